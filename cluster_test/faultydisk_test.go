@@ -32,6 +32,7 @@ type diskFault struct {
 	write syscall.Errno // of write, of room in advance, and of files that are made
 	lose  bool          // writes succeed, and are in the page cache alone
 	delay time.Duration // of fsync
+	fresh bool          // sync fails only for files that were opened during the fault
 }
 
 // newFaultyDisk mounts one without a fault. The test is skipped when that needs more rights
@@ -58,7 +59,13 @@ func (d *faultyDisk) mount() {
 		d.t.Fatal(err)
 	}
 	d.server, err = fs.Mount(d.path, &faultyNode{root.(*fs.LoopbackNode), d}, &fs.Options{
-		MountOptions: fuse.MountOptions{DirectMount: true, FsName: "pogod-test", Name: "pogod-test"},
+		MountOptions: fuse.MountOptions{
+			DirectMount: true, FsName: "pogod-test", Name: "pogod-test",
+			// Else each stat of a file that was written drops all of it from the page cache, and a node
+			// with a large data file never catches up while its status is asked for.
+			ExplicitDataCacheControl: true,
+			DisableXAttrs:            true, // they are asked for before each write
+		},
 	})
 	if err != nil {
 		d.t.Skipf("needs the right to mount FUSE: %v", err)
@@ -121,7 +128,7 @@ func (n *faultyNode) Open(ctx context.Context, flags uint32) (fs.FileHandle, uin
 	if errno != 0 {
 		return nil, 0, errno
 	}
-	return &faultyFile{f.(*fs.LoopbackFile), n.disk, n.Path(nil)}, fuseFlags | fuse.FOPEN_KEEP_CACHE, 0
+	return &faultyFile{f.(*fs.LoopbackFile), n.disk, n.Path(nil), n.disk.fault.Load().fresh}, fuseFlags | fuse.FOPEN_KEEP_CACHE, 0
 }
 
 // Create implements fs.NodeCreater.
@@ -135,14 +142,15 @@ func (n *faultyNode) Create(ctx context.Context, name string, flags, mode uint32
 	if errno != 0 {
 		return nil, nil, 0, errno
 	}
-	return inode, &faultyFile{f.(*fs.LoopbackFile), n.disk, path}, fuseFlags, 0
+	return inode, &faultyFile{f.(*fs.LoopbackFile), n.disk, path, n.disk.fault.Load().fresh}, fuseFlags, 0
 }
 
 // faultyFile is an open file.
 type faultyFile struct {
 	*fs.LoopbackFile
-	disk *faultyDisk
-	path string
+	disk  *faultyDisk
+	path  string
+	fresh bool // see diskFault
 }
 
 // PassthroughFd implements fs.FilePassthroughFder: the kernel is to ask here.
@@ -173,7 +181,7 @@ func (f *faultyFile) Allocate(ctx context.Context, off, size uint64, mode uint32
 func (f *faultyFile) Fsync(ctx context.Context, flags uint32) syscall.Errno {
 	fault := f.disk.of(f.path)
 	time.Sleep(fault.delay)
-	if fault.sync != 0 {
+	if fault.sync != 0 && (f.fresh || !fault.fresh) {
 		f.disk.struck.Add(1)
 		return fault.sync
 	}

@@ -5,6 +5,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -223,5 +224,27 @@ func (n *node) goOn() {
 	n.t.Helper()
 	if err := n.cmd.Process.Signal(unix.SIGCONT); err != nil {
 		n.t.Fatal(err)
+	}
+}
+
+// TestADiskThatFailsUnderAReceivedFile has the first sync fail of a data file that a follower was
+// sent. It waits for its disk as at any other time, and does not end.
+func TestADiskThatFailsUnderAReceivedFile(t *testing.T) {
+	notTwice(t)
+	t.Parallel()
+	disks := map[*node]*faultyDisk{}
+	c := newCluster(t, build(t, "seeded"), func(n *node) { n.env, disks[n] = []string{shortLog}, n.onFaultyDisk() })
+	n, goOn := c.lagging()
+
+	disks[n].strike(diskFault{files: "data/state.db", sync: syscall.EIO, fresh: true})
+	goOn()
+	if text := n.failed(); !strings.Contains(text, "received data file") {
+		t.Error(text)
+	}
+
+	disks[n].heal()
+	c.whole()
+	if _, differ := c.sameState(); len(differ) > 0 {
+		t.Error(differ)
 	}
 }

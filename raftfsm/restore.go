@@ -101,7 +101,11 @@ func (f *FSM) Restore(rc io.ReadCloser) error {
 	}
 	f.mu.Lock()
 	if f.err == nil {
-		f.stop(f.swap(r.Name()))
+		err := f.swap(r.Name())
+		if Refused(err) { // the marker names the file, so the next start finishes the swap
+			err = diskFailed(err)
+		}
+		f.stop(err)
 	}
 	err := f.err
 	f.mu.Unlock()
