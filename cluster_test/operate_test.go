@@ -98,18 +98,17 @@ func TestQueueOperations(t *testing.T) {
 		t.Errorf("%+v", q)
 	}
 
-	// Delete, of what is where it was pushed to and of what is not.
+	// Delete, of what waits and of what runs.
 	id := n.done("push", queueNow, "to go")
 	if out := n.done("delete", queueNow, id); out != "1 job deleted" {
 		t.Error(out)
 	}
-	if code, _, errs := n.queueCommand("", "delete", queueNow, running.Job); code != 1 || !strings.Contains(errs, "answers 409") {
-		t.Errorf("%d %s", code, errs)
+	if out := n.done("delete", queueNow, running.Job); out != "1 job asked to stop" {
+		t.Error(out)
 	}
 	if code, _ := worker.call(link.Request(nil, link.Release).String(queueNow).String(running.ID).Int(0)); code != 1 {
 		t.Error(code)
 	}
-	n.done("delete", queueNow, running.Job)
 	if code, _, errs := n.queueCommand("", "delete", queueNow, running.Job); code != 1 || !strings.Contains(errs, "answers 404") {
 		t.Errorf("%d %s", code, errs)
 	}

@@ -35,6 +35,15 @@ pogo_pool_size(string $pool = 'default'): int
 pogo_spawn(string $class, array $args = array (
 ), string $pool = 'default'): int
 pogo_queue_reserve(array $queues, float $wait = 0.0): string
+pogo_queue_push_with(string $queue, string $payload, array $options): string
+pogo_queue_push_many(string $queue, array $payloads, array $options = array (
+)): string
+pogo_queue_touch(string $queue, string $deliveryId, int $seconds = 0): int
+pogo_queue_list(string $queue, string $state, int $limit = 100, string $cursor = ''): string
+pogo_queue_delete(string $queue, string $jobId): int
+pogo_queue_clear(string $queue): string
+pogo_queue_pause(string $queue): string
+pogo_queue_resume(string $queue): string
 pogo_websocket_publish(string $appId, string $channel, string $event, string $data): int
 pogo_websocket_broadcast_multi(string $appId, string $channels, string $event, string $data): int
 pogo_websocket_publish_with(string $appId, array $channels, string $event, string $data, array $options): int

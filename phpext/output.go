@@ -161,7 +161,7 @@ func (o *output) Write(p []byte) (int, error) {
 
 // Flush sends what is there, and sees that the node has it unless the attempt was acked:
 // then nobody keeps it. The extension asks for it at the end of an attempt, and before
-// its handler says release or fail.
+// its handler settles it.
 func (o *output) Flush() {
 	o.mu.Lock()
 	o.flush()

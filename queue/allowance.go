@@ -1,5 +1,7 @@
 package queue
 
+import "pogod/storage"
+
 // EntryRoom is how many bytes of jobs the commands of one log entry may move, beside what
 // the entry itself brings. A command stops behind the job that passes it, and the rest is
 // for later entries; each command moves one job at least. So a thousand large jobs that
@@ -21,8 +23,14 @@ func (a *allowance) spent() bool { return a.moved >= a.jobs || a.moved > 0 && a.
 // take counts a job that the command moves. Ask spent before.
 func (a *allowance) take(j *Job) {
 	a.moved++
-	a.env.Room -= j.size()
+	a.env.Room -= j.bytes() + j.indexed()*storage.PageSize
 }
 
-// size is what a job takes in memory and in the data file, without what all jobs have.
-func (j *Job) size() int { return len(j.Payload) + len(j.Output) + len(j.Reason) }
+// bytes is what a job takes in memory and in the data file, without what all jobs have.
+func (j *Job) bytes() int {
+	n := len(j.Payload) + len(j.Output) + len(j.Reason)
+	for i := range j.History {
+		n += len(j.History[i].Reason) + len(j.History[i].Output)
+	}
+	return n
+}

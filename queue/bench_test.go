@@ -24,10 +24,11 @@ func BenchmarkCycles(b *testing.B) {
 	for _, backlog := range backlogs {
 		for _, payload := range []int{100, 1000} {
 			b.Run(fmt.Sprintf("backlog=%d/payload=%d", backlog, payload), func(b *testing.B) {
-				benchmarkCycles(b, backlog, payload)
+				benchmarkCycles(b, backlog, payload, 0)
 			})
 		}
 	}
+	b.Run("max_completed=1000/payload=100", func(b *testing.B) { benchmarkCycles(b, 0, 100, 1000) })
 }
 
 const (
@@ -35,11 +36,13 @@ const (
 	benchCommit = 4096
 )
 
-func benchmarkCycles(b *testing.B, backlog, payload int) {
+func benchmarkCycles(b *testing.B, backlog, payload int, completed uint64) {
 	m := newMachine(b, filepath.Join(b.TempDir(), "data"))
 	defer m.close()
 	m.now = 1_763_849_472_123
-	m.define(&queue.Definitions{Queues: map[string]queue.Definition{"mail": {MaxAttempts: 3, VisibilityTimeout: time.Minute}}})
+	m.define(&queue.Definitions{Queues: map[string]queue.Definition{
+		"mail": {MaxAttempts: 3, VisibilityTimeout: time.Minute, MaxCompleted: completed},
+	}})
 	session := m.openSession()
 	push := command.Command{Op: command.Push, Queue: "mail", Payload: make([]byte, payload)}
 	reserve := command.Command{Op: command.Reserve, Queue: "mail", Session: session, Pool: "jobs", Count: benchBatch}

@@ -1,15 +1,13 @@
 package queue
 
 import (
-	"encoding/binary"
 	"maps"
 	"slices"
 	"strconv"
+	"unicode/utf8"
 )
 
-func appendUint(b []byte, v uint64) []byte    { return strconv.AppendUint(b, v, 10) }
-func appendUvarint(b []byte, v uint64) []byte { return binary.AppendUvarint(b, v) }
-func uvarint(b []byte) (uint64, int)          { return binary.Uvarint(b) }
+func appendUint(b []byte, v uint64) []byte { return strconv.AppendUint(b, v, 10) }
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
@@ -17,4 +15,28 @@ func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys
 func parseUint(s string) (uint64, bool) {
 	v, err := strconv.ParseUint(s, 10, 64)
 	return v, err == nil && strconv.FormatUint(v, 10) == s
+}
+
+// firstBytes returns at most n bytes of s and cuts no rune.
+func firstBytes[T string | []byte](s T, n int) T {
+	if len(s) <= n {
+		return s
+	}
+	cut := n
+	for cut > n-utf8.UTFMax && !utf8.RuneStart(s[cut]) {
+		cut--
+	}
+	return s[:cut]
+}
+
+// lastBytes returns the last n bytes of s at most, from the beginning of a rune.
+func lastBytes(s string, n int) string {
+	if len(s) <= n {
+		return s
+	}
+	from := len(s) - n
+	for most := from + utf8.UTFMax - 1; from < most && !utf8.RuneStart(s[from]); {
+		from++
+	}
+	return s[from:]
 }

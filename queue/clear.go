@@ -1,9 +1,14 @@
 package queue
 
 import (
+	"bytes"
+	"errors"
 	"math"
+	"slices"
 
 	"pogod/internal/command"
+	"pogod/internal/tagged"
+	"pogod/storage"
 )
 
 // clear deletes the jobs that wait, as many as one command may move, and says whether more are
@@ -16,136 +21,130 @@ func (s *State) clear(env *Env, c *command.Command) (command.Result, error) {
 	if q == nil {
 		return failure(command.UnknownQueue)
 	}
-	d := &deletion{queue: q, env: env, allowance: env.allow(command.MaxRecords)}
+	a := env.allow(command.MaxRecords)
+	answer := func(more bool, next uint64) command.Result {
+		return command.Result{Code: command.Accepted, Count: uint64(a.moved), More: more, Next: next}
+	}
+
 	bound := c.From
 	if bound == 0 {
-		more, err := d.from(delayedName, nil, math.MaxUint64)
+		more, err := q.clearFrom(a, IsDelayed, nil, math.MaxUint64)
 		if err != nil || more {
-			return d.result(more, 0), err
+			return answer(more, 0), err
 		}
 		q.nextDue = math.MaxInt64
 		q.schedule()
 		bound = *env.Counter
 	}
-	if q.gauges.Ready == 0 {
-		return d.result(false, 0), nil
-	}
-	more, err := d.from(readyName, q.head, bound)
-	if err != nil || !more {
-		bound = 0
-	}
-	return d.result(more, bound), err
-}
 
-// deletion is what one command deletes.
-type deletion struct {
-	queue *queueState
-	env   *Env
-	*allowance
-}
-
-func (d *deletion) result(more bool, next uint64) command.Result {
-	return command.Result{Code: command.Accepted, Count: uint64(d.moved), More: more, Next: next}
-}
-
-// from deletes the first jobs of a bucket, those in line up to bound, and says whether it
-// left some of them.
-func (d *deletion) from(bucket, head []byte, bound uint64) (more bool, err error) {
-	b, err := d.queue.bucket(d.env.Tx, bucket)
-	if err != nil {
-		return false, err
-	}
-	var keys [][]byte
-	c := b.Cursor()
-	for k, v, err := c.Seek(head); k != nil; k, v, err = c.Next() {
-		if err != nil {
-			return false, err
-		}
-		if &bucket[0] != &delayedName[0] && orderOf(k) > bound {
-			break
-		}
-		if d.spent() {
-			more = true
-			break
-		}
-		j, _, err := readJob(v)
-		if err != nil {
-			return false, err
-		}
-		d.take(j)
-		d.queue.gone(bucket, j)
-		keys = append(keys, k)
-	}
-	if n := len(keys); n > 0 && &bucket[0] == &readyName[0] {
-		d.queue.head = append(d.queue.head[:0:0], keys[n-1]...)
-	}
-	for _, k := range keys {
-		if err := d.queue.take(d.env, b, k); err != nil {
-			return false, err
+	for rank := range byte(ranks) {
+		more, err := q.clearFrom(a, IsReady, []byte{rank}, bound)
+		if err != nil || more {
+			return answer(more, bound), err
 		}
 	}
-	return more, nil
+	return answer(false, 0), nil
 }
 
-// gone counts that a job of a bucket is deleted.
-func (q *queueState) gone(bucket []byte, j *Job) {
-	if &bucket[0] == &delayedName[0] {
-		q.gauges.Delayed--
-	} else {
-		q.gauges.Ready--
+// clearFrom deletes the jobs of a state whose keys have a prefix, up to the place bound, and says
+// whether it left some of them.
+func (q *queueState) clearFrom(a *allowance, state JobState, prefix []byte, bound uint64) (more bool, err error) {
+	var found []record
+	err = q.scan(a.env.Tx, state, prefix, func(r record) bool {
+		if !bytes.HasPrefix(r.key, prefix) || r.place() > bound {
+			return false
+		}
+		if more = a.spent(); !more {
+			a.take(r.Job)
+			found = append(found, r)
+		}
+		return !more
+	})
+
+	for _, r := range found {
+		err = errors.Join(err, q.discard(a.env, r))
 	}
-	q.gauges.Bytes -= uint64(len(j.Payload))
-	q.counters.Deleted++
-	q.dirty = true
-	q.show()
+	return more, err
 }
 
-// deleteJob deletes one job that has failed, or that waits. One that is reserved is not: its attempt runs, code 5. A count
-// of 0 says that it is not there.
+// discard deletes a job because somebody says so.
+func (q *queueState) discard(env *Env, r record) error {
+	if r.State == IsFailed {
+		q.counters.Purged++
+	}
+	if r.State.waits() {
+		q.counters.Deleted++
+		if err := q.leave(env, r.Job); err != nil {
+			return err
+		}
+	}
+	return q.remove(env.Tx, r)
+}
+
+// stateBits returns a set of states as a command carries it.
+func stateBits(states ...JobState) (bits uint64) {
+	for _, state := range states {
+		bits |= 1 << state
+	}
+	return bits
+}
+
+// deleteJob deletes one job that is not completed: who cancels a job must learn that it is too late.
 func (s *State) deleteJob(env *Env, c *command.Command) (command.Result, error) {
 	q := s.roll.byName[c.Queue]
 	if q == nil {
 		return failure(command.UnknownQueue)
 	}
-	if j := s.reserved[c.Job.Seq]; j != nil && j.queue == q && j.ID == c.Job {
-		return failure(command.Failure)
+	return s.deleteIn(env.allow(1), q, c.Job, stateBits(IsReady, IsDelayed, IsReserved, IsFailed))
+}
+
+// deleteMany deletes those of the listed jobs that are in one of the command's states. Next is how
+// many of the list it has looked at: large jobs end it early.
+func (s *State) deleteMany(env *Env, c *command.Command) (command.Result, error) {
+	q := s.roll.byName[c.Queue]
+	if q == nil {
+		return failure(command.UnknownQueue)
 	}
-	one := command.Result{Code: command.Accepted, Count: 1}
-	j, key, err := q.failedJob(env, c.Job)
-	switch {
-	case err != nil:
-		return command.Result{}, err
-	case j != nil:
-		q.counters.Purged++
+
+	all, a := command.Result{Code: command.Accepted}, env.allow(command.MaxRecords)
+	err := tagged.Each(c.Items, func(text []byte) error {
+		if a.spent() {
+			return nil
+		}
+		id, _ := command.ParseJobID(string(text)) // what is no id is no job's
+		one, err := s.deleteIn(a, q, id, c.States)
+		all.Count += one.Count
+		all.Next++
+		return err
+	})
+	return all, err
+}
+
+// deleteIn deletes a job if it is in one of the states; else the count is 0. One that runs is asked
+// to stop, and goes when its attempt ends.
+func (s *State) deleteIn(a *allowance, q *queueState, id command.JobID, states uint64) (command.Result, error) {
+	r, err := s.lookUp(a.env.Tx, q, id)
+	if err != nil || r.Job == nil || states&stateBits(r.State) == 0 {
+		return command.Result{Code: command.Accepted}, err
+	}
+	a.take(r.Job)
+
+	if r.State == IsReserved {
+		r.Stopping = true
+		s.rewrite(r.Job)
+		return command.Result{Code: command.Accepted, Count: 1, Running: true}, nil
+	}
+	if !slices.Contains(s.unsure, q) {
 		s.unsure = append(s.unsure, q)
-		return one, q.removeFailed(env, key)
 	}
-	place, err := q.placeOf(env, c.Job)
-	if err != nil {
-		return command.Result{}, err
+	a.env.Tx.Scattered(1)
+	return command.Result{Code: command.Accepted, Count: 1}, q.discard(a.env, r)
+}
+
+// lookUp is find in all states.
+func (s *State) lookUp(tx *storage.Tx, q *queueState, id command.JobID) (record, error) {
+	if j := s.running(q, id); j != nil {
+		return record{Job: j}, nil
 	}
-	for _, bucket := range [][]byte{readyName, delayedName} {
-		b, err := q.bucket(env.Tx, bucket)
-		if err != nil {
-			return command.Result{}, err
-		}
-		key := waitingKey(bucket, place, c.Job.Seq)
-		v, err := b.Get(key)
-		if err != nil {
-			return command.Result{}, err
-		}
-		if v == nil {
-			continue
-		}
-		j, _, err := readJob(v)
-		if err != nil {
-			return command.Result{}, err
-		}
-		if j.ID != c.Job {
-			break // another time with the number of a job
-		}
-		q.gone(bucket, j)
-		return one, q.take(env, b, key)
-	}
-	return command.Result{Code: command.Accepted}, nil
+	return q.find(tx, id, recordStates...)
 }

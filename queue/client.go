@@ -3,11 +3,11 @@ package queue
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
 	"time"
-	"unicode/utf8"
 
 	"pogod/internal/command"
 	"pogod/storage"
@@ -55,6 +55,8 @@ var (
 	ErrNotHeld = errors.New("this delivery is not held: it was settled already, its lease was lost, or the id is not a delivery's")
 	// ErrUnknownJob is returned for a failed job that does not exist. Code 5.
 	ErrUnknownJob = errors.New("there is no failed job with this id")
+	// ErrKeyTaken is returned for the retry of a failed job whose unique key another job has. Code 5.
+	ErrKeyTaken = errors.New("another job has its unique key")
 )
 
 // MaxReason is how much of a reason is kept, in bytes.
@@ -86,70 +88,7 @@ func NewClient(p Proposer, r Reader) *Client {
 	return &Client{proposer: p, reader: r, attempts: map[uint64]*running{}, refused: map[string]*command.Command{}}
 }
 
-// Push adds a job, to be ready after delay (whole milliseconds, 0 for at once), and
-// returns its id. It fails with ErrShuttingDown, ErrPayloadTooLarge,
-// ErrPayloadNotUTF8, ErrUnknownQueue, ErrFull, or an error of Proposer; checked in
-// that order.
-func (c *Client) Push(ctx context.Context, queue string, payload []byte, delay time.Duration) (command.JobID, error) {
-	var none command.JobID
-	if c.isDraining() {
-		c.refuse(queue, func(n *command.Command) { n.Shutdown++ })
-		return none, ErrShuttingDown
-	}
-	limit, declared := c.reader.Queues().Declared(queue)
-	if uint64(len(payload)) > limit && limit > 0 || len(payload) > command.MaxPayload || !deliverable(payload) {
-		c.refuse(queue, func(n *command.Command) { n.TooLarge++ })
-		return none, ErrPayloadTooLarge
-	}
-	if !utf8.Valid(payload) {
-		return none, ErrPayloadNotUTF8
-	}
-	if !declared && !ValidName(queue) {
-		return none, ErrUnknownQueue
-	}
-	// A queue that is not declared here may be on the other nodes, and its limit may be another
-	// one: this node may lag, when it has just joined say. The state machine decides.
-	r, err := c.proposer.Propose(ctx, &command.Command{Op: command.Push, Queue: queue, Payload: payload, Delay: uint64(delay.Milliseconds())})
-	if err != nil {
-		c.refuse(queue, func(n *command.Command) { n.Backend++ })
-		return none, err
-	}
-	switch r.Code {
-	case command.Accepted:
-		return r.Job, nil
-	case command.Full:
-		return none, ErrFull
-	case command.TooLarge:
-		return none, ErrPayloadTooLarge
-	}
-	return none, ErrUnknownQueue
-}
-
-// maxQuoted is the largest payload as a JSON string, in bytes: a message of the link
-// holds it, and what stands around it.
-const maxQuoted = 16 << 20
-
-// deliverable reports whether the payload fits a message to its worker, whose JSON makes
-// up to six bytes of one.
-func deliverable(payload []byte) bool {
-	if len(payload) <= maxQuoted/6 {
-		return true
-	}
-	n := len(payload)
-	for i, c := range payload {
-		switch {
-		case c == '"' || c == '\\' || c == '\n' || c == '\r' || c == '\t' || c == '\b' || c == '\f':
-			n++
-		case c < ' ':
-			n += 5
-		case c == 0xe2 && i+2 < len(payload) && payload[i+1] == 0x80 && payload[i+2]&^1 == 0xa8:
-			n += 3 // U+2028 and U+2029
-		}
-	}
-	return n <= maxQuoted
-}
-
-// Ack settles a delivery: its job is done and gone. Errors: ErrUnknownQueue,
+// Ack settles a delivery: its job is done. Errors: ErrUnknownQueue,
 // ErrNotHeld, those of Proposer. The same call again during the same attempt
 // succeeds again; another verb fails with ErrNotHeld.
 func (c *Client) Ack(ctx context.Context, queue, delivery string) error {
@@ -168,7 +107,8 @@ func (c *Client) Fail(ctx context.Context, queue, delivery, reason string) error
 }
 
 func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Command) error {
-	if _, known := c.reader.Queues().Number(cmd.Queue); !known {
+	q := c.reader.Queues().find(cmd.Queue)
+	if q == nil {
 		return ErrUnknownQueue
 	}
 	id, lease, ok := ParseDeliveryID(delivery)
@@ -186,7 +126,7 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 		a.settling++
 	}
 	before := a.before
-	if settled == 0 && cmd.Op != command.Ack {
+	if settled == 0 && (cmd.Op != command.Ack || q.keepsCompleted) {
 		cmd.Output = a.printed.text()
 	}
 	c.mu.Unlock()
@@ -216,6 +156,24 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 		return ErrNotHeld
 	}
 	return nil
+}
+
+// Touch lets an attempt run for so long from now on, if it may not anyway; 0: for its whole time-out
+// again. Errors as with Ack; ErrNotHeld also when the job was asked to stop.
+func (c *Client) Touch(ctx context.Context, queue, delivery string, run time.Duration) error {
+	cmd := &command.Command{Op: command.Touch, Queue: queue, Delay: uint64(run.Milliseconds())}
+	if id, lease, ok := ParseDeliveryID(delivery); ok {
+		cmd.Job, cmd.Lease = id, lease
+	}
+
+	r, err := c.operate(ctx, cmd)
+	switch {
+	case err != nil:
+		return err
+	case r.Code != command.Accepted:
+		return ErrNotHeld
+	}
+	return c.ownWrites(ctx) // this node times the attempt by its own state
 }
 
 // Begin notes that an attempt starts on this node. Every Begin has an End. settling is
@@ -267,7 +225,7 @@ func (c *Client) giveBack(ctx context.Context, d *Delivery, cause command.Cause,
 }
 
 // RetryFailed makes a fresh job of a failed one and returns its id. Errors:
-// ErrUnknownQueue, ErrUnknownJob, ErrFull, those of Proposer.
+// ErrUnknownQueue, ErrUnknownJob, ErrKeyTaken, ErrFull, those of Proposer.
 func (c *Client) RetryFailed(ctx context.Context, queue, id string) (command.JobID, error) {
 	r, err := c.onFailed(ctx, command.RetryFailed, queue, id)
 	switch {
@@ -275,6 +233,8 @@ func (c *Client) RetryFailed(ctx context.Context, queue, id string) (command.Job
 		return command.JobID{}, err
 	case r.Code == command.Full:
 		return command.JobID{}, ErrFull
+	case r.Duplicate:
+		return command.JobID{}, fmt.Errorf("%w: retry it when %s has ended, or forget it", ErrKeyTaken, r.Job)
 	case r.Code == command.Failure:
 		return command.JobID{}, ErrUnknownJob
 	}
@@ -322,14 +282,6 @@ func (c *Client) ownWrites(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
 	return c.reader.WaitApplied(ctx, c.proposer.LastIndex())
-}
-
-// Failed lists failed jobs, newest first: limit at most, fewer when they are large.
-// It waits for this node's own writes, and fails with ErrUnknownQueue, or when the node
-// does not catch up with them.
-func (c *Client) Failed(ctx context.Context, queue string, limit int) (jobs []*Job, err error) {
-	jobs, _, err = c.FailedPage(ctx, queue, 0, limit)
-	return jobs, err
 }
 
 // Stats of one queue, or of all when name is empty. One that is not known has an
@@ -461,17 +413,5 @@ func ParseDeliveryID(s string) (id command.JobID, lease uint64, ok bool) {
 // CutReason returns at most MaxReason bytes of reason, as valid UTF-8.
 func CutReason(reason string) string {
 	// Twice: what replaces a byte that is not UTF-8 is longer than it.
-	return cutString(strings.ToValidUTF8(cutString(reason), "\uFFFD"))
-}
-
-// cutString returns at most MaxReason bytes of s and cuts no rune.
-func cutString(s string) string {
-	if len(s) <= MaxReason {
-		return s
-	}
-	cut := MaxReason
-	for cut > MaxReason-utf8.UTFMax && !utf8.RuneStart(s[cut]) {
-		cut--
-	}
-	return s[:cut]
+	return firstBytes(strings.ToValidUTF8(firstBytes(reason, MaxReason), "\uFFFD"), MaxReason)
 }

@@ -16,15 +16,18 @@ import (
 // Definition is what the configuration says of a queue. Zero values of the limits
 // mean unlimited.
 type Definition struct {
-	MaxMessages       uint64          // ready, delayed and reserved jobs together
-	MaxBytes          uint64          // payload bytes of the same
-	MaxPayloadBytes   uint64          // of one payload, at most command.MaxPayload
-	MaxAttempts       uint64          // attempts that may be spent; 0: unlimited
-	VisibilityTimeout time.Duration   // the hard limit of an attempt, whole milliseconds
-	Backoff           []time.Duration // before the 2nd, 3rd, ... attempt; the last repeats; empty: none
-	MaxCrashes        uint64          // crashes of its PHP process that fail a job; 0: unlimited
-	MaxFailed         uint64          // failed jobs that are kept, the newest; 0: all
-	RetainFailed      time.Duration   // how long one is kept, whole milliseconds; 0: for ever
+	MaxMessages        uint64          // ready, delayed and reserved jobs together
+	MaxBytes           uint64          // payload bytes of the same
+	MaxPayloadBytes    uint64          // of one payload, at most command.MaxPayload
+	MaxAttempts        uint64          // attempts that may be spent; 0: unlimited
+	VisibilityTimeout  time.Duration   // the hard limit of an attempt, whole milliseconds
+	Backoff            []time.Duration // before the 2nd, 3rd, ... attempt; the last repeats; empty: none
+	MaxCrashes         uint64          // crashes of its PHP process that fail a job; 0: unlimited
+	MaxFailed          uint64          // failed jobs that are kept, the newest; 0: all
+	RetainFailed       time.Duration   // how long one is kept, whole milliseconds; 0: for ever
+	MaxCompleted       uint64          // completed jobs that are kept, the newest; 0: none
+	MaxIdempotencyKeys uint64          // that are kept at a time
+	FailedTo           string          // the queue that gets a notice of each job that fails; "": none
 }
 
 // Definitions of all queues, as they go through the log.
@@ -57,19 +60,19 @@ func ValidName(name string) bool {
 const graceAfterTimeout = 5 * time.Second
 
 func (d *Definition) encode() []byte {
-	var b, list []byte
+	var b []byte
 	b = tagged.Uint(b, 1, d.MaxMessages)
 	b = tagged.Uint(b, 2, d.MaxBytes)
 	b = tagged.Uint(b, 3, d.MaxPayloadBytes)
 	b = tagged.Uint(b, 4, d.MaxAttempts)
 	b = tagged.Uint(b, 5, uint64(d.VisibilityTimeout.Milliseconds()))
-	for _, w := range d.Backoff {
-		list = appendUvarint(list, uint64(w.Milliseconds()))
-	}
-	b = tagged.Bytes(b, 6, list)
+	b = tagged.Durations(b, 6, d.Backoff)
 	b = tagged.Uint(b, 7, d.MaxCrashes)
 	b = tagged.Uint(b, 8, d.MaxFailed)
-	return tagged.Uint(b, 9, uint64(d.RetainFailed.Milliseconds()))
+	b = tagged.Uint(b, 9, uint64(d.RetainFailed.Milliseconds()))
+	b = tagged.Uint(b, 10, d.MaxCompleted)
+	b = tagged.Uint(b, 11, d.MaxIdempotencyKeys)
+	return tagged.Bytes(b, 12, d.FailedTo)
 }
 
 func decodeDefinition(p []byte) (d Definition, err error) {
@@ -87,20 +90,19 @@ func decodeDefinition(p []byte) (d Definition, err error) {
 		case 5:
 			d.VisibilityTimeout = time.Duration(r.Uint()) * time.Millisecond
 		case 6:
-			for list := r.Bytes(); len(list) > 0; {
-				v, n := uvarint(list)
-				if n <= 0 {
-					return d, fmt.Errorf("a back-off list: %w", command.ErrMalformed)
-				}
-				d.Backoff = append(d.Backoff, time.Duration(v)*time.Millisecond)
-				list = list[n:]
-			}
+			d.Backoff = r.Durations()
 		case 7:
 			d.MaxCrashes = r.Uint()
 		case 8:
 			d.MaxFailed = r.Uint()
 		case 9:
 			d.RetainFailed = time.Duration(r.Uint()) * time.Millisecond
+		case 10:
+			d.MaxCompleted = r.Uint()
+		case 11:
+			d.MaxIdempotencyKeys = r.Uint()
+		case 12:
+			d.FailedTo = string(r.Bytes())
 		default:
 			r.Unknown(tag)
 		}
@@ -123,16 +125,14 @@ func (d *Definitions) Encode() (b []byte, hash string) {
 		def := d.Queues[name]
 		item := tagged.Bytes(nil, 1, name)
 		item = tagged.Bytes(item, 2, def.encode())
-		list = appendUvarint(list, uint64(len(item)))
-		list = append(list, item...)
+		list = tagged.Item(list, item)
 	}
 	b = tagged.Bytes(b, 3, list)
 	list = nil
 	for _, name := range sortedKeys(d.Schedules) {
 		item := tagged.Bytes(nil, 1, name)
 		item = tagged.Bytes(item, 2, d.Schedules[name])
-		list = appendUvarint(list, uint64(len(item)))
-		list = append(list, item...)
+		list = tagged.Item(list, item)
 	}
 	b = tagged.Bytes(b, 4, list)
 	sum := sha256.Sum256(b)
@@ -152,12 +152,12 @@ func DecodeDefinitions(p []byte) (d Definitions, err error) {
 		case 2:
 			d.AutoCreate = r.Uint() == 1
 		case 3:
-			if err := eachItem(r.Bytes(), d.decodeQueue); err != nil {
+			if err := tagged.Each(r.Bytes(), d.decodeQueue); err != nil {
 				return d, fmt.Errorf("the list of queues: %w", err)
 			}
 		case 4:
 			d.Schedules = map[string]string{}
-			if err := eachItem(r.Bytes(), d.decodeSchedule); err != nil {
+			if err := tagged.Each(r.Bytes(), d.decodeSchedule); err != nil {
 				return d, fmt.Errorf("the list of schedules: %w", err)
 			}
 		default:
@@ -168,21 +168,6 @@ func DecodeDefinitions(p []byte) (d Definitions, err error) {
 		return d, fmt.Errorf("definitions of queues: %w", r.Err())
 	}
 	return d, nil
-}
-
-// eachItem calls f with the items of a list, which have their length before them.
-func eachItem(list []byte, f func(item []byte) error) error {
-	for len(list) > 0 {
-		n, k := uvarint(list)
-		if k <= 0 || n > uint64(len(list)-k) {
-			return command.ErrMalformed
-		}
-		if err := f(list[k : k+int(n)]); err != nil {
-			return err
-		}
-		list = list[k+int(n):]
-	}
-	return nil
 }
 
 // CheckDefinitions says whether every node of this version can take over what Encode
@@ -237,12 +222,4 @@ func (d *Definitions) decodeSchedule(item []byte) error {
 	}
 	d.Schedules[name] = encoded
 	return r.Err()
-}
-
-// backoff returns how long to wait after the spent-th attempt.
-func (d *Definition) backoff(spent uint64) time.Duration {
-	if len(d.Backoff) == 0 || spent == 0 {
-		return 0
-	}
-	return d.Backoff[min(spent-1, uint64(len(d.Backoff)-1))]
 }

@@ -6,12 +6,14 @@
 //	push(delay)            push
 //	    │                    │
 //	    ▼      due           ▼     reserve
-//	delayed ────────────► ready ────────────► reserved ──ack──► gone
+//	delayed ────────────► ready ────────────► reserved ──ack──► completed
 //	    ▲                    ▲                 │  │  │
 //	    │    back-off, delay │   at once       │  │  └── fail, or its last
 //	    └────────────────────┴──── release ◄───┘  │      attempt was spent
 //	                                              ▼
 //	                         ready ◄── retry ── failed ── forget, purge ──► gone
+//
+// A job that waits fails when it expires. The newest completed jobs are kept.
 //
 // An operator may delete what is delayed or ready (Clear, Delete), and pause a queue:
 // then nothing is reserved from it.

@@ -1,80 +1,33 @@
 package queue
 
 import (
-	"encoding/binary"
 	"errors"
-	"fmt"
 
 	"pogod/internal/command"
 )
 
-// fail moves a reserved job to the failed ones.
-func (s *State) fail(env *Env, j *Job, reason string) error {
-	q := j.queue
-	s.unreserve(j)
-	q.gauges.Bytes -= uint64(len(j.Payload))
-	if q.gauges.Failed++; q.gauges.Failed == 1 {
+// fail moves a job that was taken out of its state to the failed ones.
+func (s *State) fail(env *Env, q *queueState, j *Job, reason string) error {
+	j.Reason, j.EndedAt = reason, env.Now
+	if err := errors.Join(q.leave(env, j), q.insert(env.Tx, j, IsFailed, env.next())); err != nil {
+		return err
+	}
+
+	q.counters.FailedTotal++
+	if q.gauges.Failed == 1 {
 		q.failedAt = env.Now
 	}
 	q.schedule()
-	q.counters.FailedTotal++
-	j.Reason, j.FailedAt = reason, env.Now
-	failed, err := q.bucket(env.Tx, failedName)
-	if err != nil {
-		return err
+
+	if to := q.def.FailedTo; to != "" && to != q.name && !j.notice {
+		s.notices = append(s.notices, notice{to, noticeOf(q.name, j)})
 	}
-	ids, err := q.bucket(env.Tx, failedIDsName)
-	if err != nil {
-		return err
-	}
-	order := env.next()
-	if err := failed.Put(pairKey(order, j.ID.Seq), j.encode()); err != nil {
-		return err
-	}
-	return ids.Put(seqKey(j.ID.Seq), binary.BigEndian.AppendUint64(nil, order))
+	return nil
 }
 
-// failedJob returns a failed job and its key, nil when there is none.
-func (q *queueState) failedJob(env *Env, id command.JobID) (j *Job, key []byte, err error) {
-	ids, err := q.bucket(env.Tx, failedIDsName)
-	if err != nil {
-		return nil, nil, err
-	}
-	order, err := ids.Get(seqKey(id.Seq))
-	if err != nil || order == nil {
-		return nil, nil, err
-	}
-	failed, err := q.bucket(env.Tx, failedName)
-	if err != nil {
-		return nil, nil, err
-	}
-	key = pairKey(binary.BigEndian.Uint64(order), id.Seq)
-	v, err := failed.Get(key)
-	if err != nil {
-		return nil, nil, err
-	}
-	if v == nil {
-		return nil, nil, fmt.Errorf("%w: failed job %s has an index and no record", ErrInconsistent, id)
-	}
-	j, _, err = readJob(v)
-	if err != nil || j.ID != id {
-		return nil, nil, err
-	}
-	return j, key, nil
-}
-
-func (q *queueState) removeFailed(env *Env, key []byte) error {
-	failed, err := q.bucket(env.Tx, failedName)
-	if err != nil {
-		return err
-	}
-	ids, err := q.bucket(env.Tx, failedIDsName)
-	if err != nil {
-		return err
-	}
-	q.gauges.Failed--
-	q.dirty = true
-	return errors.Join(failed.Delete(key), ids.Delete(key[8:]))
+func (s *State) failExpired(env *Env, q *queueState, j *Job) error {
+	q.counters.Expired++
+	return s.fail(env, q, j, reasonExpired)
 }
 
 // retryFailed makes a fresh job of a failed one.
@@ -83,31 +36,28 @@ func (s *State) retryFailed(env *Env, c *command.Command) (command.Result, error
 	if q == nil {
 		return failure(command.UnknownQueue)
 	}
-	old, key, err := q.failedJob(env, c.Job)
-	if err != nil {
-		return command.Result{}, err
-	}
-	if old == nil {
-		return failure(command.Failure)
-	}
-	if q.full(len(old.Payload)) {
-		return failure(command.Full)
+	old, err := q.find(env.Tx, c.Job, IsFailed)
+	if err != nil || old.Job == nil {
+		return command.Result{Code: command.Failure}, err
 	}
 	s.unsure = append(s.unsure, q)
-	return s.retry(env, q, old, key)
+	return q.retry(env, old)
 }
 
-// retry makes a fresh job of a failed one, whose key this is.
-func (s *State) retry(env *Env, q *queueState, old *Job, key []byte) (command.Result, error) {
-	if err := q.removeFailed(env, key); err != nil {
-		return command.Result{}, err
+// retry makes a fresh job of a failed one, with its options. The failed one stays when the queue is
+// full, or another job has its unique key by now.
+func (q *queueState) retry(env *Env, old record) (command.Result, error) {
+	if holder, err := q.uniqueClaim(env, old.Options().UniqueKey); err != nil || holder.exists() {
+		return command.Result{Code: command.Failure, Duplicate: true, Job: holder.job}, err
 	}
+	if q.full(1, len(old.Payload)) {
+		return failure(command.Full)
+	}
+
 	q.counters.Retried++
-	j := &Job{ID: command.JobID{Millis: env.Now, Seq: env.next()}, Payload: old.Payload, Origin: old.Origin}
-	if j.Origin == (command.JobID{}) {
-		j.Origin = old.ID
-	}
-	return s.enter(env, q, j, 0)
+	j := &Job{Origin: old.FirstID(), Payload: old.Payload, options: old.options, notice: old.notice}
+	err := errors.Join(q.remove(env.Tx, old), q.enter(env, j, 0))
+	return command.Result{Code: command.Accepted, Job: j.ID}, err
 }
 
 func (s *State) forgetFailed(env *Env, c *command.Command) (command.Result, error) {
@@ -115,13 +65,7 @@ func (s *State) forgetFailed(env *Env, c *command.Command) (command.Result, erro
 	if q == nil {
 		return failure(command.UnknownQueue)
 	}
-	j, key, err := q.failedJob(env, c.Job)
-	if err != nil || j == nil {
-		return command.Result{Code: command.Accepted}, err
-	}
-	q.counters.Purged++
-	s.unsure = append(s.unsure, q)
-	return command.Result{Code: command.Accepted, Count: 1}, q.removeFailed(env, key)
+	return s.deleteIn(env.allow(1), q, c.Job, stateBits(IsFailed))
 }
 
 func (s *State) purgeFailed(env *Env, c *command.Command) (command.Result, error) {
@@ -129,28 +73,8 @@ func (s *State) purgeFailed(env *Env, c *command.Command) (command.Result, error
 	if q == nil {
 		return failure(command.UnknownQueue)
 	}
-	failed, err := q.bucket(env.Tx, failedName)
-	if err != nil {
-		return command.Result{}, err
-	}
-	var keys [][]byte
-	a := env.allow(command.MaxRecords)
-	cur := failed.Cursor()
-	for k, v, err := cur.Seek(q.failedHead); k != nil && !a.spent(); k, v, err = cur.Next() {
-		if err != nil {
-			return command.Result{}, err
-		}
-		j, _, err := readJob(v)
-		if err != nil {
-			return command.Result{}, err
-		}
-		a.take(j)
-		keys = append(keys, k)
-	}
-	if err := q.removeFirstFailed(env, keys); err != nil {
-		return command.Result{}, err
-	}
+	gone, err := q.takeFirst(env.allow(command.MaxRecords), IsFailed, func(record) bool { return true })
 	s.unsure = append(s.unsure, q)
-	q.counters.Purged += uint64(len(keys))
-	return command.Result{Code: command.Accepted, Count: uint64(len(keys)), More: q.gauges.Failed > 0}, nil
+	q.counters.Purged += uint64(len(gone))
+	return command.Result{Code: command.Accepted, Count: uint64(len(gone)), More: q.gauges.Failed > 0}, err
 }

@@ -52,7 +52,9 @@ func (n *fakeNode) Inspect(f func(s *queue.State, tx *storage.Tx) error) error {
 }
 
 func (n *fakeNode) View(f func(tx *storage.Tx) error) error {
-	n.commit()
+	if n.store.Dirty() {
+		n.commit()
+	}
 	return n.store.View(f)
 }
 

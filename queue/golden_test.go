@@ -308,7 +308,7 @@ func (s *script) tellState() {
 			if j.Origin != (command.JobID{}) {
 				first = " first " + j.Origin.String()
 			}
-			s.say("  failed %s%s attempts %d at %s %q: %s", j.ID, first, j.Attempts, since(j.FailedAt), j.Payload, j.Reason)
+			s.say("  failed %s%s attempts %d at %s %q: %s", j.ID, first, j.Attempts, since(j.EndedAt), j.Payload, j.Reason)
 			if j.Output != "" {
 				s.say("    printed %q", j.Output)
 			}

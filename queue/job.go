@@ -1,8 +1,11 @@
 package queue
 
 import (
+	"cmp"
 	"encoding/binary"
+	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"pogod/internal/command"
@@ -10,32 +13,107 @@ import (
 	"pogod/storage"
 )
 
+// JobState is where a job is. Numbers are append-only.
+type JobState uint8
+
+// The states, with the order in which List has their jobs.
+const (
+	IsReady     JobState = iota // the next one first
+	IsDelayed                   // the first due first
+	IsReserved                  // in an attempt; the oldest first
+	IsFailed                    // the newest first
+	IsCompleted                 // acked, or stopped while it ran; the newest first
+
+	jobStates = 5
+)
+
+var stateNames = [jobStates]string{"ready", "delayed", "reserved", "failed", "completed"}
+
+// String returns the name that JSON has.
+func (s JobState) String() string { return stateNames[s] }
+
+// ParseJobState reads what String returned; ok is false for anything else.
+func ParseJobState(name string) (s JobState, ok bool) {
+	i := slices.Index(stateNames[:], name)
+	return JobState(max(i, 0)), i >= 0
+}
+
+func (s JobState) waits() bool { return s == IsReady || s == IsDelayed }
+func (s JobState) ended() bool { return s == IsFailed || s == IsCompleted }
+
 // Job is one job as it is stored.
 type Job struct {
 	ID      command.JobID
 	Origin  command.JobID // the first of its chain of retries; zero: itself
 	Payload []byte
+	Omitted uint64    // bytes at the end of a completed job's payload that were not kept
+	History []Attempt // the last that have ended, the oldest first
 
 	Attempts      uint64 // handlers started
 	Interruptions uint64 // of them, ended through no fault of the handler
 	Crashes       uint64 // of its PHP process, charged against max_crashes
 	Reason        string // why its last attempt ended badly
 	Output        string // what that attempt printed last, where its node could tell
-	FailedAt      int64  // unix milliseconds; failed jobs only
-	DueAt         int64  // unix milliseconds; delayed jobs that List lists only
+	EndedAt       int64  // unix milliseconds; failed and completed jobs only
+	DueAt         int64  // unix milliseconds; delayed jobs only
 
 	// Of a reserved job only.
 	Lease      uint64 // new at every reservation
 	Session    uint64 // the node's that holds it
+	Node       string // the id of that node
 	Pool       string // whose process it is for
 	ReservedAt int64  // unix milliseconds
 	Deadline   int64  // unix milliseconds: then the lease is lost
+	Stopping   bool   // somebody has deleted it: this attempt is its last
 
+	State JobState
+
+	stored        bool             // as reserved, in the transaction
+	notice        bool             // it tells of a failed job, and nobody is told when it fails itself
+	options       *command.Options // nil: none. Never changed: jobs share them
 	queue         *queueState
 	holder        *holder // of a reserved one
 	before, after *Job    // there
 	order         uint64  // its place in line before it was reserved
-	stored        bool    // as reserved, in the transaction
+}
+
+var noOptions command.Options
+
+// Options returns what the job was pushed with. They are not to be changed.
+func (j *Job) Options() *command.Options { return cmp.Or(j.options, &noOptions) }
+
+// Priority is from 0 to 9, larger first.
+func (j *Job) Priority() uint64 { return j.Options().Priority.Or(DefaultPriority) }
+
+func (j *Job) rank() byte {
+	if seeded("starving-priority") && j.Priority() == command.MaxPriority {
+		return ranks - 1
+	}
+	return byte(command.MaxPriority - j.Priority())
+}
+
+// ExpiresAt returns from when on no attempt begins, in unix milliseconds; 0: never.
+func (j *Job) ExpiresAt() int64 {
+	if after := j.Options().Expires; after > 0 {
+		return j.ID.Millis + after.Milliseconds()
+	}
+	return 0
+}
+
+func (j *Job) expired(now int64) bool { return j.ExpiresAt() != 0 && j.ExpiresAt() <= now }
+
+// FirstID returns the id of the first job of its chain of retries.
+func (j *Job) FirstID() command.JobID { return cmp.Or(j.Origin, j.ID) }
+
+// What follows is asked of reserved jobs: their own options decide, and else their queue.
+
+func (j *Job) maxAttempts() uint64 { return j.Options().MaxAttempts.Or(j.queue.def.MaxAttempts) }
+func (j *Job) maxCrashes() uint64  { return j.Options().MaxCrashes.Or(j.queue.def.MaxCrashes) }
+
+// deadline returns when the lease is lost of an attempt that may run so long from now on; 0: for
+// the job's time-out.
+func (j *Job) deadline(now int64, run time.Duration) int64 {
+	return now + (cmp.Or(run, j.Options().Timeout, j.queue.def.VisibilityTimeout) + graceAfterTimeout).Milliseconds()
 }
 
 // Spent returns how many attempts count against max_attempts.
@@ -44,11 +122,19 @@ func (j *Job) Spent() uint64 { return j.Attempts - min(j.Interruptions, j.Attemp
 // backoff is how long it waits after an attempt that ended badly, in milliseconds: longer
 // with each that did, whether it was spent or crashed.
 func (j *Job) backoff() uint64 {
-	return uint64(j.queue.def.backoff(j.Spent() + j.Crashes).Milliseconds())
+	waits := j.Options().Backoff
+	if len(waits) == 0 {
+		waits = j.queue.def.Backoff
+	}
+	nth := min(j.Spent()+j.Crashes, uint64(len(waits)))
+	if nth == 0 {
+		return 0
+	}
+	return uint64(waits[nth-1].Milliseconds())
 }
 
 // timeout is the hard limit of the attempt that a reserved job is in, as it was when
-// the attempt was reserved; a later definition of its queue does not change it.
+// the attempt was reserved or touched; a later definition of its queue does not change it.
 func (j *Job) timeout() time.Duration {
 	return time.Duration(j.Deadline-j.ReservedAt)*time.Millisecond - graceAfterTimeout
 }
@@ -63,7 +149,7 @@ const (
 	jobReason        = 6
 	jobOriginMillis  = 7
 	jobOriginSeq     = 8
-	jobFailedAt      = 9
+	jobEndedAt       = 9
 	jobLease         = 10
 	jobSession       = 11
 	jobPool          = 12
@@ -73,11 +159,26 @@ const (
 	jobOrder         = 16 // its place in line; reserved jobs only, others have it in their key
 	jobCrashes       = 17
 	jobOutput        = 18
+	jobOptions       = 19
+	jobHistory       = 20
+	jobNode          = 21
+	jobStopping      = 22
+	jobNotice        = 23
+	jobOmitted       = 24
 )
 
 // encode returns the stored form, with room for the seal. The payload is copied.
 func (j *Job) encode() []byte {
-	b := make([]byte, 0, 64+len(j.Payload)+len(j.Reason)+len(j.Output)+len(j.Pool)+storage.SealSize)
+	var options, history []byte
+	if j.options != nil {
+		options = j.options.Encode()
+	}
+	if j.History != nil {
+		history = encodeHistory(j.History)
+	}
+
+	size := len(j.Payload) + len(j.Reason) + len(j.Output) + len(j.Pool) + len(j.Node) + len(options) + len(history)
+	b := make([]byte, 0, 64+size+storage.SealSize)
 	b = tagged.Uint(b, jobMillis, uint64(j.ID.Millis))
 	b = tagged.Uint(b, jobSeq, j.ID.Seq)
 	b = tagged.Bytes(b, jobPayload, j.Payload)
@@ -86,7 +187,7 @@ func (j *Job) encode() []byte {
 	b = tagged.Bytes(b, jobReason, j.Reason)
 	b = tagged.Uint(b, jobOriginMillis, uint64(j.Origin.Millis))
 	b = tagged.Uint(b, jobOriginSeq, j.Origin.Seq)
-	b = tagged.Uint(b, jobFailedAt, uint64(j.FailedAt))
+	b = tagged.Uint(b, jobEndedAt, uint64(j.EndedAt))
 	b = tagged.Uint(b, jobLease, j.Lease)
 	b = tagged.Uint(b, jobSession, j.Session)
 	b = tagged.Bytes(b, jobPool, j.Pool)
@@ -98,7 +199,12 @@ func (j *Job) encode() []byte {
 	}
 	b = tagged.Uint(b, jobCrashes, j.Crashes)
 	b = tagged.Bytes(b, jobOutput, j.Output)
-	return b
+	b = tagged.Bytes(b, jobOptions, options)
+	b = tagged.Bytes(b, jobHistory, history)
+	b = tagged.Bytes(b, jobNode, j.Node)
+	b = tagged.Bool(b, jobStopping, j.Stopping)
+	b = tagged.Bool(b, jobNotice, j.notice)
+	return tagged.Uint(b, jobOmitted, j.Omitted)
 }
 
 // decodeJob reads a stored job and its queue's number, 0 when it has none. The
@@ -132,8 +238,8 @@ func readJob(b []byte) (j *Job, queue uint64, err error) {
 			j.Origin.Millis = int64(r.Uint())
 		case jobOriginSeq:
 			j.Origin.Seq = r.Uint()
-		case jobFailedAt:
-			j.FailedAt = int64(r.Uint())
+		case jobEndedAt:
+			j.EndedAt = int64(r.Uint())
 		case jobLease:
 			j.Lease = r.Uint()
 		case jobSession:
@@ -152,12 +258,25 @@ func readJob(b []byte) (j *Job, queue uint64, err error) {
 			j.Crashes = r.Uint()
 		case jobOutput:
 			j.Output = string(r.Bytes())
+		case jobOptions:
+			j.options, err = command.DecodeOptions(r.Bytes())
+		case jobHistory:
+			err = errors.Join(err, tagged.Each(r.Bytes(), j.decodeAttempt))
+		case jobNode:
+			j.Node = string(r.Bytes())
+		case jobStopping:
+			j.Stopping = r.Uint() == 1
+		case jobNotice:
+			j.notice = r.Uint() == 1
+		case jobOmitted:
+			j.Omitted = r.Uint()
 		default:
 			r.Unknown(tag)
 		}
 	}
-	if r.Err() != nil {
-		return nil, 0, fmt.Errorf("a stored job: %w", r.Err())
+
+	if err != nil || r.Err() != nil {
+		return nil, 0, fmt.Errorf("a stored job: %w", cmp.Or(err, r.Err()))
 	}
 	return j, queue, nil
 }
@@ -174,7 +293,8 @@ type Delivery struct {
 	Waited     time.Duration // since then, by the cluster time of the state that shows it; set by raftfsm's FSM.Reserved
 	Timeout    time.Duration
 	Crashes    uint64 // charged to the job before this attempt
-	MaxCrashes uint64 // of its queue; 0: unlimited
+	MaxCrashes uint64 // 0: unlimited
+	Stopping   bool   // somebody has deleted the job: the attempt is to be stopped
 }
 
 // ID returns the delivery's id, "<job id>:<lease>".
@@ -187,22 +307,8 @@ func appendDeliveryID(b []byte, id command.JobID, lease uint64) []byte {
 
 // Keys of the buckets. Numbers are big-endian so that they sort.
 
-func readyKey(priority byte, order, seq uint64) []byte {
-	k := make([]byte, 0, 17)
-	k = append(k, 9-priority)
-	k = binary.BigEndian.AppendUint64(k, order)
-	return binary.BigEndian.AppendUint64(k, seq)
-}
-
-// orderOf reads the order from a ready key.
-func orderOf(readyKey []byte) uint64 { return binary.BigEndian.Uint64(readyKey[1:]) }
-
-// pairKey is the key of delayed jobs (due time, seq) and of failed ones (order, seq).
 func pairKey(a, seq uint64) []byte {
 	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(make([]byte, 0, 16), a), seq)
 }
-
-// failedOrder reads the order from the key of a failed job.
-func failedOrder(key []byte) uint64 { return binary.BigEndian.Uint64(key) }
 
 func seqKey(seq uint64) []byte { return binary.BigEndian.AppendUint64(make([]byte, 0, 8), seq) }

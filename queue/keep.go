@@ -35,47 +35,31 @@ func (q *queueState) trim(env *Env, a *allowance) error {
 	if q.trimDue() > env.Now {
 		return nil
 	}
-	failed, err := q.bucket(env.Tx, failedName)
-	if err != nil {
-		return err
-	}
-	over := 0
-	if most := q.def.MaxFailed; most > 0 && q.gauges.Failed > most {
-		over = int(q.gauges.Failed - most)
-	}
-	var keys [][]byte
-	c := failed.Cursor()
-	for k, v, err := c.Seek(q.failedHead); k != nil; k, v, err = c.Next() {
-		if err != nil {
-			return err
-		}
-		j, _, err := readJob(v)
-		if err != nil {
-			return err
-		}
-		q.failedAt = j.FailedAt
-		old := q.def.RetainFailed > 0 && j.FailedAt+q.def.RetainFailed.Milliseconds() <= env.Now
-		if a.spent() || len(keys) >= over && !old {
-			break
-		}
-		a.take(j)
-		keys = append(keys, k)
-	}
-	q.counters.Trimmed += uint64(len(keys))
-	return q.removeFirstFailed(env, keys)
+	left := q.gauges.Failed
+	gone, err := q.takeFirst(a, IsFailed, func(r record) bool {
+		q.failedAt = r.EndedAt
+		tooMany := q.def.MaxFailed > 0 && left > q.def.MaxFailed
+		left--
+		return tooMany || q.def.RetainFailed > 0 && r.EndedAt+q.def.RetainFailed.Milliseconds() <= env.Now
+	})
+	q.counters.Trimmed += uint64(len(gone))
+	return err
 }
 
-// removeFirstFailed removes the oldest failed jobs, whose keys these are.
-func (q *queueState) removeFirstFailed(env *Env, keys [][]byte) error {
-	for _, k := range keys {
-		if err := q.removeFailed(env, k); err != nil {
-			return err
-		}
+// trimCompleted deletes the oldest completed jobs while there are more than max_completed.
+func (q *queueState) trimCompleted(a *allowance) error {
+	var oldest []record
+	more := func() bool { return q.gauges.Completed-uint64(len(oldest)) > q.def.MaxCompleted && !a.spent() }
+	if !more() {
+		return nil
 	}
-	if n := len(keys); n > 0 {
-		q.failedHead = append(q.failedHead[:0:0], keys[n-1]...)
-	}
-	return nil
+
+	err := q.scan(a.env.Tx, IsCompleted, nil, func(r record) bool {
+		a.take(r.Job)
+		oldest = append(oldest, r)
+		return more()
+	})
+	return errors.Join(err, q.removeFirst(a.env.Tx, oldest))
 }
 
 // seeFailed reads when the oldest failed job did, after others may have gone, or the queue
@@ -85,23 +69,10 @@ func (q *queueState) seeFailed(tx *storage.Tx) error {
 	if q.def.RetainFailed == 0 || q.gauges.Failed == 0 {
 		return nil
 	}
-	b, err := jobBucket(tx, q.id, failedName)
-	if err != nil {
-		return err
-	}
-	k, v, err := b.Cursor().Seek(q.failedHead)
-	if err != nil {
-		return err
-	}
-	if k == nil {
-		return ErrInconsistent
-	}
-	j, _, err := readJob(v)
-	if err != nil {
-		return err
-	}
-	q.failedAt = j.FailedAt
-	return nil
+	return q.scan(tx, IsFailed, nil, func(oldest record) bool {
+		q.failedAt = oldest.EndedAt
+		return false
+	})
 }
 
 // lookDue returns when the queue is looked at next.
@@ -115,7 +86,7 @@ func (q *queueState) lookDue() int64 {
 // look reports whether nobody needs the queue any more. A paused one is somebody's.
 func (q *queueState) look(env *Env) (needless bool) {
 	empty := q.jobs() == 0 && !q.paused
-	if empty && q.idle && q.seen == q.counters.Enqueued {
+	if empty && q.idle && q.gauges.IdempotencyKeys == 0 && q.seen == q.counters.Enqueued {
 		return true
 	}
 	q.idle, q.seen, q.lookAt = empty, q.counters.Enqueued, env.Now+lookEvery.Milliseconds()

@@ -1,109 +1,228 @@
 package queue
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"fmt"
 	"math"
 	"slices"
+	"strings"
+	"time"
 
+	"pogod/internal/command"
 	"pogod/storage"
 )
 
-// JobState is where a job is that is not settled yet.
-type JobState string
+// Filter says which jobs are meant: those of which all is true. Zero: all.
+type Filter struct {
+	Tag    string        // is one of the job's tags
+	Text   string        // is a part of its payload, as it is written
+	Reason string        // is a part of its reason, likewise
+	Age    time.Duration // at least so long ago it failed or was completed; in other states, it was pushed
+}
 
-// The states that List lists.
-const (
-	IsReady    JobState = "ready"    // the next one first
-	IsDelayed  JobState = "delayed"  // the first due first
-	IsReserved JobState = "reserved" // in an attempt, the oldest first
-)
+func (f *Filter) means(j *Job, now int64) bool {
+	return (f.Tag == "" || slices.Contains(j.Options().Tags, f.Tag)) &&
+		(f.Age == 0 || cmp.Or(j.EndedAt, j.ID.Millis) <= now-f.Age.Milliseconds()) &&
+		strings.Contains(j.Reason, f.Reason) && bytes.Contains(j.Payload, []byte(f.Text))
+}
+
+// Selection is the jobs of a state that a Filter means at a time.
+type Selection struct {
+	State JobState
+	Filter
+	Now time.Time // from which Age counts back
+}
 
 // Position is behind which job a page of List ended; zero is the beginning, and the end.
 type Position struct{ Place, Seq uint64 }
 
-// List lists the jobs of a queue that are in a state, from behind after: limit at most,
-// fewer when their payloads pass 8 MiB. next is zero when there are no more. It takes
-// nothing, waits for this node's own writes, and fails as Failed does. Jobs that come or
-// go between two pages shift nothing.
-func (c *Client) List(ctx context.Context, queue string, state JobState, after Position, limit int) (jobs []*Job, next Position, err error) {
-	if err := c.ownWrites(ctx); err != nil {
-		return nil, next, err
+// rankShift is where a Position has the rank of a ready job, above every step of the counter.
+const rankShift = 59
+
+// String returns the cursor that clients are given.
+func (p Position) String() string { return fmt.Sprintf("%d-%d", p.Place, p.Seq) }
+
+// ParsePosition reads what String returned; ok is false for anything else.
+func ParsePosition(cursor string) (p Position, ok bool) {
+	id, ok := command.ParseJobID(cursor) // it has the same form
+	return Position{uint64(id.Millis), id.Seq}, ok
+}
+
+func (r record) position() Position {
+	switch r.State {
+	case IsReserved:
+		return Position{Place: r.Lease}
+	case IsReady:
+		return Position{uint64(r.key[0])<<rankShift | r.place(), r.ID.Seq}
 	}
-	id, known := c.reader.Queues().Number(queue)
-	if !known {
-		return nil, next, ErrUnknownQueue
+	return Position{r.place(), r.ID.Seq}
+}
+
+func (p Position) key(state JobState) []byte {
+	if state == IsReady {
+		return recordKey(state, byte(p.Place>>rankShift), p.Place&(1<<rankShift-1), p.Seq)
 	}
-	if state == IsReserved {
-		err = c.reader.Inspect(func(s *State, _ *storage.Tx) error {
-			jobs, next = s.listReserved(queue, after, limit)
-			return nil
-		})
-		return jobs, next, err
-	}
-	bucket := readyName
-	if state == IsDelayed {
-		bucket = delayedName
-	}
-	err = c.reader.View(func(tx *storage.Tx) error {
-		jobs, next, err = list(tx, id, bucket, after, limit)
-		return err
+	return recordKey(state, 0, p.Place, p.Seq)
+}
+
+// maxListed bounds the bytes of one page.
+const maxListed = 8 << 20
+
+// List lists selected jobs of a queue from behind after: limit at most, fewer when they pass 8 MiB.
+// next is zero when there are no more. Jobs that come or go between two pages shift nothing. It waits
+// for this node's own writes, and fails with ErrUnknownQueue, or when the node does not catch up.
+func (c *Client) List(
+	ctx context.Context, queue string, which Selection, after Position, limit int,
+) (jobs []*Job, next Position, err error) {
+	size, last := 0, Position{}
+	err = c.each(ctx, queue, which, after, func(r record) bool {
+		if len(jobs) == limit || size >= maxListed {
+			next = last
+			return false
+		}
+		jobs, last = append(jobs, r.detached()), r.position()
+		size += r.bytes()
+		return true
 	})
 	return jobs, next, err
 }
 
-// list is List from a view, of the queue with that number.
-func list(tx *storage.Tx, id uint32, bucket []byte, after Position, limit int) (jobs []*Job, next Position, err error) {
-	b, err := jobBucket(tx, id, bucket)
-	if err != nil {
-		return nil, next, err
-	}
-	var from []byte
-	if after != (Position{}) {
-		if after.Seq++; after.Seq == 0 { // the greatest number: behind it is the next place
-			after.Place++
-		}
-		from = waitingKey(bucket, after.Place, after.Seq)
-	}
-	c := b.Cursor()
-	size := 0
-	k, v, err := c.Seek(from)
-	for ; k != nil && err == nil && len(jobs) < limit && size < maxListed; k, v, err = c.Next() {
-		j, _, err := decodeJob(v)
-		if err != nil {
-			return nil, next, err
-		}
-		if next.Place, next.Seq, err = placeIn(bucket, k); err != nil {
-			return nil, next, err
-		}
-		if &bucket[0] == &delayedName[0] {
-			j.DueAt = int64(min(next.Place, math.MaxInt64))
-		}
-		jobs = append(jobs, j)
-		size += len(j.Payload)
-	}
-	if k == nil {
-		next = Position{}
-	}
-	return jobs, next, err
+// Failed is the first page of List of all failed jobs.
+func (c *Client) Failed(ctx context.Context, queue string, limit int) ([]*Job, error) {
+	jobs, _, err := c.List(ctx, queue, Selection{State: IsFailed}, Position{}, limit)
+	return jobs, err
 }
 
-// listReserved is List of the reserved jobs, by their leases.
-func (s *State) listReserved(queue string, after Position, limit int) (jobs []*Job, next Position) {
-	for _, j := range s.reserved {
-		if j.queue.name == queue && j.Lease > after.Place {
-			jobs = append(jobs, j)
-		}
+// Count returns how many jobs are selected. Errors as with List.
+func (c *Client) Count(ctx context.Context, queue string, which Selection) (n uint64, err error) {
+	err = c.each(ctx, queue, which, Position{}, func(record) bool { n++; return true })
+	return n, err
+}
+
+// Job returns one job, in whichever state. It fails with ErrNoJob, or as List does.
+func (c *Client) Job(ctx context.Context, queue, id string) (j *Job, err error) {
+	if err := c.ownWrites(ctx); err != nil {
+		return nil, err
 	}
+	wanted, _ := command.ParseJobID(id) // what is no id is no job's
+
+	err = c.reader.Inspect(func(s *State, tx *storage.Tx) error {
+		q := s.roll.byName[queue]
+		if q == nil {
+			return ErrUnknownQueue
+		}
+		r, err := s.lookUp(tx, q, wanted)
+		if r.Job == nil {
+			return cmp.Or(err, ErrNoJob)
+		}
+		j = r.detached()
+		return nil
+	})
+	return j, err
+}
+
+// detached returns a copy that outlives the transaction and the state's lock.
+func (j *Job) detached() *Job {
+	own := *j
+	if j.State != IsReserved { // which has a payload of its own, and never changes it
+		own.Payload = bytes.Clone(j.Payload)
+	}
+	return &own
+}
+
+// each calls f with the selected jobs from behind after, as they are at one moment, while f wants
+// more. It holds up no push.
+func (c *Client) each(ctx context.Context, queue string, which Selection, after Position, f func(record) bool) error {
+	if err := c.ownWrites(ctx); err != nil {
+		return err
+	}
+	id, known := c.reader.Queues().Number(queue)
+	if !known {
+		return ErrUnknownQueue
+	}
+
+	var late error
+	now := which.Now.UnixMilli()
+	visit := func(r record) bool {
+		late = ctx.Err()
+		return late == nil && (!which.means(r.Job, now) || f(r))
+	}
+
+	var err error
+	if which.State == IsReserved {
+		err = c.eachReserved(id, after, visit)
+	} else {
+		err = c.reader.View(func(tx *storage.Tx) error { return eachRecord(tx, id, which, after, visit) })
+	}
+	return cmp.Or(err, late)
+}
+
+func (c *Client) eachReserved(queue uint32, after Position, f func(record) bool) error {
+	var jobs []*Job
+	err := c.reader.Inspect(func(s *State, _ *storage.Tx) error {
+		for _, j := range s.reserved {
+			if j.queue.id == queue && j.Lease > after.Place {
+				jobs = append(jobs, j.detached())
+			}
+		}
+		return nil
+	})
+
 	slices.SortFunc(jobs, func(a, b *Job) int { return cmp.Compare(a.Lease, b.Lease) })
-	size := 0
-	for i, j := range jobs {
-		if i == limit || size >= maxListed {
-			return jobs[:i], Position{Place: jobs[i-1].Lease}
+	for _, j := range jobs {
+		if !f(record{Job: j}) {
+			break
 		}
-		own := *j // the caller's; its payload is never changed
-		jobs[i] = &own
-		size += len(j.Payload)
 	}
-	return jobs, Position{}
+	return err
+}
+
+// eachRecord walks the jobs of a state in a view, or with a tag its part of the index.
+func eachRecord(tx *storage.Tx, queue uint32, which Selection, after Position, f func(record) bool) error {
+	jobs, err := bucketsOf[which.State].jobs.open(tx, queue)
+	if err != nil {
+		return err
+	}
+	walked, prefix := jobs, []byte(nil)
+	if which.Tag != "" {
+		prefix = tagPrefix(which.Tag, which.State)
+		if walked, err = tagIndex.open(tx, queue); err != nil {
+			return err
+		}
+	}
+
+	c := walked.Cursor()
+	begin, step := seekAbove, c.Next
+	if which.State.ended() { // the newest first
+		begin, step = seekBelow, c.Prev
+		after = cmp.Or(after, Position{Place: math.MaxUint64})
+	}
+
+	k, v, err := begin(c, slices.Concat(prefix, after.key(which.State)))
+	for ; err == nil && k != nil && bytes.HasPrefix(k, prefix); k, v, err = step() {
+		key := k[len(prefix):]
+		if which.Tag != "" {
+			if v, err = jobs.Get(key); v == nil {
+				return cmp.Or(err, fmt.Errorf("%w: a tag of a job that is not there", ErrInconsistent))
+			}
+		}
+		if r, err := readRecord(which.State, key, v); err != nil || !f(r) {
+			return err
+		}
+	}
+	return err
+}
+
+func seekAbove(c *storage.Cursor, key []byte) (k, v []byte, err error) { return c.Seek(append(key, 0)) }
+
+func seekBelow(c *storage.Cursor, key []byte) (k, v []byte, err error) {
+	switch k, _, err := c.Seek(key); {
+	case err != nil:
+		return nil, nil, err
+	case k == nil:
+		return c.Last()
+	}
+	return c.Prev()
 }

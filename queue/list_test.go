@@ -16,7 +16,7 @@ type lister struct {
 
 func (l lister) list(state queue.JobState, after queue.Position, limit int, want string) (jobs []*queue.Job, next queue.Position) {
 	l.t.Helper()
-	jobs, next, err := l.c.List(l.t.Context(), "q", state, after, limit)
+	jobs, next, err := l.c.List(l.t.Context(), "q", queue.Selection{State: state}, after, limit)
 	got := ""
 	for _, j := range jobs {
 		got += string(j.Payload[:1])
@@ -32,7 +32,7 @@ func (l lister) all(state queue.JobState, limit int, want string) {
 	l.t.Helper()
 	got := ""
 	for after := (queue.Position{}); len(got) <= len(want); {
-		jobs, next, err := l.c.List(l.t.Context(), "q", state, after, limit)
+		jobs, next, err := l.c.List(l.t.Context(), "q", queue.Selection{State: state}, after, limit)
 		if err != nil || len(jobs) > limit {
 			l.t.Fatal(len(jobs), err)
 		}
@@ -99,6 +99,6 @@ func TestList(t *testing.T) {
 	}
 	_, next = l.list(queue.IsReady, begin, 9, "efabgh") // the next would be over 8 MiB
 	l.list(queue.IsReady, next, 9, "i")
-	_, _, err := c.List(t.Context(), "nowhere", queue.IsReady, begin, 1)
+	_, _, err := c.List(t.Context(), "nowhere", queue.Selection{}, begin, 1)
 	want(t, "a look into an unknown queue", err, queue.ErrUnknownQueue)
 }

@@ -1,8 +1,10 @@
 package queue_test
 
 import (
+	"context"
 	"os"
 	"path/filepath"
+	"strconv"
 	"testing"
 
 	"pogod/internal/command"
@@ -68,8 +70,10 @@ func (m *machine) tx() *storage.Tx {
 
 func (m *machine) env() *queue.Env {
 	m.t.Helper()
-	return &queue.Env{Tx: m.tx(), Now: m.now, Counter: &m.counter, Live: m.isLive, Room: m.room}
+	return &queue.Env{Tx: m.tx(), Now: m.now, Counter: &m.counter, Live: m.isLive, Node: nodeOf, Room: m.room}
 }
+
+func nodeOf(session uint64) string { return strconv.FormatUint(session, 10) }
 
 func (m *machine) isLive(session uint64) bool { return m.live[session] }
 
@@ -187,17 +191,17 @@ func (m *machine) stats(name string) queue.Stats {
 	return st
 }
 
-// failed lists the failed jobs that are committed.
-func (m *machine) failed(name string, limit int) (jobs []*queue.Job) {
+// client reads what the machine holds. Its lists commit.
+func (m *machine) client() *queue.Client {
+	n := &fakeNode{machine: m}
+	return queue.NewClient(n, n)
+}
+
+// failed lists the failed jobs.
+func (m *machine) failed(name string, limit int) []*queue.Job {
 	m.t.Helper()
-	id, ok := m.state.Table().Number(name)
-	if !ok {
-		m.t.Fatalf("queue %q is not known", name)
-	}
-	m.ok(m.store.View(func(tx *storage.Tx) (err error) {
-		jobs, err = queue.Failed(tx, id, limit)
-		return err
-	}))
+	jobs, err := m.client().Failed(context.Background(), name, limit)
+	m.ok(err)
 	return jobs
 }
 

@@ -65,15 +65,18 @@ func changeSchedules(now, before, after map[string]string) map[string]string {
 
 func (d Definition) change(before, after Definition) Definition {
 	next := Definition{
-		MaxMessages:       changed(d.MaxMessages, before.MaxMessages, after.MaxMessages),
-		MaxBytes:          changed(d.MaxBytes, before.MaxBytes, after.MaxBytes),
-		MaxPayloadBytes:   changed(d.MaxPayloadBytes, before.MaxPayloadBytes, after.MaxPayloadBytes),
-		MaxAttempts:       changed(d.MaxAttempts, before.MaxAttempts, after.MaxAttempts),
-		VisibilityTimeout: changed(d.VisibilityTimeout, before.VisibilityTimeout, after.VisibilityTimeout),
-		Backoff:           d.Backoff,
-		MaxCrashes:        changed(d.MaxCrashes, before.MaxCrashes, after.MaxCrashes),
-		MaxFailed:         changed(d.MaxFailed, before.MaxFailed, after.MaxFailed),
-		RetainFailed:      changed(d.RetainFailed, before.RetainFailed, after.RetainFailed),
+		MaxMessages:        changed(d.MaxMessages, before.MaxMessages, after.MaxMessages),
+		MaxBytes:           changed(d.MaxBytes, before.MaxBytes, after.MaxBytes),
+		MaxPayloadBytes:    changed(d.MaxPayloadBytes, before.MaxPayloadBytes, after.MaxPayloadBytes),
+		MaxAttempts:        changed(d.MaxAttempts, before.MaxAttempts, after.MaxAttempts),
+		VisibilityTimeout:  changed(d.VisibilityTimeout, before.VisibilityTimeout, after.VisibilityTimeout),
+		Backoff:            d.Backoff,
+		MaxCrashes:         changed(d.MaxCrashes, before.MaxCrashes, after.MaxCrashes),
+		MaxFailed:          changed(d.MaxFailed, before.MaxFailed, after.MaxFailed),
+		RetainFailed:       changed(d.RetainFailed, before.RetainFailed, after.RetainFailed),
+		MaxCompleted:       changed(d.MaxCompleted, before.MaxCompleted, after.MaxCompleted),
+		MaxIdempotencyKeys: changed(d.MaxIdempotencyKeys, before.MaxIdempotencyKeys, after.MaxIdempotencyKeys),
+		FailedTo:           changed(d.FailedTo, before.FailedTo, after.FailedTo),
 	}
 	if !slices.Equal(before.Backoff, after.Backoff) {
 		next.Backoff = after.Backoff

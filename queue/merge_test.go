@@ -13,7 +13,7 @@ func TestChangeOfDefinitions(t *testing.T) {
 	t.Parallel()
 	base := Definition{
 		MaxMessages: 9, MaxBytes: 9000, MaxPayloadBytes: 1000, MaxAttempts: 3, VisibilityTimeout: time.Minute, Backoff: []time.Duration{time.Second},
-		MaxCrashes: 2, MaxFailed: 50, RetainFailed: time.Hour,
+		MaxCrashes: 2, MaxFailed: 50, RetainFailed: time.Hour, MaxCompleted: 5, MaxIdempotencyKeys: 6, FailedTo: "dead",
 	}
 	with := func(f func(d *Definition)) Definition {
 		d := base
@@ -65,6 +65,8 @@ func TestChangeOfEachValue(t *testing.T) {
 			f.SetUint(7)
 		case reflect.Int64:
 			f.SetInt(7)
+		case reflect.String:
+			f.SetString("7")
 		default:
 			f.Set(reflect.ValueOf([]time.Duration{7}))
 		}

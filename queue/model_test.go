@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
+	"time"
 
 	"pogod/internal/command"
 )
@@ -14,7 +16,8 @@ import (
 type modelLimits struct {
 	messages, bytes, payload, attempts uint64
 	crashes                            uint64
-	failed                             uint64  // that are kept
+	failed, completed, keys            uint64 // that are kept
+	failedTo                           string
 	retain                             int64   // milliseconds
 	timeout                            int64   // milliseconds
 	backoff                            []int64 // milliseconds
@@ -33,6 +36,7 @@ const (
 	isDelayed
 	isReserved
 	isFailed
+	isCompleted
 )
 
 type modelJob struct {
@@ -48,15 +52,20 @@ type modelJob struct {
 	lease, session          uint64
 	pool                    string
 	reservedAt, deadline    int64
-	failedAt                int64
+	endedAt                 int64
+	options                 command.Options
+	history                 []modelAttempt
+	failedTo                string // where its notice goes
+	stopping, notice        bool
+	hasKey                  bool // its unique key
 }
 
 func (j *modelJob) spent() uint64 { return j.attempts - j.interruptions }
 
 // modelCounters is in the order of the contract: enqueued, reserved_total, acked,
 // released, failed_total, dropped_full, dropped_payload_too_large, dropped_shutdown,
-// backend_errors, deleted, purged, retried, trimmed.
-type modelCounters [13]uint64
+// backend_errors, deleted, purged, retried, trimmed, expired, duplicates.
+type modelCounters [15]uint64
 
 const (
 	enqueued = iota
@@ -72,6 +81,8 @@ const (
 	purged
 	retried
 	trimmed
+	expired
+	duplicates
 )
 
 type modelQueue struct {
@@ -80,6 +91,7 @@ type modelQueue struct {
 	declared, auto bool
 	paused         bool
 	counters       modelCounters
+	pushes         []modelPush // that had an idempotency key
 
 	look int64  // when somebody looks whether it is needed
 	idle bool   // it was empty at the last look
@@ -87,15 +99,17 @@ type modelQueue struct {
 }
 
 type model struct {
-	room   int // bytes of jobs that an entry may move
-	now    int64
-	last   uint64 // the greatest id or lease that was seen
-	turn   int
-	defs   modelDefinitions
-	queues []*modelQueue // in the order they were made
-	jobs   []*modelJob
-	live   map[uint64]bool
-	marks  map[uint64]int // what turn it was when the machine said that step
+	room     int // bytes of jobs that an entry may move
+	now      int64
+	last     uint64 // the greatest id or lease that was seen
+	turn     int
+	defs     modelDefinitions
+	queues   []*modelQueue // in the order they were made
+	jobs     []*modelJob
+	live     map[uint64]bool
+	marks    map[uint64]int // what turn it was when the machine said that step
+	notices  []*modelJob    // that the command has failed, and that another queue hears of
+	cutShort bool           // the last Tick moved all that it may, and did not come to every queue
 }
 
 // observed is what only the machine can choose: ids and leases. The model demands
@@ -104,6 +118,7 @@ type observed struct {
 	job    command.JobID
 	leases []uint64
 	first  uint64 // number of the first job that RetryAll makes, whose ids it does not tell
+	last   uint64 // the counter after the command: notices have the last numbers
 	next   uint64 // where to go on
 	to     uint64 // and how far
 }
@@ -114,12 +129,14 @@ type ration struct{ jobs, room, moved int }
 
 func (m *model) ration() *ration { return &ration{1000, m.room, 0} }
 
+func (r *ration) spent() bool { return r.moved == r.jobs || r.moved > 0 && r.room <= 0 }
+
 func (r *ration) take(j *modelJob) bool {
-	if r.moved == r.jobs || r.moved > 0 && r.room <= 0 {
+	if r.spent() {
 		return false
 	}
 	r.moved++
-	r.room -= len(j.payload) + len(j.output) + len(j.reason)
+	r.room -= j.weight()
 	return true
 }
 
@@ -154,17 +171,18 @@ func (m *model) in(q *modelQueue, place modelPlace) (jobs []*modelJob) {
 			return cmp.Or(cmp.Compare(a.due, b.due), cmp.Compare(a.id.Seq, b.id.Seq))
 		case isReserved:
 			return cmp.Compare(a.lease, b.lease)
-		case isFailed:
+		case isFailed, isCompleted:
 			return cmp.Compare(b.turn, a.turn) // newest first
 		}
-		return cmp.Compare(a.turn, b.turn)
+		return cmp.Or(cmp.Compare(b.priority(), a.priority()), cmp.Compare(a.turn, b.turn))
 	})
 	return jobs
 }
 
 func (m *model) apply(c *command.Command, o observed) command.Result {
+	defer m.pushNotices(o)
 	switch c.Op {
-	case command.Push:
+	case command.Push, command.PushMany:
 		return m.push(c, o)
 	case command.Reserve:
 		return m.reserve(c, o)
@@ -196,6 +214,8 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 		return m.clear(q, c, o)
 	case command.Delete:
 		return m.deleteJob(q, c)
+	case command.DeleteMany:
+		return m.deleteMany(q, c)
 	case command.RetryAll:
 		return m.retryAll(q, c, o)
 	case command.RemoveQueue:
@@ -209,7 +229,7 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 		return command.Result{Code: command.Accepted}
 	}
 	for _, j := range m.in(q, isReserved) {
-		if j.id == c.Job && j.lease == c.Lease && m.live[j.session] {
+		if j.id == c.Job && j.lease == c.Lease && m.live[j.session] && (c.Op != command.Touch || !j.stopping) {
 			m.settle(j, c)
 			return command.Result{Code: command.Accepted}
 		}
@@ -219,7 +239,7 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 
 func (m *model) load(q *modelQueue) (jobs, bytes uint64) {
 	for _, j := range m.jobs {
-		if j.queue == q && j.place != isFailed {
+		if j.queue == q && j.place < isFailed {
 			jobs++
 			bytes += uint64(len(j.payload))
 		}
@@ -227,44 +247,16 @@ func (m *model) load(q *modelQueue) (jobs, bytes uint64) {
 	return jobs, bytes
 }
 
-func (m *model) isFull(q *modelQueue, payload string) bool {
+func (m *model) isFull(q *modelQueue, payloads ...string) bool {
 	jobs, bytes := m.load(q)
-	return q.limits.messages > 0 && jobs+1 > q.limits.messages ||
-		q.limits.bytes > 0 && bytes+uint64(len(payload)) > q.limits.bytes
+	return q.limits.messages > 0 && jobs+uint64(len(payloads)) > q.limits.messages ||
+		q.limits.bytes > 0 && bytes+uint64(len(strings.Join(payloads, ""))) > q.limits.bytes
 }
 
 // takesPushes: a queue that is declared does; with auto_create each valid name does.
 func (m *model) takesPushes(name string, valid bool) bool {
 	q := m.queue(name)
 	return q != nil && q.declared || m.defs.auto && valid
-}
-
-func (m *model) push(c *command.Command, o observed) command.Result {
-	if !m.takesPushes(c.Queue, modelValidName(c.Queue)) {
-		return command.Result{Code: command.UnknownQueue}
-	}
-	q := m.queue(c.Queue)
-	if q == nil {
-		q = m.add(c.Queue)
-	}
-	if !q.declared {
-		q.declared, q.auto, q.limits = true, true, m.defs.defaults
-		q.look, q.idle = m.now+modelDay, false
-	}
-	if q.limits.payload > 0 && uint64(len(c.Payload)) > q.limits.payload {
-		q.counters[droppedTooLarge]++
-		return command.Result{Code: command.TooLarge}
-	}
-	if m.isFull(q, string(c.Payload)) {
-		q.counters[droppedFull]++
-		return command.Result{Code: command.Full}
-	}
-	j := m.enter(q, string(c.Payload), o)
-	j.first = j.id
-	if c.Delay > 0 {
-		j.place, j.due = isDelayed, m.now+int64(c.Delay)
-	}
-	return command.Result{Code: command.Accepted, Job: j.id}
 }
 
 // modelValidName knows the few names that the tests use.
@@ -301,20 +293,25 @@ func (m *model) reserve(c *command.Command, o observed) command.Result {
 		return command.Result{Code: command.Accepted}
 	}
 	r := m.ration()
-	r.jobs = int(min(c.Count, 1000))
-	for i, j := range m.in(q, isReady) {
-		if !r.take(j) {
+	n := 0
+	for _, j := range m.in(q, isReady) {
+		if uint64(n) == c.Count || !r.take(j) {
 			break
 		}
-		if i < len(o.leases) {
-			j.lease = m.number(o.leases[i])
+		if j.expiry() <= m.now {
+			m.expire(j)
+			continue
 		}
+		if n < len(o.leases) {
+			j.lease = m.number(o.leases[n])
+		}
+		n++
 		j.place, j.session, j.pool = isReserved, c.Session, c.Pool
-		j.reservedAt, j.deadline = m.now, m.now+q.limits.timeout+5000
+		j.reservedAt, j.deadline = m.now, m.now+j.limits().timeout+5000
 		j.attempts++
 		q.counters[reservedTotal]++
 	}
-	return command.Result{Code: command.Accepted, Count: uint64(r.moved)}
+	return command.Result{Code: command.Accepted, Count: uint64(n)}
 }
 
 func (m *model) drop(j *modelJob) {
@@ -323,12 +320,18 @@ func (m *model) drop(j *modelJob) {
 
 func (m *model) settle(j *modelJob, c *command.Command) {
 	switch c.Op {
+	case command.Touch:
+		j.deadline = max(j.deadline, m.now+cmp.Or(int64(c.Delay), j.limits().timeout)+5000)
 	case command.Ack:
-		m.drop(j)
+		j.output = c.Output
+		m.complete(j, "acked")
 		j.queue.counters[acked]++
 	case command.Fail:
 		j.output = c.Output
-		m.fail(j, c.Reason)
+		if !m.stops(j) {
+			m.note(j, "failed", c.Reason)
+			m.fail(j, c.Reason)
+		}
 	default:
 		if c.Cause != command.Unstarted {
 			j.output = c.Output
@@ -339,12 +342,19 @@ func (m *model) settle(j *modelJob, c *command.Command) {
 
 func (m *model) fail(j *modelJob, reason string) {
 	m.turn++
-	j.place, j.turn, j.reason, j.failedAt = isFailed, m.turn, reason, m.now
+	j.place, j.turn, j.reason, j.endedAt = isFailed, m.turn, reason, m.now
 	j.queue.counters[failedTotal]++
+	if to := j.queue.limits.failedTo; to != "" && to != j.queue.name && !j.notice {
+		j.failedTo = to
+		m.notices = append(m.notices, j)
+	}
 }
 
 func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason string) {
-	q := j.queue
+	if m.stops(j) {
+		return
+	}
+	q, limits := j.queue, j.limits()
 	if reason != "" {
 		j.reason = reason
 	}
@@ -354,6 +364,7 @@ func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason st
 		return
 	}
 	q.counters[released]++
+	m.note(j, modelOutcomes[cause], reason)
 	if cause == command.Interrupted {
 		j.interruptions++
 		j.place = isReady
@@ -362,11 +373,11 @@ func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason st
 	if cause == command.Crashed { // no attempt is spent
 		j.interruptions++
 		j.crashes++
-		if q.limits.crashes > 0 && j.crashes >= q.limits.crashes {
+		if limits.crashes > 0 && j.crashes >= limits.crashes {
 			m.fail(j, cmp.Or(reason, "PHP ended"))
 			return
 		}
-	} else if q.limits.attempts > 0 && j.spent() >= q.limits.attempts {
+	} else if limits.attempts > 0 && j.spent() >= limits.attempts {
 		if cause == command.Asked || reason == "" {
 			reason = "max attempts exceeded"
 		}
@@ -375,8 +386,8 @@ func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason st
 	}
 	if cause != command.Asked {
 		delay = 0
-		if n := uint64(len(q.limits.backoff)); n > 0 {
-			delay = q.limits.backoff[min(j.spent()+j.crashes, n)-1]
+		if n := uint64(len(limits.backoff)); n > 0 {
+			delay = limits.backoff[min(j.spent()+j.crashes, n)-1]
 		}
 	}
 	if delay > 0 {
@@ -427,6 +438,7 @@ func (m *model) tick() command.Result {
 	}
 	answer := command.Result{Code: command.Accepted}
 	for _, q := range slices.Clone(m.queues) {
+		m.expireAll(q, r)
 		for _, j := range m.in(q, isDelayed) {
 			if j.due <= m.now && r.take(j) {
 				m.ready(j)
@@ -440,11 +452,13 @@ func (m *model) tick() command.Result {
 			q.counters[trimmed]++
 			answer.Next++
 		}
+		m.trimCompleted(q, r)
+		m.forgetPushes(q, r)
 		if q.auto && q.look <= m.now && r.take(&modelJob{}) && m.looks(q) {
 			answer.To++
 		}
 	}
-	answer.Count = uint64(r.moved)
+	answer.Count, m.cutShort = uint64(r.moved), r.spent()
 	return answer
 }
 
@@ -453,13 +467,13 @@ const modelDay = 24 * 60 * 60 * 1000
 // keeps reports whether a failed job, of which all older ones are gone, stays.
 func (m *model) keeps(j *modelJob) bool {
 	l := j.queue.limits
-	return (l.failed == 0 || uint64(len(m.in(j.queue, isFailed))) <= l.failed) && (l.retain == 0 || j.failedAt+l.retain > m.now)
+	return (l.failed == 0 || uint64(len(m.in(j.queue, isFailed))) <= l.failed) && (l.retain == 0 || j.endedAt+l.retain > m.now)
 }
 
 // looks removes a queue that was empty for a day, and reports whether it did.
 func (m *model) looks(q *modelQueue) bool {
 	jobs := len(m.in(q, isReady)) + len(m.in(q, isDelayed)) + len(m.in(q, isReserved)) + len(m.in(q, isFailed))
-	if jobs == 0 && !q.paused && q.idle && q.seen == q.counters[enqueued] {
+	if jobs == 0 && !q.paused && q.idle && len(q.pushes) == 0 && q.seen == q.counters[enqueued] {
 		m.remove(q)
 		return true
 	}
@@ -469,13 +483,11 @@ func (m *model) looks(q *modelQueue) bool {
 
 func (m *model) remove(q *modelQueue) {
 	m.queues = slices.DeleteFunc(m.queues, func(o *modelQueue) bool { return o == q })
+	m.jobs = slices.DeleteFunc(m.jobs, func(j *modelJob) bool { return j.queue == q })
 }
 
-// modelTimeoutReason knows the few time-outs that the tests use.
 func modelTimeoutReason(ms int64) string {
-	return map[int64]string{
-		100: "timed out after 100ms", 1000: "timed out after 1s", 90_000: "timed out after 1m30s",
-	}[ms]
+	return "timed out after " + (time.Duration(ms) * time.Millisecond).String()
 }
 
 // jobsDue is when something happens to a job by itself, but to a failed one.
@@ -486,8 +498,10 @@ func (m *model) jobsDue() int64 {
 	due := int64(math.MaxInt64)
 	for _, j := range m.jobs {
 		switch j.place {
+		case isReady:
+			due = min(due, j.expiry())
 		case isDelayed:
-			due = min(due, j.due)
+			due = min(due, j.due, j.expiry())
 		case isReserved:
 			due = min(due, j.deadline)
 		}
@@ -505,8 +519,14 @@ func (m *model) nextDue() int64 {
 				return m.now
 			}
 			if q.limits.retain > 0 {
-				due = min(due, oldest.failedAt+q.limits.retain)
+				due = min(due, oldest.endedAt+q.limits.retain)
 			}
+		}
+		if uint64(len(m.in(q, isCompleted))) > q.limits.completed {
+			return m.now
+		}
+		for _, p := range q.pushes {
+			due = min(due, p.end)
 		}
 		if q.auto {
 			due = min(due, q.look)
@@ -529,6 +549,9 @@ func (m *model) retry(q *modelQueue, c *command.Command, o observed) command.Res
 	if old == nil {
 		return command.Result{Code: command.Failure}
 	}
+	if other := m.holder(q, old.options.UniqueKey); other != nil {
+		return command.Result{Code: command.Failure, Duplicate: true, Job: other.id}
+	}
 	if m.isFull(q, old.payload) {
 		return command.Result{Code: command.Full}
 	}
@@ -539,7 +562,8 @@ func (m *model) fresh(old *modelJob, o observed) *modelJob {
 	m.drop(old)
 	old.queue.counters[retried]++
 	j := m.enter(old.queue, old.payload, o)
-	j.first = old.first
+	j.first, j.notice = old.first, old.notice
+	m.give(j, old.options)
 	return j
 }
 

@@ -40,20 +40,42 @@ func (m *model) clear(q *modelQueue, c *command.Command, o observed) command.Res
 
 func (m *model) deleteJob(q *modelQueue, c *command.Command) command.Result {
 	for _, j := range m.jobs {
-		switch {
-		case j.queue != q || j.id != c.Job:
-			continue
-		case j.place == isReserved:
-			return command.Result{Code: command.Failure}
-		case j.place == isFailed:
-			q.counters[purged]++
-		default:
-			q.counters[deleted]++
+		if j.queue == q && j.id == c.Job && j.place != isCompleted {
+			m.discard(j)
+			return command.Result{Code: command.Accepted, Count: 1, Running: j.place == isReserved}
 		}
-		m.drop(j)
-		return command.Result{Code: command.Accepted, Count: 1}
 	}
 	return command.Result{Code: command.Accepted}
+}
+
+func (m *model) discard(j *modelJob) {
+	switch j.place {
+	case isReserved:
+		j.stopping = true
+		return
+	case isFailed:
+		j.queue.counters[purged]++
+	case isReady, isDelayed:
+		j.queue.counters[deleted]++
+	}
+	m.drop(j)
+}
+
+func (m *model) deleteMany(q *modelQueue, c *command.Command) command.Result {
+	r, a := command.Result{Code: command.Accepted}, m.ration()
+	for _, id := range itemsOf(c) {
+		if a.spent() {
+			break
+		}
+		r.Next++
+		for _, j := range slices.Clone(m.jobs) {
+			if j.queue == q && j.id.String() == id && c.States&(1<<j.place) != 0 && a.take(j) {
+				m.discard(j)
+				r.Count++
+			}
+		}
+	}
+	return r
 }
 
 func (m *model) retryAll(q *modelQueue, c *command.Command, o observed) command.Result {
@@ -75,18 +97,22 @@ func (m *model) retryAll(q *modelQueue, c *command.Command, o observed) command.
 			break
 		}
 		r.Next, last = o.next, j.turn
-		if strings.Contains(j.reason, c.Reason) && j.failedAt+int64(c.Delay) <= m.now {
+		if strings.Contains(j.reason, c.Reason) && strings.Contains(j.payload, c.Text) && j.tagged(c.Tag) &&
+			(c.Delay == 0 || j.endedAt+int64(c.Delay) <= m.now) {
 			found = append(found, j)
 		}
 	}
 	if a.moved > 0 {
 		m.marks[r.Next] = last
 	}
-	for i, j := range found {
+	for _, j := range found {
+		if m.holder(q, j.options.UniqueKey) != nil {
+			continue
+		}
 		if m.isFull(q, j.payload) {
 			return command.Result{Code: command.Full, Count: r.Count}
 		}
-		m.fresh(j, observed{job: command.JobID{Seq: o.first + uint64(i)}})
+		m.fresh(j, observed{job: command.JobID{Seq: o.first + r.Count}})
 		r.Count++
 	}
 	return r

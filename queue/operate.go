@@ -3,19 +3,17 @@ package queue
 import (
 	"context"
 	"errors"
-	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/tagged"
 )
 
 var (
-	// ErrReserved is returned for a job that cannot be deleted because its attempt runs.
-	ErrReserved = errors.New("the job is reserved: a worker has it; delete it when it is back in line or has failed, or let it end")
 	// ErrDeclared is returned for a queue to remove that the configuration declares.
 	ErrDeclared = errors.New("the queue is declared: take it out of the configuration of all nodes, and reload them")
 	// ErrNotEmpty is returned for a queue to remove that has jobs.
 	ErrNotEmpty = errors.New("the queue has jobs: clear deletes those that wait, purge those that have failed")
-	// ErrNoJob is returned for a job to delete that is not there.
+	// ErrNoJob is returned for a job that is not there.
 	ErrNoJob = errors.New("there is no job with this id: it is done or deleted, it was retried with another id, or it never was")
 )
 
@@ -77,17 +75,12 @@ func (c *Client) Clear(ctx context.Context, queue string) (n uint64, err error) 
 	}
 }
 
-// Filter says which failed jobs are meant; zero: all.
-type Filter struct {
-	Reason string        // is a part of the job's reason, as it is written
-	Age    time.Duration // at least so long ago it failed, to the millisecond
-}
-
 // RetryAll makes fresh jobs of failed ones, the oldest first, and returns how many, with
 // an error too. Those that fail again meanwhile are not retried again. It looks at
 // command.MaxRecords at a time. Errors: ErrUnknownQueue, ErrFull, those of Proposer.
 func (c *Client) RetryAll(ctx context.Context, queue string, f Filter) (n uint64, err error) {
-	cmd := command.Command{Op: command.RetryAll, Queue: queue, Reason: f.Reason, Delay: uint64(f.Age.Milliseconds())}
+	cmd := command.Command{Op: command.RetryAll, Queue: queue, Tag: f.Tag, Text: f.Text, Reason: f.Reason}
+	cmd.Delay = uint64(f.Age.Milliseconds())
 	for {
 		each := cmd // Propose may keep it when it fails
 		r, err := c.operate(ctx, &each)
@@ -105,18 +98,45 @@ func (c *Client) RetryAll(ctx context.Context, queue string, f Filter) (n uint64
 	}
 }
 
-// Delete deletes one job that waits or has failed. It fails with ErrUnknownQueue,
-// ErrReserved, ErrNoJob, or an error of Proposer.
-func (c *Client) Delete(ctx context.Context, queue, id string) error {
+// Delete deletes one job that waits or has failed. One that runs is asked to stop, and is not tried
+// again: running says so. It fails with ErrUnknownQueue, ErrNoJob, or an error of Proposer.
+func (c *Client) Delete(ctx context.Context, queue, id string) (running bool, err error) {
 	job, _ := command.ParseJobID(id) // what is no id is no job's
 	r, err := c.operate(ctx, &command.Command{Op: command.Delete, Queue: queue, Job: job})
-	switch {
-	case err != nil:
-		return err
-	case r.Code == command.Failure:
-		return ErrReserved
-	case r.Count == 0:
-		return ErrNoJob
+	if err == nil && r.Count == 0 {
+		err = ErrNoJob
 	}
-	return nil
+	return r.Running, err
+}
+
+// deletedAtOnce is how many jobs DeleteThose deletes with one command. They may be all over the data
+// file, and pushes wait meanwhile.
+const deletedAtOnce = 250
+
+// DeleteThose deletes the selected jobs as Delete does, and returns how many, with an error too.
+// The search is this node's work alone, and the log gets the ids. A job that has left the selected
+// states by then stays. Errors as with Pause.
+func (c *Client) DeleteThose(ctx context.Context, queue string, which ...Selection) (n uint64, err error) {
+	var ids []command.JobID
+	var states uint64
+	for _, w := range which {
+		states |= stateBits(w.State)
+		err := c.each(ctx, queue, w, Position{}, func(r record) bool { ids = append(ids, r.ID); return true })
+		if err != nil {
+			return 0, err
+		}
+	}
+
+	for len(ids) > 0 {
+		cmd := &command.Command{Op: command.DeleteMany, Queue: queue, States: states}
+		for _, id := range ids[:min(len(ids), deletedAtOnce)] {
+			cmd.Items = tagged.Item(cmd.Items, id.String())
+		}
+		r, err := c.operate(ctx, cmd)
+		if err != nil {
+			return n, err
+		}
+		n, ids = n+r.Count, ids[r.Next:]
+	}
+	return n, nil
 }

@@ -167,7 +167,7 @@ func TestPauseAndResume(t *testing.T) {
 func TestDelete(t *testing.T) {
 	t.Parallel()
 	c, n, session := fakeClient(t, queue.Definition{})
-	del := func(id command.JobID) error { return c.Delete(t.Context(), "q", id.String()) }
+	del := func(id command.JobID) error { return deleteJob(t, c, "q", id.String()) }
 	a, b := n.push("q", "a"), n.push("q", "b")
 	late := n.apply(&command.Command{Op: command.Push, Queue: "q", Delay: 50}).Job
 	want(t, "delete", del(a), nil)
@@ -178,7 +178,6 @@ func TestDelete(t *testing.T) {
 	}
 	want(t, "delete of one that comes due", del(late), nil)
 	d := n.machine.reserve("q", session, 1)[0]
-	want(t, "delete of a reserved one", del(b), queue.ErrReserved)
 	n.during = func() { // it is put back, behind the step where it stood
 		n.during = nil
 		n.apply(settle(command.Release, &d))
@@ -187,11 +186,14 @@ func TestDelete(t *testing.T) {
 	failing(t, c, n, session, 0, 1)
 	_, jobs, _ := page(t, c, 0, 1)
 	want(t, "delete of a failed one", del(jobs[0].ID), nil)
-	want(t, "delete of nonsense", c.Delete(t.Context(), "q", "nonsense"), queue.ErrNoJob)
-	want(t, "delete of nonsense nowhere", c.Delete(t.Context(), "nowhere", "nonsense"), queue.ErrUnknownQueue)
-	want(t, "delete in an unknown queue", c.Delete(t.Context(), "nowhere", a.String()), queue.ErrUnknownQueue)
+	want(t, "delete of nonsense", deleteJob(t, c, "q", "nonsense"), queue.ErrNoJob)
+	want(t, "delete of nonsense nowhere", deleteJob(t, c, "nowhere", "nonsense"), queue.ErrUnknownQueue)
+	want(t, "delete in an unknown queue", deleteJob(t, c, "nowhere", a.String()), queue.ErrUnknownQueue)
 	if st := n.stats("q"); st.Gauges != (queue.Gauges{}) || st.Counters.Deleted != 3 || st.Counters.Purged != 1 {
 		t.Errorf("%+v", st)
+	}
+	if running, err := c.Delete(t.Context(), "q", n.deliver(session).Job.String()); !running || err != nil {
+		t.Error("delete of a reserved one:", running, err)
 	}
 	n.check()
 }
@@ -218,4 +220,9 @@ func TestRemove(t *testing.T) {
 		t.Errorf("number %d, was %d: %+v", again, number, n.stats("q"))
 	}
 	n.check()
+}
+
+func deleteJob(t *testing.T, c *queue.Client, name, id string) error {
+	_, err := c.Delete(t.Context(), name, id)
+	return err
 }

@@ -2,7 +2,6 @@ package queue
 
 import (
 	"strings"
-	"unicode/utf8"
 )
 
 // MaxOutput is how much of what an attempt printed is kept with its job, in bytes: the
@@ -33,23 +32,11 @@ func (t *tail) text() string {
 		return ""
 	}
 	// Twice: what replaces a byte that is not UTF-8 is longer than it.
-	return cutFront(strings.ToValidUTF8(cutFront(string(t.b)), "\uFFFD"))
-}
-
-// cutFront returns the last MaxOutput bytes of s at most, from the beginning of a rune.
-func cutFront(s string) string {
-	if len(s) <= MaxOutput {
-		return s
-	}
-	from := len(s) - MaxOutput
-	for most := from + utf8.UTFMax - 1; from < most && !utf8.RuneStart(s[from]); {
-		from++
-	}
-	return s[from:]
+	return lastBytes(strings.ToValidUTF8(lastBytes(string(t.b), MaxOutput), "\uFFFD"), MaxOutput)
 }
 
 // Printed takes what the attempt with that lease has printed. It is kept with the job
-// when the attempt ends badly; what comes after its end is not.
+// when the attempt is settled or ends; what comes after that is not.
 func (c *Client) Printed(lease uint64, text string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

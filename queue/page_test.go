@@ -20,14 +20,14 @@ func failing(t *testing.T, c *queue.Client, n *fakeNode, session uint64, from, t
 // page takes a page and returns its payloads.
 func page(t *testing.T, c *queue.Client, before uint64, limit int) (payloads string, jobs []*queue.Job, next uint64) {
 	t.Helper()
-	jobs, next, err := c.FailedPage(t.Context(), "q", before, limit)
+	jobs, last, err := c.List(t.Context(), "q", queue.Selection{State: queue.IsFailed}, queue.Position{Place: before}, limit)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, j := range jobs {
 		payloads += string(j.Payload)
 	}
-	return payloads, jobs, next
+	return payloads, jobs, last.Place
 }
 
 // Pages go on where the last one ended, whatever fails or goes meanwhile.
@@ -71,6 +71,6 @@ func TestFailedPages(t *testing.T) {
 	if got, _, next := page(t, c, second, 2); got != "" || next != 0 || len(jobs) != 3 {
 		t.Errorf("of a purged queue: %q, %d", got, next)
 	}
-	_, _, err := c.FailedPage(t.Context(), "nowhere", 0, 1)
+	_, err := c.Failed(t.Context(), "nowhere", 1)
 	want(t, "a page of an unknown queue", err, queue.ErrUnknownQueue)
 }

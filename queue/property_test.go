@@ -47,7 +47,10 @@ func TestStateAgreesWithModel(t *testing.T) {
 			remove(path)
 		}()
 		p.openSession(rt)
-		p.define(modelDefinitions{queues: map[string]modelLimits{"a": {timeout: 1000}, "b": {timeout: 100, attempts: 2, crashes: 2, backoff: []int64{10, 200}}}})
+		p.define(modelDefinitions{queues: map[string]modelLimits{
+			"a": {timeout: 1000, completed: 2},
+			"b": {timeout: 100, attempts: 2, crashes: 2, backoff: []int64{10, 200}, failedTo: "a"},
+		}})
 		actions := map[string]func(*rapid.T){
 			"":         p.compare,
 			"push":     p.push,
@@ -79,6 +82,12 @@ func TestStateAgreesWithModel(t *testing.T) {
 			"delete":   p.delete,
 			"delete2":  p.delete,
 			"retryAll": p.retryAll,
+			"with":     p.pushWith,
+			"with2":    p.pushWith,
+			"with3":    p.pushWith,
+			"with4":    p.pushWith,
+			"many":     p.deleteMany,
+			"again":    p.again,
 		}
 		for range 3 { // rapid's 30 steps are few for a job that fails twice
 			rt.Repeat(actions)
@@ -98,7 +107,7 @@ func (p *pair) apply(c *command.Command) command.Result { return p.applySeen(c, 
 func (p *pair) applySeen(c *command.Command, o observed) command.Result {
 	before := p.m.counter
 	got := p.m.apply(c)
-	o.job, o.first, o.next, o.to = got.Job, before+1, got.Next, got.To
+	o.job, o.first, o.last, o.next, o.to = got.Job, before+1, p.m.counter, got.Next, got.To
 	if c.Op == command.Reserve {
 		fresh := p.m.newer(c.Session, before)
 		p.handed = append(p.handed, fresh...)
@@ -117,6 +126,10 @@ func (p *pair) applySeen(c *command.Command, o observed) command.Result {
 		p.Fatalf("%+v touched %d jobs", c, got.Count)
 	}
 	if c.Op == command.Tick && p.model.nextDue() > p.m.now && p.m.state.NextDue() <= p.m.now {
+		if p.model.cutShort { // the next one finds that out
+			p.apply(c)
+			return got
+		}
 		p.Fatalf("a Tick that had nothing more to do is wanted again: due %d, now %d", p.m.state.NextDue(), p.m.now)
 	}
 	return got
@@ -164,7 +177,12 @@ func (p *pair) settle(t *rapid.T) {
 		d := rapid.SampledFrom(p.handed).Draw(t, "handed")
 		c.Queue, c.Job, c.Lease = d.Queue, d.Job, d.Lease
 	}
-	c.Op = rapid.SampledFrom([]command.Op{command.Ack, command.Release, command.Release, command.Release, command.Fail}).Draw(t, "verb")
+	c.Op = rapid.SampledFrom([]command.Op{command.Ack, command.Release, command.Release, command.Release, command.Fail, command.Touch}).Draw(t, "verb")
+	if c.Op == command.Touch {
+		c.Delay = rapid.SampledFrom([]uint64{0, 30, 3000}).Draw(t, "more time")
+		p.apply(c)
+		return
+	}
 	if c.Op == command.Release {
 		c.Cause = rapid.SampledFrom([]command.Cause{
 			command.Asked, command.Asked, command.Unsettled, command.Broke, command.TimedOut,
@@ -175,8 +193,8 @@ func (p *pair) settle(t *rapid.T) {
 	}
 	if c.Op != command.Ack {
 		c.Reason = rapid.SampledFrom([]string{"", "boom", "it threw"}).Draw(t, "reason")
-		c.Output = rapid.SampledFrom([]string{"", "half way", "é\n"}).Draw(t, "output")
 	}
+	c.Output = rapid.SampledFrom([]string{"", "half way", "é\n"}).Draw(t, "output")
 	p.apply(c)
 }
 
@@ -280,6 +298,10 @@ func drawLimits(t *rapid.T) modelLimits {
 		retain:   rapid.SampledFrom([]int64{0, 0, 50, 5000}).Draw(t, "retain failed"),
 		timeout:  rapid.SampledFrom([]int64{100, 1000, 90_000}).Draw(t, "timeout"),
 		backoff:  rapid.SampledFrom([][]int64{nil, {0}, {10, 200}, {1, 0, 7}}).Draw(t, "backoff"),
+
+		completed: rapid.SampledFrom([]uint64{0, 1, 4}).Draw(t, "max completed"),
+		keys:      rapid.SampledFrom([]uint64{0, 1}).Draw(t, "max idempotency keys"),
+		failedTo:  rapid.SampledFrom([]string{"", "a", "b", "made"}).Draw(t, "failed to"),
 	}
 }
 
@@ -305,6 +327,7 @@ func (p *pair) define(d modelDefinitions) {
 func definition(l modelLimits) queue.Definition {
 	d := queue.Definition{
 		MaxMessages: l.messages, MaxBytes: l.bytes, MaxPayloadBytes: l.payload, MaxAttempts: l.attempts, MaxCrashes: l.crashes,
+		MaxCompleted: l.completed, MaxIdempotencyKeys: l.keys, FailedTo: l.failedTo,
 		MaxFailed: l.failed, RetainFailed: time.Duration(l.retain) * time.Millisecond,
 		VisibilityTimeout: time.Duration(l.timeout) * time.Millisecond,
 	}
@@ -398,7 +421,7 @@ func (p *pair) compareQueue(name string) {
 		return
 	}
 	c := st.Counters
-	got := modelCounters{c.Enqueued, c.ReservedTotal, c.Acked, c.Released, c.FailedTotal, c.DroppedFull, c.DroppedPayloadTooLarge, c.DroppedShutdown, c.BackendErrors, c.Deleted, c.Purged, c.Retried, c.Trimmed}
+	got := modelCounters{c.Enqueued, c.ReservedTotal, c.Acked, c.Released, c.FailedTotal, c.DroppedFull, c.DroppedPayloadTooLarge, c.DroppedShutdown, c.BackendErrors, c.Deleted, c.Purged, c.Retried, c.Trimmed, c.Expired, c.Duplicates}
 	if got != q.counters {
 		p.Fatalf("counters of %s are %v, want %v", name, got, q.counters)
 	}
@@ -407,9 +430,13 @@ func (p *pair) compareQueue(name string) {
 	want := queue.Stats{Name: name, Declared: q.declared, Paused: q.paused, Counters: c, MaxPayloadBytes: q.limits.payload, Gauges: queue.Gauges{
 		Ready: uint64(len(ready)), Delayed: uint64(len(p.model.in(q, isDelayed))),
 		Reserved: uint64(len(p.model.in(q, isReserved))), Failed: uint64(len(p.model.in(q, isFailed))), Bytes: bytes,
+		Completed: uint64(len(p.model.in(q, isCompleted))), IdempotencyKeys: uint64(len(q.pushes)),
 	}}
-	if len(ready) > 0 {
-		want.OldestPending = time.UnixMilli(ready[0].id.Millis)
+	for i, j := range ready {
+		pushed := time.UnixMilli(j.id.Millis)
+		if i == 0 || j.priority() != ready[i-1].priority() && pushed.Before(want.OldestPending) {
+			want.OldestPending = pushed
+		}
 	}
 	if st != want {
 		p.Fatalf("stats are %+v, want %+v", st, want)
@@ -439,33 +466,6 @@ func (p *pair) restart(*rapid.T) {
 	p.compareFiled()
 }
 
-// compareFiled compares what is read from the file alone: the failed jobs.
-func (p *pair) compareFiled() {
-	for _, q := range p.model.queues {
-		p.compareFailed(q)
-	}
-}
-
-func (p *pair) compareFailed(q *modelQueue) {
-	const limit = 40
-	got, want := p.m.failed(q.name, limit), p.model.in(q, isFailed)
-	want = want[:min(len(want), limit)]
-	if len(got) != len(want) {
-		p.Fatalf("%s lists %d failed jobs, want %d", q.name, len(got), len(want))
-	}
-	for i, j := range got {
-		first := j.Origin
-		if first == (command.JobID{}) {
-			first = j.ID
-		}
-		g := fmt.Sprint(j.ID, first, string(j.Payload), j.Reason, j.Output, j.FailedAt, j.Attempts, j.Spent(), j.Crashes)
-		w := want[i]
-		if s := fmt.Sprint(w.id, w.first, w.payload, w.reason, w.output, w.failedAt, w.attempts, w.spent(), w.crashes); g != s {
-			p.Fatalf("failed job %d of %s is %s, want %s", i, q.name, g, s)
-		}
-	}
-}
-
 func (p *pair) compareReserved(session uint64) {
 	got := p.m.state.Reserved(nil, session)
 	want := slices.DeleteFunc(p.model.in(nil, isReserved), func(j *modelJob) bool { return j.session != session })
@@ -478,7 +478,7 @@ func (p *pair) compareReserved(session uint64) {
 		w := queue.Delivery{
 			Queue: j.queue.name, Job: j.id, Lease: j.lease, Pool: j.pool, Payload: []byte(j.payload),
 			Attempts: j.attempts, ReservedAt: j.reservedAt, Timeout: timeout,
-			Crashes: j.crashes, MaxCrashes: j.queue.limits.crashes,
+			Crashes: j.crashes, MaxCrashes: j.limits().crashes, Stopping: j.stopping,
 		}
 		if string(d.Payload) != j.payload {
 			p.Fatalf("delivery %s has payload %q, want %q", d.ID(), d.Payload, j.payload)

@@ -58,6 +58,8 @@ func (p *pair) retryAll(t *rapid.T) {
 	p.manyOf(&command.Command{
 		Op: command.RetryAll, Queue: name, Reason: rapid.SampledFrom([]string{"", "", "threw", "it threw", "max attempts exceeded", "Boom"}).Draw(t, "reason"),
 		Delay: rapid.SampledFrom([]uint64{0, 0, 0, 50, 100_000, 1 << 62}).Draw(t, "age"),
+		Tag:   rapid.SampledFrom([]string{"", "", "t"}).Draw(t, "tag"),
+		Text:  rapid.SampledFrom([]string{"", "", "x"}).Draw(t, "text"),
 	})
 }
 

@@ -1,7 +1,6 @@
 package queue
 
 import (
-	"fmt"
 	"time"
 
 	"pogod/storage"
@@ -15,7 +14,7 @@ type Stats struct {
 	Gauges          Gauges
 	Counters        Counters
 	MaxPayloadBytes uint64
-	OldestPending   time.Time // push of the job that is next in line; zero: none is ready
+	OldestPending   time.Time // push of the oldest job that is the next of its priority; zero: none is ready
 }
 
 // Stats of one queue; known is false for one that was never declared nor made. tx
@@ -49,22 +48,22 @@ func (s *State) StatsOf(tx *storage.Tx, names []string) ([]Stats, error) {
 
 func (q *queueState) stats(tx *storage.Tx) (Stats, error) {
 	st := Stats{Name: q.name, Declared: q.declared, Paused: q.paused, Gauges: q.gauges, Counters: q.counters, MaxPayloadBytes: q.def.MaxPayloadBytes}
-	if q.gauges.Ready == 0 {
-		return st, nil
+
+	// The first of each priority, so that a low one shows which never has its turn.
+	for from := []byte{0}; from != nil; {
+		var next []byte
+		err := q.scan(tx, IsReady, from, func(r record) bool {
+			if pushed := time.UnixMilli(r.ID.Millis); st.OldestPending.IsZero() || pushed.Before(st.OldestPending) {
+				st.OldestPending = pushed
+			}
+			next = []byte{r.key[0] + 1}
+			return false
+		})
+		if err != nil {
+			return st, err
+		}
+		from = next
 	}
-	b, err := jobBucket(tx, q.id, readyName)
-	if err != nil {
-		return st, err
-	}
-	k, v, err := b.Cursor().Seek(q.head)
-	if err != nil || k == nil { // none in a view that is older than the gauges
-		return st, err
-	}
-	j, _, err := decodeJob(v)
-	if err != nil {
-		return st, err
-	}
-	st.OldestPending = time.UnixMilli(j.ID.Millis)
 	return st, nil
 }
 
@@ -84,60 +83,6 @@ func (j *Job) delivery() Delivery {
 	return Delivery{
 		Queue: j.queue.name, Job: j.ID, Lease: j.Lease, Pool: j.Pool, Payload: j.Payload,
 		Attempts: j.Attempts, ReservedAt: j.ReservedAt, Timeout: j.timeout(),
-		Crashes: j.Crashes, MaxCrashes: j.queue.def.MaxCrashes,
+		Crashes: j.Crashes, MaxCrashes: j.maxCrashes(), Stopping: j.Stopping,
 	}
-}
-
-// maxListed bounds the bytes of payload and output of one listing.
-const maxListed = 8 << 20
-
-// Failed returns failed jobs of the queue with that number from a view, newest
-// first: limit at most, fewer when their payloads and output pass 8 MiB, at least one if
-// any.
-func Failed(tx *storage.Tx, id uint32, limit int) (jobs []*Job, err error) {
-	jobs, _, err = failedPage(tx, id, 0, limit, func(*Job) (bool, error) { return true, nil })
-	return jobs, err
-}
-
-// Check compares the gauges with what the transaction holds, for tests and after
-// faults. It reads everything.
-func (s *State) Check(tx *storage.Tx) error {
-	for _, q := range s.roll.all {
-		var got Gauges
-		for name, gauge := range map[string]*uint64{
-			string(readyName): &got.Ready, string(delayedName): &got.Delayed, string(failedName): &got.Failed,
-		} {
-			b, err := jobBucket(tx, q.id, []byte(name))
-			if err != nil {
-				return err
-			}
-			c := b.Cursor()
-			for k, v, err := c.First(); k != nil; k, v, err = c.Next() {
-				if err != nil {
-					return err
-				}
-				j, _, err := readJob(v)
-				if err != nil {
-					return err
-				}
-				*gauge++
-				if name != string(failedName) {
-					got.Bytes += uint64(len(j.Payload))
-				}
-			}
-		}
-		for _, j := range s.reserved {
-			if j.queue == q {
-				got.Reserved++
-				got.Bytes += uint64(len(j.Payload))
-			}
-		}
-		if got != q.gauges {
-			return fmt.Errorf("%w: queue %s holds %+v and says %+v", ErrInconsistent, q.name, got, q.gauges)
-		}
-		if err := q.checkPlaces(tx); err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -5,11 +5,9 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"pogod/internal/command"
-	"pogod/storage"
 )
 
 // ReasonGroup are failed jobs whose reasons are the same but for numbers.
@@ -29,7 +27,7 @@ const maxGroups = 200
 // group first. Errors as with Failed.
 func (c *Client) FailedReasons(ctx context.Context, queue string, f Filter, now time.Time) ([]ReasonGroup, error) {
 	groups := map[string]*ReasonGroup{}
-	err := c.eachFailed(ctx, queue, f, now, func(j *Job) {
+	err := c.each(ctx, queue, Selection{IsFailed, f, now}, Position{}, func(j record) bool {
 		line, _, _ := strings.Cut(j.Reason, "\n")
 		key := withoutNumbers(line)
 		g := groups[key]
@@ -38,11 +36,12 @@ func (c *Client) FailedReasons(ctx context.Context, queue string, f Filter, now 
 			g = groups[key]
 		}
 		if g == nil { // the newest is the first
-			g = &ReasonGroup{Reason: line, Newest: j.FailedAt, Job: j.ID}
+			g = &ReasonGroup{Reason: line, Newest: j.EndedAt, Job: j.ID}
 			groups[key] = g
 		}
 		g.Count++
-		g.Oldest = j.FailedAt
+		g.Oldest = j.EndedAt
+		return true
 	})
 	if err != nil {
 		return nil, err
@@ -76,84 +75,4 @@ func withoutNumbers(text string) string {
 		b.WriteByte('0')
 	}
 	return b.String()
-}
-
-// forgets is how many failed jobs are forgotten at once: their commands share entries.
-const forgets = 256
-
-// ForgetThose deletes the failed jobs that a Filter means at a time, and returns how many,
-// with an error too. Errors as with PurgeFailed.
-func (c *Client) ForgetThose(ctx context.Context, queue string, f Filter, now time.Time) (n uint64, err error) {
-	var ids []command.JobID
-	if err := c.eachFailed(ctx, queue, f, now, func(j *Job) { ids = append(ids, j.ID) }); err != nil {
-		return 0, err
-	}
-	var mu sync.Mutex // guards n, err and ids
-	var all sync.WaitGroup
-	for range min(forgets, len(ids)) {
-		all.Go(func() { // ended by the last id, or the first error
-			for {
-				mu.Lock()
-				if err != nil || len(ids) == 0 {
-					mu.Unlock()
-					return
-				}
-				id := ids[len(ids)-1] // the oldest first
-				ids = ids[:len(ids)-1]
-				mu.Unlock()
-
-				gone, failed := c.ForgetFailed(ctx, queue, id.String())
-				mu.Lock()
-				n += gone
-				err = cmp.Or(err, failed)
-				mu.Unlock()
-			}
-		})
-	}
-	all.Wait()
-	return n, err
-}
-
-// means returns whether a failed job is one that the Filter means at a time.
-func (f Filter) means(now time.Time) func(*Job) bool {
-	if f == (Filter{}) {
-		return func(*Job) bool { return true }
-	}
-	until := now.Add(-f.Age).UnixMilli()
-	return func(j *Job) bool { return j.FailedAt <= until && strings.Contains(j.Reason, f.Reason) }
-}
-
-// eachFailed calls do for each failed job that a Filter means, the newest first, in one view.
-func (c *Client) eachFailed(ctx context.Context, queue string, f Filter, now time.Time, do func(*Job)) error {
-	if err := c.ownWrites(ctx); err != nil {
-		return err
-	}
-	id, known := c.reader.Queues().Number(queue)
-	if !known {
-		return ErrUnknownQueue
-	}
-	means := f.means(now)
-	return c.reader.View(func(tx *storage.Tx) error {
-		b, err := jobBucket(tx, id, failedName)
-		if err != nil {
-			return err
-		}
-		cur := b.Cursor()
-		for k, v, err := cur.Last(); k != nil || err != nil; k, v, err = cur.Prev() {
-			if err == nil {
-				err = ctx.Err()
-			}
-			if err != nil {
-				return err
-			}
-			j, _, err := decodeJob(v)
-			if err != nil {
-				return err
-			}
-			if means(j) {
-				do(j)
-			}
-		}
-		return nil
-	})
 }

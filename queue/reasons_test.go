@@ -34,10 +34,13 @@ func TestFailedByReason(t *testing.T) {
 	if all, err := c.FailedReasons(t.Context(), "q", queue.Filter{Age: 2e6 * time.Hour}, later); err != nil || len(all) != 0 {
 		t.Errorf("%+v %v", all, err)
 	}
-	if jobs, next, err := c.FailedPageOf(t.Context(), "q", queue.Filter{Reason: "refused"}, later, 0, 9); err != nil || len(jobs) != 9 || next == 0 || jobs[8].Reason != "connection refused" {
+	failedFor := func(reason string) queue.Selection {
+		return queue.Selection{State: queue.IsFailed, Filter: queue.Filter{Reason: reason}}
+	}
+	if jobs, next, err := c.List(t.Context(), "q", failedFor("refused"), queue.Position{}, 9); err != nil || len(jobs) != 9 || next.Place == 0 || jobs[8].Reason != "connection refused" {
 		t.Errorf("%d %d %v", len(jobs), next, err)
 	}
-	if count, err := c.ForgetThose(t.Context(), "q", queue.Filter{Reason: "order 1"}, later); count != 20 || err != nil {
+	if count, err := c.DeleteThose(t.Context(), "q", failedFor("order 1")); count != 20 || err != nil {
 		t.Error(count, err)
 	}
 	if all, err := c.FailedReasons(t.Context(), "q", queue.Filter{}, later); err != nil || len(all) != 1 || all[0].Reason != "connection refused" {

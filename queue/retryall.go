@@ -1,68 +1,58 @@
 package queue
 
 import (
+	"cmp"
 	"math"
-	"strings"
+	"time"
 
 	"pogod/internal/command"
 )
 
-// retryAll makes fresh jobs of those that failed, the oldest first, of whose reason
-// Reason is a part and which failed at least Delay ago. It looks at as many
-// as one command may move, from behind the one that failed at the step From of the counter up to the step
-// To, and says whether there are more; To is 0 for the first, and what it answers for the
-// rest, so that jobs which fail again are not retried again. A full queue ends it: code 0,
-// with the count of what was done.
+// retryAll makes fresh jobs of the failed ones that the command's filter means, the oldest first.
+// It looks at as many as one command may move, from behind the one that failed at the step From of
+// the counter up to the step To, and says whether there are more. To is 0 for the first, and what
+// it answers for the rest, so that jobs which fail again are not retried again. A job whose unique
+// key is taken stays. A full queue ends it: code 0, with the count of what was done.
 func (s *State) retryAll(env *Env, c *command.Command) (command.Result, error) {
 	q := s.roll.byName[c.Queue]
 	if q == nil {
 		return failure(command.UnknownQueue)
 	}
-	failed, err := q.bucket(env.Tx, failedName)
-	if err != nil {
-		return command.Result{}, err
-	}
-	r := command.Result{Code: command.Accepted, Next: c.From, To: c.To}
-	if r.To == 0 {
-		r.To = *env.Counter
-	}
+	all := command.Result{Code: command.Accepted, Next: c.From, To: cmp.Or(c.To, *env.Counter)}
 	if c.From == math.MaxUint64 { // behind it is nothing
-		return r, nil
+		return all, nil
 	}
-	type found struct {
-		job *Job
-		key []byte
-	}
-	var all []found
+
+	age := time.Duration(min(c.Delay, math.MaxInt64/uint64(time.Millisecond))) * time.Millisecond
+	filter := Filter{Tag: c.Tag, Text: c.Text, Reason: c.Reason, Age: age}
 	a := env.allow(command.MaxRecords)
-	cur := failed.Cursor()
-	for k, v, err := cur.Seek(pairKey(c.From+1, 0)); k != nil && failedOrder(k) <= r.To; k, v, err = cur.Next() {
-		if err != nil {
-			return command.Result{}, err
+	var found []record
+	err := q.scan(env.Tx, IsFailed, pairKey(c.From+1, 0), func(r record) bool {
+		if r.place() > all.To {
+			return false
 		}
-		if a.spent() {
-			r.More = true
-			break
+		if all.More = a.spent(); all.More {
+			return false
 		}
-		j, _, err := readJob(v)
-		if err != nil {
-			return command.Result{}, err
+		a.take(r.Job)
+		if all.Next = r.place(); filter.means(r.Job, env.Now) {
+			found = append(found, r)
 		}
-		a.take(j)
-		r.Next = failedOrder(k)
-		if strings.Contains(j.Reason, c.Reason) && j.FailedAt <= env.Now-int64(min(c.Delay, math.MaxInt64/2)) {
-			all = append(all, found{j, append([]byte(nil), k...)})
-		}
+		return true
+	})
+	if err != nil {
+		return all, err
 	}
+
 	s.unsure = append(s.unsure, q)
-	for _, f := range all {
-		if q.full(len(f.job.Payload)) {
-			return command.Result{Code: command.Full, Count: r.Count}, nil
+	for _, r := range found {
+		one, err := q.retry(env, r)
+		if err != nil || one.Code == command.Full {
+			return command.Result{Code: command.Full, Count: all.Count}, err
 		}
-		if _, err := s.retry(env, q, f.job, f.key); err != nil {
-			return command.Result{}, err
+		if one.Code == command.Accepted {
+			all.Count++
 		}
-		r.Count++
 	}
-	return r, nil
+	return all, nil
 }

@@ -39,7 +39,20 @@ func (r *roll) number(id uint64) *queueState {
 }
 
 // due returns when a Tick has something to do for the queue.
-func (q *queueState) due() int64 { return min(q.nextDue, q.trimDue(), q.lookDue()) }
+func (q *queueState) due() int64 {
+	if q.gauges.Completed > q.def.MaxCompleted { // it was lowered
+		return 0
+	}
+	return min(q.nextDue, q.nextExpiry, q.nextKeyEnd, q.trimDue(), q.lookDue())
+}
+
+// wake sees that a Tick comes at a time, by lowering one of the queue's bounds.
+func (q *queueState) wake(bound *int64, at int64) {
+	if at < *bound {
+		*bound = at
+		q.schedule()
+	}
+}
 
 // schedule notes when a queue is due, after that may have changed.
 func (q *queueState) schedule() {

@@ -4,6 +4,7 @@ package queue
 
 import "os"
 
-// fenced reports whether a lease is asked for; the bug "no-fencing" forgets to, see
-// raftfsm/seeded.go.
-func fenced() bool { return os.Getenv("POGOD_SEEDED_BUG") != "no-fencing" }
+var seededBug = os.Getenv("POGOD_SEEDED_BUG")
+
+// seeded reports whether this process is to have a bug that tests must find; see raftfsm/seeded.go.
+func seeded(bug string) bool { return bug == seededBug }

@@ -2,5 +2,5 @@
 
 package queue
 
-// fenced reports that a lease is asked for. It compiles away.
-func fenced() bool { return true }
+// seeded reports that this build has no seeded bug. It compiles away.
+func seeded(string) bool { return false }

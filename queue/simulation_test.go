@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/tagged"
 	"pogod/queue"
 )
 
@@ -59,6 +60,9 @@ func generate(m *machine, r *rand.Rand, n int) (log []event, answers []string) {
 		case k < 35:
 			c.Op, c.Payload = command.Push, bytes.Repeat([]byte{'p'}, r.IntN(300))
 			c.Delay = uint64(max(0, r.IntN(4000)-2500))
+			if r.IntN(2) == 0 {
+				withOptions(c, r.IntN)
+			}
 		case k < 55:
 			c.Op, c.Session, c.Pool, c.Count = command.Reserve, session, "jobs", uint64(r.IntN(4))
 			before := m.counter
@@ -69,13 +73,13 @@ func generate(m *machine, r *rand.Rand, n int) (log []event, answers []string) {
 			continue
 		case k < 85 && len(handed) > 0:
 			d := handed[max(0, len(handed)-1-r.IntN(20))]
-			c.Op = []command.Op{command.Ack, command.Release, command.Release, command.Fail}[r.IntN(4)]
+			c.Op = []command.Op{command.Ack, command.Release, command.Release, command.Fail, command.Touch}[r.IntN(5)]
 			c.Queue, c.Job, c.Lease = d.Queue, d.Job, d.Lease
 			if c.Op == command.Release {
 				c.Cause = command.Cause(r.IntN(int(command.Crashed) + 1))
 				c.Delay = uint64(r.IntN(2) * r.IntN(500))
 			}
-			if c.Op != command.Ack {
+			if c.Op != command.Ack && c.Op != command.Touch {
 				c.Reason = "boom"
 			}
 		case k < 93:
@@ -90,7 +94,12 @@ func generate(m *machine, r *rand.Rand, n int) (log []event, answers []string) {
 		case k < 98 && r.IntN(5) == 0:
 			c.Op = command.PurgeFailed
 		case k < 98 && len(ids) > 0:
-			switch r.IntN(9) {
+			switch r.IntN(12) {
+			case 9, 10, 11:
+				c.Op, c.States = command.DeleteMany, r.Uint64N(32)
+				for _, id := range ids[max(len(ids)-10, 0):] {
+					c.Items = tagged.Item(c.Items, id.String())
+				}
 			case 0:
 				c.Op, c.From = command.Clear, uint64(r.IntN(2))*m.counter
 			case 1:
@@ -117,6 +126,7 @@ func generate(m *machine, r *rand.Rand, n int) (log []event, answers []string) {
 					d.Queues[name] = queue.Definition{
 						MaxMessages: uint64(r.IntN(2) * 200), MaxAttempts: uint64(r.IntN(4)), MaxCrashes: uint64(r.IntN(3)), VisibilityTimeout: time.Second,
 						MaxFailed: uint64(r.IntN(2) * r.IntN(5)), RetainFailed: time.Duration(r.IntN(2)*r.IntN(20)) * time.Second,
+						MaxCompleted: r.Uint64N(8), MaxIdempotencyKeys: r.Uint64N(2), FailedTo: oneOf(r.IntN, "", "a", "made"),
 						Backoff: []time.Duration{time.Duration(r.IntN(3)) * 100 * time.Millisecond},
 					}
 				}

@@ -19,7 +19,8 @@ type Env struct {
 	Now     int64   // cluster time, unix milliseconds; goes back only when it is set, see State.MoveLeases
 	Counter *uint64 // the state's counter: one step per id, lease or place in line
 	Live    func(session uint64) bool
-	Room    int // bytes of jobs that the commands of this entry may still move: EntryRoom at its beginning
+	Node    func(session uint64) string // whose a live session is
+	Room    int                         // bytes of jobs that the commands of this entry may still move: EntryRoom at its beginning
 }
 
 // next is the next step of the counter. A place in line or in the list of failed
@@ -46,6 +47,7 @@ type State struct {
 
 	settingsDirty bool          // what is above since dropped
 	unsure        []*queueState // by a command: their oldest failed job may be another, or they keep it for another time
+	notices       []notice      // of the jobs that a command has failed, until its end
 	unwritten     int           // bytes of the reserved jobs that the next Flush writes
 
 	firstDeadline int64 // no lease of a reserved job ends before; a lower bound
@@ -56,16 +58,19 @@ type State struct {
 
 // Gauges count the jobs of a queue by state.
 type Gauges struct {
-	Ready, Delayed, Reserved, Failed uint64
-	Bytes                            uint64 // payload bytes of ready, delayed and reserved jobs
+	Ready, Delayed, Reserved, Failed, Completed uint64
+	IdempotencyKeys                             uint64
+	Bytes                                       uint64 // payload bytes of ready, delayed and reserved jobs
 }
 
 // Counters of a queue since it was made; they survive restarts.
 type Counters struct {
 	Enqueued, ReservedTotal, Acked, Released, FailedTotal               uint64
 	DroppedFull, DroppedPayloadTooLarge, DroppedShutdown, BackendErrors uint64
-	Deleted                                                             uint64 // jobs deleted while they waited
+	Deleted                                                             uint64 // jobs deleted while they waited, or stopped while they ran
 	Purged, Retried, Trimmed                                            uint64 // of the failed, those deleted, those made fresh jobs, and those that the queue kept no longer
+	Expired                                                             uint64 // of the failed, those that expired
+	Duplicates                                                          uint64 // pushes that a key answered with an earlier job
 }
 
 type queueState struct {
@@ -84,22 +89,23 @@ type queueState struct {
 	roll *roll // that it is in
 	slot int   // its place there
 
-	nextDue    int64  // when the first delayed job is due
-	failedAt   int64  // when the oldest failed job did; while RetainFailed bounds them
-	failedHead []byte // no failed key is below
+	nextDue    int64 // no delayed job is due before
+	nextExpiry int64 // no waiting job expires before
+	nextKeyEnd int64 // no idempotency key ends before
+	failedAt   int64 // when the oldest failed job did; while RetainFailed bounds them
 
 	// Of a queue that a push made, see look.
 	lookAt int64  // when it is looked at next
 	idle   bool   // it was empty at the last look
 	seen   uint64 // jobs that it had been given by then
 
-	head []byte // no ready key is below
+	heads [jobStates][]byte // by state: no key is below
 
-	tx                                        *storage.Tx // of the buckets below
-	ready, delayed, places, failed, failedIDs *storage.Bucket
+	tx      *storage.Tx // of the buckets below
+	buckets [len(bucketNames)]*storage.Bucket
 }
 
-// jobs is how many it has in all.
+// jobs is how many it has that are not completed.
 func (q *queueState) jobs() uint64 {
 	g := &q.gauges
 	return g.Ready + g.Delayed + g.Reserved + g.Failed
@@ -111,16 +117,10 @@ var (
 	reservedBucket = []byte("reserved")
 	settingsBucket = []byte("queue-settings")
 	settingsKey    = []byte("settings")
-
-	readyName     = []byte("ready")
-	delayedName   = []byte("delayed")
-	placesName    = []byte("places")
-	failedName    = []byte("failed")
-	failedIDsName = []byte("failed-ids")
 )
 
-// defaultPriority of a job, from 0 to 9, larger first.
-const defaultPriority = 4
+// DefaultPriority of a job, from 0 to 9, larger first.
+const DefaultPriority = 4
 
 // ErrInconsistent is returned when the stored state contradicts itself. The node
 // must stop.
@@ -170,7 +170,7 @@ func (s *State) Load(tx *storage.Tx, live func(session uint64) bool) error {
 			return err
 		}
 		q.id = binary.BigEndian.Uint32(k)
-		if q.nextDue, err = q.firstDue(tx); err != nil {
+		if err := q.loadTimes(tx); err != nil {
 			return err
 		}
 		s.roll.add(q)
@@ -201,7 +201,7 @@ func (s *State) Load(tx *storage.Tx, live func(session uint64) bool) error {
 		if q == nil {
 			return fmt.Errorf("%w: a reserved job of queue %d", ErrInconsistent, id)
 		}
-		j.queue, j.stored = q, true
+		j.queue, j.State, j.stored = q, IsReserved, true
 		j.ReservedAt += s.moved
 		j.Deadline += s.moved
 		s.reserved[j.ID.Seq] = j
@@ -283,9 +283,7 @@ func (s *State) flushReserved(tx *storage.Tx) error {
 
 func (s *State) encodeSettings() []byte {
 	b := tagged.Bytes(nil, 1, s.defaults.encode())
-	if s.autoCreate {
-		b = tagged.Uint(b, 2, 1)
-	}
+	b = tagged.Bool(b, 2, s.autoCreate)
 	b = tagged.Bytes(b, 3, s.defHash)
 	b = tagged.Uint(b, 5, uint64(s.moved))
 	b = tagged.Uint(b, 6, uint64(s.roll.last))
@@ -321,19 +319,11 @@ func (s *State) decodeSettings(p []byte) (queues uint64, err error) {
 func (q *queueState) encode() []byte {
 	b := tagged.Bytes(make([]byte, 0, 160), 1, q.name)
 	b = tagged.Bytes(b, 2, q.def.encode())
-	if q.declared {
-		b = tagged.Uint(b, 3, 1)
-	}
-	if q.auto {
-		b = tagged.Uint(b, 4, 1)
-	}
-	if q.paused {
-		b = tagged.Uint(b, 5, 1)
-	}
+	b = tagged.Bool(b, 3, q.declared)
+	b = tagged.Bool(b, 4, q.auto)
+	b = tagged.Bool(b, 5, q.paused)
 	b = tagged.Uint(b, 6, uint64(q.lookAt))
-	if q.idle {
-		b = tagged.Uint(b, 7, 1)
-	}
+	b = tagged.Bool(b, 7, q.idle)
 	b = tagged.Uint(b, 8, q.seen)
 	for i, v := range q.figures() {
 		b = tagged.Uint(b, uint64(16+i), *v)
@@ -350,6 +340,7 @@ func (q *queueState) figures() []*uint64 {
 		&c.Enqueued, &c.ReservedTotal, &c.Acked, &c.Released, &c.FailedTotal,
 		&c.DroppedFull, &c.DroppedPayloadTooLarge, &c.DroppedShutdown, &c.BackendErrors,
 		&c.Deleted, &c.Purged, &c.Retried, &c.Trimmed,
+		&g.Completed, &g.IdempotencyKeys, &c.Expired, &c.Duplicates,
 	}
 }
 
@@ -389,36 +380,4 @@ func decodeQueueState(p []byte) (*queueState, error) {
 		return nil, fmt.Errorf("a stored queue: %w", r.Err())
 	}
 	return q, nil
-}
-
-// bucket returns one of the queue's buckets in tx, *cached when it is of tx.
-func (q *queueState) bucket(tx *storage.Tx, name []byte) (*storage.Bucket, error) {
-	if q.tx != tx {
-		q.tx, q.ready, q.delayed, q.places, q.failed, q.failedIDs = tx, nil, nil, nil, nil, nil
-	}
-	var cached **storage.Bucket
-	switch &name[0] {
-	case &readyName[0]:
-		cached = &q.ready
-	case &delayedName[0]:
-		cached = &q.delayed
-	case &placesName[0]:
-		cached = &q.places
-	case &failedName[0]:
-		cached = &q.failed
-	default:
-		cached = &q.failedIDs
-	}
-	if *cached == nil {
-		b, err := jobBucket(tx, q.id, name)
-		if err != nil {
-			return nil, err
-		}
-		*cached = b
-	}
-	return *cached, nil
-}
-
-func jobBucket(tx *storage.Tx, id uint32, name []byte) (*storage.Bucket, error) {
-	return tx.Bucket(jobsBucket, binary.BigEndian.AppendUint32(nil, id), name)
 }

@@ -25,12 +25,16 @@ type Status struct {
 	DroppedShutdown        uint64     `json:"dropped_shutdown"`          // pushes answered 4
 	BackendErrors          uint64     `json:"backend_errors"`            // calls answered 5 for the node's own reasons
 	MaxPayloadBytes        uint64     `json:"max_payload_bytes"`         // bytes; 0: no limit of the queue's own
-	OldestPendingAt        *time.Time `json:"oldest_pending_at"`         // push of the job that is next in line, null: none is ready
+	OldestPendingAt        *time.Time `json:"oldest_pending_at"`         // see Stats.OldestPending, null: none is ready
 	Paused                 bool       `json:"paused"`                    // no job is handed out; pushes are accepted
-	Deleted                uint64     `json:"deleted"`                   // jobs deleted while they waited
+	Deleted                uint64     `json:"deleted"`                   // jobs deleted while they waited or ran
 	Purged                 uint64     `json:"purged"`                    // failed jobs deleted
 	Retried                uint64     `json:"retried"`                   // failed jobs made fresh ones, which count as enqueued again
 	Trimmed                uint64     `json:"trimmed"`                   // failed jobs deleted for max_failed or retain_failed
+	Completed              uint64     `json:"completed"`                 // jobs that are kept after they ran
+	Expired                uint64     `json:"expired"`                   // of failed_total, those that expired
+	Duplicates             uint64     `json:"duplicates"`                // pushes that a key answered with an earlier job
+	IdempotencyKeys        uint64     `json:"idempotency_keys"`          // that are kept
 }
 
 // Status turns the figures of a queue into their JSON.
@@ -43,6 +47,7 @@ func (st *Stats) Status(nodeReady bool) Status {
 		DroppedFull: n.DroppedFull, DroppedPayloadTooLarge: n.DroppedPayloadTooLarge, DroppedShutdown: n.DroppedShutdown,
 		BackendErrors: n.BackendErrors, MaxPayloadBytes: st.MaxPayloadBytes, Paused: st.Paused,
 		Deleted: n.Deleted, Purged: n.Purged, Retried: n.Retried, Trimmed: n.Trimmed,
+		Completed: g.Completed, Expired: n.Expired, Duplicates: n.Duplicates, IdempotencyKeys: g.IdempotencyKeys,
 	}
 	if !st.OldestPending.IsZero() {
 		at := st.OldestPending.UTC()

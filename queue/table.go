@@ -22,11 +22,12 @@ type tableSettings struct {
 
 // tableEntry is replaced when a queue changes, but for ready.
 type tableEntry struct {
-	id         uint32
-	declared   bool
-	paused     bool
-	maxPayload uint64
-	ready      *atomic.Uint64 // the queue's own
+	id             uint32
+	declared       bool
+	paused         bool
+	keepsCompleted bool
+	maxPayload     uint64
+	ready          *atomic.Uint64 // the queue's own
 }
 
 func newTable() *Table {
@@ -67,7 +68,7 @@ func (t *Table) Declared(name string) (maxPayload uint64, ok bool) {
 	return s.maxPayload, s.autoCreate && ValidName(name)
 }
 
-// Number returns the queue's number, by which Failed finds its jobs; ok is false
+// Number returns the queue's number, by which List finds its jobs; ok is false
 // for a queue that is not known.
 func (t *Table) Number(name string) (id uint32, ok bool) {
 	if q := t.find(name); q != nil {
@@ -101,7 +102,8 @@ func (q *queueState) show() {
 
 // publish puts a queue into the table, after it was made, defined, paused or resumed.
 func (s *State) publish(q *queueState) {
-	s.Table().queues.Store(q.name, &tableEntry{q.id, q.declared, q.paused, q.def.MaxPayloadBytes, &q.readyNow})
+	entry := &tableEntry{q.id, q.declared, q.paused, q.def.MaxCompleted > 0, q.def.MaxPayloadBytes, &q.readyNow}
+	s.Table().queues.Store(q.name, entry)
 }
 
 func (s *State) publishSettings() {

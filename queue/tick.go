@@ -10,11 +10,10 @@ import (
 	"time"
 
 	"pogod/internal/command"
-	"pogod/storage"
 )
 
-// tick promotes delayed jobs that are due, frees leases that were lost, and ends what nobody
-// keeps. Next is how many failed jobs went, and To how many queues.
+// tick frees leases that were lost, fails jobs that have expired, promotes those that are due, and
+// ends what nobody keeps. Next is how many failed jobs went, and To how many queues.
 func (s *State) tick(env *Env) (command.Result, error) {
 	a := env.allow(command.MaxRecords)
 	if s.orphans {
@@ -27,6 +26,7 @@ func (s *State) tick(env *Env) (command.Result, error) {
 			return command.Result{}, err
 		}
 	}
+
 	var needless []*queueState
 	trimmed := uint64(0)
 	for slot, due := range s.roll.due {
@@ -38,7 +38,9 @@ func (s *State) tick(env *Env) (command.Result, error) {
 		}
 		q := s.roll.all[slot]
 		before := q.counters.Trimmed
-		if err := errors.Join(q.promote(env, a), q.trim(env, a)); err != nil {
+		err := errors.Join(
+			s.expire(env, q, a), q.promote(env, a), q.trim(env, a), q.trimCompleted(a), q.forgetPushes(env, a))
+		if err != nil {
 			return command.Result{}, err
 		}
 		trimmed += q.counters.Trimmed - before
@@ -50,6 +52,7 @@ func (s *State) tick(env *Env) (command.Result, error) {
 		}
 		q.schedule()
 	}
+
 	r := command.Result{Code: command.Accepted, Count: uint64(a.moved), Next: trimmed, To: uint64(len(needless))}
 	return r, s.forget(env, needless...)
 }
@@ -127,63 +130,51 @@ func (s *State) freeLate(env *Env, a *allowance) error {
 func TimeoutReason(limit time.Duration) string { return "timed out after " + limit.String() }
 
 // promote makes delayed jobs ready that are due.
-func (q *queueState) promote(env *Env, a *allowance) error {
+func (q *queueState) promote(env *Env, a *allowance) (err error) {
 	if q.nextDue > env.Now {
 		return nil
 	}
-	b, err := q.bucket(env.Tx, delayedName)
-	if err != nil {
+	var due []record
+	q.nextDue, err = q.walkDue(a, delayedJobs, func(k, v []byte) error {
+		r, err := readRecord(IsDelayed, k, v)
+		if err == nil {
+			a.take(r.Job)
+			due = append(due, r)
+		}
 		return err
+	})
+
+	for _, r := range due {
+		err = errors.Join(err, q.remove(env.Tx, r), q.insert(env.Tx, r.Job, IsReady, env.next()))
 	}
-	var keys [][]byte
-	var jobs []*Job
-	q.nextDue = math.MaxInt64
-	c := b.Cursor()
-	for k, v, err := c.First(); k != nil; k, v, err = c.Next() {
-		if err != nil {
-			return err
-		}
-		if due := int64(binary.BigEndian.Uint64(k)); due > env.Now || a.spent() {
-			q.nextDue = due
-			break
-		}
-		j, _, err := readJob(v)
-		if err != nil {
-			return err
-		}
-		a.take(j)
-		keys, jobs = append(keys, k), append(jobs, j)
-	}
-	for i, j := range jobs {
-		if err := b.Delete(keys[i]); err != nil {
-			return err
-		}
-		q.gauges.Delayed--
-		q.dirty = true
-		if err := q.putReady(env, j, env.next()); err != nil {
-			return err
-		}
-	}
-	return nil
+	return err
 }
 
-// firstDue returns when the first delayed job is due.
-func (q *queueState) firstDue(tx *storage.Tx) (int64, error) {
-	if q.gauges.Delayed == 0 {
-		return math.MaxInt64, nil
+// expire fails the waiting jobs of a queue that have expired.
+func (s *State) expire(env *Env, q *queueState, a *allowance) (err error) {
+	if seeded("expired-delivered") {
+		q.nextExpiry = math.MaxInt64
 	}
-	b, err := jobBucket(tx, q.id, delayedName)
-	if err != nil {
-		return 0, err
+	if q.nextExpiry > env.Now {
+		return nil
 	}
-	k, _, err := b.Cursor().First()
-	if err != nil {
-		return 0, err
+
+	var expired []record
+	q.nextExpiry, err = q.walkDue(a, expiryIndex, func(k, v []byte) error {
+		id := command.JobID{Millis: int64(binary.BigEndian.Uint64(v)), Seq: binary.BigEndian.Uint64(k[8:])}
+		r, err := q.find(env.Tx, id, IsReady, IsDelayed)
+		if r.Job == nil {
+			return cmp.Or(err, fmt.Errorf("%w: job %s is to expire and does not wait", ErrInconsistent, id))
+		}
+		a.take(r.Job)
+		expired = append(expired, r)
+		return nil
+	})
+
+	for _, r := range expired {
+		err = errors.Join(err, q.remove(env.Tx, r), s.failExpired(env, q, r.Job))
 	}
-	if k == nil {
-		return 0, fmt.Errorf("%w: queue %s says %d delayed and has none", ErrInconsistent, q.name, q.gauges.Delayed)
-	}
-	return int64(binary.BigEndian.Uint64(k)), nil
+	return err
 }
 
 // MoveLeases moves the ends of all leases by that many milliseconds, ahead or back, as

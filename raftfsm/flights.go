@@ -148,7 +148,8 @@ func (p *Proposer) pause() {
 // take makes a batch of what waits. mu is held.
 func (p *Proposer) take() (f *flight, watermark uint64) {
 	n, size := 0, 0
-	for n < len(p.waiting) && n < batchCommands {
+	for jobs := 0; n < len(p.waiting) && n < batchCommands && jobs < batchJobs; {
+		jobs += p.waiting[n].jobs
 		if n > 0 && (p.waiting[0].alone || p.waiting[n].alone) {
 			break
 		}

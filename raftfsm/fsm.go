@@ -167,7 +167,7 @@ func (f *FSM) load() error {
 	}
 	f.committed.Store(f.applied.index)
 	f.lastIndex.Store(f.applied.index)
-	f.env = queue.Env{Counter: &f.counter, Live: f.sessions.live}
+	f.env = queue.Env{Counter: &f.counter, Live: f.sessions.live, Node: f.sessions.node}
 	return nil
 }
 
@@ -303,7 +303,7 @@ func (f *FSM) applyAll(p []byte, results []command.Result) ([]command.Result, er
 		results = append(results, r)
 		f.handedOut = f.handedOut || c.Op == command.Reserve && r.Count > 0
 		p = rest
-		f.cmds++
+		f.cmds += c.Jobs()
 	}
 	return results, nil
 }

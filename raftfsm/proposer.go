@@ -57,6 +57,7 @@ type QueueCount struct {
 // A batch is closed by whichever comes first; a larger command travels alone.
 const (
 	batchCommands = 512
+	batchJobs     = 2048 // of commands that list many
 	batchBytes    = 512 << 10
 )
 
@@ -121,7 +122,8 @@ type Proposer struct {
 type call struct {
 	enc    []byte
 	push   string // the queue that it pushes to, or ""
-	ready  int    // 1: it makes a job ready there
+	ready  int    // jobs that it makes ready there
+	jobs   int    // see command.Command.Jobs
 	alone  bool   // it travels alone: a batch with it was refused
 	result command.Result
 	err    error
@@ -211,17 +213,17 @@ func (p *Proposer) SetTimeout(d time.Duration) { p.timeout.Store(int64(d)) }
 
 // Propose implements queue.Proposer.
 func (p *Proposer) Propose(ctx context.Context, c *command.Command) (command.Result, error) {
-	enc, err := c.Append(make([]byte, 0, 96+len(c.Payload)))
+	enc, err := c.Append(make([]byte, 0, 96+len(c.Payload)+len(c.Options)+len(c.Items)))
 	if err != nil {
 		return command.Result{}, err
 	}
 	if p.cfg.Level != nil && c.Op.Level() > p.cfg.Level() {
 		return command.Result{}, command.ErrHeldBack
 	}
-	k := &call{enc: enc, done: make(chan struct{})}
-	if c.Op == command.Push {
+	k := &call{enc: enc, jobs: c.Jobs(), done: make(chan struct{})}
+	if c.Op == command.Push || c.Op == command.PushMany {
 		if k.push = c.Queue; c.Delay == 0 {
-			k.ready = 1
+			k.ready = k.jobs
 		}
 	}
 	p.mu.Lock()

@@ -29,7 +29,8 @@ const (
 	bugWallClock          = "wall-clock"           // the state machine takes the time from its node's clock
 	bugEarlyCommit        = "early-commit"         // an append tells of commits beyond the entries that it names or brings
 	bugPlainHeartbeat     = "plain-heartbeat"      // raft itself handles heartbeats, beside its main goroutine
-	// and "early-promotion", in internal/cluster
+	// and "early-promotion", in internal/cluster;
+// "no-fencing", "unique-freed-early", "starving-priority" and "expired-delivered", in queue
 )
 
 var earlyAnswers atomic.Uint64

@@ -42,6 +42,9 @@ func newSessions() sessions {
 
 func (s *sessions) live(id uint64) bool { return s.byID[id] != nil }
 
+// node returns whose a live session is.
+func (s *sessions) node(id uint64) string { return s.byID[id].node }
+
 // open opens a session for a node. An opening with a lower number than an earlier one
 // comes late, from an earlier life of the node, and is refused; the same number again
 // answers the session that it opened. A node without a name has none.

@@ -203,6 +203,13 @@ type Tx struct {
 	written int // bytes of values
 }
 
+// PageSize is what a commit writes at least for each place of the file that was changed.
+const PageSize = 4 << 10
+
+// Scattered notes so many changes that are likely to be on a page of their own each, as those
+// of an index are. Written counts a page for each.
+func (t *Tx) Scattered(changes int) { t.written += changes * PageSize }
+
 // Bucket returns the bucket at path, nested ones behind their parents; in a write
 // transaction it is made when it is missing, in a view a missing one is nil, and a
 // nil Bucket is empty.

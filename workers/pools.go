@@ -189,7 +189,7 @@ func (p *Pools) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Duration
 	buf, applied := p.cfg.Reservations.Reserved(buf, session)
 	standing := p.cfg.Session.Standing(applied)
 	now := p.cfg.Clock.Now()
-	var starts []*attempt
+	var starts, stopped []*attempt
 	var late []queue.Delivery
 	var again time.Duration
 
@@ -200,9 +200,12 @@ func (p *Pools) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Duration
 		d := buf[i]
 		held[d.Lease] = struct{}{}
 		if _, ok := p.started[d.Lease]; ok {
+			if d.Stopping && p.cutStopped(d.Lease) {
+				stopped = append(stopped, p.attempts[d.Lease])
+			}
 			continue
 		}
-		if d.Waited >= startUntil || p.late(&d) {
+		if d.Stopping || d.Waited >= startUntil || p.late(&d) {
 			delete(p.pending, d.Lease)
 			p.started[d.Lease] = struct{}{}
 			late = append(late, d)
@@ -275,6 +278,10 @@ func (p *Pools) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Duration
 		}
 		p.interrupt(a)
 	}
+	for _, a := range stopped {
+		p.cfg.Log.Info("a job was deleted while it ran, and is interrupted", "queue", a.d.Queue, "job", a.d.Job)
+		p.interrupt(a)
+	}
 	for _, d := range late {
 		p.giveBack(d)
 	}
@@ -341,14 +348,7 @@ func (p *Pools) deliver(a *attempt) {
 	if a.t.reserver != nil {
 		_, body, _ = link.ParseDelivery(body) // nothing can interrupt it: the state frees the job
 	} else if a.d.Timeout > 0 {
-		timer := p.cfg.Clock.AfterFunc(a.d.Timeout, func() { p.timeOut(a) })
-		p.mu.Lock()
-		a.timer = timer
-		ended := a.t.running != a
-		p.mu.Unlock()
-		if ended {
-			timer.Stop()
-		}
+		p.timeOutIn(a, a.d.Timeout, a.d.Timeout)
 	}
 	if len(body) <= inlineDelivery {
 		p.answer(a, body)
@@ -379,20 +379,6 @@ func (p *Pools) waits(t *runner) {
 		_ = t.conn.Answer(0, nil) // a runner that is gone needs no answer
 	}
 	p.signal()
-}
-
-// timeOut interrupts an attempt that ran past its job's time-out.
-func (p *Pools) timeOut(a *attempt) {
-	reason := queue.TimeoutReason(a.d.Timeout)
-	p.mu.Lock()
-	if a.t.running != a || a.cut.done {
-		p.mu.Unlock()
-		return
-	}
-	a.cut = cut{true, command.TimedOut, reason}
-	p.mu.Unlock()
-	p.cfg.Log.Warn("an attempt "+reason+" and is interrupted", "queue", a.d.Queue, "job", a.d.Job, "attempt", a.d.Attempts)
-	p.interrupt(a)
 }
 
 // settleTimeout bounds how long the node tries to tell the state how an attempt ended.
@@ -432,7 +418,7 @@ func (p *Pools) finish(a *attempt, cause command.Cause, reason string) {
 		p.cfg.Log.Warn("could not release a job; its lease will end by itself", "queue", a.d.Queue, "job", a.d.Job, "error", err)
 	case released && cause == command.Crashed:
 		p.crashed(&a.d, reason)
-	case released && cause != command.Unstarted:
+	case released && cause != command.Unstarted && reason != reasonStopped:
 		p.cfg.Log.Warn("a job was released", "queue", a.d.Queue, "job", a.d.Job, "attempt", a.d.Attempts, "reason", reason, "worker", a.t.worker)
 	}
 	p.signal()

@@ -12,9 +12,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/valyala/fasthttp"
+	"pogod/queue"
 
-	"pogod/internal/command"
+	"github.com/valyala/fasthttp"
 )
 
 // pushing is a connection on which a push of so many bytes is under way.
@@ -137,10 +137,10 @@ type slow struct {
 	entered, release chan struct{}
 }
 
-func (q *slow) Push(ctx context.Context, name string, payload []byte, delay time.Duration) (command.JobID, error) {
+func (q *slow) PushWith(ctx context.Context, name string, payload []byte, o queue.PushOptions) (queue.Pushed, error) {
 	close(q.entered)
 	<-q.release
-	return q.queued.Push(ctx, name, payload, delay)
+	return q.queued.PushWith(ctx, name, payload, o)
 }
 
 // A share that nobody gives back is taken back once its request cannot come any more; one

@@ -32,23 +32,27 @@
 //	DELETE /api/v1/queues/{queue}                   removes one without jobs that no configuration
 //	                                                declares; {"queue":"...","removed":true}
 //	GET    /api/v1/queues/{queue}/jobs              a JobPage; ?limit= and ?cursor= as below,
-//	                                                ?state= ready, delayed or reserved
-//	POST   /api/v1/queues/{queue}/jobs              {"payload":"...","delay":seconds} is pushed;
-//	                                                {"queue":"...","id":"..."}
-//	DELETE /api/v1/queues/{queue}/jobs              deletes all that wait; {"queue":"...","count":3}
-//	DELETE /api/v1/queues/{queue}/jobs/{id}         deletes one that waits or has failed; likewise
+//	                                                ?state= ready, delayed, reserved, failed or completed;
+//	                                                ?tag=, ?text=, ?error= and ?before= choose
+//	POST   /api/v1/queues/{queue}/jobs              {"payload":"...","delay":seconds} is pushed, with the
+//	                                                options that PHP has; {"queue":"...","id":"..."}
+//	DELETE /api/v1/queues/{queue}/jobs              deletes all that wait, or those that are chosen as
+//	                                                for a page; {"queue":"...","count":3}
+//	GET    /api/v1/queues/{queue}/jobs/count        how many that would be; likewise
+//	DELETE /api/v1/queues/{queue}/jobs/{id}         deletes one, or asks one that runs to stop; likewise
+//	GET    /api/v1/queues/{queue}/jobs/{id}         a ListedJob
 //	POST   /api/v1/queues/{queue}/pause             {"queue":"...","paused":true}
 //	POST   /api/v1/queues/{queue}/resume            {"queue":"...","paused":false}
 //	GET    /api/v1/queues/{queue}/failed            a FailedPage, the newest first
 //	                                                ?limit=   1 to 1000, else 100; fewer when they
 //	                                                          are large
 //	                                                ?cursor=  the next_cursor of the page before
-//	                                                ?error= and ?before= choose, as for a retry
+//	                                                ?tag=, ?text=, ?error= and ?before= choose
 //	GET    /api/v1/queues/{queue}/failed/reasons    FailedReasons: how many failed for what; likewise
 //	DELETE /api/v1/queues/{queue}/failed            deletes all, or those that are chosen
 //	                                                likewise; {"queue":"...","count":3}
 //	POST   /api/v1/queues/{queue}/failed/retry      makes fresh jobs of all, or those of
-//	                                                {"error":"...","before":seconds}; {"queue":"...","count":3}
+//	                                                a Retry; {"queue":"...","count":3}
 //	POST   /api/v1/queues/{queue}/failed/{id}/retry makes a fresh job; {"queue":"...","id":"..."}
 //	DELETE /api/v1/queues/{queue}/failed/{id}       deletes one; {"queue":"...","count":1}
 //
@@ -59,7 +63,7 @@
 //	POST   /api/v1/schedules/{schedule}/pause       {"schedule":"...","paused":true}
 //	POST   /api/v1/schedules/{schedule}/resume      {"schedule":"...","paused":false}
 //
-// There, 404 is an unknown queue, job or schedule, 409 a job to delete that is reserved, or a queue to remove that has jobs or is declared, 413 a payload that is too large, 507 a full queue,
+// There, 404 is an unknown queue, job or schedule, 409 a job to retry whose unique key is taken, or a queue to remove that has jobs or is declared, 413 a payload that is too large, 507 a full queue,
 // 503 a node that is shutting down, or finds no leader or one without room: nothing was changed; 504 says that
 // the outcome is unknown. What is read is this node's state, with all that it answered.
 //

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"math"
 	"strconv"
 	"strings"
 	"time"
@@ -24,14 +23,8 @@ import (
 // budget has nothing left for.
 const MaxPush = 16<<20 + maxBody
 
-// maxDelay of a push: ten years, as for PHP.
+// maxDelay of a filter: ten years, as of a push.
 const maxDelay = 10 * 365 * 24 * 3600 // seconds
-
-// Job is the body of a push.
-type Job struct {
-	Payload string  `json:"payload"`         // UTF-8, delivered as it is
-	Delay   float64 `json:"delay,omitempty"` // seconds until it is ready, to the millisecond
-}
 
 // bodyAllowed is bodyBound for a body that is read next, with a share of the budget if it
 // is long.
@@ -66,38 +59,44 @@ func (s *Server) bodyBound(h *fasthttp.RequestHeader) int {
 }
 
 // readJob reads the body of a push.
-func readJob(body []byte) (payload []byte, delay time.Duration, err error) {
-	const form = `the body must be an object {"payload":"...","delay":seconds}, delay as you like`
+func readJob(body []byte) (payload []byte, o queue.PushOptions, err error) {
 	if !utf8.Valid(body) { // the decoder would put other characters there
-		return nil, 0, queue.ErrPayloadNotUTF8
+		return nil, o, queue.ErrPayloadNotUTF8
 	}
 	var parts map[string]json.RawMessage
 	if json.Unmarshal(body, &parts) != nil || parts == nil {
-		return nil, 0, errors.New(form)
+		return nil, o, errors.New(`the body must be an object {"payload":"...","delay":seconds}, options as you like`)
 	}
-	for key := range parts {
-		if key != "payload" && key != "delay" {
-			return nil, 0, fmt.Errorf("unknown member %q: %s", key, form)
+
+	options := map[string]any{}
+	for name, raw := range parts {
+		if halved(raw) {
+			return nil, o, fmt.Errorf(`%.40s has half of a surrogate pair, as \ud800 alone, which is no character`, name)
 		}
+		if name == "payload" {
+			continue
+		}
+		var value any
+		if len(raw) <= maxOption {
+			_ = json.Unmarshal(raw, &value) // what stays nil is refused below, with what it must be
+		}
+		options[name] = value
 	}
+	if o, err = queue.ParseOptions(options); err != nil {
+		return nil, o, err
+	}
+
 	text, raw := "", parts["payload"]
 	if len(raw) == 0 || raw[0] != '"' || json.Unmarshal(raw, &text) != nil {
-		return nil, 0, errors.New("payload must be there and be a string: encode other values as JSON into it")
+		return nil, o, errors.New("payload must be there and be a string: encode other values as JSON into it")
 	}
-	if halved(raw) {
-		return nil, 0, errors.New(`payload has half of a surrogate pair, as \ud800 alone, which is no character`)
-	}
-	if raw, given := parts["delay"]; given {
-		var seconds float64
-		if json.Unmarshal(raw, &seconds) != nil || string(raw) == "null" || seconds < 0 || seconds > maxDelay {
-			return nil, 0, fmt.Errorf("delay must be a number of seconds from 0 to %d (ten years)", maxDelay)
-		}
-		delay = time.Duration(math.Round(seconds*1000)) * time.Millisecond
-	}
-	return []byte(text), delay, nil
+	return []byte(text), o, nil
 }
 
-// halved says whether a JSON string, which is a valid one, escapes half of a surrogate
+// maxOption is more bytes than any valid option takes.
+const maxOption = 64 << 10
+
+// halved says whether valid JSON escapes half of a surrogate
 // pair alone. The decoder would put another character there.
 func halved(raw []byte) bool {
 	for i := 0; i < len(raw); i++ {

@@ -23,33 +23,28 @@ type Queues interface {
 	Queues(ctx context.Context) ([]Queue, error)
 	// Queue returns one of them, and otherwise queue.ErrUnknownQueue.
 	Queue(ctx context.Context, name string) (Queue, error)
-	// FailedPage lists failed jobs that a filter means as queue.Client does.
-	FailedPage(ctx context.Context, name string, f queue.Filter, before uint64, limit int) (jobs []*queue.Job, next uint64, err error)
-	// FailedReasons groups them by reason.
-	FailedReasons(ctx context.Context, name string, f queue.Filter) ([]queue.ReasonGroup, error)
-	// List lists the jobs of a state as queue.Client does.
-	List(ctx context.Context, name string, state queue.JobState, after queue.Position, limit int) (jobs []*queue.Job, next queue.Position, err error)
-	// Push adds a job and returns its id.
-	Push(ctx context.Context, name string, payload []byte, delay time.Duration) (command.JobID, error)
-	// RetryFailed makes a fresh job of a failed one and returns its id.
+
+	// The rest are those of queue.Client.
+
+	Job(ctx context.Context, name, id string) (*queue.Job, error)
+	List(
+		ctx context.Context, name string, which queue.Selection, after queue.Position, limit int,
+	) (jobs []*queue.Job, next queue.Position, err error)
+	Count(ctx context.Context, name string, which queue.Selection) (uint64, error)
+	FailedReasons(ctx context.Context, name string, f queue.Filter, now time.Time) ([]queue.ReasonGroup, error)
+
+	PushWith(ctx context.Context, name string, payload []byte, o queue.PushOptions) (queue.Pushed, error)
 	RetryFailed(ctx context.Context, name, id string) (command.JobID, error)
-	// ForgetFailed deletes a failed job and returns how many there were: 0 or 1.
-	ForgetFailed(ctx context.Context, name, id string) (uint64, error)
-	// PurgeFailed deletes the failed jobs that a filter means and returns how many, with an
-	// error too.
-	PurgeFailed(ctx context.Context, name string, f queue.Filter) (uint64, error)
-	// RetryAll makes fresh jobs of failed ones and returns how many, with an error too.
 	RetryAll(ctx context.Context, name string, f queue.Filter) (uint64, error)
-	// Pause has nothing more handed out, until Resume.
 	Pause(ctx context.Context, name string) error
-	// Resume ends a Pause.
 	Resume(ctx context.Context, name string) error
-	// Remove removes a queue without jobs that nobody declares.
-	Remove(ctx context.Context, name string) error
-	// Clear deletes the jobs that wait and returns how many, with an error too.
+
+	Delete(ctx context.Context, name, id string) (running bool, err error)
+	DeleteThose(ctx context.Context, name string, which ...queue.Selection) (uint64, error)
 	Clear(ctx context.Context, name string) (uint64, error)
-	// Delete deletes one job that waits or has failed.
-	Delete(ctx context.Context, name, id string) error
+	ForgetFailed(ctx context.Context, name, id string) (uint64, error)
+	PurgeFailed(ctx context.Context, name string) (uint64, error)
+	Remove(ctx context.Context, name string) error
 }
 
 // QueuesPath is where the queues are; QueuePath makes the paths below it.
@@ -58,7 +53,8 @@ const QueuesPath = "/api/v1/queues" // GET
 // QueuePath returns the path of a queue (GET, DELETE) and of what is below it:
 //
 //	QueuePath(name, "jobs")                GET, POST, DELETE
-//	QueuePath(name, "jobs", id)            DELETE
+//	QueuePath(name, "jobs", "count")       GET
+//	QueuePath(name, "jobs", id)            GET, DELETE
 //	QueuePath(name, "pause")               POST
 //	QueuePath(name, "resume")              POST
 //	QueuePath(name, "failed")              GET, DELETE
@@ -128,14 +124,16 @@ type FailedReason struct {
 
 // Pushed is the answer to a push and to a retry.
 type Pushed struct {
-	Queue string `json:"queue"`
-	ID    string `json:"id"` // of the new job
+	Queue     string `json:"queue"`
+	ID        string `json:"id"`                  // of the new job
+	Duplicate bool   `json:"duplicate,omitempty"` // nothing was pushed: that job had the key already
 }
 
 // Removed is the answer to a deletion.
 type Removed struct {
-	Queue string `json:"queue"`
-	Count uint64 `json:"count"` // jobs that are gone by it
+	Queue    string `json:"queue"`
+	Count    uint64 `json:"count"`              // jobs that are gone by it, or would be
+	Stopping bool   `json:"stopping,omitempty"` // the one job runs, and was asked to stop
 }
 
 // ofQueues returns what answers a request below QueuesPath, and the methods that its path
@@ -172,8 +170,10 @@ func (s *Server) ofQueues(ctx *fasthttp.RequestCtx) (answer func(*fasthttp.Reque
 		return with(byMethod(ctx, s.queue, nil, s.removeQueue)), "GET, HEAD, DELETE"
 	case len(below) == 1 && below[0] == "jobs":
 		return with(byMethod(ctx, s.jobs, s.push, s.clear)), "GET, HEAD, POST, DELETE"
+	case len(below) == 2 && below[0] == "jobs" && below[1] == "count":
+		return with(s.count), "GET, HEAD"
 	case len(below) == 2 && below[0] == "jobs":
-		return withJob(s.deleteJob), "DELETE"
+		return withJob(byMethod(ctx, s.job, nil, s.deleteJob)), "GET, HEAD, DELETE"
 	case len(below) == 1 && below[0] == "pause":
 		return with(s.pause), "POST"
 	case len(below) == 1 && below[0] == "resume":
@@ -247,13 +247,13 @@ func (s *Server) removeQueue(ctx *fasthttp.RequestCtx, name string) {
 func (s *Server) failed(ctx *fasthttp.RequestCtx, name string) {
 	limit, before := uint64(pageOf), uint64(0)
 	var f queue.Filter
-	if !chosen(ctx, &f) || !limited(ctx, &limit) ||
+	if !chosen(ctx, &f, "limit", "cursor") || !limited(ctx, &limit) ||
 		!number(ctx, "cursor", "the next_cursor of a page, which is null behind the last one", 1<<63, &before) {
 		return
 	}
 	bounded, cancel := context.WithTimeout(s.ctx, statusTimeout)
 	defer cancel()
-	jobs, next, err := s.queues.FailedPage(bounded, name, f, before, int(limit))
+	jobs, next, err := s.queues.List(bounded, name, selection(queue.IsFailed, f), queue.Position{Place: before}, int(limit))
 	if err != nil {
 		refuse(ctx, "queue "+name, err)
 		return
@@ -261,16 +261,13 @@ func (s *Server) failed(ctx *fasthttp.RequestCtx, name string) {
 	page := FailedPage{Queue: name, Failed: make([]FailedJob, 0, len(jobs))}
 	for _, j := range jobs {
 		f := FailedJob{
-			ID: j.ID.String(), Queue: name, OriginalID: j.ID.String(), Payload: string(j.Payload), Reason: j.Reason,
-			FailedAt: time.UnixMilli(j.FailedAt).UTC(), Attempts: j.Attempts, Output: j.Output,
-		}
-		if j.Origin != (command.JobID{}) {
-			f.OriginalID = j.Origin.String()
+			ID: j.ID.String(), Queue: name, OriginalID: j.FirstID().String(), Payload: string(j.Payload), Reason: j.Reason,
+			FailedAt: time.UnixMilli(j.EndedAt).UTC(), Attempts: j.Attempts, Output: j.Output,
 		}
 		page.Failed = append(page.Failed, f)
 	}
-	if next != 0 {
-		text := strconv.FormatUint(next, 10)
+	if next.Place != 0 {
+		text := strconv.FormatUint(next.Place, 10)
 		page.NextCursor = &text
 	}
 	write(ctx, page)
@@ -283,7 +280,7 @@ func (s *Server) reasons(ctx *fasthttp.RequestCtx, name string) {
 	}
 	bounded, cancel := context.WithTimeout(s.ctx, statusTimeout)
 	defer cancel()
-	groups, err := s.queues.FailedReasons(bounded, name, f)
+	groups, err := s.queues.FailedReasons(bounded, name, f, time.Now())
 	if err != nil {
 		refuse(ctx, "queue "+name, err)
 		return
@@ -293,24 +290,6 @@ func (s *Server) reasons(ctx *fasthttp.RequestCtx, name string) {
 		doc.Reasons = append(doc.Reasons, FailedReason{g.Reason, g.Count, time.UnixMilli(g.Oldest).UTC(), time.UnixMilli(g.Newest).UTC(), g.Job.String()})
 	}
 	write(ctx, doc)
-}
-
-// chosen reads which failed jobs are meant: error, a part of their reason, and before, the
-// seconds since they failed at least. It says whether there is more to do, and has answered
-// otherwise.
-func chosen(ctx *fasthttp.RequestCtx, f *queue.Filter) bool {
-	args := ctx.QueryArgs()
-	f.Reason = string(args.Peek("error"))
-	if !args.Has("before") {
-		return true
-	}
-	seconds, err := strconv.ParseFloat(string(args.Peek("before")), 64)
-	if err != nil || !(seconds >= 0 && seconds <= maxDelay) {
-		problem(ctx, fasthttp.StatusBadRequest, fmt.Sprintf("before must be a number of seconds from 0 to %d (ten years): at least so long ago the jobs failed", maxDelay), nil)
-		return false
-	}
-	f.Age = time.Duration(seconds*1000) * time.Millisecond
-	return true
 }
 
 // limited reads the limit of a page, as number does.
@@ -340,19 +319,19 @@ func (s *Server) push(ctx *fasthttp.RequestCtx, name string) {
 		problem(ctx, status, why, nil)
 		return
 	}
-	payload, delay, err := readJob(ctx.PostBody())
+	payload, options, err := readJob(ctx.PostBody())
 	if err != nil {
 		problem(ctx, fasthttp.StatusBadRequest, err.Error(), nil)
 		return
 	}
 	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
 	defer cancel()
-	id, err := s.queues.Push(bounded, name, payload, delay)
+	pushed, err := s.queues.PushWith(bounded, name, payload, options)
 	if err != nil {
 		refuse(ctx, "queue "+name, err)
 		return
 	}
-	write(ctx, Pushed{name, id.String()})
+	write(ctx, Pushed{name, pushed.ID.String(), pushed.Duplicate})
 }
 
 func (s *Server) retry(ctx *fasthttp.RequestCtx, name, id string) {
@@ -366,7 +345,7 @@ func (s *Server) retry(ctx *fasthttp.RequestCtx, name, id string) {
 		refuse(ctx, "queue "+name+", job "+id, err)
 		return
 	}
-	write(ctx, Pushed{name, job.String()})
+	write(ctx, Pushed{Queue: name, ID: job.String()})
 }
 
 func (s *Server) forget(ctx *fasthttp.RequestCtx, name, id string) {
@@ -383,7 +362,7 @@ func (s *Server) forget(ctx *fasthttp.RequestCtx, name, id string) {
 		refuse(ctx, "queue "+name+", job "+id, err)
 		return
 	}
-	write(ctx, Removed{name, n})
+	write(ctx, Removed{Queue: name, Count: n})
 }
 
 func (s *Server) purge(ctx *fasthttp.RequestCtx, name string) {
@@ -393,7 +372,14 @@ func (s *Server) purge(ctx *fasthttp.RequestCtx, name string) {
 	}
 	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
 	defer cancel()
-	n, err := s.queues.PurgeFailed(bounded, name, f)
+
+	var n uint64
+	var err error
+	if f == (queue.Filter{}) {
+		n, err = s.queues.PurgeFailed(bounded, name)
+	} else {
+		n, err = s.queues.DeleteThose(bounded, name, selection(queue.IsFailed, f))
+	}
 	removed(ctx, name, n, "failed jobs were deleted", err)
 }
 
@@ -401,7 +387,7 @@ func (s *Server) purge(ctx *fasthttp.RequestCtx, name string) {
 func removed(ctx *fasthttp.RequestCtx, name string, n uint64, what string, err error) {
 	switch {
 	case err == nil:
-		write(ctx, Removed{name, n})
+		write(ctx, Removed{Queue: name, Count: n})
 	case n > 0:
 		refuse(ctx, fmt.Sprintf("queue %s, after %d %s", name, n, what), err)
 	default:
@@ -416,7 +402,7 @@ func refuse(ctx *fasthttp.RequestCtx, what string, err error) {
 	switch {
 	case errors.Is(err, queue.ErrUnknownQueue), errors.Is(err, queue.ErrUnknownJob), errors.Is(err, queue.ErrNoJob):
 		status = fasthttp.StatusNotFound
-	case errors.Is(err, queue.ErrReserved), errors.Is(err, queue.ErrDeclared), errors.Is(err, queue.ErrNotEmpty):
+	case errors.Is(err, queue.ErrKeyTaken), errors.Is(err, queue.ErrDeclared), errors.Is(err, queue.ErrNotEmpty):
 		status = fasthttp.StatusConflict
 	case errors.Is(err, queue.ErrFull):
 		status, advice = fasthttp.StatusInsufficientStorage, ": ask again when jobs are done, or raise its max_messages or max_bytes"

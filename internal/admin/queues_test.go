@@ -44,24 +44,26 @@ func (q *queued) Queue(_ context.Context, name string) (Queue, error) {
 	return Queue{Queue: name}, q.err
 }
 
-func (q *queued) FailedPage(_ context.Context, name string, f queue.Filter, before uint64, limit int) ([]*queue.Job, uint64, error) {
-	if q.err != nil {
-		return nil, 0, q.err
-	}
+func (q *queued) failedPage(name string, f queue.Filter, before uint64, limit int) ([]*queue.Job, uint64, error) {
 	if before == 77 {
 		return nil, 0, nil
 	}
 	return []*queue.Job{
-		{ID: command.JobID{Millis: 5, Seq: 6}, Payload: []byte(fmt.Sprint(name, " ", before, " ", limit, chosenText(f))), Reason: "boom", FailedAt: 1767323045000, Attempts: 3, Output: "o"},
+		{ID: command.JobID{Millis: 5, Seq: 6}, Payload: []byte(fmt.Sprint(name, " ", before, " ", limit, chosenText(f))), Reason: "boom", EndedAt: 1767323045000, Attempts: 3, Output: "o"},
 		{ID: command.JobID{Millis: 3, Seq: 4}, Origin: command.JobID{Millis: 1, Seq: 2}},
 	}, 77, nil
 }
 
-func (q *queued) List(_ context.Context, name string, state queue.JobState, after queue.Position, limit int) ([]*queue.Job, queue.Position, error) {
+func (q *queued) List(_ context.Context, name string, which queue.Selection, after queue.Position, limit int) ([]*queue.Job, queue.Position, error) {
 	if q.err != nil {
 		return nil, queue.Position{}, q.err
 	}
-	j := &queue.Job{ID: command.JobID{Millis: 1767323045000, Seq: 6}, Payload: []byte(fmt.Sprint(name, " ", state, " ", after, " ", limit)), Attempts: 1}
+	state := which.State
+	if state == queue.IsFailed {
+		jobs, next, err := q.failedPage(name, which.Filter, after.Place, limit)
+		return jobs, queue.Position{Place: next}, err
+	}
+	j := &queue.Job{State: state, ID: command.JobID{Millis: 1767323045000, Seq: 6}, Payload: []byte(fmt.Sprint(name, " ", state, " ", after, " ", limit, chosenText(which.Filter))), Attempts: 1}
 	switch state {
 	case queue.IsDelayed:
 		j.DueAt = 1767323046000
@@ -88,16 +90,32 @@ func (q *queued) Clear(_ context.Context, name string) (uint64, error) {
 	return 5, q.did("clear %s", name)
 }
 
-func (q *queued) Delete(_ context.Context, name, id string) error {
-	return q.did("delete %s %s", name, id)
+func (q *queued) Delete(_ context.Context, name, id string) (bool, error) {
+	return id == "7-7", q.did("delete %s %s", name, id)
 }
 
-func (q *queued) Push(_ context.Context, name string, payload []byte, delay time.Duration) (command.JobID, error) {
+func (q *queued) DeleteThose(_ context.Context, name string, which ...queue.Selection) (n uint64, err error) {
+	for _, w := range which {
+		err = q.did("delete %s %s%s", name, w.State, chosenText(w.Filter))
+	}
+	return 3, err
+}
+
+func (q *queued) Count(context.Context, string, queue.Selection) (uint64, error) { return 3, q.err }
+
+func (q *queued) Job(_ context.Context, _, id string) (*queue.Job, error) {
+	if job, ok := command.ParseJobID(id); ok {
+		return &queue.Job{ID: job}, q.err
+	}
+	return nil, queue.ErrNoJob
+}
+
+func (q *queued) PushWith(_ context.Context, name string, payload []byte, o queue.PushOptions) (queue.Pushed, error) {
 	text := string(payload)
 	if len(text) > 100 {
 		text = strconv.Itoa(len(text)) + " bytes"
 	}
-	return command.JobID{Millis: 8, Seq: 9}, q.did("push %s %q %s", name, text, delay)
+	return queue.Pushed{ID: command.JobID{Millis: 8, Seq: 9}}, q.did("push %s %q %s", name, text, o.Delay)
 }
 
 func (q *queued) RetryFailed(_ context.Context, name, id string) (command.JobID, error) {
@@ -111,11 +129,11 @@ func (q *queued) ForgetFailed(_ context.Context, name, id string) (uint64, error
 	return 1, q.did("forget %s %s", name, id)
 }
 
-func (q *queued) PurgeFailed(_ context.Context, name string, f queue.Filter) (uint64, error) {
-	return 3, q.did("purge %s%s", name, chosenText(f))
+func (q *queued) PurgeFailed(_ context.Context, name string) (uint64, error) {
+	return 3, q.did("purge %s", name)
 }
 
-func (q *queued) FailedReasons(_ context.Context, name string, f queue.Filter) ([]queue.ReasonGroup, error) {
+func (q *queued) FailedReasons(_ context.Context, name string, f queue.Filter, _ time.Time) ([]queue.ReasonGroup, error) {
 	return []queue.ReasonGroup{{Reason: name + chosenText(f), Count: 7, Oldest: 1000, Newest: 2000, Job: command.JobID{Millis: 5, Seq: 6}}}, q.err
 }
 
@@ -124,7 +142,7 @@ func chosenText(f queue.Filter) string {
 	if f == (queue.Filter{}) {
 		return ""
 	}
-	return fmt.Sprintf(" of %q after %s", f.Reason, f.Age)
+	return fmt.Sprintf(" of %q after %s%s%s", f.Reason, f.Age, f.Tag, f.Text)
 }
 
 // request is one with a body that its length tells of, unless it is empty.
@@ -150,15 +168,19 @@ func TestQueues(t *testing.T) {
 		{"one whose name is two dots", get(QueuePath("..")), 200, `{"queue":"..",`, ""},
 		{"remove", request("DELETE", QueuesPath+"/mail", asJSON, ""), 200, `{"queue":"mail","removed":true}`, "remove mail"},
 		{"head", request("HEAD", QueuesPath+"/mail", "", ""), 200, "", ""},
-		{"peek", get(jobs), 200, `{"queue":"mail","state":"ready","jobs":[{"id":"1767323045000-6","queue":"mail","state":"ready","payload":"mail ready {0 0} 100","pushed_at":"2026-01-02T03:04:05Z","attempts":1}],"next_cursor":"77-78"}`, ""},
-		{"peek at delayed ones", get(jobs + "?state=delayed"), 200, `"attempts":1,"due_at":"2026-01-02T03:04:06Z"}`, ""},
-		{"peek at reserved ones", get(jobs + "?state=reserved"), 200, `"attempts":1,"reserved_at":"2026-01-02T03:04:07Z","worker":"jobs"}`, ""},
-		{"peek at the next", get(jobs + "?cursor=77-78"), 200, `{77 78} 100","pushed_at":"2026-01-02T03:04:05Z","attempts":1}],"next_cursor":null}`, ""},
-		{"peek at failed ones", get(jobs + "?state=failed"), 400, "state is ready, delayed or reserved", ""},
+		{"peek", get(jobs), 200, `{"queue":"mail","state":"ready","jobs":[{"id":"1767323045000-6","queue":"mail","state":"ready","payload":"mail ready 0-0 100","pushed_at":"2026-01-02T03:04:05Z","attempts":1,`, ""},
+		{"peek has more", get(jobs), 200, `}],"next_cursor":"77-78"}`, ""},
+		{"peek at delayed ones", get(jobs + "?state=delayed"), 200, `"attempts":1,"due_at":"2026-01-02T03:04:06Z",`, ""},
+		{"peek at reserved ones", get(jobs + "?state=reserved"), 200, `"reserved_at":"2026-01-02T03:04:07Z","worker":"jobs",`, ""},
+		{"peek at the next", get(jobs + "?cursor=77-78"), 200, `77-78 100"`, ""},
+		{"peek at the last", get(jobs + "?cursor=77-78"), 200, `}],"next_cursor":null}`, ""},
+		{"peek at lost ones", get(jobs + "?state=lost"), 400, "state is ready, delayed, reserved, failed or completed", ""},
+		{"peek by filter", get(jobs + "?state=completed&tag=T&text=X&before=2"), 200, `mail completed 0-0 100 of \"\" after 2sTX`, ""},
+		{"count", get(jobs + "/count?tag=T"), 200, `{"queue":"mail","count":6}`, ""},
 		{"peek at two", get(jobs + "?state=ready&state=delayed"), 400, "stands once", ""},
 		{"peek cursor null", get(jobs + "?cursor=null"), 400, "cursor is the next_cursor of a page", ""},
 		{"peek cursor twice", get(jobs + "?cursor=1-2&cursor=1-2"), 400, "stands once", ""},
-		{"peek at some", get(jobs + "?limit=7"), 200, `"payload":"mail ready {0 0} 7"`, ""},
+		{"peek at some", get(jobs + "?limit=7"), 200, `"payload":"mail ready 0-0 7"`, ""},
 		{"peek at none", get(jobs + "?limit=0"), 400, "limit is a number from 1 to 1000", ""},
 		{"failed", get(QueuesPath + "/mail/failed"), 200, `{"queue":"mail","failed":[` +
 			`{"id":"5-6","queue":"mail","original_id":"5-6","payload":"mail 0 100","reason":"boom","failed_at":"2026-01-02T03:04:05Z","attempts":3,"output":"o"},` +
@@ -168,7 +190,7 @@ func TestQueues(t *testing.T) {
 		{"failed by reason", get(QueuesPath + "/mail/failed?error=a%20b&before=1.5"), 200, `"mail 0 100 of \"a b\" after 1.5s"`, ""},
 		{"failed before?", get(QueuesPath + "/mail/failed?before=NaN"), 400, "before must be a number of seconds from 0 to", ""},
 		{"reasons", get(QueuesPath + "/mail/failed/reasons"), 200, `{"queue":"mail","reasons":[{"reason":"mail","count":7,"oldest_at":"1970-01-01T00:00:01Z","newest_at":"1970-01-01T00:00:02Z","newest_id":"5-6"}]}`, ""},
-		{"purge some", request("DELETE", QueuesPath+"/mail/failed?error=x", asJSON, ""), 200, `{"queue":"mail","count":3}`, `purge mail of "x" after 0s`},
+		{"purge some", request("DELETE", QueuesPath+"/mail/failed?error=x", asJSON, ""), 200, `{"queue":"mail","count":3}`, `delete mail failed of "x" after 0s`},
 		{"purge some?", request("DELETE", QueuesPath+"/mail/failed?before=soon", asJSON, ""), 400, "before must be", ""},
 		{"failed last", get(QueuesPath + "/mail/failed?cursor=77"), 200, `{"queue":"mail","failed":[],"next_cursor":null}`, ""},
 		{"failed limit", get(QueuesPath + "/mail/failed?limit=1001"), 400, "limit is a number from 1 to 1000", ""},
@@ -197,7 +219,7 @@ func TestQueues(t *testing.T) {
 		{"push null", request("POST", jobs, asJSON, `null`), 400, "the body must be an object", ""},
 		{"push without a body", request("POST", jobs, asJSON, ""), 400, "the body must be an object", ""},
 		{"push two", request("POST", jobs, asJSON, `{"payload":"a"}{}`), 400, "the body must be an object", ""},
-		{"push other members", request("POST", jobs, asJSON, `{"Payload":"a"}`), 400, `unknown member \"Payload\"`, ""},
+		{"push other members", request("POST", jobs, asJSON, `{"Payload":"a"}`), 400, `unknown option \"Payload\"`, ""},
 		{"push bytes", request("POST", jobs, asJSON, "{\"payload\":\"\xff\"}"), 400, "payload is not UTF-8: base64-encode it", ""},
 		{"push half a pair", request("POST", jobs, asJSON, `{"payload":"\ud800"}`), 400, "half of a surrogate pair", ""},
 		{"push the other half", request("POST", jobs, asJSON, `{"payload":"\ude00"}`), 400, "half of a surrogate pair", ""},
@@ -240,7 +262,15 @@ func TestQueues(t *testing.T) {
 		{"clear of elsewhere", request("DELETE", jobs, asJSON+"Origin: null\r\n", ""), 403, "", ""},
 		{"delete", request("DELETE", QueuePath("a b", "jobs", "1/2"), asJSON, ""), 200, `{"queue":"a b","count":1}`, "delete a b 1/2"},
 		{"delete bare", request("DELETE", jobs+"/1-2", "", ""), 415, "", ""},
-		{"read one", get(jobs + "/1-2"), 405, "no other method than DELETE", ""},
+		{"stop one", request("DELETE", jobs+"/7-7", asJSON, ""), 200, `"count":1,"stopping":true}`, "delete mail 7-7"},
+		{"read one", get(jobs + "/1-2"), 200, `{"id":"1-2","queue":"mail","state":"ready",`, ""},
+		{"read none", get(jobs + "/x"), 404, "there is no job with this id", ""},
+		{"post to one", request("POST", jobs+"/1-2", asJSON, ""), 405, "no other method than GET, HEAD, DELETE", ""},
+		{"clear a state", request("DELETE", jobs+"?state=delayed", asJSON, ""), 200, `"count":3`, "delete mail delayed"},
+		{"clear by a misspelt filter", request("DELETE", jobs+"?tags=a", asJSON, ""), 400, "unknown parameter", ""},
+		{"clear by an empty filter", request("DELETE", jobs+"?tag=", asJSON, ""), 400, "tag must not be empty", ""},
+		{"clear by two tags", request("DELETE", jobs+"?tag=a&tag=b", asJSON, ""), 400, "stands once", ""},
+		{"retry by a query", request("POST", failedPath+"/retry?tag=a", asJSON, ""), 400, "filter in the body", ""},
 
 		{"no name", get(QueuesPath + "/"), 404, "there is nothing at this path", ""},
 		{"more in the name", get(QueuesPath + "x"), 404, "there is nothing at this path", ""},
@@ -298,7 +328,7 @@ func TestQueuesFail(t *testing.T) {
 		{queue.ErrUnknownQueue, change, 404, "the queue is not declared: add it to [queue]"},
 		{queue.ErrUnknownJob, change[1:2], 404, "queue mail, job 1-2: there is no failed job with this id"},
 		{queue.ErrNoJob, change[8:], 404, "queue mail, job 1-2: there is no job with this id"},
-		{queue.ErrReserved, change[8:], 409, "queue mail, job 1-2: the job is reserved: a worker has it"},
+		{queue.ErrKeyTaken, change[1:2], 409, "queue mail, job 1-2: another job has its unique key"},
 		{queue.ErrFull, change[4:5], 507, "queue mail, after 4 failed jobs were retried: the queue is full"},
 		{queue.ErrFull, change[:2], 507, "the queue is full: ask again when jobs are done, or raise its max_messages"},
 		{queue.ErrPayloadTooLarge, change[:1], 413, "the payload is over the queue's max_payload_bytes"},

@@ -6,7 +6,6 @@ import (
 	"io"
 	"net/http"
 	"net/url"
-	"slices"
 	"strconv"
 	"time"
 
@@ -67,14 +66,21 @@ yet, with a worker, failed and acked, and since when the oldest ready one waits.
 
 func (p *program) queueShow() *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "show QUEUE",
-		Short: "Show one queue with all its figures",
+		Use:   "show QUEUE [JOB]",
+		Short: "Show a queue with all its figures, or a job with its whole life",
 		Long: `show shows what is in a queue now, and what became of its jobs since it was made. Its
-name is one that "pogod queue ls" lists.`,
+name is one that "pogod queue ls" lists.
+
+With the id of a job it shows that job: its state, options and payload, and its last ten
+attempts. Jobs that are done can be shown while they are among the newest max_completed.`,
 		Example: `  pogod queue show mail
-  pogod queue show mail --json | jq .pending`,
+  pogod queue show mail --json | jq .pending
+  pogod queue show mail 1763849472123-57`,
 	}
-	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+	q := p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
+		if len(args) == 2 {
+			return q.showJob(ctx, args[0], args[1])
+		}
 		body, err := ask(ctx, q.u, http.MethodGet, admin.QueuePath(args[0]), "")
 		if err != nil {
 			return err
@@ -88,6 +94,14 @@ name is one that "pogod queue ls" lists.`,
 			return nil
 		})
 	})
+
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if len(args) > 1 {
+			return q.takes([]string{queueArg, anyJobArg})(cmd, args)
+		}
+		return q.takes([]string{queueArg})(cmd, args)
+	}
+	cmd.ValidArgsFunction = q.completes(readyIDs, failedIDs)
 	return cmd
 }
 
@@ -112,6 +126,12 @@ func oneQueue(w io.Writer, q *admin.Queue, now time.Time, p paint) {
 	}
 	label("now", fmt.Sprintf("%s, %d delayed, %d reserved, %s", ready, q.Delayed, q.Reserved, failed))
 	label("so far", fmt.Sprintf("%d pushed, %d delivered, %d acked, %d released, %d failed", q.Enqueued, q.ReservedTotal, q.Acked, q.Released, q.FailedTotal))
+	if q.Completed+q.IdempotencyKeys > 0 {
+		label("kept", fmt.Sprintf("%d completed, %d idempotency keys", q.Completed, q.IdempotencyKeys))
+	}
+	if q.Expired+q.Duplicates > 0 {
+		label("not run", fmt.Sprintf("%d expired, %d duplicates", q.Expired, q.Duplicates))
+	}
 	if q.Trimmed > 0 {
 		label("trimmed", jobs(q.Trimmed, "failed job", "deleted, for the queue's max_failed or retain_failed"))
 	}
@@ -128,24 +148,24 @@ func oneQueue(w io.Writer, q *admin.Queue, now time.Time, p paint) {
 
 func (p *program) queuePeek() *cobra.Command {
 	var limit int
-	var state, cursor string
+	var which choice
+	var cursor string
 	cmd := &cobra.Command{
 		Use:   "peek QUEUE",
-		Short: "List the ready jobs of a queue, the next one first",
+		Short: "List the ready jobs of a queue, or those of another state",
 		Long: `peek lists jobs that wait for a worker, in the order in which they will be taken, and
 takes none. Payloads are cut to a line; --json has them whole. --state delayed lists
 those that are not due, the first due first; reserved those that a worker has, the
-oldest first. A page says how to get the next one. Pages are smaller when jobs are large.`,
+oldest first; failed and completed the newest first.
+
+A page says how to get the next one. Pages are smaller when jobs are large.`,
 		Example: `  pogod queue peek mail
   pogod queue peek mail --state delayed
+  pogod queue peek mail --state completed --tag user:7
   pogod queue peek mail --limit 1 --json | jq -r '.jobs[0].payload'`,
 	}
 	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		query := url.Values{"limit": {strconv.Itoa(limit)}, "state": {state}}
-		if cmd.Flags().Changed("cursor") {
-			query.Set("cursor", cursor)
-		}
-		body, err := ask(ctx, q.u, http.MethodGet, admin.QueuePath(args[0], "jobs"), query.Encode())
+		body, err := q.page(ctx, admin.QueuePath(args[0], "jobs"), which, limit, cursor)
 		if err != nil {
 			return err
 		}
@@ -159,46 +179,23 @@ oldest first. A page says how to get the next one. Pages are smaller when jobs a
 		})
 	})
 	cmd.Flags().IntVar(&limit, "limit", 100, "at most so many `jobs`, 1 to 1000")
-	cmd.Flags().StringVar(&state, "state", "ready", "`which` jobs: ready, delayed or reserved")
 	cmd.Flags().StringVar(&cursor, "cursor", "", "where the page before ended, as it says")
-	_ = cmd.RegisterFlagCompletionFunc("state", cobra.FixedCompletions([]string{"ready", "delayed", "reserved"}, cobra.ShellCompDirectiveNoFileComp)) // fails only for a flag that does not exist
+	which.flags(cmd)
+	which.stateFlag(cmd)
 	return cmd
 }
 
-// listedJobs prints a page for people.
-func listedJobs(w io.Writer, page *admin.JobPage, now time.Time, p paint) {
-	state := clean(page.State)
-	if len(page.Jobs) == 0 {
-		fmt.Fprintln(w, p.the(dim, "no "+state+" job"))
-		return
+// page asks for a page of jobs. A filter may have the node read all of them.
+func (q *question) page(ctx context.Context, path string, which choice, limit int, cursor string) ([]byte, error) {
+	values := url.Values{"limit": {strconv.Itoa(limit)}}
+	if q.cmd.Flags().Changed("cursor") {
+		values.Set("cursor", cursor)
 	}
-	header, extra := []string{"JOB", ">PUSHED", ">ATTEMPTS", "PAYLOAD"}, ""
-	switch state {
-	case "delayed":
-		extra = ">DUE"
-	case "reserved":
-		extra = ">RESERVED"
+	query, err := which.query(values)
+	if err != nil {
+		return nil, err
 	}
-	if extra != "" {
-		header = slices.Insert(header, 2, extra)
-	}
-	var rows [][]cell
-	for _, j := range page.Jobs {
-		row := []cell{plain(j.ID), plain(age(now, &j.PushedAt) + " ago"), count(j.Attempts, yellow), plain(dash(cut(clean(j.Payload), 80)))}
-		switch {
-		case extra == ">DUE" && j.DueAt != nil:
-			row = slices.Insert(row, 2, plain("in "+age(*j.DueAt, &now)))
-		case extra == ">RESERVED" && j.ReservedAt != nil:
-			row = slices.Insert(row, 2, plain(age(now, j.ReservedAt)+" ago, by "+clean(j.Worker)))
-		case extra != "":
-			row = slices.Insert(row, 2, plain("-"))
-		}
-		rows = append(rows, row)
-	}
-	table(w, p, header, rows)
-	if page.NextCursor != nil {
-		fmt.Fprintln(w, p.the(dim, "there are more: add --cursor "+clean(*page.NextCursor)))
-	}
+	return askWithin(ctx, changeTimeout, q.u, http.MethodGet, path, query)
 }
 
 func (p *program) queueFailed() *cobra.Command {
@@ -218,15 +215,7 @@ fails or is retried meanwhile. Pages are smaller when jobs are large.`,
   pogod queue failed mail --json | jq '.failed[0]'`,
 	}
 	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		values := url.Values{"limit": {strconv.Itoa(limit)}}
-		if cmd.Flags().Changed("cursor") {
-			values.Set("cursor", cursor)
-		}
-		query, err := which.query(values)
-		if err != nil {
-			return err
-		}
-		body, err := ask(ctx, q.u, http.MethodGet, admin.QueuePath(args[0], "failed"), query)
+		body, err := q.page(ctx, admin.QueuePath(args[0], "failed"), which, limit, cursor)
 		if err != nil {
 			return err
 		}

@@ -41,7 +41,7 @@ func withFailed(t *testing.T, n, room int) (address string, q *queued) {
 	for i := n; i > 0; i-- {
 		q.failed = append(q.failed, &queue.Job{
 			ID: command.JobID{Millis: 1767322985000, Seq: uint64(i)}, Payload: fmt.Appendf(nil, "job %d\n", i),
-			Reason: "it broke", FailedAt: noon.Add(-time.Duration(n-i) * time.Minute).UnixMilli(), Attempts: uint64(i),
+			Reason: "it broke", EndedAt: noon.Add(-time.Duration(n-i) * time.Minute).UnixMilli(), Attempts: uint64(i),
 		})
 	}
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -91,7 +91,7 @@ func (q *queued) Queue(_ context.Context, name string) (admin.Queue, error) {
 	return admin.Queue{}, queue.ErrUnknownQueue
 }
 
-func (q *queued) FailedPage(_ context.Context, name string, f queue.Filter, before uint64, limit int) (jobs []*queue.Job, next uint64, err error) {
+func (q *queued) failedPage(name string, f queue.Filter, before uint64, limit int) (jobs []*queue.Job, next uint64, err error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if name != "mail" {
@@ -111,7 +111,12 @@ func (q *queued) FailedPage(_ context.Context, name string, f queue.Filter, befo
 	return jobs, 0, nil
 }
 
-func (q *queued) List(_ context.Context, name string, state queue.JobState, after queue.Position, limit int) ([]*queue.Job, queue.Position, error) {
+func (q *queued) List(_ context.Context, name string, which queue.Selection, after queue.Position, limit int) ([]*queue.Job, queue.Position, error) {
+	state := which.State
+	if state == queue.IsFailed {
+		jobs, next, err := q.failedPage(name, which.Filter, after.Place, limit)
+		return jobs, queue.Position{Place: next}, err
+	}
 	switch name {
 	case "mail":
 		all := []*queue.Job{
@@ -187,13 +192,22 @@ func (q *queued) Clear(_ context.Context, name string) (uint64, error) {
 	return 15, known(name)
 }
 
-func (q *queued) Delete(_ context.Context, name, id string) error {
+func (q *queued) Delete(_ context.Context, name, id string) (bool, error) {
 	q.note("delete %s %s", name, id)
-	if id == "1-2" {
-		return queue.ErrReserved
-	}
-	return known(name)
+	return id == "1-2", known(name)
 }
+
+func (q *queued) Job(context.Context, string, string) (*queue.Job, error) { return nil, queue.ErrNoJob }
+
+func (q *queued) Count(ctx context.Context, name string, which queue.Selection) (n uint64, err error) {
+	groups, err := q.FailedReasons(ctx, name, which.Filter, which.Now)
+	for _, g := range groups {
+		n += g.Count
+	}
+	return n, err
+}
+
+var _ admin.Queues = (*queued)(nil)
 
 func known(name string) error {
 	if name != "mail" {
@@ -202,17 +216,17 @@ func known(name string) error {
 	return nil
 }
 
-func (q *queued) Push(_ context.Context, name string, payload []byte, delay time.Duration) (command.JobID, error) {
+func (q *queued) PushWith(_ context.Context, name string, payload []byte, o queue.PushOptions) (queue.Pushed, error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if len(payload) > 100 {
 		payload = fmt.Appendf(nil, "%d bytes", len(payload))
 	}
-	q.calls = append(q.calls, fmt.Sprintf("push %s %q %s", name, payload, delay))
+	q.calls = append(q.calls, fmt.Sprintf("push %s %q %s", name, payload, o.Delay))
 	if name == "full" {
-		return command.JobID{}, queue.ErrFull
+		return queue.Pushed{}, queue.ErrFull
 	}
-	return command.JobID{Millis: 8, Seq: 9}, nil
+	return queue.Pushed{ID: command.JobID{Millis: 8, Seq: 9}}, nil
 }
 
 // take removes a failed job, and says whether there was one.
@@ -247,7 +261,12 @@ func (q *queued) ForgetFailed(_ context.Context, _, id string) (uint64, error) {
 	return 0, nil
 }
 
-func (q *queued) PurgeFailed(_ context.Context, _ string, f queue.Filter) (uint64, error) {
+func (q *queued) PurgeFailed(ctx context.Context, name string) (uint64, error) {
+	return q.DeleteThose(ctx, name, queue.Selection{})
+}
+
+func (q *queued) DeleteThose(_ context.Context, _ string, which ...queue.Selection) (uint64, error) {
+	f := which[0]
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	n := len(q.failed)
@@ -255,7 +274,7 @@ func (q *queued) PurgeFailed(_ context.Context, _ string, f queue.Filter) (uint6
 	return uint64(n - len(q.failed)), nil
 }
 
-func (q *queued) FailedReasons(_ context.Context, name string, f queue.Filter) (all []queue.ReasonGroup, err error) {
+func (q *queued) FailedReasons(_ context.Context, name string, f queue.Filter, _ time.Time) (all []queue.ReasonGroup, err error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if name != "mail" {
@@ -265,10 +284,10 @@ func (q *queued) FailedReasons(_ context.Context, name string, f queue.Filter) (
 		switch {
 		case !strings.Contains(j.Reason, f.Reason):
 		case len(all) == 0:
-			all = append(all, queue.ReasonGroup{Reason: j.Reason, Count: 1, Oldest: j.FailedAt, Newest: j.FailedAt, Job: j.ID})
+			all = append(all, queue.ReasonGroup{Reason: j.Reason, Count: 1, Oldest: j.EndedAt, Newest: j.EndedAt, Job: j.ID})
 		default:
 			all[0].Count++
-			all[0].Oldest = j.FailedAt
+			all[0].Oldest = j.EndedAt
 		}
 	}
 	return all, nil

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"net/url"
 	"strings"
@@ -17,10 +18,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/admin"
+	"pogod/queue"
 )
 
 func (p *program) queuePush() *cobra.Command {
-	var delay time.Duration
 	cmd := &cobra.Command{
 		Use:   "push QUEUE PAYLOAD",
 		Short: "Push a job, and print its id",
@@ -29,14 +30,18 @@ payload that is - is read from standard input to its end, and pushed as it is,
 line end included. It must be UTF-8.
 
 When the node answers 504, or not at all, the job may have been accepted: look at
-the queue before you push it again. Put -- before a payload that begins with a
-dash.`,
+the queue before you push it again, or give it an --idempotency-key. When another job
+has the key, nothing is pushed and the id is that job's. Put -- before a payload that
+begins with a dash.`,
 		Example: `  pogod queue push mail '{"to":"ada@example.org"}'
   pogod queue push mail --delay 5m '{"to":"ada@example.org"}'
+  pogod queue push reports --priority 9 --unique-key daily --tag shop:7 '{}'
   printf %s "$payload" | pogod queue push mail -`,
 	}
+	var options optionFlags
+	options.add(cmd)
 	p.asking(cmd, []string{queueArg, payloadArg}, func(ctx context.Context, q *question, args []string) error {
-		if delay < 0 {
+		if options.delay < 0 {
 			return usage("--delay must not be below 0")
 		}
 		payload := []byte(args[1])
@@ -47,7 +52,7 @@ dash.`,
 				return err
 			}
 		}
-		sent, err := pushBody(payload, delay)
+		sent, err := pushBody(payload, options.given(cmd))
 		if err != nil {
 			return err
 		}
@@ -57,8 +62,50 @@ dash.`,
 		}
 		return q.newJob(body)
 	})
-	cmd.Flags().DurationVar(&delay, "delay", 0, "`time` until it is ready, as 5s or 1h30m, to the millisecond")
 	return cmd
+}
+
+// optionFlags are the options of a push. The node checks them.
+type optionFlags struct {
+	delay, timeout, expires, uniqueFor time.Duration
+	priority, maxAttempts, maxCrashes  int
+	uniqueKey, idempotencyKey          string
+	backoff                            []time.Duration
+	tags                               []string
+}
+
+func (o *optionFlags) add(cmd *cobra.Command) {
+	f := cmd.Flags()
+	f.DurationVar(&o.delay, "delay", 0, "`time` until it is ready, as 5s or 1h30m, to the millisecond")
+	f.IntVar(&o.priority, "priority", queue.DefaultPriority, "a `number` from 0 to 9, larger first")
+	f.IntVar(&o.maxAttempts, "max-attempts", 0, "this `number` instead of the queue's; 0: unlimited")
+	f.IntVar(&o.maxCrashes, "max-crashes", 0, "this `number` instead of the queue's; 0: unlimited")
+	f.DurationSliceVar(&o.backoff, "backoff", nil, "the `times` between attempts instead of the queue's, as 1s,1m")
+	f.DurationVar(&o.timeout, "timeout", 0, "the `time` for each attempt instead of the queue's")
+	f.DurationVar(&o.expires, "expires", 0, "it fails if it still waits after this `time`")
+	f.StringVar(&o.uniqueKey, "unique-key", "", "push nothing while a job with this `key` waits or runs")
+	f.DurationVar(&o.uniqueFor, "unique-for", 0, "the unique key is free after this `time` at the latest")
+	f.StringVar(&o.idempotencyKey, "idempotency-key", "", "push nothing if a push had this `key` within a day")
+	f.StringArrayVar(&o.tags, "tag", nil, "a `tag` to find it by; may be repeated")
+}
+
+// given returns those that the command line has, as the node takes them.
+func (o *optionFlags) given(cmd *cobra.Command) map[string]any {
+	var backoff []float64
+	for _, wait := range o.backoff {
+		backoff = append(backoff, wait.Seconds())
+	}
+	all := map[string]any{
+		"delay": o.delay.Seconds(), "timeout": o.timeout.Seconds(), "expires": o.expires.Seconds(),
+		"priority": o.priority, "max_attempts": o.maxAttempts, "max_crashes": o.maxCrashes, "backoff": backoff,
+		"unique_key": o.uniqueKey, "unique_for": o.uniqueFor.Seconds(), "idempotency_key": o.idempotencyKey,
+	}
+
+	maps.DeleteFunc(all, func(name string, _ any) bool { return !cmd.Flags().Changed(strings.ReplaceAll(name, "_", "-")) })
+	if len(o.tags) > 0 {
+		all["tags"] = o.tags
+	}
+	return all
 }
 
 // newJob prints the answer to a push or a retry.
@@ -67,6 +114,9 @@ func (q *question) newJob(body []byte) error {
 	return q.answer(body, &job, func() error {
 		if job.ID == "" {
 			return unreadable(q.u, nil)
+		}
+		if job.Duplicate {
+			fmt.Fprintln(q.Stderr, "nothing was pushed: this job has the key already")
 		}
 		_, err := fmt.Fprintln(q.Stdout, clean(job.ID))
 		return err
@@ -93,15 +143,16 @@ func (q *question) input(ctx context.Context, read func(io.Reader) ([]byte, erro
 	return text, nil
 }
 
-// pushBody makes the body of a push.
-func pushBody(payload []byte, delay time.Duration) ([]byte, error) {
+// pushBody adds the payload to the options of a push, and encodes them.
+func pushBody(payload []byte, body map[string]any) ([]byte, error) {
 	if !utf8.Valid(payload) { // the encoder would put other characters there
 		return nil, errors.New("the payload is not UTF-8: encode it, with base64 for example")
 	}
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false) // it would be longer, and may be too long then
-	if err := e.Encode(admin.Job{Payload: string(payload), Delay: delay.Seconds()}); err != nil {
+	body["payload"] = string(payload)
+	if err := e.Encode(body); err != nil {
 		return nil, err
 	}
 	if b.Len() > admin.MaxPush {
@@ -118,9 +169,10 @@ func (p *program) queueRetry() *cobra.Command {
 		Short: "Make fresh jobs of failed ones",
 		Long: `retry makes a fresh job of a failed one and prints its id: it is ready at once and has
 all its attempts again, and the failed one is gone. --all does it for all that have
-failed by now, the oldest first, and prints how many; --error and --before choose
-among them. It ends when the queue is full, and can be called again. Jobs that fail
-again meanwhile are not retried again.`,
+failed by now, the oldest first, and prints how many; --tag, --text, --error and
+--before choose among them. It ends when the queue is full, and can be called again.
+Jobs that fail again meanwhile are not retried again. A job stays failed while another
+one has its unique key.`,
 		Example: `  pogod queue retry mail 1763849472123-57
   pogod queue retry mail --all
   pogod queue retry mail --all --error 'timed out' --before 1h --dry-run`,
@@ -128,9 +180,11 @@ again meanwhile are not retried again.`,
 	q := p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
 		switch {
 		case all && dry:
-			return q.would(ctx, args[0], which, "retried")
+			return q.would(ctx, args[0], which.failed(), "retried")
 		case all:
-			return q.retryAll(ctx, args[0], admin.Retry{Error: which.text, Before: which.before.Seconds()})
+			return q.retryAll(ctx, args[0], admin.Retry{
+				Tag: string(which.tag), Text: string(which.text), Error: string(which.reason), Before: which.before.Seconds(),
+			})
 		}
 		body, err := askWithin(ctx, changeTimeout, q.u, http.MethodPost, admin.QueuePath(args[0], "failed", args[1], "retry"), "")
 		if err != nil {
@@ -141,18 +195,18 @@ again meanwhile are not retried again.`,
 	cmd.Flags().BoolVar(&all, "all", false, "all failed jobs of the queue; no ID then")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: say how many it would be, and retry none")
 	which.flags(cmd)
-	for _, flag := range []string{"error", "before"} {
+	for _, flag := range []string{"tag", "text", "error", "before"} {
 		cmd.Flags().Lookup(flag).Usage = "with --all: " + cmd.Flags().Lookup(flag).Usage
 	}
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
-		switch chosen := cmd.Flags().Changed("error") || cmd.Flags().Changed("before") || dry; {
+		switch chosen := which != (choice{}) || cmd.Flags().Changed("before") || dry; {
 		case which.before < 0:
 			return usage("--before must not be below 0")
 		case all:
 			cmd.Use = "retry QUEUE --all" // for the error
 			return q.takes([]string{queueArg})(cmd, args)
 		case chosen:
-			return usage("--error, --before and --dry-run are for all failed jobs: add --all, and no ID")
+			return usage("--tag, --text, --error, --before and --dry-run are for all failed jobs: add --all, and no ID")
 		}
 		return q.takes([]string{queueArg, jobArg})(cmd, args)
 	}
@@ -166,7 +220,7 @@ func (q *question) retryAll(ctx context.Context, name string, f admin.Retry) err
 	if err != nil {
 		return err
 	}
-	body, err := q.progress(ctx, name, "failed jobs left", func(d *admin.Queue) uint64 { return d.Failed }, func() ([]byte, error) {
+	body, err := q.progress(ctx, name, "failed jobs left", failedLeft, func() ([]byte, error) {
 		return send(ctx, changeTimeout, q.u, http.MethodPost, admin.QueuePath(name, "failed", "retry"), "", sent)
 	})
 	if err != nil {
@@ -189,6 +243,9 @@ func (q *question) removed(body []byte, kind, what string) error {
 	return q.answer(body, &r, func() error {
 		if r.Queue == "" {
 			return unreadable(q.u, nil)
+		}
+		if r.Stopping {
+			what = "asked to stop"
 		}
 		_, err := fmt.Fprintln(q.Stdout, jobs(r.Count, kind, what))
 		return err
@@ -219,9 +276,9 @@ func (p *program) queuePurge() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "purge QUEUE",
 		Short: "Delete failed jobs of a queue",
-		Long: `purge deletes all failed jobs of a queue, for good, and prints how many; --error and
---before choose among them. On a terminal it asks first, unless it is told --yes.
-Other jobs stay.`,
+		Long: `purge deletes all failed jobs of a queue, for good, and prints how many; --tag, --text,
+--error and --before choose among them. On a terminal it asks first, unless it is told
+--yes. Other jobs stay.`,
 		Example: `  pogod queue purge mail
   pogod queue purge mail --error 'order was deleted' --before 24h
   pogod queue purge mail --yes`,
@@ -232,7 +289,7 @@ Other jobs stay.`,
 			return err
 		}
 		if !yes && q.screen(q.Stderr) {
-			n, err := q.meant(ctx, args[0], which)
+			n, err := q.meant(ctx, args[0], which.failed())
 			if err != nil {
 				return err
 			}
@@ -240,7 +297,9 @@ Other jobs stay.`,
 				return err
 			}
 		}
-		body, err := askWithin(ctx, changeTimeout, q.u, http.MethodDelete, admin.QueuePath(args[0], "failed"), query)
+		body, err := q.progress(ctx, args[0], "failed jobs left", failedLeft, func() ([]byte, error) {
+			return askWithin(ctx, changeTimeout, q.u, http.MethodDelete, admin.QueuePath(args[0], "failed"), query)
+		})
 		if err != nil {
 			return err
 		}
@@ -264,14 +323,7 @@ func (q *question) look(ctx context.Context, name string) (*admin.Queue, error) 
 	return &doc, nil
 }
 
-// sure asks a person whether that is to be done to a queue; an error: it is not.
-func (q *question) sure(ctx context.Context, name string, what func(*admin.Queue) string) error {
-	doc, err := q.look(ctx, name)
-	if err != nil {
-		return err
-	}
-	return q.agreed(ctx, what(doc)+"?", "nothing was deleted")
-}
+func failedLeft(d *admin.Queue) uint64 { return d.Failed }
 
 // agreed asks a person; an error, in these words for a no: nothing is to be done.
 func (q *question) agreed(ctx context.Context, what, otherwise string) error {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/url"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -82,63 +83,89 @@ func (p *program) pausing(cmd *cobra.Command, done string) *cobra.Command {
 
 func (p *program) queueClear() *cobra.Command {
 	var yes, dry bool
+	var which choice
 	cmd := &cobra.Command{
 		Use:   "clear QUEUE",
-		Short: "Delete all jobs that wait in a queue",
+		Short: "Delete the jobs that wait in a queue, all or some",
 		Long: `clear deletes the jobs of a queue that wait, ready or delayed, for good, and prints how
 many. Jobs that run stay, and so do failed ones, which purge deletes. What is pushed
-meanwhile may go or stay. On a terminal it asks first, unless it is told --yes.`,
+meanwhile may go or stay. On a terminal it asks first, unless it is told --yes.
+
+--tag, --text, --error and --before choose among them, and --state takes the jobs of
+one state instead. Reserved jobs are asked to stop, as by delete.`,
 		Example: `  pogod queue clear mail --dry-run
   pogod queue clear mail
+  pogod queue clear mail --tag newsletter:42 --state delayed
   pogod queue clear mail --yes --json`,
 	}
 	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		if dry {
+		query, err := which.query(url.Values{})
+		switch {
+		case err != nil:
+			return err
+		case dry && query == "":
 			return q.wouldClear(ctx, args[0])
-		}
-		if !yes && q.screen(q.Stderr) {
-			err := q.sure(ctx, args[0], func(d *admin.Queue) string {
-				return fmt.Sprintf("delete the jobs that wait in queue %s, %d ready and %d delayed now", clean(d.Queue), d.Pending, d.Delayed)
-			})
-			if err != nil {
+		case dry:
+			return q.would(ctx, args[0], which, "deleted")
+		case !yes && q.screen(q.Stderr):
+			if err := q.sureToClear(ctx, args[0], which); err != nil {
 				return err
 			}
 		}
-		body, err := q.progress(ctx, args[0], "jobs left", func(d *admin.Queue) uint64 { return d.Pending + d.Delayed }, func() ([]byte, error) {
-			return askWithin(ctx, changeTimeout, q.u, http.MethodDelete, admin.QueuePath(args[0], "jobs"), "")
+
+		body, err := q.progress(ctx, args[0], "jobs left", which.among, func() ([]byte, error) {
+			return askWithin(ctx, changeTimeout, q.u, http.MethodDelete, admin.QueuePath(args[0], "jobs"), query)
 		})
 		if err != nil {
 			return err
 		}
-		return q.removed(body, "job", "deleted")
+		if which.state == "reserved" {
+			return q.removed(body, "job", "asked to stop")
+		}
+		return q.removed(body, which.kind(), "deleted")
 	})
+	which.flags(cmd)
+	which.stateFlag(cmd)
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "say how many it would be, and delete none")
 	return cmd
 }
 
-// wouldClear says what clear would do.
+// wouldClear says what clear would do without a choice.
 func (q *question) wouldClear(ctx context.Context, name string) error {
-	doc, err := q.look(ctx, name)
+	d, err := q.look(ctx, name)
 	if err != nil {
 		return err
 	}
-	if q.asJSON {
-		return printJSON(q.Stdout, struct {
-			admin.Removed
-			DryRun bool `json:"dry_run"`
-		}{admin.Removed{Queue: name, Count: doc.Pending + doc.Delayed}, true})
+	n := d.Pending + d.Delayed
+	return q.dryRun(name, n, fmt.Sprintf("%s: %d ready, %d delayed", jobs(n, "job", "would be deleted"), d.Pending, d.Delayed))
+}
+
+// sureToClear asks a person whether the chosen jobs are to be deleted; an error: they are not.
+func (q *question) sureToClear(ctx context.Context, name string, which choice) error {
+	d, err := q.look(ctx, name)
+	if err != nil {
+		return err
 	}
-	_, err = fmt.Fprintf(q.Stdout, "%s: %d ready, %d delayed\n", jobs(doc.Pending+doc.Delayed, "job", "would be deleted"), doc.Pending, doc.Delayed)
-	return err
+	what := fmt.Sprintf("the jobs that wait in queue %s, %d ready and %d delayed now", clean(name), d.Pending, d.Delayed)
+
+	if which != (choice{}) {
+		n, err := q.meant(ctx, name, which)
+		if err != nil {
+			return err
+		}
+		what = fmt.Sprintf("%d of %s", n, jobs(which.among(d), which.kind(), "in queue "+clean(name)))
+	}
+	return q.agreed(ctx, "delete "+what+"?", "nothing was deleted")
 }
 
 func (p *program) queueDelete() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "delete QUEUE ID",
-		Short: "Delete a job",
+		Short: "Delete a job, or stop one that runs",
 		Long: `delete deletes one job that is ready, delayed or failed, for good. One that a worker
-has is refused: it goes on, and can be deleted when it is back in line or has failed.`,
+has is asked to stop: PHP is interrupted as at a time-out, and the job is not tried
+again.`,
 		Example: `  pogod queue delete mail 1763849472123-57`,
 	}
 	q := p.asking(cmd, []string{queueArg, anyJobArg}, func(ctx context.Context, q *question, args []string) error {

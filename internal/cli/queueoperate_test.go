@@ -41,7 +41,7 @@ func TestQueueOperate(t *testing.T) {
 		{"clear mail --dry-run --json", screens{}, "", 0, `{"queue":"mail","count":15,"dry_run":true}` + "\n", "", ""},
 		{"clear nowhere --dry-run", screens{}, "", 1, "", "add it to [queue] or switch auto_create on\n", ""},
 		{"delete mail 5-6", screens{}, "", 0, "1 job deleted\n", "", "delete mail 5-6"},
-		{"delete mail 1-2", screens{}, "", 1, "", "answers 409: queue mail, job 1-2: the job is reserved: a worker has it; delete it when it is back in line or has failed, or let it end\n", "delete mail 1-2"},
+		{"delete mail 1-2", screens{}, "", 0, "1 job asked to stop\n", "", "delete mail 1-2"},
 		{"delete mail", screens{}, "", 2, "", `takes a queue and the id of a job, as "pogod queue delete QUEUE ID": "pogod queue delete --help" has examples` + "\n", ""},
 	} {
 		q.calls = nil
@@ -170,7 +170,7 @@ func TestQueueCompletion(t *testing.T) {
 		{"queue show --admin 127.0.0.1:1 |", ""},
 		{"queue show --admin " + silent + " |", ""},
 		{"queue show --config /nowhere |", ""},
-		{"queue peek mail --state |", "delayed ready reserved"},
+		{"queue peek mail --state |", "completed delayed failed ready reserved"},
 	} {
 		before, typed, _ := strings.Cut(c.args, "|")
 		begin := time.Now()

@@ -6,38 +6,11 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"strconv"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"pogod/internal/admin"
 )
-
-// choice says which failed jobs of a queue a command means; zero: all.
-type choice struct {
-	text   string
-	before time.Duration
-}
-
-func (c *choice) flags(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&c.text, "error", "", "those whose reason has this `text` in it, as it is written")
-	cmd.Flags().DurationVar(&c.before, "before", 0, "those that failed at least this `time` ago, as 30m or 24h")
-}
-
-// query adds it to what a node is asked.
-func (c *choice) query(q url.Values) (string, error) {
-	if c.before < 0 {
-		return "", usage("--before must not be below 0")
-	}
-	if c.text != "" {
-		q.Set("error", c.text)
-	}
-	if c.before > 0 {
-		q.Set("before", strconv.FormatFloat(c.before.Seconds(), 'f', 3, 64))
-	}
-	return q.Encode(), nil
-}
 
 func (p *program) queueReasons() *cobra.Command {
 	var which choice
@@ -89,32 +62,4 @@ func (q *question) reasons(ctx context.Context, name string, which choice) ([]by
 		return nil, nil, unreadable(q.u, err)
 	}
 	return body, doc, nil
-}
-
-// meant returns how many failed jobs of a queue are chosen.
-func (q *question) meant(ctx context.Context, name string, which choice) (n uint64, err error) {
-	_, doc, err := q.reasons(ctx, name, which)
-	if err != nil {
-		return 0, err
-	}
-	for _, r := range doc.Reasons {
-		n += r.Count
-	}
-	return n, nil
-}
-
-// would prints how many failed jobs something would be done to, and does nothing.
-func (q *question) would(ctx context.Context, name string, which choice, what string) error {
-	n, err := q.meant(ctx, name, which)
-	if err != nil {
-		return err
-	}
-	if q.asJSON {
-		return printJSON(q.Stdout, struct {
-			admin.Removed
-			DryRun bool `json:"dry_run"`
-		}{admin.Removed{Queue: name, Count: n}, true})
-	}
-	_, err = fmt.Fprintln(q.Stdout, jobs(n, "failed job", "would be "+what))
-	return err
 }

@@ -61,7 +61,7 @@ func SealBatch(p []byte) {
 // feature level can apply it: the level is the greatest of its commands. A leader proposes
 // no other, for each node would stop at its entry, and stop there again at each start. It fails
 // with ErrDamaged when the bytes are not what SealBatch saw, and with ErrMalformed, ErrUnknown
-// or ErrTooLarge when they were never good. It allocates nothing for a good one.
+// or ErrTooLarge when they were never good. It allocates nothing for a good one without options.
 func CheckBatch(p []byte) (b Batch, level uint64, err error) {
 	if len(p) > maxBatch {
 		return b, 0, fmt.Errorf("%w: a batch of %d bytes", ErrTooLarge, len(p))

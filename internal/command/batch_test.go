@@ -68,7 +68,13 @@ func TestTheLargestBatch(t *testing.T) {
 }
 
 func TestCheckBatchAllocatesNothing(t *testing.T) {
-	p := AppendBatch(nil, Batch{Session: 300, Number: 2, Watermark: 1, Commands: ofNode(t)})
+	var plain []byte
+	for _, c := range full {
+		if c.Options = nil; c.Op >= Push { // options are checked by decoding them
+			plain = append(plain, encode(t, &c)...)
+		}
+	}
+	p := AppendBatch(nil, Batch{Session: 300, Number: 2, Watermark: 1, Commands: plain})
 	if n := testing.AllocsPerRun(100, func() {
 		if _, _, err := CheckBatch(p); err != nil {
 			t.Fatal(err)

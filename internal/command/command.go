@@ -1,12 +1,11 @@
 package command
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"math"
-	"strconv"
-	"strings"
 
 	"pogod/internal/tagged"
 )
@@ -43,6 +42,10 @@ const (
 
 	PauseSchedule  Op = 30
 	ResumeSchedule Op = 31
+
+	PushMany   Op = 32
+	Touch      Op = 33
+	DeleteMany Op = 34
 )
 
 // Cause says why a job is released.
@@ -84,37 +87,6 @@ var (
 	ErrTooLarge = fmt.Errorf("command: over %d bytes", MaxCommand)
 )
 
-// JobID is the id of a job: unique in the cluster for ever.
-type JobID struct {
-	Millis int64  // unix milliseconds of cluster time at its push
-	Seq    uint64 // the state's counter at its push
-}
-
-// String returns "<unix milliseconds>-<counter>".
-func (id JobID) String() string { return string(id.Append(nil)) }
-
-// Append appends the id's text to b.
-func (id JobID) Append(b []byte) []byte {
-	b = strconv.AppendInt(b, id.Millis, 10)
-	b = append(b, '-')
-	return strconv.AppendUint(b, id.Seq, 10)
-}
-
-// ParseJobID reads what String returned; ok is false for anything else.
-func ParseJobID(s string) (id JobID, ok bool) {
-	ms, seq, found := strings.Cut(s, "-")
-	if !found {
-		return id, false
-	}
-	m, err1 := strconv.ParseUint(ms, 10, 63)
-	n, err2 := strconv.ParseUint(seq, 10, 64)
-	id = JobID{int64(m), n}
-	if err1 != nil || err2 != nil || id.String() != s {
-		return JobID{}, false
-	}
-	return id, true
-}
-
 // Command is one command with all fields that a command may have. Each op uses
 // those that doc.go names; the others are zero and take no room.
 type Command struct {
@@ -140,6 +112,11 @@ type Command struct {
 	From        uint64 // Clear, RetryAll: where to go on, Result.Next of the one before; Fire, Skip: the slot, unix milliseconds
 	To          uint64 // RetryAll: where to end, Result.To of the first; 0: at what has failed by now; Fire, Skip: the slot that comes then
 	Time        int64  // cluster time, unix milliseconds
+	Options     []byte // Options.Encode; aliases the entry when decoded
+	Items       []byte // a tagged list. PushMany: the payloads; DeleteMany: the ids, as text. Aliases the entry, too
+	States      uint64 // DeleteMany: the states in which a job is deleted, a bit for each queue.JobState
+	Tag         string // RetryAll: a tag that the jobs have
+	Text        string // RetryAll: a part of their payloads
 }
 
 // The tags of a command's fields. Append-only.
@@ -166,10 +143,15 @@ const (
 	tagFrom        = 21
 	tagTo          = 22
 	tagTime        = 24
+	tagOptions     = 25
+	tagItems       = 26
+	tagStates      = 27
+	tagTag         = 28
+	tagText        = 29
 )
 
 // fieldsOf says which tags a command may carry: one bit a tag.
-var fieldsOf = map[Op]uint32{
+var fieldsOf = map[Op]uint64{
 	OpenSession:  bits(tagNode, tagNumber),
 	EndSession:   bits(tagSession),
 	Define:       bits(tagHash, tagDefinitions),
@@ -177,8 +159,10 @@ var fieldsOf = map[Op]uint32{
 	Reserve:      bits(tagQueue, tagSession, tagPool, tagCount),
 	SetTime:      bits(tagTime),
 	SetLevel:     bits(tagNumber),
-	Push:         bits(tagQueue, tagPayload, tagDelay),
-	Ack:          bits(tagQueue, tagMillis, tagSeq, tagLease),
+	Push:         bits(tagQueue, tagPayload, tagDelay, tagOptions),
+	PushMany:     bits(tagQueue, tagDelay, tagOptions, tagItems),
+	Touch:        bits(tagQueue, tagMillis, tagSeq, tagLease, tagDelay),
+	Ack:          bits(tagQueue, tagMillis, tagSeq, tagLease, tagOutput),
 	Release:      bits(tagQueue, tagMillis, tagSeq, tagLease, tagDelay, tagReason, tagCause, tagOutput),
 	Fail:         bits(tagQueue, tagMillis, tagSeq, tagLease, tagReason, tagOutput),
 	RetryFailed:  bits(tagQueue, tagMillis, tagSeq),
@@ -189,7 +173,8 @@ var fieldsOf = map[Op]uint32{
 	Resume:       bits(tagQueue),
 	Clear:        bits(tagQueue, tagFrom),
 	Delete:       bits(tagQueue, tagMillis, tagSeq),
-	RetryAll:     bits(tagQueue, tagReason, tagDelay, tagFrom, tagTo),
+	RetryAll:     bits(tagQueue, tagReason, tagDelay, tagFrom, tagTo, tagTag, tagText),
+	DeleteMany:   bits(tagQueue, tagItems, tagStates),
 	RemoveQueue:  bits(tagQueue),
 
 	Fire:           bits(tagNumber, tagFrom, tagTo),
@@ -199,7 +184,7 @@ var fieldsOf = map[Op]uint32{
 }
 
 type knownOp struct {
-	fields uint32
+	fields uint64
 	ok     bool
 }
 
@@ -211,7 +196,7 @@ var known = func() (t [256]knownOp) {
 	return t
 }()
 
-func bits(tags ...uint) (m uint32) {
+func bits(tags ...uint) (m uint64) {
 	for _, t := range tags {
 		m |= 1 << t
 	}
@@ -219,7 +204,7 @@ func bits(tags ...uint) (m uint32) {
 }
 
 // fields returns the tags of the fields that are set: one bit a tag.
-func (c *Command) fields() (m uint32) {
+func (c *Command) fields() (m uint64) {
 	for _, f := range [...]struct {
 		tag uint
 		set bool
@@ -246,6 +231,11 @@ func (c *Command) fields() (m uint32) {
 		{tagFrom, c.From != 0},
 		{tagTo, c.To != 0},
 		{tagTime, c.Time != 0},
+		{tagOptions, len(c.Options) > 0},
+		{tagItems, len(c.Items) > 0},
+		{tagStates, c.States != 0},
+		{tagTag, c.Tag != ""},
+		{tagText, c.Text != ""},
 	} {
 		if f.set {
 			m |= 1 << f.tag
@@ -262,6 +252,10 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	if !may.ok || c.fields()&^may.fields != 0 || c.Job.Millis < 0 || c.Time < 0 || c.Delay > math.MaxInt64 || c.Cause > lastCause {
 		return b, fmt.Errorf("%w: command %d with a field or a value that it may not have", ErrMalformed, c.Op)
 	}
+	if err := cmp.Or(checkOptions(c.Options), checkItems(c.Items)); err != nil {
+		return b, err
+	}
+
 	start := len(b)
 	b = append(b, byte(c.Op))
 	// The length comes before the fields and is rarely over two bytes: leave two,
@@ -291,6 +285,12 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Uint(b, tagFrom, c.From)
 	b = tagged.Uint(b, tagTo, c.To)
 	b = tagged.Uint(b, tagTime, uint64(c.Time))
+	b = tagged.Bytes(b, tagOptions, c.Options)
+	b = tagged.Bytes(b, tagItems, c.Items)
+	b = tagged.Uint(b, tagStates, c.States)
+	b = tagged.Bytes(b, tagTag, c.Tag)
+	b = tagged.Bytes(b, tagText, c.Text)
+
 	n := len(b) - at
 	if n > MaxCommand {
 		return b[:start], ErrTooLarge
@@ -331,7 +331,7 @@ func (c *Command) Decode(b []byte) (rest []byte, err error) {
 }
 
 // check says whether Decode accepts the first command of b, and returns what follows. It
-// allocates nothing for one that is accepted.
+// allocates nothing for one without options that is accepted.
 func check(b []byte) (op Op, rest []byte, err error) {
 	op, fields, rest, err := open(b)
 	if err != nil {
@@ -364,8 +364,12 @@ func open(b []byte) (op Op, fields, rest []byte, err error) {
 // admits says whether a command may have the field that r is at, with its value.
 func (o Op) admits(tag uint64, r *tagged.Reader) error {
 	switch {
-	case tag > 31 || known[o].fields&(1<<tag) == 0:
+	case tag > 63 || known[o].fields&(1<<tag) == 0:
 		return fmt.Errorf("%w: field %d of command %d", ErrUnknown, tag, o)
+	case tag == tagOptions:
+		return checkOptions(r.Bytes())
+	case tag == tagItems:
+		return checkItems(r.Bytes())
 	case texts&(1<<tag) != 0:
 		r.Bytes() // it is r's error when the field is a number
 	case r.Uint() > greatest[tag]:
@@ -375,10 +379,10 @@ func (o Op) admits(tag uint64, r *tagged.Reader) error {
 }
 
 // texts are the tags of the fields that are bytes; the others are numbers.
-var texts = bits(tagQueue, tagPayload, tagReason, tagNode, tagPool, tagHash, tagDefinitions, tagOutput)
+var texts = bits(tagQueue, tagPayload, tagReason, tagNode, tagPool, tagHash, tagDefinitions, tagOutput, tagTag, tagText)
 
 // greatest is the greatest value of a number, by its tag.
-var greatest = func() (most [32]uint64) {
+var greatest = func() (most [64]uint64) {
 	for tag := range most {
 		most[tag] = math.MaxUint64
 	}
@@ -434,6 +438,16 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.To = r.Uint()
 	case tagTime:
 		c.Time = int64(r.Uint())
+	case tagOptions:
+		c.Options = r.Bytes()
+	case tagItems:
+		c.Items = r.Bytes()
+	case tagStates:
+		c.States = r.Uint()
+	case tagTag:
+		c.Tag = string(r.Bytes())
+	case tagText:
+		c.Text = string(r.Bytes())
 	}
 }
 
@@ -444,4 +458,17 @@ func cut(b []byte) (head, rest []byte, err error) {
 		return nil, nil, fmt.Errorf("%w: cut short", ErrMalformed)
 	}
 	return b[k : k+int(n)], b[k+int(n):], nil
+}
+
+func checkItems(list []byte) error {
+	if n, ok := tagged.Count(list); !ok || n > MaxRecords {
+		return fmt.Errorf("%w: a list that is cut short, or has over %d items", ErrMalformed, MaxRecords)
+	}
+	return nil
+}
+
+// Jobs is how many jobs the command lists, 1 at least: a measure of the work that it makes.
+func (c *Command) Jobs() int {
+	n, _ := tagged.Count(c.Items)
+	return max(n, 1)
 }

@@ -9,6 +9,7 @@ import (
 var names = map[Op]string{
 	OpenSession: "open a session", EndSession: "end a session", Define: "define the queues", Tick: "tick", Reserve: "reserve",
 	SetTime: "set the time", SetLevel: "raise the feature level",
+	PushMany: "push many", Touch: "touch", DeleteMany: "delete many",
 	Push: "push", Ack: "ack", Release: "release", Fail: "fail",
 	RetryFailed: "retry", ForgetFailed: "forget", PurgeFailed: "forget all failed", Count: "count",
 	Pause: "pause", Resume: "resume", Clear: "clear", Delete: "delete", RetryAll: "retry all", RemoveQueue: "remove the queue",

@@ -29,8 +29,10 @@
 //	SetLevel        number                 commands up to that feature level may come from here on
 //	Fire            number, from, to       pushes the job of a schedule's slot, if that is still the next one
 //	Skip            number, from, to, count, reason  likewise goes on to another slot without a job; so many were missed
-//	Push            queue, payload, delay
-//	Ack             queue, job, lease
+//	Push            queue, payload, delay, options
+//	PushMany        queue, items, delay, options  all of the payloads, or none
+//	Touch           queue, job, lease, delay  the attempt may run so long from now on; 0: its whole time-out
+//	Ack             queue, job, lease, output
 //	Release         queue, job, lease, delay, reason, cause, output
 //	Fail            queue, job, lease, reason, output
 //	RetryFailed     queue, job
@@ -40,8 +42,9 @@
 //	Pause           queue                  nothing is reserved from it
 //	Resume          queue
 //	Clear           queue, from            deletes waiting jobs; answers where to go on
-//	Delete          queue, job             one that waits, or has failed
-//	RetryAll        queue, reason, delay, from, to  failed jobs, 1,000 at most are looked at; answers where to go on
+//	Delete          queue, job             one that runs is asked to stop
+//	DeleteMany      queue, items, states   those of the jobs that are in one of the states
+//	RetryAll        queue, reason, tag, text, delay, from, to  failed jobs, 1,000 at most are looked at; answers where to go on
 //	RemoveQueue     queue                  one without jobs that no configuration declares
 //	PauseSchedule   number                 it has no slots until it is resumed
 //	ResumeSchedule  number

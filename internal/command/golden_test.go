@@ -10,6 +10,7 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+	"time"
 )
 
 var update = flag.Bool("update", false, "write testdata/golden.txt anew: only when an encoding was added")
@@ -22,6 +23,7 @@ var opNames = map[Op]string{
 	Push: "Push", Ack: "Ack", Release: "Release", Fail: "Fail",
 	RetryFailed: "RetryFailed", ForgetFailed: "ForgetFailed", PurgeFailed: "PurgeFailed", Count: "Count",
 	Pause: "Pause", Resume: "Resume", Clear: "Clear", Delete: "Delete", RetryAll: "RetryAll", RemoveQueue: "RemoveQueue",
+	PushMany: "PushMany", Touch: "Touch", DeleteMany: "DeleteMany",
 	Fire: "Fire", Skip: "Skip", PauseSchedule: "PauseSchedule", ResumeSchedule: "ResumeSchedule",
 }
 
@@ -32,8 +34,8 @@ var full = []Command{
 	{Op: Define, Hash: "0123456789abcdef", Definitions: []byte{1, 2, 3}},
 	{Op: Tick},
 	{Op: Reserve, Queue: "mail", Session: 300, Pool: "jobs", Count: 64},
-	{Op: Push, Queue: "mail", Payload: []byte("{\"to\":\"a\x00é\"}"), Delay: 315_360_000_000},
-	{Op: Ack, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58},
+	{Op: Push, Queue: "mail", Payload: []byte("{\"to\":\"a\x00é\"}"), Delay: 315_360_000_000, Options: allOptions.Encode()},
+	{Op: Ack, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Output: "sent\n"},
 	{Op: Release, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Delay: 5000, Reason: "it threw", Cause: Broke, Output: "half way\n"},
 	{Op: Fail, Queue: "mail", Job: JobID{math.MaxInt64, math.MaxUint64}, Lease: math.MaxUint64, Reason: "gone", Output: "é\x00"},
 	{Op: RetryFailed, Queue: "mail", Job: JobID{1763849472123, 57}},
@@ -44,7 +46,7 @@ var full = []Command{
 	{Op: Resume, Queue: "mail"},
 	{Op: Clear, Queue: "mail", From: 900},
 	{Op: Delete, Queue: "mail", Job: JobID{1763849472123, 57}},
-	{Op: RetryAll, Queue: "mail", Reason: "it threw", Delay: 3_600_000, From: 58, To: math.MaxUint64},
+	{Op: RetryAll, Queue: "mail", Reason: "it threw", Delay: 3_600_000, From: 58, To: math.MaxUint64, Tag: "t", Text: "ada"},
 	{Op: RemoveQueue, Queue: "mail"},
 	{Op: SetTime, Time: 1763849472123},
 	{Op: SetLevel, Number: 2},
@@ -52,6 +54,14 @@ var full = []Command{
 	{Op: Skip, Number: 70, From: 1763849520000, To: math.MaxInt64, Count: 3, Reason: "the queue is full"},
 	{Op: PauseSchedule, Number: 70},
 	{Op: ResumeSchedule, Number: 70},
+	{Op: PushMany, Queue: "mail", Delay: 1, Items: []byte("\x01a\x00"), Options: []byte{2, 1}},
+	{Op: Touch, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Delay: 5000},
+	{Op: DeleteMany, Queue: "mail", Items: []byte("\x031-2"), States: 3},
+}
+
+var allOptions = Options{
+	Priority: Some(9), MaxAttempts: Some(0), MaxCrashes: Some(2), Backoff: []time.Duration{0, time.Minute},
+	Timeout: time.Second, Expires: MaxTime, UniqueKey: "u", UniqueFor: time.Hour, IdempotencyKey: "i", Tags: []string{"a", "b"},
 }
 
 // encodings lists what the golden file holds, with a name each.
@@ -67,7 +77,7 @@ func encodings(t testing.TB) (names []string, encoded [][]byte) {
 		add(opNames[c.Op]+" minimal", encode(t, &Command{Op: c.Op}))
 		all = append(all, b...)
 	}
-	for _, c := range []Command{full[7], full[8]} { // as they were before there was output
+	for _, c := range []Command{full[6], full[7], full[8]} { // as they were before there was output
 		c.Output = ""
 		add(opNames[c.Op]+" without output", encode(t, &c))
 	}
@@ -78,7 +88,9 @@ func encodings(t testing.TB) (names []string, encoded [][]byte) {
 		b := encode(t, &Command{Op: Push, Payload: bytes.Repeat([]byte{'p'}, n)})
 		add(fmt.Sprintf("Push of %d bytes, its first 16", n), b[:16])
 	}
-	batch := AppendBatch(nil, Batch{Session: 300, Number: 2, Watermark: 1, Commands: encode(t, &full[5])})
+	plain := full[5]
+	plain.Options = nil
+	batch := AppendBatch(nil, Batch{Session: 300, Number: 2, Watermark: 1, Commands: encode(t, &plain)})
 	add("Batch", batch)
 	add("Batch empty", AppendBatch(nil, Batch{}))
 	add("Entry", AppendEntry(nil, Entry{Time: 1763849472123, Batch: batch, Commands: encode(t, &full[4])}))
@@ -87,6 +99,7 @@ func encodings(t testing.TB) (names []string, encoded [][]byte) {
 	add("Entry of all commands", AppendEntry(nil, Entry{Time: 1763849472123, Commands: all}))
 	add("Result full", AppendResult(nil, Result{Code: UnknownQueue, Job: JobID{1763849472123, 57}, Session: 300, Count: 1000, More: true}))
 	add("Result longest", AppendResult(nil, Result{Code: UnknownQueue, Job: JobID{math.MaxInt64, math.MaxUint64}, Session: math.MaxUint64, Count: math.MaxUint64, More: true, Next: math.MaxUint64, To: math.MaxUint64}))
+	add("Result with flags", AppendResult(nil, Result{Duplicate: true, Running: true}))
 	add("Result minimal", AppendResult(nil, Result{}))
 	return names, encoded
 }
@@ -168,9 +181,9 @@ func TestGoldenCoversEverything(t *testing.T) {
 }
 
 // fieldsIn returns the tags of an encoded command, a bit each.
-func fieldsIn(t *testing.T, c *Command) (fields uint32) {
+func fieldsIn(t *testing.T, c *Command) (fields uint64) {
 	t.Helper()
-	for tag := range uint64(32) {
+	for tag := range uint64(64) {
 		d := *c
 		if clearField(&d, tag); !reflect.DeepEqual(d, *c) {
 			fields |= 1 << tag
@@ -187,6 +200,7 @@ func clearField(c *Command, tag uint64) {
 		tagCause: "Cause", tagSession: "Session", tagNode: "Node", tagNumber: "Number", tagPool: "Pool", tagCount: "Count",
 		tagHash: "Hash", tagDefinitions: "Definitions", tagTooLarge: "TooLarge", tagShutdown: "Shutdown", tagBackend: "Backend",
 		tagOutput: "Output", tagFrom: "From", tagTo: "To", tagTime: "Time",
+		tagOptions: "Options", tagItems: "Items", tagStates: "States", tagTag: "Tag", tagText: "Text",
 	}
 	switch tag {
 	case tagMillis:

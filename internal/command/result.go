@@ -23,29 +23,31 @@ const (
 
 // Result is what the state machine answers to one command.
 type Result struct {
-	Code    Code
-	Job     JobID  // Push, RetryFailed: the new job
-	Session uint64 // OpenSession: the session's id
-	Count   uint64 // ForgetFailed, PurgeFailed, Clear, Delete, RetryAll, Reserve: how many
-	More    bool   // PurgeFailed, Clear, RetryAll: there was more than one entry may move, call again
-	Next    uint64 // Clear, RetryAll: From of that call; Tick: failed jobs that their queues kept no longer
-	To      uint64 // RetryAll: To of that call; Tick: queues that nobody needed
+	Code      Code
+	Duplicate bool   // Push, PushMany, RetryFailed: nothing is new, and Job is the one that has the key
+	Running   bool   // Delete: the job runs, and was asked to stop
+	Job       JobID  // Push, RetryFailed: the new job; PushMany: the first, and the others have the next numbers
+	Session   uint64 // OpenSession: the session's id
+	Count     uint64 // ForgetFailed, PurgeFailed, Clear, Delete, DeleteMany, PushMany, RetryAll, Reserve: how many; Full: max_idempotency_keys, if that is why
+	More      bool   // PurgeFailed, Clear, RetryAll: there was more than one entry may move, call again
+	Next      uint64 // Clear, RetryAll: From of that call; Tick: failed jobs that their queues kept no longer
+	To        uint64 // RetryAll: To of that call; Tick: queues that nobody needed
 }
 
 // AppendResult appends the encoded result, behind its length, to b.
 func AppendResult(b []byte, r Result) []byte {
-	b = append(b, 0) // the length: eight fields take under 80 bytes
+	b = append(b, 0) // the length: all fields take under 80 bytes
 	at := len(b)
 	b = tagged.Uint(b, 1, uint64(r.Code))
 	b = tagged.Uint(b, 2, uint64(r.Job.Millis))
 	b = tagged.Uint(b, 3, r.Job.Seq)
 	b = tagged.Uint(b, 4, r.Session)
 	b = tagged.Uint(b, 5, r.Count)
-	if r.More {
-		b = tagged.Uint(b, 6, 1)
-	}
+	b = tagged.Bool(b, 6, r.More)
 	b = tagged.Uint(b, 7, r.Next)
 	b = tagged.Uint(b, 8, r.To)
+	b = tagged.Bool(b, 9, r.Duplicate)
+	b = tagged.Bool(b, 10, r.Running)
 	b[at-1] = byte(len(b) - at)
 	return b
 }
@@ -75,6 +77,10 @@ func DecodeResult(b []byte) (r Result, rest []byte, err error) {
 			r.Next = t.Uint()
 		case 8:
 			r.To = t.Uint()
+		case 9:
+			r.Duplicate = t.Uint() == 1
+		case 10:
+			r.Running = t.Uint() == 1
 		default:
 			t.Unknown(tag)
 		}

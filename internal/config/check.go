@@ -272,6 +272,14 @@ var (
 
 const maxBackoff = 100 // entries
 
+// checkFailedTo takes "" too: one queue may do without what [queue] says for all.
+func checkFailedTo(name string) error {
+	if name == "" {
+		return nil
+	}
+	return CheckName(name)
+}
+
 func checkPayloadBytes(n int64) error {
 	if n < 1 || n > MaxPayloadBytes {
 		return fmt.Errorf("must be 1 to %d (15 MiB, so that a job fits into one entry of the log), not %d: keep larger things in a file or an object store and push their name", MaxPayloadBytes, n)
@@ -398,6 +406,9 @@ func (a *checks) queue(table string, q Queue) {
 	a.add(table+" max_crashes", attemptBounds.check(int64(q.MaxCrashes)))
 	a.add(table+" max_failed", countBounds.check(q.MaxFailed))
 	a.add(table+" retain_failed", backoffTime.check(q.RetainFailed))
+	a.add(table+" failed_to", checkFailedTo(q.FailedTo))
+	a.add(table+" max_completed", attemptBounds.check(q.MaxCompleted))
+	a.add(table+" max_idempotency_keys", countBounds.check(q.MaxIdempotencyKeys))
 	a.add(table+" max_messages", countBounds.check(q.MaxMessages))
 	a.add(table+" max_bytes", countBounds.check(q.MaxBytes))
 	if len(q.Backoff) > maxBackoff {

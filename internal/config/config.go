@@ -194,6 +194,12 @@ type Queue struct {
 	// RetainFailed is how long it keeps each, 0 to 8760h. Default 0: until somebody retries
 	// or deletes it.
 	RetainFailed time.Duration
+	// FailedTo names the queue that gets a notice of each job that fails. Default "": none.
+	FailedTo string
+	// MaxCompleted is how many jobs it keeps after they ran, 0 to 1000000. Default 1000; 0: none.
+	MaxCompleted int64
+	// MaxIdempotencyKeys is how many it keeps at a time. Default 1000000; 0 is unlimited.
+	MaxIdempotencyKeys int64
 	// MaxMessages is how many ready, delayed and reserved jobs the queue takes.
 	// Default 0: unlimited.
 	MaxMessages int64

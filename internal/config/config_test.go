@@ -82,6 +82,7 @@ func TestWithoutFile(t *testing.T) {
 	}
 	def := Queue{
 		Name: "default", MaxPayloadBytes: 1 << 20, VisibilityTimeout: 90 * time.Second, MaxAttempts: 3, MaxCrashes: 3,
+		MaxCompleted: 1000, MaxIdempotencyKeys: 1_000_000,
 		Backoff: []time.Duration{time.Second, 10 * time.Second},
 	}
 	every := def
@@ -226,6 +227,7 @@ memory_limit = -1
 ini = { precision = 5 }
 `, nil)
 	def := Queue{MaxPayloadBytes: 1 << 20, VisibilityTimeout: 90 * time.Minute, MaxCrashes: 5, Backoff: []time.Duration{}, MaxBytes: 65536}
+	def.MaxCompleted, def.MaxIdempotencyKeys = 1000, 1_000_000
 	named := func(name string) Queue { q := def; q.Name = name; return q }
 	mail := named("mail")
 	mail.MaxMessages = 1000

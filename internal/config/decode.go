@@ -395,6 +395,11 @@ func (d *decoder) complete(base string) error {
 		}
 	}
 	declare(defaultName)
+	for _, q := range append([]Queue{c.Queue.Defaults}, c.Queue.Declared...) {
+		if q.FailedTo != "" {
+			declare(q.FailedTo)
+		}
+	}
 	for i := range c.Workers {
 		w := &c.Workers[i]
 		w.Script = resolve(c.PHP.App, w.Script)

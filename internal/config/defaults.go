@@ -58,11 +58,13 @@ func defaults(file bool) *Config {
 		Queue: Queues{
 			AutoCreate: !file,
 			Defaults: Queue{
-				MaxPayloadBytes:   1 << 20,
-				VisibilityTimeout: 90 * time.Second,
-				MaxAttempts:       3,
-				MaxCrashes:        3,
-				Backoff:           []time.Duration{time.Second, 10 * time.Second},
+				MaxPayloadBytes:    1 << 20,
+				VisibilityTimeout:  90 * time.Second,
+				MaxAttempts:        3,
+				MaxCrashes:         3,
+				MaxCompleted:       1000,
+				MaxIdempotencyKeys: 1_000_000,
+				Backoff:            []time.Duration{time.Second, 10 * time.Second},
 			},
 		},
 		Websocket: Websocket{

@@ -72,6 +72,9 @@ var abouts = []about{
 	{"[queue]", "backoff", "", fmt.Sprintf("at most %d of %s", maxBackoff, backoffTime), "the wait before the 2nd, the 3rd and later attempts; []: none"},
 	{"[queue]", "max_failed", "", countBounds.String(), "failed jobs that are kept, the newest; 0: all"},
 	{"[queue]", "retain_failed", "", backoffTime.String(), "how long a failed job is kept; 0s: for ever"},
+	{"[queue]", "failed_to", noDefault, "the name of a queue", "gets a notice of each job that fails, and is declared by this; \"\": none"},
+	{"[queue]", "max_completed", "", attemptBounds.String(), "jobs that are kept after they ran, the newest; 0: none"},
+	{"[queue]", "max_idempotency_keys", "", countBounds.String(), "idempotency keys that are kept, each for a day; 0: unlimited"},
 	{"[queue]", "max_messages", "", countBounds.String(), "ready, delayed and reserved jobs; 0: unlimited"},
 	{"[queue]", "max_bytes", "", countBounds.String(), "bytes of their payloads; 0: unlimited"},
 

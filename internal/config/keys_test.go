@@ -91,7 +91,7 @@ func TestEnvironment(t *testing.T) {
 		"string or integer": "64M", "duration": "5s", "integer": "2", "boolean": "true",
 		"data_dir": "env/d", "mode": "development", "log_level": "warn", "log_format": "json", "app": "env", "extension_dir": "env/e",
 		"listen": "127.0.0.1:7", "root": "r", "index": "i.php", "worker": "w.php", "access_log": "env/a", "advertise": "n:7",
-		"name": "n7", "socket": "env/s", "group": "adm",
+		"name": "n7", "socket": "env/s", "group": "adm", "failed_to": "dead",
 	}
 	n := 0
 	for _, k := range Keys() {

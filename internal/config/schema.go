@@ -90,6 +90,10 @@ func queueFields(q *Queue) fields {
 		"backoff":            durations(&q.Backoff, maxBackoff, backoffTime.check),
 		"max_messages":       integer(&q.MaxMessages, countBounds.check),
 		"max_bytes":          integer(&q.MaxBytes, countBounds.check),
+		"max_completed":      integer(&q.MaxCompleted, attemptBounds.check),
+		"failed_to":          text(&q.FailedTo, checkFailedTo),
+
+		"max_idempotency_keys": integer(&q.MaxIdempotencyKeys, countBounds.check),
 	}.inert("retain_completed", "concurrency", "rate")
 }
 

@@ -50,6 +50,12 @@
 //	RetryFailed   queue, failed id           code and JSON
 //	ForgetFailed  queue, failed id           code and JSON
 //	PurgeFailed   queue                      code and JSON
+//	PushWith      queue, payload, options    code and JSON, or BadArgument; options are JSON, "" for none
+//	PushMany      queue, payloads, options   likewise; payloads is a field of fields
+//	Touch         queue, delivery, seconds   code
+//	List          queue, state, limit, cursor   code and JSON, or BadArgument
+//	Delete        queue, job id              code
+//	Clear         queue                      code and JSON; so are Pause and Resume
 //	Next          worker                     1 and a delivery, or 0: leave the loop
 //	Ended         worker, lease, status, message   1
 //	Dispatch      handle, pool, message      none: what is wrong is told to Await

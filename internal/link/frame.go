@@ -58,7 +58,19 @@ const (
 	Publish     Op = 96
 	Broadcast   Op = 97
 	PublishWith Op = 98
+
+	PushWith Op = 112
+	PushMany Op = 113
+	Touch    Op = 114
+	List     Op = 115
+	Delete   Op = 116
+	Clear    Op = 117
+	Pause    Op = 118
+	Resume   Op = 119
 )
+
+// BadArgument is the code of an answer for which PHP throws ValueError. Its body is the message.
+const BadArgument = -1
 
 // Role says what a connection is for; the second field of Hello.
 type Role int64
@@ -156,6 +168,9 @@ func (f *Fields) Int() int64 {
 	}
 	return int64(binary.LittleEndian.Uint64(p))
 }
+
+// More reports whether a field follows.
+func (f *Fields) More() bool { return !f.bad && len(f.b) > 0 }
 
 // Done returns ErrFrame when a field was missing or malformed, or when bytes are
 // left over.

@@ -69,6 +69,7 @@ func TestKeysReachWhatTheyChange(t *testing.T) {
 		"[web] tls":            `{ cert = "c", key = "k" }`,
 		"[queue] auto_create":  `true`,
 		"[queue] max_attempts": `7`, "[queue] max_crashes": `7`, "[queue] max_messages": `7`, "[queue] max_failed": `7`, "[queue] retain_failed": `"7h"`, "[queue] max_bytes": `7`, "[queue] max_payload_bytes": `7`,
+		"[queue] failed_to": `"q"`, "[queue] max_completed": `7`, "[queue] max_idempotency_keys": `7`,
 		"[queue] visibility_timeout": `"7s"`, "[queue] backoff": `["7s"]`,
 		"[[worker]] name": `"w"`, "[[worker]] script": `"w.php"`, "[[worker]] queues": `["q"]`, "[[worker]] processes": `7`, "[[worker]] env": `{ A = "7" }`,
 		"[[worker]] max_jobs": `7`, "[[worker]] memory_limit": `"77M"`, "[[worker]] ini": `{ precision = 7 }`,

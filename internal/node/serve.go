@@ -206,7 +206,7 @@ func (n *node) start(ctx context.Context) (err error) {
 	if n.read, err = loadRead(n.dir); err != nil {
 		n.log.Warn("it is not known what this node's file said of the queues: just those are added that the cluster does not have", "error", err)
 	}
-	if err := n.serveAdmin(access, source{n}, n.clusterView()); err != nil {
+	if err := n.serveAdmin(access, served{source{n}, n.queue}, n.clusterView()); err != nil {
 		return err
 	}
 	n.askAtStart(life)
@@ -399,6 +399,7 @@ func definition(q config.Queue) queue.Definition {
 		MaxMessages: uint64(q.MaxMessages), MaxBytes: uint64(q.MaxBytes), MaxPayloadBytes: uint64(q.MaxPayloadBytes),
 		MaxAttempts: uint64(q.MaxAttempts), VisibilityTimeout: q.VisibilityTimeout, Backoff: q.Backoff,
 		MaxCrashes: uint64(q.MaxCrashes), MaxFailed: uint64(q.MaxFailed), RetainFailed: q.RetainFailed,
+		FailedTo: q.FailedTo, MaxCompleted: uint64(q.MaxCompleted), MaxIdempotencyKeys: uint64(q.MaxIdempotencyKeys),
 	}
 }
 

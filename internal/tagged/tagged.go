@@ -30,6 +30,14 @@ func Uint(b []byte, tag, v uint64) []byte {
 	return binary.AppendUvarint(b, v)
 }
 
+// Bool appends a field with the value 1, or nothing when v is false.
+func Bool(b []byte, tag uint64, v bool) []byte {
+	if !v {
+		return b
+	}
+	return Uint(b, tag, 1)
+}
+
 // Bytes appends a field, or nothing when p is empty.
 func Bytes[T ~[]byte | ~string](b []byte, tag uint64, p T) []byte {
 	if len(p) == 0 {

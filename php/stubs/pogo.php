@@ -113,6 +113,80 @@ function pogo_queue_purge_failed(string $queue): string {}
 function pogo_queue_reserve(array $queues, float $wait = 0.0): string {}
 
 /**
+ * Pushes a job with options. Times are seconds; an option that is null is not given.
+ *
+ * @param array{delay?: ?float, priority?: ?int<0, 9>, max_attempts?: ?int, max_crashes?: ?int,
+ *     backoff?: float|list<float>|null, timeout?: ?float, expires?: ?float, unique_key?: ?string,
+ *     unique_for?: ?float, idempotency_key?: ?string, tags?: ?list<string>} $options
+ *
+ * @return string JSON as of pogo_queue_push, with "duplicate":true when an earlier job has the key
+ *
+ * @throws ValueError for an option that is unknown or out of bounds
+ */
+function pogo_queue_push_with(string $queue, string $payload, array $options): string {}
+
+/**
+ * Pushes up to 1,000 jobs in one commit: all, or none.
+ *
+ * @param array<string>        $payloads
+ * @param array<string, mixed> $options  as of pogo_queue_push_with, without unique_key
+ *
+ * @return string JSON: {"ok":true,"ids":["..."],"code":1}, or {"ok":false,"code":3,"step":"push.7","message":"..."}
+ *
+ * @throws ValueError for an option that is unknown or out of bounds
+ * @throws TypeError  for a payload that is no string
+ */
+function pogo_queue_push_many(string $queue, array $payloads, array $options = []): string {}
+
+/**
+ * Lets this attempt run for so many seconds from now on; 0: for its whole time-out again.
+ *
+ * @return int 1; 5 when the delivery is not held or the job was asked to stop; 2 or 6
+ *
+ * @throws ValueError for seconds below 0 or over ten years
+ */
+function pogo_queue_touch(string $queue, string $deliveryId, int $seconds = 0): int {}
+
+/**
+ * Lists the jobs of a state, page by page.
+ *
+ * @param 'ready'|'delayed'|'reserved'|'failed'|'completed' $state
+ *
+ * @return string JSON: {"ok":true,"queue":"mail","state":"ready","jobs":[...],"cursor":"","code":1}
+ *
+ * @throws ValueError for another state, or a cursor that no page has given
+ */
+function pogo_queue_list(string $queue, string $state, int $limit = 100, string $cursor = ''): string {}
+
+/**
+ * Deletes a job that waits or has failed. One that runs is asked to stop, and is not tried again.
+ *
+ * @return int 1; 5 when there is no such job, or it is done; 2 or 6
+ */
+function pogo_queue_delete(string $queue, string $jobId): int {}
+
+/**
+ * Deletes all jobs that wait, ready or delayed.
+ *
+ * @return string JSON: {"ok":true,"count":3,"code":1}, or {"ok":false,"code":2|5|6,"message":"..."}
+ */
+function pogo_queue_clear(string $queue): string {}
+
+/**
+ * Hands out no more jobs of the queue, on any node.
+ *
+ * @return string JSON: {"ok":true,"count":1,"code":1}, or {"ok":false,"code":2|5|6,"message":"..."}
+ */
+function pogo_queue_pause(string $queue): string {}
+
+/**
+ * Ends a pause.
+ *
+ * @return string JSON: {"ok":true,"count":1,"code":1}, or {"ok":false,"code":2|5|6,"message":"..."}
+ */
+function pogo_queue_resume(string $queue): string {}
+
+/**
  * Gives a job to a pool of threads of this node, and returns at once. It is cancelled if nobody awaits it.
  *
  * @param string               $class what the pool's script makes and runs

@@ -22,6 +22,7 @@ import (
 
 // Queue is what the functions need of the queues; *queue.Client does it.
 type Queue interface {
+	Jobs
 	Push(ctx context.Context, queue string, payload []byte, delay time.Duration) (command.JobID, error)
 	Ack(ctx context.Context, queue, delivery string) error
 	Release(ctx context.Context, queue, delivery string, delay time.Duration) error
@@ -88,8 +89,18 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		}
 		id, err := s.queue.Push(s.ctx, name, payload, delay)
 		return s.answerJob(c, id, err)
-	case link.Ack, link.Release, link.Fail:
+	case link.Ack, link.Release, link.Fail, link.Touch:
 		return s.settle(c, op, f)
+	case link.PushWith:
+		return s.pushWith(c, f)
+	case link.PushMany:
+		return s.pushMany(c, f)
+	case link.List:
+		return s.list(c, f)
+	case link.Delete:
+		return s.delete(c, f)
+	case link.PurgeFailed, link.Clear, link.Pause, link.Resume:
+		return s.onQueue(c, op, f)
 	case link.Status:
 		name := f.String()
 		if err := f.Done(); err != nil {
@@ -115,13 +126,6 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 			return err
 		}
 		n, err := s.queue.ForgetFailed(s.ctx, name, id)
-		return s.answerCount(c, n, err)
-	case link.PurgeFailed:
-		name := f.String()
-		if err := f.Done(); err != nil {
-			return err
-		}
-		n, err := s.queue.PurgeFailed(s.ctx, name)
 		return s.answerCount(c, n, err)
 	case link.Next:
 		worker := f.String()
@@ -183,6 +187,12 @@ func (s *Server) settle(c *link.Conn, op link.Op, f *link.Fields) error {
 			return err
 		}
 		err = settle(name, delivery, func() error { return s.queue.Release(s.ctx, name, delivery, delay) })
+	case link.Touch:
+		run := seconds(f.Int())
+		if err := check(f, run); err != nil {
+			return err
+		}
+		err = settle(name, delivery, func() error { return s.queue.Touch(s.ctx, name, delivery, run) })
 	default:
 		reason := f.String()
 		if err := f.Done(); err != nil {
@@ -208,7 +218,7 @@ func code(err error) command.Code {
 		return command.Accepted
 	case errors.Is(err, queue.ErrFull):
 		return command.Full
-	case errors.Is(err, queue.ErrPayloadTooLarge), errors.Is(err, command.ErrTooLarge):
+	case errors.Is(err, queue.ErrPayloadTooLarge), errors.Is(err, queue.ErrTooMany), errors.Is(err, command.ErrTooLarge):
 		return command.TooLarge
 	case errors.Is(err, queue.ErrShuttingDown):
 		return command.ShuttingDown
@@ -222,12 +232,18 @@ func code(err error) command.Code {
 type refusal struct {
 	OK      bool   `json:"ok"`
 	Code    int32  `json:"code"`
+	Step    string `json:"step,omitempty"` // of several, the one that was refused
 	Message string `json:"message"`
 }
 
-func (s *Server) refuse(c *link.Conn, err error) error {
+func (s *Server) refuse(c *link.Conn, err error) error { return s.refuseStep(c, "", err) }
+
+func (s *Server) refuseStep(c *link.Conn, step string, err error) error {
+	if _, is := errors.AsType[queue.OptionError](err); is {
+		return c.Answer(link.BadArgument, []byte(err.Error()))
+	}
 	k := int32(code(err))
-	return s.answer(c, k, refusal{Code: k, Message: err.Error()})
+	return s.answer(c, k, refusal{Code: k, Step: step, Message: err.Error()})
 }
 
 func (s *Server) answer(c *link.Conn, code int32, v any) error {
@@ -294,11 +310,11 @@ type failedJob struct {
 	Output     string `json:"output"` // what its last attempt printed last
 }
 
-// maxFailed is the greatest limit of pogo_queue_failed.
-const maxFailed = 1000
+// maxLimit is the greatest limit of pogo_queue_failed and pogo_queue_list.
+const maxLimit = 1000
 
 func (s *Server) failed(c *link.Conn, name string, limit int64) error {
-	jobs, err := s.queue.Failed(s.ctx, name, int(min(max(limit, 1), maxFailed)))
+	jobs, err := s.queue.Failed(s.ctx, name, int(min(max(limit, 1), maxLimit)))
 	if err != nil {
 		return s.refuse(c, err)
 	}
@@ -310,12 +326,9 @@ func (s *Server) failed(c *link.Conn, name string, limit int64) error {
 	}{true, name, make([]failedJob, 0, len(jobs)), int32(command.Accepted)}
 	for _, j := range jobs {
 		f := failedJob{
-			ID: j.ID.String(), Queue: name, OriginalID: j.ID.String(), Payload: string(j.Payload),
-			Reason: j.Reason, FailedAt: rfc3339(time.UnixMilli(j.FailedAt)), Attempts: j.Attempts,
+			ID: j.ID.String(), Queue: name, OriginalID: j.FirstID().String(), Payload: string(j.Payload),
+			Reason: j.Reason, FailedAt: rfc3339(time.UnixMilli(j.EndedAt)), Attempts: j.Attempts,
 			Output: j.Output,
-		}
-		if j.Origin != (command.JobID{}) {
-			f.OriginalID = j.Origin.String()
 		}
 		doc.Failed = append(doc.Failed, f)
 	}

@@ -176,7 +176,7 @@ func TestMalformedFramesCloseTheConnection(t *testing.T) {
 const reference = `{"queue":"q","ready":true,"pending":1,"delayed":2,"reserved":3,"failed":4,"enqueued":11,"reserved_total":12,` +
 	`"acked":13,"released":14,"failed_total":15,"dropped_full":16,"dropped_payload_too_large":17,"dropped_shutdown":18,` +
 	`"backend_errors":19,"max_payload_bytes":1024,"oldest_pending_at":"2025-11-22T22:57:52.123Z","paused":true,` +
-	`"deleted":20,"purged":21,"retried":22,"trimmed":23}`
+	`"deleted":20,"purged":21,"retried":22,"trimmed":23,"completed":0,"expired":0,"duplicates":0,"idempotency_keys":0}`
 
 func TestStatus(t *testing.T) {
 	t.Parallel()
@@ -238,7 +238,7 @@ func TestFailedList(t *testing.T) {
 	b.queue.jobs = []*queue.Job{
 		{
 			ID: command.JobID{Millis: 5, Seq: 6}, Origin: command.JobID{Millis: 1, Seq: 2}, Payload: []byte("<\"\x00é"),
-			Reason: "because", FailedAt: 1763852272120, Attempts: 3, Output: "half way\n",
+			Reason: "because", EndedAt: 1763852272120, Attempts: 3, Output: "half way\n",
 		},
 		{ID: command.JobID{Millis: 3, Seq: 4}},
 	}

@@ -103,9 +103,7 @@ static const char *json_error(php_json_error_code code) {
   }
 }
 
-/* Appends v as JSON that brings back what it was: floats stay floats, to the last
- * digit. Returns NULL, or why there is none; an exception may have been thrown. */
-static const char *encode(smart_str *to, zval *v) {
+const char *pogo_json(smart_str *to, zval *v) {
   php_json_error_code before = JSON_G(error_code); /* json_last_error() is the script's */
   zend_long precision = PG(serialize_precision);
   PG(serialize_precision) = -1;
@@ -206,13 +204,13 @@ static bool make_message(smart_str *s, zend_string *class, zval *args) {
   ZVAL_STR(&name, class);
   ZVAL_EMPTY_ARRAY(&none);
   smart_str_appends(s, "{\"class\":");
-  const char *wrong = encode(s, &name);
+  const char *wrong = pogo_json(s, &name);
   if (wrong) {
     fail("the name of the class cannot be encoded: %s", wrong);
     return false;
   }
   smart_str_appends(s, ",\"args\":");
-  if ((wrong = encode(s, args ? args : &none))) {
+  if ((wrong = pogo_json(s, args ? args : &none))) {
     fail("the arguments cannot be encoded: %s", wrong);
     return false;
   }
@@ -466,7 +464,7 @@ void pogo_task_returned(pogo_worker *w, zval *value) {
     o = judge_text(text);
   } else if (Z_TYPE_P(value) == IS_ARRAY) {
     smart_str s = {0};
-    const char *wrong = encode(&s, value);
+    const char *wrong = pogo_json(&s, value);
     if (wrong) {
       smart_str_free(&s);
       if (EG(exception)) {

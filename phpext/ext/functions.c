@@ -1,6 +1,6 @@
 //go:build php
 
-/* The ten functions of section Queue. They carry arguments to the node and its
+/* The functions of section Queue. They carry arguments to the node and its
  * answer back; what they mean is the node's. Decided here is only what must be
  * known without a node. */
 #include "pogo.h"
@@ -44,6 +44,12 @@ static void call_json(zval *return_value, pogo_request *r) {
   char message[sizeof l->error + 64];
   switch (o) {
     case POGO_ANSWERED:
+      if (a.code == POGO_CODE_BAD_ARGUMENT) {
+        zend_string *why = zend_string_init(a.body, a.len, false);
+        zend_value_error("%s(): %s", get_active_function_name(), ZSTR_VAL(why));
+        zend_string_release(why);
+        RETURN_THROWS();
+      }
       RETURN_STRINGL(a.body, a.len);
     case POGO_LOST:
       snprintf(message, sizeof message, "%s: the outcome is unknown", l->error);
@@ -71,7 +77,7 @@ static bool is_attempt(const zend_string *id) {
   return lease && pogo_in_worker() && ZEND_STRTOUL(lease + 1, NULL, 10) == POGO_G(worker).lease;
 }
 
-/* What an attempt that goes wrong has printed is to be with the node before it is told:
+/* What an attempt has printed is to be with the node before it is settled:
  * it is kept with the job. Output buffers stay as they are. */
 static void print_first(void) {
   if (pogo_in_worker()) {
@@ -134,6 +140,7 @@ ZEND_FUNCTION(pogo_queue_ack) {
     RETURN_LONG(POGO_CODE_BACKEND); /* before "no node": it is wrong with every node */
   }
   pogo_request r;
+  print_first();
   begin2(&r, POGO_ACK, queue, id);
   zend_long code = call_settle(&r);
   if (code == 1 && is_attempt(id)) {
@@ -148,7 +155,8 @@ ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_release, 0, 2, IS_LON
   ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, delaySeconds, IS_LONG, 0, "0")
 ZEND_END_ARG_INFO()
 
-ZEND_FUNCTION(pogo_queue_release) {
+/* A call that names a delivery and a number of seconds. */
+static void on_delivery(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
   zend_string *queue, *id;
   zend_long delay = 0;
   ZEND_PARSE_PARAMETERS_START(2, 3)
@@ -165,10 +173,20 @@ ZEND_FUNCTION(pogo_queue_release) {
   }
   pogo_request r;
   print_first();
-  begin2(&r, POGO_RELEASE, queue, id);
+  begin2(&r, op, queue, id);
   pogo_request_int(&r, delay);
   RETURN_LONG(call_settle(&r));
 }
+
+ZEND_FUNCTION(pogo_queue_release) { on_delivery(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_RELEASE); }
+
+ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_touch, 0, 2, IS_LONG, 0)
+  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
+  ZEND_ARG_TYPE_INFO(0, deliveryId, IS_STRING, 0)
+  ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, seconds, IS_LONG, 0, "0")
+ZEND_END_ARG_INFO()
+
+ZEND_FUNCTION(pogo_queue_touch) { on_delivery(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_TOUCH); }
 
 ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_fail, 0, 2, IS_LONG, 0)
   ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
@@ -274,19 +292,146 @@ static void on_failed(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
 ZEND_FUNCTION(pogo_queue_retry_failed) { on_failed(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_RETRY_FAILED); }
 ZEND_FUNCTION(pogo_queue_forget_failed) { on_failed(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_FORGET_FAILED); }
 
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_purge_failed, 0, 1, IS_STRING, 0)
+ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_on_queue, 0, 1, IS_STRING, 0)
   ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
 ZEND_END_ARG_INFO()
 
-ZEND_FUNCTION(pogo_queue_purge_failed) {
+static void on_queue(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
   zend_string *queue;
   ZEND_PARSE_PARAMETERS_START(1, 1)
     Z_PARAM_STR(queue)
   ZEND_PARSE_PARAMETERS_END();
   pogo_request r;
-  pogo_request_begin(&r, POGO_PURGE_FAILED);
+  pogo_request_begin(&r, op);
   pogo_request_bytes(&r, ZSTR_VAL(queue), ZSTR_LEN(queue));
   call_json(return_value, &r);
+}
+
+ZEND_FUNCTION(pogo_queue_purge_failed) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_PURGE_FAILED); }
+ZEND_FUNCTION(pogo_queue_clear) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_CLEAR); }
+ZEND_FUNCTION(pogo_queue_pause) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_PAUSE); }
+ZEND_FUNCTION(pogo_queue_resume) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_RESUME); }
+
+/* Adds $options to a push and makes the call. Which options there are is the node's to say. */
+static void call_with(zval *return_value, pogo_request *r, zval *options) {
+  smart_str json = {0};
+  const char *wrong = options && zend_hash_num_elements(Z_ARRVAL_P(options)) ? pogo_json(&json, options) : NULL;
+  if (!wrong) {
+    pogo_request_bytes(r, json.s ? ZSTR_VAL(json.s) : "", smart_str_get_len(&json));
+    call_json(return_value, r);
+  } else if (!EG(exception)) {
+    zend_argument_value_error(3, "cannot be sent: %s", wrong);
+  }
+  smart_str_free(&json);
+}
+
+ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_push_with, 0, 3, IS_STRING, 0)
+  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
+  ZEND_ARG_TYPE_INFO(0, payload, IS_STRING, 0)
+  ZEND_ARG_TYPE_INFO(0, options, IS_ARRAY, 0)
+ZEND_END_ARG_INFO()
+
+ZEND_FUNCTION(pogo_queue_push_with) {
+  zend_string *queue, *payload;
+  zval *options;
+  ZEND_PARSE_PARAMETERS_START(3, 3)
+    Z_PARAM_STR(queue)
+    Z_PARAM_STR(payload)
+    Z_PARAM_ARRAY(options)
+  ZEND_PARSE_PARAMETERS_END();
+
+  pogo_request r;
+  begin2(&r, POGO_PUSH_WITH, queue, payload);
+  call_with(return_value, &r, options);
+}
+
+/* Writes each payload as a field, and stops where no frame could hold them. False: an exception. */
+static bool take_payloads(smart_str *fields, HashTable *payloads) {
+  zval *v;
+  ZEND_HASH_FOREACH_VAL(payloads, v) {
+    ZVAL_DEREF(v);
+    if (Z_TYPE_P(v) != IS_STRING) {
+      zend_argument_type_error(2, "must be an array of strings, %s given", zend_zval_value_name(v));
+      return false;
+    }
+    if (smart_str_get_len(fields) < POGO_MAX_FRAME) {
+      uint32_t len = (uint32_t)MIN(Z_STRLEN_P(v), POGO_MAX_FRAME - smart_str_get_len(fields));
+      smart_str_appendl(fields, (const char *)&len, sizeof len);
+      smart_str_appendl(fields, Z_STRVAL_P(v), len);
+    }
+  } ZEND_HASH_FOREACH_END();
+  return true;
+}
+
+ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_push_many, 0, 2, IS_STRING, 0)
+  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
+  ZEND_ARG_TYPE_INFO(0, payloads, IS_ARRAY, 0)
+  ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, options, IS_ARRAY, 0, "[]")
+ZEND_END_ARG_INFO()
+
+ZEND_FUNCTION(pogo_queue_push_many) {
+  zend_string *queue;
+  HashTable *payloads;
+  zval *options = NULL;
+  ZEND_PARSE_PARAMETERS_START(2, 3)
+    Z_PARAM_STR(queue)
+    Z_PARAM_ARRAY_HT(payloads)
+    Z_PARAM_OPTIONAL
+    Z_PARAM_ARRAY(options)
+  ZEND_PARSE_PARAMETERS_END();
+
+  smart_str fields = {0};
+  if (take_payloads(&fields, payloads)) {
+    pogo_request r;
+    begin2(&r, POGO_PUSH_MANY, queue, fields.s ? fields.s : ZSTR_EMPTY_ALLOC());
+    call_with(return_value, &r, options);
+  }
+  smart_str_free(&fields);
+}
+
+ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_list, 0, 2, IS_STRING, 0)
+  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
+  ZEND_ARG_TYPE_INFO(0, state, IS_STRING, 0)
+  ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, limit, IS_LONG, 0, "100")
+  ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, cursor, IS_STRING, 0, "\'\'")
+ZEND_END_ARG_INFO()
+
+ZEND_FUNCTION(pogo_queue_list) {
+  zend_string *queue, *state, *cursor = ZSTR_EMPTY_ALLOC();
+  zend_long limit = 100;
+  ZEND_PARSE_PARAMETERS_START(2, 4)
+    Z_PARAM_STR(queue)
+    Z_PARAM_STR(state)
+    Z_PARAM_OPTIONAL
+    Z_PARAM_LONG(limit)
+    Z_PARAM_STR(cursor)
+  ZEND_PARSE_PARAMETERS_END();
+
+  pogo_request r;
+  begin2(&r, POGO_LIST, queue, state);
+  pogo_request_int(&r, limit);
+  pogo_request_bytes(&r, ZSTR_VAL(cursor), ZSTR_LEN(cursor));
+  call_json(return_value, &r);
+}
+
+ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_delete, 0, 2, IS_LONG, 0)
+  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
+  ZEND_ARG_TYPE_INFO(0, jobId, IS_STRING, 0)
+ZEND_END_ARG_INFO()
+
+ZEND_FUNCTION(pogo_queue_delete) {
+  zend_string *queue, *id;
+  ZEND_PARSE_PARAMETERS_START(2, 2)
+    Z_PARAM_STR(queue)
+    Z_PARAM_STR(id)
+  ZEND_PARSE_PARAMETERS_END();
+  if (!ZSTR_LEN(queue) || !ZSTR_LEN(id)) {
+    RETURN_LONG(POGO_CODE_BACKEND);
+  }
+
+  pogo_request r;
+  begin2(&r, POGO_DELETE, queue, id);
+  RETURN_LONG(call_settle(&r));
 }
 
 ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_reserve, 0, 1, IS_STRING, 0)
@@ -306,12 +451,20 @@ const zend_function_entry pogo_functions[] = {
   ZEND_FE(pogo_queue_failed, arginfo_pogo_queue_failed)
   ZEND_FE(pogo_queue_retry_failed, arginfo_pogo_queue_retry_failed)
   ZEND_FE(pogo_queue_forget_failed, arginfo_pogo_queue_forget_failed)
-  ZEND_FE(pogo_queue_purge_failed, arginfo_pogo_queue_purge_failed)
+  ZEND_FE(pogo_queue_purge_failed, arginfo_on_queue)
   ZEND_FE(pogo_dispatch, arginfo_pogo_dispatch)
   ZEND_FE(pogo_await, arginfo_pogo_await)
   ZEND_FE(pogo_pool_size, arginfo_pogo_pool_size)
   ZEND_FE(pogo_spawn, arginfo_pogo_spawn)
   ZEND_FE(pogo_queue_reserve, arginfo_pogo_queue_reserve)
+  ZEND_FE(pogo_queue_push_with, arginfo_pogo_queue_push_with)
+  ZEND_FE(pogo_queue_push_many, arginfo_pogo_queue_push_many)
+  ZEND_FE(pogo_queue_touch, arginfo_pogo_queue_touch)
+  ZEND_FE(pogo_queue_list, arginfo_pogo_queue_list)
+  ZEND_FE(pogo_queue_delete, arginfo_pogo_queue_delete)
+  ZEND_FE(pogo_queue_clear, arginfo_on_queue)
+  ZEND_FE(pogo_queue_pause, arginfo_on_queue)
+  ZEND_FE(pogo_queue_resume, arginfo_on_queue)
   ZEND_FE(pogo_websocket_publish, arginfo_pogo_websocket_publish)
   ZEND_FE(pogo_websocket_broadcast_multi, arginfo_pogo_websocket_broadcast_multi)
   ZEND_FE(pogo_websocket_publish_with, arginfo_pogo_websocket_publish_with)

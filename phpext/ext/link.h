@@ -35,12 +35,21 @@ enum pogo_op {
   POGO_PUBLISH = 96,
   POGO_BROADCAST = 97,
   POGO_PUBLISH_WITH = 98,
+  POGO_PUSH_WITH = 112,
+  POGO_PUSH_MANY = 113,
+  POGO_TOUCH = 114,
+  POGO_LIST = 115,
+  POGO_DELETE = 116,
+  POGO_CLEAR = 117,
+  POGO_PAUSE = 118,
+  POGO_RESUME = 119,
 };
 
 enum pogo_role { POGO_ROLE_PHP = 1, POGO_ROLE_WORKER = 2 };
 
 /* The result codes that the extension itself gives (php-api.md, section Queue). */
 enum pogo_code {
+  POGO_CODE_BAD_ARGUMENT = -1, /* the node's: it becomes a ValueError */
   POGO_CODE_UNAVAILABLE = 2,
   POGO_CODE_TOO_LARGE = 3,
   POGO_CODE_BACKEND = 5,

@@ -80,6 +80,9 @@ static inline bool pogo_in_worker(void) {
 }
 
 /* dispatch.c */
+/* Appends v as JSON that brings back what it was: floats stay floats, to the last
+ * digit. Returns NULL, or why there is none; an exception may have been thrown. */
+const char *pogo_json(smart_str *to, zval *v);
 void pogo_tasks_rinit(void);
 /* Cancels what was dispatched and not awaited. */
 void pogo_tasks_end(void);

@@ -16,6 +16,7 @@ function step(array $job, string $do, mixed ...$with): mixed
         case 'ack':
         case 'release':
         case 'fail':
+        case 'touch':
             return ("pogo_queue_$do")($job['queue'], $job['id'], ...$with);
         case 'call':
             $f = array_shift($with);

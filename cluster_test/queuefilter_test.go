@@ -1,0 +1,56 @@
+package cluster_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"pogod/internal/link"
+)
+
+// TestJobsByFilter pushes with options, finds jobs and changes them by filter, on a real node.
+func TestJobsByFilter(t *testing.T) {
+	notTwice(t)
+	t.Parallel()
+	n := newNode(t, build(t, ""), "")
+	if err := n.configure(); err != nil {
+		t.Fatal(err)
+	}
+	n.up()
+	run := func(line string) string { return n.done(strings.Fields(line)...) }
+	says := func(line, pattern string) {
+		t.Helper()
+		if out := run(line); !regexp.MustCompile("(?s)" + pattern).MatchString(out) {
+			t.Errorf("%s: no %q in\n%s", line, pattern, out)
+		}
+	}
+
+	run("push now ada --tag a --tag b")
+	run("push now bob --tag b --delay 1h")
+	run("push now eve --priority 0")
+	id := run("push now first --tag a --priority 9 --max-attempts 0 --backoff 1s,1m --timeout 30s --unique-key k")
+	if _, out, errs := n.queueCommand("", "push", "now", "x", "--unique-key", "k"); out != id+"\n" || errs == "" {
+		t.Errorf("a duplicate: %q %q", out, errs)
+	}
+	says("peek now --tag a", `PRIORITY +TAGS.* 9 +a +first\n.* 4 +a,b +ada$`)
+	says("peek now --before 1h", "no ready job")
+
+	n.caller(link.RoleWorker, workerExt).failNext("first", "it broke")
+	says("show now "+id, `failed, .*priority 9, max_attempts 0, backoff \[1 60\] s, timeout 30 s, unique_key "k".*ext +failed +it broke`)
+	says("show now --json "+id, `"history":\[\{"attempt":1,`)
+	says("retry now --all --tag b", "^0 failed jobs retried")
+	says("retry now --all --text last", "^0 failed jobs retried")
+	says("purge now --tag b", "^0 failed jobs deleted")
+	says("retry now --all --tag a --text irs --error broke", "^1 failed job retried")
+
+	n.kill()
+	n.up()
+	if code, _, _ := n.queueCommand("", "clear", "now", "--tag", ""); code != 2 {
+		t.Errorf("an empty tag: %d", code)
+	}
+	says("clear now --tag b --state delayed --dry-run", "^1 delayed job would be deleted")
+	says("clear now --tag b", "^2 jobs deleted")
+	says("clear now --text first", "^1 job deleted")
+	says("peek now", `PAYLOAD\n[^\n]*eve$`)
+	n.stop()
+}

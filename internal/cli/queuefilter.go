@@ -1,0 +1,125 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/admin"
+)
+
+// choice says which jobs of a queue a command means; zero: all.
+type choice struct {
+	state             once // only some commands have this flag
+	tag, text, reason once
+	before            time.Duration
+}
+
+// once is a flag that is not empty and stands once. An empty variable in a script must not turn
+// some jobs into all.
+type once string
+
+func (o *once) String() string { return string(*o) }
+func (o *once) Type() string   { return "string" }
+
+func (o *once) Set(text string) error {
+	if text == "" || *o != "" && *o != once(text) {
+		return errors.New("it must not be empty, and stands once")
+	}
+	*o = once(text)
+	return nil
+}
+
+func (c *choice) flags(cmd *cobra.Command) {
+	cmd.Flags().Var(&c.tag, "tag", "those that have this `tag`")
+	cmd.Flags().Var(&c.text, "text", "those whose payload has this `text` in it, as it is written")
+	cmd.Flags().Var(&c.reason, "error", "those whose reason has this `text` in it, as it is written")
+	cmd.Flags().DurationVar(&c.before, "before", 0, "those that ended, or else were pushed, at least this `time` ago, as 30m")
+}
+
+func (c *choice) stateFlag(cmd *cobra.Command) {
+	states := []string{"ready", "delayed", "reserved", "failed", "completed"}
+	cmd.Flags().Var(&c.state, "state", "`which` jobs: "+strings.Join(states, ", "))
+	// It fails only for a flag that does not exist.
+	_ = cmd.RegisterFlagCompletionFunc("state", cobra.FixedCompletions(states, cobra.ShellCompDirectiveNoFileComp))
+}
+
+// query adds it to what a node is asked.
+func (c *choice) query(q url.Values) (string, error) {
+	if c.before < 0 {
+		return "", usage("--before must not be below 0")
+	}
+	for name, value := range map[string]once{"state": c.state, "tag": c.tag, "text": c.text, "error": c.reason} {
+		if value != "" {
+			q.Set(name, string(value))
+		}
+	}
+	if c.before > 0 {
+		q.Set("before", strconv.FormatFloat(c.before.Seconds(), 'f', 3, 64))
+	}
+	return q.Encode(), nil
+}
+
+// failed returns the same choice among the failed jobs.
+func (c *choice) failed() choice {
+	failed := *c
+	failed.state = "failed"
+	return failed
+}
+
+// kind is what the chosen jobs are called.
+func (c *choice) kind() string { return strings.TrimSpace(clean(string(c.state)) + " job") }
+
+// among is how many jobs of a queue there are to choose from.
+func (c *choice) among(q *admin.Queue) uint64 {
+	return map[once]uint64{
+		"": q.Pending + q.Delayed, "ready": q.Pending, "delayed": q.Delayed,
+		"reserved": q.Reserved, "failed": q.Failed, "completed": q.Completed,
+	}[c.state]
+}
+
+// meant returns how many jobs of a queue are chosen; without a state, of those that wait.
+func (q *question) meant(ctx context.Context, name string, which choice) (uint64, error) {
+	query, err := which.query(url.Values{})
+	if err != nil {
+		return 0, err
+	}
+	body, err := askWithin(ctx, changeTimeout, q.u, http.MethodGet, admin.QueuePath(name, "jobs", "count"), query)
+	if err != nil {
+		return 0, err
+	}
+
+	var doc admin.Removed
+	if err := json.Unmarshal(body, &doc); err != nil || doc.Queue != name {
+		return 0, unreadable(q.u, err)
+	}
+	return doc.Count, nil
+}
+
+// would prints how many jobs something would be done to, and does nothing.
+func (q *question) would(ctx context.Context, name string, which choice, what string) error {
+	n, err := q.meant(ctx, name, which)
+	if err != nil {
+		return err
+	}
+	return q.dryRun(name, n, jobs(n, which.kind(), "would be "+what))
+}
+
+func (q *question) dryRun(name string, n uint64, text string) error {
+	if q.asJSON {
+		return printJSON(q.Stdout, struct {
+			admin.Removed
+			DryRun bool `json:"dry_run"`
+		}{admin.Removed{Queue: name, Count: n}, true})
+	}
+	_, err := fmt.Fprintln(q.Stdout, text)
+	return err
+}

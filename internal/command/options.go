@@ -1,0 +1,130 @@
+package command
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"pogod/internal/tagged"
+)
+
+// Bounds of Options.
+const (
+	MaxPriority = 9
+	MaxTries    = 1_000_000                 // of MaxAttempts and MaxCrashes
+	MaxBackoffs = 100                       // entries of the list
+	MaxKey      = 256                       // bytes of a unique key or an idempotency key
+	MaxTags     = 16                        // of one job
+	MaxTag      = 128                       // bytes of one
+	MaxTime     = 10 * 365 * 24 * time.Hour // of each duration
+)
+
+// Options are what a push says of its jobs beside payload and delay. Where they are zero the
+// queue's definition decides. Durations count in whole milliseconds.
+type Options struct {
+	Priority       Optional        // 0 to MaxPriority, larger first
+	MaxAttempts    Optional        // 0: unlimited
+	MaxCrashes     Optional        // 0: unlimited
+	Backoff        []time.Duration // before the 2nd, 3rd, ... attempt; the last repeats
+	Timeout        time.Duration   // of each attempt
+	Expires        time.Duration   // so long after its push no attempt begins any more
+	UniqueKey      string          // one job of the queue has it at a time
+	UniqueFor      time.Duration   // so long after its push the key is free, whatever the job does
+	IdempotencyKey string          // a second push with it gets the answer of the first
+	Tags           []string
+}
+
+// Optional is a number that may be left out, which 0 cannot say. Its zero value is none.
+type Optional uint64
+
+// Some returns n as an Optional.
+func Some(n uint64) Optional { return Optional(n + 1) }
+
+// Or returns the number, or otherwise when there is none.
+func (o Optional) Or(otherwise uint64) uint64 {
+	if o == 0 {
+		return otherwise
+	}
+	return uint64(o) - 1
+}
+
+// Encode returns the bytes that a command carries and a job keeps: none without options.
+func (o *Options) Encode() []byte {
+	var tags []byte
+	for _, tag := range o.Tags {
+		tags = tagged.Item(tags, tag)
+	}
+
+	b := tagged.Uint(nil, 1, uint64(o.Priority))
+	b = tagged.Uint(b, 2, uint64(o.MaxAttempts))
+	b = tagged.Uint(b, 3, uint64(o.MaxCrashes))
+	b = tagged.Durations(b, 4, o.Backoff)
+	b = tagged.Uint(b, 5, uint64(o.Timeout.Milliseconds()))
+	b = tagged.Uint(b, 6, uint64(o.Expires.Milliseconds()))
+	b = tagged.Bytes(b, 7, o.UniqueKey)
+	b = tagged.Uint(b, 8, uint64(o.UniqueFor.Milliseconds()))
+	b = tagged.Bytes(b, 9, o.IdempotencyKey)
+	return tagged.Bytes(b, 10, tags)
+}
+
+// DecodeOptions reads what Encode returned. It fails with ErrUnknown, or with ErrMalformed, also
+// for values out of bounds.
+func DecodeOptions(p []byte) (*Options, error) {
+	o := &Options{}
+	var tags []byte
+	r := tagged.Read(p)
+	for tag := range r.Tags() {
+		switch tag {
+		case 1:
+			o.Priority = Optional(r.Uint())
+		case 2:
+			o.MaxAttempts = Optional(r.Uint())
+		case 3:
+			o.MaxCrashes = Optional(r.Uint())
+		case 4:
+			o.Backoff = r.Durations()
+		case 5:
+			o.Timeout = time.Duration(r.Uint()) * time.Millisecond
+		case 6:
+			o.Expires = time.Duration(r.Uint()) * time.Millisecond
+		case 7:
+			o.UniqueKey = string(r.Bytes())
+		case 8:
+			o.UniqueFor = time.Duration(r.Uint()) * time.Millisecond
+		case 9:
+			o.IdempotencyKey = string(r.Bytes())
+		case 10:
+			tags = r.Bytes()
+		default:
+			return nil, fmt.Errorf("%w: option %d", ErrUnknown, tag)
+		}
+	}
+
+	err := tagged.Each(tags, func(tag []byte) error {
+		o.Tags = append(o.Tags, string(tag))
+		return nil
+	})
+	if err != nil || r.Err() != nil || !o.bounded() {
+		return nil, fmt.Errorf("%w: the options of a job", ErrMalformed)
+	}
+	return o, nil
+}
+
+func (o *Options) bounded() bool {
+	badTime := func(d time.Duration) bool { return d < 0 || d > MaxTime || d%time.Millisecond != 0 }
+	badTag := func(tag string) bool { return tag == "" || len(tag) > MaxTag }
+
+	return o.Priority.Or(0) <= MaxPriority && o.MaxAttempts.Or(0) <= MaxTries && o.MaxCrashes.Or(0) <= MaxTries &&
+		len(o.Backoff) <= MaxBackoffs && !slices.ContainsFunc(o.Backoff, badTime) &&
+		!badTime(o.Timeout) && !badTime(o.Expires) && !badTime(o.UniqueFor) &&
+		len(o.UniqueKey) <= MaxKey && len(o.IdempotencyKey) <= MaxKey &&
+		len(o.Tags) <= MaxTags && !slices.ContainsFunc(o.Tags, badTag)
+}
+
+func checkOptions(p []byte) error {
+	if len(p) == 0 {
+		return nil
+	}
+	_, err := DecodeOptions(p)
+	return err
+}

@@ -1,0 +1,166 @@
+package api
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"maps"
+	"strconv"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/internal/link"
+	"pogod/queue"
+)
+
+// Jobs is what the functions beyond Pogo's need of the queues.
+type Jobs interface {
+	PushWith(ctx context.Context, queue string, payload []byte, o queue.PushOptions) (queue.Pushed, error)
+	PushMany(ctx context.Context, queue string, payloads [][]byte, o queue.PushOptions) (queue.Pushed, error)
+	Touch(ctx context.Context, queue, delivery string, run time.Duration) error
+	List(
+		ctx context.Context, queue string, which queue.Selection, after queue.Position, limit int,
+	) ([]*queue.Job, queue.Position, error)
+	Delete(ctx context.Context, queue, id string) (running bool, err error)
+	Clear(ctx context.Context, queue string) (uint64, error)
+	Pause(ctx context.Context, queue string) error
+	Resume(ctx context.Context, queue string) error
+}
+
+// readOptions reads $options as the extension has encoded them. One that is null is not given, so
+// that a script can pass on what it may not have.
+func readOptions(text []byte) (queue.PushOptions, error) {
+	if len(text) == 0 {
+		return queue.PushOptions{}, nil
+	}
+	var given map[string]any
+	if json.Unmarshal(text, &given) != nil {
+		return queue.PushOptions{}, queue.OptionError("options must have names, as in ['delay' => 5]")
+	}
+	maps.DeleteFunc(given, func(_ string, value any) bool { return value == nil })
+	return queue.ParseOptions(given)
+}
+
+// pushedJobs is the JSON of pogo_queue_push_with, which has id, and of pogo_queue_push_many.
+type pushedJobs struct {
+	OK        bool         `json:"ok"`
+	ID        string       `json:"id,omitzero"`
+	IDs       []string     `json:"ids,omitzero"`
+	Duplicate bool         `json:"duplicate,omitzero"`
+	Code      command.Code `json:"code"`
+}
+
+func (s *Server) pushWith(c *link.Conn, f *link.Fields) error {
+	name, payload, options := f.String(), f.Bytes(), f.Bytes()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	o, err := readOptions(options)
+	if err != nil {
+		return s.refuse(c, err)
+	}
+
+	pushed, err := s.queue.PushWith(s.ctx, name, payload, o)
+	if err != nil {
+		return s.refuse(c, err)
+	}
+	doc := pushedJobs{OK: true, ID: pushed.ID.String(), Duplicate: pushed.Duplicate, Code: command.Accepted}
+	return s.answer(c, int32(doc.Code), doc)
+}
+
+func (s *Server) pushMany(c *link.Conn, f *link.Fields) error {
+	name, list, options := f.String(), link.NewFields(f.Bytes()), f.Bytes()
+	var payloads [][]byte
+	for list.More() {
+		if p := list.Bytes(); len(payloads) <= command.MaxRecords { // one too many is enough to be refused
+			payloads = append(payloads, p)
+		}
+	}
+	if err := errors.Join(f.Done(), list.Done()); err != nil {
+		return err
+	}
+	o, err := readOptions(options)
+	if err != nil {
+		return s.refuse(c, err)
+	}
+
+	pushed, err := s.queue.PushMany(s.ctx, name, payloads, o)
+	if err != nil {
+		blamed := 0
+		if e, is := errors.AsType[*queue.PayloadError](err); is {
+			blamed = e.Index
+		}
+		return s.refuseStep(c, "push."+strconv.Itoa(blamed), err)
+	}
+	doc := pushedJobs{OK: true, IDs: pushed.IDs(), Duplicate: pushed.Duplicate, Code: command.Accepted}
+	return s.answer(c, int32(doc.Code), doc)
+}
+
+// listedJobs is the JSON of pogo_queue_list.
+type listedJobs struct {
+	OK     bool              `json:"ok"`
+	Queue  string            `json:"queue"`
+	State  string            `json:"state"`
+	Jobs   []queue.JobStatus `json:"jobs"`
+	Cursor string            `json:"cursor"` // of the next page; "": there is none
+	Code   command.Code      `json:"code"`
+}
+
+func (s *Server) list(c *link.Conn, f *link.Fields) error {
+	name, stateName, limit, cursor := f.String(), f.String(), f.Int(), f.String()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	state, ok := queue.ParseJobState(stateName)
+	if !ok {
+		return c.Answer(link.BadArgument, []byte("state must be ready, delayed, reserved, failed or completed"))
+	}
+	after, ok := queue.ParsePosition(cursor)
+	if !ok && cursor != "" {
+		return c.Answer(link.BadArgument, []byte("cursor must be empty, or that of the page before"))
+	}
+
+	jobs, next, err := s.queue.List(s.ctx, name, queue.Selection{State: state}, after, int(min(max(limit, 1), maxLimit)))
+	if err != nil {
+		return s.refuse(c, err)
+	}
+
+	doc := listedJobs{OK: true, Queue: name, State: stateName, Jobs: []queue.JobStatus{}, Code: command.Accepted}
+	for _, j := range jobs {
+		doc.Jobs = append(doc.Jobs, j.Status(name))
+	}
+	if next != (queue.Position{}) {
+		doc.Cursor = next.String()
+	}
+	return s.answer(c, int32(doc.Code), doc)
+}
+
+func (s *Server) delete(c *link.Conn, f *link.Fields) error {
+	name, id := f.String(), f.String()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	_, err := s.queue.Delete(s.ctx, name, id)
+	return c.Answer(int32(code(err)), nil)
+}
+
+// onQueue answers the functions that take nothing but a queue.
+func (s *Server) onQueue(c *link.Conn, op link.Op, f *link.Fields) (err error) {
+	name := f.String()
+	if err := f.Done(); err != nil {
+		return err
+	}
+
+	n := uint64(1) // of a pause and a resumption: the queue
+	switch op {
+	case link.PurgeFailed:
+		n, err = s.queue.PurgeFailed(s.ctx, name)
+	case link.Clear:
+		n, err = s.queue.Clear(s.ctx, name)
+	case link.Pause:
+		err = s.queue.Pause(s.ctx, name)
+	default:
+		err = s.queue.Resume(s.ctx, name)
+	}
+	return s.answerCount(c, n, err)
+}

@@ -1,0 +1,239 @@
+package queue
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"time"
+
+	"pogod/internal/command"
+)
+
+// reserve hands the first ready jobs of a queue to a session; one that is not live gets none. Jobs
+// on the way that have expired fail, for no Tick may have come yet.
+func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
+	result := command.Result{Code: command.Accepted}
+	q := s.roll.byName[c.Queue]
+	if q == nil || q.paused || c.Count == 0 || !env.Live(c.Session) {
+		return result, nil
+	}
+	expired := func(r record) bool { return r.expired(env.Now) && !seeded("expired-delivered") }
+
+	a := env.allow(int(min(q.gauges.Ready, command.MaxRecords)))
+	first := make([]record, 0, min(c.Count, uint64(a.jobs)))
+	wantsMore := func() bool { return result.Count < c.Count && !a.spent() }
+	err := q.scan(env.Tx, IsReady, nil, func(r record) bool {
+		a.take(r.Job)
+		if first = append(first, r); !expired(r) {
+			result.Count++
+		}
+		return wantsMore()
+	})
+	if err != nil {
+		return result, err
+	}
+	if wantsMore() {
+		return result, fmt.Errorf("%w: queue %s says %d ready and has %d",
+			ErrInconsistent, q.name, q.gauges.Ready, len(first))
+	}
+	if err := q.removeFirst(env.Tx, first); err != nil {
+		return result, err
+	}
+
+	holder, node := s.holder(c.Session), env.Node(c.Session)
+	for _, r := range first {
+		if expired(r) {
+			err = errors.Join(err, s.failExpired(env, q, r.Job))
+			continue
+		}
+		if seeded("unique-freed-early") {
+			err = errors.Join(err, q.freeUnique(env.Tx, r.Job))
+		}
+		r.queue, r.order, r.Session, r.Node, r.Pool = q, r.place(), c.Session, node, c.Pool
+		s.lease(env, r.Job)
+		holder.add(r.Job)
+	}
+	return result, err
+}
+
+// lease begins an attempt.
+func (s *State) lease(env *Env, j *Job) {
+	j.State, j.Lease = IsReserved, env.next()
+	j.Payload = append([]byte(nil), j.Payload...) // it outlives the transaction
+	j.ReservedAt, j.Deadline = env.Now, j.deadline(env.Now, 0)
+	j.Attempts++
+
+	s.reserved[j.ID.Seq] = j
+	s.unwritten += len(j.Payload)
+	s.firstDeadline = min(s.firstDeadline, j.Deadline)
+	j.queue.gauges.Reserved++
+	j.queue.counters.ReservedTotal++
+}
+
+// running returns a reserved job of a queue, nil when there is none with that id.
+func (s *State) running(q *queueState, id command.JobID) *Job {
+	if j := s.reserved[id.Seq]; j != nil && j.queue == q && j.ID == id {
+		return j
+	}
+	return nil
+}
+
+// settle applies a command that names a lease. It changes nothing when the lease is not, or no
+// longer, that of the job, or its session has ended.
+func (s *State) settle(env *Env, c *command.Command) (command.Result, error) {
+	q := s.roll.byName[c.Queue]
+	if q == nil {
+		return failure(command.UnknownQueue)
+	}
+	j := s.running(q, c.Job)
+	if j == nil || j.Lease != c.Lease && !seeded("no-fencing") || !env.Live(j.Session) {
+		return failure(command.Failure)
+	}
+	if c.Op == command.Touch {
+		return s.touch(env, j, c.Delay)
+	}
+	if c.Cause != command.Unstarted { // which printed nothing: the last attempt is another
+		j.Output = c.Output
+	}
+
+	var err error
+	switch {
+	case c.Op == command.Ack: // of a job that was asked to stop, too: its work is done
+		q.counters.Acked++
+		err = s.complete(env, j, Acked)
+	case c.Op == command.Release:
+		err = s.release(env, j, c.Cause, c.Delay, c.Reason)
+	case j.Stopping:
+		err = s.stopped(env, j)
+	default:
+		j.endAttempt(env.Now, Failed, c.Reason)
+		s.unreserve(j)
+		err = s.fail(env, q, j, c.Reason)
+	}
+	return command.Result{Code: command.Accepted}, err
+}
+
+// touch gives an attempt more time, and never less. Its refusal is how a handler that nobody can
+// interrupt learns that it is to stop.
+func (s *State) touch(env *Env, j *Job, millis uint64) (command.Result, error) {
+	if j.Stopping {
+		return failure(command.Failure)
+	}
+	run := time.Duration(min(millis, uint64(command.MaxTime.Milliseconds()))) * time.Millisecond
+	j.Deadline = max(j.Deadline, j.deadline(env.Now, run))
+	s.rewrite(j)
+	return command.Result{Code: command.Accepted}, nil
+}
+
+// rewrite has the next Flush store a reserved job that has changed.
+func (s *State) rewrite(j *Job) {
+	if j.stored {
+		s.dropped = append(s.dropped, j.ID.Seq)
+		s.unwritten += len(j.Payload)
+		j.stored = false
+	}
+}
+
+// unreserve takes the job out of the reserved ones.
+func (s *State) unreserve(j *Job) {
+	delete(s.reserved, j.ID.Seq)
+	j.holder.drop(j)
+	if j.stored {
+		s.dropped = append(s.dropped, j.ID.Seq)
+		j.stored = false
+	} else {
+		s.unwritten -= len(j.Payload)
+	}
+	j.Lease, j.Session, j.Node, j.Pool, j.ReservedAt, j.Deadline, j.Stopping = 0, 0, "", "", 0, 0, false
+	j.queue.gauges.Reserved--
+	j.queue.dirty = true
+	if len(s.reserved) == 0 {
+		s.firstDeadline = math.MaxInt64 // spares an idle queue a Tick for jobs long acked
+	}
+}
+
+// release takes a reserved job back: it waits again, or fails when this attempt was its last.
+func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, reason string) error {
+	if j.Stopping {
+		return s.stopped(env, j)
+	}
+	q := j.queue
+	j.Reason = cmp.Or(reason, j.Reason)
+	if cause == command.Unstarted {
+		s.unreserve(j)
+		j.Attempts--
+		return q.insert(env.Tx, j, IsReady, j.order) // where it was
+	}
+
+	j.endAttempt(env.Now, outcomeOf[cause], reason)
+	s.unreserve(j)
+	q.counters.Released++
+	if cause == command.Interrupted {
+		j.Interruptions++
+		return q.insert(env.Tx, j, IsReady, j.order)
+	}
+	if why := j.charge(cause, reason); why != "" {
+		return s.fail(env, q, j, why)
+	}
+
+	if cause != command.Asked {
+		delay = j.backoff()
+	}
+	if delay > 0 {
+		return q.delay(env, j, delay)
+	}
+	return q.insert(env.Tx, j, IsReady, env.next()) // behind those that wait now
+}
+
+// charge holds an attempt against the job's limits, and returns why the job fails now, "" when it
+// does not. A crash spends no attempt, for the handler had no say in it: it has a limit of its own.
+func (j *Job) charge(cause command.Cause, reason string) string {
+	if cause == command.Crashed {
+		j.Interruptions++
+		j.Crashes++
+		if most := j.maxCrashes(); most > 0 && j.Crashes >= most {
+			return cmp.Or(reason, reasonCrashed)
+		}
+		return ""
+	}
+
+	switch most := j.maxAttempts(); {
+	case most == 0 || j.Spent() < most:
+		return ""
+	case cause == command.Asked:
+		return reasonMaxAttempts
+	}
+	return cmp.Or(reason, reasonMaxAttempts)
+}
+
+// stopped ends a job that was deleted while it ran.
+func (s *State) stopped(env *Env, j *Job) error {
+	j.queue.counters.Deleted++
+	return s.complete(env, j, Stopped)
+}
+
+// keptPayload is how much of its payload a completed job keeps, in bytes. It never runs again.
+const keptPayload = 16 << 10
+
+// complete ends a reserved job, and keeps it in the place of the oldest one that its queue keeps.
+func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
+	q := j.queue
+	if q.def.MaxCompleted == 0 {
+		s.unreserve(j)
+		return q.leave(env, j)
+	}
+
+	j.endAttempt(env.Now, outcome, "")
+	s.unreserve(j)
+	if err := q.leave(env, j); err != nil {
+		return err
+	}
+
+	kept := firstBytes(j.Payload, keptPayload)
+	j.Payload, j.Omitted, j.EndedAt = kept, uint64(len(j.Payload)-len(kept)), env.Now
+	if err := q.insert(env.Tx, j, IsCompleted, env.next()); err != nil {
+		return err
+	}
+	return q.trimCompleted(env.allow(1))
+}

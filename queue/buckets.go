@@ -1,0 +1,91 @@
+package queue
+
+import (
+	"encoding/binary"
+
+	"pogod/storage"
+)
+
+// bucket is one of the buckets that each queue has. DESIGN.md lists their keys and values.
+type bucket uint8
+
+const (
+	readyJobs bucket = iota
+	delayedJobs
+	failedJobs
+	completedJobs
+	waitingPlaces
+	failedPlaces
+	completedPlaces
+	tagIndex
+	expiryIndex
+	uniqueKeys
+	idempotencyKeys
+	idempotencyEnds
+)
+
+var bucketNames = [...]string{
+	readyJobs: "ready", delayedJobs: "delayed", failedJobs: "failed", completedJobs: "completed",
+	waitingPlaces: "places", failedPlaces: "failed-ids", completedPlaces: "completed-ids",
+	tagIndex: "tags", expiryIndex: "expiry",
+	uniqueKeys: "unique", idempotencyKeys: "idempotency", idempotencyEnds: "idempotency-ends",
+}
+
+// open returns the bucket of the queue with that number.
+func (b bucket) open(tx *storage.Tx, queue uint32) (*storage.Bucket, error) {
+	return tx.Bucket(jobsBucket, binary.BigEndian.AppendUint32(nil, queue), []byte(bucketNames[b]))
+}
+
+// bucket returns one of the queue's buckets, and remembers it for the rest of the transaction.
+func (q *queueState) bucket(tx *storage.Tx, which bucket) (_ *storage.Bucket, err error) {
+	if q.tx != tx {
+		q.tx = tx
+		clear(q.buckets[:])
+	}
+	if q.buckets[which] == nil {
+		q.buckets[which], err = which.open(tx, q.id)
+	}
+	return q.buckets[which], err
+}
+
+func (q *queueState) get(tx *storage.Tx, from bucket, key []byte) ([]byte, error) {
+	b, err := q.bucket(tx, from)
+	if err != nil {
+		return nil, err
+	}
+	return b.Get(key)
+}
+
+func (q *queueState) put(tx *storage.Tx, into bucket, key, value []byte) error {
+	b, err := q.bucket(tx, into)
+	if err != nil {
+		return err
+	}
+	return b.Put(key, value)
+}
+
+func (q *queueState) delete(tx *storage.Tx, from bucket, key []byte) error {
+	b, err := q.bucket(tx, from)
+	if err != nil {
+		return err
+	}
+	return b.Delete(key)
+}
+
+// walk calls f with what a bucket holds from a key on, while f wants more. f must not change the
+// bucket: gather first.
+func (q *queueState) walk(tx *storage.Tx, in bucket, from []byte, f func(k, v []byte) (more bool, err error)) error {
+	b, err := q.bucket(tx, in)
+	if err != nil {
+		return err
+	}
+
+	c := b.Cursor()
+	k, v, err := c.Seek(from)
+	for ; k != nil && err == nil; k, v, err = c.Next() {
+		if more, err := f(k, v); err != nil || !more {
+			return err
+		}
+	}
+	return err
+}

@@ -1,0 +1,116 @@
+package queue
+
+import (
+	"errors"
+	"fmt"
+
+	"pogod/storage"
+)
+
+// Check compares gauges and indexes with the jobs that the transaction holds, for tests and after
+// faults. It reads everything.
+func (s *State) Check(tx *storage.Tx) error {
+	for _, q := range s.roll.all {
+		c := &census{queue: q, tx: tx, entries: map[indexEntry]string{}}
+		for _, j := range s.reserved {
+			if j.queue == q {
+				if err := c.count(record{Job: j}); err != nil {
+					return err
+				}
+			}
+		}
+		if err := errors.Join(c.countRecords(), c.compare()); err != nil {
+			return fmt.Errorf("queue %s: %w", q.name, err)
+		}
+	}
+	return nil
+}
+
+// census is what the jobs of a queue say that its gauges and indexes must be.
+type census struct {
+	queue   *queueState
+	tx      *storage.Tx
+	gauges  Gauges
+	entries map[indexEntry]string // with their values
+}
+
+type indexEntry struct {
+	in  bucket
+	key string
+}
+
+func (c *census) expect(in bucket, key, value []byte) {
+	c.entries[indexEntry{in, string(key)}] = string(value)
+}
+
+func (c *census) countRecords() error {
+	for _, state := range recordStates {
+		err := c.queue.walk(c.tx, bucketsOf[state].jobs, nil, func(k, v []byte) (bool, error) {
+			r, err := readRecord(state, k, v)
+			if err != nil {
+				return false, err
+			}
+			return true, c.count(r)
+		})
+		if err != nil {
+			return err
+		}
+	}
+
+	return c.queue.walk(c.tx, idempotencyEnds, nil, func(k, _ []byte) (bool, error) {
+		v, err := c.queue.get(c.tx, idempotencyKeys, k[8:])
+		c.gauges.IdempotencyKeys++
+		c.expect(idempotencyKeys, k[8:], v)
+		return true, err
+	})
+}
+
+func (c *census) count(r record) error {
+	*c.gauges.of(r.State)++
+	if r.State != IsReserved {
+		if r.moved() {
+			c.expect(bucketsOf[r.State].places, seqKey(r.ID.Seq), seqKey(r.place()))
+		}
+		for _, tag := range r.Options().Tags {
+			c.expect(tagIndex, append(tagPrefix(tag, r.State), r.key...), nil)
+		}
+	}
+	if r.State.ended() {
+		return nil
+	}
+
+	c.gauges.Bytes += uint64(len(r.Payload))
+	if key := r.expiryKey(); key != nil {
+		c.expect(expiryIndex, key, seqKey(uint64(r.ID.Millis)))
+	}
+	holder, err := c.queue.readClaim(c.tx, uniqueKeys, r.Options().UniqueKey)
+	if holder.job == r.ID {
+		c.expect(uniqueKeys, []byte(r.Options().UniqueKey), holder.encode())
+	}
+	return err
+}
+
+func (c *census) compare() error {
+	if c.gauges != c.queue.gauges {
+		return fmt.Errorf("%w: it holds %+v and says %+v", ErrInconsistent, c.gauges, c.queue.gauges)
+	}
+
+	for in := waitingPlaces; in <= idempotencyKeys; in++ {
+		err := c.queue.walk(c.tx, in, nil, func(k, v []byte) (bool, error) {
+			entry := indexEntry{in, string(k)}
+			if want, ok := c.entries[entry]; !ok || want != string(v) {
+				return false, fmt.Errorf("%w: %s has %x = %x for no job", ErrInconsistent, bucketNames[in], k, v)
+			}
+			delete(c.entries, entry)
+			return true, nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+
+	if len(c.entries) > 0 {
+		return fmt.Errorf("%w: its indexes lack %d entries", ErrInconsistent, len(c.entries))
+	}
+	return nil
+}

@@ -1,0 +1,159 @@
+package queue
+
+import (
+	"context"
+	"encoding/binary"
+	"fmt"
+	"time"
+	"unicode/utf8"
+
+	"pogod/internal/command"
+	"pogod/internal/tagged"
+)
+
+// Pushed is the answer to a push.
+type Pushed struct {
+	ID        command.JobID // of the first job
+	Count     int           // jobs
+	Duplicate bool          // nothing was pushed: these jobs had the key already
+}
+
+// IDs returns the ids of all jobs, in the order of their payloads.
+func (p Pushed) IDs() []string {
+	ids := make([]string, p.Count)
+	for i := range ids {
+		ids[i] = command.JobID{Millis: p.ID.Millis, Seq: p.ID.Seq + uint64(i)}.String()
+	}
+	return ids
+}
+
+// PayloadError says for which of its payloads PushMany has pushed none.
+type PayloadError struct {
+	Index int
+	Err   error
+}
+
+func (e *PayloadError) Error() string { return fmt.Sprintf("payload %d: %v", e.Index, e.Err) }
+func (e *PayloadError) Unwrap() error { return e.Err }
+
+// ErrTooMany is returned when one commit cannot hold the payloads of PushMany. Code 3.
+var ErrTooMany = fmt.Errorf("one call pushes at most %d jobs of %d MiB together: push them in parts",
+	command.MaxRecords, command.MaxPayload>>20)
+
+// Push adds a job, to be ready after delay (whole milliseconds, 0 for at once), and
+// returns its id. It fails with ErrShuttingDown, ErrPayloadTooLarge,
+// ErrPayloadNotUTF8, ErrUnknownQueue, ErrFull, or an error of Proposer; checked in
+// that order.
+func (c *Client) Push(ctx context.Context, queue string, payload []byte, delay time.Duration) (command.JobID, error) {
+	pushed, err := c.PushWith(ctx, queue, payload, PushOptions{Delay: delay})
+	return pushed.ID, err
+}
+
+// PushWith is Push with options.
+func (c *Client) PushWith(ctx context.Context, queue string, payload []byte, o PushOptions) (Pushed, error) {
+	if _, err := c.checkPush(queue, payload); err != nil {
+		return Pushed{}, err
+	}
+	return c.push(ctx, &command.Command{Op: command.Push, Queue: queue, Payload: payload}, &o)
+}
+
+// PushMany pushes a job for each payload in one commit, or none. All have the same options, and an
+// idempotency key is that of the whole call. It fails as Push does, within a PayloadError where one
+// payload is to blame; with ErrTooMany; and with an OptionError for a unique key.
+func (c *Client) PushMany(ctx context.Context, queue string, payloads [][]byte, o PushOptions) (Pushed, error) {
+	if o.UniqueKey != "" {
+		return Pushed{}, OptionError("unique_key is for one job: push each with its own, or use idempotency_key")
+	}
+	switch blamed, err := c.checkPush(queue, payloads...); {
+	case blamed >= 0:
+		return Pushed{}, &PayloadError{blamed, err}
+	case err != nil || len(payloads) == 0:
+		return Pushed{}, err
+	}
+
+	size := 0
+	for _, p := range payloads {
+		size += len(p)
+	}
+	if len(payloads) > command.MaxRecords || size > command.MaxPayload {
+		c.refuse(queue, func(n *command.Command) { n.TooLarge++ })
+		return Pushed{}, ErrTooMany
+	}
+
+	items := make([]byte, 0, size+len(payloads)*binary.MaxVarintLen32)
+	for _, p := range payloads {
+		items = tagged.Item(items, p)
+	}
+	return c.push(ctx, &command.Command{Op: command.PushMany, Queue: queue, Items: items}, &o)
+}
+
+// checkPush makes the checks that need no log. blamed is the payload that fails one, or -1.
+func (c *Client) checkPush(queue string, payloads ...[]byte) (blamed int, err error) {
+	if c.isDraining() {
+		c.refuse(queue, func(n *command.Command) { n.Shutdown++ })
+		return -1, ErrShuttingDown
+	}
+
+	limit, declared := c.reader.Queues().Declared(queue)
+	for i, p := range payloads {
+		if uint64(len(p)) > limit && limit > 0 || len(p) > command.MaxPayload || !deliverable(p) {
+			c.refuse(queue, func(n *command.Command) { n.TooLarge++ })
+			return i, ErrPayloadTooLarge
+		}
+		if !utf8.Valid(p) {
+			return i, ErrPayloadNotUTF8
+		}
+	}
+
+	// A queue that is not declared here may be on the other nodes, and its limit may be another
+	// one: this node may lag, when it has just joined say. The state machine decides.
+	if !declared && !ValidName(queue) {
+		return -1, ErrUnknownQueue
+	}
+	return -1, nil
+}
+
+func (c *Client) push(ctx context.Context, cmd *command.Command, o *PushOptions) (Pushed, error) {
+	cmd.Delay, cmd.Options = uint64(o.Delay.Milliseconds()), o.Encode()
+	r, err := c.proposer.Propose(ctx, cmd)
+	if err != nil {
+		c.refuse(cmd.Queue, func(n *command.Command) { n.Backend++ })
+		return Pushed{}, err
+	}
+
+	switch {
+	case r.Code == command.Accepted:
+		return Pushed{r.Job, max(int(r.Count), 1), r.Duplicate}, nil
+	case r.Code == command.Full && r.Count > 0:
+		return Pushed{}, fmt.Errorf("%w of idempotency keys: its max_idempotency_keys is %d", ErrFull, r.Count)
+	case r.Code == command.Full:
+		return Pushed{}, ErrFull
+	case r.Code == command.TooLarge:
+		return Pushed{}, ErrPayloadTooLarge
+	}
+	return Pushed{}, ErrUnknownQueue
+}
+
+// maxQuoted is the largest payload as a JSON string, in bytes: a message of the link
+// holds it, and what stands around it.
+const maxQuoted = 16 << 20
+
+// deliverable reports whether the payload fits a message to its worker, whose JSON makes
+// up to six bytes of one.
+func deliverable(payload []byte) bool {
+	if len(payload) <= maxQuoted/6 {
+		return true
+	}
+	n := len(payload)
+	for i, c := range payload {
+		switch {
+		case c == '"' || c == '\\' || c == '\n' || c == '\r' || c == '\t' || c == '\b' || c == '\f':
+			n++
+		case c < ' ':
+			n += 5
+		case c == 0xe2 && i+2 < len(payload) && payload[i+1] == 0x80 && payload[i+2]&^1 == 0xa8:
+			n += 3 // U+2028 and U+2029
+		}
+	}
+	return n <= maxQuoted
+}

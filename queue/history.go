@@ -1,0 +1,110 @@
+package queue
+
+import (
+	"pogod/internal/command"
+	"pogod/internal/tagged"
+)
+
+// Outcome says how an attempt ended. Numbers are append-only.
+type Outcome uint8
+
+// The outcomes.
+const (
+	Acked       Outcome = iota
+	Failed              // its handler failed the job
+	Released            // its handler released the job
+	Unsettled           // its handler ended and did none of these
+	Broke               // its handler threw, exited or ran out of memory
+	TimedOut            // it ran past its time-out
+	Interrupted         // its process or its node was lost, through no fault of the job
+	Crashed             // its process ended by itself
+	Stopped             // somebody deleted the job while it ran
+)
+
+var outcomeNames = map[Outcome]string{
+	Acked: "acked", Failed: "failed", Released: "released", Unsettled: "unsettled", Broke: "error",
+	TimedOut: "timed_out", Interrupted: "interrupted", Crashed: "crashed", Stopped: "stopped",
+}
+
+// String returns the name that JSON has.
+func (o Outcome) String() string { return outcomeNames[o] }
+
+// outcomeOf has the outcome for each cause of a release that ends an attempt.
+var outcomeOf = [...]Outcome{
+	command.Asked: Released, command.Unsettled: Unsettled, command.Broke: Broke,
+	command.TimedOut: TimedOut, command.Interrupted: Interrupted, command.Crashed: Crashed,
+}
+
+// Attempt is one attempt of a job that has ended.
+type Attempt struct {
+	Number    uint64 // from 1
+	StartedAt int64  // unix milliseconds
+	EndedAt   int64
+	Node      string // its id
+	Pool      string
+	Outcome   Outcome
+	Reason    string // its beginning
+	Output    string // the end of what it printed
+}
+
+// A job is written anew after each attempt, so its history is short. Job.Reason and Job.Output have
+// more of the last attempt.
+const (
+	keptAttempts = 10
+	keptText     = 1 << 10 // bytes of each reason and output
+)
+
+// endAttempt adds the attempt that a reserved job is in to its history.
+func (j *Job) endAttempt(now int64, outcome Outcome, reason string) {
+	earlier := j.History[max(len(j.History)-(keptAttempts-1), 0):]
+	j.History = append(earlier, Attempt{
+		Number: j.Attempts, StartedAt: j.ReservedAt, EndedAt: now, Node: j.Node, Pool: j.Pool,
+		Outcome: outcome, Reason: firstBytes(reason, keptText), Output: lastBytes(j.Output, keptText),
+	})
+}
+
+func encodeHistory(history []Attempt) (list []byte) {
+	var room [128]byte
+	for _, a := range history {
+		b := tagged.Uint(room[:0], 1, a.Number)
+		b = tagged.Uint(b, 2, uint64(a.StartedAt))
+		b = tagged.Uint(b, 3, uint64(a.EndedAt))
+		b = tagged.Bytes(b, 4, a.Node)
+		b = tagged.Bytes(b, 5, a.Pool)
+		b = tagged.Uint(b, 6, uint64(a.Outcome))
+		b = tagged.Bytes(b, 7, a.Reason)
+		list = tagged.Item(list, tagged.Bytes(b, 8, a.Output))
+	}
+	return list
+}
+
+// decodeAttempt adds an item of what encodeHistory returned to the job's history.
+func (j *Job) decodeAttempt(item []byte) error {
+	var a Attempt
+	r := tagged.Read(item)
+	for tag := range r.Tags() {
+		switch tag {
+		case 1:
+			a.Number = r.Uint()
+		case 2:
+			a.StartedAt = int64(r.Uint())
+		case 3:
+			a.EndedAt = int64(r.Uint())
+		case 4:
+			a.Node = string(r.Bytes())
+		case 5:
+			a.Pool = string(r.Bytes())
+		case 6:
+			a.Outcome = Outcome(r.Uint())
+		case 7:
+			a.Reason = string(r.Bytes())
+		case 8:
+			a.Output = string(r.Bytes())
+		default:
+			r.Unknown(tag)
+		}
+	}
+
+	j.History = append(j.History, a)
+	return r.Err()
+}

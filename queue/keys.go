@@ -1,0 +1,125 @@
+package queue
+
+import (
+	"errors"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/internal/tagged"
+	"pogod/storage"
+)
+
+// keepIdempotencyKey is how long an idempotency key is kept, at least.
+const keepIdempotencyKey = 24 * time.Hour
+
+// claim is what a unique key or an idempotency key stands for. The zero value is none.
+type claim struct {
+	job   command.JobID
+	count uint64 // of an idempotency key: the jobs of its push, of which job is the first
+	until int64  // of a unique key with unique_for, unix milliseconds
+}
+
+func (c claim) exists() bool { return c.job.Seq != 0 }
+
+func (c claim) encode() []byte {
+	b := tagged.Uint(nil, 1, uint64(c.job.Millis))
+	b = tagged.Uint(b, 2, c.job.Seq)
+	b = tagged.Uint(b, 3, c.count)
+	return tagged.Uint(b, 4, uint64(c.until))
+}
+
+func (q *queueState) readClaim(tx *storage.Tx, in bucket, key string) (c claim, err error) {
+	if key == "" {
+		return c, nil
+	}
+	v, err := q.get(tx, in, []byte(key))
+	if err != nil {
+		return c, err
+	}
+
+	r := tagged.Read(v)
+	for tag := range r.Tags() {
+		switch tag {
+		case 1:
+			c.job.Millis = int64(r.Uint())
+		case 2:
+			c.job.Seq = r.Uint()
+		case 3:
+			c.count = r.Uint()
+		case 4:
+			c.until = int64(r.Uint())
+		default:
+			r.Unknown(tag)
+		}
+	}
+	return c, r.Err()
+}
+
+// uniqueClaim returns which job has a unique key now.
+func (q *queueState) uniqueClaim(env *Env, key string) (claim, error) {
+	c, err := q.readClaim(env.Tx, uniqueKeys, key)
+	if c.until != 0 && c.until <= env.Now {
+		return claim{}, err
+	}
+	return c, err
+}
+
+// claimUnique gives a new job its unique key, if it has one.
+func (q *queueState) claimUnique(tx *storage.Tx, j *Job) error {
+	o := j.Options()
+	if o.UniqueKey == "" {
+		return nil
+	}
+	c := claim{job: j.ID}
+	if o.UniqueFor > 0 {
+		c.until = j.ID.Millis + o.UniqueFor.Milliseconds()
+	}
+	return q.put(tx, uniqueKeys, []byte(o.UniqueKey), c.encode())
+}
+
+// freeUnique frees a job's unique key, unless another job has taken it after unique_for.
+func (q *queueState) freeUnique(tx *storage.Tx, j *Job) error {
+	key := j.Options().UniqueKey
+	if key == "" {
+		return nil
+	}
+	c, err := q.readClaim(tx, uniqueKeys, key)
+	if err != nil || c.job != j.ID {
+		return err
+	}
+	return q.delete(tx, uniqueKeys, []byte(key))
+}
+
+// rememberPush keeps the answer to a push under its idempotency key.
+func (q *queueState) rememberPush(env *Env, key string, answer command.Result) error {
+	// At the next whole second, so that the keys of a busy queue share their Ticks.
+	end := (env.Now+keepIdempotencyKey.Milliseconds())/1000*1000 + 1000
+	q.wake(&q.nextKeyEnd, end)
+	q.gauges.IdempotencyKeys++
+
+	env.Tx.Scattered(1)
+	return errors.Join(
+		q.put(env.Tx, idempotencyKeys, []byte(key), claim{job: answer.Job, count: answer.Count}.encode()),
+		q.put(env.Tx, idempotencyEnds, append(seqKey(uint64(end)), key...), nil))
+}
+
+// forgetPushes deletes the idempotency keys that have ended.
+func (q *queueState) forgetPushes(env *Env, a *allowance) (err error) {
+	if q.nextKeyEnd > env.Now {
+		return nil
+	}
+	var ended [][]byte
+	q.nextKeyEnd, err = q.walkDue(a, idempotencyEnds, func(k, _ []byte) error {
+		a.moved++
+		ended = append(ended, k)
+		return nil
+	})
+
+	env.Tx.Scattered(len(ended))
+	for _, k := range ended {
+		err = errors.Join(err, q.delete(env.Tx, idempotencyKeys, k[8:]), q.delete(env.Tx, idempotencyEnds, k))
+		q.gauges.IdempotencyKeys--
+		q.dirty = true
+	}
+	return err
+}

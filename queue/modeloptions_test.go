@@ -1,0 +1,262 @@
+package queue_test
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/internal/tagged"
+)
+
+// The model of a job's options, and of what is kept of its life.
+
+type modelAttempt struct {
+	number                              uint64
+	started, ended                      int64
+	node, pool, outcome, reason, output string
+}
+
+var modelOutcomes = map[command.Cause]string{
+	command.Asked: "released", command.Unsettled: "unsettled", command.Broke: "error",
+	command.TimedOut: "timed_out", command.Interrupted: "interrupted", command.Crashed: "crashed",
+}
+
+type modelPush struct {
+	key    string
+	end    int64
+	answer command.Result
+}
+
+func (j *modelJob) priority() uint64 { return j.options.Priority.Or(4) }
+
+func (j *modelJob) tagged(tag string) bool { return tag == "" || slices.Contains(j.options.Tags, tag) }
+
+func (j *modelJob) expiry() int64 {
+	if j.options.Expires == 0 {
+		return math.MaxInt64
+	}
+	return j.id.Millis + j.options.Expires.Milliseconds()
+}
+
+// limits are those of its queue, but for its own.
+func (j *modelJob) limits() modelLimits {
+	l, o := j.queue.limits, j.options
+	l.attempts, l.crashes = o.MaxAttempts.Or(l.attempts), o.MaxCrashes.Or(l.crashes)
+	l.timeout = cmp.Or(o.Timeout.Milliseconds(), l.timeout)
+	if len(o.Backoff) > 0 {
+		l.backoff = nil
+	}
+	for _, wait := range o.Backoff {
+		l.backoff = append(l.backoff, wait.Milliseconds())
+	}
+	return l
+}
+
+// weight is its texts, and a page for each tag, for a unique key and for an expiry.
+func (j *modelJob) weight() int {
+	n := len(j.payload) + len(j.output) + len(j.reason)
+	for _, a := range j.history {
+		n += len(a.reason) + len(a.output)
+	}
+	return n + 4096*(len(j.options.Tags)+min(len(j.options.UniqueKey), 1)+min(int(j.options.Expires), 1))
+}
+
+func itemsOf(c *command.Command) (items []string) {
+	_ = tagged.Each(c.Items, func(item []byte) error { items = append(items, string(item)); return nil })
+	return items
+}
+
+// open returns the queue that a push goes to, or nil.
+func (m *model) open(name string) *modelQueue {
+	if !m.takesPushes(name, modelValidName(name)) {
+		return nil
+	}
+	q := m.queue(name)
+	if q == nil {
+		q = m.add(name)
+	}
+	if !q.declared {
+		q.declared, q.auto, q.limits = true, true, m.defs.defaults
+		q.look, q.idle = m.now+modelDay, false
+	}
+	return q
+}
+
+func (m *model) push(c *command.Command, o observed) command.Result {
+	q := m.open(c.Queue)
+	options, _ := command.DecodeOptions(c.Options)
+	key := options.IdempotencyKey
+	options.IdempotencyKey = ""
+	switch {
+	case q == nil:
+		return command.Result{Code: command.UnknownQueue}
+	case c.Op == command.PushMany && options.UniqueKey != "":
+		return command.Result{Code: command.Failure}
+	case key == "":
+		return m.admit(q, c, *options, o)
+	}
+
+	for _, p := range q.pushes {
+		if p.key == key {
+			q.counters[duplicates]++
+			p.answer.Duplicate = true
+			return p.answer
+		}
+	}
+	if most := q.limits.keys; most > 0 && uint64(len(q.pushes)) >= most {
+		q.counters[droppedFull]++
+		return command.Result{Code: command.Full, Count: most}
+	}
+
+	answer := m.admit(q, c, *options, o)
+	if answer.Code == command.Accepted {
+		q.pushes = append(q.pushes, modelPush{key, m.now - m.now%1000 + 1000 + modelDay, answer})
+	}
+	return answer
+}
+
+func (m *model) admit(q *modelQueue, c *command.Command, options command.Options, o observed) command.Result {
+	payloads := itemsOf(c)
+	answer := command.Result{Code: command.Accepted, Count: uint64(len(payloads))}
+	if c.Op == command.Push {
+		payloads = []string{string(c.Payload)}
+	}
+
+	large := func(p string) bool { return q.limits.payload > 0 && uint64(len(p)) > q.limits.payload }
+	switch other := m.holder(q, options.UniqueKey); {
+	case other != nil:
+		q.counters[duplicates]++
+		return command.Result{Code: command.Accepted, Duplicate: true, Job: other.id}
+	case slices.ContainsFunc(payloads, large):
+		q.counters[droppedTooLarge]++
+		return command.Result{Code: command.TooLarge}
+	case m.isFull(q, payloads...):
+		q.counters[droppedFull]++
+		return command.Result{Code: command.Full}
+	}
+
+	for _, payload := range payloads {
+		j := m.enter(q, payload, o)
+		o.job.Seq++
+		j.first, answer.Job = j.id, cmp.Or(answer.Job, j.id)
+		m.give(j, options)
+		if c.Delay > 0 {
+			j.place, j.due = isDelayed, m.now+int64(c.Delay)
+		}
+	}
+	return answer
+}
+
+// give gives a new job its options, and takes their unique key from whoever had it too long.
+func (m *model) give(j *modelJob, options command.Options) {
+	if j.options = options; options.UniqueKey == "" {
+		return
+	}
+	for _, other := range m.jobs {
+		if other.queue == j.queue && other.options.UniqueKey == options.UniqueKey {
+			other.hasKey = other == j
+		}
+	}
+}
+
+// holder returns the job that has a unique key, or nil.
+func (m *model) holder(q *modelQueue, key string) *modelJob {
+	for _, j := range m.jobs {
+		lapsed := j.options.UniqueFor > 0 && j.id.Millis+j.options.UniqueFor.Milliseconds() <= m.now
+		if j.hasKey && j.queue == q && j.options.UniqueKey == key && j.place < isFailed && !lapsed {
+			return j
+		}
+	}
+	return nil
+}
+
+func (m *model) forgetPushes(q *modelQueue, r *ration) {
+	slices.SortFunc(q.pushes, func(a, b modelPush) int { return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.key, b.key)) })
+	for len(q.pushes) > 0 && q.pushes[0].end <= m.now && r.take(&modelJob{}) {
+		q.pushes = q.pushes[1:]
+	}
+}
+
+func (m *model) expire(j *modelJob) {
+	j.queue.counters[expired]++
+	m.fail(j, "expired")
+}
+
+func (m *model) expireAll(q *modelQueue, r *ration) {
+	waiting := append(m.in(q, isReady), m.in(q, isDelayed)...)
+	slices.SortFunc(waiting, func(a, b *modelJob) int {
+		return cmp.Or(cmp.Compare(a.expiry(), b.expiry()), cmp.Compare(a.id.Seq, b.id.Seq))
+	})
+	for _, j := range waiting {
+		if j.expiry() <= m.now && r.take(j) {
+			m.expire(j)
+		}
+	}
+}
+
+// note ends an attempt.
+func (m *model) note(j *modelJob, outcome, reason string) {
+	a := modelAttempt{j.attempts, j.reservedAt, m.now, nodeOf(j.session), j.pool, outcome, reason, j.output}
+	if j.history = append(j.history, a); len(j.history) > 10 {
+		j.history = j.history[1:]
+	}
+}
+
+// stops ends a job if it was asked to.
+func (m *model) stops(j *modelJob) bool {
+	if !j.stopping {
+		return false
+	}
+	j.queue.counters[deleted]++
+	m.complete(j, "stopped")
+	return true
+}
+
+func (m *model) complete(j *modelJob, outcome string) {
+	if j.queue.limits.completed == 0 {
+		m.drop(j)
+		return
+	}
+	m.note(j, outcome, "")
+	m.turn++
+	j.place, j.turn, j.endedAt, j.stopping = isCompleted, m.turn, m.now, false
+	m.trimCompleted(j.queue, &ration{jobs: 1})
+}
+
+func (m *model) trimCompleted(q *modelQueue, r *ration) {
+	for i, j := range slices.Backward(m.in(q, isCompleted)) { // the oldest first
+		if uint64(i) >= q.limits.completed && r.take(j) {
+			m.drop(j)
+		}
+	}
+}
+
+func (m *model) pushNotices(o observed) {
+	var pushed []*modelJob
+	for _, failed := range m.notices {
+		tags, _ := json.Marshal(append([]string{}, failed.options.Tags...))
+		quoted, _ := json.Marshal(failed.payload)
+		payload := fmt.Sprintf(
+			`{"id":%q,"original_id":%q,"queue":%q,"reason":%q,"attempts":%d,"failed_at":%q,"tags":%s,"payload":%s}`,
+			failed.id, failed.first, failed.queue.name, failed.reason, failed.attempts,
+			time.UnixMilli(m.now).UTC().Format("2006-01-02T15:04:05.000Z07:00"), tags, quoted)
+
+		switch q := m.open(failed.failedTo); {
+		case q == nil:
+		case m.isFull(q, payload):
+			q.counters[droppedFull]++
+		default:
+			pushed = append(pushed, m.enter(q, payload, observed{}))
+		}
+	}
+
+	for i, j := range pushed {
+		j.id.Seq = m.number(o.last - uint64(len(pushed)-1-i))
+		j.first, j.notice = j.id, true
+	}
+	m.notices = nil
+}

@@ -1,0 +1,138 @@
+package queue
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"pogod/internal/command"
+)
+
+// PushOptions are all that a push may say beside its payloads.
+type PushOptions struct {
+	Delay time.Duration // until the jobs are ready
+	command.Options
+}
+
+// OptionError is returned for an option that is unknown, or has a value that it may not have. PHP
+// throws ValueError.
+type OptionError string
+
+func (e OptionError) Error() string { return string(e) }
+
+// option is one that PHP and the admin endpoint take.
+type option struct {
+	must func() string // what it must be, for the error
+	read func(value any) (ok bool)
+}
+
+// ParseOptions reads options as encoding/json has decoded them into interfaces. It fails with an
+// OptionError.
+func ParseOptions(given map[string]any) (o PushOptions, err error) {
+	known := map[string]option{
+		"delay":           secondsOption(&o.Delay, 0),
+		"priority":        numberOption(&o.Priority, command.MaxPriority),
+		"max_attempts":    numberOption(&o.MaxAttempts, command.MaxTries),
+		"max_crashes":     numberOption(&o.MaxCrashes, command.MaxTries),
+		"backoff":         backoffOption(&o.Backoff),
+		"timeout":         secondsOption(&o.Timeout, time.Millisecond),
+		"expires":         secondsOption(&o.Expires, time.Millisecond),
+		"unique_key":      textOption(&o.UniqueKey, command.MaxKey),
+		"unique_for":      secondsOption(&o.UniqueFor, time.Millisecond),
+		"idempotency_key": textOption(&o.IdempotencyKey, command.MaxKey),
+		"tags":            tagsOption(&o.Tags),
+	}
+
+	for _, name := range sortedKeys(given) {
+		option, ok := known[name]
+		if !ok {
+			all := strings.Join(sortedKeys(known), ", ")
+			return o, OptionError(fmt.Sprintf("unknown option %.40q: there are %s", name, all))
+		}
+		if !option.read(given[name]) {
+			return o, OptionError(name + " must be " + option.must())
+		}
+	}
+
+	switch {
+	case o.UniqueFor > 0 && o.UniqueKey == "":
+		return o, OptionError("unique_for needs a unique_key")
+	case o.Expires > 0 && o.Expires <= o.Delay:
+		return o, OptionError("expires must be longer than delay: both count from the push")
+	}
+	return o, nil
+}
+
+func secondsOption(to *time.Duration, least time.Duration) option {
+	must := func() string {
+		return fmt.Sprintf("a number of seconds from %g to %.0f (ten years)", least.Seconds(), command.MaxTime.Seconds())
+	}
+	return option{must, func(value any) bool {
+		seconds, ok := value.(float64)
+		*to = time.Duration(math.Round(seconds*1000)) * time.Millisecond
+		return ok && seconds >= least.Seconds() && seconds <= command.MaxTime.Seconds()
+	}}
+}
+
+func numberOption(to *command.Optional, most float64) option {
+	must := func() string { return fmt.Sprintf("a whole number from 0 to %.0f", most) }
+	return option{must, func(value any) bool {
+		n, ok := value.(float64)
+		*to = command.Some(uint64(n))
+		return ok && n >= 0 && n <= most && n == math.Trunc(n)
+	}}
+}
+
+func textOption(to *string, longest int) option {
+	must := func() string { return fmt.Sprintf("a string of 1 to %d bytes", longest) }
+	return option{must, func(value any) bool {
+		*to, _ = value.(string)
+		return *to != "" && len(*to) <= longest
+	}}
+}
+
+func backoffOption(to *[]time.Duration) option {
+	var wait time.Duration
+	one := secondsOption(&wait, 0)
+	must := func() string { return fmt.Sprintf("%s, or a list of up to %d such", one.must(), command.MaxBackoffs) }
+
+	return option{must, func(value any) bool {
+		list, isList := value.([]any)
+		if !isList {
+			list = []any{value}
+		} else if len(list) == 0 { // no wait, as in the configuration
+			list = []any{0.0}
+		}
+		for _, item := range list {
+			if !one.read(item) {
+				return false
+			}
+			*to = append(*to, wait)
+		}
+		return len(list) <= command.MaxBackoffs
+	}}
+}
+
+func tagsOption(to *[]string) option {
+	var tag string
+	one := textOption(&tag, command.MaxTag)
+	must := func() string { return fmt.Sprintf("a list of up to %d, each %s", command.MaxTags, one.must()) }
+
+	return option{must, func(value any) bool {
+		list, isList := value.([]any)
+		if !isList || len(list) > command.MaxTags {
+			return false
+		}
+		for _, item := range list {
+			if !one.read(item) {
+				return false
+			}
+			if !slices.Contains(*to, tag) {
+				*to = append(*to, tag)
+			}
+		}
+		return true
+	}}
+}

@@ -1,0 +1,140 @@
+package queue
+
+import (
+	"math"
+
+	"pogod/internal/command"
+	"pogod/internal/tagged"
+)
+
+func (s *State) pushMany(env *Env, c *command.Command) (command.Result, error) {
+	payloads := make([][]byte, 0, c.Jobs())
+	err := tagged.Each(c.Items, func(payload []byte) error {
+		payloads = append(payloads, payload)
+		return nil
+	})
+	if err != nil || len(payloads) == 0 {
+		return command.Result{Code: command.Failure}, err
+	}
+	return s.push(env, c, payloads...)
+}
+
+// push makes a job of each payload, or of none.
+func (s *State) push(env *Env, c *command.Command, payloads ...[]byte) (command.Result, error) {
+	q := s.open(c.Queue, env.Now)
+	if q == nil {
+		return failure(command.UnknownQueue)
+	}
+	q.dirty = true
+	if len(c.Options) == 0 {
+		return q.admit(env, c, nil, payloads)
+	}
+
+	o, err := command.DecodeOptions(c.Options)
+	switch {
+	case err != nil:
+		return command.Result{}, err
+	case o.UniqueKey != "" && c.Op == command.PushMany: // one job has it at a time
+		return failure(command.Failure)
+	case o.IdempotencyKey != "":
+		return q.admitOnce(env, c, o, payloads)
+	}
+	return q.admit(env, c, o, payloads)
+}
+
+// admitOnce is admit for a push with an idempotency key.
+func (q *queueState) admitOnce(
+	env *Env, c *command.Command, o *command.Options, payloads [][]byte,
+) (command.Result, error) {
+	key := o.IdempotencyKey
+	o.IdempotencyKey = "" // it is the push's, and the jobs do not keep it
+	if first, err := q.readClaim(env.Tx, idempotencyKeys, key); err != nil || first.exists() {
+		return q.duplicate(first), err
+	}
+	if most := q.def.MaxIdempotencyKeys; most > 0 && q.gauges.IdempotencyKeys >= most {
+		q.counters.DroppedFull++
+		return command.Result{Code: command.Full, Count: most}, nil
+	}
+
+	r, err := q.admit(env, c, o, payloads)
+	if err != nil || r.Code != command.Accepted {
+		return r, err
+	}
+	return r, q.rememberPush(env, key, r)
+}
+
+// duplicate answers a push with the jobs that have its key.
+func (q *queueState) duplicate(of claim) command.Result {
+	q.counters.Duplicates++
+	return command.Result{Code: command.Accepted, Duplicate: true, Job: of.job, Count: of.count}
+}
+
+// admit stores the jobs of a push, unless their unique key is taken or they pass a limit. o is nil
+// without options.
+func (q *queueState) admit(
+	env *Env, c *command.Command, o *command.Options, payloads [][]byte,
+) (command.Result, error) {
+	if o != nil {
+		if holder, err := q.uniqueClaim(env, o.UniqueKey); err != nil || holder.exists() {
+			return q.duplicate(holder), err
+		}
+	}
+
+	size := 0
+	for _, p := range payloads {
+		if most := q.def.MaxPayloadBytes; most > 0 && uint64(len(p)) > most { // the node knew another limit
+			q.counters.DroppedPayloadTooLarge++
+			return failure(command.TooLarge)
+		}
+		size += len(p)
+	}
+	if q.full(len(payloads), size) {
+		q.counters.DroppedFull++
+		return failure(command.Full)
+	}
+
+	r := command.Result{Code: command.Accepted, Job: command.JobID{Millis: env.Now, Seq: *env.Counter + 1}}
+	if c.Op == command.PushMany {
+		r.Count = uint64(len(payloads))
+	}
+	for _, p := range payloads {
+		if err := q.enter(env, &Job{Payload: p, options: o}, c.Delay); err != nil {
+			return r, err
+		}
+	}
+	return r, nil
+}
+
+// full reports whether so many more jobs, with so many bytes together, are over the queue's limits.
+func (q *queueState) full(jobs, size int) bool {
+	g := &q.gauges
+	return q.def.MaxMessages > 0 && g.Ready+g.Delayed+g.Reserved+uint64(jobs) > q.def.MaxMessages ||
+		q.def.MaxBytes > 0 && g.Bytes+uint64(size) > q.def.MaxBytes
+}
+
+// enter gives a new job its id, by one step of the counter, and stores it.
+func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
+	j.ID = command.JobID{Millis: env.Now, Seq: env.next()}
+	q.counters.Enqueued++
+	q.gauges.Bytes += uint64(len(j.Payload))
+	if err := q.claimUnique(env.Tx, j); err != nil {
+		return err
+	}
+
+	if delay > 0 {
+		return q.delay(env, j, delay)
+	}
+	return q.insert(env.Tx, j, IsReady, j.ID.Seq)
+}
+
+// leave gives back what enter took, for a job that will not run any more.
+func (q *queueState) leave(env *Env, j *Job) error {
+	q.gauges.Bytes -= uint64(len(j.Payload))
+	return q.freeUnique(env.Tx, j)
+}
+
+func (q *queueState) delay(env *Env, j *Job, millis uint64) error {
+	due := env.Now + int64(min(millis, math.MaxInt64/2))
+	q.wake(&q.nextDue, due)
+	return q.insert(env.Tx, j, IsDelayed, uint64(due))
+}

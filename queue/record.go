@@ -1,0 +1,211 @@
+package queue
+
+import (
+	"bytes"
+	"encoding/binary"
+
+	"pogod/internal/command"
+	"pogod/storage"
+)
+
+// Every job but a reserved one is a record in the bucket of its state. Records come by insert and
+// go by remove, and in no other way: these two keep gauges and indexes true.
+
+// record is a job with where it stands.
+type record struct {
+	*Job
+	key []byte
+}
+
+// bucketsOf says by state where jobs are, and where their places are kept.
+var bucketsOf = [jobStates]struct{ jobs, places bucket }{
+	IsReady:     {readyJobs, waitingPlaces},
+	IsDelayed:   {delayedJobs, waitingPlaces},
+	IsFailed:    {failedJobs, failedPlaces},
+	IsCompleted: {completedJobs, completedPlaces},
+}
+
+// recordStates are the states that have a bucket.
+var recordStates = []JobState{IsReady, IsDelayed, IsFailed, IsCompleted}
+
+func (g *Gauges) of(state JobState) *uint64 {
+	switch state {
+	case IsReady:
+		return &g.Ready
+	case IsDelayed:
+		return &g.Delayed
+	case IsReserved:
+		return &g.Reserved
+	case IsFailed:
+		return &g.Failed
+	}
+	return &g.Completed
+}
+
+// ranks is how many priorities there are. The highest has rank 0, so that it sorts first.
+const ranks = command.MaxPriority + 1
+
+// recordKey is the key of a job at a place: when it is due, or else a step of the counter. That of
+// a ready job begins with its rank.
+func recordKey(state JobState, rank byte, place, seq uint64) []byte {
+	k := make([]byte, 0, 17)
+	if state == IsReady {
+		k = append(k, rank)
+	}
+	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(k, place), seq)
+}
+
+func (r record) place() uint64 { return binary.BigEndian.Uint64(r.key[len(r.key)-16:]) }
+
+// moved reports whether the job's place is kept apart. Most jobs stand in line where they were
+// pushed to: their own number is their place, and they need no second record.
+func (r record) moved() bool { return r.State != IsReady || r.place() != r.ID.Seq }
+
+// readRecord reads what a bucket holds. The payload is good until the transaction ends.
+func readRecord(state JobState, key, value []byte) (record, error) {
+	j, _, err := readJob(value)
+	if err != nil {
+		return record{}, err
+	}
+	r := record{j, key}
+	if j.State = state; state == IsDelayed {
+		j.DueAt = int64(r.place())
+	}
+	return r, nil
+}
+
+// insert stores a job in a state.
+func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64) error {
+	j.State = state
+	key := recordKey(state, j.rank(), place, j.ID.Seq)
+	if head := &q.heads[state]; string(key) < string(*head) {
+		*head = key
+	}
+	*q.gauges.of(state)++
+	q.dirty = true
+	q.show()
+
+	if r := (record{j, key}); r.moved() {
+		if err := q.put(tx, bucketsOf[state].places, seqKey(j.ID.Seq), seqKey(place)); err != nil {
+			return err
+		}
+	}
+	if j.options != nil {
+		if err := q.index(tx, j, key); err != nil {
+			return err
+		}
+	}
+	return q.put(tx, bucketsOf[state].jobs, key, j.encode())
+}
+
+// remove undoes insert.
+func (q *queueState) remove(tx *storage.Tx, r record) error {
+	*q.gauges.of(r.State)--
+	q.dirty = true
+	q.show()
+
+	if r.moved() {
+		if err := q.delete(tx, bucketsOf[r.State].places, seqKey(r.ID.Seq)); err != nil {
+			return err
+		}
+	}
+	if r.options != nil {
+		if err := q.unindex(tx, r.Job, r.key); err != nil {
+			return err
+		}
+	}
+	return q.delete(tx, bucketsOf[r.State].jobs, r.key)
+}
+
+// removeFirst removes the first jobs of a state.
+func (q *queueState) removeFirst(tx *storage.Tx, first []record) error {
+	for _, r := range first {
+		if err := q.remove(tx, r); err != nil {
+			return err
+		}
+	}
+	if n := len(first); n > 0 {
+		q.heads[first[n-1].State] = bytes.Clone(first[n-1].key)
+	}
+	return nil
+}
+
+// scan calls f with the jobs of a state from a key on, nil for the first, while f wants more.
+// f must not insert or remove.
+func (q *queueState) scan(tx *storage.Tx, state JobState, from []byte, f func(record) (more bool)) error {
+	if *q.gauges.of(state) == 0 {
+		return nil
+	}
+	if head := q.heads[state]; string(from) < string(head) {
+		from = head
+	}
+	return q.walk(tx, bucketsOf[state].jobs, from, func(k, v []byte) (bool, error) {
+		r, err := readRecord(state, k, v)
+		return err == nil && f(r), err
+	})
+}
+
+// takeFirst removes and returns the first jobs of a state, up to one that is not wanted, and as
+// many as the command may move. wanted also sees the first job that stays.
+func (q *queueState) takeFirst(a *allowance, state JobState, wanted func(record) bool) (taken []record, err error) {
+	err = q.scan(a.env.Tx, state, nil, func(r record) bool {
+		if !wanted(r) || a.spent() {
+			return false
+		}
+		a.take(r.Job)
+		taken = append(taken, r)
+		return true
+	})
+	if err != nil {
+		return nil, err
+	}
+	return taken, q.removeFirst(a.env.Tx, taken)
+}
+
+// find looks for a job in these states. The record has no Job when it is in none of them.
+func (q *queueState) find(tx *storage.Tx, id command.JobID, states ...JobState) (record, error) {
+	for _, state := range states {
+		keys, err := q.keysOf(tx, state, id.Seq)
+		if err != nil {
+			return record{}, err
+		}
+
+		for _, key := range keys {
+			v, err := q.get(tx, bucketsOf[state].jobs, key)
+			if err != nil {
+				return record{}, err
+			}
+			if v == nil {
+				continue
+			}
+			if r, err := readRecord(state, key, v); err != nil || r.ID == id {
+				return r, err
+			}
+		}
+	}
+	return record{}, nil
+}
+
+// keysOf returns the keys that a job may have in a state. An id does not tell the priority, so a
+// ready job may have one for each.
+func (q *queueState) keysOf(tx *storage.Tx, state JobState, seq uint64) (keys [][]byte, err error) {
+	if *q.gauges.of(state) == 0 {
+		return nil, nil
+	}
+	kept, err := q.get(tx, bucketsOf[state].places, seqKey(seq))
+	if err != nil {
+		return nil, err
+	}
+	place := seq
+	if len(kept) == 8 {
+		place = binary.BigEndian.Uint64(kept)
+	}
+
+	if state != IsReady {
+		return [][]byte{recordKey(state, 0, place, seq)}, nil
+	}
+	for rank := range byte(ranks) {
+		keys = append(keys, recordKey(state, rank, place, seq))
+	}
+	return keys, nil
+}
