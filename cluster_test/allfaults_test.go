@@ -34,6 +34,7 @@ func lonely(kind string) bool { return kind == faultWipe || kind == faultFlip }
 func newFrail(t *testing.T, env ...string) (c *cluster, disks []*faultyDisk) {
 	t.Helper()
 	c = newCluster(t, build(t, "seeded"), func(n *node) {
+		n.declareOptionQueues()
 		disks = append(disks, n.onFaultyDisk())
 		n.env = []string{skewEnv + "=" + n.skewFile(), slowReadsEnv + "=" + n.slowReadsFile(), ledgerEnv + "=" + n.ledgerFile(), "POGOD_SEEDED_LOG_BYTES=4194304"}
 		n.env = append(n.env, env...)

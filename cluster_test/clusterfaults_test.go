@@ -35,7 +35,8 @@ func TestClusterFaults(t *testing.T) {
 				c, disks := newFrail(t)
 				r, err = c.besiege(seed, newStrikes(draw, total, allStrikeKinds), pushRate, disks...)
 			} else {
-				r, err = newCluster(t, build(t, ""), nil).besiege(seed, newStrikes(draw, total, strikeKinds), pushRate)
+				c := newCluster(t, build(t, ""), (*node).declareOptionQueues)
+				r, err = c.besiege(seed, newStrikes(draw, total, strikeKinds), pushRate)
 			}
 			r.consistent(t, err)
 			if len(seeds) == 1 {
@@ -50,6 +51,7 @@ func TestClusterFaults(t *testing.T) {
 func (c *cluster) besiege(seed uint64, plan []strike, rate int, disks ...*faultyDisk) (*report, error) {
 	c.t.Helper()
 	l := c.startLoad(loadSpec{Seed: seed, Producers: producers, Consumers: consumers, Late: lates, Long: 3, Outstanding: outstanding, Rate: rate})
+	options := c.startOptionLoad(seed)
 	term := c.term()
 	s := &siege{c: c, l: l, disks: disks}
 	if disks != nil { // newFrail has made it
@@ -58,7 +60,11 @@ func (c *cluster) besiege(seed uint64, plan []strike, rate int, disks ...*faulty
 	if err := s.run(c.t.Context(), plan); err != nil {
 		c.t.Fatal(err)
 	}
+
+	c.whole()
+	found := options.finish()
 	r, err := c.judge(l, nil)
+	r.violations = append(r.violations, found...)
 	r.elections = c.term() - term
 	if err := s.differ(); err != nil {
 		c.t.Fatal(err)
@@ -92,7 +98,10 @@ func control(t *testing.T, bug string, plan []strike, want kind) {
 	notTwice(t)
 	bin := build(t, "seeded")
 	for run := range controlRounds {
-		c := newCluster(t, bin, func(n *node) { n.env = []string{bugEnv + "=" + bug} })
+		c := newCluster(t, bin, func(n *node) {
+			n.declareOptionQueues()
+			n.env = []string{bugEnv + "=" + bug}
+		})
 		r, err := c.besiege(uint64(run+1), plan, 0)
 		t.Logf("run %d\n%s", run, r)
 		if err != nil {

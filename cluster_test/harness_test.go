@@ -344,6 +344,9 @@ func (c *counts) check(n *node) {
 // compare compares the counters at the end with what the load knows.
 func (r *report) compare(queues map[string]queueStatus) {
 	for name, q := range queues {
+		if name == queueUnique || name == queueRanked { // the record knows nothing of optionLoad
+			continue
+		}
 		k := r.queue(name)
 		for _, c := range []struct {
 			name string

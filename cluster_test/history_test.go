@@ -26,10 +26,17 @@ const (
 	protocol     kind = "wrong answer"         // a code that the call cannot have
 	statusKind   kind = "status disagrees"     // with itself, or with what was answered
 	hashKind     kind = "states differ"        // of two nodes at the same entry
+	uniqueTwice  kind = "unique key twice"     // two jobs had it at one time
+	uniqueStuck  kind = "unique key stuck"     // its job never ran, or it is not free when all have
+	overtaken    kind = "priority overtaken"   // a job was handed out while one of a higher priority waited
+	expiredRan   kind = "expired job ran"      // handed out after its time
 )
 
 // kinds in the order of the report.
-var kinds = []kind{lostJob, inventedJob, pushedTwice, repeated, heldTwice, stale, early, refused, failedWrong, attemptsKind, dropped, protocol, statusKind, hashKind}
+var kinds = []kind{
+	lostJob, inventedJob, pushedTwice, repeated, heldTwice, stale, early, refused, failedWrong, attemptsKind, dropped,
+	protocol, statusKind, hashKind, uniqueTwice, uniqueStuck, overtaken, expiredRan,
+}
 
 // violation is one thing that should not have happened.
 type violation struct {
