@@ -22,6 +22,7 @@ type loadSpec struct {
 	Nodes    []string // addresses; 0 leads
 	Conns    int
 	Depth    int
+	Many     int
 	From, To int
 	Pinned   bool
 	Plain    bool
@@ -178,7 +179,7 @@ func (l *load) begin(c client) error {
 	conns := s.Conns
 	pipelines := s.Side == "nats" && s.Kind == kindAsync
 	if !pipelines {
-		conns *= s.Depth
+		conns = conns * s.Depth / max(s.Many, 1)
 	}
 	for i := range conns {
 		p, err := c.producer(at(s.From, i))
@@ -188,7 +189,7 @@ func (l *load) begin(c client) error {
 		switch {
 		case s.Kind == kindWake:
 			go l.knock(p)
-		case pipelines:
+		case pipelines || s.Many > 0:
 			go l.stream(p.(pipeliner))
 		default:
 			go l.push(p, tokens)

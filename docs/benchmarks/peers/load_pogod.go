@@ -2,8 +2,10 @@ package main
 
 import (
 	"context"
+	"encoding/binary"
 	"encoding/json"
 	"fmt"
+	"time"
 
 	"pogod/internal/link"
 )
@@ -13,22 +15,45 @@ type pogodClient struct{ spec *loadSpec }
 
 func (c *pogodClient) producer(node int) (producer, error) {
 	l, err := link.Dial(context.Background(), c.spec.Nodes[node], link.RoleTool, "peers")
-	return &pogodProducer{l, c.spec.ID, nil}, err
+	return &pogodProducer{l, c.spec.ID, c.spec.Many, nil}, err
 }
 
-func (c *pogodClient) consumer(node, i int) (consumer, error) {
+func (c *pogodClient) consumer(node, _ int) (consumer, error) {
 	l, err := link.Dial(context.Background(), c.spec.Nodes[node], link.RoleWorker, c.spec.ID)
-	return &pogodConsumer{l, c.spec.ID, int64(i)}, err
+	return &pogodConsumer{l, c.spec.ID}, err
 }
 
 type pogodProducer struct {
 	*link.Client
 	queue string
+	many  int
 	buf   []byte
 }
 
 func (p *pogodProducer) push(payload []byte) error {
-	code, body, err := p.Call(link.Request(p.buf, link.Push).String(p.queue).Bytes(payload).Int(0))
+	return p.call(link.Request(p.buf, link.Push).String(p.queue).Bytes(payload).Int(0))
+}
+
+// pushes has many jobs in each call, as pogo_queue_push_many does.
+func (p *pogodProducer) pushes(payload func() []byte, done func(begin time.Time)) error {
+	var fields []byte
+	for {
+		begin := time.Now()
+		fields = fields[:0]
+		for range p.many {
+			fields = append(binary.LittleEndian.AppendUint32(fields, payloadBytes), payload()...)
+		}
+		if err := p.call(link.Request(p.buf, link.PushMany).String(p.queue).Bytes(fields).String("")); err != nil {
+			return err
+		}
+		for range p.many {
+			done(begin)
+		}
+	}
+}
+
+func (p *pogodProducer) call(request link.Builder) error {
+	code, body, err := p.Call(request)
 	if err == nil && code != 1 {
 		err = fmt.Errorf("code %d: %s", code, body)
 	}
@@ -38,11 +63,10 @@ func (p *pogodProducer) push(payload []byte) error {
 type pogodConsumer struct {
 	*link.Client
 	worker string
-	slot   int64
 }
 
 func (k *pogodConsumer) next() ([]byte, func() error, error) {
-	code, body, err := k.Call(link.Request(nil, link.Next).String(k.worker).Int(k.slot))
+	code, body, err := k.Call(link.Request(nil, link.Next).String(k.worker))
 	if err != nil {
 		return nil, nil, err
 	}

@@ -51,7 +51,7 @@ func newPogod(o *options, home string) (cluster, error) {
 	for _, g := range groups(o) {
 		for _, w := range g {
 			if w.kind == kindCycle || w.kind == kindWake {
-				fmt.Fprintf(&workers, "[[worker]]\nname = %q\nqueues = [%q]\nthreads = 0\n", w.id, w.id)
+				fmt.Fprintf(&workers, "[[worker]]\nname = %q\nqueues = [%q]\nprocesses = 0\n", w.id, w.id)
 			}
 		}
 	}
@@ -67,7 +67,7 @@ func newPogod(o *options, home string) (cluster, error) {
 		if err := os.MkdirAll(public, 0o700); err != nil {
 			return nil, err
 		}
-		text := fmt.Sprintf("[node]\ndata_dir = \"data\"\nsocket = \"s\"\nlog_level = \"warn\"\n[web]\nlisten = %q\nthreads = 1\n"+
+		text := fmt.Sprintf("[node]\ndata_dir = \"data\"\nsocket = \"s\"\nlog_level = \"warn\"\n[web]\nlisten = %q\nprocesses = 1\n"+
 			"[admin]\nlisten = %q\n[cluster]\nlisten = %q\n[queue]\nauto_create = true\n%s", web, n.admin, n.advertise, workers.String())
 		err := errors.Join(os.WriteFile(filepath.Join(public, "index.php"), []byte("<?php\n"), 0o600), os.WriteFile(n.config(), []byte(text), 0o600))
 		if err != nil {

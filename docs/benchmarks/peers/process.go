@@ -115,7 +115,7 @@ func measure(ctx context.Context, o *options, c cluster, w *work, nodes []node, 
 		return take(1)
 	}
 	spec := loadSpec{
-		Side: s.side, ID: w.id, Kind: w.kind, Conns: w.conns, Depth: w.depth, From: w.from, To: w.to, Pinned: w.pinned,
+		Side: s.side, ID: w.id, Kind: w.kind, Conns: w.conns, Depth: w.depth, Many: w.many, From: w.from, To: w.to, Pinned: w.pinned,
 		Plain: w.plain, Prefetch: o.prefetch, Length: w.length,
 	}
 	for _, n := range nodes {

@@ -23,6 +23,7 @@ type work struct {
 	kind     kind
 	conns    int           // that push; a cycle has as many that consume
 	depth    int           // outstanding on each, where the side can: else so many times the connections
+	many     int           // jobs in each call of pogod, on so many fewer connections; 0: a plain push
 	from, to int           // node of the first connection that pushes, that consumes; 0 leads
 	pinned   bool          // all are on that node, not spread
 	plain    bool          // acks are sent and not answered
@@ -44,6 +45,7 @@ func groups(o *options) [][]*work {
 		{
 			{name: "push, 256 outstanding", conns: o.nodes, depth: (256 + o.nodes - 1) / o.nodes},
 			{name: "push, 1,024 outstanding", conns: o.nodes, depth: (1024 + o.nodes - 1) / o.nodes},
+			{name: "push_many of 100, 1,024 outstanding", conns: o.nodes, depth: (1024 + o.nodes - 1) / o.nodes, many: 100},
 		},
 		{
 			{name: "cycle, 1 + 1", conns: 1, from: follower},
