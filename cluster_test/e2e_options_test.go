@@ -159,6 +159,24 @@ var optionCases = []struct {
 		want: `[[0,3,5,3,3],"push.1",[]]`,
 	},
 	{
+		name: "push_many with many tags",
+		php: `$push = fn ($n) => $q->push_many(array_fill(0, $n, ''), ['tags' => range('a', 'p')])->code;
+			return [$push(250), $push(251)];`,
+		want: `[1,3]`,
+	},
+	{
+		name: "list of what grows when it is quoted",
+		php: `$q->push_many(array_fill(0, 3, str_repeat("\1", 1 << 20)));
+			return count($q->list('ready')->jobs);`,
+		want: `2`,
+	},
+	{
+		name: "timeout lets a wait for a socket end", worked: true,
+		php: `$q->plan([['read', 2]], timeout: 0.1, max_attempts: 1); $q->push('next');
+			return millis($q->first('failed')->pushed_at, $q->first('completed')->ended_at) < 25_000; // before kill_grace`,
+		want: `true`,
+	},
+	{
 		name: "list",
 		php: `$q->push_many(['a', 'b']); $q->push('c', priority: 1); $one = $q->list('ready', 2); $two = $q->list('ready', 2, $one->cursor);
 			$q->take();
@@ -248,6 +266,7 @@ var refusedOptions = map[string]string{
 	"'unique_key' => chr(255)":     "not UTF-8",
 	"'unique_for' => 5":            "unique_for needs a unique_key",
 	"'idempotency_key' => 7":       "idempotency_key must be",
+	"'tags' => range(0, 99999)":    "not be over 64 KiB",
 	"'tags' => 'a'":                "tags must be a list of up to 16",
 	"'tags' => range('a', 'z')":    "tags must be",
 }

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"pogod/internal/link"
 )
@@ -40,6 +41,7 @@ func TestJobsByFilter(t *testing.T) {
 	says("show now --json "+id, `"history":\[\{"attempt":1,`)
 	says("retry now --all --tag b", "^0 failed jobs retried")
 	says("retry now --all --text last", "^0 failed jobs retried")
+	says("purge now --tag a --dry-run", "^1 failed job would be deleted")
 	says("purge now --tag b", "^0 failed jobs deleted")
 	says("retry now --all --tag a --text irs --error broke", "^1 failed job retried")
 
@@ -52,5 +54,27 @@ func TestJobsByFilter(t *testing.T) {
 	says("clear now --tag b", "^2 jobs deleted")
 	says("clear now --text first", "^1 job deleted")
 	says("peek now", `PAYLOAD\n[^\n]*eve$`)
+	n.stop()
+}
+
+// TestDownTimeSpendsNoAttempt has a node be down until the lease of a job's only attempt has ended.
+func TestDownTimeSpendsNoAttempt(t *testing.T) {
+	notTwice(t)
+	t.Parallel()
+	n := newNode(t, build(t, "seeded"), "")
+	n.env = []string{skewEnv + "=" + n.skewFile()}
+	if err := n.configure(); err != nil {
+		t.Fatal(err)
+	}
+	n.up()
+	id := n.done("push", queueNow, "a", "--max-attempts", "1")
+	n.caller(link.RoleWorker, workerExt).next()
+
+	n.kill()
+	n.skew(time.Hour)
+	n.up()
+	if out := n.done("show", queueNow, id); !strings.Contains(out, "ready") || !strings.Contains(out, "interrupted") {
+		t.Error(out)
+	}
 	n.stop()
 }

@@ -23,11 +23,11 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 	if err == nil && len(s.notices) > 0 {
 		err = s.pushNotices(env)
 	}
-	if len(s.unsure) > 0 {
-		for _, q := range s.unsure {
+	if len(s.failedChanged) > 0 {
+		for _, q := range s.failedChanged {
 			err = errors.Join(err, q.seeFailed(env.Tx))
 		}
-		s.unsure = s.unsure[:0]
+		s.failedChanged = s.failedChanged[:0]
 	}
 	return r, err
 }
@@ -43,7 +43,7 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	case command.Ack, command.Release, command.Fail, command.Touch:
 		return s.settle(env, c)
 	case command.Tick:
-		return s.tick(env)
+		return s.tick(env, c.Time)
 	case command.RetryFailed:
 		return s.retryFailed(env, c)
 	case command.ForgetFailed:
@@ -86,7 +86,7 @@ func (s *State) open(name string, now int64) *queueState {
 	}
 	q.def, q.auto, q.declared = s.defaults, true, true
 	q.lookAt, q.idle = now+lookEvery.Milliseconds(), false
-	s.unsure = append(s.unsure, q)
+	s.failedChanged = append(s.failedChanged, q)
 	s.publish(q)
 	return q
 }
@@ -123,7 +123,7 @@ func (s *State) define(c *command.Command) (command.Result, error) {
 			q.declared = false
 		}
 		q.dirty = true
-		s.unsure = append(s.unsure, q)
+		s.failedChanged = append(s.failedChanged, q)
 		s.publish(q)
 	}
 	s.publishSettings()

@@ -33,7 +33,7 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 	if err != nil {
 		return result, err
 	}
-	if wantsMore() {
+	if wantsMore() { // the line has ended before as many were seen as the gauge says
 		return result, fmt.Errorf("%w: queue %s says %d ready and has %d",
 			ErrInconsistent, q.name, q.gauges.Ready, len(first))
 	}
@@ -121,8 +121,10 @@ func (s *State) touch(env *Env, j *Job, millis uint64) (command.Result, error) {
 		return failure(command.Failure)
 	}
 	run := time.Duration(min(millis, uint64(command.MaxTime.Milliseconds()))) * time.Millisecond
-	j.Deadline = max(j.Deadline, j.deadline(env.Now, run))
-	s.rewrite(j)
+	if later := j.deadline(env.Now, run); later > j.Deadline {
+		j.Deadline = later
+		s.rewrite(j)
+	}
 	return command.Result{Code: command.Accepted}, nil
 }
 
@@ -155,10 +157,16 @@ func (s *State) unreserve(j *Job) {
 
 // release takes a reserved job back: it waits again, or fails when this attempt was its last.
 func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, reason string) error {
-	if j.Stopping {
+	q := j.queue
+	switch {
+	case j.Stopping && cause == command.Unstarted: // as if it had still waited
+		s.unreserve(j)
+		q.counters.Deleted++
+		return q.leave(env, j)
+	case j.Stopping:
 		return s.stopped(env, j)
 	}
-	q := j.queue
+
 	j.Reason = cmp.Or(reason, j.Reason)
 	if cause == command.Unstarted {
 		s.unreserve(j)

@@ -68,7 +68,7 @@ func (c *census) countRecords() error {
 func (c *census) count(r record) error {
 	*c.gauges.of(r.State)++
 	if r.State != IsReserved {
-		if r.moved() {
+		if r.placeKept() {
 			c.expect(bucketsOf[r.State].places, seqKey(r.ID.Seq), seqKey(r.place()))
 		}
 		for _, tag := range r.Options().Tags {

@@ -134,8 +134,8 @@ func (s *State) deleteIn(a *allowance, q *queueState, id command.JobID, states u
 		s.rewrite(r.Job)
 		return command.Result{Code: command.Accepted, Count: 1, Running: true}, nil
 	}
-	if !slices.Contains(s.unsure, q) {
-		s.unsure = append(s.unsure, q)
+	if !slices.Contains(s.failedChanged, q) {
+		s.failedChanged = append(s.failedChanged, q)
 	}
 	a.env.Tx.Scattered(1)
 	return command.Result{Code: command.Accepted, Count: 1}, q.discard(a.env, r)

@@ -36,9 +36,13 @@ type PayloadError struct {
 func (e *PayloadError) Error() string { return fmt.Sprintf("payload %d: %v", e.Index, e.Err) }
 func (e *PayloadError) Unwrap() error { return e.Err }
 
+// maxTagged is how many tags the jobs of one PushMany may have together. bbolt splits no page before
+// a commit, so the time for entries of an index grows with the square of their number.
+const maxTagged = 4000
+
 // ErrTooMany is returned when one commit cannot hold the payloads of PushMany. Code 3.
-var ErrTooMany = fmt.Errorf("one call pushes at most %d jobs of %d MiB together: push them in parts",
-	command.MaxRecords, command.MaxPayload>>20)
+var ErrTooMany = fmt.Errorf("one call pushes at most %d jobs, with %d MiB and %d tags together: push them in parts",
+	command.MaxRecords, command.MaxPayload>>20, maxTagged)
 
 // Push adds a job, to be ready after delay (whole milliseconds, 0 for at once), and
 // returns its id. It fails with ErrShuttingDown, ErrPayloadTooLarge,
@@ -75,7 +79,7 @@ func (c *Client) PushMany(ctx context.Context, queue string, payloads [][]byte, 
 	for _, p := range payloads {
 		size += len(p)
 	}
-	if len(payloads) > command.MaxRecords || size > command.MaxPayload {
+	if len(payloads) > command.MaxRecords || size > command.MaxPayload || len(payloads)*len(o.Tags) > maxTagged {
 		c.refuse(queue, func(n *command.Command) { n.TooLarge++ })
 		return Pushed{}, ErrTooMany
 	}
@@ -141,9 +145,10 @@ const maxQuoted = 16 << 20
 // deliverable reports whether the payload fits a message to its worker, whose JSON makes
 // up to six bytes of one.
 func deliverable(payload []byte) bool {
-	if len(payload) <= maxQuoted/6 {
-		return true
-	}
+	return len(payload) <= maxQuoted/6 || quotedSize(payload) <= maxQuoted
+}
+
+func quotedSize(payload []byte) int {
 	n := len(payload)
 	for i, c := range payload {
 		switch {
@@ -155,5 +160,5 @@ func deliverable(payload []byte) bool {
 			n += 3 // U+2028 and U+2029
 		}
 	}
-	return n <= maxQuoted
+	return n
 }

@@ -40,7 +40,7 @@ func (s *State) retryFailed(env *Env, c *command.Command) (command.Result, error
 	if err != nil || old.Job == nil {
 		return command.Result{Code: command.Failure}, err
 	}
-	s.unsure = append(s.unsure, q)
+	s.failedChanged = append(s.failedChanged, q)
 	return q.retry(env, old)
 }
 
@@ -74,7 +74,7 @@ func (s *State) purgeFailed(env *Env, c *command.Command) (command.Result, error
 		return failure(command.UnknownQueue)
 	}
 	gone, err := q.takeFirst(env.allow(command.MaxRecords), IsFailed, func(record) bool { return true })
-	s.unsure = append(s.unsure, q)
+	s.failedChanged = append(s.failedChanged, q)
 	q.counters.Purged += uint64(len(gone))
 	return command.Result{Code: command.Accepted, Count: uint64(len(gone)), More: q.gauges.Failed > 0}, err
 }

@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"strings"
 	"time"
 
 	"pogod/internal/command"
@@ -91,4 +92,16 @@ func number(o command.Optional) *uint64 {
 		return nil
 	}
 	return new(o.Or(0))
+}
+
+// quotedSize is about what the job takes in that JSON, and not less.
+func (j *Job) quotedSize() int {
+	const keys = 1 << 9 // of a job or an attempt, with its numbers and times
+	size := func(texts ...string) int { return keys + quotedSize([]byte(strings.Join(texts, ""))) }
+
+	n := quotedSize(j.Payload) + size(j.Reason, j.Output, j.Pool, j.Options().UniqueKey) + size(j.Options().Tags...)
+	for _, a := range j.History {
+		n += size(a.Reason, a.Output, a.Pool)
+	}
+	return n
 }

@@ -76,9 +76,10 @@ const maxListed = 8 << 20
 func (c *Client) List(
 	ctx context.Context, queue string, which Selection, after Position, limit int,
 ) (jobs []*Job, next Position, err error) {
-	size, last := 0, Position{}
+	size, quoted, last := 0, 0, Position{}
 	err = c.each(ctx, queue, which, after, func(r record) bool {
-		if len(jobs) == limit || size >= maxListed {
+		quoted += r.quotedSize()
+		if len(jobs) == limit || size >= maxListed || len(jobs) > 0 && quoted > maxQuoted {
 			next = last
 			return false
 		}

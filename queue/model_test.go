@@ -187,7 +187,7 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 	case command.Reserve:
 		return m.reserve(c, o)
 	case command.Tick:
-		return m.tick()
+		return m.tick(c.Time)
 	case command.Count:
 		return m.count(c)
 	}
@@ -351,6 +351,11 @@ func (m *model) fail(j *modelJob, reason string) {
 }
 
 func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason string) {
+	if j.stopping && cause == command.Unstarted {
+		j.queue.counters[deleted]++
+		m.drop(j)
+		return
+	}
 	if m.stops(j) {
 		return
 	}
@@ -422,7 +427,7 @@ func (m *model) freeOrphans(r *ration) {
 	}
 }
 
-func (m *model) tick() command.Result {
+func (m *model) tick(inherited int64) command.Result {
 	r := m.ration()
 	m.freeOrphans(r)
 	late := slices.DeleteFunc(m.in(nil, isReserved), func(j *modelJob) bool { return j.deadline > m.now })
@@ -434,6 +439,10 @@ func (m *model) tick() command.Result {
 			break
 		}
 		j.output = ""
+		if j.reservedAt <= inherited {
+			m.release(j, command.Interrupted, 0, "the node that ran it was lost")
+			continue
+		}
 		m.release(j, command.TimedOut, 0, modelTimeoutReason(j.deadline-j.reservedAt-5000))
 	}
 	answer := command.Result{Code: command.Accepted}

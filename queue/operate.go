@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -61,6 +62,11 @@ func (c *Client) Remove(ctx context.Context, queue string) error {
 // returns how many, with an error too. Reserved and failed ones stay; what is pushed while it
 // goes on may go or stay, and does not prolong it. It takes command.MaxRecords at a time. Errors as with Pause.
 func (c *Client) Clear(ctx context.Context, queue string) (n uint64, err error) {
+	before, err := c.Seen(queue)
+	if err != nil || queue == "" {
+		return 0, cmp.Or(err, ErrUnknownQueue)
+	}
+
 	cmd := command.Command{Op: command.Clear, Queue: queue}
 	for {
 		each := cmd // Propose may keep it when it fails
@@ -71,7 +77,12 @@ func (c *Client) Clear(ctx context.Context, queue string) (n uint64, err error) 
 		if n += r.Count; !r.More {
 			return n, nil
 		}
-		cmd.From = r.Next
+
+		// Delayed jobs have no order by which those pushed meanwhile could be left out. A list of ids ends.
+		if cmd.From = r.Next; cmd.From == 0 && n > before[0].Gauges.Delayed {
+			rest, err := c.DeleteThose(ctx, queue, Selection{State: IsDelayed}, Selection{State: IsReady})
+			return n + rest, err
+		}
 	}
 }
 

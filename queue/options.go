@@ -22,6 +22,9 @@ type OptionError string
 
 func (e OptionError) Error() string { return string(e) }
 
+// MaxOptions is more bytes of JSON than valid options take. Decoded, JSON can take 50 times its size.
+const MaxOptions = 64 << 10
+
 // option is one that PHP and the admin endpoint take.
 type option struct {
 	must func() string // what it must be, for the error
@@ -118,7 +121,9 @@ func backoffOption(to *[]time.Duration) option {
 func tagsOption(to *[]string) option {
 	var tag string
 	one := textOption(&tag, command.MaxTag)
-	must := func() string { return fmt.Sprintf("a list of up to %d, each %s", command.MaxTags, one.must()) }
+	must := func() string {
+		return fmt.Sprintf("a list of up to %d without keys or gaps, each %s", command.MaxTags, one.must())
+	}
 
 	return option{must, func(value any) bool {
 		list, isList := value.([]any)

@@ -255,7 +255,7 @@ func (p *pair) tick(t *rapid.T) {
 	}
 	p.m.now, p.model.now = now, now
 	if rapid.IntRange(0, 5).Draw(t, "time passes only") > 0 {
-		p.apply(&command.Command{Op: command.Tick})
+		p.apply(&command.Command{Op: command.Tick, Time: rapid.SampledFrom([]int64{0, 0, now - 6000}).Draw(t, "inherited")})
 	}
 }
 

@@ -57,9 +57,9 @@ func recordKey(state JobState, rank byte, place, seq uint64) []byte {
 
 func (r record) place() uint64 { return binary.BigEndian.Uint64(r.key[len(r.key)-16:]) }
 
-// moved reports whether the job's place is kept apart. Most jobs stand in line where they were
+// placeKept reports whether the job's place is kept apart. Most jobs stand in line where they were
 // pushed to: their own number is their place, and they need no second record.
-func (r record) moved() bool { return r.State != IsReady || r.place() != r.ID.Seq }
+func (r record) placeKept() bool { return r.State != IsReady || r.place() != r.ID.Seq }
 
 // readRecord reads what a bucket holds. The payload is good until the transaction ends.
 func readRecord(state JobState, key, value []byte) (record, error) {
@@ -85,7 +85,7 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 	q.dirty = true
 	q.show()
 
-	if r := (record{j, key}); r.moved() {
+	if r := (record{j, key}); r.placeKept() {
 		if err := q.put(tx, bucketsOf[state].places, seqKey(j.ID.Seq), seqKey(place)); err != nil {
 			return err
 		}
@@ -104,7 +104,7 @@ func (q *queueState) remove(tx *storage.Tx, r record) error {
 	q.dirty = true
 	q.show()
 
-	if r.moved() {
+	if r.placeKept() {
 		if err := q.delete(tx, bucketsOf[r.State].places, seqKey(r.ID.Seq)); err != nil {
 			return err
 		}

@@ -44,7 +44,7 @@ func (s *State) retryAll(env *Env, c *command.Command) (command.Result, error) {
 		return all, err
 	}
 
-	s.unsure = append(s.unsure, q)
+	s.failedChanged = append(s.failedChanged, q)
 	for _, r := range found {
 		one, err := q.retry(env, r)
 		if err != nil || one.Code == command.Full {

@@ -46,7 +46,7 @@ type State struct {
 	moved      int64 // by how much MoveLeases has moved leases since the state began, milliseconds
 
 	settingsDirty bool          // what is above since dropped
-	unsure        []*queueState // by a command: their oldest failed job may be another, or they keep it for another time
+	failedChanged []*queueState // by a command: their oldest failed job may be another, or they keep it for another time
 	notices       []notice      // of the jobs that a command has failed, until its end
 	unwritten     int           // bytes of the reserved jobs that the next Flush writes
 
@@ -135,7 +135,7 @@ func NewState() *State {
 
 func (s *State) reset() {
 	s.roll, s.reserved, s.dropped = newRoll(), map[uint64]*Job{}, nil
-	s.holders, s.unwritten, s.moved, s.unsure = map[uint64]*holder{}, 0, 0, nil
+	s.holders, s.unwritten, s.moved, s.failedChanged = map[uint64]*holder{}, 0, 0, nil
 	s.defaults, s.autoCreate, s.defHash, s.settingsDirty = Definition{}, false, "", false
 	s.firstDeadline, s.orphans = math.MaxInt64, false
 	s.table.Store(newTable())

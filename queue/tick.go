@@ -14,7 +14,7 @@ import (
 
 // tick frees leases that were lost, fails jobs that have expired, promotes those that are due, and
 // ends what nobody keeps. Next is how many failed jobs went, and To how many queues.
-func (s *State) tick(env *Env) (command.Result, error) {
+func (s *State) tick(env *Env, inherited int64) (command.Result, error) {
 	a := env.allow(command.MaxRecords)
 	if s.orphans {
 		if err := s.freeOrphans(env, a); err != nil {
@@ -22,7 +22,7 @@ func (s *State) tick(env *Env) (command.Result, error) {
 		}
 	}
 	if s.firstDeadline <= env.Now {
-		if err := s.freeLate(env, a); err != nil {
+		if err := s.freeLate(env, a, inherited); err != nil {
 			return command.Result{}, err
 		}
 	}
@@ -98,8 +98,9 @@ func (s *State) freeOrphans(env *Env, a *allowance) error {
 	return nil
 }
 
-// freeLate releases the jobs whose lease has ended, the first that did first.
-func (s *State) freeLate(env *Env, a *allowance) error {
+// freeLate releases the jobs whose lease has ended, the first that did first. Those reserved up to
+// the time inherited are not charged: a new leader does not know whether their nodes were there.
+func (s *State) freeLate(env *Env, a *allowance, inherited int64) error {
 	var late []*Job
 	s.firstDeadline = math.MaxInt64
 	for _, j := range s.reserved {
@@ -109,6 +110,7 @@ func (s *State) freeLate(env *Env, a *allowance) error {
 			s.firstDeadline = min(s.firstDeadline, j.Deadline)
 		}
 	}
+
 	slices.SortFunc(late, func(a, b *Job) int {
 		return cmp.Or(cmp.Compare(a.Deadline, b.Deadline), cmp.Compare(a.ID.Seq, b.ID.Seq))
 	})
@@ -119,7 +121,11 @@ func (s *State) freeLate(env *Env, a *allowance) error {
 		}
 		a.take(j)
 		j.Output = "" // its node knows, and did not say in time
-		if err := s.release(env, j, command.TimedOut, 0, TimeoutReason(j.timeout())); err != nil {
+		cause, reason := command.TimedOut, TimeoutReason(j.timeout())
+		if inherited > 0 && j.ReservedAt <= inherited {
+			cause, reason = command.Interrupted, reasonNodeLost
+		}
+		if err := s.release(env, j, cause, 0, reason); err != nil {
 			return err
 		}
 	}

@@ -148,8 +148,8 @@ func (p *Proposer) pause() {
 // take makes a batch of what waits. mu is held.
 func (p *Proposer) take() (f *flight, watermark uint64) {
 	n, size := 0, 0
-	for jobs := 0; n < len(p.waiting) && n < batchCommands && jobs < batchJobs; {
-		jobs += p.waiting[n].jobs
+	for records := 0; n < len(p.waiting) && n < batchCommands && records < batchRecords; {
+		records += p.waiting[n].records
 		if n > 0 && (p.waiting[0].alone || p.waiting[n].alone) {
 			break
 		}

@@ -57,7 +57,7 @@ type QueueCount struct {
 // A batch is closed by whichever comes first; a larger command travels alone.
 const (
 	batchCommands = 512
-	batchJobs     = 2048 // of commands that list many
+	batchRecords  = 2048 // see command.Command.Records
 	batchBytes    = 512 << 10
 )
 
@@ -120,14 +120,14 @@ type Proposer struct {
 
 // call is one Propose.
 type call struct {
-	enc    []byte
-	push   string // the queue that it pushes to, or ""
-	ready  int    // jobs that it makes ready there
-	jobs   int    // see command.Command.Jobs
-	alone  bool   // it travels alone: a batch with it was refused
-	result command.Result
-	err    error
-	done   chan struct{}
+	enc     []byte
+	push    string // the queue that it pushes to, or ""
+	ready   int    // jobs that it makes ready there
+	records int
+	alone   bool // it travels alone: a batch with it was refused
+	result  command.Result
+	err     error
+	done    chan struct{}
 }
 
 // NewProposer starts a proposer. Close stops it.
@@ -220,10 +220,10 @@ func (p *Proposer) Propose(ctx context.Context, c *command.Command) (command.Res
 	if p.cfg.Level != nil && c.Op.Level() > p.cfg.Level() {
 		return command.Result{}, command.ErrHeldBack
 	}
-	k := &call{enc: enc, jobs: c.Jobs(), done: make(chan struct{})}
+	k := &call{enc: enc, records: c.Records(), done: make(chan struct{})}
 	if c.Op == command.Push || c.Op == command.PushMany {
 		if k.push = c.Queue; c.Delay == 0 {
-			k.ready = k.jobs
+			k.ready = c.Jobs()
 		}
 	}
 	p.mu.Lock()

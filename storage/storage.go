@@ -257,10 +257,30 @@ func (t *Tx) Drop(path ...[]byte) error {
 	if b == nil {
 		return nil
 	}
-	if err := b.DeleteBucket(path[last]); err != nil && !errors.Is(err, bolterrors.ErrBucketNotFound) {
+	if err := drop(b, path[last]); err != nil {
 		return fmt.Errorf("drop bucket %x: %w", path, err)
 	}
 	return nil
+}
+
+// drop deletes a bucket from the inside out. bbolt would delete the nested ones while it walks over
+// them, and miss some when the bucket was changed in this transaction: their pages would be neither
+// used nor free.
+func drop(parent *bolt.Bucket, name []byte) error {
+	b := parent.Bucket(name)
+	if b == nil {
+		return nil
+	}
+
+	var nested [][]byte
+	err := b.ForEachBucket(func(name []byte) error {
+		nested = append(nested, name)
+		return nil
+	})
+	for _, name := range nested {
+		err = errors.Join(err, drop(b, name))
+	}
+	return errors.Join(err, parent.DeleteBucket(name))
 }
 
 // Walk calls f with every value, in the order of buckets and keys; path names the

@@ -32,9 +32,9 @@ func readBefore(text []byte) (time.Duration, error) {
 	return time.Duration(math.Round(seconds*1000)) * time.Millisecond, nil
 }
 
-// chosen reads the filter of a query, which may have the other parameters too. It says whether there
+// readFilter reads the filter of a query, which may have the other parameters too. It says whether there
 // is more to do, and has answered otherwise.
-func chosen(ctx *fasthttp.RequestCtx, f *queue.Filter, others ...string) bool {
+func readFilter(ctx *fasthttp.RequestCtx, f *queue.Filter, others ...string) bool {
 	args := ctx.QueryArgs()
 	for key, value := range args.All() {
 		var err error
@@ -59,8 +59,8 @@ func chosen(ctx *fasthttp.RequestCtx, f *queue.Filter, others ...string) bool {
 	return true
 }
 
-// stated reads the state of the jobs, as number does.
-func stated(ctx *fasthttp.RequestCtx, state *queue.JobState) (ok bool) {
+// readState reads the state of the jobs, as number does.
+func readState(ctx *fasthttp.RequestCtx, state *queue.JobState) (ok bool) {
 	values := ctx.QueryArgs().PeekMulti("state")
 	if len(values) == 0 {
 		return true
@@ -76,13 +76,13 @@ func selection(state queue.JobState, f queue.Filter) queue.Selection {
 	return queue.Selection{State: state, Filter: f, Now: time.Now()}
 }
 
-// selected reads a filter and a state. Without a state it means the jobs that wait: the delayed ones
+// readSelections reads a filter and a state. Without a state it means the jobs that wait: the delayed ones
 // first, so that none is missed that comes due meanwhile.
-func selected(ctx *fasthttp.RequestCtx) (which []queue.Selection, ok bool) {
+func readSelections(ctx *fasthttp.RequestCtx) (which []queue.Selection, ok bool) {
 	var f queue.Filter
 	var state queue.JobState
 	switch {
-	case !chosen(ctx, &f, "state") || !stated(ctx, &state):
+	case !readFilter(ctx, &f, "state") || !readState(ctx, &state):
 		return nil, false
 	case ctx.QueryArgs().Has("state"):
 		return []queue.Selection{selection(state, f)}, true

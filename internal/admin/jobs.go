@@ -37,8 +37,8 @@ type Retry struct {
 func (s *Server) jobs(ctx *fasthttp.RequestCtx, name string) {
 	limit, state, after := uint64(pageOf), queue.IsReady, queue.Position{}
 	var f queue.Filter
-	if !chosen(ctx, &f, "state", "limit", "cursor") ||
-		!limited(ctx, &limit) || !stated(ctx, &state) || !position(ctx, &after) {
+	if !readFilter(ctx, &f, "state", "limit", "cursor") ||
+		!limited(ctx, &limit) || !readState(ctx, &state) || !position(ctx, &after) {
 		return
 	}
 
@@ -73,7 +73,7 @@ func (s *Server) job(ctx *fasthttp.RequestCtx, name, id string) {
 
 // count says how many jobs clear would delete with the same query.
 func (s *Server) count(ctx *fasthttp.RequestCtx, name string) {
-	which, ok := selected(ctx)
+	which, ok := readSelections(ctx)
 	if !ok {
 		return
 	}
@@ -132,7 +132,7 @@ func (s *Server) clear(ctx *fasthttp.RequestCtx, name string) {
 	if !permitted(ctx) {
 		return
 	}
-	which, ok := selected(ctx)
+	which, ok := readSelections(ctx)
 	if !ok {
 		return
 	}

@@ -68,7 +68,7 @@ func readJob(body []byte) (payload []byte, o queue.PushOptions, err error) {
 		return nil, o, errors.New(`the body must be an object {"payload":"...","delay":seconds}, options as you like`)
 	}
 
-	options := map[string]any{}
+	options, room := map[string]any{}, queue.MaxOptions
 	for name, raw := range parts {
 		if halved(raw) {
 			return nil, o, fmt.Errorf(`%.40s has half of a surrogate pair, as \ud800 alone, which is no character`, name)
@@ -77,7 +77,7 @@ func readJob(body []byte) (payload []byte, o queue.PushOptions, err error) {
 			continue
 		}
 		var value any
-		if len(raw) <= maxOption {
+		if room -= len(raw); room >= 0 {
 			_ = json.Unmarshal(raw, &value) // what stays nil is refused below, with what it must be
 		}
 		options[name] = value
@@ -92,9 +92,6 @@ func readJob(body []byte) (payload []byte, o queue.PushOptions, err error) {
 	}
 	return []byte(text), o, nil
 }
-
-// maxOption is more bytes than any valid option takes.
-const maxOption = 64 << 10
 
 // halved says whether valid JSON escapes half of a surrogate
 // pair alone. The decoder would put another character there.

@@ -247,7 +247,7 @@ func (s *Server) removeQueue(ctx *fasthttp.RequestCtx, name string) {
 func (s *Server) failed(ctx *fasthttp.RequestCtx, name string) {
 	limit, before := uint64(pageOf), uint64(0)
 	var f queue.Filter
-	if !chosen(ctx, &f, "limit", "cursor") || !limited(ctx, &limit) ||
+	if !readFilter(ctx, &f, "limit", "cursor") || !limited(ctx, &limit) ||
 		!number(ctx, "cursor", "the next_cursor of a page, which is null behind the last one", 1<<63, &before) {
 		return
 	}
@@ -275,7 +275,7 @@ func (s *Server) failed(ctx *fasthttp.RequestCtx, name string) {
 
 func (s *Server) reasons(ctx *fasthttp.RequestCtx, name string) {
 	var f queue.Filter
-	if !chosen(ctx, &f) {
+	if !readFilter(ctx, &f) {
 		return
 	}
 	bounded, cancel := context.WithTimeout(s.ctx, statusTimeout)
@@ -367,7 +367,7 @@ func (s *Server) forget(ctx *fasthttp.RequestCtx, name, id string) {
 
 func (s *Server) purge(ctx *fasthttp.RequestCtx, name string) {
 	var f queue.Filter
-	if !permitted(ctx) || !chosen(ctx, &f) {
+	if !permitted(ctx) || !readFilter(ctx, &f) {
 		return
 	}
 	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)

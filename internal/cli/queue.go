@@ -136,7 +136,7 @@ func oneQueue(w io.Writer, q *admin.Queue, now time.Time, p paint) {
 		label("trimmed", jobs(q.Trimmed, "failed job", "deleted, for the queue's max_failed or retain_failed"))
 	}
 	if q.Deleted+q.Purged+q.Retried > 0 {
-		label("operated", fmt.Sprintf("%d deleted while they waited, %d failed ones deleted, %d retried", q.Deleted, q.Purged, q.Retried))
+		label("operated", fmt.Sprintf("%d deleted or stopped, %d failed ones deleted, %d retried", q.Deleted, q.Purged, q.Retried))
 	}
 	label("refused", fmt.Sprintf("%d full, %d too large, %d while shutting down, %d for the node's own reasons", q.DroppedFull, q.DroppedPayloadTooLarge, q.DroppedShutdown, q.BackendErrors))
 	limit := "no limit of its own"

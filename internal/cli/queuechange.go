@@ -271,7 +271,7 @@ func (p *program) queueForget() *cobra.Command {
 }
 
 func (p *program) queuePurge() *cobra.Command {
-	var yes bool
+	var yes, dry bool
 	var which choice
 	cmd := &cobra.Command{
 		Use:   "purge QUEUE",
@@ -287,6 +287,9 @@ func (p *program) queuePurge() *cobra.Command {
 		query, err := which.query(url.Values{})
 		if err != nil {
 			return err
+		}
+		if dry {
+			return q.would(ctx, args[0], which.failed(), "deleted")
 		}
 		if !yes && q.screen(q.Stderr) {
 			n, err := q.meant(ctx, args[0], which.failed())
@@ -307,6 +310,7 @@ func (p *program) queuePurge() *cobra.Command {
 	})
 	which.flags(cmd)
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask")
+	cmd.Flags().BoolVar(&dry, "dry-run", false, "say how many it would be, and delete none")
 	return cmd
 }
 

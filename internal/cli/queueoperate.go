@@ -40,7 +40,8 @@ func (p *program) queueRemove() *cobra.Command {
 		Short: "Remove a queue that nobody needs",
 		Long: `remove removes a queue without jobs, with its figures: one that a push made, and that the
 next one would make again, or one that was taken out of the configuration. Those that a
-push made go by themselves when they were empty for a day.`,
+push made go by themselves when they were empty for a day. Its completed jobs and its
+idempotency keys go with it.`,
 		Example: `  pogod queue remove sms
   pogod queue clear sms --yes && pogod queue purge sms --yes && pogod queue remove sms`,
 	}

@@ -155,7 +155,7 @@ var fieldsOf = map[Op]uint64{
 	OpenSession:  bits(tagNode, tagNumber),
 	EndSession:   bits(tagSession),
 	Define:       bits(tagHash, tagDefinitions),
-	Tick:         0,
+	Tick:         bits(tagTime),
 	Reserve:      bits(tagQueue, tagSession, tagPool, tagCount),
 	SetTime:      bits(tagTime),
 	SetLevel:     bits(tagNumber),
@@ -467,7 +467,7 @@ func checkItems(list []byte) error {
 	return nil
 }
 
-// Jobs is how many jobs the command lists, 1 at least: a measure of the work that it makes.
+// Jobs is how many jobs the command lists, 1 at least.
 func (c *Command) Jobs() int {
 	n, _ := tagged.Count(c.Items)
 	return max(n, 1)

@@ -23,7 +23,8 @@
 //	OpenSession     node, number           ends the node's earlier session
 //	EndSession      session                its reservations are free at once
 //	Define          definitions, hash      of the queues and schedules, from the leader's configuration
-//	Tick                                   promote delayed jobs, free lost leases, end what nobody keeps
+//	Tick            time                   promote delayed jobs, free lost leases, end what nobody keeps;
+//	                                       a lease that began by that time spends no attempt
 //	Reserve         session, queue, pool, count
 //	SetTime         time                   cluster time is that from here on, ahead or back, and leases move with it
 //	SetLevel        number                 commands up to that feature level may come from here on

@@ -32,7 +32,7 @@ var full = []Command{
 	{Op: OpenSession, Node: "node-1", Number: 7},
 	{Op: EndSession, Session: 300},
 	{Op: Define, Hash: "0123456789abcdef", Definitions: []byte{1, 2, 3}},
-	{Op: Tick},
+	{Op: Tick, Time: 1763849472123},
 	{Op: Reserve, Queue: "mail", Session: 300, Pool: "jobs", Count: 64},
 	{Op: Push, Queue: "mail", Payload: []byte("{\"to\":\"a\x00é\"}"), Delay: 315_360_000_000, Options: allOptions.Encode()},
 	{Op: Ack, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Output: "sent\n"},

@@ -128,3 +128,13 @@ func checkOptions(p []byte) error {
 	_, err := DecodeOptions(p)
 	return err
 }
+
+// Records is a measure of the work that a command makes: its jobs, and their tags.
+func (c *Command) Records() int {
+	if len(c.Options) > 0 {
+		if o, err := DecodeOptions(c.Options); err == nil {
+			return c.Jobs() * (1 + len(o.Tags))
+		}
+	}
+	return c.Jobs()
+}

@@ -161,7 +161,7 @@ function pogo_queue_list(string $queue, string $state, int $limit = 100, string 
 /**
  * Deletes a job that waits or has failed. One that runs is asked to stop, and is not tried again.
  *
- * @return int 1; 5 when there is no such job, or it is done; 2 or 6
+ * @return int 1; 5 when there is no such job, it is done, or there is no quorum; 2 or 6
  */
 function pogo_queue_delete(string $queue, string $jobId): int {}
 

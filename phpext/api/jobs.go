@@ -33,6 +33,10 @@ func readOptions(text []byte) (queue.PushOptions, error) {
 	if len(text) == 0 {
 		return queue.PushOptions{}, nil
 	}
+	if len(text) > queue.MaxOptions {
+		return queue.PushOptions{}, queue.OptionError("options must not be over 64 KiB")
+	}
+
 	var given map[string]any
 	if json.Unmarshal(text, &given) != nil {
 		return queue.PushOptions{}, queue.OptionError("options must have names, as in ['delay' => 5]")

@@ -345,7 +345,8 @@ ZEND_FUNCTION(pogo_queue_push_with) {
   call_with(return_value, &r, options);
 }
 
-/* Writes each payload as a field, and stops where no frame could hold them. False: an exception. */
+/* Writes each payload as a field, but no more than it takes for the call to be refused as too long:
+ * the copy counts against PHP's memory limit. False: an exception. */
 static bool take_payloads(smart_str *fields, HashTable *payloads) {
   zval *v;
   ZEND_HASH_FOREACH_VAL(payloads, v) {

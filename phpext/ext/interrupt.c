@@ -33,7 +33,7 @@
 #define KILL_SIGNAL (SIGRTMIN + 3)
 
 #define FIRST_NUDGE_MS 5
-#define LAST_NUDGE_MS 1000
+#define LAST_NUDGE_MS 60000 /* each signal has PHP begin a wait for a socket anew: it must come to its end */
 
 static struct {
   pthread_mutex_t mu; /* guards all of it */

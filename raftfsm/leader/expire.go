@@ -76,3 +76,16 @@ func (l *Leader) look() time.Duration {
 	}
 	return every
 }
+
+// openedWithin is how long a node that was started needs to end its old session with a new one.
+const openedWithin = 2 * time.Second
+
+// inherited returns up to when leases are those of earlier leaders, while this one cannot know yet
+// whether their nodes are there; after that, 0. When such a lease ends, its job may not be to blame:
+// the machine may have been off for an hour. mu is held.
+func (l *Leader) inherited() int64 {
+	if l.cfg.Clock.Mono()-l.stamps.begunAt > l.cfg.SessionTTL+openedWithin {
+		return 0
+	}
+	return l.stamps.found
+}

@@ -451,7 +451,7 @@ func (l *Leader) work() time.Duration {
 	}
 	commands, before, ticks := l.commands[:0], 0, false
 	if left := due - l.time(); left <= 0 {
-		tick, err := (&command.Command{Op: command.Tick}).Append(commands)
+		tick, err := (&command.Command{Op: command.Tick, Time: l.inherited()}).Append(commands)
 		if err != nil {
 			return wait
 		}

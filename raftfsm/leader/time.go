@@ -27,6 +27,9 @@ type stamps struct {
 	at    time.Duration // Mono, when time was last
 	leap  int64         // of last, milliseconds that no time has passed for and no entry tells of yet
 
+	found   int64         // cluster time when it began
+	begunAt time.Duration // Mono
+
 	waits bool          // for the clocks of a majority, before it begins
 	since time.Duration // Mono
 }
@@ -59,6 +62,7 @@ func (l *Leader) begin() error {
 	}
 	_, s.last = l.cfg.State.NextTick()
 	s.begun, s.first, s.at, s.leap = true, true, mono, 0
+	s.found, s.begunAt = s.last, mono
 	return nil
 }
 

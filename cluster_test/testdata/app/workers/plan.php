@@ -50,6 +50,10 @@ function step(array $job, string $do, mixed ...$with): mixed
             $c = curl_init("http://127.0.0.1:$with[0]/");
             curl_setopt($c, CURLOPT_RETURNTRANSFER, true);
             return curl_exec($c);
+        case 'read': // from a silent socket, for so many seconds
+            $pair = stream_socket_pair(STREAM_PF_UNIX, STREAM_SOCK_STREAM, 0);
+            stream_set_timeout($pair[0], $with[0]);
+            return fread($pair[0], 1);
         case 'mysql':
             return new PDO("mysql:host=127.0.0.1;port=$with[0]", 'a', 'b') && true;
         case 'sqlite': // counts for minutes
