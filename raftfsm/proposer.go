@@ -153,6 +153,9 @@ const keepAlives = 6
 // and tells when it is overdue.
 func (p *Proposer) keepAlive(every time.Duration, t clock.Timer, tick <-chan struct{}) {
 	defer t.Stop()
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
+
 	overdue := false
 	for {
 		select {
@@ -167,6 +170,7 @@ func (p *Proposer) keepAlive(every time.Duration, t clock.Timer, tick <-chan str
 		}
 		if p.cfg.Clock.Boot()-p.standing.last() >= every+every/2 { // two ticks, or a slow one
 			p.Nudge()
+			p.overtake(ctx)
 		}
 	}
 }

@@ -12,7 +12,10 @@ import (
 	"pogod/raftfsm/leader"
 )
 
-var _ raftfsm.Submitter = (*Cluster)(nil)
+var (
+	_ raftfsm.Submitter = (*Cluster)(nil)
+	_ raftfsm.Overtaker = (*Cluster)(nil)
+)
 
 // follow takes note of who leads.
 func (c *Cluster) follow() {
@@ -138,6 +141,30 @@ func (c *Cluster) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raf
 		}
 		return &a.outcome, nil
 	}
+}
+
+// Overtake implements raftfsm.Overtaker, over the link that the leader has dialed: no batch is
+// on that one. It fails while this node's own link is down, for a node that can settle no job
+// must lose its session.
+func (c *Cluster) Overtake(ctx context.Context, batch []byte) (*raftfsm.Outcome, error) {
+	c.mu.Lock()
+	_, own, _ := c.routeLocked()
+	var other *link
+	for l := range c.links {
+		if own != nil && l.node == own.node && !l.dialed {
+			other = l
+		}
+	}
+	c.mu.Unlock()
+	if other == nil {
+		return nil, fmt.Errorf("%w: there is no second link to a leader", raftfsm.ErrNotSent)
+	}
+
+	a, err := other.request(appendSubmit(newFrame(opSubmit, 64), submit{batch: batch})).wait(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return &a.outcome, nil
 }
 
 // OpenSession implements raftfsm.Submitter. node is this node: the leader takes the

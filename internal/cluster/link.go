@@ -34,7 +34,7 @@ var (
 )
 
 // link is one connection between two nodes, dialed or accepted. Both sides may ask, and
-// both answer; nodes ask on the links that they have dialed.
+// both answer; nodes ask on the links that they have dialed, except in Overtake.
 type link struct {
 	k     *conn
 	node  string        // the other side

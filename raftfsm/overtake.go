@@ -1,0 +1,47 @@
+package raftfsm
+
+import (
+	"context"
+	"slices"
+
+	"pogod/internal/command"
+)
+
+// Overtaker is a Submitter with a second way to the leader. On a slow line a large batch may
+// travel for longer than its session lives, and the next batch waits behind it.
+type Overtaker interface {
+	// Overtake takes a batch to the leader, past those that Submit was given, and waits for
+	// its outcome.
+	Overtake(ctx context.Context, batch []byte) (*Outcome, error)
+}
+
+// large reports whether the batch is one command that was too large to share a batch.
+func (f *flight) large() bool { return len(f.calls) == 1 && len(f.calls[0].enc) > batchBytes }
+
+// overtake has the session confirmed while a large batch is on its way. It does not wait.
+func (p *Proposer) overtake(ctx context.Context) {
+	way, ok := p.cfg.Submitter.(Overtaker)
+	sent := p.cfg.Clock.Boot()
+	p.mu.Lock()
+	session, large := p.session, slices.ContainsFunc(p.flying, (*flight).large)
+	p.mu.Unlock()
+	if !ok || !large || session == 0 {
+		return
+	}
+
+	p.wg.Go(func() { // ended by the answer, by ctx, or when the answer would confirm nothing any more
+		ctx, cancel := context.WithTimeout(ctx, p.cfg.SessionTTL)
+		defer cancel()
+
+		// Number 0 is below all batches: it changes nothing, and is Passed while the session lives.
+		o, err := way.Overtake(ctx, command.AppendBatch(nil, command.Batch{Session: session}))
+		if err != nil || o.Status != Passed {
+			return
+		}
+
+		// A later session was opened after sent, and so takes no confirmation from this one.
+		if p.standing.confirmed(sent, o.Index) {
+			signal(p.confirmed)
+		}
+	})
+}
