@@ -98,6 +98,8 @@ type Leader struct {
 	given    uint64 // entries that raft was given
 	told     uint64 // of them, the last that is known to be answered: raft answers in order
 
+	restUntil time.Duration // Mono: no Tick is proposed before; guarded by mu
+
 	looked  time.Duration // Mono, when it last looked for silent sessions; of run alone
 	planner cron.Planner  // of run alone
 
@@ -450,13 +452,17 @@ func (l *Leader) work() time.Duration {
 		return time.Hour // the change of either is a signal
 	}
 	commands, before, ticks := l.commands[:0], 0, false
-	if left := due - l.time(); left <= 0 {
+	now := l.cfg.Clock.Mono()
+	switch left := due - l.time(); {
+	case left <= 0 && now < l.restUntil:
+		wait = min(wait, l.restUntil-now)
+	case left <= 0:
 		tick, err := (&command.Command{Op: command.Tick, Time: l.inherited()}).Append(commands)
 		if err != nil {
 			return wait
 		}
 		commands, before, ticks = tick, 1, true
-	} else if left < wait.Milliseconds() {
+	case left < wait.Milliseconds():
 		wait = time.Duration(left) * time.Millisecond
 	}
 	commands, pushes, added := appendSlots(commands, slots)
@@ -470,9 +476,21 @@ func (l *Leader) work() time.Duration {
 		l.solo = false
 		if o != nil && ticks {
 			l.ended.add(o.Leader[0])
+			l.rest(now)
 		}
 	})
 	return wait
+}
+
+// longestRest bounds the pause between two Ticks.
+const longestRest = 20 * time.Millisecond
+
+// rest holds the next Tick back for a quarter of the time that the last one took. A node sends one
+// batch at a time: without a pause a push waits for two Ticks, one ahead of the batch before it
+// and one ahead of its own. mu is held.
+func (l *Leader) rest(proposed time.Duration) {
+	now := l.cfg.Clock.Mono()
+	l.restUntil = now + min((now-proposed)/4, longestRest)
 }
 
 // propose gives raft an entry of the leader's own, and calls then, with mu held, when it

@@ -255,6 +255,27 @@ func TestTickWhenDueAndNotBefore(t *testing.T) {
 	b.quiet("nothing is due")
 }
 
+func TestPushesPassBetweenLongTicks(t *testing.T) {
+	t.Parallel()
+	b := leading(t)
+	b.state.set(func() { b.state.due = begin })
+	b.state.watch <- struct{}{}
+	tick := b.entry()
+	b.clock.Advance(40 * time.Millisecond)
+	b.apply(tick)
+
+	b.clock.await(t, 10*time.Millisecond)
+	b.Submit(nil, nil)
+	if e := b.entry(); e.batch == "" || e.has(command.Tick) {
+		t.Fatalf("in the pause: %+v", e)
+	}
+
+	b.clock.Advance(10 * time.Millisecond)
+	if e := b.entry(); !e.has(command.Tick) {
+		t.Errorf("after the pause: %+v", e)
+	}
+}
+
 func TestNothingIsProposedBeforeLeading(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
