@@ -106,6 +106,7 @@ func (s *State) define(c *command.Command) (command.Result, error) {
 	if err != nil {
 		return command.Result{}, err
 	}
+	sameDefault := s.autoCreate == d.AutoCreate && string(s.defaults.encode()) == string(d.Default.encode())
 	s.defaults, s.autoCreate, s.defHash, s.settingsDirty = d.Default, d.AutoCreate, c.Hash, true
 	for _, name := range sortedKeys(d.Queues) {
 		if s.roll.byName[name] == nil {
@@ -117,6 +118,8 @@ func (s *State) define(c *command.Command) (command.Result, error) {
 		switch {
 		case declared:
 			q.def, q.declared, q.auto = def, true, false
+		case q.auto && sameDefault:
+			continue // there may be many, and none has changed
 		case q.auto && d.AutoCreate:
 			q.def, q.declared = d.Default, true
 		default:

@@ -50,6 +50,20 @@ func TestANewQueueCostsTheSameBesideMany(t *testing.T) {
 	}
 }
 
+// Not parallel, likewise.
+func TestDefiningOneQueueLeavesTheOthersAlone(t *testing.T) {
+	const queues = 2000
+	a := withQueues(t, filepath.Join(t.TempDir(), "state.db"), queues)
+	encoded, hash := (&queue.Definitions{AutoCreate: true, Queues: map[string]queue.Definition{"q": {}}}).Encode()
+
+	allocations := testing.AllocsPerRun(3, func() {
+		a.leader(command.Command{Op: command.Define, Definitions: encoded, Hash: hash})
+	})
+	if allocations >= queues {
+		t.Errorf("%.0f allocations beside %d queues", allocations, queues)
+	}
+}
+
 // inspections counts how often a reader takes the lock.
 type inspections struct {
 	*raftfsm.FSM
@@ -67,6 +81,27 @@ func TestAStatusOfManyQueuesLetsGoOfTheLock(t *testing.T) {
 	all, err := queue.NewClient(nil, reader).Seen("")
 	if err != nil || len(all) != 1000 || reader.n < 10 {
 		t.Errorf("%d queues in %d parts: %v", len(all), reader.n, err)
+	}
+}
+
+// bbolt's commit visits each bucket that was read, so they must not pile up.
+func TestAStatusOfManyQueuesBringsTheCommitForward(t *testing.T) {
+	t.Parallel()
+	a := withQueues(t, filepath.Join(t.TempDir(), "state.db"), 2000)
+	if err := a.fsm.View(func(*storage.Tx) error { return nil }); err != nil { // commits
+		t.Fatal(err)
+	}
+
+	a.leader(push("q", 1, 0))
+	if _, err := queue.NewClient(nil, a.fsm).Seen(""); err != nil {
+		t.Fatal(err)
+	}
+
+	for _, want := range []bool{true, false} {
+		a.leader(push("q", 1, 0))
+		if applied, committed := a.fsm.Indexes(); (applied == committed) != want {
+			t.Errorf("entry %d is applied, and %d committed", applied, committed)
+		}
 	}
 }
 

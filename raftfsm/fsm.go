@@ -68,6 +68,7 @@ type FSM struct {
 	epoch    []byte      // of the file's content: new when it is made or rebased
 	confIdx  uint64      // of the last raft configuration
 	cmds     int         // since the last commit
+	looked   int         // buckets that Inspect opened since then; each counts like a command
 	pending  clock.Timer // commits after commitDelay; nil when nothing is open
 	err      error       // the first error that stops the state machine
 
@@ -232,7 +233,7 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	if err := f.noteApplied(l, before); err != nil {
 		return err
 	}
-	if f.cmds >= commitCommands || f.store.Written()+f.queue.Unwritten() >= commitBytes {
+	if f.cmds+f.looked >= commitCommands || f.store.Written()+f.queue.Unwritten() >= commitBytes {
 		return f.commit()
 	}
 	return nil
@@ -371,7 +372,7 @@ func (f *FSM) write() error {
 	if err := f.disk.do(f.store.Commit); err != nil {
 		return diskFailed(fmt.Errorf("%s: %w", f.store.Path(), err))
 	}
-	f.cmds = 0
+	f.cmds, f.looked = 0, 0
 	f.committed.Store(f.applied.index)
 	return nil
 }

@@ -48,6 +48,10 @@ func (f *FSM) Inspect(g func(s *queue.State, tx *storage.Tx) error) error {
 			if err != nil {
 				return err
 			}
+
+			// Or the commit after a status of many queues would be a long one.
+			before := tx.Opened()
+			defer func() { f.looked += tx.Opened() - before }()
 			return g(f.queue, tx)
 		}
 		return f.store.View(func(tx *storage.Tx) error { return g(f.queue, tx) })

@@ -201,6 +201,7 @@ func (s *Store) Stats() (Stats, error) {
 type Tx struct {
 	tx      *bolt.Tx
 	written int // bytes of values
+	opened  int // buckets
 }
 
 // PageSize is what a commit writes at least for each place of the file that was changed.
@@ -209,6 +210,10 @@ const PageSize = 4 << 10
 // Scattered notes so many changes that are likely to be on a page of their own each, as those
 // of an index are. Written counts a page for each.
 func (t *Tx) Scattered(changes int) { t.written += changes * PageSize }
+
+// Opened is how often the write transaction has opened a bucket. Its commit visits each of them,
+// also those that were only read.
+func (t *Tx) Opened() int { return t.opened }
 
 // Bucket returns the bucket at path, nested ones behind their parents; in a write
 // transaction it is made when it is missing, in a view a missing one is nil, and a
@@ -226,6 +231,7 @@ func (t *Tx) Bucket(path ...[]byte) (*Bucket, error) {
 		}
 		return &Bucket{b, t}, nil
 	}
+	t.opened += len(path)
 	var b *bolt.Bucket
 	for i, name := range path {
 		var err error
