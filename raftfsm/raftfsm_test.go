@@ -51,6 +51,12 @@ func start(t testing.TB, path string) *node {
 
 func tryStart(t testing.TB, path string) (*node, error) {
 	t.Helper()
+	return startWithClock(t, path, clock.System())
+}
+
+// startWithClock starts a node that takes cluster time from c.
+func startWithClock(t testing.TB, path string, c clock.Clock) (*node, error) {
+	t.Helper()
 	log := slog.New(slog.DiscardHandler)
 	n := &node{}
 	var err error
@@ -61,7 +67,9 @@ func tryStart(t testing.TB, path string) (*node, error) {
 		return nil, errors.Join(err, n.dir.Close())
 	}
 	encoded, hash := definitions.Encode()
-	n.leader = leader.New(leader.Config{Raft: n.group.Raft, State: n.group.FSM, Clock: clock.System(), Definitions: encoded, Hash: hash, Log: log})
+	n.leader = leader.New(leader.Config{
+		Raft: n.group.Raft, State: n.group.FSM, Clock: c, Definitions: encoded, Hash: hash, Log: log,
+	})
 	if err := n.leader.WaitReady(t.Context()); err != nil {
 		t.Fatal(err)
 	}
