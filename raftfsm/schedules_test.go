@@ -29,7 +29,7 @@ func slotsOf(t *testing.T, c *queue.Client) map[string]map[int64]int {
 	t.Helper()
 	all := map[string]map[int64]int{}
 	for after := (queue.Position{}); ; {
-		jobs, next, err := c.List(t.Context(), "q", queue.IsReady, after, 1000)
+		jobs, next, err := c.List(t.Context(), "q", queue.Selection{State: queue.IsReady}, after, 1000)
 		if err != nil {
 			t.Fatal(err)
 		}
