@@ -3,6 +3,7 @@ package queue
 import (
 	"bytes"
 	"encoding/binary"
+	"slices"
 
 	"pogod/internal/command"
 	"pogod/storage"
@@ -119,7 +120,7 @@ func (q *queueState) remove(tx *storage.Tx, r record) error {
 
 // removeFirst removes the first jobs of a state.
 func (q *queueState) removeFirst(tx *storage.Tx, first []record) error {
-	for _, r := range first {
+	for _, r := range slices.Backward(first) { // bbolt moves all that stands behind a key that it deletes
 		if err := q.remove(tx, r); err != nil {
 			return err
 		}
