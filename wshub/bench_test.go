@@ -53,7 +53,7 @@ func runClients(spec string) {
 	var mu sync.Mutex // guards took
 	var took []time.Duration
 	for i := range n {
-		c, r := handshake(addr, kind == secured)
+		c, r := handshake(addr, kind)
 		next := func() []byte {
 			var head [4]byte
 			if _, err := io.ReadFull(r, head[:2]); err != nil {
@@ -66,8 +66,11 @@ func runClients(spec string) {
 				}
 				size = int(binary.BigEndian.Uint16(head[2:]))
 			}
-			b := make([]byte, size)
+			b := make([]byte, min(size, 512)) // the rest is padding, which would keep the collector busy
 			if _, err := io.ReadFull(r, b); err != nil {
+				panic(err)
+			}
+			if _, err := r.Discard(size - len(b)); err != nil {
 				panic(err)
 			}
 			return b
@@ -136,9 +139,13 @@ func runClients(spec string) {
 }
 
 // handshake opens a socket, and returns what comes behind the handshake.
-func handshake(addr string, secure bool) (net.Conn, *bufio.Reader) {
-	c, err := net.Dial("tcp", addr)
-	if secure {
+func handshake(addr, kind string) (net.Conn, *bufio.Reader) {
+	var dialer net.Dialer
+	if kind == deaf {
+		dialer.Control = asOnANetwork
+	}
+	c, err := dialer.Dial("tcp", addr)
+	if kind == secured {
 		c = tls.Client(c, &tls.Config{InsecureSkipVerify: true})
 	}
 	if err != nil {
@@ -161,22 +168,33 @@ func handshake(addr string, secure bool) (net.Conn, *bufio.Reader) {
 	}
 }
 
-// runDeaf opens sockets that subscribe and read nothing more. They come back when the hub has had
-// the time to close them.
+// asOnANetwork gives a socket the segments of Ethernet and a small window. With the segments of
+// loopback the kernel takes megabytes for a client that does not read, and the hub sees nothing of it.
+func asOnANetwork(_, _ string, raw syscall.RawConn) error {
+	return raw.Control(func(fd uintptr) {
+		_ = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_MAXSEG, 1400) // the test sees if nothing waits
+		_ = unix.SetsockoptInt(int(fd), unix.SOL_SOCKET, unix.SO_RCVBUF, 4096)
+	})
+}
+
+// runDeaf opens sockets that subscribe and read nothing more. They come back when the hub has
+// closed them.
 func runDeaf(addr string, n int) {
 	var opened sync.WaitGroup
 	opened.Add(n)
 	for i := range n {
 		go func() { // ended by the process
 			for first := true; ; first = false {
-				c, _ := handshake(addr, false)
+				c, _ := handshake(addr, deaf)
 				if _, err := c.Write(masked(0x81, subscribe("bench", ""))); err != nil {
 					return // the hub has ended
 				}
 				if first {
 					opened.Done()
 				}
-				time.Sleep(15*time.Second + time.Duration(i%100)*50*time.Millisecond)
+				for err := error(nil); err == nil; _, err = c.Write(masked(0x8a, "")) { // a pong, until it is refused
+					time.Sleep(time.Second + time.Duration(i%100)*10*time.Millisecond)
+				}
 				_ = c.Close()
 			}
 		}()
@@ -198,7 +216,7 @@ const (
 
 // clients are the sockets of a benchmark.
 type clients struct {
-	in  io.Writer
+	in  io.WriteCloser
 	out *bufio.Reader
 }
 
@@ -347,6 +365,12 @@ func BenchmarkIdle(b *testing.B) {
 func resident(b testing.TB) int {
 	b.Helper()
 	debug.FreeOSMemory()
+	return residentNow(b)
+}
+
+// residentNow is the memory of the process with its garbage.
+func residentNow(b testing.TB) int {
+	b.Helper()
 	var pages, rss int
 	raw, err := os.ReadFile("/proc/self/statm")
 	must(b, err)

@@ -26,12 +26,14 @@ func setting(t *testing.T, name string, otherwise int) int {
 // 400 MB a second; POGOD_EVENT_BYTES=1000 is for a machine that has other things to do. Each socket takes
 // a descriptor here and one in the clients' process.
 func TestManySockets(t *testing.T) {
-	sockets, seconds := setting(t, "POGOD_SOCKETS", 500), setting(t, "POGOD_SECONDS", 3)
+	sockets, seconds := setting(t, "POGOD_SOCKETS", 500), setting(t, "POGOD_SECONDS", 5)
 	pad := strings.Repeat("x", setting(t, "POGOD_EVENT_BYTES", 10<<10))
 	const budget = 32 << 20
 	h, addr := newHub(t, Config{MaxPendingBytes: budget, Ping: time.Hour})
 	readers := startClients(t, addr, sockets-sockets/10, together)
-	var pending int64
+
+	var pending, late int64
+	var memory int
 	run := func(seconds int) (p50, p99 int) {
 		events := 3 * seconds
 		fmt.Fprintln(readers.in, events)
@@ -40,19 +42,36 @@ func TestManySockets(t *testing.T) {
 		for i := range events {
 			time.Sleep(time.Until(begin.Add(time.Duration(i) * time.Second / 3)))
 			must(t, publish(h, "bench", fmt.Sprintf(`{"at":%d,"pad":"%s"}`, time.Now().UnixNano(), pad)))
-			pending = max(pending, h.Status().Pending)
+			pending, late = max(pending, h.Status().Pending), max(late, h.late.Load())
+			memory = max(memory, residentNow(t))
 		}
 		line := readers.expect(t, "done")
 		_, err := fmt.Sscanf(line, "done %d %d", &p50, &p99)
 		must(t, err)
 		return p50, p99
 	}
-	p50, p99 := run(min(seconds, 30))
-	before := resident(t)
-	startClients(t, addr, sockets/10, deaf)
+
+	p50, p99 := run(max(seconds/5, 2))
+	before := memory
+	t.Logf("%d sockets that read: p50 %d us, p99 %d us, at most %d KiB of memory",
+		h.Status().Connections, p50, p99, memory>>10)
+
+	others := startClients(t, addr, sockets/10, deaf)
 	deaf50, deaf99 := run(seconds)
-	t.Logf("%d sockets: p50 %d us, p99 %d us; a tenth does not read: p50 %d us, p99 %d us, %d KiB more memory, at most %d KiB waited, %d were closed",
-		sockets, p50, p99, deaf50, deaf99, (resident(t)-before)>>10, pending>>10, h.Status().Slow)
+	t.Logf("and %d that do not: p50 %d us, p99 %d us, at most %d KiB of memory; %d KiB waited, %d were closed",
+		sockets/10, deaf50, deaf99, memory>>10, pending>>10, h.Status().Slow)
+
+	must(t, others.in.Close())
+	eventually(t, "nothing is kept for those that have gone", func() bool { return h.Status().Pending == 0 })
+	after50, after99 := run(max(seconds/5, 1))
+	t.Logf("without them again: p50 %d us, p99 %d us", after50, after99)
+
+	if late == 0 {
+		t.Error("the kernel took everything: nothing waited in the hub")
+	}
+	if memory-before > budget {
+		t.Errorf("sockets that do not read took %d bytes of memory, of %d that they may", memory-before, budget)
+	}
 	if pending > budget {
 		t.Errorf("%d bytes waited, of %d that may", pending, budget)
 	}
