@@ -35,6 +35,7 @@ linters:
             - "${config-path}/internal/config/**"
             - "${config-path}/internal/datadir/**"
             - "${config-path}/internal/forwarded/**"
+            - "${config-path}/internal/handover/**"
             - "${config-path}/internal/phpwatch/**"
             - "${config-path}/internal/stranger/**"
             - "${config-path}/internal/systemd/**"

@@ -92,10 +92,15 @@ func TestPusherClients(t *testing.T) {
 	if err := json.Unmarshal(text, &status); err != nil {
 		t.Fatal(err)
 	}
-	s := startSDK(t, status.Hub.Listen)
+	testStockClients(t, status.Hub.Listen)
+}
+
+// testStockClients has all of them use the hub at an address.
+func testStockClients(t *testing.T, hub string) {
+	s := startSDK(t, hub)
 	client := func(t *testing.T, user string) *pusher {
 		t.Helper()
-		p := startPusher(t, status.Hub.Listen, s.auth, "app-key", user, nil)
+		p := startPusher(t, hub, s.auth, "app-key", user, nil)
 		p.connected()
 		return p
 	}

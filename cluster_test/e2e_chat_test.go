@@ -4,7 +4,6 @@ package cluster_test
 
 import (
 	"fmt"
-	"net"
 	"os"
 	"path/filepath"
 	"testing"
@@ -17,21 +16,12 @@ func TestE2EChat(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ln, err := net.Listen("tcp", "127.0.0.1:0") // the page has to know the port
-	if err != nil {
-		t.Fatal(err)
-	}
-	hub := ln.Addr().String()
-	if err := ln.Close(); err != nil {
-		t.Fatal(err)
-	}
-	_, port, _ := net.SplitHostPort(hub)
 	s := newSite(t, app, "")
 	if err := os.Remove(s.config()); err != nil { // it has its own
 		t.Fatal(err)
 	}
 	s.args = []string{"serve", "--config", filepath.Join(app, "pogod.toml"), "--data", filepath.Join(s.home, ".pogod")}
-	s.env = []string{"POGOD_WEB_LISTEN=127.0.0.1:0", "POGOD_ADMIN_LISTEN=127.0.0.1:0", "POGOD_WEBSOCKET_LISTEN=" + hub, "CHAT_HUB_PORT=" + port}
+	s.env = []string{"POGOD_WEB_LISTEN=127.0.0.1:0", "POGOD_ADMIN_LISTEN=127.0.0.1:0", "POGOD_WEBSOCKET_LISTEN=127.0.0.1:0"}
 	s.serve(t)
 
 	ada, bob := newBrowser(t, s.web, 800, 900), newBrowser(t, s.web, 400, 800)

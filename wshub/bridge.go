@@ -9,7 +9,45 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"pogod/internal/handover"
 )
+
+// acceptPause is how long TakeFrom waits when the process has no descriptor left.
+const acceptPause = 100 * time.Millisecond
+
+// TakeFrom serves the connections that another process hands over at ln (package handover) until Close,
+// which closes ln. It returns at once, and is to be called once, before Close.
+func (h *Hub) TakeFrom(ln *net.UnixListener) {
+	h.mu.Lock()
+	h.handed = ln
+	h.mu.Unlock()
+
+	h.running.Go(func() { // ended by Close
+		for {
+			from, err := ln.AcceptUnix()
+			switch {
+			case err == nil:
+				go h.takeOver(from) // ended by handshakeLimit
+			case errors.Is(err, net.ErrClosed):
+				return
+			default:
+				time.Sleep(acceptPause)
+			}
+		}
+	})
+}
+
+func (h *Hub) takeOver(from *net.UnixConn) {
+	_ = from.SetReadDeadline(time.Now().Add(handshakeLimit)) // it is open
+	c, client, err := handover.Take(from)
+	if err == nil {
+		err = h.ServeConn(c, client.Read, client.Address)
+	}
+	if err != nil {
+		h.cfg.Log.Debug("websocket: a connection from the web listener has failed", "error", err)
+	}
+}
 
 // begun is a connection that another server has accepted and begun to read.
 type begun struct {
@@ -65,36 +103,12 @@ func (h *Hub) bridge(outer net.Conn) (fd int, err error) {
 	h.mu.Lock()
 	h.bridges[outer] = struct{}{}
 	h.mu.Unlock()
-	end := func() {
-		_, _ = inner.Close(), outer.Close() // again, for the second
+
+	h.running.Go(func() { // ended by either side, or by Close
+		handover.Copy(outer, inner, handover.Patience)
 		h.mu.Lock()
+		defer h.mu.Unlock()
 		delete(h.bridges, outer)
-		h.mu.Unlock()
-	}
-	_ = outer.SetDeadline(time.Time{}) // that of the handshake; a closed one ends at once
-	h.running.Go(func() {
-		defer end()
-		copyAll(inner, outer)
-	})
-	h.running.Go(func() {
-		defer end()
-		copyAll(outer, inner)
 	})
 	return pair[0], nil
-}
-
-// copyAll copies until either ends, with a buffer that fits an idle socket.
-func copyAll(to, from net.Conn) {
-	buf := make([]byte, 4<<10)
-	for {
-		n, err := from.Read(buf)
-		if n > 0 {
-			if _, err := to.Write(buf[:n]); err != nil {
-				return
-			}
-		}
-		if err != nil {
-			return
-		}
-	}
 }

@@ -106,6 +106,7 @@ type Hub struct {
 
 	mu       sync.Mutex // guards the rest
 	listener net.Listener
+	handed   net.Listener          // of TakeFrom
 	bridges  map[net.Conn]struct{} // connections without a descriptor of their own
 	timer    clock.Timer           // of look; nil when closed
 }
@@ -148,6 +149,9 @@ func New(cfg Config) (*Hub, error) {
 	h.cache = cache{hub: h, most: int(c.MaxPendingBytes / 4), by: map[cacheKey]*list.Element{}}
 	if c.MaxConnections <= 0 {
 		c.MaxConnections = descriptors()
+		if c.TLS != nil {
+			c.MaxConnections = max(c.MaxConnections/3, 1) // each has a socket pair beside its own
+		}
 	}
 	if c.Clock == nil {
 		c.Clock = clock.System()
@@ -347,6 +351,9 @@ func (h *Hub) Close() {
 		patience.Reset(time.Minute) // a reader only needs its turn
 	}
 	h.mu.Lock()
+	if h.handed != nil {
+		_ = h.handed.Close() // whoever waits there is told by that
+	}
 	for c := range h.bridges {
 		_ = c.Close() // a client may not take what is copied to it
 	}

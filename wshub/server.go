@@ -84,7 +84,7 @@ func (h *Hub) up(ctx *fasthttp.RequestCtx) {
 // so over the socket: a browser hides the answer to a failed handshake from the page.
 func (h *Hub) open(ctx *fasthttp.RequestCtx, up *websocket.FastHTTPUpgrader, a *app, code int, reason string) {
 	from := h.client(ctx)
-	_ = up.Upgrade(ctx, func(ws *websocket.Conn) { // an error was answered
+	err := up.Upgrade(ctx, func(ws *websocket.Conn) {
 		if code == 0 {
 			code, reason = h.take(a, ws, from)
 		}
@@ -92,6 +92,9 @@ func (h *Hub) open(ctx *fasthttp.RequestCtx, up *websocket.FastHTTPUpgrader, a *
 			refuse(ws, code, reason)
 		}
 	})
+	if err != nil { // it was answered
+		ctx.SetConnectionClose() // on the web listener the next request may be for a page
+	}
 }
 
 // client is the address of who sent the request.

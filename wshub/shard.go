@@ -170,7 +170,9 @@ func (s *shard) remove(c *conn) {
 	c.mu.Lock()
 	c.state = ended
 	c.forget()
-	_ = unix.Close(c.fd) // and so out of epoll; there is nothing to be lost in it
+	// Closing would leave it in epoll for as long as the process that handed it over has it too.
+	_ = unix.EpollCtl(s.epfd, unix.EPOLL_CTL_DEL, c.fd, nil)
+	_ = unix.Close(c.fd) // there is nothing to be lost in it
 	c.mu.Unlock()
 	c.text = nil
 	c.keep(nil)

@@ -67,7 +67,7 @@ function document(): void
 <form id="say" hidden><input name="text" aria-label="Say something" autocomplete="off" maxlength="500" required><button>Say</button><button type="button" id="work">Work</button></form>
 <div id="jobs"></div>
 <script>
-const hub = `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.hostname}:<?= (int) (getenv('CHAT_HUB_PORT') ?: 8081) ?>/app/<?= KEY ?>?protocol=7`;
+const hub = `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/app/<?= KEY ?>?protocol=7`;
 const room = '<?= ROOM ?>';
 const at = (id) => document.getElementById(id);
 let me = '';

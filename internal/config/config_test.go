@@ -96,7 +96,7 @@ func TestWithoutFile(t *testing.T) {
 		Web:   Web{Listen: "127.0.0.1:8080", Root: dir + "/public", Index: "index.php", Processes: processes, AccessLog: AccessLog, FinishTimeout: 30 * time.Second, Env: map[string]string{}},
 		Queue: Queues{AutoCreate: true, Defaults: every, Declared: []Queue{def}},
 		Admin: Admin{Listen: "127.0.0.1:8082", Socket: dir + "/.pogod/pogod-admin.sock"}, Cluster: Cluster{Listen: "127.0.0.1:8083", Advertise: "127.0.0.1:8083"},
-		Websocket: Websocket{Listen: "127.0.0.1:8081", Ping: 30 * time.Second, MaxEventBytes: 256 << 10, MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000, MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20},
+		Websocket: Websocket{Listen: "127.0.0.1:8081", OnWeb: true, Ping: 30 * time.Second, MaxEventBytes: 256 << 10, MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000, MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20},
 	}
 	if !reflect.DeepEqual(c, want) {
 		t.Errorf("got\n%+v\nwant\n%+v", c, want)
@@ -259,7 +259,7 @@ ini = { precision = 5 }
 				MemoryLimit: "-1", Ini: map[string]string{"precision": "5"},
 			},
 		},
-		Websocket: Websocket{Listen: "127.0.0.1:8081", Ping: 30 * time.Second, MaxEventBytes: 256 << 10, MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000, MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20},
+		Websocket: Websocket{Listen: "127.0.0.1:8081", OnWeb: true, Ping: 30 * time.Second, MaxEventBytes: 256 << 10, MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000, MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20},
 		Admin: Admin{Listen: "0.0.0.0:9000", Socket: "/srv/app/run/p-admin.sock", TLS: TLS{"/srv/app/tls/admin.crt", "/etc/admin.key"}, Tokens: []AdminToken{
 			{"prometheus", "read", "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"}, {"ops", "admin", "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"},
 		}},

@@ -69,6 +69,7 @@ func defaults(file bool) *Config {
 		},
 		Websocket: Websocket{
 			Listen:          defaultWebsocket,
+			OnWeb:           true,
 			Ping:            30 * time.Second,
 			MaxEventBytes:   256 << 10,
 			MaxPendingBytes: 64 << 20,

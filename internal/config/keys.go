@@ -106,6 +106,7 @@ var abouts = []about{
 	{"[[schedule]]", "catch_up_window", "", backoffTime.String(), "how late"},
 
 	{"[websocket]", "listen", "", anAddress + "; port 0: a free one", "sockets of browsers, once there is a [[websocket.app]]"},
+	{"[websocket]", "on_web", "", "", "takes sockets and signed requests to /apps/ at [web] listen too"},
 	{"[websocket]", "tls", noDefault, "cert and key, PEM files, both or none", "serves over TLS; the files are read again when they change"},
 	{"[websocket]", "ping", "", pingTime.String(), "how long a client may be silent before it is asked for a sign of life"},
 	{"[websocket]", "max_event_bytes", "", eventBounds.String(), "the largest data of an event from PHP, in bytes"},

@@ -12,6 +12,8 @@ type Websocket struct {
 	// Listen is the address of the WebSocket hub, host:port; port 0 takes a free one.
 	// Default "127.0.0.1:8081".
 	Listen string
+	// OnWeb takes sockets and calls of the HTTP API at [web] listen too. Default true.
+	OnWeb bool
 	// TLS are the files of the hub's certificate. Default: no TLS.
 	TLS TLS
 	// Ping is how long a client may be silent before it is asked for a sign of life, 1s to
@@ -88,6 +90,7 @@ var (
 func websocketFields(w *Websocket) fields {
 	return fields{
 		"listen":            text(&w.Listen, checkListen),
+		"on_web":            boolean(&w.OnWeb),
 		"tls":               certificate(&w.TLS),
 		"ping":              duration(&w.Ping, pingTime.check),
 		"max_event_bytes":   integer(&w.MaxEventBytes, eventBounds.check),
@@ -98,7 +101,7 @@ func websocketFields(w *Websocket) fields {
 		"max_visitor_connections":   integer(&w.MaxVisitorConnections, visitorBounds.check),
 		"max_visitor_subscriptions": integer(&w.MaxVisitorSubscriptions, visitorBounds.check),
 		"max_visitor_bytes":         integer(&w.MaxVisitorBytes, pendingBounds.check),
-	}.inert("on_web", "history")
+	}.inert("history")
 }
 
 func websocketAppFields(a *WebsocketApp) fields {

@@ -11,13 +11,14 @@ import (
 func TestWebsocket(t *testing.T) {
 	t.Parallel()
 	if c := parsed(t, "[websocket]\n", nil); !reflect.DeepEqual(c.Websocket, Websocket{
-		Listen: "127.0.0.1:8081", Ping: 30 * time.Second, MaxEventBytes: 256 << 10, MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000, MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20,
+		Listen: "127.0.0.1:8081", OnWeb: true, Ping: 30 * time.Second, MaxEventBytes: 256 << 10, MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000, MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20,
 	}) {
 		t.Errorf("%+v", c.Websocket)
 	}
 	reverb := vars{"REVERB_APP_ID": "env", "REVERB_APP_KEY": "env-key", "REVERB_APP_SECRET": "hidden"}
 	text := `[websocket]
 listen = "0.0.0.0:1"
+on_web = false
 ping = "2m"
 tls = { cert = "c", key = "/k" }
 max_event_bytes = 8_388_608

@@ -22,6 +22,14 @@ type WebSpec struct {
 	// Cert and Key are absolute paths of PEM files; "" both: pages are served without TLS.
 	Cert string `json:"cert,omitempty"`
 	Key  string `json:"key,omitempty"`
+	// Hub gets the sockets and the calls of its HTTP API; nil: the application gets everything.
+	Hub *HubSpec `json:"hub,omitempty"`
+}
+
+// HubSpec is the node's WebSocket hub, for the process that speaks HTTP.
+type HubSpec struct {
+	Socket string   `json:"socket"` // path of the unix socket at which it takes connections over
+	Apps   []string `json:"apps"`   // their ids
 }
 
 // AccessToNode has the requests of pages noted in the node's log.

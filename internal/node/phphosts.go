@@ -70,7 +70,7 @@ func (n *node) sets(cfg *config.Config) []workers.Set {
 	web.Name, pages.Name = "web", "pages"
 	web.Web = &link.WebSpec{
 		Root: cfg.Web.Root, Index: cfg.Web.Index, Worker: cfg.Web.Worker, Pages: pagesSocket(cfg), AccessLog: accessLog(cfg.Web),
-		TrustedProxies: cfg.Web.Proxies(), Cert: cfg.Web.TLS.Cert, Key: cfg.Web.TLS.Key,
+		TrustedProxies: cfg.Web.Proxies(), Cert: cfg.Web.TLS.Cert, Key: cfg.Web.TLS.Key, Hub: n.hubOnWeb(),
 	}
 	pages.Pages = &link.PagesSpec{
 		Root: cfg.Web.Root, Index: cfg.Web.Index, Worker: cfg.Web.Worker, FinishSeconds: cfg.Web.FinishTimeout.Seconds(), Env: cfg.Web.Env,

@@ -9,6 +9,7 @@ import (
 	"pogod/internal/certificate"
 	"pogod/internal/clock"
 	"pogod/internal/config"
+	"pogod/internal/link"
 	"pogod/wshub"
 )
 
@@ -59,7 +60,27 @@ func (n *node) startHub() error {
 			n.log.Error("the WebSocket hub takes no more sockets", "error", err)
 		}
 	}()
+
+	if spec := n.hubOnWeb(); spec != nil {
+		handed, err := link.Open(spec.Socket, link.Nobody)
+		if err != nil {
+			return fmt.Errorf("[node] socket: %w", err)
+		}
+		hub.TakeFrom(handed)
+	}
 	return nil
+}
+
+// hubOnWeb is how the HTTP process reaches the hub, beside the node's own socket; nil: it does not.
+func (n *node) hubOnWeb() *link.HubSpec {
+	if n.hub == nil || !n.cfg.Websocket.OnWeb || !n.build.hasPHP() {
+		return nil
+	}
+	spec := &link.HubSpec{Socket: n.cfg.Node.Socket + ".h"}
+	for _, a := range n.cfg.Websocket.Apps {
+		spec.Apps = append(spec.Apps, a.ID)
+	}
+	return spec
 }
 
 // drainHub closes the sockets over some seconds, while jobs and requests that run may still

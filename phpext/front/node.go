@@ -29,6 +29,7 @@ type control struct {
 	node   *link.Client
 	log    *slog.Logger
 	orders orders
+	hub    *hub
 	down   func(why string)
 	move   func(root string, release uint64) // the files are there from now on, and the pages are that release's
 	frames chan link.Builder                 // at most maxFrames; full: the frame is dropped

@@ -69,9 +69,14 @@ func Run(ctx context.Context, spec link.HostSpec, ln net.Listener, log *slog.Log
 		return ErrNodeGone
 	}
 
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	c.hub = newHub(ctx, spec.Web.Hub)
+
 	ended, cut := make(chan struct{}), make(chan struct{})
 	go func() { // ended by Drain, Retire or cut
 		c.serve(spec.Web, ln, cert, site, cut)
+		c.hub.wait(c.orders.last, cut)
 		close(ended)
 	}()
 	select {
@@ -176,7 +181,7 @@ func (c *control) leave(srv *web.Server, ln net.Listener, pages *Pages) {
 // handler is all that is between a client and the pages. end writes what the access log has;
 // no request may be under way then.
 func (c *control) handler(spec *link.WebSpec, site *site) (h http.Handler, end func()) {
-	h, end = c.logged(site.pages.store.paced(site), spec.AccessLog)
+	h, end = c.logged(site.pages.store.paced(c.hub.before(site)), spec.AccessLog)
 	if len(spec.TrustedProxies) > 0 {
 		h = web.NewProxies(h, spec.TrustedProxies)
 	}

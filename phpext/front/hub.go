@@ -1,0 +1,222 @@
+package front
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"net"
+	"net/http"
+	"net/netip"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"pogod/internal/handover"
+	"pogod/internal/link"
+)
+
+const (
+	// hubWithin bounds a call of the hub's HTTP API, with its body, and the handing over of a socket.
+	hubWithin = 10 * time.Second
+	// socketsLast is how long sockets are waited for when the node leaves: its hub closes them within five
+	// seconds.
+	socketsLast = 6 * time.Second
+)
+
+// hub is the way to the node's WebSocket hub.
+type hub struct {
+	spec *link.HubSpec   // nil: all requests are the application's
+	life context.Context // its end closes the sockets that are kept
+	most int64           // of kept
+	kept atomic.Int64    // sockets that are being handed over, or whose bytes are copied
+	left chan struct{}   // holds one signal: kept has fallen
+}
+
+func newHub(life context.Context, spec *link.HubSpec) *hub {
+	limit := unix.Rlimit{Cur: 1024}
+	_ = unix.Getrlimit(unix.RLIMIT_NOFILE, &limit) // else the usual one
+
+	// A socket that is kept has two descriptors. A quarter of all stays for pages.
+	most := int64(min(limit.Cur, 1<<30)) * 3 / 4 / 2
+	return &hub{spec: spec, life: life, most: most, left: make(chan struct{}, 1)}
+}
+
+// before gives the hub its requests, and the application all others.
+func (h *hub) before(application http.Handler) http.Handler {
+	if h.spec == nil {
+		return application
+	}
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch {
+		case opensSocket(r):
+			h.open(w, r)
+		case h.isCall(r):
+			h.call(w, r)
+		default:
+			application.ServeHTTP(w, r)
+		}
+	})
+}
+
+// opensSocket tells a request for a WebSocket at /app/{key}. No script could answer that, so a wrong key
+// is for the hub too, which tells the client.
+func opensSocket(r *http.Request) bool {
+	key, ok := strings.CutPrefix(r.URL.Path, "/app/")
+	return ok && key != "" && !strings.Contains(key, "/") && r.Method == http.MethodGet && r.Proto == "HTTP/1.1" &&
+		strings.EqualFold(r.Header.Get("Upgrade"), "websocket") &&
+		strings.Contains(strings.ToLower(strings.Join(r.Header["Connection"], ",")), "upgrade")
+}
+
+// isCall tells a request to the HTTP API: below /apps/{id} of one of the hub's apps, and signed.
+func (h *hub) isCall(r *http.Request) bool {
+	rest, ok := strings.CutPrefix(r.URL.Path, "/apps/")
+	if !ok {
+		return false
+	}
+	id, _, _ := strings.Cut(rest, "/")
+	return slices.Contains(h.spec.Apps, id) && r.URL.Query().Has("auth_signature")
+}
+
+// open leaves a client's connection to the hub, which answers the request.
+func (h *hub) open(w http.ResponseWriter, r *http.Request) {
+	kept := h.kept.Add(1) // before the server forgets the connection, so that one of both waits for it
+	defer h.release()
+	if kept > h.most {
+		hubUnavailable(w, "there is no room for more sockets")
+		return
+	}
+	node, err := h.dial()
+	if err != nil {
+		hubUnavailable(w, "the WebSocket hub cannot be reached")
+		return
+	}
+	conn, buffered, err := http.NewResponseController(w).Hijack()
+	if err != nil { // the client has gone
+		_ = node.Close()
+		return
+	}
+
+	early, _ := buffered.Peek(buffered.Reader.Buffered()) // they are there
+	client := handover.Client{Address: clientOf(r), Read: append(handshake(r), early...)}
+	end := func() { _, _ = node.Close(), conn.Close() } // a client that the hub has not got tries again
+	if plain, ok := conn.(*net.TCPConn); ok {
+		forgetUnsent(plain)
+		_ = handover.Give(node, client, plain)
+		end()
+		return
+	}
+
+	if handover.Announce(node, client) != nil {
+		end()
+		return
+	}
+	h.kept.Add(1)
+	go func() { // ended by the client, the hub, or life; the request and its buffers are not kept meanwhile
+		defer h.release()
+		stop := context.AfterFunc(h.life, end)
+		defer stop()
+		handover.Copy(conn, node, handover.Patience)
+	}()
+}
+
+// handshake is the request with what the hub needs of it: no cookies, and nothing that proxies have said.
+func handshake(r *http.Request) []byte {
+	var b bytes.Buffer
+	fmt.Fprintf(&b, "GET %s HTTP/1.1\r\nHost: hub\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n", r.URL.RequestURI())
+	for _, name := range []string{"Origin", "Sec-WebSocket-Key", "Sec-WebSocket-Version"} {
+		if value := r.Header.Get(name); value != "" {
+			fmt.Fprintf(&b, "%s: %s\r\n", name, value)
+		}
+	}
+	return append(b.Bytes(), "\r\n"...)
+}
+
+// clientOf is who has sent the request, also through trusted proxies.
+func clientOf(r *http.Request) netip.Addr {
+	host, _, _ := net.SplitHostPort(r.RemoteAddr)
+	address, _ := netip.ParseAddr(host) // a client of TCP has one
+	return address
+}
+
+// forgetUnsent takes unsentMost back: with it a burst of events costs the hub nearly twice as much.
+func forgetUnsent(conn *net.TCPConn) {
+	if raw, err := conn.SyscallConn(); err == nil {
+		_ = raw.Control(func(fd uintptr) { // a closed one needs nothing
+			_ = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_NOTSENT_LOWAT, 0)
+		})
+	}
+}
+
+// call has the hub answer one request. The client's connection stays here: it may ask for a page next.
+func (h *hub) call(w http.ResponseWriter, r *http.Request) {
+	node, err := h.dial()
+	if err != nil {
+		hubUnavailable(w, "the WebSocket hub cannot be reached")
+		return
+	}
+	defer func() { _ = node.Close() }() // it has answered, or will not
+
+	// The hub refuses a wrong signature without reading the body, so a write that fails may have an answer.
+	ask := &http.Request{Method: r.Method, URL: r.URL, Host: "hub", Close: true}
+	if r.ContentLength != 0 {
+		ask.Body, ask.ContentLength = io.NopCloser(r.Body), r.ContentLength
+		_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(hubWithin))
+	}
+	_ = handover.Announce(node, handover.Client{Address: clientOf(r)})
+	_ = ask.Write(node)
+	_ = node.CloseWrite() // the hub is not to wait for a body that broke off
+
+	answer, err := http.ReadResponse(bufio.NewReader(node), ask)
+	if err != nil {
+		http.Error(w, "502 the WebSocket hub has not answered", http.StatusBadGateway)
+		return
+	}
+	maps.Copy(w.Header(), answer.Header)
+	w.WriteHeader(answer.StatusCode)
+	_, _ = io.Copy(w, answer.Body) // the client sees by Content-Length if something is missing
+}
+
+func (h *hub) dial() (*net.UnixConn, error) {
+	node, err := net.DialUnix("unix", nil, &net.UnixAddr{Name: h.spec.Socket, Net: "unix"})
+	if err == nil {
+		_ = node.SetDeadline(time.Now().Add(hubWithin)) // it is open
+	}
+	return node, err
+}
+
+func hubUnavailable(w http.ResponseWriter, why string) {
+	w.Header().Set("Retry-After", "1")
+	w.Header().Set("Connection", "close") // descriptors may be what is lacking
+	http.Error(w, "503 "+why, http.StatusServiceUnavailable)
+}
+
+func (h *hub) release() {
+	h.kept.Add(-1)
+	select {
+	case h.left <- struct{}{}:
+	default:
+	}
+}
+
+// wait returns when the sockets that are kept have closed, socketsLast after last was closed, or when
+// cut is.
+func (h *hub) wait(last, cut <-chan struct{}) {
+	var over <-chan time.Time
+	for h.kept.Load() > 0 {
+		select {
+		case <-h.left:
+		case <-last:
+			over, last = time.After(socketsLast), nil
+		case <-over:
+			return
+		case <-cut:
+			return
+		}
+	}
+}
