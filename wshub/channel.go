@@ -221,6 +221,9 @@ func (c *conn) subscribeTo(name string, m *member) (refused string) {
 		}
 	}
 	h := c.shard.hub
+	if m != nil && c.visitor.over(h.cfg.MaxVisitorBytes) {
+		return "too much is kept for the sockets of this address"
+	}
 	if len(c.channels) >= maxChannels || !c.visitor.subscribes(1, h.cfg.MaxVisitorSubscriptions) {
 		return "too many channels on this socket, or on those of its address"
 	}

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/fasthttp/websocket"
-	"golang.org/x/sys/unix"
 )
 
 // Users who enter, leave and vanish in one breath, in several tabs, leave no ghost: who stays sees
@@ -92,18 +91,10 @@ func FuzzMessage(f *testing.F) {
 	}
 	f.Cleanup(h.Close)
 	f.Fuzz(func(t *testing.T, text []byte) {
-		pair, err := unix.Socketpair(unix.AF_UNIX, unix.SOCK_STREAM|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, 0)
-		must(t, err)
-		defer unix.Close(pair[1])
-		a := h.apps["shop"]
-		v, code, reason := h.admit(a, h.visitors.here.address.Addr())
-		if code != 0 {
-			t.Fatal(reason)
-		}
-		c := &conn{id: newID(), shard: h.shards[0], app: a, visitor: v, fd: pair[0]}
+		c, _ := pairedConn(t, h)
 		c.message(text) // as its reader, which does not know it
 		c.shard.remove(c)
-		if s := h.Status(); s.Connections != 0 || s.Channels != 0 || len(a.channels) != 0 || h.late.Load() != 0 {
+		if s := h.Status(); s.Connections != 0 || s.Channels != 0 || len(c.app.channels) != 0 || h.late.Load() != 0 {
 			t.Errorf("%q leaves something behind: %+v", text, s)
 		}
 	})

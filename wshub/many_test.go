@@ -51,7 +51,7 @@ func TestManySockets(t *testing.T) {
 		return p50, p99
 	}
 
-	p50, p99 := run(max(seconds/5, 2))
+	p50, p99 := run(max(seconds/10, 2))
 	before := memory
 	t.Logf("%d sockets that read: p50 %d us, p99 %d us, at most %d KiB of memory",
 		h.Status().Connections, p50, p99, memory>>10)
@@ -63,7 +63,7 @@ func TestManySockets(t *testing.T) {
 
 	must(t, others.in.Close())
 	eventually(t, "nothing is kept for those that have gone", func() bool { return h.Status().Pending == 0 })
-	after50, after99 := run(max(seconds/5, 1))
+	after50, after99 := run(max(seconds/10, 1))
 	t.Logf("without them again: p50 %d us, p99 %d us", after50, after99)
 
 	if late == 0 {

@@ -76,7 +76,6 @@ func (c *channel) appear(h *Hub, sockets int) {
 
 // watch subscribes to the presence of users, and tells the client who is there now.
 func (c *conn) watch(ids []string) {
-	var online []string
 	seen := map[string]bool{}
 	for _, id := range ids {
 		if id == "" || len(id) > maxUser || seen[id] || !c.visitor.subscribes(1, c.shard.hub.cfg.MaxVisitorSubscriptions) {
@@ -87,21 +86,18 @@ func (c *conn) watch(ids []string) {
 		ch.mu.Lock()
 		c.join(&subscription{conn: c, channel: ch})
 		if ch.online > 0 {
-			online = append(online, id)
+			c.write(watchlist("online", id)) // under the lock, or the word that he has left may come first
 		}
 		ch.mu.Unlock()
 	}
-	if len(online) > 0 {
-		c.write(watchlist("online", online...))
-	}
 }
 
-func watchlist(what string, ids ...string) []byte {
+func watchlist(what, id string) []byte {
 	type one struct {
 		Name string   `json:"name"`
 		IDs  []string `json:"user_ids"`
 	}
-	data, _ := json.Marshal(map[string][]one{"events": {{what, ids}}}) // of strings
+	data, _ := json.Marshal(map[string][]one{"events": {{what, []string{id}}}}) // of strings
 	return appendEvent(nil, "pusher_internal:watchlist_events", "", string(data))
 }
 
