@@ -101,7 +101,7 @@ func TestOneOrder(t *testing.T) {
 func TestBudget(t *testing.T) {
 	t.Parallel()
 	const budget, deaf = 16 << 20, 100
-	h, addr := newHub(t, Config{MaxPendingBytes: budget})
+	h, addr := newHub(t, Config{MaxPendingBytes: budget, Clock: clock.NewFake(time.Now())}) // nobody times out
 	for i := range deaf {
 		c := connect(t, addr)
 		c.join("a", fmt.Sprint("own", i%50))
