@@ -81,6 +81,7 @@ func window(text []rune, column int) ([]rune, int) {
 type document struct {
 	name string
 	data []byte
+	ends []int // the offsets of its line feeds, once line was asked: it is for each key
 }
 
 // span is a range of a document; the zero span is nowhere.
@@ -88,7 +89,16 @@ type span struct{ from, to int }
 
 // line returns the number, from 1, of the line that holds an offset.
 func (d *document) line(offset int) int {
-	return 1 + strings.Count(string(d.data[:min(offset, len(d.data))]), "\n")
+	if d.ends == nil {
+		d.ends = []int{}
+		for i, c := range d.data {
+			if c == '\n' {
+				d.ends = append(d.ends, i)
+			}
+		}
+	}
+	before, _ := slices.BinarySearch(d.ends, offset)
+	return 1 + before
 }
 
 // fault makes the error of a place in the document; a nil document or the zero
