@@ -21,7 +21,8 @@ func main() {
 	os.Exit(cli.Execute(cli.Deps{
 		Version: version,
 		Serve: func(ctx context.Context, c *config.Config, again func() (*config.Config, error)) error {
-			return node.Serve(ctx, node.Build{Version: version, PHPHost: host}, c, again)
+			php, _ := commandLine() // a node can do without
+			return node.Serve(ctx, node.Build{Version: version, PHPHost: host, PHPBinary: php.Name}, c, again)
 		},
 		WebHost: webHost,
 		HasPHP:  host != "",

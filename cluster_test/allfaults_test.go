@@ -30,11 +30,12 @@ func lonely(kind string) bool { return kind == faultWipe || kind == faultFlip }
 
 // newFrail makes a cluster that can be struck by all kinds of faults: each node is on a disk
 // that can fail, has a clock that can be set, a log that is short and can be slow to read, and
-// writes down what it holds and applies. env is more of the nodes' environment.
-func newFrail(t *testing.T, env ...string) (c *cluster, disks []*faultyDisk) {
+// writes down what it holds and applies. config is more of the nodes' files, and env of their environment.
+func newFrail(t *testing.T, config string, env ...string) (c *cluster, disks []*faultyDisk) {
 	t.Helper()
 	c = newCluster(t, build(t, "seeded"), func(n *node) {
 		n.declareOptionQueues()
+		n.php += config
 		disks = append(disks, n.onFaultyDisk())
 		n.env = []string{skewEnv + "=" + n.skewFile(), slowReadsEnv + "=" + n.slowReadsFile(), ledgerEnv + "=" + n.ledgerFile(), "POGOD_SEEDED_LOG_BYTES=4194304"}
 		n.env = append(n.env, env...)

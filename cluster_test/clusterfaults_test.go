@@ -32,7 +32,7 @@ func TestClusterFaults(t *testing.T) {
 			var r *report
 			var err error
 			if os.Getenv("POGOD_FAULTS") == "all" || len(seeds) > 1 && seed == seeds[1] {
-				c, disks := newFrail(t)
+				c, disks := newFrail(t, eachSecond(), bugEnv+"="+os.Getenv(bugEnv)) // to see that a bug is found
 				r, err = c.besiege(seed, newStrikes(draw, total, allStrikeKinds), pushRate, disks...)
 			} else {
 				c := newCluster(t, build(t, ""), (*node).declareOptionQueues)
@@ -52,7 +52,7 @@ func (c *cluster) besiege(seed uint64, plan []strike, rate int, disks ...*faulty
 	c.t.Helper()
 	l := c.startLoad(loadSpec{Seed: seed, Producers: producers, Consumers: consumers, Late: lates, Long: 3, Outstanding: outstanding, Rate: rate})
 	options := c.startOptionLoad(seed)
-	term := c.term()
+	term, begin := c.term(), time.Now()
 	s := &siege{c: c, l: l, disks: disks}
 	if disks != nil { // newFrail has made it
 		s.compare = compare(c.nodes)
@@ -63,6 +63,9 @@ func (c *cluster) besiege(seed uint64, plan []strike, rate int, disks ...*faulty
 
 	c.whole()
 	found := options.finish()
+	if len(c.nodes[0].schedules(c.t)) > 0 {
+		found = append(found, c.finishSchedules(begin)...)
+	}
 	r, err := c.judge(l, nil)
 	r.violations = append(r.violations, found...)
 	r.elections = c.term() - term

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -14,7 +15,7 @@ import (
 	"testing"
 )
 
-// hello starts the example application as make run does.
+// hello starts the example application without its configuration file.
 func hello(t *testing.T, env ...string) *site {
 	t.Helper()
 	app, err := filepath.Abs("../examples/hello")
@@ -225,4 +226,32 @@ func testHelloBrowser(t *testing.T, s *site) {
 	if len(b.errors) > 0 {
 		t.Errorf("the page's script threw %s", b.errors)
 	}
+}
+
+// TestE2EHelloSchedule starts the example with its file, as make run does.
+func TestE2EHelloSchedule(t *testing.T) {
+	t.Parallel()
+	app, err := filepath.Abs("../examples/hello")
+	if err != nil {
+		t.Fatal(err)
+	}
+	free, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, admin := newSite(t, app, ""), free.Addr().String()
+	s.args = []string{"serve", "--app", app, "--config", filepath.Join(app, "pogod.toml"), "--data", s.dir}
+	s.env = []string{
+		"POGOD_ADMIN_SOCKET=" + s.own(), "POGOD_WEB_LISTEN=127.0.0.1:0",
+		"POGOD_ADMIN_LISTEN=" + admin, "HELLO_ADMIN=" + admin,
+	}
+	free.Close()
+	s.serve(t)
+
+	if r := s.runNow(t, "count"); r.Output != "0 jobs were done by "+r.Slot+"\n" {
+		t.Errorf("%+v", r)
+	}
+	b := newBrowser(t, s.web, 1100, 900)
+	b.see("#schedules", "ok after")
+	b.screenshot("hello-schedule")
 }

@@ -344,7 +344,7 @@ func (c *counts) check(n *node) {
 // compare compares the counters at the end with what the load knows.
 func (r *report) compare(queues map[string]queueStatus) {
 	for name, q := range queues {
-		if name == queueUnique || name == queueRanked { // the record knows nothing of optionLoad
+		if name == queueUnique || name == queueRanked || name == scheduled { // the record knows nothing of these
 			continue
 		}
 		k := r.queue(name)

@@ -30,12 +30,14 @@ const (
 	uniqueStuck  kind = "unique key stuck"     // its job never ran, or it is not free when all have
 	overtaken    kind = "priority overtaken"   // a job was handed out while one of a higher priority waited
 	expiredRan   kind = "expired job ran"      // handed out after its time
+	slotTwice    kind = "slot fired twice"     // a schedule pushed two jobs for it
+	slotLost     kind = "slot not fired"       // or none
 )
 
 // kinds in the order of the report.
 var kinds = []kind{
 	lostJob, inventedJob, pushedTwice, repeated, heldTwice, stale, early, refused, failedWrong, attemptsKind, dropped,
-	protocol, statusKind, hashKind, uniqueTwice, uniqueStuck, overtaken, expiredRan,
+	protocol, statusKind, hashKind, uniqueTwice, uniqueStuck, overtaken, expiredRan, slotTwice, slotLost,
 }
 
 // violation is one thing that should not have happened.

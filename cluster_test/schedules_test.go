@@ -11,11 +11,10 @@ import (
 )
 
 const (
-	schedules    = 50
-	scheduled    = "ticks" // the queue of their jobs
-	killedEvery  = 5 * time.Second
-	downFor      = time.Second
-	scheduleWait = 3 * time.Second // for the last slots
+	schedules   = 50
+	scheduled   = "ticks" // the queue of their jobs
+	killedEvery = 5 * time.Second
+	downFor     = time.Second
 )
 
 // Fifty schedules are due each second while the node that leads is killed again and again. The
@@ -25,7 +24,7 @@ func TestSchedulesWhileLeadersAreKilled(t *testing.T) {
 	seconds := envInt(t, "POGOD_SCHEDULE_SECONDS", 15)
 	c := newCluster(t, build(t, ""), func(n *node) { n.php = eachSecond() })
 
-	kills := 0
+	kills, begin := 0, time.Now()
 	for end := time.Now().Add(time.Duration(seconds) * time.Second); time.Now().Before(end); kills++ {
 		pause(t.Context(), killedEvery)
 		n := c.nodes[c.leader()]
@@ -34,20 +33,109 @@ func TestSchedulesWhileLeadersAreKilled(t *testing.T) {
 		n.up()
 	}
 	c.whole()
-	pause(t.Context(), scheduleWait)
 
-	slots, late := c.nodes[0].firedSlots(t)
-	if twice, none := judgeSlots(slots); len(slots) != schedules || twice+none > 0 {
-		t.Errorf("%d schedules have jobs, not %d; %d slots were fired twice, and %d not", len(slots), schedules, twice, none)
+	t.Logf("%d kills of the leader", kills)
+	found := c.finishSchedules(begin)
+	if _, differ := c.sameState(); len(found)+len(differ) > 0 {
+		t.Error(found, differ)
 	}
-	if len(late) < schedules*seconds {
-		t.Errorf("%d jobs of %d schedules after %d seconds", len(late), schedules, seconds)
+}
+
+// finishSchedules pauses the schedules of eachSecond when they have caught up, judges their jobs and
+// deletes them. Each second from begin until now must have one of each.
+func (c *cluster) finishSchedules(begin time.Time) (found []violation) {
+	t, n, end := c.t, c.nodes[c.leader()], time.Now()
+	eventually(t, "the schedules catch up", func() bool {
+		return !slices.ContainsFunc(n.schedules(t), func(s scheduleDoc) bool { return s.LastSlot.Before(end) })
+	})
+	for i := range schedules {
+		n.run("cron", "pause", fmt.Sprint("s", i))
 	}
-	slices.Sort(late)
-	t.Logf("%d jobs, %d kills of the leader; lateness: median %s, p99 %s, most %s", len(late), kills, late[len(late)/2], late[len(late)*99/100], late[len(late)-1])
-	if _, differ := c.sameState(); len(differ) > 0 {
-		t.Error(differ)
+
+	slots, late := n.firedSlots(t)
+	twice, none := judgeSlots(slots)
+	for _, times := range slots {
+		none += max(times[0]-begin.Unix()-1, 0) + max(end.Unix()-times[len(times)-1], 0)
+		if last := time.Unix(times[len(times)-1], 0); time.Until(last) > time.Second {
+			found = append(found, violation{early, fmt.Sprint("the slot ", last)})
+		}
 	}
+	if twice > 0 {
+		found = append(found, violation{slotTwice, fmt.Sprint(twice, " slots")})
+	}
+	if none > 0 || len(slots) != schedules {
+		found = append(found, violation{slotLost, fmt.Sprintf("%d slots; %d schedules have jobs", none, len(slots))})
+	}
+
+	if slices.Sort(late); late[0] < 0 {
+		found = append(found, violation{early, fmt.Sprint("a slot, by ", -late[0])})
+	}
+	t.Logf("%d jobs of schedules; lateness: median %s, p99 %s, most %s",
+		len(late), late[len(late)/2], late[len(late)*99/100], late[len(late)-1])
+	n.run("queue", "clear", scheduled, "--yes")
+	return found
+}
+
+// The leader's clock is ten minutes ahead, and then behind.
+func TestSchedulesBesideAWrongClock(t *testing.T) {
+	notTwice(t)
+	t.Parallel()
+	c := newCluster(t, build(t, "seeded"), func(n *node) {
+		n.php, n.env = eachSecond(), []string{skewEnv + "=" + n.skewFile()}
+	})
+	begin, wrong := time.Now(), c.leader()
+	for _, by := range []time.Duration{10 * time.Minute, -10 * time.Minute} {
+		c.nodes[wrong].skew(by)
+		c.sees("a wrong clock", wrong, by)
+		c.nodes[wrong].firesAgain(t)
+	}
+	if found := c.finishSchedules(begin); len(found) > 0 {
+		t.Error(found)
+	}
+}
+
+// firesAgain waits for two more slots of the first schedule.
+func (n *node) firesAgain(t *testing.T) {
+	t.Helper()
+	before := n.schedules(t)[0].Fired
+	eventually(t, "the schedule fires", func() bool { return n.schedules(t)[0].Fired >= before+2 })
+}
+
+// By its clock a node was down for an hour. Then the clock and cluster time are set back.
+func TestSchedulesAfterAnHourAndBack(t *testing.T) {
+	notTwice(t)
+	t.Parallel()
+	n := newNode(t, build(t, "seeded"), "")
+	n.env = []string{skewEnv + "=" + n.skewFile()}
+	common := func(name string) string { return fmt.Sprintf("queue = %q\npayload = '%s {{slot}}'\n", scheduled, name) }
+	n.php = schedule("a", common("a")+"every = '1s'")
+	tenth := fmt.Sprintf("cron = '%d-59/10 * * * *'\n", (time.Now().UTC().Minute()+5)%10) // never about now
+	for _, catchUp := range []string{"all", "last", "none"} {
+		n.php += schedule(catchUp, common(catchUp)+tenth+"catch_up = '"+catchUp+"'")
+	}
+	n.up()
+	n.firesAgain(t)
+
+	n.kill()
+	n.skew(time.Hour)
+	n.up()
+	n.firesAgain(t)
+
+	n.skew(0)
+	eventually(t, "cluster time is ahead", func() bool { k, _ := n.clock(t.Context()); return k.AheadMS > 60_000 })
+	n.run("cluster", "clock", "--reset")
+	n.firesAgain(t)
+
+	slots, late := n.firedSlots(t)
+	twice, _ := judgeSlots(slots)
+	if twice > 0 || slices.Min(late) < 0 ||
+		len(slots["all"]) != 6 || len(slots["last"]) != 1 || len(slots["none"]) != 0 {
+		t.Errorf("%d slots twice: %v, late by %v", twice, slots, late)
+	}
+}
+
+func schedule(name, keys string) string {
+	return fmt.Sprintf("\n[[schedule]]\nname = %q\n%s\n", name, keys)
 }
 
 // eachSecond configures schedules that are due each second.
@@ -175,8 +263,9 @@ func TestCronCommands(t *testing.T) {
 }
 
 type scheduleDoc struct {
-	Name  string
-	Fired uint64
+	Name     string
+	Fired    uint64
+	LastSlot time.Time `json:"last_slot"`
 }
 
 func (n *node) schedules(t *testing.T) []scheduleDoc {

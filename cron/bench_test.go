@@ -14,10 +14,11 @@ func BenchmarkLeader(b *testing.B) {
 	for _, due := range []int{0, 10, 1000} {
 		b.Run(fmt.Sprintf("schedules=10000/due=%d", due), func(b *testing.B) {
 			counter, pushed := uint64(0), 0
-			env := &cron.Env{Now: start.UnixMilli(), Counter: &counter, Push: func(string, []byte) (command.Result, error) {
+			env := &cron.Env{Now: start.UnixMilli(), Counter: &counter}
+			env.Queues = pushes(func([]byte) (command.Result, error) {
 				pushed++
 				return command.Result{Code: command.Accepted}, nil
-			}}
+			})
 			all := map[string]string{}
 			for i := range 10_000 {
 				d := cron.Definition{Cron: "0 3 1 1 *", Timezone: "Europe/Lisbon", Queue: "q"}

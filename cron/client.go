@@ -1,8 +1,11 @@
 package cron
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"slices"
 	"time"
 
 	"pogod/internal/command"
@@ -25,27 +28,28 @@ type Reader interface {
 	Schedules(f func(s *State, now int64)) error
 }
 
-// Pusher pushes a job; the queue's client is one.
-type Pusher interface {
-	Push(ctx context.Context, queue string, payload []byte, delay time.Duration) (command.JobID, error)
-}
-
 var (
 	// ErrUnknown is returned for a schedule that is not there.
 	ErrUnknown = errors.New("there is no schedule with this name: `pogod cron ls` lists them")
 	// ErrChanged is returned when a schedule was defined anew again and again meanwhile.
 	ErrChanged = errors.New("the schedule was changed meanwhile, and is as it was otherwise: ask again")
+	// ErrRefused is returned when the queue does not take a job that somebody asks for.
+	ErrRefused = errors.New("the job was not pushed")
+	// ErrRange is returned for a back-fill of too many slots.
+	ErrRange = fmt.Errorf("a back-fill has at most %d slots: ask for a part of the range", maxBackfill)
 )
 
 // Status is a schedule, as people see it.
 type Status struct {
+	ID         string
 	Name       string
 	Definition Definition
 	Paused     bool
 	Next       time.Time // the next slot, due if it is past; zero: there is none, it is paused, or it was defined this moment
 	Refused    string    // why the job of Next could not be pushed yet; "": it was not tried
 	Fired      uint64    // slots whose jobs were pushed
-	Missed     uint64    // slots that had none
+	Missed     uint64    // slots that had none in time
+	Skipped    uint64    // slots that had none because an earlier job had not ended
 
 	Last    time.Time // the slot that was fired last; zero: none was, as of the others
 	FiredAt time.Time
@@ -54,17 +58,28 @@ type Status struct {
 	LastMissed   time.Time // the slot, or the first of several that were missed together
 	MissedReason string
 
-	number uint64
+	LastEnded    Run
+	Failed       uint64    // runs
+	FailingSince time.Time // zero: no run has failed since the last that went well
 }
 
-// Late is how long behind its slot the last job was pushed.
-func (s *Status) Late() time.Duration { return s.FiredAt.Sub(s.Last) }
+// Delay is how long after each slot its job is due: the schedule's part of its jitter.
+func (s *Status) Delay() time.Duration {
+	return time.Duration(s.Definition.delay(s.ID)) * time.Millisecond
+}
+
+// Late is how long after it was due the last job was pushed.
+func (s *Status) Late() time.Duration { return max(s.FiredAt.Sub(s.Last)-s.Delay(), 0) }
+
+func (x *schedule) name() string { return cmp.Or(x.def.Name, x.id) }
 
 func (x *schedule) status() Status {
 	st := Status{
-		Name: x.name, Definition: x.def, Paused: x.paused, Refused: x.refused, Fired: x.fired, Missed: x.missed,
+		ID: x.id, Name: x.name(), Definition: x.def, Paused: x.paused, Refused: x.refused,
+		Fired: x.fired, Missed: x.missed, Skipped: x.skipped,
+		LastEnded: x.lastEnded, Failed: x.failed, FailingSince: moment(x.failingSince),
 		Last: moment(x.last.slot), FiredAt: moment(x.last.at), Job: x.last.job,
-		LastMissed: moment(x.lastMissed.slot), MissedReason: x.lastMissed.reason, number: x.number,
+		LastMissed: moment(x.lastMissed.slot), MissedReason: x.lastMissed.reason,
 	}
 	if x.ahead && !x.paused && x.slot != Never {
 		st.Next = moment(x.slot)
@@ -81,18 +96,27 @@ func moment(millis int64) time.Time {
 
 // Status returns a schedule; ok is false when there is none with the name.
 func (s *State) Status(name string) (st Status, ok bool) {
-	x := s.byName[name]
-	if x == nil {
-		return st, false
+	if x := s.named(name); x != nil {
+		return x.status(), true
 	}
-	return x.status(), true
+	return st, false
+}
+
+func (s *State) named(name string) *schedule {
+	for _, x := range s.line {
+		if x.name() == name {
+			return x
+		}
+	}
+	return nil
 }
 
 // All returns all schedules, by name.
 func (s *State) All() []Status {
-	all := make([]Status, 0, len(s.byName))
-	for _, name := range s.names() {
-		all = append(all, s.byName[name].status())
+	all := make([]Status, 0, len(s.byID))
+	byName := func(a, b *schedule) int { return cmp.Compare(a.name(), b.name()) }
+	for _, x := range slices.SortedFunc(slices.Values(s.line), byName) {
+		all = append(all, x.status())
 	}
 	return all
 }
@@ -101,11 +125,10 @@ func (s *State) All() []Status {
 type Client struct {
 	proposer Proposer
 	reader   Reader
-	pusher   Pusher
 }
 
 // NewClient returns a client.
-func NewClient(p Proposer, r Reader, q Pusher) *Client { return &Client{p, r, q} }
+func NewClient(p Proposer, r Reader) *Client { return &Client{p, r} }
 
 // All returns all schedules, by name. It shows what this node's own calls have done.
 func (c *Client) All(ctx context.Context) (all []Status, err error) {
@@ -121,74 +144,122 @@ func (c *Client) read(ctx context.Context, f func(s *State, now int64)) error {
 	return c.reader.Schedules(f)
 }
 
-// find returns a schedule and cluster time, or ErrUnknown.
-func (c *Client) find(ctx context.Context, name string) (st Status, now int64, err error) {
-	known := false
-	err = c.read(ctx, func(s *State, at int64) {
-		st, known = s.Status(name)
-		now = at
+// find returns a copy of a schedule, or ErrUnknown.
+func (c *Client) find(ctx context.Context, name string) (x schedule, err error) {
+	unknown := ErrUnknown
+	err = c.read(ctx, func(s *State, _ int64) {
+		if found := s.named(name); found != nil {
+			x, unknown = *found, nil
+			x.runs, x.taken = slices.Clone(x.runs), slices.Clone(x.taken)
+		}
 	})
-	if err == nil && !known {
-		err = ErrUnknown
-	}
-	return st, now, err
+	return x, cmp.Or(err, unknown)
 }
 
 // Next returns the next slots of a schedule, in its zone, n at most; none of one that is paused. It
 // fails with ErrUnknown.
 func (c *Client) Next(ctx context.Context, name string, n int) (list []time.Time, err error) {
-	st, now, err := c.find(ctx, name)
-	if err != nil || st.Paused {
+	x, err := c.find(ctx, name)
+	if err != nil || x.paused {
 		return nil, err
 	}
-	rule, err := st.Definition.rule(name)
+	rule, err := x.def.rule(x.id)
 	if err != nil {
 		return nil, err
 	}
-	slot := st.Next
-	if slot.IsZero() {
-		slot, _ = rule.Next(time.UnixMilli(now))
+
+	slot := x.slot
+	if !x.ahead {
+		slot = x.taken.next(rule, slot)
 	}
-	for ok := !slot.IsZero(); ok && len(list) < n; slot, ok = rule.Next(slot) {
-		list = append(list, slot.In(rule.Zone()))
+	for ; slot != Never && len(list) < n; slot = x.taken.next(rule, slot) {
+		list = append(list, time.UnixMilli(slot).In(rule.Zone()))
 	}
 	return list, nil
 }
 
+// History returns the last runs of a schedule, the newest first, and the queue of its jobs. It fails
+// with ErrUnknown.
+func (c *Client) History(ctx context.Context, name string) (runs []Run, queue string, err error) {
+	x, err := c.find(ctx, name)
+	slices.Reverse(x.runs)
+	return x.runs, x.def.Queue, err
+}
+
 // Run pushes the job of a schedule now, paused or not; its slot is the present second. The
-// schedule goes on as before. It fails with ErrUnknown, or as a push does.
+// schedule goes on as before. It fails with ErrRefused, or as Pause does.
 func (c *Client) Run(ctx context.Context, name string) (command.JobID, error) {
-	st, now, err := c.find(ctx, name)
+	return c.operate(ctx, name, command.Command{Op: command.RunSchedule})
+}
+
+// maxBackfill is how many slots a back-fill may have.
+const maxBackfill = 1000
+
+// Backfill is Run for each slot from one time to another, both included, whether it was fired or
+// not. It fails with ErrRange, or as Run does: then the error says where to go on.
+func (c *Client) Backfill(ctx context.Context, name string, from, to time.Time) (jobs []command.JobID, err error) {
+	x, err := c.find(ctx, name)
 	if err != nil {
-		return command.JobID{}, err
+		return nil, err
 	}
-	return c.pusher.Push(ctx, st.Definition.Queue, st.Definition.payload(now), 0)
+	rule, err := x.def.rule(x.id)
+	if err != nil {
+		return nil, err
+	}
+
+	var all []int64
+	for slot := after(rule, max(from.UnixMilli()-1, 0)); slot <= to.UnixMilli(); slot = after(rule, slot) {
+		if all = append(all, slot); len(all) > maxBackfill {
+			return nil, ErrRange
+		}
+	}
+
+	for _, slot := range all {
+		job, err := c.operate(ctx, name, command.Command{Op: command.RunSchedule, From: uint64(slot)})
+		if err != nil {
+			at := moment(slot).Format(time.RFC3339)
+			return jobs, fmt.Errorf("after %d jobs, at the slot %s: %w", len(jobs), at, err)
+		}
+		jobs = append(jobs, job)
+	}
+	return jobs, nil
 }
 
 // Pause has a schedule push nothing until Resume. It fails with ErrUnknown, ErrChanged, or an
 // error of Proposer.
 func (c *Client) Pause(ctx context.Context, name string) error {
-	return c.operate(ctx, command.PauseSchedule, name)
+	_, err := c.operate(ctx, name, command.Command{Op: command.PauseSchedule})
+	return err
 }
 
 // Resume ends a Pause. The slots that passed meanwhile are not made up for. Errors as with Pause.
 func (c *Client) Resume(ctx context.Context, name string) error {
-	return c.operate(ctx, command.ResumeSchedule, name)
+	_, err := c.operate(ctx, name, command.Command{Op: command.ResumeSchedule})
+	return err
 }
 
 // tries of a command for a schedule that is defined anew meanwhile.
 const tries = 3
 
-func (c *Client) operate(ctx context.Context, op command.Op, name string) error {
+// operate proposes a command for a schedule, and returns the job that it has pushed, if any.
+func (c *Client) operate(ctx context.Context, name string, cmd command.Command) (none command.JobID, err error) {
 	for range tries {
-		st, _, err := c.find(ctx, name)
+		x, err := c.find(ctx, name)
 		if err != nil {
-			return err
+			return none, err
 		}
-		r, err := c.proposer.Propose(ctx, &command.Command{Op: op, Number: st.number})
-		if err != nil || r.Code == command.Accepted {
-			return err
+		if cmd.Number = x.number; cmd.Op == command.RunSchedule {
+			cmd.Queue = x.def.Queue
+		}
+
+		switch r, err := c.proposer.Propose(ctx, &cmd); {
+		case r.Duplicate:
+			return none, fmt.Errorf("%w: job %s has its unique key", ErrRefused, r.Job)
+		case err != nil || r.Code == command.Accepted:
+			return r.Job, err
+		case r.Code != command.Failure:
+			return none, fmt.Errorf("%w: %s", ErrRefused, refusal(r.Code, cmd.Queue))
 		}
 	}
-	return ErrChanged
+	return none, ErrChanged
 }

@@ -1,7 +1,9 @@
 package cron
 
 import (
+	"cmp"
 	"fmt"
+	"hash/crc32"
 	"maps"
 	"slices"
 	"strings"
@@ -22,7 +24,19 @@ const (
 	CatchUpNone CatchUp = 2
 )
 
-// Definition is what the configuration says of a schedule. Two that are equal mean the same.
+// Overlap says what a slot does while the job of the slot before has not ended.
+type Overlap uint8
+
+// The ways to overlap. Numbers are append-only.
+const (
+	OverlapAllow   Overlap = 0
+	OverlapSkip    Overlap = 1 // it has no job
+	OverlapQueue   Overlap = 2 // it has none if that one waits
+	OverlapReplace Overlap = 3 // that one is deleted, and stopped if it runs
+)
+
+// Definition is what the configuration says of a schedule. Two that are equal mean the same. It
+// has no script and no command: each node has those from its own file.
 type Definition struct {
 	Cron     string        // as slots.Spec has it, like the next three
 	Every    time.Duration //
@@ -32,6 +46,11 @@ type Definition struct {
 	Payload  string        // of each; Slot stands for the time of the slot
 	CatchUp  CatchUp
 	Window   time.Duration // how late a slot may be caught up with, whole milliseconds
+	Name     string        // what people call it; "": its id
+	Exclude  string        // as slots.Spec has it, with spaces in between
+	Jitter   time.Duration // each slot is fired later by the same part of it, whole milliseconds
+	Overlap  Overlap
+	Options  string // of its jobs: command.Options, encoded
 }
 
 // Slot stands in a payload for the time of its slot, as "2026-12-24T09:00:00Z".
@@ -44,13 +63,23 @@ const MaxPayload = 64 << 10
 const MaxName = 128
 
 // rule returns when the schedule is due.
-func (d *Definition) rule(name string) (*slots.Rule, error) {
-	return slots.Parse(slots.Spec{Name: name, Cron: d.Cron, Every: d.Every, At: d.At, Timezone: d.Timezone})
+func (d *Definition) rule(id string) (*slots.Rule, error) {
+	return slots.Parse(slots.Spec{
+		Name: id, Cron: d.Cron, Every: d.Every, At: d.At, Timezone: d.Timezone, Exclude: strings.Fields(d.Exclude),
+	})
+}
+
+// delay is how long after its slot a job is due, in milliseconds.
+func (d *Definition) delay(id string) int64 {
+	if d.Jitter < time.Millisecond {
+		return 0
+	}
+	return int64(crc32.ChecksumIEEE([]byte(id))) % d.Jitter.Milliseconds()
 }
 
 // sameTimes reports whether both are due at the same times.
 func (d *Definition) sameTimes(o *Definition) bool {
-	return d.Cron == o.Cron && d.Every == o.Every && d.At == o.At && d.Timezone == o.Timezone
+	return d.Cron == o.Cron && d.Every == o.Every && d.At == o.At && d.Timezone == o.Timezone && d.Exclude == o.Exclude
 }
 
 // payload of the job of a slot, in unix milliseconds.
@@ -61,14 +90,19 @@ func (d *Definition) payload(slot int64) []byte {
 // Encode returns the bytes that travel with the definitions of the queues; equal definitions
 // give equal bytes.
 func (d *Definition) Encode() string {
-	b := tagged.Bytes(nil, 1, d.Cron)
+	b := tagged.Bytes(make([]byte, 0, 128), 1, d.Cron)
 	b = tagged.Uint(b, 2, uint64(d.Every.Milliseconds()))
 	b = tagged.Bytes(b, 3, d.At)
 	b = tagged.Bytes(b, 4, d.Timezone)
 	b = tagged.Bytes(b, 5, d.Queue)
 	b = tagged.Bytes(b, 6, d.Payload)
 	b = tagged.Uint(b, 7, uint64(d.CatchUp))
-	return string(tagged.Uint(b, 8, uint64(d.Window.Milliseconds())))
+	b = tagged.Uint(b, 8, uint64(d.Window.Milliseconds()))
+	b = tagged.Bytes(b, 9, d.Name)
+	b = tagged.Bytes(b, 10, d.Exclude)
+	b = tagged.Uint(b, 11, uint64(d.Jitter.Milliseconds()))
+	b = tagged.Uint(b, 12, uint64(d.Overlap))
+	return string(tagged.Bytes(b, 13, d.Options))
 }
 
 // Decode reads what Encode returned.
@@ -92,6 +126,16 @@ func Decode(encoded string) (d Definition, err error) {
 			d.CatchUp = CatchUp(r.Uint())
 		case 8:
 			d.Window = time.Duration(r.Uint()) * time.Millisecond
+		case 9:
+			d.Name = string(r.Bytes())
+		case 10:
+			d.Exclude = string(r.Bytes())
+		case 11:
+			d.Jitter = time.Duration(r.Uint()) * time.Millisecond
+		case 12:
+			d.Overlap = Overlap(r.Uint())
+		case 13:
+			d.Options = string(r.Bytes())
 		default:
 			r.Unknown(tag)
 		}
@@ -102,20 +146,34 @@ func Decode(encoded string) (d Definition, err error) {
 	return d, nil
 }
 
-// Check says whether every node can take over these definitions, by name, and knows when each
-// is due.
+// Check says whether every node can take over these definitions, by id, and knows when each is due.
 func Check(encoded map[string]string) error {
-	for _, name := range slices.Sorted(maps.Keys(encoded)) {
-		d, err := Decode(encoded[name])
-		if err == nil {
-			_, err = d.rule(name)
+	named := make(map[string]string, len(encoded))
+	for _, id := range slices.Sorted(maps.Keys(encoded)) {
+		d, err := Decode(encoded[id])
+		if err = cmp.Or(err, d.check(id)); err != nil {
+			return fmt.Errorf("schedule %q: %w", id, err)
 		}
-		if err == nil && (name == "" || len(name) > MaxName || len(d.Payload) > MaxPayload || d.CatchUp > CatchUpNone) {
-			err = command.ErrMalformed
+
+		name := cmp.Or(d.Name, id)
+		if other, taken := named[name]; taken { // by the file of another node
+			return fmt.Errorf("the schedules with the ids %q and %q are both named %q", other, id, name)
 		}
-		if err != nil {
-			return fmt.Errorf("schedule %q: %w", name, err)
-		}
+		named[name] = id
 	}
 	return nil
+}
+
+func (d *Definition) check(id string) error {
+	foreignRuns := strings.HasPrefix(d.Queue, command.RunQueues) &&
+		(d.Queue != command.RunQueues+id || d.Payload != Slot)
+	if id == "" || len(id) > MaxName || len(d.Name) > MaxName || len(d.Payload) > MaxPayload ||
+		d.CatchUp > CatchUpNone || d.Overlap > OverlapReplace || foreignRuns {
+		return command.ErrMalformed
+	}
+	if _, err := command.DecodeOptions([]byte(d.Options)); err != nil {
+		return err
+	}
+	_, err := d.rule(id)
+	return err
 }

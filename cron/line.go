@@ -4,10 +4,13 @@ package cron
 type line []*schedule
 
 func (x *schedule) due() int64 {
-	if x.paused {
+	switch {
+	case x.paused || x.slot == Never:
 		return Never
+	case !x.ahead:
+		return x.slot
 	}
-	return max(x.slot, x.retryAt)
+	return max(x.slot+x.def.delay(x.id), x.retryAt)
 }
 
 func (l line) first() int64 {

@@ -60,9 +60,10 @@ func (p *Planner) planOne(d *Due, now int64, full string, most int) (steps []Ste
 	if err != nil { // no leader lets such a definition in
 		return []Step{skip(d.Number, d.Slot, Never, 1, err.Error())}
 	}
+	now -= d.Definition.delay(d.ID)
 	slot := d.Slot
 	if !d.Planned {
-		slot = after(rule, d.Slot)
+		slot = d.taken.next(rule, d.Slot)
 		steps = append(steps, skip(d.Number, d.Slot, slot, 0, ""))
 	}
 
@@ -71,7 +72,7 @@ func (p *Planner) planOne(d *Due, now int64, full string, most int) (steps []Ste
 	}
 	passed := 0
 	for slot <= now && len(steps) < most {
-		next := after(rule, slot)
+		next := d.taken.next(rule, slot)
 		switch {
 		case d.Definition.counts(now-slot, next <= now):
 			if full != "" {
@@ -80,7 +81,7 @@ func (p *Planner) planOne(d *Due, now int64, full string, most int) (steps []Ste
 			steps = append(steps, Step{command.Command{Op: command.Fire, Number: d.Number, From: uint64(slot), To: uint64(next)}, d.Definition.Queue})
 		default:
 			if passed++; passed >= maxMissed { // cluster time was set ahead by a year, say
-				next = max(next, after(rule, now-d.Definition.latest()-1))
+				next = max(next, d.taken.next(rule, now-d.Definition.latest()-1))
 			}
 			if last := len(steps) - 1; last >= 0 && steps[last].Command.Count > 0 {
 				steps[last].Command.Count++
@@ -124,7 +125,7 @@ func (p *Planner) rule(d *Due) (*slots.Rule, error) {
 	if r := p.rules[d.Number]; r != nil {
 		return r, nil
 	}
-	r, err := d.Definition.rule(d.Name)
+	r, err := d.Definition.rule(d.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -137,11 +138,3 @@ func (p *Planner) rule(d *Due) (*slots.Rule, error) {
 
 // maxRules are remembered.
 const maxRules = 50_000
-
-func after(r *slots.Rule, slot int64) int64 {
-	next, ok := r.Next(time.UnixMilli(slot))
-	if !ok {
-		return Never
-	}
-	return next.UnixMilli()
-}

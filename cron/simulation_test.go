@@ -41,15 +41,26 @@ func newWorld(t *testing.T) *world {
 var start = time.Date(2026, 5, 1, 12, 0, 0, 500_000_000, time.UTC)
 
 func (w *world) env() *cron.Env {
-	return &cron.Env{Now: w.now, Counter: &w.counter, Push: func(_ string, payload []byte) (command.Result, error) {
+	return &cron.Env{Now: w.now, Counter: &w.counter, Queues: pushes(func(payload []byte) (command.Result, error) {
 		if w.full {
 			return command.Result{Code: command.Full}, nil
 		}
 		w.pushed++
 		w.jobs[string(payload)] = append(w.jobs[string(payload)], w.pushed)
 		return command.Result{Code: command.Accepted, Job: command.JobID{Millis: w.now, Seq: uint64(w.pushed)}}, nil
-	}}
+	})}
 }
+
+// pushes stands for queues whose jobs end at once. raftfsm tests schedules with the real ones.
+type pushes func(payload []byte) (command.Result, error)
+
+func (p pushes) Push(_ string, _ *cron.Definition, payload []byte) (command.Result, error) {
+	return p(payload)
+}
+
+func (pushes) Progress(string, command.JobID) (waits, runs bool, err error) { return false, false, nil }
+func (pushes) Delete(string, command.JobID) error                           { return nil }
+func (pushes) DropRuns(string) error                                        { return nil }
 
 func (w *world) define(all map[string]cron.Definition) {
 	w.t.Helper()

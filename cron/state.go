@@ -23,15 +23,26 @@ const retryAfter = time.Second
 type Env struct {
 	Now     int64   // cluster time, unix milliseconds
 	Counter *uint64 // the state's counter
-	// Push pushes a job within the entry that is applied. Its error means that the node must stop.
-	Push func(queue string, payload []byte) (command.Result, error)
+	Queues  Queues
+}
+
+// Queues is the queue's state within the entry that is applied. An error means that the node must stop.
+type Queues interface {
+	// Push pushes a job of the schedule with that id. State.Ended hears of its end.
+	Push(id string, d *Definition, payload []byte) (command.Result, error)
+	// Progress says whether a job waits or runs.
+	Progress(queue string, job command.JobID) (waits, runs bool, err error)
+	// Delete deletes a job, or asks it to stop.
+	Delete(queue string, job command.JobID) error
+	// DropRuns removes a queue with its jobs, if it is a queue of runs.
+	DropRuns(queue string) error
 }
 
 // State is the state machine. It is not safe for concurrent use, but for Next: raftfsm calls it
 // under its lock. All schedules are in memory; Flush writes those that changed, before each
 // commit.
 type State struct {
-	byName   map[string]*schedule
+	byID     map[string]*schedule
 	byNumber map[uint64]*schedule
 	line     line // all of them, the first that is due in front
 	next     atomic.Int64
@@ -41,7 +52,7 @@ type State struct {
 }
 
 type schedule struct {
-	name   string
+	id     string
 	def    Definition
 	number uint64 // a step of the counter, another one when its times are defined anew
 	slot   int64  // the next one, unix milliseconds; or, while that is not planned, the time from which on there are slots
@@ -51,9 +62,17 @@ type schedule struct {
 	refused string // why the push of slot was; "": it was not
 	retryAt int64  // then it is tried again
 
-	fired, missed uint64 // slots
-	last          firing
-	lastMissed    miss
+	taken spans // slots that were fired or skipped
+	inRow bool  // the slot before the next one is among them
+
+	fired, missed, skipped uint64 // slots
+	last                   firing
+	lastMissed             miss
+
+	runs         []Run // the last keptRuns, the oldest first
+	lastEnded    Run
+	failed       uint64 // runs
+	failingSince int64  // the end of the first run that failed since the last that went well; 0: none did
 
 	place int // in line
 	dirty bool
@@ -77,7 +96,7 @@ func NewState() *State {
 }
 
 func (s *State) reset() {
-	s.byName, s.byNumber, s.line, s.dirty, s.gone = map[string]*schedule{}, map[uint64]*schedule{}, nil, nil, nil
+	s.byID, s.byNumber, s.line, s.dirty, s.gone = map[string]*schedule{}, map[uint64]*schedule{}, nil, nil, nil
 	s.next.Store(Never)
 }
 
@@ -85,61 +104,85 @@ func (s *State) reset() {
 // from anywhere.
 func (s *State) Next() int64 { return s.next.Load() }
 
-// Define takes over the definitions of all schedules, by name. One that is no longer there
-// stops, and is forgotten.
+// Define takes over the definitions of all schedules, by id. One that is no longer there stops, and
+// is forgotten with its runs.
 func (s *State) Define(env *Env, encoded map[string]string) error {
-	for _, name := range s.names() {
-		if _, stays := encoded[name]; !stays {
-			s.remove(s.byName[name])
+	for _, id := range s.ids() {
+		if _, stays := encoded[id]; !stays {
+			x := s.byID[id]
+			s.remove(x)
+			if err := env.Queues.DropRuns(x.def.Queue); err != nil {
+				return err
+			}
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(encoded)) {
-		def, err := Decode(encoded[name])
+
+	for _, id := range slices.Sorted(maps.Keys(encoded)) {
+		def, err := Decode(encoded[id])
+		if err == nil {
+			err = s.define(env, id, def)
+		}
 		if err != nil {
 			return err
 		}
-		x := s.byName[name]
-		switch {
-		case x == nil:
-			x = &schedule{name: name, def: def}
-			s.number(env, x)
-			x.slot = env.Now
-			s.byName[name] = x
-			heap.Push(&s.line, x)
-		case x.def == def:
-			continue
-		case x.def.sameTimes(&def):
-			x.def = def
-			x.refused, x.retryAt = "", 0 // it may be another queue
-		default:
-			x.def = def
-			s.number(env, x)
-			if x.ahead {
-				// A slot that is due and was not fired yet is not lost, if it is one of the new times, too.
-				x.slot = min(env.Now, x.slot-1)
-				x.ahead = false
-			}
-			x.refused, x.retryAt = "", 0
-		}
-		s.changed(x)
 	}
 	s.next.Store(s.line.first())
 	return nil
 }
 
+func (s *State) define(env *Env, id string, def Definition) (err error) {
+	x := s.byID[id]
+	switch {
+	case x == nil:
+		x = &schedule{id: id, def: def, slot: env.Now}
+		s.number(env, x)
+		s.byID[id] = x
+		heap.Push(&s.line, x)
+	case x.def == def:
+		return nil
+	case !x.def.sameTimes(&def):
+		s.number(env, x)
+		if x.ahead {
+			// A slot that is due and was not fired yet is not lost, if it is one of the new times, too.
+			x.beginAt(min(env.Now, x.slot-1))
+		}
+	}
+
+	if x.def.Queue != def.Queue {
+		err = env.Queues.DropRuns(x.def.Queue)
+	}
+	x.def, x.refused, x.retryAt = def, "", 0
+	s.changed(x)
+	return err
+}
+
+// SetBack has the schedules go on from now, after cluster time was set back. They will leave out the
+// slots that they have taken while it was ahead.
+func (s *State) SetBack(env *Env) {
+	for _, id := range s.ids() {
+		x := s.byID[id]
+		if x.slot > env.Now {
+			s.number(env, x)
+			x.beginAt(env.Now)
+		}
+		x.retryAt, x.failingSince = 0, min(x.failingSince, env.Now)
+		s.changed(x)
+	}
+}
+
 // Definitions returns those in force, as Define took them.
 func (s *State) Definitions() map[string]string {
-	if len(s.byName) == 0 {
+	if len(s.byID) == 0 {
 		return nil
 	}
-	all := make(map[string]string, len(s.byName))
-	for name, x := range s.byName {
+	all := make(map[string]string, len(s.byID))
+	for name, x := range s.byID {
 		all[name] = x.def.Encode()
 	}
 	return all
 }
 
-func (s *State) names() []string { return slices.Sorted(maps.Keys(s.byName)) }
+func (s *State) ids() []string { return slices.Sorted(maps.Keys(s.byID)) }
 
 // number gives a schedule a new number: what was proposed for its times of before is void.
 func (s *State) number(env *Env, x *schedule) {
@@ -151,9 +194,9 @@ func (s *State) number(env *Env, x *schedule) {
 
 func (s *State) remove(x *schedule) {
 	heap.Remove(&s.line, x.place)
-	delete(s.byName, x.name)
+	delete(s.byID, x.id)
 	delete(s.byNumber, x.number)
-	s.gone = append(s.gone, x.name)
+	s.gone = append(s.gone, x.id)
 }
 
 // changed notes that a schedule in line is another now.
@@ -179,6 +222,8 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 		return s.fire(env, x, c)
 	case command.Skip:
 		return s.skip(x, c), nil
+	case command.RunSchedule:
+		return s.runOnce(env, x, c)
 	case command.PauseSchedule:
 		if !x.paused {
 			x.paused = true
@@ -187,8 +232,8 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 		return command.Result{Code: command.Accepted}, nil
 	case command.ResumeSchedule:
 		if x.paused {
-			x.paused, x.ahead, x.slot = false, false, env.Now
-			x.refused, x.retryAt = "", 0
+			x.paused = false
+			x.beginAt(env.Now)
 			s.changed(x)
 		}
 		return command.Result{Code: command.Accepted}, nil
@@ -204,24 +249,53 @@ func (x *schedule) isNext(c *command.Command) bool {
 // fire pushes the job of a slot, unless it is not that time yet: cluster time may have been set
 // back. When the push is refused the slot stays due.
 func (s *State) fire(env *Env, x *schedule, c *command.Command) (command.Result, error) {
-	if !x.isNext(c) || !x.ahead || x.slot > env.Now {
+	late := env.Now - x.def.delay(x.id) - x.slot
+	if !x.isNext(c) || !x.ahead || late < 0 {
 		return command.Result{Code: command.Failure}, nil
 	}
-	r, err := env.Push(x.def.Queue, x.def.payload(x.slot))
-	if err != nil {
+	defer s.changed(x)
+
+	r, err := x.pushSlot(env, late)
+	switch {
+	case err != nil:
 		return r, err
-	}
-	if r.Code == command.Accepted {
+	case r.Code != command.Accepted:
+		x.refused, x.retryAt = refusal(r.Code, x.def.Queue), env.Now+retryAfter.Milliseconds()
+		return r, nil
+	case r.Duplicate:
+		x.skipped++
+	default:
 		x.fired++
 		x.last = firing{x.slot, env.Now, r.Job}
-		if passes(x.fired) {
-			x.goOn(int64(c.To))
-		}
-	} else {
-		x.refused, x.retryAt = refusal(r.Code, x.def.Queue), env.Now+retryAfter.Milliseconds()
 	}
-	s.changed(x)
+
+	if passes(x.fired) {
+		x.take()
+		x.goOn(int64(c.To))
+	}
 	return r, nil
+}
+
+// pushSlot pushes the job of the next slot, which is so many milliseconds late. Where overlap wants
+// none it answers as a queue does for a unique key: with the job that is in the way.
+func (x *schedule) pushSlot(env *Env, late int64) (command.Result, error) {
+	// Slots that are caught up with come together, and all but one would be lost.
+	if x.def.Overlap == OverlapAllow || x.def.CatchUp == CatchUpAll && late > Grace.Milliseconds() {
+		return x.push(env, x.slot)
+	}
+
+	waits, runs, err := env.Queues.Progress(x.def.Queue, x.last.job)
+	switch {
+	case err != nil || !waits && !runs:
+	case x.def.Overlap == OverlapReplace:
+		err = env.Queues.Delete(x.def.Queue, x.last.job)
+	case x.def.Overlap == OverlapSkip || waits:
+		return command.Result{Code: command.Accepted, Duplicate: true, Job: x.last.job}, nil
+	}
+	if err != nil {
+		return command.Result{}, err
+	}
+	return x.push(env, x.slot)
 }
 
 func refusal(code command.Code, queue string) string {
@@ -244,6 +318,7 @@ func (s *State) skip(x *schedule, c *command.Command) command.Result {
 		x.missed += c.Count
 		x.lastMissed = miss{x.slot, c.Reason}
 	}
+	x.inRow = false
 	x.goOn(int64(c.To))
 	s.changed(x)
 	return command.Result{Code: command.Accepted}
@@ -254,14 +329,21 @@ func (x *schedule) goOn(slot int64) {
 	x.slot, x.ahead, x.refused, x.retryAt = slot, true, "", 0
 }
 
+// beginAt has the leader plan the first slot after a time.
+func (x *schedule) beginAt(millis int64) {
+	x.slot, x.ahead, x.refused, x.retryAt = millis, false, "", 0
+}
+
 // Due is a schedule that is due, or whose next slot is not planned yet.
 type Due struct {
-	Name       string
+	ID         string
 	Number     uint64
 	Definition Definition
 	Slot       int64 // unix milliseconds; or the time from which on there are slots
 	Planned    bool  // Slot is one
 	Refused    string
+
+	taken spans // behind Slot
 }
 
 // Due returns schedules that are due by a time, the longest due first; limit bounds how many.
@@ -272,7 +354,7 @@ func (s *State) Due(now int64, limit int) (all []Due) {
 			return
 		}
 		x := s.line[place]
-		all = append(all, Due{x.name, x.number, x.def, x.slot, x.ahead, x.refused})
+		all = append(all, Due{x.id, x.number, x.def, x.slot, x.ahead, x.refused, x.taken.after(x.slot)})
 		look(2*place + 1)
 		look(2*place + 2)
 	}

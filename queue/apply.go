@@ -20,7 +20,15 @@ const (
 // caller can do wrong is a result.
 func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 	r, err := s.apply(env, c)
-	if err == nil && len(s.notices) > 0 {
+	if err != nil {
+		return r, err
+	}
+	return r, s.afterCommand(env)
+}
+
+// afterCommand does what a command has left for its end.
+func (s *State) afterCommand(env *Env) (err error) {
+	if len(s.notices) > 0 {
 		err = s.pushNotices(env)
 	}
 	if len(s.failedChanged) > 0 {
@@ -29,7 +37,7 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 		}
 		s.failedChanged = s.failedChanged[:0]
 	}
-	return r, err
+	return err
 }
 
 func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {

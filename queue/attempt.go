@@ -15,14 +15,14 @@ import (
 func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 	result := command.Result{Code: command.Accepted}
 	q := s.roll.byName[c.Queue]
-	if q == nil || q.paused || c.Count == 0 || !env.Live(c.Session) {
+	if q == nil || q.mayReserve(c.Count) == 0 || !env.Live(c.Session) {
 		return result, nil
 	}
 	expired := func(r record) bool { return r.expired(env.Now) && !seeded("expired-delivered") }
 
 	a := env.allow(int(min(q.gauges.Ready, command.MaxRecords)))
 	first := make([]record, 0, min(c.Count, uint64(a.jobs)))
-	wantsMore := func() bool { return result.Count < c.Count && !a.spent() }
+	wantsMore := func() bool { return result.Count < q.mayReserve(c.Count) && !a.spent() }
 	err := q.scan(env.Tx, IsReady, nil, func(r record) bool {
 		a.take(r.Job)
 		if first = append(first, r); !expired(r) {
@@ -69,6 +69,7 @@ func (s *State) lease(env *Env, j *Job) {
 	s.firstDeadline = min(s.firstDeadline, j.Deadline)
 	j.queue.gauges.Reserved++
 	j.queue.counters.ReservedTotal++
+	j.queue.show()
 }
 
 // running returns a reserved job of a queue, nil when there is none with that id.
@@ -150,6 +151,7 @@ func (s *State) unreserve(j *Job) {
 	j.Lease, j.Session, j.Node, j.Pool, j.ReservedAt, j.Deadline, j.Stopping = 0, 0, "", "", 0, 0, false
 	j.queue.gauges.Reserved--
 	j.queue.dirty = true
+	j.queue.show()
 	if len(s.reserved) == 0 {
 		s.firstDeadline = math.MaxInt64 // spares an idle queue a Tick for jobs long acked
 	}
@@ -226,6 +228,10 @@ const keptPayload = 16 << 10
 
 // complete ends a reserved job, and keeps it in the place of the oldest one that its queue keeps.
 func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
+	if j.Schedule != "" {
+		env.Ended(j, outcome, j.ReservedAt)
+	}
+
 	q := j.queue
 	if q.def.MaxCompleted == 0 {
 		s.unreserve(j)

@@ -35,7 +35,7 @@ type Definitions struct {
 	Default    Definition            // of queues made by a push
 	AutoCreate bool                  // whether a push to an undeclared queue makes it
 	Queues     map[string]Definition // the declared ones
-	Schedules  map[string]string     // by name, as package cron encodes them: they are changed with the queues, by the same rule
+	Schedules  map[string]string     // by id, as package cron encodes them: they are changed with the queues, by the same rule
 }
 
 // MaxQueueName is the longest name of a queue, in bytes.

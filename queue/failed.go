@@ -19,6 +19,13 @@ func (s *State) fail(env *Env, q *queueState, j *Job, reason string) error {
 	}
 	q.schedule()
 
+	if j.Schedule != "" {
+		startedAt := int64(0)
+		if n := len(j.History); n > 0 && j.History[n-1].EndedAt == env.Now {
+			startedAt = j.History[n-1].StartedAt
+		}
+		env.Ended(j, Failed, startedAt)
+	}
 	if to := q.def.FailedTo; to != "" && to != q.name && !j.notice {
 		s.notices = append(s.notices, notice{to, noticeOf(q.name, j)})
 	}
@@ -56,6 +63,7 @@ func (q *queueState) retry(env *Env, old record) (command.Result, error) {
 
 	q.counters.Retried++
 	j := &Job{Origin: old.FirstID(), Payload: old.Payload, options: old.options, notice: old.notice}
+	j.Schedule = old.Schedule
 	err := errors.Join(q.remove(env.Tx, old), q.enter(env, j, 0))
 	return command.Result{Code: command.Accepted, Job: j.ID}, err
 }

@@ -49,6 +49,8 @@ type Job struct {
 	Omitted uint64    // bytes at the end of a completed job's payload that were not kept
 	History []Attempt // the last that have ended, the oldest first
 
+	Schedule string // the id of the schedule that pushed it; "": none did
+
 	Attempts      uint64 // handlers started
 	Interruptions uint64 // of them, ended through no fault of the handler
 	Crashes       uint64 // of its PHP process, charged against max_crashes
@@ -165,6 +167,7 @@ const (
 	jobStopping      = 22
 	jobNotice        = 23
 	jobOmitted       = 24
+	jobSchedule      = 25
 )
 
 // encode returns the stored form, with room for the seal. The payload is copied.
@@ -178,7 +181,7 @@ func (j *Job) encode() []byte {
 	}
 
 	size := len(j.Payload) + len(j.Reason) + len(j.Output) + len(j.Pool) + len(j.Node) + len(options) + len(history)
-	b := make([]byte, 0, 64+size+storage.SealSize)
+	b := make([]byte, 0, 64+size+len(j.Schedule)+storage.SealSize)
 	b = tagged.Uint(b, jobMillis, uint64(j.ID.Millis))
 	b = tagged.Uint(b, jobSeq, j.ID.Seq)
 	b = tagged.Bytes(b, jobPayload, j.Payload)
@@ -204,7 +207,8 @@ func (j *Job) encode() []byte {
 	b = tagged.Bytes(b, jobNode, j.Node)
 	b = tagged.Bool(b, jobStopping, j.Stopping)
 	b = tagged.Bool(b, jobNotice, j.notice)
-	return tagged.Uint(b, jobOmitted, j.Omitted)
+	b = tagged.Uint(b, jobOmitted, j.Omitted)
+	return tagged.Bytes(b, jobSchedule, j.Schedule)
 }
 
 // decodeJob reads a stored job and its queue's number, 0 when it has none. The
@@ -270,6 +274,8 @@ func readJob(b []byte) (j *Job, queue uint64, err error) {
 			j.notice = r.Uint() == 1
 		case jobOmitted:
 			j.Omitted = r.Uint()
+		case jobSchedule:
+			j.Schedule = string(r.Bytes())
 		default:
 			r.Unknown(tag)
 		}

@@ -27,7 +27,7 @@ func (s *State) push(env *Env, c *command.Command, payloads ...[]byte) (command.
 	}
 	q.dirty = true
 	if len(c.Options) == 0 {
-		return q.admit(env, c, nil, payloads)
+		return q.admit(env, c, &Job{}, payloads)
 	}
 
 	o, err := command.DecodeOptions(c.Options)
@@ -39,7 +39,7 @@ func (s *State) push(env *Env, c *command.Command, payloads ...[]byte) (command.
 	case o.IdempotencyKey != "":
 		return q.admitOnce(env, c, o, payloads)
 	}
-	return q.admit(env, c, o, payloads)
+	return q.admit(env, c, &Job{options: o}, payloads)
 }
 
 // admitOnce is admit for a push with an idempotency key.
@@ -56,7 +56,7 @@ func (q *queueState) admitOnce(
 		return command.Result{Code: command.Full, Count: most}, nil
 	}
 
-	r, err := q.admit(env, c, o, payloads)
+	r, err := q.admit(env, c, &Job{options: o}, payloads)
 	if err != nil || r.Code != command.Accepted {
 		return r, err
 	}
@@ -69,12 +69,10 @@ func (q *queueState) duplicate(of claim) command.Result {
 	return command.Result{Code: command.Accepted, Duplicate: true, Job: of.job, Count: of.count}
 }
 
-// admit stores the jobs of a push, unless their unique key is taken or they pass a limit. o is nil
-// without options.
-func (q *queueState) admit(
-	env *Env, c *command.Command, o *command.Options, payloads [][]byte,
-) (command.Result, error) {
-	if o != nil {
+// admit stores the jobs of a push, unless their unique key is taken or they pass a limit. They have the
+// options and the schedule of like.
+func (q *queueState) admit(env *Env, c *command.Command, like *Job, payloads [][]byte) (command.Result, error) {
+	if o := like.options; o != nil {
 		if holder, err := q.uniqueClaim(env, o.UniqueKey); err != nil || holder.exists() {
 			return q.duplicate(holder), err
 		}
@@ -98,7 +96,7 @@ func (q *queueState) admit(
 		r.Count = uint64(len(payloads))
 	}
 	for _, p := range payloads {
-		if err := q.enter(env, &Job{Payload: p, options: o}, c.Delay); err != nil {
+		if err := q.enter(env, &Job{Payload: p, Schedule: like.Schedule, options: like.options}, c.Delay); err != nil {
 			return r, err
 		}
 	}

@@ -29,12 +29,12 @@ func (s *State) Stats(tx *storage.Tx, name string) (st Stats, known bool, err er
 }
 
 // StatsOf lists these queues, those left out that are neither declared nor hold a job, or
-// are not known.
+// are not known, or hold the runs of a schedule.
 func (s *State) StatsOf(tx *storage.Tx, names []string) ([]Stats, error) {
 	all := make([]Stats, 0, len(names))
 	for _, name := range names {
 		q := s.roll.byName[name]
-		if q == nil || !q.declared && q.jobs() == 0 {
+		if q == nil || !q.declared && q.jobs() == 0 || holdsRuns(name) {
 			continue
 		}
 		st, err := q.stats(tx)

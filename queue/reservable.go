@@ -15,7 +15,7 @@ func (c *Client) Reservable(ctx context.Context, queues []string) error {
 	}
 	table := c.reader.Queues()
 	for _, name := range queues {
-		if _, known := table.Number(name); known {
+		if _, known := table.Number(name); known && !holdsRuns(name) {
 			continue
 		}
 		if _, open := table.Declared(name); !open {

@@ -21,6 +21,10 @@ type Env struct {
 	Live    func(session uint64) bool
 	Node    func(session uint64) string // whose a live session is
 	Room    int                         // bytes of jobs that the commands of this entry may still move: EntryRoom at its beginning
+
+	// Ended hears of the end of a schedule's job: Acked, Failed or Stopped. startedAt is when the attempt
+	// began that ended it, 0 when none did.
+	Ended func(j *Job, how Outcome, startedAt int64)
 }
 
 // next is the next step of the counter. A place in line or in the list of failed
@@ -80,6 +84,7 @@ type queueState struct {
 	declared bool // takes pushes
 	auto     bool // was made by a push
 	paused   bool // nothing is reserved from it
+	serial   bool // nothing is reserved from it while a job is
 	gauges   Gauges
 	counters Counters
 	dirty    bool
@@ -325,6 +330,7 @@ func (q *queueState) encode() []byte {
 	b = tagged.Uint(b, 6, uint64(q.lookAt))
 	b = tagged.Bool(b, 7, q.idle)
 	b = tagged.Uint(b, 8, q.seen)
+	b = tagged.Bool(b, 9, q.serial)
 	for i, v := range q.figures() {
 		b = tagged.Uint(b, uint64(16+i), *v)
 	}
@@ -370,6 +376,8 @@ func decodeQueueState(p []byte) (*queueState, error) {
 			q.idle = r.Uint() == 1
 		case tag == 8:
 			q.seen = r.Uint()
+		case tag == 9:
+			q.serial = r.Uint() == 1
 		case tag >= 16 && tag-16 < uint64(len(figures)):
 			*figures[tag-16] = r.Uint()
 		default:

@@ -92,12 +92,17 @@ func (t *Table) Names() (names []string) {
 func (s *State) Table() *Table { return s.table.Load() }
 
 // show tells the Table how many may be reserved.
-func (q *queueState) show() {
-	n := q.gauges.Ready
-	if q.paused {
-		n = 0
+func (q *queueState) show() { q.readyNow.Store(q.mayReserve(q.gauges.Ready)) }
+
+// mayReserve returns how many of n jobs may be reserved now.
+func (q *queueState) mayReserve(n uint64) uint64 {
+	switch {
+	case q.paused || q.serial && q.gauges.Reserved > 0:
+		return 0
+	case q.serial:
+		return min(n, 1)
 	}
-	q.readyNow.Store(n)
+	return n
 }
 
 // publish puts a queue into the table, after it was made, defined, paused or resumed.

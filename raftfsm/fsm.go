@@ -168,7 +168,7 @@ func (f *FSM) load() error {
 	}
 	f.committed.Store(f.applied.index)
 	f.lastIndex.Store(f.applied.index)
-	f.env = queue.Env{Counter: &f.counter, Live: f.sessions.live, Node: f.sessions.node}
+	f.env = queue.Env{Counter: &f.counter, Live: f.sessions.live, Node: f.sessions.node, Ended: f.runEnded}
 	return nil
 }
 
@@ -325,12 +325,16 @@ func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 	case command.SetLevel:
 		return command.Result{Code: command.Accepted}, f.setLevel(c.Number)
 	case command.SetTime:
-		f.queue.MoveLeases(c.Time - f.now)
+		by := c.Time - f.now
+		f.queue.MoveLeases(by)
 		f.now, f.env.Now = c.Time, c.Time
+		if by < 0 {
+			f.cron.SetBack(f.cronEnv())
+		}
 		return command.Result{Code: command.Accepted}, nil
 	case command.Define:
 		return f.define(c)
-	case command.Fire, command.Skip, command.PauseSchedule, command.ResumeSchedule:
+	case command.Fire, command.Skip, command.PauseSchedule, command.ResumeSchedule, command.RunSchedule:
 		return f.cron.Apply(f.cronEnv(), c)
 	}
 	if seededCommand(c.Op) {

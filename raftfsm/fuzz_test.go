@@ -49,6 +49,7 @@ var (
 	nodeOps    = []command.Op{
 		command.Push, command.Push, command.Push, command.Ack, command.Release, command.Release, command.Release, command.Fail, command.RetryFailed, command.ForgetFailed,
 		command.PurgeFailed, command.Count, command.Pause, command.Resume, command.Clear, command.Delete, command.RetryAll, command.PauseSchedule, command.ResumeSchedule,
+		command.RunSchedule,
 	}
 )
 
@@ -113,6 +114,9 @@ func (m *monkey) act(kind, a, b, c byte) {
 		cmd.Backend = math.MaxUint64
 	case command.PauseSchedule, command.ResumeSchedule:
 		cmd.Queue, cmd.Number = "", m.schedule(b).Number
+	case command.RunSchedule:
+		s := m.schedule(b)
+		cmd.Queue, cmd.Number, cmd.From = s.Definition.Queue, s.Number, pick(someTimes, c)
 	case command.Clear:
 		cmd.From = uint64(c)
 	case command.RetryAll:

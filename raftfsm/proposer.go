@@ -225,7 +225,7 @@ func (p *Proposer) Propose(ctx context.Context, c *command.Command) (command.Res
 		return command.Result{}, command.ErrHeldBack
 	}
 	k := &call{enc: enc, records: c.Records(), done: make(chan struct{})}
-	if c.Op == command.Push || c.Op == command.PushMany {
+	if c.Op == command.Push || c.Op == command.PushMany || c.Op == command.RunSchedule {
 		if k.push = c.Queue; c.Delay == 0 {
 			k.ready = c.Jobs()
 		}

@@ -21,9 +21,37 @@ func (f *FSM) define(c *command.Command) (command.Result, error) {
 
 // cronEnv is the world of a schedule's command: its job is pushed in the same entry.
 func (f *FSM) cronEnv() *cron.Env {
-	return &cron.Env{Now: f.now, Counter: &f.counter, Push: func(name string, payload []byte) (command.Result, error) {
-		return f.queue.Apply(&f.env, &command.Command{Op: command.Push, Queue: name, Payload: payload})
-	}}
+	return &cron.Env{Now: f.now, Counter: &f.counter, Queues: scheduleQueues{f}}
+}
+
+// scheduleQueues implements cron.Queues.
+type scheduleQueues struct{ f *FSM }
+
+func (s scheduleQueues) Push(id string, d *cron.Definition, payload []byte) (command.Result, error) {
+	return s.f.queue.PushScheduled(&s.f.env, queue.Scheduled{
+		Schedule: id, Queue: d.Queue, Serial: d.Overlap != cron.OverlapAllow,
+		Payload: payload, Options: []byte(d.Options),
+	})
+}
+
+func (s scheduleQueues) Progress(name string, job command.JobID) (waits, runs bool, err error) {
+	return s.f.queue.Progress(&s.f.env, name, job)
+}
+
+func (s scheduleQueues) Delete(name string, job command.JobID) error {
+	_, err := s.f.queue.Apply(&s.f.env, &command.Command{Op: command.Delete, Queue: name, Job: job})
+	return err
+}
+
+func (s scheduleQueues) DropRuns(name string) error { return s.f.queue.DropRuns(&s.f.env, name) }
+
+var runOutcomes = map[queue.Outcome]cron.Outcome{
+	queue.Acked: cron.OK, queue.Failed: cron.Failed, queue.Stopped: cron.Stopped,
+}
+
+// runEnded tells a schedule of the end of its job.
+func (f *FSM) runEnded(j *queue.Job, how queue.Outcome, startedAt int64) {
+	f.cron.Ended(j.Schedule, cron.Run{Job: j.ID, StartedAt: startedAt, EndedAt: f.now, Outcome: runOutcomes[how]})
 }
 
 // Schedules calls g with the schedules and cluster time in unix milliseconds. g is short: nothing

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"strings"
 	"time"
 
 	"pogod/internal/clock"
@@ -24,6 +25,10 @@ type runner struct {
 	soon    bool     // its handler is settling, and it is quick: as good as free
 	// Of a delivery that Reserve handed out, or its call that waits; nil for a runner.
 	reserver *reserver
+
+	// Of a Program, which has no connection; nil otherwise.
+	execute func(*attempt) // runs it, and ends the attempt
+	stop    func()
 }
 
 // attempt is one handler that was started.
@@ -76,6 +81,10 @@ type message struct {
 
 // encodeDelivery returns the body of Next's answer. It fails with link.ErrTooLong.
 func encodeDelivery(d *queue.Delivery) ([]byte, error) {
+	if strings.HasPrefix(d.Queue, command.RunQueues) { // for the extension itself: call_for_run in phpext/ext/worker.c
+		return link.AppendDelivery(nil, d.Lease, fmt.Appendf(nil, "%s %s", d.ID(), d.Payload)), nil
+	}
+
 	var b bytes.Buffer
 	b.Grow(256 + len(d.Payload) + len(d.Payload)/8)
 	b.Write(link.AppendDelivery(nil, d.Lease, nil))

@@ -48,6 +48,7 @@ func (p *Pools) creditsLocked(now time.Time) leader.Credits {
 	for _, pool := range p.pools() {
 		free := 0
 		if !p.draining && p.looked.fresh {
+			free = p.room(&pool)
 			for _, t := range p.runners {
 				soon := t.soon && now.Sub(t.running.settled) < quickReturn
 				if t.worker == pool.Name && (t.waiting || soon) && !p.leavesLocked(t) {

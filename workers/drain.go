@@ -55,6 +55,10 @@ func (p *Pools) Cut() {
 	p.mu.Unlock()
 	var released sync.WaitGroup // together, so that they share log entries
 	for _, a := range left {
+		if a.t.stop != nil { // its job is released when it has ended, which Close waits for
+			a.t.stop()
+			continue
+		}
 		p.cfg.Processes.Interrupt(a.t.conn.Peer.PID, a.d.Lease)
 		released.Go(func() { p.finish(a, command.Interrupted, "") })
 	}

@@ -164,7 +164,7 @@ func (h *Hosts) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		if err := f.Done(); err != nil {
 			return err
 		}
-		h.output(worker, uint64(lease), text)
+		h.Output(worker, uint64(lease), text)
 		return nil
 	case link.Sync:
 		number := f.Int()
@@ -319,8 +319,8 @@ func (h *Hosts) refusalLocked() (why string) {
 	return why
 }
 
-// output logs what a worker printed, with the job that printed it.
-func (h *Hosts) output(worker string, lease uint64, text string) {
+// Output logs what a worker printed, with the job that printed it.
+func (h *Hosts) Output(worker string, lease uint64, text string) {
 	if h.cfg.Printed != nil && lease != 0 {
 		h.cfg.Printed(lease, text)
 	}

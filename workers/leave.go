@@ -35,13 +35,13 @@ func (p *Pools) Left(pid int) {
 }
 
 // leavesLocked says whether a runner gets no more jobs: the node drains, its host is let
-// go, its pool is gone, or its script has had its share. mu is held.
+// go, its pool is gone or has no runners, or its script has had its share. mu is held.
 func (p *Pools) leavesLocked(t *runner) bool {
 	if _, ok := p.leaving[t.conn.Peer.PID]; ok || p.draining {
 		return true
 	}
 	pool := p.pool(t.worker)
-	return pool == nil || pool.MaxJobs > 0 && t.jobs >= pool.MaxJobs
+	return pool == nil || pool.Program != nil || pool.MaxJobs > 0 && t.jobs >= pool.MaxJobs
 }
 
 // leastGrace is what an interrupted attempt gets to come back, whatever kill_grace says: PHP
@@ -51,6 +51,11 @@ const leastGrace = 2 * time.Second
 // interrupt stops an attempt that was cut. One that does not come back is inside an operation
 // that PHP cannot interrupt: its process is killed, and ends nothing else with it.
 func (p *Pools) interrupt(a *attempt) {
+	if a.t.stop != nil {
+		a.t.stop()
+		return
+	}
+
 	p.cfg.Processes.Interrupt(a.t.conn.Peer.PID, a.d.Lease)
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -73,6 +73,8 @@ type Pool struct {
 	Script string   // for messages; "" for runners from outside
 	// MaxJobs is how many jobs a script is given before it is told to end; 0: no bound.
 	MaxJobs int
+	// Program is started for each job, in place of runners; nil: it has runners.
+	Program *Program
 }
 
 // Config of Pools.
@@ -83,6 +85,9 @@ type Config struct {
 	Attempts     Attempts
 	Offers       Offers
 	Processes    Processes
+	// Ack settles the job of a Program that has ended well, and Output takes what one prints.
+	Ack    func(ctx context.Context, queue, delivery string) error
+	Output func(pool string, lease uint64, text string)
 	// KillGrace is how long after its interrupt an attempt may be stuck before its PHP
 	// host is killed.
 	KillGrace time.Duration
@@ -112,6 +117,7 @@ type Pools struct {
 	looked   looked              // when credits were counted last
 	failures map[string]failure  // by pool: the last script that ended badly
 	restarts map[string]uint64   // by pool: scripts that ended
+	programs map[string]int      // by pool: programs that run
 	lately   []endedName         // names of attempts that ended, a ring
 	nextName int                 // where lately is written next
 	leaving  map[int]struct{}    // process ids of hosts that get no new jobs
@@ -134,7 +140,7 @@ type failure struct {
 func NewPools(cfg Config) *Pools {
 	p := &Pools{
 		cfg: cfg, runners: map[*link.Conn]*runner{}, attempts: map[uint64]*attempt{}, reservers: map[*link.Conn]*reserver{},
-		started: map[uint64]struct{}{}, pending: map[uint64]pending{},
+		started: map[uint64]struct{}{}, pending: map[uint64]pending{}, programs: map[string]int{},
 		failures: map[string]failure{}, restarts: map[string]uint64{}, leaving: map[int]struct{}{},
 		wake: make(chan struct{}, 1), quit: make(chan struct{}),
 	}
@@ -214,10 +220,9 @@ func (p *Pools) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Duration
 		if free == nil && standing == raftfsm.Fresh {
 			free = p.free()
 		}
-		if all := free[d.Pool]; len(all) > 0 {
-			free[d.Pool] = all[1:]
+		if t := p.runnerFor(d.Pool, free); t != nil {
 			delete(p.pending, d.Lease)
-			starts = append(starts, p.begin(all[0], d))
+			starts = append(starts, p.begin(t, d))
 			continue
 		}
 		w, ok := p.pending[d.Lease]
@@ -310,6 +315,19 @@ func (p *Pools) free() map[string][]*runner {
 	return all
 }
 
+// runnerFor takes one of the free runners, or makes one for a program; nil: there is none. free is nil
+// while nothing may start. mu is held.
+func (p *Pools) runnerFor(pool string, free map[string][]*runner) *runner {
+	if free == nil {
+		return nil
+	}
+	if all := free[pool]; len(all) > 0 {
+		free[pool] = all[1:]
+		return all[0]
+	}
+	return p.programRunner(pool)
+}
+
 // begin makes t run d. mu is held.
 func (p *Pools) begin(t *runner, d queue.Delivery) *attempt {
 	a := &attempt{d: d, t: t}
@@ -330,6 +348,12 @@ const inlineDelivery = 64 << 10
 
 // deliver hands the attempt's message to its runner and starts its time-out.
 func (p *Pools) deliver(a *attempt) {
+	if a.t.execute != nil {
+		p.timeOutIn(a, a.d.Timeout, a.d.Timeout)
+		p.wg.Go(func() { a.t.execute(a) }) // ended with the program, by its time-out or by Cut
+		return
+	}
+
 	body, err := encodeDelivery(&a.d)
 	if err != nil {
 		// It will never fit, so the attempt counts: given back, it would come at once

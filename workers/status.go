@@ -15,12 +15,15 @@ type PoolStatus struct {
 	LastErrorAt time.Time
 }
 
-// Status of all pools, in the order of the configuration.
+// Status of all pools that have runners, in the order of the configuration.
 func (p *Pools) Status() []PoolStatus {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	all := make([]PoolStatus, 0, len(p.pools()))
 	for _, pool := range p.pools() {
+		if pool.Program != nil {
+			continue
+		}
 		f := p.failures[pool.Name]
 		s := PoolStatus{Name: pool.Name, Queues: pool.Queues, Script: pool.Script, Restarts: p.restarts[pool.Name], LastError: f.message, LastErrorAt: f.at}
 		for _, t := range p.runners {

@@ -15,6 +15,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"sync"
 	"time"
 	_ "time/tzdata" // the zones, where the machine has none
 
@@ -28,11 +29,12 @@ type Spec struct {
 	Every    time.Duration // whole seconds
 	At       string        // "2026-12-31 23:59", once
 	Timezone string        // "Europe/Lisbon"; "": UTC
+	Exclude  []string      // days of that zone without slots: "2026-12-24", "12-25" of each year, or "FIRST..LAST"
 }
 
 // Error says which key of a Spec is wrong.
 type Error struct {
-	Key string // cron, every, at or timezone
+	Key string // cron, every, at, timezone or exclude
 	Err error  // begins with a verb: "must be ..."
 }
 
@@ -41,10 +43,12 @@ func (e *Error) Unwrap() error { return e.Err }
 
 // Rule gives the slots of a schedule, one after the other. It may be used from anywhere.
 type Rule struct {
-	every time.Duration // the rest is empty with it
+	every time.Duration // wall and pace are empty with it
 	zone  *time.Location
 	wall  func(after time.Time) time.Time // the next time that a clock shows, written as if it were UTC; zero: there is none
 	pace  bool                            // each hour
+
+	excluded []days
 }
 
 // parser reads what crontab does, and L, W, # and H. As there, a day counts that either of two
@@ -65,6 +69,19 @@ func Parse(s Spec) (*Rule, error) {
 	if err != nil {
 		return nil, &Error{"timezone", err}
 	}
+	r, err := parseTimes(s)
+	if err != nil {
+		return nil, err
+	}
+
+	r.zone = zone
+	if err := r.exclude(s.Exclude); err != nil {
+		return nil, &Error{"exclude", err}
+	}
+	return r, nil
+}
+
+func parseTimes(s Spec) (*Rule, error) {
 	switch {
 	case s.Cron == "" && s.Every == 0 && s.At == "":
 		return nil, &Error{"cron", errors.New(`must say when, as "0 9 * * MON-FRI", or else every or at`)}
@@ -76,10 +93,10 @@ func Parse(s Spec) (*Rule, error) {
 		r, err := parseEvery(s.Every)
 		return r, asError("every", err)
 	case s.At != "":
-		r, err := parseAt(s.At, zone)
+		r, err := parseAt(s.At)
 		return r, asError("at", err)
 	}
-	r, err := parseCron(s.Cron, s.Name, zone)
+	r, err := parseCron(s.Cron, s.Name)
 	return r, asError("cron", err)
 }
 
@@ -90,39 +107,24 @@ func asError(key string, err error) error {
 	return &Error{key, err}
 }
 
+// zones has each *time.Location that was read, by name: thousands of schedules share a few.
+var zones sync.Map
+
 func parseZone(name string) (*time.Location, error) {
 	if name == "" {
 		return time.UTC, nil
 	}
+	if zone, ok := zones.Load(name); ok {
+		return zone.(*time.Location), nil
+	}
+
 	zone, err := time.LoadLocation(name)
 	if err == nil && name != "Local" {
+		zones.Store(name, zone)
 		return zone, nil
 	}
-	hint := ""
-	if likely := likelyZone(name); likely != "" {
-		hint = fmt.Sprintf(": did you mean %q?", likely)
-	}
+	hint := didYouMean(likelyZone(name))
 	return nil, fmt.Errorf(`must be the name of a time zone, as "Europe/Lisbon" or "UTC", not %q%s`, name, hint)
-}
-
-// likelyZone is a zone's name as it is written: "america/new york" is America/New_York.
-func likelyZone(name string) string {
-	words := strings.FieldsFunc(name, func(r rune) bool { return r == ' ' || r == '_' })
-	for i, word := range words {
-		parts := strings.Split(word, "/")
-		for k, p := range parts {
-			if p != "" {
-				parts[k] = strings.ToUpper(p[:1]) + strings.ToLower(p[1:])
-			}
-		}
-		words[i] = strings.Join(parts, "/")
-	}
-	for _, likely := range []string{strings.Join(words, "_"), strings.ToUpper(name)} {
-		if _, err := time.LoadLocation(likely); err == nil && likely != "" && likely != "Local" && likely != name {
-			return likely
-		}
-	}
-	return ""
 }
 
 func parseEvery(d time.Duration) (*Rule, error) {
@@ -135,13 +137,13 @@ func parseEvery(d time.Duration) (*Rule, error) {
 // layouts of a time that At may be written in.
 var layouts = []string{"2006-01-02 15:04", "2006-01-02 15:04:05", "2006-01-02T15:04", "2006-01-02T15:04:05"}
 
-func parseAt(text string, zone *time.Location) (*Rule, error) {
+func parseAt(text string) (*Rule, error) {
 	for _, layout := range layouts {
 		at, err := time.Parse(layout, text)
 		if err != nil {
 			continue
 		}
-		return &Rule{zone: zone, wall: func(after time.Time) time.Time {
+		return &Rule{wall: func(after time.Time) time.Time {
 			if at.After(after) {
 				return at
 			}
@@ -151,7 +153,7 @@ func parseAt(text string, zone *time.Location) (*Rule, error) {
 	return nil, fmt.Errorf(`must be a day and a time, as "2026-12-31 23:59", not %q: the zone is timezone's`, text)
 }
 
-func parseCron(text, name string, zone *time.Location) (*Rule, error) {
+func parseCron(text, name string) (*Rule, error) {
 	if strings.Contains(text, "TZ=") {
 		return nil, errors.New(`must have no time zone: write it as timezone = "Europe/Lisbon"`)
 	}
@@ -165,7 +167,8 @@ func parseCron(text, name string, zone *time.Location) (*Rule, error) {
 
 	parsed, err := parser.ParseWithHashKey(text, name)
 	if err != nil {
-		return nil, fmt.Errorf(`must be minute, hour, day of the month, month and day of the week, as "0 9 * * MON-FRI", or "@daily", not %q: %w`, text, err)
+		const form = `minute, hour, day of the month, month and day of the week, as "0 9 * * MON-FRI", or "@daily"`
+		return nil, fmt.Errorf("must be %s, not %q: %w%s", form, text, err, didYouMean(likelyCron(text)))
 	}
 	spec, ok := parsed.(*cron.SpecSchedule)
 	if !ok {
@@ -175,20 +178,26 @@ func parseCron(text, name string, zone *time.Location) (*Rule, error) {
 	if spec.Next(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)).IsZero() {
 		return nil, fmt.Errorf("must come to pass, but no day is as %q says: look at its day of the month and its month", text)
 	}
-	return &Rule{zone: zone, wall: spec.Next, pace: spec.Hour&everyHour == everyHour}, nil
+	return &Rule{wall: spec.Next, pace: spec.Hour&everyHour == everyHour}, nil
 }
 
 // Zone returns the zone whose clocks are meant.
-func (r *Rule) Zone() *time.Location {
-	if r.zone == nil {
-		return time.UTC
-	}
-	return r.zone
-}
+func (r *Rule) Zone() *time.Location { return r.zone }
 
 // Next returns the first slot after an instant, in UTC and whole seconds; ok is false when
 // there is none.
 func (r *Rule) Next(after time.Time) (slot time.Time, ok bool) {
+	for range maxExcluded {
+		if slot, ok = r.next(after); !ok || !r.excludes(slot) {
+			return slot, ok
+		}
+		after = sameDayUntil(slot.In(r.zone)).Add(-time.Second)
+	}
+	return time.Time{}, false
+}
+
+// next is Next with no day excluded.
+func (r *Rule) next(after time.Time) (slot time.Time, ok bool) {
 	after = time.Unix(after.Unix(), 0)
 	if r.every > 0 {
 		// The same slots whoever counts them, and since whenever.

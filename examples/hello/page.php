@@ -1,5 +1,5 @@
 <?php
-// One page that pushes jobs and shows what becomes of them. Everything it does, it does through pogod's functions.
+// One page that pushes jobs and shows what becomes of them. It does that through pogod's functions.
 // public/index.php calls page() for each request in classic mode, worker.php for many in worker mode.
 declare(strict_types=1);
 
@@ -16,10 +16,20 @@ function page(): void
             answer('{"ok":false,"message":"send the header X-Requested-With: hello"}');
         }
     } elseif (isset($_GET['state'])) {
-        answer('{"status":' . pogo_queue_status(QUEUE) . ',"failed":' . pogo_queue_failed(QUEUE, 20) . '}');
+        answer('{"status":' . pogo_queue_status(QUEUE) . ',"failed":' . pogo_queue_failed(QUEUE, 20)
+            . ',"schedules":' . json_encode(schedules()) . '}');
     } else {
         document();
     }
+}
+
+/** Schedules have no PHP function: the admin endpoint shows them. */
+function schedules(): array
+{
+    $admin = getenv('HELLO_ADMIN') ?: '127.0.0.1:8082';
+    $status = @file_get_contents("http://$admin/status", context: stream_context_create(['http' => ['timeout' => 1]]));
+
+    return json_decode((string) $status, true)['schedules'] ?? [];
 }
 
 function answer(string $json): void
@@ -84,6 +94,7 @@ function document(): void
   li small { display: block; opacity: .7; }
   .small { padding: .25rem .8rem; font-size: .9rem; }
   .empty { border-top: 1px solid var(--line); padding: .8rem 0; }
+  section { margin-bottom: 1.6rem; }
   footer { margin-top: 3rem; padding-top: 1rem; border-top: 1px solid var(--line); font-size: .9rem; }
   code { font-size: .9em; }
 </style>
@@ -100,6 +111,8 @@ function document(): void
 <output id="said" aria-live="polite">Push a job: the call and its answer show here.</output>
 
 <div class="gauges" id="gauges"></div>
+
+<section id="schedules" hidden><div class="head"><h2>Schedules</h2></div><ul></ul></section>
 
 <div class="head"><h2>Failed jobs</h2><button class="small" id="purge" data-do="purge" hidden>Purge all</button></div>
 <div id="failed"></div>
@@ -173,11 +186,24 @@ function failed(jobs) {
   $('failed').replaceChildren(list);
 }
 
+function schedules(all) {
+  const time = at => at ? new Date(at).toLocaleTimeString() : 'none';
+  $('schedules').hidden = all.length === 0;
+  $('schedules').lastChild.replaceChildren(...all.map(({name, last_run: run, next_at: next}) => {
+    const li = element('li', ''), what = element('div', name);
+    const last = run ? `${time(run.ended_at)}, ${run.outcome} after ${run.duration_ms} ms` : 'none yet';
+    what.append(element('small', `last run: ${last} · next slot: ${time(next)}`));
+    li.append(what);
+    return li;
+  }));
+}
+
 let drawn = '', lost = false;
 async function draw() {
   try {
     const state = await (await fetch('?state', {signal: AbortSignal.timeout(5000)})).json();
     gauges(state.status.queues[0]);
+    schedules(state.schedules);
     const jobs = JSON.stringify(state.failed);
     if (jobs !== drawn) { drawn = jobs; failed(state.failed.failed ?? []); } // buttons keep the focus while nothing changes
     if (lost) say('The server is back, and so are the jobs.');

@@ -60,6 +60,8 @@
 //	GET    /api/v1/schedules/{schedule}/next        {"schedule":"...","next":[...]}; ?limit= 1 to
 //	                                                1000, else 10
 //	POST   /api/v1/schedules/{schedule}/run         pushes its job now; {"schedule":"...","id":"..."}
+//	GET    /api/v1/schedules/{schedule}/history     {"schedule":"...","runs":[...]}, each a RunDetail
+//	POST   /api/v1/schedules/{schedule}/backfill    ?from=&to=; {"schedule":"...","ids":[...]}
 //	POST   /api/v1/schedules/{schedule}/pause       {"schedule":"...","paused":true}
 //	POST   /api/v1/schedules/{schedule}/resume      {"schedule":"...","paused":false}
 //

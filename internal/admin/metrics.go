@@ -135,6 +135,11 @@ var (
 	scheduleLate    = gauge("cluster_schedule_lateness_seconds", "How long behind its slot the schedule's last job was pushed; absent before the first.", "schedule")
 	scheduleNext    = gauge("cluster_schedule_next_timestamp_seconds", "The next slot of the schedule, which is due when it is past; absent while there is none, or it is paused.", "schedule")
 	scheduleRefused = gauge("cluster_schedule_refused", "1 while the job of a slot that is due cannot be pushed.", "schedule")
+	scheduleSkipped = counter("cluster_schedule_skipped", "Slots left out for overlap or a unique key.", "schedule")
+	scheduleFailed  = counter("cluster_schedule_failed", "Runs that failed with no retry left.", "schedule")
+	scheduleTook    = gauge("cluster_schedule_duration_seconds", "Of the run that ended last, if any.", "schedule")
+	scheduleFailing = gauge("cluster_schedule_failing_since_timestamp_seconds",
+		"When the first run failed since the last that went well; absent while none has.", "schedule")
 
 	workerProcesses = gauge("worker_processes", "Processes of the worker on this node, by what they do.", "worker", "state")
 	workerRestarts  = counter("worker_script_restarts", "Times that the worker's script has ended, on this node.", "worker")
@@ -305,6 +310,15 @@ func (s sink) schedules(all []Schedule) {
 			s.put(scheduleNext, float64(x.NextAt.Unix()), x.Name)
 		}
 		s.put(scheduleRefused, flag(x.Refused != ""), x.Name)
+
+		s.put(scheduleSkipped, float64(x.Skipped), x.Name)
+		s.put(scheduleFailed, float64(x.Failed), x.Name)
+		if x.LastRun != nil {
+			s.put(scheduleTook, float64(x.LastRun.DurationMS)/1000, x.Name)
+		}
+		if x.FailingSince != nil {
+			s.put(scheduleFailing, float64(x.FailingSince.Unix()), x.Name)
+		}
 	}
 }
 

@@ -48,6 +48,14 @@ func (s *scheduled) ResumeSchedule(_ context.Context, name string) error {
 	return s.did("resume", name)
 }
 
+func (s *scheduled) Backfill(_ context.Context, name string, from, to time.Time) ([]command.JobID, error) {
+	return []command.JobID{{Millis: 8, Seq: 9}}, s.did(fmt.Sprint("backfill ", to.Sub(from)), name)
+}
+
+func (s *scheduled) History(_ context.Context, name string) ([]RunDetail, error) {
+	return nil, s.did("history", name)
+}
+
 func TestSchedules(t *testing.T) {
 	t.Parallel()
 	src := &scheduled{fake: &fake{status: some}}
@@ -55,6 +63,7 @@ func TestSchedules(t *testing.T) {
 	post := func(path string) string {
 		return "POST " + path + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 0\r\n\r\n"
 	}
+	backfill := SchedulePath("a/b", "backfill") + "?from=2020-01-01T00:00:00Z&to="
 	for _, c := range []struct {
 		request string
 		err     error
@@ -74,6 +83,12 @@ func TestSchedules(t *testing.T) {
 		{post(SchedulePath("a/b", "pause")), errors.New("no leader"), 503, "no leader", "pause a/b"},
 		{post(SchedulePath("c", "pause")), nil, 404, "there is no schedule with this name", "pause c"},
 		{get(SchedulePath("a/b", "run")), nil, 405, "POST", ""},
+		{post(SchedulePath("a/b", "run")), cron.ErrRefused, 409, "not pushed", "run a/b"},
+		{get(SchedulePath("a/b", "history")), nil, 200, `{"schedule":"a/b","runs":[]}`, "history a/b"},
+		{post(backfill + "2020-01-02T00:00:00Z"), nil, 200, `"ids":["8-9"]`, "backfill 24h0m0s a/b"},
+		{post(backfill + "2020-01-02T00:00:00Z"), cron.ErrRange, 400, "at most 1000", "backfill 24h0m0s a/b"},
+		{post(backfill + "2019-01-01T00:00:00Z"), nil, 400, "the earlier first", ""},
+		{post(backfill + "2999-01-01T00:00:00Z"), nil, 400, "that are past", ""},
 		{get("/api/v1/schedules/a"), nil, 404, "nothing at this path", ""},
 		{get("/api/v1/schedulesque"), nil, 404, "nothing at this path", ""},
 	} {

@@ -109,7 +109,10 @@ var some = func(_ context.Context, o StatusOptions) (*Status, error) {
 		}},
 		Schedules: []Schedule{
 			{Name: "report", Cron: "0 9 * * *", Timezone: "Europe/Lisbon", Queue: "mail", NextAt: &at, Refused: "queue mail is full", Fired: 5, Missed: 2, LastSlot: &at, LastFiredAt: &at, LastJob: "1-2", LateMS: 1500, LastMissed: &at, MissedReason: "late"},
-			{Name: "tick", Every: "1m0s", Queue: "default", Paused: true},
+			{
+				Name: "tick", Every: "1m0s", Queue: "default", Paused: true, Skipped: 4, Failed: 3, FailingSince: &at,
+				LastRun: &Run{Slot: &at, Job: "1-3", Outcome: "failed", StartedAt: &at, EndedAt: &at, DurationMS: 250},
+			},
 		},
 		Pools: []Pool{{
 			Name: "default", Script: "/srv/dispatch-worker.php", Processes: 2, Waiting: 1, Running: 1, Queued: 3,

@@ -26,7 +26,8 @@ do. Schedules are made in pogod.toml, each with a [[schedule]].`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 	}
 	group(cmd)
-	cmd.AddCommand(p.cronLs(), p.cronNext(), p.cronRun(), p.cronPause(), p.cronResume())
+	cmd.AddCommand(p.cronLs(), p.cronNext(), p.cronHistory())
+	cmd.AddCommand(p.cronRun(), p.cronBackfill(), p.cronPause(), p.cronResume())
 	return cmd
 }
 
@@ -35,7 +36,8 @@ func (p *program) cronLs() *cobra.Command {
 		Use:   "ls",
 		Short: "List the schedules",
 		Long: `ls lists the schedules: when each is due next, when its last job was pushed, and how many
-slots were fired, and missed. Below the table is why.`,
+slots were fired, missed, and skipped for an overlap, and how many runs have failed.
+Below the table is why.`,
 		Example: `  pogod cron ls
   pogod cron ls --json | jq -r '.schedules[] | select(.missed > 0) | .name'`,
 	}
@@ -67,13 +69,20 @@ func schedules(w io.Writer, list []admin.Schedule, now time.Time, p paint) {
 		s := &list[i]
 		rows = append(rows, []cell{
 			plain(s.Name), plain(when(s)), plain(s.Queue), nextOf(s, now), plain(age(now, s.LastFiredAt)), count(s.Fired, ""), count(s.Missed, yellow),
+			count(s.Skipped, yellow), count(s.Failed, red),
 		})
 	}
-	table(w, p, []string{"SCHEDULE", "WHEN", "QUEUE", ">NEXT", ">LAST", ">FIRED", ">MISSED"}, rows)
+	header := []string{"SCHEDULE", "WHEN", "QUEUE", ">NEXT", ">LAST", ">FIRED", ">MISSED", ">SKIPPED", ">FAILED"}
+	table(w, p, header, rows)
+
 	for i := range list {
 		s := &list[i]
 		if s.Refused != "" {
 			fmt.Fprintln(w, p.the(red, fmt.Sprintf("%s is due and cannot be fired: %s", clean(s.Name), clean(s.Refused))))
+		}
+		if s.FailingSince != nil {
+			const failing = `%s has been failing for %s: "pogod cron history %[1]s" says why`
+			fmt.Fprintln(w, p.the(red, fmt.Sprintf(failing, clean(s.Name), age(now, s.FailingSince))))
 		}
 		if s.LastMissed != nil {
 			fmt.Fprintln(w, p.the(yellow, fmt.Sprintf("%s missed %s: %s", clean(s.Name), s.LastMissed.Format(time.RFC3339), clean(s.MissedReason))))
@@ -98,8 +107,9 @@ func nextOf(s *admin.Schedule, now time.Time) cell {
 		return cell{"paused", yellow}
 	case s.NextAt == nil:
 		return cell{"never", dim}
-	case s.NextAt.After(now):
-		return plain("in " + age(*s.NextAt, &now))
+	}
+	if due := s.NextAt.Add(time.Duration(s.JitterMS) * time.Millisecond); due.After(now) {
+		return plain("in " + age(due, &now))
 	}
 	return cell{"due", green}
 }

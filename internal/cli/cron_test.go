@@ -27,7 +27,10 @@ func (s *scheduled) Schedules(context.Context) ([]admin.Schedule, error) {
 		{Name: "full", Every: "15m0s", Queue: "mail", NextAt: &due, Refused: "queue mail is full"},
 		{Name: "once", At: "2026-01-01 00:00", Timezone: "UTC", Queue: "default", Fired: 1, LastFiredAt: &last},
 		{Name: "report", Cron: "0 15 * * *", Timezone: "Europe/Lisbon", Queue: "mail", NextAt: &next, Fired: 7, LastFiredAt: &last, Missed: 2, LastMissed: &slot, MissedReason: "the cluster was down"},
-		{Name: "still", Cron: "@daily", Timezone: "UTC", Queue: "default", Paused: true},
+		{
+			Name: "still", Cron: "@daily", Timezone: "UTC", Queue: "default", Paused: true,
+			Skipped: 4, Failed: 3, FailingSince: &last,
+		},
 	}, nil
 }
 
@@ -56,6 +59,20 @@ func (s *scheduled) ResumeSchedule(_ context.Context, name string) error {
 	return s.did("resume", name)
 }
 
+func (s *scheduled) Backfill(_ context.Context, name string, from, to time.Time) ([]command.JobID, error) {
+	return []command.JobID{{Millis: 5, Seq: 6}, {Millis: 5, Seq: 7}}, s.did(to.Sub(from).String(), name)
+}
+
+func (s *scheduled) History(_ context.Context, name string) ([]admin.RunDetail, error) {
+	slot, at := time.Unix(0, 0).UTC(), noon.Add(-21*time.Hour)
+	failed := admin.Run{Slot: &slot, Job: "5-6", Outcome: "failed", StartedAt: &at, EndedAt: &at, DurationMS: 1500}
+	return []admin.RunDetail{
+		{Run: admin.Run{Slot: &slot, Job: "5-7", Outcome: "waiting"}},
+		{Run: failed, Node: "n1", ExitCode: new(3), Reason: "exit code 3", Output: "one\ntwo\n"},
+		{Run: failed, Node: "n1", Reason: "SIGSEGV", Output: "one\n"},
+	}, s.did("history", name)
+}
+
 func TestCron(t *testing.T) {
 	t.Parallel()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -80,14 +97,24 @@ func TestCron(t *testing.T) {
 		out, errs string // errs: its end
 		call      string
 	}{
-		{"ls", 0, `SCHEDULE  WHEN                      QUEUE      NEXT  LAST  FIRED  MISSED
-full      every 15m0s               mail        due     -      0       0
-once      at 2026-01-01 00:00 UTC   default   never   21h      1       0
-report    0 15 * * * Europe/Lisbon  mail      in 3h   21h      7       2
-still     @daily UTC                default  paused     -      0       0
+		{"ls", 0, `SCHEDULE  WHEN                      QUEUE      NEXT  LAST  FIRED  MISSED  SKIPPED  FAILED
+full      every 15m0s               mail        due     -      0       0        0       0
+once      at 2026-01-01 00:00 UTC   default   never   21h      1       0        0       0
+report    0 15 * * * Europe/Lisbon  mail      in 3h   21h      7       2        0       0
+still     @daily UTC                default  paused     -      0       0        4       3
 full is due and cannot be fired: queue mail is full
 report missed ` + noon.Add(-24*time.Hour).Format(time.RFC3339) + `: the cluster was down
+still has been failing for 21h: "pogod cron history still" says why
 `, "", ""},
+		{"history report", 0, `SLOT                  JOB  STARTED  TOOK  NODE  OUTCOME  EXIT  SAID
+1970-01-01T00:00:00Z  5-7        -     -  -     waiting     -  -
+1970-01-01T00:00:00Z  5-6      21h  1.5s  n1    failed      3  two
+1970-01-01T00:00:00Z  5-6      21h  1.5s  n1    failed      -  SIGSEGV: one
+`, "", "history report"},
+		{
+			"backfill report --from 2020-01-01T00:00:00Z --to 2020-01-01T03:00:00+01:00",
+			0, "5-6\n5-7\n", "", "2h0m0s report",
+		},
 		{"next report --limit 1", 0, day + "\n", "", "next report"},
 		{"next report --limit 1 --json", 0, `{"schedule":"report","next":["` + day + `"]}` + "\n", "", "next report"},
 		{"run report", 0, "5-6\n", "", "run report"},

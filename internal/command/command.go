@@ -46,6 +46,8 @@ const (
 	PushMany   Op = 32
 	Touch      Op = 33
 	DeleteMany Op = 34
+
+	RunSchedule Op = 35
 )
 
 // Cause says why a job is released.
@@ -64,6 +66,10 @@ const (
 
 // lastCause is the greatest cause that this version knows.
 const lastCause = Crashed
+
+// RunQueues begins the name of the queue in which a schedule's runs wait; its id follows. No queue
+// that takes pushes has a slash in its name.
+const RunQueues = "schedule/"
 
 // MaxPayload is the largest payload that a queue may allow, in bytes. A command
 // with it stays under MaxCommand.
@@ -181,6 +187,7 @@ var fieldsOf = map[Op]uint64{
 	Skip:           bits(tagNumber, tagFrom, tagTo, tagCount, tagReason),
 	PauseSchedule:  bits(tagNumber),
 	ResumeSchedule: bits(tagNumber),
+	RunSchedule:    bits(tagQueue, tagNumber, tagFrom),
 }
 
 type knownOp struct {

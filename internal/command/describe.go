@@ -14,6 +14,7 @@ var names = map[Op]string{
 	RetryFailed: "retry", ForgetFailed: "forget", PurgeFailed: "forget all failed", Count: "count",
 	Pause: "pause", Resume: "resume", Clear: "clear", Delete: "delete", RetryAll: "retry all", RemoveQueue: "remove the queue",
 	Fire: "fire a schedule", Skip: "skip a slot", PauseSchedule: "pause a schedule", ResumeSchedule: "resume a schedule",
+	RunSchedule: "run a schedule",
 }
 
 // Describe tells what can be told of a log entry that DecodeEntry, or a command's Decode,

@@ -49,6 +49,7 @@
 //	RemoveQueue     queue                  one without jobs that no configuration declares
 //	PauseSchedule   number                 it has no slots until it is resumed
 //	ResumeSchedule  number
+//	RunSchedule     queue, number, from    one more job of a schedule, for that slot; 0: for now
 //
 // Numbers of commands and of fields are append-only. A command or a field that this
 // version does not know stops the node that meets it in the log: it must not guess. So

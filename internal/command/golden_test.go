@@ -25,6 +25,7 @@ var opNames = map[Op]string{
 	Pause: "Pause", Resume: "Resume", Clear: "Clear", Delete: "Delete", RetryAll: "RetryAll", RemoveQueue: "RemoveQueue",
 	PushMany: "PushMany", Touch: "Touch", DeleteMany: "DeleteMany",
 	Fire: "Fire", Skip: "Skip", PauseSchedule: "PauseSchedule", ResumeSchedule: "ResumeSchedule",
+	RunSchedule: "RunSchedule",
 }
 
 // full holds each command with all its fields set.
@@ -54,6 +55,7 @@ var full = []Command{
 	{Op: Skip, Number: 70, From: 1763849520000, To: math.MaxInt64, Count: 3, Reason: "the queue is full"},
 	{Op: PauseSchedule, Number: 70},
 	{Op: ResumeSchedule, Number: 70},
+	{Op: RunSchedule, Queue: "mail", Number: 70, From: 1763849520000},
 	{Op: PushMany, Queue: "mail", Delay: 1, Items: []byte("\x01a\x00"), Options: []byte{2, 1}},
 	{Op: Touch, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Delay: 5000},
 	{Op: DeleteMany, Queue: "mail", Items: []byte("\x031-2"), States: 3},

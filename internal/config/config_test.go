@@ -329,8 +329,6 @@ extension_dir = "x"
 pogod.toml:2: [node] id @
 pogod.toml:4: [queue] retain_completed @
 pogod.toml:6: [queue.mail] rate @
-pogod.toml:10: [[schedule]] overlap @
-pogod.toml:11: [[schedule]] retries @
 pogod.toml:23: [[websocket.app]] webhooks @
 pogod.toml:25: [websocket] history @
 pogod.toml:28: [cluster] bootstrap_expect @

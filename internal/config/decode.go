@@ -410,8 +410,15 @@ func (d *decoder) complete(base string) error {
 			declare(q)
 		}
 	}
-	for _, s := range c.Schedules {
-		declare(s.Queue)
+	for i := range c.Schedules {
+		switch s := &c.Schedules[i]; {
+		case s.Script != "":
+			s.Script = resolve(c.PHP.App, s.Script)
+		case s.Worker != "":
+			s.Worker = resolve(c.PHP.App, s.Worker)
+		case !s.Runs():
+			declare(s.Queue)
+		}
 	}
 	slices.SortFunc(c.Queue.Declared, func(a, b Queue) int { return strings.Compare(a.Name, b.Name) })
 	return nil

@@ -41,7 +41,8 @@ var effects = map[string]Effect{
 	"[[pool]]":          NewPHP,
 	"[[pool]] max_wait": Live,
 
-	"[[schedule]]": Live,
+	"[[schedule]]":        Live,
+	"[[schedule]] worker": NewPHP,
 
 	"[admin]":        Restart,
 	"[admin] tokens": Live,

@@ -24,6 +24,8 @@ type Key struct {
 type about struct{ table, key, def, bounds, meaning string }
 
 const (
+	orQueue     = "; the queue's for a push"
+	overlaps    = `"skip", "queue", "allow" or "replace"`
 	noDefault   = "none"
 	aPath       = "a path"
 	anAddress   = "host:port"
@@ -95,7 +97,8 @@ var abouts = []about{
 	{"[[pool]]", "memory_limit", "that of [php]", byteSize, "PHP's memory_limit of this script, in bytes"},
 	{"[[pool]]", "ini", noDefault, "what can change while PHP runs", "settings of this script"},
 
-	{"[[schedule]]", "name", noDefault, nameOf + "; unique", "what it is called; H in cron is chosen by it"},
+	{"[[schedule]]", "name", noDefault, nameOf + "; unique", "what it is called"},
+	{"[[schedule]]", "id", "its name", nameOf + "; unique", "keeps its history, H and jitter under another name"},
 	{"[[schedule]]", "cron", noDefault, "minute, hour, day of the month, month, day of the week; seconds may stand before them; or \"@daily\" and the like", "when its jobs are pushed; just one of cron, every and at"},
 	{"[[schedule]]", "every", noDefault, everyTime.String() + ", whole seconds", "how long after each other its jobs are pushed"},
 	{"[[schedule]]", "at", noDefault, "as \"2026-12-31 23:59\"", "when its one job is pushed"},
@@ -104,6 +107,23 @@ var abouts = []about{
 	{"[[schedule]]", "payload", noDefault, "at most 65536 bytes", "of each job; {{slot}} in it stands for the time that the job is for"},
 	{"[[schedule]]", "catch_up", "", `"none", "last" or "all"`, "which jobs are pushed late that could not be for more than 10s: the last that was due, or each"},
 	{"[[schedule]]", "catch_up_window", "", backoffTime.String(), "how late"},
+	{"[[schedule]]", "exclude", noDefault, `as "2026-12-24", "12-25", "08-01..08-15"`, "days without slots"},
+	{"[[schedule]]", "jitter", "", jitterTime.String(), "each job is due later, always by the same part of this"},
+	{"[[schedule]]", "script", noDefault, "a PHP file", "what is run from its beginning, in place of a push"},
+	{"[[schedule]]", "worker", noDefault, "a PHP file", "a script that is kept running, whose closure is called"},
+	{"[[schedule]]", "command", noDefault, "a line for /bin/sh", "what is run in app, in place of a push"},
+	{"[[schedule]]", "processes", `1; 4 with overlap = "allow"`, workerProcesses.String(), "runs at once on this node"},
+	{"[[schedule]]", "env", noDefault, "", "added to the environment of runs"},
+	{"[[schedule]]", "overlap", `"skip"; "allow" for a push`, overlaps, "what a slot does while the last job is open"},
+	{"[[schedule]]", "timeout", `"1h"` + orQueue, attemptTime.String(), "of each attempt"},
+	{"[[schedule]]", "retries", "0" + orQueue, retryBounds.String(), "attempts after the first"},
+	{"[[schedule]]", "backoff", `["10s"]` + orQueue, backoffTime.String(), "waits before them; the last repeats"},
+	{"[[schedule]]", "max_crashes", "retries + 1" + orQueue, attemptBounds.String(), "crashes of a worker that fail it"},
+	{"[[schedule]]", "expires", noDefault, attemptTime.String(), "so long after its push a job begins no more"},
+	{"[[schedule]]", "priority", "4", priorityBounds.String(), "of its jobs, larger first"},
+	{"[[schedule]]", "unique_key", noDefault, "at most 256 bytes", "a slot is skipped while a job has this key"},
+	{"[[schedule]]", "unique_for", noDefault, attemptTime.String(), "how long a job has it at most"},
+	{"[[schedule]]", "tags", noDefault, "at most 16", "of its jobs"},
 
 	{"[websocket]", "listen", "", anAddress + "; port 0: a free one", "sockets of browsers, once there is a [[websocket.app]]"},
 	{"[websocket]", "on_web", "", "", "takes sockets and signed requests to /apps/ at [web] listen too"},

@@ -50,16 +50,23 @@ func (d *decoder) machine() error {
 	if to := c.Web.AccessLog; to != AccessOff && to != AccessLog {
 		look(place{"[web]", 0, "access_log"}, cmp.Or(isDirectory(filepath.Dir(to)), canWrite(filepath.Dir(to))))
 	}
-	script := func(list string, i int, path string, processes int) {
+	script := func(at place, path string, processes int) {
 		if within, err := filepath.Rel(c.PHP.App, path); processes > 0 && (app == nil || err != nil || !filepath.IsLocal(within)) {
-			look(place{list, i, "script"}, isFile(path))
+			look(at, isFile(path))
 		}
 	}
 	for i, w := range c.Workers {
-		script("[[worker]]", i, w.Script, w.Processes)
+		script(place{"[[worker]]", i, "script"}, w.Script, w.Processes)
 	}
 	for i, p := range c.Pools {
-		script("[[pool]]", i, p.Script, p.Processes)
+		script(place{"[[pool]]", i, "script"}, p.Script, p.Processes)
+	}
+	for i, s := range c.Schedules {
+		if s.Script != "" {
+			script(place{"[[schedule]]", i, "script"}, s.Script, s.Processes)
+		} else if s.Worker != "" {
+			script(place{"[[schedule]]", i, "worker"}, s.Worker, s.Processes)
+		}
 	}
 	return errors.Join(all...)
 }

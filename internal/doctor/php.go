@@ -1,6 +1,7 @@
 package doctor
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"os"
@@ -76,6 +77,11 @@ func (p *patient) php(ctx context.Context) {
 	for _, x := range p.cfg.Pools {
 		if x.Processes > 0 {
 			lint("pool "+x.Name, x.Script)
+		}
+	}
+	for _, s := range p.cfg.Schedules {
+		if s.Processes > 0 && s.Command == "" {
+			lint("schedule "+s.Name, cmp.Or(s.Script, s.Worker))
 		}
 	}
 	if err := p.cfg.IdleScript(); err != nil {

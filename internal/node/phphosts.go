@@ -92,6 +92,11 @@ func (n *node) sets(cfg *config.Config) []workers.Set {
 	for _, w := range cfg.Workers {
 		add("worker/"+w.Name, w.Processes, link.WorkerSpec{Name: w.Name, Script: w.Script, Env: w.Env, Ini: scriptIni(w.Ini, w.MemoryLimit)})
 	}
+	for _, s := range cfg.Schedules {
+		if s.Worker != "" {
+			add(runQueue(&s), s.Processes, link.WorkerSpec{Name: runQueue(&s), Script: s.Worker, Env: n.runEnv(cfg, &s)})
+		}
+	}
 	for _, p := range cfg.Pools {
 		add("pool/"+p.Name, p.Processes, link.WorkerSpec{Name: p.Name, Script: p.Script, Env: p.Env, Ini: scriptIni(p.Ini, p.MemoryLimit), Dispatch: true})
 	}

@@ -78,9 +78,19 @@ func TestKeysReachWhatTheyChange(t *testing.T) {
 		"[[pool]] memory_limit": `"77M"`, "[[pool]] ini": `{ precision = 7 }`,
 		"[[schedule]] name": `"s"`, "[[schedule]] cron": `"@hourly"`, "[[schedule]] every": `"7s"`, "[[schedule]] at": `"2077-07-07 07:07"`, "[[schedule]] timezone": `"Europe/Lisbon"`,
 		"[[schedule]] queue": `"q"`, "[[schedule]] payload": `"7"`, "[[schedule]] catch_up": `"all"`, "[[schedule]] catch_up_window": `"7s"`,
+		"[[schedule]] id": `"i"`, "[[schedule]] exclude": `["07-07"]`, "[[schedule]] jitter": `"7s"`,
+		"[[schedule]] script": `"s.php"`, "[[schedule]] worker": `"w.php"`, "[[schedule]] command": `"true"`,
+		"[[schedule]] processes": `7`, "[[schedule]] env": `{ A = "7" }`, "[[schedule]] overlap": `"skip"`,
+		"[[schedule]] timeout": `"7s"`, "[[schedule]] retries": `7`, "[[schedule]] backoff": `["7s"]`,
+		"[[schedule]] max_crashes": `7`, "[[schedule]] expires": `"7s"`, "[[schedule]] priority": `7`,
+		"[[schedule]] unique_key": `"k"`, "[[schedule]] unique_for": `"7s"`, "[[schedule]] tags": `["t"]`,
+	}
+	needs := map[string]string{ // another key beside it
+		"[[schedule]] processes": "command = 'true'\n", "[[schedule]] env": "command = 'true'\n",
+		"[[schedule]] unique_for": "unique_key = 'k'\n",
 	}
 	tables := []string{"[node]", "[php]", "[web]", "[queue]", "[[worker]]", "[[pool]]", "[[schedule]]", "[admin]"}
-	text := func(key string) string {
+	text := func(key, beside string) string {
 		var b strings.Builder
 		for _, table := range tables {
 			b.WriteString(table + "\n")
@@ -88,6 +98,7 @@ func TestKeysReachWhatTheyChange(t *testing.T) {
 				b.WriteString(name + " = " + samples[key] + "\n")
 			}
 			if table == "[[schedule]]" { // which must have a name, and say when
+				b.WriteString(beside)
 				if key != table+" name" {
 					b.WriteString("name = \"a\"\n")
 				}
@@ -98,7 +109,6 @@ func TestKeysReachWhatTheyChange(t *testing.T) {
 		}
 		return b.String()
 	}
-	base := derived(t, configuration(t, dir, text("")))
 	for _, k := range config.Keys() {
 		key := k.Table + " " + k.Name
 		if k.Effect == config.Restart {
@@ -108,7 +118,8 @@ func TestKeysReachWhatTheyChange(t *testing.T) {
 			t.Errorf("%s counts at a reload, and has no sample here", key)
 			continue
 		}
-		if derived(t, configuration(t, dir, text(key))) == base {
+		base := derived(t, configuration(t, dir, text("", needs[key])))
+		if derived(t, configuration(t, dir, text(key, needs[key]))) == base {
 			t.Errorf("%s changes nothing", key)
 		}
 	}

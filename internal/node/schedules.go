@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"pogod/cron"
@@ -10,21 +11,55 @@ import (
 	"pogod/internal/config"
 )
 
-// schedules returns those of a configuration, as they go through the log.
+var (
+	catchUps = map[string]cron.CatchUp{
+		config.CatchUpNone: cron.CatchUpNone, config.CatchUpLast: cron.CatchUpLast, config.CatchUpAll: cron.CatchUpAll,
+	}
+	overlaps = map[string]cron.Overlap{
+		config.OverlapAllow: cron.OverlapAllow, config.OverlapSkip: cron.OverlapSkip,
+		config.OverlapQueue: cron.OverlapQueue, config.OverlapReplace: cron.OverlapReplace,
+	}
+)
+
+// schedules returns those of a configuration by id, as they go through the log.
 func schedules(cfg *config.Config) map[string]string {
 	if len(cfg.Schedules) == 0 {
 		return nil
 	}
 	all := make(map[string]string, len(cfg.Schedules))
-	catchUp := map[string]cron.CatchUp{config.CatchUpNone: cron.CatchUpNone, config.CatchUpLast: cron.CatchUpLast, config.CatchUpAll: cron.CatchUpAll}
 	for _, s := range cfg.Schedules {
 		d := cron.Definition{
-			Cron: s.Cron, Every: s.Every, At: s.At, Timezone: s.Timezone, Queue: s.Queue, Payload: s.Payload,
-			CatchUp: catchUp[s.CatchUp], Window: s.CatchUpWindow,
+			Name: s.Name, Cron: s.Cron, Every: s.Every, At: s.At, Timezone: s.Timezone,
+			Exclude: strings.Join(s.Exclude, " "), Jitter: s.Jitter,
+			Queue: s.Queue, Payload: s.Payload, Options: string(jobOptions(&s).Encode()),
+			CatchUp: catchUps[s.CatchUp], Window: s.CatchUpWindow, Overlap: overlaps[s.Overlap],
 		}
-		all[s.Name] = d.Encode()
+		if s.Runs() {
+			d.Queue, d.Payload = runQueue(&s), cron.Slot
+		}
+		all[s.ID] = d.Encode()
 	}
 	return all
+}
+
+func jobOptions(s *config.Schedule) *command.Options {
+	o := &command.Options{
+		Timeout: s.Timeout, Backoff: s.Backoff, Expires: s.Expires,
+		UniqueKey: s.UniqueKey, UniqueFor: s.UniqueFor, Tags: s.Tags,
+	}
+	if s.Backoff != nil && len(s.Backoff) == 0 { // no wait, as of a queue
+		o.Backoff = []time.Duration{0}
+	}
+	if s.Retries >= 0 {
+		o.MaxAttempts = command.Some(uint64(s.Retries) + 1)
+	}
+	if s.MaxCrashes >= 0 {
+		o.MaxCrashes = command.Some(uint64(s.MaxCrashes))
+	}
+	if s.Priority >= 0 {
+		o.Priority = command.Some(uint64(s.Priority))
+	}
+	return o
 }
 
 // Schedules implements admin.Schedules.
@@ -33,21 +68,22 @@ func (s source) Schedules(ctx context.Context) ([]admin.Schedule, error) {
 	if err != nil {
 		return nil, err
 	}
+	return scheduleDocs(all), nil
+}
+
+// statusSchedules shows the schedules as this node has them, and waits for nothing.
+func (n *node) statusSchedules() ([]admin.Schedule, error) {
+	var all []cron.Status
+	err := n.group.FSM.Schedules(func(s *cron.State, _ int64) { all = s.All() })
+	return scheduleDocs(all), err
+}
+
+func scheduleDocs(all []cron.Status) []admin.Schedule {
 	list := make([]admin.Schedule, 0, len(all))
 	for i := range all {
 		list = append(list, scheduleDoc(&all[i]))
 	}
-	return list, nil
-}
-
-// statusSchedules shows the schedules as this node has them, and waits for nothing.
-func (n *node) statusSchedules() (list []admin.Schedule, err error) {
-	err = n.group.FSM.Schedules(func(s *cron.State, _ int64) {
-		for _, st := range s.All() {
-			list = append(list, scheduleDoc(&st))
-		}
-	})
-	return list, err
+	return list
 }
 
 func scheduleDoc(s *cron.Status) admin.Schedule {
@@ -57,6 +93,11 @@ func scheduleDoc(s *cron.Status) admin.Schedule {
 		NextAt: timeOrNil(s.Next), Refused: s.Refused, Fired: s.Fired, Missed: s.Missed,
 		LastSlot: timeOrNil(s.Last), LastFiredAt: timeOrNil(s.FiredAt),
 		LastMissed: timeOrNil(s.LastMissed), MissedReason: s.MissedReason,
+		ID: s.ID, JitterMS: s.Delay().Milliseconds(), Skipped: s.Skipped,
+		Failed: s.Failed, FailingSince: timeOrNil(s.FailingSince),
+	}
+	if s.LastEnded.Outcome != cron.Open {
+		doc.LastRun = new(runDoc(s.LastEnded))
 	}
 	if d.Every > 0 {
 		doc.Every = d.Every.String()
@@ -75,6 +116,11 @@ func (s source) NextSlots(ctx context.Context, name string, n int) ([]time.Time,
 // RunSchedule implements admin.Schedules.
 func (s source) RunSchedule(ctx context.Context, name string) (command.JobID, error) {
 	return s.n.cron.Run(ctx, name)
+}
+
+// Backfill implements admin.Schedules.
+func (s source) Backfill(ctx context.Context, name string, from, to time.Time) ([]command.JobID, error) {
+	return s.n.cron.Backfill(ctx, name, from, to)
 }
 
 // PauseSchedule implements admin.Schedules.

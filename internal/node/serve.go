@@ -35,6 +35,7 @@ import (
 // node is a running pogod: its rooms, from the bottom up.
 type node struct {
 	build   Build
+	self    string         // the path of this program
 	cfg     *config.Config // of the start; what may change meanwhile is read from now
 	now     atomic.Pointer[config.Config]
 	log     *slog.Logger
@@ -105,8 +106,9 @@ const reportEvery = time.Second
 
 // Build is what the binary is.
 type Build struct {
-	Version string // of pogod, as "0.1.0"
-	PHPHost string // the program that runs PHP; "": this node runs none
+	Version   string // of pogod, as "0.1.0"
+	PHPHost   string // the program that runs PHP; "": this node runs none
+	PHPBinary string // the php command line with the extension; "": there is none
 }
 
 // hasPHP says whether this node runs PHP.
@@ -276,7 +278,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 		Clock: clock.System(), Gather: gatherFor, SessionTTL: ttl, Timeout: n.cfg.Node.PushTimeout, Log: n.log,
 	})
 	n.queue = queue.NewClient(n.proposer, n.group.FSM)
-	n.cron = cron.NewClient(n.proposer, n.group.FSM, n.queue)
+	n.cron = cron.NewClient(n.proposer, n.group.FSM)
 	if n.cluster != nil {
 		n.serveCluster()
 	}
@@ -318,12 +320,11 @@ func (n *node) startPHP(life context.Context) (err error) {
 			}
 		}
 	}
-	self, err := os.Executable()
-	if err != nil {
+	if n.self, err = os.Executable(); err != nil {
 		return err
 	}
 	n.hosts = workers.NewHosts(workers.HostsConfig{
-		Program: n.build.PHPHost, Web: []string{self, "web-host"}, Fork: n.cfg.PHP.Fork, Sets: all, Clock: clock.System(), Log: n.log,
+		Program: n.build.PHPHost, Web: []string{n.self, "web-host"}, Fork: n.cfg.PHP.Fork, Sets: all, Clock: clock.System(), Log: n.log,
 		Named:   func(lease uint64) (workers.Named, bool) { return n.pools.Named(lease) },
 		Printed: n.queue.Printed,
 		Leave: func(pid int) {
@@ -338,7 +339,7 @@ func (n *node) startPHP(life context.Context) (err error) {
 	n.times = newTimed(n.queue)
 	n.pools = workers.NewPools(workers.Config{
 		Pools: n.poolsOf(n.cfg), Reservations: n.group.FSM, Session: n.proposer, Attempts: n.times, Offers: n.way, Processes: n.hosts,
-		KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
+		Ack: n.queue.Ack, Output: n.hosts.Output, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
 	})
 	n.tasks = workers.NewDispatch(workers.DispatchConfig{Pools: n.taskPoolsOf(n.cfg), Processes: n.hosts, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log})
 	handler := api.New(life, n.queue, n.pools, n.hosts, func() bool { return n.ready() == nil })
@@ -372,7 +373,7 @@ func bind(addr, key string) (*net.TCPListener, error) {
 	}
 }
 
-// poolsOf returns the pools of workers in a configuration.
+// poolsOf returns the pools of workers and schedules in a configuration.
 func (n *node) poolsOf(cfg *config.Config) []workers.Pool {
 	all := make([]workers.Pool, 0, len(cfg.Workers))
 	for _, w := range cfg.Workers {
@@ -382,7 +383,7 @@ func (n *node) poolsOf(cfg *config.Config) []workers.Pool {
 		}
 		all = append(all, pool)
 	}
-	return all
+	return append(all, n.runPools(cfg)...)
 }
 
 func definitions(cfg *config.Config) queue.Definitions {

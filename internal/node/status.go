@@ -142,7 +142,14 @@ func (n *node) statusWeb() admin.Web {
 }
 
 func (n *node) statusWorkers() []admin.Worker {
-	configured := n.now.Load().Workers
+	cfg := n.now.Load()
+	configured := slices.Clone(cfg.Workers)
+	for i := range cfg.Schedules {
+		if s := &cfg.Schedules[i]; s.Worker != "" {
+			configured = append(configured, config.Worker{Name: runQueue(s), Processes: s.Processes})
+		}
+	}
+
 	all := make([]admin.Worker, 0, len(configured))
 	for _, p := range n.pools.Status() {
 		w := admin.Worker{

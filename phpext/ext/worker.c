@@ -207,6 +207,47 @@ static bool next(pogo_worker *w, zval *message) {
   return true;
 }
 
+/* ---- the worker of a schedule ---- */
+
+/* Such a worker is named as the queue of its runs: command.RunQueues, and the schedule's id. */
+static bool runs_schedule(pogo_worker *w) {
+  return !w->pool && !strncmp(ZSTR_VAL(w->name), ZEND_STRL("schedule/"));
+}
+
+/* Sets a key of the script's $_SERVER, which is not PHP's own once the script has written to it. */
+static void set_server(const char *key, const char *value) {
+  zval *server = zend_hash_str_find_ind(&EG(symbol_table), ZEND_STRL("_SERVER"));
+  if (!server) {
+    return;
+  }
+  ZVAL_DEREF(server);
+  if (Z_TYPE_P(server) == IS_ARRAY) {
+    SEPARATE_ARRAY(server);
+    add_assoc_string(server, key, value);
+  }
+}
+
+/* Calls the closure without an argument, and acks the run when it returns. The message is the id
+ * of the delivery, a space, and the slot. */
+static void call_for_run(pogo_worker *w, zend_fcall_info *fci, zend_fcall_info_cache *fcc, const char *message) {
+  size_t id = strcspn(message, " ");
+  set_server("POGO_SCHEDULED_AT", message[id] ? message + id + 1 : "");
+  zend_call_function(fci, fcc);
+  if (EG(exception)) {
+    return;
+  }
+
+  php_output_end_all();
+  zend_function *ack = zend_hash_str_find_ptr(CG(function_table), ZEND_STRL("pogo_queue_ack"));
+  if (ack && !EG(exception)) { /* disable_functions may have taken it away */
+    zval args[2];
+    ZVAL_STR(&args[0], w->name);
+    ZVAL_STRINGL(&args[1], message, id);
+    zend_call_known_function(ack, NULL, NULL, NULL, 2, args, NULL);
+    zval_ptr_dtor(&args[1]);
+  }
+}
+
 /* ---- the function ---- */
 
 static void handle_request(INTERNAL_FUNCTION_PARAMETERS) {
@@ -226,9 +267,13 @@ static void handle_request(INTERNAL_FUNCTION_PARAMETERS) {
   }
   ZVAL_UNDEF(&result);
   fci.retval = &result;
-  fci.params = &message;
-  fci.param_count = 1;
-  zend_call_function(&fci, &fcc);
+  if (runs_schedule(w)) {
+    call_for_run(w, &fci, &fcc, Z_STRVAL(message));
+  } else {
+    fci.params = &message;
+    fci.param_count = 1;
+    zend_call_function(&fci, &fcc);
+  }
   if (w->pool && !EG(exception) && !Z_ISUNDEF(result)) {
     pogo_task_returned(w, &result);
   }

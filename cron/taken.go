@@ -1,0 +1,65 @@
+package cron
+
+import (
+	"slices"
+	"time"
+
+	"pogod/cron/slots"
+)
+
+// spans cover all slots that a schedule has taken, in the order of time. They are asked only after
+// cluster time was set back: otherwise all of them are past.
+type spans []span
+
+// span has both its ends, in unix milliseconds.
+type span struct{ from, to int64 }
+
+// keptSpans is how many past spans are kept apart. Older ones are joined, and then cover slots that
+// were missed, too.
+const keptSpans = 8
+
+// past is how many spans have ended by a time.
+func (s spans) past(millis int64) int {
+	n := len(s)
+	for n > 0 && s[n-1].to > millis {
+		n--
+	}
+	return n
+}
+
+// after returns a copy of those that have not.
+func (s spans) after(millis int64) spans { return slices.Clone(s[s.past(millis):]) }
+
+// take adds the next slot to those that were taken.
+func (x *schedule) take() {
+	past := x.taken.past(x.slot)
+	if x.inRow && past > 0 {
+		x.taken[past-1].to = x.slot
+		return
+	}
+
+	x.taken, x.inRow = slices.Insert(x.taken, past, span{x.slot, x.slot}), true
+	if past >= keptSpans {
+		x.taken[1].from = x.taken[0].from
+		x.taken = x.taken[1:]
+	}
+}
+
+// next returns the first slot of a rule after a time that no span covers, or Never.
+func (s spans) next(r *slots.Rule, millis int64) int64 {
+	slot := after(r, millis)
+	for _, taken := range s {
+		if taken.from <= slot && slot <= taken.to {
+			slot = after(r, taken.to)
+		}
+	}
+	return slot
+}
+
+func after(r *slots.Rule, millis int64) int64 {
+	next, ok := r.Next(time.UnixMilli(millis))
+	if !ok {
+		return Never
+	}
+	return next.UnixMilli()
+}

@@ -1,0 +1,86 @@
+package queue
+
+import (
+	"strings"
+	"time"
+
+	"pogod/internal/command"
+)
+
+// What schedules do with queues, within the entry that is applied.
+
+// runQueue defines the queues of runs. They are never declared, so they take no Push.
+var runQueue = Definition{
+	MaxMessages: 10_000, MaxAttempts: 1, MaxCrashes: 1, VisibilityTimeout: time.Hour, MaxFailed: 100, MaxCompleted: 100,
+}
+
+func holdsRuns(queue string) bool { return strings.HasPrefix(queue, command.RunQueues) }
+
+// Scheduled is the job of a schedule.
+type Scheduled struct {
+	Schedule string // its id, for Env.Ended
+	Queue    string // a queue of runs is made by its first job
+	Serial   bool   // a queue of runs has one job reserved at most, from now on
+	Payload  []byte
+	Options  []byte // encoded
+}
+
+// PushScheduled answers as Apply does to a Push.
+func (s *State) PushScheduled(env *Env, job Scheduled) (r command.Result, err error) {
+	q := s.open(job.Queue, env.Now)
+	if holdsRuns(job.Queue) {
+		q = s.openRuns(job.Queue)
+		q.serial = job.Serial
+		q.show()
+	}
+	if q == nil {
+		return failure(command.UnknownQueue)
+	}
+	q.dirty = true
+
+	like := Job{Schedule: job.Schedule}
+	if len(job.Options) > 0 {
+		if like.options, err = command.DecodeOptions(job.Options); err != nil {
+			return r, err
+		}
+	}
+	if r, err = q.admit(env, &command.Command{Op: command.Push}, &like, [][]byte{job.Payload}); err != nil {
+		return r, err
+	}
+	return r, s.afterCommand(env)
+}
+
+func (s *State) openRuns(name string) *queueState {
+	q := s.roll.byName[name]
+	if q == nil {
+		q = s.addQueue(name)
+		q.def = runQueue
+		s.publish(q)
+	}
+	return q
+}
+
+// Progress says whether a job waits or runs. One that has ended, or is not there, does neither.
+func (s *State) Progress(env *Env, queue string, id command.JobID) (waits, runs bool, err error) {
+	q := s.roll.byName[queue]
+	if q == nil {
+		return false, false, nil
+	}
+	r, err := q.find(env.Tx, id, IsReady, IsDelayed)
+	return r.Job != nil, s.running(q, id) != nil, err
+}
+
+// DropRuns removes a queue of runs with all its jobs. Those that run lose their leases. Any other
+// queue stays.
+func (s *State) DropRuns(env *Env, queue string) error {
+	q := s.roll.byName[queue]
+	if q == nil || !holdsRuns(queue) {
+		return nil
+	}
+	for _, j := range s.reserved { // the order leaves no trace in the state
+		if j.queue == q {
+			s.unreserve(j)
+		}
+	}
+	return s.forget(env, q)
+}

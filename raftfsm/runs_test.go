@@ -1,0 +1,137 @@
+package raftfsm_test
+
+import (
+	"fmt"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"pogod/cron"
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+const runsOfA = command.RunQueues + "a"
+
+// runner is a state with the schedule a, which is due each minute, and a node that takes all runs.
+type runner struct {
+	*applier
+	path    string
+	session uint64
+}
+
+func newRunner(t *testing.T, d cron.Definition) *runner {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "data")
+	r := &runner{applier: newApplier(t, path), path: path}
+	t.Cleanup(func() { _ = r.fsm.Close() })
+
+	r.session = r.leader(command.Command{Op: command.OpenSession, Node: "n", Number: 1}).Session
+	d.Every, d.Queue, d.Payload, d.Window = time.Minute, runsOfA, cron.Slot, time.Hour
+	r.define(map[string]string{"a": d.Encode()})
+	return r
+}
+
+func (r *runner) define(schedules map[string]string) {
+	encoded, hash := (&queue.Definitions{AutoCreate: true, Schedules: schedules}).Encode()
+	r.leader(command.Command{Op: command.Define, Definitions: encoded, Hash: hash})
+}
+
+// minute fires what is due then, restarts, and returns the minutes of the slots that run. Those that
+// are asked to stop have a mark.
+func (r *runner) minute(n int64) (running string) {
+	for _, s := range new(cron.Planner).Plan(r.fsm.DueSlots(n*60_000, 1), n*60_000, "") {
+		r.at(n*60_000, s.Command)
+	}
+	r.reopen(r.path)
+	r.time = n * 60_000
+
+	ready := r.fsm.Ready(runsOfA)
+	got := r.leader(command.Command{Op: command.Reserve, Session: r.session, Queue: runsOfA, Pool: "p", Count: 9})
+	if got.Count != ready || r.fsm.Ready(runsOfA) > 0 {
+		r.t.Errorf("the leader sees %d runs ready, gets %d, and then sees %d", ready, got.Count, r.fsm.Ready(runsOfA))
+	}
+	for _, d := range r.held(r.session) {
+		slot, _ := time.Parse(time.RFC3339, string(d.Payload))
+		if running += fmt.Sprint(slot.Minute()); d.Stopping {
+			running += "!"
+		}
+	}
+	return running
+}
+
+// end settles the oldest run.
+func (r *runner) end(op command.Op) {
+	d := r.held(r.session)[0]
+	r.leader(command.Command{Op: op, Queue: d.Queue, Job: d.Job, Lease: d.Lease})
+}
+
+func (r *runner) status() (st cron.Status) {
+	if err := r.fsm.Schedules(func(s *cron.State, _ int64) { st, _ = s.Status("a") }); err != nil {
+		r.t.Fatal(err)
+	}
+	return st
+}
+
+// The run of the first slot lasts beyond the third.
+func TestOverlap(t *testing.T) {
+	t.Parallel()
+	for overlap, want := range map[cron.Overlap]string{
+		cron.OverlapAllow:   "[1 12 123], then [23]; 0 skipped",
+		cron.OverlapSkip:    "[1 1 1], then []; 2 skipped",
+		cron.OverlapQueue:   "[1 1 1], then [2]; 1 skipped",
+		cron.OverlapReplace: "[1 1! 1!], then [3]; 0 skipped",
+	} {
+		r := newRunner(t, cron.Definition{Overlap: overlap})
+		before := []string{r.minute(1), r.minute(2), r.minute(3)}
+		r.end(command.Release)
+		if got := fmt.Sprintf("%v, then [%s]; %d skipped", before, r.minute(3), r.status().Skipped); got != want {
+			t.Errorf("overlap %d: %s, want %s", overlap, got, want)
+		}
+	}
+}
+
+func TestRunsThatAreCaughtUpWithTakeTurns(t *testing.T) {
+	t.Parallel()
+	r := newRunner(t, cron.Definition{Overlap: cron.OverlapSkip, CatchUp: cron.CatchUpAll})
+	for _, want := range []string{"1", "2", "3"} {
+		if got := r.minute(4); got != want {
+			t.Fatalf("%q runs, want %s", got, want)
+		}
+		r.end(command.Ack)
+	}
+}
+
+func TestAScheduleKnowsSinceWhenItFails(t *testing.T) {
+	t.Parallel()
+	r := newRunner(t, cron.Definition{})
+	for n := range int64(2) {
+		r.minute(n + 1)
+		r.time += 3000
+		r.end(command.Fail)
+	}
+	r.minute(3)
+	if st := r.status(); st.Failed != 2 || st.FailingSince.Unix() != 63 || st.LastEnded.Duration() != 3*time.Second {
+		t.Errorf("%+v", st)
+	}
+
+	r.end(command.Ack)
+	if st := r.status(); !st.FailingSince.IsZero() || st.LastEnded.Outcome != cron.OK || st.LastEnded.Slot != 180_000 {
+		t.Errorf("%+v", st)
+	}
+}
+
+func TestAQueueOfRunsTakesNoPushAndGoesWithItsSchedule(t *testing.T) {
+	t.Parallel()
+	r := newRunner(t, cron.Definition{Overlap: cron.OverlapQueue})
+	r.minute(1)
+	r.minute(2)
+	if got := r.leader(command.Command{Op: command.Push, Queue: runsOfA}); got.Code != command.UnknownQueue {
+		t.Errorf("a push: %+v", got)
+	}
+
+	r.define(nil)
+	if running := r.minute(3); running != "" || len(r.fsm.Queues().Names()) > 0 {
+		t.Errorf("%q runs, and there are the queues %v", running, r.fsm.Queues().Names())
+	}
+}

@@ -1,0 +1,134 @@
+package workers
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"slices"
+	"syscall"
+
+	"pogod/internal/command"
+)
+
+// Program is what a pool starts for each job: the script or the command of a schedule. Its exit code
+// settles the job. Of the job it gets nothing but the payload, which is the slot.
+type Program struct {
+	Args []string
+	Dir  string
+	Env  []string // over the node's own
+	Most int      // at a time
+}
+
+// room is how many more programs a pool may start. mu is held.
+func (p *Pools) room(pool *Pool) int {
+	if pool == nil || pool.Program == nil || p.draining {
+		return 0
+	}
+	return pool.Program.Most - p.programs[pool.Name]
+}
+
+// programRunner returns a runner for one attempt, nil when the pool has no room for a program. mu is
+// held.
+func (p *Pools) programRunner(name string) *runner {
+	pool := p.pool(name)
+	if p.room(pool) <= 0 {
+		return nil
+	}
+	p.programs[name]++
+
+	ctx, stop := context.WithCancel(context.Background())
+	return &runner{worker: name, stop: stop, execute: func(a *attempt) {
+		defer stop()
+		cause, reason := p.execute(ctx, pool.Program, a)
+
+		p.mu.Lock()
+		if p.programs[name]--; p.programs[name] == 0 {
+			delete(p.programs, name)
+		}
+		p.mu.Unlock()
+		p.finish(a, cause, reason)
+	}}
+}
+
+// execute runs the program of an attempt and acks the job, or says why it is to be released.
+func (p *Pools) execute(ctx context.Context, program *Program, a *attempt) (command.Cause, string) {
+	output := &lineWriter{to: func(text string) { p.cfg.Output(a.t.worker, a.d.Lease, text) }}
+	state, err := program.run(ctx, string(a.d.Payload), output)
+	output.pass(len(output.rest))
+
+	switch {
+	case state == nil:
+		return command.Broke, fmt.Sprintf("it could not be started in %s: %v", program.Dir, err)
+	case !state.Success() || ctx.Err() != nil:
+		return command.Broke, exitReason(state, "")
+	}
+
+	bounded, cancel := context.WithTimeout(context.Background(), settleTimeout)
+	defer cancel()
+	if err := p.cfg.Ack(bounded, a.d.Queue, a.d.ID()); err != nil {
+		return command.Interrupted, "it ended well, but the cluster could not be told: " + err.Error()
+	}
+	return command.Unsettled, "" // nothing is left to release
+}
+
+// lineWriter passes on whole lines, so that the log cuts none but those over longestLine.
+type lineWriter struct {
+	to   func(text string)
+	rest []byte
+}
+
+const longestLine = 64 << 10
+
+func (w *lineWriter) Write(p []byte) (int, error) {
+	w.rest = append(w.rest, p...)
+	w.pass(bytes.LastIndexByte(w.rest, '\n') + 1)
+	if len(w.rest) > longestLine {
+		w.pass(len(w.rest))
+	}
+	return len(p), nil
+}
+
+func (w *lineWriter) pass(n int) {
+	if n > 0 {
+		w.to(string(w.rest[:n]))
+		w.rest = w.rest[n:]
+	}
+}
+
+// guardScript kills its process group when its input is closed, which the end of the node does. The
+// kernel's own signal for that would reach the program, but not the program's children.
+const guardScript = `trap "" HUP TERM; read -r _; kill -KILL 0`
+
+// run waits for the end of the program; state is nil when it did not start. When ctx ends its
+// process group gets SIGTERM, and SIGKILL before the cluster may give the job to another node. What
+// a program leaves running when it ends by itself goes on.
+func (g *Program) run(ctx context.Context, slot string, output io.Writer) (state *os.ProcessState, err error) {
+	guard := exec.Command("/bin/sh", "-c", guardScript)
+	guard.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	if _, err := guard.StdinPipe(); err != nil { // open until Wait
+		return nil, err
+	}
+	if err := guard.Start(); err != nil {
+		return nil, err
+	}
+	group := guard.Process.Pid
+
+	cmd := exec.CommandContext(ctx, g.Args[0], g.Args[1:]...)
+	cmd.Env = slices.Concat(environment(os.Environ()), g.Env, []string{"POGO_SCHEDULED_AT=" + slot})
+	cmd.Dir, cmd.Stdout, cmd.Stderr = g.Dir, output, output
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pgid: group}
+	cmd.Cancel = func() error { return syscall.Kill(-group, syscall.SIGTERM) }
+	cmd.WaitDelay = leastGrace
+	err = cmd.Run()
+
+	// These fail only for what has ended already.
+	if ctx.Err() != nil {
+		_ = syscall.Kill(-group, syscall.SIGKILL)
+	}
+	_ = guard.Process.Kill()
+	_ = guard.Wait()
+	return cmd.ProcessState, err
+}
