@@ -3,6 +3,9 @@
 // Webbench compares the pages of pogod with those of nginx and php-fpm, and of the bare FrankenPHP
 // library: the same script and the same PHP, in as many processes, under the same load from a
 // process of its own, in interleaved rounds. make bench-web builds and runs it.
+//
+// The servers are "fpm", "bare", which has one process, and pogod's "classic" and "worker". Another
+// build of pogod is named behind its mode: "classic=/tmp/before/pogod".
 package main
 
 import (
@@ -30,7 +33,8 @@ func run() error {
 		as          = flag.String("as", "", `"bare" or "load": what the program starts itself as`)
 		pogod       = flag.String("pogod", "bin/pogod", "the program to compare")
 		app         = flag.String("app", "phpext/webbench/app", "the application")
-		servers     = flag.String("servers", "fpm,classic,worker", `of "fpm", "bare", which has one process, and pogod's "classic" and "worker", with commas; ratios are to the first`)
+		servers     = flag.String("servers", "fpm,classic,worker", "with commas; ratios are to the first")
+		pages       = flag.String("pages", "hello,rows=150&name=somebody,work=5", "queries of index.php, with commas")
 		rounds      = flag.Int("rounds", 5, "rounds")
 		lasting     = flag.Duration("for", 4*time.Second, "how long each server is asked in a round")
 		processes   = flag.Int("processes", 4, "PHP processes")
@@ -50,14 +54,7 @@ func run() error {
 		return load(*addr, *path, *connections, *lasting)
 	}
 	b := bench{pogod: *pogod, app: root, processes: *processes, connections: *connections, lasting: *lasting}
-	return b.compare(strings.Split(*servers, ","), *rounds)
-}
-
-// pages are those that are measured.
-var pages = []struct{ name, path string }{
-	{"5 B", "/index.php"},
-	{"10 KB", "/index.php?rows=150&name=somebody"},
-	{"5 ms", "/index.php?work=5"},
+	return b.compare(strings.Split(*servers, ","), strings.Split(*pages, ","), *rounds)
 }
 
 type bench struct {
@@ -67,7 +64,7 @@ type bench struct {
 }
 
 // compare prints a line for each page and server.
-func (b *bench) compare(names []string, rounds int) error {
+func (b *bench) compare(names, pages []string, rounds int) error {
 	var all []*server
 	for _, name := range names {
 		s, err := b.start(name)
@@ -77,12 +74,12 @@ func (b *bench) compare(names []string, rounds int) error {
 		defer s.stop()
 		all = append(all, s)
 	}
-	for _, p := range pages {
+	for _, page := range pages {
 		rates, last := make([][]float64, len(all)), make([]result, len(all))
 		for round := range rounds + 1 { // the first warms up
 			for i := range all {
 				which := (i + round) % len(all) // who is first changes
-				r, err := b.ask(all[which].addr, p.path)
+				r, err := b.ask(all[which].addr, "/index.php?"+page)
 				if err != nil {
 					return fmt.Errorf("%s: %w", names[which], err)
 				}
@@ -96,7 +93,7 @@ func (b *bench) compare(names []string, rounds int) error {
 			for round := range ratios {
 				ratios[round] = rates[i][round] / rates[0][round]
 			}
-			fmt.Printf("page=%q server=%s processes=%d bytes=%d rate=%s ratio=%s p50=%s p99=%s\n", p.name, name, b.processes, last[i].Bytes,
+			fmt.Printf("page=%q server=%s processes=%d bytes=%d rate=%s ratio=%s p50=%s p99=%s\n", page, name, b.processes, last[i].Bytes,
 				spread(rates[i], 0), spread(ratios, 2), last[i].P50.Round(time.Microsecond), last[i].P99.Round(time.Microsecond))
 		}
 	}

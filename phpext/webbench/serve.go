@@ -3,12 +3,14 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"syscall"
 	"time"
 
@@ -32,13 +34,14 @@ func (b *bench) start(name string) (*server, error) {
 		return nil, err
 	}
 	var commands []*exec.Cmd
+	name, pogod, _ := strings.Cut(name, "=")
 	switch name {
 	case "fpm":
 		commands, err = b.fpm(home, addr)
 	case "bare":
 		commands = []*exec.Cmd{exec.Command(os.Args[0], "-as", "bare", "-app", b.app, "-addr", addr)}
 	case "classic", "worker":
-		commands, err = b.own(home, addr, name == "worker")
+		commands, err = b.own(cmp.Or(pogod, b.pogod), home, addr, name == "worker")
 	default:
 		err = fmt.Errorf("there is no such server")
 	}
@@ -57,7 +60,10 @@ func (b *bench) start(name string) (*server, error) {
 	}
 	for _, cmd := range commands {
 		cmd.Stderr = os.Stderr
-		cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM}
+		cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "TMPDIR=" + home} // each $_SERVER has a copy
+		// The leader of a group cannot begin a session, as php-fpm would: Linux may share the
+		// processors out by sessions.
+		cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM, Setpgid: true}
 		if err := cmd.Start(); err != nil {
 			s.stop()
 			return nil, err
@@ -97,7 +103,7 @@ func (s *server) awaitPage() error {
 }
 
 // own is pogod.
-func (b *bench) own(home, addr string, worker bool) ([]*exec.Cmd, error) {
+func (b *bench) own(pogod, home, addr string, worker bool) ([]*exec.Cmd, error) {
 	mode := ""
 	if worker {
 		mode = "worker = \"public/index.php\"\n"
@@ -107,7 +113,7 @@ func (b *bench) own(home, addr string, worker bool) ([]*exec.Cmd, error) {
 	if err := os.WriteFile(config, []byte(text), 0o600); err != nil {
 		return nil, err
 	}
-	return []*exec.Cmd{exec.Command(b.pogod, "serve", "--config", config)}, nil
+	return []*exec.Cmd{exec.Command(pogod, "serve", "--config", config)}, nil
 }
 
 // fpm is nginx before php-fpm, over a unix socket, as their packages have it.
@@ -122,6 +128,7 @@ error_log = /dev/stderr
 daemonize = no
 [www]
 listen = %s
+clear_env = no
 pm = static
 pm.max_children = %d
 user = root
