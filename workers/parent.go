@@ -29,6 +29,8 @@ type parent struct {
 	forks bool // as configured
 	// answers is how long it may take to fork a host.
 	answers time.Duration
+	// pause is how long after the end of another it is started; 0 for the first of a release.
+	pause time.Duration
 
 	mu       sync.Mutex // held while it starts, and while it forks
 	process  *os.Process
@@ -96,7 +98,7 @@ func (p *parent) startLocked() error {
 	if err := p.launchLocked(); err != nil {
 		p.failed = fmt.Errorf("start the parent of %s: %w", p.name, err)
 		p.hosts.cfg.Log.Error("PHP did not start, and is started again after a pause", "parent", p.name, "error", err)
-		go p.hosts.orphaned(p) // ended by itself
+		go p.hosts.orphaned(p, false) // ended by itself
 		return p.failed
 	}
 	if p.plain != "" {
@@ -164,7 +166,7 @@ func (p *parent) watch(process *os.Process) {
 	p.mu.Unlock()
 	if !finished {
 		p.hosts.cfg.Log.Error("a parent of PHP hosts has ended: its hosts finish what they run, and others take their place", "parent", p.name, "by", exitReason(state, ""))
-		p.hosts.orphaned(p)
+		p.hosts.orphaned(p, true)
 	}
 }
 

@@ -266,12 +266,15 @@ func (h *Hosts) recordLocked(name string) *record {
 	return r
 }
 
-// renewPause is how long after the end of a parent another takes its place.
+// renewPause is how long after the end of a parent another takes its place. It doubles while
+// none starts.
 const renewPause = 500 * time.Millisecond
 
 // orphaned replaces the hosts of a release one by one that have lost their parent: they go on
-// until the new ones are ready, from the same code.
-func (h *Hosts) orphaned(lost *parent) {
+// until the new ones are ready, from the same code. ran tells whether it had started PHP.
+func (h *Hosts) orphaned(lost *parent, ran bool) {
+	lost.end()
+
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.next != nil && h.next.parents[lost.name] == lost {
@@ -281,24 +284,31 @@ func (h *Hosts) orphaned(lost *parent) {
 	if h.stopping || h.now.parents[lost.name] != lost {
 		return
 	}
-	if h.next != nil {
+	if h.next != nil && ran { // else the reload may be what mends it
 		h.failLocked(h.next, "the parent of the old PHP hosts has ended meanwhile")
 	}
+
+	next := newParent(h, lost.name, lost.ini)
+	next.pause = renewPause
+	if !ran {
+		next.pause = min(max(2*lost.pause, renewPause), longestPause)
+	}
+
 	old := h.now
 	r := &release{sets: old.sets, parents: maps.Clone(old.parents)}
-	delete(r.parents, lost.name)
+	r.parents[lost.name] = next
 	for _, p := range old.places {
 		if p.parent != lost {
 			r.places = append(r.places, p)
 			continue
 		}
-		if r.parents[lost.name] == nil {
-			r.parents[lost.name] = newParent(h, lost.name, p.set.Ini)
-		}
 		for p.replaces != nil && p.replaces.host == nil {
 			p.replaces = p.replaces.replaces // it has ended
 		}
-		heir := &place{set: p.set, parent: r.parents[lost.name], serves: true, heard: true, pause: firstPause, resume: h.cfg.Clock.Now().Add(renewPause), replaces: p}
+		heir := &place{
+			set: p.set, parent: next, replaces: p, serves: true, heard: true, failed: !ran,
+			pause: firstPause, resume: h.cfg.Clock.Now().Add(next.pause),
+		}
 		r.places = append(r.places, heir)
 		h.places = append(h.places, heir)
 		if p.closed = true; p.host == nil {

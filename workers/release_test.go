@@ -389,3 +389,54 @@ func TestParentThatHangs(t *testing.T) {
 		t.Error("it was asked again")
 	}
 }
+
+// PHP that starts no more is tried ever more seldom, and at the first pace again once it has run.
+func TestPausesGrowWhileNoParentStarts(t *testing.T) {
+	t.Parallel()
+	program := filepath.Join(t.TempDir(), "php")
+	self, err := os.Executable()
+	check(err)
+	check(os.Symlink(self, program))
+	b := newHostBench(t, "", forked, func(c *HostsConfig) { c.Program = program })
+	old := b.ready(0)
+
+	check(os.Remove(program))
+	check(syscall.Kill(b.parentOf("jobs"), syscall.SIGKILL))
+	for _, pause := range []time.Duration{500, 1000, 2000, 4000, 8000, 10_000} {
+		b.clock.await(t, pause*time.Millisecond)
+		b.clock.Advance(pause * time.Millisecond)
+	}
+	b.clock.await(t, longestPause)
+	if now := b.states(hostReady); now[0] != old {
+		t.Errorf("%v, was %d", now, old)
+	}
+
+	check(os.Symlink(self, program))
+	b.clock.Advance(longestPause)
+	b.ready(old)
+	check(syscall.Kill(b.parentOf("jobs"), syscall.SIGKILL))
+	b.clock.await(t, renewPause)
+}
+
+// A reload that may mend PHP is not given up because the release before it still does not start.
+func TestReloadOutlivesAParentThatDoesNotStart(t *testing.T) {
+	t.Parallel()
+	program := filepath.Join(t.TempDir(), "php")
+	g := newGate(t)
+	b := newHostBench(t, "", g.hold, forked, func(c *HostsConfig) { c.Program = program })
+	b.clock.await(t, renewPause)
+
+	self, err := os.Executable()
+	check(err)
+	check(os.Symlink(self, program))
+	answer := b.reload(t.Context())
+	pass := g.arrived()
+
+	check(os.Remove(program))
+	b.clock.Advance(renewPause)
+	b.clock.await(t, 2*renewPause)
+	pass()
+	if err := getError(t, answer); err != nil {
+		t.Error(err)
+	}
+}
