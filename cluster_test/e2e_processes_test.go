@@ -131,3 +131,40 @@ func TestE2EReloadsLeaveNothing(t *testing.T) {
 	})
 	t.Logf("%d processes again %s after the last reload", before, time.Since(began).Round(time.Millisecond))
 }
+
+// TestE2ENextJob has a job wait for the only process of a worker, whose job ends badly, and tells how
+// long after that end it runs. POGOD_CRASH_ROUNDS says how often.
+func TestE2ENextJob(t *testing.T) {
+	t.Parallel()
+	rounds := envInt(t, "POGOD_CRASH_ROUNDS", 1)
+	for name, c := range map[string]struct {
+		way  step
+		ends int64 // milliseconds after the gate, or its time-out and grace after its start
+	}{
+		"crash": {step{"segv"}, 0}, "kill": {step{"killself"}, 0},
+		"spin": {step{"spin"}, 1000}, "stuck": {step{"curl", silent(t)}, 3000},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			limit := map[bool]string{true: "1s", false: "1m"}[c.ends > 0]
+			queue := fmt.Sprintf("[queue.bad]\nvisibility_timeout = %q\nmax_attempts = 1\nmax_crashes = 1\n", limit)
+			s := withGrace(t, "2s", queue+worker(t, "bad", "plan.php", 1))
+
+			var took []int64
+			for round := range rounds {
+				gate := strconv.Itoa(round)
+				bad := s.push(t, "bad", always(step{"gate", gate}, c.way, step{"sleep"}))
+				end := s.await(t, "bad", bad, "start", 1).At + c.ends
+				next := s.push(t, "bad", always(step{"ack"}))
+				s.open(t, gate)
+				if c.ends == 0 {
+					end = s.await(t, "bad", bad, "gate", 1).At
+				}
+				took = append(took, s.await(t, "bad", next, "start", 1).At-end)
+			}
+
+			slices.Sort(took)
+			t.Logf("the next job ran after %d ms at the median: %v", took[rounds/2], took)
+		})
+	}
+}

@@ -183,6 +183,31 @@ function page(): void
         case '/push':
             echo pogo_queue_push('held', 'x');
             break;
+        case '/env':
+            echo getenv('SHOP_NAME'), ', ', $_SERVER['SHOP_NAME'];
+            break;
+        case '/megabyte':
+            echo str_repeat('x', 1 << 20);
+            break;
+        case '/sleeps':
+            sleep(2);
+            echo "page $path";
+            break;
+        case '/afterwards':
+            echo 'page ', $path;
+            fastcgi_finish_request();
+            usleep(10_000);
+            file_put_contents("$record/afterwards", '.', FILE_APPEND);
+            break;
+        case '/segv':
+            if (isset($_GET['begun'])) {
+                echo 'be', 'gun';
+                flush();
+            }
+            posix_kill(getmypid(), 11);
+            for (;;) {
+                sleep(1);
+            }
         default:
             echo "page $path";
     }
