@@ -10,6 +10,7 @@ import (
 
 	"pogod/internal/cli"
 	"pogod/internal/config"
+	"pogod/internal/link"
 	"pogod/internal/node"
 )
 
@@ -17,7 +18,7 @@ import (
 var version = "dev"
 
 func main() {
-	host := phpHost()
+	host := link.HostProgram()
 	os.Exit(cli.Execute(cli.Deps{
 		Version: version,
 		Serve: func(ctx context.Context, c *config.Config, again func() (*config.Config, error)) error {

@@ -12,20 +12,6 @@ import (
 // linked with.
 var phpBinary string
 
-// phpHost finds the program that runs PHP, as commandLine finds php. "": this node runs none.
-func phpHost() string {
-	self, err := os.Executable()
-	if err != nil {
-		return ""
-	}
-	dir := filepath.Dir(self)
-	path, err := firstOf("pogod-host", filepath.Join(dir, "lib", "pogod-host"), filepath.Join(dir, "pogod-host"))
-	if err != nil {
-		return ""
-	}
-	return path
-}
-
 // commandLine finds php and pogo.so. A release has both in lib/ beside the binary; a
 // build in a checkout has pogo.so beside the binary, and php where it was built.
 func commandLine() (cli.CommandLine, error) {

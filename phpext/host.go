@@ -119,6 +119,15 @@ func prepare(spec link.HostSpec) error {
 	if err := os.Chdir(spec.App); err != nil {
 		return fmt.Errorf("the application's directory: %w", err)
 	}
+
+	if spec.Pages != nil {
+		for name, value := range spec.Pages.Env {
+			if err := os.Setenv(name, value); err != nil {
+				return fmt.Errorf("[web] env: %s: %w", name, err)
+			}
+		}
+	}
+
 	for _, name := range []string{link.HostSpecEnv, "POGO_WORKER", "POGO_POOL", "POGO_ENV", "POGO_INI"} {
 		if err := os.Unsetenv(name); err != nil {
 			return err

@@ -65,6 +65,7 @@ func Examine(ctx context.Context, o Options) []Finding {
 		p.running(ctx)
 		p.addresses(ctx)
 		p.php(ctx)
+		p.parent(ctx)
 	}
 	p.machine()
 	return p.all

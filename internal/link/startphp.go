@@ -4,10 +4,29 @@ import (
 	"bytes"
 	"fmt"
 	"maps"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 )
+
+// HostProgram finds the program that runs PHP: in lib/ beside this one, as a release has it, or
+// right beside it. "": there is none.
+func HostProgram() string {
+	self, err := os.Executable()
+	if err != nil {
+		return ""
+	}
+
+	for _, name := range []string{"lib/pogod-host", "pogod-host"} {
+		path := filepath.Join(filepath.Dir(self), name)
+		if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
+			return path
+		}
+	}
+	return ""
+}
 
 // StartPHP returns the environment with which the program of PHP hosts starts PHP before
 // anything else: role is "parent", or "host" for a host without one. ini are settings over

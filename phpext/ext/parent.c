@@ -25,6 +25,7 @@
 #include "host.h"
 
 #include <dirent.h>
+#include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <php_main.h>
@@ -267,11 +268,24 @@ static void be_parent(void) {
 
 /* ---- the constructor ---- */
 
+/* Each version of PHP calls its library libphp.so, and lays its structures out in its own way. */
+static void refuse_another_php(void) {
+  unsigned (*version)(void) = (unsigned (*)(void))dlsym(RTLD_DEFAULT, "php_version_id"); /* since 8.3 */
+  unsigned found = version ? version() / 100 : 802;
+  if (found != PHP_VERSION_ID / 100) {
+    fprintf(stderr, "pogod-host was built for PHP %d.%d and finds PHP %u.%u%s: run make build\n", PHP_MAJOR_VERSION,
+            PHP_MINOR_VERSION, found / 100, found % 100, version ? "" : " or older");
+    _exit(1);
+  }
+}
+
 __attribute__((constructor)) static void before_go(void) {
   const char *role = getenv("POGOD_PHP");
   if (!role) {
     return;
   }
+  refuse_another_php();
+
   bool parent = !strcmp(role, "parent");
 #ifdef PLAIN
   if (parent) {
