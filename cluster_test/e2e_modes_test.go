@@ -214,6 +214,24 @@ func TestE2EModes(t *testing.T) {
 	}
 }
 
+// TestE2EPieces has all that a page prints arrive in its order, however the page ends.
+func TestE2EPieces(t *testing.T) {
+	t.Parallel()
+	var all strings.Builder
+	for i := range 5000 {
+		fmt.Fprint(&all, i, " ")
+	}
+	want := strings.Replace(all.String(), " 2500", " 2500"+strings.Repeat("x", 9000), 1)
+
+	inBothModes(t, "processes = 1", func(t *testing.T, s *site) {
+		for _, end := range []string{"exit", "finish", "error", "return"} {
+			if _, body := s.page(t, "/pieces?end="+end); body != want {
+				t.Errorf("%s: %d bytes, want %d", end, len(body), len(want))
+			}
+		}
+	})
+}
+
 // TestE2ECompression has PHP compress and buffer by its settings: for the clients that take
 // it, and in the same thread, not for those that do not.
 func TestE2ECompression(t *testing.T) {

@@ -10,6 +10,7 @@
 //	host.c       what is different inside a PHP host
 //	parent.c     PHP is started before Go, and hosts are forked from there
 //	web.c        pages
+//	echo.c       the short pieces of a page are gathered
 //	pogo.c       the module
 //
 // The C files have the build tag php, as Go reads it in their first line.

@@ -111,6 +111,10 @@ void pogo_web_mshutdown(void);
 void pogo_web_rshutdown(void);
 /* frankenphp_handle_request in a thread of pages, with FrankenPHP's own. */
 void pogo_web_handle_request(zif_handler frankenphp, INTERNAL_FUNCTION_PARAMETERS);
+
+/* echo.c: the answer of a page begins, and ends. */
+void pogo_echo_begin(void);
+void pogo_echo_end(void);
 #else
 static inline const char *pogo_host_socket(void) { return NULL; }
 static inline void pogo_pass_gate(void) {}

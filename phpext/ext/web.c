@@ -41,6 +41,8 @@ static void page_ends(void) {
 
 /* ---- the beginning and the end of a request ---- */
 
+extern __thread bool is_worker_thread; /* FrankenPHP's, v1.12.4 */
+
 static int (*previous_deactivate)(void);
 static zend_result (*previous_filter_startup)(INIT_FUNC_ARGS);
 
@@ -52,6 +54,9 @@ static zend_module_entry *module(const char *name) { return zend_hash_str_find_p
  * starts, when the superglobals are the request's. */
 static zend_result on_filter_startup(INIT_FUNC_ARGS) {
   zend_result result = previous_filter_startup ? previous_filter_startup(INIT_FUNC_ARGS_PASSTHRU) : SUCCESS;
+  if (is_worker_thread ? POGO_G(serving) : __atomic_load_n(&page_runs, __ATOMIC_SEQ_CST)) {
+    pogo_echo_begin();
+  }
   if (POGO_G(serving)) {
     pogo_time_limit(pogo_time_limit_now());
   }
@@ -65,6 +70,7 @@ static zend_result on_filter_startup(INIT_FUNC_ARGS) {
 /* Comes at the end of each request, before its client has the end of the answer. When the
  * script ends with it, RSHUTDOWN has done this already. */
 static int on_deactivate(void) {
+  pogo_echo_end();
   zend_module_entry *zlib = POGO_G(serving) ? module("zlib") : NULL;
   if (zlib && zlib->request_shutdown_func) {
     zlib->request_shutdown_func(zlib->type, zlib->module_number);

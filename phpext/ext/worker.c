@@ -309,6 +309,7 @@ static zif_handler frankenphp_finish; /* FrankenPHP's own fastcgi_finish_request
  * cannot finish it, and a framework that sends a response in one goes on. */
 static ZEND_NAMED_FUNCTION(finish_request_in_host) {
   if (!POGO_G(worker).active) {
+    pogo_echo_end();
     frankenphp_finish(INTERNAL_FUNCTION_PARAM_PASSTHRU);
     return;
   }

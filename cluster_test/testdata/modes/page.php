@@ -183,6 +183,17 @@ function page(): void
         case '/push':
             echo pogo_queue_push('held', 'x');
             break;
+        case '/pieces': // many short ones, a long one among them, and the end that is asked for
+            for ($i = 0; $i < 5000; $i++) {
+                echo $i, $i === 2500 ? str_repeat('x', 9000) : '', ' ';
+            }
+            match ($_GET['end']) {
+                'return' => null,
+                'exit' => exit(),
+                'finish' => fastcgi_finish_request(),
+                'error' => str_repeat('x', 1 << 30),
+            };
+            break;
         case '/env':
             echo getenv('SHOP_NAME'), ', ', $_SERVER['SHOP_NAME'];
             break;
