@@ -29,6 +29,12 @@ type benchSite struct {
 
 func startBench(b *testing.B, settings ...string) *benchSite {
 	b.Helper()
+	return startSized(b, 16, 4, settings...)
+}
+
+// startSized is startBench with so many processes. settings follow the keys of the worker.
+func startSized(b *testing.B, pages, workers int, settings ...string) *benchSite {
+	b.Helper()
 	bin := os.Getenv("POGOD_BIN")
 	if bin == "" {
 		b.Skip("POGOD_BIN is not set: use make bench-php")
@@ -42,8 +48,8 @@ func startBench(b *testing.B, settings ...string) *benchSite {
 		b.Fatal(err)
 	}
 	config := filepath.Join(home, "pogod.toml")
-	text := fmt.Sprintf("[node]\ndata_dir = \"data\"\n[php]\napp = %q\n[web]\nlisten = \"127.0.0.1:0\"\nprocesses = 16\n[admin]\nlisten = \"127.0.0.1:0\"\n"+
-		"[queue.push]\n[[worker]]\nqueues = [\"cycle\"]\nprocesses = 4\n", app) + strings.Join(settings, "")
+	text := fmt.Sprintf("[node]\ndata_dir = \"data\"\n[php]\napp = %q\n[web]\nlisten = \"127.0.0.1:0\"\nprocesses = %d\n[admin]\nlisten = \"127.0.0.1:0\"\n"+
+		"[queue.push]\n[[worker]]\nqueues = [\"cycle\"]\nprocesses = %d\n", app, pages, workers) + strings.Join(settings, "")
 	if err := os.WriteFile(config, []byte(text), 0o600); err != nil {
 		b.Fatal(err)
 	}
@@ -124,15 +130,8 @@ func onThreads(b *testing.B, threads int, page func() ([]int, error)) []int {
 
 func (s *benchSite) status(b *testing.B) *admin.Status {
 	b.Helper()
-	r, err := http.Get("http://" + s.admin + "/status")
-	if err != nil {
-		b.Fatal(err)
-	}
-	defer func() { _ = r.Body.Close() }()
 	st := &admin.Status{}
-	if err := json.NewDecoder(r.Body).Decode(st); err != nil {
-		b.Fatal(err)
-	}
+	getJSON(b, "http://"+s.admin+"/status", st)
 	return st
 }
 
@@ -193,19 +192,11 @@ func BenchmarkPHPPush(b *testing.B) {
 func BenchmarkPHPCycle(b *testing.B) {
 	s := startBench(b)
 	b.Run("pages=4/workers=4", func(b *testing.B) {
-		acked := func() uint64 {
-			for _, q := range s.status(b).Queues {
-				if q.Queue == "cycle" {
-					return q.Acked
-				}
-			}
-			return 0
-		}
-		before, already := s.status(b), acked()
+		before, already := s.status(b), s.acked(b)
 		node0, php0 := s.cpu(b)
 		begin := time.Now()
 		jobs := len(s.push(b, 4, max(b.N/4, 1), "cycle"))
-		for acked()-already < uint64(jobs) {
+		for s.acked(b)-already < uint64(jobs) {
 			time.Sleep(2 * time.Millisecond)
 		}
 		elapsed := time.Since(begin)

@@ -12,4 +12,6 @@ for ((i = 0; i < rounds; i++)); do
 	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPCycle$' -test.benchtime 16000x
 	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPDispatch$' -test.benchtime 30000x
 	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPPublish$' -test.benchtime 100000x
+	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPProcesses$' -test.benchtime 3200x
+	"$binary" -test.run '^$' -test.bench '^BenchmarkPHPMemory$' -test.benchtime 1x
 done
