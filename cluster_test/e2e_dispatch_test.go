@@ -25,7 +25,6 @@ var dispatchTests = []struct {
 	{"handles", testDispatchHandles},
 	{"a worker that fails", testDispatchBroken},
 	{"time-outs", testDispatchTimeouts},
-	{"an interrupt and the next task", testDispatchInterrupts},
 	{"max_wait", testDispatchMaxWait},
 	{"its own full pool", testDispatchOwnPool},
 	{"the end of a page", testDispatchPageEnds},

@@ -58,10 +58,12 @@ func testDispatchTimeouts(t *testing.T, s *site) {
 		return [pogo_await($b), pogo_await($a, 0)];`, `[["b"],["a"]]`) // one thread: a is done before b
 }
 
-// testDispatchInterrupts cancels tasks of a pool of one thread again and again, in the
+// TestE2EDispatchInterrupts cancels tasks of a pool of one thread again and again, in the
 // moment that they end by themselves: the interrupt never hits the next task.
-func testDispatchInterrupts(t *testing.T, s *site) {
+func TestE2EDispatchInterrupts(t *testing.T) {
+	t.Parallel()
 	const rounds = 500
+	s := startSite(t, pool(t, "one", 1, `max_wait = "30s"`)) // the next task may have to wait for a new process
 	s.settled(t, "one")
 	before := s.pool(t, "one")
 	s.evals(t, fmt.Sprintf(`
