@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net"
 	"os"
+	"runtime"
 
 	"pogod/internal/link"
 	"pogod/phpext/front"
@@ -32,5 +33,9 @@ func webHost(ctx context.Context) error {
 		return fmt.Errorf("the web listener that the node handed over: %w", err)
 	}
 	_ = f.Close() // FileListener has its own
+
+	// Little lives long here, so Go would collect garbage each few hundred requests. It waits as much
+	// longer as this is large, which is never touched.
+	defer runtime.KeepAlive(make([]byte, 16<<20))
 	return front.Run(ctx, spec, ln, slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn})))
 }

@@ -66,6 +66,16 @@ func TestE2EDoctorSaysHowHostsStart(t *testing.T) {
 	}
 }
 
+// TestE2EPagesSleepExactly looks at what a page passes on to a program: the slack of Go's timers is not PHP's.
+func TestE2EPagesSleepExactly(t *testing.T) {
+	t.Parallel()
+	usual, err := exec.Command("cat", "/proc/self/timerslack_ns").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	startSite(t, "").evals(t, `return (int) exec('cat /proc/self/timerslack_ns');`, strings.TrimSpace(string(usual)))
+}
+
 // TestE2EWebEnv has [web] env go over the node's environment, for pages in both modes.
 func TestE2EWebEnv(t *testing.T) {
 	t.Parallel()

@@ -232,6 +232,7 @@ static void take_ini(void) {
 }
 
 void pogo_host_rinit(void) {
+  pogo_usual_timers();
   pogo_interrupt_rinit();
   pogo_time_limit(time_limit);
   if (SG(request_info).content_length != POGO_JOB_REQUEST) {

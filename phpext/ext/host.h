@@ -27,6 +27,8 @@ bool pogo_page_runs(int end);
 /* parent.c: what this process was given when it was forked; len 0 when it was not. */
 const char *pogo_given_spec(size_t *len);
 int pogo_given_listener(void);
+/* Has the thread that calls it, and all that it starts, sleep as exactly as any other program. */
+void pogo_usual_timers(void);
 
 /* Has the node replace this process and all others of its parent, without a loss; says why. */
 void pogo_end_parent(const char *why);

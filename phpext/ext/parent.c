@@ -67,6 +67,26 @@ void pogo_end_parent(const char *why) {
   }
 }
 
+/* While a thread goes in and out of Go, the runtime's monitor wakes each 20 us: for a short page
+ * more often than all other threads together. The kernel may let it sleep this much longer, in
+ * nanoseconds. Threads inherit that, so PHP's takes it back. */
+#define MONITOR_SLACK 500000
+
+static int usual_slack; /* 0: it was left alone */
+
+static void calm_monitor(void) {
+  usual_slack = prctl(PR_GET_TIMERSLACK);
+  prctl(PR_SET_TIMERSLACK, (unsigned long)MONITOR_SLACK);
+}
+
+void pogo_usual_timers(void) {
+  static __thread bool done;
+  if (usual_slack > 0 && !done) {
+    done = true;
+    prctl(PR_SET_TIMERSLACK, (unsigned long)usual_slack);
+  }
+}
+
 #if defined(ZTS) || !defined(__GLIBC__)
 #ifdef ZTS
 #define PLAIN "this PHP is thread-safe"
@@ -302,6 +322,9 @@ __attribute__((constructor)) static void before_go(void) {
     be_parent();
   }
 #endif
+  if (given.listener >= 0) {
+    calm_monitor();
+  }
   unsetenv("POGOD_PHP");
   unsetenv("POGOD_PHP_INI");
 }
