@@ -24,6 +24,9 @@ import (
 const (
 	// hubWithin bounds a call of the hub's HTTP API, with its body, and the handing over of a socket.
 	hubWithin = 10 * time.Second
+	// callAhead is how many bytes of a call's body are read before the hub is asked: more than the 4 KiB
+	// that it waits for before it checks the signature, and the buffer on the way.
+	callAhead = 16 << 10
 	// socketsLast is how long sockets are waited for when the node leaves: its hub closes them within five
 	// seconds.
 	socketsLast = 6 * time.Second
@@ -154,25 +157,36 @@ func forgetUnsent(conn *net.TCPConn) {
 }
 
 // call has the hub answer one request. The client's connection stays here: it may ask for a page next.
+//
+// A stranger who stalls is to hold no descriptor, for HTTP/2 gives him hundreds of requests at once. So the
+// hub is asked only when it can judge the signature, and let go as soon as it has answered.
 func (h *hub) call(w http.ResponseWriter, r *http.Request) {
+	ask := &http.Request{Method: r.Method, URL: r.URL, Host: "hub", Close: true}
+	if r.ContentLength != 0 {
+		_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(hubWithin))
+		body := bufio.NewReaderSize(r.Body, callAhead)
+		_, _ = body.Peek(callAhead) // the hub refuses a body that broke off
+		ask.Body, ask.ContentLength = io.NopCloser(body), r.ContentLength
+	}
+
 	node, err := h.dial()
 	if err != nil {
 		hubUnavailable(w, "the WebSocket hub cannot be reached")
 		return
 	}
-	defer func() { _ = node.Close() }() // it has answered, or will not
+	said := make(chan []byte, 1)
+	go func() { // ended by the hub, or by hubWithin
+		all, _ := io.ReadAll(node) // what is missing shows below
+		_ = node.Close()
+		said <- all
+	}()
 
 	// The hub refuses a wrong signature without reading the body, so a write that fails may have an answer.
-	ask := &http.Request{Method: r.Method, URL: r.URL, Host: "hub", Close: true}
-	if r.ContentLength != 0 {
-		ask.Body, ask.ContentLength = io.NopCloser(r.Body), r.ContentLength
-		_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(hubWithin))
-	}
 	_ = handover.Announce(node, handover.Client{Address: clientOf(r)})
 	_ = ask.Write(node)
 	_ = node.CloseWrite() // the hub is not to wait for a body that broke off
 
-	answer, err := http.ReadResponse(bufio.NewReader(node), ask)
+	answer, err := http.ReadResponse(bufio.NewReader(bytes.NewReader(<-said)), ask)
 	if err != nil {
 		http.Error(w, "502 the WebSocket hub has not answered", http.StatusBadGateway)
 		return

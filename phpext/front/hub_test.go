@@ -14,6 +14,7 @@ import (
 	"runtime"
 	"runtime/debug"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -187,6 +188,45 @@ func TestHubUnavailable(t *testing.T) {
 		h.open(w, httptest.NewRequest("GET", "/app/key", nil))
 		if w.Code != 503 || !strings.Contains(w.Body.String(), want) || h.kept.Load() != 0 {
 			t.Errorf("%d %s, %d are kept", w.Code, w.Body, h.kept.Load())
+		}
+	}
+}
+
+// One connection of HTTP/2 has hundreds of requests. Those of a stranger, whose bodies stop, keep no
+// descriptors meanwhile: neither here nor in the node.
+func TestHubCallsThatStall(t *testing.T) { // alone, for it counts descriptors
+	_, spec := startHub(t, startFleet(t, 0))
+	h := newHub(t.Context(), spec)
+	descriptors := func() int {
+		all, err := os.ReadDir("/proc/self/fd")
+		noError(t, err)
+		return len(all)
+	}
+	var calls sync.WaitGroup
+	defer calls.Wait()
+
+	const each = 10
+	before := descriptors()
+	for _, sent := range []int{1, 5_000, 16 << 10} {
+		for _, length := range []int64{-1, 100_000} {
+			for range each {
+				body, client := io.Pipe()
+				defer client.Close()
+				r := httptest.NewRequest("POST", "/apps/1/events?auth_signature=x", body)
+				r.ContentLength = length
+				calls.Go(func() {
+					defer body.Close()
+					h.call(httptest.NewRecorder(), r)
+				})
+				_, _ = client.Write(make([]byte, sent)) // it may be refused already
+				_, _ = client.Write(nil)                // returns when more is asked for
+			}
+		}
+	}
+
+	for late := time.Now().Add(hubWithin / 2); descriptors() >= before+each; time.Sleep(time.Millisecond) {
+		if time.Now().After(late) { // later the hub's own limit would end them
+			t.Fatalf("%d descriptors, %d before", descriptors(), before)
 		}
 	}
 }
