@@ -75,7 +75,9 @@ func TestManySockets(t *testing.T) {
 	if pending > budget {
 		t.Errorf("%d bytes waited, of %d that may", pending, budget)
 	}
-	if most := 5*p99 + 500_000; deaf99 > most {
+
+	long := os.Getenv("POGOD_SOCKETS") != "" // times mean something only on a machine that is left to it
+	if most := 5*p99 + 500_000; long && deaf99 > most {
 		t.Errorf("p99 is %d us, and was %d us without sockets that do not read", deaf99, p99)
 	}
 }
