@@ -14,7 +14,7 @@ func TestASlotIsFiredWithItsReservation(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
 	b.credits(1, "q")
-	due := cron.Due{Name: "a", Number: 40, Planned: true, Slot: begin + 8000, Definition: cron.Definition{Cron: "* * * * *", Queue: "q"}}
+	due := cron.Due{ID: "a", Number: 40, Planned: true, Slot: begin + 8000, Definition: cron.Definition{Cron: "* * * * *", Queue: "q"}}
 	b.state.set(func() { b.state.slots = []cron.Due{due} })
 	b.quiet("it is not due")
 	b.clock.Advance(8 * time.Second)
