@@ -208,6 +208,9 @@ func (r *Rule) next(after time.Time) (slot time.Time, ok bool) {
 	t, floor := after.In(r.zone), showing(after, offset(after.In(r.zone)))
 	for {
 		begin, end := t.ZoneBounds()
+		if !end.IsZero() && !end.After(t) { // beyond a zone's table, package time ends a leap year a day early
+			end = end.Add(24 * time.Hour)
+		}
 		if !r.pace && !begin.IsZero() {
 			if shown := showing(begin, offset(begin.Add(-time.Second))); floor.Before(shown) {
 				floor = shown.Add(-time.Second) // the clock was set back: it has shown these times before
