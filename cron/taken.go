@@ -14,8 +14,8 @@ type spans []span
 // span has both its ends, in unix milliseconds.
 type span struct{ from, to int64 }
 
-// keptSpans is how many past spans are kept apart. Older ones are joined, and then cover slots that
-// were missed, too.
+// keptSpans is how many past spans are kept apart. Of more, the two nearest are joined, and then cover
+// slots that were missed, too. A wide gap stays: time may have leapt over it, and come back.
 const keptSpans = 8
 
 // past is how many spans have ended by a time.
@@ -40,9 +40,21 @@ func (x *schedule) take() {
 
 	x.taken, x.inRow = slices.Insert(x.taken, past, span{x.slot, x.slot}), true
 	if past >= keptSpans {
-		x.taken[1].from = x.taken[0].from
-		x.taken = x.taken[1:]
+		x.taken = x.taken.joinNearest(past)
 	}
+}
+
+// joinNearest closes the narrowest gap between the first n spans.
+func (s spans) joinNearest(n int) spans {
+	at := 1
+	for i := 2; i < n; i++ {
+		if s[i].from-s[i-1].to < s[at].from-s[at-1].to {
+			at = i
+		}
+	}
+
+	s[at-1].to = s[at].to
+	return slices.Delete(s, at, at+1)
 }
 
 // next returns the first slot of a rule after a time that no span covers, or Never.

@@ -88,3 +88,21 @@ func TestJitter(t *testing.T) {
 		t.Errorf("%v in the minutes %v", w.jobs, minutes)
 	}
 }
+
+// Each outage begins a span. However many there are, the day that time has leapt over stays free.
+func TestOutagesWhileTimeIsAhead(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.define(map[string]cron.Definition{"a": {Every: time.Minute, Queue: "q", Payload: cron.Slot}})
+	w.pass(10, time.Minute)
+	right := w.now
+	w.pass(1, 24*time.Hour)
+	w.pass(10, 3*time.Minute)
+
+	w.now = right
+	w.state.SetBack(w.env())
+	before := w.pushed
+	if w.pass(60, time.Minute); w.pushed-before != 60 {
+		t.Errorf("%d jobs in the hour after time was set back, want 60", w.pushed-before)
+	}
+}
