@@ -280,7 +280,7 @@ func (s *State) fire(env *Env, x *schedule, c *command.Command) (command.Result,
 // none it answers as a queue does for a unique key: with the job that is in the way.
 func (x *schedule) pushSlot(env *Env, late int64) (command.Result, error) {
 	// Slots that are caught up with come together, and all but one would be lost.
-	if x.def.Overlap == OverlapAllow || x.def.CatchUp == CatchUpAll && late > Grace.Milliseconds() {
+	if x.def.Overlap == OverlapAllow || x.def.takesTurn(late) {
 		return x.push(env, x.slot)
 	}
 
@@ -288,7 +288,9 @@ func (x *schedule) pushSlot(env *Env, late int64) (command.Result, error) {
 	switch {
 	case err != nil || !waits && !runs:
 	case x.def.Overlap == OverlapReplace:
-		err = env.Queues.Delete(x.def.Queue, x.last.job)
+		if runs || !x.def.takesTurn(x.last.at-x.def.delay(x.id)-x.last.slot) {
+			err = env.Queues.Delete(x.def.Queue, x.last.job)
+		}
 	case x.def.Overlap == OverlapSkip || waits:
 		return command.Result{Code: command.Accepted, Duplicate: true, Job: x.last.job}, nil
 	}
@@ -296,6 +298,11 @@ func (x *schedule) pushSlot(env *Env, late int64) (command.Result, error) {
 		return command.Result{}, err
 	}
 	return x.push(env, x.slot)
+}
+
+// takesTurn reports whether a slot that is so late is one of all that are caught up with.
+func (d *Definition) takesTurn(late int64) bool {
+	return d.CatchUp == CatchUpAll && late > Grace.Milliseconds()
 }
 
 func refusal(code command.Code, queue string) string {

@@ -135,3 +135,14 @@ func TestAQueueOfRunsTakesNoPushAndGoesWithItsSchedule(t *testing.T) {
 		t.Errorf("%q runs, and there are the queues %v", running, r.fsm.Queues().Names())
 	}
 }
+
+func TestReplaceSparesARunThatIsCaughtUpWith(t *testing.T) {
+	t.Parallel()
+	r := newRunner(t, cron.Definition{Overlap: cron.OverlapReplace, CatchUp: cron.CatchUpAll})
+	for _, want := range []string{"1", "2", "3", "4"} {
+		if got := r.minute(4); got != want {
+			t.Fatalf("%q runs, want %s", got, want)
+		}
+		r.end(command.Ack)
+	}
+}
