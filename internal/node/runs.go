@@ -42,14 +42,16 @@ func (n *node) program(cfg *config.Config, s *config.Schedule) *workers.Program 
 		p.Env = append(p.Env, name+"="+value)
 	}
 
+	// With a trap the shell waits for the program that it runs, which so has its time to clean up.
+	line := `trap "exit 143" TERM; ` + s.Command
 	switch {
 	case s.Script != "":
 		p.Args = []string{n.self, "php", s.Script}
 	case n.build.hasPHP():
 		const ownPHP = `_pogod=$1; shift; php() { "$_pogod" php "$@"; }; `
-		p.Args = []string{"/bin/sh", "-c", ownPHP + s.Command, "sh", n.self}
+		p.Args = []string{"/bin/sh", "-c", ownPHP + line, "sh", n.self}
 	default:
-		p.Args = []string{"/bin/sh", "-c", s.Command}
+		p.Args = []string{"/bin/sh", "-c", line}
 	}
 	return p
 }
