@@ -83,15 +83,17 @@ func testPusherJS(t *testing.T, s *site) {
 		p.got("news", "published", `{"text":"grüße \"<&>\"","n":1.5}`)
 		p.got("private-news", "secret", `[1,null,"x"]`)
 	}
-	for _, r := range s.calls(t,
-		[]any{"pogo_websocket_broadcast_multi", "shop", `["news","private-news","elsewhere"]`, "multi", `"m"`},
-		[]any{"pogo_websocket_publish_with", "shop", []string{"news"}, "not to a", `1`, map[string]string{"except": a.id}},
-		[]any{"pogo_websocket_publish_with", "shop", []string{"news"}, "to all", `2`, map[string]string{}},
-	) {
-		if r.code(t) != 0 {
-			t.Errorf("%s %s", r.Result, r.Error)
+	publish := func(calls ...[]any) {
+		t.Helper()
+		for _, r := range s.calls(t, calls...) {
+			if r.code(t) != 0 {
+				t.Errorf("%s %s", r.Result, r.Error)
+			}
 		}
 	}
+	publish(
+		[]any{"pogo_websocket_broadcast_multi", "shop", `["news","private-news","elsewhere"]`, "multi", `"m"`},
+	)
 	sorted := func(p *pusher) {
 		t.Helper()
 		both := map[string]bool{} // between channels there is no order
@@ -104,8 +106,12 @@ func testPusherJS(t *testing.T, s *site) {
 		}
 	}
 	sorted(a)
-	a.got("news", "to all", "2")
 	sorted(b)
+	publish(
+		[]any{"pogo_websocket_publish_with", "shop", []string{"news"}, "not to a", `1`, map[string]string{"except": a.id}},
+		[]any{"pogo_websocket_publish_with", "shop", []string{"news"}, "to all", `2`, map[string]string{}},
+	)
+	a.got("news", "to all", "2")
 	b.got("news", "not to a", "1")
 	b.got("news", "to all", "2")
 	// Refused by the page, and by the hub for its signature.

@@ -176,8 +176,8 @@ func TestOutput(t *testing.T) {
 	n.printed(t, 10, "Uncaught DomainException: at last")
 }
 
-// What an attempt printed is taken before the word that it went wrong, by a node that is
-// slow to take it too. An ack waits for nothing.
+// What an attempt printed is taken before the word that it has ended, by a node that is
+// slow to take it too. One that printed nothing waits for nothing.
 func TestOutputComesFirst(t *testing.T) {
 	n := newNode(t)
 	var taken, syncs atomic.Int64 // bytes; how often the host waited
@@ -210,13 +210,15 @@ func TestOutputComesFirst(t *testing.T) {
 		receive(t, way, n.events)
 	}
 	before := syncs.Load()
-	n.push("q", "echo one line\n")
-	n.event(t, "ack")
-	receive(t, "Next", told)
+	for _, job := range []string{"echo one line\n", "echo "} {
+		n.push("q", job)
+		n.event(t, "ack")
+		receive(t, "Next", told)
+	}
 	n.push("q", "print fail")
 	receive(t, "fail", told)
-	if got := syncs.Load() - before; got != 1 {
-		t.Errorf("the host waited %d times for an acked job and one that failed, want 1", got)
+	if got := syncs.Load() - before; got != 2 {
+		t.Errorf("the host waited %d times for two jobs that printed and one that did not, want 2", got)
 	}
 }
 
