@@ -44,7 +44,8 @@ func answerEarly(c *command.Command) (r command.Result, early bool) {
 }
 
 // dedupes reports whether a batch is applied once.
-func dedupes() bool { return seededBug != bugDroppedDedupe }
+// Batch 0 is never applied, see overtake.
+func dedupes(batch uint64) bool { return batch == 0 || seededBug != bugDroppedDedupe }
 
 // logBytes is POGOD_SEEDED_LOG_BYTES: tests of members that lag behind the log want a short
 // one. 0: the default.

@@ -17,7 +17,7 @@ import (
 func answerEarly(*command.Command) (r command.Result, early bool) { return r, false }
 
 // dedupes reports that a batch is applied once.
-func dedupes() bool { return true }
+func dedupes(uint64) bool { return true }
 
 // logBytes returns 0: the default.
 func logBytes() int64 { return 0 }
