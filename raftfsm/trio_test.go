@@ -304,21 +304,33 @@ func (c *trio) equal() {
 	if err := l.group.Raft.Barrier(0).Error(); err != nil {
 		c.t.Fatal(err)
 	}
+
+	for !c.compared(l) { // schedules go on firing
+		c.t.Log("an entry came between the looks at the states")
+	}
+}
+
+// compared compares the states of all members, unless they were not at the same entry.
+func (c *trio) compared(leader *member) bool {
+	c.t.Helper()
 	var first [32]byte
+	var entry uint64
 	for i, m := range c.members {
-		if err := m.group.FSM.WaitApplied(c.t.Context(), l.group.FSM.Applied()); err != nil {
+		if err := m.group.FSM.WaitApplied(c.t.Context(), leader.group.FSM.Applied()); err != nil {
 			c.t.Fatal(err)
 		}
-		sum, at, err := m.group.FSM.Hash()
-		if err != nil {
+		switch sum, at, err := m.group.FSM.Hash(); {
+		case err != nil:
 			c.t.Fatal(err)
-		}
-		if i == 0 {
-			first = sum
-		} else if sum != first {
+		case i == 0:
+			first, entry = sum, at
+		case at != entry:
+			return false
+		case sum != first:
 			c.t.Errorf("member %d has another state at entry %d", i, at)
 		}
 	}
+	return true
 }
 
 // load pushes from a member until it is told to stop. What was answered must be there
