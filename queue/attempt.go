@@ -227,7 +227,9 @@ func (s *State) stopped(env *Env, j *Job) error {
 const keptPayload = 16 << 10
 
 // complete ends a reserved job, and keeps it in the place of the oldest one that its queue keeps.
+// j must not be used afterwards.
 func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
+	defer j.recycle()
 	if j.Schedule != "" {
 		env.Ended(j, outcome, j.ReservedAt)
 	}

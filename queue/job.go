@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"pogod/internal/command"
@@ -220,9 +221,18 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 	return j, queue, err
 }
 
+// spareJobs are empty ones. A Job is larger than most payloads, and each reservation needs one.
+var spareJobs = sync.Pool{New: func() any { return new(Job) }}
+
+// recycle takes back a job that nothing points to any more.
+func (j *Job) recycle() {
+	*j = Job{}
+	spareJobs.Put(j)
+}
+
 // readJob is decodeJob with a payload that is good until the transaction ends.
 func readJob(b []byte) (j *Job, queue uint64, err error) {
-	j = &Job{}
+	j = spareJobs.Get().(*Job)
 	r := tagged.Read(b)
 	for tag := range r.Tags() {
 		switch tag {
