@@ -133,10 +133,10 @@ func (c *control) serve(spec *link.WebSpec, ln net.Listener, cert *certificate.C
 	var leaving sync.WaitGroup
 	left := make(chan struct{})
 	leaving.Go(func() { // ended by Drain, Retire or cut
-		defer close(left)
 		select {
 		case <-c.orders.leave:
 			c.leave(srv, ln, pages)
+			close(left) // not after a cut: who sees both may choose this, and close nothing
 		case <-cut:
 		}
 	})
