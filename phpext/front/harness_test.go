@@ -98,6 +98,11 @@ func (scripts) ServePage(w http.ResponseWriter, r *http.Request, script, info st
 	case "sleep":
 		time.Sleep(time.Duration(number("ms")) * time.Millisecond)
 		_, _ = io.WriteString(w, "slept")
+	case "hold": // until the test makes its mark
+		for marks(q.Get("mark")) == 0 && r.Context().Err() == nil {
+			time.Sleep(5 * time.Millisecond)
+		}
+		_, _ = io.WriteString(w, "held")
 	case "work": // keeps its processor busy outside of Go, as PHP does
 		for text := make([]byte, number("kb")<<10); len(text) > 0; {
 			n, err := unix.Getrandom(text, 0)
