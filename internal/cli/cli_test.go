@@ -179,7 +179,7 @@ func TestVersion(t *testing.T) {
 		{admin.Build{Version: "1", Go: "go2", PHP: true}, false, "pogod 1 (go2, linux/arm64), with PHP"},
 		{admin.Build{Version: "1", Go: "go2", PHP: true}, true, `{"version":"1","go":"go2","php":true,"revision":""}`},
 	} {
-		if got, err := versionText(c.b, "linux/arm64", c.json); err != nil || got != c.want {
+		if got, err := versionText(versions{Build: c.b}, "linux/arm64", c.json); err != nil || got != c.want {
 			t.Error(got, err)
 		}
 	}

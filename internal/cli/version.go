@@ -1,9 +1,12 @@
 package cli
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
+	"os/exec"
 	"runtime"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -19,8 +22,9 @@ func (p *program) version() *cobra.Command {
   pogod version --json`,
 		Args:              noArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
-		RunE: func(*cobra.Command, []string) error {
-			text, err := versionText(admin.ReadBuild(p.Version, p.HasPHP), runtime.GOOS+"/"+runtime.GOARCH, asJSON)
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			v := versions{admin.ReadBuild(p.Version, p.HasPHP), p.phpVersion(cmd.Context())}
+			text, err := versionText(v, runtime.GOOS+"/"+runtime.GOARCH, asJSON)
 			if err == nil {
 				_, err = fmt.Fprintln(p.Stdout, text)
 			}
@@ -31,14 +35,37 @@ func (p *program) version() *cobra.Command {
 	return cmd
 }
 
-func versionText(b admin.Build, platform string, asJSON bool) (string, error) {
+// versions is what "pogod version" prints.
+type versions struct {
+	admin.Build
+	PHPVersion string `json:"php_version,omitempty"`
+}
+
+// phpVersion asks PHP itself, which may have been updated since the build. It returns "" without an answer.
+func (p *program) phpVersion(ctx context.Context) string {
+	if !p.HasPHP || p.PHP == nil {
+		return ""
+	}
+	php, err := p.PHP()
+	if err != nil {
+		return ""
+	}
+
+	out, err := exec.CommandContext(ctx, php.Binary, "-n", "-r", "echo PHP_VERSION;").Output()
+	if err != nil {
+		return ""
+	}
+	return string(out)
+}
+
+func versionText(b versions, platform string, asJSON bool) (string, error) {
 	if asJSON {
 		text, err := json.Marshal(b)
 		return string(text), err
 	}
 	php := "without PHP: it serves the queue only"
 	if b.PHP {
-		php = "with PHP"
+		php = strings.TrimSpace("with PHP " + b.PHPVersion)
 	}
 	revision := ""
 	if b.Revision != "" {
