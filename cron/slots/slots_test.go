@@ -50,12 +50,13 @@ func TestZonesWhoseClocksChange(t *testing.T) {
 		{"Australia/Lord_Howe", "45 1 * * *", "2027-04-03 00:00", []string{"2027-04-03 14:45", "2027-04-04 15:15"}, "as in 2026, on the 4th"},
 		{"Australia/Lord_Howe", "15 2 * * *", "2027-10-02 00:00", []string{"2027-10-02 15:30", "2027-10-03 15:15"}, "as in 2026, on the 3rd"},
 
-		// Casablanca is an hour ahead but in Ramadan, when it is at UTC: 15 February to 22 March 2026, 7 February to
-		// 14 March 2027. Clocks go from 03:00 back to 02:00, and from 02:00 to 03:00, both at 02:00 UTC.
+		// Casablanca is an hour ahead but in Ramadan, when it is at UTC: 15 February to 22 March 2026, 23 February to
+		// 6 April 2025. Clocks go from 03:00 back to 02:00, and from 02:00 to 03:00, both at 02:00 UTC.
+		// Releases of the zone data differ on 2027.
 		{"Africa/Casablanca", "30 2 * * *", "2026-02-14 12:00", []string{"2026-02-15 01:30", "2026-02-16 02:30"}, "02:30 comes twice"},
 		{"Africa/Casablanca", "30 2 * * *", "2026-03-21 12:00", []string{"2026-03-22 02:00", "2026-03-23 01:30"}, "02:30 is missing"},
-		{"Africa/Casablanca", "30 2 * * *", "2027-02-06 12:00", []string{"2027-02-07 01:30", "2027-02-08 02:30"}, "as in 2026"},
-		{"Africa/Casablanca", "30 2 * * *", "2027-03-13 12:00", []string{"2027-03-14 02:00", "2027-03-15 01:30"}, "as in 2026"},
+		{"Africa/Casablanca", "30 2 * * *", "2025-02-22 12:00", []string{"2025-02-23 01:30", "2025-02-24 02:30"}, "as in 2026"},
+		{"Africa/Casablanca", "30 2 * * *", "2025-04-05 12:00", []string{"2025-04-06 02:00", "2025-04-07 01:30"}, "as in 2026"},
 
 		// Santiago is 4 hours behind, and 3 from the first Sunday behind 1 September to the first behind 1 April. Clocks go
 		// from 00:00 to 01:00 at 04:00 UTC, and from 24:00 back to 23:00 at 03:00 UTC.
