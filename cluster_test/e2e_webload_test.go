@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/http/httptrace"
 	"os"
 	"path/filepath"
 	"slices"
@@ -37,6 +38,9 @@ type regular struct {
 	client http.Client
 	web    string
 	dials  atomic.Int64
+
+	// Go's client gives a good connection up when its own writer has to wait 50 ms for a processor.
+	givenUp atomic.Bool
 }
 
 func (s *site) regular(t *testing.T, http2 bool) *regular {
@@ -46,7 +50,9 @@ func (s *site) regular(t *testing.T, http2 bool) *regular {
 	transport.Protocols.SetHTTP1(!http2)
 	transport.Protocols.SetUnencryptedHTTP2(http2)
 	transport.DialContext = func(ctx context.Context, network, addr string) (net.Conn, error) {
-		r.dials.Add(1)
+		if !r.givenUp.Swap(false) {
+			r.dials.Add(1)
+		}
 		return new(net.Dialer).DialContext(ctx, network, addr)
 	}
 	r.client = http.Client{Transport: transport, Timeout: readyWithin}
@@ -56,13 +62,18 @@ func (s *site) regular(t *testing.T, http2 bool) *regular {
 
 // post asks by a method that no client tries again.
 func (r *regular) post(path string) (status int, body string, err error) {
-	res, err := r.client.Post(r.web+path, "text/plain", nil)
+	var kept atomic.Bool
+	trace := &httptrace.ClientTrace{PutIdleConn: func(error) { kept.Store(true) }}
+	ctx := httptrace.WithClientTrace(context.Background(), trace)
+	req, _ := http.NewRequestWithContext(ctx, http.MethodPost, r.web+path, nil) // the URL is good
+	res, err := r.client.Do(req)
 	if err != nil {
 		return 0, "", err
 	}
 	defer res.Body.Close()
 
 	all, err := io.ReadAll(res.Body)
+	r.givenUp.Store(err == nil && res.ProtoMajor == 1 && !res.Close && !kept.Load())
 	return res.StatusCode, string(all), err
 }
 

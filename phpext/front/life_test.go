@@ -35,17 +35,19 @@ func startLoad(t *testing.T, n int, url, path, want string) *load {
 	for i := range n {
 		client := newClient(t, i%2 == 1)
 		l.clients.Go(func() { // ended by end
-			for {
+			for givenUp := false; ; {
 				select {
 				case <-l.stop:
 					return
 				default:
 				}
 				trace := &httptrace.ClientTrace{GotConn: func(c httptrace.GotConnInfo) {
-					if !c.Reused {
+					if !c.Reused && !givenUp {
 						l.dialled.Add(1)
 					}
 				}}
+				var kept atomic.Bool
+				trace.PutIdleConn = func(error) { kept.Store(true) }
 				req, _ := http.NewRequestWithContext(httptrace.WithClientTrace(t.Context(), trace), http.MethodPost, url+path, strings.NewReader("a body, so that no client asks twice"))
 				res, err := client.Do(req)
 				if err != nil {
@@ -59,6 +61,9 @@ func startLoad(t *testing.T, n int, url, path, want string) *load {
 					return
 				}
 				l.asked.Add(1)
+
+				// Go's client gives a good connection up when its own writer has to wait 50 ms for a processor.
+				givenUp = res.ProtoMajor == 1 && !res.Close && !kept.Load()
 			}
 		})
 	}
