@@ -20,13 +20,24 @@ type vars map[string]string
 
 func (v vars) lookup(name string) (string, bool) { s, ok := v[name]; return s, ok }
 
+// build makes a Config of a file's bytes, or of no file.
+func build(o Options, doc *document) (*Config, error) {
+	d, err := decode(o, doc)
+	if err != nil {
+		return nil, err
+	}
+	return d.cfg, nil
+}
+
 // parsed builds a Config of a text, as the file /srv/app/pogod.toml.
 func parsed(t *testing.T, text string, env vars) *Config {
 	t.Helper()
-	c, err := build(Options{File: "pogod.toml", Dir: "/srv/app", Env: env.lookup}, &document{name: "pogod.toml", data: []byte(text)})
+	c, err := build(Options{File: "pogod.toml", Dir: "/srv/app", Env: env.lookup},
+		&document{name: "pogod.toml", data: []byte(text)})
 	if err != nil {
 		t.Fatal(err)
 	}
+	wantValid(t, c)
 	return c
 }
 
@@ -43,7 +54,8 @@ func TestWrong(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			c, err := build(Options{File: "pogod.toml", Dir: "/srv/app", Env: vars{}.lookup}, &document{name: "pogod.toml", data: data})
+			c, err := build(Options{File: "pogod.toml", Dir: "/srv/app", Env: vars{}.lookup},
+				&document{name: "pogod.toml", data: data})
 			if err == nil {
 				t.Fatalf("accepted: %+v", c)
 			}
@@ -90,13 +102,22 @@ func TestWithoutFile(t *testing.T) {
 	want := &Config{
 		Node: Node{
 			DataDir: dir + "/.pogod", Socket: dir + "/.pogod/pogod.sock", Mode: ModeDevelopment, LogLevel: "info",
-			LogFormat: "text", ShutdownTimeout: 30 * time.Second, PushTimeout: 10 * time.Second, MinFreeBytes: 256 << 20,
+			LogFormat: "text", ShutdownTimeout: 30 * time.Second, PushTimeout: 10 * time.Second,
+			MinFreeBytes: 256 << 20,
 		},
-		PHP:   PHP{App: dir, Ini: map[string]string{}, KillGrace: 30 * time.Second, Fork: true, Watch: true},
-		Web:   Web{Listen: "127.0.0.1:8080", Root: dir + "/public", Index: "index.php", Processes: processes, AccessLog: AccessLog, FinishTimeout: 30 * time.Second, Env: map[string]string{}},
-		Queue: Queues{AutoCreate: true, Defaults: every, Declared: []Queue{def}},
-		Admin: Admin{Listen: "127.0.0.1:8082", Socket: dir + "/.pogod/pogod-admin.sock"}, Cluster: Cluster{Listen: "127.0.0.1:8083", Advertise: "127.0.0.1:8083"},
-		Websocket: Websocket{Listen: "127.0.0.1:8081", OnWeb: true, Ping: 30 * time.Second, MaxEventBytes: 256 << 10, MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000, MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20},
+		PHP: PHP{App: dir, Ini: map[string]string{}, KillGrace: 30 * time.Second, Fork: true, Watch: true},
+		Web: Web{
+			Listen: "127.0.0.1:8080", Root: dir + "/public", Index: "index.php", Processes: processes,
+			AccessLog: AccessLog, FinishTimeout: 30 * time.Second, Env: map[string]string{},
+		},
+		Queue:   Queues{AutoCreate: true, Defaults: every, Declared: []Queue{def}},
+		Admin:   Admin{Listen: "127.0.0.1:8082", Socket: dir + "/.pogod/pogod-admin.sock"},
+		Cluster: Cluster{Listen: "127.0.0.1:8083", Advertise: "127.0.0.1:8083"},
+		Websocket: Websocket{
+			Listen: "127.0.0.1:8081", OnWeb: true, Ping: 30 * time.Second, MaxEventBytes: 256 << 10,
+			MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000,
+			MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20,
+		},
 	}
 	if !reflect.DeepEqual(c, want) {
 		t.Errorf("got\n%+v\nwant\n%+v", c, want)
@@ -116,7 +137,13 @@ func TestWorkerWithoutFile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := []Worker{{Name: "default", Script: dir + "/shop/queue-worker.php", Queues: []string{"default"}, Processes: 2, Env: map[string]string{}, Ini: map[string]string{}}}
+	want := []Worker{{
+		Host: Host{
+			Name: "default", Script: dir + "/shop/queue-worker.php", Processes: 2, Env: map[string]string{},
+			Ini: map[string]string{},
+		},
+		Queues: []string{"default"},
+	}}
 	if !reflect.DeepEqual(c.Workers, want) {
 		t.Errorf("%+v", c.Workers)
 	}
@@ -129,7 +156,14 @@ func TestWorkerWithoutFile(t *testing.T) {
 	if c, err = Load(Options{Dir: dir, App: "shop", Env: vars{}.lookup}); err != nil {
 		t.Fatal(err)
 	}
-	if p := []Pool{{Name: "default", Script: dir + "/shop/dispatch-worker.php", Processes: 2, MaxWait: 30 * time.Second, Env: map[string]string{}, Ini: map[string]string{}}}; !reflect.DeepEqual(c.Pools, p) {
+	p := []Pool{{
+		Host: Host{
+			Name: "default", Script: dir + "/shop/dispatch-worker.php", Processes: 2, Env: map[string]string{},
+			Ini: map[string]string{},
+		},
+		MaxWait: 30 * time.Second,
+	}}
+	if !reflect.DeepEqual(c.Pools, p) {
 		t.Errorf("%+v", c.Pools)
 	}
 	// With a file there is no such guess.
@@ -226,45 +260,88 @@ env = { B = "c" }
 memory_limit = -1
 ini = { precision = 5 }
 `, nil)
-	def := Queue{MaxPayloadBytes: 1 << 20, VisibilityTimeout: 90 * time.Minute, MaxCrashes: 5, Backoff: []time.Duration{}, MaxBytes: 65536}
+	def := Queue{
+		MaxPayloadBytes: 1 << 20, VisibilityTimeout: 90 * time.Minute, MaxCrashes: 5,
+		Backoff: []time.Duration{}, MaxBytes: 65536,
+	}
 	def.MaxCompleted, def.MaxIdempotencyKeys = 1000, 1_000_000
 	named := func(name string) Queue { q := def; q.Name = name; return q }
 	mail := named("mail")
 	mail.MaxMessages = 1000
 	size := named("größe.1")
-	size.MaxAttempts, size.MaxCrashes, size.Backoff, size.MaxPayloadBytes = 7, 0, []time.Duration{500 * time.Millisecond}, 15<<20
+	size.MaxAttempts, size.MaxCrashes, size.Backoff, size.MaxPayloadBytes = 7, 0, []time.Duration{500 *
+		time.Millisecond}, 15<<20
 	want := &Config{
 		File: "/srv/app/pogod.toml",
 		Node: Node{
-			DataDir: "/srv/data", Socket: "/srv/app/run/p.sock", Mode: ModeProduction, LogLevel: "debug", LogFormat: "json",
+			DataDir: "/srv/data", Socket: "/srv/app/run/p.sock", Mode: ModeProduction,
+			LogLevel: "debug", LogFormat: "json",
 			PushTimeout: time.Minute, MinFreeBytes: 1_000_000,
 		},
-		PHP: PHP{App: "/srv/app/current", MemoryLimit: "-1", ExtensionDir: "/srv/app/ext", KillGrace: 90 * time.Second, Fork: true, Ini: map[string]string{
-			"opcache.enable_cli": "1",
-			"opcache.jit.debug":  "0", "date.timezone": "Europe/Berlin", "precision": "14",
-		}},
-		Web:   Web{Listen: "0.0.0.0:0", Root: "/srv/app/current", Index: "sub/app.php", Worker: "/srv/app/current/bin/worker.php", Processes: 1, AccessLog: "/srv/app/log/access", TrustedProxies: []string{"10.0.0.0/8", "192.0.2.7", "fd00::/8"}, TLS: TLS{"/srv/app/tls/web.crt", "/etc/web.key"}, FinishTimeout: 30 * time.Second, Env: map[string]string{}},
-		Queue: Queues{AutoCreate: true, Defaults: def, Declared: []Queue{named("default"), size, named("imports"), mail}},
+		PHP: PHP{
+			App: "/srv/app/current", MemoryLimit: "-1", ExtensionDir: "/srv/app/ext", KillGrace: 90 * time.Second,
+			Fork: true, Ini: map[string]string{
+				"opcache.enable_cli": "1",
+				"opcache.jit.debug":  "0", "date.timezone": "Europe/Berlin", "precision": "14",
+			},
+		},
+		Web: Web{
+			Listen: "0.0.0.0:0", Root: "/srv/app/current", Index: "sub/app.php",
+			Worker: "/srv/app/current/bin/worker.php", Processes: 1, AccessLog: "/srv/app/log/access",
+			TrustedProxies: []string{"10.0.0.0/8", "192.0.2.7", "fd00::/8"},
+			TLS:            TLS{"/srv/app/tls/web.crt", "/etc/web.key"}, FinishTimeout: 30 * time.Second,
+			Env: map[string]string{},
+		},
+		Queue: Queues{
+			AutoCreate: true, Defaults: def, Declared: []Queue{named("default"), size, named("imports"), mail},
+		},
 		Workers: []Worker{
-			{Name: "default", Script: "/srv/app/current/queue-worker.php", Queues: []string{"default"}, Processes: 4, Env: map[string]string{}, Ini: map[string]string{}},
 			{
-				Name: "slow", Script: "/opt/slow.php", Queues: []string{"imports", "mail"}, Processes: 1024, Env: map[string]string{"A": "", "b c": "ü"},
-				MaxJobs: 500, MemoryLimit: "1G", Ini: map[string]string{"date.timezone": "UTC", "precision": "5"},
+				Host: Host{
+					Name: "default", Script: "/srv/app/current/queue-worker.php", Processes: 4,
+					Env: map[string]string{}, Ini: map[string]string{},
+				},
+				Queues: []string{"default"},
+			},
+			{
+				Host: Host{
+					Name: "slow", Script: "/opt/slow.php", Processes: 1024, Env: map[string]string{"A": "", "b c": "ü"},
+					MemoryLimit: "1G", Ini: map[string]string{"date.timezone": "UTC", "precision": "5"},
+				},
+				Queues: []string{"imports", "mail"}, MaxJobs: 500,
 			},
 		},
 		Pools: []Pool{
-			{Name: "default", Script: "/srv/app/current/dispatch-worker.php", Processes: 4, MaxWait: 30 * time.Second, Env: map[string]string{}, Ini: map[string]string{}},
 			{
-				Name: "cpu", Script: "/srv/app/current/jobs/cpu.php", MaxWait: time.Minute, Env: map[string]string{"B": "c"},
-				MemoryLimit: "-1", Ini: map[string]string{"precision": "5"},
+				Host: Host{
+					Name: "default", Script: "/srv/app/current/dispatch-worker.php", Processes: 4,
+					Env: map[string]string{}, Ini: map[string]string{},
+				},
+				MaxWait: 30 * time.Second,
+			},
+			{
+				Host: Host{
+					Name: "cpu", Script: "/srv/app/current/jobs/cpu.php", Env: map[string]string{"B": "c"},
+					MemoryLimit: "-1", Ini: map[string]string{"precision": "5"},
+				},
+				MaxWait: time.Minute,
 			},
 		},
-		Websocket: Websocket{Listen: "127.0.0.1:8081", OnWeb: true, Ping: 30 * time.Second, MaxEventBytes: 256 << 10, MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000, MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20},
-		Admin: Admin{Listen: "0.0.0.0:9000", Socket: "/srv/app/run/p-admin.sock", TLS: TLS{"/srv/app/tls/admin.crt", "/etc/admin.key"}, Tokens: []AdminToken{
-			{"prometheus", "read", "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"}, {"ops", "admin", "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"},
-		}},
+		Websocket: Websocket{
+			Listen: "127.0.0.1:8081", OnWeb: true, Ping: 30 * time.Second, MaxEventBytes: 256 << 10,
+			MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000,
+			MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20,
+		},
+		Admin: Admin{
+			Listen: "0.0.0.0:9000", Socket: "/srv/app/run/p-admin.sock",
+			TLS: TLS{"/srv/app/tls/admin.crt", "/etc/admin.key"}, Tokens: []AdminToken{
+				{"prometheus", "read", "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"},
+				{"ops", "admin", "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"},
+			},
+		},
 		Cluster: Cluster{
-			Listen: "[::]:8083", Advertise: "node1.example:8083", Join: []string{"node2.example:8083", "[fd00::3]:9083"},
+			Listen: "[::]:8083", Advertise: "node1.example:8083",
+			Join: []string{"node2.example:8083", "[fd00::3]:9083"},
 		},
 	}
 	// "größe.1" sorts behind "default" and before "imports".
@@ -390,7 +467,8 @@ func TestUnreadable(t *testing.T) {
 	if err := os.WriteFile(dir+"/big", make([]byte, maxFile+1), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Load(Options{Dir: dir, File: "big"}); err == nil || !strings.Contains(err.Error(), "larger than 1 MiB") {
+	_, err := Load(Options{Dir: dir, File: "big"})
+	if err == nil || !strings.Contains(err.Error(), "larger than 1 MiB") {
 		t.Error(err)
 	}
 }
@@ -425,7 +503,8 @@ func FuzzLoad(f *testing.F) {
 		}
 		f.Add(data)
 	}
-	f.Add([]byte("[queue]\nmax_attempts = 0\n[queue.a]\nbackoff = []\n[[worker]]\nqueues = ['b']\n[[websocket.app]]\n[php.ini]\na.b = 1\n"))
+	f.Add([]byte("[queue]\nmax_attempts = 0\n[queue.a]\nbackoff = []\n[[worker]]\nqueues = ['b']\n[[websocket.app]]\n" +
+		"[php.ini]\na.b = 1\n"))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		c, err := build(Options{File: "f", Dir: "/srv/app", Env: vars{}.lookup}, &document{name: "f", data: data})
 		if err != nil {
@@ -443,9 +522,7 @@ func FuzzLoad(f *testing.F) {
 			}
 			return
 		}
-		if err := c.Validate(); err != nil {
-			t.Fatal(err)
-		}
+		wantValid(t, c)
 	})
 }
 

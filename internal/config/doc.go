@@ -27,11 +27,11 @@
 // ${NAME} in a string of the file, also in one of a list or a table, is what the
 // environment says; a variable that is not set is refused. $${ is a literal ${.
 //
-// # One table of keys
+// # One row for each key
 //
-// Keys lists every key that is built, for "pogod config docs" and
-// docs/configuration.md. Types and most defaults come from what decodes the file;
-// a test holds the rest to it.
+// keys.go has a row for each key. Defaults, decoding, variables, reloads, "pogod config"
+// and the list in docs/configuration.md follow from it. complete.go has the defaults
+// and checks that involve several keys.
 //
 // # Paths
 //
@@ -43,5 +43,5 @@
 // The package reads the file and, without one, looks for queue-worker.php
 // and dispatch-worker.php in the application; it touches nothing else, but for
 // Check, which also looks at what the values name. Values from a file, the
-// environment and flags pass the same checks, those of Config.Validate.
+// environment and flags pass the same checks.
 package config

@@ -1,94 +1,91 @@
 package config
 
 import (
-	"maps"
+	"cmp"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 )
 
-// table is a table of the configuration and its keys.
-type table struct {
-	name string
-	keys fields
-}
-
-// tables are those of which the file can have one alone: what the environment can
-// override.
-func tables(c *Config) []table {
-	q := queueFields(&c.Queue.Defaults)
-	q["auto_create"] = boolean(&c.Queue.AutoCreate)
-	return []table{
-		{"[node]", nodeFields(&c.Node)},
-		{"[php]", phpFields(&c.PHP)},
-		{"[web]", webFields(&c.Web)},
-		{"[queue]", q},
-		{"[websocket]", websocketFields(&c.Websocket)},
-		{"[admin]", adminFields(&c.Admin)},
-		{"[cluster]", clusterFields(&c.Cluster)},
-	}
-}
-
-// variable names the variable of the environment that goes over a key, "" when none
-// does.
-func variable(name, key string, f field) string {
-	switch {
-	case f.set == nil, strings.HasPrefix(f.typ, "list"), strings.HasPrefix(f.typ, "table"):
-		return ""
-	case name == "[node]" && key == "socket":
-		return "" // POGOD_SOCKET tells PHP which node to connect to
-	case name == "[node]":
-		return "POGOD_" + strings.ToUpper(key)
-	}
-	return "POGOD_" + strings.ToUpper(strings.Trim(name, "[]")+"_"+key)
-}
-
-// environment puts the variables of one table's keys over the file.
-func (d *decoder) environment(name string, keys fields) error {
-	c := d.cfg
-	paths := map[string]*string{
-		"[node] data_dir": &c.Node.DataDir, "[php] app": &c.PHP.App, "[admin] socket": &c.Admin.Socket, "[php] extension_dir": &c.PHP.ExtensionDir, "[web] access_log": &c.Web.AccessLog,
-	}
-	for _, key := range slices.Sorted(maps.Keys(keys)) {
-		f, env := keys[key], variable(name, key, keys[key])
-		if env == "" {
-			continue
-		}
-		text, ok := d.look(env)
-		if !ok || text == "" {
-			continue
-		}
-		from := "the environment's " + env
-		v := &value{kind: kindString, text: text}
-		switch f.typ {
-		case typeInteger:
-			if _, err := strconv.ParseInt(text, 10, 64); err != nil {
-				return (*document)(nil).fault(span{}, "%s must be an integer, not %q", from, text)
-			}
-			v.kind = kindInteger
-		case typeBoolean:
-			if text != "true" && text != "false" {
-				return (*document)(nil).fault(span{}, "%s must be true or false, not %q", from, text)
-			}
-			v.kind = kindBool
-		}
-		if err := f.set(&decoder{cfg: c}, from, v); err != nil { // without a document to blame
+// override applies the environment, and then the flags.
+func (d *decoder) override() error {
+	for _, t := range d.cfg.fixedTables() {
+		if err := d.environment(t); err != nil {
 			return err
 		}
-		if to := paths[name+" "+key]; to != nil && text != AccessOff && text != AccessLog {
-			*to = resolve(d.dir, *to)
+	}
+
+	d.cfg.Admin.Insecure = d.options.Insecure
+	return cmp.Or(
+		d.reverb(),
+		d.flag("[node]", "data_dir", "--data", d.options.Data),
+		d.flag("[php]", "app", "--app", d.options.App),
+		d.flag("[cluster]", "advertise", "--advertise", d.options.Advertise),
+	)
+}
+
+// variableName returns the name that the variable of a key has, or would have.
+func (t table) variableName(k key) string {
+	return "POGOD_" + strings.ToUpper(strings.TrimPrefix(t.section()+"_"+k.name, "node_"))
+}
+
+// variable returns the environment variable that overrides a key, or "" if there is none.
+func (t table) variable(k key) string {
+	scalar := !strings.HasPrefix(k.typ, "list") && !strings.HasPrefix(k.typ, "table")
+	if !scalar || k.isPlanned() || t.comesAndGoes() || slices.Contains(notKeys, t.variableName(k)) {
+		return ""
+	}
+	return t.variableName(k)
+}
+
+// environment applies the variables of one table.
+func (d *decoder) environment(t table) error {
+	for _, k := range t.sorted() {
+		if err := d.variable(t, k, t.variable(k)); err != nil {
+			return err
 		}
-		d.over(name+" "+key, source{from: FromEnvironment, where: env})
 	}
 	return nil
 }
 
-// over notes that something else than the file says a value: the file is not to blame
-// for it any more.
-func (d *decoder) over(key string, s source) {
-	delete(d.at, key)
-	name, key, _ := strings.Cut(key, " ")
-	d.said[place{name, 0, key}] = s
+// variable sets a key from an environment variable, unless that is empty.
+func (d *decoder) variable(t table, k key, name string) error {
+	text, _ := d.options.Env(name)
+	if name == "" || text == "" {
+		return nil
+	}
+	d.sources[place{t.header, t.entry, k.name}] = source{from: FromEnvironment, where: name}
+	return d.decodeText(k, "the environment's "+name, text)
+}
+
+// flag sets a key from a flag, unless that is empty.
+func (d *decoder) flag(header, key, name, text string) error {
+	if text == "" {
+		return nil
+	}
+	d.sources[place{header, 0, key}] = source{from: FromFlag, where: name}
+	return d.decodeText(d.fixed[header].key(key), name, text)
+}
+
+// decodeText decodes a value that does not come from the file.
+func (d *decoder) decodeText(k key, from, text string) error {
+	v := &value{kind: kindString, text: text}
+	switch k.typ {
+	case typeInteger:
+		if _, err := strconv.ParseInt(text, 10, 64); err != nil {
+			return invalid("%s must be an integer, not %q", from, text)
+		}
+		v.kind = kindInteger
+	case typeBoolean:
+		if text != "true" && text != "false" {
+			return invalid("%s must be true or false, not %q", from, text)
+		}
+		v.kind = kindBool
+	}
+
+	// Errors point at no line, and paths are relative to the working directory.
+	return k.decode(&decoder{base: d.options.Dir}, from, v)
 }
 
 // expand replaces ${NAME} in every string of a value by the environment's variable,
@@ -99,14 +96,10 @@ func (d *decoder) expand(v *value) error {
 			return err
 		}
 	}
-	for _, i := range v.items {
-		if err := d.expand(i); err != nil {
-			return err
-		}
+	if err := v.each(d.expand); err != nil || v.kind != kindString || !strings.Contains(v.text, "${") {
+		return err
 	}
-	if v.kind != kindString || !strings.Contains(v.text, "${") {
-		return nil
-	}
+
 	var b strings.Builder
 	for rest := v.text; ; {
 		before, after, found := strings.Cut(rest, "${")
@@ -119,21 +112,26 @@ func (d *decoder) expand(v *value) error {
 			rest = after
 			continue
 		}
+
 		name, behind, closed := strings.Cut(after, "}")
 		if !closed || !isVariable(name) {
-			return d.doc.fault(d.within(v.at, "${"), "a variable of the environment is written ${NAME}, of letters, digits and _: write $${ where the text is to have ${")
+			return d.doc.fault(d.within(v.at, "${"), "a variable of the environment is written ${NAME}, of letters, "+
+				"digits and _: write $${ where the text is to have ${")
 		}
-		text, ok := d.look(name)
-		if !ok && d.unset {
+		text, ok := d.options.Env(name)
+		if !ok && d.options.Unset {
 			text, ok = "${"+name+"}", true
 		}
 		if !ok {
-			return d.doc.fault(d.within(v.at, "${"+name+"}"), "the environment has no variable %s: set it, or write $${ where the text is to have ${", name)
+			return d.doc.fault(d.within(v.at, "${"+name+"}"),
+				"the environment has no variable %s: set it, or write $${ where the text is to have ${", name)
 		}
+
 		b.WriteString(before + text)
 		v.expanded = true
 		rest = behind
 	}
+
 	v.text = b.String()
 	return nil
 }
@@ -154,13 +152,5 @@ func (d *decoder) within(at span, text string) span {
 	}
 }
 
-// isVariable reports whether a variable of the environment can be called so.
-func isVariable(name string) bool {
-	for i, r := range name {
-		letter := r == '_' || 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z'
-		if !letter && (i == 0 || r < '0' || r > '9') {
-			return false
-		}
-	}
-	return name != ""
-}
+// isVariable reports whether a text can be the name of an environment variable.
+var isVariable = regexp.MustCompile(`^[A-Za-z_]\w*$`).MatchString

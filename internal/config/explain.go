@@ -1,10 +1,10 @@
 package config
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
-	"time"
 )
 
 // What a value came from, in Setting.From.
@@ -16,21 +16,21 @@ const (
 )
 
 // place is where a value of the configuration belongs: a table, which of the tables of
-// a list, from 0, and the key.
+// a list (as table.entry), and the key.
 type place struct {
 	table string // "[node]", "[queue.mail]", "[[worker]]"
 	nth   int
 	key   string
 }
 
-// source is what says a value.
+// source is where a value came from.
 type source struct {
 	from  string // FromFile, FromEnvironment or FromFlag
 	where string // "pogod.toml:3", "POGOD_LOG_LEVEL", "--data"
 	val   *value // in the file
 }
 
-// Setting is one value of a configuration, and what says it.
+// Setting is one value of a configuration, and where it came from.
 type Setting struct {
 	Table string `json:"table"` // as "[node]", "[queue.mail]", "[[worker]]"
 	Entry int    `json:"entry"` // which of the tables of a list, from 1; 0 in others
@@ -59,60 +59,25 @@ func Explain(o Options) (*Config, []Setting, error) {
 	return d.cfg, d.settings(), nil
 }
 
-func (d *decoder) settings() []Setting {
-	c := d.cfg
-	var all []Setting
-	for _, t := range tables(c) {
-		all = append(all, d.listed(t, 0, "")...)
-		if t.name == "[websocket]" {
-			for i := range c.Websocket.Apps {
-				all = append(all, d.listed(table{appTable, websocketAppFields(&c.Websocket.Apps[i])}, i+1, "")...)
+func (d *decoder) settings() (all []Setting) {
+	for _, t := range d.cfg.tables() {
+		for _, k := range t.sorted() {
+			from, ok := d.sources[place{t.header, t.entry, k.name}]
+			if !ok && t.isQueue() {
+				from = d.sources[place{"[queue]", 0, k.name}]
 			}
-		}
-		if t.name != "[queue]" {
-			continue
-		}
-		for i := range c.Queue.Declared {
-			q := &c.Queue.Declared[i]
-			all = append(all, d.listed(table{"[queue." + q.Name + "]", queueFields(q)}, 0, "[queue]")...)
-		}
-		for i := range c.Workers {
-			all = append(all, d.listed(table{"[[worker]]", workerFields(&c.Workers[i])}, i+1, "")...)
-		}
-		for i := range c.Pools {
-			all = append(all, d.listed(table{"[[pool]]", poolFields(&c.Pools[i])}, i+1, "")...)
-		}
-		for i := range c.Schedules {
-			all = append(all, d.listed(table{"[[schedule]]", scheduleFields(&c.Schedules[i])}, i+1, "")...)
+
+			s := Setting{Table: t.header, Entry: t.entry, Key: k.name, Value: k.shown()}
+			s.From, s.Where = cmp.Or(from.from, FromDefault), printable(from.where)
+			s.redact(k, from.val)
+			all = append(all, s)
 		}
 	}
 	return all
 }
 
-// listed lists a table whose values come from another one where it does not say them.
-func (d *decoder) listed(t table, entry int, otherwise string) []Setting {
-	var list []Setting
-	for _, key := range slices.Sorted(maps.Keys(t.keys)) {
-		f := t.keys[key]
-		if f.set == nil {
-			continue
-		}
-		s := Setting{Table: t.name, Entry: entry, Key: key, Value: plainly(f.get()), From: FromDefault}
-		from, ok := d.said[place{t.name, max(0, entry-1), key}]
-		if !ok && otherwise != "" {
-			from, ok = d.said[place{otherwise, 0, key}]
-		}
-		if ok {
-			s.From, s.Where = from.from, printable(from.where)
-		}
-		s.redact(from.val)
-		list = append(list, s)
-	}
-	return list
-}
-
-func (s *Setting) redact(said *value) {
-	if secretKeys[s.Table+" "+s.Key] {
+func (s *Setting) redact(k key, inFile *value) {
+	if k.secret {
 		if s.Value != "" {
 			s.Value, s.Redacted = Redacted, true
 		}
@@ -122,9 +87,10 @@ func (s *Setting) redact(said *value) {
 	if !ok || s.Key == "tls" { // names of files
 		return
 	}
+
 	shown := maps.Clone(m)
 	for name, text := range m {
-		if text != "" && (secretName(name) || withPassword(text) || said.expandedIn(name)) {
+		if text != "" && (secretName(name) || withPassword(text) || inFile.expandedIn(name)) {
 			shown[name], s.Redacted = Redacted, true
 		}
 	}
@@ -150,8 +116,8 @@ func (v *value) expandedIn(name string) bool {
 
 func secretName(name string) bool {
 	name = strings.ToLower(name)
-	return slices.ContainsFunc([]string{"pass", "pwd", "secret", "token", "key", "credential", "auth", "dsn", "salt", "private"},
-		func(word string) bool { return strings.Contains(name, word) })
+	words := []string{"pass", "pwd", "secret", "token", "key", "credential", "auth", "dsn", "salt", "private"}
+	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(name, word) })
 }
 
 // withPassword reports whether a text looks like a URL with a user and a password.
@@ -165,21 +131,4 @@ func withPassword(text string) bool {
 	}
 	user, _, ok := strings.Cut(rest, "@")
 	return ok && strings.Contains(user, ":")
-}
-
-// plainly makes of a field's value one of those that Setting.Value may be.
-func plainly(v any) any {
-	switch v := v.(type) {
-	case time.Duration:
-		return short(v)
-	case []time.Duration:
-		list := make([]string, 0, len(v))
-		for _, d := range v {
-			list = append(list, short(d))
-		}
-		return list
-	case []string:
-		return append([]string{}, v...)
-	}
-	return v
 }

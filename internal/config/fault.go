@@ -38,6 +38,7 @@ func (e *Error) Error() string {
 	if e.Line == 0 {
 		return b.String()
 	}
+
 	text, column := window([]rune(e.Text), e.Column-1)
 	width := max(1, min(e.Width, len(text)-column))
 	pad := strings.Map(func(r rune) rune { // tabs stay, so that the caret is below its text
@@ -46,6 +47,7 @@ func (e *Error) Error() string {
 		}
 		return ' '
 	}, string(text[:column]))
+
 	n := fmt.Sprint(e.Line)
 	fmt.Fprintf(&b, "\n  %s | %s\n  %*s | %s%s", n, string(text), len(n), "", pad, strings.Repeat("^", width))
 	return b.String()
@@ -81,7 +83,7 @@ func window(text []rune, column int) ([]rune, int) {
 type document struct {
 	name string
 	data []byte
-	ends []int // the offsets of its line feeds, once line was asked: it is for each key
+	ends []int // the offsets of its line feeds; line fills it at its first call
 }
 
 // span is a range of a document; the zero span is nowhere.
@@ -101,6 +103,12 @@ func (d *document) line(offset int) int {
 	return 1 + before
 }
 
+// invalid makes an error that is not about the file.
+func invalid(format string, args ...any) *Error {
+	var none *document
+	return none.fault(span{}, format, args...)
+}
+
 // fault makes the error of a place in the document; a nil document or the zero
 // span blames no line.
 func (d *document) fault(s span, format string, args ...any) *Error {
@@ -108,6 +116,7 @@ func (d *document) fault(s span, format string, args ...any) *Error {
 	if r := []rune(e.Message); len(r) > maxMessage { // someone else's text may be in it
 		e.Message = string(r[:maxMessage]) + "…"
 	}
+
 	if d == nil {
 		return e
 	}
@@ -115,6 +124,7 @@ func (d *document) fault(s span, format string, args ...any) *Error {
 	if s == (span{}) {
 		return e
 	}
+
 	s.from = max(0, min(s.from, len(d.data)))
 	s.to = max(s.from, min(s.to, len(d.data)))
 	start := 1 + strings.LastIndexByte(string(d.data[:s.from]), '\n')
@@ -122,6 +132,7 @@ func (d *document) fault(s span, format string, args ...any) *Error {
 	if i := strings.IndexByte(string(d.data[s.from:]), '\n'); i >= 0 {
 		end = s.from + i
 	}
+
 	e.Line = d.line(s.from)
 	e.Column = 1 + utf8.RuneCount(d.data[start:s.from])
 	e.Width = max(1, utf8.RuneCount(d.data[s.from:min(s.to, end)]))
@@ -146,6 +157,7 @@ func nearest(word string, candidates []string) string {
 	if len(word) > 64 {
 		return ""
 	}
+
 	best, least := "", 1+max(1, len(word)/3)
 	slices.Sort(candidates)
 	for _, c := range candidates {
@@ -167,6 +179,7 @@ func distance(a, b string) int {
 	for j := range last {
 		last[j] = j
 	}
+
 	for i := 1; i <= len(a); i++ {
 		row[0] = i
 		for j := 1; j <= len(b); j++ {
@@ -181,5 +194,6 @@ func distance(a, b string) int {
 		}
 		prior, last, row = last, row, prior
 	}
+
 	return last[len(b)]
 }

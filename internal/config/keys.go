@@ -1,275 +1,290 @@
 package config
 
 import (
-	"fmt"
-	"maps"
-	"slices"
-	"strings"
+	"runtime"
+	"time"
 )
 
-// Key is a key of the configuration that is built.
-type Key struct {
-	Table   string `json:"table"` // as "[node]"; "[queue]" stands for "[queue.NAME]" too
-	Name    string `json:"key"`
-	Type    string `json:"type"`    // as "duration", "list of strings"
-	Default string `json:"default"` // as it would be written in the file, or in words
-	Bounds  string `json:"bounds"`  // "" where the type says all
-	Env     string `json:"env"`     // the variable that goes over the file; "" when there is none
-	Meaning string `json:"meaning"` // one line; unit of numbers
-	Effect  Effect `json:"effect"`  // when a change of it counts in a running node
-}
-
-// about is what Keys cannot read off the code that decodes a key. def is empty when
-// the default depends on nothing.
-type about struct{ table, key, def, bounds, meaning string }
+// This file has one row for each key: its name; its type, place in Config, default and rule; when a change of it
+// takes effect; and its meaning. Everything else follows from the row.
 
 const (
-	orQueue     = "; the queue's for a push"
-	overlaps    = `"skip", "queue", "allow" or "replace"`
-	noDefault   = "none"
-	aPath       = "a path"
-	anAddress   = "host:port"
-	byteSize    = `as "256M"; -1: no limit`
-	byProcesses = "4, in development mode 2"
-	nameOf      = "1 to 128 bytes without space or /"
-	envMeaning  = "added to $_SERVER and getenv()"
+	defaultName                 = "default" // of a worker or a pool, and the queue that always exists
+	defaultScript               = "queue-worker.php"
+	defaultPoolScript           = "dispatch-worker.php"
+	defaultCluster              = "127.0.0.1:8083"
+	defaultProcesses            = 4
+	defaultProcessesDevelopment = 2
+
+	notSet = -1 // a number whose default depends on other keys
+	year   = 8760 * time.Hour
 )
 
-// abouts has every built key once, in the order of the documentation.
-var abouts = []about{
-	{"[node]", "name", "the host's name", nameOf, "what people call the node, beside its id"},
-	{"[node]", "data_dir", "", aPath, "all that the node stores"},
-	{"[node]", "socket", `"pogod.sock" in data_dir`, fmt.Sprintf("a path of at most %d bytes", MaxSocketPath), "the unix socket that PHP connects to"},
-	{"[node]", "mode", `"production", without a file "development"`, `"development" or "production"`, "what other defaults are made for, and whether changed code is noticed"},
-	{"[node]", "log_level", "", `"debug", "info", "warn" or "error"`, "the least that the log takes"},
-	{"[node]", "log_format", "", `"text" or "json"`, "how lines of the log are written"},
-	{"[node]", "shutdown_timeout", "", shutdownBounds.String(), "how long jobs and requests may go on after SIGTERM; 0s interrupts them"},
-	{"[node]", "push_timeout", "", pushBounds.String(), "how long a push waits for its commit"},
-	{"[node]", "min_free_bytes", "", "bytes; 0: no floor", "how much must be free on the disk of data_dir for pushes to be taken; below it they answer 5 while this node leads"},
-
-	{"[php]", "app", "", "a directory", "the application's root and PHP's working directory"},
-	{"[php]", "memory_limit", "that of php.ini", byteSize, "PHP's memory_limit, in bytes"},
-	{"[php]", "extension_dir", "PHP's own", "a directory", "where PHP looks for the extensions of php.ini"},
-	{"[php]", "kill_grace", "", graceBounds.String(), "how long an interrupted job may be stuck in C before its PHP process is killed; at least 2s"},
-	{"[php]", "fork", "", "", "PHP processes are forked from one that has started PHP, and share its opcache and APCu"},
-	{"[php]", "watch", "", "", "in development mode: a changed PHP file reloads PHP"},
-	{"[php]", "ini", noDefault, "values of one line", "settings over php.ini"},
-
-	{"[web]", "listen", "", anAddress + "; port 0: a free one", "the application's web server"},
-	{"[web]", "root", `"public" in app`, "a directory in app", "what the web may see"},
-	{"[web]", "index", "", "a file in root", "the script for every path that is no file"},
-	{"[web]", "worker", noDefault, "a PHP file in app", "worker mode: the script that is started once and answers every path that is no file"},
-	{"[web]", "processes", "twice the processors, at least 4", pageProcesses.String(), "PHP processes for pages, each answers one request at a time; in worker mode each runs the worker"},
-	{"[web]", "access_log", `"off", in development mode "log"`, `"off", "log" or a path`, "a line for each request, in the node's log or a file of JSON"},
-	{"[web]", "tls", noDefault, "cert and key, PEM files, both or none", "serves over TLS; the files are read again when they change"},
-	{"[web]", "finish_timeout", "", finishBounds.String(), "how long a script may go on after its answer, as fastcgi_finish_request() lets it"},
-	{"[web]", "env", noDefault, "", envMeaning + " of pages"},
-	{"[web]", "trusted_proxies", noDefault, "addresses and networks, none twice", "who is believed what X-Forwarded-* headers say of the client"},
-
-	{"[queue]", "auto_create", "false, without a file true", "", "in [queue] alone: a push to a queue that is not declared makes it"},
-	{"[queue]", "max_payload_bytes", "", fmt.Sprintf("1 to %d", MaxPayloadBytes), "the largest payload of a job, in bytes"},
-	{"[queue]", "visibility_timeout", "", attemptTime.String(), "the hard limit of an attempt"},
-	{"[queue]", "max_attempts", "", attemptBounds.String(), "attempts before a job is failed; 0: unlimited"},
-	{"[queue]", "max_crashes", "", attemptBounds.String(), "crashes of its PHP process before a job is failed; 0: unlimited"},
-	{"[queue]", "backoff", "", fmt.Sprintf("at most %d of %s", maxBackoff, backoffTime), "the wait before the 2nd, the 3rd and later attempts; []: none"},
-	{"[queue]", "max_failed", "", countBounds.String(), "failed jobs that are kept, the newest; 0: all"},
-	{"[queue]", "retain_failed", "", backoffTime.String(), "how long a failed job is kept; 0s: for ever"},
-	{"[queue]", "failed_to", noDefault, "the name of a queue", "gets a notice of each job that fails, and is declared by this; \"\": none"},
-	{"[queue]", "max_completed", "", attemptBounds.String(), "jobs that are kept after they ran, the newest; 0: none"},
-	{"[queue]", "max_idempotency_keys", "", countBounds.String(), "idempotency keys that are kept, each for a day; 0: unlimited"},
-	{"[queue]", "max_messages", "", countBounds.String(), "ready, delayed and reserved jobs; 0: unlimited"},
-	{"[queue]", "max_bytes", "", countBounds.String(), "bytes of their payloads; 0: unlimited"},
-
-	{"[[worker]]", "name", "", nameOf + "; unique", "what it is called in status and logs"},
-	{"[[worker]]", "script", `"queue-worker.php" in app`, "a PHP file", "what handles the jobs"},
-	{"[[worker]]", "queues", "", "at least one, none twice", "the queues that it takes jobs from, the most urgent first"},
-	{"[[worker]]", "processes", byProcesses, workerProcesses.String(), "jobs at once on this node, each in a PHP process; 0: the processes are those of the php command line"},
-	{"[[worker]]", "env", noDefault, "", envMeaning},
-	{"[[worker]]", "max_jobs", "", attemptBounds.String(), "jobs before the script is told to end and started again; 0: no bound"},
-	{"[[worker]]", "memory_limit", "that of [php]", byteSize, "PHP's memory_limit of this script, in bytes"},
-	{"[[worker]]", "ini", noDefault, "what can change while PHP runs", "settings of this script"},
-
-	{"[[pool]]", "name", "", nameOf + "; unique", "what pogo_dispatch calls it"},
-	{"[[pool]]", "script", `"dispatch-worker.php" in app`, "a PHP file", "what runs the jobs"},
-	{"[[pool]]", "processes", byProcesses, workerProcesses.String(), "jobs at once on this node, each in a PHP process; 0: the processes are those of the php command line"},
-	{"[[pool]]", "max_wait", "", poolWait.String(), "the longest that a job waits for a process"},
-	{"[[pool]]", "env", noDefault, "", envMeaning},
-	{"[[pool]]", "memory_limit", "that of [php]", byteSize, "PHP's memory_limit of this script, in bytes"},
-	{"[[pool]]", "ini", noDefault, "what can change while PHP runs", "settings of this script"},
-
-	{"[[schedule]]", "name", noDefault, nameOf + "; unique", "what it is called"},
-	{"[[schedule]]", "id", "its name", nameOf + "; unique", "keeps its history, H and jitter under another name"},
-	{"[[schedule]]", "cron", noDefault, "minute, hour, day of the month, month, day of the week; seconds may stand before them; or \"@daily\" and the like", "when its jobs are pushed; just one of cron, every and at"},
-	{"[[schedule]]", "every", noDefault, everyTime.String() + ", whole seconds", "how long after each other its jobs are pushed"},
-	{"[[schedule]]", "at", noDefault, "as \"2026-12-31 23:59\"", "when its one job is pushed"},
-	{"[[schedule]]", "timezone", "", "a name, as \"Europe/Lisbon\"", "whose clocks cron and at mean"},
-	{"[[schedule]]", "queue", "", nameOf, "the queue that its jobs are pushed to; it is declared by that"},
-	{"[[schedule]]", "payload", noDefault, "at most 65536 bytes", "of each job; {{slot}} in it stands for the time that the job is for"},
-	{"[[schedule]]", "catch_up", "", `"none", "last" or "all"`, "which jobs are pushed late that could not be for more than 10s: the last that was due, or each"},
-	{"[[schedule]]", "catch_up_window", "", backoffTime.String(), "how late"},
-	{"[[schedule]]", "exclude", noDefault, `as "2026-12-24", "12-25", "08-01..08-15"`, "days without slots"},
-	{"[[schedule]]", "jitter", "", jitterTime.String(), "each job is due later, always by the same part of this"},
-	{"[[schedule]]", "script", noDefault, "a PHP file", "what is run from its beginning, in place of a push"},
-	{"[[schedule]]", "worker", noDefault, "a PHP file", "a script that is kept running, whose closure is called"},
-	{"[[schedule]]", "command", noDefault, "a line for /bin/sh", "what is run in app, in place of a push"},
-	{"[[schedule]]", "processes", `1; 4 with overlap = "allow"`, workerProcesses.String(), "runs at once on this node"},
-	{"[[schedule]]", "env", noDefault, "", "added to the environment of runs"},
-	{"[[schedule]]", "overlap", `"skip"; "allow" for a push`, overlaps, "what a slot does while the last job is open"},
-	{"[[schedule]]", "timeout", `"1h"` + orQueue, attemptTime.String(), "of each attempt"},
-	{"[[schedule]]", "retries", "0" + orQueue, retryBounds.String(), "attempts after the first"},
-	{"[[schedule]]", "backoff", `["10s"]` + orQueue, backoffTime.String(), "waits before them; the last repeats"},
-	{"[[schedule]]", "max_crashes", "retries + 1" + orQueue, attemptBounds.String(), "crashes of a worker that fail it"},
-	{"[[schedule]]", "expires", noDefault, attemptTime.String(), "so long after its push a job begins no more"},
-	{"[[schedule]]", "priority", "4", priorityBounds.String(), "of its jobs, larger first"},
-	{"[[schedule]]", "unique_key", noDefault, "at most 256 bytes", "a slot is skipped while a job has this key"},
-	{"[[schedule]]", "unique_for", noDefault, attemptTime.String(), "how long a job has it at most"},
-	{"[[schedule]]", "tags", noDefault, "at most 16", "of its jobs"},
-
-	{"[websocket]", "listen", "", anAddress + "; port 0: a free one", "sockets of browsers, once there is a [[websocket.app]]"},
-	{"[websocket]", "on_web", "", "", "takes sockets and signed requests to /apps/ at [web] listen too"},
-	{"[websocket]", "tls", noDefault, "cert and key, PEM files, both or none", "serves over TLS; the files are read again when they change"},
-	{"[websocket]", "ping", "", pingTime.String(), "how long a client may be silent before it is asked for a sign of life"},
-	{"[websocket]", "max_event_bytes", "", eventBounds.String(), "the largest data of an event from PHP, in bytes"},
-	{"[websocket]", "max_pending_bytes", "", pendingBounds.String(), "bytes of events that wait to be written; half of it on one share of the sockets"},
-	{"[websocket]", "max_connections", "", connectionBounds.String(), "sockets; 0: as many as the process may have descriptors, less a reserve"},
-
-	{"[websocket]", "max_http_event_bytes", "", eventBounds.String(), "the largest data of an event over HTTP or from a client, in bytes"},
-	{"[websocket]", "max_visitor_connections", "", visitorBounds.String(), "sockets of one address, which [web] trusted_proxies may say; this machine's has no bounds"},
-	{"[websocket]", "max_visitor_subscriptions", "", visitorBounds.String(), "subscriptions of one address"},
-	{"[websocket]", "max_visitor_bytes", "", pendingBounds.String(), "bytes that are kept for the sockets of one address alone"},
-
-	{appTable, "id", noDefault, nameOf + "; unique", "what PHP names the application by"},
-	{appTable, "key", noDefault, nameOf + "; unique", "what clients name it by; no secret"},
-	{appTable, "secret", noDefault, "1 to 1024 bytes", "signs subscriptions to private channels, and requests of the HTTP API"},
-	{appTable, "allowed_origins", "every one", "hosts, as \"example.org\", \"*.example.org\" or \"*\"", "whose pages may connect"},
-	{appTable, "disabled", "", "", "refuses its sockets and requests"},
-	{appTable, "max_connections", "", connectionBounds.String(), "its sockets; 0: as many as the hub takes"},
-	{appTable, "max_members", "", memberBounds.String(), "users on a presence channel"},
-	{appTable, "max_client_events", "", clientBounds.String(), "events that a client may send in a second; 0: none"},
-	{appTable, "subscription_count", "", "", "tells the subscribers of a channel how many they are"},
-
-	{"[admin]", "listen", "", anAddress + "; port 0: a free one", "health, status and metrics, and the API for who has a token; not on loopback it wants tls and tokens"},
-	{"[admin]", "socket", "that of [node] socket with -admin, as \"pogod-admin.sock\"", fmt.Sprintf("a path of at most %d bytes", MaxSocketPath), "the unix socket over which the commands speak to the node; its owner may do everything"},
-	{"[admin]", "group", noDefault, "the name of a group that the node's user is in", "whose members may use socket, too, which must be in a directory that they can enter"},
-	{"[admin]", "tls", noDefault, "cert and key, PEM files, both or none", "serves over TLS; the files are read again when they change"},
-	{"[admin]", "tokens", noDefault, "name, role and hash of each, no name twice", "who may use the API at listen, as \"pogod admin token\" prints it; without one nobody, but in development mode on loopback whoever can connect"},
-
-	{"[cluster]", "listen", "", anAddress + "; port 0: a free one", "where the other nodes connect to, once the node is in a cluster"},
-	{"[cluster]", "advertise", "listen", anAddress + " that others can reach", "the address by which the other nodes reach this one"},
-	{"[cluster]", "join", noDefault, "addresses, none twice", "more addresses to look for members at"},
+func (n *Node) keys() []key {
+	return []key{
+		row("name", text(&n.Name, "", aName).byDefault("the host name"), Restart,
+			"The name of the node, shown beside its id."),
+		row("data_dir", path(&n.DataDir, ".pogod", aPath), Restart, "Where the node stores everything."),
+		row("socket", path(&n.Socket, "", aSocket).byDefault(`"pogod.sock" in data_dir`), Restart,
+			"The unix socket that PHP connects to."),
+		row("mode", text(&n.Mode, ModeProduction, oneOf(ModeDevelopment, ModeProduction)).
+			byDefault(`"production", without a file "development"`), Live,
+			"Chooses some of the other defaults, and whether changed code is reloaded."),
+		row("log_level", text(&n.LogLevel, "info", oneOf("debug", "info", "warn", "error")), Live,
+			"The lowest level that is logged."),
+		row("log_format", text(&n.LogFormat, "text", oneOf("text", "json")), Live, "The format of the log."),
+		row("shutdown_timeout", duration(&n.ShutdownTimeout, 30*time.Second, lasting(0, time.Hour)), Live,
+			"How long jobs and requests may continue after SIGTERM. 0s interrupts them."),
+		row("push_timeout", duration(&n.PushTimeout, 10*time.Second, lasting(time.Second/10, 10*time.Minute)), Live,
+			"How long a push waits for its commit."),
+		row("min_free_bytes", integer(&n.MinFreeBytes, 256<<20, anyCount), Live,
+			"While the leader has less free space in data_dir, pushes answer 5. 0 turns this off."),
+		planned("id"),
+	}
 }
 
-// String writes bounds as the documentation has them.
-func (b bounds) String() string {
-	if b.most == countBounds.most {
-		return fmt.Sprintf("%d to 2^60", b.least)
+func (p *PHP) keys() []key {
+	return []key{
+		row("app", path(&p.App, ".", aDirectory), NewPHP, "The root of the application, and PHP's working directory."),
+		row("memory_limit", memory(&p.MemoryLimit).byDefault("as in php.ini"), NewPHP, "PHP's memory_limit."),
+		row("extension_dir", path(&p.ExtensionDir, "", aDirectory).byDefault("PHP's own"), NewPHP,
+			"Where PHP looks for the extensions that php.ini names."),
+		row("kill_grace", duration(&p.KillGrace, 30*time.Second, lasting(0, time.Hour)), Live,
+			"How long an interrupted job may be stuck in C code before its process is killed. It gets at least 2s."),
+		row("fork", boolean(&p.Fork, true), NewPHP,
+			"Fork PHP processes from one that has started PHP. They then share its opcache and APCu."),
+		row("watch", boolean(&p.Watch, true), Live, "In development mode, reload PHP when a PHP file changes."),
+		row("ini", ini(&p.Ini, `"opcache.enable" = true`, checkIni).within("values of one line"), NewPHP,
+			"Settings that override php.ini."),
 	}
-	return fmt.Sprintf("%d to %d", b.least, b.most)
 }
 
-// String writes bounds as the documentation has them.
-func (s stretch) String() string { return short(s.least) + " to " + short(s.most) }
+func (w *Web) keys() []key {
+	// A page waits for its database or a commit half of the time.
+	processes := min(max(4, 2*runtime.GOMAXPROCS(0)), MaxProcesses)
 
-// Keys returns every key that is built, in the order of the documentation.
-func Keys() []Key {
-	built := builtKeys()
-	all := make([]Key, 0, len(abouts))
-	for _, a := range abouts {
-		f := built[a.table][a.key]
-		k := Key{Table: a.table, Name: a.key, Type: f.typ, Default: a.def, Bounds: a.bounds, Meaning: a.meaning, Effect: effect(a.table, a.key)}
-		if f.get != nil && k.Default == "" {
-			k.Default = TOML(plainly(f.get()))
-		}
-		if !strings.HasPrefix(a.table, "[[") {
-			k.Env = variable(a.table, a.key, f)
-		}
-		all = append(all, k)
+	return []key{
+		row("listen", text(&w.Listen, "127.0.0.1:8080", aListener), Restart, "The address of the web server."),
+		row("root", text(&w.Root, "public", aPath).within("a directory in app"), NewPHP, "The document root."),
+		row("index", text(&w.Index, "index.php", must("a file in root", checkIndex)), NewPHP,
+			"The script that answers every path that is not a file."),
+		row("worker", text(&w.Worker, "", aPath).within("a PHP file in app"), NewPHP,
+			"Turns on worker mode: this script starts once and answers every path that is not a file."),
+		row("processes", integer(&w.Processes, processes, between(1, MaxProcesses)).
+			byDefault("twice the processors, at least 4"), NewPHP,
+			"The number of PHP processes for pages. Each answers one request at a time."),
+		row("access_log", path(&w.AccessLog, "", must(`"off", "log" or a path`, checkAccessLog), AccessOff, AccessLog).
+			byDefault(`"off", in development mode "log"`), NewPHP,
+			"Write a line for each request, to the node's log or as JSON to a file."),
+		tlsRow(&w.TLS, NewPHP),
+		row("finish_timeout", duration(&w.FinishTimeout, 30*time.Second, lasting(time.Second, time.Hour)), NewPHP,
+			"How long a script may continue after fastcgi_finish_request()."),
+		row("env", environment(&w.Env), NewPHP, "Variables added to $_SERVER and getenv() of pages."),
+		row("trusted_proxies", texts(&w.TrustedProxies, nil, `["10.0.0.0/8", "192.0.2.7"]`, checkProxies).
+			within("addresses and networks, each once"), NewPHP,
+			"The proxies whose X-Forwarded-* headers are trusted."),
 	}
-	return all
 }
 
-// builtKeys are the keys that are decoded, by their tables, with their defaults.
-func builtKeys() map[string]fields {
-	w, p, s, a := newWorker(), newPool(), newSchedule(), newWebsocketApp()
-	built := map[string]fields{"[[worker]]": workerFields(&w), "[[pool]]": poolFields(&p), "[[schedule]]": scheduleFields(&s), appTable: websocketAppFields(&a)}
-	for _, t := range tables(defaults(true)) {
-		built[t.name] = t.keys
-	}
-	for _, keys := range built {
-		maps.DeleteFunc(keys, func(_ string, f field) bool { return f.set == nil })
-	}
-	return built
+func tlsRow(t *TLS, effect Effect) key {
+	return row("tls", certificate(t), effect, "Serve over TLS. The files are read again when they change.")
 }
 
-// TOML writes a Setting's value as the file would have it, on one line, with $${ for
-// ${.
-func TOML(v any) string {
-	switch v := v.(type) {
-	case string:
-		return quoted(v)
-	case []string:
-		list := make([]string, 0, len(v))
-		for _, s := range v {
-			list = append(list, quoted(s))
-		}
-		return "[" + strings.Join(list, ", ") + "]"
-	case []map[string]string:
-		list := make([]string, 0, len(v))
-		for _, m := range v {
-			list = append(list, TOML(m))
-		}
-		return "[" + strings.Join(list, ", ") + "]"
-	case map[string]string:
-		if len(v) == 0 {
-			return "{}"
-		}
-		var list []string
-		for _, name := range slices.Sorted(maps.Keys(v)) {
-			list = append(list, keyText(name)+" = "+quoted(v[name]))
-		}
-		return "{ " + strings.Join(list, ", ") + " }"
-	}
-	return fmt.Sprint(v)
+func (q *Queues) keys() []key {
+	autoCreate := row("auto_create", boolean(&q.AutoCreate, false).byDefault("false, without a file true"), Live,
+		"A push to an unknown queue creates it. Only in [queue].")
+	return append([]key{autoCreate}, q.Defaults.keys()...)
 }
 
-// quoted is literal for a value, in which ${ would stand for a variable.
-func quoted(s string) string { return literal(strings.ReplaceAll(s, "${", "$${")) }
-
-// keyText writes a key of TOML, which needs no quotes when it is a plain word.
-func keyText(s string) string {
-	word := func(r rune) bool {
-		return r == '_' || r == '-' || 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z' || '0' <= r && r <= '9'
+func (q *Queue) keys() []key {
+	return []key{
+		row("max_payload_bytes", integer(&q.MaxPayloadBytes, 1<<20, aPayloadSize), Live, "The largest job payload."),
+		row("visibility_timeout", duration(&q.VisibilityTimeout, 90*time.Second, aTimeLimit), Live,
+			"The hard time limit of an attempt."),
+		row("max_attempts", integer(&q.MaxAttempts, 3, upToMillion), Live,
+			"A job fails after this many attempts. 0 means no limit."),
+		row("max_crashes", integer(&q.MaxCrashes, 3, upToMillion), Live,
+			"A job fails after it has crashed its PHP process this many times. 0 means no limit."),
+		row("backoff", waits(&q.Backoff, time.Second, 10*time.Second), Live,
+			"The waits before the second attempt, the third and so on. The last one repeats. [] means no wait."),
+		row("max_failed", integer(&q.MaxFailed, 0, anyCount), Live,
+			"How many of the newest failed jobs are kept. 0 keeps all."),
+		row("retain_failed", duration(&q.RetainFailed, 0, upToYear), Live,
+			"How long a failed job is kept. 0s keeps it forever."),
+		row("failed_to", text(&q.FailedTo, "", must("the name of a queue", checkFailedTo)), Live,
+			`The queue that gets a notice of each failed job. Naming it declares it. "" means none.`),
+		row("max_completed", integer(&q.MaxCompleted, 1000, upToMillion), Live,
+			"How many of the newest completed jobs are kept. 0 keeps none."),
+		row("max_idempotency_keys", integer(&q.MaxIdempotencyKeys, 1_000_000, anyCount), Live,
+			"How many idempotency keys are kept, each for a day. 0 means no limit."),
+		row("max_messages", integer(&q.MaxMessages, 0, anyCount), Live,
+			"How many ready, delayed and reserved jobs the queue holds. 0 means no limit."),
+		row("max_bytes", integer(&q.MaxBytes, 0, anyCount), Live,
+			"The total payload size of the ready, delayed and reserved jobs. 0 means no limit."),
+		planned("retain_completed"), planned("concurrency"), planned("rate"),
 	}
-	if s == "" || strings.ContainsFunc(s, func(r rune) bool { return !word(r) }) {
-		return literal(s)
-	}
-	return s
 }
 
-// literal writes a basic string of TOML.
-func literal(s string) string {
-	var b strings.Builder
-	b.WriteByte('"')
-	for _, r := range strings.ToValidUTF8(s, "\uFFFD") {
-		switch {
-		case r == '"' || r == '\\':
-			b.WriteString(`\` + string(r))
-		case r < ' ' || r >= 0x7f && r < 0xa0: // a terminal would take them for commands
-			fmt.Fprintf(&b, `\u%04X`, r)
-		default:
-			b.WriteRune(r)
-		}
+// sharedKeys are those of both [[worker]] and [[pool]].
+func (h *Host) sharedKeys(script, nameMeaning string) []key {
+	return []key{
+		row("name", text(&h.Name, defaultName, aUniqueName), NewPHP, nameMeaning),
+		row("script", text(&h.Script, script, aScript), NewPHP, "The script that runs the jobs."),
+		row("processes", integer(&h.Processes, notSet, aProcessCount).byDefault("4, in development mode 2"), NewPHP,
+			"How many jobs run at once on this node, each in a process. With 0 you start them with the php command."),
+		row("env", environment(&h.Env), NewPHP, "Variables added to $_SERVER and getenv()."),
+		row("memory_limit", memory(&h.MemoryLimit).byDefault("as in [php]"), NewPHP, "The script's memory_limit."),
+		row("ini", ini(&h.Ini, `"date.timezone" = "UTC"`, checkWorkerIni), NewPHP,
+			"PHP settings for this script. Only those that can change while PHP runs."),
 	}
-	b.WriteByte('"')
-	return b.String()
 }
 
-// TableHeader writes the header of a Setting's table as the file would have it: the
-// name of a queue may need quotes.
-func TableHeader(table string) string {
-	name, ok := strings.CutPrefix(table, "[queue.")
-	if !ok {
-		return table
+func (w *Worker) keys() []key {
+	return append(w.sharedKeys(defaultScript, "The name of the worker in the status and the log."),
+		row("queues", texts(&w.Queues, []string{defaultName}, `["high", "default"]`, checkQueues).
+			within("at least one, each once"), Live, "The queues that it takes jobs from, the most urgent first."),
+		row("max_jobs", integer(&w.MaxJobs, 0, upToMillion), Live,
+			"The script is restarted after this many jobs. 0 means never."))
+}
+
+func (p *Pool) keys() []key {
+	return append(p.sharedKeys(defaultPoolScript, "The name of the pool in pogo_dispatch."),
+		row("max_wait", duration(&p.MaxWait, 30*time.Second, lasting(time.Millisecond, time.Hour)), Live,
+			"How long a job may wait for a process."))
+}
+
+func (s *Schedule) keys() []key {
+	const orQueue = "; for a push, as in the queue"
+	overlaps := oneOf(OverlapSkip, OverlapQueue, OverlapAllow, OverlapReplace)
+
+	return []key{
+		row("name", text(&s.Name, "", aUniqueName), Live, "The name of the schedule."),
+		row("id", text(&s.ID, "", aUniqueName).byDefault("its name"), Live,
+			"Set it to the old name to keep the history, H and jitter of a renamed schedule."),
+
+		// When. Package slots checks these together.
+		row("cron", text(&s.Cron, "", must(`[second] minute hour day month weekday, or such as "@daily"`, notEmpty)),
+			Live, "When its jobs are pushed. Set only one of cron, every and at."),
+		row("every", duration(&s.Every, 0, lasting(time.Second, year)).byDefault("none"), Live,
+			"The time between its jobs, in whole seconds."),
+		row("at", text(&s.At, "", must(`such as "2026-12-31 23:59"`, notEmpty)), Live, "When its only job is pushed."),
+		row("timezone", text(&s.Timezone, "UTC", must(`such as "Europe/Lisbon"`, notEmpty)), Live,
+			"The time zone of cron and at."),
+		row("exclude", texts(&s.Exclude, nil, `["12-25"]`, func([]string) error { return nil }).
+			within(`such as "2026-12-24", "12-25" or "08-01..08-15"`), Live, "Days without slots."),
+		row("jitter", duration(&s.Jitter, 0, lasting(0, 24*time.Hour)), Live,
+			"Delays each job, always by the same fraction of this time."),
+		row("catch_up", text(&s.CatchUp, CatchUpLast, oneOf(CatchUpNone, CatchUpLast, CatchUpAll)), Live,
+			"Which slots still get their job when they are more than 10s late."),
+		row("catch_up_window", duration(&s.CatchUpWindow, time.Hour, upToYear), Live, "How late such a slot may be."),
+		row("overlap", text(&s.Overlap, "", overlaps).byDefault(`"skip"; for a push, "allow"`), Live,
+			"What a slot does when the previous job has not ended."),
+
+		// What.
+		row("queue", text(&s.Queue, defaultName, aName), Live, "The queue of its jobs. Naming it declares it."),
+		row("payload", text(&s.Payload, "", must("at most 65536 bytes", checkTemplate)), Live,
+			"The payload of each job. {{slot}} is replaced by the time of the slot."),
+		row("script", text(&s.Script, "", aScript), Live, "Run this script instead of pushing a job."),
+		row("worker", text(&s.Worker, "", aScript), NewPHP, "Keep this script running, and call its closure."),
+		row("command", text(&s.Command, "", must("a line for /bin/sh", notEmpty)), Live,
+			"Run this command in app instead of pushing a job."),
+		row("processes", integer(&s.Processes, notSet, aProcessCount).optional(`1; 4 with overlap = "allow"`), Live,
+			"How many runs this node has at once."),
+		row("env", environment(&s.Env), Live, "Variables added to the environment of runs."),
+
+		// The options of its jobs.
+		row("timeout", duration(&s.Timeout, 0, aTimeLimit).optional(`"1h"`+orQueue), Live,
+			"The time limit of each attempt."),
+		row("retries", integer(&s.Retries, notSet, between(0, 1000)).optional("0"+orQueue), Live,
+			"How many attempts may follow the first."),
+		row("backoff", waits(&s.Backoff).optional(`["10s"]`+orQueue), Live,
+			"The waits before the retries. The last one repeats."),
+		row("max_crashes", integer(&s.MaxCrashes, notSet, upToMillion).optional("retries + 1"+orQueue), Live,
+			"A job fails after it has crashed its worker this many times."),
+		row("expires", duration(&s.Expires, 0, aTimeLimit).optional("none"), Live,
+			"A job does not start later than this after its push."),
+		row("priority", integer(&s.Priority, notSet, between(0, 9)).optional("4"), Live,
+			"The priority of its jobs. Higher ones run first."),
+		row("unique_key", text(&s.UniqueKey, "", upTo(maxUniqueKey)), Live, "Skip a slot while a job holds this key."),
+		row("unique_for", duration(&s.UniqueFor, 0, aTimeLimit).optional("none"), Live,
+			"The longest time that a job holds its unique key."),
+		row("tags", texts(&s.Tags, nil, `["reports"]`, checkTags).within("at most 16"), Live, "The tags of its jobs."),
 	}
-	return "[queue." + keyText(strings.TrimSuffix(name, "]")) + "]"
+}
+
+func (w *Websocket) keys() []key {
+	return []key{
+		row("listen", text(&w.Listen, "127.0.0.1:8081", aListener), Restart,
+			"The address of the hub. It listens only if there is a [[websocket.app]]."),
+		row("on_web", boolean(&w.OnWeb, true), Restart,
+			"Also accept sockets, and signed requests to /apps/, at [web] listen."),
+		tlsRow(&w.TLS, Restart),
+		row("ping", duration(&w.Ping, 30*time.Second, lasting(time.Second, time.Hour)), Restart,
+			"How long a client may be silent before the hub pings it."),
+		row("max_event_bytes", integer(&w.MaxEventBytes, 256<<10, between(1, MaxEventBytes)), Restart,
+			"The largest data of an event from PHP."),
+		row("max_http_event_bytes", integer(&w.MaxHTTPEventBytes, 10<<10, between(1, MaxEventBytes)), Restart,
+			"The largest data of an event from the HTTP API or from a client."),
+		row("max_pending_bytes", integer(&w.MaxPendingBytes, 64<<20, between(1, 1<<40)), Restart,
+			"The total size of the events that wait to be written. One shard of the sockets may use half of it."),
+		row("max_connections", integer(&w.MaxConnections, 0, between(0, 10_000_000)), Restart,
+			"How many sockets the hub accepts. 0 means the limit of open files, less a reserve."),
+
+		row("max_visitor_connections", integer(&w.MaxVisitorConnections, 1000, between(1, 10_000_000)), Restart,
+			"How many sockets one address may have (see [web] trusted_proxies). This machine has no limit."),
+		row("max_visitor_subscriptions", integer(&w.MaxVisitorSubscriptions, 20_000, between(1, 10_000_000)), Restart,
+			"How many subscriptions one address may have."),
+		row("max_visitor_bytes", integer(&w.MaxVisitorBytes, 8<<20, between(1, 1<<40)), Restart,
+			"How much the hub holds in memory only for the sockets of one address."),
+		planned("history"),
+	}
+}
+
+func (a *WebsocketApp) keys() []key {
+	return []key{
+		row("id", text(&a.ID, "", aUniqueName), Restart, "The name of the app in PHP."),
+		row("key", text(&a.Key, "", aUniqueName), Restart, "The name of the app for clients. It is not a secret."),
+		row("secret", secret(&a.Secret, must("1 to 1024 bytes", checkAppSecret)), Restart,
+			"Signs subscriptions to private channels, and requests to the HTTP API."),
+		row("allowed_origins", texts(&a.AllowedOrigins, nil, `["example.org", "*.example.org"]`, checkOrigins).
+			within(`such as "example.org", "*.example.org" or "*"`).byDefault("all"), Restart,
+			"The hosts whose pages may connect."),
+		row("disabled", boolean(&a.Disabled, false), Restart, "Refuse the sockets and requests of this app."),
+		row("max_connections", integer(&a.MaxConnections, 0, between(0, 10_000_000)), Restart,
+			"How many sockets the app may have. 0 means as many as the hub accepts."),
+		row("max_members", integer(&a.MaxMembers, 1000, between(1, 10_000)), Restart,
+			"How many users a presence channel may have."),
+		row("max_client_events", integer(&a.MaxClientEvents, 10, between(0, 10_000)), Restart,
+			"How many events a client may send per second. 0 allows none."),
+		row("subscription_count", boolean(&a.SubscriptionCount, false), Restart,
+			"Tell the subscribers of a channel how many they are."),
+		planned("webhooks"),
+	}
+}
+
+func (a *Admin) keys() []key {
+	return []key{
+		row("listen", text(&a.Listen, "127.0.0.1:8082", aListener), Restart,
+			"The address of health, status, metrics and the API. Outside loopback it needs tls and tokens."),
+		row("socket", path(&a.Socket, "", aSocket).byDefault(`[node] socket with -admin, "pogod-admin.sock"`), Restart,
+			"The unix socket that the commands use. Its owner may do everything."),
+		row("group", text(&a.Group, "", must("a group that the node's user is in", checkGroup)), Restart,
+			"Its members may use the socket too. The socket must be in a directory that they can enter."),
+		tlsRow(&a.TLS, Restart),
+		row("tokens", adminTokens(&a.Tokens), Live,
+			"Who may use the API at listen. With no token nobody may, except on loopback in development mode."),
+		planned("dashboard"),
+	}
+}
+
+func (c *Cluster) keys() []key {
+	return []key{
+		row("listen", text(&c.Listen, defaultCluster, aListener), Restart,
+			"Where the node listens for other nodes, once it is in a cluster."),
+		row("advertise", text(&c.Advertise, "", must("host:port", CheckAddress)).byDefault("listen"), Restart,
+			"The address at which the other nodes reach this one."),
+		row("join", texts(&c.Join, nil, `["node1:8083"]`, checkJoin).within("addresses, each once"), Restart,
+			"More addresses at which to look for members."),
+		planned("bootstrap_expect"), planned("tls"),
+	}
 }

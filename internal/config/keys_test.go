@@ -13,7 +13,11 @@ import (
 // Every key that is decoded is in the documentation, and none besides.
 func TestKeys(t *testing.T) {
 	t.Parallel()
-	built := builtKeys()
+	built := map[string]table{}
+	for _, table := range schema() {
+		built[table.header] = table
+	}
+
 	seen := map[string]bool{}
 	for _, k := range Keys() {
 		name := k.Table + " " + k.Name
@@ -21,17 +25,18 @@ func TestKeys(t *testing.T) {
 			t.Errorf("%s is there twice", name)
 		}
 		seen[name] = true
-		if _, ok := built[k.Table][k.Name]; !ok {
+		if built[k.Table].key(k.Name).isPlanned() {
 			t.Errorf("%s is documented, but not built", name)
 		}
-		if k.Type == "" || k.Default == "" || k.Default == `""` || k.Meaning == "" || strings.ContainsAny(k.Meaning+k.Bounds+k.Default, "|\n") {
+		if k.Type == "" || k.Default == "" || k.Default == `""` || k.Meaning == "" ||
+			strings.ContainsAny(k.Meaning+k.Bounds+k.Default, "|\n") {
 			t.Errorf("%+v", k)
 		}
 	}
-	for table, keys := range built {
-		for key := range keys {
-			if !seen[table+" "+key] {
-				t.Errorf("%s %s is built, but keys.go says nothing of it", table, key)
+	for header, table := range built {
+		for _, k := range table.built() {
+			if !seen[header+" "+k.name] {
+				t.Errorf("%s %s is built, but keys.go says nothing of it", header, k.name)
 			}
 		}
 	}
@@ -41,7 +46,8 @@ func TestKeys(t *testing.T) {
 // key but those of which the text says more.
 func TestDocumentation(t *testing.T) {
 	t.Parallel()
-	const file, begin, end = "../../docs/configuration.md", "<!-- keys: written by the tests of internal/config -->\n", "<!-- end of keys -->\n"
+	const file, begin, end = "../../docs/configuration.md", "<!-- keys: " +
+		"written by the tests of internal/config -->\n", "<!-- end of keys -->\n"
 	data, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
@@ -56,14 +62,16 @@ func TestDocumentation(t *testing.T) {
 	for _, k := range Keys() {
 		if k.Table != table {
 			table = k.Table
-			fmt.Fprintf(&b, "\n### %s\n\n| key | type and bounds | default | meaning | a change counts |\n|---|---|---|---|---|\n", table)
+			fmt.Fprintf(&b, "\n### %s\n\n", table)
 		}
 		what := k.Type
 		if k.Bounds != "" {
 			what += ", " + k.Bounds
 		}
-		counts := map[Effect]string{Live: "at a reload", NewPHP: "at a reload, in new PHP hosts", Restart: "at a restart"}[k.Effect]
-		fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", k.Name, what, k.Default, k.Meaning, counts)
+		needs := map[Effect]string{Live: "a reload", NewPHP: "a reload (new PHP processes)", Restart: "a restart"}
+		b.WriteString(wrapped("-", fmt.Sprintf("`%s`: %s", k.Name, k.Meaning)))
+		b.WriteString(wrapped(" ",
+			fmt.Sprintf("Type: %s. Default: %s. A change needs %s.", what, k.Default, needs[k.Effect])))
 	}
 	b.WriteByte('\n')
 	want := b.String()
@@ -74,7 +82,8 @@ func TestDocumentation(t *testing.T) {
 		return
 	}
 	if got != want {
-		t.Errorf("the keys in %s lag behind: write them with go test ./internal/config -run TestDocumentation -update", file)
+		t.Errorf("the keys in %s lag behind: write them with go test ./internal/config -run TestDocumentation -update",
+			file)
 	}
 	_, example, _ := strings.Cut(head, "```toml\n")
 	for _, k := range Keys() {
@@ -84,13 +93,26 @@ func TestDocumentation(t *testing.T) {
 	}
 }
 
+// wrapped continues a line of a Markdown list with a text, in lines of at most 100 columns.
+func wrapped(line, text string) (lines string) {
+	for word := range strings.FieldsSeq(strings.ReplaceAll(text, "*", `\*`)) {
+		if len(line)+1+len(word) > 100 {
+			lines, line = lines+line+"\n", " "
+		}
+		line += " " + word
+	}
+	return lines + line + "\n"
+}
+
 // Every variable that Keys names goes over the file, and is checked.
 func TestEnvironment(t *testing.T) {
 	t.Parallel()
 	values := map[string]string{
 		"string or integer": "64M", "duration": "5s", "integer": "2", "boolean": "true",
-		"data_dir": "env/d", "mode": "development", "log_level": "warn", "log_format": "json", "app": "env", "extension_dir": "env/e",
-		"listen": "127.0.0.1:7", "root": "r", "index": "i.php", "worker": "w.php", "access_log": "env/a", "advertise": "n:7",
+		"data_dir": "env/d", "mode": "development", "log_level": "warn", "log_format": "json", "app": "env",
+		"extension_dir": "env/e",
+		"listen":        "127.0.0.1:7", "root": "r", "index": "i.php", "worker": "w.php",
+		"access_log": "env/a", "advertise": "n:7",
 		"name": "n7", "socket": "env/s", "group": "adm", "failed_to": "dead",
 	}
 	n := 0
@@ -104,7 +126,10 @@ func TestEnvironment(t *testing.T) {
 			value = values[k.Type]
 		}
 		o := Options{File: "conf/f", Dir: "/srv", Env: vars{k.Env: value, "POGOD_SOCKET": "/elsewhere"}.lookup}
-		d, err := decode(o, &document{name: "conf/f", data: []byte("[queue]\nmax_attempts = 9\nmax_crashes = 9\n[queue.mail]\n[admin]\nsocket = \"/run/p/a\"\n")})
+		d, err := decode(o, &document{
+			name: "conf/f",
+			data: []byte("[queue]\nmax_attempts = 9\nmax_crashes = 9\n[queue.mail]\n[admin]\nsocket = \"/run/p/a\"\n"),
+		})
 		if err != nil {
 			t.Errorf("%s=%s: %v", k.Env, value, err)
 			continue
@@ -112,7 +137,8 @@ func TestEnvironment(t *testing.T) {
 		i := slices.IndexFunc(d.settings(), func(s Setting) bool { return s.Table == k.Table && s.Key == k.Name })
 		s := d.settings()[i]
 		got := fmt.Sprint(s.Value)
-		if s.Where != k.Env || s.From != FromEnvironment || got != value && got != "/srv/"+value && got != "/srv/conf/"+value {
+		if s.Where != k.Env || s.From != FromEnvironment ||
+			got != value && got != "/srv/"+value && got != "/srv/conf/"+value {
 			t.Errorf("%s=%s: %+v", k.Env, value, s)
 		}
 		if strings.HasPrefix(value, "env") && got != "/srv/"+value {
@@ -129,10 +155,11 @@ func TestEnvironment(t *testing.T) {
 		t.Errorf("only %d variables", n)
 	}
 	for name, want := range map[string]string{
-		"POGOD_WEB_PROCESSES=two":        `the environment's POGOD_WEB_PROCESSES must be an integer, not "two"`,
-		"POGOD_WEB_PROCESSES=0":          "the environment's POGOD_WEB_PROCESSES must be 1 to 1024, not 0",
-		"POGOD_PHP_WATCH=yes":            `the environment's POGOD_PHP_WATCH must be true or false, not "yes"`,
-		"POGOD_PUSH_TIMEOUT=5":           `the environment's POGOD_PUSH_TIMEOUT must be a duration, as "90s", "1h30m" or "168h", not "5": the units are ms, s, m and h`,
+		"POGOD_WEB_PROCESSES=two": `the environment's POGOD_WEB_PROCESSES must be an integer, not "two"`,
+		"POGOD_WEB_PROCESSES=0":   "the environment's POGOD_WEB_PROCESSES must be 1 to 1024, not 0",
+		"POGOD_PHP_WATCH=yes":     `the environment's POGOD_PHP_WATCH must be true or false, not "yes"`,
+		"POGOD_PUSH_TIMEOUT=5": `the environment's POGOD_PUSH_TIMEOUT must be a duration, as "90s", ` +
+			`"1h30m" or "168h", not "5": the units are ms, s, m and h`,
 		"POGOD_QUEUE_MAX_PAYLOAD_BYTES=": "",
 	} {
 		k, v, _ := strings.Cut(name, "=")
@@ -155,7 +182,8 @@ ini = { "date.timezone" = "${HOST}/x", "user.a" = "$${HOST} $x $" }
 queues = ["a-${HOST}", 'b${EMPTY}']
 env = { DSN = "mysql://${HOST}:${SECRET}@x", N = "${_N1}" }
 `, env)
-	if c.Node.DataDir != "/data/db1" || c.PHP.Ini["date.timezone"] != "db1/x" || c.PHP.Ini["user.a"] != "${HOST} $x $" ||
+	if c.Node.DataDir != "/data/db1" || c.PHP.Ini["date.timezone"] != "db1/x" ||
+		c.PHP.Ini["user.a"] != "${HOST} $x $" ||
 		!slices.Equal(c.Workers[0].Queues, []string{"a-db1", "b"}) ||
 		!maps.Equal(c.Workers[0].Env, map[string]string{"DSN": `mysql://db1:a"b${HOST}@x`, "N": "500"}) {
 		t.Errorf("%+v", c)
@@ -182,16 +210,19 @@ func TestExplain(t *testing.T) {
 	t.Parallel()
 	env := vars{"X": "hidden", "POGOD_LOG_LEVEL": "warn"}
 	text := "[queue]\nmax_attempts = 7\n[queue.\"a.b\"]\nmax_crashes = 1\n[[worker]]\n[[worker]]\nname = \"w\"\n" +
-		"env = { A = \"1\", API_KEY = \"hidden\", B = \"p${X}\", C = \"redis://u:hidden@h/0\", D = \"http://h/a@b\" }\n" +
-		"ini = { a.b.c = \"${X}\", a.d = \"x\" }\n"
-	d, err := decode(Options{File: "f", Dir: "/srv", Data: "flag", Env: env.lookup}, &document{name: "f", data: []byte(text)})
+		"env = { A = \"1\", API_KEY = \"hidden\", B = \"p${X}\", C = \"redis://u:hidden@h/0\", " +
+		"D = \"http://h/a@b\" }\n" +
+		"ini = { a.b.c = \"${X}\", a.d = \"x\" }\n[php]\nfork = false\n"
+	d, err := decode(Options{File: "f", Dir: "/srv", Data: "flag", Env: env.lookup},
+		&document{name: "f", data: []byte(text)})
 	if err != nil {
 		t.Fatal(err)
 	}
 	var got []string
 	for _, s := range d.settings() {
 		if s.From != FromDefault {
-			got = append(got, fmt.Sprintf("%s %d %s = %s (%s %s %v)", s.Table, s.Entry, s.Key, TOML(s.Value), s.From, s.Where, s.Redacted))
+			got = append(got, fmt.Sprintf("%s %d %s = %s (%s %s %v)",
+				s.Table, s.Entry, s.Key, TOML(s.Value), s.From, s.Where, s.Redacted))
 		}
 		if strings.Contains(fmt.Sprint(s.Value), "hidden") {
 			t.Errorf("a secret is shown: %+v", s)
@@ -200,11 +231,13 @@ func TestExplain(t *testing.T) {
 	want := []string{
 		`[node] 0 data_dir = "/srv/flag" (flag --data false)`,
 		`[node] 0 log_level = "warn" (environment POGOD_LOG_LEVEL false)`,
+		`[php] 0 fork = false (file f:11 false)`,
 		`[queue] 0 max_attempts = 7 (file f:2 false)`,
 		`[queue.a.b] 0 max_attempts = 7 (file f:2 false)`,
 		`[queue.a.b] 0 max_crashes = 1 (file f:4 false)`,
 		`[queue.default] 0 max_attempts = 7 (file f:2 false)`,
-		`[[worker]] 2 env = { A = "1", API_KEY = "(redacted)", B = "(redacted)", C = "(redacted)", D = "http://h/a@b" } (file f:8 true)`,
+		`[[worker]] 2 env = { A = "1", API_KEY = "(redacted)", B = "(redacted)", C = "(redacted)", ` +
+			`D = "http://h/a@b" } (file f:8 true)`,
 		`[[worker]] 2 ini = { "a.b.c" = "(redacted)", "a.d" = "x" } (file f:9 true)`,
 		`[[worker]] 2 name = "w" (file f:7 false)`,
 	}

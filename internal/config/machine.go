@@ -31,6 +31,7 @@ func (d *decoder) machine() error {
 			all = append(all, d.blamePlace(p, err))
 		}
 	}
+
 	look(place{"[node]", 0, "data_dir"}, canWrite(c.Node.DataDir))
 	if dir := filepath.Dir(c.Node.Socket); dir != c.Node.DataDir {
 		look(place{"[node]", 0, "socket"}, cmp.Or(isDirectory(dir), canWrite(dir)))
@@ -38,6 +39,7 @@ func (d *decoder) machine() error {
 	if dir := filepath.Dir(c.Admin.Socket); dir != filepath.Dir(c.Node.Socket) && dir != c.Node.DataDir {
 		look(place{"[admin]", 0, "socket"}, cmp.Or(isDirectory(dir), canWrite(dir)))
 	}
+
 	app := isDirectory(c.PHP.App)
 	look(place{"[php]", 0, "app"}, app)
 	if app == nil { // else all that is in it would be named too
@@ -50,36 +52,39 @@ func (d *decoder) machine() error {
 	if to := c.Web.AccessLog; to != AccessOff && to != AccessLog {
 		look(place{"[web]", 0, "access_log"}, cmp.Or(isDirectory(filepath.Dir(to)), canWrite(filepath.Dir(to))))
 	}
+
 	script := func(at place, path string, processes int) {
-		if within, err := filepath.Rel(c.PHP.App, path); processes > 0 && (app == nil || err != nil || !filepath.IsLocal(within)) {
+		if processes > 0 && (app == nil || checkWithin(c.PHP.App, path) != nil) {
 			look(at, isFile(path))
 		}
 	}
 	for i, w := range c.Workers {
-		script(place{"[[worker]]", i, "script"}, w.Script, w.Processes)
+		script(place{workerTable, i + 1, "script"}, w.Script, w.Processes)
 	}
 	for i, p := range c.Pools {
-		script(place{"[[pool]]", i, "script"}, p.Script, p.Processes)
+		script(place{poolTable, i + 1, "script"}, p.Script, p.Processes)
 	}
 	for i, s := range c.Schedules {
 		if s.Script != "" {
-			script(place{"[[schedule]]", i, "script"}, s.Script, s.Processes)
+			script(place{scheduleTable, i + 1, "script"}, s.Script, s.Processes)
 		} else if s.Worker != "" {
-			script(place{"[[schedule]]", i, "worker"}, s.Worker, s.Processes)
+			script(place{scheduleTable, i + 1, "worker"}, s.Worker, s.Processes)
 		}
 	}
+
 	return errors.Join(all...)
 }
 
-// ScriptsMoved tells whether a script that runs without being named, as there is no file, has
-// come or gone since: then there is a worker or a pool more or less.
+// ScriptsMoved reports whether, without a file, a script with a default name has appeared or
+// disappeared since c was loaded. That adds or removes a worker or a pool.
 func (c *Config) ScriptsMoved() bool {
 	there := func(script string) bool { return isFile(filepath.Join(c.PHP.App, script)) == nil }
-	return c.File == "" && (there(defaultScript) != (len(c.Workers) > 0) || there(defaultPoolScript) != (len(c.Pools) > 0))
+	return c.File == "" &&
+		(there(defaultScript) != (len(c.Workers) > 0) || there(defaultPoolScript) != (len(c.Pools) > 0))
 }
 
-// IdleScript says, in a line, which script an application brings that nothing runs: without a
-// file it did. nil: there is none.
+// IdleScript names a script with a default name that does not run because the file has no table
+// for it. It returns nil if there is none.
 func (c *Config) IdleScript() error {
 	idle := func(script, table string, named int) error {
 		if named > 0 || isFile(filepath.Join(c.PHP.App, script)) != nil {
@@ -122,12 +127,12 @@ func (c *Config) pages() (key string, err error) {
 // blamePlace is blame for a value that may be of one of the tables of a list.
 func (d *decoder) blamePlace(p place, err error) error {
 	name := p.table + " " + p.key
-	s, ok := d.said[p]
+	s, ok := d.sources[p]
 	switch {
 	case !ok:
-		return (*document)(nil).fault(span{}, "%s %v", name, err)
+		return invalid("%s %v", name, err)
 	case s.val == nil:
-		return (*document)(nil).fault(span{}, "%s %v (%s says so)", name, err, s.where)
+		return invalid("%s %v (%s says so)", name, err, s.where)
 	}
 	return d.doc.fault(s.val.at, "%s %v", name, err)
 }
@@ -177,12 +182,14 @@ func canWrite(path string) error {
 		}
 		dir = filepath.Dir(dir)
 	}
+
 	if err := unix.Access(dir, unix.W_OK|unix.X_OK); err != nil {
 		what := "write to it"
 		if dir != path {
 			what = "make it in " + dir
 		}
-		return fmt.Errorf("must be a directory that can be written to, but this user cannot %s (%w): change its rights, or name another", what, err)
+		return fmt.Errorf("must be a directory that can be written to, but this user cannot %s (%w): "+
+			"change its rights, or name another", what, err)
 	}
 	return nil
 }

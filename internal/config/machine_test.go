@@ -24,14 +24,17 @@ func TestMissingPages(t *testing.T) {
 			t.Errorf("%s: it says %q, want %q", when, got, want)
 		}
 	}
-	const noRoot = "no page can be answered: [web] root must be a directory, but there is no APP/public: make it, or name another"
+	const noRoot = "no page can be answered: [web] root must be a directory, but there is no APP/public: " +
+		"make it, or name another"
 	says("nothing", c, noRoot)
 	says("nothing", worker, noRoot)
 	if err := os.Mkdir(c.Web.Root, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	says("a root", c, "paths that are no file are answered with 404: [web] index must be a PHP file, but there is no APP/public/index.php: write it, or name another")
-	says("a root", worker, "no page can be answered: [web] worker must be a PHP file, but there is no APP/worker.php: write it, or name another")
+	says("a root", c, "paths that are no file are answered with 404: "+
+		"[web] index must be a PHP file, but there is no APP/public/index.php: write it, or name another")
+	says("a root", worker, "no page can be answered: "+
+		"[web] worker must be a PHP file, but there is no APP/worker.php: write it, or name another")
 	for _, file := range []string{filepath.Join(c.Web.Root, "index.php"), worker.Web.Worker} {
 		if err := os.WriteFile(file, nil, 0o600); err != nil {
 			t.Fatal(err)
@@ -49,8 +52,14 @@ func TestScriptsWithoutATable(t *testing.T) {
 		script, idle string
 		named        Config
 	}{
-		{"queue-worker.php", "queue-worker.php does not run: pogod.toml has no [[worker]] table; add one", Config{Workers: []Worker{{}}}},
-		{"dispatch-worker.php", "dispatch-worker.php does not run: pogod.toml has no [[pool]] table; add one", Config{Pools: []Pool{{}}}},
+		{
+			"queue-worker.php", "queue-worker.php does not run: pogod.toml has no [[worker]] table; add one",
+			Config{Workers: []Worker{{}}},
+		},
+		{
+			"dispatch-worker.php", "dispatch-worker.php does not run: pogod.toml has no [[pool]] table; add one",
+			Config{Pools: []Pool{{}}},
+		},
 	} {
 		bare := Config{PHP: PHP{App: app}}
 		file := bare

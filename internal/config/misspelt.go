@@ -10,65 +10,51 @@ import (
 // notKeys are variables that other parts of pogod read.
 var notKeys = []string{"POGOD_SOCKET", "POGOD_ADMIN", "POGOD_ADMIN_CA", "POGOD_TOKEN", "POGOD_TOKEN_FILE"}
 
-// misspelt refuses a variable of the environment that is a key's but for a letter: it was
-// meant to change something. It notes, as without effect, those that name a key which has
-// no variable. Every other variable is somebody else's, such as those that Kubernetes makes
-// of a service that is called pogod.
-func (d *decoder) misspelt(names []string) error {
-	good, without := map[string]bool{}, map[string]string{}
-	short := map[string][]string{} // by key, as LISTEN: its variables, which have a section
-	c := defaults(true)
-	for _, t := range tables(c) {
-		section := strings.Trim(t.name, "[]")
-		for key, f := range t.keys {
-			env := variable(t.name, key, f)
-			full := "POGOD_" + strings.ToUpper(section+"_"+key)
-			switch {
-			case env != "":
+// misspelt refuses an environment variable whose name is almost that of a key: it was meant to
+// change something. It notes those that name a key which has no variable. All other variables
+// belong to someone else, such as those that Kubernetes makes for a service called pogod.
+func (d *decoder) misspelt() error {
+	if d.options.Unset {
+		return nil
+	}
+
+	good := map[string]bool{}
+	fileOnly := map[string]string{}      // the keys without a variable, by the name that it would have
+	withSection := map[string][]string{} // for POGOD_LISTEN: POGOD_WEB_LISTEN and so on
+	for _, t := range schema() {
+		for _, k := range t.keys {
+			if env, bare := t.variable(k), "POGOD_"+strings.ToUpper(k.name); env != "" {
 				good[env] = true
-				if section != "node" {
-					short[strings.ToUpper(key)] = append(short[strings.ToUpper(key)], env)
-				}
-			case t.name == "[node]" && key == "socket": // its would be POGOD_SOCKET
-			case t.name == "[node]":
-				without["POGOD_"+strings.ToUpper(key)] = t.name + " " + key
-			default:
-				without[full] = t.name + " " + key
+				withSection[bare] = append(withSection[bare], env)
+			} else {
+				fileOnly[t.variableName(k)] = t.header + " " + k.name
 			}
 		}
 	}
-	w, p := newWorker(), newPool()
-	for list, keys := range map[string]fields{"worker": workerFields(&w), "pool": poolFields(&p)} {
-		for key := range keys {
-			without["POGOD_"+strings.ToUpper(list+"_"+key)] = "[[" + list + "]] " + key
-		}
-	}
-	for _, name := range slices.Sorted(slices.Values(names)) {
-		rest, ours := strings.CutPrefix(name, "POGOD_")
-		if value, _ := d.look(name); !ours || value == "" || good[name] || slices.Contains(notKeys, name) {
+
+	for _, name := range slices.Sorted(slices.Values(d.options.Names)) {
+		value, _ := d.options.Env(name)
+		if !strings.HasPrefix(name, "POGOD_") || value == "" || good[name] || slices.Contains(notKeys, name) {
 			continue
 		}
-		if key, ok := without[name]; ok {
+
+		if key, ok := fileOnly[name]; ok {
 			d.ignored(name, key+" is said in the file alone")
-			continue
-		}
-		if all := short[rest]; len(all) > 0 {
+		} else if all := withSection[name]; len(all) > 0 {
 			slices.Sort(all)
 			d.ignored(name, "did you mean "+strings.Join(all, " or ")+"?")
-			continue
-		}
-		if near := nearVariable(name, good); near != "" {
-			return (*document)(nil).fault(span{}, "the environment's %s is no variable that pogod knows: did you mean %s?", name, near)
+		} else if similar := similarVariable(name, good); similar != "" {
+			return invalid("the environment's %s is no variable that pogod knows: did you mean %s?", name, similar)
 		}
 	}
 	return nil
 }
 
-// nearVariable returns the variable that a name is a letter away from, or two when it is
+// similarVariable returns the variable that a name is a letter away from, or two when it is
 // long, and "" when there is none. The name of a short one that is two letters away may
 // well be another's: Kubernetes has POGOD_WEB_PORT for a service "pogod-web", which is not
 // POGOD_WEB_ROOT.
-func nearVariable(name string, good map[string]bool) string {
+func similarVariable(name string, good map[string]bool) string {
 	least, best := 2, ""
 	if len(name) >= len("POGOD_")+10 {
 		least = 3

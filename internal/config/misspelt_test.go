@@ -28,7 +28,9 @@ func TestMisspeltVariables(t *testing.T) {
 		"POGOD_NODE_DATA_DIR":      "", // far enough to be another's
 	} {
 		_, err := read(vars{name: "x"}, false)
-		if (err == nil) != (want == "") || err != nil && (!errors.Is(err, ErrInvalid) || err.Error() != "the environment's "+name+" is no variable that pogod knows: did you mean "+want+"?") {
+		if (err == nil) != (want == "") ||
+			err != nil && (!errors.Is(err, ErrInvalid) ||
+				err.Error() != "the environment's "+name+" is no variable that pogod knows: did you mean "+want+"?") {
 			t.Errorf("%s: %v", name, err)
 		}
 		if _, err := read(vars{name: "x"}, true); err != nil {
@@ -39,7 +41,8 @@ func TestMisspeltVariables(t *testing.T) {
 		}
 	}
 	for name, want := range map[string]string{
-		"POGOD_LISTEN":              "did you mean POGOD_ADMIN_LISTEN or POGOD_CLUSTER_LISTEN or POGOD_WEBSOCKET_LISTEN or POGOD_WEB_LISTEN?",
+		"POGOD_LISTEN": "did you mean POGOD_ADMIN_LISTEN or POGOD_CLUSTER_LISTEN or " +
+			"POGOD_WEBSOCKET_LISTEN or POGOD_WEB_LISTEN?",
 		"POGOD_MAX_ATTEMPTS":        "did you mean POGOD_QUEUE_MAX_ATTEMPTS?",
 		"POGOD_WEB_TRUSTED_PROXIES": "[web] trusted_proxies is said in the file alone",
 		"POGOD_PHP_INI":             "[php] ini is said in the file alone",
@@ -55,9 +58,12 @@ func TestMisspeltVariables(t *testing.T) {
 	quiet := vars{}
 	for _, name := range []string{
 		"POGOD_SOCKET", "POGOD_ADMIN", "POGOD_ADMIN_CA", "POGOD_TOKEN", "POGOD_TOKEN_FILE", "POGOD_HOST_SPEC",
-		"POGOD_PORT", "POGOD_SERVICE_HOST", "POGOD_SERVICE_PORT", "POGOD_SERVICE_PORT_HTTP", "POGOD_PORT_8080_TCP", "POGOD_PORT_8080_TCP_ADDR",
-		"POGOD_WEB_PORT", "POGOD_WEB_SERVICE_HOST", "POGOD_WEB_PORT_80_TCP_PROTO", "POGOD_ADMIN_PORT", "POGOD_CLUSTER_PORT", "POGOD_QUEUE_PORT", "POGOD_PHP_PORT",
-		"POGOD_NAME", "POGOD_ENV_PORT", "POGOD_VERSION", "POGOD_BIN", "POGOD_PHP_CONFIG", "POGOD_SEED", "POGOD_CRASHES", "POGOD_CLUSTER_SECONDS", "pogod_web_listn", "WEB_LISTN",
+		"POGOD_PORT", "POGOD_SERVICE_HOST", "POGOD_SERVICE_PORT", "POGOD_SERVICE_PORT_HTTP", "POGOD_PORT_8080_TCP",
+		"POGOD_PORT_8080_TCP_ADDR",
+		"POGOD_WEB_PORT", "POGOD_WEB_SERVICE_HOST", "POGOD_WEB_PORT_80_TCP_PROTO", "POGOD_ADMIN_PORT",
+		"POGOD_CLUSTER_PORT", "POGOD_QUEUE_PORT", "POGOD_PHP_PORT",
+		"POGOD_NAME", "POGOD_ENV_PORT", "POGOD_VERSION", "POGOD_BIN", "POGOD_PHP_CONFIG", "POGOD_SEED",
+		"POGOD_CRASHES", "POGOD_CLUSTER_SECONDS", "pogod_web_listn", "WEB_LISTN",
 	} {
 		quiet[name] = "x"
 	}
@@ -66,13 +72,13 @@ func TestMisspeltVariables(t *testing.T) {
 	}
 	// Every variable is taken for itself.
 	for _, k := range Keys() {
-		if near := nearVariable(k.Env, map[string]bool{k.Env: true}); k.Env != "" && near != k.Env {
-			t.Error(k.Env, near)
+		if similar := similarVariable(k.Env, map[string]bool{k.Env: true}); k.Env != "" && similar != k.Env {
+			t.Error(k.Env, similar)
 		}
 	}
 }
 
-// No key's variable is so near to another's that a slip turns one into the other unseen.
+// No key's variable is so similar to another's that a slip turns one into the other unseen.
 func TestVariablesAreApart(t *testing.T) {
 	t.Parallel()
 	var all []string

@@ -9,10 +9,12 @@ import (
 func TestOverride(t *testing.T) {
 	t.Parallel()
 	env := vars{
-		"POGOD_DATA_DIR": "env/data", "POGOD_LOG_LEVEL": "warn", "POGOD_WEB_LISTEN": "0.0.0.0:80", "POGOD_ADMIN_LISTEN": "localhost:1",
+		"POGOD_DATA_DIR": "env/data", "POGOD_LOG_LEVEL": "warn", "POGOD_WEB_LISTEN": "0.0.0.0:80",
+		"POGOD_ADMIN_LISTEN":   "localhost:1",
 		"POGOD_CLUSTER_LISTEN": "0.0.0.0:1", "POGOD_CLUSTER_ADVERTISE": "node1:1",
 	}
-	text := "[node]\ndata_dir = \"x\"\nlog_level = \"error\"\n[web]\nlisten = \":1\"\nroot = \"pub\"\n[php]\napp = \"a\"\n"
+	text := "[node]\ndata_dir = \"x\"\nlog_level = \"error\"\n[web]\nlisten = \":1\"\nroot = \"pub\"\n" +
+		"[php]\napp = \"a\"\n"
 	doc := func() *document { return &document{name: "conf/pogod.toml", data: []byte(text)} }
 	o := Options{File: "conf/pogod.toml", Dir: "/srv", Env: env.lookup}
 	c, err := build(o, doc())
@@ -25,7 +27,9 @@ func TestOverride(t *testing.T) {
 		t.Errorf("%+v", c)
 	}
 	o.Data, o.App, o.Advertise = "flag", "elsewhere", "node2:2"
-	if c, err = build(o, doc()); err != nil || c.Cluster.Advertise != "node2:2" || c.Node.DataDir != "/srv/flag" || c.Web.Root != "/srv/elsewhere/pub" {
+	c, err = build(o, doc())
+	if err != nil || c.Cluster.Advertise != "node2:2" || c.Node.DataDir != "/srv/flag" ||
+		c.Web.Root != "/srv/elsewhere/pub" {
 		t.Errorf("%+v %v", c, err)
 	}
 	// An empty variable is none.
@@ -44,7 +48,8 @@ func TestOverride(t *testing.T) {
 	}
 	// An address that others can reach.
 	wide := Options{Dir: "/srv", Env: vars{"POGOD_ADMIN_LISTEN": "[::]:8082"}.lookup}
-	if _, err := build(wide, nil); !errors.Is(err, ErrInvalid) || !strings.HasPrefix(err.Error(), `[admin] listen is "[::]:8082", which others can reach: set [admin] tls and tokens`) {
+	if _, err := build(wide, nil); !errors.Is(err, ErrInvalid) || !strings.HasPrefix(err.Error(),
+		`[admin] listen is "[::]:8082", which others can reach: set [admin] tls and tokens`) {
 		t.Error(err)
 	}
 	wide.Insecure = true
@@ -54,7 +59,8 @@ func TestOverride(t *testing.T) {
 	// What the environment says is not blamed on the file.
 	long := "/" + strings.Repeat("d", 120)
 	_, err = build(Options{Dir: "/srv", File: "f", Env: vars{"POGOD_DATA_DIR": long}.lookup}, doc())
-	if err == nil || strings.Contains(err.Error(), "\n") || !strings.Contains(err.Error(), "set [node] socket to a shorter path") {
+	if err == nil || strings.Contains(err.Error(), "\n") ||
+		!strings.Contains(err.Error(), "set [node] socket to a shorter path") {
 		t.Error(err)
 	}
 	if _, err = build(Options{Dir: "/srv", Data: "a\x00", Env: vars{}.lookup}, nil); !errors.Is(err, ErrInvalid) {

@@ -3,6 +3,7 @@ package config
 import (
 	"bytes"
 	"errors"
+	"slices"
 	"strings"
 
 	"github.com/pelletier/go-toml/v2"
@@ -50,6 +51,36 @@ func (v *value) entry(key string) *entry {
 	return nil
 }
 
+// spanOf returns the place of a key's value, or that of the table if it lacks the key.
+func (v *value) spanOf(key string) span {
+	if e := v.entry(key); e != nil {
+		return e.val.at
+	}
+	return v.at
+}
+
+// isTables reports whether v is a list of tables, written as [[name]] or as name = [...].
+func (v *value) isTables() bool {
+	other := func(item *value) bool { return item.kind != kindTable }
+	return v.kind == kindTables || v.kind == kindArray && !slices.ContainsFunc(v.items, other)
+}
+
+// each calls f for the items of a list, until one fails.
+func (v *value) each(f func(*value) error) error {
+	for _, item := range v.items {
+		if err := f(item); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// split returns a table without the entries that match, and these entries.
+func (v *value) split(match func(*entry) bool) (rest *value, matched []*entry) {
+	rest = &value{kind: kindTable, entries: slices.DeleteFunc(slices.Clone(v.entries), match)}
+	return rest, slices.DeleteFunc(slices.Clone(v.entries), func(e *entry) bool { return !match(e) })
+}
+
 // parse reads a document into a tree that keeps the place of every key and
 // value, which toml.Unmarshal alone does not. Unmarshal goes first: it holds
 // the grammar, and refuses what is defined twice.
@@ -57,22 +88,9 @@ func parse(doc *document) (*value, error) {
 	doc.data = bytes.TrimPrefix(doc.data, []byte("\xEF\xBB\xBF"))
 	var all map[string]any
 	if err := toml.Unmarshal(doc.data, &all); err != nil {
-		var de *toml.DecodeError
-		if !errors.As(err, &de) {
-			return nil, doc.fault(span{}, "%v", err)
-		}
-		row, column := de.Position()
-		from := 0
-		for range row - 1 {
-			from += 1 + bytes.IndexByte(doc.data[from:], '\n')
-		}
-		from += column - 1
-		why := strings.TrimPrefix(de.Error(), "toml: ")
-		if strings.Contains(why, "expected newline") || strings.Contains(why, "at start of value") || strings.Contains(why, "expected keyword") {
-			why += ": put text in quotes"
-		}
-		return nil, doc.fault(span{from, from + 1}, "this is not TOML: %s", why)
+		return nil, syntaxError(doc, err)
 	}
+
 	root := &value{kind: kindTable}
 	table := root
 	var p unstable.Parser
@@ -90,10 +108,33 @@ func parse(doc *document) (*value, error) {
 			return nil, doc.fault(span{}, "%v", err)
 		}
 	}
+
 	if err := p.Error(); err != nil {
 		return nil, doc.fault(span{}, "this is not TOML: %v", err)
 	}
 	return root, nil
+}
+
+// syntaxError points at the place of an error of toml.Unmarshal.
+func syntaxError(doc *document, err error) error {
+	de, ok := errors.AsType[*toml.DecodeError](err)
+	if !ok {
+		return doc.fault(span{}, "%v", err)
+	}
+
+	row, column := de.Position()
+	from := 0
+	for range row - 1 {
+		from += 1 + bytes.IndexByte(doc.data[from:], '\n')
+	}
+	from += column - 1
+
+	why := strings.TrimPrefix(de.Error(), "toml: ")
+	if strings.Contains(why, "expected newline") || strings.Contains(why, "at start of value") ||
+		strings.Contains(why, "expected keyword") {
+		why += ": put text in quotes"
+	}
+	return doc.fault(span{from, from + 1}, "this is not TOML: %s", why)
 }
 
 // errShape is returned when a key runs through something that is no table,
@@ -116,6 +157,7 @@ func (v *value) header(n *unstable.Node, list bool) (*value, error) {
 			e = &entry{key, at, &value{kind: kindTable, at: at}}
 			t.entries = append(t.entries, e)
 		}
+
 		switch {
 		case last && list && e.val.kind == kindTables:
 			t = &value{kind: kindTable, at: at}
@@ -145,6 +187,7 @@ func (v *value) assign(data []byte, n *unstable.Node) error {
 			if e != nil {
 				return errShape
 			}
+
 			from := at.to // of the value: behind the equals sign
 			from += 1 + bytes.IndexByte(data[from:], '=')
 			from += len(data[from:]) - len(bytes.TrimLeft(data[from:], " \t"))
@@ -155,6 +198,7 @@ func (v *value) assign(data []byte, n *unstable.Node) error {
 			t.entries = append(t.entries, &entry{key, at, val})
 			return nil
 		}
+
 		if e == nil {
 			e = &entry{key, at, &value{kind: kindTable, at: at}}
 			t.entries = append(t.entries, e)

@@ -11,7 +11,9 @@ import (
 func TestWebsocket(t *testing.T) {
 	t.Parallel()
 	if c := parsed(t, "[websocket]\n", nil); !reflect.DeepEqual(c.Websocket, Websocket{
-		Listen: "127.0.0.1:8081", OnWeb: true, Ping: 30 * time.Second, MaxEventBytes: 256 << 10, MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000, MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20,
+		Listen: "127.0.0.1:8081", OnWeb: true, Ping: 30 * time.Second, MaxEventBytes: 256 << 10,
+		MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000,
+		MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20,
 	}) {
 		t.Errorf("%+v", c.Websocket)
 	}
@@ -44,7 +46,8 @@ max_client_events = 0
 subscription_count = true
 `
 	want := Websocket{
-		Listen: "0.0.0.0:1", TLS: TLS{"/srv/app/c", "/k"}, Ping: 2 * time.Minute, MaxEventBytes: 8 << 20, MaxPendingBytes: 1, MaxConnections: 7,
+		Listen: "0.0.0.0:1", TLS: TLS{"/srv/app/c", "/k"}, Ping: 2 * time.Minute, MaxEventBytes: 8 << 20,
+		MaxPendingBytes: 1, MaxConnections: 7,
 		MaxHTTPEventBytes: 8, MaxVisitorConnections: 9, MaxVisitorSubscriptions: 10, MaxVisitorBytes: 11,
 		Apps: []WebsocketApp{{ID: "1", Key: "k1", Secret: "s1", MaxMembers: 1000, MaxClientEvents: 10}, {
 			ID: "2", Key: "k2", Secret: "s2", AllowedOrigins: []string{"example.org", "*.example.org", "*"},
@@ -56,7 +59,9 @@ subscription_count = true
 		t.Errorf("%+v\nwant %+v", c.Websocket, want)
 	}
 	c := parsed(t, "", reverb)
-	if want := []WebsocketApp{{ID: "env", Key: "env-key", Secret: "hidden", MaxMembers: 1000, MaxClientEvents: 10}}; !reflect.DeepEqual(c.Websocket.Apps, want) {
+	if want := []WebsocketApp{
+		{ID: "env", Key: "env-key", Secret: "hidden", MaxMembers: 1000, MaxClientEvents: 10},
+	}; !reflect.DeepEqual(c.Websocket.Apps, want) {
 		t.Errorf("%+v", c.Websocket.Apps)
 	}
 	// Without a hub its address is anybody's.
@@ -77,7 +82,8 @@ func TestReverbTogether(t *testing.T) {
 			t.Errorf("%v: %v", env, err)
 		}
 	}
-	if c, err := build(Options{Dir: "/srv", Env: vars{"REVERB_APP_ID": "", "REVERB_HOST": "x"}.lookup}, nil); err != nil || len(c.Websocket.Apps) != 0 {
+	c, err := build(Options{Dir: "/srv", Env: vars{"REVERB_APP_ID": "", "REVERB_HOST": "x"}.lookup}, nil)
+	if err != nil || len(c.Websocket.Apps) != 0 {
 		t.Error(c, err)
 	}
 }
@@ -98,7 +104,8 @@ func TestExplainApps(t *testing.T) {
 		}
 		return b.String()
 	}
-	text := "[[websocket.app]]\nid = \"1\"\nkey = \"k1\"\nsecret = \"hidden\"\n[[websocket.app]]\nid = \"2\"\nkey = \"k2\"\nsecret = \"hidden\"\n"
+	text := "[[websocket.app]]\nid = \"1\"\nkey = \"k1\"\nsecret = \"hidden\"\n[[websocket.app]]\nid = \"2\"\n" +
+		"key = \"k2\"\nsecret = \"hidden\"\n"
 	got := shown(Options{File: "f", Dir: "/srv", Env: vars{}.lookup}, &document{name: "f", data: []byte(text)})
 	want := `1 id = "1" (f:2)
 1 key = "k1" (f:3)
@@ -110,8 +117,12 @@ func TestExplainApps(t *testing.T) {
 	if got != want {
 		t.Errorf("%s\nwant\n%s", got, want)
 	}
-	got = shown(Options{Dir: "/srv", Env: vars{"REVERB_APP_ID": "env", "REVERB_APP_KEY": "env-key", "REVERB_APP_SECRET": "hidden"}.lookup}, nil)
-	if want := "1 id = \"env\" (REVERB_APP_ID)\n1 key = \"env-key\" (REVERB_APP_KEY)\n1 secret = \"(redacted)\" (REVERB_APP_SECRET)\n"; got != want {
+	got = shown(Options{
+		Dir: "/srv",
+		Env: vars{"REVERB_APP_ID": "env", "REVERB_APP_KEY": "env-key", "REVERB_APP_SECRET": "hidden"}.lookup,
+	}, nil)
+	if want := "1 id = \"env\" (REVERB_APP_ID)\n1 key = \"env-key\" (REVERB_APP_KEY)\n" +
+		"1 secret = \"(redacted)\" (REVERB_APP_SECRET)\n"; got != want {
 		t.Errorf("%s\nwant\n%s", got, want)
 	}
 }

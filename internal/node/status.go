@@ -146,7 +146,7 @@ func (n *node) statusWorkers() []admin.Worker {
 	configured := slices.Clone(cfg.Workers)
 	for i := range cfg.Schedules {
 		if s := &cfg.Schedules[i]; s.Worker != "" {
-			configured = append(configured, config.Worker{Name: runQueue(s), Processes: s.Processes})
+			configured = append(configured, config.Worker{Host: config.Host{Name: runQueue(s), Processes: s.Processes}})
 		}
 	}
 

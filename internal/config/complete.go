@@ -1,0 +1,157 @@
+package config
+
+import (
+	"cmp"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// complete fills in the values that depend on other values, and checks those that must fit together.
+func (d *decoder) complete() error {
+	c := d.cfg
+	c.Node.DataDir, c.PHP.App = resolve(d.base, c.Node.DataDir), resolve(d.base, c.PHP.App)
+	c.completeScripts()
+	c.declareQueues()
+
+	return cmp.Or(d.completeSockets(), d.completeWeb(), d.completeAddresses(), d.checkMemoryLimit())
+}
+
+func (d *decoder) completeSockets() error {
+	c := d.cfg
+	c.Node.Socket = cmp.Or(c.Node.Socket, filepath.Join(c.Node.DataDir, "pogod.sock"))
+	c.Admin.Socket = cmp.Or(c.Admin.Socket, strings.TrimSuffix(c.Node.Socket, ".sock")+"-admin.sock")
+
+	return cmp.Or(
+		d.blame(checkSocket("[node] socket", c.Node.Socket), "[node] socket", "[node] data_dir"),
+		d.blame(checkSocket("[admin] socket", c.Admin.Socket), "[admin] socket", "[node] socket"),
+		d.blame(checkAdminSocket(c), "[admin] socket", "[admin] group"),
+	)
+}
+
+func (d *decoder) completeWeb() error {
+	w, app := &d.cfg.Web, d.cfg.PHP.App
+	if d.cfg.Node.Mode == ModeDevelopment {
+		w.AccessLog = cmp.Or(w.AccessLog, AccessLog)
+	}
+	w.AccessLog = cmp.Or(w.AccessLog, AccessOff)
+
+	w.Root = resolve(app, w.Root)
+	if err := checkWithin(app, w.Root); err != nil || w.Worker == "" {
+		return d.blame(err, "[web] root")
+	}
+	w.Worker = resolve(app, w.Worker)
+	return d.blame(checkWithin(app, w.Worker), "[web] worker")
+}
+
+func (d *decoder) completeAddresses() error {
+	c := d.cfg
+	err := cmp.Or(
+		d.blame(checkExposed(&c.Admin), "[admin] listen"),
+		d.blame(checkApart(c.Admin.Listen, "[web] listen", c.Web.Listen), "[admin] listen"),
+		d.blame(checkClusterApart(c), "[cluster] listen"),
+		d.blame(checkWebsocketApart(c), "[websocket] listen"),
+	)
+	if err != nil || c.Cluster.Advertise != "" {
+		return err
+	}
+
+	c.Cluster.Advertise = c.Cluster.Listen
+	return d.blame(checkOwn(c.Cluster.Listen), "[cluster] listen")
+}
+
+func (d *decoder) checkMemoryLimit() error {
+	if _, ok := d.cfg.PHP.Ini["memory_limit"]; ok && d.cfg.PHP.MemoryLimit != "" {
+		return d.blame(errors.New("must not be in [php] ini too: take one out"), "[php] memory_limit")
+	}
+	return nil
+}
+
+// completeScripts completes the workers, the pools and the schedules.
+func (c *Config) completeScripts() {
+	// Without a file, the scripts with the default names run if they exist.
+	found := func(script string) bool {
+		info, err := os.Stat(filepath.Join(c.PHP.App, script))
+		return err == nil && info.Mode().IsRegular()
+	}
+	if c.File == "" && found(defaultScript) {
+		setDefaults(appendNew(&c.Workers).keys())
+	}
+	if c.File == "" && found(defaultPoolScript) {
+		setDefaults(appendNew(&c.Pools).keys())
+	}
+
+	for i := range c.Workers {
+		c.Workers[i].complete(c)
+	}
+	for i := range c.Pools {
+		c.Pools[i].complete(c)
+	}
+	for i := range c.Schedules {
+		switch s := &c.Schedules[i]; {
+		case s.Script != "":
+			s.Script = resolve(c.PHP.App, s.Script)
+		case s.Worker != "":
+			s.Worker = resolve(c.PHP.App, s.Worker)
+		}
+	}
+}
+
+func (h *Host) complete(c *Config) {
+	h.Script = resolve(c.PHP.App, h.Script)
+	if h.Processes == notSet {
+		h.Processes = defaultProcesses
+		if c.Node.Mode == ModeDevelopment {
+			h.Processes = defaultProcessesDevelopment
+		}
+	}
+}
+
+// declareQueues adds the queues that are named somewhere but have no table.
+func (c *Config) declareQueues() {
+	names := []string{defaultName, c.Queue.Defaults.FailedTo}
+	for _, q := range c.Queue.Declared {
+		names = append(names, q.FailedTo)
+	}
+	for _, w := range c.Workers {
+		names = append(names, w.Queues...)
+	}
+	for _, s := range c.Schedules {
+		names = append(names, s.Queue)
+	}
+
+	for _, name := range names {
+		if _, ok := c.Queue.Lookup(name); !ok && name != "" {
+			c.Queue.declare(name)
+		}
+	}
+	slices.SortFunc(c.Queue.Declared, func(a, b Queue) int { return strings.Compare(a.Name, b.Name) })
+}
+
+// declare adds a queue with the default settings.
+func (q *Queues) declare(name string) *Queue {
+	one := appendNew(&q.Declared)
+	*one = q.Defaults
+	one.Name, one.Backoff = name, slices.Clone(one.Backoff)
+	return one
+}
+
+// blame turns the result of a check into an error about keys[0], or nil. The error points at the first of the keys
+// that is set, if it is the file that sets it.
+func (d *decoder) blame(err error, keys ...string) error {
+	if err == nil {
+		return nil
+	}
+
+	var from source
+	for _, key := range keys {
+		header, name, _ := strings.Cut(key, " ")
+		from = cmp.Or(from, d.sources[place{header, 0, name}])
+	}
+	if from.val == nil {
+		return invalid("%s %v", keys[0], err)
+	}
+	return d.refuse(keys[0], from.val, err)
+}

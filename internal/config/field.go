@@ -1,0 +1,330 @@
+package config
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// field connects a key with its place in a Config. The functions of this file make one for each type of value.
+type field struct {
+	typ, bounds string // as in Key
+	initial     any    // the default
+	defaultText string // the default in words, if it depends on something
+	hideInitial bool   // while the value is the default, it is shown as not set
+	secret      bool
+
+	get    func() any
+	set    func(any)
+	decode decodeFunc
+}
+
+// decodeFunc checks a value and stores it. name is what errors call the key.
+type decodeFunc func(d *decoder, name string, v *value) error
+
+// The types whose values are written without quotes.
+const (
+	typeInteger = "integer"
+	typeBoolean = "boolean"
+)
+
+func newField[T any](to *T, initial T, typ, bounds string, decode decodeFunc) field {
+	get, set := func() any { return *to }, func(v any) { *to = v.(T) }
+	return field{typ: typ, bounds: bounds, initial: initial, get: get, set: set, decode: decode}
+}
+
+// byDefault describes a default that depends on other keys or on the machine.
+func (f field) byDefault(words string) field {
+	f.defaultText = words
+	return f
+}
+
+// optional is byDefault for a value that may remain unset.
+func (f field) optional(words string) field {
+	f.hideInitial = true
+	return f.byDefault(words)
+}
+
+// within describes the allowed values.
+func (f field) within(words string) field {
+	f.bounds = words
+	return f
+}
+
+// shown returns the value in the form of Setting.Value.
+func (f field) shown() any {
+	if f.hideInitial && reflect.DeepEqual(f.get(), f.initial) {
+		return ""
+	}
+
+	switch v := f.get().(type) {
+	case int:
+		return int64(v)
+	case time.Duration:
+		return short(v)
+	case []time.Duration:
+		list := make([]string, 0, len(v))
+		for _, d := range v {
+			list = append(list, short(d))
+		}
+		return list
+	case []string:
+		return append([]string{}, v...)
+	case TLS:
+		return map[string]string{"cert": v.Cert, "key": v.Key}
+	case []AdminToken:
+		var list []map[string]string
+		for _, t := range v {
+			list = append(list, map[string]string{"name": t.Name, "role": t.Role, "hash": t.Hash})
+		}
+		return list
+	}
+	return f.get()
+}
+
+// wrong is the error for a value of another type.
+func (d *decoder) wrong(key string, v *value, want string) error {
+	return d.doc.fault(v.at, "%s must be %s, not %s", key, want, v.kind)
+}
+
+// refuse returns the error of a check at its value, or nil.
+func (d *decoder) refuse(key string, v *value, err error) error {
+	if err == nil {
+		return nil
+	}
+	return d.doc.fault(v.at, "%s %v", key, err)
+}
+
+func text(to *string, initial string, r rule[string]) field {
+	return newField(to, initial, "string", r.words, func(d *decoder, key string, v *value) error {
+		if v.kind != kindString {
+			return d.wrong(key, v, "a string in quotes")
+		}
+		*to = v.text
+		return d.refuse(key, v, r.check(v.text))
+	})
+}
+
+// path is a text that is made absolute, unless it is one of the keywords.
+func path(to *string, initial string, r rule[string], keywords ...string) field {
+	return newField(to, initial, "string", r.words, func(d *decoder, key string, v *value) error {
+		err := text(to, initial, r).decode(d, key, v)
+		if !slices.Contains(keywords, *to) {
+			*to = resolve(d.base, *to)
+		}
+		return err
+	})
+}
+
+// secret is a text that is never shown, and may be given as KEY_file, the path of a file that holds it. Its rule
+// must not repeat the value in an error.
+func secret(to *string, r rule[string]) field {
+	f := text(to, "", r)
+	f.secret = true
+	return f
+}
+
+func texts(to *[]string, initial []string, example string, check func([]string) error) field {
+	return newField(to, initial, "list of strings", "", func(d *decoder, key string, v *value) error {
+		if v.kind != kindArray {
+			return d.wrong(key, v, "a list, as "+example)
+		}
+
+		// The list is checked as it grows, so that an error points at its entry.
+		var list []string
+		for _, i := range v.items {
+			if i.kind != kindString {
+				return d.wrong("an entry of "+key, i, "a string in quotes")
+			}
+			list = append(list, i.text)
+			if err := check(list); err != nil {
+				return d.refuse(key, i, err)
+			}
+		}
+
+		*to = list
+		return d.refuse(key, v, check(list))
+	})
+}
+
+func integer[N int | int64](to *N, initial N, r rule[int64]) field {
+	return newField(to, initial, typeInteger, r.words, func(d *decoder, key string, v *value) error {
+		n, err := strconv.ParseInt(strings.ReplaceAll(v.text, "_", ""), 0, 64)
+		if v.kind != kindInteger || err != nil {
+			return d.wrong(key, v, "an integer without quotes")
+		}
+		*to = N(n)
+		return d.refuse(key, v, r.check(n))
+	})
+}
+
+func boolean(to *bool, initial bool) field {
+	return newField(to, initial, typeBoolean, "", func(d *decoder, key string, v *value) error {
+		if v.kind != kindBool {
+			return d.wrong(key, v, "true or false without quotes")
+		}
+		*to = v.text == "true"
+		return nil
+	})
+}
+
+func duration(to *time.Duration, initial time.Duration, r rule[time.Duration]) field {
+	return newField(to, initial, "duration", r.words, func(d *decoder, key string, v *value) (err error) {
+		if v.kind == kindInteger || v.kind == kindFloat {
+			return d.doc.fault(v.at, `%s must be a duration in quotes: write the unit, as "%ss"`, key, v.text)
+		}
+		if v.kind != kindString {
+			return d.wrong(key, v, `a duration in quotes, as "90s"`)
+		}
+
+		if *to, err = time.ParseDuration(v.text); err != nil {
+			return d.doc.fault(v.at,
+				`%s must be a duration, as "90s", "1h30m" or "168h", not %q: the units are ms, s, m and h`, key, v.text)
+		}
+		return d.refuse(key, v, r.check(*to))
+	})
+}
+
+// waits is the list of durations of a backoff.
+func waits(to *[]time.Duration, initial ...time.Duration) field {
+	const most = 100
+	bounds := fmt.Sprintf("at most %d, each %s", most, upToYear.words)
+
+	return newField(to, initial, "list of durations", bounds, func(d *decoder, key string, v *value) error {
+		if v.kind != kindArray {
+			return d.wrong(key, v, `a list of durations, as ["1s", "10s"]`)
+		}
+		if len(v.items) > most {
+			return d.doc.fault(v.at, "%s must have at most %d entries, not %d", key, most, len(v.items))
+		}
+
+		*to = make([]time.Duration, len(v.items))
+		for i, item := range v.items {
+			if err := duration(&(*to)[i], 0, upToYear).decode(d, "an entry of "+key, item); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+func memory(to *string) field {
+	const bounds = `bytes, such as "256M", or -1 for no limit`
+	return newField(to, "", "string or integer", bounds, func(d *decoder, key string, v *value) error {
+		if v.kind != kindString && v.kind != kindInteger {
+			return d.wrong(key, v, `PHP's memory_limit, as "256M"`)
+		}
+		*to = strings.ReplaceAll(v.text, "_", "")
+		return d.refuse(key, v, checkMemoryLimit(*to))
+	})
+}
+
+func environment(to *map[string]string) field {
+	return newField(to, map[string]string{}, "table of strings", "", func(d *decoder, key string, v *value) error {
+		if v.kind != kindTable {
+			return d.wrong(key, v, `a table of strings, as { APP_ENV = "prod" }`)
+		}
+
+		for _, e := range v.entries {
+			if e.val.kind != kindString {
+				return d.wrong(key+"."+e.key, e.val, "a string in quotes")
+			}
+			if err := checkEnv(e.key, e.val.text); err != nil {
+				return d.doc.fault(e.at, "%s %v", key, err)
+			}
+			(*to)[e.key] = e.val.text
+		}
+		return nil
+	})
+}
+
+// ini takes php.ini settings. A name with dots may be written with or without
+// quotes: TOML reads the latter as tables in tables.
+func ini(to *map[string]string, example string, check func(name, text string) error) field {
+	return newField(to, map[string]string{}, "table of settings", "", func(d *decoder, key string, v *value) error {
+		if v.kind != kindTable {
+			return d.wrong(key, v, "a table of settings, as { "+example+" }")
+		}
+		return d.ini(key, "", v, *to, check)
+	})
+}
+
+func (d *decoder) ini(key, prefix string, v *value, to map[string]string, check func(name, text string) error) error {
+	for _, e := range v.entries {
+		name, s := prefix+e.key, e.val.text
+		switch e.val.kind {
+		case kindTable:
+			if err := d.ini(key, name+".", e.val, to, check); err != nil {
+				return err
+			}
+			continue
+		case kindBool:
+			s = map[bool]string{true: "1", false: "0"}[s == "true"]
+		case kindInteger:
+			s = strings.ReplaceAll(s, "_", "")
+		case kindString, kindFloat:
+		default:
+			return d.wrong(key+"."+name, e.val, "a string, a number or a boolean")
+		}
+
+		if _, ok := to[name]; ok {
+			return d.doc.fault(e.at, "%s sets %q twice: take one out", key, name)
+		}
+		if err := check(name, s); err != nil {
+			return d.doc.fault(e.at, "%s %v", key, err)
+		}
+		to[name] = s
+	}
+	return nil
+}
+
+// certificate takes the two files of a certificate.
+func certificate(to *TLS) field {
+	return newField(to, TLS{}, "table", "cert and key, two PEM files", func(d *decoder, name string, v *value) error {
+		if v.kind != kindTable {
+			return d.wrong(name, v, `a table, as { cert = "tls/web.crt", key = "tls/web.key" }`)
+		}
+
+		keys := []key{{name: "cert", field: path(&to.Cert, "", aPath)}, {name: "key", field: path(&to.Key, "", aPath)}}
+		if err := d.table(table{header: name, keys: keys}, v); err != nil {
+			return err
+		}
+		if to.Cert == "" || to.Key == "" {
+			return d.refuse(name, v,
+				errors.New(`must have both "cert" and "key", the PEM files of the certificate and of its private key`))
+		}
+		return nil
+	}).optional("none")
+}
+
+func adminTokens(to *[]AdminToken) field {
+	const bounds = `each with a unique name, a role and a hash, as "pogod admin token" prints them`
+	return newField(to, nil, "list of tables", bounds, func(d *decoder, name string, v *value) error {
+		if !v.isTables() {
+			return d.wrong(name, v,
+				`a list of tables: write [[admin.tokens]] with name, role and hash, as "pogod admin token" prints it`)
+		}
+
+		for _, item := range v.items {
+			var t AdminToken
+			keys := []key{
+				{name: "name", field: text(&t.Name, "", aName)},
+				{name: "role", field: text(&t.Role, "", oneOf("read", "operate", "admin"))},
+				{name: "hash", field: text(&t.Hash, "", must("a hash", checkHash))},
+			}
+			if err := d.table(table{header: name, keys: keys}, item); err != nil {
+				return err
+			}
+
+			if err := checkToken(t, *to); err != nil {
+				return d.refuse(name, item, err)
+			}
+			*to = append(*to, t)
+		}
+		return nil
+	}).optional("none")
+}
