@@ -8,6 +8,8 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"mime"
+	"net/url"
 	"strings"
 	"time"
 
@@ -41,7 +43,7 @@ func ParseRole(name string) (Role, error) {
 	return 0, fmt.Errorf("a role is read, operate or admin, not %q", name)
 }
 
-// Bearer is whoever has a token, as the node knows him: the token itself is nowhere.
+// Bearer is the holder of a token. The token itself is not stored.
 type Bearer struct {
 	Name string
 	Role Role
@@ -68,6 +70,7 @@ func NewBearer(name, role, hash string) (Bearer, error) {
 	if b.Role, err = ParseRole(role); err != nil {
 		return b, err
 	}
+
 	digits, ok := strings.CutPrefix(hash, hashPrefix)
 	n, err := hex.Decode(b.Hash[:], []byte(digits[:min(len(digits), 2*sha256.Size)]))
 	if !ok || err != nil || n != sha256.Size || len(digits) != 2*sha256.Size {
@@ -76,22 +79,22 @@ func NewBearer(name, role, hash string) (Bearer, error) {
 	return b, nil
 }
 
-// Access says who may ask a server that listens on TCP. On a unix socket everybody may do
-// everything whom the file's mode lets connect.
+// Access says who may use a server that listens on TCP. On a unix socket the file's mode decides
+// who may connect, and they may do everything.
 type Access struct {
 	// Bearers are those who have a token. If there are any, all but /healthz and /readyz
 	// takes one.
 	Bearers []Bearer
 	// Open lets whoever can connect do everything, where there are no bearers and only this
-	// machine can reach the listener. Otherwise he sees health, figures and metrics.
+	// machine can reach the listener. Otherwise they see only health, status and metrics.
 	Open bool
 }
 
 // SetAccess says who may ask. It may be called at any time; before, Access is zero.
 func (s *Server) SetAccess(a Access) { s.access.Store(&a) }
 
-// bearer returns whose token a request has, or who asks where none is needed; ok is false
-// when it has none that is known. given says whether it has one at all.
+// bearer returns who sent a request. ok is false if it needs a token and has no valid one;
+// given says whether it has one at all.
 func (s *Server) bearer(h *fasthttp.RequestHeader) (who Bearer, given, ok bool) {
 	access := s.access.Load()
 	switch {
@@ -102,10 +105,12 @@ func (s *Server) bearer(h *fasthttp.RequestHeader) (who Bearer, given, ok bool) 
 	case len(access.Bearers) == 0:
 		return Bearer{Name: "anyone"}, false, true
 	}
+
 	scheme, token, _ := strings.Cut(string(h.Peek("Authorization")), " ")
 	if !strings.EqualFold(scheme, "Bearer") {
 		return Bearer{}, false, false
 	}
+
 	sum := sha256.Sum256([]byte(strings.TrimSpace(token)))
 	for _, b := range access.Bearers { // all, so that the time tells nothing
 		if subtle.ConstantTimeCompare(sum[:], b.Hash[:]) == 1 {
@@ -115,48 +120,47 @@ func (s *Server) bearer(h *fasthttp.RequestHeader) (who Bearer, given, ok bool) 
 	return who, true, ok
 }
 
-// admitted says who asks; ok is false when he is not to be answered, and has been told.
-func (s *Server) admitted(ctx *fasthttp.RequestCtx) (who Bearer, ok bool) {
+// authenticate sets c.who, or refuses a call without a valid token.
+func (s *Server) authenticate(c *call) error {
+	ctx := c.http
 	who, given, ok := s.bearer(&ctx.Request.Header)
-	switch {
-	case ok:
-		return who, true
-	case given:
-		if s.failures.Add(stranger.NetworkOf(ctx.RemoteAddr()), time.Now()) {
-			stranger.Hold(s.ctx)
-		} else {
-			s.log.Warn("a wrong token", "from", ctx.RemoteAddr().String(), "method", string(ctx.Method()), "path", string(ctx.URI().PathOriginal()))
-		}
-		ctx.Response.Header.Set("WWW-Authenticate", `Bearer realm="pogod", error="invalid_token"`)
-		problem(ctx, fasthttp.StatusUnauthorized, "this token is not known here: [admin] tokens has those that are", nil)
-	default:
+	if ok {
+		c.who = who
+		return nil
+	}
+
+	if !given {
 		ctx.Response.Header.Set("WWW-Authenticate", `Bearer realm="pogod"`)
-		problem(ctx, fasthttp.StatusUnauthorized, "a token is needed, as Authorization: Bearer TOKEN; the command line takes one from --token-file or POGOD_TOKEN", nil)
+		return fail(fasthttp.StatusUnauthorized, "a token is needed, as Authorization: Bearer TOKEN; the command line takes one from --token-file or POGOD_TOKEN")
 	}
-	return who, false
+
+	if s.failures.Add(stranger.NetworkOf(ctx.RemoteAddr()), time.Now()) {
+		stranger.Hold(s.ctx)
+	} else {
+		s.log.Warn("a wrong token", "from", ctx.RemoteAddr().String(), "method", string(ctx.Method()), "path", string(ctx.URI().PathOriginal()))
+	}
+	ctx.Response.Header.Set("WWW-Authenticate", `Bearer realm="pogod", error="invalid_token"`)
+	return fail(fasthttp.StatusUnauthorized, "this token is not known here: [admin] tokens has those that are")
 }
 
-// allowed says whether somebody may have what a request asks for, and has answered
-// otherwise.
-func allowed(ctx *fasthttp.RequestCtx, who Bearer) bool {
-	role := needed(ctx)
-	switch {
-	case who.Role >= role:
-		return true
-	case who.Role == 0:
-		problem(ctx, fasthttp.StatusForbidden, "without a token this address shows /healthz, /readyz, /status and /metrics alone: "+
-			`ask over the node's socket, as pogod's commands do on its machine, or with a token, which "pogod admin token" makes`, nil)
+// authorize refuses a call whose sender lacks the role for it. path is that of its route.
+func authorize(c *call, path string) error {
+	switch role := neededRole(c.http, path); {
+	case c.who.Role >= role:
+		return nil
+	case c.who.Role == 0:
+		return fail(fasthttp.StatusForbidden,
+			"without a token this address shows /healthz, /readyz, /status and /metrics alone: "+
+				`ask over the node's socket, as pogod's commands do on its machine, `+
+				`or with a token, which "pogod admin token" makes`)
 	default:
-		problem(ctx, fasthttp.StatusForbidden, fmt.Sprintf("the token %s has the role %s, and this takes %s", who.Name, who.Role, role), nil)
+		return fail(fasthttp.StatusForbidden, "the token %s has the role %s, and this takes %s", c.who.Name, c.who.Role, role)
 	}
-	return false
 }
 
-// needed is the role that a request takes.
-func needed(ctx *fasthttp.RequestCtx) Role {
-	path := string(ctx.Path())
+func neededRole(ctx *fasthttp.RequestCtx, path string) Role {
 	switch {
-	case path == "/metrics" || path == "/status" && !ctx.QueryArgs().Has("hash"): // for which all of the state is read
+	case path == "/metrics" || path == "/status" && !ctx.QueryArgs().Has("hash"): // a hash reads the whole state
 		return 0
 	case ctx.IsGet() || ctx.IsHead():
 		return RoleRead
@@ -166,7 +170,21 @@ func needed(ctx *fasthttp.RequestCtx) Role {
 	return RoleOperate
 }
 
-// audit tells the log of a request that was to change something, and what became of it.
+// checkCrossSite keeps the pages of other sites from changing anything. A browser sends their Origin, and
+// sends this Content-Type for them only after a preflight request, which is never granted.
+func checkCrossSite(h *fasthttp.RequestHeader) error {
+	for _, o := range h.PeekAll("Origin") {
+		if u, err := url.Parse(string(o)); err != nil || !local(u.Host) {
+			return fail(fasthttp.StatusForbidden, "this is not for pages of elsewhere: ask without Origin, or from a page of localhost")
+		}
+	}
+	if kind, _, err := mime.ParseMediaType(string(h.ContentType())); err != nil || kind != "application/json" {
+		return fail(fasthttp.StatusUnsupportedMediaType, "the request must have Content-Type: application/json")
+	}
+	return nil
+}
+
+// audit logs a request for a change, and its outcome.
 func (s *Server) audit(ctx *fasthttp.RequestCtx, who Bearer) {
 	if ctx.IsGet() || ctx.IsHead() {
 		return

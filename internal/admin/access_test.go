@@ -47,7 +47,7 @@ func guarded(t *testing.T) (s *Server, src *queued, tokens map[Role]string, log 
 	if err != nil {
 		t.Fatal(err)
 	}
-	s = New(ln, src, joinable{}, slog.New(slog.NewTextHandler(log, nil)))
+	s = New(ln, src, src, joinable{}, slog.New(slog.NewTextHandler(log, nil)))
 	var all []Bearer
 	for role := RoleRead; role <= RoleAdmin; role++ {
 		token, hash := NewToken()
@@ -218,7 +218,7 @@ func TestWithoutTokens(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		s := New(ln, src, joinable{}, slog.New(slog.NewTextHandler(log, nil)))
+		s := New(ln, src, src, joinable{}, slog.New(slog.NewTextHandler(log, nil)))
 		start(t, s)
 		return s
 	}

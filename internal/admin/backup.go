@@ -1,19 +1,9 @@
 package admin
 
 import (
-	"fmt"
 	"io"
 	"time"
-
-	"github.com/valyala/fasthttp"
 )
-
-// Backups is what the endpoint needs to hand out backups. A Source that has it is one.
-type Backups interface {
-	// Backup begins a backup of the state, of exactly size bytes. Whoever reads it closes
-	// it.
-	Backup() (r io.ReadCloser, size int64, err error)
-}
 
 // BackupPath is where a backup is asked for, with POST; a node that is part of no cluster
 // has one, too.
@@ -22,29 +12,25 @@ const BackupPath = "/api/v1/cluster/backup"
 // maxBackups are read at once: the data file grows while one is.
 const maxBackups = 2
 
-func (s *Server) backup(ctx *fasthttp.RequestCtx) {
-	if !permitted(ctx) {
-		return
-	}
+func (s *Server) backup(c *call) (any, error) {
 	if s.reading.Add(1) > maxBackups {
 		s.reading.Add(-1)
-		ctx.Response.Header.Set("Retry-After", "10")
-		problem(ctx, fasthttp.StatusServiceUnavailable, fmt.Sprintf("not now: %d backups are under way already; ask again when one is done", maxBackups), nil)
-		return
+		return nil, notNow(10, "%d backups are under way already; ask again when one is done", maxBackups)
 	}
-	r, size, err := s.backups.Backup()
+	r, size, err := s.service.Backup()
 	if err != nil {
 		s.reading.Add(-1)
-		problem(ctx, fasthttp.StatusServiceUnavailable, err.Error(), nil)
-		return
+		return nil, err
 	}
-	conn := ctx.Conn()
-	ctx.SetContentType("application/octet-stream")
-	ctx.SetConnectionClose()
-	ctx.SetBodyStream(&backupStream{
+
+	conn := c.http.Conn()
+	c.http.SetContentType("application/octet-stream")
+	c.http.SetConnectionClose()
+	c.http.SetBodyStream(&backupStream{
 		r: r, extend: func() error { return conn.SetWriteDeadline(time.Now().Add(writeTimeout)) },
 		end: func() { s.reading.Add(-1) },
 	}, int(size))
+	return nil, nil
 }
 
 // backupStream is a backup as fasthttp sends it: the whole of it may take longer than

@@ -1,8 +1,8 @@
 package admin
 
 import (
-	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/valyala/fasthttp"
@@ -10,36 +10,22 @@ import (
 	"pogod/raftfsm/leader"
 )
 
-// Clocks is what the endpoint needs of cluster time. A Source that has one is one.
-type Clocks interface {
-	// Clock returns how cluster time and the clocks stand.
-	Clock() Clock
-	// ResetClock sets cluster time back to the clocks. It fails with leader.ErrNotReset
-	// when that is not to be done.
-	ResetClock(ctx context.Context) (leader.Reset, error)
-}
-
-// Noter is a Source that has something to say while it is ready.
-type Noter interface {
-	// Notes are sentences about what is wrong all the same.
-	Notes() []string
-}
-
 // The paths of cluster time; a node that is part of no cluster has one, too.
 const (
 	ClockPath      = "/api/v1/cluster/clock"       // GET
 	ClockResetPath = "/api/v1/cluster/clock/reset" // POST
 )
 
-// ClockOff is from where a clock's distance from the median is a fault.
+// ClockOff is the distance from the median at which a clock counts as wrong.
 const ClockOff = time.Second
 
 // Clock is cluster time, which stamps what is done, and the clocks that it comes from, as
 // the node that answers knows and measures them.
+// While time is ahead of the median, it runs at half speed.
 type Clock struct {
 	Time    *time.Time  `json:"time"`     // cluster time; null: there is none yet
-	Median  *time.Time  `json:"median"`   // of the voters' clocks; null: those of a majority were not measured lately
-	AheadMS int64       `json:"ahead_ms"` // by so much time is ahead of the median; above 0 it goes on at half speed until they meet
+	Median  *time.Time  `json:"median"`   // of the voters' clocks; null: no majority was measured lately
+	AheadMS int64       `json:"ahead_ms"` // how far time is ahead of the median
 	Nodes   []NodeClock `json:"nodes"`    // sorted by id
 }
 
@@ -66,34 +52,21 @@ type Definitions struct {
 	Differ bool   `json:"differ"` // the two are different
 }
 
-func (s *Server) clock(ctx *fasthttp.RequestCtx) {
-	c := s.clocks.Clock()
-	c.Nodes = list(c.Nodes)
-	write(ctx, c)
+func (s *Server) clock(*call) (any, error) {
+	clock := s.service.Clock()
+	clock.Nodes = list(clock.Nodes)
+	return clock, nil
 }
 
-func (s *Server) resetClock(ctx *fasthttp.RequestCtx) {
-	if !permitted(ctx) {
-		return
+func (s *Server) resetClock(c *call) (any, error) {
+	r, err := s.service.ResetClock(c.ctx)
+	if errors.Is(err, leader.ErrNotReset) {
+		return nil, fail(fasthttp.StatusConflict, "%v", err)
 	}
-	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
-	defer cancel()
-	r, err := s.clocks.ResetClock(bounded)
-	switch {
-	case errors.Is(err, leader.ErrNotReset):
-		problem(ctx, fasthttp.StatusConflict, err.Error(), nil)
-	case err != nil:
-		problem(ctx, fasthttp.StatusServiceUnavailable, "cluster time was perhaps not set back: "+err.Error(), nil)
-	default:
-		s.log.Info("cluster time was set back, as the admin endpoint was asked", "by", r.Back)
-		write(ctx, ClockReset{r.Back.Milliseconds(), r.To.UTC()})
+	if err != nil {
+		return nil, fmt.Errorf("cluster time was perhaps not set back: %w", err)
 	}
-}
 
-// notes are what the Source has to say.
-func (s *Server) notes() []string {
-	if n, ok := s.src.(Noter); ok {
-		return n.Notes()
-	}
-	return nil
+	s.log.Info("cluster time was set back, as the admin endpoint was asked", "by", r.Back)
+	return ClockReset{r.Back.Milliseconds(), r.To.UTC()}, nil
 }

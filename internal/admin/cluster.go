@@ -1,12 +1,9 @@
 package admin
 
 import (
-	"bytes"
+	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
-	"mime"
-	"net/url"
 	"time"
 
 	"github.com/valyala/fasthttp"
@@ -58,18 +55,12 @@ type Transferred struct {
 // transferTimeout bounds a hand-over; raft gives its own up after an election's time.
 const transferTimeout = 10 * time.Second
 
-func (s *Server) transfer(ctx *fasthttp.RequestCtx) {
-	if !permitted(ctx) || !s.clustered(ctx) {
-		return
+func (s *Server) transfer(c *call) (any, error) {
+	if err := s.needCluster(); err != nil {
+		return nil, err
 	}
-	bounded, cancel := context.WithTimeout(s.ctx, transferTimeout)
-	defer cancel()
-	leads, err := s.cluster.Transfer(bounded, string(ctx.QueryArgs().Peek("node")))
-	if err != nil {
-		changeFailed(ctx, err)
-		return
-	}
-	write(ctx, Transferred{leads})
+	leader, err := s.cluster.Transfer(c.ctx, c.query("node"))
+	return Transferred{leader}, conflictIf(err, ErrDeclined)
 }
 
 // Left is the answer of LeavePath.
@@ -77,102 +68,48 @@ type Left struct {
 	Left string `json:"left"` // the id that was asked for; "" for the node that answers
 }
 
-// leaveTimeout is over what the jobs of a node that leaves may take.
+// leaveTimeout gives the jobs of a leaving node time to end.
 const leaveTimeout = 30 * time.Minute
 
-func (s *Server) leave(ctx *fasthttp.RequestCtx) {
+func (s *Server) leave(c *call) (any, error) {
 	var force bool
-	if !permitted(ctx) || !s.clustered(ctx) || !option(ctx, "force", &force) {
-		return
+	if err := cmp.Or(s.needCluster(), c.readBool("force", &force)); err != nil {
+		return nil, err
 	}
-	bounded, cancel := context.WithTimeout(s.ctx, leaveTimeout)
-	defer cancel()
-	node := string(ctx.QueryArgs().Peek("node"))
-	if node != "" {
-		bounded, cancel = context.WithTimeout(bounded, transferTimeout)
+
+	ctx, node := c.ctx, c.query("node")
+	if node != "" { // a dead node has no jobs to wait for
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, transferTimeout)
 		defer cancel()
 	}
-	if err := s.cluster.Leave(bounded, node, force); err != nil {
-		changeFailed(ctx, err)
-		return
-	}
-	write(ctx, Left{node})
+	return Left{node}, conflictIf(s.cluster.Leave(ctx, node, force), ErrDeclined)
 }
 
 // ErrDeclined is what a Cluster's error wraps when the change was not begun, for the reason
 // that it says.
 var ErrDeclined = errors.New("declined")
 
-func changeFailed(ctx *fasthttp.RequestCtx, err error) {
-	status := fasthttp.StatusServiceUnavailable
-	if errors.Is(err, ErrDeclined) {
-		status = fasthttp.StatusConflict
-	}
-	problem(ctx, status, err.Error(), nil)
-}
-
-// clustered says whether there is a cluster, and has answered otherwise.
-func (s *Server) clustered(ctx *fasthttp.RequestCtx) bool {
+func (s *Server) needCluster() error {
 	if s.cluster == nil {
-		problem(ctx, fasthttp.StatusConflict, `this node is part of no cluster: end it, make one with "pogod cluster init", and start it again`, nil)
+		return fail(fasthttp.StatusConflict, `this node is part of no cluster: end it, make one with "pogod cluster init", and start it again`)
 	}
-	return s.cluster != nil
+	return nil
 }
 
-func (s *Server) members(ctx *fasthttp.RequestCtx) {
-	if !s.clustered(ctx) {
-		return
+func (s *Server) members(c *call) (any, error) {
+	if err := s.needCluster(); err != nil {
+		return nil, err
 	}
-	bounded, cancel := context.WithTimeout(s.ctx, statusTimeout)
-	defer cancel()
-	all, err := s.cluster.Members(bounded)
-	if err != nil {
-		problem(ctx, fasthttp.StatusServiceUnavailable, err.Error(), nil)
-		return
-	}
-	write(ctx, Members{list(all)})
+	all, err := s.cluster.Members(c.ctx)
+	return Members{list(all)}, err
 }
 
-func (s *Server) newToken(ctx *fasthttp.RequestCtx) {
+func (s *Server) newToken(c *call) (any, error) {
 	var worker bool
-	if !permitted(ctx) || !s.clustered(ctx) || !option(ctx, "worker", &worker) {
-		return
+	if err := cmp.Or(s.needCluster(), c.readBool("worker", &worker)); err != nil {
+		return nil, err
 	}
 	token, expires, err := s.cluster.NewToken(worker)
-	if err != nil {
-		problem(ctx, fasthttp.StatusServiceUnavailable, err.Error(), nil)
-		return
-	}
-	write(ctx, Token{token, expires.UTC()})
-}
-
-// foreign says why the headers of a request that changes something keep it from being
-// taken, with the status to answer; 0: they do not. It keeps pages of elsewhere out: a
-// browser tells their Origin, and sends this Content-Type for them only after a question
-// that nobody answers yes.
-func foreign(h *fasthttp.RequestHeader) (status int, why string) {
-	for _, o := range h.PeekAll("Origin") {
-		if u, err := url.Parse(string(o)); err != nil || !local(u.Host) {
-			return fasthttp.StatusForbidden, "this is not for pages of elsewhere: ask without Origin, or from a page of localhost"
-		}
-	}
-	if kind, _, err := mime.ParseMediaType(string(h.ContentType())); err != nil || kind != "application/json" {
-		return fasthttp.StatusUnsupportedMediaType, "the request must have Content-Type: application/json"
-	}
-	return 0, ""
-}
-
-// permitted says whether a request that changes something, and says nothing of how, is
-// taken, and has answered otherwise.
-func permitted(ctx *fasthttp.RequestCtx) bool {
-	if status, why := foreign(&ctx.Request.Header); status != 0 {
-		problem(ctx, status, why, nil)
-		return false
-	}
-	var o map[string]json.RawMessage
-	if body := bytes.TrimSpace(ctx.PostBody()); len(body) > 0 && (json.Unmarshal(body, &o) != nil || o == nil || len(o) > 0) {
-		problem(ctx, fasthttp.StatusBadRequest, "the body must be empty or {}: there is nothing to choose", nil)
-		return false
-	}
-	return true
+	return Token{token, expires.UTC()}, err
 }

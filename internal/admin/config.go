@@ -7,17 +7,8 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// ErrConfig is returned by a Reconfigurer that goes on with the configuration it had.
+// ErrConfig is returned by Reconfigure when the node keeps its old configuration.
 var ErrConfig = errors.New("the configuration was not reloaded, the old one goes on")
-
-// Reconfigurer reads the node's configuration again. A Source that can is one.
-type Reconfigurer interface {
-	// Reconfigure checks the configuration as it is now and goes over to it, with new PHP
-	// hosts; it returns when they have taken over. Of the queues, which all nodes have in
-	// common, it changes what is new in this node's configuration; all of them, if allQueues
-	// says so. An error wraps ErrConfig: nothing has changed then.
-	Reconfigure(ctx context.Context, allQueues bool) (Reconfigured, error)
-}
 
 // ConfigReloadPath is where the configuration is read again, by POST; ?queues=1.
 const ConfigReloadPath = "/api/v1/config/reload"
@@ -29,25 +20,18 @@ type Reconfigured struct {
 	Notes   []string `json:"notes"`   // what has no effect, or not here
 }
 
-func (s *Server) reconfigure(ctx *fasthttp.RequestCtx) {
+func (s *Server) reconfigure(c *call) (any, error) {
 	var allQueues bool
-	if !permitted(ctx) || !option(ctx, "queues", &allQueues) {
-		return
+	if err := c.readBool("queues", &allQueues); err != nil {
+		return nil, err
 	}
-	r, ok := s.src.(Reconfigurer)
-	if !ok {
-		problem(ctx, fasthttp.StatusConflict, "this node cannot read its configuration again", nil)
-		return
+	if s.service == nil {
+		return nil, fail(fasthttp.StatusConflict, "this node cannot read its configuration again")
 	}
-	bounded, cancel := context.WithTimeout(s.ctx, reloadTimeout)
-	defer cancel()
-	done, err := r.Reconfigure(bounded, allQueues)
-	switch {
-	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
-		problem(ctx, fasthttp.StatusServiceUnavailable, err.Error(), nil)
-	case err != nil:
-		problem(ctx, fasthttp.StatusUnprocessableEntity, err.Error(), nil)
-	default:
-		write(ctx, Reconfigured{list(done.Applied), list(done.Restart), list(done.Notes)})
+
+	done, err := s.service.Reconfigure(c.ctx, allQueues)
+	if err != nil && !isAny(err, context.DeadlineExceeded, context.Canceled) {
+		return nil, fail(fasthttp.StatusUnprocessableEntity, "%v", err)
 	}
+	return Reconfigured{list(done.Applied), list(done.Restart), list(done.Notes)}, err
 }

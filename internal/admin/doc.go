@@ -23,9 +23,10 @@
 //	                               or 409 when it is not ahead of them
 //	POST /api/v1/cluster/backup    a backup of the node's state, as bytes; of a node that is
 //	                               part of no cluster, too. 503 when two are under way
-//	POST /api/v1/php/reload        ?node= names another member; {"reloaded":true} once new PHP hosts have taken over
-//	                               from all that ran; 503 when one did not start, and the
-//	                               old one goes on
+//	POST /api/v1/php/reload        {"reloaded":true} once new PHP hosts have taken over; 503 when
+//	                               one did not start, and the old one goes on. ?node= names
+//	                               another member
+//	POST /api/v1/config/reload     a Reconfigured; 422 when the configuration is wrong
 //
 //	GET    /api/v1/queues                           {"queues":[...]}, each as in the status
 //	GET    /api/v1/queues/{queue}                   one of them
@@ -65,17 +66,19 @@
 //	POST   /api/v1/schedules/{schedule}/pause       {"schedule":"...","paused":true}
 //	POST   /api/v1/schedules/{schedule}/resume      {"schedule":"...","paused":false}
 //
-// There, 404 is an unknown queue, job or schedule, 409 a job to retry whose unique key is taken, or a queue to remove that has jobs or is declared, 413 a payload that is too large, 507 a full queue,
-// 503 a node that is shutting down, or finds no leader or one without room: nothing was changed; 504 says that
-// the outcome is unknown. What is read is this node's state, with all that it answered.
+// There, 404 is an unknown queue, job or schedule. 409 is a job to retry whose unique key is
+// taken, or a queue to remove that has jobs or is declared. 413 is a payload that is too large,
+// 507 a full queue. 503 means that nothing was changed: the node is shutting down, finds no
+// leader, or the leader's disk is full. 504 means that the outcome is unknown. A read shows this
+// node's state, which includes every change that it has answered.
 //
 // HEAD is answered like GET, without a body; ?pretty indents a document. Every
 // error is a problem document of RFC 9457 (application/problem+json); its detail
 // says what to do. On a node without a cluster members and tokens answer 409, and so does
 // /api/v1/php/ on one without PHP.
 //
-// The package declares what it needs of the node, Source, Cluster, Queues and Schedules, and knows
-// nothing else of it.
+// The package declares what it needs of the node: Source, Service and Cluster. routes.go has
+// a row for each method and path.
 //
 // # Who may ask
 //
@@ -83,9 +86,9 @@
 // all but health and readiness takes a token of the role that the path and the method need:
 // reading read, changing operate, and the cluster admin (access.go). Where nobody has a
 // token, everybody sees health, figures and metrics, and who is on the same machine may do
-// everything if Access.Open says so. Whoever sends ten wrong tokens within a minute is
-// answered later, and never in the way of a right one. Each request that was to change
-// something is told to the log.
+// everything if Access.Open says so. After ten wrong tokens within a minute from one address,
+// the answers to further wrong ones are delayed; a right one never waits. Every request for a
+// change is logged.
 //
 // A web page of anywhere can make a browser ask on loopback, and with a name
 // that it rebinds to 127.0.0.1 could read the answer: a listener on loopback

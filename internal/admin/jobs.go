@@ -1,9 +1,7 @@
 package admin
 
 import (
-	"context"
-
-	"github.com/valyala/fasthttp"
+	"cmp"
 
 	"pogod/queue"
 )
@@ -34,151 +32,93 @@ type Retry struct {
 	Before float64 `json:"before,omitempty"` // seconds since it failed, at least, to the millisecond
 }
 
-func (s *Server) jobs(ctx *fasthttp.RequestCtx, name string) {
-	limit, state, after := uint64(pageOf), queue.IsReady, queue.Position{}
+func (s *Server) jobs(c *call) (any, error) {
+	limit, state, after := uint64(defaultPage), queue.IsReady, queue.Position{}
 	var f queue.Filter
-	if !readFilter(ctx, &f, "state", "limit", "cursor") ||
-		!limited(ctx, &limit) || !readState(ctx, &state) || !position(ctx, &after) {
-		return
-	}
-
-	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
-	defer cancel()
-	jobs, next, err := s.queues.List(bounded, name, selection(state, f), after, int(limit))
+	err := cmp.Or(c.readFilter(&f, "state", "limit", "cursor"), c.readLimit(&limit), c.readState(&state),
+		readOnce(c, "cursor", aCursor, &after, queue.ParsePosition))
 	if err != nil {
-		refuse(ctx, "queue "+name, err)
-		return
+		return nil, err
 	}
 
-	page := JobPage{Queue: name, State: state.String(), Jobs: make([]ListedJob, 0, len(jobs))}
+	jobs, next, err := s.service.List(c.ctx, c.name, selection(state, f), after, int(limit))
+	if err != nil {
+		return nil, refused(c.subject, err)
+	}
+
+	page := JobPage{Queue: c.name, State: state.String(), Jobs: make([]ListedJob, 0, len(jobs))}
 	for _, j := range jobs {
-		page.Jobs = append(page.Jobs, j.Status(name))
+		page.Jobs = append(page.Jobs, j.Status(c.name))
 	}
 	if next != (queue.Position{}) {
 		page.NextCursor = new(next.String())
 	}
-	write(ctx, page)
+	return page, nil
 }
 
-func (s *Server) job(ctx *fasthttp.RequestCtx, name, id string) {
-	bounded, cancel := context.WithTimeout(s.ctx, statusTimeout)
-	defer cancel()
-	j, err := s.queues.Job(bounded, name, id)
+func (s *Server) job(c *call) (any, error) {
+	j, err := s.service.Job(c.ctx, c.name, c.id)
 	if err != nil {
-		refuse(ctx, "queue "+name+", job "+id, err)
-		return
+		return nil, refused(c.subject, err)
 	}
-	write(ctx, j.Status(name))
+	return j.Status(c.name), nil
 }
 
 // count says how many jobs clear would delete with the same query.
-func (s *Server) count(ctx *fasthttp.RequestCtx, name string) {
-	which, ok := readSelections(ctx)
-	if !ok {
-		return
+func (s *Server) count(c *call) (any, error) {
+	which, err := c.readSelections()
+	if err != nil {
+		return nil, err
 	}
-	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
-	defer cancel()
 
-	doc := Removed{Queue: name}
+	doc := Removed{Queue: c.name}
 	for _, w := range which {
-		n, err := s.queues.Count(bounded, name, w)
+		n, err := s.service.Count(c.ctx, c.name, w)
 		if err != nil {
-			refuse(ctx, "queue "+name, err)
-			return
+			return nil, refused(c.subject, err)
 		}
 		doc.Count += n
 	}
-	write(ctx, doc)
+	return doc, nil
 }
 
-// position reads where the page before ended, as number does.
-func position(ctx *fasthttp.RequestCtx, after *queue.Position) bool {
-	values := ctx.QueryArgs().PeekMulti("cursor")
-	if len(values) == 0 {
-		return true
-	}
-	at, ok := queue.ParsePosition(string(values[0]))
-	if !ok || len(values) > 1 {
-		problem(ctx, fasthttp.StatusBadRequest, "cursor is the next_cursor of a page, which is null behind the last one, and stands once", nil)
-		return false
-	}
-	*after = at
-	return true
+func (s *Server) pause(c *call) (any, error) {
+	return Paused{c.name, true}, refused(c.subject, s.service.Pause(c.ctx, c.name))
 }
 
-func (s *Server) pause(ctx *fasthttp.RequestCtx, name string) {
-	s.setPaused(ctx, name, true, s.queues.Pause)
+func (s *Server) resume(c *call) (any, error) {
+	return Paused{c.name, false}, refused(c.subject, s.service.Resume(c.ctx, c.name))
 }
 
-func (s *Server) resume(ctx *fasthttp.RequestCtx, name string) {
-	s.setPaused(ctx, name, false, s.queues.Resume)
-}
-
-func (s *Server) setPaused(ctx *fasthttp.RequestCtx, name string, paused bool, do func(context.Context, string) error) {
-	if !permitted(ctx) {
-		return
+func (s *Server) clear(c *call) (any, error) {
+	which, err := c.readSelections()
+	if err != nil {
+		return nil, err
 	}
-	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
-	defer cancel()
-	if err := do(bounded, name); err != nil {
-		refuse(ctx, "queue "+name, err)
-		return
-	}
-	write(ctx, Paused{name, paused})
-}
-
-func (s *Server) clear(ctx *fasthttp.RequestCtx, name string) {
-	if !permitted(ctx) {
-		return
-	}
-	which, ok := readSelections(ctx)
-	if !ok {
-		return
-	}
-	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
-	defer cancel()
 
 	var n uint64
-	var err error
-	if ctx.QueryArgs().Len() == 0 {
-		n, err = s.queues.Clear(bounded, name)
+	if c.http.QueryArgs().Len() == 0 {
+		n, err = s.service.Clear(c.ctx, c.name)
 	} else {
-		n, err = s.queues.DeleteThose(bounded, name, which...)
+		n, err = s.service.DeleteThose(c.ctx, c.name, which...)
 	}
-	removed(ctx, name, n, "jobs were deleted", err)
+	return c.removed(n, "jobs were deleted", err)
 }
 
-func (s *Server) deleteJob(ctx *fasthttp.RequestCtx, name, id string) {
-	if !permitted(ctx) {
-		return
-	}
-	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
-	defer cancel()
-	running, err := s.queues.Delete(bounded, name, id)
-	if err != nil {
-		refuse(ctx, "queue "+name+", job "+id, err)
-		return
-	}
-	write(ctx, Removed{name, 1, running})
+func (s *Server) deleteJob(c *call) (any, error) {
+	running, err := s.service.Delete(c.ctx, c.name, c.id)
+	return Removed{c.name, 1, running}, refused(c.subject, err)
 }
 
-func (s *Server) retryAll(ctx *fasthttp.RequestCtx, name string) {
-	if status, why := foreign(&ctx.Request.Header); status != 0 {
-		problem(ctx, status, why, nil)
-		return
+func (s *Server) retryAll(c *call) (any, error) {
+	if c.http.QueryArgs().Len() > 0 {
+		return nil, badRequest("a retry takes its filter in the body, not in the query")
 	}
-	if ctx.QueryArgs().Len() > 0 {
-		problem(ctx, fasthttp.StatusBadRequest, "a retry takes its filter in the body, not in the query", nil)
-		return
-	}
-	filter, err := readRetry(ctx.PostBody())
+	filter, err := readRetry(c.body)
 	if err != nil {
-		problem(ctx, fasthttp.StatusBadRequest, err.Error(), nil)
-		return
+		return nil, badRequest("%v", err)
 	}
-	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
-	defer cancel()
-	n, err := s.queues.RetryAll(bounded, name, filter)
-	removed(ctx, name, n, "failed jobs were retried", err)
+
+	n, err := s.service.RetryAll(c.ctx, c.name, filter)
+	return c.removed(n, "failed jobs were retried", err)
 }

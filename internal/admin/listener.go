@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"errors"
 	"fmt"
 	"net"
 	"sync"
@@ -22,7 +21,7 @@ type listener struct {
 
 	mu    sync.Mutex // guards the following
 	shut  bool       // Close was called
-	muted bool       // who is one too many is not told: he speaks TLS
+	muted bool       // refused connections get no answer, because they expect TLS
 	conns map[*conn]struct{}
 	from  map[stranger.Network]int // of conns
 	empty chan struct{}            // closed when shut and no connection is left
@@ -47,7 +46,8 @@ func (l *listener) Accept() (net.Conn, error) {
 			l.refuse(c, full)
 			continue
 		}
-		if !short(err) {
+
+		if !isAny(err, shortages...) {
 			return nil, err
 		}
 		select {
@@ -58,15 +58,6 @@ func (l *listener) Accept() (net.Conn, error) {
 	}
 }
 
-func short(err error) bool {
-	for _, s := range shortages {
-		if errors.Is(err, s) {
-			return true
-		}
-	}
-	return false
-}
-
 // keep keeps a connection, unless it is one too many: full says so.
 func (l *listener) keep(c net.Conn) (kept net.Conn, full string, err error) {
 	l.mu.Lock()
@@ -75,6 +66,7 @@ func (l *listener) keep(c net.Conn) (kept net.Conn, full string, err error) {
 		_ = c.Close() // nobody has written to it
 		return nil, "", net.ErrClosed
 	}
+
 	k := &conn{Conn: c, of: l, from: stranger.NetworkOf(c.RemoteAddr())}
 	switch {
 	case len(l.conns) >= maxConns:
@@ -82,6 +74,7 @@ func (l *listener) keep(c net.Conn) (kept net.Conn, full string, err error) {
 	case l.from[k.from] >= maxConnsPerIP:
 		return nil, fmt.Sprintf("%d connections from this address are open: close some, and ask again", maxConnsPerIP), nil
 	}
+
 	l.conns[k] = struct{}{}
 	l.from[k.from]++
 	return k, "", nil
@@ -94,13 +87,13 @@ func (l *listener) mute() {
 	l.mu.Unlock()
 }
 
-// refuse answers a connection before it has asked. What is so short waits for nobody.
+// refuse answers a connection before its request has come. The answer is too short to block.
 func (l *listener) refuse(c net.Conn, why string) {
 	l.mu.Lock()
 	muted := l.muted
 	l.mu.Unlock()
 	if !muted {
-		body := document(fasthttp.StatusServiceUnavailable, why, nil)
+		body := (&problem{status: fasthttp.StatusServiceUnavailable, detail: why}).document()
 		_ = c.SetWriteDeadline(time.Now().Add(time.Second)) // an error shows at the next
 		_, _ = fmt.Fprintf(c, "HTTP/1.1 503 Service Unavailable\r\nContent-Type: %s\r\nRetry-After: 1\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s", problemType, len(body), body)
 	}
@@ -122,7 +115,7 @@ func (l *listener) Close() error {
 	return l.Listener.Close()
 }
 
-// cut closes the connections under whoever serves them, who then closes his.
+// cut closes the underlying connections. The goroutines that serve them then call Close.
 func (l *listener) cut() {
 	l.mu.Lock()
 	defer l.mu.Unlock()

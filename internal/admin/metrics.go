@@ -2,7 +2,6 @@ package admin
 
 import (
 	"bytes"
-	"context"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -26,14 +25,12 @@ var process = func() *prometheus.Registry {
 // metrics answers the status of the node in Prometheus's text format. What begins with
 // pogod_cluster_ is the same on every node: ask one for it, or take the maximum. All else is
 // the node's own, so that a sum over nodes is right.
-func (s *Server) metrics(ctx *fasthttp.RequestCtx) {
-	bounded, cancel := context.WithTimeout(s.ctx, statusTimeout)
-	defer cancel()
-	st, err := s.src.Status(bounded, StatusOptions{})
+func (s *Server) metrics(c *call) (any, error) {
+	st, err := s.src.Status(c.ctx, StatusOptions{})
 	if err != nil {
-		problem(ctx, fasthttp.StatusServiceUnavailable, err.Error(), nil)
-		return
+		return nil, err
 	}
+
 	r := prometheus.NewRegistry()
 	err = r.Register(&collector{status: st, ready: s.src.Ready() == nil})
 	var body bytes.Buffer
@@ -41,11 +38,11 @@ func (s *Server) metrics(ctx *fasthttp.RequestCtx) {
 		err = encode(&body, prometheus.Gatherers{process, r})
 	}
 	if err != nil {
-		problem(ctx, fasthttp.StatusInternalServerError, "the metrics cannot be put together: "+err.Error(), nil)
-		return
+		return nil, fail(fasthttp.StatusInternalServerError, "the metrics cannot be put together: %v", err)
 	}
-	ctx.SetContentType(string(expfmt.NewFormat(expfmt.TypeTextPlain)))
-	ctx.SetBody(body.Bytes())
+
+	c.http.Success(string(expfmt.NewFormat(expfmt.TypeTextPlain)), body.Bytes())
+	return nil, nil
 }
 
 func encode(to *bytes.Buffer, from prometheus.Gatherer) error {
@@ -92,6 +89,9 @@ func counter(name, help string, labels ...string) metric {
 	return metric{prometheus.NewDesc("pogod_"+name+"_total", help, labels, nil), prometheus.CounterValue}
 }
 
+// histogram describes a family that sink.times fills.
+func histogram(name, help string, labels ...string) metric { return gauge(name, help, labels...) }
+
 var (
 	buildInfo = gauge("build_info", "How this binary was made; always 1.", "version", "go", "php", "revision")
 	ready     = gauge("ready", "1 when the node takes pushes and its PHP is up, as /readyz says.")
@@ -101,7 +101,7 @@ var (
 	raftTerm      = gauge("raft_term", "The present term.")
 	raftCommitted = gauge("raft_commit_index", "Last index of the log that a quorum has.")
 	raftApplied   = gauge("raft_applied_index", "Last index of the log that this node has applied.")
-	memberUp      = gauge("member_up", "1 when the link to the member is up, or it is this node.", "member")
+	memberUp      = gauge("member_up", "1 when the connection to the member is up, or it is this node.", "member")
 	memberLag     = gauge("member_lag_entries", "Entries that the member is behind, as far as this node knows.", "member")
 
 	clockOffset        = gauge("clock_offset_seconds", "How far the clock of a node is ahead of the median of the voters' clocks, by the measurements of this one; absent while it is not known.", "member")
@@ -143,26 +143,29 @@ var (
 
 	workerProcesses = gauge("worker_processes", "Processes of the worker on this node, by what they do.", "worker", "state")
 	workerRestarts  = counter("worker_script_restarts", "Times that the worker's script has ended, on this node.", "worker")
-	jobWait         = gauge("job_wait_seconds", "From the push of a job to its first attempt on this node, its delay included.", "worker") // a histogram
-	jobRun          = gauge("job_run_seconds", "How long attempts ran on this node.", "worker")                                            // a histogram
+	jobWait         = histogram("job_wait_seconds", "From the push of a job to its first attempt on this node, its delay included.", "worker")
+	jobRun          = histogram("job_run_seconds", "How long attempts ran on this node.", "worker")
 	workerStill     = gauge("worker_still", "1 while the worker's script on this node does not come to ask for jobs, for 10 seconds and more.", "worker")
-	poolProcesses   = gauge("pool_processes", "Processes of the dispatch pool on this node, by what they do.", "pool", "state")
-	poolQueued      = gauge("pool_queued_tasks", "Tasks that wait for a process of the pool.", "pool")
-	poolTasks       = counter("pool_tasks", "Tasks that ended, by how.", "pool", "outcome")
-	poolWait        = gauge("pool_mean_wait_seconds", "For a process of the pool, the mean of all tasks.", "pool")
-	poolRun         = gauge("pool_mean_run_seconds", "In a process of the pool, the mean of all tasks.", "pool")
-	poolRestarts    = counter("pool_script_restarts", "Times that the pool's script has ended, on this node.", "pool")
-	hubConnections  = gauge("websocket_connections", "Sockets that are connected to this node.")
-	hubChannels     = gauge("websocket_channels", "Channels with a subscriber on this node.")
-	hubMessages     = counter("websocket_messages", "Events published on this node, one for each channel.")
-	hubSlow         = counter("websocket_slow_closed", "Sockets closed because their client did not read.")
-	hubPending      = gauge("websocket_pending_bytes", "Bytes that wait to be written to sockets of this node.")
-	webProcesses    = gauge("web_processes", "Processes of pages on this node that can answer requests (ready), and those that do (busy).", "state")
-	webWaiting      = gauge("web_waiting_requests", "Requests of pages that wait for a process.")
-	webRequests     = counter("web_requests", "Requests that PHP has answered, or answers; files are not among them.")
-	webRestarts     = counter("web_worker_restarts", "Ends of the script that answers pages in worker mode, on this node: by itself, by a fatal error, or before it had started.", "cause")
-	hostReady       = gauge("php_host_ready_processes", "PHP processes that work goes to.", "host")
-	hostRestarts    = counter("php_host_restarts", "Times that a PHP process has crashed, or did not start.", "host")
+
+	poolProcesses = gauge("pool_processes", "Processes of the dispatch pool on this node, by what they do.", "pool", "state")
+	poolQueued    = gauge("pool_queued_tasks", "Tasks that wait for a process of the pool.", "pool")
+	poolTasks     = counter("pool_tasks", "Tasks that ended, by how.", "pool", "outcome")
+	poolWait      = gauge("pool_mean_wait_seconds", "For a process of the pool, the mean of all tasks.", "pool")
+	poolRun       = gauge("pool_mean_run_seconds", "In a process of the pool, the mean of all tasks.", "pool")
+	poolRestarts  = counter("pool_script_restarts", "Times that the pool's script has ended, on this node.", "pool")
+
+	hubConnections = gauge("websocket_connections", "Sockets that are connected to this node.")
+	hubChannels    = gauge("websocket_channels", "Channels with a subscriber on this node.")
+	hubMessages    = counter("websocket_messages", "Events published on this node, one for each channel.")
+	hubSlow        = counter("websocket_slow_closed", "Sockets closed because their client did not read.")
+	hubPending     = gauge("websocket_pending_bytes", "Bytes that wait to be written to sockets of this node.")
+
+	webProcesses = gauge("web_processes", "Processes of pages on this node that can answer requests (ready), and those that do (busy).", "state")
+	webWaiting   = gauge("web_waiting_requests", "Requests of pages that wait for a process.")
+	webRequests  = counter("web_requests", "Requests that PHP has answered, or answers; files are not among them.")
+	webRestarts  = counter("web_worker_restarts", "Ends of the script that answers pages in worker mode, on this node: by itself, by a fatal error, or before it had started.", "cause")
+	hostReady    = gauge("php_host_ready_processes", "PHP processes that work goes to.", "host")
+	hostRestarts = counter("php_host_restarts", "Times that a PHP process has crashed, or did not start.", "host")
 
 	dataBytes   = gauge("data_file_bytes", "Size of the data file.")
 	dataFree    = gauge("data_file_free_bytes", "Of the data file, pages that are free for reuse.")
@@ -170,15 +173,17 @@ var (
 	streams     = counter("streams", "Data files that were sent or received whole, by direction.", "direction")
 	streamBytes = gauge("stream_bytes", "Of the data file that is on its way, bytes so far.", "direction", "member")
 	streamTotal = gauge("stream_total_bytes", "Size of the data file that is on its way.", "direction", "member")
-	scrubRuns   = counter("scrub_runs", "Times that everything on the disk was read and found whole.")
-	scrubBytes  = counter("scrub_bytes", "Bytes that the scrubber has read.")
-	scrubEnd    = gauge("scrub_last_end_timestamp_seconds", "When everything was last found whole; absent before.")
-	diskFree    = gauge("disk_free_bytes", "Free on the file system of the data directory.")
-	diskFloor   = gauge("disk_min_free_bytes", "Below so much free space the cluster takes no pushes while this node leads; 0: no floor.")
-	logSync     = gauge("log_sync_seconds", "How long the syncs of the log took.") // a histogram
-	diskSlow    = gauge("disk_slow", "1 while the median of the last syncs of the log is 100 ms or more.")
-	diskFailed  = gauge("disk_failed", "1 while the node takes nothing because its disk refused a write or a sync.")
-	diskLow     = gauge("disk_low_space", "1 while less is free than that, or was and not yet a quarter more is.")
+
+	scrubRuns  = counter("scrub_runs", "Times that everything on the disk was read and found whole.")
+	scrubBytes = counter("scrub_bytes", "Bytes that the scrubber has read.")
+	scrubEnd   = gauge("scrub_last_end_timestamp_seconds", "When everything was last found whole; absent before.")
+
+	diskFree   = gauge("disk_free_bytes", "Free on the file system of the data directory.")
+	diskFloor  = gauge("disk_min_free_bytes", "Below so much free space the cluster takes no pushes while this node leads; 0: no floor.")
+	logSync    = histogram("log_sync_seconds", "How long the syncs of the log took.")
+	diskSlow   = gauge("disk_slow", "1 while the median of the last syncs of the log is 100 ms or more.")
+	diskFailed = gauge("disk_failed", "1 while the node takes nothing because its disk refused a write or a sync.")
+	diskLow    = gauge("disk_low_space", "1 while less is free than that, or was and not yet a quarter more is.")
 )
 
 // Describe implements prometheus.Collector: what there is depends on the status.
@@ -186,78 +191,21 @@ func (c *collector) Describe(chan<- *prometheus.Desc) {}
 
 // Collect implements prometheus.Collector.
 func (c *collector) Collect(to chan<- prometheus.Metric) {
-	out := sink(to)
-	st := c.status
-	b := st.Build
-	out.put(buildInfo, 1, b.Version, b.Go, yes(b.PHP), b.Revision)
+	out, st := sink(to), c.status
 	out.put(ready, flag(c.ready))
-	if st.Read.AgeMS != nil {
-		out.put(readAge, (time.Duration(*st.Read.AgeMS) * time.Millisecond).Seconds())
-	}
-	out.put(raftLeader, flag(st.Raft.Leader != "" && st.Raft.Leader == st.Node.ID))
-	out.put(raftTerm, float64(st.Raft.Term))
-	out.put(raftCommitted, float64(st.Raft.CommitIndex))
-	out.put(raftApplied, float64(st.Raft.AppliedIndex))
-	for _, m := range st.Raft.Members {
-		out.put(memberUp, flag(m.Up), m.ID)
-		out.put(memberLag, float64(m.Lag), m.ID)
-	}
-	for _, k := range st.Clock.Nodes {
-		if k.OffsetMS != nil {
-			out.put(clockOffset, *k.OffsetMS/1000, k.Node)
-		}
-	}
-	if at := st.Node.CertificateExpiresAt; at != nil {
-		out.put(certificateExpires, float64(at.Unix()))
-	}
-	for _, c := range st.Node.Certificates {
-		out.put(tlsExpires, float64(c.ExpiresAt.Unix()), c.Of)
-	}
-	out.put(clockAhead, float64(st.Clock.AheadMS)/1000)
-	out.put(definitionsDiffer, flag(st.Defined.Differ))
+	out.node(st)
+	out.cluster(st)
 	out.queues(st.Queues)
 	out.schedules(st.Schedules)
-	for _, w := range st.Workers {
-		out.put(workerProcesses, float64(w.Waiting), w.Name, "waiting")
-		out.put(workerProcesses, float64(w.Running), w.Name, "running")
-		out.put(workerRestarts, float64(w.Restarts), w.Name)
-		out.put(workerStill, flag(w.Still), w.Name)
-	}
-	for _, t := range st.Times {
-		out.times(jobWait, &t.Wait, t.Worker)
-		out.times(jobRun, &t.Run, t.Worker)
-	}
-	for _, p := range st.Pools {
-		out.pool(p)
-	}
+	out.php(st)
+	out.storage(&st.Storage)
+
 	if st.Hub != nil {
 		out.put(hubConnections, float64(st.Hub.Connections))
 		out.put(hubChannels, float64(st.Hub.Channels))
 		out.put(hubMessages, float64(st.Hub.Messages))
 		out.put(hubSlow, float64(st.Hub.SlowClosed))
 		out.put(hubPending, float64(st.Hub.Pending))
-	}
-	if st.Web.Mode != "" {
-		out.web(st.Web)
-	}
-	for _, h := range st.PHP.Hosts {
-		out.put(hostReady, float64(h.Ready), h.Name)
-		out.put(hostRestarts, float64(h.Restarts), h.Name)
-	}
-	out.put(dataBytes, float64(st.Storage.FileBytes))
-	out.put(dataFree, float64(st.Storage.FreeBytesInFile))
-	out.put(logBytes, float64(st.Storage.LogBytes))
-	out.put(diskFree, float64(st.Storage.DiskFreeBytes))
-	out.put(diskFloor, float64(st.Storage.MinFreeBytes))
-	out.syncs(&st.Storage.Syncs)
-	out.put(diskSlow, flag(st.Storage.Syncs.Slow))
-	out.put(diskFailed, flag(st.Storage.Failure != ""))
-	out.put(diskLow, flag(st.Storage.LowSpace))
-	out.streams(&st.Storage)
-	out.put(scrubRuns, float64(st.Storage.Scrub.Runs))
-	out.put(scrubBytes, float64(st.Storage.Scrub.Bytes))
-	if at := st.Storage.Scrub.LastEndAt; at != nil {
-		out.put(scrubEnd, float64(at.UnixMilli())/1000)
 	}
 }
 
@@ -266,6 +214,84 @@ type sink chan<- prometheus.Metric
 
 func (s sink) put(m metric, value float64, labels ...string) {
 	s <- prometheus.MustNewConstMetric(m.desc, m.kind, value, labels...)
+}
+
+func (s sink) node(st *Status) {
+	b := st.Build
+	s.put(buildInfo, 1, b.Version, b.Go, yes(b.PHP), b.Revision)
+	if st.Read.AgeMS != nil {
+		s.put(readAge, (time.Duration(*st.Read.AgeMS) * time.Millisecond).Seconds())
+	}
+	s.put(definitionsDiffer, flag(st.Defined.Differ))
+
+	if at := st.Node.CertificateExpiresAt; at != nil {
+		s.put(certificateExpires, float64(at.Unix()))
+	}
+	for _, c := range st.Node.Certificates {
+		s.put(tlsExpires, float64(c.ExpiresAt.Unix()), c.Of)
+	}
+}
+
+func (s sink) cluster(st *Status) {
+	s.put(raftLeader, flag(st.Raft.Leader != "" && st.Raft.Leader == st.Node.ID))
+	s.put(raftTerm, float64(st.Raft.Term))
+	s.put(raftCommitted, float64(st.Raft.CommitIndex))
+	s.put(raftApplied, float64(st.Raft.AppliedIndex))
+	for _, m := range st.Raft.Members {
+		s.put(memberUp, flag(m.Up), m.ID)
+		s.put(memberLag, float64(m.Lag), m.ID)
+	}
+
+	for _, k := range st.Clock.Nodes {
+		if k.OffsetMS != nil {
+			s.put(clockOffset, *k.OffsetMS/1000, k.Node)
+		}
+	}
+	s.put(clockAhead, float64(st.Clock.AheadMS)/1000)
+}
+
+func (s sink) php(st *Status) {
+	for _, w := range st.Workers {
+		s.put(workerProcesses, float64(w.Waiting), w.Name, "waiting")
+		s.put(workerProcesses, float64(w.Running), w.Name, "running")
+		s.put(workerRestarts, float64(w.Restarts), w.Name)
+		s.put(workerStill, flag(w.Still), w.Name)
+	}
+	for _, t := range st.Times {
+		s.times(jobWait, &t.Wait, t.Worker)
+		s.times(jobRun, &t.Run, t.Worker)
+	}
+
+	for _, p := range st.Pools {
+		s.pool(p)
+	}
+	if st.Web.Mode != "" {
+		s.web(st.Web)
+	}
+	for _, h := range st.PHP.Hosts {
+		s.put(hostReady, float64(h.Ready), h.Name)
+		s.put(hostRestarts, float64(h.Restarts), h.Name)
+	}
+}
+
+func (s sink) storage(st *Storage) {
+	s.put(dataBytes, float64(st.FileBytes))
+	s.put(dataFree, float64(st.FreeBytesInFile))
+	s.put(logBytes, float64(st.LogBytes))
+	s.streams(st)
+
+	s.put(diskFree, float64(st.DiskFreeBytes))
+	s.put(diskFloor, float64(st.MinFreeBytes))
+	s.times(logSync, &Times{st.Syncs.Count, st.Syncs.TotalSeconds, st.Syncs.Buckets})
+	s.put(diskSlow, flag(st.Syncs.Slow))
+	s.put(diskFailed, flag(st.Failure != ""))
+	s.put(diskLow, flag(st.LowSpace))
+
+	s.put(scrubRuns, float64(st.Scrub.Runs))
+	s.put(scrubBytes, float64(st.Scrub.Bytes))
+	if at := st.Scrub.LastEndAt; at != nil {
+		s.put(scrubEnd, float64(at.UnixMilli())/1000)
+	}
 }
 
 func (s sink) queues(all []Queue) {
@@ -279,6 +305,7 @@ func (s sink) queues(all []Queue) {
 		if q.OldestPendingAt != nil {
 			s.put(queueOldest, float64(q.OldestPendingAt.UnixMilli())/1000, q.Queue)
 		}
+
 		s.put(queueEnqueued, float64(q.Enqueued), q.Queue)
 		s.put(queueDelivered, float64(q.ReservedTotal), q.Queue)
 		s.put(queueAcked, float64(q.Acked), q.Queue)
@@ -287,6 +314,7 @@ func (s sink) queues(all []Queue) {
 		s.put(queueDropped, float64(q.DroppedFull), q.Queue, "full")
 		s.put(queueDropped, float64(q.DroppedPayloadTooLarge), q.Queue, "payload_too_large")
 		s.put(queueDropped, float64(q.DroppedShutdown), q.Queue, "shutdown")
+
 		s.put(queuePaused, flag(q.Paused), q.Queue)
 		s.put(queueDeleted, float64(q.Deleted), q.Queue)
 		s.put(queueExpired, float64(q.Expired), q.Queue)
@@ -335,20 +363,12 @@ func (s sink) pool(p Pool) {
 	s.put(poolRestarts, float64(p.Restarts), p.Name)
 }
 
-func (s sink) times(m metric, t *Times, worker string) {
+func (s sink) times(m metric, t *Times, labels ...string) {
 	buckets := make(map[float64]uint64, len(t.Buckets))
 	for _, b := range t.Buckets {
 		buckets[b.Seconds] = b.Count
 	}
-	s <- prometheus.MustNewConstHistogram(m.desc, t.Count, t.TotalSeconds, buckets, worker)
-}
-
-func (s sink) syncs(all *Syncs) {
-	buckets := make(map[float64]uint64, len(all.Buckets))
-	for _, b := range all.Buckets {
-		buckets[b.Seconds] = b.Count
-	}
-	s <- prometheus.MustNewConstHistogram(logSync.desc, all.Count, all.TotalSeconds, buckets)
+	s <- prometheus.MustNewConstHistogram(m.desc, t.Count, t.TotalSeconds, buckets, labels...)
 }
 
 func (s sink) streams(st *Storage) {

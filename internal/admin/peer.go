@@ -8,8 +8,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// peer names the user at the other end of a connection to the socket, as the kernel knows
-// him.
+// peer asks the kernel for the user at the other end of a connection to the unix socket.
 func peer(c net.Conn) string {
 	k, ok := c.(*conn)
 	if !ok {
@@ -19,14 +18,17 @@ func peer(c net.Conn) string {
 	if !ok {
 		return "unknown"
 	}
+
 	raw, err := u.SyscallConn()
 	if err != nil {
 		return "unknown"
 	}
 	var cred *unix.Ucred
-	if raw.Control(func(fd uintptr) { cred, err = unix.GetsockoptUcred(int(fd), unix.SOL_SOCKET, unix.SO_PEERCRED) }) != nil || err != nil {
+	read := func(fd uintptr) { cred, err = unix.GetsockoptUcred(int(fd), unix.SOL_SOCKET, unix.SO_PEERCRED) }
+	if raw.Control(read) != nil || err != nil {
 		return "unknown"
 	}
+
 	id := strconv.FormatUint(uint64(cred.Uid), 10)
 	if known, err := user.LookupId(id); err == nil {
 		return known.Username

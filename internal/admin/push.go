@@ -1,61 +1,32 @@
 package admin
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"strconv"
 	"strings"
-	"time"
 	"unicode"
 	"unicode/utf16"
 	"unicode/utf8"
 
-	"github.com/valyala/fasthttp"
-
 	"pogod/queue"
 )
 
-// MaxPush bounds the body of a push: a payload as long as one may be as a JSON string,
-// and what stands around it. A longer one is
-// refused, and its connection closed, before it was read; so is one over maxBody that the
-// budget has nothing left for.
+// MaxPush bounds the body of a push: the longest payload as a JSON string, and its options.
+// A longer body is refused unread, and its connection is closed.
 const MaxPush = 16<<20 + maxBody
 
 // maxDelay of a filter: ten years, as of a push.
 const maxDelay = 10 * 365 * 24 * 3600 // seconds
 
-// bodyAllowed is bodyBound for a body that is read next, with a share of the budget if it
-// is long.
-func (s *Server) bodyAllowed(h *fasthttp.RequestHeader) int {
-	bound, length := s.bodyBound(h), h.ContentLength()
-	if length == -1 { // chunked: nobody knows
-		length = bound
+func (s *Server) push(c *call) (any, error) {
+	payload, options, err := readJob(c.body)
+	if err != nil {
+		return nil, badRequest("%v", err)
 	}
-	if length <= maxBody || length > bound {
-		return bound
-	}
-	if !s.budget.take(h, length, time.Now()) {
-		return maxBody
-	}
-	return bound
-}
-
-// bodyBound returns how long the body of a request may be, from its headers: only a push
-// may be long, and only one that is taken by its headers.
-func (s *Server) bodyBound(h *fasthttp.RequestHeader) int {
-	path, _, _ := bytes.Cut(h.RequestURI(), []byte("?"))
-	if !h.IsPost() || !bytes.HasSuffix(path, []byte("/jobs")) || s.queues == nil || s.loopback && !local(string(h.Host())) {
-		return maxBody
-	}
-	if status, _ := foreign(h); status != 0 {
-		return maxBody
-	}
-	if who, _, ok := s.bearer(h); !ok || who.Role < RoleOperate {
-		return maxBody
-	}
-	return MaxPush
+	pushed, err := s.service.PushWith(c.ctx, c.name, payload, options)
+	return Pushed{c.name, pushed.ID.String(), pushed.Duplicate}, refused(c.subject, err)
 }
 
 // readJob reads the body of a push.
@@ -68,16 +39,16 @@ func readJob(body []byte) (payload []byte, o queue.PushOptions, err error) {
 		return nil, o, errors.New(`the body must be an object {"payload":"...","delay":seconds}, options as you like`)
 	}
 
-	options, room := map[string]any{}, queue.MaxOptions
+	options, bytesLeft := map[string]any{}, queue.MaxOptions
 	for name, raw := range parts {
-		if halved(raw) {
+		if hasLoneSurrogate(raw) {
 			return nil, o, fmt.Errorf(`%.40s has half of a surrogate pair, as \ud800 alone, which is no character`, name)
 		}
 		if name == "payload" {
 			continue
 		}
 		var value any
-		if room -= len(raw); room >= 0 {
+		if bytesLeft -= len(raw); bytesLeft >= 0 {
 			_ = json.Unmarshal(raw, &value) // what stays nil is refused below, with what it must be
 		}
 		options[name] = value
@@ -93,9 +64,9 @@ func readJob(body []byte) (payload []byte, o queue.PushOptions, err error) {
 	return []byte(text), o, nil
 }
 
-// halved says whether valid JSON escapes half of a surrogate
+// hasLoneSurrogate says whether valid JSON escapes half of a surrogate
 // pair alone. The decoder would put another character there.
-func halved(raw []byte) bool {
+func hasLoneSurrogate(raw []byte) bool {
 	for i := 0; i < len(raw); i++ {
 		if raw[i] != '\\' {
 			continue
@@ -104,6 +75,7 @@ func halved(raw []byte) bool {
 		if raw[i] != 'u' {
 			continue
 		}
+
 		first := unit(raw[i+1:])
 		i += 4
 		if !utf16.IsSurrogate(first) {

@@ -1,21 +1,19 @@
 package admin
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"net/url"
 	"strconv"
 	"strings"
 	"time"
 
-	"github.com/valyala/fasthttp"
-
 	"pogod/internal/command"
 	"pogod/queue"
 )
 
-// Queues is what the endpoint needs of the queues. A Source that has any is one. Its
+// Queues is what the endpoint needs of the queues. Its
 // methods are called from many goroutines at once; their errors are those of package
 // queue, and of its Proposer.
 type Queues interface {
@@ -74,10 +72,10 @@ func QueuePath(name string, below ...string) string {
 	return path
 }
 
-// How many failed jobs a page has.
+// How many entries a page has by default, and at most.
 const (
-	pageOf  = 100
-	maxPage = 1000
+	defaultPage = 100
+	maxPage     = 1000
 )
 
 // changeTimeout bounds what may be many commands; each has its push_timeout.
@@ -136,93 +134,14 @@ type Removed struct {
 	Stopping bool   `json:"stopping,omitempty"` // the one job runs, and was asked to stop
 }
 
-// ofQueues returns what answers a request below QueuesPath, and the methods that its path
-// takes; nil: there is nothing at the path. The path is read as it was sent: a queue's
-// name may have in it what would be tidied away.
-func (s *Server) ofQueues(ctx *fasthttp.RequestCtx) (answer func(*fasthttp.RequestCtx), allow string) {
-	rest, found := strings.CutPrefix(string(ctx.URI().PathOriginal()), QueuesPath)
-	if !found || s.queues == nil {
-		return nil, ""
-	}
-	parts := strings.Split(rest, "/")
-	if parts[0] != "" {
-		return nil, ""
-	}
-	for i, part := range parts[1:] {
-		plain, err := url.PathUnescape(part)
-		if err != nil || plain == "" {
-			return nil, ""
-		}
-		parts[i+1] = plain
-	}
-	if len(parts) == 1 {
-		return s.queueList, "GET, HEAD"
-	}
-	name, below := parts[1], parts[2:]
-	with := func(f func(*fasthttp.RequestCtx, string)) func(*fasthttp.RequestCtx) {
-		return func(ctx *fasthttp.RequestCtx) { f(ctx, name) }
-	}
-	withJob := func(f func(ctx *fasthttp.RequestCtx, name, id string)) func(*fasthttp.RequestCtx) {
-		return func(ctx *fasthttp.RequestCtx) { f(ctx, name, below[1]) }
-	}
-	switch {
-	case len(below) == 0:
-		return with(byMethod(ctx, s.queue, nil, s.removeQueue)), "GET, HEAD, DELETE"
-	case len(below) == 1 && below[0] == "jobs":
-		return with(byMethod(ctx, s.jobs, s.push, s.clear)), "GET, HEAD, POST, DELETE"
-	case len(below) == 2 && below[0] == "jobs" && below[1] == "count":
-		return with(s.count), "GET, HEAD"
-	case len(below) == 2 && below[0] == "jobs":
-		return withJob(byMethod(ctx, s.job, nil, s.deleteJob)), "GET, HEAD, DELETE"
-	case len(below) == 1 && below[0] == "pause":
-		return with(s.pause), "POST"
-	case len(below) == 1 && below[0] == "resume":
-		return with(s.resume), "POST"
-	case len(below) == 1 && below[0] == "failed":
-		return with(byMethod(ctx, s.failed, nil, s.purge)), "GET, HEAD, DELETE"
-	case len(below) == 2 && below[0] == "failed" && below[1] == "reasons":
-		return with(s.reasons), "GET, HEAD"
-	case len(below) == 2 && below[0] == "failed" && below[1] == "retry":
-		return with(s.retryAll), "POST"
-	case len(below) == 2 && below[0] == "failed":
-		return withJob(s.forget), "DELETE"
-	case len(below) == 3 && below[0] == "failed" && below[2] == "retry":
-		return withJob(s.retry), "POST"
-	}
-	return nil, ""
+func (s *Server) queueList(c *call) (any, error) {
+	all, err := s.service.Queues(c.ctx)
+	return QueueList{list(all)}, refused("the queues", err)
 }
 
-// byMethod chooses one of several that answer at the same path.
-func byMethod[F any](ctx *fasthttp.RequestCtx, get, post, remove F) F {
-	switch {
-	case ctx.IsPost():
-		return post
-	case ctx.IsDelete():
-		return remove
-	}
-	return get
-}
-
-func (s *Server) queueList(ctx *fasthttp.RequestCtx) {
-	bounded, cancel := context.WithTimeout(s.ctx, statusTimeout)
-	defer cancel()
-	all, err := s.queues.Queues(bounded)
-	if err != nil {
-		refuse(ctx, "the queues", err)
-		return
-	}
-	write(ctx, QueueList{list(all)})
-}
-
-func (s *Server) queue(ctx *fasthttp.RequestCtx, name string) {
-	bounded, cancel := context.WithTimeout(s.ctx, statusTimeout)
-	defer cancel()
-	q, err := s.queues.Queue(bounded, name)
-	if err != nil {
-		refuse(ctx, "queue "+name, err)
-		return
-	}
-	write(ctx, q)
+func (s *Server) queue(c *call) (any, error) {
+	q, err := s.service.Queue(c.ctx, c.name)
+	return q, refused(c.subject, err)
 }
 
 // Gone is the answer to the removal of a queue.
@@ -231,189 +150,86 @@ type Gone struct {
 	Removed bool   `json:"removed"`
 }
 
-func (s *Server) removeQueue(ctx *fasthttp.RequestCtx, name string) {
-	if !permitted(ctx) {
-		return
-	}
-	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
-	defer cancel()
-	if err := s.queues.Remove(bounded, name); err != nil {
-		refuse(ctx, "queue "+name, err)
-		return
-	}
-	write(ctx, Gone{name, true})
+func (s *Server) removeQueue(c *call) (any, error) {
+	return Gone{c.name, true}, refused(c.subject, s.service.Remove(c.ctx, c.name))
 }
 
-func (s *Server) failed(ctx *fasthttp.RequestCtx, name string) {
-	limit, before := uint64(pageOf), uint64(0)
+func (s *Server) failed(c *call) (any, error) {
+	limit, after := uint64(defaultPage), queue.Position{}
 	var f queue.Filter
-	if !readFilter(ctx, &f, "limit", "cursor") || !limited(ctx, &limit) ||
-		!number(ctx, "cursor", "the next_cursor of a page, which is null behind the last one", 1<<63, &before) {
-		return
-	}
-	bounded, cancel := context.WithTimeout(s.ctx, statusTimeout)
-	defer cancel()
-	jobs, next, err := s.queues.List(bounded, name, selection(queue.IsFailed, f), queue.Position{Place: before}, int(limit))
+	err := cmp.Or(c.readFilter(&f, "limit", "cursor"), c.readLimit(&limit),
+		readOnce(c, "cursor", aCursor, &after.Place, upTo(1<<63)))
 	if err != nil {
-		refuse(ctx, "queue "+name, err)
-		return
+		return nil, err
 	}
-	page := FailedPage{Queue: name, Failed: make([]FailedJob, 0, len(jobs))}
+
+	jobs, next, err := s.service.List(c.ctx, c.name, selection(queue.IsFailed, f), after, int(limit))
+	if err != nil {
+		return nil, refused(c.subject, err)
+	}
+
+	page := FailedPage{Queue: c.name, Failed: make([]FailedJob, 0, len(jobs))}
 	for _, j := range jobs {
-		f := FailedJob{
-			ID: j.ID.String(), Queue: name, OriginalID: j.FirstID().String(), Payload: string(j.Payload), Reason: j.Reason,
-			FailedAt: time.UnixMilli(j.EndedAt).UTC(), Attempts: j.Attempts, Output: j.Output,
-		}
-		page.Failed = append(page.Failed, f)
+		page.Failed = append(page.Failed, FailedJob{
+			ID: j.ID.String(), Queue: c.name, OriginalID: j.FirstID().String(), Payload: string(j.Payload),
+			Reason: j.Reason, FailedAt: time.UnixMilli(j.EndedAt).UTC(), Attempts: j.Attempts, Output: j.Output,
+		})
 	}
 	if next.Place != 0 {
-		text := strconv.FormatUint(next.Place, 10)
-		page.NextCursor = &text
+		page.NextCursor = new(strconv.FormatUint(next.Place, 10))
 	}
-	write(ctx, page)
+	return page, nil
 }
 
-func (s *Server) reasons(ctx *fasthttp.RequestCtx, name string) {
+func (s *Server) reasons(c *call) (any, error) {
 	var f queue.Filter
-	if !readFilter(ctx, &f) {
-		return
+	if err := c.readFilter(&f); err != nil {
+		return nil, err
 	}
-	bounded, cancel := context.WithTimeout(s.ctx, statusTimeout)
-	defer cancel()
-	groups, err := s.queues.FailedReasons(bounded, name, f, time.Now())
-	if err != nil {
-		refuse(ctx, "queue "+name, err)
-		return
-	}
-	doc := FailedReasons{Queue: name, Reasons: make([]FailedReason, 0, len(groups))}
+
+	groups, err := s.service.FailedReasons(c.ctx, c.name, f, time.Now())
+	doc := FailedReasons{Queue: c.name, Reasons: make([]FailedReason, 0, len(groups))}
 	for _, g := range groups {
-		doc.Reasons = append(doc.Reasons, FailedReason{g.Reason, g.Count, time.UnixMilli(g.Oldest).UTC(), time.UnixMilli(g.Newest).UTC(), g.Job.String()})
+		oldest, newest := time.UnixMilli(g.Oldest).UTC(), time.UnixMilli(g.Newest).UTC()
+		doc.Reasons = append(doc.Reasons, FailedReason{g.Reason, g.Count, oldest, newest, g.Job.String()})
 	}
-	write(ctx, doc)
+	return doc, refused(c.subject, err)
 }
 
-// limited reads the limit of a page, as number does.
-func limited(ctx *fasthttp.RequestCtx, limit *uint64) bool {
-	return number(ctx, "limit", fmt.Sprintf("a number from 1 to %d", maxPage), maxPage, limit)
+func (s *Server) retry(c *call) (any, error) {
+	job, err := s.service.RetryFailed(c.ctx, c.name, c.id)
+	return Pushed{Queue: c.name, ID: job.String()}, refused(c.subject, err)
 }
 
-// number reads a parameter of the query, from 1 to most; an absent one changes nothing. It
-// says whether there is more to do, and has answered otherwise.
-func number(ctx *fasthttp.RequestCtx, name, what string, most uint64, to *uint64) bool {
-	values := ctx.QueryArgs().PeekMulti(name)
-	if len(values) == 0 {
-		return true
-	}
-	text := string(values[0])
-	n, err := strconv.ParseUint(text, 10, 64)
-	if err != nil || len(values) > 1 || n == 0 || n > most || strconv.FormatUint(n, 10) != text {
-		problem(ctx, fasthttp.StatusBadRequest, name+" is "+what+", and stands once", nil)
-		return false
-	}
-	*to = n
-	return true
-}
-
-func (s *Server) push(ctx *fasthttp.RequestCtx, name string) {
-	if status, why := foreign(&ctx.Request.Header); status != 0 {
-		problem(ctx, status, why, nil)
-		return
-	}
-	payload, options, err := readJob(ctx.PostBody())
-	if err != nil {
-		problem(ctx, fasthttp.StatusBadRequest, err.Error(), nil)
-		return
-	}
-	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
-	defer cancel()
-	pushed, err := s.queues.PushWith(bounded, name, payload, options)
-	if err != nil {
-		refuse(ctx, "queue "+name, err)
-		return
-	}
-	write(ctx, Pushed{name, pushed.ID.String(), pushed.Duplicate})
-}
-
-func (s *Server) retry(ctx *fasthttp.RequestCtx, name, id string) {
-	if !permitted(ctx) {
-		return
-	}
-	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
-	defer cancel()
-	job, err := s.queues.RetryFailed(bounded, name, id)
-	if err != nil {
-		refuse(ctx, "queue "+name+", job "+id, err)
-		return
-	}
-	write(ctx, Pushed{Queue: name, ID: job.String()})
-}
-
-func (s *Server) forget(ctx *fasthttp.RequestCtx, name, id string) {
-	if !permitted(ctx) {
-		return
-	}
-	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
-	defer cancel()
-	n, err := s.queues.ForgetFailed(bounded, name, id)
+func (s *Server) forget(c *call) (any, error) {
+	n, err := s.service.ForgetFailed(c.ctx, c.name, c.id)
 	if err == nil && n == 0 {
 		err = queue.ErrUnknownJob
 	}
-	if err != nil {
-		refuse(ctx, "queue "+name+", job "+id, err)
-		return
-	}
-	write(ctx, Removed{Queue: name, Count: n})
+	return Removed{Queue: c.name, Count: n}, refused(c.subject, err)
 }
 
-func (s *Server) purge(ctx *fasthttp.RequestCtx, name string) {
+func (s *Server) purge(c *call) (any, error) {
 	var f queue.Filter
-	if !permitted(ctx) || !readFilter(ctx, &f) {
-		return
+	err := c.readFilter(&f)
+	if err != nil {
+		return nil, err
 	}
-	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
-	defer cancel()
 
 	var n uint64
-	var err error
 	if f == (queue.Filter{}) {
-		n, err = s.queues.PurgeFailed(bounded, name)
+		n, err = s.service.PurgeFailed(c.ctx, c.name)
 	} else {
-		n, err = s.queues.DeleteThose(bounded, name, selection(queue.IsFailed, f))
+		n, err = s.service.DeleteThose(c.ctx, c.name, selection(queue.IsFailed, f))
 	}
-	removed(ctx, name, n, "failed jobs were deleted", err)
+	return c.removed(n, "failed jobs were deleted", err)
 }
 
-// removed answers what many commands did, with how far it came.
-func removed(ctx *fasthttp.RequestCtx, name string, n uint64, what string, err error) {
-	switch {
-	case err == nil:
-		write(ctx, Removed{Queue: name, Count: n})
-	case n > 0:
-		refuse(ctx, fmt.Sprintf("queue %s, after %d %s", name, n, what), err)
-	default:
-		refuse(ctx, "queue "+name, err)
+// removed answers a change that takes many commands. An error says how far it got.
+func (c *call) removed(n uint64, what string, err error) (any, error) {
+	subject := c.subject
+	if n > 0 {
+		subject += fmt.Sprintf(", after %d %s", n, what)
 	}
-}
-
-// refuse answers an error of Queues. A full queue is 507, not 409: it passes, and 409 is
-// what a node does not have at all.
-func refuse(ctx *fasthttp.RequestCtx, what string, err error) {
-	status, advice := fasthttp.StatusServiceUnavailable, ""
-	switch {
-	case errors.Is(err, queue.ErrUnknownQueue), errors.Is(err, queue.ErrUnknownJob), errors.Is(err, queue.ErrNoJob):
-		status = fasthttp.StatusNotFound
-	case errors.Is(err, queue.ErrKeyTaken), errors.Is(err, queue.ErrDeclared), errors.Is(err, queue.ErrNotEmpty):
-		status = fasthttp.StatusConflict
-	case errors.Is(err, queue.ErrFull):
-		status, advice = fasthttp.StatusInsufficientStorage, ": ask again when jobs are done, or raise its max_messages or max_bytes"
-	case errors.Is(err, queue.ErrPayloadTooLarge), errors.Is(err, command.ErrTooLarge):
-		status = fasthttp.StatusRequestEntityTooLarge
-	case errors.Is(err, queue.ErrPayloadNotUTF8):
-		status = fasthttp.StatusBadRequest
-	case errors.Is(err, command.ErrOutcomeUnknown):
-		status, advice = fasthttp.StatusGatewayTimeout, ". It may be done already, or be done yet: look at the queue before you ask again"
-	case errors.Is(err, command.ErrNotAccepted):
-		advice = ": nothing was changed; ask again, or another node"
-	}
-	problem(ctx, status, what+": "+err.Error()+advice, nil)
+	return Removed{Queue: c.name, Count: n}, refused(subject, err)
 }

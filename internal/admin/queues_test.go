@@ -205,7 +205,7 @@ func TestQueues(t *testing.T) {
 		{"push later", request("POST", jobs, asJSON, ` {"delay": 1.5, "payload": "\u00e9\ud83d\ude00\\ud800"} `), 200, pushed, `push mail "é😀\\ud800" 1.5s`},
 		{"push in ten years", request("POST", jobs, asJSON, `{"payload":"a","delay":315360000}`), 200, pushed, `push mail "a" 87600h0m0s`},
 		{"push much", request("POST", jobs, asJSON, `{"payload":"`+strings.Repeat("x", 16<<20)+`"}`), 200, pushed, `push mail "16777216 bytes" 0s`},
-		{"push too much", request("POST", jobs, asJSON+"Content-Length: "+strconv.Itoa(MaxPush+1)+"\r\n", ""), 413, "over 16781312 bytes", ""},
+		{"push too much", request("POST", jobs, asJSON+"Content-Length: "+strconv.Itoa(MaxPush+1)+"\r\n", "") + "{", 413, "over 16781312 bytes", ""},
 		{"push much as a form", request("POST", jobs, "Content-Type: text/plain\r\n", `{"payload":"`+strings.Repeat("x", maxBody)+`"}`), 413, "over 4096 bytes", ""},
 		{"push much of elsewhere", request("POST", jobs, asJSON+"Origin: https://evil.example\r\n", `{"payload":"`+strings.Repeat("x", maxBody)+`"}`), 413, "over 4096 bytes", ""},
 		{"much for another path", request("POST", QueuesPath+"/mail/failed", asJSON, strings.Repeat(" ", maxBody+1)), 413, "over 4096 bytes", ""},

@@ -2,18 +2,13 @@ package admin
 
 import (
 	"context"
-	"errors"
-	"net/url"
 	"strings"
 	"time"
 
-	"github.com/valyala/fasthttp"
-
-	"pogod/cron"
 	"pogod/internal/command"
 )
 
-// Schedules is what the endpoint needs of the schedules. A Source that has any is one. Its
+// Schedules is what the endpoint needs of the schedules. Its
 // methods are called from many goroutines at once; their errors are those of package cron, and of
 // package queue.
 type Schedules interface {
@@ -52,7 +47,7 @@ type Schedule struct {
 	Queue        string     `json:"queue"`          // that its jobs are pushed to
 	Paused       bool       `json:"paused"`         //
 	NextAt       *time.Time `json:"next_at"`        // the next slot; null: there is none, or it is paused
-	Refused      string     `json:"refused"`        // why the job of next_at could not be pushed so far; "": it was not tried
+	Refused      string     `json:"refused"`        // why the job of next_at was not pushed; "": it was not tried
 	Fired        uint64     `json:"fired"`          // slots whose job was pushed
 	Missed       uint64     `json:"missed"`         // slots that had none
 	LastSlot     *time.Time `json:"last_slot"`      // whose job was pushed last; null: none was
@@ -125,148 +120,52 @@ type SchedulePaused struct {
 	Paused   bool   `json:"paused"`
 }
 
-// How many slots an answer has.
-const (
-	slotsOf  = 10
-	maxSlots = 1000
-)
+// defaultSlots is how many slots an answer has without ?limit=.
+const defaultSlots = 10
 
-// ofSchedules returns what answers a request below SchedulesPath, as ofQueues does.
-func (s *Server) ofSchedules(ctx *fasthttp.RequestCtx) (answer func(*fasthttp.RequestCtx), allow string) {
-	rest, found := strings.CutPrefix(string(ctx.URI().PathOriginal()), SchedulesPath)
-	if !found || s.schedules == nil {
-		return nil, ""
-	}
-	if rest == "" {
-		return s.scheduleList, "GET, HEAD"
-	}
-	parts := strings.Split(rest, "/")
-	if len(parts) != 3 || parts[0] != "" {
-		return nil, ""
-	}
-	name, err := url.PathUnescape(parts[1])
-	if err != nil || name == "" {
-		return nil, ""
-	}
-	switch parts[2] {
-	case "next":
-		return func(ctx *fasthttp.RequestCtx) { s.nextSlots(ctx, name) }, "GET, HEAD"
-	case "history":
-		return func(ctx *fasthttp.RequestCtx) { s.history(ctx, name) }, "GET, HEAD"
-	case "backfill":
-		return func(ctx *fasthttp.RequestCtx) { s.backfill(ctx, name) }, "POST"
-	case "run":
-		return func(ctx *fasthttp.RequestCtx) { s.runSchedule(ctx, name) }, "POST"
-	case "pause":
-		return func(ctx *fasthttp.RequestCtx) { s.pauseSchedule(ctx, name, true, s.schedules.PauseSchedule) }, "POST"
-	case "resume":
-		return func(ctx *fasthttp.RequestCtx) { s.pauseSchedule(ctx, name, false, s.schedules.ResumeSchedule) }, "POST"
-	}
-	return nil, ""
+func (s *Server) scheduleList(c *call) (any, error) {
+	all, err := s.service.Schedules(c.ctx)
+	return ScheduleList{list(all)}, refused("the schedules", err)
 }
 
-func (s *Server) scheduleList(ctx *fasthttp.RequestCtx) {
-	bounded, cancel := context.WithTimeout(s.ctx, statusTimeout)
-	defer cancel()
-	all, err := s.schedules.Schedules(bounded)
-	if err != nil {
-		refuse(ctx, "the schedules", err)
-		return
+func (s *Server) nextSlots(c *call) (any, error) {
+	limit := uint64(defaultSlots)
+	if err := c.readLimit(&limit); err != nil {
+		return nil, err
 	}
-	write(ctx, ScheduleList{list(all)})
+	next, err := s.service.NextSlots(c.ctx, c.name, int(limit))
+	return NextSlots{c.name, list(next)}, refused(c.subject, err)
 }
 
-func (s *Server) nextSlots(ctx *fasthttp.RequestCtx, name string) {
-	limit := uint64(slotsOf)
-	if !number(ctx, "limit", "a number from 1 to 1000", maxSlots, &limit) {
-		return
-	}
-	bounded, cancel := context.WithTimeout(s.ctx, statusTimeout)
-	defer cancel()
-	next, err := s.schedules.NextSlots(bounded, name, int(limit))
-	if err != nil {
-		refuseSchedule(ctx, name, err)
-		return
-	}
-	write(ctx, NextSlots{name, list(next)})
+func (s *Server) history(c *call) (any, error) {
+	runs, err := s.service.History(c.ctx, c.name)
+	return ScheduleHistory{c.name, list(runs)}, refused(c.subject, err)
 }
 
-func (s *Server) history(ctx *fasthttp.RequestCtx, name string) {
-	bounded, cancel := context.WithTimeout(s.ctx, statusTimeout)
-	defer cancel()
-	runs, err := s.schedules.History(bounded, name)
-	if err != nil {
-		refuseSchedule(ctx, name, err)
-		return
-	}
-	write(ctx, ScheduleHistory{name, list(runs)})
-}
-
-func (s *Server) backfill(ctx *fasthttp.RequestCtx, name string) {
-	if !permitted(ctx) {
-		return
-	}
-	from, badFrom := time.Parse(time.RFC3339, string(ctx.QueryArgs().Peek("from")))
-	to, badTo := time.Parse(time.RFC3339, string(ctx.QueryArgs().Peek("to")))
+func (s *Server) backfill(c *call) (any, error) {
+	from, badFrom := time.Parse(time.RFC3339, c.query("from"))
+	to, badTo := time.Parse(time.RFC3339, c.query("to"))
 	if badFrom != nil || badTo != nil || to.Before(from) || to.After(time.Now()) {
-		const must = "from and to must be times that are past, the earlier first, as 2026-12-24T09:00:00Z"
-		problem(ctx, fasthttp.StatusBadRequest, must, nil)
-		return
+		return nil, badRequest("from and to must be times that are past, the earlier first, as 2026-12-24T09:00:00Z")
 	}
 
-	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
-	defer cancel()
-	jobs, err := s.schedules.Backfill(bounded, name, from, to)
-	if err != nil {
-		refuseSchedule(ctx, name, err)
-		return
-	}
-
+	jobs, err := s.service.Backfill(c.ctx, c.name, from, to)
 	ids := make([]string, len(jobs))
 	for i, job := range jobs {
 		ids[i] = job.String()
 	}
-	write(ctx, Backfilled{name, ids})
+	return Backfilled{c.name, ids}, refused(c.subject, err)
 }
 
-func (s *Server) runSchedule(ctx *fasthttp.RequestCtx, name string) {
-	if !permitted(ctx) {
-		return
-	}
-	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
-	defer cancel()
-	id, err := s.schedules.RunSchedule(bounded, name)
-	if err != nil {
-		refuseSchedule(ctx, name, err)
-		return
-	}
-	write(ctx, ScheduleRun{name, id.String()})
+func (s *Server) runSchedule(c *call) (any, error) {
+	id, err := s.service.RunSchedule(c.ctx, c.name)
+	return ScheduleRun{c.name, id.String()}, refused(c.subject, err)
 }
 
-func (s *Server) pauseSchedule(ctx *fasthttp.RequestCtx, name string, paused bool, change func(ctx context.Context, name string) error) {
-	if !permitted(ctx) {
-		return
-	}
-	bounded, cancel := context.WithTimeout(s.ctx, changeTimeout)
-	defer cancel()
-	if err := change(bounded, name); err != nil {
-		refuseSchedule(ctx, name, err)
-		return
-	}
-	write(ctx, SchedulePaused{name, paused})
+func (s *Server) pauseSchedule(c *call) (any, error) {
+	return SchedulePaused{c.name, true}, refused(c.subject, s.service.PauseSchedule(c.ctx, c.name))
 }
 
-// refuseSchedule answers an error of Schedules.
-func refuseSchedule(ctx *fasthttp.RequestCtx, name string, err error) {
-	what := "schedule " + name
-	switch {
-	case errors.Is(err, cron.ErrUnknown):
-		problem(ctx, fasthttp.StatusNotFound, what+": "+err.Error(), nil)
-	case errors.Is(err, cron.ErrRange):
-		problem(ctx, fasthttp.StatusBadRequest, what+": "+err.Error(), nil)
-	case errors.Is(err, cron.ErrChanged) || errors.Is(err, cron.ErrRefused):
-		problem(ctx, fasthttp.StatusConflict, what+": "+err.Error(), nil)
-	default:
-		refuse(ctx, what, err)
-	}
+func (s *Server) resumeSchedule(c *call) (any, error) {
+	return SchedulePaused{c.name, false}, refused(c.subject, s.service.ResumeSchedule(c.ctx, c.name))
 }

@@ -2,11 +2,12 @@ package admin
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/tls"
 	"encoding/json"
-	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"net"
 	"net/netip"
@@ -20,10 +21,11 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"pogod/internal/stranger"
+	"pogod/raftfsm/leader"
 )
 
-// Source is what the endpoint tells about. Its methods are called from many
-// goroutines at once.
+// Source is what every node can report, also one that does not serve yet. Its methods are
+// called from many goroutines at once.
 type Source interface {
 	// Ready returns nil when the node takes pushes and its PHP is up, otherwise
 	// an error whose text is the reason. It does not block.
@@ -32,6 +34,33 @@ type Source interface {
 	// ends with an error when its context does, and when the state cannot be as o
 	// wants it; the error's text is the reason.
 	Status(ctx context.Context, o StatusOptions) (*Status, error)
+}
+
+// Service is what a node can do once it serves. Its methods are called from many goroutines at once.
+type Service interface {
+	Queues
+	Schedules
+
+	// Notes describes what is wrong although the node is ready.
+	Notes() []string
+	// Backup starts a backup of the state, of exactly size bytes. The caller closes it.
+	Backup() (r io.ReadCloser, size int64, err error)
+
+	// Clock returns cluster time and the nodes' clocks.
+	Clock() Clock
+	// ResetClock sets cluster time back to the clocks. It fails with leader.ErrNotReset
+	// when that is not to be done.
+	ResetClock(ctx context.Context) (leader.Reset, error)
+
+	// Reload starts new PHP hosts and returns when they have taken over, with an error
+	// when one did not, or when ctx ended before; ErrNoPHP when there are none.
+	Reload(ctx context.Context) error
+	// ReloadNode is Reload on the member with that id.
+	ReloadNode(ctx context.Context, node string) error
+	// Reconfigure checks the configuration and applies it, and returns when new PHP hosts have
+	// taken over. The queues belong to all nodes: it changes only those that have changed in this
+	// node's file, unless allQueues is set. If the error wraps ErrConfig, nothing has changed.
+	Reconfigure(ctx context.Context, allQueues bool) (Reconfigured, error)
 }
 
 // StatusOptions says what is wanted of a Status.
@@ -58,26 +87,23 @@ const (
 
 // Server serves the endpoint on one listener.
 type Server struct {
-	ln        *listener
-	src       Source
-	cluster   Cluster   // nil: there is none
-	reloader  Reloader  // nil: there is none
-	queues    Queues    // nil: there are none
-	schedules Schedules // nil: there are none
-	clocks    Clocks    // nil: there are none
-	backups   Backups   // nil: there are none
-	log       *slog.Logger
-	loopback  bool        // only this machine can reach it: Host is checked
-	socket    bool        // it is a unix socket
-	tls       *tls.Config // nil: none
-	http      *fasthttp.Server
+	ln       *listener
+	src      Source
+	service  Service // nil: the node does not serve yet
+	cluster  Cluster // nil: there is none
+	routes   []route
+	log      *slog.Logger
+	loopback bool        // only this machine can reach it: Host is checked
+	socket   bool        // it is a unix socket
+	tls      *tls.Config // nil: none
+	http     *fasthttp.Server
 
 	access   atomic.Pointer[Access]
 	failures stranger.Failures // wrong tokens
 	budget   budget
 	reading  atomic.Int32 // backups that are under way
 
-	ctx    context.Context // of every Status; ends when Shutdown stops waiting
+	ctx    context.Context // of every handler; ends when Shutdown stops waiting
 	cancel context.CancelFunc
 
 	mu      sync.Mutex // guards the following
@@ -88,31 +114,31 @@ type Server struct {
 	done chan struct{} // closed when the listener is not served any more
 }
 
-// New makes the server of a listener, which belongs to it from here on. cl is nil
-// for a node that is part of no cluster.
-func New(ln net.Listener, src Source, cl Cluster, log *slog.Logger) *Server {
-	s := &Server{ln: newListener(ln), src: src, cluster: cl, log: log, loopback: onLoopback(ln.Addr()), done: make(chan struct{})}
-	s.SetAccess(Access{})
+// New makes a server, which owns the listener from here on. service is nil for a node that does
+// not serve yet, cl for one that is not in a cluster.
+func New(ln net.Listener, src Source, service Service, cl Cluster, log *slog.Logger) *Server {
+	s := &Server{ln: newListener(ln), src: src, service: service, cluster: cl, log: log, done: make(chan struct{})}
+	s.loopback = onLoopback(ln.Addr())
 	_, s.socket = ln.Addr().(*net.UnixAddr)
-	s.reloader, _ = src.(Reloader)
-	s.queues, _ = src.(Queues)
-	s.schedules, _ = src.(Schedules)
-	s.clocks, _ = src.(Clocks)
-	s.backups, _ = src.(Backups)
 	s.ctx, s.cancel = context.WithCancel(context.Background())
+	s.SetAccess(Access{})
+
+	s.routes = s.nodeRoutes()
+	if service != nil {
+		s.routes = append(s.routes, s.serviceRoutes()...)
+	}
+
 	s.http = &fasthttp.Server{
-		Name:         "pogod",
-		Handler:      s.handle,
-		ErrorHandler: s.unreadable,
-		HeaderReceived: func(h *fasthttp.RequestHeader) fasthttp.RequestConfig {
-			return fasthttp.RequestConfig{MaxRequestBodySize: s.bodyAllowed(h)}
-		},
+		Name:                         "pogod",
+		Handler:                      s.handle,
+		ErrorHandler:                 func(ctx *fasthttp.RequestCtx, err error) { writeProblem(ctx, unreadable(err)) },
 		Logger:                       logger{log},
 		ReadTimeout:                  readTimeout,
 		WriteTimeout:                 writeTimeout,
 		IdleTimeout:                  idleTimeout,
 		ReadBufferSize:               maxHeader,
-		MaxRequestBodySize:           maxBody,
+		StreamRequestBody:            true,         // readBody decides how much is read
+		MaxRequestBodySize:           1,            // with streaming: how much is read ahead of the handler
 		Concurrency:                  2 * maxConns, // listener holds the bounds
 		MaxIdleWorkerDuration:        idleWorker,
 		DisablePreParseMultipartForm: true,
@@ -148,6 +174,7 @@ func (s *Server) Serve() error {
 		s.mu.Unlock()
 		close(s.done)
 	}
+
 	<-s.done
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -171,6 +198,7 @@ func (s *Server) Shutdown(ctx context.Context) error {
 	s.mu.Lock()
 	s.closed = true
 	s.mu.Unlock()
+
 	// Closed here, not only by fasthttp: that overlooks a listener whose Serve
 	// has not come so far as to register it.
 	if err := s.ln.Close(); err != nil {
@@ -179,6 +207,7 @@ func (s *Server) Shutdown(ctx context.Context) error {
 	if s.start() {
 		close(s.done)
 	}
+
 	err := s.http.ShutdownWithContext(ctx) // closes idle connections
 	if err != nil {
 		s.ln.cut()
@@ -189,107 +218,56 @@ func (s *Server) Shutdown(ctx context.Context) error {
 	return err
 }
 
+// handle answers one request.
 func (s *Server) handle(ctx *fasthttp.RequestCtx) {
 	defer func() {
 		if p := recover(); p != nil { // fasthttp would let it end the node
-			s.log.Error("a request to the admin endpoint panicked", "path", string(ctx.Path()), "panic", p, "stack", string(debug.Stack()))
+			s.log.Error("a request to the admin endpoint panicked",
+				"path", string(ctx.Path()), "panic", p, "stack", string(debug.Stack()))
 			ctx.Response.Reset()
-			problem(ctx, fasthttp.StatusInternalServerError, "this is a fault in pogod: its log has the details", nil)
+			writeProblem(ctx, fail(fasthttp.StatusInternalServerError, "this is a fault in pogod: its log has the details"))
 		}
 	}()
-	s.budget.work(&ctx.Request.Header)
-	defer s.budget.release(&ctx.Request.Header)
-	defer forget(ctx)
+
+	c := &call{http: ctx}
+	defer func() { s.budget.release(c.reserved) }()
 	private(ctx)
-	switch {
-	case framedTwice(&ctx.Request.Header):
-		ctx.SetConnectionClose()
-		problem(ctx, fasthttp.StatusBadRequest, "the request has both Content-Length and Transfer-Encoding: send one of them", nil)
-		return
-	case s.loopback && !(local(string(ctx.Request.Header.Host())) && local(string(ctx.URI().Host()))):
-		problem(ctx, fasthttp.StatusForbidden, "this endpoint is on loopback and answers only to the hosts localhost, 127.0.0.1 and [::1]: ask with one of these as Host", nil)
-		return
-	}
-	answer, allow := s.route(ctx)
-	if path := string(ctx.Path()); path == "/healthz" || path == "/readyz" {
-		reply(ctx, answer, allow)
-		return
-	}
-	who, ok := s.admitted(ctx)
-	if !ok {
-		return
-	}
-	if answer != nil {
-		defer s.audit(ctx, who)
-		if !allowed(ctx, who) {
-			return
-		}
-		if who.Role == 0 && string(ctx.Path()) == "/status" {
-			answer = s.figures
-		}
-	}
-	reply(ctx, answer, allow)
-}
 
-// reply answers a request to what is at its path, nil: nothing.
-func reply(ctx *fasthttp.RequestCtx, answer func(*fasthttp.RequestCtx), allow string) {
-	switch {
-	case answer == nil && allow == "":
-		problem(ctx, fasthttp.StatusNotFound, "there is nothing at this path: ask for /healthz, /readyz, /status, /metrics, "+QueuesPath+", "+SchedulesPath+" or "+MembersPath, nil)
-	case !slices.Contains(strings.Split(allow, ", "), string(ctx.Method())):
-		ctx.Response.Header.Set("Allow", allow)
-		problem(ctx, fasthttp.StatusMethodNotAllowed, "this path takes no other method than "+allow, nil)
-	default:
-		answer(ctx)
+	path := s.findPath(c)
+	if err := s.answer(c, path); err != nil {
+		writeProblem(ctx, err)
+	}
+	if authenticated := c.who != (Bearer{}); authenticated && path != "" {
+		s.audit(ctx, c.who)
 	}
 }
 
-// route returns what answers a request, and the methods that its path takes.
-func (s *Server) route(ctx *fasthttp.RequestCtx) (answer func(*fasthttp.RequestCtx), allow string) {
-	allow = "GET, HEAD"
-	switch string(ctx.Path()) {
-	case "/healthz":
-		answer = s.healthz
-	case "/readyz":
-		answer = s.readyz
-	case "/status":
-		answer = s.status
-	case "/metrics":
-		answer = s.metrics
-	case MembersPath:
-		answer = s.members
-	case ClockPath:
-		if s.clocks == nil {
-			return nil, ""
-		}
-		answer = s.clock
-	case ClockResetPath:
-		if s.clocks == nil {
-			return nil, ""
-		}
-		answer, allow = s.resetClock, "POST"
-	case BackupPath:
-		if s.backups == nil {
-			return nil, ""
-		}
-		answer, allow = s.backup, "POST"
-	case TokensPath:
-		answer, allow = s.newToken, "POST"
-	case LeavePath:
-		answer, allow = s.leave, "POST"
-	case TransferPath:
-		answer, allow = s.transfer, "POST"
-	case ReloadPath:
-		answer, allow = s.reload, "POST"
-	case ConfigReloadPath:
-		answer, allow = s.reconfigure, "POST"
-	default:
-		if answer, allow = s.ofSchedules(ctx); allow != "" {
-			return answer, allow
-		}
-		return s.ofQueues(ctx)
+// answer checks a call and runs its route. path is that of the route, "" if there is none.
+func (s *Server) answer(c *call, path string) error {
+	header := &c.http.Request.Header
+	if err := cmp.Or(s.readBody(c), checkFraming(header)); err != nil {
+		c.http.SetConnectionClose() // it is not known where the next request begins
+		return err
 	}
-	return answer, allow
+	if s.loopback && !(local(string(header.Host())) && local(string(c.http.URI().Host()))) {
+		return fail(fasthttp.StatusForbidden, "this endpoint is on loopback and answers only to the hosts localhost, 127.0.0.1 and [::1]: ask with one of these as Host")
+	}
+
+	if path == "/healthz" || path == "/readyz" {
+		return s.dispatch(c, path)
+	}
+
+	// Without a token nobody learns which paths exist.
+	if err := s.authenticate(c); err != nil {
+		return err
+	}
+	if path == "" {
+		return fail(fasthttp.StatusNotFound, "there is nothing at this path: ask for /healthz, /readyz, /status, /metrics, %s, %s or %s", QueuesPath, SchedulesPath, MembersPath)
+	}
+	if err := authorize(c, path); err != nil {
+		return err
+	}
+	return s.dispatch(c, path)
 }
 
 // private keeps an answer from being kept by a proxy or guessed into a page by a browser.
@@ -298,42 +276,54 @@ func private(ctx *fasthttp.RequestCtx) {
 	ctx.Response.Header.Set("X-Content-Type-Options", "nosniff")
 }
 
-func (s *Server) healthz(ctx *fasthttp.RequestCtx) {
-	ctx.SetContentType("text/plain; charset=utf-8")
-	ctx.SetBodyString("ok")
+func (s *Server) healthz(c *call) (any, error) {
+	c.http.SuccessString("text/plain; charset=utf-8", "ok")
+	return nil, nil
 }
 
-func (s *Server) readyz(ctx *fasthttp.RequestCtx) {
+func (s *Server) readyz(*call) (any, error) {
 	if err := s.src.Ready(); err != nil {
-		problem(ctx, fasthttp.StatusServiceUnavailable, err.Error(), map[string]any{"ready": false, "reason": err.Error()})
-		return
+		more := map[string]any{"ready": false, "reason": err.Error()}
+		return nil, &problem{status: fasthttp.StatusServiceUnavailable, detail: err.Error(), more: more}
 	}
+
 	doc := map[string]any{"ready": true}
-	if notes := s.notes(); len(notes) > 0 {
-		doc["notes"] = notes
+	if s.service != nil {
+		if notes := s.service.Notes(); len(notes) > 0 {
+			doc["notes"] = notes
+		}
 	}
-	write(ctx, doc)
+	return doc, nil
 }
 
-func (s *Server) status(ctx *fasthttp.RequestCtx) {
-	if st := s.read(ctx); st != nil {
-		write(ctx, st)
+func (s *Server) status(c *call) (any, error) {
+	var o StatusOptions
+	if err := cmp.Or(c.readBool("consistent", &o.Consistent), c.readBool("hash", &o.Hash)); err != nil {
+		return nil, err
 	}
+
+	st, err := s.src.Status(c.ctx, o)
+	switch {
+	case err != nil && o.Consistent:
+		return nil, fmt.Errorf("a consistent status cannot be had now (%w): ask again, or without consistent for what this node has", err)
+	case err == nil && c.who.Role == 0:
+		return withoutOutput(st), nil
+	}
+	return st, err
 }
 
-// figures answers the status without what PHP has printed, which may hold secrets.
-func (s *Server) figures(ctx *fasthttp.RequestCtx) {
-	st := s.read(ctx)
-	if st == nil {
-		return
-	}
+// withoutOutput copies a status without what PHP has printed, which may hold secrets.
+func withoutOutput(st *Status) *Status {
 	hide := func(text *string) {
 		if *text != "" {
 			*text = "(not shown without a token)"
 		}
 	}
+
 	shown := *st
-	shown.Workers, shown.Pools, shown.PHP.Hosts = slices.Clone(st.Workers), slices.Clone(st.Pools), slices.Clone(st.PHP.Hosts)
+	shown.Workers, shown.Pools = slices.Clone(st.Workers), slices.Clone(st.Pools)
+	shown.PHP.Hosts = slices.Clone(st.PHP.Hosts)
+
 	for i := range shown.Workers {
 		hide(&shown.Workers[i].LastError)
 	}
@@ -344,103 +334,24 @@ func (s *Server) figures(ctx *fasthttp.RequestCtx) {
 		hide(&shown.PHP.Hosts[i].LastExit)
 	}
 	hide(&shown.Web.LastError)
-	write(ctx, &shown)
-}
-
-// read returns the status that a request asks for; nil: it was answered otherwise.
-func (s *Server) read(ctx *fasthttp.RequestCtx) *Status {
-	var o StatusOptions
-	if !option(ctx, "consistent", &o.Consistent) || !option(ctx, "hash", &o.Hash) {
-		return nil
-	}
-	bounded, cancel := context.WithTimeout(s.ctx, statusTimeout)
-	defer cancel()
-	st, err := s.src.Status(bounded, o)
-	switch {
-	case err != nil && o.Consistent:
-		problem(ctx, fasthttp.StatusServiceUnavailable, fmt.Sprintf("a consistent status cannot be had now (%v): ask again, or without consistent for what this node has", err), nil)
-	case err != nil:
-		problem(ctx, fasthttp.StatusServiceUnavailable, err.Error(), nil)
-	default:
-		return st
-	}
-	return nil
-}
-
-// option reads a parameter of the query that is 1 or 0; absent is 0. It says
-// whether there is more to do, and has answered otherwise.
-func option(ctx *fasthttp.RequestCtx, name string, to *bool) bool {
-	values := ctx.QueryArgs().PeekMulti(name)
-	switch {
-	case len(values) == 0 || len(values) == 1 && string(values[0]) == "0":
-	case len(values) == 1 && string(values[0]) == "1":
-		*to = true
-	default:
-		problem(ctx, fasthttp.StatusBadRequest, name+" is 1 or 0, and stands once: as in /status?"+name+"=1", nil)
-		return false
-	}
-	return true
-}
-
-// unreadable answers what is no request.
-func (s *Server) unreadable(ctx *fasthttp.RequestCtx, err error) {
-	refused := s.budget.release(&ctx.Request.Header)
-	forget(ctx)
-	private(ctx)
-	var small *fasthttp.ErrSmallBuffer
-	var timeout interface{ Timeout() bool }
-	switch {
-	case errors.As(err, &small):
-		problem(ctx, fasthttp.StatusRequestHeaderFieldsTooLarge, fmt.Sprintf("the request's headers are over %d bytes", maxHeader), nil)
-	case errors.Is(err, fasthttp.ErrBodyTooLarge) && refused:
-		ctx.Response.Header.Set("Retry-After", "1")
-		problem(ctx, fasthttp.StatusServiceUnavailable, fmt.Sprintf("not now: bodies of %d MiB are under way already, and nothing of this one was read; ask again", maxBodies>>20), nil)
-	case errors.Is(err, fasthttp.ErrBodyTooLarge):
-		problem(ctx, fasthttp.StatusRequestEntityTooLarge, fmt.Sprintf("the request's body is over %d bytes", s.bodyBound(&ctx.Request.Header)), nil)
-	case errors.As(err, &timeout) && timeout.Timeout():
-		problem(ctx, fasthttp.StatusRequestTimeout, fmt.Sprintf("the request did not come whole within %s", readTimeout), nil)
-	default:
-		problem(ctx, fasthttp.StatusBadRequest, "this is not an HTTP request that can be read", nil)
-	}
+	return &shown
 }
 
 // write answers a document.
-func write(ctx *fasthttp.RequestCtx, v any) {
+func write(ctx *fasthttp.RequestCtx, v any) error {
 	body, err := json.Marshal(v)
 	if err != nil {
-		problem(ctx, fasthttp.StatusInternalServerError, err.Error(), nil)
-		return
+		return fail(fasthttp.StatusInternalServerError, "%v", err)
 	}
+
 	if ctx.QueryArgs().Has("pretty") {
 		var b bytes.Buffer
 		if json.Indent(&b, body, "", "  ") == nil {
 			body = append(b.Bytes(), '\n')
 		}
 	}
-	ctx.SetContentType("application/json")
-	ctx.SetBody(body)
-}
-
-const problemType = "application/problem+json"
-
-// problem answers an error as a document of RFC 9457. more are members beyond
-// type, title, status and detail.
-func problem(ctx *fasthttp.RequestCtx, status int, detail string, more map[string]any) {
-	ctx.SetStatusCode(status)
-	ctx.SetContentType(problemType)
-	ctx.SetBody(document(status, detail, more))
-}
-
-func document(status int, detail string, more map[string]any) []byte {
-	doc := map[string]any{"type": "about:blank", "title": fasthttp.StatusMessage(status), "status": status, "detail": detail}
-	for k, v := range more {
-		doc[k] = v
-	}
-	body, err := json.Marshal(doc)
-	if err != nil { // no member of ours
-		return nil
-	}
-	return body
+	ctx.Success("application/json", body)
+	return nil
 }
 
 // local says whether a Host header names this machine, with any port.
@@ -464,10 +375,9 @@ func onLoopback(a net.Addr) bool {
 	return !ok || t.IP.IsLoopback()
 }
 
-// framedTwice says whether a request carries both Content-Length and
-// Transfer-Encoding, which two servers in a row may read differently. fasthttp
-// takes the second and forgets the first, so the bytes are asked.
-func framedTwice(h *fasthttp.RequestHeader) bool {
+// checkFraming refuses a request with both Content-Length and Transfer-Encoding, which two
+// servers in a row may read differently. fasthttp forgets the first, so it reads the raw headers.
+func checkFraming(h *fasthttp.RequestHeader) error {
 	var length, encoding bool
 	for line := range bytes.Lines(h.RawHeaders()) {
 		name, _, _ := bytes.Cut(line, []byte(":"))
@@ -475,7 +385,11 @@ func framedTwice(h *fasthttp.RequestHeader) bool {
 		length = length || bytes.EqualFold(name, []byte("Content-Length"))
 		encoding = encoding || bytes.EqualFold(name, []byte("Transfer-Encoding"))
 	}
-	return length && encoding
+
+	if length && encoding {
+		return badRequest("the request has both Content-Length and Transfer-Encoding: send one of them")
+	}
+	return nil
 }
 
 // logger takes fasthttp's complaints about connections.

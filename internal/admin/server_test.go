@@ -24,13 +24,16 @@ func TestMain(m *testing.M) {
 		goleak.IgnoreAnyFunction("github.com/valyala/fasthttp.updateServerDate.func1"))
 }
 
-// fake is a Source that answers what it is told.
+// fake is a Source with fixed answers. Alone it is a node that does not serve. Other fakes embed it, and add the
+// methods of Service that their tests call.
 type fake struct {
+	Service
 	ready  error
 	status func(context.Context, StatusOptions) (*Status, error)
 }
 
-func (f *fake) Ready() error { return f.ready }
+func (f *fake) Notes() []string { return nil }
+func (f *fake) Ready() error    { return f.ready }
 func (f *fake) Status(ctx context.Context, o StatusOptions) (*Status, error) {
 	return f.status(ctx, o)
 }
@@ -42,7 +45,12 @@ func onPort(t *testing.T, src Source, cl Cluster) *Server {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := New(ln, src, cl, slog.New(slog.DiscardHandler))
+
+	var service Service
+	if _, alone := src.(*fake); !alone {
+		service = src.(Service)
+	}
+	s := New(ln, src, service, cl, slog.New(slog.DiscardHandler))
 	s.SetAccess(Access{Open: true})
 	return s
 }

@@ -42,7 +42,7 @@ type Read struct {
 type Node struct {
 	ID        string    `json:"id"`         // stable; not an address
 	Name      string    `json:"name"`       // what people call it, [node] name
-	Role      string    `json:"role"`       // "leader", "follower" or "candidate"; "rebuilding" while it fetches another node's data file
+	Role      string    `json:"role"`       // "leader", "follower", "candidate", "rebuilding" or "waiting"
 	Mode      string    `json:"mode"`       // "development" or "production"
 	Version   string    `json:"version"`    // of pogod
 	StartedAt time.Time `json:"started_at"` // of this process
@@ -73,7 +73,7 @@ type Raft struct {
 	AppliedIndex   uint64   `json:"applied_index"`   // last index applied, perhaps in an open transaction
 	CommittedIndex uint64   `json:"committed_index"` // last index that the data file holds, fsynced
 	Members        []Member `json:"members"`         // sorted by id
-	FeatureLevel   uint64   `json:"feature_level"`   // of the cluster: commands above it are held back until all members know them
+	FeatureLevel   uint64   `json:"feature_level"`   // of the cluster: newer commands wait until all members know them
 	KnownLevel     uint64   `json:"known_level"`     // of this node's pogod
 }
 
@@ -86,11 +86,11 @@ type Member struct {
 	Worker       bool       `json:"worker"`        // it joined as one, and never votes
 	Leader       bool       `json:"leader"`        //
 	Self         bool       `json:"self"`          // it is the node that answers
-	Up           bool       `json:"up"`            // the link to it is up, or it is the node that answers
+	Up           bool       `json:"up"`            // the connection to it is up, or it is the node that answers
 	LastHeardAt  *time.Time `json:"last_heard_at"` // null: never, or the node that answers
 	AppliedIndex uint64     `json:"applied_index"` // last index that it applied, by its own last word
 	Lag          uint64     `json:"lag"`           // entries behind the leader's commit index, as far as this node knows
-	RoundTripMS  float64    `json:"round_trip_ms"` // of the link, in milliseconds; 0: not measured
+	RoundTripMS  float64    `json:"round_trip_ms"` // of the connection, in milliseconds; 0: not measured
 }
 
 // Queue is one queue, as in pogo_queue_status.
@@ -206,20 +206,20 @@ type Storage struct {
 	LogLastIndex    uint64 `json:"log_last_index"`     //
 	LogBytes        int64  `json:"log_bytes"`          // size of the log's files
 	SnapshotIndex   uint64 `json:"snapshot_index"`     // 0: there is none
-	DiskFreeBytes   int64  `json:"disk_free_bytes"`    // free for this user on the data directory's file system, a second ago at most
+	DiskFreeBytes   int64  `json:"disk_free_bytes"`    // free for this user in data_dir, at most a second ago
 	MinFreeBytes    int64  `json:"min_free_bytes"`     // [node] min_free_bytes; 0: no floor
-	LowSpace        bool   `json:"low_space"`          // less than that is free: while this node leads, the cluster takes no pushes
+	LowSpace        bool   `json:"low_space"`          // less than that is free: as leader it takes no pushes
 
 	Syncs           Syncs    `json:"syncs"`
-	Failure         string   `json:"failure,omitempty"` // what the disk refused: the node takes nothing until it can be written again, and starts anew then
-	Damage          string   `json:"damage,omitempty"`  // why the node does not serve but fetches another one's data file
-	Streams         []Stream `json:"streams"`           // data files on their way now, from this node or to it
+	Failure         string   `json:"failure,omitempty"` // the disk's error: the node waits until it can write again
+	Damage          string   `json:"damage,omitempty"`  // why the node is fetching another node's data file
+	Streams         []Stream `json:"streams"`           // data files that are being sent or received
 	StreamsSent     uint64   `json:"streams_sent"`      // that came to their end, since the node started
 	StreamsReceived uint64   `json:"streams_received"`  //
 	Scrub           Scrub    `json:"scrub"`
 
 	// Only with ?hash=1.
-	StateHash      string `json:"state_hash,omitempty"`       // SHA-256 of the replicated state, hexadecimal; nodes at one index have the same
+	StateHash      string `json:"state_hash,omitempty"`       // SHA-256 of the replicated state, hexadecimal
 	StateHashIndex uint64 `json:"state_hash_index,omitempty"` // last index that is in it
 }
 
@@ -242,13 +242,7 @@ type Syncs struct {
 	LongestMS    float64      `json:"longest_ms"`    // and the longest
 	Count        uint64       `json:"count"`         // since the node started
 	TotalSeconds float64      `json:"total_seconds"` // that all of them took
-	Buckets      []SyncBucket `json:"buckets"`       // a cumulative histogram of all of them
-}
-
-// SyncBucket is how many syncs took at most so long.
-type SyncBucket struct {
-	Seconds float64 `json:"seconds"`
-	Count   uint64  `json:"count"`
+	Buckets      []TimeBucket `json:"buckets"`       // a cumulative histogram of all of them
 }
 
 // Scrub is the reading of everything on the disk, once a day, that finds flipped bits.
@@ -275,6 +269,7 @@ func ReadBuild(version string, php bool) Build {
 	if !ok {
 		return b
 	}
+
 	changed := false
 	for _, s := range info.Settings {
 		switch s.Key {
@@ -306,6 +301,7 @@ func (s Status) MarshalJSON() ([]byte, error) {
 	p.PHP.Hosts = list(p.PHP.Hosts)
 	p.Storage.Streams = list(p.Storage.Streams)
 	p.Storage.Syncs.Buckets = list(p.Storage.Syncs.Buckets)
+
 	p.Workers = append([]Worker{}, p.Workers...) // a copy: the caller's stay as they are
 	for i := range p.Workers {
 		p.Workers[i].Queues = list(p.Workers[i].Queues)

@@ -59,7 +59,7 @@ func withBackup(t *testing.T, sent []byte, size int) (address string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a := admin.New(ln, backedUp{sent: sent, size: size}, nil, slog.New(slog.DiscardHandler))
+	a := newAdmin(ln, backedUp{sent: sent, size: size}, nil)
 	a.SetAccess(admin.Access{Open: true})
 	served := make(chan error, 1)
 	go func() { served <- a.Serve() }() // ended by Shutdown

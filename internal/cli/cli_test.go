@@ -250,7 +250,21 @@ func TestServe(t *testing.T) { // not parallel: it changes the working directory
 }
 
 // source is the admin endpoint's fake node.
-type source struct{ s *admin.Status }
+type source struct {
+	admin.Service // other fakes add the methods that their tests call
+	s             *admin.Status
+}
+
+type fakeNode interface {
+	admin.Source
+	admin.Service
+}
+
+func newAdmin(ln net.Listener, n fakeNode, c admin.Cluster) *admin.Server {
+	return admin.New(ln, n, n, c, slog.New(slog.DiscardHandler))
+}
+
+func (s source) Notes() []string { return nil }
 
 func (s source) Ready() error { return nil }
 func (s source) Status(_ context.Context, o admin.StatusOptions) (*admin.Status, error) {
@@ -312,7 +326,7 @@ func endpointOf(t *testing.T, file string, clustered bool) (address string, s *a
 	if clustered {
 		c = member{s.Raft.Members}
 	}
-	a := admin.New(ln, source{s}, c, slog.New(slog.DiscardHandler))
+	a := newAdmin(ln, source{s: s}, c)
 	a.SetAccess(admin.Access{Open: true})
 	served := make(chan error, 1)
 	go func() { served <- a.Serve() }() // ended by Shutdown

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"net"
 	"strings"
 	"testing"
@@ -51,7 +50,7 @@ func TestConfigReload(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		a := admin.New(ln, reconfiguring{source{&admin.Status{}}, c.done, c.err}, nil, slog.New(slog.DiscardHandler))
+		a := newAdmin(ln, reconfiguring{source{s: &admin.Status{}}, c.done, c.err}, nil)
 		a.SetAccess(admin.Access{Open: true})
 		served := make(chan error, 1)
 		go func() { served <- a.Serve() }() // ended by Shutdown

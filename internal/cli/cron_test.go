@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"net"
 	"strings"
 	"testing"
@@ -79,8 +78,8 @@ func TestCron(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &scheduled{source: source{&admin.Status{}}}
-	a := admin.New(ln, s, nil, slog.New(slog.DiscardHandler))
+	s := &scheduled{source: source{s: &admin.Status{}}}
+	a := newAdmin(ln, s, nil)
 	a.SetAccess(admin.Access{Open: true})
 	served := make(chan error, 1)
 	go func() { served <- a.Serve() }() // ended by Shutdown

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"log/slog"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -37,7 +36,7 @@ func TestPHPReload(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		a := admin.New(ln, reloading{source{&admin.Status{}}, c.err}, nil, slog.New(slog.DiscardHandler))
+		a := newAdmin(ln, reloading{source{s: &admin.Status{}}, c.err}, nil)
 		a.SetAccess(admin.Access{Open: true})
 		served := make(chan error, 1)
 		go func() { served <- a.Serve() }() // ended by Shutdown

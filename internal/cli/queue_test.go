@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"log/slog"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -48,7 +47,7 @@ func withFailed(t *testing.T, n, room int) (address string, q *queued) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a := admin.New(ln, q, nil, slog.New(slog.DiscardHandler))
+	a := newAdmin(ln, q, nil)
 	a.SetAccess(admin.Access{Open: true})
 	served := make(chan error, 1)
 	go func() { served <- a.Serve() }() // ended by Shutdown

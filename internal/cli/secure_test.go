@@ -30,7 +30,7 @@ func guarded(t *testing.T) (address, token, dir string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a := admin.New(ln, &queued{}, nil, slog.New(slog.DiscardHandler))
+	a := newAdmin(ln, &queued{}, nil)
 	token, hash := admin.NewToken()
 	b, err := admin.NewBearer("ada", "read", hash)
 	if err != nil {

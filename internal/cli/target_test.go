@@ -4,15 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"net"
 	"os"
 	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
-
-	"pogod/internal/admin"
 )
 
 // onSocket serves a node over a socket in a new directory, and returns both.
@@ -28,7 +25,7 @@ func onSocket(t *testing.T, name string) (dir, socket string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a := admin.New(ln, &queued{}, nil, slog.New(slog.DiscardHandler))
+	a := newAdmin(ln, &queued{}, nil)
 	served := make(chan error, 1)
 	go func() { served <- a.Serve() }() // ended by Shutdown
 	t.Cleanup(func() {

@@ -66,12 +66,12 @@ type endpoint struct {
 
 // serveAdmin starts the admin endpoint, which tells of src. When just the socket cannot be
 // made, for the disk takes nothing, the rest is served all the same, and it says why.
-func (n *node) serveAdmin(a adminAccess, src admin.Source, cl admin.Cluster) error {
+func (n *node) serveAdmin(a adminAccess, src admin.Source, service admin.Service, cl admin.Cluster) error {
 	ln, err := bind(n.cfg.Admin.Listen, "[admin] listen")
 	if err != nil {
 		return err
 	}
-	e := &endpoint{tcp: admin.New(ln, src, cl, n.log)}
+	e := &endpoint{tcp: admin.New(ln, src, service, cl, n.log)}
 	e.tcp.SetAccess(a.Access)
 	if a.cert != nil {
 		e.tcp.Secure(a.cert.Get)
@@ -85,7 +85,7 @@ func (n *node) serveAdmin(a adminAccess, src admin.Source, cl admin.Cluster) err
 	if err != nil {
 		return fmt.Errorf("[admin] socket: %w", err)
 	}
-	e.socket = admin.New(own, src, cl, n.log)
+	e.socket = admin.New(own, src, service, cl, n.log)
 	go n.tend(e.socket) // likewise
 	return nil
 }

@@ -6,7 +6,7 @@ import (
 	"pogod/raftfsm"
 )
 
-// Backup implements admin.Backups.
+// Backup implements admin.Service.
 func (s source) Backup() (r io.ReadCloser, size int64, err error) {
 	about := raftfsm.BackupHeader{Version: s.n.build.Version}
 	if s.n.id != nil {

@@ -134,11 +134,11 @@ func (n *node) tellTime(t *told) {
 	t.ahead = ahead > farAhead
 }
 
-// Clock implements admin.Clocks.
+// Clock implements admin.Service.
 func (s source) Clock() admin.Clock { return s.n.clock() }
 
-// ResetClock implements admin.Clocks.
+// ResetClock implements admin.Service.
 func (s source) ResetClock(ctx context.Context) (leader.Reset, error) { return s.n.way.ResetTime(ctx) }
 
-// Notes implements admin.Noter.
+// Notes implements admin.Service.
 func (s source) Notes() []string { return s.n.notes() }

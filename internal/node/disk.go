@@ -93,7 +93,7 @@ func statusSyncs(s disk.SyncStanding) admin.Syncs {
 	ms := func(d time.Duration) float64 { return float64(d.Microseconds()) / 1000 }
 	doc := admin.Syncs{Slow: s.Slow, Recent: s.Recent, MedianMS: ms(s.Median), LongestMS: ms(s.Longest), Count: s.Count, TotalSeconds: s.Sum.Seconds()}
 	for i, n := range s.Buckets {
-		doc.Buckets = append(doc.Buckets, admin.SyncBucket{Seconds: disk.Bounds[i].Seconds(), Count: n})
+		doc.Buckets = append(doc.Buckets, admin.TimeBucket{Seconds: disk.Bounds[i].Seconds(), Count: n})
 	}
 	return doc
 }

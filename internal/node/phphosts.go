@@ -157,7 +157,7 @@ func scriptIni(ini map[string]string, memoryLimit string) map[string]string {
 // reloadWithin bounds a reload that nobody waits for.
 const reloadWithin = 2 * time.Minute
 
-// Reload implements admin.Reloader.
+// Reload implements admin.Service.
 func (s source) Reload(ctx context.Context) error {
 	if !s.n.build.hasPHP() {
 		return admin.ErrNoPHP
@@ -170,7 +170,7 @@ func (s source) Reload(ctx context.Context) error {
 	return nil
 }
 
-// ReloadNode implements admin.NodeReloader.
+// ReloadNode implements admin.Service.
 func (s source) ReloadNode(ctx context.Context, node string) error {
 	if node == s.n.dir.NodeID() {
 		return s.Reload(ctx)

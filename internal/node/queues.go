@@ -3,7 +3,6 @@ package node
 import (
 	"context"
 
-	"pogod/internal/admin"
 	"pogod/queue"
 )
 
@@ -39,9 +38,3 @@ type served struct {
 	source
 	*queue.Client
 }
-
-// The endpoint finds out by itself what it was given, and a name that both have would hide both.
-var _ interface {
-	admin.Queues
-	admin.Schedules
-} = served{}

@@ -28,7 +28,7 @@ func (n *node) showRebuilding(reason error, running func() []raftfsm.Stream) {
 func (n *node) showUnserving(u unserving) {
 	a, err := n.readAccess()
 	if err == nil {
-		err = n.serveAdmin(a, u, nil)
+		err = n.serveAdmin(a, u, nil, nil)
 	}
 	if err != nil {
 		n.log.Warn("the admin endpoint does not tell why the node does not serve", "error", err)

@@ -13,7 +13,7 @@ import (
 	"pogod/workers"
 )
 
-// Reconfigure implements admin.Reconfigurer.
+// Reconfigure implements admin.Service.
 func (s source) Reconfigure(ctx context.Context, allQueues bool) (admin.Reconfigured, error) {
 	n := s.n
 	n.reconfiguring.Lock()

@@ -208,7 +208,7 @@ func (n *node) start(ctx context.Context) (err error) {
 	if n.read, err = loadRead(n.dir); err != nil {
 		n.log.Warn("it is not known what this node's file said of the queues: just those are added that the cluster does not have", "error", err)
 	}
-	if err := n.serveAdmin(access, served{source{n}, n.queue}, n.clusterView()); err != nil {
+	if err := n.serveAdmin(access, source{n}, served{source{n}, n.queue}, n.clusterView()); err != nil {
 		return err
 	}
 	n.askAtStart(life)

@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,13 +11,53 @@ import (
 	"strings"
 	"time"
 
-	"github.com/valyala/fasthttp"
-
 	"pogod/queue"
 )
 
-// Which jobs a request means. A filter that is misspelt or empty is refused: left out, it would
-// mean all jobs, also to a request that deletes them.
+// The parameters of a query. Each reader leaves its target as it is if the parameter is absent.
+
+func (c *call) query(name string) string { return string(c.http.QueryArgs().Peek(name)) }
+
+// readOnce reads a parameter that may appear only once. allowed describes its values for the error.
+func readOnce[T any](c *call, name, allowed string, to *T, parse func(string) (T, bool)) error {
+	values := c.http.QueryArgs().PeekMulti(name)
+	if len(values) == 0 {
+		return nil
+	}
+
+	value, ok := parse(string(values[0]))
+	if !ok || len(values) > 1 {
+		return badRequest("%s is %s, and stands once", name, allowed)
+	}
+	*to = value
+	return nil
+}
+
+func (c *call) readBool(name string, to *bool) error {
+	parse := func(text string) (value, ok bool) { return text == "1", text == "1" || text == "0" }
+	if err := readOnce(c, name, "1 or 0", to, parse); err != nil {
+		return badRequest("%v: as in /status?%s=1", err, name)
+	}
+	return nil
+}
+
+// upTo parses a number from 1 to most.
+func upTo(most uint64) func(string) (uint64, bool) {
+	return func(text string) (uint64, bool) {
+		n, err := strconv.ParseUint(text, 10, 64)
+		return n, err == nil && n > 0 && n <= most && strconv.FormatUint(n, 10) == text
+	}
+}
+
+func (c *call) readLimit(to *uint64) error {
+	return readOnce(c, "limit", fmt.Sprintf("a number from 1 to %d", maxPage), to, upTo(maxPage))
+}
+
+func (c *call) readState(to *queue.JobState) error {
+	return readOnce(c, "state", "ready, delayed, reserved, failed or completed", to, queue.ParseJobState)
+}
+
+const aCursor = "the next_cursor of a page, which is null behind the last one"
 
 // textOf returns the part of a filter that takes a text of that name, or nil.
 func textOf(f *queue.Filter, name string) *string {
@@ -32,10 +73,10 @@ func readBefore(text []byte) (time.Duration, error) {
 	return time.Duration(math.Round(seconds*1000)) * time.Millisecond, nil
 }
 
-// readFilter reads the filter of a query, which may have the other parameters too. It says whether there
-// is more to do, and has answered otherwise.
-func readFilter(ctx *fasthttp.RequestCtx, f *queue.Filter, others ...string) bool {
-	args := ctx.QueryArgs()
+// readFilter reads which jobs a request means. The query may also have the other parameters. A filter that is
+// misspelt or empty is refused: to ignore it would select all jobs, also for a request that deletes them.
+func (c *call) readFilter(f *queue.Filter, others ...string) error {
+	args := c.http.QueryArgs()
 	for key, value := range args.All() {
 		var err error
 		switch name := string(key); {
@@ -52,24 +93,10 @@ func readFilter(ctx *fasthttp.RequestCtx, f *queue.Filter, others ...string) boo
 		}
 
 		if err != nil {
-			problem(ctx, fasthttp.StatusBadRequest, err.Error(), nil)
-			return false
+			return badRequest("%v", err)
 		}
 	}
-	return true
-}
-
-// readState reads the state of the jobs, as number does.
-func readState(ctx *fasthttp.RequestCtx, state *queue.JobState) (ok bool) {
-	values := ctx.QueryArgs().PeekMulti("state")
-	if len(values) == 0 {
-		return true
-	}
-	if *state, ok = queue.ParseJobState(string(values[0])); ok && len(values) == 1 {
-		return true
-	}
-	problem(ctx, fasthttp.StatusBadRequest, "state is ready, delayed, reserved, failed or completed, and stands once", nil)
-	return false
+	return nil
 }
 
 func selection(state queue.JobState, f queue.Filter) queue.Selection {
@@ -78,16 +105,14 @@ func selection(state queue.JobState, f queue.Filter) queue.Selection {
 
 // readSelections reads a filter and a state. Without a state it means the jobs that wait: the delayed ones
 // first, so that none is missed that comes due meanwhile.
-func readSelections(ctx *fasthttp.RequestCtx) (which []queue.Selection, ok bool) {
+func (c *call) readSelections() ([]queue.Selection, error) {
 	var f queue.Filter
 	var state queue.JobState
-	switch {
-	case !readFilter(ctx, &f, "state") || !readState(ctx, &state):
-		return nil, false
-	case ctx.QueryArgs().Has("state"):
-		return []queue.Selection{selection(state, f)}, true
+	err := cmp.Or(c.readFilter(&f, "state"), c.readState(&state))
+	if c.http.QueryArgs().Has("state") {
+		return []queue.Selection{selection(state, f)}, err
 	}
-	return []queue.Selection{selection(queue.IsDelayed, f), selection(queue.IsReady, f)}, true
+	return []queue.Selection{selection(queue.IsDelayed, f), selection(queue.IsReady, f)}, err
 }
 
 // readRetry reads the body of a retry of many jobs.

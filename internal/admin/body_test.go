@@ -7,14 +7,11 @@ import (
 	"io"
 	"net"
 	"net/http"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"pogod/queue"
-
-	"github.com/valyala/fasthttp"
 )
 
 // pushing is a connection on which a push of so many bytes is under way.
@@ -143,40 +140,30 @@ func (q *slow) PushWith(ctx context.Context, name string, payload []byte, o queu
 	return q.queued.PushWith(ctx, name, payload, o)
 }
 
-// A share that nobody gives back is taken back once its request cannot come any more; one
-// that is worked on is not.
+// The budget is exact, and a refusal takes nothing from it.
 func TestBudget(t *testing.T) {
 	t.Parallel()
 	var b budget
-	at := time.Unix(1000, 0)
-	var h [4]fasthttp.RequestHeader
-	take := func(i, bytes int, want bool) {
-		t.Helper()
-		if got := b.take(&h[i], bytes, at); got != want {
-			t.Errorf("a share of %d for %d: %v", bytes, i, got)
-		}
+	if !b.take(maxBodies-10) || b.take(11) || !b.take(10) || b.take(1) || b.used != maxBodies {
+		t.Errorf("%d are used", b.used)
 	}
-	take(0, maxBodies-10, true)
-	take(1, 11, false)
-	if !b.release(&h[1]) || b.release(&h[1]) {
-		t.Error("who was refused is not told, or twice")
+
+	b.release(maxBodies - 10)
+	b.release(10)
+	if b.used != 0 {
+		t.Errorf("%d are used", b.used)
 	}
-	take(1, 10, true)
-	b.work(&h[1])
-	take(0, maxBodies-11, true) // another request with the same headers
-	take(2, 2, false)
-	take(2, 1, true)
-	at = at.Add(2*readTimeout + 1)
-	take(3, maxBodies-10, true) // all but the one that is worked on
-	if b.used != maxBodies || len(b.share) != 2 {
-		t.Errorf("%d in %d shares", b.used, len(b.share))
+}
+
+// A body that ends before its Content-Length is not acted on, and its bytes return to the budget.
+func TestTruncatedBody(t *testing.T) {
+	t.Parallel()
+	s := serve(t, &queued{fake: &fake{status: some}})
+	c := pushing(t, s, 1<<20, `{"payload":"a"}`)
+	if err := c.(*net.TCPConn).CloseWrite(); err != nil {
+		t.Fatal(err)
 	}
-	for i := range h {
-		if b.release(&h[i]) {
-			t.Error(strconv.Itoa(i) + " was refused")
-		}
-	}
-	if b.used != 0 || len(b.share) != 0 {
-		t.Errorf("%d in %d shares", b.used, len(b.share))
+	if r, body := answerOn(t, c); r.StatusCode != 400 || !r.Close || s.budget.inUse() != 0 {
+		t.Error(r.StatusCode, body, s.budget.inUse())
 	}
 }

@@ -1,0 +1,98 @@
+package admin
+
+import (
+	"bytes"
+	"encoding/json"
+	"io"
+	"sync"
+
+	"github.com/valyala/fasthttp"
+)
+
+// maxBodies bounds the total size of the long bodies, over maxBody each, that the node holds at once, however
+// many connections send one.
+const maxBodies = 64 << 20
+
+// budget counts the bytes of maxBodies that are in use.
+type budget struct {
+	mu   sync.Mutex // guards used
+	used int
+}
+
+// take reserves bytes, if enough are left.
+func (b *budget) take(bytes int) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.used+bytes > maxBodies {
+		return false
+	}
+	b.used += bytes
+	return true
+}
+
+func (b *budget) release(bytes int) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.used -= bytes
+}
+
+// readBody fills c.body. For a long body it takes c.reserved bytes from the budget, which the caller releases,
+// also after an error.
+func (s *Server) readBody(c *call) (err error) {
+	stream, length := c.http.RequestBodyStream(), c.http.Request.Header.ContentLength()
+	if stream == nil {
+		return nil
+	}
+
+	limit := s.bodyLimit(&c.http.Request.Header)
+	tooLong := fail(fasthttp.StatusRequestEntityTooLarge, "the request's body is over %d bytes", limit)
+	size, chunked := length, length < 0
+	if chunked {
+		size = limit
+	}
+
+	switch {
+	case size <= maxBody || size > limit:
+	case s.budget.take(size):
+		c.reserved = size
+	default: // a chunked body may still turn out to be short
+		limit = maxBody
+		tooLong = notNow(1, "bodies of %d MiB are under way already, and nothing of this one was read; ask again", maxBodies>>20)
+	}
+
+	if chunked {
+		c.body, err = io.ReadAll(io.LimitReader(stream, int64(limit)+1))
+		length = len(c.body)
+	} else if length <= limit {
+		c.body = make([]byte, length)
+		_, err = io.ReadFull(stream, c.body)
+	}
+
+	if length > limit {
+		return tooLong
+	}
+	return unreadable(err)
+}
+
+// bodyLimit returns how long the body of a request may be. Only a push may be long, and only if its headers
+// give no reason to refuse it.
+func (s *Server) bodyLimit(h *fasthttp.RequestHeader) int {
+	path, _, _ := bytes.Cut(h.RequestURI(), []byte("?"))
+	push := h.IsPost() && bytes.HasSuffix(path, []byte("/jobs")) && s.service != nil
+	if !push || s.loopback && !local(string(h.Host())) || checkCrossSite(h) != nil {
+		return maxBody
+	}
+	if who, _, ok := s.bearer(h); !ok || who.Role < RoleOperate {
+		return maxBody
+	}
+	return MaxPush
+}
+
+// checkNoBody is the check of a change that takes no body.
+func checkNoBody(body []byte) error {
+	var o map[string]json.RawMessage
+	if body = bytes.TrimSpace(body); len(body) > 0 && (json.Unmarshal(body, &o) != nil || o == nil || len(o) > 0) {
+		return badRequest("the body must be empty or {}: there is nothing to choose")
+	}
+	return nil
+}

@@ -1,0 +1,127 @@
+package admin
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/valyala/fasthttp"
+
+	"pogod/cron"
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+const problemType = "application/problem+json"
+
+// problem is an error with its HTTP status. It is answered as a document of RFC 9457.
+type problem struct {
+	status     int
+	detail     string
+	retryAfter int            // seconds; 0: no Retry-After
+	more       map[string]any // members beyond type, title, status and detail
+}
+
+func (p *problem) Error() string { return p.detail }
+
+func (p *problem) document() []byte {
+	doc := map[string]any{"type": "about:blank", "title": fasthttp.StatusMessage(p.status), "status": p.status, "detail": p.detail}
+	maps.Copy(doc, p.more)
+	body, _ := json.Marshal(doc) // plain values: it cannot fail
+	return body
+}
+
+func fail(status int, format string, args ...any) error {
+	return &problem{status: status, detail: fmt.Sprintf(format, args...)}
+}
+
+func badRequest(format string, args ...any) error {
+	return fail(fasthttp.StatusBadRequest, format, args...)
+}
+
+// notNow asks the client to try again after some seconds.
+func notNow(seconds int, format string, args ...any) error {
+	detail := "not now: " + fmt.Sprintf(format, args...)
+	return &problem{status: fasthttp.StatusServiceUnavailable, detail: detail, retryAfter: seconds}
+}
+
+func isAny(err error, targets ...error) bool {
+	return slices.ContainsFunc(targets, func(target error) bool { return errors.Is(err, target) })
+}
+
+// conflictIf gives an error the status 409 if it is one of the targets.
+func conflictIf(err error, targets ...error) error {
+	if isAny(err, targets...) {
+		return fail(fasthttp.StatusConflict, "%v", err)
+	}
+	return err
+}
+
+// refused gives an error of a queue or a schedule its status. It returns nil for nil.
+func refused(subject string, err error) error {
+	status, advice := fasthttp.StatusServiceUnavailable, ""
+	switch {
+	case err == nil:
+		return nil
+
+	case isAny(err, cron.ErrUnknown):
+		status = fasthttp.StatusNotFound
+	case isAny(err, cron.ErrRange):
+		status = fasthttp.StatusBadRequest
+	case isAny(err, cron.ErrChanged, cron.ErrRefused):
+		status = fasthttp.StatusConflict
+
+	case isAny(err, queue.ErrUnknownQueue, queue.ErrUnknownJob, queue.ErrNoJob):
+		status = fasthttp.StatusNotFound
+	case isAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty):
+		status = fasthttp.StatusConflict
+	case isAny(err, queue.ErrFull): // not 409, because it passes by itself
+		status = fasthttp.StatusInsufficientStorage
+		advice = ": ask again when jobs are done, or raise its max_messages or max_bytes"
+	case isAny(err, queue.ErrPayloadTooLarge, command.ErrTooLarge):
+		status = fasthttp.StatusRequestEntityTooLarge
+	case isAny(err, queue.ErrPayloadNotUTF8):
+		status = fasthttp.StatusBadRequest
+
+	case isAny(err, command.ErrOutcomeUnknown):
+		status = fasthttp.StatusGatewayTimeout
+		advice = ". It may be done already, or be done yet: look at the queue before you ask again"
+	case isAny(err, command.ErrNotAccepted):
+		advice = ": nothing was changed; ask again, or another node"
+	}
+	return fail(status, "%s: %v%s", subject, err, advice)
+}
+
+// unreadable gives an error in reading a request its status. It returns nil for nil.
+func unreadable(err error) error {
+	var small *fasthttp.ErrSmallBuffer
+	var timeout interface{ Timeout() bool }
+	switch {
+	case err == nil:
+		return nil
+	case errors.As(err, &small):
+		return fail(fasthttp.StatusRequestHeaderFieldsTooLarge, "the request's headers are over %d bytes", maxHeader)
+	case errors.As(err, &timeout) && timeout.Timeout():
+		return fail(fasthttp.StatusRequestTimeout, "the request did not come whole within %s", readTimeout)
+	}
+	return badRequest("this is not an HTTP request that can be read")
+}
+
+// writeProblem answers an error, with 503 unless it is a problem.
+func writeProblem(ctx *fasthttp.RequestCtx, err error) {
+	p, ok := errors.AsType[*problem](err)
+	if !ok {
+		p = &problem{status: fasthttp.StatusServiceUnavailable, detail: err.Error()}
+	}
+
+	if p.retryAfter > 0 {
+		ctx.Response.Header.Set("Retry-After", strconv.Itoa(p.retryAfter))
+	}
+	private(ctx)
+	ctx.SetStatusCode(p.status)
+	ctx.SetContentType(problemType)
+	ctx.SetBody(p.document())
+}
