@@ -48,6 +48,7 @@ keys of the cluster, nor the configuration. A token must have the role admin.`,
   pogod backup - | ssh vault 'cat > pogod.backup'
   pogod backup pogod.backup --json | jq .index`,
 	}
+
 	p.asking(cmd, []string{"a file"}, func(ctx context.Context, q *question, args []string) error {
 		if args[0] != "-" {
 			return q.backupTo(ctx, args[0], force)
@@ -63,6 +64,7 @@ keys of the cluster, nor the configuration. A token must have the role admin.`,
 			return err
 		})
 	})
+
 	cmd.ValidArgsFunction = nil // files
 	cmd.Flags().BoolVar(&force, "force", false, "write over a file that is there")
 	cmd.Flags().Lookup("json").Usage = "print a JSON document of what was saved"
@@ -83,6 +85,7 @@ func (q *question) backupTo(ctx context.Context, path string, force bool) (err e
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return err
 	}
+
 	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+".*") // mode 0600
 	if err != nil {
 		return err
@@ -93,6 +96,7 @@ func (q *question) backupTo(ctx context.Context, path string, force bool) (err e
 			_ = os.Remove(f.Name()) // the error says what is wrong
 		}
 	}()
+
 	doc := backupDoc{File: path}
 	err = q.measured("backup", func(m *meter) error {
 		doc.BackupHeader, err = q.receive(ctx, &storage.Steady{File: f}, m)
@@ -106,10 +110,14 @@ func (q *question) backupTo(ctx context.Context, path string, force bool) (err e
 		return err
 	}
 	doc.Bytes = st.Size()
+
 	err = q.measured("check", func(m *meter) error { return doc.Verify(f, m.set) })
 	if err != nil {
-		return fmt.Errorf("what the node at %s holds is not whole, and nothing was kept: %w; ask another node", q.u, err)
+		return fmt.Errorf("what the node at %s holds is not whole, and nothing was kept: %w; ask another node",
+			q.node, err)
 	}
+
+	// The file gets its name only when it is whole and on the disk.
 	if err := errors.Join(f.Sync(), f.Close()); err != nil {
 		return err
 	}
@@ -119,11 +127,11 @@ func (q *question) backupTo(ctx context.Context, path string, force bool) (err e
 	if err := datadir.SyncDir(filepath.Dir(path)); err != nil {
 		return err
 	}
+
 	if q.asJSON {
 		return q.print(doc)
 	}
-	_, err = fmt.Fprintf(q.Stdout, "saved entry %d of node %s to %s, %s\n", doc.Index, clean(doc.Node), path, disk.Size(doc.Bytes))
-	return err
+	return q.printf("saved entry %d of node %s to %s, %s\n", doc.Index, clean(doc.Node), path, disk.Size(doc.Bytes))
 }
 
 // receive writes the backup that the node sends to w, and checks it as it comes.
@@ -132,18 +140,21 @@ func (q *question) receive(ctx context.Context, w io.Writer, m *meter) (h raftfs
 	defer cancel(nil)
 	silent := time.AfterFunc(silentFor, func() { cancel(fmt.Errorf("it sent nothing for %s", silentFor)) })
 	defer silent.Stop()
-	r, err := request(ctx, q.u, http.MethodPost, admin.BackupPath, "", nil)
+
+	r, err := request(ctx, q.node, http.MethodPost, admin.BackupPath, "", nil)
 	if errors.Is(err, ErrUsage) {
 		return h, err
 	}
 	if err != nil {
-		return h, unanswered(q.u, false, err)
+		return h, unanswered(q.node, false, err)
 	}
 	defer func() { _ = r.Body.Close() }() // it was read to its end, or failed
+
 	if r.StatusCode != http.StatusOK {
 		body, _ := io.ReadAll(io.LimitReader(r.Body, maxAnswer)) // what has come of it
-		return h, refused(q.u, r, body)
+		return h, refused(q.node, r, body)
 	}
+
 	arrived := func(n int) {
 		silent.Reset(silentFor)
 		m.done.Add(int64(n))
@@ -153,24 +164,25 @@ func (q *question) receive(ctx context.Context, w io.Writer, m *meter) (h raftfs
 	case err == nil:
 		return h, nil
 	case errors.Is(err, raftfsm.ErrNoBackup):
-		return h, fmt.Errorf("what answers at %s is not pogod's admin endpoint: name that with --admin", q.u)
+		return h, fmt.Errorf("what answers at %s is not pogod's admin endpoint: name that with --admin", q.node)
 	case errors.Is(context.Cause(ctx), context.Canceled):
 		return h, errors.New("interrupted: nothing was saved")
 	case ctx.Err() != nil:
 		err = context.Cause(ctx)
 	}
-	return h, fmt.Errorf("the backup from the node at %s broke off after %s, and nothing was kept: %w; ask again, or another node", q.u, disk.Size(m.done.Load()), err)
+	return h, fmt.Errorf("the backup from the node at %s broke off after %s, and nothing was kept: %w; "+
+		"ask again, or another node", q.node, disk.Size(m.done.Load()), err)
 }
 
-// arriving tells what is read.
+// arriving reports each read.
 type arriving struct {
 	io.Reader
-	told func(n int)
+	onRead func(n int)
 }
 
 // Read implements io.Reader.
 func (a arriving) Read(p []byte) (int, error) {
 	n, err := a.Reader.Read(p)
-	a.told(n)
+	a.onRead(n)
 	return n, err
 }

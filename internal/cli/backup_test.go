@@ -27,7 +27,9 @@ func aBackup(t *testing.T) []byte {
 		t.Fatal(err)
 	}
 	defer dir.Close()
-	g, err := raftfsm.Open(t.Context(), raftfsm.Config{Dir: dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler)})
+	g, err := raftfsm.Open(t.Context(), raftfsm.Config{
+		Dir: dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler),
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,15 +88,19 @@ func TestBackup(t *testing.T) {
 		t.Errorf("%v %v", st, err)
 	}
 	// What is there is not written over, unless that is asked for.
-	if code, _, errs := run(Deps{}, "backup", "--admin", at, file); code != 1 || !strings.Contains(errs, "is there already: name another file, or write over it with --force") {
+	if code, _, errs := run(Deps{}, "backup", "--admin", at, file); code != 1 ||
+		!strings.Contains(errs, "is there already: name another file, or write over it with --force") {
 		t.Errorf("%d %s", code, errs)
 	}
 	code, out, errs = run(Deps{}, "backup", "--admin", at, file, "--force", "--json")
 	var doc backupDoc
-	if err := json.Unmarshal([]byte(out), &doc); code != 0 || err != nil || doc.File != file || doc.Bytes != st.Size() || doc.Node == "" || doc.Version != "0.1.0" || doc.Format != 1 {
+	err = json.Unmarshal([]byte(out), &doc)
+	if code != 0 || err != nil || doc.File != file || doc.Bytes != st.Size() || doc.Node == "" ||
+		doc.Version != "0.1.0" || doc.Format != 1 {
 		t.Errorf("%d %s%s %v", code, out, errs, err)
 	}
-	if code, _, errs := run(Deps{}, "backup", "--admin", at, dir, "--force"); code != 1 || !strings.Contains(errs, "is no file") {
+	code, _, errs = run(Deps{}, "backup", "--admin", at, dir, "--force")
+	if code != 1 || !strings.Contains(errs, "is no file") {
 		t.Errorf("%d %s", code, errs)
 	}
 	if code, out, errs := run(Deps{}, "backup", "--admin", at, "-"); code != 0 || errs != "" || out != string(whole) {
@@ -105,7 +111,8 @@ func TestBackup(t *testing.T) {
 			t.Errorf("%q: %d %s", args, code, errs)
 		}
 	}
-	if code, _, errs := runOn(screens{stdout: true}, Deps{}, "backup", "--admin", at, "-"); code != 2 || !strings.Contains(errs, "no text for a terminal") {
+	code, _, errs = runOn(screens{stdout: true}, Deps{}, "backup", "--admin", at, "-")
+	if code != 2 || !strings.Contains(errs, "no text for a terminal") {
 		t.Errorf("%d %s", code, errs)
 	}
 	if names := files(t, dir); len(names) != 1 {

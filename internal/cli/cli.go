@@ -1,7 +1,9 @@
 package cli
 
 import (
+	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -47,7 +49,7 @@ type Deps struct {
 	HasPHP bool
 	// PHP finds the php command line of this build. nil: there is none.
 	PHP func() (CommandLine, error)
-	// Stdin is what a command reads when it is told to. Default os.Stdin.
+	// Stdin gives payloads and confirmations. Default os.Stdin.
 	Stdin io.Reader
 	// Stdout takes what was asked for. Default os.Stdout.
 	Stdout io.Writer
@@ -65,26 +67,30 @@ type program struct {
 }
 
 func newProgram(d Deps) *program {
-	if d.Version == "" {
-		d.Version = "dev"
-	}
-	if d.Stdin == nil {
-		d.Stdin = os.Stdin
-	}
-	if d.Stdout == nil {
-		d.Stdout = os.Stdout
-	}
-	if d.Stderr == nil {
-		d.Stderr = os.Stderr
-	}
-	return &program{Deps: d, now: time.Now, screen: terminal, exec: syscall.Exec, tick: func() (<-chan time.Time, func()) {
+	d.Version = cmp.Or(d.Version, "dev")
+	d.Stdin = cmp.Or[io.Reader](d.Stdin, os.Stdin)
+	d.Stdout = cmp.Or[io.Writer](d.Stdout, os.Stdout)
+	d.Stderr = cmp.Or[io.Writer](d.Stderr, os.Stderr)
+
+	tick := func() (<-chan time.Time, func()) {
 		t := time.NewTicker(time.Second)
 		return t.C, t.Stop
-	}}
+	}
+	return &program{Deps: d, now: time.Now, screen: terminal, exec: syscall.Exec, tick: tick}
 }
 
-// New returns the root command. Its errors are for Execute to print.
-func New(d Deps) *cobra.Command { return newProgram(d).root() }
+// printf writes to standard output.
+func (p *program) printf(format string, args ...any) error {
+	_, err := fmt.Fprintf(p.Stdout, format, args...)
+	return err
+}
+
+// print writes a JSON document to standard output.
+func (p *program) print(v any) error {
+	e := json.NewEncoder(p.Stdout)
+	e.SetEscapeHTML(false)
+	return e.Encode(v)
+}
 
 // Execute runs the command line (without the program's name) and returns the
 // exit code.
@@ -104,6 +110,7 @@ func (p *program) execute(ctx context.Context, args []string) int {
 	if err == nil {
 		return ExitDone
 	}
+
 	fmt.Fprintln(p.Stderr, "pogod:", err)
 	switch {
 	case errors.Is(err, ErrUsage):
@@ -127,6 +134,10 @@ func usage(format string, args ...any) error {
 	return &fault{fmt.Sprintf(format, args...), ErrUsage}
 }
 
+func noNode(format string, args ...any) error {
+	return &fault{fmt.Sprintf(format, args...), ErrUnreachable}
+}
+
 func (p *program) root() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "pogod",
@@ -139,19 +150,21 @@ it is a single node in development mode, with its data in ./.pogod.`,
 		SilenceUsage:  true,
 		SilenceErrors: true,
 	}
+
 	group(root)
 	root.SetOut(p.Stdout)
 	root.SetErr(p.Stderr)
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
 		return usage(`%v: "%s --help" lists the flags`, err, cmd.CommandPath())
 	})
-	root.AddCommand(p.serve(), p.status(), p.queue(), p.cron(), p.ws(), p.cluster(), p.backup(), p.restore(), p.compact(), p.config(), p.admin(), p.php(), p.doctor(), p.version(), p.webHost())
+
+	root.AddCommand(p.serve(), p.status(), p.queue(), p.cron(), p.ws(), p.cluster(), p.backup(), p.restore(),
+		p.compact(), p.config(), p.admin(), p.php(), p.doctor(), p.version(), p.webHost())
 	return root
 }
 
-// group makes a command of which only its subcommands do something. One that runs
-// and checks its arguments itself makes of an unknown subcommand an error of one
-// line.
+// group makes cmd a command that only has subcommands. It checks its arguments itself, so that
+// an unknown subcommand is an error of one line.
 func group(cmd *cobra.Command) {
 	cmd.SuggestionsMinimumDistance = 2
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
@@ -159,8 +172,8 @@ func group(cmd *cobra.Command) {
 			return nil
 		}
 		_, path, _ := strings.Cut(cmd.CommandPath()+" ", " ") // without the program's name
-		if near := cmd.SuggestionsFor(args[0]); len(near) > 0 {
-			return usage("there is no command %q: did you mean %q?", path+args[0], path+near[0])
+		if similar := cmd.SuggestionsFor(args[0]); len(similar) > 0 {
+			return usage("there is no command %q: did you mean %q?", path+args[0], path+similar[0])
 		}
 		return usage(`there is no command %q: "%s --help" lists them`, path+args[0], cmd.CommandPath())
 	}
@@ -170,7 +183,8 @@ func group(cmd *cobra.Command) {
 // noArgs refuses arguments that are no flags.
 func noArgs(cmd *cobra.Command, args []string) error {
 	if len(args) > 0 {
-		return usage(`%s takes no argument, but got %q: "%[1]s --help" lists its flags`, cmd.CommandPath(), strings.Join(args, " "))
+		return usage(`%s takes no argument, but got %q: "%[1]s --help" lists its flags`,
+			cmd.CommandPath(), strings.Join(args, " "))
 	}
 	return nil
 }

@@ -103,15 +103,21 @@ func TestView(t *testing.T) {
 func TestHelp(t *testing.T) {
 	t.Parallel()
 	for name, args := range map[string][]string{
-		"root": {"--help"}, "bare": {}, "serve": {"serve", "--help"}, "status": {"status", "-h"}, "version": {"help", "version"},
-		"cluster": {"cluster", "--help"}, "bare cluster": {"cluster"}, "cluster_init": {"cluster", "init", "--help"}, "cluster_token": {"help", "cluster", "token"},
-		"cluster_join": {"cluster", "join", "-h"}, "php": {"help", "php"}, "cluster_members": {"cluster", "members", "-h"}, "cluster_clock": {"cluster", "clock", "-h"},
+		"root": {"--help"}, "bare": {}, "serve": {"serve", "--help"}, "status": {"status", "-h"},
+		"version": {"help", "version"},
+		"cluster": {"cluster", "--help"}, "bare cluster": {"cluster"}, "cluster_init": {"cluster", "init", "--help"},
+		"cluster_token": {"help", "cluster", "token"},
+		"cluster_join":  {"cluster", "join", "-h"}, "php": {"help", "php"},
+		"cluster_members": {"cluster", "members", "-h"}, "cluster_clock": {"cluster", "clock", "-h"},
 		"cluster_transfer": {"cluster", "transfer", "-h"}, "cluster_leave": {"cluster", "leave", "-h"},
 		"php_reload": {"php", "reload", "-h"}, "php_status": {"help", "php", "status"},
-		"config": {"config", "-h"}, "bare config": {"config"}, "config_check": {"config", "check", "-h"}, "config_show": {"help", "config", "show"},
+		"config": {"config", "-h"}, "bare config": {"config"}, "config_check": {"config", "check", "-h"},
+		"config_show": {"help", "config", "show"},
 		"config_docs": {"config", "docs", "--help"}, "admin": {"admin"}, "admin_token": {"admin", "token", "-h"},
-		"config_reload": {"config", "reload", "-h"}, "doctor": {"doctor", "-h"}, "backup": {"backup", "-h"}, "restore": {"restore", "-h"}, "compact": {"compact", "-h"}, "cluster_recover": {"cluster", "recover", "-h"},
-		"cluster_moved": {"cluster", "moved", "-h"}, "ws": {"ws"}, "ws_channels": {"ws", "channels", "-h"}, "ws_publish": {"ws", "publish", "-h"}, "ws_top": {"ws", "top", "-h"},
+		"config_reload": {"config", "reload", "-h"}, "doctor": {"doctor", "-h"}, "backup": {"backup", "-h"},
+		"restore": {"restore", "-h"}, "compact": {"compact", "-h"}, "cluster_recover": {"cluster", "recover", "-h"},
+		"cluster_moved": {"cluster", "moved", "-h"}, "ws": {"ws"}, "ws_channels": {"ws", "channels", "-h"},
+		"ws_publish": {"ws", "publish", "-h"}, "ws_top": {"ws", "top", "-h"},
 	} {
 		code, out, errs := run(Deps{}, args...)
 		if code != 0 || errs != "" || !strings.Contains(out, "Examples:\n") || strings.Contains(out, "php-host") {
@@ -132,25 +138,66 @@ func TestUsage(t *testing.T) {
 		{[]string{"servee"}, `pogod: there is no command "servee": did you mean "serve"?`},
 		{[]string{"horizon"}, `pogod: there is no command "horizon": "pogod --help" lists them`},
 		{[]string{"cluster", "inti"}, `pogod: there is no command "cluster inti": did you mean "cluster init"?`},
-		{[]string{"cluster", "horizon"}, `pogod: there is no command "cluster horizon": "pogod cluster --help" lists them`},
+		{
+			[]string{"cluster", "horizon"},
+			`pogod: there is no command "cluster horizon": "pogod cluster --help" lists them`,
+		},
 		{[]string{"config", "chek"}, `pogod: there is no command "config chek": did you mean "config check"?`},
-		{[]string{"config", "check", "a", "b"}, `pogod: pogod config check takes one file, but got "a b": "pogod config check --help" lists its flags`},
-		{[]string{"config", "show", "a", "--config", "b"}, `pogod: the file is named twice, "a" and --config "b": name it once`},
-		{[]string{"config", "docs", "web"}, `pogod: pogod config docs takes no argument, but got "web": "pogod config docs --help" lists its flags`},
+		{
+			[]string{"config", "check", "a", "b"},
+			`pogod: pogod config check takes one file, but got "a b": "pogod config check --help" lists its flags`,
+		},
+		{
+			[]string{"config", "show", "a", "--config", "b"},
+			`pogod: the file is named twice, "a" and --config "b": name it once`,
+		},
+		{
+			[]string{"config", "docs", "web"},
+			`pogod: pogod config docs takes no argument, but got "web": "pogod config docs --help" lists its flags`,
+		},
 		{[]string{"cluster", "--jsn"}, `pogod: unknown flag: --jsn: "pogod cluster --help" lists the flags`},
-		{[]string{"cluster", "init", "now"}, `pogod: pogod cluster init takes no argument, but got "now": "pogod cluster init --help" lists its flags`},
-		{[]string{"cluster", "token", "--admin", "ftp://x"}, `pogod: --admin must be a URL, as http://127.0.0.1:8082, or the path of a socket, not "ftp://x"`},
-		{[]string{"cluster", "members", "all"}, `pogod: pogod cluster members takes no argument, but got "all": "pogod cluster members --help" lists its flags`},
-		{[]string{"cluster", "join", "node1"}, `pogod: pogod cluster join takes an address and a token, as "pogod cluster join node1:8083 TOKEN": "pogod cluster token" prints one on a member`},
-		{[]string{"cluster", "join", "http://node1", "t"}, `pogod: ADDRESS must have a port from 0 to 65535, not "//node1"`},
-		{[]string{"cluster", "join", "0.0.0.0", "t"}, `pogod: ADDRESS must be an address that other nodes connect to, as "node1:8083", not "0.0.0.0:8083"`},
-		{[]string{"serve", "now"}, `pogod: pogod serve takes no argument, but got "now": "pogod serve --help" lists its flags`},
+		{
+			[]string{"cluster", "init", "now"}, `pogod: pogod cluster init takes no argument, but got "now": ` +
+				`"pogod cluster init --help" lists its flags`,
+		},
+		{
+			[]string{"cluster", "token", "--admin", "ftp://x"},
+			`pogod: --admin must be a URL, as http://127.0.0.1:8082, or the path of a socket, not "ftp://x"`,
+		},
+		{[]string{"cluster", "members", "all"}, `pogod: pogod cluster members takes no argument, but got "all": ` +
+			`"pogod cluster members --help" lists its flags`},
+		{[]string{"cluster", "join", "node1"}, `pogod: pogod cluster join takes an address and a token, ` +
+			`as "pogod cluster join node1:8083 TOKEN": "pogod cluster token" prints one on a member`},
+		{
+			[]string{"cluster", "join", "http://node1", "t"},
+			`pogod: ADDRESS must have a port from 0 to 65535, not "//node1"`,
+		},
+		{
+			[]string{"cluster", "join", "0.0.0.0", "t"},
+			`pogod: ADDRESS must be an address that other nodes connect to, as "node1:8083", not "0.0.0.0:8083"`,
+		},
+		{
+			[]string{"serve", "now"},
+			`pogod: pogod serve takes no argument, but got "now": "pogod serve --help" lists its flags`,
+		},
 		{[]string{"status", "--jsn"}, `pogod: unknown flag: --jsn: "pogod status --help" lists the flags`},
-		{[]string{"serve", "--config"}, `pogod: flag needs an argument: --config: "pogod serve --help" lists the flags`},
+		{
+			[]string{"serve", "--config"},
+			`pogod: flag needs an argument: --config: "pogod serve --help" lists the flags`,
+		},
 		{[]string{"--verbose"}, `pogod: unknown flag: --verbose: "pogod --help" lists the flags`},
-		{[]string{"status", "--admin", "ftp://x"}, `pogod: --admin must be a URL, as http://127.0.0.1:8082, or the path of a socket, not "ftp://x"`},
-		{[]string{"status", "--admin", "http://"}, `pogod: --admin must be a URL, as http://127.0.0.1:8082, or the path of a socket, not "http://"`},
-		{[]string{"status", "--admin", ""}, `pogod: --admin must be a URL, as http://127.0.0.1:8082, or the path of a socket, not ""`},
+		{
+			[]string{"status", "--admin", "ftp://x"},
+			`pogod: --admin must be a URL, as http://127.0.0.1:8082, or the path of a socket, not "ftp://x"`,
+		},
+		{
+			[]string{"status", "--admin", "http://"},
+			`pogod: --admin must be a URL, as http://127.0.0.1:8082, or the path of a socket, not "http://"`,
+		},
+		{
+			[]string{"status", "--admin", ""},
+			`pogod: --admin must be a URL, as http://127.0.0.1:8082, or the path of a socket, not ""`,
+		},
 	} {
 		code, out, errs := run(Deps{}, c.args...)
 		if code != ExitUsage || out != "" || errs != c.want+"\n" {
@@ -162,12 +209,14 @@ func TestUsage(t *testing.T) {
 func TestVersion(t *testing.T) {
 	t.Parallel()
 	code, out, errs := run(Deps{Version: "0.1.0", HasPHP: true}, "version")
-	if code != 0 || errs != "" || !strings.HasPrefix(out, "pogod 0.1.0 (go") || !strings.HasSuffix(out, ", with PHP\n") {
+	if code != 0 || errs != "" || !strings.HasPrefix(out, "pogod 0.1.0 (go") ||
+		!strings.HasSuffix(out, ", with PHP\n") {
 		t.Error(code, out, errs)
 	}
 	code, out, errs = run(Deps{}, "version", "--json")
 	var b admin.Build
-	if err := json.Unmarshal([]byte(out), &b); code != 0 || errs != "" || err != nil || b.Version != "dev" || b.PHP || b.Go == "" {
+	err := json.Unmarshal([]byte(out), &b)
+	if code != 0 || errs != "" || err != nil || b.Version != "dev" || b.PHP || b.Go == "" {
 		t.Error(code, out, errs, err)
 	}
 	for _, c := range []struct {
@@ -175,7 +224,11 @@ func TestVersion(t *testing.T) {
 		json bool
 		want string
 	}{
-		{admin.Build{Version: "1", Go: "go2", Revision: "abc-dirty"}, false, "pogod 1 (go2, linux/arm64, revision abc-dirty), without PHP: it serves the queue only"},
+		{
+			admin.Build{Version: "1", Go: "go2", Revision: "abc-dirty"},
+			false,
+			"pogod 1 (go2, linux/arm64, revision abc-dirty), without PHP: it serves the queue only",
+		},
 		{admin.Build{Version: "1", Go: "go2", PHP: true}, false, "pogod 1 (go2, linux/arm64), with PHP"},
 		{admin.Build{Version: "1", Go: "go2", PHP: true}, true, `{"version":"1","go":"go2","php":true,"revision":""}`},
 	} {
@@ -199,21 +252,31 @@ func TestWebHost(t *testing.T) {
 func TestServe(t *testing.T) { // not parallel: it changes the working directory
 	dir := t.TempDir()
 	t.Chdir(dir)
-	for _, v := range []string{"POGOD_DATA_DIR", "POGOD_LOG_LEVEL", "POGOD_WEB_LISTEN", "POGOD_ADMIN_LISTEN", "POGOD_CLUSTER_LISTEN", "POGOD_CLUSTER_ADVERTISE"} {
+	for _, v := range []string{
+		"POGOD_DATA_DIR", "POGOD_LOG_LEVEL", "POGOD_WEB_LISTEN", "POGOD_ADMIN_LISTEN", "POGOD_CLUSTER_LISTEN",
+		"POGOD_CLUSTER_ADVERTISE",
+	} {
 		t.Setenv(v, "")
 	}
 	var got *config.Config
-	d := Deps{Serve: func(_ context.Context, c *config.Config, _ func() (*config.Config, error)) error { got = c; return nil }}
-	if code, out, errs := run(d, "serve"); code != 0 || out+errs != "" || got.File != "" || got.Node.Mode != config.ModeDevelopment {
+	d := Deps{Serve: func(_ context.Context, c *config.Config, _ func() (*config.Config, error)) error {
+		got = c
+		return nil
+	}}
+	code, out, errs := run(d, "serve")
+	if code != 0 || out+errs != "" || got.File != "" || got.Node.Mode != config.ModeDevelopment {
 		t.Error(code, out, errs, got)
 	}
-	if code, _, errs := run(d, "serve", "--app", "shop", "--data", "d"); code != 0 || got.PHP.App != dir+"/shop" || got.Node.DataDir != dir+"/d" {
+	code, _, errs = run(d, "serve", "--app", "shop", "--data", "d")
+	if code != 0 || got.PHP.App != dir+"/shop" || got.Node.DataDir != dir+"/d" {
 		t.Error(code, errs, got)
 	}
-	if code, _, errs := run(d, "serve", "--config", "nowhere.toml"); code != ExitFailed || strings.Count(errs, "\n") != 1 || !strings.Contains(errs, "nowhere.toml: no such file") {
+	code, _, errs = run(d, "serve", "--config", "nowhere.toml")
+	if code != ExitFailed || strings.Count(errs, "\n") != 1 || !strings.Contains(errs, "nowhere.toml: no such file") {
 		t.Error(code, errs)
 	}
-	if err := os.WriteFile("pogod.toml", []byte("[admin]\ndashboard = true\n[web]\nprocesses = 3\n"), 0o644); err != nil {
+	if err := os.WriteFile("pogod.toml", []byte("[admin]\ndashboard = true\n[web]\nprocesses = 3\n"),
+		0o644); err != nil {
 		t.Fatal(err)
 	}
 	if code, out, errs := run(d, "serve"); code != 0 || out != "" || got.Web.Processes != 3 ||
@@ -223,14 +286,16 @@ func TestServe(t *testing.T) { // not parallel: it changes the working directory
 	if err := os.WriteFile("other.toml", []byte("[web]\nprocess = 3\n"), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	want := "pogod: other.toml:2:1: unknown key \"process\" in [web]: did you mean \"processes\"?\n  2 | process = 3\n    | ^^^^^^^\n"
+	want := "pogod: other.toml:2:1: unknown key \"process\" in [web]: did you mean \"processes\"?\n" +
+		"  2 | process = 3\n    | ^^^^^^^\n"
 	if code, out, errs := run(d, "serve", "--config", "other.toml"); code != ExitFailed || out != "" || errs != want {
 		t.Error(code, out, errs)
 	}
 	d.Serve = func(context.Context, *config.Config, func() (*config.Config, error)) error {
 		return errors.New("the data directory is locked by process 7")
 	}
-	if code, _, errs := run(d, "serve"); code != ExitFailed || !strings.HasSuffix(errs, "pogod: the data directory is locked by process 7\n") {
+	code, _, errs = run(d, "serve")
+	if code != ExitFailed || !strings.HasSuffix(errs, "pogod: the data directory is locked by process 7\n") {
 		t.Error(code, errs)
 	}
 	if code, _, errs := run(Deps{}, "serve"); code != ExitFailed || !strings.Contains(errs, "no server in it") {
@@ -353,18 +418,21 @@ func TestStatusOfAdmin(t *testing.T) {
 		t.Error(code, out, errs, err)
 	}
 	code, out, errs = run(Deps{}, "status", "--consistent", "--admin", addr)
-	if code != 0 || errs != "" || !strings.Contains(out, "state    consistent: all that was answered before, to entry 104200\n") {
+	if code != 0 || errs != "" ||
+		!strings.Contains(out, "state    consistent: all that was answered before, to entry 104200\n") {
 		t.Error(code, out, errs)
 	}
 	lone, _ := endpointOf(t, "small.json", false)
-	if _, out, _ := run(Deps{}, "status", "--consistent", "--admin", lone); !strings.Contains(out, "state    consistent:") {
+	_, out, _ = run(Deps{}, "status", "--consistent", "--admin", lone)
+	if !strings.Contains(out, "state    consistent:") {
 		t.Error(out)
 	}
 }
 
 func TestStatusEnvironment(t *testing.T) { // not parallel: it changes the environment
 	t.Setenv(adminEnv, "gopher://x")
-	if code, _, errs := run(Deps{}, "status"); code != ExitUsage || !strings.Contains(errs, "the environment's POGOD_ADMIN must be a URL") {
+	code, _, errs := run(Deps{}, "status")
+	if code != ExitUsage || !strings.Contains(errs, "the environment's POGOD_ADMIN must be a URL") {
 		t.Error(code, errs)
 	}
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -459,7 +527,8 @@ func TestWatch(t *testing.T) {
 		if n := strings.Count(out.String(), "QUEUE"); n < 2 {
 			t.Errorf("%d views in %q", n, out.String())
 		}
-		if screen != strings.HasPrefix(out.String(), clearScreen+home) || screen != strings.Contains(out.String(), "away") {
+		if screen != strings.HasPrefix(out.String(), clearScreen+home) ||
+			screen != strings.Contains(out.String(), "away") {
 			t.Errorf("%q", out.String())
 		}
 		if !screen && (!strings.Contains(errs.String(), "away") || strings.Contains(out.String(), "\x1b")) {

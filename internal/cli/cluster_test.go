@@ -123,7 +123,8 @@ next:
 		t.Errorf("%d %q\n%s\n%s", code, errs, out, want)
 	}
 	code, out, errs = run(Deps{}, "cluster", "init", "--data", dir)
-	if code != ExitFailed || out != "" || strings.Count(errs, "\n") != 1 || !strings.Contains(errs, "is in a cluster already") || !strings.Contains(errs, `"pogod serve" starts it`) {
+	if code != ExitFailed || out != "" || strings.Count(errs, "\n") != 1 ||
+		!strings.Contains(errs, "is in a cluster already") || !strings.Contains(errs, `"pogod serve" starts it`) {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
 	if again := loaded(t, dir); again.Cluster != id.Cluster {
@@ -136,12 +137,15 @@ func TestInitKeepsJobs(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	file := filepath.Join(dir, "my.toml")
-	if err := errors.Join(os.WriteFile(file, []byte("[node]\ndata_dir = \"d\"\n[cluster]\nlisten = \"0.0.0.0:9083\"\nadvertise = \"node1:9083\"\n"), 0o600),
+	if err := errors.Join(os.WriteFile(file,
+		[]byte("[node]\ndata_dir = \"d\"\n[cluster]\nlisten = \"0.0.0.0:9083\"\nadvertise = \"node1:9083\"\n"), 0o600),
 		os.Mkdir(dir+"/d", 0o700), os.WriteFile(dir+"/d/state.db", []byte("jobs"), 0o600)); err != nil {
 		t.Fatal(err)
 	}
 	code, out, errs := run(Deps{}, "cluster", "init", "--config", file)
-	if code != 0 || errs != "" || !strings.Contains(out, "\nthe jobs of this node are kept\n\nnext:\n  pogod serve --config "+file+"\n  pogod cluster token --config "+file+" ") ||
+	if code != 0 || errs != "" ||
+		!strings.Contains(out, "\nthe jobs of this node are kept\n\nnext:\n  pogod serve --config "+file+
+			"\n  pogod cluster token --config "+file+" ") ||
 		!strings.Contains(out, "\n  pogod cluster join node1:9083 TOKEN ") {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
@@ -155,7 +159,8 @@ func TestInitJSON(t *testing.T) {
 	dir := t.TempDir()
 	code, out, errs := run(Deps{}, "cluster", "init", "--data", dir, "--json")
 	id := loaded(t, dir)
-	want := `{"cluster":"` + id.Cluster + `","node":"` + id.Node + `","address":"127.0.0.1:8083","data_dir":"` + dir + `","members":[],"worker":false,"has_jobs":false}` + "\n"
+	want := `{"cluster":"` + id.Cluster + `","node":"` + id.Node + `","address":"127.0.0.1:8083","data_dir":"` + dir +
+		`","members":[],"worker":false,"has_jobs":false}` + "\n"
 	if code != 0 || errs != "" || out != want {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
@@ -188,7 +193,9 @@ func TestJoin(t *testing.T) {
 	token := f.token()
 	code, out, errs := run(Deps{}, "cluster", "join", f.addr, token, "--data", dir)
 	id := loaded(t, dir)
-	if want := "joined cluster " + f.id.Cluster + " as node " + id.Node + `; start it with "pogod serve --data ` + dir + "\"\n"; code != 0 || errs != "" || out != want {
+	want := "joined cluster " + f.id.Cluster + " as node " + id.Node +
+		`; start it with "pogod serve --data ` + dir + "\"\n"
+	if code != 0 || errs != "" || out != want {
 		t.Errorf("%d %q %q, want %q", code, out, errs, want)
 	}
 	if p := <-f.peers; id.Cluster != f.id.Cluster || p.ID != id.Node || p.Address != "127.0.0.1:8083" {
@@ -196,19 +203,23 @@ func TestJoin(t *testing.T) {
 	}
 	// It is in now, once and for all.
 	code, out, errs = run(Deps{}, "cluster", "join", f.addr, f.token(), "--data", dir)
-	if code != ExitFailed || out != "" || !strings.Contains(errs, "is in a cluster already") || !strings.Contains(errs, "name another directory with --data") {
+	if code != ExitFailed || out != "" || !strings.Contains(errs, "is in a cluster already") ||
+		!strings.Contains(errs, "name another directory with --data") {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
 	// So is its token used.
 	second := t.TempDir()
 	code, out, errs = run(Deps{}, "cluster", "join", f.addr, token, "--data", second)
-	if code != ExitFailed || out != "" || !strings.Contains(errs, "the token has been used") || strings.Count(errs, "\n") != 1 {
+	if code != ExitFailed || out != "" || !strings.Contains(errs, "the token has been used") ||
+		strings.Count(errs, "\n") != 1 {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
 	// The next one joins with JSON, and with people who watch.
-	code, out, errs = runOn(screens{stderr: true}, Deps{}, "cluster", "join", f.addr, f.token(), "--data", second, "--json")
+	code, out, errs = runOn(screens{stderr: true}, Deps{}, "cluster", "join", f.addr, f.token(),
+		"--data", second, "--json")
 	var m membership
-	if err := json.Unmarshal([]byte(out), &m); code != 0 || err != nil || m.Cluster != f.id.Cluster || m.DataDir != second ||
+	err := json.Unmarshal([]byte(out), &m)
+	if code != 0 || err != nil || m.Cluster != f.id.Cluster || m.DataDir != second ||
 		m.Address != "127.0.0.1:8083" || len(m.Members) != 1 || m.Members[0].Address != f.addr {
 		t.Errorf("%d %q %q %v", code, out, errs, err)
 	}
@@ -222,15 +233,20 @@ func TestJoinInPlaceOf(t *testing.T) {
 	t.Parallel()
 	f := found(t, time.Now)
 	f.admit = func(_ context.Context, p identity.Peer) ([]identity.Peer, error) {
-		return []identity.Peer{{ID: f.id.Node, Address: f.addr, Version: 3}, {ID: "00000000000000aa", Address: p.Address, Version: 9}, p}, nil
+		return []identity.Peer{
+			{ID: f.id.Node, Address: f.addr, Version: 3}, {ID: "00000000000000aa", Address: p.Address, Version: 9}, p,
+		}, nil
 	}
 	code, out, errs := run(Deps{}, "cluster", "join", f.addr, f.token(), "--data", t.TempDir())
-	if want := "\nit takes the place of node 00000000000000aa, which was at 127.0.0.1:8083 and is removed from the cluster\n"; code != 0 || errs != "" || !strings.HasSuffix(out, want) {
+	want := "\nit takes the place of node 00000000000000aa, " +
+		"which was at 127.0.0.1:8083 and is removed from the cluster\n"
+	if code != 0 || errs != "" || !strings.HasSuffix(out, want) {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
 	_, out, _ = run(Deps{}, "cluster", "join", f.addr, f.token(), "--data", t.TempDir(), "--json")
 	var m membership
-	if err := json.Unmarshal([]byte(out), &m); err != nil || len(m.Replaces) != 1 || m.Replaces[0] != "00000000000000aa" || len(m.Members) != 1 {
+	err := json.Unmarshal([]byte(out), &m)
+	if err != nil || len(m.Replaces) != 1 || m.Replaces[0] != "00000000000000aa" || len(m.Members) != 1 {
 		t.Errorf("%s %v", out, err)
 	}
 }
@@ -240,13 +256,19 @@ func TestJoinAdvertise(t *testing.T) {
 	t.Parallel()
 	f := found(t, time.Now)
 	dir := t.TempDir()
-	for name, text := range map[string]string{"none": "", "same": "advertise = \"node2:83\"\n", "other": "advertise = \"node3:83\"\n"} {
+	for name, text := range map[string]string{
+		"none": "", "same": "advertise = \"node2:83\"\n", "other": "advertise = \"node3:83\"\n",
+	} {
 		file := filepath.Join(dir, name+".toml")
-		if err := os.WriteFile(file, []byte("[node]\ndata_dir = \""+name+"\"\n[cluster]\nlisten = \"0.0.0.0:83\"\n"+text), 0o600); err != nil {
+		err := os.WriteFile(file, []byte("[node]\ndata_dir = \""+name+"\"\n[cluster]\nlisten = \"0.0.0.0:83\"\n"+text),
+			0o600)
+		if err != nil {
 			t.Fatal(err)
 		}
-		code, out, errs := run(Deps{}, "cluster", "join", "--config", file, "--advertise", "node2:83", f.addr, f.token())
-		if code != 0 || !strings.Contains(out, "joined cluster") || strings.Contains(errs, `set [cluster] advertise = "node2:83"`) != (name != "same") {
+		code, out, errs := run(Deps{}, "cluster", "join", "--config", file, "--advertise",
+			"node2:83", f.addr, f.token())
+		if code != 0 || !strings.Contains(out, "joined cluster") ||
+			strings.Contains(errs, `set [cluster] advertise = "node2:83"`) != (name != "same") {
 			t.Errorf("%s: %d %q %q", name, code, out, errs)
 		}
 		if p := <-f.peers; p.Address != "node2:83" {
@@ -254,8 +276,12 @@ func TestJoinAdvertise(t *testing.T) {
 		}
 	}
 	// What others cannot connect to is not told to them.
-	for flag, want := range map[string]string{"node2": "--advertise must be an address", "0.0.0.0:83": "--advertise must be an address", "": "which is every address of this machine"} {
-		code, out, errs := run(Deps{}, "cluster", "join", "--config", filepath.Join(dir, "none.toml"), "--data", t.TempDir(), "--advertise", flag, f.addr, f.token())
+	for flag, want := range map[string]string{
+		"node2": "--advertise must be an address", "0.0.0.0:83": "--advertise must be an address",
+		"": "which is every address of this machine",
+	} {
+		code, out, errs := run(Deps{}, "cluster", "join", "--config", filepath.Join(dir, "none.toml"), "--data",
+			t.TempDir(), "--advertise", flag, f.addr, f.token())
 		if code != ExitFailed || out != "" || !strings.Contains(errs, want) {
 			t.Errorf("%q: %d %q %q", flag, code, out, errs)
 		}
@@ -265,7 +291,8 @@ func TestJoinAdvertise(t *testing.T) {
 		t.Fatal(err)
 	}
 	code, out, errs := run(Deps{}, "cluster", "join", "--config", file, f.addr, f.token())
-	if code != ExitFailed || out != "" || !strings.Contains(errs, "[cluster] advertise must be an address") || !strings.Contains(errs, "or give --advertise") {
+	if code != ExitFailed || out != "" || !strings.Contains(errs, "[cluster] advertise must be an address") ||
+		!strings.Contains(errs, "or give --advertise") {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
 	if slices.Contains(files(t, dir), ".pogod") {
@@ -309,7 +336,10 @@ func TestJoinFails(t *testing.T) {
 		code              int
 		want              string
 	}{
-		{"closed port", closed.Addr().String(), f.token(), ExitUnreachable, `no node is reached at ` + closed.Addr().String() + ` (dial tcp`},
+		{
+			"closed port", closed.Addr().String(), f.token(), ExitUnreachable,
+			`no node is reached at ` + closed.Addr().String() + ` (dial tcp`,
+		},
 		{"no such host", "nowhere.invalid", f.token(), ExitUnreachable, `no node is reached at nowhere.invalid:8083 (`},
 		{"no cluster port", mute.Addr().String(), f.token(), ExitFailed, "[cluster] listen"},
 		{"no token", f.addr, "abc", ExitFailed, "`pogod cluster token` prints"},
@@ -321,7 +351,8 @@ func TestJoinFails(t *testing.T) {
 			return nil, errors.New("the log is cut \x1b[2J at 7")
 		}
 		code, out, errs := run(Deps{}, "cluster", "join", c.addr, c.token, "--data", dir)
-		if code != c.code || out != "" || !strings.Contains(errs, c.want) || strings.Count(errs, "\n") != 1 || strings.Contains(errs, "\x1b") {
+		if code != c.code || out != "" || !strings.Contains(errs, c.want) || strings.Count(errs, "\n") != 1 ||
+			strings.Contains(errs, "\x1b") {
 			t.Errorf("%s: %d %q %q", c.name, code, out, errs)
 		}
 		// The node's id stays, so that one that was admitted and lost the answer is not another one.
@@ -387,7 +418,10 @@ func TestWithPort(t *testing.T) {
 
 func TestAsFlag(t *testing.T) {
 	t.Parallel()
-	all := map[string]string{"": "", "/srv/a-b_1.toml": " --x /srv/a-b_1.toml", "a b": " --x 'a b'", "it's": ` --x 'it'\''s'`, "$(x)": " --x '$(x)'"}
+	all := map[string]string{
+		"": "", "/srv/a-b_1.toml": " --x /srv/a-b_1.toml", "a b": " --x 'a b'", "it's": ` --x 'it'\''s'`,
+		"$(x)": " --x '$(x)'",
+	}
 	for _, in := range slices.Sorted(maps.Keys(all)) {
 		if got := asFlag("x", in); got != all[in] {
 			t.Errorf("%q: %q", in, got)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"net/http"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -30,32 +29,23 @@ was delayed while time was a year ahead waits for a year.`,
   pogod cluster clock --json | jq '.nodes[] | {node, offset_ms}'
   pogod cluster clock --reset`,
 	}
+
 	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		if reset {
-			body, err := askWithin(ctx, changeTimeout, q.u, http.MethodPost, admin.ClockResetPath, "")
-			if err != nil {
-				return err
-			}
-			var r admin.ClockReset
-			return q.answer(body, &r, func() error {
-				if r.Time.IsZero() {
-					return unreadable(q.u, nil)
-				}
-				_, err := fmt.Fprintf(p.Stdout, "cluster time was set back by %s, to %s\n", time.Duration(r.BackMS)*time.Millisecond, instant(&r.Time))
-				return err
+			c := posting(admin.ClockResetPath).expecting("time", anyValue)
+			return show(ctx, q, c, func(r *admin.ClockReset) error {
+				back := time.Duration(r.BackMS) * time.Millisecond
+				return p.printf("cluster time was set back by %s, to %s\n", back, instant(&r.Time))
 			})
 		}
-		body, err := ask(ctx, q.u, http.MethodGet, admin.ClockPath, "")
-		if err != nil {
-			return err
-		}
-		var c admin.Clock
-		return q.answer(body, &c, func() error {
-			showClock(p.Stdout, &c, p.colours())
+		return show(ctx, q, reading(admin.ClockPath), func(c *admin.Clock) error {
+			showClock(p.Stdout, c, p.colours())
 			return nil
 		})
 	})
-	cmd.Flags().BoolVar(&reset, "reset", false, "set cluster time back to the median of the clocks; refused when it is not ahead of it")
+
+	cmd.Flags().BoolVar(&reset, "reset", false,
+		"set cluster time back to the median of the clocks; refused when it is not ahead of it")
 	return cmd
 }
 
@@ -68,18 +58,21 @@ func instant(t *time.Time) string {
 }
 
 func showClock(w io.Writer, c *admin.Clock, p paint) {
-	label := func(name, text string) { fmt.Fprintf(w, "%s  %s\n", p.the(dim, fmt.Sprintf("%-6s", name)), text) }
+	label := labels(w, p, 6)
 	at := instant(c.Time)
 	if ahead := time.Duration(c.AheadMS) * time.Millisecond; ahead >= admin.ClockOff {
-		at += p.the(yellow, fmt.Sprintf("  %s ahead of the clocks: it goes on at half speed until they have caught up", ahead))
+		at += p.the(yellow, fmt.Sprintf("  %s ahead of the clocks: it goes on at half speed until they have caught up",
+			ahead))
 	}
 	label("time", at)
+
 	median := instant(c.Median) + ", of the voters' clocks"
 	if c.Median == nil {
 		median = p.the(yellow, "not known: the clocks of a majority of the voters were not measured lately")
 	}
 	label("median", median)
 	fmt.Fprintln(w)
+
 	var rows [][]cell
 	for _, n := range c.Nodes {
 		vote, offset, err, measured := plain("voter"), cell{"-", dim}, plain("-"), plain("not lately")

@@ -37,7 +37,8 @@ func TestClusterClockReset(t *testing.T) {
 	}
 	lone, _ := endpointOf(t, "small.json", false) // a node that is part of no cluster has a time, too
 	code, out, errs = run(Deps{}, "cluster", "clock", "--reset", "--admin", lone)
-	if code != ExitFailed || out != "" || !strings.Contains(errs, "answers 409: cluster time was not set back: it is not ahead of the clocks") {
+	if code != ExitFailed || out != "" ||
+		!strings.Contains(errs, "answers 409: cluster time was not set back: it is not ahead of the clocks") {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
 	if code, _, errs = run(Deps{}, "cluster", "clock", "now", "--admin", lone); code == 0 || errs == "" {

@@ -29,7 +29,7 @@ func (p *program) compact() *cobra.Command {
 		Short: "Make the data file of a stopped node small again",
 		Long: `compact writes the data file anew without its free pages. The file never gets smaller
 by itself: what jobs leave is used for the next ones. "pogod status" shows how much is
-free. It works on the data directory, so the node must not run, and needs room for what
+free. It works on the data directory, so the node must not run, and needs space for what
 is left. Until it is done, the file of before stays.`,
 		Example: `  pogod compact
   pogod compact --config /etc/pogod/pogod.toml --json`,
@@ -43,10 +43,11 @@ is left. Until it is done, the file of before stays.`,
 			case asJSON:
 				return p.print(doc)
 			}
-			_, err = fmt.Fprintf(p.Stdout, "%s: %s before, %s now\n", filepath.Join(doc.DataDir, "state.db"), disk.Size(doc.Before), disk.Size(doc.After))
-			return err
+			return p.printf("%s: %s before, %s now\n", filepath.Join(doc.DataDir, "state.db"), disk.Size(doc.Before),
+				disk.Size(doc.After))
 		},
 	}
+
 	dataFlags(cmd, &o)
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document")
 	return cmd
@@ -61,11 +62,13 @@ func (p *program) compactData(o config.Options) (*compacted, error) {
 	if err != nil {
 		return nil, fmt.Errorf("there is nothing to compact: %w: name the data directory with --data", err)
 	}
+
 	dir, err := datadir.Open(c.Node.DataDir)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = dir.Close() }() // the lock ends with the process at the latest
+
 	doc := &compacted{DataDir: dir.Path}
 	var to atomic.Value // a string
 	err = p.while(func() (err error) {

@@ -2,8 +2,6 @@ package cli
 
 import (
 	"context"
-	"encoding/json"
-	"net/http"
 	"strings"
 	"time"
 
@@ -16,7 +14,7 @@ import (
 // none to offer.
 const completeWithin = 300 * time.Millisecond
 
-// listed returns what a node lists, for a queue.
+// listed returns the names that a node lists. Errors are ignored: then there is nothing to offer.
 type listed func(ctx context.Context, t *target, queue string) []string
 
 // completes offers the queues for the first argument, and what of returns for the second.
@@ -35,12 +33,14 @@ func (q *question) offers(first listed, of ...listed) cobra.CompletionFunc {
 		if err != nil {
 			return nil, d
 		}
+
 		ctx, cancel := context.WithTimeout(cmd.Context(), completeWithin)
 		defer cancel()
 		lists, queue := []listed{first}, ""
 		if len(args) == 1 {
 			lists, queue = of, args[0]
 		}
+
 		for _, list := range lists {
 			for _, name := range list(ctx, t, queue) {
 				if strings.HasPrefix(name, typed) && clean(name) == name {
@@ -53,8 +53,7 @@ func (q *question) offers(first listed, of ...listed) cobra.CompletionFunc {
 }
 
 func queueNames(ctx context.Context, t *target, _ string) (names []string) {
-	var doc admin.QueueList
-	get(ctx, t, admin.QueuesPath, "", &doc)
+	doc, _ := fetch[admin.QueueList](ctx, t, reading(admin.QueuesPath))
 	for _, q := range doc.Queues {
 		names = append(names, q.Queue)
 	}
@@ -62,8 +61,7 @@ func queueNames(ctx context.Context, t *target, _ string) (names []string) {
 }
 
 func scheduleNames(ctx context.Context, t *target, _ string) (names []string) {
-	var doc admin.ScheduleList
-	get(ctx, t, admin.SchedulesPath, "", &doc)
+	doc, _ := fetch[admin.ScheduleList](ctx, t, reading(admin.SchedulesPath))
 	for i := range doc.Schedules {
 		names = append(names, doc.Schedules[i].Name)
 	}
@@ -71,8 +69,7 @@ func scheduleNames(ctx context.Context, t *target, _ string) (names []string) {
 }
 
 func failedIDs(ctx context.Context, t *target, queue string) (ids []string) {
-	var doc admin.FailedPage
-	get(ctx, t, admin.QueuePath(queue, "failed"), "limit=50", &doc)
+	doc, _ := fetch[admin.FailedPage](ctx, t, onQueue(reading, queue, "failed").with("limit=50"))
 	for _, j := range doc.Failed {
 		ids = append(ids, j.ID)
 	}
@@ -80,17 +77,15 @@ func failedIDs(ctx context.Context, t *target, queue string) (ids []string) {
 }
 
 func readyIDs(ctx context.Context, t *target, queue string) (ids []string) {
-	var doc admin.JobPage
-	get(ctx, t, admin.QueuePath(queue, "jobs"), "limit=50", &doc)
+	doc, _ := fetch[admin.JobPage](ctx, t, onQueue(reading, queue, "jobs").with("limit=50"))
 	for _, j := range doc.Jobs {
 		ids = append(ids, j.ID)
 	}
 	return ids
 }
 
-// get reads a document, and nothing when there is none.
-func get(ctx context.Context, t *target, path, query string, into any) {
-	if body, err := ask(ctx, t, http.MethodGet, path, query); err == nil {
-		_ = json.Unmarshal(body, into) // what cannot be read offers nothing
-	}
+// completeFlag offers these values for a flag, and no files.
+func completeFlag(cmd *cobra.Command, flag string, values ...string) {
+	// It fails only for a flag that does not exist.
+	_ = cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
 }

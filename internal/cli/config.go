@@ -1,13 +1,12 @@
 package cli
 
 import (
-	"encoding/json"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 
@@ -25,6 +24,7 @@ node, need none and change nothing.`,
   pogod config show      every value, and what says it
   pogod config docs      every key, with its type, default and bounds`,
 	}
+
 	group(cmd)
 	cmd.AddCommand(p.configCheck(), p.configShow(), p.configDocs(), p.configReload())
 	return cmd
@@ -34,13 +34,14 @@ node, need none and change nothing.`,
 // as an argument too.
 func configFlags(cmd *cobra.Command, o *config.Options) {
 	dataFlags(cmd, o)
-	cmd.Flags().StringVar(&o.App, "app", "", "the application's `directory`, over [php] app")
-	_ = cmd.MarkFlagDirname("app") // fails only for a flag that does not exist
+	appFlag(cmd, o)
 	insecureFlag(cmd, o)
+
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		switch {
 		case len(args) > 1:
-			return usage(`%s takes one file, but got %q: "%[1]s --help" lists its flags`, cmd.CommandPath(), strings.Join(args, " "))
+			return usage(`%s takes one file, but got %q: "%[1]s --help" lists its flags`,
+				cmd.CommandPath(), strings.Join(args, " "))
 		case len(args) == 1 && o.File != "":
 			return usage("the file is named twice, %q and --config %q: name it once", args[0], o.File)
 		}
@@ -77,7 +78,7 @@ none) and looks whether what it names is on this machine: the application, the
 web's root, the scripts of workers and pools that have processes here, and a data
 directory that can be written to or made. It prints one line and ends with 0, or
 names what is wrong, with file and line, and ends with 1. It opens no port, and
-a running node is in nobody's way.`,
+a running node does not disturb it.`,
 		Example: `  pogod config check
   pogod config check /etc/pogod/pogod.toml
   POGOD_WEB_LISTEN=:80 pogod config check --app /srv/shop/current`,
@@ -91,11 +92,13 @@ a running node is in nobody's way.`,
 			if err != nil {
 				return noSuchFile(err)
 			}
-			_, err = fmt.Fprintf(p.Stdout, "%s is good: %s mode, %s, %s, %s\n", origin(c), c.Node.Mode,
-				counted(len(c.Queue.Declared), "queue"), counted(len(c.Workers), "worker"), counted(len(c.Pools), "pool"))
-			return err
+
+			return p.printf("%s is good: %s mode, %s, %s, %s\n", origin(c), c.Node.Mode,
+				counted(len(c.Queue.Declared), "queue"), counted(len(c.Workers), "worker"),
+				counted(len(c.Pools), "pool"))
 		},
 	}
+
 	configFlags(cmd, &o)
 	return cmd
 }
@@ -134,8 +137,9 @@ a ${VARIABLE}, and URLs with a password.`,
 			if err != nil {
 				return noSuchFile(err)
 			}
+
 			if asJSON {
-				return printJSON(p.Stdout, struct {
+				return p.print(struct {
 					File     string           `json:"file"`
 					Settings []config.Setting `json:"settings"`
 				}{c.File, settings})
@@ -143,15 +147,10 @@ a ${VARIABLE}, and URLs with a password.`,
 			return showSettings(p.Stdout, origin(c), settings)
 		},
 	}
+
 	configFlags(cmd, &o)
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document; durations are strings")
 	return cmd
-}
-
-func printJSON(w io.Writer, v any) error {
-	e := json.NewEncoder(w)
-	e.SetEscapeHTML(false)
-	return e.Encode(v)
 }
 
 // sourceColumn is where the sources begin, if the value is not longer.
@@ -161,21 +160,19 @@ const sourceColumn = 40
 func showSettings(w io.Writer, origin string, settings []config.Setting) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# %s\n", origin)
+
 	table, entry := "", 0
 	for _, s := range settings {
 		if s.Table != table || s.Entry != entry {
 			table, entry = s.Table, s.Entry
 			fmt.Fprintf(&b, "\n%s\n", config.TableHeader(table))
 		}
+
 		line := s.Key + " = " + config.TOML(s.Value)
 		if s.Value == "" {
 			line = "# " + s.Key + " is not set"
 		}
-		from := s.Where
-		if s.From == config.FromDefault {
-			from = "default"
-		}
-		fmt.Fprintf(&b, "%s%s # %s\n", line, strings.Repeat(" ", max(0, sourceColumn-utf8.RuneCountInString(line))), from)
+		fmt.Fprintf(&b, "%-*s # %s\n", sourceColumn, line, cmp.Or(s.Where, config.FromDefault))
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
@@ -198,11 +195,12 @@ but for auto_create can stand in a table [queue.NAME] too. A duration is written
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(*cobra.Command, []string) error {
 			if asJSON {
-				return printJSON(p.Stdout, config.Keys())
+				return p.print(config.Keys())
 			}
 			return showKeys(p.Stdout, config.Keys())
 		},
 	}
+
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document, a list of keys")
 	return cmd
 }
@@ -218,6 +216,7 @@ func showKeys(w io.Writer, keys []config.Key) error {
 			table = k.Table
 			fmt.Fprintln(&b, table)
 		}
+
 		fmt.Fprintf(&b, "  %-18s %s\n", k.Name, k.Meaning)
 		fmt.Fprintf(&b, "  %-18s %s", "", k.Type)
 		if k.Bounds != "" {
@@ -232,6 +231,7 @@ func showKeys(w io.Writer, keys []config.Key) error {
 		}
 		b.WriteByte('\n')
 	}
+
 	_, err := io.WriteString(w, b.String())
 	return err
 }

@@ -55,9 +55,12 @@ func tree(t *testing.T, dir string) string {
 
 func TestConfigCheck(t *testing.T) { // not parallel: it changes the working directory
 	dir := laid(t, map[string]string{
-		"pogod.toml":      "[[worker]]\nscript = \"work.php\"\n[[pool]]\nprocesses = 0\nscript = \"outside.php\"\n[queue.mail]\n",
-		"missing.toml":    "[[worker]]\nscript = \"work.php\"\n[[worker]]\nname = \"b\"\nscript = \"wrok.php\"\n[[pool]]\n[web]\nroot = \"pub\"\n[php]\nextension_dir = \"ext\"\n",
-		"directory.toml":  "[node]\ndata_dir = \"work.php/data\"\nsocket = \"run/s\"\n[[worker]]\nscript = \"public\"\n[web]\naccess_log = \"log/a\"\n",
+		"pogod.toml": "[[worker]]\nscript = \"work.php\"\n[[pool]]\nprocesses = 0\n" +
+			"script = \"outside.php\"\n[queue.mail]\n",
+		"missing.toml": "[[worker]]\nscript = \"work.php\"\n[[worker]]\nname = \"b\"\nscript = \"wrok.php\"\n" +
+			"[[pool]]\n[web]\nroot = \"pub\"\n[php]\nextension_dir = \"ext\"\n",
+		"directory.toml": "[node]\ndata_dir = \"work.php/data\"\nsocket = \"run/s\"\n[[worker]]\n" +
+			"script = \"public\"\n[web]\naccess_log = \"log/a\"\n",
 		"pages.toml":      "[web]\nworker = \"wrok.php\"\n",
 		"app.toml":        "[php]\napp = \"nowhere\"\n[[worker]]\n",
 		"unknown.toml":    "[web]\nprocess = 3\n",
@@ -75,11 +78,21 @@ func TestConfigCheck(t *testing.T) { // not parallel: it changes the working dir
 		want string // of both streams; DIR for the directory
 	}{
 		{nil, 0, "DIR/pogod.toml is good: production mode, 2 queues, 1 worker, 1 pool\n"},
-		{[]string{"--config", "pogod.toml", "--data", "new/deep"}, 0, "DIR/pogod.toml is good: production mode, 2 queues, 1 worker, 1 pool\n"},
-		{[]string{"ahead.toml"}, 0, "pogod: ahead.toml:2: [admin] dashboard is not built yet and has no effect\nDIR/ahead.toml is good: production mode, 1 queue, 0 workers, 0 pools\n"},
-		{[]string{"nowhere.toml"}, 1, "pogod: the configuration cannot be read: open DIR/nowhere.toml: no such file or directory: name a file that exists, or leave it out to read none\n"},
-		{[]string{"unknown.toml"}, 1, "pogod: unknown.toml:2:1: unknown key \"process\" in [web]: did you mean \"processes\"?\n  2 | process = 3\n    | ^^^^^^^\n"},
-		{[]string{"missing.toml"}, 1, `pogod: missing.toml:8:8: [web] root must be a directory, but there is no DIR/pub: make it, or name another
+		{
+			[]string{"--config", "pogod.toml", "--data", "new/deep"},
+			0,
+			"DIR/pogod.toml is good: production mode, 2 queues, 1 worker, 1 pool\n",
+		},
+		{[]string{"ahead.toml"}, 0, "pogod: ahead.toml:2: [admin] dashboard is not built yet and has no effect\n" +
+			"DIR/ahead.toml is good: production mode, 1 queue, 0 workers, 0 pools\n"},
+		{[]string{"nowhere.toml"}, 1, "pogod: the configuration cannot be read: open DIR/nowhere.toml: " +
+			"no such file or directory: name a file that exists, or leave it out to read none\n"},
+		{[]string{"unknown.toml"}, 1, "pogod: unknown.toml:2:1: unknown key \"process\" in [web]: " +
+			"did you mean \"processes\"?\n  2 | process = 3\n    | ^^^^^^^\n"},
+		{
+			[]string{"missing.toml"},
+			1,
+			`pogod: missing.toml:8:8: [web] root must be a directory, but there is no DIR/pub: make it, or name another
   8 | root = "pub"
     |        ^^^^^
 missing.toml:10:17: [php] extension_dir must be a directory, but there is no DIR/ext: make it, or name another
@@ -89,8 +102,12 @@ missing.toml:5:10: [[worker]] script must be a PHP file, but there is no DIR/wro
   5 | script = "wrok.php"
     |          ^^^^^^^^^^
 [[pool]] script must be a PHP file, but there is no DIR/dispatch-worker.php: write it, or name another
-`},
-		{[]string{"directory.toml"}, 1, `pogod: directory.toml:2:12: [node] data_dir must be a directory, but DIR/work.php is none: name another
+`,
+		},
+		{
+			[]string{"directory.toml"},
+			1,
+			`pogod: directory.toml:2:12: [node] data_dir must be a directory, but DIR/work.php is none: name another
   2 | data_dir = "work.php/data"
     |            ^^^^^^^^^^^^^^^
 directory.toml:3:10: [node] socket must be a directory, but there is no DIR/run: make it, or name another
@@ -102,14 +119,30 @@ directory.toml:7:14: [web] access_log must be a directory, but there is no DIR/l
 directory.toml:5:10: [[worker]] script must be a PHP file, but DIR/public is none: name another
   5 | script = "public"
     |          ^^^^^^^^
-`},
-		{[]string{"pages.toml"}, 1, "pogod: pages.toml:2:10: [web] worker must be a PHP file, but there is no DIR/wrok.php: write it, or name another\n  2 | worker = \"wrok.php\"\n    |          ^^^^^^^^^^\n"},
-		{[]string{"app.toml"}, 1, "pogod: app.toml:2:7: [php] app must be a directory, but there is no DIR/nowhere: make it, or name another\n  2 | app = \"nowhere\"\n    |       ^^^^^^^^^\n"},
-		{[]string{"pogod.toml", "--app", "sub"}, 1, "pogod: pogod.toml:2:10: [[worker]] script must be a PHP file, but there is no DIR/sub/work.php: write it, or name another\n  2 | script = \"work.php\"\n    |          ^^^^^^^^^^\n"},
-		{[]string{"ahead.toml", "--app", "gone"}, 1, "pogod: ahead.toml:2: [admin] dashboard is not built yet and has no effect\npogod: [php] app must be a directory, but there is no DIR/gone: make it, or name another (--app says so)\n"},
+`,
+		},
+		{
+			[]string{"pages.toml"}, 1, "pogod: pages.toml:2:10: [web] worker must be a PHP file, but there is no " +
+				"DIR/wrok.php: write it, or name another\n  2 | worker = \"wrok.php\"\n    |          ^^^^^^^^^^\n",
+		},
+		{[]string{"app.toml"}, 1, "pogod: app.toml:2:7: [php] app must be a directory, but there is no DIR/nowhere: " +
+			"make it, or name another\n  2 | app = \"nowhere\"\n    |       ^^^^^^^^^\n"},
+		{
+			[]string{"pogod.toml", "--app", "sub"},
+			1,
+			"pogod: pogod.toml:2:10: [[worker]] script must be a PHP file, but there is no DIR/sub/work.php: " +
+				"write it, or name another\n  2 | script = \"work.php\"\n    |          ^^^^^^^^^^\n",
+		},
+		{
+			[]string{"ahead.toml", "--app", "gone"},
+			1,
+			"pogod: ahead.toml:2: [admin] dashboard is not built yet and has no effect\npogod: " +
+				"[php] app must be a directory, but there is no DIR/gone: make it, or name another (--app says so)\n",
+		},
 	} {
 		code, out, errs := run(Deps{}, append([]string{"config", "check"}, c.args...)...)
-		if got := strings.ReplaceAll(errs+out, dir, "DIR"); code != c.code || got != c.want || code == 0 && out == "" || code != 0 && out != "" {
+		got := strings.ReplaceAll(errs+out, dir, "DIR")
+		if code != c.code || got != c.want || code == 0 && out == "" || code != 0 && out != "" {
 			t.Errorf("%q: %d\n%s\nwant %d\n%s", c.args, code, got, c.code, c.want)
 		}
 	}
@@ -118,7 +151,8 @@ directory.toml:5:10: [[worker]] script must be a PHP file, but DIR/public is non
 	}
 	// Without a file.
 	laid(t, map[string]string{"public/": "", "queue-worker.php": ""})
-	if code, out, errs := run(Deps{}, "config", "check"); code != 0 || out != "the configuration without a file is good: development mode, 1 queue, 1 worker, 0 pools\n" {
+	code, out, errs := run(Deps{}, "config", "check")
+	if code != 0 || out != "the configuration without a file is good: development mode, 1 queue, 1 worker, 0 pools\n" {
 		t.Error(code, out, errs)
 	}
 	if os.Geteuid() == 0 {
@@ -128,7 +162,8 @@ directory.toml:5:10: [[worker]] script must be a PHP file, but DIR/public is non
 	if err := os.Chmod("locked", 0o500); err != nil {
 		t.Fatal(err)
 	}
-	want := "pogod: [node] data_dir must be a directory that can be written to, but this user cannot make it in " + locked +
+	want := "pogod: [node] data_dir must be a directory that can be written to, but this user cannot make it in " +
+		locked +
 		"/locked (permission denied): change its rights, or name another (--data says so)\n"
 	if code, _, errs := run(Deps{}, "config", "check", "--data", "locked/data"); code != 1 || errs != want {
 		t.Error(code, errs)
@@ -179,15 +214,18 @@ date.timezone = "${ZONE}"
 		File     string
 		Settings []config.Setting
 	}
-	if err := json.Unmarshal([]byte(out), &doc); err != nil || code != 0 || errs != "" || doc.File != dir+"/pogod.toml" || len(doc.Settings) < 50 {
+	err = json.Unmarshal([]byte(out), &doc)
+	if err != nil || code != 0 || errs != "" || doc.File != dir+"/pogod.toml" || len(doc.Settings) < 50 {
 		t.Fatal(code, out, errs, err)
 	}
 	for _, s := range doc.Settings {
-		if s.Table == "[web]" && s.Key == "processes" && (s.Value != 3.0 || s.From != "file" || s.Where != "pogod.toml:4") {
+		if s.Table == "[web]" && s.Key == "processes" &&
+			(s.Value != 3.0 || s.From != "file" || s.Where != "pogod.toml:4") {
 			t.Errorf("%+v", s)
 		}
 	}
-	if code, out, errs := run(Deps{}, "config", "show", "shown.tml"); code != 1 || out != "" || strings.Count(errs, "\n") != 1 {
+	code, out, errs = run(Deps{}, "config", "show", "shown.tml")
+	if code != 1 || out != "" || strings.Count(errs, "\n") != 1 {
 		t.Error(code, out, errs)
 	}
 	t.Chdir(here)
@@ -208,12 +246,15 @@ func strip(shown string) string {
 
 // A shell without the node's secrets can ask the node, but not start it.
 func TestSecretsOfTheNode(t *testing.T) { // not parallel: it changes the working directory
-	laid(t, map[string]string{"pogod.toml": "[admin]\nlisten = \"127.0.0.1:1\"\n[[worker]]\nenv = { P = \"${SECRET_OF_THE_NODE}\" }\n"})
+	laid(t, map[string]string{
+		"pogod.toml": "[admin]\nlisten = \"127.0.0.1:1\"\n[[worker]]\nenv = { P = \"${SECRET_OF_THE_NODE}\" }\n",
+	})
 	if code, _, errs := run(Deps{}, "status", "--config", "pogod.toml"); code != ExitUnreachable {
 		t.Error(code, errs)
 	}
 	for _, command := range []string{"serve", "config check", "config show"} {
-		if code, _, errs := run(Deps{}, strings.Fields(command)...); code != ExitFailed || !strings.Contains(errs, "the environment has no variable SECRET_OF_THE_NODE") {
+		code, _, errs := run(Deps{}, strings.Fields(command)...)
+		if code != ExitFailed || !strings.Contains(errs, "the environment has no variable SECRET_OF_THE_NODE") {
 			t.Error(command, code, errs)
 		}
 	}
@@ -228,7 +269,8 @@ func TestConfigDocs(t *testing.T) {
 	golden(t, "config_docs.txt", out)
 	code, out, errs = run(Deps{}, "config", "docs", "--json")
 	var keys []config.Key
-	if err := json.Unmarshal([]byte(out), &keys); err != nil || code != 0 || errs != "" || len(keys) != len(config.Keys()) {
+	err := json.Unmarshal([]byte(out), &keys)
+	if err != nil || code != 0 || errs != "" || len(keys) != len(config.Keys()) {
 		t.Error(code, out, errs, err)
 	}
 }

@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"net/http"
 
 	"github.com/spf13/cobra"
 
@@ -30,28 +29,18 @@ become what this node's file says, and those that it does not have are withdrawn
   pogod config reload --config /etc/pogod/pogod.toml
   pogod config reload --json | jq -e '.restart == []'`,
 	}
+
 	var queues bool
 	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		query := ""
-		if queues {
-			query = "queues=1"
-		}
-		body, err := askWithin(ctx, reloadTimeout, q.u, http.MethodPost, admin.ConfigReloadPath, query)
-		if err != nil {
-			return err
-		}
-		var r admin.Reconfigured
-		return q.answer(body, &r, func() error {
-			if r.Applied == nil || r.Restart == nil {
-				return unreadable(q.u, nil)
-			}
+		c := posting(admin.ConfigReloadPath).withFlag("queues", queues).expecting("applied", anyValue)
+		return show(ctx, q, c, func(r *admin.Reconfigured) error {
 			for _, note := range r.Notes {
 				fmt.Fprintln(p.Stderr, "pogod:", clean(note))
 			}
 			if len(r.Applied)+len(r.Restart) == 0 {
-				_, err := fmt.Fprintln(p.Stdout, "nothing has changed; the PHP hosts were reloaded")
-				return err
+				return p.printf("nothing has changed; the PHP hosts were reloaded\n")
 			}
+
 			for _, key := range r.Applied {
 				fmt.Fprintln(p.Stdout, "applied      ", clean(key))
 			}
@@ -61,6 +50,7 @@ become what this node's file says, and those that it does not have are withdrawn
 			return nil
 		})
 	})
+
 	cmd.Flags().BoolVar(&queues, "queues", false, "make all queues of the cluster what this node's file says")
 	return cmd
 }

@@ -36,11 +36,19 @@ func TestConfigReload(t *testing.T) {
 		jsonStderr string
 	}{
 		{
-			done: admin.Reconfigured{Applied: []string{"[node] log_level", `[[worker]] "mail" processes`}, Restart: []string{"[web] listen"}, Notes: []string{"a note"}},
-			out:  "applied       [node] log_level\napplied       [[worker]] \"mail\" processes\nneeds restart [web] listen\n", errs: "pogod: a note\n",
-			json: `{"applied":["[node] log_level","[[worker]] \"mail\" processes"],"restart":["[web] listen"],"notes":["a note"]}` + "\n",
+			done: admin.Reconfigured{
+				Applied: []string{"[node] log_level", `[[worker]] "mail" processes`},
+				Restart: []string{"[web] listen"}, Notes: []string{"a note"},
+			},
+			out: "applied       [node] log_level\napplied       [[worker]] \"mail\" processes\n" +
+				"needs restart [web] listen\n", errs: "pogod: a note\n",
+			json: `{"applied":["[node] log_level","[[worker]] \"mail\" processes"],"restart":["[web] listen"],` +
+				`"notes":["a note"]}` + "\n",
 		},
-		{out: "nothing has changed; the PHP hosts were reloaded\n", json: `{"applied":[],"restart":[],"notes":[]}` + "\n"},
+		{
+			out:  "nothing has changed; the PHP hosts were reloaded\n",
+			json: `{"applied":[],"restart":[],"notes":[]}` + "\n",
+		},
 		{
 			err: fmt.Errorf("%w: pogod.toml:2:1: unknown key", admin.ErrConfig), code: 1,
 			errs: "answers 422: the configuration was not reloaded, the old one goes on: pogod.toml:2:1: unknown key\n",
@@ -58,10 +66,12 @@ func TestConfigReload(t *testing.T) {
 		if code != c.code || out != c.out || !strings.HasSuffix(errs, c.errs) || errs != "" && c.errs == "" {
 			t.Errorf("%d\n%s%s", code, out, errs)
 		}
-		if code, out, _ := run(Deps{}, "config", "reload", "--json", "--admin", ln.Addr().String()); code != c.code || out != c.json {
+		code, out, _ = run(Deps{}, "config", "reload", "--json", "--admin", ln.Addr().String())
+		if code != c.code || out != c.json {
 			t.Errorf("%d %q", code, out)
 		}
-		if code, out, _ := run(Deps{}, "config", "reload", "--queues", "--admin", ln.Addr().String()); code != 0 || out != "applied       all queues\n" {
+		code, out, _ = run(Deps{}, "config", "reload", "--queues", "--admin", ln.Addr().String())
+		if code != 0 || out != "applied       all queues\n" {
 			t.Errorf("%d %q", code, out)
 		}
 		if err := errors.Join(a.Shutdown(context.Background()), <-served); err != nil {

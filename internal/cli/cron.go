@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"net/http"
 	"net/url"
 	"strconv"
 	"time"
@@ -25,6 +24,7 @@ do. Schedules are made in pogod.toml, each with a [[schedule]].`,
   pogod cron run report`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 	}
+
 	group(cmd)
 	cmd.AddCommand(p.cronLs(), p.cronNext(), p.cronHistory())
 	cmd.AddCommand(p.cronRun(), p.cronBackfill(), p.cronPause(), p.cronResume())
@@ -41,17 +41,11 @@ Below the table is why.`,
 		Example: `  pogod cron ls
   pogod cron ls --json | jq -r '.schedules[] | select(.missed > 0) | .name'`,
 	}
+
 	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		body, err := ask(ctx, q.u, http.MethodGet, admin.SchedulesPath, "")
-		if err != nil {
-			return err
-		}
-		var doc struct{ Schedules *[]admin.Schedule }
-		return q.answer(body, &doc, func() error {
-			if doc.Schedules == nil {
-				return unreadable(q.u, nil)
-			}
-			schedules(q.Stdout, *doc.Schedules, q.now(), q.colours())
+		c := reading(admin.SchedulesPath).expecting("schedules", anyValue)
+		return show(ctx, q, c, func(doc *admin.ScheduleList) error {
+			schedules(q.Stdout, doc.Schedules, q.now(), q.colours())
 			return nil
 		})
 	})
@@ -61,15 +55,16 @@ Below the table is why.`,
 // schedules prints them for people.
 func schedules(w io.Writer, list []admin.Schedule, now time.Time, p paint) {
 	if len(list) == 0 {
-		fmt.Fprintln(w, p.the(dim, "no schedule: make one with [[schedule]] in pogod.toml"))
+		p.line(w, dim, "no schedule: make one with [[schedule]] in pogod.toml")
 		return
 	}
+
 	var rows [][]cell
 	for i := range list {
 		s := &list[i]
 		rows = append(rows, []cell{
-			plain(s.Name), plain(when(s)), plain(s.Queue), nextOf(s, now), plain(age(now, s.LastFiredAt)), count(s.Fired, ""), count(s.Missed, yellow),
-			count(s.Skipped, yellow), count(s.Failed, red),
+			plain(s.Name), plain(when(s)), plain(s.Queue), nextOf(s, now), plain(age(now, s.LastFiredAt)),
+			count(s.Fired, ""), count(s.Missed, yellow), count(s.Skipped, yellow), count(s.Failed, red),
 		})
 	}
 	header := []string{"SCHEDULE", "WHEN", "QUEUE", ">NEXT", ">LAST", ">FIRED", ">MISSED", ">SKIPPED", ">FAILED"}
@@ -78,14 +73,15 @@ func schedules(w io.Writer, list []admin.Schedule, now time.Time, p paint) {
 	for i := range list {
 		s := &list[i]
 		if s.Refused != "" {
-			fmt.Fprintln(w, p.the(red, fmt.Sprintf("%s is due and cannot be fired: %s", clean(s.Name), clean(s.Refused))))
+			p.line(w, red, "%s is due and cannot be fired: %s", clean(s.Name), clean(s.Refused))
 		}
 		if s.FailingSince != nil {
 			const failing = `%s has been failing for %s: "pogod cron history %[1]s" says why`
-			fmt.Fprintln(w, p.the(red, fmt.Sprintf(failing, clean(s.Name), age(now, s.FailingSince))))
+			p.line(w, red, failing, clean(s.Name), age(now, s.FailingSince))
 		}
 		if s.LastMissed != nil {
-			fmt.Fprintln(w, p.the(yellow, fmt.Sprintf("%s missed %s: %s", clean(s.Name), s.LastMissed.Format(time.RFC3339), clean(s.MissedReason))))
+			p.line(w, yellow, "%s missed %s: %s", clean(s.Name), s.LastMissed.Format(time.RFC3339),
+				clean(s.MissedReason))
 		}
 	}
 }
@@ -124,16 +120,10 @@ time zone, as the node that is asked knows that. One that is paused has none.`,
 		Example: `  pogod cron next report
   pogod cron next report --limit 100 --json`,
 	}
-	q := p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
-		body, err := ask(ctx, q.u, http.MethodGet, admin.SchedulePath(args[0], "next"), url.Values{"limit": {strconv.Itoa(limit)}}.Encode())
-		if err != nil {
-			return err
-		}
-		var doc admin.NextSlots
-		return q.answer(body, &doc, func() error {
-			if doc.Schedule != args[0] {
-				return unreadable(q.u, nil)
-			}
+
+	p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
+		c := onSchedule(reading, args[0], "next").with("limit=" + strconv.Itoa(limit))
+		return show(ctx, q, c, func(doc *admin.NextSlots) error {
 			for _, at := range doc.Next {
 				fmt.Fprintln(q.Stdout, at.Format(time.RFC3339))
 			}
@@ -143,7 +133,7 @@ time zone, as the node that is asked knows that. One that is paused has none.`,
 			return nil
 		})
 	})
-	cmd.ValidArgsFunction = q.offers(scheduleNames)
+
 	cmd.Flags().IntVar(&limit, "limit", 10, "at most so many `times`, 1 to 1000")
 	return cmd
 }
@@ -156,21 +146,12 @@ func (p *program) cronRun() *cobra.Command {
 The schedule goes on as before. It works for one that is paused, too.`,
 		Example: `  pogod cron run report`,
 	}
-	q := p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
-		body, err := askWithin(ctx, changeTimeout, q.u, http.MethodPost, admin.SchedulePath(args[0], "run"), "")
-		if err != nil {
-			return err
-		}
-		var doc admin.ScheduleRun
-		return q.answer(body, &doc, func() error {
-			if doc.Schedule != args[0] {
-				return unreadable(q.u, nil)
-			}
-			_, err := fmt.Fprintln(q.Stdout, clean(doc.ID))
-			return err
+
+	p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
+		return show(ctx, q, onSchedule(posting, args[0], "run"), func(doc *admin.ScheduleRun) error {
+			return q.printf("%s\n", clean(doc.ID))
 		})
 	})
-	cmd.ValidArgsFunction = q.offers(scheduleNames)
 	return cmd
 }
 
@@ -193,23 +174,35 @@ func (p *program) cronResume() *cobra.Command {
 	}, "resumed")
 }
 
-// pausingSchedule makes of cmd one that asks for what it is called.
+// pausingSchedule completes pause or resume. The command's name is also the end of its path.
 func (p *program) pausingSchedule(cmd *cobra.Command, done string) *cobra.Command {
-	verb := cmd.Name()
-	q := p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
-		body, err := askWithin(ctx, changeTimeout, q.u, http.MethodPost, admin.SchedulePath(args[0], verb), "")
-		if err != nil {
-			return err
-		}
-		var doc admin.SchedulePaused
-		return q.answer(body, &doc, func() error {
-			if doc.Schedule != args[0] {
-				return unreadable(q.u, nil)
+	p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
+		return q.change(ctx, onSchedule(posting, args[0], cmd.Name()), clean(args[0])+" is "+done)
+	})
+	return cmd
+}
+
+func (p *program) cronBackfill() *cobra.Command {
+	var from, to string
+	cmd := &cobra.Command{
+		Use:   "backfill SCHEDULE",
+		Short: "Push a job for each past slot of a range, and print their ids",
+		Long: `backfill does what run does for each slot from --from to --to, both included, the oldest
+first. It does not ask whether a slot has had its job. A range has 1000 slots at most.`,
+		Example: `  pogod cron backfill report --from 2026-03-01T00:00:00Z --to 2026-03-08T00:00:00Z`,
+	}
+
+	p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
+		query := url.Values{"from": {from}, "to": {to}}.Encode()
+		return show(ctx, q, onSchedule(posting, args[0], "backfill").with(query), func(doc *admin.Backfilled) error {
+			for _, id := range doc.IDs {
+				fmt.Fprintln(q.Stdout, clean(id))
 			}
-			_, err := fmt.Fprintf(q.Stdout, "%s is %s\n", clean(doc.Schedule), done)
-			return err
+			return nil
 		})
 	})
-	cmd.ValidArgsFunction = q.offers(scheduleNames)
+
+	cmd.Flags().StringVar(&from, "from", "", "the `time` at which the range begins, as 2026-03-01T00:00:00Z")
+	cmd.Flags().StringVar(&to, "to", "", "the `time` at which it ends")
 	return cmd
 }

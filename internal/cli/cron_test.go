@@ -25,7 +25,10 @@ func (s *scheduled) Schedules(context.Context) ([]admin.Schedule, error) {
 	return []admin.Schedule{
 		{Name: "full", Every: "15m0s", Queue: "mail", NextAt: &due, Refused: "queue mail is full"},
 		{Name: "once", At: "2026-01-01 00:00", Timezone: "UTC", Queue: "default", Fired: 1, LastFiredAt: &last},
-		{Name: "report", Cron: "0 15 * * *", Timezone: "Europe/Lisbon", Queue: "mail", NextAt: &next, Fired: 7, LastFiredAt: &last, Missed: 2, LastMissed: &slot, MissedReason: "the cluster was down"},
+		{
+			Name: "report", Cron: "0 15 * * *", Timezone: "Europe/Lisbon", Queue: "mail", NextAt: &next, Fired: 7,
+			LastFiredAt: &last, Missed: 2, LastMissed: &slot, MissedReason: "the cluster was down",
+		},
 		{
 			Name: "still", Cron: "@daily", Timezone: "UTC", Queue: "default", Paused: true,
 			Skipped: 4, Failed: 3, FailingSince: &last,
@@ -119,12 +122,22 @@ still has been failing for 21h: "pogod cron history still" says why
 		{"run report", 0, "5-6\n", "", "run report"},
 		{"pause report", 0, "report is paused\n", "", "pause report"},
 		{"resume report", 0, "report is resumed\n", "", "resume report"},
-		{"pause nowhere", 1, "", "answers 404: schedule nowhere: there is no schedule with this name: `pogod cron ls` lists them\n", "pause nowhere"},
-		{"run", 2, "", `pogod cron run takes a schedule, as "pogod cron run SCHEDULE": "pogod cron run --help" has examples` + "\n", ""},
+		{
+			"pause nowhere", 1, "",
+			"answers 404: schedule nowhere: there is no schedule with this name: `pogod cron ls` lists them\n",
+			"pause nowhere",
+		},
+		{
+			"run", 2, "",
+			`pogod cron run takes a schedule, as "pogod cron run SCHEDULE": "pogod cron run --help" has examples` +
+				"\n", "",
+		},
 	} {
 		s.call = ""
-		code, out, errs := run(Deps{}, append([]string{"cron", "--admin", a.Addr().String()}, strings.Fields(c.args)...)...)
-		if code != c.code || out != c.out || !strings.HasSuffix(errs, c.errs) || (c.errs == "") != (errs == "") || s.call != c.call {
+		code, out, errs := run(Deps{},
+			append([]string{"cron", "--admin", a.Addr().String()}, strings.Fields(c.args)...)...)
+		if code != c.code || out != c.out || !strings.HasSuffix(errs, c.errs) ||
+			(c.errs == "") != (errs == "") || s.call != c.call {
 			t.Errorf("%s: %d\n%s%q %q", c.args, code, out, errs, s.call)
 		}
 	}

@@ -1,20 +1,23 @@
 // Package cli is the command line of pogod:
 //
-//	pogod serve      the server
-//	pogod status     what a running node does
-//	pogod queue      what is in the queues of a running node, and what to do with
-//	                 it: ls, show, peek, failed, push, retry, forget, purge, pause,
-//	                 resume, clear, delete, drain
-//	pogod cron       the schedules of a running node: ls, next, run, pause, resume
-//	pogod admin      token, which makes one for the admin endpoint
-//	pogod cluster    init and join, which make a data directory a member's; token
-//	                 and members, which ask a running node
-//	pogod config     check, show and docs: a configuration, without a node
-//	pogod php        becomes the php command line; reload and status are of a
-//	                 running node's PHP hosts
-//	pogod version    how this binary was made
-//	pogod php-host   a PHP host, which the server starts for itself; hidden
-//	pogod web-host   the web server of pages, likewise
+//	pogod serve      runs the node
+//	pogod status     shows what a running node does
+//	pogod queue      shows and changes queues and jobs
+//	pogod cron       shows, runs and pauses schedules
+//	pogod ws         asks the WebSocket hub
+//	pogod cluster    makes a cluster, and changes its members
+//	pogod backup     saves the jobs of a running node
+//	pogod restore    starts a new data directory from a backup
+//	pogod compact    shrinks the data file
+//	pogod config     checks, shows and reloads a configuration
+//	pogod admin      makes tokens for the admin endpoint
+//	pogod php        becomes the php command line, or reloads and shows the PHP hosts
+//	pogod doctor     says what is wrong on this machine
+//	pogod version    says how this binary was made
+//	pogod web-host   the web server of pages, which the node starts; hidden
+//
+// A command is in the file of its name: "pogod queue retry" in queueretry.go. The short ones
+// are in the file of their group. question.go and client.go ask a running node.
 //
 // It parses arguments, reads the configuration, prints, and maps errors to exit
 // codes; what the server does comes in through Deps. An error is one line on

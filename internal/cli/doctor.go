@@ -4,10 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
-	"os"
 	"os/exec"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -34,46 +31,53 @@ Run it as the user that the node runs as.`,
 		Args:              noArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			ctx, stop := interruptible(cmd.Context())
-			defer stop()
-			opts := doctor.Options{Config: orDefault(o), Version: p.Version, HasPHP: p.HasPHP, Get: func(ctx context.Context, of config.Admin, path string) ([]byte, error) {
-				node, err := (&endpoint{}).node(cmd, of)
-				if err != nil {
-					return nil, err
-				}
-				return ask(ctx, node, http.MethodGet, path, "")
-			}}
-			if p.HasPHP && p.PHP != nil {
-				opts.PHP = p.runPHP
-			}
-			all := doctor.Examine(ctx, opts)
-			problems := 0
-			for _, f := range all {
-				if f.Level == doctor.Problem {
-					problems++
-				}
-			}
-			if asJSON {
-				if err := printJSON(p.Stdout, struct {
-					Findings []doctor.Finding `json:"findings"`
-					Problems int              `json:"problems"`
-				}{all, problems}); err != nil {
-					return err
-				}
-			} else {
-				p.findings(all)
-			}
-			if problems > 0 {
-				return errors.New(counted(problems, "problem") + ": each line above says what to do")
-			}
-			return nil
+			return p.diagnosis(p.examine(cmd, orDefault(o)), asJSON)
 		},
 	}
+
 	dataFlags(cmd, &o)
-	cmd.Flags().StringVar(&o.App, "app", "", "the application's `directory`, over [php] app")
-	_ = cmd.MarkFlagDirname("app") // fails only for a flag that does not exist
+	appFlag(cmd, &o)
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document")
 	return cmd
+}
+
+func (p *program) examine(cmd *cobra.Command, o config.Options) []doctor.Finding {
+	opts := doctor.Options{Config: o, Version: p.Version, HasPHP: p.HasPHP}
+	opts.Get = func(ctx context.Context, of config.Admin, path string) ([]byte, error) {
+		node, err := (&endpoint{}).node(cmd, of)
+		if err != nil {
+			return nil, err
+		}
+		return ask(ctx, node, reading(path))
+	}
+	if p.HasPHP && p.PHP != nil {
+		opts.PHP = p.runPHP
+	}
+
+	ctx, stop := interruptible(cmd.Context())
+	defer stop()
+	return doctor.Examine(ctx, opts)
+}
+
+// diagnosis prints the findings, and fails if one is a problem.
+func (p *program) diagnosis(all []doctor.Finding, asJSON bool) error {
+	problems := 0
+	for _, f := range all {
+		if f.Level == doctor.Problem {
+			problems++
+		}
+	}
+
+	if !asJSON {
+		p.findings(all)
+	} else if err := p.print(map[string]any{"findings": all, "problems": problems}); err != nil {
+		return err
+	}
+
+	if problems > 0 {
+		return errors.New(counted(problems, "problem") + ": each line above says what to do")
+	}
+	return nil
 }
 
 // findings prints a line for each, and below it the advice.
@@ -84,7 +88,8 @@ func (p *program) findings(all []doctor.Finding) {
 	}
 	for _, f := range all {
 		colour := map[doctor.Level]style{doctor.OK: green, doctor.Warning: yellow, doctor.Problem: red}[f.Level]
-		fmt.Fprintf(p.Stdout, "%s  %-*s  %s\n", paint.the(colour, fmt.Sprintf("%-7s", f.Level)), width, clean(f.Check), clean(f.Text))
+		fmt.Fprintf(p.Stdout, "%s  %-*s  %s\n", paint.the(colour, fmt.Sprintf("%-7s", f.Level)), width,
+			clean(f.Check), clean(f.Text))
 		if f.Advice != "" {
 			fmt.Fprintf(p.Stdout, "%*s%s\n", 7+2+width+2, "", paint.the(bold, "-> "+clean(f.Advice)))
 		}
@@ -99,9 +104,6 @@ func (p *program) runPHP(ctx context.Context, args ...string) (string, error) {
 		return "", err
 	}
 	cmd := exec.CommandContext(ctx, php.Binary, append([]string{"-d", "extension=" + php.Extension}, args...)...)
-	cmd.Env = os.Environ()
-	var out strings.Builder
-	cmd.Stdout, cmd.Stderr = &out, &out
-	err = cmd.Run()
-	return out.String(), err
+	out, err := cmd.CombinedOutput()
+	return string(out), err
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -49,6 +50,7 @@ working directory, or the defaults.`,
 		},
 		RunE: func(_ *cobra.Command, args []string) error { return p.becomePHP(config.Options{}, args) },
 	}
+
 	cmd.AddCommand(p.phpReload(), p.phpStatus())
 	return cmd
 }
@@ -69,6 +71,7 @@ func phpArgs(args []string) (o config.Options, rest []string, ok bool) {
 		default:
 			return o, nil, false
 		}
+
 		if args = args[1:]; !joined {
 			if len(args) == 0 {
 				return o, nil, false
@@ -105,6 +108,7 @@ func (p *program) becomePHP(o config.Options, args []string) error {
 	if err != nil {
 		return err
 	}
+
 	socket := os.Getenv(socketEnv)
 	if socket == "" || o.File != "" || o.Data != "" {
 		c, err := loadPart(orDefault(o))
@@ -113,14 +117,13 @@ func (p *program) becomePHP(o config.Options, args []string) error {
 		}
 		socket = c.Node.Socket
 	}
-	name := php.Name
-	if name == "" {
-		name = php.Binary
-	}
+
+	name := cmp.Or(php.Name, php.Binary)
 	env := slices.DeleteFunc(os.Environ(), func(kv string) bool {
 		return strings.HasPrefix(kv, socketEnv+"=") || strings.HasPrefix(kv, "PHP_BINARY=")
 	})
 	env = append(env, socketEnv+"="+socket, "PHP_BINARY="+name)
+
 	argv := append([]string{name, "-d", "extension=" + php.Extension}, args...)
 	if err := p.exec(php.Binary, argv, env); err != nil {
 		return fmt.Errorf("start %s: %w", php.Binary, err)

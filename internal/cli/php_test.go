@@ -66,7 +66,8 @@ func TestPHPGetsAllThatIsBehindIt(t *testing.T) {
 		if b.path != "/opt/php" || !slices.Equal(b.argv, want) {
 			t.Errorf("%s %q, want %q", b.path, b.argv, want)
 		}
-		if b.variable("POGOD_SOCKET") != "/run/a.sock" || b.variable("PHP_BINARY") != "/opt/pogod-php" || b.variable("PATH") != os.Getenv("PATH") {
+		if b.variable("POGOD_SOCKET") != "/run/a.sock" || b.variable("PHP_BINARY") != "/opt/pogod-php" ||
+			b.variable("PATH") != os.Getenv("PATH") {
 			t.Errorf("%q", b.env)
 		}
 	}
@@ -76,7 +77,9 @@ func TestPHPSocketOfTheConfiguration(t *testing.T) {
 	dir := t.TempDir()
 	t.Chdir(dir)
 	named := filepath.Join(dir, "named.toml")
-	for path, text := range map[string]string{config1: "[node]\ndata_dir = \"here\"\n", named: "[node]\nsocket = \"s\"\n"} {
+	for path, text := range map[string]string{
+		config1: "[node]\ndata_dir = \"here\"\n", named: "[node]\nsocket = \"s\"\n",
+	} {
 		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -98,7 +101,8 @@ func TestPHPSocketOfTheConfiguration(t *testing.T) {
 			t.Errorf("%+v: %d %s %+v", c, code, errs, b)
 		}
 	}
-	if b, code, errs := runPHP("--config", "gone.toml", "php"); b != nil || code != ExitFailed || !strings.Contains(errs, "gone.toml") {
+	b, code, errs := runPHP("--config", "gone.toml", "php")
+	if b != nil || code != ExitFailed || !strings.Contains(errs, "gone.toml") {
 		t.Error(b, code, errs)
 	}
 }
@@ -110,7 +114,9 @@ func TestPHPThatIsNotThere(t *testing.T) {
 	if code, _, errs := run(Deps{}, "php", "-v"); code != ExitFailed || !strings.Contains(errs, "built without PHP") {
 		t.Error(code, errs)
 	}
-	missing := Deps{HasPHP: true, PHP: func() (CommandLine, error) { return CommandLine{}, errors.New("pogo.so is gone") }}
+	missing := Deps{HasPHP: true, PHP: func() (CommandLine, error) {
+		return CommandLine{}, errors.New("pogo.so is gone")
+	}}
 	if code, _, errs := run(missing, "php", "-v"); code != ExitFailed || errs != "pogod: pogo.so is gone\n" {
 		t.Error(code, errs)
 	}

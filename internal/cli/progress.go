@@ -10,8 +10,7 @@ import (
 	"pogod/raftfsm/disk"
 )
 
-// line is one line of a terminal that is written again and again. Where nobody looks
-// nothing is written.
+// line is a line of progress that is overwritten in place. Without a terminal nothing is written.
 type line struct {
 	p       *program
 	shown   bool
@@ -35,17 +34,19 @@ func (l *line) end() {
 	}
 }
 
-// while does something, and each second calls show, on a terminal.
+// while runs do, and on a terminal calls show each second, unless that is nil.
 func (p *program) while(do func() error, show func(l *line)) error {
 	l := p.newLine()
-	if !l.shown {
+	if !l.shown || show == nil {
 		return do()
 	}
+
 	done := make(chan error, 1)
 	go func() { done <- do() }() // ended with what is done
 	ticks, stop := p.tick()
 	defer stop()
 	defer l.end()
+
 	for {
 		select {
 		case err := <-done:
@@ -56,18 +57,13 @@ func (p *program) while(do func() error, show func(l *line)) error {
 	}
 }
 
-// progress does something to a queue, and each second shows on a terminal how much of it
-// is left.
-func (q *question) progress(ctx context.Context, name, what string, left func(*admin.Queue) uint64, do func() ([]byte, error)) (body []byte, err error) {
-	err = q.while(func() (err error) {
-		body, err = do()
-		return err
-	}, func(l *line) {
-		if doc, err := q.look(ctx, name); err == nil {
+// countdown returns a call.progress that shows how many jobs of a queue are left.
+func (q *question) countdown(ctx context.Context, name, what string, left func(*admin.Queue) uint64) func(*line) {
+	return func(l *line) {
+		if doc, err := q.fetchQueue(ctx, name); err == nil {
 			l.write("%s: %d %s", clean(name), left(doc), what)
 		}
-	})
-	return body, err
+	}
 }
 
 // meter is how far something is.
@@ -86,6 +82,7 @@ func (p *program) measured(what string, do func(m *meter) error) error {
 		done, total := m.done.Load(), max(m.total.Load(), 1)
 		const width = 30
 		full := int(min(done*width/total, width))
-		l.write("%s  [%s%s] %3d%%  %s", what, strings.Repeat("#", full), strings.Repeat(".", width-full), min(done*100/total, 100), disk.Size(done))
+		bar := strings.Repeat("#", full) + strings.Repeat(".", width-full)
+		l.write("%s  [%s] %3d%%  %s", what, bar, min(done*100/total, 100), disk.Size(done))
 	})
 }

@@ -1,10 +1,15 @@
 package cli
 
 import (
+	"bufio"
+	"bytes"
 	"context"
-	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 )
@@ -24,40 +29,47 @@ type question struct {
 	cmd    *cobra.Command
 	from   endpoint
 	asJSON bool
-	u      *target // once it runs
+	node   *target // once it runs
 }
 
-// asking makes of cmd one that runs f, with its arguments checked: what names them, each
-// must not be empty.
-func (p *program) asking(cmd *cobra.Command, what []string, f func(ctx context.Context, q *question, args []string) error) *question {
+// action is what a command does once its arguments are checked and its node is found.
+type action func(ctx context.Context, q *question, args []string) error
+
+// asking makes cmd a command that asks a node. what names its arguments.
+func (p *program) asking(cmd *cobra.Command, what []string, f action) *question {
 	q := &question{program: p, cmd: cmd}
-	cmd.Args = q.takes(what)
+	cmd.Args = takes(cmd.Use, what...)
 	cmd.ValidArgsFunction = cobra.NoFileCompletions
-	if len(what) > 0 && what[0] == queueArg {
+	if slices.Contains(what, queueArg) {
 		cmd.ValidArgsFunction = q.completes()
+	} else if slices.Contains(what, scheduleArg) {
+		cmd.ValidArgsFunction = q.offers(scheduleNames)
 	}
+
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
-		if q.u, err = q.from.url(cmd); err != nil {
+		if q.node, err = q.from.url(cmd); err != nil {
 			return err
 		}
 		ctx, stop := interruptible(cmd.Context())
 		defer stop()
 		return f(ctx, q, args)
 	}
+
 	cmd.Flags().BoolVar(&q.asJSON, "json", false, "print the document as the node sent it")
 	q.from.flags(cmd)
 	return q
 }
 
-// takes checks that there are just these arguments, and that those which are part of an
-// address, all but a payload, say something.
-func (q *question) takes(what []string) cobra.PositionalArgs {
+// takes checks that a command has exactly these arguments, and that only a payload is empty.
+// The error shows form, such as "retry QUEUE ID".
+func takes(form string, what ...string) cobra.PositionalArgs {
 	if len(what) == 0 {
 		return noArgs
 	}
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) != len(what) {
-			return usage(`%s takes %s, as "%s": "%[1]s --help" has examples`, cmd.CommandPath(), strings.Join(what, " and "), cmd.Parent().CommandPath()+" "+cmd.Use)
+			return usage(`%s takes %s, as "%s": "%[1]s --help" has examples`,
+				cmd.CommandPath(), strings.Join(what, " and "), cmd.Parent().CommandPath()+" "+form)
 		}
 		for i, arg := range args {
 			if arg == "" && what[i] != payloadArg {
@@ -68,14 +80,72 @@ func (q *question) takes(what []string) cobra.PositionalArgs {
 	}
 }
 
-// answer prints the document when that is wanted, and otherwise reads it for text.
-func (q *question) answer(body []byte, into any, text func() error) error {
-	if q.asJSON {
-		_, err := fmt.Fprintln(q.Stdout, strings.TrimSpace(string(body)))
+// show makes a call and prints the answer: as it came with --json, and otherwise through text.
+func show[T any](ctx context.Context, q *question, c call, text func(*T) error) error {
+	var body []byte
+	err := q.while(func() (err error) {
+		body, err = ask(ctx, q.node, c)
+		return err
+	}, c.progress)
+	if err != nil {
 		return err
 	}
-	if err := json.Unmarshal(body, into); err != nil {
-		return unreadable(q.u, err)
+
+	if q.asJSON {
+		return q.printf("%s\n", bytes.TrimSpace(body))
 	}
-	return text()
+
+	var doc T
+	if err := c.decode(q.node, body, &doc); err != nil {
+		return err
+	}
+	return text(&doc)
+}
+
+// change is show for a call whose success is one fixed line.
+func (q *question) change(ctx context.Context, c call, done string) error {
+	return show(ctx, q, c, func(*struct{}) error { return q.printf("%s\n", done) })
+}
+
+// render is show with one of the functions that print tables.
+func render[T any](ctx context.Context, q *question, c call, view func(io.Writer, *T, time.Time, paint)) error {
+	return show(ctx, q, c, func(doc *T) error {
+		view(q.Stdout, doc, q.now(), q.colours())
+		return nil
+	})
+}
+
+// confirm asks the user a question. Any answer but yes gives the error otherwise.
+func (q *question) confirm(ctx context.Context, what, otherwise string) error {
+	fmt.Fprint(q.Stderr, what, " [y/N] ")
+	line, err := q.input(ctx, func(r io.Reader) ([]byte, error) { return bufio.NewReader(r).ReadBytes('\n') })
+	if err != nil {
+		return err
+	}
+	switch strings.ToLower(string(bytes.TrimSpace(line))) {
+	case "y", "yes":
+		return nil
+	}
+	return errors.New(otherwise)
+}
+
+// input reads standard input. It returns early when ctx ends.
+func (q *question) input(ctx context.Context, read func(io.Reader) ([]byte, error)) ([]byte, error) {
+	var text []byte
+	var err error
+	done := make(chan struct{}) // closed when they are written
+	go func() {                 // ended by what is typed, or with the process
+		text, err = read(q.Stdin)
+		close(done)
+	}()
+
+	select {
+	case <-done:
+	case <-ctx.Done():
+		return nil, errors.New("interrupted: nothing was changed")
+	}
+	if err != nil && !errors.Is(err, io.EOF) {
+		return nil, fmt.Errorf("standard input: %w", err)
+	}
+	return text, nil
 }

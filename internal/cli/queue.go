@@ -3,21 +3,11 @@ package cli
 import (
 	"context"
 	"fmt"
-	"io"
-	"net/http"
-	"net/url"
-	"strconv"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"pogod/internal/admin"
-	"pogod/raftfsm/disk"
 )
-
-// changeTimeout is how long an answer to a change is waited for: as long as a node takes at
-// most, and some.
-const changeTimeout = 130 * time.Second
 
 func (p *program) queue() *cobra.Command {
 	cmd := &cobra.Command{
@@ -32,9 +22,11 @@ with all that it answered before.`,
   pogod queue retry mail --all`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 	}
+
 	group(cmd)
-	cmd.AddCommand(p.queueLs(), p.queueShow(), p.queuePeek(), p.queueFailed(), p.queueReasons(), p.queuePush(), p.queueRetry(), p.queueForget(), p.queuePurge(),
-		p.queuePause(), p.queueResume(), p.queueClear(), p.queueDelete(), p.queueRemove(), p.queueDrain())
+	cmd.AddCommand(p.queueLs(), p.queueShow(), p.queuePeek(), p.queueFailed(), p.queueReasons())
+	cmd.AddCommand(p.queuePush(), p.queueRetry(), p.queuePause(), p.queueResume(), p.queueDrain())
+	cmd.AddCommand(p.queueForget(), p.queuePurge(), p.queueClear(), p.queueDelete(), p.queueRemove())
 	return cmd
 }
 
@@ -47,208 +39,113 @@ yet, with a worker, failed and acked, and since when the oldest ready one waits.
 		Example: `  pogod queue ls
   pogod queue ls --json | jq -r '.queues[] | select(.failed > 0) | .queue'`,
 	}
+
 	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		body, err := ask(ctx, q.u, http.MethodGet, admin.QueuesPath, "")
-		if err != nil {
-			return err
-		}
-		var doc struct{ Queues *[]admin.Queue }
-		return q.answer(body, &doc, func() error {
-			if doc.Queues == nil {
-				return unreadable(q.u, nil)
-			}
-			queues(q.Stdout, *doc.Queues, q.now(), q.colours())
+		return show(ctx, q, reading(admin.QueuesPath).expecting("queues", anyValue), func(doc *admin.QueueList) error {
+			queues(q.Stdout, doc.Queues, q.now(), q.colours())
 			return nil
 		})
 	})
 	return cmd
 }
 
-func (p *program) queueShow() *cobra.Command {
-	cmd := &cobra.Command{
-		Use:   "show QUEUE [JOB]",
-		Short: "Show a queue with all its figures, or a job with its whole life",
-		Long: `show shows what is in a queue now, and what became of its jobs since it was made. Its
-name is one that "pogod queue ls" lists.
+func (p *program) queuePause() *cobra.Command {
+	return p.pausing(&cobra.Command{
+		Use:   "pause QUEUE",
+		Short: "Hand out no more jobs of a queue",
+		Long: `pause has nothing more handed to workers from a queue, on any node, until it is
+resumed. Jobs that run go on, pushes are accepted, delayed jobs become ready. It
+stays paused through restarts.`,
+		Example: `  pogod queue pause mail`,
+	}, "paused")
+}
 
-With the id of a job it shows that job: its state, options and payload, and its last ten
-attempts. Jobs that are done can be shown while they are among the newest max_completed.`,
-		Example: `  pogod queue show mail
-  pogod queue show mail --json | jq .pending
-  pogod queue show mail 1763849472123-57`,
-	}
-	q := p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
-		if len(args) == 2 {
-			return q.showJob(ctx, args[0], args[1])
-		}
-		body, err := ask(ctx, q.u, http.MethodGet, admin.QueuePath(args[0]), "")
-		if err != nil {
-			return err
-		}
-		var doc admin.Queue
-		return q.answer(body, &doc, func() error {
-			if doc.Queue != args[0] {
-				return unreadable(q.u, nil)
-			}
-			oneQueue(q.Stdout, &doc, q.now(), q.colours())
-			return nil
-		})
+func (p *program) queueResume() *cobra.Command {
+	return p.pausing(&cobra.Command{
+		Use:     "resume QUEUE",
+		Short:   "Hand out the jobs of a paused queue again",
+		Long:    `resume ends a pause. A queue that is not paused stays as it is.`,
+		Example: `  pogod queue resume mail`,
+	}, "resumed")
+}
+
+// pausing completes pause or resume. The command's name is also the end of its path.
+func (p *program) pausing(cmd *cobra.Command, done string) *cobra.Command {
+	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+		return q.change(ctx, onQueue(posting, args[0], cmd.Name()), clean(args[0])+" is "+done)
 	})
+	return cmd
+}
 
-	cmd.Args = func(cmd *cobra.Command, args []string) error {
-		if len(args) > 1 {
-			return q.takes([]string{queueArg, anyJobArg})(cmd, args)
-		}
-		return q.takes([]string{queueArg})(cmd, args)
+func (p *program) queueForget() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:     "forget QUEUE ID",
+		Short:   "Delete a failed job",
+		Long:    `forget deletes one failed job, for good.`,
+		Example: `  pogod queue forget mail 1763849472123-57`,
 	}
+
+	q := p.asking(cmd, []string{queueArg, jobArg}, func(ctx context.Context, q *question, args []string) error {
+		return q.removed(ctx, onQueue(deleting, args[0], "failed", args[1]), "failed job", "deleted")
+	})
+	cmd.ValidArgsFunction = q.completes(failedIDs)
+	return cmd
+}
+
+func (p *program) queueDelete() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "delete QUEUE ID",
+		Short: "Delete a job, or stop one that runs",
+		Long: `delete deletes one job that is ready, delayed or failed, for good. One that a worker
+has is asked to stop: PHP is interrupted as at a time-out, and the job is not tried
+again.`,
+		Example: `  pogod queue delete mail 1763849472123-57`,
+	}
+
+	q := p.asking(cmd, []string{queueArg, anyJobArg}, func(ctx context.Context, q *question, args []string) error {
+		return q.removed(ctx, onQueue(deleting, args[0], "jobs", args[1]), "job", "deleted")
+	})
 	cmd.ValidArgsFunction = q.completes(readyIDs, failedIDs)
 	return cmd
 }
 
-// oneQueue prints a queue for people.
-func oneQueue(w io.Writer, q *admin.Queue, now time.Time, p paint) {
-	label := func(name, text string) { fmt.Fprintf(w, "%s  %s\n", p.the(dim, fmt.Sprintf("%-8s", name)), text) }
-	name := p.the(bold, clean(q.Queue))
-	if !q.Ready {
-		name += p.the(yellow, " (not ready)")
-	}
-	if q.Paused {
-		name += p.the(yellow, " (paused: no job is handed out)")
-	}
-	label("queue", name)
-	ready := fmt.Sprintf("%d ready", q.Pending)
-	if q.OldestPendingAt != nil {
-		ready += fmt.Sprintf(" (the next one since %s)", age(now, q.OldestPendingAt))
-	}
-	failed := fmt.Sprintf("%d failed", q.Failed)
-	if q.Failed > 0 {
-		failed = p.the(red, failed)
-	}
-	label("now", fmt.Sprintf("%s, %d delayed, %d reserved, %s", ready, q.Delayed, q.Reserved, failed))
-	label("so far", fmt.Sprintf("%d pushed, %d delivered, %d acked, %d released, %d failed", q.Enqueued, q.ReservedTotal, q.Acked, q.Released, q.FailedTotal))
-	if q.Completed+q.IdempotencyKeys > 0 {
-		label("kept", fmt.Sprintf("%d completed, %d idempotency keys", q.Completed, q.IdempotencyKeys))
-	}
-	if q.Expired+q.Duplicates > 0 {
-		label("not run", fmt.Sprintf("%d expired, %d duplicates", q.Expired, q.Duplicates))
-	}
-	if q.Trimmed > 0 {
-		label("trimmed", jobs(q.Trimmed, "failed job", "deleted, for the queue's max_failed or retain_failed"))
-	}
-	if q.Deleted+q.Purged+q.Retried > 0 {
-		label("operated", fmt.Sprintf("%d deleted or stopped, %d failed ones deleted, %d retried", q.Deleted, q.Purged, q.Retried))
-	}
-	label("refused", fmt.Sprintf("%d full, %d too large, %d while shutting down, %d for the node's own reasons", q.DroppedFull, q.DroppedPayloadTooLarge, q.DroppedShutdown, q.BackendErrors))
-	limit := "no limit of its own"
-	if q.MaxPayloadBytes > 0 {
-		limit = "at most " + disk.Size(int64(q.MaxPayloadBytes))
-	}
-	label("payload", limit)
-}
-
-func (p *program) queuePeek() *cobra.Command {
-	var limit int
-	var which choice
-	var cursor string
+func (p *program) queueRemove() *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "peek QUEUE",
-		Short: "List the ready jobs of a queue, or those of another state",
-		Long: `peek lists jobs that wait for a worker, in the order in which they will be taken, and
-takes none. Payloads are cut to a line; --json has them whole. --state delayed lists
-those that are not due, the first due first; reserved those that a worker has, the
-oldest first; failed and completed the newest first.
-
-A page says how to get the next one. Pages are smaller when jobs are large.`,
-		Example: `  pogod queue peek mail
-  pogod queue peek mail --state delayed
-  pogod queue peek mail --state completed --tag user:7
-  pogod queue peek mail --limit 1 --json | jq -r '.jobs[0].payload'`,
+		Use:   "remove QUEUE",
+		Short: "Remove a queue that nobody needs",
+		Long: `remove removes a queue without jobs, with its figures: one that a push made, and that the
+next one would make again, or one that was taken out of the configuration. Those that a
+push made go by themselves when they were empty for a day. Its completed jobs and its
+idempotency keys go with it.`,
+		Example: `  pogod queue remove sms
+  pogod queue clear sms --yes && pogod queue purge sms --yes && pogod queue remove sms`,
 	}
+
 	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		body, err := q.page(ctx, admin.QueuePath(args[0], "jobs"), which, limit, cursor)
-		if err != nil {
-			return err
-		}
-		var page admin.JobPage
-		return q.answer(body, &page, func() error {
-			if page.Queue != args[0] {
-				return unreadable(q.u, nil)
-			}
-			listedJobs(q.Stdout, &page, q.now(), q.colours())
-			return nil
-		})
+		return q.change(ctx, onQueue(deleting, args[0]), clean(args[0])+" is removed")
 	})
-	cmd.Flags().IntVar(&limit, "limit", 100, "at most so many `jobs`, 1 to 1000")
-	cmd.Flags().StringVar(&cursor, "cursor", "", "where the page before ended, as it says")
-	which.flags(cmd)
-	which.stateFlag(cmd)
 	return cmd
 }
 
-// page asks for a page of jobs. A filter may have the node read all of them.
-func (q *question) page(ctx context.Context, path string, which choice, limit int, cursor string) ([]byte, error) {
-	values := url.Values{"limit": {strconv.Itoa(limit)}}
-	if q.cmd.Flags().Changed("cursor") {
-		values.Set("cursor", cursor)
-	}
-	query, err := which.query(values)
-	if err != nil {
-		return nil, err
-	}
-	return askWithin(ctx, changeTimeout, q.u, http.MethodGet, path, query)
+// fetchQueue returns a queue as the node sees it.
+func (q *question) fetchQueue(ctx context.Context, name string) (*admin.Queue, error) {
+	return fetch[*admin.Queue](ctx, q.node, onQueue(reading, name))
 }
 
-func (p *program) queueFailed() *cobra.Command {
-	var limit int
-	var which choice
-	var cursor string
-	cmd := &cobra.Command{
-		Use:   "failed QUEUE",
-		Short: "List the failed jobs of a queue, the newest first",
-		Long: `failed lists jobs that failed, the newest first, with why and when. Payloads and
-reasons are cut to a line; --json has them whole, with what the job printed last.
-A page says how to get the next one, which goes on behind its last job whatever
-fails or is retried meanwhile. Pages are smaller when jobs are large.`,
-		Example: `  pogod queue failed mail
-  pogod queue failed mail --limit 1000
-  pogod queue failed mail --error 'timed out' --before 1h
-  pogod queue failed mail --json | jq '.failed[0]'`,
-	}
-	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		body, err := q.page(ctx, admin.QueuePath(args[0], "failed"), which, limit, cursor)
-		if err != nil {
-			return err
+// removed makes a call whose answer is a number of jobs, and prints that.
+func (q *question) removed(ctx context.Context, c call, kind, what string) error {
+	return show(ctx, q, c, func(r *admin.Removed) error {
+		if r.Stopping {
+			what = "asked to stop"
 		}
-		var page admin.FailedPage
-		return q.answer(body, &page, func() error {
-			if page.Queue != args[0] {
-				return unreadable(q.u, nil)
-			}
-			failedJobs(q.Stdout, &page, q.now(), q.colours())
-			return nil
-		})
+		return q.printf("%s\n", jobs(r.Count, kind, what))
 	})
-	cmd.Flags().IntVar(&limit, "limit", 100, "at most so many `jobs`, 1 to 1000")
-	cmd.Flags().StringVar(&cursor, "cursor", "", "where the page before ended, as it says")
-	which.flags(cmd)
-	return cmd
 }
 
-// failedJobs prints a page for people.
-func failedJobs(w io.Writer, page *admin.FailedPage, now time.Time, p paint) {
-	if len(page.Failed) == 0 {
-		fmt.Fprintln(w, p.the(dim, "no failed job"))
-		return
+// jobs writes a count, such as "3 failed jobs deleted".
+func jobs(n uint64, kind, what string) string {
+	if n == 1 {
+		return "1 " + kind + " " + what
 	}
-	var rows [][]cell
-	for _, j := range page.Failed {
-		rows = append(rows, []cell{
-			plain(j.ID), plain(age(now, &j.FailedAt) + " ago"), count(j.Attempts, ""),
-			plain(dash(cut(clean(j.Reason), 60))), plain(dash(cut(clean(j.Payload), 60))),
-		})
-	}
-	table(w, p, []string{"JOB", ">FAILED", ">ATTEMPTS", "REASON", "PAYLOAD"}, rows)
-	if page.NextCursor != nil {
-		fmt.Fprintln(w, p.the(dim, "there are older ones: add --cursor "+clean(*page.NextCursor)))
-	}
+	return fmt.Sprintf("%d %ss %s", n, kind, what)
 }

@@ -62,7 +62,8 @@ func withFailed(t *testing.T, n, room int) (address string, q *queued) {
 func (q *queued) mail() admin.Queue {
 	at := noon.Add(-185 * time.Second)
 	return admin.Queue{
-		Queue: "mail", Ready: true, Pending: 12, Delayed: 3, Reserved: 2, Failed: uint64(len(q.failed)), Enqueued: 100, ReservedTotal: 98, Acked: 90,
+		Queue: "mail", Ready: true, Pending: 12, Delayed: 3, Reserved: 2, Failed: uint64(len(q.failed)), Enqueued: 100,
+		ReservedTotal: 98, Acked: 90,
 		Released: 5, FailedTotal: 7, DroppedFull: 1, DroppedPayloadTooLarge: 2, DroppedShutdown: 3, BackendErrors: 4,
 		MaxPayloadBytes: 1 << 20, OldestPendingAt: &at, Deleted: 5, Purged: 6, Retried: 7, Trimmed: 8,
 	}
@@ -90,7 +91,9 @@ func (q *queued) Queue(_ context.Context, name string) (admin.Queue, error) {
 	return admin.Queue{}, queue.ErrUnknownQueue
 }
 
-func (q *queued) failedPage(name string, f queue.Filter, before uint64, limit int) (jobs []*queue.Job, next uint64, err error) {
+func (q *queued) failedPage(
+	name string, f queue.Filter, before uint64, limit int,
+) (jobs []*queue.Job, next uint64, err error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if name != "mail" {
@@ -110,7 +113,9 @@ func (q *queued) failedPage(name string, f queue.Filter, before uint64, limit in
 	return jobs, 0, nil
 }
 
-func (q *queued) List(_ context.Context, name string, which queue.Selection, after queue.Position, limit int) ([]*queue.Job, queue.Position, error) {
+func (q *queued) List(
+	_ context.Context, name string, which queue.Selection, after queue.Position, limit int,
+) ([]*queue.Job, queue.Position, error) {
 	state := which.State
 	if state == queue.IsFailed {
 		jobs, next, err := q.failedPage(name, which.Filter, after.Place, limit)
@@ -273,7 +278,9 @@ func (q *queued) DeleteThose(_ context.Context, _ string, which ...queue.Selecti
 	return uint64(n - len(q.failed)), nil
 }
 
-func (q *queued) FailedReasons(_ context.Context, name string, f queue.Filter, _ time.Time) (all []queue.ReasonGroup, err error) {
+func (q *queued) FailedReasons(
+	_ context.Context, name string, f queue.Filter, _ time.Time,
+) (all []queue.ReasonGroup, err error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if name != "mail" {
@@ -283,7 +290,9 @@ func (q *queued) FailedReasons(_ context.Context, name string, f queue.Filter, _
 		switch {
 		case !strings.Contains(j.Reason, f.Reason):
 		case len(all) == 0:
-			all = append(all, queue.ReasonGroup{Reason: j.Reason, Count: 1, Oldest: j.EndedAt, Newest: j.EndedAt, Job: j.ID})
+			all = append(all, queue.ReasonGroup{
+				Reason: j.Reason, Count: 1, Oldest: j.EndedAt, Newest: j.EndedAt, Job: j.ID,
+			})
 		default:
 			all[0].Count++
 			all[0].Oldest = j.EndedAt
@@ -300,7 +309,10 @@ func TestFailedByReason(t *testing.T) {
 		args, out string
 		code      int
 	}{
-		{"reasons mail", "JOBS   FIRST    LAST  NEWEST           REASON\n   3  2m ago  0s ago  1767322985000-3  it broke\n", 0},
+		{
+			"reasons mail",
+			"JOBS   FIRST    LAST  NEWEST           REASON\n   3  2m ago  0s ago  1767322985000-3  it broke\n", 0,
+		},
 		{"reasons mail --error other", "no failed job\n", 0},
 		{"reasons mail --before -1s", "", ExitUsage},
 		{"failed mail --error other", "no failed job\n", 0},
@@ -311,7 +323,8 @@ func TestFailedByReason(t *testing.T) {
 		{"purge mail --error broke", "3 failed jobs deleted\n", 0},
 		{"reasons mail", "no failed job\n", 0},
 	} {
-		if code, out, errs := run(Deps{}, append(append([]string{"queue"}, strings.Fields(c.args)...), "--admin", addr)...); code != c.code || out != c.out {
+		code, out, errs := run(Deps{}, append(append([]string{"queue"}, strings.Fields(c.args)...), "--admin", addr)...)
+		if code != c.code || out != c.out {
 			t.Errorf("%s: %d %q %q", c.args, code, out, errs)
 		}
 	}
@@ -320,7 +333,11 @@ func TestFailedByReason(t *testing.T) {
 func TestQueueTables(t *testing.T) {
 	t.Parallel()
 	addr, q := withFailed(t, 6, 0)
-	for name, args := range map[string][]string{"ls": {"ls"}, "show": {"show", "mail"}, "peek": {"peek", "mail"}, "delayed": {"peek", "mail", "--state", "delayed"}, "reserved": {"peek", "mail", "--state", "reserved"}, "failed": {"failed", "mail"}} {
+	for name, args := range map[string][]string{
+		"ls": {"ls"}, "show": {"show", "mail"}, "peek": {"peek", "mail"},
+		"delayed": {"peek", "mail", "--state", "delayed"}, "reserved": {"peek", "mail", "--state", "reserved"},
+		"failed": {"failed", "mail"},
+	} {
 		args = append(append([]string{"queue"}, args...), "--admin", addr)
 		code, out, errs := run(Deps{}, args...)
 		if code != 0 || errs != "" || strings.Contains(out, "\x1b") {
@@ -339,28 +356,36 @@ func TestQueueTables(t *testing.T) {
 	golden(t, "queue_show.colour.txt", b.String())
 
 	code, out, errs := run(Deps{}, "queue", "failed", "mail", "--cursor", "3", "--limit", "2", "--admin", addr)
-	if code != 0 || errs != "" || strings.Count(out, "\n") != 3 || !strings.Contains(out, "1767322985000-1 ") || strings.Contains(out, "older") {
+	if code != 0 || errs != "" || strings.Count(out, "\n") != 3 || !strings.Contains(out, "1767322985000-1 ") ||
+		strings.Contains(out, "older") {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
-	if code, out, errs := run(Deps{}, "queue", "failed", "mail", "--cursor", "1", "--admin", addr); code != 0 || out != "no failed job\n" {
+	code, out, errs = run(Deps{}, "queue", "failed", "mail", "--cursor", "1", "--admin", addr)
+	if code != 0 || out != "no failed job\n" {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
-	if code, out, errs := run(Deps{}, "queue", "peek", "mail", "--limit", "1", "--admin", addr); code != 0 || strings.Count(out, "\n") != 3 || !strings.HasSuffix(out, "there are more: add --cursor 7-6\n") {
+	code, out, errs = run(Deps{}, "queue", "peek", "mail", "--limit", "1", "--admin", addr)
+	if code != 0 || strings.Count(out, "\n") != 3 || !strings.HasSuffix(out, "there are more: add --cursor 7-6\n") {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
 	if code, out, errs := run(Deps{}, "queue", "peek", "empty", "--admin", addr); code != 0 || out != "no ready job\n" {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
-	if code, out, errs := run(Deps{}, "queue", "show", "..", "--json", "--admin", addr); code != 0 || !strings.HasPrefix(out, `{"queue":"..",`) {
+	code, out, errs = run(Deps{}, "queue", "show", "..", "--json", "--admin", addr)
+	if code != 0 || !strings.HasPrefix(out, `{"queue":"..",`) {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
-	for _, args := range [][]string{{"show", "nowhere"}, {"peek", "nowhere"}, {"failed", "nowhere"}, {"retry", "nowhere", "--all"}} {
+	for _, args := range [][]string{
+		{"show", "nowhere"}, {"peek", "nowhere"}, {"failed", "nowhere"}, {"retry", "nowhere", "--all"},
+	} {
 		code, out, errs := run(Deps{}, append(append([]string{"queue"}, args...), "--admin", addr)...)
-		if want := "answers 404: queue nowhere: the queue is not declared: add it to [queue] or switch auto_create on\n"; code != ExitFailed || out != "" || !strings.HasSuffix(errs, want) {
+		want := "answers 404: queue nowhere: the queue is not declared: add it to [queue] or switch auto_create on\n"
+		if code != ExitFailed || out != "" || !strings.HasSuffix(errs, want) {
 			t.Errorf("%v: %d %q %q", args, code, out, errs)
 		}
 	}
-	if code, _, errs := run(Deps{}, "queue", "failed", "mail", "--limit", "0", "--admin", addr); code != ExitFailed || !strings.Contains(errs, "limit is a number from 1 to 1000") {
+	code, _, errs = run(Deps{}, "queue", "failed", "mail", "--limit", "0", "--admin", addr)
+	if code != ExitFailed || !strings.Contains(errs, "limit is a number from 1 to 1000") {
 		t.Errorf("%d %q", code, errs)
 	}
 }
@@ -382,18 +407,30 @@ func TestQueuePush(t *testing.T) {
 		{[]string{"mail", "-"}, "two\nlines\n", 0, "8-9\n", "", `push mail "two\nlines\n" 0s`},
 		{[]string{"mail", "-"}, strings.Repeat("<", 15<<20), 0, "8-9\n", "", `push mail "15728640 bytes" 0s`},
 		{[]string{"--", "mail", "-x"}, "", 0, "8-9\n", "", `push mail "-x" 0s`},
-		{[]string{"full", "a"}, "", 1, "", "answers 507: queue full: the queue is full: ask again when jobs are done, or raise its max_messages or max_bytes\n", `push full "a" 0s`},
+		{[]string{"full", "a"}, "", 1, "", "answers 507: queue full: the queue is full: " +
+			"ask again when jobs are done, or raise its max_messages or max_bytes\n", `push full "a" 0s`},
 		{[]string{"mail", "\xff"}, "", 1, "", "the payload is not UTF-8: encode it, with base64 for example\n", ""},
-		{[]string{"mail", "-"}, strings.Repeat("x", 17<<20), 1, "", "the payload is over 16 MiB as a JSON string: no queue takes it\n", ""},
+		{
+			[]string{"mail", "-"},
+			strings.Repeat("x", 17<<20), 1, "",
+			"the payload is over 16 MiB as a JSON string: no queue takes it\n", "",
+		},
 		{[]string{"mail", "a", "--delay", "-1s"}, "", 2, "", "--delay must not be below 0\n", ""},
-		{[]string{"mail", "a", "--delay", "90000h"}, "", 1, "", "delay must be a number of seconds from 0 to 315360000 (ten years)\n", ""},
+		{
+			[]string{"mail", "a", "--delay", "90000h"},
+			"", 1, "",
+			"delay must be a number of seconds from 0 to 315360000 (ten years)\n", "",
+		},
 		{[]string{"mail", "a", "--delay", "5"}, "", 2, "", "\"pogod queue push --help\" lists the flags\n", ""},
 		{[]string{"", "a"}, "", 2, "", "a queue must not be empty\n", ""},
-		{[]string{"mail"}, "", 2, "", `pogod queue push takes a queue and a payload, as "pogod queue push QUEUE PAYLOAD": "pogod queue push --help" has examples` + "\n", ""},
+		{[]string{"mail"}, "", 2, "", `pogod queue push takes a queue and a payload, ` +
+			`as "pogod queue push QUEUE PAYLOAD": "pogod queue push --help" has examples` + "\n", ""},
 	} {
 		q.calls = nil
-		code, out, errs := run(Deps{Stdin: strings.NewReader(c.stdin)}, append([]string{"queue", "push", "--admin", addr}, c.args...)...)
-		if code != c.code || out != c.out || !strings.HasSuffix(errs, c.errs) || (errs == "") != (c.code == 0) || strings.Join(q.calls, "") != c.call {
+		code, out, errs := run(Deps{Stdin: strings.NewReader(c.stdin)},
+			append([]string{"queue", "push", "--admin", addr}, c.args...)...)
+		if code != c.code || out != c.out || !strings.HasSuffix(errs, c.errs) || (errs == "") != (c.code == 0) ||
+			strings.Join(q.calls, "") != c.call {
 			t.Errorf("%.40q: %d %q %q %q", c.args, code, out, errs, q.calls)
 		}
 	}
@@ -407,19 +444,24 @@ func TestQueueRetry(t *testing.T) {
 		t.Errorf("%d %q %q %d", code, out, errs, len(q.failed))
 	}
 	code, out, errs = run(Deps{}, "queue", "retry", "mail", "1767322985000-11", "--admin", addr)
-	if code != ExitFailed || out != "" || !strings.Contains(errs, "answers 404: queue mail, job 1767322985000-11: there is no failed job with this id") {
+	if code != ExitFailed || out != "" ||
+		!strings.Contains(errs, "answers 404: queue mail, job 1767322985000-11: there is no failed job with this id") {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
-	code, out, errs = run(Deps{}, "queue", "retry", "mail", "--all", "--error", "it <broke>", "--before", "1h0.0005s", "--admin", addr)
-	if code != 0 || out != "10 failed jobs retried\n" || strings.Join(q.calls, "") != `retry all mail "it <broke>" 1h0m0.001s` || errs != "" || len(q.failed) != 0 {
+	code, out, errs = run(Deps{}, "queue", "retry", "mail", "--all", "--error", "it <broke>", "--before",
+		"1h0.0005s", "--admin", addr)
+	if code != 0 || out != "10 failed jobs retried\n" ||
+		strings.Join(q.calls, "") != `retry all mail "it <broke>" 1h0m0.001s` || errs != "" || len(q.failed) != 0 {
 		t.Errorf("%d %q %q %d", code, out, errs, len(q.failed))
 	}
-	if code, out, _ = run(Deps{}, "queue", "retry", "mail", "--all", "--json", "--admin", addr); code != 0 || out != `{"queue":"mail","count":0}`+"\n" {
+	code, out, _ = run(Deps{}, "queue", "retry", "mail", "--all", "--json", "--admin", addr)
+	if code != 0 || out != `{"queue":"mail","count":0}`+"\n" {
 		t.Errorf("%d %q", code, out)
 	}
 	addr, q = withFailed(t, 3, 1)
 	code, out, errs = run(Deps{}, "queue", "retry", "mail", "--all", "--admin", addr)
-	if code != ExitFailed || out != "" || !strings.Contains(errs, " answers 507: queue mail, after 1 failed jobs were retried: the queue is full") || len(q.failed) != 2 {
+	if code != ExitFailed || out != "" || !strings.Contains(errs,
+		" answers 507: queue mail, after 1 failed jobs were retried: the queue is full") || len(q.failed) != 2 {
 		t.Errorf("%d %q %q %d", code, out, errs, len(q.failed))
 	}
 	for args, want := range map[string]string{
@@ -430,11 +472,13 @@ func TestQueueRetry(t *testing.T) {
 		"mail 1-2 --before 1h":    "--error, --before and --dry-run are for all failed jobs: add --all, and no ID",
 		"mail --all --before -1h": "--before must not be below 0",
 	} {
-		if code, _, errs := run(Deps{}, append([]string{"queue", "retry"}, strings.Fields(args)...)...); code != ExitUsage || !strings.Contains(errs, want) {
+		code, _, errs := run(Deps{}, append([]string{"queue", "retry"}, strings.Fields(args)...)...)
+		if code != ExitUsage || !strings.Contains(errs, want) {
 			t.Errorf("%s: %d %q", args, code, errs)
 		}
 	}
-	if code, _, errs := run(Deps{}, "queue", "retry", "mail", ""); code != ExitUsage || !strings.Contains(errs, "the id of a failed job must not be empty") {
+	code, _, errs = run(Deps{}, "queue", "retry", "mail", "")
+	if code != ExitUsage || !strings.Contains(errs, "the id of a failed job must not be empty") {
 		t.Errorf("%d %q", code, errs)
 	}
 }
@@ -446,7 +490,8 @@ func TestQueueForget(t *testing.T) {
 	if code != 0 || out != "1 failed job deleted\n" || errs != "" || len(q.failed) != 2 {
 		t.Errorf("%d %q %q %d", code, out, errs, len(q.failed))
 	}
-	if code, out, errs = run(Deps{}, "queue", "forget", "mail", "1-2", "--admin", addr); code != ExitFailed || !strings.Contains(errs, "404") || len(q.failed) != 2 {
+	code, out, errs = run(Deps{}, "queue", "forget", "mail", "1-2", "--admin", addr)
+	if code != ExitFailed || !strings.Contains(errs, "404") || len(q.failed) != 2 {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
 }
@@ -472,13 +517,15 @@ func TestQueuePurge(t *testing.T) {
 		{screens{true, true}, nil, "yellow\n", 1, "", asked + "pogod: nothing was deleted\n"},
 	} {
 		addr, q := withFailed(t, 3, 0)
-		code, out, errs := runOn(c.on, Deps{Stdin: strings.NewReader(c.stdin)}, append([]string{"queue", "purge", "mail", "--admin", addr}, c.flags...)...)
+		code, out, errs := runOn(c.on, Deps{Stdin: strings.NewReader(c.stdin)},
+			append([]string{"queue", "purge", "mail", "--admin", addr}, c.flags...)...)
 		if code != c.code || out != c.out || errs != c.errs || (len(q.failed) == 0) != (c.code == 0) {
 			t.Errorf("%+v: %d %q %q %d", c, code, out, errs, len(q.failed))
 		}
 	}
 	addr, _ := withFailed(t, 0, 0)
-	if code, _, errs := runOn(screens{true, true}, Deps{}, "queue", "purge", "nowhere", "--admin", addr); code != ExitFailed || !strings.Contains(errs, "404") {
+	code, _, errs := runOn(screens{true, true}, Deps{}, "queue", "purge", "nowhere", "--admin", addr)
+	if code != ExitFailed || !strings.Contains(errs, "404") {
 		t.Errorf("%d %q", code, errs)
 	}
 }
@@ -506,8 +553,9 @@ func TestQueueInputIsInterrupted(t *testing.T) {
 		p.screen = func(io.Writer) bool { return true }
 		ctx, cancel := context.WithCancel(t.Context())
 		ended := make(chan int, 1)
-		go func() { ended <- p.execute(ctx, append(append([]string{"queue"}, args...), "--admin", addr)) }() // ended by cancel
-		if args[0] == "push" {                                                                               // it is read, and not at its end
+		// Ended by cancel.
+		go func() { ended <- p.execute(ctx, append(append([]string{"queue"}, args...), "--admin", addr)) }()
+		if args[0] == "push" { // it is read, and not at its end
 			if _, err := w.Write([]byte("some")); err != nil {
 				t.Error(err)
 			}
@@ -515,7 +563,8 @@ func TestQueueInputIsInterrupted(t *testing.T) {
 			<-errs.seen // the question
 		}
 		cancel()
-		if code := <-ended; code != ExitFailed || !strings.HasSuffix(errs.String(), "pogod: interrupted: nothing was changed\n") {
+		code := <-ended
+		if code != ExitFailed || !strings.HasSuffix(errs.String(), "pogod: interrupted: nothing was changed\n") {
 			t.Errorf("%v: %d %q", args, code, errs.String())
 		}
 		_ = w.Close() // ends the reading
@@ -539,19 +588,28 @@ func TestQueueUnanswered(t *testing.T) {
 	} {
 		full := append([]string{"queue"}, append(strings.Fields(args), "--admin", h.URL)...)
 		code, out, errs := run(Deps{}, full...)
-		if want != "" && (code != ExitFailed || !strings.Contains(errs, want)) || want == "" && (code != ExitUnreachable || !strings.Contains(errs, "no node answers")) || out != "" {
+		if want != "" && (code != ExitFailed || !strings.Contains(errs, want)) ||
+			want == "" && (code != ExitUnreachable || !strings.Contains(errs, "no node answers")) || out != "" {
 			t.Errorf("%s: %d %q %q", args, code, out, errs)
 		}
 		full[len(full)-1] = "127.0.0.1:1"
-		if code, out, errs := run(Deps{}, full...); code != ExitUnreachable || out != "" || !strings.Contains(errs, "no node answers at http://127.0.0.1:1") {
+		code, out, errs = run(Deps{}, full...)
+		if code != ExitUnreachable || out != "" || !strings.Contains(errs, "no node answers at http://127.0.0.1:1") {
 			t.Errorf("%s: %d %q %q", args, code, out, errs)
 		}
 	}
 	// Something else is there.
-	other := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte("{}")) }))
+	other := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = w.Write([]byte("{}"))
+	}))
 	defer other.Close()
-	for _, args := range []string{"ls", "show mail", "peek mail", "failed mail", "push mail a", "retry mail 1-2", "retry mail --all", "forget mail 1-2", "purge mail", "pause mail", "resume mail", "clear mail", "delete mail 1-2", "remove mail", "drain mail", "clear mail --dry-run"} {
-		code, out, errs := run(Deps{}, append([]string{"queue"}, append(strings.Fields(args), "--admin", other.URL)...)...)
+	for _, args := range []string{
+		"ls", "show mail", "peek mail", "failed mail", "push mail a", "retry mail 1-2", "retry mail --all",
+		"forget mail 1-2", "purge mail", "pause mail", "resume mail", "clear mail", "delete mail 1-2", "remove mail",
+		"drain mail", "clear mail --dry-run",
+	} {
+		code, out, errs := run(Deps{},
+			append([]string{"queue"}, append(strings.Fields(args), "--admin", other.URL)...)...)
 		if code != ExitFailed || out != "" || !strings.Contains(errs, "cannot read (it is empty)") {
 			t.Errorf("%s: %d %q %q", args, code, out, errs)
 		}
@@ -560,14 +618,18 @@ func TestQueueUnanswered(t *testing.T) {
 
 func TestQueueHelp(t *testing.T) {
 	t.Parallel()
-	for _, name := range []string{"", "ls", "show", "peek", "failed", "reasons", "push", "retry", "forget", "purge", "pause", "resume", "clear", "delete", "remove", "drain"} {
+	for _, name := range []string{
+		"", "ls", "show", "peek", "failed", "reasons", "push", "retry", "forget", "purge", "pause", "resume", "clear",
+		"delete", "remove", "drain",
+	} {
 		code, out, errs := run(Deps{}, append(strings.Fields("queue "+name), "--help")...)
 		if code != 0 || errs != "" || !strings.Contains(out, "Examples:\n") {
 			t.Errorf("%s: %d %s%s", name, code, out, errs)
 		}
 		golden(t, strings.TrimSuffix("help_queue_"+name, "_")+".txt", out)
 	}
-	if code, _, errs := run(Deps{}, "queue", "lss"); code != ExitUsage || !strings.Contains(errs, `did you mean "queue ls"?`) {
+	code, _, errs := run(Deps{}, "queue", "lss")
+	if code != ExitUsage || !strings.Contains(errs, `did you mean "queue ls"?`) {
 		t.Errorf("%d %q", code, errs)
 	}
 }

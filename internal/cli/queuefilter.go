@@ -2,10 +2,7 @@ package cli
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
-	"net/http"
 	"net/url"
 	"strconv"
 	"strings"
@@ -23,7 +20,7 @@ type choice struct {
 	before            time.Duration
 }
 
-// once is a flag that is not empty and stands once. An empty variable in a script must not turn
+// once is a flag that must not be empty or repeated. An empty variable in a script must not turn
 // some jobs into all.
 type once string
 
@@ -42,17 +39,17 @@ func (c *choice) flags(cmd *cobra.Command) {
 	cmd.Flags().Var(&c.tag, "tag", "those that have this `tag`")
 	cmd.Flags().Var(&c.text, "text", "those whose payload has this `text` in it, as it is written")
 	cmd.Flags().Var(&c.reason, "error", "those whose reason has this `text` in it, as it is written")
-	cmd.Flags().DurationVar(&c.before, "before", 0, "those that ended, or else were pushed, at least this `time` ago, as 30m")
+	cmd.Flags().DurationVar(&c.before, "before", 0,
+		"those that ended, or else were pushed, at least this `time` ago, as 30m")
 }
 
 func (c *choice) stateFlag(cmd *cobra.Command) {
 	states := []string{"ready", "delayed", "reserved", "failed", "completed"}
 	cmd.Flags().Var(&c.state, "state", "`which` jobs: "+strings.Join(states, ", "))
-	// It fails only for a flag that does not exist.
-	_ = cmd.RegisterFlagCompletionFunc("state", cobra.FixedCompletions(states, cobra.ShellCompDirectiveNoFileComp))
+	completeFlag(cmd, "state", states...)
 }
 
-// query adds it to what a node is asked.
+// query adds the choice to a query, and encodes it.
 func (c *choice) query(q url.Values) (string, error) {
 	if c.before < 0 {
 		return "", usage("--before must not be below 0")
@@ -86,27 +83,20 @@ func (c *choice) among(q *admin.Queue) uint64 {
 	}[c.state]
 }
 
-// meant returns how many jobs of a queue are chosen; without a state, of those that wait.
-func (q *question) meant(ctx context.Context, name string, which choice) (uint64, error) {
+// countChosen returns how many jobs of a queue are chosen; without a state, of those that wait.
+func (q *question) countChosen(ctx context.Context, name string, which choice) (uint64, error) {
 	query, err := which.query(url.Values{})
 	if err != nil {
 		return 0, err
 	}
-	body, err := askWithin(ctx, changeTimeout, q.u, http.MethodGet, admin.QueuePath(name, "jobs", "count"), query)
-	if err != nil {
-		return 0, err
-	}
-
-	var doc admin.Removed
-	if err := json.Unmarshal(body, &doc); err != nil || doc.Queue != name {
-		return 0, unreadable(q.u, err)
-	}
-	return doc.Count, nil
+	c := onQueue(reading, name, "jobs", "count").with(query).within(changeTimeout)
+	doc, err := fetch[admin.Removed](ctx, q.node, c)
+	return doc.Count, err
 }
 
 // would prints how many jobs something would be done to, and does nothing.
 func (q *question) would(ctx context.Context, name string, which choice, what string) error {
-	n, err := q.meant(ctx, name, which)
+	n, err := q.countChosen(ctx, name, which)
 	if err != nil {
 		return err
 	}
@@ -115,11 +105,33 @@ func (q *question) would(ctx context.Context, name string, which choice, what st
 
 func (q *question) dryRun(name string, n uint64, text string) error {
 	if q.asJSON {
-		return printJSON(q.Stdout, struct {
+		return q.print(struct {
 			admin.Removed
 			DryRun bool `json:"dry_run"`
 		}{admin.Removed{Queue: name, Count: n}, true})
 	}
-	_, err := fmt.Fprintln(q.Stdout, text)
-	return err
+	return q.printf("%s\n", text)
+}
+
+// paging holds the flags that choose a page of jobs.
+type paging struct {
+	choice
+	limit  int
+	cursor string
+}
+
+func (p *paging) flags(cmd *cobra.Command) {
+	cmd.Flags().IntVar(&p.limit, "limit", 100, "at most so many `jobs`, 1 to 1000")
+	cmd.Flags().StringVar(&p.cursor, "cursor", "", "where the page before ended, as it says")
+	p.choice.flags(cmd)
+}
+
+// call asks for the page. It may take long: a filter can make the node read all jobs.
+func (p *paging) call(cmd *cobra.Command, queue, list string) (call, error) {
+	values := url.Values{"limit": {strconv.Itoa(p.limit)}}
+	if cmd.Flags().Changed("cursor") {
+		values.Set("cursor", p.cursor)
+	}
+	query, err := p.query(values)
+	return onQueue(reading, queue, list).with(query).within(changeTimeout), err
 }

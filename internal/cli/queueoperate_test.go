@@ -28,10 +28,20 @@ func TestQueueOperate(t *testing.T) {
 		{"pause mail", screens{}, "", 0, "mail is paused\n", "", "pause mail"},
 		{"pause mail --json", screens{}, "", 0, `{"queue":"mail","paused":true}` + "\n", "", "pause mail"},
 		{"resume mail", screens{}, "", 0, "mail is resumed\n", "", "resume mail"},
-		{"pause nowhere", screens{}, "", 1, "", "answers 404: queue nowhere: the queue is not declared: add it to [queue] or switch auto_create on\n", "pause nowhere"},
-		{"pause", screens{}, "", 2, "", `pogod queue pause takes a queue, as "pogod queue pause QUEUE": "pogod queue pause --help" has examples` + "\n", ""},
+		{
+			"pause nowhere",
+			screens{},
+			"", 1, "",
+			"answers 404: queue nowhere: the queue is not declared: add it to [queue] or switch auto_create on\n",
+			"pause nowhere",
+		},
+		{
+			"pause", screens{}, "", 2, "", `pogod queue pause takes a queue, as "pogod queue pause QUEUE": ` +
+				`"pogod queue pause --help" has examples` + "\n", "",
+		},
 		{"remove sms", screens{}, "", 0, "sms is removed\n", "", "remove sms"},
-		{"remove mail", screens{}, "", 1, "", "answers 409: queue mail: the queue has jobs: clear deletes those that wait, purge those that have failed\n", "remove mail"},
+		{"remove mail", screens{}, "", 1, "", "answers 409: queue mail: the queue has jobs: " +
+			"clear deletes those that wait, purge those that have failed\n", "remove mail"},
 		{"clear mail", screens{}, "", 0, "15 jobs deleted\n", "", "clear mail"},
 		{"clear mail --json", screens{}, "", 0, `{"queue":"mail","count":15}` + "\n", "", "clear mail"},
 		{"clear mail", screens{stderr: true}, "y\n", 0, "15 jobs deleted\n", asked, "clear mail"},
@@ -42,11 +52,14 @@ func TestQueueOperate(t *testing.T) {
 		{"clear nowhere --dry-run", screens{}, "", 1, "", "add it to [queue] or switch auto_create on\n", ""},
 		{"delete mail 5-6", screens{}, "", 0, "1 job deleted\n", "", "delete mail 5-6"},
 		{"delete mail 1-2", screens{}, "", 0, "1 job asked to stop\n", "", "delete mail 1-2"},
-		{"delete mail", screens{}, "", 2, "", `takes a queue and the id of a job, as "pogod queue delete QUEUE ID": "pogod queue delete --help" has examples` + "\n", ""},
+		{"delete mail", screens{}, "", 2, "", `takes a queue and the id of a job, as "pogod queue delete QUEUE ID": ` +
+			`"pogod queue delete --help" has examples` + "\n", ""},
 	} {
 		q.calls = nil
-		code, out, errs := runOn(c.on, Deps{Stdin: strings.NewReader(c.stdin)}, append([]string{"queue", "--admin", addr}, strings.Fields(c.args)...)...)
-		if code != c.code || out != c.out || !strings.HasSuffix(errs, c.errs) || (c.errs == "") != (errs == "") || strings.Join(q.calls, "") != c.call {
+		code, out, errs := runOn(c.on, Deps{Stdin: strings.NewReader(c.stdin)},
+			append([]string{"queue", "--admin", addr}, strings.Fields(c.args)...)...)
+		if code != c.code || out != c.out || !strings.HasSuffix(errs, c.errs) || (c.errs == "") != (errs == "") ||
+			strings.Join(q.calls, "") != c.call {
 			t.Errorf("%s: %d %q %q %q", c.args, code, out, errs, q.calls)
 		}
 	}
@@ -82,10 +95,27 @@ func TestQueueDrain(t *testing.T) {
 	}{
 		{"empty", "mail", []uint64{0}, false, false, 0, "mail is empty: 90 acked, 7 failed so far\n", ""},
 		{"json", "mail --json", []uint64{3, 0}, false, false, 0, `{"queue":"mail","ready":true,"pending":0,`, ""},
-		{"later", "mail --timeout 1h", []uint64{3, 2, 0}, false, false, 0, "mail is empty: 90 acked, 7 failed so far\n", ""},
-		{"shown", "mail", []uint64{3, 0}, false, true, 0, "mail is empty", "\rmail: 3 ready, 1 delayed, 0 reserved, after 1s\x1b[K\r\x1b[K"},
-		{"too late", "mail --timeout 2s", []uint64{3}, false, false, 1, "", "pogod: queue mail is not empty after 2s: 3 ready, 1 delayed, 0 reserved\n"},
-		{"paused", "mail", []uint64{3}, true, false, 1, "", "pogod: queue mail is paused and does not get empty: \"pogod queue resume mail\" has its 4 jobs handed out, \"pogod queue clear mail\" deletes those that wait\n"},
+		{
+			"later", "mail --timeout 1h",
+			[]uint64{3, 2, 0},
+			false, false, 0,
+			"mail is empty: 90 acked, 7 failed so far\n", "",
+		},
+		{
+			"shown", "mail",
+			[]uint64{3, 0},
+			false, true, 0, "mail is empty",
+			"\rmail: 3 ready, 1 delayed, 0 reserved, after 1s\x1b[K\r\x1b[K",
+		},
+		{
+			"too late", "mail --timeout 2s",
+			[]uint64{3},
+			false, false, 1, "",
+			"pogod: queue mail is not empty after 2s: 3 ready, 1 delayed, 0 reserved\n",
+		},
+		{"paused", "mail", []uint64{3}, true, false, 1, "", "pogod: queue mail is paused and does not get empty: " +
+			"\"pogod queue resume mail\" has its 4 jobs handed out, " +
+			"\"pogod queue clear mail\" deletes those that wait\n"},
 		{"paused and empty", "mail", []uint64{0}, true, false, 0, "mail is empty", ""},
 		{"unknown", "nowhere", []uint64{0}, false, false, 1, "", "add it to [queue] or switch auto_create on\n"},
 		{"no time", "mail --timeout -1s", []uint64{0}, false, false, 2, "", "--timeout must not be below 0\n"},
@@ -104,7 +134,8 @@ func TestQueueDrain(t *testing.T) {
 			k := newTicking(screens{stderr: c.screen})
 			ended := make(chan int, 1)
 			go func() {
-				ended <- k.execute(context.Background(), append([]string{"queue", "drain", "--admin", addr}, strings.Fields(c.args)...))
+				ended <- k.execute(context.Background(),
+					append([]string{"queue", "drain", "--admin", addr}, strings.Fields(c.args)...))
 			}() // ended by what it finds
 			code := -1
 			for code < 0 {
@@ -113,7 +144,8 @@ func TestQueueDrain(t *testing.T) {
 				case code = <-ended:
 				}
 			}
-			if code != c.code || !strings.HasPrefix(k.out.String(), c.out) || (c.out == "") != (k.out.Len() == 0) || !strings.HasSuffix(k.errs.String(), c.errs) || (c.errs == "") != (k.errs.Len() == 0) {
+			if code != c.code || !strings.HasPrefix(k.out.String(), c.out) || (c.out == "") != (k.out.Len() == 0) ||
+				!strings.HasSuffix(k.errs.String(), c.errs) || (c.errs == "") != (k.errs.Len() == 0) {
 				t.Errorf("%d %q %q", code, k.out.String(), k.errs.String())
 			}
 		})
@@ -127,7 +159,8 @@ func TestQueueDrainAsksAll(t *testing.T) {
 	q.now = func(d *admin.Queue) { d.Pending, d.Delayed, d.Reserved = 0, 0, 0 }
 	q.s = &admin.Status{Queues: []admin.Queue{{Queue: "mail", Reserved: 1}}}
 	k := newTicking(screens{})
-	if code := k.execute(context.Background(), []string{"queue", "drain", "mail", "--timeout", "1s", "--admin", addr}); code != 1 || !strings.Contains(k.errs.String(), "0 delayed, 1 reserved") {
+	code := k.execute(context.Background(), []string{"queue", "drain", "mail", "--timeout", "1s", "--admin", addr})
+	if code != 1 || !strings.Contains(k.errs.String(), "0 delayed, 1 reserved") {
 		t.Errorf("%d %q", code, k.errs.String())
 	}
 }
@@ -145,7 +178,9 @@ func TestQueueProgress(t *testing.T) {
 	k.ticks <- noon
 	k.ticks <- noon // the first was dealt with
 	close(q.hold)
-	if code := <-ended; code != 0 || k.out.String() != "3 failed jobs retried\n" || !strings.HasPrefix(k.errs.String(), "\rmail: 3 failed jobs left\x1b[K") || !strings.HasSuffix(k.errs.String(), "\r\x1b[K") {
+	code := <-ended
+	if code != 0 || k.out.String() != "3 failed jobs retried\n" || !strings.HasPrefix(k.errs.String(),
+		"\rmail: 3 failed jobs left\x1b[K") || !strings.HasSuffix(k.errs.String(), "\r\x1b[K") {
 		t.Errorf("%d %q %q", code, k.out.String(), k.errs.String())
 	}
 }
@@ -163,7 +198,10 @@ func TestQueueCompletion(t *testing.T) {
 		{"queue push --admin " + addr + " |", "default mail"},
 		{"queue retry --admin " + addr + " mail |", "1767322985000-2 1767322985000-1"},
 		{"queue forget --admin " + addr + " mail |1767322985000-1", "1767322985000-1"},
-		{"queue delete --admin " + addr + " mail |", "1767322985000-6 1767323045000-60 1767322985000-2 1767322985000-1"},
+		{
+			"queue delete --admin " + addr + " mail |",
+			"1767322985000-6 1767323045000-60 1767322985000-2 1767322985000-1",
+		},
 		{"queue retry --admin " + addr + " nowhere |", ""},
 		{"queue retry --admin " + addr + " mail 1-2 |", ""},
 		{"queue ls --admin " + addr + " |", ""},
@@ -174,7 +212,8 @@ func TestQueueCompletion(t *testing.T) {
 	} {
 		before, typed, _ := strings.Cut(c.args, "|")
 		begin := time.Now()
-		code, out, errs := run(Deps{}, append(append([]string{"__completeNoDesc"}, strings.Fields(before)...), typed)...)
+		code, out, errs := run(Deps{},
+			append(append([]string{"__completeNoDesc"}, strings.Fields(before)...), typed)...)
 		if waited := time.Since(begin); waited >= askTimeout { // as long as commands wait
 			t.Errorf("%s took %s", c.args, waited)
 		}

@@ -2,10 +2,9 @@ package cli
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
-	"net/http"
+	"io"
 	"net/url"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -23,43 +22,28 @@ its job. A part of a reason chooses its jobs for failed, retry and purge, by --e
 		Example: `  pogod queue reasons mail
   pogod queue reasons mail --before 24h --json | jq '.reasons[0]'`,
 	}
+
 	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		body, doc, err := q.reasons(ctx, args[0], which)
+		query, err := which.query(url.Values{})
 		if err != nil {
 			return err
 		}
-		return q.answer(body, doc, func() error {
-			if len(doc.Reasons) == 0 {
-				_, err := fmt.Fprintln(q.Stdout, q.colours().the(dim, "no failed job"))
-				return err
-			}
-			now := q.now()
-			var rows [][]cell
-			for _, r := range doc.Reasons {
-				reason := dash(cut(clean(r.Reason), 100))
-				rows = append(rows, []cell{count(r.Count, red), plain(age(now, &r.OldestAt) + " ago"), plain(age(now, &r.NewestAt) + " ago"), plain(clean(r.NewestID)), plain(reason)})
-			}
-			table(q.Stdout, q.colours(), []string{">JOBS", ">FIRST", ">LAST", "NEWEST", "REASON"}, rows)
-			return nil
-		})
+		return render(ctx, q, onQueue(reading, args[0], "failed", "reasons").with(query), reasons)
 	})
 	which.flags(cmd)
 	return cmd
 }
 
-// reasons asks why jobs of a queue failed.
-func (q *question) reasons(ctx context.Context, name string, which choice) ([]byte, *admin.FailedReasons, error) {
-	query, err := which.query(url.Values{})
-	if err != nil {
-		return nil, nil, err
+func reasons(w io.Writer, doc *admin.FailedReasons, now time.Time, p paint) {
+	if len(doc.Reasons) == 0 {
+		p.line(w, dim, "no failed job")
+		return
 	}
-	body, err := ask(ctx, q.u, http.MethodGet, admin.QueuePath(name, "failed", "reasons"), query)
-	if err != nil {
-		return nil, nil, err
+
+	var rows [][]cell
+	for _, r := range doc.Reasons {
+		oldest, newest := plain(age(now, &r.OldestAt)+" ago"), plain(age(now, &r.NewestAt)+" ago")
+		rows = append(rows, []cell{count(r.Count, red), oldest, newest, plain(r.NewestID), excerpt(r.Reason, 100)})
 	}
-	doc := &admin.FailedReasons{}
-	if err := json.Unmarshal(body, doc); err != nil || doc.Queue != name {
-		return nil, nil, unreadable(q.u, err)
-	}
-	return body, doc, nil
+	table(w, p, []string{">JOBS", ">FIRST", ">LAST", "NEWEST", "REASON"}, rows)
 }

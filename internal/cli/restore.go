@@ -59,15 +59,16 @@ they get everything from it.`,
 			if asJSON {
 				return p.print(doc)
 			}
-			is := fmt.Sprintf("entry %d of node %s, saved %s by pogod %s", doc.Index, clean(doc.Node), doc.TakenAt.Format(time.RFC3339), clean(doc.Version))
+
+			is := fmt.Sprintf("entry %d of node %s, saved %s by pogod %s",
+				doc.Index, clean(doc.Node), doc.TakenAt.Format(time.RFC3339), clean(doc.Version))
 			if dry {
-				_, err = fmt.Fprintf(p.Stdout, "%s is whole: %s\n%s is empty: it can be restored there\n", doc.File, is, doc.DataDir)
-				return err
+				return p.printf("%s is whole: %s\n%s is empty: it can be restored there\n", doc.File, is, doc.DataDir)
 			}
-			_, err = fmt.Fprintf(p.Stdout, "restored %s into %s; start it with \"pogod serve%s%s\"\n", is, doc.DataDir, asFlag("config", o.File), asFlag("data", o.Data))
-			return err
+			return p.printf("restored %s into %s; start it with \"%s\"\n", is, doc.DataDir, serveCommand(o))
 		},
 	}
+
 	dataFlags(cmd, &o)
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "check the backup and the data directory, and change nothing")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document")
@@ -79,13 +80,11 @@ func (p *program) restoreFrom(ctx context.Context, path string, o *config.Option
 	if err != nil {
 		return nil, err
 	}
-	doc := &restored{DryRun: dry}
-	if doc.DataDir, err = filepath.Abs(c.Node.DataDir); err != nil {
-		return nil, err
-	}
+	doc := &restored{DryRun: dry, DataDir: c.Node.DataDir}
 	if doc.File, err = filepath.Abs(path); err != nil {
 		return nil, err
 	}
+
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, err
@@ -96,6 +95,7 @@ func (p *program) restoreFrom(ctx context.Context, path string, o *config.Option
 		return nil, err
 	}
 	doc.Bytes = st.Size()
+
 	if err := vacant(doc.DataDir); err != nil {
 		return nil, err
 	}
@@ -106,38 +106,48 @@ func (p *program) restoreFrom(ctx context.Context, path string, o *config.Option
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w; nothing was changed", path, err)
 	}
+
 	if dry || ctx.Err() != nil {
 		return doc, ctx.Err()
 	}
-	dir, err := datadir.Open(c.Node.DataDir)
+	return doc, p.restoreInto(doc.DataDir, f, doc.Bytes)
+}
+
+// restoreInto writes a verified backup into an empty data directory.
+func (p *program) restoreInto(path string, backup *os.File, size int64) error {
+	dir, err := datadir.Open(path)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	defer func() { _ = dir.Close() }() // the lock ends with the process at the latest
+
 	if identity.Exists(dir) {
 		id, err := identity.Load(dir)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		if id.Joined {
-			return nil, fmt.Errorf("this node has joined the cluster %s, whose members send it their jobs: restore on the first node of a new cluster, or name another directory with --data", id.Cluster)
+			return fmt.Errorf("this node has joined the cluster %s, whose members send it their jobs: "+
+				"restore on the first node of a new cluster, or name another directory with --data", id.Cluster)
 		}
 	}
+
 	err = p.measured("restore", func(m *meter) error {
-		_, err := raftfsm.RestoreBackup(dir, clock.System(), f, doc.Bytes, m.set)
+		_, err := raftfsm.RestoreBackup(dir, clock.System(), backup, size, m.set)
 		return err
 	})
-	if err == nil {
-		err = dir.Accept() // all that it holds is new
+	if err != nil {
+		return err
 	}
-	return doc, err
+	return dir.Accept() // all that it holds is new
 }
 
 // vacant says why a directory cannot take what is restored.
 func vacant(dir string) error {
 	err := raftfsm.Vacant(dir)
 	if errors.Is(err, raftfsm.ErrHasData) {
-		return fmt.Errorf("%w; a backup is restored into an empty data directory: name another one with --data, and keep %s", err, dir)
+		return fmt.Errorf("%w; a backup is restored into an empty data directory: "+
+			"name another one with --data, and keep %s", err, dir)
 	}
 	return err
 }

@@ -34,7 +34,9 @@ func TestRestoreInACluster(t *testing.T) {
 	if code, _, errs := run(Deps{}, "cluster", "join", f.addr, f.token(), "--data", joined); code != 0 {
 		t.Fatal(errs)
 	}
-	if code, _, errs := run(Deps{}, "restore", b, "--data", joined); code != 1 || !strings.Contains(errs, "this node has joined the cluster "+f.id.Cluster+", whose members send it their jobs") {
+	code, _, errs = run(Deps{}, "restore", b, "--data", joined)
+	if code != 1 ||
+		!strings.Contains(errs, "this node has joined the cluster "+f.id.Cluster+", whose members send it their jobs") {
 		t.Errorf("%d %s", code, errs)
 	}
 	if err := raftfsm.Vacant(joined); err != nil {

@@ -61,8 +61,7 @@ func token(text, from string) (string, error) {
 	return text, nil
 }
 
-// authority returns who certifies the endpoint besides the authorities of the system; nil:
-// nobody.
+// authority trusts the authority that --admin-ca or the environment names. It returns nil if they name none.
 func (e *endpoint) authority(cmd *cobra.Command) (*tls.Config, error) {
 	file, from := e.ca, "--admin-ca"
 	if !cmd.Flags().Changed("admin-ca") {
@@ -71,6 +70,7 @@ func (e *endpoint) authority(cmd *cobra.Command) (*tls.Config, error) {
 	if file == "" {
 		return nil, nil
 	}
+
 	pem, err := os.ReadFile(file)
 	if err != nil {
 		return nil, usage("%s: %v", from, err)
@@ -82,23 +82,25 @@ func (e *endpoint) authority(cmd *cobra.Command) (*tls.Config, error) {
 	return &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: pool}, nil
 }
 
-// local is the address of a configuration's node, which is on this machine. With TLS what
-// proves the node is that it has the very certificate that the configuration names, for
-// whatever host that was issued.
+// local returns the TCP address of a configuration's node on this machine. With TLS the node must
+// present exactly the certificate that the configuration names, whatever host that is for.
 func (e *endpoint) local(cmd *cobra.Command, a config.Admin) (*target, error) {
 	host, port, err := net.SplitHostPort(a.Listen)
 	if err != nil {
 		return nil, err
 	}
 	if port == "0" {
-		return nil, fmt.Errorf("[admin] listen = %q takes any free port: name the address that \"pogod serve\" printed with --admin", a.Listen)
+		return nil, fmt.Errorf("[admin] listen = %q takes any free port: "+
+			"name the address that \"pogod serve\" printed with --admin", a.Listen)
 	}
+
 	if ip, err := netip.ParseAddr(host); host == "" || err == nil && ip.IsUnspecified() {
 		host = "127.0.0.1"
 		if ip.Is6() {
 			host = "::1"
 		}
 	}
+
 	scheme := "http://"
 	if a.TLS != (config.TLS{}) {
 		scheme = "https://"
@@ -107,6 +109,7 @@ func (e *endpoint) local(cmd *cobra.Command, a config.Admin) (*target, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	t := &target{URL: u}
 	if t.tls, err = e.authority(cmd); err != nil {
 		return nil, err
@@ -114,22 +117,24 @@ func (e *endpoint) local(cmd *cobra.Command, a config.Admin) (*target, error) {
 	if t.tls != nil || a.TLS == (config.TLS{}) {
 		return t, nil
 	}
-	if t.tls, err = only(a.TLS.Cert); err != nil {
+	if t.tls, err = pinned(a.TLS.Cert); err != nil {
 		return nil, err
 	}
 	return t, nil
 }
 
-// only trusts the first certificate of a file, whatever it says.
-func only(file string) (*tls.Config, error) {
+// pinned trusts the first certificate of a file, whatever it says.
+func pinned(file string) (*tls.Config, error) {
 	text, err := os.ReadFile(file)
 	if err != nil {
-		return nil, fmt.Errorf("[admin] tls: %w: it tells the node from others; name it with --admin and its authority with --admin-ca", err)
+		return nil, fmt.Errorf("[admin] tls: %w: it tells the node from others; "+
+			"name it with --admin and its authority with --admin-ca", err)
 	}
 	block, _ := pem.Decode(text)
 	if block == nil {
 		return nil, fmt.Errorf("[admin] tls: there is no certificate in %s", file)
 	}
+
 	return &tls.Config{
 		MinVersion:         tls.VersionTLS12,
 		InsecureSkipVerify: true, // in favour of what is stricter
@@ -137,7 +142,9 @@ func only(file string) (*tls.Config, error) {
 			if len(s.PeerCertificates) > 0 && bytes.Equal(s.PeerCertificates[0].Raw, block.Bytes) {
 				return nil
 			}
-			return &tls.CertificateVerificationError{UnverifiedCertificates: s.PeerCertificates, Err: errors.New("it is not the one in " + file)}
+			return &tls.CertificateVerificationError{
+				UnverifiedCertificates: s.PeerCertificates, Err: errors.New("it is not the one in " + file),
+			}
 		},
 	}, nil
 }

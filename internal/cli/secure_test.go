@@ -48,7 +48,8 @@ func guarded(t *testing.T) (address, token, dir string) {
 	_, port, _ := net.SplitHostPort(a.Addr().String())
 	for name, text := range map[string]string{
 		"token": token + "\n", "empty": "\n", "two": "a b", "wrong": "pogod_wrong",
-		"pogod.toml": "[admin]\nlisten = \"0.0.0.0:" + port + "\"\ntls = { cert = \"a.crt\", key = \"a.key\" }\n[[admin.tokens]]\nname = \"ada\"\nrole = \"read\"\nhash = \"" + hash + "\"\n",
+		"pogod.toml": "[admin]\nlisten = \"0.0.0.0:" + port + "\"\ntls = { cert = \"a.crt\", key = \"a.key\" }\n" +
+			"[[admin.tokens]]\nname = \"ada\"\nrole = \"read\"\nhash = \"" + hash + "\"\n",
 		"other.toml": "[admin]\nlisten = \"127.0.0.1:" + port + "\"\ntls = { cert = \"other.crt\", key = \"a.key\" }\n",
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
@@ -77,20 +78,50 @@ func TestAsksSecurely(t *testing.T) {
 		"environment":         {map[string]string{"POGOD_TOKEN": token}, with(), 0, ls},
 		"file of environment": {map[string]string{"POGOD_TOKEN_FILE": in("token")}, with(), 0, ls},
 		"flag over all":       {map[string]string{"POGOD_TOKEN": "wrong"}, with("--token-file", in("token")), 0, ls},
-		"all of environment":  {map[string]string{"POGOD_TOKEN": token, "POGOD_ADMIN": "https://" + address, "POGOD_ADMIN_CA": in("a.crt")}, []string{"queue", "ls"}, 0, ls},
-		"no scheme":           {nil, []string{"queue", "ls", "--admin", address, "--admin-ca", in("a.crt"), "--token", token}, 0, ls},
-		"configuration":       {nil, []string{"queue", "ls", "--config", in("pogod.toml"), "--token", token}, 0, ls},
-		"another's":           {nil, []string{"queue", "ls", "--config", in("other.toml"), "--token", token}, 1, "is not trusted (it is not the one in " + in("other.crt") + "): name its authority with --admin-ca"},
-		"no certificate":      {nil, []string{"queue", "ls", "--config", in("other.toml"), "--admin-ca", in("token")}, 2, "there is no certificate in " + in("token")},
-		"not trusted":         {nil, []string{"queue", "ls", "--admin", "https://" + address, "--token", token}, 1, "certificate signed by unknown authority): name its authority with --admin-ca"},
-		"no authority":        {nil, []string{"queue", "ls", "--admin-ca", in("none")}, 2, "--admin-ca: open "},
-		"none":                {nil, with(), 1, "answers 401: a token is needed, as Authorization: Bearer TOKEN; the command line takes one from --token-file or POGOD_TOKEN"},
-		"wrong":               {nil, with("--token-file", in("wrong")), 1, "answers 401: this token is not known here"},
-		"role":                {nil, append([]string{"queue", "push", "mail", "a", "--token", token}, https...), 1, "answers 403: the token ada has the role read, and this takes operate"},
-		"two":                 {nil, with("--token", "a", "--token-file", "b"), 2, "--token and --token-file name a token each: name one"},
-		"empty":               {nil, with("--token-file", in("empty")), 2, "--token-file " + in("empty") + ` has no token: it is one word, as "pogod admin token" prints it`},
-		"two words":           {nil, with("--token-file", in("two")), 2, "has no token: it is one word"},
-		"no file":             {nil, with("--token-file", in("none")), 2, "--token-file: open "},
+		"all of environment": {
+			map[string]string{
+				"POGOD_TOKEN": token, "POGOD_ADMIN": "https://" + address, "POGOD_ADMIN_CA": in("a.crt"),
+			}, []string{"queue", "ls"}, 0, ls,
+		},
+		"no scheme": {
+			nil, []string{"queue", "ls", "--admin", address, "--admin-ca", in("a.crt"), "--token", token}, 0, ls,
+		},
+		"configuration": {nil, []string{"queue", "ls", "--config", in("pogod.toml"), "--token", token}, 0, ls},
+		"another's": {
+			nil,
+			[]string{"queue", "ls", "--config", in("other.toml"), "--token", token},
+			1,
+			"is not trusted (it is not the one in " + in("other.crt") + "): name its authority with --admin-ca",
+		},
+		"no certificate": {
+			nil,
+			[]string{"queue", "ls", "--config", in("other.toml"), "--admin-ca", in("token")},
+			2,
+			"there is no certificate in " + in("token"),
+		},
+		"not trusted": {
+			nil,
+			[]string{"queue", "ls", "--admin", "https://" + address, "--token", token},
+			1,
+			"certificate signed by unknown authority): name its authority with --admin-ca",
+		},
+		"no authority": {nil, []string{"queue", "ls", "--admin-ca", in("none")}, 2, "--admin-ca: open "},
+		"none": {nil, with(), 1, "answers 401: a token is needed, as Authorization: Bearer TOKEN; " +
+			"the command line takes one from --token-file or POGOD_TOKEN"},
+		"wrong": {nil, with("--token-file", in("wrong")), 1, "answers 401: this token is not known here"},
+		"role": {
+			nil, append([]string{"queue", "push", "mail", "a", "--token", token}, https...), 1,
+			"answers 403: the token ada has the role read, and this takes operate",
+		},
+		"two": {
+			nil, with("--token", "a", "--token-file", "b"), 2, "--token and --token-file name a token each: name one",
+		},
+		"empty": {
+			nil, with("--token-file", in("empty")), 2,
+			"--token-file " + in("empty") + ` has no token: it is one word, as "pogod admin token" prints it`,
+		},
+		"two words": {nil, with("--token-file", in("two")), 2, "has no token: it is one word"},
+		"no file":   {nil, with("--token-file", in("none")), 2, "--token-file: open "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			for k, v := range c.env {
@@ -133,13 +164,17 @@ func TestAdminToken(t *testing.T) {
 		t.Error(b, err)
 	}
 	code, out, _ = run(Deps{}, "admin", "token", "ada", "--json")
-	if code != 0 || !strings.HasPrefix(out, `{"name":"ada","role":"read","token":"pogod_`) || strings.Count(out, "\n") != 1 {
+	if code != 0 || !strings.HasPrefix(out, `{"name":"ada","role":"read","token":"pogod_`) ||
+		strings.Count(out, "\n") != 1 {
 		t.Errorf("%d %q", code, out)
 	}
 	for args, want := range map[string]string{
-		"token": "takes a name", "token a b": "takes a name", "token a --role root": `--role: a role is read, operate or admin, not "root"`, "tokens": `did you mean "admin token"?`,
+		"token": "takes a name", "token a b": "takes a name",
+		"token a --role root": `--role: a role is read, operate or admin, not "root"`,
+		"tokens":              `did you mean "admin token"?`,
 	} {
-		if code, out, errs := run(Deps{}, append([]string{"admin"}, strings.Fields(args)...)...); code != ExitUsage || out != "" || !strings.Contains(errs, want) {
+		code, out, errs := run(Deps{}, append([]string{"admin"}, strings.Fields(args)...)...)
+		if code != ExitUsage || out != "" || !strings.Contains(errs, want) {
 			t.Errorf("%s: %d %q %q", args, code, out, errs)
 		}
 	}

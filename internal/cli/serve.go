@@ -3,8 +3,6 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
 
 	"github.com/spf13/cobra"
 
@@ -45,63 +43,25 @@ both.`,
 			for _, line := range c.Inert {
 				fmt.Fprintln(p.Stderr, "pogod:", line)
 			}
+
 			if p.Serve == nil {
 				return errors.New("this binary has no server in it: build pogod from its main package")
 			}
 			ctx, stop := interruptible(cmd.Context())
 			defer stop()
 			return p.Serve(ctx, c, func() (*config.Config, error) {
-				if !p.HasPHP { // who misses no application
+				if !p.HasPHP { // it needs no application
 					return config.Load(o)
 				}
 				return config.Check(o)
 			})
 		},
 	}
+
 	dataFlags(cmd, &o)
-	cmd.Flags().StringVar(&o.App, "app", "", "the application's `directory`, over [php] app")
-	_ = cmd.MarkFlagDirname("app") // fails only for a flag that does not exist
+	appFlag(cmd, &o)
 	insecureFlag(cmd, &o)
 	return cmd
-}
-
-// insecureFlag is the flag of the commands that judge how open [admin] is.
-func insecureFlag(cmd *cobra.Command, o *config.Options) {
-	cmd.Flags().BoolVar(&o.Insecure, "insecure", false, "let [admin] listen be an address that others can reach, without TLS and tokens")
-}
-
-// dataFlags are the flags of the commands that work on a node's data.
-func dataFlags(cmd *cobra.Command, o *config.Options) {
-	cmd.Flags().StringVar(&o.File, "config", "", "configuration `file` (default pogod.toml, if there is one)")
-	cmd.Flags().StringVar(&o.Data, "data", "", "`directory` for everything that is stored, over [node] data_dir")
-	// These fail only for a flag that does not exist.
-	_ = cmd.MarkFlagFilename("config", "toml")
-	_ = cmd.MarkFlagDirname("data")
-}
-
-// orDefault names the file that is read where none was named, if it is there.
-func orDefault(o config.Options) config.Options {
-	if o.File == "" {
-		if _, err := os.Stat(config.DefaultFile); !errors.Is(err, fs.ErrNotExist) {
-			o.File = config.DefaultFile
-		}
-	}
-	return o
-}
-
-func load(o config.Options) (*config.Config, error) {
-	c, err := config.Load(o)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%w: name a file that exists with --config, or leave it out to run without one", err)
-	}
-	return c, err
-}
-
-// loadPart is load for a command that needs no secrets of the configuration, only where
-// its node is.
-func loadPart(o config.Options) (*config.Config, error) {
-	o.Unset, o.Insecure = true, true
-	return load(o)
 }
 
 // webHost is the command that the server starts to speak HTTP.

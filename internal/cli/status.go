@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"os"
 
 	"github.com/spf13/cobra"
@@ -33,11 +32,13 @@ old it may be. --consistent waits until the node has caught up with the leader.`
   pogod status --json | jq '.queues[] | {queue, pending}'
   pogod status --admin http://127.0.0.1:9082`,
 	}
+
 	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		v := &viewer{program: p, url: q.u, json: q.asJSON, screen: p.screen(p.Stdout), paint: p.colours()}
+		v := &viewer{program: p, url: q.node, json: q.asJSON, screen: p.screen(p.Stdout), paint: p.colours()}
 		if consistent {
 			v.query = "consistent=1"
 		}
+
 		if watch {
 			return v.watch(ctx, v.look)
 		}
@@ -47,8 +48,10 @@ old it may be. --consistent waits until the node has caught up with the leader.`
 		}
 		return err
 	})
+
 	cmd.Flags().BoolVar(&watch, "watch", false, "look again each second, until interrupted")
-	cmd.Flags().BoolVar(&consistent, "consistent", false, "with all that any node of the cluster has answered before; fails without a leader")
+	cmd.Flags().BoolVar(&consistent, "consistent", false,
+		"with all that any node of the cluster has answered before; fails without a leader")
 	return cmd
 }
 
@@ -69,13 +72,14 @@ type viewer struct {
 
 // look asks once and returns what to print.
 func (v *viewer) look(ctx context.Context) ([]byte, error) {
-	body, err := ask(ctx, v.url, http.MethodGet, "/status", v.query)
+	body, err := ask(ctx, v.url, reading("/status").with(v.query))
 	if err != nil {
 		return nil, err
 	}
 	if v.json {
 		return append(bytes.TrimSuffix(body, []byte("\n")), '\n'), nil
 	}
+
 	var s admin.Status
 	if err := json.Unmarshal(body, &s); err != nil {
 		return nil, unreadable(v.url, err)
@@ -110,6 +114,7 @@ func (v *viewer) watch(ctx context.Context, look func(context.Context) ([]byte, 
 		case err != nil:
 			fmt.Fprintln(v.Stderr, "pogod:", err)
 		}
+
 		if v.screen && !v.json { // drawn over the last view, without flicker
 			text = append(bytes.ReplaceAll(text, []byte("\n"), []byte(clearLine+"\n")), clearBelow...)
 			text = append([]byte(home), text...)
@@ -122,6 +127,7 @@ func (v *viewer) watch(ctx context.Context, look func(context.Context) ([]byte, 
 		if _, err := v.Stdout.Write(text); err != nil {
 			return err
 		}
+
 		select {
 		case <-ticks:
 		case <-ctx.Done():

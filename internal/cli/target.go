@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -12,7 +13,6 @@ import (
 	"os"
 	"os/user"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -36,7 +36,7 @@ const (
 // no node is.
 const machineFile = "/etc/pogod/pogod.toml"
 
-// endpoint is how a command is told which node to ask, and who asks.
+// endpoint holds the flags that say which node to ask, and with which token.
 type endpoint struct {
 	admin, ca, token, tokenFile string
 	of                          config.Options // File and Data
@@ -46,7 +46,7 @@ type endpoint struct {
 type target struct {
 	*url.URL
 	socket string      // the node's unix socket; "": URL says where
-	public *target     // where whoever asks sees figures; nil: nowhere else
+	public *target     // the TCP address that shows the status to everyone; nil: none
 	token  string      // "": none
 	tls    *tls.Config // nil: as the system has it
 }
@@ -61,10 +61,14 @@ func (t *target) String() string {
 
 func (e *endpoint) flags(cmd *cobra.Command) {
 	dataFlags(cmd, &e.of)
-	cmd.Flags().StringVar(&e.admin, "admin", "", "`URL` or socket of the node's admin endpoint, over --config and --data (default $"+adminEnv+")")
-	cmd.Flags().StringVar(&e.ca, "admin-ca", "", "`file` of the authority of the endpoint's certificate, PEM (default $"+caEnv+")")
-	cmd.Flags().StringVar(&e.tokenFile, "token-file", "", "`file` with a token, to ask at [admin] listen (default $"+tokenFileEnv+")")
-	cmd.Flags().StringVar(&e.token, "token", "", "the `token` itself, which others on this machine may see (default $"+tokenEnv+")")
+	cmd.Flags().StringVar(&e.admin, "admin", "",
+		"`URL` or socket of the node's admin endpoint, over --config and --data (default $"+adminEnv+")")
+	cmd.Flags().StringVar(&e.ca, "admin-ca", "",
+		"`file` of the authority of the endpoint's certificate, PEM (default $"+caEnv+")")
+	cmd.Flags().StringVar(&e.tokenFile, "token-file", "",
+		"`file` with a token, to ask at [admin] listen (default $"+tokenFileEnv+")")
+	cmd.Flags().StringVar(&e.token, "token", "",
+		"the `token` itself, which others on this machine may see (default $"+tokenEnv+")")
 	for _, flag := range []string{"admin-ca", "token-file"} {
 		_ = cmd.MarkFlagFilename(flag) // fails only for a flag that does not exist
 	}
@@ -83,6 +87,7 @@ func (e *endpoint) url(cmd *cobra.Command) (*target, error) {
 	if path := strings.TrimPrefix(address, "unix:"); filepath.IsAbs(path) {
 		return overSocket(path), nil
 	}
+
 	authority, err := e.authority(cmd)
 	if err != nil {
 		return nil, err
@@ -94,6 +99,7 @@ func (e *endpoint) url(cmd *cobra.Command) (*target, error) {
 	if err != nil {
 		return nil, usage("%s %v", from, err)
 	}
+
 	t := &target{URL: u, tls: authority}
 	t.token, err = e.bearer(cmd)
 	return t, err
@@ -126,7 +132,7 @@ func (e *endpoint) node(cmd *cobra.Command, a config.Admin) (*target, error) {
 		return public, err
 	}
 	t := overSocket(a.Socket)
-	t.public = public // nil after an error, which only matters to who has a token
+	t.public = public // nil after an error, which matters only with a token
 	return t, nil
 }
 
@@ -166,10 +172,10 @@ func adminURL(address string) (*url.URL, error) {
 	return u, nil
 }
 
-// shows says whether the node has an address at which everybody sees what is asked for, also
-// who may not use its socket, or finds none for the disk takes no file.
-func (t *target) shows(method, path, query string) bool {
-	return t.public != nil && method == http.MethodGet && query == "" && slices.Contains([]string{"/status", "/readyz"}, path)
+// isPublic reports whether the node's TCP address answers a call without a token. That helps a
+// user who may not use the socket, and a node whose disk is too full to create it.
+func (t *target) isPublic(c call) bool {
+	return t.public != nil && c.query == "" && (c.path == "/status" || c.path == "/readyz")
 }
 
 // unconnected is the error of a socket to which nobody could connect.
@@ -177,20 +183,20 @@ func unconnected(socket string, err error) error {
 	which := "say with --config or --data which node you mean"
 	switch {
 	case errors.Is(err, fs.ErrPermission):
-		owner, me := "its owner", "this user"
-		if name := ownerOf(socket); name != "" {
-			owner = name
-		}
+		owner, me := cmp.Or(ownerOf(socket), "its owner"), "this user"
 		if u, err := user.Current(); err == nil {
 			me = u.Username
 		}
-		return fmt.Errorf(`%s may not use the node's socket %s: run this as %s, as "sudo -u %[3]s pogod ...", or give a group the right to with [admin] group and socket; or %s`, me, socket, owner, which)
+		return fmt.Errorf(`%s may not use the node's socket %s: run this as %s, as "sudo -u %[3]s pogod ...", `+
+			`or give a group the right to with [admin] group and socket; or %s`, me, socket, owner, which)
 	case errors.Is(err, syscall.ECONNREFUSED):
-		return &fault{fmt.Sprintf(`no node answers at %s: the one that made this socket has ended; start it with "pogod serve", or %s`, socket, which), ErrUnreachable}
+		return noNode(`no node answers at %s: the one that made this socket has ended; `+
+			`start it with "pogod serve", or %s`, socket, which)
 	case errors.Is(err, fs.ErrNotExist):
-		return &fault{fmt.Sprintf(`no node answers at %s: there is no such socket; start one with "pogod serve", or %s`, socket, which), ErrUnreachable}
+		return noNode(`no node answers at %s: there is no such socket; start one with "pogod serve", or %s`,
+			socket, which)
 	}
-	return &fault{fmt.Sprintf("no node answers at %s (%s): %s", socket, clean(err.Error()), which), ErrUnreachable}
+	return noNode("no node answers at %s (%s): %s", socket, clean(err.Error()), which)
 }
 
 // ownerOf names the user who has a file, or the nearest directory above it that this user
@@ -225,7 +231,9 @@ func (t *target) transport() *http.Transport {
 	}
 	if t.socket != "" {
 		transport.Proxy = nil
-		transport.DialContext = func(ctx context.Context, _, _ string) (net.Conn, error) { return d.DialContext(ctx, "unix", t.socket) }
+		transport.DialContext = func(ctx context.Context, _, _ string) (net.Conn, error) {
+			return d.DialContext(ctx, "unix", t.socket)
+		}
 	}
 	return transport
 }

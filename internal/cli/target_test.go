@@ -86,7 +86,8 @@ func TestSocketThatDoesNotAnswer(t *testing.T) {
 	ln.Close()
 	for _, args := range [][]string{{"queue", "ls"}, {"queue", "push", "mail", "a"}, {"status"}} {
 		for socket, want := range map[string]string{
-			dead:                       "the one that made this socket has ended; start it with \"pogod serve\", or say with --config or --data which node you mean",
+			dead: "the one that made this socket has ended; " +
+				"start it with \"pogod serve\", or say with --config or --data which node you mean",
 			filepath.Join(dir, "none"): "there is no such socket; start one with \"pogod serve\"",
 		} {
 			code, out, errs := run(Deps{}, append(args, "--admin", socket)...)
@@ -96,8 +97,10 @@ func TestSocketThatDoesNotAnswer(t *testing.T) {
 		}
 	}
 	// Root may use every socket, so the kernel's answer is made up.
-	err = unconnected(filepath.Join("/proc/1/none", "s"), &net.OpError{Op: "dial", Err: os.NewSyscallError("connect", syscall.EACCES)})
-	if errors.Is(err, ErrUnreachable) || !strings.Contains(err.Error(), `run this as root, as "sudo -u root pogod ..."`) {
+	err = unconnected(filepath.Join("/proc/1/none", "s"),
+		&net.OpError{Op: "dial", Err: os.NewSyscallError("connect", syscall.EACCES)})
+	if errors.Is(err, ErrUnreachable) ||
+		!strings.Contains(err.Error(), `run this as root, as "sudo -u root pogod ..."`) {
 		t.Error(err)
 	}
 }

@@ -31,6 +31,7 @@ func (p *program) version() *cobra.Command {
 			return err
 		},
 	}
+
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document, as build in the status")
 	return cmd
 }

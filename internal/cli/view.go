@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"os"
@@ -48,6 +49,11 @@ func (p paint) the(s style, text string) string {
 	return "\x1b[" + string(s) + "m" + text + "\x1b[0m"
 }
 
+// line prints a whole line in one style.
+func (p paint) line(w io.Writer, s style, format string, args ...any) {
+	fmt.Fprintln(w, p.the(s, fmt.Sprintf(format, args...)))
+}
+
 // cell is one cell of a table.
 type cell struct {
 	text  string
@@ -55,6 +61,21 @@ type cell struct {
 }
 
 func plain(text string) cell { return cell{clean(text), ""} }
+
+// excerpt is a cell with the beginning of a text, or a dash.
+func excerpt(text string, most int) cell { return plain(dash(cut(clean(text), most))) }
+
+func lastLine(text string) string {
+	text = strings.TrimSpace(text)
+	return text[strings.LastIndexByte(text, '\n')+1:]
+}
+
+// labels returns a function that prints a line with a label of that width.
+func labels(w io.Writer, p paint, width int) func(name, text string) {
+	return func(name, text string) {
+		fmt.Fprintf(w, "%s  %s\n", p.the(dim, fmt.Sprintf("%-*s", width, name)), text)
+	}
+}
 
 // count is a number, in a style when it is not 0 and dim when it is.
 func count[N int | int64 | uint64](n N, s style) cell {
@@ -74,12 +95,14 @@ func table(w io.Writer, p paint, header []string, rows [][]cell) {
 		head[i] = cell{strings.TrimPrefix(h, ">"), dim}
 	}
 	rows = append([][]cell{head}, rows...)
+
 	width := make([]int, len(header))
 	for _, r := range rows {
 		for i, c := range r {
 			width[i] = max(width[i], utf8.RuneCountInString(c.text))
 		}
 	}
+
 	for _, r := range rows {
 		var line strings.Builder
 		for i, c := range r {
@@ -90,7 +113,7 @@ func table(w io.Writer, p paint, header []string, rows [][]cell) {
 			switch {
 			case right[i]:
 				line.WriteString(pad + p.the(c.style, c.text))
-			case i == len(r)-1: // nothing behind it needs the room
+			case i == len(r)-1: // the last column is not padded
 				line.WriteString(p.the(c.style, c.text))
 			default:
 				line.WriteString(p.the(c.style, c.text) + pad)
@@ -102,51 +125,12 @@ func table(w io.Writer, p paint, header []string, rows [][]cell) {
 
 // view prints a status for people. Ages are as of now.
 func view(w io.Writer, s *admin.Status, now time.Time, p paint) {
-	label := func(name, text string) { fmt.Fprintf(w, "%s  %s\n", p.the(dim, fmt.Sprintf("%-7s", name)), text) }
-	label("node", fmt.Sprintf("%s  %s, %s, pogod %s, pid %d, up %s", strings.TrimSpace(p.the(bold, clean(s.Node.ID))+" "+clean(s.Node.Name)), clean(s.Node.Role),
-		clean(s.Node.Mode), clean(s.Node.Version), s.Node.PID, age(now, &s.Node.StartedAt)))
-	label("data", clean(s.Node.DataDir))
-	for _, note := range s.Notes {
-		label("note", p.the(yellow, clean(note)))
-	}
-	if len(s.Node.RestartFor) > 0 {
-		label("restart", p.the(yellow, clean("for "+strings.Join(s.Node.RestartFor, ", ")+": the configuration has changed")))
-	}
-	r := s.Raft
-	leader := "leader " + clean(r.Leader)
-	if r.Leader == "" {
-		leader = p.the(red, "no leader")
-	}
-	if len(r.Members) > 1 {
-		leader += ", " + reached(r.Members, p)
-	}
-	label("raft", fmt.Sprintf("%s, %s, term %d, commit %d, applied %d, in the file %d", clean(r.State), leader, r.Term,
-		r.CommitIndex, r.AppliedIndex, r.CommittedIndex))
-	if len(r.Members) > 1 || s.Read.Consistent {
-		label("state", seen(&s.Read, now, p))
-	}
-	st := s.Storage
-	log := "empty log"
-	if st.LogLastIndex > 0 {
-		log = fmt.Sprintf("log %s, entries %d to %d", disk.Size(st.LogBytes), st.LogFirstIndex, st.LogLastIndex)
-	}
-	snapshot := "no snapshot"
-	if st.SnapshotIndex > 0 {
-		snapshot = fmt.Sprintf("snapshot at %d", st.SnapshotIndex)
-	}
-	label("storage", fmt.Sprintf("file %s, %s of it free; %s; %s; %s free on disk", disk.Size(st.FileBytes), disk.Size(st.FreeBytesInFile),
-		log, snapshot, disk.Size(st.DiskFreeBytes)))
-	if st.Failure != "" {
-		label("failure", p.the(red, clean(st.Failure)))
-	}
-	if st.Damage != "" {
-		label("damage", p.the(red, clean(st.Damage)))
-	}
-	for _, s := range st.Streams {
-		label("stream", stream(&s, now))
-	}
+	label := labels(w, p, 7)
+	nodeLines(label, s, now, p)
+	raftLines(label, s, now, p)
+	storageLines(label, &s.Storage, now, p)
 
-	if len(r.Members) > 1 {
+	if r := s.Raft; len(r.Members) > 1 {
 		fmt.Fprintln(w)
 		members(w, r.Members, now, p)
 	}
@@ -155,6 +139,7 @@ func view(w io.Writer, s *admin.Status, now time.Time, p paint) {
 	fmt.Fprintln(w)
 	workers(w, s.Workers, now, p)
 	fmt.Fprintln(w)
+
 	if s.Web.Mode != "" {
 		web(w, &s.Web, now, p)
 		fmt.Fprintln(w)
@@ -168,7 +153,8 @@ func view(w io.Writer, s *admin.Status, now time.Time, p paint) {
 		fmt.Fprintln(w)
 	}
 	if h := s.Hub; h != nil {
-		fmt.Fprintf(w, "SOCKETS  %d at %s, %d channels, %d events published", h.Connections, clean(h.Listen), h.Channels, h.Messages)
+		fmt.Fprintf(w, "SOCKETS  %d at %s, %d channels, %d events published",
+			h.Connections, clean(h.Listen), h.Channels, h.Messages)
 		if h.SlowClosed > 0 {
 			fmt.Fprint(w, p.the(yellow, fmt.Sprintf(", %d closed for they did not read", h.SlowClosed)))
 		}
@@ -177,11 +163,66 @@ func view(w io.Writer, s *admin.Status, now time.Time, p paint) {
 	hosts(w, s, now, p)
 }
 
-// stream says what is on its way.
+func nodeLines(label func(name, text string), s *admin.Status, now time.Time, p paint) {
+	name := strings.TrimSpace(p.the(bold, clean(s.Node.ID)) + " " + clean(s.Node.Name))
+	label("node", fmt.Sprintf("%s  %s, %s, pogod %s, pid %d, up %s", name, clean(s.Node.Role),
+		clean(s.Node.Mode), clean(s.Node.Version), s.Node.PID, age(now, &s.Node.StartedAt)))
+	label("data", clean(s.Node.DataDir))
+
+	for _, note := range s.Notes {
+		label("note", p.the(yellow, clean(note)))
+	}
+	if len(s.Node.RestartFor) > 0 {
+		label("restart",
+			p.the(yellow, clean("for "+strings.Join(s.Node.RestartFor, ", ")+": the configuration has changed")))
+	}
+}
+
+func raftLines(label func(name, text string), s *admin.Status, now time.Time, p paint) {
+	r := s.Raft
+	leader := "leader " + clean(r.Leader)
+	if r.Leader == "" {
+		leader = p.the(red, "no leader")
+	}
+	if len(r.Members) > 1 {
+		leader += ", " + reached(r.Members, p)
+	}
+
+	label("raft", fmt.Sprintf("%s, %s, term %d, commit %d, applied %d, in the file %d", clean(r.State), leader, r.Term,
+		r.CommitIndex, r.AppliedIndex, r.CommittedIndex))
+	if len(r.Members) > 1 || s.Read.Consistent {
+		label("state", seen(&s.Read, now, p))
+	}
+}
+
+func storageLines(label func(name, text string), st *admin.Storage, now time.Time, p paint) {
+	log := "empty log"
+	if st.LogLastIndex > 0 {
+		log = fmt.Sprintf("log %s, entries %d to %d", disk.Size(st.LogBytes), st.LogFirstIndex, st.LogLastIndex)
+	}
+	snapshot := "no snapshot"
+	if st.SnapshotIndex > 0 {
+		snapshot = fmt.Sprintf("snapshot at %d", st.SnapshotIndex)
+	}
+	label("storage", fmt.Sprintf("file %s, %s of it free; %s; %s; %s free on disk",
+		disk.Size(st.FileBytes), disk.Size(st.FreeBytesInFile), log, snapshot, disk.Size(st.DiskFreeBytes)))
+
+	if st.Failure != "" {
+		label("failure", p.the(red, clean(st.Failure)))
+	}
+	if st.Damage != "" {
+		label("damage", p.the(red, clean(st.Damage)))
+	}
+	for _, s := range st.Streams {
+		label("stream", stream(&s, now))
+	}
+}
+
+// stream describes a data file that is being sent or received.
 func stream(s *admin.Stream, now time.Time) string {
-	way := "the data file comes from"
+	direction := "the data file comes from"
 	if s.Sending {
-		way = "the data file goes to"
+		direction = "the data file goes to"
 	}
 	done := disk.Size(s.Bytes)
 	if s.Total > 0 {
@@ -191,7 +232,7 @@ func stream(s *admin.Stream, now time.Time) string {
 	if s.Node != "" {
 		node = "node " + clean(s.Node)
 	}
-	return fmt.Sprintf("%s %s: %s, for %s", way, node, done, age(now, &s.Since))
+	return fmt.Sprintf("%s %s: %s, for %s", direction, node, done, age(now, &s.Since))
 }
 
 // reached says how many members are up.
@@ -218,13 +259,16 @@ func seen(r *admin.Read, now time.Time, p paint) string {
 	case r.Consistent:
 		return fmt.Sprintf("consistent: all that was answered before, to entry %d", r.AppliedIndex)
 	case r.AgeMS == nil:
-		return p.the(yellow, fmt.Sprintf("%s, to entry %d: it has not heard from a leader since it started", who, r.AppliedIndex))
+		return p.the(yellow, fmt.Sprintf("%s, to entry %d: it has not heard from a leader since it started",
+			who, r.AppliedIndex))
 	}
+
 	old := time.Duration(*r.AgeMS) * time.Millisecond
 	ago := fmt.Sprintf("%.1f s", old.Seconds())
 	if at := now.Add(-old); old >= time.Minute {
 		ago = age(now, &at)
 	}
+
 	text := fmt.Sprintf("%s %s ago, to entry %d", who, ago, r.AppliedIndex)
 	switch {
 	case old < 50*time.Millisecond: // would be 0.0 s
@@ -237,9 +281,10 @@ func seen(r *admin.Read, now time.Time, p paint) string {
 
 func queues(w io.Writer, list []admin.Queue, now time.Time, p paint) {
 	if len(list) == 0 {
-		fmt.Fprintln(w, p.the(dim, "no queue"))
+		p.line(w, dim, "no queue")
 		return
 	}
+
 	var rows [][]cell
 	for _, q := range list {
 		name := plain(q.Queue)
@@ -259,9 +304,10 @@ func queues(w io.Writer, list []admin.Queue, now time.Time, p paint) {
 
 func workers(w io.Writer, list []admin.Worker, now time.Time, p paint) {
 	if len(list) == 0 {
-		fmt.Fprintln(w, p.the(dim, "no worker: name one with [[worker]] in pogod.toml"))
+		p.line(w, dim, "no worker: name one with [[worker]] in pogod.toml")
 		return
 	}
+
 	var rows [][]cell
 	for _, k := range list {
 		rows = append(rows, []cell{
@@ -270,15 +316,19 @@ func workers(w io.Writer, list []admin.Worker, now time.Time, p paint) {
 		})
 	}
 	table(w, p, []string{"WORKER", "SCRIPT", "QUEUES", ">PROCESSES", ">WAITING", ">RUNNING", ">RESTARTS"}, rows)
+
 	for _, k := range list {
-		if k.LastError == "" {
-			continue
-		}
-		when := ""
-		if k.LastErrorAt != nil {
-			when = " " + age(now, k.LastErrorAt) + " ago"
-		}
-		fmt.Fprintln(w, p.the(red, fmt.Sprintf("%s failed%s: %s", clean(k.Name), when, cut(clean(k.LastError), 200))))
+		lastError(w, clean(k.Name)+" failed", k.LastError, k.LastErrorAt, now, p)
+	}
+}
+
+// lastError prints why and when a script last failed, if it did.
+func lastError(w io.Writer, what, why string, at *time.Time, now time.Time, p paint) {
+	if at != nil {
+		what += " " + age(now, at) + " ago"
+	}
+	if why != "" {
+		fmt.Fprintln(w, p.the(red, what+": "+cut(clean(why), 200)))
 	}
 }
 
@@ -291,20 +341,18 @@ func web(w io.Writer, k *admin.Web, now time.Time, p paint) {
 	if k.Ready < k.Processes {
 		ready.style = yellow
 	}
+
 	header := []string{"PAGES", ">PROCESSES", ">READY", ">BUSY", ">WAITING", ">REQUESTS"}
-	row := []cell{mode, count(k.Processes, ""), ready, count(k.Busy, green), count(k.Waiting, yellow), count(k.Requests, "")}
+	row := []cell{
+		mode, count(k.Processes, ""), ready, count(k.Busy, green), count(k.Waiting, yellow), count(k.Requests, ""),
+	}
 	if k.Script != "" {
 		header = append(header, ">RESTARTS", ">CRASHES", ">FAILED STARTS")
 		row = append(row, count(k.Restarts, ""), count(k.Crashes, yellow), count(k.FailedStarts, red))
 	}
 	table(w, p, header, [][]cell{row})
-	if k.LastError != "" {
-		when := ""
-		if k.LastErrorAt != nil {
-			when = " " + age(now, k.LastErrorAt) + " ago"
-		}
-		fmt.Fprintln(w, p.the(red, fmt.Sprintf("the worker of pages failed to start%s: %s", when, cut(clean(k.LastError), 200))))
-	}
+
+	lastError(w, "the worker of pages failed to start", k.LastError, k.LastErrorAt, now, p)
 }
 
 func pools(w io.Writer, list []admin.Pool, now time.Time, p paint) {
@@ -315,23 +363,18 @@ func pools(w io.Writer, list []admin.Pool, now time.Time, p paint) {
 			script = filepath.Base(k.Script)
 		}
 		rows = append(rows, []cell{
-			plain(k.Name), plain(script),
-			count(k.Processes, ""), count(k.Running, green), count(k.Queued, yellow), count(k.Done, ""), count(k.Failed, red),
-			count(k.TimedOut, yellow), count(k.Cancelled, ""), plain(fmt.Sprintf("%.1f ms", k.WaitMS)), plain(fmt.Sprintf("%.1f ms", k.RunMS)),
+			plain(k.Name), plain(script), count(k.Processes, ""), count(k.Running, green), count(k.Queued, yellow),
+			count(k.Done, ""), count(k.Failed, red), count(k.TimedOut, yellow), count(k.Cancelled, ""),
+			plain(fmt.Sprintf("%.1f ms", k.WaitMS)), plain(fmt.Sprintf("%.1f ms", k.RunMS)),
 		})
 	}
 	table(w, p, []string{
-		"POOL", "SCRIPT", ">PROCESSES", ">RUNNING", ">QUEUED", ">DONE", ">FAILED", ">TIMED OUT", ">CANCELLED", ">WAIT", ">RUN",
+		"POOL", "SCRIPT", ">PROCESSES", ">RUNNING", ">QUEUED", ">DONE", ">FAILED", ">TIMED OUT",
+		">CANCELLED", ">WAIT", ">RUN",
 	}, rows)
+
 	for _, k := range list {
-		if k.LastError == "" {
-			continue
-		}
-		when := ""
-		if k.LastErrorAt != nil {
-			when = " " + age(now, k.LastErrorAt) + " ago"
-		}
-		fmt.Fprintln(w, p.the(red, fmt.Sprintf("pool %s failed%s: %s", clean(k.Name), when, cut(clean(k.LastError), 200))))
+		lastError(w, "pool "+clean(k.Name)+" failed", k.LastError, k.LastErrorAt, now, p)
 	}
 }
 
@@ -344,26 +387,25 @@ func hosts(w io.Writer, s *admin.Status, now time.Time, p paint) {
 		fmt.Fprintln(w, p.the(dim, why))
 		return
 	}
+
 	var rows [][]cell
 	for _, h := range s.PHP.Hosts {
 		ready := count(h.Ready, green)
 		if h.Ready < h.Processes {
 			ready = count(h.Ready, yellow)
 		}
-		starting, draining := 0, 0
+
+		in := map[string]int{} // processes by state
 		for _, x := range h.Running {
-			switch x.State {
-			case "starting":
-				starting++
-			case "draining":
-				draining++
-			}
+			in[x.State]++
 		}
+
 		rows = append(rows, []cell{
-			plain(h.Name), count(h.Processes, ""), ready, count(starting, yellow), count(draining, dim), plain(age(now, h.StartedAt)),
-			count(h.Restarts, yellow), plain(dash(cut(clean(h.LastExit), 100))),
+			plain(h.Name), count(h.Processes, ""), ready, count(in["starting"], yellow), count(in["draining"], dim),
+			plain(age(now, h.StartedAt)), count(h.Restarts, yellow), excerpt(h.LastExit, 100),
 		})
 	}
+
 	name := "PHP"
 	if s.PHP.Version != "" {
 		name += " " + clean(s.PHP.Version)
@@ -377,12 +419,14 @@ func age(now time.Time, at *time.Time) string {
 		return "-"
 	}
 	s := max(0, int64(now.Sub(*at)/time.Second)) // another machine's clock may be ahead
+
 	two := func(n int64, unit string, rest int64, less string) string {
 		if rest == 0 {
 			return fmt.Sprintf("%d%s", n, unit)
 		}
 		return fmt.Sprintf("%d%s%d%s", n, unit, rest, less)
 	}
+
 	switch {
 	case s < 60:
 		return fmt.Sprintf("%ds", s)
@@ -394,12 +438,7 @@ func age(now time.Time, at *time.Time) string {
 	return two(s/86400, "d", s%86400/3600, "h")
 }
 
-func dash(s string) string {
-	if s == "" {
-		return "-"
-	}
-	return s
-}
+func dash(s string) string { return cmp.Or(s, "-") }
 
 // cut shortens a text to some characters.
 func cut(s string, most int) string {
@@ -409,7 +448,7 @@ func cut(s string, most int) string {
 	return s
 }
 
-// clean makes a text of elsewhere one line that cannot move the cursor.
+// clean turns untrusted text into one line that cannot move the cursor.
 func clean(s string) string {
 	return strings.Map(func(r rune) rune {
 		switch {

@@ -2,8 +2,6 @@ package cli
 
 import (
 	"context"
-	"fmt"
-	"net/http"
 	"net/url"
 	"time"
 
@@ -12,7 +10,7 @@ import (
 	"pogod/internal/admin"
 )
 
-// transferWait is over what the node gives a hand-over.
+// transferWait is longer than the node waits for a transfer.
 const transferWait = 15 * time.Second
 
 func (p *program) clusterTransfer() *cobra.Command {
@@ -26,32 +24,20 @@ any node. No call fails for it: what is under way goes to the new leader.`,
   pogod cluster transfer 5bfe60e1a2c34d7f
   pogod cluster transfer --json | jq -r .leader`,
 	}
+
 	p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
-		body, err := askWithin(ctx, transferWait, q.u, http.MethodPost, admin.TransferPath, ofNode(args).Encode())
-		if err != nil {
-			return err
-		}
-		var t admin.Transferred
-		return q.answer(body, &t, func() error {
-			if t.Leader == "" {
-				return unreadable(q.u, nil)
-			}
-			_, err := fmt.Fprintln(p.Stdout, clean(t.Leader))
-			return err
+		c := posting(admin.TransferPath).with(ofNode(args)).within(transferWait).expecting("leader", anyValue)
+		return show(ctx, q, c, func(t *admin.Transferred) error {
+			return p.printf("%s\n", clean(t.Leader))
 		})
 	})
+
 	cmd.Args = oneNode
 	return cmd
 }
 
 // ofNode is the query that names the node of the arguments, if they name one.
-func ofNode(args []string) url.Values {
-	q := url.Values{}
-	if len(args) > 0 {
-		q.Set("node", args[0])
-	}
-	return q
-}
+func ofNode(args []string) string { return url.Values{"node": args}.Encode() }
 
 // oneNode wants the id of a node, or nothing.
 func oneNode(cmd *cobra.Command, args []string) error {

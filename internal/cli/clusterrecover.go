@@ -3,7 +3,6 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -34,7 +33,7 @@ type recovery struct {
 // leftOut is an entry of the log without which recover goes on.
 type leftOut struct {
 	Index  uint64 `json:"index"`
-	Held   string `json:"held"`   // what can be told of it
+	Held   string `json:"held"`   // what is known of its content
 	Reason string `json:"reason"` // why it cannot be applied
 }
 
@@ -60,7 +59,7 @@ An entry of the log that this pogod cannot apply stops a node, and stops it agai
 start. When other nodes go on, let this one join anew. When a newer pogod wrote it, start
 that one. Otherwise recover goes on without it, with --leave-out; --dry-run says what it held.
 
-It works on the data directory, so the node must not run. It needs room for a copy of
+It works on the data directory, so the node must not run. It needs space for a copy of
 the data file. The log and the cluster's keys of before are kept, in log.replaced and
 cluster.replaced.`,
 		Example: `  pogod cluster recover --dry-run
@@ -73,6 +72,7 @@ cluster.replaced.`,
 			if err != nil {
 				return err
 			}
+
 			r.DryRun = dry || !yes
 			if asJSON {
 				err = p.print(r)
@@ -85,6 +85,7 @@ cluster.replaced.`,
 			return err
 		},
 	}
+
 	dataFlags(cmd, &o)
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "say what would be kept and what may be missing, and change nothing")
 	cmd.Flags().BoolVar(&yes, "yes", false, "do it")
@@ -97,35 +98,35 @@ cluster.replaced.`,
 var errDry = errors.New("nothing was changed")
 
 func (p *program) recover(o *config.Options, dry, leave bool) (*recovery, error) {
-	c, err := loadPart(*o)
-	if err != nil {
-		return nil, err
-	}
-	if _, err := os.Stat(c.Node.DataDir); err != nil { // to open it would make it
-		return nil, fmt.Errorf("there is no node to recover: %w: name its data directory with --data", err)
-	}
-	dir, err := datadir.Open(c.Node.DataDir)
+	dir, err := openExisting(*o, "there is no node to recover")
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = dir.Close() }() // the lock ends with the process at the latest
+
 	refused := dir.Refused()
 	doc := &recovery{
 		Node: dir.NodeID(), DataDir: dir.Path, LeftBehind: []string{}, LeftOut: []leftOut{},
 		Older: errors.Is(refused, datadir.ErrOlder), Overtaken: errors.Is(refused, datadir.ErrOvertaken),
 	}
+
+	// Recover calls proceed when it knows what it would keep, before it changes anything.
 	undo := func() error { return nil }
 	proceed := func(r raftfsm.Recovery) error {
 		if r.LogLost == nil && len(r.Members)+len(r.LeftOut) == 0 {
-			return fmt.Errorf(`nothing is lost of node %s, which is alone: "pogod serve%s%s" starts it`, dir.NodeID(), asFlag("config", o.File), asFlag("data", o.Data))
+			return fmt.Errorf(`nothing is lost of node %s, which is alone: "%s" starts it`,
+				dir.NodeID(), serveCommand(*o))
 		}
 		if dry {
 			return errDry
 		}
 		if len(r.LeftOut) > 0 && !leave {
 			first := r.LeftOut[0]
-			return fmt.Errorf("nothing was changed: the log has entries that this pogod cannot apply, the first is %d: %w: if a newer pogod wrote it, start that one; else --dry-run says what is lost with them, and --leave-out goes on without", first.Index, first.Why)
+			return fmt.Errorf("nothing was changed: the log has entries that this pogod cannot apply, "+
+				"the first is %d: %w: if a newer pogod wrote it, start that one; else --dry-run says what is lost "+
+				"with them, and --leave-out goes on without", first.Index, first.Why)
 		}
+
 		if identity.Exists(dir) {
 			id, back, err := identity.Refound(dir)
 			if err != nil {
@@ -135,6 +136,7 @@ func (p *program) recover(o *config.Options, dry, leave bool) (*recovery, error)
 		}
 		return nil
 	}
+
 	var r raftfsm.Recovery
 	err = p.measured("copy", func(m *meter) error {
 		r, err = raftfsm.Recover(dir, clock.System(), proceed, m.set)
@@ -143,7 +145,8 @@ func (p *program) recover(o *config.Options, dry, leave bool) (*recovery, error)
 	switch {
 	case errors.Is(err, errDry):
 	case errors.Is(err, raftfsm.ErrNotRecoverable):
-		return nil, fmt.Errorf(`%w; nothing was changed: "pogod restore" begins with a backup, in another data directory`, err)
+		return nil, fmt.Errorf(
+			`%w; nothing was changed: "pogod restore" begins with a backup, in another data directory`, err)
 	case err != nil:
 		return nil, errors.Join(err, undo())
 	default:
@@ -151,6 +154,12 @@ func (p *program) recover(o *config.Options, dry, leave bool) (*recovery, error)
 			return nil, err
 		}
 	}
+
+	doc.describe(r)
+	return doc, nil
+}
+
+func (doc *recovery) describe(r raftfsm.Recovery) {
 	doc.LeftBehind = append(doc.LeftBehind, r.Members...)
 	doc.Index, doc.Term, doc.FromLog = r.Index, r.Term, r.FromLog
 	for _, l := range r.LeftOut {
@@ -159,7 +168,6 @@ func (p *program) recover(o *config.Options, dry, leave bool) (*recovery, error)
 	if r.LogLost != nil {
 		doc.LogLost = clean(r.LogLost.Error())
 	}
-	return doc, nil
 }
 
 // recovered says what is kept, and what may be missing.
@@ -169,7 +177,9 @@ func (p *program) recovered(r *recovery, o *config.Options) error {
 	if r.DryRun {
 		word = "would recover"
 	}
-	fmt.Fprintf(&b, "%s node %s up to entry %d of term %d; %d entries come from its log\n", word, r.Node, r.Index, r.Term, r.FromLog)
+	fmt.Fprintf(&b, "%s node %s up to entry %d of term %d; %d entries come from its log\n",
+		word, r.Node, r.Index, r.Term, r.FromLog)
+
 	if r.LogLost != "" {
 		fmt.Fprintf(&b, "may be missing: what was accepted after entry %d, for %s\n", r.Index, r.LogLost)
 	}
@@ -182,24 +192,28 @@ func (p *program) recovered(r *recovery, o *config.Options) error {
 	if len(r.LeftOut) > 0 {
 		b.WriteString("what they held is missing, and jobs that were done behind them may run again\n")
 	}
+
 	if others := strings.Join(r.LeftBehind, ", "); r.Overtaken {
-		fmt.Fprintf(&b, "the others, %s, go on as the cluster that was, with jobs that are not here: leave them and their data as they are\n"+
-			"most jobs are in both: start this node without workers, and push to the others what only this one has\n", others)
+		fmt.Fprintf(&b, "the others, %s, go on as the cluster that was, with jobs that are not here: "+
+			"leave them and their data as they are\n", others)
+		b.WriteString(
+			"most jobs are in both: start this node without workers, and push to the others what only this one has\n")
 	} else if others != "" {
-		fmt.Fprintf(&b, "may be missing: what the others had accepted and this node was not sent\nleft behind: %s; never start them again on their data\n", others)
+		fmt.Fprintf(&b, "may be missing: what the others had accepted and this node was not sent\n"+
+			"left behind: %s; never start them again on their data\n", others)
 	}
-	if !r.DryRun {
-		file := asFlag("config", o.File)
-		if r.Overtaken {
-			fmt.Fprintf(&b, "\nnext, in an empty directory, so that no configuration and no worker is found:\n  pogod serve --data %s\n", r.DataDir)
-			_, err := p.Stdout.Write([]byte(b.String()))
-			return err
-		}
-		fmt.Fprintf(&b, "\nnext:\n  pogod serve%s%s\n", file, asFlag("data", o.Data))
+
+	switch {
+	case r.DryRun:
+	case r.Overtaken:
+		fmt.Fprintf(&b, "\nnext, in an empty directory, so that no configuration and no worker is found:\n"+
+			"  pogod serve --data %s\n", r.DataDir)
+	default:
+		fmt.Fprintf(&b, "\nnext:\n  %s\n", serveCommand(*o))
 		if r.Cluster != "" {
-			fmt.Fprintf(&b, "  pogod cluster token%s   # the cluster is %s now: one for each node that joins anew\n", file, r.Cluster)
+			fmt.Fprintf(&b, "  pogod cluster token%s   # the cluster is %s now: one for each node that joins anew\n",
+				asFlag("config", o.File), r.Cluster)
 		}
 	}
-	_, err := p.Stdout.Write([]byte(b.String()))
-	return err
+	return p.printf("%s", b.String())
 }

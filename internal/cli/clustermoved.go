@@ -3,7 +3,6 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"os"
 
 	"github.com/spf13/cobra"
 
@@ -50,35 +49,29 @@ the directory that this one was copied from.`,
 			case asJSON:
 				return p.print(doc)
 			}
-			text := "node %s goes on with %s; start it with \"pogod serve%s%s\"\n"
+
+			text := "node %s goes on with %s"
 			if !doc.Changed {
-				text = "nothing is to be done: node %s has not been refused with %s; start it with \"pogod serve%s%s\"\n"
+				text = "nothing is to be done: node %s has not been refused with %s"
 			}
-			_, err = fmt.Fprintf(p.Stdout, text, doc.Node, doc.DataDir, asFlag("config", o.File), asFlag("data", o.Data))
-			return err
+			return p.printf(text+"; start it with \"%s\"\n", doc.Node, doc.DataDir, serveCommand(o))
 		},
 	}
+
 	dataFlags(cmd, &o)
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document")
 	return cmd
 }
 
 func takeMoved(o config.Options) (*moved, error) {
-	c, err := loadPart(o)
-	if err != nil {
-		return nil, err
-	}
-	if _, err := os.Stat(c.Node.DataDir); err != nil { // to open it would make it
-		return nil, fmt.Errorf("there is no node: %w: name its data directory with --data", err)
-	}
-	dir, err := datadir.Open(c.Node.DataDir)
+	dir, err := openExisting(o, "there is no node")
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = dir.Close() }() // the lock ends with the process at the latest
 
 	if !identity.Exists(dir) {
-		return nil, fmt.Errorf("%w, and starts with any copy of its data: \"pogod serve%s%s\"", identity.ErrNone, asFlag("config", o.File), asFlag("data", o.Data))
+		return nil, fmt.Errorf("%w, and starts with any copy of its data: \"%s\"", identity.ErrNone, serveCommand(o))
 	}
 	refused := dir.Refused()
 	if refused != nil && !errors.Is(refused, datadir.ErrCopied) { // others know better than who says "moved"

@@ -59,7 +59,9 @@ func TestAMovedDirectoryIsAccepted(t *testing.T) {
 
 	// What others know stands, however often somebody insists.
 	for want, refuse := range map[string]func(d *datadir.Dir) error{
-		"another member has seen the node later than this":               func(d *datadir.Dir) error { return d.RefuseOlder(70) },
+		"another member has seen the node later than this": func(d *datadir.Dir) error {
+			return d.RefuseOlder(70)
+		},
 		"the other members have gone on without jobs that this node has": (*datadir.Dir).RefuseOvertaken,
 	} {
 		d, err := datadir.Open(dir)

@@ -30,7 +30,10 @@ func TestPHPReload(t *testing.T) {
 		errs string
 	}{
 		{nil, 0, "reloaded in 0s\n", ""},
-		{errors.New("the new process of PHP host web ended before it was ready (exit code 1)"), 1, "", "answers 503: the new process of PHP host web ended before it was ready (exit code 1)\n"},
+		{
+			errors.New("the new process of PHP host web ended before it was ready (exit code 1)"), 1, "",
+			"answers 503: the new process of PHP host web ended before it was ready (exit code 1)\n",
+		},
 	} {
 		ln, err := net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {
@@ -58,13 +61,17 @@ func TestPHPReload(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = ln.Close()
-	if code, _, errs := run(Deps{}, "php", "reload", "--admin", ln.Addr().String()); code != ExitUnreachable || !strings.Contains(errs, "no node answers") {
+	code, _, errs := run(Deps{}, "php", "reload", "--admin", ln.Addr().String())
+	if code != ExitUnreachable || !strings.Contains(errs, "no node answers") {
 		t.Errorf("%d %q", code, errs)
 	}
 	// Something else is there.
-	other := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte("{}")) }))
+	other := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = w.Write([]byte("{}"))
+	}))
 	defer other.Close()
-	if code, _, errs := run(Deps{}, "php", "reload", "--admin", other.URL); code != ExitFailed || !strings.Contains(errs, "cannot read") {
+	code, _, errs = run(Deps{}, "php", "reload", "--admin", other.URL)
+	if code != ExitFailed || !strings.Contains(errs, "cannot read") {
 		t.Errorf("%d %q", code, errs)
 	}
 }
@@ -83,7 +90,9 @@ func TestPHPStatus(t *testing.T) {
 		Workers []admin.Worker
 		Queues  []admin.Queue
 	}
-	if err := json.Unmarshal([]byte(out), &got); code != 0 || errs != "" || err != nil || len(got.PHP.Hosts) != len(s.PHP.Hosts) || len(got.Workers) != len(s.Workers) || got.Queues != nil {
+	err := json.Unmarshal([]byte(out), &got)
+	if code != 0 || errs != "" || err != nil || len(got.PHP.Hosts) != len(s.PHP.Hosts) ||
+		len(got.Workers) != len(s.Workers) || got.Queues != nil {
 		t.Errorf("%d %q %q %v", code, out, errs, err)
 	}
 }

@@ -17,13 +17,15 @@ import (
 func TestRecoverRefuses(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "none")
-	if code, _, errs := run(Deps{}, "cluster", "recover", "--data", dir, "--yes"); code != 1 || !strings.Contains(errs, "there is no node to recover") {
+	code, _, errs := run(Deps{}, "cluster", "recover", "--data", dir, "--yes")
+	if code != 1 || !strings.Contains(errs, "there is no node to recover") {
 		t.Errorf("%d %s", code, errs)
 	}
 	if names := files(t, filepath.Dir(dir)); len(names) > 0 {
 		t.Errorf("it made %q", names)
 	}
-	if code, _, errs := run(Deps{}, "restore", "nowhere", "--data", dir); code != 1 || !strings.Contains(errs, "no such file") {
+	code, _, errs = run(Deps{}, "restore", "nowhere", "--data", dir)
+	if code != 1 || !strings.Contains(errs, "no such file") {
 		t.Errorf("%d %s", code, errs)
 	}
 	// A node alone that has all it had.
@@ -35,10 +37,12 @@ func TestRecoverRefuses(t *testing.T) {
 	if code, _, errs := run(Deps{}, "restore", b, "--data", dir); code != 0 {
 		t.Fatal(errs)
 	}
-	if code, _, errs := run(Deps{}, "cluster", "recover", "--data", dir, "--yes"); code != 1 || !strings.Contains(errs, "nothing is lost of node") {
+	code, _, errs = run(Deps{}, "cluster", "recover", "--data", dir, "--yes")
+	if code != 1 || !strings.Contains(errs, "nothing is lost of node") {
 		t.Errorf("%d %s", code, errs)
 	}
-	if code, _, errs := run(Deps{}, "restore", b, "--data", dir); code != 1 || !strings.Contains(errs, "there is a node's data already") {
+	code, _, errs = run(Deps{}, "restore", b, "--data", dir)
+	if code != 1 || !strings.Contains(errs, "there is a node's data already") {
 		t.Errorf("%d %s", code, errs)
 	}
 }
@@ -53,7 +57,10 @@ func TestRecoverSaysWhatBecomesOfTheOthers(t *testing.T) {
 	} {
 		var out strings.Builder
 		p := program{Deps: Deps{Stdout: &out}}
-		if err := p.recovered(&recovery{Node: "a", Cluster: "c", DataDir: "/d", Index: 7, Term: 3, LeftBehind: []string{"b"}, Overtaken: overtaken}, &config.Options{}); err != nil {
+		err := p.recovered(&recovery{
+			Node: "a", Cluster: "c", DataDir: "/d", Index: 7, Term: 3, LeftBehind: []string{"b"}, Overtaken: overtaken,
+		}, &config.Options{})
+		if err != nil {
 			t.Fatal(err)
 		}
 		for _, text := range want {
@@ -75,12 +82,15 @@ func TestRecoverLeavesOutWhenAsked(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	group, err := raftfsm.Open(t.Context(), raftfsm.Config{Dir: dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler)})
+	group, err := raftfsm.Open(t.Context(), raftfsm.Config{
+		Dir: dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler),
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	<-group.Raft.LeaderCh()
-	if err := group.Raft.Apply(command.AppendEntry(nil, command.Entry{Commands: []byte{200, 0}}), 0).Error(); err != nil {
+	err = group.Raft.Apply(command.AppendEntry(nil, command.Entry{Commands: []byte{200, 0}}), 0).Error()
+	if err != nil {
 		t.Fatal(err)
 	}
 	<-group.Failed()
@@ -93,13 +103,17 @@ func TestRecoverLeavesOutWhenAsked(t *testing.T) {
 		code, out, errs := run(Deps{}, append([]string{"cluster", "recover", "--data", path}, flags...)...)
 		return code, out + errs
 	}
-	if code, text := recoverIt("--yes"); code != 1 || !strings.Contains(text, "nothing was changed") || !strings.Contains(text, "--leave-out") || !strings.Contains(text, "command 200") {
+	code, text := recoverIt("--yes")
+	if code != 1 || !strings.Contains(text, "nothing was changed") || !strings.Contains(text, "--leave-out") ||
+		!strings.Contains(text, "command 200") {
 		t.Errorf("%d %s", code, text)
 	}
-	if code, text := recoverIt("--dry-run"); code != 0 || !strings.Contains(text, "left out: entry 3, which held: 2 bytes that cannot be read") {
+	code, text = recoverIt("--dry-run")
+	if code != 0 || !strings.Contains(text, "left out: entry 3, which held: 2 bytes that cannot be read") {
 		t.Errorf("%d %s", code, text)
 	}
-	if code, text := recoverIt("--yes", "--leave-out", "--json"); code != 0 || !strings.Contains(text, `"left_out":[{"index":3,`) {
+	code, text = recoverIt("--yes", "--leave-out", "--json")
+	if code != 0 || !strings.Contains(text, `"left_out":[{"index":3,`) {
 		t.Errorf("%d %s", code, text)
 	}
 }

@@ -1,0 +1,224 @@
+package cli
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/tls"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+
+	"pogod/internal/admin"
+)
+
+const (
+	askTimeout    = 10 * time.Second
+	changeTimeout = 130 * time.Second // a little longer than a node takes for a change or a reload
+	maxAnswer     = 64 << 20          // bytes of an answer
+)
+
+// call is a request to the admin endpoint.
+type call struct {
+	method, path, query string
+	body                []byte
+	timeout             time.Duration
+
+	member, value string      // see expecting
+	progress      func(*line) // if set, show calls it each second on a terminal
+}
+
+func reading(path string) call { return call{method: http.MethodGet, path: path, timeout: askTimeout} }
+
+func posting(path string) call {
+	return call{method: http.MethodPost, path: path, timeout: changeTimeout}
+}
+
+func deleting(path string) call {
+	return call{method: http.MethodDelete, path: path, timeout: changeTimeout}
+}
+
+// onQueue makes a call about a queue. kind is reading, posting or deleting.
+func onQueue(kind func(string) call, name string, below ...string) call {
+	return kind(admin.QueuePath(name, below...)).expecting("queue", name)
+}
+
+// onSchedule is onQueue for a schedule.
+func onSchedule(kind func(string) call, name, what string) call {
+	return kind(admin.SchedulePath(name, what)).expecting("schedule", name)
+}
+
+func (c call) with(query string) call {
+	c.query = query
+	return c
+}
+
+// withFlag adds NAME=1 to the query if the flag is set.
+func (c call) withFlag(name string, set bool) call {
+	if set {
+		c.query = strings.TrimPrefix(c.query+"&"+name+"=1", "&")
+	}
+	return c
+}
+
+func (c call) within(timeout time.Duration) call {
+	c.timeout = timeout
+	return c
+}
+
+// anyValue stands for every value except null, false and "".
+const anyValue = ""
+
+// expecting names a member that the answer must have. That tells pogod's answer from another program's JSON.
+func (c call) expecting(member, value string) call {
+	c.member, c.value = member, value
+	return c
+}
+
+// fetch makes a call and decodes its answer.
+func fetch[T any](ctx context.Context, t *target, c call) (doc T, err error) {
+	body, err := ask(ctx, t, c)
+	if err == nil {
+		err = c.decode(t, body, &doc)
+	}
+	return doc, err
+}
+
+func (c call) decode(t *target, body []byte, into any) error {
+	var members map[string]any
+	if err := cmp.Or(json.Unmarshal(body, into), json.Unmarshal(body, &members)); err != nil {
+		return unreadable(t, err)
+	}
+
+	got := members[c.member]
+	empty := got == nil || got == false || got == ""
+	if c.member != "" && (empty || c.value != anyValue && got != c.value) {
+		return unreadable(t, nil)
+	}
+	return nil
+}
+
+// unreadable is the error of an answer that is not as this program knows it.
+func unreadable(u *target, err error) error {
+	if err == nil {
+		err = errors.New("it is empty")
+	}
+	return fmt.Errorf("the node at %s sent an answer that this pogod cannot read (%w): "+
+		"use one of the same version, or --json", u, err)
+}
+
+// ask makes a call and returns the JSON of its answer. A problem that the node answers is a *refusal.
+func ask(ctx context.Context, base *target, c call) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, c.timeout)
+	defer cancel()
+
+	changes := c.method != http.MethodGet
+	r, err := request(ctx, base, c.method, c.path, c.query, c.body)
+	if errors.Is(err, ErrUsage) {
+		return nil, err
+	}
+	if dialFailed(err) && base.isPublic(c) {
+		if body, err := ask(ctx, base.public, c); err == nil {
+			return body, nil
+		}
+	}
+	if err != nil {
+		return nil, unanswered(base, changes, err)
+	}
+	defer func() { _ = r.Body.Close() }() // it was read to its end, or failed
+
+	body, err := io.ReadAll(io.LimitReader(r.Body, maxAnswer))
+	if err != nil {
+		return nil, unanswered(base, changes, err)
+	}
+	if r.StatusCode == http.StatusOK && json.Valid(body) {
+		return body, nil
+	}
+	return nil, refused(base, r, body)
+}
+
+// refused is the error of an answer that is not what was asked for.
+func refused(base *target, r *http.Response, body []byte) error {
+	var problem struct {
+		Detail string `json:"detail"`
+	}
+	if json.Unmarshal(body, &problem) == nil && problem.Detail != "" {
+		return &refusal{base.String(), r.StatusCode, clean(problem.Detail)}
+	}
+	return fmt.Errorf("what answers at %s (%s) is not pogod's admin endpoint: name that with --admin",
+		base, clean(r.Status))
+}
+
+// request sends a request and returns the response, whatever its status. The caller closes its body.
+func request(ctx context.Context, base *target, method, path, query string, sent []byte) (*http.Response, error) {
+	u := base.JoinPath(path)
+	u.RawQuery = query
+	req, err := http.NewRequestWithContext(ctx, method, u.String(), bytes.NewReader(sent))
+	if err != nil {
+		return nil, usage("%v", err)
+	}
+
+	req.Header.Set("Accept", "application/json")
+	if base.token != "" {
+		req.Header.Set("Authorization", "Bearer "+base.token)
+	}
+	if method != http.MethodGet {
+		req.Header.Set("Content-Type", "application/json")
+	}
+	return (&http.Client{Transport: base.transport()}).Do(req)
+}
+
+// refusal is a problem that a node answers.
+type refusal struct {
+	base   string
+	status int
+	detail string
+}
+
+func (r *refusal) Error() string {
+	return fmt.Sprintf("the node at %s answers %d: %s", r.base, r.status, r.detail)
+}
+
+// unanswered is the error of a request without an answer. A change that may have reached the
+// node may have been made.
+func unanswered(base *target, changes bool, err error) error {
+	var untrusted *tls.CertificateVerificationError
+	if errors.As(err, &untrusted) {
+		return fmt.Errorf("the certificate of the node at %s is not trusted (%s): name its authority with "+
+			"--admin-ca, or the name that it is for with --admin", base, clean(untrusted.Err.Error()))
+	}
+	if changes && !dialFailed(err) {
+		return fmt.Errorf("the node at %s was asked and did not answer (%s): it may have done it, or do it yet; "+
+			"look before you ask again", base, clean(cause(err).Error()))
+	}
+	return unreachable(base, err)
+}
+
+// cause strips the method and the URL from an error of the HTTP client.
+func cause(err error) error {
+	if u, ok := err.(*url.Error); ok { //nolint:errorlint // client.Do returns just that
+		return u.Err
+	}
+	return err
+}
+
+// dialFailed reports whether the connection could not be made.
+func dialFailed(err error) bool {
+	var dial *net.OpError
+	return errors.As(err, &dial) && dial.Op == "dial"
+}
+
+// unreachable is the error of a node that does not answer.
+func unreachable(base *target, err error) error {
+	if base.socket != "" && dialFailed(err) {
+		return unconnected(base.socket, err)
+	}
+	return noNode(`no node answers at %s (%s): start one with "pogod serve", or name its admin address with --admin`,
+		base, clean(cause(err).Error()))
+}

@@ -1,0 +1,96 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/cluster/identity"
+	"pogod/internal/config"
+	"pogod/internal/datadir"
+)
+
+func (p *program) clusterInit() *cobra.Command {
+	var o config.Options
+	var asJSON bool
+	cmd := &cobra.Command{
+		Use:   "init",
+		Short: "Make this node the first one of a new cluster",
+		Long: `init makes a cluster with this node as its only member: an authority for
+certificates, the cluster's id and this node's certificate, in data_dir/cluster.
+It works on the data directory, so the node must not run. The jobs of a node that
+was alone until now are kept.
+
+The directory data_dir/cluster holds the keys of the cluster: whoever can read it
+can pass for any of its nodes. Keep it as you keep a password.`,
+		Example: `  pogod cluster init
+  pogod cluster init --config /etc/pogod/pogod.toml
+  pogod cluster init --data /srv/pogod --json`,
+		Args:              noArgs,
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE: func(*cobra.Command, []string) error {
+			o := orDefault(o)
+			c, err := loadPart(o)
+			if err != nil {
+				return err
+			}
+			dir, err := datadir.Open(c.Node.DataDir)
+			if err != nil {
+				return err
+			}
+			defer func() { _ = dir.Close() }() // the lock ends with the process at the latest
+
+			id, err := identity.Init(dir)
+			if errors.Is(err, identity.ErrExists) {
+				return fmt.Errorf(`%w; "pogod serve" starts it, "pogod cluster token" lets one more node join`, err)
+			}
+			if err == nil {
+				err = dir.Accept() // there is nobody yet who has seen the node later
+			}
+			if err != nil {
+				return err
+			}
+
+			m := &membership{
+				Cluster: id.Cluster, Node: id.Node, Address: c.Cluster.Advertise, DataDir: dir.Path,
+				Members: []identity.Peer{},
+			}
+			_, err = os.Stat(dir.File("state.db")) // as raftfsm names it
+			m.HasJobs = err == nil
+			if asJSON {
+				return p.print(m)
+			}
+			return p.initiated(m, &o)
+		},
+	}
+
+	dataFlags(cmd, &o)
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document instead of the next steps")
+	return cmd
+}
+
+// initiated says what was made, and what comes next.
+func (p *program) initiated(m *membership, o *config.Options) error {
+	var b strings.Builder
+	fmt.Fprintf(&b, "made cluster %s with this node, %s, in %s\n",
+		m.Cluster, m.Node, filepath.Join(m.DataDir, "cluster"))
+	if m.HasJobs {
+		fmt.Fprintln(&b, "the jobs of this node are kept")
+	}
+	if host, _, _ := net.SplitHostPort(m.Address); host == "localhost" || net.ParseIP(host).IsLoopback() {
+		fmt.Fprintf(&b,
+			"only this machine reaches it at %s: for nodes elsewhere, set [cluster] listen before it starts\n",
+			m.Address)
+	}
+
+	file := asFlag("config", o.File)
+	fmt.Fprintf(&b, "\nnext:\n  %s\n", serveCommand(*o))
+	fmt.Fprintf(&b, "  pogod cluster token%s   # while it runs: prints a TOKEN for one more node\n", file)
+	fmt.Fprintf(&b, "  pogod cluster join %s TOKEN   # on that node\n", m.Address)
+	return p.printf("%s", b.String())
+}

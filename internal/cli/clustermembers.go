@@ -1,0 +1,66 @@
+package cli
+
+import (
+	"context"
+	"io"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/admin"
+)
+
+func (p *program) clusterMembers() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "members",
+		Short: "List the members of the cluster, as a node sees them",
+		Long: `members asks a running node which nodes are in its cluster: who leads, who votes,
+which of them it reaches, how many entries of the log each is behind, and when it
+last heard of each. A node that has just joined votes once it has caught up, a worker
+never.`,
+		Example: `  pogod cluster members
+  pogod cluster members --admin http://127.0.0.1:9082
+  pogod cluster members --json | jq '.members[] | select(.up | not) | .id'`,
+	}
+
+	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+		return show(ctx, q, reading(admin.MembersPath), func(m *admin.Members) error {
+			members(p.Stdout, m.Members, p.now(), p.colours())
+			return nil
+		})
+	})
+	return cmd
+}
+
+func members(w io.Writer, list []admin.Member, now time.Time, p paint) {
+	var rows [][]cell
+	for _, m := range list {
+		role := plain("voter")
+		switch {
+		case m.Leader:
+			role = cell{"leader", bold}
+		case m.Worker:
+			role = plain("worker")
+		case !m.Voter:
+			role = cell{"non-voter", yellow}
+		}
+
+		up := cell{"no", red}
+		if m.Up {
+			up = cell{"yes", green}
+		}
+
+		heard := age(now, m.LastHeardAt)
+		switch {
+		case m.Self:
+			heard = "this node"
+		case heard != "-":
+			heard += " ago"
+		}
+
+		rows = append(rows, []cell{
+			plain(m.ID), plain(dash(m.Name)), plain(dash(m.Address)), role, up, count(m.Lag, yellow), plain(heard),
+		})
+	}
+	table(w, p, []string{"MEMBER", "NAME", "ADDRESS", "ROLE", "UP", ">LAG", "LAST HEARD"}, rows)
+}

@@ -1,0 +1,88 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/config"
+	"pogod/internal/datadir"
+)
+
+// dataFlags are the flags of the commands that work on a node's data.
+func dataFlags(cmd *cobra.Command, o *config.Options) {
+	cmd.Flags().StringVar(&o.File, "config", "", "configuration `file` (default pogod.toml, if there is one)")
+	cmd.Flags().StringVar(&o.Data, "data", "", "`directory` for everything that is stored, over [node] data_dir")
+	// These fail only for a flag that does not exist.
+	_ = cmd.MarkFlagFilename("config", "toml")
+	_ = cmd.MarkFlagDirname("data")
+}
+
+func appFlag(cmd *cobra.Command, o *config.Options) {
+	cmd.Flags().StringVar(&o.App, "app", "", "the application's `directory`, over [php] app")
+	_ = cmd.MarkFlagDirname("app") // fails only for a flag that does not exist
+}
+
+// insecureFlag is the flag of the commands that judge how open [admin] is.
+func insecureFlag(cmd *cobra.Command, o *config.Options) {
+	cmd.Flags().BoolVar(&o.Insecure, "insecure", false,
+		"let [admin] listen be an address that others can reach, without TLS and tokens")
+}
+
+// orDefault names the file that is read where none was named, if it is there.
+func orDefault(o config.Options) config.Options {
+	if o.File == "" {
+		if _, err := os.Stat(config.DefaultFile); !errors.Is(err, fs.ErrNotExist) {
+			o.File = config.DefaultFile
+		}
+	}
+	return o
+}
+
+func load(o config.Options) (*config.Config, error) {
+	c, err := config.Load(o)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("%w: name a file that exists with --config, or leave it out to run without one", err)
+	}
+	return c, err
+}
+
+// loadPart is load for a command that needs no secrets of the configuration, only where
+// its node is.
+func loadPart(o config.Options) (*config.Config, error) {
+	o.Unset, o.Insecure = true, true
+	return load(o)
+}
+
+// openExisting locks the data directory of a stopped node. If there is none, the error begins with missing.
+func openExisting(o config.Options, missing string) (*datadir.Dir, error) {
+	c, err := loadPart(o)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := os.Stat(c.Node.DataDir); err != nil { // to open it would make it
+		return nil, fmt.Errorf("%s: %w: name its data directory with --data", missing, err)
+	}
+	return datadir.Open(c.Node.DataDir)
+}
+
+// serveCommand returns the command that starts the node with these options.
+func serveCommand(o config.Options) string {
+	return "pogod serve" + asFlag("config", o.File) + asFlag("data", o.Data)
+}
+
+// asFlag writes a flag as a shell takes it, with a space before; an empty one is none.
+func asFlag(name, value string) string {
+	if value == "" {
+		return ""
+	}
+	const safe = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./:+,@%"
+	if strings.Trim(value, safe) != "" {
+		value = "'" + strings.ReplaceAll(value, "'", `'\''`) + "'"
+	}
+	return " --" + name + " " + value
+}

@@ -1,0 +1,87 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"net/url"
+
+	"github.com/spf13/cobra"
+)
+
+func (p *program) queueClear() *cobra.Command {
+	var yes, dry bool
+	var which choice
+	cmd := &cobra.Command{
+		Use:   "clear QUEUE",
+		Short: "Delete the jobs that wait in a queue, all or some",
+		Long: `clear deletes the jobs of a queue that wait, ready or delayed, for good, and prints how
+many. Jobs that run stay, and so do failed ones, which purge deletes. What is pushed
+meanwhile may go or stay. On a terminal it asks first, unless you give --yes.
+
+--tag, --text, --error and --before choose among them, and --state takes the jobs of
+one state instead. Reserved jobs are asked to stop, as by delete.`,
+		Example: `  pogod queue clear mail --dry-run
+  pogod queue clear mail
+  pogod queue clear mail --tag newsletter:42 --state delayed
+  pogod queue clear mail --yes --json`,
+	}
+
+	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+		query, err := which.query(url.Values{})
+		switch {
+		case err != nil:
+			return err
+		case dry && query == "":
+			return q.wouldClear(ctx, args[0])
+		case dry:
+			return q.would(ctx, args[0], which, "deleted")
+		case !yes && q.screen(q.Stderr):
+			if err := q.confirmClear(ctx, args[0], which); err != nil {
+				return err
+			}
+		}
+
+		c := onQueue(deleting, args[0], "jobs").with(query)
+		c.progress = q.countdown(ctx, args[0], "jobs left", which.among)
+		if which.state == "reserved" {
+			return q.removed(ctx, c, "job", "asked to stop")
+		}
+		return q.removed(ctx, c, which.kind(), "deleted")
+	})
+
+	which.flags(cmd)
+	which.stateFlag(cmd)
+	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask")
+	cmd.Flags().BoolVar(&dry, "dry-run", false, "say how many it would be, and delete none")
+	return cmd
+}
+
+// wouldClear says what clear would do without a choice.
+func (q *question) wouldClear(ctx context.Context, name string) error {
+	d, err := q.fetchQueue(ctx, name)
+	if err != nil {
+		return err
+	}
+	n := d.Pending + d.Delayed
+	return q.dryRun(name, n,
+		fmt.Sprintf("%s: %d ready, %d delayed", jobs(n, "job", "would be deleted"), d.Pending, d.Delayed))
+}
+
+// confirmClear asks a person whether the chosen jobs are to be deleted; an error: they are not.
+func (q *question) confirmClear(ctx context.Context, name string, which choice) error {
+	d, err := q.fetchQueue(ctx, name)
+	if err != nil {
+		return err
+	}
+	what := fmt.Sprintf("the jobs that wait in queue %s, %d ready and %d delayed now",
+		clean(name), d.Pending, d.Delayed)
+
+	if which != (choice{}) {
+		n, err := q.countChosen(ctx, name, which)
+		if err != nil {
+			return err
+		}
+		what = fmt.Sprintf("%d of %s", n, jobs(which.among(d), which.kind(), "in queue "+clean(name)))
+	}
+	return q.confirm(ctx, "delete "+what+"?", "nothing was deleted")
+}

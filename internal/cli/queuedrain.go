@@ -1,0 +1,109 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/admin"
+)
+
+func (p *program) queueDrain() *cobra.Command {
+	var timeout time.Duration
+	cmd := &cobra.Command{
+		Use:   "drain QUEUE",
+		Short: "Wait until a queue is empty",
+		Long: `drain waits until no job of a queue is ready, delayed or with a worker, as all nodes see
+it; failed jobs do not count. It changes nothing: stop what pushes before. With
+--timeout it fails when the queue is not empty by then. A paused queue does not get
+empty and is refused.`,
+		Example: `  pogod queue drain mail
+  pogod queue drain mail --timeout 10m && pogod queue pause mail`,
+	}
+
+	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+		if timeout < 0 {
+			return usage("--timeout must not be below 0")
+		}
+		return q.drain(ctx, args[0], timeout)
+	})
+
+	cmd.Flags().DurationVar(&timeout, "timeout", 0, "the longest `time` to wait, as 90s or 10m; 0: as long as it takes")
+	cmd.Flags().Lookup("json").Usage = "print the queue as it is then, as show does"
+	return cmd
+}
+
+// drain waits until a queue is empty. A node that answered once may go away and come back
+// meanwhile.
+func (q *question) drain(ctx context.Context, name string, timeout time.Duration) error {
+	ticks, stop := q.tick()
+	defer stop()
+	begin, line := q.now(), q.newLine()
+	defer line.end()
+
+	var last *admin.Queue
+	for {
+		doc, err := q.waiting(ctx, name)
+		var refused *refusal
+		switch {
+		case ctx.Err() != nil:
+			return errors.New("interrupted: the queue is not empty")
+		case err != nil && (last == nil || errors.As(err, &refused) && refused.status < http.StatusInternalServerError):
+			return err
+		case err != nil:
+			line.write("%v", err)
+		case left(doc) == 0:
+			line.end()
+			return q.empty(doc)
+		case doc.Paused:
+			return fmt.Errorf(`queue %s is paused and does not get empty: "pogod queue resume %[1]s" `+
+				`has its %d jobs handed out, "pogod queue clear %[1]s" deletes those that wait`, clean(name), left(doc))
+		default:
+			last = doc
+			line.write("%s: %d ready, %d delayed, %d reserved, after %s",
+				clean(name), doc.Pending, doc.Delayed, doc.Reserved, q.now().Sub(begin).Round(time.Second))
+		}
+
+		if timeout > 0 && q.now().Sub(begin) >= timeout {
+			return fmt.Errorf("queue %s is not empty after %s: %d ready, %d delayed, %d reserved",
+				clean(name), timeout, last.Pending, last.Delayed, last.Reserved)
+		}
+		select {
+		case <-ticks:
+		case <-ctx.Done():
+		}
+	}
+}
+
+func left(d *admin.Queue) uint64 { return d.Pending + d.Delayed + d.Reserved }
+
+// waiting returns a queue. If this node sees it empty, a consistent read confirms that.
+func (q *question) waiting(ctx context.Context, name string) (*admin.Queue, error) {
+	doc, err := q.fetchQueue(ctx, name)
+	if err != nil || left(doc) > 0 {
+		return doc, err
+	}
+
+	all, err := fetch[admin.Status](ctx, q.node, reading("/status").with("consistent=1"))
+	if err != nil {
+		return nil, err
+	}
+	for i := range all.Queues {
+		if all.Queues[i].Queue == name {
+			return &all.Queues[i], nil
+		}
+	}
+	return doc, nil // no longer declared, and empty
+}
+
+// empty prints that a queue is empty.
+func (q *question) empty(doc *admin.Queue) error {
+	if q.asJSON {
+		return q.print(doc)
+	}
+	return q.printf("%s is empty: %d acked, %d failed so far\n", clean(doc.Queue), doc.Acked, doc.FailedTotal)
+}

@@ -1,0 +1,59 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/admin"
+)
+
+func (p *program) queueFailed() *cobra.Command {
+	var page paging
+	cmd := &cobra.Command{
+		Use:   "failed QUEUE",
+		Short: "List the failed jobs of a queue, the newest first",
+		Long: `failed lists jobs that failed, the newest first, with why and when. Payloads and
+reasons are cut to a line; --json has them whole, with what the job printed last.
+A page says how to get the next one, which goes on behind its last job whatever
+fails or is retried meanwhile. Pages are smaller when jobs are large.`,
+		Example: `  pogod queue failed mail
+  pogod queue failed mail --limit 1000
+  pogod queue failed mail --error 'timed out' --before 1h
+  pogod queue failed mail --json | jq '.failed[0]'`,
+	}
+
+	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+		c, err := page.call(cmd, args[0], "failed")
+		if err != nil {
+			return err
+		}
+		return render(ctx, q, c, failedJobs)
+	})
+
+	page.flags(cmd)
+	return cmd
+}
+
+// failedJobs prints a page for people.
+func failedJobs(w io.Writer, page *admin.FailedPage, now time.Time, p paint) {
+	if len(page.Failed) == 0 {
+		p.line(w, dim, "no failed job")
+		return
+	}
+
+	var rows [][]cell
+	for _, j := range page.Failed {
+		rows = append(rows, []cell{
+			plain(j.ID), plain(age(now, &j.FailedAt) + " ago"), count(j.Attempts, ""),
+			excerpt(j.Reason, 60), excerpt(j.Payload, 60),
+		})
+	}
+	table(w, p, []string{"JOB", ">FAILED", ">ATTEMPTS", "REASON", "PAYLOAD"}, rows)
+	if page.NextCursor != nil {
+		fmt.Fprintln(w, p.the(dim, "there are older ones: add --cursor "+clean(*page.NextCursor)))
+	}
+}

@@ -1,0 +1,83 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/admin"
+	"pogod/queue"
+)
+
+func (p *program) queuePeek() *cobra.Command {
+	var page paging
+	cmd := &cobra.Command{
+		Use:   "peek QUEUE",
+		Short: "List the ready jobs of a queue, or those of another state",
+		Long: `peek lists jobs that wait for a worker, in the order in which they will be taken, and
+takes none. Payloads are cut to a line; --json has them whole. --state delayed lists
+those that are not due, the first due first; reserved those that a worker has, the
+oldest first; failed and completed the newest first.
+
+A page says how to get the next one. Pages are smaller when jobs are large.`,
+		Example: `  pogod queue peek mail
+  pogod queue peek mail --state delayed
+  pogod queue peek mail --state completed --tag user:7
+  pogod queue peek mail --limit 1 --json | jq -r '.jobs[0].payload'`,
+	}
+
+	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+		c, err := page.call(cmd, args[0], "jobs")
+		if err != nil {
+			return err
+		}
+		return render(ctx, q, c, listedJobs)
+	})
+
+	page.flags(cmd)
+	page.stateFlag(cmd)
+	return cmd
+}
+
+// listedJobs prints a page for people. A column that tells nothing of any job is left out.
+func listedJobs(w io.Writer, page *admin.JobPage, now time.Time, p paint) {
+	if len(page.Jobs) == 0 {
+		fmt.Fprintln(w, p.the(dim, "no "+clean(page.State)+" job"))
+		return
+	}
+
+	type job = admin.ListedJob
+	var header []string
+	rows := make([][]cell, len(page.Jobs))
+	column := func(name string, of func(j *job) cell) {
+		header = append(header, name)
+		for i := range rows {
+			rows[i] = append(rows[i], of(&page.Jobs[i]))
+		}
+	}
+
+	column("JOB", func(j *job) cell { return plain(j.ID) })
+	column(">PUSHED", func(j *job) cell { return plain(age(now, &j.PushedAt) + " ago") })
+	if page.State != "ready" {
+		name := strings.ToUpper(strings.Replace(clean(page.State), "delayed", "due", 1))
+		column(">"+name, func(j *job) cell { return plain(dash(stateTime(j, now))) })
+	}
+	column(">ATTEMPTS", func(j *job) cell { return count(j.Attempts, yellow) })
+	if slices.ContainsFunc(page.Jobs, func(j job) bool { return j.Priority != queue.DefaultPriority }) {
+		column(">PRIORITY", func(j *job) cell { return count(j.Priority, "") })
+	}
+	if slices.ContainsFunc(page.Jobs, func(j job) bool { return len(j.Tags) > 0 }) {
+		column("TAGS", func(j *job) cell { return excerpt(strings.Join(j.Tags, ","), 40) })
+	}
+	column("PAYLOAD", func(j *job) cell { return excerpt(j.Payload, 80) })
+
+	table(w, p, header, rows)
+	if page.NextCursor != nil {
+		fmt.Fprintln(w, p.the(dim, "there are more: add --cursor "+clean(*page.NextCursor)))
+	}
+}

@@ -1,0 +1,58 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"net/url"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/admin"
+)
+
+func (p *program) queuePurge() *cobra.Command {
+	var yes, dry bool
+	var which choice
+	cmd := &cobra.Command{
+		Use:   "purge QUEUE",
+		Short: "Delete failed jobs of a queue",
+		Long: `purge deletes all failed jobs of a queue, for good, and prints how many; --tag, --text,
+--error and --before choose among them. On a terminal it asks first, unless you give
+--yes. Other jobs stay.`,
+		Example: `  pogod queue purge mail
+  pogod queue purge mail --error 'order was deleted' --before 24h
+  pogod queue purge mail --yes`,
+	}
+
+	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+		query, err := which.query(url.Values{})
+		if err != nil {
+			return err
+		}
+		if dry {
+			return q.would(ctx, args[0], which.failed(), "deleted")
+		}
+
+		if !yes && q.screen(q.Stderr) {
+			n, err := q.countChosen(ctx, args[0], which.failed())
+			if err != nil {
+				return err
+			}
+			what := fmt.Sprintf("delete the failed jobs of queue %s, %d now?", clean(args[0]), n)
+			if err := q.confirm(ctx, what, "nothing was deleted"); err != nil {
+				return err
+			}
+		}
+
+		c := onQueue(deleting, args[0], "failed").with(query)
+		c.progress = q.countdown(ctx, args[0], "failed jobs left", failedLeft)
+		return q.removed(ctx, c, "failed job", "deleted")
+	})
+
+	which.flags(cmd)
+	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask")
+	cmd.Flags().BoolVar(&dry, "dry-run", false, "say how many it would be, and delete none")
+	return cmd
+}
+
+func failedLeft(d *admin.Queue) uint64 { return d.Failed }

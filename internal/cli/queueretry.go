@@ -1,0 +1,72 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/admin"
+)
+
+func (p *program) queueRetry() *cobra.Command {
+	var all, dry bool
+	var which choice
+	cmd := &cobra.Command{
+		Use:   "retry QUEUE ID",
+		Short: "Make fresh jobs of failed ones",
+		Long: `retry makes a fresh job of a failed one and prints its id: it is ready at once and has
+all its attempts again, and the failed one is gone. --all does it for all that have
+failed by now, the oldest first, and prints how many; --tag, --text, --error and
+--before choose among them. It ends when the queue is full, and can be called again.
+Jobs that fail again meanwhile are not retried again. A job stays failed while another
+one has its unique key.`,
+		Example: `  pogod queue retry mail 1763849472123-57
+  pogod queue retry mail --all
+  pogod queue retry mail --all --error 'timed out' --before 1h --dry-run`,
+	}
+
+	q := p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
+		switch {
+		case all && dry:
+			return q.would(ctx, args[0], which.failed(), "retried")
+		case all:
+			return q.retryAll(ctx, args[0], which)
+		}
+		return q.newJob(ctx, onQueue(posting, args[0], "failed", args[1], "retry"))
+	})
+
+	cmd.Flags().BoolVar(&all, "all", false, "all failed jobs of the queue; no ID then")
+	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: say how many it would be, and retry none")
+	which.flags(cmd)
+	for _, flag := range []string{"tag", "text", "error", "before"} {
+		cmd.Flags().Lookup(flag).Usage = "with --all: " + cmd.Flags().Lookup(flag).Usage
+	}
+
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		switch chosen := which != (choice{}) || cmd.Flags().Changed("before") || dry; {
+		case which.before < 0:
+			return usage("--before must not be below 0")
+		case all:
+			return takes("retry QUEUE --all", queueArg)(cmd, args)
+		case chosen:
+			return usage("--tag, --text, --error, --before and --dry-run are for all failed jobs: add --all, and no ID")
+		}
+		return takes(cmd.Use, queueArg, jobArg)(cmd, args)
+	}
+	cmd.ValidArgsFunction = q.completes(failedIDs)
+	return cmd
+}
+
+// retryAll retries failed jobs of a queue, all in one request.
+func (q *question) retryAll(ctx context.Context, name string, which choice) (err error) {
+	c := onQueue(posting, name, "failed", "retry")
+	c.progress = q.countdown(ctx, name, "failed jobs left", failedLeft)
+	c.body, err = json.Marshal(admin.Retry{
+		Tag: string(which.tag), Text: string(which.text), Error: string(which.reason), Before: which.before.Seconds(),
+	})
+	if err != nil {
+		return err
+	}
+	return q.removed(ctx, c, "failed job", "retried")
+}
