@@ -1,6 +1,7 @@
 package doctor
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -17,7 +18,7 @@ import (
 	"pogod/raftfsm/disk"
 )
 
-// Bounds of what is well.
+// Thresholds of warnings.
 const (
 	littleSpace = 1 << 30 // bytes
 	slowSync    = 20 * time.Millisecond
@@ -34,44 +35,39 @@ func (p *patient) dataDirectory() {
 	case err != nil || !info.IsDir():
 		return // the configuration's check has said so
 	case info.Mode().Perm()&0o077 != 0:
-		p.warn(check, "chmod 700 "+dir, "%s can be entered by other users of this machine (mode %04o): jobs are in it", dir, info.Mode().Perm())
+		p.warn(check, "chmod 700 "+dir,
+			"%s can be entered by other users of this machine (mode %04o): jobs are in it", dir, info.Mode().Perm())
 	case p.node != 0:
 		p.ok(check, "%s belongs to the node that runs as process %d", dir, p.node)
 	default:
 		p.ok(check, "%s is there, and no node runs on it", dir)
 	}
-	if _, err := os.Stat(filepath.Join(dir, "cluster")); err == nil {
-		p.copies(dir)
-	}
-}
 
-// copies looks whether a member's data directory is the one that the node wrote.
-func (p *patient) copies(dir string) {
-	const check = "data directory"
+	// A member's directory must be the one that the node wrote, not an older copy.
+	if !p.inCluster() {
+		return
+	}
 	if err := datadir.Refused(dir); errors.Is(err, datadir.ErrOlder) || errors.Is(err, datadir.ErrOvertaken) {
 		p.problem(check, "do what the line says", "%v", err)
 	}
 	if !datadir.TellsCopies(dir) {
-		p.warn(check, "put [node] data_dir on a file system that has them, such as XFS, btrfs, or ext4 with inodes of 256 bytes",
-			"the file system of %s keeps no birth times of files: if an older copy of the directory is put back, the node starts with it and may lose jobs", dir)
+		p.warn(check,
+			"put [node] data_dir on a file system that has them, such as XFS, btrfs, or ext4 with inodes of 256 bytes",
+			"the file system of %s keeps no birth times of files: if an older copy of the directory is put back, "+
+				"the node starts with it and may lose jobs", dir)
 	}
 }
 
-// exists returns the nearest directory that is there.
-func exists(dir string) string {
-	for dir != filepath.Dir(dir) {
-		if info, err := os.Stat(dir); err == nil && info.IsDir() {
-			break
-		}
-		dir = filepath.Dir(dir)
+// existingParent returns dir, or its closest parent that exists.
+func existingParent(dir string) string {
+	if info, err := os.Stat(dir); err == nil && info.IsDir() || dir == filepath.Dir(dir) {
+		return dir
 	}
-	return dir
+	return existingParent(filepath.Dir(dir))
 }
 
-// Of statfs(2).
-var fileSystems = map[int64]struct {
-	name, why string
-}{
+// fileSystems are those that are unfit for data, by their number in statfs(2).
+var fileSystems = map[int64]struct{ name, why string }{
 	0x6969:     {"NFS", "a lock or a sync may not hold there"},
 	0xff534d42: {"SMB", "a lock or a sync may not hold there"},
 	0xfe534d42: {"SMB", "a lock or a sync may not hold there"},
@@ -82,7 +78,7 @@ var fileSystems = map[int64]struct {
 
 func (p *patient) disk() {
 	const check = "disk"
-	dir := exists(p.cfg.Node.DataDir)
+	dir := existingParent(p.cfg.Node.DataDir)
 	var st unix.Statfs_t
 	if err := unix.Statfs(dir, &st); err != nil {
 		p.warn(check, "look at the directory's rights", "the file system of %s does not tell its size: %v", dir, err)
@@ -91,15 +87,19 @@ func (p *patient) disk() {
 	if kind, ok := fileSystems[int64(st.Type)&0xffffffff]; ok {
 		p.warn(check, "put [node] data_dir on a disk of this machine", "%s is on %s: %s", dir, kind.name, kind.why)
 	}
+
 	free := int64(st.Bavail) * st.Bsize
 	switch {
 	case free < p.cfg.Node.MinFreeBytes:
-		p.problem(check, "make room, or put [node] data_dir elsewhere: while this node leads no pushes are taken", "%s has %s free, and [node] min_free_bytes is %s", dir, disk.Size(free), disk.Size(p.cfg.Node.MinFreeBytes))
+		p.problem(check,
+			"free some space, or put [node] data_dir elsewhere: while this node leads no pushes are taken",
+			"%s has %s free, and [node] min_free_bytes is %s", dir, disk.Size(free), disk.Size(p.cfg.Node.MinFreeBytes))
 	case free < littleSpace:
-		p.warn(check, "make room, or put [node] data_dir elsewhere", "%s has %s free", dir, disk.Size(free))
+		p.warn(check, "free some space, or put [node] data_dir elsewhere", "%s has %s free", dir, disk.Size(free))
 	default:
 		p.ok(check, "%s has %s free", dir, disk.Size(free))
 	}
+
 	took, err := syncTime(dir)
 	switch {
 	case err != nil:
@@ -107,39 +107,36 @@ func (p *patient) disk() {
 			p.problem(check, "look at the kernel's log: the disk may be failing", "a sync in %s failed: %v", dir, err)
 		}
 	case took > slowSync:
-		p.warn(check, "a disk of its own, or a faster one: each push waits for a sync, though pushes at the same time share one", "a sync in %s takes %s (median of %d)", dir, took.Round(100*time.Microsecond), syncs)
+		p.warn(check,
+			"a disk of its own, or a faster one: each push waits for a sync, though pushes at the same time share one",
+			"a sync in %s takes %s (median of %d)", dir, took.Round(100*time.Microsecond), syncs)
 	default:
 		p.ok(check, "a sync takes %s (median of %d)", took.Round(10*time.Microsecond), syncs)
 	}
 }
 
-// syncTime measures what the log does: a page at the end of a file, and a sync. The file
-// has no name.
+// syncTime measures what the log does: it appends a page to a file, and syncs it.
 func syncTime(dir string) (time.Duration, error) {
-	fd, err := unix.Open(dir, unix.O_TMPFILE|unix.O_WRONLY|unix.O_CLOEXEC, 0o600)
-	if errors.Is(err, unix.EOPNOTSUPP) || errors.Is(err, unix.EISDIR) || errors.Is(err, unix.EINVAL) { // not on this file system
-		var f *os.File
-		if f, err = os.CreateTemp(dir, ".pogod-doctor-*"); err == nil {
-			fd, err = unix.Dup(int(f.Fd()))
-			err = errors.Join(err, os.Remove(f.Name()), f.Close())
+	f, err := os.OpenFile(dir, unix.O_TMPFILE|os.O_WRONLY, 0o600)
+	if err != nil { // not every file system has files without a name
+		if f, err = os.CreateTemp(dir, ".pogod-doctor-*"); err != nil {
+			return 0, err
 		}
+		_ = os.Remove(f.Name()) // it stays usable while it is open
 	}
-	if err != nil {
-		return 0, err
-	}
-	defer func() { _ = unix.Close(fd) }() // nothing in it is wanted
+	defer func() { _ = f.Close() }() // nothing in it is wanted
+
 	page := make([]byte, 4096)
 	took := make([]time.Duration, 0, syncs)
 	for range syncs {
 		begin := time.Now()
-		if _, err := unix.Write(fd, page); err != nil {
-			return 0, err
-		}
-		if err := unix.Fdatasync(fd); err != nil {
+		_, err := f.Write(page)
+		if err := cmp.Or(err, unix.Fdatasync(int(f.Fd()))); err != nil {
 			return 0, err
 		}
 		took = append(took, time.Since(begin))
 	}
+
 	slices.Sort(took)
 	return took[len(took)/2], nil
 }
@@ -148,13 +145,11 @@ func syncTime(dir string) (time.Duration, error) {
 // kernel's list is read: to try the lock might turn a node away that starts just now.
 func holder(dir string) int {
 	var st unix.Stat_t
-	if unix.Stat(filepath.Join(dir, "lock"), &st) != nil {
-		return 0
-	}
 	locks, err := os.ReadFile("/proc/locks")
-	if err != nil {
+	if err != nil || unix.Stat(filepath.Join(dir, "lock"), &st) != nil {
 		return 0
 	}
+
 	end := fmt.Sprintf(":%d", st.Ino)
 	for line := range strings.Lines(string(locks)) { // 1: FLOCK  ADVISORY  WRITE 4242 08:01:1234 0 EOF
 		f := strings.Fields(line)

@@ -9,7 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"slices"
+	"regexp"
 	"strings"
 
 	"pogod/internal/admin"
@@ -112,6 +112,7 @@ func (p *patient) configuration() bool {
 		p.problem(check, advice, "%v", err)
 		return false
 	}
+
 	for _, inert := range c.Inert {
 		p.warn(check, "take it out, or leave it for a version that has it", "%s", inert)
 	}
@@ -119,27 +120,23 @@ func (p *patient) configuration() bool {
 		p.ok(check, "%s: %s mode", cmp.Or(c.File, "no file, all defaults"), c.Node.Mode)
 		return true
 	}
-	for _, e := range each(err) {
-		if !p.HasPHP && forPHP(e) {
-			continue
+
+	all := []error{err}
+	if joined, ok := err.(interface{ Unwrap() []error }); ok {
+		all = joined.Unwrap()
+	}
+	for _, e := range all {
+		if p.HasPHP || !forPHP(e) {
+			p.problem(check, "do what the line says: \"pogod config check\" shows the place", "%v", e)
 		}
-		p.problem(check, "do what the line says: \"pogod config check\" shows the place", "%v", e)
 	}
 	return true
 }
 
 // forPHP reports whether a mistake is one of those that a node without PHP does not mind.
 func forPHP(err error) bool {
-	var e *config.Error
-	return errors.As(err, &e) && slices.ContainsFunc([]string{"[web] root ", "[[worker]] script ", "[[pool]] script "}, func(key string) bool {
-		return strings.HasPrefix(e.Message, key)
-	})
+	e, ok := errors.AsType[*config.Error](err)
+	return ok && phpKeys.MatchString(e.Message)
 }
 
-// each returns the errors that were joined.
-func each(err error) []error {
-	if joined, ok := err.(interface{ Unwrap() []error }); ok {
-		return joined.Unwrap()
-	}
-	return []error{err}
-}
+var phpKeys = regexp.MustCompile(`^(\[web] root|\[\[(worker|pool)]] script) `)

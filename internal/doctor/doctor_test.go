@@ -54,14 +54,16 @@ func (p *place) examine() string {
 func (p *place) find(path string) string {
 	p.t.Helper()
 	all := Examine(p.t.Context(), Options{
-		Config: config.Options{File: path, Env: func(string) (string, bool) { return "", false }}, Version: "1", HasPHP: p.php,
+		Config:  config.Options{File: path, Env: func(string) (string, bool) { return "", false }},
+		Version: "1", HasPHP: p.php,
 		Get: func(context.Context, config.Admin, string) ([]byte, error) {
 			return nil, errors.New("no node is asked here")
 		},
 	})
 	var b strings.Builder
 	for _, f := range all {
-		if (f.Level == OK) != (f.Advice == "") || f.Text == "" || f.Check == "" || strings.Contains(f.Text+f.Advice, "\n") {
+		if (f.Level == OK) != (f.Advice == "") || f.Text == "" || f.Check == "" ||
+			strings.Contains(f.Text+f.Advice, "\n") {
 			p.t.Errorf("%+v", f)
 		}
 		fmt.Fprintf(&b, "%s: %s: %s\n", f.Level, f.Check, strings.ReplaceAll(f.Text, p.dir, "DIR"))
@@ -93,9 +95,12 @@ func TestGoodPlace(t *testing.T) {
 	before := p.contents()
 	got := p.find(filepath.Join(p.dir, "pogod.toml"))
 	for _, want := range []string{
-		`(?m)^ok: configuration: DIR/pogod.toml: production mode$`, `(?m)^ok: data directory: DIR/data is there, and no node runs on it$`,
-		`(?m)^(ok|warning): disk: DIR/data has .* free$`, `(?m)^(ok: disk: a sync takes|warning: disk: a sync in DIR/data takes) .* \(median of 15\)$`,
-		`(?m)^ok: node: none runs here`, `(?m)^ok: \[admin\] listen: 127.0.0.1:0 is free$`, `(?m)^warning: PHP: this pogod was built without PHP`,
+		`(?m)^ok: configuration: DIR/pogod.toml: production mode$`,
+		`(?m)^ok: data directory: DIR/data is there, and no node runs on it$`,
+		`(?m)^(ok|warning): disk: DIR/data has .* free$`,
+		`(?m)^(ok: disk: a sync takes|warning: disk: a sync in DIR/data takes) .* \(median of 15\)$`,
+		`(?m)^ok: node: none runs here`, `(?m)^ok: \[admin\] listen: 127.0.0.1:0 is free$`,
+		`(?m)^warning: PHP: this pogod was built without PHP`,
 		`(?m)^(ok|warning): open files: a process may open`, `(?m)^(ok|warning): clock: `,
 	} {
 		if !regexp.MustCompile(want).MatchString(got) {
@@ -116,27 +121,64 @@ func TestBrokenPlaces(t *testing.T) {
 		spoil func(p *place)
 		want  string // a line; DIR for the place
 	}{
-		"unknown key":    {func(p *place) { p.add("[web]\nprocess = 1\n") }, `problem: configuration: DIR/pogod.toml:5:2: unknown section`},
-		"no app":         {func(p *place) { p.add("[php]\napp = \"nowhere\"\n") }, `problem: configuration: DIR/pogod.toml:6:7: [php] app must be a directory, but there is no DIR/nowhere`},
-		"no script":      {func(p *place) { p.php = true; p.add("[[worker]]\nscript = \"wrok.php\"\n") }, `problem: configuration: DIR/pogod.toml:6:10: [[worker]] script must be a PHP file, but there is no DIR/wrok.php`},
-		"no web root":    {func(p *place) { p.php = true; p.add("[web]\nroot = \"pub\"\n") }, `problem: configuration: DIR/pogod.toml:6:8: [web] root must be a directory, but there is no DIR/pub`},
-		"no effect":      {func(p *place) { p.add("dashboard = true\n") }, `warning: configuration: DIR/pogod.toml:5: [admin] dashboard is not built yet and has no effect`},
-		"long socket":    {func(p *place) { p.file = "[node]\nsocket = \"" + strings.Repeat("s", 120) + "\"\n" }, `problem: configuration: DIR/pogod.toml:2:10: [node] socket must be at most 107 bytes`},
-		"no data yet":    {func(p *place) { p.file = "[admin]\nlisten = \"127.0.0.1:0\"\n" }, `ok: data directory: DIR/.pogod is not there yet: the first start makes it`},
-		"open data":      {func(p *place) { p.mode("data", 0o755) }, `warning: data directory: DIR/data can be entered by other users of this machine (mode 0755): jobs are in it`},
-		"data is a file": {func(p *place) { p.file = "[node]\ndata_dir = \"pogod.toml/x\"\n[admin]\nlisten = \"127.0.0.1:0\"\n" }, `problem: configuration: DIR/pogod.toml:2:12: [node] data_dir must be a directory, but DIR/pogod.toml is none`},
-		"port in use":    {func(p *place) { p.file = "[admin]\nlisten = \"" + taken(p.t) + "\"\n" }, `problem: [admin] listen: 127.0.0.1:PORT is in use by another program`},
+		"unknown key": {
+			func(p *place) { p.add("[web]\nprocess = 1\n") },
+			`problem: configuration: DIR/pogod.toml:5:2: unknown section`,
+		},
+		"no app": {
+			func(p *place) { p.add("[php]\napp = \"nowhere\"\n") }, `problem: configuration: DIR/pogod.toml:6:7: ` +
+				`[php] app must be a directory, but there is no DIR/nowhere`,
+		},
+		"no script": {func(p *place) {
+			p.php = true
+			p.add("[[worker]]\nscript = \"wrok.php\"\n")
+		}, `problem: configuration: DIR/pogod.toml:6:10: ` +
+			`[[worker]] script must be a PHP file, but there is no DIR/wrok.php`},
+		"no web root": {
+			func(p *place) { p.php = true; p.add("[web]\nroot = \"pub\"\n") },
+			`problem: configuration: DIR/pogod.toml:6:8: [web] root must be a directory, but there is no DIR/pub`,
+		},
+		"no effect": {
+			func(p *place) { p.add("dashboard = true\n") },
+			`warning: configuration: DIR/pogod.toml:5: [admin] dashboard is not built yet and has no effect`,
+		},
+		"long socket": {func(p *place) {
+			p.file = "[node]\nsocket = \"" + strings.Repeat("s", 120) + "\"\n"
+		}, `problem: configuration: DIR/pogod.toml:2:10: [node] socket must be at most 107 bytes`},
+		"no data yet": {
+			func(p *place) { p.file = "[admin]\nlisten = \"127.0.0.1:0\"\n" },
+			`ok: data directory: DIR/.pogod is not there yet: the first start makes it`,
+		},
+		"open data": {func(p *place) { p.mode("data", 0o755) }, `warning: data directory: ` +
+			`DIR/data can be entered by other users of this machine (mode 0755): jobs are in it`},
+		"data is a file": {func(p *place) {
+			p.file = "[node]\ndata_dir = \"pogod.toml/x\"\n[admin]\nlisten = \"127.0.0.1:0\"\n"
+		}, `problem: configuration: DIR/pogod.toml:2:12: ` +
+			`[node] data_dir must be a directory, but DIR/pogod.toml is none`},
+		"port in use": {func(p *place) {
+			p.file = "[admin]\nlisten = \"" + taken(p.t) + "\"\n"
+		}, `problem: [admin] listen: 127.0.0.1:PORT is in use by another program`},
 		"data in memory": {func(p *place) {
 			p.file = "[node]\ndata_dir = \"" + memory(p.t) + "\"\n[admin]\nlisten = \"127.0.0.1:0\"\n"
 		}, `warning: disk: MEMORY is on tmpfs: it is memory, and gone with the machine`},
-		"below the floor": {func(p *place) { p.file = "[node]\nmin_free_bytes = 1_000_000_000_000_000\n" + p.file[len("[node]\n"):] }, `iB free, and [node] min_free_bytes is 909 TiB`},
+		"below the floor": {func(p *place) {
+			p.file = "[node]\nmin_free_bytes = 1_000_000_000_000_000\n" + p.file[len("[node]\n"):]
+		}, `iB free, and [node] min_free_bytes is 909 TiB`},
 		"a node that did not start": {func(p *place) {
-			if err := os.WriteFile(filepath.Join(p.dir, "data", "ended"), []byte("2026-01-02T03:04:05Z\nthe log is damaged\nat entry 7\n"), 0o600); err != nil {
+			err := os.WriteFile(filepath.Join(p.dir, "data", "ended"),
+				[]byte("2026-01-02T03:04:05Z\nthe log is damaged\nat entry 7\n"), 0o600)
+			if err != nil {
 				p.t.Fatal(err)
 			}
 		}, `problem: node: none runs here: the last one ended at 2026-01-02T03:04:05Z: the log is damaged`},
-		"secret for all": {func(p *place) { p.add("[[websocket.app]]\nsecret_file = \"/etc/passwd\"\n") }, `problem: configuration: DIR/pogod.toml:6:15: [[websocket.app]] secret_file must be a file that not everybody can read or write`},
-		"no such file":   {func(p *place) { p.dir += "/nowhere" }, `problem: configuration: the configuration cannot be read: open DIR/pogod.toml: no such file or directory`},
+		"secret for all": {func(p *place) {
+			p.add("[[websocket.app]]\nsecret_file = \"/etc/passwd\"\n")
+		}, `problem: configuration: DIR/pogod.toml:6:15: ` +
+			`[[websocket.app]] secret_file must be a file that not everybody can read or write`},
+		"no such file": {
+			func(p *place) { p.dir += "/nowhere" }, `problem: configuration: the configuration cannot be read: ` +
+				`open DIR/pogod.toml: no such file or directory`,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -153,7 +195,8 @@ func TestBrokenPlaces(t *testing.T) {
 			got = regexp.MustCompile(`/dev/shm/pogod-doctor[0-9]*`).ReplaceAllString(got, "MEMORY")
 			want := c.want
 			if name == "unknown key" {
-				want = `problem: configuration: DIR/pogod.toml:6:1: unknown key "process" in [web]: did you mean "processes"?`
+				want = `problem: configuration: DIR/pogod.toml:6:1: unknown key "process" in [web]: ` +
+					`did you mean "processes"?`
 			}
 			if !strings.Contains(got, want) {
 				t.Errorf("no %s in\n%s", want, got)
@@ -202,7 +245,9 @@ func TestClock(t *testing.T) {
 
 func TestWorst(t *testing.T) {
 	t.Parallel()
-	for want, levels := range map[Level][]Level{OK: {OK, OK}, Warning: {OK, Warning, OK}, Problem: {Warning, Problem, Warning}} {
+	for want, levels := range map[Level][]Level{
+		OK: {OK, OK}, Warning: {OK, Warning, OK}, Problem: {Warning, Problem, Warning},
+	} {
 		var all []Finding
 		for _, l := range levels {
 			all = append(all, Finding{Level: l})

@@ -1,6 +1,7 @@
 package doctor
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -25,53 +26,70 @@ func (p *patient) running(ctx context.Context) {
 		p.ended(check)
 		return
 	}
+
 	body, err := p.Get(ctx, p.cfg.Admin, "/status")
 	var st admin.Status
-	if err == nil {
-		err = json.Unmarshal(body, &st)
-	}
-	if err != nil {
-		p.problem(check, fmt.Sprintf("if the log of process %d does not say why, end it with SIGTERM and start it again", p.node),
+	if err := cmp.Or(err, json.Unmarshal(body, &st)); err != nil {
+		p.problem(check,
+			fmt.Sprintf("if the log of process %d does not say why, end it with SIGTERM and start it again", p.node),
 			"process %d runs, and its admin endpoint does not tell its status: %v", p.node, err)
 		return
 	}
 	if st.Node.PID != p.node {
-		p.problem(check, "look which configuration each was started with", "process %d has the data directory, and at %s answers process %d", p.node, p.cfg.Admin.Socket, st.Node.PID)
+		p.problem(check, "look which configuration each was started with",
+			"process %d has the data directory, and at %s answers process %d", p.node, p.cfg.Admin.Socket, st.Node.PID)
 		return
 	}
+
 	p.status = &st
 	if _, err := p.Get(ctx, p.cfg.Admin, "/readyz"); err != nil {
 		p.problem(check, "if that stays, look at its log", "process %d is not ready: %v", p.node, err)
 	} else {
 		p.ok(check, "process %d is ready: node %s, %s, version %s", p.node, st.Node.ID, st.Node.Role, st.Node.Version)
 	}
+
+	p.warnings(check, &st)
+	p.queues(st.Queues, time.Now())
+	for _, w := range st.Workers {
+		p.failing("worker "+w.Name, w.Waiting+w.Running, w.Processes, w.LastError)
+	}
+	for _, x := range st.Pools {
+		p.failing("pool "+x.Name, x.Waiting+x.Running, x.Processes, x.LastError)
+	}
+}
+
+// failing reports a script that has failed and is short of processes.
+func (p *patient) failing(check string, working, wanted int, lastError string) {
+	if lastError != "" && working < wanted {
+		p.problem(check, "mend the script; it is tried again by itself",
+			"%d of %d processes work: %s", working, wanted, lastError)
+	}
+}
+
+// warnings reports what the status of a running node shows to be wrong.
+func (p *patient) warnings(check string, st *admin.Status) {
 	for _, note := range st.Notes {
 		p.warn(check, "do what the line says", "%s", note)
 	}
 	for _, m := range st.Raft.Members {
 		if !m.Up {
-			p.warn(check, "start it, or look at the network between them", "member %s at %s cannot be reached", m.ID, m.Address)
+			p.warn(check, "start it, or look at the network between them",
+				"member %s at %s cannot be reached", m.ID, m.Address)
 		}
 	}
 	if s := st.Storage.Syncs; s.Slow {
-		p.warn(check, "a disk of its own, or a faster one; see what else writes to it", "the disk is slow: a sync of the log takes %.0f ms (median of the last %d, the longest %.0f ms)", s.MedianMS, s.Recent, s.LongestMS)
+		p.warn(check, "a disk of its own, or a faster one; see what else writes to it",
+			"the disk is slow: a sync of the log takes %.0f ms (median of the last %d, the longest %.0f ms)",
+			s.MedianMS, s.Recent, s.LongestMS)
 	}
+
 	if len(st.Node.RestartFor) > 0 {
-		p.warn(check, "start it again when it suits", "%s changed in the configuration and count at the next start", strings.Join(st.Node.RestartFor, ", "))
+		p.warn(check, "start it again when it suits",
+			"%s changed in the configuration and count at the next start", strings.Join(st.Node.RestartFor, ", "))
 	}
 	if st.Node.Version != p.Version {
-		p.warn(check, "start it again when it suits", "process %d is version %s, and this program %s", p.node, st.Node.Version, p.Version)
-	}
-	p.queues(st.Queues, time.Now())
-	for _, w := range st.Workers {
-		if w.LastError != "" && w.Waiting+w.Running < w.Processes {
-			p.problem("worker "+w.Name, "mend the script; it is tried again by itself", "%d of %d processes work: %s", w.Waiting+w.Running, w.Processes, w.LastError)
-		}
-	}
-	for _, x := range st.Pools {
-		if x.LastError != "" && x.Waiting+x.Running < x.Processes {
-			p.problem("pool "+x.Name, "mend the script; it is tried again by itself", "%d of %d processes work: %s", x.Waiting+x.Running, x.Processes, x.LastError)
-		}
+		p.warn(check, "start it again when it suits",
+			"process %d is version %s, and this program %s", p.node, st.Node.Version, p.Version)
 	}
 }
 
@@ -83,49 +101,103 @@ func (p *patient) ended(check string) {
 		p.ok(check, "none runs here: start one with \"pogod serve\"")
 		return
 	}
-	p.problem(check, "do what the line says, and start it again with \"pogod serve\"", "none runs here: the last one ended at %s: %s", at, line(why))
+	p.problem(check, "do what the line says, and start it again with \"pogod serve\"",
+		"none runs here: the last one ended at %s: %s", at, line(why))
 }
 
 // addresses tries the ports and the socket of a node that is to start here.
 func (p *patient) addresses(ctx context.Context) {
-	keys := []struct{ key, address string }{{"[admin] listen", p.cfg.Admin.Listen}}
+	p.port("[admin] listen", p.cfg.Admin.Listen)
 	if p.HasPHP {
-		keys = append(keys, struct{ key, address string }{"[web] listen", p.cfg.Web.Listen})
+		p.port("[web] listen", p.cfg.Web.Listen)
 	}
-	if _, err := os.Stat(filepath.Join(p.cfg.Node.DataDir, "cluster")); err == nil {
-		keys = append(keys, struct{ key, address string }{"[cluster] listen", p.cfg.Cluster.Listen})
+	if p.inCluster() {
+		p.port("[cluster] listen", p.cfg.Cluster.Listen)
 	}
-	for _, k := range keys {
-		ln, err := net.Listen("tcp", k.address)
-		switch {
-		case err == nil:
-			_ = ln.Close() // nobody connected
-			if _, port, _ := net.SplitHostPort(k.address); p.node != 0 && port != "0" {
-				p.warn(k.key, "reload the configuration, or start the node again", "%s is free: the node that runs listens elsewhere", k.address)
-				continue
-			}
-			p.ok(k.key, "%s is free", k.address)
-		case errors.Is(err, unix.EADDRINUSE) && p.node != 0:
-			p.ok(k.key, "%s is in use, by the node that runs", k.address)
-		case errors.Is(err, unix.EADDRINUSE):
-			p.problem(k.key, "end what uses it (\"ss -ltnp\" names it), or choose another address", "%s is in use by another program", k.address)
-		case errors.Is(err, unix.EACCES):
-			p.problem(k.key, "AmbientCapabilities=CAP_NET_BIND_SERVICE in the unit, or a port from 1024 on behind a proxy", "%s: this user may not listen on a port below 1024", k.address)
-		default:
-			p.problem(k.key, "choose an address of this machine", "%s cannot be listened on: %v", k.address, err)
-		}
-	}
-	if socket := p.cfg.Node.Socket; p.status != nil { // one that tells no status may not answer here either, for ever
+
+	// A node that gives no status might never answer on its sockets either.
+	if socket := p.cfg.Node.Socket; p.status != nil {
 		if c, err := link.Dial(ctx, socket, link.RoleTool, "doctor"); err == nil {
 			c.Close()
 			p.ok("[node] socket", "%s answers", socket)
 		} else {
-			p.problem("[node] socket", "start the node again; something has removed the file, or its directory's rights keep this user out", "PHP cannot connect: %v", err)
+			p.problem("[node] socket",
+				"start the node again; something has removed the file, or its directory's rights keep this user out",
+				"PHP cannot connect: %v", err)
 		}
+
 		if c, err := new(net.Dialer).DialContext(ctx, "unix", p.cfg.Admin.Socket); err == nil {
 			_ = c.Close() // nothing was asked
 		} else {
-			p.problem("[admin] socket", "run this as the node's user; if you do, something has removed the file: start the node again", "commands cannot reach the node: %v", err)
+			p.problem("[admin] socket",
+				"run this as the node's user; if you do, something has removed the file: start the node again",
+				"commands cannot reach the node: %v", err)
 		}
 	}
+}
+
+func (p *patient) port(key, address string) {
+	ln, err := net.Listen("tcp", address)
+	if err == nil {
+		_ = ln.Close() // nobody connected
+	}
+
+	switch {
+	case err == nil && p.node != 0 && !strings.HasSuffix(address, ":0"):
+		p.warn(key, "reload the configuration, or start the node again",
+			"%s is free: the node that runs listens elsewhere", address)
+	case err == nil:
+		p.ok(key, "%s is free", address)
+	case errors.Is(err, unix.EADDRINUSE) && p.node != 0:
+		p.ok(key, "%s is in use, by the node that runs", address)
+	case errors.Is(err, unix.EADDRINUSE):
+		p.problem(key, "end what uses it (\"ss -ltnp\" names it), or choose another address",
+			"%s is in use by another program", address)
+	case errors.Is(err, unix.EACCES):
+		p.problem(key, "AmbientCapabilities=CAP_NET_BIND_SERVICE in the unit, or a port from 1024 on behind a proxy",
+			"%s: this user may not listen on a port below 1024", address)
+	default:
+		p.problem(key, "choose an address of this machine", "%s cannot be listened on: %v", address, err)
+	}
+}
+
+// Thresholds of warnings about queues.
+const (
+	longWait  = 15 * time.Minute // of the job that is next
+	mostNamed = 10               // queues with a warning
+)
+
+// queues looks at what is in them.
+func (p *patient) queues(all []admin.Queue, now time.Time) {
+	named := 0
+	for _, q := range all {
+		if named == mostNamed {
+			p.warn("queues", "\"pogod queue ls\" shows all", "there are more with failed jobs, or with jobs that wait")
+			return
+		}
+
+		before := len(p.all)
+		check := "queue " + q.Queue
+		if q.Failed > 0 {
+			const advice = `"pogod queue reasons %s" says why; "pogod queue retry %[1]s --all" makes fresh jobs of them`
+			p.warn(check, fmt.Sprintf(advice, q.Queue), "%d of its jobs have failed", q.Failed)
+		}
+		switch waits := q.OldestPendingAt != nil && now.Sub(*q.OldestPendingAt) > longWait; {
+		case waits && q.Paused:
+			p.warn(check, "\"pogod queue resume "+q.Queue+"\" has them handed out again",
+				"it is paused, and %d of its jobs wait", q.Pending)
+		case waits:
+			p.warn(check, "see that a [[worker]] takes from it, and has enough to do so: \"pogod php status\"",
+				"the next of %d jobs has waited for %s", q.Pending, now.Sub(*q.OldestPendingAt).Round(time.Minute))
+		}
+
+		if len(p.all) > before {
+			named++
+		}
+	}
+}
+
+func (p *patient) inCluster() bool {
+	_, err := os.Stat(filepath.Join(p.cfg.Node.DataDir, "cluster"))
+	return err == nil
 }
