@@ -74,7 +74,8 @@ func NewBearer(name, role, hash string) (Bearer, error) {
 	digits, ok := strings.CutPrefix(hash, hashPrefix)
 	n, err := hex.Decode(b.Hash[:], []byte(digits[:min(len(digits), 2*sha256.Size)]))
 	if !ok || err != nil || n != sha256.Size || len(digits) != 2*sha256.Size {
-		return b, errors.New(`the hash of a token is "sha256:" and 64 hexadecimal digits, as "pogod admin token" prints it`)
+		return b, errors.New(
+			`the hash of a token is "sha256:" and 64 hexadecimal digits, as "pogod admin token" prints it`)
 	}
 	return b, nil
 }
@@ -131,13 +132,15 @@ func (s *Server) authenticate(c *call) error {
 
 	if !given {
 		ctx.Response.Header.Set("WWW-Authenticate", `Bearer realm="pogod"`)
-		return fail(fasthttp.StatusUnauthorized, "a token is needed, as Authorization: Bearer TOKEN; the command line takes one from --token-file or POGOD_TOKEN")
+		return fail(fasthttp.StatusUnauthorized, "a token is needed, as Authorization: Bearer TOKEN; "+
+			"the command line takes one from --token-file or POGOD_TOKEN")
 	}
 
 	if s.failures.Add(stranger.NetworkOf(ctx.RemoteAddr()), time.Now()) {
 		stranger.Hold(s.ctx)
 	} else {
-		s.log.Warn("a wrong token", "from", ctx.RemoteAddr().String(), "method", string(ctx.Method()), "path", string(ctx.URI().PathOriginal()))
+		s.log.Warn("a wrong token", "from", ctx.RemoteAddr().String(), "method", string(ctx.Method()),
+			"path", string(ctx.URI().PathOriginal()))
 	}
 	ctx.Response.Header.Set("WWW-Authenticate", `Bearer realm="pogod", error="invalid_token"`)
 	return fail(fasthttp.StatusUnauthorized, "this token is not known here: [admin] tokens has those that are")
@@ -154,7 +157,8 @@ func authorize(c *call, path string) error {
 				`ask over the node's socket, as pogod's commands do on its machine, `+
 				`or with a token, which "pogod admin token" makes`)
 	default:
-		return fail(fasthttp.StatusForbidden, "the token %s has the role %s, and this takes %s", c.who.Name, c.who.Role, role)
+		return fail(fasthttp.StatusForbidden, "the token %s has the role %s, and this takes %s",
+			c.who.Name, c.who.Role, role)
 	}
 }
 
@@ -175,7 +179,8 @@ func neededRole(ctx *fasthttp.RequestCtx, path string) Role {
 func checkCrossSite(h *fasthttp.RequestHeader) error {
 	for _, o := range h.PeekAll("Origin") {
 		if u, err := url.Parse(string(o)); err != nil || !local(u.Host) {
-			return fail(fasthttp.StatusForbidden, "this is not for pages of elsewhere: ask without Origin, or from a page of localhost")
+			return fail(fasthttp.StatusForbidden,
+				"this is not for pages of elsewhere: ask without Origin, or from a page of localhost")
 		}
 	}
 	if kind, _, err := mime.ParseMediaType(string(h.ContentType())); err != nil || kind != "application/json" {

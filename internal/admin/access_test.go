@@ -134,7 +134,8 @@ func TestRoles(t *testing.T) {
 			if r.StatusCode != want || want != 200 && src.calls != nil {
 				t.Errorf("%s %s as %d: %d %s, done: %q", c.method, c.path, role, r.StatusCode, body, src.calls)
 			}
-			if want == 401 && r.Header.Get("WWW-Authenticate") != `Bearer realm="pogod"` || want != 200 && r.Header.Get("Content-Type") != "application/problem+json" {
+			if want == 401 && r.Header.Get("WWW-Authenticate") != `Bearer realm="pogod"` ||
+				want != 200 && r.Header.Get("Content-Type") != "application/problem+json" {
 				t.Error(r.Header)
 			}
 		}
@@ -222,7 +223,8 @@ func TestWithoutTokens(t *testing.T) {
 		start(t, s)
 		return s
 	}
-	closed, wide, socket := open("tcp", "127.0.0.1:0"), open("tcp", "0.0.0.0:0"), open("unix", filepath.Join(t.TempDir(), "s"))
+	closed, wide, socket := open("tcp", "127.0.0.1:0"), open("tcp", "0.0.0.0:0"), open("unix",
+		filepath.Join(t.TempDir(), "s"))
 	wide.SetAccess(Access{Open: true}) // others can reach it
 	development := open("tcp", "127.0.0.1:0")
 	development.SetAccess(Access{Open: true})
@@ -247,7 +249,8 @@ func TestWithoutTokens(t *testing.T) {
 		for s, want := range map[*Server]int{closed: 403, wide: 403, development: 200, socket: 200} {
 			src.calls = nil
 			r, body := send(t, s, request(c.method, c.path, asJSON, c.body))
-			if r.StatusCode != want || want == 403 && (src.calls != nil || !strings.Contains(body, "over the node's socket")) {
+			if r.StatusCode != want ||
+				want == 403 && (src.calls != nil || !strings.Contains(body, "over the node's socket")) {
 				t.Errorf("%s %s at %s: %d %s, done: %q", c.method, c.path, s.Addr(), r.StatusCode, body, src.calls)
 			}
 		}
@@ -256,7 +259,9 @@ func TestWithoutTokens(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := `msg="asked for a change" who=` + me.Username + ` from="the socket" method=POST path=/api/v1/cluster/tokens status=200`; !strings.Contains(log.String(), want) {
+	want := `msg="asked for a change" who=` + me.Username +
+		` from="the socket" method=POST path=/api/v1/cluster/tokens status=200`
+	if !strings.Contains(log.String(), want) {
 		t.Errorf("no %s in the log", want)
 	}
 	said := "PHP Parse error"
@@ -282,7 +287,9 @@ func TestTLS(t *testing.T) {
 	s.Secure(c.Get)
 	start(t, s)
 	ask := func(conf *tls.Config) (string, error) {
-		client := &http.Client{Transport: &http.Transport{TLSClientConfig: conf, DisableKeepAlives: true, ForceAttemptHTTP2: true}}
+		client := &http.Client{
+			Transport: &http.Transport{TLSClientConfig: conf, DisableKeepAlives: true, ForceAttemptHTTP2: true},
+		}
 		req, err := http.NewRequestWithContext(t.Context(), "GET", "https://"+s.Addr().String()+QueuesPath, nil)
 		if err != nil {
 			t.Fatal(err)
@@ -296,13 +303,16 @@ func TestTLS(t *testing.T) {
 		body, err := io.ReadAll(r.Body)
 		return fmt.Sprint(r.StatusCode, r.TLS.Version, r.Proto, string(body)), err
 	}
-	if got, err := ask(&tls.Config{RootCAs: pool}); err != nil || !strings.HasPrefix(got, fmt.Sprint(200, tls.VersionTLS13, "HTTP/1.1", `{"queues":`)) {
+	got, err := ask(&tls.Config{RootCAs: pool})
+	if err != nil || !strings.HasPrefix(got, fmt.Sprint(200, tls.VersionTLS13, "HTTP/1.1", `{"queues":`)) {
 		t.Error(got, err)
 	}
-	if got, err := ask(&tls.Config{RootCAs: pool, MaxVersion: tls.VersionTLS12}); err != nil || !strings.HasPrefix(got, fmt.Sprint(200, tls.VersionTLS12)) {
+	got, err = ask(&tls.Config{RootCAs: pool, MaxVersion: tls.VersionTLS12})
+	if err != nil || !strings.HasPrefix(got, fmt.Sprint(200, tls.VersionTLS12)) {
 		t.Error(got, err)
 	}
-	if got, err := ask(&tls.Config{RootCAs: pool, MinVersion: tls.VersionTLS11, MaxVersion: tls.VersionTLS11}); err == nil {
+	got, err = ask(&tls.Config{RootCAs: pool, MinVersion: tls.VersionTLS11, MaxVersion: tls.VersionTLS11})
+	if err == nil {
 		t.Error("TLS 1.1:", got)
 	}
 	if got, err := ask(&tls.Config{}); err == nil {
@@ -326,7 +336,15 @@ func TestTLS(t *testing.T) {
 func TestNewBearer(t *testing.T) {
 	t.Parallel()
 	_, hash := NewToken()
-	for _, c := range [][2]string{{"root", hash}, {"read", hash[1:]}, {"read", hash[:70]}, {"read", hash + "0"}, {"read", strings.Replace(hash, ":", ":g", 1)}, {"read", ""}, {"", hash}} {
+	for _, c := range [][2]string{
+		{"root", hash},
+		{"read", hash[1:]},
+		{"read", hash[:70]},
+		{"read", hash + "0"},
+		{"read", strings.Replace(hash, ":", ":g", 1)},
+		{"read", ""},
+		{"", hash},
+	} {
 		if b, err := NewBearer("a", c[0], c[1]); err == nil {
 			t.Errorf("%q: %+v", c, b)
 		}

@@ -70,7 +70,8 @@ func TestBackup(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.SetAccess(Access{Bearers: []Bearer{bearer}})
-	if code, body := ask(s, asJSON+"Authorization: Bearer "+token+"\r\n"); code != 403 || !strings.Contains(body, "this takes admin") {
+	code, body := ask(s, asJSON+"Authorization: Bearer "+token+"\r\n")
+	if code != 403 || !strings.Contains(body, "this takes admin") {
 		t.Error(code, body)
 	}
 }
@@ -80,7 +81,9 @@ func TestBackupsAreBounded(t *testing.T) {
 	t.Parallel()
 	closed := &atomic.Int32{}
 	hold := make(chan struct{})
-	s := serve(t, saved{&fake{status: some}, func() io.Reader { return io.MultiReader(strings.NewReader("b"), waits{hold}) }, nil, closed})
+	s := serve(t, saved{&fake{status: some}, func() io.Reader {
+		return io.MultiReader(strings.NewReader("b"), waits{hold})
+	}, nil, closed})
 	end := sync.OnceFunc(func() { close(hold) })
 	t.Cleanup(end)
 	var under []net.Conn
@@ -98,7 +101,8 @@ func TestBackupsAreBounded(t *testing.T) {
 	for s.reading.Load() < maxBackups {
 		runtime.Gosched()
 	}
-	if r, body := send(t, s, request("POST", BackupPath, asJSON, "")); r.StatusCode != 503 || r.Header.Get("Retry-After") == "" {
+	r, body := send(t, s, request("POST", BackupPath, asJSON, ""))
+	if r.StatusCode != 503 || r.Header.Get("Retry-After") == "" {
 		t.Error(r.StatusCode, body)
 	}
 	end()

@@ -57,7 +57,8 @@ func (s *Server) readBody(c *call) (err error) {
 		c.reserved = size
 	default: // a chunked body may still turn out to be short
 		limit = maxBody
-		tooLong = notNow(1, "bodies of %d MiB are under way already, and nothing of this one was read; ask again", maxBodies>>20)
+		tooLong = notNow(1, "bodies of %d MiB are under way already, and nothing of this one was read; ask again",
+			maxBodies>>20)
 	}
 
 	if chunked {

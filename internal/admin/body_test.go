@@ -23,7 +23,8 @@ func pushing(t *testing.T, s *Server, bytes int, more string) net.Conn {
 	}
 	t.Cleanup(func() { _ = c.Close() })
 	_ = c.SetDeadline(time.Now().Add(60 * time.Second))
-	fmt.Fprintf(c, "POST %s/mail/jobs HTTP/1.1\r\nHost: localhost\r\n%sContent-Length: %d\r\n\r\n%s", QueuesPath, asJSON, bytes, more)
+	fmt.Fprintf(c, "POST %s/mail/jobs HTTP/1.1\r\nHost: localhost\r\n%sContent-Length: %d\r\n\r\n%s",
+		QueuesPath, asJSON, bytes, more)
 	return c
 }
 
@@ -70,7 +71,9 @@ func TestBodiesAreBounded(t *testing.T) {
 	until(t, "all are read", func() bool { return s.budget.inUse() == maxBodies })
 	for range 3 * maxBodies / long {
 		r, body := answerOn(t, pushing(t, s, long, begin))
-		if got := problemOf(t, "a push too many", r, body); got != 503 || r.Header.Get("Retry-After") != "1" || !r.Close || !strings.Contains(body, "bodies of 64 MiB are under way") {
+		got := problemOf(t, "a push too many", r, body)
+		if got != 503 || r.Header.Get("Retry-After") != "1" || !r.Close ||
+			!strings.Contains(body, "bodies of 64 MiB are under way") {
 			t.Fatal(r.StatusCode, r.Header, body)
 		}
 	}
@@ -78,7 +81,8 @@ func TestBodiesAreBounded(t *testing.T) {
 	if r, body := answerOn(t, pushing(t, s, len(short), short)); r.StatusCode != 200 {
 		t.Error(r.StatusCode, body)
 	}
-	chunked := "POST " + QueuesPath + "/mail/jobs HTTP/1.1\r\nHost: localhost\r\n" + asJSON + "Transfer-Encoding: chunked\r\n\r\n"
+	chunked := "POST " + QueuesPath + "/mail/jobs HTTP/1.1\r\nHost: localhost\r\n" + asJSON +
+		"Transfer-Encoding: chunked\r\n\r\n"
 	if r, body := send(t, s, chunked+"13\r\n"+short+"\r\n0\r\n\r\n"); r.StatusCode != 200 {
 		t.Error(r.StatusCode, body)
 	}

@@ -28,7 +28,8 @@ func TestClock(t *testing.T) {
 	at := time.Date(2026, 1, 2, 3, 4, 5, 678e6, time.UTC)
 	s := serve(t, clockOf{fake: &fake{status: some}, clock: Clock{Time: &at}})
 	r, body := send(t, s, get(ClockPath))
-	if want := `{"time":"2026-01-02T03:04:05.678Z","median":null,"ahead_ms":0,"nodes":[]}`; r.StatusCode != 200 || strings.TrimSpace(body) != want {
+	want := `{"time":"2026-01-02T03:04:05.678Z","median":null,"ahead_ms":0,"nodes":[]}`
+	if r.StatusCode != 200 || strings.TrimSpace(body) != want {
 		t.Error(r.StatusCode, body)
 	}
 	if r, body := send(t, s, strings.Replace(post(asJSON, ""), TokensPath, ClockPath, 1)); r.StatusCode != 405 {
@@ -49,7 +50,10 @@ func TestClockReset(t *testing.T) {
 		want                string
 	}{
 		{"done", asJSON, "", nil, 200, `{"back_ms":90000,"time":"2025-11-22T22:11:12.123Z"}`},
-		{"refused", asJSON, "{}", fmt.Errorf("%w: it is not ahead of the clocks", leader.ErrNotReset), 409, "it is not ahead of the clocks"},
+		{
+			"refused", asJSON, "{}", fmt.Errorf("%w: it is not ahead of the clocks", leader.ErrNotReset), 409,
+			"it is not ahead of the clocks",
+		},
 		{"no leader", asJSON, "", errors.New("no leader is known"), 503, "perhaps not set back: no leader is known"},
 		{"form", "Content-Type: text/plain\r\n", "", nil, 415, "application/json"},
 		{"page of elsewhere", asJSON + "Origin: https://evil.example\r\n", "", nil, 403, ""},
@@ -82,7 +86,8 @@ func TestClockReset(t *testing.T) {
 func TestReadyWithNotes(t *testing.T) {
 	t.Parallel()
 	s := serve(t, clockOf{fake: &fake{status: some}, notes: []string{"the clock is off"}})
-	if r, body := send(t, s, get("/readyz")); r.StatusCode != 200 || strings.TrimSpace(body) != `{"notes":["the clock is off"],"ready":true}` {
+	r, body := send(t, s, get("/readyz"))
+	if r.StatusCode != 200 || strings.TrimSpace(body) != `{"notes":["the clock is off"],"ready":true}` {
 		t.Error(r.StatusCode, body)
 	}
 }

@@ -92,7 +92,8 @@ var ErrDeclined = errors.New("declined")
 
 func (s *Server) needCluster() error {
 	if s.cluster == nil {
-		return fail(fasthttp.StatusConflict, `this node is part of no cluster: end it, make one with "pogod cluster init", and start it again`)
+		return fail(fasthttp.StatusConflict,
+			`this node is part of no cluster: end it, make one with "pogod cluster init", and start it again`)
 	}
 	return nil
 }

@@ -77,9 +77,15 @@ func TestNewToken(t *testing.T) {
 		{"page with our name as its user", post(asJSON+"Origin: http://localhost@evil.example\r\n", ""), 403, ""},
 		{"page of a sandbox", post(asJSON+"Origin: null\r\n", ""), 403, ""},
 		{"page of nowhere", post(asJSON+"Origin: \r\n", ""), 403, ""},
-		{"page of two places", post(asJSON+"Origin: http://localhost\r\nOrigin: https://evil.example\r\n", ""), 403, ""},
+		{
+			"page of two places", post(asJSON+"Origin: http://localhost\r\nOrigin: https://evil.example\r\n", ""), 403,
+			"",
+		},
 		{"rebound host", strings.Replace(post(asJSON, ""), "Host: localhost", "Host: evil.example", 1), 403, ""},
-		{"form", post("Content-Type: application/x-www-form-urlencoded\r\n", ""), 415, "must have Content-Type: application/json"},
+		{
+			"form", post("Content-Type: application/x-www-form-urlencoded\r\n", ""), 415,
+			"must have Content-Type: application/json",
+		},
 		{"form with our type in it", post("Content-Type: text/plain; a=application/json\r\n", "{}"), 415, ""},
 		{"no type", post("", ""), 415, ""},
 		{"no type, with a body", post("", "{}"), 415, ""},
@@ -90,7 +96,10 @@ func TestNewToken(t *testing.T) {
 		{"not JSON", post(asJSON, "{"), 400, ""},
 		{"read", get(TokensPath), 405, "no other method than POST"},
 		{"head", "HEAD " + TokensPath + " HTTP/1.1\r\nHost: localhost\r\n\r\n", 405, ""},
-		{"asked by a browser", "OPTIONS " + TokensPath + " HTTP/1.1\r\nHost: localhost\r\nOrigin: https://evil.example\r\n\r\n", 405, ""},
+		{
+			"asked by a browser", "OPTIONS " + TokensPath +
+				" HTTP/1.1\r\nHost: localhost\r\nOrigin: https://evil.example\r\n\r\n", 405, "",
+		},
 		{"path below", strings.Replace(post(asJSON, ""), TokensPath, TokensPath+"/1", 1), 404, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -125,10 +134,12 @@ func TestMembers(t *testing.T) {
 	s := serveCluster(t, &fake{}, cl)
 	r, body := send(t, s, get(MembersPath))
 	var m Members
-	if err := json.Unmarshal([]byte(body), &m); r.StatusCode != 200 || err != nil || len(m.Members) != 2 || m.Members[1].RoundTripMS != 0.25 {
+	err := json.Unmarshal([]byte(body), &m)
+	if r.StatusCode != 200 || err != nil || len(m.Members) != 2 || m.Members[1].RoundTripMS != 0.25 {
 		t.Error(r.StatusCode, body, err)
 	}
-	if r, body := send(t, s, "DELETE "+MembersPath+" HTTP/1.1\r\nHost: localhost\r\n\r\n"); r.StatusCode != 405 || r.Header.Get("Allow") != "GET, HEAD" {
+	r, body = send(t, s, "DELETE "+MembersPath+" HTTP/1.1\r\nHost: localhost\r\n\r\n")
+	if r.StatusCode != 405 || r.Header.Get("Allow") != "GET, HEAD" {
 		t.Error(r.StatusCode, body)
 	}
 	none := serveCluster(t, &fake{}, &fakeCluster{members: func(context.Context) ([]Member, error) { return nil, nil }})
@@ -166,10 +177,13 @@ func TestTransferAndLeave(t *testing.T) {
 	if want := []string{" false", "a true"}; !slices.Equal(cl.left, want) {
 		t.Errorf("%q left, not %q", cl.left, want)
 	}
-	for want, err := range map[int]error{409: fmt.Errorf("%w: it is the last", ErrDeclined), 503: errors.New("no leader")} {
+	for want, err := range map[int]error{
+		409: fmt.Errorf("%w: it is the last", ErrDeclined), 503: errors.New("no leader"),
+	} {
 		s := serveCluster(t, &fake{}, &fakeCluster{full: err})
 		for _, path := range []string{TransferPath, LeavePath} {
-			if r, body := send(t, s, toPath(path, asJSON)); r.StatusCode != want || !strings.Contains(body, err.Error()) {
+			r, body := send(t, s, toPath(path, asJSON))
+			if r.StatusCode != want || !strings.Contains(body, err.Error()) {
 				t.Error(path, r.StatusCode, body)
 			}
 		}
@@ -182,7 +196,8 @@ func TestClusterFails(t *testing.T) {
 		full:    errors.New("100 tokens are open"),
 		members: func(context.Context) ([]Member, error) { return nil, errors.New("no configuration yet") },
 	})
-	if r, body := send(t, s, post(asJSON, "")); r.StatusCode != 503 || !strings.Contains(body, "100 tokens are open") || strings.Contains(body, "pogod1_") {
+	r, body := send(t, s, post(asJSON, ""))
+	if r.StatusCode != 503 || !strings.Contains(body, "100 tokens are open") || strings.Contains(body, "pogod1_") {
 		t.Error(r.StatusCode, body)
 	}
 	if r, body := send(t, s, get(MembersPath)); r.StatusCode != 503 || !strings.Contains(body, "no configuration yet") {
@@ -193,8 +208,11 @@ func TestClusterFails(t *testing.T) {
 func TestWithoutCluster(t *testing.T) {
 	t.Parallel()
 	s := serve(t, &fake{})
-	for _, request := range []string{post(asJSON, ""), get(MembersPath), toPath(TransferPath, asJSON), toPath(LeavePath, asJSON)} {
-		if r, body := send(t, s, request); r.StatusCode != 409 || !strings.Contains(body, `make one with \"pogod cluster init\"`) {
+	for _, request := range []string{
+		post(asJSON, ""), get(MembersPath), toPath(TransferPath, asJSON), toPath(LeavePath, asJSON),
+	} {
+		r, body := send(t, s, request)
+		if r.StatusCode != 409 || !strings.Contains(body, `make one with \"pogod cluster init\"`) {
 			t.Error(r.StatusCode, body)
 		}
 	}

@@ -29,9 +29,15 @@ func TestConfigReload(t *testing.T) {
 	request := func(headers, body string) string {
 		return strings.Replace(post(headers, body), TokensPath, ConfigReloadPath, 1)
 	}
-	src := reconfiguring{&fake{}, make(chan struct{}, 100), Reconfigured{Applied: []string{"[web] processes"}, Restart: []string{"[web] listen"}}, nil}
+	src := reconfiguring{
+		&fake{}, make(chan struct{}, 100),
+		Reconfigured{Applied: []string{"[web] processes"}, Restart: []string{"[web] listen"}},
+		nil,
+	}
 	s := serve(t, src)
-	if r, body := send(t, s, request(asJSON, "")); r.StatusCode != 200 || body != `{"applied":["[web] processes"],"restart":["[web] listen"],"notes":[]}` || len(src.calls) != 1 {
+	r, body := send(t, s, request(asJSON, ""))
+	if r.StatusCode != 200 || body != `{"applied":["[web] processes"],"restart":["[web] listen"],"notes":[]}` ||
+		len(src.calls) != 1 {
 		t.Error(r.StatusCode, body, len(src.calls))
 	}
 	for text, code := range map[string]int{
@@ -49,7 +55,8 @@ func TestConfigReload(t *testing.T) {
 		fmt.Errorf("%w yet: %w", ErrConfig, context.DeadlineExceeded): 503,
 	} {
 		src.err = err
-		if r, body := send(t, serve(t, src), request(asJSON, "")); r.StatusCode != code || !strings.Contains(body, err.Error()) {
+		r, body := send(t, serve(t, src), request(asJSON, ""))
+		if r.StatusCode != code || !strings.Contains(body, err.Error()) {
 			t.Error(r.StatusCode, body)
 		}
 	}

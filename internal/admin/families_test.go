@@ -12,7 +12,8 @@ import (
 // docs/operations.md lists every metric, between two marks.
 func TestMetricsAreDocumented(t *testing.T) {
 	t.Parallel()
-	const file, begin, end = "../../docs/operations.md", "<!-- metrics: written by the tests of internal/admin -->\n", "<!-- end of metrics -->\n"
+	const file, begin, end = "../../docs/operations.md", "<!-- metrics: " +
+		"written by the tests of internal/admin -->\n", "<!-- end of metrics -->\n"
 	data, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)

@@ -28,11 +28,16 @@ type listener struct {
 }
 
 func newListener(ln net.Listener) *listener {
-	return &listener{Listener: ln, closing: make(chan struct{}), conns: map[*conn]struct{}{}, from: map[stranger.Network]int{}, empty: make(chan struct{})}
+	return &listener{
+		Listener: ln, closing: make(chan struct{}), conns: map[*conn]struct{}{}, from: map[stranger.Network]int{},
+		empty: make(chan struct{}),
+	}
 }
 
 // shortages of the machine pass; the next connection may be accepted.
-var shortages = []error{syscall.EMFILE, syscall.ENFILE, syscall.ENOBUFS, syscall.ENOMEM, syscall.ECONNABORTED, syscall.EINTR}
+var shortages = []error{
+	syscall.EMFILE, syscall.ENFILE, syscall.ENOBUFS, syscall.ENOMEM, syscall.ECONNABORTED, syscall.EINTR,
+}
 
 // Accept waits for a connection, as long as there are only shortages.
 func (l *listener) Accept() (net.Conn, error) {
@@ -72,7 +77,8 @@ func (l *listener) keep(c net.Conn) (kept net.Conn, full string, err error) {
 	case len(l.conns) >= maxConns:
 		return nil, fmt.Sprintf("%d connections are open: close some, and ask again", maxConns), nil
 	case l.from[k.from] >= maxConnsPerIP:
-		return nil, fmt.Sprintf("%d connections from this address are open: close some, and ask again", maxConnsPerIP), nil
+		return nil, fmt.Sprintf("%d connections from this address are open: close some, and ask again",
+			maxConnsPerIP), nil
 	}
 
 	l.conns[k] = struct{}{}
@@ -95,7 +101,8 @@ func (l *listener) refuse(c net.Conn, why string) {
 	if !muted {
 		body := (&problem{status: fasthttp.StatusServiceUnavailable, detail: why}).document()
 		_ = c.SetWriteDeadline(time.Now().Add(time.Second)) // an error shows at the next
-		_, _ = fmt.Fprintf(c, "HTTP/1.1 503 Service Unavailable\r\nContent-Type: %s\r\nRetry-After: 1\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s", problemType, len(body), body)
+		_, _ = fmt.Fprintf(c, "HTTP/1.1 503 Service Unavailable\r\nContent-Type: %s\r\nRetry-After: 1\r\n"+
+			"Connection: close\r\nContent-Length: %d\r\n\r\n%s", problemType, len(body), body)
 	}
 	_ = c.Close() // it is not needed
 }

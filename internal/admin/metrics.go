@@ -95,31 +95,40 @@ func histogram(name, help string, labels ...string) metric { return gauge(name, 
 var (
 	buildInfo = gauge("build_info", "How this binary was made; always 1.", "version", "go", "php", "revision")
 	ready     = gauge("ready", "1 when the node takes pushes and its PHP is up, as /readyz says.")
-	readAge   = gauge("read_age_seconds", "How old the figures of queues may be: time since a leader confirmed the state of this node.")
+	readAge   = gauge("read_age_seconds",
+		"How old the figures of queues may be: time since a leader confirmed the state of this node.")
 
 	raftLeader    = gauge("raft_is_leader", "1 on the node that leads.")
 	raftTerm      = gauge("raft_term", "The present term.")
 	raftCommitted = gauge("raft_commit_index", "Last index of the log that a quorum has.")
 	raftApplied   = gauge("raft_applied_index", "Last index of the log that this node has applied.")
 	memberUp      = gauge("member_up", "1 when the connection to the member is up, or it is this node.", "member")
-	memberLag     = gauge("member_lag_entries", "Entries that the member is behind, as far as this node knows.", "member")
+	memberLag     = gauge("member_lag_entries", "Entries that the member is behind, as far as this node knows.",
+		"member")
 
-	clockOffset        = gauge("clock_offset_seconds", "How far the clock of a node is ahead of the median of the voters' clocks, by the measurements of this one; absent while it is not known.", "member")
-	certificateExpires = gauge("certificate_expiry_timestamp_seconds", "When the certificate that this node shows the others ends, which is renewed a year before; absent on a node in no cluster.")
-	tlsExpires         = gauge("tls_certificate_expiry_timestamp_seconds", "When a certificate of the configuration ends, which an operator renews.", "of")
-	clockAhead         = gauge("cluster_time_ahead_seconds", "How far cluster time is ahead of the median of the voters' clocks: it goes on at half speed then.")
+	clockOffset = gauge("clock_offset_seconds", "How far the clock of a node is ahead of the median of the "+
+		"voters' clocks, by the measurements of this one; absent while it is not known.", "member")
+	certificateExpires = gauge("certificate_expiry_timestamp_seconds", "When the certificate that this node shows "+
+		"the others ends, which is renewed a year before; absent on a node in no cluster.")
+	tlsExpires = gauge("tls_certificate_expiry_timestamp_seconds",
+		"When a certificate of the configuration ends, which an operator renews.", "of")
+	clockAhead = gauge("cluster_time_ahead_seconds",
+		"How far cluster time is ahead of the median of the voters' clocks: it goes on at half speed then.")
 
-	definitionsDiffer = gauge("definitions_differ", "1 while the queues are defined as the configuration of another node says, not as this one's.")
+	definitionsDiffer = gauge("definitions_differ",
+		"1 while the queues are defined as the configuration of another node says, not as this one's.")
 
-	queueJobs       = gauge("cluster_queue_jobs", "Jobs in the queue, by state, in the cluster.", "queue", "state")
-	queueOldest     = gauge("cluster_queue_oldest_pending_timestamp_seconds", "When the job that is next in line was pushed; absent while none is ready.", "queue")
-	queueEnqueued   = counter("cluster_queue_enqueued", "Jobs accepted.", "queue")
-	queueDelivered  = counter("cluster_queue_deliveries", "Jobs handed to a worker.", "queue")
-	queueAcked      = counter("cluster_queue_acked", "Jobs acked.", "queue")
-	queueReleased   = counter("cluster_queue_released", "Jobs released, by their handler or by the node.", "queue")
-	queueFailed     = counter("cluster_queue_failed", "Jobs that failed.", "queue")
-	queueDropped    = counter("cluster_queue_dropped", "Pushes refused.", "queue", "reason")
-	queuePaused     = gauge("cluster_queue_paused", "1 while the queue is paused: it takes jobs and hands none out.", "queue")
+	queueJobs   = gauge("cluster_queue_jobs", "Jobs in the queue, by state, in the cluster.", "queue", "state")
+	queueOldest = gauge("cluster_queue_oldest_pending_timestamp_seconds",
+		"When the job that is next in line was pushed; absent while none is ready.", "queue")
+	queueEnqueued  = counter("cluster_queue_enqueued", "Jobs accepted.", "queue")
+	queueDelivered = counter("cluster_queue_deliveries", "Jobs handed to a worker.", "queue")
+	queueAcked     = counter("cluster_queue_acked", "Jobs acked.", "queue")
+	queueReleased  = counter("cluster_queue_released", "Jobs released, by their handler or by the node.", "queue")
+	queueFailed    = counter("cluster_queue_failed", "Jobs that failed.", "queue")
+	queueDropped   = counter("cluster_queue_dropped", "Pushes refused.", "queue", "reason")
+	queuePaused    = gauge("cluster_queue_paused", "1 while the queue is paused: it takes jobs and hands none out.",
+		"queue")
 	queueDeleted    = counter("cluster_queue_deleted", "Jobs deleted while they waited or ran.", "queue")
 	queuePurged     = counter("cluster_queue_purged", "Failed jobs deleted.", "queue")
 	queueTrimmed    = counter("cluster_queue_trimmed", "Failed jobs deleted for max_failed or retain_failed.", "queue")
@@ -127,32 +136,43 @@ var (
 	queueDuplicates = counter("cluster_queue_duplicates", "Pushes that a key answered with an earlier job.", "queue")
 	queueKeys       = gauge("cluster_queue_idempotency_keys", "Idempotency keys that are kept.", "queue")
 	queueRetried    = counter("cluster_queue_retried", "Failed jobs made fresh ones.", "queue")
-	queueErrors     = counter("cluster_queue_backend_errors", "Calls that answered 5 for the node's own reasons.", "queue")
-	queuesOmitted   = gauge("cluster_queues_omitted", "Queues that have no series here: only the first 1,000 by name have.")
+	queueErrors     = counter("cluster_queue_backend_errors",
+		"Calls that answered 5 for the node's own reasons.", "queue")
+	queuesOmitted = gauge("cluster_queues_omitted",
+		"Queues that have no series here: only the first 1,000 by name have.")
 
-	scheduleFired   = counter("cluster_schedule_fired", "Slots of the schedule whose job was pushed.", "schedule")
-	scheduleMissed  = counter("cluster_schedule_missed", "Slots of the schedule that had no job.", "schedule")
-	scheduleLate    = gauge("cluster_schedule_lateness_seconds", "How long behind its slot the schedule's last job was pushed; absent before the first.", "schedule")
-	scheduleNext    = gauge("cluster_schedule_next_timestamp_seconds", "The next slot of the schedule, which is due when it is past; absent while there is none, or it is paused.", "schedule")
-	scheduleRefused = gauge("cluster_schedule_refused", "1 while the job of a slot that is due cannot be pushed.", "schedule")
+	scheduleFired  = counter("cluster_schedule_fired", "Slots of the schedule whose job was pushed.", "schedule")
+	scheduleMissed = counter("cluster_schedule_missed", "Slots of the schedule that had no job.", "schedule")
+	scheduleLate   = gauge("cluster_schedule_lateness_seconds",
+		"How long behind its slot the schedule's last job was pushed; absent before the first.", "schedule")
+	scheduleNext = gauge("cluster_schedule_next_timestamp_seconds",
+		"The next slot of the schedule, which is due when it is past; "+
+			"absent while there is none, or it is paused.", "schedule")
+	scheduleRefused = gauge("cluster_schedule_refused",
+		"1 while the job of a slot that is due cannot be pushed.", "schedule")
 	scheduleSkipped = counter("cluster_schedule_skipped", "Slots left out for overlap or a unique key.", "schedule")
 	scheduleFailed  = counter("cluster_schedule_failed", "Runs that failed with no retry left.", "schedule")
 	scheduleTook    = gauge("cluster_schedule_duration_seconds", "Of the run that ended last, if any.", "schedule")
 	scheduleFailing = gauge("cluster_schedule_failing_since_timestamp_seconds",
 		"When the first run failed since the last that went well; absent while none has.", "schedule")
 
-	workerProcesses = gauge("worker_processes", "Processes of the worker on this node, by what they do.", "worker", "state")
-	workerRestarts  = counter("worker_script_restarts", "Times that the worker's script has ended, on this node.", "worker")
-	jobWait         = histogram("job_wait_seconds", "From the push of a job to its first attempt on this node, its delay included.", "worker")
-	jobRun          = histogram("job_run_seconds", "How long attempts ran on this node.", "worker")
-	workerStill     = gauge("worker_still", "1 while the worker's script on this node does not come to ask for jobs, for 10 seconds and more.", "worker")
+	workerProcesses = gauge("worker_processes", "Processes of the worker on this node, by what they do.",
+		"worker", "state")
+	workerRestarts = counter("worker_script_restarts",
+		"Times that the worker's script has ended, on this node.", "worker")
+	jobWait = histogram("job_wait_seconds",
+		"From the push of a job to its first attempt on this node, its delay included.", "worker")
+	jobRun      = histogram("job_run_seconds", "How long attempts ran on this node.", "worker")
+	workerStill = gauge("worker_still",
+		"1 while the worker's script on this node does not come to ask for jobs, for 10 seconds and more.", "worker")
 
-	poolProcesses = gauge("pool_processes", "Processes of the dispatch pool on this node, by what they do.", "pool", "state")
-	poolQueued    = gauge("pool_queued_tasks", "Tasks that wait for a process of the pool.", "pool")
-	poolTasks     = counter("pool_tasks", "Tasks that ended, by how.", "pool", "outcome")
-	poolWait      = gauge("pool_mean_wait_seconds", "For a process of the pool, the mean of all tasks.", "pool")
-	poolRun       = gauge("pool_mean_run_seconds", "In a process of the pool, the mean of all tasks.", "pool")
-	poolRestarts  = counter("pool_script_restarts", "Times that the pool's script has ended, on this node.", "pool")
+	poolProcesses = gauge("pool_processes", "Processes of the dispatch pool on this node, by what they do.",
+		"pool", "state")
+	poolQueued   = gauge("pool_queued_tasks", "Tasks that wait for a process of the pool.", "pool")
+	poolTasks    = counter("pool_tasks", "Tasks that ended, by how.", "pool", "outcome")
+	poolWait     = gauge("pool_mean_wait_seconds", "For a process of the pool, the mean of all tasks.", "pool")
+	poolRun      = gauge("pool_mean_run_seconds", "In a process of the pool, the mean of all tasks.", "pool")
+	poolRestarts = counter("pool_script_restarts", "Times that the pool's script has ended, on this node.", "pool")
 
 	hubConnections = gauge("websocket_connections", "Sockets that are connected to this node.")
 	hubChannels    = gauge("websocket_channels", "Channels with a subscriber on this node.")
@@ -160,10 +180,12 @@ var (
 	hubSlow        = counter("websocket_slow_closed", "Sockets closed because their client did not read.")
 	hubPending     = gauge("websocket_pending_bytes", "Bytes that wait to be written to sockets of this node.")
 
-	webProcesses = gauge("web_processes", "Processes of pages on this node that can answer requests (ready), and those that do (busy).", "state")
-	webWaiting   = gauge("web_waiting_requests", "Requests of pages that wait for a process.")
-	webRequests  = counter("web_requests", "Requests that PHP has answered, or answers; files are not among them.")
-	webRestarts  = counter("web_worker_restarts", "Ends of the script that answers pages in worker mode, on this node: by itself, by a fatal error, or before it had started.", "cause")
+	webProcesses = gauge("web_processes",
+		"Processes of pages on this node that can answer requests (ready), and those that do (busy).", "state")
+	webWaiting  = gauge("web_waiting_requests", "Requests of pages that wait for a process.")
+	webRequests = counter("web_requests", "Requests that PHP has answered, or answers; files are not among them.")
+	webRestarts = counter("web_worker_restarts", "Ends of the script that answers pages in worker mode, "+
+		"on this node: by itself, by a fatal error, or before it had started.", "cause")
 	hostReady    = gauge("php_host_ready_processes", "PHP processes that work goes to.", "host")
 	hostRestarts = counter("php_host_restarts", "Times that a PHP process has crashed, or did not start.", "host")
 
@@ -178,8 +200,9 @@ var (
 	scrubBytes = counter("scrub_bytes", "Bytes that the scrubber has read.")
 	scrubEnd   = gauge("scrub_last_end_timestamp_seconds", "When everything was last found whole; absent before.")
 
-	diskFree   = gauge("disk_free_bytes", "Free on the file system of the data directory.")
-	diskFloor  = gauge("disk_min_free_bytes", "Below so much free space the cluster takes no pushes while this node leads; 0: no floor.")
+	diskFree  = gauge("disk_free_bytes", "Free on the file system of the data directory.")
+	diskFloor = gauge("disk_min_free_bytes",
+		"Below so much free space the cluster takes no pushes while this node leads; 0: no floor.")
 	logSync    = histogram("log_sync_seconds", "How long the syncs of the log took.")
 	diskSlow   = gauge("disk_slow", "1 while the median of the last syncs of the log is 100 ms or more.")
 	diskFailed = gauge("disk_failed", "1 while the node takes nothing because its disk refused a write or a sync.")

@@ -77,8 +77,11 @@ func TestMetricsOfManyQueues(t *testing.T) {
 
 func TestMetricsWithoutStatus(t *testing.T) {
 	t.Parallel()
-	s := serve(t, &fake{status: func(context.Context, StatusOptions) (*Status, error) { return nil, fmt.Errorf("the file is closed") }})
-	if r, body := send(t, s, get("/metrics")); r.StatusCode != http.StatusServiceUnavailable || !strings.Contains(body, "the file is closed") {
+	s := serve(t, &fake{status: func(context.Context, StatusOptions) (*Status, error) {
+		return nil, fmt.Errorf("the file is closed")
+	}})
+	r, body := send(t, s, get("/metrics"))
+	if r.StatusCode != http.StatusServiceUnavailable || !strings.Contains(body, "the file is closed") {
 		t.Error(r.Status, body)
 	}
 }

@@ -49,12 +49,14 @@ func TestReload(t *testing.T) {
 	}
 	for err, code := range map[error]int{ErrNoPHP: 409, errors.New("the new process ended"): 503} {
 		src.err = err
-		if r, body := send(t, serve(t, src), postReload(asJSON, "")); r.StatusCode != code || !strings.Contains(body, err.Error()) {
+		r, body := send(t, serve(t, src), postReload(asJSON, ""))
+		if r.StatusCode != code || !strings.Contains(body, err.Error()) {
 			t.Error(r.StatusCode, body)
 		}
 	}
 	// A node without PHP.
-	if r, body := send(t, serve(t, &fake{}), postReload(asJSON, "")); r.StatusCode != 409 || !strings.Contains(body, "built without PHP") {
+	r, body = send(t, serve(t, &fake{}), postReload(asJSON, ""))
+	if r.StatusCode != 409 || !strings.Contains(body, "built without PHP") {
 		t.Error(r.StatusCode, body)
 	}
 }

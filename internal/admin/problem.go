@@ -28,7 +28,9 @@ type problem struct {
 func (p *problem) Error() string { return p.detail }
 
 func (p *problem) document() []byte {
-	doc := map[string]any{"type": "about:blank", "title": fasthttp.StatusMessage(p.status), "status": p.status, "detail": p.detail}
+	doc := map[string]any{
+		"type": "about:blank", "title": fasthttp.StatusMessage(p.status), "status": p.status, "detail": p.detail,
+	}
 	maps.Copy(doc, p.more)
 	body, _ := json.Marshal(doc) // plain values: it cannot fail
 	return body

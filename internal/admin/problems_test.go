@@ -67,7 +67,9 @@ func TestEveryErrorIsAProblem(t *testing.T) {
 	big := strings.Repeat("x", maxBody+1)
 	for path, allow := range apiPaths {
 		takes := strings.Split(allow, ", ")
-		for _, method := range []string{"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "TRACE", "QUERY", "get"} {
+		for _, method := range []string{
+			"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "TRACE", "QUERY", "get",
+		} {
 			if allow == "" || !strings.Contains(", "+allow+",", ", "+method+",") {
 				r, body := send(t, s, request(method, path, asJSON, ""))
 				want := 405
@@ -100,13 +102,15 @@ func TestEveryErrorIsAProblem(t *testing.T) {
 				"bad body":                     {asJSON, "{", "", 400, true},
 				"a list":                       {asJSON, "[]", "", 400, true},
 				"too large":                    {"Content-Type: text/plain\r\n", big, "", 413, false},
-				"framed twice":                 {asJSON + "Transfer-Encoding: chunked\r\nContent-Length: 5\r\n\r\n0\r\n", "", "", 400, false},
-				"unknown coding":               {asJSON + "Transfer-Encoding: gzip\r\n", "", "", 400, false},
-				"two lengths":                  {asJSON + "Content-Length: 5\r\nContent-Length: 6\r\n", "", "", 400, false},
-				"negative length":              {asJSON + "Content-Length: -5\r\n", "", "", 400, false},
-				"bad chunk":                    {asJSON + "Transfer-Encoding: chunked\r\n\r\nzz\r\n", "", "", 400, true},
-				"large headers":                {"X: " + strings.Repeat("y", maxHeader) + "\r\n", "", "", 431, false},
-				"bad header":                   {"no colon\r\n", "", "", 400, false},
+				"framed twice": {
+					asJSON + "Transfer-Encoding: chunked\r\nContent-Length: 5\r\n\r\n0\r\n", "", "", 400, false,
+				},
+				"unknown coding":  {asJSON + "Transfer-Encoding: gzip\r\n", "", "", 400, false},
+				"two lengths":     {asJSON + "Content-Length: 5\r\nContent-Length: 6\r\n", "", "", 400, false},
+				"negative length": {asJSON + "Content-Length: -5\r\n", "", "", 400, false},
+				"bad chunk":       {asJSON + "Transfer-Encoding: chunked\r\n\r\nzz\r\n", "", "", 400, true},
+				"large headers":   {"X: " + strings.Repeat("y", maxHeader) + "\r\n", "", "", 431, false},
+				"bad header":      {"no colon\r\n", "", "", 400, false},
 			} {
 				if c.changes && !changes {
 					continue
@@ -138,8 +142,10 @@ func TestNonsenseIsAProblem(t *testing.T) {
 	t.Parallel()
 	s := serve(t, &queued{fake: &fake{status: some}})
 	for name, text := range map[string]string{
-		"words": "hello\r\n\r\n", "TLS": "\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03\r\n\r\n", "no version": "GET /\r\n\r\n", "control": "GET /\x01 HTTP/1.1\r\nHost: localhost\r\n\r\n",
-		"HTTP 2": "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "header name": "GET / HTTP/1.1\r\nHost: localhost\r\nA b: c\r\n\r\n",
+		"words": "hello\r\n\r\n", "TLS": "\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03\r\n\r\n",
+		"no version": "GET /\r\n\r\n", "control": "GET /\x01 HTTP/1.1\r\nHost: localhost\r\n\r\n",
+		"HTTP 2":      "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n",
+		"header name": "GET / HTTP/1.1\r\nHost: localhost\r\nA b: c\r\n\r\n",
 	} {
 		r, body := send(t, s, text)
 		if got := problemOf(t, name, r, body); got/100 != 4 {
@@ -188,7 +194,9 @@ func TestTooManyConnections(t *testing.T) {
 		t.Fatal(err)
 	}
 	body, _ := io.ReadAll(r.Body)
-	if got := problemOf(t, "one too many", r, string(body)); got != 503 || r.Header.Get("Retry-After") != "1" || !strings.Contains(string(body), "128 connections from this address are open") {
+	got := problemOf(t, "one too many", r, string(body))
+	if got != 503 || r.Header.Get("Retry-After") != "1" ||
+		!strings.Contains(string(body), "128 connections from this address are open") {
 		t.Error(got, r.Header, string(body))
 	}
 	if status, body := ask(all[5]); status != 200 { // the others live

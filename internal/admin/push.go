@@ -42,7 +42,8 @@ func readJob(body []byte) (payload []byte, o queue.PushOptions, err error) {
 	options, bytesLeft := map[string]any{}, queue.MaxOptions
 	for name, raw := range parts {
 		if hasLoneSurrogate(raw) {
-			return nil, o, fmt.Errorf(`%.40s has half of a surrogate pair, as \ud800 alone, which is no character`, name)
+			return nil, o, fmt.Errorf(`%.40s has half of a surrogate pair, as \ud800 alone, which is no character`,
+				name)
 		}
 		if name == "payload" {
 			continue
@@ -81,7 +82,8 @@ func hasLoneSurrogate(raw []byte) bool {
 		if !utf16.IsSurrogate(first) {
 			continue
 		}
-		if !strings.HasPrefix(string(raw[i+1:min(i+3, len(raw))]), `\u`) || utf16.DecodeRune(first, unit(raw[i+3:])) == unicode.ReplacementChar {
+		if !strings.HasPrefix(string(raw[i+1:min(i+3, len(raw))]), `\u`) ||
+			utf16.DecodeRune(first, unit(raw[i+3:])) == unicode.ReplacementChar {
 			return true
 		}
 		i += 6

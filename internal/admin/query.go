@@ -68,7 +68,8 @@ func textOf(f *queue.Filter, name string) *string {
 func readBefore(text []byte) (time.Duration, error) {
 	seconds, err := strconv.ParseFloat(string(text), 64)
 	if err != nil || !(seconds >= 0 && seconds <= maxDelay) {
-		return 0, fmt.Errorf("before must be a number of seconds from 0 to %d (ten years): the least age of the jobs", maxDelay)
+		return 0, fmt.Errorf("before must be a number of seconds from 0 to %d (ten years): the least age of the jobs",
+			maxDelay)
 	}
 	return time.Duration(math.Round(seconds*1000)) * time.Millisecond, nil
 }
@@ -117,7 +118,8 @@ func (c *call) readSelections() ([]queue.Selection, error) {
 
 // readRetry reads the body of a retry of many jobs.
 func readRetry(body []byte) (f queue.Filter, err error) {
-	const form = `the body must be empty or an object {"tag":"...","text":"...","error":"...","before":seconds}, each as you like`
+	const form = `the body must be empty or an object {"tag":"...","text":"...","error":"...",` +
+		`"before":seconds}, each as you like`
 	var parts map[string]json.RawMessage
 	if len(body) > 0 && (json.Unmarshal(body, &parts) != nil || parts == nil) {
 		return f, errors.New(form)

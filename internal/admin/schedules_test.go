@@ -61,7 +61,8 @@ func TestSchedules(t *testing.T) {
 	src := &scheduled{fake: &fake{status: some}}
 	s := serve(t, src)
 	post := func(path string) string {
-		return "POST " + path + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 0\r\n\r\n"
+		return "POST " + path +
+			" HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 0\r\n\r\n"
 	}
 	backfill := SchedulePath("a/b", "backfill") + "?from=2020-01-01T00:00:00Z&to="
 	for _, c := range []struct {
@@ -72,7 +73,10 @@ func TestSchedules(t *testing.T) {
 		call    string
 	}{
 		{get("/api/v1/schedules"), nil, 200, `{"schedules":[{"name":"a/b",`, ""},
-		{get(SchedulePath("a/b", "next")), nil, 200, `{"schedule":"a/b","next":["2026-01-02T03:04:05Z"]}`, "next 10 a/b"},
+		{
+			get(SchedulePath("a/b", "next")), nil, 200,
+			`{"schedule":"a/b","next":["2026-01-02T03:04:05Z"]}`, "next 10 a/b",
+		},
 		{get(SchedulePath("a/b", "next") + "?limit=3"), nil, 200, `"next":`, "next 3 a/b"},
 		{get(SchedulePath("a/b", "next") + "?limit=0"), nil, 400, "a number from 1 to 1000", ""},
 		{post(SchedulePath("a/b", "run")), nil, 200, `{"schedule":"a/b","id":"8-9"}`, "run a/b"},
@@ -100,7 +104,8 @@ func TestSchedules(t *testing.T) {
 	}
 	// What a page of elsewhere can send unasked changes nothing.
 	src.calls = nil
-	if r, _ := send(t, s, "POST "+SchedulePath("a/b", "run")+" HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n"); r.StatusCode < 400 || len(src.calls) > 0 {
+	r, _ := send(t, s, "POST "+SchedulePath("a/b", "run")+" HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n")
+	if r.StatusCode < 400 || len(src.calls) > 0 {
 		t.Error(r.StatusCode, src.calls)
 	}
 }

@@ -225,7 +225,8 @@ func (s *Server) handle(ctx *fasthttp.RequestCtx) {
 			s.log.Error("a request to the admin endpoint panicked",
 				"path", string(ctx.Path()), "panic", p, "stack", string(debug.Stack()))
 			ctx.Response.Reset()
-			writeProblem(ctx, fail(fasthttp.StatusInternalServerError, "this is a fault in pogod: its log has the details"))
+			writeProblem(ctx,
+				fail(fasthttp.StatusInternalServerError, "this is a fault in pogod: its log has the details"))
 		}
 	}()
 
@@ -250,7 +251,8 @@ func (s *Server) answer(c *call, path string) error {
 		return err
 	}
 	if s.loopback && !(local(string(header.Host())) && local(string(c.http.URI().Host()))) {
-		return fail(fasthttp.StatusForbidden, "this endpoint is on loopback and answers only to the hosts localhost, 127.0.0.1 and [::1]: ask with one of these as Host")
+		return fail(fasthttp.StatusForbidden, "this endpoint is on loopback and answers only to the hosts localhost, "+
+			"127.0.0.1 and [::1]: ask with one of these as Host")
 	}
 
 	if path == "/healthz" || path == "/readyz" {
@@ -262,7 +264,9 @@ func (s *Server) answer(c *call, path string) error {
 		return err
 	}
 	if path == "" {
-		return fail(fasthttp.StatusNotFound, "there is nothing at this path: ask for /healthz, /readyz, /status, /metrics, %s, %s or %s", QueuesPath, SchedulesPath, MembersPath)
+		return fail(fasthttp.StatusNotFound,
+			"there is nothing at this path: ask for /healthz, /readyz, /status, /metrics, %s, %s or %s",
+			QueuesPath, SchedulesPath, MembersPath)
 	}
 	if err := authorize(c, path); err != nil {
 		return err
@@ -305,7 +309,8 @@ func (s *Server) status(c *call) (any, error) {
 	st, err := s.src.Status(c.ctx, o)
 	switch {
 	case err != nil && o.Consistent:
-		return nil, fmt.Errorf("a consistent status cannot be had now (%w): ask again, or without consistent for what this node has", err)
+		return nil, fmt.Errorf(
+			"a consistent status cannot be had now (%w): ask again, or without consistent for what this node has", err)
 	case err == nil && c.who.Role == 0:
 		return withoutOutput(st), nil
 	}

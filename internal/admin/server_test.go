@@ -98,25 +98,41 @@ var some = func(_ context.Context, o StatusOptions) (*Status, error) {
 	age, offset := int64(12), 600_000.5
 	st := &Status{
 		Read: Read{Node: "n1", Consistent: o.Consistent, AppliedIndex: 9, AgeMS: &age},
-		Node: Node{ID: "n1", Name: "node1", Role: "leader", Mode: "development", Version: "0.1.0", StartedAt: at, PID: 7, DataDir: "/srv/.pogod", CertificateExpiresAt: &at, Certificates: []Certificate{{Of: "[web] tls", ExpiresAt: at}}},
+		Node: Node{
+			ID: "n1", Name: "node1", Role: "leader", Mode: "development", Version: "0.1.0", StartedAt: at, PID: 7,
+			DataDir: "/srv/.pogod", CertificateExpiresAt: &at,
+			Certificates: []Certificate{{Of: "[web] tls", ExpiresAt: at}},
+		},
 		Raft: Raft{
-			State: "Leader", Leader: "n1", Term: 2, CommitIndex: 9, AppliedIndex: 9, CommittedIndex: 8, FeatureLevel: 1, KnownLevel: 2,
+			State: "Leader", Leader: "n1", Term: 2, CommitIndex: 9, AppliedIndex: 9, CommittedIndex: 8,
+			FeatureLevel: 1, KnownLevel: 2,
 			Members: []Member{
 				{ID: "n1", Address: "10.0.0.1:8083", Voter: true, Leader: true, Self: true, Up: true, AppliedIndex: 9},
-				{ID: "n2", Name: "node2", Address: "10.0.0.2:8083", Up: true, LastHeardAt: &at, AppliedIndex: 7, Lag: 2, RoundTripMS: 0.25},
+				{
+					ID: "n2", Name: "node2", Address: "10.0.0.2:8083", Up: true, LastHeardAt: &at, AppliedIndex: 7,
+					Lag: 2, RoundTripMS: 0.25,
+				},
 			},
 		},
 		Clock: Clock{Time: &at, Median: &at, AheadMS: 1500, Nodes: []NodeClock{
 			{Node: "n1", Self: true, Voter: true, OffsetMS: &offset, AgeMS: new(int64)}, {Node: "n2"},
 		}},
 		Defined: Definitions{Hash: "ab", Own: "cd", Differ: true},
-		Queues:  []Queue{{Queue: "mail", Ready: true, Pending: 1, MaxPayloadBytes: 1 << 20, OldestPendingAt: &at}, {Queue: "default"}},
+		Queues: []Queue{
+			{Queue: "mail", Ready: true, Pending: 1, MaxPayloadBytes: 1 << 20, OldestPendingAt: &at},
+			{Queue: "default"},
+		},
 		Workers: []Worker{{Name: "default", Script: "/srv/queue-worker.php", Processes: 2, Waiting: 1, Running: 1}},
 		Times: []JobTimes{{
-			Worker: "default", Wait: Times{Count: 2, TotalSeconds: 1.5, Buckets: []TimeBucket{{1, 1}, {5, 2}}}, Run: Times{Count: 3, TotalSeconds: 30, Buckets: []TimeBucket{{1, 0}, {5, 1}}},
+			Worker: "default", Wait: Times{Count: 2, TotalSeconds: 1.5, Buckets: []TimeBucket{{1, 1}, {5, 2}}},
+			Run: Times{Count: 3, TotalSeconds: 30, Buckets: []TimeBucket{{1, 0}, {5, 1}}},
 		}},
 		Schedules: []Schedule{
-			{Name: "report", Cron: "0 9 * * *", Timezone: "Europe/Lisbon", Queue: "mail", NextAt: &at, Refused: "queue mail is full", Fired: 5, Missed: 2, LastSlot: &at, LastFiredAt: &at, LastJob: "1-2", LateMS: 1500, LastMissed: &at, MissedReason: "late"},
+			{
+				Name: "report", Cron: "0 9 * * *", Timezone: "Europe/Lisbon", Queue: "mail", NextAt: &at,
+				Refused: "queue mail is full", Fired: 5, Missed: 2, LastSlot: &at, LastFiredAt: &at, LastJob: "1-2",
+				LateMS: 1500, LastMissed: &at, MissedReason: "late",
+			},
 			{
 				Name: "tick", Every: "1m0s", Queue: "default", Paused: true, Skipped: 4, Failed: 3, FailingSince: &at,
 				LastRun: &Run{Slot: &at, Job: "1-3", Outcome: "failed", StartedAt: &at, EndedAt: &at, DurationMS: 250},
@@ -127,11 +143,19 @@ var some = func(_ context.Context, o StatusOptions) (*Status, error) {
 			Done: 4, Failed: 5, TimedOut: 6, Cancelled: 7, WaitMS: 0.5, RunMS: 1.5,
 		}},
 		Web: Web{
-			Mode: "worker", Script: "/srv/worker.php", Processes: 4, Ready: 3, Busy: 2, Waiting: 1, Requests: 100, Restarts: 5, Crashes: 6, FailedStarts: 7,
+			Mode: "worker", Script: "/srv/worker.php", Processes: 4, Ready: 3, Busy: 2, Waiting: 1, Requests: 100,
+			Restarts: 5, Crashes: 6, FailedStarts: 7,
 			LastError: "PHP Parse error", LastErrorAt: &at,
 		},
 		Hub: &Hub{Listen: "127.0.0.1:8081", Connections: 3, Channels: 2, Messages: 9, SlowClosed: 1, Pending: 77},
-		PHP: PHP{Version: "8.4.16", Hosts: []Host{{Name: "worker/default", Processes: 2, Ready: 1, StartedAt: &at, Running: []Process{{PID: 8, State: "ready"}}}}},
+		PHP: PHP{
+			Version: "8.4.16", Hosts: []Host{
+				{
+					Name: "worker/default", Processes: 2, Ready: 1, StartedAt: &at,
+					Running: []Process{{PID: 8, State: "ready"}},
+				},
+			},
+		},
 		Storage: Storage{
 			FileBytes: 1, LogFirstIndex: 1, LogLastIndex: 9, StreamsSent: 3, StreamsReceived: 1,
 			Streams: []Stream{{Node: "c", Sending: true, Bytes: 5, Total: 9}},
@@ -160,37 +184,77 @@ func TestPaths(t *testing.T) {
 		{"own", get("/status"), "application/json", `"read":{"node":"n1","consistent":false,`, 200},
 		{"consistent", get("/status?consistent=1"), "application/json", `"consistent":true`, 200},
 		{"not consistent", get("/status?consistent=0"), "application/json", `"consistent":false`, 200},
-		{"hash", get("/status?hash=1&consistent=1"), "application/json", `"state_hash":"abcd","state_hash_index":9}`, 200},
+		{
+			"hash", get("/status?hash=1&consistent=1"), "application/json",
+			`"state_hash":"abcd","state_hash_index":9}`, 200,
+		},
 		{"consistent?", get("/status?consistent=yes"), "application/problem+json", "consistent is 1 or 0", 400},
 		{"consistent bare", get("/status?consistent"), "application/problem+json", "consistent is 1 or 0", 400},
-		{"consistent twice", get("/status?consistent=1&consistent=0"), "application/problem+json", "consistent is 1 or 0", 400},
+		{
+			"consistent twice", get("/status?consistent=1&consistent=0"), "application/problem+json",
+			"consistent is 1 or 0", 400,
+		},
 		{"hash?", get("/status?hash=sha512"), "application/problem+json", "hash is 1 or 0", 400},
 		{"pretty", get("/status?pretty"), "application/json", "\n  \"node\": {\n    \"id\": \"n1\"", 200},
-		{"unknown", get("/nothing"), "application/problem+json", "ask for /healthz, /readyz, /status, /metrics, /api/v1/queues, /api/v1/schedules or /api/v1/cluster/members", 404},
+		{"unknown", get("/nothing"), "application/problem+json", "ask for /healthz, /readyz, /status, /metrics, " +
+			"/api/v1/queues, /api/v1/schedules or /api/v1/cluster/members", 404},
 		{"root", get("/"), "application/problem+json", `"title":"Not Found"`, 404},
-		{"post", "POST /status HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\n{}", "application/problem+json", `"status":405`, 405},
-		{"delete", "DELETE /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n", "application/problem+json", `"status":405`, 405},
+		{
+			"post", "POST /status HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\n{}",
+			"application/problem+json", `"status":405`, 405,
+		},
+		{
+			"delete", "DELETE /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n", "application/problem+json",
+			`"status":405`, 405,
+		},
 		{"host 127", "GET /healthz HTTP/1.1\r\nHost: 127.0.0.1:8082\r\n\r\n", "text/plain; charset=utf-8", "ok", 200},
 		{"host v6", "GET /healthz HTTP/1.1\r\nHost: [::1]:99\r\n\r\n", "text/plain; charset=utf-8", "ok", 200},
 		{"host v6 bare", "GET /healthz HTTP/1.1\r\nHost: [::1]\r\n\r\n", "text/plain; charset=utf-8", "ok", 200},
 		{"host case", "GET /healthz HTTP/1.1\r\nHost: LOCALHOST:1\r\n\r\n", "text/plain; charset=utf-8", "ok", 200},
-		{"host rebound", "GET /status HTTP/1.1\r\nHost: evil.example:8082\r\n\r\n", "application/problem+json", `"title":"Forbidden"`, 403},
-		{"host prefix", "GET /status HTTP/1.1\r\nHost: localhost.evil.example\r\n\r\n", "application/problem+json", `"status":403`, 403},
-		{"host prefix ip", "GET /status HTTP/1.1\r\nHost: 127.0.0.1.evil.example\r\n\r\n", "application/problem+json", `"status":403`, 403},
-		{"host other ip", "GET /status HTTP/1.1\r\nHost: 10.0.0.1\r\n\r\n", "application/problem+json", `"status":403`, 403},
-		{"host in the path", "GET http://evil.example/status HTTP/1.1\r\nHost: localhost\r\n\r\n", "application/problem+json", `"status":403`, 403},
+		{
+			"host rebound", "GET /status HTTP/1.1\r\nHost: evil.example:8082\r\n\r\n", "application/problem+json",
+			`"title":"Forbidden"`, 403,
+		},
+		{
+			"host prefix", "GET /status HTTP/1.1\r\nHost: localhost.evil.example\r\n\r\n", "application/problem+json",
+			`"status":403`, 403,
+		},
+		{
+			"host prefix ip", "GET /status HTTP/1.1\r\nHost: 127.0.0.1.evil.example\r\n\r\n",
+			"application/problem+json", `"status":403`, 403,
+		},
+		{
+			"host other ip", "GET /status HTTP/1.1\r\nHost: 10.0.0.1\r\n\r\n", "application/problem+json",
+			`"status":403`, 403,
+		},
+		{
+			"host in the path", "GET http://evil.example/status HTTP/1.1\r\nHost: localhost\r\n\r\n",
+			"application/problem+json", `"status":403`, 403,
+		},
 		{"host none", "GET /status HTTP/1.0\r\n\r\n", "application/problem+json", `"status":403`, 403},
 		{"host before path", "GET /x HTTP/1.1\r\nHost: evil\r\n\r\n", "application/problem+json", `"status":403`, 403},
-		{"framed twice", "GET /status HTTP/1.1\r\nHost: localhost\r\nContent-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n", "application/problem+json", "send one of them", 400},
-		{"framed twice, turned", "POST /status HTTP/1.1\r\nHost: localhost\r\ntransfer-encoding: identity\r\ncontent-length: 0\r\n\r\n", "application/problem+json", "send one of them", 400},
-		{"headers", "GET /healthz HTTP/1.1\r\nHost: localhost\r\nX: " + big + "\r\n\r\n", "application/problem+json", `"status":431`, 431},
-		{"body", "POST /status HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9000\r\n\r\n" + big, "application/problem+json", `"status":413`, 413},
+		{"framed twice", "GET /status HTTP/1.1\r\nHost: localhost\r\nContent-Length: 5\r\nTransfer-Encoding: " +
+			"chunked\r\n\r\n0\r\n\r\n", "application/problem+json", "send one of them", 400},
+		{
+			"framed twice, turned",
+			"POST /status HTTP/1.1\r\nHost: localhost\r\ntransfer-encoding: identity\r\ncontent-length: 0\r\n\r\n",
+			"application/problem+json", "send one of them", 400,
+		},
+		{
+			"headers", "GET /healthz HTTP/1.1\r\nHost: localhost\r\nX: " + big + "\r\n\r\n",
+			"application/problem+json", `"status":431`, 431,
+		},
+		{
+			"body", "POST /status HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9000\r\n\r\n" + big,
+			"application/problem+json", `"status":413`, 413,
+		},
 		{"nonsense", "hello\r\n\r\n", "application/problem+json", `"status":400`, 400},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			r, body := send(t, s, c.request)
-			if r.StatusCode != c.code || r.Header.Get("Content-Type") != c.kind || !strings.Contains(body, c.body) || c.body == "" && body != "" {
+			if r.StatusCode != c.code || r.Header.Get("Content-Type") != c.kind || !strings.Contains(body, c.body) ||
+				c.body == "" && body != "" {
 				t.Errorf("%d %s\n%s", r.StatusCode, r.Header.Get("Content-Type"), body)
 			}
 			if c.code == 405 && r.Header.Get("Allow") != "GET, HEAD" {
@@ -204,7 +268,8 @@ func TestPaths(t *testing.T) {
 					Type, Title, Detail string
 					Status              int
 				}
-				if err := json.Unmarshal([]byte(body), &p); err != nil || p.Type != "about:blank" || p.Status != c.code || p.Title == "" || p.Detail == "" {
+				err := json.Unmarshal([]byte(body), &p)
+				if err != nil || p.Type != "about:blank" || p.Status != c.code || p.Title == "" || p.Detail == "" {
 					t.Error(p, err)
 				}
 			} else if r.Header.Get("Cache-Control") != "no-store" {
@@ -216,18 +281,22 @@ func TestPaths(t *testing.T) {
 
 func TestNotReady(t *testing.T) {
 	t.Parallel()
-	s := serve(t, &fake{ready: errors.New("no leader since 4s"), status: func(context.Context, StatusOptions) (*Status, error) {
-		return nil, errors.New("the file is closed")
-	}})
+	s := serve(t,
+		&fake{ready: errors.New("no leader since 4s"), status: func(context.Context, StatusOptions) (*Status, error) {
+			return nil, errors.New("the file is closed")
+		}})
 	r, body := send(t, s, get("/readyz"))
-	want := `{"detail":"no leader since 4s","ready":false,"reason":"no leader since 4s","status":503,"title":"Service Unavailable","type":"about:blank"}`
+	want := `{"detail":"no leader since 4s","ready":false,"reason":"no leader since 4s","status":503,` +
+		`"title":"Service Unavailable","type":"about:blank"}`
 	if r.StatusCode != 503 || body != want {
 		t.Error(r.StatusCode, body)
 	}
-	if r, body := send(t, s, get("/status")); r.StatusCode != 503 || !strings.Contains(body, `"detail":"the file is closed"`) {
+	r, body = send(t, s, get("/status"))
+	if r.StatusCode != 503 || !strings.Contains(body, `"detail":"the file is closed"`) {
 		t.Error(r.StatusCode, body)
 	}
-	if r, body := send(t, s, get("/status?consistent=1")); r.StatusCode != 503 || !strings.Contains(body, "cannot be had now (the file is closed): ask again") {
+	r, body = send(t, s, get("/status?consistent=1"))
+	if r.StatusCode != 503 || !strings.Contains(body, "cannot be had now (the file is closed): ask again") {
 		t.Error(r.StatusCode, body)
 	}
 	if r, _ := send(t, s, get("/healthz")); r.StatusCode != 200 {
@@ -274,7 +343,9 @@ func TestDocument(t *testing.T) {
 		t.Error("the caller's document was changed")
 	}
 	empty, err := json.Marshal(Status{})
-	if err != nil || strings.Contains(strings.NewReplacer(`_at":null`, "", `"age_ms":null`, "", `"time":null,"median":null`, "", `"hub":null`, "").Replace(string(empty)), "null") {
+	if err != nil ||
+		strings.Contains(strings.NewReplacer(`_at":null`, "", `"age_ms":null`, "", `"time":null,"median":null`,
+			"", `"hub":null`, "").Replace(string(empty)), "null") {
 		t.Errorf("%s %v", empty, err)
 	}
 	if strings.Contains(string(empty), "state_hash") {
@@ -391,7 +462,8 @@ func TestShutdownBesideServe(t *testing.T) {
 
 func TestHostOffLoopback(t *testing.T) {
 	t.Parallel()
-	if !onLoopback(&net.TCPAddr{IP: net.IPv6loopback}) || onLoopback(&net.TCPAddr{IP: net.IPv4zero}) || onLoopback(&net.TCPAddr{}) {
+	if !onLoopback(&net.TCPAddr{IP: net.IPv6loopback}) || onLoopback(&net.TCPAddr{IP: net.IPv4zero}) ||
+		onLoopback(&net.TCPAddr{}) {
 		t.Error("loopback is misjudged")
 	}
 	s := serve(t, &fake{})

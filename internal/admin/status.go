@@ -89,7 +89,7 @@ type Member struct {
 	Up           bool       `json:"up"`            // the connection to it is up, or it is the node that answers
 	LastHeardAt  *time.Time `json:"last_heard_at"` // null: never, or the node that answers
 	AppliedIndex uint64     `json:"applied_index"` // last index that it applied, by its own last word
-	Lag          uint64     `json:"lag"`           // entries behind the leader's commit index, as far as this node knows
+	Lag          uint64     `json:"lag"`           // entries behind the commit index, as far as this node knows
 	RoundTripMS  float64    `json:"round_trip_ms"` // of the connection, in milliseconds; 0: not measured
 }
 
@@ -164,7 +164,7 @@ type Web struct {
 	Mode         string     `json:"mode"`          // "classic" or "worker"; "" in a node built without PHP
 	Script       string     `json:"script"`        // absolute path of the worker; "" in classic mode
 	Processes    int        `json:"processes"`     // as configured
-	Ready        int        `json:"ready"`         // processes that can answer: in worker mode, whose script has started
+	Ready        int        `json:"ready"`         // processes that can answer: their worker, if any, has started
 	Busy         int        `json:"busy"`          // processes that answer a request
 	Waiting      int        `json:"waiting"`       // requests that wait for a process
 	Requests     uint64     `json:"requests"`      // that PHP answers or has answered
@@ -183,7 +183,7 @@ type PHP struct {
 
 // Host is the PHP processes of a worker, a pool or the pages, or the process that speaks HTTP.
 type Host struct {
-	Name      string     `json:"name"`       // "worker/NAME", "pool/NAME", "pages", or "web" for the one that speaks HTTP
+	Name      string     `json:"name"`       // "worker/NAME", "pool/NAME", "pages", or "web", which speaks HTTP
 	Processes int        `json:"processes"`  // as configured; 0: the last of them only finish what they run
 	Ready     int        `json:"ready"`      // that work goes to
 	StartedAt *time.Time `json:"started_at"` // of the oldest of these; null while there is none

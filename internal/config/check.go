@@ -53,12 +53,16 @@ func CheckName(name string) error {
 		return fmt.Errorf("must be at most %d bytes, not %d", MaxName, len(name))
 	case !utf8.ValidString(name):
 		return errors.New("must be UTF-8")
-	case strings.ContainsFunc(name, func(r rune) bool {
-		return r == '/' || unicode.IsSpace(r) || unicode.IsControl(r)
-	}):
+	case strings.Contains(name, "/"),
+		strings.ContainsFunc(name, unicode.IsSpace), strings.ContainsFunc(name, unicode.IsControl):
 		return fmt.Errorf("must have no '/', no space and no control character, but is %q", name)
 	}
 	return nil
+}
+
+// isWord reports whether a text is printable, and has no space and none of the forbidden characters.
+func isWord(text, forbidden string) bool {
+	return printable(text) == text && !strings.ContainsAny(text, forbidden+" \t")
 }
 
 func checkListen(addr string) error {
@@ -71,7 +75,7 @@ func checkListen(addr string) error {
 	} else if strconv.FormatUint(n, 10) != port {
 		return fmt.Errorf("must have a plain port number, not %q", port)
 	}
-	if strings.ContainsFunc(host, func(r rune) bool { return r <= ' ' || r == '/' || !unicode.IsPrint(r) }) {
+	if !isWord(host, "/") {
 		return fmt.Errorf("must have a host name or an IP address, not %q", host)
 	}
 	return nil
@@ -223,9 +227,7 @@ func checkMemoryLimit(s string) error {
 
 func checkIni(name, text string) error {
 	switch {
-	case name == "" || strings.ContainsFunc(name, func(r rune) bool {
-		return r <= ' ' || r == '=' || r == ';' || !unicode.IsPrint(r)
-	}):
+	case name == "" || !isWord(name, "=;"):
 		return fmt.Errorf("must have names of php.ini settings, not %q", name)
 	case strings.ContainsAny(text, "\x00\r\n"):
 		return fmt.Errorf("must have values of one line, but that of %q has more", name)
@@ -311,9 +313,7 @@ func checkAdminSocket(c *Config) error {
 }
 
 func checkGroup(name string) error {
-	if name == "" || strings.ContainsFunc(name, func(r rune) bool {
-		return r <= ' ' || r == ':' || r == '/' || !unicode.IsPrint(r)
-	}) {
+	if name == "" || !isWord(name, ":/") {
 		return fmt.Errorf("must be the name of a group, as \"adm\", not %q", name)
 	}
 	return nil

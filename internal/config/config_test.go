@@ -269,8 +269,8 @@ ini = { precision = 5 }
 	mail := named("mail")
 	mail.MaxMessages = 1000
 	size := named("größe.1")
-	size.MaxAttempts, size.MaxCrashes, size.Backoff, size.MaxPayloadBytes = 7, 0, []time.Duration{500 *
-		time.Millisecond}, 15<<20
+	size.MaxAttempts, size.MaxCrashes, size.MaxPayloadBytes = 7, 0, 15<<20
+	size.Backoff = []time.Duration{500 * time.Millisecond}
 	want := &Config{
 		File: "/srv/app/pogod.toml",
 		Node: Node{

@@ -109,10 +109,11 @@ func TestOver(t *testing.T) {
 		}
 	}
 	app := base + "[[websocket.app]]\nid = \"a\"\nkey = \"k\"\nsecret = \"s\"\n"
-	if next, restart := parsed(t, app, nil).Over(parsed(t, base, nil)); !slices.Equal(restart,
-		[]string{`[[websocket.app]] "a"`}) || len(next.Websocket.Apps) > 0 {
-		t.Errorf("a restart for %q", restart)
+	withApp, names := parsed(t, app, nil).Over(parsed(t, base, nil))
+	if !slices.Equal(names, []string{`[[websocket.app]] "a"`}) || len(withApp.Websocket.Apps) > 0 {
+		t.Errorf("a restart for %q", names)
 	}
+
 	// All the others are taken.
 	text := "[node]\nmode = \"development\"\nlog_level = \"debug\"\nlog_format = \"json\"\n" +
 		"shutdown_timeout = \"1s\"\npush_timeout = \"1s\"\nmin_free_bytes = 1\nsocket = \"s\"\n" +

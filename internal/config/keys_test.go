@@ -46,8 +46,8 @@ func TestKeys(t *testing.T) {
 // key but those of which the text says more.
 func TestDocumentation(t *testing.T) {
 	t.Parallel()
-	const file, begin, end = "../../docs/configuration.md", "<!-- keys: " +
-		"written by the tests of internal/config -->\n", "<!-- end of keys -->\n"
+	const file = "../../docs/configuration.md"
+	const begin, end = "<!-- keys: written by the tests of internal/config -->\n", "<!-- end of keys -->\n"
 	data, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)

@@ -48,8 +48,8 @@ func TestOverride(t *testing.T) {
 	}
 	// An address that others can reach.
 	wide := Options{Dir: "/srv", Env: vars{"POGOD_ADMIN_LISTEN": "[::]:8082"}.lookup}
-	if _, err := build(wide, nil); !errors.Is(err, ErrInvalid) || !strings.HasPrefix(err.Error(),
-		`[admin] listen is "[::]:8082", which others can reach: set [admin] tls and tokens`) {
+	const exposed = `[admin] listen is "[::]:8082", which others can reach: set [admin] tls and tokens`
+	if _, err := build(wide, nil); !errors.Is(err, ErrInvalid) || !strings.HasPrefix(err.Error(), exposed) {
 		t.Error(err)
 	}
 	wide.Insecure = true

@@ -59,9 +59,8 @@ subscription_count = true
 		t.Errorf("%+v\nwant %+v", c.Websocket, want)
 	}
 	c := parsed(t, "", reverb)
-	if want := []WebsocketApp{
-		{ID: "env", Key: "env-key", Secret: "hidden", MaxMembers: 1000, MaxClientEvents: 10},
-	}; !reflect.DeepEqual(c.Websocket.Apps, want) {
+	fromEnv := []WebsocketApp{{ID: "env", Key: "env-key", Secret: "hidden", MaxMembers: 1000, MaxClientEvents: 10}}
+	if !reflect.DeepEqual(c.Websocket.Apps, fromEnv) {
 		t.Errorf("%+v", c.Websocket.Apps)
 	}
 	// Without a hub its address is anybody's.
