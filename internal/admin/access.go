@@ -137,7 +137,7 @@ func (s *Server) authenticate(c *call) error {
 	}
 
 	if s.failures.Add(stranger.NetworkOf(ctx.RemoteAddr()), time.Now()) {
-		stranger.Hold(s.ctx)
+		stranger.Hold(connOf(ctx).ctx) // a displaced connection must free its goroutine at once
 	} else {
 		s.log.Warn("a wrong token", "from", ctx.RemoteAddr().String(), "method", string(ctx.Method()),
 			"path", string(ctx.URI().PathOriginal()))
@@ -196,7 +196,7 @@ func (s *Server) audit(ctx *fasthttp.RequestCtx, who Bearer) {
 	}
 	from := ctx.RemoteAddr().String()
 	if s.socket {
-		who.Name, from = peer(ctx.Conn()), "the socket"
+		who.Name, from = peer(connOf(ctx)), "the socket"
 	}
 	s.log.Info("asked for a change", "who", who.Name, "from", from, "method", string(ctx.Method()),
 		"path", string(ctx.URI().PathOriginal()), "status", ctx.Response.StatusCode())

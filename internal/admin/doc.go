@@ -104,4 +104,7 @@
 // connections, 128 of one address, one Status 5 s, one reload or change 2 min. Over them a
 // request is refused or its connection closed; nothing waits in a queue. A
 // request with both Content-Length and Transfer-Encoding is refused.
+//
+// Only connections that have proved a role count towards the 256. Beside them there are at most
+// 256 others: one more closes the oldest from the address that has the most.
 package admin

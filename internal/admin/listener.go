@@ -1,6 +1,8 @@
 package admin
 
 import (
+	"context"
+	"crypto/tls"
 	"fmt"
 	"net"
 	"sync"
@@ -15,22 +17,27 @@ import (
 // listener keeps the connections that it accepted, so that Shutdown can cut them
 // off and wait for their end, which fasthttp cannot; and it lives through a
 // shortage of descriptors, which would end fasthttp's Serve.
+//
+// A connection is a stranger until a request on it proves a role. Strangers displace only each
+// other, and do not count towards the limits at which new connections are refused.
 type listener struct {
 	net.Listener
-	closing chan struct{} // closed by Close
+	closing   chan struct{} // closed by Close
+	strangers *stranger.Crowd
 
-	mu    sync.Mutex // guards the following
-	shut  bool       // Close was called
-	muted bool       // refused connections get no answer, because they expect TLS
-	conns map[*conn]struct{}
-	from  map[stranger.Network]int // of conns
-	empty chan struct{}            // closed when shut and no connection is left
+	mu      sync.Mutex // guards the following
+	shut    bool       // Close was called
+	muted   bool       // refused connections get no answer, because they expect TLS
+	conns   map[*conn]struct{}
+	from    map[stranger.Network]int // the trusted ones among conns
+	trusted int                      // their sum
+	empty   chan struct{}            // closed when shut and no connection is left
 }
 
 func newListener(ln net.Listener) *listener {
 	return &listener{
 		Listener: ln, closing: make(chan struct{}), conns: map[*conn]struct{}{}, from: map[stranger.Network]int{},
-		empty: make(chan struct{}),
+		empty: make(chan struct{}), strangers: stranger.NewCrowd(maxStrangers),
 	}
 }
 
@@ -74,7 +81,7 @@ func (l *listener) keep(c net.Conn) (kept net.Conn, full string, err error) {
 
 	k := &conn{Conn: c, of: l, from: stranger.NetworkOf(c.RemoteAddr())}
 	switch {
-	case len(l.conns) >= maxConns:
+	case l.trusted >= maxConns:
 		return nil, fmt.Sprintf("%d connections are open: close some, and ask again", maxConns), nil
 	case l.from[k.from] >= maxConnsPerIP:
 		return nil, fmt.Sprintf("%d connections from this address are open: close some, and ask again",
@@ -82,7 +89,8 @@ func (l *listener) keep(c net.Conn) (kept net.Conn, full string, err error) {
 	}
 
 	l.conns[k] = struct{}{}
-	l.from[k.from]++
+	k.ctx, k.cancel = context.WithCancel(context.Background())
+	k.guest = l.strangers.Enter(cutter{k})
 	return k, "", nil
 }
 
@@ -127,7 +135,7 @@ func (l *listener) cut() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for c := range l.conns {
-		_ = c.Conn.Close() // who serves it sees the error
+		_ = cutter{c}.Close() // its goroutine sees the error
 	}
 }
 
@@ -137,17 +145,56 @@ type conn struct {
 	of   *listener
 	from stranger.Network
 	once sync.Once
+
+	guest   *stranger.Guest
+	trusted bool // guarded by of.mu
+
+	ctx    context.Context // ends when the connection is closed or cut
+	cancel context.CancelFunc
+}
+
+// connOf returns the connection of a request.
+func connOf(ctx *fasthttp.RequestCtx) *conn {
+	if secure, ok := ctx.Conn().(*tls.Conn); ok {
+		return secure.NetConn().(*conn)
+	}
+	return ctx.Conn().(*conn)
+}
+
+// trust takes a connection out of the strangers.
+func (c *conn) trust() {
+	c.of.mu.Lock()
+	defer c.of.mu.Unlock()
+	if c.guest.Leave() {
+		c.trusted = true
+		c.of.trusted++
+		c.of.from[c.from]++
+	}
+}
+
+// cutter closes a connection from outside. The listener keeps it until its goroutine closes it too.
+type cutter struct{ *conn }
+
+func (c cutter) Close() error {
+	c.cancel()
+	return c.Conn.Close()
 }
 
 func (c *conn) Close() error {
-	err := c.Conn.Close()
+	err := cutter{c}.Close()
 	c.once.Do(func() {
 		c.of.mu.Lock()
 		defer c.of.mu.Unlock()
-		delete(c.of.conns, c)
-		if c.of.from[c.from]--; c.of.from[c.from] == 0 {
-			delete(c.of.from, c.from)
+
+		c.guest.Leave()
+		if c.trusted {
+			c.of.trusted--
+			if c.of.from[c.from]--; c.of.from[c.from] == 0 {
+				delete(c.of.from, c.from)
+			}
 		}
+
+		delete(c.of.conns, c)
 		if c.of.shut && len(c.of.conns) == 0 {
 			close(c.of.empty)
 		}

@@ -2,10 +2,12 @@ package admin
 
 import (
 	"errors"
+	"fmt"
 	"net"
 	"os"
 	"syscall"
 	"testing"
+	"time"
 )
 
 // scarce is a listener whose first calls fail.
@@ -75,5 +77,48 @@ func TestAcceptEndsInShortage(t *testing.T) {
 	broken := newListener(&scarce{tcp, []error{syscall.EBADF}})
 	if _, err := broken.Accept(); !errors.Is(err, syscall.EBADF) {
 		t.Error(err)
+	}
+}
+
+// However many connections have no token, they neither keep out nor displace a client that has one, even if all
+// come from the same address.
+func TestStrangersKeepNobodyOut(t *testing.T) {
+	t.Parallel()
+	for name, sent := range map[string]string{
+		"silent":      "",
+		"kept alive":  get("/healthz"),
+		"wrong token": request("GET", "/status", "Authorization: Bearer wrong\r\n", ""),
+	} {
+		t.Run(name, func(t *testing.T) {
+			s, _, tokens, _ := guarded(t)
+			start(t, s)
+			dial := func(sent string) net.Conn {
+				t.Helper()
+				c, err := net.Dial("tcp", s.Addr().String())
+				if err != nil {
+					t.Fatal(err)
+				}
+				t.Cleanup(func() { _ = c.Close() })
+				_ = c.SetDeadline(time.Now().Add(time.Minute))
+				fmt.Fprint(c, sent)
+				return c
+			}
+			served := func(c net.Conn) {
+				t.Helper()
+				fmt.Fprint(c, request("GET", "/status", "Authorization: Bearer "+tokens[RoleRead]+"\r\n", ""))
+				if r, body := answerOn(t, c); r.StatusCode != 200 {
+					t.Fatal(r.StatusCode, body)
+				}
+			}
+
+			early := dial("")
+			served(early)
+			for range 600 {
+				dial(sent)
+			}
+
+			served(dial(""))
+			served(early)
+		})
 	}
 }

@@ -9,12 +9,8 @@ import (
 )
 
 // peer asks the kernel for the user at the other end of a connection to the unix socket.
-func peer(c net.Conn) string {
-	k, ok := c.(*conn)
-	if !ok {
-		return "unknown"
-	}
-	u, ok := k.Conn.(*net.UnixConn)
+func peer(c *conn) string {
+	u, ok := c.Conn.(*net.UnixConn)
 	if !ok {
 		return "unknown"
 	}

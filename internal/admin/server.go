@@ -82,6 +82,7 @@ const (
 	maxBody       = 4 << 10
 	maxConns      = 256
 	maxConnsPerIP = 128
+	maxStrangers  = 256
 	idleWorker    = 250 * time.Millisecond // fasthttp's sweeper of goroutines sleeps so long, after Shutdown too
 )
 
@@ -137,9 +138,9 @@ func New(ln net.Listener, src Source, service Service, cl Cluster, log *slog.Log
 		WriteTimeout:                 writeTimeout,
 		IdleTimeout:                  idleTimeout,
 		ReadBufferSize:               maxHeader,
-		StreamRequestBody:            true,         // readBody decides how much is read
-		MaxRequestBodySize:           1,            // with streaming: how much is read ahead of the handler
-		Concurrency:                  2 * maxConns, // listener holds the bounds
+		StreamRequestBody:            true,                          // readBody decides how much is read
+		MaxRequestBodySize:           1,                             // with streaming: how much is read ahead of the handler
+		Concurrency:                  2 * (maxConns + maxStrangers), // listener holds the bounds
 		MaxIdleWorkerDuration:        idleWorker,
 		DisablePreParseMultipartForm: true,
 		SecureErrorLogMessage:        true,
@@ -246,6 +247,10 @@ func (s *Server) handle(ctx *fasthttp.RequestCtx) {
 // answer checks a call and runs its route. path is that of the route, "" if there is none.
 func (s *Server) answer(c *call, path string) error {
 	header := &c.http.Request.Header
+	if who, _, _ := s.bearer(header); who.Role > 0 {
+		connOf(c.http).trust() // before the body, which may take long
+	}
+
 	if err := cmp.Or(s.readBody(c), checkFraming(header)); err != nil {
 		c.http.SetConnectionClose() // it is not known where the next request begins
 		return err
