@@ -85,6 +85,7 @@ func start(t *testing.T, s *Server) {
 }
 
 // Each path takes a role, which others do not have; who has none gets nothing.
+// This test is long because of its table of cases.
 func TestRoles(t *testing.T) {
 	t.Parallel()
 	s, src, tokens, log := guarded(t)
@@ -140,6 +141,7 @@ func TestRoles(t *testing.T) {
 			}
 		}
 	}
+
 	// Whoever has no token does not learn what there is.
 	if r, _ := send(t, s, get("/nothing")); r.StatusCode != 401 {
 		t.Error(r.StatusCode)
@@ -181,8 +183,8 @@ func TestLongBodyWantsAToken(t *testing.T) {
 	}
 }
 
-// Wrong tokens are answered later and later told to the log no more, and never stand in the
-// way of a right one, even from the same address.
+// Wrong tokens beyond the limit are answered late and not logged. They never block
+// a right one, even from the same address.
 func TestWrongTokensKeepNobodyOut(t *testing.T) {
 	t.Parallel()
 	s, _, tokens, log := guarded(t)
@@ -209,7 +211,7 @@ func TestWrongTokensKeepNobodyOut(t *testing.T) {
 }
 
 // Where nobody has a token, whoever can connect over TCP sees health, figures and metrics,
-// and nothing that a job or PHP has said; in development mode, on loopback, he may do
+// and nothing that a job or PHP has said; in development mode, on loopback, they may do
 // everything. Over the socket its users may, and the log names them.
 func TestWithoutTokens(t *testing.T) {
 	t.Parallel()
@@ -318,6 +320,7 @@ func TestTLS(t *testing.T) {
 	if got, err := ask(&tls.Config{}); err == nil {
 		t.Error("a certificate of nobody's:", got)
 	}
+
 	// What is not TLS is closed, and the rest goes on.
 	plain, err := net.Dial("tcp", s.Addr().String())
 	if err != nil {

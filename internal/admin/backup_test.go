@@ -76,7 +76,7 @@ func TestBackup(t *testing.T) {
 	}
 }
 
-// Only so many are read at once, and whoever gives one up makes room.
+// Only so many are read at once, and whoever gives one up frees a place.
 func TestBackupsAreBounded(t *testing.T) {
 	t.Parallel()
 	closed := &atomic.Int32{}
@@ -101,6 +101,7 @@ func TestBackupsAreBounded(t *testing.T) {
 	for s.reading.Load() < maxBackups {
 		runtime.Gosched()
 	}
+
 	r, body := send(t, s, request("POST", BackupPath, asJSON, ""))
 	if r.StatusCode != 503 || r.Header.Get("Retry-After") == "" {
 		t.Error(r.StatusCode, body)

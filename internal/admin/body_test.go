@@ -58,7 +58,7 @@ func until(t *testing.T, what string, ok func() bool) {
 }
 
 // However many connections send long bodies, those that are held at once are bounded; a
-// push over the bound is told when to come again, and others are served.
+// push over the bound learns when to come again, and others are served.
 func TestBodiesAreBounded(t *testing.T) {
 	t.Parallel()
 	s := serve(t, &queued{fake: &fake{status: some}})
@@ -89,7 +89,8 @@ func TestBodiesAreBounded(t *testing.T) {
 	if r, body := send(t, s, chunked+"2000\r\n"+strings.Repeat(" ", 0x2000)+"\r\n0\r\n\r\n"); r.StatusCode != 503 {
 		t.Error(r.StatusCode, body)
 	}
-	// One that is answered, and one whose client goes, make room; on a slow machine those that
+
+	// One that is answered, and one whose client goes, free their bytes; on a slow machine those that
 	// send nothing for the read time-out do, too.
 	rest := strings.Repeat("x", long-len(begin)-2) + `"}`
 	if _, err := io.WriteString(under[0], rest); err != nil {

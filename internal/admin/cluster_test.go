@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// fakeCluster is a Cluster that answers what it is told.
+// fakeCluster is a Cluster with fixed answers.
 type fakeCluster struct {
 	tokens  atomic.Int32 // made
 	members func(context.Context) ([]Member, error)
@@ -138,6 +138,7 @@ func TestMembers(t *testing.T) {
 	if r.StatusCode != 200 || err != nil || len(m.Members) != 2 || m.Members[1].RoundTripMS != 0.25 {
 		t.Error(r.StatusCode, body, err)
 	}
+
 	r, body = send(t, s, "DELETE "+MembersPath+" HTTP/1.1\r\nHost: localhost\r\n\r\n")
 	if r.StatusCode != 405 || r.Header.Get("Allow") != "GET, HEAD" {
 		t.Error(r.StatusCode, body)
@@ -177,6 +178,7 @@ func TestTransferAndLeave(t *testing.T) {
 	if want := []string{" false", "a true"}; !slices.Equal(cl.left, want) {
 		t.Errorf("%q left, not %q", cl.left, want)
 	}
+
 	for want, err := range map[int]error{
 		409: fmt.Errorf("%w: it is the last", ErrDeclined), 503: errors.New("no leader"),
 	} {
@@ -216,6 +218,7 @@ func TestWithoutCluster(t *testing.T) {
 			t.Error(r.StatusCode, body)
 		}
 	}
+
 	// A page of elsewhere does not learn even that.
 	if r, body := send(t, s, post(asJSON+"Origin: https://evil.example\r\n", "")); r.StatusCode != 403 {
 		t.Error(r.StatusCode, body)

@@ -40,6 +40,7 @@ func TestConfigReload(t *testing.T) {
 		len(src.calls) != 1 {
 		t.Error(r.StatusCode, body, len(src.calls))
 	}
+
 	for text, code := range map[string]int{
 		request("", ""): 415,
 		request(asJSON+"Origin: https://evil.example\r\n", ""):             403,
@@ -50,6 +51,7 @@ func TestConfigReload(t *testing.T) {
 			t.Error(r.StatusCode, body, text)
 		}
 	}
+
 	for err, code := range map[error]int{
 		fmt.Errorf("%w: pogod.toml:2:1: unknown key", ErrConfig):      422,
 		fmt.Errorf("%w yet: %w", ErrConfig, context.DeadlineExceeded): 503,

@@ -34,6 +34,7 @@ func TestReload(t *testing.T) {
 	if r.StatusCode != 200 || body != `{"reloaded":true}` || len(src.calls) != 1 {
 		t.Error(r.StatusCode, body, len(src.calls))
 	}
+
 	for request, code := range map[string]int{
 		postReload("", ""): 415,
 		postReload(asJSON+"Origin: https://evil.example\r\n", ""):       403,
@@ -47,6 +48,7 @@ func TestReload(t *testing.T) {
 			t.Error(r.StatusCode, body, request)
 		}
 	}
+
 	for err, code := range map[error]int{ErrNoPHP: 409, errors.New("the new process ended"): 503} {
 		src.err = err
 		r, body := send(t, serve(t, src), postReload(asJSON, ""))
@@ -54,6 +56,7 @@ func TestReload(t *testing.T) {
 			t.Error(r.StatusCode, body)
 		}
 	}
+
 	// A node without PHP.
 	r, body = send(t, serve(t, &fake{}), postReload(asJSON, ""))
 	if r.StatusCode != 409 || !strings.Contains(body, "built without PHP") {

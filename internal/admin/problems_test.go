@@ -58,6 +58,7 @@ func problemOf(t *testing.T, what string, r *http.Response, body string) int {
 
 // Every path answers everything that it does not take with a problem document, and does
 // nothing.
+// This test is long because of its table of cases.
 func TestEveryErrorIsAProblem(t *testing.T) {
 	t.Parallel()
 	open := &queued{fake: &fake{status: some}}
@@ -154,7 +155,7 @@ func TestNonsenseIsAProblem(t *testing.T) {
 	}
 }
 
-// A connection too many is told so, and closed; when one goes another may come.
+// A connection too many gets a 503, and is closed; when one goes another may come.
 func TestTooManyConnections(t *testing.T) {
 	t.Parallel()
 	s := serve(t, &queued{fake: &fake{status: some}})

@@ -166,10 +166,11 @@ func request(method, path, headers, body string) string {
 	return method + " " + path + " HTTP/1.1\r\nHost: localhost\r\n" + headers + "\r\n" + body
 }
 
+// This test is long because of its table of cases.
 func TestQueues(t *testing.T) {
 	t.Parallel()
-	const jobs, failedPath, pushed = QueuesPath + "/mail/jobs", QueuesPath +
-		"/mail/failed", `{"queue":"mail","id":"8-9"}`
+	const jobs, failedPath = QueuesPath + "/mail/jobs", QueuesPath + "/mail/failed"
+	const pushed = `{"queue":"mail","id":"8-9"}`
 	for _, c := range []struct {
 		name, request string
 		code          int
@@ -478,6 +479,7 @@ func TestQueuesFail(t *testing.T) {
 	read := []string{
 		get(QueuesPath), get(QueuesPath + "/mail"), get(QueuesPath + "/mail/failed"), get(QueuesPath + "/mail/jobs"),
 	}
+
 	for _, c := range []struct {
 		err      error
 		requests []string
@@ -518,12 +520,14 @@ func TestQueuesFail(t *testing.T) {
 			}
 		}
 	}
+
 	// A purge says how far it came.
 	s := serve(t, &queued{fake: &fake{}, err: command.ErrNotAccepted})
 	_, body := send(t, s, change[3])
 	if !strings.Contains(body, "queue mail, after 3 failed jobs were deleted: not accepted") {
 		t.Error(body)
 	}
+
 	// A Source without queues.
 	if r, body := send(t, serve(t, &fake{}), get(QueuesPath)); r.StatusCode != 404 {
 		t.Error(r.StatusCode, body)

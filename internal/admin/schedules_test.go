@@ -102,6 +102,7 @@ func TestSchedules(t *testing.T) {
 			t.Errorf("%.60q: %d %s %q", c.request, r.StatusCode, body, src.calls)
 		}
 	}
+
 	// What a page of elsewhere can send unasked changes nothing.
 	src.calls = nil
 	r, _ := send(t, s, "POST "+SchedulePath("a/b", "run")+" HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n")

@@ -130,16 +130,17 @@ func New(ln net.Listener, src Source, service Service, cl Cluster, log *slog.Log
 	}
 
 	s.http = &fasthttp.Server{
-		Name:                         "pogod",
-		Handler:                      s.handle,
-		ErrorHandler:                 func(ctx *fasthttp.RequestCtx, err error) { writeProblem(ctx, unreadable(err)) },
-		Logger:                       logger{log},
-		ReadTimeout:                  readTimeout,
-		WriteTimeout:                 writeTimeout,
-		IdleTimeout:                  idleTimeout,
-		ReadBufferSize:               maxHeader,
-		StreamRequestBody:            true,                          // readBody decides how much is read
-		MaxRequestBodySize:           1,                             // with streaming: how much is read ahead of the handler
+		Name:              "pogod",
+		Handler:           s.handle,
+		ErrorHandler:      func(ctx *fasthttp.RequestCtx, err error) { writeProblem(ctx, unreadable(err)) },
+		Logger:            logger{log},
+		ReadTimeout:       readTimeout,
+		WriteTimeout:      writeTimeout,
+		IdleTimeout:       idleTimeout,
+		ReadBufferSize:    maxHeader,
+		StreamRequestBody: true, // readBody decides how much is read
+		// With streaming: how much is read ahead of the handler.
+		MaxRequestBodySize:           1,
 		Concurrency:                  2 * (maxConns + maxStrangers), // listener holds the bounds
 		MaxIdleWorkerDuration:        idleWorker,
 		DisablePreParseMultipartForm: true,

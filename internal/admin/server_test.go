@@ -169,6 +169,7 @@ var some = func(_ context.Context, o StatusOptions) (*Status, error) {
 	return st, nil
 }
 
+// This test is long because of its table of cases.
 func TestPaths(t *testing.T) {
 	t.Parallel()
 	s := serve(t, &fake{status: some})
@@ -291,10 +292,12 @@ func TestNotReady(t *testing.T) {
 	if r.StatusCode != 503 || body != want {
 		t.Error(r.StatusCode, body)
 	}
+
 	r, body = send(t, s, get("/status"))
 	if r.StatusCode != 503 || !strings.Contains(body, `"detail":"the file is closed"`) {
 		t.Error(r.StatusCode, body)
 	}
+
 	r, body = send(t, s, get("/status?consistent=1"))
 	if r.StatusCode != 503 || !strings.Contains(body, "cannot be had now (the file is closed): ask again") {
 		t.Error(r.StatusCode, body)

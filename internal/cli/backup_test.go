@@ -2,18 +2,15 @@ package cli
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
 	"errors"
 	"io"
 	"log/slog"
-	"net"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
-	"pogod/internal/admin"
 	"pogod/internal/clock"
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
@@ -57,19 +54,7 @@ func (b backedUp) Backup() (io.ReadCloser, int64, error) {
 
 func withBackup(t *testing.T, sent []byte, size int) (address string) {
 	t.Helper()
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	a := newAdmin(ln, backedUp{sent: sent, size: size}, nil)
-	a.SetAccess(admin.Access{Open: true})
-	served := make(chan error, 1)
-	go func() { served <- a.Serve() }() // ended by Shutdown
-	t.Cleanup(func() {
-		if err := errors.Join(a.Shutdown(context.Background()), <-served); err != nil {
-			t.Error(err)
-		}
-	})
+	a := serveOpen(t, backedUp{sent: sent, size: size}, nil)
 	return a.Addr().String()
 }
 
@@ -87,11 +72,13 @@ func TestBackup(t *testing.T) {
 	if err != nil || st.Mode() != 0o600 || st.Size() != int64(len(whole)) {
 		t.Errorf("%v %v", st, err)
 	}
+
 	// What is there is not written over, unless that is asked for.
 	if code, _, errs := run(Deps{}, "backup", "--admin", at, file); code != 1 ||
 		!strings.Contains(errs, "is there already: name another file, or write over it with --force") {
 		t.Errorf("%d %s", code, errs)
 	}
+
 	code, out, errs = run(Deps{}, "backup", "--admin", at, file, "--force", "--json")
 	var doc backupDoc
 	err = json.Unmarshal([]byte(out), &doc)
@@ -99,6 +86,7 @@ func TestBackup(t *testing.T) {
 		doc.Version != "0.1.0" || doc.Format != 1 {
 		t.Errorf("%d %s%s %v", code, out, errs, err)
 	}
+
 	code, _, errs = run(Deps{}, "backup", "--admin", at, dir, "--force")
 	if code != 1 || !strings.Contains(errs, "is no file") {
 		t.Errorf("%d %s", code, errs)
@@ -111,6 +99,7 @@ func TestBackup(t *testing.T) {
 			t.Errorf("%q: %d %s", args, code, errs)
 		}
 	}
+
 	code, _, errs = runOn(screens{stdout: true}, Deps{}, "backup", "--admin", at, "-")
 	if code != 2 || !strings.Contains(errs, "no text for a terminal") {
 		t.Errorf("%d %s", code, errs)

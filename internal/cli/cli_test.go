@@ -129,6 +129,7 @@ func TestHelp(t *testing.T) {
 	}
 }
 
+// This test is long because of its table of cases.
 func TestUsage(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
@@ -213,12 +214,14 @@ func TestVersion(t *testing.T) {
 		!strings.HasSuffix(out, ", with PHP\n") {
 		t.Error(code, out, errs)
 	}
+
 	code, out, errs = run(Deps{}, "version", "--json")
 	var b admin.Build
 	err := json.Unmarshal([]byte(out), &b)
 	if code != 0 || errs != "" || err != nil || b.Version != "dev" || b.PHP || b.Go == "" {
 		t.Error(code, out, errs, err)
 	}
+
 	for _, c := range []struct {
 		b    admin.Build
 		json bool
@@ -267,16 +270,18 @@ func TestServe(t *testing.T) { // not parallel: it changes the working directory
 	if code != 0 || out+errs != "" || got.File != "" || got.Node.Mode != config.ModeDevelopment {
 		t.Error(code, out, errs, got)
 	}
+
 	code, _, errs = run(d, "serve", "--app", "shop", "--data", "d")
 	if code != 0 || got.PHP.App != dir+"/shop" || got.Node.DataDir != dir+"/d" {
 		t.Error(code, errs, got)
 	}
+
 	code, _, errs = run(d, "serve", "--config", "nowhere.toml")
 	if code != ExitFailed || strings.Count(errs, "\n") != 1 || !strings.Contains(errs, "nowhere.toml: no such file") {
 		t.Error(code, errs)
 	}
-	if err := os.WriteFile("pogod.toml", []byte("[admin]\ndashboard = true\n[web]\nprocesses = 3\n"),
-		0o644); err != nil {
+	const text = "[admin]\ndashboard = true\n[web]\nprocesses = 3\n"
+	if err := os.WriteFile("pogod.toml", []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	if code, out, errs := run(d, "serve"); code != 0 || out != "" || got.Web.Processes != 3 ||
@@ -294,6 +299,7 @@ func TestServe(t *testing.T) { // not parallel: it changes the working directory
 	d.Serve = func(context.Context, *config.Config, func() (*config.Config, error)) error {
 		return errors.New("the data directory is locked by process 7")
 	}
+
 	code, _, errs = run(d, "serve")
 	if code != ExitFailed || !strings.HasSuffix(errs, "pogod: the data directory is locked by process 7\n") {
 		t.Error(code, errs)
@@ -301,6 +307,7 @@ func TestServe(t *testing.T) { // not parallel: it changes the working directory
 	if code, _, errs := run(Deps{}, "serve"); code != ExitFailed || !strings.Contains(errs, "no server in it") {
 		t.Error(code, errs)
 	}
+
 	// SIGTERM ends the context, and a server that then returns nil is done.
 	d.Serve = func(ctx context.Context, _ *config.Config, _ func() (*config.Config, error)) error {
 		if err := syscall.Kill(os.Getpid(), syscall.SIGTERM); err != nil {
@@ -327,6 +334,31 @@ type fakeNode interface {
 
 func newAdmin(ln net.Listener, n fakeNode, c admin.Cluster) *admin.Server {
 	return admin.New(ln, n, n, c, slog.New(slog.DiscardHandler))
+}
+
+// start serves until the test ends.
+func start(t *testing.T, a *admin.Server) {
+	served := make(chan error, 1)
+	go func() { served <- a.Serve() }() // ended by Shutdown
+	t.Cleanup(func() {
+		if err := errors.Join(a.Shutdown(context.Background()), <-served); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
+// serveOpen serves a node on a free port, without tokens.
+func serveOpen(t *testing.T, n fakeNode, c admin.Cluster) *admin.Server {
+	t.Helper()
+	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	a := newAdmin(ln, n, c)
+	a.SetAccess(admin.Access{Open: true})
+	start(t, a)
+	return a
 }
 
 func (s source) Notes() []string { return nil }
@@ -383,23 +415,11 @@ func endpointOf(t *testing.T, file string, clustered bool) (address string, s *a
 	if err := json.Unmarshal(data, s); err != nil {
 		t.Fatal(err)
 	}
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
 	var c admin.Cluster
 	if clustered {
 		c = member{s.Raft.Members}
 	}
-	a := newAdmin(ln, source{s: s}, c)
-	a.SetAccess(admin.Access{Open: true})
-	served := make(chan error, 1)
-	go func() { served <- a.Serve() }() // ended by Shutdown
-	t.Cleanup(func() {
-		if err := errors.Join(a.Shutdown(context.Background()), <-served); err != nil {
-			t.Error(err)
-		}
-	})
+	a := serveOpen(t, source{s: s}, c)
 	return a.Addr().String(), s
 }
 
@@ -417,6 +437,7 @@ func TestStatusOfAdmin(t *testing.T) {
 	if err != nil || code != 0 || errs != "" || out != string(want)+"\n" {
 		t.Error(code, out, errs, err)
 	}
+
 	code, out, errs = run(Deps{}, "status", "--consistent", "--admin", addr)
 	if code != 0 || errs != "" ||
 		!strings.Contains(out, "state    consistent: all that was answered before, to entry 104200\n") {

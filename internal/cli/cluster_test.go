@@ -66,7 +66,7 @@ func found(t *testing.T, now func() time.Time) *founder {
 				defer conn.Close()
 				c := tls.Server(conn, f.id.ServerTLS())
 				if c.HandshakeContext(t.Context()) == nil {
-					_ = f.id.Admit(t.Context(), c, f.tokens, f.admit) // who joins is told
+					_ = f.id.Admit(t.Context(), c, f.tokens, f.admit) // the joining node gets the error
 				}
 			})
 		}
@@ -122,6 +122,7 @@ next:
 	if code != 0 || errs != "" || out != want {
 		t.Errorf("%d %q\n%s\n%s", code, errs, out, want)
 	}
+
 	code, out, errs = run(Deps{}, "cluster", "init", "--data", dir)
 	if code != ExitFailed || out != "" || strings.Count(errs, "\n") != 1 ||
 		!strings.Contains(errs, "is in a cluster already") || !strings.Contains(errs, `"pogod serve" starts it`) {
@@ -142,6 +143,7 @@ func TestInitKeepsJobs(t *testing.T) {
 		os.Mkdir(dir+"/d", 0o700), os.WriteFile(dir+"/d/state.db", []byte("jobs"), 0o600)); err != nil {
 		t.Fatal(err)
 	}
+
 	code, out, errs := run(Deps{}, "cluster", "init", "--config", file)
 	if code != 0 || errs != "" ||
 		!strings.Contains(out, "\nthe jobs of this node are kept\n\nnext:\n  pogod serve --config "+file+
@@ -201,12 +203,14 @@ func TestJoin(t *testing.T) {
 	if p := <-f.peers; id.Cluster != f.id.Cluster || p.ID != id.Node || p.Address != "127.0.0.1:8083" {
 		t.Errorf("%+v %+v", id, p)
 	}
+
 	// It is in now, once and for all.
 	code, out, errs = run(Deps{}, "cluster", "join", f.addr, f.token(), "--data", dir)
 	if code != ExitFailed || out != "" || !strings.Contains(errs, "is in a cluster already") ||
 		!strings.Contains(errs, "name another directory with --data") {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
+
 	// So is its token used.
 	second := t.TempDir()
 	code, out, errs = run(Deps{}, "cluster", "join", f.addr, token, "--data", second)
@@ -214,6 +218,7 @@ func TestJoin(t *testing.T) {
 		strings.Count(errs, "\n") != 1 {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
+
 	// The next one joins with JSON, and with people who watch.
 	code, out, errs = runOn(screens{stderr: true}, Deps{}, "cluster", "join", f.addr, f.token(),
 		"--data", second, "--json")
@@ -228,7 +233,7 @@ func TestJoin(t *testing.T) {
 	}
 }
 
-// TestJoinInPlaceOf: a node that lost its data is told whose place it takes.
+// TestJoinInPlaceOf: a node that lost its data learns whose place it takes.
 func TestJoinInPlaceOf(t *testing.T) {
 	t.Parallel()
 	f := found(t, time.Now)
@@ -237,6 +242,7 @@ func TestJoinInPlaceOf(t *testing.T) {
 			{ID: f.id.Node, Address: f.addr, Version: 3}, {ID: "00000000000000aa", Address: p.Address, Version: 9}, p,
 		}, nil
 	}
+
 	code, out, errs := run(Deps{}, "cluster", "join", f.addr, f.token(), "--data", t.TempDir())
 	want := "\nit takes the place of node 00000000000000aa, " +
 		"which was at 127.0.0.1:8083 and is removed from the cluster\n"
@@ -275,7 +281,8 @@ func TestJoinAdvertise(t *testing.T) {
 			t.Errorf("%s: %+v", name, p)
 		}
 	}
-	// What others cannot connect to is not told to them.
+
+	// What others cannot connect to is not advertised.
 	for flag, want := range map[string]string{
 		"node2": "--advertise must be an address", "0.0.0.0:83": "--advertise must be an address",
 		"": "which is every address of this machine",
@@ -290,6 +297,7 @@ func TestJoinAdvertise(t *testing.T) {
 	if err := os.WriteFile(file, []byte("[cluster]\nlisten = \"127.0.0.1:0\"\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	code, out, errs := run(Deps{}, "cluster", "join", "--config", file, f.addr, f.token())
 	if code != ExitFailed || out != "" || !strings.Contains(errs, "[cluster] advertise must be an address") ||
 		!strings.Contains(errs, "or give --advertise") {
@@ -379,6 +387,7 @@ func TestJoinTakesNoJobs(t *testing.T) {
 	if code != ExitFailed || out != "" || !strings.Contains(errs, "a node joins with an empty data directory") {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
+
 	// The token was not spent on it.
 	if code, out, errs := run(Deps{}, "cluster", "join", f.addr, token, "--data", t.TempDir()); code != 0 {
 		t.Error(code, out, errs)

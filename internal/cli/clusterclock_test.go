@@ -31,6 +31,7 @@ func TestClusterClockReset(t *testing.T) {
 	if code != 0 || errs != "" || out != "cluster time was set back by 8760h0m0s, to 2026-01-02 03:04:05.000 UTC\n" {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
+
 	code, out, _ = run(Deps{}, "cluster", "clock", "--reset", "--json", "--admin", addr)
 	if code != 0 || out != `{"back_ms":31536000000,"time":"2026-01-02T03:04:05Z"}`+"\n" {
 		t.Errorf("%d %q", code, out)

@@ -19,6 +19,7 @@ func TestToken(t *testing.T) {
 	if code != 0 || out != "pogod1_abc\n" || errs != "" {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
+
 	code, out, errs = run(Deps{}, "cluster", "token", "--json", "--admin", addr)
 	var k admin.Token
 	err := json.Unmarshal([]byte(out), &k)
@@ -26,11 +27,13 @@ func TestToken(t *testing.T) {
 		!k.ExpiresAt.Equal(noon.Add(15*time.Minute)) {
 		t.Errorf("%d %q %q %v", code, out, errs, err)
 	}
+
 	code, out, errs = run(Deps{}, "cluster", "token", "--worker", "--admin", addr)
 	if code != 0 || out != "pogod1_worker\n" || errs != "" {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
-	// People are told what to do with it, where they are not in the way.
+
+	// A terminal also gets the next step.
 	code, out, errs = runOn(screens{true, true}, Deps{}, "cluster", "token", "--admin", addr)
 	if code != 0 || out != "pogod1_abc\n" ||
 		errs != "\non the new node, within 15m:\n  pogod cluster join 10.0.0.2:8083 pogod1_abc\n" {

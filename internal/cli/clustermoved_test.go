@@ -22,7 +22,7 @@ func copyNode(t *testing.T, dir string) {
 		t.Fatal(err)
 	}
 	if err := datadir.Refused(dir); !errors.Is(err, datadir.ErrOlder) {
-		t.Skipf("a copy cannot be told here: %v", err)
+		t.Skipf("a copy cannot be detected here: %v", err)
 	}
 }
 

@@ -24,10 +24,12 @@ func TestRecoverRefuses(t *testing.T) {
 	if names := files(t, filepath.Dir(dir)); len(names) > 0 {
 		t.Errorf("it made %q", names)
 	}
+
 	code, _, errs = run(Deps{}, "restore", "nowhere", "--data", dir)
 	if code != 1 || !strings.Contains(errs, "no such file") {
 		t.Errorf("%d %s", code, errs)
 	}
+
 	// A node alone that has all it had.
 	b := filepath.Join(t.TempDir(), "b")
 	whole := aBackup(t)
@@ -37,10 +39,12 @@ func TestRecoverRefuses(t *testing.T) {
 	if code, _, errs := run(Deps{}, "restore", b, "--data", dir); code != 0 {
 		t.Fatal(errs)
 	}
+
 	code, _, errs = run(Deps{}, "cluster", "recover", "--data", dir, "--yes")
 	if code != 1 || !strings.Contains(errs, "nothing is lost of node") {
 		t.Errorf("%d %s", code, errs)
 	}
+
 	code, _, errs = run(Deps{}, "restore", b, "--data", dir)
 	if code != 1 || !strings.Contains(errs, "there is a node's data already") {
 		t.Errorf("%d %s", code, errs)

@@ -53,6 +53,7 @@ func tree(t *testing.T, dir string) string {
 	return b.String()
 }
 
+// This test is long because of its table of cases.
 func TestConfigCheck(t *testing.T) { // not parallel: it changes the working directory
 	dir := laid(t, map[string]string{
 		"pogod.toml": "[[worker]]\nscript = \"work.php\"\n[[pool]]\nprocesses = 0\n" +
@@ -149,6 +150,7 @@ directory.toml:5:10: [[worker]] script must be a PHP file, but DIR/public is non
 	if after := tree(t, dir); after != before {
 		t.Errorf("a check changed\n%s\nto\n%s", before, after)
 	}
+
 	// Without a file.
 	laid(t, map[string]string{"public/": "", "queue-worker.php": ""})
 	code, out, errs := run(Deps{}, "config", "check")
@@ -199,16 +201,19 @@ date.timezone = "${ZONE}"
 	if code != 0 || errs != "" || strings.Contains(out, "hidden") {
 		t.Fatal(code, out, errs)
 	}
+
 	// How far a comment is from a path depends on the directory's length.
 	shown := regexp.MustCompile(`(?m)^(.*DIR.*?") +#`).ReplaceAllString(strings.ReplaceAll(out, dir, "DIR"), "$1 #")
 	// It is a configuration itself, which comes to the same.
 	if err := os.WriteFile("shown.toml", []byte(out), 0o644); err != nil {
 		t.Fatal(err)
 	}
+
 	code, again, errs := run(Deps{}, "config", "show", "shown.toml")
 	if strip(again) != strip(out) || code != 0 {
 		t.Errorf("%d %s shown again:\n%s\nwas\n%s", code, errs, again, out)
 	}
+
 	code, out, errs = run(Deps{}, "config", "show", "--json")
 	var doc struct {
 		File     string
@@ -224,6 +229,7 @@ date.timezone = "${ZONE}"
 			t.Errorf("%+v", s)
 		}
 	}
+
 	code, out, errs = run(Deps{}, "config", "show", "shown.tml")
 	if code != 1 || out != "" || strings.Count(errs, "\n") != 1 {
 		t.Error(code, out, errs)

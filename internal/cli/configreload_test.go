@@ -2,9 +2,7 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"net"
 	"strings"
 	"testing"
 
@@ -54,28 +52,18 @@ func TestConfigReload(t *testing.T) {
 			errs: "answers 422: the configuration was not reloaded, the old one goes on: pogod.toml:2:1: unknown key\n",
 		},
 	} {
-		ln, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		a := newAdmin(ln, reconfiguring{source{s: &admin.Status{}}, c.done, c.err}, nil)
-		a.SetAccess(admin.Access{Open: true})
-		served := make(chan error, 1)
-		go func() { served <- a.Serve() }() // ended by Shutdown
-		code, out, errs := run(Deps{}, "config", "reload", "--admin", ln.Addr().String())
+		a := serveOpen(t, reconfiguring{source{s: &admin.Status{}}, c.done, c.err}, nil)
+		code, out, errs := run(Deps{}, "config", "reload", "--admin", a.Addr().String())
 		if code != c.code || out != c.out || !strings.HasSuffix(errs, c.errs) || errs != "" && c.errs == "" {
 			t.Errorf("%d\n%s%s", code, out, errs)
 		}
-		code, out, _ = run(Deps{}, "config", "reload", "--json", "--admin", ln.Addr().String())
+		code, out, _ = run(Deps{}, "config", "reload", "--json", "--admin", a.Addr().String())
 		if code != c.code || out != c.json {
 			t.Errorf("%d %q", code, out)
 		}
-		code, out, _ = run(Deps{}, "config", "reload", "--queues", "--admin", ln.Addr().String())
+		code, out, _ = run(Deps{}, "config", "reload", "--queues", "--admin", a.Addr().String())
 		if code != 0 || out != "applied       all queues\n" {
 			t.Errorf("%d %q", code, out)
-		}
-		if err := errors.Join(a.Shutdown(context.Background()), <-served); err != nil {
-			t.Error(err)
 		}
 	}
 }

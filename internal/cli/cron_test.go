@@ -2,8 +2,6 @@ package cli
 
 import (
 	"context"
-	"errors"
-	"net"
 	"strings"
 	"testing"
 	"time"
@@ -77,20 +75,8 @@ func (s *scheduled) History(_ context.Context, name string) ([]admin.RunDetail, 
 
 func TestCron(t *testing.T) {
 	t.Parallel()
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
 	s := &scheduled{source: source{s: &admin.Status{}}}
-	a := newAdmin(ln, s, nil)
-	a.SetAccess(admin.Access{Open: true})
-	served := make(chan error, 1)
-	go func() { served <- a.Serve() }() // ended by Shutdown
-	t.Cleanup(func() {
-		if err := errors.Join(a.Shutdown(context.Background()), <-served); err != nil {
-			t.Error(err)
-		}
-	})
+	a := serveOpen(t, s, nil)
 
 	day := noon.In(time.FixedZone("", 3600)).Format(time.RFC3339)
 	for _, c := range []struct {

@@ -84,6 +84,7 @@ func TestPHPSocketOfTheConfiguration(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	for _, c := range []struct {
 		env, want string
 		args      []string

@@ -35,26 +35,17 @@ func TestPHPReload(t *testing.T) {
 			"answers 503: the new process of PHP host web ended before it was ready (exit code 1)\n",
 		},
 	} {
-		ln, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		a := newAdmin(ln, reloading{source{s: &admin.Status{}}, c.err}, nil)
-		a.SetAccess(admin.Access{Open: true})
-		served := make(chan error, 1)
-		go func() { served <- a.Serve() }() // ended by Shutdown
-		code, out, errs := run(Deps{}, "php", "reload", "--admin", ln.Addr().String())
+		a := serveOpen(t, reloading{source{s: &admin.Status{}}, c.err}, nil)
+		code, out, errs := run(Deps{}, "php", "reload", "--admin", a.Addr().String())
 		if code != c.code || out != c.out || !strings.HasSuffix(errs, c.errs) {
 			t.Errorf("%d %q %q", code, out, errs)
 		}
-		code, out, _ = run(Deps{}, "php", "reload", "--json", "--admin", ln.Addr().String())
+		code, out, _ = run(Deps{}, "php", "reload", "--json", "--admin", a.Addr().String())
 		if want := map[int]string{0: "{\"reloaded\":true}\n", 1: ""}[c.code]; code != c.code || out != want {
 			t.Errorf("%d %q", code, out)
 		}
-		if err := errors.Join(a.Shutdown(context.Background()), <-served); err != nil {
-			t.Error(err)
-		}
 	}
+
 	// No node is there.
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -65,6 +56,7 @@ func TestPHPReload(t *testing.T) {
 	if code != ExitUnreachable || !strings.Contains(errs, "no node answers") {
 		t.Errorf("%d %q", code, errs)
 	}
+
 	// Something else is there.
 	other := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = w.Write([]byte("{}"))

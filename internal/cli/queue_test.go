@@ -4,10 +4,8 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"slices"
@@ -24,38 +22,26 @@ import (
 // queued is the admin endpoint's fake node with a queue, mail, of failed jobs.
 type queued struct {
 	source
-	mu     sync.Mutex
-	failed []*queue.Job // the newest first; Attempts is their place
-	room   int          // jobs that mail has room for
-	calls  []string
-	hold   chan struct{}      // RetryAll waits for it
-	now    func(*admin.Queue) // says what mail is now
+	mu       sync.Mutex
+	failed   []*queue.Job // the newest first; Attempts is their place
+	capacity int          // jobs that mail can still take
+	calls    []string
+	hold     chan struct{}      // RetryAll waits for it
+	now      func(*admin.Queue) // says what mail is now
 }
 
-// withFailed serves a node with n failed jobs, the first one with number n, and with room for
+// withFailed serves a node with n failed jobs, the first one with number n, and with capacity for
 // as many jobs.
-func withFailed(t *testing.T, n, room int) (address string, q *queued) {
+func withFailed(t *testing.T, n, capacity int) (address string, q *queued) {
 	t.Helper()
-	q = &queued{room: room}
+	q = &queued{capacity: capacity}
 	for i := n; i > 0; i-- {
 		q.failed = append(q.failed, &queue.Job{
 			ID: command.JobID{Millis: 1767322985000, Seq: uint64(i)}, Payload: fmt.Appendf(nil, "job %d\n", i),
 			Reason: "it broke", EndedAt: noon.Add(-time.Duration(n-i) * time.Minute).UnixMilli(), Attempts: uint64(i),
 		})
 	}
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	a := newAdmin(ln, q, nil)
-	a.SetAccess(admin.Access{Open: true})
-	served := make(chan error, 1)
-	go func() { served <- a.Serve() }() // ended by Shutdown
-	t.Cleanup(func() {
-		if err := errors.Join(a.Shutdown(context.Background()), <-served); err != nil {
-			t.Error(err)
-		}
-	})
+	a := serveOpen(t, q, nil)
 	return a.Addr().String(), q
 }
 
@@ -165,9 +151,9 @@ func (q *queued) RetryAll(_ context.Context, name string, f queue.Filter) (uint6
 	}
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	n := min(len(q.failed), q.room)
+	n := min(len(q.failed), q.capacity)
 	q.failed = q.failed[:len(q.failed)-n]
-	if q.room -= n; q.room == 0 && len(q.failed) > 0 {
+	if q.capacity -= n; q.capacity == 0 && len(q.failed) > 0 {
 		return uint64(n), queue.ErrFull
 	}
 	return uint64(n), nil
@@ -244,7 +230,7 @@ func (q *queued) RetryFailed(_ context.Context, _, id string) (command.JobID, er
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	switch {
-	case q.room == 0:
+	case q.capacity == 0:
 		return command.JobID{}, queue.ErrFull
 	case strings.HasSuffix(id, "-6"): // somebody else is quicker
 		q.take(id)
@@ -252,7 +238,7 @@ func (q *queued) RetryFailed(_ context.Context, _, id string) (command.JobID, er
 	case !q.take(id):
 		return command.JobID{}, queue.ErrUnknownJob
 	}
-	q.room--
+	q.capacity--
 	return command.JobID{Millis: 8, Seq: 9}, nil
 }
 
@@ -360,10 +346,12 @@ func TestQueueTables(t *testing.T) {
 		strings.Contains(out, "older") {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
+
 	code, out, errs = run(Deps{}, "queue", "failed", "mail", "--cursor", "1", "--admin", addr)
 	if code != 0 || out != "no failed job\n" {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
+
 	code, out, errs = run(Deps{}, "queue", "peek", "mail", "--limit", "1", "--admin", addr)
 	if code != 0 || strings.Count(out, "\n") != 3 || !strings.HasSuffix(out, "there are more: add --cursor 7-6\n") {
 		t.Errorf("%d %q %q", code, out, errs)
@@ -371,6 +359,7 @@ func TestQueueTables(t *testing.T) {
 	if code, out, errs := run(Deps{}, "queue", "peek", "empty", "--admin", addr); code != 0 || out != "no ready job\n" {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
+
 	code, out, errs = run(Deps{}, "queue", "show", "..", "--json", "--admin", addr)
 	if code != 0 || !strings.HasPrefix(out, `{"queue":"..",`) {
 		t.Errorf("%d %q %q", code, out, errs)
@@ -384,6 +373,7 @@ func TestQueueTables(t *testing.T) {
 			t.Errorf("%v: %d %q %q", args, code, out, errs)
 		}
 	}
+
 	code, _, errs = run(Deps{}, "queue", "failed", "mail", "--limit", "0", "--admin", addr)
 	if code != ExitFailed || !strings.Contains(errs, "limit is a number from 1 to 1000") {
 		t.Errorf("%d %q", code, errs)
@@ -443,17 +433,20 @@ func TestQueueRetry(t *testing.T) {
 	if code != 0 || out != "8-9\n" || errs != "" || len(q.failed) != 10 {
 		t.Errorf("%d %q %q %d", code, out, errs, len(q.failed))
 	}
+
 	code, out, errs = run(Deps{}, "queue", "retry", "mail", "1767322985000-11", "--admin", addr)
 	if code != ExitFailed || out != "" ||
 		!strings.Contains(errs, "answers 404: queue mail, job 1767322985000-11: there is no failed job with this id") {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
+
 	code, out, errs = run(Deps{}, "queue", "retry", "mail", "--all", "--error", "it <broke>", "--before",
 		"1h0.0005s", "--admin", addr)
 	if code != 0 || out != "10 failed jobs retried\n" ||
 		strings.Join(q.calls, "") != `retry all mail "it <broke>" 1h0m0.001s` || errs != "" || len(q.failed) != 0 {
 		t.Errorf("%d %q %q %d", code, out, errs, len(q.failed))
 	}
+
 	code, out, _ = run(Deps{}, "queue", "retry", "mail", "--all", "--json", "--admin", addr)
 	if code != 0 || out != `{"queue":"mail","count":0}`+"\n" {
 		t.Errorf("%d %q", code, out)
@@ -464,6 +457,7 @@ func TestQueueRetry(t *testing.T) {
 		" answers 507: queue mail, after 1 failed jobs were retried: the queue is full") || len(q.failed) != 2 {
 		t.Errorf("%d %q %q %d", code, out, errs, len(q.failed))
 	}
+
 	for args, want := range map[string]string{
 		"mail":                    `takes a queue and the id of a failed job, as "pogod queue retry QUEUE ID"`,
 		"mail 1-2 --all":          `takes a queue, as "pogod queue retry QUEUE --all"`,
@@ -477,6 +471,7 @@ func TestQueueRetry(t *testing.T) {
 			t.Errorf("%s: %d %q", args, code, errs)
 		}
 	}
+
 	code, _, errs = run(Deps{}, "queue", "retry", "mail", "")
 	if code != ExitUsage || !strings.Contains(errs, "the id of a failed job must not be empty") {
 		t.Errorf("%d %q", code, errs)
@@ -490,6 +485,7 @@ func TestQueueForget(t *testing.T) {
 	if code != 0 || out != "1 failed job deleted\n" || errs != "" || len(q.failed) != 2 {
 		t.Errorf("%d %q %q %d", code, out, errs, len(q.failed))
 	}
+
 	code, out, errs = run(Deps{}, "queue", "forget", "mail", "1-2", "--admin", addr)
 	if code != ExitFailed || !strings.Contains(errs, "404") || len(q.failed) != 2 {
 		t.Errorf("%d %q %q", code, out, errs)
@@ -598,6 +594,7 @@ func TestQueueUnanswered(t *testing.T) {
 			t.Errorf("%s: %d %q %q", args, code, out, errs)
 		}
 	}
+
 	// Something else is there.
 	other := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = w.Write([]byte("{}"))
@@ -628,6 +625,7 @@ func TestQueueHelp(t *testing.T) {
 		}
 		golden(t, strings.TrimSuffix("help_queue_"+name, "_")+".txt", out)
 	}
+
 	code, _, errs := run(Deps{}, "queue", "lss")
 	if code != ExitUsage || !strings.Contains(errs, `did you mean "queue ls"?`) {
 		t.Errorf("%d %q", code, errs)

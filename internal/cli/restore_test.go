@@ -22,6 +22,7 @@ func TestRestoreInACluster(t *testing.T) {
 	if code, _, errs := run(Deps{}, "cluster", "init", "--data", first); code != 0 {
 		t.Fatal(errs)
 	}
+
 	code, out, errs := run(Deps{}, "restore", b, "--data", first)
 	if code != 0 || errs != "" || !strings.Contains(out, `start it with "pogod serve --data `+first) {
 		t.Errorf("%d %s%s", code, out, errs)
@@ -34,6 +35,7 @@ func TestRestoreInACluster(t *testing.T) {
 	if code, _, errs := run(Deps{}, "cluster", "join", f.addr, f.token(), "--data", joined); code != 0 {
 		t.Fatal(errs)
 	}
+
 	code, _, errs = run(Deps{}, "restore", b, "--data", joined)
 	if code != 1 ||
 		!strings.Contains(errs, "this node has joined the cluster "+f.id.Cluster+", whose members send it their jobs") {

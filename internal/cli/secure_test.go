@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"context"
-	"errors"
 	"log/slog"
 	"net"
 	"os"
@@ -38,13 +36,7 @@ func guarded(t *testing.T) (address, token, dir string) {
 	}
 	a.SetAccess(admin.Access{Bearers: []admin.Bearer{b}})
 	a.Secure(c.Get)
-	served := make(chan error, 1)
-	go func() { served <- a.Serve() }() // ended by Shutdown
-	t.Cleanup(func() {
-		if err := errors.Join(a.Shutdown(context.Background()), <-served); err != nil {
-			t.Error(err)
-		}
-	})
+	start(t, a)
 	_, port, _ := net.SplitHostPort(a.Addr().String())
 	for name, text := range map[string]string{
 		"token": token + "\n", "empty": "\n", "two": "a b", "wrong": "pogod_wrong",
@@ -60,7 +52,8 @@ func guarded(t *testing.T) (address, token, dir string) {
 	return a.Addr().String(), token, dir
 }
 
-// A command has a token and trusts a certificate as it is told.
+// A command has a token and trusts a certificate as its flags and variables say.
+// This test is long because of its table of cases.
 func TestAsksSecurely(t *testing.T) {
 	address, token, dir := guarded(t)
 	in := func(name string) string { return filepath.Join(dir, name) }
@@ -142,6 +135,7 @@ func TestAdminToken(t *testing.T) {
 	if code != ExitUsage || out != "" || !strings.Contains(errs, "the name of a token must have no '/', no space") {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
+
 	code, out, errs = run(Deps{}, "admin", "token", `a"b`, "--role", "operate")
 	shown, lines, ok := strings.Cut(out, "[[admin.tokens]]\n")
 	if code != 0 || errs != "" || !ok {
@@ -163,11 +157,13 @@ func TestAdminToken(t *testing.T) {
 	if b, err := admin.NewBearer(k.Name, k.Role, k.Hash); err != nil || b.Role != admin.RoleOperate {
 		t.Error(b, err)
 	}
+
 	code, out, _ = run(Deps{}, "admin", "token", "ada", "--json")
 	if code != 0 || !strings.HasPrefix(out, `{"name":"ada","role":"read","token":"pogod_`) ||
 		strings.Count(out, "\n") != 1 {
 		t.Errorf("%d %q", code, out)
 	}
+
 	for args, want := range map[string]string{
 		"token": "takes a name", "token a b": "takes a name",
 		"token a --role root": `--role: a role is read, operate or admin, not "root"`,

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"net"
@@ -26,13 +25,7 @@ func onSocket(t *testing.T, name string) (dir, socket string) {
 		t.Fatal(err)
 	}
 	a := newAdmin(ln, &queued{}, nil)
-	served := make(chan error, 1)
-	go func() { served <- a.Serve() }() // ended by Shutdown
-	t.Cleanup(func() {
-		if err := errors.Join(a.Shutdown(context.Background()), <-served); err != nil {
-			t.Error(err)
-		}
-	})
+	start(t, a)
 	return dir, socket
 }
 
@@ -45,6 +38,7 @@ func TestWhichNodeIsAsked(t *testing.T) { // not parallel: it changes the enviro
 	if err := os.WriteFile(file, fmt.Appendf(nil, "[admin]\nsocket = %q\n", socket), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, c := range []struct {
 		in, env string
 		args    []string
@@ -96,6 +90,7 @@ func TestSocketThatDoesNotAnswer(t *testing.T) {
 			}
 		}
 	}
+
 	// Root may use every socket, so the kernel's answer is made up.
 	err = unconnected(filepath.Join("/proc/1/none", "s"),
 		&net.OpError{Op: "dial", Err: os.NewSyscallError("connect", syscall.EACCES)})

@@ -166,6 +166,7 @@ func TestWorkerWithoutFile(t *testing.T) {
 	if !reflect.DeepEqual(c.Pools, p) {
 		t.Errorf("%+v", c.Pools)
 	}
+
 	// With a file there is no such guess.
 	if err := os.WriteFile(dir+"/shop/pogod.toml", []byte("[node]\n"), 0o644); err != nil {
 		t.Fatal(err)
@@ -179,6 +180,7 @@ func TestWorkerWithoutFile(t *testing.T) {
 	}
 }
 
+// This test is long because it has a whole file and all its values.
 func TestFile(t *testing.T) {
 	t.Parallel()
 	c := parsed(t, `
@@ -344,6 +346,7 @@ ini = { precision = 5 }
 			Join: []string{"node2.example:8083", "[fd00::3]:9083"},
 		},
 	}
+
 	// "größe.1" sorts behind "default" and before "imports".
 	if !reflect.DeepEqual(c, want) {
 		t.Errorf("got\n%+v\nwant\n%+v", c, want)
@@ -449,6 +452,7 @@ func TestAdvertise(t *testing.T) {
 			t.Errorf("%q: %+v %v", c, got, err)
 		}
 	}
+
 	// What the default would take is free for others: without a cluster nobody listens there.
 	if c := parsed(t, "[web]\nlisten = \"127.0.0.1:8083\"\n", nil); c.Cluster.Listen != c.Web.Listen {
 		t.Error(c.Cluster)

@@ -38,7 +38,7 @@
 // A path in the file is relative to the file, one in the environment or a flag
 // to the working directory; [web] root and a worker's script are relative to
 // the application. Config holds absolute paths whose symbolic links are not
-// resolved, so that whoever uses one follows a link that a deployment changed.
+// resolved, so that whoever uses one follows a symlink that a deployment changed.
 //
 // The package reads the file and, without one, looks for queue-worker.php
 // and dispatch-worker.php in the application; it touches nothing else, but for

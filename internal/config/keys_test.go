@@ -154,6 +154,7 @@ func TestEnvironment(t *testing.T) {
 	if n < 25 {
 		t.Errorf("only %d variables", n)
 	}
+
 	for name, want := range map[string]string{
 		"POGOD_WEB_PROCESSES=two": `the environment's POGOD_WEB_PROCESSES must be an integer, not "two"`,
 		"POGOD_WEB_PROCESSES=0":   "the environment's POGOD_WEB_PROCESSES must be 1 to 1024, not 0",

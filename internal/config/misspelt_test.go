@@ -13,6 +13,7 @@ func TestMisspeltVariables(t *testing.T) {
 	read := func(env vars, unset bool) (*Config, error) {
 		return build(Options{Dir: "/srv", Env: env.lookup, Names: slices.Collect(maps.Keys(env)), Unset: unset}, nil)
 	}
+
 	for name, want := range map[string]string{
 		"POGOD_WEB_LISTN":          "POGOD_WEB_LISTEN",
 		"POGOD_WEB_LSITEN":         "POGOD_WEB_LISTEN",
@@ -40,6 +41,7 @@ func TestMisspeltVariables(t *testing.T) {
 			t.Errorf("%s, empty: %v", name, err)
 		}
 	}
+
 	for name, want := range map[string]string{
 		"POGOD_LISTEN": "did you mean POGOD_ADMIN_LISTEN or POGOD_CLUSTER_LISTEN or " +
 			"POGOD_WEBSOCKET_LISTEN or POGOD_WEB_LISTEN?",
@@ -54,6 +56,7 @@ func TestMisspeltVariables(t *testing.T) {
 			t.Errorf("%s: %v %+v", name, err, c)
 		}
 	}
+
 	// What others have in the environment, and what pogod's other parts read.
 	quiet := vars{}
 	for _, name := range []string{
@@ -70,6 +73,7 @@ func TestMisspeltVariables(t *testing.T) {
 	if c, err := read(quiet, false); err != nil || len(c.Inert) > 0 {
 		t.Error(err, c)
 	}
+
 	// Every variable is taken for itself.
 	for _, k := range Keys() {
 		if similar := similarVariable(k.Env, map[string]bool{k.Env: true}); k.Env != "" && similar != k.Env {

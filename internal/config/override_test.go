@@ -32,11 +32,13 @@ func TestOverride(t *testing.T) {
 		c.Web.Root != "/srv/elsewhere/pub" {
 		t.Errorf("%+v %v", c, err)
 	}
+
 	// An empty variable is none.
 	o.Data, o.Env = "", vars{"POGOD_DATA_DIR": "", "POGOD_LOG_LEVEL": ""}.lookup
 	if c, err = build(o, doc()); err != nil || c.Node.DataDir != "/srv/conf/x" || c.Node.LogLevel != "error" {
 		t.Errorf("%+v %v", c, err)
 	}
+
 	for name, value := range map[string]string{
 		"POGOD_DATA_DIR": "~/x", "POGOD_LOG_LEVEL": "loud", "POGOD_WEB_LISTEN": "80", "POGOD_ADMIN_LISTEN": "8082",
 		"POGOD_CLUSTER_LISTEN": "8083", "POGOD_CLUSTER_ADVERTISE": "0.0.0.0:8083",
@@ -46,6 +48,7 @@ func TestOverride(t *testing.T) {
 			t.Errorf("%s=%s: %v", name, value, err)
 		}
 	}
+
 	// An address that others can reach.
 	wide := Options{Dir: "/srv", Env: vars{"POGOD_ADMIN_LISTEN": "[::]:8082"}.lookup}
 	const exposed = `[admin] listen is "[::]:8082", which others can reach: set [admin] tls and tokens`
@@ -56,6 +59,7 @@ func TestOverride(t *testing.T) {
 	if c, err := build(wide, nil); err != nil || c.Admin.Listen != "[::]:8082" || !c.Admin.Insecure {
 		t.Error(err)
 	}
+
 	// What the environment says is not blamed on the file.
 	long := "/" + strings.Repeat("d", 120)
 	_, err = build(Options{Dir: "/srv", File: "f", Env: vars{"POGOD_DATA_DIR": long}.lookup}, doc())

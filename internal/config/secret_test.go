@@ -67,6 +67,7 @@ func TestSecretFile(t *testing.T) {
 			t.Errorf("%s: %q %v", line, got, err)
 		}
 	}
+
 	for line, want := range map[string]string{
 		`secret_file = "all"`: "must be a file that not everybody can read or write, " +
 			"but DIR/all has mode 0644: say chmod o= DIR/all",
@@ -93,10 +94,12 @@ func TestSecretFile(t *testing.T) {
 			t.Errorf("%s: %v", line, err)
 		}
 	}
+
 	// A command that only looks for its node does without the file.
 	if _, err := app(t, dir, `secret_file = "nowhere"`, Options{Env: env.lookup, Unset: true}); err != nil {
 		t.Error(err)
 	}
+
 	// Only a secret can be in a file.
 	_, err := app(t, dir, `id_file = "line"`, Options{Env: env.lookup})
 	if err == nil || !strings.Contains(err.Error(), `unknown key "id_file"`) {

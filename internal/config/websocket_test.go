@@ -63,6 +63,7 @@ subscription_count = true
 	if !reflect.DeepEqual(c.Websocket.Apps, fromEnv) {
 		t.Errorf("%+v", c.Websocket.Apps)
 	}
+
 	// Without a hub its address is anybody's.
 	if c := parsed(t, "[web]\nlisten = \"127.0.0.1:8081\"\n", nil); c.Web.Listen != c.Websocket.Listen {
 		t.Error(c.Web)

@@ -115,6 +115,7 @@ func TestGoodPlace(t *testing.T) {
 	}
 }
 
+// This test is long because of its table of cases.
 func TestBrokenPlaces(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
