@@ -93,7 +93,7 @@ func (n *node) greets(own tls.Certificate) (shown *x509.Certificate, err error) 
 	}
 	defer nc.Close()
 	c := tls.Client(nc, &tls.Config{
-		InsecureSkipVerify: true, NextProtos: []string{"pogod-link/1"}, MinVersion: tls.VersionTLS13,
+		InsecureSkipVerify: true, NextProtos: []string{"pogod-peer/1"}, MinVersion: tls.VersionTLS13,
 		Certificates: []tls.Certificate{own},
 		VerifyConnection: func(s tls.ConnectionState) error {
 			shown = s.PeerCertificates[0]

@@ -15,7 +15,7 @@ import (
 type Proposer interface {
 	// Propose returns when c is committed on a quorum, fsynced and applied, with its result.
 	Propose(ctx context.Context, c *command.Command) (command.Result, error)
-	// LastIndex returns the greatest log entry whose outcome Propose told.
+	// LastIndex returns the latest log entry whose outcome Propose has returned.
 	LastIndex() uint64
 }
 
@@ -31,7 +31,7 @@ type Reader interface {
 var (
 	// ErrUnknown is returned for a schedule that is not there.
 	ErrUnknown = errors.New("there is no schedule with this name: `pogod cron ls` lists them")
-	// ErrChanged is returned when a schedule was defined anew again and again meanwhile.
+	// ErrChanged is returned when a schedule was redefined again and again meanwhile.
 	ErrChanged = errors.New("the schedule was changed meanwhile, and is as it was otherwise: ask again")
 	// ErrRefused is returned when the queue does not take a job that somebody asks for.
 	ErrRefused = errors.New("the job was not pushed")
@@ -45,7 +45,7 @@ type Status struct {
 	Name       string
 	Definition Definition
 	Paused     bool
-	Next       time.Time // the next slot, due if it is past; zero: there is none, it is paused, or it was defined this moment
+	Next       time.Time // the next slot, due if past; zero: none, paused, or not planned yet
 	Refused    string    // why the job of Next could not be pushed yet; "": it was not tried
 	Fired      uint64    // slots whose jobs were pushed
 	Missed     uint64    // slots that had none in time
@@ -136,7 +136,7 @@ func (c *Client) All(ctx context.Context) (all []Status, err error) {
 	return all, err
 }
 
-// read is Reader.Schedules behind this node's own calls.
+// read is Reader.Schedules, once this node has applied its own writes.
 func (c *Client) read(ctx context.Context, f func(s *State, now int64)) error {
 	if err := c.reader.WaitApplied(ctx, c.proposer.LastIndex()); err != nil {
 		return err
@@ -238,7 +238,7 @@ func (c *Client) Resume(ctx context.Context, name string) error {
 	return err
 }
 
-// tries of a command for a schedule that is defined anew meanwhile.
+// tries of a command for a schedule that is redefined meanwhile.
 const tries = 3
 
 // operate proposes a command for a schedule, and returns the job that it has pushed, if any.

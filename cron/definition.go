@@ -140,6 +140,7 @@ func Decode(encoded string) (d Definition, err error) {
 			r.Unknown(tag)
 		}
 	}
+
 	if r.Err() != nil {
 		return d, fmt.Errorf("a schedule's definition: %w", r.Err())
 	}

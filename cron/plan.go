@@ -26,20 +26,21 @@ type Step struct {
 	Queue   string // that a Fire pushes to; "" of a Skip
 }
 
-// Planner knows when schedules are due: zones and their rules may differ from node to node, so
-// only the node that leads asks its own. It remembers what it has read of expressions.
+// Planner computes when schedules are due. Time zone data may differ between nodes, so only the leader's counts. It
+// caches parsed expressions.
 type Planner struct {
 	rules map[uint64]*slots.Rule // by the schedule's number
 }
 
-// Plan returns what to propose at a time of the cluster for schedules that State.Due named
-// then. With a reason in full no job can be pushed now.
+// Plan returns the commands for the schedules that State.Due named at that time. If no job can be pushed now, full says
+// why.
 func (p *Planner) Plan(due []Due, now int64, full string) (steps []Step) {
 	fires, bytes := 0, 0
 	for i := range due {
 		if fires >= maxFires || bytes >= maxBytes {
 			break
 		}
+
 		d := &due[i]
 		most := 1 + min(maxFires-fires, (maxBytes-bytes)/(1+len(d.Definition.Payload)))
 		one := p.planOne(d, now, full, min(most, maxOfOne))
@@ -78,7 +79,8 @@ func (p *Planner) planOne(d *Due, now int64, full string, most int) (steps []Ste
 			if full != "" {
 				return steps // it stays due
 			}
-			steps = append(steps, Step{command.Command{Op: command.Fire, Number: d.Number, From: uint64(slot), To: uint64(next)}, d.Definition.Queue})
+			fire := command.Command{Op: command.Fire, Number: d.Number, From: uint64(slot), To: uint64(next)}
+			steps = append(steps, Step{fire, d.Definition.Queue})
 		default:
 			if passed++; passed >= maxMissed { // cluster time was set ahead by a year, say
 				next = max(next, d.taken.next(rule, now-d.Definition.latest()-1))
@@ -98,11 +100,13 @@ func (p *Planner) planOne(d *Due, now int64, full string, most int) (steps []Ste
 const reasonLate = "the cluster was down or had no leader"
 
 func skip(number uint64, from, to int64, missed uint64, reason string) Step {
-	return Step{Command: command.Command{Op: command.Skip, Number: number, From: uint64(from), To: uint64(to), Count: missed, Reason: reason}}
+	return Step{Command: command.Command{
+		Op: command.Skip, Number: number, From: uint64(from), To: uint64(to), Count: missed, Reason: reason,
+	}}
 }
 
-// counts reports whether a slot is still to be fired that is so late, in milliseconds. superseded
-// says that the one after it is due, too.
+// counts reports whether a slot that is late by so many milliseconds is still fired. superseded means that the next
+// slot is due too.
 func (d *Definition) counts(late int64, superseded bool) bool {
 	switch {
 	case late <= Grace.Milliseconds():

@@ -35,7 +35,10 @@ func newWorld(t *testing.T) *world {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = store.Close() })
-	return &world{t: t, store: store, state: cron.NewState(), planner: &cron.Planner{}, now: start.UnixMilli(), jobs: map[string][]int{}}
+	return &world{
+		t: t, store: store, state: cron.NewState(), planner: &cron.Planner{}, now: start.UnixMilli(),
+		jobs: map[string][]int{},
+	}
 }
 
 var start = time.Date(2026, 5, 1, 12, 0, 0, 500_000_000, time.UTC)
@@ -136,7 +139,10 @@ func TestEachSlotIsFiredOnceOrMissed(t *testing.T) {
 		for i, catchUp := range []cron.CatchUp{cron.CatchUpAll, cron.CatchUpLast, cron.CatchUpNone} {
 			for k, seconds := range []int64{1, 7, 60} {
 				name := fmt.Sprint(i, k)
-				d := cron.Definition{Every: time.Duration(seconds) * time.Second, Queue: "q", Payload: name + " " + cron.Slot, CatchUp: catchUp, Window: 24 * time.Hour}
+				d := cron.Definition{
+					Every: time.Duration(seconds) * time.Second, Queue: "q", Payload: name + " " + cron.Slot,
+					CatchUp: catchUp, Window: 24 * time.Hour,
+				}
 				if seconds == 60 {
 					d.Every, d.Cron = 0, "* * * * *"
 				}
@@ -195,7 +201,8 @@ func (w *world) judge(seed uint64, all map[string]cron.Definition, every map[str
 			}
 		}
 		if fired != st.Fired || fired+st.Missed != slots {
-			w.t.Errorf("seed %d: schedule %s: %d jobs came and %d slots passed, but it says %d fired and %d missed", seed, name, fired, slots, st.Fired, st.Missed)
+			w.t.Errorf("seed %d: schedule %s: %d jobs came and %d slots passed, but it says %d fired and %d missed",
+				seed, name, fired, slots, st.Fired, st.Missed)
 		}
 		if d.CatchUp == cron.CatchUpAll && st.Missed > 0 {
 			w.t.Errorf("seed %d: schedule %s missed %d", seed, name, st.Missed)
@@ -207,18 +214,24 @@ func (w *world) judge(seed uint64, all map[string]cron.Definition, every map[str
 func TestWhatIsCaughtUpWith(t *testing.T) {
 	t.Parallel()
 	each := func(c cron.CatchUp, window time.Duration) cron.Definition {
-		return cron.Definition{Cron: "*/10 * * * *", Queue: "q", Payload: fmt.Sprint(c, window) + " " + cron.Slot, CatchUp: c, Window: window}
+		return cron.Definition{
+			Cron: "*/10 * * * *", Queue: "q", Payload: fmt.Sprint(c, window) + " " + cron.Slot,
+			CatchUp: c, Window: window,
+		}
 	}
 	all := map[string]cron.Definition{
 		"all": each(cron.CatchUpAll, 24*time.Hour), "some": each(cron.CatchUpAll, 24*time.Minute),
-		"last": each(cron.CatchUpLast, time.Hour), "late": each(cron.CatchUpLast, time.Minute), "none": each(cron.CatchUpNone, time.Hour),
+		"last": each(cron.CatchUpLast, time.Hour), "late": each(cron.CatchUpLast, time.Minute),
+		"none": each(cron.CatchUpNone, time.Hour),
 	}
 	w := newWorld(t)
 	w.define(all)
 	w.lead()
 	w.now = time.Date(2026, 5, 1, 13, 5, 0, 0, time.UTC).UnixMilli() // 12:10, 12:20, ... 13:00 have passed
 	w.lead()
-	for name, want := range map[string][2]uint64{"all": {6, 0}, "some": {2, 4}, "last": {1, 5}, "late": {0, 6}, "none": {0, 6}} {
+	for name, want := range map[string][2]uint64{
+		"all": {6, 0}, "some": {2, 4}, "last": {1, 5}, "late": {0, 6}, "none": {0, 6},
+	} {
 		if st, _ := w.state.Status(name); st.Fired != want[0] || st.Missed != want[1] {
 			t.Errorf("%s: %d fired and %d missed, want %v; %s", name, st.Fired, st.Missed, want, st.MissedReason)
 		}
@@ -240,7 +253,8 @@ func TestARefusedSlotStaysDue(t *testing.T) {
 	w.lead()
 	w.now, w.full = time.Date(2026, 5, 1, 13, 0, 0, 0, time.UTC).UnixMilli(), true
 	w.lead()
-	if st, _ := w.state.Status("a"); st.Refused != "queue q is full" || st.Missed+st.Fired > 0 || w.state.Next() != w.now+1000 {
+	if st, _ := w.state.Status("a"); st.Refused != "queue q is full" ||
+		st.Missed+st.Fired > 0 || w.state.Next() != w.now+1000 {
 		t.Errorf("%+v, due at %d", st, w.state.Next())
 	}
 	w.restart()
@@ -288,7 +302,9 @@ func TestAChangeLosesNoSlot(t *testing.T) {
 func TestPause(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	w.define(map[string]cron.Definition{"a": {Every: time.Minute, Queue: "q", CatchUp: cron.CatchUpAll, Window: time.Hour}})
+	w.define(map[string]cron.Definition{
+		"a": {Every: time.Minute, Queue: "q", CatchUp: cron.CatchUpAll, Window: time.Hour},
+	})
 	w.lead()
 	due := w.state.Due(w.now+60_000, 1)
 	w.apply(command.Command{Op: command.PauseSchedule, Number: due[0].Number})
@@ -317,7 +333,9 @@ func TestPause(t *testing.T) {
 func TestWithoutRoomSlotsStayDue(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	w.define(map[string]cron.Definition{"a": {Every: time.Minute, Queue: "q", CatchUp: cron.CatchUpAll, Window: 90 * time.Second}})
+	w.define(map[string]cron.Definition{
+		"a": {Every: time.Minute, Queue: "q", CatchUp: cron.CatchUpAll, Window: 90 * time.Second},
+	})
 	w.lead()
 	w.now += 60_000
 	if steps := w.planner.Plan(w.state.Due(w.now, 1), w.now, "no room"); len(steps) > 0 {
@@ -348,8 +366,10 @@ func TestTimeThatLeaps(t *testing.T) {
 	w.lead()
 	w.now += 10 * 365 * 24 * time.Hour.Milliseconds()
 	w.lead()
-	for name, want := range map[string]uint64{"last": 11, "all": 61, "none": 11} { // the last ten seconds, or the minute, and the slot before
-		if st, _ := w.state.Status(name); st.Fired+1 < want || st.Fired > want || st.Missed < 10_000 || st.Next.UnixMilli() <= w.now {
+	// the last ten seconds, or the minute, and the slot before
+	for name, want := range map[string]uint64{"last": 11, "all": 61, "none": 11} {
+		if st, _ := w.state.Status(name); st.Fired+1 < want ||
+			st.Fired > want || st.Missed < 10_000 || st.Next.UnixMilli() <= w.now {
 			t.Errorf("%s: %+v", name, st)
 		}
 	}

@@ -54,8 +54,8 @@ type State struct {
 type schedule struct {
 	id     string
 	def    Definition
-	number uint64 // a step of the counter, another one when its times are defined anew
-	slot   int64  // the next one, unix milliseconds; or, while that is not planned, the time from which on there are slots
+	number uint64 // a step of the counter, another one when its times are redefined
+	slot   int64  // the next one, unix milliseconds; until that is planned, the time to plan from
 	ahead  bool   // slot is planned
 	paused bool
 
@@ -184,7 +184,7 @@ func (s *State) Definitions() map[string]string {
 
 func (s *State) ids() []string { return slices.Sorted(maps.Keys(s.byID)) }
 
-// number gives a schedule a new number: what was proposed for its times of before is void.
+// number gives a schedule a new number, which voids the commands proposed for its old times.
 func (s *State) number(env *Env, x *schedule) {
 	delete(s.byNumber, x.number)
 	*env.Counter++
@@ -199,7 +199,7 @@ func (s *State) remove(x *schedule) {
 	s.gone = append(s.gone, x.id)
 }
 
-// changed notes that a schedule in line is another now.
+// changed puts a changed schedule at its place in the heap, and marks it for Flush.
 func (s *State) changed(x *schedule) {
 	heap.Fix(&s.line, x.place)
 	s.next.Store(s.line.first())
@@ -210,13 +210,14 @@ func (s *State) changed(x *schedule) {
 }
 
 // Apply applies one command. Its error means that the node must stop. A command for a slot that
-// is not the next one, and for a schedule that is defined anew, is answered with Failure and
+// is not the next one, and for a schedule that is redefined, is answered with Failure and
 // changes nothing.
 func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 	x := s.byNumber[c.Number]
 	if x == nil {
 		return command.Result{Code: command.Failure}, nil
 	}
+
 	switch c.Op {
 	case command.Fire:
 		return s.fire(env, x, c)
@@ -224,6 +225,7 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 		return s.skip(x, c), nil
 	case command.RunSchedule:
 		return s.runOnce(env, x, c)
+
 	case command.PauseSchedule:
 		if !x.paused {
 			x.paused = true
@@ -276,8 +278,8 @@ func (s *State) fire(env *Env, x *schedule, c *command.Command) (command.Result,
 	return r, nil
 }
 
-// pushSlot pushes the job of the next slot, which is so many milliseconds late. Where overlap wants
-// none it answers as a queue does for a unique key: with the job that is in the way.
+// pushSlot pushes the job of the next slot, which is late by so many milliseconds. If overlap forbids that, the result
+// is Duplicate with the earlier job, as for a unique key.
 func (x *schedule) pushSlot(env *Env, late int64) (command.Result, error) {
 	// Slots that are caught up with come together, and all but one would be lost.
 	if x.def.Overlap == OverlapAllow || x.def.takesTurn(late) {
@@ -300,7 +302,7 @@ func (x *schedule) pushSlot(env *Env, late int64) (command.Result, error) {
 	return x.push(env, x.slot)
 }
 
-// takesTurn reports whether a slot that is so late is one of all that are caught up with.
+// takesTurn reports whether so late a slot is being caught up under CatchUpAll.
 func (d *Definition) takesTurn(late int64) bool {
 	return d.CatchUp == CatchUpAll && late > Grace.Milliseconds()
 }
@@ -366,6 +368,8 @@ func (s *State) Due(now int64, limit int) (all []Due) {
 		look(2*place + 2)
 	}
 	look(0)
-	slices.SortFunc(all, func(a, b Due) int { return cmp.Or(cmp.Compare(a.Slot, b.Slot), cmp.Compare(a.Number, b.Number)) })
+	slices.SortFunc(all, func(a, b Due) int {
+		return cmp.Or(cmp.Compare(a.Slot, b.Slot), cmp.Compare(a.Number, b.Number))
+	})
 	return all
 }

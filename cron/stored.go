@@ -15,15 +15,7 @@ var bucketName = []byte("schedules")
 // Load reads what Flush wrote.
 func (s *State) Load(tx *storage.Tx) error {
 	s.reset()
-	b, err := tx.Bucket(bucketName)
-	if err != nil {
-		return err
-	}
-	c := b.Cursor()
-	for k, v, err := c.First(); k != nil; k, v, err = c.Next() {
-		if err != nil {
-			return err
-		}
+	err := tx.Each(bucketName, func(k, v []byte) error {
 		x, err := decodeSchedule(v)
 		if err != nil {
 			return err
@@ -31,9 +23,10 @@ func (s *State) Load(tx *storage.Tx) error {
 		x.id = string(k)
 		s.byID[x.id], s.byNumber[x.number] = x, x
 		heap.Push(&s.line, x)
-	}
+		return nil
+	})
 	s.next.Store(s.line.first())
-	return nil
+	return err
 }
 
 // Flush writes what changed into tx, which is about to be committed.
@@ -45,11 +38,13 @@ func (s *State) Flush(tx *storage.Tx) error {
 	if err != nil {
 		return err
 	}
+
 	for _, id := range s.gone {
 		if err := b.Delete([]byte(id)); err != nil {
 			return err
 		}
 	}
+
 	for _, x := range s.dirty {
 		x.dirty = false
 		if s.byID[x.id] != x {

@@ -2,11 +2,10 @@ package queue
 
 import "pogod/storage"
 
-// EntryRoom is how many bytes of jobs the commands of one log entry may move, beside what
-// the entry itself brings. A command stops behind the job that passes it, and the rest is
-// for later entries; each command moves one job at least. So a thousand large jobs that
-// come due at once cost each node no more memory and time than as many small ones.
-const EntryRoom = 8 << 20
+// EntryBudget is how many bytes of stored jobs the commands of one log entry may move. A command stops after the job
+// that exceeds it, and leaves the rest to later entries; each command moves at least one job. So a thousand large jobs
+// that come due at once cost no more memory and time per entry than small ones.
+const EntryBudget = 8 << 20
 
 // allowance is what one command may still move.
 type allowance struct {
@@ -18,12 +17,12 @@ type allowance struct {
 func (e *Env) allow(jobs int) *allowance { return &allowance{env: e, jobs: jobs} }
 
 // spent reports whether the command may move nothing more.
-func (a *allowance) spent() bool { return a.moved >= a.jobs || a.moved > 0 && a.env.Room <= 0 }
+func (a *allowance) spent() bool { return a.moved >= a.jobs || a.moved > 0 && a.env.Budget <= 0 }
 
 // take counts a job that the command moves. Ask spent before.
 func (a *allowance) take(j *Job) {
 	a.moved++
-	a.env.Room -= j.bytes() + j.indexed()*storage.PageSize
+	a.env.Budget -= j.bytes() + j.indexed()*storage.PageSize
 }
 
 // bytes is what a job takes in memory and in the data file, without what all jobs have.

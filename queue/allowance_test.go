@@ -28,24 +28,17 @@ func TestLargeJobsAreMovedInSeveralEntries(t *testing.T) {
 		entries := 0
 		for left := uint64(jobs); left > 0; entries++ {
 			n := once()
-			if n == 0 || n > queue.EntryRoom/size {
+			if n == 0 || n > queue.EntryBudget/size {
 				t.Fatalf("%s: an entry moved %d of %d large jobs", what, n, left)
 			}
 			left -= n
-			if written := m.store.Written() + m.state.Unwritten(); written > 2*queue.EntryRoom {
+			if written := m.store.Written() + m.state.Unwritten(); written > 2*queue.EntryBudget {
 				t.Fatalf("%s: %d bytes wait for the next commit", what, written)
 			}
 			m.commit()
 		}
-		if want := jobs/(queue.EntryRoom/size) + 1; entries != want {
+		if want := jobs/(queue.EntryBudget/size) + 1; entries != want {
 			t.Errorf("%s: %d entries, not %d", what, entries, want)
-		}
-	}
-	repeat := func(c command.Command) func() uint64 {
-		return func() uint64 {
-			r := m.apply(&c)
-			c.From, c.To = r.Next, r.To
-			return r.Count
 		}
 	}
 	tick := func() uint64 { return m.apply(&command.Command{Op: command.Tick}).Count }
@@ -55,33 +48,33 @@ func TestLargeJobsAreMovedInSeveralEntries(t *testing.T) {
 	m.now += 50
 	moves("jobs that come due", tick)
 	session := m.openSession()
-	moves("a reservation", repeat(command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: jobs}))
+	moves("a reservation", m.repeat(command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: jobs}))
 	before := gone()
 	m.endSession(session)
-	if n := before - gone(); n > queue.EntryRoom/size {
+	if n := before - gone(); n > queue.EntryBudget/size {
 		t.Errorf("the end of a session moved %d", n)
 	}
 	for m.state.NextDue() <= m.now {
-		if n := tick(); n == 0 || n > queue.EntryRoom/size {
+		if n := tick(); n == 0 || n > queue.EntryBudget/size {
 			t.Fatalf("a tick freed %d jobs of a session that ended", n)
 		}
 		m.commit()
 	}
 	session = m.openSession()
-	moves("a reservation", repeat(command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: jobs}))
+	moves("a reservation", m.repeat(command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: jobs}))
 	m.now += time.Hour.Milliseconds()
 	moves("leases that end", tick)
-	moves("a retry of all", repeat(command.Command{Op: command.RetryAll, Queue: "q"}))
-	moves("a clear", repeat(command.Command{Op: command.Clear, Queue: "q"}))
+	moves("a retry of all", m.repeat(command.Command{Op: command.RetryAll, Queue: "q"}))
+	moves("a clear", m.repeat(command.Command{Op: command.Clear, Queue: "q"}))
 
 	push(0)
 	session = m.openSession()
-	moves("a reservation", repeat(command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: jobs}))
+	moves("a reservation", m.repeat(command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: jobs}))
 	for _, d := range m.state.Reserved(nil, session) {
 		m.apply(settle(command.Fail, &d))
 		m.commit()
 	}
-	moves("a purge", repeat(command.Command{Op: command.PurgeFailed, Queue: "q"}))
+	moves("a purge", m.repeat(command.Command{Op: command.PurgeFailed, Queue: "q"}))
 	m.check()
 }
 
@@ -118,7 +111,8 @@ func TestMovedLeasesAreNotWrittenAgain(t *testing.T) {
 	}
 	m.restart()
 	after := m.state.Reserved(nil, session)[0]
-	if after.ReservedAt != before.ReservedAt+back || after.Timeout != before.Timeout || m.state.NextDue() != m.now+65_000 {
+	if after.ReservedAt != before.ReservedAt+back || after.Timeout != before.Timeout ||
+		m.state.NextDue() != m.now+65_000 {
 		t.Errorf("%+v was %+v, and ends at %d", after, before, m.state.NextDue())
 	}
 }
@@ -146,5 +140,14 @@ func TestWhatIsDueFollowsFromTheState(t *testing.T) {
 	}
 	if counts != [2]uint64{1, 1} {
 		t.Errorf("one deleted %d failed jobs, the restarted one %d", counts[0], counts[1])
+	}
+}
+
+// repeat returns a function that applies c, each time from where the last one ended.
+func (m *machine) repeat(c command.Command) func() uint64 {
+	return func() uint64 {
+		r := m.apply(&c)
+		c.From, c.To = r.Next, r.To
+		return r.Count
 	}
 }

@@ -33,7 +33,7 @@ func (s *State) afterCommand(env *Env) (err error) {
 	}
 	if len(s.failedChanged) > 0 {
 		for _, q := range s.failedChanged {
-			err = errors.Join(err, q.seeFailed(env.Tx))
+			err = errors.Join(err, q.loadFailedAt(env.Tx))
 		}
 		s.failedChanged = s.failedChanged[:0]
 	}
@@ -48,32 +48,43 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 		return s.pushMany(env, c)
 	case command.Reserve:
 		return s.reserve(env, c)
-	case command.Ack, command.Release, command.Fail, command.Touch:
-		return s.settle(env, c)
 	case command.Tick:
 		return s.tick(env, c.Time)
-	case command.RetryFailed:
-		return s.retryFailed(env, c)
-	case command.ForgetFailed:
-		return s.forgetFailed(env, c)
-	case command.PurgeFailed:
-		return s.purgeFailed(env, c)
 	case command.Define:
 		return s.define(c)
-	case command.Count:
-		return s.count(c), nil
-	case command.Pause, command.Resume:
-		return s.pause(c), nil
-	case command.Clear:
-		return s.clear(env, c)
-	case command.Delete:
-		return s.deleteJob(env, c)
-	case command.DeleteMany:
-		return s.deleteMany(env, c)
+	}
+
+	// All other commands are for a queue that exists.
+	q := s.queues.byName[c.Queue]
+	if q == nil && c.Op.NamesQueue() {
+		return failure(command.UnknownQueue)
+	}
+
+	switch c.Op {
+	case command.Ack, command.Release, command.Fail, command.Touch:
+		return s.settle(env, q, c)
+	case command.RetryFailed:
+		return s.retryFailed(env, q, c)
 	case command.RetryAll:
-		return s.retryAll(env, c)
+		return s.retryAll(env, q, c)
+	case command.ForgetFailed:
+		return s.deleteIn(env.allow(1), q, c.Job, stateBits(IsFailed))
+	case command.PurgeFailed:
+		return s.purgeFailed(env, q)
+
+	case command.Clear:
+		return q.clear(env, c)
+	case command.Delete: // not a completed job: whoever cancels one must learn that it is too late
+		return s.deleteIn(env.allow(1), q, c.Job, stateBits(IsReady, IsDelayed, IsReserved, IsFailed))
+	case command.DeleteMany:
+		return s.deleteMany(env, q, c)
+
+	case command.Count:
+		return q.count(c), nil
+	case command.Pause, command.Resume:
+		return s.pause(q, c), nil
 	case command.RemoveQueue:
-		return s.removeQueue(env, c)
+		return s.removeQueue(env, q)
 	}
 	return command.Result{}, fmt.Errorf("%w: command %d is not the queue's", command.ErrUnknown, c.Op)
 }
@@ -82,27 +93,28 @@ func failure(code command.Code) (command.Result, error) { return command.Result{
 
 // open returns the queue that a push goes to, nil when it takes none.
 func (s *State) open(name string, now int64) *queueState {
-	q := s.roll.byName[name]
+	q := s.queues.byName[name]
 	if q != nil && q.declared {
 		return q
 	}
 	if !s.autoCreate || !ValidName(name) {
 		return nil
 	}
+
 	if q == nil {
 		q = s.addQueue(name)
 	}
 	q.def, q.auto, q.declared = s.defaults, true, true
-	q.lookAt, q.idle = now+lookEvery.Milliseconds(), false
+	q.idleCheckAt, q.idle = now+idleCheckEvery.Milliseconds(), false
 	s.failedChanged = append(s.failedChanged, q)
 	s.publish(q)
 	return q
 }
 
 func (s *State) addQueue(name string) *queueState {
-	q := &queueState{id: s.roll.last + 1, name: name, dirty: true}
+	q := &queueState{id: s.queues.last + 1, name: name, dirty: true}
 	q.nextDue, q.nextExpiry, q.nextKeyEnd = math.MaxInt64, math.MaxInt64, math.MaxInt64
-	s.roll.add(q)
+	s.queues.add(q)
 	s.settingsDirty = true // which has how many there are
 	return q
 }
@@ -114,14 +126,16 @@ func (s *State) define(c *command.Command) (command.Result, error) {
 	if err != nil {
 		return command.Result{}, err
 	}
+
 	sameDefault := s.autoCreate == d.AutoCreate && string(s.defaults.encode()) == string(d.Default.encode())
 	s.defaults, s.autoCreate, s.defHash, s.settingsDirty = d.Default, d.AutoCreate, c.Hash, true
 	for _, name := range sortedKeys(d.Queues) {
-		if s.roll.byName[name] == nil {
+		if s.queues.byName[name] == nil {
 			s.addQueue(name)
 		}
 	}
-	for _, q := range s.roll.all {
+
+	for _, q := range s.queues.all {
 		def, declared := d.Queues[q.name]
 		switch {
 		case declared:
@@ -137,15 +151,13 @@ func (s *State) define(c *command.Command) (command.Result, error) {
 		s.failedChanged = append(s.failedChanged, q)
 		s.publish(q)
 	}
+
 	s.publishSettings()
 	return command.Result{Code: command.Accepted}, nil
 }
 
-func (s *State) count(c *command.Command) command.Result {
-	q := s.roll.byName[c.Queue]
-	if q == nil {
-		return command.Result{Code: command.UnknownQueue}
-	}
+// count adds the calls that a node has refused before they reached the log.
+func (q *queueState) count(c *command.Command) command.Result {
 	q.counters.DroppedPayloadTooLarge += c.TooLarge
 	q.counters.DroppedShutdown += c.Shutdown
 	q.counters.BackendErrors += c.Backend

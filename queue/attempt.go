@@ -10,40 +10,24 @@ import (
 	"pogod/internal/command"
 )
 
-// reserve hands the first ready jobs of a queue to a session; one that is not live gets none. Jobs
-// on the way that have expired fail, for no Tick may have come yet.
+// reserve hands the first ready jobs of a queue to a live session. Expired jobs among them fail here, because no Tick
+// may have come yet.
 func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 	result := command.Result{Code: command.Accepted}
-	q := s.roll.byName[c.Queue]
+	q := s.queues.byName[c.Queue]
 	if q == nil || q.mayReserve(c.Count) == 0 || !env.Live(c.Session) {
 		return result, nil
 	}
-	expired := func(r record) bool { return r.expired(env.Now) && !seeded("expired-delivered") }
 
-	a := env.allow(int(min(q.gauges.Ready, command.MaxRecords)))
-	first := make([]record, 0, min(c.Count, uint64(a.jobs)))
-	wantsMore := func() bool { return result.Count < q.mayReserve(c.Count) && !a.spent() }
-	err := q.scan(env.Tx, IsReady, nil, func(r record) bool {
-		a.take(r.Job)
-		if first = append(first, r); !expired(r) {
-			result.Count++
-		}
-		return wantsMore()
-	})
+	first, usable, err := q.takeReady(env, c.Count)
 	if err != nil {
 		return result, err
 	}
-	if wantsMore() { // the line has ended before as many were seen as the gauge says
-		return result, fmt.Errorf("%w: queue %s says %d ready and has %d",
-			ErrInconsistent, q.name, q.gauges.Ready, len(first))
-	}
-	if err := q.removeFirst(env.Tx, first); err != nil {
-		return result, err
-	}
+	result.Count = usable
 
 	holder, node := s.holder(c.Session), env.Node(c.Session)
 	for _, r := range first {
-		if expired(r) {
+		if r.tooLate(env.Now) {
 			err = errors.Join(err, s.failExpired(env, q, r.Job))
 			continue
 		}
@@ -56,6 +40,32 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 	}
 	return result, err
 }
+
+// takeReady removes ready jobs from the front until n of them have not expired, or the entry's budget is spent.
+func (q *queueState) takeReady(env *Env, n uint64) (first []record, usable uint64, err error) {
+	a := env.allow(int(min(q.gauges.Ready, command.MaxRecords)))
+	first = make([]record, 0, min(n, uint64(a.jobs)))
+	wantsMore := func() bool { return usable < q.mayReserve(n) && !a.spent() }
+
+	err = q.scan(env.Tx, IsReady, nil, func(r record) bool {
+		a.take(r.Job)
+		if first = append(first, r); !r.tooLate(env.Now) {
+			usable++
+		}
+		return wantsMore()
+	})
+	if err != nil {
+		return nil, 0, err
+	}
+
+	if wantsMore() { // the bucket holds fewer jobs than the gauge says
+		return nil, 0, fmt.Errorf("%w: queue %s says %d ready and has %d",
+			ErrInconsistent, q.name, q.gauges.Ready, len(first))
+	}
+	return first, usable, q.removeFirst(env.Tx, first)
+}
+
+func (r record) tooLate(now int64) bool { return r.expired(now) && !seeded("expired-delivered") }
 
 // lease begins an attempt.
 func (s *State) lease(env *Env, j *Job) {
@@ -82,11 +92,7 @@ func (s *State) running(q *queueState, id command.JobID) *Job {
 
 // settle applies a command that names a lease. It changes nothing when the lease is not, or no
 // longer, that of the job, or its session has ended.
-func (s *State) settle(env *Env, c *command.Command) (command.Result, error) {
-	q := s.roll.byName[c.Queue]
-	if q == nil {
-		return failure(command.UnknownQueue)
-	}
+func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	j := s.running(q, c.Job)
 	if j == nil || j.Lease != c.Lease && !seeded("no-fencing") || !env.Live(j.Session) {
 		return failure(command.Failure)
@@ -196,8 +202,8 @@ func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, rea
 	return q.insert(env.Tx, j, IsReady, env.next()) // behind those that wait now
 }
 
-// charge holds an attempt against the job's limits, and returns why the job fails now, "" when it
-// does not. A crash spends no attempt, for the handler had no say in it: it has a limit of its own.
+// charge counts an attempt against the job's limits, and returns why the job fails now, or "". A crash spends no
+// attempt, because the handler did not choose it; crashes have their own limit.
 func (j *Job) charge(cause command.Cause, reason string) string {
 	if cause == command.Crashed {
 		j.Interruptions++

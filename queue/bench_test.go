@@ -11,7 +11,8 @@ import (
 	"pogod/queue"
 )
 
-var benchBacklog = flag.Int("backlog", 0, "also benchmark with so many jobs waiting; it takes a while to fill, 1000000 some 10 s")
+var benchBacklog = flag.Int("backlog", 0,
+	"also benchmark with so many jobs waiting; it takes a while to fill, 1000000 some 10 s")
 
 // BenchmarkCycles counts push, reserve and ack of a job as one cycle. They come in
 // batches of 64, as from a node's proposer, and are committed, synced, every 4,096
@@ -54,7 +55,7 @@ func benchmarkCycles(b *testing.B, backlog, payload int, completed uint64) {
 			m.commit()
 			env.Tx = m.tx()
 		}
-		env.Room = queue.EntryRoom
+		env.Budget = queue.EntryBudget
 		if r, err := m.state.Apply(env, c); err != nil || r.Code != command.Accepted {
 			b.Fatal(r, err)
 		}

@@ -26,6 +26,7 @@ func TestCommandsAreBounded(t *testing.T) {
 	}
 }
 
+// It is long because each step works on the jobs that the one before has left.
 func testCommandsAreBounded(t *testing.T, restarts bool) {
 	const jobs = 2*command.MaxRecords + 500
 	m := machineOf(t, queue.Definition{VisibilityTimeout: time.Second})
@@ -63,7 +64,7 @@ func testCommandsAreBounded(t *testing.T, restarts bool) {
 			// The oldest first, on every replica.
 			if left := m.state.Reserved(nil, session); len(left) != jobs-1000 || left[0].Job.Seq <= freed(m) {
 				t.Errorf("%d are left, the first is %v", len(left), left[0].Job)
-			} else if r := m.apply(&command.Command{Op: command.Ack, Queue: "q", Job: left[0].Job, Lease: left[0].Lease}); r.Code != command.Failure {
+			} else if r := m.apply(settle(command.Ack, &left[0])); r.Code != command.Failure {
 				t.Errorf("a lease of the ended session settled: %+v", r)
 			}
 		} else if due := m.state.NextDue(); due > m.now {
@@ -133,7 +134,9 @@ func TestTickIsBoundedInAll(t *testing.T) {
 func TestApplyRefuses(t *testing.T) {
 	t.Parallel()
 	m := machineOf(t, queue.Definition{})
-	for op, want := range map[command.Op]error{0: command.ErrUnknown, command.OpenSession: command.ErrUnknown, 200: command.ErrUnknown} {
+	for op, want := range map[command.Op]error{
+		0: command.ErrUnknown, command.OpenSession: command.ErrUnknown, 200: command.ErrUnknown,
+	} {
 		if _, err := m.state.Apply(m.env(), &command.Command{Op: op}); !errors.Is(err, want) {
 			t.Errorf("command %d: %v", op, err)
 		}
@@ -148,11 +151,19 @@ func TestLoadRefuses(t *testing.T) {
 	t.Parallel()
 	live := func(uint64) bool { return true }
 	for name, change := range map[string]func(tx *storage.Tx) error{
-		"a queue is missing":         func(tx *storage.Tx) error { return put(tx, "queues", []byte{0, 0, 0, 7}, nil) },
-		"an unknown field":           func(tx *storage.Tx) error { return put(tx, "queues", []byte{0, 0, 0, 2}, []byte{0x7e, 1}) },
-		"unknown settings":           func(tx *storage.Tx) error { return put(tx, "queue-settings", []byte("settings"), []byte{0x7e, 1}) },
-		"a reserved job of no queue": func(tx *storage.Tx) error { return put(tx, "reserved", make([]byte, 8), []byte{30, 9}) },
-		"a job of later fields":      func(tx *storage.Tx) error { return put(tx, "reserved", make([]byte, 8), []byte{0x7e, 1}) },
+		"a queue is missing": func(tx *storage.Tx) error { return put(tx, "queues", []byte{0, 0, 0, 7}, nil) },
+		"an unknown field": func(tx *storage.Tx) error {
+			return put(tx, "queues", []byte{0, 0, 0, 2}, []byte{0x7e, 1})
+		},
+		"unknown settings": func(tx *storage.Tx) error {
+			return put(tx, "queue-settings", []byte("settings"), []byte{0x7e, 1})
+		},
+		"a reserved job of no queue": func(tx *storage.Tx) error {
+			return put(tx, "reserved", make([]byte, 8), []byte{30, 9})
+		},
+		"a job of later fields": func(tx *storage.Tx) error {
+			return put(tx, "reserved", make([]byte, 8), []byte{0x7e, 1})
+		},
 	} {
 		m := machineOf(t, queue.Definition{})
 		m.commit()
@@ -197,7 +208,10 @@ func TestDefinitionsRoundTrip(t *testing.T) {
 
 func FuzzDefinitions(f *testing.F) {
 	d := queue.Definitions{AutoCreate: true, Queues: map[string]queue.Definition{
-		"a": {}, "b": {MaxMessages: 1, MaxAttempts: 300, VisibilityTimeout: time.Hour, Backoff: []time.Duration{0, time.Second}, MaxCrashes: 4},
+		"a": {}, "b": {
+			MaxMessages: 1, MaxAttempts: 300, VisibilityTimeout: time.Hour,
+			Backoff: []time.Duration{0, time.Second}, MaxCrashes: 4,
+		},
 	}}
 	b, _ := d.Encode()
 	f.Add(b)
@@ -229,14 +243,20 @@ func TestStatusJSON(t *testing.T) {
 		status queue.Status
 		want   string
 	}{
-		{empty.Status(false), `{"queue":"q","ready":false,"pending":0,"delayed":0,"reserved":0,"failed":0,"enqueued":0,"reserved_total":0,` +
-			`"acked":0,"released":0,"failed_total":0,"dropped_full":0,"dropped_payload_too_large":0,"dropped_shutdown":0,` +
+		{empty.Status(false), `{"queue":"q","ready":false,"pending":0,"delayed":0,"reserved":0,"failed":0,` +
+			`"enqueued":0,"reserved_total":0,` +
+			`"acked":0,"released":0,"failed_total":0,"dropped_full":0,"dropped_payload_too_large":0,` +
+			`"dropped_shutdown":0,` +
 			`"backend_errors":0,"max_payload_bytes":9,"oldest_pending_at":null,` +
-			`"paused":false,"deleted":0,"purged":0,"retried":0,"trimmed":0,"completed":0,"expired":0,"duplicates":0,"idempotency_keys":0}`},
-		{st.Status(true), `{"queue":"q","ready":true,"pending":1,"delayed":0,"reserved":0,"failed":0,"enqueued":1,"reserved_total":0,` +
-			`"acked":0,"released":0,"failed_total":0,"dropped_full":0,"dropped_payload_too_large":0,"dropped_shutdown":0,` +
+			`"paused":false,"deleted":0,"purged":0,"retried":0,"trimmed":0,"completed":0,"expired":0,"duplicates":0,` +
+			`"idempotency_keys":0}`},
+		{st.Status(true), `{"queue":"q","ready":true,"pending":1,"delayed":0,"reserved":0,"failed":0,"enqueued":1,` +
+			`"reserved_total":0,` +
+			`"acked":0,"released":0,"failed_total":0,"dropped_full":0,"dropped_payload_too_large":0,` +
+			`"dropped_shutdown":0,` +
 			`"backend_errors":0,"max_payload_bytes":9,"oldest_pending_at":"1970-01-01T00:16:40Z",` +
-			`"paused":false,"deleted":0,"purged":0,"retried":0,"trimmed":0,"completed":0,"expired":0,"duplicates":0,"idempotency_keys":0}`},
+			`"paused":false,"deleted":0,"purged":0,"retried":0,"trimmed":0,"completed":0,"expired":0,"duplicates":0,` +
+			`"idempotency_keys":0}`},
 	} {
 		if got, err := json.Marshal(c.status); err != nil || string(got) != c.want {
 			t.Errorf("%s %v\nwant %s", got, err, c.want)

@@ -10,7 +10,7 @@ import (
 // Check compares gauges and indexes with the jobs that the transaction holds, for tests and after
 // faults. It reads everything.
 func (s *State) Check(tx *storage.Tx) error {
-	for _, q := range s.roll.all {
+	for _, q := range s.queues.all {
 		c := &census{queue: q, tx: tx, entries: map[indexEntry]string{}}
 		for _, j := range s.reserved {
 			if j.queue == q {

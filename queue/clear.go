@@ -11,16 +11,10 @@ import (
 	"pogod/storage"
 )
 
-// clear deletes the jobs that wait, as many as one command may move, and says whether more are
-// left. The delayed ones go first, while From is 0; when none is left Next says who goes
-// on: all that stand in line up to that step of the counter. What was delayed at the
-// beginning and came due meanwhile is among them; what is pushed from then on is not, so
-// that it ends however much is pushed.
-func (s *State) clear(env *Env, c *command.Command) (command.Result, error) {
-	q := s.roll.byName[c.Queue]
-	if q == nil {
-		return failure(command.UnknownQueue)
-	}
+// clear deletes as many waiting jobs as one command may move, and says whether more are left. Delayed jobs go first,
+// while From is 0. Then Next fixes the value of the counter up to which ready jobs go. That includes delayed jobs that
+// came due meanwhile, but no later push, so the clearing ends however much is pushed.
+func (q *queueState) clear(env *Env, c *command.Command) (command.Result, error) {
 	a := env.allow(command.MaxRecords)
 	answer := func(more bool, next uint64) command.Result {
 		return command.Result{Code: command.Accepted, Count: uint64(a.moved), More: more, Next: next}
@@ -67,7 +61,7 @@ func (q *queueState) clearFrom(a *allowance, state JobState, prefix []byte, boun
 	return more, err
 }
 
-// discard deletes a job because somebody says so.
+// discard deletes a job on request.
 func (q *queueState) discard(env *Env, r record) error {
 	if r.State == IsFailed {
 		q.counters.Purged++
@@ -89,23 +83,9 @@ func stateBits(states ...JobState) (bits uint64) {
 	return bits
 }
 
-// deleteJob deletes one job that is not completed: who cancels a job must learn that it is too late.
-func (s *State) deleteJob(env *Env, c *command.Command) (command.Result, error) {
-	q := s.roll.byName[c.Queue]
-	if q == nil {
-		return failure(command.UnknownQueue)
-	}
-	return s.deleteIn(env.allow(1), q, c.Job, stateBits(IsReady, IsDelayed, IsReserved, IsFailed))
-}
-
 // deleteMany deletes those of the listed jobs that are in one of the command's states. Next is how
 // many of the list it has looked at: large jobs end it early.
-func (s *State) deleteMany(env *Env, c *command.Command) (command.Result, error) {
-	q := s.roll.byName[c.Queue]
-	if q == nil {
-		return failure(command.UnknownQueue)
-	}
-
+func (s *State) deleteMany(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	all, a := command.Result{Code: command.Accepted}, env.allow(command.MaxRecords)
 	err := tagged.Each(c.Items, func(text []byte) error {
 		if a.spent() {

@@ -19,7 +19,7 @@ type Proposer interface {
 	// result. Its errors are command.ErrNotAccepted, ErrOutcomeUnknown, ErrTooLarge
 	// and ErrClosed. c and what it points to must not change until then.
 	Propose(ctx context.Context, c *command.Command) (command.Result, error)
-	// LastIndex returns the greatest log entry whose outcome Propose told.
+	// LastIndex returns the latest log entry whose outcome Propose has returned.
 	LastIndex() uint64
 }
 
@@ -52,7 +52,8 @@ var (
 	// ErrNotHeld is returned when a delivery's lease is not, or no longer, its job's:
 	// it was settled, given to another worker after its time-out, or never existed.
 	// Code 5.
-	ErrNotHeld = errors.New("this delivery is not held: it was settled already, its lease was lost, or the id is not a delivery's")
+	ErrNotHeld = errors.New("this delivery is not held: " +
+		"it was settled already, its lease was lost, or the id is not a delivery's")
 	// ErrUnknownJob is returned for a failed job that does not exist. Code 5.
 	ErrUnknownJob = errors.New("there is no failed job with this id")
 	// ErrKeyTaken is returned for the retry of a failed job whose unique key another job has. Code 5.
@@ -69,7 +70,7 @@ type Client struct {
 
 	mu       sync.Mutex                  // guards the rest; held for map operations only
 	attempts map[uint64]*running         // by lease: attempts that run on this node
-	refused  map[string]*command.Command // by queue: what Count will tell, see Report
+	refused  map[string]*command.Command // by queue: the next Count command, see Report
 	draining bool
 }
 
@@ -97,7 +98,9 @@ func (c *Client) Ack(ctx context.Context, queue, delivery string) error {
 
 // Release puts the job back, to be ready after delay. Errors as with Ack.
 func (c *Client) Release(ctx context.Context, queue, delivery string, delay time.Duration) error {
-	return c.settle(ctx, delivery, &command.Command{Op: command.Release, Queue: queue, Delay: uint64(delay.Milliseconds())})
+	return c.settle(ctx, delivery, &command.Command{
+		Op: command.Release, Queue: queue, Delay: uint64(delay.Milliseconds()),
+	})
 }
 
 // Fail moves the job to the failed ones; MaxReason bytes of reason are kept. Errors
@@ -106,6 +109,7 @@ func (c *Client) Fail(ctx context.Context, queue, delivery, reason string) error
 	return c.settle(ctx, delivery, &command.Command{Op: command.Fail, Queue: queue, Reason: CutReason(reason)})
 }
 
+// settle proposes an Ack, Release or Fail. A repeated call within one attempt is answered from the first.
 func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Command) error {
 	q := c.reader.Queues().find(cmd.Queue)
 	if q == nil {
@@ -116,20 +120,22 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 		return ErrNotHeld
 	}
 	cmd.Job, cmd.Lease = id, lease
+
 	c.mu.Lock()
 	a := c.attempts[lease]
 	if a == nil || a.queue != cmd.Queue || a.job != id {
 		a = &running{} // of another node, or over, or a wrong id
 	}
 	settled := a.settled
+	before := a.before
 	if settled == 0 {
 		a.settling++
-	}
-	before := a.before
-	if settled == 0 && (cmd.Op != command.Ack || q.keepsCompleted) {
-		cmd.Output = a.printed.text()
+		if cmd.Op != command.Ack || q.keepsCompleted {
+			cmd.Output = a.printed.text()
+		}
 	}
 	c.mu.Unlock()
+
 	if settled != 0 {
 		if settled == cmd.Op {
 			return nil
@@ -139,6 +145,7 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 	if before != nil {
 		before()
 	}
+
 	r, err := c.proposer.Propose(ctx, cmd)
 	c.mu.Lock()
 	a.settling--
@@ -146,6 +153,7 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 		a.settled = cmd.Op
 	}
 	c.mu.Unlock()
+
 	switch {
 	case err != nil:
 		c.refuse(cmd.Queue, func(n *command.Command) { n.Backend++ })
@@ -158,8 +166,8 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 	return nil
 }
 
-// Touch lets an attempt run for so long from now on, if it may not anyway; 0: for its whole time-out
-// again. Errors as with Ack; ErrNotHeld also when the job was asked to stop.
+// Touch extends an attempt to run from now on; 0 means its whole time-out again. It never shortens one. Errors as with
+// Ack; ErrNotHeld also when the job was asked to stop.
 func (c *Client) Touch(ctx context.Context, queue, delivery string, run time.Duration) error {
 	cmd := &command.Command{Op: command.Touch, Queue: queue, Delay: uint64(run.Milliseconds())}
 	if id, lease, ok := ParseDeliveryID(delivery); ok {
@@ -205,6 +213,7 @@ func (c *Client) End(ctx context.Context, d *Delivery, cause command.Cause, reas
 		output = a.printed.text()
 	}
 	c.mu.Unlock()
+
 	if settled {
 		return false, nil
 	}
@@ -219,7 +228,8 @@ func (c *Client) GiveBack(ctx context.Context, d *Delivery) error {
 
 func (c *Client) giveBack(ctx context.Context, d *Delivery, cause command.Cause, reason, output string) (bool, error) {
 	r, err := c.proposer.Propose(ctx, &command.Command{
-		Op: command.Release, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Cause: cause, Reason: CutReason(reason), Output: output,
+		Op: command.Release, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Cause: cause,
+		Reason: CutReason(reason), Output: output,
 	})
 	return err == nil && r.Code == command.Accepted, err
 }
@@ -249,26 +259,18 @@ func (c *Client) ForgetFailed(ctx context.Context, queue, id string) (uint64, er
 
 func (c *Client) onFailed(ctx context.Context, op command.Op, queue, id string) (command.Result, error) {
 	job, _ := command.ParseJobID(id) // what is no id is no job's
-	r, err := c.proposer.Propose(ctx, &command.Command{Op: op, Queue: queue, Job: job})
-	if err == nil && r.Code == command.UnknownQueue {
-		err = ErrUnknownQueue
-	}
-	return r, err
+	return c.operate(ctx, &command.Command{Op: op, Queue: queue, Job: job})
 }
 
 // PurgeFailed deletes all failed jobs of a queue and returns how many. It takes
 // command.MaxRecords at a time; jobs that fail meanwhile may go too.
 func (c *Client) PurgeFailed(ctx context.Context, queue string) (n uint64, err error) {
 	for {
-		r, err := c.proposer.Propose(ctx, &command.Command{Op: command.PurgeFailed, Queue: queue})
-		switch {
-		case err != nil:
+		r, err := c.operate(ctx, &command.Command{Op: command.PurgeFailed, Queue: queue})
+		if err != nil {
 			return n, err
-		case r.Code == command.UnknownQueue:
-			return n, ErrUnknownQueue
 		}
-		n += r.Count
-		if !r.More {
+		if n += r.Count; !r.More {
 			return n, nil
 		}
 	}
@@ -277,16 +279,15 @@ func (c *Client) PurgeFailed(ctx context.Context, queue string) (n uint64, err e
 // readTimeout bounds how long a read waits for this node to apply its own writes.
 const readTimeout = 5 * time.Second
 
-// ownWrites waits until this node's state holds all that its callers were answered for.
+// ownWrites waits until this node has applied every write that it has confirmed to a caller.
 func (c *Client) ownWrites(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
 	return c.reader.WaitApplied(ctx, c.proposer.LastIndex())
 }
 
-// Stats of one queue, or of all when name is empty. One that is not known has an
-// entry of zeros. The counters hold what this node has refused and not yet told. It
-// waits for this node's own writes, and fails when the node does not catch up with them.
+// Stats of one queue, or of all when name is empty. An unknown queue has zeros. The counters include refusals that this
+// node has not reported yet. It waits for this node's own writes, and fails when the node does not catch up.
 func (c *Client) Stats(ctx context.Context, name string) (all []Stats, err error) {
 	if err := c.ownWrites(ctx); err != nil {
 		return nil, err
@@ -294,8 +295,7 @@ func (c *Client) Stats(ctx context.Context, name string) (all []Stats, err error
 	return c.Seen(name)
 }
 
-// Seen is Stats of this node's state as it is: of one that lags, without what its callers
-// were answered last.
+// Seen is Stats without the wait: a node that lags may not show its latest writes.
 func (c *Client) Seen(name string) (all []Stats, err error) {
 	if name == "" {
 		all, err = c.seeAll()
@@ -306,6 +306,7 @@ func (c *Client) Seen(name string) (all []Stats, err error) {
 			return err
 		})
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for i := range all {
@@ -371,21 +372,21 @@ func (c *Client) refuse(queue string, add func(*command.Command)) {
 	add(n)
 }
 
-// Report writes the counters of what never reached the log, through the log. Call
-// it every second or so and before the end; it does nothing when there is nothing
-// to tell.
+// Report replicates the counters of calls that were refused before they reached the log, if there were any. Call it
+// about once a second, and before the node stops.
 func (c *Client) Report(ctx context.Context) error {
 	c.mu.Lock()
 	refused := c.refused
 	c.refused = map[string]*command.Command{}
 	c.mu.Unlock()
+
 	var failed error
 	for _, queue := range sortedKeys(refused) {
 		n := refused[queue]
 		if failed == nil {
 			_, failed = c.proposer.Propose(ctx, n)
 			if failed == nil || errors.Is(failed, command.ErrOutcomeUnknown) {
-				continue // told, or it will be: never twice
+				continue // it is or may be counted, and must not be counted twice
 			}
 		}
 		c.refuse(queue, func(m *command.Command) {

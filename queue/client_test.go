@@ -29,7 +29,8 @@ func TestPushOrderOfChecks(t *testing.T) {
 	want(t, "not UTF-8", push("nowhere", "\xff"), queue.ErrPayloadNotUTF8)
 	want(t, "not UTF-8", push("q", "a\xff"), queue.ErrPayloadNotUTF8)
 	want(t, "too large", push("q", "\xff1234"), queue.ErrPayloadTooLarge)
-	want(t, "too large for any", push("nowhere", strings.Repeat("\xff", command.MaxPayload+1)), queue.ErrPayloadTooLarge)
+	want(t, "too large for any", push("nowhere", strings.Repeat("\xff", command.MaxPayload+1)),
+		queue.ErrPayloadTooLarge)
 	c.Drain()
 	want(t, "draining", push("nowhere", strings.Repeat("\xff", command.MaxPayload+1)), queue.ErrShuttingDown)
 	want(t, "draining", push("q", ""), queue.ErrShuttingDown)
@@ -166,7 +167,8 @@ func TestSettleRefuses(t *testing.T) {
 		}
 		n.err = nil
 	}
-	if got := n.stats("q"); got.Gauges.Reserved != 1 || got.Counters.Released+got.Counters.Acked+got.Counters.FailedTotal != 0 {
+	if got := n.stats("q"); got.Gauges.Reserved != 1 ||
+		got.Counters.Released+got.Counters.Acked+got.Counters.FailedTotal != 0 {
 		t.Errorf("a refused call changed something: %+v", got)
 	}
 	want(t, "ack after all", c.Ack(t.Context(), "q", d.ID()), nil)
@@ -241,7 +243,8 @@ func TestFailedJobs(t *testing.T) {
 	d := n.deliver(session)
 	want(t, "fail", c.Fail(ctx, "q", d.ID(), "boom"), nil)
 	jobs, err := c.Failed(t.Context(), "q", 10) // its own write, at once
-	if err != nil || len(jobs) != 1 || jobs[0].Reason != "boom" || jobs[0].ID != d.Job || string(jobs[0].Payload) != "payload" {
+	if err != nil || len(jobs) != 1 || jobs[0].Reason != "boom" ||
+		jobs[0].ID != d.Job || string(jobs[0].Payload) != "payload" {
 		t.Fatal(jobs, err)
 	}
 	_, err = c.Failed(t.Context(), "nowhere", 10)
@@ -301,7 +304,8 @@ func TestFailedIsBounded(t *testing.T) {
 }
 
 var badDeliveryIDs = []string{
-	"", ":", "1-2", "1-2:", ":3", "1:2", "1-2:3:4", " 1-2:3", "1-2:3 ", "1-2 :3", "1-2: 3", "+1-2:3", "1-+2:3", "1-2:+3",
+	"", ":", "1-2", "1-2:", ":3", "1:2", "1-2:3:4", " 1-2:3", "1-2:3 ", "1-2 :3", "1-2: 3",
+	"+1-2:3", "1-+2:3", "1-2:+3",
 	"01-2:3", "1-02:3", "1-2:03", "-1-2:3", "1--2:3", "1-2:-3", "1-2:3\n", "1-2:0x3", "1-2:3_0", "a-b:c",
 	"9223372036854775808-2:3", "1-18446744073709551616:3", "1-2:18446744073709551616",
 }
@@ -341,7 +345,9 @@ func TestReasonIsCut(t *testing.T) {
 			t.Errorf("%s: %d bytes ending in %q", name, len(got), got[max(0, len(got)-8):])
 		}
 	}
-	for _, reason := range []string{strings.Repeat("\xffa", queue.MaxReason), strings.Repeat("\x80", 2*queue.MaxReason)} {
+	for _, reason := range []string{
+		strings.Repeat("\xffa", queue.MaxReason), strings.Repeat("\x80", 2*queue.MaxReason),
+	} {
 		if got := queue.CutReason(reason); len(got) > queue.MaxReason || !utf8.ValidString(got) {
 			t.Errorf("%.4q... became %d bytes, valid: %v", reason, len(got), utf8.ValidString(got))
 		}

@@ -2,6 +2,7 @@ package queue
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -35,7 +36,7 @@ type Definitions struct {
 	Default    Definition            // of queues made by a push
 	AutoCreate bool                  // whether a push to an undeclared queue makes it
 	Queues     map[string]Definition // the declared ones
-	Schedules  map[string]string     // by id, as package cron encodes them: they are changed with the queues, by the same rule
+	Schedules  map[string]string     // by id, as package cron encodes them; they change with the queues
 }
 
 // MaxQueueName is the longest name of a queue, in bytes.
@@ -107,6 +108,7 @@ func decodeDefinition(p []byte) (d Definition, err error) {
 			r.Unknown(tag)
 		}
 	}
+
 	if r.Err() != nil {
 		return d, fmt.Errorf("a queue's definition: %w", r.Err())
 	}
@@ -117,24 +119,9 @@ func decodeDefinition(p []byte) (d Definition, err error) {
 // definitions give equal bytes.
 func (d *Definitions) Encode() (b []byte, hash string) {
 	b = tagged.Bytes(b, 1, d.Default.encode())
-	if d.AutoCreate {
-		b = tagged.Uint(b, 2, 1)
-	}
-	var list []byte
-	for _, name := range sortedKeys(d.Queues) {
-		def := d.Queues[name]
-		item := tagged.Bytes(nil, 1, name)
-		item = tagged.Bytes(item, 2, def.encode())
-		list = tagged.Item(list, item)
-	}
-	b = tagged.Bytes(b, 3, list)
-	list = nil
-	for _, name := range sortedKeys(d.Schedules) {
-		item := tagged.Bytes(nil, 1, name)
-		item = tagged.Bytes(item, 2, d.Schedules[name])
-		list = tagged.Item(list, item)
-	}
-	b = tagged.Bytes(b, 4, list)
+	b = tagged.Bool(b, 2, d.AutoCreate)
+	b = tagged.Bytes(b, 3, encodeNamed(d.Queues, func(def Definition) []byte { return def.encode() }))
+	b = tagged.Bytes(b, 4, encodeNamed(d.Schedules, func(encoded string) []byte { return []byte(encoded) }))
 	sum := sha256.Sum256(b)
 	return b, hex.EncodeToString(sum[:8])
 }
@@ -152,18 +139,19 @@ func DecodeDefinitions(p []byte) (d Definitions, err error) {
 		case 2:
 			d.AutoCreate = r.Uint() == 1
 		case 3:
-			if err := tagged.Each(r.Bytes(), d.decodeQueue); err != nil {
+			if d.Queues, err = decodeNamed(r.Bytes(), decodeDefinition); err != nil {
 				return d, fmt.Errorf("the list of queues: %w", err)
 			}
 		case 4:
-			d.Schedules = map[string]string{}
-			if err := tagged.Each(r.Bytes(), d.decodeSchedule); err != nil {
+			asText := func(p []byte) (string, error) { return string(p), nil }
+			if d.Schedules, err = decodeNamed(r.Bytes(), asText); err != nil {
 				return d, fmt.Errorf("the list of schedules: %w", err)
 			}
 		default:
 			r.Unknown(tag)
 		}
 	}
+
 	if r.Err() != nil {
 		return d, fmt.Errorf("definitions of queues: %w", r.Err())
 	}
@@ -178,48 +166,38 @@ func CheckDefinitions(p []byte, hash string) error {
 		return err
 	}
 	if again, sum := d.Encode(); sum != hash || !bytes.Equal(again, p) {
-		return fmt.Errorf("definitions of queues: %w: they have the hash %s, not %s: their bytes changed on the way or in memory", command.ErrDamaged, sum, hash)
+		return fmt.Errorf("definitions of queues: %w: they have the hash %s, not %s: "+
+			"their bytes changed on the way or in memory", command.ErrDamaged, sum, hash)
 	}
 	return nil
 }
 
-func (d *Definitions) decodeQueue(item []byte) error {
-	var name string
-	var def Definition
-	var err error
-	r := tagged.Read(item)
-	for tag := range r.Tags() {
-		switch tag {
-		case 1:
-			name = string(r.Bytes())
-		case 2:
-			if def, err = decodeDefinition(r.Bytes()); err != nil {
-				return err
+// encodeNamed writes a map as a list of names and values, sorted by name.
+func encodeNamed[V any](all map[string]V, encode func(V) []byte) (list []byte) {
+	for _, name := range sortedKeys(all) {
+		list = tagged.Item(list, tagged.Bytes(tagged.Bytes(nil, 1, name), 2, encode(all[name])))
+	}
+	return list
+}
+
+// decodeNamed reads what encodeNamed wrote.
+func decodeNamed[V any](list []byte, decode func([]byte) (V, error)) (map[string]V, error) {
+	all := map[string]V{}
+	return all, tagged.Each(list, func(item []byte) (err error) {
+		var name, value []byte
+		r := tagged.Read(item)
+		for tag := range r.Tags() {
+			switch tag {
+			case 1:
+				name = r.Bytes()
+			case 2:
+				value = r.Bytes()
+			default:
+				r.Unknown(tag)
 			}
-		default:
-			r.Unknown(tag)
 		}
-	}
-	if r.Err() != nil {
-		return fmt.Errorf("a queue: %w", r.Err())
-	}
-	d.Queues[name] = def
-	return nil
-}
 
-func (d *Definitions) decodeSchedule(item []byte) error {
-	var name, encoded string
-	r := tagged.Read(item)
-	for tag := range r.Tags() {
-		switch tag {
-		case 1:
-			name = string(r.Bytes())
-		case 2:
-			encoded = string(r.Bytes())
-		default:
-			r.Unknown(tag)
-		}
-	}
-	d.Schedules[name] = encoded
-	return r.Err()
+		all[string(name)], err = decode(value)
+		return cmp.Or(err, r.Err())
+	})
 }

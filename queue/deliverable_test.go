@@ -11,7 +11,8 @@ import (
 func TestDeliverableIsTheSizeAsJSON(t *testing.T) {
 	t.Parallel()
 	for name, unit := range map[string]string{
-		"text": "abcdef", "quotes": `"\`, "lines": "\n\r\t\b\f", "control": "\x00\x1f", "separators": "\u2028\u2029", "umlauts": "äöü", "delete": "\x7f",
+		"text": "abcdef", "quotes": `"\`, "lines": "\n\r\t\b\f", "control": "\x00\x1f", "separators": "\u2028\u2029",
+		"umlauts": "äöü", "delete": "\x7f",
 	} {
 		payload := []byte(strings.Repeat(unit, maxQuoted*3/4/len(unit)))
 		var b bytes.Buffer

@@ -38,11 +38,7 @@ func (s *State) failExpired(env *Env, q *queueState, j *Job) error {
 }
 
 // retryFailed makes a fresh job of a failed one.
-func (s *State) retryFailed(env *Env, c *command.Command) (command.Result, error) {
-	q := s.roll.byName[c.Queue]
-	if q == nil {
-		return failure(command.UnknownQueue)
-	}
+func (s *State) retryFailed(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	old, err := q.find(env.Tx, c.Job, IsFailed)
 	if err != nil || old.Job == nil {
 		return command.Result{Code: command.Failure}, err
@@ -68,19 +64,7 @@ func (q *queueState) retry(env *Env, old record) (command.Result, error) {
 	return command.Result{Code: command.Accepted, Job: j.ID}, err
 }
 
-func (s *State) forgetFailed(env *Env, c *command.Command) (command.Result, error) {
-	q := s.roll.byName[c.Queue]
-	if q == nil {
-		return failure(command.UnknownQueue)
-	}
-	return s.deleteIn(env.allow(1), q, c.Job, stateBits(IsFailed))
-}
-
-func (s *State) purgeFailed(env *Env, c *command.Command) (command.Result, error) {
-	q := s.roll.byName[c.Queue]
-	if q == nil {
-		return failure(command.UnknownQueue)
-	}
+func (s *State) purgeFailed(env *Env, q *queueState) (command.Result, error) {
 	gone, err := q.takeFirst(env.allow(command.MaxRecords), IsFailed, func(record) bool { return true })
 	s.failedChanged = append(s.failedChanged, q)
 	q.counters.Purged += uint64(len(gone))

@@ -21,7 +21,8 @@ var update = flag.Bool("update", false, "write what the scripts of testdata answ
 // Each file of testdata is a script: blocks of commands, a line each, "----", and
 // what they answer, up to an empty line. Blocks of one file follow each other.
 //
-//	define [auto] [QUEUE:KEY=VALUE,...]...   attempts, crashes, failed, retain=1h, messages, bytes, payload, timeout, backoff=1s+5s
+//	define [auto] [QUEUE:KEY=VALUE,...]...   attempts, crashes, failed, retain=1h, messages, bytes, payload,
+//	                                         timeout, backoff=1s+5s
 //	open                                     a session; end SESSION
 //	push QUEUE PAYLOAD [delay=5s]
 //	reserve QUEUE SESSION N
@@ -137,11 +138,13 @@ func (s *script) run(line string) {
 var scriptOps = map[string]command.Op{
 	"push": command.Push, "ack": command.Ack, "release": command.Release, "fail": command.Fail,
 	"retry": command.RetryFailed, "forget": command.ForgetFailed, "purge": command.PurgeFailed, "count": command.Count,
-	"pause": command.Pause, "resume": command.Resume, "clear": command.Clear, "delete": command.Delete, "retry_all": command.RetryAll, "remove": command.RemoveQueue,
+	"pause": command.Pause, "resume": command.Resume, "clear": command.Clear, "delete": command.Delete,
+	"retry_all": command.RetryAll, "remove": command.RemoveQueue,
 }
 
 var scriptCauses = map[string]command.Cause{
-	"unsettled": command.Unsettled, "broke": command.Broke, "interrupted": command.Interrupted, "unstarted": command.Unstarted,
+	"unsettled": command.Unsettled, "broke": command.Broke, "interrupted": command.Interrupted,
+	"unstarted": command.Unstarted,
 	"timed_out": command.TimedOut, "crashed": command.Crashed,
 }
 
@@ -292,10 +295,13 @@ func (s *script) tellState() {
 		if st.Paused {
 			declared += " (paused)"
 		}
-		s.say("%s%s: ready %d, delayed %d, reserved %d, failed %d, bytes %d", st.Name, declared, g.Ready, g.Delayed, g.Reserved, g.Failed, g.Bytes)
-		s.say("  enqueued %d, reserved %d, acked %d, released %d, failed %d", c.Enqueued, c.ReservedTotal, c.Acked, c.Released, c.FailedTotal)
+		s.say("%s%s: ready %d, delayed %d, reserved %d, failed %d, bytes %d",
+			st.Name, declared, g.Ready, g.Delayed, g.Reserved, g.Failed, g.Bytes)
+		s.say("  enqueued %d, reserved %d, acked %d, released %d, failed %d",
+			c.Enqueued, c.ReservedTotal, c.Acked, c.Released, c.FailedTotal)
 		if c.DroppedFull+c.DroppedPayloadTooLarge+c.DroppedShutdown+c.BackendErrors > 0 {
-			s.say("  full %d, too large %d, shutdown %d, backend %d", c.DroppedFull, c.DroppedPayloadTooLarge, c.DroppedShutdown, c.BackendErrors)
+			s.say("  full %d, too large %d, shutdown %d, backend %d",
+				c.DroppedFull, c.DroppedPayloadTooLarge, c.DroppedShutdown, c.BackendErrors)
 		}
 		if c.Deleted+c.Purged+c.Retried > 0 {
 			s.say("  deleted %d, purged %d, retried %d", c.Deleted, c.Purged, c.Retried)
@@ -308,7 +314,8 @@ func (s *script) tellState() {
 			if j.Origin != (command.JobID{}) {
 				first = " first " + j.Origin.String()
 			}
-			s.say("  failed %s%s attempts %d at %s %q: %s", j.ID, first, j.Attempts, since(j.EndedAt), j.Payload, j.Reason)
+			s.say("  failed %s%s attempts %d at %s %q: %s",
+				j.ID, first, j.Attempts, since(j.EndedAt), j.Payload, j.Reason)
 			if j.Output != "" {
 				s.say("    printed %q", j.Output)
 			}

@@ -47,7 +47,7 @@ type Attempt struct {
 	Output    string // the end of what it printed
 }
 
-// A job is written anew after each attempt, so its history is short. Job.Reason and Job.Output have
+// A job is rewritten after each attempt, so its history is short. Job.Reason and Job.Output have
 // more of the last attempt.
 const (
 	keptAttempts = 10
@@ -64,9 +64,9 @@ func (j *Job) endAttempt(now int64, outcome Outcome, reason string) {
 }
 
 func encodeHistory(history []Attempt) (list []byte) {
-	var room [128]byte
+	var buf [128]byte
 	for _, a := range history {
-		b := tagged.Uint(room[:0], 1, a.Number)
+		b := tagged.Uint(buf[:0], 1, a.Number)
 		b = tagged.Uint(b, 2, uint64(a.StartedAt))
 		b = tagged.Uint(b, 3, uint64(a.EndedAt))
 		b = tagged.Bytes(b, 4, a.Node)

@@ -72,7 +72,7 @@ type Job struct {
 	State JobState
 
 	stored        bool             // as reserved, in the transaction
-	notice        bool             // it tells of a failed job, and nobody is told when it fails itself
+	notice        bool             // it reports a failed job, and gets no notice of its own when it fails
 	options       *command.Options // nil: none. Never changed: jobs share them
 	queue         *queueState
 	holder        *holder // of a reserved one
@@ -171,7 +171,7 @@ const (
 	jobSchedule      = 25
 )
 
-// encode returns the stored form, with room for the seal. The payload is copied.
+// encode returns the stored form, with space for the seal. The payload is copied.
 func (j *Job) encode() []byte {
 	var options, history []byte
 	if j.options != nil {
@@ -192,6 +192,7 @@ func (j *Job) encode() []byte {
 	b = tagged.Uint(b, jobOriginMillis, uint64(j.Origin.Millis))
 	b = tagged.Uint(b, jobOriginSeq, j.Origin.Seq)
 	b = tagged.Uint(b, jobEndedAt, uint64(j.EndedAt))
+
 	b = tagged.Uint(b, jobLease, j.Lease)
 	b = tagged.Uint(b, jobSession, j.Session)
 	b = tagged.Bytes(b, jobPool, j.Pool)
@@ -201,6 +202,7 @@ func (j *Job) encode() []byte {
 		b = tagged.Uint(b, jobQueue, uint64(j.queue.id))
 		b = tagged.Uint(b, jobOrder, j.order)
 	}
+
 	b = tagged.Uint(b, jobCrashes, j.Crashes)
 	b = tagged.Bytes(b, jobOutput, j.Output)
 	b = tagged.Bytes(b, jobOptions, options)
@@ -254,6 +256,7 @@ func readJob(b []byte) (j *Job, queue uint64, err error) {
 			j.Origin.Seq = r.Uint()
 		case jobEndedAt:
 			j.EndedAt = int64(r.Uint())
+
 		case jobLease:
 			j.Lease = r.Uint()
 		case jobSession:
@@ -268,6 +271,7 @@ func readJob(b []byte) (j *Job, queue uint64, err error) {
 			queue = r.Uint()
 		case jobOrder:
 			j.order = r.Uint()
+
 		case jobCrashes:
 			j.Crashes = r.Uint()
 		case jobOutput:
@@ -306,7 +310,7 @@ type Delivery struct {
 	Payload    []byte        // not to be changed
 	Attempts   uint64        // this one counted
 	ReservedAt int64         // unix milliseconds of cluster time
-	Waited     time.Duration // since then, by the cluster time of the state that shows it; set by raftfsm's FSM.Reserved
+	Waited     time.Duration // since then, in cluster time; set by raftfsm's FSM.Reserved
 	Timeout    time.Duration
 	Crashes    uint64 // charged to the job before this attempt
 	MaxCrashes uint64 // 0: unlimited

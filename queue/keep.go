@@ -10,13 +10,12 @@ import (
 	"pogod/storage"
 )
 
-// What ends by itself: failed jobs beyond what their queue keeps, and queues that a push made
-// and that nobody needs. A Tick does it, and what it finds due follows from the state and the
-// entry's time alone.
+// A Tick removes failed jobs beyond what their queue keeps, and idle queues that a push made. What is due depends only
+// on the state and the entry's time.
 
-// lookEvery is how often a queue that a push made is looked at. It is removed when it was
-// empty at two looks, one after the other, and was given no job in between.
-const lookEvery = 24 * time.Hour
+// idleCheckEvery is how often a queue that a push made is checked. It is removed when it was empty at two checks in a
+// row and got no job in between.
+const idleCheckEvery = 24 * time.Hour
 
 // trimDue returns when failed jobs of the queue are to go: 0 for now.
 func (q *queueState) trimDue() int64 {
@@ -62,9 +61,9 @@ func (q *queueState) trimCompleted(a *allowance) error {
 	return errors.Join(err, q.removeFirst(a.env.Tx, oldest))
 }
 
-// seeFailed reads when the oldest failed job did, after others may have gone, or the queue
-// has come to keep them for a time.
-func (q *queueState) seeFailed(tx *storage.Tx) error {
+// loadFailedAt reads when the oldest failed job failed. Call it after failed jobs were removed or retain_failed
+// changed.
+func (q *queueState) loadFailedAt(tx *storage.Tx) error {
 	defer q.schedule()
 	if q.def.RetainFailed == 0 || q.gauges.Failed == 0 {
 		return nil
@@ -75,32 +74,29 @@ func (q *queueState) seeFailed(tx *storage.Tx) error {
 	})
 }
 
-// lookDue returns when the queue is looked at next.
-func (q *queueState) lookDue() int64 {
+// idleCheckDue returns when checkIdle is due next.
+func (q *queueState) idleCheckDue() int64 {
 	if q.auto {
-		return q.lookAt
+		return q.idleCheckAt
 	}
 	return math.MaxInt64
 }
 
-// look reports whether nobody needs the queue any more. A paused one is somebody's.
-func (q *queueState) look(env *Env) (needless bool) {
+// checkIdle reports whether the queue is idle and can go. A paused queue stays.
+func (q *queueState) checkIdle(env *Env) (needless bool) {
 	empty := q.jobs() == 0 && !q.paused
 	if empty && q.idle && q.gauges.IdempotencyKeys == 0 && q.seen == q.counters.Enqueued {
 		return true
 	}
-	q.idle, q.seen, q.lookAt = empty, q.counters.Enqueued, env.Now+lookEvery.Milliseconds()
+	q.idle, q.seen, q.idleCheckAt = empty, q.counters.Enqueued, env.Now+idleCheckEvery.Milliseconds()
 	q.dirty = true
 	return false
 }
 
-// removeQueue removes a queue that has no job. One that the configuration declares would come
-// back: code 5. So is one with jobs, whose number is the count.
-func (s *State) removeQueue(env *Env, c *command.Command) (command.Result, error) {
-	q := s.roll.byName[c.Queue]
+// removeQueue removes a queue that has no job. It answers Failure for a declared queue, which would come back, and for
+// one with jobs, whose number is the Count.
+func (s *State) removeQueue(env *Env, q *queueState) (command.Result, error) {
 	switch {
-	case q == nil:
-		return failure(command.UnknownQueue)
 	case q.declared && !q.auto:
 		return failure(command.Failure)
 	case q.jobs() > 0:
@@ -118,6 +114,7 @@ func (s *State) forget(env *Env, queues ...*queueState) error {
 	if err != nil {
 		return err
 	}
+
 	for _, q := range queues {
 		number := binary.BigEndian.AppendUint32(nil, q.id)
 		if err := errors.Join(records.Delete(number), env.Tx.Drop(jobsBucket, number)); err != nil {
@@ -125,7 +122,7 @@ func (s *State) forget(env *Env, queues ...*queueState) error {
 		}
 		s.Table().queues.Delete(q.name)
 	}
-	s.roll.remove(queues)
+	s.queues.remove(queues)
 	s.settingsDirty = true
 	return nil
 }

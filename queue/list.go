@@ -14,7 +14,7 @@ import (
 	"pogod/storage"
 )
 
-// Filter says which jobs are meant: those of which all is true. Zero: all.
+// Filter selects the jobs that match all of its fields. The zero Filter matches every job.
 type Filter struct {
 	Tag    string        // is one of the job's tags
 	Text   string        // is a part of its payload, as it is written
@@ -22,20 +22,20 @@ type Filter struct {
 	Age    time.Duration // at least so long ago it failed or was completed; in other states, it was pushed
 }
 
-func (f *Filter) means(j *Job, now int64) bool {
+func (f *Filter) matches(j *Job, now int64) bool {
 	return (f.Tag == "" || slices.Contains(j.Options().Tags, f.Tag)) &&
 		(f.Age == 0 || cmp.Or(j.EndedAt, j.ID.Millis) <= now-f.Age.Milliseconds()) &&
 		strings.Contains(j.Reason, f.Reason) && bytes.Contains(j.Payload, []byte(f.Text))
 }
 
-// Selection is the jobs of a state that a Filter means at a time.
+// Selection is the jobs of a state that match a Filter at a time.
 type Selection struct {
 	State JobState
 	Filter
 	Now time.Time // from which Age counts back
 }
 
-// Position is behind which job a page of List ended; zero is the beginning, and the end.
+// Position is where a page of List ended. Zero is both the beginning and the end.
 type Position struct{ Place, Seq uint64 }
 
 // rankShift is where a Position has the rank of a ready job, above every step of the counter.
@@ -110,7 +110,7 @@ func (c *Client) Job(ctx context.Context, queue, id string) (j *Job, err error) 
 	wanted, _ := command.ParseJobID(id) // what is no id is no job's
 
 	err = c.reader.Inspect(func(s *State, tx *storage.Tx) error {
-		q := s.roll.byName[queue]
+		q := s.queues.byName[queue]
 		if q == nil {
 			return ErrUnknownQueue
 		}
@@ -148,7 +148,7 @@ func (c *Client) each(ctx context.Context, queue string, which Selection, after 
 	now := which.Now.UnixMilli()
 	visit := func(r record) bool {
 		late = ctx.Err()
-		return late == nil && (!which.means(r.Job, now) || f(r))
+		return late == nil && (!which.matches(r.Job, now) || f(r))
 	}
 
 	var err error

@@ -14,7 +14,9 @@ type lister struct {
 	c *queue.Client
 }
 
-func (l lister) list(state queue.JobState, after queue.Position, limit int, want string) (jobs []*queue.Job, next queue.Position) {
+func (l lister) list(
+	state queue.JobState, after queue.Position, limit int, want string,
+) (jobs []*queue.Job, next queue.Position) {
 	l.t.Helper()
 	jobs, next, err := l.c.List(l.t.Context(), "q", queue.Selection{State: state}, after, limit)
 	got := ""

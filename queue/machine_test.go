@@ -36,7 +36,7 @@ type machine struct {
 
 func newMachine(t tester, path string) *machine {
 	t.Helper()
-	m := &machine{t: t, path: path, state: queue.NewState(), room: queue.EntryRoom, live: map[uint64]bool{}}
+	m := &machine{t: t, path: path, state: queue.NewState(), room: queue.EntryBudget, live: map[uint64]bool{}}
 	m.open()
 	return m
 }
@@ -70,7 +70,7 @@ func (m *machine) tx() *storage.Tx {
 
 func (m *machine) env() *queue.Env {
 	m.t.Helper()
-	return &queue.Env{Tx: m.tx(), Now: m.now, Counter: &m.counter, Live: m.isLive, Node: nodeOf, Room: m.room}
+	return &queue.Env{Tx: m.tx(), Now: m.now, Counter: &m.counter, Live: m.isLive, Node: nodeOf, Budget: m.room}
 }
 
 func nodeOf(session uint64) string { return strconv.FormatUint(session, 10) }

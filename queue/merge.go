@@ -8,7 +8,7 @@ import (
 // Definitions returns those of the queues that are in force, as the last Define carried them.
 func (s *State) Definitions() Definitions {
 	d := Definitions{Default: s.defaults, AutoCreate: s.autoCreate, Queues: map[string]Definition{}}
-	for _, q := range s.roll.all {
+	for _, q := range s.queues.all {
 		if q.declared && !q.auto {
 			d.Queues[q.name] = q.def
 		}
@@ -16,48 +16,36 @@ func (s *State) Definitions() Definitions {
 	return d
 }
 
-// Change returns d with what somebody changed who had before and now has after: queues that
-// came or went, and values. What he left alone stays as d has it, whatever he has; a queue
-// that d does not have stays away unless it is new to him. A schedule is one value.
+// Change is a three-way merge: it applies the difference between before and after to d. What did not change stays as d
+// has it. A queue that d lacks is added only if it is new in after. A schedule is one value.
 func (d Definitions) Change(before, after Definitions) Definitions {
-	next := Definitions{
+	return Definitions{
 		Default:    d.Default.change(before.Default, after.Default),
 		AutoCreate: changed(d.AutoCreate, before.AutoCreate, after.AutoCreate),
-		Queues:     maps.Clone(d.Queues),
+		Queues:     changeNamed(d.Queues, before.Queues, after.Queues, Definition.change),
+		Schedules:  changeNamed(d.Schedules, before.Schedules, after.Schedules, changed[string]),
 	}
-	for name := range before.Queues {
-		if _, stays := after.Queues[name]; !stays {
-			delete(next.Queues, name)
-		}
-	}
-	for name, is := range after.Queues {
-		was, known := before.Queues[name]
-		now, there := d.Queues[name]
-		switch {
-		case !known:
-			next.Queues[name] = is
-		case there:
-			next.Queues[name] = now.change(was, is)
-		}
-	}
-	next.Schedules = changeSchedules(d.Schedules, before.Schedules, after.Schedules)
-	return next
 }
 
-func changeSchedules(now, before, after map[string]string) map[string]string {
+// changeNamed is Change for a map. merge decides a value that all three have.
+func changeNamed[V any](now, before, after map[string]V, merge func(now, before, after V) V) map[string]V {
 	next := maps.Clone(now)
 	for name := range before {
 		if _, stays := after[name]; !stays {
 			delete(next, name)
 		}
 	}
+
 	for name, is := range after {
 		was, known := before[name]
-		if _, there := now[name]; !known || there && was != is {
-			if next == nil {
-				next = map[string]string{}
-			}
+		current, there := now[name]
+		switch {
+		case !known && next == nil:
+			next = map[string]V{name: is}
+		case !known:
 			next[name] = is
+		case there:
+			next[name] = merge(current, was, is)
 		}
 	}
 	return next
@@ -78,6 +66,7 @@ func (d Definition) change(before, after Definition) Definition {
 		MaxIdempotencyKeys: changed(d.MaxIdempotencyKeys, before.MaxIdempotencyKeys, after.MaxIdempotencyKeys),
 		FailedTo:           changed(d.FailedTo, before.FailedTo, after.FailedTo),
 	}
+
 	if !slices.Equal(before.Backoff, after.Backoff) {
 		next.Backoff = after.Backoff
 	}
@@ -91,8 +80,8 @@ func changed[T comparable](now, before, after T) T {
 	return after
 }
 
-// New returns what a Change of d takes for before, so that just the queues and schedules are
-// added which d does not have: for somebody whose definitions nobody has read yet.
+// New returns the before for a Change that only adds the queues and schedules which d lacks. It is for a node whose
+// file is read for the first time.
 func (d Definitions) New(after Definitions) (before Definitions) {
 	before = Definitions{Default: after.Default, AutoCreate: after.AutoCreate, Queues: map[string]Definition{}}
 	for name, is := range after.Queues {
@@ -110,37 +99,28 @@ func (d Definitions) Equal(other Definitions) bool {
 	return len(d.Differences(other)) == 0 && maps.Equal(d.Schedules, other.Schedules)
 }
 
-// ScheduleDifferences names the schedules, sorted, that one has and the other does not, or not so.
+// ScheduleDifferences returns the sorted names of the schedules that differ, or that only one side has.
 func (d Definitions) ScheduleDifferences(other Definitions) (names []string) {
-	all := maps.Clone(d.Schedules)
-	if all == nil {
-		all = map[string]string{}
-	}
-	maps.Copy(all, other.Schedules)
-	for _, name := range sortedKeys(all) {
-		mine, has := d.Schedules[name]
-		theirs, hasToo := other.Schedules[name]
-		if has != hasToo || mine != theirs {
-			names = append(names, name)
-		}
-	}
-	return names
+	return differences(d.Schedules, other.Schedules, func(a, b string) bool { return a == b })
 }
 
-// Differences names the queues, sorted, that one has and the other does not, or not so. ""
-// stands for what all queues have in common.
+// Differences does the same for queues. The name "" stands for the defaults.
 func (d Definitions) Differences(other Definitions) (names []string) {
 	same := func(a, b Definition) bool { return slices.Equal(a.encode(), b.encode()) }
 	if !same(d.Default, other.Default) || d.AutoCreate != other.AutoCreate {
 		names = append(names, "")
 	}
-	for name, def := range d.Queues {
-		if theirs, ok := other.Queues[name]; !ok || !same(def, theirs) {
+	return append(names, differences(d.Queues, other.Queues, same)...)
+}
+
+func differences[V any](a, b map[string]V, same func(a, b V) bool) (names []string) {
+	for name, mine := range a {
+		if theirs, ok := b[name]; !ok || !same(mine, theirs) {
 			names = append(names, name)
 		}
 	}
-	for name := range other.Queues {
-		if _, ok := d.Queues[name]; !ok {
+	for name := range b {
+		if _, ok := a[name]; !ok {
 			names = append(names, name)
 		}
 	}

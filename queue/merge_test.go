@@ -12,7 +12,8 @@ import (
 func TestChangeOfDefinitions(t *testing.T) {
 	t.Parallel()
 	base := Definition{
-		MaxMessages: 9, MaxBytes: 9000, MaxPayloadBytes: 1000, MaxAttempts: 3, VisibilityTimeout: time.Minute, Backoff: []time.Duration{time.Second},
+		MaxMessages: 9, MaxBytes: 9000, MaxPayloadBytes: 1000, MaxAttempts: 3, VisibilityTimeout: time.Minute,
+		Backoff:    []time.Duration{time.Second},
 		MaxCrashes: 2, MaxFailed: 50, RetainFailed: time.Hour, MaxCompleted: 5, MaxIdempotencyKeys: 6, FailedTo: "dead",
 	}
 	with := func(f func(d *Definition)) Definition {
@@ -28,13 +29,34 @@ func TestChangeOfDefinitions(t *testing.T) {
 	}
 	type queues = map[string]Definition
 	for name, c := range map[string]struct{ now, before, after, want Definitions }{
-		"an older file that has not changed":   {of(base, queues{"mail": base, "sms": base}), of(base, queues{"mail": base}), of(base, queues{"mail": base}), of(base, queues{"mail": base, "sms": base})},
-		"an older file with a queue more":      {of(base, queues{"mail": base, "sms": base}), of(base, queues{"mail": base}), of(base, queues{"mail": base, "fax": slow}), of(base, queues{"mail": base, "sms": base, "fax": slow})},
-		"what the cluster has already":         {of(base, queues{"mail": base, "sms": slow}), of(base, queues{"mail": base}), of(base, queues{"mail": base, "sms": slow}), of(base, queues{"mail": base, "sms": slow})},
-		"a queue withdrawn":                    {of(base, queues{"mail": base, "sms": base}), of(base, queues{"mail": base, "sms": base}), of(base, queues{"mail": base}), of(base, queues{"mail": base})},
-		"one that another node withdrew":       {of(base, queues{"mail": base}), of(base, queues{"mail": base, "sms": base}), of(base, queues{"mail": base, "sms": slow}), of(base, queues{"mail": base})},
-		"two nodes that change the same queue": {of(base, queues{"mail": patient}), of(base, queues{"mail": base}), of(base, queues{"mail": slow}), of(base, queues{"mail": both})},
-		"what all have in common":              {of(patient, queues{"mail": base}), of(base, queues{"mail": base}), of(slow, queues{"mail": base}), of(both, queues{"mail": base})},
+		"an older file that has not changed": {
+			of(base, queues{"mail": base, "sms": base}), of(base, queues{"mail": base}), of(base, queues{"mail": base}),
+			of(base, queues{"mail": base, "sms": base}),
+		},
+		"an older file with a queue more": {
+			of(base, queues{"mail": base, "sms": base}), of(base, queues{"mail": base}),
+			of(base, queues{"mail": base, "fax": slow}), of(base, queues{"mail": base, "sms": base, "fax": slow}),
+		},
+		"what the cluster has already": {
+			of(base, queues{"mail": base, "sms": slow}), of(base, queues{"mail": base}),
+			of(base, queues{"mail": base, "sms": slow}), of(base, queues{"mail": base, "sms": slow}),
+		},
+		"a queue withdrawn": {
+			of(base, queues{"mail": base, "sms": base}), of(base, queues{"mail": base, "sms": base}),
+			of(base, queues{"mail": base}), of(base, queues{"mail": base}),
+		},
+		"one that another node withdrew": {
+			of(base, queues{"mail": base}), of(base, queues{"mail": base, "sms": base}),
+			of(base, queues{"mail": base, "sms": slow}), of(base, queues{"mail": base}),
+		},
+		"two nodes that change the same queue": {
+			of(base, queues{"mail": patient}), of(base, queues{"mail": base}), of(base, queues{"mail": slow}),
+			of(base, queues{"mail": both}),
+		},
+		"what all have in common": {
+			of(patient, queues{"mail": base}), of(base, queues{"mail": base}), of(slow, queues{"mail": base}),
+			of(both, queues{"mail": base}),
+		},
 	} {
 		kept := c.now.Differences(of(base, nil))
 		got := c.now.Change(c.before, c.after)
@@ -47,7 +69,8 @@ func TestChangeOfDefinitions(t *testing.T) {
 	}
 	// A file that nobody has read yet adds what is not there, and changes nothing.
 	now, file := of(base, queues{"mail": patient, "sms": base}), of(slow, queues{"mail": slow, "fax": slow})
-	if d := now.Change(now.New(file), file).Differences(of(base, queues{"mail": patient, "sms": base, "fax": slow})); len(d) > 0 {
+	if d := now.Change(now.New(file), file).Differences(of(base,
+		queues{"mail": patient, "sms": base, "fax": slow})); len(d) > 0 {
 		t.Errorf("read for the first time: %q are others", d)
 	}
 	if d := now.Differences(file); !slices.Equal(d, []string{"", "fax", "mail", "sms"}) {
@@ -81,10 +104,19 @@ func TestChangeOfSchedules(t *testing.T) {
 	t.Parallel()
 	type all = map[string]string
 	for name, c := range map[string]struct{ now, before, after, want all }{
-		"an older file that has not changed":      {all{"a": "1", "b": "1"}, all{"a": "0"}, all{"a": "0"}, all{"a": "1", "b": "1"}},
-		"the first of all":                        {nil, nil, all{"a": "1"}, all{"a": "1"}},
-		"one more, one other, one withdrawn":      {all{"a": "1", "b": "1", "c": "1"}, all{"a": "1", "b": "1"}, all{"a": "2", "d": "1"}, all{"a": "2", "c": "1", "d": "1"}},
-		"one that another node withdrew":          {all{"a": "1"}, all{"a": "1", "b": "1"}, all{"a": "1", "b": "2"}, all{"a": "1"}},
+		"an older file that has not changed": {
+			all{"a": "1", "b": "1"}, all{"a": "0"}, all{"a": "0"}, all{"a": "1", "b": "1"},
+		},
+		"the first of all": {nil, nil, all{"a": "1"}, all{"a": "1"}},
+		"one more, one other, one withdrawn": {
+			all{"a": "1", "b": "1", "c": "1"},
+			all{"a": "1", "b": "1"},
+			all{"a": "2", "d": "1"},
+			all{"a": "2", "c": "1", "d": "1"},
+		},
+		"one that another node withdrew": {
+			all{"a": "1"}, all{"a": "1", "b": "1"}, all{"a": "1", "b": "2"}, all{"a": "1"},
+		},
 		"one that another node has brought first": {all{"a": "1"}, nil, all{"a": "2"}, all{"a": "2"}},
 	} {
 		got := Definitions{Schedules: c.now}.Change(Definitions{Schedules: c.before}, Definitions{Schedules: c.after})
@@ -92,7 +124,8 @@ func TestChangeOfSchedules(t *testing.T) {
 			t.Errorf("%s: %v, want %v", name, got.Schedules, c.want)
 		}
 		encoded, hash := got.Encode()
-		if again, err := DecodeDefinitions(encoded); err != nil || !again.Equal(got) || CheckDefinitions(encoded, hash) != nil {
+		if again, err := DecodeDefinitions(encoded); err != nil ||
+			!again.Equal(got) || CheckDefinitions(encoded, hash) != nil {
 			t.Errorf("%s: read again %+v, %v", name, again, err)
 		}
 	}

@@ -93,9 +93,9 @@ type modelQueue struct {
 	counters       modelCounters
 	pushes         []modelPush // that had an idempotency key
 
-	look int64  // when somebody looks whether it is needed
-	idle bool   // it was empty at the last look
-	seen uint64 // jobs that it had been given
+	checkIdle int64  // when somebody looks whether it is needed
+	idle      bool   // it was empty at the last look
+	seen      uint64 // jobs that it had been given
 }
 
 type model struct {
@@ -463,7 +463,7 @@ func (m *model) tick(inherited int64) command.Result {
 		}
 		m.trimCompleted(q, r)
 		m.forgetPushes(q, r)
-		if q.auto && q.look <= m.now && r.take(&modelJob{}) && m.looks(q) {
+		if q.auto && q.checkIdle <= m.now && r.take(&modelJob{}) && m.looks(q) {
 			answer.To++
 		}
 	}
@@ -476,7 +476,8 @@ const modelDay = 24 * 60 * 60 * 1000
 // keeps reports whether a failed job, of which all older ones are gone, stays.
 func (m *model) keeps(j *modelJob) bool {
 	l := j.queue.limits
-	return (l.failed == 0 || uint64(len(m.in(j.queue, isFailed))) <= l.failed) && (l.retain == 0 || j.endedAt+l.retain > m.now)
+	return (l.failed == 0 || uint64(len(m.in(j.queue, isFailed))) <= l.failed) &&
+		(l.retain == 0 || j.endedAt+l.retain > m.now)
 }
 
 // looks removes a queue that was empty for a day, and reports whether it did.
@@ -486,7 +487,7 @@ func (m *model) looks(q *modelQueue) bool {
 		m.remove(q)
 		return true
 	}
-	q.idle, q.seen, q.look = jobs == 0 && !q.paused, q.counters[enqueued], m.now+modelDay
+	q.idle, q.seen, q.checkIdle = jobs == 0 && !q.paused, q.counters[enqueued], m.now+modelDay
 	return false
 }
 
@@ -538,7 +539,7 @@ func (m *model) nextDue() int64 {
 			due = min(due, p.end)
 		}
 		if q.auto {
-			due = min(due, q.look)
+			due = min(due, q.checkIdle)
 		}
 	}
 	return due

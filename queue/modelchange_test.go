@@ -31,7 +31,9 @@ func (m *model) clear(q *modelQueue, c *command.Command, o observed) command.Res
 		m.marks[o.next] = m.turn
 	}
 	step := max(c.From, o.next)
-	standing := slices.DeleteFunc(m.in(q, isReady), func(j *modelJob) bool { return c.From != 0 && j.turn > m.marks[step] })
+	standing := slices.DeleteFunc(m.in(q, isReady), func(j *modelJob) bool {
+		return c.From != 0 && j.turn > m.marks[step]
+	})
 	if r.More = take(standing); r.More {
 		r.Next = step
 	}

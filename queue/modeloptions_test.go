@@ -81,7 +81,7 @@ func (m *model) open(name string) *modelQueue {
 	}
 	if !q.declared {
 		q.declared, q.auto, q.limits = true, true, m.defs.defaults
-		q.look, q.idle = m.now+modelDay, false
+		q.checkIdle, q.idle = m.now+modelDay, false
 	}
 	return q
 }
@@ -175,7 +175,9 @@ func (m *model) holder(q *modelQueue, key string) *modelJob {
 }
 
 func (m *model) forgetPushes(q *modelQueue, r *ration) {
-	slices.SortFunc(q.pushes, func(a, b modelPush) int { return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.key, b.key)) })
+	slices.SortFunc(q.pushes, func(a, b modelPush) int {
+		return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.key, b.key))
+	})
 	for len(q.pushes) > 0 && q.pushes[0].end <= m.now && r.take(&modelJob{}) {
 		q.pushes = q.pushes[1:]
 	}

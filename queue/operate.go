@@ -15,7 +15,8 @@ var (
 	// ErrNotEmpty is returned for a queue to remove that has jobs.
 	ErrNotEmpty = errors.New("the queue has jobs: clear deletes those that wait, purge those that have failed")
 	// ErrNoJob is returned for a job that is not there.
-	ErrNoJob = errors.New("there is no job with this id: it is done or deleted, it was retried with another id, or it never was")
+	ErrNoJob = errors.New("there is no job with this id: " +
+		"it is done or deleted, it was retried with another id, or it never was")
 )
 
 // Pause has nothing more reserved from the queue, on any node, until Resume. Attempts that
@@ -78,7 +79,8 @@ func (c *Client) Clear(ctx context.Context, queue string) (n uint64, err error) 
 			return n, nil
 		}
 
-		// Delayed jobs have no order by which those pushed meanwhile could be left out. A list of ids ends.
+		// Delayed jobs are pushed as fast as they go, and their order cannot tell old from new. A list of ids has an
+		// end.
 		if cmd.From = r.Next; cmd.From == 0 && n > before[0].Gauges.Delayed {
 			rest, err := c.DeleteThose(ctx, queue, Selection{State: IsDelayed}, Selection{State: IsReady})
 			return n + rest, err

@@ -58,7 +58,8 @@ func TestClear(t *testing.T) {
 	n.bounded(before, command.Clear, 4)
 	n.check()
 	st := n.stats("q")
-	if g := st.Gauges; g.Ready != 2 || g.Delayed != 0 || g.Reserved != 1 || g.Failed != 1 || st.Counters.Deleted != 3001 {
+	if g := st.Gauges; g.Ready != 2 || g.Delayed != 0 ||
+		g.Reserved != 1 || g.Failed != 1 || st.Counters.Deleted != 3001 {
 		t.Errorf("%+v", st)
 	}
 

@@ -70,7 +70,8 @@ func ParseOptions(given map[string]any) (o PushOptions, err error) {
 
 func secondsOption(to *time.Duration, least time.Duration) option {
 	must := func() string {
-		return fmt.Sprintf("a number of seconds from %g to %.0f (ten years)", least.Seconds(), command.MaxTime.Seconds())
+		return fmt.Sprintf("a number of seconds from %g to %.0f (ten years)",
+			least.Seconds(), command.MaxTime.Seconds())
 	}
 	return option{must, func(value any) bool {
 		seconds, ok := value.(float64)

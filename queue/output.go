@@ -9,7 +9,7 @@ import (
 const MaxOutput = 8 << 10
 
 // tail keeps the last MaxOutput bytes that were written to it. The zero value is empty
-// and takes no room.
+// and takes no space.
 type tail struct {
 	b []byte // the last 2*MaxOutput bytes at most
 }

@@ -68,7 +68,8 @@ func TestOutputIsBounded(t *testing.T) {
 	long := strings.Repeat("0123456789é\xff\n", 5000)
 	for name, text := range map[string]string{
 		"short": "é", "a rune cut at the front": strings.Repeat("é", queue.MaxOutput/2) + "x", "long": long,
-		"no UTF-8": strings.Repeat("\xff", queue.MaxOutput), "exact": strings.Repeat("x", queue.MaxOutput), "one more": "y" + strings.Repeat("x", queue.MaxOutput),
+		"no UTF-8": strings.Repeat("\xff", queue.MaxOutput), "exact": strings.Repeat("x", queue.MaxOutput),
+		"one more": "y" + strings.Repeat("x", queue.MaxOutput),
 	} {
 		for _, piece := range []int{1, 7, 100, queue.MaxOutput - 1, queue.MaxOutput, queue.MaxOutput + 1, len(text)} {
 			c, n, session := fakeClient(t, queue.Definition{})
@@ -81,7 +82,8 @@ func TestOutputIsBounded(t *testing.T) {
 			}
 			want(t, "fail", c.Fail(t.Context(), "q", d.ID(), ""), nil)
 			got, valid := n.printed(), strings.ToValidUTF8(text, "\uFFFD")
-			if !utf8.ValidString(got) || len(got) > queue.MaxOutput || len(got) < min(len(valid), queue.MaxOutput-utf8.UTFMax) {
+			if !utf8.ValidString(got) || len(got) > queue.MaxOutput ||
+				len(got) < min(len(valid), queue.MaxOutput-utf8.UTFMax) {
 				t.Errorf("%s in pieces of %d: %d bytes are kept", name, piece, len(got))
 			}
 			// The first rune may be what is left of one.

@@ -20,7 +20,8 @@ func failing(t *testing.T, c *queue.Client, n *fakeNode, session uint64, from, t
 // page takes a page and returns its payloads.
 func page(t *testing.T, c *queue.Client, before uint64, limit int) (payloads string, jobs []*queue.Job, next uint64) {
 	t.Helper()
-	jobs, last, err := c.List(t.Context(), "q", queue.Selection{State: queue.IsFailed}, queue.Position{Place: before}, limit)
+	jobs, last, err := c.List(t.Context(), "q", queue.Selection{State: queue.IsFailed},
+		queue.Position{Place: before}, limit)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -39,7 +39,7 @@ func TestStateAgreesWithModel(t *testing.T) {
 		path := filepath.Join(dir, strconv.FormatInt(dataFiles.Add(1), 10))
 		p := &pair{T: rt, m: newMachine(rt, path), model: newModel()}
 		p.m.now = 1_000_000
-		p.m.room = rapid.SampledFrom([]int{queue.EntryRoom, 60}).Draw(rt, "room")
+		p.m.room = rapid.SampledFrom([]int{queue.EntryBudget, 60}).Draw(rt, "room")
 		p.model.room = p.m.room
 		p.model.now = p.m.now
 		defer func() {
@@ -161,7 +161,9 @@ func (p *pair) reserve(t *rapid.T) {
 func (p *pair) settle(t *rapid.T) {
 	c := &command.Command{Queue: p.name(t)}
 	held := p.model.in(nil, isReserved)
-	switch kind := rapid.SampledFrom([]string{"right", "right", "right", "right", "any", "bare", "foreign", "wrong"}).Draw(t, "id"); {
+	switch kind := rapid.SampledFrom([]string{
+		"right", "right", "right", "right", "any", "bare", "foreign", "wrong",
+	}).Draw(t, "id"); {
 	case kind != "any" && len(held) > 0:
 		j := rapid.SampledFrom(held).Draw(t, "held")
 		c.Queue, c.Job, c.Lease = j.queue.name, j.id, j.lease
@@ -177,7 +179,9 @@ func (p *pair) settle(t *rapid.T) {
 		d := rapid.SampledFrom(p.handed).Draw(t, "handed")
 		c.Queue, c.Job, c.Lease = d.Queue, d.Job, d.Lease
 	}
-	c.Op = rapid.SampledFrom([]command.Op{command.Ack, command.Release, command.Release, command.Release, command.Fail, command.Touch}).Draw(t, "verb")
+	c.Op = rapid.SampledFrom([]command.Op{
+		command.Ack, command.Release, command.Release, command.Release, command.Fail, command.Touch,
+	}).Draw(t, "verb")
 	if c.Op == command.Touch {
 		c.Delay = rapid.SampledFrom([]uint64{0, 30, 3000}).Draw(t, "more time")
 		p.apply(c)
@@ -202,7 +206,9 @@ func (p *pair) settle(t *rapid.T) {
 func (p *pair) crash(t *rapid.T) {
 	name, session := rapid.SampledFrom([]string{"a", "b"}).Draw(t, "queue"), p.all[len(p.all)-1]
 	for range 3 {
-		p.apply(&command.Command{Op: command.Reserve, Queue: name, Session: session, Count: rapid.Uint64Range(0, 2).Draw(t, "n")})
+		p.apply(&command.Command{
+			Op: command.Reserve, Queue: name, Session: session, Count: rapid.Uint64Range(0, 2).Draw(t, "n"),
+		})
 		for _, j := range p.model.in(p.model.queue(name), isReserved) {
 			if rapid.IntRange(0, 3).Draw(t, "lives on") > 0 {
 				p.apply(&command.Command{
@@ -229,7 +235,8 @@ func (p *pair) age(t *rapid.T) {
 	for range rapid.IntRange(0, 2).Draw(t, "gone") {
 		if failed := p.model.in(p.model.queue(name), isFailed); len(failed) > 0 {
 			p.apply(&command.Command{
-				Op: rapid.SampledFrom([]command.Op{command.ForgetFailed, command.RetryFailed, command.Delete}).Draw(t, "verb"), Queue: name, Job: failed[len(failed)-1].id,
+				Op: rapid.SampledFrom([]command.Op{command.ForgetFailed, command.RetryFailed, command.Delete}).Draw(t,
+					"verb"), Queue: name, Job: failed[len(failed)-1].id,
 			})
 		}
 	}
@@ -255,7 +262,9 @@ func (p *pair) tick(t *rapid.T) {
 	}
 	p.m.now, p.model.now = now, now
 	if rapid.IntRange(0, 5).Draw(t, "time passes only") > 0 {
-		p.apply(&command.Command{Op: command.Tick, Time: rapid.SampledFrom([]int64{0, 0, now - 6000}).Draw(t, "inherited")})
+		p.apply(&command.Command{
+			Op: command.Tick, Time: rapid.SampledFrom([]int64{0, 0, now - 6000}).Draw(t, "inherited"),
+		})
 	}
 }
 
@@ -272,7 +281,9 @@ func (p *pair) setTime(t *rapid.T) {
 
 func (p *pair) onFailed(t *rapid.T) {
 	c := &command.Command{Queue: p.name(t)}
-	c.Op = rapid.SampledFrom([]command.Op{command.RetryFailed, command.RetryFailed, command.ForgetFailed, command.PurgeFailed}).Draw(t, "verb")
+	c.Op = rapid.SampledFrom([]command.Op{
+		command.RetryFailed, command.RetryFailed, command.ForgetFailed, command.PurgeFailed,
+	}).Draw(t, "verb")
 	if c.Op != command.PurgeFailed {
 		if failed := p.model.in(nil, isFailed); len(failed) > 0 && rapid.IntRange(0, 4).Draw(t, "any id") > 0 {
 			j := rapid.SampledFrom(failed).Draw(t, "failed")
@@ -306,7 +317,9 @@ func drawLimits(t *rapid.T) modelLimits {
 }
 
 func (p *pair) redefine(t *rapid.T) {
-	d := modelDefinitions{defaults: drawLimits(t), auto: rapid.Bool().Draw(t, "auto_create"), queues: map[string]modelLimits{}}
+	d := modelDefinitions{
+		defaults: drawLimits(t), auto: rapid.Bool().Draw(t, "auto_create"), queues: map[string]modelLimits{},
+	}
 	for _, name := range []string{"a", "b", "c"} {
 		if rapid.IntRange(0, 3).Draw(t, "dropped") > 0 {
 			d.queues[name] = drawLimits(t)
@@ -316,7 +329,9 @@ func (p *pair) redefine(t *rapid.T) {
 }
 
 func (p *pair) define(d modelDefinitions) {
-	defs := &queue.Definitions{Default: definition(d.defaults), AutoCreate: d.auto, Queues: map[string]queue.Definition{}}
+	defs := &queue.Definitions{
+		Default: definition(d.defaults), AutoCreate: d.auto, Queues: map[string]queue.Definition{},
+	}
 	for name, l := range d.queues {
 		defs.Queues[name] = definition(l)
 	}
@@ -326,7 +341,8 @@ func (p *pair) define(d modelDefinitions) {
 
 func definition(l modelLimits) queue.Definition {
 	d := queue.Definition{
-		MaxMessages: l.messages, MaxBytes: l.bytes, MaxPayloadBytes: l.payload, MaxAttempts: l.attempts, MaxCrashes: l.crashes,
+		MaxMessages: l.messages, MaxBytes: l.bytes, MaxPayloadBytes: l.payload, MaxAttempts: l.attempts,
+		MaxCrashes:   l.crashes,
 		MaxCompleted: l.completed, MaxIdempotencyKeys: l.keys, FailedTo: l.failedTo,
 		MaxFailed: l.failed, RetainFailed: time.Duration(l.retain) * time.Millisecond,
 		VisibilityTimeout: time.Duration(l.timeout) * time.Millisecond,
@@ -339,12 +355,17 @@ func definition(l modelLimits) queue.Definition {
 
 // remove removes a queue, mostly one that a push made.
 func (p *pair) remove(t *rapid.T) {
-	p.apply(&command.Command{Op: command.RemoveQueue, Queue: rapid.SampledFrom([]string{"made", "made", "c", "a"}).Draw(t, "queue")})
+	p.apply(&command.Command{
+		Op: command.RemoveQueue, Queue: rapid.SampledFrom([]string{"made", "made", "c", "a"}).Draw(t, "queue"),
+	})
 }
 
 func (p *pair) count(t *rapid.T) {
 	n := rapid.Uint64Range(0, 3)
-	p.apply(&command.Command{Op: command.Count, Queue: p.name(t), TooLarge: n.Draw(t, "large"), Shutdown: n.Draw(t, "shutdown"), Backend: n.Draw(t, "backend")})
+	p.apply(&command.Command{
+		Op: command.Count, Queue: p.name(t), TooLarge: n.Draw(t, "large"), Shutdown: n.Draw(t, "shutdown"),
+		Backend: n.Draw(t, "backend"),
+	})
 }
 
 func (p *pair) openSession(*rapid.T) {
@@ -421,17 +442,23 @@ func (p *pair) compareQueue(name string) {
 		return
 	}
 	c := st.Counters
-	got := modelCounters{c.Enqueued, c.ReservedTotal, c.Acked, c.Released, c.FailedTotal, c.DroppedFull, c.DroppedPayloadTooLarge, c.DroppedShutdown, c.BackendErrors, c.Deleted, c.Purged, c.Retried, c.Trimmed, c.Expired, c.Duplicates}
+	got := modelCounters{
+		c.Enqueued, c.ReservedTotal, c.Acked, c.Released, c.FailedTotal, c.DroppedFull, c.DroppedPayloadTooLarge,
+		c.DroppedShutdown, c.BackendErrors, c.Deleted, c.Purged, c.Retried, c.Trimmed, c.Expired, c.Duplicates,
+	}
 	if got != q.counters {
 		p.Fatalf("counters of %s are %v, want %v", name, got, q.counters)
 	}
 	_, bytes := p.model.load(q)
 	ready := p.model.in(q, isReady)
-	want := queue.Stats{Name: name, Declared: q.declared, Paused: q.paused, Counters: c, MaxPayloadBytes: q.limits.payload, Gauges: queue.Gauges{
+	want := queue.Stats{
+		Name: name, Declared: q.declared, Paused: q.paused, Counters: c, MaxPayloadBytes: q.limits.payload,
+	}
+	want.Gauges = queue.Gauges{
 		Ready: uint64(len(ready)), Delayed: uint64(len(p.model.in(q, isDelayed))),
 		Reserved: uint64(len(p.model.in(q, isReserved))), Failed: uint64(len(p.model.in(q, isFailed))), Bytes: bytes,
 		Completed: uint64(len(p.model.in(q, isCompleted))), IdempotencyKeys: uint64(len(q.pushes)),
-	}}
+	}
 	for i, j := range ready {
 		pushed := time.UnixMilli(j.id.Millis)
 		if i == 0 || j.priority() != ready[i-1].priority() && pushed.Before(want.OldestPending) {
@@ -442,7 +469,8 @@ func (p *pair) compareQueue(name string) {
 		p.Fatalf("stats are %+v, want %+v", st, want)
 	}
 	g := st.Gauges
-	if in, out := c.Enqueued, g.Ready+g.Delayed+g.Reserved+c.Acked+c.FailedTotal+c.Deleted; in != out || c.FailedTotal != g.Failed+c.Purged+c.Retried+c.Trimmed {
+	if in, out := c.Enqueued, g.Ready+g.Delayed+g.Reserved+c.Acked+c.FailedTotal+c.Deleted; in != out ||
+		c.FailedTotal != g.Failed+c.Purged+c.Retried+c.Trimmed {
 		p.Fatalf("%s: %d jobs came, of %d is told what became of them: %+v %+v", name, in, out, g, c)
 	}
 	if p.m.state.Table().Paused(name) != q.paused {

@@ -51,12 +51,15 @@ func (p *pair) retryAll(t *rapid.T) {
 		p.apply(&command.Command{Op: command.Reserve, Queue: name, Session: p.all[len(p.all)-1], Count: 3})
 		for _, j := range p.model.in(p.model.queue(name), isReserved) {
 			p.apply(&command.Command{
-				Op: command.Fail, Queue: name, Job: j.id, Lease: j.lease, Reason: rapid.SampledFrom([]string{"", "boom", "it threw", "it threw up"}).Draw(t, "reason"),
+				Op: command.Fail, Queue: name, Job: j.id, Lease: j.lease,
+				Reason: rapid.SampledFrom([]string{"", "boom", "it threw", "it threw up"}).Draw(t, "reason"),
 			})
 		}
 	}
 	p.manyOf(&command.Command{
-		Op: command.RetryAll, Queue: name, Reason: rapid.SampledFrom([]string{"", "", "threw", "it threw", "max attempts exceeded", "Boom"}).Draw(t, "reason"),
+		Op: command.RetryAll, Queue: name, Reason: rapid.SampledFrom([]string{
+			"", "", "threw", "it threw", "max attempts exceeded", "Boom",
+		}).Draw(t, "reason"),
 		Delay: rapid.SampledFrom([]uint64{0, 0, 0, 50, 100_000, 1 << 62}).Draw(t, "age"),
 		Tag:   rapid.SampledFrom([]string{"", "", "t"}).Draw(t, "tag"),
 		Text:  rapid.SampledFrom([]string{"", "", "x"}).Draw(t, "text"),

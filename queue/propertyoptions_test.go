@@ -41,7 +41,9 @@ func oneOf[T any](intN func(int) int, all ...T) T { return all[intN(len(all))] }
 
 func (p *pair) pushWith(t *rapid.T) {
 	intN := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "option") }
-	c := &command.Command{Op: command.Push, Queue: p.name(t), Payload: []byte("x"), Delay: oneOf[uint64](intN, 0, 0, 50)}
+	c := &command.Command{
+		Op: command.Push, Queue: p.name(t), Payload: []byte("x"), Delay: oneOf[uint64](intN, 0, 0, 50),
+	}
 	withOptions(c, intN)
 	p.apply(c)
 }

@@ -20,7 +20,7 @@ type Stats struct {
 // Stats of one queue; known is false for one that was never declared nor made. tx
 // is what the state was applied to last, or a view.
 func (s *State) Stats(tx *storage.Tx, name string) (st Stats, known bool, err error) {
-	q := s.roll.byName[name]
+	q := s.queues.byName[name]
 	if q == nil {
 		return Stats{Name: name}, false, nil
 	}
@@ -33,7 +33,7 @@ func (s *State) Stats(tx *storage.Tx, name string) (st Stats, known bool, err er
 func (s *State) StatsOf(tx *storage.Tx, names []string) ([]Stats, error) {
 	all := make([]Stats, 0, len(names))
 	for _, name := range names {
-		q := s.roll.byName[name]
+		q := s.queues.byName[name]
 		if q == nil || !q.declared && q.jobs() == 0 || holdsRuns(name) {
 			continue
 		}
@@ -47,7 +47,10 @@ func (s *State) StatsOf(tx *storage.Tx, names []string) ([]Stats, error) {
 }
 
 func (q *queueState) stats(tx *storage.Tx) (Stats, error) {
-	st := Stats{Name: q.name, Declared: q.declared, Paused: q.paused, Gauges: q.gauges, Counters: q.counters, MaxPayloadBytes: q.def.MaxPayloadBytes}
+	st := Stats{
+		Name: q.name, Declared: q.declared, Paused: q.paused, Gauges: q.gauges, Counters: q.counters,
+		MaxPayloadBytes: q.def.MaxPayloadBytes,
+	}
 
 	// The first of each priority, so that a low one shows which never has its turn.
 	for from := []byte{0}; from != nil; {
@@ -76,7 +79,7 @@ func (s *State) NextDue() int64 {
 	if s.orphans {
 		return 0
 	}
-	return min(s.firstDeadline, s.roll.next())
+	return min(s.firstDeadline, s.queues.next())
 }
 
 func (j *Job) delivery() Delivery {

@@ -23,8 +23,7 @@ type ReasonGroup struct {
 // is "".
 const maxGroups = 200
 
-// FailedReasons groups the failed jobs of a queue that a Filter means at a time, the largest
-// group first. Errors as with Failed.
+// FailedReasons groups the failed jobs of a queue that match a Filter, the largest group first. Errors as with Failed.
 func (c *Client) FailedReasons(ctx context.Context, queue string, f Filter, now time.Time) ([]ReasonGroup, error) {
 	groups := map[string]*ReasonGroup{}
 	err := c.each(ctx, queue, Selection{IsFailed, f, now}, Position{}, func(j record) bool {
@@ -35,6 +34,7 @@ func (c *Client) FailedReasons(ctx context.Context, queue string, f Filter, now 
 			key, line = "", ""
 			g = groups[key]
 		}
+
 		if g == nil { // the newest is the first
 			g = &ReasonGroup{Reason: line, Newest: j.EndedAt, Job: j.ID}
 			groups[key] = g
@@ -46,6 +46,7 @@ func (c *Client) FailedReasons(ctx context.Context, queue string, f Filter, now 
 	if err != nil {
 		return nil, err
 	}
+
 	all := make([]ReasonGroup, 0, len(groups))
 	for _, g := range groups {
 		all = append(all, *g)

@@ -121,7 +121,8 @@ func TestStats(t *testing.T) {
 	n.now += 1000
 	n.push("q", "next one")
 	one, err := c.Stats(t.Context(), "q")
-	if err != nil || len(one) != 1 || !one[0].Declared || one[0].MaxPayloadBytes != 9 || one[0].OldestPending.UnixMilli() != n.now {
+	if err != nil || len(one) != 1 || !one[0].Declared ||
+		one[0].MaxPayloadBytes != 9 || one[0].OldestPending.UnixMilli() != n.now {
 		t.Errorf("%+v %v", one, err)
 	}
 	none, err := c.Stats(t.Context(), "nowhere")
@@ -154,7 +155,9 @@ func TestValidName(t *testing.T) {
 			t.Errorf("%q is refused", name)
 		}
 	}
-	for _, name := range []string{"", " ", "a b", "a/b", "a\tb", "a\x00", "a\u00a0b", "a\xff", strings.Repeat("x", queue.MaxQueueName+1)} {
+	for _, name := range []string{
+		"", " ", "a b", "a/b", "a\tb", "a\x00", "a\u00a0b", "a\xff", strings.Repeat("x", queue.MaxQueueName+1),
+	} {
 		if queue.ValidName(name) {
 			t.Errorf("%q is allowed", name)
 		}

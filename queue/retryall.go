@@ -8,16 +8,11 @@ import (
 	"pogod/internal/command"
 )
 
-// retryAll makes fresh jobs of the failed ones that the command's filter means, the oldest first.
-// It looks at as many as one command may move, from behind the one that failed at the step From of
-// the counter up to the step To, and says whether there are more. To is 0 for the first, and what
-// it answers for the rest, so that jobs which fail again are not retried again. A job whose unique
-// key is taken stays. A full queue ends it: code 0, with the count of what was done.
-func (s *State) retryAll(env *Env, c *command.Command) (command.Result, error) {
-	q := s.roll.byName[c.Queue]
-	if q == nil {
-		return failure(command.UnknownQueue)
-	}
+// retryAll makes fresh jobs of the failed ones that match the command's filter, the oldest first. It reads as many as
+// one command may move, with places after From and up to To, and says whether there are more. The first command has To
+// 0 and later ones repeat the To of its result, so that a job which fails again is not retried again. A job whose
+// unique key is taken stays. A full queue ends it, with Full and the count so far.
+func (s *State) retryAll(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	all := command.Result{Code: command.Accepted, Next: c.From, To: cmp.Or(c.To, *env.Counter)}
 	if c.From == math.MaxUint64 { // behind it is nothing
 		return all, nil
@@ -35,7 +30,7 @@ func (s *State) retryAll(env *Env, c *command.Command) (command.Result, error) {
 			return false
 		}
 		a.take(r.Job)
-		if all.Next = r.place(); filter.means(r.Job, env.Now) {
+		if all.Next = r.place(); filter.matches(r.Job, env.Now) {
 			found = append(found, r)
 		}
 		return true

@@ -51,7 +51,7 @@ func (s *State) PushScheduled(env *Env, job Scheduled) (r command.Result, err er
 }
 
 func (s *State) openRuns(name string) *queueState {
-	q := s.roll.byName[name]
+	q := s.queues.byName[name]
 	if q == nil {
 		q = s.addQueue(name)
 		q.def = runQueue
@@ -62,7 +62,7 @@ func (s *State) openRuns(name string) *queueState {
 
 // Progress says whether a job waits or runs. One that has ended, or is not there, does neither.
 func (s *State) Progress(env *Env, queue string, id command.JobID) (waits, runs bool, err error) {
-	q := s.roll.byName[queue]
+	q := s.queues.byName[queue]
 	if q == nil {
 		return false, false, nil
 	}
@@ -73,7 +73,7 @@ func (s *State) Progress(env *Env, queue string, id command.JobID) (waits, runs 
 // DropRuns removes a queue of runs with all its jobs. Those that run lose their leases. Any other
 // queue stays.
 func (s *State) DropRuns(env *Env, queue string) error {
-	q := s.roll.byName[queue]
+	q := s.queues.byName[queue]
 	if q == nil || !holdsRuns(queue) {
 		return nil
 	}

@@ -94,25 +94,7 @@ func generate(m *machine, r *rand.Rand, n int) (log []event, answers []string) {
 		case k < 98 && r.IntN(5) == 0:
 			c.Op = command.PurgeFailed
 		case k < 98 && len(ids) > 0:
-			switch r.IntN(12) {
-			case 9, 10, 11:
-				c.Op, c.States = command.DeleteMany, r.Uint64N(32)
-				for _, id := range ids[max(len(ids)-10, 0):] {
-					c.Items = tagged.Item(c.Items, id.String())
-				}
-			case 0:
-				c.Op, c.From = command.Clear, uint64(r.IntN(2))*m.counter
-			case 1:
-				c.Op = command.Pause
-			case 8:
-				c.Op, c.Queue = command.RemoveQueue, "made"
-			case 2, 3:
-				c.Op = command.Resume
-			case 4, 5:
-				c.Op, c.From, c.Reason, c.Delay = command.RetryAll, uint64(r.IntN(2))*m.counter/2, []string{"", "boo"}[r.IntN(2)], uint64(r.IntN(2000))
-			default:
-				c.Op, c.Job = command.Delete, ids[r.IntN(len(ids))]
-			}
+			randomOperation(c, r, ids, m.counter)
 		case k < 99 && r.IntN(4) == 0:
 			do(event{ended: session})
 			continue
@@ -120,19 +102,8 @@ func generate(m *machine, r *rand.Rand, n int) (log []event, answers []string) {
 			do(event{set: int64(r.IntN(20_000) - 10_000)})
 			continue
 		default:
-			d := &queue.Definitions{AutoCreate: r.IntN(2) == 0, Queues: map[string]queue.Definition{}}
-			for _, name := range []string{"a", "b", "c"} {
-				if r.IntN(4) > 0 {
-					d.Queues[name] = queue.Definition{
-						MaxMessages: uint64(r.IntN(2) * 200), MaxAttempts: uint64(r.IntN(4)), MaxCrashes: uint64(r.IntN(3)), VisibilityTimeout: time.Second,
-						MaxFailed: uint64(r.IntN(2) * r.IntN(5)), RetainFailed: time.Duration(r.IntN(2)*r.IntN(20)) * time.Second,
-						MaxCompleted: r.Uint64N(8), MaxIdempotencyKeys: r.Uint64N(2), FailedTo: oneOf(r.IntN, "", "a", "made"),
-						Backoff: []time.Duration{time.Duration(r.IntN(3)) * 100 * time.Millisecond},
-					}
-				}
-			}
 			c = &command.Command{Op: command.Define}
-			c.Definitions, c.Hash = d.Encode()
+			c.Definitions, c.Hash = randomDefinitions(r).Encode()
 		}
 		do(event{command: c})
 	}
@@ -155,7 +126,7 @@ func TestReplicasAgree(t *testing.T) {
 			replica := func(name string) *machine {
 				m := newMachine(t, filepath.Join(dir, name))
 				m.now = 1_000_000
-				m.room = []int{queue.EntryRoom, 500}[seed%2]
+				m.room = []int{queue.EntryBudget, 500}[seed%2]
 				return m
 			}
 			// The leader of this log commits once, at the end.
@@ -251,4 +222,46 @@ func firstDifference(got, want []byte) string {
 		}
 	}
 	return "none"
+}
+
+// randomOperation makes c one of the commands of an operator.
+func randomOperation(c *command.Command, r *rand.Rand, ids []command.JobID, counter uint64) {
+	switch r.IntN(12) {
+	case 9, 10, 11:
+		c.Op, c.States = command.DeleteMany, r.Uint64N(32)
+		for _, id := range ids[max(len(ids)-10, 0):] {
+			c.Items = tagged.Item(c.Items, id.String())
+		}
+	case 0:
+		c.Op, c.From = command.Clear, uint64(r.IntN(2))*counter
+	case 1:
+		c.Op = command.Pause
+	case 8:
+		c.Op, c.Queue = command.RemoveQueue, "made"
+	case 2, 3:
+		c.Op = command.Resume
+	case 4, 5:
+		c.Op, c.From, c.Reason, c.Delay = command.RetryAll, uint64(r.IntN(2))*counter/2,
+			[]string{"", "boo"}[r.IntN(2)], uint64(r.IntN(2000))
+	default:
+		c.Op, c.Job = command.Delete, ids[r.IntN(len(ids))]
+	}
+}
+
+func randomDefinitions(r *rand.Rand) *queue.Definitions {
+	d := &queue.Definitions{AutoCreate: r.IntN(2) == 0, Queues: map[string]queue.Definition{}}
+	for _, name := range []string{"a", "b", "c"} {
+		if r.IntN(4) > 0 {
+			d.Queues[name] = queue.Definition{
+				MaxMessages: uint64(r.IntN(2) * 200), MaxAttempts: uint64(r.IntN(4)),
+				MaxCrashes: uint64(r.IntN(3)), VisibilityTimeout: time.Second,
+				MaxFailed:    uint64(r.IntN(2) * r.IntN(5)),
+				RetainFailed: time.Duration(r.IntN(2)*r.IntN(20)) * time.Second,
+				MaxCompleted: r.Uint64N(8), MaxIdempotencyKeys: r.Uint64N(2),
+				FailedTo: oneOf(r.IntN, "", "a", "made"),
+				Backoff:  []time.Duration{time.Duration(r.IntN(3)) * 100 * time.Millisecond},
+			}
+		}
+	}
+	return d
 }

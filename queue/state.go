@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"sync/atomic"
@@ -20,7 +21,7 @@ type Env struct {
 	Counter *uint64 // the state's counter: one step per id, lease or place in line
 	Live    func(session uint64) bool
 	Node    func(session uint64) string // whose a live session is
-	Room    int                         // bytes of jobs that the commands of this entry may still move: EntryRoom at its beginning
+	Budget  int                         // bytes of jobs that this entry may still move, from EntryBudget
 
 	// Ended hears of the end of a schedule's job: Acked, Failed or Stopped. startedAt is when the attempt
 	// began that ended it, 0 when none did.
@@ -39,7 +40,7 @@ func (e *Env) next() uint64 {
 // jobs and the figures of the queues are in memory and exact there, and written
 // into the transaction by Flush, before each commit.
 type State struct {
-	roll     roll
+	queues   queueSet
 	reserved map[uint64]*Job
 	holders  map[uint64]*holder // by session: the same jobs
 	dropped  []uint64           // jobs that are stored as reserved and no longer are
@@ -49,8 +50,8 @@ type State struct {
 	defHash    string
 	moved      int64 // by how much MoveLeases has moved leases since the state began, milliseconds
 
-	settingsDirty bool          // what is above since dropped
-	failedChanged []*queueState // by a command: their oldest failed job may be another, or they keep it for another time
+	settingsDirty bool          // the four fields above have changed
+	failedChanged []*queueState // those that need loadFailedAt at the end of the command
 	notices       []notice      // of the jobs that a command has failed, until its end
 	unwritten     int           // bytes of the reserved jobs that the next Flush writes
 
@@ -71,10 +72,13 @@ type Gauges struct {
 type Counters struct {
 	Enqueued, ReservedTotal, Acked, Released, FailedTotal               uint64
 	DroppedFull, DroppedPayloadTooLarge, DroppedShutdown, BackendErrors uint64
-	Deleted                                                             uint64 // jobs deleted while they waited, or stopped while they ran
-	Purged, Retried, Trimmed                                            uint64 // of the failed, those deleted, those made fresh jobs, and those that the queue kept no longer
-	Expired                                                             uint64 // of the failed, those that expired
-	Duplicates                                                          uint64 // pushes that a key answered with an earlier job
+
+	Deleted    uint64 // jobs deleted while they waited, or stopped while they ran
+	Purged     uint64 // failed jobs that were deleted
+	Retried    uint64 // failed jobs that became fresh jobs
+	Trimmed    uint64 // failed jobs beyond max_failed or retain_failed
+	Expired    uint64 // of FailedTotal, those that expired
+	Duplicates uint64 // pushes that a key answered with an earlier job
 }
 
 type queueState struct {
@@ -91,18 +95,18 @@ type queueState struct {
 
 	readyNow atomic.Uint64 // how many may be reserved, for Table
 
-	roll *roll // that it is in
-	slot int   // its place there
+	set  *queueSet // that it is in
+	slot int       // its place there
 
 	nextDue    int64 // no delayed job is due before
 	nextExpiry int64 // no waiting job expires before
 	nextKeyEnd int64 // no idempotency key ends before
 	failedAt   int64 // when the oldest failed job did; while RetainFailed bounds them
 
-	// Of a queue that a push made, see look.
-	lookAt int64  // when it is looked at next
-	idle   bool   // it was empty at the last look
-	seen   uint64 // jobs that it had been given by then
+	// Of a queue that a push made, see checkIdle.
+	idleCheckAt int64  // when it is looked at next
+	idle        bool   // it was empty at the last look
+	seen        uint64 // jobs that it had been given by then
 
 	heads [jobStates][]byte // by state: no key is below
 
@@ -139,14 +143,14 @@ func NewState() *State {
 }
 
 func (s *State) reset() {
-	s.roll, s.reserved, s.dropped = newRoll(), map[uint64]*Job{}, nil
+	s.queues, s.reserved, s.dropped = newQueueSet(), map[uint64]*Job{}, nil
 	s.holders, s.unwritten, s.moved, s.failedChanged = map[uint64]*holder{}, 0, 0, nil
 	s.defaults, s.autoCreate, s.defHash, s.settingsDirty = Definition{}, false, "", false
 	s.firstDeadline, s.orphans = math.MaxInt64, false
 	s.table.Store(newTable())
 }
 
-// Load reads what Flush wrote. live tells which sessions are.
+// Load reads what Flush wrote. live reports whether a session is live.
 func (s *State) Load(tx *storage.Tx, live func(session uint64) bool) error {
 	s.reset()
 	settings, err := tx.Bucket(settingsBucket)
@@ -161,65 +165,65 @@ func (s *State) Load(tx *storage.Tx, live func(session uint64) bool) error {
 	if err != nil {
 		return err
 	}
-	queues, err := tx.Bucket(queuesBucket)
-	if err != nil {
+
+	if err := tx.Each(queuesBucket, func(k, v []byte) error { return s.loadQueue(tx, k, v) }); err != nil {
 		return err
 	}
-	c := queues.Cursor()
-	for k, v, err := c.First(); k != nil; k, v, err = c.Next() {
-		if err != nil {
-			return err
-		}
-		q, err := decodeQueueState(v)
-		if err != nil {
-			return err
-		}
-		q.id = binary.BigEndian.Uint32(k)
-		if err := q.loadTimes(tx); err != nil {
-			return err
-		}
-		s.roll.add(q)
-		if err := q.seeFailed(tx); err != nil {
-			return err
-		}
-		q.show()
-		s.publish(q)
-	}
-	if n := uint64(len(s.roll.all)); n != known {
+	if n := uint64(len(s.queues.all)); n != known {
 		return fmt.Errorf("%w: there are %d queues, not %d", ErrInconsistent, n, known)
 	}
-	reserved, err := tx.Bucket(reservedBucket)
+
+	if err := s.loadReserved(tx, live); err != nil {
+		return err
+	}
+	s.publishSettings()
+	return nil
+}
+
+func (s *State) loadQueue(tx *storage.Tx, key, value []byte) error {
+	q, err := decodeQueueState(value)
 	if err != nil {
 		return err
 	}
-	var held []*Job
-	c = reserved.Cursor()
-	for k, v, err := c.First(); k != nil; k, v, err = c.Next() {
-		if err != nil {
-			return err
-		}
+	q.id = binary.BigEndian.Uint32(key)
+	if err := q.loadTimes(tx); err != nil {
+		return err
+	}
+
+	s.queues.add(q)
+	if err := q.loadFailedAt(tx); err != nil {
+		return err
+	}
+	q.show()
+	s.publish(q)
+	return nil
+}
+
+func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) error {
+	err := tx.Each(reservedBucket, func(_, v []byte) error {
 		j, id, err := decodeJob(v)
 		if err != nil {
 			return err
 		}
-		q := s.roll.number(id)
+		q := s.queues.number(id)
 		if q == nil {
 			return fmt.Errorf("%w: a reserved job of queue %d", ErrInconsistent, id)
 		}
+
 		j.queue, j.State, j.stored = q, IsReserved, true
 		j.ReservedAt += s.moved
 		j.Deadline += s.moved
 		s.reserved[j.ID.Seq] = j
-		held = append(held, j)
 		s.firstDeadline = min(s.firstDeadline, j.Deadline)
 		s.orphans = s.orphans || !live(j.Session)
-	}
-	slices.SortFunc(held, func(a, b *Job) int { return cmp.Compare(a.Lease, b.Lease) }) // they are stored by their numbers
-	for _, j := range held {
+		return nil
+	})
+
+	byLease := func(a, b *Job) int { return cmp.Compare(a.Lease, b.Lease) }
+	for _, j := range slices.SortedFunc(maps.Values(s.reserved), byLease) {
 		s.holder(j.Session).add(j)
 	}
-	s.publishSettings()
-	return nil
+	return err
 }
 
 // Unwritten is how many bytes of jobs the next Flush will write.
@@ -228,24 +232,17 @@ func (s *State) Unwritten() int { return s.unwritten }
 // Flush writes what is kept in memory into tx, which is about to be committed.
 func (s *State) Flush(tx *storage.Tx) error {
 	if s.settingsDirty {
-		b, err := tx.Bucket(settingsBucket)
-		if err != nil {
-			return err
-		}
-		if err := b.Put(settingsKey, s.encodeSettings()); err != nil {
+		if err := tx.Put(settingsBucket, settingsKey, s.encodeSettings()); err != nil {
 			return err
 		}
 		s.settingsDirty = false
 	}
-	for _, q := range s.roll.all {
+
+	for _, q := range s.queues.all {
 		if !q.dirty {
 			continue
 		}
-		b, err := tx.Bucket(queuesBucket)
-		if err != nil {
-			return err
-		}
-		if err := b.Put(binary.BigEndian.AppendUint32(nil, q.id), q.encode()); err != nil {
+		if err := tx.Put(queuesBucket, binary.BigEndian.AppendUint32(nil, q.id), q.encode()); err != nil {
 			return err
 		}
 		q.dirty = false
@@ -266,6 +263,7 @@ func (s *State) flushReserved(tx *storage.Tx) error {
 		}
 	}
 	s.dropped = s.dropped[:0]
+
 	var fresh []*Job
 	for _, j := range s.reserved {
 		if !j.stored {
@@ -273,6 +271,7 @@ func (s *State) flushReserved(tx *storage.Tx) error {
 		}
 	}
 	slices.SortFunc(fresh, func(a, b *Job) int { return cmp.Compare(a.ID.Seq, b.ID.Seq) })
+
 	for _, j := range fresh {
 		j.stored = true
 		stored := *j
@@ -291,8 +290,8 @@ func (s *State) encodeSettings() []byte {
 	b = tagged.Bool(b, 2, s.autoCreate)
 	b = tagged.Bytes(b, 3, s.defHash)
 	b = tagged.Uint(b, 5, uint64(s.moved))
-	b = tagged.Uint(b, 6, uint64(s.roll.last))
-	return tagged.Uint(b, 7, uint64(len(s.roll.all)))
+	b = tagged.Uint(b, 6, uint64(s.queues.last))
+	return tagged.Uint(b, 7, uint64(len(s.queues.all)))
 }
 
 // decodeSettings reads the settings, and returns how many queues belong to them.
@@ -311,7 +310,7 @@ func (s *State) decodeSettings(p []byte) (queues uint64, err error) {
 		case 5:
 			s.moved = int64(r.Uint())
 		case 6:
-			s.roll.last = uint32(r.Uint())
+			s.queues.last = uint32(r.Uint())
 		case 7:
 			queues = r.Uint()
 		default:
@@ -327,7 +326,7 @@ func (q *queueState) encode() []byte {
 	b = tagged.Bool(b, 3, q.declared)
 	b = tagged.Bool(b, 4, q.auto)
 	b = tagged.Bool(b, 5, q.paused)
-	b = tagged.Uint(b, 6, uint64(q.lookAt))
+	b = tagged.Uint(b, 6, uint64(q.idleCheckAt))
 	b = tagged.Bool(b, 7, q.idle)
 	b = tagged.Uint(b, 8, q.seen)
 	b = tagged.Bool(b, 9, q.serial)
@@ -371,7 +370,7 @@ func decodeQueueState(p []byte) (*queueState, error) {
 		case tag == 5:
 			q.paused = r.Uint() == 1
 		case tag == 6:
-			q.lookAt = int64(r.Uint())
+			q.idleCheckAt = int64(r.Uint())
 		case tag == 7:
 			q.idle = r.Uint() == 1
 		case tag == 8:
@@ -384,6 +383,7 @@ func decodeQueueState(p []byte) (*queueState, error) {
 			r.Unknown(tag)
 		}
 	}
+
 	if r.Err() != nil {
 		return nil, fmt.Errorf("a stored queue: %w", r.Err())
 	}

@@ -7,7 +7,7 @@ import "time"
 // job goes missing between them:
 //
 //	enqueued     = pending + delayed + reserved + acked + failed_total + deleted
-//	failed_total = failed + purged + retried
+//	failed_total = failed + purged + retried + trimmed
 type Status struct {
 	Queue                  string     `json:"queue"`
 	Ready                  bool       `json:"ready"`    // the node is ready and the queue declared
@@ -29,11 +29,11 @@ type Status struct {
 	Paused                 bool       `json:"paused"`                    // no job is handed out; pushes are accepted
 	Deleted                uint64     `json:"deleted"`                   // jobs deleted while they waited or ran
 	Purged                 uint64     `json:"purged"`                    // failed jobs deleted
-	Retried                uint64     `json:"retried"`                   // failed jobs made fresh ones, which count as enqueued again
-	Trimmed                uint64     `json:"trimmed"`                   // failed jobs deleted for max_failed or retain_failed
+	Retried                uint64     `json:"retried"`                   // failed jobs that were enqueued again
+	Trimmed                uint64     `json:"trimmed"`                   // deleted for max_failed or retain_failed
 	Completed              uint64     `json:"completed"`                 // jobs that are kept after they ran
 	Expired                uint64     `json:"expired"`                   // of failed_total, those that expired
-	Duplicates             uint64     `json:"duplicates"`                // pushes that a key answered with an earlier job
+	Duplicates             uint64     `json:"duplicates"`                // pushes whose key an earlier job had
 	IdempotencyKeys        uint64     `json:"idempotency_keys"`          // that are kept
 }
 
@@ -43,15 +43,15 @@ func (st *Stats) Status(nodeReady bool) Status {
 	s := Status{
 		Queue: st.Name, Ready: nodeReady && st.Declared,
 		Pending: g.Ready, Delayed: g.Delayed, Reserved: g.Reserved, Failed: g.Failed,
-		Enqueued: n.Enqueued, ReservedTotal: n.ReservedTotal, Acked: n.Acked, Released: n.Released, FailedTotal: n.FailedTotal,
-		DroppedFull: n.DroppedFull, DroppedPayloadTooLarge: n.DroppedPayloadTooLarge, DroppedShutdown: n.DroppedShutdown,
-		BackendErrors: n.BackendErrors, MaxPayloadBytes: st.MaxPayloadBytes, Paused: st.Paused,
+		Enqueued: n.Enqueued, ReservedTotal: n.ReservedTotal, Acked: n.Acked, Released: n.Released,
+		FailedTotal: n.FailedTotal, DroppedFull: n.DroppedFull, DroppedPayloadTooLarge: n.DroppedPayloadTooLarge,
+		DroppedShutdown: n.DroppedShutdown, BackendErrors: n.BackendErrors,
+		MaxPayloadBytes: st.MaxPayloadBytes, Paused: st.Paused,
 		Deleted: n.Deleted, Purged: n.Purged, Retried: n.Retried, Trimmed: n.Trimmed,
 		Completed: g.Completed, Expired: n.Expired, Duplicates: n.Duplicates, IdempotencyKeys: g.IdempotencyKeys,
 	}
 	if !st.OldestPending.IsZero() {
-		at := st.OldestPending.UTC()
-		s.OldestPendingAt = &at
+		s.OldestPendingAt = new(st.OldestPending.UTC())
 	}
 	return s
 }

@@ -18,10 +18,14 @@ func FuzzStored(f *testing.F) {
 	id := command.JobID{Millis: 1763849472123, Seq: 57}
 	f.Add((&Job{ID: id, Payload: []byte("payload")}).encode())
 	f.Add((&Job{
-		ID: id, Origin: command.JobID{Millis: 1, Seq: 2}, Payload: []byte("payload"), Attempts: 3, Interruptions: 1, Reason: "it threw",
-		EndedAt: 9, Lease: 58, Session: 4, Pool: "jobs", ReservedAt: 7, Deadline: 8, Output: "half way", queue: q, stored: true, order: 57, Crashes: 2,
+		ID: id, Origin: command.JobID{Millis: 1, Seq: 2}, Payload: []byte("payload"), Attempts: 3,
+		Interruptions: 1, Reason: "it threw",
+		EndedAt: 9, Lease: 58, Session: 4, Pool: "jobs", ReservedAt: 7, Deadline: 8, Output: "half way", queue: q,
+		stored: true, order: 57, Crashes: 2,
 		History: []Attempt{{1, 2, 3, "node", "jobs", Broke, "it threw", "half way"}}, Node: "node", Stopping: true,
-		options: &command.Options{Priority: 3, Backoff: []time.Duration{time.Second}, UniqueKey: "k", Tags: []string{"t"}},
+		options: &command.Options{
+			Priority: 3, Backoff: []time.Duration{time.Second}, UniqueKey: "k", Tags: []string{"t"},
+		},
 	}).encode())
 	f.Fuzz(func(t *testing.T, b []byte) {
 		if j, number, err := decodeJob(b); err == nil {

@@ -6,9 +6,8 @@ import (
 	"sync/atomic"
 )
 
-// Table is a list of the queues, to check calls against without the state machine's lock.
-// Whether a job is taken is decided when it is applied. What it says of one queue belongs
-// together.
+// Table lists the queues, so that calls can be checked without the state machine's lock. Only apply decides whether a
+// job is taken. Each queue's entry is consistent in itself.
 type Table struct {
 	queues   sync.Map // by name: *tableEntry
 	settings atomic.Pointer[tableSettings]
@@ -88,7 +87,7 @@ func (t *Table) Names() (names []string) {
 }
 
 // Table returns the queues, whose changes it shows. It may be called from anywhere. A state
-// that is loaded anew has another one.
+// that is loaded again has another one.
 func (s *State) Table() *Table { return s.table.Load() }
 
 // show tells the Table how many may be reserved.

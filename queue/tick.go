@@ -29,14 +29,14 @@ func (s *State) tick(env *Env, inherited int64) (command.Result, error) {
 
 	var needless []*queueState
 	trimmed := uint64(0)
-	for slot, due := range s.roll.due {
+	for slot, due := range s.queues.due {
 		if a.spent() {
 			break
 		}
 		if due > env.Now {
 			continue
 		}
-		q := s.roll.all[slot]
+		q := s.queues.all[slot]
 		before := q.counters.Trimmed
 		err := errors.Join(
 			s.expire(env, q, a), q.promote(env, a), q.trim(env, a), q.trimCompleted(a), q.forgetPushes(env, a))
@@ -44,9 +44,9 @@ func (s *State) tick(env *Env, inherited int64) (command.Result, error) {
 			return command.Result{}, err
 		}
 		trimmed += q.counters.Trimmed - before
-		if q.lookDue() <= env.Now && !a.spent() {
-			a.moved++ // it is written anew, or removed
-			if q.look(env) {
+		if q.idleCheckDue() <= env.Now && !a.spent() {
+			a.moved++ // it is rewritten, or removed
+			if q.checkIdle(env) {
 				needless = append(needless, q)
 			}
 		}
@@ -64,7 +64,7 @@ func (s *State) EndSession(env *Env) error { return s.freeOrphans(env, env.allow
 // EndSessions gives back the jobs of all sessions that are not live, however many they are:
 // for a state that nothing else changes meanwhile.
 func (s *State) EndSessions(env *Env) error {
-	env.Room = math.MaxInt
+	env.Budget = math.MaxInt
 	return s.freeOrphans(env, env.allow(math.MaxInt))
 }
 
@@ -82,6 +82,7 @@ func (s *State) freeOrphans(env *Env, a *allowance) error {
 			delete(s.holders, session)
 		}
 	}
+
 	slices.SortFunc(orphans, func(a, b *Job) int { return cmp.Compare(a.ID.Seq, b.ID.Seq) })
 	s.orphans = false
 	for _, j := range orphans {
@@ -183,10 +184,9 @@ func (s *State) expire(env *Env, q *queueState, a *allowance) (err error) {
 	return err
 }
 
-// MoveLeases moves the ends of all leases by that many milliseconds, ahead or back, as
-// cluster time was set by that: a lease says how long an attempt may run, whatever the
-// clocks are set to. The stored times are those of before all such moves, so that none of
-// the jobs, which may be large, is written again.
+// MoveLeases shifts all leases when cluster time was set, ahead or back: a lease says how long an attempt may run,
+// whatever the clocks say. Stored times leave out all such shifts, so that no job, which may be large, is written
+// again.
 func (s *State) MoveLeases(millis int64) {
 	s.moved += millis
 	s.settingsDirty = true

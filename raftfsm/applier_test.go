@@ -63,7 +63,11 @@ func (a *applier) batch(session, number, watermark uint64, payloads ...string) *
 			a.t.Fatal(err)
 		}
 	}
-	return a.apply(command.Entry{Time: a.time, Batch: command.AppendBatch(nil, command.Batch{Session: session, Number: number, Watermark: watermark, Commands: b})})
+	return a.apply(command.Entry{
+		Time: a.time, Batch: command.AppendBatch(nil, command.Batch{
+			Session: session, Number: number, Watermark: watermark, Commands: b,
+		}),
+	})
 }
 
 func (a *applier) pending() uint64 { return a.fsm.Ready("q") }

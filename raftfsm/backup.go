@@ -59,6 +59,7 @@ func (g *Group) Backup(about BackupHeader) (r io.ReadCloser, size int64, err err
 	if err != nil {
 		return nil, 0, err
 	}
+
 	h := about
 	h.Index, h.Term, h.TakenAt = meta.Index, meta.Term, g.cfg.Clock.Now().UTC().Truncate(time.Second)
 	h.Node, h.Format, h.Size = g.cfg.Dir.NodeID(), storage.FormatVersion, c.Size()
@@ -66,6 +67,7 @@ func (g *Group) Backup(about BackupHeader) (r io.ReadCloser, size int64, err err
 	if err != nil {
 		return nil, 0, errors.Join(err, c.Close())
 	}
+
 	out, in := io.Pipe()
 	go func() { // ended by the end of the copy, or by Close
 		_, err := in.Write(head)
@@ -97,12 +99,15 @@ func readBackupHeader(r io.Reader) (h BackupHeader, raw []byte, err error) {
 		}
 		return nil
 	}
+
 	if err := whole(backupHead); err != nil || !bytes.HasPrefix(raw, []byte(backupMagic)) {
 		return h, nil, ErrNoBackup
 	}
 	if v := binary.LittleEndian.Uint32(raw[len(backupMagic):]); v > backupVersion {
-		return h, nil, fmt.Errorf("%w (version %d of backups, this one reads up to %d)", ErrNewerBackup, v, backupVersion)
+		return h, nil, fmt.Errorf("%w (version %d of backups, this one reads up to %d)",
+			ErrNewerBackup, v, backupVersion)
 	}
+
 	n := binary.LittleEndian.Uint32(raw[backupHead-4:])
 	if n > maxStateHeader {
 		return h, nil, fmt.Errorf("%w: a header of %d bytes", ErrBackupDamaged, n)
@@ -114,25 +119,26 @@ func readBackupHeader(r io.Reader) (h BackupHeader, raw []byte, err error) {
 	if crc32.Checksum(raw[:end], castagnoli) != binary.LittleEndian.Uint32(raw[end:]) {
 		return h, nil, fmt.Errorf("%w: its header does not match its CRC32C", ErrBackupDamaged)
 	}
+
 	if err := json.Unmarshal(raw[backupHead:end], &h); err != nil || h.Size <= 0 {
 		return h, nil, fmt.Errorf("%w: its header cannot be read", ErrBackupDamaged)
 	}
 	if h.Format > storage.FormatVersion {
-		return h, nil, fmt.Errorf("%w (format %d of the data file, this one reads up to %d)", ErrNewerBackup, h.Format, storage.FormatVersion)
+		return h, nil, fmt.Errorf("%w (format %d of the data file, this one reads up to %d)",
+			ErrNewerBackup, h.Format, storage.FormatVersion)
 	}
 	h.begin = int64(len(raw))
 	return h, raw, nil
 }
 
-// RelayBackup passes a backup from r to w and checks its sums as it comes. told is called
-// with how much of it there is in all, once that is known. It fails with ErrNoBackup,
-// ErrNewerBackup or ErrBackupDamaged.
-func RelayBackup(w io.Writer, r io.Reader, told func(total int64)) (BackupHeader, error) {
+// RelayBackup copies a backup from r to w and checks its sums. It calls onSize once the size is known. It fails with
+// ErrNoBackup, ErrNewerBackup or ErrBackupDamaged.
+func RelayBackup(w io.Writer, r io.Reader, onSize func(total int64)) (BackupHeader, error) {
 	h, raw, err := readBackupHeader(r)
 	if err != nil {
 		return h, err
 	}
-	told(h.begin + h.Size)
+	onSize(h.begin + h.Size)
 	if _, err := w.Write(raw); err != nil {
 		return h, err
 	}

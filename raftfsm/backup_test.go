@@ -59,7 +59,8 @@ func TestBackupIsOfOneEntry(t *testing.T) {
 	if err := errors.Join(err, r.Close()); err != nil {
 		t.Fatal(err)
 	}
-	if h.Index != applied || h.Term == 0 || h.Node != n.dir.NodeID() || h.Cluster != "c" || h.Version != "1.2.3" || h.Format != 1 || time.Since(h.TakenAt) > time.Minute {
+	if h.Index != applied || h.Term == 0 || h.Node != n.dir.NodeID() ||
+		h.Cluster != "c" || h.Version != "1.2.3" || h.Format != 1 || time.Since(h.TakenAt) > time.Minute {
 		t.Errorf("%+v, and %d is applied", h, applied)
 	}
 	if int64(b.Len()) != size || bytes.Contains(b.Bytes(), []byte("after")) {
@@ -79,7 +80,8 @@ func TestDamagedBackupsAreRefused(t *testing.T) {
 	n.push(t, "x")
 	_, b := takeBackup(t, n)
 	for _, cut := range []int{0, 5, 19, 25, 300, 4096, len(b) / 2, len(b) - 4, len(b) - 1} {
-		if err := verifyBackup(b[:cut]); !errors.Is(err, raftfsm.ErrBackupDamaged) && !(cut < 20 && errors.Is(err, raftfsm.ErrNoBackup)) {
+		if err := verifyBackup(b[:cut]); !errors.Is(err, raftfsm.ErrBackupDamaged) &&
+			!(cut < 20 && errors.Is(err, raftfsm.ErrNoBackup)) {
 			t.Errorf("the first %d bytes: %v", cut, err)
 		}
 	}
@@ -104,7 +106,8 @@ func TestDamagedBackupsAreRefused(t *testing.T) {
 	if err := verifyBackup(p); !errors.Is(err, raftfsm.ErrNewerBackup) {
 		t.Errorf("a newer version of backups: %v", err)
 	}
-	if err := verifyBackup([]byte("this is quite another file, of somebody else")); !errors.Is(err, raftfsm.ErrNoBackup) {
+	if err := verifyBackup([]byte("this is quite another file, of somebody else")); !errors.Is(err,
+		raftfsm.ErrNoBackup) {
 		t.Error(err)
 	}
 }

@@ -77,7 +77,10 @@ func hand(n *node, free int, jobs chan<- queue.Delivery, stop <-chan struct{}) {
 				delete(given, lease)
 			}
 		}
-		n.leader.Offer(leader.Credits{Session: n.proposer.Session(), Applied: applied, Pools: []leader.Pool{{Name: "p", Queues: []string{"q"}, Free: free - len(buf)}}})
+		n.leader.Offer(leader.Credits{
+			Session: n.proposer.Session(), Applied: applied,
+			Pools: []leader.Pool{{Name: "p", Queues: []string{"q"}, Free: free - len(buf)}},
+		})
 		select {
 		case <-changed:
 		case <-stop:

@@ -106,7 +106,10 @@ func (c *trio) taken(m *member, n int) []queue.Delivery {
 			return d
 		}
 		if l := m.reach(); l != nil {
-			l.Offer(leader.Credits{Session: m.proposer.Session(), Applied: applied, Pools: []leader.Pool{{Name: "p", Queues: []string{"q"}, Free: n - len(d)}}})
+			l.Offer(leader.Credits{
+				Session: m.proposer.Session(), Applied: applied,
+				Pools: []leader.Pool{{Name: "p", Queues: []string{"q"}, Free: n - len(d)}},
+			})
 		}
 		select {
 		case <-changed:

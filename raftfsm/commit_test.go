@@ -29,7 +29,10 @@ func TestACommitIsBoundedByWhatItWrites(t *testing.T) {
 		}
 	}
 	for number := range uint64(jobs / 10) {
-		if o := a.apply(command.Entry{Time: a.time, Batch: command.AppendBatch(nil, command.Batch{Session: session, Number: number + 1, Commands: b})}); o.Err != nil {
+		if o := a.apply(command.Entry{
+			Time:  a.time,
+			Batch: command.AppendBatch(nil, command.Batch{Session: session, Number: number + 1, Commands: b}),
+		}); o.Err != nil {
 			t.Fatal(o.Err)
 		}
 	}
@@ -46,12 +49,12 @@ func TestACommitIsBoundedByWhatItWrites(t *testing.T) {
 	a.time++
 	for moved := uint64(0); moved < jobs; {
 		n := a.leader(command.Command{Op: command.Tick}).Count
-		uncommitted("a tick", n, queue.EntryRoom>>20)
+		uncommitted("a tick", n, queue.EntryBudget>>20)
 		moved += n
 	}
 	for moved := uint64(0); moved < jobs; {
 		n := a.leader(command.Command{Op: command.Reserve, Queue: "q", Session: session, Count: jobs}).Count
-		uncommitted("a reservation", n, queue.EntryRoom>>20)
+		uncommitted("a reservation", n, queue.EntryBudget>>20)
 		moved += n
 	}
 }

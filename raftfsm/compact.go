@@ -8,9 +8,9 @@ import (
 	"pogod/storage"
 )
 
-// Compact writes a node's data file anew, without its free pages: no node runs on the
-// directory. It returns its size before and after, in bytes; written is where the new one
-// grows meanwhile. A crash leaves the one or the other. It fails with storage.ErrCorrupt.
+// Compact rewrites the data file of a stopped node without its free pages, and returns its size before and after, in
+// bytes. writing gets the path of the new file. A crash leaves the old file or the new one. It fails with
+// storage.ErrCorrupt.
 func Compact(dir *datadir.Dir, writing func(path string)) (before, after int64, err error) {
 	s, err := openSnapshotStore(dir.Path, nil)
 	if err == nil {
@@ -22,6 +22,7 @@ func Compact(dir *datadir.Dir, writing func(path string)) (before, after int64, 
 	if _, err := os.Lstat(dir.File(damagedFile)); err == nil {
 		return 0, 0, ErrFileDamaged
 	}
+
 	from, to := dir.File(stateFile), s.path(receivedName()) // the next start removes it, if it is left over
 	writing(to)
 	if err := storage.Compact(from, to); err != nil {
@@ -30,6 +31,7 @@ func Compact(dir *datadir.Dir, writing func(path string)) (before, after int64, 
 		}
 		return 0, 0, err
 	}
+
 	old, err1 := os.Stat(from)
 	made, err2 := os.Stat(to)
 	if err := errors.Join(err1, err2); err != nil {

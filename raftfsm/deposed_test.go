@@ -52,7 +52,8 @@ func TestALeaderDeposedAndElectedAgainWithBatchesOfBothTermsInFlight(t *testing.
 		l.end()
 		accepted += len(l.accepted)
 		if len(l.failed) > 0 || l.twice > 0 {
-			t.Errorf("%d pushes failed, the first with %v; %d were answered with another's id", len(l.failed), l.failed[:min(len(l.failed), 1)], l.twice)
+			t.Errorf("%d pushes failed, the first with %v; %d were answered with another's id",
+				len(l.failed), l.failed[:min(len(l.failed), 1)], l.twice)
 		}
 	}
 	all, err := c.leading().queue.Stats(t.Context(), "q")

@@ -60,6 +60,7 @@ func (s *logStore) read(index uint64, l *raft.Log) (err error) {
 		}
 		return fmt.Errorf("%w: entry %d cannot be read: %w", ErrLogDamaged, index, err)
 	}
+
 	sum := l.Extensions
 	l.Extensions = nil
 	// An earlier version stored entries without.

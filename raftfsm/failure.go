@@ -15,30 +15,30 @@ import (
 	"github.com/hashicorp/raft-wal/metadb"
 	"golang.org/x/sys/unix"
 
+	"pogod/internal/clock"
 	"pogod/internal/datadir"
 	"pogod/storage"
 )
 
-// ErrDisk is what stopped the node when the disk refused a write or a sync of the log or of
-// the data file. What the page cache shows may not be on the disk then, and raft-wal cannot be
-// opened again. Nothing that was accepted is lost by it: a new process goes on, once Repair
-// has succeeded.
+// ErrDisk stops the node when the disk refuses a write or a sync of the log or the data file. The page cache may then
+// differ from the disk, and raft-wal cannot be opened again. Nothing accepted is lost: a new process goes on once
+// Repair has succeeded.
 var ErrDisk = errors.New("the disk failed")
 
 // handOverWithin bounds how long a leader whose log is whole tries to have another one lead.
 const handOverWithin = time.Second
 
-// errHalted refuses what raft, which ends, would still write.
+// errHalted refuses writes that raft still tries while it shuts down.
 var errHalted = errors.New("raftfsm: the group was halted")
 
 // errHangs is returned while something that was written has not come back from the disk.
 var errHangs = errors.New("the disk hangs: what was written to it has not come back yet")
 
-// StartAnew has the process replaced: raft cannot go on, and what is on the disk can.
+// StartAnew asks for a new process: raft is stuck, but the data on the disk is good.
 func (g *Group) StartAnew(why error) { g.log.fail(fmt.Errorf("%w: %w", ErrAnew, why)) }
 
-// Halt ends this node's part in raft after a failure, and waits for little: raft may wait for
-// ever for a disk. Another node is elected, and the state machine shows what it has.
+// Halt takes this node out of raft after a failure. It does not wait for raft, which may hang with the disk. Another
+// node is elected, and the state can still be read.
 func (g *Group) Halt() {
 	g.FSM.halt()
 	if g.log.firstErr() == nil && g.cfg.Transport != nil && g.Raft.State() == raft.Leader {
@@ -47,23 +47,18 @@ func (g *Group) Halt() {
 			_ = g.Raft.LeadershipTransfer().Error() // else the others find out
 			close(over)
 		}()
-		late := make(chan struct{})
-		t := g.cfg.Clock.AfterFunc(handOverWithin, func() { close(late) })
-		defer t.Stop()
-		select {
-		case <-over:
-		case <-late:
-		}
+		clock.Sleep(g.cfg.Clock, handOverWithin, over)
 	}
+
 	g.log.halted.Store(true)
 	over := g.Raft.Shutdown()
-	go func() { _ = over.Error() }() // it closes the transport; ended by raft, which may wait for the disk for ever, or with the process
+	// it closes the transport; ended by raft, which may wait for the disk for ever, or with the process
+	go func() { _ = over.Error() }()
 }
 
-// Repair finds out whether the disk can be written again, and writes anew what may be in the
-// page cache alone: after a sync that failed the kernel takes pages for clean that never
-// reached the disk. It is for a halted group whose process is replaced next. It fails as long
-// as the disk does.
+// Repair checks that the disk can be written again, and rewrites what may be only in the page cache: after a failed
+// sync the kernel marks pages clean that never reached the disk. Call it on a halted group, before the process is
+// replaced. It fails as long as the disk does.
 func (g *Group) Repair() error {
 	if !g.log.disk.idle() || !g.FSM.disk.idle() { // it would write beside us
 		return errHangs
@@ -71,51 +66,54 @@ func (g *Group) Repair() error {
 	return repair(g.cfg.Dir.Path, g.Err(), g.log.limit, g.log.firstErr() != nil)
 }
 
-// Repair does for the data directory at path what that of a Group does, where the disk
-// refused a start: why is the start's error, for which Refused is true.
+// Repair is Group.Repair for a data directory whose disk refused a start. why is the error of that start, see Refused.
 func Repair(path string, why error) error { return repair(path, why, defaultLogBytes, true) }
 
 func repair(path string, why error, segment int64, tail bool) error {
 	dir := filepath.Join(path, logDir)
-	room := int64(probed)
-	if says(why, unix.ENOSPC, unix.EDQUOT) {
-		room += segment // which could not be begun, say
+	space := int64(probed)
+	if isErrno(why, unix.ENOSPC, unix.EDQUOT) {
+		space += segment // which could not be begun, say
 	}
+
 	for _, d := range []string{path, dir} {
-		if err := probe(d, room); err != nil {
+		if err := probe(d, space); err != nil {
 			return err
 		}
 	}
+
 	if tail {
 		if err := rewriteTail(dir); err != nil {
 			return fmt.Errorf("rewrite the end of the log: %w", err)
 		}
 	}
-	return errors.Join(storage.Resync(filepath.Join(dir, metadb.FileName)), storage.Resync(filepath.Join(path, stateFile)))
+	return errors.Join(storage.Resync(filepath.Join(dir, metadb.FileName)),
+		storage.Resync(filepath.Join(path, stateFile)))
 }
 
 // Refused reports whether an error of a start is that the disk refused something: ErrDisk,
 // or what the kernel says.
 func Refused(err error) bool {
-	return err != nil && (errors.Is(err, ErrDisk) || says(err, unix.EIO, unix.ENOSPC, unix.EDQUOT, unix.EROFS))
+	return err != nil && (errors.Is(err, ErrDisk) || isErrno(err, unix.EIO, unix.ENOSPC, unix.EDQUOT, unix.EROFS))
 }
 
-// says reports whether an error is one of the kernel's, of which bbolt makes text.
-func says(err error, all ...unix.Errno) bool {
+// isErrno reports whether err is one of these kernel errors. It compares text, because bbolt does not wrap them.
+func isErrno(err error, all ...unix.Errno) bool {
 	return slices.ContainsFunc(all, func(e unix.Errno) bool { return strings.Contains(err.Error(), e.Error()) })
 }
 
-// probed is how much probe writes: room for what the next start writes itself.
+// probed is how much probe writes: space for what the next start writes itself.
 const probed = 1 << 20
 
-// probe writes and syncs a file, and its directory, and sees that there is so much room.
-func probe(dir string, room int64) (err error) {
+// probe writes and syncs a file, and its directory, and sees that there is so much space.
+func probe(dir string, space int64) (err error) {
 	f, err := os.CreateTemp(dir, ".probe-*")
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.Remove(f.Name())) }()
-	if err = unix.Fallocate(int(f.Fd()), 0, 0, room); errors.Is(err, unix.EOPNOTSUPP) {
+
+	if err = unix.Fallocate(int(f.Fd()), 0, 0, space); errors.Is(err, unix.EOPNOTSUPP) {
 		err = nil // not on this file system
 	}
 	if err == nil {
@@ -130,7 +128,7 @@ func probe(dir string, room int64) (err error) {
 	return datadir.SyncDir(dir)
 }
 
-// rewritten is the name under which the end of the log is written anew.
+// rewritten is the name under which the end of the log is rewritten.
 const rewritten = "tail.rewritten"
 
 // tailOf returns the path of the newest segment of the log in dir; "" when there is none.
@@ -152,6 +150,7 @@ func rewriteTail(dir string) error {
 	if tail == "" || err != nil {
 		return err
 	}
+
 	from, err := os.Open(tail)
 	if err != nil {
 		return err
@@ -161,6 +160,7 @@ func rewriteTail(dir string) error {
 	if err != nil {
 		return err
 	}
+
 	_, err = io.Copy(to, from)
 	if err == nil {
 		err = to.Sync()
@@ -171,9 +171,8 @@ func rewriteTail(dir string) error {
 	return replace(to.Name(), tail)
 }
 
-// resync makes durable what the last process may have left in the page cache alone, when it
-// was killed between a sync that failed and the end of Repair. After a clean end there is
-// nothing to do.
+// resync makes durable what the last process may have left only in the page cache, if it was killed between a failed
+// sync and the end of Repair. After a clean stop it does nothing.
 func (g *Group) resync() error {
 	if g.log.closed {
 		return nil
@@ -196,6 +195,7 @@ func resyncFile(path string) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
+
 	chunk, empty := make([]byte, 1<<16), make([]byte, 1<<16)
 	for at := int64(0); ; at += int64(len(chunk)) {
 		n, err := f.ReadAt(chunk, at)
@@ -213,7 +213,7 @@ func resyncFile(path string) (err error) {
 	}
 }
 
-// diskFailed says that an error is the disk's, unless it is that something is damaged.
+// diskFailed wraps err in ErrDisk, unless it reports damaged data.
 func diskFailed(err error) error {
 	if err == nil || errors.Is(err, storage.ErrCorrupt) || errors.Is(err, ErrLogDamaged) {
 		return err

@@ -62,7 +62,8 @@ func TestNothingIsWrittenAfterAFailure(t *testing.T) {
 	}
 
 	disk.syncs(func() error { return unix.EIO })
-	if err := s.StoreLog(&raft.Log{Index: 4, Term: 1, Type: raft.LogNoop}); !errors.Is(err, ErrDisk) || !errors.Is(err, unix.EIO) {
+	if err := s.StoreLog(&raft.Log{Index: 4, Term: 1, Type: raft.LogNoop}); !errors.Is(err, ErrDisk) ||
+		!errors.Is(err, unix.EIO) {
 		t.Error("the sync that fails:", err)
 	}
 	disk.syncs(func() error { return nil })

@@ -84,9 +84,11 @@ func TestMismatchedFilesAreRefused(t *testing.T) {
 		spoil func(dir string)
 		want  string
 	}{
-		"no data file":  {func(d string) { remove(t, d, "state.db") }, "no data file"},
-		"old data file": {func(d string) { copyFile(t, early, filepath.Join(d, "state.db")) }, "older than the snapshot marker"},
-		"no log":        {func(d string) { remove(t, d, "log") }, "the log"},
+		"no data file": {func(d string) { remove(t, d, "state.db") }, "no data file"},
+		"old data file": {
+			func(d string) { copyFile(t, early, filepath.Join(d, "state.db")) }, "older than the snapshot marker",
+		},
+		"no log": {func(d string) { remove(t, d, "log") }, "the log"},
 		"other data file": {func(d string) {
 			other := start(t, filepath.Join(d, "other"))
 			other.push(t, "x")

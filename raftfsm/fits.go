@@ -12,7 +12,7 @@ import (
 var ErrFileDamaged = errors.New("the data file cannot be used")
 
 // ErrLogLost is returned when entries are missing from the log: the node may have
-// forgotten what it told others that it had.
+// forgotten entries that it acknowledged.
 var ErrLogLost = errors.New("the log is lost, in whole or in part")
 
 // found is what a start finds on the disk.
@@ -25,9 +25,8 @@ type found struct {
 	term        uint64 // of the log's entry at the marker; 0: it is not there
 }
 
-// fits checks, before raft starts, that data file, marker and log belong together. It
-// answers cut when the log must be emptied: it ends before the marker, or is of another
-// history, and a received file took its place. It fails with
+// fits checks, before raft starts, that data file, marker and log belong together. cut means that the log must be
+// emptied: a received file has replaced it, and it ends before the marker or has another history. It fails with
 // ErrFileDamaged or ErrLogLost.
 func (f *found) fits() (cut bool, err error) {
 	file := func(format string, args ...any) error {
@@ -36,6 +35,7 @@ func (f *found) fits() (cut bool, err error) {
 	log := func(format string, args ...any) error {
 		return fmt.Errorf("%w: "+format, append([]any{ErrLogLost}, args...)...)
 	}
+
 	m := f.marker
 	switch {
 	case m == nil && f.fresh && f.last == 0:
@@ -51,23 +51,27 @@ func (f *found) fits() (cut bool, err error) {
 	case m == nil:
 		return false, nil
 	case f.last == 0 && f.file.index > m.FSMIndex && bytes.Equal(m.Epoch, f.epoch):
-		return false, log("the data file is at entry %d, the snapshot marker at %d and the log is empty", f.file.index, m.FSMIndex)
+		return false, log("the data file is at entry %d, the snapshot marker at %d and the log is empty",
+			f.file.index, m.FSMIndex)
 	case !bytes.Equal(m.Epoch, f.epoch):
 		return false, file("the data file is not the one that the snapshot marker names")
 	case f.file.index < m.FSMIndex:
-		return false, file("the data file is at entry %d, older than the snapshot marker, which needs %d", f.file.index, m.FSMIndex)
+		return false, file("the data file is at entry %d, older than the snapshot marker, which needs %d",
+			f.file.index, m.FSMIndex)
 	case f.last > 0 && f.first > m.Meta.Index+1:
 		return false, file("the log begins at entry %d but the snapshot ends at %d", f.first, m.Meta.Index)
 	case f.term != 0 && f.term != m.Meta.Term:
 		if f.file.index > m.FSMIndex {
-			return false, log("the data file is at entry %d, and the log is of another history from entry %d on", f.file.index, m.Meta.Index)
+			return false, log("the data file is at entry %d, and the log is of another history from entry %d on",
+				f.file.index, m.Meta.Index)
 		}
 		return true, nil
 	case f.last > 0 && f.last < f.file.index && f.last >= m.Meta.Index:
 		return false, log("the data file is at entry %d but the log ends at %d", f.file.index, f.last)
 	case f.last > 0 && f.last < m.Meta.Index:
 		if f.file.index > m.FSMIndex {
-			return false, log("the data file is at entry %d, the snapshot marker at %d and the log ends at %d", f.file.index, m.FSMIndex, f.last)
+			return false, log("the data file is at entry %d, the snapshot marker at %d and the log ends at %d",
+				f.file.index, m.FSMIndex, f.last)
 		}
 		return true, nil
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"pogod/internal/clock"
 	"pogod/internal/command"
 )
 
@@ -35,27 +36,30 @@ func (p *Proposer) run() {
 			p.mu.Unlock()
 			return
 		}
+
 		if p.session == 0 {
 			p.requeue()
 			p.mu.Unlock()
 			p.openSession()
 			continue
 		}
+
 		p.gather()
 		if p.quit || p.session == 0 {
 			p.mu.Unlock()
 			continue
 		}
+
 		f, watermark := p.take()
 		p.mu.Unlock()
 		wait := p.submit(f, watermark)
 		p.wg.Add(1)
-		go p.see(f, wait) // ended by the batch's outcome, or by Close
+		go p.awaitOutcome(f, wait) // ended by the batch's outcome, or by Close
 	}
 }
 
-// canGoOn reports whether run has something to do: a batch may start, or a session may
-// be opened, for which all of the last one must have landed. mu is held.
+// canGoOn reports whether run can start a batch or open a session. A new session waits until all batches of the old one
+// have an outcome. mu is held.
 func (p *Proposer) canGoOn() bool {
 	if p.session == 0 {
 		return len(p.flying) == 0
@@ -74,20 +78,29 @@ func (p *Proposer) gather() {
 		p.alone--
 		return
 	}
-	over := false
-	t := p.cfg.Clock.AfterFunc(min(max(p.took/2, leastGather), p.cfg.Gather), func() {
-		p.mu.Lock()
-		over = true
-		p.mu.Unlock()
-		p.cond.Broadcast()
-	})
+
+	over, t := p.alarm(min(max(p.took/2, leastGather), p.cfg.Gather))
 	defer t.Stop()
-	for !over && !p.quit && len(p.waiting) < target {
+	for !*over && !p.quit && len(p.waiting) < target {
 		p.cond.Wait()
 	}
 	if len(p.waiting) == before {
 		p.alone = gatherAgain
 	}
+}
+
+// alarm sets over after d, under mu, and wakes those who wait on cond.
+func (p *Proposer) alarm(d time.Duration) (over *bool, t clock.Timer) {
+	rang := new(bool)
+	return rang, p.cfg.Clock.AfterFunc(d, func() { p.set(rang, true) })
+}
+
+// set changes a flag that mu guards, and wakes those who wait on cond.
+func (p *Proposer) set(flag *bool, to bool) {
+	p.mu.Lock()
+	*flag = to
+	p.mu.Unlock()
+	p.cond.Broadcast()
 }
 
 // requeue puts what the last session did not apply first, in its old order. mu is held.
@@ -113,6 +126,7 @@ func (p *Proposer) openSession() {
 	if err == nil {
 		id, err = p.cfg.Submitter.OpenSession(p.cfg.Node, p.opening)
 	}
+
 	if err == nil || errors.Is(err, ErrSessionRefused) {
 		p.opening = 0
 	}
@@ -121,6 +135,7 @@ func (p *Proposer) openSession() {
 		p.pause()
 		return
 	}
+
 	p.standing.opened(id, sent)
 	p.mu.Lock()
 	p.session, p.number = id, 0
@@ -130,17 +145,11 @@ func (p *Proposer) openSession() {
 
 // pause waits for retryPause or Close.
 func (p *Proposer) pause() {
-	over := false
-	t := p.cfg.Clock.AfterFunc(retryPause, func() {
-		p.mu.Lock()
-		over = true
-		p.mu.Unlock()
-		p.cond.Broadcast()
-	})
+	over, t := p.alarm(retryPause)
 	defer t.Stop()
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for !over && !p.quit {
+	for !*over && !p.quit {
 		p.cond.Wait()
 	}
 }
@@ -158,6 +167,7 @@ func (p *Proposer) take() (f *flight, watermark uint64) {
 		}
 		n++
 	}
+
 	p.number++
 	f = &flight{number: p.number, session: p.session, calls: slices.Clone(p.waiting[:n]), started: p.cfg.Clock.Now()}
 	p.waiting = slices.Delete(p.waiting, 0, n)
@@ -166,23 +176,24 @@ func (p *Proposer) take() (f *flight, watermark uint64) {
 	return f, p.flying[0].number - 1
 }
 
-// submit encodes a batch and starts it. It is encoded anew each time, from the calls: what was
-// damaged in a copy is not sent again.
+// submit encodes a batch and sends it. It encodes the calls again each time, so that a damaged copy is not sent twice.
 func (p *Proposer) submit(f *flight, watermark uint64) func() (*Outcome, error) {
 	calls := f.calls
 	if f.refused != nil {
 		calls = nil
 	}
-	size := command.BatchRoom
+	size := command.BatchOverhead
 	for _, k := range calls {
 		size += len(k.enc)
 	}
 
-	b := command.BeginBatch(make([]byte, 0, size), command.Batch{Session: f.session, Number: f.number, Watermark: watermark})
+	b := command.BeginBatch(make([]byte, 0, size), command.Batch{
+		Session: f.session, Number: f.number, Watermark: watermark,
+	})
 	var pushes []QueueCount
 	for _, k := range calls {
 		b = append(b, k.enc...)
-		if k.push == "" || f.ambiguous { // it may be in a log: whoever leads is to take it
+		if k.push == "" || f.ambiguous { // it may be in a log already, so no leader may refuse it for its pushes
 			continue
 		}
 		if i := slices.IndexFunc(pushes, func(q QueueCount) bool { return q.Queue == k.push }); i >= 0 {
@@ -191,67 +202,85 @@ func (p *Proposer) submit(f *flight, watermark uint64) func() (*Outcome, error) 
 			pushes = append(pushes, QueueCount{k.push, k.ready})
 		}
 	}
+
 	command.SealBatch(b)
 	f.sent = p.cfg.Clock.Boot()
 	return p.cfg.Submitter.Submit(b, pushes)
 }
 
-// see waits for a batch's outcome and sends it again, with the same number, until it
+// awaitOutcome waits for a batch's outcome and sends it again, with the same number, until it
 // has one.
-func (p *Proposer) see(f *flight, wait func() (*Outcome, error)) {
+func (p *Proposer) awaitOutcome(f *flight, wait func() (*Outcome, error)) {
 	defer p.wg.Done()
 	for {
 		o, err := wait()
-		if err == nil && o.Err != nil {
-			err = o.Err
-		}
-		switch {
-		case errors.Is(err, ErrNotSent):
-			if !f.ambiguous && p.takeBack(f) {
-				return
-			}
-		case errors.Is(err, ErrNoRoom):
-			if !f.ambiguous && p.withoutPushes(f, err) {
-				return
-			}
-			f.ambiguous = true // a later batch is numbered: this one must be seen through
-		case errors.Is(err, ErrBatchRefused):
-			f.refused = err
-		case err != nil:
-			p.cfg.Log.Debug("a batch is sent again", "number", f.number, "error", err)
-			f.ambiguous = true
-		case o.Status == Applied:
-			p.told(o.Index)
-			if p.standing.confirmed(f.sent, o.Index) && p.cfg.SessionTTL > 0 {
-				signal(p.confirmed)
-			}
-			if f.refused != nil && len(o.Results) < len(f.calls) {
-				p.apart(f)
-			} else {
-				p.land(f, o.Results, nil)
-			}
-			return
-		case o.Status == Ended:
-			p.sessionEnded(f)
-			return
-		case o.Status == Passed:
-			p.land(f, nil, command.ErrOutcomeUnknown)
+		if p.conclude(f, o, err) {
 			return
 		}
+
 		p.pause()
 		p.mu.Lock()
 		quit, watermark := p.quit, p.flying[0].number-1
 		p.mu.Unlock()
 		if quit {
-			p.land(f, nil, command.ErrOutcomeUnknown)
+			p.finish(f, nil, command.ErrOutcomeUnknown)
 			return
 		}
 		wait = p.submit(f, watermark)
 	}
 }
 
-// told notes an entry whose outcome a caller is told.
-func (p *Proposer) told(index uint64) {
+// conclude acts on the outcome of one attempt. It returns false if the batch must be sent again.
+func (p *Proposer) conclude(f *flight, o *Outcome, err error) bool {
+	if err == nil {
+		err = o.Err
+	}
+	if err != nil {
+		return p.attemptFailed(f, err)
+	}
+
+	switch o.Status {
+	case Applied:
+		p.noteAnswered(o.Index)
+		if p.standing.confirmed(f.sent, o.Index) && p.cfg.SessionTTL > 0 {
+			signal(p.confirmed)
+		}
+		if f.refused != nil && len(o.Results) < len(f.calls) {
+			p.splitRefused(f)
+		} else {
+			p.finish(f, o.Results, nil)
+		}
+	case Ended:
+		p.sessionEnded(f)
+	case Passed:
+		p.finish(f, nil, command.ErrOutcomeUnknown)
+	default: // Gap: an earlier batch has to arrive first
+		return false
+	}
+	return true
+}
+
+// attemptFailed is conclude for an error. A batch can be taken back only if no attempt may have reached a log.
+func (p *Proposer) attemptFailed(f *flight, err error) (takenBack bool) {
+	switch {
+	case errors.Is(err, ErrNotSent):
+		return !f.ambiguous && p.takeBack(f)
+	case errors.Is(err, ErrNoSpace):
+		if !f.ambiguous && p.withoutPushes(f, err) {
+			return true
+		}
+		f.ambiguous = true // a later batch has its number, so this one must be applied
+	case errors.Is(err, ErrBatchRefused):
+		f.refused = err
+	default:
+		p.cfg.Log.Debug("a batch is sent again", "number", f.number, "error", err)
+		f.ambiguous = true
+	}
+	return false
+}
+
+// noteAnswered raises lastIndex to an entry whose outcome a caller is about to get.
+func (p *Proposer) noteAnswered(index uint64) {
 	for {
 		last := p.lastIndex.Load()
 		if index <= last || p.lastIndex.CompareAndSwap(last, index) {
@@ -268,19 +297,15 @@ func (p *Proposer) takeBack(f *flight) bool {
 	if !p.undo(f, f.calls) {
 		return false
 	}
+
 	p.blocked = true
-	p.cfg.Clock.AfterFunc(retryPause, func() {
-		p.mu.Lock()
-		p.blocked = false
-		p.mu.Unlock()
-		p.cond.Broadcast()
-	})
+	p.cfg.Clock.AfterFunc(retryPause, func() { p.set(&p.blocked, false) })
 	p.cond.Broadcast() // Close may wait for the last flight
 	return true
 }
 
-// undo takes back the number of a batch that is in no log, unless a later one has one, and
-// has these of its calls wait again. mu is held.
+// undo takes back the number of a batch that is in no log, and queues the given calls again. It fails if a later batch
+// has a number. mu is held.
 func (p *Proposer) undo(f *flight, calls []*call) bool {
 	if p.quit || p.session != f.session || p.flying[len(p.flying)-1] != f {
 		return false
@@ -292,8 +317,8 @@ func (p *Proposer) undo(f *flight, calls []*call) bool {
 	return true
 }
 
-// withoutPushes is takeBack of a batch that the leader refused for its pushes: these are
-// answered so, and the rest is sent at once.
+// withoutPushes takes back a batch that the leader refused for lack of disk space. Its pushes fail, and the other calls
+// are sent again at once.
 func (p *Proposer) withoutPushes(f *flight, err error) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -301,10 +326,11 @@ func (p *Proposer) withoutPushes(f *flight, err error) bool {
 	if !p.undo(f, rest) {
 		return false
 	}
-	p.noRoom, p.refused = fmt.Errorf("%w: %w", command.ErrNotAccepted, err), p.cfg.Clock.Now()
+
+	p.noSpace, p.refused = fmt.Errorf("%w: %w", command.ErrNotAccepted, err), p.cfg.Clock.Now()
 	for _, k := range f.calls {
 		if k.push != "" {
-			k.err = p.noRoom
+			k.err = p.noSpace
 			close(k.done)
 		}
 	}
@@ -312,10 +338,9 @@ func (p *Proposer) withoutPushes(f *flight, err error) bool {
 	return true
 }
 
-// apart ends a batch that was refused. An empty one was applied under its number, so that its
-// calls never will be, in whichever log they may stand. A call that was alone in it is told why;
-// of several each is sent alone, to find the one to blame.
-func (p *Proposer) apart(f *flight) {
+// splitRefused ends a refused batch. An empty batch was applied under its number, so its calls can never be applied,
+// whichever log holds them. A single call gets the error. Several calls are sent again one by one, to find the bad one.
+func (p *Proposer) splitRefused(f *flight) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	defer p.cond.Broadcast()
@@ -338,23 +363,27 @@ func (p *Proposer) apart(f *flight) {
 	}
 }
 
-// land answers the calls of a batch.
-func (p *Proposer) land(f *flight, results []command.Result, err error) {
+// finish answers the calls of a batch.
+func (p *Proposer) finish(f *flight, results []command.Result, err error) {
 	if err == nil && len(results) != len(f.calls) {
-		p.cfg.Log.Error("a batch was answered with the wrong number of results", "number", f.number, "calls", len(f.calls), "results", len(results))
+		p.cfg.Log.Error("a batch was answered with the wrong number of results",
+			"number", f.number, "calls", len(f.calls), "results", len(results))
 		err = command.ErrOutcomeUnknown
 	}
+
 	took := p.cfg.Clock.Now().Sub(f.started)
 	p.mu.Lock()
 	p.target = len(p.waiting) + len(f.calls)
 	p.took += (took - p.took) / 8
 	p.mu.Unlock()
+
 	for i, k := range f.calls {
 		if k.err = err; err == nil {
 			k.result = results[i]
 		}
 		close(k.done)
 	}
+
 	p.mu.Lock()
 	p.remove(f)
 	p.mu.Unlock()
@@ -368,14 +397,15 @@ func (p *Proposer) remove(f *flight) {
 	}
 }
 
-// sessionEnded lets run open a new session. A batch that was surely not applied goes
-// into it; of another nobody can know.
+// sessionEnded lets run open a new session. A batch that was surely not applied moves to that session. The outcome of
+// any other is unknown.
 func (p *Proposer) sessionEnded(f *flight) {
 	p.cfg.Log.Warn("the node's session ended; a new one is opened", "session", f.session)
 	p.standing.opened(0, 0)
 	if p.cfg.SessionTTL > 0 {
 		signal(p.confirmed)
 	}
+
 	p.mu.Lock()
 	p.session = 0
 	quit := p.quit
@@ -384,11 +414,12 @@ func (p *Proposer) sessionEnded(f *flight) {
 		p.ended = append(p.ended, f)
 	}
 	p.mu.Unlock()
+
 	switch {
 	case f.ambiguous:
-		p.land(f, nil, command.ErrOutcomeUnknown)
+		p.finish(f, nil, command.ErrOutcomeUnknown)
 	case quit:
-		p.land(f, nil, command.ErrClosed)
+		p.finish(f, nil, command.ErrClosed)
 	}
 	p.cond.Broadcast()
 }

@@ -57,7 +57,9 @@ type FSM struct {
 	clock clock.Clock
 	disk  onDisk
 
-	mu       sync.Mutex // guards what follows, and the writing side of store. Held across the commit's fsync: nothing can be applied meanwhile anyway
+	// mu guards what follows, and the writing side of store. It is held across the commit's fsync, when nothing can be
+	// applied anyway.
+	mu       sync.Mutex
 	store    *storage.Store
 	queue    *queue.State
 	cron     *cron.State
@@ -72,12 +74,14 @@ type FSM struct {
 	pending  clock.Timer // commits after commitDelay; nil when nothing is open
 	err      error       // the first error that stops the state machine
 
-	announce  func(index uint64, urgent bool) // after entries were applied, urgent if one has jobs for a node; set before raft runs, nil: nobody is told
-	handedOut bool                            // since the last announcement
-	hold      func() bool                     // no snapshot is taken now; set before raft runs, nil: never
-	last      func() *marker                  // the snapshot that there is; likewise
-	damaged   func(err error)                 // the data file is; likewise
-	closing   sync.WaitGroup                  // files that Restore replaced
+	handedOut bool           // a job was reserved since the last call of announce
+	closing   sync.WaitGroup // files that Restore replaced
+
+	// These are set before raft runs, and may be nil.
+	announce func(index uint64, urgent bool) // entries were applied; urgent if one has jobs for a node
+	hold     func() bool                     // reports that no snapshot may be taken now
+	last     func() *marker                  // returns the current snapshot
+	damaged  func(err error)                 // the data file is damaged
 
 	failed    chan struct{} // closed with err set
 	halted    chan struct{} // closed by halt
@@ -111,22 +115,43 @@ var _ raft.BatchingFSM = (*FSM)(nil)
 
 // OpenFSM reads the state that store holds, or begins a new one.
 func OpenFSM(store *storage.Store, c clock.Clock) (*FSM, error) {
-	f := &FSM{clock: c, store: store, queue: queue.NewState(), cron: cron.NewState(), failed: make(chan struct{}), halted: make(chan struct{})}
+	f := &FSM{
+		clock: c, store: store, queue: queue.NewState(), cron: cron.NewState(), failed: make(chan struct{}),
+		halted: make(chan struct{}),
+	}
 	if err := storage.Guard(f.load); err != nil {
 		return nil, fmt.Errorf("read the data file: %w", err)
 	}
 	return f, nil
 }
 
-func (f *FSM) load() error {
+// openMeta returns the open transaction and its bucket of raft's own values. mu is held.
+func (f *FSM) openMeta() (*storage.Tx, *storage.Bucket, error) {
 	tx, err := f.store.Tx()
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
 	meta, err := tx.Bucket(metaBucket)
+	return tx, meta, err
+}
+
+// newEpoch gives the file's content a new identity. mu is held.
+func (f *FSM) newEpoch(meta *storage.Bucket) error {
+	f.epoch = make([]byte, 16)
+	_, _ = rand.Read(f.epoch) // never fails
+	return meta.Put(keyEpoch, append(make([]byte, 0, 16+storage.SealSize), f.epoch...))
+}
+
+func putNumber(meta *storage.Bucket, key []byte, n uint64) error {
+	return meta.Put(key, binary.BigEndian.AppendUint64(make([]byte, 0, 8+storage.SealSize), n))
+}
+
+func (f *FSM) load() error {
+	tx, meta, err := f.openMeta()
 	if err != nil {
 		return err
 	}
+
 	var bad error
 	read := func(key []byte) uint64 {
 		v, err := meta.Get(key)
@@ -139,6 +164,7 @@ func (f *FSM) load() error {
 		}
 		return binary.BigEndian.Uint64(v)
 	}
+
 	f.applied = position{read(keyApplied), read(keyTerm)}
 	f.counter, f.now, f.confIdx = read(keyCounter), int64(read(keyNow)), read(keyConfIdx)
 	f.level.Store(max(read(keyLevel), 1)) // none is stored before the first was raised
@@ -149,20 +175,21 @@ func (f *FSM) load() error {
 	if err := command.CheckLevel(f.level.Load()); err != nil {
 		return err
 	}
+
 	f.epoch = bytes.Clone(epoch)
 	if f.epoch == nil {
-		f.epoch = make([]byte, 16)
-		_, _ = rand.Read(f.epoch) // never fails
-		if err := meta.Put(keyEpoch, append(make([]byte, 0, 16+storage.SealSize), f.epoch...)); err != nil {
+		if err := f.newEpoch(meta); err != nil {
 			return err
 		}
 	}
+
 	if err := f.sessions.load(tx); err != nil {
 		return err
 	}
 	if err := errors.Join(f.queue.Load(tx, f.sessions.live), f.cron.Load(tx)); err != nil {
 		return err
 	}
+
 	if err := f.store.Commit(); err != nil {
 		return err
 	}
@@ -175,8 +202,9 @@ func (f *FSM) load() error {
 // Apply is not used: raft calls ApplyBatch.
 func (f *FSM) Apply(*raft.Log) any { return &Outcome{Err: errBatchFSM} }
 
-// ApplyBatch applies entries that are committed in the log. It answers an *Outcome
-// for each.
+// ApplyBatch applies entries that raft has committed, and returns an *Outcome for each. After the first error nothing
+// more is applied, and every outcome carries that error. (The name is raft's: its "batch" is a run of entries, each of
+// which may hold one batch of a node.)
 func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 	out := make([]any, len(logs))
 	f.mu.Lock()
@@ -188,10 +216,13 @@ func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 		o.Err = f.err
 		out[i] = o
 	}
+
 	f.lastIndex.Store(f.applied.index)
 	index, urgent := f.applied.index, f.handedOut
 	f.handedOut = false
 	f.mu.Unlock()
+
+	// Outside the lock: wake this node's readers and, on the leader, tell the followers of the commit.
 	f.notify()
 	if f.announce != nil {
 		f.announce(index, urgent)
@@ -199,16 +230,19 @@ func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 	return out
 }
 
+// applyEntry applies one entry to the open transaction, and commits that when it has grown large. mu is held.
 func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	if l.Index <= f.applied.index {
 		// Replayed after a restart: the file has it. Terms never fall along a log, so a
-		// greater one means that the log below the file was written anew.
+		// greater one means that the log below the file was rewritten.
 		if l.Term > f.applied.term {
-			return fmt.Errorf("the data file is at entry %d of term %d, but the log has term %d at %d: the file and the log do not belong together",
+			return fmt.Errorf("the data file is at entry %d of term %d, but the log has term %d at %d: "+
+				"the file and the log do not belong together",
 				f.applied.index, f.applied.term, l.Term, l.Index)
 		}
 		return nil
 	}
+
 	tx, err := f.store.Tx()
 	if err != nil {
 		return err
@@ -217,11 +251,13 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	if f.pending == nil {
 		f.pending = f.clock.AfterFunc(commitDelay, f.flush)
 	}
+
 	switch l.Type {
 	case raft.LogCommand:
 		err = f.applyCommands(tx, l, o)
 	case raft.LogConfiguration:
-		err = f.storeConfiguration(tx, l)
+		f.confIdx = l.Index
+		err = tx.Put(metaBucket, keyConf, bytes.Clone(l.Data))
 	}
 	switch {
 	case errors.Is(err, command.ErrUnknown), errors.Is(err, command.ErrMalformed):
@@ -229,6 +265,7 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	case err != nil:
 		return fmt.Errorf("apply entry %d: %w", l.Index, err)
 	}
+
 	f.applied = position{l.Index, l.Term}
 	if err := f.noteApplied(l, before); err != nil {
 		return err
@@ -239,22 +276,15 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	return nil
 }
 
-func (f *FSM) storeConfiguration(tx *storage.Tx, l *raft.Log) error {
-	meta, err := tx.Bucket(metaBucket)
-	if err != nil {
-		return err
-	}
-	f.confIdx = l.Index
-	return meta.Put(keyConf, bytes.Clone(l.Data))
-}
-
+// applyCommands applies the two parts of an entry: a node's batch, then the leader's own commands.
 func (f *FSM) applyCommands(tx *storage.Tx, l *raft.Log, o *Outcome) error {
 	e, err := command.DecodeEntry(l.Data)
 	if err != nil {
 		return err
 	}
+
 	f.now = max(f.now, seededTime(e.Time, f.clock))
-	f.env.Tx, f.env.Now, f.env.Room = tx, f.now, queue.EntryRoom
+	f.env.Tx, f.env.Now, f.env.Budget = tx, f.now, queue.EntryBudget
 	if len(e.Batch) > 0 {
 		if err := f.applyBatch(e.Batch, o); err != nil {
 			return err
@@ -264,12 +294,13 @@ func (f *FSM) applyCommands(tx *storage.Tx, l *raft.Log, o *Outcome) error {
 	return err
 }
 
-// applyBatch applies a node's batch once: in order, whatever was sent how often.
+// applyBatch applies a node's batch exactly once and in order, however often it was sent.
 func (f *FSM) applyBatch(p []byte, o *Outcome) error {
 	b, err := command.DecodeBatch(p)
 	if err != nil {
 		return err
 	}
+
 	n := f.sessions.byID[b.Session]
 	switch {
 	case n == nil:
@@ -309,6 +340,7 @@ func (f *FSM) applyAll(p []byte, results []command.Result) ([]command.Result, er
 	return results, nil
 }
 
+// applyOne applies a command, or passes it to the state machine that it is for.
 func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 	switch c.Op {
 	case command.OpenSession:
@@ -322,6 +354,7 @@ func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 			return command.Result{Code: command.Failure}, nil
 		}
 		return command.Result{Code: command.Accepted}, f.queue.EndSession(&f.env)
+
 	case command.SetLevel:
 		return command.Result{Code: command.Accepted}, f.setLevel(c.Number)
 	case command.SetTime:
@@ -332,11 +365,13 @@ func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 			f.cron.SetBack(f.cronEnv())
 		}
 		return command.Result{Code: command.Accepted}, nil
+
 	case command.Define:
 		return f.define(c)
 	case command.Fire, command.Skip, command.PauseSchedule, command.ResumeSchedule, command.RunSchedule:
 		return f.cron.Apply(f.cronEnv(), c)
 	}
+
 	if seededCommand(c.Op) {
 		return command.Result{Code: command.Accepted}, nil
 	}
@@ -346,6 +381,13 @@ func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 // commit writes everything applied so far to the disk. mu is held.
 func (f *FSM) commit() error { return storage.Guard(f.write) }
 
+// commitOrStop commits unless the state machine has stopped, and stops it if that fails. mu is held.
+func (f *FSM) commitOrStop() {
+	if f.err == nil {
+		f.stop(f.commit())
+	}
+}
+
 func (f *FSM) write() error {
 	if !f.store.Dirty() {
 		return nil
@@ -354,22 +396,19 @@ func (f *FSM) write() error {
 		f.pending.Stop()
 		f.pending = nil
 	}
-	tx, err := f.store.Tx()
+
+	tx, meta, err := f.openMeta()
 	if err != nil {
 		return err
 	}
-	meta, err := tx.Bucket(metaBucket)
+	err = errors.Join(
+		putNumber(meta, keyApplied, f.applied.index), putNumber(meta, keyTerm, f.applied.term),
+		putNumber(meta, keyCounter, f.counter), putNumber(meta, keyNow, uint64(f.now)),
+		putNumber(meta, keyConfIdx, f.confIdx))
 	if err != nil {
 		return err
 	}
-	for _, kv := range []struct {
-		key   []byte
-		value uint64
-	}{{keyApplied, f.applied.index}, {keyTerm, f.applied.term}, {keyCounter, f.counter}, {keyNow, uint64(f.now)}, {keyConfIdx, f.confIdx}} {
-		if err := meta.Put(kv.key, binary.BigEndian.AppendUint64(make([]byte, 0, 8+storage.SealSize), kv.value)); err != nil {
-			return err
-		}
-	}
+
 	if err := errors.Join(f.sessions.flush(tx), f.queue.Flush(tx), f.cron.Flush(tx)); err != nil {
 		return err
 	}
@@ -385,12 +424,10 @@ func (f *FSM) write() error {
 func (f *FSM) flush() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.err == nil {
-		f.stop(f.commit())
-	}
+	f.commitOrStop()
 }
 
-// stop keeps the first error and says so. mu is held.
+// stop keeps the first error and closes failed. It does nothing for nil. mu is held.
 func (f *FSM) stop(err error) {
 	if err != nil && f.err == nil {
 		if f.err = err; !errors.Is(err, ErrDisk) {
@@ -418,7 +455,7 @@ func (f *FSM) Err() error {
 	}
 }
 
-// halt says that nothing more will be applied: reads are given what there is.
+// halt notes that nothing more will be applied, so that reads stop waiting.
 func (f *FSM) halt() { f.halting.Do(func() { close(f.halted) }) }
 
 // reference is a snapshot: the name of what the data file holds.
@@ -434,6 +471,7 @@ func (f *FSM) Snapshot() (raft.FSMSnapshot, error) {
 	if f.hold != nil && f.hold() {
 		return nil, raft.ErrNothingNewToSnapshot
 	}
+
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.last != nil {
@@ -441,9 +479,7 @@ func (f *FSM) Snapshot() (raft.FSMSnapshot, error) {
 			return nil, raft.ErrNothingNewToSnapshot
 		}
 	}
-	if f.err == nil {
-		f.stop(f.commit())
-	}
+	f.commitOrStop()
 	if f.err != nil {
 		return nil, f.err
 	}
@@ -464,12 +500,10 @@ func (r *reference) Release() {}
 // hold its locks then.
 func (f *FSM) Close() error {
 	f.mu.Lock()
-	if f.err == nil {
-		f.stop(f.commit())
-	}
+	f.commitOrStop()
 	err := f.err
 	if f.err == nil {
-		f.err = ErrStopped // whoever still calls is told
+		f.err = ErrStopped // for later callers
 	}
 	f.mu.Unlock()
 	f.closing.Wait()

@@ -45,10 +45,15 @@ var (
 	someQueues = []string{"q", "made", "", "a b"}
 	someNodes  = []string{"a", "b", "", string(make([]byte, 40_000))}
 	someTimes  = []uint64{0, 1, 5000, math.MaxInt64 / 2, math.MaxInt64}
-	leaderOps  = []command.Op{command.OpenSession, command.OpenSession, command.EndSession, command.Define, command.Tick, command.Reserve, command.Reserve, command.SetTime, command.SetLevel, command.Fire, command.Fire, command.Skip}
-	nodeOps    = []command.Op{
-		command.Push, command.Push, command.Push, command.Ack, command.Release, command.Release, command.Release, command.Fail, command.RetryFailed, command.ForgetFailed,
-		command.PurgeFailed, command.Count, command.Pause, command.Resume, command.Clear, command.Delete, command.RetryAll, command.PauseSchedule, command.ResumeSchedule,
+	leaderOps  = []command.Op{
+		command.OpenSession, command.OpenSession, command.EndSession, command.Define, command.Tick, command.Reserve,
+		command.Reserve, command.SetTime, command.SetLevel, command.Fire, command.Fire, command.Skip,
+	}
+	nodeOps = []command.Op{
+		command.Push, command.Push, command.Push, command.Ack, command.Release, command.Release, command.Release,
+		command.Fail, command.RetryFailed, command.ForgetFailed,
+		command.PurgeFailed, command.Count, command.Pause, command.Resume, command.Clear, command.Delete,
+		command.RetryAll, command.PauseSchedule, command.ResumeSchedule,
 		command.RunSchedule,
 	}
 )
@@ -123,7 +128,9 @@ func (m *monkey) act(kind, a, b, c byte) {
 		cmd.Reason, cmd.Delay, cmd.From, cmd.To = "fail", pick(someTimes, b), uint64(c), uint64(b)
 	}
 	m.numbers[session]++
-	batch := command.AppendBatch(nil, command.Batch{Session: session, Number: m.numbers[session], Watermark: uint64(a), Commands: m.encoded(&cmd)})
+	batch := command.AppendBatch(nil, command.Batch{
+		Session: session, Number: m.numbers[session], Watermark: uint64(a), Commands: m.encoded(&cmd),
+	})
 	if _, _, err := command.CheckBatch(batch); err != nil {
 		m.t.Fatalf("%+v: %v", cmd, err)
 	}
@@ -153,7 +160,8 @@ func (m *monkey) lead(op command.Op, a, b, c byte) {
 			d.Queues = map[string]queue.Definition{"": {}, "a b": {VisibilityTimeout: math.MaxInt64}}
 		}
 		if c%3 > 0 {
-			one, other := cron.Definition{Every: time.Duration(b+1) * time.Second, Queue: pick(someQueues, a)}, cron.Definition{Cron: "@daily", Queue: "q"}
+			one, other := cron.Definition{Every: time.Duration(b+1) * time.Second, Queue: pick(someQueues, a)},
+				cron.Definition{Cron: "@daily", Queue: "q"}
 			d.Schedules = map[string]string{"one": one.Encode(), pick(someNodes, c%8): other.Encode()}
 		}
 		cmd.Definitions, cmd.Hash = d.Encode()

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"math"
 	"os"
@@ -39,8 +40,8 @@ type Config struct {
 	Joins bool
 	// Peers have a data file when this node's cannot be used. nil: Open fails then.
 	Peers Peers
-	// Rebuilding is called when a data file is fetched from them, before Open returns, with
-	// the reason, and how to see how far it is. nil: nobody wants to know.
+	// Rebuilding is called during Open when a data file is fetched from them, with the reason and a way to follow the
+	// progress. It may be nil.
 	Rebuilding func(reason error, running func() []Stream)
 	// LogBytes of log since the last snapshot ask for the next one, and as many are kept
 	// behind it for members that were away. 0: 64 MiB.
@@ -82,11 +83,9 @@ const (
 	logDir       = "log"
 )
 
-// Open opens data file, snapshot marker and log, refuses what does not belong
-// together, and starts raft: a new node becomes a group of one. A data file that cannot
-// be used while the log is whole is replaced by that of another node, which may take as
-// long as there is none: ctx ends that. It fails with ErrFileDamaged, storage.ErrCorrupt,
-// ErrLogLost or ErrLogDamaged, and says what to do.
+// Open opens the data file, snapshot marker and log, checks that they belong together, and starts raft. A new node
+// becomes a group of one. If the log is whole but the data file is not, Open waits for another node's file until ctx
+// ends. It fails with ErrFileDamaged, storage.ErrCorrupt, ErrLogLost or ErrLogDamaged, and says what to do.
 func Open(ctx context.Context, cfg Config) (*Group, error) {
 	g := &Group{cfg: cfg, quit: make(chan struct{}), streams: newStreams(cfg.Clock, cfg.Log)}
 	err := g.open(ctx)
@@ -103,6 +102,7 @@ func Open(ctx context.Context, cfg Config) (*Group, error) {
 		_ = g.closeFiles() // would often fail for the same reason
 		return nil, g.advise(err)
 	}
+
 	g.loops.Go(g.snapshotLoop) // ended by Close
 	g.loops.Go(g.scrubLoop)    // as well
 	g.loops.Go(g.watchDisk)    // as well
@@ -115,12 +115,16 @@ func (g *Group) advise(err error) error {
 	log := errors.Is(err, ErrLogLost) || errors.Is(err, ErrLogDamaged)
 	switch {
 	case log && g.cfg.Transport != nil:
-		return fmt.Errorf("%w; node %s cannot come back under its id, for it may have forgotten what it accepted: bring it in anew with another data directory, by `pogod cluster token` on another node and `pogod cluster join` here. Keep %s until the others are seen to have all jobs: if they are lost, `pogod cluster recover` goes on with it",
+		return fmt.Errorf("%w; node %s cannot come back under its id, for it may have forgotten what it accepted: "+
+			"bring it in anew with another data directory, by `pogod cluster token` on another node and "+
+			"`pogod cluster join` here. Keep %s until the others are seen to have all jobs: "+
+			"if they are lost, `pogod cluster recover` goes on with it",
 			err, g.cfg.Dir.NodeID(), g.cfg.Dir.Path)
 	case log:
 		return fmt.Errorf("%w; `pogod cluster recover` goes on with what there is, and says what may be missing", err)
 	case file && g.cfg.Peers == nil:
-		return fmt.Errorf("%w; `pogod restore` begins with the last backup, in another data directory; keep %s, which may have what was accepted since", err, g.cfg.Dir.Path)
+		return fmt.Errorf("%w; `pogod restore` begins with the last backup, in another data directory; "+
+			"keep %s, which may have what was accepted since", err, g.cfg.Dir.Path)
 	}
 	return err
 }
@@ -131,19 +135,19 @@ func (g *Group) open(ctx context.Context) error {
 	if g.snaps, damage = openSnapshotStore(g.cfg.Dir.Path, g.streams); g.snaps == nil {
 		return damage
 	}
-	if g.log, err = openLogOn(cmp.Or(g.cfg.logDisk, walFiles()), g.cfg.Dir.File(logDir), limit, hcLogger(g.cfg.Log, "log")); err != nil {
+	files, logger := cmp.Or(g.cfg.logDisk, walFiles()), hcLogger(g.cfg.Log, "log")
+	if g.log, err = openLogOn(files, g.cfg.Dir.File(logDir), limit, logger); err != nil {
 		return err
 	}
-	after := uint64(0)
-	if m := g.snaps.marker(); m != nil {
-		after = m.Meta.Index
-	}
+
+	after := g.snaps.end()
 	if err := errors.Join(g.log.belongs(g.cfg.Dir), g.snaps.swap()); err != nil {
 		return err
 	}
 	if err := g.log.check(after); err != nil {
 		return err
 	}
+
 	if damage == nil {
 		damage = g.openState()
 	}
@@ -170,6 +174,7 @@ func (g *Group) openState() error {
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
+
 	f := found{marker: g.snaps.marker(), fresh: err != nil}
 	if f.marker != nil {
 		f.term = g.log.termOf(f.marker.Meta.Index)
@@ -187,6 +192,7 @@ func (g *Group) openState() error {
 			return err
 		}
 	}
+
 	store, err := storage.Open(path)
 	if err != nil {
 		return err
@@ -197,6 +203,7 @@ func (g *Group) openState() error {
 		}
 		return err
 	}
+
 	f.file, f.epoch = g.FSM.applied, g.FSM.epoch
 	cut, err := f.fits()
 	if err != nil {
@@ -209,6 +216,7 @@ func (g *Group) openState() error {
 			return fmt.Errorf("empty the log: %w", err)
 		}
 	}
+
 	g.snaps.fsm, g.snaps.log, g.log.snapshotEnd = g.FSM, g.log, g.snaps.end
 	g.FSM.hold, g.FSM.last, g.FSM.damaged = g.streams.holding, g.snaps.marker, g.noteDamage
 	return nil
@@ -217,34 +225,29 @@ func (g *Group) openState() error {
 // noteDamage keeps the data file from being used again.
 func (g *Group) noteDamage(err error) {
 	if err := datadir.WriteFile(g.cfg.Dir.File(damagedFile), []byte(err.Error()+"\n")); err != nil {
-		g.cfg.Log.Error("that the data file is damaged could not be noted: do not start this node again with it", "error", err)
+		g.cfg.Log.Error("that the data file is damaged could not be noted: do not start this node again with it",
+			"error", err)
 	}
 }
 
-// giveUp is asked before the log loses its entries from first on to those of a leader. When this
-// node has applied some of them, they were committed, and that leader has lost them: giveUp fails,
-// and marks the data directory, so that no later start gives them up either.
+// giveUp is called before a leader's entries replace the log from first on. If this node has applied some of them, they
+// were committed and that leader has lost them. giveUp then fails, and marks the data directory so that no later start
+// drops them either.
 func (g *Group) giveUp(first uint64) error {
 	if first > g.FSM.Applied() {
 		return nil
 	}
 	if err := g.cfg.Dir.RefuseOvertaken(); err != nil {
-		return fmt.Errorf("%w, and that could not be noted: do not start this node again: %w", datadir.ErrOvertaken, err)
+		return fmt.Errorf("%w, and that could not be noted: do not start this node again: %w",
+			datadir.ErrOvertaken, err)
 	}
 	return g.cfg.Dir.Refused()
 }
 
-func (g *Group) start() (err error) {
-	defer func() { // raft panics when it cannot read its log
-		if r := recover(); r != nil {
-			err = fmt.Errorf("start raft: %v", r)
-		}
-	}()
-	id := raft.ServerID(g.cfg.Dir.NodeID())
-	transport := g.cfg.Transport
-	var running atomic.Pointer[raft.Raft]
+// raftConfig is raft's configuration for a member of a cluster.
+func (g *Group) raftConfig() *raft.Config {
 	c := raft.DefaultConfig()
-	c.LocalID = id
+	c.LocalID = raft.ServerID(g.cfg.Dir.NodeID())
 	c.Logger = hcLogger(g.cfg.Log, "raft")
 	c.NoSnapshotRestoreOnStart = true // the data file is the state
 	c.BatchApplyCh = true
@@ -253,6 +256,20 @@ func (g *Group) start() (err error) {
 	c.SnapshotInterval = time.Hour
 	c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout = electionTimeout, electionTimeout, leaderLease
 	c.CommitTimeout = commitTimeout
+	return c
+}
+
+func (g *Group) start() (err error) {
+	defer func() { // raft panics when it cannot read its log
+		if r := recover(); r != nil {
+			err = fmt.Errorf("start raft: %v", r)
+		}
+	}()
+
+	c := g.raftConfig()
+	id, transport := c.LocalID, g.cfg.Transport
+	var running atomic.Pointer[raft.Raft]
+
 	if transport == nil {
 		_, transport = raft.NewInmemTransport(raft.ServerAddress(id))
 		// There is nobody to wait for.
@@ -271,12 +288,14 @@ func (g *Group) start() (err error) {
 		}, g.cfg.Clock)
 		transport, g.FSM.announce = a, a.applied
 	}
+
 	term, err := g.log.GetUint64(currentTerm)
 	if err != nil {
 		return err
 	}
 	g.log.term.Store(term)
 	g.log.giveUp = g.giveUp
+
 	exists, err := raft.HasExistingState(g.log, g.log, g.snaps)
 	if err != nil {
 		return fmt.Errorf("read the log: %w", err)
@@ -292,6 +311,7 @@ func (g *Group) start() (err error) {
 	if err != nil {
 		return fmt.Errorf("begin a new group: %w", err)
 	}
+
 	g.log.raft = true
 	if g.Raft, err = raft.NewRaft(c, g.FSM, slowReads(newRecent(g.log)), g.log, g.snaps, transport); err != nil {
 		return fmt.Errorf("start raft: %w", err)
@@ -301,9 +321,8 @@ func (g *Group) start() (err error) {
 	return nil
 }
 
-// finishBootstrap does what a node that was killed in its very first start had not: raft
-// writes term 1 and then the group's configuration as entry 1, and without the entry the
-// node would never lead. An empty log of a later term has been lost.
+// finishBootstrap completes a first start that was killed. raft writes term 1 and then the group's configuration as
+// entry 1, and without that entry the node would never lead. An empty log with a later term has been lost.
 func (g *Group) finishBootstrap(one raft.Configuration) error {
 	_, last, err := g.log.indexes()
 	if err != nil || last > 0 || g.snaps.marker() != nil {
@@ -316,7 +335,9 @@ func (g *Group) finishBootstrap(one raft.Configuration) error {
 	if term > 1 {
 		return fmt.Errorf("%w: it is empty, but raft was in term %d", ErrLogLost, term)
 	}
-	return g.log.StoreLog(&raft.Log{Index: 1, Term: 1, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(one)})
+	return g.log.StoreLog(&raft.Log{
+		Index: 1, Term: 1, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(one),
+	})
 }
 
 // snapshotLoop takes a snapshot when the log has grown enough, so that it stays bounded
@@ -335,14 +356,9 @@ func (g *Group) snapshotLoop() {
 		if !errors.Is(err, raft.ErrNothingNewToSnapshot) {
 			g.cfg.Log.Warn("snapshot failed, the log grows on", "error", err)
 		}
-		again := make(chan struct{}) // the next entry would ask at once
-		t := g.cfg.Clock.AfterFunc(snapshotPause, func() { close(again) })
-		select {
-		case <-g.quit:
-		case <-again:
+		if clock.Sleep(g.cfg.Clock, snapshotPause, g.quit) { // without a pause the next entry would ask at once
 			signal(g.log.full)
 		}
-		t.Stop()
 	}
 }
 
@@ -412,10 +428,7 @@ type LogStats struct {
 // LogStats of now.
 func (g *Group) LogStats() (LogStats, error) {
 	first, last, err := g.log.indexes()
-	st := LogStats{First: first, Last: last}
-	if m := g.snaps.marker(); m != nil {
-		st.SnapshotIndex = m.Meta.Index
-	}
+	st := LogStats{First: first, Last: last, SnapshotIndex: g.snaps.end()}
 	files, err2 := filepath.Glob(filepath.Join(g.cfg.Dir.File(logDir), "*"))
 	for _, f := range files {
 		if fi, err := os.Stat(f); err == nil {
@@ -444,27 +457,21 @@ func (g *Group) closeFiles() error {
 	return err
 }
 
-// hcLogger hands raft's log lines to ours. Its information is our debugging, and so are
-// its warnings: in a group of one they tell of the election at the start.
+// hcLogger passes raft's log to ours. All but errors go to the debug level: even a healthy start warns of an election.
 func hcLogger(log *slog.Logger, name string) hclog.Logger {
-	l := hclog.NewInterceptLogger(&hclog.LoggerOptions{Name: name, Level: hclog.Info, Output: discard{}})
+	l := hclog.NewInterceptLogger(&hclog.LoggerOptions{Name: name, Level: hclog.Info, Output: io.Discard})
 	l.RegisterSink(sinkAdapter{log})
 	return l
 }
 
-type discard struct{}
-
-func (discard) Write(p []byte) (int, error) { return len(p), nil }
-
 type sinkAdapter struct{ log *slog.Logger }
 
-// unreached begin raft's errors about a member that is not there, of which it has many a
-// second, and the cluster's links tell once; or that lags behind the log, which streams
-// tells.
+// unreached are prefixes of raft's errors about a member that is down or lags. raft logs many a second; package cluster
+// and streams report the same once.
 var unreached = []string{
 	"failed to get log",
-	"failed to appendEntries to", "failed to heartbeat to", "failed to make requestVote RPC", "failed to pipeline appendEntries",
-	"failed to start pipeline replication to",
+	"failed to appendEntries to", "failed to heartbeat to", "failed to make requestVote RPC",
+	"failed to pipeline appendEntries", "failed to start pipeline replication to",
 }
 
 // Accept implements hclog.SinkAdapter.

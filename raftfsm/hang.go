@@ -7,16 +7,15 @@ import (
 	"time"
 )
 
-// A disk that answers nothing fails no write. But the node that leads would go on leading and
-// commit nothing: raft's heartbeats do not wait for the disk. So a write or a sync that has not
-// come back for hangsAfter looks, diskLook apart, is ErrDisk. Looks are counted and not time: a
-// process or a machine that was paused for an hour looks once afterwards.
+// A disk that hangs fails no write, and raft's heartbeats do not wait for the disk, so a leader would go on leading and
+// commit nothing. Therefore a write or sync that is still open after hangsAfter checks, diskLook apart, is ErrDisk.
+// Checks are counted instead of time, so that a paused process or machine does not look like a hanging disk.
 const (
 	diskLook   = time.Second
 	hangsAfter = 10
 )
 
-// onDisk is what was given to the disk by one caller, or by several that wait for each other.
+// onDisk counts the disk operations that have begun and ended, of callers that take turns.
 type onDisk struct {
 	given, back atomic.Uint64
 
@@ -66,7 +65,8 @@ func (g *Group) watchDisk() {
 			what = stateFile
 		}
 		if what != "" {
-			g.log.fail(fmt.Errorf("%w: what was written to %s has not come back for %s: see whether the disk, or the storage behind it, still answers, and what the kernel's log says of it",
+			g.log.fail(fmt.Errorf("%w: what was written to %s has not come back for %s: "+
+				"see whether the disk, or the storage behind it, still answers, and what the kernel's log says of it",
 				ErrDisk, g.cfg.Dir.File(what), hangsAfter*every))
 			return
 		}

@@ -28,7 +28,10 @@ type heartbeats struct {
 
 // newHeartbeats is to be closed, or stopped.
 func newHeartbeats(t memberTransport, term func() uint64) *heartbeats {
-	h := &heartbeats{memberTransport: t, term: term, rpcs: make(chan raft.RPC), answered: make(chan raft.RPC, 1), closed: make(chan struct{})}
+	h := &heartbeats{
+		memberTransport: t, term: term, rpcs: make(chan raft.RPC), answered: make(chan raft.RPC, 1),
+		closed: make(chan struct{}),
+	}
 	go h.forward() // ended by Close
 	return h
 }

@@ -132,7 +132,11 @@ func (h *holds) batch(what string, all ...command.Command) []command.Result {
 		}
 	}
 	h.batches++
-	return h.apply(what, command.Entry{Batch: command.AppendBatch(nil, command.Batch{Session: h.session, Number: h.batches, Watermark: h.batches - 1, Commands: b})}).Results
+	return h.apply(what, command.Entry{
+		Batch: command.AppendBatch(nil, command.Batch{
+			Session: h.session, Number: h.batches, Watermark: h.batches - 1, Commands: b,
+		}),
+	}).Results
 }
 
 func (h *holds) define(d queue.Definition) {

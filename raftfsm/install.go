@@ -7,23 +7,19 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// ErrAnew is what stops a node whose disk is well, but whose raft is not: a new process goes
-// on from what is on the disk.
+// ErrAnew stops a node whose disk works but whose raft cannot go on. A new process continues from the disk.
 var ErrAnew = errors.New("this node starts anew")
 
 // errHere refuses a data file that brings nothing.
 var errHere = errors.New("raftfsm: what the data file holds is here already")
 
-// raft empties the log when it has installed a data file, whatever the log had behind the
-// file's end, and believes afterwards that it still ends where it did. So a file is installed
-// only over a log that ends before it. Any other is one of two:
+// After installing a data file raft empties the log, even entries after the file's end, and still believes that the
+// log ends where it did. So a file is installed only over a log that ends before it. Otherwise:
 //
-//   - The log has the entry at which the file ends: the logs are the same up to there, and
-//     what follows may count for a commit. The file is refused, and its sender told that all
-//     is well: it sends what comes next. So a sender that cannot commit anything without this
-//     node, and whose file therefore never gets further, gets further.
-//   - The log is of another history from there on, or before: no majority has that. The file
-//     takes its place in a new process, see fits.
+//   - The log has the file's last entry. The logs agree up to there, and later entries may count for a commit. The
+//     file is refused, but the sender hears that it was installed and goes on with entries. This also helps a sender
+//     whose file cannot grow because it needs this node to commit.
+//   - The log has another history, which no majority has. A new process replaces it with the file, see fits.
 
 // end returns the entry at which the snapshot ends, 0 for none.
 func (s *snapshotStore) end() uint64 {
@@ -65,13 +61,13 @@ func (s *snapshotStore) beginAnew(meta *raft.SnapshotMeta) error {
 	if err != nil || last < meta.Index {
 		return err
 	}
-	err = fmt.Errorf("%w: its log has entries up to %d that no majority took, and the data file of another node, up to entry %d, takes their place", ErrAnew, last, meta.Index)
+	err = fmt.Errorf("%w: its log has entries up to %d that no majority took, and the data file of another node, "+
+		"up to entry %d, takes their place", ErrAnew, last, meta.Index)
 	s.log.fail(err)
 	return err
 }
 
-// installing returns a request as raft is to have it: the sender of a data file that raft
-// refuses with errHere is answered that it was installed.
+// installing wraps a request to install a data file, so that errHere is answered as a success.
 func (h *heartbeats) installing(rpc raft.RPC) raft.RPC {
 	if _, ok := rpc.Command.(*raft.InstallSnapshotRequest); !ok {
 		return rpc
@@ -84,7 +80,7 @@ func (h *heartbeats) installing(rpc raft.RPC) raft.RPC {
 			if resp, ok := r.Response.(*raft.InstallSnapshotResponse); ok && errors.Is(r.Error, errHere) {
 				resp.Success, r.Error = true, nil
 			}
-			to <- r // has room
+			to <- r // it is buffered
 		case <-h.closed:
 		}
 	}()

@@ -52,13 +52,15 @@ func TestAFileThatTheLogGoesBeyondChangesNothing(t *testing.T) {
 	}
 	var resp raft.InstallSnapshotResponse
 	if err := l.InstallSnapshot(raft.ServerID(to.id), to.id, &raft.InstallSnapshotRequest{
-		RPCHeader: head, SnapshotVersion: h.Meta.Version, Term: term, LastLogIndex: h.Meta.Index, LastLogTerm: h.Meta.Term, Size: h.Meta.Size,
+		RPCHeader: head, SnapshotVersion: h.Meta.Version, Term: term, LastLogIndex: h.Meta.Index,
+		LastLogTerm: h.Meta.Term, Size: h.Meta.Size,
 		Configuration: raft.EncodeConfiguration(h.Meta.Configuration), ConfigurationIndex: h.Meta.ConfigurationIndex,
 	}, &resp, &state); err != nil || !resp.Success || resp.Term != term {
 		t.Errorf("the file is answered with %+v, %v: its sender would send it again", resp, err)
 	}
 	if after, err := to.group.LogStats(); after.First != before.First || after.Last != before.Last || err != nil {
-		t.Errorf("the log had entries %d to %d, and has %d to %d; %v", before.First, before.Last, after.First, after.Last, err)
+		t.Errorf("the log had entries %d to %d, and has %d to %d; %v",
+			before.First, before.Last, after.First, after.Last, err)
 	}
 
 	var last raft.Log
@@ -67,8 +69,9 @@ func TestAFileThatTheLogGoesBeyondChangesNothing(t *testing.T) {
 	}
 	var appended raft.AppendEntriesResponse
 	if err := l.AppendEntries(raft.ServerID(to.id), to.id, &raft.AppendEntriesRequest{
-		RPCHeader: head, Term: term, PrevLogEntry: last.Index, PrevLogTerm: last.Term, LeaderCommitIndex: last.Index + 1,
-		Entries: []*raft.Log{{Index: last.Index + 1, Term: term, Data: entryOf(0)}},
+		RPCHeader: head, Term: term, PrevLogEntry: last.Index, PrevLogTerm: last.Term,
+		LeaderCommitIndex: last.Index + 1,
+		Entries:           []*raft.Log{{Index: last.Index + 1, Term: term, Data: entryOf(0)}},
 	}, &appended); err != nil || !appended.Success {
 		t.Errorf("the next entry is answered with %+v, %v", appended, err)
 	}

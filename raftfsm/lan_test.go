@@ -46,7 +46,10 @@ type host struct {
 // newLAN starts one; what is 0 is as always.
 func newLAN(t *testing.T, logBytes int64, diskLook time.Duration) *lan {
 	t.Helper()
-	n := &lan{t: t, logBytes: logBytes, diskLook: diskLook, at: map[raft.ServerAddress]string{}, down: map[raft.ServerAddress]bool{}}
+	n := &lan{
+		t: t, logBytes: logBytes, diskLook: diskLook, at: map[raft.ServerAddress]string{},
+		down: map[raft.ServerAddress]bool{},
+	}
 	path := t.TempDir()
 	for i := range 3 {
 		dir, err := datadir.Open(filepath.Join(path, fmt.Sprint(i)))
@@ -59,7 +62,9 @@ func newLAN(t *testing.T, logBytes int64, diskLook time.Duration) *lan {
 		t.Cleanup(h.close)
 	}
 	for _, h := range n.nodes[1:] {
-		n.until("it is a member", func() bool { return n.leader().group.Raft.AddVoter(raft.ServerID(h.id), h.id, 0, 0).Error() == nil })
+		n.until("it is a member", func() bool {
+			return n.leader().group.Raft.AddVoter(raft.ServerID(h.id), h.id, 0, 0).Error() == nil
+		})
 	}
 	n.until("all know the members", func() bool { // one that does not lets no other lead
 		last := n.leader().group.Raft.LastIndex()
@@ -75,7 +80,8 @@ func (h *host) open(joins bool) {
 	h.disk, h.wire, h.halted = newTestDisk(), h.lan.wire(h.id), false
 	var err error
 	h.group, err = Open(t.Context(), Config{
-		Dir: h.dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler), Transport: h.wire.transport(), Joins: joins,
+		Dir: h.dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler),
+		Transport: h.wire.transport(), Joins: joins,
 		LogBytes: h.lan.logBytes, logDisk: h.disk, diskLook: h.lan.diskLook,
 	})
 	if err != nil {
@@ -120,7 +126,8 @@ func (n *lan) leader(not ...*host) *host {
 	var found *host
 	n.until("somebody leads", func() bool {
 		for _, h := range n.nodes {
-			if !slices.Contains(not, h) && h.group.Raft.State() == raft.Leader && h.group.Raft.VerifyLeader().Error() == nil {
+			if !slices.Contains(not, h) && h.group.Raft.State() == raft.Leader &&
+				h.group.Raft.VerifyLeader().Error() == nil {
 				found = h
 			}
 		}
@@ -211,7 +218,9 @@ func (n *lan) wire(id raft.ServerAddress) *wire {
 }
 
 func (w *wire) transport() *raft.NetworkTransport {
-	return raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{Logger: hclog.NewNullLogger(), Stream: w, MaxPool: 3, Timeout: 5 * time.Second})
+	return raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
+		Logger: hclog.NewNullLogger(), Stream: w, MaxPool: 3, Timeout: 5 * time.Second,
+	})
 }
 
 type wireAddr raft.ServerAddress

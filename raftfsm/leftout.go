@@ -9,12 +9,12 @@ import (
 	"pogod/queue"
 )
 
-// LeftOut is an entry of the log that this version cannot apply, and without which Recover
-// goes on. The leader lets none in, so it was damaged in a memory, or a newer version wrote it.
+// LeftOut is an entry that this version cannot apply, and that Recover skips. The leader lets no such entry in, so it
+// was damaged in memory or written by a newer version.
 type LeftOut struct {
 	Index uint64
 	Why   error
-	Held  string // what can be told of it: its commands, with their queues
+	Held  string // what can still be read of it: its commands, with their queues
 }
 
 // readable says whether the state machine can read all of an entry of commands, and returns
@@ -29,6 +29,7 @@ func readable(l *raft.Log) (b command.Batch, err error) {
 			return b, err
 		}
 	}
+
 	for _, rest := range [][]byte{b.Commands, e.Commands} {
 		for len(rest) > 0 {
 			var c command.Command
@@ -88,8 +89,7 @@ func (p *passing) opened(session uint64) bool {
 	return p.fsm.sessions.live(session)
 }
 
-// fillGap has a batch applied whose predecessors were left out: it would wait for them for
-// ever. One that was sent again has come between and was applied.
+// fillGap lets a batch be applied whose predecessors were left out. It would otherwise wait for them for ever.
 func (p *passing) fillGap(b command.Batch) {
 	p.fsm.mu.Lock()
 	defer p.fsm.mu.Unlock()
@@ -103,6 +103,7 @@ func (p *passing) leaveOut(l *raft.Log, why error) error {
 	batch, held := command.Describe(l.Data)
 	p.left = append(p.left, LeftOut{l.Index, why, held})
 	p.gaps[batchID{batch.Session, batch.Number}] = true
+
 	p.fsm.mu.Lock()
 	defer p.fsm.mu.Unlock()
 	if _, err := p.fsm.store.Tx(); err != nil { // what changes is to be committed

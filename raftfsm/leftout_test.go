@@ -39,7 +39,10 @@ func TestRecoverLeavesOutWhatNobodyCanApply(t *testing.T) {
 	n := start(t, path)
 	session, last := n.proposer.Session(), n.push(t, "before")
 	batch := func(number uint64, commands []byte) command.Entry {
-		return command.Entry{Time: last.Millis, Batch: command.AppendBatch(nil, command.Batch{Session: session, Number: number, Commands: commands})}
+		return command.Entry{
+			Time:  last.Millis,
+			Batch: command.AppendBatch(nil, command.Batch{Session: session, Number: number, Commands: commands}),
+		}
 	}
 	n.write(t, batch(2, append(pushOf(t, "lost"), 200, 0)))
 	n.write(t, batch(3, pushOf(t, "behind it")))
@@ -48,7 +51,8 @@ func TestRecoverLeavesOutWhatNobodyCanApply(t *testing.T) {
 	n.write(t, batch(5, pushOf(t, "behind that")))
 	term := n.group.Raft.CurrentTerm()
 	n.abandon(t)
-	if err := n.group.Err(); !errors.Is(err, command.ErrUnknown) || !strings.Contains(err.Error(), "`pogod cluster recover --help`") {
+	if err := n.group.Err(); !errors.Is(err, command.ErrUnknown) ||
+		!strings.Contains(err.Error(), "`pogod cluster recover --help`") {
 		t.Error(err)
 	}
 
@@ -57,7 +61,8 @@ func TestRecoverLeavesOutWhatNobodyCanApply(t *testing.T) {
 		t.Fatal(err)
 	}
 	r, err := recoverAt(t, path, false)
-	if err != nil || r.LogLost != nil || len(r.LeftOut) != 2 || len(dry.LeftOut) != 2 || r.Index != r.LeftOut[1].Index+2 || r.Term != term {
+	if err != nil || r.LogLost != nil || len(r.LeftOut) != 2 ||
+		len(dry.LeftOut) != 2 || r.Index != r.LeftOut[1].Index+2 || r.Term != term {
 		t.Fatalf("%+v, and dry %+v: %v", r, dry, err)
 	}
 	if l := r.LeftOut[0]; !errors.Is(l.Why, command.ErrUnknown) || l.Held != "push q, 2 bytes that cannot be read" {
@@ -92,7 +97,10 @@ func TestRecoverLeavesOutSeveralInARow(t *testing.T) {
 	n := start(t, path)
 	session, last := n.proposer.Session(), n.push(t, "before")
 	batch := func(session, number uint64, commands []byte) command.Entry {
-		return command.Entry{Time: last.Millis, Batch: command.AppendBatch(nil, command.Batch{Session: session, Number: number, Commands: commands})}
+		return command.Entry{
+			Time:  last.Millis,
+			Batch: command.AppendBatch(nil, command.Batch{Session: session, Number: number, Commands: commands}),
+		}
 	}
 	n.write(t, batch(session, 2, []byte{200, 0}))
 	n.write(t, batch(session, 3, []byte{200, 0}))

@@ -1,10 +1,7 @@
 package raftfsm
 
 import (
-	"encoding/binary"
-
 	"pogod/internal/command"
-	"pogod/storage"
 )
 
 // Level is the cluster's feature level, without waiting for the lock: commands up to it may
@@ -25,5 +22,5 @@ func (f *FSM) setLevel(level uint64) error {
 		return err
 	}
 	f.level.Store(level)
-	return meta.Put(keyLevel, binary.BigEndian.AppendUint64(make([]byte, 0, 8+storage.SealSize), level))
+	return putNumber(meta, keyLevel, level)
 }

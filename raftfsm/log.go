@@ -41,12 +41,14 @@ type logStore struct {
 	disk  onDisk
 	term  atomic.Uint64 // that raft is in
 
-	giveUp      func(first uint64) error // fails when the entries from first on must stay; nil: they need not
-	snapshotEnd func() uint64            // the entry behind which an empty log begins; set before raft runs, nil: it may begin anywhere
+	giveUp func(first uint64) error // fails when the entries from first on must stay; nil: they need not
+	// the entry behind which an empty log begins; set before raft runs, nil: it may begin anywhere
+	snapshotEnd func() uint64
 
-	cut      bool   // at its end, for entries that come next; of raft's main goroutine alone
-	raft     bool   // runs: it is told of no error of term or vote
-	voteTerm uint64 // of a vote whose candidate raft names next, 0: none; of raft's main goroutine alone
+	// Only raft's main goroutine uses these.
+	cut      bool   // the end was cut off, for the entries that come next
+	raft     bool   // raft runs, and must not see an error from writing term or vote
+	voteTerm uint64 // of a vote whose candidate raft names next; 0: none
 
 	checked bool         // check found nothing wrong, and the log is open
 	closed  bool         // check found that the last process had closed it
@@ -85,7 +87,11 @@ func openLogOn(on types.VFS, dir string, limit int64, logger hclog.Logger) (*log
 	if err := os.Remove(filepath.Join(dir, rewritten)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, err
 	}
-	s := &logStore{meta: &metadb.BoltMetaDB{}, syncs: disk.NewSyncs(clock.System()), limit: limit, full: make(chan struct{}, 1), failed: make(chan struct{})}
+
+	s := &logStore{
+		meta: &metadb.BoltMetaDB{}, syncs: disk.NewSyncs(clock.System()), limit: limit, full: make(chan struct{}, 1),
+		failed: make(chan struct{}),
+	}
 	files := logFiles{on, func(err error) { s.fail(diskFailed(fmt.Errorf("write the log: %w", err))) }, s.syncs}
 	var err error
 	filer := segment.NewFiler(dir, files)
@@ -119,9 +125,8 @@ func openWAL(open func() (*wal.WAL, error)) (w *wal.WAL, err error) {
 // StoreLog implements raft.LogStore.
 func (s *logStore) StoreLog(l *raft.Log) error { return s.StoreLogs([]*raft.Log{l}) }
 
-// StoreLogs appends entries and waits for fsync. An entry over MaxEntry is refused with all
-// of them unwritten, and so is one that changed in this node's memory: written, it would stop
-// each node that met it. raft steps down then, or has the leader send it again.
+// StoreLogs appends entries and waits for fsync. It writes none of them if one is over MaxEntry or was damaged in
+// memory: such an entry would stop every node. raft then steps down, or has the leader send it again.
 func (s *logStore) StoreLogs(logs []*raft.Log) error {
 	size, err := sizeOf(logs)
 	if err != nil {
@@ -130,20 +135,19 @@ func (s *logStore) StoreLogs(logs []*raft.Log) error {
 		}
 		return err
 	}
+
 	if err := s.follows(logs); err != nil {
 		return err
 	}
 	if err := s.write("append to the log", func() error { return s.WAL.StoreLogs(sealed(logs)) }); err != nil {
 		return err
 	}
+
 	s.cut = false
 	noteHeld(logs...)
 	s.entries.Add(int64(len(logs)))
 	if s.bytes.Add(int64(size)) > s.limit {
-		select {
-		case s.full <- struct{}{}:
-		default:
-		}
+		signal(s.full)
 	}
 	return nil
 }
@@ -172,7 +176,8 @@ func (s *logStore) follows(logs []*raft.Log) error {
 	}
 	_, last, err := s.indexes()
 	if end := s.snapshotEnd(); err == nil && last == 0 && logs[0].Index > end+1 {
-		s.fail(fmt.Errorf("%w: it was to append entry %d to an empty log behind a snapshot at %d", ErrAnew, logs[0].Index, end))
+		s.fail(fmt.Errorf("%w: it was to append entry %d to an empty log behind a snapshot at %d",
+			ErrAnew, logs[0].Index, end))
 		return s.firstErr()
 	}
 	return err
@@ -199,6 +204,7 @@ func (s *logStore) DeleteRange(first, last uint64) error {
 			return err
 		}
 	}
+
 	if last == end { // a snapshot leaves it
 		s.cut = true
 	}
@@ -209,8 +215,8 @@ func (s *logStore) DeleteRange(first, last uint64) error {
 	return err
 }
 
-// write changes the log, if nothing has failed before. raft-wal would go on. But raft may
-// be wrong about the log that it has then, and what is read of it may not be on the disk.
+// write changes the log, unless something has failed before. raft-wal would go on after a failure, but raft may then be
+// wrong about its log, and what it reads may not be on the disk.
 func (s *logStore) write(what string, change func() error) error {
 	return s.disk.do(func() error {
 		if err := s.refuses(); err != nil {
@@ -237,18 +243,19 @@ func (s *logStore) IsMonotonic() bool { return s.WAL.IsMonotonic() }
 // idKey is the stable store's key of the log's id.
 var idKey = []byte("pogod-log-id")
 
-// belongs sees that the log is the one that the node has had before, by an id that it
-// shares with node.json. Term and vote are in it: with an empty one in its place the node
-// would have forgotten whom it voted for, and what it told others that it had.
+// belongs checks, by an id shared with node.json, that this is the log that the node had before. With another log the
+// node would have forgotten its votes and the entries that it acknowledged.
 func (s *logStore) belongs(dir *datadir.Dir) error {
 	id, err := s.Get(idKey)
 	if err != nil {
 		return err
 	}
+
 	known := dir.LogID()
 	switch {
 	case known != "" && string(id) != known:
-		return fmt.Errorf("%w: it is not the one that node %s has had before: it was removed, or put in place of another", ErrLogDamaged, dir.NodeID())
+		return fmt.Errorf("%w: it is not the one that node %s has had before: "+
+			"it was removed, or put in place of another", ErrLogDamaged, dir.NodeID())
 	case known != "":
 		return nil
 	case len(id) == 0:
@@ -262,8 +269,8 @@ func (s *logStore) belongs(dir *datadir.Dir) error {
 	return dir.SetLogID(string(id))
 }
 
-// check reads the whole log, term and vote, and that it ends where it was closed. It adds up what it
-// holds behind a snapshot at after, so that a node that restarts often takes snapshots too.
+// check reads the whole log, term and vote, and checks that the log ends where it was closed. It counts the bytes after
+// the snapshot at after, so that a node that restarts often still takes snapshots.
 func (s *logStore) check(after uint64) error {
 	first, last, err := s.indexes()
 	if err != nil {
@@ -274,6 +281,7 @@ func (s *logStore) check(after uint64) error {
 			return err
 		}
 	}
+
 	end, err := s.GetUint64(endKey)
 	if err != nil {
 		return err
@@ -282,6 +290,7 @@ func (s *logStore) check(after uint64) error {
 	if last < end {
 		return fmt.Errorf("%w: it ends at entry %d, and was closed at %d", ErrLogDamaged, last, end)
 	}
+
 	noteOpened()
 	var l raft.Log
 	for i := first; i <= last && last > 0; i++ {
@@ -298,8 +307,9 @@ func (s *logStore) check(after uint64) error {
 			s.bytes.Add(int64(len(l.Data)))
 		}
 	}
+
 	if s.bytes.Load() > s.limit {
-		s.full <- struct{}{} // has room: nobody else knows the log yet
+		signal(s.full)
 	}
 	return nil
 }

@@ -20,7 +20,9 @@ func TestTheLogHasNoHoleBehindTheSnapshot(t *testing.T) {
 			t.Fatal(err)
 		}
 		s.snapshotEnd = func() uint64 { return 10 }
-		if err := s.StoreLogs([]*raft.Log{{Index: first, Term: 1, Type: raft.LogNoop}, {Index: first + 1, Term: 1, Type: raft.LogNoop}}); !errors.Is(err, want) || !errors.Is(s.firstErr(), want) {
+		if err := s.StoreLogs([]*raft.Log{
+			{Index: first, Term: 1, Type: raft.LogNoop}, {Index: first + 1, Term: 1, Type: raft.LogNoop},
+		}); !errors.Is(err, want) || !errors.Is(s.firstErr(), want) {
 			t.Errorf("from entry %d: %v, %v", first, err, s.firstErr())
 		}
 		if err := s.close(); err != nil {
@@ -38,9 +40,14 @@ func TestALogThatWasCutForARefusedEntryIsOpenedAnew(t *testing.T) {
 	}
 	defer func() { _ = s.close() }() // nothing is noted in it any more
 	append3 := func(first uint64, of raft.LogType) error {
-		return s.StoreLogs([]*raft.Log{{Index: first, Term: 1, Type: raft.LogNoop}, {Index: first + 1, Term: 1, Type: of}, {Index: first + 2, Term: 1, Type: raft.LogNoop}})
+		return s.StoreLogs([]*raft.Log{
+			{Index: first, Term: 1, Type: raft.LogNoop},
+			{Index: first + 1, Term: 1, Type: of},
+			{Index: first + 2, Term: 1, Type: raft.LogNoop},
+		})
 	}
-	if err := errors.Join(append3(1, raft.LogNoop), s.DeleteRange(1, 1), s.DeleteRange(3, 3), append3(3, raft.LogNoop)); err != nil {
+	if err := errors.Join(append3(1, raft.LogNoop), s.DeleteRange(1, 1), s.DeleteRange(3, 3),
+		append3(3, raft.LogNoop)); err != nil {
 		t.Fatal(err)
 	}
 	if err := append3(6, raft.LogCommand); err == nil || s.firstErr() != nil { // without a command in it

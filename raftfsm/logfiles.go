@@ -9,9 +9,8 @@ import (
 	"pogod/raftfsm/disk"
 )
 
-// logFiles are the files of raft-wal. They keep the first failure: one that comes when a
-// segment is begun raft-wal tells in a line of its log alone, and the next append fails for
-// another reason. And they time each sync.
+// logFiles wraps the files of raft-wal to time each sync and to keep the first failure. raft-wal only logs a failure to
+// begin a segment, and the next append then fails with another reason.
 type logFiles struct {
 	types.VFS
 	failed func(error)

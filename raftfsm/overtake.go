@@ -7,8 +7,8 @@ import (
 	"pogod/internal/command"
 )
 
-// Overtaker is a Submitter with a second way to the leader. On a slow line a large batch may
-// travel for longer than its session lives, and the next batch waits behind it.
+// Overtaker is a Submitter with a second connection to the leader. On a slow network a large batch may travel for
+// longer than its session lives, and the next batch waits behind it.
 type Overtaker interface {
 	// Overtake takes a batch to the leader, past those that Submit was given, and waits for
 	// its outcome.
@@ -20,7 +20,7 @@ func (f *flight) large() bool { return len(f.calls) == 1 && len(f.calls[0].enc) 
 
 // overtake has the session confirmed while a large batch is on its way. It does not wait.
 func (p *Proposer) overtake(ctx context.Context) {
-	way, ok := p.cfg.Submitter.(Overtaker)
+	second, ok := p.cfg.Submitter.(Overtaker)
 	sent := p.cfg.Clock.Boot()
 	p.mu.Lock()
 	session, large := p.session, slices.ContainsFunc(p.flying, (*flight).large)
@@ -34,7 +34,7 @@ func (p *Proposer) overtake(ctx context.Context) {
 		defer cancel()
 
 		// Number 0 is below all batches: it changes nothing, and is Passed while the session lives.
-		o, err := way.Overtake(ctx, command.AppendBatch(nil, command.Batch{Session: session}))
+		o, err := second.Overtake(ctx, command.AppendBatch(nil, command.Batch{Session: session}))
 		if err != nil || o.Status != Passed {
 			return
 		}

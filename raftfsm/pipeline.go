@@ -12,21 +12,14 @@ import (
 	"pogod/internal/clock"
 )
 
-// announcer is a transport that tells followers of a commit when there is something to
-// tell.
+// announcer is a transport that tells followers of a commit without delay.
 //
-// raft's appends carry the commit index of when they were sent, so idle followers learn
-// that an entry is committed with the next append, or with an empty one that raft sends
-// every CommitTimeout, moved or not: at two milliseconds that is a tenth of a processor
-// for nothing. Here that time is long. Once the leader has applied an entry and sent no
-// newer one, the pipeline itself sends the empty append that raft would send: at once
-// when the entry has a job for some node, else a little later.
+// raft's appends carry the commit index of the moment they were sent. So an idle follower learns of a commit only from
+// the empty append that raft sends every CommitTimeout, and at two milliseconds those cost a tenth of a processor. Here
+// CommitTimeout is long, and the pipeline sends the empty append itself once the leader has applied its last entry: at
+// once if the entry has a job for some node, else a little later. Heartbeats do not use the pipeline.
 //
-// Heartbeats, which the leader's lease and its followers' patience depend on, are no part
-// of a pipeline.
-//
-// Every append goes through it, raft's own included, and is made one that may leave, see
-// prepare.
+// Every append, raft's own too, goes through prepare.
 type announcer struct {
 	memberTransport
 	clock clock.Clock
@@ -55,19 +48,15 @@ var errDeposed = errors.New("raftfsm: this node does not lead any more")
 // a member behind a slow line would never catch up.
 const appendBytes = 4 << 20
 
-// prepare makes an append that raft wants to send one that may leave. Without it members
-// can come to differ.
+// prepare makes an append safe to send. Without it the members' states can diverge.
 //
-//   - It tells of commits up to the last entry that it names or brings. A follower takes
-//     whatever it has up to the commit index for committed, and behind that entry it may
-//     have others, of a leader that was deposed.
-//   - It is refused when this node does not lead its term any more. raft reads the entries
-//     one by one and goes on with that for a moment, while its successor may be rewriting
-//     that very log. And who was halted must not keep its followers from electing another.
+//   - Its commit index is at most its last entry. A follower takes all that it has up to the commit index as
+//     committed, and after that entry it may have entries of a deposed leader.
+//   - It is refused if this node no longer leads in its term. raft goes on reading entries for a moment, while the
+//     next leader may be rewriting that log. And a halted node must not keep its followers from electing another.
 //
-// What is applied here is committed, and followers are told of it even when raft made the append
-// before it knew. applied is that index, or 0. Where entries are taken out, raft sends them next: it
-// goes on behind the last one that args has afterwards.
+// applied is the last index applied here, or 0. It is committed, even if raft did not know that when it made the
+// append. Entries beyond appendBytes are cut from args, and raft sends them next.
 func (a *announcer) prepare(args *raft.AppendEntriesRequest, applied uint64) error {
 	size := 0
 	for i, e := range args.Entries {
@@ -76,7 +65,7 @@ func (a *announcer) prepare(args *raft.AppendEntriesRequest, applied uint64) err
 			break
 		}
 	}
-	if index := tellable(max(args.LeaderCommitIndex, applied), lastOf(args)); index != args.LeaderCommitIndex {
+	if index := safeCommitIndex(max(args.LeaderCommitIndex, applied), lastOf(args)); index != args.LeaderCommitIndex {
 		args.LeaderCommitIndex = index
 	}
 
@@ -89,7 +78,9 @@ func (a *announcer) prepare(args *raft.AppendEntriesRequest, applied uint64) err
 }
 
 // AppendEntries implements raft.Transport.
-func (a *announcer) AppendEntries(id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
+func (a *announcer) AppendEntries(
+	id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse,
+) error {
 	if err := a.prepare(args, 0); err != nil {
 		return err
 	}
@@ -110,7 +101,10 @@ func (a *announcer) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAd
 	if err != nil {
 		return nil, err
 	}
-	p := &pipeline{AppendPipeline: inner, a: a, now: make(chan struct{}, 1), answers: make(chan raft.AppendFuture), stop: make(chan struct{})}
+	p := &pipeline{
+		AppendPipeline: inner, a: a, now: make(chan struct{}, 1), answers: make(chan raft.AppendFuture),
+		stop: make(chan struct{}),
+	}
 	a.mu.Lock()
 	a.pipelines[p] = struct{}{}
 	a.mu.Unlock()
@@ -119,8 +113,8 @@ func (a *announcer) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAd
 	return p, nil
 }
 
-// applied tells that the entry with that index is committed and applied here; urgent,
-// that followers wait for it. Only a leader has pipelines.
+// applied announces that an entry is committed and applied here. urgent means that followers wait for it. Only a leader
+// has pipelines.
 func (a *announcer) applied(index uint64, urgent bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -139,7 +133,7 @@ func (a *announcer) applied(index uint64, urgent bool) {
 }
 
 const (
-	// announceAfter is how long a commit that nobody waits for may go untold.
+	// announceAfter is how long the announcement of a commit may wait when it is not urgent.
 	announceAfter = 2 * time.Millisecond
 	// quietAtMost is how long nothing is sent, so that a broken pipeline is noticed.
 	quietAtMost = 100 * time.Millisecond
@@ -151,21 +145,22 @@ type pipeline struct {
 	a     *announcer
 	index atomic.Uint64 // applied here
 	armed atomic.Bool   // announceAfter runs
-	now   chan struct{} // holds one signal: index is to be told
+	now   chan struct{} // holds one signal: announce index
 
 	answers chan raft.AppendFuture // for raft
 	refused atomic.Bool            // raft takes no more answers
 	stop    chan struct{}
 
 	mu   sync.Mutex                // guards the rest, and the order of what is sent
-	next raft.AppendEntriesRequest // what an empty append would be, with the commit index told last; Term is 0 before the first
+	next raft.AppendEntriesRequest // the empty append that follows the last one sent; Term is 0 before the first
 	sent time.Time                 // the last append
 }
 
-// AppendEntries sends an append, unless it would say what was said last. raft does not
-// look at the future of what it has sent but takes it from Consumer; what was left out
-// never comes there, and counts as no contact.
-func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
+// AppendEntries sends an append, unless it repeats the last one. raft ignores the returned future and reads Consumer,
+// where a skipped append never shows, so it does not count as contact.
+func (p *pipeline) AppendEntries(
+	args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse,
+) (raft.AppendFuture, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
@@ -190,15 +185,15 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 	return p.AppendPipeline.AppendEntries(args, resp)
 }
 
-// announce tells what is committed, up to the last entry that was sent: the next one
-// brings the rest. When an entry was sent that is not applied yet, there is no need: it
-// will be, or the next append tells. raft gets the answer as to any of its own appends.
+// announce sends the commit index, if all entries that were sent are applied. Otherwise a later announcement or append
+// brings it. raft gets the answer as for its own appends.
 func (p *pipeline) announce() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
 	args, applied := p.next, p.index.Load()
-	if args.Term == 0 || args.PrevLogEntry > applied || p.a.prepare(&args, applied) != nil || args.LeaderCommitIndex == p.next.LeaderCommitIndex {
+	if args.Term == 0 || args.PrevLogEntry > applied || p.a.prepare(&args, applied) != nil ||
+		args.LeaderCommitIndex == p.next.LeaderCommitIndex {
 		return
 	}
 
@@ -206,9 +201,8 @@ func (p *pipeline) announce() {
 	_, _ = p.AppendPipeline.AppendEntries(&args, new(raft.AppendEntriesResponse)) // raft's next one fails, too
 }
 
-// take gives raft the answers up to the first that refuses an append: raft looks at none
-// behind it. They have to be taken all the same. The transport sends nothing while its
-// answers wait, and raft would never leave the call in which it sends.
+// take passes answers to raft up to the first refusal, after which raft reads no more. Later ones must still be
+// drained: the transport sends nothing while answers wait, and raft would hang in its send.
 func (p *pipeline) take() {
 	for {
 		select {
@@ -219,6 +213,7 @@ func (p *pipeline) take() {
 			if resp := f.Response(); !resp.Success || resp.Term > f.Request().Term {
 				p.refused.Store(true)
 			}
+
 			select {
 			case p.answers <- f:
 			case <-p.stop:

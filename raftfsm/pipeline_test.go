@@ -21,7 +21,9 @@ type fakeTransport struct {
 	answers chan raft.AppendFuture
 }
 
-func (f *fakeTransport) AppendEntries(_ raft.ServerID, _ raft.ServerAddress, args *raft.AppendEntriesRequest, _ *raft.AppendEntriesResponse) error {
+func (f *fakeTransport) AppendEntries(
+	_ raft.ServerID, _ raft.ServerAddress, args *raft.AppendEntriesRequest, _ *raft.AppendEntriesResponse,
+) error {
 	f.sent <- *args
 	return nil
 }
@@ -35,7 +37,9 @@ type fakePipeline struct {
 	f *fakeTransport
 }
 
-func (p *fakePipeline) AppendEntries(args *raft.AppendEntriesRequest, _ *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
+func (p *fakePipeline) AppendEntries(
+	args *raft.AppendEntriesRequest, _ *raft.AppendEntriesResponse,
+) (raft.AppendFuture, error) {
 	p.f.sent <- *args
 	return nil, nil //nolint:nilnil // nobody looks
 }
@@ -66,9 +70,13 @@ type pipelineBench struct {
 
 func newPipelineBench(t *testing.T) *pipelineBench {
 	t.Helper()
-	b := &pipelineBench{t: t, clock: clock.NewFake(time.UnixMilli(1)), sent: make(chan raft.AppendEntriesRequest, 10), answers: make(chan raft.AppendFuture)}
+	b := &pipelineBench{
+		t: t, clock: clock.NewFake(time.UnixMilli(1)), sent: make(chan raft.AppendEntriesRequest, 10),
+		answers: make(chan raft.AppendFuture),
+	}
 	b.term.Store(3)
-	b.a = newAnnouncer(&fakeTransport{sent: b.sent, answers: b.answers}, func(term uint64) bool { return term == b.term.Load() }, b.clock)
+	b.a = newAnnouncer(&fakeTransport{sent: b.sent, answers: b.answers},
+		func(term uint64) bool { return term == b.term.Load() }, b.clock)
 	var err error
 	if b.AppendPipeline, err = b.a.AppendEntriesPipeline("n", "n"); err != nil {
 		t.Fatal(err)
@@ -245,7 +253,8 @@ func TestAnAppendIsBoundedInBytes(t *testing.T) {
 		want := max(appendBytes/size, 1)
 		x := <-b.sent
 		if len(x.Entries) != want || len(args.Entries) != want || x.LeaderCommitIndex != uint64(7+want) {
-			t.Errorf("entries of %d bytes: %d are sent, raft sees %d, with commits to %d", size, len(x.Entries), len(args.Entries), x.LeaderCommitIndex)
+			t.Errorf("entries of %d bytes: %d are sent, raft sees %d, with commits to %d",
+				size, len(x.Entries), len(args.Entries), x.LeaderCommitIndex)
 		}
 	}
 }
@@ -271,7 +280,8 @@ func TestAnswersBehindARefusalAreTaken(t *testing.T) {
 				t.Fatal("an answer is not taken")
 			}
 		}
-		if _, err := b.AppendEntries(&raft.AppendEntriesRequest{Term: 3, PrevLogEntry: 8}, nil); !errors.Is(err, raft.ErrPipelineShutdown) {
+		if _, err := b.AppendEntries(&raft.AppendEntriesRequest{Term: 3, PrevLogEntry: 8}, nil); !errors.Is(err,
+			raft.ErrPipelineShutdown) {
 			t.Errorf("raft goes on with a pipeline that is over: %v", err)
 		}
 	}
@@ -287,7 +297,9 @@ func TestNoAppendOfATermThatIsOverIsSent(t *testing.T) {
 	b.a.applied(8, true) // by the successor
 	b.quiet("an announcement")
 
-	args := &raft.AppendEntriesRequest{Term: 3, PrevLogEntry: 8, PrevLogTerm: 3, LeaderCommitIndex: 8, Entries: []*raft.Log{{Index: 9, Term: 4}}}
+	args := &raft.AppendEntriesRequest{
+		Term: 3, PrevLogEntry: 8, PrevLogTerm: 3, LeaderCommitIndex: 8, Entries: []*raft.Log{{Index: 9, Term: 4}},
+	}
 	if _, err := b.AppendEntries(args, nil); !errors.Is(err, errDeposed) {
 		t.Errorf("on a pipeline: %v", err)
 	}

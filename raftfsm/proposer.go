@@ -15,8 +15,7 @@ import (
 	"pogod/internal/command"
 )
 
-// Submitter takes a node's batches to the leader: raftfsm/leader here, the cluster's
-// links on another node.
+// Submitter takes a node's batches to the leader: directly (raftfsm/leader), or over the network (internal/cluster).
 type Submitter interface {
 	// Submit starts a batch on its way, in the order of the calls, and returns how to
 	// wait for it. pushes says which queues the batch pushes to, and what it makes ready
@@ -30,18 +29,18 @@ type Submitter interface {
 	EndSession(session uint64) error
 }
 
-// ErrNotSent is returned by a Submitter when the batch is surely in no log and never will
-// be: no leader is known, its link is down, or it refused. Any other error leaves that
-// open. Either way the proposer sends the same batch again.
+// ErrNotSent is returned by a Submitter when the batch is surely in no log and never will be: no leader is known, it
+// cannot be reached, or it refused. After any other error the batch may be in a log. Either way the proposer sends it
+// again.
 var ErrNotSent = errors.New("no leader has taken it")
 
 // ErrSessionRefused is returned by Submitter.OpenSession when the opening came late: a
 // newer one of this node was applied, or its session has ended since.
 var ErrSessionRefused = errors.New("a newer session of this node was opened")
 
-// ErrNoRoom is returned by a Submitter for a batch with pushes that is surely in no log: the
-// leader takes none, for its disk has little room. The proposer sends the rest of it.
-var ErrNoRoom = errors.New("the leader takes no pushes")
+// ErrNoSpace is returned by a Submitter for a batch with pushes that is surely in no log: the
+// leader takes none, for its disk has little space. The proposer sends the rest of it.
+var ErrNoSpace = errors.New("the leader takes no pushes")
 
 // ErrBatchRefused is returned by a Submitter for a batch that is surely in no log and never will
 // be, however often it is sent: nodes could not apply it. The proposer finds the call that is to
@@ -61,10 +60,9 @@ const (
 	batchBytes    = 512 << 10
 )
 
-// A batch waits for the callers that the last one answered, so that they share its sync:
-// callers that push one job after the other would else fall into two halves that take
-// turns. It waits for half of the time that a batch takes, leastGather at least; after a
-// wait for nobody the next gatherAgain batches do not wait.
+// A batch waits for the callers that the last one answered, so that they share its sync. Otherwise callers that push in
+// a loop would split into two halves that take turns. It waits for half the time that a batch takes, and at least
+// leastGather. If nobody came, the next gatherAgain batches do not wait.
 const (
 	leastGather = 60 * time.Microsecond
 	gatherAgain = 16
@@ -76,12 +74,15 @@ type ProposerConfig struct {
 	NextOpening func() (uint64, error) // a persisted number that grows with every call
 	Submitter   Submitter
 	Clock       clock.Clock
-	InFlight    int           // batches that travel at once, 1 (also 0) or 2; while one does the next gathers. On one node two are slower: each holds fewer commands, and the disk syncs one after the other
-	Gather      time.Duration // the longest that a batch waits for the callers that the last one answered; 0: it does not
-	Level       func() uint64 // of the cluster: commands above it are held back; nil: none is
-	SessionTTL  time.Duration // after which the leader ends a session that it does not hear; 0: it never does, this node is the only voter
-	Timeout     time.Duration // how long a call waits before it is withdrawn, or its outcome is called unknown; push_timeout, 10 s
 	Log         *slog.Logger
+	Level       func() uint64 // of the cluster: commands above it are held back; nil: none is
+
+	// InFlight is how many batches travel at once: 1 (also for 0) or 2. On one node two are slower: each holds fewer
+	// commands, and the disk syncs them in turn.
+	InFlight   int
+	Gather     time.Duration // the longest wait for more calls, see leastGather; 0: none
+	SessionTTL time.Duration // after which the leader ends a silent session; 0: never, the node is alone
+	Timeout    time.Duration // after which a call is withdrawn, or its outcome is unknown: push_timeout
 }
 
 // Proposer gathers the node's commands into numbered batches and sees each through:
@@ -96,11 +97,11 @@ type Proposer struct {
 	ended   []*flight     // surely not applied when their session ended, for the next one
 	session uint64        // 0: none
 	number  uint64        // of the last batch
-	target  int           // calls that the next batch waits for: those that waited when the last landed, and those it answered
+	target  int           // calls that the next batch waits for, see gather
 	alone   int           // batches that will not wait for that
 	took    time.Duration // a batch, of late
 	blocked bool          // for retryPause: there was no leader
-	noRoom  error         // why the leader took no pushes, as of refused
+	noSpace error         // why the leader took no pushes, as of refused
 	refused time.Time
 	silent  bool  // a keep-alive is due
 	closing bool  // no new calls
@@ -111,7 +112,7 @@ type Proposer struct {
 
 	timeout   atomic.Int64 // nanoseconds: ProposerConfig.Timeout, until SetTimeout gives another
 	standing  standing
-	lastIndex atomic.Uint64 // the greatest entry that a caller was told the outcome of
+	lastIndex atomic.Uint64 // see LastIndex
 	confirmed chan struct{} // see Confirmed
 	failed    chan struct{} // closed with failure set
 	done      chan struct{} // closed when run has ended
@@ -175,7 +176,7 @@ func (p *Proposer) keepAlive(every time.Duration, t clock.Timer, tick <-chan str
 	}
 }
 
-// Nudge has the session confirmed soon: another leader, say, is told of this node.
+// Nudge has the session confirmed soon, for example so that a new leader hears of this node.
 func (p *Proposer) Nudge() {
 	p.mu.Lock()
 	p.silent = p.session != 0 && len(p.flying) == 0 && p.cfg.SessionTTL > 0
@@ -197,8 +198,8 @@ func (p *Proposer) Standing(applied uint64) Standing { return p.standing.of(appl
 // not known, or not asked of the only voter.
 func (p *Proposer) Age(applied uint64) (age time.Duration, ok bool) { return p.standing.age(applied) }
 
-// LastIndex returns the greatest entry whose outcome a caller on this node was told: who
-// reads its own writes waits until it is applied here.
+// LastIndex returns the latest entry whose outcome a caller on this node has got. To read its own writes, a caller
+// waits until that entry is applied here.
 func (p *Proposer) LastIndex() uint64 { return p.lastIndex.Load() }
 
 // Session returns the node's present session, 0 while it has none.
@@ -224,30 +225,17 @@ func (p *Proposer) Propose(ctx context.Context, c *command.Command) (command.Res
 	if p.cfg.Level != nil && c.Op.Level() > p.cfg.Level() {
 		return command.Result{}, command.ErrHeldBack
 	}
+
 	k := &call{enc: enc, records: c.Records(), done: make(chan struct{})}
 	if c.Op == command.Push || c.Op == command.PushMany || c.Op == command.RunSchedule {
 		if k.push = c.Queue; c.Delay == 0 {
 			k.ready = c.Jobs()
 		}
 	}
-	p.mu.Lock()
-	if p.failure != nil {
-		defer p.mu.Unlock()
-		return command.Result{}, p.failure
+
+	if err := p.enqueue(k); err != nil {
+		return command.Result{}, err
 	}
-	if p.closing {
-		p.mu.Unlock()
-		return command.Result{}, command.ErrClosed
-	}
-	if k.push != "" && p.noRoom != nil && p.cfg.Clock.Now().Sub(p.refused) < refusedFor {
-		defer p.mu.Unlock()
-		return command.Result{}, p.noRoom
-	}
-	p.waiting = append(p.waiting, k)
-	if n := len(p.waiting); n == 1 || n == p.target {
-		p.cond.Broadcast()
-	}
-	p.mu.Unlock()
 	if r, early := answerEarly(c); early {
 		return r, nil
 	}
@@ -263,6 +251,26 @@ func (p *Proposer) Propose(ctx context.Context, c *command.Command) (command.Res
 	case <-p.failed:
 	}
 	return p.giveUp(k)
+}
+
+// enqueue adds a call to those that wait for the next batch, or returns why it is refused.
+func (p *Proposer) enqueue(k *call) error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	switch {
+	case p.failure != nil:
+		return p.failure
+	case p.closing:
+		return command.ErrClosed
+	case k.push != "" && p.noSpace != nil && p.cfg.Clock.Now().Sub(p.refused) < refusedFor:
+		return p.noSpace
+	}
+
+	p.waiting = append(p.waiting, k)
+	if n := len(p.waiting); n == 1 || n == p.target {
+		p.cond.Broadcast()
+	}
+	return nil
 }
 
 // giveUp withdraws a call that is not yet numbered; the outcome of another is unknown.
@@ -310,16 +318,12 @@ func (p *Proposer) Fail(why error) {
 func (p *Proposer) Close(ctx context.Context) error {
 	p.mu.Lock()
 	p.closing = true
-	stop := context.AfterFunc(ctx, func() {
-		p.mu.Lock()
-		p.quit = true
-		p.mu.Unlock()
-		p.cond.Broadcast()
-	})
+	stop := context.AfterFunc(ctx, func() { p.set(&p.quit, true) })
 	defer stop()
 	for !p.quit && p.session != 0 && len(p.waiting)+len(p.flying) > 0 {
 		p.cond.Wait()
 	}
+
 	session := p.session
 	p.quit = true
 	p.requeue()
@@ -330,6 +334,7 @@ func (p *Proposer) Close(ctx context.Context) error {
 	p.waiting = nil
 	p.mu.Unlock()
 	p.cond.Broadcast()
+
 	<-p.done
 	var err error
 	if session != 0 && ctx.Err() == nil {

@@ -141,7 +141,9 @@ type spyClock struct {
 }
 
 func newSpyClock() *spyClock {
-	return &spyClock{Fake: clock.NewFake(time.UnixMilli(1000)), set: map[time.Duration]int{}, changed: make(chan struct{})}
+	return &spyClock{
+		Fake: clock.NewFake(time.UnixMilli(1000)), set: map[time.Duration]int{}, changed: make(chan struct{}),
+	}
 }
 
 func (c *spyClock) AfterFunc(d time.Duration, f func()) clock.Timer {
@@ -205,7 +207,9 @@ func prepare(t *testing.T, refuse int) *proposerBench {
 func prepareWith(t *testing.T, refuse int, cfg raftfsm.ProposerConfig, refusals ...error) *proposerBench {
 	t.Helper()
 	b := &proposerBench{
-		t: t, submitter: &fakeSubmitter{batches: make(chan *sent, 1000), refuse: append(slices.Repeat([]error{errFake}, refuse), refusals...)},
+		t: t, submitter: &fakeSubmitter{
+			batches: make(chan *sent, 1000), refuse: append(slices.Repeat([]error{errFake}, refuse), refusals...),
+		},
 		clock: newSpyClock(),
 	}
 	var number uint64
@@ -233,7 +237,9 @@ func (b *proposerBench) propose(queue string, payload int) <-chan proposed {
 	b.t.Helper()
 	c := make(chan proposed, 1)
 	go func() { // ended by the answer
-		r, err := b.Propose(b.t.Context(), &command.Command{Op: command.Push, Queue: queue, Payload: make([]byte, payload)})
+		r, err := b.Propose(b.t.Context(), &command.Command{
+			Op: command.Push, Queue: queue, Payload: make([]byte, payload),
+		})
 		c <- proposed{r, err}
 	}()
 	b.clock.await(b.t, timeout, 1)

@@ -37,7 +37,8 @@ func TestBatchesAreBoundedAndAtMostTwoTravel(t *testing.T) {
 	b.want(a2, nil)
 	third := b.batch()
 	if len(third.commands) != 512 || third.Number != 3 || third.Watermark != 0 {
-		t.Errorf("%d commands, number %d, watermark %d: the first is not answered", len(third.commands), third.Number, third.Watermark)
+		t.Errorf("%d commands, number %d, watermark %d: the first is not answered",
+			len(third.commands), third.Number, third.Watermark)
 	}
 	if len(third.pushes) != 1 || third.pushes[0] != (raftfsm.QueueCount{Queue: "c", Count: 512}) {
 		t.Error(third.pushes)
@@ -71,7 +72,9 @@ func TestBatchesAreBoundedAndAtMostTwoTravel(t *testing.T) {
 func TestPushesThatAreDelayedMakeNothingReady(t *testing.T) {
 	t.Parallel()
 	b := newProposerBench(t)
-	for want, c := range map[string]command.Command{"[{q 0}]": {Op: command.Push, Queue: "q", Delay: 1}, "[]": {Op: command.PurgeFailed, Queue: "q"}} {
+	for want, c := range map[string]command.Command{
+		"[{q 0}]": {Op: command.Push, Queue: "q", Delay: 1}, "[]": {Op: command.PurgeFailed, Queue: "q"},
+	} {
 		go func() { _, _ = b.Propose(t.Context(), &c) }() // ended by the answer
 		x := b.batch()
 		if got := fmt.Sprint(x.pushes); got != want {
@@ -102,7 +105,7 @@ func TestPushesThatTheLeaderHasNoRoomFor(t *testing.T) {
 	if x.names() != "sb" && x.names() != "bs" || len(x.pushes) != 1 {
 		t.Fatal(x.names(), x.pushes)
 	}
-	x.answer(nil, fmt.Errorf("%w: 3 MiB", raftfsm.ErrNoRoom))
+	x.answer(nil, fmt.Errorf("%w: 3 MiB", raftfsm.ErrNoSpace))
 	if got := b.want(refused, command.ErrNotAccepted); !strings.Contains(got.err.Error(), "3 MiB") {
 		t.Error(got.err)
 	}
@@ -112,7 +115,8 @@ func TestPushesThatTheLeaderHasNoRoomFor(t *testing.T) {
 	x.applied()
 	b.want(settled, nil)
 	// For a moment nobody asks again.
-	if _, err := b.Propose(t.Context(), &command.Command{Op: command.Push, Queue: "c"}); !errors.Is(err, raftfsm.ErrNoRoom) {
+	if _, err := b.Propose(t.Context(), &command.Command{Op: command.Push, Queue: "c"}); !errors.Is(err,
+		raftfsm.ErrNoSpace) {
 		t.Error(err)
 	}
 	b.clock.Advance(time.Second)
@@ -422,7 +426,9 @@ func TestTimeOutWithoutSession(t *testing.T) {
 func TestTooLargeCommandIsRefused(t *testing.T) {
 	t.Parallel()
 	b := newProposerBench(t)
-	if _, err := b.Propose(t.Context(), &command.Command{Op: command.Push, Queue: "q", Payload: make([]byte, command.MaxCommand)}); !errors.Is(err, command.ErrTooLarge) {
+	if _, err := b.Propose(t.Context(), &command.Command{
+		Op: command.Push, Queue: "q", Payload: make([]byte, command.MaxCommand),
+	}); !errors.Is(err, command.ErrTooLarge) {
 		t.Error(err)
 	}
 }

@@ -25,7 +25,8 @@ func TestCloseWaitsForWhatIsUnderWay(t *testing.T) {
 	for _, c := range []<-chan proposed{a1, a2, a3} {
 		b.want(c, nil)
 	}
-	if _, err := b.Propose(t.Context(), &command.Command{Op: command.Push, Queue: "q"}); !errors.Is(err, command.ErrClosed) {
+	if _, err := b.Propose(t.Context(), &command.Command{Op: command.Push, Queue: "q"}); !errors.Is(err,
+		command.ErrClosed) {
 		t.Error(err)
 	}
 	if e := b.submitter.ended; len(e) != 1 || e[0] != 1 {
@@ -107,7 +108,8 @@ func TestFailAnswersEverythingAtOnce(t *testing.T) {
 	b.Fail(errors.New("a second time"))
 	b.want(sent, command.ErrOutcomeUnknown)
 	b.want(waiting, command.ErrNotAccepted)
-	if _, err := b.Propose(t.Context(), &command.Command{Op: command.Push, Queue: "c"}); !errors.Is(err, why) || !errors.Is(err, command.ErrNotAccepted) {
+	if _, err := b.Propose(t.Context(), &command.Command{Op: command.Push, Queue: "c"}); !errors.Is(err, why) ||
+		!errors.Is(err, command.ErrNotAccepted) {
 		t.Error(err)
 	}
 	x.answer(nil, errFake)

@@ -63,7 +63,8 @@ func startWithClock(t testing.TB, path string, c clock.Clock) (*node, error) {
 	if n.dir, err = datadir.Open(path); err != nil {
 		return nil, err
 	}
-	if n.group, err = raftfsm.Open(t.Context(), raftfsm.Config{Dir: n.dir, Clock: clock.System(), Log: log}); err != nil {
+	if n.group, err = raftfsm.Open(t.Context(),
+		raftfsm.Config{Dir: n.dir, Clock: clock.System(), Log: log}); err != nil {
 		return nil, errors.Join(err, n.dir.Close())
 	}
 	encoded, hash := definitions.Encode()
@@ -74,7 +75,8 @@ func startWithClock(t testing.TB, path string, c clock.Clock) (*node, error) {
 		t.Fatal(err)
 	}
 	n.proposer = raftfsm.NewProposer(raftfsm.ProposerConfig{
-		Node: n.dir.NodeID(), NextOpening: n.dir.NextOpening, Submitter: n.leader, Clock: clock.System(), Gather: time.Millisecond, Timeout: 10 * time.Second, Log: log,
+		Node: n.dir.NodeID(), NextOpening: n.dir.NextOpening, Submitter: n.leader, Clock: clock.System(),
+		Gather: time.Millisecond, Timeout: 10 * time.Second, Log: log,
 	})
 	n.queue = queue.NewClient(n.proposer, n.group.FSM)
 	<-n.proposer.Confirmed()
@@ -106,7 +108,10 @@ func (n *node) reserve(t *testing.T, free int) []queue.Delivery {
 	t.Helper()
 	_, applied := n.group.FSM.Reserved(nil, 0)
 	changed := n.group.FSM.Watch()
-	n.leader.Offer(leader.Credits{Session: n.proposer.Session(), Applied: applied, Pools: []leader.Pool{{Name: "p", Queues: []string{"q"}, Free: free}}})
+	n.leader.Offer(leader.Credits{
+		Session: n.proposer.Session(), Applied: applied,
+		Pools: []leader.Pool{{Name: "p", Queues: []string{"q"}, Free: free}},
+	})
 	for {
 		if d, _ := n.group.FSM.Reserved(nil, n.proposer.Session()); len(d) >= free {
 			return d
@@ -145,7 +150,8 @@ func TestJobsSurviveRestart(t *testing.T) {
 		t.Fatal(err)
 	}
 	// Own writes are seen at once, through the file.
-	if jobs, err := n.queue.Failed(t.Context(), "q", 10); err != nil || len(jobs) != 1 || jobs[0].Reason != "because" || jobs[0].ID != first {
+	if jobs, err := n.queue.Failed(t.Context(), "q", 10); err != nil ||
+		len(jobs) != 1 || jobs[0].Reason != "because" || jobs[0].ID != first {
 		t.Fatal(jobs, err)
 	}
 	before := n.stats(t)
@@ -340,7 +346,9 @@ func TestUnknownCommandStopsTheNode(t *testing.T) {
 	} {
 		a := newApplier(t, filepath.Join(t.TempDir(), "f"))
 		a.index++
-		o := a.fsm.ApplyBatch([]*raft.Log{{Index: a.index, Term: 1, Type: raft.LogCommand, Data: data}})[0].(*raftfsm.Outcome)
+		o := a.fsm.ApplyBatch([]*raft.Log{
+			{Index: a.index, Term: 1, Type: raft.LogCommand, Data: data},
+		})[0].(*raftfsm.Outcome)
 		if !errors.Is(o.Err, raftfsm.ErrStopped) {
 			t.Errorf("%s: %v", name, o.Err)
 		}
@@ -364,7 +372,9 @@ func TestReplayedEntryOfAnotherHistoryStopsTheNode(t *testing.T) {
 	a := newApplier(t, filepath.Join(t.TempDir(), "f"))
 	defer func() { _ = a.fsm.Close() }()
 	a.apply(command.Entry{Time: 1})
-	o := a.fsm.ApplyBatch([]*raft.Log{{Index: 1, Term: 2, Type: raft.LogCommand, Data: command.AppendEntry(nil, command.Entry{Time: 1})}})[0].(*raftfsm.Outcome)
+	o := a.fsm.ApplyBatch([]*raft.Log{
+		{Index: 1, Term: 2, Type: raft.LogCommand, Data: command.AppendEntry(nil, command.Entry{Time: 1})},
+	})[0].(*raftfsm.Outcome)
 	if o.Err == nil || !strings.Contains(o.Err.Error(), "do not belong together") {
 		t.Error(o.Err)
 	}
@@ -377,11 +387,14 @@ func TestOversizedIsRefusedAndTheLogStaysReadable(t *testing.T) {
 	path := t.TempDir()
 	n := start(t, path)
 	n.push(t, "before")
-	_, err := n.proposer.Propose(t.Context(), &command.Command{Op: command.Push, Queue: "q", Payload: make([]byte, command.MaxCommand+1)})
+	_, err := n.proposer.Propose(t.Context(), &command.Command{
+		Op: command.Push, Queue: "q", Payload: make([]byte, command.MaxCommand+1),
+	})
 	if !errors.Is(err, command.ErrTooLarge) {
 		t.Error("a command:", err)
 	}
-	if _, err := n.queue.Push(t.Context(), "q", []byte(strings.Repeat("x", command.MaxPayload+1)), 0); !errors.Is(err, queue.ErrPayloadTooLarge) {
+	if _, err := n.queue.Push(t.Context(), "q", []byte(strings.Repeat("x", command.MaxPayload+1)), 0); !errors.Is(err,
+		queue.ErrPayloadTooLarge) {
 		t.Error("a payload:", err)
 	}
 	n.push(t, strings.Repeat("x", command.MaxPayload))

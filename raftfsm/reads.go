@@ -16,8 +16,7 @@ import (
 
 // What others read of the state machine.
 
-// unreadable returns why the state cannot be shown. A disk that took no commit leaves what
-// it had, and what is in memory. mu is held.
+// unreadable returns why the state cannot be read. After a failed commit the file and the memory still can. mu is held.
 func (f *FSM) unreadable() error {
 	if errors.Is(f.err, ErrDisk) {
 		return nil
@@ -42,6 +41,7 @@ func (f *FSM) Inspect(g func(s *queue.State, tx *storage.Tx) error) error {
 	if err := f.unreadable(); err != nil {
 		return err
 	}
+
 	err := storage.Guard(func() error {
 		if f.store.Dirty() {
 			tx, err := f.store.Tx()
@@ -66,14 +66,13 @@ func (f *FSM) Inspect(g func(s *queue.State, tx *storage.Tx) error) error {
 func (f *FSM) View(g func(tx *storage.Tx) error) error {
 	for {
 		f.mu.Lock()
-		if f.err == nil {
-			f.stop(f.commit())
-		}
+		f.commitOrStop()
 		err, store := f.unreadable(), f.store
 		f.mu.Unlock()
 		if err != nil {
 			return err
 		}
+
 		err = storage.Guard(func() error { return store.View(g) })
 		if errors.Is(err, storage.ErrClosed) {
 			continue // Restore came between: there is another file
@@ -152,6 +151,7 @@ func (f *FSM) WaitApplied(ctx context.Context, index uint64) error {
 	if f.lastIndex.Load() >= index {
 		return nil
 	}
+
 	applied := f.Watch()
 	defer f.unwatch(applied)
 	for f.lastIndex.Load() < index {
@@ -169,7 +169,8 @@ func (f *FSM) WaitApplied(ctx context.Context, index uint64) error {
 			}
 			return nil
 		case <-ctx.Done():
-			return fmt.Errorf("entry %d is not applied on this node yet, which is at %d: %w", index, f.lastIndex.Load(), ctx.Err())
+			return fmt.Errorf("entry %d is not applied on this node yet, which is at %d: %w",
+				index, f.lastIndex.Load(), ctx.Err())
 		}
 	}
 	return nil
@@ -244,9 +245,6 @@ func (f *FSM) notify() {
 	f.watchMu.Lock()
 	defer f.watchMu.Unlock()
 	for _, c := range f.watchers {
-		select {
-		case c <- struct{}{}:
-		default:
-		}
+		signal(c)
 	}
 }

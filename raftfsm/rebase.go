@@ -1,7 +1,6 @@
 package raftfsm
 
 import (
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
@@ -31,11 +30,12 @@ func Vacant(dir string) error {
 	return nil
 }
 
-// RestoreBackup makes what a backup of size bytes holds the beginning of a new node, or of a
-// new cluster's first, whose data directory is vacant. Its jobs are there as they were, those
-// that ran are ready again. read is called with how many bytes were read of how many. It
-// fails as VerifyBackup does, and leaves the directory vacant then.
-func RestoreBackup(dir *datadir.Dir, c clock.Clock, f io.ReaderAt, size int64, read func(done, total int64)) (BackupHeader, error) {
+// RestoreBackup fills a vacant data directory from a backup of size bytes, for a new node or the first of a new
+// cluster. Jobs that were running are ready again. read reports the progress. It fails as VerifyBackup does, and then
+// leaves the directory vacant.
+func RestoreBackup(
+	dir *datadir.Dir, c clock.Clock, f io.ReaderAt, size int64, read func(done, total int64),
+) (BackupHeader, error) {
 	if err := Vacant(dir.Path); err != nil {
 		return BackupHeader{}, err
 	}
@@ -51,17 +51,18 @@ func RestoreBackup(dir *datadir.Dir, c clock.Clock, f io.ReaderAt, size int64, r
 	}, func(path string) ([]byte, error) { return rebase(path, c) }))
 }
 
-// begin makes the data file that write writes the beginning of a group of one, whatever
-// was there: it is received, checked, rebased by then, which returns its new epoch, and
-// published as a snapshot at entry 1. The log begins behind that, so that members that join
-// are sent the file: what it holds is in no log. A crash leaves what was there, or what is
-// there afterwards.
-func (s *snapshotStore) begin(node string, write func(w io.Writer) error, then func(path string) (epoch []byte, err error)) error {
+// begin starts a group of one from the data file that write writes, whatever was there before. The file is received and
+// checked. then rebases it and returns its new epoch. It is published as a snapshot at entry 1, and the log begins
+// after it, so that members that join get the file. A crash leaves the old state or the new one.
+func (s *snapshotStore) begin(
+	node string, write func(w io.Writer) error, then func(path string) (epoch []byte, err error),
+) error {
 	m := marker{Received: receivedName()}
 	in, err := storage.Receive(s.path(m.Received))
 	if err != nil {
 		return err
 	}
+
 	if err = write(in); err == nil {
 		err = in.Finish()
 	}
@@ -71,8 +72,12 @@ func (s *snapshotStore) begin(node string, write func(w io.Writer) error, then f
 	if err != nil {
 		return errors.Join(err, in.Cancel())
 	}
+
 	one := raft.Configuration{Servers: []raft.Server{{ID: raft.ServerID(node), Address: raft.ServerAddress(node)}}}
-	m.Meta = raft.SnapshotMeta{Version: raft.SnapshotVersionMax, ID: "1-1-received", Index: 1, Term: 1, Configuration: one, ConfigurationIndex: 1}
+	m.Meta = raft.SnapshotMeta{
+		Version: raft.SnapshotVersionMax, ID: "1-1-received", Index: 1, Term: 1, Configuration: one,
+		ConfigurationIndex: 1,
+	}
 	s.mu.Lock()
 	s.cur = nil // of another history
 	s.mu.Unlock()
@@ -95,10 +100,9 @@ func openFile(path string, c clock.Clock) (*FSM, error) {
 	return f, nil
 }
 
-// rebase makes a data file that nobody has open one that no log has been applied to, and
-// returns its new epoch. Entries of another log would else be skipped, as far as the file's
-// own index goes, and be lost. The counter and cluster time go on, so that no id comes a
-// second time; sessions are gone, and what they had reserved is ready again.
+// rebase resets a closed data file to index 0, and returns its new epoch. Otherwise entries of a new log would be
+// skipped up to the file's index, and lost. The counter and cluster time go on, so that no id comes twice. Sessions
+// end, and their jobs are ready again.
 func rebase(path string, c clock.Clock) (epoch []byte, err error) {
 	err = storage.Guard(func() error {
 		f, err := openFile(path, c)
@@ -116,15 +120,15 @@ func rebase(path string, c clock.Clock) (epoch []byte, err error) {
 
 // rebase is the rebase of an FSM that nothing is applied to. mu is held.
 func (f *FSM) rebase() error {
-	tx, err := f.store.Tx()
+	tx, meta, err := f.openMeta()
 	if err != nil {
 		return err
 	}
-	meta, err1 := tx.Bucket(metaBucket)
-	bucket, err2 := tx.Bucket(sessionsBucket)
-	if err := errors.Join(err1, err2); err != nil {
+	bucket, err := tx.Bucket(sessionsBucket)
+	if err != nil {
 		return err
 	}
+
 	for node := range f.sessions.byNode {
 		if err := bucket.Delete([]byte(node)); err != nil {
 			return err
@@ -135,7 +139,7 @@ func (f *FSM) rebase() error {
 	if err := f.queue.EndSessions(&f.env); err != nil {
 		return err
 	}
-	f.applied, f.confIdx, f.epoch = position{}, 0, make([]byte, 16)
-	_, _ = rand.Read(f.epoch) // never fails
-	return errors.Join(meta.Delete(keyConf), meta.Put(keyEpoch, append(make([]byte, 0, 16+storage.SealSize), f.epoch...)))
+
+	f.applied, f.confIdx = position{}, 0
+	return errors.Join(meta.Delete(keyConf), f.newEpoch(meta))
 }

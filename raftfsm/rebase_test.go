@@ -148,7 +148,8 @@ func TestRestoreThatWasKilled(t *testing.T) {
 		t.Fatal(err)
 	}
 	i := bytes.Index(m, []byte("received-"))
-	if err := os.Rename(filepath.Join(path, "state.db"), filepath.Join(path, string(m[i:i+len("received-0123456789abcdef.db")]))); err != nil {
+	if err := os.Rename(filepath.Join(path, "state.db"),
+		filepath.Join(path, string(m[i:i+len("received-0123456789abcdef.db")]))); err != nil {
 		t.Fatal(err)
 	}
 	n := start(t, path)

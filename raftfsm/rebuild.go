@@ -10,6 +10,8 @@ import (
 	"os"
 	"time"
 
+	"pogod/internal/clock"
+
 	"github.com/hashicorp/raft"
 )
 
@@ -40,6 +42,7 @@ func (g *Group) SendState(node string, w io.Writer) error {
 	if err := g.Err(); err != nil {
 		return err
 	}
+
 	g.FSM.flush()
 	c, meta, err := g.snaps.copy()
 	if err != nil {
@@ -50,6 +53,7 @@ func (g *Group) SendState(node string, w io.Writer) error {
 	if meta.Index == 0 {
 		return fmt.Errorf("node %s has applied nothing yet", g.cfg.Dir.NodeID())
 	}
+
 	g.streams.to(out.t, node)
 	b, err := json.Marshal(stateHeader{*meta})
 	if err != nil {
@@ -73,6 +77,7 @@ func (g *Group) rebuild(ctx context.Context, reason error) error {
 			return running
 		})
 	}
+
 	for last := ""; ; {
 		err := g.cfg.Peers.Fetch(ctx, g.fetch)
 		if err == nil {
@@ -85,14 +90,9 @@ func (g *Group) rebuild(ctx context.Context, reason error) error {
 			last = err.Error()
 			g.cfg.Log.Warn("no data file from another node yet", "reason", err)
 		}
-		over := make(chan struct{})
-		t := g.cfg.Clock.AfterFunc(rebuildPause, func() { close(over) })
-		select {
-		case <-over:
-		case <-ctx.Done():
-		}
-		t.Stop()
+		clock.Sleep(g.cfg.Clock, rebuildPause, ctx.Done())
 	}
+
 	if err := os.Remove(g.cfg.Dir.File(damagedFile)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
@@ -109,12 +109,14 @@ func (g *Group) fetch(node string, r io.Reader) error {
 	if err := g.reaches(meta); err != nil {
 		return err
 	}
+
 	m := marker{Meta: *meta, Received: receivedName()}
 	m.Meta.ID += "-received"
 	in, err := g.streams.receive(g.snaps.path(m.Received))
 	if err != nil {
 		return err
 	}
+
 	g.streams.from(in.t, node)
 	n, err := io.Copy(in, io.LimitReader(r, meta.Size))
 	if err == nil && n != meta.Size {
@@ -129,20 +131,21 @@ func (g *Group) fetch(node string, r io.Reader) error {
 	return g.snaps.swap()
 }
 
-// reaches says whether this node can go on from another one's data file: it ends behind
-// the own log, or at an entry that the own log has, of the same term. The log is then the
-// same up to there, and what follows in it stays, for others may count on it.
+// reaches checks that this node can go on from another node's data file. The file must end after this node's log, or at
+// an entry that the log has with the same term. Later entries of the log stay, because others may count on them.
 func (g *Group) reaches(meta *raft.SnapshotMeta) error {
 	first, last, err := g.log.indexes()
 	if err != nil {
 		return err
 	}
 	if m := g.snaps.marker(); m != nil && meta.Index < m.Meta.Index {
-		return fmt.Errorf("%w: it ends at entry %d, and the last snapshot here at %d", errNotYet, meta.Index, m.Meta.Index)
+		return fmt.Errorf("%w: it ends at entry %d, and the last snapshot here at %d",
+			errNotYet, meta.Index, m.Meta.Index)
 	}
 	if meta.Index > last {
 		return nil
 	}
+
 	if meta.Index >= first {
 		var l raft.Log
 		if err := g.log.GetLog(meta.Index, &l); err != nil {
@@ -164,10 +167,12 @@ func readStateHeader(r io.Reader) (*raft.SnapshotMeta, error) {
 	if n > maxStateHeader {
 		return nil, fmt.Errorf("%w: a header of %d bytes", ErrForeignStream, n)
 	}
+
 	b = make([]byte, n)
 	if _, err := io.ReadFull(r, b); err != nil {
 		return nil, fmt.Errorf("it sent no data file: %w", err)
 	}
+
 	var h stateHeader
 	if err := json.Unmarshal(b, &h); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrForeignStream, err)

@@ -52,6 +52,7 @@ func (r *recent) StoreLogs(logs []*raft.Log) error {
 	if err := r.logStore.StoreLogs(logs); err != nil {
 		return fmt.Errorf("store entries in the log: %v", err) //nolint:errorlint // see above
 	}
+
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, l := range logs {
@@ -61,6 +62,7 @@ func (r *recent) StoreLogs(logs []*raft.Log) error {
 		r.last = append(r.last, l)
 		r.bytes += len(l.Data)
 	}
+
 	for len(r.last) > recentEntries || len(r.last) > 1 && r.bytes > recentBytes {
 		r.bytes -= len(r.last[0].Data)
 		r.last[0] = nil

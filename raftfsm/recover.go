@@ -18,7 +18,7 @@ import (
 // Recovery is what a node can go on with whose log, or whose majority, is lost.
 type Recovery struct {
 	Index   uint64    // of the last entry that it holds
-	Term    uint64    // of that entry: of two nodes the one with the later term has more, and in the same term the one with the later entry
+	Term    uint64    // of that entry. The node with the later term has more; then the later Index decides
 	FromLog uint64    // entries of the log that the data file did not hold
 	LeftOut []LeftOut // of the entries up to Index
 	Members []string  // ids of the others in the group, which are left behind
@@ -33,20 +33,22 @@ const (
 	recoverFiles = "recover-*"    // the copy of the log that is read
 )
 
-// Recover makes this node alone the beginning of a new group, with all that its data file
-// and, where it can be read, its log hold; no node runs on the directory. What only others
-// had, or the lost part of a log, is missing, and so is each entry that this version cannot
-// apply. The log of before is kept as log.replaced. proceed is called with what there is to go
-// on with, before anything is changed; its error ends it. A crash leaves what was there, what
-// is there afterwards, or a directory with which no node starts until Recover is called again.
-// copied is called with how many bytes of the data file are copied of how many. It fails with
+// Recover makes a stopped node the only member of a new group, with all that its data file and the readable part of its
+// log hold. What only others had is missing, and so is each entry that this version cannot apply. The old log is kept
+// as log.replaced.
+//
+// proceed sees the result before anything changes, and can stop it with an error. copied reports the progress. A crash
+// leaves the old state, the new one, or a directory with which no node starts until Recover runs again. It fails with
 // ErrNotRecoverable.
-func Recover(dir *datadir.Dir, c clock.Clock, proceed func(Recovery) error, copied func(done, total int64)) (r Recovery, err error) {
+func Recover(
+	dir *datadir.Dir, c clock.Clock, proceed func(Recovery) error, copied func(done, total int64),
+) (r Recovery, err error) {
 	no := func(what string, err error) error { return fmt.Errorf("%w: %s: %w", ErrNotRecoverable, what, err) }
 	s, _ := openSnapshotStore(dir.Path, nil) // a damaged marker is not needed
 	if s == nil {
 		return r, no("the snapshot's marker", os.ErrPermission)
 	}
+
 	path := dir.File(stateFile)
 	if received := s.received(); received != "" {
 		path = received // swapped in at the next start
@@ -56,6 +58,7 @@ func Recover(dir *datadir.Dir, c clock.Clock, proceed func(Recovery) error, copi
 	if err := storage.VerifyFile(path); err != nil {
 		return r, no("its data file cannot be used", err)
 	}
+
 	from := dir.File(logDir)
 	if _, err := os.Lstat(from); errors.Is(err, os.ErrNotExist) {
 		from = dir.File(replacedLog) // an earlier call was cut off
@@ -65,7 +68,9 @@ func Recover(dir *datadir.Dir, c clock.Clock, proceed func(Recovery) error, copi
 		return r, err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(log)) }()
-	err = s.begin(dir.NodeID(), func(w io.Writer) error { return copyState(path, w, copied) }, func(copy string) (epoch []byte, err error) {
+
+	write := func(w io.Writer) error { return copyState(path, w, copied) }
+	err = s.begin(dir.NodeID(), write, func(copy string) (epoch []byte, err error) {
 		if err := r.replay(copy, log, dir, s.marker(), c); err != nil {
 			return nil, err
 		}
@@ -87,7 +92,7 @@ func Recover(dir *datadir.Dir, c clock.Clock, proceed func(Recovery) error, copi
 	return r, dir.SetLogID("")
 }
 
-// copyLog copies a log, which to open changes, and returns where to. None is an empty one.
+// copyLog copies a log, because opening it changes it, and returns the copy's path. A missing log gives an empty copy.
 func copyLog(dir *datadir.Dir, from string) (path string, err error) {
 	stray, err := filepath.Glob(dir.File(recoverFiles))
 	for _, path := range stray {
@@ -125,6 +130,7 @@ func (r *Recovery) replay(path, logPath string, dir *datadir.Dir, m *marker, c c
 	if err != nil {
 		return err
 	}
+
 	log, err := openLog(logPath, defaultLogBytes, hclog.NewNullLogger())
 	if err == nil {
 		r.LogLost, err = r.fromLog(f, log, dir.LogID(), m)
@@ -137,6 +143,7 @@ func (r *Recovery) replay(path, logPath string, dir *datadir.Dir, m *marker, c c
 	if err != nil {
 		return err
 	}
+
 	h, err := fileHolds(path)
 	if h.configurationIndex == 0 && m != nil {
 		h.configuration = m.Meta.Configuration
@@ -164,6 +171,8 @@ func (r *Recovery) fromLog(f *FSM, log *logStore, id string, m *marker) (lost, e
 	if err := errors.Join(err, err2); err != nil {
 		return err, nil //nolint:nilerr // likewise
 	}
+
+	// The log must continue the data file.
 	at := f.applied
 	floor := at.index // up to where nothing of the log is needed
 	if m != nil && m.FSMIndex <= at.index {
@@ -190,6 +199,7 @@ func (r *Recovery) fromLog(f *FSM, log *logStore, id string, m *marker) (lost, e
 	if last < end {
 		lost = fmt.Errorf("%w: it ends at entry %d, and was closed at %d", ErrLogLost, last, end)
 	}
+
 	p := passing{fsm: f, gaps: map[batchID]bool{}}
 	defer func() { r.LeftOut = p.left }()
 	for i := max(first, at.index+1); i <= last; i++ {

@@ -70,29 +70,17 @@ func TestASingleNodeWhoseLogIsLost(t *testing.T) {
 // recovery that was cut off when the log had been put aside begins again.
 func TestRecoverTakesWhatTheLogHas(t *testing.T) {
 	t.Parallel()
-	base := t.TempDir()
-	n := start(t, base)
-	n.push(t, "one")
-	n.stop(t)
-	early := filepath.Join(t.TempDir(), "early.db")
-	copyFile(t, filepath.Join(base, "state.db"), early)
-	n = start(t, base)
-	for range 10 {
-		n.push(t, "two")
-	}
-	n.push(t, "the payload that is damaged")
-	for range 10 {
-		n.push(t, "three")
-	}
-	n.stop(t)
-	copyFile(t, early, filepath.Join(base, "state.db"))
+	base := fileBehindLog(t)
 	for name, c := range map[string]struct {
 		spoil func(dir string)
 		want  uint64
 		lost  string
 	}{
-		"whole":   {func(string) {}, 22, ""},
-		"damaged": {func(d string) { flipIn(t, filepath.Join(d, "log"), []byte("payload that is damaged")) }, 11, "the log is damaged"},
+		"whole": {func(string) {}, 22, ""},
+		"damaged": {
+			func(d string) { flipIn(t, filepath.Join(d, "log"), []byte("payload that is damaged")) }, 11,
+			"the log is damaged",
+		},
 		"cut off": {func(d string) {
 			if err := os.Rename(filepath.Join(d, "log"), filepath.Join(d, "log.replaced")); err != nil {
 				t.Fatal(err)
@@ -125,7 +113,8 @@ func TestRecoverTakesWhatTheLogHas(t *testing.T) {
 			t.Errorf("%s: a dry run changed something:\n%s\n%s", name, before, after)
 		}
 		r, err := recoverAt(t, dir, false)
-		if err != nil || (r.LogLost == nil) != (c.lost == "") || r.LogLost != nil && !strings.Contains(r.LogLost.Error(), c.lost) || r.Index != dry.Index || r.FromLog != dry.FromLog {
+		if err != nil || (r.LogLost == nil) != (c.lost == "") || r.LogLost != nil &&
+			!strings.Contains(r.LogLost.Error(), c.lost) || r.Index != dry.Index || r.FromLog != dry.FromLog {
 			t.Errorf("%s: %+v, and dry %+v: %v", name, r, dry, err)
 		}
 		n := start(t, dir)
@@ -156,4 +145,26 @@ func tree(t *testing.T, dir string) string {
 		t.Fatal(err)
 	}
 	return b.String()
+}
+
+// fileBehindLog returns a data directory with one job in its data file and 21 more in its log.
+func fileBehindLog(t *testing.T) string {
+	t.Helper()
+	base := t.TempDir()
+	n := start(t, base)
+	n.push(t, "one")
+	n.stop(t)
+	early := filepath.Join(t.TempDir(), "early.db")
+	copyFile(t, filepath.Join(base, "state.db"), early)
+	n = start(t, base)
+	for range 10 {
+		n.push(t, "two")
+	}
+	n.push(t, "the payload that is damaged")
+	for range 10 {
+		n.push(t, "three")
+	}
+	n.stop(t)
+	copyFile(t, early, filepath.Join(base, "state.db"))
+	return base
 }

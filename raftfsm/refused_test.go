@@ -46,7 +46,8 @@ func TestTheCallThatTheLeaderRefusesIsFound(t *testing.T) {
 	b.batch().answer(nil, errRefused)
 	b.paused(1)
 	b.batch().applied()
-	if got := b.want(bad, command.ErrNotAccepted); !errors.Is(got.err, raftfsm.ErrBatchRefused) || !strings.Contains(got.err.Error(), "command 200") {
+	if got := b.want(bad, command.ErrNotAccepted); !errors.Is(got.err, raftfsm.ErrBatchRefused) ||
+		!strings.Contains(got.err.Error(), "command 200") {
 		t.Error(got.err)
 	}
 	if x = b.batch(); x.names() != "behind" || x.Number != 5 {
@@ -107,13 +108,19 @@ func TestWhatNodesWouldStopAtGetsIntoNoLog(t *testing.T) {
 	l := c.leading()
 	for name, from := range map[string]*member{"the leader": l, "a follower": c.follower(l)} {
 		from.push(t, "before")
-		flip := command.AppendBatch(nil, command.Batch{Session: from.proposer.Session(), Number: 1 << 40, Commands: pushOf(t, "a flipped payload")})
+		flip := command.AppendBatch(nil, command.Batch{
+			Session: from.proposer.Session(), Number: 1 << 40, Commands: pushOf(t, "a flipped payload"),
+		})
 		flip[len(flip)-1] ^= 1
-		if _, err := from.Submit(flip, nil)(); !errors.Is(err, command.ErrDamaged) || !errors.Is(err, raftfsm.ErrNotSent) {
+		if _, err := from.Submit(flip, nil)(); !errors.Is(err, command.ErrDamaged) ||
+			!errors.Is(err, raftfsm.ErrNotSent) {
 			t.Errorf("%s, a flipped bit: %v", name, err)
 		}
-		bad := poisoned(t, command.AppendBatch(nil, command.Batch{Session: from.proposer.Session(), Number: 1 << 40, Commands: pushOf(t, string(poison))}))
-		if _, err := from.Submit(bad, nil)(); !errors.Is(err, raftfsm.ErrBatchRefused) || !errors.Is(err, command.ErrUnknown) {
+		bad := poisoned(t, command.AppendBatch(nil, command.Batch{
+			Session: from.proposer.Session(), Number: 1 << 40, Commands: pushOf(t, string(poison)),
+		}))
+		if _, err := from.Submit(bad, nil)(); !errors.Is(err, raftfsm.ErrBatchRefused) ||
+			!errors.Is(err, command.ErrUnknown) {
 			t.Errorf("%s, an unknown command: %v", name, err)
 		}
 
@@ -122,13 +129,15 @@ func TestWhatNodesWouldStopAtGetsIntoNoLog(t *testing.T) {
 		from.way.Store(&way)
 		load := from.load(8)
 		load.more(t, 50)
-		if _, err := from.queue.Push(t.Context(), "q", poison, 0); !errors.Is(err, command.ErrNotAccepted) || !errors.Is(err, command.ErrUnknown) {
+		if _, err := from.queue.Push(t.Context(), "q", poison, 0); !errors.Is(err, command.ErrNotAccepted) ||
+			!errors.Is(err, command.ErrUnknown) {
 			t.Errorf("%s: %v", name, err)
 		}
 		load.more(t, 50)
 		load.end()
 		if len(load.failed) > 0 || load.twice > 0 {
-			t.Errorf("%s: %d calls beside it failed, as %v, %d were accepted twice", name, len(load.failed), load.failed, load.twice)
+			t.Errorf("%s: %d calls beside it failed, as %v, %d were accepted twice",
+				name, len(load.failed), load.failed, load.twice)
 		}
 		from.way.Store(nil)
 	}

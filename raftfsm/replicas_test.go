@@ -128,7 +128,8 @@ func (m *plain) begin(over raft.Transport, patient time.Duration) {
 	m.t.Helper()
 	c := raft.DefaultConfig()
 	c.LocalID, c.Logger = m.id, hclog.NewNullLogger()
-	c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout, c.CommitTimeout = patient, patient, min(patient, time.Second), commitTimeout
+	c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout, c.CommitTimeout = patient, patient,
+		min(patient, time.Second), commitTimeout
 	var err error
 	if m.raft, err = raft.NewRaft(c, m, m.store, m.store, raft.NewInmemSnapshotStore(), over); err != nil {
 		m.t.Fatal(err)
@@ -195,7 +196,9 @@ type behindPipeline struct {
 	t *behind
 }
 
-func (p *behindPipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
+func (p *behindPipeline) AppendEntries(
+	args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse,
+) (raft.AppendFuture, error) {
 	if len(args.Entries) > 0 {
 		<-p.t.release
 	}
@@ -212,7 +215,8 @@ func TestAFollowerAppliesNothingThatNoMajorityHas(t *testing.T) {
 	one := first(a, b, c)
 	a.has(2, one)
 	b.has(2, one)
-	c.has(2, one, &raft.Log{Index: 2, Term: 2, Data: []byte("left 2")}, &raft.Log{Index: 3, Term: 2, Data: []byte("left 3")})
+	c.has(2, one, &raft.Log{Index: 2, Term: 2, Data: []byte("left 2")},
+		&raft.Log{Index: 3, Term: 2, Data: []byte("left 3")})
 
 	// The first sync of the new leader takes until it has a pipeline to c.
 	a.store.hold()
@@ -254,7 +258,9 @@ func TestHeartbeatsWhileRaftWaitsForTheDisk(t *testing.T) {
 	m.begin(m.a, time.Hour)
 	send := func(args raft.AppendEntriesRequest) <-chan raft.AppendEntriesResponse {
 		answered := make(chan raft.AppendEntriesResponse, 1)
-		args.RPCHeader = raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(leader.id), Addr: []byte(leader.net.LocalAddr())}
+		args.RPCHeader = raft.RPCHeader{
+			ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(leader.id), Addr: []byte(leader.net.LocalAddr()),
+		}
 		go func() { // ended by the answer
 			var resp raft.AppendEntriesResponse
 			if err := leader.net.AppendEntries(m.id, m.net.LocalAddr(), &args, &resp); err != nil {
@@ -266,7 +272,9 @@ func TestHeartbeatsWhileRaftWaitsForTheDisk(t *testing.T) {
 	}
 
 	held := m.store.hold()
-	stored := send(raft.AppendEntriesRequest{Term: 5, PrevLogEntry: 1, PrevLogTerm: 1, Entries: []*raft.Log{{Index: 2, Term: 5}}})
+	stored := send(raft.AppendEntriesRequest{
+		Term: 5, PrevLogEntry: 1, PrevLogTerm: 1, Entries: []*raft.Log{{Index: 2, Term: 5}},
+	})
 	<-held.begun
 	if resp := <-send(raft.AppendEntriesRequest{Term: 5}); !resp.Success || resp.Term != 5 {
 		t.Errorf("a heartbeat of its term: %+v", resp)
@@ -274,7 +282,8 @@ func TestHeartbeatsWhileRaftWaitsForTheDisk(t *testing.T) {
 	later := send(raft.AppendEntriesRequest{Term: 6})
 	select {
 	case resp := <-later:
-		t.Fatalf("a heartbeat of a later term was handled beside raft's main goroutine: %+v, and the node is in term %d", resp, m.raft.CurrentTerm())
+		t.Fatalf("a heartbeat of a later term was handled beside raft's main goroutine: "+
+			"%+v, and the node is in term %d", resp, m.raft.CurrentTerm())
 	case <-time.After(100 * time.Millisecond):
 	}
 	m.store.release()

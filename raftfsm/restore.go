@@ -42,6 +42,7 @@ func holds(v viewer) (c contents, err error) {
 			}
 			return binary.BigEndian.Uint64(b)
 		}
+
 		c.index, c.term, c.configurationIndex = number(keyApplied), number(keyTerm), number(keyConfIdx)
 		epoch, err2 := meta.Get(keyEpoch)
 		conf, err3 := meta.Get(keyConf)
@@ -88,9 +89,8 @@ func (f *FSM) copy() (*storage.Copy, error) {
 // receivedFile is a file that waits for Restore.
 type receivedFile struct{ *os.File }
 
-// Restore makes the received file the data file, and begins with what it holds. Whoever
-// acts on the state finds it changed, as after any entry. A stream of this node's own file,
-// which raft.RecoverCluster opens, means what is there already.
+// Restore makes the received file the data file and loads it. Watchers are woken as after any entry. A stream of this
+// node's own file, which raft.RecoverCluster opens, changes nothing.
 func (f *FSM) Restore(rc io.ReadCloser) error {
 	if w, ok := rc.(raft.ReadCloserWrapper); ok {
 		rc = w.WrappedReadCloser()
@@ -99,6 +99,7 @@ func (f *FSM) Restore(rc io.ReadCloser) error {
 	if !ok || !restores() {
 		return nil // raft closes it
 	}
+
 	f.mu.Lock()
 	if f.err == nil {
 		err := f.swap(r.Name())
@@ -127,13 +128,15 @@ func (f *FSM) swap(path string) error {
 	if err := replace(path, f.store.Path()); err != nil {
 		return fmt.Errorf("swap in the received data file: %w", err)
 	}
+
 	old := f.store
 	store, err := storage.Open(old.Path())
 	if err != nil {
 		return err
 	}
 	f.store = store
-	f.closing.Go(func() { _ = old.Close() }) // waits for its readers, which raft's goroutine must not; nothing of it is needed
+	// Close waits for readers, which raft's goroutine must not do.
+	f.closing.Go(func() { _ = old.Close() })
 	f.cmds = 0
 	if err := storage.Guard(f.load); err != nil {
 		return fmt.Errorf("read the received data file: %w", err)

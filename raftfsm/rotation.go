@@ -13,10 +13,9 @@ import (
 	"pogod/internal/clock"
 )
 
-// The append that fills a segment of the log ends it, by writing its index, and raft-wal
-// begins the next one a moment later. A node that is killed in between comes back with a last
-// segment that has ended, and raft-wal would refuse every append: one that is alone would
-// never take anything again.
+// The append that fills a segment of the log seals it by writing its index, and raft-wal begins the next segment a
+// moment later. A node that is killed in between comes back with a sealed last segment, and raft-wal would refuse every
+// append for ever.
 
 // finishRotation does the rest, before raft-wal opens the log.
 func finishRotation(dir string, meta *metadb.BoltMetaDB, filer types.SegmentFiler, limit int64) error {
@@ -50,7 +49,8 @@ func finishRotation(dir string, meta *metadb.BoltMetaDB, filer types.SegmentFile
 	}
 	*tail = whole
 	state.Segments = append(state.Segments, types.SegmentInfo{
-		ID: state.NextSegmentID, BaseIndex: last + 1, MinIndex: last + 1, Codec: whole.Codec, CreateTime: now, SizeLimit: uint32(limit),
+		ID: state.NextSegmentID, BaseIndex: last + 1, MinIndex: last + 1, Codec: whole.Codec, CreateTime: now,
+		SizeLimit: uint32(limit),
 	})
 	state.NextSegmentID++
 	return meta.CommitState(state)
@@ -75,8 +75,8 @@ func readAll(filer types.SegmentFiler, info types.SegmentInfo) error {
 	return nil
 }
 
-// withoutIndex takes back the index of a segment whose last append was cut off: nobody was
-// told of that, and the segment goes on where the one before it has ended.
+// withoutIndex removes the index of a segment whose last append was cut off. That append was never acknowledged, so the
+// segment goes on after the one before it.
 func withoutIndex(path string, index uint64) error {
 	const header = 8 // of a frame; zeros are the end of all frames
 	f, err := os.OpenFile(path, os.O_WRONLY, 0)

@@ -15,6 +15,7 @@ import (
 
 // A node is killed when an append has filled a segment of the log, and the next one is not
 // begun. In the second case that append has not reached the disk whole.
+// It is long because it builds, step by step, the files that such a kill leaves.
 func TestKilledBetweenTwoSegments(t *testing.T) {
 	t.Parallel()
 	for what, torn := range map[string]bool{"the append was synced": false, "it was cut off": true} {

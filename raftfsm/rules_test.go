@@ -44,7 +44,8 @@ func TestOpenReturnsTheMetaOfTheReadTransaction(t *testing.T) {
 	if err = errors.Join(err, r.Close()); err != nil {
 		t.Fatal(err)
 	}
-	if meta.Index != 5 || meta.Term != 2 || meta.ConfigurationIndex != 5 || len(meta.Configuration.Servers) != 2 || meta.Size != int64(len(p)) {
+	if meta.Index != 5 || meta.Term != 2 || meta.ConfigurationIndex != 5 ||
+		len(meta.Configuration.Servers) != 2 || meta.Size != int64(len(p)) {
 		t.Errorf("%+v, %d bytes", meta, len(p))
 	}
 	to := newAlone(t, t.TempDir())
@@ -127,7 +128,8 @@ func TestNoSnapshotWhileAStreamRuns(t *testing.T) {
 	held("while it runs", true)
 	b.clock.Advance(time.Hour)
 	held("while it runs for long", true)
-	if running, _, _ := b.snaps.streams.all(); len(running) != 1 || running[0].Peer != "b" || running[0].Total != out.t.total.Load() || running[0].Total == 0 {
+	if running, _, _ := b.snaps.streams.all(); len(running) != 1 ||
+		running[0].Peer != "b" || running[0].Total != out.t.total.Load() || running[0].Total == 0 {
 		t.Errorf("%+v", running)
 	}
 	if _, err := io.Copy(io.Discard, r); err != nil {
@@ -185,7 +187,9 @@ func TestTheStreamEndsInACRC(t *testing.T) {
 	before := to.files()
 	flipped := bytes.Clone(p)
 	flipped[len(p)/2] ^= 1
-	for name, p := range map[string][]byte{"flipped": flipped, "cut off": p[:len(p)-1], "empty": {}, "long": append(bytes.Clone(p), 0)} {
+	for name, p := range map[string][]byte{
+		"flipped": flipped, "cut off": p[:len(p)-1], "empty": {}, "long": append(bytes.Clone(p), 0),
+	} {
 		if _, err := to.install(meta, p); err == nil {
 			t.Error(name, "was taken")
 		}
@@ -196,7 +200,8 @@ func TestTheStreamEndsInACRC(t *testing.T) {
 		}
 	}
 	if after := to.files(); after != before || to.snaps.marker() != nil || to.fsm.Applied() != 1 {
-		t.Errorf("the directory had %s and has %s; snapshot %+v; at %d", before, after, to.snaps.marker(), to.fsm.Applied())
+		t.Errorf("the directory had %s and has %s; snapshot %+v; at %d",
+			before, after, to.snaps.marker(), to.fsm.Applied())
 	}
 	if _, _, n := to.snaps.streams.all(); n != 0 {
 		t.Error(n, "streams were received")
@@ -322,23 +327,55 @@ func TestWhatAStartFinds(t *testing.T) {
 		cut bool
 		err error
 	}{
-		"nothing at all":                       {found{fresh: true}, false, nil},
-		"stopped before its first commit":      {found{fresh: true, first: 1, last: 9}, false, nil},
-		"no snapshot yet":                      {found{file: position{index: 5}, epoch: one, first: 1, last: 9}, false, nil},
-		"file ahead of the log, no marker":     {found{file: position{index: 10}, epoch: one, first: 1, last: 9}, false, ErrLogLost},
-		"marker alone":                         {found{marker: at(5, 5), fresh: true, first: 1, last: 9}, false, ErrFileDamaged},
-		"marker alone is missing":              {found{file: position{index: 5}, epoch: one, first: 3, last: 9}, false, ErrFileDamaged},
-		"all is well":                          {found{marker: at(5, 4), file: position{index: 7}, epoch: one, first: 3, last: 9}, false, nil},
-		"an old copy of the file":              {found{marker: at(5, 4), file: position{index: 3}, epoch: one, first: 3, last: 9}, false, ErrFileDamaged},
-		"another file":                         {found{marker: at(5, 4), file: position{index: 7}, epoch: two, first: 3, last: 9}, false, ErrFileDamaged},
-		"the log begins after the marker":      {found{marker: at(5, 5), file: position{index: 5}, epoch: one, first: 7, last: 9}, false, ErrFileDamaged},
-		"just installed":                       {found{marker: at(5, 4), file: position{index: 4}, epoch: one}, false, nil},
-		"installed, and the log is lost":       {found{marker: at(5, 4), file: position{index: 7}, epoch: one}, false, ErrLogLost},
-		"ahead of marker and log":              {found{marker: at(5, 5), file: position{index: 10}, epoch: one, first: 3, last: 9}, false, ErrLogLost},
-		"installed, the old log is there":      {found{marker: at(50, 49), file: position{index: 49}, epoch: one, first: 3, last: 9}, true, nil},
-		"ahead of the marker, the log too old": {found{marker: at(50, 49), file: position{index: 60}, epoch: one, first: 3, last: 9}, false, ErrLogLost},
-		"installed, the old log is longer":     {found{marker: at(5, 4), file: position{index: 4}, epoch: one, first: 3, last: 9, term: 2}, true, nil},
-		"ahead of the marker, another log":     {found{marker: at(5, 4), file: position{index: 7}, epoch: one, first: 3, last: 9, term: 2}, false, ErrLogLost},
+		"nothing at all":                  {found{fresh: true}, false, nil},
+		"stopped before its first commit": {found{fresh: true, first: 1, last: 9}, false, nil},
+		"no snapshot yet": {
+			found{file: position{index: 5}, epoch: one, first: 1, last: 9}, false, nil,
+		},
+		"file ahead of the log, no marker": {
+			found{file: position{index: 10}, epoch: one, first: 1, last: 9}, false, ErrLogLost,
+		},
+		"marker alone": {
+			found{marker: at(5, 5), fresh: true, first: 1, last: 9}, false, ErrFileDamaged,
+		},
+		"marker alone is missing": {
+			found{file: position{index: 5}, epoch: one, first: 3, last: 9}, false, ErrFileDamaged,
+		},
+		"all is well": {
+			found{marker: at(5, 4), file: position{index: 7}, epoch: one, first: 3, last: 9}, false, nil,
+		},
+		"an old copy of the file": {
+			found{marker: at(5, 4), file: position{index: 3}, epoch: one, first: 3, last: 9}, false, ErrFileDamaged,
+		},
+		"another file": {
+			found{marker: at(5, 4), file: position{index: 7}, epoch: two, first: 3, last: 9}, false, ErrFileDamaged,
+		},
+		"the log begins after the marker": {
+			found{marker: at(5, 5), file: position{index: 5}, epoch: one, first: 7, last: 9}, false, ErrFileDamaged,
+		},
+		"just installed": {
+			found{marker: at(5, 4), file: position{index: 4}, epoch: one}, false, nil,
+		},
+		"installed, and the log is lost": {
+			found{marker: at(5, 4), file: position{index: 7}, epoch: one}, false, ErrLogLost,
+		},
+		"ahead of marker and log": {
+			found{marker: at(5, 5), file: position{index: 10}, epoch: one, first: 3, last: 9}, false, ErrLogLost,
+		},
+		"installed, the old log is there": {
+			found{marker: at(50, 49), file: position{index: 49}, epoch: one, first: 3, last: 9}, true, nil,
+		},
+		"ahead of the marker, the log too old": {
+			found{marker: at(50, 49), file: position{index: 60}, epoch: one, first: 3, last: 9}, false, ErrLogLost,
+		},
+		"installed, the old log is longer": {
+			found{marker: at(5, 4), file: position{index: 4}, epoch: one, first: 3, last: 9, term: 2}, true, nil,
+		},
+		"ahead of the marker, another log": {
+			found{marker: at(5, 4), file: position{index: 7}, epoch: one, first: 3, last: 9, term: 2},
+			false,
+			ErrLogLost,
+		},
 	} {
 		cut, err := c.f.fits()
 		if cut != c.cut || !errors.Is(err, c.err) || c.err == nil && err != nil {
@@ -366,11 +403,19 @@ func TestTheFileThatIsFetchedReachesTheLog(t *testing.T) {
 		index, term uint64
 		want        bool
 	}{
-		{21, 2, true}, {1000, 9, true}, {20, 2, true}, {17, 2, true}, {13, 1, true}, // behind the end, or the same entry
-		{20, 3, false}, {17, 1, false}, // an entry that another leader had there
-		{11, 1, false}, {9, 1, false}, // below the snapshot, and below the log
+		// behind the end, or the same entry
+		{21, 2, true},
+		{1000, 9, true},
+		{20, 2, true},
+		{17, 2, true},
+		{13, 1, true},
+		{20, 3, false},
+		{17, 1, false}, // an entry that another leader had there
+		{11, 1, false},
+		{9, 1, false}, // below the snapshot, and below the log
 	} {
-		if err := g.reaches(&raft.SnapshotMeta{Index: c.index, Term: c.term}); (err == nil) != c.want || err != nil && !errors.Is(err, errNotYet) {
+		if err := g.reaches(&raft.SnapshotMeta{Index: c.index, Term: c.term}); (err == nil) != c.want ||
+			err != nil && !errors.Is(err, errNotYet) {
 			t.Errorf("entry %d of term %d: %v", c.index, c.term, err)
 		}
 	}
@@ -394,7 +439,9 @@ func TestTheEndOfTheLogIsNotForgotten(t *testing.T) {
 	}
 	s, err := reopen()
 	for i := uint64(1); i <= 5 && err == nil; i++ {
-		err = s.StoreLog(&raft.Log{Index: i, Term: 1, Type: raft.LogNoop, Data: bytes.Repeat([]byte{'a' + byte(i)}, 50)})
+		err = s.StoreLog(&raft.Log{
+			Index: i, Term: 1, Type: raft.LogNoop, Data: bytes.Repeat([]byte{'a' + byte(i)}, 50),
+		})
 	}
 	if err = errors.Join(err, s.close()); err != nil {
 		t.Fatal(err)
@@ -430,7 +477,8 @@ func TestTermAndVoteHaveASum(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = s.close() }()
-	if err := errors.Join(s.SetUint64(currentTerm, 77), s.SetUint64(lastVoteTerm, 76), s.Set(lastVoteCand, []byte("0123456789abcdef"))); err != nil {
+	if err := errors.Join(s.SetUint64(currentTerm, 77), s.SetUint64(lastVoteTerm, 76),
+		s.Set(lastVoteCand, []byte("0123456789abcdef"))); err != nil {
 		t.Fatal(err)
 	}
 	if n, err := s.GetUint64(currentTerm); n != 77 || err != nil {

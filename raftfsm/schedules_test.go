@@ -18,7 +18,10 @@ func scheduled(n int) (encoded []byte, hash string) {
 	d.Schedules = map[string]string{}
 	for i := range n {
 		name := fmt.Sprint("s", i)
-		one := cron.Definition{Every: time.Second, Queue: "q", Payload: name + " " + cron.Slot, CatchUp: cron.CatchUpAll, Window: time.Hour}
+		one := cron.Definition{
+			Every: time.Second, Queue: "q", Payload: name + " " + cron.Slot,
+			CatchUp: cron.CatchUpAll, Window: time.Hour,
+		}
 		d.Schedules[name] = one.Encode()
 	}
 	return d.Encode()

@@ -7,6 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"pogod/internal/clock"
 	"pogod/storage"
 )
 
@@ -25,9 +26,9 @@ var errClosing = errors.New("the node is shutting down")
 
 // ScrubStats say what the scrubber has done since the start.
 type ScrubStats struct {
-	Runs    uint64    // that came to their end
-	Bytes   uint64    // read in all
-	Running bool      //
+	Runs    uint64 // that came to their end
+	Bytes   uint64 // read in all
+	Running bool
 	LastEnd time.Time // of a run that came to its end; zero: none has
 }
 
@@ -44,15 +45,7 @@ func (g *Group) ScrubStats() ScrubStats {
 }
 
 func (g *Group) scrubLoop() {
-	for wait := scrubFirst; ; wait = scrubEvery {
-		due := make(chan struct{})
-		t := g.cfg.Clock.AfterFunc(wait, func() { close(due) })
-		select {
-		case <-due:
-		case <-g.quit:
-			t.Stop()
-			return
-		}
+	for wait := scrubFirst; clock.Sleep(g.cfg.Clock, wait, g.quit); wait = scrubEvery {
 		if err := g.Scrub(scrubRate); err != nil && !errors.Is(err, errClosing) {
 			g.cfg.Log.Error("what is on this node's disk is damaged", "error", err)
 		}
@@ -67,6 +60,7 @@ func (g *Group) Scrub(rate int) error {
 	s.mu.Lock()
 	s.stats.Running = true
 	s.mu.Unlock()
+
 	step := 0
 	read := func(n int) error {
 		s.mu.Lock()
@@ -75,21 +69,19 @@ func (g *Group) Scrub(rate int) error {
 		if step += n; step < scrubStep || rate == 0 {
 			return nil
 		}
-		over := make(chan struct{})
-		t := g.cfg.Clock.AfterFunc(time.Duration(step)*time.Second/time.Duration(rate), func() { close(over) })
-		defer t.Stop()
+		pause := time.Duration(step) * time.Second / time.Duration(rate)
 		step = 0
-		select {
-		case <-over:
-			return nil
-		case <-g.quit:
+		if !clock.Sleep(g.cfg.Clock, pause, g.quit) {
 			return errClosing
 		}
+		return nil
 	}
+
 	err := g.FSM.Verify(read)
 	if err == nil {
 		err = g.scrubLog(read)
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.stats.Running = false

@@ -6,7 +6,9 @@ import (
 	"context"
 	"os"
 	"strconv"
+	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/hashicorp/raft-wal/fs"
 	"github.com/hashicorp/raft-wal/types"
@@ -27,7 +29,7 @@ const (
 	bugSnapshotRace       = "snapshot-race"        // a stream has the meta of the marker, not of what it holds
 	bugRestoreSkipped     = "restore-skipped"      // a received file is not swapped in
 	bugWallClock          = "wall-clock"           // the state machine takes the time from its node's clock
-	bugEarlyCommit        = "early-commit"         // an append tells of commits beyond the entries that it names or brings
+	bugEarlyCommit        = "early-commit"         // an append has a commit index beyond its last entry
 	bugPlainHeartbeat     = "plain-heartbeat"      // raft itself handles heartbeats, beside its main goroutine
 	// and "early-promotion", in internal/cluster;
 // "no-fencing", "unique-freed-early", "starving-priority" and "expired-delivered", in queue
@@ -60,8 +62,8 @@ func namesItself() bool { return seededBug != bugSnapshotRace }
 // restores reports whether a received file is swapped in.
 func restores() bool { return seededBug != bugRestoreSkipped }
 
-// tellable returns how much of what is committed an append may tell whose last entry is last.
-func tellable(committed, last uint64) uint64 {
+// safeCommitIndex returns how much of what is committed an append may tell whose last entry is last.
+func safeCommitIndex(committed, last uint64) uint64 {
 	if seededBug == bugEarlyCommit {
 		return committed
 	}
@@ -82,13 +84,17 @@ func seededTime(stamp int64, c clock.Clock) int64 {
 // seededCommand reports whether a command is the one that only newer builds know.
 func seededCommand(op command.Op) bool { return op == command.Probe }
 
-// Probe proposes the command that only newer builds know.
-func (p *Proposer) Probe(ctx context.Context) (done bool, err error) {
+// StartProbe proposes the command that only newer builds know, once a second until ctx ends, and logs the result.
+func (p *Proposer) StartProbe(ctx context.Context, wg *sync.WaitGroup) {
 	if command.MaxLevel() < command.Probe.Level() || command.Probe.Level() == 1 {
-		return false, nil
+		return
 	}
-	_, err = p.Propose(ctx, &command.Command{Op: command.Probe})
-	return err == nil, err
+	wg.Go(func() {
+		for clock.Sleep(p.cfg.Clock, time.Second, ctx.Done()) {
+			_, err := p.Propose(ctx, &command.Command{Op: command.Probe})
+			p.cfg.Log.Info("probed with a command of a newer level", "done", err == nil, "error", err)
+		}
+	})
 }
 
 // walFiles are raft-wal's own, or files that never sync.

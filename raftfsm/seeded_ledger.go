@@ -128,6 +128,7 @@ func (f *FSM) noteApplied(l *raft.Log, before int64) error {
 	if err := f.commit(); err != nil {
 		return err
 	}
+
 	store, index, term := f.store, l.Index, l.Term
 	begun := make(chan struct{})
 	go func() { // ended by the end of the data file; what is applied meanwhile it does not see

@@ -4,6 +4,7 @@ package raftfsm
 
 import (
 	"context"
+	"sync"
 
 	"github.com/hashicorp/raft-wal/fs"
 	"github.com/hashicorp/raft-wal/types"
@@ -28,8 +29,8 @@ func namesItself() bool { return true }
 // restores reports that a received file is swapped in.
 func restores() bool { return true }
 
-// tellable returns how much of what is committed an append may tell whose last entry is last.
-func tellable(committed, last uint64) uint64 { return min(committed, last) }
+// safeCommitIndex returns how much of what is committed an append may tell whose last entry is last.
+func safeCommitIndex(committed, last uint64) uint64 { return min(committed, last) }
 
 // answersHeartbeats reports that heartbeats are kept from raft's own handler.
 func answersHeartbeats() bool { return true }
@@ -40,8 +41,8 @@ func seededTime(stamp int64, _ clock.Clock) int64 { return stamp }
 // seededCommand reports that there is no such command.
 func seededCommand(command.Op) bool { return false }
 
-// Probe does nothing: only builds for tests have something to probe with.
-func (p *Proposer) Probe(context.Context) (done bool, err error) { return false, nil }
+// StartProbe does nothing: only builds for tests have a newer command to try.
+func (p *Proposer) StartProbe(context.Context, *sync.WaitGroup) {}
 
 // walFiles are raft-wal's own.
 func walFiles() types.VFS { return fs.New() }

@@ -32,6 +32,7 @@ func slowReads(c *recent) raft.LogStore {
 	if path == "" {
 		return c
 	}
+
 	s := &slowLog{recent: c}
 	s.now.Store(&slowness{})
 	go func() { // ended with the process

@@ -21,7 +21,8 @@ func init() {
 	if err != nil {
 		return
 	}
-	if _, err := metrics.NewGlobal(&metrics.Config{AllowedPrefixes: []string{"raft.thread.main"}}, &staller{steps: int(d / time.Millisecond)}); err != nil {
+	config := &metrics.Config{AllowedPrefixes: []string{"raft.thread.main"}}
+	if _, err := metrics.NewGlobal(config, &staller{steps: int(d / time.Millisecond)}); err != nil {
 		panic(err)
 	}
 }

@@ -3,6 +3,7 @@ package raftfsm
 import (
 	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
@@ -42,7 +43,7 @@ func newSessions() sessions {
 
 func (s *sessions) live(id uint64) bool { return s.byID[id] != nil }
 
-// node returns whose a live session is.
+// node returns the node of a live session.
 func (s *sessions) node(id uint64) string { return s.byID[id].node }
 
 // open opens a session for a node. An opening with a lower number than an earlier one
@@ -52,6 +53,7 @@ func (s *sessions) open(node string, number uint64, next func() uint64) (id uint
 	if node == "" || len(node) > maxNode {
 		return 0, false
 	}
+
 	old := s.byNode[node]
 	if old != nil {
 		if number < old.number || number == old.number && old.id == 0 {
@@ -80,12 +82,7 @@ func (s *sessions) end(id uint64) bool {
 // done notes that a batch was applied, and forgets what the node no longer wants.
 func (n *session) done(b command.Batch, results []command.Result) {
 	n.last, n.dirty = b.Number, true
-	keep := n.results[:0]
-	for _, r := range n.results {
-		if r.number > b.Watermark {
-			keep = append(keep, r)
-		}
-	}
+	keep := slices.DeleteFunc(n.results, func(r batchResults) bool { return r.number <= b.Watermark })
 	n.results = append(keep, batchResults{b.Number, results})
 }
 
@@ -104,11 +101,7 @@ func (s *sessions) flush(tx *storage.Tx) error {
 		if !n.dirty {
 			continue
 		}
-		b, err := tx.Bucket(sessionsBucket)
-		if err != nil {
-			return err
-		}
-		if err := b.Put([]byte(n.node), n.encode()); err != nil {
+		if err := tx.Put(sessionsBucket, []byte(n.node), n.encode()); err != nil {
 			return err
 		}
 		n.dirty = false
@@ -118,15 +111,7 @@ func (s *sessions) flush(tx *storage.Tx) error {
 
 func (s *sessions) load(tx *storage.Tx) error {
 	*s = newSessions()
-	b, err := tx.Bucket(sessionsBucket)
-	if err != nil {
-		return err
-	}
-	c := b.Cursor()
-	for k, v, err := c.First(); k != nil; k, v, err = c.Next() {
-		if err != nil {
-			return err
-		}
+	return tx.Each(sessionsBucket, func(k, v []byte) error {
 		n, err := decodeSession(v)
 		if err != nil {
 			return fmt.Errorf("the session of node %s: %w", k, err)
@@ -136,8 +121,8 @@ func (s *sessions) load(tx *storage.Tx) error {
 		if n.id != 0 {
 			s.byID[n.id] = n
 		}
-	}
-	return nil
+		return nil
+	})
 }
 
 func (n *session) encode() []byte {
@@ -189,6 +174,7 @@ func (n *session) decodeResults(p []byte) error {
 			return command.ErrMalformed
 		}
 		p = p[k:]
+
 		results := make([]command.Result, count)
 		for i := range results {
 			r, rest, err := command.DecodeResult(p)

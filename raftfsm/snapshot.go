@@ -25,13 +25,17 @@ var ErrStaleSnapshot = errors.New("raftfsm: a snapshot is older than the one tha
 // ErrForeignStream is returned when a received data file is not what its sender says.
 var ErrForeignStream = errors.New("raftfsm: the received data file is not what its sender says")
 
-// marker is the whole snapshot on disk: the name of what the data file held durably
-// when it was written. It is replaced atomically.
+// marker is all that a snapshot stores: it names what the data file held durably at that time. It is replaced
+// atomically.
 type marker struct {
-	Meta     raft.SnapshotMeta `json:"meta"`
-	FSMIndex uint64            `json:"fsm_index"`          // what the state machine saw last: no-ops and barriers never reach it, so it may be below Meta.Index
-	Epoch    []byte            `json:"epoch"`              //
-	Received string            `json:"received,omitempty"` // the file that came from another node; until it is swapped in it is there under that name
+	Meta  raft.SnapshotMeta `json:"meta"`
+	Epoch []byte            `json:"epoch"`
+
+	// FSMIndex is the last entry that the state machine saw. It may be below Meta.Index: no-ops and barriers never
+	// reach the state machine.
+	FSMIndex uint64 `json:"fsm_index"`
+	// Received names the file that came from another node, until it is swapped in.
+	Received string `json:"received,omitempty"`
 }
 
 // snapshotStore implements raft.SnapshotStore with one marker, and the data file behind it.
@@ -107,9 +111,12 @@ func replace(from, to string) error {
 }
 
 // Create begins a snapshot. It becomes the snapshot when its sink is closed.
-func (s *snapshotStore) Create(v raft.SnapshotVersion, index, term uint64, c raft.Configuration, ci uint64, _ raft.Transport) (raft.SnapshotSink, error) {
+func (s *snapshotStore) Create(
+	v raft.SnapshotVersion, index, term uint64, c raft.Configuration, ci uint64, _ raft.Transport,
+) (raft.SnapshotSink, error) {
 	return &sink{store: s, m: marker{Meta: raft.SnapshotMeta{
-		Version: v, ID: fmt.Sprintf("%d-%d", term, index), Index: index, Term: term, Configuration: c, ConfigurationIndex: ci,
+		Version: v, ID: fmt.Sprintf("%d-%d", term, index), Index: index, Term: term, Configuration: c,
+		ConfigurationIndex: ci,
 	}}}, nil
 }
 
@@ -123,9 +130,8 @@ func (s *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	return []*raft.SnapshotMeta{&meta}, nil
 }
 
-// Open returns the file that was just received, for Restore, or else a stream of the data
-// file as it is now, with the meta of that. raft takes all that it sends from the meta, so
-// it does not matter that the id was another one's.
+// Open returns the file that was just received, for Restore. Otherwise it streams the data file as it is now, with a
+// meta that describes it. raft sends only what the meta says, so id need not match.
 func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	if path, m := s.received(), s.marker(); path != "" && m.Meta.ID == id {
 		f, err := os.Open(path)
@@ -138,6 +144,7 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 		}
 		return &meta, &receivedFile{f}, nil
 	}
+
 	c, meta, err := s.copy()
 	if err != nil {
 		return nil, nil, err
@@ -145,9 +152,8 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 	return meta, s.streams.send(c), nil
 }
 
-// copy begins a copy of the data file, with its meta: index, term and configuration are
-// those that the copy itself holds. A stream that is ahead of its meta leaves a member whose
-// state is ahead of its log, and an entry can be lost that way (design: snapshots.md).
+// copy begins a copy of the data file. Its meta has the index, term and configuration of the copy itself. A stream that
+// is ahead of its meta would put a member's state ahead of its log, which can lose an entry.
 func (s *snapshotStore) copy() (*storage.Copy, *raft.SnapshotMeta, error) {
 	m := s.marker() // before the copy begins: the file is never older than a published marker
 	if m == nil {
@@ -157,6 +163,7 @@ func (s *snapshotStore) copy() (*storage.Copy, *raft.SnapshotMeta, error) {
 	if err != nil {
 		return nil, nil, err
 	}
+
 	meta := m.Meta
 	h, err := holds(c)
 	if err != nil {
@@ -165,6 +172,7 @@ func (s *snapshotStore) copy() (*storage.Copy, *raft.SnapshotMeta, error) {
 	if h.index < m.FSMIndex { // a received file takes its place right now
 		return nil, nil, errors.Join(errNotYet, c.Close())
 	}
+
 	if h.index > m.FSMIndex && namesItself() {
 		meta.Index, meta.Term = h.index, h.term
 		if h.configurationIndex > meta.ConfigurationIndex {
@@ -180,6 +188,7 @@ func (s *snapshotStore) publish(m *marker) error {
 	if err != nil {
 		return err
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	// raft fetches the index of a snapshot before one that it installs replaces the state;
@@ -224,8 +233,7 @@ func (k *sink) Write(p []byte) (int, error) {
 	return k.in.Write(p)
 }
 
-// receivedName is that of a new file: one that is half there must not have the name that a
-// marker has.
+// receivedName returns a new random name, so that no marker can name a half-received file.
 func receivedName() string {
 	b := make([]byte, 8)
 	_, _ = rand.Read(b) // never fails
@@ -257,6 +265,7 @@ func (k *sink) Close() error {
 		k.done = true
 		return k.store.beginAnew(&k.m.Meta)
 	}
+
 	k.done = true
 	if k.ref == nil {
 		return errors.New("raftfsm: an empty snapshot")
@@ -275,8 +284,10 @@ func (s *snapshotStore) take(in *incoming, m *marker) error {
 		return err
 	}
 	if h.index > m.Meta.Index || h.term > m.Meta.Term || len(h.epoch) == 0 {
-		return fmt.Errorf("%w: it holds entry %d of term %d, and was sent as %d of term %d", ErrForeignStream, h.index, h.term, m.Meta.Index, m.Meta.Term)
+		return fmt.Errorf("%w: it holds entry %d of term %d, and was sent as %d of term %d",
+			ErrForeignStream, h.index, h.term, m.Meta.Index, m.Meta.Term)
 	}
+
 	m.FSMIndex, m.Epoch = h.index, h.epoch
 	if err := s.publish(m); err != nil {
 		return err

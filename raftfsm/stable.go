@@ -34,9 +34,8 @@ var (
 // errHalfVote is returned for a candidate without the term of the vote.
 var errHalfVote = errors.New("raftfsm: raft names whom it votes for before the term")
 
-// Set implements raft.StableStore. raft panics when it cannot write term or vote. Here the
-// failure is told, the node ends for it, and what is to be written counts for nothing: the
-// goroutine that wanted it, raft's main one, ends.
+// Set implements raft.StableStore. raft panics when it cannot write term or vote. Here the failure stops the node, and
+// raft's main goroutine exits, so that nothing acts on the unwritten value.
 func (s *logStore) Set(key, value []byte) error {
 	if bytes.Equal(key, lastVoteCand) {
 		if s.voteTerm == 0 {

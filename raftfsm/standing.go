@@ -17,11 +17,10 @@ const (
 	Overdue                 // not confirmed for its whole time to live, or ended: what runs is interrupted
 )
 
-// standing is what a node knows of its session: when it was confirmed last.
+// standing tracks when the node's session was confirmed.
 //
-// A batch that was applied confirms the session, from the moment that it was sent: the
-// leader counts from later. Times are of the clock that goes on while the machine is
-// suspended.
+// An applied batch confirms the session as of the moment it was sent; the leader counts from later. Times are of
+// clock.Boot, which goes on while the machine is suspended.
 type standing struct {
 	clock clock.Clock
 	ttl   time.Duration // 0: nobody ends the session
@@ -39,12 +38,11 @@ type confirmation struct {
 	index uint64
 }
 
-// spacing of confirmations that are kept: of a hundred in that time one is enough, and a
-// node that applies slowly finds one that it has reached.
+// spacing is the least time between the confirmations that are kept. Several are kept, so that a node that applies
+// slowly finds one that it has reached.
 const spacing = 20 * time.Millisecond
 
-// stalled is the part of the time to live that, unseen by this process, counts as a
-// stall: nothing that it did not hear then was not said.
+// stalled: a gap of ttl/stalled between two checks means that this process stood still, not that the leader was silent.
 const stalled = 4
 
 // opened notes a new session; 0: it has ended.
@@ -83,7 +81,7 @@ func (s *standing) last() time.Duration {
 	return s.confirms[len(s.confirms)-1].sent
 }
 
-// of the state as it was after the entry applied.
+// of returns the standing of a state that has applied up to that entry.
 func (s *standing) of(applied uint64) Standing {
 	now := s.clock.Boot()
 	s.mu.Lock()
@@ -94,10 +92,12 @@ func (s *standing) of(applied uint64) Standing {
 	if s.ttl == 0 {
 		return Fresh
 	}
+
 	if now-s.looked > s.ttl/stalled {
 		s.grace = now + s.ttl/2
 	}
 	s.looked = now
+
 	for i := len(s.confirms) - 1; i >= 0; i-- {
 		c := s.confirms[i]
 		if now-c.sent >= s.ttl/2 {

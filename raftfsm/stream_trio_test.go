@@ -148,7 +148,8 @@ func TestOnlyTheFileDamaged(t *testing.T) {
 			}
 		},
 		"no data file at all": func(t *testing.T, dir string) {
-			if err := os.WriteFile(filepath.Join(dir, "state.db"), bytes.Repeat([]byte("x"), 1<<20), 0o600); err != nil {
+			if err := os.WriteFile(filepath.Join(dir, "state.db"), bytes.Repeat([]byte("x"), 1<<20),
+				0o600); err != nil {
 				t.Fatal(err)
 			}
 		},
@@ -217,8 +218,12 @@ func TestLogDamagedOrWiped(t *testing.T) {
 	}
 	m.shut()
 	for name, spoil := range map[string]func(dir string){
-		"wiped":        func(dir string) { remove(t, dir, "log") },
-		"all but node": func(dir string) { remove(t, dir, "log"); remove(t, dir, "state.db"); remove(t, dir, "snapshot.json") },
+		"wiped": func(dir string) { remove(t, dir, "log") },
+		"all but node": func(dir string) {
+			remove(t, dir, "log")
+			remove(t, dir, "state.db")
+			remove(t, dir, "snapshot.json")
+		},
 		"flipped": func(dir string) {
 			flipIn(t, filepath.Join(dir, "log"), []byte("payload 50"))
 		},
@@ -280,7 +285,8 @@ func TestTheScrubberFindsAFlip(t *testing.T) {
 		t.Fatal(err)
 	}
 	flipIn(t, dir, []byte("` payload to be found")) // back: it may have been the disk's mood
-	if _, err := tryStart(t, dir); err == nil || !strings.Contains(err.Error(), "`pogod restore` begins with the last backup") {
+	if _, err := tryStart(t, dir); err == nil ||
+		!strings.Contains(err.Error(), "`pogod restore` begins with the last backup") {
 		t.Error(err)
 	}
 }
@@ -322,7 +328,8 @@ func tryOpen(t *testing.T, path string, m *member) (*raftfsm.Group, error) {
 	defer func() { _ = dir.Close() }()
 	_, transport := raft.NewInmemTransport(raft.ServerAddress(dir.NodeID()))
 	g, err := raftfsm.Open(t.Context(), raftfsm.Config{
-		Dir: dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler), Transport: transport, Joins: true, Peers: m,
+		Dir: dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler), Transport: transport,
+		Joins: true, Peers: m,
 	})
 	if err == nil {
 		_ = g.Close()

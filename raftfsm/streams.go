@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"maps"
 	"net"
 	"path/filepath"
 	"slices"
@@ -48,7 +49,7 @@ type streams struct {
 	mu       sync.Mutex // guards the rest
 	active   []*stream
 	held     map[string]time.Time // members that got a whole stream, until when
-	vain     map[string]*vain     // members that took none the last time
+	backoff  map[string]*backoff  // members that took none the last time
 	sent     uint64               // whole streams, since the start
 	received uint64
 }
@@ -63,12 +64,11 @@ type stream struct {
 }
 
 func newStreams(c clock.Clock, log *slog.Logger) *streams {
-	return &streams{clock: c, log: log, held: map[string]time.Time{}, vain: map[string]*vain{}}
+	return &streams{clock: c, log: log, held: map[string]time.Time{}, backoff: map[string]*backoff{}}
 }
 
-// vain is a member that did not take the data file, and is sent it again later: it may have no
-// room for it, and the file may be large.
-type vain struct {
+// backoff is the pause for a member that did not take the data file. Its disk may be full, and the file may be large.
+type backoff struct {
 	times int
 	until time.Time
 }
@@ -76,19 +76,18 @@ type vain struct {
 // The pause before a member is sent the file again. The second time comes at once; from then on
 // it doubles.
 const (
-	vainPause = 5 * time.Second
-	vainMost  = 2 * time.Minute
+	minBackoff = 5 * time.Second
+	maxBackoff = 2 * time.Minute
 )
 
-// ErrVain is returned for a data file that a member did not take, and that is not sent yet
-// again.
-var ErrVain = errors.New("raftfsm: the member did not take the data file, and is sent it again later")
+// ErrBackoff is returned instead of sending the data file, while the member's pause lasts.
+var ErrBackoff = errors.New("raftfsm: the member did not take the data file, and is sent it again later")
 
 // waits reports whether a member is not to be sent the file yet.
 func (s *streams) waits(peer string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	v := s.vain[peer]
+	v := s.backoff[peer]
 	return v != nil && s.clock.Now().Before(v.until)
 }
 
@@ -97,15 +96,15 @@ func (s *streams) took(peer string, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if ok {
-		delete(s.vain, peer)
+		delete(s.backoff, peer)
 		return
 	}
-	v := s.vain[peer]
+	v := s.backoff[peer]
 	if v == nil {
-		s.vain[peer] = &vain{times: 1}
+		s.backoff[peer] = &backoff{times: 1}
 		return
 	}
-	v.until = s.clock.Now().Add(min(vainPause<<min(v.times-1, 10), vainMost))
+	v.until = s.clock.Now().Add(min(minBackoff<<min(v.times-1, 10), maxBackoff))
 	v.times++
 }
 
@@ -143,6 +142,7 @@ func (s *streams) end(t *stream, err error) {
 	}
 	peer := t.peer
 	s.mu.Unlock()
+
 	text := "the data file was received from another node"
 	if t.sending {
 		text = "the data file was sent to another node"
@@ -152,7 +152,8 @@ func (s *streams) end(t *stream, err error) {
 		attrs = append(attrs, "node", peer)
 	}
 	if err != nil {
-		s.log.Warn("a stream of the data file did not come to its end; it is begun anew if it is needed", append(attrs, "sending", t.sending, "reason", err)...)
+		s.log.Warn("a stream of the data file did not come to its end; it is begun anew if it is needed",
+			append(attrs, "sending", t.sending, "reason", err)...)
 		return
 	}
 	s.log.Info(text, attrs...)
@@ -185,11 +186,7 @@ func (s *streams) holding() bool {
 	now := s.clock.Now()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for peer, until := range s.held {
-		if now.After(until) {
-			delete(s.held, peer)
-		}
-	}
+	maps.DeleteFunc(s.held, func(_ string, until time.Time) bool { return now.After(until) })
 	return len(s.held) > 0 || slices.ContainsFunc(s.active, func(t *stream) bool { return t.sending })
 }
 
@@ -252,11 +249,11 @@ type incoming struct {
 	s      *streams
 	t      *stream
 	path   string
-	looked bool // whether there is room
+	looked bool // whether there is space
 }
 
-// ErrNoRoomForFile is returned for a data file that the disk has no room for.
-var ErrNoRoomForFile = errors.New("raftfsm: the disk has no room for the data file of the other nodes")
+// ErrNoSpaceForFile is returned for a data file that the disk has no space for.
+var ErrNoSpaceForFile = errors.New("raftfsm: the disk has no space for the data file of the other nodes")
 
 func (s *streams) receive(path string) (*incoming, error) {
 	in, err := storage.Receive(path)
@@ -275,19 +272,20 @@ func (i *incoming) Write(p []byte) (int, error) {
 	i.t.total.Store(i.Total())
 	if total := i.Total(); err == nil && total > 0 && !i.looked {
 		i.looked = true
-		err = i.room(total)
+		err = i.checkSpace(total)
 	}
 	return n, err
 }
 
-// room fails when the disk cannot take all of the file: it would be full for the log, too.
-func (i *incoming) room(total int64) error {
+// checkSpace fails when the disk cannot take all of the file: it would be full for the log, too.
+func (i *incoming) checkSpace(total int64) error {
 	var st unix.Statfs_t
 	if err := unix.Statfs(filepath.Dir(i.path), &st); err != nil {
 		return err
 	}
 	if free := int64(st.Bavail) * st.Bsize; free < total-i.Received() {
-		return fmt.Errorf("%w: it takes %s, and %s has %s free; make room there", ErrNoRoomForFile, disk.Size(total), filepath.Dir(i.path), disk.Size(free))
+		return fmt.Errorf("%w: it takes %s, and %s has %s free; free some space there",
+			ErrNoSpaceForFile, disk.Size(total), filepath.Dir(i.path), disk.Size(free))
 	}
 	return nil
 }
@@ -306,18 +304,22 @@ type streamed struct {
 }
 
 // InstallSnapshot implements raft.Transport.
-func (t streamed) InstallSnapshot(id raft.ServerID, to raft.ServerAddress, args *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader) error {
+func (t streamed) InstallSnapshot(
+	id raft.ServerID, to raft.ServerAddress, args *raft.InstallSnapshotRequest,
+	resp *raft.InstallSnapshotResponse, data io.Reader,
+) error {
 	o, ok := data.(*outgoing)
 	if !ok {
 		return t.memberTransport.InstallSnapshot(id, to, args, resp, data)
 	}
 	if t.streams.waits(string(id)) {
 		t.streams.forget(o.t)
-		return ErrVain
+		return ErrBackoff
 	}
+
 	t.streams.to(o.t, string(id))
 	err := t.memberTransport.InstallSnapshot(id, to, args, resp, data)
-	var lost *net.OpError // a member that starts anew gets it as soon as it is back
+	var lost *net.OpError // a member that starts again gets it as soon as it is back
 	if !errors.As(err, &lost) {
 		t.streams.took(string(id), err == nil && resp.Success)
 	}

@@ -23,7 +23,10 @@ type refusing struct {
 	err  error
 }
 
-func (r *refusing) InstallSnapshot(_ raft.ServerID, _ raft.ServerAddress, _ *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader) error {
+func (r *refusing) InstallSnapshot(
+	_ raft.ServerID, _ raft.ServerAddress, _ *raft.InstallSnapshotRequest,
+	resp *raft.InstallSnapshotResponse, data io.Reader,
+) error {
 	r.sent++
 	_, err := io.Copy(io.Discard, data)
 	resp.Success = r.err == nil
@@ -49,13 +52,14 @@ func TestAMemberThatTakesNoFileIsSentItSeldom(t *testing.T) {
 		}
 		o := s.send(c)
 		defer o.Close()
-		return streamed{member, s}.InstallSnapshot("m", "m", &raft.InstallSnapshotRequest{}, &raft.InstallSnapshotResponse{}, o)
+		return streamed{member, s}.InstallSnapshot("m", "m", &raft.InstallSnapshotRequest{},
+			&raft.InstallSnapshotResponse{}, o)
 	}
 	asked := 0
 	for range 10 * 60 { // ten minutes
 		for range 5 {
 			asked++
-			if err := send(); !errors.Is(err, unix.ENOSPC) && !errors.Is(err, ErrVain) {
+			if err := send(); !errors.Is(err, unix.ENOSPC) && !errors.Is(err, ErrBackoff) {
 				t.Fatal(err)
 			}
 		}
@@ -69,7 +73,7 @@ func TestAMemberThatTakesNoFileIsSentItSeldom(t *testing.T) {
 	}
 
 	member.err = nil
-	clk.Advance(vainMost)
+	clk.Advance(maxBackoff)
 	if err := errors.Join(send(), send(), send()); err != nil {
 		t.Error("a member that has room again:", err)
 	}
@@ -86,7 +90,7 @@ func TestAMemberThatTakesNoFileIsSentItSeldom(t *testing.T) {
 	}
 }
 
-// A file that the disk has no room for is refused by its first page: a full disk would stop the
+// A file that the disk has no space for is refused by its first page: a full disk would stop the
 // log, too.
 func TestAFileThatDoesNotFitIsRefusedAtOnce(t *testing.T) {
 	t.Parallel()
@@ -95,10 +99,10 @@ func TestAFileThatDoesNotFitIsRefusedAtOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := in.room(1 << 60); !errors.Is(err, ErrNoRoomForFile) {
+	if err := in.checkSpace(1 << 60); !errors.Is(err, ErrNoSpaceForFile) {
 		t.Error(err)
 	}
-	if err := in.room(1); err != nil {
+	if err := in.checkSpace(1); err != nil {
 		t.Error(err)
 	}
 	if err := in.drop(errCut); err != nil {

@@ -60,7 +60,8 @@ func TestLeasesMoveWithTheTimeAndDueJobsDoNot(t *testing.T) {
 				}
 			}
 			encoded, hash := definitions.Encode()
-			s := a.at(start, command.Command{Op: command.Define, Definitions: encoded, Hash: hash}, command.Command{Op: command.OpenSession, Node: "n", Number: 1})[1].Session
+			s := a.at(start, command.Command{Op: command.Define, Definitions: encoded, Hash: hash},
+				command.Command{Op: command.OpenSession, Node: "n", Number: 1})[1].Session
 			a.at(start,
 				command.Command{Op: command.Push, Queue: "q"}, command.Command{Op: command.Push, Queue: "q"},
 				command.Command{Op: command.Push, Queue: "q", Payload: []byte("later"), Delay: 1000},

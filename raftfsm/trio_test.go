@@ -99,7 +99,9 @@ func (m *member) open(joins bool) {
 	t, log := m.trio.t, slog.New(slog.DiscardHandler)
 	t.Helper()
 	var err error
-	m.group, err = raftfsm.Open(t.Context(), raftfsm.Config{Dir: m.dir, Clock: m.clock, Log: log, Transport: m.transport, Joins: joins, LogBytes: m.trio.logBytes, Peers: m})
+	m.group, err = raftfsm.Open(t.Context(), raftfsm.Config{
+		Dir: m.dir, Clock: m.clock, Log: log, Transport: m.transport, Joins: joins, LogBytes: m.trio.logBytes, Peers: m,
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,6 +21,7 @@ func Compact(from, to string) error {
 	if err := os.Remove(to); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
+
 	src, err := Open(from)
 	if err != nil {
 		return err
@@ -35,6 +36,7 @@ func Compact(from, to string) error {
 		err2 := dst.View(func(tx *bolt.Tx) error { size = tx.Size(); return nil })
 		return errors.Join(err, err2, dst.Close())
 	})
+
 	if err == nil {
 		err = cut(to, size)
 	}
@@ -44,7 +46,7 @@ func Compact(from, to string) error {
 	return VerifyFile(to)
 }
 
-// cut takes away what bbolt has put behind the last page, for the next ones.
+// cut removes the space that bbolt has allocated after the last page.
 func cut(path string, size int64) error {
 	f, err := os.OpenFile(path, os.O_WRONLY, 0)
 	if err != nil {

@@ -72,8 +72,10 @@ func Relay(w io.Writer, r io.Reader, size int64) error {
 	if err != nil {
 		return err
 	}
+
 	last := make([]byte, copySum)
-	if _, err := io.ReadFull(r, last); n != size-copySum || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
+	_, err = io.ReadFull(r, last)
+	if n != size-copySum || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 		return fmt.Errorf("%w: it ends too soon", ErrDamaged)
 	} else if err != nil {
 		return err
@@ -85,8 +87,8 @@ func Relay(w io.Writer, r io.Reader, size int64) error {
 	return err
 }
 
-// Steady is a file that is written from its beginning to its end, and goes to the disk on
-// the way: a sync of all at the end would keep others' syncs on that disk waiting.
+// Steady writes a file from start to end and flushes it as it goes. One large sync at the end would hold up other syncs
+// on that disk.
 type Steady struct {
 	File    *os.File // not embedded: its ReadFrom and Seek would go past Write
 	n, sent int64    // bytes written, and of them on their way to the disk
@@ -99,7 +101,7 @@ const writeBack = 8 << 20
 func (s *Steady) Write(p []byte) (int, error) {
 	n, err := s.File.Write(p)
 	if s.n += int64(n); s.n-s.sent >= writeBack {
-		// A hint: what fails is told by the sync at the end.
+		// Only a hint: the sync at the end reports failures.
 		_ = unix.SyncFileRange(int(s.File.Fd()), s.sent, s.n-s.sent, unix.SYNC_FILE_RANGE_WRITE)
 		s.sent = s.n
 	}

@@ -6,11 +6,9 @@ import (
 	"os"
 )
 
-// Resync writes the meta pages of a bbolt file again as they are read, and syncs it. After a
-// sync that failed the page cache may show a meta page that the disk does not have; the next
-// commits would then reuse pages that the disk's own needs. Pages that no meta page names
-// are written before they are named. Nobody else may write the file. A file that is not
-// there is left alone.
+// Resync rewrites the meta pages of a bbolt file and syncs it. After a failed sync the page cache may show a meta page
+// that the disk lacks, and later commits would reuse pages that the disk's meta page needs. Other pages are always
+// written before a meta page names them. Nobody else may write the file. A missing file is no error.
 func Resync(path string) error {
 	f, err := os.OpenFile(path, os.O_RDWR, 0)
 	if errors.Is(err, os.ErrNotExist) {
@@ -19,6 +17,7 @@ func Resync(path string) error {
 	if err != nil {
 		return err
 	}
+
 	metas := make([]byte, 2*os.Getpagesize())
 	n, err := f.ReadAt(metas, 0)
 	if errors.Is(err, io.EOF) {

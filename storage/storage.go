@@ -70,15 +70,18 @@ func Open(path string) (*Store, error) {
 		})
 		return err
 	})
+
 	if errors.Is(err, bolterrors.ErrTimeout) {
 		return nil, fmt.Errorf("%w: %s", ErrLocked, path)
 	}
-	if errors.Is(err, bolterrors.ErrInvalid) || errors.Is(err, bolterrors.ErrChecksum) || errors.Is(err, bolterrors.ErrVersionMismatch) {
+	if errors.Is(err, bolterrors.ErrInvalid) || errors.Is(err, bolterrors.ErrChecksum) ||
+		errors.Is(err, bolterrors.ErrVersionMismatch) {
 		err = fmt.Errorf("%w: %w", ErrCorrupt, err)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("open %s: %w", path, err)
 	}
+
 	if err := Guard(func() error { return checkFormat(s.db) }); err != nil {
 		if !errors.Is(err, ErrCorrupt) { // else it may hold its locks
 			err = errors.Join(err, s.db.Close())
@@ -108,11 +111,13 @@ func checkFormat(db *bolt.DB) error {
 			return b.Put(versionKey, binary.BigEndian.AppendUint32(nil, FormatVersion))
 		})
 	}
+
 	if len(stored) != 4 {
 		return fmt.Errorf("%w: the format version has %d bytes", ErrCorrupt, len(stored))
 	}
 	if v := binary.BigEndian.Uint32(stored); v > FormatVersion {
-		return fmt.Errorf("%w: format %d, this one reads up to %d; run the pogod that wrote it, or name another data directory", ErrNewerFormat, v, FormatVersion)
+		return fmt.Errorf("%w: format %d, this one reads up to %d; "+
+			"run the pogod that wrote it, or name another data directory", ErrNewerFormat, v, FormatVersion)
 	}
 	return nil
 }
@@ -220,17 +225,13 @@ func (t *Tx) Opened() int { return t.opened }
 // nil Bucket is empty.
 func (t *Tx) Bucket(path ...[]byte) (*Bucket, error) {
 	if !t.tx.Writable() {
-		b := t.tx.Bucket(path[0])
-		for _, name := range path[1:] {
-			if b != nil {
-				b = b.Bucket(name)
-			}
-		}
+		b := t.find(path)
 		if b == nil {
 			return nil, nil //nolint:nilnil // a nil *Bucket is an empty bucket
 		}
 		return &Bucket{b, t}, nil
 	}
+
 	t.opened += len(path)
 	var b *bolt.Bucket
 	for i, name := range path {
@@ -250,16 +251,49 @@ func (t *Tx) Bucket(path ...[]byte) (*Bucket, error) {
 	return &Bucket{b, t}, nil
 }
 
-// Drop removes the bucket at path, with all that it holds, if it is there. Nobody may use it
-// afterwards.
-func (t *Tx) Drop(path ...[]byte) error {
-	last := len(path) - 1
+// find returns the bucket at path, or nil.
+func (t *Tx) find(path [][]byte) *bolt.Bucket {
 	b := t.tx.Bucket(path[0])
-	for _, name := range path[1:last] {
+	for _, name := range path[1:] {
 		if b != nil {
 			b = b.Bucket(name)
 		}
 	}
+	return b
+}
+
+// Put is Bucket.Put in a top-level bucket.
+func (t *Tx) Put(bucket, key, value []byte) error {
+	b, err := t.Bucket(bucket)
+	if err != nil {
+		return err
+	}
+	return b.Put(key, value)
+}
+
+// Each calls f with the keys and values of a top-level bucket, in order, until the first error. f must not change
+// that bucket.
+func (t *Tx) Each(bucket []byte, f func(key, value []byte) error) error {
+	b, err := t.Bucket(bucket)
+	if err != nil {
+		return err
+	}
+
+	c := b.Cursor()
+	k, v, err := c.First()
+	for ; k != nil && err == nil; k, v, err = c.Next() {
+		if err := f(k, v); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// Drop removes the bucket at path, with all that it holds, if it is there. Nobody may use it
+// afterwards.
+func (t *Tx) Drop(path ...[]byte) error {
+	last := len(path) - 1
+	b := t.find(path[:last])
 	if b == nil {
 		return nil
 	}

@@ -18,7 +18,8 @@ import (
 // bbolt's file, little-endian on all machines that pogod runs on:
 //
 //	page     id 8 | flags 2 | count 2 | overflow 4 | elements, and what they point to
-//	meta     magic 4 | version 4 | page size 4 | flags 4 | root 8 | sequence 8 | freelist 8 | pages 8 | transaction 8 | FNV-64a 8
+//	meta     magic 4 | version 4 | page size 4 | flags 4 | root 8 | sequence 8 | freelist 8 | pages 8 |
+//	         transaction 8 | FNV-64a 8
 //	branch   position 4 | key size 4 | page 8, for each element
 //	leaf     flags 4 | position 4 | key size 4 | value size 4, for each element
 //	bucket   root 8 | sequence 8 | a page, when root is 0        the value of a leaf element with flag 1
@@ -109,13 +110,15 @@ func (s *Store) committed() (*bolt.Tx, *meta, error) {
 		if err != nil {
 			return nil, nil, err
 		}
+
 		m, err := readMeta(s.file, int64(tx.ID()%2)*int64(s.db.Info().PageSize))
 		if err == nil && m.tx == uint64(tx.ID()) {
 			return tx, m, nil
 		}
 		_ = tx.Rollback() // only read
 		if i == attempts {
-			return nil, nil, errors.Join(err, fmt.Errorf("%w: the meta page of the last commit is not there", ErrCorrupt))
+			return nil, nil, errors.Join(err,
+				fmt.Errorf("%w: the meta page of the last commit is not there", ErrCorrupt))
 		}
 	}
 }
@@ -130,17 +133,17 @@ func readMeta(r io.ReaderAt, at int64) (*meta, error) {
 	if _, err := r.ReadAt(b, at); err != nil {
 		return nil, fmt.Errorf("%w: a meta page: %w", ErrCorrupt, err)
 	}
+
 	p := b[pageHeader:]
 	h := fnv.New64a()
 	_, _ = h.Write(p[:56]) // never fails
 	m := &meta{
-		pageSize: int(binary.LittleEndian.Uint32(p[8:])), root: binary.LittleEndian.Uint64(p[16:]), freelist: binary.LittleEndian.Uint64(p[32:]),
-		pages: binary.LittleEndian.Uint64(p[40:]), tx: binary.LittleEndian.Uint64(p[48:]),
+		pageSize: int(u32(p, 8)), root: u64(p, 16), freelist: u64(p, 32), pages: u64(p, 40), tx: u64(p, 48),
 	}
 	switch {
-	case binary.LittleEndian.Uint32(p) != metaMagic:
+	case u32(p, 0) != metaMagic:
 		return nil, fmt.Errorf("%w: it is no data file", ErrCorrupt)
-	case binary.LittleEndian.Uint64(p[56:]) != h.Sum64():
+	case u64(p, 56) != h.Sum64():
 		return nil, fmt.Errorf("%w: a meta page does not match its sum", ErrCorrupt)
 	}
 	return m, nil
@@ -168,6 +171,7 @@ func verify(r io.ReaderAt, m *meta, values bool, p Progress) error {
 	if err != nil {
 		return err
 	}
+
 	for id := range m.pages {
 		if m.freelist != noFreelist && v.seen[id/64]&(1<<(id%64)) == 0 {
 			return fmt.Errorf("%w: page %d is neither used nor free", ErrCorrupt, id)
@@ -195,6 +199,7 @@ func (v *verifier) page(id uint64, depth int) ([]byte, error) {
 	if id < 2 || id >= v.m.pages {
 		return nil, fmt.Errorf("%w: there is no page %d", ErrCorrupt, id)
 	}
+
 	for depth >= len(v.pages) {
 		v.pages = append(v.pages, make([]byte, v.m.pageSize))
 	}
@@ -202,10 +207,11 @@ func (v *verifier) page(id uint64, depth int) ([]byte, error) {
 	if _, err := v.r.ReadAt(b, at); err != nil {
 		return nil, fmt.Errorf("%w: page %d: %w", ErrCorrupt, id, err)
 	}
-	if got := binary.LittleEndian.Uint64(b); got != id {
+	if got := u64(b, 0); got != id {
 		return nil, fmt.Errorf("%w: page %d says that it is page %d", ErrCorrupt, id, got)
 	}
-	overflow := uint64(binary.LittleEndian.Uint32(b[12:]))
+
+	overflow := u32(b, 12)
 	if err := v.take(id, overflow); err != nil {
 		return nil, err
 	}
@@ -221,6 +227,10 @@ func (v *verifier) page(id uint64, depth int) ([]byte, error) {
 
 func flags(page []byte) uint16 { return binary.LittleEndian.Uint16(page[8:]) }
 func count(page []byte) int    { return int(binary.LittleEndian.Uint16(page[10:])) }
+
+// u32 and u64 read a number at an offset.
+func u32(b []byte, at int) uint64 { return uint64(binary.LittleEndian.Uint32(b[at:])) }
+func u64(b []byte, at int) uint64 { return binary.LittleEndian.Uint64(b[at:]) }
 
 // element is one of a page's, with its key and, in a leaf, its value.
 type element struct {
@@ -239,17 +249,18 @@ func elements(id uint64, page []byte, inline, root bool) ([]element, error) {
 	if next > uint64(len(page)) || len(all) == 0 && !inline && !root {
 		return nil, broken(len(all))
 	}
+
 	for i := range all {
 		at := uint64(pageHeader + i*leafSize)
 		b := page[at:]
 		e := &all[i]
 		var position, key, value uint64
 		if flags(page) == branchFlag {
-			position, key, e.page = uint64(binary.LittleEndian.Uint32(b)), uint64(binary.LittleEndian.Uint32(b[4:])), binary.LittleEndian.Uint64(b[8:])
+			position, key, e.page = u32(b, 0), u32(b, 4), u64(b, 8)
 		} else {
-			e.flags = binary.LittleEndian.Uint32(b)
-			position, key, value = uint64(binary.LittleEndian.Uint32(b[4:])), uint64(binary.LittleEndian.Uint32(b[8:])), uint64(binary.LittleEndian.Uint32(b[12:]))
+			e.flags, position, key, value = uint32(u32(b, 0)), u32(b, 4), u32(b, 8), u32(b, 12)
 		}
+
 		if at+position != next || next+key+value > uint64(len(page)) || e.flags > 1 {
 			return nil, broken(i)
 		}
@@ -287,9 +298,11 @@ func (v *verifier) walk(id uint64, kind uint16, all []element, path [][]byte, lo
 	if kind != branchFlag && kind != leafFlag {
 		return fmt.Errorf("%w: page %d is neither a branch nor a leaf", ErrCorrupt, id)
 	}
-	if n := len(all); n > 0 && (bytes.Compare(all[0].key, low) < 0 || high != nil && bytes.Compare(all[n-1].key, high) >= 0) {
+	n := len(all)
+	if n > 0 && (bytes.Compare(all[0].key, low) < 0 || high != nil && bytes.Compare(all[n-1].key, high) >= 0) {
 		return fmt.Errorf("%w: page %d has keys that belong elsewhere", ErrCorrupt, id)
 	}
+
 	for i, e := range all {
 		switch {
 		case kind == branchFlag:
@@ -317,14 +330,16 @@ func (v *verifier) bucket(id uint64, e element, path [][]byte, depth int) error 
 	if len(e.value) < bucketSize {
 		return fmt.Errorf("%w: the bucket %x in page %d is not whole", ErrCorrupt, e.key, id)
 	}
-	root, sum := binary.LittleEndian.Uint64(e.value), binary.LittleEndian.Uint64(e.value[8:])
+	root, sum := u64(e.value, 0), u64(e.value, 8)
 	if sum != 0 && sum != nameSum(e.key) { // 0: an earlier version made it
 		return fmt.Errorf("%w: the name of the bucket %x in page %d does not match its CRC32C", ErrCorrupt, e.key, id)
 	}
+
 	path = append(path[:len(path):len(path)], e.key)
 	if root != 0 {
 		return v.tree(root, path, nil, nil, depth+1)
 	}
+
 	inline := e.value[bucketSize:]
 	if len(inline) < pageHeader || flags(inline) != leafFlag {
 		return fmt.Errorf("%w: the bucket %x in page %d is not whole", ErrCorrupt, e.key, id)

@@ -28,7 +28,8 @@ func varied(t *testing.T, path string) {
 			t.Fatal(err)
 		}
 		for i := range n {
-			if err := b.Put(binary.BigEndian.AppendUint64(nil, uint64(i)), bytes.Repeat([]byte{byte(i)}, size)); err != nil {
+			if err := b.Put(binary.BigEndian.AppendUint64(nil, uint64(i)),
+				bytes.Repeat([]byte{byte(i)}, size)); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -210,7 +211,8 @@ func TestGuard(t *testing.T) {
 			t.Errorf("%s: %v", what, err)
 		}
 	}
-	spoil("a page that is not there", branchFlag, func(p []byte) { p[pageHeader+8+4]++ }) // the first child's is 2^32 further on
+	// the first child's is 2^32 further on
+	spoil("a page that is not there", branchFlag, func(p []byte) { p[pageHeader+8+4]++ })
 	spoil("a page of no kind, of which bbolt says so", leafFlag, func(p []byte) { p[8] = 0x40 })
 	defer func() {
 		if p := recover(); p != "mine" {

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// What somebody may have meant who wrote something wrong.
+// Suggestions for misspelt values.
 
 func didYouMean(likely string) string {
 	if likely == "" {

@@ -45,7 +45,7 @@ func (e *Error) Unwrap() error { return e.Err }
 type Rule struct {
 	every time.Duration // wall and pace are empty with it
 	zone  *time.Location
-	wall  func(after time.Time) time.Time // the next time that a clock shows, written as if it were UTC; zero: there is none
+	wall  func(after time.Time) time.Time // the next local time, written as if it were UTC; zero: none
 	pace  bool                            // each hour
 
 	excluded []days
@@ -172,11 +172,14 @@ func parseCron(text, name string) (*Rule, error) {
 	}
 	spec, ok := parsed.(*cron.SpecSchedule)
 	if !ok {
-		return nil, fmt.Errorf(`must be five fields or one of @hourly, @daily, @weekly, @monthly, @yearly and "@every 15m", not %q`, text)
+		return nil, fmt.Errorf(`must be five fields or one of @hourly, @daily, @weekly, @monthly, `+
+			`@yearly and "@every 15m", not %q`, text)
 	}
+
 	spec.Location = time.UTC
 	if spec.Next(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)).IsZero() {
-		return nil, fmt.Errorf("must come to pass, but no day is as %q says: look at its day of the month and its month", text)
+		return nil, fmt.Errorf("must come to pass, but no day is as %q says: "+
+			"look at its day of the month and its month", text)
 	}
 	return &Rule{wall: spec.Next, pace: spec.Hour&everyHour == everyHour}, nil
 }
@@ -216,6 +219,7 @@ func (r *Rule) next(after time.Time) (slot time.Time, ok bool) {
 				floor = shown.Add(-time.Second) // the clock was set back: it has shown these times before
 			}
 		}
+
 		next := r.wall(floor)
 		if next.IsZero() {
 			return time.Time{}, false

@@ -45,7 +45,8 @@ func (c *Certificate) Get(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	if time.Since(c.looked) >= c.every {
 		switch changed, err := c.loadLocked(); {
 		case err != nil && changed:
-			c.log.Error("the certificate of "+c.what+" has changed and cannot be used: the one from before stays", "cert", c.cert, "key", c.key, "error", err)
+			c.log.Error("the certificate of "+c.what+" has changed and cannot be used: the one from before stays",
+				"cert", c.cert, "key", c.key, "error", err)
 		case changed:
 			c.log.Info("the certificate of "+c.what+" has changed", "cert", c.cert)
 		}
@@ -53,8 +54,7 @@ func (c *Certificate) Get(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	return c.loaded, nil
 }
 
-// loadLocked loads the files if they are not those that were seen, and says whether they
-// are not. mu is held.
+// loadLocked loads the files if they have changed since the last call. mu is held.
 func (c *Certificate) loadLocked() (changed bool, err error) {
 	c.looked = time.Now()
 	var now [2]os.FileInfo
@@ -66,6 +66,7 @@ func (c *Certificate) loadLocked() (changed bool, err error) {
 	if err := errors.Join(certErr, keyErr); err != nil || !changed {
 		return changed, err
 	}
+
 	pair, err := tls.LoadX509KeyPair(c.cert, c.key)
 	if err != nil {
 		return true, fmt.Errorf("%s and %s: %w", c.cert, c.key, err)
@@ -73,6 +74,7 @@ func (c *Certificate) loadLocked() (changed bool, err error) {
 	if now := time.Now(); c.loaded != nil && now.After(pair.Leaf.NotAfter) && !now.After(c.loaded.Leaf.NotAfter) {
 		return true, fmt.Errorf("%s has ended, at %s", c.cert, pair.Leaf.NotAfter.UTC().Format(time.RFC3339))
 	}
+
 	c.loaded = &pair
 	return true, nil
 }

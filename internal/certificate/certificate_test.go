@@ -88,7 +88,8 @@ func TestLoadRefuses(t *testing.T) {
 	}
 	certtest.Issue(t, 1, cert, key)
 	certtest.Issue(t, 2, "", key)
-	if _, err := Load("the test", cert, key, slog.New(slog.DiscardHandler)); err == nil || !strings.Contains(err.Error(), cert) {
+	if _, err := Load("the test", cert, key, slog.New(slog.DiscardHandler)); err == nil ||
+		!strings.Contains(err.Error(), cert) {
 		t.Error(err)
 	}
 }

@@ -4,6 +4,7 @@
 package clock
 
 import (
+	"slices"
 	"sync"
 	"time"
 
@@ -33,6 +34,18 @@ type Timer interface {
 	Reset(d time.Duration) bool
 }
 
+// Sleep waits for d on c. It returns false if stop is closed, or gets a signal, first.
+func Sleep(c Clock, d time.Duration, stop <-chan struct{}) bool {
+	over := make(chan struct{})
+	defer c.AfterFunc(d, func() { close(over) }).Stop()
+	select {
+	case <-over:
+		return true
+	case <-stop:
+		return false
+	}
+}
+
 type system struct{}
 
 func (system) Now() time.Time                            { return time.Now() }
@@ -49,8 +62,8 @@ func boot() time.Duration {
 	return time.Duration(ts.Nano())
 }
 
-// Fake is a Clock for tests that moves only when told. Its calls are made by
-// Advance, one after the other, in the order of their times.
+// Fake is a Clock for tests that moves only by Advance and Step. Advance makes its calls one after the other, in the
+// order of their times.
 type Fake struct {
 	mu     sync.Mutex // guards the rest
 	now    time.Time
@@ -107,12 +120,9 @@ func (t *fakeTimer) Reset(d time.Duration) bool {
 	defer t.c.mu.Unlock()
 	was := t.pending
 	t.at, t.pending = t.c.now.Add(d), true
-	for _, x := range t.c.timers {
-		if x == t {
-			return was
-		}
+	if !slices.Contains(t.c.timers, t) {
+		t.c.timers = append(t.c.timers, t)
 	}
-	t.c.timers = append(t.c.timers, t)
 	return was
 }
 
@@ -134,22 +144,17 @@ func (c *Fake) Advance(d time.Duration) {
 	if d < 0 {
 		c.booted = c.booted.Add(d)
 	}
+
 	for {
-		var next *fakeTimer
-		live := c.timers[:0]
-		for _, t := range c.timers {
-			if !t.pending {
-				continue
-			}
-			live = append(live, t)
-			if !t.at.After(end) && (next == nil || t.at.Before(next.at)) {
-				next = t
-			}
-		}
-		c.timers = live
-		if next == nil {
+		c.timers = slices.DeleteFunc(c.timers, func(t *fakeTimer) bool { return !t.pending })
+		if len(c.timers) == 0 {
 			break
 		}
+		next := slices.MinFunc(c.timers, func(a, b *fakeTimer) int { return a.at.Compare(b.at) })
+		if next.at.After(end) {
+			break
+		}
+
 		next.pending = false
 		if next.at.After(c.now) {
 			c.now = next.at

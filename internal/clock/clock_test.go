@@ -48,7 +48,9 @@ func TestSpyTellsOfTimersThatAreSet(t *testing.T) {
 func TestSkewedSetsTheWallClockAlone(t *testing.T) {
 	t.Parallel()
 	c := &Skewed{}
-	for _, d := range []time.Duration{0, 10 * time.Minute, -10 * time.Minute, 365 * 24 * time.Hour, -365 * 24 * time.Hour} {
+	for _, d := range []time.Duration{
+		0, 10 * time.Minute, -10 * time.Minute, 365 * 24 * time.Hour, -365 * 24 * time.Hour,
+	} {
 		before := time.Now()
 		c.Set(d)
 		now := c.Now()

@@ -24,8 +24,8 @@ import (
 	"pogod/raftfsm/leader"
 )
 
-// Leader is *leader.Leader: what the node does when it leads. It answers errors by itself
-// when it does not.
+// Leader is what any node can ask of the leader. A *leader.Leader does the work, and returns errors while its node does
+// not lead. A *Cluster forwards to the node that does.
 type Leader interface {
 	raftfsm.Submitter
 	// Offer takes a node's credits.
@@ -34,8 +34,7 @@ type Leader interface {
 	ReadIndex(ctx context.Context) (uint64, error)
 	// ResetTime sets cluster time back to the median of the voters' clocks.
 	ResetTime(ctx context.Context) (leader.Reset, error)
-	// Redefine puts definitions of the queues in force that were made of those with the hash
-	// base.
+	// Redefine replaces the definitions of the queues, if those in force still have the hash base.
 	Redefine(ctx context.Context, definitions []byte, hash, base string) error
 }
 
@@ -71,10 +70,8 @@ type Services struct {
 	Raft    Raft
 	Leader  Leader
 	Applied func() uint64 // the entry that this node applied last
-	// LeaderChanged is called, from one goroutine, when another node leads or none, and
-	// when the link to the one that leads is up again: what was on its way is to be sent
-	// again, credits are to be offered anew. It must return soon. nil: nobody wants to
-	// know.
+	// LeaderChanged is called, from one goroutine, when the leader changes or is lost, and when the connection to it is
+	// up again. The node must then send its batches and credits again. It must return soon. It may be nil.
 	LeaderChanged func()
 	// Reaches reports whether a node that has applied so far gets the rest from this one's
 	// log. Another one is sent the data file first. nil: every one does.
@@ -85,12 +82,10 @@ type Services struct {
 	// it stays what it is.
 	Level func() uint64
 	Raise func(level uint64) error
-	// Measured is called with what another node's wall clock said, at some moment between
-	// two of this node's Mono. nil: nobody wants to know.
+	// Measured gets a reading of a peer's wall clock, taken between two readings of this node's Mono. It may be nil.
 	Measured func(node string, wall time.Time, sent, received time.Duration)
-	// Tight reports whether this node's disk has little room, so that another one had better
-	// lead. nil: it never has.
-	Tight func() bool
+	// LowSpace reports whether this node's disk is nearly full, so that another node should lead. It may be nil.
+	LowSpace func() bool
 	// Reload starts new PHP hosts, and returns when they have taken over. nil: there are none.
 	Reload func(ctx context.Context) error
 }
@@ -98,41 +93,41 @@ type Services struct {
 // Cluster is this node's port to the others. It implements raftfsm.Submitter.
 type Cluster struct {
 	cfg       Config
-	book      *book
+	table     *peerTable
 	stream    *stream
 	transport transport
 
-	ctx      context.Context // ended by Close
-	cancel   context.CancelFunc
-	wg       sync.WaitGroup
-	closing  sync.Once
-	serving  chan struct{} // closed by Serve
-	services Services      // set before that
-	observed chan raft.Observation
-	linked   chan struct{}   // holds one signal: the link to the leader is up
-	met      chan struct{}   // closed by the first link
-	outdated chan struct{}   // closed when this node must not take part: see older.go
-	older    chan error      // holds why, then
-	joining  *stranger.Crowd // the nodes that want to join
-	sending  chan struct{}   // the data files that are being sent
+	ctx       context.Context // ended by Close
+	cancel    context.CancelFunc
+	wg        sync.WaitGroup
+	closing   sync.Once
+	serving   chan struct{} // closed by Serve
+	services  Services      // set before that
+	observed  chan raft.Observation
+	connected chan struct{}   // holds one signal: the connection to the leader is up
+	met       chan struct{}   // closed by the first connection
+	outdated  chan struct{}   // closed when this node must not take part: see older.go
+	older     chan error      // holds why, then
+	joining   *stranger.Crowd // the nodes that want to join
+	sending   chan struct{}   // the data files that are being sent
 
 	mu          sync.Mutex // guards the rest
 	closed      bool
 	conns       map[net.Conn]struct{}
-	links       map[*link]struct{} // all that are up, either way
-	peers       map[string]*peer   // the other nodes, by id
-	leader      string             // who leads, by the last word of raft; "": nobody
-	credits     *leader.Credits    // wait for the next batch
-	lastRefused time.Time          // when a line told of a refused connection
-	yieldAt     time.Duration      // by Mono; before it this node does not hand over for want of room again
-	unrenewed   error              // why the node's certificate could not be taken from its files or renewed
+	peerConns   map[*peerConn]struct{} // all that are up, either way
+	peers       map[string]*peer       // the other nodes, by id
+	leader      string                 // as raft last reported it; "": nobody
+	credits     *leader.Credits        // wait for the next batch
+	lastRefused time.Time              // when a refused connection was last logged
+	yieldAt     time.Duration          // by Mono: the earliest time for the next yield
+	unrenewed   error                  // why the node's certificate could not be taken from its files or renewed
 }
 
 // observations bounds the changes of the leader that wait; when more come at once, the
 // last is asked for.
 const observations = 64
 
-// Open accepts connections. Links and forwarding begin with Serve, raft may begin at once.
+// Open accepts connections. Peer connections and forwarding begin with Serve, raft may begin at once.
 func Open(cfg Config) (*Cluster, error) {
 	own := identity.Peer{ID: cfg.Identity.Node, Address: cfg.Advertise, Name: cfg.Name}
 	if err := checkPeer(own); err != nil {
@@ -142,30 +137,35 @@ func Open(cfg Config) (*Cluster, error) {
 	if own.Version, err = cfg.Dir.NextOpening(); err != nil {
 		return nil, err
 	}
+
 	c := &Cluster{
-		cfg: cfg, book: newBook(own), serving: make(chan struct{}),
-		observed: make(chan raft.Observation, observations), linked: make(chan struct{}, 1), joining: stranger.NewCrowd(joins), sending: make(chan struct{}, sends),
+		cfg: cfg, table: newPeerTable(own), serving: make(chan struct{}),
+		observed: make(chan raft.Observation, observations), connected: make(chan struct{}, 1),
+		joining: stranger.NewCrowd(joins), sending: make(chan struct{}, sends),
 		met: make(chan struct{}), outdated: make(chan struct{}), older: make(chan error, 1),
-		conns: map[net.Conn]struct{}{}, links: map[*link]struct{}{}, peers: map[string]*peer{},
+		conns: map[net.Conn]struct{}{}, peerConns: map[*peerConn]struct{}{}, peers: map[string]*peer{},
 	}
 	known, err := readPeers(cfg.Dir)
 	if err != nil {
-		cfg.Log.Warn("where the members are is to be learned anew: from those that reach this node, and from [cluster] join", "error", err)
+		cfg.Log.Warn("where the members are is to be learned anew: "+
+			"from those that reach this node, and from [cluster] join", "error", err)
 	}
-	c.book.learn(known...)
+	c.table.learn(known...)
+
 	c.ctx, c.cancel = context.WithCancel(context.Background())
 	c.stream = newStream(c)
 	c.transport = newTransport(c.stream, cfg.Log)
-	c.spawn(c.accept)  // ended by Close, which closes the listener
-	c.spawn(c.refresh) // as well
-	c.spawn(c.compare) // as well
+
+	c.spawn(c.accept)        // ended by Close, which closes the listener
+	c.spawn(c.refresh)       // as well
+	c.spawn(c.watchOutdated) // as well
 	return c, nil
 }
 
-// Transport is raft's way to the other members. Its addresses are node ids, a worker's behind workerPrefix.
+// Transport connects raft to the other members. Its addresses are those of raftAddress.
 func (c *Cluster) Transport() raft.Transport { return c.transport }
 
-// Serve begins links and forwarding. It is to be called once.
+// Serve begins connections and forwarding. It is to be called once.
 func (c *Cluster) Serve(s Services) {
 	c.services = s
 	o := raft.NewObserver(c.observed, false, func(o *raft.Observation) bool {
@@ -174,16 +174,17 @@ func (c *Cluster) Serve(s Services) {
 	})
 	s.Raft.RegisterObserver(o)
 	close(c.serving)
+
 	// All are ended by Close.
 	c.spawn(func() {
 		c.follow()
 		s.Raft.DeregisterObserver(o)
 	})
-	c.spawn(c.tend)
+	c.spawn(c.sharePeers)
 	c.spawn(c.promote)
 	c.spawn(c.reopen)
 	for _, address := range c.cfg.Seeds {
-		c.spawn(func() { c.seek(address) })
+		c.spawn(func() { c.dialSeed(address) })
 	}
 }
 
@@ -213,11 +214,7 @@ func (c *Cluster) spawn(f func()) bool {
 	if c.closed {
 		return false
 	}
-	c.wg.Add(1)
-	go func() { // ended by what f says
-		defer c.wg.Done()
-		f()
-	}()
+	c.wg.Go(f)
 	return true
 }
 
@@ -234,8 +231,7 @@ func (c *Cluster) pause(d time.Duration, wake <-chan struct{}) (woken bool) {
 	return false
 }
 
-// run keeps a link until it ends, and says why it did. up reports whether the node at the
-// other end was linked by it.
+// run serves a connection until it ends, and returns why it did. up reports whether it got past the greeting.
 func (c *Cluster) run(k *conn, dialed bool) (up bool, err error) {
 	defer func() { _ = k.Close() }()
 	if k.node == c.cfg.Identity.Node {
@@ -244,48 +240,52 @@ func (c *Cluster) run(k *conn, dialed bool) (up bool, err error) {
 	if !c.pause(silence, c.serving) {
 		return false, errors.New("this node does not serve yet")
 	}
+
 	r := bufio.NewReaderSize(paced{k}, 64<<10)
-	h, err := greet(k, r, hello{c.services.Applied(), command.MaxLevel(), c.book.all()}, dialed)
+	h, err := greet(k, r, hello{c.services.Applied(), command.MaxLevel(), c.table.all()}, dialed)
 	if err != nil {
-		return false, c.tell(k, err)
+		return false, c.logMalformed(k, err)
 	}
-	if err := c.knowsEnough(h.level); err != nil {
+	if err := c.checkLevel(h.level); err != nil {
 		return false, fmt.Errorf("node %s is refused: %w", k.node, err)
 	}
-	c.book.learn(h.book...)
-	if c.book.isRemoved(k.node) || c.book.isRemoved(c.cfg.Identity.Node) {
-		return false, errRemoved // it has been told, by this side's hello
+
+	c.table.learn(h.table...)
+	if c.table.isRemoved(k.node) || c.table.isRemoved(c.cfg.Identity.Node) {
+		return false, errRemoved // this side's hello has said so
 	}
 	if c.isOutdated() {
 		return false, errOutdated
 	}
-	l := newLink(k)
-	l.level = h.level
-	l.dialed = dialed
-	if !c.attach(l, dialed) {
+
+	pc := newPeerConn(k)
+	pc.level, pc.dialed = h.level, dialed
+	if !c.attach(pc) {
 		return false, errSecond
 	}
-	c.heard(l.node, h.applied)
-	c.spawn(l.write)                                             // ended by the end of the link
-	c.spawn(func() { c.pings(l) })                               // as well
-	l.post(appendPeers(newFrame(opBook, 1024), c.book.all()), 0) // it may have changed since the hello
-	err = c.tell(k, l.read(r, c.handle))
-	l.end()
-	c.detach(l, dialed, err)
-	c.withdraw(l)
+	c.heard(pc.node, h.applied)
+
+	c.spawn(pc.write)                                               // ended by the end of the connection
+	c.spawn(func() { c.pings(pc) })                                 // as well
+	pc.post(appendPeers(newFrame(opPeers, 1024), c.table.all()), 0) // it may have changed since the hello
+
+	err = c.logMalformed(k, pc.read(r, c.handle))
+	pc.end()
+	c.detach(pc, err)
+	c.withdraw(pc)
 	return true, err
 }
 
-// withdraw takes back what the other side offered over a link that has ended, unless it
+// withdraw takes back what the other side offered over a connection that has ended, unless it
 // has another: a node that died gets no more jobs, while its session lives on.
-func (c *Cluster) withdraw(l *link) {
+func (c *Cluster) withdraw(pc *peerConn) {
 	c.mu.Lock()
-	linked := false
-	for o := range c.links {
-		linked = linked || o.node == l.node && !o.dialed
+	connected := false
+	for o := range c.peerConns {
+		connected = connected || o.node == pc.node && !o.dialed
 	}
 	c.mu.Unlock()
-	if o := l.offered; o.Session != 0 && !linked {
+	if o := pc.offered; o.Session != 0 && !connected {
 		o.Pools = nil
 		c.services.Leader.Offer(o)
 	}
@@ -294,46 +294,46 @@ func (c *Cluster) withdraw(l *link) {
 var (
 	errRemoved = errors.New("the node was removed from the cluster")
 	errSelf    = errors.New("this node itself answers at that address")
-	errSecond  = errors.New("there is a link to that node already")
+	errSecond  = errors.New("there is a connection to that node already")
 )
 
-// tell says in the log what another node did wrong, and returns it.
-func (c *Cluster) tell(k *conn, err error) error {
+// logMalformed logs err if the peer broke the protocol, and returns it.
+func (c *Cluster) logMalformed(k *conn, err error) error {
 	if errors.Is(err, errMalformed) {
-		c.cfg.Log.Warn("a link was closed", "node", k.node, "from", k.RemoteAddr(), "error", err)
+		c.cfg.Log.Warn("a connection was closed", "node", k.node, "from", k.RemoteAddr(), "error", err)
 	}
 	return err
 }
 
-// tend keeps the book in the data directory, and tells the others, whenever it changes.
-func (c *Cluster) tend() {
+// sharePeers keeps the peer table in the data directory, and tells the others, whenever it changes.
+func (c *Cluster) sharePeers() {
 	for {
-		peers := c.book.all()
+		peers := c.table.all()
 		if err := WritePeers(c.cfg.Dir, peers); err != nil {
 			c.cfg.Log.Warn("after a restart this node may not find the others", "error", err)
 		}
-		c.meet(peers)
+		c.sendPeers(peers)
 		select {
-		case <-c.book.changed:
+		case <-c.table.changed:
 		case <-c.ctx.Done():
 			return
 		}
 	}
 }
 
-// meet sees that each node in the book is dialed, at once where that waits, and sends the
-// book over all links.
-func (c *Cluster) meet(peers []identity.Peer) {
+// sendPeers wakes the dialer of each known node, and sends the peer table to all peers.
+func (c *Cluster) sendPeers(peers []identity.Peer) {
 	for _, p := range peers {
 		if p.ID != c.cfg.Identity.Node && p.Version != removed {
-			c.peer(p.ID).signal()
+			notify(c.peer(p.ID).wake)
 		}
 	}
+
 	c.mu.Lock()
-	links := slices.Collect(maps.Keys(c.links))
+	peerConns := slices.Collect(maps.Keys(c.peerConns))
 	c.mu.Unlock()
-	for _, l := range links {
-		l.post(appendPeers(newFrame(opBook, 1024), peers), 0)
+	for _, pc := range peerConns {
+		pc.post(appendPeers(newFrame(opPeers, 1024), peers), 0)
 	}
 	c.cutOff()
 }

@@ -34,7 +34,7 @@ func TestIdleConnectionsKeepNobodyOut(t *testing.T) {
 	a.idle(t, 600)
 	b.Close()
 	b.open()
-	linked(t, a, b)
+	connected(t, a, b)
 }
 
 // Those who said that they join and then nothing keep out nobody who has a token.
@@ -42,11 +42,13 @@ func TestSilentJoinsKeepNobodyOut(t *testing.T) {
 	t.Parallel()
 	a := found(t)
 	for range 3 * joins {
-		c, err := tls.Dial("tcp", a.listens, &tls.Config{InsecureSkipVerify: true, MinVersion: tls.VersionTLS13, NextProtos: []string{identity.ProtoJoin}})
+		c, err := tls.Dial("tcp", a.listens, &tls.Config{
+			InsecureSkipVerify: true, MinVersion: tls.VersionTLS13, NextProtos: []string{identity.ProtoJoin},
+		})
 		if err != nil {
 			t.Fatal(err)
 		}
 		t.Cleanup(func() { c.Close() })
 	}
-	linked(t, a, newNode(t).join(a))
+	connected(t, a, newNode(t).join(a))
 }

@@ -5,15 +5,15 @@
 // # The port
 //
 // ALPN says what an accepted connection carries: raft's messages go to a
-// raft.NetworkTransport, links are served here, joining nodes are answered by
-// identity.Admit. In raft a node's address is its id; where that is, the book knows. Before
+// raft.NetworkTransport, connections are served here, joining nodes are answered by
+// identity.Admit. In raft a node's address is its id; where that is, the peer table knows. Before
 // raft's first message each side, the one that dialed first, says in 8 bytes which opening of
-// the other's node it knows: see Cluster.remind.
+// the other's node it knows: see Cluster.exchangeOpenings.
 //
-// # Links
+// # Peer connections
 //
-// Each node keeps one link to every other that it knows of, on which it asks; the other
-// answers on the same link and asks on its own. All integers are little-endian:
+// Each node keeps one connection to every other that it knows of, on which it asks; the other
+// answers on the same connection and asks on its own. All integers are little-endian:
 //
 //	0        4    5            13
 //	+--------+----+------------+----------+
@@ -24,31 +24,33 @@
 // behind their length. The request id is 0 for what has no answer.
 //
 //	op              body
-//	hello         1 version (1 byte), applied, list of peers    each side's first frame; applied: the entry applied last
-//	ping          2 applied, sent                               each side, at first and every 500 ms
-//	pong          3 applied, sent, wall, tight (0 or 1)         sent is the ping's; wall: the clock, unix microseconds; tight: its disk has little room
-//	book          4 list of peers                               whenever it has changed
+//	hello         1 version (1 byte), applied, feature level, list of peers    each side's first frame
+//	ping          2 applied, sent                          each side, at first and every 500 ms
+//	pong          3 applied, sent, wall, tight (0 or 1)    sent is the ping's; tight: its disk is nearly full
+//	peers         4 list of peers                          whenever it has changed
 //	offer         5 credits
-//	answer        6 class, text, value, index, status, last, list of results
+//	answer        6 class, text, value, time, index, status, last, list of results
 //	submit       16 list of (queue, count), batch, and credits or nothing
-//	open session 17 number                                      the node is that of the certificate
+//	open session 17 number                                 the node is that of the certificate
 //	end session  18 session
 //	read index   19
 //	admit        20 peer
 //	reset time   21
-//	define       22 definitions, hash, hash of those that they were made of
+//	define       22 definitions, hash, hash of those that they replace
 //	transfer     23 node id, or nothing for the best
 //	remove       24 node id, check, force (0 or 1)
 //	admit worker 25 peer
-//	reload       26                                             the PHP hosts of the node that is asked, whoever leads
+//	reload       26                                        the PHP hosts of the node that is asked, whoever leads
 //
+//	applied   the index of the last applied entry
+//	wall      the sender's clock, unix microseconds
 //	peer      id, address, version, name; the greatest version is that of a node that was removed
 //	credits   session, applied, follows (0 or 1), list of pools
 //	pool      name, free, list of queues
-//	class     0 no error, 1 surely not done, 2 session refused, 3 other, 4 that node cannot join, 5 time was not set back,
-//	          6 the leader has no room for pushes, 7 declined
+//	class     0 no error, 1 surely not done, 2 session refused, 3 other, 4 that node cannot join,
+//	          5 time was not set back, 6 the leader has no disk space for pushes, 7 declined, 8 batch refused
 //
 // A request of an op that the node does not know is a newer node's, and is declined. Whatever
-// else is not of this form closes the link, with a line in the log. So does silence of two
+// else is not of this form closes the connection, with a line in the log. So does silence of two
 // seconds, in either direction.
 package cluster

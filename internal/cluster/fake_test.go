@@ -276,8 +276,10 @@ func (l *fakeLeader) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*
 	l.index++
 	o := &raftfsm.Outcome{
 		Index: l.index, Status: raftfsm.Gap, Last: uint64(len(batch)),
-		Results: []command.Result{{Code: command.Accepted, Job: command.JobID{Millis: 5, Seq: l.index}}, {Code: command.Failure}},
-		Leader:  []command.Result{{Count: 3}},
+		Results: []command.Result{
+			{Code: command.Accepted, Job: command.JobID{Millis: 5, Seq: l.index}}, {Code: command.Failure},
+		},
+		Leader: []command.Result{{Count: 3}},
 	}
 	l.mu.Unlock()
 	return func() (*raftfsm.Outcome, error) {

@@ -21,96 +21,104 @@ var (
 func (c *Cluster) follow() {
 	current := func() {
 		_, id := c.services.Raft.LeaderWithID()
-		c.led(string(id))
+		c.setLeader(string(id))
 	}
 	current()
+
 	for {
 		select {
 		case o := <-c.observed:
-			if l, ok := o.Data.(raft.LeaderObservation); ok {
-				c.led(string(l.LeaderID))
+			if o, ok := o.Data.(raft.LeaderObservation); ok {
+				c.setLeader(string(o.LeaderID))
 			}
 			if len(c.observed) == 0 {
-				current() // raft drops observations that find no room
+				current() // raft drops observations when the channel is full
 			}
-		case <-c.linked:
-			c.tellChange()
+		case <-c.connected:
+			c.leaderChanged()
 		case <-c.ctx.Done():
 			return
 		}
 	}
 }
 
-// led notes who leads now. What waits for the one before fails at once, so that it is
-// sent to the new one: the former may be gone, or cut off and not know it.
-func (c *Cluster) led(id string) {
+// setLeader notes the new leader. Requests that wait for the old one fail at once, so that they are sent again: the old
+// leader may be gone, or cut off without knowing it.
+func (c *Cluster) setLeader(id string) {
 	c.mu.Lock()
 	former := c.leader
 	c.leader = id
-	var l *link
+	var pc *peerConn
 	if p := c.peers[former]; p != nil {
-		l = p.link
+		pc = p.conn
 	}
 	c.mu.Unlock()
 	if former == id {
 		return
 	}
-	if l != nil {
-		l.sweep(errSwept)
+
+	if pc != nil {
+		pc.failPending(errLeaderChanged)
 	}
+
 	switch id {
 	case "":
 		c.cfg.Log.Warn("no leader is known: pushes wait for an election")
 	case c.cfg.Identity.Node:
 		c.cfg.Log.Info("this node leads")
 	default:
-		c.cfg.Log.Info("node leads", "node", id, "name", c.book.name(id))
+		c.cfg.Log.Info("node leads", "node", id, "name", c.table.name(id))
 	}
-	c.tellChange()
+	c.leaderChanged()
 }
 
-func (c *Cluster) tellChange() {
+func (c *Cluster) leaderChanged() {
 	if c.services.LeaderChanged != nil {
 		c.services.LeaderChanged()
 	}
 }
 
-// route says where what the leader is to get goes now: to this node's own, or over a
-// link. It fails with raftfsm.ErrNotSent.
-func (c *Cluster) route() (local bool, l *link, err error) {
+// route finds the leader: this node itself, or the peer behind pc. It fails with raftfsm.ErrNotSent.
+func (c *Cluster) route() (local bool, pc *peerConn, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.routeLocked()
 }
 
-func (c *Cluster) routeLocked() (local bool, l *link, err error) {
+func (c *Cluster) routeLocked() (local bool, pc *peerConn, err error) {
 	switch c.leader {
 	case "":
 		return false, nil, fmt.Errorf("%w: no leader is known", raftfsm.ErrNotSent)
 	case c.cfg.Identity.Node:
 		return true, nil, nil
 	}
-	if p := c.peers[c.leader]; p != nil && p.link != nil {
-		return false, p.link, nil
+	if p := c.peers[c.leader]; p != nil && p.conn != nil {
+		return false, p.conn, nil
 	}
-	return false, nil, fmt.Errorf("%w: the link to node %s, which leads, is down", raftfsm.ErrNotSent, c.leader)
+	return false, nil, fmt.Errorf("%w: the connection to node %s, which leads, is down", raftfsm.ErrNotSent, c.leader)
 }
 
-// leads reports whether this node leads, by the last word of raft.
-func (c *Cluster) leads() bool {
-	local, _, _ := c.route()
-	return local
+// leads reports whether this node leads, as raft last reported it.
+func (c *Cluster) leads() bool { return c.leaderNow() == c.cfg.Identity.Node }
+
+// onLeader calls here if this node leads. Otherwise it sends the request to the leader and waits for the answer.
+func (c *Cluster) onLeader(ctx context.Context, request []byte, here func() (answer, error)) (answer, error) {
+	local, pc, err := c.route()
+	switch {
+	case err != nil:
+		return answer{}, err
+	case local:
+		return here()
+	}
+	return c.ask(pc, request).wait(ctx)
 }
 
-// ask sends a request to the leader, which may have changed since l was chosen: led has
-// then swept the link already.
-func (c *Cluster) ask(l *link, frame []byte) *request {
-	r := l.request(frame)
-	c.mu.Lock()
-	leads := c.leader == l.node
-	c.mu.Unlock()
-	if !leads {
-		l.sweep(errSwept)
+// ask sends a request to the leader. If the leader has changed since pc was chosen, setLeader has missed this request,
+// so it fails here.
+func (c *Cluster) ask(pc *peerConn, frame []byte) *request {
+	r := pc.request(frame)
+	if c.leaderNow() != pc.node {
+		pc.failPending(errLeaderChanged)
 	}
 	return r
 }
@@ -118,12 +126,13 @@ func (c *Cluster) ask(l *link, frame []byte) *request {
 // Submit implements raftfsm.Submitter. It does not wait for the network.
 func (c *Cluster) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raftfsm.Outcome, error) {
 	c.mu.Lock()
-	local, l, err := c.routeLocked()
+	local, pc, err := c.routeLocked()
 	var credits *leader.Credits
 	if err == nil {
 		credits, c.credits = c.credits, nil
 	}
 	c.mu.Unlock()
+
 	switch {
 	case err != nil:
 		return func() (*raftfsm.Outcome, error) { return nil, err }
@@ -133,7 +142,8 @@ func (c *Cluster) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raf
 		}
 		return c.services.Leader.Submit(batch, pushes)
 	}
-	r := c.ask(l, appendSubmit(newFrame(opSubmit, len(batch)+512), submit{batch, pushes, credits}))
+
+	r := c.ask(pc, appendSubmit(newFrame(opSubmit, len(batch)+512), submit{batch, pushes, credits}))
 	return func() (*raftfsm.Outcome, error) {
 		a, err := r.wait(context.Background())
 		if err != nil {
@@ -143,21 +153,21 @@ func (c *Cluster) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raf
 	}
 }
 
-// Overtake implements raftfsm.Overtaker, over the link that the leader has dialed: no batch is
-// on that one. It fails while this node's own link is down, for a node that can settle no job
+// Overtake implements raftfsm.Overtaker, over the connection that the leader has dialed: no batch is
+// on that one. It fails while this node's own connection is down, for a node that can settle no job
 // must lose its session.
 func (c *Cluster) Overtake(ctx context.Context, batch []byte) (*raftfsm.Outcome, error) {
 	c.mu.Lock()
 	_, own, _ := c.routeLocked()
-	var other *link
-	for l := range c.links {
-		if own != nil && l.node == own.node && !l.dialed {
-			other = l
+	var other *peerConn
+	for pc := range c.peerConns {
+		if own != nil && pc.node == own.node && !pc.dialed {
+			other = pc
 		}
 	}
 	c.mu.Unlock()
 	if other == nil {
-		return nil, fmt.Errorf("%w: there is no second link to a leader", raftfsm.ErrNotSent)
+		return nil, fmt.Errorf("%w: there is no second connection to a leader", raftfsm.ErrNotSent)
 	}
 
 	a, err := other.request(appendSubmit(newFrame(opSubmit, 64), submit{batch: batch})).wait(ctx)
@@ -167,74 +177,48 @@ func (c *Cluster) Overtake(ctx context.Context, batch []byte) (*raftfsm.Outcome,
 	return &a.outcome, nil
 }
 
-// OpenSession implements raftfsm.Submitter. node is this node: the leader takes the
-// certificate's word.
+// OpenSession implements raftfsm.Submitter. node is not sent: the leader reads it from the certificate.
 func (c *Cluster) OpenSession(node string, number uint64) (uint64, error) {
-	local, l, err := c.route()
-	switch {
-	case err != nil:
-		return 0, err
-	case local:
-		return c.services.Leader.OpenSession(node, number)
-	}
-	a, err := c.ask(l, appendUint(newFrame(opOpenSession, 16), number)).wait(context.Background())
+	a, err := c.onLeader(context.Background(), appendUint(newFrame(opOpenSession, 16), number),
+		func() (answer, error) { return valueAnswer(c.services.Leader.OpenSession(node, number)) })
 	return a.value, err
 }
 
 // EndSession implements raftfsm.Submitter.
 func (c *Cluster) EndSession(session uint64) error {
-	local, l, err := c.route()
-	switch {
-	case err != nil:
-		return err
-	case local:
-		return c.services.Leader.EndSession(session)
-	}
-	_, err = c.ask(l, appendUint(newFrame(opEndSession, 16), session)).wait(context.Background())
+	_, err := c.onLeader(context.Background(), appendUint(newFrame(opEndSession, 16), session),
+		func() (answer, error) { return answer{}, c.services.Leader.EndSession(session) })
 	return err
 }
 
 // ReadIndex asks the leader for an entry that holds all that was answered before the
 // call, on whichever node.
 func (c *Cluster) ReadIndex(ctx context.Context) (uint64, error) {
-	local, l, err := c.route()
-	switch {
-	case err != nil:
-		return 0, err
-	case local:
-		return c.services.Leader.ReadIndex(ctx)
-	}
-	a, err := c.ask(l, newFrame(opReadIndex, 0)).wait(ctx)
+	a, err := c.onLeader(ctx, newFrame(opReadIndex, 0),
+		func() (answer, error) { return valueAnswer(c.services.Leader.ReadIndex(ctx)) })
 	return a.value, err
 }
 
 // ResetTime has the leader set cluster time back, on whichever node.
 func (c *Cluster) ResetTime(ctx context.Context) (leader.Reset, error) {
-	local, l, err := c.route()
+	local, pc, err := c.route()
 	switch {
 	case err != nil:
 		return leader.Reset{}, err
 	case local:
 		return c.services.Leader.ResetTime(ctx)
 	}
-	a, err := c.ask(l, newFrame(opResetTime, 0)).wait(ctx)
+	a, err := c.ask(pc, newFrame(opResetTime, 0)).wait(ctx)
 	if err != nil {
 		return leader.Reset{}, err
 	}
-	return leader.Reset{Back: time.Duration(a.value) * time.Millisecond, To: time.UnixMilli(int64(a.outcome.Last))}, nil
+	return leader.Reset{Back: time.Duration(a.value) * time.Millisecond, To: time.UnixMilli(a.time)}, nil
 }
 
-// Redefine has the leader put definitions of the queues in force that were made of those with
-// the hash base, on whichever node.
+// Redefine implements Leader.
 func (c *Cluster) Redefine(ctx context.Context, definitions []byte, hash, base string) error {
-	local, l, err := c.route()
-	switch {
-	case err != nil:
-		return err
-	case local:
-		return c.services.Leader.Redefine(ctx, definitions, hash, base)
-	}
-	_, err = c.ask(l, appendDefine(newFrame(opDefine, len(definitions)+64), define{definitions, hash, base})).wait(ctx)
+	_, err := c.onLeader(ctx, appendDefine(newFrame(opDefine, len(definitions)+64), define{definitions, hash, base}),
+		func() (answer, error) { return answer{}, c.services.Leader.Redefine(ctx, definitions, hash, base) })
 	return err
 }
 
@@ -243,7 +227,7 @@ func (c *Cluster) Redefine(ctx context.Context, definitions []byte, hash, base s
 // before it hands out what the batch makes ready.
 func (c *Cluster) Offer(cr leader.Credits) {
 	c.mu.Lock()
-	local, l, _ := c.routeLocked()
+	local, pc, _ := c.routeLocked()
 	c.credits = nil // overtaken
 	if cr.Follows && !local {
 		c.credits = &cr
@@ -252,99 +236,107 @@ func (c *Cluster) Offer(cr leader.Credits) {
 	switch {
 	case local:
 		c.services.Leader.Offer(cr)
-	case l != nil && !cr.Follows:
-		l.post(appendCredits(newFrame(opOffer, 256), cr), 0)
+	case pc != nil && !cr.Follows:
+		pc.post(appendCredits(newFrame(opOffer, 256), cr), 0)
 	}
 }
 
-// handle serves one frame, on the goroutine that reads the link: batches are given to the
+// handle serves one frame, on the goroutine that reads the connection: batches are given to the
 // leader in the order in which they came, and waited for elsewhere.
-func (c *Cluster) handle(l *link, f frame) error {
+func (c *Cluster) handle(pc *peerConn, f frame) error {
 	body := fields{b: f.body}
-	var work func() (answer, error) // what a request still asks for
 	switch f.op {
 	case opPing:
 		if p := body.ping(); body.done() == nil {
-			c.heard(l.node, p.applied)
-			l.post(appendPong(newFrame(opPong, 32), pong{ping{c.services.Applied(), p.sent}, c.cfg.Clock.Now(), c.tight()}), 0)
+			c.heard(pc.node, p.applied)
+			reply := pong{ping{c.services.Applied(), p.sent}, c.cfg.Clock.Now(), c.lowSpace()}
+			pc.post(appendPong(newFrame(opPong, 32), reply), 0)
 		}
 	case opPong:
 		if p := body.pong(); body.done() == nil {
-			c.heard(l.node, p.applied)
-			c.pong(l, p)
+			c.heard(pc.node, p.applied)
+			c.pong(pc, p)
 		}
-	case opBook:
+	case opPeers:
 		if peers := body.peers(); body.done() == nil {
-			c.book.learn(peers...)
+			c.table.learn(peers...)
 		}
 	case opOffer:
 		if cr := body.credits(); body.done() == nil {
-			l.offered = cr
+			pc.offered = cr
 			c.services.Leader.Offer(cr)
 		}
 	case opAnswer:
-		l.answered(f)
+		pc.answered(f)
 		return nil
-	case opSubmit:
-		if s := body.submit(); body.done() == nil {
-			if s.credits != nil {
-				l.offered = *s.credits
-				c.services.Leader.Offer(*s.credits)
-			}
-			wait := c.services.Leader.Submit(s.batch, s.pushes)
-			work = func() (answer, error) { return outcome(wait()) }
+	default:
+		if work := c.beginRequest(pc, f, &body); body.done() == nil {
+			return c.answer(pc, f.id, work)
 		}
+	}
+	return body.done()
+}
+
+// beginRequest decodes a request and returns the part of its work that may wait. The result must not be called if the
+// body is malformed.
+func (c *Cluster) beginRequest(pc *peerConn, f frame, body *fields) func() (answer, error) {
+	lead := c.services.Leader
+	switch f.op {
+	case opSubmit:
+		s := body.submit()
+		if body.done() != nil {
+			return nil
+		}
+		if s.credits != nil {
+			pc.offered = *s.credits
+			lead.Offer(*s.credits)
+		}
+		wait := lead.Submit(s.batch, s.pushes)
+		return func() (answer, error) { return outcome(wait()) }
+
 	case opOpenSession:
 		number := body.uint(math.MaxUint64)
-		work = func() (a answer, err error) {
-			a.value, err = c.services.Leader.OpenSession(l.node, number)
-			return a, err
-		}
+		return func() (answer, error) { return valueAnswer(lead.OpenSession(pc.node, number)) }
 	case opEndSession:
 		session := body.uint(math.MaxUint64)
-		work = func() (answer, error) { return answer{}, c.services.Leader.EndSession(session) }
+		return func() (answer, error) { return answer{}, lead.EndSession(session) }
 	case opReadIndex:
-		work = func() (a answer, err error) {
-			a.value, err = c.services.Leader.ReadIndex(c.ctx)
-			return a, err
-		}
+		return func() (answer, error) { return valueAnswer(lead.ReadIndex(c.ctx)) }
 	case opResetTime:
-		work = func() (answer, error) {
-			r, err := c.services.Leader.ResetTime(c.ctx)
-			return answer{value: uint64(r.Back.Milliseconds()), outcome: raftfsm.Outcome{Last: uint64(r.To.UnixMilli())}}, err
+		return func() (answer, error) {
+			r, err := lead.ResetTime(c.ctx)
+			return answer{value: uint64(r.Back.Milliseconds()), time: r.To.UnixMilli()}, err
 		}
 	case opDefine:
 		d := body.define()
-		work = func() (answer, error) {
-			return answer{}, c.services.Leader.Redefine(c.ctx, d.definitions, d.hash, d.base)
-		}
+		return func() (answer, error) { return answer{}, lead.Redefine(c.ctx, d.definitions, d.hash, d.base) }
+
 	case opAdmit, opAdmitWorker:
 		p := body.peer()
 		p.Worker = f.op == opAdmitWorker
-		work = func() (answer, error) { return answer{}, c.admitHere(p) }
+		return func() (answer, error) { return answer{}, c.admitHere(p) }
 	case opReload:
-		work = func() (answer, error) { return answer{}, c.reloadHere() }
+		return func() (answer, error) { return answer{}, c.reloadHere() }
 	case opTransfer:
 		node := string(body.bytes())
-		work = func() (answer, error) { return answer{}, c.transferHere(node) }
+		return func() (answer, error) { return answer{}, c.transferHere(node) }
 	case opRemove:
 		r := body.removal()
-		work = func() (answer, error) { return answer{}, c.removeHere(r, r.Node == l.node) }
-	default:
-		if f.id == 0 {
-			body.fail("op %d", f.op)
-			break
-		}
-		body.b = nil // a newer node's request
-		work = func() (answer, error) {
-			return answer{}, declined("node %s runs an older pogod, which does not know this (request %d): bring it to the version of the others first", c.cfg.Identity.Node, f.op)
-		}
+		return func() (answer, error) { return answer{}, c.removeHere(r, r.Node == pc.node) }
 	}
-	if err := body.done(); err != nil || work == nil {
-		return err
+
+	// An unknown request comes from a newer node, and is declined. Any other unknown frame is malformed.
+	if f.id == 0 {
+		body.fail("op %d", f.op)
 	}
-	return c.answer(l, f.id, work)
+	body.b = nil
+	return func() (answer, error) {
+		return answer{}, declined("node %s runs an older pogod, which does not know this (request %d): "+
+			"bring it to the version of the others first", c.cfg.Identity.Node, f.op)
+	}
 }
+
+func valueAnswer(v uint64, err error) (answer, error) { return answer{value: v}, err }
 
 // outcome is the answer to a batch.
 func outcome(o *raftfsm.Outcome, err error) (answer, error) {
@@ -357,12 +349,11 @@ func outcome(o *raftfsm.Outcome, err error) (answer, error) {
 	return answer{outcome: *o}, nil
 }
 
-// answer does the rest of a request, beside the reader, which waits when too many are
-// under way.
-func (c *Cluster) answer(l *link, id uint64, work func() (answer, error)) error {
+// answer finishes a request on a goroutine of its own. It holds up the reader while too many are running.
+func (c *Cluster) answer(pc *peerConn, id uint64, work func() (answer, error)) error {
 	select {
-	case l.slots <- struct{}{}:
-	case <-l.quit:
+	case pc.slots <- struct{}{}:
+	case <-pc.quit:
 		c.spawn(func() { _, _ = work() }) // what was begun is seen through; nobody asks for the answer
 		return errLost
 	}
@@ -371,8 +362,8 @@ func (c *Cluster) answer(l *link, id uint64, work func() (answer, error)) error 
 		if err != nil {
 			a = failure(err)
 		}
-		l.post(appendAnswer(newFrame(opAnswer, 256), a), id)
-		<-l.slots
+		pc.post(appendAnswer(newFrame(opAnswer, 256), a), id)
+		<-pc.slots
 	})
 	return nil
 }

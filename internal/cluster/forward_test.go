@@ -60,7 +60,8 @@ func TestFollowerAsksTheLeader(t *testing.T) {
 		t.Error("index", index, err)
 	}
 	a.wants("read")
-	if r, err := b.ResetTime(t.Context()); err != nil || r.Back != 90*time.Second || r.To.UnixMilli() != 1_763_849_472_000 {
+	if r, err := b.ResetTime(t.Context()); err != nil ||
+		r.Back != 90*time.Second || r.To.UnixMilli() != 1_763_849_472_000 {
 		t.Error("reset", r, err)
 	}
 	a.wants("reset")
@@ -69,7 +70,8 @@ func TestFollowerAsksTheLeader(t *testing.T) {
 	}
 	a.wants("define queues hash of base")
 	a.leader.fail(fmt.Errorf("%w: it is right", leader.ErrNotReset))
-	if r, err := b.ResetTime(t.Context()); !errors.Is(err, leader.ErrNotReset) || r != (leader.Reset{}) || !strings.Contains(fmt.Sprint(err), "it is right") {
+	if r, err := b.ResetTime(t.Context()); !errors.Is(err, leader.ErrNotReset) ||
+		r != (leader.Reset{}) || !strings.Contains(fmt.Sprint(err), "it is right") {
 		t.Error("refused", r, err)
 	}
 	a.wants("reset")
@@ -134,7 +136,8 @@ func TestErrorsKeepTheirClass(t *testing.T) {
 		_, open := b.OpenSession(b.id, 1)
 		_, read := b.ReadIndex(t.Context())
 		for _, err := range []error{<-b.submit("batch"), open, b.EndSession(7), read} {
-			if errors.Is(err, raftfsm.ErrNotSent) != c.notSent || errors.Is(err, raftfsm.ErrSessionRefused) != c.refused ||
+			if errors.Is(err, raftfsm.ErrNotSent) != c.notSent ||
+				errors.Is(err, raftfsm.ErrSessionRefused) != c.refused ||
 				!strings.Contains(err.Error(), c.err.Error()) || !strings.Contains(err.Error(), a.id) {
 				t.Errorf("%v came as %v", c.err, err)
 			}
@@ -156,8 +159,8 @@ func TestNobodyToAskIsNotSent(t *testing.T) {
 		}
 	}
 	a.way.cut("")
-	b.journal.await(t, 1, "link down", a.id)
-	check("the link is down")
+	b.journal.await(t, 1, "peer disconnected", a.id)
+	check("the connection is down")
 	b.lead("")
 	b.journal.await(t, 1, "no leader is known")
 	check("no leader")
@@ -176,7 +179,7 @@ func TestLinkCutLeavesTheOutcomeOpen(t *testing.T) {
 	if err := get(t, outcome, "the outcome"); err == nil || errors.Is(err, raftfsm.ErrNotSent) {
 		t.Error(err)
 	}
-	b.journal.await(t, 2, "link up", a.id) // and the leader is asked again
+	b.journal.await(t, 2, "peer connected", a.id) // and the leader is asked again
 	get(t, b.changed, "a word that the leader can be reached")
 	b.submit("again")
 	a.wants("submit again []")
@@ -232,16 +235,16 @@ func TestLeaderChangeLeavesTheOutcomeOpen(t *testing.T) {
 	}
 }
 
-// A request for a leader that was deposed while its link was chosen fails like those that
+// A request for a leader that was deposed while its connection was chosen fails like those that
 // waited.
 func TestRequestBehindALeaderChange(t *testing.T) {
 	t.Parallel()
 	a, b, c := three(t)
 	a.leader.keep(t)
-	chosen := b.linkTo(a.id)
+	chosen := b.connTo(a.id)
 	b.lead(c.id)
 	get(t, b.changed, "the change")
-	if _, err := b.ask(chosen, newFrame(opReadIndex, 0)).wait(t.Context()); !errors.Is(err, errSwept) {
+	if _, err := b.ask(chosen, newFrame(opReadIndex, 0)).wait(t.Context()); !errors.Is(err, errLeaderChanged) {
 		t.Error(err)
 	}
 }
@@ -304,8 +307,8 @@ func TestLargestBatch(t *testing.T) {
 		t.Error(err)
 	}
 	a.wants(fmt.Sprintf("submit %d bytes []", size))
-	if b.journal.said("link down", a.id) > 0 {
-		t.Error("a link went down")
+	if b.journal.said("peer disconnected", a.id) > 0 {
+		t.Error("a connection went down")
 	}
 }
 
@@ -324,12 +327,12 @@ func TestSilentPeerIsGivenUp(t *testing.T) {
 	if took := time.Since(begun); took < silence/2 {
 		t.Error("given up after", took)
 	}
-	b.journal.await(t, 1, "link down", a.id, "nothing heard for 2s")
+	b.journal.await(t, 1, "peer disconnected", a.id, "nothing heard for 2s")
 	if err := <-b.submit("while it is down"); !errors.Is(err, raftfsm.ErrNotSent) {
 		t.Error(err)
 	}
 	a.way.stall(false)
-	b.journal.await(t, 2, "link up", a.id)
+	b.journal.await(t, 2, "peer connected", a.id)
 }
 
 func TestClose(t *testing.T) {
@@ -358,7 +361,7 @@ func TestClose(t *testing.T) {
 		a.Close()
 		close(closed)
 	}()
-	c.journal.await(t, 1, "link down", a.id)
+	c.journal.await(t, 1, "peer disconnected", a.id)
 	select {
 	case <-closed:
 		t.Error("Close did not wait for the batch")

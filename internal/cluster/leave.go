@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,12 +9,9 @@ import (
 	"slices"
 
 	"github.com/hashicorp/raft"
-
-	"pogod/internal/cluster/identity"
 )
 
-// removed is the version of a peer that was removed: greater than that of any start, so
-// that no word of an earlier time undoes it.
+// removed is the version of a removed peer. It is the greatest, so no older entry can undo the removal.
 const removed = math.MaxUint64
 
 // Removal says what is to be removed, and how.
@@ -23,57 +21,42 @@ type Removal struct {
 	Force bool   // though it is up and has not asked for it, or no other node may fail afterwards
 }
 
-// Remove takes a node out of the group: it is demoted and then removed from raft's
-// configuration, and from then on no member talks to it. To remove a node twice is to remove
-// it. It fails with ErrDeclined when the rest could not go on; it tries until ctx ends.
+// Remove demotes a node and takes it out of raft's configuration. From then on no member talks to it. Remove is
+// idempotent, and tries until ctx ends. It fails with ErrDeclined when the other members could not go on.
 func (c *Cluster) Remove(ctx context.Context, r Removal) error {
 	own := r.Node == "" || r.Node == c.cfg.Identity.Node
 	if own {
 		r.Node = c.cfg.Identity.Node
 	}
+
 	for {
 		err := c.removeOnce(ctx, r, own)
 		if err == nil || errors.Is(err, ErrDeclined) {
 			return err
 		}
-		if own && !r.Check && c.book.isRemoved(r.Node) {
-			return nil // the answer was lost with the link, which is closed to a removed node
+		if own && !r.Check && c.table.isRemoved(r.Node) {
+			return nil // the answer was lost with the connection, which is closed to a removed node
 		}
 		c.pause(admitAgain, ctx.Done())
 		if ctx.Err() != nil || c.ctx.Err() != nil {
-			return fmt.Errorf("node %s was not removed in time: are a majority of the members up? The last attempt: %w", r.Node, err)
+			return fmt.Errorf("node %s was not removed in time: are a majority of the members up? The last attempt: %w",
+				r.Node, err)
 		}
 	}
 }
 
 func (c *Cluster) removeOnce(ctx context.Context, r Removal, own bool) error {
-	local, l, err := c.route()
-	switch {
-	case err != nil:
-		return err
-	case local && own && !r.Check:
-		// Who leads would have to count its own end as done: another one does it.
-		if err := c.transferHere(""); err != nil {
-			return err
+	_, err := c.onLeader(ctx, appendRemoval(newFrame(opRemove, 32), r), func() (answer, error) {
+		if own && !r.Check { // a leader does not remove itself: its successor does, at the next attempt
+			return answer{}, cmp.Or(c.transferHere(""), errors.New("another node is to lead first"))
 		}
-		return errors.New("another node is to lead first")
-	case local:
-		return c.removeHere(r, own)
-	}
-	_, err = c.ask(l, appendRemoval(newFrame(opRemove, 32), r)).wait(ctx)
+		return answer{}, c.removeHere(r, own)
+	})
 	return err
 }
 
 func appendRemoval(b []byte, r Removal) []byte {
-	b = appendBytes(b, r.Node)
-	for _, f := range []bool{r.Check, r.Force} {
-		v := uint64(0)
-		if f {
-			v = 1
-		}
-		b = appendUint(b, v)
-	}
-	return b
+	return appendBool(appendBool(appendBytes(b, r.Node), r.Check), r.Force)
 }
 
 func (f *fields) removal() Removal {
@@ -91,15 +74,17 @@ func (c *Cluster) removeHere(r Removal, own bool) error {
 	}
 	servers := f.Configuration().Servers
 	i := slices.IndexFunc(servers, func(s raft.Server) bool { return string(s.ID) == r.Node })
-	if i < 0 && c.book.isRemoved(r.Node) {
+
+	if i < 0 && c.table.isRemoved(r.Node) {
 		return nil
 	}
 	if err := c.removable(r, own, servers); err != nil || r.Check {
 		return err
 	}
+
 	s, prev := servers[i], f.Index()
 	if s.Suffrage == raft.Voter {
-		// So that it knows, before nobody tells it any more, that it has no vote to ask for.
+		// While it still gets entries, it must learn that it may not stand for election.
 		d := c.services.Raft.DemoteVoter(s.ID, prev, raftEnqueue)
 		if err := d.Error(); err != nil {
 			return err
@@ -109,8 +94,9 @@ func (c *Cluster) removeHere(r Removal, own bool) error {
 	if err := c.services.Raft.RemoveServer(s.ID, prev, raftEnqueue).Error(); err != nil {
 		return err
 	}
-	c.cfg.Log.Info("node removed", "node", r.Node, "address", c.book.address(r.Node))
-	c.book.remove(r.Node)
+
+	c.cfg.Log.Info("node removed", "node", r.Node, "address", c.table.address(r.Node))
+	c.table.remove(r.Node)
 	return nil
 }
 
@@ -120,6 +106,7 @@ func (c *Cluster) removable(r Removal, own bool, servers []raft.Server) error {
 	now := c.cfg.Clock.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	known, voter, voters, up := false, false, 0, 0
 	for _, s := range servers {
 		id := string(s.ID)
@@ -131,10 +118,11 @@ func (c *Cluster) removable(r Removal, own bool, servers []raft.Server) error {
 			continue
 		}
 		voters++
-		if p := c.peers[id]; id == c.cfg.Identity.Node || p != nil && p.link != nil && now.Sub(p.heard) <= silence {
+		if p := c.peers[id]; id == c.cfg.Identity.Node || p != nil && p.conn != nil && now.Sub(p.heard) <= silence {
 			up++
 		}
 	}
+
 	p := c.peers[r.Node]
 	switch {
 	case !known:
@@ -142,44 +130,35 @@ func (c *Cluster) removable(r Removal, own bool, servers []raft.Server) error {
 	case voters == 0:
 		return declined("it is the last node with a vote, and has all jobs: to end the cluster, end it")
 	case voter && up <= voters/2:
-		return declined("of the %d voters that would be left %d would be up, and the cluster would stop: bring the others up first, or remove those that are dead", voters, up)
+		return declined("of the %d voters that would be left %d would be up, and the cluster would stop: "+
+			"bring the others up first, or remove those that are dead", voters, up)
 	case !own && !r.Force && r.Node == c.cfg.Identity.Node:
 		return declined("node %s leads: run `pogod cluster leave` on it", r.Node)
-	case !own && !r.Force && p != nil && p.link != nil:
-		return declined("node %s is up: run `pogod cluster leave` on it, so that its jobs end well; --force cuts it off", r.Node)
+	case !own && !r.Force && p != nil && p.conn != nil:
+		return declined("node %s is up: run `pogod cluster leave` on it, so that its jobs end well; "+
+			"--force cuts it off", r.Node)
 	case own && voter && !r.Force && up < voters && up-1 <= voters/2:
-		return declined("of the %d voters that would be left only %d would be up, and when one more dies the cluster stops: remove those that are dead first, or take the risk with --force", voters, up)
+		return declined("of the %d voters that would be left only %d would be up, and when one more dies the cluster "+
+			"stops: remove those that are dead first, or take the risk with --force", voters, up)
 	}
 	return nil
 }
 
-// remove notes that a node was removed, for good.
-func (b *book) remove(id string) {
-	b.learn(identity.Peer{ID: id, Address: b.address(id), Version: removed})
-}
-
-// isRemoved reports whether a node was removed.
-func (b *book) isRemoved(id string) bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.peers[id].Version == removed
-}
-
 // Removed returns a channel that is closed when this node learns that it was removed from
 // the cluster.
-func (c *Cluster) Removed() <-chan struct{} { return c.book.gone }
+func (c *Cluster) Removed() <-chan struct{} { return c.table.gone }
 
-// cutOff ends the links of nodes that were removed.
+// cutOff ends the connections of nodes that were removed.
 func (c *Cluster) cutOff() {
 	c.mu.Lock()
-	var ended []*link
-	for l := range c.links {
-		if c.book.isRemoved(l.node) {
-			ended = append(ended, l)
+	var ended []*peerConn
+	for pc := range c.peerConns {
+		if c.table.isRemoved(pc.node) {
+			ended = append(ended, pc)
 		}
 	}
 	c.mu.Unlock()
-	for _, l := range ended {
-		l.end()
+	for _, pc := range ended {
+		pc.end()
 	}
 }

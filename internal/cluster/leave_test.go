@@ -16,10 +16,12 @@ func TestARemovedNodeIsNoMember(t *testing.T) {
 		get(t, a.raft.added, "a change of the members")
 	}
 	for _, at := range []*node{a, b} {
-		if err := at.Remove(t.Context(), Removal{Node: c.id}); !errors.Is(err, ErrDeclined) || !strings.Contains(err.Error(), "is up: run `pogod cluster leave` on it") {
+		if err := at.Remove(t.Context(), Removal{Node: c.id}); !errors.Is(err, ErrDeclined) ||
+			!strings.Contains(err.Error(), "is up: run `pogod cluster leave` on it") {
 			t.Error(err)
 		}
-		if err := at.Remove(t.Context(), Removal{Node: other}); !errors.Is(err, ErrDeclined) || !strings.Contains(err.Error(), "no member") {
+		if err := at.Remove(t.Context(), Removal{Node: other}); !errors.Is(err, ErrDeclined) ||
+			!strings.Contains(err.Error(), "no member") {
 			t.Error(err)
 		}
 	}
@@ -36,10 +38,11 @@ func TestARemovedNodeIsNoMember(t *testing.T) {
 	}
 	get(t, c.Removed(), "word to the node that was removed")
 	for _, n := range []*node{a, b} {
-		eventually(t, "the link is gone, for good", func() bool { return n.book.isRemoved(c.id) && n.linkTo(c.id) == nil })
+		eventually(t, "the connection is gone, for good",
+			func() bool { return n.table.isRemoved(c.id) && n.connTo(c.id) == nil })
 	}
-	b.book.learn(identity.Peer{ID: c.id, Address: c.way.address(), Version: 1 << 40})
-	if !b.book.isRemoved(c.id) {
+	b.table.learn(identity.Peer{ID: c.id, Address: c.way.address(), Version: 1 << 40})
+	if !b.table.isRemoved(c.id) {
 		t.Error("an address makes it a member again")
 	}
 	if _, err := b.admit(t.Context(), identity.Peer{ID: c.id, Address: c.way.address()}); !errors.Is(err, errBarred) {
@@ -59,9 +62,10 @@ func TestARemovalThatWouldStopTheClusterIsDeclined(t *testing.T) {
 		get(t, a.raft.added, "a change of the members")
 	}
 	c.Close()
-	eventually(t, "it is down", func() bool { return a.linkTo(c.id) == nil })
+	eventually(t, "it is down", func() bool { return a.connTo(c.id) == nil })
 	for _, r := range []Removal{{}, {Force: true}} {
-		if err := b.Remove(t.Context(), r); !errors.Is(err, ErrDeclined) || !strings.Contains(err.Error(), "of the 2 voters that would be left 1 would be up") {
+		if err := b.Remove(t.Context(), r); !errors.Is(err, ErrDeclined) ||
+			!strings.Contains(err.Error(), "of the 2 voters that would be left 1 would be up") {
 			t.Error(err)
 		}
 	}
@@ -74,7 +78,8 @@ func TestARemovalThatWouldStopTheClusterIsDeclined(t *testing.T) {
 	if err := b.Remove(t.Context(), Removal{}); err != nil {
 		t.Fatal(err)
 	}
-	if err := a.Remove(t.Context(), Removal{Check: true}); !errors.Is(err, ErrDeclined) || !strings.Contains(err.Error(), "the last node") {
+	if err := a.Remove(t.Context(), Removal{Check: true}); !errors.Is(err, ErrDeclined) ||
+		!strings.Contains(err.Error(), "the last node") {
 		t.Error(err)
 	}
 }

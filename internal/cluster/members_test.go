@@ -23,7 +23,7 @@ func TestJoinThroughAFollower(t *testing.T) {
 		}
 	}
 	b.journal.await(t, 1, "level=INFO", "node joined", d.id)
-	linked(t, a, b, c, d)
+	connected(t, a, b, c, d)
 }
 
 // admitted returns the next node that was added; those that got their vote meanwhile are
@@ -71,14 +71,15 @@ func TestANodeInPlaceOfOneThatIsGone(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	if _, err := a.admit(t.Context(), identity.Peer{ID: again.id, Address: a.way.address()}); err == nil || !strings.Contains(err.Error(), "is up at") {
+	if _, err := a.admit(t.Context(), identity.Peer{ID: again.id, Address: a.way.address()}); err == nil ||
+		!strings.Contains(err.Error(), "is up at") {
 		t.Error("in place of the leader:", err)
 	}
-	if len(a.raft.added) != 0 || a.book.address(again.id) != "" {
+	if len(a.raft.added) != 0 || a.table.address(again.id) != "" {
 		t.Fatal("it is a member")
 	}
 	c.Close()
-	eventually(t, "it is down", func() bool { return a.linkTo(c.id) == nil })
+	eventually(t, "it is down", func() bool { return a.connTo(c.id) == nil })
 	for range 2 { // the answer may be lost
 		if _, err := b.admit(t.Context(), p); err != nil {
 			t.Fatal(err)
@@ -94,7 +95,7 @@ func TestANodeInPlaceOfOneThatIsGone(t *testing.T) {
 	}
 	a.journal.await(t, 1, "level=INFO", "node removed", c.id, again.id)
 	for _, n := range []*node{a, b} { // should it come back after all, it is told
-		eventually(t, "it is noted as removed", func() bool { return n.book.isRemoved(c.id) })
+		eventually(t, "it is noted as removed", func() bool { return n.table.isRemoved(c.id) })
 	}
 	if len(a.Members()) != 3 {
 		t.Errorf("%+v", a.Members())
@@ -111,11 +112,11 @@ func TestReplacedIsNotDialed(t *testing.T) {
 				t.Error(o.id, "is replaced")
 			}
 		}
-		n.book.learn(identity.Peer{ID: "000000000000000c", Address: n.way.address(), Version: removed})
+		n.table.learn(identity.Peer{ID: "000000000000000c", Address: n.way.address(), Version: removed})
 		if n.replaced(n.id) {
 			t.Error("by a node that was removed")
 		}
-		n.book.learn(identity.Peer{ID: other, Address: b.way.address()})
+		n.table.learn(identity.Peer{ID: other, Address: b.way.address()})
 		if !n.replaced(other) || n.replaced(b.id) && n != b {
 			t.Error(n.replaced(other), n.replaced(b.id))
 		}
@@ -130,7 +131,8 @@ func TestAdmissionWaitsForALeader(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	p := identity.Peer{ID: other, Address: "127.0.0.1:1"}
-	if _, err := b.admit(ctx, p); err == nil || !strings.Contains(err.Error(), "no leader has taken it in time") || !strings.Contains(err.Error(), "majority") {
+	if _, err := b.admit(ctx, p); err == nil || !strings.Contains(err.Error(), "no leader has taken it in time") ||
+		!strings.Contains(err.Error(), "majority") {
 		t.Error(err)
 	}
 	if _, err := b.ReadIndex(t.Context()); err == nil {
@@ -156,7 +158,7 @@ func TestAdmissionWaitsForALeader(t *testing.T) {
 	if err := get(t, admitted, "the admission"); err != nil {
 		t.Error(err)
 	}
-	if a.book.address(other) == "" || b.book.address(other) == "" {
+	if a.table.address(other) == "" || b.table.address(other) == "" {
 		t.Error("its address is not known")
 	}
 }
@@ -192,10 +194,10 @@ func TestPromotion(t *testing.T) {
 		t.Fatal(err)
 	}
 	get(t, a.raft.added, "the member")
-	look := func(times int, when string) {
+	checkMembers := func(times int, when string) {
 		t.Helper()
 		for range times {
-			a.look()
+			a.checkMembers()
 		}
 		if len(a.raft.added) > 0 {
 			t.Fatal(when, <-a.raft.added)
@@ -203,34 +205,34 @@ func TestPromotion(t *testing.T) {
 	}
 	const far = 5 * lagWithin
 	a.applies(far)
-	look(3, "it is not up:")
+	checkMembers(3, "it is not up:")
 	b.open()
-	a.journal.await(t, 1, "link up", b.id)
+	a.journal.await(t, 1, "peer connected", b.id)
 	b.applies(far-lagWithin-1, a)
-	look(3, "it lags:")
+	checkMembers(3, "it lags:")
 	b.applies(far-lagWithin, a)
-	look(1, "it was not near before:")
+	checkMembers(1, "it was not near before:")
 	b.applies(1, a)
-	look(1, "it lags again:")
+	checkMembers(1, "it lags again:")
 	b.applies(far, a)
-	look(1, "it was not near before:")
+	checkMembers(1, "it was not near before:")
 	a.lead("")
 	get(t, a.changed, "the change")
-	look(3, "this node does not lead:")
+	checkMembers(3, "this node does not lead:")
 	a.lead(a.id)
 	get(t, a.changed, "the change")
 
-	look(1, "it was not near before:")
+	checkMembers(1, "it was not near before:")
 	a.first.Store(far + 2)
-	look(3, "it is sent the data file first:")
+	checkMembers(3, "it is sent the data file first:")
 	a.first.Store(far + 1)
-	look(1, "it was not near before:")
-	a.look()
+	checkMembers(1, "it was not near before:")
+	a.checkMembers()
 	if got := get(t, a.raft.added, "the vote"); got != "voter "+b.id {
 		t.Error(got)
 	}
 	a.journal.await(t, 1, "level=INFO", "node promoted", b.id)
-	look(3, "it has a vote:")
+	checkMembers(3, "it has a vote:")
 }
 
 func TestUpToDate(t *testing.T) {
@@ -240,13 +242,17 @@ func TestUpToDate(t *testing.T) {
 		p    peer
 		want bool
 	}{
-		"up, just heard, equal":         {peer{link: &link{}, heard: now, applied: 5000}, true},
-		"ahead":                         {peer{link: &link{}, heard: now, applied: 6000}, true},
-		"as far behind as it may be":    {peer{link: &link{}, heard: now.Add(-heardWithin), applied: 5000 - lagWithin}, true},
-		"too far behind":                {peer{link: &link{}, heard: now, applied: 5000 - lagWithin - 1}, false},
-		"not up":                        {peer{heard: now, applied: 5000}, false},
-		"heard too long ago":            {peer{link: &link{}, heard: now.Add(-heardWithin - 1), applied: 5000}, false},
-		"up, and not a word of it said": {peer{link: &link{}}, false},
+		"up, just heard, equal": {peer{conn: &peerConn{}, heard: now, applied: 5000}, true},
+		"ahead":                 {peer{conn: &peerConn{}, heard: now, applied: 6000}, true},
+		"as far behind as it may be": {
+			peer{conn: &peerConn{}, heard: now.Add(-heardWithin), applied: 5000 - lagWithin}, true,
+		},
+		"too far behind": {peer{conn: &peerConn{}, heard: now, applied: 5000 - lagWithin - 1}, false},
+		"not up":         {peer{heard: now, applied: 5000}, false},
+		"heard too long ago": {
+			peer{conn: &peerConn{}, heard: now.Add(-heardWithin - 1), applied: 5000}, false,
+		},
+		"up, and not a word of it said": {peer{conn: &peerConn{}}, false},
 	} {
 		if got := c.p.upToDate(5000, now); got != c.want {
 			t.Errorf("%s: %v", name, got)
@@ -286,7 +292,7 @@ func TestMembers(t *testing.T) {
 	}
 }
 
-// The clock of a node is known from the first moment of a link, and what it says is of a
+// The clock of a node is known from the first moment of a connection, and what it says is of a
 // moment between the two that are told.
 func TestClocksAreMeasuredOnTheLinks(t *testing.T) {
 	t.Parallel()
@@ -336,12 +342,12 @@ func TestAWorkerNeverHasAVote(t *testing.T) {
 		t.Error(got)
 	}
 	d.open()
-	linked(t, a, b, c, d)
+	connected(t, a, b, c, d)
 	d.lead(a.id)
 	get(t, d.changed, "who leads")
 	d.applies(20, a)
 	for range 5 {
-		a.look()
+		a.checkMembers()
 	}
 	if len(a.raft.added) > 0 {
 		t.Fatal("it was given something:", <-a.raft.added)
@@ -350,12 +356,14 @@ func TestAWorkerNeverHasAVote(t *testing.T) {
 	if m := a.Members()[i]; m.Voter || !m.Worker || !m.Up {
 		t.Errorf("%+v", m)
 	}
-	if _, err := b.Transfer(t.Context(), d.id); err == nil || !strings.Contains(err.Error(), "has no vote, so it cannot lead") {
+	if _, err := b.Transfer(t.Context(), d.id); err == nil ||
+		!strings.Contains(err.Error(), "has no vote, so it cannot lead") {
 		t.Error(err)
 	}
 	// It got no answer and has another token now: what that one says counts.
 	for _, worker := range []bool{true, false, true} {
-		if _, err := b.admit(t.Context(), identity.Peer{ID: d.id, Address: d.way.address(), Worker: worker}); err != nil {
+		if _, err := b.admit(t.Context(),
+			identity.Peer{ID: d.id, Address: d.way.address(), Worker: worker}); err != nil {
 			t.Error(err)
 		}
 		if m := a.Members()[i]; m.Worker != worker {
@@ -375,7 +383,7 @@ func TestNamesOfMembers(t *testing.T) {
 	t.Parallel()
 	a, b := found(t), newNode(t)
 	b.join(a)
-	linked(t, a, b)
+	connected(t, a, b)
 	for _, at := range []*node{a, b} {
 		eventually(t, "each member has its name", func() bool {
 			return !slices.ContainsFunc(at.Members(), func(m Member) bool { return m.Name != "name-of-"+m.ID })

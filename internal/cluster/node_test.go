@@ -55,8 +55,10 @@ func newNode(t testing.TB) *node {
 	}
 	t.Cleanup(func() { dir.Close() })
 	n := &node{
-		t: t, dir: dir, id: dir.NodeID(), way: newProxy(t), applied: new(uint64), changed: make(chan struct{}, 1000), journal: newJournal(),
-		raft: &fakeRaft{added: make(chan string, 100)}, leader: newFakeLeader(), clock: clock.System(), clocks: make(chan measured, 1), reload: make(chan chan error),
+		t: t, dir: dir, id: dir.NodeID(), way: newProxy(t), applied: new(uint64), changed: make(chan struct{}, 1000),
+		journal: newJournal(),
+		raft:    &fakeRaft{added: make(chan string, 100)}, leader: newFakeLeader(), clock: clock.System(),
+		clocks: make(chan measured, 1), reload: make(chan chan error),
 	}
 	return n
 }
@@ -75,7 +77,8 @@ func (n *node) listen() {
 	n.listens = ln.Addr().String()
 	n.way.lead(n.listens)
 	if n.Cluster, err = Open(Config{
-		Identity: id, Tokens: identity.NewTokens(id, time.Now), Listener: ln, Advertise: n.way.address(), Name: "name-of-" + n.id,
+		Identity: id, Tokens: identity.NewTokens(id, time.Now), Listener: ln, Advertise: n.way.address(),
+		Name:  "name-of-" + n.id,
 		Seeds: n.seeds, Dir: n.dir, Clock: n.clock, Log: n.journal.log(),
 	}); err != nil {
 		n.t.Fatal(err)
@@ -112,8 +115,8 @@ func (n *node) serve() {
 			default: // nobody wants to know now
 			}
 		},
-		Reaches: func(applied uint64) bool { return applied+1 >= n.first.Load() },
-		Tight:   n.little.Load,
+		Reaches:  func(applied uint64) bool { return applied+1 >= n.first.Load() },
+		LowSpace: n.little.Load,
 		Reload: func(context.Context) error {
 			outcome := make(chan error)
 			n.reload <- outcome
@@ -176,13 +179,13 @@ func (n *node) join(at *node) *node {
 	return n.open()
 }
 
-// three makes a cluster of three that are linked; the first leads.
+// three makes a cluster of three that are connected; the first leads.
 func three(t testing.TB) (a, b, c *node) {
 	t.Helper()
 	a = found(t)
 	b = newNode(t).join(a)
 	c = newNode(t).join(a)
-	linked(t, a, b, c)
+	connected(t, a, b, c)
 	for _, n := range []*node{b, c} {
 		n.lead(a.id)
 		get(t, n.changed, "who leads")
@@ -190,13 +193,13 @@ func three(t testing.TB) (a, b, c *node) {
 	return a, b, c
 }
 
-// linked waits until each has a link to each.
-func linked(t testing.TB, all ...*node) {
+// connected waits until each has a connection to each.
+func connected(t testing.TB, all ...*node) {
 	t.Helper()
 	for _, n := range all {
 		for _, o := range all {
 			if n != o {
-				eventually(t, n.id+" is linked with "+o.id, func() bool { return n.linkTo(o.id) != nil })
+				eventually(t, n.id+" is connected with "+o.id, func() bool { return n.connTo(o.id) != nil })
 			}
 		}
 	}

@@ -16,7 +16,7 @@ const reopenEvery = time.Minute
 
 var errOutdated = errors.New("the data directory of this node is older than the node was")
 
-// reopen takes new numbers from the first link on. The first comes at once: a state of before
+// reopen takes new numbers from the first connection on. The first comes at once: a state of before
 // this start would begin with the same number as this one.
 func (c *Cluster) reopen() {
 	select {
@@ -29,28 +29,30 @@ func (c *Cluster) reopen() {
 		case err != nil:
 			c.cfg.Log.Debug("no new opening number", "error", err)
 		case !c.isOutdated(): // an older state must not tell others a number above the one that they know
-			c.book.reopened(number)
+			c.table.reopened(number)
 		}
 		c.pause(reopenEvery, nil)
 	}
 }
 
-// compare waits until a member tells of a later opening of this node than its own. Then the
-// directory was put back to an older state: the node may have forgotten whom it voted for and
-// what it told others that it had. It takes no part from then on, nor when it starts again.
-func (c *Cluster) compare() {
+// watchOutdated waits until a peer knows a later opening of this node than the node itself. That means the directory
+// was restored from an older copy: the node may have forgotten its votes and the entries that it acknowledged. It takes
+// no part from then on, even after a restart.
+func (c *Cluster) watchOutdated() {
 	var later uint64
 	select {
-	case later = <-c.book.older:
+	case later = <-c.table.older:
 	case <-c.ctx.Done():
 		return
 	}
+
 	c.mu.Lock()
 	close(c.outdated)
 	for nc := range c.conns {
 		_ = nc.Close()
 	}
 	c.mu.Unlock()
+
 	if err := c.cfg.Dir.RefuseOlder(later); err != nil {
 		c.older <- fmt.Errorf("%w, which could not be noted there: %w", errOutdated, err)
 		return
@@ -71,18 +73,18 @@ func (c *Cluster) isOutdated() bool {
 // its data directory is older than the node was.
 func (c *Cluster) Older() <-chan error { return c.older }
 
-// remind is how a connection of raft begins: each side says which opening of the other one it
-// knows, in 8 bytes, little-endian. A node that learns so that its own is older lets raft have
-// no connection, so that it neither votes nor is voted for. The side that has dialed speaks
-// first.
-func (c *Cluster) remind(k *conn, dialed bool) error {
+// exchangeOpenings begins a connection of raft. Each side, the dialer first, sends the last opening number that it
+// knows of the other (8 bytes, little-endian). A node that finds its own number lower refuses the connection, so it
+// neither votes nor gets votes.
+func (c *Cluster) exchangeOpenings(k *conn, dialed bool) error {
 	if err := k.SetDeadline(time.Now().Add(dialFor)); err != nil {
 		return err
 	}
 	say := func() error {
-		_, err := k.Write(binary.LittleEndian.AppendUint64(nil, c.book.version(k.node)))
+		_, err := k.Write(binary.LittleEndian.AppendUint64(nil, c.table.version(k.node)))
 		return err
 	}
+
 	if dialed {
 		if err := say(); err != nil {
 			return err
@@ -93,11 +95,13 @@ func (c *Cluster) remind(k *conn, dialed bool) error {
 		return err
 	}
 
-	// The book finds out whether that is later than this node knows of itself, and has compare
-	// end it. Until compare has run, isOutdated does not know.
-	own := identity.Peer{ID: c.cfg.Identity.Node, Address: c.cfg.Advertise, Name: c.cfg.Name, Version: binary.LittleEndian.Uint64(b[:])}
-	c.book.learn(own)
-	if c.isOutdated() || own.Version > c.book.version(own.ID) {
+	// The peer table finds out whether that is later than this node knows of itself, and has watchOutdated
+	// end it. Until watchOutdated has run, isOutdated does not know.
+	own := identity.Peer{
+		ID: c.cfg.Identity.Node, Address: c.cfg.Advertise, Name: c.cfg.Name, Version: binary.LittleEndian.Uint64(b[:]),
+	}
+	c.table.learn(own)
+	if c.isOutdated() || own.Version > c.table.version(own.ID) {
 		return errOutdated
 	}
 	if !dialed {

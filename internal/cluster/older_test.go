@@ -46,7 +46,7 @@ func TestAMemberThatIsOlderHasNoConnectionOfRaft(t *testing.T) {
 			t.Parallel()
 			a := found(t)
 			b := newNode(t).join(a)
-			linked(t, a, b)
+			connected(t, a, b)
 			b.Close()
 			earlier, err := os.ReadFile(b.dir.File("node.json"))
 			if err != nil {
@@ -55,16 +55,16 @@ func TestAMemberThatIsOlderHasNoConnectionOfRaft(t *testing.T) {
 
 			// Started once more, it is seen later than that.
 			b.listen()
-			first := b.book.version(b.id)
+			first := b.table.version(b.id)
 			b.serve()
-			eventually(t, "a later opening is known", func() bool { return a.book.version(b.id) > first })
+			eventually(t, "a later opening is known", func() bool { return a.table.version(b.id) > first })
 			if err := dial(a, b); err != nil {
 				t.Fatal(err)
 			}
 			b.Close()
 			b.putBack(earlier)
 
-			b.listen() // without links: raft may be first
+			b.listen() // without connections: raft may be first
 			if err := dial(a, b); err == nil {
 				t.Error("raft has a connection")
 			}
@@ -79,19 +79,19 @@ func TestAMemberThatIsOlderHasNoConnectionOfRaft(t *testing.T) {
 	}
 }
 
-// By way of a link, and of a third node, it learns it too.
+// By way of a connection, and of a third node, it learns it too.
 func TestAMemberThatIsOlderIsToldOverLinks(t *testing.T) {
 	t.Parallel()
 	a := found(t)
 	b := newNode(t).join(a)
-	linked(t, a, b)
+	connected(t, a, b)
 	b.Close()
-	a.book.learn(peerAt(b.id, "1", 1000))
+	a.table.learn(peerAt(b.id, "1", 1000))
 	b.open()
 	if err := get(t, b.Older(), "that it is older"); !errors.Is(err, datadir.ErrOlder) {
 		t.Error(err)
 	}
-	eventually(t, "the link is down", func() bool { return a.linkTo(b.id) == nil && b.linkTo(a.id) == nil })
+	eventually(t, "the connection is down", func() bool { return a.connTo(b.id) == nil && b.connTo(a.id) == nil })
 	if n, err := b.dir.NextOpening(); n <= 1000 || err != nil {
 		t.Error("accepted, it would be older again:", n, err)
 	}

@@ -10,10 +10,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// patient is a connection that raft has dialed. raft bounds the time of a whole RPC,
-// whatever its size: a large entry would begin anew for ever on a slow line, and the members
-// behind it would get nothing. Here the time begins anew as long as the other side takes
-// bytes.
+// patient is a connection that raft has dialed. raft limits the time of a whole RPC, whatever its size, so on a slow
+// network a large entry would time out for ever. Here the deadline moves on as long as the peer takes bytes.
 type patient struct {
 	*conn
 	read, write atomic.Pointer[time.Time] // raft's deadlines; nil or zero: none
@@ -73,22 +71,25 @@ func (p *patient) Read(b []byte) (int, error) {
 		}
 		return p.conn.Read(b)
 	}
+
 	until, taken := *limit, p.taken()
 	if wrote := p.wrote.Load(); wrote != nil {
 		until = later(until, wrote.Add(raftTimeout))
 	}
+
 	for {
-		look := time.Now().Add(patientLook)
-		if look.After(until) {
-			look = until
+		checkMembers := time.Now().Add(patientLook)
+		if checkMembers.After(until) {
+			checkMembers = until
 		}
-		if err := p.conn.SetReadDeadline(look); err != nil {
+		if err := p.conn.SetReadDeadline(checkMembers); err != nil {
 			return 0, err
 		}
 		n, err := p.conn.Read(b)
 		if n > 0 || !errors.Is(err, os.ErrDeadlineExceeded) {
 			return n, err
 		}
+
 		now := time.Now()
 		if t := p.taken(); t != taken {
 			taken, until = t, later(until, now.Add(raftTimeout))

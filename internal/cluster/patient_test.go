@@ -27,7 +27,8 @@ func TestALargeEntryOverASlowLine(t *testing.T) {
 	b.way.slow(2 << 20)
 	append15 := func() error {
 		args := &raft.AppendEntriesRequest{Entries: []*raft.Log{{Index: 1, Term: 1, Data: make([]byte, 15<<20)}}}
-		return a.Transport().AppendEntries(raft.ServerID(b.id), raft.ServerAddress(b.id), args, new(raft.AppendEntriesResponse))
+		return a.Transport().AppendEntries(raft.ServerID(b.id), raft.ServerAddress(b.id), args,
+			new(raft.AppendEntriesResponse))
 	}
 	begun := time.Now()
 	if err := append15(); err != nil {

@@ -28,8 +28,7 @@ type conn struct {
 	c    *Cluster
 }
 
-// Close ends the connection without a word: saying goodbye would wait for a peer that
-// does not read.
+// Close ends the connection without TLS's closing alert, which would wait for a peer that does not read.
 func (k *conn) Close() error { return k.c.drop(k.NetConn()) }
 
 // keep notes an open connection for Close; false when that has begun.
@@ -62,6 +61,7 @@ func (c *Cluster) dial(address, id, proto string, timeout time.Duration) (*conn,
 	if !c.keep(nc) {
 		return nil, net.ErrClosed
 	}
+
 	k := &conn{Conn: tls.Client(nc, c.cfg.Identity.ClientTLS(id, proto)), c: c}
 	if err = k.HandshakeContext(ctx); err == nil {
 		k.node, err = c.cfg.Identity.Peer(k.ConnectionState())
@@ -87,6 +87,7 @@ func (c *Cluster) accept() {
 			c.pause(100*time.Millisecond, nil) // out of descriptors: others may be closed meanwhile
 			continue
 		}
+
 		if !c.keep(nc) {
 			return
 		}
@@ -101,6 +102,7 @@ func (c *Cluster) receive(k *conn, guest *stranger.Guest) {
 	err := k.HandshakeContext(ctx)
 	cancel()
 	guest.Leave()
+
 	proto := k.ConnectionState().NegotiatedProtocol
 	if err == nil && proto != identity.ProtoJoin {
 		k.node, err = c.cfg.Identity.Peer(k.ConnectionState())
@@ -110,24 +112,25 @@ func (c *Cluster) receive(k *conn, guest *stranger.Guest) {
 		c.refused(k, err)
 		return
 	}
-	if proto != identity.ProtoLink && c.book.isRemoved(k.node) { // which tells it so
+	if proto != identity.ProtoPeer && c.table.isRemoved(k.node) { // a hello tells it that it was removed
 		_ = k.Close()
 		return
 	}
+
 	switch proto {
 	case identity.ProtoRaft:
-		if c.book.address(k.node) == "" {
+		if c.table.address(k.node) == "" {
 			c.cfg.Log.Debug("raft connection of a node that is not known", "node", k.node, "from", k.RemoteAddr())
 		}
-		if err := c.remind(k, false); err != nil {
+		if err := c.exchangeOpenings(k, false); err != nil {
 			_ = k.Close()
 			c.cfg.Log.Debug("a raft connection was not taken", "node", k.node, "from", k.RemoteAddr(), "reason", err)
 			return
 		}
 		c.stream.give(k)
-	case identity.ProtoLink:
+	case identity.ProtoPeer:
 		if _, err := c.run(k, false); err != nil && c.ctx.Err() == nil {
-			c.cfg.Log.Debug("a link from a node ended", "node", k.node, "reason", err)
+			c.cfg.Log.Debug("a connection from a node ended", "node", k.node, "reason", err)
 		}
 	case identity.ProtoState:
 		c.sendState(k)
@@ -138,8 +141,7 @@ func (c *Cluster) receive(k *conn, guest *stranger.Guest) {
 	}
 }
 
-// refused tells of a connection that was refused, not of each: whoever is at the wrong
-// address tries again and again.
+// refused logs a refused connection, at most once in refusedEvery: a client with a wrong address keeps trying.
 func (c *Cluster) refused(k *conn, err error) {
 	now := c.cfg.Clock.Now()
 	c.mu.Lock()
@@ -154,7 +156,8 @@ func (c *Cluster) refused(k *conn, err error) {
 }
 
 // errCrowded is why a connection was closed that was to bring a node in.
-var errCrowded = fmt.Errorf("%d others want to join at once, and this one was the slowest to say with which token", joins)
+var errCrowded = fmt.Errorf("%d others want to join at once, and this one was the slowest to say with which token",
+	joins)
 
 // join answers a node that wants to become a member.
 func (c *Cluster) join(k *conn) {
@@ -164,13 +167,16 @@ func (c *Cluster) join(k *conn) {
 		guest.Leave()
 		return
 	}
+
 	known := false
-	err := c.cfg.Identity.Admit(c.ctx, k.Conn, c.cfg.Tokens, func(ctx context.Context, p identity.Peer) ([]identity.Peer, error) {
-		if known = guest.Leave(); !known {
-			return nil, errCrowded
-		}
-		return c.admit(ctx, p)
-	})
+	err := c.cfg.Identity.Admit(c.ctx, k.Conn, c.cfg.Tokens,
+		func(ctx context.Context, p identity.Peer) ([]identity.Peer, error) {
+			if known = guest.Leave(); !known {
+				return nil, errCrowded
+			}
+			return c.admit(ctx, p)
+		})
+
 	switch {
 	case err == nil:
 	case known || guest.Leave():
@@ -188,12 +194,14 @@ func (c *Cluster) refresh() {
 		former := c.unrenewed
 		c.unrenewed = err
 		c.mu.Unlock()
+
 		expires := c.cfg.Identity.Expires()
 		switch {
 		case err == nil && did != "":
 			c.cfg.Log.Info("the certificate of this node was "+did, "expires", expires)
 		case err != nil && (former == nil || former.Error() != err.Error()):
-			c.cfg.Log.Error("the certificate of this node cannot be taken from its files or renewed: the one from before stays", "expires", expires, "error", err)
+			c.cfg.Log.Error("the certificate of this node cannot be taken from its files or renewed: "+
+				"the one from before stays", "expires", expires, "error", err)
 		}
 		c.pause(refreshEvery, nil)
 	}

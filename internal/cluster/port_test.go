@@ -25,10 +25,10 @@ func TestAddressesThatChange(t *testing.T) {
 	}
 	b.open()
 	c.open()
-	linked(t, a, b, c)
+	connected(t, a, b, c)
 	for _, n := range []*node{a, b, c} {
 		for _, o := range []*node{a, b, c} {
-			if got := n.book.address(o.id); got != o.way.address() {
+			if got := n.table.address(o.id); got != o.way.address() {
 				t.Errorf("%s believes %s at %s, not %s", n.id, o.id, got, o.way.address())
 			}
 		}
@@ -53,13 +53,13 @@ func TestCloseWhileOthersConnect(t *testing.T) {
 	get(t, closed, "Close")
 }
 
-// What one learns all learn, over links that are up.
+// What one learns all learn, over connections that are up.
 func TestGossip(t *testing.T) {
 	t.Parallel()
 	a, b, c := three(t)
-	a.book.learn(peerAt(other, "1", 1))
+	a.table.learn(peerAt(other, "1", 1))
 	for _, n := range []*node{b, c} {
-		eventually(t, "it is told", func() bool { return n.book.address(other) != "" })
+		eventually(t, "it is told", func() bool { return n.table.address(other) != "" })
 	}
 }
 
@@ -71,12 +71,12 @@ func TestRestartIsLinkedAtOnce(t *testing.T) {
 	a.found()
 	b := newNode(t).join(a)
 	for range 3 {
-		linked(t, a, b)
+		connected(t, a, b)
 		b.Close()
-		eventually(t, "the link is down", func() bool { return a.linkTo(b.id) == nil })
+		eventually(t, "the connection is down", func() bool { return a.connTo(b.id) == nil })
 		b.open()
 	}
-	linked(t, a, b)
+	connected(t, a, b)
 }
 
 func TestSeedsOnly(t *testing.T) {
@@ -94,23 +94,23 @@ func TestSeedsOnly(t *testing.T) {
 	nowhere.Close()
 	c.seeds = []string{b.way.address(), c.way.address(), nowhere.Addr().String()}
 	c.open()
-	linked(t, a, b, c)
-	c.journal.await(t, 1, "no member can be linked", nowhere.Addr().String())
+	connected(t, a, b, c)
+	c.journal.await(t, 1, "no member can be reached", nowhere.Addr().String())
 	for _, n := range []*node{a, b} {
-		if got := n.book.address(c.id); got != c.way.address() {
+		if got := n.table.address(c.id); got != c.way.address() {
 			t.Errorf("%s believes it at %s", n.id, got)
 		}
 	}
 	c.mu.Lock()
 	if c.peers[c.id] != nil {
-		t.Error("it is linked with itself")
+		t.Error("it is connected with itself")
 	}
 	c.mu.Unlock()
 	// The seed is the way to a node whose address nobody knows any more.
 	b.Close()
 	b.way = newProxy(t)
-	c.journal.await(t, 1, "link down", b.id)
-	if n := c.journal.said("no member can be linked"); n > 2 {
+	c.journal.await(t, 1, "peer disconnected", b.id)
+	if n := c.journal.said("no member can be reached"); n > 2 {
 		t.Error("a silent seed was told", n, "times")
 	}
 }
@@ -124,18 +124,18 @@ func TestNodeOfAnotherClusterIsRefused(t *testing.T) {
 	}
 	x.seeds = []string{a.way.address()}
 	x.open()
-	x.journal.await(t, 1, "no member can be linked", "cluster")
+	x.journal.await(t, 1, "no member can be reached", "cluster")
 	a.journal.await(t, 1, "refused a connection")
-	if len(a.book.all()) != 1 || len(x.book.all()) != 1 {
+	if len(a.table.all()) != 1 || len(x.table.all()) != 1 {
 		t.Error("they know each other")
 	}
 	// Nor does it pass for a member at a member's address.
 	b := newNode(t).join(a)
-	a.journal.await(t, 1, "link up", b.id)
+	a.journal.await(t, 1, "peer connected", b.id)
 	b.way.cut(x.listens)
-	a.journal.await(t, 1, "still no link", b.id, "cluster")
-	if a.linkTo(b.id) != nil {
-		t.Error("it is linked")
+	a.journal.await(t, 1, "still no connection", b.id, "cluster")
+	if a.connTo(b.id) != nil {
+		t.Error("it is connected")
 	}
 }
 
@@ -170,7 +170,8 @@ func TestVoteOfARestartedNode(t *testing.T) {
 	b.votes(t)
 	ask := func() error {
 		var resp raft.RequestVoteResponse
-		return a.Transport().RequestVote(raft.ServerID(b.id), raft.ServerAddress(b.id), &raft.RequestVoteRequest{Term: 2}, &resp)
+		return a.Transport().RequestVote(raft.ServerID(b.id), raft.ServerAddress(b.id),
+			&raft.RequestVoteRequest{Term: 2}, &resp)
 	}
 	answers := make(chan error, raftPool+1)
 	for range raftPool + 1 { // so many connections that a pool is full
@@ -184,7 +185,7 @@ func TestVoteOfARestartedNode(t *testing.T) {
 	b.Close()
 	b.open()
 	b.votes(t)
-	linked(t, a, b)
+	connected(t, a, b)
 	if err := ask(); err != nil {
 		t.Error("the first vote after a restart:", err)
 	}
@@ -210,14 +211,15 @@ func TestRaftWaitsForALinkToComeUp(t *testing.T) {
 	a.clock = clk
 	a.found()
 	b := newNode(t).join(a)
-	linked(t, a, b)
+	connected(t, a, b)
 	down := func() (answer chan error) {
 		b.Close()
-		eventually(t, "the link is down", func() bool { return a.linkTo(b.id) == nil })
+		eventually(t, "the connection is down", func() bool { return a.connTo(b.id) == nil })
 		answer = make(chan error, 1)
 		go func() { // ended by the answer
 			var resp raft.RequestVoteResponse
-			answer <- a.Transport().RequestVote(raft.ServerID(b.id), raft.ServerAddress(b.id), &raft.RequestVoteRequest{Term: 2}, &resp)
+			answer <- a.Transport().RequestVote(raft.ServerID(b.id), raft.ServerAddress(b.id),
+				&raft.RequestVoteRequest{Term: 2}, &resp)
 		}()
 		if !clk.Await(raftHold, patience) {
 			t.Fatal("it does not wait")
@@ -257,7 +259,8 @@ func TestRaftConnectionThatStopsInAnRPC(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = half.SetReadDeadline(time.Now().Add(patience))
-	if _, err := half.Read(make([]byte, 1)); err == nil || errors.Is(err, os.ErrDeadlineExceeded) || time.Since(begun) < raftTimeout-time.Second {
+	if _, err := half.Read(make([]byte, 1)); err == nil ||
+		errors.Is(err, os.ErrDeadlineExceeded) || time.Since(begun) < raftTimeout-time.Second {
 		t.Error(err, "after", time.Since(begun))
 	}
 	_ = idle.SetReadDeadline(time.Now().Add(raftTimeout / 2))
@@ -337,19 +340,19 @@ func TestRaftConnectionThatIsReset(t *testing.T) {
 	}
 }
 
-// A node has one link to another, however often it is dialed.
+// A node has one connection to another, however often it is dialed.
 func TestSecondLinkIsDropped(t *testing.T) {
 	t.Parallel()
 	a, b, _ := three(t)
-	first := a.linkTo(b.id)
-	k, err := a.dial(b.way.address(), "", identity.ProtoLink, dialFor)
+	first := a.connTo(b.id)
+	k, err := a.dial(b.way.address(), "", identity.ProtoPeer, dialFor)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if up, err := a.run(k, true); up || !errors.Is(err, errSecond) {
 		t.Error(up, err)
 	}
-	if _, err := first.request(newFrame(opReadIndex, 0)).wait(t.Context()); err != nil || a.linkTo(b.id) != first {
-		t.Error("the first link is gone:", err)
+	if _, err := first.request(newFrame(opReadIndex, 0)).wait(t.Context()); err != nil || a.connTo(b.id) != first {
+		t.Error("the first connection is gone:", err)
 	}
 }

@@ -91,7 +91,8 @@ func run(t *testing.T, dir *datadir.Dir, ln net.Listener, first bool) *memberNod
 	}
 	c := raft.DefaultConfig()
 	c.LocalID = raft.ServerID(id.Node)
-	c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout, c.CommitTimeout = 500*time.Millisecond, 500*time.Millisecond, 250*time.Millisecond, 2*time.Millisecond
+	c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout, c.CommitTimeout = 500*time.Millisecond,
+		500*time.Millisecond, 250*time.Millisecond, 2*time.Millisecond
 	c.Logger = hclog.NewNullLogger()
 	store, snaps := raft.NewInmemStore(), raft.NewInmemSnapshotStore()
 	if first {
@@ -121,19 +122,7 @@ func run(t *testing.T, dir *datadir.Dir, ln net.Listener, first bool) *memberNod
 // others go on.
 func TestThreeNodesOverRaft(t *testing.T) {
 	t.Parallel()
-	place := func() (*datadir.Dir, net.Listener) {
-		dir, err := datadir.Open(t.TempDir())
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { dir.Close() })
-		ln, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		return dir, ln
-	}
-	dir, ln := place()
+	dir, ln := newPlace(t)
 	if _, err := identity.Init(dir); err != nil {
 		t.Fatal(err)
 	}
@@ -142,7 +131,7 @@ func TestThreeNodesOverRaft(t *testing.T) {
 	for i := range 2 {
 		// The third joins at the second, which does not lead.
 		at := all[i]
-		dir, ln := place()
+		dir, ln := newPlace(t)
 		token, _ := at.cfg.Tokens.Issue()
 		id, peers, err := identity.Join(t.Context(), dir, at.listens, token, ln.Addr().String())
 		if err == nil {
@@ -155,8 +144,9 @@ func TestThreeNodesOverRaft(t *testing.T) {
 		all = append(all, m)
 		all[0].journal.await(t, 1, "node promoted", id.Node)
 		m.journal.await(t, 1, "node leads", all[0].cfg.Identity.Node)
-		m.journal.await(t, 1, "link up", all[0].cfg.Identity.Node)
+		m.journal.await(t, 1, "peer connected", all[0].cfg.Identity.Node)
 	}
+
 	var entries []string
 	submit := func(m *memberNode, entry string) {
 		t.Helper()
@@ -176,6 +166,7 @@ func TestThreeNodesOverRaft(t *testing.T) {
 		members := all[2].Members()
 		return len(members) == 3 && !slices.ContainsFunc(members, func(m Member) bool { return !m.Voter || !m.Up })
 	})
+
 	all[0].stop()
 	for i, m := range all[1:] {
 		submit(m, fmt.Sprint("without the first, by node ", i+1))
@@ -189,4 +180,17 @@ func TestThreeNodesOverRaft(t *testing.T) {
 	if all[1].leads() == all[2].leads() {
 		t.Error("not one of the two leads")
 	}
+}
+
+func newPlace(t *testing.T) (*datadir.Dir, net.Listener) {
+	dir, err := datadir.Open(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { dir.Close() })
+	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return dir, ln
 }

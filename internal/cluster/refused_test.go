@@ -24,7 +24,9 @@ func (n *node) withLog() *raftfsm.Group {
 	}
 	d := queue.Definitions{Queues: map[string]queue.Definition{"q": {VisibilityTimeout: time.Minute}}}
 	encoded, hash := d.Encode()
-	l := leader.New(leader.Config{Raft: group.Raft, State: group.FSM, Clock: n.clock, Definitions: encoded, Hash: hash, Log: log})
+	l := leader.New(leader.Config{
+		Raft: group.Raft, State: group.FSM, Clock: n.clock, Definitions: encoded, Hash: hash, Log: log,
+	})
 	t.Cleanup(func() {
 		l.Close()
 		if err := group.Close(); err != nil {
@@ -38,7 +40,7 @@ func (n *node) withLog() *raftfsm.Group {
 	return group
 }
 
-// Batches that no node could apply come over a link: the leader refuses them, its log has nothing
+// Batches that no node could apply come over a connection: the leader refuses them, its log has nothing
 // of them, and what comes behind them is accepted.
 func TestBatchesThatNodesWouldStopAtComeOverALink(t *testing.T) {
 	t.Parallel()
@@ -46,7 +48,7 @@ func TestBatchesThatNodesWouldStopAtComeOverALink(t *testing.T) {
 	group := a.withLog()
 	a.found()
 	b := newNode(t).join(a)
-	linked(t, a, b)
+	connected(t, a, b)
 	b.lead(a.id)
 	get(t, b.changed, "who leads")
 
@@ -57,11 +59,13 @@ func TestBatchesThatNodesWouldStopAtComeOverALink(t *testing.T) {
 	flipped := command.AppendBatch(nil, command.Batch{Session: 1, Number: 1, Commands: push})
 	flipped[len(flipped)-1] ^= 1
 	last := group.Raft.LastIndex()
-	if _, err := b.Submit(flipped, nil)(); !errors.Is(err, raftfsm.ErrNotSent) || !strings.Contains(err.Error(), command.ErrDamaged.Error()) {
+	if _, err := b.Submit(flipped, nil)(); !errors.Is(err, raftfsm.ErrNotSent) ||
+		!strings.Contains(err.Error(), command.ErrDamaged.Error()) {
 		t.Error("a flipped bit:", err)
 	}
 	unknown := command.AppendBatch(nil, command.Batch{Session: 1, Number: 1, Commands: append(push, 200, 0)})
-	if _, err := b.Submit(unknown, nil)(); !errors.Is(err, raftfsm.ErrBatchRefused) || !strings.Contains(err.Error(), "command 200") {
+	if _, err := b.Submit(unknown, nil)(); !errors.Is(err, raftfsm.ErrBatchRefused) ||
+		!strings.Contains(err.Error(), "command 200") {
 		t.Error("an unknown command:", err)
 	}
 	if now := group.Raft.LastIndex(); now != last {
@@ -69,9 +73,11 @@ func TestBatchesThatNodesWouldStopAtComeOverALink(t *testing.T) {
 	}
 
 	p := raftfsm.NewProposer(raftfsm.ProposerConfig{
-		Node: b.id, NextOpening: b.dir.NextOpening, Submitter: b, Clock: clock.System(), Timeout: patience, Log: slog.New(slog.DiscardHandler),
+		Node: b.id, NextOpening: b.dir.NextOpening, Submitter: b, Clock: clock.System(), Timeout: patience,
+		Log: slog.New(slog.DiscardHandler),
 	})
-	if r, err := p.Propose(t.Context(), &command.Command{Op: command.Push, Queue: "q"}); err != nil || r.Code != command.Accepted {
+	if r, err := p.Propose(t.Context(), &command.Command{Op: command.Push, Queue: "q"}); err != nil ||
+		r.Code != command.Accepted {
 		t.Errorf("%+v %v", r, err)
 	}
 	if err := p.Close(t.Context()); err != nil {

@@ -14,7 +14,7 @@ func TestReloadOfAnotherMember(t *testing.T) {
 	reload := func() { done <- b.Reload(t.Context(), c.id) } // ended by the outcome
 	go reload()
 	outcome := get(t, c.reload, "the reload")
-	for _, id := range []string{c.id, a.id} { // the link to the one that led is swept
+	for _, id := range []string{c.id, a.id} { // the connection to the one that led is swept
 		b.lead(id)
 		get(t, b.changed, "who leads")
 	}

@@ -15,15 +15,15 @@ const sends = 2
 
 var errNoState = errors.New("no member has sent its data file")
 
-// Fetch asks the members, one after the other, for a data file, until take is content with
-// what one of them sends. It returns the errors of all else. It needs no Serve. It
-// implements raftfsm.Peers.
+// Fetch implements raftfsm.Peers. It asks one member after the other for its data file until take accepts one, and
+// otherwise returns all their errors. It works before Serve.
 func (c *Cluster) Fetch(ctx context.Context, take func(node string, r io.Reader) error) error {
 	own := c.cfg.Identity.Node
-	asked := slices.DeleteFunc(c.book.present(), func(p identity.Peer) bool { return p.ID == own })
+	asked := slices.DeleteFunc(c.table.present(), func(p identity.Peer) bool { return p.ID == own })
 	for _, address := range c.cfg.Seeds {
 		asked = append(asked, identity.Peer{Address: address})
 	}
+
 	err := errNoState
 	for _, p := range asked {
 		if ctx.Err() != nil {
@@ -59,12 +59,14 @@ func (c *Cluster) sendState(k *conn) {
 	if !c.pause(silence, c.serving) || c.services.SendState == nil {
 		return
 	}
+
 	select {
 	case c.sending <- struct{}{}:
 		defer func() { <-c.sending }()
 	default:
 		return
 	}
+
 	if err := c.services.SendState(k.node, paced{k}); err != nil && c.ctx.Err() == nil {
 		c.cfg.Log.Warn("the data file was not sent", "node", k.node, "error", err)
 		return

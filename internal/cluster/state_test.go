@@ -26,7 +26,7 @@ func TestFetch(t *testing.T) {
 	b.Close()
 	b.open() // with send
 	a.Close()
-	linked(t, b, c)
+	connected(t, b, c)
 	var got []byte
 	var from string
 	take := func(node string, r io.Reader) (err error) {
@@ -66,7 +66,7 @@ func TestFetchOfOneThatFallsSilent(t *testing.T) {
 	}
 	a.Close()
 	a.open()
-	linked(t, a, b)
+	connected(t, a, b)
 	read := func(_ string, r io.Reader) error { _, err := io.Copy(io.Discard, r); return err }
 	if err := b.Fetch(t.Context(), read); err == nil || !strings.Contains(err.Error(), "nothing heard") {
 		t.Error(err)

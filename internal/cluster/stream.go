@@ -25,7 +25,7 @@ const (
 	raftTimeout = 5 * time.Second
 	raftScale   = 4 << 20
 
-	// raftHold is how long dialing waits for the link to a node that did not answer. After
+	// raftHold is how long dialing waits for the connection to a node that did not answer. After
 	// failures that come quickly, one upon the other, raft would not try again for up to
 	// ten seconds, and a node that restarts would be without its leader for so long.
 	raftHold = time.Second
@@ -33,7 +33,7 @@ const (
 
 // transport is raft's network transport. Votes are asked for once more on a new
 // connection when a kept one turns out to be dead: a voter that has restarted would else
-// be missed in an election, and the election would begin anew.
+// be missed in an election, and the election would begin again.
 type transport struct{ *raft.NetworkTransport }
 
 func newTransport(s *stream, log *slog.Logger) transport {
@@ -45,12 +45,16 @@ func newTransport(s *stream, log *slog.Logger) transport {
 }
 
 // RequestVote implements raft.Transport.
-func (t transport) RequestVote(id raft.ServerID, to raft.ServerAddress, req *raft.RequestVoteRequest, resp *raft.RequestVoteResponse) error {
+func (t transport) RequestVote(
+	id raft.ServerID, to raft.ServerAddress, req *raft.RequestVoteRequest, resp *raft.RequestVoteResponse,
+) error {
 	return again(func() error { return t.NetworkTransport.RequestVote(id, to, req, resp) })
 }
 
 // RequestPreVote implements raft.WithPreVote.
-func (t transport) RequestPreVote(id raft.ServerID, to raft.ServerAddress, req *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse) error {
+func (t transport) RequestPreVote(
+	id raft.ServerID, to raft.ServerAddress, req *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse,
+) error {
 	return again(func() error { return t.NetworkTransport.RequestPreVote(id, to, req, resp) })
 }
 
@@ -88,11 +92,12 @@ func newStream(c *Cluster) *stream {
 // Dial implements raft.StreamLayer.
 func (s *stream) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
 	id := nodeAt(to)
-	if s.c.book.address(id) == "" {
+	if s.c.table.address(id) == "" {
 		return nil, &dialError{fmt.Errorf("the address of node %s is not known", id)}
 	}
+
 	k, err := s.dial(id, min(timeout, dialFor))
-	if err != nil && s.c.awaitLink(id, raftHold) {
+	if err != nil && s.c.awaitConn(id, raftHold) {
 		k, err = s.dial(id, min(timeout, dialFor))
 	}
 	if err != nil {
@@ -102,11 +107,11 @@ func (s *stream) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn, e
 }
 
 func (s *stream) dial(id string, timeout time.Duration) (*conn, error) {
-	k, err := s.c.dial(s.c.book.address(id), id, identity.ProtoRaft, timeout)
+	k, err := s.c.dial(s.c.table.address(id), id, identity.ProtoRaft, timeout)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.c.remind(k, true); err != nil {
+	if err := s.c.exchangeOpenings(k, true); err != nil {
 		_ = k.Close()
 		return nil, err
 	}
@@ -167,6 +172,7 @@ func (k *raftConn) Read(p []byte) (int, error) {
 	if err := k.SetReadDeadline(deadline); err != nil {
 		return 0, io.EOF // closed here
 	}
+
 	n, err := k.conn.Read(p)
 	if n > 0 {
 		k.inside.Store(true)
@@ -185,8 +191,7 @@ func (k *raftConn) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// transportLog hands the transport's log lines to ours: nodes that are not there are told
-// of by the links.
+// transportLog passes the transport's log to ours, at the debug level: logDown already reports missing nodes.
 func transportLog(log *slog.Logger) hclog.Logger {
 	l := hclog.NewInterceptLogger(&hclog.LoggerOptions{Name: "raft transport", Level: hclog.Info, Output: io.Discard})
 	l.RegisterSink(logSink{log})

@@ -17,24 +17,24 @@ func declined(format string, args ...any) error {
 	return fmt.Errorf("%w: "+format, append([]any{ErrDeclined}, args...)...)
 }
 
-// Transfer has a member lead: the one with that id, or the best follower if it is "". It
-// returns who leads then. It fails with ErrDeclined when that node cannot lead.
+// Transfer hands leadership to the member with that id, or to the best follower if it is "". It returns the new leader.
+// It fails with ErrDeclined when that node cannot lead.
 func (c *Cluster) Transfer(ctx context.Context, node string) (leads string, err error) {
 	former := c.leaderNow()
-	local, l, err := c.route()
+	local, pc, err := c.route()
 	switch {
 	case err != nil:
 		return "", err
 	case local:
 		err = c.transferHere(node)
 	default:
-		_, err = c.ask(l, appendBytes(newFrame(opTransfer, 32), node)).wait(ctx)
+		_, err = c.ask(pc, appendBytes(newFrame(opTransfer, 32), node)).wait(ctx)
 	}
 	if errors.Is(err, ErrDeclined) {
 		return "", err
 	}
-	// An error may be the change itself, which sweeps the link to the one that led. Who leads
-	// is what counts.
+
+	// The change of the leader may itself have failed the request, so only the result counts.
 	for {
 		if now := c.leaderNow(); now != "" && (now == node || node == "" && now != former) {
 			return now, nil
@@ -46,7 +46,7 @@ func (c *Cluster) Transfer(ctx context.Context, node string) (leads string, err 
 	}
 }
 
-// leaderNow is who leads, by the last word of raft; "" for nobody.
+// leaderNow is the leader as raft last reported it; "" for nobody.
 func (c *Cluster) leaderNow() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -65,18 +65,18 @@ func (c *Cluster) transferHere(node string) error {
 		}
 		return errors.New("this node does not lead")
 	}
-	to, err := c.heir(node, f.Configuration().Servers)
+
+	to, err := c.successor(node, f.Configuration().Servers)
 	if err != nil {
 		return err
 	}
 	return c.handTo(to)
 }
 
-// handTo hands leadership to a node that heir has chosen.
+// handTo hands leadership to a node that successor has chosen.
 //
-// raft may still wait for a member that did not take it over, and would wait for ever if it was
-// asked again meanwhile: then it takes no entries any more, and leads on. A member that has
-// applied what came since is waited for no longer.
+// After a failed transfer raft may still wait for that member. A second transfer to it would then hang, and leave a
+// leader that takes no entries. So the member is not chosen again until it has applied a later entry.
 func (c *Cluster) handTo(to string) error {
 	err := c.services.Raft.LeadershipTransferToServer(raft.ServerID(to), raft.ServerAddress(to)).Error()
 	missed := uint64(0)
@@ -84,6 +84,7 @@ func (c *Cluster) handTo(to string) error {
 		missed = c.services.Raft.LastIndex()
 		err = fmt.Errorf("leadership did not go to node %s: %w", to, err)
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if p := c.peers[to]; p != nil {
@@ -92,22 +93,23 @@ func (c *Cluster) handTo(to string) error {
 	return err
 }
 
-// tight reports whether this node's disk has little room.
-func (c *Cluster) tight() bool { return c.services.Tight != nil && c.services.Tight() }
+// lowSpace reports whether this node's disk has little space.
+func (c *Cluster) lowSpace() bool { return c.services.LowSpace != nil && c.services.LowSpace() }
 
-// yieldPause is how long after a try to hand over for want of room the next one comes.
+// yieldPause is the time between two attempts of yield.
 const yieldPause = 10 * time.Second
 
-// yield has a node with room on its disk lead, before this one, which has little, must refuse
-// pushes. Where all have little it leads on.
+// yield hands leadership over when this node's disk is nearly full, before it must refuse pushes. If all disks are
+// nearly full, it goes on leading.
 func (c *Cluster) yield(servers []raft.Server) {
-	if !c.tight() {
+	if !c.lowSpace() {
 		return
 	}
-	to, err := c.heir("", servers)
+
+	to, err := c.successor("", servers)
 	now := c.cfg.Clock.Mono()
 	c.mu.Lock()
-	useless := err != nil || c.peers[to].tight || now < c.yieldAt
+	useless := err != nil || c.peers[to].lowSpace || now < c.yieldAt
 	if !useless {
 		c.yieldAt = now + yieldPause
 	}
@@ -115,18 +117,20 @@ func (c *Cluster) yield(servers []raft.Server) {
 	if useless {
 		return
 	}
-	c.cfg.Log.Warn("this node has little room on its disk: another one is to lead", "node", to)
+
+	c.cfg.Log.Warn("this node has little space on its disk: another one is to lead", "node", to)
 	if err := c.handTo(to); err != nil {
 		c.cfg.Log.Warn("leadership was not handed over", "error", err)
 	}
 }
 
-// heir returns who shall lead: the node with that id if it can, or, if it is "", the voter
-// that is up and has applied most, of those with room on their disks if there are any.
-func (c *Cluster) heir(node string, servers []raft.Server) (string, error) {
+// successor chooses the next leader: the node with that id if it can lead. For "" it takes the voter that is up and has
+// applied most, and prefers those with disk space.
+func (c *Cluster) successor(node string, servers []raft.Server) (string, error) {
 	own, now := c.services.Applied(), c.cfg.Clock.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	best, stuck, known, votes := "", "", false, false
 	for _, s := range servers {
 		id := string(s.ID)
@@ -141,15 +145,18 @@ func (c *Cluster) heir(node string, servers []raft.Server) (string, error) {
 			stuck = id
 			continue
 		}
-		if b := c.peers[best]; best == "" || b.tight && !p.tight || b.tight == p.tight && p.applied > b.applied {
+		b := c.peers[best]
+		if best == "" || b.lowSpace && !p.lowSpace || b.lowSpace == p.lowSpace && p.applied > b.applied {
 			best = id
 		}
 	}
+
 	switch {
 	case best != "":
 		return best, nil
 	case stuck != "": // which may pass
-		return "", fmt.Errorf("node %s did not take leadership over when it was asked last, and has applied no entry since", stuck)
+		return "", fmt.Errorf("node %s did not take leadership over when it was asked last, "+
+			"and has applied no entry since", stuck)
 	case node == "":
 		return "", declined("no other voter is up and near the end of the log: `pogod cluster members` shows them")
 	case !known:

@@ -10,13 +10,7 @@ import (
 // of a follower too; a node that cannot lead is declined, and nothing was begun.
 func TestTransferToANodeThatCanLead(t *testing.T) {
 	t.Parallel()
-	a, b, c := three(t)
-	linked(t, a, b, c)
-	for range 4 { // two members, and two votes
-		get(t, a.raft.added, "a change of the members")
-	}
-	b.applies(10, a)
-	c.applies(20, a)
+	a, b, c := threeVoters(t)
 	transfer := func(at *node, to, want string) {
 		t.Helper()
 		done := make(chan error, 1)
@@ -45,7 +39,8 @@ func TestTransferToANodeThatCanLead(t *testing.T) {
 	transfer(b, "", c.id)
 	transfer(c, b.id, b.id)
 	for _, at := range []*node{a, b} {
-		if _, err := at.Transfer(t.Context(), other); !errors.Is(err, ErrDeclined) || !strings.Contains(err.Error(), "no member") {
+		if _, err := at.Transfer(t.Context(), other); !errors.Is(err, ErrDeclined) ||
+			!strings.Contains(err.Error(), "no member") {
 			t.Error(err)
 		}
 	}
@@ -53,8 +48,9 @@ func TestTransferToANodeThatCanLead(t *testing.T) {
 		t.Error("who leads cannot stay:", got, err)
 	}
 	c.Close()
-	eventually(t, "it is down", func() bool { return a.linkTo(c.id) == nil })
-	if _, err := b.Transfer(t.Context(), c.id); !errors.Is(err, ErrDeclined) || !strings.Contains(err.Error(), "down or lags") {
+	eventually(t, "it is down", func() bool { return a.connTo(c.id) == nil })
+	if _, err := b.Transfer(t.Context(), c.id); !errors.Is(err, ErrDeclined) ||
+		!strings.Contains(err.Error(), "down or lags") {
 		t.Error(err)
 	}
 	if len(a.raft.added) > 0 {
@@ -62,30 +58,30 @@ func TestTransferToANodeThatCanLead(t *testing.T) {
 	}
 }
 
-// A leader whose disk has little room has one lead that has more, though another one has
+// A leader whose disk has little space has one lead that has more, though another one has
 // applied more, and leads on while there is none.
 func TestALeaderWithLittleRoomHandsOver(t *testing.T) {
 	t.Parallel()
 	a, b, c := three(t)
-	linked(t, a, b, c)
+	connected(t, a, b, c)
 	for range 4 { // two members, and two votes
 		get(t, a.raft.added, "a change of the members")
 	}
-	knows := func(tight bool, of ...*node) {
+	knows := func(lowSpace bool, of ...*node) {
 		t.Helper()
 		for _, n := range of {
-			n.little.Store(tight)
+			n.little.Store(lowSpace)
 			eventually(t, "it is known how much room there is", func() bool {
 				a.mu.Lock()
 				defer a.mu.Unlock()
-				return a.peers[n.id].tight == tight
+				return a.peers[n.id].lowSpace == lowSpace
 			})
 		}
 	}
 	knows(true, b, c)
 	c.applies(20, a)
 	a.little.Store(true)
-	a.look()
+	a.checkMembers()
 	if len(a.raft.added) > 0 {
 		t.Fatal("no node has room:", <-a.raft.added)
 	}
@@ -100,13 +96,7 @@ func TestALeaderWithLittleRoomHandsOver(t *testing.T) {
 // and not before: raft may still wait for it.
 func TestAMemberThatDidNotTakeOverIsLeftAloneUntilItFollows(t *testing.T) {
 	t.Parallel()
-	a, b, c := three(t)
-	linked(t, a, b, c)
-	for range 4 { // two members, and two votes
-		get(t, a.raft.added, "a change of the members")
-	}
-	b.applies(10, a)
-	c.applies(20, a)
+	a, b, c := threeVoters(t)
 	fails := func(last uint64) {
 		a.raft.mu.Lock()
 		defer a.raft.mu.Unlock()
@@ -138,4 +128,17 @@ func TestAMemberThatDidNotTakeOverIsLeftAloneUntilItFollows(t *testing.T) {
 	fails(30)
 	asked("", "leader "+c.id)
 	asked("", "")
+}
+
+// threeVoters are led by a, and c has applied more than b.
+func threeVoters(t *testing.T) (a, b, c *node) {
+	t.Helper()
+	a, b, c = three(t)
+	connected(t, a, b, c)
+	for range 4 { // two members, and two votes
+		get(t, a.raft.added, "a change of the members")
+	}
+	b.applies(10, a)
+	c.applies(20, a)
+	return a, b, c
 }

@@ -18,15 +18,15 @@ import (
 	"pogod/raftfsm/leader"
 )
 
-// version of the link's protocol, the first byte of a hello. Whatever changes an encoding
+// version of the connection's protocol, the first byte of a hello. Whatever changes an encoding
 // is a new one: readers are strict.
-const version = 4
+const version = 5
 
 const (
 	maxFrame = 64 << 20  // the length that a frame announces; the largest batch has 17 MiB
 	headSize = 4 + 1 + 8 // before a frame's body: length, op, request id
 	maxList  = 1 << 16   // entries of a list
-	maxPeers = 1000      // that a book names
+	maxPeers = 1000      // that a peer table names
 	maxText  = 4 << 10   // words of an error, in bytes
 )
 
@@ -38,7 +38,7 @@ const (
 	opHello       op = 1
 	opPing        op = 2
 	opPong        op = 3
-	opBook        op = 4
+	opPeers       op = 4
 	opOffer       op = 5
 	opAnswer      op = 6
 	opSubmit      op = 16
@@ -111,6 +111,13 @@ func readBody(r io.Reader, n int) (b []byte, err error) {
 
 func appendUint(b []byte, v uint64) []byte { return binary.AppendUvarint(b, v) }
 
+func appendBool(b []byte, v bool) []byte {
+	if v {
+		return append(b, 1)
+	}
+	return append(b, 0)
+}
+
 func appendBytes[T ~[]byte | ~string](b []byte, p T) []byte {
 	return append(binary.AppendUvarint(b, uint64(len(p))), p...)
 }
@@ -172,7 +179,9 @@ func appendPeer(b []byte, p identity.Peer) []byte {
 }
 
 func (f *fields) peer() identity.Peer {
-	p := identity.Peer{ID: string(f.bytes()), Address: string(f.bytes()), Version: f.uint(math.MaxUint64), Name: string(f.bytes())}
+	p := identity.Peer{
+		ID: string(f.bytes()), Address: string(f.bytes()), Version: f.uint(math.MaxUint64), Name: string(f.bytes()),
+	}
 	if err := checkPeer(p); err != nil && f.err == nil {
 		f.fail("%v", err)
 	}
@@ -190,7 +199,8 @@ func checkPeer(p identity.Peer) error {
 	if host, port, err := net.SplitHostPort(p.Address); err != nil || host == "" || port == "" || len(p.Address) > 300 {
 		return fmt.Errorf("the address %q of node %s is not host:port", p.Address, p.ID)
 	}
-	if len(p.Name) > maxName || strings.ContainsFunc(p.Name, func(r rune) bool { return unicode.IsSpace(r) || !unicode.IsPrint(r) }) {
+	unfit := func(r rune) bool { return unicode.IsSpace(r) || !unicode.IsPrint(r) }
+	if len(p.Name) > maxName || strings.ContainsFunc(p.Name, unfit) {
 		return fmt.Errorf("the name %q of node %s is none", p.Name, p.ID)
 	}
 	return nil
@@ -213,16 +223,17 @@ func (f *fields) peers() (peers []identity.Peer) {
 type hello struct {
 	applied uint64
 	level   uint64          // the feature level that the sender's pogod knows
-	book    []identity.Peer // with the sender's own address
+	table   []identity.Peer // with the sender's own address
 }
 
 func appendHello(b []byte, h hello) []byte {
-	return appendPeers(appendUint(appendUint(append(b, version), h.applied), h.level), h.book)
+	return appendPeers(appendUint(appendUint(append(b, version), h.applied), h.level), h.table)
 }
 
 func decodeHello(b []byte) (h hello, err error) {
 	if len(b) > 0 && b[0] != version {
-		return h, fmt.Errorf("it speaks version %d of the cluster link and this node version %d: run the same pogod on all nodes", b[0], version)
+		return h, fmt.Errorf("it speaks version %d of the peer protocol and this node version %d: "+
+			"run the same pogod on all nodes", b[0], version)
 	}
 	f := fields{b: b}
 	f.uint(version)
@@ -242,17 +253,13 @@ func (f *fields) ping() ping { return ping{f.uint(math.MaxUint64), f.uint(math.M
 
 // pong answers a ping.
 type pong struct {
-	ping            // applied is that of the side that answers, sent is given back
-	wall  time.Time // its wall clock; one from before 1970 says 1970
-	tight bool      // its disk has little room
+	ping               // applied is that of the side that answers, sent is given back
+	wall     time.Time // its wall clock; one from before 1970 says 1970
+	lowSpace bool      // its disk has little space
 }
 
 func appendPong(b []byte, p pong) []byte {
-	tight := uint64(0)
-	if p.tight {
-		tight = 1
-	}
-	return appendUint(appendUint(appendPing(b, p.ping), uint64(max(0, p.wall.UnixMicro()))), tight)
+	return appendBool(appendUint(appendPing(b, p.ping), uint64(max(0, p.wall.UnixMicro()))), p.lowSpace)
 }
 
 func (f *fields) pong() pong {
@@ -304,11 +311,7 @@ func (f *fields) submit() (s submit) {
 }
 
 func appendCredits(b []byte, c leader.Credits) []byte {
-	follows := uint64(0)
-	if c.Follows {
-		follows = 1
-	}
-	b = appendUint(appendUint(appendUint(b, c.Session), c.Applied), follows)
+	b = appendBool(appendUint(appendUint(b, c.Session), c.Applied), c.Follows)
 	b = appendUint(b, uint64(len(c.Pools)))
 	for _, p := range c.Pools {
 		b = appendUint(appendBytes(b, p.Name), uint64(p.Free))
@@ -340,15 +343,16 @@ const (
 	classOther    class = 3 // nobody knows
 	classBarred   class = 4 // errBarred
 	classKept     class = 5 // leader.ErrNotReset
-	classNoRoom   class = 6 // raftfsm.ErrNoRoom
+	classNoSpace  class = 6 // raftfsm.ErrNoSpace
 	classDeclined class = 7 // ErrDeclined
 	classBatch    class = 8 // raftfsm.ErrBatchRefused
 )
 
 // sentinels of the classes that have one.
 var sentinels = map[class]error{
-	classNotSent: raftfsm.ErrNotSent, classRefused: raftfsm.ErrSessionRefused, classBarred: errBarred, classKept: leader.ErrNotReset,
-	classNoRoom: raftfsm.ErrNoRoom, classDeclined: ErrDeclined, classBatch: raftfsm.ErrBatchRefused,
+	classNotSent: raftfsm.ErrNotSent, classRefused: raftfsm.ErrSessionRefused, classBarred: errBarred,
+	classKept: leader.ErrNotReset, classNoSpace: raftfsm.ErrNoSpace, classDeclined: ErrDeclined,
+	classBatch: raftfsm.ErrBatchRefused,
 }
 
 // answer is the answer to a request: an error, or what its op answers.
@@ -356,10 +360,11 @@ type answer struct {
 	class   class
 	text    string          // of the error
 	value   uint64          // a session's id, an index, milliseconds by which time was set back
+	time    int64           // of reset time: the new cluster time, unix milliseconds
 	outcome raftfsm.Outcome // of submit: Index, Status, Last, Results
 }
 
-// failure is the answer that tells of an error.
+// failure is the answer that carries an error.
 func failure(err error) answer {
 	text := err.Error()
 	a := answer{class: classOther, text: strings.ToValidUTF8(text[:min(len(text), maxText)], "")}
@@ -373,6 +378,7 @@ func failure(err error) answer {
 
 func appendAnswer(b []byte, a answer) []byte {
 	b = appendUint(appendBytes(appendUint(b, uint64(a.class)), a.text), a.value)
+	b = appendUint(b, uint64(a.time))
 	o := &a.outcome
 	b = appendUint(appendUint(appendUint(b, o.Index), uint64(o.Status)), o.Last)
 	b = appendUint(b, uint64(len(o.Results)))
@@ -384,19 +390,22 @@ func appendAnswer(b []byte, a answer) []byte {
 
 func (f *fields) answer() answer {
 	a := answer{class: class(f.uint(math.MaxUint64)), text: string(f.bytes()), value: f.uint(math.MaxUint64)}
-	a.outcome.Index, a.outcome.Status, a.outcome.Last = f.uint(math.MaxUint64), raftfsm.Status(f.uint(uint64(raftfsm.Passed))), f.uint(math.MaxUint64)
+	a.time = int64(f.uint(math.MaxUint64))
+	o := &a.outcome
+	o.Index, o.Status = f.uint(math.MaxUint64), raftfsm.Status(f.uint(uint64(raftfsm.Passed)))
+	o.Last = f.uint(math.MaxUint64)
 	f.list(maxList, func() {
 		r, rest, err := command.DecodeResult(f.b)
 		if err != nil {
 			f.fail("%v", err)
 			return
 		}
-		a.outcome.Results, f.b = append(a.outcome.Results, r), rest
+		o.Results, f.b = append(o.Results, r), rest
 	})
 	return a
 }
 
-// remoteError is an error that another node told of.
+// remoteError is an error that a peer returned.
 type remoteError struct {
 	node  string
 	text  string
@@ -406,7 +415,7 @@ type remoteError struct {
 func (e *remoteError) Error() string { return "node " + e.node + ": " + e.text }
 func (e *remoteError) Unwrap() error { return e.class }
 
-// err returns the error that a node's answer tells of.
+// err returns the error in a node's answer.
 func (a answer) err(node string) error {
 	if a.class == classNone {
 		return nil

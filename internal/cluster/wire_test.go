@@ -25,9 +25,14 @@ var update = flag.Bool("update", false, "write testdata/golden.txt anew: only wi
 const goldenFile = "testdata/golden.txt"
 
 var (
-	somePeers   = []identity.Peer{{ID: "0123456789abcdef", Address: "10.0.0.7:8083", Version: 300}, {ID: "fedcba9876543210", Address: "[::1]:1"}}
-	someCredits = leader.Credits{Session: 300, Applied: math.MaxUint64, Follows: true, Pools: []leader.Pool{{Name: "jobs", Queues: []string{"mail", ""}, Free: 4}, {}}}
-	someAnswer  = answer{class: classOther, text: "the disk is full", value: 7, outcome: raftfsm.Outcome{
+	somePeers = []identity.Peer{
+		{ID: "0123456789abcdef", Address: "10.0.0.7:8083", Version: 300}, {ID: "fedcba9876543210", Address: "[::1]:1"},
+	}
+	someCredits = leader.Credits{
+		Session: 300, Applied: math.MaxUint64, Follows: true,
+		Pools: []leader.Pool{{Name: "jobs", Queues: []string{"mail", ""}, Free: 4}, {}},
+	}
+	someAnswer = answer{class: classOther, text: "the disk is full", value: 7, outcome: raftfsm.Outcome{
 		Index: 9, Status: raftfsm.Passed, Last: 3,
 		Results: []command.Result{{}, {Code: command.Accepted, Job: command.JobID{Millis: 1763849472123, Seq: 57}}},
 	}}
@@ -61,11 +66,13 @@ func bodies() []body {
 	return []body{
 		h,
 		codec("ping", ping{300, 5}, appendPing, (*fields).ping),
-		codec("book", somePeers, appendPeers, (*fields).peers),
+		codec("peers", somePeers, appendPeers, (*fields).peers),
 		codec("offer", someCredits, appendCredits, (*fields).credits),
 		codec("answer", someAnswer, appendAnswer, (*fields).answer),
 		codec("answer empty", answer{}, appendAnswer, (*fields).answer),
-		codec("submit", submit{[]byte("batch"), []raftfsm.QueueCount{{Queue: "mail", Count: 2}, {Queue: "", Count: 300}}, &someCredits}, appendSubmit, (*fields).submit),
+		codec("submit", submit{
+			[]byte("batch"), []raftfsm.QueueCount{{Queue: "mail", Count: 2}, {Queue: "", Count: 300}}, &someCredits,
+		}, appendSubmit, (*fields).submit),
 		codec("submit without credits", submit{[]byte("batch"), nil, nil}, appendSubmit, (*fields).submit),
 		codec("number", uint64(300), appendUint, func(f *fields) uint64 { return f.uint(math.MaxUint64) }),
 		codec("admit", somePeers[0], appendPeer, (*fields).peer),
@@ -87,7 +94,10 @@ func TestGolden(t *testing.T) {
 	frame := appendPing(newFrame(opPing, 8), ping{1, 2})
 	seal(frame, 0x0102)
 	line("frame", frame)
-	for _, o := range []op{opHello, opPing, opPong, opBook, opOffer, opAnswer, opSubmit, opOpenSession, opEndSession, opReadIndex, opAdmit, opResetTime, opDefine} {
+	for _, o := range []op{
+		opHello, opPing, opPong, opPeers, opOffer, opAnswer, opSubmit, opOpenSession, opEndSession, opReadIndex,
+		opAdmit, opResetTime, opDefine,
+	} {
 		fmt.Fprintf(&now, "%d ", o)
 	}
 	fmt.Fprintln(&now)
@@ -129,14 +139,16 @@ func TestMalformedBodies(t *testing.T) {
 		body []byte
 		read func(f *fields)
 	}{
-		"a short id":            {peer(id[1:], address), func(f *fields) { f.peer() }},
-		"an id in capitals":     {peer(strings.ToUpper(id), address), func(f *fields) { f.peer() }},
-		"no port":               {peer(id, "10.0.0.7"), func(f *fields) { f.peer() }},
-		"no host":               {peer(id, ":8083"), func(f *fields) { f.peer() }},
-		"a long address":        {peer(id, strings.Repeat("x", 300)+":1"), func(f *fields) { f.peer() }},
-		"too many peers":        {many(maxPeers+1, peer(id, address)), func(f *fields) { f.peers() }},
-		"too many pushes":       {append(many(maxList+1, []byte{0, 1}), 0), func(f *fields) { f.submit() }},
-		"too many pools":        {append([]byte{1, 1, 1}, many(maxList+1, []byte{0, 1, 0})...), func(f *fields) { f.credits() }},
+		"a short id":        {peer(id[1:], address), func(f *fields) { f.peer() }},
+		"an id in capitals": {peer(strings.ToUpper(id), address), func(f *fields) { f.peer() }},
+		"no port":           {peer(id, "10.0.0.7"), func(f *fields) { f.peer() }},
+		"no host":           {peer(id, ":8083"), func(f *fields) { f.peer() }},
+		"a long address":    {peer(id, strings.Repeat("x", 300)+":1"), func(f *fields) { f.peer() }},
+		"too many peers":    {many(maxPeers+1, peer(id, address)), func(f *fields) { f.peers() }},
+		"too many pushes":   {append(many(maxList+1, []byte{0, 1}), 0), func(f *fields) { f.submit() }},
+		"too many pools": {
+			append([]byte{1, 1, 1}, many(maxList+1, []byte{0, 1, 0})...), func(f *fields) { f.credits() },
+		},
 		"a count over 31 bits":  {append(appendUint([]byte{1, 0}, math.MaxInt32+1), 0), func(f *fields) { f.submit() }},
 		"follows neither way":   {[]byte{1, 1, 2, 0}, func(f *fields) { f.credits() }},
 		"an unknown status":     {[]byte{0, 0, 0, 0, byte(raftfsm.Passed) + 1, 0, 0}, func(f *fields) { f.answer() }},
@@ -154,7 +166,8 @@ func TestMalformedBodies(t *testing.T) {
 	if _, err := decodeHello(nil); !errors.Is(err, errMalformed) {
 		t.Error("no hello:", err)
 	}
-	if _, err := decodeHello([]byte{version + 1, 99}); err == nil || !strings.Contains(err.Error(), "run the same pogod") {
+	if _, err := decodeHello([]byte{version + 1, 99}); err == nil ||
+		!strings.Contains(err.Error(), "run the same pogod") {
 		t.Error("another version:", err)
 	}
 }
@@ -199,7 +212,8 @@ func TestErrorsOnTheWire(t *testing.T) {
 	} {
 		a := failure(err)
 		again := a.err("n")
-		if a.class != want || len(a.text) > maxText || sentinels[want] != nil && !errors.Is(again, sentinels[want]) || !strings.HasPrefix(again.Error(), "node n: ") {
+		if a.class != want || len(a.text) > maxText || sentinels[want] != nil && !errors.Is(again, sentinels[want]) ||
+			!strings.HasPrefix(again.Error(), "node n: ") {
 			t.Errorf("%v became %v, class %d", err, again, a.class)
 		}
 	}

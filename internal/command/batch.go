@@ -26,8 +26,8 @@ type Batch struct {
 	Commands  []byte // encoded one after the other
 }
 
-// BatchRoom is how many bytes a batch takes beside its commands, at most.
-const BatchRoom = sumSize + 1 + 3*(1+binary.MaxVarintLen64)
+// BatchOverhead is how many bytes a batch takes beside its commands, at most.
+const BatchOverhead = sumSize + 1 + 3*(1+binary.MaxVarintLen64)
 
 // sumSize is the length of a batch's CRC32C.
 const sumSize = 4
@@ -57,11 +57,10 @@ func SealBatch(p []byte) {
 	binary.LittleEndian.PutUint32(p, crc32.Checksum(p[sumSize:], castagnoli))
 }
 
-// CheckBatch reads a batch as DecodeBatch does, and says whether every node that knows the
-// feature level can apply it: the level is the greatest of its commands. A leader proposes
-// no other, for each node would stop at its entry, and stop there again at each start. It fails
-// with ErrDamaged when the bytes are not what SealBatch saw, and with ErrMalformed, ErrUnknown
-// or ErrTooLarge when they were never good. It allocates nothing for a good one without options.
+// CheckBatch decodes a batch and checks every command. level is the highest feature level among them. The leader
+// proposes only checked batches, because a bad one would stop every node, again at each start. It fails with ErrDamaged
+// when the bytes changed after SealBatch, and with ErrMalformed, ErrUnknown or ErrTooLarge when they were never good. A
+// good batch without options costs no allocation.
 func CheckBatch(p []byte) (b Batch, level uint64, err error) {
 	if len(p) > maxBatch {
 		return b, 0, fmt.Errorf("%w: a batch of %d bytes", ErrTooLarge, len(p))
@@ -71,9 +70,11 @@ func CheckBatch(p []byte) (b Batch, level uint64, err error) {
 			return b, 0, fmt.Errorf("%w: the CRC of a batch is %08x, not %08x", ErrDamaged, got, want)
 		}
 	}
+
 	if b, err = DecodeBatch(p); err != nil {
 		return b, 0, err
 	}
+
 	level = founding
 	for rest := b.Commands; len(rest) > 0; {
 		var op Op
@@ -98,6 +99,7 @@ func DecodeBatch(p []byte) (b Batch, err error) {
 	if err != nil {
 		return b, err
 	}
+
 	r := tagged.Read(head)
 	for tag := range r.Tags() {
 		switch tag {
@@ -111,6 +113,7 @@ func DecodeBatch(p []byte) (b Batch, err error) {
 			return b, fmt.Errorf("%w: field %d of a batch", ErrUnknown, tag)
 		}
 	}
+
 	if r.Err() != nil {
 		return b, fmt.Errorf("%w: %w", ErrMalformed, r.Err())
 	}

@@ -62,7 +62,8 @@ func TestCheckBatchRefusesWhatNodesWouldStopAt(t *testing.T) {
 func TestTheLargestBatch(t *testing.T) {
 	t.Parallel()
 	c := Command{Op: Push, Payload: make([]byte, MaxCommand-5)}
-	if _, _, err := CheckBatch(AppendBatch(nil, Batch{Session: 1 << 63, Number: 1 << 63, Watermark: 1 << 62, Commands: encode(t, &c)})); err != nil {
+	if _, _, err := CheckBatch(AppendBatch(nil,
+		Batch{Session: 1 << 63, Number: 1 << 63, Watermark: 1 << 62, Commands: encode(t, &c)})); err != nil {
 		t.Error(err)
 	}
 }

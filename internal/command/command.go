@@ -94,14 +94,14 @@ var (
 )
 
 // Command is one command with all fields that a command may have. Each op uses
-// those that doc.go names; the others are zero and take no room.
+// those that doc.go names; the others are zero and take no space.
 type Command struct {
 	Op          Op
 	Queue       string
 	Job         JobID
 	Lease       uint64
 	Payload     []byte // aliases the entry when decoded
-	Delay       uint64 // milliseconds
+	Delay       uint64 // milliseconds until the job is ready; Touch: that it may still run; RetryAll: its least age
 	Reason      string
 	Cause       Cause
 	Session     uint64
@@ -110,13 +110,13 @@ type Command struct {
 	Pool        string
 	Count       uint64 // jobs to reserve; Skip: slots that were missed
 	Hash        string // of Definitions
-	Definitions []byte // queue.EncodeDefinitions
+	Definitions []byte // queue.Definitions.Encode
 	TooLarge    uint64 // Count: pushes refused for their size
 	Shutdown    uint64 // Count: pushes refused while shutting down
 	Backend     uint64 // Count: calls that failed with code 5
 	Output      string // what the attempt printed last
-	From        uint64 // Clear, RetryAll: where to go on, Result.Next of the one before; Fire, Skip: the slot, unix milliseconds
-	To          uint64 // RetryAll: where to end, Result.To of the first; 0: at what has failed by now; Fire, Skip: the slot that comes then
+	From        uint64 // Clear, RetryAll: Result.Next of the command before; schedules: the slot, unix milliseconds
+	To          uint64 // RetryAll: Result.To of the first command, 0 in that one; Fire, Skip: the next slot
 	Time        int64  // cluster time, unix milliseconds
 	Options     []byte // Options.Encode; aliases the entry when decoded
 	Items       []byte // a tagged list. PushMany: the payloads; DeleteMany: the ids, as text. Aliases the entry, too
@@ -156,52 +156,45 @@ const (
 	tagText        = 29
 )
 
-// fieldsOf says which tags a command may carry: one bit a tag.
-var fieldsOf = map[Op]uint64{
-	OpenSession:  bits(tagNode, tagNumber),
-	EndSession:   bits(tagSession),
-	Define:       bits(tagHash, tagDefinitions),
-	Tick:         bits(tagTime),
-	Reserve:      bits(tagQueue, tagSession, tagPool, tagCount),
-	SetTime:      bits(tagTime),
-	SetLevel:     bits(tagNumber),
-	Push:         bits(tagQueue, tagPayload, tagDelay, tagOptions),
-	PushMany:     bits(tagQueue, tagDelay, tagOptions, tagItems),
-	Touch:        bits(tagQueue, tagMillis, tagSeq, tagLease, tagDelay),
-	Ack:          bits(tagQueue, tagMillis, tagSeq, tagLease, tagOutput),
-	Release:      bits(tagQueue, tagMillis, tagSeq, tagLease, tagDelay, tagReason, tagCause, tagOutput),
-	Fail:         bits(tagQueue, tagMillis, tagSeq, tagLease, tagReason, tagOutput),
-	RetryFailed:  bits(tagQueue, tagMillis, tagSeq),
-	ForgetFailed: bits(tagQueue, tagMillis, tagSeq),
-	PurgeFailed:  bits(tagQueue),
-	Count:        bits(tagQueue, tagTooLarge, tagShutdown, tagBackend),
-	Pause:        bits(tagQueue),
-	Resume:       bits(tagQueue),
-	Clear:        bits(tagQueue, tagFrom),
-	Delete:       bits(tagQueue, tagMillis, tagSeq),
-	RetryAll:     bits(tagQueue, tagReason, tagDelay, tagFrom, tagTo, tagTag, tagText),
-	DeleteMany:   bits(tagQueue, tagItems, tagStates),
-	RemoveQueue:  bits(tagQueue),
+// known has a row for each command.
+var known = [256]struct {
+	name   string // for people; "": there is no such command
+	fields uint64 // the tags that it may carry, one bit each
+}{
+	OpenSession:  {"open a session", bits(tagNode, tagNumber)},
+	EndSession:   {"end a session", bits(tagSession)},
+	Define:       {"define the queues", bits(tagHash, tagDefinitions)},
+	Tick:         {"tick", bits(tagTime)},
+	Reserve:      {"reserve", bits(tagQueue, tagSession, tagPool, tagCount)},
+	SetTime:      {"set the time", bits(tagTime)},
+	SetLevel:     {"raise the feature level", bits(tagNumber)},
+	Push:         {"push", bits(tagQueue, tagPayload, tagDelay, tagOptions)},
+	PushMany:     {"push many", bits(tagQueue, tagDelay, tagOptions, tagItems)},
+	Touch:        {"touch", bits(tagQueue, tagMillis, tagSeq, tagLease, tagDelay)},
+	Ack:          {"ack", bits(tagQueue, tagMillis, tagSeq, tagLease, tagOutput)},
+	Release:      {"release", bits(tagQueue, tagMillis, tagSeq, tagLease, tagDelay, tagReason, tagCause, tagOutput)},
+	Fail:         {"fail", bits(tagQueue, tagMillis, tagSeq, tagLease, tagReason, tagOutput)},
+	RetryFailed:  {"retry", bits(tagQueue, tagMillis, tagSeq)},
+	ForgetFailed: {"forget", bits(tagQueue, tagMillis, tagSeq)},
+	PurgeFailed:  {"forget all failed", bits(tagQueue)},
+	Count:        {"count", bits(tagQueue, tagTooLarge, tagShutdown, tagBackend)},
+	Pause:        {"pause", bits(tagQueue)},
+	Resume:       {"resume", bits(tagQueue)},
+	Clear:        {"clear", bits(tagQueue, tagFrom)},
+	Delete:       {"delete", bits(tagQueue, tagMillis, tagSeq)},
+	RetryAll:     {"retry all", bits(tagQueue, tagReason, tagDelay, tagFrom, tagTo, tagTag, tagText)},
+	DeleteMany:   {"delete many", bits(tagQueue, tagItems, tagStates)},
+	RemoveQueue:  {"remove the queue", bits(tagQueue)},
 
-	Fire:           bits(tagNumber, tagFrom, tagTo),
-	Skip:           bits(tagNumber, tagFrom, tagTo, tagCount, tagReason),
-	PauseSchedule:  bits(tagNumber),
-	ResumeSchedule: bits(tagNumber),
-	RunSchedule:    bits(tagQueue, tagNumber, tagFrom),
+	Fire:           {"fire a schedule", bits(tagNumber, tagFrom, tagTo)},
+	Skip:           {"skip a slot", bits(tagNumber, tagFrom, tagTo, tagCount, tagReason)},
+	PauseSchedule:  {"pause a schedule", bits(tagNumber)},
+	ResumeSchedule: {"resume a schedule", bits(tagNumber)},
+	RunSchedule:    {"run a schedule", bits(tagQueue, tagNumber, tagFrom)},
 }
 
-type knownOp struct {
-	fields uint64
-	ok     bool
-}
-
-// known is fieldsOf by index.
-var known = func() (t [256]knownOp) {
-	for op, fields := range fieldsOf {
-		t[op].fields, t[op].ok = fields, true
-	}
-	return t
-}()
+// NamesQueue reports whether the command has the field Queue.
+func (o Op) NamesQueue() bool { return known[o].fields&(1<<tagQueue) != 0 }
 
 func bits(tags ...uint) (m uint64) {
 	for _, t := range tags {
@@ -256,7 +249,8 @@ func (c *Command) fields() (m uint64) {
 // that met it in the log, and leaves b as it was. The command's fields are copied.
 func (c *Command) Append(b []byte) ([]byte, error) {
 	may := &known[c.Op]
-	if !may.ok || c.fields()&^may.fields != 0 || c.Job.Millis < 0 || c.Time < 0 || c.Delay > math.MaxInt64 || c.Cause > lastCause {
+	if may.name == "" || c.fields()&^may.fields != 0 || c.Job.Millis < 0 ||
+		c.Time < 0 || c.Delay > math.MaxInt64 || c.Cause > lastCause {
 		return b, fmt.Errorf("%w: command %d with a field or a value that it may not have", ErrMalformed, c.Op)
 	}
 	if err := cmp.Or(checkOptions(c.Options), checkItems(c.Items)); err != nil {
@@ -267,9 +261,10 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = append(b, byte(c.Op))
 	// The length comes before the fields and is rarely over two bytes: leave two,
 	// and move the fields in the rare case.
-	const room = 2
+	const reserved = 2
 	b = append(b, 0, 0)
 	at := len(b)
+
 	b = tagged.Bytes(b, tagQueue, c.Queue)
 	b = tagged.Uint(b, tagMillis, uint64(c.Job.Millis))
 	b = tagged.Uint(b, tagSeq, c.Job.Seq)
@@ -278,6 +273,7 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Uint(b, tagDelay, c.Delay)
 	b = tagged.Bytes(b, tagReason, c.Reason)
 	b = tagged.Uint(b, tagCause, uint64(c.Cause))
+
 	b = tagged.Uint(b, tagSession, c.Session)
 	b = tagged.Bytes(b, tagNode, c.Node)
 	b = tagged.Uint(b, tagNumber, c.Number)
@@ -292,6 +288,7 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Uint(b, tagFrom, c.From)
 	b = tagged.Uint(b, tagTo, c.To)
 	b = tagged.Uint(b, tagTime, uint64(c.Time))
+
 	b = tagged.Bytes(b, tagOptions, c.Options)
 	b = tagged.Bytes(b, tagItems, c.Items)
 	b = tagged.Uint(b, tagStates, c.States)
@@ -302,17 +299,18 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	if n > MaxCommand {
 		return b[:start], ErrTooLarge
 	}
+
 	var length [binary.MaxVarintLen32]byte
 	k := binary.PutUvarint(length[:], uint64(n))
 	switch {
-	case k < room:
-		copy(b[at-room+k:], b[at:])
-		b = b[:len(b)-room+k]
-	case k > room:
-		b = append(b, length[:k-room]...)
-		copy(b[at+k-room:], b[at:at+n])
+	case k < reserved:
+		copy(b[at-reserved+k:], b[at:])
+		b = b[:len(b)-reserved+k]
+	case k > reserved:
+		b = append(b, length[:k-reserved]...)
+		copy(b[at+k-reserved:], b[at:at+n])
 	}
-	copy(b[at-room:], length[:k])
+	copy(b[at-reserved:], length[:k])
 	return b, nil
 }
 
@@ -361,7 +359,7 @@ func open(b []byte) (op Op, fields, rest []byte, err error) {
 	if len(b) == 0 {
 		return 0, nil, nil, ErrMalformed
 	}
-	if op = Op(b[0]); !known[op].ok {
+	if op = Op(b[0]); known[op].name == "" {
 		return op, nil, nil, fmt.Errorf("%w: command %d", ErrUnknown, op)
 	}
 	fields, rest, err = cut(b[1:])
@@ -419,6 +417,7 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.Cause = Cause(r.Uint())
 	case tagSession:
 		c.Session = r.Uint()
+
 	case tagNode:
 		c.Node = string(r.Bytes())
 	case tagNumber:
@@ -427,6 +426,7 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.Pool = string(r.Bytes())
 	case tagCount:
 		c.Count = r.Uint()
+
 	case tagHash:
 		c.Hash = string(r.Bytes())
 	case tagDefinitions:
@@ -437,6 +437,7 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.Shutdown = r.Uint()
 	case tagBackend:
 		c.Backend = r.Uint()
+
 	case tagOutput:
 		c.Output = string(r.Bytes())
 	case tagFrom:
@@ -445,6 +446,7 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.To = r.Uint()
 	case tagTime:
 		c.Time = int64(r.Uint())
+
 	case tagOptions:
 		c.Options = r.Bytes()
 	case tagItems:

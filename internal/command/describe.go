@@ -5,21 +5,8 @@ import (
 	"strings"
 )
 
-// names of the commands, for people.
-var names = map[Op]string{
-	OpenSession: "open a session", EndSession: "end a session", Define: "define the queues", Tick: "tick", Reserve: "reserve",
-	SetTime: "set the time", SetLevel: "raise the feature level",
-	PushMany: "push many", Touch: "touch", DeleteMany: "delete many",
-	Push: "push", Ack: "ack", Release: "release", Fail: "fail",
-	RetryFailed: "retry", ForgetFailed: "forget", PurgeFailed: "forget all failed", Count: "count",
-	Pause: "pause", Resume: "resume", Clear: "clear", Delete: "delete", RetryAll: "retry all", RemoveQueue: "remove the queue",
-	Fire: "fire a schedule", Skip: "skip a slot", PauseSchedule: "pause a schedule", ResumeSchedule: "resume a schedule",
-	RunSchedule: "run a schedule",
-}
-
-// Describe tells what can be told of a log entry that DecodeEntry, or a command's Decode,
-// refuses: the session and number of its batch, 0 when they cannot be read, and its commands
-// with their queues, as in "push mail (3), ack mail, 12 bytes that cannot be read". With a
+// Describe reads as much as it can of a log entry that cannot be decoded: the session and number of its batch, or
+// zeros, and its commands with their queues, as in "push mail (3), ack mail, 12 bytes that cannot be read". With a
 // wrong checksum any of it may be wrong.
 func Describe(p []byte) (batch Batch, held string) {
 	e, err := readEntry(p[min(5, len(p)):])
@@ -63,7 +50,7 @@ func (l *listing) commands(b []byte) {
 			l.add(unreadable(len(b)))
 			return
 		}
-		item := names[c.Op]
+		item := known[c.Op].name
 		if c.Queue != "" {
 			item += " " + c.Queue
 		}

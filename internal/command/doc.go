@@ -9,7 +9,7 @@
 //
 //	entry     version (1) | CRC32C of the rest (4, little-endian) | head | batch | commands of the leader
 //	head      uvarint length | fields: 1 time
-//	batch     uvarint length | CRC32C of the rest (4, little-endian) | head | commands of one node's session      length 0: none
+//	batch     uvarint length (0: none) | CRC32C of the rest (4, little-endian) | head | commands of one session
 //	  head    uvarint length | fields: 1 session, 2 number, 3 watermark
 //	command   op (1) | uvarint length | fields
 //
@@ -45,7 +45,7 @@
 //	Clear           queue, from            deletes waiting jobs; answers where to go on
 //	Delete          queue, job             one that runs is asked to stop
 //	DeleteMany      queue, items, states   those of the jobs that are in one of the states
-//	RetryAll        queue, reason, tag, text, delay, from, to  failed jobs, 1,000 at most are looked at; answers where to go on
+//	RetryAll        queue, reason, tag, text, delay, from, to  reads up to 1,000 failed jobs; answers where to go on
 //	RemoveQueue     queue                  one without jobs that no configuration declares
 //	PauseSchedule   number                 it has no slots until it is resumed
 //	ResumeSchedule  number

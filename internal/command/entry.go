@@ -52,7 +52,8 @@ func CheckEntry(p []byte) error {
 		return fmt.Errorf("%w: an entry of %d bytes", ErrMalformed, len(p))
 	}
 	if got, want := crc32.Checksum(p[5:], castagnoli), binary.LittleEndian.Uint32(p[1:]); got != want {
-		return fmt.Errorf("%w: the CRC of an entry is %08x, not %08x: its bytes changed on disk or in memory", ErrMalformed, got, want)
+		return fmt.Errorf("%w: the CRC of an entry is %08x, not %08x: its bytes changed on disk or in memory",
+			ErrMalformed, got, want)
 	}
 	return nil
 }

@@ -24,7 +24,8 @@ func FuzzEntry(f *testing.F) {
 				continue
 			}
 			again, err := DecodeEntry(AppendEntry(nil, e))
-			if err != nil || again.Time != e.Time || !bytes.Equal(again.Batch, e.Batch) || !bytes.Equal(again.Commands, e.Commands) {
+			if err != nil || again.Time != e.Time || !bytes.Equal(again.Batch, e.Batch) ||
+				!bytes.Equal(again.Commands, e.Commands) {
 				t.Fatalf("%x: %+v became %+v, %v", p, e, again, err)
 			}
 			if b, err := DecodeBatch(e.Batch); err == nil {
@@ -119,7 +120,9 @@ func FuzzCommand(f *testing.F) {
 
 func FuzzResult(f *testing.F) {
 	f.Add(AppendResult(nil, Result{}))
-	f.Add(AppendResult(nil, Result{Code: Accepted, Job: JobID{1763849472123, 57}, Session: 300, Count: 1000, More: true}))
+	f.Add(AppendResult(nil, Result{
+		Code: Accepted, Job: JobID{1763849472123, 57}, Session: 300, Count: 1000, More: true,
+	}))
 	f.Fuzz(func(t *testing.T, p []byte) {
 		r, _, err := DecodeResult(p)
 		if err != nil {

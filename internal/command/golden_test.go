@@ -19,11 +19,13 @@ const goldenFile = "testdata/golden.txt"
 
 // opNames in the order of their numbers.
 var opNames = map[Op]string{
-	OpenSession: "OpenSession", EndSession: "EndSession", Define: "Define", Tick: "Tick", Reserve: "Reserve", SetTime: "SetTime", SetLevel: "SetLevel",
+	OpenSession: "OpenSession", EndSession: "EndSession", Define: "Define", Tick: "Tick", Reserve: "Reserve",
+	SetTime: "SetTime", SetLevel: "SetLevel",
 	Push: "Push", Ack: "Ack", Release: "Release", Fail: "Fail",
 	RetryFailed: "RetryFailed", ForgetFailed: "ForgetFailed", PurgeFailed: "PurgeFailed", Count: "Count",
-	Pause: "Pause", Resume: "Resume", Clear: "Clear", Delete: "Delete", RetryAll: "RetryAll", RemoveQueue: "RemoveQueue",
-	PushMany: "PushMany", Touch: "Touch", DeleteMany: "DeleteMany",
+	Pause: "Pause", Resume: "Resume", Clear: "Clear", Delete: "Delete", RetryAll: "RetryAll",
+	RemoveQueue: "RemoveQueue",
+	PushMany:    "PushMany", Touch: "Touch", DeleteMany: "DeleteMany",
 	Fire: "Fire", Skip: "Skip", PauseSchedule: "PauseSchedule", ResumeSchedule: "ResumeSchedule",
 	RunSchedule: "RunSchedule",
 }
@@ -35,10 +37,19 @@ var full = []Command{
 	{Op: Define, Hash: "0123456789abcdef", Definitions: []byte{1, 2, 3}},
 	{Op: Tick, Time: 1763849472123},
 	{Op: Reserve, Queue: "mail", Session: 300, Pool: "jobs", Count: 64},
-	{Op: Push, Queue: "mail", Payload: []byte("{\"to\":\"a\x00é\"}"), Delay: 315_360_000_000, Options: allOptions.Encode()},
+	{
+		Op: Push, Queue: "mail", Payload: []byte("{\"to\":\"a\x00é\"}"), Delay: 315_360_000_000,
+		Options: allOptions.Encode(),
+	},
 	{Op: Ack, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Output: "sent\n"},
-	{Op: Release, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Delay: 5000, Reason: "it threw", Cause: Broke, Output: "half way\n"},
-	{Op: Fail, Queue: "mail", Job: JobID{math.MaxInt64, math.MaxUint64}, Lease: math.MaxUint64, Reason: "gone", Output: "é\x00"},
+	{
+		Op: Release, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Delay: 5000, Reason: "it threw",
+		Cause: Broke, Output: "half way\n",
+	},
+	{
+		Op: Fail, Queue: "mail", Job: JobID{math.MaxInt64, math.MaxUint64}, Lease: math.MaxUint64,
+		Reason: "gone", Output: "é\x00",
+	},
 	{Op: RetryFailed, Queue: "mail", Job: JobID{1763849472123, 57}},
 	{Op: ForgetFailed, Queue: "mail", Job: JobID{1763849472123, 57}},
 	{Op: PurgeFailed, Queue: "mail"},
@@ -47,7 +58,10 @@ var full = []Command{
 	{Op: Resume, Queue: "mail"},
 	{Op: Clear, Queue: "mail", From: 900},
 	{Op: Delete, Queue: "mail", Job: JobID{1763849472123, 57}},
-	{Op: RetryAll, Queue: "mail", Reason: "it threw", Delay: 3_600_000, From: 58, To: math.MaxUint64, Tag: "t", Text: "ada"},
+	{
+		Op: RetryAll, Queue: "mail", Reason: "it threw", Delay: 3_600_000, From: 58, To: math.MaxUint64,
+		Tag: "t", Text: "ada",
+	},
 	{Op: RemoveQueue, Queue: "mail"},
 	{Op: SetTime, Time: 1763849472123},
 	{Op: SetLevel, Number: 2},
@@ -63,7 +77,8 @@ var full = []Command{
 
 var allOptions = Options{
 	Priority: Some(9), MaxAttempts: Some(0), MaxCrashes: Some(2), Backoff: []time.Duration{0, time.Minute},
-	Timeout: time.Second, Expires: MaxTime, UniqueKey: "u", UniqueFor: time.Hour, IdempotencyKey: "i", Tags: []string{"a", "b"},
+	Timeout: time.Second, Expires: MaxTime, UniqueKey: "u", UniqueFor: time.Hour, IdempotencyKey: "i",
+	Tags: []string{"a", "b"},
 }
 
 // encodings lists what the golden file holds, with a name each.
@@ -99,8 +114,13 @@ func encodings(t testing.TB) (names []string, encoded [][]byte) {
 	add("Entry without a batch", AppendEntry(nil, Entry{Time: 1, Commands: encode(t, &Command{Op: Tick})}))
 	add("Entry empty", AppendEntry(nil, Entry{}))
 	add("Entry of all commands", AppendEntry(nil, Entry{Time: 1763849472123, Commands: all}))
-	add("Result full", AppendResult(nil, Result{Code: UnknownQueue, Job: JobID{1763849472123, 57}, Session: 300, Count: 1000, More: true}))
-	add("Result longest", AppendResult(nil, Result{Code: UnknownQueue, Job: JobID{math.MaxInt64, math.MaxUint64}, Session: math.MaxUint64, Count: math.MaxUint64, More: true, Next: math.MaxUint64, To: math.MaxUint64}))
+	add("Result full", AppendResult(nil, Result{
+		Code: UnknownQueue, Job: JobID{1763849472123, 57}, Session: 300, Count: 1000, More: true,
+	}))
+	add("Result longest", AppendResult(nil, Result{
+		Code: UnknownQueue, Job: JobID{math.MaxInt64, math.MaxUint64}, Session: math.MaxUint64, Count: math.MaxUint64,
+		More: true, Next: math.MaxUint64, To: math.MaxUint64,
+	}))
 	add("Result with flags", AppendResult(nil, Result{Duplicate: true, Running: true}))
 	add("Result minimal", AppendResult(nil, Result{}))
 	return names, encoded
@@ -199,9 +219,11 @@ func clearField(c *Command, tag uint64) {
 	v := reflect.ValueOf(c).Elem()
 	names := map[uint64]string{
 		tagQueue: "Queue", tagLease: "Lease", tagPayload: "Payload", tagDelay: "Delay", tagReason: "Reason",
-		tagCause: "Cause", tagSession: "Session", tagNode: "Node", tagNumber: "Number", tagPool: "Pool", tagCount: "Count",
-		tagHash: "Hash", tagDefinitions: "Definitions", tagTooLarge: "TooLarge", tagShutdown: "Shutdown", tagBackend: "Backend",
-		tagOutput: "Output", tagFrom: "From", tagTo: "To", tagTime: "Time",
+		tagCause: "Cause", tagSession: "Session", tagNode: "Node", tagNumber: "Number",
+		tagPool: "Pool", tagCount: "Count",
+		tagHash: "Hash", tagDefinitions: "Definitions", tagTooLarge: "TooLarge", tagShutdown: "Shutdown",
+		tagBackend: "Backend",
+		tagOutput:  "Output", tagFrom: "From", tagTo: "To", tagTime: "Time",
 		tagOptions: "Options", tagItems: "Items", tagStates: "States", tagTag: "Tag", tagText: "Text",
 	}
 	switch tag {
@@ -228,7 +250,14 @@ func TestRoundTrip(t *testing.T) {
 			}
 		}
 	}
-	results := []Result{{}, {Code: Accepted, Job: JobID{1, 2}}, {Code: Failure}, {Code: Accepted, Session: 9}, {Code: Accepted, Count: 1000, More: true}, {Code: Full, Count: 3, Next: math.MaxUint64, To: 1 << 60}}
+	results := []Result{
+		{},
+		{Code: Accepted, Job: JobID{1, 2}},
+		{Code: Failure},
+		{Code: Accepted, Session: 9},
+		{Code: Accepted, Count: 1000, More: true},
+		{Code: Full, Count: 3, Next: math.MaxUint64, To: 1 << 60},
+	}
 	var b []byte
 	for _, r := range results {
 		b = AppendResult(b, r)
@@ -260,3 +289,14 @@ func TestEntryRoundTrip(t *testing.T) {
 		t.Fatalf("%+v became %+v, %v", wantBatch, batch, err)
 	}
 }
+
+// fieldsOf has the rows of known that are filled in.
+var fieldsOf = func() map[Op]uint64 {
+	all := map[Op]uint64{}
+	for op, row := range known {
+		if row.name != "" || row.fields != 0 {
+			all[Op(op)] = row.fields
+		}
+	}
+	return all
+}()

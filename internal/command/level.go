@@ -5,10 +5,9 @@ import (
 	"fmt"
 )
 
-// A feature level is how much of what may stand in the log a version of pogod knows. A
-// command stops every node that does not know it, so one that came after the founding
-// set, level 1, is proposed only when the cluster's level is its own or more; and that is
-// raised, by a SetLevel, when all members know it.
+// A feature level says which commands a version of pogod knows. An unknown command stops a node, so a command above
+// level 1 is proposed only when the cluster has reached its level. SetLevel raises the cluster's level once all members
+// know the new one.
 
 // founding is the level of the commands that there always were.
 const founding = 1
@@ -31,7 +30,8 @@ func (o Op) Level() uint64 { return max(levels[o], founding) }
 var (
 	// ErrHeldBack is returned by a proposer for a command that is not yet known to all
 	// members. Nothing was proposed.
-	ErrHeldBack = errors.New("not accepted: not all nodes of the cluster know this yet; run the same pogod on all of them")
+	ErrHeldBack = errors.New("not accepted: not all nodes of the cluster know this yet; " +
+		"run the same pogod on all of them")
 	// ErrNewerLevel is returned for what a later version of pogod left behind.
 	ErrNewerLevel = errors.New("a newer pogod was here")
 )
@@ -42,5 +42,6 @@ func CheckLevel(level uint64) error {
 	if level <= MaxLevel() {
 		return nil
 	}
-	return fmt.Errorf("%w: the cluster has feature level %d, and this version knows up to %d; start the newer one again, for there is no way back", ErrNewerLevel, level, MaxLevel())
+	return fmt.Errorf("%w: the cluster has feature level %d, and this version knows up to %d; "+
+		"start the newer one again, for there is no way back", ErrNewerLevel, level, MaxLevel())
 }

@@ -33,8 +33,12 @@ func TestDecodeRefuses(t *testing.T) {
 		"field 32":           {command(Push, tagged.Uint(nil, 32, 1)), ErrUnknown},
 		"field 0":            {command(Push, tagged.Uint(nil, 0, 1)), ErrUnknown},
 		"a field of another": {command(Tick, tagged.Bytes(nil, tagQueue, "mail")), ErrUnknown},
-		"fields backward":    {command(Push, tagged.Bytes(tagged.Bytes(nil, tagPayload, "x"), tagQueue, "mail")), ErrMalformed},
-		"a field twice":      {command(PurgeFailed, tagged.Bytes(tagged.Bytes(nil, tagQueue, "a"), tagQueue, "b")), ErrMalformed},
+		"fields backward": {
+			command(Push, tagged.Bytes(tagged.Bytes(nil, tagPayload, "x"), tagQueue, "mail")), ErrMalformed,
+		},
+		"a field twice": {
+			command(PurgeFailed, tagged.Bytes(tagged.Bytes(nil, tagQueue, "a"), tagQueue, "b")), ErrMalformed,
+		},
 		"a number for bytes": {command(Push, tagged.Uint(nil, tagQueue, 1)), ErrMalformed},
 		"bytes for a number": {command(Push, tagged.Bytes(nil, tagDelay, "1")), ErrMalformed},
 		"a later cause":      {command(Release, tagged.Uint(nil, tagCause, uint64(lastCause)+1)), ErrMalformed},
@@ -119,7 +123,9 @@ func TestTooLarge(t *testing.T) {
 	if !errors.Is(err, ErrTooLarge) || string(b) != "before" {
 		t.Errorf("%d bytes, %v", len(b), err)
 	}
-	largest := Command{Op: Push, Queue: strings.Repeat("q", 128), Payload: make([]byte, MaxPayload), Delay: math.MaxInt64}
+	largest := Command{
+		Op: Push, Queue: strings.Repeat("q", 128), Payload: make([]byte, MaxPayload), Delay: math.MaxInt64,
+	}
 	if _, err := largest.Append(nil); err != nil {
 		t.Error("the largest payload that a queue may allow does not fit:", err)
 	}
@@ -155,7 +161,9 @@ func TestLengthGrows(t *testing.T) {
 // sampleEntry has a batch of two commands, and one of the leader.
 func sampleEntry(t testing.TB) []byte {
 	t.Helper()
-	batch := AppendBatch(nil, Batch{Session: 300, Number: 2, Watermark: 1, Commands: append(encode(t, &full[5]), encode(t, &full[7])...)})
+	batch := AppendBatch(nil, Batch{
+		Session: 300, Number: 2, Watermark: 1, Commands: append(encode(t, &full[5]), encode(t, &full[7])...),
+	})
 	return AppendEntry(nil, Entry{Time: 1763849472123, Batch: batch, Commands: encode(t, &full[4])})
 }
 
@@ -238,7 +246,8 @@ func TestParseJobID(t *testing.T) {
 		}
 	}
 	for _, text := range []string{
-		"", "-", "1", "1-", "-1", "1--2", "1-2-3", " 1-2", "1-2 ", "1 -2", "1- 2", "+1-2", "1-+2", "01-2", "1-02", "1-2\n",
+		"", "-", "1", "1-", "-1", "1--2", "1-2-3", " 1-2", "1-2 ", "1 -2", "1- 2", "+1-2", "1-+2",
+		"01-2", "1-02", "1-2\n",
 		"0x1-2", "1_0-2", "1-2:3", "9223372036854775808-1", "1-18446744073709551616", "１-2",
 	} {
 		if id, ok := ParseJobID(text); ok || id != (JobID{}) {

@@ -28,7 +28,7 @@ type Result struct {
 	Running   bool   // Delete: the job runs, and was asked to stop
 	Job       JobID  // Push, RetryFailed: the new job; PushMany: the first, and the others have the next numbers
 	Session   uint64 // OpenSession: the session's id
-	Count     uint64 // ForgetFailed, PurgeFailed, Clear, Delete, DeleteMany, PushMany, RetryAll, Reserve: how many; Full: max_idempotency_keys, if that is why
+	Count     uint64 // the jobs that the command concerned; with Full: max_idempotency_keys, if that is why
 	More      bool   // PurgeFailed, Clear, RetryAll: there was more than one entry may move, call again
 	Next      uint64 // Clear, RetryAll: From of that call; Tick: failed jobs that their queues kept no longer
 	To        uint64 // RetryAll: To of that call; Tick: queues that nobody needed
@@ -58,6 +58,7 @@ func DecodeResult(b []byte) (r Result, rest []byte, err error) {
 	if err != nil {
 		return r, nil, err
 	}
+
 	t := tagged.Read(fields)
 	for tag := range t.Tags() {
 		switch tag {
@@ -85,6 +86,7 @@ func DecodeResult(b []byte) (r Result, rest []byte, err error) {
 			t.Unknown(tag)
 		}
 	}
+
 	if t.Err() != nil {
 		return r, nil, errors.Join(ErrMalformed, t.Err())
 	}

@@ -11,6 +11,6 @@ const Probe Op = 255
 func init() {
 	if os.Getenv("POGOD_SEEDED_LEVEL") == "2" {
 		levels[Probe] = 2
-		known[Probe].ok = true
+		known[Probe].name = "probe"
 	}
 }

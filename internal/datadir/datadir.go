@@ -20,11 +20,14 @@ import (
 var ErrInUse = errors.New("the data directory is in use")
 
 // whatToDo ends the message about a directory that this user cannot use.
-const whatToDo = "it must be a directory that this user may write to: change its rights, or name another with --data or [node] data_dir"
+const whatToDo = "it must be a directory that this user may write to: " +
+	"change its rights, or name another with --data or [node] data_dir"
 
 // unnamed says what to do without the node's id.
-const unnamed = `it says which node this is. Keep the directory: a member of a cluster comes back with "pogod cluster join" and another one, as a new node; ` +
-	`a node alone starts when the file has {"id":"ID","openings":1000000000000} again, with the ID that snapshot.json or a backup of it names`
+const unnamed = `it says which node this is. Keep the directory: ` +
+	`a member of a cluster comes back with "pogod cluster join" and another one, as a new node; ` +
+	`a node alone starts when the file has {"id":"ID","openings":1000000000000} again, ` +
+	`with the ID that snapshot.json or a backup of it names`
 
 // Dir is a locked data directory.
 type Dir struct {
@@ -56,6 +59,7 @@ func Open(path string) (*Dir, error) {
 	if err := os.MkdirAll(path, 0o700); err != nil {
 		return nil, fmt.Errorf("make the data directory: %w; %s", err, whatToDo)
 	}
+
 	lock, err := os.OpenFile(filepath.Join(path, "lock"), os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {
 		return nil, fmt.Errorf("lock the data directory: %w; %s", err, whatToDo)
@@ -64,10 +68,13 @@ func Open(path string) (*Dir, error) {
 		holder, _ := os.ReadFile(lock.Name())
 		_ = lock.Close()
 		if errors.Is(err, unix.EWOULDBLOCK) {
-			return nil, fmt.Errorf("%w: %s belongs to the running pogod with process id %s; end that one first. A second node needs a data directory of its own: --data", ErrInUse, path, strings.TrimSpace(string(holder)))
+			return nil, fmt.Errorf("%w: %s belongs to the running pogod with process id %s; end that one first. "+
+				"A second node needs a data directory of its own: --data",
+				ErrInUse, path, strings.TrimSpace(string(holder)))
 		}
 		return nil, fmt.Errorf("lock the data directory %s: %w", path, err)
 	}
+
 	d := &Dir{Path: path, lock: lock}
 	if err := errors.Join(lock.Truncate(0), writeAt(lock, fmt.Sprintln(os.Getpid()))); err != nil {
 		return nil, errors.Join(fmt.Errorf("write the lock: %w", err), d.Close())
@@ -104,6 +111,7 @@ func read(path string) (id identity, err error) {
 	if err != nil {
 		return id, fmt.Errorf("read the node's identity: %w", err)
 	}
+
 	if err := json.Unmarshal(b, &id); err != nil || id.ID == "" {
 		return id, fmt.Errorf("%s is damaged: %s", path, unnamed)
 	}
@@ -113,12 +121,13 @@ func read(path string) (id identity, err error) {
 	return id, nil
 }
 
-// change writes node.json anew. Until that has succeeded the Dir says what it said before.
+// change writes node.json again. Until that has succeeded the Dir says what it said before.
 func (d *Dir) change(f func(id *identity)) error {
 	d.writing.Lock()
 	defer d.writing.Unlock()
 	id := d.identity()
 	f(&id)
+
 	err := replace(d.File(nodeFile), func(f *os.File) ([]byte, error) {
 		id.File = identify(f)
 		b, err := json.Marshal(id)
@@ -127,6 +136,7 @@ func (d *Dir) change(f func(id *identity)) error {
 	if err != nil {
 		return fmt.Errorf("write the node's identity: %w", err)
 	}
+
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.id = id

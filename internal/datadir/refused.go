@@ -77,19 +77,23 @@ func Refused(path string) error {
 func (d *Dir) Refused() error { return d.identity().refused(d.Path) }
 
 func (id identity) refused(path string) error {
-	const anew = "bring the node in anew with another data directory: `pogod cluster token` on another node, `pogod cluster join` here"
+	const anew = "bring the node in anew with another data directory: " +
+		"`pogod cluster token` on another node, `pogod cluster join` here"
 	switch id.Refused {
 	case "":
 		return nil
 	case copied:
 		return fmt.Errorf("%w: %w. Node %s may have accepted jobs that are not in %s, so it is not started. "+
-			"If you have moved the directory here and know that it is the newest there is, run `pogod cluster moved`. If not, keep it, and %s",
+			"If you have moved the directory here and know that it is the newest there is, "+
+			"run `pogod cluster moved`. If not, keep it, and %s",
 			ErrOlder, ErrCopied, id.ID, path, anew)
 	case overtaken:
-		return fmt.Errorf("%w: an older copy of another node's data was put back, perhaps. Keep %s, which may be the only one that has them. "+
+		return fmt.Errorf("%w: an older copy of another node's data was put back, perhaps. "+
+			"Keep %s, which may be the only one that has them. "+
 			"To go on with what it has, `pogod cluster recover`; to go on without, %s", ErrOvertaken, path, anew)
 	}
-	return fmt.Errorf("%w: another member has seen the node later than this. Node %s may have accepted jobs that are not in %s, so it is not started. "+
+	return fmt.Errorf("%w: another member has seen the node later than this. "+
+		"Node %s may have accepted jobs that are not in %s, so it is not started. "+
 		"If you have the directory with which it ran last, start it with that one. If not, keep this one, and %s",
 		ErrOlder, id.ID, path, anew)
 }

@@ -67,7 +67,8 @@ func TestACopyIsRefusedUntilItIsAccepted(t *testing.T) {
 		}
 
 		d = reopened(t, d, d.Path)
-		if err := d.Refused(); !errors.Is(err, ErrOlder) || !errors.Is(err, ErrCopied) || !strings.Contains(err.Error(), "`pogod cluster moved`") {
+		if err := d.Refused(); !errors.Is(err, ErrOlder) ||
+			!errors.Is(err, ErrCopied) || !strings.Contains(err.Error(), "`pogod cluster moved`") {
 			t.Errorf("%s: %v", name, err)
 		}
 		if n := opened(t, d); n != latest { // it knows no better
@@ -138,7 +139,8 @@ func TestRefusalsAreKept(t *testing.T) {
 			t.Fatal(err)
 		}
 		d = reopened(t, d, d.Path)
-		if err := d.Refused(); !errors.Is(err, c.want) || errors.Is(err, ErrCopied) || !strings.Contains(err.Error(), "keep this one") && !strings.Contains(err.Error(), "Keep "+d.Path) {
+		if err := d.Refused(); !errors.Is(err, c.want) || errors.Is(err, ErrCopied) ||
+			!strings.Contains(err.Error(), "keep this one") && !strings.Contains(err.Error(), "Keep "+d.Path) {
 			t.Errorf("%v, want %v", err, c.want)
 		}
 		if n := opened(t, d); n != c.next {

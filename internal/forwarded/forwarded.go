@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Proxies are the networks whose addresses are believed what they say of others.
+// Proxies are the networks of trusted proxies.
 type Proxies []netip.Prefix
 
 // Trust reports whether a proxy with this address is believed.
@@ -16,10 +16,9 @@ func (p Proxies) Trust(a netip.Addr) bool {
 	return slices.ContainsFunc(p, func(t netip.Prefix) bool { return t.Contains(a) })
 }
 
-// Client is the last address in the X-Forwarded-For headers that no trusted proxy has: whatever
-// is to its left, it may have made up. When all are trusted it is the first, and what makes no
-// sense ends the list. peer is who has sent the request; what another than a trusted proxy says
-// is not read.
+// Client returns the last address in X-Forwarded-For that is not a trusted proxy; all to its left may be forged. If all
+// are trusted it is the first. A malformed entry ends the list. The headers count only if peer, the sender of the
+// request, is trusted.
 func (p Proxies) Client(headers []string, peer netip.Addr) netip.Addr {
 	peer = peer.Unmap().WithZone("")
 	hops := strings.Split(strings.Join(headers, ","), ",")

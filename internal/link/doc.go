@@ -58,7 +58,7 @@
 //	Clear         queue                      code and JSON; so are Pause and Resume
 //	Next          worker                     1 and a delivery, or 0: leave the loop
 //	Ended         worker, lease, status, message   1
-//	Dispatch      handle, pool, message      none: what is wrong is told to Await
+//	Dispatch      handle, pool, message      none: Await reports any error
 //	Await         handle, microseconds       1 and results, or 5 and a sentence
 //	Abandon                                  none: all handles of this connection are given up
 //	NextTask      pool, task, outcome, result              1 and a task, or 0: leave the loop
@@ -102,7 +102,7 @@
 // Handles are the client's: it makes them, unique on its connection, so that
 // Dispatch needs no answer. Await answers with the result of its handle first and
 // perhaps those of other handles that are done, each three fields: handle,
-// outcome (see Outcome), result. They are told once. The body of NextTask's answer is
+// outcome (see Outcome), result. Each is sent once. The body of NextTask's answer is
 // that of Next's, with the task's number, which has the highest bit, in place of
 // a lease: no lease ever equals it. NextTask and TaskEnded carry the last task's
 // number and how it ended; task 0 is none.

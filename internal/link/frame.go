@@ -11,7 +11,7 @@ import (
 const Version = 2
 
 // MaxFrame bounds the length that a frame or an answer announces, in bytes:
-// the largest payload (command.MaxPayload) and room for the rest.
+// the largest payload (command.MaxPayload) and space for the rest.
 const MaxFrame = 17 << 20
 
 // Op is the operation of a frame. Numbers are append-only.
@@ -211,6 +211,7 @@ func readBody(r io.Reader, buf []byte, n int) (body, grown []byte, err error) {
 			copy(bigger, buf)
 			buf = bigger
 		}
+
 		m, err := io.ReadFull(r, buf[len(buf):len(buf)+k])
 		buf = buf[:len(buf)+m]
 		if err != nil {

@@ -1,8 +1,7 @@
 package link
 
-// HostSpec is all that a PHP host is told at its start: the process runs one script for the
-// jobs of a worker or the tasks of a pool, or it runs pages. The node passes it as JSON, to a
-// parent or in the environment variable HostSpecEnv.
+// HostSpec is the configuration of a PHP host. The process runs pages, or one script for the jobs of a worker or the
+// tasks of a pool. The node passes it as JSON, to a parent or in the environment variable HostSpecEnv.
 type HostSpec struct {
 	Name   string      `json:"name"`            // of the worker, "pool/" and that of the pool, "pages", or "web"
 	Socket string      `json:"socket"`          // path of the node's socket
@@ -18,7 +17,7 @@ type WorkerSpec struct {
 	Script   string            `json:"script"`             // absolute path
 	Env      map[string]string `json:"env,omitempty"`      // added to $_SERVER and getenv()
 	Dispatch bool              `json:"dispatch,omitempty"` // it serves the pool of that name: NextTask in place of Next
-	Ini      map[string]string `json:"ini,omitempty"`      // settings of its script, over PHP's; only what can change while PHP runs
+	Ini      map[string]string `json:"ini,omitempty"`      // for its script; only what can change while PHP runs
 }
 
 // HostSpecEnv names the environment variable that holds a HostSpec.

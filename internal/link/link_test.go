@@ -75,7 +75,9 @@ func TestShutdownAnswersWhatHasCome(t *testing.T) {
 	}
 	defer c.Close()
 	var calls []byte
-	for _, f := range []Builder{Request(nil, Status).String(""), Request(nil, Push).String("q").String("second").Int(1)} {
+	for _, f := range []Builder{
+		Request(nil, Status).String(""), Request(nil, Push).String("q").String("second").Int(1),
+	} {
 		b, err := f.Frame()
 		if err != nil {
 			t.Fatal(err)
@@ -163,7 +165,8 @@ func TestRefusals(t *testing.T) {
 		}
 		raw.Close()
 	}
-	if _, err := Listen(strings.Repeat("p", MaxSocketPath+1), nil, nil); err == nil || !strings.Contains(err.Error(), "[node] socket") {
+	if _, err := Listen(strings.Repeat("p", MaxSocketPath+1), nil, nil); err == nil ||
+		!strings.Contains(err.Error(), "[node] socket") {
 		t.Errorf("a long path: %v", err)
 	}
 	if _, err := Dial(t.Context(), path+"no", RoleTool, ""); !errors.Is(err, ErrNotSent) {

@@ -6,7 +6,7 @@ type PageFigures struct {
 	Requests uint64 `json:"requests"`          // that PHP answers, or has answered
 	Busy     int    `json:"busy"`              // processes that answer one
 	Waiting  int    `json:"waiting"`           // requests that wait for a process
-	Ready    int    `json:"ready"`             // processes that can answer one: in worker mode, whose script has asked for one
+	Ready    int    `json:"ready"`             // processes that can answer one; a worker script must have asked for one
 	Restarts uint64 `json:"restarts"`          // times that the worker script ended by itself, or by exit
 	Crashes  uint64 `json:"crashes"`           // times that a fatal error ended it, or an exit with a status
 	Failed   uint64 `json:"failed"`            // times that it ended before it asked for a request

@@ -108,8 +108,7 @@ func Listen(path string, h Handler, log *slog.Logger) (*Server, error) {
 		return nil, fmt.Errorf("[node] socket: %w", err)
 	}
 	s := &Server{h: h, log: log, ln: ln, conns: map[*Conn]struct{}{}}
-	s.wg.Add(1)
-	go s.accept() // ended by Close, which closes the listener
+	s.wg.Go(s.accept) // ended by Close, which closes the listener
 	return s, nil
 }
 
@@ -121,11 +120,13 @@ const Nobody = -1
 // lock of the data directory.
 func Open(path string, group int) (*net.UnixListener, error) {
 	if len(path) > MaxSocketPath {
-		return nil, fmt.Errorf("the socket path %q has %d bytes and Linux allows %d: set a shorter one", path, len(path), MaxSocketPath)
+		return nil, fmt.Errorf("the socket path %q has %d bytes and Linux allows %d: set a shorter one",
+			path, len(path), MaxSocketPath)
 	}
 	if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, fmt.Errorf("replace the old socket: %w", err)
 	}
+
 	// A name that is not known until the mode is right: no moment at which
 	// another user could connect.
 	tmp := filepath.Join(filepath.Dir(path), fmt.Sprintf(".s%d", os.Getpid()))
@@ -135,6 +136,7 @@ func Open(path string, group int) (*net.UnixListener, error) {
 		return nil, fmt.Errorf("listen on %s: %w", path, err)
 	}
 	ln.SetUnlinkOnClose(false)
+
 	if err := errors.Join(allow(tmp, group), os.Rename(tmp, path)); err != nil {
 		_ = ln.Close()
 		_ = os.Remove(tmp)
@@ -165,6 +167,7 @@ func (s *Server) Shutdown(ctx context.Context) {
 	}
 	s.mu.Unlock()
 	_ = s.ln.Close()
+
 	over := make(chan struct{})
 	go func() { // ended by the connections' ends, which Close brings about
 		s.wg.Wait()
@@ -189,7 +192,6 @@ func (s *Server) Close() {
 }
 
 func (s *Server) accept() {
-	defer s.wg.Done()
 	for {
 		nc, err := s.ln.AcceptUnix()
 		if err != nil {
@@ -200,13 +202,11 @@ func (s *Server) accept() {
 			time.Sleep(10 * time.Millisecond) // out of descriptors: leave the others time to close theirs
 			continue
 		}
-		s.wg.Add(1)
-		go s.serve(nc) // ended by the peer, or by Close
+		s.wg.Go(func() { s.serve(nc) }) // ended by the peer, or by Close
 	}
 }
 
 func (s *Server) serve(nc *net.UnixConn) {
-	defer s.wg.Done()
 	defer func() { _ = nc.Close() }()
 	c := &Conn{nc: nc}
 	r := bufio.NewReaderSize(nc, 32<<10)
@@ -214,6 +214,7 @@ func (s *Server) serve(nc *net.UnixConn) {
 		s.log.Warn("link: refused a connection", "error", err)
 		return
 	}
+
 	s.mu.Lock()
 	if s.closed {
 		s.mu.Unlock()
@@ -227,6 +228,7 @@ func (s *Server) serve(nc *net.UnixConn) {
 		s.mu.Unlock()
 		s.h.Closed(c)
 	}()
+
 	var buf []byte
 	for {
 		op, body, grown, err := readFrame(r, buf)
@@ -255,19 +257,22 @@ func (s *Server) greet(c *Conn, r *bufio.Reader, nc *net.UnixConn) error {
 	if uid := os.Getuid(); int(cred.Uid) != uid && cred.Uid != 0 {
 		return fmt.Errorf("process %d runs as user %d, the node as %d", cred.Pid, cred.Uid, uid)
 	}
+
 	_ = nc.SetReadDeadline(time.Now().Add(10 * time.Second))
 	op, body, _, err := readFrame(r, nil)
 	if err != nil {
 		return err
 	}
 	_ = nc.SetReadDeadline(time.Time{})
+
 	f := NewFields(body)
 	version, role, name := f.Int(), Role(f.Int()), f.String()
 	switch {
 	case op != Hello || f.Done() != nil:
 		err = fmt.Errorf("%w: a connection begins with Hello", ErrFrame)
 	case version != Version:
-		err = fmt.Errorf("process %d speaks version %d of the link and this node %d: use the pogo.so that was built with this pogod", cred.Pid, version, Version)
+		err = fmt.Errorf("process %d speaks version %d of the link and this node %d: "+
+			"use the pogo.so that was built with this pogod", cred.Pid, version, Version)
 	case role < RolePHP || role > RoleHost:
 		err = fmt.Errorf("%w: role %d", ErrFrame, role)
 	}
@@ -275,6 +280,7 @@ func (s *Server) greet(c *Conn, r *bufio.Reader, nc *net.UnixConn) error {
 		_ = c.Answer(5, []byte(err.Error()))
 		return err
 	}
+
 	c.Peer = Peer{Role: role, Name: name, PID: int(cred.Pid)}
 	var greeting []byte
 	if g, ok := s.h.(Greeter); ok {

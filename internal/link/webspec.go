@@ -2,7 +2,7 @@ package link
 
 import "net/netip"
 
-// WebSpec is what the process that speaks HTTP is told.
+// WebSpec is the configuration of the process that speaks HTTP.
 type WebSpec struct {
 	Root  string `json:"root"`  // absolute path of what the web may see
 	Index string `json:"index"` // script for every path that is no file
@@ -17,7 +17,7 @@ type WebSpec struct {
 	// AccessLog is the absolute path of the file that requests are noted in,
 	// AccessToNode, or "": they are not.
 	AccessLog string `json:"access_log,omitempty"`
-	// TrustedProxies are believed what they say of a request's client by X-Forwarded-*.
+	// TrustedProxies are those whose X-Forwarded-* headers count.
 	TrustedProxies []netip.Prefix `json:"trusted_proxies,omitempty"`
 	// Cert and Key are absolute paths of PEM files; "" both: pages are served without TLS.
 	Cert string `json:"cert,omitempty"`
@@ -35,8 +35,8 @@ type HubSpec struct {
 // AccessToNode has the requests of pages noted in the node's log.
 const AccessToNode = "log"
 
-// PagesSpec is what a PHP process of pages is told. It runs one script at a time, and finds
-// the listener that it shares with the others at descriptor 3.
+// PagesSpec is the configuration of a PHP host for pages. It runs one script at a time, and finds the listener that it
+// shares with the others at descriptor 3.
 type PagesSpec struct {
 	Root  string `json:"root"`  // absolute path of the scripts
 	Index string `json:"index"` // script for every path that is no file

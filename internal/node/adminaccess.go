@@ -31,6 +31,7 @@ func (n *node) readAccess() (a adminAccess, err error) {
 			return a, fmt.Errorf("[admin] tls: %w", err)
 		}
 	}
+
 	a.group = link.Nobody
 	if name := n.cfg.Admin.Group; name != "" {
 		known, err := user.LookupGroup(name)
@@ -64,34 +65,37 @@ type endpoint struct {
 	socket *admin.Server // nil: it could not be made
 }
 
-// serveAdmin starts the admin endpoint, which tells of src. When just the socket cannot be
-// made, for the disk takes nothing, the rest is served all the same, and it says why.
+// serveAdmin starts the admin endpoint for src. If only the socket cannot be made, as on a full disk, it returns that
+// error and the TCP side keeps serving.
 func (n *node) serveAdmin(a adminAccess, src admin.Source, service admin.Service, cl admin.Cluster) error {
 	ln, err := bind(n.cfg.Admin.Listen, "[admin] listen")
 	if err != nil {
 		return err
 	}
+
 	e := &endpoint{tcp: admin.New(ln, src, service, cl, n.log)}
 	e.tcp.SetAccess(a.Access)
 	if a.cert != nil {
 		e.tcp.Secure(a.cert.Get)
 	}
 	if at, ok := ln.Addr().(*net.TCPAddr); ok && !at.IP.IsLoopback() && n.cfg.Admin.Insecure {
-		n.log.Warn("--insecure: others can reach the admin endpoint", "address", at, "tls", a.cert != nil, "tokens", len(a.Bearers))
+		n.log.Warn("--insecure: others can reach the admin endpoint",
+			"address", at, "tls", a.cert != nil, "tokens", len(a.Bearers))
 	}
 	n.admin = e
-	go n.tend(e.tcp) // ended by Shutdown
+	go n.runAdmin(e.tcp) // ended by Shutdown
+
 	own, err := link.Open(n.cfg.Admin.Socket, a.group)
 	if err != nil {
 		return fmt.Errorf("[admin] socket: %w", err)
 	}
 	e.socket = admin.New(own, src, service, cl, n.log)
-	go n.tend(e.socket) // likewise
+	go n.runAdmin(e.socket) // likewise
 	return nil
 }
 
-// tend serves one side of the endpoint.
-func (n *node) tend(s *admin.Server) {
+// runAdmin serves one side of the endpoint.
+func (n *node) runAdmin(s *admin.Server) {
 	if err := s.Serve(); err != nil {
 		n.log.Error("the admin endpoint ended", "error", err)
 	}

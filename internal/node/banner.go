@@ -13,7 +13,7 @@ type place struct{ what, where string }
 
 // places says where everything is.
 func (n *node) places() []place {
-	pages, status := "none: there is no pogod-host beside this pogod", scheme(n.cfg.Admin.TLS)+n.admin.tcp.Addr().String()+"/status"
+	pages := "none: there is no pogod-host beside this pogod"
 	if n.web.web != nil {
 		pages = scheme(n.cfg.Web.TLS) + n.web.web.Addr().String()
 		if n.cfg.Web.Worker != "" {
@@ -28,6 +28,8 @@ func (n *node) places() []place {
 		}
 		all = append(all, place{"sockets", at + n.sockets.String()})
 	}
+
+	status := scheme(n.cfg.Admin.TLS) + n.admin.tcp.Addr().String() + "/status"
 	all = append(all, place{"status", status}, place{"data", n.dir.Path})
 	if n.cluster != nil {
 		all = append(all, place{"cluster", fmt.Sprintf("node %s at %s", n.dir.NodeID(), n.cfg.Cluster.Advertise)})
@@ -42,7 +44,7 @@ func scheme(t config.TLS) string {
 	return "http://"
 }
 
-// banner tells whoever has started the node where everything is; in JSON where the log is.
+// banner prints where everything is. It uses JSON if the log does.
 func banner(w io.Writer, b Build, c config.Node, all []place) {
 	if c.LogFormat == "json" {
 		attrs := []any{"version", b.Version, "mode", c.Mode}

@@ -32,6 +32,7 @@ func (n *node) openCluster(group *raftfsm.Config) error {
 	if err != nil {
 		return err
 	}
+
 	n.id = id
 	n.tokens = identity.NewTokens(id, time.Now)
 	n.cluster, err = cluster.Open(cluster.Config{
@@ -50,8 +51,8 @@ func (n *node) serveCluster() {
 	n.cluster.Serve(cluster.Services{
 		Raft: n.group.Raft, Leader: n.leader, Applied: n.group.FSM.Applied,
 		Level: n.group.FSM.Level, Raise: n.leader.Raise,
-		LeaderChanged: n.proposer.Nudge, SendState: n.group.SendState, Reaches: n.group.Reaches, Measured: n.clocks.Measured,
-		Tight: n.space.Tight, Reload: n.reloadForOthers,
+		LeaderChanged: n.proposer.Nudge, SendState: n.group.SendState, Reaches: n.group.Reaches,
+		Measured: n.clocks.Measured, LowSpace: n.space.LowSpace, Reload: n.reloadForOthers,
 	})
 }
 
@@ -91,7 +92,7 @@ func (v view) Transfer(ctx context.Context, node string) (string, error) {
 	return leads, changed(err)
 }
 
-// changed gives the class of an error of the cluster its name at the admin endpoint.
+// changed translates cluster.ErrDeclined to admin.ErrDeclined.
 func changed(err error) error {
 	if errors.Is(err, cluster.ErrDeclined) {
 		_, reason, _ := strings.Cut(err.Error(), cluster.ErrDeclined.Error()+": ") // whichever node said it
@@ -112,7 +113,10 @@ func (n *node) name() string {
 // members of the group, as this node sees them.
 func (n *node) members() []admin.Member {
 	if n.cluster == nil {
-		return []admin.Member{{ID: n.dir.NodeID(), Name: n.name(), Voter: true, Leader: n.leader.Leading(), Self: true, Up: true, AppliedIndex: n.group.FSM.Applied()}}
+		return []admin.Member{{
+			ID: n.dir.NodeID(), Name: n.name(), Voter: true, Leader: n.leader.Leading(), Self: true, Up: true,
+			AppliedIndex: n.group.FSM.Applied(),
+		}}
 	}
 	known := n.cluster.Members()
 	var head uint64
@@ -122,9 +126,9 @@ func (n *node) members() []admin.Member {
 	all := make([]admin.Member, 0, len(known))
 	for _, m := range known {
 		all = append(all, admin.Member{
-			ID: m.ID, Name: m.Name, Address: m.Address, Voter: m.Voter, Worker: m.Worker, Leader: m.Leader, Self: m.Self, Up: m.Up,
-			LastHeardAt: timeOrNil(m.LastHeard), AppliedIndex: m.Applied, Lag: head - m.Applied,
-			RoundTripMS: float64(m.RoundTrip.Microseconds()) / 1000,
+			ID: m.ID, Name: m.Name, Address: m.Address, Voter: m.Voter, Worker: m.Worker, Leader: m.Leader,
+			Self: m.Self, Up: m.Up, LastHeardAt: timeOrNil(m.LastHeard),
+			AppliedIndex: m.Applied, Lag: head - m.Applied, RoundTripMS: milliseconds(m.RoundTrip),
 		})
 	}
 	return all

@@ -16,13 +16,11 @@ import (
 	"pogod/queue"
 )
 
-// How the queues and schedules come to be as the files of several nodes say, which are changed one after
-// the other. A node asks for what has changed in its file since it last read it, and for
-// nothing else: of what others have in theirs it knows nothing. So it remembers what it had
-// read when it was last given what it asked for, also while it is down.
+// The configuration files of a cluster are changed one after the other, and a node knows only its own. So it proposes
+// only those queues and schedules that have changed in its file. To find them it stores what the file said at its last
+// successful proposal.
 
-// readFile has that, in the data directory: the hash of the definitions, a line feed, and
-// themselves, encoded.
+// readFile holds that in the data directory: the hash, a line feed, and the encoded definitions.
 const readFile = "queues.read"
 
 // loadRead returns what the file holds; nil: this node has asked for nothing yet.
@@ -50,19 +48,22 @@ func (n *node) keepRead(d queue.Definitions) {
 	n.read = &d
 	encoded, hash := d.Encode()
 	if err := datadir.WriteFile(n.dir.File(readFile), append([]byte(hash+"\n"), encoded...)); err != nil {
-		n.log.Warn("what this node's file says of the queues could not be noted: it may ask for it again when it is started", "error", err)
+		n.log.Warn("what this node's file says of the queues could not be noted: "+
+			"it may ask for it again when it is started", "error", err)
 	}
 }
 
-// askFor has the queues changed as cfg is different from what was read before; or made what
-// cfg says, if whole says so or the node is alone. Those are this node's own from then on.
-// undo takes it back. reconfiguring is held.
-func (n *node) askFor(ctx context.Context, cfg *config.Config, whole bool) (undo func(context.Context) error, err error) {
+// proposeChanges proposes what differs between cfg and the last reading. With whole, or on a node alone, it proposes
+// all of cfg. undo takes the change back. reconfiguring is held.
+func (n *node) proposeChanges(
+	ctx context.Context, cfg *config.Config, whole bool,
+) (undo func(context.Context) error, err error) {
 	former, after := definitions(n.now.Load()), definitions(cfg)
 	n.setOwn(after)
 	if !whole && n.read != nil && n.read.Equal(after) {
 		return func(context.Context) error { n.setOwn(former); return nil }, nil
 	}
+
 	was, is, err := n.redefine(ctx, after, func(now queue.Definitions) queue.Definitions {
 		switch {
 		case whole || n.cluster == nil:
@@ -76,6 +77,7 @@ func (n *node) askFor(ctx context.Context, cfg *config.Config, whole bool) (undo
 		n.setOwn(former)
 		return nil, err
 	}
+
 	return func(ctx context.Context) error {
 		n.setOwn(former)
 		_, _, err := n.redefine(ctx, was, func(queue.Definitions) queue.Definitions { return is })
@@ -88,21 +90,24 @@ func (n *node) setOwn(d queue.Definitions) {
 	n.leader.SetOwn(encoded, hash)
 }
 
-// redefine changes the queues in force, on whichever node that is decided, by what is
-// different in after from what before returns for those in force. It returns what was in
-// force, and what is.
-func (n *node) redefine(ctx context.Context, after queue.Definitions, before func(now queue.Definitions) queue.Definitions) (was, is queue.Definitions, err error) {
+// redefine applies the difference from before(now) to after to the definitions in force. It returns those that were in
+// force, and those that are.
+func (n *node) redefine(
+	ctx context.Context, after queue.Definitions, before func(now queue.Definitions) queue.Definitions,
+) (was, is queue.Definitions, err error) {
 	for {
 		if err := n.catchUp(ctx); err != nil {
 			return was, is, err
 		}
+
 		now, base := n.group.FSM.Definitions()
 		next := now.Change(before(now), after)
 		encoded, hash := next.Encode()
 		if hash == base {
 			return now, next, nil
 		}
-		if err = n.way.Redefine(ctx, encoded, hash, base); err == nil {
+
+		if err = n.toLeader.Redefine(ctx, encoded, hash, base); err == nil {
 			return now, next, n.catchUp(ctx)
 		}
 		// Another node's change may have come first.
@@ -117,29 +122,26 @@ const (
 	askWithin = 5 * time.Second
 )
 
-// askAtStart asks for what has changed in the file while the node was down, until it was
-// heard or life ends.
-func (n *node) askAtStart(life context.Context) {
+// proposeAtStart proposes what has changed in the file while the node was down, until that succeeds or life ends.
+func (n *node) proposeAtStart(life context.Context) {
 	n.background.Go(func() { // ended by life
 		t := time.NewTicker(askEvery)
 		defer t.Stop()
-		for !n.askedAtStart(life) {
-			select {
-			case <-t.C:
-			case <-life.Done():
+		for !n.proposedAtStart(life) {
+			if !nextTick(life, t) {
 				return
 			}
 		}
 	})
 }
 
-func (n *node) askedAtStart(life context.Context) bool {
+func (n *node) proposedAtStart(life context.Context) bool {
 	ctx, cancel := context.WithTimeout(life, askWithin)
 	defer cancel()
 	n.reconfiguring.Lock()
 	defer n.reconfiguring.Unlock()
 	cfg := n.now.Load()
-	if _, err := n.askFor(ctx, cfg, false); err != nil {
+	if _, err := n.proposeChanges(ctx, cfg, false); err != nil {
 		n.log.Debug("the queues are not changed yet as this node's file has", "error", err)
 		return false
 	}
@@ -162,6 +164,7 @@ func (n *node) noteDiffers() string {
 	if !n.leader.Differs() {
 		return ""
 	}
+
 	now, _ := n.group.FSM.Definitions()
 	own := definitions(n.now.Load())
 	names := now.Differences(own)
@@ -176,10 +179,13 @@ func (n *node) noteDiffers() string {
 	if len(names) == 0 {
 		return "" // it was changed this moment
 	}
+
 	more := ""
 	if len(names) > maxNamed {
 		names, more = names[:maxNamed], fmt.Sprintf(" and %d more", len(names)-maxNamed)
 	}
-	return fmt.Sprintf(`%s%s of the cluster are not as this node's configuration says: another node's has changed. Give all nodes the same; `+
-		`"pogod config reload --queues" makes all queues and schedules what this node's says`, strings.Join(names, ", "), more)
+	return fmt.Sprintf(`%s%s of the cluster are not as this node's configuration says: another node's has changed. `+
+		`Give all nodes the same; `+
+		`"pogod config reload --queues" makes all queues and schedules what this node's says`,
+		strings.Join(names, ", "), more)
 }

@@ -34,18 +34,20 @@ func (v view) Leave(ctx context.Context, node string, force bool) error {
 	if node != "" && node != n.dir.NodeID() {
 		return changed(n.cluster.Remove(ctx, cluster.Removal{Node: node, Force: force}))
 	}
-	// Before any work is ended for it.
+
+	// Check first, so that no work is stopped for a removal that would be declined.
 	bounded, cancel := context.WithTimeout(ctx, departWithin)
 	defer cancel()
 	if err := n.cluster.Remove(bounded, cluster.Removal{Check: true, Force: force}); err != nil {
 		return changed(err)
 	}
-	// Who leads then is known before the session is to be ended there.
+	// Hand over now, so that the new leader is known when the session must be ended.
 	if n.leader.Leading() {
 		if _, err := n.cluster.Transfer(bounded, ""); err != nil {
 			return changed(err)
 		}
 	}
+
 	d.once.Do(func() {
 		d.force = force
 		close(d.asked)
@@ -68,13 +70,16 @@ func (n *node) depart() {
 		return
 	}
 	defer close(d.done)
+
 	ctx, cancel := context.WithTimeout(context.Background(), departWithin)
 	defer cancel()
 	if d.err = n.cluster.Remove(ctx, cluster.Removal{Force: d.force}); d.err != nil {
 		n.log.Error("the node ends but is still a member; start it again, and let it leave once more", "error", d.err)
-		d.err = fmt.Errorf("the node has ended, but is still a member; start it again, and let it leave once more: %w", d.err)
+		d.err = fmt.Errorf("the node has ended, but is still a member; start it again, and let it leave once more: %w",
+			d.err)
 		return
 	}
+
 	if d.err = identity.MarkLeft(n.dir); d.err != nil {
 		n.log.Error("the node has left its cluster", "error", d.err)
 		return
@@ -82,8 +87,7 @@ func (n *node) depart() {
 	n.log.Info("the node has left its cluster; its data is kept", "data", n.dir.Path)
 }
 
-// older returns a channel that says why the node must end when others have seen it later than
-// its data directory is.
+// older returns a channel that gets an error when peers show that the data directory is an outdated copy.
 func (n *node) older() <-chan error {
 	if n.cluster == nil {
 		return nil

@@ -9,23 +9,17 @@ import (
 	"pogod/raftfsm/disk"
 )
 
-// lookAtSpace is how often the free space is asked for.
-const lookAtSpace = 250 * time.Millisecond
+// spaceEvery is how often the free space is asked for.
+const spaceEvery = 250 * time.Millisecond
 
-// watchSpace follows the free space for pushes. What asks for it may hang with the disk,
-// and is waited for by nobody.
+// watchSpace polls the free disk space. Nobody waits for its goroutine, which may hang with the disk.
 func (n *node) watchSpace() {
 	n.space = disk.NewSpace(n.dir.Path, n.cfg.Node.MinFreeBytes)
 	go func() { // ended by life, or with the process
-		t := time.NewTicker(lookAtSpace)
+		t := time.NewTicker(spaceEvery)
 		defer t.Stop()
-		for {
-			select {
-			case <-t.C:
-				n.space.Look()
-			case <-n.life.Done():
-				return
-			}
+		for nextTick(n.life, t) {
+			n.space.Refresh()
 		}
 	}()
 }
@@ -34,14 +28,15 @@ const (
 	noteRefuses = "pushes are refused, with 5, until there is more"
 	noteLow     = "if this node led, pushes would be refused"
 
-	noteSlow   = "the disk is slow: a sync of the log in %s takes %s (median of the last %d, the longest %s); pushes wait for %s"
+	noteSlow = "the disk is slow: a sync of the log in %s takes %s (median of the last %d, the longest %s); " +
+		"pushes wait for %s"
 	slowLeader = "it"
 	slowOther  = "it while no other node that follows is quicker"
 )
 
-// lowNote says that there is too little room; "" while there is enough.
+// lowNote says that there is too little space; "" while there is enough.
 func (n *node) lowNote() string {
-	err := n.space.Room()
+	err := n.space.CheckSpace()
 	if err == nil {
 		return ""
 	}
@@ -70,28 +65,12 @@ func (n *node) diskNotes() []string {
 	return slices.DeleteFunc([]string{n.lowNote(), n.slowNote()}, func(s string) bool { return s == "" })
 }
 
-// tellDisk says in the log what has changed. It is called by one goroutine.
-func (n *node) tellDisk(t *told) {
-	low, slow := n.lowNote(), n.slowNote()
-	switch {
-	case low != "" && !t.low:
-		n.log.Warn(low)
-	case low == "" && t.low:
-		n.log.Info("there is room for pushes again", "free", disk.Size(n.space.Standing().Free))
-	}
-	switch {
-	case slow != "" && !t.slow:
-		n.log.Warn(slow)
-	case slow == "" && t.slow:
-		n.log.Info("the disk is no longer slow")
-	}
-	t.low, t.slow = low != "", slow != ""
-}
-
 // statusSyncs shows how long syncs take.
 func statusSyncs(s disk.SyncStanding) admin.Syncs {
-	ms := func(d time.Duration) float64 { return float64(d.Microseconds()) / 1000 }
-	doc := admin.Syncs{Slow: s.Slow, Recent: s.Recent, MedianMS: ms(s.Median), LongestMS: ms(s.Longest), Count: s.Count, TotalSeconds: s.Sum.Seconds()}
+	doc := admin.Syncs{
+		Slow: s.Slow, Recent: s.Recent, MedianMS: milliseconds(s.Median), LongestMS: milliseconds(s.Longest),
+		Count: s.Count, TotalSeconds: s.Sum.Seconds(),
+	}
 	for i, n := range s.Buckets {
 		doc.Buckets = append(doc.Buckets, admin.TimeBucket{Seconds: disk.Bounds[i].Seconds(), Count: n})
 	}

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 )
 
-// logging is what a running node's log can be told to do otherwise.
+// logging holds the settings of the log that a reload can change.
 type logging struct {
 	level slog.LevelVar
 	json  atomic.Bool

@@ -10,12 +10,13 @@ import (
 	"pogod/internal/admin"
 	"pogod/internal/certificate"
 	"pogod/internal/config"
+	"pogod/raftfsm/disk"
 )
 
-// What somebody is to know who looks at the node, or whom its log wakes.
+// Notes are the problems that the node shows in its status and writes to its log.
 
-// leaderlessFor is how long an election may take before it is worth a word in the log, and
-// stillFor how long a worker may do nothing: its script is being started again.
+// leaderlessFor is how long an election may take before it is logged. stillFor is how long a worker may do nothing
+// while its script starts again.
 const (
 	leaderlessFor = 10 * time.Second
 	stillFor      = 10 * time.Second
@@ -36,11 +37,14 @@ func leaderless(members []admin.Member) string {
 		}
 		voters++
 	}
+
 	if up > voters/2 {
 		return "no leader is known: the members elect one"
 	}
-	return fmt.Sprintf(`no leader is known: %d of %d voters can be reached, and it takes %d. Start %s, or look at the network between them. `+
-		`If they have other addresses now, name one in [cluster] join; if they are gone for good, "pogod cluster recover"`,
+	return fmt.Sprintf(`no leader is known: %d of %d voters can be reached, and it takes %d. `+
+		`Start %s, or look at the network between them. `+
+		`If they have other addresses now, name one in [cluster] join; `+
+		`if they are gone for good, "pogod cluster recover"`,
 		up, voters, voters/2+1, strings.Join(gone, " and "))
 }
 
@@ -48,24 +52,39 @@ func leaderless(members []admin.Member) string {
 type watch struct {
 	leaderless time.Time            // since when no leader is known; zero: one is
 	still      map[string]time.Time // since when a worker has no process that works or waits
-	said       map[string]string    // what the log was told, by what it is of
+	logged     map[string]string    // the notes that were logged, by subject
 	certified  time.Time            // when it looked at certificates
 }
 
-// tellOf tells the log something that begins or ends, once: "" is that it is over.
-func (n *node) tellOf(w *watch, of, text, over string, log func(string, ...any)) {
-	switch former := w.said[of]; {
+// logOnce logs a note once when it appears, and logs over when it is gone, which the text "" means.
+func (n *node) logOnce(w *watch, of, text, over string, log func(string, ...any), overArgs ...any) {
+	switch former := w.logged[of]; {
 	case text != "" && former == "":
 		log(text)
-		w.said[of] = text
+		w.logged[of] = text
 	case text == "" && former != "":
-		n.log.Info(over)
-		delete(w.said, of)
+		n.log.Info(over, overArgs...)
+		delete(w.logged, of)
 	}
 }
 
-// look notes what has lasted too long, and tells the log.
-func (n *node) look(w *watch, now time.Time) {
+// logConditions logs changes in the notes on definitions, time and disk.
+func (n *node) logConditions(w *watch) {
+	differs := n.noteDiffers()
+	if differs != "" && differs != w.logged["queues"] {
+		delete(w.logged, "queues") // other queues differ now: say so again
+	}
+	n.logOnce(w, "queues", differs, "the queues are as this node's configuration says again", n.log.Warn)
+
+	n.logOnce(w, "time", aheadNote(n.clock()), "cluster time is no longer ahead of the clocks by more than an hour",
+		n.log.Warn)
+	n.logOnce(w, "space", n.lowNote(), "there is space for pushes again", n.log.Warn,
+		"free", disk.Size(n.space.Standing().Free))
+	n.logOnce(w, "syncs", n.slowNote(), "the disk is no longer slow", n.log.Warn)
+}
+
+// logLasting logs what has lasted too long: an election, a worker that does nothing, a certificate near its end.
+func (n *node) logLasting(w *watch, now time.Time) {
 	text := ""
 	if n.cluster == nil || n.knowsLeader() {
 		w.leaderless = time.Time{}
@@ -74,24 +93,25 @@ func (n *node) look(w *watch, now time.Time) {
 	} else if now.Sub(w.leaderless) >= leaderlessFor {
 		text = leaderless(n.members())
 	}
-	n.tellOf(w, "leader", text, "a leader is known again", n.log.Error)
+	n.logOnce(w, "leader", text, "a leader is known again", n.log.Error)
 
 	down := w.stillWorkers(n.statusWorkers(), now)
 	n.still.Store(&down)
-	for of := range maps.Clone(w.said) {
+	for of := range maps.Clone(w.logged) {
 		if name, ok := strings.CutPrefix(of, "worker "); ok && !slices.Contains(down, name) {
-			n.tellOf(w, of, "", of+" works again", nil)
+			n.logOnce(w, of, "", of+" works again", nil)
 		}
 	}
 	for _, name := range down {
-		n.tellOf(w, "worker "+name, noteStill(name), "", n.log.Error)
+		n.logOnce(w, "worker "+name, noteStill(name), "", n.log.Error)
 	}
+
 	if now.Sub(w.certified) < certificatesEvery {
 		return
 	}
 	w.certified = now
 	for _, c := range n.certificates() {
-		n.tellOf(w, c.Of, noteEnds(c, now), "the certificate of "+c.Of+" was renewed", n.log.Warn)
+		n.logOnce(w, c.Of, noteEnds(c, now), "the certificate of "+c.Of+" was renewed", n.log.Warn)
 	}
 }
 
@@ -116,13 +136,14 @@ func (w *watch) stillWorkers(all []admin.Worker, now time.Time) (names []string)
 }
 
 func noteStill(worker string) string {
-	return fmt.Sprintf(`worker %s does nothing: its script does not come to ask for jobs. "pogod php status" says why; mend it, and "pogod php reload"`, worker)
+	return fmt.Sprintf(`worker %s does nothing: its script does not come to ask for jobs. `+
+		`"pogod php status" says why; mend it, and "pogod php reload"`, worker)
 }
 
-// endsSoon is how long before its end a certificate that an operator renews is worth a word.
+// endsSoon is how long before a certificate expires the node starts to warn.
 const endsSoon = 14 * 24 * time.Hour
 
-// certificatesEvery is how often the log is told of such ends.
+// certificatesEvery is how often that is checked.
 const certificatesEvery = time.Minute
 
 // certificates are those of the configuration, with their ends. One that cannot be read is
@@ -147,9 +168,11 @@ func (n *node) certificates() (all []admin.Certificate) {
 func noteEnds(c admin.Certificate, now time.Time) string {
 	switch left := c.ExpiresAt.Sub(now); {
 	case left <= 0:
-		return fmt.Sprintf("the certificate of %s has ended, at %s: clients refuse it. Put a new one into its files, which are read again", c.Of, c.ExpiresAt.Format(time.RFC3339))
+		return fmt.Sprintf("the certificate of %s has ended, at %s: clients refuse it. "+
+			"Put a new one into its files, which are read again", c.Of, c.ExpiresAt.Format(time.RFC3339))
 	case left < endsSoon:
-		return fmt.Sprintf("the certificate of %s ends at %s: put a new one into its files, which are read again", c.Of, c.ExpiresAt.Format(time.RFC3339))
+		return fmt.Sprintf("the certificate of %s ends at %s: put a new one into its files, which are read again",
+			c.Of, c.ExpiresAt.Format(time.RFC3339))
 	}
 	return ""
 }

@@ -12,10 +12,16 @@ import (
 func TestWhyNobodyLeads(t *testing.T) {
 	t.Parallel()
 	members := []admin.Member{
-		{ID: "a", Voter: true, Up: true}, {ID: "b", Name: "node2", Voter: true, Address: "n2:8083"}, {ID: "c", Voter: true, Address: "n3:8083"}, {ID: "w", Worker: true, Up: true},
+		{ID: "a", Voter: true, Up: true},
+		{ID: "b", Name: "node2", Voter: true, Address: "n2:8083"},
+		{ID: "c", Voter: true, Address: "n3:8083"},
+		{ID: "w", Worker: true, Up: true},
 	}
 	got := leaderless(members)
-	for _, want := range []string{"1 of 3 voters can be reached, and it takes 2", "Start node2 b at n2:8083 and c at n3:8083", "[cluster] join", "pogod cluster recover"} {
+	for _, want := range []string{
+		"1 of 3 voters can be reached, and it takes 2", "Start node2 b at n2:8083 and c at n3:8083", "[cluster] join",
+		"pogod cluster recover",
+	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %s in %s", want, got)
 		}
@@ -31,31 +37,37 @@ func TestWorkersThatDoNothing(t *testing.T) {
 	t.Parallel()
 	w := &watch{}
 	now := time.Unix(1000, 0)
-	workers := []admin.Worker{{Name: "mail", Script: "m.php"}, {Name: "busy", Script: "b.php", Running: 1}, {Name: "outside"}}
-	look := func(after time.Duration, want ...string) {
+	workers := []admin.Worker{
+		{Name: "mail", Script: "m.php"}, {Name: "busy", Script: "b.php", Running: 1}, {Name: "outside"},
+	}
+	logLasting := func(after time.Duration, want ...string) {
 		t.Helper()
 		now = now.Add(after)
 		if got := w.stillWorkers(workers, now); !slices.Equal(got, want) {
 			t.Errorf("%q do nothing, not %q", got, want)
 		}
 	}
-	look(0)
-	look(stillFor - time.Second)
+	logLasting(0)
+	logLasting(stillFor - time.Second)
 	workers[0].Waiting = 1
-	look(time.Second)
+	logLasting(time.Second)
 	workers[0].Waiting = 0
-	look(time.Second)
-	look(stillFor, "mail")
+	logLasting(time.Second)
+	logLasting(stillFor, "mail")
 	workers[1].Running = 0
-	look(time.Second, "mail")
-	look(stillFor, "mail", "busy")
+	logLasting(time.Second, "mail")
+	logLasting(stillFor, "mail", "busy")
 }
 
 func TestCertificatesThatEnd(t *testing.T) {
 	t.Parallel()
 	now := time.Now()
-	for left, want := range map[time.Duration]string{endsSoon + time.Hour: "", endsSoon - time.Hour: "the certificate of [web] tls ends at ", -time.Hour: "the certificate of [web] tls has ended"} {
-		if got := noteEnds(admin.Certificate{Of: "[web] tls", ExpiresAt: now.Add(left)}, now); !strings.HasPrefix(got, want) || want == "" && got != "" {
+	for left, want := range map[time.Duration]string{
+		endsSoon + time.Hour: "", endsSoon - time.Hour: "the certificate of [web] tls ends at ",
+		-time.Hour: "the certificate of [web] tls has ended",
+	} {
+		if got := noteEnds(admin.Certificate{Of: "[web] tls", ExpiresAt: now.Add(left)}, now); !strings.HasPrefix(got,
+			want) || want == "" && got != "" {
 			t.Errorf("%s left: %s", left, got)
 		}
 	}

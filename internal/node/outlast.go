@@ -26,7 +26,7 @@ func (n *node) failure() error {
 	return n.waits(err)
 }
 
-// waits adds to what the disk refused how that ends.
+// waits adds to a disk error what the node does about it.
 func (n *node) waits(err error) error {
 	if why := n.unwritable.Load(); why != nil {
 		err = fmt.Errorf("%w; the last attempt to write to it: %s", err, *why)
@@ -34,38 +34,37 @@ func (n *node) waits(err error) error {
 	return fmt.Errorf("%w; this node takes nothing until its disk can be written, and starts anew by itself then", err)
 }
 
-// outlast is the rest of the process's life after its disk refused a write or a sync, or when
-// raft needs a new one. The node takes no part in raft and answers 5; what it has can be read.
-// When the disk can be written the process executes itself anew: raft-wal cannot be opened
-// twice.
+// outlast runs after the disk refused a write or a sync, or when raft needs a new process. The node takes no part in
+// raft and answers 5, but can still be read. Once the disk works, the process executes itself again, because raft-wal
+// cannot be opened twice.
 func (n *node) outlast(ctx context.Context) error {
 	n.proposer.Fail(n.failure())
 	n.log.Error(n.failure().Error())
-	n.tell(n.manager.Status("not ready: " + n.failure().Error()))
+	n.notified(n.manager.Status("not ready: " + n.failure().Error()))
 	n.group.Halt()
 	if errors.Is(n.group.Err(), raftfsm.ErrDisk) && !n.repaired(ctx, n.group.Repair) {
 		n.abandon()
 		return nil
 	}
 	n.abandon()
-	return n.executeAnew()
+	return n.reexec()
 }
 
 // outlastedEnv is set for a process that took the place of one whose disk had failed.
 const outlastedEnv = "POGOD_OUTLASTED"
 
-// outlastStart is the rest of such a process's life when the disk refuses its start, too: no
-// supervisor knows of either. The first start of all ends with an error instead, which
-// whoever began it sees.
+// outlastStart waits for the disk when such a process cannot start either: no supervisor has seen it fail. A first
+// start returns the error instead, to whoever started it.
 func (n *node) outlastStart(ctx context.Context, why error) error {
 	if !errors.Is(why, raftfsm.ErrDisk) {
 		why = fmt.Errorf("%w: %w", raftfsm.ErrDisk, why)
 	}
 	n.log.Error(n.waits(why).Error())
-	n.tell(n.manager.Status("not ready: " + n.waits(why).Error()))
+	n.notified(n.manager.Status("not ready: " + n.waits(why).Error()))
 	n.showUnserving(unserving{n, "waiting", func() error { return n.waits(why) }, func() admin.Storage {
 		return admin.Storage{Failure: n.waits(why).Error()}
 	}})
+
 	repair := func() error { return raftfsm.Repair(n.cfg.Node.DataDir, why) }
 	if n.group != nil && n.group.Err() != nil {
 		n.group.Halt()
@@ -74,7 +73,7 @@ func (n *node) outlastStart(ctx context.Context, why error) error {
 	if !n.repaired(ctx, repair) {
 		return nil
 	}
-	return n.executeAnew()
+	return n.reexec()
 }
 
 // repaired waits until the disk can be written again; false: the node is to end.
@@ -89,7 +88,7 @@ func (n *node) repaired(ctx context.Context, repair func() error) bool {
 		case <-ctx.Done():
 			return false
 		case <-t.C:
-			n.tell(n.manager.Ping()) // nobody else does for a start that waits
+			n.notified(n.manager.Ping()) // nobody else does for a start that waits
 			if !trying {
 				trying = true
 				go func() { tried <- repair() }() // ended by the disk, which may hang, or with the process
@@ -98,6 +97,7 @@ func (n *node) repaired(ctx context.Context, repair func() error) bool {
 		case err = <-tried:
 			trying = false
 		}
+
 		if err == nil {
 			n.log.Info("the disk can be written again: pogod executes itself anew")
 			return true
@@ -109,8 +109,7 @@ func (n *node) repaired(ctx context.Context, repair func() error) bool {
 	}
 }
 
-// abandon ends what the node began, but for the group: PHP would outlive it as children
-// that nobody knows, and calls that came get their answers.
+// abandon stops everything but the group, so that no PHP host is orphaned and open calls get their answers.
 func (n *node) abandon() {
 	ctx, cancel := context.WithTimeout(context.Background(), abandonWithin)
 	defer cancel()
@@ -127,9 +126,9 @@ func (n *node) abandon() {
 	<-drained
 }
 
-// executeAnew replaces the process by a new one of the same id, which opens everything
+// reexec replaces the process by a new one of the same id, which opens everything
 // again: files and listeners of this one are closed by that. It returns only when that fails.
-func (n *node) executeAnew() error {
+func (n *node) reexec() error {
 	self, err := os.Executable()
 	if err == nil {
 		err = os.Setenv(outlastedEnv, "1")

@@ -69,15 +69,21 @@ func (n *node) sets(cfg *config.Config) []workers.Set {
 	web, pages := host, host
 	web.Name, pages.Name = "web", "pages"
 	web.Web = &link.WebSpec{
-		Root: cfg.Web.Root, Index: cfg.Web.Index, Worker: cfg.Web.Worker, Pages: pagesSocket(cfg), AccessLog: accessLog(cfg.Web),
+		Root: cfg.Web.Root, Index: cfg.Web.Index, Worker: cfg.Web.Worker, Pages: pagesSocket(cfg),
+		AccessLog:      accessLog(cfg.Web),
 		TrustedProxies: cfg.Web.Proxies(), Cert: cfg.Web.TLS.Cert, Key: cfg.Web.TLS.Key, Hub: n.hubOnWeb(),
 	}
 	pages.Pages = &link.PagesSpec{
-		Root: cfg.Web.Root, Index: cfg.Web.Index, Worker: cfg.Web.Worker, FinishSeconds: cfg.Web.FinishTimeout.Seconds(), Env: cfg.Web.Env,
+		Root: cfg.Web.Root, Index: cfg.Web.Index, Worker: cfg.Web.Worker,
+		FinishSeconds: cfg.Web.FinishTimeout.Seconds(), Env: cfg.Web.Env,
 	}
+
 	all := []workers.Set{
 		{Spec: web, Size: 1, Listener: n.web.files[0]},
-		{Spec: pages, Size: cfg.Web.Processes, Parent: pagesParent, Ini: ini(cfg, pageIni(cfg)), Listener: n.web.files[1]},
+		{
+			Spec: pages, Size: cfg.Web.Processes, Parent: pagesParent, Ini: ini(cfg, pageIni(cfg)),
+			Listener: n.web.files[1],
+		},
 	}
 
 	jobIni := ini(cfg, map[string]string{"max_execution_time": "0"})
@@ -89,16 +95,23 @@ func (n *node) sets(cfg *config.Config) []workers.Set {
 		spec.Name, spec.Job = name, &w
 		all = append(all, workers.Set{Spec: spec, Size: size, Parent: jobsParent, Ini: jobIni})
 	}
+
 	for _, w := range cfg.Workers {
-		add("worker/"+w.Name, w.Processes, link.WorkerSpec{Name: w.Name, Script: w.Script, Env: w.Env, Ini: scriptIni(w.Ini, w.MemoryLimit)})
+		add("worker/"+w.Name, w.Processes, link.WorkerSpec{
+			Name: w.Name, Script: w.Script, Env: w.Env, Ini: scriptIni(w.Ini, w.MemoryLimit),
+		})
 	}
 	for _, s := range cfg.Schedules {
 		if s.Worker != "" {
-			add(runQueue(&s), s.Processes, link.WorkerSpec{Name: runQueue(&s), Script: s.Worker, Env: n.runEnv(cfg, &s)})
+			add(runQueue(&s), s.Processes, link.WorkerSpec{
+				Name: runQueue(&s), Script: s.Worker, Env: n.runEnv(cfg, &s),
+			})
 		}
 	}
 	for _, p := range cfg.Pools {
-		add("pool/"+p.Name, p.Processes, link.WorkerSpec{Name: p.Name, Script: p.Script, Env: p.Env, Ini: scriptIni(p.Ini, p.MemoryLimit), Dispatch: true})
+		add("pool/"+p.Name, p.Processes, link.WorkerSpec{
+			Name: p.Name, Script: p.Script, Env: p.Env, Ini: scriptIni(p.Ini, p.MemoryLimit), Dispatch: true,
+		})
 	}
 	return all
 }
@@ -117,7 +130,9 @@ func accessLog(w config.Web) string {
 // pageIni is pogod's defaults for pages alone. Errors are in the log, and in development in
 // the page too. Answers are sent as they are written.
 func pageIni(cfg *config.Config) map[string]string {
-	own := map[string]string{"max_execution_time": "30", "output_buffering": "0", "log_errors": "1", "display_errors": "0"}
+	own := map[string]string{
+		"max_execution_time": "30", "output_buffering": "0", "log_errors": "1", "display_errors": "0",
+	}
 	if cfg.Node.Mode == config.ModeDevelopment {
 		own["display_errors"] = "1"
 	}

@@ -12,12 +12,16 @@ func (s source) Queues(ctx context.Context) ([]queue.Status, error) {
 	if err != nil {
 		return nil, err
 	}
-	ready := s.n.ready() == nil
+	return s.n.queueStatuses(all), nil
+}
+
+func (n *node) queueStatuses(all []queue.Stats) []queue.Status {
+	ready := n.ready() == nil
 	list := make([]queue.Status, 0, len(all))
 	for i := range all {
 		list = append(list, all[i].Status(ready))
 	}
-	return list, nil
+	return list
 }
 
 // Queue implements admin.Queues.

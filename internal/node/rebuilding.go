@@ -18,7 +18,7 @@ type unserving struct {
 }
 
 // showRebuilding answers at the admin endpoint while another node's data file is fetched.
-// The endpoint is opened anew when the node serves.
+// The endpoint is opened again when the node serves.
 func (n *node) showRebuilding(reason error, running func() []raftfsm.Stream) {
 	n.showUnserving(unserving{n, "rebuilding", func() error { return reason }, func() admin.Storage {
 		return admin.Storage{Damage: reason.Error(), Streams: streams(running())}
@@ -30,9 +30,7 @@ func (n *node) showUnserving(u unserving) {
 	if err == nil {
 		err = n.serveAdmin(a, u, nil, nil)
 	}
-	if err != nil {
-		n.log.Warn("the admin endpoint does not tell why the node does not serve", "error", err)
-	}
+	n.warnIf(err, "the admin endpoint does not tell why the node does not serve")
 }
 
 // rebuilt ends what showRebuilding began.
@@ -74,7 +72,9 @@ func (u unserving) Status(_ context.Context, o admin.StatusOptions) (*admin.Stat
 func streams(all []raftfsm.Stream) []admin.Stream {
 	doc := make([]admin.Stream, 0, len(all))
 	for _, s := range all {
-		doc = append(doc, admin.Stream{Node: s.Peer, Sending: s.Sending, Bytes: s.Bytes, Total: s.Total, Since: s.Since})
+		doc = append(doc, admin.Stream{
+			Node: s.Peer, Sending: s.Sending, Bytes: s.Bytes, Total: s.Total, Since: s.Since,
+		})
 	}
 	return doc
 }

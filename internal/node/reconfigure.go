@@ -23,15 +23,16 @@ func (s source) Reconfigure(ctx context.Context, allQueues bool) (admin.Reconfig
 		n.log.Error("the configuration was not reloaded, the old one goes on", "error", firstLine(err))
 		return done, err
 	}
-	n.log.Info("the configuration was reloaded", "applied", strings.Join(done.Applied, ", "), "needs_restart", strings.Join(done.Restart, ", "))
+	n.log.Info("the configuration was reloaded",
+		"applied", strings.Join(done.Applied, ", "), "needs_restart", strings.Join(done.Restart, ", "))
 	for _, note := range done.Notes {
 		n.log.Warn(note)
 	}
 	return done, nil
 }
 
-// reconfigure reads the configuration again and goes over to it: what can fail first, and
-// undone if it does. reconfiguring is held.
+// reconfigure reads the configuration again and switches to it. The steps that can fail come first, and are undone if
+// one does. reconfiguring is held.
 func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reconfigured, err error) {
 	read, err := n.reread()
 	if err != nil {
@@ -46,11 +47,15 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 	if err != nil {
 		return done, fmt.Errorf("%w: %w", admin.ErrConfig, err)
 	}
-	undo, err := n.askFor(ctx, next, allQueues)
+
+	undo, err := n.proposeChanges(ctx, next, allQueues)
 	if err != nil {
 		return done, fmt.Errorf("%w: the queues could not be defined: %w", admin.ErrConfig, err)
 	}
-	n.setPools(both(n.poolsOf(before), n.poolsOf(next), poolName), both(n.taskPoolsOf(before), n.taskPoolsOf(next), taskPoolName), before)
+
+	// While old and new hosts run side by side, the pools of both must exist.
+	n.setPools(both(n.poolsOf(before), n.poolsOf(next), poolName),
+		both(n.taskPoolsOf(before), n.taskPoolsOf(next), taskPoolName), before)
 	if n.build.hasPHP() {
 		if err := n.hosts.Configure(ctx, n.sets(next), next.PHP.Fork); err != nil {
 			n.setPools(n.poolsOf(before), n.taskPoolsOf(before), before)
@@ -60,6 +65,8 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 			return done, fmt.Errorf("%w: %w", admin.ErrConfig, err)
 		}
 	}
+
+	// Nothing can fail from here on.
 	n.setPools(n.poolsOf(next), n.taskPoolsOf(next), next)
 	n.logging.set(next.Node.LogLevel, next.Node.LogFormat)
 	n.proposer.SetTimeout(next.Node.PushTimeout)

@@ -49,11 +49,49 @@ func derived(t *testing.T, c *config.Config) string {
 		Watch       bool
 		Node        config.Node
 		Tokens      []config.AdminToken
-	}{n.sets(c), c.PHP.Fork, n.poolsOf(c), n.taskPoolsOf(c), definitions(c), c.PHP.KillGrace, c.PHP.Watch, c.Node, c.Admin.Tokens})
+	}{
+		n.sets(c), c.PHP.Fork, n.poolsOf(c), n.taskPoolsOf(c), definitions(c), c.PHP.KillGrace, c.PHP.Watch,
+		c.Node, c.Admin.Tokens,
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	return string(all)
+}
+
+// samples has a value for each key that is not its default.
+var samples = map[string]string{
+	"[node] mode": `"development"`, "[node] log_level": `"warn"`, "[node] log_format": `"json"`,
+	"[node] shutdown_timeout": `"7s"`, "[node] push_timeout": `"7s"`, "[node] min_free_bytes": `7`,
+	"[php] app": `"sub"`, "[php] memory_limit": `"77M"`, "[php] extension_dir": `"e"`, "[php] kill_grace": `"7s"`,
+	"[php] watch": `false`, "[php] fork": `false`, "[php] ini": `{ precision = 7 }`,
+	"[web] worker": `"w.php"`, "[web] root": `"pub"`, "[web] index": `"i.php"`, "[web] processes": `77`,
+	"[web] access_log": `"log"`, "[web] finish_timeout": `"7s"`, "[web] env": `{ A = "7" }`,
+	"[web] trusted_proxies": `["10.0.0.0/8"]`,
+	"[web] tls":             `{ cert = "c", key = "k" }`,
+	"[queue] auto_create":   `true`,
+	"[queue] max_attempts":  `7`, "[queue] max_crashes": `7`, "[queue] max_messages": `7`,
+	"[queue] max_failed":    `7`,
+	"[queue] retain_failed": `"7h"`, "[queue] max_bytes": `7`, "[queue] max_payload_bytes": `7`,
+	"[queue] failed_to": `"q"`, "[queue] max_completed": `7`, "[queue] max_idempotency_keys": `7`,
+	"[queue] visibility_timeout": `"7s"`, "[queue] backoff": `["7s"]`,
+	"[[worker]] name": `"w"`, "[[worker]] script": `"w.php"`, "[[worker]] queues": `["q"]`,
+	"[[worker]] processes": `7`, "[[worker]] env": `{ A = "7" }`,
+	"[[worker]] max_jobs": `7`, "[[worker]] memory_limit": `"77M"`, "[[worker]] ini": `{ precision = 7 }`,
+	"[[pool]] name": `"p"`, "[[pool]] script": `"p.php"`, "[[pool]] processes": `7`, "[[pool]] max_wait": `"7s"`,
+	"[[pool]] env":          `{ A = "7" }`,
+	"[admin] tokens":        `[{ name = "a", role = "read", hash = "sha256:` + strings.Repeat("7", 64) + `" }]`,
+	"[[pool]] memory_limit": `"77M"`, "[[pool]] ini": `{ precision = 7 }`,
+	"[[schedule]] name": `"s"`, "[[schedule]] cron": `"@hourly"`, "[[schedule]] every": `"7s"`,
+	"[[schedule]] at": `"2077-07-07 07:07"`, "[[schedule]] timezone": `"Europe/Lisbon"`,
+	"[[schedule]] queue": `"q"`, "[[schedule]] payload": `"7"`, "[[schedule]] catch_up": `"all"`,
+	"[[schedule]] catch_up_window": `"7s"`,
+	"[[schedule]] id":              `"i"`, "[[schedule]] exclude": `["07-07"]`, "[[schedule]] jitter": `"7s"`,
+	"[[schedule]] script": `"s.php"`, "[[schedule]] worker": `"w.php"`, "[[schedule]] command": `"true"`,
+	"[[schedule]] processes": `7`, "[[schedule]] env": `{ A = "7" }`, "[[schedule]] overlap": `"skip"`,
+	"[[schedule]] timeout": `"7s"`, "[[schedule]] retries": `7`, "[[schedule]] backoff": `["7s"]`,
+	"[[schedule]] max_crashes": `7`, "[[schedule]] expires": `"7s"`, "[[schedule]] priority": `7`,
+	"[[schedule]] unique_key": `"k"`, "[[schedule]] unique_for": `"7s"`, "[[schedule]] tags": `["t"]`,
 }
 
 // Every key that counts without a restart is in what a reload gives to the running node, and
@@ -61,30 +99,6 @@ func derived(t *testing.T, c *config.Config) string {
 func TestKeysReachWhatTheyChange(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	samples := map[string]string{
-		"[node] mode": `"development"`, "[node] log_level": `"warn"`, "[node] log_format": `"json"`,
-		"[node] shutdown_timeout": `"7s"`, "[node] push_timeout": `"7s"`, "[node] min_free_bytes": `7`,
-		"[php] app": `"sub"`, "[php] memory_limit": `"77M"`, "[php] extension_dir": `"e"`, "[php] kill_grace": `"7s"`, "[php] watch": `false`, "[php] fork": `false`, "[php] ini": `{ precision = 7 }`,
-		"[web] worker": `"w.php"`, "[web] root": `"pub"`, "[web] index": `"i.php"`, "[web] processes": `77`, "[web] access_log": `"log"`, "[web] finish_timeout": `"7s"`, "[web] env": `{ A = "7" }`, "[web] trusted_proxies": `["10.0.0.0/8"]`,
-		"[web] tls":            `{ cert = "c", key = "k" }`,
-		"[queue] auto_create":  `true`,
-		"[queue] max_attempts": `7`, "[queue] max_crashes": `7`, "[queue] max_messages": `7`, "[queue] max_failed": `7`, "[queue] retain_failed": `"7h"`, "[queue] max_bytes": `7`, "[queue] max_payload_bytes": `7`,
-		"[queue] failed_to": `"q"`, "[queue] max_completed": `7`, "[queue] max_idempotency_keys": `7`,
-		"[queue] visibility_timeout": `"7s"`, "[queue] backoff": `["7s"]`,
-		"[[worker]] name": `"w"`, "[[worker]] script": `"w.php"`, "[[worker]] queues": `["q"]`, "[[worker]] processes": `7`, "[[worker]] env": `{ A = "7" }`,
-		"[[worker]] max_jobs": `7`, "[[worker]] memory_limit": `"77M"`, "[[worker]] ini": `{ precision = 7 }`,
-		"[[pool]] name": `"p"`, "[[pool]] script": `"p.php"`, "[[pool]] processes": `7`, "[[pool]] max_wait": `"7s"`, "[[pool]] env": `{ A = "7" }`,
-		"[admin] tokens":        `[{ name = "a", role = "read", hash = "sha256:` + strings.Repeat("7", 64) + `" }]`,
-		"[[pool]] memory_limit": `"77M"`, "[[pool]] ini": `{ precision = 7 }`,
-		"[[schedule]] name": `"s"`, "[[schedule]] cron": `"@hourly"`, "[[schedule]] every": `"7s"`, "[[schedule]] at": `"2077-07-07 07:07"`, "[[schedule]] timezone": `"Europe/Lisbon"`,
-		"[[schedule]] queue": `"q"`, "[[schedule]] payload": `"7"`, "[[schedule]] catch_up": `"all"`, "[[schedule]] catch_up_window": `"7s"`,
-		"[[schedule]] id": `"i"`, "[[schedule]] exclude": `["07-07"]`, "[[schedule]] jitter": `"7s"`,
-		"[[schedule]] script": `"s.php"`, "[[schedule]] worker": `"w.php"`, "[[schedule]] command": `"true"`,
-		"[[schedule]] processes": `7`, "[[schedule]] env": `{ A = "7" }`, "[[schedule]] overlap": `"skip"`,
-		"[[schedule]] timeout": `"7s"`, "[[schedule]] retries": `7`, "[[schedule]] backoff": `["7s"]`,
-		"[[schedule]] max_crashes": `7`, "[[schedule]] expires": `"7s"`, "[[schedule]] priority": `7`,
-		"[[schedule]] unique_key": `"k"`, "[[schedule]] unique_for": `"7s"`, "[[schedule]] tags": `["t"]`,
-	}
 	needs := map[string]string{ // another key beside it
 		"[[schedule]] processes": "command = 'true'\n", "[[schedule]] env": "command = 'true'\n",
 		"[[schedule]] unique_for": "unique_key = 'k'\n",
@@ -138,7 +152,8 @@ func TestLoggingIsSwitched(t *testing.T) {
 	child.Info("text")
 	lines := strings.Split(strings.TrimSpace(b.String()), "\n")
 	var record map[string]any
-	if len(lines) != 2 || json.Unmarshal([]byte(lines[0]), &record) != nil || record["msg"] != "seen" || record["who"] != "child" ||
+	if len(lines) != 2 || json.Unmarshal([]byte(lines[0]), &record) != nil ||
+		record["msg"] != "seen" || record["who"] != "child" ||
 		fmt.Sprint(record["g"]) != "map[n:1]" || !strings.Contains(lines[1], "level=INFO msg=text who=child") {
 		t.Error(b.String())
 	}
@@ -150,7 +165,8 @@ func startNode(t *testing.T, dir, text string) (n *node, rewrite func(text strin
 	head := fmt.Sprintf("[admin]\nlisten = \"127.0.0.1:0\"\n[node]\nsocket = %q\n", filepath.Join(dir, "s"))
 	cfg := configuration(t, dir, head+text)
 	n = &node{
-		cfg: cfg, log: slog.New(slog.DiscardHandler), logging: &logging{}, manager: &systemd.Notifier{}, started: time.Now(),
+		cfg: cfg, log: slog.New(slog.DiscardHandler), logging: &logging{}, manager: &systemd.Notifier{},
+		started: time.Now(),
 		hangups: make(chan os.Signal, 1), rewatch: make(chan struct{}, 1),
 		reread: func() (*config.Config, error) { return config.Load(config.Options{File: cfg.File}) },
 	}
@@ -160,7 +176,6 @@ func startNode(t *testing.T, dir, text string) (n *node, rewrite func(text strin
 	}
 	t.Cleanup(func() { // without a log nothing can be closed well, see serve
 		n.cancel()
-		n.reporter.Wait()
 		n.background.Wait()
 		n.link.Close()
 		n.pools.Close()
@@ -200,7 +215,8 @@ func TestReconfiguredPushTimeout(t *testing.T) {
 	if err := n.group.Raft.Shutdown().Error(); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := n.queue.Push(t.Context(), "default", []byte("x"), 0); !errors.Is(err, command.ErrNotAccepted) && !errors.Is(err, command.ErrOutcomeUnknown) {
+	if _, err := n.queue.Push(t.Context(), "default", []byte("x"), 0); !errors.Is(err, command.ErrNotAccepted) &&
+		!errors.Is(err, command.ErrOutcomeUnknown) {
 		t.Error(err)
 	}
 }

@@ -96,6 +96,7 @@ func scheduleDoc(s *cron.Status) admin.Schedule {
 		ID: s.ID, JitterMS: s.Delay().Milliseconds(), Skipped: s.Skipped,
 		Failed: s.Failed, FailingSince: timeOrNil(s.FailingSince),
 	}
+
 	if s.LastEnded.Outcome != cron.Open {
 		doc.LastRun = new(runDoc(s.LastEnded))
 	}

@@ -32,7 +32,7 @@ import (
 	"pogod/wshub"
 )
 
-// node is a running pogod: its rooms, from the bottom up.
+// node is a running pogod: its parts, from the bottom up.
 type node struct {
 	build   Build
 	self    string         // the path of this program
@@ -51,7 +51,7 @@ type node struct {
 	group    *raftfsm.Group
 	clocks   *clocks.Clocks
 	leader   *leader.Leader
-	way      way
+	toLeader cluster.Leader // leader when the node is alone, else cluster, which forwards
 	proposer *raftfsm.Proposer
 	queue    *queue.Client
 	cron     *cron.Client
@@ -72,29 +72,14 @@ type node struct {
 	cancel     context.CancelFunc // ends life: calls that are under way
 	leaving    atomic.Bool
 	departure  departure
-	reporter   sync.WaitGroup
-	background sync.WaitGroup // what reloads the PHP hosts and the configuration
+	background sync.WaitGroup // goroutines that end with life
 
 	reread        func() (*config.Config, error) // the configuration, as it is now
 	reconfiguring sync.Mutex                     // held while the node goes over to another configuration
-	read          *queue.Definitions             // of its file, as it was when it last got what it had asked for; nil: never. Guarded by reconfiguring
+	read          *queue.Definitions             // see readFile; nil: none yet. Guarded by reconfiguring
 	restartFor    atomic.Pointer[[]string]       // keys that count at the next start; nil: none do
 	hangups       chan os.Signal                 // SIGHUP; holds one
 	rewatch       chan struct{}                  // holds one signal: which files are watched may have changed
-}
-
-// way is how the node reaches whoever leads: its own leader when it is alone, else the
-// cluster, which knows.
-type way interface {
-	raftfsm.Submitter
-	workers.Offers
-	// ReadIndex returns an entry that holds all that was answered before the call.
-	ReadIndex(ctx context.Context) (uint64, error)
-	// ResetTime sets cluster time back to the median of the voters' clocks.
-	ResetTime(ctx context.Context) (leader.Reset, error)
-	// Redefine puts definitions of the queues in force that were made of those with the hash
-	// base.
-	Redefine(ctx context.Context, definitions []byte, hash, base string) error
 }
 
 // gatherFor is the longest that a batch waits for the callers that the last one answered,
@@ -119,31 +104,20 @@ func (b *Build) hasPHP() bool { return b.PHPHost != "" }
 func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (*config.Config, error)) error {
 	log, logging := newLogger(os.Stderr, cfg.Node.LogLevel, cfg.Node.LogFormat)
 	n := &node{
-		build: build, cfg: cfg, log: log, logging: logging, started: time.Now(), reread: reread, manager: systemd.New(), departure: newDeparture(),
-		hangups: make(chan os.Signal, 1), rewatch: make(chan struct{}, 1),
+		build: build, cfg: cfg, log: log, logging: logging, started: time.Now(), reread: reread, manager: systemd.New(),
+		departure: newDeparture(), hangups: make(chan os.Signal, 1), rewatch: make(chan struct{}, 1),
 	}
 	n.now.Store(cfg)
 	signal.Notify(n.hangups, syscall.SIGHUP) // one that comes during the start is for afterwards
 	defer signal.Stop(n.hangups)
+
 	if err := n.start(ctx); err != nil {
-		if ctx.Err() == nil {
-			n.noteEnd(err)
-		}
-		if n.group == nil || n.group.Err() == nil {
-			n.stop(context.Background())
-		}
-		if errors.Is(err, context.Canceled) && ctx.Err() != nil {
-			return nil // ended while it waited for another node's data file
-		}
-		if os.Getenv(outlastedEnv) != "" && raftfsm.Refused(err) {
-			return n.outlastStart(ctx, err)
-		}
-		return err
+		return n.startFailed(ctx, err)
 	}
 	n.noteEnd(nil)
 	banner(os.Stdout, n.build, n.cfg.Node, n.places())
 	n.supervised(n.life)
-	failed := n.group.Failed()
+
 	var gone error
 	select {
 	case <-ctx.Done():
@@ -151,38 +125,56 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 	case <-n.removed():
 		gone = n.wasRemoved()
 	case gone = <-n.older():
-	case <-failed:
+	case <-n.group.Failed():
 		if err := n.group.Err(); errors.Is(err, raftfsm.ErrDisk) || errors.Is(err, raftfsm.ErrAnew) {
 			return n.outlast(ctx)
 		}
 		n.noteEnd(n.group.Err())
 		// Nothing can be closed well: the process ends, and its hosts with it.
-		n.tell(n.manager.Status("the node cannot go on: " + n.group.Err().Error()))
+		n.notified(n.manager.Status("the node cannot go on: " + n.group.Err().Error()))
 		return fmt.Errorf("the node cannot go on: %w", n.group.Err())
 	}
 	if gone != nil {
 		n.noteEnd(gone)
 	}
-	within := n.now.Load().Node.ShutdownTimeout
-	leave, hurry := context.WithTimeout(context.Background(), within)
-	defer hurry()
-	second := make(chan os.Signal, 1)
-	signal.Notify(second, os.Interrupt, syscall.SIGTERM)
-	defer signal.Stop(second)
-	go func() { // ended by a second signal or by the end of leaving
-		select {
-		case <-second:
-			hurry()
-		case <-leave.Done():
-		}
-	}()
-	log.Info("leaving: jobs and requests that run may end", "within", within)
-	n.tell(n.manager.Stopping("leaving: jobs and requests that run may end", within+refusedFor+interruptedFor+waitFurther))
-	n.stop(leave)
+
+	n.shutDown()
 	return gone
 }
 
-// start opens the rooms from the bottom up.
+// startFailed cleans up after a start that failed, and returns the result of Serve.
+func (n *node) startFailed(ctx context.Context, err error) error {
+	if ctx.Err() == nil {
+		n.noteEnd(err)
+	}
+	if n.group == nil || n.group.Err() == nil {
+		n.stop(context.Background())
+	}
+
+	if errors.Is(err, context.Canceled) && ctx.Err() != nil {
+		return nil // ended while it waited for another node's data file
+	}
+	if os.Getenv(outlastedEnv) != "" && raftfsm.Refused(err) {
+		return n.outlastStart(ctx, err)
+	}
+	return err
+}
+
+// shutDown stops the node. Running work has shutdown_timeout to end, or until a second signal.
+func (n *node) shutDown() {
+	within := n.now.Load().Node.ShutdownTimeout
+	limited, cancel := context.WithTimeout(context.Background(), within)
+	defer cancel()
+	leave, stop := signal.NotifyContext(limited, os.Interrupt, syscall.SIGTERM)
+	defer stop()
+
+	n.log.Info("leaving: jobs and requests that run may end", "within", within)
+	n.notified(n.manager.Stopping("leaving: jobs and requests that run may end",
+		within+refusedFor+interruptedFor+waitFurther))
+	n.stop(leave)
+}
+
+// start opens the parts from the bottom up.
 func (n *node) start(ctx context.Context) (err error) {
 	life, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	n.life, n.cancel = life, cancel
@@ -199,21 +191,25 @@ func (n *node) start(ctx context.Context) (err error) {
 	if err := n.startGroup(ctx); err != nil {
 		return err
 	}
+
 	if err := n.startHub(); err != nil {
 		return err
 	}
 	if err := n.startPHP(life); err != nil {
 		return err
 	}
+
 	if n.read, err = loadRead(n.dir); err != nil {
-		n.log.Warn("it is not known what this node's file said of the queues: just those are added that the cluster does not have", "error", err)
+		n.log.Warn("it is not known what this node's file said of the queues: "+
+			"just those are added that the cluster does not have", "error", err)
 	}
 	if err := n.serveAdmin(access, source{n}, served{source{n}, n.queue}, n.clusterView()); err != nil {
 		return err
 	}
-	n.askAtStart(life)
-	n.reporter.Add(1)
-	go n.report(life) // ended by stop, which cancels life
+
+	n.proposeAtStart(life)
+	n.background.Go(func() { n.report(life) })
+	n.proposer.StartProbe(life, &n.background)
 	n.reloads(life)
 	return nil
 }
@@ -249,32 +245,37 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 			return err
 		}
 	} else if n.dir.Refused() != nil {
-		n.log.Info("the data directory is a copy: what the node accepted after it was made is not there", "data", n.dir.Path)
+		n.log.Info("the data directory is a copy: what the node accepted after it was made is not there",
+			"data", n.dir.Path)
 		if err := n.dir.Accept(); err != nil { // nobody else counts on what it had
 			return err
 		}
 	}
+
 	group.Rebuilding = n.showRebuilding
 	n.group, err = raftfsm.Open(ctx, group)
 	n.rebuilt(context.WithoutCancel(ctx))
 	if err != nil {
 		return err
 	}
+
 	n.watchSpace()
 	n.clocks = clocks.New(clocks.Config{Clock: clock.System(), Node: n.dir.NodeID(), Voters: n.voters, Log: n.log})
 	definitions := definitions(n.cfg)
 	encoded, hash := definitions.Encode()
 	n.leader = leader.New(leader.Config{
-		Raft: n.group.Raft, State: n.group.FSM, Clock: clock.System(), Clocks: n.clocks, Definitions: encoded, Hash: hash,
-		Node: n.dir.NodeID(), SessionTTL: ttl, Room: n.space.Room, Barred: n.group.StartAnew, Log: n.log,
+		Raft: n.group.Raft, State: n.group.FSM, Clock: clock.System(), Clocks: n.clocks,
+		Definitions: encoded, Hash: hash,
+		Node: n.dir.NodeID(), SessionTTL: ttl, CheckSpace: n.space.CheckSpace, Stuck: n.group.StartAnew, Log: n.log,
 	})
-	if n.way = n.leader; n.cluster != nil {
-		n.way = n.cluster
+	if n.toLeader = n.leader; n.cluster != nil {
+		n.toLeader = n.cluster
 	} else if err := n.lead(ctx); err != nil {
 		return err
 	}
+
 	n.proposer = raftfsm.NewProposer(raftfsm.ProposerConfig{
-		Node: n.dir.NodeID(), NextOpening: n.dir.NextOpening, Submitter: n.way, Level: n.group.FSM.Level,
+		Node: n.dir.NodeID(), NextOpening: n.dir.NextOpening, Submitter: n.toLeader, Level: n.group.FSM.Level,
 		Clock: clock.System(), Gather: gatherFor, SessionTTL: ttl, Timeout: n.cfg.Node.PushTimeout, Log: n.log,
 	})
 	n.queue = queue.NewClient(n.proposer, n.group.FSM)
@@ -301,7 +302,7 @@ func (n *node) lead(ctx context.Context) error {
 		err = n.leader.Raise(command.MaxLevel())
 	}
 	if err != nil {
-		return fmt.Errorf("the node did not come to lead its group: %w", errors.Join(err, n.group.Err()))
+		return fmt.Errorf("the node did not become the leader of its group: %w", errors.Join(err, n.group.Err()))
 	}
 	return nil
 }
@@ -320,11 +321,13 @@ func (n *node) startPHP(life context.Context) (err error) {
 			}
 		}
 	}
+
 	if n.self, err = os.Executable(); err != nil {
 		return err
 	}
 	n.hosts = workers.NewHosts(workers.HostsConfig{
-		Program: n.build.PHPHost, Web: []string{n.self, "web-host"}, Fork: n.cfg.PHP.Fork, Sets: all, Clock: clock.System(), Log: n.log,
+		Program: n.build.PHPHost, Web: []string{n.self, "web-host"}, Fork: n.cfg.PHP.Fork, Sets: all,
+		Clock: clock.System(), Log: n.log,
 		Named:   func(lease uint64) (workers.Named, bool) { return n.pools.Named(lease) },
 		Printed: n.queue.Printed,
 		Leave: func(pid int) {
@@ -336,12 +339,18 @@ func (n *node) startPHP(life context.Context) (err error) {
 			n.tasks.Left(pid)
 		},
 	})
+
 	n.times = newTimed(n.queue)
 	n.pools = workers.NewPools(workers.Config{
-		Pools: n.poolsOf(n.cfg), Reservations: n.group.FSM, Session: n.proposer, Attempts: n.times, Offers: n.way, Processes: n.hosts,
+		Pools: n.poolsOf(n.cfg), Reservations: n.group.FSM, Session: n.proposer, Attempts: n.times,
+		Offers: n.toLeader, Processes: n.hosts,
 		Ack: n.queue.Ack, Output: n.hosts.Output, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
 	})
-	n.tasks = workers.NewDispatch(workers.DispatchConfig{Pools: n.taskPoolsOf(n.cfg), Processes: n.hosts, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log})
+	n.tasks = workers.NewDispatch(workers.DispatchConfig{
+		Pools: n.taskPoolsOf(n.cfg), Processes: n.hosts, KillGrace: n.cfg.PHP.KillGrace,
+		Clock: clock.System(), Log: n.log,
+	})
+
 	handler := api.New(life, n.queue, n.pools, n.hosts, func() bool { return n.ready() == nil })
 	handler.ServeTasks(n.tasks)
 	if n.hub != nil {
@@ -387,7 +396,10 @@ func (n *node) poolsOf(cfg *config.Config) []workers.Pool {
 }
 
 func definitions(cfg *config.Config) queue.Definitions {
-	d := queue.Definitions{Default: definition(cfg.Queue.Defaults), AutoCreate: cfg.Queue.AutoCreate, Queues: map[string]queue.Definition{}}
+	d := queue.Definitions{
+		Default: definition(cfg.Queue.Defaults), AutoCreate: cfg.Queue.AutoCreate,
+		Queues: map[string]queue.Definition{},
+	}
 	for _, q := range cfg.Queue.Declared {
 		d.Queues[q.Name] = definition(q)
 	}
@@ -404,28 +416,28 @@ func definition(q config.Queue) queue.Definition {
 	}
 }
 
-// report counts what never reached the log, through the log, and says what is wrong.
+// report logs the node's problems, and replicates the counters of calls that were refused before they reached raft.
 func (n *node) report(life context.Context) {
-	defer n.reporter.Done()
 	t := time.NewTicker(reportEvery)
 	defer t.Stop()
-	var said told
-	seen := watch{said: map[string]string{}}
-	for {
-		select {
-		case <-t.C:
-			n.tellTime(&said)
-			n.tellDisk(&said)
-			n.look(&seen, time.Now())
-			if done, err := n.proposer.Probe(life); done || err != nil {
-				n.log.Info("probed with a command of a newer level", "done", done, "error", err)
-			}
-			if err := n.queue.Report(life); err != nil && life.Err() == nil {
-				n.log.Debug("counters were not reported", "error", err)
-			}
-		case <-life.Done():
-			return
+
+	seen := watch{logged: map[string]string{}}
+	for nextTick(life, t) {
+		n.logConditions(&seen)
+		n.logLasting(&seen, time.Now())
+		if err := n.queue.Report(life); err != nil && life.Err() == nil {
+			n.log.Debug("counters were not reported", "error", err)
 		}
+	}
+}
+
+// nextTick waits for the ticker. It returns false if ctx ends first.
+func nextTick(ctx context.Context, t *time.Ticker) bool {
+	select {
+	case <-t.C:
+		return true
+	case <-ctx.Done():
+		return false
 	}
 }
 
@@ -445,6 +457,7 @@ func (n *node) ready() error {
 	case n.proposer.Standing(n.group.FSM.Applied()) != raftfsm.Fresh:
 		return errors.New("the node has not heard from the leader of late, or lags behind it")
 	}
+
 	if missing := n.hosts.NotReady(); missing != "" {
 		return errors.New(missing)
 	}

@@ -13,15 +13,14 @@ import (
 	"pogod/internal/admin"
 	"pogod/internal/command"
 	"pogod/internal/config"
-	"pogod/queue"
 	"pogod/workers"
 )
 
 // source shows a node to its admin endpoint.
 type source struct{ n *node }
 
-// ownWritesWithin is how long a status waits for this node to apply what its callers were
-// answered: one that lags is to be seen all the same.
+// ownWritesWithin is how long a status waits for this node to apply its own callers' writes. A node that lags must
+// still show its status.
 const ownWritesWithin = time.Second
 
 const noteLags = "this node lags: the figures of queues lack what its callers were answered last"
@@ -37,7 +36,11 @@ func (s source) Status(ctx context.Context, o admin.StatusOptions) (*admin.Statu
 			return nil, err
 		}
 	}
-	doc := &admin.Status{Node: n.statusNode(), Read: n.statusRead(o.Consistent), Notes: n.notes(), Raft: n.statusRaft(), Clock: n.clock(), Defined: n.definitionsDoc(), Build: admin.ReadBuild(n.build.Version, n.build.hasPHP())}
+	doc := &admin.Status{
+		Node: n.statusNode(), Read: n.statusRead(o.Consistent), Notes: n.notes(), Raft: n.statusRaft(),
+		Clock: n.clock(), Defined: n.definitionsDoc(), Build: admin.ReadBuild(n.build.Version, n.build.hasPHP()),
+	}
+
 	soon, cancel := context.WithTimeout(ctx, ownWritesWithin)
 	defer cancel()
 	all, err := n.queue.Stats(soon, "")
@@ -48,11 +51,8 @@ func (s source) Status(ctx context.Context, o admin.StatusOptions) (*admin.Statu
 	if err != nil {
 		return nil, err
 	}
-	ready := n.ready() == nil
-	doc.Queues = make([]queue.Status, 0, len(all))
-	for i := range all {
-		doc.Queues = append(doc.Queues, all[i].Status(ready))
-	}
+	doc.Queues = n.queueStatuses(all)
+
 	if doc.Schedules, err = n.statusSchedules(); err != nil {
 		return nil, err
 	}
@@ -64,9 +64,11 @@ func (s source) Status(ctx context.Context, o admin.StatusOptions) (*admin.Statu
 	for _, h := range n.hosts.Status() {
 		doc.PHP.Version = cmp.Or(doc.PHP.Version, h.Version)
 		doc.PHP.Hosts = append(doc.PHP.Hosts, admin.Host{
-			Name: h.Name, Processes: h.Size, Ready: h.Ready(), Running: processes(h.Hosts), StartedAt: timeOrNil(h.StartedAt), Restarts: int64(h.Restarts), LastExit: h.LastExit,
+			Name: h.Name, Processes: h.Size, Ready: h.Ready(), Running: processes(h.Hosts),
+			StartedAt: timeOrNil(h.StartedAt), Restarts: int64(h.Restarts), LastExit: h.LastExit,
 		})
 	}
+
 	if doc.Storage, err = n.statusStorage(); err != nil || !o.Hash {
 		return doc, err
 	}
@@ -77,7 +79,7 @@ func (s source) Status(ctx context.Context, o admin.StatusOptions) (*admin.Statu
 
 // catchUp waits until this node has applied all that was answered, on whichever node.
 func (n *node) catchUp(ctx context.Context) error {
-	index, err := n.way.ReadIndex(ctx)
+	index, err := n.toLeader.ReadIndex(ctx)
 	if err != nil {
 		return err
 	}
@@ -136,8 +138,9 @@ func (n *node) statusWeb() admin.Web {
 		mode = "worker"
 	}
 	return admin.Web{
-		Mode: mode, Script: w.Worker, Processes: w.Processes, Ready: p.Ready, Busy: p.Busy, Waiting: p.Waiting, Requests: p.Requests,
-		Restarts: p.Restarts, Crashes: p.Crashes, FailedStarts: p.Failed, LastError: p.LastError, LastErrorAt: timeOrNil(p.LastErrorAt),
+		Mode: mode, Script: w.Worker, Processes: w.Processes, Ready: p.Ready, Busy: p.Busy, Waiting: p.Waiting,
+		Requests: p.Requests, Restarts: p.Restarts, Crashes: p.Crashes, FailedStarts: p.Failed,
+		LastError: p.LastError, LastErrorAt: timeOrNil(p.LastErrorAt),
 	}
 }
 
@@ -157,7 +160,8 @@ func (n *node) statusWorkers() []admin.Worker {
 			Waiting: p.Waiting, Running: p.Running, Restarts: int64(p.Restarts),
 			LastError: p.LastError, LastErrorAt: timeOrNil(p.LastErrorAt),
 		}
-		if i := slices.IndexFunc(configured, func(c config.Worker) bool { return c.Name == p.Name }); i >= 0 { // one that just came is not there yet
+		// one that just came is not there yet
+		if i := slices.IndexFunc(configured, func(c config.Worker) bool { return c.Name == p.Name }); i >= 0 {
 			w.Processes = configured[i].Processes
 		}
 		if still := n.still.Load(); still != nil {
@@ -177,6 +181,7 @@ func (n *node) statusStorage() (admin.Storage, error) {
 	if err != nil {
 		return admin.Storage{}, err
 	}
+
 	doc := admin.Storage{
 		FileBytes: file.FileBytes, FreeBytesInFile: file.FreeBytes,
 		LogFirstIndex: log.First, LogLastIndex: log.Last, LogBytes: log.Bytes, SnapshotIndex: log.SnapshotIndex,
@@ -186,6 +191,7 @@ func (n *node) statusStorage() (admin.Storage, error) {
 	s := n.group.ScrubStats()
 	doc.Scrub = admin.Scrub{Running: s.Running, Runs: s.Runs, Bytes: s.Bytes, LastEndAt: timeOrNil(s.LastEnd)}
 	doc.Syncs = statusSyncs(n.group.Syncs())
+
 	if err := n.failure(); err != nil {
 		doc.Failure = err.Error()
 	}

@@ -10,14 +10,21 @@ import (
 	"pogod/internal/config"
 )
 
-// How a node leaves.
-
-// stop leaves well: no new work, what runs may end until ctx does, the rest is given
-// back, and the rooms are closed from the top down. It takes a node that is only half
-// started.
+// stop shuts the node down in order. It takes no new work, lets running work end until ctx does, gives the rest back,
+// and closes the parts from the top down. The node may be only half started.
 func (n *node) stop(ctx context.Context) {
 	n.leaving.Store(true)
 	n.handOver()
+	hubDrained := n.drainWork(ctx)
+	n.endSession(ctx, hubDrained)
+
+	n.handOver() // it may have been elected meanwhile
+	n.depart()
+	n.closeGroup(ctx)
+}
+
+// drainWork lets jobs, tasks and pages end, and stops PHP. The hub drains meanwhile, and closes the channel when done.
+func (n *node) drainWork(ctx context.Context) <-chan struct{} {
 	if n.hosts != nil {
 		n.hosts.Drain()
 		if n.cfg.Node.Mode == config.ModeDevelopment {
@@ -25,6 +32,7 @@ func (n *node) stop(ctx context.Context) {
 		}
 	}
 	drained := n.drainHub(ctx)
+
 	if n.pools != nil && !n.pools.Drain(ctx) {
 		n.outlived(ctx)
 	}
@@ -35,6 +43,7 @@ func (n *node) stop(ctx context.Context) {
 		n.hosts.Stop(ctx)
 	}
 	n.web.close() // a page that waits for a PHP host until then has found one
+
 	if n.queue != nil {
 		n.queue.Drain()
 	}
@@ -43,16 +52,19 @@ func (n *node) stop(ctx context.Context) {
 		n.link.Shutdown(answered)
 		cancel()
 	}
+	return drained
+}
+
+// endSession closes everything that proposes commands, and then the node's session.
+func (n *node) endSession(ctx context.Context, drained <-chan struct{}) {
 	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
 	defer cancel()
 	n.cancel()
-	n.reporter.Wait()
 	n.background.Wait()
 	if n.queue != nil && n.group.Err() == nil {
-		if err := n.queue.Report(last); err != nil {
-			n.log.Warn("counters were not reported", "error", err)
-		}
+		n.warnIf(n.queue.Report(last), "counters were not reported")
 	}
+
 	if n.link != nil {
 		n.link.Close()
 	}
@@ -66,35 +78,39 @@ func (n *node) stop(ctx context.Context) {
 	if n.tasks != nil {
 		n.tasks.Close()
 	}
+
 	if n.proposer != nil {
-		if err := n.proposer.Close(last); err != nil {
-			n.log.Warn("the session was not ended", "error", err)
-		}
+		n.warnIf(n.proposer.Close(last), "the session was not ended")
 	}
-	n.handOver() // it may have been elected meanwhile
-	n.depart()
+}
+
+// closeGroup closes the admin endpoint, raft and what lies below it.
+func (n *node) closeGroup(ctx context.Context) {
 	if n.leader != nil {
 		n.leader.Close()
 	}
 	if n.admin != nil {
 		answered, cancel := context.WithTimeout(context.WithoutCancel(ctx), answeredWithin)
 		defer cancel()
-		if err := n.admin.Shutdown(answered); err != nil {
-			n.log.Warn("the admin endpoint did not close", "error", err)
-		}
+		n.warnIf(n.admin.Shutdown(answered), "the admin endpoint did not close")
 	}
+
 	if n.group != nil {
 		if err := n.group.Close(); err != nil {
 			n.log.Error("the data was not closed well; the log has what the file lacks", "error", err)
 		}
 	}
 	if n.cluster != nil {
-		if err := n.cluster.Close(); err != nil {
-			n.log.Warn("the cluster port did not close", "error", err)
-		}
+		n.warnIf(n.cluster.Close(), "the cluster port did not close")
 	}
 	if n.dir != nil {
 		_ = n.dir.Close() // the lock ends with the process at the latest
+	}
+}
+
+func (n *node) warnIf(err error, msg string) {
+	if err != nil {
+		n.log.Warn(msg, "error", err)
 	}
 }
 

@@ -8,50 +8,50 @@ import (
 	"pogod/storage"
 )
 
-// How often a service manager is told of the node, and for how long it is asked to wait.
+// How often the node reports to a service manager, and how long it asks it to wait.
 const (
-	lookEvery   = 100 * time.Millisecond // before it is ready
-	tellEvery   = 2 * time.Second
+	pollEvery   = 100 * time.Millisecond // before it is ready
+	notifyEvery = 2 * time.Second
 	waitFurther = 30 * time.Second // for a node that is not ready yet, but alive
 )
 
-// supervised tells the service manager when the node is ready first, what it waits for
-// until then, and later what it does. One that answers nobody says nothing, and is ended by
-// the manager in time.
+// supervised tells the service manager what the node waits for, when it is ready, and later its status. A node that
+// hangs sends nothing, and the manager ends it.
 func (n *node) supervised(life context.Context) {
 	if !n.manager.Enabled() {
 		return
 	}
+
 	n.background.Go(func() { // ended by life
-		t := time.NewTicker(lookEvery)
+		t := time.NewTicker(pollEvery)
 		defer t.Stop()
-		ready, last, told := false, "", time.Time{}
+		ready, last, lastSent := false, "", time.Time{}
 		for {
 			status := "serving"
 			err := n.ready()
 			if err != nil {
 				status = "not ready: " + err.Error()
 			}
+
 			switch {
 			case !ready && err == nil:
 				ready = true
-				t.Reset(tellEvery)
-				n.tell(n.manager.Ready(status))
-			case !ready && (status != last || time.Since(told) > waitFurther/3):
-				n.tell(n.manager.Waiting(status, waitFurther))
-				told = time.Now()
+				t.Reset(notifyEvery)
+				n.notified(n.manager.Ready(status))
+			case !ready && (status != last || time.Since(lastSent) > waitFurther/3):
+				n.notified(n.manager.Waiting(status, waitFurther))
+				lastSent = time.Now()
 			case !ready:
 			case status != last:
-				n.tell(n.manager.Status(status))
+				n.notified(n.manager.Status(status))
 			}
 			last = status
-			select {
-			case <-t.C:
-			case <-life.Done():
+			if !nextTick(life, t) {
 				return
 			}
 		}
 	})
+
 	if every := n.manager.Watchdog() / 3; every > 0 {
 		go n.ping(life, every) // ended by life, or with the process: what it asks may hang
 	}
@@ -63,15 +63,14 @@ func (n *node) ping(life context.Context, every time.Duration) {
 	t := time.NewTicker(every)
 	defer t.Stop()
 	for {
-		_ = n.group.Raft.VerifyLeader().Error()                                       // any answer is one: a follower is alive too
-		_ = n.group.FSM.Inspect(func(*queue.State, *storage.Tx) error { return nil }) // under its lock
+		// Any answer will do: a follower is alive too. Inspect takes the state's lock.
+		_ = n.group.Raft.VerifyLeader().Error()
+		_ = n.group.FSM.Inspect(func(*queue.State, *storage.Tx) error { return nil })
 		if life.Err() != nil {
 			return
 		}
-		n.tell(n.manager.Ping())
-		select {
-		case <-t.C:
-		case <-life.Done():
+		n.notified(n.manager.Ping())
+		if !nextTick(life, t) {
 			return
 		}
 	}
@@ -80,16 +79,16 @@ func (n *node) ping(life context.Context, every time.Duration) {
 // reloadOnHangup is a reload that the service manager may have asked for.
 func (n *node) reloadOnHangup(ctx context.Context) {
 	n.log.Info("SIGHUP: the configuration is read again, and new PHP hosts are started")
-	n.tell(n.manager.Reloading("reading the configuration again"))
+	n.notified(n.manager.Reloading("reading the configuration again"))
 	status := "serving"
 	if _, err := (source{n}).Reconfigure(ctx, false); err != nil { // which has logged it
 		status = "serving; " + firstLine(err)
 	}
-	n.tell(n.manager.Ready(status))
+	n.notified(n.manager.Ready(status))
 }
 
-func (n *node) tell(err error) {
+func (n *node) notified(err error) {
 	if err != nil {
-		n.log.Debug("the service manager was not told", "error", err)
+		n.log.Debug("the service manager was not notified", "error", err)
 	}
 }

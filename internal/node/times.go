@@ -70,7 +70,9 @@ func (t *timed) Begin(d *queue.Delivery, settling func()) {
 }
 
 // End implements workers.Attempts.
-func (t *timed) End(ctx context.Context, d *queue.Delivery, cause command.Cause, reason string) (released bool, err error) {
+func (t *timed) End(
+	ctx context.Context, d *queue.Delivery, cause command.Cause, reason string,
+) (released bool, err error) {
 	t.mu.Lock()
 	if begun, ok := t.begun[d.Lease]; ok {
 		t.of(d.Pool).run.add(t.now().Sub(begun))

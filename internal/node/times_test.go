@@ -24,7 +24,9 @@ func TestTimesOfJobs(t *testing.T) {
 	x := newTimed(noAttempts{})
 	x.now = func() time.Time { return now }
 	for i, ran := range []time.Duration{time.Millisecond, 2 * time.Second, 3 * time.Hour} {
-		d := &queue.Delivery{Pool: "mail", Lease: uint64(i), Attempts: uint64(i + 1), ReservedAt: 5200, Job: command.JobID{Millis: 5000}}
+		d := &queue.Delivery{
+			Pool: "mail", Lease: uint64(i), Attempts: uint64(i + 1), ReservedAt: 5200, Job: command.JobID{Millis: 5000},
+		}
 		x.Begin(d, nil)
 		now = now.Add(ran)
 		for range 2 { // one that ended is counted once
@@ -41,7 +43,8 @@ func TestTimesOfJobs(t *testing.T) {
 	if wait.Count != 1 || wait.TotalSeconds != 0.2 || wait.Buckets[2].Count != 0 || wait.Buckets[3].Count != 1 {
 		t.Errorf("waits: %+v", wait)
 	}
-	if run.Count != 3 || run.TotalSeconds != 10802.001 || run.Buckets[0].Count != 1 || run.Buckets[5].Count != 2 || run.Buckets[10].Count != 2 {
+	if run.Count != 3 || run.TotalSeconds != 10802.001 ||
+		run.Buckets[0].Count != 1 || run.Buckets[5].Count != 2 || run.Buckets[10].Count != 2 {
 		t.Errorf("runs: %+v", run)
 	}
 }

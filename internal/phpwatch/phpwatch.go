@@ -3,6 +3,7 @@
 package phpwatch
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,8 +18,8 @@ import (
 	"github.com/fsnotify/fsnotify"
 )
 
-// settled is how long nothing may change before a change is told: an editor writes a file
-// in several steps, a tool many files.
+// settled is how long files must be quiet before a change is reported: an editor writes a file in several steps, a tool
+// writes many files.
 const settled = 200 * time.Millisecond
 
 // skipped are directories, at any depth, in which an application's own code is not, or
@@ -30,7 +31,7 @@ type Watcher struct {
 	root    string
 	log     *slog.Logger
 	files   *fsnotify.Watcher
-	changed chan string // holds one name; while it is not taken, others are not told
+	changed chan string // holds one name; later ones are dropped until it is taken
 }
 
 // New watches a directory; what is missed between New and Run is not lost. Run must
@@ -59,16 +60,11 @@ func (w *Watcher) Changed() <-chan string { return w.changed }
 // Run watches until ctx ends.
 func (w *Watcher) Run(ctx context.Context) {
 	defer func() { _ = w.files.Close() }() // nothing is lost with it
-	var first string                       // that changed and was not told yet
+	var first string                       // changed, and not reported yet
 	quiet := time.NewTimer(time.Hour)
 	quiet.Stop()
 	defer quiet.Stop()
-	note := func(name string) {
-		if first == "" {
-			first = name
-		}
-		quiet.Reset(settled)
-	}
+
 	for {
 		select {
 		case <-ctx.Done():
@@ -78,14 +74,16 @@ func (w *Watcher) Run(ctx context.Context) {
 				return
 			}
 			if name := w.concerns(e); name != "" {
-				note(name)
+				first = cmp.Or(first, name)
+				quiet.Reset(settled)
 			}
 		case err := <-w.files.Errors:
 			w.log.Warn("watching PHP files: changes may have been missed", "error", err)
+
 		case <-quiet.C:
 			select {
 			case w.changed <- first:
-			default: // one waits to be taken, and whoever takes it reads all files anew
+			default: // one waits to be taken, and whoever takes it reads all files again
 			}
 			first = ""
 		}
@@ -110,7 +108,7 @@ func (w *Watcher) concerns(e fsnotify.Event) string {
 	return w.php(e.Name)
 }
 
-// php returns the name of a PHP file as it is told, "" for another.
+// php returns the name of a PHP file relative to the root, "" for any other file.
 func (w *Watcher) php(path string) string {
 	name := filepath.Base(path)
 	if filepath.Ext(name) != ".php" || strings.HasPrefix(name, ".") {
@@ -139,6 +137,7 @@ func (w *Watcher) add(dir string) (found string, err error) {
 		case path != w.root && (slices.Contains(skipped, d.Name()) || strings.HasPrefix(d.Name(), ".")):
 			return filepath.SkipDir
 		}
+
 		if err := w.files.Add(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return fmt.Errorf("watch %s: %w", path, err)
 		}

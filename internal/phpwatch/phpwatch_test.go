@@ -89,7 +89,10 @@ func TestChangesAreTold(t *testing.T) {
 // What is not the application's code is not told: the first that comes is another.
 func TestOthersAreNotTold(t *testing.T) {
 	t.Parallel()
-	elsewhere := []string{"vendor/a.php", "node_modules/x/a.php", "storage/framework/views/a.php", "var/cache/a.php", ".git/a.php", "src/vendor/a.php"}
+	elsewhere := []string{
+		"vendor/a.php", "node_modules/x/a.php", "storage/framework/views/a.php", "var/cache/a.php",
+		".git/a.php", "src/vendor/a.php",
+	}
 	root, w := watch(t, append([]string{"src/a.php"}, elsewhere...)...)
 	for _, f := range append(elsewhere, "notes.txt", "database.sqlite", ".hidden.php", "later/var/x.php") {
 		write(t, filepath.Join(root, f))

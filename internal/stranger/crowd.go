@@ -6,9 +6,8 @@ import (
 	"sync"
 )
 
-// Crowd are the connections whose other ends have not proved yet who they are. When one
-// too many comes, the oldest from the network that has the most of them is closed: who
-// proves himself at once gets in, however many come and say nothing.
+// Crowd holds the connections that are not authenticated yet. When it is full, it closes the oldest one of the network
+// that has the most. So a client that authenticates at once gets in, however many others stay silent.
 type Crowd struct {
 	most int
 
@@ -52,7 +51,7 @@ func (c *Crowd) closeOne() {
 }
 
 // Leave takes the connection out of the crowd: its other end has proved itself, or it has
-// ended. It reports whether it was still there, and not closed to make room.
+// ended. It reports whether it was still there, and not closed for another.
 func (g *Guest) Leave() bool {
 	c := g.of
 	c.mu.Lock()

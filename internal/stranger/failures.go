@@ -15,9 +15,8 @@ const (
 	maxNetworks = 4096
 )
 
-// Failures counts wrong tokens by network. It never stands in the way of a right one:
-// nobody guesses 128 bits, so there is nothing to protect it from, and whoever could send
-// wrong tokens could keep out who has the right one. The zero value is ready.
+// Failures counts wrong tokens by network. It never blocks a right token: nobody guesses 128 bits, and a block would
+// let anyone lock out the real client. The zero value is ready.
 type Failures struct {
 	mu   sync.Mutex
 	from map[Network]*failed // maxNetworks at most
@@ -29,14 +28,14 @@ type failed struct {
 	next int // of at: the oldest
 }
 
-// Add counts one, and reports whether there were too many lately: then its answer is to
-// wait for Hold, and is no news.
+// Add counts a wrong token, and reports whether there were too many lately. The caller then calls Hold before it
+// answers, and need not log it.
 func (f *Failures) Add(n Network, now time.Time) (many bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	e := f.from[n]
 	if e == nil {
-		f.makeRoom(now)
+		f.evict(now)
 		e = &failed{}
 		f.from[n] = e
 	}
@@ -56,15 +55,15 @@ func Hold(ctx context.Context) {
 	}
 }
 
-// makeRoom forgets the networks whose last failure is over, and if there are still too
-// many the one whose is the oldest. mu is held.
-func (f *Failures) makeRoom(now time.Time) {
+// evict makes space for one more network. It forgets those without a recent failure, or else the oldest. mu is held.
+func (f *Failures) evict(now time.Time) {
 	if f.from == nil {
 		f.from = map[Network]*failed{}
 	}
 	if len(f.from) < maxNetworks {
 		return
 	}
+
 	var oldest Network
 	var at time.Time
 	for n, e := range f.from {
@@ -75,6 +74,7 @@ func (f *Failures) makeRoom(now time.Time) {
 			oldest, at = n, last
 		}
 	}
+
 	if len(f.from) >= maxNetworks {
 		delete(f.from, oldest)
 	}

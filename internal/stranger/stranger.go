@@ -1,12 +1,11 @@
-// Package stranger bounds what they may cost a port who have not proved who they are, so
-// that nobody who can is kept out: a Crowd bounds their connections, Failures slows down
-// whoever guesses. Both go by the Network that somebody comes from.
+// Package stranger limits what unauthenticated clients can cost a port, without locking out real ones. A Crowd limits
+// their connections, and Failures slows down guessing. Both count by the client's Network.
 package stranger
 
 import "net"
 
-// Network is the part of an address that one machine has for itself at least: the 64 bits
-// of IPv6 that its network is, all of IPv4. Who comes over a unix socket has the zero one.
+// Network is the part of an address that identifies one machine: all of IPv4, the first 64 bits of IPv6. It is zero for
+// a unix socket.
 type Network [16]byte
 
 // NetworkOf returns the network of a connection's other end.

@@ -19,7 +19,8 @@ func (c *fakeConn) Close() error         { c.closed = true; return nil }
 func TestNetworks(t *testing.T) {
 	t.Parallel()
 	of := func(ip string) Network { return NetworkOf(&net.TCPAddr{IP: net.ParseIP(ip)}) }
-	if of("192.0.2.1") == of("192.0.2.2") || of("2001:db8::1") != of("2001:db8::ffff:2") || of("2001:db8::1") == of("2001:db8:0:1::1") {
+	if of("192.0.2.1") == of("192.0.2.2") || of("2001:db8::1") != of("2001:db8::ffff:2") ||
+		of("2001:db8::1") == of("2001:db8:0:1::1") {
 		t.Error("which addresses are of one machine")
 	}
 	if (NetworkOf(&net.UnixAddr{Name: "/x"}) != Network{}) {

@@ -86,7 +86,8 @@ func (n *Notifier) send(lines ...string) error {
 	if n.socket == "" {
 		return nil
 	}
-	c, err := net.DialUnix("unixgram", nil, &net.UnixAddr{Name: n.socket, Net: "unixgram"}) // a leading @ is an abstract socket
+	// a leading @ is an abstract socket
+	c, err := net.DialUnix("unixgram", nil, &net.UnixAddr{Name: n.socket, Net: "unixgram"})
 	if err != nil {
 		return fmt.Errorf("tell systemd: %w", err)
 	}

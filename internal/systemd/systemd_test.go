@@ -44,17 +44,25 @@ func TestMessages(t *testing.T) { // not parallel: it changes the environment
 		t.Setenv("WATCHDOG_USEC", "3000000")
 		t.Setenv("WATCHDOG_PID", fmt.Sprint(os.Getpid()))
 		n := New()
-		if !n.Enabled() || n.Watchdog() != 3*time.Second || os.Getenv("NOTIFY_SOCKET")+os.Getenv("WATCHDOG_USEC")+os.Getenv("WATCHDOG_PID") != "" {
+		if !n.Enabled() || n.Watchdog() != 3*time.Second ||
+			os.Getenv("NOTIFY_SOCKET")+os.Getenv("WATCHDOG_USEC")+os.Getenv("WATCHDOG_PID") != "" {
 			t.Errorf("%+v, %q", n, os.Getenv("NOTIFY_SOCKET"))
 		}
-		if got := fmt.Sprint(n.Environment()); got != fmt.Sprintf("[NOTIFY_SOCKET=%s WATCHDOG_USEC=3000000 WATCHDOG_PID=%d]", name, os.Getpid()) {
+		if got := fmt.Sprint(n.Environment()); got != fmt.Sprintf("[NOTIFY_SOCKET=%s WATCHDOG_USEC=3000000 "+
+			"WATCHDOG_PID=%d]", name, os.Getpid()) {
 			t.Error(got)
 		}
 		for want, send := range map[string]func() error{
-			"^READY=1\nSTATUS=serving now$":                             func() error { return n.Ready("serving\nnow") },
-			"^RELOADING=1\nMONOTONIC_USEC=[0-9]+\nSTATUS=r$":            func() error { return n.Reloading("r") },
-			"^STOPPING=1\nEXTEND_TIMEOUT_USEC=2000000\nSTATUS=leaving$": func() error { return n.Stopping("leaving", 2*time.Second) },
-			"^EXTEND_TIMEOUT_USEC=5000000\nSTATUS=no leader$":           func() error { return n.Waiting("no leader", 5*time.Second) },
+			"^READY=1\nSTATUS=serving now$": func() error {
+				return n.Ready("serving\nnow")
+			},
+			"^RELOADING=1\nMONOTONIC_USEC=[0-9]+\nSTATUS=r$": func() error { return n.Reloading("r") },
+			"^STOPPING=1\nEXTEND_TIMEOUT_USEC=2000000\nSTATUS=leaving$": func() error {
+				return n.Stopping("leaving", 2*time.Second)
+			},
+			"^EXTEND_TIMEOUT_USEC=5000000\nSTATUS=no leader$": func() error {
+				return n.Waiting("no leader", 5*time.Second)
+			},
 			"^STATUS=s$":   func() error { return n.Status("s") },
 			"^WATCHDOG=1$": n.Ping,
 		} {

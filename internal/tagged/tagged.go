@@ -67,12 +67,14 @@ func (r *Reader) next() (tag uint64, ok bool) {
 	if r.err != nil || len(r.b) == 0 {
 		return 0, false
 	}
+
 	key := r.uvarint()
 	tag, r.kind = key>>1, key&1
 	if tag < r.last {
 		r.fail()
 	}
 	r.last = tag + 1
+
 	r.u = r.uvarint()
 	if r.kind == 1 {
 		if r.u > uint64(len(r.b)) {

@@ -15,9 +15,9 @@ package clocks
 
 import (
 	"log/slog"
+	"maps"
 	"math"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -27,7 +27,7 @@ import (
 
 const (
 	// fresh is how long a clock counts after it was measured last, less and less precisely.
-	// It is measured twice a second while the link is up; a node that was cut off for a
+	// It is measured twice a second while the connection is up; a node that was cut off for a
 	// while, and leads when it is back, still knows the clocks.
 	fresh = time.Minute
 
@@ -51,22 +51,22 @@ type Clocks struct {
 	cfg    Config
 	bounds atomic.Pointer[bounds]
 
-	mu    sync.Mutex // guards the rest
-	nodes map[string]*node
-	tells time.Duration // Mono, from when the log is told of clocks that are off; 0: none was measured yet
+	mu       sync.Mutex // guards the rest
+	nodes    map[string]*node
+	logsFrom time.Duration // Mono, from when wrong clocks are logged; 0: none was measured yet
 }
 
 // bounds of the median: microseconds of unix time at Mono 0.
 type bounds struct {
 	low, high int64
 	known     bool          // a majority's clocks are fresh
-	until     time.Duration // Mono: to be made anew then
+	until     time.Duration // Mono: to be made again then
 }
 
 // node is what is known of a node's clock.
 type node struct {
 	samples []sample      // of other nodes, oldest first
-	told    time.Duration // what the log says that it is off; 0: it is not
+	logged  time.Duration // the offset that was last logged; 0: none
 }
 
 // sample is one measurement.
@@ -116,6 +116,7 @@ func (c *Clocks) Measured(id string, wall time.Time, sent, received time.Duratio
 	}
 	half := (received - sent) / 2
 	s := sample{offset: wall.UnixMicro() - (sent + half).Microseconds(), err: half.Microseconds() + 1, at: received}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	n := c.nodes[id]
@@ -124,12 +125,13 @@ func (c *Clocks) Measured(id string, wall time.Time, sent, received time.Duratio
 		c.nodes[id] = n
 	}
 	n.add(s)
+
 	b := c.renew(received)
-	if c.tells == 0 {
-		c.tells = received + settle
+	if c.logsFrom == 0 {
+		c.logsFrom = received + settle
 	}
-	if b.known && received >= c.tells {
-		c.tell(b, c.cfg.Clock.Now(), received)
+	if b.known && received >= c.logsFrom {
+		c.logOffsets(b, c.cfg.Clock.Now(), received)
 	}
 }
 
@@ -146,7 +148,7 @@ func (n *node) add(s sample) {
 	n.samples = append(n.samples, s)
 }
 
-// grown is a sample as precise as it is by then.
+// grown returns the sample with the error that drift has added by then.
 func (s sample) grown(mono time.Duration) sample {
 	s.err += (mono - s.at).Microseconds() / drift
 	return s
@@ -192,6 +194,7 @@ func (c *Clocks) renew(mono time.Duration) *bounds {
 			}
 		}
 	}
+
 	slices.Sort(low)
 	slices.Sort(high)
 	all := len(low) + own
@@ -243,12 +246,11 @@ func (c *Clocks) report(b *bounds, now time.Time, mono time.Duration) Report {
 	if b.known {
 		r.Median = time.UnixMicro(median)
 	}
+
 	voters := c.cfg.Voters()
-	ids := slices.Clone(voters)
-	for id := range c.nodes {
-		ids = append(ids, id)
-	}
-	slices.SortFunc(ids, strings.Compare)
+	ids := slices.AppendSeq(slices.Clone(voters), maps.Keys(c.nodes))
+	slices.Sort(ids)
+
 	for _, id := range slices.Compact(ids) {
 		n := Node{ID: id, Self: id == c.cfg.Node, Voter: slices.Contains(voters, id)}
 		if n.Self {
@@ -260,6 +262,7 @@ func (c *Clocks) report(b *bounds, now time.Time, mono time.Duration) Report {
 			all := c.nodes[id].samples
 			n.Age = mono - all[len(all)-1].at
 		}
+
 		if !b.known {
 			n.Offset = 0 // to nothing
 		}

@@ -73,7 +73,9 @@ func TestClusterTimeIsTheMedianOfTheVotersClocks(t *testing.T) {
 	ids := []string{"own", "a", "b", "c", "d", "e", "f"}
 	for range 5000 {
 		b := newBench(ids[r.IntN(2):][:1+r.IntN(6)]...)
-		offsets := []time.Duration{0, time.Second, -time.Second, 10 * time.Minute, -10 * time.Minute, year, -year, 5 * time.Second}
+		offsets := []time.Duration{
+			0, time.Second, -time.Second, 10 * time.Minute, -10 * time.Minute, year, -year, 5 * time.Second,
+		}
 		var all []time.Duration
 		own := offsets[r.IntN(len(offsets))]
 		b.clock.Step(own)
@@ -245,7 +247,8 @@ func TestANodeMoreThanASecondOffWarnsOnceForEachChange(t *testing.T) {
 	again(900 * time.Millisecond)
 	lines("less than a second")
 	again(10 * time.Minute)
-	lines("ten minutes", `level=WARN msg="another node's clock is ahead of the median of the voters' clocks: set it, and keep it right with NTP" node=a ahead=10m0s`)
+	lines("ten minutes", `level=WARN msg="another node's clock is ahead of the median of the voters' clocks: `+
+		`set it, and keep it right with NTP" node=a ahead=10m0s`)
 	for range 10 {
 		again(10*time.Minute + 500*time.Millisecond)
 	}
@@ -258,7 +261,8 @@ func TestANodeMoreThanASecondOffWarnsOnceForEachChange(t *testing.T) {
 	lines("still")
 	b.clock.Step(-year)
 	again(0)
-	lines("its own", `level=WARN msg="this node's clock is behind the median of the voters' clocks: set it, and keep it right with NTP" node=own behind=8760h0m0s`)
+	lines("its own", `level=WARN msg="this node's clock is behind the median of the voters' clocks: `+
+		`set it, and keep it right with NTP" node=own behind=8760h0m0s`)
 	b.clock.Step(year)
 	again(0)
 	lines("its own is set", `node=own`)
@@ -309,7 +313,9 @@ func TestReport(t *testing.T) {
 func TestClocksAreReadWhileTheyAreMeasured(t *testing.T) {
 	t.Parallel()
 	b := newBench("own", "a", "b")
-	c := New(Config{Clock: clock.System(), Node: "own", Voters: b.Clocks.cfg.Voters, Log: slog.New(slog.DiscardHandler)})
+	c := New(Config{
+		Clock: clock.System(), Node: "own", Voters: b.Clocks.cfg.Voters, Log: slog.New(slog.DiscardHandler),
+	})
 	var wg sync.WaitGroup
 	for _, id := range []string{"a", "b"} {
 		wg.Go(func() { // ended by its loop

@@ -25,12 +25,12 @@ type Space struct {
 // none.
 func NewSpace(dir string, floor int64) *Space {
 	s := &Space{dir: dir, floor: floor}
-	s.Look()
+	s.Refresh()
 	return s
 }
 
-// Look asks the file system. Call it a few times a second; it may hang with the disk.
-func (s *Space) Look() {
+// Refresh asks the file system. Call it a few times a second; it may hang with the disk.
+func (s *Space) Refresh() {
 	var st unix.Statfs_t
 	err := unix.Statfs(s.dir, &st)
 	s.mu.Lock()
@@ -61,7 +61,7 @@ func (s *Space) judge() {
 	}
 }
 
-// Standing is the space as of the last Look.
+// Standing is the space as of the last Refresh.
 type Standing struct {
 	Free, Floor int64 // bytes
 	Low         bool  // it is below the floor, or was and is not yet well above it
@@ -74,9 +74,8 @@ func (s *Space) Standing() Standing {
 	return Standing{s.free, s.floor, s.low}
 }
 
-// Tight reports whether there is less than a quarter above the floor: who leads had better
-// be another node.
-func (s *Space) Tight() bool {
+// LowSpace reports whether free space is less than a quarter above the floor. Another node should then lead.
+func (s *Space) LowSpace() bool {
 	t := s.Standing()
 	return t.Low || t.Free < t.Floor+t.Floor/4
 }
@@ -84,9 +83,9 @@ func (s *Space) Tight() bool {
 // ErrLow is returned when there is less free space than the floor.
 var ErrLow = errors.New("too little free space")
 
-// Room returns nil while there is room for pushes, else ErrLow with how much there is, how
+// CheckSpace returns nil while there is space for pushes, else ErrLow with how much there is, how
 // much is needed, and where.
-func (s *Space) Room() error {
+func (s *Space) CheckSpace() error {
 	t := s.Standing()
 	if !t.Low {
 		return nil
@@ -95,7 +94,8 @@ func (s *Space) Room() error {
 	if t.Free >= t.Floor {
 		again = ", and a quarter more once there was less"
 	}
-	return fmt.Errorf("%w: %s has %s free, and [node] min_free_bytes is %s%s; make room there", ErrLow, s.dir, Size(t.Free), Size(t.Floor), again)
+	return fmt.Errorf("%w: %s has %s free, and [node] min_free_bytes is %s%s; free some space there",
+		ErrLow, s.dir, Size(t.Free), Size(t.Floor), again)
 }
 
 // Size writes bytes for people, in units of 1024.

@@ -26,7 +26,7 @@ func TestSpace(t *testing.T) {
 		}
 	})
 	s := NewSpace(dir, 8<<20)
-	if err := s.Room(); err != nil {
+	if err := s.CheckSpace(); err != nil {
 		t.Fatal(err)
 	}
 	for _, c := range []struct {
@@ -36,24 +36,25 @@ func TestSpace(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, "x"), make([]byte, c.fill<<20), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		s.Look()
+		s.Refresh()
 		if got := s.Standing(); got.Low != c.low || got.Floor != 8<<20 {
 			t.Errorf("%d of 16 MiB used: %+v", c.fill, got)
 		}
-		err := s.Room()
+		err := s.CheckSpace()
 		if errors.Is(err, ErrLow) != c.low {
 			t.Errorf("%d of 16 MiB used: %v", c.fill, err)
 		}
-		if c.low && err != nil && (!strings.Contains(err.Error(), dir) || !strings.Contains(err.Error(), "min_free_bytes is 8.0 MiB")) {
+		if c.low && err != nil && (!strings.Contains(err.Error(), dir) ||
+			!strings.Contains(err.Error(), "min_free_bytes is 8.0 MiB")) {
 			t.Error(err)
 		}
 	}
 	s.SetFloor(12 << 20)
-	if s.Room() == nil {
+	if s.CheckSpace() == nil {
 		t.Error("a floor that was raised does not count")
 	}
 	s.SetFloor(0)
-	if err := s.Room(); err != nil {
+	if err := s.CheckSpace(); err != nil {
 		t.Error(err)
 	}
 }

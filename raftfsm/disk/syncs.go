@@ -19,8 +19,9 @@ const (
 
 // Bounds of the histogram's buckets.
 var Bounds = [...]time.Duration{
-	500 * time.Microsecond, time.Millisecond, 2 * time.Millisecond, 5 * time.Millisecond, 10 * time.Millisecond, 20 * time.Millisecond,
-	50 * time.Millisecond, 100 * time.Millisecond, 200 * time.Millisecond, 500 * time.Millisecond, time.Second, 2 * time.Second, 5 * time.Second,
+	500 * time.Microsecond, time.Millisecond, 2 * time.Millisecond, 5 * time.Millisecond, 10 * time.Millisecond,
+	20 * time.Millisecond, 50 * time.Millisecond, 100 * time.Millisecond, 200 * time.Millisecond,
+	500 * time.Millisecond, time.Second, 2 * time.Second, 5 * time.Second,
 }
 
 // Syncs is how long the syncs of a file take: pushes wait for those of the log.
@@ -49,6 +50,7 @@ func (s *Syncs) Time(sync func() error) error {
 	}
 	end := s.clock.Mono()
 	took := end - begin
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.count++
@@ -58,6 +60,7 @@ func (s *Syncs) Time(sync func() error) error {
 			s.buckets[i]++
 		}
 	}
+
 	if len(s.last) == kept {
 		s.last = slices.Delete(s.last, 0, 1)
 	}
@@ -81,6 +84,7 @@ func (s *Syncs) Standing() SyncStanding {
 	now := s.clock.Mono()
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	t := SyncStanding{Count: s.count, Sum: s.sum, Buckets: s.buckets}
 	var took []time.Duration
 	for _, x := range s.last {
@@ -92,6 +96,7 @@ func (s *Syncs) Standing() SyncStanding {
 	if t.Recent = len(took); t.Recent > 0 {
 		t.Median, t.Longest = took[t.Recent/2], took[t.Recent-1]
 	}
+
 	limit := SlowSync
 	if s.slow {
 		limit /= 2

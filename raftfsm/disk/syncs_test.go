@@ -24,7 +24,8 @@ func TestSyncs(t *testing.T) {
 	}
 	want := func(what string, recent int, median, longest time.Duration, slow bool) {
 		t.Helper()
-		if got := s.Standing(); got.Recent != recent || got.Median != median || got.Longest != longest || got.Slow != slow {
+		if got := s.Standing(); got.Recent != recent || got.Median != median ||
+			got.Longest != longest || got.Slow != slow {
 			t.Errorf("%s: %+v", what, got)
 		}
 	}
@@ -45,7 +46,8 @@ func TestSyncs(t *testing.T) {
 		t.Error(err)
 	}
 	got := s.Standing()
-	if got.Count != 96 || got.Sum != 4*time.Second+200*time.Millisecond+7*60*time.Millisecond+20*time.Millisecond+6400*time.Millisecond {
+	if got.Count != 96 ||
+		got.Sum != 4*time.Second+200*time.Millisecond+7*60*time.Millisecond+20*time.Millisecond+6400*time.Millisecond {
 		t.Errorf("%+v", got)
 	}
 	if got.Buckets != [len(Bounds)]uint64{0, 20, 20, 20, 20, 20, 20, 91, 92, 92, 96, 96, 96} {

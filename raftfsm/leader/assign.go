@@ -8,63 +8,65 @@ import (
 	"pogod/raftfsm"
 )
 
-// laterShare is how often a later queue of a pool is served before the earlier ones, so
-// that none starves: once in so many entries with Reserves for pools of that name.
+// laterShare keeps the later queues of a pool from starving: one is served first in every so many entries that reserve
+// for pools of that name.
 const laterShare = 8
 
 // maxReserves is how many bytes of Reserves an entry may have: the log takes
 // raftfsm.MaxEntry, and a batch may fill all but 1 MiB of it.
 const maxReserves = 512 << 10
 
-// table is where one assignment is made. Its slices are used again.
-type table struct {
-	round  uint64
-	seats  []seat
-	wanted []*session // of deal: who has processes for a queue
-	grants []grant
+// assignment is the scratch space of one assignment. Its slices are reused.
+type assignment struct {
+	round      uint64
+	candidates []candidate
+	wanted     []*session // of deal: who has processes for a queue
+	grants     []grant
 }
 
-// seat is a pool of a session with free processes. Seats of a session stand together, and
-// sessions in the order in which equal ones are served: this node's first, which learns
-// of a commit first, then in turns.
-type seat struct {
+// candidate is a session's pool with free processes. Those of one session are adjacent. This node's session comes
+// first, because it learns of a commit first; the others take turns.
+type candidate struct {
 	session *session
 	pool    *pool
-	queues  []*lot // from the first that may have jobs, in the worker's order
-	later   *lot   // the later queue whose turn it is
+	queues  []*supply // from the first that may have jobs, in the worker's order
+	later   *supply   // the later queue whose turn it is
 	turn    int
 	free    int
 }
 
-// grant is a Reserve to be.
+// grant is a planned Reserve.
 type grant struct {
 	session *session
 	pool    *pool
-	queue   *lot
+	queue   *supply
 	n, old  int // as of proposal
 }
 
-func (t *lot) left() int { return t.pushed + t.ready }
+func (t *supply) left() int { return t.pushed + t.ready }
 
-// assign adds Reserves for what is ready, counting what the entry itself pushes, to
-// commands. mu is held.
+// assign appends Reserves to commands, for the jobs that are ready and those that the entry itself pushes. mu is held.
 func (l *Leader) assign(commands []byte, pushes []raftfsm.QueueCount) extra {
 	x := extra{commands: commands}
 	if !l.unbroken() {
 		return x
 	}
-	b := l.book
-	l.seat(pushes)
+
+	b := l.soft
+	l.findCandidates(pushes)
 	b.dealLater()
 	for queue := b.next(); queue != nil; queue = b.next() {
 		b.deal(queue)
 	}
-	if len(b.table.grants) == 0 {
+	if len(b.assignment.grants) == 0 {
 		return x
 	}
-	x.proposals = make([]proposal, len(b.table.grants))
-	for i, g := range b.table.grants {
-		c := command.Command{Op: command.Reserve, Session: g.session.id, Queue: g.queue.queue, Pool: g.pool.name, Count: uint64(g.n)}
+
+	x.proposals = make([]proposal, len(b.assignment.grants))
+	for i, g := range b.assignment.grants {
+		c := command.Command{
+			Op: command.Reserve, Session: g.session.id, Queue: g.queue.queue, Pool: g.pool.name, Count: uint64(g.n),
+		}
 		enc, err := c.Append(x.commands)
 		if err != nil || len(enc) > maxReserves { // the rest is for the next entry
 			x.proposals = x.proposals[:i]
@@ -81,29 +83,33 @@ func (l *Leader) assign(commands []byte, pushes []raftfsm.QueueCount) extra {
 	return x
 }
 
-// room is how many jobs an entry may reserve for the pool.
-func (p *pool) room() int { return min(p.free-p.spent, command.MaxRecords) }
+// capacity is how many jobs an entry may reserve for the pool.
+func (p *pool) capacity() int { return min(p.free-p.spent, command.MaxRecords) }
 
-// seat lays the table: who has free processes, and what is ready for them. mu is held.
-func (l *Leader) seat(pushes []raftfsm.QueueCount) {
-	b := l.book
-	t := &b.table
+// findCandidates begins an assignment: it finds the pools with free processes, and counts their jobs. mu is held.
+func (l *Leader) findCandidates(pushes []raftfsm.QueueCount) {
+	b := l.soft
+	t := &b.assignment
 	t.round++
-	t.seats, t.grants = t.seats[:0], t.grants[:0]
+	t.candidates, t.grants = t.candidates[:0], t.grants[:0]
+
 	for rank := range 3 {
 		for _, s := range b.sessions {
 			if s.rank(b.last) != rank || s.ending {
 				continue
 			}
 			for i := range s.pools {
-				if p := &s.pools[i]; p.room() > 0 {
-					t.seats = append(t.seats, seat{session: s, pool: p, queues: p.queues, free: p.room(), turn: *p.turns + 1})
+				if p := &s.pools[i]; p.capacity() > 0 {
+					t.candidates = append(t.candidates, candidate{
+						session: s, pool: p, queues: p.queues, free: p.capacity(), turn: *p.turns + 1,
+					})
 				}
 			}
 		}
 	}
-	for i := range t.seats {
-		s := &t.seats[i]
+
+	for i := range t.candidates {
+		s := &t.candidates[i]
 		for _, q := range s.queues {
 			if q.round != t.round {
 				q.round, q.pushed = t.round, 0
@@ -114,6 +120,7 @@ func (l *Leader) seat(pushes []raftfsm.QueueCount) {
 			s.later = s.queues[1+(s.turn/laterShare)%(k-1)]
 		}
 	}
+
 	for _, p := range pushes {
 		if q := b.queues[p.Queue]; q != nil && !l.cfg.State.Paused(p.Queue) {
 			q.pushed += p.Count
@@ -121,8 +128,7 @@ func (l *Leader) seat(pushes []raftfsm.QueueCount) {
 	}
 }
 
-// rank orders sessions that are equal: behind the last that was served come those after
-// it, by id, and then the others.
+// rank breaks ties between sessions: this node's first, then round robin by id, after the last that was served.
 func (s *session) rank(last uint64) int {
 	switch {
 	case s.own:
@@ -134,11 +140,11 @@ func (s *session) rank(last uint64) int {
 }
 
 // dealLater gives each pool whose turn it is a job of a later queue; the freest first.
-func (b *book) dealLater() {
+func (b *softState) dealLater() {
 	for {
-		var freest *seat
-		for i := range b.table.seats {
-			s := &b.table.seats[i]
+		var freest *candidate
+		for i := range b.assignment.candidates {
+			s := &b.assignment.candidates[i]
 			if s.later != nil && s.later.left() > 0 && (freest == nil || s.free > freest.free) {
 				freest = s
 			}
@@ -152,25 +158,25 @@ func (b *book) dealLater() {
 	}
 }
 
-// next returns the queue to deal next, nil when no free process has a job. A pool takes
-// no job of a queue while one that it serves earlier has jobs; the queues that pools still
-// have to come to are left for later, so that all who serve a queue share it.
-func (b *book) next() *lot {
-	seats := b.table.seats
-	for i := range seats {
-		s := &seats[i]
+// next returns the queue to deal next, or nil when no free process can get a job. A pool takes from a queue only when
+// its earlier queues are empty. A queue that some pool has yet to reach is dealt later, so that all its pools share it.
+func (b *softState) next() *supply {
+	candidates := b.assignment.candidates
+	for i := range candidates {
+		s := &candidates[i]
 		for len(s.queues) > 0 && s.queues[0].left() == 0 {
 			s.queues = s.queues[1:]
 		}
 	}
-	var first *lot
-	for i := range seats {
-		s := &seats[i]
+
+	var first *supply
+	for i := range candidates {
+		s := &candidates[i]
 		if s.free == 0 || len(s.queues) == 0 {
 			continue
 		}
 		queue := s.queues[0]
-		if !slices.ContainsFunc(seats, func(s seat) bool {
+		if !slices.ContainsFunc(candidates, func(s candidate) bool {
 			return s.free > 0 && len(s.queues) > 1 && slices.Contains(s.queues[1:], queue)
 		}) {
 			return queue
@@ -183,12 +189,12 @@ func (b *book) next() *lot {
 }
 
 // deal hands out the jobs of a queue.
-func (b *book) deal(queue *lot) {
-	t := &b.table
+func (b *softState) deal(queue *supply) {
+	t := &b.assignment
 	t.wanted = t.wanted[:0]
 	free := 0
-	for i := range t.seats {
-		s := &t.seats[i]
+	for i := range t.candidates {
+		s := &t.candidates[i]
 		if !s.wants(queue) {
 			continue
 		}
@@ -199,9 +205,10 @@ func (b *book) deal(queue *lot) {
 		s.session.free += s.free
 		free += s.free
 	}
+
 	b.share(min(queue.left(), free))
-	for i := range t.seats {
-		if s := &t.seats[i]; s.session.take > 0 && s.wants(queue) {
+	for i := range t.candidates {
+		if s := &t.candidates[i]; s.session.take > 0 && s.wants(queue) {
 			n := min(s.free, s.session.take)
 			s.session.take -= n
 			b.grant(s, queue, n)
@@ -209,17 +216,17 @@ func (b *book) deal(queue *lot) {
 	}
 }
 
-func (s *seat) wants(queue *lot) bool {
+func (s *candidate) wants(queue *supply) bool {
 	return s.free > 0 && len(s.queues) > 0 && s.queues[0] == queue
 }
 
-// share divides n jobs, at most as many as there are free processes: each goes to the
-// session with the most processes left, of several to the first. All that are equally free
-// get so many at once that they come down to the next, or the rest, one each.
-func (b *book) share(n int) {
+// share divides n jobs among the sessions; n is at most the number of free processes. The result is as if each job went
+// to the session with the most free processes, or the first of several. Each round brings the freest sessions down to
+// the level of the next.
+func (b *softState) share(n int) {
 	for n > 0 {
 		most, next, equal := 0, 0, 0
-		for _, s := range b.table.wanted {
+		for _, s := range b.assignment.wanted {
 			switch {
 			case s.free > most:
 				most, next, equal = s.free, most, 1
@@ -229,8 +236,9 @@ func (b *book) share(n int) {
 				next = s.free
 			}
 		}
+
 		each := min(n/equal, most-next)
-		for _, s := range b.table.wanted {
+		for _, s := range b.assignment.wanted {
 			if s.free != most || n == 0 {
 				continue
 			}
@@ -245,20 +253,21 @@ func (b *book) share(n int) {
 }
 
 // served notes who was preferred to its equals.
-func (b *book) served(s *session) {
+func (b *softState) served(s *session) {
 	if !s.own {
 		b.last = s.id
 	}
 }
 
-// grant gives n jobs of a queue to a seat, those that the entry pushes first.
-func (b *book) grant(s *seat, queue *lot, n int) {
+// grant gives n jobs of a queue to a candidate, those that the entry pushes first.
+func (b *softState) grant(s *candidate, queue *supply, n int) {
 	old := max(n-queue.pushed, 0)
 	queue.pushed -= n - old
 	queue.ready -= old
 	s.free -= n
 	*s.pool.turns = s.turn
-	t := &b.table
+
+	t := &b.assignment
 	for i := range t.grants {
 		if g := &t.grants[i]; g.pool == s.pool && g.queue == queue {
 			g.n += n

@@ -40,7 +40,7 @@ func TestJobsGoToTheNodeWithTheMostFreeThreads(t *testing.T) {
 			b.offer(7, 2, "q")
 			b.offer(8, 5, "q")
 			b.offer(9, 3, "q")
-			b.book.last = 8 // of 8 and 9 it is 9's turn
+			b.soft.last = 8 // of 8 and 9 it is 9's turn
 			wantShare(t, b.push("q", c.jobs), c.share)
 		})
 	}
@@ -174,7 +174,10 @@ func TestPoolsMayServeQueuesInOppositeOrders(t *testing.T) {
 func TestPoolsOfOneNodeCountTogether(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.Offer(Credits{Session: 8, Follows: true, Applied: b.index, Pools: []Pool{{"one", []string{"q"}, 2}, {"two", []string{"q", "r"}, 2}}})
+	b.Offer(Credits{
+		Session: 8, Follows: true, Applied: b.index,
+		Pools: []Pool{{"one", []string{"q"}, 2}, {"two", []string{"q", "r"}, 2}},
+	})
 	b.offer(9, 3, "q")
 	wantShare(t, b.push("q", 1), map[uint64]int{8: 1})
 	e := b.push("q", 6)
@@ -251,10 +254,10 @@ func TestShareIsJobByJob(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		free := rapid.SliceOfN(rapid.IntRange(1, 12), 1, 6).Draw(t, "free")
-		b := newBook()
+		b := newSoftState()
 		all := 0
 		for i, n := range free {
-			b.table.wanted = append(b.table.wanted, &session{id: uint64(i + 1), own: i == 0, free: n})
+			b.assignment.wanted = append(b.assignment.wanted, &session{id: uint64(i + 1), own: i == 0, free: n})
 			all += n
 		}
 		n := rapid.IntRange(0, all).Draw(t, "jobs")
@@ -265,7 +268,7 @@ func TestShareIsJobByJob(t *testing.T) {
 			left[i]--
 			take[i]++
 		}
-		for i, s := range b.table.wanted {
+		for i, s := range b.assignment.wanted {
 			if s.take != take[i] || s.free != left[i] {
 				t.Fatalf("%d of %v: session %d took %d, want %d", n, free, s.id, s.take, take[i])
 			}

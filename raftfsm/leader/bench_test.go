@@ -68,7 +68,8 @@ func benchLeader(b *testing.B, nodes int, ready uint64) *Leader {
 	}
 	r := &instantRaft{lead: make(chan bool, 1)}
 	l := New(Config{
-		Raft: r, State: s, Clock: clock.System(), Node: "node 0", SessionTTL: 6 * time.Second, Log: slog.New(slog.DiscardHandler),
+		Raft: r, State: s, Clock: clock.System(), Node: "node 0", SessionTTL: 6 * time.Second,
+		Log: slog.New(slog.DiscardHandler),
 	})
 	b.Cleanup(l.Close)
 	r.lead <- true
@@ -104,7 +105,10 @@ func BenchmarkSubmit(b *testing.B) {
 			var at uint64
 			for b.Loop() {
 				for n := range nodes {
-					l.Offer(Credits{Session: uint64(n + 1), Applied: at, Follows: true, Pools: []Pool{{"mail", []string{"mail"}, 2}, {"jobs", queues, 16}}})
+					l.Offer(Credits{
+						Session: uint64(n + 1), Applied: at, Follows: true,
+						Pools: []Pool{{"mail", []string{"mail"}, 2}, {"jobs", queues, 16}},
+					})
 				}
 				o, err := l.Submit(batch, pushed)()
 				if err != nil {
@@ -124,7 +128,10 @@ func BenchmarkAssign(b *testing.B) {
 				l := benchLeader(b, nodes, ready)
 				queues := []string{"high", "default", "low"}
 				for n := range nodes {
-					l.Offer(Credits{Session: uint64(n + 1), Follows: true, Pools: []Pool{{"mail", []string{"mail"}, 20}, {"jobs", queues, 400 + n}}})
+					l.Offer(Credits{
+						Session: uint64(n + 1), Follows: true,
+						Pools: []Pool{{"mail", []string{"mail"}, 20}, {"jobs", queues, 400 + n}},
+					})
 				}
 				l.mu.Lock()
 				defer l.mu.Unlock()

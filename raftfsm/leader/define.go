@@ -11,8 +11,8 @@ import (
 	"pogod/raftfsm"
 )
 
-// SetOwn makes definitions, with their hash, those of this node's configuration, which it
-// has read again. It puts nothing in force: Redefine does, of the node that leads.
+// SetOwn takes the definitions of this node's reloaded configuration, with their hash. Only Redefine, on the leader,
+// puts definitions in force.
 func (l *Leader) SetOwn(definitions []byte, hash string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -22,10 +22,8 @@ func (l *Leader) SetOwn(definitions []byte, hash string) {
 // errBase says that a change was made of definitions that are not in force any more.
 var errBase = errors.New("the queues were defined anew meanwhile: make the change of those that are in force now")
 
-// Redefine puts definitions in force that were made of those with the hash base, and returns
-// when they are applied. If others are in force by now it refuses: two nodes that change
-// something at once do not undo each other's change. An error that wraps
-// raftfsm.ErrNotSent says that another leader is to be asked.
+// Redefine replaces the definitions with the hash base, and waits until that is applied. It refuses if others are in
+// force by now, so that two nodes do not undo each other's changes. After raftfsm.ErrNotSent, ask another leader.
 func (l *Leader) Redefine(ctx context.Context, definitions []byte, hash, base string) error {
 	select {
 	case l.defining <- struct{}{}:
@@ -33,6 +31,7 @@ func (l *Leader) Redefine(ctx context.Context, definitions []byte, hash, base st
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+
 	if !l.Leading() {
 		return fmt.Errorf("%w: node %s, which was asked, does not lead", raftfsm.ErrNotSent, l.cfg.Node)
 	}
@@ -65,9 +64,8 @@ func check(definitions []byte, hash string) error {
 	return cron.Check(d.Schedules)
 }
 
-// defineOwn proposes this node's definitions when there are none yet: later each node asks
-// for what has changed in its file. A node alone has nobody to differ from, so that its own
-// are always in force.
+// defineOwn proposes this node's definitions if there are none yet. Later each node proposes only what has changed in
+// its file. On a node alone its own definitions are always in force.
 func (l *Leader) defineOwn() error {
 	if l.cfg.SessionTTL > 0 && l.cfg.State.DefinitionsHash() != "" {
 		return nil

@@ -18,7 +18,8 @@ func TestDefinitionsAreProposedOnlyWhenTheyDiffer(t *testing.T) {
 	b.raft.lead <- true
 	b.barrier().resolve(nil, nil)
 	e := b.entry()
-	if len(e.commands) != 1 || e.commands[0].Op != command.Define || e.commands[0].Hash != own.hash || !bytes.Equal(e.commands[0].Definitions, own.encoded) {
+	if len(e.commands) != 1 || e.commands[0].Op != command.Define ||
+		e.commands[0].Hash != own.hash || !bytes.Equal(e.commands[0].Definitions, own.encoded) {
 		t.Fatalf("%+v", e.commands)
 	}
 	if b.Leading() {
@@ -110,7 +111,8 @@ func TestDefinitionsThatNodesWouldStopAtAreRefused(t *testing.T) {
 		"a flipped bit":             {flipped, others.hash},
 		"of a later version":        {[]byte{20 << 1, 1}, others.hash},
 	} {
-		if err := b.Redefine(t.Context(), c.encoded, c.hash, b.state.DefinitionsHash()); err == nil || errors.Is(err, raftfsm.ErrNotSent) {
+		if err := b.Redefine(t.Context(), c.encoded, c.hash, b.state.DefinitionsHash()); err == nil ||
+			errors.Is(err, raftfsm.ErrNotSent) {
 			t.Errorf("%s: %v", name, err)
 		}
 		b.quiet(name)

@@ -7,31 +7,31 @@ import (
 	"pogod/internal/command"
 )
 
-// ended counts what Ticks have deleted, because nobody keeps it, for the log: with a bound on
-// failed jobs each one that fails makes another go.
+// ended sums up the failed jobs and idle queues that Ticks have deleted, so that the log does not get a line for each.
 type ended struct {
 	jobs, queues uint64
-	told         time.Duration // Mono, of the last line
+	logged       time.Duration // Mono, of the last line
 }
 
-// tellEvery is how often the log tells of it at most.
-const tellEvery = time.Minute
+// logEvery is the least time between two such lines.
+const logEvery = time.Minute
 
 func (e *ended) add(tick command.Result) {
 	e.jobs += tick.Next
 	e.queues += tick.To
 }
 
-// tell writes a line when there is something to tell and the last one is a while ago.
-func (e *ended) tell(log *slog.Logger, now time.Duration) {
-	if e.jobs+e.queues == 0 || e.told > 0 && now-e.told < tellEvery {
+// flush logs the sums, if there are any and the last line is old enough.
+func (e *ended) flush(log *slog.Logger, now time.Duration) {
+	if e.jobs+e.queues == 0 || e.logged > 0 && now-e.logged < logEvery {
 		return
 	}
 	if e.jobs > 0 {
-		log.Info("failed jobs were deleted, for the max_failed or retain_failed of their queues; \"trimmed\" in their status says which", "jobs", e.jobs)
+		log.Info("failed jobs were deleted, for the max_failed or retain_failed of their queues; "+
+			"\"trimmed\" in their status says which", "jobs", e.jobs)
 	}
 	if e.queues > 0 {
 		log.Info("queues that pushes had made were removed: they were empty for a day", "queues", e.queues)
 	}
-	*e = ended{told: now}
+	*e = ended{logged: now}
 }

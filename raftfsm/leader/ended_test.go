@@ -16,14 +16,14 @@ func TestWhatTicksDeleteIsTold(t *testing.T) {
 	log := slog.New(slog.NewTextHandler(&out, nil))
 	var e ended
 	at := time.Hour
-	e.tell(log, at)
+	e.flush(log, at)
 	for range 120 {
 		e.add(command.Result{Next: 2})
-		e.tell(log, at)
+		e.flush(log, at)
 		at += time.Second
 	}
 	e.add(command.Result{To: 3})
-	e.tell(log, at)
+	e.flush(log, at)
 	got := out.String()
 	for part, times := range map[string]int{"jobs=2\n": 1, "jobs=120\n": 1, "jobs=118\n": 1, "queues=3\n": 1, "\n": 4} {
 		if strings.Count(got, part) != times {

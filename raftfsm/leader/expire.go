@@ -7,8 +7,8 @@ import (
 	"pogod/raftfsm"
 )
 
-// Parts of a session's time to live: how often the leader looks for those that are silent,
-// and the gap between two looks from which the leader itself may have been deaf.
+// Divisors of a session's time to live: the time between two checks for silent sessions, and the gap from which the
+// leader itself counts as stalled.
 const (
 	lookEvery = 12
 	stallFrom = 4
@@ -19,26 +19,26 @@ func (l *Leader) hear(session uint64) {
 	if l.cfg.SessionTTL == 0 {
 		return
 	}
-	if i, ok := l.book.find(session); ok {
-		s := l.book.sessions[i]
+	if i, ok := l.soft.find(session); ok {
+		s := l.soft.sessions[i]
 		s.hear(l.cfg.Clock.Mono())
 		s.batch = l.given + 1
 	}
 }
 
-// look ends the sessions of other nodes that were silent for their time to live, and
-// returns when to look again. All of it passed in this node's own leadership, on its
-// monotonic clock. A batch that comes now is before or behind the end in the log, and the
-// state machine decides by that.
-func (l *Leader) look() time.Duration {
+// expireSessions ends the sessions of other nodes that were silent for their time to live, and returns when to check
+// again. Only time within this leadership counts, on the monotonic clock. A batch that arrives just now is before or
+// after the EndSession in the log, and that order decides.
+func (l *Leader) expireSessions() time.Duration {
 	ttl := l.cfg.SessionTTL
 	if ttl == 0 || !l.Leading() {
-		return time.Hour // to come to lead is a signal
+		return time.Hour // an election wakes run
 	}
 	every := ttl / lookEvery
 	if left := every - (l.cfg.Clock.Mono() - l.looked); left > 0 {
 		return left
 	}
+
 	live := l.cfg.State.Sessions()
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -48,12 +48,13 @@ func (l *Leader) look() time.Duration {
 	now := l.cfg.Clock.Mono()
 	stalled := now-l.looked > ttl/stallFrom
 	l.looked = now
+
 	var commands []byte
 	var silent []*session
 	for id, node := range l.retain(live) {
-		s := l.book.live(id, node == l.cfg.Node)
-		if stalled || !s.counts || s.batch > l.told {
-			s.hear(now) // or the log is slow, not the node, which waits for its batch
+		s := l.soft.live(id, node == l.cfg.Node)
+		if stalled || !s.counts || s.batch > l.lastAnswered {
+			s.hear(now) // not the node's fault: the leader stalled, or the node waits for a slow log
 		}
 		if s.own || s.ending || now-s.heard < ttl {
 			continue
@@ -64,8 +65,10 @@ func (l *Leader) look() time.Duration {
 		}
 		commands, s.ending = enc, true
 		silent = append(silent, s)
-		l.cfg.Log.Warn("a node was silent for the time to live of its session, which is ended: its jobs are free", "node", node, "session", id)
+		l.cfg.Log.Warn("a node was silent for the time to live of its session, which is ended: its jobs are free",
+			"node", node, "session", id)
 	}
+
 	if len(silent) > 0 {
 		l.propose(extra{commands: commands}, func(*raftfsm.Outcome) {
 			for _, s := range silent {
@@ -80,9 +83,9 @@ func (l *Leader) look() time.Duration {
 // openedWithin is how long a node that was started needs to end its old session with a new one.
 const openedWithin = 2 * time.Second
 
-// inherited returns up to when leases are those of earlier leaders, while this one cannot know yet
-// whether their nodes are there; after that, 0. When such a lease ends, its job may not be to blame:
-// the machine may have been off for an hour. mu is held.
+// inherited returns the time up to which leases come from earlier leaders, as long as this leader cannot know whether
+// their nodes are alive; then 0. A job is not blamed when such a lease ends: the machine may have been off for an hour.
+// mu is held.
 func (l *Leader) inherited() int64 {
 	if l.cfg.Clock.Mono()-l.stamps.begunAt > l.cfg.SessionTTL+openedWithin {
 		return 0

@@ -63,7 +63,7 @@ func (b *bench) fails(e *entry) {
 	b.until("the failure is noted", func() bool {
 		b.mu.Lock()
 		defer b.mu.Unlock()
-		return !slices.ContainsFunc(b.book.sessions, func(s *session) bool { return s.ending })
+		return !slices.ContainsFunc(b.soft.sessions, func(s *session) bool { return s.ending })
 	})
 }
 

@@ -1,12 +1,10 @@
-// Package leader is what only the node that leads does: it stamps batches with cluster
-// time and gives them to raft, hands ready jobs to free processes of all nodes, wakes
-// delayed jobs and lost leases, ends the sessions of nodes that fell silent, and sees
-// that the queues are defined as its configuration says.
+// Package leader does what only the leader does. It stamps batches with cluster time and gives them to raft, and
+// assigns ready jobs to the free processes of all nodes. It also wakes delayed jobs, ends lost leases and silent
+// sessions, and fires schedules.
 //
-// All it knows beyond the replicated state is soft, and kept in a book that begins anew
-// with each leadership: how many processes of each node's pools are free (credits), which
-// reservations it has proposed and not yet seen in a credit, and when it heard of a
-// session last. A leader that dies loses nothing; the next one is told anew.
+// All that it knows beyond the replicated state is soft, and begins empty with each leadership: the free processes of
+// each node (credits), the reservations that no credit shows yet, and when it last heard each session. Nothing is lost
+// when a leader dies: the nodes tell the next one.
 package leader
 
 import (
@@ -55,11 +53,11 @@ type Config struct {
 	Clock       clock.Clock
 	Clocks      Clocks        // of the voters; nil: this node is alone, and its own clock is all
 	Node        string        // this node's id
-	SessionTTL  time.Duration // a session of another node that is silent for so long is ended; 0: none ever is, the node is alone
+	SessionTTL  time.Duration // after which another node's silent session is ended; 0: never, the node is alone
 	Definitions []byte        // queue.Definitions, encoded; until SetOwn gives others
 	Hash        string        // of Definitions
-	Room        func() error  // nil while the disk has room for pushes, else why not; nil: it always has
-	Barred      func(error)   // called when raft takes no entries any more and would lead on: its process is to be replaced; nil: by nobody
+	CheckSpace  func() error  // nil while the disk has space for pushes, else why not; nil: it always has
+	Stuck       func(error)   // asks for a new process when a transfer of leadership hangs; may be nil
 	Log         *slog.Logger
 }
 
@@ -83,20 +81,21 @@ const applyTimeout = 5 * time.Second
 
 // Leader implements raftfsm.Submitter on the node that leads.
 type Leader struct {
-	cfg    Config
-	barred barred
+	cfg   Config
+	stuck stuckTransfer
 
-	mu       sync.Mutex // guards what follows; held while an entry is given to raft, so that stamps and entries have one order
-	leading  bool       // the entry that opens the term is applied, the queues are defined
-	term     uint64     // of this leadership
-	book     *book
-	stamps   stamps
-	commands []byte // of the entry that is being made
-	solo     bool   // an entry that work proposed is under way
-	ended    ended
-	closed   bool   // raft is given no more entries
-	given    uint64 // entries that raft was given
-	told     uint64 // of them, the last that is known to be answered: raft answers in order
+	// mu guards what follows. It is held while an entry is given to raft, so that stamps and entries have one order
+	mu           sync.Mutex
+	leading      bool   // the entry that opens the term is applied, the queues are defined
+	term         uint64 // of this leadership
+	soft         *softState
+	stamps       stamps
+	commands     []byte // of the entry that is being made
+	solo         bool   // an entry that work proposed is under way
+	ended        ended
+	closed       bool   // raft is given no more entries
+	given        uint64 // entries that raft was given
+	lastAnswered uint64 // the last of them that has an answer: raft answers in order
 
 	restUntil time.Duration // Mono: no Tick is proposed before; guarded by mu
 
@@ -114,7 +113,11 @@ type Leader struct {
 
 // New starts a leader, which waits for its node to lead. Close stops it.
 func New(cfg Config) *Leader {
-	l := &Leader{cfg: cfg, barred: barred{clock: cfg.Clock, give: cfg.Barred}, book: newBook(), defining: make(chan struct{}, 1), wake: make(chan struct{}, 1), ready: make(chan struct{}), quit: make(chan struct{}), done: make(chan struct{})}
+	l := &Leader{
+		cfg: cfg, stuck: stuckTransfer{clock: cfg.Clock, give: cfg.Stuck}, soft: newSoftState(),
+		defining: make(chan struct{}, 1), wake: make(chan struct{}, 1), ready: make(chan struct{}),
+		quit: make(chan struct{}), done: make(chan struct{}),
+	}
 	go l.run() // ended by Close
 	return l
 }
@@ -141,30 +144,35 @@ func (l *Leader) Leading() bool {
 	return l.leading
 }
 
-// unbroken reports whether nobody else can have led since this node took over: raft tells
-// its term at once, and leadership late. mu is held.
+// unbroken reports whether no other node can have led since this one took over. It compares terms, because raft reports
+// a lost leadership late. mu is held.
 func (l *Leader) unbroken() bool { return l.leading && l.term == l.cfg.Raft.CurrentTerm() }
 
-func (l *Leader) signal() {
+// signal wakes run.
+func (l *Leader) signal() { notify(l.wake) }
+
+// notify leaves a signal in a channel that holds one, unless one waits there already.
+func notify(c chan<- struct{}) {
 	select {
-	case l.wake <- struct{}{}:
+	case c <- struct{}{}:
 	default:
 	}
 }
 
 // Submit implements raftfsm.Submitter. Of its errors those that wrap raftfsm.ErrNotSent,
-// raftfsm.ErrNoRoom or raftfsm.ErrBatchRefused say that the batch is in no log. wait is to be
+// raftfsm.ErrNoSpace or raftfsm.ErrBatchRefused say that the batch is in no log. wait is to be
 // called, once.
 func (l *Leader) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raftfsm.Outcome, error) {
 	session, err := l.check(batch)
-	if err == nil && len(pushes) > 0 && l.cfg.Room != nil {
-		if full := l.cfg.Room(); full != nil {
-			err = fmt.Errorf("%w: %w", raftfsm.ErrNoRoom, full)
+	if err == nil && len(pushes) > 0 && l.cfg.CheckSpace != nil {
+		if full := l.cfg.CheckSpace(); full != nil {
+			err = fmt.Errorf("%w: %w", raftfsm.ErrNoSpace, full)
 		}
 	}
 	if err != nil {
 		return func() (*raftfsm.Outcome, error) { return nil, err }
 	}
+
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	x := l.assign(l.commands[:0], pushes)
@@ -172,8 +180,8 @@ func (l *Leader) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raft
 	return l.apply(batch, x)
 }
 
-// check returns the session of a batch that every node can apply. Any other would stop each
-// node that met it in the log, and stop it there again at each start.
+// check makes sure that every node can apply a batch, and returns its session. A bad batch in the log would stop every
+// node, and again at each start.
 func (l *Leader) check(batch []byte) (session uint64, err error) {
 	b, level, err := command.CheckBatch(batch)
 	switch {
@@ -184,7 +192,8 @@ func (l *Leader) check(batch []byte) (session uint64, err error) {
 		l.cfg.Log.Error("a batch was refused", "session", b.Session, "number", b.Number, "error", err)
 		return 0, fmt.Errorf("%w: %w", raftfsm.ErrBatchRefused, err)
 	case level > l.cfg.State.Level(): // its node may have seen it raised before this one
-		return 0, fmt.Errorf("%w: a command of feature level %d, and the leader knows the cluster at %d", raftfsm.ErrNotSent, level, l.cfg.State.Level())
+		return 0, fmt.Errorf("%w: a command of feature level %d, and the leader knows the cluster at %d",
+			raftfsm.ErrNotSent, level, l.cfg.State.Level())
 	}
 	return b.Session, nil
 }
@@ -201,7 +210,7 @@ func (l *Leader) OpenSession(node string, number uint64) (uint64, error) {
 	l.prune() // its earlier session has ended
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.book.live(r.Session, node == l.cfg.Node).hear(l.cfg.Clock.Mono())
+	l.soft.live(r.Session, node == l.cfg.Node).hear(l.cfg.Clock.Mono())
 	return r.Session, nil
 }
 
@@ -226,6 +235,7 @@ func (l *Leader) ReadIndex(ctx context.Context) (uint64, error) {
 		}
 		done <- err
 	}()
+
 	select {
 	case <-ctx.Done():
 		return 0, ctx.Err()
@@ -234,7 +244,8 @@ func (l *Leader) ReadIndex(ctx context.Context) (uint64, error) {
 		case err == nil:
 			return l.cfg.State.Applied(), nil
 		case errors.Is(err, raft.ErrNotLeader), errors.Is(err, raft.ErrLeadershipLost):
-			return 0, fmt.Errorf("%w: node %s, which was asked, is not the leader: %w", raftfsm.ErrNotSent, l.cfg.Node, err)
+			return 0, fmt.Errorf("%w: node %s, which was asked, is not the leader: %w",
+				raftfsm.ErrNotSent, l.cfg.Node, err)
 		}
 		return 0, unsent(err)
 	}
@@ -275,17 +286,20 @@ func (l *Leader) apply(batch []byte, x extra) (wait func() (*raftfsm.Outcome, er
 			return nil, err
 		}
 	}
+
 	stamp, commands := l.stamp(x.commands)
-	entry := command.AppendEntry(make([]byte, 0, 48+len(batch)+len(commands)), command.Entry{Time: stamp, Batch: batch, Commands: commands})
+	entry := command.AppendEntry(make([]byte, 0, 48+len(batch)+len(commands)),
+		command.Entry{Time: stamp, Batch: batch, Commands: commands})
 	x.commands = nil // may be used for the next entry
 	l.given++
 	number := l.given
 	l.wg.Add(1)
 	future := l.cfg.Raft.Apply(entry, applyTimeout)
+
 	return func() (*raftfsm.Outcome, error) {
 		defer l.wg.Done()
 		outcome, err := answer(future)
-		l.barred.note(err)
+		l.stuck.note(err)
 		l.answered(number, x, outcome)
 		return outcome, err
 	}
@@ -304,7 +318,8 @@ func answer(future raft.ApplyFuture) (*raftfsm.Outcome, error) {
 
 // unsent marks the errors that raft answers only for what it has not appended to its log.
 func unsent(err error) error {
-	if errors.Is(err, raft.ErrNotLeader) || errors.Is(err, raft.ErrEnqueueTimeout) || errors.Is(err, raft.ErrLeadershipTransferInProgress) {
+	if errors.Is(err, raft.ErrNotLeader) || errors.Is(err, raft.ErrEnqueueTimeout) ||
+		errors.Is(err, raft.ErrLeadershipTransferInProgress) {
 		return fmt.Errorf("%w: %w", raftfsm.ErrNotSent, err)
 	}
 	return err
@@ -315,8 +330,9 @@ func (l *Leader) answered(number uint64, x extra, outcome *raftfsm.Outcome) {
 	if len(x.proposals) == 0 && l.cfg.SessionTTL == 0 {
 		return
 	}
+
 	l.mu.Lock()
-	l.told = max(l.told, number)
+	l.lastAnswered = max(l.lastAnswered, number)
 	short := false
 	for i := range x.proposals {
 		p := &x.proposals[i]
@@ -329,6 +345,7 @@ func (l *Leader) answered(number uint64, x extra, outcome *raftfsm.Outcome) {
 		p.settle(outcome.Index, got)
 	}
 	l.mu.Unlock()
+
 	if short {
 		l.prune() // or it would be asked for a session that has ended again and again
 	}
@@ -346,13 +363,9 @@ func (l *Leader) run() {
 	timer := l.cfg.Clock.AfterFunc(time.Hour, l.signal)
 	defer timer.Stop()
 	again := make(chan struct{}, 1)
-	retry := l.cfg.Clock.AfterFunc(time.Hour, func() {
-		select {
-		case again <- struct{}{}:
-		default:
-		}
-	})
+	retry := l.cfg.Clock.AfterFunc(time.Hour, func() { notify(again) })
 	defer retry.Stop()
+
 	elected := false // raft says so
 	applied := l.cfg.State.Watch()
 	lead := l.cfg.Raft.LeaderCh()
@@ -368,31 +381,32 @@ func (l *Leader) run() {
 		case <-applied:
 		case <-l.wake:
 		}
+
 		if changed {
 			if again := l.follow(elected); again > 0 {
 				retry.Reset(again)
 			}
 		}
-		timer.Reset(min(l.work(), l.look()))
+		timer.Reset(min(l.work(), l.expireSessions()))
 	}
 }
 
-// follow takes leadership over, or gives it up, and returns when to try again if it could
-// not take over. raft tells only the last of several changes, so a leader may be elected
-// again without having been deposed.
+// follow takes leadership over or gives it up. If it could not take over, it returns when to try again. raft reports
+// only the last of several changes, so a leader may be elected twice in a row.
 func (l *Leader) follow(elected bool) (again time.Duration) {
 	l.mu.Lock()
 	if l.leading || !elected {
 		l.leading = false
-		l.book = newBook()
+		l.soft = newSoftState()
 		l.stamps = stamps{}
 	}
 	l.mu.Unlock()
 	if !elected {
 		return 0
 	}
+
 	err := l.takeOver()
-	l.barred.note(err)
+	l.stuck.note(err)
 	switch {
 	case errors.Is(err, errNoClocks):
 		return clocksPause
@@ -404,6 +418,7 @@ func (l *Leader) follow(elected bool) (again time.Duration) {
 		l.cfg.Log.Log(context.Background(), level, "cannot lead", "error", err)
 		return retryPause
 	}
+
 	select {
 	case <-l.ready:
 	default:
@@ -425,6 +440,7 @@ func (l *Leader) takeOver() error {
 	if err := l.defineOwn(); err != nil {
 		return err
 	}
+
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.looked = l.cfg.Clock.Mono()
@@ -432,9 +448,9 @@ func (l *Leader) takeOver() error {
 	if err := l.begin(); err != nil {
 		return err
 	}
-	l.book.begin(floor)
+	l.soft.begin(floor)
 	for id, node := range l.cfg.State.Sessions() {
-		l.book.live(id, node == l.cfg.Node).hear(l.looked)
+		l.soft.live(id, node == l.cfg.Node).hear(l.looked)
 	}
 	l.leading, l.term = true, term
 	return nil
@@ -447,10 +463,12 @@ func (l *Leader) work() time.Duration {
 	slots, wait := l.planSlots()
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.ended.tell(l.cfg.Log, l.cfg.Clock.Mono())
+	l.ended.flush(l.cfg.Log, l.cfg.Clock.Mono())
 	if !l.leading || l.solo {
 		return time.Hour // the change of either is a signal
 	}
+
+	// The entry holds a Tick if one is due, then the commands of schedules, then Reserves.
 	commands, before, ticks := l.commands[:0], 0, false
 	now := l.cfg.Clock.Mono()
 	switch left := due - l.time(); {
@@ -465,12 +483,14 @@ func (l *Leader) work() time.Duration {
 	case left < wait.Milliseconds():
 		wait = time.Duration(left) * time.Millisecond
 	}
+
 	commands, pushes, added := appendSlots(commands, slots)
 	x := l.assign(commands, pushes)
 	x.skip = before + added
 	if len(x.commands) == 0 {
 		return wait
 	}
+
 	l.solo = true
 	l.propose(x, func(o *raftfsm.Outcome) {
 		l.solo = false

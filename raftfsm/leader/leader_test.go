@@ -199,7 +199,9 @@ func TestLaterShareOfTwoPools(t *testing.T) {
 	})
 	got := map[string]uint64{}
 	for range 4 * laterShare {
-		b.Offer(Credits{Session: 7, Applied: b.index, Pools: []Pool{{"p", []string{"a", "b"}, 1}, {"o", []string{"c", "d"}, 1}}})
+		b.Offer(Credits{
+			Session: 7, Applied: b.index, Pools: []Pool{{"p", []string{"a", "b"}, 1}, {"o", []string{"c", "d"}, 1}},
+		})
 		e := b.entry()
 		for k, n := range e.reserves() {
 			got[k] += n
@@ -438,8 +440,9 @@ func TestNoRoomForPushes(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
 	full := errors.New("3 MiB")
-	b.cfg.Room = func() error { return full } // before anything is submitted
-	if _, err := b.Submit(nil, pushes("q", 0))(); !errors.Is(err, raftfsm.ErrNoRoom) || !errors.Is(err, full) || errors.Is(err, raftfsm.ErrNotSent) {
+	b.cfg.CheckSpace = func() error { return full } // before anything is submitted
+	if _, err := b.Submit(nil, pushes("q", 0))(); !errors.Is(err, raftfsm.ErrNoSpace) ||
+		!errors.Is(err, full) || errors.Is(err, raftfsm.ErrNotSent) {
 		t.Error(err)
 	}
 	settles := batchOf(command.Command{Op: command.Ack, Queue: "q"})

@@ -60,7 +60,9 @@ type worldNode struct {
 var worldQueues = []string{"a", "b", "c"}
 
 func newWorld(outer *testing.T, t *rapid.T) *world {
-	w := &world{bench: newBenchTTL(outer, ttl), t: t, last: 10, held: map[seatOf]int{}, jobs: map[seatOf]map[string]int{}}
+	w := &world{
+		bench: newBenchTTL(outer, ttl), t: t, last: 10, held: map[seatOf]int{}, jobs: map[seatOf]map[string]int{},
+	}
 	w.state.set(func() { w.state.sessions, w.state.applied = map[uint64]string{}, w.index })
 	for i, name := range []string{"own", "a", "b"} {
 		n := &worldNode{name: name}
@@ -323,7 +325,7 @@ func (w *world) another(elected bool) {
 	w.until("it leads", w.Leading)
 	turn := rapid.IntRange(0, 2*laterShare).Draw(w.t, "turn") // no run is long enough to come to a later queue's
 	w.mu.Lock()
-	*entryOf(w.book.turns, "p") = turn
+	*entryOf(w.soft.turns, "p") = turn
 	w.mu.Unlock()
 	w.take(batch{})
 }
@@ -354,7 +356,9 @@ func TestReservesNeverExceedCreditsAndNoThreadIsForgotten(outer *testing.T) {
 		w.another(false)
 		t.Repeat(map[string]func(*rapid.T){
 			"push": func(t *rapid.T) {
-				q := raftfsm.QueueCount{Queue: rapid.SampledFrom(worldQueues).Draw(t, "queue"), Count: rapid.IntRange(1, 6).Draw(t, "jobs")}
+				q := raftfsm.QueueCount{
+					Queue: rapid.SampledFrom(worldQueues).Draw(t, "queue"), Count: rapid.IntRange(1, 6).Draw(t, "jobs"),
+				}
 				w.submit(batch{session: w.node().session, push: q})
 			},
 			"finish": func(t *rapid.T) {
@@ -400,36 +404,41 @@ func TestReservesNeverExceedCreditsAndNoThreadIsForgotten(outer *testing.T) {
 			},
 			"another leader": func(*rapid.T) { w.another(true) },
 		})
-		for range 100 {
-			for len(w.flying) > 0 {
-				w.commit(nil)
-				w.take(batch{})
-			}
-			for i, n := range w.nodes {
-				if n.session == 0 {
-					w.index++
-					w.begin(i)
-					w.state.set(func() { w.state.applied = w.index })
-				}
-				w.see(n)
-				w.offer(n, false)
-				w.deliver(len(w.offers) - 1)
-			}
-			w.take(batch{})
-			if len(w.flying) > 0 {
-				continue
-			}
-			why := w.idle()
-			if why == "" {
-				return
-			}
-			select {
-			case e := <-w.raft.entries:
-				w.flying = append(w.flying, &flying{entry: e})
-			case <-time.After(patience):
-				t.Fatal(why)
-			}
-		}
-		t.Fatal("jobs are reserved for ever")
+		w.runUntilIdle(t)
 	})
+}
+
+// runUntilIdle lets everything arrive, until no free process could have a job.
+func (w *world) runUntilIdle(t *rapid.T) {
+	for range 100 {
+		for len(w.flying) > 0 {
+			w.commit(nil)
+			w.take(batch{})
+		}
+		for i, n := range w.nodes {
+			if n.session == 0 {
+				w.index++
+				w.begin(i)
+				w.state.set(func() { w.state.applied = w.index })
+			}
+			w.see(n)
+			w.offer(n, false)
+			w.deliver(len(w.offers) - 1)
+		}
+		w.take(batch{})
+		if len(w.flying) > 0 {
+			continue
+		}
+		why := w.idle()
+		if why == "" {
+			return
+		}
+		select {
+		case e := <-w.raft.entries:
+			w.flying = append(w.flying, &flying{entry: e})
+		case <-time.After(patience):
+			t.Fatal(why)
+		}
+	}
+	t.Fatal("jobs are reserved for ever")
 }

@@ -22,8 +22,10 @@ func TestBatchesThatNodesWouldStopAtAreRefused(t *testing.T) {
 		batch []byte
 		again bool
 	}{
-		"a flipped bit":           {flipped, true},
-		"an unknown command":      {command.AppendBatch(nil, command.Batch{Session: 1, Number: 1, Commands: []byte{200, 0}}), false},
+		"a flipped bit": {flipped, true},
+		"an unknown command": {
+			command.AppendBatch(nil, command.Batch{Session: 1, Number: 1, Commands: []byte{200, 0}}), false,
+		},
 		"a command of the leader": {batchOf(command.Command{Op: command.SetLevel, Number: 9}), false},
 		"nothing":                 {[]byte{}, false},
 	} {
@@ -45,7 +47,7 @@ func TestBatchesThatNodesWouldStopAtAreRefused(t *testing.T) {
 	}
 }
 
-// However many pools wait, an entry has room for the largest batch.
+// However many pools wait, an entry has space for the largest batch.
 func TestReservesAreBounded(t *testing.T) {
 	t.Parallel()
 	b := leading(t)

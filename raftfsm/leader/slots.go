@@ -8,9 +8,9 @@ import (
 	"pogod/raftfsm"
 )
 
-// noRoomPause is between two looks at schedules that are due while the disk has no room for
+// noSpacePause is between two looks at schedules that are due while the disk has no space for
 // their jobs.
-const noRoomPause = time.Second
+const noSpacePause = time.Second
 
 // planSlots returns what is to be proposed for schedules that are due, and when to look again.
 // Rules of zones are asked without the lock: pushes go on meanwhile. Only run calls it.
@@ -19,6 +19,7 @@ func (l *Leader) planSlots() (steps []cron.Step, wait time.Duration) {
 	if next == cron.Never {
 		return nil, time.Hour
 	}
+
 	l.mu.Lock()
 	free, now := l.leading && !l.solo, int64(0)
 	if free {
@@ -33,14 +34,14 @@ func (l *Leader) planSlots() (steps []cron.Step, wait time.Duration) {
 	}
 
 	full := ""
-	if l.cfg.Room != nil {
-		if err := l.cfg.Room(); err != nil {
+	if l.cfg.CheckSpace != nil {
+		if err := l.cfg.CheckSpace(); err != nil {
 			full = err.Error()
 		}
 	}
 	steps = l.planner.Plan(l.cfg.State.DueSlots(now, cron.MaxDue), now, full)
 	if len(steps) == 0 {
-		return nil, noRoomPause
+		return nil, noSpacePause
 	}
 	return steps, time.Hour // its outcome is a signal
 }
@@ -55,6 +56,7 @@ func appendSlots(commands []byte, steps []cron.Step) (all []byte, pushes []raftf
 		}
 		commands = enc
 		added++
+
 		queue := steps[i].Queue
 		if queue == "" {
 			continue

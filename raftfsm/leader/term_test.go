@@ -82,7 +82,8 @@ func TestReserveIsNotProposedForASessionThatEnded(t *testing.T) {
 	}
 	for name, end := range map[string]func(b *bench){
 		"a later opening": func(b *bench) {
-			started(b, func() error { _, err := b.OpenSession("a", 3); return err }, command.Result{Code: command.Accepted, Session: 20})
+			started(b, func() error { _, err := b.OpenSession("a", 3); return err },
+				command.Result{Code: command.Accepted, Session: 20})
 		},
 		"its end": func(b *bench) {
 			started(b, func() error { return b.EndSession(8) }, command.Result{Code: command.Accepted})
@@ -123,7 +124,7 @@ func TestReserveIsNotProposedForASessionThatEnded(t *testing.T) {
 			}
 			b.mu.Lock()
 			defer b.mu.Unlock()
-			if _, ok := b.book.find(8); ok {
+			if _, ok := b.soft.find(8); ok {
 				t.Error("the session is kept")
 			}
 		})
@@ -321,7 +322,8 @@ func TestReadIndexOfANodeThatDoesNotLeadSaysSo(t *testing.T) {
 		got := b.read(t.Context())
 		b.verify().resolve(nil, err)
 		r := <-got
-		if !errors.Is(r.err, raftfsm.ErrNotSent) || !errors.Is(r.err, err) || !strings.Contains(fmt.Sprint(r.err), "node own, which was asked, is not the leader") {
+		if !errors.Is(r.err, raftfsm.ErrNotSent) || !errors.Is(r.err, err) ||
+			!strings.Contains(fmt.Sprint(r.err), "node own, which was asked, is not the leader") {
 			t.Error(r.err)
 		}
 		got = b.read(t.Context())

@@ -68,8 +68,11 @@ func newBench(t *testing.T) *bench {
 func newBenchTTL(t *testing.T, ttl time.Duration) *bench {
 	t.Helper()
 	b := &bench{
-		t:    t,
-		raft: &fakeRaft{lead: make(chan bool, 1), entries: make(chan *entry, 10_000), barriers: make(chan *future, 100), verifies: make(chan *future, 100)},
+		t: t,
+		raft: &fakeRaft{
+			lead: make(chan bool, 1), entries: make(chan *entry, 10_000), barriers: make(chan *future, 100),
+			verifies: make(chan *future, 100),
+		},
 		state: &fakeState{
 			ready: map[string]uint64{}, due: math.MaxInt64, level: 1, hash: own.hash, watch: make(chan struct{}, 1),
 			sessions: map[uint64]string{7: "own", 8: "a", 9: "b"},
@@ -78,7 +81,8 @@ func newBenchTTL(t *testing.T, ttl time.Duration) *bench {
 		index: 100,
 	}
 	b.Leader = New(Config{
-		Raft: b.raft, State: b.state, Clock: b.clock, Node: "own", SessionTTL: ttl, Definitions: own.encoded, Hash: own.hash, Log: slog.New(slog.DiscardHandler),
+		Raft: b.raft, State: b.state, Clock: b.clock, Node: "own", SessionTTL: ttl, Definitions: own.encoded,
+		Hash: own.hash, Log: slog.New(slog.DiscardHandler),
 	})
 	t.Cleanup(b.stop)
 	return b
@@ -214,7 +218,9 @@ func (b *bench) credits(free int, queues ...string) {
 
 // offer offers free threads of the pool p of a session, as of everything applied.
 func (b *bench) offer(session uint64, free int, queues ...string) {
-	b.Offer(Credits{Session: session, Applied: b.index, Follows: true, Pools: []Pool{{Name: "p", Queues: queues, Free: free}}})
+	b.Offer(Credits{
+		Session: session, Applied: b.index, Follows: true, Pools: []Pool{{Name: "p", Queues: queues, Free: free}},
+	})
 }
 
 // push submits a batch that pushes n jobs, and returns its entry.

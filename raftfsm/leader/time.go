@@ -18,8 +18,7 @@ type Clocks interface {
 	Median(now time.Time, mono time.Duration) (millis int64, known bool)
 }
 
-// stamps is cluster time as this leader goes on with it; the zero value begins where the
-// state is.
+// stamps is this leader's cluster time. The zero value starts from the time in the state.
 type stamps struct {
 	begun bool
 	first bool          // nothing was stamped since: what passed in an election is no leap
@@ -44,8 +43,8 @@ const (
 
 var errNoClocks = fmt.Errorf("%w: the clocks of a majority of the voters are not known yet", raftfsm.ErrNotSent)
 
-// begin has time begin where the state is, once the clocks are known or were waited for; it
-// fails with errNoClocks before. mu is held.
+// begin starts from the time in the state, once the clocks are known or clocksWithin has passed. Until then it fails
+// with errNoClocks. mu is held.
 func (l *Leader) begin() error {
 	s := &l.stamps
 	if s.begun {
@@ -60,14 +59,15 @@ func (l *Leader) begin() error {
 			return errNoClocks
 		}
 	}
+
 	_, s.last = l.cfg.State.NextTick()
 	s.begun, s.first, s.at, s.leap = true, true, mono, 0
 	s.found, s.begunAt = s.last, mono
 	return nil
 }
 
-// leapFrom is from where a median that is ahead of what has passed is a clock that was
-// set: time leaps, and leases are moved along.
+// leapFrom: a median that gains more than this on the monotonic clock means that a clock was set. Time then leaps, and
+// leases move with it.
 const leapFrom = time.Second
 
 // median of the voters' clocks, now.
@@ -100,9 +100,8 @@ func (l *Leader) time() int64 {
 	return s.last
 }
 
-// stamp returns the time of an entry and its commands. When time has leaped, the entry is
-// the last one of before, and ends with the command that sets the time, so that leases,
-// those of the entry too, are moved along. mu is held.
+// stamp returns the time of an entry and its commands. After a leap the entry keeps the old time and ends with a
+// SetTime, which moves all leases, also those that the entry makes. mu is held.
 func (l *Leader) stamp(commands []byte) (millis int64, all []byte) {
 	millis = l.time()
 	leap := l.stamps.leap
@@ -143,13 +142,15 @@ func (l *Leader) ResetTime(context.Context) (Reset, error) {
 		l.mu.Unlock()
 		return Reset{}, err
 	}
+
 	from := l.time()
 	to, known, mono := l.median()
 	back := time.Duration(from-to) * time.Millisecond
 	var err error
 	switch {
 	case !known:
-		err = fmt.Errorf("%w: the clocks of a majority of the voters are not known; see that the members are up and ask again", ErrNotReset)
+		err = fmt.Errorf("%w: the clocks of a majority of the voters are not known; "+
+			"see that the members are up and ask again", ErrNotReset)
 	case back < resetFrom:
 		err = fmt.Errorf("%w: it is not ahead of the clocks", ErrNotReset)
 	}
@@ -161,10 +162,12 @@ func (l *Leader) ResetTime(context.Context) (Reset, error) {
 		l.mu.Unlock()
 		return Reset{}, err
 	}
+
 	wait := l.apply(nil, extra{commands: enc})
 	// Entries behind it in the log are stamped from there, or they would set it ahead again.
 	l.stamps = stamps{begun: true, last: to, at: mono}
 	l.mu.Unlock()
+
 	if _, err := wait(); err != nil {
 		l.mu.Lock()
 		l.stamps = stamps{} // the state knows

@@ -25,7 +25,8 @@ func (b *bench) stampOf() time.Duration {
 // voters gives the leader the clocks of itself and two others, which measures sets.
 func (b *bench) voters() {
 	c := clocks.New(clocks.Config{
-		Clock: b.clock, Node: "own", Voters: func() []string { return []string{"own", "a", "b"} }, Log: slog.New(slog.DiscardHandler),
+		Clock: b.clock, Node: "own", Voters: func() []string { return []string{"own", "a", "b"} },
+		Log: slog.New(slog.DiscardHandler),
 	})
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -191,7 +192,8 @@ func leap(e *entry) (from, to time.Duration, ok bool) {
 	if last < 0 || e.commands[last].Op != command.SetTime {
 		return 0, 0, false
 	}
-	return time.Duration(e.time-begin) * time.Millisecond, time.Duration(e.commands[last].Time-begin) * time.Millisecond, true
+	return time.Duration(e.time-begin) * time.Millisecond,
+		time.Duration(e.commands[last].Time-begin) * time.Millisecond, true
 }
 
 // A clock that was set ahead makes leaps of time, which leases do not take part in: the
@@ -208,7 +210,8 @@ func TestLeasesAreMovedAlongWhenTimeLeaps(t *testing.T) {
 		b.clock.Step(step)
 		b.Submit(nil, pushes("q", 1))
 		e := b.entry()
-		if from, to, ok := leap(e); !ok || from != time.Second || to != time.Second+step || len(e.commands) != 2 || e.commands[0].Op != command.Reserve {
+		if from, to, ok := leap(e); !ok || from != time.Second ||
+			to != time.Second+step || len(e.commands) != 2 || e.commands[0].Op != command.Reserve {
 			t.Errorf("%s to %s %v %+v", from, to, ok, e.commands)
 		}
 		b.Submit(nil, nil)

@@ -28,6 +28,7 @@ func IssueUntil(t testing.TB, end time.Time, serial int64, cert, key string) *x5
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	template := &x509.Certificate{
 		SerialNumber: big.NewInt(serial), NotBefore: time.Now().Add(-2 * time.Hour), NotAfter: end,
 		IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, IsCA: true, BasicConstraintsValid: true,
@@ -40,7 +41,9 @@ func IssueUntil(t testing.TB, end time.Time, serial int64, cert, key string) *x5
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, block := range map[string]*pem.Block{cert: {Type: "CERTIFICATE", Bytes: der}, key: {Type: "PRIVATE KEY", Bytes: pkcs8}} {
+
+	files := map[string]*pem.Block{cert: {Type: "CERTIFICATE", Bytes: der}, key: {Type: "PRIVATE KEY", Bytes: pkcs8}}
+	for name, block := range files {
 		if name == "" {
 			continue
 		}
@@ -48,6 +51,7 @@ func IssueUntil(t testing.TB, end time.Time, serial int64, cert, key string) *x5
 			t.Fatal(err)
 		}
 	}
+
 	pool := x509.NewCertPool()
 	parsed, err := x509.ParseCertificate(der)
 	if err != nil {

@@ -37,6 +37,7 @@ func newAuthority(cluster string) (*authority, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	now := time.Now()
 	template := &x509.Certificate{
 		Subject:               pkix.Name{CommonName: "pogod cluster " + cluster},
@@ -47,6 +48,7 @@ func newAuthority(cluster string) (*authority, error) {
 		IsCA:                  true,
 		MaxPathLenZero:        true, // it signs nodes, no further CAs
 	}
+
 	cert, err := certify(template, template, &key.PublicKey, key)
 	if err != nil {
 		return nil, err
@@ -87,14 +89,17 @@ func (a *authority) verify(leaf *x509.Certificate) (node string, err error) {
 		return "", fmt.Errorf("%w: its certificate is not that of a pogod node", ErrForeign)
 	}
 	if cluster != a.cluster {
-		return "", fmt.Errorf("%w: node %s is of cluster %s, this node is of cluster %s", ErrForeign, node, cluster, a.cluster)
+		return "", fmt.Errorf("%w: node %s is of cluster %s, this node is of cluster %s",
+			ErrForeign, node, cluster, a.cluster)
 	}
+
 	err = verifyLeaf(a.cert, leaf)
 	if invalid, ok := errors.AsType[x509.CertificateInvalidError](err); ok && invalid.Reason == x509.Expired {
 		return "", fmt.Errorf("the certificate of node %s is not valid by this machine's clock: %w", node, err)
 	}
 	if err != nil {
-		return "", fmt.Errorf("%w: node %s says that it is, but this cluster's CA did not sign its certificate (%w)", ErrForeign, node, err)
+		return "", fmt.Errorf("%w: node %s says that it is, but this cluster's CA did not sign its certificate (%w)",
+			ErrForeign, node, err)
 	}
 	return node, nil
 }

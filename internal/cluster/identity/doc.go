@@ -34,7 +34,7 @@
 // it starts. The CA's own certificate is not renewed: a cluster lives for 20 years.
 //
 // A connection is TLS 1.3 and says with ALPN, in exactly one name, what it carries:
-// ProtoRaft, ProtoLink and ProtoState between members, and ProtoJoin, for which a client needs no
+// ProtoRaft, ProtoPeer and ProtoState between members, and ProtoJoin, for which a client needs no
 // certificate and which can do nothing but join. Sessions are never resumed, so every
 // connection is verified whole.
 //

@@ -84,7 +84,8 @@ func TestForeignMemberNeverSeesTheSecret(t *testing.T) {
 			if err == nil {
 				t.Error("it joined")
 			}
-			if name == "of another cluster" && (!errors.Is(err, ErrForeign) || !strings.Contains(err.Error(), "the token was made in another")) {
+			if name == "of another cluster" &&
+				(!errors.Is(err, ErrForeign) || !strings.Contains(err.Error(), "the token was made in another")) {
 				t.Error(err)
 			}
 			if <-errs == nil {
@@ -152,7 +153,8 @@ func TestOnlyTheKeyOfARequestIsTaken(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if node, err := a.ca.verify(leaf); node != r.Node || err != nil || strings.Contains(leaf.Subject.String(), "root") || leaf.IsCA || !key.PublicKey.Equal(leaf.PublicKey) {
+	if node, err := a.ca.verify(leaf); node != r.Node || err != nil ||
+		strings.Contains(leaf.Subject.String(), "root") || leaf.IsCA || !key.PublicKey.Equal(leaf.PublicKey) {
 		t.Errorf("%s %s %v: %v", node, leaf.Subject, leaf.DNSNames, err)
 	}
 }
@@ -169,14 +171,7 @@ func TestBadRequests(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p384, err := ecdsa.GenerateKey(elliptic.P384(), rand.Reader)
-	if err != nil {
-		t.Fatal(err)
-	}
-	rsaKey, err := rsa.GenerateKey(rand.Reader, 2048)
-	if err != nil {
-		t.Fatal(err)
-	}
+	p384, rsaKey := otherKeys(t)
 	good := csr(t, key)
 	message := func(change func(r *joinRequest)) []byte {
 		r := validRequest()
@@ -286,7 +281,7 @@ func TestAdmitWantsAJoiningConnection(t *testing.T) {
 		t.Error(err)
 	}
 	addr, errs := accept(t, a.ServerTLS(), func(c *tls.Conn) error { return admit(c) })
-	conn, err := tls.Dial("tcp", addr, b.ClientTLS(a.Node, ProtoLink))
+	conn, err := tls.Dial("tcp", addr, b.ClientTLS(a.Node, ProtoPeer))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -359,7 +354,8 @@ func TestSlowAdmissionIsTold(t *testing.T) {
 		r.Secret, r.CSR = secret, csr(t, key)
 		start := time.Now()
 		_, err = ask(t.Context(), far, wanted, r)
-		if took := time.Since(start); err == nil || !strings.Contains(err.Error(), errFake.Error()) || took != admitTime {
+		if took := time.Since(start); err == nil ||
+			!strings.Contains(err.Error(), errFake.Error()) || took != admitTime {
 			t.Error(err, "after", took)
 		}
 		if err := <-done; !errors.Is(err, errFake) {
@@ -402,7 +398,8 @@ func TestLostAnswer(t *testing.T) {
 	}
 	r := validRequest()
 	r.Node, r.Secret, r.CSR = dir.NodeID(), secret, csr(t, key)
-	if _, err := ask(t.Context(), far, wanted, r); err == nil || !strings.Contains(err.Error(), "join again with a new one") {
+	if _, err := ask(t.Context(), far, wanted, r); err == nil ||
+		!strings.Contains(err.Error(), "join again with a new one") {
 		t.Error("the joining node:", err)
 	}
 	if err := <-done; err == nil || !strings.Contains(err.Error(), "the answer was lost") {
@@ -424,4 +421,18 @@ func TestLostAnswer(t *testing.T) {
 	if i.Node != r.Node || !slices.Equal(again, []string{r.Node}) {
 		t.Error(i, again)
 	}
+}
+
+// otherKeys are of kinds that no node uses.
+func otherKeys(t *testing.T) (*ecdsa.PrivateKey, *rsa.PrivateKey) {
+	t.Helper()
+	p384, err := ecdsa.GenerateKey(elliptic.P384(), rand.Reader)
+	if err != nil {
+		t.Fatal(err)
+	}
+	rsaKey, err := rsa.GenerateKey(rand.Reader, 2048)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p384, rsaKey
 }

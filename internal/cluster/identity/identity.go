@@ -14,6 +14,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -79,6 +80,7 @@ func Init(dir *datadir.Dir) (*Identity, error) {
 	if err := joinable(dir); err != nil {
 		return nil, err
 	}
+
 	ca, err := newAuthority(newID())
 	if err != nil {
 		return nil, err
@@ -95,6 +97,7 @@ func Init(dir *datadir.Dir) (*Identity, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	tmp, err := stage(dir)
 	if err != nil {
 		return nil, err
@@ -110,11 +113,14 @@ func Init(dir *datadir.Dir) (*Identity, error) {
 // when it has left it.
 func Load(dir *datadir.Dir) (*Identity, error) {
 	if !Exists(dir) {
-		return nil, fmt.Errorf("%w: `pogod cluster init` makes one, `pogod cluster join` enters one (%s)", ErrNone, dir.Path)
+		return nil, fmt.Errorf("%w: `pogod cluster init` makes one, `pogod cluster join` enters one (%s)",
+			ErrNone, dir.Path)
 	}
 	if _, left := hasLeft(dir); left {
-		return nil, fmt.Errorf("%w, and its data in %s is kept but not used: to bring the machine in again, as a new node, run `pogod cluster token` on a member and `pogod cluster join` here", ErrLeft, dir.Path)
+		return nil, fmt.Errorf("%w, and its data in %s is kept but not used: to bring the machine in again, "+
+			"as a new node, run `pogod cluster token` on a member and `pogod cluster join` here", ErrLeft, dir.Path)
 	}
+
 	path := dir.File(folder)
 	doc, err := readCluster(path)
 	if err != nil {
@@ -127,11 +133,8 @@ func Load(dir *datadir.Dir) (*Identity, error) {
 	if ca.key, err = readKey(filepath.Join(path, caKeyFile)); err != nil {
 		return nil, err
 	}
-	leaf, err := readCertificate(filepath.Join(path, nodeFile))
-	if err != nil {
-		return nil, err
-	}
-	key, err := readKey(filepath.Join(path, nodeKeyFile))
+
+	leaf, key, err := readNodePair(path)
 	if err != nil {
 		return nil, err
 	}
@@ -140,12 +143,15 @@ func Load(dir *datadir.Dir) (*Identity, error) {
 			return nil, damaged(path, err)
 		}
 	}
+
 	i, err := assemble(ca, leaf, key)
 	if err != nil {
 		return nil, damaged(path, err)
 	}
 	if node := dir.NodeID(); i.Node != node {
-		return nil, fmt.Errorf("%s is of node %s, but this data directory is of node %s: it was copied from another node. Give node %s its own folder back; to make this a new member, use an empty data directory and `pogod cluster join`", path, i.Node, node, i.Node)
+		return nil, fmt.Errorf("%s is of node %s, but this data directory is of node %s: "+
+			"it was copied from another node. Give node %s its own folder back; to make this a new member, "+
+			"use an empty data directory and `pogod cluster join`", path, i.Node, node, i.Node)
 	}
 	i.Joined, i.Worker = doc.Joined, doc.Worker
 	return i, nil
@@ -167,21 +173,21 @@ func assemble(ca *authority, leaf *x509.Certificate, key crypto.Signer) (*Identi
 	return &Identity{Cluster: ca.cluster, Node: node, ca: ca, leaf: leaf, key: key}, nil
 }
 
-// certificate is what the node shows: its own and, for those who know but the CA's hash,
-// the CA's.
+// certificate is the chain that the node shows. It includes the CA, because a joining node knows only its hash.
 func (i *Identity) certificate() tls.Certificate {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	return tls.Certificate{Certificate: [][]byte{i.leaf.Raw, i.ca.cert.Raw}, PrivateKey: i.key, Leaf: i.leaf}
 }
 
-// joinable says what forbids that the node becomes a member of a cluster.
+// joinable returns why the node cannot become a member of a cluster, or nil.
 func joinable(dir *datadir.Dir) error {
 	if Exists(dir) {
 		return fmt.Errorf("%w: see %s", ErrExists, dir.File(folder))
 	}
 	if !validID(dir.NodeID()) {
-		return fmt.Errorf("%s is damaged: the node's id %q is not 16 hexadecimal digits", dir.File("node.json"), dir.NodeID())
+		return fmt.Errorf("%s is damaged: the node's id %q is not 16 hexadecimal digits",
+			dir.File("node.json"), dir.NodeID())
 	}
 	return nil
 }
@@ -223,6 +229,7 @@ func (i *Identity) write(path string) error {
 	if err != nil {
 		return err
 	}
+
 	for _, f := range []struct {
 		name    string
 		content []byte
@@ -259,6 +266,16 @@ func readCluster(path string) (doc clusterDoc, err error) {
 	return doc, nil
 }
 
+// readNodePair reads the node's own certificate and key from the cluster's folder.
+func readNodePair(path string) (*x509.Certificate, crypto.Signer, error) {
+	leaf, err := readCertificate(filepath.Join(path, nodeFile))
+	if err != nil {
+		return nil, nil, err
+	}
+	key, err := readKey(filepath.Join(path, nodeKeyFile))
+	return leaf, key, err
+}
+
 func readCertificate(path string) (*x509.Certificate, error) {
 	der, err := readPEM(path, pemCertificate)
 	if err != nil {
@@ -277,7 +294,8 @@ func readKey(path string) (crypto.Signer, error) {
 		return nil, damaged(path, err)
 	}
 	if mode := st.Mode().Perm(); mode&0o077 != 0 {
-		return nil, fmt.Errorf("the key %s can be used by more than its owner (mode %04o): run `chmod 600 %s`", path, mode, path)
+		return nil, fmt.Errorf("the key %s can be used by more than its owner (mode %04o): run `chmod 600 %s`",
+			path, mode, path)
 	}
 	der, err := readPEM(path, pemKey, "EC PRIVATE KEY", "RSA PRIVATE KEY")
 	if err != nil {
@@ -306,7 +324,8 @@ func readPEM(path string, kinds ...string) ([]byte, error) {
 }
 
 func damaged(path string, err error) error {
-	return fmt.Errorf("%s is damaged: %w; keep the directory, and bring the node in anew with another one and `pogod cluster join`. If no other member is left, `pogod cluster recover` goes on with this one", path, err)
+	return fmt.Errorf("%s is damaged: %w; keep the directory, and bring the node in anew with another one and "+
+		"`pogod cluster join`. If no other member is left, `pogod cluster recover` goes on with this one", path, err)
 }
 
 func newID() string {
@@ -316,14 +335,4 @@ func newID() string {
 }
 
 // validID says whether s is the id of a node or of a cluster.
-func validID(s string) bool {
-	if len(s) != 16 {
-		return false
-	}
-	for _, c := range s {
-		if (c < '0' || c > '9') && (c < 'a' || c > 'f') {
-			return false
-		}
-	}
-	return true
-}
+func validID(s string) bool { return len(s) == 16 && strings.Trim(s, "0123456789abcdef") == "" }

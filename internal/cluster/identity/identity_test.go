@@ -30,7 +30,8 @@ func names(t *testing.T, path string) (l []string) {
 func TestInitAndLoad(t *testing.T) {
 	t.Parallel()
 	dir := newDir(t)
-	if _, err := Load(dir); !errors.Is(err, ErrNone) || !strings.Contains(err.Error(), "pogod cluster init") || Exists(dir) {
+	if _, err := Load(dir); !errors.Is(err, ErrNone) ||
+		!strings.Contains(err.Error(), "pogod cluster init") || Exists(dir) {
 		t.Error("before:", err)
 	}
 	for _, name := range []string{"state.db", "log"} { // of a single node
@@ -67,7 +68,8 @@ func TestInitAndLoad(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if j.Cluster != i.Cluster || j.Node != i.Node || i.Joined || j.Joined || !isOf(j.key, i.key.Public()) || !j.leaf.Equal(i.leaf) || !isOf(j.ca.key, i.ca.key.Public()) || !j.ca.cert.Equal(i.ca.cert) {
+	if j.Cluster != i.Cluster || j.Node != i.Node || i.Joined || j.Joined || !isOf(j.key, i.key.Public()) ||
+		!j.leaf.Equal(i.leaf) || !isOf(j.ca.key, i.ca.key.Public()) || !j.ca.cert.Equal(i.ca.cert) {
 		t.Errorf("loaded %+v, made %+v", j, i)
 	}
 	if _, err := Init(dir); !errors.Is(err, ErrExists) {
@@ -168,7 +170,8 @@ func TestDamagedFiles(t *testing.T) {
 			if name == "of another cluster" {
 				want = dir.File(folder) // which of two files that do not fit is wrong, nobody knows
 			}
-			if i, err := Load(dir); err == nil || i != nil || errors.Is(err, ErrNone) || !strings.HasPrefix(err.Error(), want+" is damaged: ") {
+			if i, err := Load(dir); err == nil || i != nil ||
+				errors.Is(err, ErrNone) || !strings.HasPrefix(err.Error(), want+" is damaged: ") {
 				t.Errorf("%s %s: %v", file, name, err)
 			}
 			if err := os.WriteFile(path, b, 0o600); err != nil {
@@ -223,7 +226,8 @@ func TestCopiedFolder(t *testing.T) {
 		}
 	}
 	_, err := Load(to)
-	if err == nil || !strings.Contains(err.Error(), from.NodeID()) || !strings.Contains(err.Error(), to.NodeID()) || !strings.Contains(err.Error(), "pogod cluster join") {
+	if err == nil || !strings.Contains(err.Error(), from.NodeID()) ||
+		!strings.Contains(err.Error(), to.NodeID()) || !strings.Contains(err.Error(), "pogod cluster join") {
 		t.Error(err)
 	}
 }

@@ -1,6 +1,7 @@
 package identity
 
 import (
+	"cmp"
 	"context"
 	"crypto"
 	"crypto/rand"
@@ -21,21 +22,21 @@ import (
 
 const (
 	joinTime  = 15 * time.Second // for all of it, at each end
-	admitTime = 10 * time.Second // for the cluster's part, so that a failure can still be told
+	admitTime = 10 * time.Second // for the cluster's part, so that a failure can still be reported
 )
 
-// Admit answers one joining connection, whose handshake has ended with ProtoJoin: it
-// checks the token, signs the certificate, calls admit, and hands over what makes the
-// node a member. The caller closes the connection. Errors are told to the joining node,
-// and returned.
+// AdmitFunc makes a node a member, and returns the known peers.
+type AdmitFunc = func(ctx context.Context, p Peer) ([]Peer, error)
+
+// Admit answers a connection of ProtoJoin. It checks the token, signs the certificate, calls admit, and sends the node
+// what a member needs. Errors are sent to the node and returned. The caller closes the connection.
 //
-// admit makes the node a member and returns the peers that are known. Its context ends
-// after 10 seconds. It must be idempotent: when the answer is lost the node is a member
-// without a certificate, and joins once more, with the same id and a new token. A token
-// is used up when admit succeeded, and else free again.
-func (i *Identity) Admit(ctx context.Context, conn net.Conn, t *Tokens, admit func(ctx context.Context, p Peer) ([]Peer, error)) error {
+// admit has 10 seconds. It must be idempotent: if the answer is lost, the node is a member without a certificate, and
+// joins again with the same id and a new token. A token is used up only when admit succeeds.
+func (i *Identity) Admit(ctx context.Context, conn net.Conn, t *Tokens, admit AdmitFunc) error {
 	// The CA's key goes out here: over nothing else.
-	if c, ok := conn.(interface{ ConnectionState() tls.ConnectionState }); !ok || c.ConnectionState().NegotiatedProtocol != ProtoJoin {
+	c, ok := conn.(interface{ ConnectionState() tls.ConnectionState })
+	if !ok || c.ConnectionState().NegotiatedProtocol != ProtoJoin {
 		return errors.New("a connection that is not one of " + ProtoJoin)
 	}
 	ctx, cancel := context.WithTimeout(ctx, joinTime)
@@ -53,7 +54,7 @@ func (i *Identity) Admit(ctx context.Context, conn net.Conn, t *Tokens, admit fu
 	return nil
 }
 
-func (i *Identity) answer(ctx context.Context, conn net.Conn, t *Tokens, admit func(ctx context.Context, p Peer) ([]Peer, error)) (*joinAnswer, error) {
+func (i *Identity) answer(ctx context.Context, conn net.Conn, t *Tokens, admit AdmitFunc) (*joinAnswer, error) {
 	b, err := readMessage(conn, maxRequest)
 	if err != nil {
 		return nil, fmt.Errorf("read the request to join: %w", err)
@@ -62,6 +63,7 @@ func (i *Identity) answer(ctx context.Context, conn net.Conn, t *Tokens, admit f
 	if err != nil {
 		return nil, err
 	}
+
 	k, err := t.claim(r.Secret)
 	if err != nil {
 		if t.failures.Add(stranger.NetworkOf(conn.RemoteAddr()), t.now()) {
@@ -73,12 +75,14 @@ func (i *Identity) answer(ctx context.Context, conn net.Conn, t *Tokens, admit f
 	defer func() { t.release(k, admitted) }()
 
 	if r.Node == i.Node {
-		return nil, fmt.Errorf("node %s cannot join itself: the data directory was copied from it; start with an empty one", r.Node)
+		return nil, fmt.Errorf("node %s cannot join itself: the data directory was copied from it; "+
+			"start with an empty one", r.Node)
 	}
 	pub, err := publicKey(r.CSR)
 	if err != nil {
 		return nil, err
 	}
+
 	// All that can fail comes before admit.
 	leaf, err := i.ca.sign(r.Node, pub)
 	if err != nil {
@@ -88,6 +92,7 @@ func (i *Identity) answer(ctx context.Context, conn net.Conn, t *Tokens, admit f
 	if err != nil {
 		return nil, err
 	}
+
 	admitCtx, cancel := context.WithTimeout(ctx, admitTime)
 	defer cancel()
 	peers, err := admit(admitCtx, Peer{ID: r.Node, Address: r.Address, Worker: k.worker, Level: r.Level})
@@ -95,7 +100,9 @@ func (i *Identity) answer(ctx context.Context, conn net.Conn, t *Tokens, admit f
 		return nil, fmt.Errorf("the cluster did not admit node %s: %w", r.Node, err)
 	}
 	admitted = true
-	return &joinAnswer{Cluster: i.Cluster, Certificate: leaf.Raw, CA: i.ca.cert.Raw, CAKey: caKey, Peers: peers, Worker: k.worker}, nil
+	return &joinAnswer{
+		Cluster: i.Cluster, Certificate: leaf.Raw, CA: i.ca.cert.Raw, CAKey: caKey, Peers: peers, Worker: k.worker,
+	}, nil
 }
 
 // Join brings the node into the cluster of the member at addr, with a token of that
@@ -111,26 +118,14 @@ func Join(ctx context.Context, dir *datadir.Dir, addr, token, advertise string) 
 	if err := errors.Join(checkAddress(addr), checkAddress(advertise)); err != nil {
 		return nil, nil, err
 	}
-	if err := putAway(dir); err != nil {
-		return nil, nil, err
-	}
-	if err := joinable(dir); err != nil {
-		return nil, nil, err
-	}
-	if err := empty(dir); err != nil {
-		return nil, nil, err
-	}
-	if dir.Refused() != nil { // the id that it names may be that of a node elsewhere
-		if err := dir.Renew(); err != nil {
-			return nil, nil, err
-		}
-	}
-	// Before the token is used up: a directory that cannot be written is found now.
-	tmp, err := stage(dir)
+
+	// This comes first, so that a directory that cannot be written does not use up the token.
+	tmp, err := prepareJoin(dir)
 	if err != nil {
 		return nil, nil, err
 	}
 	defer func() { _ = os.RemoveAll(tmp) }() // it has its other name when all went well
+
 	key, err := newKey()
 	if err != nil {
 		return nil, nil, err
@@ -150,7 +145,11 @@ func Join(ctx context.Context, dir *datadir.Dir, addr, token, advertise string) 
 	if err := checkReach(advertise, conn.LocalAddr()); err != nil {
 		return nil, nil, err
 	}
-	a, err := ask(ctx, conn, wanted, &joinRequest{Version: joinVersion, Node: dir.NodeID(), Secret: secret, CSR: csr, Address: advertise, Level: command.MaxLevel()})
+
+	a, err := ask(ctx, conn, wanted, &joinRequest{
+		Version: joinVersion, Node: dir.NodeID(), Secret: secret, CSR: csr, Address: advertise,
+		Level: command.MaxLevel(),
+	})
 	if err != nil {
 		return nil, nil, fmt.Errorf("join at %s: %w", addr, err)
 	}
@@ -161,6 +160,7 @@ func Join(ctx context.Context, dir *datadir.Dir, addr, token, advertise string) 
 	if err != nil {
 		return nil, nil, fmt.Errorf("the answer of %s is wrong: %w", addr, err)
 	}
+
 	i.Joined, i.Worker = true, a.Worker
 	if err := i.store(dir, tmp); err != nil {
 		return nil, nil, err
@@ -168,11 +168,28 @@ func Join(ctx context.Context, dir *datadir.Dir, addr, token, advertise string) 
 	return i, a.Peers, nil
 }
 
+// prepareJoin checks that the directory can become a new member's, and stages the cluster's folder.
+func prepareJoin(dir *datadir.Dir) (tmp string, err error) {
+	if err := putAway(dir); err != nil {
+		return "", err
+	}
+	if err := cmp.Or(joinable(dir), empty(dir)); err != nil {
+		return "", err
+	}
+	if dir.Refused() != nil { // a copy: its id may be that of a node elsewhere
+		if err := dir.Renew(); err != nil {
+			return "", err
+		}
+	}
+	return stage(dir)
+}
+
 // empty refuses a directory with the data of a node that has run.
 func empty(dir *datadir.Dir) error {
 	for _, name := range []string{"state.db", "log"} { // as raftfsm names them
 		if _, err := os.Lstat(dir.File(name)); !errors.Is(err, os.ErrNotExist) {
-			return fmt.Errorf("%w: %s is there; name another directory, or move this one away if its jobs are not needed", ErrHasData, dir.File(name))
+			return fmt.Errorf("%w: %s is there; name another directory, "+
+				"or move this one away if its jobs are not needed", ErrHasData, dir.File(name))
 		}
 	}
 	return nil
@@ -190,6 +207,7 @@ func ask(ctx context.Context, conn net.Conn, wanted [sha256.Size]byte, r *joinRe
 		}
 		return pinned(s.PeerCertificates, wanted)
 	}
+
 	t := tls.Client(conn, c)
 	if err := t.HandshakeContext(ctx); err != nil {
 		if _, ok := errors.AsType[tls.RecordHeaderError](err); ok {
@@ -197,13 +215,16 @@ func ask(ctx context.Context, conn net.Conn, wanted [sha256.Size]byte, r *joinRe
 		}
 		return nil, err
 	}
+
 	if err := writeMessage(t, r); err != nil {
 		return nil, fmt.Errorf("send the request: %w", err)
 	}
 	b, err := readMessage(t, maxAnswer)
 	if err != nil {
-		return nil, fmt.Errorf("no whole answer came, so the token may be used up; join again with a new one: %w", noEOF(err))
+		return nil, fmt.Errorf("no whole answer came, so the token may be used up; join again with a new one: %w",
+			noEOF(err))
 	}
+
 	var a joinAnswer
 	if err := json.Unmarshal(b, &a); err != nil {
 		return nil, fmt.Errorf("the answer is damaged; join again with a new token: %w", err)

@@ -2,8 +2,6 @@ package identity
 
 import (
 	"context"
-	"crypto/rand"
-	"crypto/rsa"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
@@ -29,7 +27,9 @@ func untouched(t *testing.T, dir *datadir.Dir) {
 func TestJoin(t *testing.T) {
 	t.Parallel()
 	a := found(t)
-	peers := []Peer{{ID: a.Node, Address: "10.0.0.1:8083", Version: 7}, {ID: newID(), Address: "node-2:8083", Version: 1 << 60}}
+	peers := []Peer{
+		{ID: a.Node, Address: "10.0.0.1:8083", Version: 7}, {ID: newID(), Address: "node-2:8083", Version: 1 << 60},
+	}
 	var admitted []Peer
 	g := open(t, a, time.Now, func(ctx context.Context, p Peer) ([]Peer, error) {
 		if end, ok := ctx.Deadline(); !ok || time.Until(end) > admitTime {
@@ -53,7 +53,8 @@ func TestJoin(t *testing.T) {
 	if err := <-g.errs; err != nil {
 		t.Error(err)
 	}
-	if want := []Peer{{ID: dir.NodeID(), Address: advertised, Level: command.MaxLevel()}}; !slices.Equal(admitted, want) || !slices.Equal(got, peers) {
+	if want := []Peer{{ID: dir.NodeID(), Address: advertised, Level: command.MaxLevel()}}; !slices.Equal(admitted,
+		want) || !slices.Equal(got, peers) {
 		t.Errorf("admitted %v, told %v", admitted, got)
 	}
 	if b.Cluster != a.Cluster || b.Node != dir.NodeID() || !b.Joined {
@@ -71,7 +72,7 @@ func TestJoin(t *testing.T) {
 	if s, c := meet(t, a.ServerTLS(), b.ClientTLS(a.Node, ProtoRaft)); s.err != nil || c.err != nil {
 		t.Error(s.err, c.err)
 	}
-	if s, c := meet(t, b.ServerTLS(), a.ClientTLS(b.Node, ProtoLink)); s.err != nil || c.err != nil {
+	if s, c := meet(t, b.ServerTLS(), a.ClientTLS(b.Node, ProtoPeer)); s.err != nil || c.err != nil {
 		t.Error(s.err, c.err)
 	}
 
@@ -109,7 +110,8 @@ func TestJoinWithASpentToken(t *testing.T) {
 	}
 	for token, want := range map[string]error{used: errUsed, expired: errExpired, unknown: errUnknown} {
 		dir := newDir(t)
-		if _, _, err := Join(t.Context(), dir, g.addr, token, advertised); err == nil || !strings.Contains(err.Error(), want.Error()) || !strings.Contains(err.Error(), g.addr) {
+		if _, _, err := Join(t.Context(), dir, g.addr, token, advertised); err == nil ||
+			!strings.Contains(err.Error(), want.Error()) || !strings.Contains(err.Error(), g.addr) {
 			t.Errorf("told %v, want %v", err, want)
 		}
 		if err := <-g.errs; !errors.Is(err, want) {
@@ -132,19 +134,23 @@ func TestJoinIsRefusedBeforeItDials(t *testing.T) {
 		if err := os.Mkdir(dir.File(name), 0o700); err != nil {
 			t.Fatal(err)
 		}
-		if err := try(dir, g.addr, token, advertised); !errors.Is(err, ErrHasData) || !strings.Contains(err.Error(), dir.File(name)) {
+		if err := try(dir, g.addr, token, advertised); !errors.Is(err, ErrHasData) ||
+			!strings.Contains(err.Error(), dir.File(name)) {
 			t.Error(err)
 		}
 		untouched(t, dir)
 	}
 	dir := newDir(t)
-	if err := try(dir, g.addr, token[:70], advertised); err == nil || !strings.Contains(err.Error(), "not a whole token") {
+	if err := try(dir, g.addr, token[:70], advertised); err == nil ||
+		!strings.Contains(err.Error(), "not a whole token") {
 		t.Error(err)
 	}
-	if err := try(dir, "nowhere", token, advertised); err == nil || !strings.Contains(err.Error(), `"nowhere" is not host:port`) {
+	if err := try(dir, "nowhere", token, advertised); err == nil ||
+		!strings.Contains(err.Error(), `"nowhere" is not host:port`) {
 		t.Error(err)
 	}
-	if err := try(dir, g.addr, token, "0.0.0.0:8083"); err == nil || !strings.Contains(err.Error(), "cannot be reached") {
+	if err := try(dir, g.addr, token, "0.0.0.0:8083"); err == nil ||
+		!strings.Contains(err.Error(), "cannot be reached") {
 		t.Error(err)
 	}
 	untouched(t, dir)
@@ -171,14 +177,16 @@ func TestJoinAtNoClusterPort(t *testing.T) {
 		}
 	}()
 	dir := newDir(t)
-	if _, _, err := Join(t.Context(), dir, l.Addr().String(), token, advertised); err == nil || !strings.Contains(err.Error(), "[cluster] listen") {
+	if _, _, err := Join(t.Context(), dir, l.Addr().String(), token, advertised); err == nil ||
+		!strings.Contains(err.Error(), "[cluster] listen") {
 		t.Error(err)
 	}
 	untouched(t, dir)
 
 	noALPN := &tls.Config{Certificates: []tls.Certificate{a.certificate()}}
 	addr, errs := accept(t, noALPN, func(*tls.Conn) error { return nil })
-	if _, _, err := Join(t.Context(), dir, addr, token, advertised); err == nil || !strings.Contains(err.Error(), ProtoJoin) {
+	if _, _, err := Join(t.Context(), dir, addr, token, advertised); err == nil ||
+		!strings.Contains(err.Error(), ProtoJoin) {
 		t.Error(err)
 	}
 	if <-errs == nil {
@@ -202,7 +210,8 @@ func TestTwoJoinWithOneToken(t *testing.T) {
 	}
 	loses := func() {
 		t.Helper()
-		if _, _, err := Join(t.Context(), second, g.addr, token, advertised); err == nil || !strings.Contains(err.Error(), errClaimed.Error()) {
+		if _, _, err := Join(t.Context(), second, g.addr, token, advertised); err == nil ||
+			!strings.Contains(err.Error(), errClaimed.Error()) {
 			t.Error("the second:", err)
 		}
 	}
@@ -222,7 +231,8 @@ func TestTwoJoinWithOneToken(t *testing.T) {
 	if err := <-joined; err != nil {
 		t.Error(err)
 	}
-	if _, _, err := Join(t.Context(), second, g.addr, token, advertised); err == nil || !strings.Contains(err.Error(), errUsed.Error()) {
+	if _, _, err := Join(t.Context(), second, g.addr, token, advertised); err == nil ||
+		!strings.Contains(err.Error(), errUsed.Error()) {
 		t.Error("the second, afterwards:", err)
 	}
 	if len(entered) > 0 {
@@ -246,7 +256,8 @@ func TestSelfJoin(t *testing.T) {
 	if err := os.Rename(dir.File(folder), dir.File("away")); err != nil {
 		t.Fatal(err)
 	}
-	if _, _, err := Join(t.Context(), dir, g.addr, token, advertised); err == nil || !strings.Contains(err.Error(), "was copied") {
+	if _, _, err := Join(t.Context(), dir, g.addr, token, advertised); err == nil ||
+		!strings.Contains(err.Error(), "was copied") {
 		t.Error(err)
 	}
 	untouched(t, dir)
@@ -263,10 +274,7 @@ func TestWrongAnswers(t *testing.T) {
 		}
 		return b
 	}
-	rsaKey, err := rsa.GenerateKey(rand.Reader, 2048)
-	if err != nil {
-		t.Fatal(err)
-	}
+	_, rsaKey := otherKeys(t)
 	for name, change := range map[string]func(r *joinRequest, n *joinAnswer){
 		"nothing":          func(_ *joinRequest, n *joinAnswer) { *n = joinAnswer{} },
 		"another CA":       func(_ *joinRequest, n *joinAnswer) { n.CA, n.CAKey = x.ca.cert.Raw, der(x.ca.key) },
@@ -275,36 +283,14 @@ func TestWrongAnswers(t *testing.T) {
 		"another cluster":  func(_ *joinRequest, n *joinAnswer) { n.Cluster = x.Cluster },
 		"another key":      func(_ *joinRequest, n *joinAnswer) { n.Certificate = a.leaf.Raw },
 		"another node": func(r *joinRequest, n *joinAnswer) {
-			pub, err := publicKey(r.CSR)
-			if err != nil {
-				t.Error(err)
-			}
-			leaf, err := a.ca.sign(newID(), pub)
-			if err != nil {
-				t.Error(err)
-			}
-			n.Certificate = leaf.Raw
+			n.Certificate = signRequest(t, a.ca, newID(), r).Raw
 		},
 		"another signer": func(r *joinRequest, n *joinAnswer) {
-			pub, err := publicKey(r.CSR)
-			if err != nil {
-				t.Error(err)
-			}
-			leaf, err := (&authority{cluster: a.Cluster, cert: x.ca.cert, key: x.ca.key}).sign(r.Node, pub)
-			if err != nil {
-				t.Error(err)
-			}
-			n.Certificate = leaf.Raw
+			n.Certificate = signRequest(t,
+				&authority{cluster: a.Cluster, cert: x.ca.cert, key: x.ca.key}, r.Node, r).Raw
 		},
 		"all of another": func(r *joinRequest, n *joinAnswer) {
-			pub, err := publicKey(r.CSR)
-			if err != nil {
-				t.Error(err)
-			}
-			leaf, err := x.ca.sign(r.Node, pub)
-			if err != nil {
-				t.Error(err)
-			}
+			leaf := signRequest(t, x.ca, r.Node, r)
 			*n = joinAnswer{Cluster: x.Cluster, Certificate: leaf.Raw, CA: x.ca.cert.Raw, CAKey: der(x.ca.key)}
 		},
 		"right": nil,
@@ -321,14 +307,7 @@ func TestWrongAnswers(t *testing.T) {
 				if err != nil {
 					return err
 				}
-				pub, err := publicKey(r.CSR)
-				if err != nil {
-					return err
-				}
-				leaf, err := a.ca.sign(r.Node, pub)
-				if err != nil {
-					return err
-				}
+				leaf := signRequest(t, a.ca, r.Node, r)
 				n := &joinAnswer{Cluster: a.Cluster, Certificate: leaf.Raw, CA: a.ca.cert.Raw, CAKey: der(a.ca.key)}
 				if change != nil {
 					change(r, n)
@@ -368,7 +347,8 @@ func TestJoinEndsWithItsContext(t *testing.T) {
 	})
 	token, _ := NewTokens(a, time.Now).Issue()
 	dir := newDir(t)
-	if _, _, err := Join(ctx, dir, addr, token, advertised); err == nil || !strings.Contains(err.Error(), "join again") {
+	if _, _, err := Join(ctx, dir, addr, token, advertised); err == nil ||
+		!strings.Contains(err.Error(), "join again") {
 		t.Error(err)
 	}
 	close(reached)
@@ -387,7 +367,8 @@ func TestUnwritableDirectoryKeepsTheToken(t *testing.T) {
 		t.Fatal(err)
 	}
 	token, _ := g.tokens.Issue()
-	if _, _, err := Join(t.Context(), dir, g.addr, token, advertised); err == nil || !strings.Contains(err.Error(), "make the cluster's folder") {
+	if _, _, err := Join(t.Context(), dir, g.addr, token, advertised); err == nil ||
+		!strings.Contains(err.Error(), "make the cluster's folder") {
 		t.Error(err)
 	}
 	if len(g.errs) > 0 {
@@ -413,4 +394,17 @@ func TestACopiedDirectoryJoinsUnderANewID(t *testing.T) {
 	if i.Node == before || i.Node != dir.NodeID() {
 		t.Errorf("node %s, was %s, is %s", i.Node, before, dir.NodeID())
 	}
+}
+
+// signRequest has a CA sign the key of a request, for that node.
+func signRequest(t *testing.T, ca *authority, node string, r *joinRequest) *x509.Certificate {
+	pub, err := publicKey(r.CSR)
+	if err != nil {
+		t.Error(err)
+	}
+	leaf, err := ca.sign(node, pub)
+	if err != nil {
+		t.Error(err)
+	}
+	return leaf
 }

@@ -46,20 +46,21 @@ func hasLeft(dir *datadir.Dir) (node string, left bool) {
 	return doc.Node, true
 }
 
-// putAway makes a new node of the directory of one that has left: what that had is moved to
-// the folder left-ID in it. The mark goes last, so that a crash before is made up for by
-// the next attempt. A directory of any other node stays as it is.
+// putAway turns the directory of a node that has left into that of a new node, and moves the old data to left-ID in it.
+// The mark moves last, so the next attempt finishes the work after a crash. Other directories stay as they are.
 func putAway(dir *datadir.Dir) error {
 	node, left := hasLeft(dir)
 	if !left {
 		return nil
 	}
+
 	to := dir.File("left-" + node)
 	err := os.MkdirAll(to, 0o700)
 	if err == nil && dir.NodeID() == node {
 		err = dir.Renew()
 	}
-	for _, name := range []string{"state.db", "state.db.damaged", "log", "snapshot.json", folder} { // all but the last as raftfsm names them
+	// all but the last as raftfsm names them
+	for _, name := range []string{"state.db", "state.db.damaged", "log", "snapshot.json", folder} {
 		if err != nil {
 			break
 		}
@@ -67,6 +68,7 @@ func putAway(dir *datadir.Dir) error {
 			err = nil
 		}
 	}
+
 	if err == nil {
 		err = errors.Join(datadir.SyncDir(to), datadir.SyncDir(dir.Path))
 	}

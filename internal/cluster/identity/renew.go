@@ -27,20 +27,16 @@ func (i *Identity) Expires() time.Time {
 	return i.leaf.NotAfter
 }
 
-// Refresh takes over the certificate and the key of the node's files, if they are others
-// than those in use and good, and signs a new certificate when that is due: connections
-// that are made from now on show it. It returns what it did, "" for nothing. On an error
-// what is in use stays.
+// Refresh loads the node's certificate and key if their files have changed, and renews the certificate when that is
+// due. New connections use the result. It returns what it did, "" for nothing. After an error the old pair stays in
+// use.
 func (i *Identity) Refresh(dir *datadir.Dir) (did string, err error) {
 	path := dir.File(folder)
-	leaf, err := readCertificate(filepath.Join(path, nodeFile))
+	leaf, key, err := readNodePair(path)
 	if err != nil {
 		return "", err
 	}
-	key, err := readKey(filepath.Join(path, nodeKeyFile))
-	if err != nil {
-		return "", err
-	}
+
 	i.mu.Lock()
 	same := leaf.Equal(i.leaf) && isOf(key, i.key.Public())
 	i.mu.Unlock()
@@ -54,12 +50,14 @@ func (i *Identity) Refresh(dir *datadir.Dir) (did string, err error) {
 		}
 		did = "taken from its files"
 	}
+
 	if now := time.Now(); !now.Before(due(leaf)) && i.ca.cert.NotAfter.After(leaf.NotAfter) {
 		if leaf, err = i.ca.renew(path, leaf, key); err != nil {
 			return "", err
 		}
 		did = "renewed"
 	}
+
 	if did != "" {
 		i.mu.Lock()
 		i.leaf, i.key = leaf, key
@@ -74,14 +72,16 @@ func (i *Identity) Refresh(dir *datadir.Dir) (did string, err error) {
 func (a *authority) renew(path string, leaf *x509.Certificate, key crypto.Signer) (*x509.Certificate, error) {
 	node, cluster, ok := parseName(leaf)
 	if !ok || cluster != a.cluster || leaf.CheckSignatureFrom(a.cert) != nil || !isOf(key, leaf.PublicKey) {
-		return nil, errors.New("the node's certificate has ended and is not one of this cluster and of the node's key, so it is not renewed")
+		return nil, errors.New("the node's certificate has ended and is not one of this cluster and of the node's " +
+			"key, so it is not renewed")
 	}
 	renewed, err := a.sign(node, key.Public())
 	if err == nil {
 		err = datadir.WriteFile(filepath.Join(path, nodeFile), encodePEM(pemCertificate, renewed.Raw))
 	}
 	if err != nil {
-		return nil, fmt.Errorf("renew the node's certificate, which ends at %s: %w", leaf.NotAfter.UTC().Format(time.RFC3339), err)
+		return nil, fmt.Errorf("renew the node's certificate, which ends at %s: %w",
+			leaf.NotAfter.UTC().Format(time.RFC3339), err)
 	}
 	return renewed, nil
 }

@@ -24,7 +24,9 @@ func put(t *testing.T, dir *datadir.Dir, leaf *x509.Certificate, key crypto.Sign
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, content := range map[string][]byte{nodeFile: encodePEM(pemCertificate, leaf.Raw), nodeKeyFile: encodePEM(pemKey, der)} {
+	for name, content := range map[string][]byte{
+		nodeFile: encodePEM(pemCertificate, leaf.Raw), nodeKeyFile: encodePEM(pemKey, der),
+	} {
 		if err := datadir.WriteFile(filepath.Join(dir.File(folder), name), content); err != nil {
 			t.Fatal(err)
 		}
@@ -35,7 +37,8 @@ func put(t *testing.T, dir *datadir.Dir, leaf *x509.Certificate, key crypto.Sign
 func (a *authority) living(t *testing.T, node string, key crypto.Signer, begin, end time.Time) *x509.Certificate {
 	t.Helper()
 	leaf, err := certify(&x509.Certificate{
-		DNSNames: []string{certName(node, a.cluster)}, NotBefore: begin, NotAfter: end, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
+		DNSNames: []string{certName(node, a.cluster)}, NotBefore: begin, NotAfter: end,
+		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 	}, a.cert, key.Public(), a.key)
 	if err != nil {
 		t.Fatal(err)
@@ -66,7 +69,8 @@ func TestACertificateIsRenewedWhenItIsDue(t *testing.T) {
 		time.Sleep(time.Hour)
 		refresh("renewed", "when a year is left")
 		refresh("", "and then")
-		if j, err := Load(dir); err != nil || j.leaf.Equal(former) || !j.leaf.Equal(i.leaf) || !isOf(j.key, i.key.Public()) || !i.Expires().After(former.NotAfter.AddDate(1, 0, 0)) {
+		if j, err := Load(dir); err != nil || j.leaf.Equal(former) || !j.leaf.Equal(i.leaf) ||
+			!isOf(j.key, i.key.Public()) || !i.Expires().After(former.NotAfter.AddDate(1, 0, 0)) {
 			t.Errorf("loaded %+v, renewed %+v: %v", j, i, err)
 		}
 		if !i.leaf.NotBefore.Equal(i.ca.cert.NotBefore) {
@@ -100,11 +104,11 @@ func TestTheCertificateIsTakenFromItsFilesWhenTheyChange(t *testing.T) {
 	server := a.ServerTLS()
 	shows := func(leaf *x509.Certificate) {
 		t.Helper()
-		_, c := meet(t, server, b.ClientTLS(a.Node, ProtoLink))
+		_, c := meet(t, server, b.ClientTLS(a.Node, ProtoPeer))
 		if c.err != nil || !c.state.PeerCertificates[0].Equal(leaf) {
 			t.Error("another certificate is shown:", c.err)
 		}
-		s, _ := meet(t, b.ServerTLS(), a.ClientTLS(b.Node, ProtoLink))
+		s, _ := meet(t, b.ServerTLS(), a.ClientTLS(b.Node, ProtoPeer))
 		if s.err != nil || !s.state.PeerCertificates[0].Equal(leaf) {
 			t.Error("another certificate is shown by who dials:", s.err)
 		}
@@ -124,9 +128,13 @@ func TestTheCertificateIsTakenFromItsFilesWhenTheyChange(t *testing.T) {
 		"foreign":        {foreign.leaf, foreign.key, "is of cluster " + foreign.Cluster},
 		"forged":         {foreign.ca.living(t, a.Node, key, now, now.Add(day)), key, "is of cluster"},
 		"another node's": {b.leaf, b.key, "is of node " + b.Node},
-		"ended":          {a.ca.living(t, a.Node, key, now.Add(-2*day), now.Add(-day)), key, "is not valid by this machine's clock"},
+		"ended": {
+			a.ca.living(t, a.Node, key, now.Add(-2*day), now.Add(-day)), key, "is not valid by this machine's clock",
+		},
 		"of another key": {first, key, "key is not that of its certificate"},
-		"not yet good":   {a.ca.living(t, a.Node, key, now.Add(day), now.Add(2*day)), key, "is not valid by this machine's clock"},
+		"not yet good": {
+			a.ca.living(t, a.Node, key, now.Add(day), now.Add(2*day)), key, "is not valid by this machine's clock",
+		},
 	} {
 		put(t, dir, c.leaf, c.key)
 		if did, err := a.Refresh(dir); did != "" || err == nil || !strings.Contains(err.Error(), c.want) {
@@ -176,9 +184,12 @@ func TestKeysOfAnyKind(t *testing.T) {
 		key crypto.Signer
 		pem string
 	}{
-		"openssl ecparam -genkey": {ec, "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n" + string(encodePEM("EC PRIVATE KEY", sec1))},
-		"openssl genrsa":          {rsaKey, string(encodePEM("RSA PRIVATE KEY", x509.MarshalPKCS1PrivateKey(rsaKey)))},
-		"openssl genpkey":         {edKey, string(encodePEM(pemKey, ed))},
+		"openssl ecparam -genkey": {
+			ec, "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n" +
+				string(encodePEM("EC PRIVATE KEY", sec1)),
+		},
+		"openssl genrsa":  {rsaKey, string(encodePEM("RSA PRIVATE KEY", x509.MarshalPKCS1PrivateKey(rsaKey)))},
+		"openssl genpkey": {edKey, string(encodePEM(pemKey, ed))},
 	} {
 		leaf := a.ca.living(t, a.Node, c.key, time.Now().Add(-time.Hour), time.Now().Add(24*time.Hour))
 		put(t, dir, leaf, c.key)
@@ -188,7 +199,8 @@ func TestKeysOfAnyKind(t *testing.T) {
 		if did, err := a.Refresh(dir); did != "taken from its files" || err != nil {
 			t.Errorf("%s: %q %v", name, did, err)
 		}
-		if s, c := meet(t, a.ServerTLS(), b.ClientTLS(a.Node, ProtoLink)); s.err != nil || c.err != nil || !c.state.PeerCertificates[0].Equal(leaf) {
+		if s, c := meet(t, a.ServerTLS(), b.ClientTLS(a.Node, ProtoPeer)); s.err != nil ||
+			c.err != nil || !c.state.PeerCertificates[0].Equal(leaf) {
 			t.Errorf("%s: %v %v", name, s.err, c.err)
 		}
 	}

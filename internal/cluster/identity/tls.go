@@ -10,7 +10,7 @@ import (
 // What a connection carries, as its ALPN says.
 const (
 	ProtoRaft  = "pogod-raft/1"  // raft, between members
-	ProtoLink  = "pogod-link/1"  // the cluster link, between members
+	ProtoPeer  = "pogod-peer/1"  // forwarding, pings and addresses, between members
 	ProtoState = "pogod-state/1" // a member's data file, for one whose own cannot be used
 	ProtoJoin  = "pogod-join/1"  // a node that joins, which has no certificate yet
 )
@@ -20,7 +20,7 @@ const (
 // handshake fails with ErrForeign if it is none.
 func (i *Identity) ServerTLS() *tls.Config {
 	byProto := map[string]*tls.Config{}
-	for _, proto := range []string{ProtoRaft, ProtoLink, ProtoState, ProtoJoin} {
+	for _, proto := range []string{ProtoRaft, ProtoPeer, ProtoState, ProtoJoin} {
 		c := config(proto)
 		c.GetCertificate = func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 			now := i.certificate()
@@ -40,16 +40,18 @@ func (i *Identity) ServerTLS() *tls.Config {
 		}
 		byProto[proto] = c
 	}
+
 	return &tls.Config{
 		MinVersion: tls.VersionTLS13,
 		GetConfigForClient: func(h *tls.ClientHelloInfo) (*tls.Config, error) {
 			if len(h.SupportedProtos) != 1 {
-				return nil, fmt.Errorf("the client asks for the protocols %q, not for one of this cluster port", h.SupportedProtos)
+				return nil, fmt.Errorf("the client asks for the protocols %q, not for one of this cluster port",
+					h.SupportedProtos)
 			}
 			if c := byProto[h.SupportedProtos[0]]; c != nil {
 				return c, nil
 			}
-			return byProto[ProtoLink], nil // which refuses every other, with the alert for that
+			return byProto[ProtoPeer], nil // which refuses every other, with the alert for that
 		},
 	}
 }
@@ -63,6 +65,7 @@ func (i *Identity) ClientTLS(node, proto string) *tls.Config {
 	if node != "" {
 		c.ServerName = certName(node, i.Cluster)
 	}
+
 	c.InsecureSkipVerify = true // VerifyConnection does it, for errors that name nodes and clusters
 	c.VerifyConnection = func(s tls.ConnectionState) error {
 		// First who it is: a stranger does not speak the protocol either.
@@ -88,7 +91,7 @@ func (i *Identity) Peer(s tls.ConnectionState) (node string, err error) {
 	return i.member(s.PeerCertificates)
 }
 
-// member returns whose the shown certificates are.
+// member returns the node that the certificates belong to.
 func (i *Identity) member(shown []*x509.Certificate) (node string, err error) {
 	if len(shown) == 0 {
 		return "", fmt.Errorf("%w: it shows no certificate", ErrForeign)

@@ -14,7 +14,7 @@ func TestMembersTalk(t *testing.T) {
 	t.Parallel()
 	a := found(t)
 	b := enrol(t, a.ca)
-	for _, proto := range []string{ProtoRaft, ProtoLink} {
+	for _, proto := range []string{ProtoRaft, ProtoPeer} {
 		for _, pair := range [][2]*Identity{{a, b}, {b, a}} {
 			server, client := pair[0], pair[1]
 			for _, wanted := range []string{server.Node, ""} { // "": any member
@@ -22,7 +22,8 @@ func TestMembersTalk(t *testing.T) {
 				if s.err != nil || c.err != nil {
 					t.Fatal(proto, s.err, c.err)
 				}
-				if s.state.NegotiatedProtocol != proto || c.state.NegotiatedProtocol != proto || c.state.Version != tls.VersionTLS13 {
+				if s.state.NegotiatedProtocol != proto ||
+					c.state.NegotiatedProtocol != proto || c.state.Version != tls.VersionTLS13 {
 					t.Errorf("%q %q %x", s.state.NegotiatedProtocol, c.state.NegotiatedProtocol, c.state.Version)
 				}
 				if node, err := server.Peer(s.state); node != client.Node || err != nil {
@@ -39,8 +40,9 @@ func TestMembersTalk(t *testing.T) {
 func TestClientWithoutCertificate(t *testing.T) {
 	t.Parallel()
 	a := found(t)
-	for _, proto := range []string{ProtoRaft, ProtoLink} {
-		if s, c := meet(t, a.ServerTLS(), credulous(nil, proto)); s.err == nil || !strings.Contains(s.err.Error(), "certificate") || c.err == nil {
+	for _, proto := range []string{ProtoRaft, ProtoPeer} {
+		if s, c := meet(t, a.ServerTLS(), credulous(nil, proto)); s.err == nil ||
+			!strings.Contains(s.err.Error(), "certificate") || c.err == nil {
 			t.Error(proto, s.err, c.err)
 		}
 	}
@@ -64,7 +66,8 @@ func TestWrongNodeAnswers(t *testing.T) {
 	if atServer.err == nil {
 		t.Error("the server did not notice")
 	}
-	if err := atClient.err; err == nil || errors.Is(err, ErrForeign) || !strings.Contains(err.Error(), "node "+b.Node+" answers at this address, not node "+c.Node) {
+	if err := atClient.err; err == nil || errors.Is(err, ErrForeign) ||
+		!strings.Contains(err.Error(), "node "+b.Node+" answers at this address, not node "+c.Node) {
 		t.Error(err)
 	}
 }
@@ -111,7 +114,7 @@ func TestStrangersAreRefusedBothWays(t *testing.T) {
 					}
 				}
 			}
-			for _, proto := range []string{ProtoRaft, ProtoLink} {
+			for _, proto := range []string{ProtoRaft, ProtoPeer} {
 				s, c := meet(t, a.ServerTLS(), credulous(x.Identity, proto))
 				refused(s.err)
 				if c.err == nil {
@@ -126,7 +129,9 @@ func TestStrangersAreRefusedBothWays(t *testing.T) {
 					}
 				}
 			}
-			_, err := a.Peer(tls.ConnectionState{HandshakeComplete: true, PeerCertificates: []*x509.Certificate{x.leaf}})
+			_, err := a.Peer(tls.ConnectionState{
+				HandshakeComplete: true, PeerCertificates: []*x509.Certificate{x.leaf},
+			})
 			refused(err)
 		})
 	}
@@ -151,7 +156,7 @@ func TestServerWantsOneProtocol(t *testing.T) {
 		{"http/1.1"},
 		{ProtoJoin, ProtoRaft},
 		{ProtoRaft, ProtoJoin},
-		{ProtoLink, "h2"},
+		{ProtoPeer, "h2"},
 		{ProtoJoin, ProtoJoin},
 	} {
 		for _, i := range []*Identity{nil, b} {
@@ -161,7 +166,8 @@ func TestServerWantsOneProtocol(t *testing.T) {
 		}
 	}
 	// A newer protocol is refused with the alert that says so.
-	if _, c := meet(t, a.ServerTLS(), credulous(b, "pogod-raft/2")); c.err == nil || !strings.Contains(c.err.Error(), "no application protocol") {
+	if _, c := meet(t, a.ServerTLS(), credulous(b, "pogod-raft/2")); c.err == nil ||
+		!strings.Contains(c.err.Error(), "no application protocol") {
 		t.Error(c.err)
 	}
 }
@@ -171,7 +177,7 @@ func TestServerChecksTheProtocolTwice(t *testing.T) {
 	t.Parallel()
 	a := found(t)
 	b := enrol(t, a.ca)
-	for _, proto := range []string{ProtoRaft, ProtoLink, ProtoJoin} {
+	for _, proto := range []string{ProtoRaft, ProtoPeer, ProtoJoin} {
 		c, err := a.ServerTLS().GetConfigForClient(&tls.ClientHelloInfo{SupportedProtos: []string{proto}})
 		if err != nil {
 			t.Fatal(err)
@@ -187,7 +193,8 @@ func TestClientWantsItsProtocol(t *testing.T) {
 	a := found(t)
 	b := enrol(t, a.ca)
 	server := &tls.Config{Certificates: []tls.Certificate{b.certificate()}} // a member, but no ALPN
-	if _, c := meet(t, server, a.ClientTLS(b.Node, ProtoLink)); c.err == nil || !strings.Contains(c.err.Error(), ProtoLink) {
+	if _, c := meet(t, server, a.ClientTLS(b.Node, ProtoPeer)); c.err == nil ||
+		!strings.Contains(c.err.Error(), ProtoPeer) {
 		t.Error(c.err)
 	}
 }
@@ -196,14 +203,14 @@ func TestOldTLSIsRefused(t *testing.T) {
 	t.Parallel()
 	a := found(t)
 	b := enrol(t, a.ca)
-	old := b.ClientTLS(a.Node, ProtoLink)
+	old := b.ClientTLS(a.Node, ProtoPeer)
 	old.MinVersion, old.MaxVersion = tls.VersionTLS12, tls.VersionTLS12
 	if s, c := meet(t, a.ServerTLS(), old); s.err == nil || c.err == nil {
 		t.Error(s.err, c.err)
 	}
-	server := credulous(b, ProtoLink)
+	server := credulous(b, ProtoPeer)
 	server.MaxVersion = tls.VersionTLS12
-	if s, c := meet(t, server, a.ClientTLS(b.Node, ProtoLink)); s.err == nil || c.err == nil {
+	if s, c := meet(t, server, a.ClientTLS(b.Node, ProtoPeer)); s.err == nil || c.err == nil {
 		t.Error(s.err, c.err)
 	}
 }
@@ -212,7 +219,7 @@ func TestNoSessionIsResumed(t *testing.T) {
 	t.Parallel()
 	a := found(t)
 	server := a.ServerTLS()
-	client := enrol(t, a.ca).ClientTLS(a.Node, ProtoLink)
+	client := enrol(t, a.ca).ClientTLS(a.Node, ProtoPeer)
 	client.SessionTicketsDisabled = false
 	client.ClientSessionCache = tls.NewLRUClientSessionCache(0)
 	for range 3 {
@@ -238,7 +245,8 @@ func TestNames(t *testing.T) {
 		{strings.ToUpper(right)},
 	} {
 		leaf, err := certify(&x509.Certificate{
-			DNSNames: names, NotAfter: time.Now().Add(time.Hour), ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
+			DNSNames: names, NotAfter: time.Now().Add(time.Hour),
+			ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 		}, a.ca.cert, a.key.Public(), a.ca.key)
 		if err != nil {
 			t.Fatal(err)

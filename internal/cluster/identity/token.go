@@ -66,14 +66,18 @@ func (t *Tokens) IssueWorker() (line string, expires time.Time) { return t.issue
 func (t *Tokens) issue(worker bool) (line string, expires time.Time) {
 	secret := make([]byte, secretSize)
 	_, _ = rand.Read(secret) // never fails
+
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	now := t.now()
 	if len(t.made) == maxTokens {
-		closed := slices.IndexFunc(t.made, func(k *token) bool { return k.state == tokenUsed || !now.Before(k.expires) })
+		closed := slices.IndexFunc(t.made, func(k *token) bool {
+			return k.state == tokenUsed || !now.Before(k.expires)
+		})
 		oldest := max(closed, 0)
 		t.made = slices.Delete(t.made, oldest, oldest+1)
 	}
+
 	k := &token{hash: sha256.Sum256(secret), expires: now.Add(tokenLife), worker: worker}
 	t.made = append(t.made, k)
 	return tokenPrefix + tokenEncoding.EncodeToString(append(t.pin[:], secret...)), k.expires
@@ -84,15 +88,18 @@ func parseToken(line string) (pin [sha256.Size]byte, secret []byte, err error) {
 	text, ok := strings.CutPrefix(strings.TrimSpace(line), tokenPrefix)
 	b, err := tokenEncoding.DecodeString(text)
 	if !ok || err != nil || len(b) != len(pin)+secretSize {
-		return pin, nil, fmt.Errorf("this is not a whole token: it is the line that `pogod cluster token` prints, %q and 64 characters", tokenPrefix)
+		return pin, nil, fmt.Errorf("this is not a whole token: "+
+			"it is the line that `pogod cluster token` prints, %q and 64 characters", tokenPrefix)
 	}
 	return [sha256.Size]byte(b), b[len(pin):], nil
 }
 
 // Why a token is refused, in words for who joins.
 var (
-	errUnknown = errors.New("the token is wrong: one is good at the node that made it alone, until that node restarts; `pogod cluster token` makes a new one")
-	errUsed    = errors.New("the token has been used, and each brings in one node; `pogod cluster token` makes a new one")
+	errUnknown = errors.New("the token is wrong: " +
+		"one is good at the node that made it alone, until that node restarts; `pogod cluster token` makes a new one")
+	errUsed = errors.New("the token has been used, and each brings in one node; " +
+		"`pogod cluster token` makes a new one")
 	errExpired = errors.New("the token has expired, after 15 minutes; `pogod cluster token` makes a new one")
 	errClaimed = errors.New("another node is joining with this token; `pogod cluster token` makes one for each node")
 )
@@ -102,12 +109,14 @@ func (t *Tokens) claim(secret []byte) (*token, error) {
 	hash := sha256.Sum256(secret)
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	var found *token
 	for _, k := range t.made {
 		if subtle.ConstantTimeCompare(k.hash[:], hash[:]) == 1 {
 			found = k
 		}
 	}
+
 	switch {
 	case found == nil:
 		return nil, errUnknown

@@ -37,7 +37,8 @@ func TestTokenLine(t *testing.T) {
 	i, h := found(t), new(hands)
 	tokens := NewTokens(i, h.now)
 	line, expires := tokens.Issue()
-	if !strings.HasPrefix(line, "pogod1_") || len(line) != 71 || strings.ContainsAny(line, "\n =+/") || !expires.Equal(h.now().Add(15*time.Minute)) {
+	if !strings.HasPrefix(line, "pogod1_") || len(line) != 71 ||
+		strings.ContainsAny(line, "\n =+/") || !expires.Equal(h.now().Add(15*time.Minute)) {
 		t.Error(line, expires)
 	}
 	if other, _ := tokens.Issue(); other == line {
@@ -50,7 +51,10 @@ func TestTokenLine(t *testing.T) {
 	if tokens.made[0].hash != sha256.Sum256(secret) {
 		t.Error("not the hash of the secret is kept")
 	}
-	for _, bad := range []string{"", "pogod1_", line[1:], line[:70], line + "A", line[:70] + "=", strings.Replace(line, "pogod1", "pogod2", 1), line[:40] + " " + line[41:]} {
+	for _, bad := range []string{
+		"", "pogod1_", line[1:], line[:70], line + "A", line[:70] + "=", strings.Replace(line, "pogod1", "pogod2", 1),
+		line[:40] + " " + line[41:],
+	} {
 		if _, _, err := parseToken(bad); err == nil || !strings.Contains(err.Error(), "pogod cluster token") {
 			t.Errorf("%q: %v", bad, err)
 		}

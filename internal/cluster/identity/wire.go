@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/netip"
 	"strconv"
+	"strings"
 )
 
 const (
@@ -60,7 +61,8 @@ func decodeRequest(b []byte) (*joinRequest, error) {
 		return nil, fmt.Errorf("the request to join is damaged: %w", err)
 	}
 	if r.Version != joinVersion {
-		return nil, fmt.Errorf("the request to join has version %d, this node speaks version %d: run the same pogod on both", r.Version, joinVersion)
+		return nil, fmt.Errorf("the request to join has version %d, this node speaks version %d: "+
+			"run the same pogod on both", r.Version, joinVersion)
 	}
 	if !validID(r.Node) {
 		return nil, fmt.Errorf("the request to join is damaged: the node's id %q is not 16 hexadecimal digits", r.Node)
@@ -119,7 +121,8 @@ func checkAddress(s string) error {
 	}
 	if ip, err := netip.ParseAddr(host); err == nil {
 		if ip.Unmap().IsUnspecified() || ip.Unmap().IsMulticast() || ip.Zone() != "" {
-			return fmt.Errorf("the address %q cannot be reached from elsewhere: name the host or its address in the network", s)
+			return fmt.Errorf("the address %q cannot be reached from elsewhere: "+
+				"name the host or its address in the network", s)
 		}
 		return nil
 	}
@@ -130,17 +133,8 @@ func checkAddress(s string) error {
 }
 
 func validHost(s string) bool {
-	if s == "" || len(s) > 253 {
-		return false
-	}
-	for _, c := range s {
-		switch {
-		case c >= 'a' && c <= 'z', c >= 'A' && c <= 'Z', c >= '0' && c <= '9', c == '-', c == '.', c == '_':
-		default:
-			return false
-		}
-	}
-	return true
+	const allowed = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._"
+	return s != "" && len(s) <= 253 && strings.Trim(s, allowed) == ""
 }
 
 // checkReach refuses a loopback address for a node that reaches the cluster over the
@@ -150,14 +144,10 @@ func checkReach(address string, local net.Addr) error {
 	if err != nil || from.Addr().Unmap().IsLoopback() {
 		return nil
 	}
-	host, _, _ := net.SplitHostPort(address)
+	host, port, _ := net.SplitHostPort(address)
 	if ip, err := netip.ParseAddr(host); host == "localhost" || err == nil && ip.Unmap().IsLoopback() {
-		return fmt.Errorf("the members cannot reach this node at %s, which is on their own machines: set [cluster] advertise, perhaps to %s", address, net.JoinHostPort(from.Addr().Unmap().String(), port(address)))
+		return fmt.Errorf("the members cannot reach this node at %s, which is on their own machines: "+
+			"set [cluster] advertise, perhaps to %s", address, net.JoinHostPort(from.Addr().Unmap().String(), port))
 	}
 	return nil
-}
-
-func port(address string) string {
-	_, p, _ := net.SplitHostPort(address)
-	return p
 }

@@ -17,8 +17,10 @@ func TestAddresses(t *testing.T) {
 		}
 	}
 	for _, s := range []string{
-		"", "host", "host:", ":8083", "host:0", "host:65536", "host:-1", "host:http", "host:8083:1", "0.0.0.0:8083", "[::]:8083", "[::ffff:0.0.0.0]:8083",
-		"::1:8083", "[fe80::1%eth0]:8083", "224.0.0.1:8083", "ho st:8083", "höst:8083", "host\n:8083", "h/o:80", strings.Repeat("a", 254) + ":8083",
+		"", "host", "host:", ":8083", "host:0", "host:65536", "host:-1", "host:http", "host:8083:1", "0.0.0.0:8083",
+		"[::]:8083", "[::ffff:0.0.0.0]:8083",
+		"::1:8083", "[fe80::1%eth0]:8083", "224.0.0.1:8083", "ho st:8083", "höst:8083", "host\n:8083", "h/o:80",
+		strings.Repeat("a", 254) + ":8083",
 	} {
 		if err := checkAddress(s); err == nil {
 			t.Errorf("%q is accepted", s)
@@ -28,7 +30,8 @@ func TestAddresses(t *testing.T) {
 
 func TestLoopbackIsNotAdvertisedOverTheNetwork(t *testing.T) {
 	t.Parallel()
-	near, far := &net.TCPAddr{IP: net.IPv4(127, 0, 0, 2), Port: 5000}, &net.TCPAddr{IP: net.IPv4(10, 0, 0, 7), Port: 5000}
+	near, far := &net.TCPAddr{IP: net.IPv4(127, 0, 0, 2), Port: 5000},
+		&net.TCPAddr{IP: net.IPv4(10, 0, 0, 7), Port: 5000}
 	for _, s := range []string{"127.0.0.1:8083", "[::1]:8083", "localhost:8083", "[::ffff:127.0.0.1]:8083"} {
 		if err := checkReach(s, near); err != nil {
 			t.Error(err)
@@ -45,7 +48,9 @@ func TestLoopbackIsNotAdvertisedOverTheNetwork(t *testing.T) {
 }
 
 func validRequest() *joinRequest {
-	return &joinRequest{Version: joinVersion, Node: "0123456789abcdef", Secret: make([]byte, secretSize), Address: advertised}
+	return &joinRequest{
+		Version: joinVersion, Node: "0123456789abcdef", Secret: make([]byte, secretSize), Address: advertised,
+	}
 }
 
 func TestMessageLimits(t *testing.T) {
@@ -73,7 +78,9 @@ func TestMessageLimits(t *testing.T) {
 func FuzzDecodeRequest(f *testing.F) {
 	r := validRequest()
 	r.CSR = []byte{0x30}
-	for _, seed := range []any{r, validRequest(), &joinRequest{Version: 2}, nil, "x", []int{1}, map[string]any{"version": "1"}} {
+	for _, seed := range []any{
+		r, validRequest(), &joinRequest{Version: 2}, nil, "x", []int{1}, map[string]any{"version": "1"},
+	} {
 		b, err := json.Marshal(seed)
 		if err != nil {
 			f.Fatal(err)
@@ -89,7 +96,8 @@ func FuzzDecodeRequest(f *testing.F) {
 			}
 			return
 		}
-		if r.Version != joinVersion || !validID(r.Node) || len(r.Secret) != secretSize || checkAddress(r.Address) != nil {
+		if r.Version != joinVersion || !validID(r.Node) ||
+			len(r.Secret) != secretSize || checkAddress(r.Address) != nil {
 			t.Errorf("%+v", r)
 		}
 		if key, err := publicKey(r.CSR); (key == nil) == (err == nil) {

@@ -6,16 +6,16 @@ import (
 	"time"
 )
 
-// book is what the leader knows beyond the state. What is answered late, of entries of an
-// earlier leadership, is noted in the book of that one, which nobody reads any more.
-type book struct {
-	sessions []*session      // by id: the live ones, and until the next prune some that are not
-	queues   map[string]*lot // those that pools name
-	turns    map[string]*int // by pool: entries with Reserves for it, for the share of later queues
-	last     uint64          // the session that one of several equal ones was left behind for, see seat
-	floor    uint64          // credits of before it say nothing: an earlier leader may have given them away
+// softState is what the leader knows beyond the replicated state. Each leadership has a new one, so late outcomes of an
+// earlier leadership go into one that nobody reads.
+type softState struct {
+	sessions []*session         // by id: the live ones, and until the next prune some that are not
+	queues   map[string]*supply // those that pools name
+	turns    map[string]*int    // by pool: entries with Reserves for it, for the share of later queues
+	last     uint64             // the session that last won a tie, see rank
+	floor    uint64             // credits from before this entry are void: an earlier leader may have spent them
 
-	table table // of assign
+	assignment assignment // of assign
 }
 
 // session is a node's session as the leader knows it.
@@ -26,7 +26,7 @@ type session struct {
 	pools     []pool // its credits
 	proposals []*proposal
 
-	counts bool          // heard says something; otherwise it is to be counted from the next look
+	counts bool          // heard is set; otherwise the next check sets it
 	heard  time.Duration // Mono, when a batch of it came last
 	batch  uint64        // the number of the entry that carries it, see Leader.given
 	ending bool          // an EndSession is under way
@@ -37,14 +37,14 @@ type session struct {
 // pool is what is left of a pool's credits.
 type pool struct {
 	name   string
-	queues []*lot
+	queues []*supply
 	turns  *int
 	free   int
 	spent  int // of free, by proposals
 }
 
-// lot is the ready jobs of a queue.
-type lot struct {
+// supply is the ready jobs of a queue.
+type supply struct {
 	queue   string
 	claimed int // ready jobs that Reserves on their way will take
 
@@ -57,23 +57,23 @@ type lot struct {
 type proposal struct {
 	session *session
 	pool    string
-	queue   *lot
+	queue   *supply
 	n       int
 	old     int    // of n, jobs that its own entry does not push
 	index   uint64 // of its entry; 0 until it is applied
 }
 
-func newBook() *book {
-	return &book{queues: map[string]*lot{}, turns: map[string]*int{}}
+func newSoftState() *softState {
+	return &softState{queues: map[string]*supply{}, turns: map[string]*int{}}
 }
 
 // find returns where a session is, or would be.
-func (b *book) find(id uint64) (i int, ok bool) {
+func (b *softState) find(id uint64) (i int, ok bool) {
 	return slices.BinarySearchFunc(b.sessions, id, func(s *session, id uint64) int { return cmp.Compare(s.id, id) })
 }
 
 // session returns what is known of a session; a new one may be of this node or not.
-func (b *book) session(id uint64) (s *session, known bool) {
+func (b *softState) session(id uint64) (s *session, known bool) {
 	i, known := b.find(id)
 	if !known {
 		b.sessions = slices.Insert(b.sessions, i, &session{id: id})
@@ -82,14 +82,14 @@ func (b *book) session(id uint64) (s *session, known bool) {
 }
 
 // live notes that a session is live and of a node; own says whether of this one.
-func (b *book) live(id uint64, own bool) *session {
+func (b *softState) live(id uint64, own bool) *session {
 	s, _ := b.session(id)
 	s.own = own
 	return s
 }
 
 // begin forgets the credits of before floor.
-func (b *book) begin(floor uint64) {
+func (b *softState) begin(floor uint64) {
 	b.floor = floor
 	for _, s := range b.sessions {
 		if s.applied < floor {
@@ -99,9 +99,10 @@ func (b *book) begin(floor uint64) {
 }
 
 // credit notes what a session says, and forgets the proposals that it has seen.
-func (b *book) credit(s *session, c Credits) {
+func (b *softState) credit(s *session, c Credits) {
 	s.applied = c.Applied
 	s.proposals = slices.DeleteFunc(s.proposals, func(p *proposal) bool { return p.index != 0 && p.index <= c.Applied })
+
 	if len(s.pools) != len(c.Pools) {
 		s.pools = make([]pool, len(c.Pools))
 	}
@@ -110,7 +111,7 @@ func (b *book) credit(s *session, c Credits) {
 		if p.turns == nil || p.name != said.Name {
 			p.name, p.turns = said.Name, entryOf(b.turns, said.Name)
 		}
-		if !slices.EqualFunc(p.queues, said.Queues, func(t *lot, queue string) bool { return t.queue == queue }) {
+		if !slices.EqualFunc(p.queues, said.Queues, func(t *supply, queue string) bool { return t.queue == queue }) {
 			p.queues = nil
 			for _, queue := range said.Queues {
 				t := entryOf(b.queues, queue)
@@ -120,6 +121,7 @@ func (b *book) credit(s *session, c Credits) {
 		}
 		p.free, p.spent = said.Free, 0
 	}
+
 	for _, p := range s.proposals {
 		s.spend(p.pool, p.n)
 	}
@@ -165,16 +167,16 @@ func (p *proposal) unclaim() {
 // Offer takes a node's credits.
 func (l *Leader) Offer(c Credits) {
 	l.mu.Lock()
-	s, known := l.book.session(c.Session)
+	s, known := l.soft.session(c.Session)
 	if !known {
 		node, ok := l.cfg.State.Sessions()[c.Session]
 		s.own = ok && node == l.cfg.Node
 	}
-	if c.Applied < max(s.applied, l.book.floor) {
+	if c.Applied < max(s.applied, l.soft.floor) {
 		l.mu.Unlock()
 		return // overtaken
 	}
-	l.book.credit(s, c)
+	l.soft.credit(s, c)
 	l.mu.Unlock()
 	if !c.Follows {
 		l.signal()
@@ -192,7 +194,7 @@ func (l *Leader) prune() {
 // retain forgets all sessions but the live ones, and returns these. mu is held.
 func (l *Leader) retain(live map[uint64]string) map[uint64]string {
 	again := false
-	l.book.sessions = slices.DeleteFunc(l.book.sessions, func(s *session) bool {
+	l.soft.sessions = slices.DeleteFunc(l.soft.sessions, func(s *session) bool {
 		if _, ok := live[s.id]; ok {
 			return false
 		}

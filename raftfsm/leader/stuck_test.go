@@ -18,7 +18,7 @@ func TestARaftThatRefusesAllEntriesIsGivenUp(t *testing.T) {
 	t.Parallel()
 	c := clock.NewFake(time.UnixMilli(begin))
 	var given error
-	b := barred{clock: c, give: func(why error) { given = why }}
+	b := stuckTransfer{clock: c, give: func(why error) { given = why }}
 	refused := fmt.Errorf("%w: %w", raftfsm.ErrNotSent, raft.ErrLeadershipTransferInProgress)
 	refuse := func(times int, every time.Duration) {
 		for range times {
@@ -27,11 +27,11 @@ func TestARaftThatRefusesAllEntriesIsGivenUp(t *testing.T) {
 		}
 	}
 
-	refuse(29, barredFor/30)
+	refuse(29, stuckFor/30)
 	b.note(nil) // the handover has ended
 	refuse(3, time.Hour)
 	b.note(raft.ErrNotLeader)
-	refuse(30, barredFor/30)
+	refuse(30, stuckFor/30)
 	if given != nil {
 		t.Fatal(given)
 	}
@@ -46,9 +46,9 @@ func TestRefusedEntriesAreNoted(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
 	given := make(chan error, 100)
-	b.barred.give = func(why error) { given <- why }
+	b.stuck.give = func(why error) { given <- why }
 	b.lead()
-	for range barredFor/time.Second + 1 {
+	for range stuckFor/time.Second + 1 {
 		wait := b.Submit(nil, nil)
 		(<-b.raft.entries).resolve(nil, raft.ErrLeadershipTransferInProgress)
 		if _, err := wait(); !errors.Is(err, raftfsm.ErrNotSent) {

@@ -14,32 +14,32 @@ import (
 )
 
 const (
-	// silence is how long a link may be silent, and how long a part of a frame may take
+	// silence is how long a connection may be silent, and how long a part of a frame may take
 	// to be written. pingEvery is how often each side says something.
 	silence   = 2 * time.Second
 	pingEvery = 500 * time.Millisecond
 
-	// maxRequests bounds the requests that wait for their answers on a link, at each end:
+	// maxRequests bounds the requests that wait for their answers on a connection, at each end:
 	// one more is not sent; the reader of the other end waits.
 	maxRequests = 1024
 
 	// maxQueue bounds the frames that wait to be written. More means a peer that writes
-	// but does not read, and ends the link.
+	// but does not read, and ends the connection.
 	maxQueue = 8 * maxRequests
 )
 
 var (
-	errLost  = errors.New("the link was lost before the answer came")
-	errSwept = errors.New("the leader changed before the answer came")
+	errLost          = errors.New("the connection was lost before the answer came")
+	errLeaderChanged = errors.New("the leader changed before the answer came")
 )
 
-// link is one connection between two nodes, dialed or accepted. Both sides may ask, and
-// both answer; nodes ask on the links that they have dialed, except in Overtake.
-type link struct {
+// peerConn is one connection between two nodes, dialed or accepted. Both sides may ask, and
+// both answer; nodes ask on the connections that they have dialed, except in Overtake.
+type peerConn struct {
 	k     *conn
 	node  string        // the other side
 	wake  chan struct{} // holds one signal: frames wait
-	quit  chan struct{} // closed when the link has ended
+	quit  chan struct{} // closed when the connection has ended
 	slots chan struct{} // the other side's requests that this one works on
 
 	dialed  bool           // by this node
@@ -59,9 +59,9 @@ type outgoing struct {
 	r *request // nil: no answer is awaited
 }
 
-// request waits for its answer. begun is guarded by the link's mu, the rest by done.
+// request waits for its answer. begun is guarded by the connection's mu, the rest by done.
 type request struct {
-	l     *link
+	pc    *peerConn
 	own   bool // it is for that very node, not for the leader
 	id    uint64
 	begun bool          // its frame may be on its way
@@ -70,63 +70,61 @@ type request struct {
 	err   error
 }
 
-func newLink(k *conn) *link {
-	return &link{
+func newPeerConn(k *conn) *peerConn {
+	return &peerConn{
 		k: k, node: k.node,
 		wake: make(chan struct{}, 1), quit: make(chan struct{}), slots: make(chan struct{}, maxRequests),
 		pending: map[uint64]*request{},
 	}
 }
 
-// post queues a frame without an answer; it is dropped when the link has ended.
-func (l *link) post(b []byte, id uint64) {
+// post queues a frame without an answer; it is dropped when the connection has ended.
+func (pc *peerConn) post(b []byte, id uint64) {
 	seal(b, id)
-	l.mu.Lock()
-	full := len(l.queue) >= maxQueue
-	if !l.ended && !full {
-		l.enqueue(outgoing{b: b})
+	pc.mu.Lock()
+	full := len(pc.queue) >= maxQueue
+	if !pc.ended && !full {
+		pc.enqueue(outgoing{b: b})
 	}
-	l.mu.Unlock()
+	pc.mu.Unlock()
 	if full {
-		l.end()
+		pc.end()
 	}
 }
 
 // enqueue leaves a frame to the writer. mu is held.
-func (l *link) enqueue(o outgoing) {
-	l.queue = append(l.queue, o)
-	select {
-	case l.wake <- struct{}{}:
-	default:
-	}
+func (pc *peerConn) enqueue(o outgoing) {
+	pc.queue = append(pc.queue, o)
+	notify(pc.wake)
 }
 
 // request queues a frame that is answered. Frames are written in the order of the calls.
-func (l *link) request(b []byte) *request {
-	return l.await(&request{l: l, done: make(chan struct{})}, b)
+func (pc *peerConn) request(b []byte) *request {
+	return pc.await(&request{pc: pc, done: make(chan struct{})}, b)
 }
 
-// requestOf is request of that very node, whoever leads.
-func (l *link) requestOf(b []byte) *request {
-	return l.await(&request{l: l, own: true, done: make(chan struct{})}, b)
+// requestOf is request for the peer itself: a change of the leader does not fail it.
+func (pc *peerConn) requestOf(b []byte) *request {
+	return pc.await(&request{pc: pc, own: true, done: make(chan struct{})}, b)
 }
 
-func (l *link) await(r *request, b []byte) *request {
-	l.mu.Lock()
-	defer l.mu.Unlock()
+func (pc *peerConn) await(r *request, b []byte) *request {
+	pc.mu.Lock()
+	defer pc.mu.Unlock()
+
 	switch {
-	case l.ended:
-		r.err = fmt.Errorf("%w: the link to node %s is down", raftfsm.ErrNotSent, l.node)
-	case len(l.pending) >= maxRequests:
-		r.err = fmt.Errorf("%w: %d requests to node %s wait already", raftfsm.ErrNotSent, maxRequests, l.node)
+	case pc.ended:
+		r.err = fmt.Errorf("%w: the connection to node %s is down", raftfsm.ErrNotSent, pc.node)
+	case len(pc.pending) >= maxRequests:
+		r.err = fmt.Errorf("%w: %d requests to node %s wait already", raftfsm.ErrNotSent, maxRequests, pc.node)
 	case len(b)-4 > maxFrame:
 		r.err = fmt.Errorf("%w: a frame of %d bytes", raftfsm.ErrNotSent, len(b))
 	default:
-		l.lastID++
-		r.id = l.lastID
+		pc.lastID++
+		r.id = pc.lastID
 		seal(b, r.id)
-		l.pending[r.id] = r
-		l.enqueue(outgoing{b, r})
+		pc.pending[r.id] = r
+		pc.enqueue(outgoing{b, r})
 		return r
 	}
 	close(r.done)
@@ -138,77 +136,78 @@ func (r *request) wait(ctx context.Context) (answer, error) {
 	select {
 	case <-r.done:
 	case <-ctx.Done():
-		r.l.mu.Lock()
-		delete(r.l.pending, r.id)
-		r.l.mu.Unlock()
+		r.pc.mu.Lock()
+		delete(r.pc.pending, r.id)
+		r.pc.mu.Unlock()
 		return answer{}, ctx.Err()
 	}
 	if r.err != nil {
 		return answer{}, r.err
 	}
+
 	f := fields{b: r.body}
 	a := f.answer()
 	if err := f.done(); err != nil {
 		return answer{}, err
 	}
-	return a, a.err(r.l.node)
+	return a, a.err(r.pc.node)
 }
 
 // answered takes an answer in. One that nobody waits for any more is dropped.
-func (l *link) answered(f frame) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if r := l.pending[f.id]; r != nil {
-		delete(l.pending, f.id)
+func (pc *peerConn) answered(f frame) {
+	pc.mu.Lock()
+	defer pc.mu.Unlock()
+	if r := pc.pending[f.id]; r != nil {
+		delete(pc.pending, f.id)
 		r.body = f.body
 		close(r.done)
 	}
 }
 
-// sweep fails all requests that wait for the leader, or all when the link has ended: those of which not a byte was written are surely not
-// sent, and never will be.
-func (l *link) sweep(reason error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for id, r := range l.pending {
-		if r.own && !l.ended {
+// failPending fails the requests that wait for the leader, or all requests if the connection has ended. One of which no
+// byte was written fails with raftfsm.ErrNotSent, and will never be written.
+func (pc *peerConn) failPending(reason error) {
+	pc.mu.Lock()
+	defer pc.mu.Unlock()
+	for id, r := range pc.pending {
+		if r.own && !pc.ended {
 			continue
 		}
-		r.err = fmt.Errorf("node %s: %w", l.node, reason)
+		r.err = fmt.Errorf("node %s: %w", pc.node, reason)
 		if !r.begun {
 			r.err = fmt.Errorf("%w: %w", raftfsm.ErrNotSent, r.err)
 		}
-		delete(l.pending, id)
+		delete(pc.pending, id)
 		close(r.done)
 	}
 }
 
-// end closes the link and fails what waits. It is idempotent.
-func (l *link) end() {
-	l.mu.Lock()
-	if !l.ended {
-		l.ended = true
-		l.queue = nil
-		close(l.quit)
+// end closes the connection and fails what waits. It is idempotent.
+func (pc *peerConn) end() {
+	pc.mu.Lock()
+	if !pc.ended {
+		pc.ended = true
+		pc.queue = nil
+		close(pc.quit)
 	}
-	l.mu.Unlock()
-	_ = l.k.Close()
-	l.sweep(errLost)
+	pc.mu.Unlock()
+	_ = pc.k.Close()
+	pc.failPending(errLost)
 }
 
 // next takes the next frame to be written, nil when there is none. A request that nobody
 // waits for any more is skipped.
-func (l *link) next() []byte {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for len(l.queue) > 0 {
-		o := l.queue[0]
-		l.queue[0] = outgoing{}
-		l.queue = l.queue[1:]
+func (pc *peerConn) next() []byte {
+	pc.mu.Lock()
+	defer pc.mu.Unlock()
+	for len(pc.queue) > 0 {
+		o := pc.queue[0]
+		pc.queue[0] = outgoing{}
+		pc.queue = pc.queue[1:]
 		if o.r == nil {
 			return o.b
 		}
-		if l.pending[o.r.id] == o.r {
+		if pc.pending[o.r.id] == o.r {
 			o.r.begun = true
 			return o.b
 		}
@@ -216,34 +215,35 @@ func (l *link) next() []byte {
 	return nil
 }
 
-// write writes frames until the link ends.
-func (l *link) write() {
-	defer l.end()
-	w := bufio.NewWriterSize(paced{l.k}, 64<<10)
+// write writes frames until the connection ends.
+func (pc *peerConn) write() {
+	defer pc.end()
+	w := bufio.NewWriterSize(paced{pc.k}, 64<<10)
 	for {
-		if b := l.next(); b != nil {
+		if b := pc.next(); b != nil {
 			if _, err := w.Write(b); err != nil {
 				return
 			}
 			continue
 		}
+
 		if err := w.Flush(); err != nil {
 			return
 		}
 		select {
-		case <-l.wake:
-		case <-l.quit:
+		case <-pc.wake:
+		case <-pc.quit:
 			return
 		}
 	}
 }
 
-// read hands each frame to handle, until the link ends or handle fails.
-func (l *link) read(r *bufio.Reader, handle func(l *link, f frame) error) error {
+// read hands each frame to handle, until the connection ends or handle fails.
+func (pc *peerConn) read(r *bufio.Reader, handle func(pc *peerConn, f frame) error) error {
 	for {
 		f, err := readFrame(r)
 		if err == nil {
-			err = handle(l, f)
+			err = handle(pc, f)
 		}
 		if err != nil {
 			return err
@@ -251,7 +251,7 @@ func (l *link) read(r *bufio.Reader, handle func(l *link, f frame) error) error 
 	}
 }
 
-// paced bounds how long a link stands still, whatever the size of its frames.
+// paced bounds how long a connection stands still, whatever the size of its frames.
 type paced struct{ *conn }
 
 func (p paced) Read(b []byte) (int, error) {
@@ -284,6 +284,7 @@ func greet(k *conn, r *bufio.Reader, own hello, dialed bool) (hello, error) {
 	b := appendHello(newFrame(opHello, 1024), own)
 	seal(b, 0)
 	say := func() error { _, err := paced{k}.Write(b); return err }
+
 	if dialed {
 		if err := say(); err != nil {
 			return hello{}, err
@@ -298,6 +299,7 @@ func greet(k *conn, r *bufio.Reader, own hello, dialed bool) (hello, error) {
 			return hello{}, err
 		}
 	}
+
 	if f.op != opHello {
 		return hello{}, fmt.Errorf("%w: op %d instead of a hello", errMalformed, f.op)
 	}

@@ -17,9 +17,9 @@ import (
 	"pogod/raftfsm/leader"
 )
 
-// idle is a link that nobody writes.
-func idle(n *node) *link {
-	return newLink(&conn{Conn: tls.Client(new(net.TCPConn), nil), node: other, c: n.Cluster})
+// idle is a connection that nobody writes.
+func idle(n *node) *peerConn {
+	return newPeerConn(&conn{Conn: tls.Client(new(net.TCPConn), nil), node: other, c: n.Cluster})
 }
 
 func TestRequestsThatAreLost(t *testing.T) {
@@ -30,11 +30,11 @@ func TestRequestsThatAreLost(t *testing.T) {
 	if b := l.next(); b == nil || !begun.begun || queued.begun {
 		t.Fatal("the first is not on its way, or the second is")
 	}
-	l.sweep(errSwept)
-	if _, err := begun.wait(t.Context()); !errors.Is(err, errSwept) || errors.Is(err, raftfsm.ErrNotSent) {
+	l.failPending(errLeaderChanged)
+	if _, err := begun.wait(t.Context()); !errors.Is(err, errLeaderChanged) || errors.Is(err, raftfsm.ErrNotSent) {
 		t.Error("on its way:", err)
 	}
-	if _, err := queued.wait(t.Context()); !errors.Is(err, errSwept) || !errors.Is(err, raftfsm.ErrNotSent) {
+	if _, err := queued.wait(t.Context()); !errors.Is(err, errLeaderChanged) || !errors.Is(err, raftfsm.ErrNotSent) {
 		t.Error("not on its way:", err)
 	}
 	if l.next() != nil {
@@ -43,7 +43,7 @@ func TestRequestsThatAreLost(t *testing.T) {
 	last := l.request(newFrame(opReadIndex, 0))
 	l.end()
 	if _, err := last.wait(t.Context()); !errors.Is(err, errLost) || !errors.Is(err, raftfsm.ErrNotSent) {
-		t.Error("when the link ended:", err)
+		t.Error("when the connection ended:", err)
 	}
 	if _, err := l.request(newFrame(opReadIndex, 0)).wait(t.Context()); !errors.Is(err, raftfsm.ErrNotSent) {
 		t.Error("after that:", err)
@@ -77,7 +77,7 @@ func TestRequestsAreBounded(t *testing.T) {
 	default:
 	}
 	l.post(newFrame(opPing, 0), 0)
-	get(t, l.quit, "the end of a link that nobody reads")
+	get(t, l.quit, "the end of a connection that nobody reads")
 }
 
 // visitor is a node without a Cluster, which does what a test wants.
@@ -96,7 +96,7 @@ func visit(t *testing.T, n, as *node, proto string) visitor {
 	t.Cleanup(func() { c.Close() })
 	_ = c.SetDeadline(time.Now().Add(patience))
 	s := visitor{c, bufio.NewReader(c)}
-	if proto == identity.ProtoLink {
+	if proto == identity.ProtoPeer {
 		s.say(t, appendHello(newFrame(opHello, 0), hello{}), 0)
 		if f, err := readFrame(s.r); err != nil || f.op != opHello {
 			t.Fatal(f.op, err)
@@ -132,7 +132,7 @@ func member(t *testing.T, at *node) *node {
 	t.Helper()
 	n := newNode(t).join(at)
 	n.Close()
-	at.journal.await(t, 1, "link down", n.id)
+	at.journal.await(t, 1, "peer disconnected", n.id)
 	return n
 }
 
@@ -149,13 +149,13 @@ func TestMalformedFrameEndsTheLink(t *testing.T) {
 		"another hello":  func(s visitor) { s.say(t, appendHello(newFrame(opHello, 0), hello{}), 0) },
 		"an endless one": func(s visitor) { seal(long, 0); long[3] = 0xff; _, _ = s.Write(long) },
 	} {
-		before := a.journal.said("a link was closed")
-		s := visit(t, a, b, identity.ProtoLink)
+		before := a.journal.said("a connection was closed")
+		s := visit(t, a, b, identity.ProtoPeer)
 		send(s)
 		if _, err := s.hears(1); err == nil || errors.Is(err, os.ErrDeadlineExceeded) {
 			t.Errorf("%s: %v", name, err)
 		}
-		a.journal.await(t, before+1, "level=WARN", "a link was closed", b.id, "malformed frame")
+		a.journal.await(t, before+1, "level=WARN", "a connection was closed", b.id, "malformed frame")
 	}
 	if n := len(a.leader.called); n != 0 {
 		t.Error("the leader was called:", <-a.leader.called)
@@ -165,14 +165,15 @@ func TestMalformedFrameEndsTheLink(t *testing.T) {
 func TestARequestOfANewerNodeIsDeclined(t *testing.T) {
 	t.Parallel()
 	a := found(t)
-	s := visit(t, a, member(t, a), identity.ProtoLink)
+	s := visit(t, a, member(t, a), identity.ProtoPeer)
 	s.say(t, append(newFrame(99, 3), "new"...), 1)
-	if got, err := s.hears(1); err != nil || got.class != classDeclined || !strings.Contains(got.text, a.id+" runs an older pogod") {
+	if got, err := s.hears(1); err != nil || got.class != classDeclined ||
+		!strings.Contains(got.text, a.id+" runs an older pogod") {
 		t.Fatal(got, err)
 	}
 	s.say(t, newFrame(opReadIndex, 0), 2)
 	if got, err := s.hears(2); err != nil || got.class != classNone {
-		t.Error("the link did not go on:", got, err)
+		t.Error("the connection did not go on:", got, err)
 	}
 }
 
@@ -180,7 +181,7 @@ func TestAnotherVersionIsRefusedOnBothSides(t *testing.T) {
 	t.Parallel()
 	a := found(t)
 	b := member(t, a)
-	c, err := tls.Dial("tcp", a.listens, b.cfg.Identity.ClientTLS(a.id, identity.ProtoLink))
+	c, err := tls.Dial("tcp", a.listens, b.cfg.Identity.ClientTLS(a.id, identity.ProtoPeer))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -192,7 +193,7 @@ func TestAnotherVersionIsRefusedOnBothSides(t *testing.T) {
 	}
 	a.journal.await(t, 1, b.id, "run the same pogod on all nodes")
 	if _, err := readFrame(s.r); err == nil {
-		t.Error("the link lives on")
+		t.Error("the connection lives on")
 	}
 }
 
@@ -202,16 +203,16 @@ func TestSilentStrangerIsClosed(t *testing.T) {
 	a := found(t)
 	b := member(t, a)
 	begun := time.Now()
-	s := visit(t, a, b, identity.ProtoLink)
+	s := visit(t, a, b, identity.ProtoPeer)
 	if _, err := s.hears(1); err == nil || time.Since(begun) < silence {
 		t.Error(err, "after", time.Since(begun))
 	}
-	if c, err := tls.Dial("tcp", a.listens, b.cfg.Identity.ClientTLS(a.id, identity.ProtoLink)); err != nil {
+	if c, err := tls.Dial("tcp", a.listens, b.cfg.Identity.ClientTLS(a.id, identity.ProtoPeer)); err != nil {
 		t.Error(err)
 	} else if _, err := c.Read(make([]byte, 1)); err == nil {
 		t.Error("greeted first")
 	}
-	a.journal.await(t, 2, "a link from a node ended", b.id, "nothing heard for 2s")
+	a.journal.await(t, 2, "a connection from a node ended", b.id, "nothing heard for 2s")
 }
 
 // The reader waits when too many requests are under way, and goes on after that.
@@ -219,11 +220,11 @@ func TestRequestsUnderWayAreBounded(t *testing.T) {
 	t.Parallel()
 	a := found(t)
 	b := member(t, a)
-	s := visit(t, a, b, identity.ProtoLink)
+	s := visit(t, a, b, identity.ProtoPeer)
 	release := a.leader.keep(t)
 	const more = 100
 	sent := make(chan struct{})
-	go func() { // ended by the link's reading, or its end
+	go func() { // ended by the connection's reading, or its end
 		defer close(sent)
 		for i := range uint64(maxRequests + more) {
 			frame := appendSubmit(newFrame(opSubmit, 0), submit{batch: []byte("b")})
@@ -253,7 +254,7 @@ func TestBatchIsSeenThroughWhenItsLinkEnds(t *testing.T) {
 	t.Parallel()
 	a := found(t)
 	b := member(t, a)
-	s := visit(t, a, b, identity.ProtoLink)
+	s := visit(t, a, b, identity.ProtoPeer)
 	a.leader.keep(t)
 	for i := range uint64(maxRequests + 1) {
 		s.say(t, appendSubmit(newFrame(opSubmit, 0), submit{batch: []byte("b")}), i+1)
@@ -265,7 +266,7 @@ func TestBatchIsSeenThroughWhenItsLinkEnds(t *testing.T) {
 	eventually(t, "all are waited for", func() bool { return a.leader.waits.Load() == maxRequests+1 })
 }
 
-// What a node offered holds as long as a link from it does.
+// What a node offered holds as long as a connection from it does.
 func TestOfferOutlivesOneOfTwoLinks(t *testing.T) {
 	t.Parallel()
 	a := found(t)
@@ -277,16 +278,18 @@ func TestOfferOutlivesOneOfTwoLinks(t *testing.T) {
 	}
 	offer := func(s visitor, session uint64) {
 		t.Helper()
-		s.say(t, appendCredits(newFrame(opOffer, 0), leader.Credits{Session: session, Applied: 3, Pools: []leader.Pool{{Name: "p", Free: 2}}}), 0)
+		s.say(t, appendCredits(newFrame(opOffer, 0), leader.Credits{
+			Session: session, Applied: 3, Pools: []leader.Pool{{Name: "p", Free: 2}},
+		}), 0)
 		a.wants(fmt.Sprintf("offer {Session:%d Applied:3 Pools:[{Name:p Queues:[] Free:2}] Follows:false}", session))
 	}
-	first := visit(t, a, b, identity.ProtoLink)
+	first := visit(t, a, b, identity.ProtoPeer)
 	offer(first, 7)
-	second := visit(t, a, b, identity.ProtoLink)
+	second := visit(t, a, b, identity.ProtoPeer)
 	read(second)
-	ended := a.journal.said("a link from a node ended", b.id)
+	ended := a.journal.said("a connection from a node ended", b.id)
 	first.Close()
-	a.journal.await(t, ended+1, "a link from a node ended", b.id)
+	a.journal.await(t, ended+1, "a connection from a node ended", b.id)
 	read(second) // and no offer came
 	offer(second, 8)
 	second.Close()
@@ -335,8 +338,8 @@ func TestPeerThatDoesNotReadIsGivenUp(t *testing.T) {
 		}
 	}()
 	// Not over the proxy, whose buffers would take it all.
-	a.book.learn(identity.Peer{ID: b.id, Address: ln.Addr().String(), Version: 99})
-	a.journal.await(t, 1, "link up", b.id, ln.Addr().String())
+	a.table.learn(identity.Peer{ID: b.id, Address: ln.Addr().String(), Version: 99})
+	a.journal.await(t, 1, "peer connected", b.id, ln.Addr().String())
 	a.lead(b.id)
 	get(t, a.changed, "who leads")
 	half, behind := a.submit(strings.Repeat("x", 17<<20)), a.submit("y")
@@ -354,7 +357,7 @@ func TestPeerThatDoesNotReadIsGivenUp(t *testing.T) {
 func TestPortRefuses(t *testing.T) {
 	t.Parallel()
 	a, foreign := found(t), found(t)
-	for _, proto := range []string{identity.ProtoLink, identity.ProtoRaft, "h2"} {
+	for _, proto := range []string{identity.ProtoPeer, identity.ProtoRaft, "h2"} {
 		credulous := foreign.cfg.Identity.ClientTLS("", proto)
 		credulous.VerifyConnection = nil
 		c, err := tls.Dial("tcp", a.listens, credulous)
@@ -380,7 +383,9 @@ func TestJoinsAreBounded(t *testing.T) {
 	const more = 4
 	closed := make(chan struct{}, joins+more)
 	for range joins + more {
-		c, err := tls.Dial("tcp", a.listens, &tls.Config{InsecureSkipVerify: true, NextProtos: []string{identity.ProtoJoin}})
+		c, err := tls.Dial("tcp", a.listens, &tls.Config{
+			InsecureSkipVerify: true, NextProtos: []string{identity.ProtoJoin},
+		})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -6,22 +6,22 @@ import (
 	"slices"
 )
 
-// roll is all queues, in the order of their numbers, and when each has something for a Tick.
+// queueSet is all queues, in the order of their numbers, and when each has something for a Tick.
 // With many thousands of queues nothing may look at each of them for every entry.
-type roll struct {
+type queueSet struct {
 	byName map[string]*queueState
 	all    []*queueState
-	due    []int64 // by queueState.slot, unix milliseconds: nothing is due there before. Apart from the queues, so that a Tick reads little memory
+	due    []int64 // by queueState.slot: a lower bound, unix milliseconds. One array, so a Tick reads little
 	last   uint32  // the greatest number that was given: none is given twice
 	first  int64   // no queue is due before; a lower bound while stale
 	stale  bool
 }
 
-func newRoll() roll { return roll{byName: map[string]*queueState{}, first: math.MaxInt64} }
+func newQueueSet() queueSet { return queueSet{byName: map[string]*queueState{}, first: math.MaxInt64} }
 
 // add takes a queue in, whose number is greater than all before.
-func (r *roll) add(q *queueState) {
-	q.roll, q.slot = r, len(r.all)
+func (r *queueSet) add(q *queueState) {
+	q.set, q.slot = r, len(r.all)
 	r.last = max(r.last, q.id)
 	r.byName[q.name] = q
 	r.all = append(r.all, q)
@@ -30,8 +30,10 @@ func (r *roll) add(q *queueState) {
 }
 
 // number returns the queue with that number, nil when there is none.
-func (r *roll) number(id uint64) *queueState {
-	i, found := slices.BinarySearchFunc(r.all, id, func(q *queueState, id uint64) int { return cmp.Compare(uint64(q.id), id) })
+func (r *queueSet) number(id uint64) *queueState {
+	i, found := slices.BinarySearchFunc(r.all, id, func(q *queueState, id uint64) int {
+		return cmp.Compare(uint64(q.id), id)
+	})
 	if !found {
 		return nil
 	}
@@ -43,7 +45,7 @@ func (q *queueState) due() int64 {
 	if q.gauges.Completed > q.def.MaxCompleted { // it was lowered
 		return 0
 	}
-	return min(q.nextDue, q.nextExpiry, q.nextKeyEnd, q.trimDue(), q.lookDue())
+	return min(q.nextDue, q.nextExpiry, q.nextKeyEnd, q.trimDue(), q.idleCheckDue())
 }
 
 // wake sees that a Tick comes at a time, by lowering one of the queue's bounds.
@@ -56,7 +58,7 @@ func (q *queueState) wake(bound *int64, at int64) {
 
 // schedule notes when a queue is due, after that may have changed.
 func (q *queueState) schedule() {
-	r := q.roll
+	r := q.set
 	old, due := r.due[q.slot], q.due()
 	r.due[q.slot] = due
 	if due <= r.first {
@@ -67,7 +69,7 @@ func (q *queueState) schedule() {
 }
 
 // next returns when the first queue is due.
-func (r *roll) next() int64 {
+func (r *queueSet) next() int64 {
 	if r.stale {
 		r.first, r.stale = math.MaxInt64, false
 		for _, due := range r.due {
@@ -78,7 +80,7 @@ func (r *roll) next() int64 {
 }
 
 // remove takes queues out.
-func (r *roll) remove(queues []*queueState) {
+func (r *queueSet) remove(queues []*queueState) {
 	for _, q := range queues {
 		delete(r.byName, q.name)
 		r.all[q.slot] = nil

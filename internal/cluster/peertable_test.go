@@ -21,7 +21,7 @@ func peerAt(id, port string, version uint64) identity.Peer {
 
 func TestBookTakesTheNewest(t *testing.T) {
 	t.Parallel()
-	b := newBook(peerAt(self, "1", 5))
+	b := newPeerTable(peerAt(self, "1", 5))
 	changes := func() int {
 		select {
 		case <-b.changed:
@@ -40,10 +40,11 @@ func TestBookTakesTheNewest(t *testing.T) {
 		{peerAt(other, "3", 0), 0, peerAt(other, "2", 0)}, // as new
 		{peerAt(other, "3", 2), 1, peerAt(other, "3", 2)},
 		{peerAt(other, "2", 1), 0, peerAt(other, "3", 2)}, // late
-		{peerAt(other, "3", 4), 1, peerAt(other, "3", 4)}, // a restart: its version must be known, or an older one would win elsewhere
-		{peerAt(self, "9", 4), 0, peerAt(self, "1", 5)},   // its own past
-		{peerAt(self, "9", 5), 0, peerAt(self, "1", 5)},   // nobody else's to say
-		{peerAt(self, "9", 9), 0, peerAt(self, "1", 5)},   // its own future
+		// a restart: its version must be known, or an older one would win elsewhere
+		{peerAt(other, "3", 4), 1, peerAt(other, "3", 4)},
+		{peerAt(self, "9", 4), 0, peerAt(self, "1", 5)}, // its own past
+		{peerAt(self, "9", 5), 0, peerAt(self, "1", 5)}, // nobody else's to say
+		{peerAt(self, "9", 9), 0, peerAt(self, "1", 5)}, // its own future
 	} {
 		b.learn(c.learn)
 		var got identity.Peer
@@ -74,7 +75,7 @@ func TestBookTakesTheNewest(t *testing.T) {
 
 func TestBookIsBounded(t *testing.T) {
 	t.Parallel()
-	b := newBook(peerAt(self, "1", 5))
+	b := newPeerTable(peerAt(self, "1", 5))
 	for i := range maxPeers + 10 {
 		b.learn(peerAt(fmt.Sprintf("%016x", i+100), "1", 1))
 	}
@@ -100,14 +101,14 @@ func TestBookIsBounded(t *testing.T) {
 func TestBookIsKept(t *testing.T) {
 	t.Parallel()
 	a := found(t)
-	a.book.learn(peerAt(other, "2", 3))
+	a.table.learn(peerAt(other, "2", 3))
 	eventually(t, "the file has it", func() bool {
 		peers, err := readPeers(a.dir)
-		return err == nil && reflect.DeepEqual(peers, a.book.all())
+		return err == nil && reflect.DeepEqual(peers, a.table.all())
 	})
 	a.Close()
 	a.open()
-	if got := a.book.address(other); got != "10.0.0.7:2" {
+	if got := a.table.address(other); got != "10.0.0.7:2" {
 		t.Error(got)
 	}
 	if st, err := os.Stat(a.dir.File(peersFile)); err != nil || st.Mode().Perm() != 0o600 {

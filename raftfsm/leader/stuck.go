@@ -1,0 +1,51 @@
+package leader
+
+import (
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"pogod/internal/clock"
+)
+
+// stuckFor is how long raft may refuse entries during a transfer of leadership. It tries for half a second, and then
+// waits for the member: up to 5 seconds, plus the time to connect.
+const stuckFor = 15 * time.Second
+
+// errStuck says what is wrong then, and what mends it.
+var errStuck = fmt.Errorf("raft has refused all entries for %s, since it was to hand leadership over, "+
+	"and would do so for ever", stuckFor)
+
+// stuckTransfer detects a transfer of leadership that hangs. raft then takes no entries, and its heartbeats keep the
+// others from electing another leader.
+type stuckTransfer struct {
+	clock clock.Clock
+	give  func(why error) // may be nil
+
+	mu   sync.Mutex    // guards the rest
+	on   bool          // the last answer was such a refusal
+	last time.Duration // when it came, Mono
+	sum  time.Duration // since the first one, no step above a second: a process that was paused has heard nothing
+}
+
+// note takes what raft answered to an entry.
+func (b *stuckTransfer) note(err error) {
+	now := b.clock.Mono()
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if !errors.Is(err, raft.ErrLeadershipTransferInProgress) {
+		b.on, b.sum = false, 0
+		return
+	}
+
+	if b.on {
+		b.sum += min(now-b.last, time.Second)
+	}
+	b.on, b.last = true, now
+	if b.sum >= stuckFor && b.give != nil {
+		b.give(errStuck)
+	}
+}
