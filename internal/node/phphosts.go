@@ -207,27 +207,31 @@ func (n *node) reloads(life context.Context) {
 		changed, stop := n.watchFiles(life)
 		defer func() { stop() }()
 		for {
-			bounded, cancel := context.WithTimeout(life, reloadWithin)
 			select {
 			case <-n.hangups:
-				n.reloadOnHangup(bounded)
+				n.reloadOnHangup(life)
 			case file := <-changed:
-				n.log.Info("a PHP file has changed: new PHP hosts are started", "file", file)
-				if n.now.Load().ScriptsMoved() {
-					_, _ = source{n}.Reconfigure(bounded, false) // which logs its errors
-				} else {
-					_ = source{n}.Reload(bounded) // likewise
-				}
+				n.reloadOnChange(life, file)
 			case <-n.rewatch:
 				stop()
 				changed, stop = n.watchFiles(life)
 			case <-life.Done():
-				cancel()
 				return
 			}
-			cancel()
 		}
 	})
+}
+
+func (n *node) reloadOnChange(life context.Context, file string) {
+	ctx, cancel := context.WithTimeout(life, reloadWithin)
+	defer cancel()
+
+	n.log.Info("a PHP file has changed: new PHP hosts are started", "file", file)
+	if n.now.Load().ScriptsMoved() {
+		_, _ = source{n}.Reconfigure(ctx, false) // which logs its errors
+	} else {
+		_ = source{n}.Reload(ctx) // likewise
+	}
 }
 
 // watchFiles tells of changed PHP files until stop or the end of life, if that is wanted;

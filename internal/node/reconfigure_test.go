@@ -11,13 +11,17 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	"pogod/internal/cluster"
 	"pogod/internal/command"
 	"pogod/internal/config"
 	"pogod/internal/systemd"
 	"pogod/queue"
+	"pogod/raftfsm/leader"
 	"pogod/workers"
 )
 
@@ -219,4 +223,38 @@ func TestReconfiguredPushTimeout(t *testing.T) {
 		!errors.Is(err, command.ErrOutcomeUnknown) {
 		t.Error(err)
 	}
+}
+
+// deadlineSpy is a leader that notes how much time a request has, and refuses it.
+type deadlineSpy struct {
+	cluster.Leader
+	left chan time.Duration
+}
+
+func (s deadlineSpy) ReadIndex(ctx context.Context) (uint64, error) {
+	deadline, _ := ctx.Deadline()
+	s.left <- time.Until(deadline)
+	return 0, errors.New("refused")
+}
+
+// The time for a reload counts from the signal, however long the node has waited for one.
+func TestLateHangupHasItsWholeTime(t *testing.T) {
+	t.Parallel()
+	cfg := configuration(t, t.TempDir(), "")
+	synctest.Test(t, func(t *testing.T) {
+		spy := deadlineSpy{left: make(chan time.Duration, 1)}
+		n := &node{
+			log: slog.New(slog.DiscardHandler), manager: &systemd.Notifier{}, hangups: make(chan os.Signal, 1),
+			leader: &leader.Leader{}, toLeader: spy, reread: func() (*config.Config, error) { return cfg, nil },
+		}
+		n.now.Store(cfg)
+		n.reloads(t.Context())
+		t.Cleanup(n.background.Wait)
+
+		time.Sleep(time.Hour) // of synctest's clock
+		n.hangups <- syscall.SIGHUP
+		if left := <-spy.left; left != reloadWithin {
+			t.Errorf("the reload has %s, not %s", left, reloadWithin)
+		}
+	})
 }

@@ -77,7 +77,10 @@ func (n *node) ping(life context.Context, every time.Duration) {
 }
 
 // reloadOnHangup is a reload that the service manager may have asked for.
-func (n *node) reloadOnHangup(ctx context.Context) {
+func (n *node) reloadOnHangup(life context.Context) {
+	ctx, cancel := context.WithTimeout(life, reloadWithin)
+	defer cancel()
+
 	n.log.Info("SIGHUP: the configuration is read again, and new PHP hosts are started")
 	n.notified(n.manager.Reloading("reading the configuration again"))
 	status := "serving"
