@@ -125,6 +125,9 @@ func (h *Handler) find(p string) (k kind, name, info string) {
 			if h.isScript(script) {
 				return isScript, script, pathInfo(p, script)
 			}
+			if _, err := os.Stat(h.path(script)); err != nil { // nor is anything below it, however many parts follow
+				return isNothing, "", ""
+			}
 		}
 	}
 	slash := strings.HasSuffix(p, "/")
