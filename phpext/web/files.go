@@ -29,6 +29,9 @@ var encodings = []struct{ name, suffix string }{{"br", ".br"}, {"gzip", ".gz"}}
 // was before. It is often a source, whatever else the name says; .inc always is.
 var leftBehind = []string{".bak", ".backup", ".orig", ".rej", ".save", ".sav", ".old", ".swp", ".swo", ".tmp", ".dist", ".inc", "~"}
 
+// published are the only ends with which a name that has .php. in it is not taken for a script's copy.
+var published = strings.Fields(".txt .html .css .js .mjs .map .json .svg .png .jpg .jpeg .gif .webp .pdf")
+
 // isSource tells names whose content PHP, here or behind another server, would run, and
 // those of such content compressed, or left behind.
 func isSource(name string) bool {
@@ -41,6 +44,8 @@ func isSource(name string) bool {
 	switch {
 	case strings.HasPrefix(ext, ".php"), ext == ".phtml", ext == ".phar", ext == ".pht":
 		return true
+	case strings.Contains(path.Base(name), ".php."):
+		return !slices.Contains(published, ext)
 	}
 	return slices.ContainsFunc(leftBehind, func(end string) bool { return strings.HasSuffix(name, end) })
 }
