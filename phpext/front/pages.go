@@ -120,6 +120,7 @@ func (p *Pages) refuse(w http.ResponseWriter, r *http.Request, err error) {
 // answer passes the answer on. It returns false when the client has gone before its end.
 func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) bool {
 	server := http.NewResponseController(w)
+	body := announced{to: w}
 	for began := false; ; {
 		select {
 		case <-x.changed:
@@ -148,9 +149,10 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) bool
 				length(r, head, len(part))
 			}
 			put(w, head)
+			body.expect(head.Header)
 		}
 		for err == nil && len(part) > 0 {
-			if _, err = w.Write(part); err == nil {
+			if err = body.write(part); err == nil {
 				part, err = x.body.take()
 			}
 		}
