@@ -53,6 +53,8 @@ func NewServer(h http.Handler, log *slog.Logger) *Server {
 		ErrorLog:          slog.NewLogLogger(log.Handler(), slog.LevelDebug),
 		Protocols:         new(http.Protocols),
 	}
+	// The deadline of a stream ends it with a frame, which a client that reads nothing never takes.
+	s.http.HTTP2 = &http.HTTP2Config{WriteByteTimeout: idleTimeout}
 	s.http.Protocols.SetHTTP1(true)
 	s.http.Protocols.SetHTTP2(true)
 	s.http.Protocols.SetUnencryptedHTTP2(true)
