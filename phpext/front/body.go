@@ -6,6 +6,7 @@ import (
 	"io"
 	"net/http"
 	"os"
+	"time"
 
 	"pogod/phpext/relay"
 )
@@ -36,6 +37,9 @@ func (s *store) receive(w http.ResponseWriter, r *http.Request) (b *body, err er
 		return nil, errTooLarge
 	}
 	server := http.NewResponseController(w)
+	if r.ProtoMajor == 1 {
+		_ = server.SetReadDeadline(time.Time{}) // that of paced: this body is read
+	}
 	from := &pacedReader{r.Body, newPace(s.patience, func() { _ = server.SetReadDeadline(past) })} // a client that has gone sends nothing
 
 	whole := false
@@ -47,6 +51,9 @@ func (s *store) receive(w http.ResponseWriter, r *http.Request) (b *body, err er
 	}
 	if !whole && err == nil {
 		err = b.spill(from)
+	}
+	if r.ProtoMajor == 1 && errors.Is(err, errFull) {
+		_ = server.SetReadDeadline(time.Now().Add(s.patience)) // its rest is not
 	}
 	if err != nil {
 		b.close()

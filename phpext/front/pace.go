@@ -68,6 +68,9 @@ func (s *store) paced(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		p := &pacedWriter{ResponseWriter: w, server: http.NewResponseController(w)}
 		p.pace = newPace(s.patience, func() { _ = p.server.SetWriteDeadline(past) }) // a client that has gone needs none
+		if r.ProtoMajor == 1 && r.ContentLength != 0 {                               // net/http waits for a body that nobody reads
+			_ = p.server.SetReadDeadline(time.Now().Add(s.patience))
+		}
 		next.ServeHTTP(p, r)
 	})
 }
