@@ -30,7 +30,8 @@ const (
 	readyWithin = time.Minute // what a host has to get ready, before it is killed
 )
 
-// mostStarting bounds the hosts that start at once: they would only slow each other down.
+// mostStarting bounds the hosts that start at once: they would only slow each other down. Each
+// set may start one beyond it, for the others may hang.
 var mostStarting = max(4, 2*runtime.GOMAXPROCS(0))
 
 // release is hosts that were started together, from the same code and the same settings.
@@ -105,10 +106,11 @@ func (h *Hosts) sameWebLocked(s *Set) *place {
 // dueLocked returns hosts that are to be started now, and when to look again, 0 for not by
 // itself. mu is held.
 func (h *Hosts) dueLocked(now time.Time) (due []*host, wait time.Duration) {
-	starting := 0
+	starting, sets := 0, map[*Set]bool{}
 	for _, p := range h.places {
 		if p.host != nil && !p.host.ready {
 			starting++
+			sets[p.set] = true
 		}
 	}
 	for _, p := range h.places {
@@ -121,9 +123,10 @@ func (h *Hosts) dueLocked(now time.Time) (due []*host, wait time.Duration) {
 			}
 			continue
 		}
-		if starting++; starting > mostStarting {
-			break // the next that is ready, or ends, makes room
+		if starting++; starting > mostStarting && sets[p.set] {
+			continue // the next that is ready, or ends, makes room
 		}
+		sets[p.set] = true
 		p.host = &host{place: p, startedAt: now, over: make(chan struct{})}
 		due = append(due, p.host)
 	}
