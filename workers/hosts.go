@@ -276,6 +276,7 @@ func (h *Hosts) dismiss(op link.Op, hosts []*host) {
 		}
 		if pid != 0 && op == link.Retire {
 			h.cfg.Leave(pid)
+			h.limitPage(x)
 		}
 	}
 }

@@ -69,3 +69,23 @@ func (h *Hosts) Pages() PageStatus {
 	}
 	return s
 }
+
+// lastPageWithin is how long a host that was replaced may go on with its page, beside finish_timeout.
+const lastPageWithin = 10 * time.Minute
+
+// limitPage gives a host of pages that retires an end: an event stream has none of its own.
+func (h *Hosts) limitPage(x *host) {
+	pages := x.place.set.Spec.Pages
+	if pages == nil {
+		return
+	}
+
+	within := lastPageWithin + time.Duration(pages.FinishSeconds*float64(time.Second))
+	h.cfg.Clock.AfterFunc(within, func() {
+		h.mu.Lock()
+		defer h.mu.Unlock()
+		if x.exit == nil {
+			x.killLocked(fmt.Sprintf("a page still ran %s after its host was replaced", within))
+		}
+	})
+}
