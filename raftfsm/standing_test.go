@@ -3,6 +3,7 @@ package raftfsm_test
 import (
 	"math"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"pogod/raftfsm"
@@ -35,9 +36,20 @@ func (b *proposerBench) wantStanding(applied uint64, want raftfsm.Standing) {
 
 func TestASilentSessionIsKeptAlive(t *testing.T) {
 	t.Parallel()
+	synctest.Test(t, silentSessionIsKeptAlive)
+}
+
+func silentSessionIsKeptAlive(t *testing.T) {
 	b := withSession(t)
+	silence := func() {
+		for range 2 {
+			synctest.Wait() // the last batch has landed, and the last tick is dealt with
+			b.clock.Advance(ttl / 12)
+		}
+	}
+
 	for i := range 5 {
-		b.clock.Advance(ttl / 6)
+		silence()
 		x := b.batch()
 		if len(x.commands) != 0 || x.Number != uint64(i+1) {
 			t.Errorf("%+v", x)
@@ -46,12 +58,13 @@ func TestASilentSessionIsKeptAlive(t *testing.T) {
 		<-b.Confirmed()
 	}
 	// Without a leader it goes on asking, and is confirmed as soon as there is one.
-	b.clock.Advance(ttl / 6)
+	silence()
 	b.batch().answer(nil, raftfsm.ErrNotSent)
 	b.paused(1)
 	b.batch().appliedAs(20)
 	<-b.Confirmed()
 	b.wantStanding(20, raftfsm.Fresh)
+	synctest.Wait()
 	b.Nudge()
 	b.batch().applied()
 }
