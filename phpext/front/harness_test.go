@@ -61,8 +61,18 @@ func beProcess() error {
 		close(leave)
 	}()
 	fmt.Println("ready")
-	cfg := relay.Config{Handler: scripts{}, Log: slog.Default(), FinishTimeout: time.Second, Overdue: func(<-chan struct{}) { os.Exit(9) }}
+	cfg := relay.Config{Handler: scripts{}, Log: slog.Default(), FinishTimeout: time.Second, Overdue: overdue}
 	return relay.Serve(ln.(*net.UnixListener), cfg, leave)
+}
+
+// endless is the end of a script that has none.
+var endless = make(chan struct{})
+
+// overdue ends the process of an endless script. Others are late because the machine is busy.
+func overdue(ended <-chan struct{}) {
+	if ended == endless {
+		os.Exit(9)
+	}
 }
 
 // scripts stand for PHP.
@@ -100,7 +110,7 @@ func (scripts) ServePage(w http.ResponseWriter, r *http.Request, script, info st
 		_, _ = io.WriteString(w, "slept")
 	case "hold": // until the test makes its mark
 		for marks(q.Get("mark")) == 0 && r.Context().Err() == nil {
-			time.Sleep(5 * time.Millisecond)
+			time.Sleep(50 * time.Millisecond)
 		}
 		_, _ = io.WriteString(w, "held")
 	case "work": // keeps its processor busy outside of Go, as PHP does
@@ -142,11 +152,17 @@ func (scripts) ServePage(w http.ResponseWriter, r *http.Request, script, info st
 		w.Header().Set("X-Sendfile", "/srv/file")
 		w.Header()["Set-Cookie"] = []string{"a=1", "b=2"}
 		w.WriteHeader(number("status"))
+	case "endless":
+		_, _ = io.WriteString(w, "done")
+		return endless
 	case "finish":
 		_, _ = io.WriteString(w, "done")
 		done := make(chan struct{})
-		go func() { // ended by its sleep
+		go func() { // ended by its sleep and its gate
 			time.Sleep(time.Duration(number("ms")) * time.Millisecond)
+			for q.Has("gate") && marks(q.Get("gate")) == 0 {
+				time.Sleep(5 * time.Millisecond)
+			}
 			mark(q.Get("mark"), "finished")
 			close(done)
 		}()

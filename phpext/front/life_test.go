@@ -274,22 +274,31 @@ func TestLastProcessDies(t *testing.T) {
 func TestHurry(t *testing.T) {
 	t.Parallel()
 	r := startFront(t, startFleet(t, 1), nil)
-	idle := newClient(t, false)
-	get(t, idle, r.url+"/hello")
-	slow := make(chan string, 1)
+	idle, err := net.Dial("tcp", r.ln.Addr().String())
+	noError(t, err)
+	defer func() { _ = idle.Close() }()
+	_ = idle.SetDeadline(time.Now().Add(within))
+	_, _ = io.WriteString(idle, "GET /hello HTTP/1.1\r\nHost: x\r\n\r\n")
+	_, err = idle.Read(make([]byte, 1))
+	noError(t, err)
+
+	slow, gate := make(chan string, 1), filepath.Join(t.TempDir(), "gate")
 	go func() { // ended by its answer
-		_, body := get(t, newClient(t, true), r.url+"/sleep?ms=2000")
+		_, body := get(t, newClient(t, true), r.url+"/hold?mark="+gate)
 		slow <- body
 	}()
-	r.awaitFigures(t, func(f link.PageFigures) bool { return f.Busy == 1 })
+	r.awaitFigures(t, func(f link.PageFigures) bool { return f.Requests == 2 && f.Busy == 1 })
 	begin := time.Now()
 	_ = r.control.Send(link.Request(nil, link.Retire))
 	_ = r.control.Send(link.Request(nil, link.Hurry))
-	r.gone()
+	_, _ = io.Copy(io.Discard, idle) // without Hurry it is closed after 5 seconds
 	if waited := time.Since(begin); waited > 4*time.Second {
 		t.Errorf("it took %s", waited)
 	}
-	if body := <-slow; body != "slept" {
+
+	mark(gate, "go on")
+	r.gone()
+	if body := <-slow; body != "held" {
 		t.Errorf("%q", body)
 	}
 }

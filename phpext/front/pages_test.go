@@ -224,15 +224,23 @@ func TestFinish(t *testing.T) {
 	r := startFront(t, f, nil)
 	client := newClient(t, false)
 	marked := filepath.Join(t.TempDir(), "mark")
-	begin := time.Now()
-	if _, body := get(t, client, r.url+"/finish?ms=500&mark="+marked); body != "done" || time.Since(begin) > 400*time.Millisecond {
-		t.Errorf("%q after %s", body, time.Since(begin))
+	gate := filepath.Join(t.TempDir(), "gate")
+	if _, body := get(t, client, r.url+"/finish?gate="+gate+"&mark="+marked); body != "done" {
+		t.Errorf("%q", body)
 	}
-	if _, body := get(t, client, r.url+"/hello"); body != "hello" || marks(marked) != 1 {
+
+	next := make(chan string, 1)
+	go func() { // ended by its answer
+		_, body := get(t, client, r.url+"/hello")
+		next <- body
+	}()
+	r.awaitFigures(t, func(f link.PageFigures) bool { return f.Requests == 1 && f.Waiting == 1 })
+	mark(gate, "go on")
+	if body := <-next; body != "hello" || marks(marked) != 1 {
 		t.Errorf("%q, %d marks: it did not wait for the script's end", body, marks(marked))
 	}
 	old := f.now()[0]
-	if _, body := get(t, client, r.url+"/finish?ms=60000&mark="+marked); body != "done" {
+	if _, body := get(t, client, r.url+"/endless"); body != "done" {
 		t.Errorf("%q", body)
 	}
 	waitFor(t, "a script goes on for ever", func() bool { return len(f.now()) == 0 })
