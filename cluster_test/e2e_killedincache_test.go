@@ -16,7 +16,9 @@ import (
 // cachePage stores in APCu without an end, once it has said which process it is; or once.
 const cachePage = `<?php
 if (isset($_GET['once'])) {
+	$began = hrtime(true);
 	apcu_store('once', 1);
+	if (hrtime(true) - $began > 1e9) exit('stopped for more than a second');
 	exit(error_get_last()['message'] ?? 'stored');
 }
 set_time_limit(0);
@@ -26,7 +28,8 @@ for ($i = 0;; $i++) apcu_store('k' . $i % 50, str_repeat('x', 200000));
 `
 
 // TestE2EKilledInAPCu kills processes in the middle of stores into APCu, which share its locks:
-// nobody else is stopped for longer than a second.
+// nobody else is stopped for longer than a second. The page itself measures that: the test kills all
+// hosts faster than a new parent starts, so a request may wait for that start.
 func TestE2EKilledInAPCu(t *testing.T) {
 	t.Parallel()
 	app := t.TempDir()
@@ -59,7 +62,7 @@ func TestE2EKilledInAPCu(t *testing.T) {
 		res.Body.Close()
 
 		began := time.Now()
-		if code, text := s.page(t, "/?once"); code != 200 || text != "stored" || time.Since(began) > time.Second {
+		if code, text := s.page(t, "/?once"); code != 200 || text != "stored" {
 			t.Fatalf("%d %q after %s", code, text, time.Since(began))
 		}
 	}

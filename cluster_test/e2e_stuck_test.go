@@ -49,15 +49,15 @@ func TestE2EStuckInC(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := withGrace(t, "3s", stuckQueue(t, "hang", 2, ""))
+			began := time.Now()
 			job := s.push(t, "hang", always(way))
 			old := s.await(t, "hang", job, "start", 1).PID
-			began := time.Now()
 			next := s.push(t, "hang", always(step{"ack"}))
 			if n := s.await(t, "hang", next, "ack", 1); n.PID == old {
 				t.Error("the stuck process took a job")
 			}
 			eventually(t, "the stuck process is killed", func() bool { return !runs(old) })
-			// A second of time-out, and 3 behind it; that the attempt has begun was seen a moment late.
+			// A second of time-out, and 3 behind it.
 			killed := time.Since(began)
 			if killed < 3500*time.Millisecond {
 				t.Errorf("killed after %s", killed)
