@@ -123,7 +123,7 @@ func (b *body) put(p *relay.Page) { p.Body, p.File, p.Size = b.bytes, b.file, b.
 // close gives the room back. A PHP process that has the file keeps it as long as it needs it.
 func (b *body) close() {
 	if b.file != nil {
-		_ = b.file.Close() // nobody reads it here
+		b.store.drop(b.file)
 	}
 	b.store.files.give(int64(b.kept))
 	b.store.memory.give(int64(b.memory))

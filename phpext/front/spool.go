@@ -121,7 +121,7 @@ func (s *spool) close() {
 	s.store.memory.give(int64(len(s.bytes) + len(s.lent)))
 	s.store.files.give(s.kept)
 	if s.file != nil {
-		_ = s.file.Close() // nobody reads it
+		s.store.drop(s.file)
 	}
 	s.bytes, s.lent, s.file = nil, nil, nil
 	s.signal()

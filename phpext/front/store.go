@@ -26,6 +26,7 @@ type store struct {
 	dir      string // of the files
 	memory   room
 	files    room
+	open     room          // files, by their number
 	patience time.Duration // with a client that moves nothing
 }
 
@@ -43,6 +44,10 @@ func newStore(dir string) *store {
 	}
 	s := &store{dir: dir, patience: patience}
 	s.memory.most, s.files.most = mostMemory, mostFiles
+
+	limit := unix.Rlimit{Cur: 1024}
+	_ = unix.Getrlimit(unix.RLIMIT_NOFILE, &limit) // else the usual one
+	s.open.most = int64(min(limit.Cur, 1<<30)) / 2
 	return s
 }
 
@@ -66,8 +71,26 @@ func (r *room) force(n int) { r.taken.Add(int64(n)) }
 
 func (r *room) give(n int64) { r.taken.Add(-n) }
 
-// file makes a file without a name.
+// file makes a file, unless too many are open. drop closes it.
 func (s *store) file() (*os.File, error) {
+	if !s.open.take(1) {
+		return nil, fmt.Errorf("%w: %d files are open", errFull, s.open.most)
+	}
+
+	f, err := s.nameless()
+	if err != nil {
+		s.open.give(1)
+	}
+	return f, err
+}
+
+func (s *store) drop(f *os.File) {
+	_ = f.Close() // nobody reads it here
+	s.open.give(1)
+}
+
+// nameless makes a file without a name.
+func (s *store) nameless() (*os.File, error) {
 	fd, err := unix.Open(s.dir, unix.O_TMPFILE|unix.O_RDWR|unix.O_CLOEXEC, 0o600)
 	if err == nil {
 		return os.NewFile(uintptr(fd), "kept for a client"), nil
