@@ -177,7 +177,10 @@ func (h *Hosts) start(x *host, output *os.File) (*os.Process, error) {
 	process, err := x.place.parent.fork(spec, output, files)
 	if errors.Is(err, errPlain) {
 		env = append(env, link.StartPHP("host", set.Ini)...)
-		return h.starter.start([]string{h.cfg.Program}, env, output, files)
+		if process, err = h.starter.start([]string{h.cfg.Program}, env, output, files); err == nil {
+			// As a forked one, it goes before the node when memory runs out, where the system allows that.
+			_ = os.WriteFile(fmt.Sprintf("/proc/%d/oom_score_adj", process.Pid), []byte("500"), 0o600)
+		}
 	}
 	return process, err
 }
