@@ -93,10 +93,10 @@ func (h *Hub) call(ctx *fasthttp.RequestCtx) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return do(h, ctx.QueryArgs(), body)
+	return do(ctx.QueryArgs(), body)
 }
 
-type apiCall func(h *Hub, query *fasthttp.Args, body []byte) (any, error)
+type apiCall func(query *fasthttp.Args, body []byte) (any, error)
 
 // route returns what is at a path below /apps/{id}/.
 func (a *app) route(path string) (do apiCall, method string) {
@@ -117,9 +117,9 @@ func (a *app) route(path string) (do apiCall, method string) {
 		return a.getChannel(rest), fasthttp.MethodGet
 	case first == "users" && more:
 		if id, ok := strings.CutSuffix(rest, "/terminate_connections"); ok && id != "" {
-			return func(h *Hub, _ *fasthttp.Args, _ []byte) (any, error) {
-				h.terminate(a, id)
-				return struct{}{}, nil
+			return func(_ *fasthttp.Args, _ []byte) (any, error) {
+				all := a.ask(question{Terminate: id})
+				return all.answer(answer{}), nil
 			}, fasthttp.MethodPost
 		}
 	}
@@ -262,42 +262,45 @@ func (e *apiEvent) posts(h *Hub, to []post) ([]post, error) {
 }
 
 // publish publishes all events or none.
-func (a *app) publish(h *Hub, events []apiEvent) error {
+func (a *app) publish(events []apiEvent) error {
 	s := scratches.Get().(*scratch)
 	defer s.release()
 	for i := range events {
 		var err error
-		if s.posts, err = events[i].posts(h, s.posts); err != nil {
+		if s.posts, err = events[i].posts(a.hub, s.posts); err != nil {
 			return err
 		}
 	}
-	if err := h.deliver(a, s); err != nil {
+	if err := a.hub.publish(a, s); err != nil {
 		return refused(fasthttp.StatusServiceUnavailable, "the event was not taken: %v: try again", err)
 	}
 	return nil
 }
 
-func (a *app) postEvent(h *Hub, _ *fasthttp.Args, body []byte) (any, error) {
+func (a *app) postEvent(_ *fasthttp.Args, body []byte) (any, error) {
 	var e apiEvent
 	if err := json.Unmarshal(body, &e); err != nil {
 		return nil, refused(fasthttp.StatusBadRequest, "the body is no event: %v", err)
 	}
-	if err := a.publish(h, []apiEvent{e}); err != nil {
+	if err := a.publish([]apiEvent{e}); err != nil {
 		return nil, err
 	}
 	if e.Info == "" {
 		return struct{}{}, nil
 	}
-	channels := map[string]channelInfo{}
-	for _, name := range append(e.Channels, e.Channel) {
-		if name != "" {
-			channels[name] = a.info(h, name, e.Info)
-		}
+
+	if e.Channel != "" {
+		e.Channels = append(e.Channels, e.Channel)
 	}
-	return map[string]any{"channels": channels}, nil
+	all := a.ask(questionFor(e.Info, e.Channels...))
+	channels := answer{}
+	for _, name := range e.Channels {
+		channels[name] = all.info(name, e.Info)
+	}
+	return all.answer(answer{"channels": channels}), nil
 }
 
-func (a *app) postBatch(h *Hub, _ *fasthttp.Args, body []byte) (any, error) {
+func (a *app) postBatch(_ *fasthttp.Args, body []byte) (any, error) {
 	var b struct{ Batch []apiEvent }
 	if err := json.Unmarshal(body, &b); err != nil {
 		return nil, refused(fasthttp.StatusBadRequest, "the body is no batch: %v", err)
@@ -305,118 +308,115 @@ func (a *app) postBatch(h *Hub, _ *fasthttp.Args, body []byte) (any, error) {
 	if len(b.Batch) == 0 || len(b.Batch) > maxEvents {
 		return nil, refused(fasthttp.StatusBadRequest, "a batch has 1 to %d events", maxEvents)
 	}
-	if err := a.publish(h, b.Batch); err != nil {
+	if err := a.publish(b.Batch); err != nil {
 		return nil, err
 	}
-	infos := make([]channelInfo, len(b.Batch))
-	asked := false
-	for i, e := range b.Batch {
+
+	var names, attributes []string
+	for _, e := range b.Batch {
 		if e.Info != "" {
-			asked, infos[i] = true, a.info(h, e.Channel, e.Info)
+			names, attributes = append(names, e.Channel), append(attributes, e.Info)
 		}
 	}
-	if !asked {
+	if names == nil {
 		return struct{}{}, nil
 	}
-	return map[string]any{"batch": infos}, nil
-}
 
-// channelInfo is what was asked of a channel; the rest is nil.
-type channelInfo struct {
-	Occupied      *bool      `json:"occupied,omitempty"`
-	Users         *int       `json:"user_count,omitempty"`
-	Subscriptions *int       `json:"subscription_count,omitempty"`
-	Cache         *cacheInfo `json:"cache,omitempty"`
-}
-
-type cacheInfo struct {
-	Data string `json:"data"`
-	TTL  int    `json:"ttl"` // seconds
-}
-
-// info answers a list of attributes: user_count, subscription_count, cache.
-func (a *app) info(h *Hub, name, attributes string) (i channelInfo) {
-	var users, subscriptions int
-	if c := a.find([]byte(name)); c != nil {
-		c.mu.Lock()
-		users, subscriptions = len(c.members), c.subscribers
-		c.mu.Unlock()
-	}
-	for one := range strings.SplitSeq(attributes, ",") {
-		switch one {
-		case "user_count":
-			if kindOf(name)&presence != 0 {
-				i.Users = &users
-			}
-		case "subscription_count":
-			i.Subscriptions = &subscriptions
-		case "cache":
-			if l, ttl := h.cache.last(a, name); l != nil {
-				i.Cache = &cacheInfo{l.data, int(ttl / time.Second)}
-			}
+	all := a.ask(questionFor(strings.Join(attributes, ","), names...))
+	infos := make([]answer, len(b.Batch))
+	for i, e := range b.Batch {
+		if infos[i] = (answer{}); e.Info != "" {
+			infos[i] = all.info(e.Channel, e.Info)
 		}
 	}
-	occupied := subscriptions > 0
-	i.Occupied = &occupied
-	return i
+	return all.answer(answer{"batch": infos}), nil
+}
+
+// answer is the body of a response. It names the nodes whose sockets are not counted in it.
+type answer map[string]any
+
+func (c *census) answer(body answer) answer {
+	if len(c.unanswered) > 0 {
+		body["unanswered"] = c.unanswered
+	}
+	return body
+}
+
+// asks reports whether a list of attributes has one: user_count, subscription_count or cache.
+func asks(attributes, one string) bool { return slices.Contains(strings.Split(attributes, ","), one) }
+
+func questionFor(attributes string, channels ...string) question {
+	return question{Channels: channels, Users: asks(attributes, "user_count"), Cache: asks(attributes, "cache")}
+}
+
+// info is what a list of attributes asks of a channel.
+func (c *census) info(name, attributes string) answer {
+	one := c.Channels[name]
+	info := answer{"occupied": one.Subscribers > 0}
+	if asks(attributes, "user_count") && kindOf(name)&presence != 0 {
+		info["user_count"] = len(one.Users)
+	}
+	if asks(attributes, "subscription_count") {
+		info["subscription_count"] = one.Subscribers
+	}
+	if asks(attributes, "cache") && one.Cache != nil {
+		info["cache"] = one.Cache
+	}
+	return info
 }
 
 func (a *app) getChannel(name string) apiCall {
-	return func(h *Hub, query *fasthttp.Args, _ []byte) (any, error) {
+	return func(query *fasthttp.Args, _ []byte) (any, error) {
 		attributes := string(query.Peek("info"))
 		if kindOf(name) == nameless {
 			return nil, refused(fasthttp.StatusBadRequest, "%q is no name of a channel", clip(name))
 		}
-		if kindOf(name)&presence == 0 && slices.Contains(strings.Split(attributes, ","), "user_count") {
+		if kindOf(name)&presence == 0 && asks(attributes, "user_count") {
 			return nil, refused(fasthttp.StatusBadRequest, "only presence channels have a user_count")
 		}
-		return a.info(h, name, attributes), nil
+
+		all := a.ask(questionFor(attributes, name))
+		return all.answer(all.info(name, attributes)), nil
 	}
 }
 
-func (a *app) getChannels(h *Hub, query *fasthttp.Args, _ []byte) (any, error) {
+func (a *app) getChannels(query *fasthttp.Args, _ []byte) (any, error) {
 	prefix, attributes := string(query.Peek("filter_by_prefix")), string(query.Peek("info"))
-	if !strings.HasPrefix(prefix, "presence-") && slices.Contains(strings.Split(attributes, ","), "user_count") {
-		return nil, refused(fasthttp.StatusBadRequest, "only presence channels have a user_count: add filter_by_prefix=presence-")
+	if !strings.HasPrefix(prefix, "presence-") && asks(attributes, "user_count") {
+		return nil, refused(fasthttp.StatusBadRequest,
+			"only presence channels have a user_count: add filter_by_prefix=presence-")
 	}
-	var names []string
-	a.mu.RLock()
-	for name, c := range a.channels {
-		if !c.internal() && strings.HasPrefix(name, prefix) {
-			names = append(names, name)
+
+	q := questionFor(attributes)
+	q.Prefix = &prefix
+	all := a.ask(q)
+
+	channels := map[string]answer{}
+	for name, one := range all.Channels {
+		if one.Subscribers > 0 {
+			channels[name] = all.info(name, attributes)
+			delete(channels[name], "occupied") // as all of them are
 		}
 	}
-	a.mu.RUnlock()
-	channels := map[string]channelInfo{}
-	for _, name := range names {
-		if i := a.info(h, name, attributes); *i.Occupied {
-			i.Occupied = nil // as all of them are
-			channels[name] = i
-		}
-	}
-	return map[string]any{"channels": channels}, nil
+	return all.answer(answer{"channels": channels}), nil
 }
 
 func (a *app) getUsers(name string) apiCall {
-	return func(*Hub, *fasthttp.Args, []byte) (any, error) {
+	return func(*fasthttp.Args, []byte) (any, error) {
 		if kindOf(name)&presence == 0 {
 			return nil, refused(fasthttp.StatusBadRequest, "only presence channels have users")
 		}
-		type user struct {
-			ID string `json:"id"`
+
+		all := a.ask(question{Channels: []string{name}, Users: true})
+		users := []answer{}
+		for _, id := range all.Channels[name].Users {
+			users = append(users, answer{"id": id})
 		}
-		users := []user{}
-		if c := a.find([]byte(name)); c != nil {
-			c.mu.Lock()
-			for id := range c.members {
-				users = append(users, user{id})
-			}
-			c.mu.Unlock()
-		}
-		return map[string]any{"users": users}, nil
+		return all.answer(answer{"users": users}), nil
 	}
 }
 
-func (a *app) getConnections(*Hub, *fasthttp.Args, []byte) (any, error) {
-	return map[string]any{"connections": a.connections.Load()}, nil
+func (a *app) getConnections(*fasthttp.Args, []byte) (any, error) {
+	all := a.ask(question{})
+	return all.answer(answer{"connections": all.Connections}), nil
 }

@@ -98,7 +98,7 @@ func TestAPI(t *testing.T) {
 	b.next()
 	api.expect(200, "{}", "POST", events, `{"name":"e","channels":["x","y"],"data":{"a":1},"socket_id":"`+a.id+`"}`)
 	b.expect("not to a", b.next(), event{"e", "x", `{"a":1}`})
-	api.expect(200, `{"channels":{"presence-x":{"occupied":true,"user_count":1,"subscription_count":1}}}`, "POST", events,
+	api.expect(200, `{"channels":{"presence-x":{"occupied":true,"subscription_count":1,"user_count":1}}}`, "POST", events,
 		`{"name":"e","channels":["presence-x"],"data":"2","info":"user_count,subscription_count"}`)
 	a.expect("with info", a.next(), event{"e", "presence-x", "2"})
 	api.expect(200, "{}", "POST", batch, `{"batch":[{"name":"e","channel":"y","data":"3"},{"name":"f","channel":"cache-y","data":"4"}]}`)
@@ -109,7 +109,7 @@ func TestAPI(t *testing.T) {
 	api.expect(400, "filter_by_prefix", "GET", "/apps/shop/channels", "", "info=user_count")
 	api.expect(200, `{"occupied":true,"subscription_count":2}`, "GET", "/apps/shop/channels/x", "", "info=subscription_count")
 	api.expect(200, `{"occupied":false}`, "GET", "/apps/shop/channels/nobody", "")
-	api.expect(200, `{"occupied":false,"cache":{"data":"4","ttl":1800}}`, "GET", "/apps/shop/channels/cache-y", "", "info=cache")
+	api.expect(200, `{"cache":{"data":"4","ttl":1800},"occupied":false}`, "GET", "/apps/shop/channels/cache-y", "", "info=cache")
 	api.expect(400, "presence", "GET", "/apps/shop/channels/x", "", "info=user_count")
 	api.expect(200, `{"users":[{"id":"ada"}]}`, "GET", "/apps/shop/channels/presence-x/users", "")
 	api.expect(200, `{"users":[]}`, "GET", "/apps/shop/channels/presence-y/users", "")

@@ -1,6 +1,7 @@
 package wshub
 
 import (
+	"bytes"
 	"container/list"
 	"sync"
 	"time"
@@ -27,22 +28,30 @@ type cacheKey struct {
 
 type lastEvent struct {
 	cacheKey
-	event, data string
-	at          int64 // the hub's time
+	frame []byte
+	at    int64 // the hub's time
 }
 
 // size is what it takes, about.
-func (l *lastEvent) size() int { return len(l.channel) + len(l.event) + len(l.data) + 200 }
+func (l *lastEvent) size() int { return len(l.channel) + len(l.frame) + 200 }
 
-// put makes an event the channel's last one. The caller holds the channel's lock, so the last is
-// the one that subscribers got last.
-func (c *cache) put(ch *channel, event, data []byte) {
-	l := &lastEvent{cacheKey{ch.app, ch.name}, string(event), string(data), c.hub.time.Load()}
+// set makes a frame the last one of a cache channel, as of the hub's time at; nil: it has none. The caller
+// holds the channel's lock, so the last is the one that subscribers got last.
+func (c *cache) set(ch *channel, frame []byte, at int64) {
+	if ch.kind&cached == 0 {
+		return
+	}
+	l := &lastEvent{cacheKey{ch.app, ch.name}, bytes.Clone(frame), at}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if e := c.by[l.cacheKey]; e != nil {
 		c.remove(e)
 	}
+	if frame == nil {
+		return
+	}
+
 	c.by[l.cacheKey] = c.order.PushBack(l)
 	c.size += l.size()
 	for c.size > c.most {
@@ -56,30 +65,35 @@ func (c *cache) remove(e *list.Element) {
 	c.size -= l.size()
 }
 
-// last returns the channel's last event and how long it will be kept, or nil.
-func (c *cache) last(a *app, channel string) (*lastEvent, time.Duration) {
+// last returns the channel's last event, or nil.
+func (c *cache) last(ch *channel) *lastEvent {
+	if ch.kind&cached == 0 {
+		return nil
+	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.expire()
-	e := c.by[cacheKey{a, channel}]
-	if e == nil {
-		return nil, 0
-	}
-	l := e.Value.(*lastEvent)
-	return l, cacheFor - time.Duration(c.hub.time.Load()-l.at)
-}
-
-// expire removes what is too old. The caller holds mu.
-func (c *cache) expire() {
-	for e := c.order.Front(); e != nil && time.Duration(c.hub.time.Load()-e.Value.(*lastEvent).at) >= cacheFor; e = c.order.Front() {
+	for e := c.order.Front(); e != nil && c.ttl(e.Value.(*lastEvent)) <= 0; e = c.order.Front() {
 		c.remove(e)
 	}
+
+	// One from another node may be older than those before it.
+	if e := c.by[cacheKey{ch.app, ch.name}]; e != nil && c.ttl(e.Value.(*lastEvent)) > 0 {
+		return e.Value.(*lastEvent)
+	}
+	return nil
+}
+
+// ttl is how long an event will be kept.
+func (c *cache) ttl(l *lastEvent) time.Duration {
+	return cacheFor - time.Duration(c.hub.time.Load()-l.at)
 }
 
 // appendLast appends what a new subscriber gets: the last event, or that there is none.
 func (c *cache) appendLast(b []byte, ch *channel) []byte {
-	if l, _ := c.last(ch.app, ch.name); l != nil {
-		return appendEvent(b, l.event, ch.name, l.data)
+	if l := c.last(ch); l != nil {
+		return append(b, l.frame...)
 	}
+	c.hub.hooks.report(ch.app, hookEvent{Name: hookCacheMiss, Channel: ch.name})
 	return appendEvent(b, "pusher:cache_miss", ch.name, "{}")
 }

@@ -9,12 +9,8 @@ const DefaultMaxClientEvents = 10
 // cannot be passed on is told.
 func (c *conn) clientEvent(r request) {
 	h := c.shard.hub
-	var sub *subscription
-	for _, s := range c.channels {
-		if s.channel.name == r.Channel {
-			sub = s
-		}
-	}
+	sub := c.subscription(r.Channel)
+
 	switch {
 	case c.app.MaxClientEvents < 0:
 		c.tell(0, "the application takes no client events")
@@ -46,15 +42,27 @@ func (c *conn) mayTalk() bool {
 }
 
 func (h *Hub) pass(sub *subscription, r request) error {
-	p := post{channel: []byte(r.Channel), event: []byte(r.Event), data: r.Data, except: sub.conn.id, fleeting: true}
+	p := post{channel: []byte(r.Channel), event: []byte(r.Event), data: r.Data, except: sub.conn.id, origin: fromClient}
 	if len(p.data) == 0 {
 		p.data = []byte("null")
 	}
 	if sub.member != nil {
 		p.user = sub.member.id
 	}
+
 	s := scratches.Get().(*scratch)
 	defer s.release()
 	s.posts = append(s.posts, p)
-	return h.deliver(sub.channel.app, s)
+	a := sub.channel.app
+	if err := h.publish(a, s); err != nil {
+		return err
+	}
+
+	if a.reports(hookClientEvent) {
+		h.hooks.report(a, hookEvent{
+			Name: hookClientEvent, Channel: r.Channel, Event: r.Event, Data: string(p.data),
+			SocketID: sub.conn.socketID(), User: p.user,
+		})
+	}
+	return nil
 }

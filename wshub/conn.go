@@ -56,16 +56,6 @@ type conn struct {
 	channels []*subscription
 }
 
-// subscription is a socket's place among the subscribers of a channel.
-type subscription struct {
-	conn    *conn
-	channel *channel
-	after   uint64  // the number of the channel's last event before it: later ones are for it
-	at      int     // in the roster's list; the shard's lock guards it
-	left    bool    // conn.mu guards it
-	member  *member // nil but on a presence channel
-}
-
 // socketID is the id as clients know it.
 func (c *conn) socketID() string {
 	b := strconv.AppendUint(make([]byte, 0, 21), c.id>>32, 10)

@@ -14,7 +14,7 @@ type counts struct {
 
 // note notes that subscribers came or went.
 func (c *counts) note(ch *channel) {
-	if !ch.app.SubscriptionCount || ch.kind&presence != 0 || ch.internal() {
+	if !ch.app.SubscriptionCount && !ch.app.reports(hookCount) || ch.kind&presence != 0 || ch.internal() {
 		return
 	}
 	c.mu.Lock()
@@ -25,15 +25,65 @@ func (c *counts) note(ch *channel) {
 	c.changed[ch] = struct{}{}
 }
 
-func (c *counts) tell(h *Hub) {
+func (c *counts) tell() {
 	c.mu.Lock()
 	changed := c.changed
 	c.changed = nil
 	c.mu.Unlock()
+
 	for ch := range changed {
 		ch.mu.Lock()
-		data := `{"subscription_count":` + strconv.Itoa(ch.subscribers) + `}`
-		ch.hand(h, appendEvent(nil, "pusher_internal:subscription_count", ch.name, data), 0, 0)
+		ch.tellCount()
 		ch.mu.Unlock()
+	}
+}
+
+// addSubscribers counts subscribers on this node. The caller holds the channel's lock, as for the rest of
+// this file.
+func (c *channel) addSubscribers(n int) {
+	was := c.subscribers > 0
+	c.subscribers += n
+	if was != (c.subscribers > 0) && !c.internal() {
+		c.app.hub.channels.Add(int64(n))
+		c.toHome(c.ownCount())
+	}
+	c.recount()
+}
+
+// recount follows a change of the subscribers, here or at a follower.
+func (c *channel) recount() {
+	c.app.hub.counts.note(c)
+	if c.home {
+		c.app.hub.hooks.note(c, "", c.total() > 0)
+	}
+}
+
+// total is, at the home, the subscribers of all nodes. Only whether it is 0 is always up to date.
+func (c *channel) total() int {
+	n := c.subscribers
+	for _, f := range c.followers {
+		n += f.subscribers
+	}
+	return n
+}
+
+// tellCount sends a follower's count to the home, and the home's total to all.
+func (c *channel) tellCount() {
+	if !c.home {
+		c.toHome(c.ownCount())
+		return
+	}
+
+	if total := c.total(); total > 0 {
+		c.tellTotal(total)
+		c.toFollowers(&packet{verb: sayTotal, subscribers: uint64(total)})
+		c.app.hub.hooks.report(c.app, hookEvent{Name: hookCount, Channel: c.name, Count: total})
+	}
+}
+
+func (c *channel) tellTotal(total int) {
+	if c.app.SubscriptionCount {
+		data := `{"subscription_count":` + strconv.Itoa(total) + `}`
+		c.hand(appendEvent(nil, "pusher_internal:subscription_count", c.name, data), 0)
 	}
 }

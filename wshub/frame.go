@@ -127,3 +127,15 @@ func unfinished(b []byte, n int) int {
 	}
 	return at - n
 }
+
+// payload is what one frame of the server carries.
+func payload(frame []byte) []byte {
+	switch frame[1] {
+	case 126:
+		return frame[4:]
+	case 127:
+		return frame[10:]
+	default:
+		return frame[2:]
+	}
+}

@@ -21,7 +21,7 @@ func TestAppendEvent(t *testing.T) {
 		if frameSize(b) != len(b) || b[0] != 0x81 {
 			t.Fatalf("a frame of %d bytes says %d", len(b), frameSize(b))
 		}
-		text := b[len(b)-payloadSize(b):]
+		text := payload(b)
 		var e event
 		if err := json.Unmarshal(text, &e); err != nil || !utf8.Valid(text) {
 			t.Fatalf("%.100q: %v", text, err)

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"unsafe"
 
 	"golang.org/x/sys/unix"
 )
@@ -85,14 +86,14 @@ func TestLeavesWhileWatchBegins(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{})
 	bob, carl := h.apps["shop"].enter(watchPrefix+"bob"), h.apps["shop"].enter(watchPrefix+"carl")
-	bob.appear(h, 1)
+	bob.app.addSignedIn("bob", 1)
 
 	carl.mu.Lock() // Ada's reader stops here, between the two
 	defer carl.mu.Unlock()
 	ada := connect(t, addr)
 	ada.signIn(`{"id":"ada","watchlist":["bob","carl"]}`)
 	eventually(t, "she watches Bob", func() bool { return bob.on.Load() != 0 })
-	bob.appear(h, -1)
+	bob.app.addSignedIn("bob", -1)
 
 	for _, want := range []string{"online", "offline"} {
 		if e := ada.next(); !strings.Contains(e.Data, want) {
@@ -145,4 +146,26 @@ func FuzzSocket(f *testing.F) {
 			t.Errorf("something is left: %+v", s)
 		}
 	})
+}
+
+// Small events cost more in references than in bytes, and those count too.
+func TestReferencesCount(t *testing.T) {
+	t.Parallel()
+	h, _ := newHub(t, Config{})
+	const sockets, events = 20, 50
+	for range sockets {
+		c, _ := pairedConn(t, h)
+		c.subscribeTo("a", nil, nil)
+		c.write(appendEvent(nil, "more than the kernel takes", "", strings.Repeat("x", 1<<20)))
+		defer c.shard.remove(c)
+	}
+
+	before := h.Status().Pending
+	for range events {
+		must(t, publish(h, "a", "1"))
+		eventually(t, "it is handed out", func() bool { return h.queued.Load() == 0 })
+	}
+	if counted := h.Status().Pending - before; counted < sockets*events*int64(unsafe.Sizeof(part{})) {
+		t.Errorf("%d references count as %d bytes", sockets*events, counted)
+	}
 }

@@ -1,6 +1,7 @@
 package wshub
 
 import (
+	"cmp"
 	"container/list"
 	"context"
 	"crypto/rand"
@@ -33,6 +34,10 @@ const (
 	DefaultMaxVisitorConnections   = 1000
 	DefaultMaxVisitorSubscriptions = 20_000
 	DefaultMaxVisitorBytes         = 8 << 20
+
+	DefaultHistory          = 2 * time.Minute
+	DefaultMaxHistoryEvents = 1000
+	DefaultMaxHistoryBytes  = 1 << 20
 )
 
 // pongWait is how long a client may be silent beyond Config.Ping.
@@ -67,6 +72,16 @@ type Config struct {
 	MaxVisitorConnections   int
 	MaxVisitorSubscriptions int
 	MaxVisitorBytes         int64
+	// History is how long the events of a channel are kept for who was away; MaxHistoryEvents and
+	// MaxHistoryBytes bound them for each channel, and MaxPendingBytes once more for all. 0: the defaults.
+	History          time.Duration
+	MaxHistoryEvents int
+	MaxHistoryBytes  int
+	// Cluster makes this hub one with those of other nodes, from Join on. nil: it is alone.
+	Cluster *Cluster
+	// PushWebhook stores a job durably, whose payload some node is to give to PostWebhook. After an error it
+	// is called again with the same key. It is needed when an App has a WebhookURL.
+	PushWebhook func(ctx context.Context, key string, payload []byte) error
 	// TrustedProxies are believed which client they pass on, by X-Forwarded-For.
 	TrustedProxies []netip.Prefix
 	// TLS makes the listener one of TLS, which takes two goroutines and some 30 KB more for each
@@ -97,12 +112,20 @@ type Hub struct {
 	connections atomic.Int64
 	messages    atomic.Uint64
 	slow        atomic.Uint64
-	gone        chan struct{} // a socket was removed since the last look
 	closed      atomic.Bool
 	leaving     atomic.Bool
 
+	mesh         *mesh
+	hooks        *webhooks
+	held         atomic.Int64 // bytes of events that wait for their home to be known
+	historyBytes atomic.Int64
+	histories    atomic.Int64 // channels that have a history
+	deserted     atomic.Int64 // channels that are kept only for clients that may come back
+	gaps, drops  atomic.Uint64
+	sweptAt      atomic.Int64 // the hub's time
+
 	server  *fasthttp.Server
-	running sync.WaitGroup // two goroutines a shard
+	running sync.WaitGroup // two goroutines a shard, and one for webhooks
 
 	mu       sync.Mutex // guards the rest
 	listener net.Listener
@@ -118,63 +141,24 @@ type Status struct {
 	Messages    uint64 // events taken, one for each channel
 	Slow        uint64 // sockets closed because their client did not read
 	Pending     int64  // bytes that wait to be written
+
+	Peers        int    // hubs of other nodes that are connected
+	History      int64  // bytes of events that are kept for who was away
+	Gaps         uint64 // times that a channel's subscribers were told that they may have missed events
+	Drops        uint64 // times that a peer could not take a channel's events, and got them from the history
+	WebhooksLost uint64 // events of webhooks that were given up because the queue took none
 }
 
 // New starts a hub without a listener. Close ends it.
 func New(cfg Config) (*Hub, error) {
-	h := &Hub{cfg: cfg, apps: map[string]*app{}, keys: map[string]*app{}, gone: make(chan struct{}, 1), bridges: map[net.Conn]struct{}{}}
-	c := &h.cfg
-	if c.Ping <= 0 {
-		c.Ping = DefaultPing
+	cfg.setDefaults()
+	h := &Hub{cfg: cfg, apps: map[string]*app{}, keys: map[string]*app{}, bridges: map[net.Conn]struct{}{}}
+	h.visitors = visitors{most: cfg.MaxVisitorConnections, here: visitor{free: true}, by: map[netip.Prefix]*visitor{}}
+	h.cache = cache{hub: h, most: int(cfg.MaxPendingBytes / 4), by: map[cacheKey]*list.Element{}}
+	if err := h.addApps(); err != nil {
+		return nil, err
 	}
-	if c.MaxEventBytes <= 0 {
-		c.MaxEventBytes = DefaultMaxEventBytes
-	}
-	if c.MaxHTTPEventBytes <= 0 {
-		c.MaxHTTPEventBytes = DefaultMaxHTTPEventBytes
-	}
-	if c.MaxPendingBytes <= 0 {
-		c.MaxPendingBytes = DefaultMaxPendingBytes
-	}
-	if c.MaxVisitorConnections <= 0 {
-		c.MaxVisitorConnections = DefaultMaxVisitorConnections
-	}
-	if c.MaxVisitorSubscriptions <= 0 {
-		c.MaxVisitorSubscriptions = DefaultMaxVisitorSubscriptions
-	}
-	if c.MaxVisitorBytes <= 0 {
-		c.MaxVisitorBytes = DefaultMaxVisitorBytes
-	}
-	h.visitors = visitors{most: c.MaxVisitorConnections, here: visitor{free: true}, by: map[netip.Prefix]*visitor{}}
-	h.cache = cache{hub: h, most: int(c.MaxPendingBytes / 4), by: map[cacheKey]*list.Element{}}
-	if c.MaxConnections <= 0 {
-		c.MaxConnections = descriptors()
-		if c.TLS != nil {
-			c.MaxConnections = max(c.MaxConnections/3, 1) // each has a socket pair beside its own
-		}
-	}
-	if c.Clock == nil {
-		c.Clock = clock.System()
-	}
-	if c.Log == nil {
-		c.Log = slog.New(slog.DiscardHandler)
-	}
-	for _, one := range c.Apps {
-		if h.apps[one.ID] != nil || h.keys[one.Key] != nil || one.ID == "" || one.Key == "" || one.Secret == "" {
-			return nil, fmt.Errorf("application %q: id, key and secret must not be empty, and the first two not another's", one.ID)
-		}
-		if one.MaxMembers <= 0 {
-			one.MaxMembers = DefaultMaxMembers
-		}
-		if one.MaxClientEvents == 0 {
-			one.MaxClientEvents = DefaultMaxClientEvents
-		}
-		a := &app{App: one, channels: map[string]*channel{}}
-		h.apps[one.ID], h.keys[one.Key] = a, a
-	}
-	if len(h.apps) == 0 {
-		return nil, errors.New("a hub has at least one application")
-	}
+
 	for i := range min(runtime.GOMAXPROCS(0), maxShards) {
 		s, err := newShard(h, i)
 		if err != nil {
@@ -185,14 +169,61 @@ func New(cfg Config) (*Hub, error) {
 		}
 		h.shards = append(h.shards, s)
 	}
+
+	h.mesh = newMesh(h)
+	h.hooks = startWebhooks(h)
+	h.server = h.newServer()
 	for _, s := range h.shards {
 		h.running.Go(s.read)   // ended by Close, which closes poll
 		h.running.Go(s.fanOut) // ended by Close, which closes stop
 	}
-	h.server = h.newServer()
-	h.time.Store(int64(c.Clock.Boot()))
-	h.timer = c.Clock.AfterFunc(h.lookEvery(), h.look)
+
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.time.Store(int64(cfg.Clock.Boot()))
+	h.timer = cfg.Clock.AfterFunc(h.lookEvery(), h.look)
 	return h, nil
+}
+
+func (c *Config) setDefaults() {
+	c.Ping = cmp.Or(c.Ping, DefaultPing)
+	c.MaxEventBytes = cmp.Or(c.MaxEventBytes, DefaultMaxEventBytes)
+	c.MaxHTTPEventBytes = cmp.Or(c.MaxHTTPEventBytes, DefaultMaxHTTPEventBytes)
+	c.MaxPendingBytes = cmp.Or(c.MaxPendingBytes, DefaultMaxPendingBytes)
+	c.MaxVisitorConnections = cmp.Or(c.MaxVisitorConnections, DefaultMaxVisitorConnections)
+	c.MaxVisitorSubscriptions = cmp.Or(c.MaxVisitorSubscriptions, DefaultMaxVisitorSubscriptions)
+	c.MaxVisitorBytes = cmp.Or(c.MaxVisitorBytes, DefaultMaxVisitorBytes)
+	c.History = cmp.Or(c.History, DefaultHistory)
+	c.MaxHistoryEvents = cmp.Or(c.MaxHistoryEvents, DefaultMaxHistoryEvents)
+	c.MaxHistoryBytes = cmp.Or(c.MaxHistoryBytes, DefaultMaxHistoryBytes)
+	c.Log = cmp.Or(c.Log, slog.New(slog.DiscardHandler))
+	if c.Clock == nil {
+		c.Clock = clock.System()
+	}
+
+	if c.MaxConnections <= 0 {
+		c.MaxConnections = descriptors()
+		if c.TLS != nil {
+			c.MaxConnections = max(c.MaxConnections/3, 1) // each has a socket pair beside its own
+		}
+	}
+}
+
+func (h *Hub) addApps() error {
+	if len(h.cfg.Apps) == 0 {
+		return errors.New("a hub has at least one application")
+	}
+	for _, one := range h.cfg.Apps {
+		if h.apps[one.ID] != nil || h.keys[one.Key] != nil || one.ID == "" || one.Key == "" || one.Secret == "" {
+			return fmt.Errorf("application %q needs an id and a key of its own, and a secret", one.ID)
+		}
+		one.MaxMembers = cmp.Or(one.MaxMembers, DefaultMaxMembers)
+		one.MaxClientEvents = cmp.Or(one.MaxClientEvents, DefaultMaxClientEvents)
+
+		a := &app{App: one, hub: h, seed: hashOf(0, one.ID), channels: map[string]*channel{}}
+		h.apps[one.ID], h.keys[one.Key] = a, a
+	}
+	return nil
 }
 
 // descriptors is how many sockets the process has descriptors for: an eighth of them, at most
@@ -221,9 +252,13 @@ func (h *Hub) greeting(socketID string) []byte {
 
 // Status returns the figures of now.
 func (h *Hub) Status() Status {
+	h.hooks.mu.Lock()
+	defer h.hooks.mu.Unlock()
 	return Status{
 		Connections: int(h.connections.Load()), Channels: int(h.channels.Load()), Messages: h.messages.Load(),
-		Slow: h.slow.Load(), Pending: h.queued.Load() + h.late.Load(),
+		Slow: h.slow.Load(), Pending: h.queued.Load() + h.late.Load() + h.held.Load(),
+		Peers: len(h.mesh.view.Load().peers), History: h.historyBytes.Load(),
+		Gaps: h.gaps.Load(), Drops: h.drops.Load(), WebhooksLost: h.hooks.lost,
 	}
 }
 
@@ -244,7 +279,16 @@ func (h *Hub) look() {
 	if h.room() < 0 {
 		h.shed()
 	}
-	h.counts.tell(h)
+
+	if time.Duration(now-h.sweptAt.Load()) >= sweepEvery {
+		h.sweptAt.Store(now)
+		for _, c := range h.allChannels() {
+			c.sweep(now)
+		}
+	}
+	h.counts.tell()
+	h.hooks.endDue(time.Duration(now))
+
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.timer != nil {
@@ -252,17 +296,9 @@ func (h *Hub) look() {
 	}
 }
 
-// left tells whoever waits for sockets to go.
-func (h *Hub) left() {
-	select {
-	case h.gone <- struct{}{}:
-	default:
-	}
-}
-
 // Drain takes no new sockets and closes those that are there, so that their clients go
 // elsewhere: not all at once but over up to five seconds, or until ctx ends. Events are
-// taken until Close.
+// taken until Close. The other nodes get its channels, and the queue its last webhooks.
 func (h *Hub) Drain(ctx context.Context) {
 	h.stopListening()
 	var all []*conn
@@ -281,6 +317,9 @@ func (h *Hub) Drain(ctx context.Context) {
 		}
 		c.close(closeReconnect, "the server leaves: reconnect")
 	}
+
+	await(meetWithin, func() bool { return h.mesh.view.Load().settled }) // from then on others report
+	h.hooks.flush()
 }
 
 const (
@@ -302,6 +341,8 @@ func drainPause(i, n int) time.Duration {
 // a second.
 func (h *Hub) stopListening() {
 	h.leaving.Store(true)
+	h.mesh.retire()
+
 	h.mu.Lock()
 	ln := h.listener
 	h.listener = nil
@@ -331,25 +372,18 @@ func (h *Hub) Close() {
 			c.close(closeReconnect, "the server leaves: reconnect")
 		}
 	}
-	patience := time.NewTimer(time.Second)
-	defer patience.Stop()
-	for late := false; h.connections.Load() > 0; {
-		select {
-		case <-h.gone:
-			continue
-		case <-patience.C:
-		}
-		if late {
-			break
-		}
-		late = true
+
+	if gone := func() bool { return h.connections.Load() == 0 }; !await(time.Second, gone) {
 		for _, s := range h.shards {
 			for _, c := range s.all() {
 				c.cutOff()
 			}
 		}
-		patience.Reset(time.Minute) // a reader only needs its turn
+		await(time.Minute, gone) // a reader only needs its turn
 	}
+	h.mesh.close()
+	h.hooks.stop()
+
 	h.mu.Lock()
 	if h.handed != nil {
 		_ = h.handed.Close() // whoever waits there is told by that

@@ -12,23 +12,28 @@ import (
 // shared with others.
 const maxLate = 4 << 20
 
-// held are the frames of a batch that some sockets could not take at once. They all refer to
+// refCost is what a socket's reference to shared frames takes, in a list that may be half empty. With many
+// sockets and small events that is more than the frames do.
+const refCost = 64
+
+// shared are the frames of a batch that some sockets could not take at once. They all refer to
 // the same bytes, which count once in the hub's budget and are gone with the last of them.
-type held struct {
+type shared struct {
 	hub    *Hub
 	frames []byte
 	refs   atomic.Int32
 }
 
-// hold keeps a copy of frames; the caller has the first reference.
-func (h *Hub) hold(frames []byte) *held {
-	k := &held{hub: h, frames: bytes.Clone(frames)}
+// share keeps a copy of frames; the caller has the first reference.
+func (h *Hub) share(frames []byte) *shared {
+	k := &shared{hub: h, frames: bytes.Clone(frames)}
 	k.refs.Store(1)
-	h.late.Add(int64(len(frames)))
+	h.late.Add(int64(len(frames) + refCost))
 	return k
 }
 
-func (k *held) drop() {
+func (k *shared) drop() {
+	k.hub.late.Add(-refCost)
 	if k.refs.Add(-1) == 0 {
 		k.hub.late.Add(-int64(len(k.frames)))
 	}
@@ -41,15 +46,16 @@ type late struct {
 	cut   int // bytes at their beginning that end a frame of which the client has a part already
 }
 
-// part are bytes that are shared with other sockets, or, without held, this one's own.
+// part are bytes that are shared with other sockets, or, without shared, this one's own.
 type part struct {
-	held  *held
-	bytes []byte
+	shared *shared
+	bytes  []byte
 }
 
-// share appends frames that are part of k.
-func (l *late) share(k *held, frames []byte) {
+// refer appends frames that are part of k.
+func (l *late) refer(k *shared, frames []byte) {
 	k.refs.Add(1)
+	k.hub.late.Add(refCost)
 	l.parts = append(l.parts, part{k, frames})
 	l.size += len(frames)
 }
@@ -60,7 +66,7 @@ func (c *conn) own(b []byte) {
 		return
 	}
 	l := c.late
-	if last := len(l.parts) - 1; last >= 0 && l.parts[last].held == nil {
+	if last := len(l.parts) - 1; last >= 0 && l.parts[last].shared == nil {
 		l.parts[last].bytes = append(l.parts[last].bytes, b...)
 	} else {
 		l.parts = append(l.parts, part{nil, bytes.Clone(b)})
@@ -82,12 +88,12 @@ func (c *conn) took(n int) {
 		p.bytes = p.bytes[some:]
 		l.size -= some
 		n -= some
-		if p.held == nil {
+		if p.shared == nil {
 			c.charge(-some)
 		}
 		if len(p.bytes) == 0 {
-			if p.held != nil {
-				p.held.drop()
+			if p.shared != nil {
+				p.shared.drop()
 			}
 			*p = part{}
 			l.parts = l.parts[1:]
@@ -101,8 +107,8 @@ func (c *conn) forget() {
 		return
 	}
 	for _, p := range c.late.parts {
-		if p.held != nil {
-			p.held.drop()
+		if p.shared != nil {
+			p.shared.drop()
 		} else {
 			c.charge(-len(p.bytes))
 		}
@@ -172,13 +178,17 @@ func (c *conn) drain() {
 func (c *conn) tooSlow() {
 	c.shard.hub.slow.Add(1)
 	if c.late != nil {
-		var rest []byte
-		if c.late.cut > 0 {
-			rest = bytes.Clone(c.late.parts[0].bytes[:c.late.cut])
+		rest := &late{cut: c.late.cut}
+		var own []byte
+		if first := c.late.parts[0]; first.shared != nil && rest.cut > len(first.shared.frames)/16 {
+			rest.refer(first.shared, first.bytes[:rest.cut]) // thousands may be closed at the same frame
+		} else {
+			own = first.bytes[:rest.cut] // a few bytes would hold a whole batch
 		}
+
 		c.forget()
-		c.late = &late{cut: len(rest)}
-		c.own(rest) // not shared: a few bytes would hold a whole batch
+		c.late = rest
+		c.own(own)
 	}
 	c.finish(closeReconnect, "too slow: reconnect")
 }

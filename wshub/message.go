@@ -15,10 +15,11 @@ type request struct {
 
 // requestData is the data of pusher:subscribe, pusher:unsubscribe and pusher:signin.
 type requestData struct {
-	Channel     string `json:"channel"`
-	Auth        string `json:"auth"`
-	ChannelData string `json:"channel_data"`
-	UserData    string `json:"user_data"`
+	Channel     string       `json:"channel"`
+	Auth        string       `json:"auth"`
+	ChannelData string       `json:"channel_data"`
+	UserData    string       `json:"user_data"`
+	Recover     *recoverData `json:"recover"`
 }
 
 func (r *request) data() (d requestData, err error) {

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 )
 
 const (
@@ -16,12 +17,17 @@ const (
 	maxUser = 128
 )
 
-// member is a user on a presence channel, with all of his sockets.
+// member is a user on a presence channel. He is present while any of the last three fields says so.
 type member struct {
 	id      string
 	info    json.RawMessage // nil: nothing is said of him
-	sockets int
+	sockets int32           // on this node
+	nodes   int16           // at the home: the followers that have him
+	listed  bool            // at a follower: the home has him
 }
+
+func (m *member) here() bool    { return m.sockets > 0 }
+func (m *member) present() bool { return m.here() || m.nodes > 0 || m.listed }
 
 func (m *member) size() int { return len(m.id) + len(m.info) }
 
@@ -49,41 +55,113 @@ func newMember(data string) (*member, error) {
 	return &member{id: id, info: d.Info}, nil
 }
 
-// arrive makes a subscription that of a member, and tells the others if he is new; false: there
-// are too many. The caller holds the channel's lock.
-func (c *channel) arrive(h *Hub, sub *subscription, m *member) bool {
-	there := c.members[m.id]
-	if there == nil {
-		if len(c.members) >= c.app.MaxMembers {
-			return false
-		}
-		if c.members == nil {
-			c.members = map[string]*member{}
-		}
-		there = m
-		c.members[m.id] = m
-		data, _ := json.Marshal(struct { // of a string and JSON
-			ID   string          `json:"user_id"`
-			Info json.RawMessage `json:"user_info,omitempty"`
-		}{m.id, m.info})
-		c.hand(h, appendEvent(nil, "pusher_internal:member_added", c.name, string(data)), 0, 0)
+// changeMember is the one way to change a member. If he comes or leaves by it, all are told. The caller holds
+// the channel's lock, as for the rest of this file.
+func (c *channel) changeMember(id string, info []byte, change func(*member)) *member {
+	m, was := c.members[id]
+	if !was {
+		m = &member{id: id, info: bytes.Clone(info)}
 	}
-	there.sockets++
-	sub.member = there
-	sub.conn.charge(there.size())
-	return true
+	change(m)
+
+	switch {
+	case m.present() == was:
+		return m
+	case was:
+		delete(c.members, id)
+	case c.members == nil:
+		c.members = map[string]*member{id: m}
+	default:
+		c.members[id] = m
+	}
+
+	if c.on.Load() != 0 {
+		c.hand(c.memberFrame(m), 0)
+	}
+	if c.home {
+		c.toFollowers(&packet{verb: sayMember, user: id, body: info, present: m.present()})
+		c.app.hub.hooks.note(c, id, m.present())
+	}
+	return m
 }
 
-// depart is the reverse, when the socket has left the list.
-func (c *channel) depart(h *Hub, sub *subscription) {
-	m := sub.member
-	sub.conn.charge(-m.size())
-	if m.sockets--; m.sockets > 0 {
-		return
+// memberFrame says that a member has come, or has left.
+func (c *channel) memberFrame(m *member) []byte {
+	if c.internal() {
+		return watchlist(m)
 	}
-	delete(c.members, m.id)
-	data := `{"user_id":` + string(appendString(nil, m.id)) + `}`
-	c.hand(h, appendEvent(nil, "pusher_internal:member_removed", c.name, data), 0, 0)
+
+	data := appendString([]byte(`{"user_id":`), m.id)
+	if !m.present() {
+		return appendEvent(nil, "pusher_internal:member_removed", c.name, string(data)+"}")
+	}
+	if m.info != nil {
+		data = append(append(data, `,"user_info":`...), m.info...)
+	}
+	return appendEvent(nil, "pusher_internal:member_added", c.name, string(data)+"}")
+}
+
+// addSockets counts a user's sockets on this node, and tells the home of the first and the last.
+func (c *channel) addSockets(id string, info []byte, n int32) *member {
+	return c.changeMember(id, info, func(m *member) {
+		was := m.here()
+		m.sockets += n
+		if m.here() != was {
+			m.listed = !c.home // only the home knows when he has left all nodes
+			c.toHome(packet{verb: sayOwn, user: id, body: info, present: m.here()})
+		}
+	})
+}
+
+// setListed takes the home's list of members.
+func (c *channel) setListed(list []packet) {
+	ids := make(map[string]bool, len(list))
+	for _, k := range list {
+		ids[k.user] = true
+		c.changeMember(k.user, k.body, func(m *member) { m.listed = true })
+	}
+	for id := range c.members {
+		c.changeMember(id, nil, func(m *member) { m.listed = ids[id] })
+	}
+}
+
+// setMembersOf takes a follower's list of its own members.
+func (c *channel) setMembersOf(f *follower, list []packet) {
+	gone := maps.Clone(f.members)
+	for _, k := range list {
+		delete(gone, k.user)
+		c.setMemberOf(f, k.user, k.body, true)
+	}
+	for id := range gone {
+		c.setMemberOf(f, id, nil, false)
+	}
+}
+
+func (c *channel) setMemberOf(f *follower, id string, info []byte, present bool) {
+	switch {
+	case f.members[id] == present:
+	case present:
+		if f.members == nil {
+			f.members = map[string]bool{}
+		}
+		f.members[id] = true
+		c.changeMember(id, info, func(m *member) { m.nodes++ })
+	default:
+		delete(f.members, id)
+		c.changeMember(id, nil, func(m *member) { m.nodes-- })
+	}
+}
+
+// digest is the same at a follower and at the home if they agree on who is there, and who is the follower's.
+func (c *channel) digest(ofFollower func(*member) bool) (sum uint64) {
+	for id, m := range c.members {
+		if ofFollower(m) {
+			sum += hashOf(1, id)
+		} else {
+			sum += hashOf(0, id)
+		}
+	}
+	return sum
 }
 
 // listing is who is there, as pusher_internal:subscription_succeeded says it. It is made for each who

@@ -22,7 +22,7 @@ var (
 	ErrNotJSON = errors.New("data is not JSON")
 	// ErrClosed is returned when the hub has closed.
 	ErrClosed = errors.New("hub closed")
-	// ErrHubFull is returned when the shards together have no room for the event.
+	// ErrHubFull is returned when the shards together have no room for the event, or the connection to its home.
 	ErrHubFull = errors.New("hub queue full")
 	// ErrShardFull is returned when a shard has none.
 	ErrShardFull = errors.New("shard queue full")
@@ -48,16 +48,19 @@ type post struct {
 	channel, event, data []byte
 	except               uint64 // a socket that does not get it; 0: nobody is left out
 	user                 string // who sent it, on a presence channel; "": the application
-	fleeting             bool   // a cache channel does not keep it
+	origin               origin
 }
 
-// target is a channel that a post is for.
+// target is where a post goes: to a channel here, or to its home on another node.
 type target struct {
 	*post
+	frame []byte
+	hash  uint64
+	home  *peer
+
 	channel *channel
 	on      uint64 // the shards that it was reserved for
-	frame   []byte
-	entered bool // the channel is to be left
+	entered bool   // the channel is to be left
 }
 
 // scratch is memory of one Publish.
@@ -80,8 +83,8 @@ func (s *scratch) release() {
 	scratches.Put(s)
 }
 
-// Publish hands an event to all shards that have subscribers to its channels, or, with an
-// error, to none. It does not wait for a socket.
+// Publish gives an event to the homes of all its channels, or, with an error, to none. It waits for no
+// socket and no other node.
 func (h *Hub) Publish(m Message) error {
 	a := h.apps[string(m.App)]
 	if a == nil {
@@ -110,14 +113,17 @@ func (h *Hub) Publish(m Message) error {
 	for _, c := range m.Channels {
 		s.posts = append(s.posts, post{channel: c, event: m.Event, data: m.Data, except: except})
 	}
-	return h.deliver(a, s)
+	return h.publish(a, s)
 }
 
-// deliver hands all posts of s to the shards that have subscribers, or none.
-func (h *Hub) deliver(a *app, s *scratch) error {
+// publish publishes all posts of s, or none.
+func (h *Hub) publish(a *app, s *scratch) error {
+	h.mesh.mu.RLock()
+	defer h.mesh.mu.RUnlock()
 	if h.closed.Load() {
 		return ErrClosed
 	}
+
 	for i := range s.posts {
 		h.aim(a, s, &s.posts[i])
 	}
@@ -125,34 +131,61 @@ func (h *Hub) deliver(a *app, s *scratch) error {
 	for i := range s.targets {
 		t := &s.targets[i]
 		if err == nil {
-			t.channel.mu.Lock()
-			if t.entered {
-				h.cache.put(t.channel, t.event, t.data)
-			}
-			t.channel.hand(h, t.frame, t.on, t.except)
-			t.channel.mu.Unlock()
+			h.send(a, t)
 		}
 		if t.entered {
 			t.channel.leave()
 		}
 	}
+
 	if err == nil {
 		h.messages.Add(uint64(len(s.posts)))
 	}
 	return err
 }
 
-// aim makes a target of a post, unless nobody listens and nothing keeps it.
+func (h *Hub) send(a *app, t *target) {
+	if t.home != nil {
+		t.home.sent.note(t.hash, h.mesh.round)
+		t.home.send(&packet{
+			verb: sayPublish, app: a.ID, channel: string(t.post.channel),
+			origin: t.origin, except: t.except, body: t.frame,
+		})
+		return
+	}
+
+	c := t.channel
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	h.count(t.on, -len(t.frame)) // hand counts what the shards really get
+	if c.kept || t.entered {     // or its last subscriber has left since aim
+		c.accept(publication{t.frame, t.except, t.origin})
+		c.review()
+	}
+}
+
+// aim makes a target of a post, unless it is certain that nobody listens and nothing keeps it.
 func (h *Hub) aim(a *app, s *scratch, p *post) {
+	kind, v := kindOf(p.channel), h.mesh.view.Load()
+	if kind == nameless {
+		return
+	}
+
 	t := target{post: p}
-	if prefixes(p.channel)&cached != 0 && !p.fleeting {
-		t.channel, t.entered = a.enter(string(p.channel)), true
-	} else if t.channel = a.find(p.channel); t.channel == nil || t.channel.internal() {
-		return
+	if h.clustered() {
+		t.hash = hashOf(a.seed, p.channel)
+		t.home = v.homeOf(a, t.hash)
+		h.mesh.published.note(t.hash, h.mesh.round)
 	}
-	if t.on = t.channel.on.Load(); t.on == 0 && !t.entered {
-		return
+	if t.home == nil {
+		if t.entered = kind&cached != 0 || !v.settled; t.entered {
+			t.channel = a.enter(string(p.channel))
+		} else if t.channel = a.find(p.channel); t.channel == nil {
+			return
+		}
+		t.on = t.channel.on.Load()
 	}
+
 	from := len(s.frames)
 	s.frames = appendEventOf(s.frames, p.event, p.channel, p.data, p.user)
 	t.frame = s.frames[from:] // the bytes stay when s.frames moves
@@ -167,6 +200,9 @@ func (h *Hub) reserve(targets []target) error {
 	var need [maxShards]int64
 	var total int64
 	for _, t := range targets {
+		if t.home != nil && t.home.full() || t.entered && h.holdsEnough() {
+			return ErrHubFull
+		}
 		n := int64(len(t.frame))
 		for on := t.on; on != 0; on &= on - 1 {
 			need[bits.TrailingZeros64(on)] += n
@@ -190,4 +226,15 @@ func (h *Hub) reserve(targets []target) error {
 		h.shed()
 	}
 	return nil
+}
+
+// awaitShards holds the reader of a peer back while much is queued. Fan-out waits for no socket, so this
+// ends; meanwhile the peer drops or refuses.
+func (h *Hub) awaitShards() {
+	if h.room() < 0 && h.late.Load() > 0 {
+		h.shed()
+	}
+	if free := func() bool { return h.queued.Load() <= h.cfg.MaxPendingBytes/2 }; !free() {
+		await(silenceLimit/2, free)
+	}
 }

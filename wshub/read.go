@@ -206,7 +206,7 @@ func (c *conn) subscribe(d requestData) {
 			return
 		}
 	}
-	if refused := c.subscribeTo(d.Channel, m); refused != "" {
+	if refused := c.subscribeTo(d.Channel, m, d.Recover); refused != "" {
 		c.refuse(d.Channel, "LimitReached", 429, refused)
 	}
 }

@@ -170,7 +170,7 @@ func refuse(ws *websocket.Conn, code int, reason string) {
 	_ = ws.SetReadDeadline(time.Now().Add(refusalLimit))
 	ws.SetReadLimit(maxMessage)
 	event := appendEvent(nil, "pusher:error", "", errorData(code, reason))
-	if ws.WriteMessage(websocket.TextMessage, event[len(event)-payloadSize(event):]) != nil {
+	if ws.WriteMessage(websocket.TextMessage, payload(event)) != nil {
 		return
 	}
 	if ws.WriteMessage(websocket.CloseMessage, websocket.FormatCloseMessage(code, reason)) != nil {
@@ -180,18 +180,6 @@ func refuse(ws *websocket.Conn, code int, reason string) {
 		if _, _, err := ws.NextReader(); err != nil {
 			return
 		}
-	}
-}
-
-// payloadSize is how many bytes the server's frame b carries.
-func payloadSize(b []byte) int {
-	switch n := int(b[1]); n {
-	case 126:
-		return len(b) - 4
-	case 127:
-		return len(b) - 10
-	default:
-		return len(b) - 2
 	}
 }
 

@@ -178,7 +178,6 @@ func (s *shard) remove(c *conn) {
 	c.keep(nil)
 	s.hub.visitors.leave(c.visitor)
 	s.hub.dismiss(c.app)
-	s.hub.left()
 }
 
 // all returns the sockets of now.
@@ -251,10 +250,7 @@ func (s *shard) put(ch *channel, number uint64, frame []byte, except uint64) {
 		s.dirty = append(s.dirty, r)
 	}
 	s.mu.Unlock()
-	select {
-	case s.kick <- struct{}{}:
-	default: // it has not looked since the last one
-	}
+	signal(s.kick)
 }
 
 // written takes bytes off what is queued.
@@ -277,12 +273,12 @@ func (s *shard) fanOut() {
 			if b, members = s.take(members); b == nil {
 				break
 			}
-			var shared *held
+			var kept *shared
 			for _, m := range members {
-				b.write(m, &shared)
+				b.write(m, &kept)
 			}
-			if shared != nil {
-				shared.drop()
+			if kept != nil {
+				kept.drop()
 			}
 			clear(members)
 			s.written(len(b.frames))
@@ -313,23 +309,23 @@ func (s *shard) take(members []*subscription) (*batch, []*subscription) {
 	return b, append(members[:0], r.members...)
 }
 
-// write gives a subscriber what the batch has for it. shared is what those who are behind refer
+// write gives a subscriber what the batch has for it. kept is what those who are behind refer
 // to; the first of them makes it.
-func (b *batch) write(sub *subscription, shared **held) {
+func (b *batch) write(sub *subscription, kept **shared) {
 	from := 0
 	for n := b.first; n <= sub.after && from < len(b.frames); n++ { // it has joined since
 		from += frameSize(b.frames[from:])
 	}
 	for _, k := range b.skips {
 		if k.id == sub.conn.id && k.from >= from {
-			b.send(sub, from, k.from, shared)
+			b.send(sub, from, k.from, kept)
 			from = k.to
 		}
 	}
-	b.send(sub, from, len(b.frames), shared)
+	b.send(sub, from, len(b.frames), kept)
 }
 
-func (b *batch) send(sub *subscription, from, to int, shared **held) {
+func (b *batch) send(sub *subscription, from, to int, kept **shared) {
 	if from == to {
 		return
 	}
@@ -351,10 +347,10 @@ func (b *batch) send(sub *subscription, from, to int, shared **held) {
 		c.tooSlow()
 		return
 	}
-	if *shared == nil {
-		*shared = c.shard.hub.hold(b.frames)
+	if *kept == nil {
+		*kept = c.shard.hub.share(b.frames)
 	}
-	c.late.share(*shared, (*shared).frames[from:to])
+	c.late.refer(*kept, (*kept).frames[from:to])
 }
 
 // release gives the batch back, unless an unusual one made it large.

@@ -3,6 +3,7 @@ package wshub
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 )
 
 // maxWatched is how many users one may watch.
@@ -10,9 +11,8 @@ const maxWatched = 100
 
 // user is who has signed in on a socket.
 type user struct {
-	id      string
-	info    json.RawMessage
-	channel *channel // the hub's own, which says whether he is there; its subscribers watch him
+	id   string
+	info json.RawMessage
 }
 
 // signIn takes the pusher:signin of a client. An error ends the connection.
@@ -39,12 +39,12 @@ func (c *conn) signIn(d requestData) error {
 	if c.user != nil {
 		return nil
 	}
-	u := &user{id: data.ID, info: data.Info, channel: c.app.enter(watchPrefix + data.ID)}
+	u := &user{id: data.ID, info: data.Info}
 	c.charge(len(u.info))
 	c.mu.Lock()
 	c.user = u
 	c.mu.Unlock()
-	u.channel.appear(c.shard.hub, 1)
+	c.app.addSignedIn(u.id, 1)
 	c.watch(data.Watched)
 	return nil
 }
@@ -53,52 +53,35 @@ func (c *conn) signIn(d requestData) error {
 func (c *conn) signOut() {
 	if u := c.user; u != nil {
 		c.charge(-len(u.info))
-		u.channel.appear(c.shard.hub, -1)
-		u.channel.leave()
+		c.app.addSignedIn(u.id, -1)
 	}
 }
 
-// appear counts sockets of the user whom the channel is about, and tells who watches him when the
-// first comes and when the last leaves.
-func (c *channel) appear(h *Hub, sockets int) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	before := c.online
-	c.online += sockets
-	id := c.name[len(watchPrefix):]
-	switch {
-	case before == 0:
-		c.hand(h, watchlist("online", id), 0, 0)
-	case c.online == 0:
-		c.hand(h, watchlist("offline", id), 0, 0)
-	}
+// addSignedIn counts the sockets of a user. He is the one member of a channel of the hub's own, whose
+// subscribers watch him.
+func (a *app) addSignedIn(id string, sockets int32) {
+	c := a.lock(watchPrefix + id)
+	defer c.unlock()
+	c.signedIn += int(sockets)
+	c.addSockets(id, nil, sockets)
 }
 
-// watch subscribes to the presence of users, and tells the client who is there now.
+// watch subscribes to the presence of users, as far as the socket's limits allow.
 func (c *conn) watch(ids []string) {
-	seen := map[string]bool{}
 	for _, id := range ids {
-		if id == "" || len(id) > maxUser || seen[id] || !c.visitor.subscribes(1, c.shard.hub.cfg.MaxVisitorSubscriptions) {
-			continue
+		if id != "" && len(id) <= maxUser && c.subscription(watchPrefix+id) == nil {
+			c.subscribeTo(watchPrefix+id, nil, nil)
 		}
-		seen[id] = true
-		ch := c.app.enter(watchPrefix + id)
-		ch.mu.Lock()
-		c.join(&subscription{conn: c, channel: ch})
-		if ch.online > 0 {
-			c.write(watchlist("online", id)) // under the lock, or the word that he has left may come first
-		}
-		ch.mu.Unlock()
 	}
 }
 
-func watchlist(what, id string) []byte {
-	type one struct {
-		Name string   `json:"name"`
-		IDs  []string `json:"user_ids"`
+func watchlist(m *member) []byte {
+	name := "offline"
+	if m.present() {
+		name = "online"
 	}
-	data, _ := json.Marshal(map[string][]one{"events": {{what, []string{id}}}}) // of strings
-	return appendEvent(nil, "pusher_internal:watchlist_events", "", string(data))
+	data := fmt.Sprintf(`{"events":[{"name":"%s","user_ids":[%s]}]}`, name, appendString(nil, m.id))
+	return appendEvent(nil, "pusher_internal:watchlist_events", "", data)
 }
 
 // terminate closes the sockets on which the user has signed in.

@@ -1,0 +1,206 @@
+package wshub
+
+import (
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/hex"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"unicode/utf8"
+)
+
+// App is one application: its channels are its own.
+type App struct {
+	ID     string // what the server side names it by
+	Key    string // what clients name it by; public
+	Secret string // signs subscriptions
+	// AllowedOrigins are the hosts whose pages may connect, as "example.org" or
+	// "*.example.org"; "*" is every host. Clients that send no Origin are not asked. Empty:
+	// every host.
+	AllowedOrigins []string
+	// Disabled refuses sockets and requests.
+	Disabled bool
+	// MaxConnections is how many sockets the application may have. 0: as many as the hub.
+	MaxConnections int
+	// MaxMembers is how many users a presence channel may have. 0: DefaultMaxMembers.
+	MaxMembers int
+	// MaxClientEvents is how many events a client may send in a second. 0:
+	// DefaultMaxClientEvents; negative: none.
+	MaxClientEvents int
+	// SubscriptionCount tells the subscribers of a channel how many they are, once a second at
+	// most. Presence channels have their members instead.
+	SubscriptionCount bool
+	// WebhookURL is where webhooks are posted, and WebhookEvents are the names of the events that they tell.
+	// "": there are none.
+	WebhookURL    string
+	WebhookEvents []string
+}
+
+// mac is the signature of a text with the application's secret.
+func (a *App) mac(text string) string {
+	mac := hmac.New(sha256.New, []byte(a.Secret))
+	mac.Write([]byte(text))
+	return hex.EncodeToString(mac.Sum(nil))
+}
+
+// sign returns "key:signature" of a text, as clients show it.
+func (a *App) sign(text string) string { return a.Key + ":" + a.mac(text) }
+
+// signed reports whether auth is the application's signature of a text.
+func (a *App) signed(auth, text string) bool {
+	return hmac.Equal([]byte(auth), []byte(a.sign(text))) // in constant time
+}
+
+// origin reports whether a page of this origin, "https://host:port", may connect.
+func (a *App) origin(origin string) bool {
+	if origin == "" || len(a.AllowedOrigins) == 0 {
+		return true
+	}
+	host := origin
+	if _, rest, ok := strings.Cut(host, "://"); ok {
+		host = rest
+	}
+	if i := strings.LastIndexByte(host, ':'); i > strings.LastIndexByte(host, ']') {
+		host = host[:i]
+	}
+	host = strings.ToLower(host)
+	for _, pattern := range a.AllowedOrigins {
+		pattern = strings.ToLower(pattern)
+		if suffix, ok := strings.CutPrefix(pattern, "*"); pattern == "*" || pattern == host || ok && suffix != "" && strings.HasSuffix(host, suffix) {
+			return true
+		}
+	}
+	return false
+}
+
+// kind is what a channel's name says of it; one can be several.
+type kind uint8
+
+const (
+	private   kind = 1 << iota // wants a signature
+	presence                   // says who is there
+	encrypted                  // its events are the publisher's and the clients' secret
+	cached                     // keeps its last event for who comes
+	personal                   // of one user, who has signed in
+	nameless                   // no client can subscribe to such a name
+)
+
+// MaxChannel and MaxEvent are the longest names, in characters.
+const (
+	MaxChannel = 256
+	MaxEvent   = 200
+)
+
+const (
+	personalPrefix = "#server-to-user-"
+	watchPrefix    = "#user-" // of the hub's own channels, which say whether a user is there
+)
+
+func kindOf[S ~string | ~[]byte](channel S) kind {
+	if len(channel) == 0 || len(channel) > MaxChannel {
+		return nameless
+	}
+	name := channel
+	if hasPrefix(name, personalPrefix) {
+		return personal
+	}
+	for i := range len(name) {
+		c := name[i]
+		word := 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9'
+		if !word && strings.IndexByte("_-=@,.;", c) < 0 {
+			return nameless
+		}
+	}
+	return prefixes(name)
+}
+
+// prefixes is kindOf for a name that is known to be good.
+func prefixes[S ~string | ~[]byte](name S) (k kind) {
+	switch {
+	case hasPrefix(name, "presence-"):
+		k, name = private|presence, name[len("presence-"):]
+	case hasPrefix(name, "private-encrypted-"):
+		k, name = private|encrypted, name[len("private-encrypted-"):]
+	case hasPrefix(name, "private-"):
+		k, name = private, name[len("private-"):]
+	}
+	if hasPrefix(name, "cache-") {
+		k |= cached
+	}
+	return k
+}
+
+func hasPrefix[S ~string | ~[]byte](s S, prefix string) bool {
+	return len(s) >= len(prefix) && string(s[:len(prefix)]) == prefix
+}
+
+// longer reports whether a name has more than most characters.
+func longer(name []byte, most int) bool { return len(name) > most && utf8.RuneCount(name) > most }
+
+// app is an App and its channels.
+type app struct {
+	App
+	hub         *Hub
+	seed        uint64 // of the hashes of its channels
+	connections atomic.Int64
+	mu          sync.RWMutex        // guards channels, and refs of each
+	channels    map[string]*channel // those that somebody needs
+}
+
+// find returns the channel, nil when nobody needs it.
+func (a *app) find(name []byte) *channel {
+	a.mu.RLock()
+	c := a.channels[string(name)]
+	a.mu.RUnlock()
+	return c
+}
+
+// enter returns the channel, which stays until leave.
+func (a *app) enter(name string) *channel {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	c := a.channels[name]
+	if c == nil {
+		c = &channel{app: a, name: name, kind: kindOf(name), hash: hashOf(a.seed, name)}
+		a.channels[name] = c
+	}
+	c.refs++
+	return c
+}
+
+func (c *channel) leave() {
+	c.app.mu.Lock()
+	defer c.app.mu.Unlock()
+	if c.refs--; c.refs == 0 {
+		delete(c.app.channels, c.name)
+	}
+}
+
+// lock returns the channel, to be changed until unlock.
+func (a *app) lock(name string) *channel {
+	c := a.enter(name)
+	c.mu.Lock()
+	return c
+}
+
+func (c *channel) unlock() {
+	c.review()
+	c.mu.Unlock()
+	c.leave()
+}
+
+func (a *app) appendChannels(list []*channel) []*channel {
+	a.mu.RLock()
+	defer a.mu.RUnlock()
+	return slices.AppendSeq(slices.Grow(list, len(a.channels)), maps.Values(a.channels))
+}
+
+func (h *Hub) allChannels() (list []*channel) {
+	for _, a := range h.apps {
+		list = a.appendChannels(list)
+	}
+	return list
+}

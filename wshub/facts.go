@@ -1,0 +1,185 @@
+package wshub
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+)
+
+// Webhooks say when a fact begins and ends. The home of the channel reports that, and all nodes remember what
+// was reported: so a new home repeats nothing, and knows what has ended with the old one.
+
+// endAfter is how long the end of a fact is not reported: a page that is loaded again has not left.
+const endAfter = 3 * time.Second
+
+// fact is that a user is on a channel or, without a user, that the channel is occupied.
+type fact struct {
+	app           *app
+	channel, user string
+}
+
+func (f fact) event(holds bool) hookEvent {
+	begins, ends := hookMemberAdded, hookMemberRemoved
+	if f.user == "" {
+		begins, ends = hookOccupied, hookVacated
+	}
+	if holds {
+		return hookEvent{Name: begins, Channel: f.channel, User: f.user}
+	}
+	return hookEvent{Name: ends, Channel: f.channel, User: f.user}
+}
+
+func (f fact) packet(holds bool) *packet {
+	return &packet{verb: sayReported, app: f.app.ID, channel: f.channel, user: f.user, present: holds}
+}
+
+func (f fact) atHome(v *view) bool { return v.homeOf(f.app, hashOf(f.app.seed, f.channel)) == nil }
+
+// note takes whether a fact holds now. The caller holds the lock of the channel, at its home.
+func (w *webhooks) note(c *channel, user string, holds bool) {
+	if c.app.WebhookURL == "" || c.internal() {
+		return
+	}
+	f := fact{c.app, c.name, user}
+
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	switch {
+	case w.muted:
+	case holds && w.reported[f]:
+		delete(w.ending, f)
+	case holds:
+		w.announce(f, true)
+	case w.reported[f] && w.ending[f] == 0:
+		w.ending[f] = w.hub.cfg.Clock.Boot() + endAfter
+	}
+}
+
+// noteAll notes all facts that hold of a channel.
+func (w *webhooks) noteAll(c *channel) {
+	w.note(c, "", c.total() > 0)
+	for id := range c.members {
+		w.note(c, id, true)
+	}
+}
+
+// announce reports that a fact begins or ends. The caller holds mu.
+func (w *webhooks) announce(f fact, holds bool) {
+	w.set(f, holds)
+	w.enqueue(f.app, f.event(holds))
+	w.hub.mesh.view.Load().broadcast(f.packet(holds))
+}
+
+// learn takes what another node has reported.
+func (w *webhooks) learn(f fact, holds bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if f.app.WebhookURL != "" {
+		w.set(f, holds)
+	}
+}
+
+func (w *webhooks) set(f fact, holds bool) {
+	delete(w.ending, f)
+	if holds {
+		w.reported[f] = true
+	} else {
+		delete(w.reported, f)
+	}
+}
+
+// endDue reports the ends that have waited long enough. While homes move, they wait on.
+func (w *webhooks) endDue(now time.Duration) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	v := w.hub.mesh.view.Load()
+	if v != w.settled {
+		return
+	}
+
+	var due []fact
+	for f, at := range w.ending {
+		if !f.atHome(v) {
+			delete(w.ending, f)
+		} else if at <= now {
+			due = append(due, f)
+		}
+	}
+	w.endAll(due)
+}
+
+// endAll reports members before their channels. The caller holds mu.
+func (w *webhooks) endAll(facts []fact) {
+	slices.SortFunc(facts, func(a, b fact) int { return cmp.Compare(b.user, a.user) })
+	for _, f := range facts {
+		w.announce(f, false)
+	}
+}
+
+// adopt follows a new view, when the channels have. Only mesh.moveChannels calls it.
+func (w *webhooks) adopt(v *view) {
+	if w.hub.cfg.PushWebhook == nil {
+		return
+	}
+	for _, p := range v.peers {
+		if !slices.Contains(w.informed, p) {
+			w.inform(p)
+		}
+	}
+	w.informed = v.peers
+	if !v.settled {
+		return
+	}
+
+	// A node that is cut off leaves the reports to the others, and learns from them when it is back.
+	muted := w.hub.mesh.inMinority()
+	w.mu.Lock()
+	if w.muted = muted; muted {
+		clear(w.reported)
+		clear(w.ending)
+	}
+	w.mu.Unlock()
+
+	w.audit(v)
+	w.mu.Lock()
+	w.settled = v
+	w.mu.Unlock()
+}
+
+// inform tells a new peer the facts that this node has answered for so far.
+func (w *webhooks) inform(p *peer) {
+	for _, f := range w.facts() {
+		p.awaitSpace()
+		w.mu.Lock()
+		if w.reported[f] && f.atHome(w.settled) {
+			p.send(f.packet(true))
+		}
+		w.mu.Unlock()
+	}
+}
+
+// audit compares what was reported with what is, for the channels that are at home here.
+func (w *webhooks) audit(v *view) {
+	for _, f := range w.facts() {
+		if f.atHome(v) {
+			c := f.app.lock(f.channel)
+			w.note(c, f.user, c.members[f.user] != nil || f.user == "" && c.total() > 0)
+			c.unlock()
+		}
+	}
+
+	for _, c := range w.hub.allChannels() {
+		c.mu.Lock()
+		if c.home {
+			w.noteAll(c)
+		}
+		c.mu.Unlock()
+	}
+}
+
+func (w *webhooks) facts() []fact {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return slices.Collect(maps.Keys(w.reported))
+}

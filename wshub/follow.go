@@ -1,0 +1,125 @@
+package wshub
+
+import "bytes"
+
+// A channel on a node that is not its home: a copy, which the home keeps up to date. The caller of each
+// method here holds the channel's lock.
+
+// following is what a copy knows of its home.
+type following struct {
+	source *peer  // the home; nil: none, or this node
+	ticket uint64 // of the sayFollow that the source was sent; 0: none yet
+	synced bool   // the snapshot with that ticket has come: what came before it was for an earlier copy
+	stale  bool   // the source could not take something, and will be sent sayFollow instead
+	moved  bool   // a former source may still count this node as a follower
+}
+
+// follow makes a peer the source, or nobody. The former one is not told: it keeps this node's members
+// until it hands the channel over.
+func (c *channel) follow(source *peer) {
+	c.following = following{source: source, moved: c.moved || c.ticket != 0}
+	if source == nil {
+		return
+	}
+
+	c.inherited = false
+	if source.full() {
+		c.followAgain()
+	} else {
+		c.sendFollow()
+	}
+}
+
+func (c *channel) followAgain() {
+	if !c.stale {
+		c.stale = true
+		c.source.owe(c)
+	}
+}
+
+// sendFollow tells the source all that this node has of the channel.
+func (c *channel) sendFollow() {
+	if c.ticket == 0 {
+		c.ticket = c.app.hub.mesh.tickets.Add(1)
+	}
+	k := c.ownCount()
+	k.verb, k.ticket, k.position = sayFollow, c.ticket, c.position
+	for _, m := range c.members {
+		if m.here() {
+			k.members = append(k.members, packet{user: m.id, body: m.info})
+		}
+	}
+
+	c.source.send(c.address(&k))
+	c.stale = false
+}
+
+func (c *channel) ownCount() packet {
+	return packet{verb: sayCount, subscribers: uint64(c.subscribers), recoverable: c.recoverable}
+}
+
+// toHome tells the source of a change, if there is one.
+func (c *channel) toHome(k packet) {
+	if c.source != nil && !c.stale && !c.source.offer(c.address(&k)) {
+		c.followAgain()
+	}
+}
+
+func (c *channel) unfollow() {
+	switch {
+	case c.moved:
+		c.app.hub.mesh.view.Load().broadcast(c.address(&packet{verb: sayUnfollow}))
+	case c.ticket != 0:
+		c.source.send(c.address(&packet{verb: sayUnfollow}))
+	}
+	c.following = following{}
+}
+
+// fromHome handles what the source says.
+func (c *channel) fromHome(k *packet) {
+	switch {
+	case k.verb == sayAgain:
+		c.followAgain()
+	case k.verb == saySnapshot && k.ticket == c.ticket:
+		c.synced = true
+		c.restore(k)
+	case !c.synced:
+	case k.verb == sayEvent && k.position != position{c.epoch, c.serial + 1}:
+		c.synced = false
+		c.followAgain()
+	case k.verb == sayEvent:
+		c.deliver(publication{k.body, k.except, k.origin})
+	case k.verb == sayMember:
+		c.changeMember(k.user, k.body, func(m *member) { m.listed = k.present })
+	case k.verb == sayTotal:
+		c.tellTotal(int(k.subscribers))
+	}
+	c.admitWaiting()
+}
+
+// restore brings the copy up to a snapshot. Subscribers get the events that they lack, or are told.
+func (c *channel) restore(k *packet) {
+	h := c.app.hub
+	now := h.time.Load()
+	before := k.serial - uint64(len(k.events)) // the serial before its first event
+
+	sameEpoch := k.epoch == c.epoch
+	switch {
+	case !sameEpoch: // its events are only for clients that recover: those here may have had them elsewhere
+		c.skipTo(k.position)
+		c.serial = before
+	case before > c.serial:
+		c.skipTo(position{k.epoch, before})
+	}
+
+	for _, e := range k.events[min(c.serial-before, uint64(len(k.events))):] {
+		c.serial++
+		c.remember(pastEvent{bytes.Clone(e.body), e.except, now - int64(e.age)})
+		if sameEpoch {
+			c.hand(e.body, e.except)
+		}
+	}
+
+	c.setListed(k.members)
+	h.cache.set(c, k.body, now-int64(k.age))
+}

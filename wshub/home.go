@@ -1,0 +1,284 @@
+package wshub
+
+import (
+	"bytes"
+	"slices"
+	"time"
+)
+
+// A channel at its home. The caller of each method here holds the channel's lock, unless it says otherwise.
+
+// followerGrace is how long the members of a lost node stay: it may come back, or they to another node.
+const followerGrace = 6 * time.Second
+
+// origin is who has made an event.
+type origin uint8
+
+const (
+	fromApp    origin = iota
+	fromClient        // a cache channel does not keep it
+	fromHub           // pusher:missed, which empties the cache
+)
+
+// publication is an event on its way to the subscribers of one channel.
+type publication struct {
+	frame  []byte
+	except uint64 // a socket that does not get it; 0: none
+	origin origin
+}
+
+// follower is another node that has subscribers.
+type follower struct {
+	peer        *peer
+	ticket      uint64
+	position         // of the last event that it was sent
+	behind      bool // it gets nothing until it gets a snapshot
+	subscribers int
+	members     map[string]bool // its own
+}
+
+// accept takes an event that was published, here or on another node. It keeps none of its bytes.
+func (c *channel) accept(e publication) {
+	if !c.home {
+		c.hold(e)
+		return
+	}
+
+	c.deliver(e)
+	if len(c.followers) > 0 {
+		c.toFollowers(&packet{verb: sayEvent, position: c.position, origin: e.origin, except: e.except, body: e.frame})
+	}
+}
+
+// hold keeps an event until it is known whether this node is the home.
+func (c *channel) hold(e publication) {
+	h := c.app.hub
+	if h.holdsEnough() {
+		c.dropped = true
+		return
+	}
+	e.frame = bytes.Clone(e.frame)
+	c.held = append(c.held, e)
+	h.held.Add(int64(len(e.frame) + channelCost))
+}
+
+func (h *Hub) holdsEnough() bool { return h.held.Load() > h.cfg.MaxPendingBytes/2 }
+
+// takeHeld empties the list of held events. If some were dropped, the last one says so.
+func (c *channel) takeHeld() []publication {
+	held := c.held
+	for _, e := range held {
+		c.app.hub.held.Add(-int64(len(e.frame) + channelCost))
+	}
+	if c.dropped {
+		held = append(held, c.missed())
+	}
+	c.held, c.dropped = nil, false
+	return held
+}
+
+// toFollowers sends a packet to those that are not behind. One that cannot take it falls behind.
+func (c *channel) toFollowers(k *packet) {
+	c.address(k)
+	for _, f := range c.followers {
+		switch {
+		case f.behind:
+		case f.peer.offer(k):
+			f.position = c.position
+		default:
+			c.app.hub.drops.Add(1)
+			f.behind = true
+			f.peer.owe(c)
+		}
+	}
+}
+
+func (c *channel) address(k *packet) *packet {
+	k.app, k.channel = c.app.ID, c.name
+	return k
+}
+
+// claim makes this node the home.
+func (c *channel) claim() {
+	if !c.inherited {
+		c.skipTo(position{epoch: newID() | 1})
+	}
+	c.setListed(nil) // the followers have said who is there
+	c.home, c.inherited = true, false
+	c.admitWaiting()
+	c.recount()
+	c.app.hub.hooks.noteAll(c)
+
+	// Those who get a new epoch are to have it before its first event.
+	held := c.takeHeld()
+	for _, f := range c.followers {
+		if len(held) > 0 && !f.peer.full() {
+			c.sendSnapshot(f)
+		} else {
+			f.peer.owe(c)
+		}
+	}
+	for _, e := range held {
+		c.accept(e)
+	}
+}
+
+// move hands the channel over if the view has another home for it. It takes the lock itself.
+func (c *channel) move() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	v := c.app.hub.mesh.view.Load()
+	if home := v.homeOf(c.app, c.hash); c.home && home != nil && v.agreed {
+		home.send(c.snapshot(sayHandOver, position{}))
+		c.home = false
+		for _, m := range c.members {
+			m.listed = true // until the new home says who is there
+		}
+		c.dismissFollowers()
+	}
+	c.dropStrays(v)
+	c.review()
+}
+
+// inherit takes the channel from its former home, epoch and all, if no event can have passed it by.
+func (c *channel) inherit(k *packet) {
+	v := c.app.hub.mesh.view.Load()
+	switch {
+	case c.home || c.inherited: // there were two homes
+		c.accept(c.missed())
+	case !v.settled && v.homeOf(c.app, c.hash) == nil:
+		c.restore(k)
+		c.inherited, c.recoverable = true, c.recoverable || k.recoverable
+	}
+}
+
+// dropStrays ends the wait of what came here for a move that did not happen. Held events are not passed on,
+// for later ones of their publishers may have reached the home before them.
+func (c *channel) dropStrays(v *view) {
+	home := v.homeOf(c.app, c.hash)
+	if c.home || home == nil || !v.settled {
+		return
+	}
+
+	c.dismissFollowers()
+	if len(c.takeHeld()) > 0 {
+		home.send(c.address(&packet{verb: sayPublish, origin: fromHub, body: c.missed().frame}))
+	}
+}
+
+func (c *channel) dismissFollowers() {
+	for len(c.followers) > 0 {
+		c.followers[0].peer.send(c.address(&packet{verb: sayAgain}))
+		c.removeFollower(c.followers[0])
+	}
+}
+
+// fromFollower handles what another node says to the home. This node may only be about to become that.
+func (c *channel) fromFollower(p *peer, k *packet) {
+	f := c.follower(p.node)
+	switch {
+	case k.verb == sayPublish:
+		c.accept(publication{k.body, k.except, k.origin})
+	case k.verb == sayHandOver:
+		c.inherit(k)
+	case k.verb == sayFollow:
+		c.addFollower(p, k)
+	case k.verb == sayDigest && (f == nil || k.digest != c.digest(func(m *member) bool { return f.members[m.id] })):
+		p.offer(c.address(&packet{verb: sayAgain}))
+	case f == nil:
+	case k.verb == sayCount:
+		c.setCount(f, k)
+	case k.verb == sayOwn:
+		c.setMemberOf(f, k.user, k.body, k.present)
+	case k.verb == sayUnfollow:
+		c.removeFollower(f)
+	}
+}
+
+func (c *channel) follower(node string) *follower {
+	for _, f := range c.followers {
+		if f.peer.node == node {
+			return f
+		}
+	}
+	return nil
+}
+
+// addFollower replaces all that is known of a node by what it says now.
+func (c *channel) addFollower(p *peer, k *packet) {
+	f := c.follower(p.node)
+	if f == nil {
+		f = &follower{}
+		c.followers = append(c.followers, f)
+	}
+	if c.home && (!f.behind || f.peer != p) {
+		p.owe(c)
+	}
+
+	f.peer, f.ticket, f.position, f.behind = p, k.ticket, k.position, true
+	c.setCount(f, k)
+	c.setMembersOf(f, k.members)
+}
+
+func (c *channel) setCount(f *follower, k *packet) {
+	f.subscribers, c.recoverable = int(k.subscribers), c.recoverable || k.recoverable
+	c.recount()
+}
+
+func (c *channel) removeFollower(f *follower) {
+	c.followers = slices.DeleteFunc(c.followers, func(other *follower) bool { return other == f })
+	c.setMembersOf(f, nil)
+	c.recount()
+}
+
+// dropLostFollowers removes those whose connection ended a while ago.
+func (c *channel) dropLostFollowers(now int64) {
+	for i := len(c.followers) - 1; i >= 0; i-- {
+		if lost := c.followers[i].peer.lostAt.Load(); lost != 0 && now-lost >= int64(followerGrace) {
+			c.removeFollower(c.followers[i])
+		}
+	}
+}
+
+// catchUp sends a peer what the channel owes it. It takes the lock itself.
+func (c *channel) catchUp(p *peer) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if f := c.follower(p.node); c.home && f != nil && f.peer == p && f.behind {
+		c.sendSnapshot(f)
+	}
+	if c.source == p && c.stale {
+		c.sendFollow()
+	}
+}
+
+func (c *channel) sendSnapshot(f *follower) {
+	k := c.snapshot(saySnapshot, f.position)
+	k.ticket = f.ticket
+	f.peer.send(k)
+	f.position, f.behind = c.position, false
+	c.app.hub.counts.note(c) // it may have missed the last total
+}
+
+// snapshot is the whole channel, less the events that the receiver has.
+func (c *channel) snapshot(verb verb, has position) *packet {
+	h := c.app.hub
+	now := h.time.Load()
+	k := c.address(&packet{verb: verb, position: c.position, recoverable: c.recoverable})
+
+	if has.epoch != c.epoch {
+		has.serial = 0
+	}
+	for _, e := range c.after(has.serial) {
+		k.events = append(k.events, packet{body: e.frame, except: e.except, age: uint64(now - e.at)})
+	}
+
+	for _, m := range c.members {
+		k.members = append(k.members, packet{user: m.id, body: m.info})
+	}
+	if last := h.cache.last(c); last != nil {
+		k.body, k.age = last.frame, uint64(now-last.at)
+	}
+	return k
+}

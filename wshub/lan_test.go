@@ -1,0 +1,195 @@
+package wshub
+
+import (
+	"errors"
+	"fmt"
+	"net"
+	"strconv"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"pogod/internal/clock"
+)
+
+// lan is three hubs in this process, and the connections between them. Their time stands still until pass.
+type lan struct {
+	t     *testing.T
+	cfg   Config
+	clock *clock.Fake
+	addr  [3]string
+	jam   [3]atomic.Bool // what this node writes waits, until its connection is closed
+
+	mu    sync.Mutex // guards the rest
+	hub   [3]*Hub
+	isCut map[[2]int]bool
+	conns map[[2]int]*wire
+}
+
+// wire is the end of a connection that can be jammed.
+type wire struct {
+	net.Conn
+	jam, closed *atomic.Bool
+}
+
+func (w *wire) Write(b []byte) (int, error) {
+	for w.jam.Load() && !w.closed.Load() {
+		time.Sleep(time.Millisecond)
+	}
+	return w.Conn.Write(b)
+}
+
+func (w *wire) Close() error {
+	defer w.closed.Store(true)
+	return w.Conn.Close()
+}
+
+// No connection ends here but by the test, however slow the machine is.
+func (*wire) SetReadDeadline(time.Time) error  { return nil }
+func (*wire) SetWriteDeadline(time.Time) error { return nil }
+
+func newLAN(t *testing.T, cfg Config) *lan {
+	l := &lan{t: t, cfg: cfg, clock: clock.NewFake(time.Now()), isCut: map[[2]int]bool{}, conns: map[[2]int]*wire{}}
+	l.cfg.Clock, l.cfg.Ping = l.clock, time.Hour
+	for i := range l.hub {
+		l.start(i)
+	}
+
+	var joined sync.WaitGroup
+	for _, h := range l.hub {
+		joined.Go(h.Join)
+	}
+	joined.Wait()
+	l.settle(0, 1, 2)
+	return l
+}
+
+func (l *lan) start(i int) *Hub {
+	others := map[string]string{"0": "ant", "1": "bee", "2": "cat"}
+	delete(others, fmt.Sprint(i))
+	cfg := l.cfg
+	cfg.Cluster = &Cluster{
+		Node: fmt.Sprint(i), Others: func() map[string]string { return others },
+		Dial: func(node string) (net.Conn, error) { return l.dial(i, node) },
+	}
+
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.hub[i], l.addr[i] = newHub(l.t, cfg)
+	return l.hub[i]
+}
+
+func (l *lan) dial(from int, node string) (net.Conn, error) {
+	to, _ := strconv.Atoi(node)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	pair := [2]int{from, to}
+	if l.isCut[pair] || l.hub[to].closed.Load() {
+		return nil, errors.New("out of reach")
+	}
+
+	near, far := net.Pipe()
+	l.conns[pair] = &wire{near, &l.jam[from], new(atomic.Bool)}
+	go l.hub[to].ServePeer(fmt.Sprint(from), &wire{far, &l.jam[to], l.conns[pair].closed}) // ended by either hub
+	return l.conns[pair], nil
+}
+
+// cut parts a node from others until heal.
+func (l *lan) cut(node int, others ...int) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, other := range others {
+		pair := [2]int{min(node, other), max(node, other)}
+		l.isCut[pair] = true
+		_ = l.conns[pair].Close()
+	}
+}
+
+func (l *lan) heal() {
+	l.mu.Lock()
+	clear(l.isCut)
+	l.mu.Unlock()
+	l.settle(0, 1, 2)
+}
+
+// settle waits until these nodes have agreed that they are the homes.
+func (l *lan) settle(nodes ...int) {
+	l.t.Helper()
+	for _, i := range nodes {
+		eventually(l.t, "the homes are settled", func() bool {
+			v := l.hub[i].mesh.view.Load()
+			return v.settled && v.self && len(v.homes) == len(nodes)-1
+		})
+	}
+}
+
+// restart is what SIGTERM and a new start do.
+func (l *lan) restart(i int) {
+	l.hub[i].Drain(l.t.Context())
+	l.settle((i+1)%3, (i+2)%3)
+	l.hub[i].Close()
+	l.start(i).Join()
+	l.settle(0, 1, 2)
+}
+
+func (l *lan) pass(d time.Duration) {
+	for range d / time.Second {
+		l.clock.Advance(time.Second)
+	}
+}
+
+// at returns a channel whose home is that node.
+func (l *lan) at(node int, prefix string) string {
+	h := l.hub[node]
+	for i := 0; ; i++ {
+		if name := fmt.Sprint(prefix, i); (fact{app: h.apps["shop"], channel: name}).atHome(h.mesh.view.Load()) {
+			return name
+		}
+	}
+}
+
+func (l *lan) client(node int, channels ...string) *client {
+	l.t.Helper()
+	c := connect(l.t, l.addr[node])
+	c.join(channels...)
+	return c
+}
+
+func (l *lan) api(node int) *caller { return &caller{l.t, l.addr[node], testApp, l.clock.Now()} }
+
+// inspect calls f with a node's channel locked.
+func (l *lan) inspect(node int, name string, f func(*channel) bool) bool {
+	c := l.hub[node].apps["shop"].lock(name)
+	defer c.unlock()
+	return f(c)
+}
+
+func (l *lan) await(node int, name string, f func(*channel) bool) {
+	l.t.Helper()
+	eventually(l.t, "a state of "+name, func() bool { return l.inspect(node, name, f) })
+}
+
+// gets expects these events of a channel next; "missed" is pusher:missed.
+func (c *client) gets(channel string, data ...string) {
+	c.t.Helper()
+	for _, d := range data {
+		want := event{"e", channel, d}
+		if d == "missed" {
+			want = event{"pusher:missed", channel, "{}"}
+		}
+		if got := c.next(); got != want {
+			c.t.Fatalf("%.100v, want %.100v", got, want)
+		}
+	}
+}
+
+// nextBut returns the next event that is not pusher:missed.
+func (c *client) nextBut() event {
+	c.t.Helper()
+	for {
+		if e := c.next(); e.Event != "pusher:missed" {
+			return e
+		}
+	}
+}

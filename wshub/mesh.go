@@ -1,0 +1,305 @@
+package wshub
+
+import (
+	"bufio"
+	"encoding/json"
+	"errors"
+	"io"
+	"maps"
+	"net"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// Cluster is how a hub reaches those of the other nodes.
+type Cluster struct {
+	// Node is the id of this node.
+	Node string
+	// Others returns the names of the other nodes by their ids, also of those that are down.
+	Others func() map[string]string
+	// Dial connects to a node, which gives its end to ServePeer. It returns within seconds. Close of the
+	// connection must not wait.
+	Dial func(node string) (net.Conn, error)
+}
+
+const (
+	// roundEvery is how often peers are pinged. Time among peers is counted in such rounds.
+	roundEvery  = 500 * time.Millisecond
+	redialAfter = 200 * time.Millisecond
+	// meetWithin is how long a node waits for its peers when it comes and when it leaves.
+	meetWithin = time.Second
+)
+
+// mesh is the hub's connections to the other hubs. A hub alone has one without peers.
+type mesh struct {
+	Cluster
+	hub       *Hub
+	view      atomic.Pointer[view] // replaced under mu
+	published *traffic             // by this node; nil: it is alone
+	tickets   atomic.Uint64
+	questions sync.Map // of chan []byte by ticket: those that wait for their answer
+
+	wake    chan struct{} // holds one signal: there is a new view
+	stop    chan struct{} // closed under mu
+	running sync.WaitGroup
+
+	// mu guards the rest. Who publishes holds it for reading. It comes before every other lock.
+	mu        sync.RWMutex
+	peers     map[string]*peer  // by node
+	dialing   map[string]bool   // nodes that a goroutine keeps connected
+	confirmed map[string]uint32 // of each node that was a peer and has not said bye: the round of its last pong
+	doubts    []channelSet      // for moveChannels
+	status    status            // as the peers have it
+	serving   bool              // between Join and Drain
+	done      bool              // see status.Done
+
+	round      uint32
+	completeAt uint32 // the last round in which this node had all peers that others have
+	settledAt  uint32 // the last in which the view was settled by agreement
+	aloneFrom  uint32 // the first in which it may go on without any peer
+}
+
+func newMesh(h *Hub) *mesh {
+	m := &mesh{
+		hub: h, round: 1, wake: make(chan struct{}, 1), stop: make(chan struct{}),
+		peers: map[string]*peer{}, dialing: map[string]bool{}, confirmed: map[string]uint32{},
+	}
+	m.view.Store(&view{self: true, agreed: true, settled: true})
+	if h.clustered() {
+		m.Cluster, m.published = *h.cfg.Cluster, new(traffic)
+	}
+	return m
+}
+
+func (h *Hub) clustered() bool { return h.cfg.Cluster != nil }
+
+// Join connects a hub with Config.Cluster to the others and takes its share of the channels. It waits a
+// second at most for those that are down. Call it once, before sockets are served and events published.
+func (h *Hub) Join() {
+	m := h.mesh
+	m.running.Go(m.moveChannels) // ended by close
+	m.running.Go(m.countRounds)  // as well
+
+	await(meetWithin, func() bool {
+		v := m.view.Load()
+		return len(v.peers) >= len(m.Others()) && v.agreed
+	})
+	m.change(func() { m.serving = true })
+}
+
+// change calls f under the lock, and makes the view that follows from it.
+func (m *mesh) change(f func()) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	f()
+	m.update()
+}
+
+func (m *mesh) countRounds() {
+	for open := true; open; open = sleep(m.stop, roundEvery) {
+		others := m.Others()
+		m.change(func() {
+			m.round++
+			m.view.Load().broadcast(&packet{verb: sayPing, round: uint64(m.round)})
+			m.track(others)
+		})
+	}
+}
+
+// track dials nodes that have joined the cluster and forgets those that were removed. Of two nodes the
+// one with the smaller id dials. The caller holds mu.
+func (m *mesh) track(others map[string]string) {
+	for node := range others {
+		if m.Node < node && !m.dialing[node] {
+			m.dialing[node] = true
+			m.running.Go(func() { m.keepConnected(node) }) // ended by close, or by the node's removal
+		}
+	}
+
+	for node := range m.confirmed {
+		if _, member := others[node]; member {
+			continue
+		}
+		delete(m.confirmed, node)
+		if p := m.peers[node]; p != nil {
+			p.close()
+		}
+	}
+}
+
+func (m *mesh) keepConnected(node string) {
+	defer m.change(func() { delete(m.dialing, node) })
+	for open := true; open; open = sleep(m.stop, redialAfter) {
+		if _, member := m.Others()[node]; !member {
+			return
+		}
+		if conn, err := m.Dial(node); err == nil {
+			m.hub.ServePeer(node, conn)
+		}
+	}
+}
+
+// ServePeer speaks with the hub of another node until the connection ends, and closes it.
+func (h *Hub) ServePeer(node string, conn net.Conn) {
+	m, p := h.mesh, newPeer(h, node, conn)
+	var writer sync.WaitGroup
+	writer.Go(p.write) // ended by p.close
+	defer writer.Wait()
+	defer p.close()
+
+	apps, _ := json.Marshal(slices.Collect(maps.Keys(h.apps))) // of strings
+	p.send(&packet{verb: sayHello, body: apps})
+	var k packet
+	r := bufio.NewReaderSize(p, writePart)
+	if readPacket(r, &k) != nil || k.verb != sayHello || json.Unmarshal(k.body, &p.apps) != nil || !m.attach(p) {
+		return
+	}
+	defer m.running.Done()
+
+	var err error
+	for err == nil {
+		if err = readPacket(r, &k); err == nil {
+			err = m.receive(p, &k)
+		}
+	}
+
+	m.change(func() { m.detach(p) })
+	if !errors.Is(err, errBye) && !h.closed.Load() {
+		h.cfg.Log.Warn("websocket: the hub of another node was lost", "node", node, "reason", err)
+	}
+}
+
+// attach makes a peer count, and counts its reader as running; false: the mesh is closed.
+func (m *mesh) attach(p *peer) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	select {
+	case <-m.stop:
+		return false
+	default:
+	}
+
+	if former := m.peers[p.node]; former != nil {
+		m.detach(former)
+	}
+	m.peers[p.node] = p
+	m.running.Add(1)
+
+	// The channels that it has kept meanwhile did not get what was published here.
+	p.send(&packet{verb: sayDoubt, body: m.published.since(max(m.confirmed[p.node], 1))})
+	m.confirmed[p.node] = max(m.confirmed[p.node], 1)
+	m.update()
+	return true
+}
+
+// detach is the end of a peer. The caller holds mu.
+func (m *mesh) detach(p *peer) {
+	if m.peers[p.node] != p {
+		return
+	}
+	delete(m.peers, p.node)
+	p.close()
+	p.lostAt.Store(max(m.hub.time.Load(), 1))
+
+	if p.saidBye {
+		delete(m.confirmed, p.node)
+		return
+	}
+	m.aloneFrom = m.round + aloneRounds
+	m.spreadDoubt(p.sent.since(max(m.confirmed[p.node], 1)), p.node)
+}
+
+var errBye = errors.New("the node has left")
+
+// receive handles a packet. An error ends the connection.
+func (m *mesh) receive(p *peer, k *packet) error {
+	if p.lostAt.Load() != 0 {
+		return io.EOF // a newer connection speaks for the node
+	}
+
+	switch k.verb {
+	case sayPing:
+		if m.view.Load().settled {
+			p.send(&packet{verb: sayPong, round: k.round})
+		}
+	case sayPong:
+		m.change(func() { m.confirmed[p.node] = uint32(k.round) })
+	case sayStatus:
+		var s status
+		if err := json.Unmarshal(k.body, &s); err != nil {
+			return err
+		}
+		m.change(func() { p.status = s })
+	case sayDoubt:
+		m.hub.doubt(k.body)
+		for _, other := range m.view.Load().peers {
+			if other.node == k.node {
+				other.send(&packet{verb: sayDoubt, body: k.body})
+			}
+		}
+	case sayBye:
+		m.change(func() { p.saidBye = !p.status.Eligible })
+		return errBye
+	case sayQuestion:
+		return m.answer(p, k)
+	case sayAnswer:
+		m.answered(k)
+	default:
+		if a := m.hub.apps[k.app]; a != nil {
+			a.receive(p, k)
+		}
+	}
+	return nil
+}
+
+// receive handles a packet that is about a channel.
+func (a *app) receive(p *peer, k *packet) {
+	h := a.hub
+	if k.verb == sayReported {
+		h.hooks.learn(fact{a, k.channel, k.user}, k.present)
+		return
+	}
+	h.awaitShards()
+
+	c := a.lock(k.channel)
+	defer c.unlock()
+	if k.verb < saySnapshot {
+		c.fromFollower(p, k)
+	} else if p == c.source {
+		c.fromHome(k)
+	}
+}
+
+// inMinority reports whether most of the hubs that this one has known are out of its reach.
+func (m *mesh) inMinority() bool {
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+	return 2*(len(m.peers)+1) < len(m.confirmed)+1
+}
+
+// retire has the others take this node's channels. Its sockets go on getting their events.
+func (m *mesh) retire() {
+	if m.hub.clustered() {
+		m.change(func() { m.serving = false })
+	}
+}
+
+// close says bye when all is handed over, and ends the connections.
+func (m *mesh) close() {
+	settled := await(meetWithin, func() bool { return m.view.Load().settled })
+	m.mu.Lock()
+	close(m.stop)
+	v := m.view.Load()
+	m.mu.Unlock()
+
+	if settled {
+		v.broadcast(&packet{verb: sayBye}) // which they answer by closing
+		await(meetWithin, func() bool { return len(m.view.Load().peers) == 0 })
+	}
+	for _, p := range v.peers {
+		p.close()
+	}
+	m.running.Wait()
+}

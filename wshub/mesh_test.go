@@ -1,0 +1,291 @@
+package wshub
+
+import (
+	"bufio"
+	"bytes"
+	"errors"
+	"fmt"
+	"net"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+)
+
+func TestOneOrderOnAllNodes(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	clients := []*client{l.client(0, "a"), l.client(1, "a"), l.client(2, "a")}
+
+	const each = 1000
+	var publishers sync.WaitGroup
+	defer publishers.Wait()
+	for i, h := range l.hub {
+		publishers.Go(func() {
+			for n := range each {
+				if err := publish(h, "a", fmt.Sprintf("[%d,%d]", i, n)); err != nil {
+					t.Error(err)
+				}
+			}
+		})
+	}
+
+	var next [3]int
+	for range 3 * each {
+		e := clients[0].next()
+		i := e.Data[1] - '0'
+		if want := fmt.Sprintf("[%d,%d]", i, next[i]); e.Data != want {
+			t.Fatalf("%+v, want %s", e, want)
+		}
+		next[i]++
+		clients[1].gets("a", e.Data)
+		clients[2].gets("a", e.Data)
+	}
+
+	for _, c := range clients {
+		c.Close()
+	}
+	for _, h := range l.hub {
+		eventually(t, "nothing is left", func() bool { return len(h.allChannels()) == 0 && h.Status().History == 0 })
+	}
+}
+
+// Channels go from home to home while events come: nobody misses one, or sees a member flicker.
+func TestRestartsLoseNothing(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{MaxHistoryEvents: 100_000})
+	names := []string{l.at(0, "presence-"), l.at(1, "presence-"), l.at(2, "presence-")}
+	var clients []*client
+	for i, name := range names {
+		clients = append(clients, l.client(0))
+		clients[i].enter(name, `{"user_id":"ada"}`)
+	}
+	kept, h := l.at(1, "cache-"), l.hub[0]
+	must(t, publish(h, kept, "7"))
+
+	stop, sent := make(chan struct{}), make(chan int)
+	go func() { // ended by stop
+		n := 0
+		for ; sleep(stop, 100*time.Microsecond); n++ {
+			if err := publish(h, names[n%3], fmt.Sprint(n)); err != nil {
+				t.Error(err)
+			}
+		}
+		sent <- n
+	}()
+	for _, node := range []int{1, 2, 1} {
+		l.restart(node)
+	}
+	close(stop)
+
+	for n := range <-sent {
+		clients[n%3].gets(names[n%3], fmt.Sprint(n))
+	}
+	l.client(2, kept).gets(kept, "7")
+}
+
+func TestLostHomeIsTold(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	lost, other := l.at(2, "a"), l.at(1, "b")
+	clients, calm := []*client{l.client(0, lost), l.client(1, lost)}, l.client(0, other)
+
+	l.cut(2, 0, 1)
+	for _, c := range clients {
+		c.gets(lost, "missed")
+	}
+	must(t, publish(l.hub[0], lost, "1"))
+	must(t, publish(l.hub[0], other, "2"))
+	for _, c := range clients {
+		c.gets(lost, "1")
+	}
+	calm.gets(other, "2")
+	l.api(0).expect(200, `{"connections":3,"unanswered":["cat"]}`, "GET", "/apps/shop/connections", "")
+
+	// What is published behind the partition has no serial here. That is told when it heals.
+	l.settle(2)
+	must(t, publish(l.hub[2], other, "3"))
+	l.heal()
+	calm.gets(other, "missed")
+}
+
+// Where two nodes cannot talk the third is the home, and what was lost between the two is told.
+func TestBridge(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.at(2, "a")
+	c := l.client(2, name)
+
+	l.jam[0].Store(true)
+	must(t, publish(l.hub[0], name, `"lost"`))
+	l.cut(0, 2)
+	l.jam[0].Store(false)
+	c.gets(name, "missed")
+
+	l.settle(1)
+	must(t, publish(l.hub[0], name, "1"))
+	c.expect("by way of the third", c.nextBut(), event{"e", name, "1"})
+}
+
+func TestDroppedEventsAreFetchedOrTold(t *testing.T) {
+	t.Parallel()
+	const history = 100
+	l := newLAN(t, Config{MaxPendingBytes: 320 << 10, MaxHistoryEvents: history})
+	name, home := l.at(1, "a"), l.hub[1]
+	c := l.client(0, name)
+	data := func(n int) string { return fmt.Sprintf(`"%01000d"`, n) }
+	overflow := func(more int) (n int) {
+		l.jam[1].Store(true)
+		defer l.jam[1].Store(false)
+		for ; more > 0; n++ {
+			must(t, publish(home, name, data(n)))
+			if l.inspect(1, name, func(c *channel) bool { return c.followers[0].behind }) {
+				more--
+			}
+			time.Sleep(time.Millisecond) // the writer takes its one share early
+		}
+		return n
+	}
+
+	for n := range overflow(history) {
+		c.gets(name, data(n))
+	}
+
+	sent := overflow(3 * history)
+	for c.next().Event != "pusher:missed" {
+		continue
+	}
+	for c.next().Data != data(sent-history) {
+		continue
+	}
+	for n := sent - history + 1; n < sent; n++ {
+		c.gets(name, data(n))
+	}
+	if home.Status().Drops < 2 || l.hub[0].Status().Gaps == 0 {
+		t.Errorf("%+v %+v", home.Status(), l.hub[0].Status())
+	}
+}
+
+func TestFullConnectionRefuses(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{MaxPendingBytes: 1 << 20})
+	name, data := l.at(1, "a"), `"`+strings.Repeat("x", 10_000)+`"`
+	c := l.client(1, name)
+
+	l.jam[0].Store(true)
+	taken := 0
+	for ; !errors.Is(publish(l.hub[0], name, data), ErrHubFull); taken++ {
+		if taken > 100 {
+			t.Fatal("there is no bound")
+		}
+	}
+	l.jam[0].Store(false)
+	c.gets(name, slices.Repeat([]string{data}, taken)...)
+}
+
+func added(channel, id string) event {
+	return event{"pusher_internal:member_added", channel, `{"user_id":"` + id + `"}`}
+}
+
+func removed(channel, id string) event {
+	return event{"pusher_internal:member_removed", channel, `{"user_id":"` + id + `"}`}
+}
+
+// The members of a lost node leave within 15 s, but not he who has a tab elsewhere.
+func TestMembersOfALostNode(t *testing.T) {
+	t.Parallel()
+	for home := range 3 {
+		t.Run(fmt.Sprint("home=", home), func(t *testing.T) {
+			t.Parallel()
+			l := newLAN(t, Config{})
+			room, ada := l.at(home, "presence-"), l.client(0)
+			ada.enter(room, `{"user_id":"ada"}`)
+			l.client(1).enter(room, `{"user_id":"bob"}`)
+			ada.expect("the first tab", ada.next(), added(room, "bob"))
+			l.client(2).enter(room, `{"user_id":"bob"}`)
+			if ids := l.client(2).enter(room, `{"user_id":"carl"}`); len(ids) != 3 {
+				t.Error(ids)
+			}
+			ada.expect("not the second", ada.next(), added(room, "carl"))
+			l.api(1).expect(200, `"subscription_count":4,"user_count":3`, "GET", "/apps/shop/channels/"+room, "",
+				"info=user_count,subscription_count")
+
+			l.cut(2, 0, 1)
+			l.settle(0, 1)
+			l.pass(15*time.Second - silenceLimit)
+			ada.expect("who has no other tab", ada.nextBut(), removed(room, "carl"))
+			l.heal()
+			ada.expect("he is back", ada.nextBut(), added(room, "carl"))
+		})
+	}
+}
+
+func TestDigestsRepair(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	room, ada := l.at(1, "presence-"), l.client(0)
+	ada.enter(room, `{"user_id":"ada"}`)
+
+	for node, haunt := range []func(c *channel){
+		func(c *channel) { c.changeMember("ghost", nil, func(m *member) { m.listed = true }) },
+		func(c *channel) { c.setMemberOf(c.followers[0], "ghost", nil, true) },
+	} {
+		l.inspect(node, room, func(c *channel) bool { haunt(c); return true })
+		ada.expect("the drift", ada.next(), added(room, "ghost"))
+		l.pass(sweepEvery)
+		ada.expect("the repair", ada.next(), removed(room, "ghost"))
+	}
+}
+
+// A client that comes from a quicker node gets nothing twice.
+func TestRecoveryOnANodeThatLags(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.at(1, "a")
+	l.client(0, name)
+	first := l.client(1)
+	at := first.recover(name, recoverData{})
+
+	l.jam[1].Store(true)
+	must(t, publish(l.hub[1], name, "1"))
+	must(t, publish(l.hub[1], name, "2"))
+	at.Serial = first.numbered().Serial
+	second := l.client(0)
+	second.send(recovering(name, at.recoverData))
+	l.await(0, name, func(c *channel) bool { return c.subscribers == 2 })
+	l.jam[1].Store(false)
+
+	if answer := second.numbered(); !answer.Recovered {
+		t.Fatalf("%+v", answer)
+	}
+	second.gets(name, "2")
+}
+
+// Whatever a peer says, the hub goes on.
+func FuzzPeer(f *testing.F) {
+	frame := appendEvent(nil, "e", "presence-cache-a", "1")
+	var all []byte
+	for verb := sayPublish; verb <= sayAgain; verb++ {
+		all = (&packet{
+			verb: verb, position: position{1, uint64(verb)}, user: "u", present: true, body: frame,
+			events: []packet{{body: frame}}, members: []packet{{user: "v"}},
+		}).appendTo(all)
+	}
+	f.Add(all)
+	h, _ := newHub(f, Config{})
+	conn, _ := net.Pipe()
+	p := newPeer(h, "other", conn)
+	p.close()
+
+	f.Fuzz(func(_ *testing.T, b []byte) {
+		c := h.apps["shop"].lock("presence-cache-a")
+		defer c.unlock()
+		var k packet
+		for r := bufio.NewReader(bytes.NewReader(b)); readPacket(r, &k) == nil; {
+			c.source = p
+			c.fromFollower(p, &k)
+			c.fromHome(&k)
+		}
+	})
+}

@@ -1,0 +1,190 @@
+package wshub
+
+import (
+	"bufio"
+	"encoding/binary"
+	"io"
+	"net"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+const (
+	// silenceLimit is how long a peer may send no byte, or take none, before it counts as lost.
+	silenceLimit = 3 * time.Second
+	// writePart is how many bytes are written under one deadline, and about how many of snapshots are
+	// made for one write.
+	writePart = 64 << 10
+	// overdraft is how many bytes beyond its limit may wait for a peer, of what cannot be dropped.
+	overdraft = 64 << 20
+)
+
+// peer is one connection to the hub of another node. A node that connects again is another peer.
+type peer struct {
+	hub    *Hub
+	node   string
+	seed   uint64 // the hash of node
+	apps   []string
+	conn   net.Conn
+	sent   traffic      // what was published to it
+	lostAt atomic.Int64 // the hub's time; 0: it is connected
+
+	status  status // the last that it sent; mesh.mu guards it
+	saidBye bool   // as well
+
+	mu      sync.Mutex // guards the rest
+	changed sync.Cond
+	out     []byte     // packets that wait; the writer may have as much again in its hands
+	owed    []*channel // those that have something to say when the writer has time
+	closed  bool
+}
+
+func newPeer(h *Hub, node string, conn net.Conn) *peer {
+	p := &peer{hub: h, node: node, seed: hashOf(0, node), conn: conn}
+	p.changed.L = &p.mu
+	return p
+}
+
+// limit is how many bytes may wait before events are dropped and publishing is refused.
+func (p *peer) limit() int { return int(p.hub.cfg.MaxPendingBytes / 8) }
+
+func (p *peer) full() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return len(p.out) >= p.limit()
+}
+
+// offer sends a packet, unless too much waits already. It never waits.
+func (p *peer) offer(k *packet) bool {
+	if p.full() {
+		return false
+	}
+	p.send(k)
+	return true
+}
+
+// send sends a packet that cannot be dropped, or ends the connection. It never waits.
+func (p *peer) send(k *packet) {
+	p.mu.Lock()
+	hopeless := len(p.out) > p.limit()+overdraft
+	if !hopeless && !p.closed {
+		p.out = k.appendTo(p.out)
+	}
+	p.mu.Unlock()
+
+	p.changed.Broadcast()
+	if hopeless {
+		p.close()
+	}
+}
+
+// awaitSpace is for who has much to send: half of the limit stays free for events.
+func (p *peer) awaitSpace() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for len(p.out) > p.limit()/2 && !p.closed {
+		p.changed.Wait()
+	}
+}
+
+// owe has the writer call c.catchUp when it has time.
+func (p *peer) owe(c *channel) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if !p.closed {
+		p.owed = append(p.owed, c)
+		p.changed.Broadcast()
+	}
+}
+
+func (p *peer) close() {
+	p.mu.Lock()
+	p.closed, p.out, p.owed = true, nil, nil
+	p.mu.Unlock()
+
+	p.changed.Broadcast()
+	_ = p.conn.Close() // which ends reader and writer
+}
+
+// write writes until the connection ends. While it does, the next packets gather.
+func (p *peer) write() {
+	var b []byte
+	for {
+		if cap(b) > 16*writePart {
+			b = nil // a burst is not paid for for ever
+		}
+		var more bool
+		if b, more = p.take(b[:0]); !more {
+			return
+		}
+
+		for part := range slices.Chunk(b, writePart) {
+			_ = p.conn.SetWriteDeadline(time.Now().Add(silenceLimit)) // or the write fails
+			if _, err := p.conn.Write(part); err != nil {
+				p.close()
+				return
+			}
+		}
+	}
+}
+
+// take waits for something to write, and leaves spare in its place.
+func (p *peer) take(spare []byte) (b []byte, more bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for len(p.out) == 0 && len(p.owed) == 0 {
+		if p.closed {
+			return nil, false
+		}
+		p.changed.Wait()
+	}
+
+	for enough := len(p.out) + writePart; len(p.owed) > 0 && len(p.out) < enough; {
+		c := p.owed[0]
+		p.owed[0], p.owed = nil, p.owed[1:]
+		p.mu.Unlock() // a channel's lock comes first
+		c.catchUp(p)
+		p.mu.Lock()
+	}
+
+	b, p.out = p.out, spare
+	p.changed.Broadcast()
+	return b, true
+}
+
+// Read implements io.Reader. Bytes count as a sign of life, so a slow line is not a dead one.
+func (p *peer) Read(b []byte) (int, error) {
+	_ = p.conn.SetReadDeadline(time.Now().Add(silenceLimit)) // or the read fails
+	return p.conn.Read(b)
+}
+
+func readPacket(r *bufio.Reader, k *packet) error {
+	b, err := readBytes(r, lengthBytes)
+	if err != nil {
+		return err
+	}
+	if b, err = readBytes(r, int(binary.BigEndian.Uint32(b))); err != nil {
+		return err
+	}
+	if k.decode(b) != nil || !k.sound() {
+		return errPacket
+	}
+	return nil
+}
+
+// readBytes returns n bytes, good until the next read. It takes memory as they come, not as n promises.
+func readBytes(r *bufio.Reader, n int) ([]byte, error) {
+	if n <= r.Size() {
+		b, err := r.Peek(n)
+		_, _ = r.Discard(len(b)) // they are in the buffer
+		return b, err
+	}
+
+	b, err := io.ReadAll(io.LimitReader(r, int64(n)))
+	if err == nil && len(b) < n {
+		err = io.ErrUnexpectedEOF
+	}
+	return b, err
+}

@@ -1,0 +1,156 @@
+package wshub
+
+import (
+	"maps"
+	"slices"
+)
+
+// subscription is a socket's place among the subscribers of a channel.
+type subscription struct {
+	conn    *conn
+	channel *channel
+	after   uint64  // channel.handed when it was answered: later frames are for it
+	at      int     // in the roster's list; the shard's lock guards it
+	left    bool    // conn.mu guards it
+	member  *member // nil but on a presence channel
+}
+
+// subscription returns the socket's subscription to a channel, or nil.
+func (c *conn) subscription(name string) *subscription {
+	for _, sub := range c.channels {
+		if sub.channel.name == name {
+			return sub
+		}
+	}
+	return nil
+}
+
+// subscribeTo subscribes to a channel, as the member m of it or nil; again is no error. The client is
+// answered as soon as the home knows of this node. refused says why it cannot be.
+func (c *conn) subscribeTo(name string, m *member, from *recoverData) (refused string) {
+	h := c.shard.hub
+	ch := c.app.lock(name)
+	defer ch.unlock()
+	if sub := c.subscription(name); sub != nil {
+		if _, waits := ch.waiting[sub]; !waits {
+			c.write(ch.greeting())
+		}
+		return ""
+	}
+
+	switch {
+	case m != nil && c.visitor.over(h.cfg.MaxVisitorBytes):
+		return "too much is kept for the sockets of this address"
+	case m != nil && ch.members[m.id] == nil && len(ch.members) >= c.app.MaxMembers:
+		return "the channel has as many members as it may have"
+	case len(c.channels) >= maxChannels || !c.visitor.subscribes(1, h.cfg.MaxVisitorSubscriptions):
+		return "too many channels on this socket, or on those of its address"
+	}
+
+	var r *recovery
+	if from != nil {
+		r = ch.newRecovery(from)
+		if !ch.recoverable {
+			ch.recoverable = true
+			ch.toHome(ch.ownCount())
+		}
+	}
+
+	sub := &subscription{conn: c, channel: ch}
+	c.channels = append(c.channels, sub)
+	ch.addSubscribers(1)
+	if m != nil {
+		sub.member = ch.addSockets(m.id, m.info, 1)
+		c.charge(sub.member.size())
+	}
+
+	ch.review()
+	if !ch.admit(sub, r) {
+		if ch.waiting == nil {
+			ch.waiting = map[*subscription]*recovery{}
+		}
+		ch.waiting[sub] = r
+	}
+	return ""
+}
+
+// admit answers a subscription, which counts from the next frame on; false: it has to wait. The caller holds
+// the channel's lock, so no event overtakes the answer, and none is missed that is published after it.
+func (c *channel) admit(sub *subscription, r *recovery) bool {
+	if c.epoch == 0 || c.ahead(r) {
+		return false
+	}
+	h, socket := c.app.hub, sub.conn
+	sub.after = c.handed
+	socket.shard.join(sub)
+
+	var answer []byte
+	var recovered bool
+	switch {
+	case r == nil:
+		answer = c.greeting()
+	case r.returns && (h.room() < 0 || socket.visitor.over(h.cfg.MaxVisitorBytes)):
+		socket.close(closeOverfull, "no room for missed events: come back later")
+		return true
+	default:
+		answer, recovered = c.replay(r)
+	}
+
+	if c.kind&cached != 0 && !recovered {
+		answer = h.cache.appendLast(answer, c)
+	}
+	socket.write(answer)
+	return true
+}
+
+func (c *channel) admitWaiting() {
+	maps.DeleteFunc(c.waiting, c.admit)
+	if len(c.waiting) == 0 {
+		c.waiting = nil
+	}
+}
+
+// greeting says that a subscription is made. The caller holds the channel's lock.
+func (c *channel) greeting() (frames []byte) {
+	const succeeded = "pusher_internal:subscription_succeeded"
+	switch {
+	case c.internal():
+		for _, m := range c.members {
+			frames = c.memberFrame(m)
+		}
+		return frames
+	case c.kind&presence != 0:
+		return appendEvent(nil, succeeded, c.name, string(c.listing()))
+	default:
+		return appendEvent(nil, succeeded, c.name, "{}")
+	}
+}
+
+func (c *conn) unsubscribe(name string) {
+	if sub := c.subscription(name); sub != nil && !sub.channel.internal() {
+		i := slices.Index(c.channels, sub)
+		c.channels = slices.Delete(c.channels, i, i+1)
+		sub.end()
+	}
+}
+
+// end takes a subscription back. The socket's reader calls it, once.
+func (s *subscription) end() {
+	ch := s.channel
+	ch.mu.Lock()
+	defer ch.mu.Unlock()
+
+	if _, waits := ch.waiting[s]; waits {
+		delete(ch.waiting, s)
+	} else {
+		s.conn.shard.leave(s)
+	}
+
+	if s.member != nil {
+		s.conn.charge(-s.member.size())
+		ch.addSockets(s.member.id, nil, -1)
+	}
+	ch.addSubscribers(-1)
+	s.conn.visitor.subscribes(-1, 0)
+	ch.review()
+}

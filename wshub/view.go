@@ -1,0 +1,206 @@
+package wshub
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+)
+
+// Who is the home of which channel, and how homes move: see "Several nodes" in DESIGN.md.
+
+// In rounds.
+const (
+	// lackRounds is how long a node may lack a peer that others have, before it gives up its channels.
+	lackRounds = 6
+	// aloneRounds is how long a node waits that has lost its last peer: it may only have been paused.
+	aloneRounds = 4
+	// settleRounds is how long a node waits for its peers to agree, before it goes on without that.
+	settleRounds = 16
+)
+
+// view is what a node knows of the homes. It is never changed, only replaced.
+type view struct {
+	peers []*peer // all that are connected, by node
+	homes []*peer // those that take channels
+	self  bool    // this node takes channels
+	seed  uint64  // the hash of this node's id
+	hash  uint64  // of the ids of all that take channels
+
+	agreed  bool  // all peers have the same hash, so none publishes to a former home any more
+	settled bool  // and all have handed over: a channel that is not at its home is nowhere
+	former  *view // the last settled one, as long as none was agreed on since; else nil
+}
+
+// status is what a node tells its peers whenever it changes.
+type status struct {
+	Eligible bool     // it takes channels
+	Peers    []string // the nodes that it is connected to
+	View     uint64   // the hash of its view
+	Done     bool     // it has handed over and follows as that view says
+}
+
+// homeOf returns the home of the channel with this hash; nil: this node. The node with the highest score
+// wins, so one that comes or goes moves no channels but its own.
+func (v *view) homeOf(a *app, hash uint64) (home *peer) {
+	var best uint64
+	if v.self {
+		best = mix(hash ^ v.seed)
+	}
+	for _, p := range v.homes {
+		if score := mix(hash ^ p.seed); score > best && slices.Contains(p.apps, a.ID) {
+			home, best = p, score
+		}
+	}
+	return home
+}
+
+func (v *view) broadcast(k *packet) {
+	for _, p := range v.peers {
+		p.send(k)
+	}
+}
+
+// hashOf is the same on all nodes: FNV-1a from a seed, mixed.
+func hashOf[S ~string | ~[]byte](seed uint64, s S) uint64 {
+	h := seed ^ 0xcbf29ce484222325
+	for i := range len(s) {
+		h = (h ^ uint64(s[i])) * 0x100000001b3
+	}
+	return mix(h)
+}
+
+// mix is the last step of SplitMix64.
+func mix(x uint64) uint64 {
+	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
+	x = (x ^ x>>27) * 0x94d049bb133111eb
+	return x ^ x>>31
+}
+
+// update makes the view of what is known now, and tells the peers. The caller holds mu, so nothing is
+// published meanwhile: a peer gets the status between the last event of one view and the first of the next.
+func (m *mesh) update() {
+	own := status{Eligible: m.eligible(), Peers: slices.Sorted(maps.Keys(m.peers))}
+	old, v := m.view.Load(), m.newView(own)
+
+	moved := v.hash != old.hash || !slices.Equal(v.peers, old.peers)
+	if moved {
+		m.done = false
+	}
+	m.judge(v)
+	switch {
+	case v.agreed:
+	case old.settled:
+		v.former = old
+	default:
+		v.former = old.former
+	}
+
+	own.View, own.Done = v.hash, m.done
+	if moved || own.Eligible != m.status.Eligible || own.Done != m.status.Done {
+		m.status = own
+		body, _ := json.Marshal(own) // of strings and numbers
+		v.broadcast(&packet{verb: sayStatus, body: body})
+	}
+
+	if moved || v.agreed != old.agreed || v.settled != old.settled || len(m.doubts) > 0 {
+		m.view.Store(v)
+		signal(m.wake)
+	}
+}
+
+// eligible reports whether this node takes channels. It does when it reaches all that its peers reach, so
+// where two nodes cannot talk, the third one is the home of all channels.
+func (m *mesh) eligible() bool {
+	lacks := func(node string) bool { return node != m.Node && m.peers[node] == nil }
+	complete := true
+	for _, p := range m.peers {
+		complete = complete && !slices.ContainsFunc(p.status.Peers, lacks)
+	}
+
+	if complete {
+		m.completeAt = m.round
+	}
+	return m.serving && m.round-m.completeAt < lackRounds
+}
+
+func (m *mesh) newView(own status) *view {
+	v := &view{self: own.Eligible, seed: hashOf(0, m.Node)}
+	for _, node := range own.Peers {
+		p := m.peers[node]
+		v.peers = append(v.peers, p)
+		if p.status.Eligible {
+			v.homes = append(v.homes, p)
+		}
+	}
+	if !v.self && len(v.homes) == 0 { // somebody has to
+		v.self, v.homes = true, v.peers
+	}
+
+	if v.self {
+		v.hash = v.seed
+	}
+	for _, p := range v.homes {
+		v.hash ^= p.seed
+	}
+	return v
+}
+
+// judge says whether a new view is agreed and settled.
+func (m *mesh) judge(v *view) {
+	v.agreed = len(v.peers) > 0 || m.round >= m.aloneFrom
+	done := m.done
+	for _, p := range v.peers {
+		v.agreed = v.agreed && p.status.View == v.hash
+		done = done && p.status.Done
+	}
+	v.settled = v.agreed && done
+
+	overdue := m.round-m.settledAt > settleRounds
+	switch {
+	case v.settled:
+		m.settledAt = m.round
+		if overdue { // any channel may have had two homes
+			m.spreadDoubt(m.published.since(0), "")
+		}
+	case overdue:
+		v.agreed, v.settled = true, true
+	}
+}
+
+// spreadDoubt tells all homes, this one too, of channels that may have missed events; a lost node is told by
+// those that still reach it. The caller holds mu.
+func (m *mesh) spreadDoubt(set channelSet, lost string) {
+	m.doubts = append(m.doubts, set)
+	for _, p := range m.peers {
+		p.send(&packet{verb: sayDoubt, body: set, node: lost})
+	}
+}
+
+// moveChannels brings all channels in line with each new view, until the mesh is closed.
+func (m *mesh) moveChannels() {
+	for {
+		select {
+		case <-m.wake:
+		case <-m.stop:
+			return
+		}
+
+		m.mu.Lock()
+		v, doubts := m.view.Load(), m.doubts
+		m.doubts = nil
+		m.mu.Unlock()
+		for _, set := range doubts {
+			m.hub.doubt(set)
+		}
+
+		for _, c := range m.hub.allChannels() {
+			if home := v.homeOf(c.app, c.hash); home != nil {
+				home.awaitSpace()
+			}
+			c.move()
+		}
+		m.hub.hooks.adopt(v)
+
+		m.change(func() { m.done = m.done || v.agreed && v == m.view.Load() })
+	}
+}

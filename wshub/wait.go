@@ -1,0 +1,31 @@
+package wshub
+
+import "time"
+
+// await waits until done reports true, or for d.
+func await(d time.Duration, done func() bool) bool {
+	for end := time.Now().Add(d); !done(); time.Sleep(2 * time.Millisecond) {
+		if time.Now().After(end) {
+			return false
+		}
+	}
+	return true
+}
+
+// sleep returns false when stop is closed first.
+func sleep(stop <-chan struct{}, d time.Duration) bool {
+	select {
+	case <-time.After(d):
+		return true
+	case <-stop:
+		return false
+	}
+}
+
+// signal wakes the reader of a channel that holds one signal, unless one waits for it already.
+func signal(c chan<- struct{}) {
+	select {
+	case c <- struct{}{}:
+	default:
+	}
+}

@@ -1,0 +1,222 @@
+package wshub
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+)
+
+// The events of webhooks, as Pusher names them.
+const (
+	hookOccupied      = "channel_occupied"
+	hookVacated       = "channel_vacated"
+	hookMemberAdded   = "member_added"
+	hookMemberRemoved = "member_removed"
+	hookClientEvent   = "client_event"
+	hookCacheMiss     = "cache_miss"
+	hookCount         = "subscription_count"
+)
+
+const (
+	// hookGather is how long events gather for one webhook, and hookBytes about how many bytes it has at most.
+	hookGather = 100 * time.Millisecond
+	hookBytes  = 64 << 10
+	// hookTimeout is how long a receiver has for its answer.
+	hookTimeout = 10 * time.Second
+)
+
+type hookEvent struct {
+	Name     string `json:"name"`
+	Channel  string `json:"channel"`
+	User     string `json:"user_id,omitempty"`
+	Event    string `json:"event,omitempty"`
+	Data     string `json:"data,omitempty"`
+	SocketID string `json:"socket_id,omitempty"`
+	Count    int    `json:"subscription_count,omitempty"`
+}
+
+// webhook is the body of a request.
+type webhook struct {
+	Time   int64             `json:"time_ms"`
+	Events []json.RawMessage `json:"events"`
+	app    *app
+	size   int
+}
+
+// hookJob is the payload of a job. It has neither URL nor secret, so that a job which waits follows a change.
+type hookJob struct {
+	App  string          `json:"app"`
+	Body json.RawMessage `json:"body"`
+}
+
+// webhooks gathers events and pushes them to the durable queue.
+type webhooks struct {
+	hub      *Hub
+	wake     chan struct{} // holds one signal: there is something to push
+	stop     context.CancelFunc
+	informed []*peer // adopt's
+
+	mu       sync.Mutex        // guards the rest; it comes after a channel's lock and before a peer's
+	unpushed []*webhook        // oldest first
+	open     map[*app]*webhook // those among them that take more events
+	size     int               // of all that are not in the queue yet; beyond a quarter of the budget events are lost
+	lost     uint64
+
+	reported map[fact]bool
+	ending   map[fact]time.Duration // when to report it, by Clock.Boot
+	settled  *view                  // the last one that was audited
+	muted    bool
+}
+
+func startWebhooks(h *Hub) *webhooks {
+	ctx, stop := context.WithCancel(context.Background())
+	w := &webhooks{
+		hub: h, wake: make(chan struct{}, 1), stop: stop, settled: h.mesh.view.Load(),
+		open: map[*app]*webhook{}, reported: map[fact]bool{}, ending: map[fact]time.Duration{},
+	}
+	if h.cfg.PushWebhook != nil {
+		h.running.Go(func() { w.pushAll(ctx) }) // ended by stop
+	}
+	return w
+}
+
+func (a *App) reports(event string) bool {
+	return a.WebhookURL != "" && slices.Contains(a.WebhookEvents, event)
+}
+
+// report adds an event to the application's next webhook, if it wants such.
+func (w *webhooks) report(a *app, e hookEvent) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.enqueue(a, e)
+}
+
+// enqueue is report. The caller holds mu.
+func (w *webhooks) enqueue(a *app, e hookEvent) {
+	if !a.reports(e.Name) {
+		return
+	}
+	if int64(w.size) > w.hub.cfg.MaxPendingBytes/4 {
+		w.lost++
+		return
+	}
+
+	hook := w.open[a]
+	if hook == nil || hook.size >= hookBytes {
+		hook = &webhook{app: a}
+		w.open[a], w.unpushed = hook, append(w.unpushed, hook)
+	}
+
+	text, _ := json.Marshal(e) // of strings and a number
+	hook.Time, hook.Events = w.hub.cfg.Clock.Now().UnixMilli(), append(hook.Events, text)
+	hook.size += len(text)
+	w.size += len(text)
+	signal(w.wake)
+}
+
+func (w *webhooks) pushAll(ctx context.Context) {
+	for {
+		select {
+		case <-w.wake:
+			sleep(ctx.Done(), hookGather)
+		case <-ctx.Done():
+			return
+		}
+
+		w.mu.Lock()
+		hooks := w.unpushed
+		w.unpushed = nil
+		clear(w.open)
+		w.mu.Unlock()
+
+		for _, hook := range hooks {
+			w.push(ctx, hook)
+		}
+	}
+}
+
+// push tries until the queue has the webhook, or ctx ends.
+func (w *webhooks) push(ctx context.Context, hook *webhook) {
+	body, _ := json.Marshal(hook) // of JSON
+	job, _ := json.Marshal(hookJob{hook.app.ID, body})
+
+	for key, tries := rand.Text(), 0; ; tries++ {
+		err := w.hub.cfg.PushWebhook(ctx, key, job)
+		if err == nil {
+			break
+		}
+		if tries%60 == 0 {
+			w.hub.cfg.Log.Warn("websocket: the queue takes no webhooks; they wait in memory", "error", err)
+		}
+		if !sleep(ctx.Done(), time.Second) {
+			return
+		}
+	}
+
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.size -= hook.size
+}
+
+// flush waits a moment for all webhooks to be in the queue. The last hub to leave reports that all has ended.
+func (w *webhooks) flush() {
+	w.mu.Lock()
+	if len(w.hub.mesh.view.Load().peers) == 0 {
+		w.endAll(slices.Collect(maps.Keys(w.reported)))
+		w.muted = true
+	}
+	w.mu.Unlock()
+
+	await(2*time.Second, func() bool {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		return w.size == 0
+	})
+}
+
+// hookClient follows no redirect: the body would be lost, and the answer look like success.
+var hookClient = &http.Client{
+	Timeout:       hookTimeout,
+	CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+}
+
+// PostWebhook sends what Config.PushWebhook was given, on this node or another, signed as Pusher does.
+// It returns an error unless the receiver answers 2xx.
+func (h *Hub) PostWebhook(ctx context.Context, payload []byte) error {
+	var job hookJob
+	if err := json.Unmarshal(payload, &job); err != nil {
+		return fmt.Errorf("the job is no webhook: %w", err)
+	}
+	a := h.apps[job.App]
+	if a == nil || a.WebhookURL == "" {
+		return fmt.Errorf("the application %q has no webhook_url on this node", clip(job.App))
+	}
+
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, a.WebhookURL, bytes.NewReader(job.Body))
+	if err != nil {
+		return err
+	}
+	req.Header.Set("Content-Type", "application/json")
+	req.Header.Set("X-Pusher-Key", a.Key)
+	req.Header.Set("X-Pusher-Signature", a.mac(string(job.Body)))
+
+	res, err := hookClient.Do(req)
+	if err != nil { // which is wrapped in the URL, and that may have a token in it
+		return fmt.Errorf("%s does not answer: %w", req.URL.Host, errors.Unwrap(err))
+	}
+	defer func() { _ = res.Body.Close() }()
+	_, _ = io.CopyN(io.Discard, res.Body, hookBytes) // so that the connection is used again
+	if res.StatusCode/100 != 2 {
+		return fmt.Errorf("%s answers %s", req.URL.Host, res.Status)
+	}
+	return nil
+}

@@ -1,0 +1,94 @@
+package wshub
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+// hooked is hubs whose webhooks the test gets, as "name user".
+type hooked struct {
+	*lan
+	events chan string
+}
+
+func newHooked(t *testing.T) hooked {
+	app, events := testApp, make(chan string, 1000)
+	app.WebhookURL = "http://127.0.0.1:1"
+	app.WebhookEvents = []string{hookOccupied, hookVacated, hookMemberAdded, hookMemberRemoved}
+	push := func(_ context.Context, _ string, payload []byte) error {
+		var job struct{ Body struct{ Events []hookEvent } }
+		err := json.Unmarshal(payload, &job)
+		for _, e := range job.Body.Events {
+			events <- strings.TrimSpace(e.Name + " " + e.User)
+		}
+		return err
+	}
+	return hooked{newLAN(t, Config{Apps: []App{app}, PushWebhook: push}), events}
+}
+
+// reports expects these events and no others, when so much time has passed.
+func (l hooked) reports(after time.Duration, want ...string) {
+	l.t.Helper()
+	idle := func() bool {
+		return !slices.ContainsFunc(l.hub[:], func(h *Hub) bool {
+			h.hooks.mu.Lock()
+			defer h.hooks.mu.Unlock()
+			return h.hooks.size > 0 || h.hooks.settled != h.mesh.view.Load()
+		})
+	}
+	eventually(l.t, "the hubs are idle", idle)
+	l.pass(after)
+	eventually(l.t, strings.Join(want, ", "), func() bool { return len(l.events) >= len(want) && idle() })
+
+	var got []string
+	for len(l.events) > 0 {
+		got = append(got, <-l.events)
+	}
+	if !slices.Equal(got, want) {
+		l.t.Fatalf("%q, want %q", got, want)
+	}
+}
+
+func TestWebhooksWaitForAReturn(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	room := l.at(2, "presence-")
+	visit := func(node int) {
+		c := l.client(node)
+		c.enter(room, `{"user_id":"ada"}`)
+		c.Close()
+		l.await(2, room, func(c *channel) bool { return !c.inUse() })
+	}
+
+	visit(0)
+	l.reports(2*time.Second, "channel_occupied", "member_added ada")
+	visit(1)
+	l.reports(2 * time.Second)
+	l.reports(time.Second, "member_removed ada", "channel_vacated")
+}
+
+func TestWebhooksOutliveTheirHome(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	shared, alone := l.at(2, "presence-a"), l.at(2, "b")
+	l.client(0).enter(shared, `{"user_id":"ada"}`)
+	l.reports(0, "channel_occupied", "member_added ada")
+	l.restart(2)
+	l.restart(1)
+	l.reports(10 * time.Second)
+
+	// No other node has a subscriber of this one, and the node that is cut off keeps quiet about Ada.
+	l.client(2, alone)
+	l.reports(0, "channel_occupied")
+	l.api(2).expect(200, `{"connections":2}`, "GET", "/apps/shop/connections", "") // all have heard it
+	l.cut(2, 0, 1)
+	l.settle(0, 1)
+	l.settle(2)
+	l.reports(20*time.Second, "channel_vacated")
+	l.heal()
+	l.reports(20*time.Second, "channel_occupied")
+}

@@ -1,0 +1,204 @@
+package wshub
+
+import (
+	"encoding/binary"
+	"errors"
+
+	"pogod/internal/tagged"
+)
+
+// What hubs say to each other. A packet is four bytes of length, big-endian, and then tagged fields.
+// The version of all this is part of the name of the connection's protocol.
+
+// verb is what a packet says.
+type verb uint64
+
+const (
+	// Of the two nodes.
+	sayHello    verb = iota + 1 // body: the ids of the sender's apps
+	sayPing                     // round
+	sayPong                     // round: what was published before it has found its home
+	sayStatus                   // body: a status
+	sayDoubt                    // body: a channelSet that may have missed events; node: pass it on to this one
+	sayBye                      // the sender has handed all over
+	sayQuestion                 // ticket, app, body: a question
+	sayAnswer                   // ticket, body: a census
+	sayReported                 // app, channel, user, present: a webhook has said so
+
+	// To the home of a channel.
+	sayPublish  // origin, except, body: a frame
+	sayFollow   // ticket, position, subscribers, recoverable, members: those of the sender
+	sayCount    // subscribers, recoverable
+	sayOwn      // user, present, body: a member came to the sender or left it
+	sayDigest   // digest
+	sayUnfollow // the sender has no subscribers any more
+	sayHandOver // as saySnapshot, without a ticket
+
+	// From the home to a follower.
+	saySnapshot // ticket, position, recoverable, events, members; body and age: the cached frame
+	sayEvent    // position, origin, except, body: a frame
+	sayMember   // user, present, body: a member came to the cluster or left it
+	sayTotal    // subscribers
+	sayAgain    // the follower is to send sayFollow again
+)
+
+// packet has the fields of all verbs. The bytes of one that was read are good until the next is.
+type packet struct {
+	verb         verb
+	app, channel string
+	position
+	origin      origin
+	except      uint64
+	ticket      uint64 // ties an answer to its request
+	round       uint64
+	digest      uint64
+	subscribers uint64
+	age         uint64 // in nanoseconds
+	recoverable bool
+	present     bool
+	user, node  string
+	body        []byte
+	events      []packet // except, age, body: the last events of the history
+	members     []packet // user, body
+}
+
+var errPacket = errors.New("malformed packet")
+
+const lengthBytes = 4
+
+func (p *packet) appendTo(b []byte) []byte {
+	at := len(b)
+	b = append(b, make([]byte, lengthBytes)...)
+
+	b = tagged.Uint(b, 1, uint64(p.verb))
+	b = tagged.Bytes(b, 2, p.app)
+	b = tagged.Bytes(b, 3, p.channel)
+	b = tagged.Uint(b, 4, p.epoch)
+	b = tagged.Uint(b, 5, p.serial)
+	b = tagged.Uint(b, 6, uint64(p.origin))
+	b = tagged.Uint(b, 7, p.except)
+	b = tagged.Uint(b, 8, p.ticket)
+	b = tagged.Uint(b, 9, p.round)
+	b = tagged.Uint(b, 10, p.digest)
+	b = tagged.Uint(b, 11, p.subscribers)
+	b = tagged.Uint(b, 12, p.age)
+	b = tagged.Bool(b, 13, p.recoverable)
+	b = tagged.Bool(b, 14, p.present)
+	b = tagged.Bytes(b, 15, p.user)
+	b = tagged.Bytes(b, 16, p.body)
+	b = tagged.Bytes(b, 17, encodeList(p.events))
+	b = tagged.Bytes(b, 18, encodeList(p.members))
+	b = tagged.Bytes(b, 19, p.node)
+
+	binary.BigEndian.PutUint32(b[at:], uint32(len(b)-at-lengthBytes))
+	return b
+}
+
+func encodeList(list []packet) (b []byte) {
+	for i := range list {
+		b = list[i].appendTo(b)
+	}
+	return b
+}
+
+// decode reads what follows the length.
+func (p *packet) decode(b []byte) error {
+	events, members, err := p.decodeFields(b)
+	if err != nil {
+		return err
+	}
+	if p.events, err = decodeList(events); err != nil {
+		return err
+	}
+	p.members, err = decodeList(members)
+	return err
+}
+
+// decodeFields leaves the two lists encoded.
+func (p *packet) decodeFields(b []byte) (events, members []byte, err error) {
+	*p = packet{}
+	r := tagged.Read(b)
+
+	for tag := range r.Tags() {
+		switch tag {
+		case 1:
+			p.verb = verb(r.Uint())
+		case 2:
+			p.app = string(r.Bytes())
+		case 3:
+			p.channel = string(r.Bytes())
+		case 4:
+			p.epoch = r.Uint()
+		case 5:
+			p.serial = r.Uint()
+		case 6:
+			p.origin = origin(r.Uint())
+		case 7:
+			p.except = r.Uint()
+		case 8:
+			p.ticket = r.Uint()
+		case 9:
+			p.round = r.Uint()
+		case 10:
+			p.digest = r.Uint()
+		case 11:
+			p.subscribers = r.Uint()
+		case 12:
+			p.age = r.Uint()
+		case 13:
+			p.recoverable = r.Uint() != 0
+		case 14:
+			p.present = r.Uint() != 0
+		case 15:
+			p.user = string(r.Bytes())
+		case 16:
+			p.body = r.Bytes()
+		case 17:
+			events = r.Bytes()
+		case 18:
+			members = r.Bytes()
+		case 19:
+			p.node = string(r.Bytes())
+		default:
+			r.Unknown(tag)
+		}
+	}
+	return events, members, r.Err()
+}
+
+func decodeList(b []byte) (list []packet, err error) {
+	for len(b) > 0 {
+		if len(b) < lengthBytes || int(binary.BigEndian.Uint32(b)) > len(b)-lengthBytes {
+			return nil, errPacket
+		}
+		end := lengthBytes + int(binary.BigEndian.Uint32(b))
+
+		var p packet
+		if _, _, err := p.decodeFields(b[lengthBytes:end]); err != nil {
+			return nil, err
+		}
+		list, b = append(list, p), b[end:]
+	}
+	return list, nil
+}
+
+// sound reports whether the frames and sets in a packet are whole: the rest of the hub relies on it.
+func (p *packet) sound() bool {
+	switch p.verb {
+	case sayPublish, sayEvent:
+		return wholeFrame(p.body)
+	case saySnapshot, sayHandOver:
+		for i := range p.events {
+			if !wholeFrame(p.events[i].body) {
+				return false
+			}
+		}
+		return p.epoch != 0 && uint64(len(p.events)) <= p.serial && (p.body == nil || wholeFrame(p.body))
+	case sayDoubt:
+		return len(p.body) == buckets/8
+	default:
+		return true
+	}
+}
+
+func wholeFrame(b []byte) bool { return len(b) > maxHeader && frameSize(b) == len(b) }
