@@ -95,11 +95,12 @@ func TestPusherClients(t *testing.T) {
 	testStockClients(t, status.Hub.Listen)
 }
 
-// testStockClients has all of them use the hub at an address.
-func testStockClients(t *testing.T, hub string) {
-	s := startSDK(t, hub)
+// testStockClients has all of them use the hub: the SDK at the first address, each user at the next.
+func testStockClients(t *testing.T, hubs ...string) {
+	s := startSDK(t, hubs[0])
 	client := func(t *testing.T, user string) *pusher {
 		t.Helper()
+		hub := hubs[slices.Index([]string{"carl", "ada", "bob"}, user)%len(hubs)]
 		p := startPusher(t, hub, s.auth, "app-key", user, nil)
 		p.connected()
 		return p
@@ -128,13 +129,15 @@ func testChannels(t *testing.T, s *sdk, client func(*testing.T, string) *pusher)
 	}
 	a.happens("event", "open", "pusher:subscription_count", `{"subscription_count":2}`)
 	s.call(200, "{}", "trigger", []string{"open", "private-x"}, "e", map[string]any{"text": `grüße "<&>"`})
-	s.call(200, "{}", "trigger", "private-encrypted-x", "secret", map[string]any{"n": 1})
-	s.call(200, "{}", "triggerBatch", []map[string]any{{"channel": "open", "name": "first", "data": "no JSON"}, {"channel": "cache-x", "name": "kept", "data": 7}})
-	for _, p := range []*pusher{a, b} {
-		p.happens("event", "open", "e", `{"text":"grüße \"<&>\""}`)
-		p.happens("event", "private-encrypted-x", "secret", `{"n":1}`)
-		p.happens("event", "open", "first", `"no JSON"`)
+	both := func(channel, event, data string) { // before the next: between channels there is no order
+		a.happens("event", channel, event, data)
+		b.happens("event", channel, event, data)
 	}
+	both("open", "e", `{"text":"grüße \"<&>\""}`)
+	s.call(200, "{}", "trigger", "private-encrypted-x", "secret", map[string]any{"n": 1})
+	both("private-encrypted-x", "secret", `{"n":1}`)
+	s.call(200, "{}", "triggerBatch", []map[string]any{{"channel": "open", "name": "first", "data": "no JSON"}, {"channel": "cache-x", "name": "kept", "data": 7}})
+	both("open", "first", `"no JSON"`)
 	s.call(200, "{}", "trigger", "open", "not to a", 1, map[string]string{"socket_id": a.id})
 	s.call(200, "{}", "trigger", "open", "last", 2)
 	b.happens("event", "open", "not to a", "1")

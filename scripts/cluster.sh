@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Runs three nodes on loopback, each with the application, until Ctrl-C: node i has web 8080, sockets (with an app
-# in REVERB_APP_*) 8081, admin 8082 and cluster 8083, each plus 100 (i - 1). Their data stays in .cluster/; remove it to begin anew.
+# in its pogod.toml or in REVERB_APP_*) 8081, admin 8082 and cluster 8083, each plus 100 (i - 1).
+# Their data stays in .cluster/; remove it to begin anew.
 #
 #   scripts/cluster.sh APP
 set -euo pipefail
@@ -28,6 +29,7 @@ write_config() { # NODE
 	mkdir -p "$base/$1"
 	cat >"$base/$1/pogod.toml" <<-EOF
 		[node]
+		name = "node$1"
 		data_dir = "data"
 		mode = "development"
 
@@ -52,6 +54,9 @@ write_config() { # NODE
 		[[worker]]
 		processes = 2
 	EOF
+	if [ -e "$app/pogod.toml" ]; then # its apps of the hub
+		awk '/^\[/ { wanted = /^\[\[websocket\.app\]\]/ } wanted' "$app/pogod.toml" >>"$base/$1/pogod.toml"
+	fi
 }
 
 # Ctrl-C goes to this script alone, which ends the nodes one after the other.

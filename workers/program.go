@@ -3,6 +3,7 @@ package workers
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -20,6 +21,9 @@ type Program struct {
 	Dir  string
 	Env  []string // over the node's own
 	Most int      // at a time
+
+	// Func is called in the node instead, if it is set. Its error releases the job.
+	Func func(ctx context.Context, payload []byte) error
 }
 
 // room is how many more programs a pool may start. mu is held.
@@ -55,15 +59,8 @@ func (p *Pools) programRunner(name string) *runner {
 
 // execute runs the program of an attempt and acks the job, or says why it is to be released.
 func (p *Pools) execute(ctx context.Context, program *Program, a *attempt) (command.Cause, string) {
-	output := &lineWriter{to: func(text string) { p.cfg.Output(a.t.worker, a.d.Lease, text) }}
-	state, err := program.run(ctx, string(a.d.Payload), output)
-	output.pass(len(output.rest))
-
-	switch {
-	case state == nil:
-		return command.Broke, fmt.Sprintf("it could not be started in %s: %v", program.Dir, err)
-	case !state.Success() || ctx.Err() != nil:
-		return command.Broke, exitReason(state, "")
+	if err := p.call(ctx, program, a); err != nil {
+		return command.Broke, err.Error()
 	}
 
 	bounded, cancel := context.WithTimeout(context.Background(), settleTimeout)
@@ -72,6 +69,24 @@ func (p *Pools) execute(ctx context.Context, program *Program, a *attempt) (comm
 		return command.Interrupted, "it ended well, but the cluster could not be told: " + err.Error()
 	}
 	return command.Unsettled, "" // nothing is left to release
+}
+
+func (p *Pools) call(ctx context.Context, program *Program, a *attempt) error {
+	if program.Func != nil {
+		return program.Func(ctx, a.d.Payload)
+	}
+
+	output := &lineWriter{to: func(text string) { p.cfg.Output(a.t.worker, a.d.Lease, text) }}
+	state, err := program.run(ctx, string(a.d.Payload), output)
+	output.pass(len(output.rest))
+
+	switch {
+	case state == nil:
+		return fmt.Errorf("it could not be started in %s: %w", program.Dir, err)
+	case !state.Success() || ctx.Err() != nil:
+		return errors.New(exitReason(state, ""))
+	}
+	return nil
 }
 
 // lineWriter passes on whole lines, so that the log cuts none but those over longestLine.

@@ -48,6 +48,8 @@ type channel struct {
 	held      []publication
 	followers []*follower
 	keptUntil int64 // the hub's time, while it is kept only for clients that may come back; else 0
+
+	reportedTotal int // of subscribers, by a webhook
 }
 
 // internal tells the hub's own channels: no client can name them.

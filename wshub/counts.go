@@ -74,11 +74,15 @@ func (c *channel) tellCount() {
 		return
 	}
 
-	if total := c.total(); total > 0 {
+	total := c.total()
+	if total > 0 {
 		c.tellTotal(total)
 		c.toFollowers(&packet{verb: sayTotal, subscribers: uint64(total)})
+	}
+	if total > 0 && total != c.reportedTotal {
 		c.app.hub.hooks.report(c.app, hookEvent{Name: hookCount, Channel: c.name, Count: total})
 	}
+	c.reportedTotal = total
 }
 
 func (c *channel) tellTotal(total int) {

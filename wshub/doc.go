@@ -4,7 +4,8 @@
 //
 // A Hub serves a listener (Serve) or connections that another server has accepted (ServeConn),
 // hands events to the sockets that have subscribed to their channels (Publish), and leaves well
-// (Drain, Close). All of it is on one node and in memory: an event is for who is connected now.
+// (Drain, Close). With Config.Cluster the hubs of several nodes are one (Join, ServePeer). Events are
+// in memory, with a short history for clients that were away; webhooks go through a durable queue.
 //
 // Every socket belongs to one shard. A shard has two goroutines: one reads from all of its
 // sockets by epoll, and is the only one that subscribes, unsubscribes and closes them; the other

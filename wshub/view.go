@@ -178,6 +178,7 @@ func (m *mesh) spreadDoubt(set channelSet, lost string) {
 
 // moveChannels brings all channels in line with each new view, until the mesh is closed.
 func (m *mesh) moveChannels() {
+	var logged uint64
 	for {
 		select {
 		case <-m.wake:
@@ -200,6 +201,10 @@ func (m *mesh) moveChannels() {
 			c.move()
 		}
 		m.hub.hooks.adopt(v)
+		if v.settled && v.self && v.hash != logged {
+			logged = v.hash
+			m.hub.cfg.Log.Info("websocket: the channels have their homes", "nodes", len(v.homes)+1)
+		}
 
 		m.change(func() { m.done = m.done || v.agreed && v == m.view.Load() })
 	}

@@ -81,6 +81,7 @@ async function post(path, fields) {
 class Room {
   constructor(on) {
     this.on = on;
+    this.position = {}; // of the last event: the hub sends what came after it
     this.open();
     // A page that is left may be kept for the way back, with its socket.
     addEventListener('pagehide', () => this.socket.close());
@@ -89,10 +90,12 @@ class Room {
   open() {
     this.socket = new WebSocket(hub);
     this.socket.onmessage = async ({ data: text }) => {
-      const { event, data, user_id } = JSON.parse(text);
+      const { event, data, user_id, epoch = this.position.epoch, serial } = JSON.parse(text);
+      if (serial !== undefined) this.position = { epoch, serial };
       const d = typeof data === 'string' ? JSON.parse(data) : data;
       if (event === 'pusher:connection_established') {
-        this.send('pusher:subscribe', { channel: room, ...await post('/auth', { socket_id: d.socket_id }) });
+        const auth = await post('/auth', { socket_id: d.socket_id });
+        this.send('pusher:subscribe', { channel: room, recover: this.position, ...auth });
       } else if (event === 'pusher:ping') {
         this.send('pusher:pong', {});
       } else {
@@ -134,6 +137,7 @@ at('enter').onsubmit = (submit) => {
     'pusher_internal:member_added': ({ user_id, user_info }) => { people.set(user_id, user_info); show(); line(`${user_id} has come`); },
     'pusher_internal:member_removed': ({ user_id }) => { people.delete(user_id); show(); line(`${user_id} has left`); },
     'pusher:subscription_error': ({ error }) => { at('state').textContent = error; },
+    'pusher:missed': () => line('Some of what was said may be missing here'),
     'client-typing': (_, who) => {
       at('typing').textContent = `${who} is typing`;
       clearTimeout(quiet);

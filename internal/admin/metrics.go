@@ -174,11 +174,16 @@ var (
 	poolRun      = gauge("pool_mean_run_seconds", "In a process of the pool, the mean of all tasks.", "pool")
 	poolRestarts = counter("pool_script_restarts", "Times that the pool's script has ended, on this node.", "pool")
 
-	hubConnections = gauge("websocket_connections", "Sockets that are connected to this node.")
-	hubChannels    = gauge("websocket_channels", "Channels with a subscriber on this node.")
-	hubMessages    = counter("websocket_messages", "Events published on this node, one for each channel.")
-	hubSlow        = counter("websocket_slow_closed", "Sockets closed because their client did not read.")
-	hubPending     = gauge("websocket_pending_bytes", "Bytes that wait to be written to sockets of this node.")
+	hubConnections  = gauge("websocket_connections", "Sockets that are connected to this node.")
+	hubChannels     = gauge("websocket_channels", "Channels with a subscriber on this node.")
+	hubMessages     = counter("websocket_messages", "Events published on this node, one for each channel.")
+	hubSlow         = counter("websocket_slow_closed", "Sockets closed because their client did not read.")
+	hubPending      = gauge("websocket_pending_bytes", "Bytes that wait to be written to sockets of this node.")
+	hubPeers        = gauge("websocket_peers", "Hubs of other nodes that this node is connected to.")
+	hubHistory      = gauge("websocket_history_bytes", "Bytes of events kept for clients that were away.")
+	hubGaps         = counter("websocket_gaps", "Times that a channel on this node was told pusher:missed.")
+	hubDrops        = counter("websocket_drops", "Times that another node could not take events at once.")
+	hubWebhooksLost = counter("websocket_webhooks_lost", "Webhook events that the queue did not take.")
 
 	webProcesses = gauge("web_processes",
 		"Processes of pages on this node that can answer requests (ready), and those that do (busy).", "state")
@@ -229,6 +234,11 @@ func (c *collector) Collect(to chan<- prometheus.Metric) {
 		out.put(hubMessages, float64(st.Hub.Messages))
 		out.put(hubSlow, float64(st.Hub.SlowClosed))
 		out.put(hubPending, float64(st.Hub.Pending))
+		out.put(hubPeers, float64(st.Hub.Peers))
+		out.put(hubHistory, float64(st.Hub.History))
+		out.put(hubGaps, float64(st.Hub.Gaps))
+		out.put(hubDrops, float64(st.Hub.Drops))
+		out.put(hubWebhooksLost, float64(st.Hub.WebhooksLost))
 	}
 }
 

@@ -157,6 +157,12 @@ type Hub struct {
 	Messages    uint64 `json:"messages"`      // events published here, one for each channel
 	SlowClosed  uint64 `json:"slow_closed"`   // sockets closed because their client did not read
 	Pending     int64  `json:"pending_bytes"` // that wait to be written to sockets
+
+	Peers        int    `json:"peers"`         // hubs of other nodes that are connected
+	History      int64  `json:"history_bytes"` // of events that are kept for who was away
+	Gaps         uint64 `json:"gaps"`          // times that a channel was told pusher:missed
+	Drops        uint64 `json:"drops"`         // times that another node could not take a channel's events at once
+	WebhooksLost uint64 `json:"webhooks_lost"` // events that were given up because the queue took none
 }
 
 // Web is the pages of this node, a second old at most. Counters are since the node started.

@@ -25,7 +25,7 @@ func (p *program) ws() *cobra.Command {
 		Short: "Show the channels of the WebSocket hub, and publish to them",
 		Long: `These commands ask the WebSocket hub of a running node as a Pusher SDK does: over
 HTTP at [websocket] listen, signed with the secret of a [[websocket.app]]. So they
-need the configuration of the node, with its secrets.`,
+need the configuration of the node, with its secrets. It answers for the whole cluster.`,
 		Example: `  pogod ws channels
   pogod ws top
   pogod ws publish orders created '{"id":7}'`,
@@ -43,6 +43,8 @@ type hubQuestion struct {
 	id      string // of the application; "" is the first
 	app     wshub.App
 	at      *target
+
+	unanswered []string // nodes whose sockets are missing in the answers so far
 }
 
 func (p *program) askingHub(cmd *cobra.Command, f func(ctx context.Context, q *hubQuestion, args []string) error) {
@@ -54,6 +56,7 @@ func (p *program) askingHub(cmd *cobra.Command, f func(ctx context.Context, q *h
 		}
 		ctx, stop := interruptible(cmd.Context())
 		defer stop()
+		defer q.warnUnanswered(q.Stderr)
 		return f(ctx, q, args)
 	}
 	cmd.Flags().StringVar(&q.options.File, "config", "", "configuration `file` of the node (default pogod.toml, if there is one)")
@@ -113,10 +116,23 @@ func (q *hubQuestion) ask(ctx context.Context, method, path string, query url.Va
 	if r.StatusCode != http.StatusOK {
 		return fmt.Errorf("the hub at %s answers %d: %s", q.at, r.StatusCode, clean(strings.TrimSpace(string(answer))))
 	}
-	if err := json.Unmarshal(answer, into); err != nil {
+
+	var nodes struct{ Unanswered []string }
+	if err := cmp.Or(json.Unmarshal(answer, into), json.Unmarshal(answer, &nodes)); err != nil {
 		return fmt.Errorf("what answers at %s is no hub of pogod: %w", q.at, err)
 	}
+	q.unanswered = append(q.unanswered, nodes.Unanswered...)
 	return nil
+}
+
+// warnUnanswered names the nodes that did not answer since its last call.
+func (q *hubQuestion) warnUnanswered(w io.Writer) {
+	if len(q.unanswered) > 0 {
+		slices.Sort(q.unanswered)
+		names := clean(strings.Join(slices.Compact(q.unanswered), ", "))
+		fmt.Fprintf(w, "no answer from %s: sockets there are not counted; see \"pogod cluster members\"\n", names)
+	}
+	q.unanswered = nil
 }
 
 // hubChannel is a channel with subscribers.
@@ -215,6 +231,7 @@ subscribers, and looks again each second until it is interrupted.`,
 			var b bytes.Buffer
 			fmt.Fprintf(&b, "%s, %s\n\n", counted(sockets.Connections, "socket"), counted(len(list), "channel"))
 			hubChannels(&b, list[:min(len(list), topChannels)], v.paint)
+			q.warnUnanswered(&b)
 			return b.Bytes(), nil
 		})
 	})

@@ -111,6 +111,9 @@ type Cluster struct {
 	joining   *stranger.Crowd // the nodes that want to join
 	sending   chan struct{}   // the data files that are being sent
 
+	hub    func(node string, conn net.Conn)
+	hasHub chan struct{} // closed when hub is set
+
 	mu          sync.Mutex // guards the rest
 	closed      bool
 	conns       map[net.Conn]struct{}
@@ -139,7 +142,7 @@ func Open(cfg Config) (*Cluster, error) {
 	}
 
 	c := &Cluster{
-		cfg: cfg, table: newPeerTable(own), serving: make(chan struct{}),
+		cfg: cfg, table: newPeerTable(own), serving: make(chan struct{}), hasHub: make(chan struct{}),
 		observed: make(chan raft.Observation, observations), connected: make(chan struct{}, 1),
 		joining: stranger.NewCrowd(joins), sending: make(chan struct{}, sends),
 		met: make(chan struct{}), outdated: make(chan struct{}), older: make(chan error, 1),

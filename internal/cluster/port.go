@@ -134,6 +134,8 @@ func (c *Cluster) receive(k *conn, guest *stranger.Guest) {
 		}
 	case identity.ProtoState:
 		c.sendState(k)
+	case identity.ProtoHub:
+		c.passToHub(k)
 	case identity.ProtoJoin:
 		c.join(k)
 	default:

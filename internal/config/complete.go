@@ -121,6 +121,9 @@ func (c *Config) declareQueues() {
 	for _, s := range c.Schedules {
 		names = append(names, s.Queue)
 	}
+	if c.Websocket.HasWebhooks() {
+		names = append(names, WebhookQueue)
+	}
 
 	for _, name := range names {
 		if _, ok := c.Queue.Lookup(name); !ok && name != "" {

@@ -117,6 +117,7 @@ func TestWithoutFile(t *testing.T) {
 			Listen: "127.0.0.1:8081", OnWeb: true, Ping: 30 * time.Second, MaxEventBytes: 256 << 10,
 			MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000,
 			MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20,
+			History: 2 * time.Minute, MaxHistoryEvents: 1000, MaxHistoryBytes: 1 << 20,
 		},
 	}
 	if !reflect.DeepEqual(c, want) {
@@ -333,6 +334,7 @@ ini = { precision = 5 }
 			Listen: "127.0.0.1:8081", OnWeb: true, Ping: 30 * time.Second, MaxEventBytes: 256 << 10,
 			MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000,
 			MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20,
+			History: 2 * time.Minute, MaxHistoryEvents: 1000, MaxHistoryBytes: 1 << 20,
 		},
 		Admin: Admin{
 			Listen: "0.0.0.0:9000", Socket: "/srv/app/run/p-admin.sock",
@@ -392,9 +394,9 @@ memory_limit = "1G"
 id = "chat"
 key = "k"
 secret = "s"
-webhooks = []
+webhook_events = []
 [websocket]
-history = {}
+history = "1m"
 [cluster]
 join = ["node1:8083"]
 bootstrap_expect = 3
@@ -409,8 +411,6 @@ extension_dir = "x"
 pogod.toml:2: [node] id @
 pogod.toml:4: [queue] retain_completed @
 pogod.toml:6: [queue.mail] rate @
-pogod.toml:23: [[websocket.app]] webhooks @
-pogod.toml:25: [websocket] history @
 pogod.toml:28: [cluster] bootstrap_expect @
 pogod.toml:29: [cluster] tls @
 pogod.toml:31: [admin] dashboard @

@@ -72,6 +72,9 @@ func TestOver(t *testing.T) {
 		"[websocket] max_visitor_connections":   "[websocket]\nmax_visitor_connections = 777\n",
 		"[websocket] max_visitor_subscriptions": "[websocket]\nmax_visitor_subscriptions = 777\n",
 		"[websocket] on_web":                    "[websocket]\non_web = false\n",
+		"[websocket] history":                   "[websocket]\nhistory = \"7s\"\n",
+		"[websocket] max_history_events":        "[websocket]\nmax_history_events = 777\n",
+		"[websocket] max_history_bytes":         "[websocket]\nmax_history_bytes = 777\n",
 		"[websocket] max_visitor_bytes":         "[websocket]\nmax_visitor_bytes = 777\n",
 	}
 	base := "[node]\nsocket = \"s\"\n[admin]\nsocket = \"a\"\n[cluster]\nadvertise = \"n:1\"\n"

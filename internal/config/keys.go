@@ -2,6 +2,7 @@ package config
 
 import (
 	"runtime"
+	"strings"
 	"time"
 )
 
@@ -236,7 +237,13 @@ func (w *Websocket) keys() []key {
 			"How many subscriptions one address may have."),
 		row("max_visitor_bytes", integer(&w.MaxVisitorBytes, 8<<20, between(1, 1<<40)), Restart,
 			"How much the hub holds in memory only for the sockets of one address."),
-		planned("history"),
+
+		row("history", duration(&w.History, 2*time.Minute, lasting(time.Second, time.Hour)), Restart,
+			"How long events are kept for clients and nodes that were away."),
+		row("max_history_events", integer(&w.MaxHistoryEvents, 1000, between(1, 100_000)), Restart,
+			"How many events are kept of one channel."),
+		row("max_history_bytes", integer(&w.MaxHistoryBytes, 1<<20, between(1, 2<<20)), Restart,
+			"How many bytes are kept of one channel. All channels together may keep max_pending_bytes."),
 	}
 }
 
@@ -258,7 +265,12 @@ func (a *WebsocketApp) keys() []key {
 			"How many events a client may send per second. 0 allows none."),
 		row("subscription_count", boolean(&a.SubscriptionCount, false), Restart,
 			"Tell the subscribers of a channel how many they are."),
-		planned("webhooks"),
+
+		row("webhook_url", text(&a.WebhookURL, "", must("an http or https URL", checkWebhookURL)), Restart,
+			"Where webhooks are posted. They wait in the queue "+WebhookQueue+"."),
+		row("webhook_events", texts(&a.WebhookEvents, webhookEvents[:4:4], `["member_added"]`, checkWebhookEvents).
+			within("of "+strings.Join(webhookEvents, ", ")), Restart,
+			"What the webhooks report."),
 	}
 }
 

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"net/url"
+	"slices"
 	"strings"
 	"time"
 )
@@ -23,6 +25,10 @@ type Websocket struct {
 	MaxVisitorSubscriptions int
 	MaxVisitorBytes         int64
 
+	History          time.Duration
+	MaxHistoryEvents int
+	MaxHistoryBytes  int
+
 	// Apps are the [[websocket.app]], in the order of the file, or the one of
 	// REVERB_APP_ID, REVERB_APP_KEY and REVERB_APP_SECRET. Empty: there is no hub.
 	Apps []WebsocketApp
@@ -39,6 +45,33 @@ type WebsocketApp struct {
 	MaxMembers        int
 	MaxClientEvents   int
 	SubscriptionCount bool
+	WebhookURL        string // "": no webhooks
+	WebhookEvents     []string
+}
+
+// WebhookQueue is where webhooks wait. It is declared when an app has some.
+const WebhookQueue = "pogod-webhooks"
+
+// HasWebhooks reports whether any app has webhooks.
+func (w *Websocket) HasWebhooks() bool {
+	return slices.ContainsFunc(w.Apps, func(a WebsocketApp) bool { return a.WebhookURL != "" })
+}
+
+// The first four are the default.
+var webhookEvents = []string{
+	"channel_occupied", "channel_vacated", "member_added", "member_removed",
+	"client_event", "cache_miss", "subscription_count",
+}
+
+func checkWebhookEvents(names []string) error {
+	return eachOnce("event", names, oneOf(webhookEvents...).check)
+}
+
+func checkWebhookURL(text string) error {
+	if u, err := url.Parse(text); text != "" && (err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https") {
+		return errors.New(`must be a URL such as "https://example.org/hooks"`)
+	}
+	return nil
 }
 
 // MaxEventBytes is the largest [websocket] max_event_bytes, in bytes.

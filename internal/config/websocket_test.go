@@ -14,6 +14,7 @@ func TestWebsocket(t *testing.T) {
 		Listen: "127.0.0.1:8081", OnWeb: true, Ping: 30 * time.Second, MaxEventBytes: 256 << 10,
 		MaxPendingBytes: 64 << 20, MaxHTTPEventBytes: 10 << 10, MaxVisitorConnections: 1000,
 		MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20,
+		History: 2 * time.Minute, MaxHistoryEvents: 1000, MaxHistoryBytes: 1 << 20,
 	}) {
 		t.Errorf("%+v", c.Websocket)
 	}
@@ -30,6 +31,9 @@ max_http_event_bytes = 8
 max_visitor_connections = 9
 max_visitor_subscriptions = 10
 max_visitor_bytes = 11
+history = "12s"
+max_history_events = 13
+max_history_bytes = 14
 [[websocket.app]]
 id = "1"
 key = "k1"
@@ -44,14 +48,21 @@ max_connections = 1
 max_members = 2
 max_client_events = 0
 subscription_count = true
+webhook_url = "https://example.org/h"
+webhook_events = ["cache_miss"]
 `
+	usual := []string{"channel_occupied", "channel_vacated", "member_added", "member_removed"}
 	want := Websocket{
 		Listen: "0.0.0.0:1", TLS: TLS{"/srv/app/c", "/k"}, Ping: 2 * time.Minute, MaxEventBytes: 8 << 20,
 		MaxPendingBytes: 1, MaxConnections: 7,
 		MaxHTTPEventBytes: 8, MaxVisitorConnections: 9, MaxVisitorSubscriptions: 10, MaxVisitorBytes: 11,
-		Apps: []WebsocketApp{{ID: "1", Key: "k1", Secret: "s1", MaxMembers: 1000, MaxClientEvents: 10}, {
+		History: 12 * time.Second, MaxHistoryEvents: 13, MaxHistoryBytes: 14,
+		Apps: []WebsocketApp{{
+			ID: "1", Key: "k1", Secret: "s1", MaxMembers: 1000, MaxClientEvents: 10, WebhookEvents: usual,
+		}, {
 			ID: "2", Key: "k2", Secret: "s2", AllowedOrigins: []string{"example.org", "*.example.org", "*"},
 			Disabled: true, MaxConnections: 1, MaxMembers: 2, SubscriptionCount: true,
+			WebhookURL: "https://example.org/h", WebhookEvents: []string{"cache_miss"},
 		}},
 	}
 	reverb["S"] = "s1"
@@ -59,8 +70,9 @@ subscription_count = true
 		t.Errorf("%+v\nwant %+v", c.Websocket, want)
 	}
 	c := parsed(t, "", reverb)
-	fromEnv := []WebsocketApp{{ID: "env", Key: "env-key", Secret: "hidden", MaxMembers: 1000, MaxClientEvents: 10}}
-	if !reflect.DeepEqual(c.Websocket.Apps, fromEnv) {
+	if want := []WebsocketApp{
+		{ID: "env", Key: "env-key", Secret: "hidden", MaxMembers: 1000, MaxClientEvents: 10, WebhookEvents: usual},
+	}; !reflect.DeepEqual(c.Websocket.Apps, want) {
 		t.Errorf("%+v", c.Websocket.Apps)
 	}
 

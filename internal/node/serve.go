@@ -8,6 +8,7 @@ import (
 	"net"
 	"os"
 	"os/signal"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -392,7 +393,7 @@ func (n *node) poolsOf(cfg *config.Config) []workers.Pool {
 		}
 		all = append(all, pool)
 	}
-	return append(all, n.runPools(cfg)...)
+	return slices.Concat(all, n.runPools(cfg), n.webhookPools())
 }
 
 func definitions(cfg *config.Config) queue.Definitions {

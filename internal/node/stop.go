@@ -44,6 +44,7 @@ func (n *node) drainWork(ctx context.Context) <-chan struct{} {
 	}
 	n.web.close() // a page that waits for a PHP host until then has found one
 
+	<-drained // its last webhooks are pushes
 	if n.queue != nil {
 		n.queue.Drain()
 	}
@@ -68,7 +69,6 @@ func (n *node) endSession(ctx context.Context, drained <-chan struct{}) {
 	if n.link != nil {
 		n.link.Close()
 	}
-	<-drained
 	if n.hub != nil {
 		n.hub.Close()
 	}

@@ -1,15 +1,20 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"fmt"
+	"time"
 
 	"pogod/internal/admin"
 	"pogod/internal/certificate"
 	"pogod/internal/clock"
+	"pogod/internal/command"
 	"pogod/internal/config"
 	"pogod/internal/link"
+	"pogod/queue"
+	"pogod/workers"
 	"pogod/wshub"
 )
 
@@ -17,46 +22,28 @@ const socketsKey = "[websocket] listen"
 
 // startHub starts the WebSocket hub, if there is an application.
 func (n *node) startHub() error {
-	w := n.cfg.Websocket
-	if len(w.Apps) == 0 {
+	if len(n.cfg.Websocket.Apps) == 0 {
 		return nil
 	}
-	apps := make([]wshub.App, 0, len(w.Apps))
-	for _, a := range w.Apps {
-		app := wshub.App{
-			ID: a.ID, Key: a.Key, Secret: a.Secret, AllowedOrigins: a.AllowedOrigins, Disabled: a.Disabled,
-			MaxConnections: a.MaxConnections, MaxMembers: a.MaxMembers, MaxClientEvents: a.MaxClientEvents, SubscriptionCount: a.SubscriptionCount,
-		}
-		if app.MaxClientEvents == 0 {
-			app.MaxClientEvents = -1 // none
-		}
-		apps = append(apps, app)
-	}
-	var secure *tls.Config
-	if w.TLS != (config.TLS{}) {
-		cert, err := certificate.Load("the WebSocket hub", w.TLS.Cert, w.TLS.Key, n.log)
-		if err != nil {
-			return fmt.Errorf("[websocket] tls: %w", err)
-		}
-		secure = &tls.Config{GetCertificate: cert.Get}
-	}
-	ln, err := bind(w.Listen, socketsKey)
+	cfg, err := n.hubConfig()
 	if err != nil {
 		return err
 	}
-	hub, err := wshub.New(wshub.Config{
-		Apps: apps, Ping: w.Ping, MaxEventBytes: w.MaxEventBytes, MaxPendingBytes: w.MaxPendingBytes, MaxConnections: w.MaxConnections,
-		MaxHTTPEventBytes: w.MaxHTTPEventBytes, MaxVisitorConnections: w.MaxVisitorConnections, MaxVisitorSubscriptions: w.MaxVisitorSubscriptions,
-		MaxVisitorBytes: w.MaxVisitorBytes, TrustedProxies: n.cfg.Web.Proxies(), TLS: secure,
-		Clock: clock.System(), Log: n.log,
-	})
-	if err != nil {
-		_ = ln.Close() // nobody connected
+	if n.hub, err = wshub.New(cfg); err != nil {
 		return err
 	}
-	n.hub, n.sockets = hub, ln.Addr()
+	if n.cluster != nil {
+		n.cluster.ServeHub(n.hub.ServePeer)
+		n.hub.Join()
+	}
+
+	ln, err := bind(n.cfg.Websocket.Listen, socketsKey)
+	if err != nil {
+		return err
+	}
+	n.sockets = ln.Addr()
 	go func() { // ended by drainHub, or by Close
-		if err := hub.Serve(ln); err != nil {
+		if err := n.hub.Serve(ln); err != nil {
 			n.log.Error("the WebSocket hub takes no more sockets", "error", err)
 		}
 	}()
@@ -66,9 +53,62 @@ func (n *node) startHub() error {
 		if err != nil {
 			return fmt.Errorf("[node] socket: %w", err)
 		}
-		hub.TakeFrom(handed)
+		n.hub.TakeFrom(handed)
 	}
 	return nil
+}
+
+func (n *node) hubConfig() (wshub.Config, error) {
+	w := n.cfg.Websocket
+	cfg := wshub.Config{
+		Ping: w.Ping, MaxEventBytes: w.MaxEventBytes, MaxHTTPEventBytes: w.MaxHTTPEventBytes,
+		MaxPendingBytes: w.MaxPendingBytes, MaxConnections: w.MaxConnections,
+		MaxVisitorConnections: w.MaxVisitorConnections, MaxVisitorSubscriptions: w.MaxVisitorSubscriptions,
+		MaxVisitorBytes: w.MaxVisitorBytes, TrustedProxies: n.cfg.Web.Proxies(),
+		History: w.History, MaxHistoryEvents: w.MaxHistoryEvents, MaxHistoryBytes: w.MaxHistoryBytes,
+		Clock: clock.System(), Log: n.log,
+	}
+	for _, a := range w.Apps {
+		a.MaxClientEvents = cmp.Or(a.MaxClientEvents, -1) // none
+		cfg.Apps = append(cfg.Apps, wshub.App(a))
+	}
+
+	if w.HasWebhooks() {
+		cfg.PushWebhook = n.pushWebhook
+	}
+	if n.cluster != nil {
+		cfg.Cluster = &wshub.Cluster{Node: n.dir.NodeID(), Others: n.cluster.Others, Dial: n.cluster.DialHub}
+	}
+
+	if w.TLS != (config.TLS{}) {
+		cert, err := certificate.Load("the WebSocket hub", w.TLS.Cert, w.TLS.Key, n.log)
+		if err != nil {
+			return cfg, fmt.Errorf("[websocket] tls: %w", err)
+		}
+		cfg.TLS = &tls.Config{GetCertificate: cert.Get}
+	}
+	return cfg, nil
+}
+
+// pushWebhook pushes a job that is tried for three days, and is kept among the failed ones after that.
+func (n *node) pushWebhook(ctx context.Context, key string, payload []byte) error {
+	_, err := n.queue.PushWith(ctx, config.WebhookQueue, payload, queue.PushOptions{Options: command.Options{
+		IdempotencyKey: key, MaxAttempts: command.Some(0), Expires: 72 * time.Hour, Timeout: 30 * time.Second,
+		Backoff: []time.Duration{time.Second, 2 * time.Second, 10 * time.Second, time.Minute, 5 * time.Minute},
+	}})
+	return err
+}
+
+// webhooksAtOnce is how many webhooks one node posts at a time.
+const webhooksAtOnce = 4
+
+// webhookPools returns the pool that posts webhooks, if there are any.
+func (n *node) webhookPools() []workers.Pool {
+	if !n.cfg.Websocket.HasWebhooks() {
+		return nil
+	}
+	post := &workers.Program{Func: n.hub.PostWebhook, Most: webhooksAtOnce}
+	return []workers.Pool{{Name: "hub/webhooks", Queues: []string{config.WebhookQueue}, Program: post}}
 }
 
 // hubOnWeb is how the HTTP process reaches the hub, beside the node's own socket; nil: it does not.
@@ -104,5 +144,9 @@ func (n *node) statusHub() *admin.Hub {
 		return nil
 	}
 	s := n.hub.Status()
-	return &admin.Hub{Listen: n.sockets.String(), Connections: s.Connections, Channels: s.Channels, Messages: s.Messages, SlowClosed: s.Slow, Pending: s.Pending}
+	return &admin.Hub{
+		Listen: n.sockets.String(), Connections: s.Connections, Channels: s.Channels, Messages: s.Messages,
+		SlowClosed: s.Slow, Pending: s.Pending,
+		Peers: s.Peers, History: s.History, Gaps: s.Gaps, Drops: s.Drops, WebhooksLost: s.WebhooksLost,
+	}
 }

@@ -5,6 +5,7 @@
 import readline from 'node:readline';
 import Pusher from 'pusher-js';
 import Echo from 'laravel-echo';
+import recovery from '../../../examples/recovery/pogod-recovery.mjs';
 
 const o = JSON.parse(process.argv[2]);
 const say = (what, more) => process.stdout.write(JSON.stringify({ what, ...more }) + '\n');
@@ -41,6 +42,9 @@ const commands = {
     say('unsubscribed', { channel: name });
   },
   trigger(channel, event, ...data) { pusher.channel(channel).trigger(event, JSON.parse(data.join(' '))); },
+  recovery() { recovery(pusher); },
+  disconnect() { pusher.disconnect(); },
+  connect() { pusher.connect(); },
   signin() { pusher.signin(); },
   // With Laravel Echo.
   join(room) {

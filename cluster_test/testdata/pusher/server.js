@@ -23,6 +23,12 @@ http.createServer((request, response) => {
   });
 }).listen(0, '127.0.0.1', function () { say({ port: this.address().port }); });
 
+// The SDK's own check of a webhook, in the form of its other answers.
+pusher.checkWebhook = (headers, rawBody) => {
+  const hook = pusher.webhook({ headers, rawBody });
+  return { status: hook.isValid() ? 200 : 401, text: () => (hook.isValid() ? JSON.stringify(hook.getEvents()) : '') };
+};
+
 readline.createInterface({ input: process.stdin }).on('line', async (line) => {
   const [method, ...args] = JSON.parse(line);
   try {

@@ -12,6 +12,7 @@ const (
 	ProtoRaft  = "pogod-raft/1"  // raft, between members
 	ProtoPeer  = "pogod-peer/1"  // forwarding, pings and addresses, between members
 	ProtoState = "pogod-state/1" // a member's data file, for one whose own cannot be used
+	ProtoHub   = "pogod-hub/1"   // between the WebSocket hubs of members
 	ProtoJoin  = "pogod-join/1"  // a node that joins, which has no certificate yet
 )
 
@@ -20,7 +21,7 @@ const (
 // handshake fails with ErrForeign if it is none.
 func (i *Identity) ServerTLS() *tls.Config {
 	byProto := map[string]*tls.Config{}
-	for _, proto := range []string{ProtoRaft, ProtoPeer, ProtoState, ProtoJoin} {
+	for _, proto := range []string{ProtoRaft, ProtoPeer, ProtoState, ProtoHub, ProtoJoin} {
 		c := config(proto)
 		c.GetCertificate = func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 			now := i.certificate()

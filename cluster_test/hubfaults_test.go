@@ -1,0 +1,153 @@
+package cluster_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/fasthttp/websocket"
+
+	"pogod/internal/link"
+)
+
+// TestHubFaults kills, pauses and parts three nodes under the load of queue and hub. Every event that was
+// taken reaches every client once and in one order, or the client is told. POGOD_HUB_SECONDS says for how
+// long, and then presence has 15 s to be right again.
+func TestHubFaults(t *testing.T) {
+	t.Parallel()
+	c, seed := newHubs(t, ""), uint64(envInt(t, "POGOD_SEED", 1))
+	total := time.Duration(envInt(t, "POGOD_HUB_SECONDS", 20)) * time.Second
+	hub := c.startHubLoad(seed)
+	jobs := c.startLoad(loadSpec{Seed: seed, Producers: 3, Consumers: consumers, Late: lates, Outstanding: 4, Rate: 50})
+
+	hub.calm.Store(false)
+	s := &siege{c: c, l: jobs}
+	if err := s.run(t.Context(), flapping(newStrikes(rand.New(rand.NewPCG(seed, 1)), total, strikeKinds))); err != nil {
+		t.Fatal(err)
+	}
+	hub.calm.Store(true)
+
+	healed := time.Now()
+	until(t, func() bool { return hub.presenceDiffers() == "" }, hub.presenceDiffers)
+	t.Logf("%d faults; all lists of members were right %s after the last", s.number, time.Since(healed))
+	if os.Getenv("POGOD_HUB_SECONDS") != "" {
+		pause(t.Context(), time.Until(healed.Add(15*time.Second)))
+		if differs := hub.presenceDiffers(); differs != "" || time.Since(healed) > 16*time.Second {
+			t.Error("not right after 15 s:", differs)
+		}
+	}
+
+	hub.silent.Store(true)
+	pause(t.Context(), time.Second) // so that what is on its way counts as got, not as lost with a node
+	defer func() {
+		hub.stop()
+		t.Logf("%+v; %d returns recovered, %d were told", hub.tally(), hub.recovered, hub.notRecovered)
+		if n := len(hub.wrong); n > 0 || hub.recovered == 0 {
+			t.Errorf("%d violations:\n%s", n, strings.Join(hub.wrong[:min(n, 40)], "\n"))
+		}
+	}()
+	until(t, func() bool { return hub.tally().Untold == 0 }, func() string { return "gaps were not told" })
+	if r, err := c.judge(jobs, nil); err != nil || len(r.violations) > 0 {
+		t.Errorf("%v\n%s", err, r)
+	}
+}
+
+// flapping makes of every second partition several short ones, with moments between them.
+func flapping(plan []strike) (all []strike) {
+	for i, s := range plan {
+		if s.kind == faultKill || s.kind == faultPause || i%2 == 0 {
+			all = append(all, s)
+			continue
+		}
+
+		end := s.at + s.lasts
+		s.lasts = time.Duration(300+s.pick%3500) * time.Millisecond
+		for ; s.at < end; s.at += s.lasts + time.Duration(300+s.pick%700)*time.Millisecond {
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+func measurement(t *testing.T) {
+	if os.Getenv("POGOD_MEASURE") == "" {
+		t.Skip("a measurement: set POGOD_MEASURE=1")
+	}
+}
+
+// TestPushesBesideTheHub times pushes on a follower with the load of TestHubFaults and without, in turns.
+func TestPushesBesideTheHub(t *testing.T) {
+	measurement(t)
+	c := newHubs(t, "")
+	hub, k := c.startHubLoad(1), c.nodes[(c.leader()+1)%3].caller(link.RoleTool, "test")
+
+	var took [2][]time.Duration
+	for round := range 20 {
+		hub.silent.Store(round%2 == 0)
+		hub.calm.Store(round%2 == 0)
+		for range 300 {
+			begin := time.Now()
+			k.mustPush(queueNow, "a job")
+			took[round%2] = append(took[round%2], time.Since(begin))
+			pause(t.Context(), 3*time.Millisecond)
+		}
+	}
+
+	for i, all := range took {
+		slices.Sort(all)
+		t.Logf("with the hub's load: %v; p50 %s, p99 %s", i == 1, all[len(all)/2], all[len(all)*99/100])
+	}
+}
+
+// TestMillionSubscriptions gives 100,000 channels ten subscribers each, and has a node leave and come back.
+func TestMillionSubscriptions(t *testing.T) {
+	measurement(t)
+	c := newHubs(t, "[websocket]\nping = \"1h\"\n")
+	memory := func(when string) {
+		for i, n := range c.nodes {
+			status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", n.cmd.Process.Pid))
+			metrics, _ := n.get(t.Context(), "/metrics")
+			figures := regexp.MustCompile(`(?m)^(VmRSS|go_memstats_next_gc_bytes|pogod_websocket_(channels|gaps)).*`)
+			t.Logf("%s, node %d: %s", when, i, figures.FindAll(append(status, metrics...), -1))
+		}
+	}
+	subscribe := func(socket int, n *node) {
+		ws, _, err := n.openSocket()
+		c.lan.must(err)
+		t.Cleanup(func() { ws.Close() })
+		for i := range 1000 {
+			text := fmt.Appendf(nil, `{"event":"pusher:subscribe","data":{"channel":"order-%d"}}`, socket%100*1000+i)
+			c.lan.must(ws.WriteMessage(websocket.TextMessage, text))
+		}
+		for range 1000 {
+			_, _, err := ws.ReadMessage()
+			c.lan.must(err)
+		}
+	}
+
+	memory("empty")
+	begin := time.Now()
+	for socket := range 1000 {
+		subscribe(socket, c.nodes[socket%3])
+	}
+	memory(fmt.Sprint("after ", time.Since(begin)))
+
+	n := c.nodes[2]
+	n.stop()
+	for socket := 2; socket < 1000; socket += 3 {
+		subscribe(socket, c.nodes[socket%2])
+	}
+	c.lan.must(os.Remove(n.logPath()))
+	begin = time.Now()
+	n.start()
+	eventually(t, "it has its channels", func() bool {
+		log, _ := os.ReadFile(n.logPath())
+		return strings.Contains(string(log), `their homes" nodes=3`)
+	})
+	memory(fmt.Sprint("whole ", time.Since(begin), " after its start"))
+}

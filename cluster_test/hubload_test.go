@@ -1,0 +1,309 @@
+package cluster_test
+
+import (
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"net"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/fasthttp/websocket"
+
+	"pogod/internal/link"
+)
+
+const (
+	hubClients  = 300
+	hubChannels = 30
+	hubPace     = 20 * time.Millisecond // between two events of one node
+)
+
+// hubLoad publishes on each node as PHP does, to clients that go from node to node and recover.
+type hubLoad struct {
+	c            *cluster
+	silent, calm atomic.Bool // nothing is published; no client leaves by itself
+	stop         func()
+
+	mu      sync.Mutex // guards the rest, and all of the clients
+	clients []*hubClient
+	taken   [hubChannels][]takenEvent
+	ended   [3][]time.Time   // when a publisher saw its node end
+	order   map[place]string // the data that the first client got there
+	wrong   []string
+
+	recovered, notRecovered int
+}
+
+// hubEvent is the data of an event: the node and its count.
+type hubEvent [2]int
+
+type takenEvent struct {
+	hubEvent
+	at time.Time // before the call
+}
+
+type place struct {
+	epoch  string
+	serial uint64
+}
+
+type hubClient struct {
+	channel int
+	user    string // another on each socket, so that ghosts show
+	members map[string]bool
+	epoch   string // as the hub has signed it
+	place
+	last [3]int
+	got  map[hubEvent]bool
+	told []time.Time
+}
+
+type hubFrame struct {
+	Event, Data, Epoch string
+	Serial             *uint64
+	Recovered          *bool
+}
+
+func (c *cluster) startHubLoad(seed uint64) *hubLoad {
+	ctx, cancel := context.WithCancel(c.t.Context())
+	var all sync.WaitGroup
+	l := &hubLoad{c: c, order: map[place]string{}, stop: func() { cancel(); all.Wait() }}
+	l.calm.Store(true)
+	c.t.Cleanup(l.stop)
+
+	for i := range hubClients {
+		client := &hubClient{channel: i % hubChannels, got: map[hubEvent]bool{}}
+		l.clients = append(l.clients, client)
+		r := rand.New(rand.NewPCG(seed, uint64(i)))
+		all.Go(func() { // ended by stop
+			for pause(ctx, time.Duration(r.IntN(1000))*time.Millisecond) {
+				l.visit(ctx, client, r)
+			}
+		})
+	}
+	eventually(c.t, "all clients see each other", func() bool { return l.presenceDiffers() == "" })
+
+	for i := range c.nodes {
+		all.Go(func() { l.publish(ctx, i) }) // ended by stop
+	}
+	return l
+}
+
+func (l *hubLoad) locked(f func()) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	f()
+}
+
+func (l *hubLoad) publish(ctx context.Context, node int) {
+	for n := 0; pause(ctx, hubPace); {
+		conn, err := link.Dial(ctx, l.c.nodes[node].socket(), link.RolePHP, "")
+		if err != nil {
+			continue
+		}
+
+		for err == nil && pause(ctx, hubPace) {
+			if l.silent.Load() {
+				continue
+			}
+			n++
+			e, channel := takenEvent{hubEvent{node, n}, time.Now()}, n%hubChannels
+			var code int32
+			code, _, err = conn.Call(link.Request(nil, link.Publish).String("shop").
+				String(fmt.Sprint("presence-", channel)).String("e").String(fmt.Sprintf("[%d,%d]", node, n)))
+			if err != nil {
+				l.locked(func() { l.ended[node] = append(l.ended[node], time.Now()) })
+			} else if code == 0 {
+				l.locked(func() { l.taken[channel] = append(l.taken[channel], e) })
+			}
+		}
+		conn.Close()
+	}
+}
+
+// openSocket returns a socket that was greeted, and its id.
+func (n *node) openSocket() (*websocket.Conn, string, error) {
+	dialer := websocket.Dialer{
+		HandshakeTimeout: 3 * time.Second,
+		NetDial:          func(string, string) (net.Conn, error) { return n.dialHub() },
+	}
+	ws, _, err := dialer.Dial("ws://hub/app/app-key?protocol=7", nil)
+	if err != nil {
+		return nil, "", err
+	}
+
+	var greeting hubFrame
+	if err := ws.ReadJSON(&greeting); err != nil {
+		ws.Close()
+		return nil, "", err
+	}
+	return ws, strings.Split(greeting.Data, `"`)[3], nil
+}
+
+// visit is one socket of a client, for up to half a minute.
+func (l *hubLoad) visit(ctx context.Context, client *hubClient, r *rand.Rand) {
+	ws, id, err := l.c.nodes[r.IntN(3)].openSocket()
+	if err != nil {
+		return
+	}
+	defer ws.Close()
+	defer context.AfterFunc(ctx, func() { ws.Close() })()
+
+	channel, member := fmt.Sprint("presence-", client.channel), `{"user_id":"`+id+`"}`
+	mac := hmac.New(sha256.New, []byte("app secret"))
+	fmt.Fprintf(mac, "%s:%s:%s", id, channel, member)
+	l.locked(func() { client.user, client.members = id, nil })
+	err = ws.WriteJSON(map[string]any{"event": "pusher:subscribe", "data": map[string]any{
+		"channel": channel, "channel_data": member, "auth": fmt.Sprintf("app-key:%x", mac.Sum(nil)),
+		"recover": map[string]any{"epoch": client.epoch, "serial": client.serial},
+	}})
+
+	for end := time.Now().Add(time.Duration(r.IntN(30_000)) * time.Millisecond); err == nil; {
+		var f hubFrame
+		if err = ws.ReadJSON(&f); err != nil || time.Now().After(end) && !l.calm.Load() {
+			return
+		}
+		if f.Event == "pusher:ping" {
+			err = ws.WriteJSON(map[string]string{"event": "pusher:pong"})
+		}
+		l.locked(func() {
+			l.checkPlace(client, &f)
+			l.take(client, &f)
+		})
+	}
+}
+
+func (l *hubLoad) violation(client *hubClient, format string, args ...any) {
+	where := fmt.Sprintf("%s channel %d at %v: ", time.Now().Format("15:04:05.000"), client.channel, client.place)
+	l.wrong = append(l.wrong, where+fmt.Sprintf(format, args...))
+}
+
+// checkPlace follows a client's position. The history is large enough here, so within an epoch nothing is skipped.
+func (l *hubLoad) checkPlace(client *hubClient, f *hubFrame) {
+	if f.Serial == nil {
+		return
+	}
+	if f.Epoch != "" {
+		epoch, _, _ := strings.Cut(f.Epoch, ".")
+		to := place{epoch, *f.Serial}
+		if client.epoch != "" && to != client.place && (f.Event != "pusher:missed" || epoch == client.place.epoch) {
+			l.violation(client, "%s skips to %v", f.Event, to)
+		}
+		client.epoch, client.place = f.Epoch, to
+		return
+	}
+
+	if *f.Serial != client.serial+1 {
+		l.violation(client, "the next serial is %d", *f.Serial)
+	}
+	client.serial = *f.Serial
+	if first, ok := l.order[client.place]; ok && first != f.Data {
+		l.violation(client, "%s, where another got %s", f.Data, first)
+	}
+	l.order[client.place] = f.Data
+}
+
+func (l *hubLoad) take(client *hubClient, f *hubFrame) {
+	var data struct {
+		User     string `json:"user_id"`
+		Presence struct{ IDs []string }
+	}
+	_ = json.Unmarshal([]byte(f.Data), &data) // an event's is a list
+
+	switch f.Event {
+	case "e":
+		var e hubEvent
+		if json.Unmarshal([]byte(f.Data), &e) != nil || e[1] <= client.last[e[0]] {
+			l.violation(client, "%s after %v; twice: %v", f.Data, client.last, client.got[e])
+		}
+		client.got[e], client.last[e[0]] = true, e[1]
+
+	case "pusher:missed":
+		client.told = append(client.told, time.Now())
+
+	case "pusher_internal:subscription_succeeded":
+		client.members = map[string]bool{}
+		for _, id := range data.Presence.IDs {
+			client.members[id] = true
+		}
+		if f.Recovered != nil && *f.Recovered {
+			l.recovered++
+		} else if f.Recovered != nil {
+			l.notRecovered++
+		}
+
+	case "pusher_internal:member_added", "pusher_internal:member_removed":
+		comes := strings.HasSuffix(f.Event, "added")
+		if client.members[data.User] == comes {
+			l.violation(client, "%s twice", f.Event)
+		}
+		if client.members[data.User] = true; !comes {
+			delete(client.members, data.User)
+		}
+	}
+}
+
+// presenceDiffers names a client whose list is not who is there; "": there is none.
+func (l *hubLoad) presenceDiffers() string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, client := range l.clients {
+		want := map[string]bool{}
+		for i := client.channel; i < hubClients; i += hubChannels {
+			want[l.clients[i].user] = true
+		}
+		if !maps.Equal(client.members, want) {
+			return fmt.Sprintf("channel %d: %v, want %v", client.channel, client.members, want)
+		}
+	}
+	return ""
+}
+
+// hubTally is what became of the events that were taken, for each client.
+type hubTally struct {
+	Got, Told    int
+	DiedWithNode int // not told, for the node that had taken it was killed
+	Untold       int
+	LatestTold   time.Duration
+	Example      string
+}
+
+// toldWithin is more than two faults in a row take.
+const toldWithin = 35 * time.Second
+
+func (l *hubLoad) tally() (sum hubTally) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	next := func(times []time.Time, after time.Time) time.Duration {
+		if i, _ := slices.BinarySearchFunc(times, after, time.Time.Compare); i < len(times) {
+			return times[i].Sub(after)
+		}
+		return time.Hour
+	}
+
+	for _, client := range l.clients {
+		for _, e := range l.taken[client.channel] {
+			switch told := next(client.told, e.at); {
+			case client.got[e.hubEvent]:
+				sum.Got++
+			case told < toldWithin:
+				sum.Told++
+				sum.LatestTold = max(sum.LatestTold, told)
+			case next(l.ended[e.hubEvent[0]], e.at) < toldWithin:
+				sum.DiedWithNode++
+			default:
+				sum.Untold++
+				sum.Example = fmt.Sprint("channel ", client.channel, e.hubEvent, e.at, told)
+			}
+		}
+	}
+	return sum
+}

@@ -1,0 +1,33 @@
+// Makes pusher-js ask pogod for the events that it missed while it was away.
+//
+//   import recovery from './pogod-recovery.mjs';
+//   recovery(pusher); // or Echo.connector.pusher; before it subscribes
+//   pusher.subscribe('orders').bind('pusher:missed', loadOrdersAgain);
+export default function recovery(pusher) {
+  const positions = new Map(); // by channel
+
+  // pusher-js drops the fields that it does not know, so they are read from its socket.
+  const listen = () => pusher.connection.connection?.transport.bind('message', ({ data }) => {
+    const { channel, epoch, serial } = JSON.parse(data);
+    const position = positions.get(channel);
+    if (!position || serial === undefined) return;
+    position.serial = serial;
+    if (epoch) Object.assign(position, { epoch, socket_id: pusher.connection.socket_id });
+  });
+  pusher.connection.bind('connected', listen);
+  listen();
+
+  const send = pusher.send_event.bind(pusher);
+  pusher.send_event = (event, data, channel) => {
+    if (event !== 'pusher:subscribe') return send(event, data, channel);
+    if (!positions.has(data.channel)) positions.set(data.channel, {});
+    return send(event, { ...data, recover: positions.get(data.channel) });
+  };
+
+  // Who leaves a channel does not want what happens there until he comes back.
+  const unsubscribe = pusher.unsubscribe.bind(pusher);
+  pusher.unsubscribe = (channel) => {
+    if (!pusher.channel(channel)?.subscriptionPending) positions.delete(channel);
+    unsubscribe(channel);
+  };
+}
