@@ -35,6 +35,12 @@ type lastEvent struct {
 // size is what it takes, about.
 func (l *lastEvent) size() int { return len(l.channel) + len(l.frame) + 200 }
 
+// is reports whether a frame of the history is this event: it has the same fields, and then its serial.
+func (l *lastEvent) is(frame []byte) bool {
+	object := payload(l.frame)
+	return bytes.HasPrefix(payload(frame), object[:len(object)-1])
+}
+
 // set makes a frame the last one of a cache channel, as of the hub's time at; nil: it has none. The caller
 // holds the channel's lock, so the last is the one that subscribers got last.
 func (c *cache) set(ch *channel, frame []byte, at int64) {

@@ -168,14 +168,15 @@ func (c *channel) ahead(r *recovery) bool {
 }
 
 // replay is the answer to a subscription with recovery: the greeting with its position, and the events since.
-func (c *channel) replay(r *recovery) (frames []byte, recovered bool) {
+// hasLast: with them the client has had the event that a cache channel keeps.
+func (c *channel) replay(r *recovery) (frames []byte, hasLast bool) {
 	var events []pastEvent
 	if r.epoch == c.epoch {
 		c.trimHistory()
 		events = c.after(r.serial)
 	}
 	from := c.serial - uint64(len(events))
-	recovered = r.position == position{c.epoch, from}
+	recovered := r.position == position{c.epoch, from}
 
 	fields := c.positionFields(from)
 	if !r.returns {
@@ -188,13 +189,15 @@ func (c *channel) replay(r *recovery) (frames []byte, recovered bool) {
 		frames = append(frames, withFields(c.missed().frame, fields)...)
 	}
 
+	last := c.app.hub.cache.last(c)
 	for i, e := range events {
+		hasLast = hasLast || last != nil && last.is(e.frame)
 		if e.except != 0 && e.except == r.socket { // its position is to move on all the same
 			e.frame = withSerial(appendEvent(nil, "pusher_internal:skipped", c.name, "{}"), from+uint64(i)+1)
 		}
 		frames = append(frames, e.frame...)
 	}
-	return frames, recovered
+	return frames, recovered || hasLast
 }
 
 func withSerial(frame []byte, serial uint64) []byte {

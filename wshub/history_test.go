@@ -125,3 +125,17 @@ func TestHistoriesShareABudget(t *testing.T) {
 	c.recover("quiet", at.recoverData)
 	c.gets("quiet", "1", "2")
 }
+
+func TestRecoveryWithAGapGivesTheCachedEventOnce(t *testing.T) {
+	t.Parallel()
+	h, addr := newHub(t, Config{MaxHistoryEvents: 2})
+	at := connect(t, addr).recover("cache-a", recoverData{})
+	for _, data := range []string{"1", "2", "3"} {
+		must(t, publish(h, "cache-a", data))
+	}
+
+	c := connect(t, addr)
+	c.recover("cache-a", at.recoverData)
+	must(t, publish(h, "cache-a", "4"))
+	c.gets("cache-a", "missed", "2", "3", "4")
+}

@@ -85,7 +85,7 @@ func (c *channel) admit(sub *subscription, r *recovery) bool {
 	socket.shard.join(sub)
 
 	var answer []byte
-	var recovered bool
+	var hasLast bool
 	switch {
 	case r == nil:
 		answer = c.greeting()
@@ -93,10 +93,10 @@ func (c *channel) admit(sub *subscription, r *recovery) bool {
 		socket.close(closeOverfull, "no room for missed events: come back later")
 		return true
 	default:
-		answer, recovered = c.replay(r)
+		answer, hasLast = c.replay(r)
 	}
 
-	if c.kind&cached != 0 && !recovered {
+	if c.kind&cached != 0 && !hasLast {
 		answer = h.cache.appendLast(answer, c)
 	}
 	socket.write(answer)
