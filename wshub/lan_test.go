@@ -106,6 +106,13 @@ func (l *lan) cut(node int, others ...int) {
 	}
 }
 
+// mend lets two nodes connect again.
+func (l *lan) mend(a, b int) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	delete(l.isCut, [2]int{min(a, b), max(a, b)})
+}
+
 func (l *lan) heal() {
 	l.mu.Lock()
 	clear(l.isCut)

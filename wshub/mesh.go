@@ -59,6 +59,7 @@ type mesh struct {
 	completeAt uint32 // the last round in which this node had all peers that others have
 	settledAt  uint32 // the last in which the view was settled by agreement
 	aloneFrom  uint32 // the first in which it may go on without any peer
+	apartFrom  uint32 // the first whose events a node behind a third one may lack; 0: that was told
 }
 
 func newMesh(h *Hub) *mesh {
@@ -225,7 +226,7 @@ func (m *mesh) receive(p *peer, k *packet) error {
 			p.send(&packet{verb: sayPong, round: k.round})
 		}
 	case sayPong:
-		m.change(func() { m.confirmed[p.node] = uint32(k.round) })
+		m.change(func() { m.confirm(p, uint32(k.round)) })
 	case sayStatus:
 		var s status
 		if err := json.Unmarshal(k.body, &s); err != nil {
@@ -252,6 +253,15 @@ func (m *mesh) receive(p *peer, k *packet) error {
 		}
 	}
 	return nil
+}
+
+// confirm takes a pong, which also says that the peer has all its channels. The caller holds mu.
+func (m *mesh) confirm(p *peer, round uint32) {
+	m.confirmed[p.node] = round
+	if m.apartFrom != 0 && m.view.Load().settled {
+		m.spreadDoubt(m.published.since(m.apartFrom), "")
+		m.apartFrom = 0
+	}
 }
 
 // receive handles a packet that is about a channel.

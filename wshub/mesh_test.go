@@ -262,6 +262,25 @@ func TestRecoveryOnANodeThatLags(t *testing.T) {
 	second.gets(name, "2")
 }
 
+// The channels move to the third node before the two others can tell each other what they have published.
+func TestPartitionThatHealsByHalvesIsTold(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	here, there := l.at(0, "a"), l.at(2, "b")
+	near, far := l.client(0, here), l.client(2, there)
+	l.cut(2, 0, 1)
+	l.settle(0, 1)
+	l.settle(2)
+	must(t, publish(l.hub[2], here, `"lost"`))
+	must(t, publish(l.hub[0], there, `"lost"`))
+
+	l.mend(1, 2)
+	l.settle(1)
+	l.heal()
+	near.gets(here, "missed")
+	far.gets(there, "missed")
+}
+
 // Whatever a peer says, the hub goes on.
 func FuzzPeer(f *testing.F) {
 	frame := appendEvent(nil, "e", "presence-cache-a", "1")

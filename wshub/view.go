@@ -1,6 +1,7 @@
 package wshub
 
 import (
+	"cmp"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -81,6 +82,9 @@ func mix(x uint64) uint64 {
 func (m *mesh) update() {
 	own := status{Eligible: m.eligible(), Peers: slices.Sorted(maps.Keys(m.peers))}
 	old, v := m.view.Load(), m.newView(own)
+	if m.serving && m.status.Eligible && !own.Eligible {
+		m.noteApart()
+	}
 
 	moved := v.hash != old.hash || !slices.Equal(v.peers, old.peers)
 	if moved {
@@ -121,6 +125,18 @@ func (m *mesh) eligible() bool {
 		m.completeAt = m.round
 	}
 	return m.serving && m.round-m.completeAt < lackRounds
+}
+
+// noteApart notes since when this node has published without the nodes that only its peers reach. Their
+// channels are about to move, so it would be too late to tell them when they connect.
+func (m *mesh) noteApart() {
+	for _, p := range m.peers {
+		for _, node := range p.status.Peers {
+			if node != m.Node && m.peers[node] == nil {
+				m.apartFrom = min(cmp.Or(m.apartFrom, m.round), max(m.confirmed[node], 1))
+			}
+		}
+	}
 }
 
 func (m *mesh) newView(own status) *view {
