@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"slices"
 	"strconv"
 	"sync"
 	"sync/atomic"
@@ -151,6 +152,19 @@ func (l *lan) at(node int, prefix string) string {
 	h := l.hub[node]
 	for i := 0; ; i++ {
 		if name := fmt.Sprint(prefix, i); (fact{app: h.apps["shop"], channel: name}).atHome(h.mesh.view.Load()) {
+			return name
+		}
+	}
+}
+
+// atOr returns a channel whose home is that node, and without it the heir.
+func (l *lan) atOr(node, heir int, prefix string) string {
+	h := l.hub[heir]
+	v := *h.mesh.view.Load()
+	v.homes = slices.DeleteFunc(slices.Clone(v.homes), func(p *peer) bool { return p.node == fmt.Sprint(node) })
+
+	for i := 0; ; i++ {
+		if name := l.at(node, fmt.Sprint(prefix, i, "-")); (fact{app: h.apps["shop"], channel: name}).atHome(&v) {
 			return name
 		}
 	}

@@ -185,7 +185,7 @@ func (m *mesh) attach(p *peer) bool {
 	if former := m.peers[p.node]; former != nil {
 		m.detach(former)
 	}
-	m.peers[p.node] = p
+	m.peers[p.node], p.metAt = p, m.round
 	m.running.Add(1)
 
 	// The channels that it has kept meanwhile did not get what was published here.
@@ -232,7 +232,7 @@ func (m *mesh) receive(p *peer, k *packet) error {
 		if err := json.Unmarshal(k.body, &s); err != nil {
 			return err
 		}
-		m.change(func() { p.status = s })
+		m.change(func() { m.setStatus(p, s) })
 	case sayDoubt:
 		m.hub.doubt(k.body)
 		for _, other := range m.view.Load().peers {
@@ -253,6 +253,14 @@ func (m *mesh) receive(p *peer, k *packet) error {
 		}
 	}
 	return nil
+}
+
+// setStatus takes a peer's status. Until the first one, events have still passed it by. The caller holds mu.
+func (m *mesh) setStatus(p *peer, s status) {
+	if p.status.View == 0 && s.Eligible {
+		p.send(&packet{verb: sayDoubt, body: m.published.since(p.metAt)})
+	}
+	p.status = s
 }
 
 // confirm takes a pong, which also says that the peer has all its channels. The caller holds mu.

@@ -281,6 +281,25 @@ func TestPartitionThatHealsByHalvesIsTold(t *testing.T) {
 	far.gets(there, "missed")
 }
 
+func TestEventBeforeAPeersFirstStatusIsTold(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.atOr(2, 0, "a")
+	c := l.client(2, name)
+	l.cut(2, 0, 1)
+	l.settle(0, 1)
+
+	l.hub[2].mesh.change(func() { // meanwhile it says hello, and no more
+		l.mend(0, 2)
+		eventually(t, "it is a peer", func() bool { return l.hub[0].Status().Peers == 2 })
+		must(t, publish(l.hub[0], name, `"lost"`))
+	})
+	l.await(0, name, func(c *channel) bool { return len(c.held) == 0 })
+	l.heal()
+	must(t, publish(l.hub[0], name, "1"))
+	c.gets(name, "missed")
+}
+
 // Whatever a peer says, the hub goes on.
 func FuzzPeer(f *testing.F) {
 	frame := appendEvent(nil, "e", "presence-cache-a", "1")

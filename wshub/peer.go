@@ -33,6 +33,7 @@ type peer struct {
 
 	status  status // the last that it sent; mesh.mu guards it
 	saidBye bool   // as well
+	metAt   uint32 // as well: the round in which it was attached
 
 	mu      sync.Mutex // guards the rest
 	changed sync.Cond
