@@ -137,6 +137,12 @@ func (c *channel) move() {
 		}
 		c.dismissFollowers()
 	}
+
+	for _, f := range c.followers {
+		if c.home && v.settled && c.hadAnotherHome(f) {
+			f.peer.owe(c)
+		}
+	}
 	c.dropStrays(v)
 	c.review()
 }
@@ -246,12 +252,18 @@ func (c *channel) catchUp(p *peer) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if f := c.follower(p.node); c.home && f != nil && f.peer == p && f.behind {
-		c.sendSnapshot(f)
+		if !c.hadAnotherHome(f) || c.app.hub.mesh.view.Load().settled {
+			c.sendSnapshot(f)
+		}
 	}
 	if c.source == p && c.stale {
 		c.sendFollow()
 	}
 }
+
+// hadAnotherHome reports whether a follower may know members whose nodes do not follow this home yet. Its
+// snapshot waits until the view is settled, or they would seem to leave.
+func (c *channel) hadAnotherHome(f *follower) bool { return f.epoch != 0 && f.epoch != c.epoch }
 
 func (c *channel) sendSnapshot(f *follower) {
 	k := c.snapshot(saySnapshot, f.position)

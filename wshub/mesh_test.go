@@ -300,6 +300,29 @@ func TestEventBeforeAPeersFirstStatusIsTold(t *testing.T) {
 	c.gets(name, "missed")
 }
 
+// A home that was cut off meets one node before the other. Ada and Bob were never parted.
+func TestReturningHomeRemovesNobody(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	room, ada := l.atOr(2, 1, "presence-"), l.client(0)
+	other := l.at(2, "a")
+	l.client(2, other).enter(room, `{"user_id":"carl"}`)
+	l.client(1).enter(room, `{"user_id":"bob"}`)
+	ada.enter(room, `{"user_id":"ada"}`)
+	l.cut(2, 0, 1)
+	ada.expect("who is cut off", ada.nextBut(), removed(room, "carl"))
+	l.settle(2)
+	l.pass(followerGrace + sweepEvery)
+
+	l.mend(0, 2)
+	l.await(2, room, func(c *channel) bool { return c.members["ada"] != nil })
+	l.client(0, other) // whose snapshot is behind that of the room
+	l.heal()
+	ada.expect("he is back", ada.nextBut(), added(room, "carl"))
+	must(t, publish(l.hub[0], room, "1"))
+	ada.expect("and nobody has left", ada.nextBut(), event{"e", room, "1"})
+}
+
 // Whatever a peer says, the hub goes on.
 func FuzzPeer(f *testing.F) {
 	frame := appendEvent(nil, "e", "presence-cache-a", "1")
