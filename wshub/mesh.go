@@ -283,9 +283,11 @@ func (a *app) receive(p *peer, k *packet) {
 
 	c := a.lock(k.channel)
 	defer c.unlock()
-	if k.verb < saySnapshot {
+	switch {
+	case p.lostAt.Load() != 0: // while this packet waited, those of a newer connection may have passed it
+	case k.verb < saySnapshot:
 		c.fromFollower(p, k)
-	} else if p == c.source {
+	case p == c.source:
 		c.fromHome(k)
 	}
 }

@@ -323,6 +323,22 @@ func TestReturningHomeRemovesNobody(t *testing.T) {
 	ada.expect("and nobody has left", ada.nextBut(), event{"e", room, "1"})
 }
 
+// A reader can wait for the shards, with a packet in its hands, for longer than its node takes to connect again.
+func TestLatePacketOfAFormerConnection(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name, home := l.at(1, "a"), l.hub[1]
+	former := home.mesh.view.Load().peers[0]
+	l.cut(0, 1)
+	eventually(t, "both have noticed", func() bool { return home.Status().Peers+l.hub[0].Status().Peers == 2 })
+	l.heal()
+	c := l.client(0, name)
+
+	home.apps["shop"].receive(former, &packet{verb: sayUnfollow, channel: name})
+	must(t, publish(home, name, "1"))
+	c.expect("it still follows", c.nextBut(), event{"e", name, "1"})
+}
+
 // Whatever a peer says, the hub goes on.
 func FuzzPeer(f *testing.F) {
 	frame := appendEvent(nil, "e", "presence-cache-a", "1")
