@@ -339,6 +339,24 @@ func TestLatePacketOfAFormerConnection(t *testing.T) {
 	c.expect("it still follows", c.nextBut(), event{"e", name, "1"})
 }
 
+func TestHugeBroadcastEndsNoConnection(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{MaxPendingBytes: 1 << 20})
+	m := Message{App: []byte("shop"), Event: []byte("e"), Data: []byte(quote(strings.Repeat("x", 100_000)))}
+	for i := range 800 {
+		m.Channels = append(m.Channels, []byte(l.at(1, fmt.Sprint(i, "-"))))
+	}
+
+	l.jam[0].Store(true)
+	defer l.jam[0].Store(false)
+	l.mu.Lock()
+	closed := l.conns[[2]int{0, 1}].closed
+	l.mu.Unlock()
+	if err := l.hub[0].Publish(m); !errors.Is(err, ErrHubFull) || closed.Load() {
+		t.Errorf("%v; the connection is closed: %v", err, closed.Load())
+	}
+}
+
 // Whatever a peer says, the hub goes on.
 func FuzzPeer(f *testing.F) {
 	frame := appendEvent(nil, "e", "presence-cache-a", "1")

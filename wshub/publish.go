@@ -198,16 +198,23 @@ func (h *Hub) reserve(targets []target) error {
 		return nil
 	}
 	var need [maxShards]int64
-	var total int64
+	var total, remote int64
 	for _, t := range targets {
 		if t.home != nil && t.home.full() || t.entered && h.holdsEnough() {
 			return ErrHubFull
 		}
 		n := int64(len(t.frame))
+		if t.home != nil {
+			remote += n
+		}
 		for on := t.on; on != 0; on &= on - 1 {
 			need[bits.TrailingZeros64(on)] += n
 			total += n
 		}
+	}
+
+	if remote > overdraft/2 { // it could end a connection
+		return ErrHubFull
 	}
 	if h.queued.Add(total) > h.cfg.MaxPendingBytes {
 		h.queued.Add(-total)
