@@ -33,6 +33,7 @@ type options struct {
 	sides       string
 	prefetch    int
 	keep        bool
+	events      bool
 	perf        string
 }
 
@@ -41,7 +42,13 @@ func main() {
 		exit(runLoad(s))
 		return
 	}
+	if a := os.Args; len(a) == 5 && a[1] == "centrifuge" {
+		exit(serveCentrifuge(a[2], a[3], a[4]))
+		return
+	}
+
 	var o options
+	flag.BoolVar(&o.events, "events", false, "measure events of WebSockets beside centrifuge, instead of jobs")
 	flag.StringVar(&o.pogod, "pogod", "../../../bin/pogod", "the binary of pogod")
 	flag.StringVar(&o.nats, "nats", "", "the binary of nats-server; \"\": build the version in go.mod")
 	flag.StringVar(&o.dir, "dir", os.TempDir(), "where both sides keep their data; the disk that is measured")
@@ -55,8 +62,8 @@ func main() {
 	flag.StringVar(&o.perf, "perf", "", "folder for a perf.data of each measurement's leader; profiled figures are lower")
 	flag.Parse()
 	var err error
-	if o.only, err = regexp.Compile(*only); err == nil && o.nodes != 1 && o.nodes != 3 {
-		err = errors.New("-nodes is 1 or 3")
+	if o.only, err = regexp.Compile(*only); err == nil && (o.nodes != 1 || o.events) && o.nodes != 3 {
+		err = errors.New("-nodes is 3, or 1 without -events")
 	}
 	if err == nil {
 		ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -102,6 +109,10 @@ func run(ctx context.Context, o *options) error {
 	} else {
 		defer os.RemoveAll(dir) //nolint:errcheck // what is left is small
 	}
+	if o.events {
+		return runEvents(ctx, o, dir)
+	}
+
 	d, err := newDisk(dir)
 	if err != nil {
 		return err

@@ -17,7 +17,7 @@ type pogod struct {
 }
 
 type pogodNode struct {
-	id                     string
+	id, web                string
 	home, admin, advertise string
 	process                *process
 }
@@ -41,7 +41,7 @@ func (n *pogodNode) status(ctx context.Context) (*pogodStatus, error) {
 }
 
 // newPogod writes the configuration of the nodes. The worker of each cycle and wake-up has no threads of the node's own.
-func newPogod(o *options, home string) (cluster, error) {
+func newPogod(o *options, home string) (*pogod, error) {
 	bin, err := filepath.Abs(o.pogod)
 	if err != nil {
 		return nil, err
@@ -55,10 +55,17 @@ func newPogod(o *options, home string) (cluster, error) {
 			}
 		}
 	}
+
+	more, page, pages := workers.String(), []byte("<?php\n"), 1
+	if o.events {
+		more = "[websocket]\nlisten = \"127.0.0.1:0\"\n" +
+			"[[websocket.app]]\nid = \"bench\"\nkey = \"key\"\nsecret = \"s\"\n"
+		page, pages = eventsPage, eventPages
+	}
+
 	for i := range o.nodes {
 		n := &pogodNode{home: filepath.Join(home, fmt.Sprint(i))}
-		web := ""
-		for _, a := range []*string{&n.admin, &n.advertise, &web} {
+		for _, a := range []*string{&n.admin, &n.advertise, &n.web} {
 			if *a, err = freeAddress(); err != nil {
 				return nil, err
 			}
@@ -67,9 +74,9 @@ func newPogod(o *options, home string) (cluster, error) {
 		if err := os.MkdirAll(public, 0o700); err != nil {
 			return nil, err
 		}
-		text := fmt.Sprintf("[node]\ndata_dir = \"data\"\nsocket = \"s\"\nlog_level = \"warn\"\n[web]\nlisten = %q\nprocesses = 1\n"+
-			"[admin]\nlisten = %q\n[cluster]\nlisten = %q\n[queue]\nauto_create = true\n%s", web, n.admin, n.advertise, workers.String())
-		err := errors.Join(os.WriteFile(filepath.Join(public, "index.php"), []byte("<?php\n"), 0o600), os.WriteFile(n.config(), []byte(text), 0o600))
+		text := fmt.Sprintf("[node]\ndata_dir = \"data\"\nsocket = \"s\"\nlog_level = \"warn\"\n[web]\nlisten = %q\nprocesses = %d\n"+
+			"[admin]\nlisten = %q\n[cluster]\nlisten = %q\n[queue]\nauto_create = true\n%s", n.web, pages, n.admin, n.advertise, more)
+		err := errors.Join(os.WriteFile(filepath.Join(public, "index.php"), page, 0o600), os.WriteFile(n.config(), []byte(text), 0o600))
 		if err != nil {
 			return nil, err
 		}

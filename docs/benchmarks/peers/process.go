@@ -197,6 +197,11 @@ func freeAddress() (string, error) {
 func getJSON(ctx context.Context, url string, v any) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
+	return awaitJSON(ctx, url, v)
+}
+
+// awaitJSON is getJSON without a time-out of its own.
+func awaitJSON(ctx context.Context, url string, v any) error {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
 		return err

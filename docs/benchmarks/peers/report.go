@@ -56,20 +56,22 @@ type report struct {
 	samples []*sample
 }
 
+// firstLine returns the first line that a program prints.
+func firstLine(ctx context.Context, name string, arg ...string) string {
+	out, err := exec.CommandContext(ctx, name, arg...).Output()
+	if err != nil {
+		return err.Error()
+	}
+	line, _, _ := strings.Cut(string(out), "\n")
+	return line
+}
+
 // about prints what runs where.
 func (r *report) about(ctx context.Context, o *options) {
-	first := func(name string, arg ...string) string {
-		out, err := exec.CommandContext(ctx, name, arg...).Output()
-		if err != nil {
-			return err.Error()
-		}
-		line, _, _ := strings.Cut(string(out), "\n")
-		return line
-	}
-	fmt.Printf("# machine=%d cores, Linux %s\n", runtime.NumCPU(), first("uname", "-r"))
-	fmt.Printf("# pogod=%s\n", first(o.pogod, "version"))
+	fmt.Printf("# machine=%d cores, Linux %s\n", runtime.NumCPU(), firstLine(ctx, "uname", "-r"))
+	fmt.Printf("# pogod=%s\n", firstLine(ctx, o.pogod, "version"))
 	if o.nats != "" {
-		fmt.Printf("# nats=%s: JetStream, file store, %d replicas, sync_interval: always\n", first(o.nats, "-v"), r.nodes)
+		fmt.Printf("# nats=%s: JetStream, file store, %d replicas, sync_interval: always\n", firstLine(ctx, o.nats, "-v"), r.nodes)
 	}
 	fmt.Printf("# nodes=%d on one machine and one disk, payload=%d bytes, each measurement %s after %s of warming up\n", r.nodes, payloadBytes, o.seconds, warmFor)
 }
