@@ -125,6 +125,29 @@ func TestRecoveryThroughARollingRestart(t *testing.T) {
 	}
 }
 
+func TestRecoveryAfterAHandlerHasThrown(t *testing.T) {
+	t.Parallel()
+	needPusherJS(t)
+	c := newHubs(t, "")
+	p := startPusher(t, balance(t, c.nodes...), "", "app-key", "ada", nil)
+	p.do("recovery")
+	p.connected()
+	p.subscribe("a")
+
+	p.do("throwOn a e")
+	p.until("the handler", func(h happening) bool { return h.What == "bound" })
+	c.nodes[0].run("ws", "publish", "a", "e", "1")
+	p.until("its error", func(h happening) bool { return h.What == "thrown" })
+	p.do("disconnect")
+	p.until("it is away", func(h happening) bool { return h.State == "disconnected" })
+
+	c.nodes[0].run("ws", "publish", "a", "e", "2")
+	p.do("connect")
+	if h := p.until("an event", func(h happening) bool { return h.What == "event" }); string(h.Data) != "2" {
+		t.Errorf("%s %s, want 2", h.Event, h.Data)
+	}
+}
+
 // Webhooks wait while their receiver fails, outlive all nodes, come once, and pass the SDK's check.
 func TestWebhooks(t *testing.T) {
 	t.Parallel()

@@ -7,8 +7,10 @@ export default function recovery(pusher) {
   const positions = new Map(); // by channel
 
   // pusher-js drops the fields that it does not know, so they are read from its socket.
-  const listen = () => pusher.connection.connection?.transport.bind('message', ({ data }) => {
-    const { channel, epoch, serial } = JSON.parse(data);
+  // bind_global comes before the page's handlers, which may throw.
+  const listen = () => pusher.connection.connection?.transport.bind_global((type, message) => {
+    if (type !== 'message') return;
+    const { channel, epoch, serial } = JSON.parse(message.data);
     const position = positions.get(channel);
     if (!position || serial === undefined) return;
     position.serial = serial;

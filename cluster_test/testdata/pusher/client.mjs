@@ -43,6 +43,15 @@ const commands = {
   },
   trigger(channel, event, ...data) { pusher.channel(channel).trigger(event, JSON.parse(data.join(' '))); },
   recovery() { recovery(pusher); },
+  // A handler with a bug. A browser logs the error and keeps the socket.
+  throwOn(channel, event) {
+    const { transport } = pusher.connection.connection;
+    const onMessage = transport.onMessage.bind(transport);
+    transport.onMessage = (message) => { try { onMessage(message); } catch { say('thrown'); } };
+    const handler = () => { pusher.channel(channel).unbind(event, handler); throw new Error('a bug'); };
+    pusher.channel(channel).bind(event, handler);
+    say('bound');
+  },
   disconnect() { pusher.disconnect(); },
   connect() { pusher.connect(); },
   signin() { pusher.signin(); },
