@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -76,6 +77,7 @@ type Client struct {
 
 // running is an attempt on this node.
 type running struct {
+	bytes    int // of the payload
 	queue    string
 	job      command.JobID
 	settled  command.Op // 0: not yet
@@ -128,6 +130,9 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 	}
 	settled := a.settled
 	before := a.before
+	if cmd.Op != command.Ack {
+		cmd.Moves = a.bytes
+	}
 	if settled == 0 {
 		a.settling++
 		if cmd.Op != command.Ack || q.keepsCompleted {
@@ -188,7 +193,7 @@ func (c *Client) Touch(ctx context.Context, queue, delivery string, run time.Dur
 // called before a call of the handler that may settle it is proposed; nil: nothing is.
 func (c *Client) Begin(d *Delivery, settling func()) {
 	c.mu.Lock()
-	c.attempts[d.Lease] = &running{queue: d.Queue, job: d.Job, before: settling}
+	c.attempts[d.Lease] = &running{queue: d.Queue, job: d.Job, bytes: len(d.Payload), before: settling}
 	c.mu.Unlock()
 }
 
@@ -229,7 +234,7 @@ func (c *Client) GiveBack(ctx context.Context, d *Delivery) error {
 func (c *Client) giveBack(ctx context.Context, d *Delivery, cause command.Cause, reason, output string) (bool, error) {
 	r, err := c.proposer.Propose(ctx, &command.Command{
 		Op: command.Release, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Cause: cause,
-		Reason: CutReason(reason), Output: output,
+		Reason: CutReason(reason), Output: output, Moves: len(d.Payload),
 	})
 	return err == nil && r.Code == command.Accepted, err
 }
@@ -259,7 +264,9 @@ func (c *Client) ForgetFailed(ctx context.Context, queue, id string) (uint64, er
 
 func (c *Client) onFailed(ctx context.Context, op command.Op, queue, id string) (command.Result, error) {
 	job, _ := command.ParseJobID(id) // what is no id is no job's
-	return c.operate(ctx, &command.Command{Op: op, Queue: queue, Job: job})
+	largest, _ := c.reader.Queues().Declared(queue)
+	moves := int(cmp.Or(largest, command.MaxPayload))
+	return c.operate(ctx, &command.Command{Op: op, Queue: queue, Job: job, Moves: moves})
 }
 
 // PurgeFailed deletes all failed jobs of a queue and returns how many. It takes

@@ -58,7 +58,8 @@ type State struct {
 	firstDeadline int64 // no lease of a reserved job ends before; a lower bound
 	orphans       bool  // a session ended and some of its jobs are still reserved
 
-	table atomic.Pointer[Table]
+	table   atomic.Pointer[Table]
+	filling *Table // the same, but during Load: readers keep the old one until the new one is whole
 }
 
 // Gauges count the jobs of a queue by state.
@@ -139,6 +140,7 @@ var ErrInconsistent = errors.New("queue: inconsistent state")
 func NewState() *State {
 	s := &State{}
 	s.reset()
+	s.table.Store(s.filling)
 	return s
 }
 
@@ -147,7 +149,7 @@ func (s *State) reset() {
 	s.holders, s.unwritten, s.moved, s.failedChanged = map[uint64]*holder{}, 0, 0, nil
 	s.defaults, s.autoCreate, s.defHash, s.settingsDirty = Definition{}, false, "", false
 	s.firstDeadline, s.orphans = math.MaxInt64, false
-	s.table.Store(newTable())
+	s.filling = newTable()
 }
 
 // Load reads what Flush wrote. live reports whether a session is live.
@@ -177,6 +179,7 @@ func (s *State) Load(tx *storage.Tx, live func(session uint64) bool) error {
 		return err
 	}
 	s.publishSettings()
+	s.table.Store(s.filling)
 	return nil
 }
 

@@ -107,9 +107,9 @@ func (q *queueState) mayReserve(n uint64) uint64 {
 // publish puts a queue into the table, after it was made, defined, paused or resumed.
 func (s *State) publish(q *queueState) {
 	entry := &tableEntry{q.id, q.declared, q.paused, q.def.MaxCompleted > 0, q.def.MaxPayloadBytes, &q.readyNow}
-	s.Table().queues.Store(q.name, entry)
+	s.filling.queues.Store(q.name, entry)
 }
 
 func (s *State) publishSettings() {
-	s.Table().settings.Store(&tableSettings{s.autoCreate, s.defaults.MaxPayloadBytes})
+	s.filling.settings.Store(&tableSettings{s.autoCreate, s.defaults.MaxPayloadBytes})
 }

@@ -123,6 +123,9 @@ type Command struct {
 	States      uint64 // DeleteMany: the states in which a job is deleted, a bit for each queue.JobState
 	Tag         string // RetryAll: a tag that the jobs have
 	Text        string // RetryAll: a part of their payloads
+
+	// Moves is how many bytes of a stored job it may write again. It sizes the batch, and is not encoded.
+	Moves int
 }
 
 // The tags of a command's fields. Append-only.

@@ -129,12 +129,12 @@ func checkOptions(p []byte) error {
 	return err
 }
 
-// Records is a measure of the work that a command makes: its jobs, and their tags.
+// Records is a measure of the work that a command makes: its jobs, their tags, and each 4 KiB that it moves.
 func (c *Command) Records() int {
 	if len(c.Options) > 0 {
 		if o, err := DecodeOptions(c.Options); err == nil {
 			return c.Jobs() * (1 + len(o.Tags))
 		}
 	}
-	return c.Jobs()
+	return c.Jobs() + c.Moves>>12
 }

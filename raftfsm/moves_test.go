@@ -1,0 +1,35 @@
+package raftfsm
+
+import (
+	"context"
+	"testing"
+
+	"pogod/internal/clock"
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+// gatherer lets commands wait in a proposer that sends nothing.
+type gatherer struct{ Proposer }
+
+func (g *gatherer) Propose(_ context.Context, c *command.Command) (command.Result, error) {
+	g.waiting = append(g.waiting, &call{records: c.Records()})
+	return command.Result{Code: command.Accepted}, nil
+}
+
+// A release has a few bytes, and writes its whole job again.
+func TestReleasesOfLargeJobsTakeSeveralBatches(t *testing.T) {
+	t.Parallel()
+	g := &gatherer{Proposer{cfg: ProposerConfig{Clock: clock.System()}}}
+	client, large := queue.NewClient(g, nil), &queue.Delivery{Queue: "q", Payload: make([]byte, 1<<20)}
+	for range 100 {
+		if err := client.GiveBack(t.Context(), large); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	g.take()
+	if taken := 100 - len(g.waiting); taken != queue.EntryBudget>>20 {
+		t.Errorf("one batch moves %d MiB", taken)
+	}
+}
