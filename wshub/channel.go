@@ -36,6 +36,7 @@ type channel struct {
 	subscribers int
 	signedIn    int                         // as the user whom one of the hub's own channels is about
 	waiting     map[*subscription]*recovery // subscribers that have no answer yet
+	newestEpoch uint64                      // of all that any subscriber may have had events of
 	recoverable bool                        // a client has asked for recovery
 	kept        bool                        // the channel has one of its refs itself
 
@@ -49,7 +50,8 @@ type channel struct {
 	followers []*follower
 	keptUntil int64 // the hub's time, while it is kept only for clients that may come back; else 0
 
-	reportedTotal int // of subscribers, by a webhook
+	inheritedAt   int64 // the hub's time
+	reportedTotal int   // of subscribers, by a webhook
 }
 
 // internal tells the hub's own channels: no client can name them.
@@ -100,7 +102,12 @@ func (c *channel) awaitsReturn() bool {
 	if !c.home || !c.recoverable {
 		return false
 	}
-	if c.keptUntil == 0 && h.deserted.Load() < h.cfg.MaxPendingBytes/channelCost {
+
+	most := h.cfg.MaxPendingBytes / channelCost
+	if c.kind&(private|personal) == 0 {
+		most /= 2 // anybody can make up such names
+	}
+	if c.keptUntil == 0 && h.deserted.Load() < most {
 		c.keepUntil(h.time.Load() + int64(h.cfg.History))
 	}
 	return c.keptUntil != 0 && h.time.Load() <= c.keptUntil

@@ -1,6 +1,10 @@
 package wshub
 
-import "sync/atomic"
+import (
+	"cmp"
+	"sync/atomic"
+	"time"
+)
 
 // An event that is lost on its way to the home has no serial yet, so no gap shows. Its node tells the
 // homes instead which channels it has published to at the time, and they tell the subscribers.
@@ -29,14 +33,75 @@ type channelSet []byte
 
 func (s channelSet) has(hash uint64) bool { return s[hash%buckets/8]&(1<<(hash%8)) != 0 }
 
-// doubt tells the subscribers of those channels of a set that are at home here.
-func (h *Hub) doubt(set channelSet) {
-	for _, c := range h.allChannels() {
-		if !set.has(c.hash) {
+// The caller of the next six methods holds mu.
+
+// unconfirmed is the first round whose events a node has not confirmed.
+func (m *mesh) unconfirmed(node string) uint32 { return max(m.confirmed[node], 1) }
+
+// setStatus takes a peer's status. The first one says whether the two have served apart.
+func (m *mesh) setStatus(p *peer, s status) {
+	if p.status.View == 0 && s.Eligible && m.serving {
+		m.noteApart(p.node)
+	}
+	p.status = s
+}
+
+// noteBridged is for the nodes that only this one's peers reach.
+func (m *mesh) noteBridged() {
+	for _, p := range m.peers {
+		for _, node := range p.status.Peers {
+			if node != m.Node && m.peers[node] == nil {
+				m.noteApart(node)
+			}
+		}
+	}
+}
+
+// noteApart notes since when this node has published without another. The channels of that one may have moved,
+// or be about to, so all homes are told, and only when the view is settled.
+func (m *mesh) noteApart(node string) {
+	m.apartFrom = min(cmp.Or(m.apartFrom, m.round), m.unconfirmed(node))
+}
+
+// confirm takes a pong, which also says that the peer has all its channels.
+func (m *mesh) confirm(p *peer, round uint32) {
+	m.confirmed[p.node] = round
+	if m.apartFrom != 0 && m.view.Load().settled {
+		apart := time.Duration(m.round-m.apartFrom+1) * roundEvery
+		m.spreadDoubt(packet{body: m.published.since(m.apartFrom), age: uint64(apart)})
+		m.apartFrom = 0
+	}
+}
+
+// spreadDoubt tells all homes, this one too.
+func (m *mesh) spreadDoubt(k packet) {
+	k.verb = sayDoubt
+	m.doubts = append(m.doubts, k)
+	for _, p := range m.peers {
+		p.send(&k)
+	}
+}
+
+// doubt tells the subscribers of the channels in a sayDoubt that are at home here. Its sender has been
+// connected since the round metAt.
+//
+// One with an age is about a partition of so long. If its sender has reached this node all that time, it has
+// sent here all events of the channels whose first choice this node is: those that did not move are spared.
+func (m *mesh) doubt(k *packet, metAt uint32) {
+	age := time.Duration(k.age)
+	allHomes := len(m.view.Load().homes) == len(m.Others())
+	m.mu.RLock()
+	sameSide := age > 0 && time.Duration(m.round-max(metAt, m.ineligibleAt))*roundEvery > age
+	m.mu.RUnlock()
+	began := m.hub.time.Load() - int64(age+2*time.Second) // the hub's time is coarse
+
+	for _, c := range m.hub.allChannels() {
+		if !channelSet(k.body).has(c.hash) {
 			continue
 		}
 		c.mu.Lock()
-		if c.home || c.inherited {
+		stayed := c.home && m.view.Load().homeOf(c.app, c.hash) == nil && c.inheritedAt < began
+		if spared := sameSide && allHomes && stayed; !spared && (c.home || c.inherited) {
 			c.accept(c.missed())
 		}
 		c.mu.Unlock()

@@ -34,7 +34,8 @@ func (f fact) packet(holds bool) *packet {
 	return &packet{verb: sayReported, app: f.app.ID, channel: f.channel, user: f.user, present: holds}
 }
 
-func (f fact) atHome(v *view) bool { return v.homeOf(f.app, hashOf(f.app.seed, f.channel)) == nil }
+func (f fact) home(v *view) *peer  { return v.homeOf(f.app, hashOf(f.app.seed, f.channel)) }
+func (f fact) atHome(v *view) bool { return f.home(v) == nil }
 
 // note takes whether a fact holds now. The caller holds the lock of the channel, at its home.
 func (w *webhooks) note(c *channel, user string, holds bool) {
@@ -94,7 +95,7 @@ func (w *webhooks) endDue(now time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	v := w.hub.mesh.view.Load()
-	if v != w.settled {
+	if v != w.settled || w.muted {
 		return
 	}
 
@@ -132,12 +133,11 @@ func (w *webhooks) adopt(v *view) {
 		return
 	}
 
-	// A node that is cut off leaves the reports to the others, and learns from them when it is back.
-	muted := w.hub.mesh.inMinority()
+	// A node that is cut off leaves the reports to the others. If they are dead, it catches up when they are back.
+	lost, most := w.hub.mesh.lost()
 	w.mu.Lock()
-	if w.muted = muted; muted {
-		clear(w.reported)
-		clear(w.ending)
+	if w.muted = most; !most {
+		maps.Copy(w.stoodIn, lost)
 	}
 	w.mu.Unlock()
 
@@ -147,16 +147,37 @@ func (w *webhooks) adopt(v *view) {
 	w.mu.Unlock()
 }
 
-// inform tells a new peer the facts that this node has answered for so far.
+// inform tells a new peer what was reported. A home that is still there tells its own facts, in order with
+// their changes, unless the peer was told to forget.
 func (w *webhooks) inform(p *peer) {
+	all := w.stoodInFor(p.node)
 	for _, f := range w.facts() {
 		p.awaitSpace()
 		w.mu.Lock()
-		if w.reported[f] && f.atHome(w.settled) {
+		if home := f.home(w.settled); w.reported[f] && (all || home == nil || home.lostAt.Load() != 0) {
 			p.send(f.packet(true))
 		}
 		w.mu.Unlock()
 	}
+
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	delete(w.stoodIn, p.node)
+}
+
+func (w *webhooks) stoodInFor(node string) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.stoodIn[node]
+}
+
+// forget is for a node that others have stood in for. It reports again when it has learned from them.
+func (w *webhooks) forget() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	clear(w.reported)
+	clear(w.ending)
+	w.muted = true
 }
 
 // audit compares what was reported with what is, for the channels that are at home here.

@@ -103,19 +103,19 @@ func (c *channel) restore(k *packet) {
 	now := h.time.Load()
 	before := k.serial - uint64(len(k.events)) // the serial before its first event
 
-	sameEpoch := k.epoch == c.epoch
+	unseen := k.epoch == c.epoch || k.epoch > c.newestEpoch
 	switch {
-	case !sameEpoch: // its events are only for clients that recover: those here may have had them elsewhere
+	case !unseen: // its events are only for clients that recover: those here may have had them elsewhere
 		c.skipTo(k.position)
 		c.serial = before
-	case before > c.serial:
+	case k.epoch != c.epoch || before > c.serial:
 		c.skipTo(position{k.epoch, before})
 	}
 
 	for _, e := range k.events[min(c.serial-before, uint64(len(k.events))):] {
 		c.serial++
 		c.remember(pastEvent{bytes.Clone(e.body), e.except, now - int64(e.age)})
-		if sameEpoch {
+		if unseen {
 			c.hand(e.body, e.except)
 		}
 	}

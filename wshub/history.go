@@ -12,8 +12,16 @@ import (
 
 // position is a place in a channel's events. Serials count from 1 within an epoch, without a gap.
 type position struct {
-	epoch  uint64 // random; 0: none is known
+	epoch  uint64 // see newEpoch; 0: none is known
 	serial uint64
+}
+
+// newEpoch is the time and some random bits. A client is given all events of an epoch that is greater than
+// any he has known, for he cannot have had them. With a wrong clock he may only be told that he missed them.
+func (c *channel) newEpoch() uint64 {
+	const randomBits = 22
+	millis := max(uint64(c.app.hub.cfg.Clock.Now().UnixMilli()), c.newestEpoch>>randomBits+1)
+	return millis<<randomBits | newID()>>(64-randomBits)
 }
 
 // history are consecutive events; the last one has the channel's serial.
@@ -60,7 +68,7 @@ func (c *channel) skipTo(to position) {
 	h := c.app.hub
 	known := c.epoch != 0
 	c.forgetHistory()
-	c.position = to
+	c.position, c.newestEpoch = to, max(c.newestEpoch, to.epoch)
 
 	if known && !c.internal() {
 		h.cache.set(c, nil, 0)
@@ -134,19 +142,21 @@ type recoverData struct {
 type recovery struct {
 	returns  bool   // it had subscribed before
 	position        // of its last event; the epoch is 0 if it cannot be believed
+	newest   uint64 // of the epochs that it may have had events of
 	socket   uint64 // its id then: what was not for that socket is not for this one
 	askedAt  int64  // the hub's time
 }
 
-// signedEpoch is the epoch as a client has it: with the serial at which he got it, and signed. So nobody
-// recovers events from before he was let into a private channel.
-func (c *channel) signedEpoch(p position) string {
-	text := fmt.Sprintf("%x.%d", p.epoch, p.serial)
+// signedEpoch is the epoch as a client has it: with the serial at which he got it and the newest epoch
+// then, and signed. So nobody recovers events from before he was let into a private channel.
+func (c *channel) signedEpoch(p position, newest uint64) string {
+	text := fmt.Sprintf("%x.%d.%x", p.epoch, p.serial, newest)
 	return text + "." + c.app.mac("epoch " + text + " " + c.name)[:24]
 }
 
 func (c *channel) positionFields(serial uint64) []byte {
-	return fmt.Appendf(nil, `,"epoch":"%s","serial":%d`, c.signedEpoch(position{c.epoch, serial}), serial)
+	epoch := c.signedEpoch(position{c.epoch, serial}, c.newestEpoch)
+	return fmt.Appendf(nil, `,"epoch":"%s","serial":%d`, epoch, serial)
 }
 
 func (c *channel) newRecovery(d *recoverData) *recovery {
@@ -154,9 +164,10 @@ func (c *channel) newRecovery(d *recoverData) *recovery {
 	r.socket, _ = parseSocketID([]byte(d.SocketID))
 
 	var first position
-	_, _ = fmt.Sscanf(d.Epoch, "%x.%d.", &first.epoch, &first.serial) // or the signature is wrong
-	if hmac.Equal([]byte(d.Epoch), []byte(c.signedEpoch(first))) && d.Serial >= first.serial {
+	_, _ = fmt.Sscanf(d.Epoch, "%x.%d.%x.", &first.epoch, &first.serial, &r.newest) // or the signature is wrong
+	if hmac.Equal([]byte(d.Epoch), []byte(c.signedEpoch(first, r.newest))) && d.Serial >= first.serial {
 		r.position = position{first.epoch, d.Serial}
+		c.newestEpoch = max(c.newestEpoch, r.newest)
 	}
 	return r
 }
@@ -171,9 +182,11 @@ func (c *channel) ahead(r *recovery) bool {
 // hasLast: with them the client has had the event that a cache channel keeps.
 func (c *channel) replay(r *recovery) (frames []byte, hasLast bool) {
 	var events []pastEvent
+	c.trimHistory()
 	if r.epoch == c.epoch {
-		c.trimHistory()
 		events = c.after(r.serial)
+	} else if r.epoch != 0 && r.newest < c.epoch {
+		events = c.after(0)
 	}
 	from := c.serial - uint64(len(events))
 	recovered := r.position == position{c.epoch, from}

@@ -139,3 +139,18 @@ func TestRecoveryWithAGapGivesTheCachedEventOnce(t *testing.T) {
 	must(t, publish(h, "cache-a", "4"))
 	c.gets("cache-a", "missed", "2", "3", "4")
 }
+
+func TestStrangersCannotEndRecoveryOfPrivateChannels(t *testing.T) {
+	t.Parallel()
+	h, _ := newHub(t, Config{MaxPendingBytes: 10 * channelCost})
+	c, _ := pairedConn(t, h)
+	for i := range 20 {
+		c.subscribeTo(fmt.Sprint(i), nil, &recoverData{})
+	}
+	c.subscribeTo("private-a", nil, &recoverData{})
+	c.shard.remove(c)
+
+	if n := len(h.allChannels()); n > 10 || c.app.find([]byte("private-a")) == nil {
+		t.Errorf("%d channels are kept, with or without the private one", n)
+	}
+}

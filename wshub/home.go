@@ -101,7 +101,7 @@ func (c *channel) address(k *packet) *packet {
 // claim makes this node the home.
 func (c *channel) claim() {
 	if !c.inherited {
-		c.skipTo(position{epoch: newID() | 1})
+		c.skipTo(position{epoch: c.newEpoch()})
 	}
 	c.setListed(nil) // the followers have said who is there
 	c.home, c.inherited = true, false
@@ -155,6 +155,7 @@ func (c *channel) inherit(k *packet) {
 		c.accept(c.missed())
 	case !v.settled && v.homeOf(c.app, c.hash) == nil:
 		c.restore(k)
+		c.inheritedAt = c.app.hub.time.Load()
 		c.inherited, c.recoverable = true, c.recoverable || k.recoverable
 	}
 }

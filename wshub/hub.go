@@ -268,7 +268,7 @@ func (h *Hub) lookEvery() time.Duration { return min(h.cfg.Ping/8, time.Second) 
 // look sees to the time-outs of all sockets, again and again.
 func (h *Hub) look() {
 	now := int64(h.cfg.Clock.Boot())
-	h.time.Store(now)
+	paused := time.Duration(now-h.time.Swap(now)) > silenceLimit
 	ping := h.cfg.Ping + h.cfg.Ping/4
 	pong := max(pongWait-h.cfg.Ping/4, pongWait/3)
 	for _, s := range h.shards {
@@ -287,7 +287,9 @@ func (h *Hub) look() {
 		}
 	}
 	h.counts.tell()
-	h.hooks.endDue(time.Duration(now))
+	if !paused { // or others may have reported them
+		h.hooks.endDue(time.Duration(now))
+	}
 
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -32,6 +32,9 @@ func newHub(t testing.TB, cfg Config) (*Hub, string) {
 	if cfg.Apps == nil {
 		cfg.Apps = []App{testApp}
 	}
+	if cfg.Clock == nil && cfg.Ping == 0 {
+		cfg.Ping = time.Hour // no ping comes between what a test expects, however slow it is
+	}
 	h, err := New(cfg)
 	if err != nil {
 		t.Fatal(err)

@@ -50,16 +50,17 @@ type mesh struct {
 	peers     map[string]*peer  // by node
 	dialing   map[string]bool   // nodes that a goroutine keeps connected
 	confirmed map[string]uint32 // of each node that was a peer and has not said bye: the round of its last pong
-	doubts    []channelSet      // for moveChannels
+	doubts    []packet          // for moveChannels
 	status    status            // as the peers have it
 	serving   bool              // between Join and Drain
 	done      bool              // see status.Done
 
-	round      uint32
-	completeAt uint32 // the last round in which this node had all peers that others have
-	settledAt  uint32 // the last in which the view was settled by agreement
-	aloneFrom  uint32 // the first in which it may go on without any peer
-	apartFrom  uint32 // the first whose events a node behind a third one may lack; 0: that was told
+	round        uint32
+	completeAt   uint32 // the last round in which this node had all peers that others have
+	ineligibleAt uint32 // the last in which it took no channels
+	settledAt    uint32 // the last in which the view was settled by agreement
+	aloneFrom    uint32 // the first in which it may go on without any peer
+	apartFrom    uint32 // the first whose events the other side of a partition may lack; 0: that was told
 }
 
 func newMesh(h *Hub) *mesh {
@@ -150,15 +151,13 @@ func (h *Hub) ServePeer(node string, conn net.Conn) {
 	defer writer.Wait()
 	defer p.close()
 
-	apps, _ := json.Marshal(slices.Collect(maps.Keys(h.apps))) // of strings
-	p.send(&packet{verb: sayHello, body: apps})
-	var k packet
 	r := bufio.NewReaderSize(p, writePart)
-	if readPacket(r, &k) != nil || k.verb != sayHello || json.Unmarshal(k.body, &p.apps) != nil || !m.attach(p) {
+	if !m.greet(p, r) || !m.attach(p) {
 		return
 	}
 	defer m.running.Done()
 
+	var k packet
 	var err error
 	for err == nil {
 		if err = readPacket(r, &k); err == nil {
@@ -170,6 +169,30 @@ func (h *Hub) ServePeer(node string, conn net.Conn) {
 	if !errors.Is(err, errBye) && !h.closed.Load() {
 		h.cfg.Log.Warn("websocket: the hub of another node was lost", "node", node, "reason", err)
 	}
+}
+
+// hello is the first packet each way.
+type hello struct {
+	Apps    []string
+	StoodIn bool // the sender has reported facts while the receiver was lost, so the receiver's are out of date
+}
+
+func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
+	own := hello{slices.Collect(maps.Keys(m.hub.apps)), m.hub.hooks.stoodInFor(p.node)}
+	body, _ := json.Marshal(own) // of strings
+	p.send(&packet{verb: sayHello, body: body})
+
+	var k packet
+	var theirs hello
+	if readPacket(r, &k) != nil || k.verb != sayHello || json.Unmarshal(k.body, &theirs) != nil {
+		return false
+	}
+	p.apps = theirs.Apps
+
+	if theirs.StoodIn && (!own.StoodIn || p.node < m.Node) {
+		m.hub.hooks.forget()
+	}
+	return true
 }
 
 // attach makes a peer count, and counts its reader as running; false: the mesh is closed.
@@ -189,8 +212,8 @@ func (m *mesh) attach(p *peer) bool {
 	m.running.Add(1)
 
 	// The channels that it has kept meanwhile did not get what was published here.
-	p.send(&packet{verb: sayDoubt, body: m.published.since(max(m.confirmed[p.node], 1))})
-	m.confirmed[p.node] = max(m.confirmed[p.node], 1)
+	p.send(&packet{verb: sayDoubt, body: m.published.since(m.unconfirmed(p.node))})
+	m.confirmed[p.node] = m.unconfirmed(p.node)
 	m.update()
 	return true
 }
@@ -209,7 +232,7 @@ func (m *mesh) detach(p *peer) {
 		return
 	}
 	m.aloneFrom = m.round + aloneRounds
-	m.spreadDoubt(p.sent.since(max(m.confirmed[p.node], 1)), p.node)
+	m.spreadDoubt(packet{body: p.sent.since(m.unconfirmed(p.node)), node: p.node})
 }
 
 var errBye = errors.New("the node has left")
@@ -234,7 +257,7 @@ func (m *mesh) receive(p *peer, k *packet) error {
 		}
 		m.change(func() { m.setStatus(p, s) })
 	case sayDoubt:
-		m.hub.doubt(k.body)
+		m.doubt(k, p.metAt)
 		for _, other := range m.view.Load().peers {
 			if other.node == k.node {
 				other.send(&packet{verb: sayDoubt, body: k.body})
@@ -253,23 +276,6 @@ func (m *mesh) receive(p *peer, k *packet) error {
 		}
 	}
 	return nil
-}
-
-// setStatus takes a peer's status. Until the first one, events have still passed it by. The caller holds mu.
-func (m *mesh) setStatus(p *peer, s status) {
-	if p.status.View == 0 && s.Eligible {
-		p.send(&packet{verb: sayDoubt, body: m.published.since(p.metAt)})
-	}
-	p.status = s
-}
-
-// confirm takes a pong, which also says that the peer has all its channels. The caller holds mu.
-func (m *mesh) confirm(p *peer, round uint32) {
-	m.confirmed[p.node] = round
-	if m.apartFrom != 0 && m.view.Load().settled {
-		m.spreadDoubt(m.published.since(m.apartFrom), "")
-		m.apartFrom = 0
-	}
 }
 
 // receive handles a packet that is about a channel.
@@ -292,11 +298,23 @@ func (a *app) receive(p *peer, k *packet) {
 	}
 }
 
-// inMinority reports whether most of the hubs that this one has known are out of its reach.
-func (m *mesh) inMinority() bool {
+// lost returns the hubs that this one has known and that neither it nor a peer reaches, and whether that is
+// most of all.
+func (m *mesh) lost() (nodes map[string]bool, most bool) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-	return 2*(len(m.peers)+1) < len(m.confirmed)+1
+	nodes = map[string]bool{}
+	for node := range m.confirmed {
+		nodes[node] = true
+	}
+
+	for _, p := range m.peers {
+		delete(nodes, p.node)
+		for _, node := range p.status.Peers {
+			delete(nodes, node)
+		}
+	}
+	return nodes, 2*len(nodes) > len(m.confirmed)+1
 }
 
 // retire has the others take this node's channels. Its sockets go on getting their events.

@@ -296,7 +296,6 @@ func TestEventBeforeAPeersFirstStatusIsTold(t *testing.T) {
 	})
 	l.await(0, name, func(c *channel) bool { return len(c.held) == 0 })
 	l.heal()
-	must(t, publish(l.hub[0], name, "1"))
 	c.gets(name, "missed")
 }
 
@@ -383,4 +382,100 @@ func FuzzPeer(f *testing.F) {
 			c.fromHome(&k)
 		}
 	})
+}
+
+func TestChurnOnAFullConnection(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{MaxPendingBytes: 1 << 20})
+	name, c := l.at(1, "a"), l.client(0)
+	l.jam[0].Store(true)
+	defer l.jam[0].Store(false)
+	for range 10_000 {
+		c.send(subscribe(name, ""))
+		c.send(`{"event":"pusher:unsubscribe","data":{"channel":"` + name + `"}}`)
+	}
+	if code := c.closed(); code != closeOverfull {
+		t.Error(code)
+	}
+
+	p := l.hub[0].mesh.view.Load().peers[0]
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if len(p.owed) > 2048 {
+		t.Errorf("%d dead channels are kept", len(p.owed))
+	}
+}
+
+// Node 1 tells node 2 what it has published, but node 2 has given the channel to node 0 by then.
+func TestLossIsToldAfterAMove(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.at(0, "a")
+	l.cut(2, 0, 1)
+	l.settle(0, 1)
+	c := l.client(2, name)
+	must(t, publish(l.hub[1], name, `"lost"`))
+	time.Sleep(2 * time.Second) // pongs
+	l.cut(0, 1)
+	l.mend(0, 2)
+	l.settle(0, 2)
+	l.mend(1, 2)
+	time.Sleep(time.Second)
+	l.heal()
+	c.gets(name, "missed")
+}
+
+// The node in the middle publishes while the partition is half healed.
+func TestLossIsToldWhileHalfHealed(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.atOr(2, 1, "a")
+	l.cut(2, 0, 1)
+	l.settle(0, 1)
+	l.settle(2)
+	c := l.client(1, name)
+	l.mend(1, 2)
+	eventually(t, "met", func() bool { return len(l.hub[1].mesh.view.Load().homes) == 2 })
+	must(t, publish(l.hub[1], name, "1"))
+	l.settle(1)
+	l.heal()
+	c.next() // the event, or pusher:missed
+}
+
+// Those on the healthy side of a partition, whose channel stayed where it was, are not bothered.
+func TestHealthySideIsSpared(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	l.pass(2 * time.Minute)
+	name, m := l.at(1, "a"), l.hub[0].mesh
+	c := l.client(0, name)
+	holds := func(f func() bool) func() bool {
+		return func() (ok bool) { m.change(func() { ok = f() }); return ok }
+	}
+	eventually(t, "all have been together for a while", holds(func() bool { return m.confirmed["2"] > m.ineligibleAt+8 }))
+
+	l.cut(2, 0, 1)
+	l.settle(0, 1)
+	must(t, publish(l.hub[0], name, "1"))
+	l.heal()
+	eventually(t, "the doubt is spread", holds(func() bool { return m.apartFrom == 0 }))
+	must(t, publish(l.hub[0], name, "2"))
+	c.gets(name, "1", "2")
+}
+
+// Who comes from a lost home gets what the new one has.
+func TestRecoveryInANewEpoch(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.at(2, "a")
+	stays, at := l.client(0, name), l.client(2).recover(name, recoverData{})
+	l.pass(time.Second)
+	l.cut(2, 0, 1)
+	stays.gets(name, "missed")
+	must(t, publish(l.hub[0], name, "1"))
+	stays.gets(name, "1")
+
+	moved := l.client(1)
+	moved.recover(name, at.recoverData)
+	moved.gets(name, "missed", "1")
 }

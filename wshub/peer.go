@@ -90,6 +90,13 @@ func (p *peer) awaitSpace() {
 	}
 }
 
+// clogged reports whether so many channels wait for the writer that no new one should.
+func (p *peer) clogged() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return int64(len(p.owed)) >= p.hub.cfg.MaxPendingBytes/channelCost
+}
+
 // owe has the writer call c.catchUp when it has time.
 func (p *peer) owe(c *channel) {
 	p.mu.Lock()

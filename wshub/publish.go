@@ -235,13 +235,13 @@ func (h *Hub) reserve(targets []target) error {
 	return nil
 }
 
-// awaitShards holds the reader of a peer back while much is queued. Fan-out waits for no socket, so this
+// awaitShards holds the reader of a peer back while too much is queued. Fan-out waits for no socket, so this
 // ends; meanwhile the peer drops or refuses.
 func (h *Hub) awaitShards() {
 	if h.room() < 0 && h.late.Load() > 0 {
 		h.shed()
 	}
-	if free := func() bool { return h.queued.Load() <= h.cfg.MaxPendingBytes/2 }; !free() {
+	if free := func() bool { return h.queued.Load() <= h.cfg.MaxPendingBytes }; !free() {
 		await(silenceLimit/2, free)
 	}
 }

@@ -38,7 +38,10 @@ func (c *conn) subscribeTo(name string, m *member, from *recoverData) (refused s
 		return ""
 	}
 
-	switch {
+	switch home := h.mesh.view.Load().homeOf(c.app, ch.hash); {
+	case !ch.kept && home != nil && home.clogged():
+		c.close(closeOverfull, "too many subscriptions wait for another node")
+		return ""
 	case m != nil && c.visitor.over(h.cfg.MaxVisitorBytes):
 		return "too much is kept for the sockets of this address"
 	case m != nil && ch.members[m.id] == nil && len(ch.members) >= c.app.MaxMembers:

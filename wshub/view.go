@@ -1,7 +1,6 @@
 package wshub
 
 import (
-	"cmp"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -83,7 +82,11 @@ func (m *mesh) update() {
 	own := status{Eligible: m.eligible(), Peers: slices.Sorted(maps.Keys(m.peers))}
 	old, v := m.view.Load(), m.newView(own)
 	if m.serving && m.status.Eligible && !own.Eligible {
-		m.noteApart()
+		m.noteBridged()
+	}
+
+	if !own.Eligible {
+		m.ineligibleAt = m.round
 	}
 
 	moved := v.hash != old.hash || !slices.Equal(v.peers, old.peers)
@@ -127,18 +130,6 @@ func (m *mesh) eligible() bool {
 	return m.serving && m.round-m.completeAt < lackRounds
 }
 
-// noteApart notes since when this node has published without the nodes that only its peers reach. Their
-// channels are about to move, so it would be too late to tell them when they connect.
-func (m *mesh) noteApart() {
-	for _, p := range m.peers {
-		for _, node := range p.status.Peers {
-			if node != m.Node && m.peers[node] == nil {
-				m.apartFrom = min(cmp.Or(m.apartFrom, m.round), max(m.confirmed[node], 1))
-			}
-		}
-	}
-}
-
 func (m *mesh) newView(own status) *view {
 	v := &view{self: own.Eligible, seed: hashOf(0, m.Node)}
 	for _, node := range own.Peers {
@@ -176,19 +167,10 @@ func (m *mesh) judge(v *view) {
 	case v.settled:
 		m.settledAt = m.round
 		if overdue { // any channel may have had two homes
-			m.spreadDoubt(m.published.since(0), "")
+			m.spreadDoubt(packet{body: m.published.since(0)})
 		}
 	case overdue:
 		v.agreed, v.settled = true, true
-	}
-}
-
-// spreadDoubt tells all homes, this one too, of channels that may have missed events; a lost node is told by
-// those that still reach it. The caller holds mu.
-func (m *mesh) spreadDoubt(set channelSet, lost string) {
-	m.doubts = append(m.doubts, set)
-	for _, p := range m.peers {
-		p.send(&packet{verb: sayDoubt, body: set, node: lost})
 	}
 }
 
@@ -206,8 +188,8 @@ func (m *mesh) moveChannels() {
 		v, doubts := m.view.Load(), m.doubts
 		m.doubts = nil
 		m.mu.Unlock()
-		for _, set := range doubts {
-			m.hub.doubt(set)
+		for _, k := range doubts {
+			m.doubt(&k, 0)
 		}
 
 		for _, c := range m.hub.allChannels() {

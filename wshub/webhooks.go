@@ -75,6 +75,7 @@ type webhooks struct {
 	ending   map[fact]time.Duration // when to report it, by Clock.Boot
 	settled  *view                  // the last one that was audited
 	muted    bool
+	stoodIn  map[string]bool // the lost nodes for which this one has reported
 }
 
 func startWebhooks(h *Hub) *webhooks {
@@ -82,6 +83,7 @@ func startWebhooks(h *Hub) *webhooks {
 	w := &webhooks{
 		hub: h, wake: make(chan struct{}, 1), stop: stop, settled: h.mesh.view.Load(),
 		open: map[*app]*webhook{}, reported: map[fact]bool{}, ending: map[fact]time.Duration{},
+		stoodIn: map[string]bool{},
 	}
 	if h.cfg.PushWebhook != nil {
 		h.running.Go(func() { w.pushAll(ctx) }) // ended by stop

@@ -92,3 +92,42 @@ func TestWebhooksOutliveTheirHome(t *testing.T) {
 	l.heal()
 	l.reports(20*time.Second, "channel_occupied")
 }
+
+// visited puts a user on a node's own channel, and waits until all nodes have heard of it.
+func (l hooked) visited(node int) {
+	l.client(node).enter(l.at(node, "presence-"), `{"user_id":"ada"}`)
+	l.reports(0, "channel_occupied", "member_added ada")
+	l.api(node).expect(200, `"connections":1`, "GET", "/apps/shop/connections", "")
+}
+
+func TestWebhooksOfAPausedHome(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	l.visited(2)
+	l.hub[2].mesh.change(func() { // which holds it up
+		l.cut(2, 0, 1)
+		l.settle(0, 1)
+		l.reports(10*time.Second, "member_removed ada", "channel_vacated")
+	})
+	l.heal()
+	l.reports(10*time.Second, "channel_occupied", "member_added ada")
+}
+
+func TestWebhooksAfterTwoNodesDied(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	l.visited(1)
+	l.cut(0, 1, 2)
+	l.cut(1, 2)
+	for i := range l.hub {
+		l.settle(i)
+	}
+	l.reports(10 * time.Second)
+
+	l.hub[1].Close()
+	l.hub[2].Close()
+	l.start(1).Join()
+	l.start(2).Join()
+	l.heal()
+	l.reports(10*time.Second, "member_removed ada", "channel_vacated")
+}

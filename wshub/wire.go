@@ -15,11 +15,11 @@ type verb uint64
 
 const (
 	// Of the two nodes.
-	sayHello    verb = iota + 1 // body: the ids of the sender's apps
+	sayHello    verb = iota + 1 // body: a hello
 	sayPing                     // round
 	sayPong                     // round: what was published before it has found its home
 	sayStatus                   // body: a status
-	sayDoubt                    // body: a channelSet that may have missed events; node: pass it on to this one
+	sayDoubt                    // body: a channelSet that may have missed events; node: pass it on; age: see doubt
 	sayBye                      // the sender has handed all over
 	sayQuestion                 // ticket, app, body: a question
 	sayAnswer                   // ticket, body: a census

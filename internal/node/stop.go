@@ -15,16 +15,16 @@ import (
 func (n *node) stop(ctx context.Context) {
 	n.leaving.Store(true)
 	n.handOver()
-	hubDrained := n.drainWork(ctx)
-	n.endSession(ctx, hubDrained)
+	n.drainWork(ctx)
+	n.endSession(ctx)
 
 	n.handOver() // it may have been elected meanwhile
 	n.depart()
 	n.closeGroup(ctx)
 }
 
-// drainWork lets jobs, tasks and pages end, and stops PHP. The hub drains meanwhile, and closes the channel when done.
-func (n *node) drainWork(ctx context.Context) <-chan struct{} {
+// drainWork lets jobs, tasks and pages end, and stops PHP. The hub drains meanwhile.
+func (n *node) drainWork(ctx context.Context) {
 	if n.hosts != nil {
 		n.hosts.Drain()
 		if n.cfg.Node.Mode == config.ModeDevelopment {
@@ -53,11 +53,10 @@ func (n *node) drainWork(ctx context.Context) <-chan struct{} {
 		n.link.Shutdown(answered)
 		cancel()
 	}
-	return drained
 }
 
 // endSession closes everything that proposes commands, and then the node's session.
-func (n *node) endSession(ctx context.Context, drained <-chan struct{}) {
+func (n *node) endSession(ctx context.Context) {
 	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
 	defer cancel()
 	n.cancel()
