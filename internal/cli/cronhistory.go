@@ -24,6 +24,10 @@ last line that it printed. --json has the last 8 KiB of that.`,
 
 	p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
 		return show(ctx, q, onSchedule(reading, args[0], "history"), func(doc *admin.ScheduleHistory) error {
+			named := q.nodeNames(ctx)
+			for i, r := range doc.Runs {
+				doc.Runs[i].Node = named(r.Node)
+			}
 			scheduleRuns(q.Stdout, doc.Runs, q.now(), q.colours())
 			return nil
 		})

@@ -29,7 +29,7 @@ attempts. Jobs that are done can be shown while they are among the newest max_co
 
 	q := p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
 		if len(args) == 2 {
-			return render(ctx, q, onQueue(reading, args[0], "jobs", args[1]).expecting("id", args[1]), oneJob)
+			return q.showJob(ctx, args[0], args[1])
 		}
 		return render(ctx, q, onQueue(reading, args[0]), oneQueue)
 	})
@@ -89,6 +89,19 @@ func oneQueue(w io.Writer, q *admin.Queue, now time.Time, p paint) {
 		limit = "at most " + disk.Size(int64(q.MaxPayloadBytes))
 	}
 	label("payload", limit)
+}
+
+func (q *question) showJob(ctx context.Context, name, id string) error {
+	return show(ctx, q, onQueue(reading, name, "jobs", id).expecting("id", id), func(job *admin.ListedJob) error {
+		named := q.nodeNames(ctx)
+		job.ReservedBy = named(job.ReservedBy)
+		for i, a := range job.History {
+			job.History[i].Node = named(a.Node)
+		}
+
+		oneJob(q.Stdout, job, q.now(), q.colours())
+		return nil
+	})
 }
 
 // oneJob prints a job for people.
