@@ -120,6 +120,8 @@ type Queues struct {
 	// Declared are all queues, sorted by name: those with a table of their own,
 	// those that a worker or a schedule names, and "default".
 	Declared []Queue
+	// Order names the queues that have a table of their own, in the order of the file.
+	Order []string
 }
 
 // Lookup returns the declared queue of this name.

@@ -296,6 +296,7 @@ ini = { precision = 5 }
 		},
 		Queue: Queues{
 			AutoCreate: true, Defaults: def, Declared: []Queue{named("default"), size, named("imports"), mail},
+			Order: []string{"mail", "größe.1"},
 		},
 		Workers: []Worker{
 			{

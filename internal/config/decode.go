@@ -168,6 +168,7 @@ func (d *decoder) queues(t table, v *value) error {
 		if err := CheckName(e.key); err != nil {
 			return d.doc.fault(e.at, "the name of a queue %v", err)
 		}
+		d.cfg.Queue.Order = append(d.cfg.Queue.Order, e.key)
 		q := d.cfg.Queue.declare(e.key)
 		if err := d.table(table{header: "[queue." + e.key + "]", keys: q.keys()}, e.val); err != nil {
 			return err
