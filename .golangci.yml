@@ -31,6 +31,7 @@ linters:
         l0-leaves:
           list-mode: lax
           files:
+            - "${config-path}/internal/children/**"
             - "${config-path}/internal/clock/**"
             - "${config-path}/internal/config/**"
             - "${config-path}/internal/datadir/**"

@@ -37,5 +37,5 @@ func webHost(ctx context.Context) error {
 	// Little lives long here, so Go would collect garbage each few hundred requests. It waits as much
 	// longer as this is large, which is never touched.
 	defer runtime.KeepAlive(make([]byte, 16<<20))
-	return front.Run(ctx, spec, ln, slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn})))
+	return front.Run(ctx, spec, ln, slog.New(slog.NewJSONHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn})))
 }

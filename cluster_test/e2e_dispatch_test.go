@@ -131,9 +131,9 @@ func testDispatchSize(t *testing.T, s *site) {
 func testDispatchRefusals(t *testing.T, s *site) {
 	before := s.pool(t, "default")
 	for expression, want := range map[string]string{
-		`pogo_dispatch('Echo', [], 'nosuch')`:                    `no pool is called "nosuch": name it with [[pool]] in pogod.toml`,
-		`pogo_dispatch('Echo', [], 'defaul')`:                    `no pool is called "defaul": name it with [[pool]] in pogod.toml`,
-		`pogo_pool_size('nosuch')`:                               `no pool is called "nosuch": name it with [[pool]] in pogod.toml`,
+		`pogo_dispatch('Echo', [], 'nosuch')`:                    `unknown Pogo pool "nosuch": name it with [[pool]] in pogod.toml`,
+		`pogo_dispatch('Echo', [], 'defaul')`:                    `unknown Pogo pool "defaul": name it with [[pool]] in pogod.toml`,
+		`pogo_pool_size('nosuch')`:                               `unknown Pogo pool "nosuch": name it with [[pool]] in pogod.toml`,
 		`pogo_dispatch('')`:                                      `the name of the class is empty`,
 		`pogo_dispatch("\xff")`:                                  `the name of the class cannot be encoded: a string in it is not UTF-8`,
 		`pogo_dispatch('Echo', ["\xff"])`:                        `the arguments cannot be encoded: a string in it is not UTF-8`,
@@ -145,8 +145,8 @@ func testDispatchRefusals(t *testing.T, s *site) {
 		`pogo_await(pogo_dispatch('Unencodable', ['loop']))`:     `the result cannot be encoded: its jsonSerialize() threw an exception`,
 		`pogo_await(1 << 40)`:                                    `handle 1099511627776 is unknown, or was awaited already`,
 		`pogo_await(-1)`:                                         `handle -1 is unknown, or was awaited already`,
-		`pogo_await(0, -1)`:                                      `the time-out must be 0 or more seconds`,
-		`pogo_await(0, NAN)`:                                     `the time-out must be 0 or more seconds`,
+		`pogo_await(0, -1)`:                                      `timeout must be greater than or equal to zero`,
+		`pogo_await(0, NAN)`:                                     `timeout must be greater than or equal to zero`,
 	} {
 		if got := s.thrown(t, expression); got != "RuntimeException: "+want {
 			t.Errorf("%s\ngot  %s\nwant %s", expression, got, want)
@@ -197,7 +197,7 @@ func testDispatchHandles(t *testing.T, s *site) {
 		$first = thrown(fn () => pogo_await($h, -0.001));
 		$kept = pogo_await($h);
 		$again = thrown(fn () => pogo_await($h)) === "RuntimeException: handle $h is unknown, or was awaited already";
-		return [$first, $kept, $again];`, `["RuntimeException: the time-out must be 0 or more seconds",["kept"],true]`)
+		return [$first, $kept, $again];`, `["RuntimeException: timeout must be greater than or equal to zero",["kept"],true]`)
 	s.evals(t, `
 		ini_set('memory_limit', '256M');
 		for ($n = 0; ($said = thrown(fn () => pogo_dispatch('Echo', [], 'outside'))) === 'nothing' && $n < 100000; $n++);
@@ -238,7 +238,7 @@ func testDispatchOwnPool(t *testing.T, s *site) {
 		`{"thrown":"RuntimeException: no process of pool \"one\" was free within 500ms (its max_wait)"}`)
 	s.evals(t, `return pogo_await(pogo_dispatch('Nest', ['class' => 'Echo', 'args' => [1], 'pool' => 'default'], 'one'));`, `{"result":[1]}`)
 	s.evals(t, `return pogo_await(pogo_dispatch('Nest', ['class' => 'Echo', 'args' => [1], 'pool' => 'nosuch'], 'one'));`,
-		`{"thrown":"RuntimeException: no pool is called \"nosuch\": name it with [[pool]] in pogod.toml"}`)
+		`{"thrown":"RuntimeException: unknown Pogo pool \"nosuch\": name it with [[pool]] in pogod.toml"}`)
 }
 
 // testDispatchPages has many pages dispatch at once: none gets another's result.

@@ -4,6 +4,7 @@ package phpext
 
 import (
 	"bytes"
+	"errors"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -182,14 +183,26 @@ func TestForkInAJob(t *testing.T) {
 	}
 }
 
-// No memory is left behind, and none is used wrongly.
+// valgrind runs php, which must leave no memory behind and use none wrongly.
+func valgrind(t *testing.T, cmd *exec.Cmd) {
+	t.Helper()
+	path, err := exec.LookPath("valgrind")
+	if err != nil || testing.Short() {
+		t.Skip("it is slow, and needs valgrind")
+	}
+
+	cmd.Path, cmd.Args = path, append([]string{
+		"valgrind", "-q", "--error-exitcode=99",
+		"--leak-check=full", "--show-leak-kinds=definite", "--errors-for-leak-kinds=definite",
+	}, cmd.Args...)
+	cmd.Env = append(cmd.Env, "USE_ZEND_ALLOC=0", "POGO_WORKER=w")
+	out, err := cmd.CombinedOutput()
+	if cmd.ProcessState == nil || cmd.ProcessState.ExitCode() == 99 || bytes.Contains(out, []byte("==")) {
+		t.Errorf("%v: %v\n%s", cmd.Args, err, out)
+	}
+}
+
 func TestValgrind(t *testing.T) {
-	if _, err := exec.LookPath("valgrind"); err != nil {
-		t.Skip("valgrind is not installed")
-	}
-	if testing.Short() {
-		t.Skip("slow")
-	}
 	n := newNode(t)
 	script, err := filepath.Abs("testdata/ways.php")
 	if err != nil {
@@ -206,17 +219,49 @@ func TestValgrind(t *testing.T) {
 		if args[1%len(args)] == noNode {
 			cmd = php(t, "", args...)
 		}
-		cmd.Args = append([]string{"valgrind", "-q", "--error-exitcode=99", "--leak-check=full", "--show-leak-kinds=definite", "--errors-for-leak-kinds=definite"}, cmd.Args...)
-		cmd.Path, _ = exec.LookPath("valgrind")
-		cmd.Env = append(cmd.Env, "USE_ZEND_ALLOC=0", "POGO_WORKER=w")
 		for _, way := range []string{"echo a", "late", "buffer b", "forget", "throw t"} {
 			if len(args) == 1 {
 				n.push("q", way)
 			}
 		}
-		out, err := cmd.CombinedOutput()
-		if cmd.ProcessState == nil || cmd.ProcessState.ExitCode() == 99 || bytes.Contains(out, []byte("==")) {
-			t.Errorf("%v: %v\n%s", args, err, out)
+		valgrind(t, cmd)
+	}
+}
+
+func TestLoopThatIgnoresFalse(t *testing.T) {
+	n := newNode(t)
+	spec := worker(t, "ignores-false.php")
+	h := startHost(t, n, spec, nil)
+	_, out, done := cliWorker(t, n, spec.Job.Script)
+
+	n.drain()
+	for range 2 {
+		if e := n.event(t, "ended"); e.status != 0 || e.reason != "" {
+			t.Error(e)
+		}
+	}
+	n.printed(t, 0, "1 false\n")
+	if err := errors.Join(h.wait(t), receive(t, "the script's end", done)); err != nil || out.String() != "1 false\n" {
+		t.Error(err, out)
+	}
+}
+
+// A handler that only takes note of the signal, as those of frameworks do.
+func TestStopSignalEndsTheWait(t *testing.T) {
+	for _, signal := range []syscall.Signal{syscall.SIGTERM, syscall.SIGINT} {
+		n := newNode(t)
+		cmd, out, done := cliWorker(t, n, "-r", `
+			pcntl_async_signals(true);
+			foreach ([SIGTERM, SIGINT] as $signal) pcntl_signal($signal, fn () => print "noted ");
+			while (frankenphp_handle_request(fn () => null)) {}
+			echo "left";`)
+		receive(t, "Next", n.conns)
+
+		if err := cmd.Process.Signal(signal); err != nil {
+			t.Fatal(err)
+		}
+		if err := receive(t, "the script's end", done); err != nil || out.String() != "noted left" {
+			t.Error(signal, err, out)
 		}
 	}
 }

@@ -91,7 +91,8 @@ func TestNoNode(t *testing.T) {
 	} {
 		fail := `{"ok":false,"code":2,"message":"` + cmd[1] + `"}` + "\n"
 		empty := `{"ready":false,"queues":[]}`
-		want := fail + fail + "2222555555\n" + empty + empty + "\n" + fail + fail + fail + fail
+		noList := strings.Replace(fail, `"}`, `","failed":[]}`, 1)
+		want := fail + fail + "2222555555\n" + empty + empty + "\n" + noList + fail + fail + fail
 		if got := run(t, php(t, cmd[0], "-r", noNode)); got != want {
 			t.Errorf("%s:\n%s\nwant:\n%s", name, got, want)
 		}
@@ -308,4 +309,37 @@ func TestPHPInfo(t *testing.T) {
 			t.Errorf("%q is not in\n%s", want, got)
 		}
 	}
+}
+
+// A node that is paused says nothing. PHP hangs up by itself.
+func TestReserveGivesUpOnASilentNode(t *testing.T) {
+	t.Parallel()
+	n := newNode(t)
+	n.onFrame(func(*link.Conn, link.Op, *link.Fields) (bool, error) { return true, nil })
+	_, out, done := cliWorker(t, n, "-r", `echo pogo_queue_reserve(['q'], 0.01);`)
+	if err := receive(t, "the script's end", done); err != nil || out.String() != "null" {
+		t.Error(err, out)
+	}
+}
+
+func TestFatalErrorLeavesSerializePrecision(t *testing.T) {
+	out, _ := php(t, "", "-d", "serialize_precision=3", "-r", `
+		register_shutdown_function(fn () => print json_encode(M_PI));
+		pogo_dispatch('Job', [new class implements JsonSerializable {
+			function jsonSerialize(): mixed { return str_repeat('x', 1 << 30); }
+		}]);`).Output()
+	if !strings.HasSuffix(string(out), "\n3.14") {
+		t.Errorf("%s", out)
+	}
+}
+
+func TestNothingIsReadPastAnAnswer(t *testing.T) {
+	t.Parallel()
+	n := newNode(t)
+	n.stop()
+	defer rawListener(t, n.path, func(c rawConn) {
+		c.readFrame()
+		c.answer(5, strings.Repeat("x", 4096-8)) // it fills the first buffer
+	})()
+	valgrind(t, php(t, n.path, "-r", `pogo_queue('p');`))
 }

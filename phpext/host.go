@@ -15,6 +15,7 @@ import (
 
 	"github.com/dunglas/frankenphp"
 
+	"pogod/internal/children"
 	"pogod/internal/link"
 	"pogod/phpext/ext"
 )
@@ -59,6 +60,7 @@ func RunHost(ctx context.Context, spec link.HostSpec, listener net.Listener, log
 	sending.Go(func() { h.out.run(h.gone) }) // ended by its close below, or with the node
 	defer sending.Wait()
 	defer h.out.close()
+	defer h.interrupt(0) // waits for one under way: a script may end before its children are killed
 
 	if spec.Job != nil {
 		return h.job(ctx)
@@ -72,6 +74,8 @@ type host struct {
 	log  *slog.Logger
 	gate *ext.Gate
 	out  *sender
+
+	interrupting sync.Mutex // held by interrupt
 
 	begin chan struct{} // closed by receive: work may come
 	leave chan struct{} // closed by receive: no new work
@@ -154,7 +158,7 @@ func (h *host) receive(node *link.Client) {
 		case link.Interrupt:
 			lease := f.Int()
 			if err = f.Done(); err == nil {
-				ext.Interrupt(uint64(lease))
+				h.interrupt(uint64(lease))
 			}
 		case link.Synced:
 			number := f.Int()
@@ -172,5 +176,14 @@ func (h *host) receive(node *link.Client) {
 			h.log.Error("the node's control connection makes no sense: ending", "error", err)
 			return
 		}
+	}
+}
+
+// interrupt stops an attempt, and kills the processes that it has started.
+func (h *host) interrupt(lease uint64) {
+	h.interrupting.Lock()
+	defer h.interrupting.Unlock()
+	if ext.Interrupt(lease) {
+		children.Kill(os.Getpid(), lease)
 	}
 }

@@ -90,7 +90,11 @@ func (h *host) overdue() <-chan struct{} {
 
 // script runs a worker's script: one long request for many jobs.
 func (h *host) script(w *link.WorkerSpec) error {
-	env := map[string]string{"FRANKENPHP_WORKER": "1", "APP_BASE_PATH": h.spec.App}
+	env := map[string]string{
+		"FRANKENPHP_WORKER": "1", "APP_BASE_PATH": h.spec.App,
+		// Laravel and Symfony would take a job for a page, and render its errors as HTML.
+		"APP_RUNNING_IN_CONSOLE": "true", "APP_RUNTIME_MODE": "web=0",
+	}
 	maps.Copy(env, w.Env)
 	names := slices.Collect(maps.Keys(env))
 	out := &output{sender: h.out, worker: w.Name}

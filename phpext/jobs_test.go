@@ -72,12 +72,15 @@ func TestAttemptsEnd(t *testing.T) {
 		reason       string // a regular expression
 	}{
 		{"ack", "ack", 0, ""},
-		{"throw oops\nand more", "ended", 255, `^DomainException: oops\nand more in /.*/ways\.php:\d+$`},
+		{"throw oops\nand more", "ended", 255, `^DomainException: oops and more in /.*/ways\.php:\d+$`},
 		{"exit 1", "ended", 1, `^exit\(1\)$`},
 		{"exit 0", "ended", 0, `^exit\(0\)$`},
 		{"memory", "ended", 255, `^Allowed memory size of 33554432 bytes exhausted \(tried to allocate \d+ bytes\) in /.*/ways\.php:\d+$`},
 		{"late-throw later", "ended", 255, `^LogicException: later in /`},
 		{"handler mine", "ended", 0, `^DomainException: mine in /`},
+		{"finally real", "ended", 255, `^DomainException: real in /`},
+		{"late-finally real", "ended", 255, `^LogicException: real in /\S+$`},
+		{"late-handler real", "ended", 255, `^LogicException: real in /`},
 		{"bad-utf8", "ended", 255, `^DomainException: ü+\?ü+$`},
 		{"late", "ack", 0, ""},
 		{"finish", "ack", 0, ""},
@@ -106,7 +109,7 @@ func TestInterrupt(t *testing.T) {
 			_, lease := n.current()
 			n.interrupt(lease + 100) // not this one
 			n.interrupt(lease)
-			if e := n.event(t, "ended"); e.lease != lease || !strings.HasPrefix(e.reason, "Maximum execution time of ") {
+			if e := n.event(t, "ended"); e.lease != lease || !strings.HasPrefix(e.reason, "Stopped by pogod in ") {
 				t.Fatalf("%s: %+v", how.payload, e)
 			}
 		}
@@ -335,7 +338,7 @@ func TestInterruptEndsACall(t *testing.T) {
 		receive(t, "the ack", acks)
 		_, lease := n.current()
 		n.interrupt(lease)
-		if e := n.event(t, "ended"); e.lease != lease || e.payload != "ack" || !strings.HasPrefix(e.reason, "Maximum execution time") {
+		if e := n.event(t, "ended"); e.lease != lease || e.payload != "ack" || !strings.HasPrefix(e.reason, "Stopped by pogod in ") {
 			t.Fatal(e)
 		}
 	}
@@ -370,5 +373,14 @@ func TestManyHosts(t *testing.T) {
 			t.Fatal(e)
 		}
 		seen[e.lease] = true
+	}
+}
+
+func TestSignalHandlersAreRefusedQuietly(t *testing.T) {
+	n := newNode(t)
+	startHost(t, n, worker(t, "ways.php"), nil)
+	n.push("q", "pcntl")
+	if got := n.printed(t, 1, "[false,-1]")[1]; strings.Contains(got, "pcntl_signal") {
+		t.Error(got)
 	}
 }

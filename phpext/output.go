@@ -198,17 +198,14 @@ func (o *output) flush() {
 
 // logger returns a logger for PHP's own messages (warnings, error_log): lines of
 // the script's output.
-func (o *output) logger() *slog.Logger { return slog.New(&lines{to: o, least: slog.LevelDebug}) }
+func (o *output) logger() *slog.Logger { return slog.New(&lines{to: o}) }
 
 // lines is a slog.Handler that writes PHP's messages as PHP wrote them.
-type lines struct {
-	to    io.Writer
-	least slog.Level
-}
+type lines struct{ to io.Writer }
 
-func (l *lines) Enabled(_ context.Context, level slog.Level) bool { return level >= l.least }
-func (l *lines) WithAttrs([]slog.Attr) slog.Handler               { return l }
-func (l *lines) WithGroup(string) slog.Handler                    { return l }
+func (l *lines) Enabled(context.Context, slog.Level) bool { return true }
+func (l *lines) WithAttrs([]slog.Attr) slog.Handler       { return l }
+func (l *lines) WithGroup(string) slog.Handler            { return l }
 
 func (l *lines) Handle(_ context.Context, r slog.Record) error {
 	line := r.Message

@@ -153,9 +153,8 @@ func (p *pages) ServePage(w http.ResponseWriter, r *http.Request, script, pathIn
 	return p.ends.Wait()
 }
 
-// pageMessages writes what PHP logs for pages (warnings, error_log) as it is to the
-// process's standard error, which is the node's log.
-var pageMessages = &lines{to: os.Stderr, least: slog.LevelInfo}
+// pageMessages passes what PHP logs for pages (warnings, error_log) to the node's log, with its level.
+var pageMessages = slog.NewJSONHandler(os.Stderr, nil)
 
 // nobody is the Server header of an answer: there is none.
 var nobody = []string{}

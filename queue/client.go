@@ -65,6 +65,9 @@ const MaxReason = 8 << 10
 
 // Client is a node's typed access to the queues.
 type Client struct {
+	// OnFail, if it is set before the first Begin, is called when a handler's own call has failed its job.
+	OnFail func(d *Delivery, reason string)
+
 	proposer Proposer
 	reader   Reader
 
@@ -76,6 +79,7 @@ type Client struct {
 
 // running is an attempt on this node.
 type running struct {
+	delivery *Delivery
 	queue    string
 	job      command.JobID
 	settled  command.Op // 0: not yet
@@ -162,6 +166,11 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 		return ErrUnknownQueue
 	case r.Code != command.Accepted:
 		return ErrNotHeld
+	case a.delivery == nil || c.OnFail == nil:
+	case cmd.Op == command.Fail:
+		c.OnFail(a.delivery, cmd.Reason)
+	case cmd.Op == command.Release && a.delivery.Last:
+		c.OnFail(a.delivery, reasonMaxAttempts)
 	}
 	return nil
 }
@@ -188,7 +197,7 @@ func (c *Client) Touch(ctx context.Context, queue, delivery string, run time.Dur
 // called before a call of the handler that may settle it is proposed; nil: nothing is.
 func (c *Client) Begin(d *Delivery, settling func()) {
 	c.mu.Lock()
-	c.attempts[d.Lease] = &running{queue: d.Queue, job: d.Job, before: settling}
+	c.attempts[d.Lease] = &running{delivery: d, queue: d.Queue, job: d.Job, before: settling}
 	c.mu.Unlock()
 }
 

@@ -315,6 +315,7 @@ type Delivery struct {
 	Crashes    uint64 // charged to the job before this attempt
 	MaxCrashes uint64 // 0: unlimited
 	Stopping   bool   // somebody has deleted the job: the attempt is to be stopped
+	Last       bool   // the job fails if this attempt is spent
 }
 
 // ID returns the delivery's id, "<job id>:<lease>".

@@ -507,6 +507,7 @@ func (p *pair) compareReserved(session uint64) {
 			Queue: j.queue.name, Job: j.id, Lease: j.lease, Pool: j.pool, Payload: []byte(j.payload),
 			Attempts: j.attempts, ReservedAt: j.reservedAt, Timeout: timeout,
 			Crashes: j.crashes, MaxCrashes: j.limits().crashes, Stopping: j.stopping,
+			Last: j.limits().attempts > 0 && j.spent() >= j.limits().attempts,
 		}
 		if string(d.Payload) != j.payload {
 			p.Fatalf("delivery %s has payload %q, want %q", d.ID(), d.Payload, j.payload)

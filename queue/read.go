@@ -87,5 +87,6 @@ func (j *Job) delivery() Delivery {
 		Queue: j.queue.name, Job: j.ID, Lease: j.Lease, Pool: j.Pool, Payload: j.Payload,
 		Attempts: j.Attempts, ReservedAt: j.ReservedAt, Timeout: j.timeout(),
 		Crashes: j.Crashes, MaxCrashes: j.maxCrashes(), Stopping: j.Stopping,
+		Last: j.maxAttempts() > 0 && j.Spent() >= j.maxAttempts(),
 	}
 }

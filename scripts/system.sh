@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the packages that the tests use, where they are missing: file systems on a loop device for power cuts, network
-# tools, two more extensions of PHP, node for the Pusher client, and a browser.
+# tools, two more extensions of PHP, two frameworks, node for the Pusher client, and a browser.
 set -euo pipefail
 here=$(dirname "${BASH_SOURCE[0]}")
 # shellcheck source=scripts/progress.sh
@@ -13,6 +13,6 @@ if ! command -v dpkg-query >/dev/null; then
 	exit
 fi
 packages=(curl util-linux mount e2fsprogs iproute2 chromium)
-[ -n "${PHP_CONFIG:-}" ] || packages+=(php-apcu php-redis)
+[ -n "${PHP_CONFIG:-}" ] || packages+=(php-apcu php-redis php-laravel-framework php-symfony-messenger)
 command -v npm >/dev/null || packages+=(nodejs npm) # a node from elsewhere may have it built in
 need "the tests" "${packages[@]}"

@@ -58,18 +58,6 @@ func lostBy(e Exit) (command.Cause, string) {
 	return command.Crashed, reason
 }
 
-// crashed tells of a job whose process ended by itself.
-func (p *Pools) crashed(d *queue.Delivery, reason string) {
-	attrs := []any{
-		"queue", d.Queue, "job", d.Job, "attempt", d.Attempts, "crashes", d.Crashes + 1, "max_crashes", d.MaxCrashes, "reason", reason,
-	}
-	if d.MaxCrashes > 0 && d.Crashes+1 >= d.MaxCrashes {
-		p.cfg.Log.Error("a job crashed PHP and is failed: it has had max_crashes", attrs...)
-		return
-	}
-	p.cfg.Log.Error("a job crashed PHP and is tried again", attrs...)
-}
-
 // message is what the worker's closure gets, as JSON.
 type message struct {
 	ID       string `json:"id"`

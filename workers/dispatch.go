@@ -198,7 +198,7 @@ func (d *Dispatch) Dispatch(c *link.Conn, handle int64, pool string, message []b
 func (d *Dispatch) refusalLocked(c *link.Conn, p *taskPool, name string, size int) string {
 	switch th := d.runners[c]; {
 	case p == nil:
-		return fmt.Sprintf("no pool is called %q: name it with [[pool]] in pogod.toml", name)
+		return fmt.Sprintf("unknown Pogo pool %q: name it with [[pool]] in pogod.toml", name)
 	case d.closed, d.leaving && (th == nil || th.running == nil):
 		return "the node is shutting down"
 	case len(p.free) > 0:

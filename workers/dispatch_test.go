@@ -228,7 +228,7 @@ func TestUnknownAndFullPools(t *testing.T) {
 	b := newDispatchBench(t)
 	script := b.peer()
 	script.dispatch(1, "nosuch", "x")
-	b.result(script.await(1, time.Hour), told{1, link.Broke, `no pool is called "nosuch": name it with [[pool]] in pogod.toml`})
+	b.result(script.await(1, time.Hour), told{1, link.Broke, `unknown Pogo pool "nosuch": name it with [[pool]] in pogod.toml`})
 	for h := range int64(maxQueued + 1) {
 		if err := script.Send(link.Request(nil, link.Dispatch).Int(h).String("default").String("x")); err != nil {
 			t.Fatal(err)

@@ -1,15 +1,10 @@
 package workers
 
 import (
-	"bufio"
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
-	"log/slog"
 	"os"
-	"regexp"
 	"strings"
 	"syscall"
 	"time"
@@ -180,38 +175,6 @@ func (h *Hosts) start(x *host, output *os.File) (*os.Process, error) {
 		return h.starter.start([]string{h.cfg.Program}, env, output, files)
 	}
 	return process, err
-}
-
-// maxLastLine bounds what is kept of a line that a host printed, in bytes.
-const maxLastLine = 1000
-
-var fatalSignal = regexp.MustCompile(`^(SIG[A-Z]+)[: ]|^\[signal (SIG[A-Z]+)`)
-
-// copyOutput logs what a host writes to its standard output and error, longer lines in
-// pieces of 64 KiB. What Go's runtime tells of its own goroutines when C code has crashed is
-// for who asks for it.
-func (h *Hosts) copyOutput(name string, x *host, r io.Reader) {
-	in := bufio.NewReaderSize(r, 64<<10)
-	level := slog.LevelInfo
-	for {
-		piece, err := in.ReadSlice('\n')
-		if errors.Is(err, bufio.ErrBufferFull) {
-			err = nil
-		}
-		if line := strings.TrimRight(string(piece), "\r\n"); line != "" {
-			x.lastLine = strings.ToValidUTF8(line[:min(len(line), maxLastLine)], "")
-			if m := fatalSignal.FindStringSubmatch(line); m != nil && x.banner == "" {
-				x.banner = m[1] + m[2]
-			}
-			h.cfg.Log.Log(context.Background(), level, line, "host", name)
-			if strings.HasPrefix(line, "SIG") && x.banner != "" {
-				level = slog.LevelDebug
-			}
-		}
-		if err != nil {
-			return
-		}
-	}
 }
 
 // exitReason says how a process ended. A crash in C code of a Go process is caught by

@@ -7,7 +7,6 @@ import (
 	"log/slog"
 	"os"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -317,22 +316,6 @@ func (h *Hosts) refusalLocked() (why string) {
 		}
 	}
 	return why
-}
-
-// Output logs what a worker printed, with the job that printed it.
-func (h *Hosts) Output(worker string, lease uint64, text string) {
-	if h.cfg.Printed != nil && lease != 0 {
-		h.cfg.Printed(lease, text)
-	}
-	attrs := []any{"worker", worker}
-	if n, ok := h.cfg.Named(lease); ok {
-		attrs = append(attrs, "queue", n.Queue, "job", n.Job, "attempt", n.Attempt)
-	}
-	for line := range strings.Lines(text) {
-		if line = strings.TrimRight(line, "\r\n"); line != "" {
-			h.cfg.Log.Info(strings.ToValidUTF8(line, "\uFFFD"), attrs...)
-		}
-	}
 }
 
 // Interrupt stops an attempt in the host with that process id, if it still runs there.

@@ -224,7 +224,7 @@ func newHostBench(t *testing.T, part string, change ...func(*HostsConfig)) *host
 	cfg := HostsConfig{
 		Program: os.Args[0], Sets: []Set{{Spec: spec, Size: 1, Parent: "jobs"}}, Clock: b.clock, Log: log,
 		Named: func(lease uint64) (Named, bool) {
-			return Named{"q", "1763849472123-57", 2}, lease == 58
+			return Named{"q", "1763849472123-57", 2, false}, lease == 58
 		},
 		Printed: func(lease uint64, text string) { fmt.Fprintf(b.log, "printed %d %q\n", lease, text) },
 	}

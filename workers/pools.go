@@ -411,11 +411,11 @@ const settleTimeout = 10 * time.Second
 
 // finish ends an attempt: the runner is free of it, and the job is released unless the
 // handler settled it. The first call for an attempt counts.
-func (p *Pools) finish(a *attempt, cause command.Cause, reason string) {
+func (p *Pools) finish(a *attempt, cause command.Cause, reason string) (released bool) {
 	p.mu.Lock()
 	if a.t.running != a {
 		p.mu.Unlock()
-		return
+		return false
 	}
 	a.t.running, a.t.soon = nil, false
 	a.t.quick = !a.settled.IsZero() && p.cfg.Clock.Now().Sub(a.settled) < quickReturn
@@ -440,12 +440,11 @@ func (p *Pools) finish(a *attempt, cause command.Cause, reason string) {
 	switch {
 	case err != nil:
 		p.cfg.Log.Warn("could not release a job; its lease will end by itself", "queue", a.d.Queue, "job", a.d.Job, "error", err)
-	case released && cause == command.Crashed:
-		p.crashed(&a.d, reason)
-	case released && cause != command.Unstarted && reason != reasonStopped:
-		p.cfg.Log.Warn("a job was released", "queue", a.d.Queue, "job", a.d.Job, "attempt", a.d.Attempts, "reason", reason, "worker", a.t.worker)
+	case released:
+		p.logRelease(&a.d, cause, reason)
 	}
 	p.signal()
+	return released
 }
 
 // dropAttempt forgets an attempt, and tells Drain when it was the last. mu is held.

@@ -33,7 +33,7 @@ func TestWaitingRunnerIsCreditAndGetsItsJob(t *testing.T) {
 		t.Errorf("the other pool's runner got %+v", a)
 	default:
 	}
-	if n, ok := b.pools.Named(d.Lease); n != (Named{"s", d.Job.String(), 1}) || !ok {
+	if n, ok := b.pools.Named(d.Lease); n != (Named{"s", d.Job.String(), 1, true}) || !ok {
 		t.Error(n, ok)
 	}
 	if _, ok := b.pools.Named(d.Lease + 1); ok {

@@ -105,10 +105,10 @@ func (h *Hosts) sameWebLocked(s *Set) *place {
 // dueLocked returns hosts that are to be started now, and when to look again, 0 for not by
 // itself. mu is held.
 func (h *Hosts) dueLocked(now time.Time) (due []*host, wait time.Duration) {
-	starting := 0
+	starting := map[bool]int{} // by serves: hosts that hang in their start must not hold up the reload that mends it
 	for _, p := range h.places {
-		if p.host != nil && !p.host.ready {
-			starting++
+		if p.host != nil && !p.host.ready && !p.closed {
+			starting[p.serves]++
 		}
 	}
 	for _, p := range h.places {
@@ -121,8 +121,8 @@ func (h *Hosts) dueLocked(now time.Time) (due []*host, wait time.Duration) {
 			}
 			continue
 		}
-		if starting++; starting > mostStarting {
-			break // the next that is ready, or ends, makes room
+		if starting[p.serves]++; starting[p.serves] > mostStarting {
+			continue // the next that is ready, or ends, makes room
 		}
 		p.host = &host{place: p, startedAt: now, over: make(chan struct{})}
 		due = append(due, p.host)

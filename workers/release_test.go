@@ -440,3 +440,20 @@ func TestReloadOutlivesAParentThatDoesNotStart(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestReloadMendsHostsThatHangInTheirFirstStart(t *testing.T) {
+	t.Parallel()
+	g := newGate(t)
+	b := newHostBench(t, "", g.hold, func(c *HostsConfig) { c.Sets[0].Size = mostStarting })
+	for range mostStarting {
+		defer g.arrived()()
+	}
+
+	answer := b.reload(t.Context())
+	for range mostStarting {
+		g.arrived()()
+	}
+	if err := getError(t, answer); err != nil {
+		t.Error(err)
+	}
+}

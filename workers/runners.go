@@ -1,8 +1,10 @@
 package workers
 
 import (
+	"cmp"
 	"slices"
 
+	"pogod/internal/children"
 	"pogod/internal/command"
 	"pogod/internal/link"
 )
@@ -68,7 +70,8 @@ func (p *Pools) Ended(c *link.Conn, worker string, lease uint64, status int64, t
 	if _, known := p.script(worker); known {
 		p.restarts[worker]++
 	}
-	if a != nil && a.cut.done {
+	wasCut := a != nil && a.cut.done
+	if wasCut {
 		text = a.cut.reason // PHP says what the interrupt looked like to it
 	}
 	if _, known := p.script(worker); known && text != "" {
@@ -78,14 +81,13 @@ func (p *Pools) Ended(c *link.Conn, worker string, lease uint64, status int64, t
 		t.waiting = false
 	}
 	p.mu.Unlock()
-	if text != "" {
-		p.cfg.Log.Warn("a worker script ended", "worker", worker, "status", status, "error", text)
+
+	if wasCut {
+		children.Kill(c.Peer.PID, lease) // before the job can run again
 	}
-	if a != nil {
-		if text == "" {
-			text = "the script ended before the job was settled"
-		}
-		p.finish(a, command.Broke, text)
+	released := a != nil && p.finish(a, command.Broke, cmp.Or(text, "the script ended before the job was settled"))
+	if text != "" && !released {
+		p.cfg.Log.Warn("a worker script ended", "worker", worker, "status", status, "error", text)
 	}
 	return c.Answer(1, nil)
 }
@@ -112,11 +114,15 @@ func (p *Pools) Closed(c *link.Conn) {
 	case a == nil:
 		p.signal()
 	case wasCut:
+		children.Kill(c.Peer.PID, a.d.Lease)
 		p.finish(a, command.TimedOut, "")
 	default:
 		cause, reason := command.Interrupted, "the worker's connection was lost"
 		if e, ok := p.cfg.Processes.Ended(c.Peer.PID); ok {
 			cause, reason = lostBy(e)
+			if !p.cfg.Attempts.Settling(a.d.Lease) {
+				children.Kill(c.Peer.PID, a.d.Lease)
+			}
 		} else {
 			p.cfg.Processes.Interrupt(c.Peer.PID, a.d.Lease) // a handler that lives on has lost its job
 		}

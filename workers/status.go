@@ -48,6 +48,8 @@ type Named struct {
 	Queue   string
 	Job     string
 	Attempt uint64
+	// Unsettled: a worker script runs it, so a fatal error becomes its reason.
+	Unsettled bool
 }
 
 // keptNames is how many attempts that ended keep their names, for output that comes
@@ -59,7 +61,9 @@ func (p *Pools) Named(lease uint64) (n Named, ok bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if a := p.attempts[lease]; a != nil {
-		return a.named(), true
+		n = a.named()
+		n.Unsettled = a.settled.IsZero() && a.t.execute == nil
+		return n, true
 	}
 	for _, old := range p.lately {
 		if old.lease == lease {
@@ -69,7 +73,9 @@ func (p *Pools) Named(lease uint64) (n Named, ok bool) {
 	return Named{}, false
 }
 
-func (a *attempt) named() Named { return Named{a.d.Queue, a.d.Job.String(), a.d.Attempts} }
+func (a *attempt) named() Named {
+	return Named{Queue: a.d.Queue, Job: a.d.Job.String(), Attempt: a.d.Attempts}
+}
 
 // remember keeps the name of an attempt that ends. mu is held.
 func (p *Pools) remember(a *attempt) {

@@ -153,7 +153,7 @@ func (n *node) certificates() (all []admin.Certificate) {
 	for _, c := range []struct {
 		of string
 		config.TLS
-	}{{"[web] tls", cfg.Web.TLS}, {"[admin] tls", cfg.Admin.TLS}} {
+	}{{"[web] tls", cfg.Web.TLS}, {"[admin] tls", cfg.Admin.TLS}, {"[websocket] tls", cfg.Websocket.TLS}} {
 		if c.TLS == (config.TLS{}) {
 			continue
 		}

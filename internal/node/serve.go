@@ -353,6 +353,8 @@ func (n *node) startPHP(life context.Context) (err error) {
 
 	handler := api.New(life, n.queue, n.pools, n.hosts, func() bool { return n.ready() == nil })
 	handler.ServeTasks(n.tasks)
+	handler.QueueOrder = func() []string { return n.now.Load().Queue.Order }
+	n.queue.OnFail = n.pools.LogFailure
 	if n.hub != nil {
 		handler.ServeHub(n.hub)
 	}

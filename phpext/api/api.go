@@ -12,6 +12,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -51,6 +52,9 @@ type Hosts interface {
 
 // Server implements link.Handler.
 type Server struct {
+	// QueueOrder names the queues that pogo_queue_status lists first; nil: none. Set it before the link listens.
+	QueueOrder func() []string
+
 	ctx       context.Context //nolint:containedctx // the life of the node, for calls that have no context of their own
 	queue     Queue
 	processes Threads
@@ -230,32 +234,40 @@ func code(err error) command.Code {
 
 // refusal is the JSON of every call that did not succeed.
 type refusal struct {
-	OK      bool   `json:"ok"`
-	Code    int32  `json:"code"`
-	Step    string `json:"step,omitempty"` // of several, the one that was refused
-	Message string `json:"message"`
+	OK      bool        `json:"ok"`
+	Code    int32       `json:"code"`
+	Step    string      `json:"step,omitempty"` // of several, the one that was refused
+	Message string      `json:"message"`
+	Failed  []failedJob `json:"failed,omitzero"` // empty for pogo_queue_failed: applications read it unchecked
 }
 
-func (s *Server) refuse(c *link.Conn, err error) error { return s.refuseStep(c, "", err) }
+func (s *Server) refuse(c *link.Conn, err error) error { return s.refuseAs(c, refusal{}, err) }
 
-func (s *Server) refuseStep(c *link.Conn, step string, err error) error {
+// refuseAs completes a refusal by err, and answers with it.
+func (s *Server) refuseAs(c *link.Conn, r refusal, err error) error {
 	if _, is := errors.AsType[queue.OptionError](err); is {
 		return c.Answer(link.BadArgument, []byte(err.Error()))
 	}
-	k := int32(code(err))
-	return s.answer(c, k, refusal{Code: k, Step: step, Message: err.Error()})
+	r.Code, r.Message = int32(code(err)), err.Error()
+	return s.answer(c, r.Code, r)
 }
 
 func (s *Server) answer(c *link.Conn, code int32, v any) error {
+	return s.answerOr(c, code, v, refusal{})
+}
+
+// answerOr answers with v as JSON, or with the refusal when that is too large.
+func (s *Server) answerOr(c *link.Conn, code int32, v any, r refusal) error {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false) // it makes six bytes of one
 	if err := e.Encode(v); err != nil {
 		return err
 	}
+
 	err := c.Answer(code, bytes.TrimSuffix(b.Bytes(), []byte{'\n'}))
 	if errors.Is(err, link.ErrTooLong) {
-		return s.refuse(c, errors.New("the answer is too large: ask for fewer at once"))
+		return s.refuseAs(c, r, errors.New("the answer is too large: ask for fewer at once"))
 	}
 	return err
 }
@@ -288,6 +300,8 @@ func (s *Server) status(c *link.Conn, name string) error {
 	if err != nil {
 		all, ready = nil, false // as when no node is reachable: status has one shape
 	}
+	s.sortAsConfigured(all)
+
 	doc := struct {
 		Ready  bool           `json:"ready"`
 		Queues []queue.Status `json:"queues"`
@@ -296,6 +310,20 @@ func (s *Server) status(c *link.Conn, name string) error {
 		doc.Queues = append(doc.Queues, all[i].Status(ready))
 	}
 	return s.answer(c, int32(command.Accepted), doc)
+}
+
+// sortAsConfigured sorts queues by QueueOrder: applications take the first for their main one.
+func (s *Server) sortAsConfigured(all []queue.Stats) {
+	if s.QueueOrder == nil || len(all) < 2 {
+		return
+	}
+
+	order := s.QueueOrder()
+	rank := map[string]int{"default": -len(order) - 1} // first, unless the order has it
+	for i, name := range order {
+		rank[name] = i - len(order) // below the 0 of all others
+	}
+	slices.SortStableFunc(all, func(a, b queue.Stats) int { return rank[a.Name] - rank[b.Name] })
 }
 
 // failedJob is one entry of pogo_queue_failed.
@@ -315,8 +343,9 @@ const maxLimit = 1000
 
 func (s *Server) failed(c *link.Conn, name string, limit int64) error {
 	jobs, err := s.queue.Failed(s.ctx, name, int(min(max(limit, 1), maxLimit)))
+	none := refusal{Failed: []failedJob{}}
 	if err != nil {
-		return s.refuse(c, err)
+		return s.refuseAs(c, none, err)
 	}
 	doc := struct {
 		OK     bool        `json:"ok"`
@@ -332,5 +361,5 @@ func (s *Server) failed(c *link.Conn, name string, limit int64) error {
 		}
 		doc.Failed = append(doc.Failed, f)
 	}
-	return s.answer(c, int32(command.Accepted), doc)
+	return s.answerOr(c, doc.Code, doc, none)
 }

@@ -62,6 +62,9 @@ func TestCodesOfCallsThatAnswerJSON(t *testing.T) {
 			want := c.success
 			if o.err != nil {
 				want = fmt.Sprintf(`{"ok":false,"code":%d,"message":%q}`, o.code, o.err.Error())
+				if name == "failed" {
+					want = strings.TrimSuffix(want, "}") + `,"failed":[]}`
+				}
 			}
 			if code != o.code || body != want {
 				t.Errorf("%s with %v: %d %s\nwant %s", name, o.err, code, body, want)
@@ -264,7 +267,7 @@ func TestAnswerThatIsTooLargeIsRefused(t *testing.T) {
 	b := newBench(t, true)
 	b.queue.jobs = []*queue.Job{{Payload: []byte(strings.Repeat("\x00", link.MaxFrame/6+1))}}
 	code, body := b.call(request(link.Failed, "q").Int(1))
-	if code != 5 || body != `{"ok":false,"code":5,"message":"the answer is too large: ask for fewer at once"}` {
+	if code != 5 || body != `{"ok":false,"code":5,"message":"the answer is too large: ask for fewer at once","failed":[]}` {
 		t.Errorf("%d %.200s", code, body)
 	}
 	// The connection lives on.

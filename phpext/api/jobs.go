@@ -94,7 +94,7 @@ func (s *Server) pushMany(c *link.Conn, f *link.Fields) error {
 		if e, is := errors.AsType[*queue.PayloadError](err); is {
 			blamed = e.Index
 		}
-		return s.refuseStep(c, "push."+strconv.Itoa(blamed), err)
+		return s.refuseAs(c, refusal{Step: "push." + strconv.Itoa(blamed)}, err)
 	}
 	doc := pushedJobs{OK: true, IDs: pushed.IDs(), Duplicate: pushed.Duplicate, Code: command.Accepted}
 	return s.answer(c, int32(doc.Code), doc)

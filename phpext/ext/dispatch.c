@@ -103,12 +103,26 @@ static const char *json_error(php_json_error_code code) {
   }
 }
 
+/* Encodes floats to the last digit, whatever the script has set. */
+static zend_result encode_exactly(smart_str *to, zval *v) {
+  const int flags = PHP_JSON_UNESCAPED_SLASHES | PHP_JSON_UNESCAPED_UNICODE | PHP_JSON_PRESERVE_ZERO_FRACTION;
+  zend_long precision = PG(serialize_precision);
+  zend_result done;
+
+  PG(serialize_precision) = -1;
+  zend_try {
+    done = php_json_encode_ex(to, v, flags, DEPTH);
+  } zend_catch { /* a fatal error: PHP itself would not restore it for the next request */
+    PG(serialize_precision) = precision;
+    zend_bailout();
+  } zend_end_try();
+  PG(serialize_precision) = precision;
+  return done;
+}
+
 const char *pogo_json(smart_str *to, zval *v) {
   php_json_error_code before = JSON_G(error_code); /* json_last_error() is the script's */
-  zend_long precision = PG(serialize_precision);
-  PG(serialize_precision) = -1;
-  zend_result done = php_json_encode_ex(to, v, PHP_JSON_UNESCAPED_SLASHES | PHP_JSON_UNESCAPED_UNICODE | PHP_JSON_PRESERVE_ZERO_FRACTION, DEPTH);
-  PG(serialize_precision) = precision;
+  zend_result done = encode_exactly(to, v);
   php_json_error_code code = JSON_G(error_code);
   JSON_G(error_code) = before;
   if (EG(exception)) {
@@ -172,7 +186,7 @@ static int64_t find_pool(zend_string **name) {
   }
   int64_t threads = pool_size(l, ZSTR_VAL(*name), ZSTR_LEN(*name));
   if (threads < 0) {
-    fail("no pool is called \"%s\": name it with [[pool]] in pogod.toml", ZSTR_VAL(*name));
+    fail("unknown Pogo pool \"%s\": name it with [[pool]] in pogod.toml", ZSTR_VAL(*name));
   }
   return threads;
 }
@@ -404,7 +418,7 @@ ZEND_FUNCTION(pogo_await) {
     Z_PARAM_DOUBLE(timeout)
   ZEND_PARSE_PARAMETERS_END();
   if (!(timeout >= 0)) {
-    fail("the time-out must be 0 or more seconds");
+    fail("timeout must be greater than or equal to zero");
     RETURN_THROWS();
   }
   if (!zend_hash_index_exists(handles(), (zend_ulong)handle)) {

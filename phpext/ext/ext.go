@@ -120,7 +120,7 @@ func StopScript() { C.pogo_script_kill() }
 func LastWords() string { return C.GoString(C.pogo_last_words()) }
 
 // Interrupt stops the attempt with that lease, if it runs or is about to start.
-func Interrupt(lease uint64) { C.pogo_attempt_kill(C.uint64_t(lease)) }
+func Interrupt(lease uint64) (ran bool) { return bool(C.pogo_attempt_kill(C.uint64_t(lease))) }
 
 // Lease returns the lease of the attempt that runs, 0 for none.
 func Lease() uint64 { return uint64(C.pogo_attempt_lease()) }

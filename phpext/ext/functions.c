@@ -15,7 +15,7 @@
 
 /* ---- answers that the extension gives itself ---- */
 
-static void fail_json(zval *return_value, int code, const char *message) {
+static void fail_json(zval *return_value, enum pogo_op op, int code, const char *message) {
   smart_str s = {0};
   zval text;
   smart_str_appends(&s, "{\"ok\":false,\"code\":");
@@ -24,7 +24,7 @@ static void fail_json(zval *return_value, int code, const char *message) {
   ZVAL_STRING(&text, message);
   php_json_encode(&s, &text, PHP_JSON_UNESCAPED_SLASHES | PHP_JSON_UNESCAPED_UNICODE | PHP_JSON_INVALID_UTF8_SUBSTITUTE);
   zval_ptr_dtor(&text);
-  smart_str_appendc(&s, '}');
+  smart_str_appends(&s, op == POGO_FAILED ? ",\"failed\":[]}" : "}");
   RETVAL_STR(smart_str_extract(&s));
 }
 
@@ -60,7 +60,7 @@ static void call_json(zval *return_value, pogo_request *r) {
     default:
       snprintf(message, sizeof message, "%s", l->error);
   }
-  fail_json(return_value, code_of(o), message);
+  fail_json(return_value, r->op, code_of(o), message);
 }
 
 /* Makes the call and returns the node's code. A settling call that does not fit a

@@ -103,11 +103,9 @@ static void take_time_limit(void) {
 /* ---- functions that a host cannot have ---- */
 
 /* Go owns the process's signals: a handler that PHP installs crashes at the first
- * signal that arrives on a thread of Go's. */
-static ZEND_NAMED_FUNCTION(no_signal_handlers) {
-  zend_error(E_WARNING, "pcntl_signal() is not available in a PHP host: the host handles signals; use the php command line");
-  RETURN_FALSE;
-}
+ * signal that arrives on a thread of Go's. It refuses without a warning, which a framework
+ * would turn into an exception. */
+static ZEND_NAMED_FUNCTION(no_signal_handlers) { RETURN_FALSE; }
 
 /* A child has one thread and none of Go's, and waits for ever at its first echo. */
 static ZEND_NAMED_FUNCTION(no_fork) {
@@ -268,5 +266,6 @@ void pogo_host_minit(void) {
   replace("pcntl_signal", no_signal_handlers);
   replace("pcntl_fork", no_fork);
   take_time_limit();
+  pogo_interrupt_minit();
 }
 #endif

@@ -27,6 +27,7 @@
 
 #include <pthread.h>
 #include <signal.h>
+#include <sys/resource.h>
 #include <time.h>
 
 /* FrankenPHP's own kill signal; it installs a handler that does nothing. */
@@ -39,7 +40,7 @@ static struct {
   pthread_mutex_t mu; /* guards all of it */
   pthread_cond_t sooner;
   bool watched;       /* the watcher runs */
-  int64_t wakes;      /* when it looks next, a time of now_ms; 0: when it is told to */
+  int64_t wakes;      /* when it looks next, a time of pogo_now_ms; 0: when it is told to */
 
   /* The thread that runs scripts, and what it looks at. */
   pthread_t thread;
@@ -49,18 +50,13 @@ static struct {
   uint64_t lease;     /* of the running attempt; 0: none */
   uint64_t early;     /* of the kills that found their lease not running, the newest lease */
   bool acked;         /* the running attempt was acked */
+  bool by_limit;      /* the last interrupt was that of the time limit */
 
   int64_t deadline;   /* of the time limit; 0: none */
   zend_long seconds;  /* that limit */
   int64_t nudge;      /* when an interrupt that was not noticed is repeated; 0: there is none */
   int64_t pause;      /* before the next one after that */
 } s = {.mu = PTHREAD_MUTEX_INITIALIZER};
-
-static int64_t now_ms(void) {
-  struct timespec t;
-  clock_gettime(CLOCK_MONOTONIC, &t);
-  return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
-}
 
 /* Without FrankenPHP's handler the signal would end the process; the flags alone stop
  * whatever does not sleep. */
@@ -80,11 +76,12 @@ static void strike(int64_t now);
 static void *watch(void *unused) {
   pthread_mutex_lock(&s.mu);
   for (;;) {
-    int64_t now = now_ms();
+    int64_t now = pogo_now_ms();
     if (s.deadline && now >= s.deadline) {
       s.deadline = 0;
       *s.limit_told = s.seconds;
       strike(now);
+      s.by_limit = true;
     } else if (s.nudge && now >= s.nudge) {
       bool noticed = !zend_atomic_bool_load_ex(s.timed_out) && !zend_atomic_bool_load_ex(s.vm_interrupt);
       s.pause = MIN(2 * s.pause, LAST_NUDGE_MS);
@@ -130,6 +127,7 @@ static void look_at(int64_t at) {
 /* Interrupts the script. The order of the stores is FrankenPHP's: who sees vm_interrupt sees
  * timed_out. mu is held. */
 static void strike(int64_t now) {
+  s.by_limit = false;
   zend_atomic_bool_store_ex(s.timed_out, true);
   zend_atomic_bool_store_ex(s.vm_interrupt, true);
   wake();
@@ -143,6 +141,25 @@ static void strike(int64_t now) {
 static void relent(void) {
   s.nudge = 0;
   zend_atomic_bool_store_ex(s.timed_out, false);
+}
+
+static void (*previous_error)(int, zend_string *, const uint32_t, zend_string *);
+static zend_string *stopped_message;
+
+/* To PHP each interrupt is its time limit: "Maximum execution time of 0 seconds exceeded". */
+static void on_error(int type, zend_string *file, const uint32_t line, zend_string *message) {
+  if (type == E_ERROR && zend_string_starts_with_literal(message, "Maximum execution time")) {
+    pthread_mutex_lock(&s.mu);
+    if (!s.by_limit) message = stopped_message;
+    pthread_mutex_unlock(&s.mu);
+  }
+  previous_error(type, file, line, message);
+}
+
+void pogo_interrupt_minit(void) {
+  stopped_message = zend_string_init(ZEND_STRL("Stopped by pogod"), true);
+  previous_error = zend_error_cb;
+  zend_error_cb = on_error;
 }
 
 void pogo_interrupt_rinit(void) {
@@ -159,7 +176,7 @@ void pogo_interrupt_rinit(void) {
 void pogo_time_limit(int64_t seconds) {
   pthread_mutex_lock(&s.mu);
   s.seconds = seconds;
-  s.deadline = seconds > 0 ? now_ms() + seconds * 1000 : 0;
+  s.deadline = seconds > 0 ? pogo_now_ms() + seconds * 1000 : 0;
   if (s.deadline) {
     look_at(s.deadline);
   }
@@ -169,11 +186,14 @@ void pogo_time_limit(int64_t seconds) {
 /* ---- attempts ---- */
 
 void pogo_attempt_begin(uint64_t lease) {
+  /* The mark that its child processes inherit: see the Go package internal/children. */
+  setrlimit(RLIMIT_LOCKS, &(struct rlimit){(uint64_t)getpid() << 32 | (uint32_t)lease, RLIM_INFINITY});
+
   pthread_mutex_lock(&s.mu);
   s.lease = lease;
   s.acked = false;
   if (s.early == lease) {
-    strike(now_ms());
+    strike(pogo_now_ms());
   }
   pthread_mutex_unlock(&s.mu);
 }
@@ -208,7 +228,7 @@ uint64_t pogo_attempt_lease(void) {
 
 void pogo_script_kill(void) {
   pthread_mutex_lock(&s.mu);
-  if (s.timed_out) strike(now_ms());
+  if (s.timed_out) strike(pogo_now_ms());
   pthread_mutex_unlock(&s.mu);
 }
 
@@ -216,7 +236,7 @@ bool pogo_attempt_kill(uint64_t lease) {
   pthread_mutex_lock(&s.mu);
   bool runs = lease && s.lease == lease;
   if (runs) {
-    strike(now_ms());
+    strike(pogo_now_ms());
   } else if (lease > s.early) {
     s.early = lease;
   }

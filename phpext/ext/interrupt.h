@@ -8,6 +8,7 @@
 
 #ifdef POGO_STATIC
 /* PHP's thread calls these. */
+void pogo_interrupt_minit(void);
 void pogo_interrupt_rinit(void);           /* a request begins: this is the thread to interrupt */
 void pogo_attempt_begin(uint64_t lease);   /* an attempt starts */
 void pogo_attempt_end(void);               /* it has ended: no interrupt from here on */

@@ -50,7 +50,7 @@ void pogo_request_int(pogo_request *r, int64_t v) {
 
 /* ---- waiting ---- */
 
-static int64_t now_ms(void) {
+int64_t pogo_now_ms(void) {
   struct timespec t;
   clock_gettime(CLOCK_MONOTONIC, &t);
   return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
@@ -92,7 +92,7 @@ static bool stopped(pogo_link *l, enum pogo_wait how) {
     return true;
   }
 #ifndef POGO_STATIC
-  if (how == POGO_WAIT_HANDLERS && zend_atomic_bool_load_ex(&EG(vm_interrupt)) && !run_handlers(l)) {
+  if ((how != POGO_WAIT_PLAIN && !run_handlers(l)) || (how == POGO_WAIT_WORK && POGO_G(worker).signalled)) {
     l->stopped = true;
     return true;
   }
@@ -100,7 +100,7 @@ static bool stopped(pogo_link *l, enum pogo_wait how) {
   return false;
 }
 
-/* Waits until the socket is ready for `events`. until: a time of now_ms, 0 for ever. */
+/* Waits until the socket is ready for `events`. until: a time of pogo_now_ms, 0 for ever. */
 static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until) {
   for (;;) {
     if (stopped(l, how)) {
@@ -109,7 +109,7 @@ static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until)
     }
     int ms = POLL_MS;
     if (until) {
-      int64_t left = until - now_ms();
+      int64_t left = until - pogo_now_ms();
       if (left <= 0) {
         snprintf(l->error, sizeof l->error, "the node did not answer in time");
         return false;
@@ -129,8 +129,8 @@ static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until)
 }
 
 bool pogo_pause(pogo_link *l, int milliseconds, enum pogo_wait how) {
-  int64_t until = now_ms() + milliseconds;
-  for (int64_t left; (left = until - now_ms()) > 0;) {
+  int64_t until = pogo_now_ms() + milliseconds;
+  for (int64_t left; (left = until - pogo_now_ms()) > 0;) {
     if (stopped(l, how)) {
       return false;
     }
@@ -192,7 +192,7 @@ void pogo_socket_path(char *path, size_t cap) {
 static bool send_all(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until);
 static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer *a);
 
-static bool greet(pogo_link *l, enum pogo_wait how) {
+static bool greet(pogo_link *l, enum pogo_wait how, int64_t until) {
   pogo_request r;
   pogo_answer a;
   pogo_request_begin(&r, POGO_HELLO);
@@ -200,7 +200,8 @@ static bool greet(pogo_link *l, enum pogo_wait how) {
   pogo_request_int(&r, l->role);
   const zend_string *name = l->role == POGO_ROLE_WORKER ? POGO_G(worker).name : NULL;
   pogo_request_bytes(&r, name ? ZSTR_VAL(name) : "", name ? ZSTR_LEN(name) : 0);
-  int64_t until = now_ms() + GREETING_MS;
+  int64_t latest = pogo_now_ms() + GREETING_MS;
+  until = until ? MIN(until, latest) : latest;
   if (!send_all(l, &r, how, until) || !receive(l, how, until, &a)) {
     return false;
   }
@@ -217,7 +218,7 @@ static bool greet(pogo_link *l, enum pogo_wait how) {
   return true;
 }
 
-static bool open_link(pogo_link *l, enum pogo_wait how) {
+static bool open_link(pogo_link *l, enum pogo_wait how, int64_t until) {
   struct sockaddr_un to = {.sun_family = AF_UNIX};
   pogo_socket_path(to.sun_path, sizeof to.sun_path);
   if (!*to.sun_path) {
@@ -245,7 +246,7 @@ static bool open_link(pogo_link *l, enum pogo_wait how) {
     pogo_link_close(l);
     return false;
   }
-  if (!greet(l, how)) {
+  if (!greet(l, how, until)) {
     pogo_link_close(l);
     return false;
   }
@@ -339,10 +340,10 @@ static bool reserve(pogo_link *l, size_t want) {
 static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer *a) {
   size_t have = 0, need = 8;
   while (have < need) {
-    if (!reserve(l, MIN(need, have + KEEP_BUFFER)) || !await(l, POLLIN, how, until)) {
+    if (!reserve(l, MIN(need, have + KEEP_BUFFER) + 1) || !await(l, POLLIN, how, until)) {
       return false;
     }
-    ssize_t k = recv(l->fd, l->in + have, l->cap - have, 0);
+    ssize_t k = recv(l->fd, l->in + have, l->cap - have - 1, 0);
     if (k <= 0) {
       if (k < 0 && (errno == EINTR || errno == EAGAIN || errno == EWOULDBLOCK)) continue;
       snprintf(l->error, sizeof l->error, "the link to the node was lost: %s", k ? strerror(errno) : "it closed the connection");
@@ -363,23 +364,31 @@ static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer
     snprintf(l->error, sizeof l->error, "the node sent more than an answer");
     return false;
   }
+  l->in[need] = 0; /* PHP's snprintf looks for it even with %.*s */
   memcpy(&a->code, l->in + 4, 4);
   a->body = l->in + 8;
   a->len = need - 8;
   return true;
 }
 
-/* A connection that was found broken before all of the request was written is
- * opened anew once, and the call made there: the node does nothing for a part of
- * a frame. After the last byte was written there is no second try. */
-pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_answer *a) {
-  int64_t until = how == POGO_WAIT_DEAF ? now_ms() + DEAF_MS : 0;
+static void begin_call(pogo_link *l) {
   l->stopped = false;
   l->error[0] = 0;
   pogo_link_trim(l);
+}
+
+pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_answer *a) {
+  return pogo_call_until(l, r, how, how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0, a);
+}
+
+/* A connection that was found broken before all of the request was written is
+ * opened anew once, and the call made there: the node does nothing for a part of
+ * a frame. After the last byte was written there is no second try. */
+pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until, pogo_answer *a) {
+  begin_call(l);
   bool fresh = !usable(l);
   for (;;) {
-    if (fresh && !open_link(l, how)) {
+    if (fresh && !open_link(l, how, until)) {
       return POGO_UNSENT;
     }
     if (r->len > POGO_MAX_FRAME) {
@@ -401,14 +410,8 @@ pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_a
   return POGO_ANSWERED;
 }
 
-static void begin_call(pogo_link *l) {
-  l->stopped = false;
-  l->error[0] = 0;
-  pogo_link_trim(l);
-}
-
 pogo_outcome pogo_call_open(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t milliseconds, pogo_answer *a) {
-  int64_t until = milliseconds ? now_ms() + milliseconds : 0;
+  int64_t until = milliseconds ? pogo_now_ms() + milliseconds : 0;
   begin_call(l);
   if (!usable(l)) {
     snprintf(l->error, sizeof l->error, "the link to the node was lost");
@@ -427,12 +430,12 @@ pogo_outcome pogo_call_open(pogo_link *l, pogo_request *r, enum pogo_wait how, i
 
 bool pogo_connect(pogo_link *l, enum pogo_wait how) {
   begin_call(l);
-  return usable(l) || open_link(l, how);
+  return usable(l) || open_link(l, how, 0);
 }
 
 bool pogo_send(pogo_link *l, pogo_request *r, enum pogo_wait how) {
   begin_call(l);
-  if (send_all(l, r, how, how == POGO_WAIT_DEAF ? now_ms() + DEAF_MS : 0)) {
+  if (send_all(l, r, how, how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0)) {
     return true;
   }
   pogo_link_close(l);

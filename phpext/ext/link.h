@@ -71,6 +71,7 @@ enum pogo_wait {
   POGO_WAIT_PLAIN = 0,
   POGO_WAIT_HANDLERS = 1, /* on the command line: run asynchronous signal handlers meanwhile */
   POGO_WAIT_DEAF = 2,     /* not ended by a PHP time-out, but by 10 s */
+  POGO_WAIT_WORK = 3,     /* as HANDLERS, and ended by a signal that asks the worker to stop */
 };
 
 /* The connection of one PHP thread. */
@@ -104,7 +105,7 @@ typedef struct {
 
 typedef struct {
   int32_t code;
-  const char *body; /* in the link's buffer: good until the next call */
+  const char *body; /* in the link's buffer: good until the next call; a NUL follows it */
   size_t len;
 } pogo_answer;
 
@@ -114,6 +115,8 @@ void pogo_request_int(pogo_request *r, int64_t v);
 
 /* Sends r and waits for its answer, over the thread's connection or a new one. */
 pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_answer *a);
+/* The same, but it gives up at a time of pogo_now_ms; 0: never. */
+pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until, pogo_answer *a);
 
 /* The same over the connection that is open, for a request about something that
  * lives with it. Waits for milliseconds, or for ever with 0. */
@@ -132,6 +135,9 @@ void pogo_link_free(pogo_link *l);
 void pogo_link_trim(pogo_link *l);
 /* Writes the path of the node's socket, or "" when none is known. */
 void pogo_socket_path(char *path, size_t cap);
+
+/* The monotonic clock, in milliseconds. */
+int64_t pogo_now_ms(void);
 
 /* Sleeps, unless a PHP time-out comes; runs signal handlers as POGO_WAIT_HANDLERS
  * does. False: stop waiting. */

@@ -36,10 +36,9 @@ typedef struct {
     zend_string *result;
   } last;
   zend_long limit;   /* max_execution_time as it was at the first entry; -1 before it */
-  struct {           /* the last exception that was thrown; NULL: none */
-    zend_string *type, *message, *file;
-    zend_long line;
-  } thrown;
+
+  zend_string *thrown;             /* the exception that escaped, or else the last one thrown; NULL: none */
+  volatile sig_atomic_t signalled; /* SIGTERM or SIGINT has come, and the script has a handler for it */
 } pogo_worker;
 
 /* What this request has dispatched and not awaited; request memory. */

@@ -6,15 +6,9 @@
 #include "pogo.h"
 
 #include <Zend/zend_smart_str.h>
-#include <time.h>
 
 #define MAX_WAIT 86400.0 /* seconds */
-
-static int64_t now_ms(void) {
-  struct timespec t;
-  clock_gettime(CLOCK_MONOTONIC, &t);
-  return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
-}
+#define SLACK_MS 3000    /* how late the node may answer: even without a wait it may take a second */
 
 /* Writes the names one a line. False: an exception. */
 static bool take_names(smart_str *names, HashTable *queues) {
@@ -46,15 +40,15 @@ static bool take_names(smart_str *names, HashTable *queues) {
  * wait for. */
 static void reserve(zval *return_value, const zend_string *names, int64_t wait) {
   pogo_link *l = &POGO_G(link);
-  int64_t until = now_ms() + wait + (wait > 0); /* the clock is cut to whole milliseconds */
+  int64_t until = pogo_now_ms() + wait + (wait > 0); /* the clock is cut to whole milliseconds */
   for (int delay = 50;; delay = MIN(2 * delay, 1000)) {
-    int64_t left = MIN(MAX(until - now_ms(), 0), wait);
+    int64_t left = MIN(MAX(until - pogo_now_ms(), 0), wait);
     pogo_request r;
     pogo_answer a;
     pogo_request_begin(&r, POGO_RESERVE);
     pogo_request_bytes(&r, ZSTR_VAL(names), ZSTR_LEN(names));
     pogo_request_int(&r, left);
-    pogo_outcome o = pogo_call(l, &r, POGO_WAIT_HANDLERS, &a);
+    pogo_outcome o = pogo_call_until(l, &r, POGO_WAIT_HANDLERS, until + SLACK_MS, &a);
     if (EG(exception)) { /* a signal handler's */
       RETURN_THROWS();
     }
@@ -71,7 +65,7 @@ static void reserve(zval *return_value, const zend_string *names, int64_t wait) 
 #else
     bool over = false;
 #endif
-    left = until - now_ms();
+    left = until - pogo_now_ms();
     if (over || l->stopped || o == POGO_TOO_LONG || left <= 0 || !pogo_pause(l, (int)MIN(delay, left), POGO_WAIT_HANDLERS)) {
       if (EG(exception)) {
         RETURN_THROWS();

@@ -21,75 +21,114 @@
 /* ---- why a script ended ---- */
 
 static void forget_thrown(pogo_worker *w) {
-  if (w->thrown.type) zend_string_release(w->thrown.type);
-  if (w->thrown.message) zend_string_release(w->thrown.message);
-  if (w->thrown.file) zend_string_release(w->thrown.file);
-  memset(&w->thrown, 0, sizeof w->thrown);
+  if (w->thrown) zend_string_release(w->thrown);
+  w->thrown = NULL;
 }
 
-static zend_string *string_property(zend_class_entry *base, zend_object *e, zend_known_string_id id) {
-  zval rv, *v = zend_read_property_ex(base, e, ZSTR_KNOWN(id), 1, &rv);
-  return Z_TYPE_P(v) == IS_STRING ? zend_string_copy(Z_STR_P(v)) : ZSTR_EMPTY_ALLOC();
+static const char *string_property(zend_object *e, zend_known_string_id id) {
+  zval rv, *v = zend_read_property_ex(zend_get_exception_base(e), e, ZSTR_KNOWN(id), 1, &rv);
+  return Z_TYPE_P(v) == IS_STRING ? Z_STRVAL_P(v) : "";
+}
+
+/* Keeps the text of an exception: the application's handler may consume it before the script ends. */
+static void keep_thrown(pogo_worker *w, zend_object *e) {
+  zval rv, *line = zend_read_property_ex(zend_get_exception_base(e), e, ZSTR_KNOWN(ZEND_STR_LINE), 1, &rv);
+  forget_thrown(w);
+  w->thrown = strpprintf(2 * MAX_MESSAGE, "%s: %s in %s:" ZEND_LONG_FMT, ZSTR_VAL(e->ce->name),
+                         string_property(e, ZEND_STR_MESSAGE), string_property(e, ZEND_STR_FILE), zval_get_long(line));
+}
+
+/* Whether the script is over, and PHP runs its exception handler, a shutdown function or a destructor. */
+static bool cleaning_up(void) {
+  zend_execute_data *frame = EG(current_execute_data);
+  while (frame && frame->prev_execute_data) {
+    frame = frame->prev_execute_data;
+  }
+  return frame && frame->func && frame->func->common.function_name;
 }
 
 static void (*previous_throw_hook)(zend_object *);
 
-/* Keeps what the last exception said, by reference: an application's exception
- * handler consumes the exception before the script ends. */
+/* Any exception may be the one that ends the script, except those thrown while that one is handled. */
 static void on_throw(zend_object *e) {
   if (previous_throw_hook) {
     previous_throw_hook(e);
   }
+
   pogo_worker *w = &POGO_G(worker);
-  if (!w->active || !e) {
-    return;
+  if (w->active && e && instanceof_function(e->ce, zend_ce_throwable) && !w->escaped && !cleaning_up()) {
+    keep_thrown(w, e);
   }
-  zend_class_entry *base = instanceof_function(e->ce, zend_ce_exception) ? zend_ce_exception : zend_ce_error;
-  if (!instanceof_function(e->ce, base)) {
-    return;
-  }
-  forget_thrown(w);
-  zval rv;
-  w->thrown.type = zend_string_copy(e->ce->name);
-  w->thrown.message = string_property(base, e, ZEND_STR_MESSAGE);
-  w->thrown.file = string_property(base, e, ZEND_STR_FILE);
-  w->thrown.line = zval_get_long(zend_read_property_ex(base, e, ZSTR_KNOWN(ZEND_STR_LINE), 1, &rv));
 }
 
-/* Makes s valid UTF-8 of at most MAX_MESSAGE bytes, in place; returns its length. */
-static size_t clean_text(char *s, size_t n) {
-  size_t at = 0;
-  while (at < n) {
+/* Makes a new string one line of valid UTF-8, of at most MAX_MESSAGE bytes. */
+static zend_string *one_line(zend_string *text) {
+  unsigned char *s = (unsigned char *)ZSTR_VAL(text);
+  for (size_t at = 0; at < ZSTR_LEN(text);) {
     size_t from = at;
     int status = SUCCESS;
-    php_next_utf8_char((unsigned char *)s, n, &at, &status);
+    php_next_utf8_char(s, ZSTR_LEN(text), &at, &status);
+
     if (at > MAX_MESSAGE) {
-      return from;
-    }
-    if (status != SUCCESS) {
+      ZSTR_LEN(text) = from;
+      s[from] = 0;
+    } else if (status != SUCCESS) {
       memset(s + from, '?', at - from);
+    } else if (s[from] < ' ') {
+      s[from] = ' ';
     }
   }
-  return n;
+  return text;
 }
 
-/* Why the script ended, in words; "" when it came to its own end. */
+/* Takes the exception itself from PHP's text of an uncaught one, which has its causes first, and traces. */
+static zend_string *outermost(const char *text) {
+  static const char next[] = "{main}\n\nNext ";
+  for (const char *at; (at = strstr(text, next));) {
+    text = at + strlen(next);
+  }
+  const char *trace = strstr(text, "\nStack trace:");
+  return zend_string_init(text, trace ? (size_t)(trace - text) : strlen(text), false);
+}
+
+/* Why the script ended, as a new string; "" when it came to its own end. */
 static zend_string *why(pogo_worker *w) {
   const char *error = PG(last_error_message) && (PG(last_error_type) & FATAL) ? ZSTR_VAL(PG(last_error_message)) : NULL;
-  bool uncaught = w->escaped || EG(exit_status) == 255 || (error && !strncmp(error, ZEND_STRL("Uncaught ")));
-  if (error && strncmp(error, ZEND_STRL("Uncaught "))) {
-    return strpprintf(2 * MAX_MESSAGE, "%s in %s:%d", error, PG(last_error_file) ? ZSTR_VAL(PG(last_error_file)) : "?", PG(last_error_lineno));
+  bool handled = !error && EG(exit_status) == 255 && !w->exited; /* by the application's exception handler */
+  if (w->thrown && (w->escaped || handled)) {
+    return zend_string_dup(w->thrown, false);
   }
-  if (w->thrown.type && uncaught && !w->exited) {
-    return strpprintf(2 * MAX_MESSAGE, "%s: %s in %s:" ZEND_LONG_FMT, ZSTR_VAL(w->thrown.type), ZSTR_VAL(w->thrown.message), ZSTR_VAL(w->thrown.file), w->thrown.line);
+
+  if (error && !strncmp(error, ZEND_STRL("Uncaught "))) {
+    return outermost(error + strlen("Uncaught "));
   }
   if (error) {
-    return strpprintf(2 * MAX_MESSAGE, "%s", error);
+    const char *file = PG(last_error_file) ? ZSTR_VAL(PG(last_error_file)) : "?";
+    return strpprintf(2 * MAX_MESSAGE, "%s in %s:%d", error, file, PG(last_error_lineno));
   }
-  if (EG(exit_status) || w->exited) {
-    return strpprintf(0, "exit(%d)", EG(exit_status));
+  return EG(exit_status) || w->exited ? strpprintf(0, "exit(%d)", EG(exit_status)) : ZSTR_EMPTY_ALLOC();
+}
+
+/* ---- signals that ask a worker on the command line to end ---- */
+
+static void (*pcntl_handler)(int, siginfo_t *, void *);
+
+static void on_stop_signal(int number, siginfo_t *info, void *context) {
+  POGO_G(worker).signalled = true;
+  pcntl_handler(number, info, context);
+}
+
+/* A framework's handler only sets a flag, which its loop cannot see while we wait for a job. So we
+ * put ourselves in front of that handler. pcntl takes both away at the end of the request. */
+static void watch_stop_signal(int number) {
+  struct sigaction action = {0};
+  zend_sigaction(number, NULL, &action);
+  bool handled = action.sa_handler != SIG_DFL && action.sa_handler != SIG_IGN && (action.sa_flags & SA_SIGINFO);
+  if (handled && action.sa_sigaction != on_stop_signal) {
+    pcntl_handler = action.sa_sigaction;
+    action.sa_sigaction = on_stop_signal;
+    zend_sigaction(number, &action, NULL);
   }
-  return ZSTR_EMPTY_ALLOC();
 }
 
 /* ---- between attempts ---- */
@@ -160,12 +199,12 @@ static bool ask(pogo_worker *w, pogo_answer *a) {
       pogo_request_begin(&r, POGO_NEXT);
       pogo_request_bytes(&r, ZSTR_VAL(w->name), ZSTR_LEN(w->name));
     }
-    if (pogo_call(l, &r, POGO_WAIT_HANDLERS, a) == POGO_ANSWERED) {
+    if (pogo_call(l, &r, POGO_WAIT_WORK, a) == POGO_ANSWERED) {
       pogo_task_forget(w);
       w->last.number = 0;
       return true;
     }
-    if (l->stopped || EG(exception) || waited >= RECONNECT_MS || !pogo_pause(l, delay, POGO_WAIT_HANDLERS)) {
+    if (l->stopped || EG(exception) || waited >= RECONNECT_MS || !pogo_pause(l, delay, POGO_WAIT_WORK)) {
       return false;
     }
     waited += delay;
@@ -185,7 +224,7 @@ static bool leave(pogo_worker *w) {
 static bool next(pogo_worker *w, zval *message) {
   pogo_answer a;
   pogo_pass_gate();
-  if (!ask(w, &a)) {
+  if (w->signalled || !ask(w, &a)) {
     return EG(exception) ? false : leave(w);
   }
   if (a.code != 1 || a.len < sizeof w->lease) {
@@ -256,7 +295,14 @@ static void handle_request(INTERNAL_FUNCTION_PARAMETERS) {
   ZEND_PARSE_PARAMETERS_START(1, 1)
     Z_PARAM_FUNC(fci, fcc)
   ZEND_PARSE_PARAMETERS_END();
+
   pogo_worker *w = &POGO_G(worker);
+  if (w->leaving) { /* its loop ignores false, as that of Symfony's messenger:consume does */
+    zend_release_fcall_info_cache(&fcc);
+    zend_throw_unwind_exit();
+    RETURN_THROWS();
+  }
+
   zval message, result;
   if (!end_attempt(w) || !next(w, &message)) {
     zend_release_fcall_info_cache(&fcc);
@@ -282,8 +328,9 @@ static void handle_request(INTERNAL_FUNCTION_PARAMETERS) {
   if (EG(exception)) { /* goes on to the caller, who as a rule lets the script end */
     w->exited = zend_is_unwind_exit(EG(exception)) || zend_is_graceful_exit(EG(exception));
     w->escaped = !w->exited;
-    if (w->pool && w->escaped) {
-      pogo_task_broke(w, why(w)); /* a script that catches it outside goes on to the next */
+    if (w->escaped) {
+      keep_thrown(w, EG(exception));
+      if (w->pool) pogo_task_broke(w, one_line(why(w))); /* the script may catch it and ask for the next task */
     }
     RETURN_THROWS();
   }
@@ -340,6 +387,9 @@ static ZEND_NAMED_FUNCTION(handle_request_on_command_line) {
     }
     pogo_worker_begin(zend_string_init(name, strlen(name), 0), pool);
   }
+
+  watch_stop_signal(SIGTERM);
+  watch_stop_signal(SIGINT);
   handle_request(INTERNAL_FUNCTION_PARAM_PASSTHRU);
 }
 
@@ -400,6 +450,29 @@ void pogo_worker_begin(zend_string *name, bool pool) {
   w->limit = -1;
 }
 
+/* Tells the node why the script has ended. */
+static void report_end(pogo_worker *w) {
+  zend_string *reason = one_line(why(w));
+  pogo_keep_last_words(ZSTR_VAL(reason), ZSTR_LEN(reason));
+
+  pogo_request r;
+  if (w->pool) {
+    if (w->lease) w->last.number = w->lease;
+    pogo_task_request(&r, w, POGO_TASK_ENDED, ZSTR_VAL(reason), ZSTR_LEN(reason));
+    pogo_request_int(&r, EG(exit_status));
+  } else {
+    pogo_request_begin(&r, POGO_ENDED);
+    pogo_request_bytes(&r, ZSTR_VAL(w->name), ZSTR_LEN(w->name));
+    pogo_request_int(&r, (int64_t)w->lease);
+    pogo_request_int(&r, EG(exit_status));
+    pogo_request_bytes(&r, ZSTR_VAL(reason), ZSTR_LEN(reason));
+  }
+
+  pogo_answer a;
+  (void)pogo_call(&POGO_G(link), &r, POGO_WAIT_DEAF, &a); /* a node that has gone knows of no attempt */
+  zend_string_release(reason);
+}
+
 /* The script has ended. Its shutdown functions and destructors have run and its
  * output is written, all within the attempt. */
 void pogo_worker_rshutdown(void) {
@@ -410,26 +483,7 @@ void pogo_worker_rshutdown(void) {
   if (w->pid == getpid()) {
     sapi_flush();
     pogo_attempt_end();
-    zend_string *message = why(w);
-    char *text = estrndup(ZSTR_VAL(message), ZSTR_LEN(message));
-    pogo_request r;
-    pogo_answer a;
-    size_t n = clean_text(text, ZSTR_LEN(message));
-    pogo_keep_last_words(text, n);
-    if (w->pool) {
-      if (w->lease) w->last.number = w->lease;
-      pogo_task_request(&r, w, POGO_TASK_ENDED, text, n);
-      pogo_request_int(&r, EG(exit_status));
-    } else {
-      pogo_request_begin(&r, POGO_ENDED);
-      pogo_request_bytes(&r, ZSTR_VAL(w->name), ZSTR_LEN(w->name));
-      pogo_request_int(&r, (int64_t)w->lease);
-      pogo_request_int(&r, EG(exit_status));
-      pogo_request_bytes(&r, text, n);
-    }
-    (void)pogo_call(&POGO_G(link), &r, POGO_WAIT_DEAF, &a); /* a node that has gone knows of no attempt */
-    efree(text);
-    zend_string_release(message);
+    report_end(w);
   }
   pogo_link_close(&POGO_G(link)); /* its Hello named this worker */
   forget_thrown(w);

@@ -1,5 +1,13 @@
 <?php
 // Every way in which an attempt can end; the payload says which.
+function catchOwn(): void
+{
+    try {
+        throw new Exception('harmless');
+    } catch (Exception) {
+    }
+}
+
 $late = null;
 $handle = static function (string $message) use (&$late): void {
     $job = json_decode($message, true);
@@ -47,8 +55,24 @@ $handle = static function (string $message) use (&$late): void {
         case 'late-throw':
             $late = new LogicException($arg);
             return;
+        case 'late-finally':
+            $late = new LogicException($arg, 1, new Exception('its cause'));
+            return;
+        case 'late-handler':
+            set_exception_handler(static function (): void {
+                catchOwn();
+                exit(255);
+            });
+            $late = new LogicException($arg);
+            return;
+        case 'finally':
+            try {
+                throw new DomainException($arg);
+            } finally {
+                catchOwn();
+            }
         case 'handler':
-            set_exception_handler(static function (Throwable $e): void { echo 'handled ', $e->getMessage(), "\n"; });
+            set_exception_handler(static fn () => catchOwn());
             throw new DomainException($arg);
         case 'echo':
             echo $arg;
@@ -102,7 +126,13 @@ $handle = static function (string $message) use (&$late): void {
 };
 while (frankenphp_handle_request($handle)) {
     if ($late instanceof Throwable) {
-        throw $late;
+        try {
+            throw $late;
+        } finally {
+            if ($late->getPrevious()) {
+                catchOwn();
+            }
+        }
     }
     if ($late) {
         echo 'late: ', pogo_queue_ack($late['queue'], $late['id']), "\n";

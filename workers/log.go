@@ -1,0 +1,153 @@
+package workers
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"pogod/internal/command"
+	"pogod/internal/link"
+	"pogod/queue"
+)
+
+// Output logs what a worker printed, with the job that printed it.
+func (h *Hosts) Output(worker string, lease uint64, text string) {
+	if h.cfg.Printed != nil && lease != 0 {
+		h.cfg.Printed(lease, text)
+	}
+	attrs := []any{"worker", worker}
+	job, known := h.cfg.Named(lease)
+	if known {
+		attrs = append(attrs, "queue", job.Queue, "job", job.Job, "attempt", job.Attempt)
+	}
+
+	for text != "" {
+		line, rest, _ := strings.Cut(text, "\n")
+		level := phpLevel(line)
+		if level == slog.LevelError {
+			line, rest = text, "" // with its stack trace
+			if job.Unsettled {
+				level = slog.LevelDebug // logRelease says it, and the job keeps the trace
+			}
+		}
+
+		if line = strings.TrimRight(line, " \r\n"); line != "" {
+			h.cfg.Log.Log(context.Background(), level, strings.ToValidUTF8(line, "\uFFFD"), attrs...)
+		}
+		text = rest
+	}
+}
+
+// phpLevel is the level of a line that PHP may have written.
+func phpLevel(line string) slog.Level {
+	switch kind, _, _ := strings.Cut(line, ":  "); kind {
+	case "PHP Fatal error", "PHP Parse error":
+		return slog.LevelError
+	case "PHP Warning":
+		return slog.LevelWarn
+	}
+	return slog.LevelInfo
+}
+
+// maxLastLine bounds what is kept of a line that a host printed, in bytes.
+const maxLastLine = 1000
+
+var fatalSignal = regexp.MustCompile(`^(SIG[A-Z]+)[: ]|^\[signal (SIG[A-Z]+)`)
+
+// copyOutput logs what a host writes to its standard output and error, longer lines in pieces of 64 KiB.
+func (h *Hosts) copyOutput(name string, x *host, r io.Reader) {
+	in := bufio.NewReaderSize(r, 64<<10)
+	crashed := false // in C code: Go's runtime then lists its goroutines, which helps nobody
+	for {
+		piece, err := in.ReadSlice('\n')
+		if level, line, attrs := parseLine(strings.TrimRight(string(piece), "\r\n")); line != "" {
+			if crashed {
+				level = slog.LevelDebug
+			}
+			h.cfg.Log.Log(context.Background(), level, line, append(attrs, "host", name)...)
+
+			x.lastLine = strings.ToValidUTF8(line[:min(len(line), maxLastLine)], "")
+			if m := fatalSignal.FindStringSubmatch(line); m != nil && x.banner == "" {
+				x.banner = m[1] + m[2]
+			}
+			crashed = crashed || strings.HasPrefix(line, "SIG") && x.banner != ""
+		}
+
+		if err != nil && !errors.Is(err, bufio.ErrBufferFull) {
+			return
+		}
+	}
+}
+
+// parseLine takes a record of a host's own log apart, which is JSON. Any other line is the message.
+func parseLine(line string) (level slog.Level, message string, attrs []any) {
+	var record map[string]any
+	if strings.HasPrefix(line, `{"time":`) {
+		_ = json.Unmarshal([]byte(line), &record) // stays empty if it is no JSON
+	}
+	message, ok := record[slog.MessageKey].(string)
+	if !ok || level.UnmarshalText(fmt.Append(nil, record[slog.LevelKey])) != nil {
+		return phpLevel(line), line, nil
+	}
+
+	for _, key := range slices.Sorted(maps.Keys(record)) {
+		if key != slog.TimeKey && key != slog.LevelKey && key != slog.MessageKey && key != "syslog_level" {
+			attrs = append(attrs, key, record[key])
+		}
+	}
+	return level, message, attrs
+}
+
+// access logs the requests of pages that a host has noted.
+func (h *Hosts) access(lines string) error {
+	for line := range strings.Lines(lines) {
+		var r link.AccessLine
+		if err := json.Unmarshal([]byte(line), &r); err != nil {
+			return fmt.Errorf("%w: a line of the access log: %w", link.ErrFrame, err)
+		}
+		attrs := []any{"client", r.Client, "status", r.Status, "bytes", r.Bytes, "seconds", r.Seconds}
+		if r.Agent != "" {
+			attrs = append(attrs, "agent", r.Agent)
+		}
+		if r.Referer != "" {
+			attrs = append(attrs, "referer", r.Referer)
+		}
+		h.cfg.Log.Info(r.Method+" "+r.Path, append(attrs, "at", r.Time)...)
+	}
+	return nil
+}
+
+// jobLog returns the log for lines about one attempt.
+func (p *Pools) jobLog(d *queue.Delivery) *slog.Logger {
+	return p.cfg.Log.With("queue", d.Queue, "job", d.Job.String(), "attempt", d.Attempts)
+}
+
+// LogFailure logs that a job has failed for good.
+func (p *Pools) LogFailure(d *queue.Delivery, reason string) {
+	p.jobLog(d).Warn("a job has failed", "reason", reason, "worker", d.Pool)
+}
+
+// logRelease writes the one line about an attempt whose job the node had to release.
+func (p *Pools) logRelease(d *queue.Delivery, cause command.Cause, reason string) {
+	switch {
+	case cause == command.Unstarted || reason == reasonStopped:
+	case cause == command.Crashed:
+		message := "a job crashed PHP and is tried again"
+		if d.MaxCrashes > 0 && d.Crashes+1 >= d.MaxCrashes {
+			message = "a job crashed PHP and is failed: it has had max_crashes"
+		}
+		p.jobLog(d).Error(message, "crashes", d.Crashes+1, "max_crashes", d.MaxCrashes, "reason", reason)
+	case d.Last && cause != command.Interrupted:
+		p.LogFailure(d, reason)
+	case cause != command.TimedOut: // timeOut has said it
+		p.jobLog(d).Warn("a job was released", "reason", reason, "worker", d.Pool)
+	}
+}
