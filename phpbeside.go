@@ -30,22 +30,18 @@ func commandLineOf(dir, built string) (c cli.CommandLine, err error) {
 	if c.Extension, err = firstOf("pogo.so", filepath.Join(lib, "pogo.so"), filepath.Join(dir, "pogo.so")); err != nil {
 		return c, err
 	}
-	c.Name, err = firstOf("pogod-php", filepath.Join(dir, "pogod-php"))
-	if err != nil {
-		c.Name = "" // programs that a script starts by PHP_BINARY get the plain php
-	}
+	// Without it, programs that a script starts by PHP_BINARY get the plain php.
+	c.Name, _ = firstOf("pogod-php", filepath.Join(dir, "pogod-php"))
 	return c, nil
 }
 
 // firstOf returns the first of the paths that is a file.
 func firstOf(what string, paths ...string) (string, error) {
 	for _, p := range paths {
-		if p == "" {
-			continue
-		}
 		if st, err := os.Stat(p); err == nil && st.Mode().IsRegular() {
 			return p, nil
 		}
 	}
-	return "", fmt.Errorf("%s is not at any of %q: run make build, or put the parts of a release together again", what, paths)
+	const remedy = "run make build, or put the parts of a release together again"
+	return "", fmt.Errorf("%s is not at any of %q: %s", what, paths, remedy)
 }

@@ -25,7 +25,8 @@ func TestWhereTheCommandLineIs(t *testing.T) {
 	}
 	refused := func(what string) {
 		t.Helper()
-		if c, err := commandLineOf(dir, filepath.Join(dir, "built", "php")); err == nil || !strings.Contains(err.Error(), what+" is not at any of") {
+		c, err := commandLineOf(dir, filepath.Join(dir, "built", "php"))
+		if err == nil || !strings.Contains(err.Error(), what+" is not at any of") {
 			t.Errorf("%+v, %v", c, err)
 		}
 	}

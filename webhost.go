@@ -27,6 +27,7 @@ func webHost(ctx context.Context) error {
 	if err := json.Unmarshal([]byte(raw), &spec); err != nil {
 		return fmt.Errorf("%s: %w", link.HostSpecEnv, err)
 	}
+
 	f := os.NewFile(3, "web listener")
 	ln, err := net.FileListener(f)
 	if err != nil {
@@ -34,8 +35,9 @@ func webHost(ctx context.Context) error {
 	}
 	_ = f.Close() // FileListener has its own
 
-	// Little lives long here, so Go would collect garbage each few hundred requests. It waits as much
-	// longer as this is large, which is never touched.
+	// Little lives long here, so Go would collect garbage every few hundred requests. This ballast makes
+	// that rarer, and costs no memory because it is never touched.
 	defer runtime.KeepAlive(make([]byte, 16<<20))
-	return front.Run(ctx, spec, ln, slog.New(slog.NewJSONHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn})))
+	log := slog.New(slog.NewJSONHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
+	return front.Run(ctx, spec, ln, log)
 }

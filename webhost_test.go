@@ -84,7 +84,10 @@ func TestWebHost(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = file.Close() }()
-	spec, err := json.Marshal(link.HostSpec{Name: "web", Socket: filepath.Join(dir, "node"), Web: &link.WebSpec{Root: dir, Index: "index.php", Worker: "/w.php", Pages: filepath.Join(dir, "pages")}})
+	spec, err := json.Marshal(link.HostSpec{
+		Name: "web", Socket: filepath.Join(dir, "node"),
+		Web: &link.WebSpec{Root: dir, Index: "index.php", Worker: "/w.php", Pages: filepath.Join(dir, "pages")},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -218,7 +218,7 @@ func testDispatchBroken(t *testing.T, s *site) {
 	before := s.pool(t, "default")
 	const worker = `RuntimeException: the worker of pool "default" failed: `
 	for expression, want := range map[string]string{
-		`('Throw', ["my\nmessage"])`: "RuntimeException: the worker of pool \"default\" failed: DomainException: my\nmessage in " + inApp(t, "workers/dispatch.php") + ":",
+		`('Throw', ["my\nmessage"])`: "RuntimeException: the worker of pool \"default\" failed: DomainException: my message in " + inApp(t, "workers/dispatch.php") + ":",
 		`('Exit', [0])`:              worker + `exit(0)`,
 		`('Exit', [7])`:              worker + `exit(7)`,
 		`('Memory')`:                 worker + `Allowed memory size of `,

@@ -52,7 +52,8 @@ func TestE2EFrameworks(t *testing.T) {
 	t.Parallel()
 	const consumer = "[[worker]]\nname = %[1]q\nqueues = [%[1]q]\nscript = 'frameworks/messenger.php'\nprocesses = %d\n"
 	s := frameworkSite(t, fmt.Sprintf(consumer, "hosted", 2)+fmt.Sprintf(consumer, "outside", 0)+
-		schedule("host", byHand+"worker = 'frameworks/scheduler.php'")+schedule("cli", byHand+"command = 'php frameworks/scheduler.php'"))
+		schedule("host", byHand+"worker = 'frameworks/scheduler.php'")+
+		schedule("cli", byHand+"command = 'php frameworks/scheduler.php'"))
 
 	rounds := 0
 	work := func() {

@@ -69,7 +69,8 @@ func TestCommandLineWorkerLeaves(t *testing.T) {
 }
 
 func TestCommandLineWorkerNeedsAName(t *testing.T) {
-	got := run(t, php(t, "", "-r", `try { frankenphp_handle_request(fn () => null); } catch (RuntimeException $e) { echo $e->getMessage(); }`))
+	got := run(t, php(t, "", "-r",
+		`try { frankenphp_handle_request(fn () => null); } catch (RuntimeException $e) { echo $e->getMessage(); }`))
 	if !strings.Contains(got, "set POGO_WORKER") {
 		t.Error(got)
 	}
@@ -90,7 +91,10 @@ func TestSignalsWhileWaiting(t *testing.T) {
 		pcntl_async_signals(true);
 		pcntl_signal(SIGUSR1, function () { echo pogo_queue_push('echo', "usr1 "); });
 		pcntl_signal(SIGTERM, function () { echo "term "; exit(7); });
-		while (frankenphp_handle_request(function ($m) { $j = json_decode($m); echo $j->payload, ' ', pogo_queue_ack($j->queue, $j->id), ' '; })) {}
+		while (frankenphp_handle_request(function ($m) {
+			$j = json_decode($m);
+			echo $j->payload, ' ', pogo_queue_ack($j->queue, $j->id), ' ';
+		})) {}
 		echo "left";`)
 	receive(t, "Next", waits)
 	if err := cmd.Process.Signal(syscall.SIGUSR1); err != nil {
@@ -151,7 +155,10 @@ func TestSignalsDuringACall(t *testing.T) {
 // A worker outlives a restart of its node, and ends when none comes back.
 func TestCommandLineWorkerAndNodeRestart(t *testing.T) {
 	n := newNode(t)
-	_, out, done := cliWorker(t, n, "-r", `while (frankenphp_handle_request(function ($m) { $j = json_decode($m); pogo_queue_ack($j->queue, $j->id); })) {} echo "left";`)
+	_, out, done := cliWorker(t, n, "-r", `while (frankenphp_handle_request(function ($m) {
+		$j = json_decode($m);
+		pogo_queue_ack($j->queue, $j->id);
+	})) {} echo "left";`)
 	receive(t, "a connection", n.conns)
 	n.stop()
 	n.start()
@@ -209,8 +216,10 @@ func TestValgrind(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, args := range [][]string{
-		{"-r", `for ($i = 0; $i < 3; $i++) { pogo_queue_push('echo', str_repeat('x', $i << 20)); pogo_queue_ack('q', 'd'); pogo_queue_status(); pogo_queue_failed('q');
-			pogo_queue_reserve(['q', 'r'], 1); try { pogo_queue_reserve(['q', '']); } catch (ValueError) {} try { pogo_queue_reserve(['q', []]); } catch (TypeError) {}
+		{"-r", `for ($i = 0; $i < 3; $i++) { pogo_queue_push('echo', str_repeat('x', $i << 20));
+			pogo_queue_ack('q', 'd'); pogo_queue_status(); pogo_queue_failed('q');
+			pogo_queue_reserve(['q', 'r'], 1); try { pogo_queue_reserve(['q', '']); } catch (ValueError) {}
+			try { pogo_queue_reserve(['q', []]); } catch (TypeError) {}
 			try { pogo_queue_push('q', 'p', -1); } catch (ValueError) {} }`},
 		{"-r", noNode},
 		{script},
@@ -219,9 +228,9 @@ func TestValgrind(t *testing.T) {
 		if args[1%len(args)] == noNode {
 			cmd = php(t, "", args...)
 		}
-		for _, way := range []string{"echo a", "late", "buffer b", "forget", "throw t"} {
+		for _, payload := range []string{"echo a", "late", "buffer b", "forget", "throw t"} {
 			if len(args) == 1 {
-				n.push("q", way)
+				n.push("q", payload)
 			}
 		}
 		valgrind(t, cmd)

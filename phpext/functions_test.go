@@ -15,8 +15,10 @@ import (
 
 func TestSignatures(t *testing.T) {
 	const script = `foreach ((new ReflectionExtension('pogo'))->getFunctions() as $f) {
-		$p = array_map(fn ($p) => $p->getType() . ' $' . $p->getName() . ($p->isOptional() ? ' = ' . var_export($p->getDefaultValue(), true) : ''), $f->getParameters());
-		echo $f->getName(), '(', implode(', ', $p), '): ', $f->getReturnType(), $f->isDeprecated() ? ' deprecated' : '', "\n";
+		$p = array_map(fn ($p) => $p->getType() . ' $' . $p->getName()
+			. ($p->isOptional() ? ' = ' . var_export($p->getDefaultValue(), true) : ''), $f->getParameters());
+		echo $f->getName(), '(', implode(', ', $p), '): ', $f->getReturnType(),
+			$f->isDeprecated() ? ' deprecated' : '', "\n";
 	}`
 	const want = `pogo_queue_push(string $queue, string $payload, int $delaySeconds = 0): string
 pogo_queue_ack(string $queue, string $deliveryId): int
@@ -58,7 +60,9 @@ func TestReserveArguments(t *testing.T) {
 	n := newNode(t)
 	got := run(t, php(t, n.path, "-r", `
 		$name = 'b'; $refs = ['a', &$name];
-		foreach ([[['q'], 0], [$refs, 1.5], [['q'], 0.0001], [['x' => 'é'], 86400]] as $args) echo pogo_queue_reserve(...$args), "\n";
+		foreach ([[['q'], 0], [$refs, 1.5], [['q'], 0.0001], [['x' => 'é'], 86400]] as $args) {
+			echo pogo_queue_reserve(...$args), "\n";
+		}
 		foreach ([[[]], [['q'], -1], [['q'], NAN], [['q'], INF], [['q', null]], [[''], 1]] as $args) {
 			try { echo pogo_queue_reserve(...$args); } catch (Error $e) { echo $e::class, ' '; }
 		}`))
@@ -73,20 +77,30 @@ ValueError ValueError ValueError ValueError TypeError ValueError `; got != want 
 
 // noNode is what each function answers when no node is reachable.
 const noNode = `
-	echo pogo_queue_push('q', 'p'), "\n", pogo_queue_push('q', str_repeat('x', 20 << 20)), "\n", pogo_queue_ack('q', 'd'), pogo_queue_release('q', 'd', 1), pogo_queue_fail('q', 'd'), pogo_queue('p'),
-		pogo_queue_ack('', 'd'), pogo_queue_ack('q', ''), pogo_queue_release('', 'd'), pogo_queue_release('q', ''), pogo_queue_fail('', 'd'), pogo_queue_fail('q', ''), "\n",
-		pogo_queue_status(), pogo_queue_status('q'), "\n", pogo_queue_failed('q'), "\n", pogo_queue_retry_failed('q', 'i'), "\n", pogo_queue_forget_failed('q', 'i'), "\n", pogo_queue_purge_failed('q'), "\n";
+	echo pogo_queue_push('q', 'p'), "\n", pogo_queue_push('q', str_repeat('x', 20 << 20)), "\n",
+		pogo_queue_ack('q', 'd'), pogo_queue_release('q', 'd', 1), pogo_queue_fail('q', 'd'), pogo_queue('p'),
+		pogo_queue_ack('', 'd'), pogo_queue_ack('q', ''), pogo_queue_release('', 'd'), pogo_queue_release('q', ''),
+		pogo_queue_fail('', 'd'), pogo_queue_fail('q', ''), "\n",
+		pogo_queue_status(), pogo_queue_status('q'), "\n", pogo_queue_failed('q'), "\n",
+		pogo_queue_retry_failed('q', 'i'), "\n", pogo_queue_forget_failed('q', 'i'), "\n",
+		pogo_queue_purge_failed('q'), "\n";
 	foreach (['push', 'failed', 'retry_failed', 'forget_failed', 'purge_failed'] as $f) {
-		$r = json_decode(("pogo_queue_$f")(...($f === 'failed' || $f === 'purge_failed' ? ['q'] : ['q', 'x'])), true, 5, JSON_THROW_ON_ERROR);
+		$args = $f === 'failed' || $f === 'purge_failed' ? ['q'] : ['q', 'x'];
+		$r = json_decode(("pogo_queue_$f")(...$args), true, 5, JSON_THROW_ON_ERROR);
 		if ($r['ok'] !== false || $r['code'] !== 2 || $r['message'] === '') echo "wrong: $f\n";
 	}`
 
 func TestNoNode(t *testing.T) {
 	dir := t.TempDir()
 	for name, cmd := range map[string][]string{
-		"nothing there":        {filepath.Join(dir, `no"such`), "no node is reachable at " + dir + `/no\"such: No such file or directory`},
-		"nothing named":        {"", "no node is reachable: neither pogo.socket nor POGOD_SOCKET names its socket"},
-		"a path that is long":  {"/" + strings.Repeat("x", 200), "no node is reachable: neither pogo.socket nor POGOD_SOCKET names its socket"},
+		"nothing there": {
+			filepath.Join(dir, `no"such`), "no node is reachable at " + dir + `/no\"such: No such file or directory`,
+		},
+		"nothing named": {"", "no node is reachable: neither pogo.socket nor POGOD_SOCKET names its socket"},
+		"a path that is long": {
+			"/" + strings.Repeat("x", 200),
+			"no node is reachable: neither pogo.socket nor POGOD_SOCKET names its socket",
+		},
 		"a file, not a socket": {"/dev/null", "no node is reachable at /dev/null: Connection refused"},
 	} {
 		fail := `{"ok":false,"code":2,"message":"` + cmd[1] + `"}` + "\n"
@@ -145,14 +159,18 @@ func TestArguments(t *testing.T) {
 		try { pogo_queue_push([], 'p'); } catch (TypeError $e) { echo "type\n"; }
 		pogo_queue_push('q', 'p', %[1]d);
 		pogo_queue_push(queue: 'named', payload: "a\0b");
-		echo pogo_queue('v1'), "\n", pogo_queue_failed('a'), pogo_queue_failed('a', -5), pogo_queue_retry_failed("\0", 'é'),
-			pogo_queue_forget_failed('b', 'c'), pogo_queue_purge_failed('d'), pogo_queue_status(null), pogo_queue_status(''), pogo_queue_status('x');
+		echo pogo_queue('v1'), "\n", pogo_queue_failed('a'), pogo_queue_failed('a', -5),
+			pogo_queue_retry_failed("\0", 'é'),
+			pogo_queue_forget_failed('b', 'c'), pogo_queue_purge_failed('d'),
+			pogo_queue_status(null), pogo_queue_status(''), pogo_queue_status('x');
 	`, tenYears)))
 	const bound = "(): Argument #3 ($delaySeconds) must be between 0 and 315360000 seconds (ten years)\n"
 	want := strings.Repeat("pogo_queue_push"+bound+"pogo_queue_release"+bound, 4) + "count\ntype\n1\n" +
-		`{"ok":true,"queue":"a","limit":100,"code":1}{"ok":true,"queue":"a","limit":-5,"code":1}{"op":7,"queue":"\x00","id":"é"}` +
+		`{"ok":true,"queue":"a","limit":100,"code":1}{"ok":true,"queue":"a","limit":-5,"code":1}` +
+		`{"op":7,"queue":"\x00","id":"é"}` +
 		`{"op":8,"queue":"b","id":"c"}{"op":9,"queue":"d"}` +
-		`{"ready":true,"queues":[],"asked":""}{"ready":true,"queues":[],"asked":""}{"ready":true,"queues":[],"asked":"x"}`
+		`{"ready":true,"queues":[],"asked":""}{"ready":true,"queues":[],"asked":""}` +
+		`{"ready":true,"queues":[],"asked":"x"}`
 	if got != want {
 		t.Errorf("%s\nwant:\n%s", got, want)
 	}
@@ -175,10 +193,13 @@ func TestLargePayloads(t *testing.T) {
 			if (pogo_queue_push('echo', $p) !== $p) echo "$n came back changed\n";
 		}
 		$p = str_repeat('x', (17 << 20) - 20);
-		echo pogo_queue_push('echo', $p), "\n", pogo_queue($p), pogo_queue_ack('q', $p), pogo_queue_fail('q', 'd', $p), "\n";
+		echo pogo_queue_push('echo', $p), "\n",
+			pogo_queue($p), pogo_queue_ack('q', $p), pogo_queue_fail('q', 'd', $p), "\n";
 		echo memory_get_peak_usage() > 0, "\n";`))
 	// 1 (op) + 8 (queue) + 4 (the payload's length) + 12 (delay)
-	want := fmt.Sprintf(`{"ok":false,"code":3,"message":"the request has %d bytes and %d fit: the payload is too large"}`, 17<<20-20+25, 17<<20) + "\n355\n1\n"
+	want := fmt.Sprintf(
+		`{"ok":false,"code":3,"message":"the request has %d bytes and %d fit: the payload is too large"}`,
+		17<<20-20+25, 17<<20) + "\n355\n1\n"
 	if got != want {
 		t.Errorf("%s\nwant:\n%s", got, want)
 	}
@@ -195,8 +216,10 @@ func TestLinkLost(t *testing.T) {
 		return true, errors.New("lost")
 	})
 	const message = `"message":"the link to the node was lost: it closed the connection: the outcome is unknown"}`
-	got := run(t, php(t, n.path, "-r", `echo pogo_queue_push('q', 'p'), "\n", pogo_queue_ack('q', 'd'), pogo_queue('p'), pogo_queue_status(), "\n", pogo_queue_purge_failed('q');`))
-	if want := `{"ok":false,"code":5,` + message + "\n55" + `{"ready":false,"queues":[]}` + "\n" + `{"ok":false,"code":5,` + message; got != want {
+	got := run(t, php(t, n.path, "-r", `echo pogo_queue_push('q', 'p'), "\n",
+		pogo_queue_ack('q', 'd'), pogo_queue('p'), pogo_queue_status(), "\n", pogo_queue_purge_failed('q');`))
+	lost := `{"ok":false,"code":5,` + message
+	if want := lost + "\n55" + `{"ready":false,"queues":[]}` + "\n" + lost; got != want {
 		t.Errorf("%s\nwant:\n%s", got, want)
 	}
 	n.stop()
@@ -209,7 +232,8 @@ func TestLinkLost(t *testing.T) {
 		c.write("\x00\x01\x00") // a part of an answer
 	})
 	defer ln()
-	if got := run(t, php(t, n.path, "-r", `echo pogo_queue_ack('q', 'd'), json_decode(pogo_queue_push('q', 'p'))->code;`)); got != "55" {
+	const calls = `echo pogo_queue_ack('q', 'd'), json_decode(pogo_queue_push('q', 'p'))->code;`
+	if got := run(t, php(t, n.path, "-r", calls)); got != "55" {
 		t.Error("a part of an answer:", got)
 	}
 	if len(sent) != 2 {
@@ -236,7 +260,8 @@ func TestHalfARequest(t *testing.T) {
 		c.answer(1, fmt.Sprint(len(c.readFrame())))
 	})
 	defer ln()
-	got := run(t, php(t, n.path, "-d", "memory_limit=1G", "-r", `echo pogo_queue_push('q', 'p'), ' ', pogo_queue_push('q', str_repeat('x', 15 << 20));`))
+	got := run(t, php(t, n.path, "-d", "memory_limit=1G", "-r",
+		`echo pogo_queue_push('q', 'p'), ' ', pogo_queue_push('q', str_repeat('x', 15 << 20));`))
 	if want := fmt.Sprint("first ", 15<<20+1+5+4+12); got != want {
 		t.Errorf("%.200s want %s", got, want)
 	}
@@ -258,7 +283,8 @@ func TestNodeRestartBetweenCalls(t *testing.T) {
 		}()
 		return true, c.Answer(1, nil)
 	})
-	cmd := php(t, n.path, "-r", `pogo_queue_purge_failed('q'); echo "purged\n"; fgets(STDIN); echo pogo_queue('after');`)
+	cmd := php(t, n.path, "-r",
+		`pogo_queue_purge_failed('q'); echo "purged\n"; fgets(STDIN); echo pogo_queue('after');`)
 	in, err := cmd.StdinPipe()
 	if err != nil {
 		t.Fatal(err)

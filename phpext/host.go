@@ -38,6 +38,7 @@ func RunHost(ctx context.Context, spec link.HostSpec, listener net.Listener, log
 	if (spec.Job == nil) == (spec.Pages == nil) || (spec.Pages != nil) != (listener != nil) {
 		return fmt.Errorf("host %q: it runs a script, or pages and their listener", spec.Name)
 	}
+
 	if err := prepare(spec); err != nil {
 		return err
 	}
@@ -82,10 +83,10 @@ type host struct {
 	gone  chan struct{} // closed by receive: the node has gone
 }
 
-// startPHP starts PHP with one thread. FrankenPHP warns that it is only one: that is how it
-// is meant here.
+// startPHP starts PHP with one thread, and drops FrankenPHP's warning about that.
 func startPHP(log *slog.Logger, opts ...frankenphp.Option) error {
-	usual := []frankenphp.Option{frankenphp.WithNumThreads(1), frankenphp.WithLogger(slog.New(oneThread{log.Handler()}))}
+	log = slog.New(oneThread{log.Handler()})
+	usual := []frankenphp.Option{frankenphp.WithNumThreads(1), frankenphp.WithLogger(log)}
 	if err := frankenphp.Init(append(usual, opts...)...); err != nil {
 		return fmt.Errorf("start PHP: %w", err)
 	}
@@ -103,8 +104,7 @@ func (o oneThread) Handle(ctx context.Context, r slog.Record) error {
 	return o.Handler.Handle(ctx, r)
 }
 
-// ready tells the node that work may come, and waits for its word to begin. false: it does not
-// want this host any more.
+// ready tells the node that work may come, and waits for Begin. false: the node no longer wants this host.
 func (h *host) ready() (begin bool) {
 	h.out.send(link.Request(nil, link.Ready).String(frankenphp.Version().Version))
 	select {
@@ -116,9 +116,8 @@ func (h *host) ready() (begin bool) {
 	return false
 }
 
-// prepare gives the process what PHP copies at its start: working directory and
-// environment. What programs that PHP starts need of the node is its socket; what
-// makes a request a worker script must not come from outside.
+// prepare sets the working directory and the environment, which PHP copies at its start. Programs that
+// PHP starts need the node's socket. The variables that mark a worker script must not come from outside.
 func prepare(spec link.HostSpec) error {
 	if err := os.Chdir(spec.App); err != nil {
 		return fmt.Errorf("the application's directory: %w", err)
@@ -150,6 +149,7 @@ func (h *host) receive(node *link.Client) {
 			h.log.Debug("the control connection ended", "error", err)
 			return
 		}
+
 		switch op {
 		case link.Begin:
 			if err = f.Done(); err == nil {

@@ -3,6 +3,7 @@
 package phpext
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -19,12 +20,12 @@ import (
 	"pogod/phpext/ext"
 )
 
-// job runs a worker's script from its beginning to its end. A script that has had its share
-// of jobs, or was ended by one, has a new process for its next run.
+// job runs a worker's script from its beginning to its end. Its next run has a new process.
 func (h *host) job(ctx context.Context) error {
 	if err := startPHP(h.log); err != nil {
 		return err
 	}
+
 	asked, ended := make(chan struct{}), make(chan error, 1)
 	go func() { // ended when the script asks, or with the process
 		h.gate.Asked()
@@ -35,10 +36,7 @@ func (h *host) job(ctx context.Context) error {
 	select {
 	case <-asked:
 	case err := <-ended:
-		if err == nil {
-			err = fmt.Errorf("the script %s ended before it asked for a job%s", h.spec.Job.Script, because(ext.LastWords()))
-		}
-		return err
+		return cmp.Or(err, endedEarly(h.spec.Job.Script))
 	case <-h.leave:
 		return nil
 	case <-h.gone:
@@ -64,11 +62,11 @@ func (h *host) job(ctx context.Context) error {
 	}
 }
 
-func because(why string) string {
-	if why == "" {
-		return ""
+func endedEarly(script string) error {
+	if why := ext.EndReason(); why != "" {
+		return fmt.Errorf("the script %s ended before it asked for a job: %s", script, why)
 	}
-	return ": " + why
+	return fmt.Errorf("the script %s ended before it asked for a job", script)
 }
 
 // overdue gets a value when the script was told to leave, and then had nothing to run for
@@ -97,6 +95,7 @@ func (h *host) script(w *link.WorkerSpec) error {
 	}
 	maps.Copy(env, w.Env)
 	names := slices.Collect(maps.Keys(env))
+
 	out := &output{sender: h.out, worker: w.Name}
 	if w.Dispatch {
 		env["POGO_POOL"] = w.Name
@@ -104,6 +103,7 @@ func (h *host) script(w *link.WorkerSpec) error {
 	} else {
 		env["POGO_WORKER"] = w.Name
 	}
+
 	env["POGO_ENV"] = strings.Join(names, "\n")
 	settings := make([]string, 0, len(w.Ini))
 	for _, name := range slices.Sorted(maps.Keys(w.Ini)) {
@@ -118,9 +118,10 @@ func (h *host) script(w *link.WorkerSpec) error {
 		frankenphp.WithRequestEnv(env),
 		frankenphp.WithRequestLogger(out.logger()),
 	}
-	if split, err := frankenphp.WithRequestSplitPath([]string{base}); err == nil { // a name like my.php.worker is one name
+	if split, err := frankenphp.WithRequestSplitPath([]string{base}); err == nil { // my.php.worker is one name
 		opts = append(opts, split)
 	}
+
 	r := &http.Request{
 		Method: http.MethodGet, URL: &url.URL{Path: "/" + base}, Host: "localhost", RemoteAddr: "127.0.0.1:0",
 		Proto: "HTTP/1.1", ProtoMajor: 1, ProtoMinor: 1, Header: http.Header{},

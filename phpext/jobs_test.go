@@ -75,7 +75,10 @@ func TestAttemptsEnd(t *testing.T) {
 		{"throw oops\nand more", "ended", 255, `^DomainException: oops and more in /.*/ways\.php:\d+$`},
 		{"exit 1", "ended", 1, `^exit\(1\)$`},
 		{"exit 0", "ended", 0, `^exit\(0\)$`},
-		{"memory", "ended", 255, `^Allowed memory size of 33554432 bytes exhausted \(tried to allocate \d+ bytes\) in /.*/ways\.php:\d+$`},
+		{
+			"memory", "ended", 255,
+			`^Allowed memory size of 33554432 bytes exhausted \(tried to allocate \d+ bytes\) in /.*/ways\.php:\d+$`,
+		},
 		{"late-throw later", "ended", 255, `^LogicException: later in /`},
 		{"handler mine", "ended", 0, `^DomainException: mine in /`},
 		{"finally real", "ended", 255, `^DomainException: real in /`},
@@ -89,13 +92,15 @@ func TestAttemptsEnd(t *testing.T) {
 	} {
 		n.push("q", tc.payload)
 		e := n.event(t, tc.how)
-		if e.payload != tc.payload || e.status != tc.status || !regexp.MustCompile(tc.reason).MatchString(e.reason) || len(e.reason) > 8192 || !utf8.ValidString(e.reason) {
+		if e.payload != tc.payload || e.status != tc.status || !regexp.MustCompile(tc.reason).MatchString(e.reason) ||
+			len(e.reason) > 8192 || !utf8.ValidString(e.reason) {
 			t.Errorf("%q: %+v", tc.payload, e)
 		}
 	}
 }
 
-// Interrupted: a loop, a sleep (also when it is only about to begin), and a job that resets its time limit all the time.
+// Interrupted: a loop, a sleep (also when it is only about to begin), and a job that resets its
+// time limit all the time.
 func TestInterrupt(t *testing.T) {
 	n := newNode(t)
 	keepHosts(t, n, worker(t, "ways.php"), 1)
@@ -184,7 +189,7 @@ func TestOutput(t *testing.T) {
 func TestOutputComesFirst(t *testing.T) {
 	n := newNode(t)
 	var taken, syncs atomic.Int64 // bytes; how often the host waited
-	told := make(chan int64, 16)
+	had := make(chan int64, 16)
 	n.onFrame(func(c *link.Conn, op link.Op, f *link.Fields) (bool, error) {
 		switch op {
 		case link.Output:
@@ -195,31 +200,31 @@ func TestOutputComesFirst(t *testing.T) {
 		case link.Sync:
 			syncs.Add(1)
 		case link.Fail, link.Release, link.Ended, link.Next:
-			told <- taken.Swap(0)
+			had <- taken.Swap(0)
 		}
 		return false, nil
 	})
 	keepHosts(t, n, worker(t, "ways.php"), 1)
-	receive(t, "the first Next", told)
+	receive(t, "the first Next", had)
 	const printed = int64(len("a line\nand a part"))
-	for _, way := range []string{"fail", "release", "throw", "forget"} {
-		n.push("q", "print "+way)
-		if got := receive(t, way, told); got < printed || way != "throw" && got != printed {
-			t.Errorf("%s: the node had %d bytes before, want %d", way, got, printed)
+	for _, ending := range []string{"fail", "release", "throw", "forget"} {
+		n.push("q", "print "+ending)
+		if got := receive(t, ending, had); got < printed || ending != "throw" && got != printed {
+			t.Errorf("%s: the node had %d bytes before, want %d", ending, got, printed)
 		}
-		if way != "forget" {
-			receive(t, "Next", told)
+		if ending != "forget" {
+			receive(t, "Next", had)
 		}
-		receive(t, way, n.events)
+		receive(t, ending, n.events)
 	}
 	before := syncs.Load()
 	for _, job := range []string{"echo one line\n", "echo "} {
 		n.push("q", job)
 		n.event(t, "ack")
-		receive(t, "Next", told)
+		receive(t, "Next", had)
 	}
 	n.push("q", "print fail")
-	receive(t, "fail", told)
+	receive(t, "fail", had)
 	if got := syncs.Load() - before; got != 2 {
 		t.Errorf("the host waited %d times for two jobs that printed and one that did not, want 2", got)
 	}
@@ -250,7 +255,8 @@ func TestIni(t *testing.T) {
 func TestScriptThatDoesNotBoot(t *testing.T) {
 	n := newNode(t)
 	h := launch(t, n, worker(t, "boot-fails.php"), nil)
-	if e := n.event(t, "ended"); e.lease != 0 || e.status != 255 || !strings.HasPrefix(e.reason, "RuntimeException: no database in /") {
+	if e := n.event(t, "ended"); e.lease != 0 || e.status != 255 ||
+		!strings.HasPrefix(e.reason, "RuntimeException: no database in /") {
 		t.Error(e)
 	}
 	var exit *exec.ExitError
@@ -338,7 +344,8 @@ func TestInterruptEndsACall(t *testing.T) {
 		receive(t, "the ack", acks)
 		_, lease := n.current()
 		n.interrupt(lease)
-		if e := n.event(t, "ended"); e.lease != lease || e.payload != "ack" || !strings.HasPrefix(e.reason, "Stopped by pogod in ") {
+		if e := n.event(t, "ended"); e.lease != lease || e.payload != "ack" ||
+			!strings.HasPrefix(e.reason, "Stopped by pogod in ") {
 			t.Fatal(e)
 		}
 	}

@@ -90,9 +90,11 @@ func pogoSO(t testing.TB) string {
 			return
 		}
 		args := []string{"-shared", "-fPIC", "-g", "-O2", "-Wall", "-Wextra", "-Wno-unused-parameter", "-Werror"}
-		args = append(args, strings.Fields(phpConfig(t, "--includes"))...)
+		args = append(args, strings.Fields(phpConfig(t, "--includes")+" "+os.Getenv("POGOD_SO_CFLAGS"))...)
 		args = append(args, "-o", filepath.Join(built.dir, "pogo.so"))
-		for _, f := range []string{"pogo.c", "link.c", "functions.c", "reserve.c", "websocket.c", "worker.c", "dispatch.c"} {
+		for _, f := range []string{
+			"pogo.c", "link.c", "functions.c", "reserve.c", "websocket.c", "worker.c", "dispatch.c",
+		} {
 			args = append(args, filepath.Join("ext", f))
 		}
 		if out, err := exec.Command("cc", args...).CombinedOutput(); err != nil {
@@ -108,7 +110,8 @@ func pogoSO(t testing.TB) string {
 // php returns the php command line with pogo.so, connected to socket ("" for none).
 func php(t testing.TB, socket string, args ...string) *exec.Cmd {
 	t.Helper()
-	cmd := exec.Command(phpConfig(t, "--php-binary"), append([]string{"-n", "-d", "extension=" + pogoSO(t)}, args...)...)
+	args = append([]string{"-n", "-d", "extension=" + pogoSO(t)}, args...)
+	cmd := exec.Command(phpConfig(t, "--php-binary"), args...)
 	cmd.Env = append(os.Environ(), "POGOD_SOCKET="+socket)
 	cmd.Dir = t.TempDir()
 	return cmd

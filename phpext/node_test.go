@@ -93,7 +93,8 @@ func newNode(t testing.TB) *node {
 	}
 	n := &node{
 		t: t, path: filepath.Join(dir, "s"), running: map[int]*job{}, app: t.TempDir(),
-		events: make(chan settled, 1<<16), output: make(chan chunk, 1<<16), ready: make(chan string, 16), conns: make(chan link.Peer, 1<<12),
+		events: make(chan settled, 1<<16), output: make(chan chunk, 1<<16),
+		ready: make(chan string, 16), conns: make(chan link.Peer, 1<<12),
 	}
 	t.Cleanup(func() {
 		n.stop()
@@ -243,13 +244,14 @@ func (n *node) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		}
 	}
 	n.mu.Lock()
-	intercept, beforeAck := n.intercept, n.beforeAck
+	intercept := n.intercept
 	n.mu.Unlock()
 	if intercept != nil {
 		if done, err := intercept(c, op, f); done || err != nil {
 			return err
 		}
 	}
+
 	switch op {
 	case link.Push:
 		p := push{queue: f.String(), payload: f.String(), delay: f.Int(), pid: c.Peer.PID}
@@ -266,37 +268,7 @@ func (n *node) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		}
 		return c.Answer(1, fmt.Appendf(nil, `{"ok":true,"id":%q,"code":1}`, id))
 	case link.Ack, link.Release, link.Fail:
-		_, id := f.String(), f.String()
-		e := settled{how: map[link.Op]string{link.Ack: "ack", link.Release: "release", link.Fail: "fail"}[op]}
-		if op == link.Release {
-			e.status = f.Int()
-		}
-		if op == link.Fail {
-			e.reason = f.String()
-		}
-		if err := f.Done(); err != nil {
-			return err
-		}
-		n.mu.Lock()
-		k, r := n.find(id)
-		if r != nil {
-			e.payload, e.lease, e.pid = r.Payload, r.lease, k
-			n.take(k)
-		}
-		n.mu.Unlock()
-		if e.late = r == nil; e.late {
-			n.events <- e
-			return c.Answer(5, nil)
-		}
-		if beforeAck != nil {
-			after := beforeAck(n, e.lease)
-			n.events <- e
-			err := c.Answer(1, nil)
-			after()
-			return err
-		}
-		n.events <- e
-		return c.Answer(1, nil)
+		return n.settle(c, op, f)
 	case link.Status:
 		q := f.String()
 		return c.Answer(1, fmt.Appendf(nil, `{"ready":true,"queues":[],"asked":%q}`, q))
@@ -311,6 +283,50 @@ func (n *node) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 	case link.Reserve:
 		queues, wait := f.String(), f.Int()
 		return c.Answer(1, fmt.Appendf(nil, `{"queues":%q,"wait":%d}`, queues, wait))
+	}
+	return n.serveWorker(c, op, f)
+}
+
+func (n *node) settle(c *link.Conn, op link.Op, f *link.Fields) error {
+	_, id := f.String(), f.String()
+	e := settled{how: map[link.Op]string{link.Ack: "ack", link.Release: "release", link.Fail: "fail"}[op]}
+	if op == link.Release {
+		e.status = f.Int()
+	}
+	if op == link.Fail {
+		e.reason = f.String()
+	}
+	if err := f.Done(); err != nil {
+		return err
+	}
+
+	n.mu.Lock()
+	beforeAck := n.beforeAck
+	k, r := n.find(id)
+	if r != nil {
+		e.payload, e.lease, e.pid = r.Payload, r.lease, k
+		n.take(k)
+	}
+	n.mu.Unlock()
+
+	if e.late = r == nil; e.late {
+		n.events <- e
+		return c.Answer(5, nil)
+	}
+	if beforeAck != nil {
+		after := beforeAck(n, e.lease)
+		n.events <- e
+		err := c.Answer(1, nil)
+		after()
+		return err
+	}
+	n.events <- e
+	return c.Answer(1, nil)
+}
+
+// serveWorker answers what worker scripts and their hosts say.
+func (n *node) serveWorker(c *link.Conn, op link.Op, f *link.Fields) error {
+	switch op {
 	case link.Next:
 		_ = f.String()
 		if err := f.Done(); err != nil {

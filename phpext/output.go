@@ -40,7 +40,10 @@ type sender struct {
 }
 
 func newSender(node *link.Client, log *slog.Logger) *sender {
-	return &sender{node: node, log: log, frames: make(chan link.Builder, maxFrames), closed: make(chan struct{}), syncs: map[int64]chan struct{}{}}
+	return &sender{
+		node: node, log: log,
+		frames: make(chan link.Builder, maxFrames), closed: make(chan struct{}), syncs: map[int64]chan struct{}{},
+	}
 }
 
 func (s *sender) send(f link.Builder) (kept bool) {
@@ -53,9 +56,8 @@ func (s *sender) send(f link.Builder) (kept bool) {
 	}
 }
 
-// sync waits a moment until the node has taken all that was sent. The order of two
-// sockets is not given otherwise: what an attempt printed is to be there before the
-// word that it failed, with which it is kept.
+// sync waits a moment until the node has taken all that was sent. A job is settled over another socket,
+// and its output must arrive first to be kept with it.
 func (s *sender) sync() {
 	taken := make(chan struct{})
 	s.mu.Lock()
@@ -63,6 +65,7 @@ func (s *sender) sync() {
 	number := s.last
 	s.syncs[number] = taken
 	s.mu.Unlock()
+
 	if s.send(link.Request(nil, link.Sync).Int(number)) {
 		select {
 		case <-taken:
@@ -70,6 +73,7 @@ func (s *sender) sync() {
 		case <-time.After(syncWithin):
 		}
 	}
+
 	s.mu.Lock()
 	delete(s.syncs, number)
 	s.mu.Unlock()
@@ -96,6 +100,7 @@ func (s *sender) run(gone <-chan struct{}) {
 			s.log.Warn("the node did not take the output of jobs fast enough: some is lost", "frames", n)
 		}
 	}
+
 	for {
 		select {
 		case f := <-s.frames:
@@ -103,19 +108,15 @@ func (s *sender) run(gone <-chan struct{}) {
 		case <-gone:
 			return
 		case <-s.closed:
-			for {
-				select {
-				case f := <-s.frames:
-					write(f)
-				default:
-					return
-				}
+			for len(s.frames) > 0 {
+				write(<-s.frames)
 			}
+			return
 		}
 	}
 }
 
-// output is where the script of a job thread prints: FrankenPHP's ResponseWriter
+// output is where a worker script prints: FrankenPHP's ResponseWriter
 // and logger for its request. Whole lines go to the node at once, the rest of one
 // after partialLine or with the attempt that printed it.
 type output struct {
@@ -144,6 +145,7 @@ func (o *output) Write(p []byte) (int, error) {
 		o.flush()
 		o.lease = lease
 	}
+
 	n := len(p)
 	if i := bytes.LastIndexByte(p, '\n'); i >= 0 || len(o.buf)+n >= maxFrame {
 		o.buf = append(o.buf, p[:i+1]...)
@@ -153,6 +155,7 @@ func (o *output) Write(p []byte) (int, error) {
 	for o.buf = append(o.buf, p...); len(o.buf) >= maxFrame; {
 		o.flush()
 	}
+
 	if len(o.buf) > 0 && o.timer == nil {
 		o.timer = time.AfterFunc(partialLine, o.flushLine) // ended by itself
 	}
@@ -184,12 +187,14 @@ func (o *output) flush() {
 		o.timer.Stop()
 		o.timer = nil
 	}
+
 	for b := o.buf; len(b) > 0; {
 		n := min(len(b), maxFrame)
 		o.sent = true
 		o.send(link.Request(nil, link.Output).String(o.worker).Int(int64(o.lease)).Bytes(b[:n]))
 		b = b[n:]
 	}
+
 	o.buf = o.buf[:0]
 	if cap(o.buf) > 2*maxFrame {
 		o.buf = nil

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"maps"
 	"net"
 	"net/http"
 	"net/url"
@@ -43,12 +44,13 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 	if !ok {
 		return errors.New("requests for pages come over a unix socket")
 	}
+
 	ends, err := ext.NewPageEnds()
 	if err != nil {
 		return err
 	}
-	p := &pages{root: spec.Root, index: path.Clean("/" + spec.Index), ends: ends, log: h.log, messages: slog.New(pageMessages)}
-	p.env = p.named(p.index, "")
+	p := &pages{root: spec.Root, index: path.Clean("/" + spec.Index), ends: ends, log: h.log}
+	p.env, p.messages = p.named(p.index, ""), slog.New(pageMessages)
 
 	h.gate.Open() // a worker of pages asks FrankenPHP for work, not the node
 	var options []frankenphp.Option
@@ -66,6 +68,7 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 		}
 		return err
 	}
+
 	if !h.ready() {
 		return nil
 	}
@@ -73,9 +76,11 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 	served := make(chan error, 1)
 	go func() { // ended by Retire or Drain, or with the process
 		served <- relay.Serve(shared, relay.Config{
-			Handler: p, Release: spec.Release, FinishTimeout: time.Duration(spec.FinishSeconds * float64(time.Second)), Overdue: p.overdue, Log: h.log,
+			Handler: p, Release: spec.Release, Log: h.log,
+			FinishTimeout: time.Duration(spec.FinishSeconds * float64(time.Second)), Overdue: p.overdue,
 		}, h.leave)
 	}()
+
 	var failed <-chan struct{} // nil: nothing ever comes
 	if p.worker != nil {
 		failed = p.worker.down
@@ -127,10 +132,11 @@ func (p *pages) ServePage(w http.ResponseWriter, r *http.Request, script, pathIn
 		http.Error(w, "404 not found", http.StatusNotFound)
 		return nil
 	}
+
 	run := *r
 	run.URL = &url.URL{Path: script + pathInfo, RawQuery: r.URL.RawQuery}
 	run.Header = passed(r.Header)
-	w.Header()["Server"] = nobody // else FrankenPHP names itself
+	w.Header()["Server"] = noServer // else FrankenPHP names itself
 	fr, err := frankenphp.NewRequestWithContext(&run, append(opts,
 		frankenphp.WithRequestResolvedDocumentRoot(p.root),
 		frankenphp.WithOriginalRequest(r),
@@ -140,6 +146,7 @@ func (p *pages) ServePage(w http.ResponseWriter, r *http.Request, script, pathIn
 		p.ends.Begins()
 		err = frankenphp.ServeHTTP(w, fr)
 	}
+
 	var answered frankenphp.ErrRejected
 	switch {
 	case errors.As(err, &answered):
@@ -156,8 +163,8 @@ func (p *pages) ServePage(w http.ResponseWriter, r *http.Request, script, pathIn
 // pageMessages passes what PHP logs for pages (warnings, error_log) to the node's log, with its level.
 var pageMessages = slog.NewJSONHandler(os.Stderr, nil)
 
-// nobody is the Server header of an answer: there is none.
-var nobody = []string{}
+// noServer is the Server header of an answer: there is none.
+var noServer = []string{}
 
 // options are those of a request for FrankenPHP that depend on the script.
 func (p *pages) options(script, pathInfo string) ([]frankenphp.RequestOption, error) {
@@ -169,6 +176,7 @@ func (p *pages) options(script, pathInfo string) ([]frankenphp.RequestOption, er
 		}
 		return append(opts, frankenphp.WithWorkerName(webWorkerName), frankenphp.WithRequestPreparedEnv(env)), nil
 	}
+
 	split := ".php"
 	if !strings.HasSuffix(script, split) || strings.Index(strings.ToLower(script), split)+len(split) != len(script) {
 		split = script // FrankenPHP looks for the first occurrence
@@ -181,7 +189,8 @@ func (p *pages) options(script, pathInfo string) ([]frankenphp.RequestOption, er
 // would name the worker's file, or nothing.
 func (p *pages) named(script, pathInfo string) frankenphp.PreparedEnv {
 	env := map[string]string{
-		"SCRIPT_NAME": script, "SCRIPT_FILENAME": filepath.Join(p.root, script), "DOCUMENT_URI": script, "PHP_SELF": script + pathInfo,
+		"SCRIPT_NAME": script, "SCRIPT_FILENAME": filepath.Join(p.root, script),
+		"DOCUMENT_URI": script, "PHP_SELF": script + pathInfo,
 	}
 	if pathInfo != "" {
 		env["PATH_INFO"], env["PATH_TRANSLATED"] = pathInfo, filepath.Join(p.root, filepath.Clean("/"+pathInfo))
@@ -192,17 +201,13 @@ func (p *pages) named(script, pathInfo string) frankenphp.PreparedEnv {
 	return frankenphp.PrepareEnv(env)
 }
 
-// passed are the headers that a page is told of. Foo_Bar would become the variable of
+// passed returns the headers that a page gets. Foo_Bar would become the variable of
 // Foo-Bar, and Proxy the proxy of HTTP clients.
 func passed(h http.Header) http.Header {
 	for name := range h {
 		if !passes(name) {
-			kept := make(http.Header, len(h))
-			for name, values := range h {
-				if passes(name) {
-					kept[name] = values
-				}
-			}
+			kept := maps.Clone(h)
+			maps.DeleteFunc(kept, func(name string, _ []string) bool { return !passes(name) })
 			return kept
 		}
 	}

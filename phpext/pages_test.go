@@ -89,8 +89,10 @@ func TestPages(t *testing.T) {
 	h := startSite(t, n, "", 2)
 	for _, tc := range []struct{ path, body string }{
 		{"/", `{"PATH_INFO":"","SCRIPT_NAME":"/index.php","REQUEST_URI":"/","QUERY_STRING":"","REQUEST_METHOD":"GET"}`},
-		{"/a%20b/c?d=e", `{"PATH_INFO":"","SCRIPT_NAME":"/index.php","REQUEST_URI":"/a%20b/c?d=e","QUERY_STRING":"d=e","REQUEST_METHOD":"GET"}`},
-		{"/index.php/a%20b?d=e", `{"PATH_INFO":"/a b","SCRIPT_NAME":"/index.php","REQUEST_URI":"/index.php/a%20b?d=e","QUERY_STRING":"d=e","REQUEST_METHOD":"GET"}`},
+		{"/a%20b/c?d=e", `{"PATH_INFO":"","SCRIPT_NAME":"/index.php",` +
+			`"REQUEST_URI":"/a%20b/c?d=e","QUERY_STRING":"d=e","REQUEST_METHOD":"GET"}`},
+		{"/index.php/a%20b?d=e", `{"PATH_INFO":"/a b","SCRIPT_NAME":"/index.php",` +
+			`"REQUEST_URI":"/index.php/a%20b?d=e","QUERY_STRING":"d=e","REQUEST_METHOD":"GET"}`},
 		{"/sub/tool.php", "tool /sub/tool.php  sub"},
 		{"/sub/tool.php/x/y", "tool /sub/tool.php /x/y sub"},
 		{"/app.css", "body {}\n"},
@@ -104,7 +106,8 @@ func TestPages(t *testing.T) {
 		}
 	}
 	code, header, body := h.get(t, "/x?code=418", "Foo_Bar", "spoofed", "Proxy", "spoofed", "X-Real", "real")
-	if code != 418 || header.Get("X-Made-By") != "index" || len(header["Server"]) != 0 || strings.Contains(body, "spoofed") || !strings.Contains(body, `"HTTP_X_REAL":"real"`) {
+	if code != 418 || header.Get("X-Made-By") != "index" || len(header["Server"]) != 0 ||
+		strings.Contains(body, "spoofed") || !strings.Contains(body, `"HTTP_X_REAL":"real"`) {
 		t.Error(code, header, body)
 	}
 	payload := strings.Repeat("größer\x00", 100_000)

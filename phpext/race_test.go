@@ -51,7 +51,8 @@ func TestInterruptAtSettling(t *testing.T) {
 			t.Fatalf("after %d acks: %+v", acks, e)
 		}
 	}
-	t.Logf("%d interrupts in %v: %d hit the attempt that they named after it had settled", rounds, time.Since(begun).Round(time.Millisecond), hits)
+	t.Logf("%d interrupts in %v: %d hit the attempt that they named after it had settled",
+		rounds, time.Since(begun).Round(time.Millisecond), hits)
 	if hits == 0 || hits == rounds {
 		t.Error("the interrupts did not come at the moment of settling")
 	}

@@ -16,7 +16,8 @@ ksort($functions);
 foreach ($functions as $f) {
     $ps = [];
     foreach ($f->getParameters() as $p) {
-        $ps[] = $p->getType() . ' $' . $p->getName() . ($p->isOptional() ? ' = ' . var_export($p->getDefaultValue(), true) : '');
+        $ps[] = $p->getType() . ' $' . $p->getName()
+        	. ($p->isOptional() ? ' = ' . var_export($p->getDefaultValue(), true) : '');
     }
     echo $f->getName(), '(', implode(', ', $ps), '): ', $f->getReturnType(), "\n";
 }`
@@ -30,8 +31,12 @@ func TestStubs(t *testing.T) {
 	}
 	want := run(t, php(t, "", "-r", `$functions = (new ReflectionExtension('pogo'))->getFunctions();`+signatures))
 	got := run(t, exec.Command(phpConfig(t, "--php-binary"), "-n", "-r", // without the extension, whose names it takes
-		`require $argv[1]; $functions = []; foreach (get_defined_functions()['user'] as $f) { $functions[$f] = new ReflectionFunction($f); }`+signatures, stubs))
-	if strings.Count(want, "\n") < 15 || !strings.Contains(want, "pogo_queue_push(string $queue, string $payload, int $delaySeconds = 0): string\n") {
+		`require $argv[1]; $functions = [];
+			foreach (get_defined_functions()['user'] as $f) {
+				$functions[$f] = new ReflectionFunction($f);
+			}`+signatures, stubs))
+	if strings.Count(want, "\n") < 15 ||
+		!strings.Contains(want, "pogo_queue_push(string $queue, string $payload, int $delaySeconds = 0): string\n") {
 		t.Fatalf("the extension has\n%s", want)
 	}
 	if got != want {

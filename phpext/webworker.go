@@ -32,10 +32,10 @@ const startWithin = 30 * time.Second
 const maxWhy = 1000
 
 // webWorker is the script that answers pages in worker mode: the process runs it for many
-// requests, and again when it has ended. FrankenPHP tells of that, as its Metrics.
+// requests, and again when it has ended. FrankenPHP reports that through its Metrics.
 type webWorker struct {
 	script  string
-	changed chan struct{} // holds one signal: the figures are others
+	changed chan struct{} // holds one signal: the figures have changed
 	down    chan struct{} // closed when the script ended before it asked for a request
 
 	mu       sync.Mutex // guards the rest
@@ -96,7 +96,7 @@ func (w *webWorker) failure() error {
 	return fmt.Errorf("the worker script %s ended before it called frankenphp_handle_request: %s", w.script, w.why)
 }
 
-// figures is what the node is told of the worker.
+// figures returns the frame that reports the worker to the node.
 func (w *webWorker) figures() link.Builder {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -121,13 +121,14 @@ func (w *webWorker) signal() {
 // tags are those of HTML, in which PHP displays its errors.
 var tags = regexp.MustCompile(`<[^>]*>`)
 
-// hear keeps what was said outside of requests: it is why a script that ends does so.
-func (w *webWorker) hear(printed bool, level slog.Level, text string) {
+// remember keeps what a script logged or printed outside of requests: if it ends, that is the reason.
+func (w *webWorker) remember(printed bool, level slog.Level, text string) {
 	if printed {
 		text = tags.ReplaceAllString(text, "")
 	}
 	text, _, _ = strings.Cut(strings.TrimSpace(text), "\n")
 	text = strings.ToValidUTF8(text[:min(len(text), maxWhy)], "")
+
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	switch {
@@ -170,6 +171,7 @@ func (w *webWorker) StopWorker(_ string, reason frankenphp.StopReason) {
 			close(w.down)
 		}
 	}
+
 	w.signal()
 }
 
@@ -225,7 +227,7 @@ func (o *outsideLog) Handle(ctx context.Context, r slog.Record) error {
 		printed = printed && a.Key != syslogLevel
 		return true
 	})
-	o.worker.hear(printed, r.Level, r.Message)
+	o.worker.remember(printed, r.Level, r.Message)
 	if printed {
 		return nil
 	}

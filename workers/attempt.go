@@ -2,6 +2,7 @@ package workers
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -13,8 +14,8 @@ import (
 	"pogod/queue"
 )
 
-// runner is one connection that has called Next: a runner of a PHP host, or a process
-// of its own.
+// runner runs one attempt at a time. As a rule it is a connection that has called Next, from a PHP host
+// or from the command line.
 type runner struct {
 	conn    *link.Conn
 	worker  string
@@ -33,23 +34,22 @@ type runner struct {
 
 // attempt is one handler that was started.
 type attempt struct {
-	d       queue.Delivery
-	t       *runner
-	timer   clock.Timer // interrupts it at the job's time-out
-	stuck   clock.Timer // after it was interrupted: looks whether it came back
-	settled time.Time   // when its handler began to settle it; zero: not yet
-	cut     cut
+	delivery queue.Delivery
+	runner   *runner
+	timer    clock.Timer // interrupts it at the job's time-out
+	stuck    clock.Timer // after it was interrupted: looks whether it came back
+	settled  time.Time   // when its handler began to settle it; zero: not yet
+	cut      cut
 }
 
-// cut says that and why the node interrupted an attempt.
+// cut says whether the node has interrupted an attempt, and why.
 type cut struct {
 	done   bool
 	cause  command.Cause
 	reason string
 }
 
-// lostBy says how an attempt ended whose connection was lost, by its process. One that the
-// node ended is not charged to the job.
+// lostBy says how an attempt ended whose process has ended. The job is not charged if the node did that.
 func lostBy(e Exit) (command.Cause, string) {
 	reason := "PHP ended by " + e.How
 	if e.Planned {
@@ -81,9 +81,151 @@ func encodeDelivery(d *queue.Delivery) ([]byte, error) {
 	if err := e.Encode(message{d.ID(), d.Queue, string(d.Payload), d.Attempts, d.Job.String()}); err != nil {
 		return nil, fmt.Errorf("the message of a job: %w", err)
 	}
+
 	body := bytes.TrimSuffix(b.Bytes(), []byte{'\n'})
 	if len(body)+4 > link.MaxFrame {
-		return nil, fmt.Errorf("the payload of %d bytes takes %d as JSON, more than a message may have: %w", len(d.Payload), len(body), link.ErrTooLong)
+		return nil, fmt.Errorf("the payload of %d bytes takes %d as JSON, more than a message may have: %w",
+			len(d.Payload), len(body), link.ErrTooLong)
 	}
 	return body, nil
+}
+
+// begin makes r run d. mu is held.
+func (rs *Runners) begin(r *runner, d queue.Delivery) *attempt {
+	a := &attempt{delivery: d, runner: r}
+	r.waiting, r.running = false, a
+	r.jobs++
+	rs.attempts[d.Lease] = a
+	delete(rs.pending, d.Lease)
+	rs.started[d.Lease] = struct{}{}
+	if r.reserver != nil {
+		r.reserver.took(a)
+	}
+	rs.cfg.Attempts.Begin(&a.delivery, func() { rs.settling(a) })
+	return a
+}
+
+// deliver hands the attempt's message to its runner and starts its time-out.
+func (rs *Runners) deliver(a *attempt) {
+	if a.runner.execute != nil {
+		rs.timeOutIn(a, a.delivery.Timeout, a.delivery.Timeout)
+		rs.wg.Go(func() { a.runner.execute(a) }) // ended with the program, by its time-out or by Cut
+		return
+	}
+
+	body, err := encodeDelivery(&a.delivery)
+	if err != nil {
+		// It will never fit, so the attempt counts: given back, it would come at once
+		// and for ever.
+		rs.jobLog(&a.delivery).Error("a job cannot be handed out", "error", err)
+		rs.later(func() {
+			rs.finish(a, command.Broke, err.Error())
+			if a.runner.reserver != nil {
+				_ = a.runner.conn.Answer(1, nothing) // a connection that is gone needs no answer
+				return
+			}
+			rs.setFree(a.runner)
+		})
+		return
+	}
+
+	if a.runner.reserver != nil {
+		_, body, _ = link.ParseDelivery(body) // nothing can interrupt it: the state frees the job
+	} else if a.delivery.Timeout > 0 {
+		rs.timeOutIn(a, a.delivery.Timeout, a.delivery.Timeout)
+	}
+
+	if len(body) <= inlineAnswer {
+		rs.answer(a, body)
+		return
+	}
+	rs.later(func() { rs.answer(a, body) })
+}
+
+// later runs f in a goroutine, so that reconcile does not wait for it. f ends with its write (the runner
+// reads, or its connection closes) or by settleTimeout.
+func (rs *Runners) later(f func()) { rs.wg.Go(f) }
+
+func (rs *Runners) answer(a *attempt, body []byte) {
+	if a.runner.conn.Answer(1, body) != nil {
+		// The runner is gone before it could start: Closed sees to the runner.
+		rs.later(func() { rs.finish(a, command.Unstarted, "") })
+	}
+}
+
+// setFree notes that a runner, still in Next, is free again.
+func (rs *Runners) setFree(r *runner) {
+	rs.mu.Lock()
+	_, connected := rs.runners[r.conn]
+	leave := connected && rs.leavesLocked(r)
+	r.waiting = connected && !leave
+	rs.mu.Unlock()
+	if leave {
+		_ = r.conn.Answer(0, nil) // a runner that is gone needs no answer
+	}
+	rs.signal()
+}
+
+// settleTimeout bounds how long the node tries to tell the state how an attempt ended.
+// After it the lease's deadline does.
+const settleTimeout = 10 * time.Second
+
+// finish ends an attempt: the runner is free of it, and the job is released unless the
+// handler settled it. The first call for an attempt counts.
+func (rs *Runners) finish(a *attempt, cause command.Cause, reason string) (released bool) {
+	rs.mu.Lock()
+	if a.runner.running != a {
+		rs.mu.Unlock()
+		return false
+	}
+
+	a.runner.running, a.runner.soon = nil, false
+	a.runner.quick = !a.settled.IsZero() && rs.cfg.Clock.Now().Sub(a.settled) < quickReturn
+	rs.dropAttempt(a)
+	rs.remember(a)
+	if a.runner.reserver != nil {
+		delete(a.runner.reserver.held, a.delivery.Lease)
+	}
+	for _, timer := range []clock.Timer{a.timer, a.stuck} {
+		if timer != nil {
+			timer.Stop()
+		}
+	}
+
+	if a.cut.done && cause != command.Unstarted {
+		cause, reason = a.cut.cause, a.cut.reason
+	}
+	rs.mu.Unlock()
+
+	ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
+	defer cancel()
+	released, err := rs.cfg.Attempts.End(ctx, &a.delivery, cause, reason)
+	switch {
+	case err != nil:
+		rs.jobLog(&a.delivery).Warn("could not release a job; its lease will end by itself", "error", err)
+	case released:
+		rs.logRelease(&a.delivery, cause, reason)
+	}
+	rs.signal()
+	return released
+}
+
+// dropAttempt forgets an attempt, and tells Drain when it was the last. mu is held.
+func (rs *Runners) dropAttempt(a *attempt) {
+	delete(rs.attempts, a.delivery.Lease)
+	if len(rs.attempts) == 0 && rs.idle != nil {
+		close(rs.idle)
+		rs.idle = nil
+	}
+}
+
+// giveBack releases a delivery that found no runner in time.
+func (rs *Runners) giveBack(d queue.Delivery) {
+	rs.later(func() {
+		ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
+		defer cancel()
+		if err := rs.cfg.Attempts.GiveBack(ctx, &d); err != nil {
+			rs.jobLog(&d).Warn("could not give a job back; its lease will end by itself", "error", err)
+		}
+	})
 }

@@ -17,32 +17,33 @@ import (
 // killGrace of the benches.
 const killGrace = 7 * time.Second
 
-// bench is Pools on a real link.
+// bench is Runners on a real link.
 type bench struct {
-	t      *testing.T
-	state  *fakeState
-	clock  *spyClock
-	pools  *Pools
-	path   string
-	closed chan struct{} // Closed waits for it; nil: it does not
+	t       *testing.T
+	state   *fakeState
+	clock   *spyClock
+	runners *Runners
+	path    string
+	closed  chan struct{} // Closed waits for it; nil: it does not
 }
 
-func newBench(t *testing.T, pools ...Pool) *bench {
+func newBench(t *testing.T, workers ...Worker) *bench {
 	t.Helper()
 	b := &bench{t: t, state: newFakeState(), clock: newSpyClock()}
-	b.start(pools)
+	b.start(workers)
 	return b
 }
 
-func (b *bench) start(pools []Pool) {
+func (b *bench) start(workers []Worker) {
 	b.t.Helper()
-	if len(pools) == 0 {
-		pools = []Pool{{Name: "mail", Queues: []string{"q"}, Script: "worker.php"}}
+	if len(workers) == 0 {
+		workers = []Worker{{Name: "mail", Queues: []string{"q"}, Script: "worker.php"}}
 	}
 	log := slog.New(slog.DiscardHandler)
 	s := b.state
-	b.pools = NewPools(Config{
-		Pools: pools, Reservations: s, Session: s, Attempts: s, Offers: s, Processes: s, KillGrace: killGrace, Clock: b.clock, Log: log,
+	b.runners = NewRunners(Config{
+		Workers: workers, Reservations: s, Session: s, Attempts: s, Offers: s, Processes: s,
+		KillGrace: killGrace, Clock: b.clock, Log: log,
 	})
 	dir, err := os.MkdirTemp("", "p") // a short path, for the socket
 	if err != nil {
@@ -62,21 +63,21 @@ func (b *bench) start(pools []Pool) {
 			}
 		}
 		server.Close()
-		b.pools.Close()
+		b.runners.Close()
 		_ = os.RemoveAll(dir)
 	})
-	s.await(b.t, "Pools watches", func() bool { return len(s.watchers) == 1 })
+	s.await(b.t, "Runners watches", func() bool { return len(s.watchers) == 1 })
 }
 
 func (b *bench) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 	switch op {
 	case link.Next:
-		return b.pools.Next(c, f.String())
+		return b.runners.Next(c, f.String())
 	case link.Reserve:
-		return b.pools.Reserve(c, strings.Split(f.String(), "\n"), time.Duration(f.Int())*time.Millisecond)
+		return b.runners.Reserve(c, strings.Split(f.String(), "\n"), time.Duration(f.Int())*time.Millisecond)
 	case link.Ended:
 		worker, lease, status, text := f.String(), f.Int(), f.Int(), f.String()
-		return b.pools.Ended(c, worker, uint64(lease), status, text)
+		return b.runners.Ended(c, worker, uint64(lease), status, text)
 	}
 	return fmt.Errorf("%w: %d", link.ErrFrame, op)
 }
@@ -85,7 +86,7 @@ func (b *bench) Closed(c *link.Conn) {
 	if b.closed != nil {
 		<-b.closed
 	}
-	b.pools.Closed(c)
+	b.runners.Closed(c)
 }
 
 // caller is a runner that runs a worker script.
@@ -177,15 +178,16 @@ func (b *bench) onlyEnd(lease uint64, cause command.Cause, reason string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if e := s.ends[0]; len(s.ends) != 1 || e.d.Lease != lease || e.cause != cause || e.reason != reason {
-		b.t.Errorf("%d releases, the first of lease %d with cause %d: %q; want lease %d, cause %d: %q", len(s.ends), e.d.Lease, e.cause, e.reason, lease, cause, reason)
+		b.t.Errorf("%d releases, the first of lease %d with cause %d: %q; want lease %d, cause %d: %q",
+			len(s.ends), e.d.Lease, e.cause, e.reason, lease, cause, reason)
 	}
 }
 
-// reconciled waits until Pools has looked at everything so far, and acted on it.
+// reconciled waits until Runners has looked at everything so far, and acted on it.
 func (b *bench) reconciled() {
 	b.t.Helper()
 	s := b.state
-	for range 2 { // what Pools does comes after its offer, so after the second the first is done
+	for range 2 { // what Runners does comes after its offer, so after the second the first is done
 		s.apply(func() {})
 		s.mu.Lock()
 		applied := s.applied

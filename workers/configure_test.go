@@ -17,7 +17,7 @@ func TestConfigurePools(t *testing.T) {
 	d := b.deliver(runs, job("mail", "q", "x"))
 	waiting := waits.next()
 	s.await(t, "a credit", func() bool { return s.free("mail") == 1 })
-	b.pools.Configure([]Pool{{Name: "other", Queues: []string{"p"}, Script: "other.php"}}, killGrace)
+	b.runners.Configure([]Worker{{Name: "other", Queues: []string{"p"}, Script: "other.php"}}, killGrace)
 	if a := get(t, waiting); a.code != 0 || a.err != nil {
 		t.Errorf("the runner that waits: %+v", a)
 	}
@@ -32,7 +32,9 @@ func TestConfigurePools(t *testing.T) {
 	third := b.runner("other")
 	answer := third.next()
 	s.await(t, "a credit", func() bool { return s.free("other") == 1 })
-	b.pools.Configure([]Pool{{Name: "other", Queues: []string{"p", "r"}, Script: "other.php", MaxJobs: 1}}, killGrace)
+	b.runners.Configure([]Worker{
+		{Name: "other", Queues: []string{"p", "r"}, Script: "other.php", MaxJobs: 1},
+	}, killGrace)
 	s.await(t, "its queues", func() bool {
 		return slices.Equal(s.credits.Pools[0].Queues, []string{"p", "r"}) && s.free("other") == 1
 	})
@@ -49,29 +51,34 @@ func TestConfigurePools(t *testing.T) {
 func TestConfigureKillGrace(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
-	b.pools.Configure(b.pools.pools(), killGrace+11*time.Second)
+	b.runners.Configure(b.runners.workers(), killGrace+11*time.Second)
 	b.stick(killGrace + 11*time.Second)
 }
 
 func TestConfigureDispatch(t *testing.T) {
 	t.Parallel()
-	b := newDispatchBench(t, TaskPool{Name: "stays", Size: 1, MaxWait: 30 * time.Second}, TaskPool{Name: "goes", Size: 1, MaxWait: 30 * time.Second})
+	b := newDispatchBench(t,
+		TaskPool{Name: "stays", Size: 1, MaxWait: 30 * time.Second},
+		TaskPool{Name: "goes", Size: 1, MaxWait: 30 * time.Second})
 	script, stays, goes, idle := b.peer(), b.peer(), b.peer(), b.peer()
 	first := goes.next("goes", 0, 0, "")
 	script.dispatch(1, "goes", "runs")
 	running := b.reply(first)
 	script.dispatch(2, "goes", "waits")
 	script.dispatch(3, "stays", "waits too")
-	b.d.Configure([]TaskPool{{Name: "new", Size: 2, MaxWait: time.Second}, {Name: "stays", Size: 3, MaxWait: 30 * time.Second}}, 0)
-	b.result(script.await(2, time.Minute), told{2, link.Broke, `pool "goes" is no longer in the configuration`})
+	b.d.Configure([]TaskPool{
+		{Name: "new", Size: 2, MaxWait: time.Second}, {Name: "stays", Size: 3, MaxWait: 30 * time.Second},
+	}, 0)
+	b.result(script.await(2, time.Minute), taskResult{2, link.Broke, `pool "goes" is no longer in the configuration`})
 	if r := b.reply(goes.next("goes", running.number, link.Returned, "done")); r.code != 0 {
 		t.Errorf("%+v", r)
 	}
-	b.result(script.await(1, time.Minute), told{1, link.Returned, "done"})
+	b.result(script.await(1, time.Minute), taskResult{1, link.Returned, "done"})
 	if r := b.reply(idle.next("goes", 0, 0, "")); r.code != 0 {
 		t.Errorf("%+v", r)
 	}
-	if sizes := b.d.Sizes(); len(sizes) != 2 || sizes[0] != (link.PoolSize{Name: "new", Processes: 2}) || sizes[1] != (link.PoolSize{Name: "stays", Processes: 3}) {
+	if sizes := b.d.Sizes(); len(sizes) != 2 || sizes[0] != (link.PoolSize{Name: "new", Processes: 2}) ||
+		sizes[1] != (link.PoolSize{Name: "stays", Processes: 3}) {
 		t.Errorf("%+v", sizes)
 	}
 	if s := b.d.Status(); len(s) != 2 || s[1].Name != "stays" || s[1].Queued != 1 {
@@ -88,7 +95,7 @@ func TestConfigureDispatch(t *testing.T) {
 	b.clock.Advance(0)
 	answer := script.await(4, time.Minute)
 	b.clock.Advance(2 * time.Second)
-	b.result(answer, told{4, link.Broke, `no process of pool "stays" was free within 2s (its max_wait)`})
+	b.result(answer, taskResult{4, link.Broke, `no process of pool "stays" was free within 2s (its max_wait)`})
 	last := stays.next("stays", waits.number, link.Returned, "x")
 	b.d.Configure(nil, 0)
 	if r := b.reply(last); r.code != 0 {

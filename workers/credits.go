@@ -8,61 +8,69 @@ import (
 
 // pending is a reservation that waits for its runner.
 type pending struct {
-	pool  string
-	since time.Time
+	worker string
+	since  time.Time
 }
 
-// looked says up to where the reservations were seen.
-type looked struct {
+// view is what reconcile saw last.
+type view struct {
 	session uint64
 	applied uint64
 	fresh   bool // jobs might be started
 }
 
-// quickReturn is how soon after it began to settle its job a handler comes back to Next
-// to be expected there: the sync of the settling, and some.
+// quickReturn is how soon after it began to settle its job a handler must be back in Next to count as
+// quick: one sync of the log, and a little more.
 const quickReturn = 20 * time.Millisecond
 
 // settling notes that the handler of a settles its job. A runner that came back quickly
 // the last time is offered to the leader now, so that its next job is reserved in the very
 // entry of the settling, and waits for it when it comes: one sync a job instead of two. If
 // it does not come, another runner takes the job, or it is given back.
-func (p *Pools) settling(a *attempt) {
-	p.mu.Lock()
-	a.settled = p.cfg.Clock.Now()
-	a.t.soon = a.t.running == a && a.t.quick && !a.cut.done && !p.leavesLocked(a.t) && p.looked.fresh
-	if !a.t.soon {
-		p.mu.Unlock()
+func (rs *Runners) settling(a *attempt) {
+	rs.mu.Lock()
+	a.settled = rs.cfg.Clock.Now()
+	r := a.runner
+	r.soon = r.running == a && r.quick && !a.cut.done && !rs.leavesLocked(r) && rs.view.fresh
+	if !a.runner.soon {
+		rs.mu.Unlock()
 		return
 	}
-	credits := p.creditsLocked(a.settled)
-	p.mu.Unlock()
+
+	credits := rs.creditsLocked(a.settled)
+	rs.mu.Unlock()
 	credits.Follows = true
-	p.cfg.Offers.Offer(credits)
+	rs.cfg.Offers.Offer(credits)
 }
 
-// creditsLocked counts the runners of each pool that are free or as good as free.
-// Reservations that wait for a runner have taken theirs. mu is held.
-func (p *Pools) creditsLocked(now time.Time) leader.Credits {
-	c := leader.Credits{Session: p.looked.session, Applied: p.looked.applied, Pools: make([]leader.Pool, 0, len(p.pools()))}
-	for _, pool := range p.pools() {
-		free := 0
-		if !p.draining && p.looked.fresh {
-			free = p.room(&pool)
-			for _, t := range p.runners {
-				soon := t.soon && now.Sub(t.running.settled) < quickReturn
-				if t.worker == pool.Name && (t.waiting || soon) && !p.leavesLocked(t) {
-					free++
-				}
-			}
-			for _, w := range p.pending {
-				if w.pool == pool.Name {
-					free--
-				}
-			}
-		}
-		c.Pools = append(c.Pools, leader.Pool{Name: pool.Name, Queues: pool.Queues, Free: max(free, 0)})
+// creditsLocked counts the free runners of each worker, for the leader. mu is held.
+func (rs *Runners) creditsLocked(now time.Time) leader.Credits {
+	all := make([]leader.Pool, 0, len(rs.workers()))
+	for _, worker := range rs.workers() {
+		all = append(all, leader.Pool{Name: worker.Name, Queues: worker.Queues, Free: rs.countFreeLocked(&worker, now)})
 	}
-	c.Pools = p.reserverCredits(c.Pools)
-	return c
+	return leader.Credits{Session: rs.view.session, Applied: rs.view.applied, Pools: rs.reserverCredits(all)}
+}
+
+// countFreeLocked counts the runners that are free or about to be, less those that pending reservations
+// will take. mu is held.
+func (rs *Runners) countFreeLocked(worker *Worker, now time.Time) int {
+	if rs.draining || !rs.view.fresh {
+		return 0
+	}
+
+	free := rs.freePrograms(worker)
+	for _, r := range rs.runners {
+		soon := r.soon && now.Sub(r.running.settled) < quickReturn
+		if r.worker == worker.Name && (r.waiting || soon) && !rs.leavesLocked(r) {
+			free++
+		}
+	}
+
+	for _, w := range rs.pending {
+		if w.worker == worker.Name {
+			free--
+		}
+	}
+	return max(free, 0)
 }

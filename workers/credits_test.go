@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// settling is what a handler's ack does: Pools is told first, then it is applied.
+// settling is what a handler's ack does: Runners is told first, then it is applied.
 func (b *bench) settling(lease uint64) (offered int) {
 	b.t.Helper()
 	s := b.state
@@ -36,7 +36,9 @@ func TestQuickRunnerIsOfferedWithItsSettling(t *testing.T) {
 	}
 	s.settle(second.Lease)
 	third := s.reserve(job("mail", "q", "3"))
-	s.await(t, "the job that waits for its runner takes the credit", func() bool { return s.free("mail") == 0 && s.credits.Applied == s.applied })
+	s.await(t, "the job that waits for its runner takes the credit", func() bool {
+		return s.free("mail") == 0 && s.credits.Applied == s.applied
+	})
 	if a := get(t, k.next()); a.lease != third.Lease {
 		t.Errorf("%+v", a)
 	}
@@ -80,7 +82,9 @@ func TestAReservationOfLongAgoIsGivenBack(t *testing.T) {
 	old := job("mail", "q", "old")
 	old.Waited = startUntil
 	old = b.state.reserve(old)
-	b.state.await(t, "it is given back", func() bool { return len(b.state.gaveBack) == 1 && b.state.gaveBack[0].Lease == old.Lease })
+	b.state.await(t, "it is given back", func() bool {
+		return len(b.state.gaveBack) == 1 && b.state.gaveBack[0].Lease == old.Lease
+	})
 	fresh := job("mail", "q", "fresh")
 	fresh.Waited = startUntil - time.Millisecond
 	fresh = b.state.reserve(fresh)

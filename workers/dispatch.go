@@ -21,17 +21,10 @@ type TaskPool struct {
 	MaxWait time.Duration // the longest that a task waits for a runner
 }
 
-// TaskProcesses is what Dispatch needs of Processes.
-type TaskProcesses interface {
-	Interrupt(pid int, task uint64)
-	Kill(pid int, why string) bool
-	Ended(pid int) (e Exit, ok bool)
-}
-
 // DispatchConfig configures Dispatch.
 type DispatchConfig struct {
 	Pools     []TaskPool
-	Processes TaskProcesses
+	Processes Processes
 	// KillGrace is how long after its interrupt a task may be stuck before its PHP process
 	// is killed.
 	KillGrace time.Duration
@@ -46,16 +39,19 @@ const (
 	maxKeptSize   = 256 << 20 // bytes of results that one connection has not awaited
 )
 
-// inlineAnswer is the largest answer that is written by the goroutine at hand: it fits
-// the socket's buffer, which is empty while the peer waits.
+// inlineAnswer is the largest answer that needs no goroutine of its own: it fits the socket's buffer,
+// which is empty while the peer waits.
 const inlineAnswer = 64 << 10
+
+// resultHeader is what link.AppendResult adds to a result, in bytes.
+const resultHeader = 28
 
 // Dispatch hands tasks from the connections that dispatch them to the runners of pools,
 // and their results back. All of it is in memory, and a task ends with its caller's
 // connection: nothing here outlives a process.
 //
-// Everything happens on the goroutine of the connection that brought it about. What is to
-// be written is gathered under the lock and written after it.
+// Each event is handled on the goroutine of its connection. Answers are gathered under the lock and
+// written after it.
 type Dispatch struct {
 	cfg     DispatchConfig
 	maxKept int          // maxKeptSize, but for tests
@@ -100,8 +96,8 @@ type taskRunner struct {
 // taskCaller is one connection that has dispatched.
 type taskCaller struct {
 	conn     *link.Conn
-	tasks    map[int64]*task // by handle: those that were not told to it yet
-	done     []*task         // ended and not told; told ones are skipped
+	tasks    map[int64]*task // by handle, until it has their results
+	done     []*task         // those that have ended; delivered ones are skipped
 	kept     int             // bytes of the results in done
 	awaited  *task           // what its call of Await waits for
 	timeout  time.Duration   // of that call
@@ -121,14 +117,14 @@ type task struct {
 	runner     *taskRunner // that runs it
 	prev, next *task       // in the pool's queue
 	queued     bool
-	cut        string // why nobody waits for its result any more; "" while somebody does
-	told       bool
+	cut        string       // why nobody waits for its result any more; "" while somebody does
+	delivered  bool         // its caller has the result
 	outcome    link.Outcome // NoOutcome until it has ended
 	result     []byte
 }
 
-// letter is an answer that is to be written.
-type letter struct {
+// reply is an answer that is to be written.
+type reply struct {
 	conn *link.Conn
 	code int32
 	body []byte
@@ -156,21 +152,22 @@ func (d *Dispatch) Sizes() []link.PoolSize {
 	return all
 }
 
-// Dispatch takes a task. What is wrong with it is told to who awaits it.
+// Dispatch takes a task. If it is refused, Await says why.
 func (d *Dispatch) Dispatch(c *link.Conn, handle int64, pool string, message []byte) error {
 	d.mu.Lock()
-	k := d.callers[c]
-	if k == nil {
-		k = &taskCaller{conn: c, tasks: map[int64]*task{}}
-		d.callers[c] = k
+	caller := d.callers[c]
+	if caller == nil {
+		caller = &taskCaller{conn: c, tasks: map[int64]*task{}}
+		d.callers[c] = caller
 	}
-	if k.tasks[handle] != nil {
+	if caller.tasks[handle] != nil {
 		d.mu.Unlock()
 		return fmt.Errorf("%w: handle %d is in use", link.ErrFrame, handle)
 	}
+
 	p := d.pools[pool]
-	t := &task{handle: handle, caller: k, pool: p, at: d.cfg.Clock.Now()}
-	k.tasks[handle] = t
+	t := &task{handle: handle, caller: caller, pool: p, at: d.cfg.Clock.Now()}
+	caller.tasks[handle] = t
 	if why := d.refusalLocked(c, p, pool, len(message)); why != "" {
 		if p != nil {
 			p.figures.failed++
@@ -179,27 +176,29 @@ func (d *Dispatch) Dispatch(c *link.Conn, handle int64, pool string, message []b
 		d.mu.Unlock()
 		return nil
 	}
+
 	d.number++
 	t.number = d.number | link.TaskBit
 	t.body = link.AppendDelivery(make([]byte, 0, 8+len(message)), t.number, message)
-	var l letter
+	var r reply
 	if n := len(p.free); n > 0 {
-		l = d.beginLocked(t, p.free[n-1])
+		r = d.beginLocked(t, p.free[n-1])
 		p.free = p.free[:n-1]
 	} else {
 		d.enqueueLocked(t)
 	}
 	d.mu.Unlock()
-	d.post(l)
+
+	d.post(r)
 	return nil
 }
 
 // refusalLocked says why a task cannot be taken, "" when it can. mu is held.
 func (d *Dispatch) refusalLocked(c *link.Conn, p *taskPool, name string, size int) string {
-	switch th := d.runners[c]; {
+	switch runner := d.runners[c]; {
 	case p == nil:
 		return fmt.Sprintf("unknown Pogo pool %q: name it with [[pool]] in pogod.toml", name)
-	case d.closed, d.leaving && (th == nil || th.running == nil):
+	case d.closed, d.leaving && (runner == nil || runner.running == nil):
 		return "the node is shutting down"
 	case len(p.free) > 0:
 		return ""
@@ -224,6 +223,7 @@ func (d *Dispatch) enqueueLocked(t *task) {
 	p.length++
 	p.size += len(t.body)
 	d.queued++
+
 	if p.armed {
 		return
 	}
@@ -255,15 +255,15 @@ func (d *Dispatch) unqueueLocked(t *task) {
 }
 
 // beginLocked makes a runner run a task. mu is held.
-func (d *Dispatch) beginLocked(t *task, th *taskRunner) letter {
-	t.began, t.runner = d.cfg.Clock.Now(), th
-	th.running = t
+func (d *Dispatch) beginLocked(t *task, runner *taskRunner) reply {
+	t.began, t.runner = d.cfg.Clock.Now(), runner
+	runner.running = t
 	d.running[t.number] = t
 	t.pool.figures.begun++
 	t.pool.figures.waited += t.began.Sub(t.at)
-	l := letter{conn: th.conn, code: 1, body: t.body}
+	r := reply{conn: runner.conn, code: 1, body: t.body}
 	t.body = nil
-	return l
+	return r
 }
 
 // freeLocked notes that a task runs no more. mu is held.
@@ -276,7 +276,7 @@ func (d *Dispatch) freeLocked(t *task) {
 	t.pool.figures.ran += d.cfg.Clock.Now().Sub(t.began)
 }
 
-// idleLocked wakes who waits for the end of all tasks. mu is held.
+// idleLocked wakes Drain when all tasks have ended. mu is held.
 func (d *Dispatch) idleLocked() {
 	if d.idle != nil && d.queued == 0 && len(d.running) == 0 {
 		close(d.idle)
@@ -284,51 +284,54 @@ func (d *Dispatch) idleLocked() {
 	}
 }
 
-// concludeLocked keeps a task's result for its caller, and returns the answer to who
-// waits for it now. mu is held.
-func (d *Dispatch) concludeLocked(t *task, outcome link.Outcome, result []byte) letter {
-	k := t.caller
-	if k.kept+len(result) > d.maxKept && k.awaited != t {
-		outcome, result = link.Broke, fmt.Appendf(nil, "the results that this script has not awaited have over %d MiB: await them sooner", d.maxKept>>20)
+// concludeLocked keeps a task's result for its caller, and returns the answer if the caller waits for it
+// now. mu is held.
+func (d *Dispatch) concludeLocked(t *task, outcome link.Outcome, result []byte) reply {
+	caller := t.caller
+	if caller.kept+len(result) > d.maxKept && caller.awaited != t {
+		const why = "the results that this script has not awaited have over %d MiB: await them sooner"
+		outcome, result = link.Broke, fmt.Appendf(nil, why, d.maxKept>>20)
 	}
 	t.outcome, t.result = outcome, slices.Clone(result) // it lies in a buffer that is used again
-	k.kept += len(t.result)
-	k.done = append(k.done, t)
-	if k.awaited != t {
-		return letter{}
+	caller.kept += len(t.result)
+	caller.done = append(caller.done, t)
+	if caller.awaited != t {
+		return reply{}
 	}
-	k.awaited = nil
-	return d.tellLocked(k, t)
+	caller.awaited = nil
+	return d.resultsLocked(caller, t)
 }
 
-// tellLocked gathers the answer of Await: the result that it is about, and others that
+// resultsLocked gathers the answer of Await: the result that it is about, and others that
 // are done, as far as they fit. mu is held.
-func (d *Dispatch) tellLocked(k *taskCaller, t *task) letter {
-	l := letter{conn: k.conn, code: 1}
+func (d *Dispatch) resultsLocked(caller *taskCaller, t *task) reply {
+	r := reply{conn: caller.conn, code: 1}
 	size := 0
 	take := func(t *task) {
-		t.told = true
-		delete(k.tasks, t.handle)
-		k.kept -= len(t.result)
-		size += 28 + len(t.result)
-		l.of = append(l.of, t)
+		t.delivered = true
+		delete(caller.tasks, t.handle)
+		caller.kept -= len(t.result)
+		size += resultHeader + len(t.result)
+		r.of = append(r.of, t)
 	}
+
 	take(t)
 	n := 0
-	for ; n < len(k.done); n++ {
-		other := k.done[n]
-		if other.told {
+	for ; n < len(caller.done); n++ {
+		other := caller.done[n]
+		if other.delivered {
 			continue
 		}
-		if size+28+len(other.result) > inlineAnswer {
+		if size+resultHeader+len(other.result) > inlineAnswer {
 			break
 		}
 		take(other)
 	}
-	if k.done = k.done[n:]; len(k.done) == 0 {
-		k.done = nil
+
+	if caller.done = caller.done[n:]; len(caller.done) == 0 {
+		caller.done = nil
 	}
-	return l
+	return r
 }
 
 // NextTask is a runner's call for its next task: its last one has ended, with that
@@ -336,60 +339,72 @@ func (d *Dispatch) tellLocked(k *taskCaller, t *task) letter {
 // loop.
 func (d *Dispatch) NextTask(c *link.Conn, pool string, number uint64, outcome link.Outcome, result []byte) error {
 	d.mu.Lock()
-	p, th := d.pools[pool], d.runners[c]
-	if th != nil && th.leaving && th.pool.Name == pool { // the pool may be gone, or another of that name
-		p = th.pool
+	p, runner := d.pools[pool], d.runners[c]
+	if runner != nil && runner.leaving && runner.pool.Name == pool { // the pool may be gone, or another of that name
+		p = runner.pool
 	}
 	if p == nil {
 		d.mu.Unlock()
-		d.cfg.Log.Warn("a script asked for tasks of a pool that the configuration does not name; add it as [[pool]]", "pool", pool, "pid", c.Peer.PID)
+		d.cfg.Log.Warn("a script asked for tasks of a pool that the configuration does not name; add it as [[pool]]",
+			"pool", pool, "pid", c.Peer.PID)
 		return c.Answer(0, nil)
 	}
-	if th == nil {
+
+	if runner == nil {
 		_, retired := d.retired[c.Peer.PID]
-		th = &taskRunner{conn: c, pool: p, leaving: retired}
-		d.runners[c] = th
+		runner = &taskRunner{conn: c, pool: p, leaving: retired}
+		d.runners[c] = runner
 	}
-	if th.pool != p || slices.Contains(p.free, th) {
+	if runner.pool != p || slices.Contains(p.free, runner) {
 		d.mu.Unlock()
 		return fmt.Errorf("%w: a runner of pool %q that waits, or is another's, asked for a task", link.ErrFrame, pool)
 	}
-	if last := th.running; last != nil && last.number != number {
+
+	if last := runner.running; last != nil && last.number != number {
 		number, outcome, result = last.number, link.Broke, []byte("the worker went on without its result")
 	}
-	told := d.endLocked(number, outcome, result)
-	var next letter
+	concluded := d.endLocked(number, outcome, result)
+
+	var next reply
 	switch t := p.head; {
-	case th.leaving || d.closed:
-		next = letter{conn: c}
+	case runner.leaving || d.closed:
+		next = reply{conn: c}
 	case t != nil:
 		d.unqueueLocked(t)
-		next = d.beginLocked(t, th)
+		next = d.beginLocked(t, runner)
 	default:
-		p.free = append(p.free, th)
+		p.free = append(p.free, runner)
 	}
 	d.idleLocked()
 	d.mu.Unlock()
+
 	d.post(next)
-	d.post(told)
+	d.post(concluded)
 	return nil
 }
 
-// post writes an answer. A peer that is gone needs none: Closed sees to what it had.
-func (d *Dispatch) post(l letter) {
-	if l.conn == nil {
+func (d *Dispatch) postAll(replies []reply) {
+	for _, r := range replies {
+		d.post(r)
+	}
+}
+
+// post writes an answer. A peer that is gone needs none: Closed cleans up after it.
+func (d *Dispatch) post(r reply) {
+	if r.conn == nil {
 		return
 	}
-	size := len(l.body)
-	for _, t := range l.of {
-		size += 28 + len(t.result)
+	size := len(r.body)
+	for _, t := range r.of {
+		size += resultHeader + len(t.result)
 	}
 	write := func() {
-		for _, t := range l.of {
-			l.body = link.AppendResult(l.body, t.handle, t.outcome, t.result)
+		for _, t := range r.of {
+			r.body = link.AppendResult(r.body, t.handle, t.outcome, t.result)
 		}
-		_ = l.conn.Answer(l.code, l.body)
+		_ = r.conn.Answer(r.code, r.body)
 	}
+
 	if size <= inlineAnswer {
 		write()
 		return

@@ -15,100 +15,107 @@ const maxAwait = 365 * 24 * time.Hour
 func (d *Dispatch) Await(c *link.Conn, handle int64, timeout time.Duration) error {
 	timeout = min(max(timeout, 0), maxAwait)
 	d.mu.Lock()
-	k := d.callers[c]
+	caller := d.callers[c]
 	var t *task
-	if k != nil {
-		t = k.tasks[handle]
+	if caller != nil {
+		t = caller.tasks[handle]
 	}
 	if t == nil {
 		d.mu.Unlock()
 		return c.Answer(5, fmt.Appendf(nil, "the node knows no handle %d of this connection", handle))
 	}
-	if k.awaited != nil {
+
+	if caller.awaited != nil {
 		d.mu.Unlock()
 		return fmt.Errorf("%w: a connection awaits one handle at a time", link.ErrFrame)
 	}
+
 	if t.outcome != link.NoOutcome {
-		l := d.tellLocked(k, t)
+		r := d.resultsLocked(caller, t)
 		d.mu.Unlock()
-		d.post(l)
+		d.post(r)
 		return nil
 	}
-	k.awaited, k.timeout = t, timeout
+
+	caller.awaited, caller.timeout = t, timeout
 	if timeout == 0 {
-		l, hits := d.timeOutLocked(k)
+		r, stops := d.timeOutLocked(caller)
 		d.mu.Unlock()
-		d.post(l)
-		d.interrupt(hits)
+		d.post(r)
+		d.interrupt(stops)
 		return nil
 	}
-	k.deadline = d.cfg.Clock.Now().Add(timeout)
-	d.armLocked(k, timeout)
+
+	caller.deadline = d.cfg.Clock.Now().Add(timeout)
+	d.armLocked(caller, timeout)
 	d.mu.Unlock()
 	return nil
 }
 
-// armLocked sees to it that the caller's timer fires at the deadline or before, when it
-// is set again. So most calls set none. mu is held.
-func (d *Dispatch) armLocked(k *taskCaller, left time.Duration) {
-	if !k.fires.IsZero() && !k.fires.After(k.deadline) {
+// armLocked makes the caller's timer fire at the deadline or before. One that fires early is set again,
+// so most calls leave the timer alone. mu is held.
+func (d *Dispatch) armLocked(caller *taskCaller, left time.Duration) {
+	if !caller.fires.IsZero() && !caller.fires.After(caller.deadline) {
 		return
 	}
-	k.fires = k.deadline
-	if k.timer == nil {
-		k.timer = d.cfg.Clock.AfterFunc(left, func() { d.awaitedTooLong(k) })
+	caller.fires = caller.deadline
+	if caller.timer == nil {
+		caller.timer = d.cfg.Clock.AfterFunc(left, func() { d.awaitedTooLong(caller) })
 		return
 	}
-	k.timer.Reset(left)
+	caller.timer.Reset(left)
 }
 
 // awaitedTooLong is a caller's timer.
-func (d *Dispatch) awaitedTooLong(k *taskCaller) {
+func (d *Dispatch) awaitedTooLong(caller *taskCaller) {
 	d.mu.Lock()
 	now := d.cfg.Clock.Now()
-	if k.fires.After(now) || d.callers[k.conn] != k { // it was set anew meanwhile, or the caller is gone
+	if caller.fires.After(now) || d.callers[caller.conn] != caller { // it was set anew meanwhile, or the caller is gone
 		d.mu.Unlock()
 		return
 	}
-	k.fires = time.Time{}
-	if k.awaited == nil {
+
+	caller.fires = time.Time{}
+	if caller.awaited == nil {
 		d.mu.Unlock()
 		return
 	}
-	if left := k.deadline.Sub(now); left > 0 {
-		d.armLocked(k, left)
+	if left := caller.deadline.Sub(now); left > 0 {
+		d.armLocked(caller, left)
 		d.mu.Unlock()
 		return
 	}
-	l, hits := d.timeOutLocked(k)
+
+	r, stops := d.timeOutLocked(caller)
 	d.mu.Unlock()
-	d.post(l)
-	d.interrupt(hits)
+	d.post(r)
+	d.interrupt(stops)
 }
 
 // timeOutLocked cancels what the caller waits for and tells it so. mu is held.
-func (d *Dispatch) timeOutLocked(k *taskCaller) (letter, []hit) {
-	t := k.awaited
+func (d *Dispatch) timeOutLocked(caller *taskCaller) (reply, []taskInterrupt) {
+	t := caller.awaited
 	where := "its job runs"
 	if t.queued {
 		where = fmt.Sprintf("its job waits for a process of pool %q", t.pool.Name)
 	}
 	t.pool.figures.timedOut++
-	hits := d.cutLocked(t, "its caller's time-out was over")
-	l := d.concludeLocked(t, link.Broke, fmt.Appendf(nil, "no result within the time-out of %s: %s, and is cancelled", k.timeout, where))
+	stops := d.cutLocked(t, "its caller's time-out was over")
+	why := fmt.Appendf(nil, "no result within the time-out of %s: %s, and is cancelled", caller.timeout, where)
+	r := d.concludeLocked(t, link.Broke, why)
 	d.idleLocked()
-	return l, hits
+	return r, stops
 }
 
-// cutLocked takes a task from its queue, or its runner from it. It leaves its caller
-// alone. mu is held.
-func (d *Dispatch) cutLocked(t *task, why string) []hit {
+// cutLocked takes a task from its queue, or returns the interrupt for one that runs. It leaves the
+// caller alone. mu is held.
+func (d *Dispatch) cutLocked(t *task, why string) []taskInterrupt {
 	switch {
 	case t.queued:
 		d.unqueueLocked(t)
 	case t.runner != nil && d.running[t.number] == t:
 		t.cut = why
-		return []hit{{t.runner.conn.Peer.PID, t.number}}
+		return []taskInterrupt{{t.runner.conn.Peer.PID, t.number}}
 	}
 	return nil
 }
@@ -116,34 +123,35 @@ func (d *Dispatch) cutLocked(t *task, why string) []hit {
 // Abandon gives up all handles of a connection.
 func (d *Dispatch) Abandon(c *link.Conn) {
 	d.mu.Lock()
-	var hits []hit
-	if k := d.callers[c]; k != nil {
-		hits = d.abandonLocked(k, "the script that dispatched it has ended")
+	var stops []taskInterrupt
+	if caller := d.callers[c]; caller != nil {
+		stops = d.abandonLocked(caller, "the script that dispatched it has ended")
 		d.idleLocked()
 	}
 	d.mu.Unlock()
-	d.interrupt(hits)
+	d.interrupt(stops)
 }
 
 // abandonLocked cancels what a caller has not awaited. mu is held.
-func (d *Dispatch) abandonLocked(k *taskCaller, why string) (hits []hit) {
-	for _, t := range k.tasks {
+func (d *Dispatch) abandonLocked(caller *taskCaller, why string) (stops []taskInterrupt) {
+	for _, t := range caller.tasks {
 		if t.outcome == link.NoOutcome {
 			t.pool.figures.cancelled++
-			hits = append(hits, d.cutLocked(t, why)...)
+			stops = append(stops, d.cutLocked(t, why)...)
 		}
 	}
-	clear(k.tasks)
-	k.done, k.kept, k.awaited = nil, 0, nil
-	return hits
+	clear(caller.tasks)
+	caller.done, caller.kept, caller.awaited = nil, 0, nil
+	return stops
 }
 
 // waitedTooLong is a pool's timer: it breaks the tasks that found no runner in time.
 func (d *Dispatch) waitedTooLong(p *taskPool) {
 	d.mu.Lock()
 	now := d.cfg.Clock.Now()
-	var told []letter
+	var replies []reply
 	p.armed = false
+
 	for t := p.head; t != nil; t = p.head {
 		if left := p.MaxWait - now.Sub(t.at); left > 0 {
 			p.armed = true
@@ -156,19 +164,18 @@ func (d *Dispatch) waitedTooLong(p *taskPool) {
 		if p.figures.lastError != "" && d.runnersLocked(p) == 0 {
 			why += "; its script last failed with: " + p.figures.lastError
 		}
-		told = append(told, d.concludeLocked(t, link.Broke, []byte(why)))
+		replies = append(replies, d.concludeLocked(t, link.Broke, []byte(why)))
 	}
+
 	d.idleLocked()
 	d.mu.Unlock()
-	for _, l := range told {
-		d.post(l)
-	}
+	d.postAll(replies)
 }
 
 // runnersLocked counts the runners of a pool that are connected. mu is held.
 func (d *Dispatch) runnersLocked(p *taskPool) (n int) {
-	for _, th := range d.runners {
-		if th.pool == p {
+	for _, runner := range d.runners {
+		if runner.pool == p {
 			n++
 		}
 	}

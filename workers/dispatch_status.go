@@ -1,10 +1,7 @@
 package workers
 
 import (
-	"context"
 	"time"
-
-	"pogod/internal/link"
 )
 
 // taskFigures count what became of a pool's tasks since the node started.
@@ -17,7 +14,7 @@ type taskFigures struct {
 	lastErrorAt                       time.Time
 }
 
-// TaskPoolStatus is what status tells of a pool.
+// TaskPoolStatus is the status of a pool.
 type TaskPoolStatus struct {
 	Name        string
 	Script      string
@@ -48,6 +45,7 @@ func (d *Dispatch) Status() []TaskPoolStatus {
 			Done: f.done, Failed: f.failed, TimedOut: f.timedOut, Cancelled: f.cancelled,
 			Restarts: f.restarts, LastError: f.lastError, LastErrorAt: f.lastErrorAt,
 		}
+
 		if f.begun > 0 {
 			s.Wait = f.waited / time.Duration(f.begun)
 		}
@@ -62,117 +60,4 @@ func (d *Dispatch) Status() []TaskPoolStatus {
 		all = append(all, s)
 	}
 	return all
-}
-
-// Retire lets the runners of a process go: those that wait now, the others after their
-// task, and those that have not come yet when they do.
-func (d *Dispatch) Retire(pid int) {
-	d.mu.Lock()
-	d.retired[pid] = struct{}{}
-	var left []letter
-	for _, th := range d.runners {
-		if th.conn.Peer.PID == pid {
-			th.leaving = true
-		}
-	}
-	for _, p := range d.order {
-		kept := p.free[:0]
-		for _, th := range p.free {
-			if th.leaving {
-				left = append(left, letter{conn: th.conn})
-				continue
-			}
-			kept = append(kept, th)
-		}
-		p.free = kept
-	}
-	d.mu.Unlock()
-	for _, l := range left {
-		d.post(l)
-	}
-}
-
-// Left is told that a process has ended: its id may come again.
-func (d *Dispatch) Left(pid int) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	delete(d.retired, pid)
-}
-
-// Drain takes tasks of running tasks alone, waits until none is queued or runs, or ctx
-// ends, and then tells all runners to leave their loops. It reports whether all have ended;
-// Cut ends the others. Whoever dispatches is to have ended before.
-func (d *Dispatch) Drain(ctx context.Context) (idle bool) {
-	d.mu.Lock()
-	d.leaving = true
-	ended := make(chan struct{})
-	d.idle = ended
-	d.idleLocked()
-	d.mu.Unlock()
-	select {
-	case <-ended:
-	case <-ctx.Done():
-		return false
-	}
-	d.dismiss()
-	return true
-}
-
-// dismiss starts no task any more and lets the runners that wait go.
-func (d *Dispatch) dismiss() {
-	d.mu.Lock()
-	d.leaving, d.closed = true, true
-	var left []letter
-	for _, p := range d.order {
-		for _, th := range p.free {
-			left = append(left, letter{conn: th.conn})
-		}
-		p.free = nil
-	}
-	d.mu.Unlock()
-	for _, l := range left {
-		d.post(l)
-	}
-}
-
-// Cut breaks what is queued or runs, and lets all runners go.
-func (d *Dispatch) Cut() {
-	const why = "the node was shut down"
-	d.dismiss()
-	d.mu.Lock()
-	var told []letter
-	var hits []hit
-	for _, p := range d.order {
-		for t := p.head; t != nil; t = p.head {
-			d.unqueueLocked(t)
-			p.figures.failed++
-			told = append(told, d.concludeLocked(t, link.Broke, []byte(why+" before a process was free")))
-		}
-	}
-	for _, t := range d.running {
-		if t.cut == "" {
-			hits = append(hits, d.cutLocked(t, why)...)
-			t.pool.figures.failed++
-			told = append(told, d.concludeLocked(t, link.Broke, []byte(why+" while the job ran")))
-		}
-	}
-	d.mu.Unlock()
-	d.interrupt(hits)
-	for _, l := range told {
-		d.post(l)
-	}
-}
-
-// Close stops the timers and waits for answers that are being written. The link is to be
-// closed before.
-func (d *Dispatch) Close() {
-	d.Cut()
-	d.mu.Lock()
-	for _, p := range d.order {
-		if p.timer != nil {
-			p.timer.Stop()
-		}
-	}
-	d.mu.Unlock()
-	d.wg.Wait()
 }

@@ -26,16 +26,17 @@ func TestDispatchedTaskAndItsResult(t *testing.T) {
 	waits := script.await(2, time.Minute)
 	second := b.reply(runner.next("default", r.number, link.Returned, "one"))
 	third := b.reply(runner.next("default", second.number, link.Refused, "two"))
-	if second.message != "message 2" || third.message != "message 3" || second.number <= r.number || third.number <= second.number {
+	if second.message != "message 2" || third.message != "message 3" ||
+		second.number <= r.number || third.number <= second.number {
 		t.Errorf("%+v %+v", second, third)
 	}
 	// The result that is awaited, and with it that of another handle.
-	b.result(waits, told{2, link.Refused, "two"}, told{1, link.Returned, "one"})
+	b.result(waits, taskResult{2, link.Refused, "two"}, taskResult{1, link.Returned, "one"})
 	if r := b.reply(script.await(1, 0)); r.code != 5 || !strings.Contains(r.message, "no handle 1 ") {
 		t.Errorf("a result is told twice: %+v", r)
 	}
 	runner.next("default", third.number, link.Broke, "no result")
-	b.result(script.await(3, 0), told{3, link.Broke, "no result"})
+	b.result(script.await(3, 0), taskResult{3, link.Broke, "no result"})
 	if s := b.d.Status()[0]; s.Done != 1 || s.Failed != 2 || s.Waiting != 1 || s.Running != 0 || s.Queued != 0 {
 		t.Errorf("%+v", s)
 	}
@@ -62,10 +63,11 @@ func TestAwaitTimesOut(t *testing.T) {
 		default:
 		}
 		b.clock.Advance(1)
-		b.result(waits, told{x.handle, link.Broke, "no result within the time-out of 2s: " + x.where + ", and is cancelled"})
+		b.result(waits,
+			taskResult{x.handle, link.Broke, "no result within the time-out of 2s: " + x.where + ", and is cancelled"})
 	}
-	if hits := b.interrupts(); len(hits) != 1 || hits[0].number != r.number {
-		t.Errorf("%+v", hits)
+	if stops := b.interrupts(); len(stops) != 1 || stops[0].number != r.number {
+		t.Errorf("%+v", stops)
 	}
 	// The runner is occupied until it comes back; its result is nobody's.
 	if s := b.d.Status()[0]; s.TimedOut != 2 || s.Running != 1 || s.Queued != 1 {
@@ -90,15 +92,15 @@ func TestAwaitAgain(t *testing.T) {
 	waits := script.await(1, time.Second)
 	b.clock.await(t, time.Second)
 	r = b.reply(runner.next("default", r.number, link.Returned, "one"))
-	b.result(waits, told{1, link.Returned, "one"})
+	b.result(waits, taskResult{1, link.Returned, "one"})
 	b.clock.Advance(time.Second / 2)
 	waits = script.await(2, 3*time.Second)
 	b.clock.Advance(time.Second) // the first timer
 	b.clock.await(t, 2500*time.Millisecond)
 	b.clock.Advance(2 * time.Second)
-	b.result(waits, told{2, link.Broke, "no result within the time-out of 3s: its job runs, and is cancelled"})
-	if hits := b.interrupts(); len(hits) != 1 || hits[0].number != r.number {
-		t.Errorf("%+v", hits)
+	b.result(waits, taskResult{2, link.Broke, "no result within the time-out of 3s: its job runs, and is cancelled"})
+	if stops := b.interrupts(); len(stops) != 1 || stops[0].number != r.number {
+		t.Errorf("%+v", stops)
 	}
 }
 
@@ -113,12 +115,12 @@ func TestMaxWait(t *testing.T) {
 	waits := script.await(1, time.Hour)
 	b.clock.Advance(6 * time.Second)
 	const why = `no process of pool "slow" was free within 10s (its max_wait)`
-	b.result(waits, told{1, link.Broke, why})
+	b.result(waits, taskResult{1, link.Broke, why})
 	if s := b.d.Status()[0]; s.Queued != 1 || s.TimedOut != 1 {
 		t.Errorf("%+v", s)
 	}
 	b.clock.Advance(4 * time.Second)
-	b.result(script.await(2, 0), told{2, link.Broke, why})
+	b.result(script.await(2, 0), taskResult{2, link.Broke, why})
 	// The next one has its own time, after the queue was empty.
 	script.dispatch(3, "slow", "new")
 	b.clock.Advance(9 * time.Second)
@@ -145,8 +147,8 @@ func TestHandlesEndWithTheirScript(t *testing.T) {
 	if s := b.d.Status()[0]; s.Cancelled != 2 || s.Queued != 1 || s.Running != 1 {
 		t.Errorf("%+v", s)
 	}
-	if hits := b.interrupts(); len(hits) != 1 || hits[0].number != r.number {
-		t.Errorf("%+v", hits)
+	if stops := b.interrupts(); len(stops) != 1 || stops[0].number != r.number {
+		t.Errorf("%+v", stops)
 	}
 	for h := range int64(3) {
 		if r := b.reply(script.await(h, 0)); r.code != 5 {
@@ -185,7 +187,7 @@ func TestRunnerIsLost(t *testing.T) {
 		waits := script.await(int64(h), time.Hour)
 		idle.next("default", 0, 0, "")
 		runner.Close()
-		b.result(waits, told{int64(h), link.Broke, x.want})
+		b.result(waits, taskResult{int64(h), link.Broke, x.want})
 		idle.Close()
 		b.served(255, 2)
 		if s := b.d.Status()[0]; s.Waiting != 0 || s.Running != 0 || s.Failed != uint64(h+1) {
@@ -199,7 +201,8 @@ func TestScriptEndsWithinTask(t *testing.T) {
 	b := newDispatchBench(t)
 	script, runner := b.peer(), b.peer()
 	ended := func(number uint64, outcome link.Outcome, result string) {
-		code, _, err := runner.Call(link.Request(nil, link.TaskEnded).String("default").Int(int64(number)).Int(int64(outcome)).String(result).Int(255))
+		ended := link.Request(nil, link.TaskEnded).String("default").Int(int64(number)).Int(int64(outcome))
+		code, _, err := runner.Call(ended.String(result).Int(255))
 		if code != 1 || err != nil {
 			t.Fatal(code, err)
 		}
@@ -207,11 +210,11 @@ func TestScriptEndsWithinTask(t *testing.T) {
 	for h, x := range []struct {
 		outcome link.Outcome
 		said    string
-		want    told
+		want    taskResult
 	}{
-		{link.Broke, "exit(0)", told{0, link.Broke, `the worker of pool "default" failed: exit(0)`}},
-		{link.NoOutcome, "", told{1, link.Broke, "the script ended before the job returned"}},
-		{link.Returned, "{}", told{2, link.Returned, "{}"}},
+		{link.Broke, "exit(0)", taskResult{0, link.Broke, `the worker of pool "default" failed: exit(0)`}},
+		{link.NoOutcome, "", taskResult{1, link.Broke, "the script ended before the job returned"}},
+		{link.Returned, "{}", taskResult{2, link.Returned, "{}"}},
 	} {
 		script.dispatch(int64(h), "default", "x")
 		ended(b.reply(runner.next("default", 0, 0, "")).number, x.outcome, x.said)
@@ -228,13 +231,15 @@ func TestUnknownAndFullPools(t *testing.T) {
 	b := newDispatchBench(t)
 	script := b.peer()
 	script.dispatch(1, "nosuch", "x")
-	b.result(script.await(1, time.Hour), told{1, link.Broke, `unknown Pogo pool "nosuch": name it with [[pool]] in pogod.toml`})
+	b.result(script.await(1, time.Hour),
+		taskResult{1, link.Broke, `unknown Pogo pool "nosuch": name it with [[pool]] in pogod.toml`})
 	for h := range int64(maxQueued + 1) {
 		if err := script.Send(link.Request(nil, link.Dispatch).Int(h).String("default").String("x")); err != nil {
 			t.Fatal(err)
 		}
 	}
-	b.result(script.await(maxQueued, time.Hour), told{maxQueued, link.Broke, `pool "default" is full: 65536 jobs wait for a runner`})
+	b.result(script.await(maxQueued, time.Hour),
+		taskResult{maxQueued, link.Broke, `pool "default" is full: 65536 jobs wait for a runner`})
 	if s := b.d.Status()[0]; s.Queued != maxQueued || s.Failed != 1 {
 		t.Errorf("%+v", s)
 	}
@@ -268,7 +273,7 @@ func TestDispatchDrains(t *testing.T) {
 		b.d.mu.Unlock()
 	}
 	script.dispatch(2, "default", "too late")
-	b.result(script.await(2, 0), told{2, link.Broke, "the node is shutting down"})
+	b.result(script.await(2, 0), taskResult{2, link.Broke, "the node is shutting down"})
 	busy.dispatch(7, "default", "of the task that runs")
 	last := b.reply(waits)
 	if last.message != "of the task that runs" {
@@ -284,7 +289,7 @@ func TestDispatchDrains(t *testing.T) {
 	if r := b.reply(waits); r.code != 0 {
 		t.Errorf("%+v", r)
 	}
-	b.result(script.await(1, 0), told{1, link.Returned, "done"})
+	b.result(script.await(1, 0), taskResult{1, link.Returned, "done"})
 }
 
 func TestDispatchIsCut(t *testing.T) {
@@ -301,9 +306,11 @@ func TestDispatchIsCut(t *testing.T) {
 		t.Error("idle")
 	}
 	b.d.Cut()
-	b.result(waits, told{1, link.Broke, "the node was shut down while the job ran"}, told{2, link.Broke, "the node was shut down before a process was free"})
-	if hits := b.interrupts(); len(hits) != 1 || hits[0].number != r.number {
-		t.Errorf("%+v", hits)
+	b.result(waits,
+		taskResult{1, link.Broke, "the node was shut down while the job ran"},
+		taskResult{2, link.Broke, "the node was shut down before a process was free"})
+	if stops := b.interrupts(); len(stops) != 1 || stops[0].number != r.number {
+		t.Errorf("%+v", stops)
 	}
 	if r := b.reply(runner.next("default", r.number, link.Broke, "interrupted")); r.code != 0 {
 		t.Errorf("%+v", r)
@@ -328,11 +335,12 @@ func TestLargeResults(t *testing.T) {
 	}
 	runner.next("default", last, link.Returned, "small")
 	for _, h := range []int64{1, 0} {
-		if r := b.reply(script.await(h, 0)); len(r.results) != 1 || r.results[0].handle != h || r.results[0].result != big {
+		if r := b.reply(script.await(h, 0)); len(r.results) != 1 ||
+			r.results[0].handle != h || r.results[0].result != big {
 			t.Errorf("%d results", len(r.results))
 		}
 	}
-	b.result(script.await(2, 0), told{2, link.Returned, "small"})
+	b.result(script.await(2, 0), taskResult{2, link.Returned, "small"})
 }
 
 func TestResultsNotAwaitedAreBounded(t *testing.T) {
@@ -348,11 +356,12 @@ func TestResultsNotAwaitedAreBounded(t *testing.T) {
 	for range 3 {
 		r = b.reply(runner.next("default", r.number, link.Returned, mib))
 	}
-	b.result(script.await(2, 0), told{2, link.Broke, "the results that this script has not awaited have over 2 MiB: await them sooner"})
+	b.result(script.await(2, 0),
+		taskResult{2, link.Broke, "the results that this script has not awaited have over 2 MiB: await them sooner"})
 	waits := script.await(3, time.Hour) // one that is awaited is not kept
 	r = b.reply(runner.next("default", r.number, link.Returned, mib))
-	b.result(waits, told{3, link.Returned, mib})
-	b.result(script.await(0, 0), told{0, link.Returned, mib})
+	b.result(waits, taskResult{3, link.Returned, mib})
+	b.result(script.await(0, 0), taskResult{0, link.Returned, mib})
 	runner.next("default", r.number, link.Returned, mib)
-	b.result(script.await(4, 0), told{4, link.Returned, mib})
+	b.result(script.await(4, 0), taskResult{4, link.Returned, mib})
 }

@@ -21,7 +21,7 @@ type dispatchBench struct {
 	did   [256]chan struct{} // by operation, the frames that were served; 255 is a connection's end
 
 	mu     sync.Mutex // guards the rest
-	hits   []hit
+	stops  []taskInterrupt
 	ends   map[int]string // how a process ended
 	killed []int
 }
@@ -57,7 +57,7 @@ func newDispatchBench(t *testing.T, pools ...TaskPool) *dispatchBench {
 func (b *dispatchBench) Interrupt(pid int, number uint64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.hits = append(b.hits, hit{pid, number})
+	b.stops = append(b.stops, taskInterrupt{pid, number})
 }
 
 func (b *dispatchBench) Kill(pid int, _ string) bool {
@@ -74,10 +74,10 @@ func (b *dispatchBench) Ended(pid int) (Exit, bool) {
 	return Exit{How: how}, ok
 }
 
-func (b *dispatchBench) interrupts() []hit {
+func (b *dispatchBench) interrupts() []taskInterrupt {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return append([]hit(nil), b.hits...)
+	return append([]taskInterrupt(nil), b.stops...)
 }
 
 func (b *dispatchBench) Serve(c *link.Conn, op link.Op, f *link.Fields) (err error) {
@@ -140,8 +140,8 @@ func (p *taskPeer) dispatch(handle int64, pool, message string) {
 	p.b.served(link.Dispatch, 1)
 }
 
-// told is one result.
-type told struct {
+// taskResult is one result.
+type taskResult struct {
 	handle  int64
 	outcome link.Outcome
 	result  string
@@ -152,7 +152,7 @@ type taskReply struct {
 	code    int32
 	number  uint64 // of NextTask
 	message string
-	results []told // of Await
+	results []taskResult // of Await
 	err     error
 }
 
@@ -166,7 +166,7 @@ func (p *taskPeer) start(await bool, f link.Builder) <-chan taskReply {
 			r.message = string(body)
 		case await:
 			for f := link.NewFields(body); f.Done() != nil && len(r.results) < 1000; {
-				r.results = append(r.results, told{f.Int(), link.Outcome(f.Int()), f.String()})
+				r.results = append(r.results, taskResult{f.Int(), link.Outcome(f.Int()), f.String()})
 			}
 		default:
 			var m []byte
@@ -186,7 +186,8 @@ func (p *taskPeer) await(handle int64, timeout time.Duration) <-chan taskReply {
 
 // next asks for a task; number, outcome and result are those of the last.
 func (p *taskPeer) next(pool string, number uint64, outcome link.Outcome, result string) <-chan taskReply {
-	c := p.start(false, link.Request(nil, link.NextTask).String(pool).Int(int64(number)).Int(int64(outcome)).String(result))
+	next := link.Request(nil, link.NextTask).String(pool).Int(int64(number)).Int(int64(outcome)).String(result)
+	c := p.start(false, next)
 	p.b.served(link.NextTask, 1)
 	return c
 }
@@ -203,7 +204,7 @@ func (b *dispatchBench) reply(c <-chan taskReply) taskReply {
 }
 
 // result waits for an answer of Await that tells of exactly these.
-func (b *dispatchBench) result(c <-chan taskReply, want ...told) {
+func (b *dispatchBench) result(c <-chan taskReply, want ...taskResult) {
 	b.t.Helper()
 	if r := b.reply(c); r.code != 1 || fmt.Sprint(r.results) != fmt.Sprint(want) {
 		b.t.Errorf("got  %+v\nwant %+v", r, want)

@@ -1,16 +1,13 @@
-// Package workers starts what this node holds. Hosts starts the PHP hosts, starts them again
-// when they end, replaces them when there is new code, and says how they ended. Pools knows
-// every runner, hands it the jobs that the state machine reserved for it, and sees each attempt
-// to its end.
+// Package workers runs this node's PHP processes and gives them work. It has three parts.
 //
-// A runner is a PHP process that runs a worker script and asks for jobs: a host, or one on the
-// command line. One that waits in Next is a credit: the leader learns how many there are and
-// reserves that many jobs. Delivery is by replication: the node finds its jobs in its
-// own state. Pools reconciles and never acts on single entries: after entries were
-// applied, and whenever a runner came free, it compares the reservations of the node's
-// session with the attempts that it has started. What is missing is started, what the
-// state no longer has is interrupted.
+// Hosts starts the PHP hosts, restarts them when they end, and replaces them in a reload.
 //
-// Dispatch is apart from all that: it hands tasks from one PHP process to the runners of a
-// pool, on this node and in memory.
+// Runners serves each [[worker]], and the schedules. A runner is a PHP process that runs a worker script
+// and asks for jobs, in a host or on the command line. One that waits in Next is a credit: the leader
+// learns how many there are and reserves that many jobs. No message delivers them: the node finds them in
+// its own replicated state. Whenever entries were applied or a runner came free, reconcile compares the
+// reservations of the node's session with the attempts that run. It starts what is missing, and
+// interrupts what the state no longer has.
+//
+// Dispatch serves each [[pool]]: it hands tasks from one PHP process to another, on this node and in memory.
 package workers

@@ -10,29 +10,21 @@ import (
 // Drain stops handing out jobs, tells waiting runners to leave their loops, and waits
 // until no attempt runs or ctx ends. It reports whether all have ended; Cut ends the
 // others.
-func (p *Pools) Drain(ctx context.Context) (idle bool) {
-	p.mu.Lock()
-	p.draining = true
-	var waiting []*runner
-	for _, t := range p.runners {
-		if t.waiting {
-			t.waiting = false
-			waiting = append(waiting, t)
-		}
-	}
-	answer := p.drainReservers()
+func (rs *Runners) Drain(ctx context.Context) (idle bool) {
+	rs.mu.Lock()
+	rs.draining = true
+	answer := rs.drainReservers()
 	ended := make(chan struct{})
-	if len(p.attempts) == 0 {
+	if len(rs.attempts) == 0 {
 		close(ended)
 	} else {
-		p.idle = ended
+		rs.idle = ended
 	}
-	p.mu.Unlock()
-	p.signal()
+	rs.mu.Unlock()
+
+	rs.dismissWaiting()
 	answer()
-	for _, t := range waiting {
-		_ = t.conn.Answer(0, nil) // a runner that is gone needs no answer
-	}
+
 	select {
 	case <-ended:
 		return true
@@ -43,24 +35,25 @@ func (p *Pools) Drain(ctx context.Context) (idle bool) {
 
 // Cut interrupts the attempts that still run and releases their jobs, as interruptions.
 // Drain first.
-func (p *Pools) Cut() {
-	p.mu.Lock()
+func (rs *Runners) Cut() {
+	rs.mu.Lock()
 	var left []*attempt
-	for _, a := range p.attempts {
+	for _, a := range rs.attempts {
 		if !a.cut.done {
 			a.cut = cut{true, command.Interrupted, "the node was shut down while it ran"}
 		}
 		left = append(left, a)
 	}
-	p.mu.Unlock()
+	rs.mu.Unlock()
+
 	var released sync.WaitGroup // together, so that they share log entries
 	for _, a := range left {
-		if a.t.stop != nil { // its job is released when it has ended, which Close waits for
-			a.t.stop()
+		if a.runner.stop != nil { // its job is released when it has ended, which Close waits for
+			a.runner.stop()
 			continue
 		}
-		p.cfg.Processes.Interrupt(a.t.conn.Peer.PID, a.d.Lease)
-		released.Go(func() { p.finish(a, command.Interrupted, "") })
+		rs.cfg.Processes.Interrupt(a.runner.conn.Peer.PID, a.delivery.Lease)
+		released.Go(func() { rs.finish(a, command.Interrupted, "") })
 	}
 	released.Wait()
 }

@@ -93,7 +93,8 @@ type fakeState struct {
 func newFakeState() *fakeState {
 	return &fakeState{
 		changed: make(chan struct{}), session: 7, applied: 10, lease: 100, opened: make(chan struct{}, 1),
-		running: map[uint64]bool{}, before: map[uint64]func(){}, settled: map[uint64]bool{}, settling: map[uint64]bool{}, how: map[int]Exit{},
+		running: map[uint64]bool{}, before: map[uint64]func(){},
+		settled: map[uint64]bool{}, settling: map[uint64]bool{}, how: map[int]Exit{},
 		ready: map[string]uint64{},
 	}
 }
@@ -143,7 +144,7 @@ func (s *fakeState) await(t *testing.T, what string, ok func() bool) {
 		select {
 		case <-changed:
 		case <-late:
-			t.Fatalf("waited in vain: %s", what)
+			t.Fatalf("timed out: %s", what)
 		}
 	}
 }
@@ -222,7 +223,9 @@ func (s *fakeState) Settling(lease uint64) bool {
 	return s.settling[lease] || s.settled[lease]
 }
 
-func (s *fakeState) End(_ context.Context, d *queue.Delivery, cause command.Cause, reason string) (released bool, err error) {
+func (s *fakeState) End(
+	_ context.Context, d *queue.Delivery, cause command.Cause, reason string,
+) (released bool, err error) {
 	s.apply(func() {
 		delete(s.running, d.Lease)
 		if released = !s.settled[d.Lease]; released {
@@ -298,7 +301,10 @@ type seen struct {
 func (s *fakeState) seen() seen {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return seen{slices.Clone(s.ends), slices.Clone(s.gaveBack), slices.Clone(s.interrupts), s.credits, len(s.running), s.applied, slices.Clone(s.killed)}
+	return seen{
+		slices.Clone(s.ends), slices.Clone(s.gaveBack), slices.Clone(s.interrupts),
+		s.credits, len(s.running), s.applied, slices.Clone(s.killed),
+	}
 }
 
 // free returns what was offered for a pool last, -1 for nothing; mu is held.

@@ -32,17 +32,17 @@ type host struct {
 	process   *os.Process
 	control   *link.Conn       // nil until it said Ready
 	version   string           // of its PHP; "" until then
-	pages     link.PageFigures // as it told them last
+	pages     link.PageFigures // its last report
 	ready     bool
 	readyAt   time.Time
-	begun     bool // it was told that work may come
-	leaving   bool // it gets no new work, and ends when it is idle
-	drained   bool // and nobody takes over
-	killed    bool // by the node
-	why       string
-	down      string        // of the HTTP process: why it was told to refuse requests
-	release   uint64        // likewise: whose files and pages it was told to serve
-	serves    uint64        // likewise: and said that it does
+	begun     bool          // it was sent Begin
+	leaving   bool          // it gets no new work, and ends when it is idle
+	drained   bool          // and nobody takes over
+	killed    bool          // by the node
+	why       string        // the node killed it
+	down      string        // of the HTTP process: the last Down that it was sent, which is why it refuses requests
+	release   uint64        // of the HTTP process: the last release that it was sent
+	serves    uint64        // of the HTTP process: the last release that it has confirmed
 	over      chan struct{} // closed when it has ended
 	exit      *Exit         // nil until then
 	banner    string        // what Go's runtime printed of a fatal signal
@@ -90,6 +90,7 @@ func (h *Hosts) live(x *host) {
 	if h.stopping {
 		leaving = h.drainLocked()
 	}
+
 	if h.ended = append(h.ended, x); len(h.ended) > keptEnded {
 		if old := h.ended[0]; h.byPID[old.pid] == old {
 			delete(h.byPID, old.pid)
@@ -97,11 +98,12 @@ func (h *Hosts) live(x *host) {
 		h.ended = h.ended[1:]
 	}
 	h.mu.Unlock()
+
 	if x.pid != 0 {
 		h.cfg.Left(x.pid)
 	}
 	h.dismiss(link.Drain, leaving)
-	h.tellWeb()
+	h.updateWeb()
 }
 
 // ending says how the process has ended; err is why there was none.
@@ -109,7 +111,9 @@ func (x *host) ending(state *os.ProcessState, err error) *Exit {
 	if err != nil {
 		return &Exit{How: err.Error(), Planned: x.leaving || x.killed}
 	}
-	e := &Exit{How: exitReason(state, x.banner), Well: state.Success(), Planned: x.killed || x.leaving && state.Success()}
+
+	e := &Exit{How: exitReason(state, x.banner), Well: state.Success()}
+	e.Planned = x.killed || x.leaving && e.Well
 	switch {
 	case x.killed && x.why != "":
 		e.How += " by the node: " + x.why
@@ -142,6 +146,7 @@ func (h *Hosts) run(x *host) (state *os.ProcessState, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("start PHP host %s: %w", x.place.set.Spec.Name, err)
 	}
+
 	h.mu.Lock()
 	x.pid, x.process = process.Pid, process
 	h.byPID[x.pid] = x
@@ -150,6 +155,7 @@ func (h *Hosts) run(x *host) (state *os.ProcessState, err error) {
 	}
 	h.announceLocked()
 	h.mu.Unlock()
+
 	return process.Wait()
 }
 
@@ -160,6 +166,7 @@ func (h *Hosts) start(x *host, output *os.File) (*os.Process, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var files []*os.File
 	if set.Listener != nil {
 		files = []*os.File{set.Listener}

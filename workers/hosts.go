@@ -14,7 +14,7 @@ import (
 	"pogod/internal/link"
 )
 
-// Set is alike PHP hosts: those of a worker, of a pool, or of the pages. The HTTP process,
+// Set is a group of equal PHP hosts: those of a worker, of a pool, or of the pages. The HTTP process,
 // whose specification has Web, is a set of one that runs no PHP.
 type Set struct {
 	Spec     link.HostSpec     // its paths are resolved, symlinks too, when a release begins
@@ -36,8 +36,8 @@ type HostsConfig struct {
 	// Printed takes what the attempt with a lease printed, to be kept with its job; nil:
 	// nobody does.
 	Printed func(lease uint64, text string)
-	// Leave is told the process id of a host that gets no new work from now on, and Left
-	// that it has ended. nil: nobody is told.
+	// Leave is called with the process id of a host that gets no more work, and Left when it has ended.
+	// Both may be nil.
 	Leave, Left func(pid int)
 	Clock       clock.Clock
 	Log         *slog.Logger
@@ -53,7 +53,7 @@ type Hosts struct {
 	cfg     HostsConfig
 	starter *starter
 	wg      sync.WaitGroup
-	wake    chan struct{} // holds one signal: steer is to look again
+	wake    chan struct{} // holds one signal: keep must look again
 	over    chan struct{} // closed when everything has ended
 
 	mu       sync.Mutex // guards what follows, and the fields of release, place and host
@@ -68,12 +68,12 @@ type Hosts struct {
 	changed  chan struct{} // closed and made anew when a host's state changes
 }
 
-// keptEnded is how many hosts are remembered that have ended: who lost a connection asks how.
+// keptEnded is how many hosts are remembered after their end, for Ended.
 const keptEnded = 256
 
-// record is what is told of a set, through all its hosts.
+// record is the history of a set, over all its hosts.
 type record struct {
-	restarts uint64 // hosts that ended by no wish of anybody
+	restarts uint64 // hosts that ended unexpectedly
 	lastExit string // how the last of them ended
 	pages    PageStatus
 }
@@ -101,7 +101,7 @@ func (h *Hosts) Start() {
 	h.now = h.releaseLocked(h.cfg.Sets)
 	h.places = slices.Clone(h.now.places)
 	for _, p := range h.places {
-		p.serves = true // there is nothing that could go on in its stead
+		p.serves = true // there is no older release to wait for
 	}
 	h.mu.Unlock()
 	go h.keep() // ended by Stop
@@ -158,6 +158,7 @@ func (h *Hosts) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 			return err
 		}
 		return h.isReady(c, version)
+
 	case link.Output:
 		worker, lease, text := f.String(), f.Int(), f.String()
 		if err := f.Done(); err != nil {
@@ -165,18 +166,21 @@ func (h *Hosts) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		}
 		h.Output(worker, uint64(lease), text)
 		return nil
+
 	case link.Sync:
 		number := f.Int()
 		if err := f.Done(); err != nil {
 			return err
 		}
 		return c.Send(link.Request(nil, link.Synced).Int(number))
+
 	case link.Access:
 		lines := f.String()
 		if err := f.Done(); err != nil {
 			return err
 		}
 		return h.access(lines)
+
 	case link.Root:
 		release := f.Int()
 		if err := f.Done(); err != nil {
@@ -189,6 +193,7 @@ func (h *Hosts) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 			h.mu.Unlock()
 		}
 		return nil
+
 	case link.Pages:
 		figures := f.Bytes()
 		if err := f.Done(); err != nil {
@@ -199,58 +204,70 @@ func (h *Hosts) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 	return fmt.Errorf("%w: operation %d on a control connection", link.ErrFrame, op)
 }
 
-// isReady takes the word of a host that work may come. If that completes a release, it takes
-// over.
+// isReady handles a host's Ready. If it is the last of a new release, that takes over.
 func (h *Hosts) isReady(c *link.Conn, version string) error {
 	x := h.started(c.Peer.PID)
 	if x == nil {
 		return errors.New("a process that this node has not started says that it is a host")
 	}
+
 	h.mu.Lock()
 	x.control, x.version, x.ready, x.readyAt = c, version, true, h.cfg.Clock.Now()
-	x.place.heard = true
-	unheard, op := x.leaving, link.Retire // it was not there to hear it
+	x.place.tried = true
+	dismissed, op := x.leaving, link.Retire // dismissed before it had a control connection
 	if h.stopping {
 		op = link.Drain
 	}
+
 	begin, retire := h.takeOverLocked()
 	h.announceLocked()
 	h.mu.Unlock()
 
-	if unheard {
+	if dismissed {
 		return c.Send(link.Request(nil, op))
 	}
 	h.replace(retire, begin)
 	return nil
 }
 
-// startedWithin is how long a process that speaks is waited for that the node has just forked:
-// it may be quicker than the word of its parent.
+// startedWithin is how long started waits: a new host may connect before its parent has reported its
+// process id.
 const startedWithin = 5 * time.Second
 
 // started returns the host with that process id, nil when there is none.
 func (h *Hosts) started(pid int) *host {
 	ctx, cancel := context.WithTimeout(context.Background(), startedWithin)
 	defer cancel()
+
+	var x *host
+	if !h.waitUntil(ctx, func() bool { x = h.byPID[pid]; return x != nil && x.exit == nil }) {
+		return nil
+	}
+	return x
+}
+
+// waitUntil waits until done, which it calls under mu after each change. false: ctx has ended first.
+func (h *Hosts) waitUntil(ctx context.Context, done func() bool) bool {
 	for {
 		h.mu.Lock()
-		x, changed := h.byPID[pid], h.changed
+		ok, changed := done(), h.changed
 		h.mu.Unlock()
-		if x != nil && x.exit == nil {
-			return x
+		if ok {
+			return true
 		}
+
 		select {
 		case <-changed:
 		case <-ctx.Done():
-			return nil
+			return false
 		}
 	}
 }
 
 // replace lets hosts go, and others begin. mu is not held.
 func (h *Hosts) replace(retire, begin []*host) {
-	h.dismiss(link.Retire, retire) // first: what waits there is not to get what the new ones can have
-	h.tellWeb()
+	h.dismiss(link.Retire, retire) // first, so that new work goes to the new hosts
+	h.updateWeb()
 	h.begin(begin)
 }
 
@@ -262,9 +279,8 @@ func (h *Hosts) begin(hosts []*host) {
 	}
 }
 
-// dismiss tells hosts to end when they are idle: op is Retire or Drain. One that is not ready
-// yet is told when it is. Who gives them work is told of those that retire: in a drain of all
-// he knows himself, and when. mu is not held.
+// dismiss tells hosts to end when they are idle: op is Retire, Drain or Hurry. isReady does it for one that
+// is not ready yet. Only Retire calls cfg.Leave: in a shutdown the node decides when work stops. mu is not held.
 func (h *Hosts) dismiss(op link.Op, hosts []*host) {
 	for _, x := range hosts {
 		h.mu.Lock()
@@ -279,25 +295,28 @@ func (h *Hosts) dismiss(op link.Op, hosts []*host) {
 	}
 }
 
-// tellWeb tells the HTTP process whether its requests wait for a PHP host that will come, or
+// updateWeb tells the HTTP process whether its requests wait for a PHP host that will come, or
 // are to be refused, and where the files are that belong to the release. mu is not held.
-func (h *Hosts) tellWeb() {
+func (h *Hosts) updateWeb() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	why := h.refusalLocked()
 	root, number := h.now.site()
+
 	for _, p := range h.places {
 		x := p.host
 		if p.set.Spec.Web == nil || x == nil || !x.begun {
 			continue
 		}
+
+		// A send fails only when the process has ended.
 		if x.release != number {
 			x.release = number
-			_ = x.control.Send(link.Request(nil, link.Root).String(root).Int(int64(number))) // one that is gone has ended
+			_ = x.control.Send(link.Request(nil, link.Root).String(root).Int(int64(number)))
 		}
 		if x.down != why {
 			x.down = why
-			_ = x.control.Send(link.Request(nil, link.Down).String(why)) // likewise
+			_ = x.control.Send(link.Request(nil, link.Down).String(why))
 		}
 	}
 }
@@ -343,6 +362,7 @@ func (h *Hosts) Ended(pid int) (e Exit, ok bool) {
 	if x == nil {
 		return Exit{}, false
 	}
+
 	over := make(chan struct{})
 	t := h.cfg.Clock.AfterFunc(endedWithin, func() { close(over) })
 	defer t.Stop()
@@ -379,8 +399,7 @@ func (h *Hosts) Drain() {
 	h.dismiss(link.Drain, leaving)
 }
 
-// drainLocked closes the places of all hosts that nobody needs any more, and returns those who
-// are to be told. mu is held.
+// drainLocked closes the places that are no longer needed, and returns the hosts to dismiss. mu is held.
 func (h *Hosts) drainLocked() (leaving []*host) {
 	serving := slices.ContainsFunc(h.places, func(p *place) bool { return p.set.Spec.Web != nil && p.host != nil })
 	for _, p := range slices.Clone(h.places) {
@@ -422,6 +441,7 @@ func (h *Hosts) Stop(ctx context.Context) {
 		return
 	case <-ctx.Done():
 	}
+
 	h.mu.Lock()
 	for _, x := range h.runningLocked() {
 		x.killLocked("")

@@ -17,12 +17,12 @@ const (
 	hostDraining = "draining"
 )
 
-// HostStatus is what status tells of the hosts of a set.
+// HostStatus is the status of the hosts of a set.
 type HostStatus struct {
 	Name      string
 	Size      int        // as configured
 	Hosts     []HostLife // that run now: more than Size while they are replaced
-	Restarts  uint64     // hosts that ended by no wish of anybody
+	Restarts  uint64     // hosts that ended unexpectedly
 	LastExit  string     // how the last of these ended, "" if none has
 	Version   string     // of PHP, "" before one is ready
 	StartedAt time.Time  // of the oldest that is ready; zero: none is
@@ -60,6 +60,7 @@ func (h *Hosts) Status() []HostStatus {
 		}
 		return i
 	}
+
 	for _, s := range h.now.sets {
 		add(s.Spec.Name, s.Size)
 	}
@@ -82,10 +83,14 @@ func (h *Hosts) Status() []HostStatus {
 func (h *Hosts) NotReady() string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	return h.notReadyLocked()
+}
+
+func (h *Hosts) notReadyLocked() string {
 	var missing []string
 	for i := range h.now.sets {
 		set := &h.now.sets[i]
-		serve, unheard := 0, 0
+		serve, untried := 0, 0
 		for _, p := range h.now.places {
 			if p.set.Spec.Name != set.Spec.Name {
 				continue
@@ -93,11 +98,12 @@ func (h *Hosts) NotReady() string {
 			if p.host != nil && p.host.begun {
 				serve++
 			}
-			if !p.heard {
-				unheard++
+			if !p.tried {
+				untried++
 			}
 		}
-		if clients := set.Spec.Web != nil || set.Spec.Pages != nil; clients && serve > 0 || !clients && unheard == 0 {
+
+		if clients := set.Spec.Web != nil || set.Spec.Pages != nil; clients && serve > 0 || !clients && untried == 0 {
 			continue
 		}
 		text := fmt.Sprintf("PHP host %s is not ready", set.Spec.Name)
@@ -111,37 +117,17 @@ func (h *Hosts) NotReady() string {
 
 // WaitReady waits until NotReady says "" or ctx ends.
 func (h *Hosts) WaitReady(ctx context.Context) error {
-	for {
-		h.mu.Lock()
-		changed := h.changed
-		h.mu.Unlock()
-		missing := h.NotReady()
-		if missing == "" {
-			return nil
-		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			return fmt.Errorf("%s: %w", missing, ctx.Err())
-		}
+	var missing string
+	if !h.waitUntil(ctx, func() bool { missing = h.notReadyLocked(); return missing == "" }) {
+		return fmt.Errorf("%s: %w", missing, ctx.Err())
 	}
+	return nil
 }
 
 // WaitStopped waits until the hosts for which of holds have ended for good, or ctx ends.
 // Drain first.
 func (h *Hosts) WaitStopped(ctx context.Context, of func(*link.HostSpec) bool) {
-	for {
-		h.mu.Lock()
-		changed := h.changed
-		left := slices.ContainsFunc(h.places, func(p *place) bool { return p.host != nil && of(&p.set.Spec) })
-		h.mu.Unlock()
-		if !left {
-			return
-		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			return
-		}
-	}
+	h.waitUntil(ctx, func() bool {
+		return !slices.ContainsFunc(h.places, func(p *place) bool { return p.host != nil && of(&p.set.Spec) })
+	})
 }

@@ -165,7 +165,8 @@ func TestStopLetsHostsDrain(t *testing.T) {
 	if s := b.hosts.Status()[0]; len(s.Hosts) != 0 || s.Restarts != 0 {
 		t.Errorf("%+v", s)
 	}
-	if err := b.hosts.Reload(t.Context()); !errors.Is(err, ErrReload) || !strings.Contains(err.Error(), "shutting down") {
+	if err := b.hosts.Reload(t.Context()); !errors.Is(err, ErrReload) ||
+		!strings.Contains(err.Error(), "shutting down") {
 		t.Error(err)
 	}
 }
@@ -309,7 +310,10 @@ func TestPagesAreCountedOverLives(t *testing.T) {
 	want(PageStatus{})
 	tell(first, 10)
 	tell(first, 15)
-	want(PageStatus{Requests: 15, Busy: 2, Waiting: 1, Restarts: 1, Crashes: 2, Failed: 3, LastError: "why", LastErrorAt: time.UnixMilli(15)})
+	want(PageStatus{
+		Requests: 15, Busy: 2, Waiting: 1, Restarts: 1, Crashes: 2, Failed: 3,
+		LastError: "why", LastErrorAt: time.UnixMilli(15),
+	})
 
 	if err := b.hosts.Reload(t.Context()); err != nil {
 		t.Fatal(err)
@@ -317,11 +321,17 @@ func TestPagesAreCountedOverLives(t *testing.T) {
 	second := b.states(hostReady, hostDraining)[0]
 	tell(second, 4)
 	tell(first, 16) // it still finishes what it runs
-	want(PageStatus{Requests: 20, Busy: 4, Waiting: 2, Restarts: 2, Crashes: 4, Failed: 6, LastError: "why", LastErrorAt: time.UnixMilli(16)})
+	want(PageStatus{
+		Requests: 20, Busy: 4, Waiting: 2, Restarts: 2, Crashes: 4, Failed: 6,
+		LastError: "why", LastErrorAt: time.UnixMilli(16),
+	})
 
 	b.hosts.Interrupt(first, dieOfKill)
 	b.states(hostReady)
-	want(PageStatus{Requests: 20, Busy: 2, Waiting: 1, Restarts: 2, Crashes: 4, Failed: 6, LastError: "why", LastErrorAt: time.UnixMilli(16)})
+	want(PageStatus{
+		Requests: 20, Busy: 2, Waiting: 1, Restarts: 2, Crashes: 4, Failed: 6,
+		LastError: "why", LastErrorAt: time.UnixMilli(16),
+	})
 }
 
 // leftHosts keeps what Hosts says of processes that get no new jobs.
@@ -341,7 +351,7 @@ func (k *leftHosts) listen(c *HostsConfig) {
 	c.Left = func(pid int) { k.left <- pid }
 }
 
-func (k *leftHosts) told() []int {
+func (k *leftHosts) dismissed() []int {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return slices.Clone(k.leave)

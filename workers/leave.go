@@ -6,72 +6,76 @@ import (
 
 // Leave stops handing out jobs to the runners of a host, by its process id: those that
 // wait are told to leave their loops, the others when they ask. What runs there goes on.
-func (p *Pools) Leave(pid int) {
-	p.mu.Lock()
-	p.leaving[pid] = struct{}{}
+func (rs *Runners) Leave(pid int) {
+	rs.mu.Lock()
+	rs.leaving[pid] = struct{}{}
+	rs.mu.Unlock()
+	rs.dismissWaiting()
+}
+
+// dismissWaiting tells the waiting runners that get no more jobs to leave their loops.
+func (rs *Runners) dismissWaiting() {
+	rs.mu.Lock()
 	var waiting []*runner
-	for _, t := range p.runners {
-		if t.conn.Peer.PID != pid {
-			continue
-		}
-		t.soon = false
-		if t.waiting {
-			t.waiting = false
-			waiting = append(waiting, t)
+	for _, r := range rs.runners {
+		if r.waiting && rs.leavesLocked(r) {
+			r.waiting = false
+			waiting = append(waiting, r)
 		}
 	}
-	p.mu.Unlock()
-	p.signal()
-	for _, t := range waiting {
-		_ = t.conn.Answer(0, nil) // a runner that is gone needs no answer
+	rs.mu.Unlock()
+
+	rs.signal()
+	for _, r := range waiting {
+		_ = r.conn.Answer(0, nil) // a runner that is gone needs no answer
 	}
 }
 
-// Left is told that a host has ended: its process id may come again.
-func (p *Pools) Left(pid int) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	delete(p.leaving, pid)
+// Left is called when a host has ended: its process id may come again.
+func (rs *Runners) Left(pid int) {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	delete(rs.leaving, pid)
 }
 
 // leavesLocked says whether a runner gets no more jobs: the node drains, its host is let
-// go, its pool is gone or has no runners, or its script has had its share. mu is held.
-func (p *Pools) leavesLocked(t *runner) bool {
-	if _, ok := p.leaving[t.conn.Peer.PID]; ok || p.draining {
+// go, its worker is gone or has no runners, or its script has had its share. mu is held.
+func (rs *Runners) leavesLocked(r *runner) bool {
+	if _, ok := rs.leaving[r.conn.Peer.PID]; ok || rs.draining {
 		return true
 	}
-	pool := p.pool(t.worker)
-	return pool == nil || pool.Program != nil || pool.MaxJobs > 0 && t.jobs >= pool.MaxJobs
+	worker := rs.worker(r.worker)
+	return worker == nil || worker.Program != nil || worker.MaxJobs > 0 && r.jobs >= worker.MaxJobs
 }
 
-// leastGrace is what an interrupted attempt gets to come back, whatever kill_grace says: PHP
+// minGrace is what an interrupted attempt gets to come back, whatever kill_grace says: PHP
 // looks at an interrupt between two operations.
-const leastGrace = 2 * time.Second
+const minGrace = 2 * time.Second
 
 // interrupt stops an attempt that was cut. One that does not come back is inside an operation
 // that PHP cannot interrupt: its process is killed, and ends nothing else with it.
-func (p *Pools) interrupt(a *attempt) {
-	if a.t.stop != nil {
-		a.t.stop()
+func (rs *Runners) interrupt(a *attempt) {
+	if a.runner.stop != nil {
+		a.runner.stop()
 		return
 	}
 
-	p.cfg.Processes.Interrupt(a.t.conn.Peer.PID, a.d.Lease)
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if a.t.running != a {
+	rs.cfg.Processes.Interrupt(a.runner.conn.Peer.PID, a.delivery.Lease)
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	if a.runner.running != a {
 		return
 	}
-	a.stuck = p.cfg.Clock.AfterFunc(max(p.set.Load().killGrace, leastGrace), func() { p.kill(a) })
+	a.stuck = rs.cfg.Clock.AfterFunc(max(rs.set.Load().killGrace, minGrace), func() { rs.kill(a) })
 }
 
-// kill ends the process of an attempt that is stuck, if it is a host: else it is somebody's who
-// may end it.
-func (p *Pools) kill(a *attempt) {
-	p.mu.Lock()
-	runs := a.t.running == a
-	p.mu.Unlock()
-	if runs && p.cfg.Processes.Kill(a.t.conn.Peer.PID, "a job was stuck") {
-		p.cfg.Log.Error("a job was stuck in an operation that PHP cannot interrupt: its process was killed", "queue", a.d.Queue, "job", a.d.Job, "attempt", a.d.Attempts, "worker", a.t.worker)
+// kill ends the process of an attempt that is stuck, if it is a host. Other processes are not the node's.
+func (rs *Runners) kill(a *attempt) {
+	rs.mu.Lock()
+	runs := a.runner.running == a
+	rs.mu.Unlock()
+	if runs && rs.cfg.Processes.Kill(a.runner.conn.Peer.PID, "a job was stuck") {
+		const message = "a job was stuck in an operation that PHP cannot interrupt: its process was killed"
+		rs.jobLog(&a.delivery).Error(message, "worker", a.runner.worker)
 	}
 }

@@ -19,7 +19,7 @@ func TestRunnersOfALeavingHost(t *testing.T) {
 	d := b.deliver(runs, job("mail", "q", "x"))
 	answer := waits.next()
 	s.await(t, "a credit", func() bool { return s.free("mail") == 1 })
-	b.pools.Leave(os.Getpid())
+	b.runners.Leave(os.Getpid())
 	if a := get(t, answer); a.code != 0 || a.err != nil {
 		t.Errorf("%+v", a)
 	}
@@ -32,7 +32,7 @@ func TestRunnersOfALeavingHost(t *testing.T) {
 	if now := s.seen(); len(now.ends)+len(now.interrupts)+len(now.gaveBack) != 0 || s.free("mail") != 0 {
 		t.Errorf("%+v", now)
 	}
-	b.pools.Left(os.Getpid()) // the process id comes again
+	b.runners.Left(os.Getpid()) // the process id comes again
 	b.deliver(runs, job("mail", "q", "y"))
 }
 
@@ -44,7 +44,7 @@ func TestReservedForALeavingHost(t *testing.T) {
 	s := b.state
 	answer := b.runner("mail").next()
 	s.await(t, "a credit", func() bool { return s.free("mail") == 1 })
-	b.pools.Leave(os.Getpid())
+	b.runners.Leave(os.Getpid())
 	get(t, answer)
 	d := s.reserve(job("mail", "q", "x"))
 	b.clock.await(t, startWithin)
@@ -54,7 +54,7 @@ func TestReservedForALeavingHost(t *testing.T) {
 
 func TestScriptEndsAfterMaxJobs(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, Pool{Name: "mail", Queues: []string{"q"}, Script: "worker.php", MaxJobs: 2})
+	b := newBench(t, Worker{Name: "mail", Queues: []string{"q"}, Script: "worker.php", MaxJobs: 2})
 	s := b.state
 	k := b.runner("mail")
 	for range 2 {
@@ -124,8 +124,8 @@ func TestInterruptedAttemptThatComesBack(t *testing.T) {
 func TestGraceIsLongEnoughToComeBack(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
-	b.pools.Configure(b.pools.pools(), 0)
-	b.stick(leastGrace)
+	b.runners.Configure(b.runners.workers(), 0)
+	b.stick(minGrace)
 }
 
 // The state frees the job of a stuck attempt some seconds after its time-out. What comes

@@ -34,8 +34,8 @@ func (h *Hosts) Output(worker string, lease uint64, text string) {
 		level := phpLevel(line)
 		if level == slog.LevelError {
 			line, rest = text, "" // with its stack trace
-			if job.Unsettled {
-				level = slog.LevelDebug // logRelease says it, and the job keeps the trace
+			if job.Unsettled || strings.Contains(line, "Stopped by pogod") {
+				level = slog.LevelDebug // the node logs how it ended, and a job keeps the trace
 			}
 		}
 
@@ -126,17 +126,17 @@ func (h *Hosts) access(lines string) error {
 }
 
 // jobLog returns the log for lines about one attempt.
-func (p *Pools) jobLog(d *queue.Delivery) *slog.Logger {
-	return p.cfg.Log.With("queue", d.Queue, "job", d.Job.String(), "attempt", d.Attempts)
+func (rs *Runners) jobLog(d *queue.Delivery) *slog.Logger {
+	return rs.cfg.Log.With("queue", d.Queue, "job", d.Job.String(), "attempt", d.Attempts)
 }
 
 // LogFailure logs that a job has failed for good.
-func (p *Pools) LogFailure(d *queue.Delivery, reason string) {
-	p.jobLog(d).Warn("a job has failed", "reason", reason, "worker", d.Pool)
+func (rs *Runners) LogFailure(d *queue.Delivery, reason string) {
+	rs.jobLog(d).Warn("a job has failed", "reason", reason, "worker", d.Pool)
 }
 
 // logRelease writes the one line about an attempt whose job the node had to release.
-func (p *Pools) logRelease(d *queue.Delivery, cause command.Cause, reason string) {
+func (rs *Runners) logRelease(d *queue.Delivery, cause command.Cause, reason string) {
 	switch {
 	case cause == command.Unstarted || reason == reasonStopped:
 	case cause == command.Crashed:
@@ -144,10 +144,10 @@ func (p *Pools) logRelease(d *queue.Delivery, cause command.Cause, reason string
 		if d.MaxCrashes > 0 && d.Crashes+1 >= d.MaxCrashes {
 			message = "a job crashed PHP and is failed: it has had max_crashes"
 		}
-		p.jobLog(d).Error(message, "crashes", d.Crashes+1, "max_crashes", d.MaxCrashes, "reason", reason)
+		rs.jobLog(d).Error(message, "crashes", d.Crashes+1, "max_crashes", d.MaxCrashes, "reason", reason)
 	case d.Last && cause != command.Interrupted:
-		p.LogFailure(d, reason)
+		rs.LogFailure(d, reason)
 	case cause != command.TimedOut: // timeOut has said it
-		p.jobLog(d).Warn("a job was released", "reason", reason, "worker", d.Pool)
+		rs.jobLog(d).Warn("a job was released", "reason", reason, "worker", d.Pool)
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"pogod/internal/link"
 )
 
-// PageStatus is what status tells of the pages of this node. Counters are since the node
+// PageStatus is the status of the pages of this node. Counters are since the node
 // started; those of the worker are 0 in classic mode.
 type PageStatus struct {
 	Requests    uint64 // that PHP answers, or has answered
@@ -32,6 +32,7 @@ func (h *Hosts) pages(c *link.Conn, text []byte) error {
 	if x == nil {
 		return nil // it has ended already
 	}
+
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	s, before := &h.recordLocked(x.place.set.Spec.Name).pages, x.pages
@@ -60,6 +61,7 @@ func (h *Hosts) Pages() PageStatus {
 			s.LastError, s.LastErrorAt = r.pages.LastError, r.pages.LastErrorAt
 		}
 	}
+
 	for _, x := range h.runningLocked() {
 		s.Busy += x.pages.Busy
 		s.Waiting += x.pages.Waiting

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -37,7 +38,7 @@ type parent struct {
 	control  *net.UnixConn
 	plain    string // why it forks none; "" when it does, or is not started yet
 	failed   error  // it did not start, or has ended
-	finished bool   // nobody needs it any more
+	finished bool   // the node no longer needs it
 }
 
 // newParent makes a parent. Hosts.mu is held.
@@ -62,7 +63,8 @@ func (p *parent) fork(spec []byte, output *os.File, files []*os.File) (*os.Proce
 	if err != nil {
 		return nil, fmt.Errorf("the parent of %s: %w", p.name, err)
 	}
-	kind, text, err := p.hear()
+
+	kind, text, err := p.receive()
 	if err != nil {
 		_ = p.process.Kill() // a late answer would be taken for that to the next question
 		return nil, err
@@ -74,8 +76,8 @@ func (p *parent) fork(spec []byte, output *os.File, files []*os.File) (*os.Proce
 	return os.FindProcess(pid)
 }
 
-// hear reads what the parent says: a word, and the rest.
-func (p *parent) hear() (kind, text string, err error) {
+// receive reads what the parent says: a word, and the rest.
+func (p *parent) receive() (kind, text string, err error) {
 	buf := make([]byte, 1024)
 	n, err := p.control.Read(buf)
 	if err != nil {
@@ -95,6 +97,7 @@ func (p *parent) startLocked() error {
 	case p.process != nil:
 		return nil
 	}
+
 	if err := p.launchLocked(); err != nil {
 		p.failed = fmt.Errorf("start the parent of %s: %w", p.name, err)
 		p.hosts.cfg.Log.Error("PHP did not start, and is started again after a pause", "parent", p.name, "error", err)
@@ -132,6 +135,7 @@ func (p *parent) launchLocked() error {
 		defer func() { _ = r.Close() }()
 		p.hosts.copyOutput("parent of "+p.name, said, r)
 	}()
+
 	env := link.StartPHP("parent", p.ini)
 	process, err := p.hosts.starter.start([]string{p.hosts.cfg.Program}, env, w, []*os.File{theirs})
 	_ = w.Close()
@@ -141,7 +145,7 @@ func (p *parent) launchLocked() error {
 	_ = theirs.Close() // so that its end is heard
 
 	_ = p.control.SetDeadline(time.Now().Add(parentWithin))
-	kind, text, err := p.hear()
+	kind, text, err := p.receive()
 	if err != nil || kind != "ready" {
 		_ = process.Kill()
 		state, _ := process.Wait()
@@ -152,12 +156,13 @@ func (p *parent) launchLocked() error {
 		}
 		return fmt.Errorf("it ended by %s: %s", exitReason(state, said.banner), said.lastLine)
 	}
+
 	p.process = process
 	p.hosts.wg.Go(func() { p.watch(process) }) // ended by end, at the latest with the last host
 	return nil
 }
 
-// watch waits for the end of the process, and has its hosts replaced if nobody wished it.
+// watch waits for the end of the process, and replaces its hosts if that was unexpected.
 func (p *parent) watch(process *os.Process) {
 	state, _ := process.Wait()
 	p.mu.Lock()
@@ -165,7 +170,9 @@ func (p *parent) watch(process *os.Process) {
 	p.failed = fmt.Errorf("the parent of %s has ended by %s", p.name, exitReason(state, ""))
 	p.mu.Unlock()
 	if !finished {
-		p.hosts.cfg.Log.Error("a parent of PHP hosts has ended: its hosts finish what they run, and others take their place", "parent", p.name, "by", exitReason(state, ""))
+		p.hosts.cfg.Log.Error(
+			"a parent of PHP hosts has ended: its hosts finish what they run, and others take their place",
+			"parent", p.name, "by", exitReason(state, ""))
 		p.hosts.orphaned(p, true)
 	}
 }
@@ -185,13 +192,7 @@ func (p *parent) end() {
 	}()
 }
 
-// environment passes all variables but pogod's own.
-func environment(all []string) []string {
-	kept := make([]string, 0, len(all))
-	for _, kv := range all {
-		if !strings.HasPrefix(kv, "POGOD_") {
-			kept = append(kept, kv)
-		}
-	}
-	return kept
+// environment returns this process's variables, without pogod's own.
+func environment() []string {
+	return slices.DeleteFunc(os.Environ(), func(kv string) bool { return strings.HasPrefix(kv, "POGOD_") })
 }

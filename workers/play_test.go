@@ -103,7 +103,10 @@ func playHost() {
 			die(lease)
 			if lease >= figuresFrom {
 				n := lease - figuresFrom
-				text, err := json.Marshal(link.PageFigures{Requests: uint64(n), Busy: 2, Waiting: 1, Restarts: 1, Crashes: 2, Failed: 3, Error: "why", ErrorAt: n})
+				text, err := json.Marshal(link.PageFigures{
+					Requests: uint64(n), Busy: 2, Waiting: 1, Restarts: 1, Crashes: 2, Failed: 3,
+					Error: "why", ErrorAt: n,
+				})
 				check(err)
 				check(node.Send(link.Request(nil, link.Pages).Bytes(text)))
 			}
@@ -180,8 +183,12 @@ func beNode() {
 	check(err)
 	b := &hostBench{}
 	b.hosts = NewHosts(HostsConfig{
-		Program: os.Args[0], Sets: []Set{{Spec: link.HostSpec{Name: "jobs", Socket: filepath.Join(dir, "s"), Job: &link.WorkerSpec{Env: map[string]string{"part": "deaf"}}}, Size: 1}},
-		Named: func(uint64) (Named, bool) { return Named{}, false }, Clock: clock.System(), Log: slog.New(slog.DiscardHandler),
+		Program: os.Args[0], Sets: []Set{{Spec: link.HostSpec{
+			Name: "jobs", Socket: filepath.Join(dir, "s"),
+			Job: &link.WorkerSpec{Env: map[string]string{"part": "deaf"}},
+		}, Size: 1}},
+		Named: func(uint64) (Named, bool) { return Named{}, false },
+		Clock: clock.System(), Log: slog.New(slog.DiscardHandler),
 	})
 	_, err = link.Listen(filepath.Join(dir, "s"), b, slog.New(slog.DiscardHandler))
 	check(err)
@@ -219,7 +226,9 @@ func newHostBench(t *testing.T, part string, change ...func(*HostsConfig)) *host
 	if err != nil {
 		t.Fatal(err)
 	}
-	spec := link.HostSpec{Name: "jobs", Socket: filepath.Join(dir, "s"), Job: &link.WorkerSpec{Env: map[string]string{"part": part}}}
+	spec := link.HostSpec{
+		Name: "jobs", Socket: filepath.Join(dir, "s"), Job: &link.WorkerSpec{Env: map[string]string{"part": part}},
+	}
 	log := slog.New(slog.NewTextHandler(b.log, &slog.HandlerOptions{Level: slog.LevelDebug}))
 	cfg := HostsConfig{
 		Program: os.Args[0], Sets: []Set{{Spec: spec, Size: 1, Parent: "jobs"}}, Clock: b.clock, Log: log,
@@ -261,7 +270,7 @@ func (b *hostBench) await(what string, ok func(s HostStatus) bool) HostStatus {
 		select {
 		case <-changed:
 		case <-late:
-			b.t.Fatalf("waited in vain: %s; it is %+v", what, b.hosts.Status())
+			b.t.Fatalf("timed out: %s; it is %+v", what, b.hosts.Status())
 		}
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"pogod/internal/command"
 )
 
-// Program is what a pool starts for each job: the script or the command of a schedule. Its exit code
+// Program is what a worker starts for each job: the script or the command of a schedule. Its exit code
 // settles the job. Of the job it gets nothing but the payload, which is the slot.
 type Program struct {
 	Args []string
@@ -22,41 +22,40 @@ type Program struct {
 	Most int      // at a time
 }
 
-// room is how many more programs a pool may start. mu is held.
-func (p *Pools) room(pool *Pool) int {
-	if pool == nil || pool.Program == nil || p.draining {
+// freePrograms is how many more programs a worker may start. mu is held.
+func (rs *Runners) freePrograms(worker *Worker) int {
+	if worker == nil || worker.Program == nil || rs.draining {
 		return 0
 	}
-	return pool.Program.Most - p.programs[pool.Name]
+	return worker.Program.Most - rs.programs[worker.Name]
 }
 
-// programRunner returns a runner for one attempt, nil when the pool has no room for a program. mu is
-// held.
-func (p *Pools) programRunner(name string) *runner {
-	pool := p.pool(name)
-	if p.room(pool) <= 0 {
+// programRunner returns a runner for one attempt, nil when no more programs may start. mu is held.
+func (rs *Runners) programRunner(name string) *runner {
+	worker := rs.worker(name)
+	if rs.freePrograms(worker) <= 0 {
 		return nil
 	}
-	p.programs[name]++
+	rs.programs[name]++
 
 	ctx, stop := context.WithCancel(context.Background())
 	return &runner{worker: name, stop: stop, execute: func(a *attempt) {
 		defer stop()
-		cause, reason := p.execute(ctx, pool.Program, a)
+		cause, reason := rs.execute(ctx, worker.Program, a)
 
-		p.mu.Lock()
-		if p.programs[name]--; p.programs[name] == 0 {
-			delete(p.programs, name)
+		rs.mu.Lock()
+		if rs.programs[name]--; rs.programs[name] == 0 {
+			delete(rs.programs, name)
 		}
-		p.mu.Unlock()
-		p.finish(a, cause, reason)
+		rs.mu.Unlock()
+		rs.finish(a, cause, reason)
 	}}
 }
 
 // execute runs the program of an attempt and acks the job, or says why it is to be released.
-func (p *Pools) execute(ctx context.Context, program *Program, a *attempt) (command.Cause, string) {
-	output := &lineWriter{to: func(text string) { p.cfg.Output(a.t.worker, a.d.Lease, text) }}
-	state, err := program.run(ctx, string(a.d.Payload), output)
+func (rs *Runners) execute(ctx context.Context, program *Program, a *attempt) (command.Cause, string) {
+	output := &lineWriter{to: func(text string) { rs.cfg.Output(a.runner.worker, a.delivery.Lease, text) }}
+	state, err := program.run(ctx, string(a.delivery.Payload), output)
 	output.pass(len(output.rest))
 
 	switch {
@@ -68,7 +67,7 @@ func (p *Pools) execute(ctx context.Context, program *Program, a *attempt) (comm
 
 	bounded, cancel := context.WithTimeout(context.Background(), settleTimeout)
 	defer cancel()
-	if err := p.cfg.Ack(bounded, a.d.Queue, a.d.ID()); err != nil {
+	if err := rs.cfg.Ack(bounded, a.delivery.Queue, a.delivery.ID()); err != nil {
 		return command.Interrupted, "it ended well, but the cluster could not be told: " + err.Error()
 	}
 	return command.Unsettled, "" // nothing is left to release
@@ -117,11 +116,11 @@ func (g *Program) run(ctx context.Context, slot string, output io.Writer) (state
 	group := guard.Process.Pid
 
 	cmd := exec.CommandContext(ctx, g.Args[0], g.Args[1:]...)
-	cmd.Env = slices.Concat(environment(os.Environ()), g.Env, []string{"POGO_SCHEDULED_AT=" + slot})
+	cmd.Env = slices.Concat(environment(), g.Env, []string{"POGO_SCHEDULED_AT=" + slot})
 	cmd.Dir, cmd.Stdout, cmd.Stderr = g.Dir, output, output
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pgid: group}
 	cmd.Cancel = func() error { return syscall.Kill(-group, syscall.SIGTERM) }
-	cmd.WaitDelay = leastGrace
+	cmd.WaitDelay = minGrace
 	err = cmd.Run()
 
 	// These fail only for what has ended already.

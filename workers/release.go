@@ -1,6 +1,7 @@
 package workers
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -30,8 +31,8 @@ const (
 	readyWithin = time.Minute // what a host has to get ready, before it is killed
 )
 
-// mostStarting bounds the hosts that start at once: they would only slow each other down.
-var mostStarting = max(4, 2*runtime.GOMAXPROCS(0))
+// maxStarting bounds the hosts that start at once: they would only slow each other down.
+var maxStarting = max(4, 2*runtime.GOMAXPROCS(0))
 
 // release is hosts that were started together, from the same code and the same settings.
 // Hosts.mu guards it.
@@ -49,11 +50,11 @@ type place struct {
 	host     *host   // that runs here; nil between two
 	serves   bool    // its hosts are given work
 	closed   bool    // no host is started here any more
-	replaces *place  // whose host, and those that it was to replace, go on until one is ready here
+	replaces *place  // the old place: its host, and those that it replaces, go on until one is ready here
 	resume   time.Time
 	pause    time.Duration // the next one
 	short    int           // hosts in a row that lived for less than shortLife
-	heard    bool          // a host was ready here, or has ended before it was
+	tried    bool          // a host was ready here, or has ended before it was
 	failed   bool          // the last host that has ended was not ready
 }
 
@@ -111,17 +112,17 @@ func (h *Hosts) dueLocked(now time.Time) (due []*host, wait time.Duration) {
 			starting[p.serves]++
 		}
 	}
+
 	for _, p := range h.places {
 		if p.host != nil || p.closed {
 			continue
 		}
 		if left := p.resume.Sub(now); left > 0 {
-			if wait == 0 || left < wait {
-				wait = left
-			}
+			wait = min(cmp.Or(wait, left), left)
 			continue
 		}
-		if starting[p.serves]++; starting[p.serves] > mostStarting {
+
+		if starting[p.serves]++; starting[p.serves] > maxStarting {
 			continue // the next that is ready, or ends, makes room
 		}
 		p.host = &host{place: p, startedAt: now, over: make(chan struct{})}
@@ -133,7 +134,8 @@ func (h *Hosts) dueLocked(now time.Time) (due []*host, wait time.Duration) {
 // takeOverLocked lets the release that stands by take over, if all its hosts are ready, and
 // returns the hosts that are to begin, and those that they replace. mu is held.
 func (h *Hosts) takeOverLocked() (begin, retire []*host) {
-	if r := h.next; r != nil && !slices.ContainsFunc(r.places, func(p *place) bool { return p.host == nil || !p.host.ready }) {
+	notReady := func(p *place) bool { return p.host == nil || !p.host.ready }
+	if r := h.next; r != nil && !slices.ContainsFunc(r.places, notReady) {
 		for _, p := range slices.Clone(h.places) {
 			if !slices.Contains(r.places, p) {
 				retire = append(retire, h.closeLocked(p)...)
@@ -180,8 +182,8 @@ func (r *release) end(next *release) {
 	}
 }
 
-// closeLocked starts no host in a place any more, and returns the one that runs there, if it
-// was not told to leave yet. mu is held.
+// closeLocked starts no more hosts in a place, and returns the one that runs there, unless that is
+// leaving already. mu is held.
 func (h *Hosts) closeLocked(p *place) (leaving []*host) {
 	p.closed = true
 	if p.host == nil {
@@ -195,7 +197,7 @@ func (h *Hosts) closeLocked(p *place) (leaving []*host) {
 	return []*host{p.host}
 }
 
-// failLocked gives a release up that stands by. mu is held.
+// failLocked gives up the release that stands by. mu is held.
 func (h *Hosts) failLocked(r *release, why string) {
 	if h.next != r {
 		return
@@ -214,13 +216,12 @@ func (h *Hosts) failLocked(r *release, why string) {
 	h.announceLocked()
 }
 
-// lostLocked takes a host out of its place that has ended, and says when the next is due. mu
-// is held.
+// lostLocked takes a host that has ended out of its place, and sets when the next one starts. mu is held.
 func (h *Hosts) lostLocked(x *host) {
 	p, now := x.place, h.cfg.Clock.Now()
 	name := p.set.Spec.Name
 	attrs := []any{"host", name, "pid", x.pid, "by", x.exit.How}
-	p.host, p.heard, p.failed = nil, true, !x.ready
+	p.host, p.tried, p.failed = nil, true, !x.ready
 
 	rec := h.recordLocked(name)
 	stuck := x.ready && x.why != "" // also one that has been replaced
@@ -230,6 +231,7 @@ func (h *Hosts) lostLocked(x *host) {
 	if !x.exit.Well && !x.leaving {
 		rec.restarts++
 	}
+
 	switch {
 	case p.closed:
 		if x.leaving && !x.exit.Planned {
@@ -238,7 +240,8 @@ func (h *Hosts) lostLocked(x *host) {
 		h.closeLocked(p)
 	case !x.ready:
 		p.resume = now.Add(p.pause)
-		h.cfg.Log.Error("a PHP host ended before it was ready, and is started again after a pause", append(attrs, "pause", p.pause)...)
+		attrs = append(attrs, "pause", p.pause)
+		h.cfg.Log.Error("a PHP host ended before it was ready, and is started again after a pause", attrs...)
 		p.pause = min(2*p.pause, longestPause)
 	default:
 		if p.pause = firstPause; now.Sub(x.readyAt) >= shortLife {
@@ -270,15 +273,15 @@ func (h *Hosts) recordLocked(name string) *record {
 // none starts.
 const renewPause = 500 * time.Millisecond
 
-// orphaned replaces the hosts of a release one by one that have lost their parent: they go on
-// until the new ones are ready, from the same code. ran tells whether it had started PHP.
+// orphaned replaces the hosts that have lost their parent, one by one and from the same code. Each goes on
+// until its successor is ready. ran says whether the parent had started PHP.
 func (h *Hosts) orphaned(lost *parent, ran bool) {
 	lost.end()
 
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.next != nil && h.next.parents[lost.name] == lost {
-		h.failLocked(h.next, "the parent of the new PHP hosts has ended") // nobody could take the place of one that ends
+		h.failLocked(h.next, "the parent of the new PHP hosts has ended") // none of them could be restarted
 		return
 	}
 	if h.stopping || h.now.parents[lost.name] != lost {
@@ -305,12 +308,12 @@ func (h *Hosts) orphaned(lost *parent, ran bool) {
 		for p.replaces != nil && p.replaces.host == nil {
 			p.replaces = p.replaces.replaces // it has ended
 		}
-		heir := &place{
-			set: p.set, parent: next, replaces: p, serves: true, heard: true, failed: !ran,
+		successor := &place{
+			set: p.set, parent: next, replaces: p, serves: true, tried: true, failed: !ran,
 			pause: firstPause, resume: h.cfg.Clock.Now().Add(next.pause),
 		}
-		r.places = append(r.places, heir)
-		h.places = append(h.places, heir)
+		r.places = append(r.places, successor)
+		h.places = append(h.places, successor)
 		if p.closed = true; p.host == nil {
 			h.closeLocked(p)
 		}
@@ -340,6 +343,7 @@ func (h *Hosts) Configure(ctx context.Context, sets []Set, fork bool) error {
 	if h.next != nil {
 		h.failLocked(h.next, "a later reload took its place")
 	}
+
 	before := h.cfg.Fork
 	h.cfg.Fork = fork
 	r := h.releaseLocked(sets)
@@ -349,45 +353,26 @@ func (h *Hosts) Configure(ctx context.Context, sets []Set, fork bool) error {
 			h.places = append(h.places, p)
 		}
 	}
+
 	begin, retire := h.takeOverLocked() // it may have no hosts of its own
 	h.announceLocked()
 	h.mu.Unlock()
 	h.replace(retire, begin)
 
-	err := h.tookOver(ctx, r)
+	tookOver := func() bool { return h.next != r && h.servedLocked(r) }
+	inTime := h.waitUntil(ctx, func() bool { return r.failure != "" || tookOver() })
+
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if err != nil {
+	if !inTime {
+		h.failLocked(r, "its hosts were not ready in time: "+ctx.Err().Error()) // unless it has taken over
+	}
+	if r.failure != "" {
 		h.cfg.Fork = before
-		return err
+		return fmt.Errorf("%w: %s", ErrReload, r.failure)
 	}
 	h.cfg.Sets = sets
 	return nil
-}
-
-// tookOver waits until a release has taken over, or was given up, as it is when ctx ends.
-func (h *Hosts) tookOver(ctx context.Context, r *release) error {
-	for {
-		h.mu.Lock()
-		changed, stands, served, failure := h.changed, h.next == r, h.servedLocked(r), r.failure
-		h.mu.Unlock()
-		switch {
-		case failure != "":
-			return fmt.Errorf("%w: %s", ErrReload, failure)
-		case !stands && served:
-			return nil
-		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			if !stands {
-				return nil
-			}
-			h.mu.Lock()
-			h.failLocked(r, "its hosts were not ready in time: "+ctx.Err().Error())
-			h.mu.Unlock()
-		}
-	}
 }
 
 // servedLocked tells whether the HTTP process knows that requests are for this release, or a
@@ -399,7 +384,7 @@ func (h *Hosts) servedLocked(r *release) bool {
 	})
 }
 
-// resolved is a host's specification with paths that no symlink changes any more: a link that
+// resolved is a host's specification with all symlinks followed. So a symlink that
 // is switched takes effect with the next release, for all of it at once.
 func resolved(s link.HostSpec) link.HostSpec {
 	s.App = resolve(s.App)

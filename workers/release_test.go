@@ -48,8 +48,9 @@ func TestReloadTakesOverWithAllHostsOrNone(t *testing.T) {
 	g.arrived()()
 	last := g.arrived()
 	b.await("one is ready", func(s HostStatus) bool { return s.Ready() == 3 })
-	if begun := strings.Count(b.log.String(), " begins"); begun != 2 || len(k.told()) != 0 || b.hosts.NotReady() != "" {
-		t.Errorf("%d have begun, %v were told to leave, %s", begun, k.told(), b.hosts.NotReady())
+	if begun := strings.Count(b.log.String(), " begins"); begun != 2 ||
+		len(k.dismissed()) != 0 || b.hosts.NotReady() != "" {
+		t.Errorf("%d have begun, %v were told to leave, %s", begun, k.dismissed(), b.hosts.NotReady())
 	}
 
 	last()
@@ -59,11 +60,11 @@ func TestReloadTakesOverWithAllHostsOrNone(t *testing.T) {
 	now := b.states(hostReady, hostReady, hostDraining, hostDraining)
 	b.log.await(t, fmt.Sprintf("host %d begins", now[0]))
 	b.log.await(t, fmt.Sprintf("host %d begins", now[1]))
-	told := k.told()
-	slices.Sort(told)
+	dismissed := k.dismissed()
+	slices.Sort(dismissed)
 	slices.Sort(old)
-	if !slices.Equal(told, old) {
-		t.Errorf("told to leave were %v, want %v", told, old)
+	if !slices.Equal(dismissed, old) {
+		t.Errorf("told to leave were %v, want %v", dismissed, old)
 	}
 	// One that crashes while it drains has crashed, and nobody takes its place.
 	b.hosts.Interrupt(old[0], dieOfKill)
@@ -85,7 +86,8 @@ func TestReloadThatFailsChangesNothing(t *testing.T) {
 	current := filepath.Join(dir, "current")
 	deploy := func(release string) {
 		t.Helper()
-		if err := errors.Join(os.MkdirAll(filepath.Join(dir, release), 0o700), os.Symlink(release, current+".new"), os.Rename(current+".new", current)); err != nil {
+		if err := errors.Join(os.MkdirAll(filepath.Join(dir, release), 0o700),
+			os.Symlink(release, current+".new"), os.Rename(current+".new", current)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -96,7 +98,8 @@ func TestReloadThatFailsChangesNothing(t *testing.T) {
 	deploy("r2")
 	write(t, filepath.Join(dir, "r2", broken))
 	err = getError(t, b.reload(t.Context()))
-	if !errors.Is(err, ErrReload) || !strings.Contains(err.Error(), "PHP host jobs ended before it was ready (exit code 3: the worker is broken)") {
+	if !errors.Is(err, ErrReload) ||
+		!strings.Contains(err.Error(), "PHP host jobs ended before it was ready (exit code 3: the worker is broken)") {
 		t.Error(err)
 	}
 	if now := b.states(hostReady); now[0] != old {
@@ -145,7 +148,8 @@ func TestLaterReloadTakesThePlaceOfOneThatWaits(t *testing.T) {
 	first := b.reload(t.Context())
 	g.arrived()
 	second := b.reload(t.Context())
-	if err := getError(t, first); !errors.Is(err, ErrReload) || !strings.Contains(err.Error(), "a later reload took its place") {
+	if err := getError(t, first); !errors.Is(err, ErrReload) ||
+		!strings.Contains(err.Error(), "a later reload took its place") {
 		t.Error(err)
 	}
 	g.arrived()()
@@ -186,7 +190,8 @@ func TestHostThatHangsBeforeItIsReady(t *testing.T) {
 	b.clock.await(t, readyWithin)
 	g.arrived()
 	b.clock.Advance(readyWithin)
-	if err := getError(t, answer); err == nil || !strings.Contains(err.Error(), "SIGKILL by the node: it was not ready within 1m0s") {
+	if err := getError(t, answer); err == nil ||
+		!strings.Contains(err.Error(), "SIGKILL by the node: it was not ready within 1m0s") {
 		t.Error(err)
 	}
 	if b.ready(0) != old {
@@ -325,7 +330,8 @@ func TestReloadWhoseParentDies(t *testing.T) {
 	b.hosts.mu.Unlock()
 	b.end(next)
 	pass()
-	if err := getError(t, answer); !errors.Is(err, ErrReload) || !strings.Contains(err.Error(), "the parent of the new PHP hosts has ended") {
+	if err := getError(t, answer); !errors.Is(err, ErrReload) ||
+		!strings.Contains(err.Error(), "the parent of the new PHP hosts has ended") {
 		t.Error(err)
 	}
 	if now := b.states(hostReady); now[0] != old {
@@ -444,13 +450,13 @@ func TestReloadOutlivesAParentThatDoesNotStart(t *testing.T) {
 func TestReloadMendsHostsThatHangInTheirFirstStart(t *testing.T) {
 	t.Parallel()
 	g := newGate(t)
-	b := newHostBench(t, "", g.hold, func(c *HostsConfig) { c.Sets[0].Size = mostStarting })
-	for range mostStarting {
+	b := newHostBench(t, "", g.hold, func(c *HostsConfig) { c.Sets[0].Size = maxStarting })
+	for range maxStarting {
 		defer g.arrived()()
 	}
 
 	answer := b.reload(t.Context())
-	for range mostStarting {
+	for range maxStarting {
 		g.arrived()()
 	}
 	if err := getError(t, answer); err != nil {

@@ -34,7 +34,8 @@ func (b *bench) holds(k *caller) queue.Delivery {
 }
 
 func messageOf(d queue.Delivery) string {
-	return `{"id":"` + d.ID() + `","queue":"` + d.Queue + `","payload":"` + string(d.Payload) + `","attempts":1,"job":"` + d.Job.String() + `"}`
+	return `{"id":"` + d.ID() + `","queue":"` + d.Queue + `","payload":"` + string(d.Payload) +
+		`","attempts":1,"job":"` + d.Job.String() + `"}`
 }
 
 func (s *fakeState) offered(pool string) (queues []string, free int) {
@@ -54,7 +55,9 @@ func TestReserveIsACreditAndGetsItsJob(t *testing.T) {
 	s := b.state
 	one, two, other := b.runner(""), b.runner(""), b.runner("")
 	c, _, _ := one.reserve("high\nq", time.Minute), two.reserve("high\nq", time.Minute), other.reserve("q", time.Minute)
-	s.await(t, "the credits", func() bool { return s.free("reserve/high/q") == 2 && s.free("reserve/q") == 1 && s.free("mail") == 0 })
+	s.await(t, "the credits", func() bool {
+		return s.free("reserve/high/q") == 2 && s.free("reserve/q") == 1 && s.free("mail") == 0
+	})
 	if queues, _ := s.offered("reserve/high/q"); !slices.Equal(queues, []string{"high", "q"}) {
 		t.Error(queues)
 	}
@@ -65,7 +68,7 @@ func TestReserveIsACreditAndGetsItsJob(t *testing.T) {
 		t.Errorf("%+v", a)
 	}
 	s.await(t, "no credit is left", func() bool { return s.free("reserve/high/q") == -1 && s.free("reserve/q") == 1 })
-	if n, ok := b.pools.Named(d.Lease); !ok || n.Job != d.Job.String() {
+	if n, ok := b.runners.Named(d.Lease); !ok || n.Job != d.Job.String() {
 		t.Error(n, ok)
 	}
 	if now := s.seen(); now.running != 1 || len(now.gaveBack) != 0 {
@@ -91,7 +94,7 @@ func TestReserveWaitsNoLongerThanItSays(t *testing.T) {
 		t.Errorf("%+v", a)
 	}
 	s.await(t, "the credit is taken back", func() bool { return s.free("reserve/q") == -1 })
-	// The leader has not heard: what comes now goes back, uncounted, and at once.
+	// The leader has not tried: what comes now goes back, uncounted, and at once.
 	d := s.reserve(job("reserve/q", "q", "x"))
 	s.await(t, "it is given back", func() bool { return len(s.gaveBack) == 1 })
 	if now := s.seen(); now.gaveBack[0].Lease != d.Lease || now.running != 0 || len(now.ends) != 0 {
@@ -167,7 +170,8 @@ func TestReservedIsGivenBackWhenItsConnectionCloses(t *testing.T) {
 	k.c.Close()
 	s.await(t, "both are released", func() bool { return len(s.ends) == 2 })
 	for _, e := range s.seen().ends {
-		if e.d.Lease != first.Lease && e.d.Lease != second.Lease || e.cause != command.Interrupted || e.reason != "the connection that reserved it was closed" {
+		if e.d.Lease != first.Lease && e.d.Lease != second.Lease || e.cause != command.Interrupted ||
+			e.reason != "the connection that reserved it was closed" {
 			t.Errorf("%+v", e)
 		}
 	}
@@ -175,9 +179,9 @@ func TestReservedIsGivenBackWhenItsConnectionCloses(t *testing.T) {
 	if now := s.seen(); len(now.interrupts) != 0 || now.credits.Session != 7 {
 		t.Errorf("%+v", now)
 	}
-	b.pools.mu.Lock()
-	defer b.pools.mu.Unlock()
-	if len(b.pools.attempts)+len(b.pools.reservers) != 0 {
+	b.runners.mu.Lock()
+	defer b.runners.mu.Unlock()
+	if len(b.runners.attempts)+len(b.runners.reservers) != 0 {
 		t.Error("something is left behind")
 	}
 }
@@ -206,7 +210,7 @@ func TestReservedIsOverOnceItIsSettled(t *testing.T) {
 	d := b.holds(k)
 	s.settle(d.Lease)
 	b.reconciled()
-	if !b.pools.Drain(t.Context()) {
+	if !b.runners.Drain(t.Context()) {
 		t.Error("it holds up a drain")
 	}
 	if s.seen().running != 1 {
@@ -249,7 +253,7 @@ func TestReserveWhileDraining(t *testing.T) {
 	c := k.reserve("q", time.Minute)
 	s.await(t, "the credit", func() bool { return s.free("reserve/q") == 1 })
 	drained := make(chan bool, 1)
-	go func() { drained <- b.pools.Drain(t.Context()) }() // ended by the end of the last attempt
+	go func() { drained <- b.runners.Drain(t.Context()) }() // ended by the end of the last attempt
 	if a := get(t, c); a.code != 0 || a.msg != "null" {
 		t.Errorf("%+v", a)
 	}
@@ -257,7 +261,9 @@ func TestReserveWhileDraining(t *testing.T) {
 		t.Errorf("%+v", a)
 	}
 	late := s.reserve(job("reserve/q", "q", "late"))
-	s.await(t, "what comes late goes back", func() bool { return len(s.gaveBack) == 1 && s.gaveBack[0].Lease == late.Lease })
+	s.await(t, "what comes late goes back", func() bool {
+		return len(s.gaveBack) == 1 && s.gaveBack[0].Lease == late.Lease
+	})
 	select {
 	case <-drained:
 		t.Error("the drain did not wait for what is held")

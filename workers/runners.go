@@ -1,131 +1,155 @@
 package workers
 
 import (
-	"cmp"
-	"slices"
+	"context"
+	"log/slog"
+	"sync"
+	"sync/atomic"
+	"time"
 
-	"pogod/internal/children"
+	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/queue"
+	"pogod/raftfsm"
+	"pogod/raftfsm/leader"
 )
 
-// What runners say over the link.
-
-// Next is a runner's call for its next job: its last attempt has ended. It is answered
-// when there is one, or with 0 when the script must leave its loop.
-func (p *Pools) Next(c *link.Conn, worker string) error {
-	script, known := p.script(worker)
-	p.mu.Lock()
-	t := p.runners[c]
-	p.mu.Unlock()
-	if !known && t == nil {
-		p.cfg.Log.Warn("a worker that the configuration does not name asked for jobs; add it as [[worker]]", "worker", worker, "pid", c.Peer.PID)
-		return c.Answer(0, nil)
-	}
-	p.mu.Lock()
-	if t == nil { // nobody but this goroutine adds one
-		t = &runner{conn: c, worker: worker}
-		p.runners[c] = t
-	}
-	last := t.running
-	p.mu.Unlock()
-	p.loseHolds(c, "the attempt that reserved it has ended")
-	if last != nil {
-		p.finish(last, command.Unsettled, "the handler in "+script+" ended without ack, release or fail")
-	}
-	p.mu.Lock()
-	leave := p.leavesLocked(t)
-	t.waiting = !leave
-	p.mu.Unlock()
-	if leave {
-		return c.Answer(0, nil)
-	}
-	p.signal()
-	return nil
+// Reservations shows which jobs the state machine holds for this node.
+type Reservations interface {
+	// Reserved appends the deliveries of a session to buf, oldest lease first, and
+	// returns the entry up to which that is so.
+	Reserved(buf []queue.Delivery, session uint64) (deliveries []queue.Delivery, applied uint64)
+	// Watch gets a signal after entries were applied.
+	Watch() <-chan struct{}
+	// Ready returns how many jobs of a queue wait.
+	Ready(queue string) uint64
 }
 
-func (p *Pools) script(worker string) (script string, known bool) {
-	pool := p.pool(worker)
-	if pool == nil || pool.Script == "" {
-		return "worker " + worker, pool != nil
-	}
-	return pool.Script, true
+// Session tells this node's session.
+type Session interface {
+	// Session returns the present session, 0 while there is none.
+	Session() uint64
+	// Confirmed gets a signal when one was opened, ended, confirmed or became overdue.
+	Confirmed() <-chan struct{}
+	// Standing says what may be done with what the state showed after the entry applied.
+	Standing(applied uint64) raftfsm.Standing
 }
 
-// pool returns the pool of that name, nil when there is none.
-func (p *Pools) pool(name string) *Pool {
-	all := p.pools()
-	i := slices.IndexFunc(all, func(pool Pool) bool { return pool.Name == name })
-	if i < 0 {
-		return nil
-	}
-	return &all[i]
+// Attempts settles what a handler left; *queue.Client does.
+type Attempts interface {
+	// Begin notes that an attempt starts; settling is called before a call of its
+	// handler that may settle it is proposed.
+	Begin(d *queue.Delivery, settling func())
+	// Settling reports whether the handler has settled, or is settling, the delivery.
+	Settling(lease uint64) bool
+	// End notes that it ended, and releases the job when it was not settled.
+	End(ctx context.Context, d *queue.Delivery, cause command.Cause, reason string) (released bool, err error)
+	// GiveBack releases a delivery that never started.
+	GiveBack(ctx context.Context, d *queue.Delivery) error
 }
 
-// Ended is a runner's word that its script has ended; lease is that of the attempt
-// which that cut short, or 0.
-func (p *Pools) Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error {
-	p.mu.Lock()
-	a := p.attempts[lease]
-	if _, known := p.script(worker); known {
-		p.restarts[worker]++
-	}
-	wasCut := a != nil && a.cut.done
-	if wasCut {
-		text = a.cut.reason // PHP says what the interrupt looked like to it
-	}
-	if _, known := p.script(worker); known && text != "" {
-		p.failures[worker] = failure{text, p.cfg.Clock.Now()}
-	}
-	if t := p.runners[c]; t != nil {
-		t.waiting = false
-	}
-	p.mu.Unlock()
-
-	if wasCut {
-		children.Kill(c.Peer.PID, lease) // before the job can run again
-	}
-	released := a != nil && p.finish(a, command.Broke, cmp.Or(text, "the script ended before the job was settled"))
-	if text != "" && !released {
-		p.cfg.Log.Warn("a worker script ended", "worker", worker, "status", status, "error", text)
-	}
-	return c.Answer(1, nil)
+// Offers takes this node's free runners; *leader.Leader does.
+type Offers interface {
+	Offer(c leader.Credits)
 }
 
-// Closed is told when a connection has ended. What its runner ran is released: with the
-// signal that ended the host, or as lost. The connections of a dead host come here at
-// once, each on its goroutine, so that their releases share log entries.
-func (p *Pools) Closed(c *link.Conn) {
-	p.loseHolds(c, "the connection that reserved it was closed")
-	p.mu.Lock()
-	t := p.runners[c]
-	delete(p.runners, c)
-	var a *attempt
-	wasCut := false
-	if t != nil {
-		t.waiting = false
-		if a = t.running; a != nil {
-			wasCut = a.cut.done
-		}
+// Processes knows the PHP hosts; *Hosts does.
+type Processes interface {
+	// Interrupt stops an attempt in the host with that process id.
+	Interrupt(pid int, lease uint64)
+	// Ended waits a moment for the end of the process and says how it ended; ok is
+	// false when it lives on or is no host.
+	Ended(pid int) (e Exit, ok bool)
+	// Kill ends the process, and reports whether it is a host.
+	Kill(pid int, why string) bool
+}
+
+// Worker is one worker of the configuration: a script and its runners, or runners that
+// come from outside.
+type Worker struct {
+	Name   string
+	Queues []string // served in this order
+	Script string   // for messages; "" for runners from outside
+	// MaxJobs is how many jobs a script is given before it is told to end; 0: no bound.
+	MaxJobs int
+	// Program is started for each job, in place of runners; nil: it has runners.
+	Program *Program
+}
+
+// Config of Runners.
+type Config struct {
+	Workers      []Worker
+	Reservations Reservations
+	Session      Session
+	Attempts     Attempts
+	Offers       Offers
+	Processes    Processes
+	// Ack settles the job of a Program that has ended well, and Output takes what one prints.
+	Ack    func(ctx context.Context, queue, delivery string) error
+	Output func(worker string, lease uint64, text string)
+	// KillGrace is how long after its interrupt an attempt may be stuck before its PHP
+	// host is killed.
+	KillGrace time.Duration
+	Clock     clock.Clock
+	Log       *slog.Logger
+}
+
+// Runners is this node's runners and what they run.
+type Runners struct {
+	cfg Config
+	set atomic.Pointer[settings] // what Configure replaces
+
+	mu       sync.Mutex // guards what follows; held for map operations, never across a call that waits
+	runners  map[*link.Conn]*runner
+	attempts map[uint64]*attempt // by lease: running
+	started  map[uint64]struct{} // leases that were started or given back, until the state no longer has them
+	pending  map[uint64]pending  // leases that have no runner yet
+	view     view                // when credits were counted last
+	failures map[string]failure  // by worker: the last script that ended badly
+	restarts map[string]uint64   // by worker: scripts that ended
+	programs map[string]int      // by worker: programs that run
+	recent   []endedName         // names of attempts that ended, a ring
+	nextName int                 // where recent is written next
+	leaving  map[int]struct{}    // process ids of hosts that get no new jobs
+	// Connections that have asked for a delivery (reserve.go).
+	reservers map[*link.Conn]*reserver
+	draining  bool
+	idle      chan struct{} // non-nil while somebody waits for no attempt to run
+
+	wake chan struct{} // holds one signal: a runner came free, an attempt ended
+	quit chan struct{}
+	wg   sync.WaitGroup
+}
+
+type failure struct {
+	message string
+	at      time.Time
+}
+
+// NewRunners starts to serve runners. Close stops it.
+func NewRunners(cfg Config) *Runners {
+	rs := &Runners{
+		cfg: cfg, runners: map[*link.Conn]*runner{}, reservers: map[*link.Conn]*reserver{},
+		attempts: map[uint64]*attempt{},
+		started:  map[uint64]struct{}{}, pending: map[uint64]pending{}, programs: map[string]int{},
+		failures: map[string]failure{}, restarts: map[string]uint64{}, leaving: map[int]struct{}{},
+		wake: make(chan struct{}, 1), quit: make(chan struct{}),
 	}
-	p.mu.Unlock()
-	switch {
-	case t == nil:
-	case a == nil:
-		p.signal()
-	case wasCut:
-		children.Kill(c.Peer.PID, a.d.Lease)
-		p.finish(a, command.TimedOut, "")
+	rs.set.Store(&settings{cfg.Workers, cfg.KillGrace})
+	rs.wg.Go(rs.run) // ended by Close
+	return rs
+}
+
+// Close stops reconciling and waits for what is under way. Drain first.
+func (rs *Runners) Close() {
+	close(rs.quit)
+	rs.wg.Wait()
+}
+
+func (rs *Runners) signal() {
+	select {
+	case rs.wake <- struct{}{}:
 	default:
-		cause, reason := command.Interrupted, "the worker's connection was lost"
-		if e, ok := p.cfg.Processes.Ended(c.Peer.PID); ok {
-			cause, reason = lostBy(e)
-			if !p.cfg.Attempts.Settling(a.d.Lease) {
-				children.Kill(c.Peer.PID, a.d.Lease)
-			}
-		} else {
-			p.cfg.Processes.Interrupt(c.Peer.PID, a.d.Lease) // a handler that lives on has lost its job
-		}
-		p.finish(a, cause, reason)
 	}
 }

@@ -16,13 +16,13 @@ import (
 )
 
 // starter starts processes from one thread that lives as long as it: the kernel kills a process
-// when the thread that started it has gone. It also buries what the node has inherited.
+// when the thread that started it has gone. It also reaps what the node has inherited.
 type starter struct {
 	orders chan func()
 }
 
-// buryEvery is how often the starter looks for zombies.
-const buryEvery = 10 * time.Second
+// reapEvery is how often the starter looks for zombies.
+const reapEvery = 10 * time.Second
 
 func newStarter() *starter {
 	s := &starter{orders: make(chan func())}
@@ -34,7 +34,7 @@ func newStarter() *starter {
 
 func (s *starter) run() {
 	runtime.LockOSThread()
-	t := time.NewTicker(buryEvery)
+	t := time.NewTicker(reapEvery)
 	defer t.Stop()
 	var dead []int
 	for {
@@ -45,7 +45,7 @@ func (s *starter) run() {
 			}
 			order()
 		case <-t.C:
-			dead = bury(dead)
+			dead = reap(dead)
 		}
 	}
 }
@@ -56,7 +56,7 @@ func (s *starter) close() { close(s.orders) }
 // and its output going to output.
 func (s *starter) start(command, env []string, output *os.File, files []*os.File) (*os.Process, error) {
 	cmd := exec.Command(command[0], command[1:]...)
-	cmd.Env = append(environment(os.Environ()), env...)
+	cmd.Env = append(environment(), env...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true}
 	cmd.Stdout, cmd.Stderr, cmd.ExtraFiles = output, output, files
 	started := make(chan error)
@@ -67,13 +67,14 @@ func (s *starter) start(command, env []string, output *os.File, files []*os.File
 	return cmd.Process, nil
 }
 
-// bury waits for dead children that nobody waits for: those that were dead at the last look, too.
+// reap waits for dead children that nobody waits for: those that were dead at the last look, too.
 // It returns the others that are dead now.
-func bury(before []int) (dead []int) {
+func reap(before []int) (dead []int) {
 	var info unix.Siginfo
 	if unix.Waitid(unix.P_ALL, 0, &info, unix.WEXITED|unix.WNOHANG|unix.WNOWAIT, nil) != nil || info.Signo == 0 {
 		return nil // the usual case
 	}
+
 	files, _ := filepath.Glob("/proc/[0-9]*/stat") // the pattern is right
 	for _, file := range files {
 		pid, _ := strconv.Atoi(filepath.Base(filepath.Dir(file)))

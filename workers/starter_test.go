@@ -15,7 +15,8 @@ import (
 func TestOrphansAreBuried(t *testing.T) {
 	s := newStarter()
 	defer s.close()
-	out, err := exec.Command("/bin/sh", "-c", "for i in 1 2 3 4 5; do sh -c 'sleep 0.1; exit 3' >/dev/null 2>&1 & echo $!; done").Output()
+	const orphans = "for i in 1 2 3 4 5; do sh -c 'sleep 0.1; exit 3' >/dev/null 2>&1 & echo $!; done"
+	out, err := exec.Command("/bin/sh", "-c", orphans).Output()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -29,13 +30,14 @@ func TestOrphansAreBuried(t *testing.T) {
 	}
 
 	var dead []int
-	for late := time.Now().Add(patience); !within(pids, dead) && time.Now().Before(late); { // they die after their parent
-		dead = bury(nil)
+	// They die after their parent.
+	for late := time.Now().Add(patience); !within(pids, dead) && time.Now().Before(late); {
+		dead = reap(nil)
 	}
 	if !within(pids, dead) {
 		t.Fatalf("%v are dead, want %v: somebody might still wait for them", dead, pids)
 	}
-	bury(dead)
+	reap(dead)
 	for _, pid := range pids {
 		if _, err := os.Stat("/proc/" + strconv.Itoa(pid)); err == nil {
 			t.Error(pid, "is a zombie still")

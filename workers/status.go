@@ -2,8 +2,8 @@ package workers
 
 import "time"
 
-// PoolStatus is what status tells of a pool.
-type PoolStatus struct {
+// WorkerStatus is the status of a worker.
+type WorkerStatus struct {
 	Name        string
 	Queues      []string
 	Script      string
@@ -15,26 +15,30 @@ type PoolStatus struct {
 	LastErrorAt time.Time
 }
 
-// Status of all pools that have runners, in the order of the configuration.
-func (p *Pools) Status() []PoolStatus {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	all := make([]PoolStatus, 0, len(p.pools()))
-	for _, pool := range p.pools() {
-		if pool.Program != nil {
+// Status of all workers that have runners, in the order of the configuration.
+func (rs *Runners) Status() []WorkerStatus {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	all := make([]WorkerStatus, 0, len(rs.workers()))
+	for _, worker := range rs.workers() {
+		if worker.Program != nil {
 			continue
 		}
-		f := p.failures[pool.Name]
-		s := PoolStatus{Name: pool.Name, Queues: pool.Queues, Script: pool.Script, Restarts: p.restarts[pool.Name], LastError: f.message, LastErrorAt: f.at}
-		for _, t := range p.runners {
-			if t.worker != pool.Name {
+		f := rs.failures[worker.Name]
+		s := WorkerStatus{
+			Name: worker.Name, Queues: worker.Queues, Script: worker.Script,
+			Restarts: rs.restarts[worker.Name], LastError: f.message, LastErrorAt: f.at,
+		}
+
+		for _, r := range rs.runners {
+			if r.worker != worker.Name {
 				continue
 			}
 			s.Runners++
 			switch {
-			case t.running != nil:
+			case r.running != nil:
 				s.Running++
-			case t.waiting:
+			case r.waiting:
 				s.Waiting++
 			}
 		}
@@ -43,7 +47,7 @@ func (p *Pools) Status() []PoolStatus {
 	return all
 }
 
-// Named is how a job is called in the log.
+// Named is what the log calls an attempt.
 type Named struct {
 	Queue   string
 	Job     string
@@ -57,15 +61,15 @@ type Named struct {
 const keptNames = 256
 
 // Named returns which job runs, or ran lately, under a lease.
-func (p *Pools) Named(lease uint64) (n Named, ok bool) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if a := p.attempts[lease]; a != nil {
+func (rs *Runners) Named(lease uint64) (n Named, ok bool) {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	if a := rs.attempts[lease]; a != nil {
 		n = a.named()
-		n.Unsettled = a.settled.IsZero() && a.t.execute == nil
+		n.Unsettled = a.settled.IsZero() && a.runner.execute == nil
 		return n, true
 	}
-	for _, old := range p.lately {
+	for _, old := range rs.recent {
 		if old.lease == lease {
 			return old.Named, true
 		}
@@ -74,18 +78,18 @@ func (p *Pools) Named(lease uint64) (n Named, ok bool) {
 }
 
 func (a *attempt) named() Named {
-	return Named{Queue: a.d.Queue, Job: a.d.Job.String(), Attempt: a.d.Attempts}
+	return Named{Queue: a.delivery.Queue, Job: a.delivery.Job.String(), Attempt: a.delivery.Attempts}
 }
 
 // remember keeps the name of an attempt that ends. mu is held.
-func (p *Pools) remember(a *attempt) {
-	old := endedName{a.d.Lease, a.named()}
-	if len(p.lately) < keptNames {
-		p.lately = append(p.lately, old)
+func (rs *Runners) remember(a *attempt) {
+	old := endedName{a.delivery.Lease, a.named()}
+	if len(rs.recent) < keptNames {
+		rs.recent = append(rs.recent, old)
 		return
 	}
-	p.lately[p.nextName] = old
-	p.nextName = (p.nextName + 1) % keptNames
+	rs.recent[rs.nextName] = old
+	rs.nextName = (rs.nextName + 1) % keptNames
 }
 
 type endedName struct {

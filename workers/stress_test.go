@@ -24,6 +24,7 @@ func TestManyRunnersAndJobs(t *testing.T) {
 		d.Job = command.JobID{Millis: 1, Seq: uint64(i)}
 		backlog = append(backlog, d)
 	}
+
 	runs, acked := map[uint64]int{}, map[uint64]int{} // by job
 	var last uint64
 	s.onOffer = func(c leader.Credits) {
@@ -41,6 +42,7 @@ func TestManyRunnersAndJobs(t *testing.T) {
 		runs[d.Job.Seq]--
 		backlog = append(backlog, d)
 	}
+
 	b.start(nil)
 	var all sync.WaitGroup
 	for range runners {
@@ -54,23 +56,7 @@ func TestManyRunnersAndJobs(t *testing.T) {
 				if a.code != 1 {
 					return
 				}
-				var seq uint64
-				s.apply(func() {
-					for _, d := range s.held {
-						if d.Lease == a.lease {
-							seq = d.Job.Seq
-						}
-					}
-					if runs[seq]++; runs[seq] != 1 {
-						t.Errorf("job %d runs %d times at once", seq, runs[seq])
-					}
-					if a.lease%4 != 0 {
-						s.settled[a.lease] = true
-						s.dropLocked(a.lease)
-						runs[seq]--
-						acked[seq]++
-					}
-				})
+				handle(t, s, a.lease, runs, acked)
 				switch a.lease % 12 {
 				case 4:
 					k.ended(a.lease, "broke")
@@ -81,8 +67,9 @@ func TestManyRunnersAndJobs(t *testing.T) {
 			}
 		})
 	}
+
 	s.await(t, "all jobs", func() bool { return len(acked) == jobs && len(s.running) == 0 })
-	b.pools.Drain(t.Context())
+	b.runners.Drain(t.Context())
 	all.Wait()
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -91,4 +78,25 @@ func TestManyRunnersAndJobs(t *testing.T) {
 			t.Errorf("job %d was acked %d times", seq, n)
 		}
 	}
+}
+
+// handle counts an attempt by its job, and acks three of four.
+func handle(t *testing.T, s *fakeState, lease uint64, runs, acked map[uint64]int) {
+	var seq uint64
+	s.apply(func() {
+		for _, d := range s.held {
+			if d.Lease == lease {
+				seq = d.Job.Seq
+			}
+		}
+		if runs[seq]++; runs[seq] != 1 {
+			t.Errorf("job %d runs %d times at once", seq, runs[seq])
+		}
+		if lease%4 != 0 {
+			s.settled[lease] = true
+			s.dropLocked(lease)
+			runs[seq]--
+			acked[seq]++
+		}
+	})
 }

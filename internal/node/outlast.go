@@ -118,8 +118,8 @@ func (n *node) abandon() {
 	drained := n.drainHub(ctx)
 	now, cancel := context.WithCancel(ctx)
 	cancel()
-	n.pools.Drain(now)
-	n.pools.Cut() // what runs cannot be settled any more
+	n.runners.Drain(now)
+	n.runners.Cut() // what runs cannot be settled any more
 	n.tasks.Cut()
 	n.hosts.Stop(ctx)
 	n.link.Shutdown(ctx)

@@ -54,11 +54,11 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 	}
 
 	// While old and new hosts run side by side, the pools of both must exist.
-	n.setPools(both(n.poolsOf(before), n.poolsOf(next), poolName),
+	n.setPools(both(n.workersOf(before), n.workersOf(next), workerName),
 		both(n.taskPoolsOf(before), n.taskPoolsOf(next), taskPoolName), before)
 	if n.build.hasPHP() {
 		if err := n.hosts.Configure(ctx, n.sets(next), next.PHP.Fork); err != nil {
-			n.setPools(n.poolsOf(before), n.taskPoolsOf(before), before)
+			n.setPools(n.workersOf(before), n.taskPoolsOf(before), before)
 			if stays := undo(ctx); stays != nil {
 				err = errors.Join(err, fmt.Errorf("the queues stay as the new configuration says: %w", stays))
 			}
@@ -67,7 +67,7 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 	}
 
 	// Nothing can fail from here on.
-	n.setPools(n.poolsOf(next), n.taskPoolsOf(next), next)
+	n.setPools(n.workersOf(next), n.taskPoolsOf(next), next)
 	n.logging.set(next.Node.LogLevel, next.Node.LogFormat)
 	n.proposer.SetTimeout(next.Node.PushTimeout)
 	n.space.SetFloor(next.Node.MinFreeBytes)
@@ -91,12 +91,12 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 }
 
 // setPools gives the pools to those who serve them.
-func (n *node) setPools(jobs []workers.Pool, tasks []workers.TaskPool, cfg *config.Config) {
-	n.pools.Configure(jobs, cfg.PHP.KillGrace)
+func (n *node) setPools(jobs []workers.Worker, tasks []workers.TaskPool, cfg *config.Config) {
+	n.runners.Configure(jobs, cfg.PHP.KillGrace)
 	n.tasks.Configure(tasks, cfg.PHP.KillGrace)
 }
 
-func poolName(p workers.Pool) string         { return p.Name }
+func workerName(p workers.Worker) string     { return p.Name }
 func taskPoolName(p workers.TaskPool) string { return p.Name }
 
 // both returns the pools as they were, and those that are new.

@@ -46,7 +46,7 @@ func derived(t *testing.T, c *config.Config) string {
 	all, err := json.Marshal(struct {
 		Sets        []workers.Set
 		Fork        bool
-		Pools       []workers.Pool
+		Pools       []workers.Worker
 		Tasks       []workers.TaskPool
 		Definitions queue.Definitions
 		Grace       time.Duration
@@ -54,7 +54,7 @@ func derived(t *testing.T, c *config.Config) string {
 		Node        config.Node
 		Tokens      []config.AdminToken
 	}{
-		n.sets(c), c.PHP.Fork, n.poolsOf(c), n.taskPoolsOf(c), definitions(c), c.PHP.KillGrace, c.PHP.Watch,
+		n.sets(c), c.PHP.Fork, n.workersOf(c), n.taskPoolsOf(c), definitions(c), c.PHP.KillGrace, c.PHP.Watch,
 		c.Node, c.Admin.Tokens,
 	})
 	if err != nil {
@@ -182,7 +182,7 @@ func startNode(t *testing.T, dir, text string) (n *node, rewrite func(text strin
 		n.cancel()
 		n.background.Wait()
 		n.link.Close()
-		n.pools.Close()
+		n.runners.Close()
 		n.tasks.Close()
 		if err := errors.Join(n.admin.Shutdown(context.Background()), n.dir.Close()); err != nil {
 			t.Error(err)

@@ -17,20 +17,20 @@ import (
 	"pogod/workers"
 )
 
-// runQueue names the queue of a schedule's runs, and the pool that serves it.
+// runQueue names the queue of a schedule's runs, and the worker that serves it.
 func runQueue(s *config.Schedule) string { return command.RunQueues + s.ID }
 
-// runPools returns a pool for each schedule that this node can run. The leader offers it no others.
-func (n *node) runPools(cfg *config.Config) (all []workers.Pool) {
+// runWorkers returns a worker for each schedule that this node can run. The leader offers it no others.
+func (n *node) runWorkers(cfg *config.Config) (all []workers.Worker) {
 	for _, s := range cfg.Schedules {
 		if !s.Runs() || s.Processes == 0 || s.Command == "" && !n.build.hasPHP() {
 			continue
 		}
-		pool := workers.Pool{Name: runQueue(&s), Queues: []string{runQueue(&s)}, Script: s.Worker}
+		worker := workers.Worker{Name: runQueue(&s), Queues: []string{runQueue(&s)}, Script: s.Worker}
 		if s.Worker == "" {
-			pool.Program = n.program(cfg, &s)
+			worker.Program = n.program(cfg, &s)
 		}
-		all = append(all, pool)
+		all = append(all, worker)
 	}
 	return all
 }

@@ -55,7 +55,7 @@ type node struct {
 	proposer *raftfsm.Proposer
 	queue    *queue.Client
 	cron     *cron.Client
-	pools    *workers.Pools
+	runners  *workers.Runners
 	times    *timed
 	tasks    *workers.Dispatch
 	hosts    *workers.Hosts
@@ -328,21 +328,21 @@ func (n *node) startPHP(life context.Context) (err error) {
 	n.hosts = workers.NewHosts(workers.HostsConfig{
 		Program: n.build.PHPHost, Web: []string{n.self, "web-host"}, Fork: n.cfg.PHP.Fork, Sets: all,
 		Clock: clock.System(), Log: n.log,
-		Named:   func(lease uint64) (workers.Named, bool) { return n.pools.Named(lease) },
+		Named:   func(lease uint64) (workers.Named, bool) { return n.runners.Named(lease) },
 		Printed: n.queue.Printed,
 		Leave: func(pid int) {
-			n.pools.Leave(pid)
+			n.runners.Leave(pid)
 			n.tasks.Retire(pid)
 		},
 		Left: func(pid int) {
-			n.pools.Left(pid)
+			n.runners.Left(pid)
 			n.tasks.Left(pid)
 		},
 	})
 
 	n.times = newTimed(n.queue)
-	n.pools = workers.NewPools(workers.Config{
-		Pools: n.poolsOf(n.cfg), Reservations: n.group.FSM, Session: n.proposer, Attempts: n.times,
+	n.runners = workers.NewRunners(workers.Config{
+		Workers: n.workersOf(n.cfg), Reservations: n.group.FSM, Session: n.proposer, Attempts: n.times,
 		Offers: n.toLeader, Processes: n.hosts,
 		Ack: n.queue.Ack, Output: n.hosts.Output, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
 	})
@@ -351,10 +351,10 @@ func (n *node) startPHP(life context.Context) (err error) {
 		Clock: clock.System(), Log: n.log,
 	})
 
-	handler := api.New(life, n.queue, n.pools, n.hosts, func() bool { return n.ready() == nil })
+	handler := api.New(life, n.queue, n.runners, n.hosts, func() bool { return n.ready() == nil })
 	handler.ServeTasks(n.tasks)
 	handler.QueueOrder = func() []string { return n.now.Load().Queue.Order }
-	n.queue.OnFail = n.pools.LogFailure
+	n.queue.OnFail = n.runners.LogFailure
 	if n.hub != nil {
 		handler.ServeHub(n.hub)
 	}
@@ -384,17 +384,17 @@ func bind(addr, key string) (*net.TCPListener, error) {
 	}
 }
 
-// poolsOf returns the pools of workers and schedules in a configuration.
-func (n *node) poolsOf(cfg *config.Config) []workers.Pool {
-	all := make([]workers.Pool, 0, len(cfg.Workers))
+// workersOf returns the workers of workers and schedules in a configuration.
+func (n *node) workersOf(cfg *config.Config) []workers.Worker {
+	all := make([]workers.Worker, 0, len(cfg.Workers))
 	for _, w := range cfg.Workers {
-		pool := workers.Pool{Name: w.Name, Queues: w.Queues, MaxJobs: w.MaxJobs}
+		worker := workers.Worker{Name: w.Name, Queues: w.Queues, MaxJobs: w.MaxJobs}
 		if n.build.hasPHP() && w.Processes > 0 {
-			pool.Script = w.Script
+			worker.Script = w.Script
 		}
-		all = append(all, pool)
+		all = append(all, worker)
 	}
-	return append(all, n.runPools(cfg)...)
+	return append(all, n.runWorkers(cfg)...)
 }
 
 func definitions(cfg *config.Config) queue.Definitions {

@@ -154,7 +154,7 @@ func (n *node) statusWorkers() []admin.Worker {
 	}
 
 	all := make([]admin.Worker, 0, len(configured))
-	for _, p := range n.pools.Status() {
+	for _, p := range n.runners.Status() {
 		w := admin.Worker{
 			Name: p.Name, Script: p.Script, Queues: p.Queues,
 			Waiting: p.Waiting, Running: p.Running, Restarts: int64(p.Restarts),

@@ -33,7 +33,7 @@ func (n *node) drainWork(ctx context.Context) <-chan struct{} {
 	}
 	drained := n.drainHub(ctx)
 
-	if n.pools != nil && !n.pools.Drain(ctx) {
+	if n.runners != nil && !n.runners.Drain(ctx) {
 		n.outlived(ctx)
 	}
 	if n.tasks != nil {
@@ -72,8 +72,8 @@ func (n *node) endSession(ctx context.Context, drained <-chan struct{}) {
 	if n.hub != nil {
 		n.hub.Close()
 	}
-	if n.pools != nil {
-		n.pools.Close()
+	if n.runners != nil {
+		n.runners.Close()
 	}
 	if n.tasks != nil {
 		n.tasks.Close()
@@ -134,8 +134,8 @@ func (n *node) outlived(ctx context.Context) {
 	}
 	wait, cancel := context.WithTimeout(context.WithoutCancel(ctx), grace)
 	defer cancel()
-	if !n.pools.Drain(wait) {
-		n.pools.Cut()
+	if !n.runners.Drain(wait) {
+		n.runners.Cut()
 	}
 	n.tasks.Cut()
 	end, cancel := context.WithTimeout(context.WithoutCancel(ctx), interruptedFor)

@@ -3,12 +3,12 @@
 /**
  * The functions of the pogo extension, for editors and static analysis. This file is never loaded at run time.
  *
- * Codes of the queue: 0 queue full, 1 accepted, 2 no node is reachable, 3 payload too large, 4 the node shuts down (pushes only),
- * 5 failed, 6 queue unknown.
+ * Codes of the queue: 0 queue full, 1 accepted, 2 no node is reachable, 3 payload too large, 4 the node shuts down
+ * (pushes only), 5 failed, 6 queue unknown.
  *
- * Codes of the WebSocket functions: 0 published, 1 no such application, 2 channel too long, 3 event too long, 4 data too
- * large, 5 data is not JSON, 6 no node is reachable or it leaves, 7 the list of channels is no JSON list of strings,
- * 8 the hub's queue is full, 9 a shard's queue is full.
+ * Codes of the WebSocket functions: 0 published, 1 no such application, 2 channel too long, 3 event too long,
+ * 4 data too large, 5 data is not JSON, 6 no node is reachable or it leaves, 7 the list of channels is no JSON list
+ * of strings, 8 the hub's queue is full, 9 a shard's queue is full.
  */
 
 /**
@@ -73,8 +73,9 @@ function pogo_queue(string $data): int {}
  *
  * @param int $limit is taken between 1 and 1000
  *
- * @return string JSON: {"ok":true,"queue":"mail","failed":[{"id":"...","queue":"mail","original_id":"...","payload":"...",
- *                "reason":"...","failed_at":0,"attempts":3,"output":"..."}],"code":1}, or {"ok":false,"code":2|5|6,"message":"..."}
+ * @return string JSON: {"ok":true,"queue":"mail","failed":[{"id":"...","queue":"mail","original_id":"...",
+ *     "payload":"...","reason":"...","failed_at":0,"attempts":3,"output":"..."}],"code":1},
+ *     or {"ok":false,"code":2|5|6,"message":"...","failed":[]}
  */
 function pogo_queue_failed(string $queue, int $limit = 100): string {}
 
@@ -105,7 +106,8 @@ function pogo_queue_purge_failed(string $queue): string {}
  * @param list<string> $queues 1 to 64 queues, the most urgent first
  * @param float        $wait   seconds, 0 to a day
  *
- * @return string JSON: {"id":"1763849472123-57:58","queue":"mail","payload":"...","attempts":1,"job":"1763849472123-57"}, or null
+ * @return string JSON: {"id":"1763849472123-57:58","queue":"mail","payload":"...","attempts":1,
+ *     "job":"1763849472123-57"}, or null
  *
  * @throws ValueError for no queue, too many, one that is not declared, or a wait out of bounds
  * @throws TypeError  for a name that is no string
@@ -194,7 +196,8 @@ function pogo_queue_resume(string $queue): string {}
  *
  * @return int a handle for pogo_await
  *
- * @throws RuntimeException for an empty class, arguments that are no JSON or too large, an unknown pool, no node, or too many handles
+ * @throws RuntimeException for an empty class, arguments that are no JSON or too large, an unknown pool, no node,
+ *     or too many handles
  */
 function pogo_dispatch(string $class, array $args = [], string $pool = 'default'): int {}
 
@@ -256,7 +259,9 @@ function pogo_websocket_broadcast_multi(string $appId, string $channels, string 
  * @throws ValueError for an unknown option
  * @throws TypeError  for a channel or a socket id that is no string
  */
-function pogo_websocket_publish_with(string $appId, array $channels, string $event, string $data, array $options): int {}
+function pogo_websocket_publish_with(
+    string $appId, array $channels, string $event, string $data, array $options
+): int {}
 
 /**
  * In a worker's or a pool's script: waits for the next job and gives its JSON message to the callable.

@@ -36,9 +36,8 @@ type Queue interface {
 	Reservable(ctx context.Context, queues []string) error
 }
 
-// Threads takes what processes and hosts say that is not a function: *workers.Pools and
-// *workers.Hosts do.
-type Threads interface {
+// Runners hands jobs to the processes that ask for them; *workers.Runners does.
+type Runners interface {
 	Next(c *link.Conn, worker string) error
 	Reserve(c *link.Conn, queues []string, wait time.Duration) error
 	Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error
@@ -55,18 +54,19 @@ type Server struct {
 	// QueueOrder names the queues that pogo_queue_status lists first; nil: none. Set it before the link listens.
 	QueueOrder func() []string
 
-	ctx       context.Context //nolint:containedctx // the life of the node, for calls that have no context of their own
-	queue     Queue
-	processes Threads
-	hosts     Hosts
-	ready     func() bool
-	tasks     Tasks // nil: no pool is served
-	hub       Hub   // nil: there is none
+	//nolint:containedctx // the life of the node, for calls that have no context of their own
+	ctx     context.Context
+	queue   Queue
+	runners Runners
+	hosts   Hosts
+	ready   func() bool
+	tasks   Tasks // nil: no pool is served
+	hub     Hub   // nil: there is none
 }
 
 // New returns a server. ctx ends calls under way; ready is what status tells.
-func New(ctx context.Context, q Queue, t Threads, h Hosts, ready func() bool) *Server {
-	return &Server{ctx: ctx, queue: q, processes: t, hosts: h, ready: ready}
+func New(ctx context.Context, q Queue, t Runners, h Hosts, ready func() bool) *Server {
+	return &Server{ctx: ctx, queue: q, runners: t, hosts: h, ready: ready}
 }
 
 // Closed implements link.Handler.
@@ -74,89 +74,96 @@ func (s *Server) Closed(c *link.Conn) {
 	if s.tasks != nil {
 		s.tasks.Closed(c)
 	}
-	s.processes.Closed(c)
+	s.runners.Closed(c)
 }
 
 // maxDelay of a push or release: ten years. The extension throws ValueError before.
 const maxDelay = 10 * 365 * 24 * time.Hour
 
-// Serve implements link.Handler.
+// Serve implements link.Handler. An error ends the connection: the frame was malformed.
 func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 	if c.Peer.Role == link.RoleHost {
 		return s.hosts.Serve(c, op, f)
 	}
+
 	switch op {
 	case link.Push:
-		name, payload, delay := f.String(), f.Bytes(), seconds(f.Int())
-		if err := check(f, delay); err != nil {
-			return err
-		}
-		id, err := s.queue.Push(s.ctx, name, payload, delay)
-		return s.answerJob(c, id, err)
-	case link.Ack, link.Release, link.Fail, link.Touch:
-		return s.settle(c, op, f)
+		return s.push(c, f)
 	case link.PushWith:
 		return s.pushWith(c, f)
 	case link.PushMany:
 		return s.pushMany(c, f)
+
+	case link.Next:
+		return s.next(c, f)
+	case link.Reserve:
+		return s.reserve(c, f)
+	case link.Ack, link.Release, link.Fail, link.Touch:
+		return s.settle(c, op, f)
+	case link.Ended:
+		return s.ended(c, f)
+
+	case link.Status:
+		return s.status(c, f)
 	case link.List:
 		return s.list(c, f)
+	case link.Failed:
+		return s.failed(c, f)
 	case link.Delete:
 		return s.delete(c, f)
+	case link.RetryFailed, link.ForgetFailed:
+		return s.onFailedJob(c, op, f)
 	case link.PurgeFailed, link.Clear, link.Pause, link.Resume:
 		return s.onQueue(c, op, f)
-	case link.Status:
-		name := f.String()
-		if err := f.Done(); err != nil {
-			return err
+
+	case link.Publish, link.Broadcast, link.PublishWith:
+		return s.publish(c, op, f)
+	case link.Dispatch, link.Await, link.Abandon, link.NextTask, link.TaskEnded:
+		if s.tasks != nil {
+			return s.task(c, op, f)
 		}
-		return s.status(c, name)
-	case link.Failed:
-		name, limit := f.String(), f.Int()
-		if err := f.Done(); err != nil {
-			return err
-		}
-		return s.failed(c, name, limit)
-	case link.RetryFailed:
-		name, id := f.String(), f.String()
-		if err := f.Done(); err != nil {
-			return err
-		}
-		job, err := s.queue.RetryFailed(s.ctx, name, id)
-		return s.answerJob(c, job, err)
-	case link.ForgetFailed:
-		name, id := f.String(), f.String()
-		if err := f.Done(); err != nil {
-			return err
-		}
-		n, err := s.queue.ForgetFailed(s.ctx, name, id)
-		return s.answerCount(c, n, err)
-	case link.Next:
-		worker := f.String()
-		if err := f.Done(); err != nil {
-			return err
-		}
-		return s.processes.Next(c, worker)
-	case link.Ended:
-		worker, lease, status, text := f.String(), f.Int(), f.Int(), f.String()
-		if err := f.Done(); err != nil {
-			return err
-		}
-		return s.processes.Ended(c, worker, uint64(lease), status, text)
-	case link.Reserve:
-		names, wait := f.String(), f.Int()
-		if err := f.Done(); err != nil {
-			return err
-		}
-		return s.reserve(c, names, wait)
-	}
-	if known, err := s.task(c, op, f); known {
-		return err
-	}
-	if known, err := s.publish(c, op, f); known {
-		return err
 	}
 	return fmt.Errorf("%w: operation %d", link.ErrFrame, op)
+}
+
+func (s *Server) push(c *link.Conn, f *link.Fields) error {
+	name, payload, delay := f.String(), f.Bytes(), seconds(f.Int())
+	if err := check(f, delay); err != nil {
+		return err
+	}
+	id, err := s.queue.Push(s.ctx, name, payload, delay)
+	return s.answerJob(c, id, err)
+}
+
+func (s *Server) next(c *link.Conn, f *link.Fields) error {
+	worker := f.String()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	return s.runners.Next(c, worker)
+}
+
+func (s *Server) ended(c *link.Conn, f *link.Fields) error {
+	worker, lease, status, text := f.String(), f.Int(), f.Int(), f.String()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	return s.runners.Ended(c, worker, uint64(lease), status, text)
+}
+
+// onFailedJob retries or forgets one failed job.
+func (s *Server) onFailedJob(c *link.Conn, op link.Op, f *link.Fields) error {
+	name, id := f.String(), f.String()
+	if err := f.Done(); err != nil {
+		return err
+	}
+
+	if op == link.RetryFailed {
+		job, err := s.queue.RetryFailed(s.ctx, name, id)
+		return s.answerJob(c, job, err)
+	}
+	n, err := s.queue.ForgetFailed(s.ctx, name, id)
+	return s.answerCount(c, n, err)
 }
 
 func seconds(n int64) time.Duration {
@@ -176,43 +183,32 @@ func check(f *link.Fields, delay time.Duration) error {
 	return nil
 }
 
-func (s *Server) settle(c *link.Conn, op link.Op, f *link.Fields) error {
-	name, delivery := f.String(), f.String()
-	var err error
+// settle answers the functions that name a delivery.
+func (s *Server) settle(c *link.Conn, op link.Op, f *link.Fields) (err error) {
+	name, delivery, reason, duration := f.String(), f.String(), "", time.Duration(0)
 	switch op {
-	case link.Ack:
-		if err := f.Done(); err != nil {
-			return err
-		}
-		err = settle(name, delivery, func() error { return s.queue.Ack(s.ctx, name, delivery) })
-	case link.Release:
-		delay := seconds(f.Int())
-		if err := check(f, delay); err != nil {
-			return err
-		}
-		err = settle(name, delivery, func() error { return s.queue.Release(s.ctx, name, delivery, delay) })
-	case link.Touch:
-		run := seconds(f.Int())
-		if err := check(f, run); err != nil {
-			return err
-		}
-		err = settle(name, delivery, func() error { return s.queue.Touch(s.ctx, name, delivery, run) })
+	case link.Release, link.Touch:
+		duration = seconds(f.Int())
+	case link.Fail:
+		reason = f.String()
+	}
+	if err := check(f, duration); err != nil {
+		return err
+	}
+
+	switch {
+	case name == "" || delivery == "":
+		err = queue.ErrNotHeld
+	case op == link.Ack:
+		err = s.queue.Ack(s.ctx, name, delivery)
+	case op == link.Release:
+		err = s.queue.Release(s.ctx, name, delivery, duration)
+	case op == link.Touch:
+		err = s.queue.Touch(s.ctx, name, delivery, duration)
 	default:
-		reason := f.String()
-		if err := f.Done(); err != nil {
-			return err
-		}
-		err = settle(name, delivery, func() error { return s.queue.Fail(s.ctx, name, delivery, reason) })
+		err = s.queue.Fail(s.ctx, name, delivery, reason)
 	}
 	return c.Answer(int32(code(err)), nil)
-}
-
-// settle makes a settling call: an empty queue or id is 5 before anything else.
-func settle(name, delivery string, call func() error) error {
-	if name == "" || delivery == "" {
-		return queue.ErrNotHeld
-	}
-	return call()
 }
 
 // code maps an error of the queue to its result code.
@@ -222,7 +218,8 @@ func code(err error) command.Code {
 		return command.Accepted
 	case errors.Is(err, queue.ErrFull):
 		return command.Full
-	case errors.Is(err, queue.ErrPayloadTooLarge), errors.Is(err, queue.ErrTooMany), errors.Is(err, command.ErrTooLarge):
+	case errors.Is(err, queue.ErrPayloadTooLarge), errors.Is(err, queue.ErrTooMany),
+		errors.Is(err, command.ErrTooLarge):
 		return command.TooLarge
 	case errors.Is(err, queue.ErrShuttingDown):
 		return command.ShuttingDown
@@ -294,7 +291,12 @@ func (s *Server) answerCount(c *link.Conn, n uint64, err error) error {
 
 func rfc3339(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z07:00") }
 
-func (s *Server) status(c *link.Conn, name string) error {
+func (s *Server) status(c *link.Conn, f *link.Fields) error {
+	name := f.String()
+	if err := f.Done(); err != nil {
+		return err
+	}
+
 	all, err := s.queue.Stats(s.ctx, name)
 	ready := s.ready()
 	if err != nil {
@@ -341,12 +343,20 @@ type failedJob struct {
 // maxLimit is the greatest limit of pogo_queue_failed and pogo_queue_list.
 const maxLimit = 1000
 
-func (s *Server) failed(c *link.Conn, name string, limit int64) error {
-	jobs, err := s.queue.Failed(s.ctx, name, int(min(max(limit, 1), maxLimit)))
+func clamp(limit int64) int { return int(min(max(limit, 1), maxLimit)) }
+
+func (s *Server) failed(c *link.Conn, f *link.Fields) error {
+	name, limit := f.String(), f.Int()
+	if err := f.Done(); err != nil {
+		return err
+	}
+
+	jobs, err := s.queue.Failed(s.ctx, name, clamp(limit))
 	none := refusal{Failed: []failedJob{}}
 	if err != nil {
 		return s.refuseAs(c, none, err)
 	}
+
 	doc := struct {
 		OK     bool        `json:"ok"`
 		Queue  string      `json:"queue"`

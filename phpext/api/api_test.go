@@ -79,9 +79,13 @@ func TestCodesOfSettling(t *testing.T) {
 		request func(queue, delivery string) link.Builder
 		call    string
 	}{
-		"ack":     {func(q, d string) link.Builder { return request(link.Ack, q).String(d) }, "ack q 1-2:3"},
-		"release": {func(q, d string) link.Builder { return request(link.Release, q).String(d).Int(5) }, "release q 1-2:3 5s"},
-		"fail":    {func(q, d string) link.Builder { return request(link.Fail, q).String(d).String("why") }, "fail q 1-2:3 why"},
+		"ack": {func(q, d string) link.Builder { return request(link.Ack, q).String(d) }, "ack q 1-2:3"},
+		"release": {
+			func(q, d string) link.Builder { return request(link.Release, q).String(d).Int(5) }, "release q 1-2:3 5s",
+		},
+		"fail": {
+			func(q, d string) link.Builder { return request(link.Fail, q).String(d).String("why") }, "fail q 1-2:3 why",
+		},
 	} {
 		b := newBench(t, true)
 		// An empty queue or id is 5 before anything, even where the queue would say 6.
@@ -137,7 +141,7 @@ func (b *bench) refuses(what string, f link.Builder) {
 	if code, body, err := c.Call(f); !errors.Is(err, link.ErrLost) {
 		b.t.Errorf("%s: %d %q %v", what, code, body, err)
 	}
-	<-b.processes.closed
+	<-b.runners.closed
 	if now := b.queue.last(); now != before {
 		b.t.Errorf("%s: called %q", what, now)
 	}
@@ -170,21 +174,24 @@ func TestMalformedFramesCloseTheConnection(t *testing.T) {
 	for _, op := range []link.Op{link.Hello, link.Ready, link.Output, link.Interrupt, link.Drain, 200} {
 		b.refuses(fmt.Sprint("operation ", op), link.Request(nil, op))
 	}
-	if len(b.processes.calls) != 0 {
-		t.Error(b.processes.calls)
+	if len(b.runners.calls) != 0 {
+		t.Error(b.runners.calls)
 	}
 }
 
 // reference is one queue of status with its keys in their order, as in docs/php-api.md.
-const reference = `{"queue":"q","ready":true,"pending":1,"delayed":2,"reserved":3,"failed":4,"enqueued":11,"reserved_total":12,` +
-	`"acked":13,"released":14,"failed_total":15,"dropped_full":16,"dropped_payload_too_large":17,"dropped_shutdown":18,` +
+const reference = `{"queue":"q","ready":true,"pending":1,"delayed":2,"reserved":3,"failed":4,` +
+	`"enqueued":11,"reserved_total":12,` +
+	`"acked":13,"released":14,"failed_total":15,` +
+	`"dropped_full":16,"dropped_payload_too_large":17,"dropped_shutdown":18,` +
 	`"backend_errors":19,"max_payload_bytes":1024,"oldest_pending_at":"2025-11-22T22:57:52.123Z","paused":true,` +
 	`"deleted":20,"purged":21,"retried":22,"trimmed":23,"completed":0,"expired":0,"duplicates":0,"idempotency_keys":0}`
 
 func TestStatus(t *testing.T) {
 	t.Parallel()
 	full := queue.Stats{
-		Name: "q", Declared: true, Paused: true, Gauges: queue.Gauges{Ready: 1, Delayed: 2, Reserved: 3, Failed: 4, Bytes: 5},
+		Name: "q", Declared: true, Paused: true,
+		Gauges: queue.Gauges{Ready: 1, Delayed: 2, Reserved: 3, Failed: 4, Bytes: 5},
 		Counters: queue.Counters{
 			Enqueued: 11, ReservedTotal: 12, Acked: 13, Released: 14, FailedTotal: 15, DroppedFull: 16,
 			DroppedPayloadTooLarge: 17, DroppedShutdown: 18, BackendErrors: 19,
@@ -194,7 +201,8 @@ func TestStatus(t *testing.T) {
 	}
 	b := newBench(t, true)
 	b.queue.stats = []queue.Stats{full}
-	if code, body := b.call(request(link.Status, "q")); code != 1 || body != `{"ready":true,"queues":[`+reference+`]}` || b.queue.last() != "stats q" {
+	if code, body := b.call(request(link.Status, "q")); code != 1 ||
+		body != `{"ready":true,"queues":[`+reference+`]}` || b.queue.last() != "stats q" {
 		t.Errorf("%d %s, called %q", code, body, b.queue.last())
 	}
 	// One that is not known, and one that takes no pushes any more.
@@ -202,7 +210,8 @@ func TestStatus(t *testing.T) {
 	_, body := b.call(request(link.Status, "no"))
 	unknown := object(t, body)["queues"].([]any)[0].(map[string]any)
 	for key, v := range unknown {
-		if want := map[string]any{"queue": "no", "ready": false, "paused": false, "oldest_pending_at": nil}[key]; v != want && (v != float64(0) || want != nil) {
+		want := map[string]any{"queue": "no", "ready": false, "paused": false, "oldest_pending_at": nil}[key]
+		if v != want && (v != float64(0) || want != nil) {
 			t.Errorf("%s is %v", key, v)
 		}
 	}
@@ -211,7 +220,8 @@ func TestStatus(t *testing.T) {
 	}
 	// All of them.
 	b.queue.stats = []queue.Stats{full, {Name: "r"}}
-	if _, body := b.call(request(link.Status, "")); len(object(t, body)["queues"].([]any)) != 2 || b.queue.last() != "stats " {
+	if _, body := b.call(request(link.Status, "")); len(object(t, body)["queues"].([]any)) != 2 ||
+		b.queue.last() != "stats " {
 		t.Error(body, b.queue.last())
 	}
 	b.queue.stats = nil
@@ -246,8 +256,10 @@ func TestFailedList(t *testing.T) {
 		{ID: command.JobID{Millis: 3, Seq: 4}},
 	}
 	want := `{"ok":true,"queue":"mail","failed":[` +
-		`{"id":"5-6","queue":"mail","original_id":"1-2","payload":"<\"\u0000é","reason":"because","failed_at":"2025-11-22T22:57:52.120Z","attempts":3,"output":"half way\n"},` +
-		`{"id":"3-4","queue":"mail","original_id":"3-4","payload":"","reason":"","failed_at":"1970-01-01T00:00:00.000Z","attempts":0,"output":""}],"code":1}`
+		`{"id":"5-6","queue":"mail","original_id":"1-2","payload":"<\"\u0000é","reason":"because",` +
+		`"failed_at":"2025-11-22T22:57:52.120Z","attempts":3,"output":"half way\n"},` +
+		`{"id":"3-4","queue":"mail","original_id":"3-4","payload":"","reason":"",` +
+		`"failed_at":"1970-01-01T00:00:00.000Z","attempts":0,"output":""}],"code":1}`
 	if code, body := b.call(request(link.Failed, "mail").Int(2)); code != 1 || body != want {
 		t.Errorf("%d %s\nwant %s", code, body, want)
 	}
@@ -267,7 +279,8 @@ func TestAnswerThatIsTooLargeIsRefused(t *testing.T) {
 	b := newBench(t, true)
 	b.queue.jobs = []*queue.Job{{Payload: []byte(strings.Repeat("\x00", link.MaxFrame/6+1))}}
 	code, body := b.call(request(link.Failed, "q").Int(1))
-	if code != 5 || body != `{"ok":false,"code":5,"message":"the answer is too large: ask for fewer at once","failed":[]}` {
+	if code != 5 ||
+		body != `{"ok":false,"code":5,"message":"the answer is too large: ask for fewer at once","failed":[]}` {
 		t.Errorf("%d %.200s", code, body)
 	}
 	// The connection lives on.
@@ -276,7 +289,7 @@ func TestAnswerThatIsTooLargeIsRefused(t *testing.T) {
 	}
 }
 
-func TestThreadsAndHostsGetTheirFrames(t *testing.T) {
+func TestRunnersAndHostsGetTheirFrames(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, true)
 	if code, _ := b.call(request(link.Next, "mail")); code != 0 {
@@ -285,15 +298,16 @@ func TestThreadsAndHostsGetTheirFrames(t *testing.T) {
 	if code, _ := b.call(request(link.Ended, "mail").Int(-1).Int(255).String("boom")); code != 1 {
 		t.Error(code)
 	}
-	if want := []string{"next mail", "ended mail 18446744073709551615 255 boom"}; !slices.Equal(b.processes.calls, want) {
-		t.Error(b.processes.calls)
+	want := []string{"next mail", "ended mail 18446744073709551615 255 boom"}
+	if !slices.Equal(b.runners.calls, want) {
+		t.Error(b.runners.calls)
 	}
 	host := b.dial(link.RoleHost)
-	for _, op := range []link.Op{link.Ready, link.Output, link.Push} { // what a host may not say is the hosts' to refuse
+	for _, op := range []link.Op{link.Ready, link.Output, link.Push} { // Hosts decides what a host may say
 		if err := host.Send(link.Request(nil, op)); err != nil {
 			t.Fatal(err)
 		}
-		if got := <-b.processes.host; got != op {
+		if got := <-b.runners.host; got != op {
 			t.Error(got)
 		}
 	}
@@ -301,5 +315,5 @@ func TestThreadsAndHostsGetTheirFrames(t *testing.T) {
 		t.Error(b.queue.last())
 	}
 	host.Close()
-	<-b.processes.closed
+	<-b.runners.closed
 }

@@ -29,43 +29,43 @@ func (s *Server) Greeting() []byte {
 	return link.AppendGreeting(nil, s.tasks.Sizes())
 }
 
-// task serves the operations of dispatch; known is false for another one.
-func (s *Server) task(c *link.Conn, op link.Op, f *link.Fields) (known bool, err error) {
-	if s.tasks == nil {
-		return false, nil
-	}
+// task serves the operations of dispatch.
+func (s *Server) task(c *link.Conn, op link.Op, f *link.Fields) error {
 	switch op {
 	case link.Dispatch:
 		handle, pool, message := f.Int(), f.String(), f.Bytes()
 		if err := f.Done(); err != nil {
-			return true, err
+			return err
 		}
-		return true, s.tasks.Dispatch(c, handle, pool, message)
+		return s.tasks.Dispatch(c, handle, pool, message)
+
 	case link.Await:
 		handle, timeout := f.Int(), f.Int()
 		if err := f.Done(); err != nil {
-			return true, err
+			return err
 		}
 		const most = int64(maxDelay / time.Microsecond)
-		return true, s.tasks.Await(c, handle, time.Duration(min(max(timeout, 0), most))*time.Microsecond)
+		return s.tasks.Await(c, handle, time.Duration(min(max(timeout, 0), most))*time.Microsecond)
+
 	case link.Abandon:
 		if err := f.Done(); err != nil {
-			return true, err
+			return err
 		}
 		s.tasks.Abandon(c)
-		return true, nil
+
 	case link.NextTask:
 		pool, task, outcome, result := f.String(), f.Int(), f.Int(), f.Bytes()
 		if err := f.Done(); err != nil {
-			return true, err
+			return err
 		}
-		return true, s.tasks.NextTask(c, pool, uint64(task), link.Outcome(outcome), result)
+		return s.tasks.NextTask(c, pool, uint64(task), link.Outcome(outcome), result)
+
 	case link.TaskEnded:
 		pool, task, outcome, result, status := f.String(), f.Int(), f.Int(), f.Bytes(), f.Int()
 		if err := f.Done(); err != nil {
-			return true, err
+			return err
 		}
-		return true, s.tasks.TaskEnded(c, pool, uint64(task), link.Outcome(outcome), result, status)
+		return s.tasks.TaskEnded(c, pool, uint64(task), link.Outcome(outcome), result, status)
 	}
-	return false, nil
+	return nil
 }

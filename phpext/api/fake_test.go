@@ -94,59 +94,59 @@ func (q *fakeQueue) last() string {
 	return q.calls[len(q.calls)-1]
 }
 
-// fakeThreads answers at once and notes what it was told; it is the hosts too.
-type fakeThreads struct {
+// fakeRunners answers at once and notes what it was told; it is the hosts too.
+type fakeRunners struct {
 	mu     sync.Mutex // guards calls
 	calls  []string
 	closed chan struct{}
 	host   chan link.Op
 }
 
-func (f *fakeThreads) note(format string, args ...any) {
+func (f *fakeRunners) note(format string, args ...any) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.calls = append(f.calls, fmt.Sprintf(format, args...))
 }
 
-func (f *fakeThreads) Next(c *link.Conn, worker string) error {
+func (f *fakeRunners) Next(c *link.Conn, worker string) error {
 	f.note("next %s", worker)
 	return c.Answer(0, nil)
 }
 
-func (f *fakeThreads) Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error {
+func (f *fakeRunners) Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error {
 	f.note("ended %s %d %d %s", worker, lease, status, text)
 	return c.Answer(1, nil)
 }
 
-func (f *fakeThreads) Closed(*link.Conn) { f.closed <- struct{}{} }
+func (f *fakeRunners) Closed(*link.Conn) { f.closed <- struct{}{} }
 
-func (f *fakeThreads) Serve(_ *link.Conn, op link.Op, _ *link.Fields) error {
+func (f *fakeRunners) Serve(_ *link.Conn, op link.Op, _ *link.Fields) error {
 	f.host <- op
 	return nil
 }
 
 // bench is a Server on a real link.
 type bench struct {
-	t         *testing.T
-	queue     *fakeQueue
-	processes *fakeThreads
-	path      string
-	client    *link.Client
-	server    *Server
+	t       *testing.T
+	queue   *fakeQueue
+	runners *fakeRunners
+	path    string
+	client  *link.Client
+	server  *Server
 }
 
 func newBench(t *testing.T, ready bool) *bench {
 	t.Helper()
 	b := &bench{
 		t: t, queue: &fakeQueue{id: command.JobID{Millis: 1763849472123, Seq: 57}},
-		processes: &fakeThreads{closed: make(chan struct{}, 100), host: make(chan link.Op, 100)},
+		runners: &fakeRunners{closed: make(chan struct{}, 100), host: make(chan link.Op, 100)},
 	}
 	dir, err := os.MkdirTemp("", "p") // a short path, for the socket
 	if err != nil {
 		t.Fatal(err)
 	}
 	b.path = filepath.Join(dir, "s")
-	s := New(context.Background(), b.queue, b.processes, b.processes, func() bool { return ready })
+	s := New(context.Background(), b.queue, b.runners, b.runners, func() bool { return ready })
 	b.server = s
 	server, err := link.Listen(b.path, s, slog.New(slog.DiscardHandler))
 	if err != nil {

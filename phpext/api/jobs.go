@@ -124,7 +124,7 @@ func (s *Server) list(c *link.Conn, f *link.Fields) error {
 		return c.Answer(link.BadArgument, []byte("cursor must be empty, or that of the page before"))
 	}
 
-	jobs, next, err := s.queue.List(s.ctx, name, queue.Selection{State: state}, after, int(min(max(limit, 1), maxLimit)))
+	jobs, next, err := s.queue.List(s.ctx, name, queue.Selection{State: state}, after, clamp(limit))
 	if err != nil {
 		return s.refuse(c, err)
 	}

@@ -19,23 +19,30 @@ const (
 )
 
 // reserve answers pogo_queue_reserve, at once or when there is a delivery.
-func (s *Server) reserve(c *link.Conn, names string, millis int64) error {
+func (s *Server) reserve(c *link.Conn, f *link.Fields) error {
+	names, millis := f.String(), f.Int()
+	if err := f.Done(); err != nil {
+		return err
+	}
 	wait := time.Duration(millis) * time.Millisecond
 	if millis < 0 || millis > maxReserveWait.Milliseconds() {
 		return fmt.Errorf("%w: a wait below 0 or over a day", link.ErrFrame)
 	}
+
 	var queues []string
 	for name := range strings.SplitSeq(names, "\n") {
 		if !slices.Contains(queues, name) {
 			queues = append(queues, name)
 		}
 		if len(queues) > maxReserveQueues {
-			return c.Answer(int32(command.UnknownQueue), fmt.Appendf(nil, "must name at most %d queues", maxReserveQueues))
+			why := fmt.Appendf(nil, "must name at most %d queues", maxReserveQueues)
+			return c.Answer(int32(command.UnknownQueue), why)
 		}
 	}
+
 	switch err := s.queue.Reservable(s.ctx, queues); {
 	case err == nil:
-		return s.processes.Reserve(c, queues, wait)
+		return s.runners.Reserve(c, queues, wait)
 	case errors.Is(err, queue.ErrUnknownQueue):
 		return c.Answer(int32(command.UnknownQueue), []byte("must name queues that are declared: "+err.Error()))
 	default:

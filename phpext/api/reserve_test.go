@@ -16,7 +16,7 @@ func (q *fakeQueue) Reservable(_ context.Context, queues []string) error {
 	return q.note("reservable %q", queues)
 }
 
-func (f *fakeThreads) Reserve(c *link.Conn, queues []string, wait time.Duration) error {
+func (f *fakeRunners) Reserve(c *link.Conn, queues []string, wait time.Duration) error {
 	f.note("reserve %q %s", queues, wait)
 	return c.Answer(1, []byte("null"))
 }
@@ -27,8 +27,9 @@ func TestReserve(t *testing.T) {
 	ask := func(names string, millis int64) (int32, string) {
 		return b.call(link.Request(nil, link.Reserve).String(names).Int(millis))
 	}
-	if code, body := ask("high\nlow\nhigh", 1500); code != 1 || body != "null" || b.processes.calls[0] != `reserve ["high" "low"] 1.5s` {
-		t.Error(code, body, b.processes.calls)
+	if code, body := ask("high\nlow\nhigh", 1500); code != 1 || body != "null" ||
+		b.runners.calls[0] != `reserve ["high" "low"] 1.5s` {
+		t.Error(code, body, b.runners.calls)
 	}
 	var many []string
 	for i := range maxReserveQueues + 1 {
@@ -41,15 +42,16 @@ func TestReserve(t *testing.T) {
 		t.Error(code)
 	}
 	b.queue.err = fmt.Errorf("%q: %w", "gone", queue.ErrUnknownQueue)
-	if code, body := ask("gone", 0); code != 6 || !strings.HasPrefix(body, `must name queues that are declared: "gone": the queue is not declared`) {
+	if code, body := ask("gone", 0); code != 6 ||
+		!strings.HasPrefix(body, `must name queues that are declared: "gone": the queue is not declared`) {
 		t.Error(code, body)
 	}
 	b.queue.err = errors.New("it lags")
 	if code, body := ask("q", 0); code != 0 || body != "null" {
 		t.Error(code, body)
 	}
-	if n := len(b.processes.calls); n != 2 {
-		t.Error("refused calls went on:", b.processes.calls)
+	if n := len(b.runners.calls); n != 2 {
+		t.Error("refused calls went on:", b.runners.calls)
 	}
 	for _, millis := range []int64{-1, 86_400_001} {
 		c := b.dial(link.RolePHP)

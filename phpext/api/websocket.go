@@ -32,11 +32,8 @@ const (
 	shardFull      int32 = 9
 )
 
-// publish serves the operations of the WebSocket functions; known is false for another one.
-func (s *Server) publish(c *link.Conn, op link.Op, f *link.Fields) (known bool, err error) {
-	if op != link.Publish && op != link.Broadcast && op != link.PublishWith {
-		return false, nil
-	}
+// publish serves the operations of the WebSocket functions.
+func (s *Server) publish(c *link.Conn, op link.Op, f *link.Fields) error {
 	m := wshub.Message{App: f.Bytes()}
 	to := f.Bytes()
 	m.Event, m.Data = f.Bytes(), f.Bytes()
@@ -44,20 +41,22 @@ func (s *Server) publish(c *link.Conn, op link.Op, f *link.Fields) (known bool, 
 		m.Except = f.Bytes()
 	}
 	if err := f.Done(); err != nil {
-		return true, err
+		return err
 	}
-	return true, c.Answer(s.published(m, op, to), nil)
+	return c.Answer(s.published(m, op, to), nil)
 }
 
 func (s *Server) published(m wshub.Message, op link.Op, to []byte) int32 {
 	if s.hub == nil || !s.hub.Has(m.App) {
 		return noHub
 	}
+
 	if op == link.Publish {
 		one := [1][]byte{to}
 		m.Channels = one[:]
 		return publishCode(s.hub.Publish(m))
 	}
+
 	var list []*string // a null is no name
 	if err := json.Unmarshal(to, &list); err != nil || list == nil {
 		return listNotJSON

@@ -15,7 +15,9 @@ import (
 // newHub makes a hub with a socket that has subscribed to the channel "a", and serves it.
 func newHub(t *testing.T, b *bench) *websocket.Conn {
 	t.Helper()
-	h, err := wshub.New(wshub.Config{Apps: []wshub.App{{ID: "shop", Key: "key", Secret: "s"}}, MaxEventBytes: 1000, MaxPendingBytes: 400})
+	h, err := wshub.New(wshub.Config{
+		Apps: []wshub.App{{ID: "shop", Key: "key", Secret: "s"}}, MaxEventBytes: 1000, MaxPendingBytes: 400,
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -42,7 +44,8 @@ func newHub(t *testing.T, b *bench) *websocket.Conn {
 	t.Cleanup(func() { ws.Close() })
 	_ = ws.SetReadDeadline(time.Now().Add(20 * time.Second))
 	next(t, ws)
-	if err := ws.WriteMessage(websocket.TextMessage, []byte(`{"event":"pusher:subscribe","data":{"channel":"a"}}`)); err != nil {
+	const subscribe = `{"event":"pusher:subscribe","data":{"channel":"a"}}`
+	if err := ws.WriteMessage(websocket.TextMessage, []byte(subscribe)); err != nil {
 		t.Fatal(err)
 	}
 	next(t, ws)

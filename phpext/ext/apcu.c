@@ -5,9 +5,9 @@
  * them. So the parent has APCu take locks of ours instead, which the kernel opens when their
  * owner ends.
  *
- * What a dead reader had is as it was. What a writer had may be half changed, and nobody gets its
- * lock again: to the hosts APCu looks empty, and takes nothing. Who finds that ends the parent,
- * and the node replaces it and its hosts, as it does whenever a parent ends.
+ * A dead reader has changed nothing. A dead writer may have left the data half changed, so nobody
+ * gets its lock again: to the hosts APCu looks empty and stores nothing. The host that finds this
+ * ends the parent, and the node replaces the parent and its hosts.
  *
  * This leans on APCu 5.1 taking a lock that fails for a miss. */
 #ifdef POGO_STATIC
@@ -50,6 +50,7 @@ static int take(void *of, bool changes) {
     pogo_end_parent("a process has ended while it changed what is in APCu: new processes take over, with an empty one");
     return err;
   }
+
   if (err == EOWNERDEAD) {
     l->depth = 0;
     err = pthread_mutex_consistent(&l->mutex);
@@ -87,11 +88,12 @@ static const struct {
   const char *name;
   void *ours;
 } replaced[] = {
-  {"pthread_rwlock_rdlock", take_to_read}, {"pthread_rwlock_wrlock", take_to_write}, {"pthread_rwlock_unlock", give_back},
-  {"pthread_mutex_lock", take_to_write},   {"pthread_mutex_unlock", give_back},      {"apc_warning", warn},
+  {"pthread_rwlock_rdlock", take_to_read}, {"pthread_rwlock_wrlock", take_to_write},
+  {"pthread_rwlock_unlock", give_back},    {"pthread_mutex_lock", take_to_write},
+  {"pthread_mutex_unlock", give_back},     {"apc_warning", warn},
 };
 
-/* Has what a library calls by one of those names be ours. PHP loads its extensions so that they
+/* Redirects a library's calls of those functions to ours. PHP loads its extensions so that they
  * prefer the C library's functions to those of the program. */
 static void replace_calls(ElfW(Addr) base, const ElfW(Dyn) *dynamic) {
   const ElfW(Rela) *calls = NULL;
@@ -106,12 +108,14 @@ static void replace_calls(ElfW(Addr) base, const ElfW(Dyn) *dynamic) {
     case DT_STRTAB: names = (void *)d->d_un.d_ptr; break;
     }
   }
+
   uintptr_t page = (uintptr_t)sysconf(_SC_PAGESIZE);
   for (const ElfW(Rela) *c = calls; c && c < calls + size / sizeof *c; c++) {
     const char *name = names + symbols[c->r_info >> 32].st_name;
     void **target = (void **)(base + c->r_offset);
     for (size_t i = 0; i < sizeof replaced / sizeof *replaced; i++) {
-      if (!strcmp(name, replaced[i].name) && !mprotect((void *)((uintptr_t)target & -page), page, PROT_READ | PROT_WRITE)) {
+      void *its_page = (void *)((uintptr_t)target & -page);
+      if (!strcmp(name, replaced[i].name) && !mprotect(its_page, page, PROT_READ | PROT_WRITE)) {
         *target = replaced[i].ours;
       }
     }
@@ -136,6 +140,7 @@ void pogo_guard_apcu(void) {
   if (locks == MAP_FAILED) {
     return;
   }
+
   pthread_mutexattr_t kind;
   pthread_mutexattr_init(&kind);
   pthread_mutexattr_setpshared(&kind, PTHREAD_PROCESS_SHARED);
@@ -145,6 +150,7 @@ void pogo_guard_apcu(void) {
     pthread_mutex_init(&locks[i].mutex, &kind);
   }
   pthread_mutexattr_destroy(&kind);
+
   dl_iterate_phdr(look_for_apcu, NULL);
 }
 #endif

@@ -1,8 +1,8 @@
 //go:build php
 
-/* The functions of section Dispatch, and the results of the threads that serve a
- * pool. Handles are made here, so that a dispatch is one write and no wait; what
- * has gone wrong with it is told to pogo_await. The node carries arguments and
+/* The functions of section Dispatch, and the results of the processes that serve a
+ * pool. Handles are made here, so that a dispatch is one write and no wait; pogo_await
+ * reports what went wrong with it. The node carries arguments and
  * results as they are: JSON is made and read by PHP at both ends. */
 #include "pogo.h"
 
@@ -13,7 +13,7 @@
 
 #define DEPTH 2048          /* of arguments and results; PHP's own default is 512 */
 #define MAX_HANDLES 65536   /* of one script that it has not awaited */
-#define AWAIT_SLACK_MS 10000 /* a node that has not answered so long after the time-out is none */
+#define AWAIT_SLACK_MS 10000 /* how long after the time-out the node may still answer */
 #define ENVELOPE "['ok' => true, 'result' => ...] or ['ok' => false, 'error' => 'message']"
 
 /* As in the Go package internal/link. */
@@ -74,6 +74,7 @@ void pogo_tasks_end(void) {
   if (!t->handles) {
     return;
   }
+
   bool tell = false;
   pending *p;
   ZEND_HASH_FOREACH_PTR(t->handles, p) {
@@ -82,6 +83,7 @@ void pogo_tasks_end(void) {
   zend_hash_destroy(t->handles);
   FREE_HASHTABLE(t->handles);
   t->handles = NULL;
+
   if (tell && t->pid == getpid() && l->pid == getpid() && l->fd >= 0) {
     pogo_request r;
     pogo_request_begin(&r, POGO_ABANDON);
@@ -128,7 +130,7 @@ const char *pogo_json(smart_str *to, zval *v) {
   if (EG(exception)) {
     return "an exception was thrown";
   }
-  return done == SUCCESS && code == PHP_JSON_ERROR_NONE ? NULL : json_error(code); /* INF is written as 0, and an error */
+  return done == SUCCESS && code == PHP_JSON_ERROR_NONE ? NULL : json_error(code); /* INF only sets the code */
 }
 
 /* Reads JSON, objects as associative arrays. Returns NULL, or what is wrong. */
@@ -153,12 +155,13 @@ static enum outcome judge(zval *envelope) {
 
 /* ---- pools ---- */
 
-/* Finds a pool in the node's greeting: its threads, or -1. */
+/* Finds a pool in the node's greeting: its size, or -1. */
 static int64_t pool_size(const pogo_link *l, const char *name, size_t n) {
   uint32_t len;
   if (l->greeting_len < sizeof len) {
     return -1;
   }
+
   memcpy(&len, l->greeting, sizeof len);
   const char *p = l->greeting + sizeof len, *end = p + MIN(len, l->greeting_len - sizeof len);
   while (end - p >= (ptrdiff_t)sizeof len) {
@@ -168,27 +171,28 @@ static int64_t pool_size(const pogo_link *l, const char *name, size_t n) {
       break;
     }
     if (len == n && !memcmp(p, name, n)) {
-      int64_t threads;
-      memcpy(&threads, p + len + 4, sizeof threads);
-      return threads;
+      int64_t size;
+      memcpy(&size, p + len + 4, sizeof size);
+      return size;
     }
     p += len + 12;
   }
   return -1;
 }
 
-/* Connects and finds the pool; throws when there is none. "" is default. */
-static int64_t find_pool(zend_string **name) {
+/* Connects and returns the size of the pool; throws and returns -1 when there is none. */
+static int64_t find_pool(const zend_string *name) {
   pogo_link *l = &POGO_G(link);
   if (!pogo_connect(l, POGO_WAIT_PLAIN)) {
     fail("%s", l->error);
     return -1;
   }
-  int64_t threads = pool_size(l, ZSTR_VAL(*name), ZSTR_LEN(*name));
-  if (threads < 0) {
-    fail("unknown Pogo pool \"%s\": name it with [[pool]] in pogod.toml", ZSTR_VAL(*name));
+
+  int64_t size = pool_size(l, ZSTR_VAL(name), ZSTR_LEN(name));
+  if (size < 0) {
+    fail("unknown Pogo pool \"%s\": name it with [[pool]] in pogod.toml", ZSTR_VAL(name));
   }
-  return threads;
+  return size;
 }
 
 static zend_string *or_default(zend_string *pool) {
@@ -202,12 +206,12 @@ ZEND_FUNCTION(pogo_pool_size) {
     Z_PARAM_STR(name)
   ZEND_PARSE_PARAMETERS_END();
   name = or_default(name);
-  int64_t threads = find_pool(&name);
+  int64_t size = find_pool(name);
   zend_string_release(name);
-  if (threads < 0) {
+  if (size < 0) {
     RETURN_THROWS();
   }
-  RETURN_LONG(threads);
+  RETURN_LONG(size);
 }
 
 /* ---- dispatch ---- */
@@ -223,11 +227,13 @@ static bool make_message(smart_str *s, zend_string *class, zval *args) {
     fail("the name of the class cannot be encoded: %s", wrong);
     return false;
   }
+
   smart_str_appends(s, ",\"args\":");
   if ((wrong = pogo_json(s, args ? args : &none))) {
     fail("the arguments cannot be encoded: %s", wrong);
     return false;
   }
+
   smart_str_appendc(s, '}');
   smart_str_0(s);
   return true;
@@ -245,9 +251,10 @@ static int64_t send_task(zend_string *pool, zend_string *message) {
     fail("%d jobs of this script were dispatched and not awaited: await some first", MAX_HANDLES);
     return 0;
   }
-  if (find_pool(&pool) < 0) {
+  if (find_pool(pool) < 0) {
     return 0;
   }
+
   int64_t handle = __atomic_add_fetch(&last_handle, 1, __ATOMIC_RELAXED);
   pogo_request r;
   pogo_request_begin(&r, POGO_DISPATCH);
@@ -258,10 +265,12 @@ static int64_t send_task(zend_string *pool, zend_string *message) {
     fail("the arguments are too large: the request has %zu bytes and %u fit", r.len, POGO_MAX_FRAME);
     return 0;
   }
+
   if (!pogo_send(l, &r, POGO_WAIT_PLAIN)) {
     fail("%s", l->error);
     return 0;
   }
+
   pending *p = ecalloc(1, sizeof *p);
   p->serial = l->serial;
   zend_hash_index_add_new_ptr(all, (zend_ulong)handle, p);
@@ -281,6 +290,7 @@ static void dispatch(INTERNAL_FUNCTION_PARAMETERS) {
     fail("the name of the class is empty");
     RETURN_THROWS();
   }
+
   smart_str message = {0};
   int64_t handle = 0;
   if (make_message(&message, class, args)) {
@@ -289,6 +299,7 @@ static void dispatch(INTERNAL_FUNCTION_PARAMETERS) {
     zend_string_release(pool);
   }
   smart_str_free(&message);
+
   if (!handle) {
     RETURN_THROWS();
   }
@@ -324,6 +335,7 @@ static void keep_results(const pogo_answer *a) {
     if (!r) {
       return;
     }
+
     memcpy(&handle, h, 8);
     memcpy(&outcome, o, 8);
     pending *p = zend_hash_index_find_ptr(handles(), (zend_ulong)handle);
@@ -346,18 +358,21 @@ static bool fetch(zend_long handle, double timeout) {
     fail("a signal handler cannot await while it interrupts a wait for the node");
     return false;
   }
+
   pogo_answer a;
   pogo_request r;
   timeout = MIN(timeout, 1e8); /* three years */
   pogo_request_begin(&r, POGO_AWAIT);
   pogo_request_int(&r, handle);
   pogo_request_int(&r, (int64_t)ceil(timeout * 1e6));
+
   pogo_outcome o = POGO_UNSENT;
   if (p->serial == l->serial) {
     o = pogo_call_open(l, &r, POGO_WAIT_HANDLERS, AWAIT_SLACK_MS + (int64_t)ceil(timeout * 1e3), &a);
   } else {
     snprintf(l->error, sizeof l->error, "the link to the node was lost");
   }
+
   if (o == POGO_ANSWERED && a.code == 1) {
     keep_results(&a);
     p = zend_hash_index_find_ptr(handles(), (zend_ulong)handle);
@@ -367,6 +382,7 @@ static bool fetch(zend_long handle, double timeout) {
     snprintf(l->error, sizeof l->error, "the node sent another result");
     pogo_link_close(l);
   }
+
   zend_hash_index_del(handles(), (zend_ulong)handle);
   if (EG(exception)) { /* a signal handler's */
     return false;
@@ -390,6 +406,7 @@ static void open_envelope(zval *return_value, zend_string *text) {
     fail("the worker returned an invalid envelope: %s", wrong);
     return;
   }
+
   switch (judge(&envelope)) {
     case RETURNED: {
       zval *result = zend_hash_str_find(Z_ARRVAL(envelope), ZEND_STRL("result"));
@@ -400,7 +417,8 @@ static void open_envelope(zval *return_value, zend_string *text) {
     }
     case REFUSED: {
       zval *error = zend_hash_str_find(Z_ARRVAL(envelope), ZEND_STRL("error"));
-      fail("%s", error && Z_TYPE_P(error) == IS_STRING ? Z_STRVAL_P(error) : "the job failed, and its envelope has no \"error\"");
+      bool is_text = error && Z_TYPE_P(error) == IS_STRING;
+      fail("%s", is_text ? Z_STRVAL_P(error) : "the job failed, and its envelope has no \"error\"");
       break;
     }
     default:
@@ -417,6 +435,7 @@ ZEND_FUNCTION(pogo_await) {
     Z_PARAM_OPTIONAL
     Z_PARAM_DOUBLE(timeout)
   ZEND_PARSE_PARAMETERS_END();
+
   if (!(timeout >= 0)) {
     fail("timeout must be greater than or equal to zero");
     RETURN_THROWS();
@@ -425,6 +444,7 @@ ZEND_FUNCTION(pogo_await) {
     fail("handle " ZEND_LONG_FMT " is unknown, or was awaited already", handle);
     RETURN_THROWS();
   }
+
   if (!fetch(handle, timeout)) {
     RETURN_THROWS();
   }
@@ -432,6 +452,7 @@ ZEND_FUNCTION(pogo_await) {
   int64_t outcome = p->outcome;
   zend_string *result = zend_string_copy(p->result);
   zend_hash_index_del(handles(), (zend_ulong)handle);
+
   if (outcome == RETURNED || outcome == REFUSED) {
     open_envelope(return_value, result);
   } else {
@@ -440,7 +461,7 @@ ZEND_FUNCTION(pogo_await) {
   zend_string_release(result);
 }
 
-/* ---- the threads of a pool ---- */
+/* ---- the processes of a pool ---- */
 
 static void keep(pogo_worker *w, enum outcome outcome, zend_string *result) {
   pogo_task_forget(w);
@@ -456,7 +477,7 @@ void pogo_task_forget(pogo_worker *w) {
 
 void pogo_task_broke(pogo_worker *w, zend_string *why) { keep(w, BROKE, why); }
 
-/* What a string says that is an envelope. Those that json_encode() makes begin so. */
+/* The outcome in an envelope that is a string. One from json_encode() need not be parsed. */
 static enum outcome judge_text(zend_string *s) {
   if (zend_string_starts_with_literal(s, "{\"ok\":true")) return RETURNED;
   if (zend_string_starts_with_literal(s, "{\"ok\":false")) return REFUSED;
@@ -491,16 +512,18 @@ void pogo_task_returned(pogo_worker *w, zval *value) {
     text = smart_str_extract(&s);
     o = judge(value);
   }
+
   if (o == BROKE) {
     if (text) zend_string_release(text);
-    keep(w, BROKE, strpprintf(0, "the worker returned an invalid envelope, of type %s: return " ENVELOPE, zend_zval_type_name(value)));
+    const char *type = zend_zval_type_name(value);
+    keep(w, BROKE, strpprintf(0, "the worker returned an invalid envelope, of type %s: return " ENVELOPE, type));
     return;
   }
   size_t frame = ZSTR_LEN(text) + ZSTR_LEN(w->name) + 64;
   if (frame > POGO_MAX_FRAME) {
-    zend_string *why = strpprintf(0, "the result is too large: its envelope has %zu bytes and about %u fit", ZSTR_LEN(text), POGO_MAX_FRAME);
+    keep(w, BROKE, strpprintf(0, "the result is too large: its envelope has %zu bytes and about %u fit",
+                              ZSTR_LEN(text), POGO_MAX_FRAME));
     zend_string_release(text);
-    keep(w, BROKE, why);
     return;
   }
   keep(w, o, text);

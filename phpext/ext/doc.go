@@ -3,7 +3,8 @@
 //
 //	link.c       one blocking call over the node's socket: connection, frames, waiting
 //	functions.c  the functions of section Queue
-//	dispatch.c   the functions of section Dispatch, the results of a pool's threads
+//	dispatch.c   the functions of section Dispatch, the results of a pool's processes
+//	websocket.c  the functions of section WebSocket
 //	reserve.c    pogo_queue_reserve
 //	worker.c     frankenphp_handle_request, attempts, the end of a script
 //	interrupt.c  how an attempt is cut short, and never another one; the time limit
@@ -11,6 +12,8 @@
 //	parent.c     PHP is started before Go, and hosts are forked from there
 //	web.c        pages
 //	echo.c       the short pieces of a page are gathered
+//	apcu.c       a host that is killed keeps no lock of APCu
+//	opcache.c    opcache is emptied although scripts run for ever
 //	pogo.c       the module
 //
 // The C files have the build tag php, as Go reads it in their first line.

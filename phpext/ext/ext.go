@@ -116,8 +116,8 @@ func (p *PageEnds) Wait() <-chan struct{} {
 // StopScript interrupts whatever runs.
 func StopScript() { C.pogo_script_kill() }
 
-// LastWords is why the last script has ended, "" when it came to its own end.
-func LastWords() string { return C.GoString(C.pogo_last_words()) }
+// EndReason is why the last script has ended, "" when it came to its own end.
+func EndReason() string { return C.GoString(C.pogo_end_reason()) }
 
 // Interrupt stops the attempt with that lease, if it runs or is about to start.
 func Interrupt(lease uint64) (ran bool) { return bool(C.pogo_attempt_kill(C.uint64_t(lease))) }

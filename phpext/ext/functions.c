@@ -1,8 +1,7 @@
 //go:build php
 
-/* The functions of section Queue. They carry arguments to the node and its
- * answer back; what they mean is the node's. Decided here is only what must be
- * known without a node. */
+/* The functions of section Queue. They carry arguments to the node and its answer back.
+ * The node decides what they mean; here is only what must work without a node. */
 #include "pogo.h"
 
 #include <Zend/zend_smart_str.h>
@@ -22,7 +21,7 @@ static void fail_json(zval *return_value, enum pogo_op op, int code, const char 
   smart_str_append_long(&s, code);
   smart_str_appends(&s, ",\"message\":");
   ZVAL_STRING(&text, message);
-  php_json_encode(&s, &text, PHP_JSON_UNESCAPED_SLASHES | PHP_JSON_UNESCAPED_UNICODE | PHP_JSON_INVALID_UTF8_SUBSTITUTE);
+  php_json_encode(&s, &text, POGO_JSON_TEXT);
   zval_ptr_dtor(&text);
   smart_str_appends(&s, op == POGO_FAILED ? ",\"failed\":[]}" : "}");
   RETVAL_STR(smart_str_extract(&s));
@@ -45,9 +44,7 @@ static void call_json(zval *return_value, pogo_request *r) {
   switch (o) {
     case POGO_ANSWERED:
       if (a.code == POGO_CODE_BAD_ARGUMENT) {
-        zend_string *why = zend_string_init(a.body, a.len, false);
-        zend_value_error("%s(): %s", get_active_function_name(), ZSTR_VAL(why));
-        zend_string_release(why);
+        zend_value_error("%s(): %s", get_active_function_name(), a.body);
         RETURN_THROWS();
       }
       RETURN_STRINGL(a.body, a.len);
@@ -55,7 +52,8 @@ static void call_json(zval *return_value, pogo_request *r) {
       snprintf(message, sizeof message, "%s: the outcome is unknown", l->error);
       break;
     case POGO_TOO_LONG:
-      snprintf(message, sizeof message, "the request has %zu bytes and %u fit: the payload is too large", r->len, POGO_MAX_FRAME);
+      snprintf(message, sizeof message, "the request has %zu bytes and %u fit: the payload is too large",
+               r->len, POGO_MAX_FRAME);
       break;
     default:
       snprintf(message, sizeof message, "%s", l->error);
@@ -77,8 +75,8 @@ static bool is_attempt(const zend_string *id) {
   return lease && pogo_in_worker() && ZEND_STRTOUL(lease + 1, NULL, 10) == POGO_G(worker).lease;
 }
 
-/* What an attempt has printed is to be with the node before it is settled:
- * it is kept with the job. Output buffers stay as they are. */
+/* The node keeps an attempt's output with the job, so it must have it before the job is
+ * settled. Output buffers stay as they are. */
 static void print_first(void) {
   if (pogo_in_worker()) {
     sapi_flush();
@@ -119,6 +117,7 @@ ZEND_FUNCTION(pogo_queue_push) {
   if (bad_delay(delay)) {
     RETURN_THROWS();
   }
+
   pogo_request r;
   begin2(&r, POGO_PUSH, queue, payload);
   pogo_request_int(&r, delay);
@@ -139,6 +138,7 @@ ZEND_FUNCTION(pogo_queue_ack) {
   if (!ZSTR_LEN(queue) || !ZSTR_LEN(id)) {
     RETURN_LONG(POGO_CODE_BACKEND); /* before "no node": it is wrong with every node */
   }
+
   pogo_request r;
   print_first();
   begin2(&r, POGO_ACK, queue, id);
@@ -171,6 +171,7 @@ static void on_delivery(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
   if (!ZSTR_LEN(queue) || !ZSTR_LEN(id)) {
     RETURN_LONG(POGO_CODE_BACKEND);
   }
+
   pogo_request r;
   print_first();
   begin2(&r, op, queue, id);
@@ -205,6 +206,7 @@ ZEND_FUNCTION(pogo_queue_fail) {
   if (!ZSTR_LEN(queue) || !ZSTR_LEN(id)) {
     RETURN_LONG(POGO_CODE_BACKEND);
   }
+
   pogo_request r;
   print_first();
   begin2(&r, POGO_FAIL, queue, id);
@@ -222,6 +224,7 @@ ZEND_FUNCTION(pogo_queue_status) {
     Z_PARAM_OPTIONAL
     Z_PARAM_STR_OR_NULL(queue)
   ZEND_PARSE_PARAMETERS_END();
+
   pogo_request r;
   pogo_answer a;
   pogo_request_begin(&r, POGO_STATUS);
@@ -241,6 +244,7 @@ ZEND_FUNCTION(pogo_queue) {
   ZEND_PARSE_PARAMETERS_START(1, 1)
     Z_PARAM_STR(data)
   ZEND_PARSE_PARAMETERS_END();
+
   pogo_request r;
   pogo_answer a;
   pogo_request_begin(&r, POGO_PUSH);
@@ -264,6 +268,7 @@ ZEND_FUNCTION(pogo_queue_failed) {
     Z_PARAM_OPTIONAL
     Z_PARAM_LONG(limit)
   ZEND_PARSE_PARAMETERS_END();
+
   pogo_request r;
   pogo_request_begin(&r, POGO_FAILED);
   pogo_request_bytes(&r, ZSTR_VAL(queue), ZSTR_LEN(queue));
@@ -284,6 +289,7 @@ static void on_failed(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
     Z_PARAM_STR(queue)
     Z_PARAM_STR(id)
   ZEND_PARSE_PARAMETERS_END();
+
   pogo_request r;
   begin2(&r, op, queue, id);
   call_json(return_value, &r);
@@ -312,7 +318,7 @@ ZEND_FUNCTION(pogo_queue_clear) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POG
 ZEND_FUNCTION(pogo_queue_pause) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_PAUSE); }
 ZEND_FUNCTION(pogo_queue_resume) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_RESUME); }
 
-/* Adds $options to a push and makes the call. Which options there are is the node's to say. */
+/* Adds $options to a push and makes the call. The node checks the options. */
 static void call_with(zval *return_value, pogo_request *r, zval *options) {
   smart_str json = {0};
   const char *wrong = options && zend_hash_num_elements(Z_ARRVAL_P(options)) ? pogo_json(&json, options) : NULL;

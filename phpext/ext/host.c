@@ -54,7 +54,7 @@ void pogo_use_gate(int asks, int begins) {
   gate_begins = begins;
 }
 
-/* Tells the host that the script has come so far, and waits for the node's word to begin: in
+/* Tells the host that the script is ready, and waits until the node says Begin: in
  * a reload all new hosts take over together, or none does. */
 void pogo_pass_gate(void) {
   char word = 0;
@@ -68,19 +68,19 @@ void pogo_pass_gate(void) {
 
 /* ---- why a script has ended ---- */
 
-static char last_words[1024];
+static char end_reason[1024];
 
-const char *pogo_last_words(void) { return last_words; }
+const char *pogo_end_reason(void) { return end_reason; }
 
-void pogo_keep_last_words(const char *text, size_t n) {
-  n = MIN(n, sizeof last_words - 1);
-  memcpy(last_words, text, n);
-  last_words[n] = 0;
+void pogo_keep_end_reason(const char *text, size_t n) {
+  n = MIN(n, sizeof end_reason - 1);
+  memcpy(end_reason, text, n);
+  end_reason[n] = 0;
 }
 
 /* ---- the time limit ---- */
 
-/* max_execution_time as it is now: it is kept by interrupt.c, and PHP is told of none. */
+/* max_execution_time as it is now. interrupt.c enforces it; PHP's own timer stays off. */
 static zend_long time_limit;
 
 zend_long pogo_time_limit_now(void) { return time_limit; }
@@ -187,6 +187,7 @@ static void take_environment(void) {
   if (!list) {
     return;
   }
+
   sandboxed_env = zend_array_dup(main_thread_env);
   for (const char *p = ZSTR_VAL(list), *end = p + ZSTR_LEN(list); p < end;) {
     const char *stop = memchr(p, '\n', (size_t)(end - p));
@@ -213,15 +214,17 @@ static void take_ini(void) {
   if (!list) {
     return;
   }
+
   for (const char *p = ZSTR_VAL(list), *end = p + ZSTR_LEN(list); p < end;) {
     const char *stop = memchr(p, '\n', (size_t)(end - p));
     if (!stop) stop = end;
     const char *is = memchr(p, '=', (size_t)(stop - p));
     if (is) {
       zend_string *name = zend_string_init(p, (size_t)(is - p), 0);
-      if (zend_alter_ini_entry_chars(name, is + 1, (size_t)(stop - is - 1), ZEND_INI_USER, ZEND_INI_STAGE_ACTIVATE) != SUCCESS) {
-        zend_error(E_WARNING, "the worker's setting %s cannot be %.*s: it does not exist, cannot change while PHP runs, or refuses the value", ZSTR_VAL(name),
-                   (int)MIN(stop - is - 1, 200), is + 1);
+      size_t n = (size_t)(stop - is - 1);
+      if (zend_alter_ini_entry_chars(name, is + 1, n, ZEND_INI_USER, ZEND_INI_STAGE_ACTIVATE) != SUCCESS) {
+        zend_error(E_WARNING, "the worker's setting %s cannot be %.*s: it does not exist, cannot change while PHP "
+                              "runs, or refuses the value", ZSTR_VAL(name), (int)MIN(n, 200), is + 1);
       }
       zend_string_release(name);
     }
@@ -236,21 +239,25 @@ void pogo_host_rinit(void) {
   if (SG(request_info).content_length != POGO_JOB_REQUEST) {
     return;
   }
+
   zend_is_auto_global_str(ZEND_STRL("_SERVER"));
   zend_string *pool = server_string("POGO_POOL"), *name = pool ? pool : server_string("POGO_WORKER");
   if (!name) {
     return;
   }
+
   pogo_worker_begin(zend_string_copy(name), pool != NULL);
   take_environment();
   drop_server("POGO_ENV");
   drop_server("CONTENT_LENGTH");
   define_streams();
+
   set_ini("html_errors", "0");
   /* Each warning once: by the log, or where that leads elsewhere or nowhere, as output. */
   set_ini("display_errors", PG(log_errors) && !(PG(error_log) && *PG(error_log)) ? "0" : "1");
   take_ini();
   drop_server("POGO_INI");
+
   set_ini("max_execution_time", "0"); /* the node times an attempt */
   PG(ignore_user_abort) = 1;
   SG(request_info).no_headers = 1;         /* header() does nothing, at any time */

@@ -18,7 +18,7 @@ int pogo_use_socket(const char *path);
  * from `begins`. */
 void pogo_use_gate(int asks, int begins);
 /* Why the last script has ended, "" when it came to its own end. */
-const char *pogo_last_words(void);
+const char *pogo_end_reason(void);
 
 /* web.c: a page begins; whether it runs, and if so, `end` gets a byte when it ends. */
 void pogo_page_begins(void);

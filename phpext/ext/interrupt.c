@@ -1,8 +1,8 @@
 //go:build php
 
-/* What cuts a script short in a PHP host: the node's word, which names an attempt, and the
- * time limit, which is wall time and kept here, for PHP's own timer counts processor time
- * and sends its signal to any thread of Go's.
+/* Two things cut a script short in a PHP host: an interrupt from the node, which names an attempt,
+ * and the time limit. That is wall time and kept here, because PHP's own timer counts processor
+ * time and sends its signal to any thread of Go's.
  *
  * An interrupt must stop the attempt that it names, and never another one, nor the wait for
  * the next job. Three things hold that:
@@ -45,7 +45,7 @@ static struct {
   /* The thread that runs scripts, and what it looks at. */
   pthread_t thread;
   zend_atomic_bool *vm_interrupt, *timed_out;
-  zend_long *limit_told; /* the seconds that PHP names in its error */
+  zend_long *limit_shown; /* the seconds that PHP names in its error */
 
   uint64_t lease;     /* of the running attempt; 0: none */
   uint64_t early;     /* of the kills that found their lease not running, the newest lease */
@@ -71,7 +71,7 @@ static void wake(void) {
 
 static int64_t sooner(int64_t a, int64_t b) { return !a || (b && b < a) ? b : a; }
 
-static void strike(int64_t now);
+static void interrupt(int64_t now);
 
 static void *watch(void *unused) {
   pthread_mutex_lock(&s.mu);
@@ -79,8 +79,8 @@ static void *watch(void *unused) {
     int64_t now = pogo_now_ms();
     if (s.deadline && now >= s.deadline) {
       s.deadline = 0;
-      *s.limit_told = s.seconds;
-      strike(now);
+      *s.limit_shown = s.seconds;
+      interrupt(now);
       s.by_limit = true;
     } else if (s.nudge && now >= s.nudge) {
       bool noticed = !zend_atomic_bool_load_ex(s.timed_out) && !zend_atomic_bool_load_ex(s.vm_interrupt);
@@ -107,6 +107,7 @@ static void look_at(int64_t at) {
     if (!s.wakes || at < s.wakes) pthread_cond_signal(&s.sooner);
     return;
   }
+
   pthread_condattr_t monotonic;
   pthread_condattr_init(&monotonic);
   pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);
@@ -126,7 +127,7 @@ static void look_at(int64_t at) {
 
 /* Interrupts the script. The order of the stores is FrankenPHP's: who sees vm_interrupt sees
  * timed_out. mu is held. */
-static void strike(int64_t now) {
+static void interrupt(int64_t now) {
   s.by_limit = false;
   zend_atomic_bool_store_ex(s.timed_out, true);
   zend_atomic_bool_store_ex(s.vm_interrupt, true);
@@ -138,7 +139,7 @@ static void strike(int64_t now) {
 
 /* Takes back an interrupt that was not acted upon. vm_interrupt stays, for it may be
  * another's, and alone it does nothing. mu is held. */
-static void relent(void) {
+static void cancel_interrupt(void) {
   s.nudge = 0;
   zend_atomic_bool_store_ex(s.timed_out, false);
 }
@@ -167,7 +168,7 @@ void pogo_interrupt_rinit(void) {
   s.thread = pthread_self();
   s.vm_interrupt = &EG(vm_interrupt);
   s.timed_out = &EG(timed_out);
-  s.limit_told = &EG(timeout_seconds);
+  s.limit_shown = &EG(timeout_seconds);
   pthread_mutex_unlock(&s.mu);
 }
 
@@ -193,7 +194,7 @@ void pogo_attempt_begin(uint64_t lease) {
   s.lease = lease;
   s.acked = false;
   if (s.early == lease) {
-    strike(pogo_now_ms());
+    interrupt(pogo_now_ms());
   }
   pthread_mutex_unlock(&s.mu);
 }
@@ -202,7 +203,7 @@ void pogo_attempt_end(void) {
   pthread_mutex_lock(&s.mu);
   s.lease = 0;
   s.deadline = 0;
-  relent();
+  cancel_interrupt();
   pthread_mutex_unlock(&s.mu);
 }
 
@@ -228,7 +229,7 @@ uint64_t pogo_attempt_lease(void) {
 
 void pogo_script_kill(void) {
   pthread_mutex_lock(&s.mu);
-  if (s.timed_out) strike(pogo_now_ms());
+  if (s.timed_out) interrupt(pogo_now_ms());
   pthread_mutex_unlock(&s.mu);
 }
 
@@ -236,7 +237,7 @@ bool pogo_attempt_kill(uint64_t lease) {
   pthread_mutex_lock(&s.mu);
   bool runs = lease && s.lease == lease;
   if (runs) {
-    strike(pogo_now_ms());
+    interrupt(pogo_now_ms());
   } else if (lease > s.early) {
     s.early = lease;
   }

@@ -20,7 +20,7 @@
 #endif
 
 #define KEEP_BUFFER ((size_t)1 << 20) /* a larger buffer is given back */
-#define GREETING_MS 10000             /* a node that does not greet by then is none */
+#define GREETING_MS 10000             /* how long the node may take to greet */
 #define DEAF_MS 10000
 #define POLL_MS 1000 /* a signal between the look at a flag and poll() is seen after this */
 
@@ -64,6 +64,7 @@ static bool run_handlers(pogo_link *l) {
   if (!zend_atomic_bool_exchange_ex(&EG(vm_interrupt), false) || !zend_interrupt_function) {
     return true;
   }
+
   pogo_link mine = *l;
   pogo_link_init(l);
   l->borrowed = true;
@@ -75,6 +76,7 @@ static bool run_handlers(pogo_link *l) {
     pogo_link_close(l);
     zend_bailout();
   } zend_end_try();
+
   pogo_link_free(l);
   *l = mine;
   return EG(exception) == NULL && (l->fd < 0 || l->pid == getpid());
@@ -107,6 +109,7 @@ static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until)
       snprintf(l->error, sizeof l->error, "the call was interrupted");
       return false;
     }
+
     int ms = POLL_MS;
     if (until) {
       int64_t left = until - pogo_now_ms();
@@ -116,6 +119,7 @@ static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until)
       }
       if (left < ms) ms = (int)left;
     }
+
     struct pollfd p = {.fd = l->fd, .events = events};
     int n = poll(&p, 1, ms);
     if (n > 0) {
@@ -180,6 +184,7 @@ void pogo_socket_path(char *path, size_t cap) {
     if (strlen(p) < cap) strcpy(path, p);
     return;
   }
+
   static const char fallback[] = "/.pogod/pogod.sock";
   char dir[MAXPATHLEN];
   if (!VCWD_GETCWD(dir, sizeof dir) || strlen(dir) + sizeof fallback > cap) {
@@ -209,6 +214,7 @@ static bool greet(pogo_link *l, enum pogo_wait how, int64_t until) {
     snprintf(l->error, sizeof l->error, "the node refused: %.*s", (int)MIN(a.len, 250), a.body);
     return false;
   }
+
   free(l->greeting);
   l->greeting_len = 0;
   if ((l->greeting = malloc(a.len))) {
@@ -225,6 +231,7 @@ static bool open_link(pogo_link *l, enum pogo_wait how, int64_t until) {
     snprintf(l->error, sizeof l->error, "no node is reachable: neither pogo.socket nor POGOD_SOCKET names its socket");
     return false;
   }
+
   l->fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
   if (l->fd < 0) {
     snprintf(l->error, sizeof l->error, "no node is reachable: socket: %s", strerror(errno));
@@ -234,6 +241,7 @@ static bool open_link(pogo_link *l, enum pogo_wait how, int64_t until) {
   l->serial = __atomic_add_fetch(&last_serial, 1, __ATOMIC_RELAXED);
   l->pid = getpid();
   l->role = pogo_in_worker() ? POGO_ROLE_WORKER : POGO_ROLE_PHP;
+
   /* A full backlog is the only thing that a connect to a unix socket waits for. */
   struct timeval wait = {.tv_sec = 1};
   setsockopt(l->fd, SOL_SOCKET, SO_SNDTIMEO, &wait, sizeof wait);
@@ -246,6 +254,7 @@ static bool open_link(pogo_link *l, enum pogo_wait how, int64_t until) {
     pogo_link_close(l);
     return false;
   }
+
   if (!greet(l, how, until)) {
     pogo_link_close(l);
     return false;
@@ -287,6 +296,7 @@ static bool send_all(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t 
     const void *p = r->field[i].p ? (const void *)r->field[i].p : (const void *)&r->field[i].number;
     v[count++] = (struct iovec){(void *)p, r->field[i].len};
   }
+
   for (struct iovec *at = v;;) {
     while (count && at->iov_len == 0) {
       at++;
@@ -295,6 +305,7 @@ static bool send_all(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t 
     if (!count) {
       return true;
     }
+
     struct msghdr m = {.msg_iov = at, .msg_iovlen = (size_t)count};
     ssize_t k = sendmsg(l->fd, &m, MSG_NOSIGNAL);
     if (k < 0) {
@@ -306,6 +317,7 @@ static bool send_all(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t 
       snprintf(l->error, sizeof l->error, "no node is reachable: %s", strerror(errno));
       return false;
     }
+
     for (size_t left = (size_t)k; left;) {
       size_t part = MIN(left, at->iov_len);
       at->iov_base = (char *)at->iov_base + part;
@@ -346,9 +358,11 @@ static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer
     ssize_t k = recv(l->fd, l->in + have, l->cap - have - 1, 0);
     if (k <= 0) {
       if (k < 0 && (errno == EINTR || errno == EAGAIN || errno == EWOULDBLOCK)) continue;
-      snprintf(l->error, sizeof l->error, "the link to the node was lost: %s", k ? strerror(errno) : "it closed the connection");
+      const char *why = k ? strerror(errno) : "it closed the connection";
+      snprintf(l->error, sizeof l->error, "the link to the node was lost: %s", why);
       return false;
     }
+
     have += (size_t)k;
     if (need == 8 && have >= 8) {
       uint32_t n;
@@ -360,11 +374,13 @@ static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer
       need = 4 + (size_t)n;
     }
   }
+
   if (have > need) { /* one call at a time: more than an answer is no answer */
     snprintf(l->error, sizeof l->error, "the node sent more than an answer");
     return false;
   }
   l->in[need] = 0; /* PHP's snprintf looks for it even with %.*s */
+
   memcpy(&a->code, l->in + 4, 4);
   a->body = l->in + 8;
   a->len = need - 8;
@@ -403,6 +419,7 @@ pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, 
     }
     fresh = true;
   }
+
   if (!receive(l, how, until, a)) {
     pogo_link_close(l); /* what comes now would answer the next call */
     return POGO_LOST;
@@ -417,6 +434,7 @@ pogo_outcome pogo_call_open(pogo_link *l, pogo_request *r, enum pogo_wait how, i
     snprintf(l->error, sizeof l->error, "the link to the node was lost");
     return POGO_UNSENT;
   }
+
   if (!send_all(l, r, how, until)) {
     pogo_link_close(l);
     return POGO_UNSENT;

@@ -18,6 +18,7 @@ void pogo_look_at_opcache(void) {
     return;
   }
   looked = now;
+
   const char *restricted = zend_ini_string("opcache.restrict_api", strlen("opcache.restrict_api"), 0);
   zend_function *status = zend_hash_str_find_ptr(CG(function_table), ZEND_STRL("opcache_get_status"));
   if (!status || (restricted && *restricted)) {

@@ -14,7 +14,7 @@
  * why nothing can be forked from it; then "pid N" to each message, or "error" and what it was.
  * It ends when its node closes the socket.
  *
- * A host is forked twice, so that its real parent is the node, which is told to take in
+ * A host is forked twice, so that its real parent is the node, which adopts
  * orphans: it alone waits for a host, and the parent may end before its hosts do.
  *
  * This leans on FrankenPHP v1.12.4: on frankenphp_sapi_module, which is a global that can be
@@ -218,6 +218,7 @@ static bool fork_host(int output) {
     *born = -errno;
   }
   while (middle > 0 && waitpid(middle, NULL, 0) < 0 && errno == EINTR) {}
+
   if (*born > 0) {
     dprintf(CONTROL, "pid %d", *born);
   } else {
@@ -259,6 +260,7 @@ static void be_parent(void) {
   for (size_t i = 0; i < sizeof ignored / sizeof *ignored; i++) {
     signal(ignored[i], SIG_IGN);
   }
+
   node = getppid();
   born = mmap(NULL, sizeof *born, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (born == MAP_FAILED) {
@@ -269,6 +271,7 @@ static void be_parent(void) {
     dprintf(CONTROL, "plain an extension of PHP has started a thread");
     _exit(0);
   }
+
   parent = (int)syscall(SYS_pidfd_open, getpid(), 0); /* Linux has it since 5.3 */
   pogo_guard_apcu();
   dprintf(CONTROL, "ready");
@@ -313,6 +316,7 @@ __attribute__((constructor)) static void before_go(void) {
     _exit(0);
   }
 #endif
+
   if (!start_php()) {
     fprintf(stderr, "PHP did not start\n");
     _exit(1);
@@ -322,6 +326,7 @@ __attribute__((constructor)) static void before_go(void) {
     be_parent();
   }
 #endif
+
   if (given.listener >= 0) {
     calm_monitor();
   }

@@ -75,11 +75,13 @@ static PHP_MINFO_FUNCTION(pogo) {
   const pogo_link *l = &POGO_G(link);
   const pogo_worker *w = &POGO_G(worker);
   pogo_socket_path(path, sizeof path);
+
   php_info_print_table_start();
   php_info_print_table_row(2, "pogo", "enabled");
   php_info_print_table_row(2, "version", POGO_VERSION);
   php_info_print_table_row(2, "socket", *path ? path : "none is known");
-  php_info_print_table_row(2, "link", l->fd >= 0 && l->pid == getpid() ? "open" : *l->error ? l->error : "not opened yet");
+  bool is_open = l->fd >= 0 && l->pid == getpid();
+  php_info_print_table_row(2, "link", is_open ? "open" : *l->error ? l->error : "not opened yet");
   if (w->active) {
     php_info_print_table_row(2, w->pool ? "pool" : "worker", ZSTR_VAL(w->name));
   }

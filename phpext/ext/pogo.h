@@ -16,6 +16,9 @@
 
 #define POGO_VERSION "0.1.0"
 
+/* How names and messages are written as JSON. */
+#define POGO_JSON_TEXT (PHP_JSON_UNESCAPED_SLASHES | PHP_JSON_UNESCAPED_UNICODE | PHP_JSON_INVALID_UTF8_SUBSTITUTE)
+
 /* A delay may be this many seconds at most: ten years. */
 #define POGO_MAX_DELAY ((zend_long)10 * 365 * 86400)
 
@@ -100,7 +103,7 @@ void pogo_host_minit(void);
 void pogo_host_rinit(void);
 void pogo_host_rshutdown(void);
 void pogo_pass_gate(void);
-void pogo_keep_last_words(const char *text, size_t n);
+void pogo_keep_end_reason(const char *text, size_t n);
 
 /* web.c: pages */
 void pogo_web_minit(void);
@@ -117,7 +120,7 @@ void pogo_echo_end(void);
 #else
 static inline const char *pogo_host_socket(void) { return NULL; }
 static inline void pogo_pass_gate(void) {}
-static inline void pogo_keep_last_words(const char *text, size_t n) { (void)text; (void)n; }
+static inline void pogo_keep_end_reason(const char *text, size_t n) { (void)text; (void)n; }
 #endif
 
 #if PHP_VERSION_ID < 80300

@@ -49,6 +49,7 @@ static void reserve(zval *return_value, const zend_string *names, int64_t wait) 
     pogo_request_bytes(&r, ZSTR_VAL(names), ZSTR_LEN(names));
     pogo_request_int(&r, left);
     pogo_outcome o = pogo_call_until(l, &r, POGO_WAIT_HANDLERS, until + SLACK_MS, &a);
+
     if (EG(exception)) { /* a signal handler's */
       RETURN_THROWS();
     }
@@ -60,13 +61,15 @@ static void reserve(zval *return_value, const zend_string *names, int64_t wait) 
       zend_argument_value_error(1, "%.*s", (int)MIN(a.len, 500), a.body);
       RETURN_THROWS();
     }
+
 #ifdef POGO_STATIC
     bool over = o == POGO_ANSWERED;
 #else
     bool over = false;
 #endif
     left = until - pogo_now_ms();
-    if (over || l->stopped || o == POGO_TOO_LONG || left <= 0 || !pogo_pause(l, (int)MIN(delay, left), POGO_WAIT_HANDLERS)) {
+    over = over || l->stopped || o == POGO_TOO_LONG || left <= 0;
+    if (over || !pogo_pause(l, (int)MIN(delay, left), POGO_WAIT_HANDLERS)) {
       if (EG(exception)) {
         RETURN_THROWS();
       }
@@ -83,10 +86,12 @@ ZEND_FUNCTION(pogo_queue_reserve) {
     Z_PARAM_OPTIONAL
     Z_PARAM_DOUBLE(wait)
   ZEND_PARSE_PARAMETERS_END();
+
   if (!(wait >= 0 && wait <= MAX_WAIT)) {
     zend_argument_value_error(2, "must be between 0 and %d seconds (a day)", (int)MAX_WAIT);
     RETURN_THROWS();
   }
+
   if (pogo_in_worker()) {
     pogo_pass_gate();
   }

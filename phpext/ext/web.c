@@ -46,7 +46,9 @@ extern __thread bool is_worker_thread; /* FrankenPHP's, v1.12.4 */
 static int (*previous_deactivate)(void);
 static zend_result (*previous_filter_startup)(INIT_FUNC_ARGS);
 
-static zend_module_entry *module(const char *name) { return zend_hash_str_find_ptr(&module_registry, name, strlen(name)); }
+static zend_module_entry *module(const char *name) {
+  return zend_hash_str_find_ptr(&module_registry, name, strlen(name));
+}
 
 /* FrankenPHP starts few modules anew for a request of a worker, and zlib is not among
  * them: the encoding that one client accepts would be the next one's too, and
@@ -106,8 +108,9 @@ void pogo_web_variables(sapi_module_struct *module) {
 
 /* PHP says 500 only when it displays no errors, and 200 otherwise. */
 static void on_error(int type, zend_string *file, uint32_t line, zend_string *message) {
-  if ((type & (E_ERROR | E_PARSE | E_CORE_ERROR | E_COMPILE_ERROR)) && SG(sapi_started) && !POGO_G(worker).active && !SG(headers_sent) &&
-      SG(sapi_headers).http_response_code == 200) {
+  bool fatal = type & (E_ERROR | E_PARSE | E_CORE_ERROR | E_COMPILE_ERROR);
+  bool in_page = SG(sapi_started) && !POGO_G(worker).active;
+  if (fatal && in_page && !SG(headers_sent) && SG(sapi_headers).http_response_code == 200) {
     sapi_header_op(SAPI_HEADER_SET_STATUS, (void *)(zend_intptr_t)500);
   }
 }
@@ -118,10 +121,12 @@ static void on_error(int type, zend_string *file, uint32_t line, zend_string *me
 void pogo_web_handle_request(zif_handler frankenphp, INTERNAL_FUNCTION_PARAMETERS) {
   zend_long limit = pogo_time_limit_now();
   bool ignore_user_abort = PG(ignore_user_abort);
+
   pogo_time_limit(0); /* on_filter_startup begins it */
   POGO_G(serving) = true;
   frankenphp(INTERNAL_FUNCTION_PARAM_PASSTHRU);
   POGO_G(serving) = false;
+
   pogo_restore_time_limit(limit);
   pogo_time_limit(limit); /* what the script does between two requests is bounded, too */
   PG(ignore_user_abort) = ignore_user_abort;

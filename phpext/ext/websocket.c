@@ -9,8 +9,8 @@
 
 #define PUBLISH_FAILED 6 /* of the codes of this section: no node, or one that was lost */
 
-/* More than the node takes of each in any configuration: a part tells it that it is too
- * much, and its checks come in their order. Together they fit a frame. */
+/* Longer arguments are cut to these sizes, which fit a frame together. Each is more than the node
+ * takes in any configuration, so it still refuses them, in the order of its checks. */
 #define MOST_NAME ((size_t)64 << 10)
 #define MOST_LIST ((size_t)7 << 20)
 #define MOST_DATA ((size_t)9 << 20)
@@ -32,6 +32,7 @@ static void publish_to(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op, size_t mos
     Z_PARAM_STR(event)
     Z_PARAM_STR(data)
   ZEND_PARSE_PARAMETERS_END();
+
   pogo_request r;
   pogo_request_begin(&r, op);
   add(&r, app, MOST_NAME);
@@ -42,7 +43,9 @@ static void publish_to(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op, size_t mos
 }
 
 ZEND_FUNCTION(pogo_websocket_publish) { publish_to(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_PUBLISH, MOST_NAME); }
-ZEND_FUNCTION(pogo_websocket_broadcast_multi) { publish_to(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_BROADCAST, MOST_LIST); }
+ZEND_FUNCTION(pogo_websocket_broadcast_multi) {
+  publish_to(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_BROADCAST, MOST_LIST);
+}
 
 /* Writes the channels as a JSON list. False: an exception. */
 static bool list(smart_str *to, HashTable *channels) {
@@ -57,7 +60,7 @@ static bool list(smart_str *to, HashTable *channels) {
     if (ZSTR_LEN(to->s) > 1) {
       smart_str_appendc(to, ',');
     }
-    php_json_encode(to, v, PHP_JSON_UNESCAPED_SLASHES | PHP_JSON_UNESCAPED_UNICODE | PHP_JSON_INVALID_UTF8_SUBSTITUTE);
+    php_json_encode(to, v, POGO_JSON_TEXT);
   } ZEND_HASH_FOREACH_END();
   smart_str_appendc(to, ']');
   smart_str_0(to);
@@ -93,6 +96,7 @@ ZEND_FUNCTION(pogo_websocket_publish_with) {
     Z_PARAM_STR(data)
     Z_PARAM_ARRAY_HT(options)
   ZEND_PARSE_PARAMETERS_END();
+
   zend_string *except = excepted(options);
   if (!except) {
     RETURN_THROWS();

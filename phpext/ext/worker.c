@@ -165,15 +165,18 @@ static bool end_attempt(pogo_worker *w) {
   if (EG(exception)) {
     return false;
   }
+
   if (w->limit < 0) {
     w->limit = pogo_time_limit_now();
   }
   pogo_restore_time_limit(w->limit);
   pogo_time_limit(0);
+
   pogo_attempt_end();
   pogo_tasks_end();
   w->last.number = w->lease;
   w->lease = 0;
+
   w->exited = w->escaped = false;
   forget_thrown(w);
   pogo_forget_last_error();
@@ -199,6 +202,7 @@ static bool ask(pogo_worker *w, pogo_answer *a) {
       pogo_request_begin(&r, POGO_NEXT);
       pogo_request_bytes(&r, ZSTR_VAL(w->name), ZSTR_LEN(w->name));
     }
+
     if (pogo_call(l, &r, POGO_WAIT_WORK, a) == POGO_ANSWERED) {
       pogo_task_forget(w);
       w->last.number = 0;
@@ -227,12 +231,15 @@ static bool next(pogo_worker *w, zval *message) {
   if (w->signalled || !ask(w, &a)) {
     return EG(exception) ? false : leave(w);
   }
+
   if (a.code != 1 || a.len < sizeof w->lease) {
     if (a.code != 0) {
-      php_error_docref(NULL, E_WARNING, "the node gave %s \"%s\" no job: code %d %.*s", w->pool ? "pool" : "worker", ZSTR_VAL(w->name), a.code, (int)MIN(a.len, 500), a.body);
+      php_error_docref(NULL, E_WARNING, "the node gave %s \"%s\" no job: code %d %.500s",
+                       w->pool ? "pool" : "worker", ZSTR_VAL(w->name), a.code, a.body);
     }
     return leave(w);
   }
+
   memcpy(&w->lease, a.body, sizeof w->lease);
   ZVAL_STRINGL(message, a.body + sizeof w->lease, a.len - sizeof w->lease);
   /* Before begin: starting a timer clears the flag that an interrupt sets. */
@@ -311,6 +318,7 @@ static void handle_request(INTERNAL_FUNCTION_PARAMETERS) {
     }
     RETURN_FALSE;
   }
+
   ZVAL_UNDEF(&result);
   fci.retval = &result;
   if (runs_schedule(w)) {
@@ -325,6 +333,7 @@ static void handle_request(INTERNAL_FUNCTION_PARAMETERS) {
   }
   zval_ptr_dtor(&message);
   zval_ptr_dtor(&result);
+
   if (EG(exception)) { /* goes on to the caller, who as a rule lets the script end */
     w->exited = zend_is_unwind_exit(EG(exception)) || zend_is_graceful_exit(EG(exception));
     w->escaped = !w->exited;
@@ -382,7 +391,8 @@ static ZEND_NAMED_FUNCTION(handle_request_on_command_line) {
       name = getenv("POGO_POOL");
     }
     if (!name || !*name) {
-      zend_throw_exception(spl_ce_RuntimeException, "frankenphp_handle_request() needs a worker on the command line: set POGO_WORKER to the name of one, or POGO_POOL to that of a pool", 0);
+      zend_throw_exception(spl_ce_RuntimeException, "frankenphp_handle_request() needs a worker on the command line: "
+                           "set POGO_WORKER to the name of one, or POGO_POOL to that of a pool", 0);
       RETURN_THROWS();
     }
     pogo_worker_begin(zend_string_init(name, strlen(name), 0), pool);
@@ -421,6 +431,7 @@ void pogo_worker_minit(void) {
     defined_here = zend_register_functions(NULL, command_line_functions, NULL, MODULE_PERSISTENT) == SUCCESS;
   }
 #endif
+
   previous_throw_hook = zend_throw_exception_hook;
   zend_throw_exception_hook = on_throw;
 }
@@ -453,7 +464,7 @@ void pogo_worker_begin(zend_string *name, bool pool) {
 /* Tells the node why the script has ended. */
 static void report_end(pogo_worker *w) {
   zend_string *reason = one_line(why(w));
-  pogo_keep_last_words(ZSTR_VAL(reason), ZSTR_LEN(reason));
+  pogo_keep_end_reason(ZSTR_VAL(reason), ZSTR_LEN(reason));
 
   pogo_request r;
   if (w->pool) {
@@ -485,6 +496,7 @@ void pogo_worker_rshutdown(void) {
     pogo_attempt_end();
     report_end(w);
   }
+
   pogo_link_close(&POGO_G(link)); /* its Hello named this worker */
   forget_thrown(w);
   pogo_task_forget(w);

@@ -23,7 +23,9 @@ func BenchmarkPage(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	plain := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { scripts{}.ServePage(w, r, "", "") })}
+	plain := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		scripts{}.ServePage(w, r, "", "")
+	})}
 	go func() { _ = plain.Serve(ln) }() // ended by Close
 	defer func() { _ = plain.Close() }()
 	f := startFleet(b, 4)

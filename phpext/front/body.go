@@ -14,7 +14,7 @@ import (
 const bodyMemory = 64 << 10
 
 // errTooLarge is returned for a body that would not fit if it were alone.
-var errTooLarge = errors.New("front: the body is longer than all the room that there is")
+var errTooLarge = errors.New("front: the body is longer than all the space for bodies")
 
 // body is what a client sent with a request: all of it.
 type body struct {
@@ -22,8 +22,8 @@ type body struct {
 	bytes  []byte
 	file   *os.File // nil: it is in bytes
 	size   int64
-	memory int // taken of the store's
-	kept   int // taken of its files
+	memory int // bytes of the store's memory quota
+	kept   int // bytes of its file quota
 }
 
 // receive takes the body of r. Its error is what the client did, errTooLarge, or errFull.
@@ -35,11 +35,14 @@ func (s *store) receive(w http.ResponseWriter, r *http.Request) (b *body, err er
 	if r.ContentLength > s.files.most {
 		return nil, errTooLarge
 	}
+
 	server := http.NewResponseController(w)
-	from := &pacedReader{r.Body, newPace(s.patience, func() { _ = server.SetReadDeadline(past) })} // a client that has gone sends nothing
+	cutOff := func() { _ = server.SetReadDeadline(past) } // a client that has gone sends nothing
+	from := &pacedReader{r.Body, newPace(s.patience, cutOff)}
 
 	whole := false
-	if first := min(uint64(r.ContentLength), bodyMemory); r.ContentLength <= bodyMemory && s.memory.take(int(first)) { // -1 is not known
+	first := min(uint64(r.ContentLength), bodyMemory) // an unknown length is -1
+	if r.ContentLength <= bodyMemory && s.memory.take(int(first)) {
 		b.memory = int(first)
 		b.bytes = make([]byte, 0, first)
 		whole, err = b.fill(from)
@@ -48,6 +51,7 @@ func (s *store) receive(w http.ResponseWriter, r *http.Request) (b *body, err er
 	if !whole && err == nil {
 		err = b.spill(from)
 	}
+
 	if err != nil {
 		b.close()
 		return nil, err
@@ -81,6 +85,7 @@ func (b *body) spill(from io.Reader) (err error) {
 	}
 	b.store.memory.give(int64(b.memory))
 	b.bytes, b.memory = nil, 0
+
 	part := make([]byte, 32<<10)
 	for {
 		n, err := from.Read(part)
@@ -113,7 +118,7 @@ func (b *body) keep(p []byte) error {
 // put makes the body part of a page.
 func (b *body) put(p *relay.Page) { p.Body, p.File, p.Size = b.bytes, b.file, b.size }
 
-// close gives the room back. A PHP process that has the file keeps it as long as it needs it.
+// close gives the quota back. A PHP process that has the file keeps it as long as it needs it.
 func (b *body) close() {
 	if b.file != nil {
 		_ = b.file.Close() // nobody reads it here

@@ -12,7 +12,7 @@ import (
 // that of the request empties it.
 type exchange struct {
 	number  uint64        // of the request on its connection
-	changed chan struct{} // holds one signal: there is more to be told
+	changed chan struct{} // holds one signal: more has come
 	body    *spool
 
 	mu    sync.Mutex // guards the rest
@@ -45,14 +45,15 @@ func (x *exchange) signal() {
 // errUnasked is returned when a process answers a request that it has not got.
 var errUnasked = errors.New("it answers what nobody has asked")
 
-// hear takes a frame of the answer. It waits while the client has too much to take.
-func (x *exchange) hear(op relay.Op, frame []byte) error {
+// receive takes a frame of the answer. It waits while the client has too much to take.
+func (x *exchange) receive(op relay.Op, frame []byte) error {
 	if x == nil {
 		return errUnasked
 	}
 	if op == relay.Piece {
 		x.piece(frame)
 		return nil
+
 	}
 	var a relay.Answer
 	if op == relay.Head || op == relay.Info {
@@ -61,6 +62,7 @@ func (x *exchange) hear(op relay.Op, frame []byte) error {
 			return err
 		}
 	}
+
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	switch {
@@ -76,11 +78,11 @@ func (x *exchange) hear(op relay.Op, frame []byte) error {
 	return nil
 }
 
-// piece adds to the body as soon as there is room.
+// piece adds to the body as soon as there is space.
 func (x *exchange) piece(p []byte) {
 	for !x.body.try(p) {
 		x.signal() // there is a lot to be taken
-		<-x.body.room
+		<-x.body.freed
 	}
 }
 

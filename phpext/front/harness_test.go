@@ -61,7 +61,10 @@ func beProcess() error {
 		close(leave)
 	}()
 	fmt.Println("ready")
-	cfg := relay.Config{Handler: scripts{}, Log: slog.Default(), FinishTimeout: time.Second, Overdue: func(<-chan struct{}) { os.Exit(9) }}
+	cfg := relay.Config{
+		Handler: scripts{}, Log: slog.Default(),
+		FinishTimeout: time.Second, Overdue: func(<-chan struct{}) { os.Exit(9) },
+	}
 	return relay.Serve(ln.(*net.UnixListener), cfg, leave)
 }
 
@@ -86,15 +89,7 @@ func (scripts) ServePage(w http.ResponseWriter, r *http.Request, script, info st
 	case "hello":
 		_, _ = io.WriteString(w, "hello")
 	case "echo":
-		hash := sha256.New()
-		n, err := io.Copy(hash, r.Body)
-		if err != nil {
-			w.WriteHeader(599)
-		}
-		_ = json.NewEncoder(w).Encode(echoed{
-			r.Method, r.Host, r.RemoteAddr, r.RequestURI, r.URL.Path, r.URL.RawQuery, r.Proto, script, info, r.TLS != nil, r.Header,
-			n, fmt.Sprintf("%x", hash.Sum(nil)), os.Getpid(),
-		})
+		echoRequest(w, r, script, info)
 	case "sleep":
 		time.Sleep(time.Duration(number("ms")) * time.Millisecond)
 		_, _ = io.WriteString(w, "slept")
@@ -104,15 +99,7 @@ func (scripts) ServePage(w http.ResponseWriter, r *http.Request, script, info st
 		}
 		_, _ = io.WriteString(w, "held")
 	case "work": // keeps its processor busy outside of Go, as PHP does
-		for text := make([]byte, number("kb")<<10); len(text) > 0; {
-			n, err := unix.Getrandom(text, 0)
-			if err != nil && !errors.Is(err, unix.EINTR) {
-				w.WriteHeader(599)
-				return nil
-			}
-			text = text[max(n, 0):]
-		}
-		_, _ = io.WriteString(w, "worked")
+		work(w, number("kb"))
 	case "big":
 		part := bytes.Repeat([]byte("0123456789abcdef"), 1<<8) // 4 KiB, as PHP writes
 		for n := number("kb"); n > 0; n -= 4 {
@@ -135,13 +122,7 @@ func (scripts) ServePage(w http.ResponseWriter, r *http.Request, script, info st
 		}
 		mark(q.Get("mark"), "gone")
 	case "hints":
-		w.Header().Set("Link", "</a.css>; rel=preload")
-		w.WriteHeader(http.StatusEarlyHints)
-		w.Header().Del("Link")
-		w.Header().Set("X-Accel-Redirect", "/inside/file")
-		w.Header().Set("X-Sendfile", "/srv/file")
-		w.Header()["Set-Cookie"] = []string{"a=1", "b=2"}
-		w.WriteHeader(number("status"))
+		sendHints(w, number("status"))
 	case "finish":
 		_, _ = io.WriteString(w, "done")
 		done := make(chan struct{})
@@ -276,7 +257,10 @@ func startNode(t testing.TB) *fakeNode {
 	if err != nil {
 		t.Fatal(err)
 	}
-	n := &fakeNode{path: filepath.Join(dir, "s"), ready: make(chan *link.Conn, 4), lines: make(chan string, 1000), figures: make(chan link.PageFigures, 1000)}
+	n := &fakeNode{
+		path: filepath.Join(dir, "s"), ready: make(chan *link.Conn, 4),
+		lines: make(chan string, 1000), figures: make(chan link.PageFigures, 1000),
+	}
 	srv, err := link.Listen(n.path, n, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
@@ -348,7 +332,8 @@ func startFrontOn(t testing.TB, f *fleet, ln net.Listener, change func(*link.Web
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	go func() { // ended by cancel, or by the node
-		r.ended <- Run(ctx, link.HostSpec{Name: "web", Socket: r.node.path, Web: &spec}, ln, slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn})))
+		log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
+		r.ended <- Run(ctx, link.HostSpec{Name: "web", Socket: r.node.path, Web: &spec}, ln, log)
 	}()
 	select {
 	case r.control = <-r.node.ready:
@@ -405,4 +390,39 @@ func newClient(t testing.TB, two bool) *http.Client {
 	tr.Protocols.SetUnencryptedHTTP2(two)
 	t.Cleanup(tr.CloseIdleConnections)
 	return &http.Client{Transport: tr, Timeout: within}
+}
+
+func echoRequest(w http.ResponseWriter, r *http.Request, script, info string) {
+	hash := sha256.New()
+	n, err := io.Copy(hash, r.Body)
+	if err != nil {
+		w.WriteHeader(599)
+	}
+	_ = json.NewEncoder(w).Encode(echoed{
+		r.Method, r.Host, r.RemoteAddr, r.RequestURI, r.URL.Path, r.URL.RawQuery, r.Proto,
+		script, info, r.TLS != nil, r.Header,
+		n, fmt.Sprintf("%x", hash.Sum(nil)), os.Getpid(),
+	})
+}
+
+func work(w http.ResponseWriter, kb int) {
+	for text := make([]byte, kb<<10); len(text) > 0; {
+		n, err := unix.Getrandom(text, 0)
+		if err != nil && !errors.Is(err, unix.EINTR) {
+			w.WriteHeader(599)
+			return
+		}
+		text = text[max(n, 0):]
+	}
+	_, _ = io.WriteString(w, "worked")
+}
+
+func sendHints(w http.ResponseWriter, status int) {
+	w.Header().Set("Link", "</a.css>; rel=preload")
+	w.WriteHeader(http.StatusEarlyHints)
+	w.Header().Del("Link")
+	w.Header().Set("X-Accel-Redirect", "/inside/file")
+	w.Header().Set("X-Sendfile", "/srv/file")
+	w.Header()["Set-Cookie"] = []string{"a=1", "b=2"}
+	w.WriteHeader(status)
 }

@@ -32,7 +32,7 @@ const (
 	socketsLast = 6 * time.Second
 )
 
-// hub is the way to the node's WebSocket hub.
+// hub passes requests on to the node's WebSocket hub.
 type hub struct {
 	spec *link.HubSpec   // nil: all requests are the application's
 	life context.Context // its end closes the sockets that are kept
@@ -67,7 +67,7 @@ func (h *hub) before(application http.Handler) http.Handler {
 	})
 }
 
-// opensSocket tells a request for a WebSocket at /app/{key}. No script could answer that, so a wrong key
+// opensSocket recognizes a request for a WebSocket at /app/{key}. No script could answer that, so a wrong key
 // is for the hub too, which tells the client.
 func opensSocket(r *http.Request) bool {
 	key, ok := strings.CutPrefix(r.URL.Path, "/app/")
@@ -76,7 +76,7 @@ func opensSocket(r *http.Request) bool {
 		strings.Contains(strings.ToLower(strings.Join(r.Header["Connection"], ",")), "upgrade")
 }
 
-// isCall tells a request to the HTTP API: below /apps/{id} of one of the hub's apps, and signed.
+// isCall recognizes a request to the HTTP API: below /apps/{id} of one of the hub's apps, and signed.
 func (h *hub) isCall(r *http.Request) bool {
 	rest, ok := strings.CutPrefix(r.URL.Path, "/apps/")
 	if !ok {
@@ -91,9 +91,10 @@ func (h *hub) open(w http.ResponseWriter, r *http.Request) {
 	kept := h.kept.Add(1) // before the server forgets the connection, so that one of both waits for it
 	defer h.release()
 	if kept > h.most {
-		hubUnavailable(w, "there is no room for more sockets")
+		hubUnavailable(w, "there is no space for more sockets")
 		return
 	}
+
 	node, err := h.dial()
 	if err != nil {
 		hubUnavailable(w, "the WebSocket hub cannot be reached")
@@ -147,7 +148,7 @@ func clientOf(r *http.Request) netip.Addr {
 	return address
 }
 
-// forgetUnsent takes unsentMost back: with it a burst of events costs the hub nearly twice as much.
+// forgetUnsent takes maxUnsent back: with it a burst of events costs the hub nearly twice as much.
 func forgetUnsent(conn *net.TCPConn) {
 	if raw, err := conn.SyscallConn(); err == nil {
 		_ = raw.Control(func(fd uintptr) { // a closed one needs nothing
@@ -158,8 +159,8 @@ func forgetUnsent(conn *net.TCPConn) {
 
 // call has the hub answer one request. The client's connection stays here: it may ask for a page next.
 //
-// A stranger who stalls is to hold no descriptor, for HTTP/2 gives him hundreds of requests at once. So the
-// hub is asked only when it can judge the signature, and let go as soon as it has answered.
+// A client that stalls must hold no descriptor, because HTTP/2 allows it hundreds of requests at once. So
+// the hub is dialed only when it can check the signature, and closed as soon as it has answered.
 func (h *hub) call(w http.ResponseWriter, r *http.Request) {
 	ask := &http.Request{Method: r.Method, URL: r.URL, Host: "hub", Close: true}
 	if r.ContentLength != 0 {

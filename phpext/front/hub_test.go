@@ -181,7 +181,7 @@ func TestHubHandshake(t *testing.T) {
 
 func TestHubUnavailable(t *testing.T) {
 	t.Parallel()
-	for most, want := range []string{"no room", "cannot be reached"} {
+	for most, want := range []string{"no space", "cannot be reached"} {
 		h := newHub(t.Context(), &link.HubSpec{Socket: "/nowhere"})
 		h.most = int64(most)
 		w := httptest.NewRecorder()

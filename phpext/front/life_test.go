@@ -48,7 +48,8 @@ func startLoad(t *testing.T, n int, url, path, want string) *load {
 				}}
 				var kept atomic.Bool
 				trace.PutIdleConn = func(error) { kept.Store(true) }
-				req, _ := http.NewRequestWithContext(httptrace.WithClientTrace(t.Context(), trace), http.MethodPost, url+path, strings.NewReader("a body, so that no client asks twice"))
+				req, _ := http.NewRequestWithContext(httptrace.WithClientTrace(t.Context(), trace),
+					http.MethodPost, url+path, strings.NewReader("a body, so that no client asks twice"))
 				res, err := client.Do(req)
 				if err != nil {
 					t.Error(err)
@@ -147,7 +148,8 @@ func TestCrash(t *testing.T) {
 		}
 		body, err := io.ReadAll(res.Body)
 		_ = res.Body.Close()
-		if half && (res.StatusCode != 200 || string(body) != "half" || err == nil) || !half && (res.StatusCode != 502 || err != nil) {
+		if half && (res.StatusCode != 200 || string(body) != "half" || err == nil) ||
+			!half && (res.StatusCode != 502 || err != nil) {
 			t.Errorf("half %v: %s %q %v", half, res.Status, body, err)
 		}
 		f.start()
@@ -305,7 +307,8 @@ func TestNodeGone(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	go func() { // ended by the node
-		ended <- Run(ctx, link.HostSpec{Name: "web", Socket: n.path, Web: &link.WebSpec{Root: "/", Index: "i.php", Pages: f.path}}, ln, discard())
+		spec := &link.WebSpec{Root: "/", Index: "i.php", Pages: f.path}
+		ended <- Run(ctx, link.HostSpec{Name: "web", Socket: n.path, Web: spec}, ln, discard())
 	}()
 	(<-n.ready).Close()
 	select {

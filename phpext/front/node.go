@@ -12,7 +12,7 @@ import (
 
 const (
 	maxFrames    = 256         // frames that wait for the node; further ones are dropped
-	figuresEvery = time.Second // how often the node is told what the pages do, if that has changed
+	figuresEvery = time.Second // how often changed figures are sent to the node
 )
 
 // orders are what the node says. Each channel is closed once.
@@ -37,20 +37,25 @@ type control struct {
 
 func newControl(node *link.Client, log *slog.Logger, down func(string), move func(string, uint64)) *control {
 	c := &control{node: node, log: log, down: down, move: move, frames: make(chan link.Builder, maxFrames)}
-	c.orders = orders{begin: make(chan struct{}), leave: make(chan struct{}), last: make(chan struct{}), hurry: make(chan struct{}), gone: make(chan struct{})}
+	c.orders = orders{
+		begin: make(chan struct{}), leave: make(chan struct{}), last: make(chan struct{}),
+		hurry: make(chan struct{}), gone: make(chan struct{}),
+	}
 	return c
 }
 
 // receive does what the node says until the connection ends.
 func (c *control) receive() {
 	defer close(c.orders.gone)
-	begin, leave, last, hurry := closing(c.orders.begin), closing(c.orders.leave), closing(c.orders.last), closing(c.orders.hurry)
+	begin, leave := closing(c.orders.begin), closing(c.orders.leave)
+	last, hurry := closing(c.orders.last), closing(c.orders.hurry)
 	for {
 		op, f, err := c.node.Receive()
 		if err != nil {
 			c.log.Debug("the control connection ended", "error", err)
 			return
 		}
+
 		text := ""
 		if op == link.Down || op == link.Root {
 			text = f.String()
@@ -79,6 +84,7 @@ func (c *control) receive() {
 				err = fmt.Errorf("%w: operation %d to the process that speaks HTTP", link.ErrFrame, op)
 			}
 		}
+
 		if err != nil {
 			c.log.Error("the node's control connection makes no sense: ending", "error", err)
 			return
@@ -118,24 +124,25 @@ func (c *control) write(stop <-chan struct{}) {
 	}
 }
 
-// tell tells the node what the pages do, until stop is closed.
-func (c *control) tell(p *Pages, stop <-chan struct{}) {
+// report sends the figures of the pages to the node, until stop is closed.
+func (c *control) report(p *Pages, stop <-chan struct{}) {
 	t := time.NewTicker(figuresEvery)
 	defer t.Stop()
-	var told link.PageFigures
+	var sent link.PageFigures
 	for more := true; more; {
 		select {
 		case <-t.C:
 		case <-stop:
 			more = false
 		}
+
 		now := p.figures()
-		if now == told {
+		if now == sent {
 			continue
 		}
 		text, err := json.Marshal(now)
 		if err == nil && c.send(link.Request(nil, link.Pages).Bytes(text)) {
-			told = now
+			sent = now
 		}
 	}
 }

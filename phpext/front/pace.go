@@ -67,7 +67,7 @@ var past = time.Unix(1, 0)
 func (s *store) paced(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		p := &pacedWriter{ResponseWriter: w, server: http.NewResponseController(w)}
-		p.pace = newPace(s.patience, func() { _ = p.server.SetWriteDeadline(past) }) // a client that has gone needs none
+		p.pace = newPace(s.patience, func() { _ = p.server.SetWriteDeadline(past) }) // the client may have gone
 		next.ServeHTTP(p, r)
 	})
 }

@@ -17,7 +17,7 @@ import (
 // clientGone is the status that the access log has of a request whose client did not wait.
 const clientGone = 499
 
-// Pages has PHP processes answer requests: a web.Runner.
+// Pages passes requests to PHP processes: a web.Runner.
 type Pages struct {
 	log      *slog.Logger
 	pool     *pool
@@ -44,7 +44,9 @@ func (p *Pages) figures() link.PageFigures {
 	p.pool.mu.Lock()
 	defer p.pool.mu.Unlock()
 	all := len(p.pool.processes)
-	return link.PageFigures{Requests: p.requests.Load(), Busy: all - len(p.pool.idle), Waiting: p.pool.waiting.Len(), Ready: all}
+	return link.PageFigures{
+		Requests: p.requests.Load(), Busy: all - len(p.pool.idle), Waiting: p.pool.waiting.Len(), Ready: all,
+	}
 }
 
 // Run implements web.Runner: it hands the whole request to a process that is free.
@@ -55,6 +57,7 @@ func (p *Pages) Run(w http.ResponseWriter, r *http.Request, script, pathInfo str
 		return
 	}
 	defer b.close()
+
 	page := &relay.Page{Request: r, Script: script, PathInfo: pathInfo}
 	b.put(page)
 	c, x, err := p.ask(r.Context(), page)
@@ -63,14 +66,15 @@ func (p *Pages) Run(w http.ResponseWriter, r *http.Request, script, pathInfo str
 		return
 	}
 	defer x.body.close()
+
 	p.requests.Add(1)
 	if !p.answer(w, r, x) {
 		c.abort(x)
 	}
 }
 
-// ask gives the request to a process. One that had ended before it had all of it has run
-// nothing: then another gets it.
+// ask gives the request to a process. If that ends before it has the whole request, nothing has run, and
+// another gets it.
 func (p *Pages) ask(ctx context.Context, page *relay.Page) (*process, *exchange, error) {
 	for {
 		c, err := p.pool.take(ctx)
@@ -95,6 +99,7 @@ func (p *Pages) refuse(w http.ResponseWriter, r *http.Request, err error) {
 	if r.ProtoMajor == 1 && !errors.Is(err, errDown) {
 		h.Set("Connection", "close") // the rest of the body is not read
 	}
+
 	switch {
 	case errors.Is(err, errDown):
 		h.Set("Retry-After", "1")
@@ -102,9 +107,9 @@ func (p *Pages) refuse(w http.ResponseWriter, r *http.Request, err error) {
 	case errors.Is(err, errTooLarge):
 		http.Error(w, "413 the request is too large", http.StatusRequestEntityTooLarge)
 	case errors.Is(err, errFull):
-		p.log.Warn("a request was refused: there is no room for its body", "path", r.URL.Path, "error", err)
+		p.log.Warn("a request was refused: there is no space for its body", "path", r.URL.Path, "error", err)
 		h.Set("Retry-After", "10")
-		http.Error(w, "503 the server has no room for more", http.StatusServiceUnavailable)
+		http.Error(w, "503 the server has no space for more", http.StatusServiceUnavailable)
 	case errors.Is(err, relay.ErrFrame):
 		http.Error(w, "431 the header is too long", http.StatusRequestHeaderFieldsTooLarge)
 	case errors.Is(err, os.ErrDeadlineExceeded): // before the next: the server takes it for the client's end
@@ -129,6 +134,7 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) bool
 			}
 			return false
 		}
+
 		hints, head, now := x.next()
 		for _, h := range hints {
 			hint(w, h)
@@ -154,6 +160,7 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) bool
 				part, err = x.body.take()
 			}
 		}
+
 		switch {
 		case errors.Is(err, http.ErrBodyNotAllowed), errors.Is(err, http.ErrContentLength):
 			return true // the client has all that the head allows
@@ -165,6 +172,7 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) bool
 		case len(x.changed) > 0: // there is more already
 			continue
 		}
+
 		if server.Flush() != nil {
 			return false
 		}
@@ -174,7 +182,7 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) bool
 	}
 }
 
-// hint sends an answer that comes before the answer.
+// hint sends an informational answer, such as 103 Early Hints.
 func hint(w http.ResponseWriter, h relay.Answer) {
 	h0 := w.Header()
 	before := maps.Clone(h0)
@@ -195,10 +203,11 @@ func put(w http.ResponseWriter, head *relay.Answer) {
 	w.WriteHeader(head.Status)
 }
 
-// length says how long an answer is that came at once, unless its script has said it.
+// length sets the Content-Length of an answer that came in one piece, unless its script has.
 func length(r *http.Request, head *relay.Answer, n int) {
 	switch {
-	case n == 0, r.Method == http.MethodHead, head.Status == http.StatusNoContent, head.Status == http.StatusNotModified,
+	case n == 0, r.Method == http.MethodHead,
+		head.Status == http.StatusNoContent, head.Status == http.StatusNotModified,
 		head.Header["Content-Length"] != nil, head.Header["Transfer-Encoding"] != nil:
 		return
 	}

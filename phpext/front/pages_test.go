@@ -59,8 +59,10 @@ func TestRequest(t *testing.T) {
 					if got.Length != int64(size) || got.Hash != fmt.Sprintf("%x", sha256.Sum256(sent)) {
 						t.Errorf("%d bytes of %d arrived", got.Length, size)
 					}
-					if got.Method != "POST" || got.Host != "shop.example" || got.URI != "/echo?a=%20b&c" || got.Path != "/echo" || got.Query != "a=%20b&c" ||
-						got.Script != "/index.php" || got.Proto != res.Proto || got.TLS || len(got.Header["X-Two"]) != 2 {
+					if got.Method != "POST" || got.Host != "shop.example" || got.URI != "/echo?a=%20b&c" ||
+						got.Path != "/echo" || got.Query != "a=%20b&c" ||
+						got.Script != "/index.php" || got.Proto != res.Proto ||
+						got.TLS || len(got.Header["X-Two"]) != 2 {
 						t.Errorf("%+v", got)
 					}
 					if want := fmt.Sprint(size); size > 0 && got.Header.Get("Content-Length") != want {
@@ -86,7 +88,8 @@ func TestAnswerHead(t *testing.T) {
 				return nil
 			}}
 			for _, status := range []int{200, 204, 304, 404, 500} {
-				req, err := http.NewRequestWithContext(httptrace.WithClientTrace(t.Context(), trace), http.MethodGet, fmt.Sprintf("%s/hints?status=%d", r.url, status), nil)
+				req, err := http.NewRequestWithContext(httptrace.WithClientTrace(t.Context(), trace),
+					http.MethodGet, fmt.Sprintf("%s/hints?status=%d", r.url, status), nil)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -96,7 +99,8 @@ func TestAnswerHead(t *testing.T) {
 				}
 				_ = res.Body.Close()
 				h := res.Header
-				if res.StatusCode != status || h.Get("X-Accel-Redirect") != "/inside/file" || h.Get("X-Sendfile") != "/srv/file" || len(h["Set-Cookie"]) != 2 || h["Link"] != nil {
+				if res.StatusCode != status || h.Get("X-Accel-Redirect") != "/inside/file" ||
+					h.Get("X-Sendfile") != "/srv/file" || len(h["Set-Cookie"]) != 2 || h["Link"] != nil {
 					t.Error(res.Status, h)
 				}
 			}
@@ -225,7 +229,8 @@ func TestFinish(t *testing.T) {
 	client := newClient(t, false)
 	marked := filepath.Join(t.TempDir(), "mark")
 	begin := time.Now()
-	if _, body := get(t, client, r.url+"/finish?ms=500&mark="+marked); body != "done" || time.Since(begin) > 400*time.Millisecond {
+	if _, body := get(t, client, r.url+"/finish?ms=500&mark="+marked); body != "done" ||
+		time.Since(begin) > 400*time.Millisecond {
 		t.Errorf("%q after %s", body, time.Since(begin))
 	}
 	if _, body := get(t, client, r.url+"/hello"); body != "hello" || marks(marked) != 1 {
@@ -268,7 +273,10 @@ func TestDown(t *testing.T) {
 		t.Error(res.Status, res.Header)
 	}
 	f.start()
-	waitFor(t, "a process that starts is not used", func() bool { _, body := get(t, client, r.url+"/hello"); return body == "hello" })
+	waitFor(t, "a process that starts is not used", func() bool {
+		_, body := get(t, client, r.url+"/hello")
+		return body == "hello"
+	})
 }
 
 func (r *running) awaitFigures(t testing.TB, want func(link.PageFigures) bool) {
@@ -325,7 +333,12 @@ func TestFilesTLSAndProxies(t *testing.T) {
 				span   string
 				status int
 				want   []byte
-			}{{"", 200, content}, {"bytes=5-2000004", 206, content[5:2000005]}, {"bytes=-3", 206, content[len(content)-3:]}, {"bytes=9000000-", 416, nil}} {
+			}{
+				{"", 200, content},
+				{"bytes=5-2000004", 206, content[5:2000005]},
+				{"bytes=-3", 206, content[len(content)-3:]},
+				{"bytes=9000000-", 416, nil},
+			} {
 				req, _ := http.NewRequest(http.MethodGet, url+"/a.bin", nil)
 				if tc.span != "" {
 					req.Header.Set("Range", tc.span)
@@ -340,7 +353,11 @@ func TestFilesTLSAndProxies(t *testing.T) {
 					t.Errorf("%q: %s, %d bytes, %v", tc.span, res.Status, len(got), err)
 				}
 			}
-			for said, want := range map[string]string{"192.0.2.1": "192.0.2.1:", "192.0.2.1:99": "192.0.2.1:", "[2001:db8::1]:99": "[2001:db8::1]:", "[2001:db8::1]": "[2001:db8::1]:", "2001:db8::1": "[2001:db8::1]:"} {
+			for said, want := range map[string]string{
+				"192.0.2.1": "192.0.2.1:", "192.0.2.1:99": "192.0.2.1:",
+				"[2001:db8::1]:99": "[2001:db8::1]:", "[2001:db8::1]": "[2001:db8::1]:",
+				"2001:db8::1": "[2001:db8::1]:",
+			} {
 				req, _ := http.NewRequest(http.MethodGet, url+"/echo", nil)
 				req.Header.Set("X-Forwarded-For", said)
 				res, err := client.Do(req)
@@ -350,7 +367,8 @@ func TestFilesTLSAndProxies(t *testing.T) {
 				var got echoed
 				err = json.NewDecoder(res.Body).Decode(&got)
 				_ = res.Body.Close()
-				if err != nil || got.Remote != want || !got.TLS || got.Proto != res.Proto || two != (res.ProtoMajor == 2) {
+				if err != nil || got.Remote != want || !got.TLS ||
+					got.Proto != res.Proto || two != (res.ProtoMajor == 2) {
 					t.Errorf("%s: %+v %v", said, got, err)
 				}
 			}

@@ -88,8 +88,10 @@ func (p *pool) seek(ctx context.Context) {
 				continue
 			}
 		}
+
 		if err != nil && ctx.Err() == nil && pause < lastPause && 2*pause >= lastPause { // once
-			p.log.Warn("the socket of the PHP processes takes no connections: pages wait", "socket", p.address, "error", err)
+			p.log.Warn("the socket of the PHP processes takes no connections: pages wait",
+				"socket", p.address, "error", err)
 		}
 		select {
 		case <-ctx.Done():
@@ -99,7 +101,7 @@ func (p *pool) seek(ctx context.Context) {
 	}
 }
 
-// since has requests go to processes of that release or a newer one alone.
+// since sends requests only to processes of that release or a newer one from now on.
 func (p *pool) since(release uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -125,6 +127,7 @@ func (p *pool) connect(ctx context.Context) (*process, error) {
 	}
 	stop := context.AfterFunc(ctx, func() { _ = conn.Close() }) // nobody has taken it
 	defer stop()
+
 	c := newProcess(p, conn.(*net.UnixConn))
 	op, frame, err := c.in.Next()
 	if err == nil && op != relay.Hello {
@@ -182,6 +185,7 @@ func (p *pool) take(ctx context.Context) (*process, error) {
 		p.mu.Unlock()
 		return c, nil
 	}
+
 	if p.why != "" && len(p.processes) == 0 {
 		p.mu.Unlock()
 		return nil, errDown
@@ -198,6 +202,7 @@ func (p *pool) take(ctx context.Context) (*process, error) {
 		return c, nil
 	case <-ctx.Done():
 	}
+
 	p.mu.Lock()
 	p.waiting.Remove(place) // does nothing if it was served
 	p.mu.Unlock()
@@ -218,6 +223,7 @@ func (p *pool) free(c *process) {
 	if _, there := p.processes[c]; !there {
 		return // it has ended meanwhile
 	}
+
 	first := p.waiting.Front()
 	switch {
 	case c.release < p.newest:
@@ -234,8 +240,7 @@ func (p *pool) free(c *process) {
 	}
 }
 
-// leave gives back what a front needs no more that another has taken over from. It keeps
-// one process, for clients that ask once more.
+// leave gives processes back when another front has taken over. It keeps one, for clients that ask once more.
 func (p *pool) leave() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -251,6 +256,7 @@ func (p *pool) last(ctx context.Context) {
 	p.mu.Lock()
 	p.leaving = false
 	p.mu.Unlock()
+
 	t := time.NewTicker(lastPause / 4)
 	defer t.Stop()
 	for since := time.Now(); time.Since(since) < lastPause; {
@@ -302,7 +308,7 @@ func (p *pool) down(why string) {
 	p.refuseLocked()
 }
 
-// refuseLocked sends those away who would wait for nobody. mu is held.
+// refuseLocked refuses the waiting requests when no process will come. mu is held.
 func (p *pool) refuseLocked() {
 	if p.why == "" || len(p.processes) > 0 {
 		return

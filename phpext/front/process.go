@@ -42,10 +42,12 @@ func (c *process) send(page *relay.Page, x *exchange) error {
 	if err != nil {
 		return err
 	}
+
 	c.out = frame
 	c.sent++
 	x.number = c.sent
 	c.current.Store(x)
+
 	if page.File != nil {
 		n, _, err := c.conn.WriteMsgUnix(frame, unix.UnixRights(int(page.File.Fd())), nil)
 		if err != nil {
@@ -56,6 +58,7 @@ func (c *process) send(page *relay.Page, x *exchange) error {
 	if len(frame) > 0 {
 		_, err = c.conn.Write(frame)
 	}
+
 	if cap(c.out) > 2*bodyMemory {
 		c.out = nil
 	}
@@ -66,7 +69,7 @@ func (c *process) send(page *relay.Page, x *exchange) error {
 func (c *process) abort(x *exchange) {
 	c.writing.Lock()
 	defer c.writing.Unlock()
-	_, _ = c.conn.Write(relay.AppendAbort(nil, x.number)) // one that has ended needs no word
+	_, _ = c.conn.Write(relay.AppendAbort(nil, x.number)) // the process may have ended
 }
 
 // run reads until the connection ends.
@@ -77,6 +80,7 @@ func (c *process) run() {
 		if err != nil {
 			break
 		}
+
 		x := c.current.Load()
 		switch op {
 		case relay.Free:
@@ -88,14 +92,15 @@ func (c *process) run() {
 			}
 		case relay.Leaving:
 			leaving = true
-			if c.pool.withdraw(c) { // else it has a request, perhaps one that crossed the word
+			if c.pool.withdraw(c) { // else it has a request, perhaps one that crossed this frame
 				c.leave()
 			}
 		default:
-			if err = x.hear(op, frame); err != nil {
+			if err = x.receive(op, frame); err != nil {
 				c.pool.log.Error("a PHP process of pages is cut off", "error", err)
 			}
 		}
+
 		if x != nil && (op == relay.Free || !c.in.More()) { // one wake-up for all that came at once
 			x.signal()
 		}
@@ -103,6 +108,7 @@ func (c *process) run() {
 			break
 		}
 	}
+
 	_ = c.conn.Close() // a request that was not yet sent fails, and goes to another
 	c.pool.lost(c)
 	if x := c.current.Load(); x != nil {

@@ -44,7 +44,8 @@ func TestNewestReleaseAlone(t *testing.T) {
 			t.Fatal(err)
 		}
 		serving.Go(func() {
-			if err := relay.Serve(ln.(*net.UnixListener), relay.Config{Handler: number(release), Release: release, Log: discard()}, leave); err != nil {
+			cfg := relay.Config{Handler: number(release), Release: release, Log: discard()}
+			if err := relay.Serve(ln.(*net.UnixListener), cfg, leave); err != nil {
 				t.Error(err)
 			}
 		})

@@ -22,9 +22,9 @@ import (
 // end at once.
 var ErrNodeGone = errors.New("front: the node has gone")
 
-// unsentMost is how much the kernel takes of an answer beyond what is on its way, in bytes.
+// maxUnsent is how much the kernel takes of an answer beyond what is on its way, in bytes.
 // It would take megabytes, and a slow client would look like one that hangs.
-const unsentMost = 128 << 10
+const maxUnsent = 128 << 10
 
 // Run serves the pages and files that spec.Web describes to the clients of ln, until its node
 // lets it go. PHP processes are found as they come.
@@ -46,6 +46,7 @@ func Run(ctx context.Context, spec link.HostSpec, ln net.Listener, log *slog.Log
 			return err
 		}
 	}
+
 	node, err := link.Dial(ctx, spec.Socket, link.RoleHost, spec.Name)
 	if err != nil {
 		return err
@@ -59,6 +60,7 @@ func Run(ctx context.Context, spec link.HostSpec, ln net.Listener, log *slog.Log
 	if err := node.Send(link.Request(nil, link.Ready).String("")); err != nil {
 		return ErrNodeGone
 	}
+
 	select {
 	case <-c.orders.begin:
 	case <-c.orders.leave:
@@ -75,7 +77,7 @@ func Run(ctx context.Context, spec link.HostSpec, ln net.Listener, log *slog.Log
 
 	ended, cut := make(chan struct{}), make(chan struct{})
 	go func() { // ended by Drain, Retire or cut
-		c.serve(spec.Web, ln, cert, site, cut)
+		c.serve(ln, cert, site, cut)
 		c.hub.wait(c.orders.last, cut)
 		close(ended)
 	}()
@@ -103,7 +105,7 @@ func prepare(ln net.Listener) error {
 		return err
 	}
 	if err := raw.Control(func(fd uintptr) {
-		_ = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_NOTSENT_LOWAT, unsentMost) // a unix socket has none
+		_ = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_NOTSENT_LOWAT, maxUnsent) // a unix socket has none
 	}); err != nil {
 		return err
 	}
@@ -112,31 +114,33 @@ func prepare(ln net.Listener) error {
 
 // serve answers clients until the node lets them go, and returns when the last has gone. When
 // cut is closed it cuts them off.
-func (c *control) serve(spec *link.WebSpec, ln net.Listener, cert *certificate.Certificate, site *site, cut <-chan struct{}) {
+func (c *control) serve(ln net.Listener, cert *certificate.Certificate, site *site, cut <-chan struct{}) {
 	pages := site.pages
 	stop := make(chan struct{})
-	var telling, writing sync.WaitGroup
+	var reporting, writing sync.WaitGroup
 	writing.Go(func() { c.write(stop) })
 	defer func() {
 		pages.Close()
 		close(stop)
 		writing.Wait()
 	}()
+
 	quiet := make(chan struct{})
-	telling.Go(func() { c.tell(pages, quiet) })
-	defer telling.Wait()
+	reporting.Go(func() { c.report(pages, quiet) })
+	defer reporting.Wait()
 	defer close(quiet)
 
-	handler, end := c.handler(spec, site)
+	handler, end := c.handler(site.spec, site)
 	defer end()
 	srv := web.NewServer(handler, c.log)
+
 	var leaving sync.WaitGroup
 	left := make(chan struct{})
 	leaving.Go(func() { // ended by Drain, Retire or cut
 		select {
 		case <-c.orders.leave:
 			c.leave(srv, ln, pages)
-			close(left) // not after a cut: who sees both may choose this, and close nothing
+			close(left) // not after a cut: the select below might choose this case, and close nothing
 		case <-cut:
 		}
 	})
@@ -147,6 +151,7 @@ func (c *control) serve(spec *link.WebSpec, ln net.Listener, cert *certificate.C
 		case <-left:
 		}
 	})
+
 	serve := func() error { return srv.Serve(ln) }
 	if cert != nil {
 		serve = func() error { return srv.ServeTLS(ln, cert) }
@@ -202,6 +207,7 @@ func (c *control) logged(h http.Handler, to string) (logged http.Handler, end fu
 		}, c.log)
 		return a, a.Close
 	}
+
 	f, err := web.OpenLogFile(to)
 	if err != nil {
 		c.log.Error("pages are served without their access log", "error", err)
@@ -210,6 +216,6 @@ func (c *control) logged(h http.Handler, to string) (logged http.Handler, end fu
 	a := web.NewAccessLog(h, f.Append, c.log)
 	return a, func() {
 		a.Close()
-		_ = f.Close() // all that was written to it is
+		_ = f.Close() // nothing is buffered
 	}
 }

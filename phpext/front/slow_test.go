@@ -22,7 +22,9 @@ import (
 // trickle moves a KiB a second over a connection of its own, up or down, until ctx ends.
 func trickle(ctx context.Context, addr, request string, up bool) error {
 	d := net.Dialer{Control: func(_, _ string, raw syscall.RawConn) error {
-		return raw.Control(func(fd uintptr) { _ = syscall.SetsockoptInt(int(fd), syscall.SOL_SOCKET, syscall.SO_RCVBUF, 4<<10) })
+		return raw.Control(func(fd uintptr) {
+			_ = syscall.SetsockoptInt(int(fd), syscall.SOL_SOCKET, syscall.SO_RCVBUF, 4<<10)
+		})
 	}}
 	c, err := d.DialContext(ctx, "tcp", addr)
 	if err != nil {
@@ -80,7 +82,8 @@ func beside(t testing.TB, lasting time.Duration) (took []time.Duration) {
 			}
 		})
 	}
-	r.awaitFigures(t, func(f link.PageFigures) bool { return f.Requests > 200 && f.Busy == 16 }) // the long answers are written
+	// The long answers are written.
+	r.awaitFigures(t, func(f link.PageFigures) bool { return f.Requests > 200 && f.Busy == 16 })
 
 	client := newClient(t, false)
 	tick := time.NewTicker(time.Second / 50)
@@ -117,8 +120,8 @@ func BenchmarkBesideSlowClients(b *testing.B) {
 	}
 }
 
-// A long answer is taken from its script at once, up to the bound of the room; then the
-// script waits, and what its client takes makes room again. Nothing is lost or mixed up.
+// A long answer is taken from its script at once, up to the bound of the space; then the
+// script waits, and what its client takes makes space again. Nothing is lost or mixed up.
 func TestSpool(t *testing.T) {
 	t.Parallel()
 	s := newStore(t.TempDir())
@@ -136,10 +139,12 @@ func TestSpool(t *testing.T) {
 			x.signal() // as when no more has come yet
 		}
 	}()
-	waitFor(t, "the script does not wait", func() bool { return s.memory.taken.Load()+s.files.taken.Load() >= 1<<20+answerMemory })
+	waitFor(t, "the script does not wait", func() bool {
+		return s.memory.taken.Load()+s.files.taken.Load() >= 1<<20+answerMemory
+	})
 	select {
 	case <-done:
-		t.Fatal("there was room for all")
+		t.Fatal("there was space for all")
 	case <-time.After(20 * time.Millisecond):
 	}
 	var got bytes.Buffer

@@ -16,7 +16,7 @@ const (
 // goroutine puts, another takes.
 type spool struct {
 	store *store
-	room  chan struct{} // holds one signal: there may be some
+	freed chan struct{} // holds one signal: there may be space again
 
 	mu     sync.Mutex // guards the rest, and what is in the file
 	bytes  []byte     // before those of the file
@@ -28,9 +28,9 @@ type spool struct {
 	closed bool       // nobody takes any more
 }
 
-func newSpool(from *store) *spool { return &spool{store: from, room: make(chan struct{}, 1)} }
+func newSpool(from *store) *spool { return &spool{store: from, freed: make(chan struct{}, 1)} }
 
-// try adds p if there is room; room has a signal when that may have changed. When nobody
+// try adds p if there is space; freed has a signal when that may have changed. When nobody
 // takes it any more, p is dropped.
 func (s *spool) try(p []byte) (done bool) {
 	s.mu.Lock()
@@ -38,11 +38,12 @@ func (s *spool) try(p []byte) (done bool) {
 	if s.closed {
 		return true
 	}
+
 	if s.from == s.to {
 		s.from, s.to = 0, 0
 		waits := len(s.bytes) + len(s.lent)
 		fits := waits+len(p) <= answerMemory && s.store.memory.take(len(p))
-		if !fits && waits == 0 { // its client is quick: others have taken all the room
+		if !fits && waits == 0 { // its client is quick: others have taken all the space
 			s.store.memory.force(len(p))
 			fits = true
 		}
@@ -59,6 +60,7 @@ func (s *spool) try(p []byte) (done bool) {
 		}
 		s.kept = end
 	}
+
 	if s.file == nil {
 		file, err := s.store.file()
 		if err != nil {
@@ -80,6 +82,7 @@ func (s *spool) take() ([]byte, error) {
 	defer s.mu.Unlock()
 	s.store.memory.give(int64(len(s.lent)))
 	s.lent, s.bytes = s.bytes, s.lent[:0]
+
 	if len(s.lent) == 0 && s.to > s.from {
 		n := int(min(s.to-s.from, step))
 		s.store.memory.force(n)
@@ -92,6 +95,7 @@ func (s *spool) take() ([]byte, error) {
 		}
 		s.from += int64(n)
 	}
+
 	s.signal()
 	return s.lent, nil
 }
@@ -105,7 +109,7 @@ func (s *spool) empty() bool {
 
 func (s *spool) signal() {
 	select {
-	case s.room <- struct{}{}:
+	case s.freed <- struct{}{}:
 	default:
 	}
 }

@@ -10,22 +10,22 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// errFull is returned when what clients send or have not taken has no more room.
-var errFull = errors.New("front: no room for more bytes of slow clients")
+// errFull is returned when what clients send or have not taken has no more space.
+var errFull = errors.New("front: no space for more bytes of slow clients")
 
 // Bounds of what is kept for clients, all together, in bytes.
 const (
-	mostMemory = 128 << 20
-	mostFiles  = 8 << 30
+	maxMemory = 128 << 20
+	maxFiles  = 8 << 30
 )
 
-// store has room for what clients send and have not taken yet. Each body and each answer
+// store has space for what clients send and have not taken yet. Each body and each answer
 // has some memory first, and then a file without a name, which is gone when it is closed,
 // also by the end of the process.
 type store struct {
 	dir      string // of the files
-	memory   room
-	files    room
+	memory   quota
+	files    quota
 	patience time.Duration // with a client that moves nothing
 }
 
@@ -42,18 +42,18 @@ func newStore(dir string) *store {
 		}
 	}
 	s := &store{dir: dir, patience: patience}
-	s.memory.most, s.files.most = mostMemory, mostFiles
+	s.memory.most, s.files.most = maxMemory, maxFiles
 	return s
 }
 
-// room is a number of bytes that may be taken.
-type room struct {
+// quota is a number of bytes that may be taken.
+type quota struct {
 	most  int64
 	taken atomic.Int64
 }
 
 // take takes n bytes, or none.
-func (r *room) take(n int) bool {
+func (r *quota) take(n int) bool {
 	if r.taken.Add(int64(n)) <= r.most {
 		return true
 	}
@@ -62,9 +62,9 @@ func (r *room) take(n int) bool {
 }
 
 // force takes n bytes in any case.
-func (r *room) force(n int) { r.taken.Add(int64(n)) }
+func (r *quota) force(n int) { r.taken.Add(int64(n)) }
 
-func (r *room) give(n int64) { r.taken.Add(-n) }
+func (r *quota) give(n int64) { r.taken.Add(-n) }
 
 // file makes a file without a name.
 func (s *store) file() (*os.File, error) {

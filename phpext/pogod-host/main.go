@@ -48,9 +48,11 @@ func given() (spec link.HostSpec, listener net.Listener, err error) {
 		}
 		raw = []byte(text)
 	}
+
 	if err := json.Unmarshal(raw, &spec); err != nil {
 		return spec, nil, fmt.Errorf("its specification: %w", err)
 	}
+
 	if spec.Pages == nil {
 		return spec, nil, nil
 	}

@@ -1,7 +1,6 @@
 package relay
 
 import (
-	"encoding/binary"
 	"net"
 	"net/http"
 )
@@ -31,6 +30,7 @@ func (a *answer) WriteHeader(status int) {
 	if a.said || a.err != nil {
 		return
 	}
+
 	op := Head
 	if status < 200 && status != http.StatusSwitchingProtocols {
 		op = Info
@@ -40,6 +40,7 @@ func (a *answer) WriteHeader(status int) {
 		buf, _ = appendAnswer(a.buf, Head, Answer{http.StatusInternalServerError, nil}) // it fits
 		op = Head
 	}
+
 	a.buf = buf
 	if op == Info {
 		a.send()
@@ -80,7 +81,7 @@ func (a *answer) Flush() { _ = a.FlushError() }
 func (a *answer) end() {
 	a.WriteHeader(http.StatusOK)
 	a.closePiece()
-	a.buf = AppendWord(a.buf, End)
+	a.buf = AppendEmpty(a.buf, End)
 	a.forget()
 }
 
@@ -95,7 +96,7 @@ func (a *answer) forget() {
 
 func (a *answer) closePiece() {
 	if a.open {
-		binary.LittleEndian.PutUint32(a.buf[a.piece:], uint32(len(a.buf)-a.piece-4))
+		finish(a.buf, a.piece)
 		a.open = false
 	}
 }

@@ -51,7 +51,7 @@
 //	| <-------------------------- Free -- |  the script has ended
 //
 // A process that is to leave says so, and waits until the front ends the connection. A
-// request that crossed with that word is served:
+// request that crossed that frame is served:
 //
 //	| -- Request --.  .------ Leaving -- |
 //	|               \/                   |

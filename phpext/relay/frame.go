@@ -46,21 +46,16 @@ func finish(b []byte, at int) {
 	binary.LittleEndian.PutUint32(b[at:], uint32(len(b)-at-4))
 }
 
-// AppendWord appends a frame that has no bytes.
-func AppendWord(b []byte, op Op) []byte { return append(b, 1, 0, 0, 0, byte(op)) }
+// AppendEmpty appends a frame that has no bytes.
+func AppendEmpty(b []byte, op Op) []byte { return append(b, 1, 0, 0, 0, byte(op)) }
 
 // AppendAbort appends an Abort for the request with that number.
-func AppendAbort(b []byte, number uint64) []byte {
-	b, at := begin(b, Abort)
-	b = binary.AppendUvarint(b, number)
-	finish(b, at)
-	return b
-}
+func AppendAbort(b []byte, number uint64) []byte { return appendNumber(b, Abort, number) }
 
-// appendHello appends the word that begins a connection.
-func appendHello(b []byte, release uint64) []byte {
-	b, at := begin(b, Hello)
-	b = binary.AppendUvarint(b, release)
+// appendNumber appends a frame that has one integer.
+func appendNumber(b []byte, op Op, n uint64) []byte {
+	b, at := begin(b, op)
+	b = binary.AppendUvarint(b, n)
 	finish(b, at)
 	return b
 }
@@ -133,12 +128,14 @@ func (r *Reader) Next() (Op, []byte, error) {
 			r.from += n
 			return Op(b[4]), b[prefix:], nil
 		}
-		r.makeRoom(max(n, prefix))
+
+		r.grow(max(n, prefix))
 		got, err := r.read(r.buf[r.to:])
 		r.to += got
 		if got > 0 {
 			continue
 		}
+
 		if err == nil || errors.Is(err, io.EOF) {
 			err = io.EOF
 			if r.to > r.from {
@@ -149,8 +146,8 @@ func (r *Reader) Next() (Op, []byte, error) {
 	}
 }
 
-// makeRoom makes the buffer take a frame of n bytes, of which some may have come.
-func (r *Reader) makeRoom(n int) {
+// grow makes the buffer take a frame of n bytes, of which some may have come.
+func (r *Reader) grow(n int) {
 	have := r.buf[r.from:r.to]
 	switch {
 	case n > len(r.buf):

@@ -60,9 +60,12 @@ func appendHeader(b []byte, h http.Header) []byte {
 func AppendPage(b []byte, p *Page) ([]byte, error) {
 	r := p.Request
 	b, at := begin(b, Request)
-	for _, s := range [...]string{p.Script, p.PathInfo, r.Method, r.Host, r.RemoteAddr, r.RequestURI, r.URL.Path, r.URL.RawPath, r.URL.RawQuery} {
+	for _, s := range [...]string{
+		p.Script, p.PathInfo, r.Method, r.Host, r.RemoteAddr, r.RequestURI, r.URL.Path, r.URL.RawPath, r.URL.RawQuery,
+	} {
 		b = appendString(b, s)
 	}
+
 	b = append(b, byte(r.ProtoMajor), byte(r.ProtoMinor))
 	if r.TLS == nil {
 		b = append(b, 0)
@@ -71,6 +74,7 @@ func AppendPage(b []byte, p *Page) ([]byte, error) {
 		b = binary.AppendUvarint(b, uint64(r.TLS.Version))
 		b = binary.AppendUvarint(b, uint64(r.TLS.CipherSuite))
 	}
+
 	b = appendHeader(b, r.Header)
 	b = binary.AppendUvarint(b, uint64(p.Size))
 	switch {
@@ -81,6 +85,7 @@ func AppendPage(b []byte, p *Page) ([]byte, error) {
 	default:
 		b = append(b, noBody)
 	}
+
 	if len(b)-at-4 > MaxFrame {
 		return nil, fmt.Errorf("%w: a request of %d bytes", ErrFrame, len(b)-at)
 	}
@@ -88,7 +93,7 @@ func AppendPage(b []byte, p *Page) ([]byte, error) {
 	return b, nil
 }
 
-// fields reads a head, of which the strings are parts of one. The first failure sticks.
+// fields reads a head. The strings that it returns share one allocation. The first failure sticks.
 type fields struct {
 	s   string
 	bad bool
@@ -135,6 +140,7 @@ func (f *fields) header() http.Header {
 		f.s, f.bad = "", true
 		return nil
 	}
+
 	h, values := make(http.Header, min(names, 64)), make([]string, count)
 	for range names {
 		name, n := f.string(), f.int()
@@ -157,6 +163,7 @@ func (r *Reader) page(frame []byte) (*Page, error) {
 	p := &Page{Script: f.string(), PathInfo: f.string()}
 	q := &http.Request{Method: f.string(), Host: f.string(), RemoteAddr: f.string(), RequestURI: f.string()}
 	q.URL = &url.URL{Path: f.string(), RawPath: f.string(), RawQuery: f.string()}
+
 	major, minor := f.byte(), f.byte()
 	q.ProtoMajor, q.ProtoMinor, q.Proto = int(major), int(minor), protocols[[2]byte{major, minor}]
 	if q.Proto == "" {
@@ -165,12 +172,14 @@ func (r *Reader) page(frame []byte) (*Page, error) {
 	if f.byte() == 1 {
 		q.TLS = &tls.ConnectionState{HandshakeComplete: true, Version: uint16(f.int()), CipherSuite: uint16(f.int())}
 	}
+
 	q.Header = f.header()
 	p.Request, p.Size = q, int64(f.int())
 	place := f.byte()
 	if f.bad {
 		return nil, fmt.Errorf("%w: a request", ErrFrame)
 	}
+
 	q.ContentLength = p.Size
 	if p.Size > 0 && q.Header.Get("Content-Length") == "" { // it came in chunks
 		q.Header["Content-Length"] = []string{strconv.FormatInt(p.Size, 10)}

@@ -76,7 +76,9 @@ func (s *served) connect() {
 
 func (s *served) ask(path string) {
 	s.t.Helper()
-	frame, err := AppendPage(nil, &Page{Request: &http.Request{Method: "GET", URL: &url.URL{Path: path}, Header: http.Header{}}, Script: "/index.php"})
+	frame, err := AppendPage(nil, &Page{
+		Request: &http.Request{Method: "GET", URL: &url.URL{Path: path}, Header: http.Header{}}, Script: "/index.php",
+	})
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -282,8 +284,12 @@ func TestPage(t *testing.T) {
 	t.Parallel()
 	a, b := pair(t)
 	sent := &http.Request{
-		Method: "PUT", Host: "h:1", RemoteAddr: "[::1]:2", RequestURI: "/a%2Fb?c=d", URL: &url.URL{Path: "/a/b", RawPath: "/a%2Fb", RawQuery: "c=d"},
-		Proto: "HTTP/2.0", ProtoMajor: 2, TLS: &tls.ConnectionState{HandshakeComplete: true, Version: tls.VersionTLS13, CipherSuite: tls.TLS_AES_128_GCM_SHA256},
+		Method: "PUT", Host: "h:1", RemoteAddr: "[::1]:2", RequestURI: "/a%2Fb?c=d",
+		URL:   &url.URL{Path: "/a/b", RawPath: "/a%2Fb", RawQuery: "c=d"},
+		Proto: "HTTP/2.0", ProtoMajor: 2,
+		TLS: &tls.ConnectionState{
+			HandshakeComplete: true, Version: tls.VersionTLS13, CipherSuite: tls.TLS_AES_128_GCM_SHA256,
+		},
 		Header: http.Header{"A": {"1", "2"}, "B": {""}, "C": {}},
 	}
 	file, err := os.CreateTemp(t.TempDir(), "")
@@ -325,7 +331,8 @@ func TestPage(t *testing.T) {
 		}
 		body, err := io.ReadAll(got.Request.Body)
 		_ = got.Request.Body.Close()
-		if string(body) != tc.body || err != nil || got.Size != p.Size || got.Script != "/s.php" || got.PathInfo != "/info" {
+		if string(body) != tc.body || err != nil || got.Size != p.Size ||
+			got.Script != "/s.php" || got.PathInfo != "/info" {
 			t.Errorf("%q %v %+v", body, err, got)
 		}
 		want := sent.Clone(context.Background())
@@ -356,7 +363,9 @@ func TestReset(t *testing.T) {
 
 // FuzzFrames: whatever comes is refused or understood, and costs no more than it is long.
 func FuzzFrames(f *testing.F) {
-	page, _ := AppendPage(nil, &Page{Request: &http.Request{URL: &url.URL{}, Header: http.Header{"A": {"b"}}}, Body: []byte("c"), Size: 1})
+	page, _ := AppendPage(nil, &Page{
+		Request: &http.Request{URL: &url.URL{}, Header: http.Header{"A": {"b"}}}, Body: []byte("c"), Size: 1,
+	})
 	head, _ := appendAnswer(nil, Head, Answer{200, http.Header{"A": {"b", "c"}}})
 	f.Add(page)
 	f.Add(head)

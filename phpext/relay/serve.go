@@ -29,8 +29,8 @@ type Config struct {
 	Release uint64 // of the scripts; fronts use the newest alone
 	// FinishTimeout is how long a script may go on after its answer. 0: as long as it likes.
 	FinishTimeout time.Duration
-	// Overdue is called when one has gone on for FinishTimeout: it has the script end, or
-	// the process. ended is the script's, see Handler. nil: nobody is told.
+	// Overdue is called when one has gone on for FinishTimeout, and must end the script or the process.
+	// ended is the script's, see Handler. It may be nil.
 	Overdue func(ended <-chan struct{})
 	Log     *slog.Logger
 }
@@ -47,6 +47,7 @@ func Serve(ln *net.UnixListener, cfg Config, leave <-chan struct{}) error {
 	}
 	ln.SetUnlinkOnClose(false)
 	defer func() { _ = ln.Close() }() // nothing to lose
+
 	served := make(chan struct{})
 	defer close(served)
 	go func() { // ended by leave, or with Serve
@@ -78,13 +79,13 @@ func Serve(ln *net.UnixListener, cfg Config, leave <-chan struct{}) error {
 
 // session is the connection to one front.
 type session struct {
-	cfg      *Config
-	conn     *net.UnixConn
-	leave    <-chan struct{}
-	told     bool          // the front knows that the process wants to leave
-	requests chan *running // holds one; closed when the front has no more
-	last     atomic.Pointer[running]
-	out      []byte // reused by each answer
+	cfg       *Config
+	conn      *net.UnixConn
+	leave     <-chan struct{}
+	announced bool          // the front knows that the process wants to leave
+	requests  chan *running // holds one; closed when the front has no more
+	last      atomic.Pointer[running]
+	out       []byte // reused by each answer
 }
 
 // running is a request that came.
@@ -157,9 +158,10 @@ func (s *session) serve() (done bool) {
 			_ = r.Request.Body.Close() // nobody is there for its answer
 		}
 	}()
-	if _, err := s.conn.Write(AppendWord(appendHello(nil, s.cfg.Release), Free)); err != nil {
+	if _, err := s.conn.Write(AppendEmpty(appendNumber(nil, Hello, s.cfg.Release), Free)); err != nil {
 		return false
 	}
+
 	for {
 		select {
 		case r, ok := <-s.requests:
@@ -171,11 +173,11 @@ func (s *session) serve() (done bool) {
 		case <-s.leave:
 		}
 
-		if !s.told {
-			_, _ = s.conn.Write(AppendWord(nil, Leaving)) // a front that is gone has no request
-			s.told = true
+		if !s.announced {
+			_, _ = s.conn.Write(AppendEmpty(nil, Leaving)) // a front that is gone has no request
+			s.announced = true
 		}
-		for r := range s.requests { // one at most, that crossed the word
+		for r := range s.requests { // one at most, which crossed Leaving
 			s.run(r)
 		}
 		return true
@@ -210,14 +212,13 @@ func (s *session) run(r *running) {
 	}
 }
 
-// free appends the word that the process is free, and before it that it wants to leave: then
-// no request comes any more.
+// free appends Free, and before it Leaving if the process wants to leave: then no more requests come.
 func (s *session) free(b []byte) []byte {
-	if s.leaves() && !s.told {
-		b = AppendWord(b, Leaving)
-		s.told = true
+	if s.leaves() && !s.announced {
+		b = AppendEmpty(b, Leaving)
+		s.announced = true
 	}
-	return AppendWord(b, Free)
+	return AppendEmpty(b, Free)
 }
 
 // wait waits for a script that goes on after its answer.
@@ -228,6 +229,7 @@ func (s *session) wait(ended <-chan struct{}) {
 		defer t.Stop()
 		over = t.C
 	}
+
 	select {
 	case <-ended:
 		return

@@ -1,6 +1,7 @@
 package relay
 
 import (
+	"cmp"
 	"fmt"
 	"syscall"
 	"time"
@@ -20,6 +21,7 @@ func Share(ln syscall.Conn) error {
 	if err != nil {
 		return err
 	}
+
 	within := unix.NsecToTimeval(acceptWithin.Nanoseconds())
 	var failed error
 	err = raw.Control(func(fd uintptr) {
@@ -27,10 +29,7 @@ func Share(ln syscall.Conn) error {
 			failed = unix.SetNonblock(int(fd), true)
 		}
 	})
-	if err == nil {
-		err = failed
-	}
-	if err != nil {
+	if err := cmp.Or(err, failed); err != nil {
 		return fmt.Errorf("share a listener: %w", err)
 	}
 	return nil

@@ -94,7 +94,8 @@ $handle = static function (string $message) use (&$late): void {
             echo set_time_limit((int) $arg) ? 'limit is set' : 'limit is refused', "\n";
             break;
         case 'tell-limits':
-            echo json_encode([ini_get('max_execution_time'), error_get_last(), connection_status(), ob_get_level(), ignore_user_abort(), headers_sent()]), "\n";
+            echo json_encode([ini_get('max_execution_time'), error_get_last(), connection_status(), ob_get_level(),
+                ignore_user_abort(), headers_sent()]), "\n";
             header('X-A: b');
             break;
         case 'nap': // longer than the time limit that the job before has set
@@ -105,11 +106,14 @@ $handle = static function (string $message) use (&$late): void {
             echo json_encode([pcntl_signal(SIGTERM, static fn () => null), pcntl_fork()]), "\n";
             break;
         case 'env':
-            echo json_encode([getenv('COLOUR'), $_SERVER['COLOUR'] ?? null, getenv('APP_BASE_PATH'), $_SERVER['FRANKENPHP_WORKER'] ?? null,
-                $_SERVER['POGO_WORKER'] ?? null, $_SERVER['POGO_ENV'] ?? null, getcwd(), getenv('POGOD_HOST_SPEC')], JSON_UNESCAPED_SLASHES), "\n";
+            echo json_encode([getenv('COLOUR'), $_SERVER['COLOUR'] ?? null, getenv('APP_BASE_PATH'),
+                $_SERVER['FRANKENPHP_WORKER'] ?? null,
+                $_SERVER['POGO_WORKER'] ?? null, $_SERVER['POGO_ENV'] ?? null, getcwd(), getenv('POGOD_HOST_SPEC')],
+                JSON_UNESCAPED_SLASHES), "\n";
             break;
         case 'ini':
-            echo json_encode([ini_get('error_prepend_string'), ini_get('error_append_string'), ini_get('date.timezone'), error_reporting() === (E_ALL & ~E_NOTICE)], JSON_UNESCAPED_SLASHES), "\n";
+            echo json_encode([ini_get('error_prepend_string'), ini_get('error_append_string'), ini_get('date.timezone'),
+                error_reporting() === (E_ALL & ~E_NOTICE)], JSON_UNESCAPED_SLASHES), "\n";
             break;
         case 'segv':
             exec('kill -SEGV ' . getmypid());

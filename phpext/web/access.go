@@ -2,6 +2,7 @@ package web
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"io"
 	"log/slog"
@@ -40,7 +41,10 @@ type AccessLog struct {
 // NewAccessLog notes the requests that next answers. write takes whole lines; its
 // errors are logged, and the lines are lost. Close ends it.
 func NewAccessLog(next http.Handler, write func(lines []byte) error, log *slog.Logger) *AccessLog {
-	a := &AccessLog{next: next, write: write, log: log, full: make(chan struct{}, 1), quit: make(chan struct{}), ended: make(chan struct{})}
+	a := &AccessLog{
+		next: next, write: write, log: log,
+		full: make(chan struct{}, 1), quit: make(chan struct{}), ended: make(chan struct{}),
+	}
 	a.encoder = json.NewEncoder(&a.lines)
 	a.encoder.SetEscapeHTML(false)
 	go a.run() // ended by Close
@@ -79,6 +83,7 @@ func (a *AccessLog) flush() {
 	}
 	a.dropped = 0
 	a.mu.Unlock()
+
 	if dropped > 0 {
 		a.log.Warn("the access log is not written fast enough: some requests are not in it", "requests", dropped)
 	}
@@ -97,9 +102,10 @@ func (a *AccessLog) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	path, method := r.RequestURI, r.Method // the handler may change what is in r
 	defer func() {                         // a handler that panics ends its connection, and is noted
 		a.note(link.AccessLine{
-			Time: began.UTC().Format("2006-01-02T15:04:05.000Z07:00"), Client: host(r.RemoteAddr), Method: method, Path: path,
-			Status: m.code(), Bytes: m.bytes, Seconds: float64(time.Since(began).Microseconds()) / 1e6,
-			Agent: r.UserAgent(), Referer: r.Referer(),
+			Time: began.UTC().Format("2006-01-02T15:04:05.000Z07:00"), Method: method, Path: path,
+			Client: host(r.RemoteAddr), Agent: r.UserAgent(), Referer: r.Referer(),
+			Status: cmp.Or(m.status, http.StatusOK), Bytes: m.bytes,
+			Seconds: float64(time.Since(began).Microseconds()) / 1e6,
 		})
 	}()
 	a.next.ServeHTTP(m, r)
@@ -136,13 +142,6 @@ type measured struct {
 	http.ResponseWriter
 	status int // 0: not said
 	bytes  int64
-}
-
-func (m *measured) code() int {
-	if m.status == 0 {
-		return http.StatusOK
-	}
-	return m.status
 }
 
 // Unwrap is for http.ResponseController.
@@ -200,12 +199,11 @@ func (l *LogFile) open() (err error) {
 // Append writes whole lines. It is not safe for concurrent use.
 func (l *LogFile) Append(lines []byte) error {
 	if l.f != nil && !l.same() {
-		_ = l.f.Close() // all that was written to it is
+		_ = l.f.Close() // nothing is buffered
 		l.f = nil
 	}
 	if l.f == nil {
 		if err := l.open(); err != nil {
-			l.f = nil
 			return err
 		}
 	}

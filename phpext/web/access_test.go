@@ -100,7 +100,8 @@ func TestAccessLog(t *testing.T) {
 		bytes  int64
 	}{{"/a.txt", 200, 6}, {"/page?b=1&c=%20", 200, 0}, {"/hints", 418, 0}, {"/flushes", 200, 6}, {"/panics", 200, 4}} {
 		got := all[i]
-		if got.Path != want.path || got.Status != want.status || got.Bytes != want.bytes || got.Client != "127.0.0.1" || got.Method != "GET" ||
+		if got.Path != want.path || got.Status != want.status || got.Bytes != want.bytes ||
+			got.Client != "127.0.0.1" || got.Method != "GET" ||
 			got.Agent != `a "browser" é` || got.Referer != "http://x/?<y>" || got.Seconds < 0 {
 			t.Errorf("%+v, want %+v", got, want)
 		}

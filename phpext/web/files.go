@@ -25,12 +25,14 @@ const forever = "public, max-age=31536000, immutable"
 // encodings are the siblings that hold a file compressed, the smaller one first.
 var encodings = []struct{ name, suffix string }{{"br", ".br"}, {"gzip", ".gz"}}
 
-// leftBehind are the ends of names under which editors, patches and people keep what a file
-// was before. It is often a source, whatever else the name says; .inc always is.
-var leftBehind = []string{".bak", ".backup", ".orig", ".rej", ".save", ".sav", ".old", ".swp", ".swo", ".tmp", ".dist", ".inc", "~"}
+// leftBehind are the endings of backup files of editors, patches and people. Such a file often holds source
+// code, whatever else its name says; .inc always does.
+var leftBehind = []string{
+	".bak", ".backup", ".orig", ".rej", ".save", ".sav", ".old", ".swp", ".swo", ".tmp", ".dist", ".inc", "~",
+}
 
-// isSource tells names whose content PHP, here or behind another server, would run, and
-// those of such content compressed, or left behind.
+// isSource reports whether PHP, here or behind another server, would run a file of that name, or whether
+// it may be a compressed or backup copy of one.
 func isSource(name string) bool {
 	name = strings.ToLower(name)
 	ext := path.Ext(name)
@@ -48,8 +50,8 @@ func isSource(name string) bool {
 func isNumber(ext string) bool { return len(ext) > 1 && strings.Trim(ext[1:], "0123456789") == "" }
 
 // shown tells whether name, which is no dotfile's and no source's, is a regular file or
-// leads to one by symbolic links. Where links lead is the application's wish (Laravel's
-// storage, which a deployment keeps out of the release), but not to a dotfile or a source.
+// leads to one by symlinks. These may lead anywhere (Laravel's storage, which a deployment
+// keeps out of the release), except to a dotfile or a source.
 func (h *Handler) shown(name string) bool {
 	full := h.path(name)
 	fi, err := os.Lstat(full)
@@ -74,6 +76,7 @@ func (h *Handler) file(w http.ResponseWriter, r *http.Request, name string) {
 		http.Error(w, "405 this is a file", http.StatusMethodNotAllowed)
 		return
 	}
+
 	f, fi, err := h.open(name)
 	if err != nil {
 		code := http.StatusInternalServerError
@@ -86,6 +89,7 @@ func (h *Handler) file(w http.ResponseWriter, r *http.Request, name string) {
 		return
 	}
 	defer func() { _ = f.Close() }()
+
 	header := w.Header()
 	if strings.HasPrefix(name, builtFiles) {
 		header.Set("Cache-Control", forever)
@@ -108,6 +112,7 @@ func (h *Handler) file(w http.ResponseWriter, r *http.Request, name string) {
 			encoding = ""
 		}
 	}
+
 	changed := fi.ModTime()
 	if changed.Unix() <= 1 { // a build that erases times: they tell nothing
 		changed = time.Time{}
@@ -182,6 +187,7 @@ func quality(accepts []string, encoding string) (q float64) {
 		if name != encoding && name != "*" {
 			continue
 		}
+
 		now := 1.0
 		if key, value, ok := strings.Cut(params, "="); ok && strings.EqualFold(strings.TrimSpace(key), "q") {
 			now, _ = strconv.ParseFloat(strings.TrimSpace(value), 64) // 0 when it is none

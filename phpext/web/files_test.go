@@ -38,7 +38,7 @@ func files(t *testing.T, all map[string]string) (url, root string) {
 		}
 	}
 	root = filepath.Join(dir, "public")
-	srv := httptest.NewServer(New(root, "index.php", told{}, discard()))
+	srv := httptest.NewServer(New(root, "index.php", echoRunner{}, discard()))
 	t.Cleanup(srv.Close)
 	return srv.URL, root
 }
@@ -80,7 +80,8 @@ func TestFileIsRevalidated(t *testing.T) {
 	url += "/app.css"
 	first := ask(t, "GET", url)
 	etag, modified := first.Header.Get("Etag"), first.Header.Get("Last-Modified")
-	if first.StatusCode != 200 || first.body != "a{}" || etag == "" || modified == "" || first.Header.Get("Cache-Control") != "" || first.Header.Get("Vary") != "" {
+	if first.StatusCode != 200 || first.body != "a{}" || etag == "" || modified == "" ||
+		first.Header.Get("Cache-Control") != "" || first.Header.Get("Vary") != "" {
 		t.Fatal(first.StatusCode, first.body, first.Header)
 	}
 	for _, tc := range []struct {
@@ -116,14 +117,16 @@ func TestFileIsRevalidated(t *testing.T) {
 	if err := os.Chtimes(filepath.Join(root, "app.css"), later, later); err != nil {
 		t.Fatal(err)
 	}
-	if a := ask(t, "GET", url, "If-None-Match", etag); a.StatusCode != 200 || a.body != "b{}" || a.Header.Get("Etag") == etag {
+	if a := ask(t, "GET", url, "If-None-Match", etag); a.StatusCode != 200 ||
+		a.body != "b{}" || a.Header.Get("Etag") == etag {
 		t.Error(a.StatusCode, a.body, a.Header)
 	}
 	// A build that erases times leaves nothing to compare.
 	if err := os.Chtimes(filepath.Join(root, "app.css"), time.Unix(1, 0), time.Unix(1, 0)); err != nil {
 		t.Fatal(err)
 	}
-	if a := ask(t, "GET", url); a.StatusCode != 200 || a.Header.Get("Etag") != "" || a.Header.Get("Last-Modified") != "" {
+	if a := ask(t, "GET", url); a.StatusCode != 200 ||
+		a.Header.Get("Etag") != "" || a.Header.Get("Last-Modified") != "" {
 		t.Error(a.StatusCode, a.Header)
 	}
 }
@@ -180,15 +183,23 @@ func TestCompressedSiblings(t *testing.T) {
 			if method == "HEAD" {
 				body = ""
 			}
-			if a.StatusCode != 200 || a.body != body || a.Header.Get("Content-Encoding") != tc.encoding || a.Header.Get("Vary") != tc.vary ||
+			if a.StatusCode != 200 || a.body != body || a.Header.Get("Content-Encoding") != tc.encoding ||
+				a.Header.Get("Vary") != tc.vary ||
 				tc.kind != "" && a.Header.Get("Content-Type") != tc.kind || a.ContentLength != int64(len(tc.body)) {
-				t.Errorf("%s %s, %q: %d %q %d %v", method, tc.path, tc.accept, a.StatusCode, a.body, a.ContentLength, a.Header)
+				t.Errorf("%s %s, %q: %d %q %d %v",
+					method, tc.path, tc.accept, a.StatusCode, a.body, a.ContentLength, a.Header)
 			}
 		}
 	}
 	if a := ask(t, "GET", url+"/build/app.js", "Accept-Encoding", "gzip", "Accept-Encoding", "br"); a.body != "brotli" {
 		t.Error("two lines", a.body)
 	}
+	checkConditions(t, url, root)
+}
+
+func checkConditions(t *testing.T, url, root string) {
+	const vary = "Accept-Encoding"
+
 	// Each encoding has its own tag, and is revalidated by it. Size and time do not tell
 	// them apart here.
 	then := time.Now().Add(-time.Hour)
@@ -203,13 +214,15 @@ func TestCompressedSiblings(t *testing.T) {
 		tag := ask(t, "GET", url+"/build/app.js", "Accept-Encoding", accept).Header.Get("Etag")
 		tags[tag] = true
 		a := ask(t, "GET", url+"/build/app.js", "Accept-Encoding", accept, "If-None-Match", tag)
-		if a.StatusCode != 304 || a.Header.Get("Vary") != vary || a.Header.Get("Etag") != tag || a.Header.Get("Cache-Control") != forever {
+		if a.StatusCode != 304 || a.Header.Get("Vary") != vary ||
+			a.Header.Get("Etag") != tag || a.Header.Get("Cache-Control") != forever {
 			t.Error(accept, a.StatusCode, a.Header)
 		}
 	}
 	if len(tags) != 3 {
 		t.Error(tags)
 	}
+
 	// A range is one of the file itself, and never continues what was compressed.
 	gz := ask(t, "GET", url+"/build/app.js", "Accept-Encoding", "gzip").Header.Get("Etag")
 	for _, tc := range []struct {
@@ -223,7 +236,8 @@ func TestCompressedSiblings(t *testing.T) {
 		{[]string{"If-Unmodified-Since", "Mon, 01 Jan 2001 00:00:00 GMT"}, 412, ""},
 	} {
 		a := ask(t, "GET", url+"/build/app.js", append(tc.header, "Accept-Encoding", "gzip")...)
-		if a.StatusCode != tc.code || a.body != tc.body || a.Header.Get("Content-Encoding") != "" || a.Header.Get("Vary") != vary {
+		if a.StatusCode != tc.code || a.body != tc.body ||
+			a.Header.Get("Content-Encoding") != "" || a.Header.Get("Vary") != vary {
 			t.Errorf("%q: %d %q %v", tc.header, a.StatusCode, a.body, a.Header)
 		}
 	}
@@ -234,7 +248,8 @@ func TestLargeSibling(t *testing.T) {
 	t.Parallel()
 	large := strings.Repeat("0123456789abcdef", 1<<18)
 	url, _ := files(t, map[string]string{"public/a.json": "{}", "public/a.json.gz": large})
-	if a := ask(t, "GET", url+"/a.json", "Accept-Encoding", "gzip"); a.body != large || a.ContentLength != int64(len(large)) {
+	if a := ask(t, "GET", url+"/a.json", "Accept-Encoding", "gzip"); a.body != large ||
+		a.ContentLength != int64(len(large)) {
 		t.Error(len(a.body), a.Header)
 	}
 }
@@ -253,10 +268,12 @@ func TestBuiltFilesAreImmutable(t *testing.T) {
 		}
 	}
 	// An answer that is none of the file is not for ever.
-	if a := ask(t, "GET", url+"/build/assets/app-4f3a.css", "Range", "bytes=99-"); a.StatusCode != 416 || a.Header.Get("Cache-Control") != "" {
+	if a := ask(t, "GET", url+"/build/assets/app-4f3a.css", "Range", "bytes=99-"); a.StatusCode != 416 ||
+		a.Header.Get("Cache-Control") != "" {
 		t.Error(a.StatusCode, a.Header)
 	}
-	if a := ask(t, "POST", url+"/build/assets/app-4f3a.css"); a.StatusCode != 405 || a.Header.Get("Cache-Control") != "" {
+	if a := ask(t, "POST", url+"/build/assets/app-4f3a.css"); a.StatusCode != 405 ||
+		a.Header.Get("Cache-Control") != "" {
 		t.Error(a.StatusCode, a.Header)
 	}
 }
@@ -294,53 +311,40 @@ func TestSecretsAreNotServed(t *testing.T) {
 		"public/sub/data.txt":         "data",
 		"public/sub/.hidden/data.txt": "SECRET",
 	})
-	addr := strings.TrimPrefix(url, "http://")
-	raw := func(target string) (code int, body string) {
-		t.Helper()
-		c, err := net.Dial("tcp", addr)
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer func() { _ = c.Close() }()
-		if _, err := fmt.Fprintf(c, "GET %s HTTP/1.1\r\nHost: x\r\nAccept-Encoding: gzip, br\r\nConnection: close\r\n\r\n", target); err != nil {
-			t.Fatal(err)
-		}
-		res, err := http.ReadResponse(bufio.NewReader(c), nil)
-		if err != nil {
-			t.Fatal(target, err)
-		}
-		defer func() { _ = res.Body.Close() }()
-		b, err := io.ReadAll(res.Body)
-		if err != nil {
-			t.Fatal(target, err)
-		}
-		return res.StatusCode, string(b)
-	}
+
 	for _, target := range []string{
-		"/.env", "/%2eenv", "/%2Eenv", "/.%65nv", "/./.env", "//.env", "/sub/../.env", "/.env.gz", "/.ENV", "/.htaccess", "/.git/config",
+		"/.env", "/%2eenv", "/%2Eenv", "/.%65nv", "/./.env", "//.env", "/sub/../.env",
+		"/.env.gz", "/.ENV", "/.htaccess", "/.git/config",
 		"/.git/", "/sub/.hidden/data.txt", "/sub/%2ehidden/data.txt", "/..%2f.env",
-		"/index.php.gz", "/index.php.br", "/index.php.GZ.br", "/index%2ephp%2egz", "/INDEX.PHP.GZ", "/tool.PHP", "/tool.PHP/x", "/tool%2EPHP",
-		"/tool.Php.Gz", "/lib.phtml", "/lib.phtml/", "/lib.phtml.gz", "/lib.inc.php~", "/pack.phar", "/index.php%20", "/index.php.", "/index.php%5c",
-		"/../secret.txt", "/..%2fsecret.txt", "/%2e%2e/secret.txt", "/%2e%2e%2fsecret.txt", "/sub/..%2f..%2fsecret.txt", "/..%5csecret.txt",
-		"/sub/../../secret.txt", "/storage/../../secret.txt", "/storage/../../../secret.txt", "/%252e%252e/secret.txt", "/....//secret.txt",
-		"/%c0%ae%c0%ae/secret.txt", "/..;/secret.txt", filepath.Join("/", filepath.Dir(root), "secret.txt"), "/" + filepath.Dir(root) + "/secret.txt",
+		"/index.php.gz", "/index.php.br", "/index.php.GZ.br", "/index%2ephp%2egz", "/INDEX.PHP.GZ",
+		"/tool.PHP", "/tool.PHP/x", "/tool%2EPHP",
+		"/tool.Php.Gz", "/lib.phtml", "/lib.phtml/", "/lib.phtml.gz", "/lib.inc.php~", "/pack.phar",
+		"/index.php%20", "/index.php.", "/index.php%5c",
+		"/../secret.txt", "/..%2fsecret.txt", "/%2e%2e/secret.txt", "/%2e%2e%2fsecret.txt",
+		"/sub/..%2f..%2fsecret.txt", "/..%5csecret.txt",
+		"/sub/../../secret.txt", "/storage/../../secret.txt", "/storage/../../../secret.txt",
+		"/%252e%252e/secret.txt", "/....//secret.txt",
+		"/%c0%ae%c0%ae/secret.txt", "/..;/secret.txt",
+		filepath.Join("/", filepath.Dir(root), "secret.txt"), "/" + filepath.Dir(root) + "/secret.txt",
 		"/code.txt", "/chain.txt", "/env.txt", "/storage/env", "/loop.css",
 		"http://x/../secret.txt", "http://x/.env",
 	} {
-		if code, body := raw(target); strings.Contains(body, "SECRET") || code == 200 && !strings.HasPrefix(body, "/index.php|") && body != "/tool.PHP|/x" {
+		if code, body := askRaw(t, url, target); strings.Contains(body, "SECRET") ||
+			code == 200 && !strings.HasPrefix(body, "/index.php|") && body != "/tool.PHP|/x" {
 			t.Errorf("%s: %d %q", target, code, body)
 		}
 	}
 	for target, want := range map[string]string{
-		"/storage/ok.txt": "stored", "/ok.css": "stored", "/sub/data.txt": "data", "/sub/./data.txt": "data", "/%73ub%2fdata.txt": "data",
+		"/storage/ok.txt": "stored", "/ok.css": "stored",
+		"/sub/data.txt": "data", "/sub/./data.txt": "data", "/%73ub%2fdata.txt": "data",
 		"http://x/sub/data.txt": "data", "/index.php": "/index.php|",
 	} {
-		if code, body := raw(target); code != 200 || body != want {
+		if code, body := askRaw(t, url, target); code != 200 || body != want {
 			t.Errorf("%s: %d %q, want %q", target, code, body, want)
 		}
 	}
 	for _, target := range []string{"/sub/data.txt%00", "/sub/data.txt%00.css", "/%zz"} {
-		if code, _ := raw(target); code != 400 {
+		if code, _ := askRaw(t, url, target); code != 400 {
 			t.Error(target, code)
 		}
 	}
@@ -353,7 +357,7 @@ func BenchmarkFile(b *testing.B) {
 			b.Fatal(err)
 		}
 	}
-	h := New(root, "index.php", told{}, discard())
+	h := New(root, "index.php", echoRunner{}, discard())
 	for _, name := range []string{"a.css", "c.css"} {
 		b.Run("compressed="+strconv.FormatBool(name == "c.css"), func(b *testing.B) {
 			r := httptest.NewRequest(http.MethodGet, "/"+name, nil)
@@ -366,4 +370,28 @@ func BenchmarkFile(b *testing.B) {
 			}
 		})
 	}
+}
+
+// askRaw sends a target as it is.
+func askRaw(t *testing.T, url, target string) (code int, body string) {
+	t.Helper()
+	c, err := net.Dial("tcp", strings.TrimPrefix(url, "http://"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = c.Close() }()
+	const get = "GET %s HTTP/1.1\r\nHost: x\r\nAccept-Encoding: gzip, br\r\nConnection: close\r\n\r\n"
+	if _, err := fmt.Fprintf(c, get, target); err != nil {
+		t.Fatal(err)
+	}
+	res, err := http.ReadResponse(bufio.NewReader(c), nil)
+	if err != nil {
+		t.Fatal(target, err)
+	}
+	defer func() { _ = res.Body.Close() }()
+	b, err := io.ReadAll(res.Body)
+	if err != nil {
+		t.Fatal(target, err)
+	}
+	return res.StatusCode, string(b)
 }

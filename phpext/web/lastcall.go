@@ -27,6 +27,7 @@ func lastCall(ln net.Listener, hurry <-chan struct{}) {
 	if err != nil {
 		return // closed already, or no plain TCP
 	}
+
 	begin := time.Now()
 	for quiet := begin; time.Since(quiet) < lastCallQuiet && time.Since(begin) < lastCallMost; {
 		if queued() {
@@ -57,6 +58,7 @@ func refuseNew(ln *net.TCPListener) (queued func() bool, err error) {
 	if err != nil {
 		return nil, err
 	}
+
 	program := &unix.SockFprog{Len: uint16(len(withoutSyn)), Filter: &withoutSyn[0]}
 	var failed error
 	if err := raw.Control(func(fd uintptr) {
@@ -67,6 +69,7 @@ func refuseNew(ln *net.TCPListener) (queued func() bool, err error) {
 	if failed != nil {
 		return nil, failed
 	}
+
 	return func() bool {
 		n := 0
 		_ = raw.Control(func(fd uintptr) { // a closed listener has no queue

@@ -38,21 +38,7 @@ func TestLeaveHTTP2(t *testing.T) {
 				}
 				_, _ = io.WriteString(w, r.Proto)
 			}), discard())
-			transport := &http.Transport{Protocols: new(http.Protocols)}
-			ended := make(chan error, 1)
-			if scheme == "https" {
-				cert, key := pemFiles(t.TempDir())
-				transport.TLSClientConfig = &tls.Config{RootCAs: certtest.Issue(t, 1, cert, key)}
-				transport.Protocols.SetHTTP2(true)
-				c, err := certificate.Load("the web server", cert, key, discard())
-				if err != nil {
-					t.Fatal(err)
-				}
-				go func() { ended <- s.ServeTLS(ln, c) }() // ended by Leave
-			} else {
-				transport.Protocols.SetUnencryptedHTTP2(true)
-				go func() { ended <- s.Serve(ln) }() // ended by Leave
-			}
+			transport, ended := serveHTTP2(t, s, ln, scheme)
 			client := &http.Client{Transport: transport, Timeout: patience}
 			defer client.CloseIdleConnections()
 			get := func(path string) string {
@@ -140,4 +126,24 @@ func TestLeaveIdleHTTP2(t *testing.T) {
 	if err := <-ended; !errors.Is(err, net.ErrClosed) && !errors.Is(err, http.ErrServerClosed) {
 		t.Error(err)
 	}
+}
+
+// serveHTTP2 starts s, and returns a transport for it and what Serve will return.
+func serveHTTP2(t *testing.T, s *Server, ln net.Listener, scheme string) (*http.Transport, <-chan error) {
+	transport := &http.Transport{Protocols: new(http.Protocols)}
+	ended := make(chan error, 1)
+	if scheme == "https" {
+		cert, key := pemFiles(t.TempDir())
+		transport.TLSClientConfig = &tls.Config{RootCAs: certtest.Issue(t, 1, cert, key)}
+		transport.Protocols.SetHTTP2(true)
+		c, err := certificate.Load("the web server", cert, key, discard())
+		if err != nil {
+			t.Fatal(err)
+		}
+		go func() { ended <- s.ServeTLS(ln, c) }() // ended by Leave
+	} else {
+		transport.Protocols.SetUnencryptedHTTP2(true)
+		go func() { ended <- s.Serve(ln) }() // ended by Leave
+	}
+	return transport, ended
 }

@@ -41,6 +41,7 @@ func (p *Proxies) forwarded(r *http.Request, peer netip.Addr) *http.Request {
 	if client := p.trusted.Client(r.Header.Values("X-Forwarded-For"), peer); client != peer.Unmap().WithZone("") {
 		of.RemoteAddr = net.JoinHostPort(client.String(), "") // its port is not known
 	}
+
 	switch strings.ToLower(last(r, "X-Forwarded-Proto")) {
 	case "https":
 		if of.TLS == nil {
@@ -49,6 +50,7 @@ func (p *Proxies) forwarded(r *http.Request, peer netip.Addr) *http.Request {
 	case "http":
 		of.TLS = nil
 	}
+
 	name, port := split(r.Host)
 	if n, p := split(last(r, "X-Forwarded-Host")); isHost(n) && (p == "" || isPort(p)) {
 		name, port = n, p
@@ -93,7 +95,7 @@ func join(name, port string) string {
 	return name + ":" + port
 }
 
-// isHost tells names and addresses that are safe to build a URL of.
+// isHost reports whether a name or an address is safe to build a URL from.
 func isHost(name string) bool {
 	if in, ok := strings.CutPrefix(name, "["); ok {
 		a, err := netip.ParseAddr(strings.TrimSuffix(in, "]"))

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"log/slog"
@@ -53,6 +54,7 @@ func NewServer(h http.Handler, log *slog.Logger) *Server {
 		ErrorLog:          slog.NewLogLogger(log.Handler(), slog.LevelDebug),
 		Protocols:         new(http.Protocols),
 	}
+
 	s.http.Protocols.SetHTTP1(true)
 	s.http.Protocols.SetHTTP2(true)
 	s.http.Protocols.SetUnencryptedHTTP2(true)
@@ -116,34 +118,17 @@ func (s *Server) Leave(ln net.Listener, last, hurry <-chan struct{}) {
 	default: // what waits in the queue is the next server's
 	}
 	_ = ln.Close()
+
 	begin := time.Now()
 	for {
 		s.mu.Lock()
-		var next time.Duration // until a connection was idle for long enough; 0: none is idle
-		for c, since := range s.idle {
-			if since.IsZero() {
-				continue
-			}
-			if since.Before(begin) {
-				since = begin
-			}
-			left := patience - time.Since(since)
-			if left <= 0 {
-				if over, ok := c.(*tls.Conn); ok {
-					c = over.NetConn() // TLS would say goodbye, and wait for that
-				}
-				_ = c.Close() // its goroutine sees it, and says so
-				left = patience
-			}
-			if next == 0 || left < next {
-				next = left
-			}
-		}
+		next := s.closeIdleLocked(begin, patience)
 		done, changed := s.ended && len(s.idle) == 0, s.changed
 		s.mu.Unlock()
 		if done {
 			return
 		}
+
 		var over <-chan time.Time
 		if next > 0 {
 			over = time.After(next)
@@ -158,6 +143,27 @@ func (s *Server) Leave(ln net.Listener, last, hurry <-chan struct{}) {
 			return
 		}
 	}
+}
+
+// closeIdleLocked closes the connections that have been idle for patience, counted from begin at the
+// earliest. It returns when the next one is due, 0 if none is idle. mu is held.
+func (s *Server) closeIdleLocked(begin time.Time, patience time.Duration) (next time.Duration) {
+	for c, since := range s.idle {
+		if since.IsZero() {
+			continue
+		}
+
+		left := patience - min(time.Since(since), time.Since(begin))
+		if left <= 0 {
+			if over, ok := c.(*tls.Conn); ok {
+				c = over.NetConn() // TLS would say goodbye, and wait for that
+			}
+			_ = c.Close() // its goroutine sees it, and calls state
+			left = patience
+		}
+		next = min(cmp.Or(next, left), left)
+	}
+	return next
 }
 
 // Close closes the listener and all connections.

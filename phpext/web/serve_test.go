@@ -223,7 +223,8 @@ func TestLastServerResetsNobody(t *testing.T) {
 		stop := make(chan struct{})
 		for range 8 {
 			clients.Go(func() { // ended by stop, or by the first refusal
-				dialer := net.Dialer{Timeout: 100 * time.Millisecond} // a client that is not let in tries again after a second
+				// A client that is not let in tries again after a second.
+				dialer := net.Dialer{Timeout: 100 * time.Millisecond}
 				for {
 					select {
 					case <-stop:

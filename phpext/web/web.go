@@ -6,7 +6,6 @@ import (
 	"net/url"
 	"os"
 	"path"
-	"path/filepath"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -41,8 +40,8 @@ func New(root, index string, php Runner, log *slog.Logger) *Handler {
 	return &Handler{root: root, index: path.Clean("/" + index), php: php, log: log}
 }
 
-// NewWorker makes a handler for root whose scripts are all one, which runs already: php
-// answers every path that is no file, as if it were index. Neither need exist.
+// NewWorker makes a handler for worker mode: php answers every path that is no file, as if it were index.
+// Neither root nor index need exist.
 func NewWorker(root, index string, php Runner) *Handler {
 	h := New(root, index, php, nil)
 	h.worker = true
@@ -59,6 +58,7 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "400 bad path", http.StatusBadRequest)
 		return
 	}
+
 	switch kind, script, info := h.find(p); kind {
 	case isFile:
 		h.file(w, r, script)
@@ -78,16 +78,14 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // hasIndex tells whether there is an index script, and logs what to do when there is none.
 func (h *Handler) hasIndex() bool {
-	if h.seen.Load() {
+	if h.isScript(h.index) {
 		return true
 	}
-	if h.regular(h.index) {
-		h.seen.Store(true)
-		return true
-	}
+
 	now, last := time.Now().UnixNano(), h.warned.Load()
 	if now-last >= int64(missingEvery) && h.warned.CompareAndSwap(last, now) {
-		h.log.Error("paths that are no file are answered with 404: there is no index script; write it, or name another in [web] root and index", "index", h.path(h.index))
+		h.log.Error("paths that are no file are answered with 404: there is no index script; "+
+			"write it, or name another in [web] root and index", "index", h.path(h.index))
 	}
 	return false
 }
@@ -116,6 +114,7 @@ func (h *Handler) find(p string) (k kind, name, info string) {
 		}
 		part := rest[1:end]
 		rest = rest[end:]
+
 		if strings.HasPrefix(part, ".") && name[:len(name)-len(rest)] != wellKnown {
 			return isNothing, "", ""
 		}
@@ -127,6 +126,7 @@ func (h *Handler) find(p string) (k kind, name, info string) {
 			}
 		}
 	}
+
 	slash := strings.HasSuffix(p, "/")
 	if !slash && !isSource(name) && h.shown(name) {
 		return isFile, name, ""
@@ -164,6 +164,6 @@ func (h *Handler) isScript(name string) bool {
 
 // regular tells whether name is a regular file, or leads to one by symbolic links.
 func (h *Handler) regular(name string) bool {
-	fi, err := os.Stat(filepath.Join(h.root, filepath.FromSlash(name)))
+	fi, err := os.Stat(h.path(name))
 	return err == nil && fi.Mode().IsRegular()
 }

@@ -11,16 +11,16 @@ import (
 	"testing"
 )
 
-// told answers with what it was asked to run.
-type told struct{}
+// echoRunner answers with what it was asked to run.
+type echoRunner struct{}
 
-func (told) Run(w http.ResponseWriter, r *http.Request, script, pathInfo string) {
+func (echoRunner) Run(w http.ResponseWriter, r *http.Request, script, pathInfo string) {
 	fmt.Fprintf(w, "%s|%s", script, pathInfo)
 }
 
 func site(t *testing.T) http.Handler {
 	t.Helper()
-	return New(siteRoot(t), "index.php", told{}, discard())
+	return New(siteRoot(t), "index.php", echoRunner{}, discard())
 }
 
 func siteRoot(t *testing.T) (root string) {
@@ -169,7 +169,7 @@ func TestDirectoryWithoutSlash(t *testing.T) {
 // In worker mode the index stands for all scripts, and need not be there.
 func TestServeWorker(t *testing.T) {
 	root := siteRoot(t)
-	h := NewWorker(root, "app.php", told{})
+	h := NewWorker(root, "app.php", echoRunner{})
 	const worker = "/app.php|"
 	for _, tc := range []struct{ path, body string }{
 		{"/", worker},
@@ -207,7 +207,7 @@ func TestServeWithoutIndex(t *testing.T) {
 		t.Fatal(err)
 	}
 	var log strings.Builder
-	h := New(root, "index.php", told{}, slog.New(slog.NewTextHandler(&log, nil)))
+	h := New(root, "index.php", echoRunner{}, slog.New(slog.NewTextHandler(&log, nil)))
 	const missing = "404 this path is no file, and the application has no index script\n"
 	for _, tc := range []struct {
 		path string
@@ -223,7 +223,8 @@ func TestServeWithoutIndex(t *testing.T) {
 			t.Errorf("%s: %d %q, want %d %q", tc.path, code, body, tc.code, tc.body)
 		}
 	}
-	if n := strings.Count(log.String(), "there is no index script; write it"); n != 1 || !strings.Contains(log.String(), index) {
+	if n := strings.Count(log.String(), "there is no index script; write it"); n != 1 ||
+		!strings.Contains(log.String(), index) {
 		t.Errorf("%d lines:\n%s", n, log.String())
 	}
 	for _, there := range []bool{true, false} {
@@ -238,7 +239,8 @@ func TestServeWithoutIndex(t *testing.T) {
 			t.Errorf("there %v: %d %q", there, code, body)
 		}
 	}
-	if code, body := served(t, New(root+"/nowhere", "index.php", told{}, discard()), "GET", "/"); code != 404 || body != missing {
+	if code, body := served(t, New(root+"/nowhere", "index.php", echoRunner{}, discard()), "GET", "/"); code != 404 ||
+		body != missing {
 		t.Errorf("without a root: %d %q", code, body)
 	}
 }
@@ -246,7 +248,9 @@ func TestServeWithoutIndex(t *testing.T) {
 // The path reaches the handler as the client sent it, dots and all.
 func TestRawPaths(t *testing.T) {
 	h := site(t)
-	for _, p := range []string{"/../secret.txt", "/..", "..", "", "/admin/../../secret.txt", "/storage/../../secret.txt"} {
+	for _, p := range []string{
+		"/../secret.txt", "/..", "..", "", "/admin/../../secret.txt", "/storage/../../secret.txt",
+	} {
 		r := httptest.NewRequest("GET", "http://x/", nil)
 		r.URL.Path = p
 		w := httptest.NewRecorder()

@@ -30,12 +30,14 @@ func load(addr, path string, connections int, lasting time.Duration) error {
 	request := []byte("GET " + path + " HTTP/1.1\r\nHost: " + addr + "\r\nUser-Agent: load\r\nAccept: */*\r\n\r\n")
 	took := make([][]time.Duration, connections)
 	sizes, errs := make([]int, connections), make([]error, connections)
+
 	begin := time.Now()
 	var all sync.WaitGroup
 	for i := range connections {
 		all.Go(func() { took[i], sizes[i], errs[i] = one(addr, request, begin.Add(lasting)) })
 	}
 	all.Wait()
+
 	r := result{Took: time.Since(begin), Bytes: sizes[0]}
 	var each []time.Duration
 	for i, t := range took {
@@ -47,6 +49,7 @@ func load(addr, path string, connections int, lasting time.Duration) error {
 		}
 		each = append(each, t...)
 	}
+
 	slices.Sort(each)
 	r.Requests, r.P50, r.P99 = len(each), each[len(each)/2], each[len(each)*99/100]
 	return json.NewEncoder(os.Stdout).Encode(r)
@@ -59,6 +62,7 @@ func one(addr string, request []byte, until time.Time) (took []time.Duration, si
 		return nil, 0, err
 	}
 	defer func() { _ = c.Close() }()
+
 	in := bufio.NewReaderSize(c, 32<<10)
 	var res fasthttp.Response
 	for now := time.Now(); now.Before(until) || len(took) == 0; {
@@ -71,6 +75,7 @@ func one(addr string, request []byte, until time.Time) (took []time.Duration, si
 		if n := len(res.Body()); res.StatusCode() != fasthttp.StatusOK || size != 0 && n != size || n == 0 {
 			return nil, 0, fmt.Errorf("status %d, %d bytes, before %d: %.200s", res.StatusCode(), n, size, res.Body())
 		}
+
 		size = len(res.Body())
 		end := time.Now()
 		took = append(took, end.Sub(now))

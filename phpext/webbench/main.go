@@ -47,6 +47,7 @@ func run() error {
 	if err != nil {
 		return err
 	}
+
 	switch *as {
 	case "bare":
 		return serve(root, *addr)
@@ -74,6 +75,7 @@ func (b *bench) compare(names, pages []string, rounds int) error {
 		defer s.stop()
 		all = append(all, s)
 	}
+
 	for _, page := range pages {
 		rates, last := make([][]float64, len(all)), make([]result, len(all))
 		for round := range rounds + 1 { // the first warms up
@@ -88,13 +90,15 @@ func (b *bench) compare(names, pages []string, rounds int) error {
 				}
 			}
 		}
+
 		for i, name := range names {
 			ratios := make([]float64, rounds)
 			for round := range ratios {
 				ratios[round] = rates[i][round] / rates[0][round]
 			}
-			fmt.Printf("page=%q server=%s processes=%d bytes=%d rate=%s ratio=%s p50=%s p99=%s\n", page, name, b.processes, last[i].Bytes,
-				spread(rates[i], 0), spread(ratios, 2), last[i].P50.Round(time.Microsecond), last[i].P99.Round(time.Microsecond))
+			fmt.Printf("page=%q server=%s processes=%d bytes=%d rate=%s ratio=%s p50=%s p99=%s\n",
+				page, name, b.processes, last[i].Bytes, spread(rates[i], 0), spread(ratios, 2),
+				last[i].P50.Round(time.Microsecond), last[i].P99.Round(time.Microsecond))
 		}
 	}
 	return nil
@@ -109,7 +113,8 @@ func spread(v []float64, digits int) string {
 
 // ask loads a server, from a process of its own.
 func (b *bench) ask(addr, path string) (r result, err error) {
-	cmd := exec.Command(os.Args[0], "-as", "load", "-addr", addr, "-path", path, "-connections", strconv.Itoa(b.connections), "-for", b.lasting.String())
+	cmd := exec.Command(os.Args[0], "-as", "load", "-addr", addr, "-path", path,
+		"-connections", strconv.Itoa(b.connections), "-for", b.lasting.String())
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {

@@ -33,6 +33,7 @@ func (b *bench) start(name string) (*server, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var commands []*exec.Cmd
 	name, pogod, _ := strings.Cut(name, "=")
 	switch name {
@@ -48,6 +49,7 @@ func (b *bench) start(name string) (*server, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	s := &server{addr: addr}
 	s.stop = func() {
 		for _, cmd := range commands {
@@ -58,6 +60,7 @@ func (b *bench) start(name string) (*server, error) {
 		}
 		_ = os.RemoveAll(home) // a left-over in the temporary directory harms nobody
 	}
+
 	for _, cmd := range commands {
 		cmd.Stderr = os.Stderr
 		cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "TMPDIR=" + home} // each $_SERVER has a copy
@@ -69,6 +72,7 @@ func (b *bench) start(name string) (*server, error) {
 			return nil, err
 		}
 	}
+
 	if err := s.awaitPage(); err != nil {
 		s.stop()
 		return nil, err
@@ -109,7 +113,8 @@ func (b *bench) own(pogod, home, addr string, worker bool) ([]*exec.Cmd, error) 
 		mode = "worker = \"public/index.php\"\n"
 	}
 	config := filepath.Join(home, "pogod.toml")
-	text := fmt.Sprintf("[node]\ndata_dir = \"data\"\n[php]\napp = %q\n[web]\nlisten = %q\nprocesses = %d\n%s[admin]\nlisten = \"127.0.0.1:0\"\n", b.app, addr, b.processes, mode)
+	text := fmt.Sprintf("[node]\ndata_dir = \"data\"\n[php]\napp = %q\n[admin]\nlisten = \"127.0.0.1:0\"\n", b.app) +
+		fmt.Sprintf("[web]\nlisten = %q\nprocesses = %d\n%s", addr, b.processes, mode)
 	if err := os.WriteFile(config, []byte(text), 0o600); err != nil {
 		return nil, err
 	}
@@ -122,7 +127,8 @@ func (b *bench) fpm(home, addr string) ([]*exec.Cmd, error) {
 	if err != nil || len(found) == 0 {
 		return nil, fmt.Errorf("there is no php-fpm: apt install nginx-light php-fpm, or leave fpm out of -servers")
 	}
-	socket, fpm, nginx := filepath.Join(home, "fpm.sock"), filepath.Join(home, "fpm.conf"), filepath.Join(home, "nginx.conf")
+
+	socket, fpm, nginx := home+"/fpm.sock", home+"/fpm.conf", home+"/nginx.conf"
 	if err := os.WriteFile(fpm, fmt.Appendf(nil, `[global]
 error_log = /dev/stderr
 daemonize = no
@@ -136,6 +142,7 @@ group = root
 `, socket, b.processes), 0o600); err != nil {
 		return nil, err
 	}
+
 	if err := os.WriteFile(nginx, fmt.Appendf(nil, `daemon off;
 user root;
 pid %[1]s/nginx.pid;
@@ -159,7 +166,9 @@ http {
 `, home, socket, addr, b.app), 0o600); err != nil {
 		return nil, err
 	}
-	return []*exec.Cmd{exec.Command(found[len(found)-1], "-R", "-F", "-y", fpm), exec.Command("/usr/sbin/nginx", "-c", nginx)}, nil
+	return []*exec.Cmd{
+		exec.Command(found[len(found)-1], "-R", "-F", "-y", fpm), exec.Command("/usr/sbin/nginx", "-c", nginx),
+	}, nil
 }
 
 // serve is the bare library: the page through FrankenPHP and net/http, as its documentation

@@ -41,6 +41,7 @@ switch ($_GET['do'] ?? '') {
         echo (hrtime(true) - $begun) / $n;
         break;
     default:
-        echo json_encode(array_intersect_key($_SERVER, array_flip(['SCRIPT_NAME', 'PATH_INFO', 'REQUEST_URI', 'QUERY_STRING',
+        echo json_encode(array_intersect_key($_SERVER, array_flip([
+            'SCRIPT_NAME', 'PATH_INFO', 'REQUEST_URI', 'QUERY_STRING',
             'REQUEST_METHOD', 'HTTP_FOO_BAR', 'HTTP_PROXY', 'HTTP_X_REAL', 'POGO_WORKER'])), JSON_UNESCAPED_SLASHES);
 }

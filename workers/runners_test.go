@@ -13,17 +13,19 @@ import (
 
 func TestWaitingRunnerIsCreditAndGetsItsJob(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, Pool{Name: "mail", Queues: []string{"q", "low"}}, Pool{Name: "slow", Queues: []string{"s"}})
+	b := newBench(t, Worker{Name: "mail", Queues: []string{"q", "low"}}, Worker{Name: "slow", Queues: []string{"s"}})
 	s := b.state
 	mail, slow := b.runner("mail"), b.runner("slow")
 	fromMail, fromSlow := mail.next(), slow.next()
 	s.await(t, "two credits", func() bool { return s.free("mail") == 1 && s.free("slow") == 1 })
-	if c := s.seen().credits; c.Session != 7 || c.Applied != s.seen().applied || strings.Join(c.Pools[0].Queues, " ") != "q low" {
+	if c := s.seen().credits; c.Session != 7 || c.Applied != s.seen().applied ||
+		strings.Join(c.Pools[0].Queues, " ") != "q low" {
 		t.Errorf("%+v", c)
 	}
 	d := s.reserve(job("slow", "s", "a \"b\" <c>\x00 é\n"))
 	a := get(t, fromSlow)
-	want := `{"id":"` + d.ID() + `","queue":"s","payload":"a \"b\" <c>\u0000 é\n","attempts":1,"job":"` + d.Job.String() + `"}`
+	want := `{"id":"` + d.ID() + `","queue":"s","payload":"a \"b\" <c>\u0000 é\n",` +
+		`"attempts":1,"job":"` + d.Job.String() + `"}`
 	if a.code != 1 || a.lease != d.Lease || a.msg != want {
 		t.Errorf("got %d %d %s\nwant %s", a.code, a.lease, a.msg, want)
 	}
@@ -33,13 +35,13 @@ func TestWaitingRunnerIsCreditAndGetsItsJob(t *testing.T) {
 		t.Errorf("the other pool's runner got %+v", a)
 	default:
 	}
-	if n, ok := b.pools.Named(d.Lease); n != (Named{"s", d.Job.String(), 1, true}) || !ok {
+	if n, ok := b.runners.Named(d.Lease); n != (Named{"s", d.Job.String(), 1, true}) || !ok {
 		t.Error(n, ok)
 	}
-	if _, ok := b.pools.Named(d.Lease + 1); ok {
+	if _, ok := b.runners.Named(d.Lease + 1); ok {
 		t.Error("an attempt that is none")
 	}
-	if st := b.pools.Status(); st[0].Waiting != 1 || st[0].Runners != 1 || st[1].Running != 1 || st[1].Waiting != 0 {
+	if st := b.runners.Status(); st[0].Waiting != 1 || st[0].Runners != 1 || st[1].Running != 1 || st[1].Waiting != 0 {
 		t.Errorf("%+v", st)
 	}
 }
@@ -78,7 +80,8 @@ func TestScriptThatEndedReleasesItsJobWithItsError(t *testing.T) {
 		d := b.deliver(k, job("mail", "q", "x"))
 		k.ended(d.Lease, text)
 		b.onlyEnd(d.Lease, command.Broke, want)
-		if st := b.pools.Status()[0]; st.Restarts != 1 || st.LastError != text || st.LastErrorAt.IsZero() != (text == "") {
+		if st := b.runners.Status()[0]; st.Restarts != 1 || st.LastError != text ||
+			st.LastErrorAt.IsZero() != (text == "") {
 			t.Errorf("%+v", st)
 		}
 		// The next script on the same connection.
@@ -91,7 +94,7 @@ func TestScriptThatEndedBetweenAttempts(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
 	b.runner("mail").ended(0, "Parse error")
-	if st := b.pools.Status()[0]; st.Restarts != 1 || st.LastError != "Parse error" {
+	if st := b.runners.Status()[0]; st.Restarts != 1 || st.LastError != "Parse error" {
 		t.Errorf("%+v", st)
 	}
 }
@@ -120,7 +123,7 @@ func TestLostConnectionIsAnInterruptionOrACrash(t *testing.T) {
 		if lives := how == (Exit{}); (len(now) == 1) != lives || lives && now[0] != (interrupt{os.Getpid(), d.Lease}) {
 			t.Errorf("%+v: a handler that lives on is to be stopped: %v", how, now)
 		}
-		if st := b.pools.Status()[0]; st.Runners != 0 {
+		if st := b.runners.Status()[0]; st.Runners != 0 {
 			t.Errorf("%+v", st)
 		}
 	}
@@ -284,7 +287,7 @@ func TestDrainTellsWaitingRunnersAndLetsRunningOnesEnd(t *testing.T) {
 	s.await(t, "a credit", func() bool { return s.free("mail") == 1 })
 	drained := make(chan struct{})
 	go func() { // ended by the attempt's end
-		b.pools.Drain(context.Background())
+		b.runners.Drain(context.Background())
 		close(drained)
 	}()
 	if a := get(t, left); a.code != 0 || a.err != nil {
@@ -321,12 +324,12 @@ func TestDrainReleasesWhatRunsOn(t *testing.T) {
 	d := b.deliver(k, job("mail", "q", "x"))
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if b.pools.Drain(ctx) {
+	if b.runners.Drain(ctx) {
 		t.Error("idle, while an attempt runs")
 	}
-	b.pools.Cut()
+	b.runners.Cut()
 	b.onlyEnd(d.Lease, command.Interrupted, "the node was shut down while it ran")
-	if n, ok := b.pools.Named(d.Lease); n.Job != d.Job.String() || !ok {
+	if n, ok := b.runners.Named(d.Lease); n.Job != d.Job.String() || !ok {
 		t.Error("what it printed last has no name:", n, ok)
 	}
 	if s := b.state.seen(); len(s.interrupts) != 1 || s.interrupts[0] != (interrupt{os.Getpid(), d.Lease}) {
@@ -336,7 +339,7 @@ func TestDrainReleasesWhatRunsOn(t *testing.T) {
 
 func TestTwoPoolsOnOneQueue(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, Pool{Name: "one", Queues: []string{"q"}}, Pool{Name: "two", Queues: []string{"q"}})
+	b := newBench(t, Worker{Name: "one", Queues: []string{"q"}}, Worker{Name: "two", Queues: []string{"q"}})
 	s := b.state
 	one, two := b.runner("one").next(), b.runner("two").next()
 	s.await(t, "two credits", func() bool { return s.free("one") == 1 && s.free("two") == 1 })
@@ -356,7 +359,7 @@ func TestUnknownWorkerIsToldToLeave(t *testing.T) {
 	if a := get(t, b.runner("nobody").next()); a.code != 0 || a.err != nil {
 		t.Error(a)
 	}
-	if st := b.pools.Status()[0]; st.Runners != 0 {
+	if st := b.runners.Status()[0]; st.Runners != 0 {
 		t.Errorf("%+v", st)
 	}
 }
@@ -381,7 +384,7 @@ func TestDeliveryToDeadConnectionIsGivenBackUncounted(t *testing.T) {
 		t.Error("a dead runner is a credit")
 	}
 	close(b.closed)
-	s.await(t, "the runner is gone", func() bool { return b.pools.Status()[0].Runners == 0 })
+	s.await(t, "the runner is gone", func() bool { return b.runners.Status()[0].Runners == 0 })
 }
 
 func TestLargePayload(t *testing.T) {
@@ -407,7 +410,8 @@ func TestPayloadThatNoMessageHolds(t *testing.T) {
 	s.await(t, "a credit", func() bool { return s.free("mail") == 1 })
 	bad := s.reserve(job("mail", "q", strings.Repeat("\x00", link.MaxFrame/6+1)))
 	s.await(t, "its end", func() bool { return len(s.ends) == 1 })
-	if e := s.seen().ends[0]; e.d.Lease != bad.Lease || e.cause != command.Broke || !strings.Contains(e.reason, "more than a message may have") {
+	if e := s.seen().ends[0]; e.d.Lease != bad.Lease || e.cause != command.Broke ||
+		!strings.Contains(e.reason, "more than a message may have") {
 		t.Error(e.d.Lease, e.cause, e.reason)
 	}
 	s.await(t, "the runner is free again", func() bool { return s.free("mail") == 1 })

@@ -1,0 +1,128 @@
+package workers
+
+import (
+	"cmp"
+	"slices"
+
+	"pogod/internal/children"
+	"pogod/internal/command"
+	"pogod/internal/link"
+)
+
+// The calls that runners make over the link.
+
+// Next is a runner's call for its next job: its last attempt has ended. It is answered
+// when there is one, or with 0 when the script must leave its loop.
+func (rs *Runners) Next(c *link.Conn, worker string) error {
+	script, known := rs.script(worker)
+	rs.mu.Lock()
+	r := rs.runners[c]
+	rs.mu.Unlock()
+	if !known && r == nil {
+		rs.cfg.Log.Warn("a worker that the configuration does not name asked for jobs; add it as [[worker]]",
+			"worker", worker, "pid", c.Peer.PID)
+		return c.Answer(0, nil)
+	}
+
+	rs.mu.Lock()
+	if r == nil { // nobody but this goroutine adds one
+		r = &runner{conn: c, worker: worker}
+		rs.runners[c] = r
+	}
+	last := r.running
+	rs.mu.Unlock()
+
+	rs.loseHolds(c, "the attempt that reserved it has ended")
+	if last != nil {
+		rs.finish(last, command.Unsettled, "the handler in "+script+" ended without ack, release or fail")
+	}
+
+	rs.setFree(r)
+	return nil
+}
+
+func (rs *Runners) script(worker string) (script string, known bool) {
+	w := rs.worker(worker)
+	if w == nil || w.Script == "" {
+		return "worker " + worker, w != nil
+	}
+	return w.Script, true
+}
+
+// worker returns the worker of that name, nil when there is none.
+func (rs *Runners) worker(name string) *Worker {
+	all := rs.workers()
+	i := slices.IndexFunc(all, func(w Worker) bool { return w.Name == name })
+	if i < 0 {
+		return nil
+	}
+	return &all[i]
+}
+
+// Ended is called when a runner's script has ended. lease is that of the attempt that it ran, or 0.
+func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error {
+	rs.mu.Lock()
+	a := rs.attempts[lease]
+	wasCut := a != nil && a.cut.done
+	if wasCut {
+		text = a.cut.reason // PHP says what the interrupt looked like to it
+	}
+	if rs.worker(worker) != nil {
+		rs.restarts[worker]++
+		if text != "" {
+			rs.failures[worker] = failure{text, rs.cfg.Clock.Now()}
+		}
+	}
+	if r := rs.runners[c]; r != nil {
+		r.waiting = false
+	}
+	rs.mu.Unlock()
+
+	if wasCut {
+		children.Kill(c.Peer.PID, lease) // before the job can run again
+	}
+	released := a != nil && rs.finish(a, command.Broke, cmp.Or(text, "the script ended before the job was settled"))
+	if text != "" && !released {
+		rs.cfg.Log.Warn("a worker script ended", "worker", worker, "status", status, "error", text)
+	}
+	return c.Answer(1, nil)
+}
+
+// Closed is called when a connection has ended. What its runner ran is released: with the
+// signal that ended the host, or as lost. The connections of a dead host come here at
+// once, each on its goroutine, so that their releases share log entries.
+func (rs *Runners) Closed(c *link.Conn) {
+	rs.loseHolds(c, "the connection that reserved it was closed")
+	rs.mu.Lock()
+	r := rs.runners[c]
+	delete(rs.runners, c)
+	var a *attempt
+	wasCut := false
+	if r != nil {
+		r.waiting = false
+		if a = r.running; a != nil {
+			wasCut = a.cut.done
+		}
+	}
+	rs.mu.Unlock()
+
+	switch {
+	case r == nil:
+	case a == nil:
+		rs.signal()
+	case wasCut:
+		children.Kill(c.Peer.PID, a.delivery.Lease)
+		rs.finish(a, command.TimedOut, "")
+	default:
+		cause, reason := command.Interrupted, "the worker's connection was lost"
+		if e, ok := rs.cfg.Processes.Ended(c.Peer.PID); ok {
+			cause, reason = lostBy(e)
+			if !rs.cfg.Attempts.Settling(a.delivery.Lease) {
+				children.Kill(c.Peer.PID, a.delivery.Lease)
+			}
+		} else {
+			rs.cfg.Processes.Interrupt(c.Peer.PID, a.delivery.Lease) // a handler that lives on has lost its job
+		}
+		rs.finish(a, cause, reason)
+	}
+}

@@ -1,0 +1,165 @@
+package workers
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"pogod/internal/link"
+)
+
+// Configure replaces DispatchConfig.Pools and KillGrace. A pool that stays keeps its queue and its
+// figures. Tasks that wait in one that is gone break, those that run there may end.
+func (d *Dispatch) Configure(pools []TaskPool, killGrace time.Duration) {
+	d.grace.Store(int64(killGrace))
+
+	d.mu.Lock()
+	before := d.pools
+	d.pools, d.order = make(map[string]*taskPool, len(pools)), make([]*taskPool, 0, len(pools))
+	for _, c := range pools {
+		p := before[c.Name]
+		if p == nil {
+			p = &taskPool{}
+		}
+		p.TaskPool = c
+		d.pools[c.Name] = p
+		d.order = append(d.order, p)
+		if p.armed { // max_wait may be another
+			p.timer.Reset(0)
+		}
+	}
+
+	var replies []reply
+	for name, p := range before {
+		if d.pools[name] == nil {
+			replies = append(replies, d.removeLocked(p)...)
+		}
+	}
+	d.idleLocked()
+	d.mu.Unlock()
+	d.postAll(replies)
+}
+
+// removeLocked ends a pool that is no longer configured. mu is held.
+func (d *Dispatch) removeLocked(p *taskPool) []reply {
+	if p.timer != nil {
+		p.timer.Stop()
+	}
+	for _, runner := range d.runners {
+		runner.leaving = runner.leaving || runner.pool == p
+	}
+
+	replies := d.failQueuedLocked(p, `pool "`+p.Name+`" is no longer in the configuration`)
+	return append(replies, d.dismissFreeLocked(p)...)
+}
+
+// Retire lets the runners of a process go: those that wait now, the others after their
+// task, and those that have not come yet when they do.
+func (d *Dispatch) Retire(pid int) {
+	d.mu.Lock()
+	d.retired[pid] = struct{}{}
+	for _, runner := range d.runners {
+		runner.leaving = runner.leaving || runner.conn.Peer.PID == pid
+	}
+	replies := d.dismissFreeLocked(d.order...)
+	d.mu.Unlock()
+	d.postAll(replies)
+}
+
+// Left is called when a process has ended: its id may come again.
+func (d *Dispatch) Left(pid int) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	delete(d.retired, pid)
+}
+
+// Drain refuses new tasks, except those that running tasks dispatch. It waits until none is queued or runs,
+// or ctx ends, and then tells all runners to leave their loops. It reports whether all have ended; Cut ends
+// the others. Pages and jobs, which may dispatch, must have ended before.
+func (d *Dispatch) Drain(ctx context.Context) (idle bool) {
+	d.mu.Lock()
+	d.leaving = true
+	ended := make(chan struct{})
+	d.idle = ended
+	d.idleLocked()
+	d.mu.Unlock()
+
+	select {
+	case <-ended:
+	case <-ctx.Done():
+		return false
+	}
+	d.dismiss()
+	return true
+}
+
+// dismiss starts no task any more and lets the runners that wait go.
+func (d *Dispatch) dismiss() {
+	d.mu.Lock()
+	d.leaving, d.closed = true, true
+	replies := d.dismissFreeLocked(d.order...)
+	d.mu.Unlock()
+	d.postAll(replies)
+}
+
+// dismissFreeLocked returns the answers to the waiting runners that must leave. mu is held.
+func (d *Dispatch) dismissFreeLocked(pools ...*taskPool) (replies []reply) {
+	for _, p := range pools {
+		p.free = slices.DeleteFunc(p.free, func(runner *taskRunner) bool {
+			leaves := runner.leaving || d.closed
+			if leaves {
+				replies = append(replies, reply{conn: runner.conn})
+			}
+			return leaves
+		})
+	}
+	return replies
+}
+
+// failQueuedLocked fails all tasks that wait in a pool. mu is held.
+func (d *Dispatch) failQueuedLocked(p *taskPool, why string) (replies []reply) {
+	for t := p.head; t != nil; t = p.head {
+		d.unqueueLocked(t)
+		p.figures.failed++
+		replies = append(replies, d.concludeLocked(t, link.Broke, []byte(why)))
+	}
+	return replies
+}
+
+// Cut breaks what is queued or runs, and lets all runners go.
+func (d *Dispatch) Cut() {
+	const why = "the node was shut down"
+	d.dismiss()
+
+	d.mu.Lock()
+	var replies []reply
+	var stops []taskInterrupt
+	for _, p := range d.order {
+		replies = append(replies, d.failQueuedLocked(p, why+" before a process was free")...)
+	}
+	for _, t := range d.running {
+		if t.cut == "" {
+			stops = append(stops, d.cutLocked(t, why)...)
+			t.pool.figures.failed++
+			replies = append(replies, d.concludeLocked(t, link.Broke, []byte(why+" while the job ran")))
+		}
+	}
+	d.mu.Unlock()
+
+	d.interrupt(stops)
+	d.postAll(replies)
+}
+
+// Close stops the timers and waits for answers that are being written. The link is to be
+// closed before.
+func (d *Dispatch) Close() {
+	d.Cut()
+	d.mu.Lock()
+	for _, p := range d.order {
+		if p.timer != nil {
+			p.timer.Stop()
+		}
+	}
+	d.mu.Unlock()
+	d.wg.Wait()
+}

@@ -1,0 +1,196 @@
+package workers
+
+import (
+	"cmp"
+	"maps"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/raftfsm"
+)
+
+// startWithin is how long a reserved job may wait for its runner before it is given
+// back, its attempt not counted.
+const startWithin = time.Second
+
+// startUntil is how long after its reservation a job may still start. This node's state may be 3 s old
+// (half the time to live of its session), and a lease may end after 5 s. So within 2 s it is surely valid.
+const startUntil = 2 * time.Second
+
+func (rs *Runners) run() {
+	applied := rs.cfg.Reservations.Watch()
+	var buf []queue.Delivery
+	timer := rs.cfg.Clock.AfterFunc(time.Hour, rs.signal)
+	defer timer.Stop()
+
+	for {
+		select {
+		case <-rs.quit:
+			return
+		case <-applied:
+		case <-rs.cfg.Session.Confirmed():
+		case <-rs.wake:
+		}
+		var again time.Duration
+		buf, again = rs.reconcile(buf[:0])
+		if again > 0 {
+			timer.Reset(again)
+		}
+	}
+}
+
+// plan is what reconcile decides under the lock, and does after it.
+type plan struct {
+	start   []*attempt       // to be delivered to their runners
+	lost    []*attempt       // to be interrupted: their leases are gone
+	deleted []*attempt       // to be interrupted: their jobs were deleted
+	late    []queue.Delivery // to be given back: they cannot start in time
+	again   time.Duration    // when to look again; 0: only when something happens
+}
+
+// reconcile makes what runs agree with what the state has reserved for this node's session, and tells the
+// leader how many runners are free. It returns buf, for the next call, and plan.again.
+func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Duration) {
+	session := rs.cfg.Session.Session()
+	empty := rs.callsWithoutJobs()
+	reserved, applied := rs.cfg.Reservations.Reserved(buf, session)
+	standing := rs.cfg.Session.Standing(applied)
+	now := rs.cfg.Clock.Now()
+
+	rs.mu.Lock()
+	rs.view = view{session, applied, standing == raftfsm.Fresh}
+	todo := rs.matchLocked(reserved, now)
+	todo.lost = rs.dropLostLocked(reserved, standing)
+	credits := rs.creditsLocked(now)
+	rs.mu.Unlock()
+
+	if session != 0 {
+		rs.cfg.Offers.Offer(credits)
+	}
+	rs.carryOut(&todo)
+	for _, r := range empty {
+		rs.answerNothing(r)
+	}
+	return reserved, todo.again
+}
+
+// matchLocked gives each new reservation a free runner. One that finds none waits a moment, and is late
+// then. Nothing starts unless the session was confirmed lately: its jobs may be another node's by now.
+// mu is held.
+func (rs *Runners) matchLocked(reserved []queue.Delivery, now time.Time) (todo plan) {
+	var free map[string][]*runner // listed when the first is needed
+	for _, d := range reserved {
+		if _, ok := rs.started[d.Lease]; ok {
+			if d.Stopping && rs.cutStopped(d.Lease) {
+				todo.deleted = append(todo.deleted, rs.attempts[d.Lease])
+			}
+			continue
+		}
+
+		if !d.Stopping && d.Waited < startUntil && !rs.callEnded(&d) {
+			if free == nil && rs.view.fresh {
+				free = rs.free()
+			}
+			if r := rs.runnerFor(d.Pool, free); r != nil {
+				todo.start = append(todo.start, rs.begin(r, d))
+				continue
+			}
+			if left := rs.pendLocked(&d, now); left > 0 && !rs.draining {
+				todo.again = min(cmp.Or(todo.again, left), left)
+				continue
+			}
+		}
+
+		delete(rs.pending, d.Lease)
+		rs.started[d.Lease] = struct{}{}
+		todo.late = append(todo.late, d)
+	}
+	return todo
+}
+
+// pendLocked notes that a reservation has no runner yet, and returns how much longer it may wait. mu is held.
+func (rs *Runners) pendLocked(d *queue.Delivery, now time.Time) time.Duration {
+	if _, ok := rs.pending[d.Lease]; !ok {
+		rs.pending[d.Lease] = pending{d.Pool, now}
+	}
+	return startWithin - now.Sub(rs.pending[d.Lease].since)
+}
+
+// dropLostLocked forgets the leases that the state no longer has, and returns the attempts that still run
+// under one. While the session is overdue, every lease counts as lost. mu is held.
+func (rs *Runners) dropLostLocked(reserved []queue.Delivery, standing raftfsm.Standing) (lost []*attempt) {
+	held := make(map[uint64]bool, len(reserved))
+	for i := range reserved {
+		held[reserved[i].Lease] = true
+	}
+	maps.DeleteFunc(rs.started, func(lease uint64, _ struct{}) bool { return !held[lease] })
+	maps.DeleteFunc(rs.pending, func(lease uint64, _ pending) bool { return !held[lease] })
+
+	for lease, a := range rs.attempts {
+		switch {
+		case a.cut.done, held[lease] && standing != raftfsm.Overdue:
+		case !rs.cfg.Attempts.Settling(lease):
+			a.cut = cut{true, command.Interrupted, "its lease was lost"}
+			lost = append(lost, a)
+		case !held[lease] && a.runner.reserver != nil:
+			rs.settledHold(a) // no Next will end it
+		}
+	}
+	return lost
+}
+
+func (rs *Runners) carryOut(todo *plan) {
+	for _, a := range todo.start {
+		rs.deliver(a)
+	}
+
+	for _, a := range todo.lost {
+		rs.jobLog(&a.delivery).Warn("an attempt lost its lease and is interrupted")
+		if a.runner.reserver != nil {
+			rs.later(func() { rs.finish(a, command.Interrupted, "") })
+		} else {
+			rs.interrupt(a)
+		}
+	}
+	for _, a := range todo.deleted {
+		rs.jobLog(&a.delivery).Info("a job was deleted while it ran, and is interrupted")
+		rs.interrupt(a)
+	}
+
+	for _, d := range todo.late {
+		rs.giveBack(d)
+	}
+}
+
+// free returns the runners that wait, by worker. mu is held.
+func (rs *Runners) free() map[string][]*runner {
+	all := make(map[string][]*runner, len(rs.workers()))
+	if rs.draining {
+		return all
+	}
+	for _, r := range rs.runners {
+		if r.waiting && !rs.leavesLocked(r) {
+			all[r.worker] = append(all[r.worker], r)
+		}
+	}
+	for _, res := range rs.reservers {
+		if r := res.waiting; r != nil {
+			all[r.worker] = append(all[r.worker], r)
+		}
+	}
+	return all
+}
+
+// runnerFor takes one of the free runners, or makes one for a program; nil: there is none. free is nil
+// while nothing may start. mu is held.
+func (rs *Runners) runnerFor(worker string, free map[string][]*runner) *runner {
+	if free == nil {
+		return nil
+	}
+	if all := free[worker]; len(all) > 0 {
+		free[worker] = all[1:]
+		return all[0]
+	}
+	return rs.programRunner(worker)
+}
