@@ -74,6 +74,10 @@ test-php: build ## the tests with PHP
 test-race: ## the packages without C under the race detector
 	CGO_ENABLED=1 $(GO) test -race -timeout 30m $$($(GO) list ./... | grep -E '$(RACE)')
 
+.PHONY: test-asan
+test-asan: ## the tests of the C extension under AddressSanitizer
+	scripts/asan.sh
+
 .PHONY: test-crash
 test-crash: build ## the long kill test: 50 rounds of SIGKILL (POGOD_CRASH_ROUNDS=n)
 	POGOD_CRASH_ROUNDS=$${POGOD_CRASH_ROUNDS:-50} $(GO_PHP) test ./cluster_test -run Crash -count=1 -timeout 60m -v

@@ -195,7 +195,7 @@ func TestLargePayloads(t *testing.T) {
 		$p = str_repeat('x', (17 << 20) - 20);
 		echo pogo_queue_push('echo', $p), "\n",
 			pogo_queue($p), pogo_queue_ack('q', $p), pogo_queue_fail('q', 'd', $p), "\n";
-		echo memory_get_peak_usage() > 0, "\n";`))
+		echo memory_get_peak_usage() > 0 || getenv('USE_ZEND_ALLOC') === '0', "\n";`))
 	// 1 (op) + 8 (queue) + 4 (the payload's length) + 12 (delay)
 	want := fmt.Sprintf(
 		`{"ok":false,"code":3,"message":"the request has %d bytes and %d fit: the payload is too large"}`,
