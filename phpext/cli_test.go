@@ -4,6 +4,7 @@ package phpext
 
 import (
 	"bytes"
+	"errors"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -68,7 +69,8 @@ func TestCommandLineWorkerLeaves(t *testing.T) {
 }
 
 func TestCommandLineWorkerNeedsAName(t *testing.T) {
-	got := run(t, php(t, "", "-r", `try { frankenphp_handle_request(fn () => null); } catch (RuntimeException $e) { echo $e->getMessage(); }`))
+	got := run(t, php(t, "", "-r",
+		`try { frankenphp_handle_request(fn () => null); } catch (RuntimeException $e) { echo $e->getMessage(); }`))
 	if !strings.Contains(got, "set POGO_WORKER") {
 		t.Error(got)
 	}
@@ -89,7 +91,10 @@ func TestSignalsWhileWaiting(t *testing.T) {
 		pcntl_async_signals(true);
 		pcntl_signal(SIGUSR1, function () { echo pogo_queue_push('echo', "usr1 "); });
 		pcntl_signal(SIGTERM, function () { echo "term "; exit(7); });
-		while (frankenphp_handle_request(function ($m) { $j = json_decode($m); echo $j->payload, ' ', pogo_queue_ack($j->queue, $j->id), ' '; })) {}
+		while (frankenphp_handle_request(function ($m) {
+			$j = json_decode($m);
+			echo $j->payload, ' ', pogo_queue_ack($j->queue, $j->id), ' ';
+		})) {}
 		echo "left";`)
 	receive(t, "Next", waits)
 	if err := cmd.Process.Signal(syscall.SIGUSR1); err != nil {
@@ -150,7 +155,10 @@ func TestSignalsDuringACall(t *testing.T) {
 // A worker outlives a restart of its node, and ends when none comes back.
 func TestCommandLineWorkerAndNodeRestart(t *testing.T) {
 	n := newNode(t)
-	_, out, done := cliWorker(t, n, "-r", `while (frankenphp_handle_request(function ($m) { $j = json_decode($m); pogo_queue_ack($j->queue, $j->id); })) {} echo "left";`)
+	_, out, done := cliWorker(t, n, "-r", `while (frankenphp_handle_request(function ($m) {
+		$j = json_decode($m);
+		pogo_queue_ack($j->queue, $j->id);
+	})) {} echo "left";`)
 	receive(t, "a connection", n.conns)
 	n.stop()
 	n.start()
@@ -182,22 +190,36 @@ func TestForkInAJob(t *testing.T) {
 	}
 }
 
-// No memory is left behind, and none is used wrongly.
+// valgrind runs php, which must leave no memory behind and use none wrongly.
+func valgrind(t *testing.T, cmd *exec.Cmd) {
+	t.Helper()
+	path, err := exec.LookPath("valgrind")
+	if err != nil || testing.Short() {
+		t.Skip("it is slow, and needs valgrind")
+	}
+
+	cmd.Path, cmd.Args = path, append([]string{
+		"valgrind", "-q", "--error-exitcode=99",
+		"--leak-check=full", "--show-leak-kinds=definite", "--errors-for-leak-kinds=definite",
+	}, cmd.Args...)
+	cmd.Env = append(cmd.Env, "USE_ZEND_ALLOC=0", "POGO_WORKER=w")
+	out, err := cmd.CombinedOutput()
+	if cmd.ProcessState == nil || cmd.ProcessState.ExitCode() == 99 || bytes.Contains(out, []byte("==")) {
+		t.Errorf("%v: %v\n%s", cmd.Args, err, out)
+	}
+}
+
 func TestValgrind(t *testing.T) {
-	if _, err := exec.LookPath("valgrind"); err != nil {
-		t.Skip("valgrind is not installed")
-	}
-	if testing.Short() {
-		t.Skip("slow")
-	}
 	n := newNode(t)
 	script, err := filepath.Abs("testdata/ways.php")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, args := range [][]string{
-		{"-r", `for ($i = 0; $i < 3; $i++) { pogo_queue_push('echo', str_repeat('x', $i << 20)); pogo_queue_ack('q', 'd'); pogo_queue_status(); pogo_queue_failed('q');
-			pogo_queue_reserve(['q', 'r'], 1); try { pogo_queue_reserve(['q', '']); } catch (ValueError) {} try { pogo_queue_reserve(['q', []]); } catch (TypeError) {}
+		{"-r", `for ($i = 0; $i < 3; $i++) { pogo_queue_push('echo', str_repeat('x', $i << 20));
+			pogo_queue_ack('q', 'd'); pogo_queue_status(); pogo_queue_failed('q');
+			pogo_queue_reserve(['q', 'r'], 1); try { pogo_queue_reserve(['q', '']); } catch (ValueError) {}
+			try { pogo_queue_reserve(['q', []]); } catch (TypeError) {}
 			try { pogo_queue_push('q', 'p', -1); } catch (ValueError) {} }`},
 		{"-r", noNode},
 		{script},
@@ -206,17 +228,49 @@ func TestValgrind(t *testing.T) {
 		if args[1%len(args)] == noNode {
 			cmd = php(t, "", args...)
 		}
-		cmd.Args = append([]string{"valgrind", "-q", "--error-exitcode=99", "--leak-check=full", "--show-leak-kinds=definite", "--errors-for-leak-kinds=definite"}, cmd.Args...)
-		cmd.Path, _ = exec.LookPath("valgrind")
-		cmd.Env = append(cmd.Env, "USE_ZEND_ALLOC=0", "POGO_WORKER=w")
-		for _, way := range []string{"echo a", "late", "buffer b", "forget", "throw t"} {
+		for _, payload := range []string{"echo a", "late", "buffer b", "forget", "throw t"} {
 			if len(args) == 1 {
-				n.push("q", way)
+				n.push("q", payload)
 			}
 		}
-		out, err := cmd.CombinedOutput()
-		if cmd.ProcessState == nil || cmd.ProcessState.ExitCode() == 99 || bytes.Contains(out, []byte("==")) {
-			t.Errorf("%v: %v\n%s", args, err, out)
+		valgrind(t, cmd)
+	}
+}
+
+func TestLoopThatIgnoresFalse(t *testing.T) {
+	n := newNode(t)
+	spec := worker(t, "ignores-false.php")
+	h := startHost(t, n, spec, nil)
+	_, out, done := cliWorker(t, n, spec.Job.Script)
+
+	n.drain()
+	for range 2 {
+		if e := n.event(t, "ended"); e.status != 0 || e.reason != "" {
+			t.Error(e)
+		}
+	}
+	n.printed(t, 0, "1 false\n")
+	if err := errors.Join(h.wait(t), receive(t, "the script's end", done)); err != nil || out.String() != "1 false\n" {
+		t.Error(err, out)
+	}
+}
+
+// A handler that only takes note of the signal, as those of frameworks do.
+func TestStopSignalEndsTheWait(t *testing.T) {
+	for _, signal := range []syscall.Signal{syscall.SIGTERM, syscall.SIGINT} {
+		n := newNode(t)
+		cmd, out, done := cliWorker(t, n, "-r", `
+			pcntl_async_signals(true);
+			foreach ([SIGTERM, SIGINT] as $signal) pcntl_signal($signal, fn () => print "noted ");
+			while (frankenphp_handle_request(fn () => null)) {}
+			echo "left";`)
+		receive(t, "Next", n.conns)
+
+		if err := cmd.Process.Signal(signal); err != nil {
+			t.Fatal(err)
+		}
+		if err := receive(t, "the script's end", done); err != nil || out.String() != "noted left" {
+			t.Error(signal, err, out)
 		}
 	}
 }

@@ -15,10 +15,10 @@ func TestHostsThatHangAtTheirStartHoldNoOthersUp(t *testing.T) {
 	pid := b.ready(0)
 
 	g := newGate(t)
-	hanging.Size = mostStarting
+	hanging.Size = maxStarting
 	hanging.Spec.Job = &link.WorkerSpec{Env: map[string]string{"gate": g.ln.Addr().String()}}
 	go func() { _ = b.hosts.Configure(t.Context(), []Set{hanging}, false) }() // ended with the test
-	for range mostStarting {
+	for range maxStarting {
 		g.arrived()
 	}
 

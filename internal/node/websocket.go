@@ -102,13 +102,13 @@ func (n *node) pushWebhook(ctx context.Context, key string, payload []byte) erro
 // webhooksAtOnce is how many webhooks one node posts at a time.
 const webhooksAtOnce = 4
 
-// webhookPools returns the pool that posts webhooks, if there are any.
-func (n *node) webhookPools() []workers.Pool {
+// webhookWorkers returns the worker that posts webhooks, if there are any.
+func (n *node) webhookWorkers() []workers.Worker {
 	if !n.cfg.Websocket.HasWebhooks() {
 		return nil
 	}
 	post := &workers.Program{Func: n.hub.PostWebhook, Most: webhooksAtOnce}
-	return []workers.Pool{{Name: "hub/webhooks", Queues: []string{config.WebhookQueue}, Program: post}}
+	return []workers.Worker{{Name: "hub/webhooks", Queues: []string{config.WebhookQueue}, Program: post}}
 }
 
 // hubOnWeb is how the HTTP process reaches the hub, beside the node's own socket; nil: it does not.

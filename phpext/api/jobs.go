@@ -94,7 +94,7 @@ func (s *Server) pushMany(c *link.Conn, f *link.Fields) error {
 		if e, is := errors.AsType[*queue.PayloadError](err); is {
 			blamed = e.Index
 		}
-		return s.refuseStep(c, "push."+strconv.Itoa(blamed), err)
+		return s.refuseAs(c, refusal{Step: "push." + strconv.Itoa(blamed)}, err)
 	}
 	doc := pushedJobs{OK: true, IDs: pushed.IDs(), Duplicate: pushed.Duplicate, Code: command.Accepted}
 	return s.answer(c, int32(doc.Code), doc)
@@ -124,7 +124,7 @@ func (s *Server) list(c *link.Conn, f *link.Fields) error {
 		return c.Answer(link.BadArgument, []byte("cursor must be empty, or that of the page before"))
 	}
 
-	jobs, next, err := s.queue.List(s.ctx, name, queue.Selection{State: state}, after, int(min(max(limit, 1), maxLimit)))
+	jobs, next, err := s.queue.List(s.ctx, name, queue.Selection{State: state}, after, clamp(limit))
 	if err != nil {
 		return s.refuse(c, err)
 	}

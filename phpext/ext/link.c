@@ -20,7 +20,7 @@
 #endif
 
 #define KEEP_BUFFER ((size_t)1 << 20) /* a larger buffer is given back */
-#define GREETING_MS 10000             /* a node that does not greet by then is none */
+#define GREETING_MS 10000             /* how long the node may take to greet */
 #define DEAF_MS 10000
 #define POLL_MS 1000 /* a signal between the look at a flag and poll() is seen after this */
 
@@ -50,7 +50,7 @@ void pogo_request_int(pogo_request *r, int64_t v) {
 
 /* ---- waiting ---- */
 
-static int64_t now_ms(void) {
+int64_t pogo_now_ms(void) {
   struct timespec t;
   clock_gettime(CLOCK_MONOTONIC, &t);
   return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
@@ -64,6 +64,7 @@ static bool run_handlers(pogo_link *l) {
   if (!zend_atomic_bool_exchange_ex(&EG(vm_interrupt), false) || !zend_interrupt_function) {
     return true;
   }
+
   pogo_link mine = *l;
   pogo_link_init(l);
   l->borrowed = true;
@@ -75,6 +76,7 @@ static bool run_handlers(pogo_link *l) {
     pogo_link_close(l);
     zend_bailout();
   } zend_end_try();
+
   pogo_link_free(l);
   *l = mine;
   return EG(exception) == NULL && (l->fd < 0 || l->pid == getpid());
@@ -92,7 +94,7 @@ static bool stopped(pogo_link *l, enum pogo_wait how) {
     return true;
   }
 #ifndef POGO_STATIC
-  if (how == POGO_WAIT_HANDLERS && zend_atomic_bool_load_ex(&EG(vm_interrupt)) && !run_handlers(l)) {
+  if ((how != POGO_WAIT_PLAIN && !run_handlers(l)) || (how == POGO_WAIT_WORK && POGO_G(worker).signalled)) {
     l->stopped = true;
     return true;
   }
@@ -100,22 +102,24 @@ static bool stopped(pogo_link *l, enum pogo_wait how) {
   return false;
 }
 
-/* Waits until the socket is ready for `events`. until: a time of now_ms, 0 for ever. */
+/* Waits until the socket is ready for `events`. until: a time of pogo_now_ms, 0 for ever. */
 static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until) {
   for (;;) {
     if (stopped(l, how)) {
       snprintf(l->error, sizeof l->error, "the call was interrupted");
       return false;
     }
+
     int ms = POLL_MS;
     if (until) {
-      int64_t left = until - now_ms();
+      int64_t left = until - pogo_now_ms();
       if (left <= 0) {
         snprintf(l->error, sizeof l->error, "the node did not answer in time");
         return false;
       }
       if (left < ms) ms = (int)left;
     }
+
     struct pollfd p = {.fd = l->fd, .events = events};
     int n = poll(&p, 1, ms);
     if (n > 0) {
@@ -129,8 +133,8 @@ static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until)
 }
 
 bool pogo_pause(pogo_link *l, int milliseconds, enum pogo_wait how) {
-  int64_t until = now_ms() + milliseconds;
-  for (int64_t left; (left = until - now_ms()) > 0;) {
+  int64_t until = pogo_now_ms() + milliseconds;
+  for (int64_t left; (left = until - pogo_now_ms()) > 0;) {
     if (stopped(l, how)) {
       return false;
     }
@@ -180,6 +184,7 @@ void pogo_socket_path(char *path, size_t cap) {
     if (strlen(p) < cap) strcpy(path, p);
     return;
   }
+
   static const char fallback[] = "/.pogod/pogod.sock";
   char dir[MAXPATHLEN];
   if (!VCWD_GETCWD(dir, sizeof dir) || strlen(dir) + sizeof fallback > cap) {
@@ -192,7 +197,7 @@ void pogo_socket_path(char *path, size_t cap) {
 static bool send_all(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until);
 static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer *a);
 
-static bool greet(pogo_link *l, enum pogo_wait how) {
+static bool greet(pogo_link *l, enum pogo_wait how, int64_t until) {
   pogo_request r;
   pogo_answer a;
   pogo_request_begin(&r, POGO_HELLO);
@@ -200,7 +205,8 @@ static bool greet(pogo_link *l, enum pogo_wait how) {
   pogo_request_int(&r, l->role);
   const zend_string *name = l->role == POGO_ROLE_WORKER ? POGO_G(worker).name : NULL;
   pogo_request_bytes(&r, name ? ZSTR_VAL(name) : "", name ? ZSTR_LEN(name) : 0);
-  int64_t until = now_ms() + GREETING_MS;
+  int64_t latest = pogo_now_ms() + GREETING_MS;
+  until = until ? MIN(until, latest) : latest;
   if (!send_all(l, &r, how, until) || !receive(l, how, until, &a)) {
     return false;
   }
@@ -208,6 +214,7 @@ static bool greet(pogo_link *l, enum pogo_wait how) {
     snprintf(l->error, sizeof l->error, "the node refused: %.*s", (int)MIN(a.len, 250), a.body);
     return false;
   }
+
   free(l->greeting);
   l->greeting_len = 0;
   if ((l->greeting = malloc(a.len))) {
@@ -217,13 +224,14 @@ static bool greet(pogo_link *l, enum pogo_wait how) {
   return true;
 }
 
-static bool open_link(pogo_link *l, enum pogo_wait how) {
+static bool open_link(pogo_link *l, enum pogo_wait how, int64_t until) {
   struct sockaddr_un to = {.sun_family = AF_UNIX};
   pogo_socket_path(to.sun_path, sizeof to.sun_path);
   if (!*to.sun_path) {
     snprintf(l->error, sizeof l->error, "no node is reachable: neither pogo.socket nor POGOD_SOCKET names its socket");
     return false;
   }
+
   l->fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
   if (l->fd < 0) {
     snprintf(l->error, sizeof l->error, "no node is reachable: socket: %s", strerror(errno));
@@ -233,6 +241,7 @@ static bool open_link(pogo_link *l, enum pogo_wait how) {
   l->serial = __atomic_add_fetch(&last_serial, 1, __ATOMIC_RELAXED);
   l->pid = getpid();
   l->role = pogo_in_worker() ? POGO_ROLE_WORKER : POGO_ROLE_PHP;
+
   /* A full backlog is the only thing that a connect to a unix socket waits for. */
   struct timeval wait = {.tv_sec = 1};
   setsockopt(l->fd, SOL_SOCKET, SO_SNDTIMEO, &wait, sizeof wait);
@@ -245,7 +254,8 @@ static bool open_link(pogo_link *l, enum pogo_wait how) {
     pogo_link_close(l);
     return false;
   }
-  if (!greet(l, how)) {
+
+  if (!greet(l, how, until)) {
     pogo_link_close(l);
     return false;
   }
@@ -286,6 +296,7 @@ static bool send_all(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t 
     const void *p = r->field[i].p ? (const void *)r->field[i].p : (const void *)&r->field[i].number;
     v[count++] = (struct iovec){(void *)p, r->field[i].len};
   }
+
   for (struct iovec *at = v;;) {
     while (count && at->iov_len == 0) {
       at++;
@@ -294,6 +305,7 @@ static bool send_all(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t 
     if (!count) {
       return true;
     }
+
     struct msghdr m = {.msg_iov = at, .msg_iovlen = (size_t)count};
     ssize_t k = sendmsg(l->fd, &m, MSG_NOSIGNAL);
     if (k < 0) {
@@ -305,6 +317,7 @@ static bool send_all(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t 
       snprintf(l->error, sizeof l->error, "no node is reachable: %s", strerror(errno));
       return false;
     }
+
     for (size_t left = (size_t)k; left;) {
       size_t part = MIN(left, at->iov_len);
       at->iov_base = (char *)at->iov_base + part;
@@ -339,15 +352,17 @@ static bool reserve(pogo_link *l, size_t want) {
 static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer *a) {
   size_t have = 0, need = 8;
   while (have < need) {
-    if (!reserve(l, MIN(need, have + KEEP_BUFFER)) || !await(l, POLLIN, how, until)) {
+    if (!reserve(l, MIN(need, have + KEEP_BUFFER) + 1) || !await(l, POLLIN, how, until)) {
       return false;
     }
-    ssize_t k = recv(l->fd, l->in + have, l->cap - have, 0);
+    ssize_t k = recv(l->fd, l->in + have, l->cap - have - 1, 0);
     if (k <= 0) {
       if (k < 0 && (errno == EINTR || errno == EAGAIN || errno == EWOULDBLOCK)) continue;
-      snprintf(l->error, sizeof l->error, "the link to the node was lost: %s", k ? strerror(errno) : "it closed the connection");
+      const char *why = k ? strerror(errno) : "it closed the connection";
+      snprintf(l->error, sizeof l->error, "the link to the node was lost: %s", why);
       return false;
     }
+
     have += (size_t)k;
     if (need == 8 && have >= 8) {
       uint32_t n;
@@ -359,27 +374,37 @@ static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer
       need = 4 + (size_t)n;
     }
   }
+
   if (have > need) { /* one call at a time: more than an answer is no answer */
     snprintf(l->error, sizeof l->error, "the node sent more than an answer");
     return false;
   }
+  l->in[need] = 0; /* PHP's snprintf looks for it even with %.*s */
+
   memcpy(&a->code, l->in + 4, 4);
   a->body = l->in + 8;
   a->len = need - 8;
   return true;
 }
 
-/* A connection that was found broken before all of the request was written is
- * opened anew once, and the call made there: the node does nothing for a part of
- * a frame. After the last byte was written there is no second try. */
-pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_answer *a) {
-  int64_t until = how == POGO_WAIT_DEAF ? now_ms() + DEAF_MS : 0;
+static void begin_call(pogo_link *l) {
   l->stopped = false;
   l->error[0] = 0;
   pogo_link_trim(l);
+}
+
+pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_answer *a) {
+  return pogo_call_until(l, r, how, how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0, a);
+}
+
+/* A connection that was found broken before all of the request was written is
+ * opened anew once, and the call made there: the node does nothing for a part of
+ * a frame. After the last byte was written there is no second try. */
+pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until, pogo_answer *a) {
+  begin_call(l);
   bool fresh = !usable(l);
   for (;;) {
-    if (fresh && !open_link(l, how)) {
+    if (fresh && !open_link(l, how, until)) {
       return POGO_UNSENT;
     }
     if (r->len > POGO_MAX_FRAME) {
@@ -394,6 +419,7 @@ pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_a
     }
     fresh = true;
   }
+
   if (!receive(l, how, until, a)) {
     pogo_link_close(l); /* what comes now would answer the next call */
     return POGO_LOST;
@@ -401,19 +427,14 @@ pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_a
   return POGO_ANSWERED;
 }
 
-static void begin_call(pogo_link *l) {
-  l->stopped = false;
-  l->error[0] = 0;
-  pogo_link_trim(l);
-}
-
 pogo_outcome pogo_call_open(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t milliseconds, pogo_answer *a) {
-  int64_t until = milliseconds ? now_ms() + milliseconds : 0;
+  int64_t until = milliseconds ? pogo_now_ms() + milliseconds : 0;
   begin_call(l);
   if (!usable(l)) {
     snprintf(l->error, sizeof l->error, "the link to the node was lost");
     return POGO_UNSENT;
   }
+
   if (!send_all(l, r, how, until)) {
     pogo_link_close(l);
     return POGO_UNSENT;
@@ -427,12 +448,12 @@ pogo_outcome pogo_call_open(pogo_link *l, pogo_request *r, enum pogo_wait how, i
 
 bool pogo_connect(pogo_link *l, enum pogo_wait how) {
   begin_call(l);
-  return usable(l) || open_link(l, how);
+  return usable(l) || open_link(l, how, 0);
 }
 
 bool pogo_send(pogo_link *l, pogo_request *r, enum pogo_wait how) {
   begin_call(l);
-  if (send_all(l, r, how, how == POGO_WAIT_DEAF ? now_ms() + DEAF_MS : 0)) {
+  if (send_all(l, r, how, how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0)) {
     return true;
   }
   pogo_link_close(l);

@@ -10,23 +10,23 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// errFull is returned when what clients send or have not taken has no more room.
-var errFull = errors.New("front: no room for more bytes of slow clients")
+// errFull is returned when what clients send or have not taken has no more space.
+var errFull = errors.New("front: no space for more bytes of slow clients")
 
 // Bounds of what is kept for clients, all together, in bytes.
 const (
-	mostMemory = 128 << 20
-	mostFiles  = 8 << 30
+	maxMemory = 128 << 20
+	maxFiles  = 8 << 30
 )
 
-// store has room for what clients send and have not taken yet. Each body and each answer
+// store has space for what clients send and have not taken yet. Each body and each answer
 // has some memory first, and then a file without a name, which is gone when it is closed,
 // also by the end of the process.
 type store struct {
 	dir      string // of the files
-	memory   room
-	files    room
-	open     room          // files, by their number
+	memory   quota
+	files    quota
+	open     quota         // files, by their number
 	patience time.Duration // with a client that moves nothing
 }
 
@@ -43,7 +43,7 @@ func newStore(dir string) *store {
 		}
 	}
 	s := &store{dir: dir, patience: patience}
-	s.memory.most, s.files.most = mostMemory, mostFiles
+	s.memory.most, s.files.most = maxMemory, maxFiles
 
 	limit := unix.Rlimit{Cur: 1024}
 	_ = unix.Getrlimit(unix.RLIMIT_NOFILE, &limit) // else the usual one
@@ -51,14 +51,14 @@ func newStore(dir string) *store {
 	return s
 }
 
-// room is a number of bytes that may be taken.
-type room struct {
+// quota is a number of bytes that may be taken.
+type quota struct {
 	most  int64
 	taken atomic.Int64
 }
 
 // take takes n bytes, or none.
-func (r *room) take(n int) bool {
+func (r *quota) take(n int) bool {
 	if r.taken.Add(int64(n)) <= r.most {
 		return true
 	}
@@ -67,9 +67,9 @@ func (r *room) take(n int) bool {
 }
 
 // force takes n bytes in any case.
-func (r *room) force(n int) { r.taken.Add(int64(n)) }
+func (r *quota) force(n int) { r.taken.Add(int64(n)) }
 
-func (r *room) give(n int64) { r.taken.Add(-n) }
+func (r *quota) give(n int64) { r.taken.Add(-n) }
 
 // file makes a file, unless too many are open. drop closes it.
 func (s *store) file() (*os.File, error) {

@@ -33,7 +33,7 @@ func run() error {
 	if err != nil {
 		return err
 	}
-	log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
+	log := slog.New(slog.NewJSONHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
 	return phpext.RunHost(context.Background(), spec, listener, log)
 }
 
@@ -48,9 +48,11 @@ func given() (spec link.HostSpec, listener net.Listener, err error) {
 		}
 		raw = []byte(text)
 	}
+
 	if err := json.Unmarshal(raw, &spec); err != nil {
 		return spec, nil, fmt.Errorf("its specification: %w", err)
 	}
+
 	if spec.Pages == nil {
 		return spec, nil, nil
 	}

@@ -1,5 +1,13 @@
 <?php
 // Every way in which an attempt can end; the payload says which.
+function catchOwn(): void
+{
+    try {
+        throw new Exception('harmless');
+    } catch (Exception) {
+    }
+}
+
 $late = null;
 $handle = static function (string $message) use (&$late): void {
     $job = json_decode($message, true);
@@ -47,8 +55,24 @@ $handle = static function (string $message) use (&$late): void {
         case 'late-throw':
             $late = new LogicException($arg);
             return;
+        case 'late-finally':
+            $late = new LogicException($arg, 1, new Exception('its cause'));
+            return;
+        case 'late-handler':
+            set_exception_handler(static function (): void {
+                catchOwn();
+                exit(255);
+            });
+            $late = new LogicException($arg);
+            return;
+        case 'finally':
+            try {
+                throw new DomainException($arg);
+            } finally {
+                catchOwn();
+            }
         case 'handler':
-            set_exception_handler(static function (Throwable $e): void { echo 'handled ', $e->getMessage(), "\n"; });
+            set_exception_handler(static fn () => catchOwn());
             throw new DomainException($arg);
         case 'echo':
             echo $arg;
@@ -70,7 +94,8 @@ $handle = static function (string $message) use (&$late): void {
             echo set_time_limit((int) $arg) ? 'limit is set' : 'limit is refused', "\n";
             break;
         case 'tell-limits':
-            echo json_encode([ini_get('max_execution_time'), error_get_last(), connection_status(), ob_get_level(), ignore_user_abort(), headers_sent()]), "\n";
+            echo json_encode([ini_get('max_execution_time'), error_get_last(), connection_status(), ob_get_level(),
+                ignore_user_abort(), headers_sent()]), "\n";
             header('X-A: b');
             break;
         case 'nap': // longer than the time limit that the job before has set
@@ -81,11 +106,14 @@ $handle = static function (string $message) use (&$late): void {
             echo json_encode([pcntl_signal(SIGTERM, static fn () => null), pcntl_fork()]), "\n";
             break;
         case 'env':
-            echo json_encode([getenv('COLOUR'), $_SERVER['COLOUR'] ?? null, getenv('APP_BASE_PATH'), $_SERVER['FRANKENPHP_WORKER'] ?? null,
-                $_SERVER['POGO_WORKER'] ?? null, $_SERVER['POGO_ENV'] ?? null, getcwd(), getenv('POGOD_HOST_SPEC')], JSON_UNESCAPED_SLASHES), "\n";
+            echo json_encode([getenv('COLOUR'), $_SERVER['COLOUR'] ?? null, getenv('APP_BASE_PATH'),
+                $_SERVER['FRANKENPHP_WORKER'] ?? null,
+                $_SERVER['POGO_WORKER'] ?? null, $_SERVER['POGO_ENV'] ?? null, getcwd(), getenv('POGOD_HOST_SPEC')],
+                JSON_UNESCAPED_SLASHES), "\n";
             break;
         case 'ini':
-            echo json_encode([ini_get('error_prepend_string'), ini_get('error_append_string'), ini_get('date.timezone'), error_reporting() === (E_ALL & ~E_NOTICE)], JSON_UNESCAPED_SLASHES), "\n";
+            echo json_encode([ini_get('error_prepend_string'), ini_get('error_append_string'), ini_get('date.timezone'),
+                error_reporting() === (E_ALL & ~E_NOTICE)], JSON_UNESCAPED_SLASHES), "\n";
             break;
         case 'segv':
             exec('kill -SEGV ' . getmypid());
@@ -102,7 +130,13 @@ $handle = static function (string $message) use (&$late): void {
 };
 while (frankenphp_handle_request($handle)) {
     if ($late instanceof Throwable) {
-        throw $late;
+        try {
+            throw $late;
+        } finally {
+            if ($late->getPrevious()) {
+                catchOwn();
+            }
+        }
     }
     if ($late) {
         echo 'late: ', pogo_queue_ack($late['queue'], $late['id']), "\n";

@@ -7,7 +7,7 @@ import (
 
 // A path of many parts that look like scripts costs no more for being longer.
 func TestLongPathOfScripts(t *testing.T) { // alone, for it counts allocations: each look at the disk has some
-	h := New(siteRoot(t), "index.php", told{}, discard())
+	h := New(siteRoot(t), "index.php", echoRunner{}, discard())
 	cost := func(parts int) float64 {
 		p := strings.Repeat("/a.php", parts)
 		return testing.AllocsPerRun(1, func() { h.find(p) })
