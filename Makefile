@@ -70,6 +70,10 @@ test-go: ## the tests without PHP and without C
 test-php: build ## the tests with PHP
 	$(GO_PHP) test -count=1 -timeout 30m ./phpext/... ./cluster_test
 
+.PHONY: test-laravel
+test-laravel: build ## the Laravel package, with Debian 13's Laravel; not a part of make test (LARAVEL_SUITE=sid)
+	scripts/test-laravel.sh
+
 .PHONY: test-race
 test-race: ## the packages without C under the race detector
 	CGO_ENABLED=1 $(GO) test -race -timeout 30m $$($(GO) list ./... | grep -E '$(RACE)')
@@ -111,6 +115,10 @@ bench-php: build ## pushes, job cycles, dispatches and events from PHP, beside t
 	$(GO_PHP) test -c -o bin/bench.test ./cluster_test
 	cd cluster_test && POGOD_BIN=$(CURDIR)/bin/pogod ../scripts/rounds.sh $(ROUNDS) ../bin/bench.test | tee ../bin/bench-php-$(VERSION).txt
 	"$$(scripts/tool.sh benchstat)" bin/bench-php-$(VERSION).txt
+
+.PHONY: bench-laravel
+bench-laravel: build ## Laravel's jobs beside redis-server with php-redis, which are to be installed (ROUNDS=5)
+	scripts/test-laravel.sh bench $(ROUNDS)
 
 .PHONY: bench-web
 bench-web: build ## pages in both modes beside nginx with php-fpm, which are to be installed, in interleaved rounds (ROUNDS=5)

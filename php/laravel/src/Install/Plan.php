@@ -1,0 +1,80 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Install;
+
+/**
+ * What pogod:install is going to write and to say. Nothing is written before all of it is known.
+ *
+ * @internal
+ */
+final class Plan
+{
+    /** The text of pogod.toml. */
+    public string $toml;
+
+    /** @var array<string, string> values for .env */
+    public array $env = ['QUEUE_CONNECTION' => 'pogod'];
+
+    /** @var array<string, string> secrets, by the file in which pogod reads each */
+    public array $secrets = [];
+
+    /** @var list<string> what is left for a person to do */
+    public array $todo = [];
+
+    public function __construct()
+    {
+        $this->toml = self::stub('pogod.toml');
+    }
+
+    public static function stub(string $name): string
+    {
+        return file_get_contents(__DIR__ . "/../../stubs/$name");
+    }
+
+    /** @param list<string> $queues the most urgent first */
+    public function addWorker(string $name, array $queues, array $keys): void
+    {
+        $this->addTable('[[worker]]', [
+            'name' => $name,
+            'script' => 'queue-worker.php',
+            'queues' => array_values(array_unique(['failures', ...$queues])),
+        ] + $keys);
+    }
+
+    public function addQueue(string $name, array $keys): void
+    {
+        $this->addTable('[queue.' . self::encode($name) . ']', $keys);
+    }
+
+    /** The secret stays out of pogod.toml, which is meant for version control. */
+    public function addWebSocketApp(string $id, string $key, string $secret, array $keys = []): void
+    {
+        $file = 'storage/pogod-' . rawurlencode($id) . '.key';
+        $this->secrets[$file] = $secret;
+        $this->todo[] = "Deploy $file as you deploy .env: it holds the secret of the WebSockets.";
+
+        $this->addTable('[[websocket.app]]', ['id' => $id, 'key' => $key, 'secret_file' => $file] + $keys);
+    }
+
+    /** Keys whose value is null are left out. */
+    private function addTable(string $header, array $keys): void
+    {
+        $this->toml .= "\n$header\n" . implode("\n", self::pairs($keys)) . "\n";
+    }
+
+    private static function pairs(array $keys): array
+    {
+        return collect($keys)->whereNotNull()->map(fn ($value, $key) => "$key = " . self::encode($value))->all();
+    }
+
+    private static function encode(mixed $value): string
+    {
+        return match (true) {
+            !is_array($value) => json_encode($value, JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE),
+            array_is_list($value) => '[' . implode(', ', array_map(self::encode(...), $value)) . ']',
+            default => '{ ' . implode(', ', self::pairs($value)) . ' }',
+        };
+    }
+}

@@ -1,0 +1,29 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel;
+
+use RuntimeException;
+
+/** pogod has refused a call, or could not be asked. getCode() is one of the constants. */
+final class PogodException extends RuntimeException
+{
+    public const QUEUE_FULL = 0;
+    public const UNAVAILABLE = 2;
+    public const TOO_LARGE = 3;
+    public const SHUTTING_DOWN = 4;
+    /** The only code after which a push may still have taken place. */
+    public const FAILED = 5;
+    public const UNKNOWN_QUEUE = 6;
+
+    public static function unlessExtensionIsLoaded(): void
+    {
+        if (!function_exists('pogo_queue_push_with')) {
+            throw new self(
+                'This PHP cannot talk to pogod. Run `pogod php artisan ...`, or load pogo.so in php.ini.',
+                self::UNAVAILABLE,
+            );
+        }
+    }
+}

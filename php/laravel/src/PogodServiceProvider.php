@@ -1,0 +1,97 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel;
+
+use Illuminate\Broadcasting\BroadcastManager;
+use Illuminate\Console\Events\CommandFinished;
+use Illuminate\Queue\Events\QueuePaused;
+use Illuminate\Queue\Events\QueueResumed;
+use Illuminate\Queue\QueueManager;
+use Illuminate\Support\ServiceProvider;
+use Pogod\Laravel\Install\InstallCommand;
+use Pogod\Laravel\Queue\Connector;
+use Pogod\Laravel\Queue\FailedJobs;
+
+/** Adds the queue connection and the broadcaster "pogod". Nothing changes until the application chooses them. */
+final class PogodServiceProvider extends ServiceProvider
+{
+    public function register(): void
+    {
+        $this->registerQueue();
+        $this->registerBroadcaster();
+    }
+
+    public function boot(): void
+    {
+        $this->commands(InstallCommand::class);
+        $this->forwardPauses();
+        $this->warnOfRestart();
+    }
+
+    private function registerQueue(): void
+    {
+        $this->setDefaults('queue.connections.pogod', ['driver' => 'pogod', 'queue' => 'default']);
+
+        $this->callAfterResolving('queue', function (QueueManager $queues) {
+            $queues->addConnector('pogod', fn () => new Connector());
+        });
+
+        $this->app->extend('queue.failer', function ($stock) {
+            $connection = config('queue.default');
+
+            return Connector::drives($connection) ? new FailedJobs($connection, $stock) : $stock;
+        });
+    }
+
+    private function registerBroadcaster(): void
+    {
+        $this->setDefaults('broadcasting.connections.pogod', [
+            'driver' => 'pogod',
+            'app_id' => env('REVERB_APP_ID'),
+            'key' => env('REVERB_APP_KEY'),
+            'secret' => env('REVERB_APP_SECRET'),
+        ]);
+
+        $this->callAfterResolving(BroadcastManager::class, function (BroadcastManager $broadcasters) {
+            $broadcasters->extend('pogod', fn ($app, array $config) => new PogodBroadcaster(
+                (string) $config['app_id'],
+                (string) $config['key'],
+                (string) $config['secret'],
+            ));
+        });
+    }
+
+    /** What config/ says, or config:cache has kept, goes first. */
+    private function setDefaults(string $key, array $defaults): void
+    {
+        config([$key => config($key, []) + $defaults]);
+    }
+
+    /** Makes queue:pause and queue:resume pogod's own. A pause that ends by itself is left to the workers. */
+    private function forwardPauses(): void
+    {
+        $this->app['events']->listen(QueuePaused::class, function (QueuePaused $event) {
+            if (Connector::drives($event->connection) && $event->ttl === null) {
+                $this->app['queue']->connection($event->connection)->pause($event->queue);
+            }
+        });
+
+        $this->app['events']->listen(QueueResumed::class, function (QueueResumed $event) {
+            if (Connector::drives($event->connection)) {
+                $this->app['queue']->connection($event->connection)->resume($event->queue);
+            }
+        });
+    }
+
+    /** A deployment that counts on queue:restart would leave the old code running. */
+    private function warnOfRestart(): void
+    {
+        $this->app['events']->listen(CommandFinished::class, function (CommandFinished $event) {
+            if ($event->command === 'queue:restart' && Connector::drives(config('queue.default'))) {
+                $event->output->writeln("  This restarts only queue:work. For pogod's workers: pogod php reload");
+            }
+        });
+    }
+}

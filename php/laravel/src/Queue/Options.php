@@ -1,0 +1,83 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Queue;
+
+/**
+ * Turns what a Laravel payload says into the options of a push. They let the node act for a job whose PHP is gone.
+ *
+ * @internal
+ */
+final class Options
+{
+    /** Where the node is not told the tries, the worker counts them: the queue's limit must not come first. */
+    private const DEFAULTS = ['max_attempts' => 0];
+
+    private const MOST_WAITS = 100;
+    private const YEAR = 365 * 24 * 3600;
+
+    public static function of(string $payload): array
+    {
+        $job = json_decode($payload, true);
+        if (!isset($job['job'])) {
+            return [];
+        }
+
+        $options = ['tags' => self::tags($job)];
+        $tries = empty($job['retryUntil']) ? min((int) ($job['maxTries'] ?? 0), 999_999) : 0;
+        if ($tries > 0) {
+            $options['max_attempts'] = $tries + 1; // Laravel fails a released job at the delivery after its last try
+            $options['max_crashes'] = $tries;
+        }
+        if (isset($job['timeout'])) {
+            $options['timeout'] = self::seconds($job['timeout']) ?: self::YEAR; // Laravel's 0 is no limit
+        }
+        if (isset($job['backoff'])) {
+            $options['backoff'] = self::backoff((string) $job['backoff'], $tries);
+        }
+
+        return $options + self::DEFAULTS;
+    }
+
+    /**
+     * The options and tags that all have, for jobs that go into one commit.
+     *
+     * @param non-empty-list<array> $all
+     */
+    public static function shared(array $all): array
+    {
+        $shared = array_uintersect_assoc(...[...$all, fn ($a, $b) => $a <=> $b]);
+        $shared['tags'] = array_values(array_intersect(...array_column($all, 'tags')));
+
+        return $shared + self::DEFAULTS;
+    }
+
+    /** The job's name and its own tags, cut to what pogod takes: no push is to fail for a tag. */
+    private static function tags(array $job): array
+    {
+        return collect([$job['displayName'] ?? '', ...(array) ($job['tags'] ?? [])])
+            ->filter(fn ($tag) => is_scalar($tag) && (string) $tag !== '')
+            ->map(fn ($tag) => mb_strcut((string) $tag, 0, 128))
+            ->uniqueStrict()
+            ->take(16)
+            ->values()
+            ->all();
+    }
+
+    /** After the last try there is no wait, for the job only comes back to be failed. */
+    private static function backoff(string $backoff, int $tries): array
+    {
+        $waits = array_map(self::seconds(...), explode(',', $backoff));
+        if ($tries > 0 && $tries <= self::MOST_WAITS) {
+            $waits = [...array_slice(array_pad($waits, $tries, end($waits)), 0, $tries - 1), 0];
+        }
+
+        return array_slice($waits, 0, self::MOST_WAITS);
+    }
+
+    private static function seconds(mixed $value): int
+    {
+        return max(0, min((int) $value, self::YEAR));
+    }
+}

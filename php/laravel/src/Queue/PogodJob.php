@@ -1,0 +1,147 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Queue;
+
+use Illuminate\Container\Container;
+use Illuminate\Contracts\Queue\Job as JobContract;
+use Illuminate\Queue\Jobs\Job;
+use Pogod\Laravel\PogodException;
+
+/** One delivery of a job. It is settled once: acked, released or failed. */
+final class PogodJob extends Job implements JobContract
+{
+    /** How many more deliveries a job gets for a failed() that did not come back. */
+    private const CALLS_OF_FAILED = 10;
+
+    /** The delivery's id, until it is settled. */
+    private ?string $lease;
+
+    private bool $failing = false;
+
+    private array $decoded;
+
+    /** @param array{id: ?string, job: string, queue: string, payload: string, attempts: int} $delivery */
+    public function __construct(Container $container, string $connectionName, private readonly array $delivery)
+    {
+        $this->container = $container;
+        $this->connectionName = $connectionName;
+        $this->queue = $delivery['queue'];
+        $this->lease = $delivery['id'];
+    }
+
+    /** The id that `pogod queue show` takes. */
+    public function getJobId(): string
+    {
+        return $this->delivery['job'];
+    }
+
+    public function getRawBody(): string
+    {
+        return $this->delivery['payload'];
+    }
+
+    public function payload(): array
+    {
+        return $this->decoded ??= parent::payload();
+    }
+
+    /** Every delivery counts, also one that lost its node: a job with one try never runs twice. */
+    public function attempts(): int
+    {
+        return $this->delivery['attempts'] + ($this->payload()['attempts'] ?? 0);
+    }
+
+    /** Lets the attempt run for so many seconds from now on. False: the job was cancelled, or is another's. */
+    public function touch(int $seconds): bool
+    {
+        return $this->lease !== null && pogo_queue_touch($this->queue, $this->lease, $seconds) === Node::ACCEPTED;
+    }
+
+    public function delete(): void
+    {
+        parent::delete();
+
+        if (!$this->hasFailed()) {
+            $this->settle(pogo_queue_ack(...));
+        } elseif (!$this->failing) {
+            $this->settle(pogo_queue_fail(...), Reason::of(null));
+        }
+    }
+
+    public function release($delay = 0): void
+    {
+        parent::release($delay);
+
+        $this->settle(pogo_queue_release(...), max(0, $this->secondsUntil($delay)));
+    }
+
+    /** The node is told last. So if PHP ends before failed() has returned, the job or its notice comes again. */
+    public function fail($e = null): void
+    {
+        $tellNode = fn () => $this->settle(pogo_queue_fail(...), Reason::of($e));
+        if ($this->keepsComingBack()) {
+            $tellNode();
+        }
+
+        $this->failing = true;
+        try {
+            parent::fail($e);
+        } finally {
+            $tellNode();
+        }
+    }
+
+    /** Puts back a job that has not begun, without using up a try: pushes a copy, then acks this one. */
+    public function postpone(int $seconds): void
+    {
+        $copy = ['attempts' => $this->attempts() - 1] + $this->payload();
+        $copy = json_encode($copy, JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR);
+        $answer = pogo_queue_push_with($this->queue, $copy, ['delay' => $seconds] + Options::of($copy));
+        Node::expect("postpone job {$this->getJobId()}", $answer);
+
+        $this->delete();
+    }
+
+    /** @return array{outcome: string, reason: string}|null the attempt before this one, as the node has kept it */
+    public function previousAttempt(): ?array
+    {
+        if ($this->delivery['attempts'] === 1) {
+            return null;
+        }
+
+        foreach (Node::jobs($this->queue, 'reserved') as $job) {
+            if ($job['id'] === $this->getJobId()) {
+                return array_pop($job['history']);
+            }
+        }
+
+        return null;
+    }
+
+    /** True for a job that is delivered again and again only to be failed: its failed() may be what ends PHP. */
+    private function keepsComingBack(): bool
+    {
+        return $this->getResolvedJob() === null && $this->attempts() > (int) $this->maxTries() + self::CALLS_OF_FAILED;
+    }
+
+    /** A refusal is reported and not thrown: Laravel would take it for an error of the job. */
+    private function settle(callable $call, mixed ...$arguments): void
+    {
+        if ($this->lease === null) {
+            return;
+        }
+
+        $code = $call($this->queue, $this->lease, ...$arguments);
+        $this->lease = null;
+
+        if ($code !== Node::ACCEPTED) {
+            report(new PogodException(
+                "pogod did not take the outcome of job {$this->getJobId()} of [$this->queue], code $code: "
+                . 'its time was up, or its node was lost. The job may be delivered again.',
+                $code,
+            ));
+        }
+    }
+}

@@ -1,0 +1,147 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Queue;
+
+use BackedEnum;
+use Illuminate\Contracts\Queue\ClearableQueue;
+use Illuminate\Contracts\Queue\Queue as QueueContract;
+use Illuminate\Queue\Queue;
+use Pogod\Laravel\PogodException;
+use UnitEnum;
+
+/** The queue connection. A push that returns is on disk; any other throws a PogodException. */
+final class PogodQueue extends Queue implements QueueContract, ClearableQueue
+{
+    use InspectsJobs;
+    use PushesInBulk;
+
+    /** Seconds that queue:work gets after a job's time-out to fail the job, before the node takes it back. */
+    private const TIME_TO_FAIL = 10;
+
+    public function __construct(private readonly string $default, bool $afterCommit)
+    {
+        PogodException::unlessExtensionIsLoaded();
+
+        $this->dispatchAfterCommit = $afterCommit;
+    }
+
+    public function push($job, $data = '', $queue = null)
+    {
+        return $this->later(null, $job, $data, $queue);
+    }
+
+    public function later($delay, $job, $data = '', $queue = null)
+    {
+        $payload = $this->createPayload($job, $this->getQueue($queue), $data, $delay);
+        $push = fn () => $this->pushRaw($payload, $queue, ['delay' => $this->delayInSeconds($delay)]);
+
+        return $this->enqueueUsing($job, $payload, $queue, $delay, $push);
+    }
+
+    /**
+     * @param array $options those of pogo_queue_push_with; they go before what the payload says
+     *
+     * @return string pogod's id of the job
+     */
+    public function pushRaw($payload, $queue = null, array $options = []): string
+    {
+        $queue = $this->getQueue($queue);
+        $answer = pogo_queue_push_with($queue, $payload, $options + Options::of($payload));
+
+        return Node::expect("push to [$queue]", $answer)['id'];
+    }
+
+    public function pop($queue = null): ?PogodJob
+    {
+        $queue = $this->getQueue($queue);
+
+        while ($delivery = json_decode(pogo_queue_reserve([$queue]), true)) {
+            $job = $this->jobOf($delivery);
+            if ($job?->timeout() > 0) {
+                $job->touch((int) $job->timeout() + self::TIME_TO_FAIL);
+            }
+            if ($job) {
+                return $job;
+            }
+        }
+
+        Node::status($queue); // throws without a node, which would look like an empty queue
+
+        return null;
+    }
+
+    /**
+     * Makes a job of a delivery. One that holds no work for Laravel is settled here, and gives null.
+     *
+     * @internal
+     */
+    public function jobOf(array $delivery): ?PogodJob
+    {
+        $payload = json_decode($delivery['payload'], true);
+
+        if (FailureNotice::is($payload)) {
+            if (!FailureNotice::isNews($payload)) {
+                pogo_queue_ack($delivery['queue'], $delivery['id']);
+
+                return null;
+            }
+            $delivery['payload'] = FailureNotice::asJob($payload);
+        } elseif (!is_string($payload['job'] ?? null)) {
+            pogo_queue_fail($delivery['queue'], $delivery['id'], 'the payload is not a Laravel job');
+
+            return null;
+        }
+
+        return new PogodJob($this->container, $this->connectionName, $delivery);
+    }
+
+    /** Deletes the jobs that wait, and counts them. Those that run go on. */
+    public function clear($queue = null): int
+    {
+        if ($this->size($queue) === 0) {
+            return 0; // also a queue that no push has made yet
+        }
+        $queue = $this->getQueue($queue);
+
+        return Node::expect("clear [$queue]", pogo_queue_clear($queue))['count'];
+    }
+
+    /** Stops the queue's deliveries on all nodes. It still takes pushes. */
+    public function pause($queue = null): void
+    {
+        $queue = $this->getQueue($queue);
+        Node::expect("pause [$queue]", pogo_queue_pause($queue));
+    }
+
+    public function resume($queue = null): void
+    {
+        $queue = $this->getQueue($queue);
+        Node::expect("resume [$queue]", pogo_queue_resume($queue));
+    }
+
+    public function getQueue($queue): string
+    {
+        $name = (string) match (true) {
+            $queue instanceof BackedEnum => $queue->value,
+            $queue instanceof UnitEnum => $queue->name,
+            default => $queue ?: $this->default,
+        };
+
+        return method_exists($this, 'resolveQueue') ? $this->resolveQueue($name) : $name; // Queue::forward()
+    }
+
+    /** Tags go into the payload, so that a job keeps them through queue:retry. */
+    protected function createObjectPayload($job, $queue): array
+    {
+        $hasTags = method_exists($job, 'tags') && is_callable([$job, 'tags']);
+
+        return parent::createObjectPayload($job, $queue) + ($hasTags ? ['tags' => $job->tags()] : []);
+    }
+
+    private function delayInSeconds($delay): int
+    {
+        return max(0, $this->secondsUntil($delay ?? 0));
+    }
+}

@@ -1,0 +1,90 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Queue;
+
+use Generator;
+use Illuminate\Queue\Attributes\Delay;
+use Illuminate\Support\Collection;
+
+/** The part of PogodQueue that pushes many jobs in one commit. Batches use it. */
+trait PushesInBulk
+{
+    // The limits of pogo_queue_push_many. Quoting can double the bytes.
+    private const JOBS_IN_COMMIT = 1000;
+    private const TAGS_IN_COMMIT = 4000;
+    private const BYTES_IN_COMMIT = 7 << 20;
+
+    public function bulk($jobs, $data = '', $queue = null): void
+    {
+        $queue = $this->getQueue($queue);
+        $hasDatabase = $this->container->bound('db.transactions');
+
+        [$afterCommit, $now] = Collection::wrap($jobs)
+            ->map(fn ($job) => $this->preparePush($job, $data, $queue))
+            ->partition(fn (array $push) => $hasDatabase && $this->shouldDispatchAfterCommit($push['job']));
+
+        $this->pushAll($queue, $now);
+        if ($afterCommit->isNotEmpty()) {
+            $this->container['db.transactions']->addCallback(fn () => $this->pushAll($queue, $afterCommit));
+        }
+    }
+
+    private function preparePush($job, $data, string $queue): array
+    {
+        $delay = is_object($job) && class_exists(Delay::class)
+            ? $this->getAttributeValue($job, Delay::class, 'delay')
+            : $job->delay ?? null;
+        $payload = $this->createPayload($job, $queue, $data, $delay);
+        $options = ['delay' => $this->delayInSeconds($delay)] + Options::of($payload);
+
+        return compact('job', 'queue', 'payload', 'delay', 'options');
+    }
+
+    /** A commit has one set of options. Workers make up for those that it leaves out, but for these two. */
+    private function pushAll(string $queue, Collection $pushes): void
+    {
+        $times = fn (array $push) => $push['options']['delay'] . '/' . ($push['options']['timeout'] ?? '');
+
+        foreach ($pushes->groupBy($times) as $group) {
+            $options = Options::shared($group->pluck('options')->all());
+            foreach ($this->splitIntoCommits($group, count($options['tags'])) as $commit) {
+                $this->commit($queue, $commit, $options);
+            }
+        }
+    }
+
+    /** @return Generator<non-empty-list<array>> */
+    private function splitIntoCommits(Collection $pushes, int $tags): Generator
+    {
+        $most = min(self::JOBS_IN_COMMIT, intdiv(self::TAGS_IN_COMMIT, max($tags, 1)));
+
+        [$commit, $bytes] = [[], 0];
+        foreach ($pushes as $push) {
+            $size = strlen($push['payload']);
+            if ($commit && (count($commit) === $most || $bytes + $size > self::BYTES_IN_COMMIT)) {
+                yield $commit;
+                [$commit, $bytes] = [[], 0];
+            }
+            $commit[] = $push;
+            $bytes += $size;
+        }
+
+        yield $commit;
+    }
+
+    /** The events get their arguments by name, because versions of Laravel want different ones. */
+    private function commit(string $queue, array $pushes, array $options): void
+    {
+        foreach ($pushes as $push) {
+            $this->container->call($this->raiseJobQueueingEvent(...), $push);
+        }
+
+        $answer = pogo_queue_push_many($queue, array_column($pushes, 'payload'), $options);
+
+        foreach (Node::expect("push to [$queue]", $answer)['ids'] as $i => $id) {
+            $this->container->call($this->raiseJobQueuedEvent(...), ['jobId' => $id] + $pushes[$i]);
+        }
+    }
+}

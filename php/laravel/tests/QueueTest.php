@@ -1,0 +1,169 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests;
+
+use App\Ledger;
+use App\Step;
+use Illuminate\Queue\Events\JobQueued;
+use Illuminate\Queue\Jobs\InspectedJob;
+use Illuminate\Support\Facades\DB;
+use Illuminate\Support\Facades\Event;
+use Illuminate\Support\Facades\Queue;
+use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Tests\Support\TestCase;
+
+/** The contract of a queue connection, on a node without workers. */
+final class QueueTest extends TestCase
+{
+    protected function setUp(): void
+    {
+        $this->serve(workers: 0, tomlChanges: ['[[schedule]]' => "[queue.small]\nmax_messages = 2\n[[schedule]]"]);
+    }
+
+    public function testJobsGoThroughTheirStates(): void
+    {
+        $this->assertNull(Queue::pop('new'));
+        $this->assertSame([0, 0], [Queue::size('new'), Queue::clear('new')]);
+        $this->assertNull(Queue::creationTimeOfOldestPendingJob());
+
+        $first = Queue::push(new Step('first'));
+        $second = Queue::later(now()->subHour(), new Step('overdue'));
+        Queue::later(now()->addHour(), new Step('later'));
+        Queue::pushOn('other', new Step('elsewhere'));
+        $job = Queue::pop();
+        $this->assertSame([$first, 1], [$job->getJobId(), $job->attempts()]);
+        $this->assertSame([1, 1, 1], [Queue::pendingSize(), Queue::delayedSize(), Queue::reservedSize()]);
+        $this->assertSame([3, 4], [Queue::size(), Queue::totalSize()]);
+        $this->assertSame(intdiv((int) $second, 1000), Queue::creationTimeOfOldestPendingJob());
+
+        $job->release();
+        Queue::pop()->release(3600);
+        $job = Queue::pop();
+        $this->assertSame([$first, 2], [$job->getJobId(), $job->attempts()]);
+
+        $job->delete();
+        $this->assertSame([2, 2, 0], [Queue::delayedSize(), Queue::clear(), Queue::size()]);
+    }
+
+    public function testListsJobs(): void
+    {
+        class_exists(InspectedJob::class) || $this->markTestSkipped('This Laravel lists no jobs.');
+
+        Queue::push(new Step('now'));
+        Queue::laterOn('other', 3600, new Step('later'));
+
+        $this->assertSame([Step::class], Queue::pendingJobs()->pluck('name')->all());
+        $this->assertSame(['other'], Queue::allDelayedJobs()->pluck('queue')->all());
+        $this->assertCount(0, Queue::reservedJobs('new'));
+    }
+
+    public function testPausedQueueHandsOutNothing(): void
+    {
+        Queue::connection()->pause();
+        Queue::push(new Step('waits'));
+        $this->assertNull(Queue::pop());
+
+        Queue::connection()->resume();
+        $this->assertNotNull(Queue::pop());
+    }
+
+    public function testEveryRefusalThrows(): void
+    {
+        $code = fn (callable $action) => $this->thrownBy($action)->getCode();
+        $this->assertSame(PogodException::TOO_LARGE, $code(fn () => Queue::push(new Step(str_repeat('x', 1 << 20)))));
+
+        $this->server->kill();
+        $this->assertSame(PogodException::UNAVAILABLE, $code(fn () => Queue::size()));
+        $this->assertSame(PogodException::UNAVAILABLE, $code(fn () => Queue::push(new Step('lost'))));
+        $this->assertSame(PogodException::UNAVAILABLE, $code(fn () => Queue::pop()));
+    }
+
+    public function testSaysWhenTheExtensionIsMissing(): void
+    {
+        $e = $this->thrownBy(fn () => $this->project->run(readlink('/proc/self/exe') . ' artisan shop:push'));
+
+        $this->assertStringContainsString('Run `pogod php artisan', $e->getMessage());
+    }
+
+    public function testAckThatIsRefusedIsReported(): void
+    {
+        $id = Queue::push(new Step('done'));
+        $job = Queue::pop();
+        $this->server->kill();
+        $job->delete();
+
+        $this->assertStringContainsString("the outcome of job $id", $this->project->read('storage/logs/laravel.log'));
+    }
+
+    public function testBulkPushesAllOrNone(): void
+    {
+        $announced = collect();
+        Event::listen(fn (JobQueued $event) => $announced->push($event->id));
+        $jobs = [new Step('a', tries: 2, labels: ['a', 'all']), new Step('b', labels: ['all']), new Step('c')];
+
+        $this->assertInstanceOf(PogodException::class, $this->thrownBy(fn () => Queue::bulk($jobs, '', 'small')));
+        $this->assertSame(0, Queue::size('small'));
+
+        Queue::bulk(array_slice($jobs, 0, 2), '', 'small');
+        $ready = $this->jobs('ready', 'small');
+        $this->assertSame(array_column($ready, 'id'), $announced->all());
+        $this->assertEqualsCanonicalizing([Step::class, 'all'], $ready[0]['tags']);
+    }
+
+    public function testBulkSplitsWhatOneCommitCannotHold(): void
+    {
+        Queue::bulk([]);
+        Queue::bulk([...array_fill(0, 1001, new Step('many')), new Step('later', delay: 3600)]);
+        Queue::bulk(array_fill(0, 300, new Step('tagged', labels: [str_repeat('é', 99), ...range(1, 20)])));
+        Queue::bulk(array_fill(0, 17, new Step(str_repeat('"', 500_000))));
+
+        $this->assertSame([1318, 1], [Queue::pendingSize(), Queue::delayedSize()]);
+    }
+
+    public function testAfterCommit(): void
+    {
+        foreach (['rollBack' => 1, 'commit' => 3] as $end => $size) {
+            DB::beginTransaction();
+            dispatch(new Step('single'))->afterCommit();
+            Queue::bulk([new Step('bulk', afterCommit: true), new Step('at once')]);
+            $this->assertSame(1, Queue::size());
+
+            DB::$end();
+            $this->assertSame($size, Queue::clear());
+        }
+    }
+
+    public function testReleaseWithoutTriesNeedsNoNotice(): void
+    {
+        Queue::push(new Step('job', 'release', tries: 1));
+        $this->artisan('queue:work --max-jobs=2');
+
+        $this->assertSame(['release', 'MaxAttemptsExceededException'], Ledger::of('job'));
+    }
+
+    public function testPagesPushUnderPhpFpm(): void
+    {
+        $fpm = sprintf('/usr/sbin/php-fpm%d.%d', PHP_MAJOR_VERSION, PHP_MINOR_VERSION);
+        is_file($fpm) || $this->markTestSkipped('php-fpm is not installed.');
+
+        [$dir, $extension] = [$this->project->dir, dirname(__DIR__, 3) . '/bin/pogo.so'];
+        $this->project->write('fpm.conf', "error_log = $dir/storage/logs/fpm.log\n[shop]\nlisten = $dir/fpm.sock\n"
+            . "pm = static\npm.max_children = 1\nenv[DISTRIBUTION] = \$DISTRIBUTION\n");
+        $master = $this->project->start("$fpm -FRy fpm.conf -d extension=$extension -d pogo.socket=\$POGOD_SOCKET");
+        $socket = $this->project->await('php-fpm listens', fn () => @stream_socket_client("unix://$dir/fpm.sock"));
+
+        // One request of FastCGI: its beginning, its variables, and an empty body.
+        $pair = fn ($name, $value) => pack('CC', strlen($name), strlen($value)) . $name . $value;
+        $variables = $pair('REQUEST_METHOD', 'GET') . $pair('SCRIPT_FILENAME', "$dir/public/index.php");
+        foreach ([[1, pack('nx6', 1)], [4, $variables], [4, ''], [5, '']] as [$type, $body]) {
+            fwrite($socket, pack('CCnnx2', 1, $type, 1, strlen($body)) . $body);
+        }
+        $answer = stream_get_contents($socket);
+        $master->stop();
+
+        $this->assertStringContainsString('queued', $answer);
+        $this->assertStringContainsString('fpm-fcgi', Queue::pop()->getRawBody());
+    }
+}

@@ -1,0 +1,60 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests\Support;
+
+use PHPUnit\Framework\Assert;
+
+/** A WebSocket to the hub, with as much of the protocol as short text messages need. */
+final class Browser
+{
+    public readonly string $id;
+    private $socket;
+
+    public function __construct(Server $server)
+    {
+        $key = config('broadcasting.connections.pogod.key');
+        $this->socket = stream_socket_client("tcp://$server->host:8080");
+        fwrite($this->socket, "GET /app/$key?protocol=7 HTTP/1.1\r\nHost: shop\r\n"
+            . "Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
+            . 'Sec-WebSocket-Key: ' . base64_encode(random_bytes(16)) . "\r\n\r\n");
+        stream_get_line($this->socket, 4096, "\r\n\r\n");
+
+        $this->id = $this->expect('pusher:connection_established')['socket_id'];
+    }
+
+    public static function firstWithEvent(self ...$browsers): self
+    {
+        $sockets = array_column($browsers, 'socket');
+        Assert::assertGreaterThan(0, stream_select($sockets, $write, $except, 60));
+
+        return $browsers[array_key_first($sockets)];
+    }
+
+    public function subscribe(string $channel, array $signature = []): array
+    {
+        $this->send('pusher:subscribe', ['channel' => $channel] + $signature);
+
+        return $this->expect('pusher_internal:subscription_succeeded');
+    }
+
+    public function send(string $event, array $data): void
+    {
+        $text = str_pad(json_encode(compact('event', 'data')), 126);
+        fwrite($this->socket, pack('CCnN', 0x81, 0x80 | 126, strlen($text), 0) . $text); // a mask of zeros
+    }
+
+    /** Returns the data of the next event, which must be this one. */
+    public function expect(string $event): array
+    {
+        do {
+            $length = ord(stream_get_contents($this->socket, 2)[1]);
+            $length = $length < 126 ? $length : unpack('n', stream_get_contents($this->socket, 2))[1];
+            $message = json_decode(stream_get_contents($this->socket, $length), true);
+        } while (($message['event'] ?? 'pusher:ping') === 'pusher:ping');
+        Assert::assertSame($event, $message['event'], json_encode($message));
+
+        return is_array($message['data']) ? $message['data'] : json_decode($message['data'], true);
+    }
+}

@@ -1,0 +1,62 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests\Support;
+
+use Symfony\Component\Process\Process;
+
+/** A pogod node of a project. It has the usual ports at a loopback address of its own. */
+final class Server
+{
+    public readonly string $host;
+    public Process $process;
+    private readonly array $env;
+
+    public function __construct(private readonly Project $project, private readonly string $data = '.pogod')
+    {
+        $this->host = '127.' . random_int(1, 254) . '.' . random_int(1, 254) . '.' . random_int(1, 254);
+        $this->env = [
+            'POGOD_SOCKET' => false,
+            'POGOD_DATA_DIR' => $data,
+            'POGOD_WEB_PROCESSES' => 1,
+            'POGOD_WEB_LISTEN' => "$this->host:8080",
+            'POGOD_WEBSOCKET_LISTEN' => "$this->host:8081",
+            'POGOD_ADMIN_LISTEN' => "$this->host:8082",
+            'POGOD_CLUSTER_LISTEN' => "$this->host:8083",
+        ];
+    }
+
+    public function start(string $command = 'pogod serve'): self
+    {
+        $this->process = $this->project->start("env $command", $this->env);
+        $this->project->await('the node is ready', fn () => @file_get_contents("http://$this->host:8082/readyz"));
+
+        return $this;
+    }
+
+    /** Makes it the node of this process, as soon as the one before has ended. */
+    public function connect(): self
+    {
+        $this->project->run("ln -sf \"\$PWD/$this->data/pogod.sock\" \"\$POGOD_SOCKET\"");
+        $this->project->await('the node answers', fn () => json_decode(pogo_queue_status())->ready);
+
+        return $this;
+    }
+
+    public function run(string $command): string
+    {
+        return $this->project->run($command, $this->env);
+    }
+
+    public function members(): array
+    {
+        return json_decode($this->run('pogod cluster members --json'), true)['members'];
+    }
+
+    public function kill(): void
+    {
+        $this->process->signal(9);
+        $this->project->await('the node has ended', fn () => !$this->process->isRunning());
+    }
+}

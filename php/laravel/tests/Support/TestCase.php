@@ -1,0 +1,67 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests\Support;
+
+use Illuminate\Support\Facades\Queue;
+use Pogod\Laravel\Queue\Node;
+use Throwable;
+
+abstract class TestCase extends \PHPUnit\Framework\TestCase
+{
+    protected Project $project;
+    protected Server $server;
+
+    protected function tearDown(): void
+    {
+        ($this->project ?? null)?->close();
+    }
+
+    /** Starts a node for a new project, and boots the application in this process too. */
+    protected function serve(int $workers, array $tomlChanges = []): void
+    {
+        $this->project = Project::installed();
+        foreach (['processes = 4' => "processes = $workers"] + $tomlChanges as $old => $new) {
+            $this->project->replace('pogod.toml', $old, $new);
+        }
+
+        $this->server = (new Server($this->project))->start()->connect();
+        $this->project->boot();
+    }
+
+    protected function artisan(string $command): string
+    {
+        return $this->server->run("pogod php artisan $command");
+    }
+
+    protected function runSchedule(): void
+    {
+        $id = trim($this->server->run('pogod cron run laravel'));
+        $history = fn () => $this->server->run('pogod cron history laravel');
+
+        $this->project->await('the run has gone well', fn () => preg_match("/$id .* ok /", $history()));
+    }
+
+    protected function awaitEmptyQueues(): void
+    {
+        $this->project->await('all jobs have ended', fn () => Queue::totalSize() === 0);
+    }
+
+    /** @return list<array> as pogo_queue_list has them */
+    protected function jobs(string $state, string $queue = 'default'): array
+    {
+        return iterator_to_array(Node::jobs($queue, $state), false);
+    }
+
+    protected function thrownBy(callable $action): Throwable
+    {
+        try {
+            $action();
+        } catch (Throwable $e) {
+            return $e;
+        }
+
+        $this->fail('Nothing was thrown.');
+    }
+}

@@ -1,0 +1,26 @@
+<?php
+
+declare(strict_types=1);
+
+namespace App;
+
+use Illuminate\Contracts\Broadcasting\ShouldBroadcast;
+
+final class Shipped implements ShouldBroadcast
+{
+    public int $tries = 3;
+
+    public function __construct(public int $order)
+    {
+    }
+
+    public function broadcastOn(): array
+    {
+        return ['orders'];
+    }
+
+    public function broadcastWith(): array
+    {
+        return ['order' => $this->order];
+    }
+}

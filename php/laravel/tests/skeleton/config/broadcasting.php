@@ -1,0 +1,3 @@
+<?php
+
+return ['default' => env('BROADCAST_CONNECTION'), 'connections' => ['log' => ['driver' => 'log']]];

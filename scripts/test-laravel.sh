@@ -1,0 +1,27 @@
+#!/usr/bin/env bash
+# Runs the tests of php/laravel against bin/pogod, or its benchmark:
+#
+#   scripts/test-laravel.sh --filter FailedJobs     arguments are PHPUnit's
+#   LARAVEL_SUITE=sid scripts/test-laravel.sh       with the Laravel of another Debian suite, see laravel.sh
+#   scripts/test-laravel.sh bench 5                 five rounds; needs redis-server and php-redis
+#
+# PUSHER_SDK may name the src/ directory of pusher/pusher-php-server, which Debian does not have.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+# shellcheck source=scripts/progress.sh
+. scripts/progress.sh
+# shellcheck source=scripts/apt.sh
+. scripts/apt.sh
+
+need "the tests" curl
+DISTRIBUTION=$(scripts/laravel.sh "${LARAVEL_SUITE:-trixie}")
+SCRATCH=$(mktemp -d)
+trap 'rm -rf "$SCRATCH"' EXIT
+export DISTRIBUTION SCRATCH POGOD_SOCKET=$SCRATCH/pogod.sock PATH=$PWD/php/laravel/tests/bin:$PWD/bin:$PATH
+
+php=(pogod php -d "include_path=$DISTRIBUTION/share/php")
+if [ "${1:-}" = bench ]; then
+	"${php[@]}" php/laravel/tests/bench.php "${@:2}"
+else
+	"${php[@]}" "$DISTRIBUTION/bin/phpunit" --configuration php/laravel/phpunit.xml "$@"
+fi
