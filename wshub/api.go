@@ -65,7 +65,7 @@ func (h *Hub) api(ctx *fasthttp.RequestCtx) {
 	ctx.SetConnectionClose() // the body may not have been read
 }
 
-// call finds out what is asked, and does it when the application has signed it.
+// call routes a request, checks its signature, and runs it.
 func (h *Hub) call(ctx *fasthttp.RequestCtx) (any, error) {
 	path, err := url.PathUnescape(string(ctx.URI().PathOriginal()))
 	if err != nil {
@@ -76,6 +76,7 @@ func (h *Hub) call(ctx *fasthttp.RequestCtx) (any, error) {
 	if a == nil {
 		return nil, refused(fasthttp.StatusNotFound, "no application has the id %q", clip(id))
 	}
+
 	do, method := a.route(rest)
 	if do == nil {
 		return nil, refused(fasthttp.StatusNotFound, "there is nothing at %s", clip(path))
@@ -83,12 +84,14 @@ func (h *Hub) call(ctx *fasthttp.RequestCtx) (any, error) {
 	if string(ctx.Method()) != method {
 		return nil, &refusal{fasthttp.StatusMethodNotAllowed, clip(path) + " takes " + method, method}
 	}
+
 	if err := a.checkSignature(ctx, path, h.cfg.Clock.Now()); err != nil {
 		return nil, err
 	}
 	if a.Disabled {
 		return nil, refused(fasthttp.StatusForbidden, "the application is disabled")
 	}
+
 	body, err := h.body(ctx)
 	if err != nil {
 		return nil, err
@@ -139,7 +142,7 @@ func (a *App) requestMAC(method, path string, params []string) string {
 	return a.mac(method + "\n" + path + "\n" + strings.Join(signed, "&"))
 }
 
-// SignRequest adds to the query of a request to the HTTP API what signs it.
+// SignRequest adds the signature parameters to the query of a request to the HTTP API.
 func (a *App) SignRequest(method, path string, query url.Values, body []byte, now time.Time) {
 	query.Set("auth_key", a.Key)
 	query.Set("auth_timestamp", strconv.FormatInt(now.Unix(), 10))
@@ -157,13 +160,14 @@ func (a *App) SignRequest(method, path string, query url.Values, body []byte, no
 	query.Set("auth_signature", a.requestMAC(method, path, params))
 }
 
-// checkSignature checks all that signs a request but the body, which body does.
+// checkSignature checks a request's key, signature and time. Hub.body checks the body's hash.
 func (a *app) checkSignature(ctx *fasthttp.RequestCtx, path string, now time.Time) error {
 	unauthorized := func(reason string) error { return refused(fasthttp.StatusUnauthorized, "%s", reason) }
 	var params []string
 	for k, v := range ctx.QueryArgs().All() {
 		params = append(params, string(k)+"="+string(v))
 	}
+
 	query := ctx.QueryArgs()
 	if string(query.Peek("auth_key")) != a.Key {
 		return unauthorized("auth_key is not the application's key")
@@ -174,6 +178,7 @@ func (a *app) checkSignature(ctx *fasthttp.RequestCtx, path string, now time.Tim
 	if !hmac.Equal(query.Peek("auth_signature"), []byte(a.requestMAC(string(ctx.Method()), path, params))) {
 		return unauthorized("auth_signature is not that of this request with the application's secret")
 	}
+
 	seconds, err := strconv.ParseInt(string(query.Peek("auth_timestamp")), 10, 64)
 	if off := now.Sub(time.Unix(seconds, 0)).Abs(); err != nil || off > signedFor {
 		return unauthorized("auth_timestamp is more than 600 seconds from the time of this server: set the clocks")
@@ -183,22 +188,25 @@ func (a *app) checkSignature(ctx *fasthttp.RequestCtx, path string, now time.Tim
 
 // body reads the body and checks its signed hash.
 func (h *Hub) body(ctx *fasthttp.RequestCtx) ([]byte, error) {
-	most := maxEvents*(6*h.cfg.MaxHTTPEventBytes+MaxChannel+MaxEvent) + maxPosts*MaxChannel + 4096 // JSON writes a byte as six at most
+	// JSON writes a byte as six at most
+	limit := maxEvents*(6*h.cfg.MaxHTTPEventBytes+MaxChannel+MaxEvent) + maxPosts*MaxChannel + 4096
 	var b []byte
 	var err error
 	if stream := ctx.RequestBodyStream(); stream != nil {
-		b, err = io.ReadAll(io.LimitReader(stream, int64(most)+1))
+		b, err = io.ReadAll(io.LimitReader(stream, int64(limit)+1))
 	} else {
 		b = ctx.Request.Body()
 	}
 	if err != nil {
 		return nil, refused(fasthttp.StatusBadRequest, "the body could not be read: %v", err)
 	}
-	if len(b) > most {
-		return nil, refused(fasthttp.StatusRequestEntityTooLarge, "the body has more than %d bytes", most)
+	if len(b) > limit {
+		return nil, refused(fasthttp.StatusRequestEntityTooLarge, "the body has more than %d bytes", limit)
 	}
+
 	sum := md5.Sum(b)
-	if said := ctx.QueryArgs().Peek("body_md5"); (len(b) > 0 || len(said) > 0) && string(said) != hex.EncodeToString(sum[:]) {
+	if said := ctx.QueryArgs().Peek("body_md5"); (len(b) > 0 || len(said) > 0) &&
+		string(said) != hex.EncodeToString(sum[:]) {
 		return nil, refused(fasthttp.StatusUnauthorized, "body_md5 is not the hash of the body")
 	}
 	return b, nil
@@ -214,7 +222,7 @@ type apiEvent struct {
 	Info     string          `json:"info"`
 }
 
-// posts checks an event and appends what it is for each of its channels.
+// posts checks an event and appends one post for each of its channels.
 func (e *apiEvent) posts(h *Hub, to []post) ([]post, error) {
 	invalid := func(format string, args ...any) error {
 		return refused(fasthttp.StatusBadRequest, format, args...)
@@ -222,6 +230,7 @@ func (e *apiEvent) posts(h *Hub, to []post) ([]post, error) {
 	if e.Channel != "" {
 		e.Channels = append(e.Channels, e.Channel)
 	}
+
 	if e.Name == "" || longer([]byte(e.Name), MaxEvent) {
 		return nil, invalid("an event has a name of 1 to %d characters", MaxEvent)
 	}
@@ -233,6 +242,7 @@ func (e *apiEvent) posts(h *Hub, to []post) ([]post, error) {
 			return nil, invalid("%q is no name of a channel", clip(c))
 		}
 	}
+
 	data := []byte(e.Data)
 	if len(data) == 0 {
 		return nil, invalid("an event has data")
@@ -245,8 +255,10 @@ func (e *apiEvent) posts(h *Hub, to []post) ([]post, error) {
 		data = []byte(text)
 	}
 	if len(data) > h.cfg.MaxHTTPEventBytes {
-		return nil, refused(fasthttp.StatusRequestEntityTooLarge, "the data of an event have at most %d bytes", h.cfg.MaxHTTPEventBytes)
+		return nil, refused(fasthttp.StatusRequestEntityTooLarge, "the data of an event have at most %d bytes",
+			h.cfg.MaxHTTPEventBytes)
 	}
+
 	var except uint64
 	if e.SocketID != "" {
 		id, ok := parseSocketID([]byte(e.SocketID))
@@ -255,6 +267,7 @@ func (e *apiEvent) posts(h *Hub, to []post) ([]post, error) {
 		}
 		except = id
 	}
+
 	for _, c := range e.Channels {
 		to = append(to, post{channel: []byte(c), event: []byte(e.Name), data: data, except: except})
 	}

@@ -23,8 +23,12 @@ func TestSignatures(t *testing.T) {
 	a := App{Key: "278d425bdf160c739803", Secret: "7ad3773142a6692b25b8"}
 	for text, want := range map[string]string{
 		"1234.1234:private-foobar": "58df8b0c36d6982b82c3ecf6b4662e34fe8c25bba48f5369f135bf843651c3a4",
-		`1234.1234:presence-foobar:{"user_id":10,"user_info":{"name":"Mr. Channels"}}`:                                                             "31935e7d86dba64c2a90aed31fdc61869f9b22ba9d8863bba239c03ca481bc80",
-		"POST\n/apps/3/events\nauth_key=278d425bdf160c739803&auth_timestamp=1353088179&auth_version=1.0&body_md5=ec365a775a4cd0599faeb73354201b6f": "da454824c97ba181a32ccc17a72625ba02771f50b50e1e7430e47a1f3f457e6c",
+		`1234.1234:presence-foobar:{"user_id":10,"user_info":{"name":"Mr. Channels"}}`: "" +
+			"31935e7d86dba64c2a90aed31fdc61869f9b22ba9d8863bba239c03ca481bc80",
+		"POST\n/apps/3/events\n" +
+			"auth_key=278d425bdf160c739803&auth_timestamp=1353088179&auth_version=1.0&" +
+			"body_md5=ec365a775a4cd0599faeb73354201b6f": "" +
+			"da454824c97ba181a32ccc17a72625ba02771f50b50e1e7430e47a1f3f457e6c",
 	} {
 		if got := a.mac(text); got != want {
 			t.Errorf("%s: %s, want %s", text, got, want)
@@ -41,7 +45,9 @@ type caller struct {
 }
 
 func (c *caller) query(method, path, body string, more ...string) string {
-	params := append([]string{"auth_key=" + c.app.Key, fmt.Sprint("auth_timestamp=", c.now.Unix()), "auth_version=1.0"}, more...)
+	params := append([]string{
+		"auth_key=" + c.app.Key, fmt.Sprint("auth_timestamp=", c.now.Unix()), "auth_version=1.0",
+	}, more...)
 	if body != "" {
 		sum := md5.Sum([]byte(body))
 		params = append(params, "body_md5="+hex.EncodeToString(sum[:]))
@@ -58,7 +64,8 @@ func (c *caller) query(method, path, body string, more ...string) string {
 
 func (c *caller) send(method, path, query, body string) (int, string) {
 	c.t.Helper()
-	req, err := http.NewRequestWithContext(c.t.Context(), method, "http://"+c.addr+(&url.URL{Path: path}).EscapedPath()+"?"+query, strings.NewReader(body))
+	req, err := http.NewRequestWithContext(c.t.Context(), method,
+		"http://"+c.addr+(&url.URL{Path: path}).EscapedPath()+"?"+query, strings.NewReader(body))
 	must(c.t, err)
 	req.Close = true
 	res, err := http.DefaultClient.Do(req)
@@ -72,7 +79,8 @@ func (c *caller) send(method, path, query, body string) (int, string) {
 // expect makes a signed request and checks its answer.
 func (c *caller) expect(status int, want, method, path, body string, more ...string) {
 	c.t.Helper()
-	if got, text := c.send(method, path, c.query(method, path, body, more...), body); got != status || !strings.Contains(text, want) {
+	if got, text := c.send(method, path, c.query(method, path, body, more...), body); got != status ||
+		!strings.Contains(text, want) {
 		c.t.Errorf("%s %s %v %.100s: %d %s, want %d %s", method, path, more, body, got, text, status, want)
 	}
 }
@@ -98,18 +106,23 @@ func TestAPI(t *testing.T) {
 	b.next()
 	api.expect(200, "{}", "POST", events, `{"name":"e","channels":["x","y"],"data":{"a":1},"socket_id":"`+a.id+`"}`)
 	b.expect("not to a", b.next(), event{"e", "x", `{"a":1}`})
-	api.expect(200, `{"channels":{"presence-x":{"occupied":true,"subscription_count":1,"user_count":1}}}`, "POST", events,
+	api.expect(200, `{"channels":{"presence-x":{"occupied":true,"subscription_count":1,"user_count":1}}}`,
+		"POST", events,
 		`{"name":"e","channels":["presence-x"],"data":"2","info":"user_count,subscription_count"}`)
 	a.expect("with info", a.next(), event{"e", "presence-x", "2"})
-	api.expect(200, "{}", "POST", batch, `{"batch":[{"name":"e","channel":"y","data":"3"},{"name":"f","channel":"cache-y","data":"4"}]}`)
+	api.expect(200, "{}", "POST", batch,
+		`{"batch":[{"name":"e","channel":"y","data":"3"},{"name":"f","channel":"cache-y","data":"4"}]}`)
 	a.expect("of a batch", a.next(), event{"e", "y", "3"})
 
 	api.expect(200, `{"channels":{"presence-x":{},"x":{},"y":{}}}`, "GET", "/apps/shop/channels", "")
-	api.expect(200, `{"channels":{"presence-x":{"user_count":1}}}`, "GET", "/apps/shop/channels", "", "filter_by_prefix=presence-", "info=user_count")
+	api.expect(200, `{"channels":{"presence-x":{"user_count":1}}}`,
+		"GET", "/apps/shop/channels", "", "filter_by_prefix=presence-", "info=user_count")
 	api.expect(400, "filter_by_prefix", "GET", "/apps/shop/channels", "", "info=user_count")
-	api.expect(200, `{"occupied":true,"subscription_count":2}`, "GET", "/apps/shop/channels/x", "", "info=subscription_count")
+	api.expect(200, `{"occupied":true,"subscription_count":2}`, "GET", "/apps/shop/channels/x",
+		"", "info=subscription_count")
 	api.expect(200, `{"occupied":false}`, "GET", "/apps/shop/channels/nobody", "")
-	api.expect(200, `{"cache":{"data":"4","ttl":1800},"occupied":false}`, "GET", "/apps/shop/channels/cache-y", "", "info=cache")
+	api.expect(200, `{"cache":{"data":"4","ttl":1800},"occupied":false}`,
+		"GET", "/apps/shop/channels/cache-y", "", "info=cache")
 	api.expect(400, "presence", "GET", "/apps/shop/channels/x", "", "info=user_count")
 	api.expect(200, `{"users":[{"id":"ada"}]}`, "GET", "/apps/shop/channels/presence-x/users", "")
 	api.expect(200, `{"users":[]}`, "GET", "/apps/shop/channels/presence-y/users", "")
@@ -147,7 +160,9 @@ func TestAPI(t *testing.T) {
 
 func TestAPIRefusals(t *testing.T) {
 	t.Parallel()
-	_, api := newCaller(t, Config{Apps: []App{testApp, {ID: "off", Key: "off", Secret: "s", Disabled: true}}, MaxPendingBytes: 1000})
+	_, api := newCaller(t, Config{
+		Apps: []App{testApp, {ID: "off", Key: "off", Secret: "s", Disabled: true}}, MaxPendingBytes: 1000,
+	})
 	const events, body = "/apps/shop/events", `{"name":"e","channel":"x","data":"1"}`
 	api.expect(404, "id", "POST", "/apps/nobody/events", body)
 	api.expect(404, "nothing", "POST", "/apps/shop/event", body)
@@ -160,10 +175,18 @@ func TestAPIRefusals(t *testing.T) {
 		"another path":    {"/apps/shop/batch_events", good, body},
 		"more of a query": {events, good + "&info=user_count", body},
 		"no hash":         {events, api.query("POST", events, ""), body},
-		"another secret":  {events, (&caller{app: App{Key: "key", Secret: "x"}, now: api.now}).query("POST", events, body), body},
-		"another key":     {events, (&caller{app: App{Key: "x", Secret: "secret"}, now: api.now}).query("POST", events, body), body},
-		"too old":         {events, (&caller{app: testApp, now: api.now.Add(-601 * time.Second)}).query("POST", events, body), body},
-		"too new":         {events, (&caller{app: testApp, now: api.now.Add(601 * time.Second)}).query("POST", events, body), body},
+		"another secret": {
+			events, (&caller{app: App{Key: "key", Secret: "x"}, now: api.now}).query("POST", events, body), body,
+		},
+		"another key": {
+			events, (&caller{app: App{Key: "x", Secret: "secret"}, now: api.now}).query("POST", events, body), body,
+		},
+		"too old": {
+			events, (&caller{app: testApp, now: api.now.Add(-601 * time.Second)}).query("POST", events, body), body,
+		},
+		"too new": {
+			events, (&caller{app: testApp, now: api.now.Add(601 * time.Second)}).query("POST", events, body), body,
+		},
 	} {
 		if status, text := api.send("POST", x.path, x.query, x.body); status != 401 {
 			t.Errorf("%s: %d %s", name, status, text)

@@ -69,7 +69,8 @@ func (a *App) origin(origin string) bool {
 	host = strings.ToLower(host)
 	for _, pattern := range a.AllowedOrigins {
 		pattern = strings.ToLower(pattern)
-		if suffix, ok := strings.CutPrefix(pattern, "*"); pattern == "*" || pattern == host || ok && suffix != "" && strings.HasSuffix(host, suffix) {
+		if suffix, ok := strings.CutPrefix(pattern, "*"); pattern == "*" ||
+			pattern == host || ok && suffix != "" && strings.HasSuffix(host, suffix) {
 			return true
 		}
 	}
@@ -137,8 +138,8 @@ func hasPrefix[S ~string | ~[]byte](s S, prefix string) bool {
 	return len(s) >= len(prefix) && string(s[:len(prefix)]) == prefix
 }
 
-// longer reports whether a name has more than most characters.
-func longer(name []byte, most int) bool { return len(name) > most && utf8.RuneCount(name) > most }
+// longer reports whether a name has more than limit characters.
+func longer(name []byte, limit int) bool { return len(name) > limit && utf8.RuneCount(name) > limit }
 
 // app is an App and its channels.
 type app struct {

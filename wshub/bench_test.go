@@ -48,51 +48,20 @@ func runClients(spec string) {
 		runDeaf(addr, n)
 		return
 	}
+
 	var got, want atomic.Int64
 	done := make(chan struct{}, 1)
 	var mu sync.Mutex // guards took
 	var took []time.Duration
 	for i := range n {
 		c, r := handshake(addr, kind)
-		next := func() []byte {
-			var head [4]byte
-			if _, err := io.ReadFull(r, head[:2]); err != nil {
-				panic(err)
-			}
-			size := int(head[1])
-			if size == 126 {
-				if _, err := io.ReadFull(r, head[2:]); err != nil {
-					panic(err)
-				}
-				size = int(binary.BigEndian.Uint16(head[2:]))
-			}
-			b := make([]byte, min(size, 512)) // the rest is padding, which would keep the collector busy
-			if _, err := io.ReadFull(r, b); err != nil {
-				panic(err)
-			}
-			if _, err := r.Discard(size - len(b)); err != nil {
-				panic(err)
-			}
-			return b
-		}
-		greeting := string(next())
-		channel, auth, data := "bench", "", ""
-		switch kind {
-		case own, secured:
-			channel = fmt.Sprint("bench", i)
-		case members:
-			_, id, _ := strings.Cut(greeting, `socket_id\":\"`)
-			id, _, _ = strings.Cut(id, `\"`)
-			channel, data = fmt.Sprint("presence-bench", i), fmt.Sprintf(`{"user_id":"%d","user_info":{"name":"somebody"}}`, i)
-			auth = testApp.sign(id + ":" + channel + ":" + data)
-		}
-		if _, err := c.Write(masked(0x81, `{"event":"pusher:subscribe","data":{"channel":"`+channel+`","auth":"`+auth+`","channel_data":`+quote(data)+`}}`)); err != nil {
-			panic(err)
-		}
-		next()
+		greeting := string(readPayload(r))
+		subscribeAs(c, kind, greeting, i)
+		readPayload(r)
+
 		go func() { // ended by the process
 			for {
-				message := next()
+				message := readPayload(r)
 				_, at, ok := bytes.Cut(message, []byte(`"{\"at\":`))
 				if !ok {
 					panic(fmt.Sprintf("another message came: %.200q", message))
@@ -115,6 +84,7 @@ func runClients(spec string) {
 			}
 		}()
 	}
+
 	fmt.Println("ready")
 	for in := bufio.NewReader(os.Stdin); ; {
 		var events int64
@@ -138,6 +108,48 @@ func runClients(spec string) {
 	}
 }
 
+// subscribeAs sends the subscription of client i of this kind.
+func subscribeAs(c io.Writer, kind, greeting string, i int) {
+	channel, auth, data := "bench", "", ""
+	switch kind {
+	case own, secured:
+		channel = fmt.Sprint("bench", i)
+	case members:
+		_, id, _ := strings.Cut(greeting, `socket_id\":\"`)
+		id, _, _ = strings.Cut(id, `\"`)
+		channel, data = fmt.Sprint("presence-bench", i),
+			fmt.Sprintf(`{"user_id":"%d","user_info":{"name":"somebody"}}`, i)
+		auth = testApp.sign(id + ":" + channel + ":" + data)
+	}
+	if _, err := c.Write(masked(0x81, `{"event":"pusher:subscribe","data":{"channel":"`+
+		channel+`","auth":"`+auth+`","channel_data":`+quote(data)+`}}`)); err != nil {
+		panic(err)
+	}
+}
+
+// readPayload reads a frame and returns the beginning of its payload.
+func readPayload(r *bufio.Reader) []byte {
+	var head [4]byte
+	if _, err := io.ReadFull(r, head[:2]); err != nil {
+		panic(err)
+	}
+	size := int(head[1])
+	if size == 126 {
+		if _, err := io.ReadFull(r, head[2:]); err != nil {
+			panic(err)
+		}
+		size = int(binary.BigEndian.Uint16(head[2:]))
+	}
+	b := make([]byte, min(size, 512)) // the rest is padding, which would keep the collector busy
+	if _, err := io.ReadFull(r, b); err != nil {
+		panic(err)
+	}
+	if _, err := r.Discard(size - len(b)); err != nil {
+		panic(err)
+	}
+	return b
+}
+
 // handshake opens a socket, and returns what comes behind the handshake.
 func handshake(addr, kind string) (net.Conn, *bufio.Reader) {
 	var dialer net.Dialer
@@ -152,7 +164,8 @@ func handshake(addr, kind string) (net.Conn, *bufio.Reader) {
 		panic(err)
 	}
 	r := bufio.NewReaderSize(c, 4096)
-	_, err = c.Write([]byte("GET /app/key?protocol=7 HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n" +
+	_, err = c.Write([]byte("GET /app/key?protocol=7 HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: " +
+		"websocket\r\nSec-WebSocket-Version: 13\r\n" +
 		"Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n"))
 	if err != nil {
 		panic(err)

@@ -59,7 +59,8 @@ func TestServeConn(t *testing.T) {
 			}
 			return c
 		}
-		upgrade := "GET /app/key?protocol=7 HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n" +
+		upgrade := "GET /app/key?protocol=7 HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n" +
+			"Sec-WebSocket-Version: 13\r\n" +
 			"Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n"
 		early := upgrade + string(masked(0x81, subscribe("a", "")))
 		for _, read := range []int{10, len(upgrade), len(early)} {

@@ -12,8 +12,8 @@ const cacheFor = 30 * time.Minute
 
 // cache keeps the last event of each cache channel, also while nobody subscribes.
 type cache struct {
-	hub  *Hub
-	most int // bytes; the oldest go first
+	hub   *Hub
+	limit int // bytes; the oldest go first
 
 	mu    sync.Mutex // guards the rest
 	by    map[cacheKey]*list.Element
@@ -60,7 +60,7 @@ func (c *cache) set(ch *channel, frame []byte, at int64) {
 
 	c.by[l.cacheKey] = c.order.PushBack(l)
 	c.size += l.size()
-	for c.size > c.most {
+	for c.size > c.limit {
 		c.remove(c.order.Front())
 	}
 }

@@ -54,7 +54,7 @@ type channel struct {
 	reportedTotal int   // of subscribers, by a webhook
 }
 
-// internal tells the hub's own channels: no client can name them.
+// internal reports whether this is one of the hub's own channels, which no client can name.
 func (c *channel) internal() bool { return c.kind == nameless }
 
 // review follows every change: it forgets a channel that nobody needs, and finds a home for one that
@@ -103,11 +103,11 @@ func (c *channel) awaitsReturn() bool {
 		return false
 	}
 
-	most := h.cfg.MaxPendingBytes / channelCost
+	limit := h.cfg.MaxPendingBytes / channelCost
 	if c.kind&(private|personal) == 0 {
-		most /= 2 // anybody can make up such names
+		limit /= 2 // anybody can make up such names
 	}
-	if c.keptUntil == 0 && h.deserted.Load() < most {
+	if c.keptUntil == 0 && h.deserted.Load() < limit {
 		c.keepUntil(h.time.Load() + int64(h.cfg.History))
 	}
 	return c.keptUntil != 0 && h.time.Load() <= c.keptUntil
@@ -155,9 +155,9 @@ func (c *channel) sweep(now int64) {
 	c.review()
 }
 
-// hand gives a frame to all shards that have subscribers now, so that every socket sees the same order.
+// toShards gives a frame to all shards that have subscribers now, so that every socket sees the same order.
 // The caller holds mu.
-func (c *channel) hand(frame []byte, except uint64) {
+func (c *channel) toShards(frame []byte, except uint64) {
 	h := c.app.hub
 	c.handed++
 	on := c.on.Load()

@@ -18,7 +18,8 @@ func quote(s string) string { return string(appendString(nil, s)) }
 func (c *client) enter(channel, data string) []string {
 	c.t.Helper()
 	auth := testApp.sign(c.id + ":" + channel + ":" + data)
-	e := c.ask(`{"event":"pusher:subscribe","data":{"channel":"` + channel + `","auth":"` + auth + `","channel_data":` + quote(data) + `}}`)
+	e := c.ask(`{"event":"pusher:subscribe","data":{"channel":"` +
+		channel + `","auth":"` + auth + `","channel_data":` + quote(data) + `}}`)
 	var d struct {
 		Presence struct {
 			Count int
@@ -26,7 +27,8 @@ func (c *client) enter(channel, data string) []string {
 			Hash  map[string]json.RawMessage
 		}
 	}
-	if err := json.Unmarshal([]byte(e.Data), &d); err != nil || e.Event != "pusher_internal:subscription_succeeded" || d.Presence.Count != len(d.Presence.IDs) || len(d.Presence.Hash) != d.Presence.Count {
+	if err := json.Unmarshal([]byte(e.Data), &d); err != nil || e.Event != "pusher_internal:subscription_succeeded" ||
+		d.Presence.Count != len(d.Presence.IDs) || len(d.Presence.Hash) != d.Presence.Count {
 		c.t.Fatalf("%+v %v", e, err)
 	}
 	slices.Sort(d.Presence.IDs)
@@ -52,11 +54,14 @@ func TestPresence(t *testing.T) {
 	is(b2.enter(room, `{"user_id":"7"}`), "7", "ada")
 	is(c.enter(room, `{"user_id":"é\"","user_info":null}`), "7", "ada", `é"`)
 	for _, one := range []*client{a, b, b2} { // and not of the second tab
-		one.expect("who comes", one.next(), event{"pusher_internal:member_added", room, `{"user_id":"é\"","user_info":null}`})
+		one.expect("who comes", one.next(), event{
+			"pusher_internal:member_added", room, `{"user_id":"é\"","user_info":null}`,
+		})
 	}
 	late := connect(t, addr)
 	data := `{"user_id":"late"}`
-	full := late.ask(`{"event":"pusher:subscribe","data":{"channel":"` + room + `","auth":"` + testApp.sign(late.id+":"+room+":"+data) + `","channel_data":` + quote(data) + `}}`)
+	full := late.ask(`{"event":"pusher:subscribe","data":{"channel":"` +
+		room + `","auth":"` + testApp.sign(late.id+":"+room+":"+data) + `","channel_data":` + quote(data) + `}}`)
 	if full.Event != "pusher:subscription_error" || !strings.Contains(full.Data, `"status":429`) {
 		t.Errorf("%+v", full)
 	}
@@ -71,15 +76,19 @@ func TestPresence(t *testing.T) {
 	b.Close()
 	c.Close()
 	late.Close()
-	eventually(t, "nothing is left", func() bool { return h.Status() == Status{Messages: 1} && len(h.apps["shop"].channels) == 0 })
+	eventually(t, "nothing is left", func() bool {
+		return h.Status() == Status{Messages: 1} && len(h.apps["shop"].channels) == 0
+	})
 }
 
 func TestMembers(t *testing.T) {
 	t.Parallel()
 	for data, want := range map[string]string{
 		`{"user_id":"a"}`: "a", `{"user_id":12}`: "12", `{"user_id":-1.5}`: "-1.5", `{"user_id":" "}`: " ",
-		``: "", `[]`: "", `{}`: "", `{"user_id":null}`: "", `{"user_id":""}`: "", `{"user_id":{}}`: "", `{"user_id":true}`: "",
-		`{"user_id":"` + strings.Repeat("a", 129) + `"}`: "", `{"user_id":1,"user_info":"` + strings.Repeat("a", maxMember) + `"}`: "",
+		``: "", `[]`: "", `{}`: "", `{"user_id":null}`: "", `{"user_id":""}`: "", `{"user_id":{}}`: "",
+		`{"user_id":true}`: "",
+		`{"user_id":"` + strings.Repeat("a", 129) + `"}`:                     "",
+		`{"user_id":1,"user_info":"` + strings.Repeat("a", maxMember) + `"}`: "",
 	} {
 		m, err := newMember(data)
 		if want == "" && err == nil || want != "" && (err != nil || m.id != want) {
@@ -92,7 +101,11 @@ func TestMembers(t *testing.T) {
 func TestClientEvents(t *testing.T) {
 	t.Parallel()
 	spy := clock.NewSpy(time.Unix(1_700_000_000, 0))
-	_, addr := newHub(t, Config{Clock: spy, MaxHTTPEventBytes: 100, Apps: []App{testApp, {ID: "mute", Key: "mute", Secret: "s", MaxClientEvents: -1}}})
+	_, addr := newHub(t, Config{
+		Clock: spy, MaxHTTPEventBytes: 100, Apps: []App{
+			testApp, {ID: "mute", Key: "mute", Secret: "s", MaxClientEvents: -1},
+		},
+	})
 	a, b := connect(t, addr), connect(t, addr)
 	for _, c := range []*client{a, b} {
 		c.ask(subscribe("private-x", testApp.sign(c.id+":private-x")))
@@ -119,7 +132,8 @@ func TestClientEvents(t *testing.T) {
 	a.next() // bob
 	b.send(say("presence-x", `"hello"`))
 	_, text, err := a.ReadMessage()
-	if want := `{"event":"client-typing","channel":"presence-x","data":"\"hello\"","user_id":"bob"}`; string(text) != want || err != nil {
+	if want := `{"event":"client-typing","channel":"presence-x","data":"\"hello\"","user_id":"bob"}`; string(text) !=
+		want || err != nil {
 		t.Errorf("%s %v, want %s", text, err, want)
 	}
 	for range 9 { // with the first one
@@ -191,14 +205,18 @@ func TestCacheWithoutClientEvents(t *testing.T) {
 func TestSubscriptionCount(t *testing.T) {
 	t.Parallel()
 	spy := clock.NewSpy(time.Unix(1_700_000_000, 0))
-	_, addr := newHub(t, Config{Clock: spy, Apps: []App{{ID: "shop", Key: "key", Secret: "secret", SubscriptionCount: true}}})
+	_, addr := newHub(t, Config{
+		Clock: spy, Apps: []App{{ID: "shop", Key: "key", Secret: "secret", SubscriptionCount: true}},
+	})
 	a, b := connect(t, addr), connect(t, addr)
 	a.join("x")
 	b.join("x")
 	counted := func(c *client, n int) {
 		t.Helper()
 		spy.Advance(time.Second)
-		c.expect("the count", c.next(), event{"pusher_internal:subscription_count", "x", fmt.Sprintf(`{"subscription_count":%d}`, n)})
+		c.expect("the count", c.next(), event{
+			"pusher_internal:subscription_count", "x", fmt.Sprintf(`{"subscription_count":%d}`, n),
+		})
 	}
 	counted(a, 2)
 	b.next()
@@ -211,7 +229,8 @@ func TestSubscriptionCount(t *testing.T) {
 
 func (c *client) signIn(data string) event {
 	c.t.Helper()
-	return c.ask(`{"event":"pusher:signin","data":{"auth":"` + testApp.sign(c.id+"::user::"+data) + `","user_data":` + quote(data) + `}}`)
+	return c.ask(`{"event":"pusher:signin","data":{"auth":"` +
+		testApp.sign(c.id+"::user::"+data) + `","user_data":` + quote(data) + `}}`)
 }
 
 // A user who has signed in has a channel of his own, is watched, and can be sent away.
@@ -224,11 +243,15 @@ func TestUsers(t *testing.T) {
 		return event{Event: "pusher:signin_success", Data: `{"user_data":` + quote(data) + `}`}
 	}
 	watched := func(what, id string) event {
-		return event{Event: "pusher_internal:watchlist_events", Data: `{"events":[{"name":"` + what + `","user_ids":["` + id + `"]}]}`}
+		return event{
+			Event: "pusher_internal:watchlist_events",
+			Data:  `{"events":[{"name":"` + what + `","user_ids":["` + id + `"]}]}`,
+		}
 	}
 	ada.expect("signing in", ada.signIn(adaData), success(adaData))
 	ada.expect("again", ada.signIn(adaData), success(adaData))
-	bob.expect("signing in", bob.signIn(`{"id":"bob","watchlist":["ada"]}`), success(`{"id":"bob","watchlist":["ada"]}`))
+	bob.expect("signing in", bob.signIn(`{"id":"bob","watchlist":["ada"]}`),
+		success(`{"id":"bob","watchlist":["ada"]}`))
 	bob.expect("who is there", bob.next(), watched("online", "ada"))
 	ada.expect("who comes", ada.next(), watched("online", "bob"))
 	bob2.signIn(`{"id":"bob"}`)
@@ -268,10 +291,13 @@ func TestUsers(t *testing.T) {
 		c.Close()
 	}
 	forged := connect(t, addr)
-	forged.send(`{"event":"pusher:signin","data":{"auth":"` + testApp.sign(ada.id+`::user::{"id":"ada"}`) + `","user_data":"{\"id\":\"ada\"}"}}`)
+	forged.send(`{"event":"pusher:signin","data":{"auth":"` +
+		testApp.sign(ada.id+`::user::{"id":"ada"}`) + `","user_data":"{\"id\":\"ada\"}"}}`)
 	if code := forged.closed(); code != 4009 {
 		t.Error(code)
 	}
 	forged.Close()
-	eventually(t, "nothing is left", func() bool { return h.Status() == Status{Messages: 1} && len(h.apps["shop"].channels) == 0 })
+	eventually(t, "nothing is left", func() bool {
+		return h.Status() == Status{Messages: 1} && len(h.apps["shop"].channels) == 0
+	})
 }

@@ -13,20 +13,20 @@ func (c *conn) clientEvent(r request) {
 
 	switch {
 	case c.app.MaxClientEvents < 0:
-		c.tell(0, "the application takes no client events")
+		c.sendError(0, "the application takes no client events")
 	case sub == nil:
-		c.tell(0, "client events are for channels that the socket has subscribed to")
+		c.sendError(0, "client events are for channels that the socket has subscribed to")
 	case sub.channel.kind&private == 0 || sub.channel.kind&encrypted != 0:
-		c.tell(0, "client events are for private and presence channels without encryption")
+		c.sendError(0, "client events are for private and presence channels without encryption")
 	case longer([]byte(r.Event), MaxEvent):
-		c.tell(0, "the name of an event has at most 200 characters")
+		c.sendError(0, "the name of an event has at most 200 characters")
 	case len(r.Data) > h.cfg.MaxHTTPEventBytes:
-		c.tell(0, "the data of the event are too large")
+		c.sendError(0, "the data of the event are too large")
 	case !c.mayTalk():
-		c.tell(errTooOften, "too many client events in a second")
+		c.sendError(errTooOften, "too many client events in a second")
 	default:
 		if err := h.pass(sub, r); err != nil {
-			c.tell(0, "the event was not passed on: "+err.Error())
+			c.sendError(0, "the event was not passed on: "+err.Error())
 		}
 	}
 }

@@ -12,7 +12,7 @@ import (
 
 const (
 	// stallLimit is how long a socket that is behind may take nothing at all: a telephone in a
-	// tunnel needs some time. What waits for it costs little, and ends sooner when there is no room.
+	// tunnel needs some time. What waits for it costs little, and ends sooner when there is no space.
 	stallLimit = 30 * time.Second
 	// closeLimit is how long a client has to take the close and to answer it.
 	closeLimit = 5 * time.Second
@@ -37,15 +37,15 @@ type conn struct {
 
 	seen atomic.Int64 // the hub's time when the client last sent something
 
-	mu    sync.Mutex // guards the rest of this group, and writes to fd
-	fd    int        // not blocking; good until ended
-	state state
-	late  *late // nil: the kernel has taken all
-	user  *user // nil: nobody has signed in. The reader alone changes it
-	asked int64 // the hub's time when the kernel took what asks the client for a sign of life
-	since int64 // of closing, or else when the kernel last took something; the hub's time
+	mu       sync.Mutex // guards the rest of this group, and writes to fd
+	fd       int        // not blocking; good until ended
+	state    state
+	backlog  *backlog // nil: the kernel has taken all
+	user     *user    // nil: nobody has signed in. The reader alone changes it
+	pingedAt int64    // the hub's time when the kernel took the last ping
+	since    int64    // of closing, or else when the kernel last took something; the hub's time
 
-	// The reader's.
+	// Only the reader uses the rest.
 	in       []byte // the beginning of a frame
 	text     []byte // of a message in several frames
 	charged  int    // bytes of both
@@ -62,7 +62,7 @@ func (c *conn) socketID() string {
 	return string(strconv.AppendUint(append(b, '.'), c.id&0xffffffff, 10))
 }
 
-// parseSocketID is the reverse of socketID; ok is false for what is none.
+// parseSocketID is the reverse of socketID; ok is false if b is not a socket id.
 func parseSocketID(b []byte) (id uint64, ok bool) {
 	dot := -1
 	for i, c := range b {
@@ -79,16 +79,16 @@ func parseSocketID(b []byte) (id uint64, ok bool) {
 	return high<<32 | low, err1 == nil && err2 == nil
 }
 
-// write sends whole frames, or keeps what the kernel does not take. A socket that is too far
-// behind is closed instead: what it misses is not kept from it in silence.
+// write sends whole frames, and keeps what the kernel does not take. A socket that is too far
+// behind is closed instead, so its client never misses events without noticing.
 func (c *conn) write(frames []byte) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.state != open {
 		return
 	}
-	if n := c.behind(); n > 0 && (n+len(frames) > maxLate || c.visitor.over(c.shard.hub.cfg.MaxVisitorBytes)) {
-		c.tooSlow()
+	if n := c.backlogSize(); n > 0 && (n+len(frames) > maxBacklog || c.visitor.over(c.shard.hub.cfg.MaxVisitorBytes)) {
+		c.closeSlow()
 		return
 	}
 	c.send(frames)
@@ -96,15 +96,15 @@ func (c *conn) write(frames []byte) {
 
 // send is write without bounds. The caller holds mu.
 func (c *conn) send(frames []byte) {
-	if c.late == nil {
+	if c.backlog == nil {
 		n, ok := c.put(frames)
 		if !ok || n == len(frames) {
 			return
 		}
-		c.fall(frames, n)
+		c.startBacklog(frames, n)
 		frames = frames[n:]
 	}
-	c.own(frames)
+	c.appendCopy(frames)
 }
 
 // put gives bytes to the kernel; ok is false when the socket is lost. The caller holds mu.
@@ -128,7 +128,7 @@ func (c *conn) putAll(all [][]byte) (n int, ok bool) {
 	}
 }
 
-// outcome is that of a write.
+// outcome interprets the result of a write, and ends the socket if it is broken.
 func (c *conn) outcome(n int, err error) (int, bool) {
 	if err == nil {
 		return n, true
@@ -144,11 +144,11 @@ func (c *conn) outcome(n int, err error) (int, bool) {
 func (c *conn) close(code int, reason string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.finish(code, reason)
+	c.closeLocked(code, reason)
 }
 
-// finish is close. The caller holds mu.
-func (c *conn) finish(code int, reason string) {
+// closeLocked is close. The caller holds mu.
+func (c *conn) closeLocked(code int, reason string) {
 	if c.state != open {
 		return
 	}
@@ -162,20 +162,20 @@ func (c *conn) end() {
 	if c.state != ended {
 		c.state = ended
 		_ = unix.Shutdown(c.fd, unix.SHUT_RDWR) // lost already, or not: the reader closes it
-		c.forget()
+		c.dropBacklog()
 	}
 }
 
-// cutOff is end.
+// cutOff is end for callers that do not hold mu.
 func (c *conn) cutOff() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.end()
 }
 
-// look closes what has been silent or stalled for too long; ping and pong are how long a
-// client may be silent before it is asked, and then. now is the hub's time.
-func (c *conn) look(now int64, ping, pong time.Duration) {
+// checkTimeouts pings a client that was silent for longer than ping. It closes one that does not
+// answer within pong, or has stopped reading. now is the hub's time.
+func (c *conn) checkTimeouts(now int64, ping, pong time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	seen, stalled := c.seen.Load(), time.Duration(now-c.since)
@@ -183,16 +183,16 @@ func (c *conn) look(now int64, ping, pong time.Duration) {
 	case c.state == closing && stalled > closeLimit:
 		c.end()
 	case c.state != open:
-	case c.late != nil: // it has enough to read, and what asks it may be part of that
+	case c.backlog != nil: // it has enough to read, and the ping may be in the backlog
 		if stalled > stallLimit {
-			c.tooSlow()
+			c.closeSlow()
 		}
-	case c.asked > seen:
-		if time.Duration(now-c.asked) > pong {
-			c.finish(closePongMissed, "no pong in time")
+	case c.pingedAt > seen:
+		if time.Duration(now-c.pingedAt) > pong {
+			c.closeLocked(closePongMissed, "no pong in time")
 		}
 	case time.Duration(now-seen) > ping:
-		c.asked = now
+		c.pingedAt = now
 		c.send(pingFrame)
 	}
 }

@@ -6,7 +6,7 @@ import (
 )
 
 // counts are the channels whose subscribers are to be told how many they are. However many come
-// at once, they are told once at the next look.
+// at once, they are told once at the next tick.
 type counts struct {
 	mu      sync.Mutex
 	changed map[*channel]struct{}
@@ -88,6 +88,6 @@ func (c *channel) tellCount() {
 func (c *channel) tellTotal(total int) {
 	if c.app.SubscriptionCount {
 		data := `{"subscription_count":` + strconv.Itoa(total) + `}`
-		c.hand(appendEvent(nil, "pusher_internal:subscription_count", c.name, data), 0)
+		c.toShards(appendEvent(nil, "pusher_internal:subscription_count", c.name, data), 0)
 	}
 }

@@ -73,7 +73,9 @@ func TestDrain(t *testing.T) {
 
 func TestDrainPause(t *testing.T) {
 	t.Parallel()
-	for n, want := range map[int]time.Duration{1: 0, 5: 0, 6: drainStep, 500: 99 * drainStep, 5000: 99 * drainStep, 100_001: 99 * drainStep} {
+	for n, want := range map[int]time.Duration{
+		1: 0, 5: 0, 6: drainStep, 500: 99 * drainStep, 5000: 99 * drainStep, 100_001: 99 * drainStep,
+	} {
 		var all time.Duration
 		for i := range n {
 			all += drainPause(i, n)

@@ -46,7 +46,8 @@ func TestFanOut(t *testing.T) {
 		for range each * publishers {
 			e := c.next()
 			var from, n int
-			if k, err := fmt.Sscanf(e.Data, `{"from":%d,"n":%d}`, &from, &n); k != 2 || err != nil || e.Event != "e" || e.Channel != "a" {
+			if k, err := fmt.Sscanf(e.Data, `{"from":%d,"n":%d}`, &from, &n); k != 2 ||
+				err != nil || e.Event != "e" || e.Channel != "a" {
 				t.Fatalf("%+v", e)
 			}
 			if n != last[from] {
@@ -59,7 +60,8 @@ func TestFanOut(t *testing.T) {
 	must(t, publish(h, "b", `"only here"`))
 	other.expect("of another channel", other.next(), event{"e", "b", `"only here"`})
 	eventually(t, "nothing is queued", func() bool { return h.queued.Load() == 0 })
-	if s := h.Status(); s.Connections != 11 || s.Channels != 2 || s.Messages != each*publishers+publishers*(each/100)+1 || s.Slow != 0 {
+	if s := h.Status(); s.Connections != 11 || s.Channels != 2 ||
+		s.Messages != each*publishers+publishers*(each/100)+1 || s.Slow != 0 {
 		t.Errorf("%+v", s)
 	}
 }
@@ -141,7 +143,8 @@ func TestExcept(t *testing.T) {
 	}
 	// In many channels at once.
 	must(t, h.Publish(Message{
-		App: []byte("shop"), Channels: [][]byte{[]byte("x"), []byte("y"), []byte("z")}, Event: []byte("both"), Data: []byte("{}"), Except: []byte(a.id),
+		App: []byte("shop"), Channels: [][]byte{[]byte("x"), []byte("y"), []byte("z")}, Event: []byte("both"),
+		Data: []byte("{}"), Except: []byte(a.id),
 	}))
 	var got []string
 	for range 2 {
@@ -162,7 +165,10 @@ func TestPublishChecks(t *testing.T) {
 	c := connect(t, addr)
 	c.join("a")
 	long := func(n int) []byte { return []byte(strings.Repeat("é", n)) }
-	m := Message{App: []byte("key"), Channels: [][]byte{[]byte("ok"), long(257)}, Event: long(201), Data: []byte(strings.Repeat("x", 1001))}
+	m := Message{
+		App: []byte("key"), Channels: [][]byte{[]byte("ok"), long(257)}, Event: long(201),
+		Data: []byte(strings.Repeat("x", 1001)),
+	}
 	check := func(want error) {
 		t.Helper()
 		if err := h.Publish(m); !errors.Is(err, want) {
@@ -249,14 +255,14 @@ func TestBacklog(t *testing.T) {
 		for _, s := range h.shards {
 			for _, c := range s.all() {
 				c.mu.Lock()
-				n += c.behind()
+				n += c.backlogSize()
 				c.mu.Unlock()
 			}
 		}
 		return n
 	}
 	sent := 0
-	for ; backlog() < maxLate/2; sent++ {
+	for ; backlog() < maxBacklog/2; sent++ {
 		must(t, publish(h, "a", fmt.Sprintf(`"%d %s"`, sent, strings.Repeat("x", 1000+sent%5000))))
 		eventually(t, "it is written", func() bool { return h.queued.Load() == 0 })
 	}
@@ -285,7 +291,7 @@ func stalled(t *testing.T, h *Hub, addr string) {
 		for _, s := range h.shards {
 			for _, c := range s.all() {
 				c.mu.Lock()
-				n := c.behind()
+				n := c.backlogSize()
 				c.mu.Unlock()
 				if n > 100_000 {
 					return
@@ -346,7 +352,9 @@ func TestActivity(t *testing.T) {
 	}
 	advance(48)
 	for _, c := range []*client{silent, lively} {
-		c.expect("ping", c.ask(`{"event":"x"}`), event{Event: "pusher:error", Data: `{"code":null,"message":"the event x is not known"}`})
+		c.expect("ping", c.ask(`{"event":"x"}`), event{
+			Event: "pusher:error", Data: `{"code":null,"message":"the event x is not known"}`,
+		})
 	}
 	advance(51) // a quarter over the 40 s since it said something
 	for _, c := range []*client{silent, lively} {
@@ -358,7 +366,8 @@ func TestActivity(t *testing.T) {
 	if code := silent.closed(); code != 4201 {
 		t.Error(code)
 	}
-	lively.expect("the one that answered", lively.ask(`{"event":"pusher:ping"}`), event{Event: "pusher:pong", Data: "{}"})
+	lively.expect("the one that answered",
+		lively.ask(`{"event":"pusher:ping"}`), event{Event: "pusher:pong", Data: "{}"})
 	if n := h.Status().Connections; n > 2 {
 		t.Error(n)
 	}
@@ -397,7 +406,8 @@ func TestChurn(t *testing.T) {
 				for j := range 5 {
 					_ = ws.WriteMessage(websocket.TextMessage, []byte(subscribe(fmt.Sprint("c", (w+i+j)%5), "")))
 				}
-				_ = ws.WriteMessage(websocket.TextMessage, []byte(`{"event":"pusher:unsubscribe","data":{"channel":"c1"}}`))
+				_ = ws.WriteMessage(websocket.TextMessage,
+					[]byte(`{"event":"pusher:unsubscribe","data":{"channel":"c1"}}`))
 				_ = ws.SetReadDeadline(time.Now().Add(patience))
 				for range 10 + i {
 					if _, _, err := ws.ReadMessage(); err != nil {
@@ -415,7 +425,9 @@ func TestChurn(t *testing.T) {
 	sockets.Wait()
 	close(stop)
 	publishers.Wait()
-	eventually(t, "nothing is left", func() bool { return h.Status().Connections == 0 && h.Status().Channels == 0 && h.queued.Load() == 0 })
+	eventually(t, "nothing is left", func() bool {
+		return h.Status().Connections == 0 && h.Status().Channels == 0 && h.queued.Load() == 0
+	})
 	for _, s := range h.shards {
 		s.mu.Lock()
 		if len(s.conns)+len(s.rosters) != 0 || s.queued.Load() != 0 {
@@ -433,7 +445,8 @@ func TestEarlyMessages(t *testing.T) {
 	must(t, err)
 	defer c.Close()
 	_ = c.SetDeadline(time.Now().Add(patience))
-	request := "GET /app/key?protocol=7 HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n" +
+	request := "GET /app/key?protocol=7 HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n" +
+		"Sec-WebSocket-Version: 13\r\n" +
 		"Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n"
 	sub := masked(0x81, subscribe("a", ""))
 	_, err = c.Write(append([]byte(request), sub[:len(sub)-3]...))

@@ -116,7 +116,7 @@ func (c *channel) restore(k *packet) {
 		c.serial++
 		c.remember(pastEvent{bytes.Clone(e.body), e.except, now - int64(e.age)})
 		if unseen {
-			c.hand(e.body, e.except)
+			c.toShards(e.body, e.except)
 		}
 	}
 

@@ -43,7 +43,7 @@ type frame struct {
 
 // parseFrame reads the frame that b begins with, and unmasks it in place. size is how many
 // bytes it takes; 0: more must come.
-func parseFrame(b []byte, most int) (f frame, size int, err error) {
+func parseFrame(b []byte, limit int) (f frame, size int, err error) {
 	if len(b) < 2 {
 		return f, 0, nil
 	}
@@ -52,6 +52,7 @@ func parseFrame(b []byte, most int) (f frame, size int, err error) {
 	if b[0]&0x70 != 0 || b[1]&0x80 == 0 || !known { // reserved bits, no mask
 		return f, 0, errMalformed
 	}
+
 	n, head := uint64(b[1]&127), 2
 	switch n {
 	case 126:
@@ -65,12 +66,14 @@ func parseFrame(b []byte, most int) (f frame, size int, err error) {
 		}
 		n = binary.BigEndian.Uint64(b[2:])
 	}
+
 	if f.op.control() && (n > maxControl || !f.fin) {
 		return f, 0, errMalformed
 	}
-	if n > uint64(most) {
+	if n > uint64(limit) {
 		return f, 0, errOversized
 	}
+
 	size = head + 4 + int(n)
 	if len(b) < size {
 		return f, 0, nil

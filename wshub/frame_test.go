@@ -11,7 +11,10 @@ import (
 // An event is read back as what was published, whatever bytes it has.
 func TestAppendEvent(t *testing.T) {
 	t.Parallel()
-	for _, data := range []string{"{}", `{"a":"b\n\"\\"}`, "\x00\x1f\x7f\t\r\n", "é€😀\u2028<>&", "\xff\xc3(\xe2\x82", strings.Repeat("x", 100), strings.Repeat("é\"", 300), strings.Repeat("y", 70_000)} {
+	for _, data := range []string{
+		"{}", `{"a":"b\n\"\\"}`, "\x00\x1f\x7f\t\r\n", "é€😀\u2028<>&", "\xff\xc3(\xe2\x82", strings.Repeat("x", 100),
+		strings.Repeat("é\"", 300), strings.Repeat("y", 70_000),
+	} {
 		before := []byte("before")
 		b := appendEvent(bytes.Clone(before), "ev\"ent", "chan-nel", data)
 		if !bytes.HasPrefix(b, before) {

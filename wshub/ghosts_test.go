@@ -37,7 +37,8 @@ func TestNoGhosts(t *testing.T) {
 				_, id, _ := strings.Cut(string(greeting), `socket_id\":\"`)
 				id, _, _ = strings.Cut(id, `\"`)
 				data := fmt.Sprintf(`{"user_id":"%d"}`, w%users)
-				enter := `{"event":"pusher:subscribe","data":{"channel":"` + room + `","auth":"` + testApp.sign(id+":"+room+":"+data) + `","channel_data":` + quote(data) + `}}`
+				enter := `{"event":"pusher:subscribe","data":{"channel":"` +
+					room + `","auth":"` + testApp.sign(id+":"+room+":"+data) + `","channel_data":` + quote(data) + `}}`
 				leave := `{"event":"pusher:unsubscribe","data":{"channel":"` + room + `"}}`
 				for range i % 3 {
 					_ = ws.WriteMessage(websocket.TextMessage, []byte(enter))
@@ -78,9 +79,11 @@ func TestNoGhosts(t *testing.T) {
 // Whatever a client says, the hub answers or closes, and nothing of it is left.
 func FuzzMessage(f *testing.F) {
 	for _, text := range []string{
-		`{"event":"pusher:subscribe","data":{"channel":"a"}}`, `{"event":"pusher:subscribe","data":"{\"channel\":\"cache-a\"}"}`,
+		`{"event":"pusher:subscribe","data":{"channel":"a"}}`,
+		`{"event":"pusher:subscribe","data":"{\"channel\":\"cache-a\"}"}`,
 		`{"event":"pusher:subscribe","data":{"channel":"presence-a","auth":"key:x","channel_data":"{\"user_id\":1}"}}`,
-		`{"event":"pusher:unsubscribe","data":{"channel":"a"}}`, `{"event":"pusher:signin","data":{"auth":"key:x","user_data":"{\"id\":\"a\"}"}}`,
+		`{"event":"pusher:unsubscribe","data":{"channel":"a"}}`,
+		`{"event":"pusher:signin","data":{"auth":"key:x","user_data":"{\"id\":\"a\"}"}}`,
 		`{"event":"client-a","channel":"private-a","data":[]}`, `{"event":"pusher:ping"}`, `[`, "\xff",
 	} {
 		f.Add([]byte(text))
@@ -94,7 +97,8 @@ func FuzzMessage(f *testing.F) {
 		c, _ := pairedConn(t, h)
 		c.message(text) // as its reader, which does not know it
 		c.shard.remove(c)
-		if s := h.Status(); s.Connections != 0 || s.Channels != 0 || len(c.app.channels) != 0 || h.late.Load() != 0 {
+		if s := h.Status(); s.Connections != 0 || s.Channels != 0 ||
+			len(c.app.channels) != 0 || h.backlogBytes.Load() != 0 {
 			t.Errorf("%q leaves something behind: %+v", text, s)
 		}
 	})

@@ -16,15 +16,16 @@ type position struct {
 	serial uint64
 }
 
-// newEpoch is the time and some random bits. A client is given all events of an epoch that is greater than
-// any he has known, for he cannot have had them. With a wrong clock he may only be told that he missed them.
+// newEpoch returns the time with some random bits. A client gets all events of an epoch that is
+// newer than any it has seen, because it cannot have had them. With a wrong clock, it may get
+// pusher:missed instead.
 func (c *channel) newEpoch() uint64 {
 	const randomBits = 22
 	millis := max(uint64(c.app.hub.cfg.Clock.Now().UnixMilli()), c.newestEpoch>>randomBits+1)
 	return millis<<randomBits | newID()>>(64-randomBits)
 }
 
-// history are consecutive events; the last one has the channel's serial.
+// history holds consecutive events; the last one has the channel's serial.
 type history struct {
 	events []pastEvent
 	size   int
@@ -60,7 +61,7 @@ func (c *channel) deliver(e publication) {
 		e.frame = withSerial(e.frame, c.serial)
 		c.remember(pastEvent{e.frame, e.except, h.time.Load()})
 	}
-	c.hand(e.frame, e.except)
+	c.toShards(e.frame, e.except)
 }
 
 // skipTo goes on at a position that does not follow the channel's, and tells the subscribers so.
@@ -73,7 +74,7 @@ func (c *channel) skipTo(to position) {
 	if known && !c.internal() {
 		h.cache.set(c, nil, 0)
 		h.gaps.Add(1)
-		c.hand(withFields(c.missed().frame, c.positionFields(to.serial)), 0)
+		c.toShards(withFields(c.missed().frame, c.positionFields(to.serial)), 0)
 	}
 }
 
@@ -147,8 +148,9 @@ type recovery struct {
 	askedAt  int64  // the hub's time
 }
 
-// signedEpoch is the epoch as a client has it: with the serial at which he got it and the newest epoch
-// then, and signed. So nobody recovers events from before he was let into a private channel.
+// signedEpoch is the epoch as clients get it. It includes the channel's serial and newest epoch at
+// that moment, and is signed. So no client recovers events from before it was let into a private
+// channel.
 func (c *channel) signedEpoch(p position, newest uint64) string {
 	text := fmt.Sprintf("%x.%d.%x", p.epoch, p.serial, newest)
 	return text + "." + c.app.mac("epoch " + text + " " + c.name)[:24]

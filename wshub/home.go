@@ -53,7 +53,7 @@ func (c *channel) accept(e publication) {
 // hold keeps an event until it is known whether this node is the home.
 func (c *channel) hold(e publication) {
 	h := c.app.hub
-	if h.holdsEnough() {
+	if h.heldFull() {
 		c.dropped = true
 		return
 	}
@@ -62,7 +62,7 @@ func (c *channel) hold(e publication) {
 	h.held.Add(int64(len(e.frame) + channelCost))
 }
 
-func (h *Hub) holdsEnough() bool { return h.held.Load() > h.cfg.MaxPendingBytes/2 }
+func (h *Hub) heldFull() bool { return h.held.Load() > h.cfg.MaxPendingBytes/2 }
 
 // takeHeld empties the list of held events. If some were dropped, the last one says so.
 func (c *channel) takeHeld() []publication {

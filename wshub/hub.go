@@ -59,7 +59,7 @@ type Config struct {
 	// MaxPendingBytes is how many bytes may wait to be written; a quarter more is for the last
 	// events of cache channels. Events that no socket was given
 	// yet count once for each shard that they are for, and half of it at most may be for one;
-	// what only sockets that are behind still need is given up when new events need the room,
+	// what only sockets that are behind still need is given up when new events need the space,
 	// and those sockets are closed. 0: DefaultMaxPendingBytes.
 	MaxPendingBytes int64
 	// MaxConnections is how many sockets are taken. 0: as many as the process may have
@@ -72,7 +72,7 @@ type Config struct {
 	MaxVisitorConnections   int
 	MaxVisitorSubscriptions int
 	MaxVisitorBytes         int64
-	// History is how long the events of a channel are kept for who was away; MaxHistoryEvents and
+	// History is how long the events of a channel are kept for recovery; MaxHistoryEvents and
 	// MaxHistoryBytes bound them for each channel, and MaxPendingBytes once more for all. 0: the defaults.
 	History          time.Duration
 	MaxHistoryEvents int
@@ -100,20 +100,20 @@ type Hub struct {
 	shards []*shard
 	next   atomic.Uint64 // the shard of the next socket
 
-	time        atomic.Int64 // of Config.Clock since the machine's boot, as of the last look, in nanoseconds
-	queued      atomic.Int64 // bytes in the batches of all shards
-	late        atomic.Int64 // bytes that sockets which are behind refer to, and what is kept for one alone
-	shedding    sync.Mutex   // held by the goroutine that closes sockets for want of room
-	visitors    visitors
-	complained  atomic.Int64 // the hub's time when the log last said that a visitor has too many sockets
-	cache       cache
-	counts      counts
-	channels    atomic.Int64 // that somebody has subscribed to
-	connections atomic.Int64
-	messages    atomic.Uint64
-	slow        atomic.Uint64
-	closed      atomic.Bool
-	leaving     atomic.Bool
+	time         atomic.Int64 // of Config.Clock since the machine's boot, as of the last tick, in nanoseconds
+	queued       atomic.Int64 // bytes in the batches of all shards
+	backlogBytes atomic.Int64 // bytes that sockets which are behind refer to, and what is kept for one alone
+	shedding     sync.Mutex   // held by the goroutine that closes sockets when the budget is used up
+	visitors     visitors
+	complained   atomic.Int64 // the hub's time when the log last said that a visitor has too many sockets
+	cache        cache
+	counts       counts
+	channels     atomic.Int64 // that somebody has subscribed to
+	connections  atomic.Int64
+	messages     atomic.Uint64
+	slow         atomic.Uint64
+	closed       atomic.Bool
+	leaving      atomic.Bool
 
 	mesh         *mesh
 	hooks        *webhooks
@@ -131,7 +131,7 @@ type Hub struct {
 	listener net.Listener
 	handed   net.Listener          // of TakeFrom
 	bridges  map[net.Conn]struct{} // connections without a descriptor of their own
-	timer    clock.Timer           // of look; nil when closed
+	timer    clock.Timer           // of tick; nil when closed
 }
 
 // Status are the figures of a hub. Counters are since it was made.
@@ -143,7 +143,7 @@ type Status struct {
 	Pending     int64  // bytes that wait to be written
 
 	Peers        int    // hubs of other nodes that are connected
-	History      int64  // bytes of events that are kept for who was away
+	History      int64  // bytes of events that are kept for recovery
 	Gaps         uint64 // times that a channel's subscribers were told that they may have missed events
 	Drops        uint64 // times that a peer could not take a channel's events, and got them from the history
 	WebhooksLost uint64 // events of webhooks that were given up because the queue took none
@@ -153,8 +153,10 @@ type Status struct {
 func New(cfg Config) (*Hub, error) {
 	cfg.setDefaults()
 	h := &Hub{cfg: cfg, apps: map[string]*app{}, keys: map[string]*app{}, bridges: map[net.Conn]struct{}{}}
-	h.visitors = visitors{most: cfg.MaxVisitorConnections, here: visitor{free: true}, by: map[netip.Prefix]*visitor{}}
-	h.cache = cache{hub: h, most: int(cfg.MaxPendingBytes / 4), by: map[cacheKey]*list.Element{}}
+	h.visitors = visitors{
+		limit: cfg.MaxVisitorConnections, here: visitor{unlimited: true}, by: map[netip.Prefix]*visitor{},
+	}
+	h.cache = cache{hub: h, limit: int(cfg.MaxPendingBytes / 4), by: map[cacheKey]*list.Element{}}
 	if err := h.addApps(); err != nil {
 		return nil, err
 	}
@@ -181,7 +183,7 @@ func New(cfg Config) (*Hub, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.time.Store(int64(cfg.Clock.Boot()))
-	h.timer = cfg.Clock.AfterFunc(h.lookEvery(), h.look)
+	h.timer = cfg.Clock.AfterFunc(h.tickEvery(), h.tick)
 	return h, nil
 }
 
@@ -247,7 +249,8 @@ func newID() uint64 {
 // greeting tells a client who it is, and how long it may be silent.
 func (h *Hub) greeting(socketID string) []byte {
 	seconds := max(int(h.cfg.Ping/time.Second), 1)
-	return appendEvent(nil, "pusher:connection_established", "", `{"socket_id":"`+socketID+`","activity_timeout":`+strconv.Itoa(seconds)+`}`)
+	return appendEvent(nil, "pusher:connection_established",
+		"", `{"socket_id":"`+socketID+`","activity_timeout":`+strconv.Itoa(seconds)+`}`)
 }
 
 // Status returns the figures of now.
@@ -256,27 +259,27 @@ func (h *Hub) Status() Status {
 	defer h.hooks.mu.Unlock()
 	return Status{
 		Connections: int(h.connections.Load()), Channels: int(h.channels.Load()), Messages: h.messages.Load(),
-		Slow: h.slow.Load(), Pending: h.queued.Load() + h.late.Load() + h.held.Load(),
+		Slow: h.slow.Load(), Pending: h.queued.Load() + h.backlogBytes.Load() + h.held.Load(),
 		Peers: len(h.mesh.view.Load().peers), History: h.historyBytes.Load(),
 		Gaps: h.gaps.Load(), Drops: h.drops.Load(), WebhooksLost: h.hooks.lost,
 	}
 }
 
-// lookEvery is the precision of time-outs.
-func (h *Hub) lookEvery() time.Duration { return min(h.cfg.Ping/8, time.Second) }
+// tickEvery is the precision of time-outs.
+func (h *Hub) tickEvery() time.Duration { return min(h.cfg.Ping/8, time.Second) }
 
-// look sees to the time-outs of all sockets, again and again.
-func (h *Hub) look() {
+// tick advances the hub's time, does all periodic work, and sets its own timer again.
+func (h *Hub) tick() {
 	now := int64(h.cfg.Clock.Boot())
 	paused := time.Duration(now-h.time.Swap(now)) > silenceLimit
 	ping := h.cfg.Ping + h.cfg.Ping/4
 	pong := max(pongWait-h.cfg.Ping/4, pongWait/3)
 	for _, s := range h.shards {
 		for _, c := range s.all() {
-			c.look(now, ping, pong)
+			c.checkTimeouts(now, ping, pong)
 		}
 	}
-	if h.room() < 0 {
+	if h.freeBytes() < 0 {
 		h.shed()
 	}
 
@@ -294,13 +297,13 @@ func (h *Hub) look() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.timer != nil {
-		h.timer.Reset(h.lookEvery())
+		h.timer.Reset(h.tickEvery())
 	}
 }
 
-// Drain takes no new sockets and closes those that are there, so that their clients go
-// elsewhere: not all at once but over up to five seconds, or until ctx ends. Events are
-// taken until Close. The other nodes get its channels, and the queue its last webhooks.
+// Drain stops accepting sockets and closes the open ones, so that their clients go elsewhere. It
+// spreads that over up to five seconds, or until ctx ends. Events are accepted until Close. The
+// other nodes get its channels, and the queue its last webhooks.
 func (h *Hub) Drain(ctx context.Context) {
 	h.stopListening()
 	var all []*conn

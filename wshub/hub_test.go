@@ -145,7 +145,9 @@ func (c *client) closed() int {
 }
 
 func subscribe(channel, auth string) string {
-	b, _ := json.Marshal(map[string]any{"event": "pusher:subscribe", "data": map[string]string{"channel": channel, "auth": auth}})
+	b, _ := json.Marshal(map[string]any{
+		"event": "pusher:subscribe", "data": map[string]string{"channel": channel, "auth": auth},
+	})
 	return string(b)
 }
 
@@ -162,7 +164,9 @@ func (c *client) join(channels ...string) {
 
 // publish publishes; the event is "e".
 func publish(h *Hub, channel, data string) error {
-	return h.Publish(Message{App: []byte("shop"), Channels: [][]byte{[]byte(channel)}, Event: []byte("e"), Data: []byte(data)})
+	return h.Publish(Message{
+		App: []byte("shop"), Channels: [][]byte{[]byte(channel)}, Event: []byte("e"), Data: []byte(data),
+	})
 }
 
 func must(t testing.TB, err error) {
@@ -175,8 +179,8 @@ func must(t testing.TB, err error) {
 // eventually waits until cond holds.
 func eventually(t testing.TB, what string, cond func() bool) {
 	t.Helper()
-	for late := time.Now().Add(patience); !cond(); time.Sleep(time.Millisecond) {
-		if time.Now().After(late) {
+	for deadline := time.Now().Add(patience); !cond(); time.Sleep(time.Millisecond) {
+		if time.Now().After(deadline) {
 			t.Fatal("not in time: " + what)
 		}
 	}
@@ -189,7 +193,8 @@ func TestGreeting(t *testing.T) {
 	for range 20 {
 		e := dial(t, addr, "/app/key?protocol=7", nil).next()
 		var id1, id2 uint32
-		if n, err := fmt.Sscanf(e.Data, `{"socket_id":"%d.%d","activity_timeout":45}`, &id1, &id2); n != 2 || err != nil || e.Event != "pusher:connection_established" {
+		if n, err := fmt.Sscanf(e.Data, `{"socket_id":"%d.%d","activity_timeout":45}`, &id1, &id2); n != 2 ||
+			err != nil || e.Event != "pusher:connection_established" {
 			t.Fatalf("%+v %v", e, err)
 		}
 		ids[e.Data] = true
@@ -221,7 +226,8 @@ func TestRefusals(t *testing.T) {
 		t.Helper()
 		c := dial(t, addr, path, header)
 		e := c.next()
-		if !strings.HasPrefix(e.Data, fmt.Sprintf(`{"code":%d,"message":"`, code)) || e.Event != "pusher:error" || c.closed() != code {
+		if !strings.HasPrefix(e.Data, fmt.Sprintf(`{"code":%d,"message":"`, code)) ||
+			e.Event != "pusher:error" || c.closed() != code {
 			t.Errorf("%s %v: %+v, want %d", path, header, e, code)
 		}
 	}
@@ -237,7 +243,9 @@ func TestRefusals(t *testing.T) {
 	for _, q := range []string{"", "?protocol="} {
 		refused("/app/key"+q, nil, 4008)
 	}
-	for _, o := range []string{"https://example.net", "https://example.org.evil.net", "https://evilexample.com", "null"} {
+	for _, o := range []string{
+		"https://example.net", "https://example.org.evil.net", "https://evilexample.com", "null",
+	} {
 		refused("/app/strict?protocol=7", origin(o), 4009)
 	}
 	for _, o := range []string{"https://example.org", "http://EXAMPLE.org:8080", "https://www.example.com"} {
@@ -290,7 +298,8 @@ func TestRequests(t *testing.T) {
 		if res.StatusCode != want.status {
 			t.Errorf("%s %s: %s", want.method, want.path, res.Status)
 		}
-		if ours := !strings.HasPrefix(want.path, "/app/"); ours && res.StatusCode == 405 && res.Header.Get("Allow") == "" {
+		if ours := !strings.HasPrefix(want.path, "/app/"); ours &&
+			res.StatusCode == 405 && res.Header.Get("Allow") == "" {
 			t.Errorf("%s %s does not say what is allowed", want.method, want.path)
 		}
 	}
@@ -309,10 +318,12 @@ func TestMessages(t *testing.T) {
 		`[]`:                           "a message must be a JSON object with an event",
 		`{"event":""}`:                 "a message must be a JSON object with an event",
 		`{"event":"pusher:subscribe"}`: "pusher:subscribe must have an object as its data",
-		`{"event":"pusher:subscribe","data":"x"}`:            "pusher:subscribe must have an object as its data",
-		`{"event":"client-x","channel":"private-a"}`:         "client events are for channels that the socket has subscribed to",
-		`{"event":"pusher:signin"}`:                          "pusher:signin must have an object as its data",
-		`{"event":"` + strings.Repeat("a", 80) + `"}`:        "the event " + strings.Repeat("a", 64) + "... is not known",
+		`{"event":"pusher:subscribe","data":"x"}`: "pusher:subscribe must have an object as its data",
+		`{"event":"client-x","channel":"private-a"}`: "client events are for channels that the socket " +
+			"has subscribed to",
+		`{"event":"pusher:signin"}`: "pusher:signin must have an object as its data",
+		`{"event":"` + strings.Repeat("a", 80) + `"}`: "the event " + strings.Repeat("a",
+			64) + "... is not known",
 		`{"event":"pusher:subscribe","data":{"channel":[]}}`: "pusher:subscribe must have an object as its data",
 	} {
 		want, _ := json.Marshal(map[string]any{"code": nil, "message": message})
@@ -378,7 +389,8 @@ func TestBrokenClients(t *testing.T) {
 		"not UTF-8":                {masked(0x81, "\xff"), 1007},
 		"a frame too large":        {[]byte{0x81, 0xff, 0, 0, 0, 0, 0, 1, 0, 1}, 1009},
 		"a length without end":     {[]byte{0x81, 0xff, 255, 255, 255, 255, 255, 255, 255, 255}, 1009},
-		"pieces too large": {slices.Concat(masked(0x01, strings.Repeat("x", 60000)), masked(0x00, strings.Repeat("x", 5000)),
+		"pieces too large": {slices.Concat(masked(0x01, strings.Repeat("x", 60000)),
+			masked(0x00, strings.Repeat("x", 5000)),
 			masked(0x80, strings.Repeat("x", 1000))), 1009},
 	} {
 		c := connect(t, addr)
@@ -430,7 +442,8 @@ func TestSubscriptions(t *testing.T) {
 			Type, Error string
 			Status      int
 		}
-		if err := json.Unmarshal([]byte(e.Data), &d); err != nil || d.Type != x.kind || d.Status != x.status || d.Error == "" ||
+		if err := json.Unmarshal([]byte(e.Data), &d); err != nil ||
+			d.Type != x.kind || d.Status != x.status || d.Error == "" ||
 			e.Event != "pusher:subscription_error" || e.Channel != x.channel {
 			t.Errorf("%+v: %+v", x, e)
 		}
@@ -466,7 +479,8 @@ func TestTooManyChannels(t *testing.T) {
 	for i := range maxChannels {
 		c.join(fmt.Sprint("c", i))
 	}
-	if e := c.ask(subscribe("more", "")); e.Event != "pusher:subscription_error" || !strings.Contains(e.Data, `"status":429`) {
+	if e := c.ask(subscribe("more", "")); e.Event != "pusher:subscription_error" ||
+		!strings.Contains(e.Data, `"status":429`) {
 		t.Errorf("%+v", e)
 	}
 	c.expect("one that it has", c.ask(subscribe("c7", "")), succeeded("c7"))

@@ -32,7 +32,7 @@ func TestManySockets(t *testing.T) {
 	h, addr := newHub(t, Config{MaxPendingBytes: budget, Ping: time.Hour})
 	readers := startClients(t, addr, sockets-sockets/10, together)
 
-	var pending, late int64
+	var pending, backlogged int64
 	var memory int
 	run := func(seconds int) (p50, p99 int) {
 		events := 3 * seconds
@@ -42,7 +42,7 @@ func TestManySockets(t *testing.T) {
 		for i := range events {
 			time.Sleep(time.Until(begin.Add(time.Duration(i) * time.Second / 3)))
 			must(t, publish(h, "bench", fmt.Sprintf(`{"at":%d,"pad":"%s"}`, time.Now().UnixNano(), pad)))
-			pending, late = max(pending, h.Status().Pending), max(late, h.late.Load())
+			pending, backlogged = max(pending, h.Status().Pending), max(backlogged, h.backlogBytes.Load())
 			memory = max(memory, residentNow(t))
 		}
 		line := readers.expect(t, "done")
@@ -66,7 +66,7 @@ func TestManySockets(t *testing.T) {
 	after50, after99 := run(max(seconds/10, 1))
 	t.Logf("without them again: p50 %d us, p99 %d us", after50, after99)
 
-	if late == 0 {
+	if backlogged == 0 {
 		t.Error("the kernel took everything: nothing waited in the hub")
 	}
 	if memory-before > budget {

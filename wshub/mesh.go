@@ -298,9 +298,9 @@ func (a *app) receive(p *peer, k *packet) {
 	}
 }
 
-// lost returns the hubs that this one has known and that neither it nor a peer reaches, and whether that is
-// most of all.
-func (m *mesh) lost() (nodes map[string]bool, most bool) {
+// lost returns the known hubs that neither this one nor a peer reaches, and whether they are the
+// majority.
+func (m *mesh) lost() (nodes map[string]bool, majority bool) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
 	nodes = map[string]bool{}

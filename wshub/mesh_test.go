@@ -452,7 +452,8 @@ func TestHealthySideIsSpared(t *testing.T) {
 	holds := func(f func() bool) func() bool {
 		return func() (ok bool) { m.change(func() { ok = f() }); return ok }
 	}
-	eventually(t, "all have been together for a while", holds(func() bool { return m.confirmed["2"] > m.ineligibleAt+8 }))
+	eventually(t, "all have been together for a while",
+		holds(func() bool { return m.confirmed["2"] > m.ineligibleAt+8 }))
 
 	l.cut(2, 0, 1)
 	l.settle(0, 1)

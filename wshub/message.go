@@ -59,7 +59,7 @@ func appendEventOf[S ~string | ~[]byte](b []byte, event, channel, data S, user s
 	}
 	b = append(b, '}')
 	payload := b[at+maxHeader:]
-	head := appendHeader(b[at:at], opText, len(payload)) // never longer than the room for it
+	head := appendHeader(b[at:at], opText, len(payload)) // never longer than the space for it
 	return append(b[:at+len(head)], payload...)
 }
 
@@ -80,6 +80,7 @@ const hexDigits = "0123456789abcdef"
 func appendString[S ~string | ~[]byte](b []byte, s S) []byte {
 	b = append(b, '"')
 	from := 0
+
 	for i := 0; i < len(s); {
 		c := s[i]
 		if c >= ' ' && c < utf8.RuneSelf && c != '"' && c != '\\' {
@@ -95,6 +96,7 @@ func appendString[S ~string | ~[]byte](b []byte, s S) []byte {
 			i += n
 			continue
 		}
+
 		b = append(b, s[from:i]...)
 		switch c {
 		case '"', '\\':

@@ -17,47 +17,48 @@ import (
 	"pogod/internal/clock"
 )
 
+// hashOfNext reads n messages and returns their hash.
+func (c *client) hashOfNext(n int) uint64 {
+	sum := fnv.New64()
+	for range n {
+		_ = c.SetReadDeadline(time.Now().Add(patience))
+		_, text, err := c.ReadMessage()
+		if err != nil {
+			c.t.Error(err)
+			return 0
+		}
+		_, _ = sum.Write(text)
+	}
+	return sum.Sum64()
+}
+
 // Several publishers at once, and sockets that subscribe meanwhile: all see one order.
 func TestOneOrder(t *testing.T) {
 	t.Parallel()
 	h, addr := newHub(t, Config{Ping: time.Hour}) // these clients answer nothing
 	const publishers, subscribers, events = 4, 50, 100_000
-	var all []*client
-	for range subscribers {
-		c := connect(t, addr)
-		c.join("a")
-		all = append(all, c)
+	all := make([]*client, subscribers)
+	for i := range all {
+		all[i] = connect(t, addr)
+		all[i].join("a")
 	}
+
 	var group sync.WaitGroup
 	sums := make([]uint64, len(all))
 	for i, c := range all {
-		group.Go(func() {
-			sum := fnv.New64()
-			for range events {
-				_ = c.SetReadDeadline(time.Now().Add(patience))
-				_, text, err := c.ReadMessage()
-				if err != nil {
-					t.Error(err)
-					return
-				}
-				_, _ = sum.Write(text)
-			}
-			sums[i] = sum.Sum64()
-		})
+		group.Go(func() { sums[i] = c.hashOfNext(events) })
 	}
+
 	// Who comes in the middle sees a part of the same order, without a gap.
 	late := connect(t, addr)
 	var seen []string
 	group.Go(func() {
 		late.join("a")
-		for {
-			e := late.next()
-			if e.Event == "end" {
-				return
-			}
+		for e := late.next(); e.Event != "end"; e = late.next() {
 			seen = append(seen, e.Data)
 		}
 	})
+
 	first := connect(t, addr)
 	first.join("a")
 	var order []string
@@ -66,11 +67,12 @@ func TestOneOrder(t *testing.T) {
 			order = append(order, e.Data)
 		}
 	})
+
 	var publishing sync.WaitGroup
 	for p := range publishers {
 		publishing.Go(func() {
 			for i := range events / publishers {
-				for h.Status().Pending > maxLate/4 { // nobody is to be too slow
+				for h.Status().Pending > maxBacklog/4 { // nobody is to be too slow
 					time.Sleep(time.Millisecond)
 				}
 				must(t, publish(h, "a", fmt.Sprint(p*events+i)))
@@ -78,7 +80,9 @@ func TestOneOrder(t *testing.T) {
 		})
 	}
 	publishing.Wait()
-	must(t, h.Publish(Message{App: []byte("shop"), Channels: [][]byte{[]byte("a")}, Event: []byte("end"), Data: []byte("0")}))
+	must(t, h.Publish(Message{
+		App: []byte("shop"), Channels: [][]byte{[]byte("a")}, Event: []byte("end"), Data: []byte("0"),
+	}))
 	group.Wait()
 	if t.Failed() {
 		return
@@ -118,7 +122,7 @@ func TestBudget(t *testing.T) {
 		for _, s := range h.shards {
 			for _, c := range s.all() {
 				c.mu.Lock()
-				if c.behind() > 0 {
+				if c.backlogSize() > 0 {
 					behind++
 				}
 				c.mu.Unlock()
@@ -164,7 +168,7 @@ func TestAskedBehindABacklog(t *testing.T) {
 		for _, s := range h.shards {
 			for _, c := range s.all() {
 				c.mu.Lock()
-				n += c.behind()
+				n += c.backlogSize()
 				c.mu.Unlock()
 			}
 		}
@@ -205,7 +209,8 @@ func TestVisitors(t *testing.T) {
 	t.Parallel()
 	var log strings.Builder
 	h, addr := newHub(t, Config{
-		Log: slog.New(slog.NewTextHandler(&log, nil)), MaxVisitorConnections: 2, MaxVisitorSubscriptions: 3, MaxVisitorBytes: 1000, TrustedProxies: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")},
+		Log: slog.New(slog.NewTextHandler(&log, nil)), MaxVisitorConnections: 2, MaxVisitorSubscriptions: 3,
+		MaxVisitorBytes: 1000, TrustedProxies: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")},
 	})
 	from := func(address string) *client {
 		t.Helper()
@@ -226,7 +231,8 @@ func TestVisitors(t *testing.T) {
 	other.next()
 	a.join("1", "2")
 	b.join("1")
-	if e := b.ask(subscribe("2", "")); e.Event != "pusher:subscription_error" || !strings.Contains(e.Data, `"status":429`) {
+	if e := b.ask(subscribe("2", "")); e.Event != "pusher:subscription_error" ||
+		!strings.Contains(e.Data, `"status":429`) {
 		t.Errorf("%+v", e)
 	}
 	other.join("2")

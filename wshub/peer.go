@@ -81,7 +81,7 @@ func (p *peer) send(k *packet) {
 	}
 }
 
-// awaitSpace is for who has much to send: half of the limit stays free for events.
+// awaitSpace makes a bulk sender wait, so that half of the limit stays free for events.
 func (p *peer) awaitSpace() {
 	p.mu.Lock()
 	defer p.mu.Unlock()

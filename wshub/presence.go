@@ -17,13 +17,13 @@ const (
 	maxUser = 128
 )
 
-// member is a user on a presence channel. He is present while any of the last three fields says so.
+// member is a user on a presence channel. It is present while any of the last three fields says so.
 type member struct {
 	id      string
-	info    json.RawMessage // nil: nothing is said of him
+	info    json.RawMessage // nil: nothing is said of it
 	sockets int32           // on this node
-	nodes   int16           // at the home: the followers that have him
-	listed  bool            // at a follower: the home has him
+	nodes   int16           // at the home: the followers that have it
+	listed  bool            // at a follower: the home has it
 }
 
 func (m *member) here() bool    { return m.sockets > 0 }
@@ -43,6 +43,7 @@ func newMember(data string) (*member, error) {
 	if json.Unmarshal([]byte(data), &d) != nil {
 		return nil, errors.New("channel_data must be a JSON object with a user_id")
 	}
+
 	id := string(d.ID) // a number, as it is written
 	if len(id) > 0 && id[0] == '"' {
 		_ = json.Unmarshal(d.ID, &id) // a string: it was read once
@@ -55,8 +56,8 @@ func newMember(data string) (*member, error) {
 	return &member{id: id, info: d.Info}, nil
 }
 
-// changeMember is the one way to change a member. If he comes or leaves by it, all are told. The caller holds
-// the channel's lock, as for the rest of this file.
+// changeMember is the only way to change a member. If the member joins or leaves as a result, all
+// subscribers are told. The caller holds the channel's lock, as for the rest of this file.
 func (c *channel) changeMember(id string, info []byte, change func(*member)) *member {
 	m, was := c.members[id]
 	if !was {
@@ -76,7 +77,7 @@ func (c *channel) changeMember(id string, info []byte, change func(*member)) *me
 	}
 
 	if c.on.Load() != 0 {
-		c.hand(c.memberFrame(m), 0)
+		c.toShards(c.memberFrame(m), 0)
 	}
 	if c.home {
 		c.toFollowers(&packet{verb: sayMember, user: id, body: info, present: m.present()})
@@ -107,7 +108,7 @@ func (c *channel) addSockets(id string, info []byte, n int32) *member {
 		was := m.here()
 		m.sockets += n
 		if m.here() != was {
-			m.listed = !c.home // only the home knows when he has left all nodes
+			m.listed = !c.home // only the home knows when it has left all nodes
 			c.toHome(packet{verb: sayOwn, user: id, body: info, present: m.here()})
 		}
 	})
@@ -164,8 +165,8 @@ func (c *channel) digest(ofFollower func(*member) bool) (sum uint64) {
 	return sum
 }
 
-// listing is who is there, as pusher_internal:subscription_succeeded says it. It is made for each who
-// comes, under the channel's lock, so it copies what is JSON already.
+// listing returns the members for pusher_internal:subscription_succeeded. It runs under the
+// channel's lock for each new subscriber, so it only copies what is JSON already.
 func (c *channel) listing() []byte {
 	b := fmt.Appendf(nil, `{"presence":{"count":%d,"ids":[`, len(c.members))
 	for id := range c.members {

@@ -22,7 +22,7 @@ var (
 	ErrNotJSON = errors.New("data is not JSON")
 	// ErrClosed is returned when the hub has closed.
 	ErrClosed = errors.New("hub closed")
-	// ErrHubFull is returned when the shards together have no room for the event, or the connection to its home.
+	// ErrHubFull is returned when the shards together have no space for the event, or the connection to its home.
 	ErrHubFull = errors.New("hub queue full")
 	// ErrShardFull is returned when a shard has none.
 	ErrShardFull = errors.New("shard queue full")
@@ -90,6 +90,7 @@ func (h *Hub) Publish(m Message) error {
 	if a == nil {
 		return ErrNoApp
 	}
+
 	for _, c := range m.Channels {
 		if longer(c, MaxChannel) {
 			return ErrChannelTooLong
@@ -104,10 +105,12 @@ func (h *Hub) Publish(m Message) error {
 	if !json.Valid(m.Data) || !utf8.Valid(m.Data) {
 		return ErrNotJSON
 	}
+
 	var except uint64
 	if len(m.Except) > 0 {
 		except, _ = parseSocketID(m.Except)
 	}
+
 	s := scratches.Get().(*scratch)
 	defer s.release()
 	for _, c := range m.Channels {
@@ -125,7 +128,7 @@ func (h *Hub) publish(a *app, s *scratch) error {
 	}
 
 	for i := range s.posts {
-		h.aim(a, s, &s.posts[i])
+		h.addTarget(a, s, &s.posts[i])
 	}
 	err := h.reserve(s.targets)
 	for i := range s.targets {
@@ -157,15 +160,15 @@ func (h *Hub) send(a *app, t *target) {
 	c := t.channel
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	h.count(t.on, -len(t.frame)) // hand counts what the shards really get
-	if c.kept || t.entered {     // or its last subscriber has left since aim
+	h.count(t.on, -len(t.frame)) // toShards counts what the shards really get
+	if c.kept || t.entered {     // or its last subscriber has left since addTarget
 		c.accept(publication{t.frame, t.except, t.origin})
 		c.review()
 	}
 }
 
-// aim makes a target of a post, unless it is certain that nobody listens and nothing keeps it.
-func (h *Hub) aim(a *app, s *scratch, p *post) {
+// addTarget makes a target of a post, unless it is certain that nobody listens and nothing keeps it.
+func (h *Hub) addTarget(a *app, s *scratch, p *post) {
 	kind, v := kindOf(p.channel), h.mesh.view.Load()
 	if kind == nameless {
 		return
@@ -197,10 +200,11 @@ func (h *Hub) reserve(targets []target) error {
 	if len(targets) == 0 {
 		return nil
 	}
+
 	var need [maxShards]int64
 	var total, remote int64
 	for _, t := range targets {
-		if t.home != nil && t.home.full() || t.entered && h.holdsEnough() {
+		if t.home != nil && t.home.full() || t.entered && h.heldFull() {
 			return ErrHubFull
 		}
 		n := int64(len(t.frame))
@@ -229,7 +233,8 @@ func (h *Hub) reserve(targets []target) error {
 			return ErrShardFull
 		}
 	}
-	if h.room() < 0 && h.late.Load() > 0 {
+
+	if h.freeBytes() < 0 && h.backlogBytes.Load() > 0 {
 		h.shed()
 	}
 	return nil
@@ -238,7 +243,7 @@ func (h *Hub) reserve(targets []target) error {
 // awaitShards holds the reader of a peer back while too much is queued. Fan-out waits for no socket, so this
 // ends; meanwhile the peer drops or refuses.
 func (h *Hub) awaitShards() {
-	if h.room() < 0 && h.late.Load() > 0 {
+	if h.freeBytes() < 0 && h.backlogBytes.Load() > 0 {
 		h.shed()
 	}
 	if free := func() bool { return h.queued.Load() <= h.cfg.MaxPendingBytes }; !free() {

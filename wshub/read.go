@@ -16,8 +16,8 @@ const (
 	maxChannels = 1024
 )
 
-// receive reads once from a socket that has something; buf is the shard's. Whoever is not
-// done is told of again by epoll.
+// receive reads once from a readable socket into buf, which is the shard's. If more is left, epoll
+// reports the socket again.
 func (c *conn) receive(buf []byte) {
 	n := copy(buf, c.in)
 	m, err := unix.Read(c.fd, buf[n:]) // the reader alone closes fd, and this is the reader
@@ -62,7 +62,7 @@ func (c *conn) keep(b []byte) {
 	more := n > c.charged
 	c.charge(n - c.charged)
 	c.charged = n
-	if h := c.shard.hub; more && (h.room() < 0 || c.visitor.over(h.cfg.MaxVisitorBytes)) {
+	if h := c.shard.hub; more && (h.freeBytes() < 0 || c.visitor.over(h.cfg.MaxVisitorBytes)) {
 		c.close(closeOverfull, "no room for messages in pieces")
 	}
 }
@@ -82,6 +82,7 @@ func (c *conn) frame(f frame) {
 	if state != open && f.op != opClose {
 		return // the close is on its way
 	}
+
 	switch f.op {
 	case opPing:
 		c.write(appendFrame(nil, opPong, f.payload))
@@ -100,6 +101,7 @@ func (c *conn) frame(f frame) {
 			c.message(f.payload)
 			return
 		}
+
 		if len(c.text)+len(f.payload) > maxMessage {
 			c.fail(errOversized)
 			return
@@ -115,7 +117,7 @@ func (c *conn) frame(f frame) {
 
 var pongFrame = appendEvent(nil, "pusher:pong", "", "{}")
 
-// message handles one message of the client. What cannot be done is told, and the socket
+// message handles one message of the client. A request that fails gets an error, and the socket
 // stays open.
 func (c *conn) message(text []byte) {
 	if !utf8.Valid(text) {
@@ -124,9 +126,10 @@ func (c *conn) message(text []byte) {
 	}
 	var r request
 	if err := json.Unmarshal(text, &r); err != nil || r.Event == "" {
-		c.tell(0, "a message must be a JSON object with an event")
+		c.sendError(0, "a message must be a JSON object with an event")
 		return
 	}
+
 	switch r.Event {
 	case "pusher:ping":
 		c.write(pongFrame)
@@ -135,14 +138,14 @@ func (c *conn) message(text []byte) {
 		d, err := r.data()
 		switch {
 		case err != nil:
-			c.tell(0, r.Event+" must have an object as its data")
+			c.sendError(0, r.Event+" must have an object as its data")
 		case r.Event == "pusher:subscribe":
 			c.subscribe(d)
 		case r.Event == "pusher:unsubscribe":
 			c.unsubscribe(d.Channel)
 		default:
 			if err := c.signIn(d); err != nil {
-				c.tell(closeForbidden, err.Error())
+				c.sendError(closeForbidden, err.Error())
 				c.close(closeForbidden, err.Error())
 			}
 		}
@@ -150,7 +153,7 @@ func (c *conn) message(text []byte) {
 		if strings.HasPrefix(r.Event, "client-") {
 			c.clientEvent(r)
 		} else {
-			c.tell(0, "the event "+clip(r.Event)+" is not known")
+			c.sendError(0, "the event "+clip(r.Event)+" is not known")
 		}
 	}
 }
@@ -163,12 +166,12 @@ func clip(s string) string {
 	return s
 }
 
-// tell sends an error that does not end the connection by itself.
-func (c *conn) tell(code int, message string) {
+// sendError sends an error that does not end the connection by itself.
+func (c *conn) sendError(code int, message string) {
 	c.write(appendEvent(nil, "pusher:error", "", errorData(code, message)))
 }
 
-// refuse answers a subscription that cannot be.
+// refuse answers a subscription with an error.
 func (c *conn) refuse(channel, kind string, status int, message string) {
 	data, _ := json.Marshal(struct { // of strings and a number
 		Type   string `json:"type"`
@@ -181,9 +184,11 @@ func (c *conn) refuse(channel, kind string, status int, message string) {
 func (c *conn) subscribe(d requestData) {
 	k := kindOf(d.Channel)
 	if k == nameless {
-		c.refuse(d.Channel, "ChannelError", 400, "a channel's name has 1 to 256 of the characters A-Z a-z 0-9 _ - = @ , . ;")
+		c.refuse(d.Channel, "ChannelError", 400,
+			"a channel's name has 1 to 256 of the characters A-Z a-z 0-9 _ - = @ , . ;")
 		return
 	}
+
 	if k == personal && (c.user == nil || d.Channel != personalPrefix+c.user.id) {
 		c.refuse(d.Channel, "AuthError", 401, "this channel is for the user who has signed in on the socket")
 		return
@@ -198,6 +203,7 @@ func (c *conn) subscribe(d requestData) {
 			return
 		}
 	}
+
 	var m *member
 	if k&presence != 0 {
 		var err error
@@ -206,6 +212,7 @@ func (c *conn) subscribe(d requestData) {
 			return
 		}
 	}
+
 	if refused := c.subscribeTo(d.Channel, m, d.Recover); refused != "" {
 		c.refuse(d.Channel, "LimitReached", 429, refused)
 	}

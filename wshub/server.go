@@ -34,6 +34,7 @@ func (h *Hub) newServer() *fasthttp.Server {
 		ReadBufferSize: 256, WriteBufferSize: 256, // only a refusal uses them
 		CheckOrigin: func(*fasthttp.RequestCtx) bool { return true }, // that of the app, see refusal
 	}
+
 	return &fasthttp.Server{
 		Name: "pogod",
 		Handler: func(ctx *fasthttp.RequestCtx) {
@@ -50,18 +51,20 @@ func (h *Hub) newServer() *fasthttp.Server {
 			case websocket.FastHTTPIsWebSocketUpgrade(ctx):
 				h.open(ctx, &up, nil, closeNoPath, "sockets are opened at /app/{key}")
 			default:
-				ctx.Error("there is nothing here: sockets are opened at /app/{key}, and /apps/{id} is the HTTP API\n", fasthttp.StatusNotFound)
+				ctx.Error("there is nothing here: sockets are opened at /app/{key}, and /apps/{id} is the HTTP API\n",
+					fasthttp.StatusNotFound)
 			}
 		},
-		ReadBufferSize: maxRequest, MaxRequestBodySize: maxUnsigned, StreamRequestBody: true, DisablePreParseMultipartForm: true,
-		ReadTimeout: handshakeLimit, WriteTimeout: handshakeLimit, IdleTimeout: handshakeLimit,
+		ReadBufferSize: maxRequest, MaxRequestBodySize: maxUnsigned, StreamRequestBody: true,
+		DisablePreParseMultipartForm: true,
+		ReadTimeout:                  handshakeLimit, WriteTimeout: handshakeLimit, IdleTimeout: handshakeLimit,
 		MaxIdleWorkerDuration: idleWorker,
 		KeepHijackedConns:     true, Concurrency: 1 << 20, NoDefaultContentType: true,
 		Logger: quiet{}, CloseOnShutdown: true,
 	}
 }
 
-// quiet is a logger for what clients do wrong.
+// quiet is a logger that discards fasthttp's messages about bad clients.
 type quiet struct{}
 
 func (quiet) Printf(string, ...any) {}
@@ -97,7 +100,7 @@ func (h *Hub) open(ctx *fasthttp.RequestCtx, up *websocket.FastHTTPUpgrader, a *
 	}
 }
 
-// client is the address of who sent the request.
+// client returns the address that the request came from.
 func (h *Hub) client(ctx *fasthttp.RequestCtx) netip.Addr {
 	peer, _ := netip.AddrFromSlice(ctx.RemoteIP())
 	var said []string
@@ -107,7 +110,7 @@ func (h *Hub) client(ctx *fasthttp.RequestCtx) netip.Addr {
 	return forwarded.Proxies(h.cfg.TrustedProxies).Client(said, peer)
 }
 
-// refusal says why the request gets no socket; code 0: it gets one, if there is room.
+// refusal says why the request gets no socket; code 0: it gets one, if there is space.
 func (h *Hub) refusal(ctx *fasthttp.RequestCtx, a *app) (code int, reason string) {
 	version := string(ctx.QueryArgs().Peek("protocol"))
 	protocol, err := strconv.Atoi(version)
@@ -130,7 +133,7 @@ func (h *Hub) refusal(ctx *fasthttp.RequestCtx, a *app) (code int, reason string
 	return 0, ""
 }
 
-// admit counts one more socket, unless there is no room for it.
+// admit counts one more socket, unless there is no space for it.
 func (h *Hub) admit(a *app, from netip.Addr) (v *visitor, code int, reason string) {
 	if h.connections.Add(1) > int64(h.cfg.MaxConnections) {
 		h.connections.Add(-1)
@@ -154,7 +157,8 @@ func (h *Hub) complain(from netip.Addr) {
 	if last != 0 && now-last < int64(time.Minute) || !h.complained.CompareAndSwap(last, now) {
 		return
 	}
-	h.cfg.Log.Warn("websocket: an address has as many sockets as one may have, and is refused more: if it is a proxy, name it in [web] trusted_proxies",
+	h.cfg.Log.Warn("websocket: an address has as many sockets as one may have, and is refused more: "+
+		"if it is a proxy, name it in [web] trusted_proxies",
 		"address", from, "max_visitor_connections", h.cfg.MaxVisitorConnections)
 }
 
@@ -212,6 +216,7 @@ func (h *Hub) detach(ws *websocket.Conn) (fd int, leftover []byte, err error) {
 	if !ok {
 		return 0, nil, errors.Join(errors.New("fasthttp gave a connection that cannot be unwrapped"), ws.Close())
 	}
+
 	// Past its deadline a connection gives what was read from it already, and no more. So the
 	// wrapper is not needed any longer, nor its buffer.
 	outer := wrapper.UnsafeConn()
@@ -222,6 +227,7 @@ func (h *Hub) detach(ws *websocket.Conn) (fd int, leftover []byte, err error) {
 	if err != nil && !errors.Is(err, os.ErrDeadlineExceeded) {
 		return 0, nil, errors.Join(err, ws.Close())
 	}
+
 	sc, ok := outer.(syscall.Conn)
 	if !ok { // TLS
 		if fd, err = h.bridge(outer); err != nil {
@@ -229,6 +235,7 @@ func (h *Hub) detach(ws *websocket.Conn) (fd int, leftover []byte, err error) {
 		}
 		return fd, leftover, err
 	}
+
 	defer func() { _ = ws.Close() }() // fd is another descriptor of the same socket
 	raw, err := sc.SyscallConn()
 	if err != nil {

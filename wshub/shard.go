@@ -10,9 +10,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// maxBatch bounds a batch, in bytes, so that a long burst on one channel neither starves the
-// others nor meets a socket as one block that is more than it may be behind. A single event
-// may be larger.
+// maxBatch limits a batch, in bytes, so that a long burst on one channel neither starves the others
+// nor overflows a backlog in one write. A single event may be larger.
 const maxBatch = 128 << 10
 
 // shard is a share of the sockets.
@@ -35,14 +34,14 @@ type shard struct {
 	closed  bool
 }
 
-// roster are the subscribers of a channel in one shard, and what is to be written to them.
+// roster holds the subscribers of a channel in one shard, and the batches that wait for them.
 type roster struct {
-	members []*subscription
-	batches []*batch
-	dirty   bool
+	subscribers []*subscription
+	batches     []*batch
+	dirty       bool
 }
 
-// batch are whole frames of consecutive events, which all subscribers get, but for skips.
+// batch holds whole frames of consecutive events. All subscribers get them, except for the skips.
 type batch struct {
 	first  uint64 // the number of the first event
 	frames []byte
@@ -83,13 +82,13 @@ func newShard(h *Hub, index int) (*shard, error) {
 func (s *shard) add(c *conn, leftover []byte) {
 	c.write(s.hub.greeting(c.socketID()))
 	c.consume(leftover) // the reader does not know the socket yet: this is its reader
-	if c.gone || !s.meet(c) {
+	if c.gone || !s.register(c) {
 		s.remove(c)
 	}
 }
 
-// meet hands the socket to the reader.
-func (s *shard) meet(c *conn) bool {
+// register hands the socket to the reader.
+func (s *shard) register(c *conn) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.closed || s.conns[c.id] != nil { // 64 random bits are not drawn twice; if they are, one must go
@@ -98,7 +97,7 @@ func (s *shard) meet(c *conn) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	events := uint32(unix.EPOLLIN | unix.EPOLLRDHUP)
-	if c.late != nil {
+	if c.backlog != nil {
 		events |= unix.EPOLLOUT
 	}
 	if unix.EpollCtl(s.epfd, unix.EPOLL_CTL_ADD, c.fd, s.event(c, events)) != nil {
@@ -113,8 +112,8 @@ func (s *shard) event(c *conn, events uint32) *unix.EpollEvent {
 	return &unix.EpollEvent{Events: events, Fd: int32(uint32(c.id)), Pad: int32(uint32(c.id >> 32))}
 }
 
-// watch changes what the reader waits for. The caller holds c.mu. Before meet has made the
-// socket known to epoll it does nothing: meet looks itself whether something waits.
+// watch changes what the reader waits for. The caller holds c.mu. Before register has made the
+// socket known to epoll it does nothing: register checks for a backlog itself.
 func (s *shard) watch(c *conn, events uint32) {
 	_ = unix.EpollCtl(s.epfd, unix.EPOLL_CTL_MOD, c.fd, s.event(c, events))
 }
@@ -133,6 +132,7 @@ func (s *shard) read() {
 		}
 		return n != 0
 	}
+
 	for s.raw.Read(wait) == nil {
 		for i := range max(n, 0) {
 			e := &events[i]
@@ -143,7 +143,7 @@ func (s *shard) read() {
 				continue
 			}
 			if e.Events&unix.EPOLLOUT != 0 {
-				c.drain()
+				c.flushBacklog()
 			}
 			if e.Events&^unix.EPOLLOUT != 0 {
 				c.receive(buf)
@@ -162,25 +162,28 @@ func (s *shard) remove(c *conn) {
 	}
 	c.channels = nil
 	c.signOut()
+
 	s.mu.Lock()
 	if s.conns[c.id] == c {
 		delete(s.conns, c.id)
 	}
 	s.mu.Unlock()
+
 	c.mu.Lock()
 	c.state = ended
-	c.forget()
+	c.dropBacklog()
 	// Closing would leave it in epoll for as long as the process that handed it over has it too.
 	_ = unix.EpollCtl(s.epfd, unix.EPOLL_CTL_DEL, c.fd, nil)
 	_ = unix.Close(c.fd) // there is nothing to be lost in it
 	c.mu.Unlock()
+
 	c.text = nil
 	c.keep(nil)
 	s.hub.visitors.leave(c.visitor)
 	s.hub.dismiss(c.app)
 }
 
-// all returns the sockets of now.
+// all returns a copy of the list of sockets.
 func (s *shard) all() []*conn {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -203,8 +206,8 @@ func (s *shard) join(sub *subscription) {
 		s.rosters[sub.channel] = r
 		sub.channel.on.Or(1 << s.index)
 	}
-	sub.at = len(r.members)
-	r.members = append(r.members, sub)
+	sub.at = len(r.subscribers)
+	r.subscribers = append(r.subscribers, sub)
 }
 
 // leave takes it off. The caller holds the channel's lock.
@@ -216,11 +219,11 @@ func (s *shard) leave(sub *subscription) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	r := s.rosters[sub.channel]
-	last := len(r.members) - 1
-	moved := r.members[last]
-	r.members[sub.at], moved.at = moved, sub.at
-	r.members[last] = nil
-	if r.members = r.members[:last]; last == 0 {
+	last := len(r.subscribers) - 1
+	moved := r.subscribers[last]
+	r.subscribers[sub.at], moved.at = moved, sub.at
+	r.subscribers[last] = nil
+	if r.subscribers = r.subscribers[:last]; last == 0 {
 		delete(s.rosters, sub.channel)
 		sub.channel.on.And(^uint64(1 << s.index))
 	}
@@ -241,10 +244,12 @@ func (s *shard) put(ch *channel, number uint64, frame []byte, except uint64) {
 		b.first = number
 		r.batches = append(r.batches, b)
 	}
+
 	if except != 0 && s.conns[except] != nil {
 		b.skips = append(b.skips, skip{except, len(b.frames), len(b.frames) + len(frame)})
 	}
 	b.frames = append(b.frames, frame...)
+
 	if !r.dirty {
 		r.dirty = true
 		s.dirty = append(s.dirty, r)
@@ -261,26 +266,27 @@ func (s *shard) written(n int) {
 
 // fanOut writes batches until stop is closed.
 func (s *shard) fanOut() {
-	var members []*subscription
+	var subscribers []*subscription
 	for {
 		select {
 		case <-s.kick:
 		case <-s.stop:
 			return
 		}
+
 		for {
 			var b *batch
-			if b, members = s.take(members); b == nil {
+			if b, subscribers = s.take(subscribers); b == nil {
 				break
 			}
 			var kept *shared
-			for _, m := range members {
+			for _, m := range subscribers {
 				b.write(m, &kept)
 			}
 			if kept != nil {
 				kept.drop()
 			}
-			clear(members)
+			clear(subscribers)
 			s.written(len(b.frames))
 			b.release()
 		}
@@ -288,11 +294,11 @@ func (s *shard) fanOut() {
 }
 
 // take returns the batch that has waited longest, and who gets it.
-func (s *shard) take(members []*subscription) (*batch, []*subscription) {
+func (s *shard) take(subscribers []*subscription) (*batch, []*subscription) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.first == len(s.dirty) {
-		return nil, members
+		return nil, subscribers
 	}
 	r := s.dirty[s.first]
 	s.first++
@@ -306,11 +312,11 @@ func (s *shard) take(members []*subscription) (*batch, []*subscription) {
 		clear(s.dirty[kept:])
 		s.dirty, s.first = s.dirty[:kept], 0
 	}
-	return b, append(members[:0], r.members...)
+	return b, append(subscribers[:0], r.subscribers...)
 }
 
-// write gives a subscriber what the batch has for it. kept is what those who are behind refer
-// to; the first of them makes it.
+// write sends a subscriber its part of the batch. kept is the copy that backlogs refer to; the
+// first socket that falls behind creates it.
 func (b *batch) write(sub *subscription, kept **shared) {
 	from := 0
 	for n := b.first; n <= sub.after && from < len(b.frames); n++ { // it has joined since
@@ -329,28 +335,31 @@ func (b *batch) send(sub *subscription, from, to int, kept **shared) {
 	if from == to {
 		return
 	}
+
 	c := sub.conn
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.state != open || sub.left {
 		return
 	}
+
 	frames := b.frames[from:to]
-	if c.late == nil {
+	if c.backlog == nil {
 		n, ok := c.put(frames)
 		if !ok || n == len(frames) {
 			return
 		}
-		c.fall(frames, n)
+		c.startBacklog(frames, n)
 		from += n
-	} else if c.late.size+len(frames) > maxLate {
-		c.tooSlow()
+	} else if c.backlog.size+len(frames) > maxBacklog {
+		c.closeSlow()
 		return
 	}
+
 	if *kept == nil {
 		*kept = c.shard.hub.share(b.frames)
 	}
-	c.late.refer(*kept, (*kept).frames[from:to])
+	c.backlog.appendShared(*kept, (*kept).frames[from:to])
 }
 
 // release gives the batch back, unless an unusual one made it large.

@@ -92,7 +92,7 @@ func (c *channel) admit(sub *subscription, r *recovery) bool {
 	switch {
 	case r == nil:
 		answer = c.greeting()
-	case r.returns && (h.room() < 0 || socket.visitor.over(h.cfg.MaxVisitorBytes)):
+	case r.returns && (h.freeBytes() < 0 || socket.visitor.over(h.cfg.MaxVisitorBytes)):
 		socket.close(closeOverfull, "no room for missed events: come back later")
 		return true
 	default:

@@ -20,12 +20,14 @@ func (c *conn) signIn(d requestData) error {
 	if !c.app.signed(d.Auth, c.socketID()+"::user::"+d.UserData) {
 		return errors.New("the signature is not that of this socket and this user")
 	}
+
 	var data struct {
 		ID      string          `json:"id"`
 		Info    json.RawMessage `json:"user_info"`
 		Watched []string        `json:"watchlist"`
 	}
-	if len(d.UserData) > maxMember+maxWatched*maxUser || json.Unmarshal([]byte(d.UserData), &data) != nil || data.ID == "" || len(data.ID) > maxUser {
+	if len(d.UserData) > maxMember+maxWatched*maxUser ||
+		json.Unmarshal([]byte(d.UserData), &data) != nil || data.ID == "" || len(data.ID) > maxUser {
 		return errors.New("user_data must be a JSON object with an id of 1 to 128 bytes")
 	}
 	if len(data.Watched) > maxWatched {
@@ -34,11 +36,13 @@ func (c *conn) signIn(d requestData) error {
 	if c.user != nil && c.user.id != data.ID {
 		return errors.New("another user has signed in on this socket")
 	}
+
 	answer, _ := json.Marshal(map[string]string{"user_data": d.UserData}) // of strings
 	c.write(appendEvent(nil, "pusher:signin_success", "", string(answer)))
 	if c.user != nil {
 		return nil
 	}
+
 	u := &user{id: data.ID, info: data.Info}
 	c.charge(len(u.info))
 	c.mu.Lock()
@@ -57,8 +61,8 @@ func (c *conn) signOut() {
 	}
 }
 
-// addSignedIn counts the sockets of a user. He is the one member of a channel of the hub's own, whose
-// subscribers watch him.
+// addSignedIn counts the sockets of a user. The user is the only member of an internal channel,
+// which watchers subscribe to.
 func (a *app) addSignedIn(id string, sockets int32) {
 	c := a.lock(watchPrefix + id)
 	defer c.unlock()
@@ -90,7 +94,7 @@ func (h *Hub) terminate(a *app, id string) {
 		for _, c := range s.all() {
 			c.mu.Lock()
 			if c.app == a && c.user != nil && c.user.id == id {
-				c.finish(closeForbidden, "the application has ended this connection")
+				c.closeLocked(closeForbidden, "the application has ended this connection")
 			}
 			c.mu.Unlock()
 		}

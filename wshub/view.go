@@ -152,7 +152,7 @@ func (m *mesh) newView(own status) *view {
 	return v
 }
 
-// judge says whether a new view is agreed and settled.
+// judge sets agreed and settled in a new view.
 func (m *mesh) judge(v *view) {
 	v.agreed = len(v.peers) > 0 || m.round >= m.aloneFrom
 	done := m.done

@@ -6,30 +6,30 @@ import (
 	"sync/atomic"
 )
 
-// visitor is who has an address, with all of his sockets: an IPv4 address, or the 64 bits of an
-// IPv6 address that one customer is given.
+// visitor stands for all sockets from one IPv4 address, or from the IPv6 /64 of one customer.
 type visitor struct {
-	free          bool // no limits
+	unlimited     bool // no limits
 	address       netip.Prefix
 	sockets       int // visitors.mu guards it
 	subscriptions atomic.Int64
-	bytes         atomic.Int64 // kept for his sockets alone
+	bytes         atomic.Int64 // kept for its sockets alone
 }
 
-// visitors are those who have sockets.
+// visitors holds every visitor that has a socket.
 type visitors struct {
-	most int // sockets of one
-	here visitor
-	mu   sync.Mutex
-	by   map[netip.Prefix]*visitor
+	limit int // sockets of one
+	here  visitor
+	mu    sync.Mutex
+	by    map[netip.Prefix]*visitor
 }
 
-// enter counts one more socket; nil: he has as many as he may. This machine's own address has no
+// enter counts one more socket; nil: it has as many as it may. This machine's own address has no
 // limits: it is a proxy that is not named as one, or a test.
 func (v *visitors) enter(a netip.Addr) *visitor {
 	if !a.IsValid() || a.IsLoopback() {
 		return &v.here
 	}
+
 	bits := 32
 	if a.Is6() {
 		bits = 64
@@ -38,6 +38,7 @@ func (v *visitors) enter(a netip.Addr) *visitor {
 	if err != nil { // not with these bits
 		return &v.here
 	}
+
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	one := v.by[p]
@@ -45,7 +46,7 @@ func (v *visitors) enter(a netip.Addr) *visitor {
 		one = &visitor{address: p}
 		v.by[p] = one
 	}
-	if one.sockets >= v.most {
+	if one.sockets >= v.limit {
 		return nil
 	}
 	one.sockets++
@@ -53,7 +54,7 @@ func (v *visitors) enter(a netip.Addr) *visitor {
 }
 
 func (v *visitors) leave(one *visitor) {
-	if one.free {
+	if one.unlimited {
 		return
 	}
 	v.mu.Lock()
@@ -63,14 +64,14 @@ func (v *visitors) leave(one *visitor) {
 	}
 }
 
-// subscribes counts n more subscriptions, unless he has too many then.
-func (v *visitor) subscribes(n, most int) bool {
-	if v.subscriptions.Add(int64(n)) > int64(most) && n > 0 && !v.free {
+// subscribes counts n more subscriptions, unless it has too many then.
+func (v *visitor) subscribes(n, limit int) bool {
+	if v.subscriptions.Add(int64(n)) > int64(limit) && n > 0 && !v.unlimited {
 		v.subscriptions.Add(int64(-n))
 		return false
 	}
 	return true
 }
 
-// over reports whether too much is kept for him.
-func (v *visitor) over(most int64) bool { return !v.free && v.bytes.Load() > most }
+// over reports whether too much is kept for it.
+func (v *visitor) over(limit int64) bool { return !v.unlimited && v.bytes.Load() > limit }

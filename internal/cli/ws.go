@@ -36,8 +36,8 @@ need the configuration of the node, with its secrets. It answers for the whole c
 	return cmd
 }
 
-// hubQuestion is a command that asks a hub.
-type hubQuestion struct {
+// hubClient calls a hub's HTTP API for one command.
+type hubClient struct {
 	*program
 	options config.Options
 	id      string // of the application; "" is the first
@@ -47,8 +47,8 @@ type hubQuestion struct {
 	unanswered []string // nodes whose sockets are missing in the answers so far
 }
 
-func (p *program) askingHub(cmd *cobra.Command, f func(ctx context.Context, q *hubQuestion, args []string) error) {
-	q := &hubQuestion{program: p}
+func (p *program) askingHub(cmd *cobra.Command, f func(ctx context.Context, q *hubClient, args []string) error) {
+	q := &hubClient{program: p}
 	cmd.ValidArgsFunction = cobra.NoFileCompletions
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := q.find(cmd); err != nil {
@@ -59,13 +59,14 @@ func (p *program) askingHub(cmd *cobra.Command, f func(ctx context.Context, q *h
 		defer q.warnUnanswered(q.Stderr)
 		return f(ctx, q, args)
 	}
-	cmd.Flags().StringVar(&q.options.File, "config", "", "configuration `file` of the node (default pogod.toml, if there is one)")
+	cmd.Flags().StringVar(&q.options.File, "config", "",
+		"configuration `file` of the node (default pogod.toml, if there is one)")
 	_ = cmd.MarkFlagFilename("config", "toml") // fails only for a flag that does not exist
 	cmd.Flags().StringVar(&q.id, "app-id", "", "`id` of the application (default the first one)")
 }
 
 // find finds the hub and the application in the configuration.
-func (q *hubQuestion) find(cmd *cobra.Command) error {
+func (q *hubClient) find(cmd *cobra.Command) error {
 	c, err := loadPart(orDefault(q.options))
 	if err != nil {
 		return err
@@ -88,7 +89,7 @@ func (q *hubQuestion) find(cmd *cobra.Command) error {
 }
 
 // ask makes a signed request and reads its answer.
-func (q *hubQuestion) ask(ctx context.Context, method, path string, query url.Values, sent, into any) error {
+func (q *hubClient) ask(ctx context.Context, method, path string, query url.Values, sent, into any) error {
 	var body []byte
 	if sent != nil {
 		var err error
@@ -96,19 +97,23 @@ func (q *hubQuestion) ask(ctx context.Context, method, path string, query url.Va
 			return err
 		}
 	}
+
 	if query == nil {
 		query = url.Values{}
 	}
 	path = "/apps/" + q.app.ID + "/" + path
 	q.app.SignRequest(method, path, query, body, q.now())
+
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
 	r, err := request(ctx, q.at, method, path, query.Encode(), body)
 	if err != nil {
-		return &fault{fmt.Sprintf(`no hub answers at %s (%s): start the node with "pogod serve", or name its configuration with --config`,
+		return &fault{fmt.Sprintf(`no hub answers at %s (%s): `+
+			`start the node with "pogod serve", or name its configuration with --config`,
 			q.at, clean(cause(err).Error())), ErrUnreachable}
 	}
 	defer func() { _ = r.Body.Close() }() // it was read to its end, or failed
+
 	answer, err := io.ReadAll(io.LimitReader(r.Body, maxAnswer))
 	if err != nil {
 		return err
@@ -126,7 +131,7 @@ func (q *hubQuestion) ask(ctx context.Context, method, path string, query url.Va
 }
 
 // warnUnanswered names the nodes that did not answer since its last call.
-func (q *hubQuestion) warnUnanswered(w io.Writer) {
+func (q *hubClient) warnUnanswered(w io.Writer) {
 	if len(q.unanswered) > 0 {
 		slices.Sort(q.unanswered)
 		names := clean(strings.Join(slices.Compact(q.unanswered), ", "))
@@ -139,16 +144,18 @@ func (q *hubQuestion) warnUnanswered(w io.Writer) {
 type hubChannel struct {
 	Name        string `json:"name"`
 	Subscribers int    `json:"subscription_count"`
-	Users       *int   `json:"user_count"` // nil but on a presence channel
+	Users       *int   `json:"user_count"` // nil except on a presence channel
 }
 
-// channels are those with subscribers, by name.
-func (q *hubQuestion) channels(ctx context.Context) ([]hubChannel, error) {
+// channels returns the channels that have subscribers, sorted by name.
+func (q *hubClient) channels(ctx context.Context) ([]hubChannel, error) {
 	var all, present struct{ Channels map[string]hubChannel }
-	if err := q.ask(ctx, http.MethodGet, "channels", url.Values{"info": {"subscription_count"}}, nil, &all); err != nil {
+	if err := q.ask(ctx, http.MethodGet, "channels", url.Values{"info": {"subscription_count"}},
+		nil, &all); err != nil {
 		return nil, err
 	}
-	if err := q.ask(ctx, http.MethodGet, "channels", url.Values{"info": {"user_count"}, "filter_by_prefix": {"presence-"}}, nil, &present); err != nil {
+	if err := q.ask(ctx, http.MethodGet, "channels",
+		url.Values{"info": {"user_count"}, "filter_by_prefix": {"presence-"}}, nil, &present); err != nil {
 		return nil, err
 	}
 	list := make([]hubChannel, 0, len(all.Channels))
@@ -188,7 +195,8 @@ and on presence channels how many users.`,
   pogod ws channels --config /etc/pogod/pogod.toml --app-id shop --json`,
 		Args: noArgs,
 	}
-	p.askingHub(cmd, func(ctx context.Context, q *hubQuestion, _ []string) error {
+
+	p.askingHub(cmd, func(ctx context.Context, q *hubClient, _ []string) error {
 		list, err := q.channels(ctx)
 		if err != nil {
 			return err
@@ -216,7 +224,8 @@ subscribers, and looks again each second until it is interrupted.`,
   pogod ws top --app-id shop`,
 		Args: noArgs,
 	}
-	p.askingHub(cmd, func(ctx context.Context, q *hubQuestion, _ []string) error {
+
+	p.askingHub(cmd, func(ctx context.Context, q *hubClient, _ []string) error {
 		v := &viewer{program: p, screen: p.screen(p.Stdout), paint: p.colours()}
 		return v.watch(ctx, func(ctx context.Context) ([]byte, error) {
 			var sockets struct{ Connections int }
@@ -253,7 +262,8 @@ clients read JSON as what it says.`,
 		}
 		return nil
 	}
-	p.askingHub(cmd, func(ctx context.Context, q *hubQuestion, args []string) error {
+
+	p.askingHub(cmd, func(ctx context.Context, q *hubClient, args []string) error {
 		sent := map[string]string{"channel": args[0], "name": args[1], "data": args[2], "info": "subscription_count"}
 		var got struct{ Channels map[string]hubChannel }
 		if err := q.ask(ctx, http.MethodPost, "events", nil, sent, &got); err != nil {

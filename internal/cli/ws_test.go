@@ -22,14 +22,19 @@ func TestWS(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	hub, err := wshub.New(wshub.Config{Clock: clock.NewFake(noon), Apps: []wshub.App{{ID: "a", Key: "ka", Secret: "sa"}, {ID: "b", Key: "kb", Secret: "sb"}}})
+	hub, err := wshub.New(wshub.Config{
+		Clock: clock.NewFake(noon), Apps: []wshub.App{
+			{ID: "a", Key: "ka", Secret: "sa"}, {ID: "b", Key: "kb", Secret: "sb"},
+		},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	go func() { _ = hub.Serve(ln) }() // ended by Close
 	t.Cleanup(hub.Close)
 	file := filepath.Join(t.TempDir(), "pogod.toml")
-	text := fmt.Sprintf("[websocket]\nlisten = %q\n[[websocket.app]]\nid = \"a\"\nkey = \"ka\"\nsecret = \"sa\"\n[[websocket.app]]\nid = \"b\"\nkey = \"kb\"\nsecret = \"wrong\"\n", ln.Addr())
+	text := fmt.Sprintf("[websocket]\nlisten = %q\n[[websocket.app]]\nid = \"a\"\nkey = \"ka\"\nsecret = \"sa\"\n"+
+		"[[websocket.app]]\nid = \"b\"\nkey = \"kb\"\nsecret = \"wrong\"\n", ln.Addr())
 	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -48,7 +53,8 @@ func TestWS(t *testing.T) {
 		return string(text)
 	}
 	next()
-	if err := ws.WriteMessage(websocket.TextMessage, []byte(`{"event":"pusher:subscribe","data":{"channel":"orders"}}`)); err != nil {
+	if err := ws.WriteMessage(websocket.TextMessage,
+		[]byte(`{"event":"pusher:subscribe","data":{"channel":"orders"}}`)); err != nil {
 		t.Fatal(err)
 	}
 	next()

@@ -123,8 +123,8 @@ func (n *node) hubOnWeb() *link.HubSpec {
 	return spec
 }
 
-// drainHub closes the sockets over some seconds, while jobs and requests that run may still
-// publish. The channel is closed when all were told.
+// drainHub closes the sockets over a few seconds, while running jobs and requests may still
+// publish. The returned channel is closed when the drain has ended.
 func (n *node) drainHub(ctx context.Context) <-chan struct{} {
 	drained := make(chan struct{})
 	if n.hub == nil {

@@ -1,0 +1,153 @@
+package wshub
+
+import (
+	"fmt"
+	"math/rand"
+	"os"
+	"strconv"
+	"sync"
+	"testing"
+	"time"
+)
+
+// cutChannels is how many channels a seed uses. Each has one subscriber and one event, so that no
+// pusher:missed covers for another.
+const cutChannels = 600
+
+// While connections between nodes are cut and mended at random, no event arrives twice, and none is
+// lost without a pusher:missed after it. A seed takes about 20 s.
+func TestRandomCuts(t *testing.T) {
+	seeds, _ := strconv.Atoi(os.Getenv("POGOD_CUTS"))
+	if seeds <= 0 {
+		t.Skip("set POGOD_CUTS to the number of seeds")
+	}
+
+	for seed := range seeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			publishThroughCuts(t, rand.New(rand.NewSource(int64(seed))))
+		})
+	}
+}
+
+func publishThroughCuts(t *testing.T, r *rand.Rand) {
+	l := newHooked(t)
+	go l.discardWebhooks()
+	got := &arrivals{events: map[string]int{}, missedAt: map[string]time.Time{}}
+	for node := range l.hub {
+		c := l.client(node)
+		for i := node; i < cutChannels; i += len(l.hub) {
+			c.join(fmt.Sprint("c", i))
+		}
+		must(t, c.SetReadDeadline(time.Time{}))
+		go got.record(c) // ends with the socket
+	}
+
+	var sentAt [cutChannels]time.Time
+	var routes [cutChannels]string
+	for i := range cutChannels {
+		name := fmt.Sprint("c", i)
+		if r.Intn(50) == 0 {
+			t.Logf("before %s: %s", name, l.cutOrMend(r))
+		}
+		if i%40 == 0 {
+			l.pass(time.Second)
+		}
+
+		node := r.Intn(3)
+		sentAt[i], routes[i] = time.Now(), l.route(node, name)
+		must(t, publish(l.hub[node], name, "1"))
+		time.Sleep(25 * time.Millisecond) // the mesh's rounds go by real time
+	}
+
+	// No signal says that a duplicate will not come, so leave time for one, around three sweeps.
+	l.heal()
+	time.Sleep(2 * time.Second)
+	l.pass(3 * sweepEvery)
+	time.Sleep(2 * time.Second)
+
+	deadline := time.Now().Add(patience)
+	for i := range cutChannels {
+		name := fmt.Sprint("c", i)
+		await(time.Until(deadline), func() bool { return got.check(name, sentAt[i]) == nil })
+		if err := got.check(name, sentAt[i]); err != nil {
+			t.Errorf("%v (%s, subscriber at %d)", err, routes[i], i%3)
+		}
+	}
+}
+
+// arrivals is what the subscribers got, by channel.
+type arrivals struct {
+	mu       sync.Mutex
+	events   map[string]int
+	missedAt map[string]time.Time // of the last pusher:missed
+}
+
+func (a *arrivals) record(c *client) {
+	for {
+		var e event
+		if c.ReadJSON(&e) != nil {
+			return
+		}
+
+		a.mu.Lock()
+		switch e.Event {
+		case "e":
+			a.events[e.Channel]++
+		case "pusher:missed":
+			a.missedAt[e.Channel] = time.Now()
+		}
+		a.mu.Unlock()
+	}
+}
+
+func (a *arrivals) check(channel string, sentAt time.Time) error {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	switch n := a.events[channel]; {
+	case n > 1:
+		return fmt.Errorf("the event of %s arrived %d times", channel, n)
+	case n == 0 && a.missedAt[channel].Before(sentAt):
+		return fmt.Errorf("the event of %s was lost without pusher:missed", channel)
+	}
+	return nil
+}
+
+// discardWebhooks runs until the test ends.
+func (l hooked) discardWebhooks() {
+	for {
+		select {
+		case <-l.events:
+		case <-l.t.Context().Done():
+			return
+		}
+	}
+}
+
+// cutOrMend makes one random change to the network, and describes it.
+func (l *lan) cutOrMend(r *rand.Rand) string {
+	a := r.Intn(3)
+	b, c := (a+1)%3, (a+2)%3
+
+	switch r.Intn(6) {
+	case 0:
+		l.cut(a, b)
+		return fmt.Sprint("cut ", a, b)
+	case 1:
+		l.cut(a, b, c)
+		return fmt.Sprint("isolate ", a)
+	default:
+		l.mend(a, b)
+		return fmt.Sprint("mend ", a, b)
+	}
+}
+
+// route describes where a node would send an event of the channel now.
+func (l *lan) route(node int, channel string) string {
+	a, v := l.hub[node].apps["shop"], l.hub[node].mesh.view.Load()
+	home := "itself"
+	if p := v.homeOf(a, hashOf(a.seed, channel)); p != nil {
+		home = p.node
+	}
+	return fmt.Sprintf("from %d to %s, settled: %v", node, home, v.settled)
+}
