@@ -25,7 +25,8 @@ GO_PHP      := scripts/env.sh --php go
 
 .PHONY: help
 help: ## list the targets
-	awk -F ':.*## ' '/^##@ / { printf "\n%s\n", substr($$0, 5) } /^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	awk -F ':.*## ' '/^##@ / { printf "\n%s\n", substr($$0, 5) } \
+		/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 ##@ Use
 
@@ -52,15 +53,15 @@ test: ## install what is needed, build, and run every test; shows the seconds of
 	scripts/stages.sh build setup-tests test-go test-php
 
 .PHONY: test-bare
-test-bare: ## from git clone to the first page on a bare system, in a folder (SUITE=bookworm, trixie; TEST=yes: and make test; needs root)
+test-bare: ## from git clone to a page on a bare system (SUITE=bookworm, trixie; TEST=yes: make test too; needs root)
 	scripts/bare.sh $(SUITE) $(if $(TEST),test)
 
 .PHONY: setup-tests
 setup-tests:
 	scripts/system.sh
 
-# Tests start programs that Go's cache of results knows nothing of, so nothing is taken from it. Those of clusters mostly
-# wait, so four run beside each other.
+# Tests start programs that Go's cache of results knows nothing of, so nothing is taken from it. Those of clusters
+# mostly wait, so four run beside each other.
 
 .PHONY: test-go
 test-go: ## the tests without PHP and without C
@@ -78,11 +79,16 @@ test-race: ## the packages without C under the race detector
 test-crash: build ## the long kill test: 50 rounds of SIGKILL (POGOD_CRASH_ROUNDS=n)
 	POGOD_CRASH_ROUNDS=$${POGOD_CRASH_ROUNDS:-50} $(GO_PHP) test ./cluster_test -run Crash -count=1 -timeout 60m -v
 
+# Ten minutes of faults, then the leader is killed and each node restarted 20 times. FAULTS=all adds faults of disks,
+# data and clocks. Records stay in _artifacts.
 .PHONY: test-cluster
-test-cluster: build ## three nodes: ten minutes of faults, then the leader killed and each node restarted 20 times (SEED=1 FOR=600 KILLS=20 ROLLS=20, FAULTS=all: of disks, data and clocks too; needs root; records stay in _artifacts)
-	POGOD_SEED=$(SEED) POGOD_FAULTS=$(FAULTS) POGOD_CLUSTER_SECONDS=$(FOR) $(GO) test ./cluster_test -run 'TestClusterFaults' -count=1 -timeout 60m -v -artifacts
-	POGOD_SEED=$(SEED) POGOD_CRASH_ROUNDS=$(KILLS) $(GO_PHP) test ./cluster_test -run 'TestClusterKillLeader' -count=1 -timeout 60m -v
-	POGOD_SEED=$(SEED) POGOD_ROLLS=$(ROLLS) $(GO) test ./cluster_test -run 'TestClusterRollingRestart' -count=1 -timeout 60m -v
+test-cluster: build ## three nodes under faults (SEED=1 FOR=600 KILLS=20 ROLLS=20; FAULTS=all for more; needs root)
+	POGOD_SEED=$(SEED) POGOD_FAULTS=$(FAULTS) POGOD_CLUSTER_SECONDS=$(FOR) \
+		$(GO) test ./cluster_test -run 'TestClusterFaults' -count=1 -timeout 60m -v -artifacts
+	POGOD_SEED=$(SEED) POGOD_CRASH_ROUNDS=$(KILLS) \
+		$(GO_PHP) test ./cluster_test -run 'TestClusterKillLeader' -count=1 -timeout 60m -v
+	POGOD_SEED=$(SEED) POGOD_ROLLS=$(ROLLS) \
+		$(GO) test ./cluster_test -run 'TestClusterRollingRestart' -count=1 -timeout 60m -v
 
 .PHONY: fuzz
 fuzz: ## every fuzz target for 30 s each (FUZZTIME=30s)
@@ -107,12 +113,13 @@ bench: ## run benchmarks six times and summarize them (BENCH=regexp); keeps bin/
 	"$$(scripts/tool.sh benchstat)" bin/bench-$(VERSION).txt
 
 .PHONY: bench-php
-bench-php: build ## pushes, job cycles, dispatches and events from PHP, beside the disk, in five interleaved rounds (ROUNDS=5)
+bench-php: build ## pushes, job cycles, dispatches and events from PHP, beside the disk, interleaved (ROUNDS=5)
 	$(GO_PHP) test -c -o bin/bench.test ./cluster_test
-	cd cluster_test && POGOD_BIN=$(CURDIR)/bin/pogod ../scripts/rounds.sh $(ROUNDS) ../bin/bench.test | tee ../bin/bench-php-$(VERSION).txt
+	cd cluster_test && POGOD_BIN=$(CURDIR)/bin/pogod ../scripts/rounds.sh $(ROUNDS) ../bin/bench.test \
+		| tee ../bin/bench-php-$(VERSION).txt
 	"$$(scripts/tool.sh benchstat)" bin/bench-php-$(VERSION).txt
 
 .PHONY: bench-web
-bench-web: build ## pages in both modes beside nginx with php-fpm, which are to be installed, in interleaved rounds (ROUNDS=5)
+bench-web: build ## pages in both modes beside nginx with php-fpm, which must be installed, interleaved (ROUNDS=5)
 	$(GO_PHP) build -o bin/webbench ./phpext/webbench
 	bin/webbench -rounds $(ROUNDS) 2>/dev/null

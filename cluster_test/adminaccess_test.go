@@ -17,6 +17,8 @@ import (
 
 // A real node serves its admin endpoint over TLS to who has a token, which the command line
 // makes and uses; a renewed certificate is taken without a start.
+//
+// It is long because it is one scenario, whose steps build on each other.
 func TestAdminWithTLSAndTokens(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
@@ -66,18 +68,27 @@ func TestAdminWithTLSAndTokens(t *testing.T) {
 		{append([]string{"status"}, where...), 1, "answers 401: a token is needed"},
 		{append([]string{"status", "--token-file", tokens["read"]}, where...), 0, "leader, production"},
 		{[]string{"status", "--config", n.config(), "--token-file", tokens["read"]}, 0, "leader, production"},
-		{append([]string{"queue", "pause", queueNow, "--token-file", tokens["read"]}, where...), 1, "answers 403: the token the-read has the role read, and this takes operate"},
+		{
+			append([]string{"queue", "pause", queueNow, "--token-file", tokens["read"]}, where...), 1,
+			"answers 403: the token the-read has the role read, and this takes operate",
+		},
 		{append([]string{"queue", "pause", queueNow, "--token-file", tokens["operate"]}, where...), 0, "now is paused"},
 		{append([]string{"cluster", "token", "--token-file", tokens["operate"]}, where...), 1, "this takes admin"},
 		{[]string{"queue", "pause", queueLater, "--config", n.config()}, 0, "later is paused"},
 		{[]string{"status", "--admin", "https://" + n.admin, "--token-file", tokens["read"]}, 1, "is not trusted"},
-		{[]string{"status", "--admin", n.admin, "--token-file", tokens["read"]}, 3, "no node answers at http://" + n.admin},
+		{
+			[]string{"status", "--admin", n.admin, "--token-file", tokens["read"]},
+			3,
+			"no node answers at http://" + n.admin,
+		},
 	} {
 		if out, code := pogod(c.args...); code != c.code || !strings.Contains(out, c.want) {
 			t.Errorf("%q: %d %s", c.args, code, out)
 		}
 	}
-	for env, want := range map[string]string{"POGOD_TOKEN_FILE=" + tokens["read"]: " is ready: node ", "POGOD_TOKEN=": " is ready: node "} {
+	for env, want := range map[string]string{
+		"POGOD_TOKEN_FILE=" + tokens["read"]: " is ready: node ", "POGOD_TOKEN=": " is ready: node ",
+	} {
 		cmd := n.command("doctor")
 		cmd.Env = append(cmd.Env, env)
 		if out, _ := cmd.CombinedOutput(); !strings.Contains(string(out), want) { // the findings say
@@ -93,7 +104,8 @@ func TestAdminWithTLSAndTokens(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, line := range []string{
-		`msg="asked for a change" who=the-operate from=127.0.0.1:`, "method=POST path=/api/v1/queues/now/pause status=200", "who=the-read",
+		`msg="asked for a change" who=the-operate from=127.0.0.1:`,
+		"method=POST path=/api/v1/queues/now/pause status=200", "who=the-read",
 		"path=/api/v1/queues/now/pause status=403", "status   https://" + n.admin + "/status",
 	} {
 		if !strings.Contains(string(said), line) {

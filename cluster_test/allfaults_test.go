@@ -37,7 +37,10 @@ func newFrail(t *testing.T, config string, env ...string) (c *cluster, disks []*
 		n.declareOptionQueues()
 		n.php += config
 		disks = append(disks, n.onFaultyDisk())
-		n.env = []string{skewEnv + "=" + n.skewFile(), slowReadsEnv + "=" + n.slowReadsFile(), ledgerEnv + "=" + n.ledgerFile(), "POGOD_SEEDED_LOG_BYTES=4194304"}
+		n.env = []string{
+			skewEnv + "=" + n.skewFile(), slowReadsEnv + "=" + n.slowReadsFile(), ledgerEnv + "=" + n.ledgerFile(),
+			"POGOD_SEEDED_LOG_BYTES=4194304",
+		}
 		n.env = append(n.env, env...)
 	})
 	return c, disks
@@ -64,7 +67,9 @@ func (s *siege) strikeMore(ctx context.Context, o *ongoing) error {
 	case faultWipe, faultFlip:
 		return s.c.killed(s.l, o.node, o.number)
 	case faultClock:
-		n.skew([]time.Duration{10 * time.Minute, -10 * time.Minute, 365 * 24 * time.Hour, -365 * 24 * time.Hour}[o.pick%4])
+		n.skew([]time.Duration{
+			10 * time.Minute, -10 * time.Minute, 365 * 24 * time.Hour, -365 * 24 * time.Hour,
+		}[o.pick%4])
 		return nil
 	case faultSlow:
 		s.disks[o.node].strike(slowSyncs(o.pick))
@@ -136,7 +141,8 @@ func (s *siege) overMore(ctx context.Context, o *ongoing) bool {
 	}
 	switch o.kind {
 	case faultWipe:
-		return len(doc.Raft.Members) == len(s.c.nodes) && !slices.ContainsFunc(doc.Raft.Members, func(m member) bool { return !m.Voter })
+		return len(doc.Raft.Members) == len(s.c.nodes) &&
+			!slices.ContainsFunc(doc.Raft.Members, func(m member) bool { return !m.Voter })
 	case faultDisk, faultFull: // it executes itself anew when it was refused something
 		return s.disks[o.node].struck.Load() == 0 || !doc.Node.StartedAt.Equal(o.since)
 	}

@@ -37,6 +37,8 @@ func (n *node) backup(file string) (doc saved) {
 // TestBackupAndRestore saves a follower under load, and begins a new cluster of three with
 // that: jobs of every state are there, on all nodes, and go on. POGOD_BACKUP_JOBS says how
 // many there are, 2,000 without.
+//
+// It is long because it is one scenario, whose steps build on each other.
 func TestBackupAndRestore(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
@@ -67,10 +69,12 @@ func TestBackupAndRestore(t *testing.T) {
 	took := time.Since(began)
 	stop()
 	pushing.Wait()
-	t.Logf("jobs=%d backup-bytes=%d backup-ms=%d pushes-before=%d p50-before-us=%d p99-before-us=%d pushes-during=%d p50-during-us=%d p99-during-us=%d max-during-us=%d",
+	t.Logf("jobs=%d backup-bytes=%d backup-ms=%d pushes-before=%d p50-before-us=%d p99-before-us=%d pushes-during=%d "+
+		"p50-during-us=%d p99-during-us=%d max-during-us=%d",
 		jobs, doc.Size, took.Milliseconds(), len(first), quantile(first, .5), quantile(first, .99),
 		len(during), quantile(during, .5), quantile(during, .99), quantile(during, 1))
-	if st, err := os.Stat(file); err != nil || st.Mode() != 0o600 || doc.Index == 0 || doc.Cluster == "" || doc.Format != 1 {
+	if st, err := os.Stat(file); err != nil || st.Mode() != 0o600 ||
+		doc.Index == 0 || doc.Cluster == "" || doc.Format != 1 {
 		t.Fatalf("%+v %v", doc, err)
 	}
 	for _, n := range old.nodes {
@@ -93,7 +97,8 @@ func TestBackupAndRestore(t *testing.T) {
 	})
 	for i, n := range c.nodes {
 		now, later := n.figures(queueNow), n.figures(queueLater)
-		if now.Pending < jobs+len(first) || now.Pending > jobs+len(first)+len(during) || later.Pending != 1 || later.Delayed != 1 || later.Failed != 1 || later.Reserved != 0 {
+		if now.Pending < jobs+len(first) || now.Pending > jobs+len(first)+len(during) ||
+			later.Pending != 1 || later.Delayed != 1 || later.Failed != 1 || later.Reserved != 0 {
 			t.Errorf("node %d: %+v %+v", i, now, later)
 		}
 		if st, err := n.document(t.Context(), ""); err != nil || i > 0 && st.Storage.Received == 0 {
@@ -214,6 +219,8 @@ func TestRestoreRefusals(t *testing.T) {
 // TestClusterRecover loses two of three nodes for good. The third one goes on alone, with all
 // that it has, and the others come back as new nodes. Started on their old data they do it no
 // harm.
+//
+// It is long because it is one scenario, whose steps build on each other.
 func TestClusterRecover(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
@@ -225,9 +232,11 @@ func TestClusterRecover(t *testing.T) {
 	n.refusedCommand("belongs to the running pogod", "cluster", "recover", "--yes")
 	back.kill()
 	ghost.kill()
-	n.logged(t, "level=ERROR", "no leader is known: 1 of 3 voters can be reached, and it takes 2", "pogod cluster recover")
+	n.logged(t, "level=ERROR", "no leader is known: 1 of 3 voters can be reached, and it takes 2",
+		"pogod cluster recover")
 	if err := n.within(func() error {
-		if found, _ := doctor(t, n.command("doctor")); !strings.Contains(found, "1 of 3 voters can be reached") || !strings.Contains(found, `"pogod cluster recover"`) {
+		if found, _ := doctor(t, n.command("doctor")); !strings.Contains(found, "1 of 3 voters can be reached") ||
+			!strings.Contains(found, `"pogod cluster recover"`) {
 			t.Errorf("with two of three nodes gone doctor says\n%s", found)
 		}
 		return nil
@@ -236,10 +245,12 @@ func TestClusterRecover(t *testing.T) {
 	}
 	n.kill()
 	was := contents(t, n.dir, "/lock")
-	if out := n.run("cluster", "recover", "--dry-run"); !strings.Contains(out, "would recover node") || !strings.Contains(out, "left behind: ") {
+	if out := n.run("cluster", "recover", "--dry-run"); !strings.Contains(out, "would recover node") ||
+		!strings.Contains(out, "left behind: ") {
 		t.Error(out)
 	}
-	if out, err := n.command("cluster", "recover").CombinedOutput(); err == nil || !strings.Contains(string(out), "nothing was changed: recover it with --yes") {
+	if out, err := n.command("cluster", "recover").CombinedOutput(); err == nil ||
+		!strings.Contains(string(out), "nothing was changed: recover it with --yes") {
 		t.Errorf("%v %s", err, out)
 	}
 	unchanged(t, was, contents(t, n.dir, "/lock"))
@@ -262,7 +273,8 @@ func TestClusterRecover(t *testing.T) {
 	for range 20 {
 		back.caller(link.RoleTool, "test").mustPush(queueNow, "elsewhere")
 	}
-	if doc, err := n.document(t.Context(), "?consistent=1"); err != nil || doc.Raft.State != "Leader" || doc.queue(queueNow).Pending != before.Pending+1 {
+	if doc, err := n.document(t.Context(), "?consistent=1"); err != nil ||
+		doc.Raft.State != "Leader" || doc.queue(queueNow).Pending != before.Pending+1 {
 		t.Errorf("%+v %v", doc, err)
 	}
 	for _, old := range []*node{back, ghost} {
@@ -318,7 +330,8 @@ func TestCompact(t *testing.T) {
 	}
 	out := n.run("compact", "--json")
 	st, err := os.Stat(filepath.Join(n.dir, "state.db"))
-	if err := errors.Join(err, json.Unmarshal([]byte(out), &doc)); err != nil || doc.Before < 20_000_000 || doc.After != st.Size() || doc.After > 1_000_000 {
+	if err := errors.Join(err, json.Unmarshal([]byte(out), &doc)); err != nil ||
+		doc.Before < 20_000_000 || doc.After != st.Size() || doc.After > 1_000_000 {
 		t.Errorf("%s, and the file has %d bytes: %v", out, st.Size(), err)
 	}
 	n.up()

@@ -48,8 +48,10 @@ func startSized(b *testing.B, pages, workers int, settings ...string) *benchSite
 		b.Fatal(err)
 	}
 	config := filepath.Join(home, "pogod.toml")
-	text := fmt.Sprintf("[node]\ndata_dir = \"data\"\n[php]\napp = %q\n[web]\nlisten = \"127.0.0.1:0\"\nprocesses = %d\n[admin]\nlisten = \"127.0.0.1:0\"\n"+
-		"[queue.push]\n[[worker]]\nqueues = [\"cycle\"]\nprocesses = %d\n", app, pages, workers) + strings.Join(settings, "")
+	text := fmt.Sprintf("[node]\ndata_dir = \"data\"\n[php]\napp = %q\n[web]\nlisten = \"127.0.0.1:0\"\n"+
+		"processes = %d\n[admin]\nlisten = \"127.0.0.1:0\"\n"+
+		"[queue.push]\n[[worker]]\nqueues = [\"cycle\"]\nprocesses = %d\n",
+		app, pages, workers) + strings.Join(settings, "")
 	if err := os.WriteFile(config, []byte(text), 0o600); err != nil {
 		b.Fatal(err)
 	}
@@ -158,7 +160,9 @@ func seconds(b *testing.B, pid int) float64 {
 	return (user + system) / 100 // the kernel's ticks
 }
 
-func (s *benchSite) report(b *testing.B, jobs int, elapsed time.Duration, before, after *admin.Status, node, php float64) {
+func (s *benchSite) report(
+	b *testing.B, jobs int, elapsed time.Duration, before, after *admin.Status, node, php float64,
+) {
 	b.Helper()
 	b.ReportMetric(0, "ns/op")
 	b.ReportMetric(float64(jobs)/elapsed.Seconds(), "jobs/s")

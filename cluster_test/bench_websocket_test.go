@@ -18,7 +18,8 @@ import (
 // BenchmarkPHPPublish is publishing 200 bytes from PHP pages, one after the other on each
 // thread, to a channel without a subscriber and to one with a socket that reads.
 func BenchmarkPHPPublish(b *testing.B) {
-	s := startBench(b, "[[websocket.app]]\nid = \"bench\"\nkey = \"key\"\nsecret = \"s\"\n[websocket]\nlisten = \"127.0.0.1:0\"\n")
+	s := startBench(b, "[[websocket.app]]\nid = \"bench\"\nkey = \"key\"\nsecret = \"s\"\n[websocket]\n"+
+		"listen = \"127.0.0.1:0\"\n")
 	var doc struct{ Hub struct{ Listen string } }
 	r, err := http.Get("http://" + s.admin + "/status")
 	if err == nil {
@@ -33,7 +34,8 @@ func BenchmarkPHPPublish(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer ws.Close()
-	if err := ws.WriteMessage(websocket.TextMessage, []byte(`{"event":"pusher:subscribe","data":{"channel":"heard"}}`)); err != nil {
+	if err := ws.WriteMessage(websocket.TextMessage,
+		[]byte(`{"event":"pusher:subscribe","data":{"channel":"heard"}}`)); err != nil {
 		b.Fatal(err)
 	}
 	for range 2 { // the greeting and the subscription

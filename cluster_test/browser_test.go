@@ -43,7 +43,8 @@ func newBrowser(t *testing.T, url string, width, height int, flags ...string) *b
 	theirs, to := pipe(t)
 	answers, ours := pipe(t)
 	flags = append(flags, "--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
-		"--disable-background-networking", "--disable-component-update", "--disable-sync", "--user-data-dir="+t.TempDir(),
+		"--disable-background-networking", "--disable-component-update",
+		"--disable-sync", "--user-data-dir="+t.TempDir(),
 		fmt.Sprintf("--window-size=%d,%d", width, height), "--remote-debugging-pipe", "about:blank")
 	cmd := exec.Command(path, flags...)
 	cmd.ExtraFiles = []*os.File{theirs, ours} // descriptors 3 and 4
@@ -169,7 +170,9 @@ func (b *browser) click(selector string) {
 	b.t.Helper()
 	quoted, _ := json.Marshal(selector) // a string
 	var at *struct{ X, Y float64 }
-	b.eval(fmt.Sprintf(`(() => { const e = document.querySelector(%s); if (!e || !e.checkVisibility()) return null; e.scrollIntoView({block: 'center', behavior: 'instant'});
+	b.eval(fmt.Sprintf(
+		`(() => { const e = document.querySelector(%s); if (!e || !e.checkVisibility()) return null;
+			e.scrollIntoView({block: 'center', behavior: 'instant'});
 		const r = e.getBoundingClientRect(); return {x: r.x + r.width / 2, y: r.y + r.height / 2}; })()`, quoted), &at)
 	if at == nil {
 		b.t.Fatalf("the page has no %s to click", selector)

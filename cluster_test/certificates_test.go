@@ -57,8 +57,9 @@ func (n *node) signed(pub *ecdsa.PublicKey, begin, end time.Time) *x509.Certific
 		pub = own.PublicKey.(*ecdsa.PublicKey)
 	}
 	der, err := x509.CreateCertificate(rand.Reader, &x509.Certificate{
-		Subject: own.Subject, DNSNames: own.DNSNames, KeyUsage: own.KeyUsage, ExtKeyUsage: own.ExtKeyUsage, BasicConstraintsValid: true,
-		NotBefore: begin, NotAfter: end,
+		Subject: own.Subject, DNSNames: own.DNSNames, KeyUsage: own.KeyUsage, ExtKeyUsage: own.ExtKeyUsage,
+		BasicConstraintsValid: true,
+		NotBefore:             begin, NotAfter: end,
 	}, ca, pub, key)
 	if err != nil {
 		n.t.Fatal(err)
@@ -128,11 +129,16 @@ func (n *node) turnsAway(c tls.Certificate, why string) {
 // beyond the end: a node that is restarted then links with the others both ways. No call
 // fails for it, and there is no election. Who shows a certificate that has ended, or one of
 // elsewhere, is refused by the others, who say why.
+//
+// It is long because it is one scenario, whose steps build on each other.
 func TestClusterCertificatesAreRenewedWithoutAStop(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
 	c := newCluster(t, build(t, ""), nil)
-	l := c.startLoad(loadSpec{Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates, Outstanding: outstanding, Rate: pushRate})
+	l := c.startLoad(loadSpec{
+		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
+		Outstanding: outstanding, Rate: pushRate,
+	})
 	term := c.term()
 	const life = 9 * time.Second // renewed with three left
 	begin := time.Now().Truncate(time.Second)
@@ -166,14 +172,16 @@ func TestClusterCertificatesAreRenewedWithoutAStop(t *testing.T) {
 	// One that has ended is not taken over; the node says so as long as it is there.
 	own := c.nodes[0].ownCertificate()
 	c.nodes[0].putCertificate(short[c.nodes[0]])
-	c.nodes[0].logged(t, "cannot be taken from its files or renewed: the one from before stays", "is not valid by this machine's clock")
+	c.nodes[0].logged(t, "cannot be taken from its files or renewed: the one from before stays",
+		"is not valid by this machine's clock")
 	if note := c.nodes[0].note(); !strings.Contains(note, "the certificate of this node, which ends at ") {
 		t.Errorf("it is not in the notes: %q", note)
 	}
 	if shown, _ := c.nodes[0].greets(tls.Certificate{}); !shown.Equal(own) {
 		t.Error("it is shown")
 	}
-	if doc, err := c.nodes[0].document(t.Context(), ""); err != nil || !doc.Node.CertificateExpiresAt.Equal(own.NotAfter) {
+	if doc, err := c.nodes[0].document(t.Context(), ""); err != nil ||
+		!doc.Node.CertificateExpiresAt.Equal(own.NotAfter) {
 		t.Errorf("it is said to end at %s, not %s: %v", doc.Node.CertificateExpiresAt, own.NotAfter, err)
 	}
 	c.nodes[0].putCertificate(own)
@@ -207,8 +215,10 @@ func TestClusterCertificatesAreRenewedWithoutAStop(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.nodes[(i+1)%3].turnsAway(tls.Certificate{Certificate: [][]byte{ended.Raw}, PrivateKey: key}, "the certificate of node "+n.id()+" is not valid by this machine's clock")
-	c.nodes[(i+2)%3].turnsAway(tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key}, "the peer is not of this cluster: node "+n.id()+" says that it is")
+	c.nodes[(i+1)%3].turnsAway(tls.Certificate{Certificate: [][]byte{ended.Raw}, PrivateKey: key},
+		"the certificate of node "+n.id()+" is not valid by this machine's clock")
+	c.nodes[(i+2)%3].turnsAway(tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key},
+		"the peer is not of this cluster: node "+n.id()+" says that it is")
 
 	r, err := c.judge(l, nil)
 	r.consistent(t, err)

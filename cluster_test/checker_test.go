@@ -112,7 +112,8 @@ func (h *history) takeFailed(failed []failedJob) {
 		case j.failed != nil:
 			h.violate(failedWrong, "job %s is in the failed list twice", f.ID)
 		case j.n != n || j.queue != f.Queue:
-			h.violate(inventedJob, "job %s was push %d of queue %s, and failed as push %d of queue %s", f.ID, j.n, j.queue, n, f.Queue)
+			h.violate(inventedJob, "job %s was push %d of queue %s, and failed as push %d of queue %s",
+				f.ID, j.n, j.queue, n, f.Queue)
 		}
 		j.failed = &f
 	}
@@ -153,7 +154,8 @@ func (h *history) checkPush(p *pushSeen, r *report) {
 		t.enqueued[0]++
 		t.enqueued[1]++
 		if len(p.found) == 0 {
-			h.violate(lostJob, "push %d of queue %s (%s), answered with job %s, was never delivered", p.n, p.queue, p.plan, p.job)
+			h.violate(lostJob, "push %d of queue %s (%s), answered with job %s, was never delivered",
+				p.n, p.queue, p.plan, p.job)
 		}
 	case 0, 3, 4, 6, codeNotSent, codeWithdrawn:
 		switch code {
@@ -168,7 +170,8 @@ func (h *history) checkPush(p *pushSeen, r *report) {
 			}
 		}
 		if len(p.found) > 0 {
-			h.violate(inventedJob, "push %d of queue %s was answered %d, and yet there is job %s", p.n, p.queue, code, p.found[0].id)
+			h.violate(inventedJob, "push %d of queue %s was answered %d, and yet there is job %s",
+				p.n, p.queue, code, p.found[0].id)
 		}
 	case 5, codeLost:
 		if r.unknown++; code == 5 {
@@ -233,10 +236,12 @@ func (h *history) end(j *jobHistory, a, next *attempt) ending {
 				e.verb, e.fromSeq = c.verb, c.seq
 				e.early, e.earlySeq = time.Duration(c.delay)*time.Millisecond, c
 			}
-		case c.code == codeNotSent, gone(c), c.code == 5 && (e.verb != "" && e.verb != c.verb || late(c.endAt) && !h.excused(a, c)):
+		case c.code == codeNotSent, gone(c),
+			c.code == 5 && (e.verb != "" && e.verb != c.verb || late(c.endAt) && !h.excused(a, c)):
 			// Nothing happened.
 		case c.code == 5 && !c.dying && !h.excused(a, c):
-			h.violate(refused, "job %s, lease %d: %s was answered 5 after %s, and nothing had taken the lease", j.id, a.lease, c.verb, micros(c.endAt-a.at))
+			h.violate(refused, "job %s, lease %d: %s was answered 5 after %s, and nothing had taken the lease",
+				j.id, a.lease, c.verb, micros(c.endAt-a.at))
 		case c.code == 5 || c.code == codeLost:
 			e.acks = e.acks || c.verb == "ack"
 			if e.maybe == "" && e.verb == "" {
@@ -281,14 +286,16 @@ func (h *history) sessionLost(a *attempt, until int64) bool {
 		return false
 	}
 	return slices.ContainsFunc(h.silent[a.node], func(s span) bool {
-		return micros(s.to-s.from) >= sessionSilence && micros(until-s.from) >= sessionSilence && micros(a.at-s.to) <= startedLate
+		return micros(s.to-s.from) >= sessionSilence && micros(until-s.from) >= sessionSilence &&
+			micros(a.at-s.to) <= startedLate
 	})
 }
 
 // excused reports whether a settling call may be answered 5: it took as long as calls may
 // take, or the session may have ended, or the node's disk had failed.
 func (h *history) excused(a *attempt, c *settleCall) bool {
-	return h.dying && h.cutSoon(c.endAt) || h.under(a.node, span{c.endAt, c.endAt}, faultDisk, faultFull) || h.pushTimeout > 0 && micros(c.endAt-c.at) >= h.pushTimeout || h.sessionLost(a, c.endAt)
+	return h.dying && h.cutSoon(c.endAt) || h.under(a.node, span{c.endAt, c.endAt}, faultDisk, faultFull) ||
+		h.pushTimeout > 0 && micros(c.endAt-c.at) >= h.pushTimeout || h.sessionLost(a, c.endAt)
 }
 
 // cutSoon reports whether the node was cut off a moment later: its disk was gone before.
@@ -304,7 +311,8 @@ const grain = 2 * time.Millisecond
 
 func (h *history) checkJob(j *jobHistory, r *report) {
 	t := r.queue(j.queue)
-	attempts := slices.SortedFunc(maps.Values(j.deliveries), func(a, b *attempt) int { return cmp.Compare(a.lease, b.lease) })
+	attempts := slices.SortedFunc(maps.Values(j.deliveries),
+		func(a, b *attempt) int { return cmp.Compare(a.lease, b.lease) })
 	attempts = slices.DeleteFunc(attempts, func(a *attempt) bool {
 		if a.dark {
 			j.dark = append(j.dark, a)
@@ -323,24 +331,29 @@ func (h *history) checkJob(j *jobHistory, r *report) {
 		}
 		if i == 0 {
 			if p != nil && micros(a.at-p.at) < time.Duration(p.delay)*time.Millisecond-grain {
-				h.violate(early, "job %s was pushed with a delay of %d ms and came after %s", j.id, p.delay, micros(a.at-p.at))
+				h.violate(early, "job %s was pushed with a delay of %d ms and came after %s",
+					j.id, p.delay, micros(a.at-p.at))
 			}
 		} else {
 			switch {
 			case !end.reason:
-				h.violate(repeated, "job %s: lease %d ended with %q, and lease %d was delivered", j.id, attempts[i-1].lease, end.verb, a.lease)
+				h.violate(repeated, "job %s: lease %d ended with %q, and lease %d was delivered",
+					j.id, attempts[i-1].lease, end.verb, a.lease)
 			case a.seq < end.fromSeq:
-				h.violate(repeated, "job %s: lease %d was delivered while lease %d was held", j.id, a.lease, attempts[i-1].lease)
+				h.violate(repeated, "job %s: lease %d was delivered while lease %d was held",
+					j.id, a.lease, attempts[i-1].lease)
 			case limit > 0 && least >= limit:
 				h.violate(repeated, "job %s: lease %d was delivered after %d attempts were spent", j.id, a.lease, least)
 			default:
 				r.repeats[end.cause]++
 			}
 			if end.verb == "release" && micros(a.at-end.earlySeq.at) < end.early-grain {
-				h.violate(early, "job %s was released with a delay of %s and came after %s", j.id, end.early, micros(a.at-end.earlySeq.at))
+				h.violate(early, "job %s was released with a delay of %s and came after %s",
+					j.id, end.early, micros(a.at-end.earlySeq.at))
 			}
 			if a.attempts <= attempts[i-1].attempts {
-				h.violate(attemptsKind, "job %s: attempts %d after attempts %d", j.id, a.attempts, attempts[i-1].attempts)
+				h.violate(attemptsKind, "job %s: attempts %d after attempts %d",
+					j.id, a.attempts, attempts[i-1].attempts)
 			}
 		}
 		end = h.end(j, a, next)
@@ -385,12 +398,16 @@ func (h *history) checkLast(j *jobHistory, attempts []*attempt, end ending, most
 		r.failed++
 		t.failed[0]++
 		t.failed[1]++
-		asked := (end.verb == "fail" || end.verb == "" && end.maybe == "fail" || j.inDark("fail")) && j.failed.Reason == failReason(j.n)
+		asked := (end.verb == "fail" || end.verb == "" && end.maybe == "fail" || j.inDark("fail")) &&
+			j.failed.Reason == failReason(j.n)
 		if !asked && !(limit > 0 && most >= limit && (end.verb == "release" || end.verb == "")) {
-			h.violate(failedWrong, "job %s (push %d, queue %s) failed with %q after %d attempts, of which %d may have been spent", j.id, j.n, j.queue, j.failed.Reason, len(attempts), most)
+			h.violate(failedWrong, "job %s (push %d, queue %s) failed with %q after %d attempts, "+
+				"of which %d may have been spent", j.id, j.n, j.queue, j.failed.Reason, len(attempts), most)
 		}
-		if len(attempts) > 0 && len(j.dark) == 0 && unseen == 0 && j.failed.Attempts != attempts[len(attempts)-1].attempts {
-			h.violate(attemptsKind, "job %s failed in attempt %d and the list says %d", j.id, attempts[len(attempts)-1].attempts, j.failed.Attempts)
+		if len(attempts) > 0 && len(j.dark) == 0 && unseen == 0 &&
+			j.failed.Attempts != attempts[len(attempts)-1].attempts {
+			h.violate(attemptsKind, "job %s failed in attempt %d and the list says %d",
+				j.id, attempts[len(attempts)-1].attempts, j.failed.Attempts)
 		}
 	case acked:
 		r.acked++
@@ -405,10 +422,12 @@ func (h *history) checkLast(j *jobHistory, attempts []*attempt, end ending, most
 	case p != nil && p.code != 1 && !j.sure():
 		// The push went with the dark.
 	case p != nil && len(attempts) == 0:
-		h.violate(lostJob, "job %s (push %d, queue %s): it was delivered in the dark, and then never", j.id, j.n, j.queue)
+		h.violate(lostJob, "job %s (push %d, queue %s): it was delivered in the dark, and then never",
+			j.id, j.n, j.queue)
 	case p != nil:
 		how := cmp.Or(end.verb, end.maybe, "nothing")
-		h.violate(lostJob, "job %s (push %d, queue %s): its last delivery, lease %d, ended with %s, and it is neither delivered again nor failed", j.id, j.n, j.queue, attempts[len(attempts)-1].lease, how)
+		h.violate(lostJob, "job %s (push %d, queue %s): its last delivery, lease %d, ended with %s, "+
+			"and it is neither delivered again nor failed", j.id, j.n, j.queue, attempts[len(attempts)-1].lease, how)
 	}
 }
 
@@ -427,7 +446,8 @@ func (r *report) rows() (rows [][2]string) {
 		row("  cut with pushes in flight", r.inFlight)
 		if n := len(r.calls); n > 0 {
 			calls := slices.Sorted(slices.Values(r.calls))
-			row("  calls outstanding at the cut", fmt.Sprintf("least %d, median %d, most %d", calls[0], calls[n/2], calls[n-1]))
+			row("  calls outstanding at the cut",
+				fmt.Sprintf("least %d, median %d, most %d", calls[0], calls[n/2], calls[n-1]))
 		}
 		row("more cuts, while it started", r.atStart)
 		row("snapshots seen", r.snapshots)
@@ -449,7 +469,8 @@ func (r *report) rows() (rows [][2]string) {
 	row("  refused", r.refused)
 	row("  not sent", r.notSent)
 	row("  withdrawn", r.withdrawn)
-	row("  outcome unknown", fmt.Sprintf("%d, of these answered 5: %d, found: %d", r.unknown, r.answered5, r.unknownFound))
+	row("  outcome unknown", fmt.Sprintf("%d, of these answered 5: %d, found: %d",
+		r.unknown, r.answered5, r.unknownFound))
 	row("deliveries", r.deliveries)
 	row("repeats, justified", r.justified())
 	parts(r.repeats)

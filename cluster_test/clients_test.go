@@ -25,7 +25,10 @@ func startSDK(t *testing.T, hub string) *sdk {
 	t.Helper()
 	needPusherJS(t)
 	host, port, _ := strings.Cut(hub, ":")
-	arg, _ := json.Marshal(map[string]string{"host": host, "port": port, "appId": "shop", "key": "app-key", "secret": "app secret"}) // of strings
+	// of strings
+	arg, _ := json.Marshal(map[string]string{
+		"host": host, "port": port, "appId": "shop", "key": "app-key", "secret": "app secret",
+	})
 	cmd := exec.Command("node", "server.js", string(arg))
 	cmd.Dir = pusherFolder
 	cmd.Stderr = os.Stderr
@@ -82,7 +85,8 @@ func TestPusherClients(t *testing.T) {
 	t.Parallel()
 	needPusherJS(t)
 	n := newNode(t, build(t, ""), "")
-	n.php = "\n[websocket]\nlisten = \"127.0.0.1:0\"\n[[websocket.app]]\nid = \"shop\"\nkey = \"app-key\"\nsecret = \"app secret\"\nsubscription_count = true\n"
+	n.php = "\n[websocket]\nlisten = \"127.0.0.1:0\"\n[[websocket.app]]\nid = \"shop\"\nkey = \"app-key\"\n" +
+		"secret = \"app secret\"\nsubscription_count = true\n"
 	n.up()
 	text, err := n.get(t.Context(), "/status")
 	if err != nil {
@@ -136,7 +140,9 @@ func testChannels(t *testing.T, s *sdk, client func(*testing.T, string) *pusher)
 	both("open", "e", `{"text":"grüße \"<&>\""}`)
 	s.call(200, "{}", "trigger", "private-encrypted-x", "secret", map[string]any{"n": 1})
 	both("private-encrypted-x", "secret", `{"n":1}`)
-	s.call(200, "{}", "triggerBatch", []map[string]any{{"channel": "open", "name": "first", "data": "no JSON"}, {"channel": "cache-x", "name": "kept", "data": 7}})
+	s.call(200, "{}", "triggerBatch", []map[string]any{
+		{"channel": "open", "name": "first", "data": "no JSON"}, {"channel": "cache-x", "name": "kept", "data": 7},
+	})
 	both("open", "first", `"no JSON"`)
 	s.call(200, "{}", "trigger", "open", "not to a", 1, map[string]string{"socket_id": a.id})
 	s.call(200, "{}", "trigger", "open", "last", 2)
@@ -163,8 +169,12 @@ func testChannels(t *testing.T, s *sdk, client func(*testing.T, string) *pusher)
 	a.do(`trigger private-x client-typed {}`)
 	b.happens("event", "private-x", "client-typed", `{}`)
 	s.call(200, `{"users":[{"id":"`, "get", map[string]string{"path": "/channels/presence-x/users"})
-	s.call(200, `{"channels":{"presence-x":{"user_count":2}}}`, "get", map[string]any{"path": "/channels", "params": map[string]string{"filter_by_prefix": "presence-", "info": "user_count"}})
-	s.call(200, `"subscription_count":2`, "get", map[string]any{"path": "/channels/open", "params": map[string]string{"info": "subscription_count"}})
+	s.call(200, `{"channels":{"presence-x":{"user_count":2}}}`, "get", map[string]any{
+		"path": "/channels", "params": map[string]string{"filter_by_prefix": "presence-", "info": "user_count"},
+	})
+	s.call(200, `"subscription_count":2`, "get", map[string]any{
+		"path": "/channels/open", "params": map[string]string{"info": "subscription_count"},
+	})
 	s.call(413, "10240", "trigger", "open", "e", strings.Repeat("x", 10_241))
 	s.call(400, "presence", "get", map[string]string{"path": "/channels/open/users"})
 	b.do("unsubscribe presence-x")
@@ -197,7 +207,9 @@ func testUsers(t *testing.T, s *sdk, client func(*testing.T, string) *pusher) {
 		}
 	})
 	s.call(200, "{}", "terminateUserConnections", "bob")
-	b.until("it is sent away for good", func(h happening) bool { return h.What == "state" && (h.State == "disconnected" || h.State == "failed") })
+	b.until("it is sent away for good", func(h happening) bool {
+		return h.What == "state" && (h.State == "disconnected" || h.State == "failed")
+	})
 	a.happens("watched", "", "offline", `["bob"]`)
 }
 

@@ -84,7 +84,8 @@ func (c *cluster) sees(what string, wrong int, d time.Duration) {
 			begin := time.Now()
 			k, err := n.clock(c.t.Context())
 			last = fmt.Sprintf("%+v %v", k, err)
-			ok := err == nil && len(k.Nodes) == len(c.nodes) && k.AheadMS < 1000 && k.Time.After(begin.Add(-time.Second)) && k.Time.Before(time.Now().Add(time.Second))
+			ok := err == nil && len(k.Nodes) == len(c.nodes) &&
+				k.AheadMS < 1000 && k.Time.After(begin.Add(-time.Second)) && k.Time.Before(time.Now().Add(time.Second))
 			for _, o := range k.Nodes {
 				want := time.Duration(0)
 				if o.Node == doc.Node.ID {
@@ -146,7 +147,9 @@ func TestClocksOfNodesThatAreWrong(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, build(t, "seeded"), func(n *node) { n.env = []string{skewEnv + "=" + n.skewFile()} })
 	jobs := 0
-	for i, skew := range []time.Duration{10 * time.Minute, -365 * 24 * time.Hour, -10 * time.Minute, 365 * 24 * time.Hour} {
+	for i, skew := range []time.Duration{
+		10 * time.Minute, -365 * 24 * time.Hour, -10 * time.Minute, 365 * 24 * time.Hour,
+	} {
 		for _, leads := range []bool{true, false} {
 			if leads != (i%2 == 0) && os.Getenv("POGOD_CLOCKS") != "all" {
 				continue

@@ -127,7 +127,8 @@ func (c *cluster) whole() {
 		until(c.t, func() bool {
 			doc, err := n.document(c.t.Context(), "")
 			last = fmt.Sprint(doc, err)
-			return err == nil && len(doc.Raft.Members) == len(c.nodes) && !slices.ContainsFunc(doc.Raft.Members, func(m member) bool { return m.Voter == m.Worker || !m.Up })
+			return err == nil && len(doc.Raft.Members) == len(c.nodes) &&
+				!slices.ContainsFunc(doc.Raft.Members, func(m member) bool { return m.Voter == m.Worker || !m.Up })
 		}, func() string {
 			return fmt.Sprintf("node %d does not see %d members and their votes: %s", i, len(c.nodes), last)
 		})
@@ -213,7 +214,10 @@ func (c *cluster) sameState() (string, []violation) {
 			}
 			for k, hash := range said[at] {
 				if hash != doc.Storage.Hash {
-					differ = append(differ, violation{hashKind, fmt.Sprintf("at entry %d node %d has %s and node %d has %s", at, k, hash, i, doc.Storage.Hash)})
+					differ = append(differ, violation{
+						hashKind, fmt.Sprintf("at entry %d node %d has %s and node %d has %s",
+							at, k, hash, i, doc.Storage.Hash),
+					})
 					return true
 				}
 			}

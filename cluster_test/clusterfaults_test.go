@@ -50,7 +50,10 @@ func TestClusterFaults(t *testing.T) {
 // are those of the nodes, for faults of disks.
 func (c *cluster) besiege(seed uint64, plan []strike, rate int, disks ...*faultyDisk) (*report, error) {
 	c.t.Helper()
-	l := c.startLoad(loadSpec{Seed: seed, Producers: producers, Consumers: consumers, Late: lates, Long: 3, Outstanding: outstanding, Rate: rate})
+	l := c.startLoad(loadSpec{
+		Seed: seed, Producers: producers, Consumers: consumers, Late: lates, Long: 3,
+		Outstanding: outstanding, Rate: rate,
+	})
 	options := c.startOptionLoad(seed)
 	term, begin := c.term(), time.Now()
 	s := &siege{c: c, l: l, disks: disks}
@@ -85,7 +88,9 @@ func (c *cluster) besiege(seed uint64, plan []strike, rate int, disks ...*faulty
 func TestControlDroppedDedupe(t *testing.T) {
 	var plan []strike
 	for i := range 3 {
-		plan = append(plan, strike{at: time.Duration(1+3*i) * time.Second, lasts: 500 * time.Millisecond, kind: faultKill, leader: true})
+		plan = append(plan, strike{
+			at: time.Duration(1+3*i) * time.Second, lasts: 500 * time.Millisecond, kind: faultKill, leader: true,
+		})
 	}
 	control(t, bugDroppedDedupe, plan, pushedTwice)
 }

@@ -78,7 +78,10 @@ func (k *consumer) take(c *client) *delivery {
 			fmt.Fprintf(os.Stderr, "a payload that was never pushed: %.200q\n", d.Payload)
 			d.n = -1
 		}
-		l.rec.add(event{what: evGot, conn: k.conn, n: d.n, queue: word(d.Queue), job: word(d.Job), lease: lease, attempts: d.Attempts, asked: asked})
+		l.rec.add(event{
+			what: evGot, conn: k.conn, n: d.n, queue: word(d.Queue), job: word(d.Job), lease: lease,
+			attempts: d.Attempts, asked: asked,
+		})
 		l.mu.Lock()
 		if l.jobs[d.n] == seenAccepted {
 			l.backlog--

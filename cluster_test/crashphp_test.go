@@ -34,13 +34,15 @@ func (n *node) runPHP() (record string) {
 	app, record := filepath.Join(n.home, "app"), filepath.Join(n.t.TempDir(), "php")
 	script, err := os.ReadFile(filepath.Join("testdata", "worker.php"))
 	if err == nil {
-		err = errors.Join(os.MkdirAll(filepath.Join(app, "public"), 0o700), os.WriteFile(filepath.Join(app, "worker.php"), script, 0o600))
+		err = errors.Join(os.MkdirAll(filepath.Join(app, "public"), 0o700),
+			os.WriteFile(filepath.Join(app, "worker.php"), script, 0o600))
 	}
 	if err != nil {
 		n.t.Fatal(err)
 	}
 	n.php = fmt.Sprintf("\n[php]\napp = %q\n\n[web]\nlisten = \"127.0.0.1:0\"\nprocesses = 1\n"+
-		"\n[[worker]]\nname = \"php\"\nscript = \"worker.php\"\nqueues = [%q]\nprocesses = 4\nenv = { RECORD = %q }\n", app, queuePHP, record)
+		"\n[[worker]]\nname = \"php\"\nscript = \"worker.php\"\nqueues = [%q]\nprocesses = 4\nenv = { RECORD = %q }\n",
+		app, queuePHP, record)
 	return record
 }
 
@@ -103,7 +105,10 @@ func readPHP(h *history, paths ...string) (deliveries int, err error) {
 			deliveries++
 			settle.conn = phpConns + deliveries
 			conns[w[4]] = settle.conn
-			h.add(event{what: evGot, at: h.at, conn: settle.conn, n: n, queue: queuePHP, job: job, lease: lease, attempts: attempts, asked: h.at})
+			h.add(event{
+				what: evGot, at: h.at, conn: settle.conn, n: n, queue: queuePHP, job: job, lease: lease,
+				attempts: attempts, asked: h.at,
+			})
 			h.add(settle)
 			continue
 		}

@@ -47,13 +47,18 @@ func (n *node) failed() string {
 // the data file fail, on a node alone, and on the leader and on a follower of three under
 // load. The node refuses with a reason and shows what it has; when the disk works again it is
 // back by itself, as the same process, and nothing that was accepted is lost.
+//
+// It is long because it is one scenario, whose steps build on each other.
 func TestADiskThatFailsStopsTheNodeUntilItCanBeWritten(t *testing.T) {
 	t.Parallel()
 	notTwice(t)
 	t.Run("three nodes", func(t *testing.T) {
 		t.Parallel()
 		c, disks := onFaultyDisks(t)
-		l := c.startLoad(loadSpec{Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates, Outstanding: outstanding, Rate: pushRate})
+		l := c.startLoad(loadSpec{
+			Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
+			Outstanding: outstanding, Rate: pushRate,
+		})
 		number := 0
 		for nth, f := range diskFaults {
 			for _, who := range []string{"leader", "follower"} {
@@ -71,9 +76,11 @@ func TestADiskThatFailsStopsTheNodeUntilItCanBeWritten(t *testing.T) {
 					t.Fatal(err)
 				}
 				c.nodes[i].outlives(disks[i], f.diskFault, nil, func() {
-					until(t, func() bool { now := c.leads(); return now >= 0 && now != i }, func() string { return "no other node leads" })
+					until(t, func() bool { now := c.leads(); return now >= 0 && now != i },
+						func() string { return "no other node leads" })
 					other := c.nodes[(i+1)%3]
-					until(t, func() bool { return other.enqueued() > before }, func() string { return "the others accept nothing" })
+					until(t, func() bool { return other.enqueued() > before },
+						func() string { return "the others accept nothing" })
 				})
 				if err := l.tell(fmt.Sprint("heal ", number)); err != nil {
 					t.Fatal(err)
@@ -101,7 +108,8 @@ func TestADiskThatFailsStopsTheNodeUntilItCanBeWritten(t *testing.T) {
 				if err != nil || doc.queue(queuePHP).Enqueued < accepted {
 					t.Errorf("%s: it shows %+v %v", f.name, doc.queue(queuePHP), err)
 				}
-				if out, err := n.get(t.Context(), "/api/v1/queues/"+queuePHP+"/jobs"); err != nil || !strings.Contains(string(out), "before") {
+				if out, err := n.get(t.Context(), "/api/v1/queues/"+queuePHP+"/jobs"); err != nil ||
+					!strings.Contains(string(out), "before") {
 					t.Errorf("%s: its jobs are %s %v", f.name, out, err)
 				}
 			})
@@ -126,7 +134,8 @@ func TestAnotherNodeLeadsWhenTheLeadersDiskHangs(t *testing.T) {
 	i := c.leader()
 	other := c.nodes[(i+1)%3]
 	c.nodes[i].outlives(disks[i], diskFault{delay: 20 * time.Second}, nil, func() {
-		until(t, func() bool { now := c.leads(); return now >= 0 && now != i }, func() string { return "no other node leads" })
+		until(t, func() bool { now := c.leads(); return now >= 0 && now != i },
+			func() string { return "no other node leads" })
 		other.caller(link.RoleTool, "test").mustPush(queuePHP, "meanwhile")
 	})
 	until(t, func() bool {
@@ -161,10 +170,12 @@ func (n *node) outlives(d *faultyDisk, f diskFault, k *caller, meanwhile func())
 			n.t.Errorf("its status says %q, without %q", text, want)
 		}
 	}
-	if _, err := n.get(n.t.Context(), "/readyz"); err == nil || !strings.Contains(err.Error(), "503") || !strings.Contains(err.Error(), "the disk failed") {
+	if _, err := n.get(n.t.Context(), "/readyz"); err == nil ||
+		!strings.Contains(err.Error(), "503") || !strings.Contains(err.Error(), "the disk failed") {
 		n.t.Errorf("readyz says %v", err)
 	}
-	if a := n.caller(link.RoleTool, "test").push(queuePHP, "refused"); a.code != 5 || !strings.HasPrefix(a.message, "not accepted: the disk failed") {
+	if a := n.caller(link.RoleTool, "test").push(queuePHP, "refused"); a.code != 5 ||
+		!strings.HasPrefix(a.message, "not accepted: the disk failed") {
 		n.t.Errorf("a push was answered %+v", a)
 	}
 	meanwhile()
@@ -207,7 +218,8 @@ func TestAStartThatTheDiskRefusesIsTriedAgain(t *testing.T) {
 					t.Errorf("its status says %q, without %q", text, want)
 				}
 			}
-			if _, err := n.get(t.Context(), "/readyz"); err == nil || !strings.Contains(err.Error(), "503") || !strings.Contains(err.Error(), "the disk failed") {
+			if _, err := n.get(t.Context(), "/readyz"); err == nil ||
+				!strings.Contains(err.Error(), "503") || !strings.Contains(err.Error(), "the disk failed") {
 				t.Errorf("readyz says %v", err)
 			}
 			d.heal()
@@ -260,7 +272,8 @@ func TestTheEndOfTheLogIsRewrittenAfterASyncThatFailed(t *testing.T) {
 			n.caller(link.RoleTool, "test").mustPush(queuePHP, "second")
 			doc, err := n.document(t.Context(), "")
 			if err != nil || doc.queue(queuePHP).Pending != 3 { // the second one's outcome was unknown
-				t.Errorf("%+v %v: what was to be lost was not in the page cache, so this shows nothing", doc.queue(queuePHP), err)
+				t.Errorf("%+v %v: what was to be lost was not in the page cache, so this shows nothing",
+					doc.queue(queuePHP), err)
 			}
 			n.kill()
 			d.unmount()
@@ -281,7 +294,10 @@ func TestAFullDiskStopsTheNodeUntilThereIsRoom(t *testing.T) {
 	t.Parallel()
 	notTwice(t)
 	c, disks := onSmallDisks(t, 0)
-	l := c.startLoad(loadSpec{Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates, Outstanding: outstanding, Rate: pushRate})
+	l := c.startLoad(loadSpec{
+		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
+		Outstanding: outstanding, Rate: pushRate,
+	})
 	for number := range 2 {
 		i := (c.leader() + number) % 3
 		n := c.nodes[i]
@@ -307,7 +323,8 @@ func TestAFullDiskStopsTheNodeUntilThereIsRoom(t *testing.T) {
 		}
 		c.whole()
 		reached := c.nodes[c.leader()].applied()
-		until(t, func() bool { return n.applied() >= reached }, func() string { return "it does not catch up" }) // one that lags writes no log
+		// one that lags writes no log
+		until(t, func() bool { return n.applied() >= reached }, func() string { return "it does not catch up" })
 	}
 	r, err := c.judge(l, nil)
 	r.consistent(t, err)

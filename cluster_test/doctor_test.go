@@ -51,7 +51,8 @@ func TestDoctor(t *testing.T) {
 		t.Errorf("%d\n%s", code, found)
 	}
 	out, err := n.command("doctor").Output()
-	if err != nil || !strings.Contains(string(out), "\nok       node ") || !strings.Contains(string(out), "[admin] listen  "+n.admin+" is in use, by the node that runs\n") {
+	if err != nil || !strings.Contains(string(out), "\nok       node ") ||
+		!strings.Contains(string(out), "[admin] listen  "+n.admin+" is in use, by the node that runs\n") {
 		t.Errorf("%v\n%s", err, out)
 	}
 	broken := func(want string) {

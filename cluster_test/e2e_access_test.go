@@ -32,7 +32,8 @@ func TestE2EAccessLog(t *testing.T) {
 			switch to {
 			case "log":
 				eventually(t, "the line in the log", func() bool {
-					return strings.Contains(s.log(t), `msg="GET /static.txt?first" client=127.0.0.1 status=200 bytes=14`)
+					return strings.Contains(s.log(t),
+						`msg="GET /static.txt?first" client=127.0.0.1 status=200 bytes=14`)
 				})
 			case "off":
 				s.stop()
@@ -66,7 +67,8 @@ func TestE2EAccessLog(t *testing.T) {
 				if err := json.Unmarshal([]byte(text[strings.LastIndexByte(text, '\n')+1:]), &last); err != nil {
 					t.Fatal(err)
 				}
-				if last.Path != "/last" || last.Method != "GET" || last.Status != 200 || last.Bytes != len(`{"page":"\/last"}`) || !strings.HasPrefix(last.Agent, "Go-http-client") {
+				if last.Path != "/last" || last.Method != "GET" || last.Status != 200 ||
+					last.Bytes != len(`{"page":"\/last"}`) || !strings.HasPrefix(last.Agent, "Go-http-client") {
 					t.Errorf("a node that leaves writes what waits: %+v", last)
 				}
 			}

@@ -91,7 +91,8 @@ func testEnding(t *testing.T, s *site, queue string, ending step, reason string)
 		t.Errorf("the end of a script counts as a crash: %+v", h)
 	}
 	eventually(t, "the last ack is counted", func() bool { return s.queue(t, queue).Acked == 2 })
-	if got := s.queue(t, queue); got.Released != 3 || got.FailedTotal != 1 || got.ReservedTotal != 5 || got.waiting() != 0 {
+	if got := s.queue(t, queue); got.Released != 3 || got.FailedTotal != 1 ||
+		got.ReservedTotal != 5 || got.waiting() != 0 {
 		t.Errorf("%+v", got)
 	}
 }
@@ -112,7 +113,8 @@ func testEndsAfterAck(t *testing.T, s *site) {
 	job := s.push(t, "after", always(step{"ack"}))
 	s.await(t, "after", job, "ack", 1)
 	eventually(t, "the last ack is counted", func() bool { return s.queue(t, "after").Acked == n+1 })
-	if got := s.queue(t, "after"); got.ReservedTotal != n+1 || got.Released != 0 || got.Failed != 0 || got.waiting() != 0 {
+	if got := s.queue(t, "after"); got.ReservedTotal != n+1 ||
+		got.Released != 0 || got.Failed != 0 || got.waiting() != 0 {
 		t.Errorf("%+v", got)
 	}
 }
@@ -193,7 +195,8 @@ func testTwice(t *testing.T, s *site) {
 		}
 	}
 	eventually(t, "all is counted", func() bool { return s.queue(t, "twice").Reserved == 0 })
-	if got := s.queue(t, "twice"); got.Acked != 1 || got.Failed != 1 || got.Delayed != 1 || got.Released != 1 || got.ReservedTotal != 3 {
+	if got := s.queue(t, "twice"); got.Acked != 1 || got.Failed != 1 ||
+		got.Delayed != 1 || got.Released != 1 || got.ReservedTotal != 3 {
 		t.Errorf("%+v", got)
 	}
 	if list := s.failedList(t, "twice"); len(list) != 1 || list[0].Reason != "a" {
@@ -231,7 +234,9 @@ func testOrder(t *testing.T, s *site) {
 
 // testPayload sends what is easily mangled to a handler and to the failed list.
 func testPayload(t *testing.T, s *site) {
-	for _, payload := range []string{"", "a\x00b", "\x00", "\u2028</script>&'\"\\\n", "😀 é \ufeff", strings.Repeat("é\x00", 100_000)} {
+	for _, payload := range []string{
+		"", "a\x00b", "\x00", "\u2028</script>&'\"\\\n", "😀 é \ufeff", strings.Repeat("é\x00", 100_000),
+	} {
 		job := s.push(t, "payload", payload)
 		if n := s.await(t, "payload", job, "start", 1); n.Payload != payload {
 			t.Errorf("%.40q arrived as %.40q", payload, n.Payload)

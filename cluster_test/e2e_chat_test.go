@@ -21,21 +21,25 @@ func TestE2EChat(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.args = []string{"serve", "--config", filepath.Join(app, "pogod.toml"), "--data", filepath.Join(s.home, ".pogod")}
-	s.env = []string{"POGOD_WEB_LISTEN=127.0.0.1:0", "POGOD_ADMIN_LISTEN=127.0.0.1:0", "POGOD_WEBSOCKET_LISTEN=127.0.0.1:0"}
+	s.env = []string{
+		"POGOD_WEB_LISTEN=127.0.0.1:0", "POGOD_ADMIN_LISTEN=127.0.0.1:0", "POGOD_WEBSOCKET_LISTEN=127.0.0.1:0",
+	}
 	s.serve(t)
 
 	ada, bob := newBrowser(t, s.web, 800, 900), newBrowser(t, s.web, 400, 800)
 	var ok bool
 	enter := func(b *browser, name string) {
 		t.Helper()
-		b.eval(fmt.Sprintf(`(() => { const f = document.querySelector('#enter'); f.elements[0].value = %q; f.requestSubmit(); return true; })()`, name), &ok)
+		b.eval(fmt.Sprintf(`(() => { const f = document.querySelector('#enter'); f.elements[0].value = %q; `+
+			`f.requestSubmit(); return true; })()`, name), &ok)
 		b.see("#state", "You are "+name)
 	}
 	enter(ada, "Ada")
 	enter(bob, "Bob")
 	ada.see("#people", "Ada, Bob")
 	bob.see("#people", "Ada, Bob")
-	bob.eval(`(() => { const i = document.querySelector('#say input'); i.value = 'Hello <b>Ada</b>'; i.dispatchEvent(new Event('input')); return true; })()`, &ok)
+	bob.eval(`(() => { const i = document.querySelector('#say input'); i.value = 'Hello <b>Ada</b>'; `+
+		`i.dispatchEvent(new Event('input')); return true; })()`, &ok)
 	ada.see("#typing", "Bob is typing")
 	bob.click("#say button")
 	for _, b := range []*browser{ada, bob} {

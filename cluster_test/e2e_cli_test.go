@@ -16,7 +16,10 @@ var commandLineTests = []sharedTest{
 	{"command line", plain("[queue.cli]\n"), testCommandLine},
 	{"command line without a node", nil, testNoNode},
 	{"command line forks", plain("[queue.fork]\n"), testFork},
-	{"command line worker", func(t *testing.T) string { return worker(t, "cliworker", "plan.php", 1) }, testCommandLineWorker},
+	{
+		"command line worker", func(t *testing.T) string { return worker(t, "cliworker", "plan.php", 1) },
+		testCommandLineWorker,
+	},
 }
 
 // php is the php command line with pogo.so, connected to a socket.
@@ -27,7 +30,8 @@ func (s *site) php(t *testing.T, socket string, args ...string) *exec.Cmd {
 	if _, err := os.Stat(so); config == "" || err != nil {
 		t.Skipf("POGOD_PHP_CONFIG=%q, %v: run make build, and the tests by scripts/env.sh --php", config, err)
 	}
-	cmd := exec.CommandContext(t.Context(), filepath.Join(filepath.Dir(config), "php"), append([]string{"-d", "extension=" + so}, args...)...)
+	cmd := exec.CommandContext(t.Context(), filepath.Join(filepath.Dir(config), "php"),
+		append([]string{"-d", "extension=" + so}, args...)...)
 	cmd.Env = append(os.Environ(), "POGOD_SOCKET="+socket, "E2E_RECORD="+s.record)
 	return cmd
 }
@@ -145,7 +149,8 @@ func testCommandLineWorker(t *testing.T, s *site) {
 // it waits and once while it has a job, and starts it again.
 func TestE2EWorkerOutlivesNode(t *testing.T) {
 	t.Parallel()
-	s := startSite(t, "[queue]\nmax_attempts = 1\n"+worker(t, "outlives", "boot-fails.php", 1)) // no host takes its jobs
+	// no host takes its jobs
+	s := startSite(t, "[queue]\nmax_attempts = 1\n"+worker(t, "outlives", "boot-fails.php", 1))
 	cmd := s.php(t, s.socket(), inApp(t, "workers/plan.php"))
 	cmd.Env = append(cmd.Env, "POGO_WORKER=outlives")
 	var out strings.Builder
@@ -162,7 +167,8 @@ func TestE2EWorkerOutlivesNode(t *testing.T) {
 	}
 	acked := func(job string, attempt int) {
 		t.Helper()
-		if n := s.await(t, "outlives", job, "ack", attempt); n.PID != cmd.Process.Pid || n.Attempts != attempt || n.code() != "1" {
+		if n := s.await(t, "outlives", job, "ack", attempt); n.PID != cmd.Process.Pid ||
+			n.Attempts != attempt || n.code() != "1" {
 			t.Errorf("%+v, want attempt %d of process %d", n, attempt, cmd.Process.Pid)
 		}
 	}

@@ -55,7 +55,10 @@ var codeTests = []sharedTest{
 	{"stale delivery", func(t *testing.T) string {
 		return "[queue.stale]\nvisibility_timeout = \"2s\"\n" + worker(t, "stale", "plan.php", 2)
 	}, testStale},
-	{"settled from a page", func(t *testing.T) string { return worker(t, "outside", "plan.php", 1) }, testSettledFromPage},
+	{
+		"settled from a page", func(t *testing.T) string { return worker(t, "outside", "plan.php", 1) },
+		testSettledFromPage,
+	},
 }
 
 func testSignatures(t *testing.T, s *site) {
@@ -108,7 +111,8 @@ func requireCodes(t *testing.T, s *site, queue string, payloads []string, want .
 	}
 	for i, r := range s.calls(t, calls...) {
 		if got := r.code(t); got != want[i] {
-			t.Errorf("push %d of %d bytes to %s answered %s, want code %d", i+1, len(payloads[i]), queue, r.Result, want[i])
+			t.Errorf("push %d of %d bytes to %s answered %s, want code %d",
+				i+1, len(payloads[i]), queue, r.Result, want[i])
 		}
 	}
 }
@@ -116,7 +120,8 @@ func requireCodes(t *testing.T, s *site, queue string, payloads []string, want .
 func testFullMessages(t *testing.T, s *site) {
 	s.push(t, "full", "waits", 3600) // delayed jobs count too
 	requireCodes(t, s, "full", []string{"a", "b", "c"}, 1, 0, 0)
-	if text := s.call(t, "pogo_queue_push", "full", "d").text(t); !strings.HasPrefix(text, `{"ok":false,"code":0,"message":"`) {
+	if text := s.call(t, "pogo_queue_push", "full", "d").text(t); !strings.HasPrefix(text,
+		`{"ok":false,"code":0,"message":"`) {
 		t.Errorf("no code 0 in %s", text)
 	}
 	if got := s.queue(t, "full"); got.DroppedFull != 3 || got.Enqueued != 2 || got.Pending != 1 || got.Delayed != 1 {
@@ -139,7 +144,9 @@ func testFullReserved(t *testing.T, s *site) {
 }
 
 func testTooLarge(t *testing.T, s *site) {
-	requireCodes(t, s, "small", []string{strings.Repeat("x", 16), strings.Repeat("x", 17), strings.Repeat("x", 3<<20)}, 1, 3, 3)
+	requireCodes(t, s, "small", []string{
+		strings.Repeat("x", 16), strings.Repeat("x", 17), strings.Repeat("x", 3<<20),
+	}, 1, 3, 3)
 	if got := s.call(t, "pogo_queue_push", "small", octets(strings.Repeat("\xff", 17))).code(t); got != 3 {
 		t.Errorf("too large and not UTF-8: %d, want 3, which is looked for first", got)
 	}
@@ -204,7 +211,8 @@ func testRefusals(t *testing.T, s *site) {
 	if got := s.call(t, "pogo_queue_forget_failed", "plain", "1-1").text(t); got != `{"ok":true,"count":0,"code":1}` {
 		t.Error(got)
 	}
-	if got := s.call(t, "pogo_queue_failed", "plain").text(t); got != `{"ok":true,"queue":"plain","failed":[],"code":1}` {
+	if got := s.call(t, "pogo_queue_failed", "plain").text(t); got != `{"ok":true,"queue":"plain",`+
+		`"failed":[],"code":1}` {
 		t.Error(got)
 	}
 }
@@ -219,11 +227,14 @@ func testValues(t *testing.T, s *site) {
 		{"pogo_queue_release", "default", "1-1:1", tenYears + 1},
 		{"pogo_queue_release", "", "", -1},
 	} {
-		if r := s.calls(t, c)[0]; !strings.HasPrefix(r.Error, "ValueError: "+c[0].(string)+"(): Argument #3 ($delaySeconds)") {
+		if r := s.calls(t, c)[0]; !strings.HasPrefix(r.Error,
+			"ValueError: "+c[0].(string)+"(): Argument #3 ($delaySeconds)") {
 			t.Errorf("%v: %s%s", c, r.Result, r.Error)
 		}
 	}
-	for _, c := range [][]any{{"pogo_queue_push", "default"}, {"pogo_queue"}, {"pogo_queue_ack", "default"}, {"pogo_queue_status", "a", "b"}} {
+	for _, c := range [][]any{
+		{"pogo_queue_push", "default"}, {"pogo_queue"}, {"pogo_queue_ack", "default"}, {"pogo_queue_status", "a", "b"},
+	} {
 		if r := s.calls(t, c)[0]; !strings.HasPrefix(r.Error, "ArgumentCountError: ") {
 			t.Errorf("%v: %s%s", c, r.Result, r.Error)
 		}

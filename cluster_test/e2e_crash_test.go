@@ -26,7 +26,8 @@ func (s *site) document(t *testing.T) *document {
 // releases counts the log's lines about released jobs of a queue with this reason.
 func (s *site) releases(t *testing.T, queue, reason string) int {
 	t.Helper()
-	line := regexp.MustCompile(`msg="a job (?:was released|crashed PHP and is tried again)" queue=` + queue + ` .*reason="` + regexp.QuoteMeta(reason) + `"`)
+	line := regexp.MustCompile(`msg="a job (?:was released|crashed PHP and is tried again)" queue=` +
+		queue + ` .*reason="` + regexp.QuoteMeta(reason) + `"`)
 	return len(line.FindAllString(s.log(t), -1))
 }
 
@@ -122,7 +123,8 @@ func testJobsHostDies(t *testing.T, s *site, pages *visitor, signal string, rest
 	if n := s.await(t, "crash", job, "ack", 1); n.Attempts != 2 || n.code() != "1" {
 		t.Errorf("%+v", n)
 	}
-	t.Logf("redelivered and acked %s after the push; %d pages were answered meanwhile", time.Since(began).Round(time.Millisecond), pages.count()-seen)
+	t.Logf("redelivered and acked %s after the push; %d pages were answered meanwhile",
+		time.Since(began).Round(time.Millisecond), pages.count()-seen)
 	s.open(t, gate)
 	if n := s.await(t, "crash", neighbour, "ack", 1); n.Attempts != 1 || n.PID != beside || n.code() != "1" {
 		t.Errorf("%+v", n)
@@ -131,7 +133,8 @@ func testJobsHostDies(t *testing.T, s *site, pages *visitor, signal string, rest
 	s.serving()
 
 	now := s.document(t)
-	if jobs := now.host(t, "worker/crash"); jobs.Restarts != restarts || jobs.LastExit != signal || jobs.Ready != 3 || !slices.Contains(jobs.pids(), beside) {
+	if jobs := now.host(t, "worker/crash"); jobs.Restarts != restarts ||
+		jobs.LastExit != signal || jobs.Ready != 3 || !slices.Contains(jobs.pids(), beside) {
 		t.Errorf("%+v", jobs)
 	}
 	if !slices.Equal(now.host(t, "pages").pids(), before.host(t, "pages").pids()) || now.Node.PID != s.cmd.Process.Pid {
@@ -150,7 +153,11 @@ func testPagesDie(t *testing.T, s *site) {
 		name   string
 		signal syscall.Signal
 		exit   string
-	}{{"pages", syscall.SIGSEGV, "SIGSEGV"}, {"pages", syscall.SIGKILL, "SIGKILL"}, {"web", syscall.SIGKILL, "SIGKILL"}} {
+	}{
+		{"pages", syscall.SIGSEGV, "SIGSEGV"},
+		{"pages", syscall.SIGKILL, "SIGKILL"},
+		{"web", syscall.SIGKILL, "SIGKILL"},
+	} {
 		old := s.document(t).host(t, c.name).pids()
 		if err := syscall.Kill(old[0], c.signal); err != nil {
 			t.Fatal(err)

@@ -23,11 +23,14 @@ func testDispatchTimeouts(t *testing.T, s *site) {
 			$began = microtime(true);
 			$said = thrown(fn () => pogo_await($h, 0.2));
 			$took = microtime(true) - $began;
-			return [$said, $took >= 0.19, thrown(fn () => pogo_await($h)) === "RuntimeException: handle $h is unknown, or was awaited already"];`, class, name),
+			return [$said, $took >= 0.19,
+				thrown(fn () => pogo_await($h)) === "RuntimeException: handle $h is unknown, or was awaited already"];`,
+			class, name),
 			`["RuntimeException: no result within the time-out of 200ms: its job runs, and is cancelled",true,true]`)
 	}
 	s.settled(t, "default") // both were interrupted
-	if after := s.pool(t, "default"); after.TimedOut != before.TimedOut+2 || after.Failed != before.Failed || after.Cancelled != before.Cancelled {
+	if after := s.pool(t, "default"); after.TimedOut != before.TimedOut+2 ||
+		after.Failed != before.Failed || after.Cancelled != before.Cancelled {
 		t.Errorf("before %+v\nafter %+v", before, after)
 	}
 	// A task that awaits another one is interrupted, too, and the other with it.
@@ -36,9 +39,11 @@ func testDispatchTimeouts(t *testing.T, s *site) {
 	s.evals(t, `
 		$h = pogo_dispatch('Nest', ['class' => 'Sleep', 'args' => ['nested'], 'pool' => 'default'], 'one');
 		while (!file_exists(getenv('E2E_RECORD') . '/nested')) { usleep(2000); clearstatcache(); }
-		return thrown(fn () => pogo_await($h, 0.1));`, `"RuntimeException: no result within the time-out of 100ms: its job runs, and is cancelled"`)
+		return thrown(fn () => pogo_await($h, 0.1));`,
+		`"RuntimeException: no result within the time-out of 100ms: its job runs, and is cancelled"`)
 	s.settled(t, "default", "one")
-	if after, nested := s.pool(t, "one"), s.pool(t, "default"); after.TimedOut != one.TimedOut+1 || nested.Cancelled != before.Cancelled+1 {
+	if after, nested := s.pool(t, "one"), s.pool(t, "default"); after.TimedOut != one.TimedOut+1 ||
+		nested.Cancelled != before.Cancelled+1 {
 		t.Errorf("%+v\n%+v", after, nested)
 	}
 	// 0 asks whether the result is there.
@@ -46,7 +51,8 @@ func testDispatchTimeouts(t *testing.T, s *site) {
 		$gate = pogo_dispatch('Gate', ['poll'], 'one');
 		$queued = pogo_dispatch('Touch', ['never'], 'one');
 		$poll = [thrown(fn () => pogo_await($queued, 0)), thrown(fn () => pogo_await($gate, 0.0))];
-		return $poll;`, `["RuntimeException: no result within the time-out of 0s: its job waits for a process of pool \"one\", and is cancelled",`+
+		return $poll;`, `["RuntimeException: no result within the time-out of 0s: `+
+		`its job waits for a process of pool \"one\", and is cancelled",`+
 		`"RuntimeException: no result within the time-out of 0s: its job runs, and is cancelled"]`)
 	s.settled(t, "one")
 	if _, err := os.Stat(filepath.Join(s.record, "never")); err == nil {
@@ -84,8 +90,10 @@ func TestE2EDispatchInterrupts(t *testing.T) {
 		return $wrong;`, rounds), `[]`)
 	s.settled(t, "one")
 	after := s.pool(t, "one")
-	t.Logf("cancelled %d of %d in their moment; %d scripts were stopped", after.TimedOut-before.TimedOut, rounds, after.Restarts-before.Restarts)
-	if stopped := after.Restarts - before.Restarts; stopped == int64(after.TimedOut-before.TimedOut) || after.TimedOut == before.TimedOut {
+	t.Logf("cancelled %d of %d in their moment; %d scripts were stopped",
+		after.TimedOut-before.TimedOut, rounds, after.Restarts-before.Restarts)
+	if stopped := after.Restarts - before.Restarts; stopped == int64(after.TimedOut-before.TimedOut) ||
+		after.TimedOut == before.TimedOut {
 		t.Log("no interrupt came late: this run says little")
 	}
 	if after.Failed != before.Failed || after.Done < before.Done+rounds {
@@ -104,7 +112,8 @@ func testDispatchMaxWait(t *testing.T, s *site) {
 		$took = microtime(true) - $began;
 		touch(getenv('E2E_RECORD') . '/maxwait.open');
 		return [$said, $took > 0.45 && $took < 20, pogo_await($gate) > 0];`,
-		`[["RuntimeException: no process of pool \"one\" was free within 500ms (its max_wait)","RuntimeException: no process of pool \"one\" was free within 500ms (its max_wait)"],true,true]`)
+		`[["RuntimeException: no process of pool \"one\" was free within 500ms (its max_wait)","RuntimeException: `+
+			`no process of pool \"one\" was free within 500ms (its max_wait)"],true,true]`)
 	s.settled(t, "one")
 	if _, err := os.Stat(filepath.Join(s.record, "toolate")); err == nil {
 		t.Error("a job that waited too long has run")
@@ -113,7 +122,8 @@ func testDispatchMaxWait(t *testing.T, s *site) {
 		t.Errorf("before %+v\nafter %+v", before, after)
 	}
 	// A pool whose threads come from outside, and none has.
-	if got := s.thrown(t, `pogo_await(pogo_dispatch('Echo', [], 'outside'), 30)`); got != `RuntimeException: no process of pool "outside" was free within 500ms (its max_wait)` {
+	if got := s.thrown(t, `pogo_await(pogo_dispatch('Echo', [], 'outside'), 30)`); got != `RuntimeException: `+
+		`no process of pool "outside" was free within 500ms (its max_wait)` {
 		t.Error(got)
 	}
 }
@@ -125,7 +135,8 @@ func testDispatchPageEnds(t *testing.T, s *site) {
 		pogo_dispatch('Sleep', ['pageends']);
 		pogo_dispatch('Gate', ['pagegate'], 'one');
 		pogo_dispatch('Touch', ['afterpage'], 'one');
-		while (!file_exists(getenv('E2E_RECORD') . '/pageends') || !file_exists(getenv('E2E_RECORD') . '/pagegate')) { usleep(2000); clearstatcache(); }
+		while (!file_exists(getenv('E2E_RECORD') . '/pageends')
+			|| !file_exists(getenv('E2E_RECORD') . '/pagegate')) { usleep(2000); clearstatcache(); }
 		return true;`, `true`)
 	s.settled(t, "default", "one") // nothing opens the gate, and nobody wakes the sleeper
 	if after := s.pool(t, "default"); after.Cancelled != before.Cancelled+1 {
@@ -162,7 +173,8 @@ func testDispatchTaskEnds(t *testing.T, s *site) {
 func testDispatchAttemptEnds(t *testing.T, s *site) {
 	s.settled(t, "default")
 	before := s.pool(t, "default")
-	job := s.push(t, "leaves", always(step{"call", "pogo_dispatch", "Sleep", []string{"attempt"}}, step{"gate", "attempt"}, step{"ack"}))
+	job := s.push(t, "leaves",
+		always(step{"call", "pogo_dispatch", "Sleep", []string{"attempt"}}, step{"gate", "attempt"}, step{"ack"}))
 	s.recorded(t, "attempt")
 	if p := s.pool(t, "default"); p.Running != 1 {
 		t.Errorf("%+v", p)
@@ -213,7 +225,8 @@ func TestE2EDispatchShutdown(t *testing.T) {
 	result := make(chan error, 1)
 	go func() { // ended by the page
 		var got []any
-		err := s.tryEval(&got, `return [pogo_await(pogo_dispatch('Gate', ['leave'], 'other'), 60) > 0, pogo_await(pogo_dispatch('Nest', ['class' => 'Echo', 'args' => [1], 'pool' => 'other']), 60)];`)
+		err := s.tryEval(&got, `return [pogo_await(pogo_dispatch('Gate', ['leave'], 'other'), 60) > 0, `+
+			`pogo_await(pogo_dispatch('Nest', ['class' => 'Echo', 'args' => [1], 'pool' => 'other']), 60)];`)
 		if b, _ := json.Marshal(got); err == nil && string(b) != `[true,{"result":[1]}]` {
 			err = fmt.Errorf("the page got %s", b)
 		}
@@ -245,7 +258,8 @@ func TestE2EDispatchCut(t *testing.T) {
 		err := s.tryEval(&got, `
 			$h = [pogo_dispatch('Sleep', ['cut']), pogo_dispatch('Echo')];
 			return [thrown(fn () => pogo_await($h[0], 60)), thrown(fn () => pogo_await($h[1], 60))];`)
-		if err == nil && (len(got) != 2 || got[0] != "RuntimeException: the node was shut down while the job ran" || got[1] != "RuntimeException: the node was shut down before a thread was free") {
+		if err == nil && (len(got) != 2 || got[0] != "RuntimeException: the node was shut down while the job ran" ||
+			got[1] != "RuntimeException: the node was shut down before a thread was free") {
 			err = fmt.Errorf("the page got %q", got)
 		}
 		result <- err

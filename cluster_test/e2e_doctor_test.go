@@ -31,7 +31,10 @@ func TestE2EDoctor(t *testing.T) {
 	if err != nil {
 		t.Error(err)
 	}
-	for _, want := range []string{"ok       PHP ", " with ", " pogo", "ok       [web] index", "ok       worker d", "worker.php can be compiled", "ok       [web] listen"} {
+	for _, want := range []string{
+		"ok       PHP ", " with ", " pogo", "ok       [web] index", "ok       worker d", "worker.php can be compiled",
+		"ok       [web] listen",
+	} {
 		if !strings.Contains(string(out), want) {
 			t.Errorf("no %q in\n%s", want, out)
 		}
@@ -50,7 +53,8 @@ func TestE2EDoctor(t *testing.T) {
 	write("public/index.php", "<?php }\n")
 	found, code := examine()
 	for _, want := range []string{
-		"problem: worker d: " + app + "/worker.php: Parse error:", "on line 2\n", "problem: [web] index: " + app + "/public/index.php: Parse error:",
+		"problem: worker d: " + app + "/worker.php: Parse error:", "on line 2\n",
+		"problem: [web] index: " + app + "/public/index.php: Parse error:",
 	} {
 		if code != 1 || !strings.Contains(found, want) {
 			t.Errorf("code %d, no %q in\n%s", code, want, found)
@@ -69,7 +73,8 @@ func TestE2EDoctor(t *testing.T) {
 	s.serve(t)
 	eventually(t, "the script has failed", func() bool {
 		found, code := examine()
-		return code == 1 && strings.Contains(found, "problem: worker d: 0 of 1 processes work: LogicException: not today in ")
+		return code == 1 && strings.Contains(found,
+			"problem: worker d: 0 of 1 processes work: LogicException: not today in ")
 	})
 	write("worker.php", string(good))
 	if err := s.reload(t); err != nil {

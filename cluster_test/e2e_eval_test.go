@@ -19,7 +19,8 @@ import (
 // pool is the configuration of one.
 func pool(t *testing.T, name string, threads int, more string) string {
 	t.Helper()
-	return fmt.Sprintf("\n[[pool]]\nname = %q\nscript = %q\nprocesses = %d\n%s\n", name, inApp(t, "workers/dispatch.php"), threads, more)
+	return fmt.Sprintf("\n[[pool]]\nname = %q\nscript = %q\nprocesses = %d\n%s\n",
+		name, inApp(t, "workers/dispatch.php"), threads, more)
 }
 
 // eval runs PHP in a page and reads what it returns.

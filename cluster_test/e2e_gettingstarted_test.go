@@ -14,6 +14,8 @@ import (
 // TestE2EGettingStarted does what docs/getting-started.md says, block by block: a block
 // "sh" is run, "sh stopped" when the node has ended, "sh serve" is a node that goes on, and one
 // of another language with a name behind it is a file.
+//
+// It is long because it is one scenario, whose steps build on each other.
 func TestE2EGettingStarted(t *testing.T) {
 	t.Parallel()
 	text, err := os.ReadFile("../docs/getting-started.md")
@@ -27,7 +29,8 @@ func TestE2EGettingStarted(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(home) })
 	web, admin := freeAddress(t), freeAddress(t)
-	env := append(os.Environ(), "PATH="+filepath.Dir(bin)+":"+os.Getenv("PATH"), "POGOD_WEB_LISTEN="+web, "POGOD_ADMIN_LISTEN="+admin)
+	env := append(os.Environ(), "PATH="+filepath.Dir(bin)+":"+os.Getenv("PATH"), "POGOD_WEB_LISTEN="+web,
+		"POGOD_ADMIN_LISTEN="+admin)
 	dir := home
 	var node *exec.Cmd
 	var exited chan struct{}
@@ -135,7 +138,9 @@ func TestE2EGettingStarted(t *testing.T) {
 		}
 	}
 	stop()
-	for _, want := range []string{`msg="a mail to ada@example.org" worker=default queue=default`, `msg="a mail to grace@example.org"`} {
+	for _, want := range []string{
+		`msg="a mail to ada@example.org" worker=default queue=default`, `msg="a mail to grace@example.org"`,
+	} {
 		if !strings.Contains(log.String(), want) {
 			t.Errorf("no %s in the log\n%s", want, log.String())
 		}

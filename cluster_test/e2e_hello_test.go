@@ -52,7 +52,8 @@ func TestE2EFirstWorker(t *testing.T) {
 	if err := os.Mkdir(filepath.Join(app, "public"), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	write("public/index.php", `<?php echo isset($_GET['status']) ? pogo_queue_status('default') : pogo_queue_push('default', 'a job');`)
+	write("public/index.php", `<?php echo isset($_GET['status']) ? pogo_queue_status('default') : `+
+		`pogo_queue_push('default', 'a job');`)
 	s := unconfigured(t, app)
 	if _, answer := s.page(t, "/"); !strings.Contains(answer, `"code":1`) {
 		t.Fatal(answer)
@@ -150,7 +151,8 @@ func testHello(t *testing.T, s *site, mode string) {
 	push("now")
 	eventually(t, "three are done", func() bool { return s.state(t).Queue.Acked == 3 })
 	eventually(t, "one failed", func() bool { return len(s.state(t).Failed) == 1 })
-	if f := s.state(t).Failed[0]; f.ID != failing || f.Attempts != 3 || !strings.Contains(f.Reason, "attempt 3 failed, as it was asked to") {
+	if f := s.state(t).Failed[0]; f.ID != failing || f.Attempts != 3 ||
+		!strings.Contains(f.Reason, "attempt 3 failed, as it was asked to") {
 		t.Errorf("%+v", f)
 	}
 	if web := s.document(t).Web; web.Mode != mode {
@@ -221,7 +223,9 @@ func testHelloBrowser(t *testing.T, s *site) {
 	s.serve(t)
 	b.see("#said", "is back")
 	done(3)
-	b.do("Emulation.setDeviceMetricsOverride", map[string]any{"width": 390, "height": 800, "deviceScaleFactor": 1, "mobile": true}, nil)
+	b.do("Emulation.setDeviceMetricsOverride", map[string]any{
+		"width": 390, "height": 800, "deviceScaleFactor": 1, "mobile": true,
+	}, nil)
 	b.screenshot("hello-narrow")
 	if len(b.errors) > 0 {
 		t.Errorf("the page's script threw %s", b.errors)

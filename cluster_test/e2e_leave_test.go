@@ -17,9 +17,12 @@ import (
 // pushed and run, and starts it again: no request fails, no job is lost, and no attempt is
 // spent. A client that comes too late is refused before it has said anything. What runs
 // may push its follow-up. POGOD_LEAVES says how often.
+//
+// It is long because it is one scenario, whose steps build on each other.
 func TestE2ELeaveUnderLoad(t *testing.T) {
 	t.Parallel()
-	s := startSite(t, "[queue.busy]\nmax_attempts = 1\n[queue.next]\n"+worker(t, "busy", "plan.php", 3)+worker(t, "next", "plan.php", 1))
+	s := startSite(t, "[queue.busy]\nmax_attempts = 1\n[queue.next]\n"+worker(t, "busy", "plan.php", 3)+worker(t,
+		"next", "plan.php", 1))
 	leaves := envInt(t, "POGOD_LEAVES", 3)
 	var asked int64
 	var pushed, followed []string // jobs of busy; those that push another when the node leaves
@@ -60,7 +63,8 @@ func TestE2ELeaveUnderLoad(t *testing.T) {
 			}
 		})
 		gate := fmt.Sprintf("leave-%d", round)
-		running := s.push(t, "busy", always(step{"gate", gate}, step{"call", "pogo_queue_push", "next", "follow-up"}, step{"ack"}))
+		running := s.push(t, "busy",
+			always(step{"gate", gate}, step{"call", "pogo_queue_push", "next", "follow-up"}, step{"ack"}))
 		s.await(t, "busy", running, "start", 1)
 		pause(ctx, time.Duration(100+37*round%300)*time.Millisecond)
 		began := time.Now()

@@ -122,6 +122,8 @@ func form(t *testing.T) string {
 // TestE2EModes sends the same requests, byte by byte, to a site in classic mode and one in
 // worker mode: the answers are the same to the byte, and as they should be. All requests
 // of worker mode meet one thread, in this order, twice.
+//
+// It is long because it lists many cases.
 func TestE2EModes(t *testing.T) {
 	t.Parallel()
 	const keys = "processes = 1\ntrusted_proxies = [\"127.0.0.1\"]"
@@ -139,25 +141,50 @@ func TestE2EModes(t *testing.T) {
 			{ask("GET /", ""), []string{ok, "page /"}},
 			{ask("GET /a%20b/c?x=1", ""), []string{ok, "page /a%20b/c"}},
 			{ask("GET /server?a=b&c[]=d+e", ""), []string{
-				ok, `"SCRIPT_NAME": "/index.php"`, `"PATH_INFO": ""`, `"REQUEST_URI": "/server?a=b&c[]=d+e"`, `"SHOP_NAME": "größer"`, `"PHP_SELF": "/index.php"`,
-				`"SCRIPT_FILENAME": "` + worker.app(t) + `/public/index.php"`, `"DOCUMENT_ROOT": "` + worker.app(t) + `/public"`, `"DOCUMENT_URI": "/index.php"`,
+				ok, `"SCRIPT_NAME": "/index.php"`, `"PATH_INFO": ""`, `"REQUEST_URI": "/server?a=b&c[]=d+e"`,
+				`"SHOP_NAME": "größer"`, `"PHP_SELF": "/index.php"`,
+				`"SCRIPT_FILENAME": "` + worker.app(t) + `/public/index.php"`,
+				`"DOCUMENT_ROOT": "` + worker.app(t) + `/public"`, `"DOCUMENT_URI": "/index.php"`,
 				`"SERVER_PROTOCOL": "HTTP/1.1"`, `"REMOTE_ADDR": "127.0.0.1"`, `"QUERY_STRING": "a=b&c[]=d+e"`,
 			}},
-			{ask("GET /index.php/server/?q\nX-Forwarded-For: 192.0.2.7\nX-Forwarded-Proto: https\nX-Forwarded-Host: shop.test\nProxy: evil\nFoo_Bar: evil\nFoo-Baz: good", ""), []string{
-				ok, `"PATH_INFO": "/server/"`, `"PHP_SELF": "/index.php/server/"`, `"PATH_TRANSLATED": "` + worker.app(t) + `/public/server/"`, `"HTTPS": "on"`,
+			{ask("GET /index.php/server/?q\nX-Forwarded-For: 192.0.2.7\nX-Forwarded-Proto: https\nX-Forwarded-Host: "+
+				"shop.test\nProxy: evil\nFoo_Bar: evil\nFoo-Baz: good", ""), []string{
+				ok, `"PATH_INFO": "/server/"`, `"PHP_SELF": "/index.php/server/"`,
+				`"PATH_TRANSLATED": "` + worker.app(t) + `/public/server/"`, `"HTTPS": "on"`,
 				`"REMOTE_ADDR": "192.0.2.7"`, `"HTTP_HOST": "shop.test"`, `"HTTP_FOO_BAZ": "good"`,
 			}},
-			{ask("POST /server\nContent-Type: text/plain\nAuthorization: Basic YWRhOnNlY3JldA==", "body"), []string{ok, `"CONTENT_TYPE": "text/plain"`, `"CONTENT_LENGTH": "4"`, `"PHP_AUTH_USER": "ada"`}},
-			{ask("GET /in?a=1&b[x]=2&b[y]=3&a.b=4", ""), []string{ok, `"method": "GET"`, `"a_b": "4"`, `"filter": "1"`, `"user": null`}},
-			{ask("POST /in?a=1\nContent-Type: application/x-www-form-urlencoded", "a=2&b%5B%5D=x+y&b%5B%5D=%C3%BC"), []string{ok, `"ü"`, `"body": "a=2&b%5B%5D=x+y&b%5B%5D=%C3%BC"`, `"length": "30"`}},
+			{
+				ask("POST /server\nContent-Type: text/plain\nAuthorization: Basic YWRhOnNlY3JldA==", "body"),
+				[]string{ok, `"CONTENT_TYPE": "text/plain"`, `"CONTENT_LENGTH": "4"`, `"PHP_AUTH_USER": "ada"`},
+			},
+			{
+				ask("GET /in?a=1&b[x]=2&b[y]=3&a.b=4", ""),
+				[]string{ok, `"method": "GET"`, `"a_b": "4"`, `"filter": "1"`, `"user": null`},
+			},
+			{
+				ask("POST /in?a=1\nContent-Type: application/x-www-form-urlencoded", "a=2&b%5B%5D=x+y&b%5B%5D=%C3%BC"),
+				[]string{ok, `"ü"`, `"body": "a=2&b%5B%5D=x+y&b%5B%5D=%C3%BC"`, `"length": "30"`},
+			},
 			{form(t), []string{ok, `"title": "größer & title"`, `"full_path": "one.txt"`}},
-			{ask("PUT /in\nContent-Type: application/json", `{"put":1}`), []string{ok, `"method": "PUT"`, `"body": "{\"put\":1}"`, `"post": []`}},
-			{ask("PATCH /in\nTransfer-Encoding: chunked", "") + "5\r\nhello\r\n6\r\n world\r\n0\r\n\r\n", []string{ok, `"body": "hello world"`}},
+			{
+				ask("PUT /in\nContent-Type: application/json", `{"put":1}`),
+				[]string{ok, `"method": "PUT"`, `"body": "{\"put\":1}"`, `"post": []`},
+			},
+			{
+				ask("PATCH /in\nTransfer-Encoding: chunked", "") + "5\r\nhello\r\n6\r\n world\r\n0\r\n\r\n",
+				[]string{ok, `"body": "hello world"`},
+			},
 			{ask("DELETE /in", ""), []string{ok, `"method": "DELETE"`, `"body": ""`}},
 			{ask("PURGE /in", ""), []string{ok, `"method": "PURGE"`}},
 			{ask("OPTIONS /in", ""), []string{ok, `"method": "OPTIONS"`}},
-			{ask("GET /in\nCookie: a=1; b=x%20y\nCookie: c[]=2\nX-Twice: one\nX-Twice: two\nX-Odd: ü", ""), []string{ok, `"b": "x y"`, `"X-Twice": "one, two"`}},
-			{ask("GET /in\nAuthorization: Basic YWRhOnNlY3JldA==", ""), []string{ok, `"user": "ada"`, `"password": "secret"`}},
+			{
+				ask("GET /in\nCookie: a=1; b=x%20y\nCookie: c[]=2\nX-Twice: one\nX-Twice: two\nX-Odd: ü", ""),
+				[]string{ok, `"b": "x y"`, `"X-Twice": "one, two"`},
+			},
+			{
+				ask("GET /in\nAuthorization: Basic YWRhOnNlY3JldA==", ""),
+				[]string{ok, `"user": "ada"`, `"password": "secret"`},
+			},
 			{ask("GET /in", ""), []string{ok, `"user": null`, `"cookie": []`}},
 			{ask("HEAD /long", ""), []string{ok}},
 			{ask("HEAD /headers", ""), []string{ok, "X-Two: 1\r\nX-Two: 2\r\n"}},
@@ -166,7 +193,8 @@ func TestE2EModes(t *testing.T) {
 			{ask("GET /status?code=299", ""), []string{"HTTP/1.1 299 "}},
 			{ask("GET /line", ""), []string{"HTTP/1.1 451 Unavailable For Legal Reasons\r\n", "line"}},
 			{ask("GET /headers", ""), []string{
-				ok, "Content-Type: text/plain; charset=iso-8859-1\r\n", "Server: mine\r\n", "Set-Cookie: a=1\r\nSet-Cookie: b=2; path=/; HttpOnly; SameSite=Lax\r\n", "X-One: 2\r\n", "X-Two: 1\r\nX-Two: 2\r\n",
+				ok, "Content-Type: text/plain; charset=iso-8859-1\r\n", "Server: mine\r\n", "Set-Cookie: a=1\r\n" +
+					"Set-Cookie: b=2; path=/; HttpOnly; SameSite=Lax\r\n", "X-One: 2\r\n", "X-Two: 1\r\nX-Two: 2\r\n",
 			}},
 			{ask("GET /redirect", ""), []string{"HTTP/1.1 302 Found\r\n", "Location: /elsewhere?x=1\r\n"}},
 			{ask("GET /see", ""), []string{"HTTP/1.1 303 See Other\r\n", "Location: /elsewhere\r\n"}},
@@ -176,14 +204,19 @@ func TestE2EModes(t *testing.T) {
 			{ask("GET /gzip\nAccept-Encoding: gzip", ""), []string{ok, "Content-Encoding: gzip\r\n", "\x1f\x8b"}},
 			{ask("GET /gzip", ""), []string{ok, "compressed compressed"}},
 			{ask("GET /long", ""), []string{ok, "0123456789abcdef0"}},
-			{ask("GET /early", ""), []string{"HTTP/1.1 103 Early Hints\r\nLink: </style.css>; rel=preload\r\n", "\r\n\r\n" + ok, "early"}},
+			{
+				ask("GET /early", ""), []string{
+					"HTTP/1.1 103 Early Hints\r\nLink: </style.css>; rel=preload\r\n", "\r\n\r\n" + ok, "early",
+				},
+			},
 			{ask("GET /finish", ""), []string{ok, "finished"}},
 			{ask("GET /throws", ""), []string{"HTTP/1.1 500 Internal Server Error\r\n"}},
 			{ask("GET /caught", ""), []string{"HTTP/1.1 500 Internal Server Error\r\n", "thrown"}},
 			{ask("GET /exit", ""), []string{ok, "exited"}},
 			{ask("GET /exit?code=201", ""), []string{"HTTP/1.1 201 Created\r\n", "exited"}},
 			{ask("GET /exits", ""), []string{ok, "with a status"}},
-			{ask("GET /memory", ""), []string{"HTTP/1.1 200 OK\r\n", "X-Before: 1\r\n", "begun"}}, // echo has sent the head: no buffer
+			// echo has sent the head: no buffer
+			{ask("GET /memory", ""), []string{"HTTP/1.1 200 OK\r\n", "X-Before: 1\r\n", "begun"}},
 			{ask("GET /sent", ""), []string{ok, "sent "}},
 			{ask("GET /busy", ""), []string{"HTTP/1.1 500 Internal Server Error\r\n"}},
 			{ask("GET /warns", ""), []string{ok, "warned"}},
@@ -195,7 +228,10 @@ func TestE2EModes(t *testing.T) {
 			{ask("POST /file.txt", ""), []string{"HTTP/1.1 405 Method Not Allowed\r\n"}},
 			{"GET /in?old HTTP/1.0\r\n\r\n", []string{"HTTP/1.0 200 OK\r\n", `"method": "GET"`}},
 			{"GET /flushed HTTP/1.0\r\nHost: shop.example\r\n\r\n", []string{"HTTP/1.0 200 OK\r\n", "one sent two"}},
-			{"POST /in HTTP/1.0\r\nHost: shop.example\r\nContent-Length: 3\r\n\r\na=1", []string{"HTTP/1.0 200 OK\r\n", `"body": "a=1"`}},
+			{
+				"POST /in HTTP/1.0\r\nHost: shop.example\r\nContent-Length: 3\r\n\r\na=1",
+				[]string{"HTTP/1.0 200 OK\r\n", `"body": "a=1"`},
+			},
 		} {
 			name, _, _ := strings.Cut(c.request, "\r\n")
 			want, got := classic.raw(t, c.request), worker.raw(t, c.request)
@@ -242,7 +278,9 @@ func TestE2ECompression(t *testing.T) {
 		s.serve(t)
 	}
 	for i := range 3 {
-		for accepts, want := range map[string]string{"": "page /x", "\nAccept-Encoding: gzip": "\r\nContent-Encoding: gzip\r\n"} {
+		for accepts, want := range map[string]string{
+			"": "page /x", "\nAccept-Encoding: gzip": "\r\nContent-Encoding: gzip\r\n",
+		} {
 			for _, path := range []string{"/x", "/long", "/flushed"} {
 				request := ask("GET "+path+accepts, "")
 				a, b := classic.raw(t, request), worker.raw(t, request)
@@ -291,14 +329,17 @@ func TestE2EFatalErrors(t *testing.T) {
 			t.Run(fmt.Sprintf("%s, worker=%v", mode, worker), func(t *testing.T) {
 				t.Parallel()
 				s := modeSite(t, worker, "processes = 1", "", fmt.Sprintf("mode = %q", mode))
-				for path, text := range map[string]string{"/throws": "thrown", "/busy": "Maximum execution time of 1 second exceeded"} {
+				for path, text := range map[string]string{
+					"/throws": "thrown", "/busy": "Maximum execution time of 1 second exceeded",
+				} {
 					code, body := s.page(t, path)
 					if code != 500 || strings.Contains(body, text) != shown {
 						t.Errorf("%s: %d %q", path, code, body)
 					}
 					eventually(t, text+" is in the log", func() bool { return strings.Contains(s.log(t), text) })
 				}
-				if code, body := s.page(t, "/warns"); code != 200 || strings.Contains(body, "Undefined variable") != shown || !strings.Contains(body, "warned") {
+				if code, body := s.page(t, "/warns"); code != 200 ||
+					strings.Contains(body, "Undefined variable") != shown || !strings.Contains(body, "warned") {
 					t.Errorf("a warning: %d %q", code, body)
 				}
 			})
@@ -311,8 +352,10 @@ func TestE2EFatalErrors(t *testing.T) {
 func TestE2ENothingToServe(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ dir, want string }{
-		"no root":  {"", "no page can be answered: [web] root must be a directory, but there is no "},
-		"no index": {"public", "paths that are no file are answered with 404: [web] index must be a PHP file, but there is no "},
+		"no root": {"", "no page can be answered: [web] root must be a directory, but there is no "},
+		"no index": {
+			"public", "paths that are no file are answered with 404: [web] index must be a PHP file, but there is no ",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -331,7 +374,8 @@ func TestE2ENothingToServe(t *testing.T) {
 				}
 			}
 			eventually(t, "the log says what to do", func() bool {
-				return strings.Contains(s.log(t), "there is no index script; write it, or name another in [web] root and index")
+				return strings.Contains(s.log(t),
+					"there is no index script; write it, or name another in [web] root and index")
 			})
 		})
 	}

@@ -52,8 +52,10 @@ func testSecondNode(t *testing.T, s *site) {
 	if !errors.As(err, &exit) || exit.ExitCode() != 1 {
 		t.Errorf("it ended with %v, want code 1", err)
 	}
-	if !strings.Contains(stderr.String(), fmt.Sprint(s.cmd.Process.Pid)) || strings.Count(stderr.String(), "\n") != 1 || stdout.Len() > 0 {
-		t.Errorf("it does not name process %d as the holder, in one line: %s%s", s.cmd.Process.Pid, stdout.String(), stderr.String())
+	if !strings.Contains(stderr.String(), fmt.Sprint(s.cmd.Process.Pid)) ||
+		strings.Count(stderr.String(), "\n") != 1 || stdout.Len() > 0 {
+		t.Errorf("it does not name process %d as the holder, in one line: %s%s",
+			s.cmd.Process.Pid, stdout.String(), stderr.String())
 	}
 	if code, _ := s.page(t, "/pid"); code != 200 {
 		t.Errorf("the first one answers %d", code)
@@ -73,7 +75,8 @@ func runs(pid int) bool {
 
 // testTerm ends the node while a job runs, and others wait.
 func testTerm(t *testing.T, s *site) {
-	running := s.push(t, "leave", always(step{"gate", "leave"}, step{"call", "pogo_queue_push", "leave", "from the last job"}, step{"ack"}))
+	running := s.push(t, "leave",
+		always(step{"gate", "leave"}, step{"call", "pogo_queue_push", "leave", "from the last job"}, step{"ack"}))
 	s.await(t, "leave", running, "start", 1)
 	s.push(t, "leave", always(step{"ack"}), 2)
 	hosts := s.document(t).allPIDs()
@@ -100,7 +103,8 @@ func testTerm(t *testing.T, s *site) {
 	if s.err != nil {
 		t.Errorf("it ended with %v", s.err)
 	}
-	if got := s.notes(t, "leave", running, "call"); len(got) != 1 || !strings.Contains(string(got[0].Result), `\"code\":1}`) {
+	if got := s.notes(t, "leave", running, "call"); len(got) != 1 ||
+		!strings.Contains(string(got[0].Result), `\"code\":1}`) {
 		t.Errorf("the push of the last job: %+v", got)
 	}
 	if got := s.notes(t, "leave", running, "ack"); len(got) != 1 || got[0].code() != "1" {
@@ -134,7 +138,8 @@ func testKill(t *testing.T, s *site) {
 // then, what does not end even so is interrupted, which spends none of its attempts.
 func TestE2EShutdownTimeout(t *testing.T) {
 	t.Parallel()
-	s := startSite(t, "[queue]\nmax_attempts = 1\n[queue.sink]\n"+worker(t, "endless", "plan.php", 3), `shutdown_timeout = "300ms"`)
+	s := startSite(t, "[queue]\nmax_attempts = 1\n[queue.sink]\n"+worker(t, "endless", "plan.php", 3),
+		`shutdown_timeout = "300ms"`)
 	var jobs []string
 	for _, way := range []string{"spin", "sleep"} {
 		job := s.push(t, "endless", plans{"1": {step{way}}, "2": {step{"ack"}}})

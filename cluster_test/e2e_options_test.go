@@ -79,13 +79,15 @@ var optionCases = []struct {
 	{
 		name: "touch of what is not held",
 		php: `$q->push('a'); $d = $q->take();
-			return [$q->touch($d->id), $q->touch($d->job), $q->ack($d->id), $q->touch($d->id), pogo_queue_touch('no', $d->id)];`,
+			return [$q->touch($d->id), $q->touch($d->job), $q->ack($d->id), $q->touch($d->id),
+				pogo_queue_touch('no', $d->id)];`,
 		want: `[1,5,1,5,6]`,
 	},
 	{
 		name: "expires, also in a pause",
 		php: `$q->pause(); $q->push('a', expires: 0.05); $j = $q->first('failed');
-			return [$j->reason, $j->attempts, millis($j->pushed_at, $j->expires_at), $q->status()->queues[0]->expired];`,
+			return [$j->reason, $j->attempts, millis($j->pushed_at, $j->expires_at),
+				$q->status()->queues[0]->expired];`,
 		want: `["expired",0,50,1]`,
 	},
 	{
@@ -103,15 +105,18 @@ var optionCases = []struct {
 	{
 		name: "unique_key is held while its job waits, runs and waits again", settings: "max_messages = 1",
 		php: `$id = $q->push('a', unique_key: 'k')->id;
-			$held = fn () => $q->push('b', unique_key: 'k') == (object) ['ok' => true, 'id' => $id, 'duplicate' => true, 'code' => 1];
-			return [$held(), ($d = $q->take()) && $held(), $q->release($d->id, 60) && $held(), $q->push('c', unique_key: 'l')->code];`,
+			$held = fn () => $q->push('b', unique_key: 'k') == (object) ['ok' => true, 'id' => $id,
+				'duplicate' => true, 'code' => 1];
+			return [$held(), ($d = $q->take()) && $held(), $q->release($d->id, 60) && $held(),
+				$q->push('c', unique_key: 'l')->code];`,
 		want: `[true,true,true,0]`,
 	},
 	{
 		name: "unique_key is freed by ack, fail, delete, clear and expiry",
 		php: `$push = fn (...$more) => $q->push('a', ...$more, unique_key: 'k')->id;
 			$push(expires: 0.01); $q->first('failed');
-			$push(); $q->ack($q->take()->id); $push(); $q->fail($q->take()->id); $q->delete($push()); $push(); $q->clear(); $push();
+			$push(); $q->ack($q->take()->id); $push(); $q->fail($q->take()->id); $q->delete($push()); $push();
+			$q->clear(); $push();
 			return $q->status()->queues[0]->enqueued;`,
 		want: `6`,
 	},
@@ -125,12 +130,14 @@ var optionCases = []struct {
 	{
 		name: "unique_key keeps a retry out",
 		php: `$id = $q->push('a', unique_key: 'k')->id; $q->fail($q->take()->id); $q->push('b', unique_key: 'k');
-			return [$q->retry_failed($id)->code, $q->payloads('failed'), $q->clear()->count, $q->retry_failed($id)->code];`,
+			return [$q->retry_failed($id)->code, $q->payloads('failed'), $q->clear()->count,
+				$q->retry_failed($id)->code];`,
 		want: `[5,["a"],1,1]`,
 	},
 	{
 		name: "idempotency_key outlives its job",
-		php: `$id = $q->push('a', idempotency_key: 'k')->id; $q->ack($q->take()->id); $again = $q->push('b', idempotency_key: 'k');
+		php: `$id = $q->push('a', idempotency_key: 'k')->id; $q->ack($q->take()->id);
+			$again = $q->push('b', idempotency_key: 'k');
 			return [$again->id === $id, $again->duplicate, $q->payloads('ready')];`,
 		want: `[true,true,[]]`,
 	},
@@ -141,19 +148,22 @@ var optionCases = []struct {
 	},
 	{
 		name: "idempotency_key is not spent by a refusal", settings: "max_messages = 1",
-		php: `$q->push('a'); $full = $q->push('b', idempotency_key: 'k'); $q->clear(); $q->push('c', idempotency_key: 'k');
+		php: `$q->push('a'); $full = $q->push('b', idempotency_key: 'k'); $q->clear();
+			$q->push('c', idempotency_key: 'k');
 			return [$full->code, $q->payloads('ready')];`,
 		want: `[0,["c"]]`,
 	},
 	{
 		name: "push_many",
 		php: `$push = fn () => $q->push_many(['a', '', 'k' => "c\0"], ['idempotency_key' => 'k'])->ids;
-			return [$push() === $push(), $push() === array_column($q->list('ready')->jobs, 'id'), $q->payloads('ready'), $q->push_many([])];`,
+			return [$push() === $push(), $push() === array_column($q->list('ready')->jobs, 'id'),
+				$q->payloads('ready'), $q->push_many([])];`,
 		want: `[true,true,["a","","c\u0000"],{"ok":true,"ids":[],"code":1}]`,
 	},
 	{
 		name: "push_many is all or none", settings: "max_messages = 2\nmax_payload_bytes = 3",
-		php: `$all = [['a', 'b', 'c'], ['a', 'long'], ['a', "\xff"], array_fill(0, 1001, ''), [str_repeat('x', 18 << 20)]];
+		php: `$all = [['a', 'b', 'c'], ['a', 'long'], ['a', "\xff"], array_fill(0, 1001, ''),
+			[str_repeat('x', 18 << 20)]];
 			$answers = array_map($q->push_many(...), $all);
 			return [array_column($answers, 'code'), $answers[1]->step, $q->payloads('ready')];`,
 		want: `[[0,3,5,3,3],"push.1",[]]`,
@@ -173,20 +183,24 @@ var optionCases = []struct {
 	{
 		name: "timeout lets a wait for a socket end", worked: true,
 		php: `$q->plan([['read', 2]], timeout: 0.1, max_attempts: 1); $q->push('next');
-			return millis($q->first('failed')->pushed_at, $q->first('completed')->ended_at) < 25_000; // before kill_grace`,
+			// before kill_grace
+			return millis($q->first('failed')->pushed_at, $q->first('completed')->ended_at) < 25_000;`,
 		want: `true`,
 	},
 	{
 		name: "list",
-		php: `$q->push_many(['a', 'b']); $q->push('c', priority: 1); $one = $q->list('ready', 2); $two = $q->list('ready', 2, $one->cursor);
+		php: `$q->push_many(['a', 'b']); $q->push('c', priority: 1); $one = $q->list('ready', 2);
+			$two = $q->list('ready', 2, $one->cursor);
 			$q->take();
-			return [count($one->jobs), $two->jobs[0]->payload, $two->cursor, $q->first('reserved')->reserved_by !== ''];`,
+			return [count($one->jobs), $two->jobs[0]->payload, $two->cursor,
+				$q->first('reserved')->reserved_by !== ''];`,
 		want: `[2,"c","",true]`,
 	},
 	{
 		name: "delete",
 		php: `$done = $q->push('a')->id; $q->ack($q->take()->id); $id = $q->push('b', priority: 7)->id;
-			return [$q->delete($id), $q->delete($id), $q->delete($done), pogo_queue_delete('no', $id), $q->payloads('ready')];`,
+			return [$q->delete($id), $q->delete($id), $q->delete($done), pogo_queue_delete('no', $id),
+				$q->payloads('ready')];`,
 		want: `[1,5,5,6,[]]`,
 	},
 	{
@@ -214,7 +228,8 @@ var optionCases = []struct {
 		name: "each attempt keeps its reason and output", worked: true,
 		php: `$plan = [1 => [['call', 'printf', 'one'], ['throw', 'no']], 2 => [['call', 'printf', 'two'], ['ack']]];
 			$q->push(json_encode($plan), backoff: 0); [$a, $b] = $q->first('completed')->history;
-			return [$a->outcome, str_contains($a->reason, 'RuntimeException'), substr($a->output, 0, 3), $b->outcome, $b->output];`,
+			return [$a->outcome, str_contains($a->reason, 'RuntimeException'), substr($a->output, 0, 3), $b->outcome,
+				$b->output];`,
 		want: `["error",true,"one","acked","two"]`,
 	},
 	{
@@ -300,7 +315,8 @@ func TestE2EOptions(t *testing.T) {
 			calls["push_with('default', 'a', ["+options+"])"] = want
 		}
 		for call, want := range calls {
-			if got := s.thrown(t, "pogo_queue_"+call); !strings.HasPrefix(got, "ValueError: ") || !strings.Contains(got, want) {
+			if got := s.thrown(t, "pogo_queue_"+call); !strings.HasPrefix(got, "ValueError: ") ||
+				!strings.Contains(got, want) {
 				t.Errorf("%s: %s", call, got)
 			}
 		}

@@ -35,7 +35,8 @@ func (s *site) failedOutput(t *testing.T, queue, job string) string {
 // TestE2EOutput prints in jobs that go wrong, several at once.
 func TestE2EOutput(t *testing.T) {
 	t.Parallel()
-	s := startSite(t, "[queue]\nmax_attempts = 2\nbackoff = [\"0s\"]\n[queue.prints]\n"+worker(t, "prints", "plan.php", 3))
+	s := startSite(t, "[queue]\nmax_attempts = 2\nbackoff = [\"0s\"]\n[queue.prints]\n"+worker(t,
+		"prints", "plan.php", 3))
 	over := func() bool {
 		q := s.queue(t, "prints")
 		return q.waiting() == 0
@@ -84,7 +85,8 @@ func TestE2EOutput(t *testing.T) {
 	much := strings.Repeat("0123456789 é \n", 10_000)
 	long = s.push(t, "prints", always(say(much), step{"fail", "x"}))
 	eventually(t, "it failed", over)
-	if got := s.failedOutput(t, "prints", long); len(got) > 8192 || len(got) < 8192-utf8.UTFMax || !utf8.ValidString(got) || !strings.HasSuffix(much, got) {
+	if got := s.failedOutput(t, "prints", long); len(got) > 8192 ||
+		len(got) < 8192-utf8.UTFMax || !utf8.ValidString(got) || !strings.HasSuffix(much, got) {
 		t.Errorf("%d bytes are kept: %q...", len(got), got[:20])
 	}
 }

@@ -25,7 +25,8 @@ func TestE2EPackage(t *testing.T) {
 	thrower := s.push(t, "package", "throw")
 	eventually(t, "the job that throws failed", func() bool { return s.queue(t, "package").Failed == 1 })
 	f := s.failedList(t, "package")[0]
-	if f.ID != thrower || f.Attempts != 2 || !regexp.MustCompile(`^RuntimeException: out of order in .*package\.php:\d+$`).MatchString(f.Reason) {
+	if f.ID != thrower || f.Attempts != 2 ||
+		!regexp.MustCompile(`^RuntimeException: out of order in .*package\.php:\d+$`).MatchString(f.Reason) {
 		t.Errorf("got %+v", f)
 	}
 	if second := s.await(t, "package", thrower, "start", 2); second.Attempts != 2 {
@@ -45,7 +46,8 @@ func TestE2EPackage(t *testing.T) {
 		s.push(t, "bounded", "x")
 	}
 	eventually(t, "four jobs are acked", func() bool { return s.queue(t, "bounded").Acked == 4 })
-	eventually(t, "run returned after each two jobs", func() bool { return len(s.notes(t, "bounded", "", "left")) == 2 })
+	eventually(t, "run returned after each two jobs",
+		func() bool { return len(s.notes(t, "bounded", "", "left")) == 2 })
 	if strings.Contains(s.log(t), "its ack was answered") {
 		t.Error("an ack was not taken")
 	}

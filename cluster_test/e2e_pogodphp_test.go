@@ -72,7 +72,12 @@ func testPogodPHPOptions(t *testing.T, s *site) {
 		{[]string{"-m"}, 0, "\npogo\n"},
 		{[]string{"-i"}, 0, "socket => " + s.socket()},
 		{[]string{"--ri", "pogo"}, 0, "pogo => enabled"},
-		{[]string{"-d", "precision=3", "-r", "echo 1/3, '|', json_encode(array_slice($argv, 1));", "--", "-r", "--config", "a b"}, 0, `0.333|["-r","--config","a b"]`},
+		{
+			[]string{
+				"-d", "precision=3", "-r", "echo 1/3, '|', json_encode(array_slice($argv, 1));", "--",
+				"-r", "--config", "a b",
+			}, 0, `0.333|["-r","--config","a b"]`,
+		},
 		{[]string{"-r", "echo pogo_queue_push('options', 'x');"}, 0, `"code":1}`},
 		{[]string{"-r", "exit(42);"}, 42, ""},
 		{[]string{"-r", "throw new DomainException('no');"}, 255, "DomainException: no"},
@@ -101,7 +106,8 @@ func testPogodPHPBinary(t *testing.T, s *site) {
 	code, out, errs := ran(t, s.pogodPHP(t, "-r", `
 		if (getenv('PHP_BINARY') !== PHP_BINARY) exit(50);
 		chdir('/');
-		passthru(escapeshellarg(PHP_BINARY) . ' -r ' . escapeshellarg('echo pogo_queue_push("binary", "x"); exit(6);'), $code);
+		passthru(escapeshellarg(PHP_BINARY) . ' -r '
+			. escapeshellarg('echo pogo_queue_push("binary", "x"); exit(6);'), $code);
 		exit($code);`))
 	if code != 6 || !strings.Contains(out, `"code":1}`) {
 		t.Errorf("%d %s%s", code, out, errs)
@@ -111,8 +117,9 @@ func testPogodPHPBinary(t *testing.T, s *site) {
 // testPogodPHPSignals sees that php is the very process that was started.
 func testPogodPHPSignals(t *testing.T, s *site) {
 	for script, want := range map[string]string{
-		`echo getmypid(), "\n"; while (true) sleep(60);`:                                                                     "signal: terminated",
-		`pcntl_async_signals(true); pcntl_signal(SIGTERM, fn () => exit(9)); echo getmypid(), "\n"; while (true) sleep(60);`: "exit status 9",
+		`echo getmypid(), "\n"; while (true) sleep(60);`: "signal: terminated",
+		`pcntl_async_signals(true); pcntl_signal(SIGTERM, fn () => exit(9)); echo getmypid(), "\n"; ` +
+			`while (true) sleep(60);`: "exit status 9",
 	} {
 		cmd := s.pogodPHP(t, "-r", script)
 		out, err := cmd.StdoutPipe()
@@ -163,7 +170,8 @@ func testPogodPHPConsole(t *testing.T, s *site) {
 	if code != 0 || out != "console 1\n" || errs != "" {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
-	if code, _, errs := ran(t, s.pogodPHP(t, inApp(t, "cli/console.php"), "status")); code != 2 || !strings.Contains(errs, `"status" is not defined`) {
+	if code, _, errs := ran(t, s.pogodPHP(t, inApp(t, "cli/console.php"), "status")); code != 2 ||
+		!strings.Contains(errs, `"status" is not defined`) {
 		t.Errorf("%d %q", code, errs)
 	}
 }
@@ -186,7 +194,8 @@ func testPogodPHPServer(t *testing.T, s *site) {
 	}()
 	var body []byte
 	eventually(t, "the page of php -S", func() bool {
-		res, err := s.client.Post("http://"+addr+"/call", "application/json", strings.NewReader(`[["pogo_queue_push","server","x"]]`))
+		res, err := s.client.Post("http://"+addr+"/call", "application/json",
+			strings.NewReader(`[["pogo_queue_push","server","x"]]`))
 		if err != nil {
 			return false
 		}

@@ -88,7 +88,8 @@ var poison = []struct {
 
 func crashSite(t *testing.T, settings string) *site {
 	t.Helper()
-	return startSite(t, fmt.Sprintf("[php.ini]\nextension = %q\n[queue]\n%s\n[queue.side]\n", crasherExtension(t), settings)+worker(t, "crash", "plan.php", 1))
+	return startSite(t, fmt.Sprintf("[php.ini]\nextension = %q\n[queue]\n%s\n[queue.side]\n",
+		crasherExtension(t), settings)+worker(t, "crash", "plan.php", 1))
 }
 
 // idler is an idle connection to the admin endpoint.
@@ -179,7 +180,8 @@ func testPoison(t *testing.T, s *site, before int, crash step, signal string) {
 	}
 	log := s.log(t)
 	for crashes := 1; crashes <= 3; crashes++ {
-		if !regexp.MustCompile(`msg="a job crashed PHP and .*queue=crash job=` + killer + ` .*crashes=` + strconv.Itoa(crashes) + ` max_crashes=3 `).MatchString(log) {
+		if !regexp.MustCompile(`msg="a job crashed PHP and .*queue=crash job=` +
+			killer + ` .*crashes=` + strconv.Itoa(crashes) + ` max_crashes=3 `).MatchString(log) {
 			t.Errorf("the log does not tell of crash %d", crashes)
 		}
 	}
@@ -254,7 +256,8 @@ func TestE2ECrashesAgainAndAgain(t *testing.T) {
 				t.Fatal(ctx.Err())
 			}
 		}
-		if f := s.failedList(t, "crash", 1)[0]; f.ID != killer || f.Attempts != 1 || f.Reason != "PHP ended by "+p.signal {
+		if f := s.failedList(t, "crash", 1)[0]; f.ID != killer ||
+			f.Attempts != 1 || f.Reason != "PHP ended by "+p.signal {
 			t.Fatalf("round %d: %+v", i, f)
 		}
 		if i+1 == grown {
@@ -268,7 +271,8 @@ func TestE2ECrashesAgainAndAgain(t *testing.T) {
 	}
 	after := usageOf(t, s.cmd.Process.Pid)
 	t.Logf("%d crashes: the node had %+v after %d, and has %+v", rounds, before, grown, after)
-	if after.rssKB > before.rssKB+(48<<10) || after.threads > before.threads+8 || after.descriptors > before.descriptors+16 {
+	if after.rssKB > before.rssKB+(48<<10) || after.threads > before.threads+8 ||
+		after.descriptors > before.descriptors+16 {
 		t.Error("the node has grown")
 	}
 	requireUnmoved(t, s, start, idlers)

@@ -56,7 +56,8 @@ func (s *site) parents(t *testing.T) (all []int) {
 		pid, _ := strconv.Atoi(filepath.Base(dir))
 		status, _ := os.ReadFile(filepath.Join(dir, "status")) // it may have ended
 		environ, _ := os.ReadFile(filepath.Join(dir, "environ"))
-		if bytes.Contains(status, fmt.Appendf(nil, "\nPPid:\t%d\n", s.cmd.Process.Pid)) && bytes.Contains(environ, []byte("POGOD_PHP=parent\x00")) && !slices.Contains(hosts, pid) {
+		if bytes.Contains(status, fmt.Appendf(nil, "\nPPid:\t%d\n", s.cmd.Process.Pid)) &&
+			bytes.Contains(environ, []byte("POGOD_PHP=parent\x00")) && !slices.Contains(hosts, pid) {
 			all = append(all, pid)
 		}
 	}
@@ -100,7 +101,8 @@ func TestE2EParentsDie(t *testing.T) {
 	}
 	eventually(t, "the old processes have ended", func() bool {
 		now := s.document(t)
-		return now.settled() && !slices.ContainsFunc(now.host(t, "worker/jobs").pids(), func(pid int) bool { return slices.Contains(old, pid) })
+		return now.settled() && !slices.ContainsFunc(now.host(t, "worker/jobs").pids(),
+			func(pid int) bool { return slices.Contains(old, pid) })
 	})
 	if n := pages.end(t); n == 0 {
 		t.Error("no page was asked for")

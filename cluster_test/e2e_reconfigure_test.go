@@ -31,6 +31,8 @@ func (s *site) reconfigure(t *testing.T, from, to string) (string, error) {
 
 // TestE2EReconfigure changes workers, pools and the settings of PHP while pages are asked
 // for and jobs run: no request fails, no job is lost, and each change is seen from PHP.
+//
+// It is long because it is one scenario, whose steps build on each other.
 func TestE2EReconfigure(t *testing.T) {
 	t.Parallel()
 	first, second := worker(t, "first", "plan.php", 1), worker(t, "second", "plan.php", 1)
@@ -53,28 +55,33 @@ func TestE2EReconfigure(t *testing.T) {
 		t.Fatalf("%v\n%swant %s", err, out, want)
 	}
 	job := s.push(t, "second", always(step{"ini", "memory_limit"}, step{"ack"}))
-	if n := s.await(t, "second", job, "ack", 1); n.Attempts != 1 || !slices.Contains(s.document(t).host(t, "worker/second").pids(), n.PID) {
+	if n := s.await(t, "second", job, "ack", 1); n.Attempts != 1 ||
+		!slices.Contains(s.document(t).host(t, "worker/second").pids(), n.PID) {
 		t.Errorf("%+v", n)
 	}
 	if n := s.notes(t, "second", job, "ini"); len(n) != 1 || n[0].code() != `"66M"` {
 		t.Errorf("%+v", n)
 	}
 	// Its queues.
-	if out, err := s.reconfigure(t, `queues = ["second"]`, `queues = ["third", "second"]`); err != nil || out != "applied       [queue.third]\napplied       [[worker]] \"second\" queues\n" {
+	if out, err := s.reconfigure(t, `queues = ["second"]`, `queues = ["third", "second"]`); err != nil ||
+		out != "applied       [queue.third]\napplied       [[worker]] \"second\" queues\n" {
 		t.Error(out, err)
 	}
 	job = s.push(t, "third", always(step{"ack"}))
 	s.await(t, "third", job, "ack", 1)
 	// A pool comes, and the first one's thread is told of its new size.
-	if out, err := s.reconfigure(t, "\n[[pool]]\n", pool(t, "extra", 2, "")+"\n[[pool]]\n"); err != nil || out != "applied       [[pool]] \"extra\"\n" {
+	if out, err := s.reconfigure(t, "\n[[pool]]\n", pool(t, "extra", 2, "")+"\n[[pool]]\n"); err != nil ||
+		out != "applied       [[pool]] \"extra\"\n" {
 		t.Error(out, err)
 	}
 	s.client.CloseIdleConnections() // an old host may answer once more on one that is kept
-	s.evals(t, `return [pogo_pool_size('extra'), pogo_await(pogo_dispatch('Echo', ['x'], 'extra')), pogo_await(pogo_dispatch('Echo', ['y']))];`, `[2,["x"],["y"]]`)
+	s.evals(t, `return [pogo_pool_size('extra'), pogo_await(pogo_dispatch('Echo', ['x'], 'extra')), `+
+		`pogo_await(pogo_dispatch('Echo', ['y']))];`, `[2,["x"],["y"]]`)
 	// A host that cannot start leaves everything as it was.
 	before := s.document(t)
 	out, err = s.reconfigure(t, "processes = 2\n", "processes = 2\nenv = { BREAKS = \"1\" }\n")
-	if err == nil || !strings.Contains(out, "the configuration was not reloaded, the old one goes on") || !strings.Contains(out, "PHP host pool/extra ended before it was ready") {
+	if err == nil || !strings.Contains(out, "the configuration was not reloaded, the old one goes on") ||
+		!strings.Contains(out, "PHP host pool/extra ended before it was ready") {
 		t.Errorf("%v %s", err, out)
 	}
 	if p := s.pool(t, "extra"); p.Processes != 2 {
@@ -85,15 +92,19 @@ func TestE2EReconfigure(t *testing.T) {
 	})
 	s.client.CloseIdleConnections()
 	s.evals(t, `return pogo_await(pogo_dispatch('Echo', ['x'], 'extra'));`, `["x"]`)
-	if h := s.document(t).host(t, "worker/first"); h.Restarts != before.host(t, "worker/first").Restarts || !slices.Equal(h.pids(), before.host(t, "worker/first").pids()) {
+	if h := s.document(t).host(t, "worker/first"); h.Restarts != before.host(t, "worker/first").Restarts ||
+		!slices.Equal(h.pids(), before.host(t, "worker/first").pids()) {
 		t.Errorf("%+v", h)
 	}
 	// A script that is not there is refused before anything happens.
-	if out, err := s.reconfigure(t, "processes = 2\nenv = { BREAKS = \"1\" }\n", "processes = 2\nmax_wait = \"7s\"\n[[worker]]\nscript = \"nowhere.php\"\n"); err == nil || !strings.Contains(out, "[[worker]] script must be a PHP file, but there is no") {
+	if out, err := s.reconfigure(t, "processes = 2\nenv = { BREAKS = \"1\" }\n", "processes = 2\nmax_wait = \"7s\"\n"+
+		"[[worker]]\nscript = \"nowhere.php\"\n"); err == nil ||
+		!strings.Contains(out, "[[worker]] script must be a PHP file, but there is no") {
 		t.Errorf("%v %s", err, out)
 	}
 	// A worker goes, with its processes; its queue takes no more pushes.
-	if out, err = s.reconfigure(t, "\n[[worker]]\nscript = \"nowhere.php\"\n", "\n"); err != nil || out != "applied       [[pool]] \"extra\" max_wait\n" {
+	if out, err = s.reconfigure(t, "\n[[worker]]\nscript = \"nowhere.php\"\n", "\n"); err != nil ||
+		out != "applied       [[pool]] \"extra\" max_wait\n" {
 		t.Error(out, err)
 	}
 	text, err := os.ReadFile(s.config())
@@ -102,7 +113,9 @@ func TestE2EReconfigure(t *testing.T) {
 	}
 	i := strings.Index(string(text), "\n[[worker]]\nname = \"second\"")
 	j := strings.Index(string(text), "\n[[pool]]")
-	if out, err = s.reconfigure(t, string(text)[i:j], ""); err != nil || out != "applied       [[worker]] \"second\"\napplied       [queue.second]\napplied       [queue.third]\n" && out != "applied       [queue.second]\napplied       [queue.third]\napplied       [[worker]] \"second\"\n" {
+	if out, err = s.reconfigure(t, string(text)[i:j], ""); err != nil ||
+		out != "applied       [[worker]] \"second\"\napplied       [queue.second]\napplied       [queue.third]\n" &&
+			out != "applied       [queue.second]\napplied       [queue.third]\napplied       [[worker]] \"second\"\n" {
 		t.Error(out, err)
 	}
 	if a := s.call(t, "pogo_queue_push", "second", "x").answer(t); *a.Code != 6 {
@@ -133,7 +146,8 @@ func TestE2EReconfigureLive(t *testing.T) {
 	s := newSite(t, filepath.Join(dir, "dev"), stuckQueue(t, "hang", 1, ""), `mode = "development"`)
 	s.rewrite(t, "[php]\n", "[php]\nwatch = false\nkill_grace = \"1h\"\n")
 	s.serve(t)
-	if out, err := s.reconfigure(t, "watch = false\nkill_grace = \"1h\"\n", "kill_grace = \"3s\"\n"); err != nil || out != "applied       [php] kill_grace\napplied       [php] watch\n" {
+	if out, err := s.reconfigure(t, "watch = false\nkill_grace = \"1h\"\n", "kill_grace = \"3s\"\n"); err != nil ||
+		out != "applied       [php] kill_grace\napplied       [php] watch\n" {
 		t.Fatal(out, err)
 	}
 	eventually(t, "files are watched", func() bool {

@@ -134,6 +134,7 @@ func TestE2EReload(t *testing.T) {
 	}
 }
 
+// testReload is long because it is one scenario, whose steps build on each other.
 func testReload(t *testing.T, s *site) {
 	web := s.document(t).host(t, "web").pids()
 	long := time.Duration(envInt(t, "POGOD_RELOAD_SECONDS", 6)) * time.Second
@@ -188,7 +189,10 @@ func testReload(t *testing.T, s *site) {
 			t.Error(wrong)
 		}
 	}
-	eventually(t, "all jobs are acked", func() bool { q := s.queue(t, "busy"); return q.Acked >= len(jobs) || q.Failed > 0 })
+	eventually(t, "all jobs are acked", func() bool {
+		q := s.queue(t, "busy")
+		return q.Acked >= len(jobs) || q.Failed > 0
+	})
 	starts, acks, pids := s.notes(t, "busy", "", "start"), s.notes(t, "busy", "", "ack"), map[int]bool{}
 	for _, n := range starts {
 		pids[n.PID] = true
@@ -202,7 +206,8 @@ func testReload(t *testing.T, s *site) {
 			t.Errorf("%+v", n)
 		}
 	}
-	if q := s.queue(t, "busy"); len(acked) != len(jobs) || q.Acked != len(jobs) || q.Failed != 0 || q.Released != 0 || q.waiting() != 0 {
+	if q := s.queue(t, "busy"); len(acked) != len(jobs) ||
+		q.Acked != len(jobs) || q.Failed != 0 || q.Released != 0 || q.waiting() != 0 {
 		t.Errorf("%d of %d jobs acked: %+v", len(acked), len(jobs), q)
 	}
 	if pages := s.document(t).host(t, "pages"); len(pids) < 2 || pages.Restarts != 0 {
@@ -212,7 +217,8 @@ func testReload(t *testing.T, s *site) {
 		t.Errorf("HTTP is spoken by process %v, before by %v", now, web)
 	}
 	eventually(t, "the old hosts are gone", func() bool { return s.document(t).settled() })
-	t.Logf("%d reloads, %d requests (%d wrong), %d jobs in %d hosts, each attempt the first", reloads, v.asked.Load(), len(v.wrong), len(jobs), len(pids))
+	t.Logf("%d reloads, %d requests (%d wrong), %d jobs in %d hosts, each attempt the first",
+		reloads, v.asked.Load(), len(v.wrong), len(jobs), len(pids))
 }
 
 // TestE2ELongJobOutlivesReload has a job run through a reload to its end, while both
@@ -248,12 +254,15 @@ func TestE2ELongJobOutlivesReload(t *testing.T) {
 func deploy(t *testing.T, dir, name string) {
 	t.Helper()
 	for path, text := range map[string]string{
-		"public/index.php": "<?php if ($_SERVER['REQUEST_URI'] === '/push') exit(pogo_queue_push('d', 'x')); echo '" + name + " ', basename(dirname(getcwd()));",
-		"web.php": "<?php while (frankenphp_handle_request(function () { echo $_SERVER['REQUEST_URI'] === '/push' ? pogo_queue_push('d', 'x') : '" + name +
+		"public/index.php": "<?php if ($_SERVER['REQUEST_URI'] === '/push') exit(pogo_queue_push('d', 'x')); echo '" +
+			name + " ', basename(dirname(getcwd()));",
+		"web.php": "<?php while (frankenphp_handle_request(function () { echo $_SERVER['REQUEST_URI'] === '/push' ? " +
+			"pogo_queue_push('d', 'x') : '" + name +
 			" ' . basename(getcwd()); })) {}\n",
 		"public/style.css": name,
 		"worker.php": "<?php while (frankenphp_handle_request(function (string $m) { $j = json_decode($m, true); " +
-			"file_put_contents(getenv('E2E_RECORD') . '/release', '" + name + "' . \"\\n\", FILE_APPEND); pogo_queue_ack($j['queue'], $j['id']); })) {}\n",
+			"file_put_contents(getenv('E2E_RECORD') . '/release', '" + name + "' . \"\\n\", FILE_APPEND); " +
+			"pogo_queue_ack($j['queue'], $j['id']); })) {}\n",
 	} {
 		path = filepath.Join(dir, name, path)
 		if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
@@ -330,7 +339,8 @@ func TestE2EWatch(t *testing.T) {
 			t.Parallel()
 			dir := t.TempDir()
 			deploy(t, dir, "dev")
-			s := newSite(t, filepath.Join(dir, "dev"), "[[worker]]\nname = \"d\"\nqueues = [\"d\"]\nscript = \"worker.php\"\nprocesses = 1\n", `mode = "development"`)
+			s := newSite(t, filepath.Join(dir, "dev"), "[[worker]]\nname = \"d\"\nqueues = [\"d\"]\n"+
+				"script = \"worker.php\"\nprocesses = 1\n", `mode = "development"`)
 			if !watch {
 				s.rewrite(t, "[php]\n", "[php]\nwatch = false\n")
 			}
@@ -370,7 +380,8 @@ func TestE2EReloadFails(t *testing.T) {
 		t.Fatal(err)
 	}
 	err := s.reload(t)
-	if err == nil || !strings.Contains(err.Error(), "503") || !strings.Contains(err.Error(), " ended before it was ready (exit code 1: the application's directory: ") {
+	if err == nil || !strings.Contains(err.Error(), "503") ||
+		!strings.Contains(err.Error(), " ended before it was ready (exit code 1: the application's directory: ") {
 		t.Error(err)
 	}
 	if err := os.Rename(app+".away", app); err != nil {
@@ -413,7 +424,8 @@ func TestE2EHostsComeBack(t *testing.T) {
 		waits = append(waits, time.Since(began))
 	}
 	slices.Sort(waits)
-	t.Logf("%d deaths: ready again within %s at the median and %s at most", deaths, waits[len(waits)/2], waits[len(waits)-1])
+	t.Logf("%d deaths: ready again within %s at the median and %s at most",
+		deaths, waits[len(waits)/2], waits[len(waits)-1])
 	if got := strings.Count(s.log(t), "ended and is started again after a pause"); got > 0 {
 		t.Errorf("%d pauses", got)
 	}

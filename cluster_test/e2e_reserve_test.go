@@ -16,7 +16,8 @@ import (
 // TestE2EReserve is about pogo_queue_reserve: who holds what it returned, and until when.
 func TestE2EReserve(t *testing.T) {
 	t.Parallel()
-	s := startSite(t, "[queue]\nauto_create = true\nmax_attempts = 1\n[queue.brief]\nvisibility_timeout = \"300ms\"\n"+worker(t, "greedy", "plan.php", 1))
+	s := startSite(t, "[queue]\nauto_create = true\nmax_attempts = 1\n[queue.brief]\n"+
+		"visibility_timeout = \"300ms\"\n"+worker(t, "greedy", "plan.php", 1))
 	for name, test := range map[string]func(*testing.T, *site){
 		"a loop":                   testReserveLoop,
 		"ready now":                testReserveNow,
@@ -69,7 +70,8 @@ func testReserveLoop(t *testing.T, s *site) {
 	s.push(t, "urgent", "high")
 	code, out, errs := ran(t, s.pogodPHP(t, "-r", `
 		while ($job = json_decode(pogo_queue_reserve(['urgent', 'loop'], 0.4), true)) {
-			echo $job['payload'], ' ', $job['attempts'], ' ', pogo_queue_ack($job['queue'], $job['id']), pogo_queue_ack($job['queue'], $job['id']), "\n";
+			echo $job['payload'], ' ', $job['attempts'], ' ', pogo_queue_ack($job['queue'], $job['id']),
+				pogo_queue_ack($job['queue'], $job['id']), "\n";
 		}
 		echo 'over';`))
 	if want := "high 1 11\nlow 0 1 11\nlow 1 1 11\nlow 2 1 11\nover"; code != 0 || out != want {
@@ -100,7 +102,8 @@ func testReserveNow(t *testing.T, s *site) {
 func testReserveNothing(t *testing.T, s *site) {
 	s.push(t, "nothing", "later", 3600)
 	began := time.Now()
-	if got := s.call(t, "pogo_queue_reserve", []string{"nothing", "never-made"}, 0.5).text(t); got != "null" || time.Since(began) < 500*time.Millisecond {
+	if got := s.call(t, "pogo_queue_reserve", []string{"nothing", "never-made"}, 0.5).text(t); got != "null" ||
+		time.Since(began) < 500*time.Millisecond {
 		t.Errorf("%q after %s", got, time.Since(began))
 	}
 }
@@ -286,12 +289,30 @@ func testReserveWrong(t *testing.T, s *site) {
 		want string
 	}{
 		{[]any{[]string{}}, "ValueError: pogo_queue_reserve(): Argument #1 ($queues) must name at least one queue"},
-		{[]any{[]any{"a", 5}}, "TypeError: pogo_queue_reserve(): Argument #1 ($queues) must be an array of queue names, int given"},
-		{[]any{[]string{"a", ""}}, "ValueError: pogo_queue_reserve(): Argument #1 ($queues) must have names of queues, not \"\""},
-		{[]any{[]string{"a\nb"}}, "ValueError: pogo_queue_reserve(): Argument #1 ($queues) must have names of queues, not \"a\nb\""},
-		{[]any{[]string{"a"}, -0.1}, "ValueError: pogo_queue_reserve(): Argument #2 ($wait) must be between 0 and 86400 seconds (a day)"},
-		{[]any{[]string{"a"}, 86401}, "ValueError: pogo_queue_reserve(): Argument #2 ($wait) must be between 0 and 86400 seconds (a day)"},
-		{[]any{[]string{"a b"}}, "ValueError: pogo_queue_reserve(): Argument #1 ($queues) must name queues that are declared: \"a b\": the queue is not declared: add it to [queue] or switch auto_create on"},
+		{
+			[]any{[]any{"a", 5}},
+			"TypeError: pogo_queue_reserve(): Argument #1 ($queues) must be an array of queue names, int given",
+		},
+		{
+			[]any{[]string{"a", ""}},
+			"ValueError: pogo_queue_reserve(): Argument #1 ($queues) must have names of queues, not \"\"",
+		},
+		{
+			[]any{[]string{"a\nb"}},
+			"ValueError: pogo_queue_reserve(): Argument #1 ($queues) must have names of queues, not \"a\nb\"",
+		},
+		{
+			[]any{[]string{"a"}, -0.1},
+			"ValueError: pogo_queue_reserve(): Argument #2 ($wait) must be between 0 and 86400 seconds (a day)",
+		},
+		{
+			[]any{[]string{"a"}, 86401},
+			"ValueError: pogo_queue_reserve(): Argument #2 ($wait) must be between 0 and 86400 seconds (a day)",
+		},
+		{
+			[]any{[]string{"a b"}}, "ValueError: pogo_queue_reserve(): Argument #1 ($queues) must name queues that " +
+				"are declared: \"a b\": the queue is not declared: add it to [queue] or switch auto_create on",
+		},
 	} {
 		if got := s.call(t, "pogo_queue_reserve", c.args...); got.Error != c.want || got.Result != nil {
 			t.Errorf("%v: %s %s", c.args, got.Result, got.Error)
@@ -320,7 +341,8 @@ func TestE2EReserveOutlivesNode(t *testing.T) {
 	s := startSite(t, "[queue]\nauto_create = true\nmax_attempts = 1\n")
 	if code, out, _ := ran(t, s.pogodPHP(t, "-d", "pogo.socket="+s.home+"/nobody", "-r", `
 		$began = microtime(true);
-		echo pogo_queue_reserve(['q']), pogo_queue_reserve(['q'], 0.3), microtime(true) - $began >= 0.3 ? 'waited' : 'in haste';`)); code != 0 || out != "nullnullwaited" {
+		echo pogo_queue_reserve(['q']), pogo_queue_reserve(['q'], 0.3),
+			microtime(true) - $began >= 0.3 ? 'waited' : 'in haste';`)); code != 0 || out != "nullnullwaited" {
 		t.Errorf("without a node: %d %s", code, out)
 	}
 	held := s.push(t, "held", "x")

@@ -56,7 +56,8 @@ func inApp(t *testing.T, name string) string {
 // worker is the configuration of a worker of one queue, whose name it has.
 func worker(t *testing.T, queue, script string, threads int) string {
 	t.Helper()
-	return fmt.Sprintf("\n[[worker]]\nname = %q\nqueues = [%q]\nscript = %q\nprocesses = %d\n", queue, queue, inApp(t, "workers/"+script), threads)
+	return fmt.Sprintf("\n[[worker]]\nname = %q\nqueues = [%q]\nscript = %q\nprocesses = %d\n",
+		queue, queue, inApp(t, "workers/"+script), threads)
 }
 
 // newSite makes a site that is not started yet. settings are the configuration but for
@@ -70,7 +71,8 @@ func newSite(t *testing.T, app, settings string, nodeKeys ...string) *site {
 		t.Fatal(err)
 	}
 	s.args = []string{"serve", "--config", s.config()}
-	conf := fmt.Sprintf("[node]\ndata_dir = %q\nsocket = %q\n%s\n[php]\napp = %q\nmemory_limit = \"64M\"\n[web]\nlisten = \"127.0.0.1:0\"\n[admin]\nlisten = \"127.0.0.1:0\"\n%s",
+	conf := fmt.Sprintf("[node]\ndata_dir = %q\nsocket = %q\n%s\n[php]\napp = %q\nmemory_limit = \"64M\"\n[web]\n"+
+		"listen = \"127.0.0.1:0\"\n[admin]\nlisten = \"127.0.0.1:0\"\n%s",
 		s.dir, s.socket(), strings.Join(nodeKeys, "\n"), app, settings)
 	if err := os.WriteFile(s.config(), []byte(conf), 0o600); err != nil {
 		t.Fatal(err)
@@ -194,7 +196,8 @@ func (s *site) tryCalls(calls ...[]any) ([]reply, error) {
 		return nil, err
 	}
 	var replies []reply
-	if err := json.Unmarshal(answer, &replies); err != nil || res.StatusCode != http.StatusOK || len(replies) != len(calls) {
+	if err := json.Unmarshal(answer, &replies); err != nil ||
+		res.StatusCode != http.StatusOK || len(replies) != len(calls) {
 		return nil, errors.Join(err, fmt.Errorf("%s: %s", res.Status, answer))
 	}
 	return replies, nil

@@ -51,7 +51,8 @@ func (s *site) queue(t *testing.T, name string) phpStatus {
 // its node.
 func TestE2EStatus(t *testing.T) {
 	t.Parallel()
-	s := startSite(t, "[queue.life]\nmax_messages = 4\nmax_payload_bytes = 1000\nbackoff = []\n"+worker(t, "life", "plan.php", 1))
+	s := startSite(t, "[queue.life]\nmax_messages = 4\nmax_payload_bytes = 1000\nbackoff = []\n"+worker(t,
+		"life", "plan.php", 1))
 	t.Run("shape", func(t *testing.T) { testStatusShape(t, s) })
 	t.Run("moves", func(t *testing.T) { testStatusMoves(t, s) })
 
@@ -91,9 +92,12 @@ func testStatusShape(t *testing.T, s *site) {
 			t.Fatal(err)
 		}
 		want := []string{
-			"queue", "ready", "pending", "delayed", "reserved", "failed", "enqueued", "reserved_total", "acked", "released", "failed_total",
-			"dropped_full", "dropped_payload_too_large", "dropped_shutdown", "backend_errors", "max_payload_bytes", "oldest_pending_at",
-			"paused", "deleted", "purged", "retried", "trimmed", "completed", "expired", "duplicates", "idempotency_keys",
+			"queue", "ready", "pending", "delayed", "reserved", "failed", "enqueued", "reserved_total", "acked",
+			"released", "failed_total",
+			"dropped_full", "dropped_payload_too_large", "dropped_shutdown", "backend_errors", "max_payload_bytes",
+			"oldest_pending_at",
+			"paused", "deleted", "purged", "retried", "trimmed", "completed", "expired",
+			"duplicates", "idempotency_keys",
 		}
 		if len(doc.Queues) != 1 || len(doc.Queues[0]) != len(want) {
 			t.Fatalf("%d keys are wanted: %s", len(want), text)
@@ -160,7 +164,9 @@ func testStatusMoves(t *testing.T, s *site) {
 	s.await(t, "life", waits, "fail", 1)
 	eventually(t, "all is done", func() bool { return s.queue(t, "life").Acked == 2 })
 	got = s.queue(t, "life")
-	want.queueStatus = queueStatus{Queue: "life", Delayed: 1, Failed: 1, Enqueued: 4, Acked: 2, FailedTotal: 1, DroppedFull: 1}
+	want.queueStatus = queueStatus{
+		Queue: "life", Delayed: 1, Failed: 1, Enqueued: 4, Acked: 2, FailedTotal: 1, DroppedFull: 1,
+	}
 	want.ReservedTotal, want.Released = 4, 1
 	if got != want {
 		t.Errorf("got %+v, want %+v", got, want)
@@ -199,7 +205,8 @@ func testFailedList(t *testing.T, s *site) {
 	if err != nil || at.Before(start.Add(-time.Second)) || at.After(time.Now().Add(time.Second)) {
 		t.Errorf("failed_at is %s (%v)", f.FailedAt, err)
 	}
-	if want := (failedJob{jobs[0], "list", `{"*":[["fail","third"]]}`, "third", 1}); f.failedJob != want || f.OriginalID != jobs[0] {
+	if want := (failedJob{jobs[0], "list", `{"*":[["fail","third"]]}`, "third", 1}); f.failedJob != want ||
+		f.OriginalID != jobs[0] {
 		t.Errorf("got %+v, want %+v", f, want)
 	}
 	for limit, want := range map[int]int{-5: 1, 0: 1, 1: 1, 2: 2, 3: 3, 1 << 40: 3} {
@@ -237,7 +244,8 @@ func testFailedLimit(t *testing.T, s *site) {
 	if got := len(s.failedList(t, "many")); got != 100 {
 		t.Errorf("no limit: %d jobs", got)
 	}
-	if got := s.call(t, "pogo_queue_purge_failed", "many").text(t); got != fmt.Sprintf(`{"ok":true,"count":%d,"code":1}`, jobs) {
+	if got := s.call(t, "pogo_queue_purge_failed",
+		"many").text(t); got != fmt.Sprintf(`{"ok":true,"count":%d,"code":1}`, jobs) {
 		t.Error(got)
 	}
 }
@@ -268,14 +276,16 @@ func testRetry(t *testing.T, s *site) {
 
 // testOwnWrites reads in the script that has written.
 func testOwnWrites(t *testing.T, s *site) {
-	job := s.push(t, "own", always(step{"fail", "mine"}, step{"call", "pogo_queue_failed", "own"}, step{"call", "pogo_queue_status", "own"}))
+	job := s.push(t, "own", always(step{"fail", "mine"}, step{"call", "pogo_queue_failed", "own"},
+		step{"call", "pogo_queue_status", "own"}))
 	s.await(t, "own", job, "call", 2)
 	seen := s.notes(t, "own", job, "call")
 	list := reply{Result: seen[0].Result}.answer(t).Failed
 	if len(list) != 1 || list[0].ID != job || list[0].Reason != "mine" {
 		t.Errorf("fail, then failed: %s", seen[0].Result)
 	}
-	if _, queues := parseStatus(t, reply{Result: seen[1].Result}.text(t)); queues[0].Failed != 1 || queues[0].Reserved != 0 {
+	if _, queues := parseStatus(t, reply{Result: seen[1].Result}.text(t)); queues[0].Failed != 1 ||
+		queues[0].Reserved != 0 {
 		t.Errorf("fail, then status: %+v", queues)
 	}
 	replies := s.calls(t, []any{"pogo_queue_forget_failed", "own", job}, []any{"pogo_queue_failed", "own"},

@@ -25,7 +25,8 @@ func silent(t *testing.T) (port int) {
 // stuckQueue is a queue whose attempts may take a second.
 func stuckQueue(t *testing.T, name string, threads int, more string) string {
 	t.Helper()
-	return fmt.Sprintf("[queue.%s]\nvisibility_timeout = \"1s\"\nmax_attempts = 1\n", name) + worker(t, name, "plan.php", threads) + more
+	return fmt.Sprintf("[queue.%s]\nvisibility_timeout = \"1s\"\nmax_attempts = 1\n",
+		name) + worker(t, name, "plan.php", threads) + more
 }
 
 // withGrace makes a site with a small kill_grace, and starts it.
@@ -66,8 +67,11 @@ func TestE2EStuckInC(t *testing.T) {
 			if f := s.failedList(t, "hang")[0]; f.ID != job || f.Reason != "timed out after 1s" || f.Attempts != 1 {
 				t.Errorf("%+v", f)
 			}
-			eventually(t, "another takes its place", func() bool { return s.document(t).host(t, "worker/hang").Ready == 2 })
-			if h := s.document(t).host(t, "worker/hang"); h.Restarts != 1 || h.LastExit != "SIGKILL by the node: a job was stuck" {
+			eventually(t, "another takes its place", func() bool {
+				return s.document(t).host(t, "worker/hang").Ready == 2
+			})
+			if h := s.document(t).host(t, "worker/hang"); h.Restarts != 1 ||
+				h.LastExit != "SIGKILL by the node: a job was stuck" {
 				t.Errorf("%+v", h)
 			}
 			t.Logf("killed after %s; a second of that is the time-out", killed.Round(time.Millisecond))
@@ -80,7 +84,8 @@ func TestE2EStuckInC(t *testing.T) {
 func TestE2ELateEndSettlesNothing(t *testing.T) {
 	t.Parallel()
 	port := silent(t)
-	s := withGrace(t, "9s", "[queue.late]\nvisibility_timeout = \"1s\"\nmax_attempts = 3\nbackoff = [\"100ms\"]\n"+worker(t, "late", "plan.php", 2))
+	s := withGrace(t, "9s", "[queue.late]\nvisibility_timeout = \"1s\"\nmax_attempts = 3\nbackoff = [\"100ms\"]\n"+
+		worker(t, "late", "plan.php", 2))
 	job := s.push(t, "late", plans{"1": {step{"curl", port}}, "*": {step{"ack"}}})
 	old := s.await(t, "late", job, "start", 1).PID
 	if n := s.await(t, "late", job, "ack", 1); n.Attempts != 2 || n.PID == old || n.code() != "1" {
@@ -99,7 +104,9 @@ func TestE2ELateEndSettlesNothing(t *testing.T) {
 // TestE2EInterruptibleEndings has jobs end in ways that PHP survives.
 func TestE2EInterruptibleEndings(t *testing.T) {
 	t.Parallel()
-	s := withGrace(t, "0s", stuckQueue(t, "fine", 2, "")+worker(t, "huge", "plan.php", 1)+"memory_limit = \"256M\"\n"+worker(t, "returns", "returns-huge.php", 1)+"memory_limit = \"256M\"\n"+worker(t, "boots", "syntax-error.php", 1))
+	s := withGrace(t, "0s", stuckQueue(t, "fine", 2, "")+worker(t, "huge", "plan.php", 1)+"memory_limit = \"256M\"\n"+
+		worker(t, "returns", "returns-huge.php", 1)+"memory_limit = \"256M\"\n"+worker(t, "boots",
+		"syntax-error.php", 1))
 	for _, c := range []struct {
 		name, reason string
 		way          step
@@ -141,7 +148,8 @@ func TestE2EInterruptibleEndings(t *testing.T) {
 	}
 	eventually(t, "the script that does not parse shows its error", func() bool {
 		w := s.document(t).worker(t, "boots")
-		return w.Restarts >= 2 && strings.Contains(w.LastError, "Unclosed") && strings.Contains(w.LastError, "syntax-error.php")
+		return w.Restarts >= 2 && strings.Contains(w.LastError, "Unclosed") &&
+			strings.Contains(w.LastError, "syntax-error.php")
 	})
 	for _, name := range []string{"fine", "huge", "returns"} {
 		if h := s.document(t).host(t, "worker/"+name); h.Restarts != 0 {
@@ -154,9 +162,12 @@ func TestE2EInterruptibleEndings(t *testing.T) {
 // starts and for it alone, and which ends after two jobs.
 func TestE2EWorkerSettings(t *testing.T) {
 	t.Parallel()
-	s := startSite(t, worker(t, "own", "plan.php", 1)+"memory_limit = \"96M\"\nini = { precision = 5, \"date.timezone\" = \"Asia/Tokyo\" }\nmax_jobs = 2\n"+
+	s := startSite(t, worker(t, "own", "plan.php", 1)+"memory_limit = \"96M\"\n"+
+		"ini = { precision = 5, \"date.timezone\" = \"Asia/Tokyo\" }\nmax_jobs = 2\n"+
 		worker(t, "plain", "plan.php", 1))
-	settings := []step{{"ini", "memory_limit"}, {"ini", "precision"}, {"ini", "date.timezone"}, {"setini", "precision", "9"}, {"ack"}}
+	settings := []step{
+		{"ini", "memory_limit"}, {"ini", "precision"}, {"ini", "date.timezone"}, {"setini", "precision", "9"}, {"ack"},
+	}
 	got := func(queue, job string) (values string) {
 		s.await(t, queue, job, "ack", 1)
 		for _, n := range s.notes(t, queue, job, "ini") {
@@ -173,10 +184,12 @@ func TestE2EWorkerSettings(t *testing.T) {
 			t.Errorf("job %d has %s, want %s", i+1, values, want)
 		}
 	}
-	if values := got("plain", s.push(t, "plain", always(settings...))); strings.Contains(values, "96M") || strings.Contains(values, "Tokyo") {
+	if values := got("plain", s.push(t, "plain", always(settings...))); strings.Contains(values, "96M") ||
+		strings.Contains(values, "Tokyo") {
 		t.Errorf("the other worker has %s", values)
 	}
-	eventually(t, "the script has ended three times", func() bool { return s.document(t).worker(t, "own").Restarts == 3 })
+	eventually(t, "the script has ended three times",
+		func() bool { return s.document(t).worker(t, "own").Restarts == 3 })
 	if w := s.document(t).worker(t, "own"); w.LastError != "" {
 		t.Errorf("%+v", w)
 	}

@@ -22,7 +22,9 @@ func (s *site) issue(t *testing.T, serial int64) {
 	t.Helper()
 	pool := certtest.Issue(t, serial, filepath.Join(s.home, "web.crt"), filepath.Join(s.home, "web.key"))
 	s.client.CloseIdleConnections()
-	s.client.Transport = &http.Transport{TLSClientConfig: &tls.Config{RootCAs: pool}, ForceAttemptHTTP2: true, DisableKeepAlives: true}
+	s.client.Transport = &http.Transport{
+		TLSClientConfig: &tls.Config{RootCAs: pool}, ForceAttemptHTTP2: true, DisableKeepAlives: true,
+	}
 }
 
 // tlsSite is a site of testdata/web with TLS, not started yet and without its certificate.
@@ -54,7 +56,8 @@ func TestE2ETLS(t *testing.T) {
 		t.Fatalf("the banner says %s", s.web)
 	}
 	want := map[string]string{
-		"HTTPS": "on", "REQUEST_SCHEME": "https", "SERVER_NAME": "127.0.0.1", "HTTP_HOST": strings.TrimPrefix(s.web, "https://"), "REMOTE_ADDR": "127.0.0.1",
+		"HTTPS": "on", "REQUEST_SCHEME": "https", "SERVER_NAME": "127.0.0.1",
+		"HTTP_HOST": strings.TrimPrefix(s.web, "https://"), "REMOTE_ADDR": "127.0.0.1",
 	}
 	check := func(protocol string) {
 		t.Helper()
@@ -68,7 +71,8 @@ func TestE2ETLS(t *testing.T) {
 	}
 	check("HTTP/2.0")
 	roots := s.client.Transport.(*http.Transport).TLSClientConfig.RootCAs
-	s.client.Transport = &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, DisableKeepAlives: true} // HTTP/1.1 alone
+	// HTTP/1.1 alone
+	s.client.Transport = &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, DisableKeepAlives: true}
 	check("HTTP/1.1")
 
 	s.issue(t, 2) // the client takes no other any more
@@ -97,7 +101,8 @@ func TestE2ETLSWithoutCertificate(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), readyWithin)
 	defer cancel()
 	out, err := exec.CommandContext(ctx, s.bin, "serve", "--config", s.config()).CombinedOutput()
-	if err == nil || !strings.Contains(string(out), "[web] tls: ") || !strings.Contains(string(out), filepath.Join(s.home, "web.crt")) {
+	if err == nil || !strings.Contains(string(out), "[web] tls: ") ||
+		!strings.Contains(string(out), filepath.Join(s.home, "web.crt")) {
 		t.Errorf("%v: %s", err, out)
 	}
 }
@@ -110,7 +115,8 @@ func TestE2EHTTP2WithoutTLS(t *testing.T) {
 	transport.Protocols.SetUnencryptedHTTP2(true)
 	s.client.Transport = transport
 	got := s.server(t, "X-Forwarded-Proto", "https", "X-Forwarded-For", "203.0.113.9")
-	if got["SERVER_PROTOCOL"] != "HTTP/2.0" || got["HTTPS"] != "on" || got["REMOTE_ADDR"] != "203.0.113.9" || got["HTTP_HOST"] != strings.TrimPrefix(s.web, "http://") {
+	if got["SERVER_PROTOCOL"] != "HTTP/2.0" || got["HTTPS"] != "on" ||
+		got["REMOTE_ADDR"] != "203.0.113.9" || got["HTTP_HOST"] != strings.TrimPrefix(s.web, "http://") {
 		t.Errorf("%v", got)
 	}
 	if sum, told := s.upload(t, 5_000_000); told["sha256"] != sum || told["title"] != "größer" {

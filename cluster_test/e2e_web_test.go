@@ -106,7 +106,8 @@ func TestE2ETrustedProxies(t *testing.T) {
 				t.Errorf("PHP sees\n%v\nwant\n%v", got, want)
 			}
 			plain := s.server(t)
-			if plain["REMOTE_ADDR"] != "127.0.0.1" || plain["HTTPS"] != "(none)" || plain["HTTP_X_FORWARDED_FOR"] != "(none)" {
+			if plain["REMOTE_ADDR"] != "127.0.0.1" || plain["HTTPS"] != "(none)" ||
+				plain["HTTP_X_FORWARDED_FOR"] != "(none)" {
 				t.Errorf("without headers PHP sees %v", plain)
 			}
 			s.stop()
@@ -173,18 +174,21 @@ func TestE2EUpload(t *testing.T) {
 		t.Parallel()
 		s := webSite(t, `ini = { upload_max_filesize = "60M" }`, "")
 		sum, told := s.upload(t, size)
-		if told["error"] != 0.0 || told["size"] != float64(size) || told["sha256"] != sum || told["title"] != "größer" || told["name"] != "a video.mp4" {
+		if told["error"] != 0.0 || told["size"] != float64(size) ||
+			told["sha256"] != sum || told["title"] != "größer" || told["name"] != "a video.mp4" {
 			t.Errorf("%v, want %d bytes with the hash %s", told, size, sum)
 		}
 		if file, _ := told["temporary"].(string); file != "" {
-			eventually(t, "the temporary file is removed", func() bool { _, err := os.Stat(file); return os.IsNotExist(err) })
+			eventually(t, "the temporary file is removed",
+				func() bool { _, err := os.Stat(file); return os.IsNotExist(err) })
 		}
 	})
 	t.Run("too large", func(t *testing.T) {
 		t.Parallel()
 		s := webSite(t, "", "")
 		const uploadErrIniSize = 1.0
-		if _, told := s.upload(t, size); told["error"] != uploadErrIniSize || told["title"] != "größer" || told["sha256"] != "" {
+		if _, told := s.upload(t, size); told["error"] != uploadErrIniSize ||
+			told["title"] != "größer" || told["sha256"] != "" {
 			t.Errorf("%v", told)
 		}
 	})
@@ -229,7 +233,8 @@ func TestE2EStreaming(t *testing.T) {
 			t.Parallel()
 			ctx, leave := context.WithCancel(t.Context())
 			defer leave()
-			r, err := http.NewRequestWithContext(ctx, http.MethodGet, s.web+"/aborted.php?name=aborted"+ignore+"&ignore="+ignore, nil)
+			r, err := http.NewRequestWithContext(ctx, http.MethodGet,
+				s.web+"/aborted.php?name=aborted"+ignore+"&ignore="+ignore, nil)
 			if err != nil {
 				t.Fatal(err)
 			}

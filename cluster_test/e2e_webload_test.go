@@ -119,7 +119,8 @@ func TestE2EPagesCrashUnderLoad(t *testing.T) {
 				if status, body, err := r.post("/segv"); status != http.StatusBadGateway || err != nil {
 					t.Fatalf("before its answer: %d %q %v", status, body, err)
 				}
-				if status, body, err := r.post("/segv?begun"); status != http.StatusOK || body != "begun" || err == nil {
+				if status, body, err := r.post("/segv?begun"); status != http.StatusOK ||
+					body != "begun" || err == nil {
 					t.Fatalf("in its answer: %d %q %v", status, body, err)
 				}
 			}

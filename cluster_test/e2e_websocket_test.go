@@ -16,7 +16,8 @@ import (
 )
 
 // withApp is a hub with one application.
-const withApp = "\n[[websocket.app]]\nid = \"shop\"\nkey = \"app-key\"\nsecret = \"app secret\"\n[websocket]\nlisten = \"127.0.0.1:0\"\n"
+const withApp = "\n[[websocket.app]]\nid = \"shop\"\nkey = \"app-key\"\nsecret = \"app secret\"\n[websocket]\n" +
+	"listen = \"127.0.0.1:0\"\n"
 
 // hubStatus is what /status says of the hub.
 type hubStatus struct {
@@ -67,6 +68,7 @@ func TestE2EWebsocket(t *testing.T) {
 	t.Run("leave and come back", func(t *testing.T) { testReconnect(t, s) })
 }
 
+// testPusherJS is long because it is one scenario, whose steps build on each other.
 func testPusherJS(t *testing.T, s *site) {
 	a, b := newPusher(t, s, nil), newPusher(t, s, nil)
 	if a.id == "" || a.id == b.id {
@@ -108,7 +110,9 @@ func testPusherJS(t *testing.T, s *site) {
 	sorted(a)
 	sorted(b)
 	publish(
-		[]any{"pogo_websocket_publish_with", "shop", []string{"news"}, "not to a", `1`, map[string]string{"except": a.id}},
+		[]any{
+			"pogo_websocket_publish_with", "shop", []string{"news"}, "not to a", `1`, map[string]string{"except": a.id},
+		},
 		[]any{"pogo_websocket_publish_with", "shop", []string{"news"}, "to all", `2`, map[string]string{}},
 	)
 	a.got("news", "to all", "2")
@@ -145,7 +149,9 @@ func testPusherJS(t *testing.T, s *site) {
 	if h := d.until("refused", func(h happening) bool { return h.What == "error" }); h.Code != 4001 {
 		t.Errorf("%+v", h)
 	}
-	d.until("failed for good", func(h happening) bool { return h.What == "state" && (h.State == "failed" || h.State == "disconnected") })
+	d.until("failed for good", func(h happening) bool {
+		return h.What == "state" && (h.State == "failed" || h.State == "disconnected")
+	})
 }
 
 // publishesTo tells whether all events that were published before have come to both: an event
@@ -165,6 +171,8 @@ func (s *site) publishesTo(t *testing.T, all ...*pusher) bool {
 
 // testPublishCodes makes each code from a page, with a subscriber; each call has all faults
 // from one on.
+//
+// It is long because it lists many cases.
 func testPublishCodes(t *testing.T, s *site) {
 	ws := dialHub(t, s)
 	subscribeHub(t, ws, "busy")
@@ -216,19 +224,26 @@ func testPublishCodes(t *testing.T, s *site) {
 		}
 	}
 	// 8: of two channels together.
-	if got := s.call(t, "pogo_websocket_broadcast_multi", "shop", `["busy","busy2"]`, "e", quoted(250_000)).code(t); got != 8 {
+	if got := s.call(t, "pogo_websocket_broadcast_multi",
+		"shop", `["busy","busy2"]`, "e", quoted(250_000)).code(t); got != 8 {
 		t.Errorf("%d, want 8", got)
 	}
-	for _, want := range []string{`{"event":"e","channel":"busy","data":"\"last\""}`, `{"event":"listed","channel":"busy","data":"\"x\""}`} {
+	for _, want := range []string{
+		`{"event":"e","channel":"busy","data":"\"last\""}`, `{"event":"listed","channel":"busy","data":"\"x\""}`,
+	} {
 		if _, text, err := ws.ReadMessage(); err != nil || string(text) != want {
 			t.Errorf("%s %v, want %s", text, err, want)
 		}
 	}
 	for args, want := range map[string]string{
-		`'shop', [], 'e', '{}', ['expect' => '1.1']`:      "ValueError: pogo_websocket_publish_with(): Argument #5 ($options) has an unknown option: \"except\" is the only one",
-		`'shop', [], 'e', '{}', ['1.1']`:                  "ValueError: pogo_websocket_publish_with(): Argument #5 ($options) has an unknown option: \"except\" is the only one",
-		`'shop', [], 'e', '{}', ['except' => 1.1]`:        "TypeError: pogo_websocket_publish_with(): Argument #5 ($options) must have a socket id as \"except\", float given",
-		`'shop', ['a', 1], 'e', '{}', []`:                 "TypeError: pogo_websocket_publish_with(): Argument #2 ($channels) must be an array of channel names, int given",
+		`'shop', [], 'e', '{}', ['expect' => '1.1']`: "ValueError: pogo_websocket_publish_with(): " +
+			"Argument #5 ($options) has an unknown option: \"except\" is the only one",
+		`'shop', [], 'e', '{}', ['1.1']`: "ValueError: pogo_websocket_publish_with(): " +
+			"Argument #5 ($options) has an unknown option: \"except\" is the only one",
+		`'shop', [], 'e', '{}', ['except' => 1.1]`: "TypeError: pogo_websocket_publish_with(): " +
+			"Argument #5 ($options) must have a socket id as \"except\", float given",
+		`'shop', ['a', 1], 'e', '{}', []`: "TypeError: pogo_websocket_publish_with(): " +
+			"Argument #2 ($channels) must be an array of channel names, int given",
 		`'shop', ['x' => 'a', "\xff/é"], 'e', '{}', []`:   "nothing",
 		`'shop', ['a'], 'e', '{}', ['except' => 'no id']`: "nothing",
 	} {
@@ -238,8 +253,10 @@ func testPublishCodes(t *testing.T, s *site) {
 		}
 	}
 	// 6: no node; on the command line.
-	cmd := s.php(t, filepath.Join(s.home, "no socket"), "-r", `echo json_encode([pogo_websocket_publish('shop', 'a', 'e', '{}'),
-		pogo_websocket_broadcast_multi('shop', 'x', 'e', '{}'), pogo_websocket_publish_with('shop', [], 'e', '{}', [])]);`)
+	cmd := s.php(t, filepath.Join(s.home, "no socket"), "-r",
+		`echo json_encode([pogo_websocket_publish('shop', 'a', 'e', '{}'),
+		pogo_websocket_broadcast_multi('shop', 'x', 'e', '{}'),
+			pogo_websocket_publish_with('shop', [], 'e', '{}', [])]);`)
 	var codes []int
 	if output(t, cmd, &codes); fmt.Sprint(codes) != "[6 6 6]" {
 		t.Error(codes)
@@ -263,7 +280,8 @@ func dialHub(t *testing.T, s *site) *websocket.Conn {
 
 func subscribeHub(t *testing.T, ws *websocket.Conn, channel string) {
 	t.Helper()
-	err := ws.WriteMessage(websocket.TextMessage, []byte(`{"event":"pusher:subscribe","data":{"channel":"`+channel+`"}}`))
+	err := ws.WriteMessage(websocket.TextMessage,
+		[]byte(`{"event":"pusher:subscribe","data":{"channel":"`+channel+`"}}`))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -335,10 +353,12 @@ func testPusherBrowser(t *testing.T, s *site) {
 	_, port, _ := strings.Cut(s.hub, ":")
 	b.eval(fmt.Sprintf(`(() => {
 		document.body.innerHTML = '<p id=state></p><p id=event></p>';
-		const pusher = new Pusher('app-key', {cluster: '', wsHost: '127.0.0.1', wsPort: %s, forceTLS: false, enabledTransports: ['ws'],
+		const pusher = new Pusher('app-key',
+			{cluster: '', wsHost: '127.0.0.1', wsPort: %s, forceTLS: false, enabledTransports: ['ws'],
 			channelAuthorization: {endpoint: '/auth', transport: 'ajax'}});
 		const channel = pusher.subscribe('private-page');
-		channel.bind('pusher:subscription_succeeded', () => { document.querySelector('#state').innerText = 'subscribed'; });
+		channel.bind('pusher:subscription_succeeded',
+			() => { document.querySelector('#state').innerText = 'subscribed'; });
 		channel.bind('hello', (data) => { document.querySelector('#event').innerText = data.text; });
 		return true; })()`, port), &ok)
 	b.see("#state", "subscribed")
@@ -366,9 +386,13 @@ func testReconnect(t *testing.T, s *site) {
 		p.until("it notices", func(h happening) bool { return h.What == "state" && h.State != "connected" })
 		s.serve(t)
 		p.connected()
-		p.until("it is subscribed again", func(h happening) bool { return h.What == "subscribed" && h.Channel == "private-again" })
+		p.until("it is subscribed again", func(h happening) bool {
+			return h.What == "subscribed" && h.Channel == "private-again"
+		})
 		s.publish(t, 0, "private-again", "welcome", fmt.Sprint(i))
-		p.until("the next event", func(h happening) bool { return h.What == "event" && string(h.Data) == fmt.Sprint(i) })
+		p.until("the next event", func(h happening) bool {
+			return h.What == "event" && string(h.Data) == fmt.Sprint(i)
+		})
 	}
 }
 

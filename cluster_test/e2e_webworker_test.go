@@ -104,7 +104,8 @@ func TestE2EWebWorkerStartsOnce(t *testing.T) {
 		}
 		return begun == ended+2 && w.Restarts == ended && w.Ready == 2 && w.Busy == 0 && w.Requests == requests
 	})
-	if w := s.document(t).Web; w.Mode != "worker" || w.Script != filepath.Join(s.app(t), "worker.php") || w.Processes != 2 || w.Restarts < 3 || w.Crashes != 0 || w.FailedStarts != 0 || w.LastError != "" {
+	if w := s.document(t).Web; w.Mode != "worker" || w.Script != filepath.Join(s.app(t), "worker.php") ||
+		w.Processes != 2 || w.Restarts < 3 || w.Crashes != 0 || w.FailedStarts != 0 || w.LastError != "" {
 		t.Errorf("%+v", w)
 	}
 	out, err := s.cli(t, "php", "status")
@@ -112,7 +113,8 @@ func TestE2EWebWorkerStartsOnce(t *testing.T) {
 		t.Errorf("%s %v", out, err)
 	}
 	metrics, err := s.get(t.Context(), "/metrics")
-	if err != nil || !strings.Contains(string(metrics), fmt.Sprintf("\npogod_web_requests_total %d\n", requests)) || !strings.Contains(string(metrics), "\npogod_web_processes{state=\"ready\"} 2\n") {
+	if err != nil || !strings.Contains(string(metrics), fmt.Sprintf("\npogod_web_requests_total %d\n", requests)) ||
+		!strings.Contains(string(metrics), "\npogod_web_processes{state=\"ready\"} 2\n") {
 		t.Errorf("%v %s", err, metrics)
 	}
 	if code, _ := s.page(t, "/file.txt"); code != 200 || s.document(t).Web.Requests != requests {
@@ -130,7 +132,8 @@ func TestE2EWebWorkerLeaksNothing(t *testing.T) {
 	if got := worker.raw(t, state); got != want {
 		t.Errorf("before: %s\nwant %s", got, want)
 	}
-	dirty := ask("POST /dirty?get=1\nCookie: c=1\nAuthorization: Basic YWRhOnNlY3JldA==\nContent-Type: application/x-www-form-urlencoded", "post=1")
+	dirty := ask("POST /dirty?get=1\nCookie: c=1\nAuthorization: Basic YWRhOnNlY3JldA==\nContent-Type: "+
+		"application/x-www-form-urlencoded", "post=1")
 	for i := range 3 {
 		if got := worker.raw(t, dirty); !strings.HasPrefix(got, "HTTP/1.1 418 ") || !strings.Contains(got, "DIRTY") {
 			t.Error(got)
@@ -160,7 +163,8 @@ func TestE2EWebWorkerLeaksNothing(t *testing.T) {
 // neither: both are given back with the request, while the script lives on.
 func TestE2EWebWorkerEndsRequests(t *testing.T) {
 	t.Parallel()
-	s := modeSite(t, true, "processes = 1", fmt.Sprintf("[queue.held]\n[[pool]]\nscript = %q\nprocesses = 1\n", inApp(t, "workers/dispatch.php")))
+	s := modeSite(t, true, "processes = 1", fmt.Sprintf("[queue.held]\n[[pool]]\nscript = %q\nprocesses = 1\n",
+		inApp(t, "workers/dispatch.php")))
 	if _, body := s.page(t, "/push"); !strings.Contains(body, `"code":1`) {
 		t.Fatal(body)
 	}
@@ -172,10 +176,14 @@ func TestE2EWebWorkerEndsRequests(t *testing.T) {
 			Task int
 			Size int
 		}
-		if err := json.Unmarshal([]byte(body), &got); err != nil || code != 200 || got.Job.ID == "" || got.Task == 0 || got.Size != 1 {
+		if err := json.Unmarshal([]byte(body), &got); err != nil ||
+			code != 200 || got.Job.ID == "" || got.Task == 0 || got.Size != 1 {
 			t.Fatalf("%d: %d %s %v", i, code, body, err)
 		}
-		eventually(t, "the job is back", func() bool { q := s.figures(t, "held"); return q.Reserved == 0 && q.Pending == 1 })
+		eventually(t, "the job is back", func() bool {
+			q := s.figures(t, "held")
+			return q.Reserved == 0 && q.Pending == 1
+		})
 		eventually(t, "the task is cancelled", func() bool {
 			p := s.pool(t, "default")
 			return p.Cancelled == uint64(i+1) && p.Running == 0
@@ -248,7 +256,9 @@ func TestE2EWebWorkerDoesNotStart(t *testing.T) {
 	const why = "PHP Fatal error:  Uncaught RuntimeException: no database"
 	t.Run("at the start", func(t *testing.T) {
 		s.begin(t)
-		eventually(t, "status says why", func() bool { return strings.Contains(s.document(t).host(t, "pages").LastExit, why) })
+		eventually(t, "status says why", func() bool {
+			return strings.Contains(s.document(t).host(t, "pages").LastExit, why)
+		})
 		s.mark(t, "broken", false)
 		s.serving()
 		if log := s.log(t); !strings.Contains(log, "the worker script") || !strings.Contains(log, why) {
@@ -267,7 +277,8 @@ func TestE2EWebWorkerDoesNotStart(t *testing.T) {
 		before := s.document(t).host(t, "pages").pids()
 		s.mark(t, "refuses", true)
 		err := s.reload(t)
-		if err == nil || !strings.Contains(err.Error(), "ended before it called frankenphp_handle_request: it printed: it does not want to") {
+		if err == nil || !strings.Contains(err.Error(), "ended before it called frankenphp_handle_request: "+
+			"it printed: it does not want to") {
 			t.Error(err)
 		}
 		if now := s.document(t).host(t, "pages").pids(); !slices.Equal(now, before) {
@@ -342,7 +353,9 @@ func TestE2EWebWorkerWatch(t *testing.T) {
 	})
 	// One that does not start leaves the old code in service, and the log says why.
 	write("page.php", "<?php function page() { echo 'three' }\n")
-	eventually(t, "the log names the mistake", func() bool { return strings.Contains(s.log(t), "PHP Parse error:  syntax error") })
+	eventually(t, "the log names the mistake", func() bool {
+		return strings.Contains(s.log(t), "PHP Parse error:  syntax error")
+	})
 	if code, body := s.page(t, "/"); code != 200 || body != "two" {
 		t.Errorf("%d %q", code, body)
 	}

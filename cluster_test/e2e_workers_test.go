@@ -13,15 +13,23 @@ import (
 // workerTests are about worker scripts as applications have them: they run unchanged.
 func workerTests() []sharedTest {
 	return []sharedTest{
-		{"acks in callback", func(t *testing.T) string { return worker(t, "incallback", "acks-in-callback.php", 2) }, testAcksInCallback},
-		{"acks after callback", func(t *testing.T) string { return worker(t, "aftercallback", "acks-after-callback.php", 4) }, testAcksAfterCallback},
+		{
+			"acks in callback", func(t *testing.T) string { return worker(t, "incallback", "acks-in-callback.php", 2) },
+			testAcksInCallback,
+		},
+		{
+			"acks after callback", func(t *testing.T) string {
+				return worker(t, "aftercallback", "acks-after-callback.php", 4)
+			}, testAcksAfterCallback,
+		},
 		{"counts requests", func(t *testing.T) string {
 			return worker(t, "counts", "counts-requests.php", 1) + "env = { MAX_REQUESTS = \"3\" }\n"
 		}, testCountsRequests},
 		{"does not boot", func(t *testing.T) string { return worker(t, "boot", "boot-fails.php", 1) }, testDoesNotBoot},
 		{"many pages at once", func(t *testing.T) string { return worker(t, "crowd", "plan.php", 4) }, testManyPages},
 		{"queues in their order", func(t *testing.T) string {
-			return fmt.Sprintf("\n[[worker]]\nname = \"orderly\"\nqueues = [\"high\", \"low\"]\nscript = %q\nprocesses = 1\n", inApp(t, "workers/plan.php"))
+			return fmt.Sprintf("\n[[worker]]\nname = \"orderly\"\nqueues = [\"high\", \"low\"]\nscript = %q\n"+
+				"processes = 1\n", inApp(t, "workers/plan.php"))
 		}, testQueueOrder},
 		{"no such script", func(t *testing.T) string { return worker(t, "missing", "missing.php", 1) }, testMissing},
 	}
@@ -52,7 +60,8 @@ func testAcksInCallback(t *testing.T, s *site) {
 	if list[0].ID != bad || list[0].Reason != "cannot do this one" || list[0].Attempts != 3 {
 		t.Errorf("%+v", list)
 	}
-	if got := s.queue(t, "incallback"); got.Acked != 10 || got.Released != 2 || got.ReservedTotal != 13 || got.waiting() != 0 {
+	if got := s.queue(t, "incallback"); got.Acked != 10 ||
+		got.Released != 2 || got.ReservedTotal != 13 || got.waiting() != 0 {
 		t.Errorf("%+v", got)
 	}
 }
@@ -82,7 +91,8 @@ func testAcksAfterCallback(t *testing.T, s *site) {
 func testCountsRequests(t *testing.T, s *site) {
 	jobs := s.pushMany(t, "counts", 10, func(i int) string { return fmt.Sprint(i) })
 	eventually(t, "all is acked", func() bool { return s.queue(t, "counts").Acked == 10 })
-	eventually(t, "the script has ended by itself three times", func() bool { return s.document(t).worker(t, "counts").Restarts >= 3 })
+	eventually(t, "the script has ended by itself three times",
+		func() bool { return s.document(t).worker(t, "counts").Restarts >= 3 })
 	w := s.document(t).worker(t, "counts")
 	if w.Restarts != 3 || w.LastError != "" {
 		t.Errorf("%+v", w)
@@ -91,7 +101,8 @@ func testCountsRequests(t *testing.T, s *site) {
 		t.Errorf("%+v", got)
 	}
 	// What is printed comes to the log on its own way, perhaps after the ack.
-	working := regexp.MustCompile(`msg="working on ([\d-]+):\d+" worker=counts(?: queue=counts job=([\d-]+) attempt=1)?\n`)
+	working := regexp.MustCompile(`msg="working on ([\d-]+):\d+" worker=counts(?: ` +
+		`queue=counts job=([\d-]+) attempt=1)?\n`)
 	var lines [][]string
 	eventually(t, "all is in the log that was printed", func() bool {
 		lines = working.FindAllStringSubmatch(s.log(t), -1)
@@ -144,7 +155,8 @@ func testManyPages(t *testing.T, s *site) {
 	}
 	const want = visitors * pages * pushes
 	eventually(t, "all is acked", func() bool { return s.queue(t, "crowd").Acked >= want })
-	if q := s.queue(t, "crowd"); len(ids) != want || q.Acked != want || q.ReservedTotal != want || q.Enqueued != want || q.waiting() != 0 {
+	if q := s.queue(t, "crowd"); len(ids) != want || q.Acked != want ||
+		q.ReservedTotal != want || q.Enqueued != want || q.waiting() != 0 {
 		t.Errorf("%d ids, %+v", len(ids), q)
 	}
 	acked := map[string]bool{}
@@ -252,7 +264,9 @@ func (d *document) allPIDs() (all []int) {
 
 // settled says whether each host has its processes, all are ready, and no old one is left.
 func (d *document) settled() bool {
-	return !slices.ContainsFunc(d.PHP.Hosts, func(h hostStatus) bool { return h.Ready != h.Processes || len(h.Running) != h.Processes })
+	return !slices.ContainsFunc(d.PHP.Hosts, func(h hostStatus) bool {
+		return h.Ready != h.Processes || len(h.Running) != h.Processes
+	})
 }
 
 func (d *document) worker(t *testing.T, name string) workerStatus {

@@ -24,16 +24,22 @@ func TestThingsEnd(t *testing.T) {
 		n.done("push", queueNow, text)
 		worker.failNext(text, "because of "+text)
 	}
-	eventually(t, "two failed jobs are kept", func() bool { q := n.figures(queueNow); return q.Failed == 2 && q.Trimmed == 3 })
+	eventually(t, "two failed jobs are kept", func() bool {
+		q := n.figures(queueNow)
+		return q.Failed == 2 && q.Trimmed == 3
+	})
 	if payloads, _, _ := n.failedPage(""); fmt.Sprint(payloads) != "[job 4 job 3]" {
 		t.Error(payloads)
 	}
-	if out := n.done("show", queueNow); !strings.Contains(out, "3 failed jobs deleted, for the queue's max_failed or retain_failed") {
+	if out := n.done("show", queueNow); !strings.Contains(out,
+		"3 failed jobs deleted, for the queue's max_failed or retain_failed") {
 		t.Error(out)
 	}
 
 	n.done("push", "made", "a")
-	for name, want := range map[string]string{"made": "the queue has jobs", queueNow: "the queue is declared", "nowhere": "is not declared"} {
+	for name, want := range map[string]string{
+		"made": "the queue has jobs", queueNow: "the queue is declared", "nowhere": "is not declared",
+	} {
 		if code, _, errs := n.queueCommand("", "remove", name); code != 1 || !strings.Contains(errs, want) {
 			t.Errorf("remove %s: %d %s", name, code, errs)
 		}

@@ -50,7 +50,10 @@ func newStrikes(r *rand.Rand, total time.Duration, kinds []strikeKind) (plan []s
 		k := kinds[slices.IndexFunc(kinds, func(k strikeKind) bool { left -= k.share; return left < 0 })]
 		long := r.Float64()
 		lasts := min(k.least+time.Duration(float64(k.most-k.least)*long*long), total-at) // most are short
-		plan = append(plan, strike{at: at, lasts: lasts, kind: k.kind, leader: r.IntN(2) == 0 || k.kind == faultStop, pick: r.IntN(1 << 30), again: r.IntN(5) == 0})
+		plan = append(plan, strike{
+			at: at, lasts: lasts, kind: k.kind, leader: r.IntN(2) == 0 || k.kind == faultStop, pick: r.IntN(1 << 30),
+			again: r.IntN(5) == 0,
+		})
 		if n := r.IntN(3); k.kind == faultStop && n > 0 {
 			plan = append(plan[:len(plan)-1], succession(r, plan[len(plan)-1], n+1, total)...)
 		}
@@ -87,11 +90,12 @@ func beside(kind string) bool { return kind == faultSlow || kind == faultReads }
 // ongoing is a fault that lasts.
 type ongoing struct {
 	strike
-	number   int
-	node     int // that is killed or paused
-	ways     []way
-	until    time.Time
-	starting bool      // it was killed, or its disk failed, or its clock was wrong; it runs again, and not all is as before yet
+	number int
+	node   int // that is killed or paused
+	ways   []way
+	until  time.Time
+	// it was killed, or its disk failed, or its clock was wrong; it runs again, and not all is as before yet
+	starting bool
 	since    time.Time // of a disk: when the process started that it struck
 }
 
@@ -172,7 +176,8 @@ func (s *siege) room(p strike) bool {
 	}
 	heavy := 0
 	for _, o := range s.ongoing {
-		if lonely(o.kind) || lonely(p.kind) || o.kind == faultClock && o.starting { // all are to see that it is right again
+		// all are to see that it is right again
+		if lonely(o.kind) || lonely(p.kind) || o.kind == faultClock && o.starting {
 			return false
 		}
 		if !beside(o.kind) {
@@ -196,6 +201,7 @@ func (s *siege) begin(ctx context.Context, p strike) error {
 	} else if p.kind == faultWipe {
 		p.kind = faultKill
 	}
+
 	free := []int{}
 	for i := range s.c.nodes {
 		if (i == leader) == p.leader || leader < 0 {
@@ -203,36 +209,28 @@ func (s *siege) begin(ctx context.Context, p strike) error {
 		}
 	}
 	for _, o := range s.ongoing {
-		if o.ways != nil && slices.Contains([]string{faultAlone, faultBridge, faultOneWay}, p.kind) || o.kind == faultClock && p.kind == faultClock {
+		if o.ways != nil && slices.Contains([]string{faultAlone, faultBridge, faultOneWay}, p.kind) ||
+			o.kind == faultClock && p.kind == faultClock {
 			p.kind = faultPause // one partition at a time, and one wrong clock: with two time is what they say
 		}
-		free = slices.DeleteFunc(free, func(i int) bool { return o.ways == nil && i == o.node && hinders(o.kind, p.kind) })
+		free = slices.DeleteFunc(free, func(i int) bool {
+			return o.ways == nil && i == o.node && hinders(o.kind, p.kind)
+		})
 	}
 	if len(free) == 0 {
 		return nil // it is down already
 	}
+
 	s.number++
 	o := &ongoing{strike: p, number: s.number, node: free[p.pick%len(free)], until: time.Now().Add(p.lasts)}
-	x, y, z := o.node, (o.node+1)%3, (o.node+2)%3
-	if p.pick%2 == 0 {
-		y, z = z, y
-	}
-	switch p.kind {
-	case faultAlone:
-		o.ways = []way{{x, y}, {y, x}, {x, z}, {z, x}}
-	case faultBridge:
-		o.ways = []way{{x, y}, {y, x}}
-	case faultOneWay:
-		o.ways = []way{{x, y}}
-		if p.pick%4 < 2 {
-			o.ways = []way{{y, x}}
-		}
-	}
+	o.chooseWays()
 	where := fmt.Sprint(o.node)
 	if o.ways != nil {
 		where = formatWays(o.ways)
 	}
-	s.c.t.Logf("fault %d: %s %s for %s, node %d leads", o.number, p.kind, where, p.lasts.Round(time.Millisecond), leader)
+	s.c.t.Logf("fault %d: %s %s for %s, node %d leads",
+		o.number, p.kind, where, p.lasts.Round(time.Millisecond), leader)
+
 	if err := s.l.tell("burst"); err != nil {
 		return err
 	}
@@ -244,6 +242,7 @@ func (s *siege) begin(ctx context.Context, p strike) error {
 	if err := s.l.tell(fmt.Sprint("fault ", o.number, " ", p.kind, " ", where)); err != nil {
 		return err
 	}
+
 	s.ongoing = append(s.ongoing, o)
 	s.struck, s.since = o.node, time.Now()
 	switch p.kind {
@@ -260,6 +259,25 @@ func (s *siege) begin(ctx context.Context, p strike) error {
 	return nil
 }
 
+// chooseWays sets the directions that a partition cuts. Other faults cut none.
+func (o *ongoing) chooseWays() {
+	x, y, z := o.node, (o.node+1)%3, (o.node+2)%3
+	if o.pick%2 == 0 {
+		y, z = z, y
+	}
+	switch o.kind {
+	case faultAlone:
+		o.ways = []way{{x, y}, {y, x}, {x, z}, {z, x}}
+	case faultBridge:
+		o.ways = []way{{x, y}, {y, x}}
+	case faultOneWay:
+		o.ways = []way{{x, y}}
+		if o.pick%4 < 2 {
+			o.ways = []way{{y, x}}
+		}
+	}
+}
+
 // over ends a fault when it is time, and says whether all is as before.
 func (s *siege) over(ctx context.Context, o *ongoing) (bool, error) {
 	if time.Now().Before(o.until) {
@@ -267,12 +285,15 @@ func (s *siege) over(ctx context.Context, o *ongoing) (bool, error) {
 	}
 	n := s.c.nodes[o.node]
 	switch {
-	case slices.Contains([]string{faultWipe, faultFlip, faultDisk, faultFull, faultClock, faultSlow, faultReads}, o.kind):
+	case slices.Contains([]string{
+		faultWipe, faultFlip, faultDisk, faultFull, faultClock, faultSlow, faultReads,
+	}, o.kind):
 		if !s.overMore(ctx, o) {
 			if time.Since(o.until) > 2*readyWithin && len(s.ongoing) == 1 {
 				doc, err := n.document(ctx, "")
 				_, notReady := n.get(ctx, "/readyz")
-				return false, fmt.Errorf("node %d, struck by %q, was not as before within %s: %+v: %w", o.node, o.kind, 2*readyWithin, doc, errors.Join(err, notReady))
+				return false, fmt.Errorf("node %d, struck by %q, was not as before within %s: %+v: %w",
+					o.node, o.kind, 2*readyWithin, doc, errors.Join(err, notReady))
 			}
 			return false, nil
 		}

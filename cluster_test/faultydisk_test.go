@@ -85,7 +85,8 @@ func (d *faultyDisk) unmount() {
 			_ = syscall.Unmount(d.path, syscall.MNT_DETACH) // the rest of the run is to have a chance
 		}
 	case <-time.After(unmountWithin):
-		d.t.Logf("%s is unmounted here; another program has begun a mount namespace meanwhile, and has it still", d.path)
+		d.t.Logf("%s is unmounted here; another program has begun a mount namespace meanwhile, and has it still",
+			d.path)
 	}
 }
 
@@ -128,11 +129,15 @@ func (n *faultyNode) Open(ctx context.Context, flags uint32) (fs.FileHandle, uin
 	if errno != 0 {
 		return nil, 0, errno
 	}
-	return &faultyFile{f.(*fs.LoopbackFile), n.disk, n.Path(nil), n.disk.fault.Load().fresh}, fuseFlags | fuse.FOPEN_KEEP_CACHE, 0
+	return &faultyFile{
+		f.(*fs.LoopbackFile), n.disk, n.Path(nil), n.disk.fault.Load().fresh,
+	}, fuseFlags | fuse.FOPEN_KEEP_CACHE, 0
 }
 
 // Create implements fs.NodeCreater.
-func (n *faultyNode) Create(ctx context.Context, name string, flags, mode uint32, out *fuse.EntryOut) (*fs.Inode, fs.FileHandle, uint32, syscall.Errno) {
+func (n *faultyNode) Create(
+	ctx context.Context, name string, flags, mode uint32, out *fuse.EntryOut,
+) (*fs.Inode, fs.FileHandle, uint32, syscall.Errno) {
 	path := filepath.Join(n.Path(nil), name)
 	if errno := n.disk.of(path).write; errno != 0 {
 		n.disk.struck.Add(1)

@@ -167,10 +167,12 @@ func (l *loader) finish() error {
 
 // trial is a series of rounds: start the node, put it under load, cut it off.
 type trial struct {
-	rounds  int
-	seed    uint64
-	plain   bool                                   // no pushes that the state machine refuses, and none that take seconds
-	broken  bool                                   // the node has a bug that may end it for good: first it must accept something
+	rounds int
+	seed   uint64
+	// no pushes that the state machine refuses, and none that take seconds
+	plain bool
+	// the node has a bug that may end it for good: first it must accept something
+	broken  bool
 	php     int                                    // share of the pushes, in a hundred, that PHP handles
 	cut     func(*node, *loader, *rand.Rand) error // before the node is killed; nil: nothing. The node may fail of it
 	restore func()                                 // before the next start; nil: nothing
@@ -196,7 +198,8 @@ func (tr *trial) run(t *testing.T, n *node) (*report, error) {
 	t.Helper()
 	r := rand.New(rand.NewPCG(tr.seed, 0))
 	l := startLoad(t, loadSpec{
-		Sockets: []string{n.socket()}, Seed: tr.seed, Producers: producers, Consumers: consumers, Late: lates, PHP: tr.php, Plain: tr.plain, Outstanding: outstanding,
+		Sockets: []string{n.socket()}, Seed: tr.seed, Producers: producers, Consumers: consumers, Late: lates,
+		PHP: tr.php, Plain: tr.plain, Outstanding: outstanding,
 	})
 	var seen counts
 	for round := 1; round <= tr.rounds; round++ {
@@ -352,9 +355,15 @@ func (r *report) compare(queues map[string]queueStatus) {
 			name string
 			now  int
 			want [2]int
-		}{{"enqueued", q.Enqueued, k.enqueued}, {"acked", q.Acked, k.acked}, {"failed_total", q.FailedTotal, k.failed}, {"failed", q.Failed, k.failed}} {
+		}{
+			{"enqueued", q.Enqueued, k.enqueued},
+			{"acked", q.Acked, k.acked},
+			{"failed_total", q.FailedTotal, k.failed},
+			{"failed", q.Failed, k.failed},
+		} {
 			if c.now < c.want[0] || c.now > c.want[1] {
-				text := fmt.Sprintf("%s of queue %s is %d, and by the record %d to %d", c.name, name, c.now, c.want[0], c.want[1])
+				text := fmt.Sprintf("%s of queue %s is %d, and by the record %d to %d",
+					c.name, name, c.now, c.want[0], c.want[1])
 				r.violations = append(r.violations, violation{statusKind, text})
 			}
 		}

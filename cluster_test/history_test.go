@@ -158,7 +158,8 @@ func (h *history) add(e event) {
 	}
 	switch e.what {
 	case evDial:
-		if c.lost && c.node == e.node && c.round == e.round && !h.dying && !h.under(e.node, span{c.dialed, e.at}, faultLeave, faultDisk, faultFull) {
+		if c.lost && c.node == e.node && c.round == e.round &&
+			!h.dying && !h.under(e.node, span{c.dialed, e.at}, faultLeave, faultDisk, faultFull) {
 			h.violate(dropped, "connection %d, while the node lived", e.conn)
 		}
 		c.lost, c.node, c.round, c.dialed = false, e.node, e.round, e.at
@@ -242,10 +243,12 @@ func (h *history) got(c *connSeen, e event) {
 	if old := j.deliveries[e.lease]; old != nil && old.dark && !h.dark {
 		j.dark = append(j.dark, old)
 	} else if old != nil {
-		h.violate(heldTwice, "job %s: lease %d was delivered to connection %d of node %d and to connection %d of node %d", e.job, e.lease, old.conn, old.node, e.conn, e.node)
+		h.violate(heldTwice, "job %s: lease %d was delivered to connection %d of node %d and to connection %d "+
+			"of node %d", e.job, e.lease, old.conn, old.node, e.conn, e.node)
 	}
 	if j.n != e.n || j.queue != e.queue {
-		h.violate(inventedJob, "job %s was push %d of queue %s, and then push %d of queue %s", e.job, j.n, j.queue, e.n, e.queue)
+		h.violate(inventedJob, "job %s was push %d of queue %s, and then push %d of queue %s",
+			e.job, j.n, j.queue, e.n, e.queue)
 	}
 	j.deliveries[e.lease] = a
 	c.held = a

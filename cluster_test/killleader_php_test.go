@@ -17,7 +17,10 @@ import (
 func TestClusterKillLeader(t *testing.T) {
 	var records []string
 	c := newCluster(t, phpBin(t), func(n *node) { records = append(records, n.runPHP()) })
-	l := c.startLoad(loadSpec{Seed: newSeed(t), Producers: producers, Consumers: 60, PHP: 70, Plain: true, Outstanding: outstanding, Rate: pushRate})
+	l := c.startLoad(loadSpec{
+		Seed: newSeed(t), Producers: producers, Consumers: 60, PHP: 70, Plain: true,
+		Outstanding: outstanding, Rate: pushRate,
+	})
 	term := c.term()
 	for round := range envInt(t, "POGOD_CRASH_ROUNDS", 5) {
 		if line, err := l.ask("loaded", nil); err != nil || line != "loaded" {
@@ -57,7 +60,8 @@ func TestClusterKillLeader(t *testing.T) {
 	}
 	slices.Sort(stalls)
 	t.Logf("%d pushes waited for an election: p50 %s, p99 %s, the longest %s", len(stalls),
-		stalls[len(stalls)/2].Round(time.Millisecond), stalls[len(stalls)*99/100].Round(time.Millisecond), stalls[len(stalls)-1].Round(time.Millisecond))
+		stalls[len(stalls)/2].Round(time.Millisecond), stalls[len(stalls)*99/100].Round(time.Millisecond),
+		stalls[len(stalls)-1].Round(time.Millisecond))
 }
 
 // stalls returns how long the pushes on the nodes that lived have taken, of those that were
@@ -99,7 +103,8 @@ func (h *history) stalls(t *testing.T) (took []time.Duration) {
 			}
 			took = append(took, micros(p.endAt-p.at))
 			if want, ok := refusal[p.plan]; p.code != 1 && (!ok || want != p.code) {
-				t.Errorf("push %d on node %d was answered %d in the election after node %s was killed", p.n, p.node, p.code, f.where)
+				t.Errorf("push %d on node %d was answered %d in the election after node %s was killed",
+					p.n, p.node, p.code, f.where)
 			}
 		}
 	}

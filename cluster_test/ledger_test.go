@@ -132,7 +132,10 @@ func (l *ledger) news(f func(line []byte) error) error {
 // take takes a line of a node's ledger.
 func (c *comparison) take(node int, line []byte) error {
 	l, index := c.ledgers[node], binary.LittleEndian.Uint64(line[1:])
-	s := said{kind: line[0], term: binary.LittleEndian.Uint64(line[9:]), sum: binary.LittleEndian.Uint64(line[17:]), node: uint8(node)}
+	s := said{
+		kind: line[0], term: binary.LittleEndian.Uint64(line[9:]),
+		sum: binary.LittleEndian.Uint64(line[17:]), node: uint8(node),
+	}
 
 	switch s.kind {
 	case ledgerOpened:
@@ -214,7 +217,8 @@ func (c *comparison) state(index uint64, s said) error {
 	}
 	same, all := first.agrees(s, len(c.ledgers))
 	if !same {
-		return fmt.Errorf("%w in their states behind entry %d of term %d, and not in their entries up to there: node %d has %016x, node %d has %016x",
+		return fmt.Errorf("%w in their states behind entry %d of term %d, and not in their entries up to there: "+
+			"node %d has %016x, node %d has %016x",
 			errDiffer, index, s.term, first.node, first.sum, s.node, s.sum)
 	}
 	if all {
@@ -243,15 +247,32 @@ func TestComparison(t *testing.T) {
 		want string
 	}{
 		{"the same", "0 h 1 1 7; 0 a 1 1 7; 1 h 1 1 7; 1 a 1 1 7", ""},
-		{"leftovers of a deposed leader", "0 h 1 1 7; 0 h 2 1 8; 0 a 1 1 7; 1 h 1 1 7; 1 h 2 2 9; 1 a 2 2 9; 0 c 2 2 0; 0 h 2 2 9; 0 a 2 2 9", ""},
-		{"leftovers that are applied", "1 h 2 2 9; 1 a 2 2 9; 0 h 2 1 8; 0 a 2 1 8", "at entry 2: node 1: it has applied term 2, sum 00000009; node 0: it has applied term 1, sum 00000008"},
-		{"… beside a no-op, which no state machine is given", "1 h 2 2 9; 1 h 3 2 5; 1 a 3 2 5; 0 h 2 1 8; 0 a 2 1 8", "at entry 2: node 1: its log holds term 2, sum 00000009; node 0: it has applied term 1"},
-		{"an entry of the same term", "0 h 2 2 8; 0 h 3 2 5; 0 a 3 2 5; 1 h 2 2 9; 1 h 3 2 5; 1 a 3 2 5", "at entry 2: node 0: its log holds term 2, sum 00000008; node 1: its log holds term 2, sum 00000009"},
-		{"an applied one that is replaced", "0 a 2 1 8; 0 c 2 2 0; 0 h 2 2 9", "at entry 2: node 0: it has applied term 1, sum 00000008; node 0: its log holds term 2, sum 00000009"},
+		{
+			"leftovers of a deposed leader",
+			"0 h 1 1 7; 0 h 2 1 8; 0 a 1 1 7; 1 h 1 1 7; 1 h 2 2 9; 1 a 2 2 9; 0 c 2 2 0; 0 h 2 2 9; 0 a 2 2 9", "",
+		},
+		{
+			"leftovers that are applied", "1 h 2 2 9; 1 a 2 2 9; 0 h 2 1 8; 0 a 2 1 8",
+			"at entry 2: node 1: it has applied term 2, sum 00000009; node 0: it has applied term 1, sum 00000008",
+		},
+		{
+			"… beside a no-op, which no state machine is given", "1 h 2 2 9; 1 h 3 2 5; 1 a 3 2 5; 0 h 2 1 8; " +
+				"0 a 2 1 8", "at entry 2: node 1: its log holds term 2, sum 00000009; node 0: it has applied term 1",
+		},
+		{
+			"an entry of the same term", "0 h 2 2 8; 0 h 3 2 5; 0 a 3 2 5; 1 h 2 2 9; 1 h 3 2 5; 1 a 3 2 5",
+			"at entry 2: node 0: its log holds term 2, sum 00000008; node 1: its log holds term 2, sum 00000009",
+		},
+		{
+			"an applied one that is replaced", "0 a 2 1 8; 0 c 2 2 0; 0 h 2 2 9",
+			"at entry 2: node 0: it has applied term 1, sum 00000008; node 0: its log holds term 2, sum 00000009",
+		},
 		{"an end that was lost", "0 h 2 1 8; 0 o 0 0 0; 0 h 2 2 9; 0 a 2 2 9; 1 a 2 2 9", ""},
 		{"states", "0 s 4 2 8; 1 s 4 2 9", "in their states behind entry 4 of term 2"},
 	} {
-		k := &comparison{states: map[uint64]*said{}, ledgers: []*ledger{{log: map[uint64]said{}}, {log: map[uint64]said{}}}}
+		k := &comparison{
+			states: map[uint64]*said{}, ledgers: []*ledger{{log: map[uint64]said{}}, {log: map[uint64]said{}}},
+		}
 		var err error
 		for s := range strings.SplitSeq(c.says, "; ") {
 			var node int
@@ -269,7 +290,8 @@ func TestComparison(t *testing.T) {
 		if replaced := strings.Contains(c.says, " c ") && c.want == ""; replaced != (k.shared.leftovers == 1) {
 			t.Errorf("%s: %+v", c.name, k.shared)
 		}
-		if c.want == "" && err != nil || c.want != "" && (!errors.Is(err, errDiffer) || !strings.Contains(err.Error(), c.want)) {
+		if c.want == "" && err != nil || c.want != "" &&
+			(!errors.Is(err, errDiffer) || !strings.Contains(err.Error(), c.want)) {
 			t.Errorf("%s: %v, want %q", c.name, err, c.want)
 		}
 	}

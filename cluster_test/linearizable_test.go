@@ -195,7 +195,9 @@ func (w *watcher) push(ctx context.Context, n *node, client int) {
 // mayBe notes a push that may happen at any time from now on; as another client, for its
 // own goes on.
 func (w *watcher) mayBe(call int64) {
-	w.add(porcupine.Operation{ClientId: 1000, Input: opPush, Call: call, Output: unknownOutcome, Return: time.Hour.Nanoseconds()})
+	w.add(porcupine.Operation{
+		ClientId: 1000, Input: opPush, Call: call, Output: unknownOutcome, Return: time.Hour.Nanoseconds(),
+	})
 }
 
 // read asks for a consistent status until ctx ends.
@@ -206,7 +208,9 @@ func (w *watcher) read(ctx context.Context, n *node, client int) {
 		doc, err := n.document(bounded, "?consistent=1")
 		cancel()
 		if err == nil {
-			w.add(porcupine.Operation{ClientId: client, Input: opRead, Call: call, Output: doc.queue(queueNow).Enqueued, Return: w.now()})
+			w.add(porcupine.Operation{
+				ClientId: client, Input: opRead, Call: call, Output: doc.queue(queueNow).Enqueued, Return: w.now(),
+			})
 		}
 	}
 }

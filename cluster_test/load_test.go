@@ -118,7 +118,9 @@ func runLoad(spec string) error {
 		conn++
 	}
 	for i := range l.spec.Consumers + l.spec.Late {
-		k := &consumer{l: l, conn: conn, node: conn, worker: workerExt, rand: rand.New(rand.NewPCG(l.spec.Seed, uint64(conn)))}
+		k := &consumer{
+			l: l, conn: conn, node: conn, worker: workerExt, rand: rand.New(rand.NewPCG(l.spec.Seed, uint64(conn))),
+		}
 		if i >= l.spec.Consumers {
 			k.worker = workerLate
 		}
@@ -126,6 +128,11 @@ func runLoad(spec string) error {
 		conn++
 	}
 
+	return l.obey(stop, finish, &producers, &consumers)
+}
+
+// obey carries out the commands that the test writes to standard input, until "finish".
+func (l *load) obey(stop, finish func(), producers, consumers *sync.WaitGroup) error {
 	in := bufio.NewScanner(os.Stdin)
 	for in.Scan() {
 		command, argument, _ := strings.Cut(in.Text(), " ")
@@ -343,7 +350,8 @@ func (l *load) due() bool {
 // it is time to stop.
 func (l *load) push(c *client, r *rand.Rand, answers *ahead) bool {
 	l.await(func() bool {
-		return l.backlog < maxBacklog && (l.large == largeLight || l.backlog < maxBacklogHeavy) || l.pushing.Err() != nil
+		return l.backlog < maxBacklog && (l.large == largeLight || l.backlog < maxBacklogHeavy) ||
+			l.pushing.Err() != nil
 	})
 	if l.pushing.Err() != nil || !l.due() {
 		return false
@@ -357,7 +365,8 @@ func (l *load) push(c *client, r *rand.Rand, answers *ahead) bool {
 		p = newPushOf(r, n, planAck, large)
 	}
 	l.rec.add(event{what: evPush, conn: c.conn, n: n, queue: p.queue, plan: p.plan, delay: p.delay.Milliseconds()})
-	code, body, ok := l.call(c, evPush, link.Request(nil, link.Push).String(p.queue).String(p.payload).Int(int64(p.delay/time.Second)))
+	code, body, ok := l.call(c, evPush,
+		link.Request(nil, link.Push).String(p.queue).String(p.payload).Int(int64(p.delay/time.Second)))
 	job := "-"
 	var answer struct{ ID, Message string }
 	if ok && json.Unmarshal(body, &answer) == nil && code == 1 {

@@ -41,7 +41,8 @@ func TestManyTaggedJobs(t *testing.T) {
 		stop()
 		pushing.Wait()
 		t.Logf("jobs=%d what=%s p50-us=%d p99-us=%d pushes=%d push-p99-us=%d push-max-us=%d",
-			jobs, what, quantile(took, .5), quantile(took, .99), len(pushes), quantile(pushes, .99), quantile(pushes, 1))
+			jobs, what, quantile(took, .5), quantile(took, .99), len(pushes), quantile(pushes,
+				.99), quantile(pushes, 1))
 	}
 	ask := func(method, path, body, want string) {
 		if _, answer := n.ask(method, "/api/v1/queues/"+queueNow+"/jobs"+path, body); !strings.Contains(answer, want) {
@@ -72,7 +73,8 @@ func (n *node) pushTagged(jobs int) []string {
 			for call := first; call < len(ids); call += callers {
 				field := fmt.Appendf(binary.LittleEndian.AppendUint32(nil, 256), "shop-%-251d", call%10)
 				options := fmt.Sprintf(`{"priority":%d,"tags":["user:%d","shop:%d"]}`, rand.IntN(10), call, call%10)
-				_, body := k.call(link.Request(nil, link.PushMany).String(queueNow).Bytes(bytes.Repeat(field, perCall)).String(options))
+				_, body := k.call(link.Request(nil, link.PushMany).String(queueNow).Bytes(bytes.Repeat(field,
+					perCall)).String(options))
 
 				var answer struct{ IDs []string }
 				if json.Unmarshal(body, &answer) != nil || len(answer.IDs) != perCall {

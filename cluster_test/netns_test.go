@@ -121,7 +121,8 @@ func newLAN(t *testing.T, hosts int) *lan {
 	for i := range hosts {
 		h := space()
 		l.hosts, l.addrs = append(l.hosts, h), append(l.addrs, "")
-		l.must(h.ip(fmt.Sprintf("link add eth0 address %s type veth peer name v%d netns /proc/%d/fd/%d", hardware(i), i, os.Getpid(), l.hub.file.Fd())))
+		l.must(h.ip(fmt.Sprintf("link add eth0 address %s type veth peer name v%d netns /proc/%d/fd/%d",
+			hardware(i), i, os.Getpid(), l.hub.file.Fd())))
 		l.must(l.hub.ip(fmt.Sprintf("link set v%d master br0 up", i)))
 		l.must(h.ip("link set eth0 up"))
 		l.move(i, fmt.Sprintf("10.83.0.%d", i+1))

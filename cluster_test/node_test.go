@@ -51,7 +51,8 @@ func build(t *testing.T, tags string) string {
 		builds.dir, builds.path = dir, map[string]string{}
 	}
 	path := filepath.Join(builds.dir, "pogod"+tags)
-	cmd := exec.CommandContext(t.Context(), "go", "build", "-tags", "netgo,osusergo,"+tags, "-o", path, "pogod") // what make build has compiled is used
+	// what make build has compiled is used
+	cmd := exec.CommandContext(t.Context(), "go", "build", "-tags", "netgo,osusergo,"+tags, "-o", path, "pogod")
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("build the node: %v\n%s", err, out)
@@ -90,7 +91,9 @@ func newNode(t *testing.T, bin, dir string) *node {
 		t.Fatal(err)
 	}
 	n := &node{t: t, bin: bin, dir: dir, home: home}
-	n.http = &http.Client{Transport: &http.Transport{DisableKeepAlives: true, DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
+	n.http = &http.Client{Transport: &http.Transport{DisableKeepAlives: true, DialContext: func(
+		ctx context.Context, _, _ string,
+	) (net.Conn, error) {
 		return new(net.Dialer).DialContext(ctx, "unix", n.own())
 	}}}
 	if dir == "" {
@@ -155,13 +158,15 @@ func (n *node) configure() error {
 		}
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "[node]\ndata_dir = %q\nsocket = %q\n%s\n[admin]\nlisten = %q\n", n.dir, n.socket(), n.settings, n.admin)
+	fmt.Fprintf(&b, "[node]\ndata_dir = %q\nsocket = %q\n%s\n[admin]\nlisten = %q\n",
+		n.dir, n.socket(), n.settings, n.admin)
 	if n.space != nil {
 		fmt.Fprintf(&b, "\n[cluster]\nlisten = %q\n", n.addr)
 	}
 	names := make([]string, 0, len(queueRules))
 	for name, r := range queueRules {
-		names = append(names, fmt.Sprintf("\n[queue.%s]\nmax_attempts = %d\nvisibility_timeout = %q\n%s\n", name, r.maxAttempts, r.timeout, r.settings))
+		names = append(names, fmt.Sprintf("\n[queue.%s]\nmax_attempts = %d\nvisibility_timeout = %q\n%s\n",
+			name, r.maxAttempts, r.timeout, r.settings))
 	}
 	slices.Sort(names)
 	b.WriteString(strings.Join(names, ""))
@@ -199,7 +204,8 @@ func (n *node) start() {
 // command is pogod with the node's configuration and environment.
 func (n *node) command(args ...string) *exec.Cmd {
 	cmd := exec.Command(n.bin, append(args, "--config", n.config())...)
-	cmd.Env = append(slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "POGOD_") }), n.env...)
+	cmd.Env = append(slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "POGOD_") }),
+		n.env...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	cmd.WaitDelay = time.Second
 	return cmd
@@ -347,7 +353,8 @@ func (n *node) showLog() {
 		return
 	}
 	lines := slices.DeleteFunc(strings.Split(strings.TrimRight(string(b), "\n"), "\n"), func(line string) bool {
-		return strings.Contains(line, "a job was released") || strings.Contains(line, "an attempt timed out") // as the load wants it
+		// as the load wants it
+		return strings.Contains(line, "a job was released") || strings.Contains(line, "an attempt timed out")
 	})
 	const show = 60
 	n.t.Logf("the last lines of the node's log:\n%s", strings.Join(lines[max(0, len(lines)-show):], "\n"))

@@ -119,10 +119,12 @@ func (n *node) status() (map[string]queueStatus, error) {
 		all[q.Queue] = q
 		// A job is in one place and was counted once.
 		if q.Enqueued != q.Acked+q.FailedTotal+q.Deleted+q.waiting() {
-			n.disagree("queue %s has taken %d jobs, and acked %d, failed %d, deleted %d, waiting %d do not make that", q.Queue, q.Enqueued, q.Acked, q.FailedTotal, q.Deleted, q.waiting())
+			n.disagree("queue %s has taken %d jobs, and acked %d, failed %d, deleted %d, waiting %d do not make that",
+				q.Queue, q.Enqueued, q.Acked, q.FailedTotal, q.Deleted, q.waiting())
 		}
 		if q.FailedTotal != q.Failed+q.Purged+q.Retried+q.Trimmed {
-			n.disagree("in queue %s %d jobs have failed, and %d that are there, %d purged, %d retried, %d trimmed do not make that", q.Queue, q.FailedTotal, q.Failed, q.Purged, q.Retried, q.Trimmed)
+			n.disagree("in queue %s %d jobs have failed, and %d that are there, %d purged, %d retried, "+
+				"%d trimmed do not make that", q.Queue, q.FailedTotal, q.Failed, q.Purged, q.Retried, q.Trimmed)
 		}
 		if min(q.Pending, q.Delayed, q.Reserved, q.Failed) < 0 {
 			n.disagree("a gauge of queue %s is negative: %+v", q.Queue, q)

@@ -76,7 +76,8 @@ func TestAnOlderCopyOfADataDirectoryIsRefused(t *testing.T) {
 		f.old.start()
 		f.old.refuses("may be an older copy of the node's data directory")
 	}
-	if found, code := doctor(t, f.old.command("doctor")); code != 1 || !strings.Contains(found, "problem: data directory: this may be an older copy") {
+	if found, code := doctor(t, f.old.command("doctor")); code != 1 ||
+		!strings.Contains(found, "problem: data directory: this may be an older copy") {
 		t.Errorf("%d: %s", code, found)
 	}
 	if f.leads() >= 0 {
@@ -110,7 +111,8 @@ func TestMembersFindAnOlderCopy(t *testing.T) {
 	if f.leads() >= 0 {
 		t.Error("it has voted")
 	}
-	if out := f.old.refused("cluster", "moved"); strings.Contains(out, "moved`") { // insisted on, it and the one that was away would lose the jobs
+	// insisted on, it and the one that was away would lose the jobs
+	if out := f.old.refused("cluster", "moved"); strings.Contains(out, "moved`") {
 		t.Error(out)
 	}
 	f.old.start()
@@ -151,7 +153,8 @@ func TestTheOnlyCopyIsKept(t *testing.T) {
 	if out := f.has.refused("cluster", "moved"); !strings.Contains(out, "pogod cluster recover") {
 		t.Error(out)
 	}
-	if out := f.has.run("cluster", "recover", "--yes"); !strings.Contains(out, "leave them and their data as they are") {
+	if out := f.has.run("cluster", "recover", "--yes"); !strings.Contains(out,
+		"leave them and their data as they are") {
 		t.Error(out)
 	}
 	f.has.up()

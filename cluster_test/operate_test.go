@@ -29,6 +29,8 @@ func (n *node) figures(queue string) queueStatus {
 
 // TestQueueOperations does to the queues of a real node what an operator does, with the
 // command line.
+//
+// It is long because it is one scenario, whose steps build on each other.
 func TestQueueOperations(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
@@ -46,16 +48,19 @@ func TestQueueOperations(t *testing.T) {
 	if d := worker.next(); d.Payload != "other" || worker.ack(d) != 1 {
 		t.Errorf("%+v", d)
 	}
-	if out := n.done("show", queueNow); !strings.Contains(out, "now (paused: no job is handed out)") || !strings.Contains(out, "1 ready") {
+	if out := n.done("show", queueNow); !strings.Contains(out, "now (paused: no job is handed out)") ||
+		!strings.Contains(out, "1 ready") {
 		t.Error(out)
 	}
 	if out := n.done("ls"); !strings.Contains(out, "now (paused)") {
 		t.Error(out)
 	}
-	if _, body := n.ask("GET", "/metrics", ""); !strings.Contains(body, `pogod_cluster_queue_paused{queue="now"} 1`) || !strings.Contains(body, `pogod_cluster_queue_paused{queue="later"} 0`) {
+	if _, body := n.ask("GET", "/metrics", ""); !strings.Contains(body, `pogod_cluster_queue_paused{queue="now"} 1`) ||
+		!strings.Contains(body, `pogod_cluster_queue_paused{queue="later"} 0`) {
 		t.Error(body)
 	}
-	if code, _, errs := n.queueCommand("", "drain", queueNow); code != 1 || !strings.Contains(errs, "is paused and does not get empty") {
+	if code, _, errs := n.queueCommand("", "drain", queueNow); code != 1 ||
+		!strings.Contains(errs, "is paused and does not get empty") {
 		t.Errorf("%d %s", code, errs)
 	}
 	n.done("resume", queueNow)
@@ -88,13 +93,15 @@ func TestQueueOperations(t *testing.T) {
 	if out := n.done("peek", queueNow, "--state", "delayed"); !strings.Contains(out, "in 59m") {
 		t.Error(out)
 	}
-	if out := n.done("peek", queueNow, "--state", "reserved"); !strings.Contains(out, running.Job) || !strings.Contains(out, "by "+workerExt) {
+	if out := n.done("peek", queueNow, "--state", "reserved"); !strings.Contains(out, running.Job) ||
+		!strings.Contains(out, "by "+workerExt) {
 		t.Error(out)
 	}
 	if out := n.done("clear", queueNow); out != "1201 jobs deleted" {
 		t.Error(out)
 	}
-	if q := n.figures(queueNow); q.Pending != 0 || q.Delayed != 0 || q.Reserved != 1 || q.Failed != 1 || q.Deleted != 1201 {
+	if q := n.figures(queueNow); q.Pending != 0 || q.Delayed != 0 ||
+		q.Reserved != 1 || q.Failed != 1 || q.Deleted != 1201 {
 		t.Errorf("%+v", q)
 	}
 
@@ -109,7 +116,8 @@ func TestQueueOperations(t *testing.T) {
 	if code, _ := worker.call(link.Request(nil, link.Release).String(queueNow).String(running.ID).Int(0)); code != 1 {
 		t.Error(code)
 	}
-	if code, _, errs := n.queueCommand("", "delete", queueNow, running.Job); code != 1 || !strings.Contains(errs, "answers 404") {
+	if code, _, errs := n.queueCommand("", "delete", queueNow, running.Job); code != 1 ||
+		!strings.Contains(errs, "answers 404") {
 		t.Errorf("%d %s", code, errs)
 	}
 
@@ -117,7 +125,10 @@ func TestQueueOperations(t *testing.T) {
 	n.done("resume", queueNow)
 	n.done("push", queueNow, "times out")
 	worker.failNext("times out", "timed out after 5s")
-	for args, want := range map[string]string{"--before 1h": "0 failed jobs retried", "--error Timed": "0 failed jobs retried", "--error timed": "1 failed job retried"} {
+	for args, want := range map[string]string{
+		"--before 1h": "0 failed jobs retried", "--error Timed": "0 failed jobs retried",
+		"--error timed": "1 failed job retried",
+	} {
 		if out := n.done(append([]string{"retry", queueNow, "--all"}, strings.Fields(args)...)...); out != want {
 			t.Errorf("%s: %s", args, out)
 		}
@@ -129,7 +140,8 @@ func TestQueueOperations(t *testing.T) {
 	// Drain waits for the last one.
 	n.done("push", queueNow, "last")
 	last := worker.next()
-	if code, _, errs := n.queueCommand("", "drain", queueNow, "--timeout", "1s"); code != 1 || !strings.Contains(errs, "is not empty after 1s: 0 ready, 0 delayed, 1 reserved") {
+	if code, _, errs := n.queueCommand("", "drain", queueNow, "--timeout", "1s"); code != 1 ||
+		!strings.Contains(errs, "is not empty after 1s: 0 ready, 0 delayed, 1 reserved") {
 		t.Errorf("%d %s", code, errs)
 	}
 	drained := make(chan string, 1)
@@ -141,7 +153,8 @@ func TestQueueOperations(t *testing.T) {
 		t.Error(out)
 	}
 	q := n.figures(queueNow)
-	if q.Enqueued != q.Acked+q.FailedTotal+q.Deleted || q.FailedTotal != q.Failed+q.Purged+q.Retried || q.Retried != 1 || q.Deleted != 1203 {
+	if q.Enqueued != q.Acked+q.FailedTotal+q.Deleted || q.FailedTotal != q.Failed+q.Purged+q.Retried ||
+		q.Retried != 1 || q.Deleted != 1203 {
 		t.Errorf("%+v", q)
 	}
 	n.stop()
@@ -166,7 +179,8 @@ func TestPauseInACluster(t *testing.T) {
 					return
 				}
 				delivered <- &d
-				if code, _, err := k.c.Call(link.Request(nil, link.Ack).String(d.Queue).String(d.ID)); err != nil || code != 1 {
+				if code, _, err := k.c.Call(link.Request(nil, link.Ack).String(d.Queue).String(d.ID)); err != nil ||
+					code != 1 {
 					return
 				}
 			}

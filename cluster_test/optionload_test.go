@@ -156,7 +156,9 @@ func (l *optionLoad) workUnique(k *optionClient) {
 		return
 	}
 	holder, pushed := l.pushUnique(k)
-	ends := []link.Builder{settling(link.Ack, &d), settling(link.Fail, &d).String(""), settling(link.Release, &d).Int(0)}
+	ends := []link.Builder{
+		settling(link.Ack, &d), settling(link.Fail, &d).String(""), settling(link.Release, &d).Int(0),
+	}
 	if k.ask(ends[k.IntN(len(ends))], nil) && pushed && holder != d.Job {
 		l.violate(uniqueTwice, "job %s had the key while %s ran", holder, d.ID())
 	}
@@ -257,7 +259,9 @@ func (l *optionLoad) drain(k *optionClient) (empty bool) {
 func TestControlOptions(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
-	bugs := map[string]kind{"unique-freed-early": uniqueTwice, "starving-priority": overtaken, "expired-delivered": expiredRan}
+	bugs := map[string]kind{
+		"unique-freed-early": uniqueTwice, "starving-priority": overtaken, "expired-delivered": expiredRan,
+	}
 	for bug, want := range bugs {
 		t.Run(bug, func(t *testing.T) {
 			l := newCluster(t, build(t, "seeded"), func(n *node) {

@@ -135,7 +135,9 @@ func (h *history) acceptedAt() (at []int64) {
 // less what of it no two nodes could talk, with the faults of that time.
 func (h *history) longestGaps() (gap, quorate time.Duration, beside []string) {
 	at := h.acceptedAt()
-	none := during(h.faults, h.at, func(active []event) bool { return !slices.Contains(silentNodes(active, h.nodes), false) })
+	none := during(h.faults, h.at, func(active []event) bool {
+		return !slices.Contains(silentNodes(active, h.nodes), false)
+	})
 	var worst span
 	for i := 1; i < len(at); i++ {
 		d := at[i] - at[i-1]
@@ -152,11 +154,14 @@ func (h *history) longestGaps() (gap, quorate time.Duration, beside []string) {
 			continue
 		}
 		end := h.at
-		if i := slices.IndexFunc(h.faults, func(o event) bool { return o.what == evHeal && o.round == e.round }); i >= 0 {
+		if i := slices.IndexFunc(h.faults, func(o event) bool {
+			return o.what == evHeal && o.round == e.round
+		}); i >= 0 {
 			end = h.faults[i].at
 		}
 		if end >= worst.from {
-			beside = append(beside, fmt.Sprintf("%d %s %s from %s to %s", e.round, e.fault, e.where, micros(e.at-worst.from).Round(time.Millisecond), micros(end-worst.from).Round(time.Millisecond)))
+			beside = append(beside, fmt.Sprintf("%d %s %s from %s to %s", e.round, e.fault, e.where,
+				micros(e.at-worst.from).Round(time.Millisecond), micros(end-worst.from).Round(time.Millisecond)))
 		}
 	}
 	return gap, quorate, beside
@@ -170,7 +175,9 @@ func silentNodes(active []event, nodes int) []bool {
 			cut[w], cut[way{w.to, w.from}] = true, true // without answers, no way is of use
 		}
 		var node int
-		if n, _ := fmt.Sscan(e.where, &node); n == 1 && slices.Contains([]string{faultKill, faultPause, faultStop, faultDisk, faultFull, faultWipe, faultFlip}, e.fault) {
+		if n, _ := fmt.Sscan(e.where, &node); n == 1 && slices.Contains([]string{
+			faultKill, faultPause, faultStop, faultDisk, faultFull, faultWipe, faultFlip,
+		}, e.fault) {
 			down[node] = true
 		}
 	}
@@ -207,14 +214,27 @@ func TestSilences(t *testing.T) {
 		{"alone", "fault 1 1 alone 0>1,1>0,0>2,2>0\nheal 9 1", "[[{1 9}] [] []]"},
 		{"bridge", "fault 1 1 bridge 0>2,2>0\nheal 9 1", "[[{1 9}] [] [{1 9}]]"},
 		{"one way", "fault 1 1 oneway 1>2\nheal 9 1", "[[] [{1 9}] [{1 9}]]"},
-		{"no quorum, two killed", "fault 1 1 kill 0\nfault 3 2 kill 1\nheal 5 1\nheal 9 2", "[[{1 5}] [{3 9}] [{3 5}]]"},
-		{"no quorum, one killed and one paused", "fault 1 1 kill 0\nfault 3 2 pause 1\nheal 5 1\nheal 9 2", "[[{1 5}] [{3 9}] [{3 5}]]"},
-		{"no quorum, a pause in a partition", "fault 1 1 alone 0>1,1>0,0>2,2>0\nfault 3 2 pause 1\nheal 5 2\nheal 9 1", "[[{1 9}] [{3 5}] [{3 5}]]"},
-		{"soon again", "fault 1 1 pause 0\nheal 3 1\nfault 4 2 pause 0\nheal 6 2\nfault 9 3 pause 0\nheal 10 3", "[[{1 6} {9 10}] [] []]"},
+		{
+			"no quorum, two killed", "fault 1 1 kill 0\nfault 3 2 kill 1\nheal 5 1\nheal 9 2",
+			"[[{1 5}] [{3 9}] [{3 5}]]",
+		},
+		{
+			"no quorum, one killed and one paused", "fault 1 1 kill 0\nfault 3 2 pause 1\nheal 5 1\nheal 9 2",
+			"[[{1 5}] [{3 9}] [{3 5}]]",
+		},
+		{
+			"no quorum, a pause in a partition",
+			"fault 1 1 alone 0>1,1>0,0>2,2>0\nfault 3 2 pause 1\nheal 5 2\nheal 9 1", "[[{1 9}] [{3 5}] [{3 5}]]",
+		},
+		{
+			"soon again", "fault 1 1 pause 0\nheal 3 1\nfault 4 2 pause 0\nheal 6 2\nfault 9 3 pause 0\nheal 10 3",
+			"[[{1 6} {9 10}] [] []]",
+		},
 		{"never over", "fault 1 1 pause 0", "[[{1 20}] [] []]"},
 	} {
 		var faults []event
-		if err := readRecord(strings.NewReader(c.record), func(e event) error { faults = append(faults, e); return nil }); err != nil {
+		if err := readRecord(strings.NewReader(c.record),
+			func(e event) error { faults = append(faults, e); return nil }); err != nil {
 			t.Fatal(err)
 		}
 		for i := range faults {

@@ -42,8 +42,8 @@ type disk struct {
 // the data file.
 const diskSize = 2 << 30
 
-// newDisk makes a disk, with these options of mkfs.ext4, and mounts it. The test is skipped when that needs more rights,
-// tools or devices than there are.
+// newDisk makes a disk, with these options of mkfs.ext4, and mounts it. The test is skipped when that needs more
+// rights, tools or devices than there are.
 func newDisk(t *testing.T, options ...string) *disk {
 	t.Helper()
 	if os.Geteuid() != 0 {

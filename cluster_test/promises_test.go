@@ -316,7 +316,8 @@ func TestPushesWithoutAQuorumAreUnknownOrRefusedAfterPushTimeout(t *testing.T) {
 			c.nodes[i].start()
 		}
 		c.whole()
-		again := c.nodes[alone].caller(link.RoleTool, "test").mustPush(queueNow, "again") // behind all that its node still sends
+		// behind all that its node still sends
+		again := c.nodes[alone].caller(link.RoleTool, "test").mustPush(queueNow, "again")
 		count := map[string]int{}
 		got := c.takeAll()
 		if got["again"] != 1 {
@@ -407,7 +408,8 @@ func TestConsistentStatus(t *testing.T) {
 			c.lan.cut(way{alone, i})
 			c.lan.cut(way{i, alone})
 		}
-		until(t, func() bool { i := c.leads(); return i >= 0 && i != alone }, func() string { return "the others elect no leader" })
+		until(t, func() bool { i := c.leads(); return i >= 0 && i != alone },
+			func() string { return "the others elect no leader" })
 		callers[others[0]].mustPush(queueNow, "not seen by the one alone")
 		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
 		if doc, err := n.document(ctx, "?consistent=1"); err == nil {

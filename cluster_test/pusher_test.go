@@ -80,7 +80,10 @@ func startPusher(t *testing.T, hub, auth, key, user string, options map[string]a
 	if err != nil {
 		t.Fatal(err)
 	}
-	arg, _ := json.Marshal(map[string]any{"host": host, "port": port, "key": key, "auth": auth, "user": user, "options": options}) // of strings
+	// of strings
+	arg, _ := json.Marshal(map[string]any{
+		"host": host, "port": port, "key": key, "auth": auth, "user": user, "options": options,
+	})
 	cmd := exec.Command("node", "client.mjs", string(arg))
 	cmd.Dir = pusherFolder
 	cmd.Stderr = os.Stderr
@@ -170,7 +173,8 @@ func (p *pusher) subscribe(channel string) {
 // got waits for the very next thing, which is to be this event.
 func (p *pusher) got(channel, event, data string) {
 	p.t.Helper()
-	if h := p.next("an event"); h.What != "event" || h.Channel != channel || h.Event != event || string(h.Data) != data {
+	if h := p.next("an event"); h.What != "event" || h.Channel != channel ||
+		h.Event != event || string(h.Data) != data {
 		p.t.Errorf("%+v %s, want %s of %s with %s", h, h.Data, event, channel, data)
 	}
 }

@@ -98,6 +98,8 @@ func (n *node) failedPage(query string) (payloads, ids []string, next string) {
 }
 
 // TestQueueCommands does to a real node what a person does to a queue.
+//
+// It is long because it is one scenario, whose steps build on each other.
 func TestQueueCommands(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
@@ -105,7 +107,8 @@ func TestQueueCommands(t *testing.T) {
 	if err := n.configure(); err != nil {
 		t.Fatal(err)
 	}
-	if code, _, errs := n.queueCommand("", "push", queueNow, "a"); code != 3 || !strings.Contains(errs, "no node answers") {
+	if code, _, errs := n.queueCommand("", "push", queueNow, "a"); code != 3 ||
+		!strings.Contains(errs, "no node answers") {
 		t.Errorf("without a node: %d %s", code, errs)
 	}
 	n.up()
@@ -117,7 +120,8 @@ func TestQueueCommands(t *testing.T) {
 	if d := worker.next(); d.Payload != payload || d.Job != id || worker.ack(d) != 1 {
 		t.Errorf("%+v is not %s", d, id)
 	}
-	if code, out, errs := n.queueCommand("two\nlines\n", "push", queueNow, "-", "--json"); code != 0 || !strings.HasPrefix(out, `{"queue":"now","id":"`) {
+	if code, out, errs := n.queueCommand("two\nlines\n", "push", queueNow, "-", "--json"); code != 0 ||
+		!strings.HasPrefix(out, `{"queue":"now","id":"`) {
 		t.Errorf("%d %s%s", code, out, errs)
 	}
 	if d := worker.next(); d.Payload != "two\nlines\n" || worker.ack(d) != 1 {
@@ -133,7 +137,8 @@ func TestQueueCommands(t *testing.T) {
 	one, two := n.done("push", queueLate, "one"), n.done("push", queueLate, "two")
 	for range 2 {
 		out := n.done("peek", queueLate)
-		if at := strings.Index(out, one); strings.Count(out, "\n") != 2 || at < 0 || at > strings.Index(out, two) || !strings.HasSuffix(out, "two") {
+		if at := strings.Index(out, one); strings.Count(out, "\n") != 2 ||
+			at < 0 || at > strings.Index(out, two) || !strings.HasSuffix(out, "two") {
 			t.Error(out)
 		}
 	}
@@ -150,7 +155,8 @@ func TestQueueCommands(t *testing.T) {
 	if out := n.done("reasons", queueNow); !strings.Contains(out, "because of job 4") || strings.Count(out, "\n") != 1 {
 		t.Errorf("they failed for one reason: %s", out)
 	}
-	if _, body := n.ask("GET", "/metrics", ""); !strings.Contains(body, "pogod_job_wait_seconds_count{worker=\""+workerExt+"\"} 7\n") {
+	if _, body := n.ask("GET", "/metrics", ""); !strings.Contains(body,
+		"pogod_job_wait_seconds_count{worker=\""+workerExt+"\"} 7\n") {
 		t.Error("seven jobs have waited")
 	}
 	first, ids, next := n.failedPage("?limit=2")
@@ -159,16 +165,19 @@ func TestQueueCommands(t *testing.T) {
 	if got := fmt.Sprint(first, second, third, end); got != "[job 4 job 3] [job 2 job 1] [job 0]" {
 		t.Error(got)
 	}
-	if out := n.done("failed", queueNow, "--limit", "4"); strings.Count(out, "\n") != 5 || !strings.Contains(out, ids[0]) || !strings.Contains(out, "because of job 4") {
+	if out := n.done("failed", queueNow, "--limit", "4"); strings.Count(out, "\n") != 5 ||
+		!strings.Contains(out, ids[0]) || !strings.Contains(out, "because of job 4") {
 		t.Error(out)
 	}
 
 	// Retried ones are fresh jobs.
 	fresh := n.done("retry", queueNow, ids[0])
-	if d := worker.next(); d.Payload != "job 4" || d.Job != fresh || d.Attempts != 1 || fresh == ids[0] || worker.ack(d) != 1 {
+	if d := worker.next(); d.Payload != "job 4" || d.Job != fresh ||
+		d.Attempts != 1 || fresh == ids[0] || worker.ack(d) != 1 {
 		t.Errorf("%+v is not %s", d, fresh)
 	}
-	if code, _, errs := n.queueCommand("", "retry", queueNow, ids[0]); code != 1 || !strings.Contains(errs, "answers 404: queue now, job "+ids[0]+": there is no failed job") {
+	if code, _, errs := n.queueCommand("", "retry", queueNow, ids[0]); code != 1 ||
+		!strings.Contains(errs, "answers 404: queue now, job "+ids[0]+": there is no failed job") {
 		t.Errorf("retried again: %d %s", code, errs)
 	}
 	n.done("forget", queueNow, ids[1])
@@ -181,7 +190,8 @@ func TestQueueCommands(t *testing.T) {
 	if out := n.done("purge", queueNow); out != "3 failed jobs deleted" {
 		t.Error(out)
 	}
-	if out := n.done("show", queueNow); !strings.Contains(out, "0 ready, 0 delayed, 0 reserved, 0 failed\n") || !strings.Contains(out, " 8 failed\n") {
+	if out := n.done("show", queueNow); !strings.Contains(out, "0 ready, 0 delayed, 0 reserved, 0 failed\n") ||
+		!strings.Contains(out, " 8 failed\n") {
 		t.Error(out)
 	}
 	if out := n.done("ls"); strings.Count(out, "\n") != len(queueRules)+1 { // and default
@@ -209,7 +219,8 @@ func TestQueueCommands(t *testing.T) {
 		{"POST", "now/failed/1-1/retry", "", 404, "no failed job with this id"},
 		{"POST", "nowhere/failed/1-1/retry", "", 404, "is not declared"},
 	} {
-		if status, body := n.ask(c.method, "/api/v1/queues/"+c.path, c.body); status != c.status || !strings.Contains(body, c.want) {
+		if status, body := n.ask(c.method, "/api/v1/queues/"+c.path, c.body); status != c.status ||
+			!strings.Contains(body, c.want) {
 			t.Errorf("%s %s: %d %s", c.method, c.path, status, body)
 		}
 	}
@@ -254,7 +265,8 @@ func TestQueueCommandsWithoutAQuorum(t *testing.T) {
 		}
 	}
 	t.Logf("answers: %v", count)
-	if code, out, errs := n.queueCommand("", "push", queueNow, "c"); code != 1 || out != "" || !strings.Contains(errs, "answers 50") {
+	if code, out, errs := n.queueCommand("", "push", queueNow, "c"); code != 1 ||
+		out != "" || !strings.Contains(errs, "answers 50") {
 		t.Errorf("%d %s%s", code, out, errs)
 	}
 }

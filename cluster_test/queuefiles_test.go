@@ -37,7 +37,8 @@ func TestQueuesOfFilesThatChange(t *testing.T) {
 	change(b, add("\n[queue.sms]\n"))
 	change(old, same)
 	takes("after a reload of a node whose file is older", "sms", "a", http.StatusOK)
-	if out := old.run("config", "reload"); !strings.Contains(out, "[queue.sms] of the cluster are not as this node's configuration says") {
+	if out := old.run("config", "reload"); !strings.Contains(out,
+		"[queue.sms] of the cluster are not as this node's configuration says") {
 		t.Errorf("nobody is told that the files differ: %s", out)
 	}
 

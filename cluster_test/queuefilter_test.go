@@ -37,7 +37,8 @@ func TestJobsByFilter(t *testing.T) {
 	says("peek now --before 1h", "no ready job")
 
 	n.caller(link.RoleWorker, workerExt).failNext("first", "it broke")
-	says("show now "+id, `failed, .*priority 9, max_attempts 0, backoff \[1 60\] s, timeout 30 s, unique_key "k".*ext +failed +it broke`)
+	says("show now "+id,
+		`failed, .*priority 9, max_attempts 0, backoff \[1 60\] s, timeout 30 s, unique_key "k".*ext +failed +it broke`)
 	says("show now --json "+id, `"history":\[\{"attempt":1,`)
 	says("retry now --all --tag b", "^0 failed jobs retried")
 	says("retry now --all --text last", "^0 failed jobs retried")

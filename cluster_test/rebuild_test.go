@@ -96,7 +96,10 @@ func TestFollowerWipedUnderLoad(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
 	c := newShortLog(t)
-	l := c.startLoad(loadSpec{Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates, Outstanding: outstanding, Rate: pushRate})
+	l := c.startLoad(loadSpec{
+		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
+		Outstanding: outstanding, Rate: pushRate,
+	})
 	for round := 1; round <= envInt(t, "POGOD_WIPE_ROUNDS", 2); round++ {
 		i := (c.leader() + round) % 3
 		if i == c.leader() {

@@ -79,7 +79,8 @@ func (n *node) post(t *testing.T, queue, payload string) int {
 	if err != nil {
 		t.Fatal(err)
 	}
-	res, err := n.http.Post("http://"+n.admin+"/api/v1/queues/"+queue+"/jobs", "application/json", strings.NewReader(string(body)))
+	res, err := n.http.Post("http://"+n.admin+"/api/v1/queues/"+queue+"/jobs",
+		"application/json", strings.NewReader(string(body)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -89,24 +90,30 @@ func (n *node) post(t *testing.T, queue, payload string) int {
 
 // TestReconfigure changes the configuration of a running node: what can count at once does,
 // the rest is named until the node is started again, and what is wrong changes nothing.
+//
+// It is long because it is one scenario, whose steps build on each other.
 func TestReconfigure(t *testing.T) {
 	t.Parallel()
 	n := plainNode(t)
 	pid := n.cmd.Process.Pid
 
 	// Nothing has changed.
-	if applied, restart, err := n.reconfigured(t, func(s string) string { return s }); applied+restart != "" || err != nil {
+	if applied, restart, err := n.reconfigured(t, func(s string) string { return s }); applied+restart != "" ||
+		err != nil {
 		t.Error(applied, restart, err)
 	}
 	// Queues: one comes, a limit changes, what is not declared is refused.
 	if code := n.post(t, "fresh", "x"); code != http.StatusNotFound {
 		t.Errorf("a push to a queue that is not declared: %d", code)
 	}
-	applied, restart, err := n.reconfigured(t, func(s string) string { return s + "\n[queue.fresh]\nmax_payload_bytes = 10\n" })
+	applied, restart, err := n.reconfigured(t, func(s string) string {
+		return s + "\n[queue.fresh]\nmax_payload_bytes = 10\n"
+	})
 	if applied != "[queue.fresh]" || restart != "" || err != nil {
 		t.Error(applied, restart, err)
 	}
-	if small, large := n.post(t, "fresh", "x"), n.post(t, "fresh", strings.Repeat("x", 11)); small != http.StatusOK || large != http.StatusRequestEntityTooLarge {
+	if small, large := n.post(t, "fresh", "x"), n.post(t, "fresh", strings.Repeat("x", 11)); small != http.StatusOK ||
+		large != http.StatusRequestEntityTooLarge {
 		t.Errorf("pushes answer %d and %d", small, large)
 	}
 	if applied, _, err = n.reconfigured(t, func(s string) string {
@@ -118,7 +125,9 @@ func TestReconfigure(t *testing.T) {
 		t.Errorf("a push answers %d", code)
 	}
 	// One that goes keeps its jobs and takes no pushes.
-	if applied, _, err = n.reconfigured(t, func(s string) string { return strings.Replace(s, "\n[queue.fresh]\nmax_payload_bytes = 20\n", "", 1) }); applied != "[queue.fresh]" || err != nil {
+	if applied, _, err = n.reconfigured(t, func(s string) string {
+		return strings.Replace(s, "\n[queue.fresh]\nmax_payload_bytes = 20\n", "", 1)
+	}); applied != "[queue.fresh]" || err != nil {
 		t.Error(applied, err)
 	}
 	doc, err := n.document(t.Context(), "")
@@ -128,7 +137,9 @@ func TestReconfigure(t *testing.T) {
 	if code, q := n.post(t, "fresh", "x"), doc.queue("fresh"); code != http.StatusNotFound || q.Pending != 2 {
 		t.Errorf("a push answers %d, %+v", code, q)
 	}
-	if applied, _, err = n.reconfigured(t, func(s string) string { return s + "\n[queue]\nauto_create = true\n" }); err != nil || applied != "[queue] auto_create" {
+	if applied, _, err = n.reconfigured(t, func(s string) string {
+		return s + "\n[queue]\nauto_create = true\n"
+	}); err != nil || applied != "[queue] auto_create" {
 		t.Error(applied, err)
 	}
 	if code := n.post(t, "made-by-a-push", "x"); code != http.StatusOK {
@@ -145,10 +156,12 @@ func TestReconfigure(t *testing.T) {
 		"push_timeout = \"1ms\"": "[node] push_timeout must be 100ms to 10m, not 1ms",
 	} {
 		_, _, err := n.reconfigured(t, inNode(wrong))
-		if err == nil || strings.Count(err.Error(), "\n") != 1 || !strings.Contains(err.Error(), "the configuration was not reloaded, the old one goes on") || !strings.Contains(err.Error(), want) {
+		if err == nil || strings.Count(err.Error(), "\n") != 1 || !strings.Contains(err.Error(),
+			"the configuration was not reloaded, the old one goes on") || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", wrong, err)
 		}
-		n.logged(t, "level=ERROR", "the configuration was not reloaded, the old one goes on", strings.ReplaceAll(want, `"`, `\"`))
+		n.logged(t, "level=ERROR", "the configuration was not reloaded, the old one goes on",
+			strings.ReplaceAll(want, `"`, `\"`))
 		if err := os.WriteFile(n.config(), good, 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -157,7 +170,8 @@ func TestReconfigure(t *testing.T) {
 	// What needs a restart is named, in status too, until it is changed back.
 	admin := n.admin
 	moved := func(s string) string {
-		return strings.Replace(strings.Replace(s, admin, "127.0.0.1:1", 1), "[node]\n", "[node]\nlog_format = \"json\"\n", 1) + "\n[cluster]\njoin = [\"other:8083\"]\n"
+		return strings.Replace(strings.Replace(s, admin, "127.0.0.1:1", 1), "[node]\n",
+			"[node]\nlog_format = \"json\"\n", 1) + "\n[cluster]\njoin = [\"other:8083\"]\n"
 	}
 	text, err := os.ReadFile(n.config())
 	if err != nil {
@@ -167,16 +181,19 @@ func TestReconfigure(t *testing.T) {
 		t.Fatal(err)
 	}
 	out, err := exec.Command(n.bin, "config", "reload", "--admin", n.own()).CombinedOutput()
-	if want := "applied       [node] log_format\nneeds restart [admin] listen\nneeds restart [cluster] join\n"; err != nil || string(out) != want {
+	if want := "applied       [node] log_format\nneeds restart [admin] listen\nneeds restart [cluster] join\n"; err !=
+		nil || string(out) != want {
 		t.Errorf("%v\n%swant\n%s", err, out, want)
 	}
 	var record struct{ Msg, Applied string }
 	line := n.logged(t, `"needs_restart":"[admin] listen, [cluster] join"`)
-	if err := json.Unmarshal([]byte(line), &record); err != nil || record.Msg != "the configuration was reloaded" || record.Applied != "[node] log_format" {
+	if err := json.Unmarshal([]byte(line), &record); err != nil ||
+		record.Msg != "the configuration was reloaded" || record.Applied != "[node] log_format" {
 		t.Error(line, err)
 	}
 	out, err = exec.Command(n.bin, "status", "--admin", n.own()).CombinedOutput()
-	if err != nil || !strings.Contains(string(out), "\nrestart  for [admin] listen, [cluster] join: the configuration has changed\n") {
+	if err != nil || !strings.Contains(string(out), "\nrestart  for [admin] listen, [cluster] join: "+
+		"the configuration has changed\n") {
 		t.Errorf("%v\n%s", err, out)
 	}
 	if err := os.WriteFile(n.config(), text, 0o600); err != nil {
@@ -202,8 +219,10 @@ func TestReconfigure(t *testing.T) {
 	}
 
 	// Mode, level and the time to leave.
-	if applied, _, err = n.reconfigured(t, inNode("mode = \"development\"\nlog_level = \"error\"\nshutdown_timeout = \"7s\"")); err != nil ||
-		applied != "[node] log_level, [node] mode, [node] shutdown_timeout, [web] access_log, [[worker]] \"ext\" processes, [[worker]] \"ext-late\" processes" {
+	if applied, _, err = n.reconfigured(t,
+		inNode("mode = \"development\"\nlog_level = \"error\"\nshutdown_timeout = \"7s\"")); err != nil ||
+		applied != "[node] log_level, [node] mode, [node] shutdown_timeout, [web] access_log, "+
+			"[[worker]] \"ext\" processes, [[worker]] \"ext-late\" processes" {
 		t.Error(applied, err)
 	}
 	body, err := n.get(t.Context(), "/status")
@@ -221,7 +240,8 @@ func TestReconfigure(t *testing.T) {
 	if err != nil || len(after) != len(before) {
 		t.Errorf("the log takes more than errors: %s %v", after[len(before):], err)
 	}
-	if _, _, err = n.reconfigured(t, func(s string) string { return strings.Replace(s, "log_level = \"error\"\n", "", 1) }); err != nil {
+	if _, _, err = n.reconfigured(t,
+		func(s string) string { return strings.Replace(s, "log_level = \"error\"\n", "", 1) }); err != nil {
 		t.Error(err)
 	}
 	if n.cmd.Process.Pid != pid {

@@ -37,11 +37,13 @@ type event struct {
 	verb     string // ack, release or fail
 	call     string // push, next, ack, ...; idle: none was outstanding
 	node     int    // of a dial and a cut
-	round    int    // 0: a cut while the node started; of a dial: how many cuts of the node there were when it began; of a fault: its number
-	calls    int    // outstanding at the cut
-	pushes   int    // of these
-	fault    string // see faultKill and the others
-	where    string // the node that it strikes, or the ways that it cuts
+	// 0: a cut while the node started; of a dial: how many cuts of the node there were when it began; of a fault: its
+	// number
+	round  int
+	calls  int    // outstanding at the cut
+	pushes int    // of these
+	fault  string // see faultKill and the others
+	where  string // the node that it strikes, or the ways that it cuts
 }
 
 // What is recorded, in the order in which it happened to the load.

@@ -22,7 +22,10 @@ func TestClusterReplacingANode(t *testing.T) {
 	}
 	c.whole()
 	first, second := c.nodes[0], c.nodes[1]
-	l := c.startLoad(loadSpec{Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates, Outstanding: outstanding, Rate: pushRate})
+	l := c.startLoad(loadSpec{
+		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
+		Outstanding: outstanding, Rate: pushRate,
+	})
 	c.add(bin, 3, nil)
 	c.whole()
 	former := first.id()
@@ -37,7 +40,8 @@ func TestClusterReplacingANode(t *testing.T) {
 		{"leave --yes 0123456789abcdef", "is no member"},
 		{"transfer 0123456789abcdef", "is no member"},
 	} {
-		if got := second.refused(append([]string{"cluster"}, strings.Fields(refused.args)...)...); !strings.Contains(got, refused.want) {
+		if got := second.refused(append([]string{"cluster"},
+			strings.Fields(refused.args)...)...); !strings.Contains(got, refused.want) {
 			t.Errorf("%s: %q", refused.args, got)
 		}
 	}

@@ -16,7 +16,10 @@ func TestClusterRollingRestart(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
 	c := newCluster(t, build(t, ""), nil)
-	l := c.startLoad(loadSpec{Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates, Outstanding: outstanding, Rate: pushRate})
+	l := c.startLoad(loadSpec{
+		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
+		Outstanding: outstanding, Rate: pushRate,
+	})
 	term := c.term()
 	var took []time.Duration
 	round, leaders := 0, 0
@@ -84,8 +87,10 @@ func (c *cluster) unharmed(l *loader) *report {
 func (r *report) unhurt(t *testing.T) {
 	t.Helper()
 	for what, n := range map[string]int{
-		"pushes of unknown outcome": r.unknown, "pushes withdrawn": r.withdrawn, "acks of unknown outcome": r.ackedMaybe,
-		"repeats after a lost connection": r.repeats["node killed"], "repeats after a lost session": r.repeats["session ended"],
+		"pushes of unknown outcome": r.unknown, "pushes withdrawn": r.withdrawn,
+		"acks of unknown outcome":          r.ackedMaybe,
+		"repeats after a lost connection":  r.repeats["node killed"],
+		"repeats after a lost session":     r.repeats["session ended"],
 		"repeats after an unknown outcome": r.repeats["unknown outcome"],
 	} {
 		if n > 0 {

@@ -83,7 +83,8 @@ func TestCommandsOnSchedule(t *testing.T) {
 			t.Errorf("%s: %q, want %q", name, got, want)
 		}
 	}
-	eventually(t, "the children of a command end with it", func() bool { return !locked(filepath.Join(n.home, "deaf")) })
+	eventually(t, "the children of a command end with it",
+		func() bool { return !locked(filepath.Join(n.home, "deaf")) })
 
 	job := strings.TrimSpace(n.run("cron", "run", "pushes"))
 	out := n.run("queue", "show", "default", job, "--json")

@@ -142,7 +142,8 @@ func schedule(name, keys string) string {
 func eachSecond() string {
 	var b strings.Builder
 	for i := range schedules {
-		fmt.Fprintf(&b, "\n[[schedule]]\nname = \"s%d\"\nevery = \"1s\"\nqueue = %q\npayload = \"s%d {{slot}}\"\ncatch_up = \"all\"\n", i, scheduled, i)
+		fmt.Fprintf(&b, "\n[[schedule]]\nname = \"s%d\"\nevery = \"1s\"\nqueue = %q\npayload = \"s%d {{slot}}\"\n"+
+			"catch_up = \"all\"\n", i, scheduled, i)
 	}
 	return b.String()
 }
@@ -212,7 +213,8 @@ func (n *node) firedSlots(t *testing.T) (slots map[string][]int64, late []time.D
 func TestCronCommands(t *testing.T) {
 	notTwice(t)
 	n := newNode(t, build(t, ""), "")
-	const yearly, often = "\n[[schedule]]\nname = \"report\"\ncron = \"0 9 1 1 *\"\ntimezone = \"Europe/Lisbon\"\nqueue = \"ticks\"\npayload = \"report\"\n",
+	const yearly, often = "\n[[schedule]]\nname = \"report\"\ncron = \"0 9 1 1 *\"\ntimezone = \"Europe/Lisbon\"\n" +
+		"queue = \"ticks\"\npayload = \"report\"\n",
 		"\n[[schedule]]\nname = \"often\"\nevery = \"1s\"\nqueue = \"often\"\n"
 	n.php = yearly
 	n.up()
@@ -234,7 +236,8 @@ func TestCronCommands(t *testing.T) {
 	}
 
 	// One more, by a reload, which is paused and stays so.
-	if applied, _, err := n.reconfigured(t, func(text string) string { return text + often }); err != nil || applied != `[queue.often], [[schedule]] "often"` {
+	if applied, _, err := n.reconfigured(t, func(text string) string { return text + often }); err != nil ||
+		applied != `[queue.often], [[schedule]] "often"` {
 		t.Fatal(applied, err)
 	}
 	n.php += often
@@ -253,7 +256,8 @@ func TestCronCommands(t *testing.T) {
 	until(t, func() bool { return fired("often") > before }, func() string { return "it does not fire again" })
 
 	// And it is withdrawn.
-	if _, _, err := n.reconfigured(t, func(text string) string { return strings.Replace(text, often, "", 1) }); err != nil {
+	if _, _, err := n.reconfigured(t,
+		func(text string) string { return strings.Replace(text, often, "", 1) }); err != nil {
 		t.Fatal(err)
 	}
 	if all := n.schedules(t); len(all) != 1 || all[0].Name != "report" {

@@ -19,7 +19,10 @@ func TestASlowDiskIsToldAndStartsNoElection(t *testing.T) {
 	t.Parallel()
 	notTwice(t)
 	c, disks := onFaultyDisks(t)
-	l := c.startLoad(loadSpec{Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates, Outstanding: outstanding, Rate: pushRate})
+	l := c.startLoad(loadSpec{
+		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
+		Outstanding: outstanding, Rate: pushRate,
+	})
 	term := c.term()
 	delays := []time.Duration{200 * time.Millisecond}
 	if os.Getenv("POGOD_SLOW_DISKS") == "all" {
@@ -36,7 +39,8 @@ func TestASlowDiskIsToldAndStartsNoElection(t *testing.T) {
 			note := ""
 			until(t, func() bool {
 				doc, err := c.nodes[i].document(t.Context(), "")
-				if at := slices.IndexFunc(doc.notes(), func(s string) bool { return strings.HasPrefix(s, "the disk is slow: ") }); err == nil && at >= 0 {
+				if at := slices.IndexFunc(doc.notes(),
+					func(s string) bool { return strings.HasPrefix(s, "the disk is slow: ") }); err == nil && at >= 0 {
 					note = doc.Notes[at]
 				}
 				return note != ""

@@ -109,13 +109,19 @@ func TestPushesAreRefusedBelowTheFloorOfFreeSpace(t *testing.T) {
 	t.Parallel()
 	notTwice(t)
 	c, disks := onSmallDisks(t, smallFloor)
-	l := c.startLoad(loadSpec{Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates, Outstanding: outstanding, Rate: pushRate})
+	l := c.startLoad(loadSpec{
+		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
+		Outstanding: outstanding, Rate: pushRate,
+	})
 	leader := c.leader()
 	other := (leader + 1) % 3
-	until(t, func() bool { return c.nodes[leader].enqueued() > 2*pushRate }, func() string { return "the load does not run" })
+	until(t, func() bool { return c.nodes[leader].enqueued() > 2*pushRate },
+		func() string { return "the load does not run" })
 	for i, d := range disks {
 		d.fill(smallFloor - 1<<20)
-		until(t, func() bool { low, _ := c.nodes[i].low(); return low }, func() string { return fmt.Sprintf("node %d does not see it", i) })
+		until(t, func() bool { low, _ := c.nodes[i].low(); return low }, func() string {
+			return fmt.Sprintf("node %d does not see it", i)
+		})
 	}
 	for _, i := range []int{leader, other} {
 		a := c.nodes[i].caller(link.RoleTool, "test").push(queueNow, "too much")
@@ -125,7 +131,8 @@ func TestPushesAreRefusedBelowTheFloorOfFreeSpace(t *testing.T) {
 			}
 		}
 	}
-	until(t, func() bool { _, note := c.nodes[c.leader()].low(); return strings.HasSuffix(note, noteRefuses) }, func() string { return "the leader does not say that it refuses" })
+	until(t, func() bool { _, note := c.nodes[c.leader()].low(); return strings.HasSuffix(note, noteRefuses) },
+		func() string { return "the leader does not say that it refuses" })
 	until(t, func() bool {
 		ready, err := c.nodes[c.leader()].get(t.Context(), "/readyz")
 		return err == nil && strings.Contains(string(ready), noteRefuses)
@@ -137,16 +144,20 @@ func TestPushesAreRefusedBelowTheFloorOfFreeSpace(t *testing.T) {
 	for _, d := range disks {
 		d.empty()
 	}
-	until(t, func() bool { return c.nodes[leader].enqueued() > before }, func() string { return "no push is accepted though there is room" })
+	until(t, func() bool { return c.nodes[leader].enqueued() > before }, func() string {
+		return "no push is accepted though there is room"
+	})
 
 	leader = c.leader()
 	other = (leader + 1) % 3
 	disks[other].fill(smallFloor - 1<<20)
-	until(t, func() bool { low, _ := c.nodes[other].low(); return low }, func() string { return "the follower does not see it" })
+	until(t, func() bool { low, _ := c.nodes[other].low(); return low },
+		func() string { return "the follower does not see it" })
 	before = c.nodes[leader].enqueued()
 	until(t, func() bool {
 		_, note := c.nodes[other].low()
-		return c.leader() == other || strings.HasSuffix(note, noteLow) && c.nodes[leader].enqueued() > before+pushRate/10
+		return c.leader() == other || strings.HasSuffix(note, noteLow) &&
+			c.nodes[leader].enqueued() > before+pushRate/10
 	}, func() string { return "the follower does not say so, or pushes stop for its disk" })
 	disks[other].empty()
 	r, err := c.judge(l, nil)
@@ -159,13 +170,19 @@ func TestALeaderWithLittleRoomHandsOver(t *testing.T) {
 	t.Parallel()
 	notTwice(t)
 	c, disks := onSmallDisks(t, smallFloor)
-	l := c.startLoad(loadSpec{Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates, Outstanding: outstanding, Rate: pushRate})
+	l := c.startLoad(loadSpec{
+		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
+		Outstanding: outstanding, Rate: pushRate,
+	})
 	former := c.leader()
-	until(t, func() bool { return c.nodes[former].enqueued() > pushRate }, func() string { return "the load does not run" })
+	until(t, func() bool { return c.nodes[former].enqueued() > pushRate },
+		func() string { return "the load does not run" })
 	disks[former].fill(smallFloor + smallFloor/8)
-	until(t, func() bool { now := c.leads(); return now >= 0 && now != former }, func() string { return "the leader does not hand over" })
+	until(t, func() bool { now := c.leads(); return now >= 0 && now != former },
+		func() string { return "the leader does not hand over" })
 	before := c.nodes[former].enqueued()
-	until(t, func() bool { return c.nodes[former].enqueued() > before+pushRate }, func() string { return "pushes stop" })
+	until(t, func() bool { return c.nodes[former].enqueued() > before+pushRate },
+		func() string { return "pushes stop" })
 	if now := c.leader(); now == former {
 		t.Error("the node with little room leads again")
 	}

@@ -99,7 +99,8 @@ func (c *cluster) emptyVoter() string {
 		if err != nil {
 			continue
 		}
-		if at := slices.IndexFunc(doc.Raft.Members, func(m member) bool { return m.Voter && m.Address == c.nodes[i].addr }); at >= 0 {
+		if at := slices.IndexFunc(doc.Raft.Members,
+			func(m member) bool { return m.Voter && m.Address == c.nodes[i].addr }); at >= 0 {
 			return doc.Raft.Members[at].ID
 		}
 	}
@@ -144,7 +145,8 @@ func TestStreamsThatAreCutOff(t *testing.T) {
 		if err := sender.freeze(); err != nil {
 			t.Fatal(err)
 		}
-		until(t, func() bool { i := c.leads(); return i >= 0 && c.nodes[i] != sender }, func() string { return "nobody else leads" })
+		until(t, func() bool { i := c.leads(); return i >= 0 && c.nodes[i] != sender },
+			func() string { return "nobody else leads" })
 		sender.goOn()
 	})
 	c.same()
@@ -175,7 +177,8 @@ func (s *cutOff) run(name string, strike func(sender, receiver *node)) {
 				middle = d.Sending && d.Bytes < d.Total
 				return true
 			}
-			doc, err := receiver.document(t.Context(), "") // entries may have waited for it that the log does not have any more
+			// entries may have waited for it that the log does not have any more
+			doc, err := receiver.document(t.Context(), "")
 			return err == nil && (doc.Storage.Received > 0 || doc.Raft.Applied >= sender.lastEntry())
 		}, func() string { return name + ": no stream begins" })
 		if middle {

@@ -49,7 +49,8 @@ func TestStreamOfManyJobs(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Logf("jobs=%d file-bytes=%d start-to-received-s=%.2f pushes-before=%d p50-before-us=%d p99-before-us=%d pushes-during=%d p50-during-us=%d p99-during-us=%d max-during-us=%d",
+	t.Logf("jobs=%d file-bytes=%d start-to-received-s=%.2f pushes-before=%d p50-before-us=%d p99-before-us=%d "+
+		"pushes-during=%d p50-during-us=%d p99-during-us=%d max-during-us=%d",
 		jobs, doc.Storage.File, streamed.Seconds(), len(before), quantile(before, .5), quantile(before, .99),
 		len(during), quantile(during, .5), quantile(during, .99), quantile(during, 1))
 	c.whole()

@@ -64,7 +64,9 @@ func TestLeadersThatSucceedEachOther(t *testing.T) {
 	t.Parallel()
 	notTwice(t)
 	times := envInt(t, "POGOD_SUCCESSIONS", 3)
-	for name, h := range map[string]trouble{"a heartbeat in between": heartbeatInBetween, "entries that nobody else got": leftAlone} {
+	for name, h := range map[string]trouble{
+		"a heartbeat in between": heartbeatInBetween, "entries that nobody else got": leftAlone,
+	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := h.siege(t)
@@ -118,7 +120,10 @@ const calmRate = 50
 func (h trouble) siege(t *testing.T, env ...string) *siege {
 	t.Helper()
 	c, disks := newFrail(t, "", append(env, h.env...)...)
-	l := c.startLoad(loadSpec{Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates, Outstanding: outstanding, Rate: calmRate})
+	l := c.startLoad(loadSpec{
+		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
+		Outstanding: outstanding, Rate: calmRate,
+	})
 	return &siege{c: c, l: l, disks: disks, compare: compare(c.nodes)}
 }
 
@@ -130,7 +135,8 @@ func (s *siege) again(times int, h trouble) error {
 	ctx := s.c.t.Context()
 	for range times {
 		busy := len(s.compare.entries) + busyAgain
-		if err := s.watch(ctx, readyWithin, func() bool { return len(s.compare.entries) >= busy && s.leader() >= 0 }); err != nil {
+		if err := s.watch(ctx, readyWithin,
+			func() bool { return len(s.compare.entries) >= busy && s.leader() >= 0 }); err != nil {
 			return err
 		}
 		if s.leader() < 0 {

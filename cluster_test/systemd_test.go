@@ -95,7 +95,8 @@ func TestSystemd(t *testing.T) {
 		t.Fatal(err)
 	}
 	hangup()
-	m.await("READY=1", "STATUS=serving; the configuration was not reloaded, the old one goes on: .*unknown section \"nodes\".*")
+	m.await("READY=1", "STATUS=serving; the configuration was not reloaded, the old one goes on: "+
+		".*unknown section \"nodes\".*")
 	n.stop()
 	m.await("STOPPING=1", "EXTEND_TIMEOUT_USEC=67000000", "STATUS=leaving: .*")
 }
@@ -188,7 +189,10 @@ func TestUnitFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	bin := build(t, "")
-	for from, to := range map[string]string{"/usr/local/bin/pogod": bin, "User=pogod": "User=root", "Group=pogod": "Group=root"} { // what is on this machine
+	// what is on this machine
+	for from, to := range map[string]string{
+		"/usr/local/bin/pogod": bin, "User=pogod": "User=root", "Group=pogod": "Group=root",
+	} {
 		if !strings.Contains(string(text), from) {
 			t.Fatalf("it has no %s", from)
 		}
@@ -198,7 +202,8 @@ func TestUnitFile(t *testing.T) {
 	if err := os.WriteFile(path, text, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if out, err := exec.CommandContext(t.Context(), tool, "verify", "--man=no", path).CombinedOutput(); err != nil || len(out) > 0 {
+	if out, err := exec.CommandContext(t.Context(), tool, "verify", "--man=no", path).CombinedOutput(); err != nil ||
+		len(out) > 0 {
 		t.Errorf("%v\n%s", err, out)
 	}
 }

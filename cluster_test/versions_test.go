@@ -44,6 +44,8 @@ func (n *node) logs(texts ...string) bool {
 // last one under load, or, with POGOD_ROLLS set, all of them. Its command is held back until
 // the last one knows it, and used then. Nothing is lost, and there is no way back: an older
 // version starts no more, and cannot join.
+//
+// It is long because it is one scenario, whose steps build on each other.
 func TestVersionsSideBySide(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
@@ -57,7 +59,10 @@ func TestVersionsSideBySide(t *testing.T) {
 			n.start()
 		}
 		if l == nil && (i == 2 || os.Getenv("POGOD_ROLLS") != "") {
-			l = c.startLoad(loadSpec{Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates, Outstanding: outstanding, Rate: pushRate})
+			l = c.startLoad(loadSpec{
+				Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
+				Outstanding: outstanding, Rate: pushRate,
+			})
 		}
 		if l != nil {
 			c.restarted(l, i, i+1, newer)
@@ -67,11 +72,14 @@ func TestVersionsSideBySide(t *testing.T) {
 			c.whole()
 		}
 		eventually(t, "the newer one has asked", func() bool { return n.logs(probed) })
-		if i < 2 && !strings.Contains(string(must(n.get(t.Context(), "/readyz"))), "knows feature level 2, and the cluster has 1 until all members") {
+		if i < 2 && !strings.Contains(string(must(n.get(t.Context(), "/readyz"))),
+			"knows feature level 2, and the cluster has 1 until all members") {
 			t.Errorf("node %d does not say that something is held back", i)
 		}
-		if i < 2 && (n.level() != 1 || n.logs(probed, "done=true") || !n.logs(probed, "not all nodes of the cluster know this yet")) {
-			t.Fatalf("with %d newer nodes of three the level is %d, or the newer command was not held back", i+1, n.level())
+		if i < 2 && (n.level() != 1 || n.logs(probed, "done=true") ||
+			!n.logs(probed, "not all nodes of the cluster know this yet")) {
+			t.Fatalf("with %d newer nodes of three the level is %d, or the newer command was not held back",
+				i+1, n.level())
 		}
 	}
 	for i, n := range c.nodes {
@@ -87,7 +95,8 @@ func TestVersionsSideBySide(t *testing.T) {
 	n.stop()
 	n.env = nil
 	n.start()
-	n.refuses("a newer pogod was here: the cluster has feature level 2, and this version knows up to 1; start the newer one again")
+	n.refuses("a newer pogod was here: the cluster has feature level 2, and this version knows up to 1; " +
+		"start the newer one again")
 	n.env = []string{newerEnv}
 	n.start()
 	c.whole()
@@ -109,7 +118,8 @@ func TestVersionsSideBySide(t *testing.T) {
 		out, err = n.command("cluster", "join", c.nodes[0].addr, token).CombinedOutput()
 		return err
 	})
-	if err == nil || !strings.Contains(string(out), "its pogod knows feature level 1 and the cluster has level 2: run the newer pogod there") {
+	if err == nil || !strings.Contains(string(out), "its pogod knows feature level 1 and the cluster has level 2: "+
+		"run the newer pogod there") {
 		t.Errorf("%v: %s", err, out)
 	}
 }

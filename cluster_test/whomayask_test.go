@@ -22,6 +22,8 @@ var (
 // The commands of a node's own user reach it, of root, and of the group that its configuration
 // names. Others see figures, and neither a payload nor a token to join with, also by asking
 // the address that the web server's users can reach.
+//
+// It is long because it is one scenario, whose steps build on each other.
 func TestWhoMayAskANode(t *testing.T) {
 	if os.Geteuid() != 0 {
 		t.Skip("it takes root to run commands as others")
@@ -73,7 +75,8 @@ func TestWhoMayAskANode(t *testing.T) {
 	may := func(who *syscall.Credential, want bool) {
 		t.Helper()
 		out, code := as(who, "queue", "push", "mail", "a secret")
-		if want != (code == 0) || !want && !strings.Contains(out, "games may not use the node's socket "+n.own()+`: run this as nobody, as "sudo -u nobody pogod ..."`) {
+		if want != (code == 0) || !want && !strings.Contains(out,
+			"games may not use the node's socket "+n.own()+`: run this as nobody, as "sudo -u nobody pogod ..."`) {
 			t.Errorf("a push by user %d: %d %s", who.Uid, code, out)
 		}
 		if out, code := as(who, "status"); code != 0 || !strings.Contains(out, "mail") {
@@ -120,9 +123,11 @@ func TestWhoMayAskANode(t *testing.T) {
 		{[]string{"queue", "ls", "--data", n.dir}, 3, "there is no such socket"}, // its file says where it is
 		{[]string{"queue", "ls"}, 1, "say with --config or --data which node you mean"},
 	} {
-		cmd := exec.Command("setpriv", append([]string{"--reuid=nobody", "--regid=nogroup", "--clear-groups", n.bin}, c.args...)...)
+		cmd := exec.Command("setpriv",
+			append([]string{"--reuid=nobody", "--regid=nogroup", "--clear-groups", n.bin}, c.args...)...)
 		cmd.Dir = private
-		if out, _ := cmd.CombinedOutput(); cmd.ProcessState.ExitCode() != c.code || !strings.Contains(string(out), c.want) {
+		if out, _ := cmd.CombinedOutput(); cmd.ProcessState.ExitCode() != c.code ||
+			!strings.Contains(string(out), c.want) {
 			t.Errorf("%q in another's directory: %d %s", c.args, cmd.ProcessState.ExitCode(), out)
 		}
 	}

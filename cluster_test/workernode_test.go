@@ -12,6 +12,8 @@ import (
 // by way of the leader, and when it is killed its jobs go to the others. It counts in no
 // majority: with it and a voter dead the other two go on, and with two voters dead it helps
 // nobody. It cannot lead, and leaves as any node does.
+//
+// It is long because it is one scenario, whose steps build on each other.
 func TestClusterWorkerNode(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
@@ -27,7 +29,8 @@ func TestClusterWorkerNode(t *testing.T) {
 	if out := w.run("cluster", "members"); strings.Count(out, "  worker  ") != 1 || strings.Contains(out, "non-voter") {
 		t.Errorf("its members:\n%s", out)
 	}
-	if got := voters[1].refused("cluster", "transfer", w.id()); !strings.Contains(got, "has no vote, so it cannot lead") {
+	if got := voters[1].refused("cluster", "transfer", w.id()); !strings.Contains(got,
+		"has no vote, so it cannot lead") {
 		t.Error(got)
 	}
 

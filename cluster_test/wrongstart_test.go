@@ -89,6 +89,8 @@ func orNew(a *syscall.SysProcAttr) *syscall.SysProcAttr {
 
 // TestWrongConfiguration starts a node with each of many mistakes: it says which, in the
 // same words as pogod config check, and makes nothing.
+//
+// It is long because it lists many cases.
 func TestWrongConfiguration(t *testing.T) {
 	t.Parallel()
 	notTwice(t)
@@ -98,24 +100,63 @@ func TestWrongConfiguration(t *testing.T) {
 		args      []string
 		want      string // DIR is where the file is
 	}{
-		"unknown key":     {file: "[web]\nprocess = 4\n", want: "pogod.toml:2:1: unknown key \"process\" in [web]: did you mean \"processes\"?\n  2 | process = 4\n    | ^^^^^^^\n"},
-		"unknown section": {file: "[wep]\n", want: "pogod.toml:1:2: unknown section \"wep\": did you mean \"web\"?\n  1 | [wep]\n    |  ^^^\n"},
-		"wrong type":      {file: "[web]\nprocesses = \"4\"\n", want: "pogod.toml:2:13: [web] processes must be an integer without quotes, not a string\n  2 | processes = \"4\"\n    |             ^^^\n"},
+		"unknown key": {
+			file: "[web]\nprocess = 4\n", want: "pogod.toml:2:1: unknown key \"process\" in [web]: " +
+				"did you mean \"processes\"?\n  2 | process = 4\n    | ^^^^^^^\n",
+		},
+		"unknown section": {
+			file: "[wep]\n",
+			want: "pogod.toml:1:2: unknown section \"wep\": did you mean \"web\"?\n  1 | [wep]\n    |  ^^^\n",
+		},
+		"wrong type": {
+			file: "[web]\nprocesses = \"4\"\n", want: "pogod.toml:2:13: [web] processes must be an integer without " +
+				"quotes, not a string\n  2 | processes = \"4\"\n    |             ^^^\n",
+		},
 		"bad duration": {
 			file: "[node]\npush_timeout = \"10 s\"\n",
-			want: "pogod.toml:2:16: [node] push_timeout must be a duration, as \"90s\", \"1h30m\" or \"168h\", not \"10 s\": the units are ms, s, m and h\n  2 | push_timeout = \"10 s\"\n    |                ^^^^^^\n",
+			want: "pogod.toml:2:16: [node] push_timeout must be a duration, as \"90s\", \"1h30m\" or \"168h\", " +
+				"not \"10 s\": the units are ms, s, m and h\n  2 | push_timeout = \"10 s\"\n" +
+				"    |                ^^^^^^\n",
 		},
-		"no TOML":     {file: "[node]\nmode = production\n", want: "pogod.toml:2:8: this is not TOML: unexpected character U+0070 'p' at start of value: put text in quotes\n  2 | mode = production\n    |        ^\n"},
-		"variable":    {file: "[[worker]]\nenv = { A = \"${NOT_SET}\" }\n", want: "pogod.toml:2:14: the environment has no variable NOT_SET: set it, or write $${ where the text is to have ${\n  2 | env = { A = \"${NOT_SET}\" }\n    |              ^^^^^^^^^^\n"},
-		"environment": {env: "POGOD_LOG_LEVEL=warning", want: "the environment's POGOD_LOG_LEVEL must be \"debug\", \"info\", \"warn\" or \"error\", not \"warning\": did you mean \"warn\"?\n"},
-		"misspelt":    {env: "POGOD_WEB_LISTN=:80", want: "the environment's POGOD_WEB_LISTN is no variable that pogod knows: did you mean POGOD_WEB_LISTEN?\n"},
-		"open secret": {file: "[[websocket.app]]\nsecret_file = \"/etc/passwd\"\n", want: "pogod.toml:2:15: [[websocket.app]] secret_file must be a file that not everybody can read or write, but /etc/passwd has mode 0644: say chmod o= /etc/passwd\n  2 | secret_file = \"/etc/passwd\"\n    |               ^^^^^^^^^^^^^\n"},
+		"no TOML": {
+			file: "[node]\nmode = production\n",
+			want: "pogod.toml:2:8: this is not TOML: unexpected character U+0070 'p' at start of value: " +
+				"put text in quotes\n  2 | mode = production\n    |        ^\n",
+		},
+		"variable": {
+			file: "[[worker]]\nenv = { A = \"${NOT_SET}\" }\n",
+			want: "pogod.toml:2:14: the environment has no variable NOT_SET: set it, or write $${ where the text is " +
+				"to have ${\n  2 | env = { A = \"${NOT_SET}\" }\n    |              ^^^^^^^^^^\n",
+		},
+		"environment": {
+			env: "POGOD_LOG_LEVEL=warning", want: "the environment's POGOD_LOG_LEVEL must be \"debug\", \"info\", " +
+				"\"warn\" or \"error\", not \"warning\": did you mean \"warn\"?\n",
+		},
+		"misspelt": {
+			env: "POGOD_WEB_LISTN=:80", want: "the environment's POGOD_WEB_LISTN is no variable that pogod knows: " +
+				"did you mean POGOD_WEB_LISTEN?\n",
+		},
+		"open secret": {
+			file: "[[websocket.app]]\nsecret_file = \"/etc/passwd\"\n",
+			want: "pogod.toml:2:15: [[websocket.app]] secret_file must be a file that not everybody can read or " +
+				"write, but /etc/passwd has mode 0644: say chmod o= /etc/passwd\n" +
+				"  2 | secret_file = \"/etc/passwd\"\n    |               ^^^^^^^^^^^^^\n",
+		},
 		"wide admin": {
 			file: "[admin]\nlisten = \"0.0.0.0:8082\"\n",
-			want: "pogod.toml:2:10: [admin] listen is \"0.0.0.0:8082\", which others can reach: set [admin] tls and tokens (\"pogod admin token NAME\" makes a token), or take an address of this machine alone, as \"127.0.0.1:8082\"; --insecure does without\n  2 | listen = \"0.0.0.0:8082\"\n    |          ^^^^^^^^^^^^^^\n",
+			want: "pogod.toml:2:10: [admin] listen is \"0.0.0.0:8082\", which others can reach: " +
+				"set [admin] tls and tokens (\"pogod admin token NAME\" makes a token), " +
+				"or take an address of this machine alone, as \"127.0.0.1:8082\"; --insecure does without\n" +
+				"  2 | listen = \"0.0.0.0:8082\"\n    |          ^^^^^^^^^^^^^^\n",
 		},
-		"no file":       {args: []string{"--config", "nowhere.toml"}, want: "the configuration cannot be read: open DIR/nowhere.toml: no such file or directory: name a file that exists"},
-		"socket length": {args: []string{"--data", strings.Repeat("d", 120)}, want: "[node] socket must be at most 107 bytes, the longest path of a unix socket, but DIR/"},
+		"no file": {
+			args: []string{"--config", "nowhere.toml"}, want: "the configuration cannot be read: " +
+				"open DIR/nowhere.toml: no such file or directory: name a file that exists",
+		},
+		"socket length": {
+			args: []string{"--data", strings.Repeat("d", 120)},
+			want: "[node] socket must be at most 107 bytes, the longest path of a unix socket, but DIR/",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -132,7 +173,8 @@ func TestWrongConfiguration(t *testing.T) {
 				cmd.Env = []string{"PATH=" + os.Getenv("PATH"), c.env}
 				got := strings.ReplaceAll(turnedAway(t, cmd), dir, "DIR")
 				first, _, _ := strings.Cut(got, "\n")
-				if !strings.HasPrefix(got, "pogod: "+strings.TrimSuffix(c.want, "\n")) || strings.HasSuffix(c.want, "^\n") && got != "pogod: "+c.want || strings.Count(first, "pogod: ") != 1 {
+				if !strings.HasPrefix(got, "pogod: "+strings.TrimSuffix(c.want, "\n")) || strings.HasSuffix(c.want,
+					"^\n") && got != "pogod: "+c.want || strings.Count(first, "pogod: ") != 1 {
 					t.Errorf("%s says\n%swant\n%s", command, got, c.want)
 				}
 			}
@@ -143,6 +185,8 @@ func TestWrongConfiguration(t *testing.T) {
 
 // TestWrongSituation starts a node where it cannot be: it says why in one line, and changes
 // nothing that is stored.
+//
+// It is long because it lists many cases.
 func TestWrongSituation(t *testing.T) {
 	t.Parallel()
 	notTwice(t)
@@ -165,7 +209,9 @@ func TestWrongSituation(t *testing.T) {
 			}
 			held[name] = string(b)
 		}
-		line(t, turnedAway(t, n.command("serve")), fmt.Sprintf("the data directory is in use: %s belongs to the running pogod with process id %d; end that one first. A second node needs a data directory of its own: --data", n.dir, n.cmd.Process.Pid))
+		line(t, turnedAway(t, n.command("serve")), fmt.Sprintf("the data directory is in use: "+
+			"%s belongs to the running pogod with process id %d; end that one first. "+
+			"A second node needs a data directory of its own: --data", n.dir, n.cmd.Process.Pid))
 		for name, was := range held {
 			if b, err := os.ReadFile(filepath.Join(n.dir, name)); err != nil || string(b) != was {
 				t.Errorf("%s: %q, was %q (%v)", name, b, was, err)
@@ -187,7 +233,8 @@ func TestWrongSituation(t *testing.T) {
 		}
 		defer ln.Close()
 		before := contents(t, n.dir, "/lock")
-		line(t, turnedAway(t, n.command("serve")), fmt.Sprintf("[admin] listen = %q: listen tcp %[1]s: bind: address already in use; end what uses it, or choose another address", n.admin))
+		line(t, turnedAway(t, n.command("serve")), fmt.Sprintf("[admin] listen = %q: listen tcp %[1]s: bind: "+
+			"address already in use; end what uses it, or choose another address", n.admin))
 		unchanged(t, before, contents(t, n.dir, "/lock"))
 	})
 	t.Run("data of a newer pogod", func(t *testing.T) {
@@ -206,7 +253,9 @@ func TestWrongSituation(t *testing.T) {
 			t.Fatal(err)
 		}
 		before := contents(t, n.dir, "/lock")
-		line(t, turnedAway(t, n.command("serve")), fmt.Sprintf("open %s/state.db: storage: the data file was written by a newer pogod: format 1000, this one reads up to 1; run the pogod that wrote it, or name another data directory", n.dir))
+		line(t, turnedAway(t, n.command("serve")), fmt.Sprintf("open %s/state.db: storage: "+
+			"the data file was written by a newer pogod: format 1000, this one reads up to 1; "+
+			"run the pogod that wrote it, or name another data directory", n.dir))
 		unchanged(t, before, contents(t, n.dir, "/lock"))
 	})
 	t.Run("data directory is a file", func(t *testing.T) {
@@ -218,7 +267,9 @@ func TestWrongSituation(t *testing.T) {
 		before := contents(t, dir)
 		cmd := exec.Command(bin, "serve", "--data", "data")
 		cmd.Dir = dir
-		line(t, turnedAway(t, cmd), "make the data directory: mkdir "+dir+"/data: not a directory; it must be a directory that this user may write to: change its rights, or name another with --data or [node] data_dir")
+		line(t, turnedAway(t, cmd), "make the data directory: mkdir "+dir+"/data: not a directory; "+
+			"it must be a directory that this user may write to: "+
+			"change its rights, or name another with --data or [node] data_dir")
 		unchanged(t, before, contents(t, dir))
 	})
 	t.Run("not writable", func(t *testing.T) {
@@ -232,7 +283,8 @@ func TestWrongSituation(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		err = errors.Join(os.WriteFile(dir+"/program", program, 0o700), os.Chmod(dir+"/program", 0o755), os.Mkdir(dir+"/data", 0o755), os.Chmod(dir+"/data", 0o555), os.Chmod(dir, 0o555))
+		err = errors.Join(os.WriteFile(dir+"/program", program, 0o700), os.Chmod(dir+"/program", 0o755),
+			os.Mkdir(dir+"/data", 0o755), os.Chmod(dir+"/data", 0o555), os.Chmod(dir, 0o555))
 		if err != nil {
 			t.Fatal(err)
 		}

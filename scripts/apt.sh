@@ -13,7 +13,8 @@ os_field() {
 
 # missing PKG... prints those that are not installed.
 missing() {
-	comm -13 <(dpkg-query -W -f '${Package} ${db:Status-Status}\n' "$@" 2>/dev/null | sed -n 's/ installed$//p' | sort -u) \
+	comm -13 <(dpkg-query -W -f '${Package} ${db:Status-Status}\n' "$@" 2>/dev/null |
+		sed -n 's/ installed$//p' | sort -u) \
 		<(printf '%s\n' "$@" | sort -u)
 }
 
@@ -26,7 +27,8 @@ as_root() {
 	fi
 }
 
-# update_lists fetches the machine's package lists. A source that fails is no reason to stop: others may have what is needed.
+# update_lists fetches the machine's package lists. A source that fails is no reason to stop: others may have what
+# is needed.
 update_lists() {
 	as_root apt-get update --quiet || true
 }
@@ -55,7 +57,8 @@ need() {
 	finish
 }
 
-# install_packages PKG... fetches the machine's package lists only when apt does not know a package or cannot download it.
+# install_packages PKG... fetches the machine's package lists only when apt does not know a package or cannot
+# download it.
 install_packages() {
 	local install=(DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get install --yes --quiet
 		--no-install-recommends -o DPkg::Lock::Timeout=600 "$@")
@@ -107,8 +110,8 @@ keyring() {
 	die "the archive's keyring is missing: install the package $(os_field ID)-archive-keyring"
 }
 
-# private_root DIR "URI SUITE"... makes an apt root in DIR and fetches its lists. apt checks the archive's signatures as it
-# always does.
+# private_root DIR "URI SUITE"... makes an apt root in DIR and fetches its lists. apt checks the archive's
+# signatures as it always does.
 private_root() {
 	local dir=$1 key repository components=main
 	shift

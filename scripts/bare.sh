@@ -22,7 +22,8 @@ outside() { # SUITE [test]
 	trap clean_up EXIT
 	trap 'exit 130' INT
 	trap 'exit 143' TERM HUP
-	setpriv --pdeathsig KILL unshare --mount --pid --fork --kill-child --mount-proc "$here/bare.sh" --inside "$root" "$@" &
+	setpriv --pdeathsig KILL unshare --mount --pid --fork --kill-child --mount-proc \
+		"$here/bare.sh" --inside "$root" "$@" &
 	namespace=$!
 	wait "$namespace"
 }
@@ -87,7 +88,8 @@ way_in() {
 		PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "${settings[@]}")
 }
 
-# first_page SUITE START returns when make run has answered a request. Its ports are free ones, since the network is this machine's.
+# first_page SUITE START returns when make run has answered a request. Its ports are free ones, since the network
+# is this machine's.
 first_page() {
 	local log=$root/run.log run url='' answer
 	"${enter[@]}" POGOD_WEB_LISTEN=127.0.0.1:0 POGOD_ADMIN_LISTEN=127.0.0.1:0 make run > >(tee "$log") 2>&1 &

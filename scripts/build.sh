@@ -20,7 +20,8 @@ version=$1
 
 # link OUTPUT PACKAGE [--php] builds a program.
 link() {
-	"$here/env.sh" "${@:3}" go build -buildvcs=false -ldflags "-X main.version=$version -X main.phpBinary=$php" -o "$1" "$2"
+	"$here/env.sh" "${@:3}" go build -buildvcs=false \
+		-ldflags "-X main.version=$version -X main.phpBinary=$php" -o "$1" "$2"
 }
 
 need_certificates

@@ -14,7 +14,8 @@ wanted=26 # Go 1.26, as go.mod says
 
 # minor GO prints the minor version of a go command: 26 for go1.26.3, 0 when it cannot be told.
 minor() {
-	(cd / && GOTOOLCHAIN=local "$1" env GOVERSION 2>/dev/null) | sed -nE 's/^go1\.([0-9]+).*/\1/p' | grep . || printf '0\n'
+	(cd / && GOTOOLCHAIN=local "$1" env GOVERSION 2>/dev/null) |
+		sed -nE 's/^go1\.([0-9]+).*/\1/p' | grep . || printf '0\n'
 }
 
 # fetching_go GO prints the directory of a go command that may fetch a newer toolchain, for a GO that is too old.
@@ -36,7 +37,8 @@ fetching_go() {
 # find_go prints the directory of the first go command that will do; it fails where there is none.
 find_go() {
 	local go version
-	for go in "$(command -v go || true)" /usr/local/go/bin/go /usr/lib/go-1.*/bin/go "$cache"/golang/usr/lib/go-1.*/bin/go; do
+	for go in "$(command -v go || true)" /usr/local/go/bin/go /usr/lib/go-1.*/bin/go \
+		"$cache"/golang/usr/lib/go-1.*/bin/go; do
 		[ -x "$go" ] || continue
 		version=$(minor "$go")
 		if [ "$version" -ge "$wanted" ]; then
@@ -62,7 +64,8 @@ unpack_go() {
 	work=$(mktemp -d "$cache/.go-XXXXXX")
 	trap 'rm -rf "$work"' EXIT
 	private_root "$work/apt" "${repositories[@]}"
-	packages=$(private_apt "$work/apt" apt-cache search --names-only '^golang-1[.][0-9]+-go$' | sed 's/-go .*//' | sort -V)
+	packages=$(private_apt "$work/apt" apt-cache search --names-only '^golang-1[.][0-9]+-go$' |
+		sed 's/-go .*//' | sort -V)
 	package=$(grep -x "golang-1.$wanted" <<<"$packages" || tail -n 1 <<<"$packages")
 	(cd "$work" && private_apt "$work/apt" apt-get --quiet download "$package-go" "$package-src")
 	for file in "$work"/*.deb; do

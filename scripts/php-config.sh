@@ -4,8 +4,8 @@
 #   scripts/php-config.sh
 #   scripts/php-config.sh --missing      installs nothing, and prints the packages that it would install
 #
-# It is the one that PHP_CONFIG names; else the distribution's, by packages, with what Laravel and Symfony need; else, on
-# a system without apt, the one on PATH. Everything but the answer goes to standard error.
+# It is the one that PHP_CONFIG names; else the distribution's, by packages, with what Laravel and Symfony need;
+# else, on a system without apt, the one on PATH. Everything but the answer goes to standard error.
 set -euo pipefail
 here=$(dirname "${BASH_SOURCE[0]}")
 # shellcheck source=scripts/progress.sh
@@ -15,7 +15,8 @@ here=$(dirname "${BASH_SOURCE[0]}")
 
 least=80200 # FrankenPHP's
 
-# packages_of VERSION names the distribution's packages. php-common has iconv, fileinfo, sockets, posix, exif and the like.
+# packages_of VERSION names the distribution's packages. php-common has iconv, fileinfo, sockets, posix, exif and
+# the like.
 packages_of() {
 	printf "php$1-%s\n" cli dev bcmath curl gd intl mbstring mysql pgsql sqlite3 xml zip
 	printf 'libphp%s-embed\n' "$1"
@@ -39,7 +40,8 @@ packaged_version() {
 		finish
 		version=$(default_version)
 	fi
-	[ -n "$version" ] || die "apt knows no php-cli here. Set PHP_CONFIG to the php-config of a PHP with the embed library"
+	[ -n "$version" ] ||
+		die "apt knows no php-cli here. Set PHP_CONFIG to the php-config of a PHP with the embed library"
 	printf '%s\n' "$version"
 }
 

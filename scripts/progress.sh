@@ -41,8 +41,8 @@ begin() {
 	trap end_steps EXIT
 }
 
-# end_steps ends what still runs when the script does, by Ctrl-C for example. An apt-get that a step has started goes on:
-# dpkg is not to be cut off.
+# end_steps ends what still runs when the script does, by Ctrl-C for example. An apt-get that a step has started
+# goes on: dpkg is not to be cut off.
 end_steps() {
 	[ ${#step_pids[@]} -eq 0 ] || kill "${step_pids[@]}" 2>/dev/null || true
 	rm -f "${step_logs[@]}"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Installs the packages that the tests use, where they are missing: file systems on a loop device for power cuts, network
-# tools, two more extensions of PHP, node for the Pusher client, and a browser.
+# Installs the packages that the tests use, where they are missing: file systems on a loop device for power cuts,
+# network tools, two more extensions of PHP, node for the Pusher client, and a browser.
 set -euo pipefail
 here=$(dirname "${BASH_SOURCE[0]}")
 # shellcheck source=scripts/progress.sh
@@ -9,7 +9,7 @@ here=$(dirname "${BASH_SOURCE[0]}")
 . "$here/apt.sh"
 
 if ! command -v dpkg-query >/dev/null; then
-	warn "no apt here: the tests expect mount, losetup, mkfs.ext4 and ip, and some are skipped without node, npm or chromium"
+	warn "no apt here: tests expect mount, losetup, mkfs.ext4 and ip; some are skipped without node, npm or chromium"
 	exit
 fi
 packages=(curl util-linux mount e2fsprogs iproute2 chromium)

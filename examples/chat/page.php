@@ -1,6 +1,6 @@
 <?php
-// A chat room on one page. The browser speaks the Pusher protocol by itself, so that the example needs no package; an application
-// has pusher-js or Laravel Echo for what is in the class Room below.
+// A chat room on one page. The browser speaks the Pusher protocol by itself, so that the example needs no
+// package; an application has pusher-js or Laravel Echo for what is in the class Room below.
 declare(strict_types=1);
 require __DIR__ . '/room.php';
 
@@ -20,18 +20,20 @@ function page(): void
     }
     echo match (parse_url($_SERVER['REQUEST_URI'], PHP_URL_PATH)) {
         '/auth' => authorize((string) ($_POST['socket_id'] ?? ''), $name),
-        '/say' => json_encode(['ok' => tell('said', ['by' => $name, 'text' => mb_substr((string) ($_POST['text'] ?? ''), 0, 500)])]),
+        '/say' => json_encode(['ok' => tell('said',
+            ['by' => $name, 'text' => mb_substr((string) ($_POST['text'] ?? ''), 0, 500)])]),
         '/work' => pogo_queue_push('default', json_encode(['by' => $name])),
         default => '{"ok":false,"message":"there is nothing here"}',
     };
 }
 
-/** Signs that the socket may enter the room, as this user. Here one is who one says; an application asks its session. */
+/** Signs that the socket may enter the room, as this user. Any name will do here; an application asks its session. */
 function authorize(string $socket, string $name): string
 {
     $member = json_encode(['user_id' => $name, 'user_info' => ['name' => $name]]);
 
-    return json_encode(['auth' => KEY . ':' . hash_hmac('sha256', "$socket:" . ROOM . ":$member", SECRET), 'channel_data' => $member]);
+    return json_encode(['auth' => KEY . ':' . hash_hmac('sha256', "$socket:" . ROOM . ":$member", SECRET),
+        'channel_data' => $member]);
 }
 
 function document(): void
@@ -44,27 +46,32 @@ function document(): void
 <title>chat, pogod</title>
 <link rel="icon" href="data:,">
 <style>
-  :root { color-scheme: light dark; --line: #8884; --soft: #8881; --accent: #4f6ef7; font: 16px/1.5 system-ui, sans-serif; }
+  :root { color-scheme: light dark; --line: #8884; --soft: #8881; --accent: #4f6ef7;
+    font: 16px/1.5 system-ui, sans-serif; }
   body { max-width: 44rem; margin: 0 auto; padding: 2rem 1rem; }
   h1 { font-size: 1.6rem; margin: 0 0 1rem; }
   [hidden] { display: none !important; }
   form { display: flex; gap: .5rem; margin: .6rem 0; }
   input { flex: 1; min-width: 0; }
-  input, button { font: inherit; padding: .5rem .8rem; border: 1px solid var(--line); border-radius: .5rem; background: var(--soft); color: inherit; }
+  input, button { font: inherit; padding: .5rem .8rem; border: 1px solid var(--line); border-radius: .5rem;
+    background: var(--soft); color: inherit; }
   button { cursor: pointer; }
   :focus-visible { outline: 2px solid var(--accent); }
   #people, #typing, #state { color: #888; min-height: 1.5em; margin: .2rem 0; }
-  #talk { height: 18rem; overflow: auto; padding: .8rem; margin: .6rem 0; border: 1px solid var(--line); border-radius: .5rem; }
+  #talk { height: 18rem; overflow: auto; padding: .8rem; margin: .6rem 0; border: 1px solid var(--line);
+    border-radius: .5rem; }
   #talk p { margin: .2rem 0; overflow-wrap: anywhere; }
   progress { width: 100%; accent-color: var(--accent); }
 </style>
 <h1>A room</h1>
-<form id="enter"><input name="name" aria-label="Your name" placeholder="Your name" maxlength="30" required autofocus><button>Enter</button></form>
+<form id="enter"><input name="name" aria-label="Your name" placeholder="Your name" maxlength="30"
+  required autofocus><button>Enter</button></form>
 <p id="state" role="status"></p>
 <p id="people"></p>
 <div id="talk" role="log" aria-label="What was said"></div>
 <p id="typing"></p>
-<form id="say" hidden><input name="text" aria-label="Say something" autocomplete="off" maxlength="500" required><button>Say</button><button type="button" id="work">Work</button></form>
+<form id="say" hidden><input name="text" aria-label="Say something" autocomplete="off" maxlength="500"
+  required><button>Say</button><button type="button" id="work">Work</button></form>
 <div id="jobs"></div>
 <script>
 const hub = `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/app/<?= KEY ?>?protocol=7`;
@@ -73,7 +80,8 @@ const at = (id) => document.getElementById(id);
 let me = '';
 
 async function post(path, fields) {
-  const answer = await fetch(path, { method: 'POST', headers: { 'X-Requested-With': 'chat' }, body: new URLSearchParams({ name: me, ...fields }) });
+  const answer = await fetch(path,
+    { method: 'POST', headers: { 'X-Requested-With': 'chat' }, body: new URLSearchParams({ name: me, ...fields }) });
   return answer.json();
 }
 
@@ -108,7 +116,9 @@ class Room {
     };
   }
 
-  send(event, data, more) { if (this.socket.readyState === WebSocket.OPEN) this.socket.send(JSON.stringify({ event, data, ...more })); }
+  send(event, data, more) {
+    if (this.socket.readyState === WebSocket.OPEN) this.socket.send(JSON.stringify({ event, data, ...more }));
+  }
   whisper(event) { this.send(`client-${event}`, {}, { channel: room }); }
 }
 
@@ -134,7 +144,11 @@ at('enter').onsubmit = (submit) => {
       at('say').hidden = false;
       at('say').text.focus();
     },
-    'pusher_internal:member_added': ({ user_id, user_info }) => { people.set(user_id, user_info); show(); line(`${user_id} has come`); },
+    'pusher_internal:member_added': ({ user_id, user_info }) => {
+      people.set(user_id, user_info);
+      show();
+      line(`${user_id} has come`);
+    },
     'pusher_internal:member_removed': ({ user_id }) => { people.delete(user_id); show(); line(`${user_id} has left`); },
     'pusher:subscription_error': ({ error }) => { at('state').textContent = error; },
     'pusher:missed': () => line('Some of what was said may be missing here'),

@@ -42,7 +42,8 @@ function answer(string $json): void
 /** Does what a button asks for. */
 function change(array $in): string
 {
-    $job = json_encode(['kind' => $in['kind'] ?? 'now', 'name' => substr((string) ($in['name'] ?? 'world'), 0, 40)], JSON_INVALID_UTF8_SUBSTITUTE);
+    $job = json_encode(['kind' => $in['kind'] ?? 'now', 'name' => substr((string) ($in['name'] ?? 'world'), 0, 40)],
+        JSON_INVALID_UTF8_SUBSTITUTE);
 
     return match ($in['do'] ?? '') {
         'push' => pogo_queue_push(QUEUE, $job, ($in['kind'] ?? '') === 'later' ? 5 : 0),
@@ -63,33 +64,41 @@ function document(): void
 <title>hello, pogod</title>
 <link rel="icon" href="data:,">
 <style>
-  :root { color-scheme: light dark; --line: #8884; --soft: #8881; --accent: #4f6ef7; --good: #1f9d61; --bad: #d64545; font: 16px/1.5 system-ui, sans-serif; }
+  :root { color-scheme: light dark; --line: #8884; --soft: #8881; --accent: #4f6ef7; --good: #1f9d61; --bad: #d64545;
+    font: 16px/1.5 system-ui, sans-serif; }
   body { max-width: 48rem; margin: 0 auto; padding: 3rem 1rem; }
   h1 { font-size: 2rem; margin: 0; letter-spacing: -.02em; }
   h2 { font-size: 1.2rem; margin: 0; }
   p { margin: .3rem 0; }
   .soft { opacity: .7; }
-  button { font: inherit; color: inherit; background: transparent; border: 1px solid var(--line); border-radius: .6rem; cursor: pointer; }
+  button { font: inherit; color: inherit; background: transparent; border: 1px solid var(--line);
+    border-radius: .6rem; cursor: pointer; }
   button:hover { border-color: var(--accent); background: var(--soft); }
   button:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
-  .pushes { display: grid; grid-template-columns: repeat(auto-fit, minmax(10rem, 1fr)); gap: .7rem; margin: 2rem 0 .8rem; }
+  .pushes { display: grid; grid-template-columns: repeat(auto-fit, minmax(10rem, 1fr)); gap: .7rem;
+    margin: 2rem 0 .8rem; }
   .pushes button { display: flex; flex-direction: column; padding: .7rem 1rem; text-align: left; }
   .pushes small { opacity: .75; line-height: 1.35; }
   .pushes .primary { background: var(--accent); border-color: var(--accent); color: #fff; }
   .pushes .primary small { opacity: .9; }
   .pushes .primary:hover { filter: brightness(1.08); }
-  output { display: block; min-height: 2.5rem; padding: .6rem .9rem; border-radius: .6rem; background: var(--soft); font: .82rem/1.5 ui-monospace, monospace; overflow-wrap: anywhere; white-space: pre-wrap; }
+  output { display: block; min-height: 2.5rem; padding: .6rem .9rem; border-radius: .6rem; background: var(--soft);
+    font: .82rem/1.5 ui-monospace, monospace; overflow-wrap: anywhere; white-space: pre-wrap; }
   output.bad { color: var(--bad); }
-  .gauges { display: grid; grid-template-columns: repeat(5, 1fr); gap: 1px; margin: 1.6rem 0 2.4rem; border: 1px solid var(--line); border-radius: .8rem; overflow: hidden; background: var(--line); }
+  .gauges { display: grid; grid-template-columns: repeat(5, 1fr); gap: 1px; margin: 1.6rem 0 2.4rem;
+    border: 1px solid var(--line); border-radius: .8rem; overflow: hidden; background: var(--line); }
   .gauge { padding: .8rem 1rem; background: Canvas; transition: background 1.2s; }
   .gauge.moved { background: color-mix(in srgb, var(--accent) 22%, Canvas); transition: none; }
   .gauge b { display: block; font-size: 1.9rem; font-variant-numeric: tabular-nums; line-height: 1.2; }
   .gauge.acked b { color: var(--good); }
   .gauge.failed.some b { color: var(--bad); }
-  @media (max-width: 34rem) { body { padding-top: 1.5rem; } .gauges { grid-template-columns: repeat(3, 1fr); } .gauge.acked { grid-column: span 2; } }
-  .head { display: flex; justify-content: space-between; align-items: center; min-height: 2.2rem; margin-bottom: .4rem; }
+  @media (max-width: 34rem) { body { padding-top: 1.5rem; } .gauges { grid-template-columns: repeat(3, 1fr); }
+    .gauge.acked { grid-column: span 2; } }
+  .head { display: flex; justify-content: space-between; align-items: center; min-height: 2.2rem;
+    margin-bottom: .4rem; }
   ul { list-style: none; margin: 0; padding: 0; }
-  li { display: flex; flex-wrap: wrap; gap: .6rem; align-items: center; border-top: 1px solid var(--line); padding: .7rem 0; }
+  li { display: flex; flex-wrap: wrap; gap: .6rem; align-items: center; border-top: 1px solid var(--line);
+    padding: .7rem 0; }
   li div { flex: 1 1 16rem; min-width: 0; overflow-wrap: anywhere; }
   li small { display: block; opacity: .7; }
   .small { padding: .25rem .8rem; font-size: .9rem; }
@@ -100,7 +109,8 @@ function document(): void
 </style>
 
 <h1>hello, pogod</h1>
-<p class="soft">This page pushes jobs; a PHP worker beside it handles them. What was accepted is on the disk: kill the server now, start it again, and nothing is lost.</p>
+<p class="soft">This page pushes jobs; a PHP worker beside it handles them. What was accepted is on the disk:
+  kill the server now, start it again, and nothing is lost.</p>
 
 <div class="pushes">
   <button class="primary" data-kind="now"><b>Push now</b><small>runs at once</small></button>
@@ -118,7 +128,8 @@ function document(): void
 <div id="failed"></div>
 
 <footer class="soft">
-  This page is <code>page.php</code> of the example, the worker its <code>queue-worker.php</code>: a loop that takes a job and acks it.
+  This page is <code>page.php</code> of the example, the worker its <code>queue-worker.php</code>:
+  a loop that takes a job and acks it.
   In a terminal, <code>bin/pogod status</code> shows the same figures.
 </footer>
 
@@ -144,7 +155,8 @@ function say(text, bad = false) {
 async function send(body) {
   let text = 'no answer', ok = false;
   try {
-    text = await (await fetch('', {method: 'POST', headers: {'X-Requested-With': 'hello'}, body: JSON.stringify(body)})).text();
+    text = await (await fetch('',
+      {method: 'POST', headers: {'X-Requested-With': 'hello'}, body: JSON.stringify(body)})).text();
     ok = JSON.parse(text).ok;
   } catch { /* shown as it came */ }
   say(`${calls[body.do](body)}\n→ ${text}`, !ok);
@@ -160,7 +172,8 @@ function gauges(queue) {
       $('gauges').append(g);
     }
     g.firstChild.textContent = queue[key];
-    g.className = ['gauge', key, queue[key] ? 'some' : '', key in before && before[key] !== queue[key] ? 'moved' : ''].join(' ');
+    g.className = ['gauge', key, queue[key] ? 'some' : '',
+      key in before && before[key] !== queue[key] ? 'moved' : ''].join(' ');
     before[key] = queue[key];
   }
 }
@@ -168,13 +181,15 @@ function gauges(queue) {
 function failed(jobs) {
   $('purge').hidden = jobs.length === 0;
   if (jobs.length === 0) {
-    $('failed').replaceChildren(element('p', 'None. Push one that fails, and wait for its third attempt.', {className: 'empty soft'}));
+    $('failed').replaceChildren(element('p', 'None. Push one that fails, and wait for its third attempt.',
+      {className: 'empty soft'}));
     return;
   }
   const list = element('ul', '');
   for (const job of jobs) {
     const li = element('li', ''), what = element('div', job.reason);
-    what.append(element('small', `job ${job.id} · ${job.attempts} attempts · failed at ${new Date(job.failed_at).toLocaleTimeString()}`));
+    what.append(element('small',
+      `job ${job.id} · ${job.attempts} attempts · failed at ${new Date(job.failed_at).toLocaleTimeString()}`));
     li.append(what);
     for (const [action, label] of [['retry', 'Retry'], ['forget', 'Forget']]) {
       const b = element('button', label, {className: 'small', onclick: () => send({do: action, id: job.id})});
@@ -205,7 +220,8 @@ async function draw() {
     gauges(state.status.queues[0]);
     schedules(state.schedules);
     const jobs = JSON.stringify(state.failed);
-    if (jobs !== drawn) { drawn = jobs; failed(state.failed.failed ?? []); } // buttons keep the focus while nothing changes
+    // buttons keep the focus while nothing changes
+    if (jobs !== drawn) { drawn = jobs; failed(state.failed.failed ?? []); }
     if (lost) say('The server is back, and so are the jobs.');
     lost = false;
   } catch {
@@ -218,7 +234,9 @@ async function keepDrawing() {
   setTimeout(keepDrawing, 500);
 }
 
-for (const b of document.querySelectorAll('[data-kind]')) b.onclick = () => send({do: 'push', kind: b.dataset.kind, name: 'world'});
+for (const b of document.querySelectorAll('[data-kind]')) {
+  b.onclick = () => send({do: 'push', kind: b.dataset.kind, name: 'world'});
+}
 $('purge').onclick = () => send({do: 'purge'});
 keepDrawing();
 </script>

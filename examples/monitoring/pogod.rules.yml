@@ -1,5 +1,5 @@
-# Rules of Prometheus for pogod: each names what is wrong, and in "next" the command to begin with. Scrape every node, with
-# job_name: pogod. docs/operations.md lists the metrics; pogod.test.yml fires each rule.
+# Rules of Prometheus for pogod: each names what is wrong, and in "next" the command to begin with. Scrape every
+# node, with job_name: pogod. docs/operations.md lists the metrics; pogod.test.yml fires each rule.
 groups:
   - name: pogod
     rules:
@@ -39,7 +39,8 @@ groups:
           summary: "Worker {{ $labels.worker }} at {{ $labels.instance }} does nothing"
           next: "pogod php status"
       - alert: PogodQueueWaits
-        expr: time() - max by (queue) (pogod_cluster_queue_oldest_pending_timestamp_seconds) > 900 unless on (queue) max by (queue) (pogod_cluster_queue_paused) == 1
+        expr: time() - max by (queue) (pogod_cluster_queue_oldest_pending_timestamp_seconds) > 900
+          unless on (queue) max by (queue) (pogod_cluster_queue_paused) == 1
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -85,7 +86,8 @@ groups:
         for: 1h
         labels: { severity: warning }
         annotations:
-          summary: "The certificate of {{ $labels.of }} at {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
+          summary:
+            "The certificate of {{ $labels.of }} at {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
           next: "put a new one into its files"
       - alert: PogodClockOff
         expr: max by (member) (abs(pogod_clock_offset_seconds)) > 1

@@ -98,6 +98,7 @@ func runLoad(spec string) error {
 	if err := l.wait(warmFor); err != nil {
 		return err
 	}
+
 	cpu := ownCPU()
 	fmt.Println(lineBegin)
 	begin := time.Now()
@@ -110,6 +111,7 @@ func runLoad(spec string) error {
 	if err != nil {
 		return err
 	}
+
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if r.Ops = len(l.took); r.Ops > 0 {
@@ -163,6 +165,7 @@ func (l *load) begin(c client) error {
 		}
 		return (first + i) % len(s.Nodes)
 	}
+
 	var tokens chan struct{} // jobs pushed and not acked: bounded, or the pushes would run away from the acks
 	if s.Kind == kindCycle {
 		tokens = make(chan struct{}, backlog*s.Conns)
@@ -176,6 +179,7 @@ func (l *load) begin(c client) error {
 			go l.consume(k, tokens)
 		}
 	}
+
 	conns := s.Conns
 	pipelines := s.Side == "nats" && s.Kind == kindAsync
 	if !pipelines {
@@ -269,6 +273,7 @@ func (l *load) consume(k consumer, tokens <-chan struct{}) {
 				l.note(arrived - at)
 			}
 		}
+
 		begin := time.Now()
 		if err == nil {
 			err = ack()

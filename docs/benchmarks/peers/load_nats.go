@@ -30,6 +30,7 @@ func (c *natsClient) consumer(node, _ int) (consumer, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if c.spec.Kind == kindWake {
 		k, err := js.PushConsumer(context.Background(), c.spec.ID, natsConsumerName)
 		if err != nil {
@@ -39,6 +40,7 @@ func (c *natsClient) consumer(node, _ int) (consumer, error) {
 		_, err = k.Consume(func(m jetstream.Msg) { got <- m })
 		return &natsConsumer{func() (jetstream.Msg, error) { return <-got, nil }, false}, err
 	}
+
 	k, err := js.Consumer(context.Background(), c.spec.ID, natsConsumerName)
 	if err != nil {
 		return nil, err
@@ -66,6 +68,7 @@ func (p *natsProducer) pushes(payload func() []byte, done func(begin time.Time))
 		begin  time.Time
 		answer jetstream.PubAckFuture
 	}
+
 	flights := make(chan flight, p.depth-2) // full: with what both ends hold, depth are outstanding
 	failed := make(chan error, 1)           // the one that ends it
 	go func() {                             // ended by an error, or by the process's end
@@ -79,6 +82,7 @@ func (p *natsProducer) pushes(payload func() []byte, done func(begin time.Time))
 			}
 		}
 	}()
+
 	for {
 		b, begin := payload(), time.Now()
 		a, err := p.js.PublishAsync(p.subject, b)

@@ -1,9 +1,10 @@
-// Command peers measures three nodes of pogod beside three nodes of NATS JetStream, on one machine, in interleaved rounds:
+// Command peers measures three nodes of pogod beside three nodes of NATS JetStream, on one machine, in interleaved
+// rounds:
 //
 //	go run . -pogod ../../../bin/pogod -rounds 5
 //
-// Each side gets the same work, from one process of its own, over the same number of connections with the same number of
-// outstanding requests, and answers after an fsync on a quorum. Lines of key=value are the measurements; a table in
+// Each side gets the same work, from one process of its own, over the same number of connections with the same number
+// of outstanding requests, and answers after an fsync on a quorum. Lines of key=value are the measurements; a table in
 // Markdown ends them. The README beside this file says what is measured.
 package main
 
@@ -54,13 +55,16 @@ func main() {
 	flag.StringVar(&o.dir, "dir", os.TempDir(), "where both sides keep their data; the disk that is measured")
 	flag.IntVar(&o.nodes, "nodes", 3, "nodes of each side: 3, or 1 for a node alone beside JetStream R1")
 	flag.IntVar(&o.rounds, "rounds", 5, "interleaved rounds")
-	flag.DurationVar(&o.seconds, "for", 5*time.Second, "how long each measurement is; wake-ups and idling four times as long")
+	flag.DurationVar(&o.seconds, "for", 5*time.Second,
+		"how long each measurement is; wake-ups and idling four times as long")
 	only := flag.String("only", ".", "regular expression of the works to measure, as \"^push\"")
 	flag.StringVar(&o.sides, "sides", "pogod,nats", "the sides to run, in their order")
 	flag.IntVar(&o.prefetch, "prefetch", 4, "messages that a pull consumer of NATS asks for ahead")
 	flag.BoolVar(&o.keep, "keep", false, "keep configuration and logs")
-	flag.StringVar(&o.perf, "perf", "", "folder for a perf.data of each measurement's leader; profiled figures are lower")
+	flag.StringVar(&o.perf, "perf", "",
+		"folder for a perf.data of each measurement's leader; profiled figures are lower")
 	flag.Parse()
+
 	var err error
 	if o.only, err = regexp.Compile(*only); err == nil && (o.nodes != 1 || o.events) && o.nodes != 3 {
 		err = errors.New("-nodes is 3, or 1 without -events")
@@ -97,8 +101,8 @@ type node struct {
 	pid     int
 }
 
-// run makes the rounds and prints the report. A fresh cluster serves each group of works, and only one runs at a time, so
-// that an idle one costs the other nothing.
+// run makes the rounds and prints the report. A fresh cluster serves each group of works, and only one runs at a time,
+// so that an idle one costs the other nothing.
 func run(ctx context.Context, o *options) error {
 	dir, err := os.MkdirTemp(o.dir, "peers")
 	if err != nil {
@@ -109,6 +113,7 @@ func run(ctx context.Context, o *options) error {
 	} else {
 		defer os.RemoveAll(dir) //nolint:errcheck // what is left is small
 	}
+
 	if o.events {
 		return runEvents(ctx, o, dir)
 	}
@@ -118,12 +123,15 @@ func run(ctx context.Context, o *options) error {
 		return err
 	}
 	defer d.close()
+
 	if o.nats == "" && strings.Contains(o.sides, "nats") {
 		o.nats = filepath.Join(dir, "nats-server")
-		if out, err := exec.CommandContext(ctx, "go", "build", "-o", o.nats, "github.com/nats-io/nats-server/v2").CombinedOutput(); err != nil {
+		if out, err := exec.CommandContext(ctx, "go", "build", "-o", o.nats,
+			"github.com/nats-io/nats-server/v2").CombinedOutput(); err != nil {
 			return fmt.Errorf("build nats-server (run this in its own folder): %w\n%s", err, out)
 		}
 	}
+
 	r := &report{nodes: o.nodes}
 	r.about(ctx, o)
 	for round := 1; round <= o.rounds; round++ {
@@ -167,6 +175,7 @@ func turn(ctx context.Context, o *options, c cluster, side string, round int, g 
 		if w.side != "" && w.side != side {
 			continue
 		}
+
 		nodes, err := c.prepare(ctx, w)
 		if err != nil {
 			return fmt.Errorf("%s: %w", w.name, err)
@@ -174,6 +183,7 @@ func turn(ctx context.Context, o *options, c cluster, side string, round int, g 
 		if !sleep(ctx, settleFor) {
 			return ctx.Err()
 		}
+
 		s := &sample{round: round, side: side, work: w}
 		if s.probe, err = d.probe(); err == nil && w.kind == kindWake {
 			s.paced, err = d.paced()

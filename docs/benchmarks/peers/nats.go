@@ -34,6 +34,7 @@ func newNATS(o *options, home string) (cluster, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	c := &natsSide{bin: bin}
 	var routes []string
 	for i := range o.nodes {
@@ -46,14 +47,17 @@ func newNATS(o *options, home string) (cluster, error) {
 		c.nodes = append(c.nodes, n)
 		routes = append(routes, "nats-route://"+n.route)
 	}
+
 	for _, n := range c.nodes {
 		if err := os.MkdirAll(n.home, 0o700); err != nil {
 			return nil, err
 		}
-		text := fmt.Sprintf("server_name: %s\nlisten: %q\nhttp: %q\njetstream { store_dir: %q, sync_interval: always, max_file_store: 50GB }\n",
+		text := fmt.Sprintf("server_name: %s\nlisten: %q\nhttp: %q\njetstream { store_dir: %q, sync_interval: "+
+			"always, max_file_store: 50GB }\n",
 			n.name, n.listen, n.monitor, n.home)
 		if o.nodes > 1 {
-			text += fmt.Sprintf("cluster { name: peers, listen: %q, routes: [%s] }\n", n.route, strings.Join(routes, ", "))
+			text += fmt.Sprintf("cluster { name: peers, listen: %q, routes: [%s] }\n",
+				n.route, strings.Join(routes, ", "))
 		}
 		if err := os.WriteFile(filepath.Join(n.home, "nats.conf"), []byte(text), 0o600); err != nil {
 			return nil, err
@@ -69,11 +73,14 @@ func (c *natsSide) start(ctx context.Context) (err error) {
 			return err
 		}
 	}
+
 	for _, n := range c.nodes {
-		if err := until(ctx, "node "+n.home, func() error { return getJSON(ctx, "http://"+n.monitor+"/healthz", nil) }); err != nil {
+		if err := until(ctx, "node "+n.home,
+			func() error { return getJSON(ctx, "http://"+n.monitor+"/healthz", nil) }); err != nil {
 			return err
 		}
 	}
+
 	if c.conn, err = nats.Connect("nats://" + c.nodes[0].listen); err != nil {
 		return err
 	}
@@ -94,6 +101,7 @@ func (c *natsSide) stream(ctx context.Context, name string, keep jetstream.Reten
 	if err != nil || len(c.nodes) == 1 {
 		return c.nodes[0].name, err
 	}
+
 	return leader, until(ctx, "stream "+name, func() error {
 		i, err := s.Info(ctx)
 		switch {
@@ -124,6 +132,7 @@ func (c *natsSide) prepare(ctx context.Context, w *work) ([]node, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var nodes []node
 	for _, n := range c.nodes {
 		known := node{"nats://" + n.listen, n.process.pid()}
@@ -136,10 +145,13 @@ func (c *natsSide) prepare(ctx context.Context, w *work) ([]node, error) {
 	return nodes, nil
 }
 
-// consumer makes the stream's consumer, again and again until the stream's leader leads it too, as in pogod one node leads
-// all. Otherwise every delivery would take one more hop, or one less, as it falls.
+// consumer makes the stream's consumer, again and again until the stream's leader leads it too, as in pogod one node
+// leads all. Otherwise every delivery would take one more hop, or one less, as it falls.
 func (c *natsSide) consumer(ctx context.Context, w *work, leader string) error {
-	cfg := jetstream.ConsumerConfig{Durable: natsConsumerName, AckPolicy: jetstream.AckExplicitPolicy, MaxAckPending: 10_000}
+	cfg := jetstream.ConsumerConfig{
+		Durable: natsConsumerName, AckPolicy: jetstream.AckExplicitPolicy, MaxAckPending: 10_000,
+	}
+
 	return until(ctx, "a consumer led by "+leader, func() error {
 		var info *jetstream.ConsumerInfo
 		if w.kind == kindWake {

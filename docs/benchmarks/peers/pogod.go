@@ -40,7 +40,8 @@ func (n *pogodNode) status(ctx context.Context) (*pogodStatus, error) {
 	return s, getJSON(ctx, "http://"+n.admin+"/status", s)
 }
 
-// newPogod writes the configuration of the nodes. The worker of each cycle and wake-up has no threads of the node's own.
+// newPogod writes the configuration of the nodes. The worker of each cycle and wake-up has no threads of the node's
+// own.
 func newPogod(o *options, home string) (*pogod, error) {
 	bin, err := filepath.Abs(o.pogod)
 	if err != nil {
@@ -74,9 +75,12 @@ func newPogod(o *options, home string) (*pogod, error) {
 		if err := os.MkdirAll(public, 0o700); err != nil {
 			return nil, err
 		}
-		text := fmt.Sprintf("[node]\ndata_dir = \"data\"\nsocket = \"s\"\nlog_level = \"warn\"\n[web]\nlisten = %q\nprocesses = %d\n"+
-			"[admin]\nlisten = %q\n[cluster]\nlisten = %q\n[queue]\nauto_create = true\n%s", n.web, pages, n.admin, n.advertise, more)
-		err := errors.Join(os.WriteFile(filepath.Join(public, "index.php"), page, 0o600), os.WriteFile(n.config(), []byte(text), 0o600))
+		text := fmt.Sprintf("[node]\ndata_dir = \"data\"\nsocket = \"s\"\nlog_level = \"warn\"\n[web]\nlisten = %q\n"+
+			"processes = %d\n"+
+			"[admin]\nlisten = %q\n[cluster]\nlisten = %q\n[queue]\nauto_create = true\n%s",
+			n.web, pages, n.admin, n.advertise, more)
+		err := errors.Join(os.WriteFile(filepath.Join(public, "index.php"), page, 0o600),
+			os.WriteFile(n.config(), []byte(text), 0o600))
 		if err != nil {
 			return nil, err
 		}
@@ -102,18 +106,23 @@ func (c *pogod) start(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if n.process, err = startProcess(filepath.Join(n.home, "log"), c.bin, "serve", "--config", n.config()); err != nil {
+
+		if n.process, err = startProcess(filepath.Join(n.home, "log"), c.bin, "serve", "--config",
+			n.config()); err != nil {
 			return err
 		}
-		if err := until(ctx, "node "+n.home, func() error { return getJSON(ctx, "http://"+n.admin+"/readyz", nil) }); err != nil {
+		if err := until(ctx, "node "+n.home,
+			func() error { return getJSON(ctx, "http://"+n.admin+"/readyz", nil) }); err != nil {
 			return err
 		}
+
 		s, err := n.status(ctx)
 		if err != nil {
 			return err
 		}
 		n.id = s.Node.ID
 	}
+
 	if len(c.nodes) == 1 {
 		return nil
 	}

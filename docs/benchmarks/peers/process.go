@@ -33,7 +33,8 @@ func startProcess(log string, name string, arg ...string) (*process, error) {
 	defer func() { _ = f.Close() }()
 	p := &process{exec.Command(name, arg...), make(chan struct{})}
 	p.cmd.Stdout, p.cmd.Stderr = f, f
-	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL} // Ctrl-C is this program's alone
+	// Ctrl-C is this program's alone
+	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
 	if err := p.cmd.Start(); err != nil {
 		return nil, err
 	}
@@ -96,6 +97,7 @@ func measure(ctx context.Context, o *options, c cluster, w *work, nodes []node, 
 		s.entries += sign * float64(c.entries(ctx, w))
 		return nil
 	}
+
 	if o.perf != "" {
 		stop, err := profile(o.perf, s, nodes[0].pid)
 		if err != nil {
@@ -103,6 +105,7 @@ func measure(ctx context.Context, o *options, c cluster, w *work, nodes []node, 
 		}
 		defer stop()
 	}
+
 	if w.kind == kindIdle {
 		if err := take(-1); err != nil {
 			return err
@@ -114,13 +117,16 @@ func measure(ctx context.Context, o *options, c cluster, w *work, nodes []node, 
 		s.Seconds = time.Since(begin).Seconds()
 		return take(1)
 	}
+
 	spec := loadSpec{
-		Side: s.side, ID: w.id, Kind: w.kind, Conns: w.conns, Depth: w.depth, Many: w.many, From: w.from, To: w.to, Pinned: w.pinned,
+		Side: s.side, ID: w.id, Kind: w.kind, Conns: w.conns, Depth: w.depth, Many: w.many, From: w.from,
+		To: w.to, Pinned: w.pinned,
 		Plain: w.plain, Prefetch: o.prefetch, Length: w.length,
 	}
 	for _, n := range nodes {
 		spec.Nodes = append(spec.Nodes, n.address)
 	}
+
 	return withLoad(ctx, &spec, func(lines *bufio.Scanner) error {
 		for _, want := range []string{lineBegin, lineEnd} {
 			if !lines.Scan() || lines.Text() != want {
@@ -144,7 +150,8 @@ func measure(ctx context.Context, o *options, c cluster, w *work, nodes []node, 
 // profile records where a process spends its time, until stop.
 func profile(dir string, s *sample, pid int) (stop func(), err error) {
 	name := fmt.Sprintf("%s-%s-%d", s.side, s.work.id, s.round)
-	p, err := startProcess(filepath.Join(dir, name+".log"), "perf", "record", "-g", "-F", "499", "-o", filepath.Join(dir, name+".data"), "-p", strconv.Itoa(pid))
+	p, err := startProcess(filepath.Join(dir, name+".log"), "perf", "record", "-g", "-F", "499", "-o",
+		filepath.Join(dir, name+".data"), "-p", strconv.Itoa(pid))
 	if err != nil {
 		return nil, err
 	}
@@ -161,6 +168,7 @@ func withLoad(ctx context.Context, spec *loadSpec, f func(lines *bufio.Scanner) 
 	if err != nil {
 		return err
 	}
+
 	cmd := exec.CommandContext(ctx, self)
 	cmd.Env = append(os.Environ(), loadEnv+"="+string(text))
 	var said strings.Builder
@@ -170,6 +178,7 @@ func withLoad(ctx context.Context, spec *loadSpec, f func(lines *bufio.Scanner) 
 	if err != nil {
 		return err
 	}
+
 	if err := cmd.Start(); err != nil {
 		return err
 	}

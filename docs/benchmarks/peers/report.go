@@ -24,8 +24,10 @@ type sample struct {
 	entries float64   // of the log
 }
 
-func (s *sample) rate() float64    { return float64(s.Ops) / s.Seconds }
-func (s *sample) each() float64    { return 1e6 / float64(max(s.Ops, 1)) } // of seconds: microseconds for each operation
+func (s *sample) rate() float64 { return float64(s.Ops) / s.Seconds }
+
+// of seconds: microseconds for each operation
+func (s *sample) each() float64    { return 1e6 / float64(max(s.Ops, 1)) }
 func (s *sample) servers() float64 { return sum(s.cpu) * s.each() }
 func (s *sample) client() float64  { return s.CPU * s.each() }
 
@@ -71,17 +73,21 @@ func (r *report) about(ctx context.Context, o *options) {
 	fmt.Printf("# machine=%d cores, Linux %s\n", runtime.NumCPU(), firstLine(ctx, "uname", "-r"))
 	fmt.Printf("# pogod=%s\n", firstLine(ctx, o.pogod, "version"))
 	if o.nats != "" {
-		fmt.Printf("# nats=%s: JetStream, file store, %d replicas, sync_interval: always\n", firstLine(ctx, o.nats, "-v"), r.nodes)
+		fmt.Printf("# nats=%s: JetStream, file store, %d replicas, sync_interval: always\n",
+			firstLine(ctx, o.nats, "-v"), r.nodes)
 	}
-	fmt.Printf("# nodes=%d on one machine and one disk, payload=%d bytes, each measurement %s after %s of warming up\n", r.nodes, payloadBytes, o.seconds, warmFor)
+	fmt.Printf("# nodes=%d on one machine and one disk, payload=%d bytes, each measurement %s after %s of warming up\n",
+		r.nodes, payloadBytes, o.seconds, warmFor)
 }
 
 // add takes a sample and prints it as a line.
 func (r *report) add(s *sample) {
 	r.samples = append(r.samples, s)
-	fmt.Printf("round=%d side=%s work=%q probe_us=%.0f paced_probe_us=%.0f ops=%d seconds=%.2f ops_per_s=%.0f p50_us=%.0f p99_us=%.0f p999_us=%.0f "+
+	fmt.Printf("round=%d side=%s work=%q probe_us=%.0f paced_probe_us=%.0f ops=%d seconds=%.2f ops_per_s=%.0f "+
+		"p50_us=%.0f p99_us=%.0f p999_us=%.0f "+
 		"client_cpu_s=%.2f nodes_cpu_s=%.2f flushes=%.0f entries=%.0f\n",
-		s.round, s.side, s.work.name, s.probe, s.paced, s.Ops, s.Seconds, s.rate(), s.P50, s.P99, s.P999, s.CPU, s.cpu, s.flushes, s.entries)
+		s.round, s.side, s.work.name, s.probe, s.paced, s.Ops, s.Seconds, s.rate(), s.P50, s.P99, s.P999, s.CPU, s.cpu,
+		s.flushes, s.entries)
 }
 
 // moved is how far the disk may be from its median in a good round.
@@ -92,28 +98,40 @@ func (r *report) print(w io.Writer) {
 	probes := each(r.samples, func(s *sample) float64 { return s.probe })
 	fmt.Fprintf(w, "\nThe disk, 4 KiB append + fdatasync, before each measurement: %s us.", spread(probes))
 	fmt.Fprintf(w, " Two of them + 1 ms are %s.\n", duration(2*median(probes)+1000))
-	if paced := slices.DeleteFunc(each(r.samples, func(s *sample) float64 { return s.paced }), func(us float64) bool { return us == 0 }); len(paced) > 0 {
-		fmt.Fprintf(w, "One every %s, as in the wake-ups: %s us. Three of them + 3 ms are %s.\n", wakeEvery, spread(paced), duration(3*median(paced)+3000))
+	if paced := slices.DeleteFunc(each(r.samples, func(s *sample) float64 { return s.paced }),
+		func(us float64) bool { return us == 0 }); len(paced) > 0 {
+		fmt.Fprintf(w, "One every %s, as in the wake-ups: %s us. Three of them + 3 ms are %s.\n",
+			wakeEvery, spread(paced), duration(3*median(paced)+3000))
 	}
 	r.discard(w)
 
-	r.table(w, []string{"", "pogod/s", "NATS/s", "ratio", "pogod p50, p99, p99.9", "NATS p50, p99, p99.9"}, func(p *pair) []string {
-		if p.work.kind == kindIdle || p.work.kind == kindWake {
-			return nil
-		}
-		rate, answered := (*sample).rate, latency(p.nats)
-		if p.work.plain {
-			answered = "-"
-		}
-		return []string{spread(each(p.pogod, rate)), spread(each(p.nats, rate)), p.ratio(rate), latency(p.pogod), answered}
-	})
-	r.table(w, []string{"from before the push to the handler", "NATS p50 / pogod p50", "pogod p50, p99, p99.9", "NATS p50, p99, p99.9"}, func(p *pair) []string {
+	r.table(w, []string{"", "pogod/s", "NATS/s", "ratio", "pogod p50, p99, p99.9", "NATS p50, p99, p99.9"},
+		func(p *pair) []string {
+			if p.work.kind == kindIdle || p.work.kind == kindWake {
+				return nil
+			}
+			rate, answered := (*sample).rate, latency(p.nats)
+			if p.work.plain {
+				answered = "-"
+			}
+			return []string{
+				spread(each(p.pogod, rate)), spread(each(p.nats, rate)), p.ratio(rate), latency(p.pogod), answered,
+			}
+		})
+
+	r.table(w, []string{
+		"from before the push to the handler", "NATS p50 / pogod p50", "pogod p50, p99, p99.9", "NATS p50, p99, p99.9",
+	}, func(p *pair) []string {
 		if p.work.kind != kindWake {
 			return nil
 		}
 		return []string{p.ratio(func(s *sample) float64 { return 1 / s.P50 }), latency(p.pogod), latency(p.nats)}
 	})
-	r.table(w, []string{"for each job", "pogod: CPU of all nodes + client", "NATS", "pogod: disk flushes", "NATS", "pogod: jobs a log entry", "NATS"}, func(p *pair) []string {
+
+	r.table(w, []string{
+		"for each job", "pogod: CPU of all nodes + client", "NATS", "pogod: disk flushes", "NATS",
+		"pogod: jobs a log entry", "NATS",
+	}, func(p *pair) []string {
 		if p.work.kind == kindIdle || p.work.kind == kindWake {
 			return nil
 		}
@@ -126,21 +144,23 @@ func (r *report) print(w io.Writer) {
 			number(each(p.pogod, batch)), number(each(p.nats, batch)),
 		}
 	})
-	r.table(w, []string{"CPU of an idle node, of one core", "pogod: the leader", "a follower", "NATS: a node"}, func(p *pair) []string {
-		if p.work.kind != kindIdle {
-			return nil
-		}
-		share := func(f func(cpu []float64) float64) func(*sample) float64 {
-			return func(s *sample) float64 { return 100 * f(s.cpu) / s.Seconds }
-		}
-		percent := func(all []*sample, f func(cpu []float64) float64) string {
-			return number(each(all, share(f))) + "%"
-		}
-		leader := func(cpu []float64) float64 { return cpu[0] }
-		follower := func(cpu []float64) float64 { return sum(cpu[1:]) / float64(len(cpu)-1) }
-		node := func(cpu []float64) float64 { return sum(cpu) / float64(len(cpu)) }
-		return []string{percent(p.pogod, leader), percent(p.pogod, follower), percent(p.nats, node)}
-	})
+
+	r.table(w, []string{"CPU of an idle node, of one core", "pogod: the leader", "a follower", "NATS: a node"},
+		func(p *pair) []string {
+			if p.work.kind != kindIdle {
+				return nil
+			}
+			share := func(f func(cpu []float64) float64) func(*sample) float64 {
+				return func(s *sample) float64 { return 100 * f(s.cpu) / s.Seconds }
+			}
+			percent := func(all []*sample, f func(cpu []float64) float64) string {
+				return number(each(all, share(f))) + "%"
+			}
+			leader := func(cpu []float64) float64 { return cpu[0] }
+			follower := func(cpu []float64) float64 { return sum(cpu[1:]) / float64(len(cpu)-1) }
+			node := func(cpu []float64) float64 { return sum(cpu) / float64(len(cpu)) }
+			return []string{percent(p.pogod, leader), percent(p.pogod, follower), percent(p.nats, node)}
+		})
 }
 
 // discard throws away the rounds of a work in which the disk was not as in its others.
@@ -152,7 +172,8 @@ func (r *report) discard(w io.Writer) {
 	bad := map[string]bool{}
 	for _, s := range r.samples {
 		if mid := median(byWork[s.work.name]); math.Abs(s.probe-mid) > moved*mid {
-			fmt.Fprintf(w, "Thrown away: round %d of %q, because the disk was at %.0f us before %s, and at %.0f us in the middle.\n",
+			fmt.Fprintf(w, "Thrown away: "+
+				"round %d of %q, because the disk was at %.0f us before %s, and at %.0f us in the middle.\n",
 				s.round, s.work.name, s.probe, s.side, mid)
 			bad[s.key()] = true
 		}
@@ -192,6 +213,7 @@ func (r *report) table(w io.Writer, head []string, row func(p *pair) []string) {
 			continue
 		}
 		done[s.work.name] = true
+
 		p := &pair{work: s.work}
 		for _, t := range r.samples {
 			switch {
@@ -201,6 +223,7 @@ func (r *report) table(w io.Writer, head []string, row func(p *pair) []string) {
 				p.pogod = append(p.pogod, t)
 			}
 		}
+
 		cells := row(p)
 		if cells == nil {
 			continue

@@ -45,14 +45,20 @@ func groups(o *options) [][]*work {
 		{
 			{name: "push, 256 outstanding", conns: o.nodes, depth: (256 + o.nodes - 1) / o.nodes},
 			{name: "push, 1,024 outstanding", conns: o.nodes, depth: (1024 + o.nodes - 1) / o.nodes},
-			{name: "push_many of 100, 1,024 outstanding", conns: o.nodes, depth: (1024 + o.nodes - 1) / o.nodes, many: 100},
+			{
+				name: "push_many of 100, 1,024 outstanding", conns: o.nodes,
+				depth: (1024 + o.nodes - 1) / o.nodes, many: 100,
+			},
 		},
 		{
 			{name: "cycle, 1 + 1", conns: 1, from: follower},
 			{name: "cycle, 32 + 32", conns: 32},
 			{name: "cycle, 128 + 128", conns: 128},
 			{name: "cycle, 32 + 32, acks not answered", conns: 32, plain: true, side: "nats", beside: "cycle, 32 + 32"},
-			{name: "cycle, 128 + 128, acks not answered", conns: 128, plain: true, side: "nats", beside: "cycle, 128 + 128"},
+			{
+				name: "cycle, 128 + 128, acks not answered", conns: 128, plain: true, side: "nats",
+				beside: "cycle, 128 + 128",
+			},
 		},
 		{
 			{name: "wake, leader to follower", conns: 1, to: follower, pinned: true},
@@ -61,6 +67,7 @@ func groups(o *options) [][]*work {
 		},
 		{{name: "idle"}},
 	}
+
 	kinds := []kind{kindPush, kindAsync, kindCycle, kindWake, kindIdle}
 	var picked [][]*work
 	for i, g := range all {
