@@ -41,9 +41,12 @@ var dispatchTests = []struct {
 
 func TestE2EDispatch(t *testing.T) {
 	t.Parallel()
-	s := startSite(t, pool(t, "default", 4, `env = { FLAVOUR = "salt" }`)+pool(t, "one", 1, `max_wait = "500ms"`)+pool(t, "outside", 0, `max_wait = "500ms"`)+
+	s := startSite(t, pool(t, "default", 4, `env = { FLAVOUR = "salt" }`)+pool(t, "one", 1,
+		`max_wait = "500ms"`)+pool(t, "outside", 0, `max_wait = "500ms"`)+
 		worker(t, "leaves", "plan.php", 1))
-	eventually(t, "the threads wait", func() bool { return s.pool(t, "default").Waiting == 4 && s.pool(t, "one").Waiting == 1 })
+	eventually(t, "the threads wait", func() bool {
+		return s.pool(t, "default").Waiting == 4 && s.pool(t, "one").Waiting == 1
+	})
 	for _, x := range dispatchTests {
 		t.Run(strings.ReplaceAll(x.name, " ", "-"), func(t *testing.T) { x.test(t, s) })
 	}
@@ -54,7 +57,8 @@ func testDispatchMessage(t *testing.T, s *site) {
 		`"{\"class\":\"Message\",\"args\":{\"a\":1,\"b\/\u00e9\":[true,null,\"\\u0000\\u2028\"]}}"`)
 	s.evals(t, `return [pogo_await(pogo_dispatch('Message')), pogo_await(pogo_spawn('Message', pool: ''))];`,
 		`["{\"class\":\"Message\",\"args\":[]}","{\"class\":\"Message\",\"args\":[]}"]`)
-	s.evals(t, `return [pogo_pool_size(), pogo_pool_size(''), pogo_pool_size('one'), pogo_pool_size('outside')];`, `[4,4,1,0]`)
+	s.evals(t, `return [pogo_pool_size(), pogo_pool_size(''), pogo_pool_size('one'), pogo_pool_size('outside')];`,
+		`[4,4,1,0]`)
 	s.evals(t, `return pogo_await(pogo_dispatch('Environment'));`, `["default",null,"salt","salt"]`)
 	s.evals(t, `return pogo_await(pogo_dispatch('Environment', [], 'one'));`, `["one",null,null,false]`)
 }
@@ -63,7 +67,9 @@ func testDispatchMessage(t *testing.T, s *site) {
 // result.
 func testDispatchMany(t *testing.T, s *site) {
 	for order, code := range map[string]string{
-		"as dispatched": ``, "reverse": `$handles = array_reverse($handles, true);`, "random": `$keys = array_keys($handles); shuffle($keys); $handles = array_replace(array_flip($keys), $handles);`,
+		"as dispatched": ``, "reverse": `$handles = array_reverse($handles, true);`,
+		"random": `$keys = array_keys($handles); shuffle($keys); ` +
+			`$handles = array_replace(array_flip($keys), $handles);`,
 	} {
 		s.evals(t, `
 			$handles = [];
@@ -92,11 +98,14 @@ func testDispatchValues(t *testing.T, s *site) {
 			}
 		}
 		return $wrong;`, `[]`)
-	s.evals(t, `return pogo_await(pogo_dispatch('Raw', ['envelope' => '{"ok":true,"result":{"a":{"b":[{"c":9223372036854775807}]}}}']))['a']['b'][0]['c'] === PHP_INT_MAX;`, `true`)
+	s.evals(t, `return pogo_await(pogo_dispatch('Raw', ['envelope' => '{"ok":true,`+
+		`"result":{"a":{"b":[{"c":9223372036854775807}]}}}']))['a']['b'][0]['c'] === PHP_INT_MAX;`, `true`)
 	// What json_last_error says is the script's own.
-	s.evals(t, `json_decode('{'); $before = json_last_error(); pogo_await(pogo_dispatch('Echo', [1])); return $before === json_last_error() && $before !== 0;`, `true`)
+	s.evals(t, `json_decode('{'); $before = json_last_error(); pogo_await(pogo_dispatch('Echo', [1])); `+
+		`return $before === json_last_error() && $before !== 0;`, `true`)
 	// Objects are encoded as json_encode does.
-	s.evals(t, `return pogo_await(pogo_dispatch('Echo', [(object) ['a' => 1], new ArrayObject([2])]));`, `[{"a":1},[2]]`)
+	s.evals(t, `return pogo_await(pogo_dispatch('Echo', [(object) ['a' => 1], new ArrayObject([2])]));`,
+		`[{"a":1},[2]]`)
 }
 
 func testDispatchDepth(t *testing.T, s *site) {
@@ -107,7 +116,8 @@ func testDispatchDepth(t *testing.T, s *site) {
 			return [$depth(pogo_await(pogo_dispatch('Deep', [%[1]d]))), $depth(pogo_await(pogo_dispatch('Echo', $deep))), $depth(pogo_await(pogo_dispatch('Text', $deep)))];`, depth),
 			fmt.Sprintf(`[%d,%d,%d]`, depth, depth, depth))
 	}
-	if got := s.thrown(t, `pogo_await(pogo_dispatch('Deep', [3000]))`); got != "RuntimeException: the result cannot be encoded: it is nested too deep" {
+	if got := s.thrown(t, `pogo_await(pogo_dispatch('Deep', [3000]))`); got != "RuntimeException: "+
+		"the result cannot be encoded: it is nested too deep" {
 		t.Error(got)
 	}
 }
@@ -120,10 +130,13 @@ func testDispatchSize(t *testing.T, s *site) {
 		$args = pogo_dispatch('Echo', [str_repeat('x', 10 << 20)]);
 		return [strlen(pogo_await($big[2])), strlen(pogo_await($big[1])), pogo_await($small), strlen(pogo_await($big[0])), strlen(pogo_await($args)[0])];`,
 		`[100000,10485760,["small"],10485760,10485760]`)
-	if got := s.thrown(t, `[ini_set('memory_limit', '512M'), pogo_dispatch('Echo', [str_repeat('x', 18 << 20)])]`); !strings.HasPrefix(got, "RuntimeException: the arguments are too large: the request has 18874") {
+	if got := s.thrown(t,
+		`[ini_set('memory_limit', '512M'), pogo_dispatch('Echo', [str_repeat('x', 18 << 20)])]`); !strings.HasPrefix(
+		got, "RuntimeException: the arguments are too large: the request has 18874") {
 		t.Error(got)
 	}
-	if got := s.thrown(t, `pogo_await(pogo_dispatch('Big', [18 << 20]))`); !strings.HasPrefix(got, "RuntimeException: the result is too large: its envelope has 18874") {
+	if got := s.thrown(t, `pogo_await(pogo_dispatch('Big', [18 << 20]))`); !strings.HasPrefix(got,
+		"RuntimeException: the result is too large: its envelope has 18874") {
 		t.Error(got)
 	}
 }
@@ -131,28 +144,42 @@ func testDispatchSize(t *testing.T, s *site) {
 func testDispatchRefusals(t *testing.T, s *site) {
 	before := s.pool(t, "default")
 	for expression, want := range map[string]string{
-		`pogo_dispatch('Echo', [], 'nosuch')`:                    `unknown Pogo pool "nosuch": name it with [[pool]] in pogod.toml`,
-		`pogo_dispatch('Echo', [], 'defaul')`:                    `unknown Pogo pool "defaul": name it with [[pool]] in pogod.toml`,
-		`pogo_pool_size('nosuch')`:                               `unknown Pogo pool "nosuch": name it with [[pool]] in pogod.toml`,
-		`pogo_dispatch('')`:                                      `the name of the class is empty`,
-		`pogo_dispatch("\xff")`:                                  `the name of the class cannot be encoded: a string in it is not UTF-8`,
-		`pogo_dispatch('Echo', ["\xff"])`:                        `the arguments cannot be encoded: a string in it is not UTF-8`,
-		`pogo_dispatch('Echo', [NAN])`:                           `the arguments cannot be encoded: INF and NAN have no JSON`,
-		`pogo_dispatch('Echo', [fopen('php://memory', 'r')])`:    `the arguments cannot be encoded: a resource or a closure has no JSON`,
-		`pogo_await(pogo_dispatch('Unencodable', ['bytes']))`:    `the result cannot be encoded: a string in it is not UTF-8`,
-		`pogo_await(pogo_dispatch('Unencodable', ['nan']))`:      `the result cannot be encoded: INF and NAN have no JSON`,
-		`pogo_await(pogo_dispatch('Unencodable', ['resource']))`: `the result cannot be encoded: a resource or a closure has no JSON`,
-		`pogo_await(pogo_dispatch('Unencodable', ['loop']))`:     `the result cannot be encoded: its jsonSerialize() threw an exception`,
-		`pogo_await(1 << 40)`:                                    `handle 1099511627776 is unknown, or was awaited already`,
-		`pogo_await(-1)`:                                         `handle -1 is unknown, or was awaited already`,
-		`pogo_await(0, -1)`:                                      `timeout must be greater than or equal to zero`,
-		`pogo_await(0, NAN)`:                                     `timeout must be greater than or equal to zero`,
+		`pogo_dispatch('Echo', [], 'nosuch')`: `unknown Pogo pool "nosuch": ` +
+			`name it with [[pool]] in pogod.toml`,
+		`pogo_dispatch('Echo', [], 'defaul')`: `unknown Pogo pool "defaul": ` +
+			`name it with [[pool]] in pogod.toml`,
+		`pogo_pool_size('nosuch')`: `unknown Pogo pool "nosuch": ` +
+			`name it with [[pool]] in pogod.toml`,
+		`pogo_dispatch('')`: `the name of the class is empty`,
+		`pogo_dispatch("\xff")`: `the name of the class cannot be encoded: ` +
+			`a string in it is not UTF-8`,
+		`pogo_dispatch('Echo', ["\xff"])`: `the arguments cannot be encoded: ` +
+			`a string in it is not UTF-8`,
+		`pogo_dispatch('Echo', [NAN])`: `the arguments cannot be encoded: ` +
+			`INF and NAN have no JSON`,
+		`pogo_dispatch('Echo', [fopen('php://memory', 'r')])`: `the arguments cannot be encoded: ` +
+			`a resource or a closure has no JSON`,
+		`pogo_await(pogo_dispatch('Unencodable', ['bytes']))`: `the result cannot be encoded: ` +
+			`a string in it is not UTF-8`,
+		`pogo_await(pogo_dispatch('Unencodable', ['nan']))`: `the result cannot be encoded: ` +
+			`INF and NAN have no JSON`,
+		`pogo_await(pogo_dispatch('Unencodable', ['resource']))`: `the result cannot be encoded: ` +
+			`a resource or a closure has no JSON`,
+		`pogo_await(pogo_dispatch('Unencodable', ['loop']))`: `the result cannot be encoded: ` +
+			`its jsonSerialize() threw an exception`,
+		`pogo_await(1 << 40)`: `handle 1099511627776 is unknown, ` +
+			`or was awaited already`,
+		`pogo_await(-1)`:     `handle -1 is unknown, or was awaited already`,
+		`pogo_await(0, -1)`:  `timeout must be greater than or equal to zero`,
+		`pogo_await(0, NAN)`: `timeout must be greater than or equal to zero`,
 	} {
 		if got := s.thrown(t, expression); got != "RuntimeException: "+want {
 			t.Errorf("%s\ngot  %s\nwant %s", expression, got, want)
 		}
 	}
-	if got := s.thrown(t, `pogo_dispatch('Echo', [new class implements JsonSerializable { function jsonSerialize(): mixed { throw new LogicException('mine'); } }])`); got != "RuntimeException: the arguments cannot be encoded: an exception was thrown" {
+	if got := s.thrown(t, `pogo_dispatch('Echo', [new class implements JsonSerializable { function jsonSerialize(): `+
+		`mixed { throw new LogicException('mine'); } }])`); got != "RuntimeException: "+
+		"the arguments cannot be encoded: an exception was thrown" {
 		t.Error(got)
 	}
 	// What could not be encoded has not stopped the worker.
@@ -182,7 +209,8 @@ func testDispatchEnvelopes(t *testing.T, s *site) {
 		{`true`, `invalid, of type bool`},
 	} {
 		if kind, ok := strings.CutPrefix(x.want, "invalid, "); ok {
-			x.want = "RuntimeException: the worker returned an invalid envelope, " + kind + ": return ['ok' => true, 'result' => ...] or ['ok' => false, 'error' => 'message']"
+			x.want = "RuntimeException: the worker returned an invalid envelope, " +
+				kind + ": return ['ok' => true, 'result' => ...] or ['ok' => false, 'error' => 'message']"
 		}
 		if got := s.thrown(t, `pogo_await(pogo_dispatch('Raw', ['envelope' => `+x.envelope+`]))`); got != x.want {
 			t.Errorf("%s\ngot  %s\nwant %s", x.envelope, got, x.want)
@@ -197,17 +225,20 @@ func testDispatchHandles(t *testing.T, s *site) {
 		$first = thrown(fn () => pogo_await($h, -0.001));
 		$kept = pogo_await($h);
 		$again = thrown(fn () => pogo_await($h)) === "RuntimeException: handle $h is unknown, or was awaited already";
-		return [$first, $kept, $again];`, `["RuntimeException: timeout must be greater than or equal to zero",["kept"],true]`)
+		return [$first, $kept, $again];`,
+		`["RuntimeException: timeout must be greater than or equal to zero",["kept"],true]`)
 	s.evals(t, `
 		ini_set('memory_limit', '256M');
 		for ($n = 0; ($said = thrown(fn () => pogo_dispatch('Echo', [], 'outside'))) === 'nothing' && $n < 100000; $n++);
-		return [$n, $said];`, `[65536,"RuntimeException: 65536 jobs of this script were dispatched and not awaited: await some first"]`)
+		return [$n, $said];`, `[65536,"RuntimeException: 65536 jobs of this script were dispatched and not awaited: `+
+		`await some first"]`)
 	eventually(t, "they are cancelled with their page", func() bool { return s.pool(t, "outside").Queued == 0 })
 	// Not even the handle of another page's task: handles are unique in the host.
 	var h int64
 	s.eval(t, &h, `return pogo_dispatch('Echo', ['of another page']);`)
 	for range 20 {
-		if got := s.thrown(t, fmt.Sprintf(`pogo_await(%d)`, h)); got != fmt.Sprintf("RuntimeException: handle %d is unknown, or was awaited already", h) {
+		if got := s.thrown(t, fmt.Sprintf(`pogo_await(%d)`, h)); got != fmt.Sprintf("RuntimeException: "+
+			"handle %d is unknown, or was awaited already", h) {
 			t.Fatal(got)
 		}
 	}
@@ -218,26 +249,31 @@ func testDispatchBroken(t *testing.T, s *site) {
 	before := s.pool(t, "default")
 	const worker = `RuntimeException: the worker of pool "default" failed: `
 	for expression, want := range map[string]string{
-		`('Throw', ["my\nmessage"])`: "RuntimeException: the worker of pool \"default\" failed: DomainException: my message in " + inApp(t, "workers/dispatch.php") + ":",
-		`('Exit', [0])`:              worker + `exit(0)`,
-		`('Exit', [7])`:              worker + `exit(7)`,
-		`('Memory')`:                 worker + `Allowed memory size of `,
+		`('Throw', ["my\nmessage"])`: "RuntimeException: the worker of pool \"default\" failed: DomainException: " +
+			"my message in " + inApp(t, "workers/dispatch.php") + ":",
+		`('Exit', [0])`: worker + `exit(0)`,
+		`('Exit', [7])`: worker + `exit(7)`,
+		`('Memory')`:    worker + `Allowed memory size of `,
 	} {
 		if got := s.thrown(t, `pogo_await(pogo_dispatch`+expression+`)`); !strings.HasPrefix(got, want) {
 			t.Errorf("%s\ngot  %s\nwant %s", expression, got, want)
 		}
 	}
 	s.settled(t, "default")
-	if after := s.pool(t, "default"); after.Failed != before.Failed+4 || after.Restarts != before.Restarts+4 || after.LastError == "" {
+	if after := s.pool(t, "default"); after.Failed != before.Failed+4 ||
+		after.Restarts != before.Restarts+4 || after.LastError == "" {
 		t.Errorf("before %+v\nafter %+v", before, after)
 	}
 }
 
 func testDispatchOwnPool(t *testing.T, s *site) {
-	s.evals(t, `return pogo_await(pogo_dispatch('Nest', ['class' => 'Echo', 'args' => [1], 'pool' => 'one'], 'one'), 30);`,
+	s.evals(t,
+		`return pogo_await(pogo_dispatch('Nest', ['class' => 'Echo', 'args' => [1], 'pool' => 'one'], 'one'), 30);`,
 		`{"thrown":"RuntimeException: no process of pool \"one\" was free within 500ms (its max_wait)"}`)
-	s.evals(t, `return pogo_await(pogo_dispatch('Nest', ['class' => 'Echo', 'args' => [1], 'pool' => 'default'], 'one'));`, `{"result":[1]}`)
-	s.evals(t, `return pogo_await(pogo_dispatch('Nest', ['class' => 'Echo', 'args' => [1], 'pool' => 'nosuch'], 'one'));`,
+	s.evals(t, `return pogo_await(pogo_dispatch('Nest', ['class' => 'Echo', 'args' => [1], 'pool' => 'default'], `+
+		`'one'));`, `{"result":[1]}`)
+	s.evals(t,
+		`return pogo_await(pogo_dispatch('Nest', ['class' => 'Echo', 'args' => [1], 'pool' => 'nosuch'], 'one'));`,
 		`{"thrown":"RuntimeException: unknown Pogo pool \"nosuch\": name it with [[pool]] in pogod.toml"}`)
 }
 
@@ -283,7 +319,12 @@ func testDispatchCommandLine(t *testing.T, s *site) {
 		pcntl_alarm(1);
 		$gate = pogo_await(pogo_dispatch('Gate', ['cli']), 60) > 0;
 		echo json_encode([pogo_await($h[1]), pogo_await($h[0]), $gate, $alarms, $said, pogo_pool_size()]);`), &got)
-	requireEqual(t, "results", got, []any{map[string]any{"a": 2}, []any{1}, true, 1, "a signal handler cannot dispatch while it interrupts a wait for the node", 4})
+	requireEqual(t, "results", got, []any{
+		map[string]any{"a": 2},
+		[]any{1},
+		true, 1,
+		"a signal handler cannot dispatch while it interrupts a wait for the node", 4,
+	})
 	nobody := s.php(t, filepath.Join(s.home, "nobody"), "-r", `
 		foreach ([fn () => pogo_dispatch('Echo'), fn () => pogo_pool_size(), fn () => pogo_await(1)] as $f) {
 			try { $f(); $all[] = 'nothing'; } catch (RuntimeException $e) { $all[] = $e->getMessage(); }
@@ -291,7 +332,8 @@ func testDispatchCommandLine(t *testing.T, s *site) {
 		echo json_encode($all);`)
 	var said []string
 	output(t, nobody, &said)
-	if !strings.HasPrefix(said[0], "no node is reachable at ") || said[1] != said[0] || said[2] != "handle 1 is unknown, or was awaited already" {
+	if !strings.HasPrefix(said[0], "no node is reachable at ") ||
+		said[1] != said[0] || said[2] != "handle 1 is unknown, or was awaited already" {
 		t.Errorf("%q", said)
 	}
 }
@@ -328,9 +370,11 @@ func testDispatchOutside(t *testing.T, s *site) {
 		t.Fatal(err)
 	}
 	eventually(t, "it waits", func() bool { return s.pool(t, "outside").Waiting == 1 })
-	s.evals(t, `return [pogo_await(pogo_dispatch('Echo', [1], 'outside')), pogo_await(pogo_dispatch('Nest', ['class' => 'Text', 'args' => [2], 'pool' => 'default'], 'outside'))];`,
+	s.evals(t, `return [pogo_await(pogo_dispatch('Echo', [1], 'outside')), pogo_await(pogo_dispatch('Nest', `+
+		`['class' => 'Text', 'args' => [2], 'pool' => 'default'], 'outside'))];`,
 		`[[1],{"result":[2]}]`)
-	if got := s.thrown(t, `pogo_await(pogo_dispatch('Kill', [SIGKILL], 'outside'))`); got != `RuntimeException: the worker of pool "outside" failed: its connection was lost` {
+	if got := s.thrown(t, `pogo_await(pogo_dispatch('Kill', [SIGKILL], 'outside'))`); got != `RuntimeException: `+
+		`the worker of pool "outside" failed: its connection was lost` {
 		t.Error(got)
 	}
 	_ = cmd.Wait() // it was killed
@@ -341,7 +385,9 @@ func testDispatchOutside(t *testing.T, s *site) {
 
 func testDispatchOutput(t *testing.T, s *site) {
 	s.evals(t, `return pogo_await(pogo_dispatch('Print', ['printed by a task']));`, `null`)
-	eventually(t, "it is in the log", func() bool { return strings.Contains(s.log(t), `msg="printed by a task" worker="pool default"`) })
+	eventually(t, "it is in the log", func() bool {
+		return strings.Contains(s.log(t), `msg="printed by a task" worker="pool default"`)
+	})
 }
 
 // TestE2EDispatchWithoutFile has the application's dispatch-worker.php serve the pool
@@ -350,8 +396,9 @@ func TestE2EDispatchWithoutFile(t *testing.T) {
 	t.Parallel()
 	app := t.TempDir()
 	for name, text := range map[string]string{
-		"dispatch-worker.php": `<?php while (frankenphp_handle_request(fn (string $m) => ['ok' => true, 'result' => json_decode($m)->class])) {}`,
-		"public/index.php":    `<?php echo pogo_pool_size(), pogo_await(pogo_dispatch('App\\Job'));`,
+		"dispatch-worker.php": `<?php while (frankenphp_handle_request(fn (string $m) => ['ok' => true, ` +
+			`'result' => json_decode($m)->class])) {}`,
+		"public/index.php": `<?php echo pogo_pool_size(), pogo_await(pogo_dispatch('App\\Job'));`,
 	} {
 		if err := os.MkdirAll(filepath.Dir(filepath.Join(app, name)), 0o700); err != nil {
 			t.Fatal(err)

@@ -40,6 +40,7 @@ type hubLoad struct {
 	wrong   []string
 
 	recovered, notRecovered int
+	older                   int // events that came after a later one of their publisher in another epoch
 }
 
 // hubEvent is the data of an event: the node and its count.
@@ -61,9 +62,10 @@ type hubClient struct {
 	members map[string]bool
 	epoch   string // as the hub has signed it
 	place
-	last [3]int
-	got  map[hubEvent]bool
-	told []time.Time
+	last   [3]int // of each node, in this epoch
+	newest [3]int // and in all
+	got    map[hubEvent]bool
+	told   []time.Time
 }
 
 type hubFrame struct {
@@ -197,6 +199,9 @@ func (l *hubLoad) checkPlace(client *hubClient, f *hubFrame) {
 		if client.epoch != "" && to != client.place && (f.Event != "pusher:missed" || epoch == client.place.epoch) {
 			l.violation(client, "%s skips to %v", f.Event, to)
 		}
+		if epoch != client.place.epoch {
+			client.last = [3]int{} // two sides of a partition have no common order
+		}
 		client.epoch, client.place = f.Epoch, to
 		return
 	}
@@ -221,8 +226,11 @@ func (l *hubLoad) take(client *hubClient, f *hubFrame) {
 	switch f.Event {
 	case "e":
 		var e hubEvent
-		if json.Unmarshal([]byte(f.Data), &e) != nil || e[1] <= client.last[e[0]] {
+		if json.Unmarshal([]byte(f.Data), &e) != nil || e[1] <= client.last[e[0]] || client.got[e] {
 			l.violation(client, "%s after %v; twice: %v", f.Data, client.last, client.got[e])
+		}
+		if client.newest[e[0]] = max(client.newest[e[0]], e[1]); e[1] < client.newest[e[0]] {
+			l.older++
 		}
 		client.got[e], client.last[e[0]] = true, e[1]
 

@@ -43,6 +43,9 @@ func (m *mesh) setStatus(p *peer, s status) {
 	if p.status.View == 0 && s.Eligible && m.serving {
 		m.noteApart(p.node)
 	}
+	if s.View != p.status.View {
+		p.views.Add(1)
+	}
 	p.status = s
 }
 

@@ -88,7 +88,7 @@ func (c *channel) fromHome(k *packet) {
 		c.synced = false
 		c.followAgain()
 	case k.verb == sayEvent:
-		c.deliver(publication{k.body, k.except, k.origin})
+		c.deliver(publication{frame: k.body, except: k.except, origin: k.origin})
 	case k.verb == sayMember:
 		c.changeMember(k.user, k.body, func(m *member) { m.listed = k.present })
 	case k.verb == sayTotal:

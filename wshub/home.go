@@ -3,6 +3,7 @@ package wshub
 import (
 	"bytes"
 	"slices"
+	"sync/atomic"
 	"time"
 )
 
@@ -25,7 +26,13 @@ type publication struct {
 	frame  []byte
 	except uint64 // a socket that does not get it; 0: none
 	origin origin
+
+	views  *atomic.Uint32 // counts the views of its publisher's node; nil: it has none
+	sentBy uint32         // that count, when it began to be held
 }
+
+// overtaken reports whether later events of a held one's publisher may have gone to another home.
+func (e publication) overtaken() bool { return e.views != nil && e.views.Load() != e.sentBy }
 
 // follower is another node that has subscribers.
 type follower struct {
@@ -57,6 +64,10 @@ func (c *channel) hold(e publication) {
 		c.dropped = true
 		return
 	}
+
+	if e.views != nil {
+		e.sentBy = e.views.Load()
+	}
 	e.frame = bytes.Clone(e.frame)
 	c.held = append(c.held, e)
 	h.held.Add(int64(len(e.frame) + channelCost))
@@ -64,13 +75,14 @@ func (c *channel) hold(e publication) {
 
 func (h *Hub) heldFull() bool { return h.held.Load() > h.cfg.MaxPendingBytes/2 }
 
-// takeHeld empties the list of held events. If some were dropped, the last one says so.
+// takeHeld empties the list of held events. If some were dropped or overtaken, the last one says so.
 func (c *channel) takeHeld() []publication {
 	held := c.held
 	for _, e := range held {
 		c.app.hub.held.Add(-int64(len(e.frame) + channelCost))
 	}
-	if c.dropped {
+	held = slices.DeleteFunc(held, publication.overtaken)
+	if c.dropped || len(held) < len(c.held) {
 		held = append(held, c.missed())
 	}
 	c.held, c.dropped = nil, false
@@ -186,7 +198,7 @@ func (c *channel) fromFollower(p *peer, k *packet) {
 	f := c.follower(p.node)
 	switch {
 	case k.verb == sayPublish:
-		c.accept(publication{k.body, k.except, k.origin})
+		c.accept(publication{frame: k.body, except: k.except, origin: k.origin, views: &p.views})
 	case k.verb == sayHandOver:
 		c.inherit(k)
 	case k.verb == sayFollow:

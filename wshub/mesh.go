@@ -38,6 +38,7 @@ type mesh struct {
 	hub       *Hub
 	view      atomic.Pointer[view] // replaced under mu
 	published *traffic             // by this node; nil: it is alone
+	views     atomic.Uint32        // how often the homes have changed
 	tickets   atomic.Uint64
 	questions sync.Map // of chan []byte by ticket: those that wait for their answer
 
@@ -225,6 +226,7 @@ func (m *mesh) detach(p *peer) {
 	}
 	delete(m.peers, p.node)
 	p.close()
+	p.views.Add(1)
 	p.lostAt.Store(max(m.hub.time.Load(), 1))
 
 	if p.saidBye {

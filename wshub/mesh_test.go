@@ -480,3 +480,21 @@ func TestRecoveryInANewEpoch(t *testing.T) {
 	moved.recover(name, at.recoverData)
 	moved.gets(name, "missed", "1")
 }
+
+// An event that waited for a move is not delivered when its publisher has gone on with another home.
+func TestOvertakenEventIsDropped(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.atOr(2, 1, "a")
+	c := l.client(1, name)
+
+	l.cut(0, 2)
+	eventually(t, "it is lost", func() bool { return l.hub[0].Status().Peers == 1 })
+	must(t, publish(l.hub[0], name, `"old"`))
+	l.await(1, name, func(c *channel) bool { return len(c.held) == 1 })
+	l.cut(1, 0, 2)
+	l.await(1, name, func(c *channel) bool { return c.home })
+
+	must(t, publish(l.hub[1], name, `"new"`))
+	c.expect("the first event", c.nextBut(), event{"e", name, `"new"`})
+}

@@ -28,8 +28,9 @@ type peer struct {
 	seed   uint64 // the hash of node
 	apps   []string
 	conn   net.Conn
-	sent   traffic      // what was published to it
-	lostAt atomic.Int64 // the hub's time; 0: it is connected
+	sent   traffic       // what was published to it
+	views  atomic.Uint32 // how many it has told; its loss counts as one
+	lostAt atomic.Int64  // the hub's time; 0: it is connected
 
 	status  status // the last that it sent; mesh.mu guards it
 	saidBye bool   // as well

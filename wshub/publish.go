@@ -162,7 +162,7 @@ func (h *Hub) send(a *app, t *target) {
 	defer c.mu.Unlock()
 	h.count(t.on, -len(t.frame)) // toShards counts what the shards really get
 	if c.kept || t.entered {     // or its last subscriber has left since addTarget
-		c.accept(publication{t.frame, t.except, t.origin})
+		c.accept(publication{frame: t.frame, except: t.except, origin: t.origin, views: &h.mesh.views})
 		c.review()
 	}
 }

@@ -89,6 +89,9 @@ func (m *mesh) update() {
 		m.ineligibleAt = m.round
 	}
 
+	if v.hash != old.hash {
+		m.views.Add(1)
+	}
 	moved := v.hash != old.hash || !slices.Equal(v.peers, old.peers)
 	if moved {
 		m.done = false
