@@ -73,7 +73,8 @@ func testDispatchMany(t *testing.T, s *site) {
 	} {
 		s.evals(t, `
 			$handles = [];
-			for ($i = 0; $i < 100; $i++) $handles[$i] = [pogo_dispatch('Echo', [$i, 'x']), pogo_spawn('Text', ['i' => $i])];
+			for ($i = 0; $i < 100; $i++) $handles[$i] = [pogo_dispatch('Echo', [$i, 'x']),
+				pogo_spawn('Text', ['i' => $i])];
 			`+code+`
 			$wrong = [];
 			foreach ($handles as $i => [$a, $b]) {
@@ -89,12 +90,14 @@ func testDispatchMany(t *testing.T, s *site) {
 
 func testDispatchValues(t *testing.T, s *site) {
 	s.evals(t, `
-		$values = [PHP_INT_MAX, PHP_INT_MIN, 9007199254740993, 0.1 + 0.2, 1e22, 1.0, -0.0, 2.5e-308, M_PI, '', "\0", 'é😀', true, false, null, [], ['a' => ['b' => []]], [1 => 'x']];
+		$values = [PHP_INT_MAX, PHP_INT_MIN, 9007199254740993, 0.1 + 0.2, 1e22, 1.0, -0.0, 2.5e-308, M_PI, '', "\0",
+			'é😀', true, false, null, [], ['a' => ['b' => []]], [1 => 'x']];
 		ini_set('serialize_precision', '5');
 		$wrong = [];
 		foreach ($values as $v) {
 			foreach (['Echo', 'Text'] as $class) {
-				if (($got = pogo_await(pogo_dispatch($class, ['v' => $v]))) !== ['v' => $v]) $wrong[] = [$class, var_export($v, true), var_export($got, true)];
+				if (($got = pogo_await(pogo_dispatch($class, ['v' => $v]))) !== ['v' => $v])
+					$wrong[] = [$class, var_export($v, true), var_export($got, true)];
 			}
 		}
 		return $wrong;`, `[]`)
@@ -113,7 +116,9 @@ func testDispatchDepth(t *testing.T, s *site) {
 		s.evals(t, fmt.Sprintf(`
 			$depth = function (mixed $v): int { for ($n = 0; is_array($v); $n++) $v = $v[0]; return $n; };
 			for ($deep = 1, $i = 0; $i < %[1]d; $i++) $deep = [$deep];
-			return [$depth(pogo_await(pogo_dispatch('Deep', [%[1]d]))), $depth(pogo_await(pogo_dispatch('Echo', $deep))), $depth(pogo_await(pogo_dispatch('Text', $deep)))];`, depth),
+			return [$depth(pogo_await(pogo_dispatch('Deep', [%[1]d]))),
+				$depth(pogo_await(pogo_dispatch('Echo', $deep))), $depth(pogo_await(pogo_dispatch('Text', $deep)))];`,
+			depth),
 			fmt.Sprintf(`[%d,%d,%d]`, depth, depth, depth))
 	}
 	if got := s.thrown(t, `pogo_await(pogo_dispatch('Deep', [3000]))`); got != "RuntimeException: "+
@@ -128,7 +133,8 @@ func testDispatchSize(t *testing.T, s *site) {
 		$small = pogo_dispatch('Echo', ['small']);
 		$big = [pogo_dispatch('Big', [10 << 20]), pogo_dispatch('Big', [10 << 20]), pogo_dispatch('Big', [100_000])];
 		$args = pogo_dispatch('Echo', [str_repeat('x', 10 << 20)]);
-		return [strlen(pogo_await($big[2])), strlen(pogo_await($big[1])), pogo_await($small), strlen(pogo_await($big[0])), strlen(pogo_await($args)[0])];`,
+		return [strlen(pogo_await($big[2])), strlen(pogo_await($big[1])), pogo_await($small),
+			strlen(pogo_await($big[0])), strlen(pogo_await($args)[0])];`,
 		`[100000,10485760,["small"],10485760,10485760]`)
 	if got := s.thrown(t,
 		`[ini_set('memory_limit', '512M'), pogo_dispatch('Echo', [str_repeat('x', 18 << 20)])]`); !strings.HasPrefix(
@@ -229,7 +235,8 @@ func testDispatchHandles(t *testing.T, s *site) {
 		`["RuntimeException: timeout must be greater than or equal to zero",["kept"],true]`)
 	s.evals(t, `
 		ini_set('memory_limit', '256M');
-		for ($n = 0; ($said = thrown(fn () => pogo_dispatch('Echo', [], 'outside'))) === 'nothing' && $n < 100000; $n++);
+		for ($n = 0; ($said = thrown(fn () => pogo_dispatch('Echo', [], 'outside'))) === 'nothing' && $n < 100000;
+			$n++);
 		return [$n, $said];`, `[65536,"RuntimeException: 65536 jobs of this script were dispatched and not awaited: `+
 		`await some first"]`)
 	eventually(t, "they are cancelled with their page", func() bool { return s.pool(t, "outside").Queued == 0 })
@@ -289,7 +296,8 @@ func testDispatchPages(t *testing.T, s *site) {
 				for ($round = 0; $round < 5; $round++) {
 					$handles = [];
 					for ($i = 0; $i < 40; $i++) $handles[$i] = pogo_dispatch('Echo', [%d, $round, $i]);
-					foreach (array_reverse($handles, true) as $i => $h) if (pogo_await($h, 30) !== [%[1]d, $round, $i]) $wrong[] = $h;
+					foreach (array_reverse($handles, true) as $i => $h) if (pogo_await($h, 30) !== [%[1]d, $round,
+						$i]) $wrong[] = $h;
 				}
 				return $wrong;`, p))
 			if err == nil && len(wrong) > 0 {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Installs the packages that the tests use, where they are missing: file systems on a loop device for power cuts, network
-# tools, two more extensions of PHP, two frameworks, node for the Pusher client, and a browser.
+# Installs the packages that the tests use, where they are missing: file systems on a loop device for power cuts,
+# network tools, two more extensions of PHP, two frameworks, node for the Pusher client, and a browser.
 set -euo pipefail
 here=$(dirname "${BASH_SOURCE[0]}")
 # shellcheck source=scripts/progress.sh

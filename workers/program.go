@@ -23,7 +23,7 @@ type Program struct {
 	Most int      // at a time
 
 	// Func is called in the node instead, if it is set. Its error releases the job.
-	Func func(ctx context.Context, payload []byte) error
+	Func func(ctx context.Context, payload []byte) error `json:"-"`
 }
 
 // freePrograms is how many more programs a worker may start. mu is held.

@@ -68,7 +68,8 @@ func checkWebhookEvents(names []string) error {
 }
 
 func checkWebhookURL(text string) error {
-	if u, err := url.Parse(text); text != "" && (err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https") {
+	if u, err := url.Parse(text); text != "" &&
+		(err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https") {
 		return errors.New(`must be a URL such as "https://example.org/hooks"`)
 	}
 	return nil

@@ -23,11 +23,15 @@ function page(): void
         case '/in': // all that a request brings
             $headers = getallheaders();
             ksort($headers);
-            $files = array_map(static fn (array $f): array => ['tmp_name' => is_string($f['tmp_name']) ? (is_uploaded_file($f['tmp_name'])
+            $files = array_map(static fn (array $f): array =>
+                ['tmp_name' => is_string($f['tmp_name']) ? (is_uploaded_file($f['tmp_name'])
                 ? hash_file('sha256', $f['tmp_name']) : '') : array_map('md5_file', $f['tmp_name'])] + $f, $_FILES);
-            $json(['method' => $_SERVER['REQUEST_METHOD'], 'get' => $_GET, 'post' => $_POST, 'cookie' => $_COOKIE, 'request' => $_REQUEST, 'files' => $files,
-                'headers' => $headers, 'body' => file_get_contents('php://input'), 'length' => $_SERVER['CONTENT_LENGTH'] ?? null,
-                'user' => $_SERVER['PHP_AUTH_USER'] ?? null, 'password' => $_SERVER['PHP_AUTH_PW'] ?? null, 'filter' => filter_input(INPUT_GET, 'a'),
+            $json(['method' => $_SERVER['REQUEST_METHOD'], 'get' => $_GET, 'post' => $_POST, 'cookie' => $_COOKIE,
+                'request' => $_REQUEST, 'files' => $files,
+                'headers' => $headers, 'body' => file_get_contents('php://input'),
+                    'length' => $_SERVER['CONTENT_LENGTH'] ?? null,
+                'user' => $_SERVER['PHP_AUTH_USER'] ?? null, 'password' => $_SERVER['PHP_AUTH_PW'] ?? null,
+                    'filter' => filter_input(INPUT_GET, 'a'),
                 'age' => abs(microtime(true) - $_SERVER['REQUEST_TIME_FLOAT']) < 60]);
             break;
         case '/upload':
@@ -35,9 +39,12 @@ function page(): void
             break;
         case '/state': // what must be as new in each request
             session_save_path($record);
-            $json(['error' => error_get_last(), 'limit' => ini_get('max_execution_time'), 'status' => http_response_code(), 'headers' => headers_list(),
-                'session' => $_SESSION ?? null, 'id' => session_id(), 'buffers' => ob_get_level(), 'aborted' => connection_status(), 'get' => $_GET, 'post' => $_POST,
-                'cookie' => $_COOKIE, 'files' => $_FILES, 'request' => $_REQUEST, 'input' => file_get_contents('php://input'), 'user' => $_SERVER['PHP_AUTH_USER'] ?? null,
+            $json(['error' => error_get_last(), 'limit' => ini_get('max_execution_time'),
+                'status' => http_response_code(), 'headers' => headers_list(),
+                'session' => $_SESSION ?? null, 'id' => session_id(), 'buffers' => ob_get_level(),
+                    'aborted' => connection_status(), 'get' => $_GET, 'post' => $_POST,
+                'cookie' => $_COOKIE, 'files' => $_FILES, 'request' => $_REQUEST,
+                    'input' => file_get_contents('php://input'), 'user' => $_SERVER['PHP_AUTH_USER'] ?? null,
                 'dirty' => $_SERVER['DIRTY'] ?? $_GET['DIRTY'] ?? null, 'type' => $_SERVER['CONTENT_TYPE'] ?? null]);
             break;
         case '/dirty': // leaves behind what it can
@@ -178,7 +185,8 @@ function page(): void
             file_put_contents("$record/aborted" . $_GET['ignore'], 'saw it', FILE_APPEND);
             break;
         case '/reserve': // holds a job and dispatches a task, and settles neither
-            $json(['job' => json_decode(pogo_queue_reserve(['held'], 10.0), true), 'task' => pogo_dispatch('Busy', [60_000_000]), 'size' => pogo_pool_size()]);
+            $json(['job' => json_decode(pogo_queue_reserve(['held'], 10.0), true),
+                'task' => pogo_dispatch('Busy', [60_000_000]), 'size' => pogo_pool_size()]);
             break;
         case '/push':
             echo pogo_queue_push('held', 'x');

@@ -1,5 +1,5 @@
-// A client of the hub: pusher-js and Laravel Echo as a page would use them, with the commands of a test on standard input
-// and all that happens on standard output, a line of JSON each.
+// A client of the hub: pusher-js and Laravel Echo as a page would use them, with the commands of a test on standard
+// input and all that happens on standard output, a line of JSON each.
 //
 //   node client.mjs '{"host":"127.0.0.1","port":8081,"key":"key","auth":"http://127.0.0.1:8080/auth","user":"ada"}'
 import readline from 'node:readline';
@@ -17,7 +17,8 @@ const pusher = new Pusher(o.key, {
 });
 const echo = new Echo({ broadcaster: 'pusher', client: pusher });
 
-pusher.connection.bind('state_change', ({ current }) => say('state', { state: current, id: pusher.connection.socket_id ?? '' }));
+pusher.connection.bind('state_change', ({ current }) =>
+    say('state', { state: current, id: pusher.connection.socket_id ?? '' }));
 pusher.connection.bind('error', (e) => say('error', { code: e?.data?.code ?? e?.error?.data?.code ?? 0 }));
 pusher.connection.bind('message', (m) => m.event === 'pusher:pong' && say('pong'));
 pusher.user.bind_global((event, data) => say('for the user', { event, data }));
@@ -30,7 +31,8 @@ const commands = {
     const channel = pusher.subscribe(name);
     channel.bind('pusher:subscription_succeeded', ({ count }) => say('subscribed', { channel: name, data: count }));
     channel.bind('pusher:subscription_error', (e) => say('refused', { channel: name, code: e.status }));
-    channel.bind('client-moved', (data, { user_id }) => say('sender', { channel: name, id: user_id })); // others are not told
+    channel.bind('client-moved', (data, { user_id }) => say('sender', { channel: name, id: user_id }));
+        // others are not told
     channel.bind_global((event, data) => {
       if (!event.startsWith('pusher:subscription_') || event === 'pusher:subscription_count') {
         say('event', { channel: name, event, data });

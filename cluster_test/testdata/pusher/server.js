@@ -1,5 +1,5 @@
-// The server of an application: Pusher's own SDK, which signs what clients ask for at its port, and publishes and asks as a
-// test says on standard input. Each answer is a line of JSON.
+// The server of an application: Pusher's own SDK, which signs what clients ask for at its port, and publishes and
+// asks as a test says on standard input. Each answer is a line of JSON.
 //
 //   node server.js '{"host":"127.0.0.1","port":8081,"appId":"shop","key":"key","secret":"secret"}'
 'use strict';
@@ -7,7 +7,8 @@ const http = require('http');
 const readline = require('readline');
 const Pusher = require('pusher');
 
-const pusher = new Pusher({ ...JSON.parse(process.argv[2]), useTLS: false, encryptionMasterKeyBase64: Buffer.alloc(32, 7).toString('base64') });
+const pusher = new Pusher({ ...JSON.parse(process.argv[2]), useTLS: false,
+    encryptionMasterKeyBase64: Buffer.alloc(32, 7).toString('base64') });
 const say = (answer) => process.stdout.write(JSON.stringify(answer) + '\n');
 
 http.createServer((request, response) => {
@@ -15,7 +16,8 @@ http.createServer((request, response) => {
   request.on('data', (some) => { body += some; }).on('end', () => {
     const p = new URLSearchParams(body);
     const [socket, channel, user] = [p.get('socket_id'), p.get('channel_name'), p.get('user')];
-    const member = channel?.startsWith('presence-') ? { user_id: user, user_info: { name: user.toUpperCase() } } : undefined;
+    const member = channel?.startsWith('presence-')
+        ? { user_id: user, user_info: { name: user.toUpperCase() } } : undefined;
     const signed = channel === null
       ? pusher.authenticateUser(socket, { id: user, watchlist: ['ada', 'bob'] })
       : pusher.authorizeChannel(socket, channel, member);

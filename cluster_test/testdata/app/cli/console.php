@@ -16,7 +16,8 @@ final class Push extends Command
 {
     public function execute(array $options): int
     {
-        $answer = json_decode(pogo_queue_push($options['queue'], trim(stream_get_contents(STDIN))), true, flags: JSON_THROW_ON_ERROR);
+        $answer = json_decode(pogo_queue_push($options['queue'], trim(stream_get_contents(STDIN))), true,
+            flags: JSON_THROW_ON_ERROR);
         $this->note($answer['ok'] ? 'accepted' : $answer['message']);
         $this->line($answer['id'] ?? '');
         return $answer['ok'] ? self::SUCCESS : 10 + $answer['code'];

@@ -9,4 +9,5 @@ if ($pid === 0) {
 $parent = pogo_queue_push($argv[1], 'parent');
 pcntl_waitpid($pid, $status);
 $after = pogo_queue_push($argv[1], 'after');
-echo json_encode(['before' => $before, 'parent' => $parent, 'child' => pcntl_wexitstatus($status), 'after' => $after]), "\n";
+echo json_encode(['before' => $before, 'parent' => $parent, 'child' => pcntl_wexitstatus($status),
+    'after' => $after]), "\n";

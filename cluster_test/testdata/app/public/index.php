@@ -15,7 +15,9 @@ if ($path === '/signatures') {
     foreach (get_extension_funcs('pogo') as $name) {
         $f = new ReflectionFunction($name);
         $parameters = array_map(static fn (ReflectionParameter $p): string => $p->getType() . ' $' . $p->getName()
-            . ($p->isDefaultValueAvailable() ? ' = ' . ($p->getDefaultValue() === null ? 'null' : var_export($p->getDefaultValue(), true)) : ''), $f->getParameters());
+            . ($p->isDefaultValueAvailable()
+                ? ' = ' . ($p->getDefaultValue() === null ? 'null' : var_export($p->getDefaultValue(), true)) : ''),
+                    $f->getParameters());
         $all[] = $name . '(' . implode(', ', $parameters) . '): ' . $f->getReturnType();
     }
     echo json_encode($all, JSON_UNESCAPED_SLASHES);
@@ -29,7 +31,8 @@ if ($path === '/auth') { // as a framework lets a user into a private channel; n
     }
     $secret = $_POST['channel_name'] === 'private-wrong' ? 'another' : 'app secret';
     $member = str_starts_with($_POST['channel_name'], 'presence-') ? ['channel_data' => '{"user_id":"1"}'] : [];
-    $auth = hash_hmac('sha256', implode(':', [$_POST['socket_id'], $_POST['channel_name'], ...array_values($member)]), $secret);
+    $auth = hash_hmac('sha256', implode(':', [$_POST['socket_id'], $_POST['channel_name'], ...array_values($member)]),
+        $secret);
     exit(json_encode(['auth' => "app-key:$auth"] + $member));
 }
 if ($path !== '/call') {

@@ -31,7 +31,8 @@ function perform(string $class, array $args): mixed
         case 'Message': // the very text that came
             return $ok($GLOBALS['message']);
         case 'Unencodable':
-            return $ok(['resource' => fopen('php://memory', 'r'), 'bytes' => "\xff", 'nan' => NAN, 'loop' => new Loop()][$args[0]]);
+            return $ok(['resource' => fopen('php://memory', 'r'), 'bytes' => "\xff", 'nan' => NAN,
+                'loop' => new Loop()][$args[0]]);
         case 'Throw':
             throw new DomainException($args[0]);
         case 'Exit':
@@ -83,7 +84,8 @@ function perform(string $class, array $args): mixed
             }
             return $ok(null);
         case 'Environment':
-            return $ok([$_SERVER['POGO_POOL'] ?? null, $_SERVER['POGO_WORKER'] ?? null, $_SERVER['FLAVOUR'] ?? null, getenv('FLAVOUR')]);
+            return $ok([$_SERVER['POGO_POOL'] ?? null, $_SERVER['POGO_WORKER'] ?? null, $_SERVER['FLAVOUR'] ?? null,
+                getenv('FLAVOUR')]);
         case 'Settings': // and the process that they are of
             return $ok([ini_get('memory_limit'), ini_get('precision'), ini_get('date.timezone'), getmypid()]);
         case 'Print':

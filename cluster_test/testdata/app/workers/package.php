@@ -8,7 +8,8 @@ spl_autoload_register(static function (string $class): void { // what composer.j
 
 function note(string $queue, array $what): void
 {
-    file_put_contents(getenv('E2E_RECORD') . "/$queue.jsonl", json_encode($what, JSON_THROW_ON_ERROR) . "\n", FILE_APPEND | LOCK_EX);
+    file_put_contents(getenv('E2E_RECORD') . "/$queue.jsonl", json_encode($what, JSON_THROW_ON_ERROR) . "\n",
+        FILE_APPEND | LOCK_EX);
 }
 
 $queue = '';

@@ -1,12 +1,14 @@
 <?php
-// The worker of the end-to-end tests: a job's payload says, for each attempt or for all ("*"), what its handler does. What
-// it did is noted in a file per queue, for the test to read.
+// The worker of the end-to-end tests: a job's payload says, for each attempt or for all ("*"), what its handler
+// does. What it did is noted in a file per queue, for the test to read.
 declare(strict_types=1);
 
 function note(array $job, array $what): void
 {
-    $what += ['job' => $job['job'], 'id' => $job['id'], 'attempts' => $job['attempts'], 'pid' => getmypid(), 'at' => (int) (microtime(true) * 1000)];
-    file_put_contents(getenv('E2E_RECORD') . "/{$job['queue']}.jsonl", json_encode($what, JSON_THROW_ON_ERROR) . "\n", FILE_APPEND | LOCK_EX);
+    $what += ['job' => $job['job'], 'id' => $job['id'], 'attempts' => $job['attempts'], 'pid' => getmypid(),
+        'at' => (int) (microtime(true) * 1000)];
+    file_put_contents(getenv('E2E_RECORD') . "/{$job['queue']}.jsonl", json_encode($what, JSON_THROW_ON_ERROR) . "\n",
+        FILE_APPEND | LOCK_EX);
 }
 
 /** Does one step, as ["release", 1], and returns what the functions answered. */
@@ -57,7 +59,8 @@ function step(array $job, string $do, mixed ...$with): mixed
         case 'mysql':
             return new PDO("mysql:host=127.0.0.1;port=$with[0]", 'a', 'b') && true;
         case 'sqlite': // counts for minutes
-            return (new PDO('sqlite::memory:'))->query('WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 100000000000) SELECT count(*) FROM n')->fetchColumn();
+            return (new PDO('sqlite::memory:'))
+                ->query('WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 100000000000) SELECT count(*) FROM n')->fetchColumn();
         case 'print': // so many megabytes at once
             echo str_repeat(str_repeat('x', 1023) . "\n", 1024 * $with[0]);
             return null;
