@@ -87,6 +87,18 @@ final class WorkerTest extends TestCase
         $this->assertSame(['succeed'], Ledger::of('job'));
     }
 
+    public function testMaintenanceModeUsesUpNoTryInFullQueue(): void
+    {
+        $this->serve(workers: 1, tomlChanges: ['[[schedule]]' => "[queue.default]\nmax_messages = 1\n[[schedule]]"]);
+        $this->artisan('down');
+        dispatch(new Step('job'));
+        $this->project->await('its copy is refused', fn () => Node::status('default')[0]['dropped_full']);
+
+        $this->artisan('up');
+        $this->awaitEmptyQueues();
+        $this->assertSame(['succeed'], Ledger::of('job'));
+    }
+
     public function testLaravelsPauses(): void
     {
         method_exists(QueueManager::class, 'pauseFor') || $this->markTestSkipped('This Laravel pauses no queues.');

@@ -93,15 +93,23 @@ final class PogodJob extends Job implements JobContract
         }
     }
 
-    /** Puts back a job that has not begun, without using up a try: pushes a copy, then acks this one. */
-    public function postpone(int $seconds): void
+    /**
+     * Puts back a job that has not begun, without using up a try: pushes a copy, then acks this one.
+     * False: the queue has no room for the copy.
+     */
+    public function postpone(int $seconds): bool
     {
         $copy = ['attempts' => $this->attempts() - 1] + $this->payload();
         $copy = json_encode($copy, JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR);
         $answer = pogo_queue_push_with($this->queue, $copy, ['delay' => $seconds] + Options::of($copy));
-        Node::expect("postpone job {$this->getJobId()}", $answer);
+        if (in_array(json_decode($answer)->code, [PogodException::QUEUE_FULL, PogodException::TOO_LARGE], true)) {
+            return false;
+        }
 
+        Node::expect("postpone job {$this->getJobId()}", $answer);
         $this->delete();
+
+        return true;
     }
 
     /** @return array{outcome: string, reason: string}|null the attempt before this one, as the node has kept it */

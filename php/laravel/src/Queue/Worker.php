@@ -64,21 +64,31 @@ final class Worker extends LaravelWorker
     private function handle(string $message): void
     {
         $job = $this->manager->connection($this->connection)->jobOf(json_decode($message, true));
-        if ($job === null) {
-            return;
-        }
-
-        // queue:work asks before it takes a job. Here the job is taken already.
-        if (!rescue(fn () => $this->mayRun($job->getQueue()), false)) {
-            $job->postpone(self::POSTPONE_FOR);
-            $this->sleep(0.25); // or the whole queue would go round at full speed
-
+        if ($job === null || !$this->admit($job)) {
             return;
         }
 
         $this->raiseAfterJobPopEvent($this->connection, $job);
         $this->runJob($job, $this->connection, $this->options);
         $this->slate->restoreAfter($job);
+    }
+
+    /**
+     * queue:work asks before it takes a job. Here the job is taken already, so one that may not run is put back.
+     * While its queue refuses that, it is held: a release would use up a try.
+     */
+    private function admit(PogodJob $job): bool
+    {
+        while (!rescue(fn () => $this->mayRun($job->getQueue()), false)) {
+            $postponed = $job->postpone(self::POSTPONE_FOR);
+            $this->sleep(0.25); // or the whole queue would go round at full speed
+
+            if ($postponed || !$job->touch(0)) {
+                return false;
+            }
+        }
+
+        return true;
     }
 
     /** Not in maintenance mode, not against a listener of Queue::looping(), and not during Queue::pauseFor(). */
