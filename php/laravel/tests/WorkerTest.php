@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Tests;
 use App\Ledger;
 use App\Step;
 use Illuminate\Queue\QueueManager;
+use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\Queue\Node;
 use Pogod\Laravel\Tests\Support\TestCase;
@@ -23,6 +24,15 @@ final class WorkerTest extends TestCase
         $this->assertSame(['["Shop","en",0,{}]', '["Shop","en",0,{}]'], Ledger::of('found'));
         $this->assertCount(1, array_unique(Ledger::of('booted')));
         $this->assertStringContainsString('left a transaction open', $this->project->read('storage/logs/laravel.log'));
+    }
+
+    public function testFailureIsNotRolledBackWithTheJobsTransaction(): void
+    {
+        $this->serve(workers: 1);
+        $batch = Bus::batch([new Step('job', 'abandon')])->dispatch();
+        $this->awaitEmptyQueues();
+
+        $this->assertSame(1, $batch->fresh()->failedJobs);
     }
 
     public function testSettingsOfTheWorker(): void

@@ -42,7 +42,7 @@ final class CleanSlate
     }
 
     /** An open transaction would swallow the writes of all later jobs, and their pushes after commit. */
-    private function rollBackTransactions(PogodJob $job): void
+    public function rollBackTransactions(PogodJob $job): void
     {
         foreach ($this->app['db']->getConnections() as $name => $connection) {
             if ($connection->transactionLevel() > 0) {

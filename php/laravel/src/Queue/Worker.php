@@ -10,6 +10,7 @@ use Illuminate\Queue\Events\JobFailed;
 use Illuminate\Queue\Worker as LaravelWorker;
 use Illuminate\Queue\WorkerOptions;
 use Pogod\Laravel\Console;
+use Throwable;
 
 /**
  * The script of a [[worker]]. Jobs go through Laravel's own worker, with its events, tries and back-off. Only the
@@ -115,6 +116,14 @@ final class Worker extends LaravelWorker
             [$job, $failer] = [$event->job, $this->app['queue.failer']];
             $failer->log($event->connectionName, $job->getQueue(), $job->getRawBody(), $event->exception);
         });
+    }
+
+    /** What failed(), the batch and the locks write must not be rolled back with a transaction of the job. */
+    protected function handleJobException($connectionName, $job, WorkerOptions $options, Throwable $e): void
+    {
+        rescue(fn () => $this->slate->rollBackTransactions($job));
+
+        parent::handleJobException($connectionName, $job, $options, $e);
     }
 
     /** A time-out ends the script. So $failOnTimeout and $maxExceptions take effect at the next delivery. */

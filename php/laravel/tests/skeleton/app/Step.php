@@ -57,6 +57,7 @@ class Step implements ShouldQueue
         match ($action) {
             'succeed' => null,
             'throw' => throw new RuntimeException("$this->name broke \xff"),
+            'abandon' => [DB::beginTransaction(), $this->perform('throw')],
             'release' => $this->release(),
             'fail' => $this->fail('given up'),
             'hang' => sleep(3600),
