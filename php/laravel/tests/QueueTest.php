@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Tests;
 
 use App\Ledger;
 use App\Step;
+use Illuminate\Queue\Events\JobProcessing;
 use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Jobs\InspectedJob;
 use Illuminate\Support\Facades\DB;
@@ -141,6 +142,18 @@ final class QueueTest extends TestCase
         $this->artisan('queue:work --max-jobs=2');
 
         $this->assertSame(['release', 'MaxAttemptsExceededException'], Ledger::of('job'));
+    }
+
+    /** That is how Context and packages for tenants restore what the job was pushed with. */
+    public function testListenersSeeThePayloadBeforeNoticeCallsFailed(): void
+    {
+        Queue::createPayloadUsing(fn () => ['tenant' => 'acme']);
+        Queue::before(fn (JobProcessing $event) => Ledger::add('job', $event->job->payload()['tenant']));
+        Queue::push(new Step('job'));
+        pogo_queue_fail('default', json_decode(pogo_queue_reserve(['default']))->id, 'crashed');
+        Queue::pop('failures')->fire();
+
+        $this->assertSame(['acme', 'MaxAttemptsExceededException'], Ledger::of('job'));
     }
 
     public function testPagesPushUnderPhpFpm(): void

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use Illuminate\Queue\Events\JobProcessing;
 use Illuminate\Support\Str;
 use RuntimeException;
 use Throwable;
@@ -52,6 +53,7 @@ final class FailureNotice
 
         try {
             if (is_string(json_decode($job->getRawBody(), true)['job'] ?? null)) {
+                rescue(fn () => event(new JobProcessing($job->getConnectionName(), $job))); // its Context and tenant
                 $job->fail(Reason::toException($notice['reason'], $job));
             }
             $carrier->delete();
