@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Tests;
 
 use App\Ledger;
 use App\Step;
+use App\UniqueStep;
 use Illuminate\Queue\Events\JobProcessing;
 use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Jobs\InspectedJob;
@@ -79,6 +80,15 @@ final class QueueTest extends TestCase
         $this->assertSame(PogodException::UNAVAILABLE, $code(fn () => Queue::size()));
         $this->assertSame(PogodException::UNAVAILABLE, $code(fn () => Queue::push(new Step('lost'))));
         $this->assertSame(PogodException::UNAVAILABLE, $code(fn () => Queue::pop()));
+    }
+
+    public function testUniqueJobThatWasRefusedCanBeDispatchedAgain(): void
+    {
+        Queue::bulk([new Step('a'), new Step('b')], '', 'small');
+        $this->thrownBy(fn () => dispatch(new UniqueStep('job'))->onQueue('small'));
+        dispatch(new UniqueStep('job'));
+
+        $this->assertSame(1, Queue::size());
     }
 
     public function testSaysWhenTheExtensionIsMissing(): void

@@ -5,8 +5,10 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use BackedEnum;
+use Illuminate\Bus\UniqueLock;
 use Illuminate\Contracts\Queue\ClearableQueue;
 use Illuminate\Contracts\Queue\Queue as QueueContract;
+use Illuminate\Contracts\Queue\ShouldBeUnique;
 use Illuminate\Queue\Queue;
 use Pogod\Laravel\PogodException;
 use UnitEnum;
@@ -35,7 +37,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     public function later($delay, $job, $data = '', $queue = null)
     {
         $payload = $this->createPayload($job, $this->getQueue($queue), $data, $delay);
-        $push = fn () => $this->pushRaw($payload, $queue, ['delay' => $this->delayInSeconds($delay)]);
+        $push = fn () => $this->pushOrUnlock($job, $payload, $queue, ['delay' => $this->delayInSeconds($delay)]);
 
         return $this->enqueueUsing($job, $payload, $queue, $delay, $push);
     }
@@ -138,6 +140,20 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         $hasTags = method_exists($job, 'tags') && is_callable([$job, 'tags']);
 
         return parent::createObjectPayload($job, $queue) + ($hasTags ? ['tags' => $job->tags()] : []);
+    }
+
+    /** dispatch() has locked a unique job. A lock without its job would silently drop all later ones. */
+    private function pushOrUnlock($job, string $payload, $queue, array $options): string
+    {
+        try {
+            return $this->pushRaw($payload, $queue, $options);
+        } catch (PogodException $e) {
+            if ($job instanceof ShouldBeUnique && $e->getCode() !== PogodException::FAILED) {
+                $this->container->make(UniqueLock::class)->release($job);
+            }
+
+            throw $e;
+        }
     }
 
     private function delayInSeconds($delay): int
