@@ -49,6 +49,13 @@ final class QueueTest extends TestCase
         $this->assertSame([2, 2, 0], [Queue::delayedSize(), Queue::clear(), Queue::size()]);
     }
 
+    public function testPopsJobWithEndlessTimeout(): void
+    {
+        $id = Queue::push(new Step('job', timeout: 999_999_999));
+
+        $this->assertSame($id, Queue::pop()->getJobId());
+    }
+
     public function testListsJobs(): void
     {
         class_exists(InspectedJob::class) || $this->markTestSkipped('This Laravel lists no jobs.');

@@ -76,7 +76,8 @@ final class Options
         return array_slice($waits, 0, self::MOST_WAITS);
     }
 
-    private static function seconds(mixed $value): int
+    /** A time within what the node takes. */
+    public static function seconds(mixed $value): int
     {
         return max(0, min((int) $value, self::YEAR));
     }

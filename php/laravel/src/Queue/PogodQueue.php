@@ -62,7 +62,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         while ($delivery = json_decode(pogo_queue_reserve([$queue]), true)) {
             $job = $this->jobOf($delivery);
             if ($job?->timeout() > 0) {
-                $job->touch((int) $job->timeout() + self::TIME_TO_FAIL);
+                $job->touch(Options::seconds($job->timeout()) + self::TIME_TO_FAIL);
             }
             if ($job) {
                 return $job;
