@@ -58,6 +58,15 @@ final class WorkerTest extends TestCase
         }
     }
 
+    public function testTriesCountForCrashesInMixedBulk(): void
+    {
+        $this->serve(workers: 1);
+        Queue::bulk([new Step('job', 'crash crash crash succeed', tries: 4), new Step('other', tries: 2)]);
+        $this->awaitEmptyQueues();
+
+        $this->assertSame(['crash', 'crash', 'crash', 'succeed'], Ledger::of('job'));
+    }
+
     public function testBrokenFailedMethodKeepsNoJobAlive(): void
     {
         $this->serve(workers: 2);

@@ -49,6 +49,9 @@ final class Options
     {
         $shared = array_uintersect_assoc(...[...$all, fn ($a, $b) => $a <=> $b]);
         $shared['tags'] = array_values(array_intersect(...array_column($all, 'tags')));
+        if (array_column($all, 'max_crashes')) {
+            $shared['max_crashes'] ??= 0; // their tries differ, so the worker counts
+        }
 
         return $shared + self::DEFAULTS;
     }
