@@ -32,6 +32,14 @@ final class InstallTest extends TestCase
         $this->assertSame($files, $this->project->run('cat .env .gitignore pogod.toml'));
     }
 
+    public function testKeepsSecretThatCachedConfigurationHides(): void
+    {
+        $this->project->run('pogod php artisan config:cache && echo REVERB_APP_SECRET=mine >>.env');
+        $this->project->run('pogod php artisan pogod:install || :');
+
+        $this->assertStringContainsString('REVERB_APP_SECRET=mine', $this->project->read('.env'));
+    }
+
     public function testLeavesAnotherBroadcasterAlone(): void
     {
         $this->project->write('.env', 'BROADCAST_CONNECTION=ably');

@@ -21,6 +21,12 @@ final class InstallCommand extends Command
 
     public function handle(): int
     {
+        if ($this->laravel->configurationIsCached()) {
+            $this->components->error('The cached configuration hides what .env says. Run config:clear first.');
+
+            return self::FAILURE;
+        }
+
         $plan = new Plan();
         try {
             $this->planQueue($plan);
@@ -68,9 +74,6 @@ final class InstallCommand extends Command
         }
         if (in_array('redis', [config('cache.default'), config('session.driver')], true)) {
             $plan->todo[] = 'Move the cache and the sessions elsewhere before Redis goes: pogod has neither.';
-        }
-        if ($this->laravel->configurationIsCached()) {
-            $plan->todo[] = 'Run config:cache again.';
         }
     }
 
