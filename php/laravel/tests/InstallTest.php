@@ -70,6 +70,7 @@ final class InstallTest extends TestCase
             name = "mail"
             script = "queue-worker.php"
             queues = ["failures", "mail", "default"]
+            memory_limit = -1
             processes = 10
             max_jobs = 500
             env = { QUEUE_TRIES = "3", QUEUE_BACKOFF = "5,60" }

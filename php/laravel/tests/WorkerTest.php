@@ -45,6 +45,15 @@ final class WorkerTest extends TestCase
         $this->assertCount(2, array_unique(Ledger::of('booted')));
     }
 
+    public function testJobIsNotHeldToTheMemoryOfPages(): void
+    {
+        $this->serve(workers: 1);
+        dispatch(new Step('job', 'grow'));
+        $this->awaitEmptyQueues();
+
+        $this->assertSame(['grow'], Ledger::of('job'));
+    }
+
     public function testBackoffHoldsWithAndWithoutPhp(): void
     {
         $this->serve(workers: 1);

@@ -60,6 +60,7 @@ class Step implements ShouldQueue
             'abandon' => [DB::beginTransaction(), $this->perform('throw')],
             'release' => $this->release(),
             'fail' => $this->fail('given up'),
+            'grow' => str_repeat($action, 33 << 20),
             'hang' => sleep(3600),
             'exit' => exit(1),
             'crash' => posix_kill(getmypid(), 9),
