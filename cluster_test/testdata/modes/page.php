@@ -9,7 +9,8 @@ function page(): void
     $path = parse_url($_SERVER['REQUEST_URI'], PHP_URL_PATH);
     $json = static function (mixed $what): void {
         header('Content-Type: application/json');
-        echo json_encode($what, JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE | JSON_PRETTY_PRINT | JSON_PARTIAL_OUTPUT_ON_ERROR), "\n";
+        echo json_encode($what, JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE
+            | JSON_PRETTY_PRINT | JSON_PARTIAL_OUTPUT_ON_ERROR), "\n";
     };
     $record = getenv('E2E_RECORD');
     switch ($path) {

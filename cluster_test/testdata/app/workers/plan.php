@@ -60,7 +60,8 @@ function step(array $job, string $do, mixed ...$with): mixed
             return new PDO("mysql:host=127.0.0.1;port=$with[0]", 'a', 'b') && true;
         case 'sqlite': // counts for minutes
             return (new PDO('sqlite::memory:'))
-                ->query('WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 100000000000) SELECT count(*) FROM n')->fetchColumn();
+                ->query('WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 100000000000) '
+                    . 'SELECT count(*) FROM n')->fetchColumn();
         case 'print': // so many megabytes at once
             echo str_repeat(str_repeat('x', 1023) . "\n", 1024 * $with[0]);
             return null;
