@@ -13,7 +13,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/apt.sh
 . scripts/apt.sh
 
-need "the tests" curl
+need "the tests" curl ca-certificates
 DISTRIBUTION=$(scripts/laravel.sh "${LARAVEL_SUITE:-trixie}")
 SCRATCH=$(mktemp -d)
 trap 'rm -rf "$SCRATCH"' EXIT

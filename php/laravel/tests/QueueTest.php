@@ -24,6 +24,14 @@ final class QueueTest extends TestCase
         $this->serve(workers: 0, tomlChanges: ['[[schedule]]' => "[queue.small]\nmax_messages = 2\n[[schedule]]"]);
     }
 
+    public function testJobThatIsReleasedAfterItsDeletionComesAgain(): void
+    {
+        Queue::push(new Step('job'));
+        tap(Queue::pop())->delete()->release();
+
+        $this->assertSame(2, Queue::pop()?->attempts());
+    }
+
     public function testJobsGoThroughTheirStates(): void
     {
         $this->assertNull(Queue::pop('new'));

@@ -85,7 +85,7 @@ final class WorkerTest extends TestCase
         $this->awaitEmptyQueues();
 
         $this->assertCount(3, $this->jobs('failed'));
-        $this->assertCount(1, $this->jobs('failed', 'failures'));
+        $this->assertSame([], $this->jobs('failed', 'failures'), 'queue:retry would call failed() again');
         $this->assertSame(['crash', 'MaxAttemptsExceededException'], Ledger::of('by notice'));
     }
 

@@ -37,7 +37,7 @@ final class FailureNotice
             'displayName' => self::class,
             'job' => self::class . '@handle',
             'maxTries' => 3,
-            'data' => $notice,
+            'data' => $notice + ['commandName' => self::class], // which listeners expect of every job
         ], JSON_THROW_ON_ERROR);
     }
 
@@ -56,12 +56,11 @@ final class FailureNotice
                 rescue(fn () => event(new JobProcessing($job->getConnectionName(), $job))); // its Context and tenant
                 $job->fail(Reason::toException($notice['reason'], $job));
             }
-            $carrier->delete();
         } catch (Throwable $e) {
-            $carrier->fail($e); // not tried again: the job's batch would count it twice
-
-            throw $e;
+            report($e); // not tried again, nor kept for queue:retry: the job's batch would count it twice
         }
+
+        $carrier->delete();
     }
 
     /** A notice leaves out a payload of over 2 MiB. */

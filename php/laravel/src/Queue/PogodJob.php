@@ -72,9 +72,13 @@ final class PogodJob extends Job implements JobContract
 
     public function release($delay = 0): void
     {
-        parent::release($delay);
+        $seconds = max(0, $this->secondsUntil($delay));
+        if ($this->isDeleted() && !$this->isReleased() && !$this->hasFailed()) { // it comes again, as with Redis
+            Node::expect("release job {$this->getJobId()}", $this->pushCopy($this->attempts(), $seconds));
+        }
 
-        $this->settle(pogo_queue_release(...), max(0, $this->secondsUntil($delay)));
+        parent::release($delay);
+        $this->settle(pogo_queue_release(...), $seconds);
     }
 
     /** The node is told last. So if PHP ends before failed() has returned, the job or its notice comes again. */
@@ -99,9 +103,7 @@ final class PogodJob extends Job implements JobContract
      */
     public function postpone(int $seconds): bool
     {
-        $copy = ['attempts' => $this->attempts() - 1] + $this->payload();
-        $copy = json_encode($copy, JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR);
-        $answer = pogo_queue_push_with($this->queue, $copy, ['delay' => $seconds] + Options::of($copy));
+        $answer = $this->pushCopy($this->attempts() - 1, $seconds);
         if (in_array(json_decode($answer)->code, [PogodException::QUEUE_FULL, PogodException::TOO_LARGE], true)) {
             return false;
         }
@@ -126,6 +128,13 @@ final class PogodJob extends Job implements JobContract
         }
 
         return null;
+    }
+
+    private function pushCopy(int $attempts, int $delay): string
+    {
+        $copy = json_encode(['attempts' => $attempts] + $this->payload(), JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR);
+
+        return pogo_queue_push_with($this->queue, $copy, ['delay' => $delay] + Options::of($copy));
     }
 
     /** True for a job that is delivered again and again only to be failed: its failed() may be what ends PHP. */

@@ -24,14 +24,6 @@ final class Browser
         $this->id = $this->expect('pusher:connection_established')['socket_id'];
     }
 
-    public static function firstWithEvent(self ...$browsers): self
-    {
-        $sockets = array_column($browsers, 'socket');
-        Assert::assertGreaterThan(0, stream_select($sockets, $write, $except, 60));
-
-        return $browsers[array_key_first($sockets)];
-    }
-
     public function subscribe(string $channel, array $signature = []): array
     {
         $this->send('pusher:subscribe', ['channel' => $channel] + $signature);
@@ -48,11 +40,13 @@ final class Browser
     /** Returns the data of the next event, which must be this one. */
     public function expect(string $event): array
     {
-        do {
-            $length = ord(stream_get_contents($this->socket, 2)[1]);
-            $length = $length < 126 ? $length : unpack('n', stream_get_contents($this->socket, 2))[1];
-            $message = json_decode(stream_get_contents($this->socket, $length), true);
-        } while (($message['event'] ?? 'pusher:ping') === 'pusher:ping');
+        $header = stream_get_contents($this->socket, 2) ?: Assert::fail("The hub has not sent $event.");
+        $length = ord($header[1]) < 126 ? ord($header[1]) : unpack('n', stream_get_contents($this->socket, 2))[1];
+        $message = json_decode(stream_get_contents($this->socket, $length), true, flags: JSON_THROW_ON_ERROR);
+        if ($message['event'] === 'pusher:missed') { // may come at any time after the loss of a node
+            return $this->expect($event);
+        }
+
         Assert::assertSame($event, $message['event'], json_encode($message));
 
         return is_array($message['data']) ? $message['data'] : json_decode($message['data'], true);

@@ -51,6 +51,7 @@ final class Project
             $project->replace('pogod.toml', 'cron = "* * * * *"', 'at = "2099-01-01 00:00"');
             $project->replace('pogod.toml', "processes = 4\noverlap", "processes = 1\noverlap");
             $project->replace('pogod.toml', "[queue]\n", "[queue]\nbackoff = []\n");
+            $project->replace('pogod.toml', '"90s"', '"10m"');
         });
 
         return $template->copy();

@@ -22,6 +22,7 @@ final class Server
             'POGOD_WEB_PROCESSES' => 1,
             'POGOD_WEB_LISTEN' => "$this->host:8080",
             'POGOD_WEBSOCKET_LISTEN' => "$this->host:8081",
+            'POGOD_WEBSOCKET_PING' => '10m', // Browser answers none
             'POGOD_ADMIN_LISTEN' => "$this->host:8082",
             'POGOD_CLUSTER_LISTEN' => "$this->host:8083",
         ];

@@ -8,7 +8,8 @@ use Illuminate\Contracts\Broadcasting\ShouldBroadcast;
 
 final class Shipped implements ShouldBroadcast
 {
-    public int $tries = 3;
+    public int $tries = 30;
+    public int $backoff = 1;
 
     public function __construct(public int $order)
     {
