@@ -329,7 +329,7 @@ func TestReloadWhoseParentDies(t *testing.T) {
 	next := b.hosts.next.parents["jobs"]
 	b.hosts.mu.Unlock()
 	b.end(next)
-	pass()
+	defer pass() // not sooner: it could be ready before the node has acted on that end
 	if err := getError(t, answer); !errors.Is(err, ErrReload) ||
 		!strings.Contains(err.Error(), "the parent of the new PHP hosts has ended") {
 		t.Error(err)
