@@ -101,7 +101,14 @@ func (p *patient) disk() {
 	}
 
 	took, err := syncTime(dir)
+	p.synced(check, dir, took, err)
+}
+
+// synced reports what syncTime has found.
+func (p *patient) synced(check, dir string, took time.Duration, err error) {
 	switch {
+	case errors.Is(err, unix.ENOSPC):
+		p.problem(check, "free some space: a node that runs goes on by itself then", "%s is full", dir)
 	case err != nil:
 		if unix.Access(dir, unix.W_OK) == nil { // else the configuration's check has said so
 			p.problem(check, "look at the kernel's log: the disk may be failing", "a sync in %s failed: %v", dir, err)
