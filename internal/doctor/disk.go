@@ -151,21 +151,50 @@ func syncTime(dir string) (time.Duration, error) {
 // holder returns the process that holds the lock of a data directory, 0 when none does. The
 // kernel's list is read: to try the lock might turn a node away that starts just now.
 func holder(dir string) int {
+	locks, _ := os.ReadFile("/proc/locks") // without it none is found
+	return holderIn(string(locks), filepath.Join(dir, "lock"))
+}
+
+// holderIn finds the file in that list. Its inode number may be another file's on another disk, and on btrfs
+// the list names another device than stat does. So the open files of a process decide, where they can be seen.
+func holderIn(locks, file string) (likely int) {
 	var st unix.Stat_t
-	locks, err := os.ReadFile("/proc/locks")
-	if err != nil || unix.Stat(filepath.Join(dir, "lock"), &st) != nil {
+	if unix.Stat(file, &st) != nil {
 		return 0
 	}
 
 	end := fmt.Sprintf(":%d", st.Ino)
-	for line := range strings.Lines(string(locks)) { // 1: FLOCK  ADVISORY  WRITE 4242 08:01:1234 0 EOF
+	for line := range strings.Lines(locks) { // 1: FLOCK  ADVISORY  WRITE 4242 08:01:1234 0 EOF
 		f := strings.Fields(line)
 		if len(f) < 6 || f[1] != "FLOCK" || f[3] != "WRITE" || !strings.HasSuffix(f[5], end) {
 			continue
 		}
-		if pid, err := strconv.Atoi(f[4]); err == nil && pid > 0 {
+		pid, err := strconv.Atoi(f[4])
+		if err != nil || pid <= 0 {
+			continue
+		}
+
+		if open, known := hasOpen(pid, &st); open {
 			return pid
+		} else if !known {
+			likely = pid
 		}
 	}
-	return 0
+	return likely
+}
+
+// hasOpen says whether a process has that file open. It is not known of another user's process.
+func hasOpen(pid int, file *unix.Stat_t) (open, known bool) {
+	paths, _ := filepath.Glob(fmt.Sprintf("/proc/%d/fd/*", pid)) // the pattern is valid
+	for _, path := range paths {
+		var st unix.Stat_t
+		if unix.Stat(path, &st) != nil {
+			continue
+		}
+		if st.Dev == file.Dev && st.Ino == file.Ino {
+			return true, true
+		}
+		known = true
+	}
+	return false, known
 }
