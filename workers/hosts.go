@@ -66,6 +66,8 @@ type Hosts struct {
 	records  map[string]*record
 	stopping bool
 	changed  chan struct{} // closed and made anew when a host's state changes
+
+	reloadFailed bool // guarded by mu
 }
 
 // keptEnded is how many hosts are remembered after their end, for Ended.

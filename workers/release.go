@@ -18,6 +18,9 @@ import (
 // ErrReload is returned when a new release did not take over. The old one goes on.
 var ErrReload = errors.New("the PHP hosts were not reloaded")
 
+// superseded is the failure of a release that has done nothing wrong.
+const superseded = "a later reload took its place"
+
 // Timings of hosts.
 const (
 	// A host that ended before it was ready is started again after a pause that doubles from
@@ -345,7 +348,7 @@ func (h *Hosts) Configure(ctx context.Context, sets []Set, fork bool) error {
 		return fmt.Errorf("%w: the node is shutting down", ErrReload)
 	}
 	if h.next != nil {
-		h.failLocked(h.next, "a later reload took its place")
+		h.failLocked(h.next, superseded)
 	}
 
 	before := h.cfg.Fork
@@ -371,12 +374,22 @@ func (h *Hosts) Configure(ctx context.Context, sets []Set, fork bool) error {
 	if !inTime {
 		h.failLocked(r, "its hosts were not ready in time: "+ctx.Err().Error()) // unless it has taken over
 	}
+	if r.failure != superseded {
+		h.reloadFailed = r.failure != ""
+	}
 	if r.failure != "" {
 		h.cfg.Fork = before
 		return fmt.Errorf("%w: %s", ErrReload, r.failure)
 	}
 	h.cfg.Sets = sets
 	return nil
+}
+
+// ReloadFailed says whether the last reload that came to its end has failed.
+func (h *Hosts) ReloadFailed() bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.reloadFailed
 }
 
 // servedLocked tells whether the HTTP process knows that requests are for this release, or a

@@ -177,8 +177,15 @@ func noteEnds(c admin.Certificate, now time.Time) string {
 	return ""
 }
 
-// lasting are the notes about what look found, and about certificates.
+// noteReload leaves the error out: everybody may see notes, but not what PHP has printed.
+const noteReload = `the last reload has failed, and the PHP hosts from before go on. ` +
+	`The log says why; mend it, and "pogod php reload"`
+
+// lasting are the notes about what look found, about a failed reload, and about certificates.
 func (n *node) lasting() (all []string) {
+	if n.hosts != nil && n.hosts.ReloadFailed() {
+		all = append(all, noteReload)
+	}
 	if down := n.still.Load(); down != nil {
 		for _, name := range *down {
 			all = append(all, noteStill(name))
