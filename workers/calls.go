@@ -3,6 +3,7 @@ package workers
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"pogod/internal/children"
 	"pogod/internal/command"
@@ -64,6 +65,7 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 	rs.mu.Lock()
 	a := rs.attempts[lease]
 	wasCut := a != nil && a.cut.done
+	overLimit := a != nil && a.settled.IsZero() && strings.HasPrefix(text, "Maximum execution time") // PHP's own
 	if wasCut {
 		text = a.cut.reason // PHP says what the interrupt looked like to it
 	}
@@ -78,7 +80,7 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 	}
 	rs.mu.Unlock()
 
-	if wasCut {
+	if wasCut || overLimit {
 		children.Kill(c.Peer.PID, lease) // before the job can run again
 	}
 	released := a != nil && rs.finish(a, command.Broke, cmp.Or(text, "the script ended before the job was settled"))
