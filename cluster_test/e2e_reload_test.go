@@ -375,6 +375,7 @@ func TestE2EReloadFails(t *testing.T) {
 	app := filepath.Join(dir, "app")
 	s := newSite(t, app, "[[worker]]\nname = \"d\"\nqueues = [\"d\"]\nscript = \"worker.php\"\nprocesses = 1\n")
 	s.serve(t)
+	eventually(t, "all hosts have started", func() bool { return s.document(t).settled() })
 	hosts := s.document(t).allPIDs()
 	if err := os.Rename(app, app+".away"); err != nil { // a host cannot start without its working directory
 		t.Fatal(err)
