@@ -9,6 +9,9 @@ import (
 	"testing"
 )
 
+// upTo98Columns matches as many words as fit into a line of a Markdown list.
+var upTo98Columns = regexp.MustCompile(`.{1,98}( |$)`)
+
 // docs/operations.md lists every metric, between two marks.
 func TestMetricsAreDocumented(t *testing.T) {
 	t.Parallel()
@@ -24,9 +27,14 @@ func TestMetricsAreDocumented(t *testing.T) {
 		t.Fatalf("%s has no place for the metrics", file)
 	}
 	var b strings.Builder
-	b.WriteString("\n| metric | labels | meaning |\n|---|---|---|\n")
+	b.WriteByte('\n')
 	for _, f := range families {
-		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", f.name, strings.Join(f.labels, ", "), f.help)
+		name := f.name
+		if len(f.labels) > 0 {
+			name += "{" + strings.Join(f.labels, ",") + "}"
+		}
+		lines := upTo98Columns.FindAllString(fmt.Sprintf("`%s`: %s", name, f.help), -1)
+		b.WriteString(strings.ReplaceAll("- "+strings.Join(lines, "\n  "), " \n", "\n") + "\n")
 	}
 	b.WriteByte('\n')
 	want := b.String()
