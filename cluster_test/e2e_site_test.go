@@ -14,6 +14,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -95,6 +96,13 @@ func (s *site) serve(t *testing.T) {
 	t.Helper()
 	s.begin(t)
 	s.serving()
+
+	// A node is ready with one process of each kind. Tests count on all, unless they end in their start.
+	eventually(t, "all PHP hosts have started", func() bool {
+		return !slices.ContainsFunc(s.document(t).PHP.Hosts, func(h hostStatus) bool {
+			return h.Ready < h.Processes && h.Restarts == 0
+		})
+	})
 }
 
 // begin starts the node and reads its addresses off its banner.
