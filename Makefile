@@ -61,7 +61,7 @@ setup-tests:
 	scripts/system.sh
 
 # Tests start programs that Go's cache of results knows nothing of, so nothing is taken from it. Those of clusters
-# mostly wait, so four run beside each other.
+# mostly wait, so several run beside each other.
 
 .PHONY: test-go
 test-go: ## the tests without PHP and without C
@@ -69,7 +69,7 @@ test-go: ## the tests without PHP and without C
 
 .PHONY: test-php
 test-php: build ## the tests with PHP
-	$(GO_PHP) test -count=1 -timeout 30m ./phpext/... ./cluster_test
+	$(GO_PHP) test -count=1 -parallel 3 -timeout 30m ./phpext/... ./cluster_test
 
 .PHONY: test-laravel
 test-laravel: build ## the Laravel package, with Debian 13's Laravel; not a part of make test (LARAVEL_SUITE=sid)

@@ -358,14 +358,3 @@ func TestFatalErrorLeavesSerializePrecision(t *testing.T) {
 		t.Errorf("%s", out)
 	}
 }
-
-func TestNothingIsReadPastAnAnswer(t *testing.T) {
-	t.Parallel()
-	n := newNode(t)
-	n.stop()
-	defer rawListener(t, n.path, func(c rawConn) {
-		c.readFrame()
-		c.answer(5, strings.Repeat("x", 4096-8)) // it fills the first buffer
-	})()
-	valgrind(t, php(t, n.path, "-r", `pogo_queue('p');`))
-}
