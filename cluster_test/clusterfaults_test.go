@@ -104,6 +104,7 @@ func TestControlLeaseCheck(t *testing.T) {
 func control(t *testing.T, bug string, plan []strike, want kind) {
 	t.Helper()
 	notTwice(t)
+	t.Parallel()
 	bin := build(t, "seeded")
 	for run := range controlRounds {
 		c := newCluster(t, bin, func(n *node) {

@@ -104,7 +104,7 @@ const webhooksAtOnce = 4
 
 // webhookWorkers returns the worker that posts webhooks, if there are any.
 func (n *node) webhookWorkers() []workers.Worker {
-	if !n.cfg.Websocket.HasWebhooks() {
+	if n.hub == nil || !n.cfg.Websocket.HasWebhooks() {
 		return nil
 	}
 	post := &workers.Program{Func: n.hub.PostWebhook, Most: webhooksAtOnce}
