@@ -59,6 +59,7 @@ func (h *Hub) newServer() *fasthttp.Server {
 		DisablePreParseMultipartForm: true,
 		ReadTimeout:                  handshakeLimit, WriteTimeout: handshakeLimit, IdleTimeout: handshakeLimit,
 		MaxIdleWorkerDuration: idleWorker,
+		ReduceMemoryUsage:     true, // in a storm of connections, those that have sent nothing yet have no buffer
 		KeepHijackedConns:     true, Concurrency: 1 << 20, NoDefaultContentType: true,
 		Logger: quiet{}, CloseOnShutdown: true,
 	}
