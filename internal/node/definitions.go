@@ -185,7 +185,7 @@ func (n *node) noteDiffers() string {
 		names, more = names[:maxNamed], fmt.Sprintf(" and %d more", len(names)-maxNamed)
 	}
 	return fmt.Sprintf(`%s%s of the cluster are not as this node's configuration says: another node's has changed. `+
-		`Give all nodes the same; `+
+		`Give this node the newer file and reload it. Or, to undo that change, `+
 		`"pogod config reload --queues" makes all queues and schedules what this node's says`,
 		strings.Join(names, ", "), more)
 }
