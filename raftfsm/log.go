@@ -290,6 +290,9 @@ func (s *logStore) check(after uint64) error {
 	if last < end {
 		return fmt.Errorf("%w: it ends at entry %d, and was closed at %d", ErrLogDamaged, last, end)
 	}
+	if last > 0 && first > last { // wal-meta.db has no checksum for where the log begins
+		return fmt.Errorf("%w: it begins at entry %d, after its end at %d", ErrLogDamaged, first, last)
+	}
 
 	noteOpened()
 	var l raft.Log

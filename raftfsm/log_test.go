@@ -3,6 +3,8 @@ package raftfsm
 import (
 	"bytes"
 	"errors"
+	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/hashicorp/go-hclog"
@@ -231,4 +233,31 @@ func TestRecentEntriesAreBoundedInBytes(t *testing.T) {
 		t.Fatal(err)
 	}
 	store(70, 1)
+}
+
+// A flipped bit in wal-meta.db is damage of the log: no other node's data file mends it.
+func TestALogThatBeginsAfterItsEndIsDamaged(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	s, err := openLog(dir, defaultLogBytes, hclog.NewNullLogger())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := errors.Join(s.StoreLog(&raft.Log{Index: 1, Term: 1, Type: raft.LogNoop}), s.close()); err != nil {
+		t.Fatal(err)
+	}
+
+	path := filepath.Join(dir, "wal-meta.db")
+	meta, err := os.ReadFile(path)
+	flipped := bytes.ReplaceAll(meta, []byte(`"MinIndex":1`), []byte(`"MinIndex":3`))
+	if err := errors.Join(err, os.WriteFile(path, flipped, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+
+	if s, err = openLog(dir, defaultLogBytes, hclog.NewNullLogger()); err == nil {
+		err = errors.Join(s.check(0), s.close())
+	}
+	if !errors.Is(err, ErrLogDamaged) {
+		t.Error(err)
+	}
 }
