@@ -23,11 +23,10 @@ import (
 // smallLog is a bound that few pushes reach.
 const smallLog = 64 << 10
 
-// outgrow pushes until the log of a member has lost what is before the entry that another
-// one has applied.
+// outgrow pushes until the leader's log has lost all that another member's can have by now.
 func (c *trio) outgrow(from, behind *member) {
 	c.t.Helper()
-	at := behind.group.FSM.Applied()
+	at := max(behind.group.Raft.LastIndex(), c.leading().group.Raft.LastIndex())
 	for range 1000 {
 		for i := range 20 {
 			if _, err := from.queue.Push(c.t.Context(), "q", bytes.Repeat([]byte{byte(i)}, 2000), 0); err != nil {
