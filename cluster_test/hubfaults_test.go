@@ -47,8 +47,9 @@ func TestHubFaults(t *testing.T) {
 	defer func() {
 		hub.stop()
 		t.Logf("%+v; %d returns recovered, %d were told", hub.tally(), hub.recovered, hub.notRecovered)
-		t.Logf("%d events were older than one of the epoch before", hub.older)
-		if n := len(hub.wrong); n > 0 || hub.recovered == 0 {
+		t.Logf("%d events were known to be in the history of the node that a client came to", hub.replayed)
+		hub.checkEpochs()
+		if n := len(hub.wrong); n > 0 || hub.recovered == 0 || hub.replayed == 0 {
 			t.Errorf("%d violations:\n%s", n, strings.Join(hub.wrong[:min(n, 40)], "\n"))
 		}
 	}()

@@ -35,12 +35,13 @@ type hubLoad struct {
 	mu      sync.Mutex // guards the rest, and all of the clients
 	clients []*hubClient
 	taken   [hubChannels][]takenEvent
-	ended   [3][]time.Time   // when a publisher saw its node end
-	order   map[place]string // the data that the first client got there
+	ended   [3][]time.Time      // when a publisher saw its node end
+	serials map[hubEvent]uint64 // as the first client got them
+	since   map[hubEvent]sighting
 	wrong   []string
 
 	recovered, notRecovered int
-	older                   int // events that came after a later one of their publisher in another epoch
+	replayed                int // events that a node was known to hold for a client that came back, and that it got
 }
 
 // hubEvent is the data of an event: the node and its count.
@@ -56,16 +57,40 @@ type place struct {
 	serial uint64
 }
 
+// sighting is the epoch in which a client got an event, and since when it had been in that epoch. An event that was
+// published after that time belongs to the epoch.
+type sighting struct {
+	epoch string
+	at    time.Time
+}
+
+// step is a client's move from a place to the serial of its next event.
+type step struct {
+	place
+	to uint64
+}
+
 type hubClient struct {
 	channel int
 	user    string // another on each socket, so that ghosts show
 	members map[string]bool
 	epoch   string // as the hub has signed it
 	place
-	last   [3]int // of each node, in this epoch
-	newest [3]int // and in all
-	got    map[hubEvent]bool
-	told   []time.Time
+	epochAt time.Time
+	socket  *hubSocket
+	last    [3]int // of each node
+	got     map[hubEvent]bool
+	steps   []step
+	told    []time.Time
+}
+
+// hubSocket is a client's stay on a node.
+type hubSocket struct {
+	node      int
+	open      bool
+	got       []uint64                // serials
+	witnessed map[*hubSocket][]uint64 // what others on the node had got when it subscribed
+	owed      []uint64                // of those, what is after its client's position
 }
 
 type hubFrame struct {
@@ -77,13 +102,14 @@ type hubFrame struct {
 func (c *cluster) startHubLoad(seed uint64) *hubLoad {
 	ctx, cancel := context.WithCancel(c.t.Context())
 	var all sync.WaitGroup
-	l := &hubLoad{c: c, order: map[place]string{}, stop: func() { cancel(); all.Wait() }}
+	l := &hubLoad{c: c, serials: map[hubEvent]uint64{}, since: map[hubEvent]sighting{}}
+	l.stop = func() { cancel(); all.Wait() }
 	l.calm.Store(true)
 	c.t.Cleanup(l.stop)
 
 	for i := range hubClients {
 		client := &hubClient{channel: i % hubChannels, got: map[hubEvent]bool{}}
-		l.clients = append(l.clients, client)
+		l.locked(func() { l.clients = append(l.clients, client) })
 		r := rand.New(rand.NewPCG(seed, uint64(i)))
 		all.Go(func() { // ended by stop
 			for pause(ctx, time.Duration(r.IntN(1000))*time.Millisecond) {
@@ -152,17 +178,26 @@ func (n *node) openSocket() (*websocket.Conn, string, error) {
 
 // visit is one socket of a client, for up to half a minute.
 func (l *hubLoad) visit(ctx context.Context, client *hubClient, r *rand.Rand) {
-	ws, id, err := l.c.nodes[r.IntN(3)].openSocket()
+	socket := &hubSocket{node: r.IntN(3), open: true, witnessed: map[*hubSocket][]uint64{}}
+	ws, id, err := l.c.nodes[socket.node].openSocket()
 	if err != nil {
 		return
 	}
 	defer ws.Close()
+	defer l.locked(func() { socket.open, socket.witnessed = false, nil })
 	defer context.AfterFunc(ctx, func() { ws.Close() })()
 
 	channel, member := fmt.Sprint("presence-", client.channel), `{"user_id":"`+id+`"}`
 	mac := hmac.New(sha256.New, []byte("app secret"))
 	fmt.Fprintf(mac, "%s:%s:%s", id, channel, member)
-	l.locked(func() { client.user, client.members = id, nil })
+	l.locked(func() {
+		client.user, client.members, client.socket = id, nil, socket
+		for i := client.channel; i < len(l.clients); i += hubChannels {
+			if other := l.clients[i].socket; other != nil && other.node == socket.node {
+				socket.witnessed[other] = other.got
+			}
+		}
+	})
 	err = ws.WriteJSON(map[string]any{"event": "pusher:subscribe", "data": map[string]any{
 		"channel": channel, "channel_data": member, "auth": fmt.Sprintf("app-key:%x", mac.Sum(nil)),
 		"recover": map[string]any{"epoch": client.epoch, "serial": client.serial},
@@ -188,32 +223,81 @@ func (l *hubLoad) violation(client *hubClient, format string, args ...any) {
 	l.wrong = append(l.wrong, where+fmt.Sprintf(format, args...))
 }
 
-// checkPlace follows a client's position. The history is large enough here, so within an epoch nothing is skipped.
+// checkPlace follows a client's position. The history is large enough here, so only events move it on.
 func (l *hubLoad) checkPlace(client *hubClient, f *hubFrame) {
-	if f.Serial == nil {
+	if f.Epoch == "" {
 		return
 	}
-	if f.Epoch != "" {
-		epoch, _, _ := strings.Cut(f.Epoch, ".")
-		to := place{epoch, *f.Serial}
-		if client.epoch != "" && to != client.place && (f.Event != "pusher:missed" || epoch == client.place.epoch) {
-			l.violation(client, "%s skips to %v", f.Event, to)
-		}
-		if epoch != client.place.epoch {
-			client.last = [3]int{} // two sides of a partition have no common order
-		}
-		client.epoch, client.place = f.Epoch, to
-		return
+	to := client.place
+	to.epoch, _, _ = strings.Cut(f.Epoch, ".")
+	if f.Serial != nil {
+		to.serial = *f.Serial
 	}
 
-	if *f.Serial != client.serial+1 {
-		l.violation(client, "the next serial is %d", *f.Serial)
+	if client.epoch != "" && (to.serial != client.serial || to != client.place && f.Event != "pusher:missed") {
+		l.violation(client, "%s skips to %v", f.Event, to)
 	}
-	client.serial = *f.Serial
-	if first, ok := l.order[client.place]; ok && first != f.Data {
-		l.violation(client, "%s, where another got %s", f.Data, first)
+	if to.epoch != client.place.epoch {
+		client.epochAt = time.Now()
 	}
-	l.order[client.place] = f.Data
+	client.epoch, client.place = f.Epoch, to
+}
+
+// checkEvent checks that an event comes once, in the order of the channel and of its publisher, through all epochs.
+func (l *hubLoad) checkEvent(client *hubClient, e hubEvent, serial uint64) {
+	if e[1] <= client.last[e[0]] || serial <= client.serial {
+		l.violation(client, "%v at %d after %v; twice: %v", e, serial, client.last, client.got[e])
+	}
+	if first, ok := l.serials[e]; ok && first != serial {
+		l.violation(client, "%v at %d, and another got it at %d", e, serial, first)
+	}
+	l.serials[e] = serial
+	if seen, ok := l.since[e]; !ok || client.epochAt.Before(seen.at) {
+		l.since[e] = sighting{client.place.epoch, client.epochAt}
+	}
+
+	s := client.socket
+	for ; len(s.owed) > 0 && s.owed[0] <= serial; s.owed = s.owed[1:] {
+		if l.replayed++; s.owed[0] < serial {
+			l.violation(client, "node %d holds %d, and goes on with %d", s.node, s.owed[0], serial)
+		}
+	}
+
+	s.got, client.steps = append(s.got, serial), append(client.steps, step{client.place, serial})
+	client.got[e], client.last[e[0]], client.serial = true, e[1], serial
+}
+
+// noteOwed is called when a subscription is answered. A node keeps the events that a socket has got while it is open.
+func (s *hubSocket) noteOwed(after uint64) {
+	for other, got := range s.witnessed {
+		if i, _ := slices.BinarySearch(got, after+1); other.open {
+			s.owed = append(s.owed, got[i:]...)
+		}
+	}
+	slices.Sort(s.owed)
+	s.owed = slices.Compact(s.owed)
+}
+
+// checkEpochs checks at the end that no client has stepped over an event of the epoch that it was in.
+func (l *hubLoad) checkEpochs() {
+	serials := map[string][]uint64{}
+	for _, e := range slices.Concat(l.taken[:]...) {
+		if seen, ok := l.since[e.hubEvent]; ok && seen.at.Before(e.at) {
+			serials[seen.epoch] = append(serials[seen.epoch], l.serials[e.hubEvent])
+		}
+	}
+	for _, all := range serials {
+		slices.Sort(all)
+	}
+
+	for _, client := range l.clients {
+		for _, s := range client.steps {
+			all := serials[s.epoch]
+			if i, _ := slices.BinarySearch(all, s.serial+1); i < len(all) && all[i] < s.to {
+				l.violation(client, "its step %v leaves out %d", s, all[i])
+			}
+		}
+	}
 }
 
 func (l *hubLoad) take(client *hubClient, f *hubFrame) {
@@ -226,18 +310,17 @@ func (l *hubLoad) take(client *hubClient, f *hubFrame) {
 	switch f.Event {
 	case "e":
 		var e hubEvent
-		if json.Unmarshal([]byte(f.Data), &e) != nil || e[1] <= client.last[e[0]] || client.got[e] {
-			l.violation(client, "%s after %v; twice: %v", f.Data, client.last, client.got[e])
+		if json.Unmarshal([]byte(f.Data), &e) != nil || f.Serial == nil {
+			l.violation(client, "%+v", f)
+			return
 		}
-		if client.newest[e[0]] = max(client.newest[e[0]], e[1]); e[1] < client.newest[e[0]] {
-			l.older++
-		}
-		client.got[e], client.last[e[0]] = true, e[1]
+		l.checkEvent(client, e, *f.Serial)
 
 	case "pusher:missed":
 		client.told = append(client.told, time.Now())
 
 	case "pusher_internal:subscription_succeeded":
+		client.socket.noteOwed(client.serial)
 		client.members = map[string]bool{}
 		for _, id := range data.Presence.IDs {
 			client.members[id] = true

@@ -27,7 +27,7 @@ type channel struct {
 	mu sync.Mutex // guards the rest, and the order in which shards get frames
 
 	// The same on all nodes.
-	position // of the last event
+	position // where the home is
 	history  history
 	members  map[string]*member // by user id
 
@@ -36,7 +36,8 @@ type channel struct {
 	subscribers int
 	signedIn    int                         // as the user whom one of the hub's own channels is about
 	waiting     map[*subscription]*recovery // subscribers that have no answer yet
-	newestEpoch uint64                      // of all that any subscriber may have had events of
+	delivered   uint64                      // the serial of the last event that the shards were given
+	furthest    uint64                      // the highest subscription.serial
 	recoverable bool                        // a client has asked for recovery
 	kept        bool                        // the channel has one of its refs itself
 
@@ -148,7 +149,6 @@ func (c *channel) sweep(now int64) {
 	c.trimHistory()
 	c.dropLostFollowers(now)
 	c.dropStrays(c.app.hub.mesh.view.Load())
-	c.admitWaiting()
 	if c.synced && (c.kind&presence != 0 || c.internal()) {
 		c.toHome(packet{verb: sayDigest, digest: c.digest((*member).here)})
 	}
@@ -157,13 +157,13 @@ func (c *channel) sweep(now int64) {
 
 // toShards gives a frame to all shards that have subscribers now, so that every socket sees the same order.
 // The caller holds mu.
-func (c *channel) toShards(frame []byte, except uint64) {
+func (c *channel) toShards(frame []byte, but exception) {
 	h := c.app.hub
 	c.handed++
 	on := c.on.Load()
 	h.count(on, len(frame))
 	for ; on != 0; on &= on - 1 {
-		h.shards[bits.TrailingZeros64(on)].put(c, c.handed, frame, except)
+		h.shards[bits.TrailingZeros64(on)].put(c, c.handed, frame, but)
 	}
 }
 

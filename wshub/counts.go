@@ -88,6 +88,6 @@ func (c *channel) tellCount() {
 func (c *channel) tellTotal(total int) {
 	if c.app.SubscriptionCount {
 		data := `{"subscription_count":` + strconv.Itoa(total) + `}`
-		c.toShards(appendEvent(nil, "pusher_internal:subscription_count", c.name, data), 0)
+		c.toShards(appendEvent(nil, "pusher_internal:subscription_count", c.name, data), exception{})
 	}
 }

@@ -33,7 +33,7 @@ type channelSet []byte
 
 func (s channelSet) has(hash uint64) bool { return s[hash%buckets/8]&(1<<(hash%8)) != 0 }
 
-// The caller of the next six methods holds mu.
+// The caller of the next five methods holds mu.
 
 // unconfirmed is the first round whose events a node has not confirmed.
 func (m *mesh) unconfirmed(node string) uint32 { return max(m.confirmed[node], 1) }
@@ -47,17 +47,6 @@ func (m *mesh) setStatus(p *peer, s status) {
 		p.views.Add(1)
 	}
 	p.status = s
-}
-
-// noteBridged is for the nodes that only this one's peers reach.
-func (m *mesh) noteBridged() {
-	for _, p := range m.peers {
-		for _, node := range p.status.Peers {
-			if node != m.Node && m.peers[node] == nil {
-				m.noteApart(node)
-			}
-		}
-	}
 }
 
 // noteApart notes since when this node has published without another. The channels of that one may have moved,

@@ -1,7 +1,5 @@
 package wshub
 
-import "bytes"
-
 // A channel on a node that is not its home: a copy, which the home keeps up to date. The caller of each
 // method here holds the channel's lock.
 
@@ -43,7 +41,7 @@ func (c *channel) sendFollow() {
 		c.ticket = c.app.hub.mesh.tickets.Add(1)
 	}
 	k := c.ownCount()
-	k.verb, k.ticket, k.position = sayFollow, c.ticket, c.position
+	k.verb, k.ticket, k.position, k.reached = sayFollow, c.ticket, c.position, c.latest()
 	for _, m := range c.members {
 		if m.here() {
 			k.members = append(k.members, packet{user: m.id, body: m.info})
@@ -84,11 +82,11 @@ func (c *channel) fromHome(k *packet) {
 		c.synced = true
 		c.restore(k)
 	case !c.synced:
-	case k.verb == sayEvent && k.position != position{c.epoch, c.serial + 1}:
+	case k.verb == sayEvent && k.before != c.serial:
 		c.synced = false
 		c.followAgain()
 	case k.verb == sayEvent:
-		c.deliver(publication{frame: k.body, except: k.except, origin: k.origin})
+		c.deliver(publication{frame: k.body, except: k.except, origin: k.origin}, k.position)
 	case k.verb == sayMember:
 		c.changeMember(k.user, k.body, func(m *member) { m.listed = k.present })
 	case k.verb == sayTotal:
@@ -100,26 +98,13 @@ func (c *channel) fromHome(k *packet) {
 // restore brings the copy up to a snapshot. Subscribers get the events that they lack, or are told.
 func (c *channel) restore(k *packet) {
 	h := c.app.hub
-	now := h.time.Load()
-	before := k.serial - uint64(len(k.events)) // the serial before its first event
-
-	unseen := k.epoch == c.epoch || k.epoch > c.newestEpoch
-	switch {
-	case !unseen: // its events are only for clients that recover: those here may have had them elsewhere
-		c.skipTo(k.position)
-		c.serial = before
-	case k.epoch != c.epoch || before > c.serial:
-		c.skipTo(position{k.epoch, before})
+	if k.epoch != c.epoch || k.before > c.serial {
+		c.tellGap(k.epoch)
+		c.history.floor = max(c.history.floor, k.before)
 	}
-
-	for _, e := range k.events[min(c.serial-before, uint64(len(k.events))):] {
-		c.serial++
-		c.remember(pastEvent{bytes.Clone(e.body), e.except, now - int64(e.age)})
-		if unseen {
-			c.toShards(e.body, e.except)
-		}
-	}
+	c.merge(k.events)
+	c.serial = k.serial
 
 	c.setListed(k.members)
-	h.cache.set(c, k.body, now-int64(k.age))
+	h.cache.set(c, k.body, h.time.Load()-int64(k.age))
 }

@@ -1,8 +1,10 @@
 package wshub
 
 import (
-	"crypto/hmac"
-	"fmt"
+	"bytes"
+	"cmp"
+	"slices"
+	"sort"
 	"strconv"
 	"time"
 )
@@ -10,72 +12,97 @@ import (
 // The last events of a channel, for clients and nodes that were away. The caller of each method here holds
 // the channel's lock.
 
-// position is a place in a channel's events. Serials count from 1 within an epoch, without a gap.
-type position struct {
-	epoch  uint64 // see newEpoch; 0: none is known
-	serial uint64
-}
-
-// newEpoch returns the time with some random bits. A client gets all events of an epoch that is
-// newer than any it has seen, because it cannot have had them. With a wrong clock, it may get
-// pusher:missed instead.
-func (c *channel) newEpoch() uint64 {
-	const randomBits = 22
-	millis := max(uint64(c.app.hub.cfg.Clock.Now().UnixMilli()), c.newestEpoch>>randomBits+1)
-	return millis<<randomBits | newID()>>(64-randomBits)
-}
-
-// history holds consecutive events; the last one has the channel's serial.
+// history holds the last events, also those of former epochs.
 type history struct {
-	events []pastEvent
+	events []pastEvent // by serial
 	size   int
+	floor  uint64 // it has all events of the channel's epoch after this serial
 }
 
 type pastEvent struct {
 	frame  []byte // with its serial
+	serial uint64
 	except uint64
 	at     int64 // the hub's time
 }
 
 // size counts its place in a list that may be half empty, too.
-func (e *pastEvent) size() int { return cap(e.frame) + 80 }
+func (e *pastEvent) size() int { return cap(e.frame) + 96 }
 
-// deliver gives the channel's next event its serial, and hands it to the subscribers on this node.
-func (c *channel) deliver(e publication) {
+// latest is the highest serial that this node knows. After a partition it can be beyond the home's.
+func (c *channel) latest() uint64 { return max(c.serial, c.delivered, c.history.floor) }
+
+func (c *channel) nextSerial() uint64 { return max(c.app.hub.serials.now(), c.latest()+1) }
+
+// numbered reports whether events get serials, and are kept.
+func (c *channel) numbered() bool { return c.recoverable || c.app.hub.clustered() }
+
+// deliver hands the channel's next event to the subscribers on this node. It takes the channel to a position.
+func (c *channel) deliver(e publication, to position) {
 	h := c.app.hub
-	if c.internal() {
-		return
-	}
-
 	switch e.origin {
+	case fromHub:
+		c.tellGap(to.epoch)
+		return
 	case fromApp:
 		h.cache.set(c, e.frame, h.time.Load())
-	case fromHub:
-		h.cache.set(c, nil, 0)
-		h.gaps.Add(1)
 	case fromClient:
 	}
 
-	c.serial++
-	if c.recoverable || h.clustered() {
-		e.frame = withSerial(e.frame, c.serial)
-		c.remember(pastEvent{e.frame, e.except, h.time.Load()})
+	if !c.numbered() {
+		c.toShards(e.frame, exception{socket: e.except})
+		return
 	}
-	c.toShards(e.frame, e.except)
+	c.serial = to.serial
+	past := pastEvent{withSerial(e.frame, to.serial), to.serial, e.except, h.time.Load()}
+	c.remember(past)
+	c.toSubscribers(past)
+	c.trimHistory()
 }
 
-// skipTo goes on at a position that does not follow the channel's, and tells the subscribers so.
-func (c *channel) skipTo(to position) {
+// toSubscribers gives an event to those that have had neither it nor a later one.
+func (c *channel) toSubscribers(e pastEvent) {
+	if e.serial <= c.delivered {
+		return
+	}
+	c.delivered = e.serial
+
+	but := exception{socket: e.except}
+	if e.serial <= c.furthest {
+		but.serial = e.serial
+	}
+	c.toShards(e.frame, but)
+}
+
+// tellGap tells the subscribers that they may have missed events, and in which epoch the channel goes on.
+func (c *channel) tellGap(epoch uint64) {
 	h := c.app.hub
 	known := c.epoch != 0
-	c.forgetHistory()
-	c.position, c.newestEpoch = to, max(c.newestEpoch, to.epoch)
+	c.epoch = epoch
 
 	if known && !c.internal() {
 		h.cache.set(c, nil, 0)
 		h.gaps.Add(1)
-		c.toShards(withFields(c.missed().frame, c.positionFields(to.serial)), 0)
+		c.toShards(withFields(c.missed().frame, c.epochField(c.delivered)), exception{})
 	}
+}
+
+// merge adds the events of a snapshot that the history lacks.
+func (c *channel) merge(events []packet) {
+	now, had := c.app.hub.time.Load(), c.history.events
+	bySerial := func(a, b pastEvent) int { return cmp.Compare(a.serial, b.serial) }
+
+	for _, k := range events {
+		e := pastEvent{serial: k.serial, except: k.except, at: now - int64(k.age)}
+		if _, known := slices.BinarySearchFunc(had, e, bySerial); !known {
+			e.frame = bytes.Clone(k.body)
+			c.remember(e)
+			c.toSubscribers(e)
+		}
+	}
+
+	slices.SortFunc(c.history.events, bySerial)
+	c.trimHistory()
 }
 
 func (c *channel) remember(e pastEvent) {
@@ -86,7 +113,6 @@ func (c *channel) remember(e pastEvent) {
 	c.history.events = append(c.history.events, e)
 	c.history.size += e.size()
 	h.historyBytes.Add(int64(e.size()))
-	c.trimHistory()
 }
 
 func (c *channel) trimHistory() {
@@ -111,12 +137,14 @@ func (c *channel) forgetHistory() {
 	for len(c.history.events) > 0 {
 		c.forgetOldest()
 	}
+	c.history.floor, c.delivered, c.furthest = 0, 0, 0
 }
 
 func (c *channel) forgetOldest() {
 	h, own := c.app.hub, &c.history
 	size := own.events[0].size()
 	own.size -= size
+	own.floor = max(own.floor, own.events[0].serial)
 	h.historyBytes.Add(-int64(size))
 
 	own.events[0], own.events = pastEvent{}, own.events[1:]
@@ -128,91 +156,8 @@ func (c *channel) forgetOldest() {
 
 // after returns the events behind a serial, as far as they are kept.
 func (c *channel) after(serial uint64) []pastEvent {
-	kept := uint64(len(c.history.events))
-	return c.history.events[kept-min(kept, c.serial-min(c.serial, serial)):]
-}
-
-// recoverData is "recover" in a pusher:subscribe. It is empty the first time.
-type recoverData struct {
-	Epoch    string `json:"epoch"`
-	Serial   uint64 `json:"serial"`
-	SocketID string `json:"socket_id"`
-}
-
-// recovery is what a client asks for that wants to miss nothing.
-type recovery struct {
-	returns  bool   // it had subscribed before
-	position        // of its last event; the epoch is 0 if it cannot be believed
-	newest   uint64 // of the epochs that it may have had events of
-	socket   uint64 // its id then: what was not for that socket is not for this one
-	askedAt  int64  // the hub's time
-}
-
-// signedEpoch is the epoch as clients get it. It includes the channel's serial and newest epoch at
-// that moment, and is signed. So no client recovers events from before it was let into a private
-// channel.
-func (c *channel) signedEpoch(p position, newest uint64) string {
-	text := fmt.Sprintf("%x.%d.%x", p.epoch, p.serial, newest)
-	return text + "." + c.app.mac("epoch " + text + " " + c.name)[:24]
-}
-
-func (c *channel) positionFields(serial uint64) []byte {
-	epoch := c.signedEpoch(position{c.epoch, serial}, c.newestEpoch)
-	return fmt.Appendf(nil, `,"epoch":"%s","serial":%d`, epoch, serial)
-}
-
-func (c *channel) newRecovery(d *recoverData) *recovery {
-	r := &recovery{returns: d.Epoch != "", askedAt: c.app.hub.time.Load()}
-	r.socket, _ = parseSocketID([]byte(d.SocketID))
-
-	var first position
-	_, _ = fmt.Sscanf(d.Epoch, "%x.%d.%x.", &first.epoch, &first.serial, &r.newest) // or the signature is wrong
-	if hmac.Equal([]byte(d.Epoch), []byte(c.signedEpoch(first, r.newest))) && d.Serial >= first.serial {
-		r.position = position{first.epoch, d.Serial}
-		c.newestEpoch = max(c.newestEpoch, r.newest)
-	}
-	return r
-}
-
-// ahead reports whether a client has had events on another node that are still on their way to this one.
-func (c *channel) ahead(r *recovery) bool {
-	return r != nil && !c.home && r.epoch == c.epoch && r.serial > c.serial &&
-		time.Duration(c.app.hub.time.Load()-r.askedAt) < stallLimit
-}
-
-// replay is the answer to a subscription with recovery: the greeting with its position, and the events since.
-// hasLast: with them the client has had the event that a cache channel keeps.
-func (c *channel) replay(r *recovery) (frames []byte, hasLast bool) {
-	var events []pastEvent
-	c.trimHistory()
-	if r.epoch == c.epoch {
-		events = c.after(r.serial)
-	} else if r.epoch != 0 && r.newest < c.epoch {
-		events = c.after(0)
-	}
-	from := c.serial - uint64(len(events))
-	recovered := r.position == position{c.epoch, from}
-
-	fields := c.positionFields(from)
-	if !r.returns {
-		return withFields(c.greeting(), fields), false
-	}
-	if recovered {
-		frames = withFields(c.greeting(), append(fields, `,"recovered":true`...))
-	} else { // the new position comes with the word of the gap, so that no client has one without the other
-		frames = withFields(c.greeting(), []byte(`,"recovered":false`))
-		frames = append(frames, withFields(c.missed().frame, fields)...)
-	}
-
-	last := c.app.hub.cache.last(c)
-	for i, e := range events {
-		hasLast = hasLast || last != nil && last.is(e.frame)
-		if e.except != 0 && e.except == r.socket { // its position is to move on all the same
-			e.frame = withSerial(appendEvent(nil, "pusher_internal:skipped", c.name, "{}"), from+uint64(i)+1)
-		}
-		frames = append(frames, e.frame...)
-	}
-	return frames, recovered || hasLast
+	events := c.history.events
+	return events[sort.Search(len(events), func(i int) bool { return events[i].serial > serial }):]
 }
 
 func withSerial(frame []byte, serial uint64) []byte {
@@ -221,7 +166,7 @@ func withSerial(frame []byte, serial uint64) []byte {
 }
 
 // withFields returns a copy of an event's frame with more fields at the end of its object.
-func withFields(frame, fields []byte) []byte {
+func withFields[S string | []byte](frame []byte, fields S) []byte {
 	object := payload(frame)
 	size := len(object) + len(fields)
 	b := appendHeader(make([]byte, 0, maxHeader+size), opText, size)

@@ -85,7 +85,7 @@ func TestRecoveryKeepsSecrets(t *testing.T) {
 	must(t, publish(h, "a", `"before he came"`))
 	at := connect(t, addr).recover("a", recoverData{})
 
-	for _, epoch := range []string{at.Epoch, strings.Replace(at.Epoch, ".1.", ".0.", 1), "x"} {
+	for _, epoch := range []string{at.Epoch, strings.Replace(at.Epoch, fmt.Sprint(at.Serial), "0", 1), "x"} {
 		c := connect(t, addr)
 		c.recover("a", recoverData{Epoch: epoch})
 		c.gets("a", "missed")
@@ -95,7 +95,7 @@ func TestRecoveryKeepsSecrets(t *testing.T) {
 	must(t, h.Publish(Message{[]byte("shop"), [][]byte{[]byte("a")}, []byte("e"), []byte("1"), []byte(at.SocketID)}))
 	c := connect(t, addr)
 	c.recover("a", at.recoverData)
-	if e := c.numbered(); e.Event != "pusher_internal:skipped" || e.Serial != 2 {
+	if e := c.numbered(); e.Event != "pusher_internal:skipped" || e.Serial <= at.Serial {
 		t.Errorf("%+v", e)
 	}
 }

@@ -18,7 +18,7 @@ type origin uint8
 const (
 	fromApp    origin = iota
 	fromClient        // a cache channel does not keep it
-	fromHub           // pusher:missed, which empties the cache
+	fromHub           // pusher:missed, which begins a new epoch
 )
 
 // publication is an event on its way to the subscribers of one channel.
@@ -51,9 +51,18 @@ func (c *channel) accept(e publication) {
 		return
 	}
 
-	c.deliver(e)
+	before, to := c.serial, c.position
+	if e.origin == fromHub {
+		to.epoch = newEpoch()
+	} else if c.numbered() {
+		to.serial = c.nextSerial()
+	}
+
+	c.deliver(e, to)
 	if len(c.followers) > 0 {
-		c.toFollowers(&packet{verb: sayEvent, position: c.position, origin: e.origin, except: e.except, body: e.frame})
+		c.toFollowers(&packet{
+			verb: sayEvent, position: to, before: before, origin: e.origin, except: e.except, body: e.frame,
+		})
 	}
 }
 
@@ -113,7 +122,8 @@ func (c *channel) address(k *packet) *packet {
 // claim makes this node the home.
 func (c *channel) claim() {
 	if !c.inherited {
-		c.skipTo(position{epoch: c.newEpoch()})
+		c.tellGap(newEpoch())
+		c.serial = c.nextSerial()
 	}
 	c.setListed(nil) // the followers have said who is there
 	c.home, c.inherited = true, false
@@ -163,12 +173,24 @@ func (c *channel) move() {
 func (c *channel) inherit(k *packet) {
 	v := c.app.hub.mesh.view.Load()
 	switch {
-	case c.home || c.inherited: // there were two homes
-		c.accept(c.missed())
+	case c.home || c.inherited:
+		c.unite(k)
 	case !v.settled && v.homeOf(c.app, c.hash) == nil:
 		c.restore(k)
 		c.inheritedAt = c.app.hub.time.Load()
 		c.inherited, c.recoverable = true, c.recoverable || k.recoverable
+	}
+}
+
+// unite takes the events of a second home, which the channel has had during a partition.
+func (c *channel) unite(k *packet) {
+	c.tellGap(newEpoch())
+	c.merge(k.events)
+	c.serial, c.recoverable = c.latest(), c.recoverable || k.recoverable
+
+	for _, f := range c.followers {
+		f.behind = true
+		f.peer.owe(c)
 	}
 }
 
@@ -290,13 +312,17 @@ func (c *channel) sendSnapshot(f *follower) {
 func (c *channel) snapshot(verb verb, has position) *packet {
 	h := c.app.hub
 	now := h.time.Load()
-	k := c.address(&packet{verb: verb, position: c.position, recoverable: c.recoverable})
+	k := c.address(&packet{
+		verb: verb, position: c.position, before: c.history.floor, reached: c.latest(), recoverable: c.recoverable,
+	})
 
 	if has.epoch != c.epoch {
 		has.serial = 0
 	}
 	for _, e := range c.after(has.serial) {
-		k.events = append(k.events, packet{body: e.frame, except: e.except, age: uint64(now - e.at)})
+		k.events = append(k.events, packet{
+			position: position{serial: e.serial}, body: e.frame, except: e.except, age: uint64(now - e.at),
+		})
 	}
 
 	for _, m := range c.members {

@@ -117,6 +117,7 @@ type Hub struct {
 
 	mesh         *mesh
 	hooks        *webhooks
+	serials      *serialClock
 	held         atomic.Int64 // bytes of events that wait for their home to be known
 	historyBytes atomic.Int64
 	histories    atomic.Int64 // channels that have a history
@@ -172,6 +173,7 @@ func New(cfg Config) (*Hub, error) {
 		h.shards = append(h.shards, s)
 	}
 
+	h.serials = newSerialClock(cfg.Clock.Now())
 	h.mesh = newMesh(h)
 	h.hooks = startWebhooks(h)
 	h.server = h.newServer()

@@ -40,6 +40,7 @@ type mesh struct {
 	published *traffic             // by this node; nil: it is alone
 	views     atomic.Uint32        // how often the homes have changed
 	tickets   atomic.Uint64
+	pingedAt  atomic.Pointer[time.Time]
 	questions sync.Map // of chan []byte by ticket: those that wait for their answer
 
 	wake    chan struct{} // holds one signal: there is a new view
@@ -104,11 +105,30 @@ func (m *mesh) countRounds() {
 	for open := true; open; open = sleep(m.stop, roundEvery) {
 		others := m.Others()
 		m.change(func() {
-			m.round++
-			m.view.Load().broadcast(&packet{verb: sayPing, round: uint64(m.round)})
+			m.ping()
 			m.track(others)
 		})
 	}
+}
+
+// ping begins a round. The caller holds mu.
+func (m *mesh) ping() {
+	if m.wasSilent() {
+		for _, p := range m.peers {
+			m.detach(p)
+		}
+	}
+
+	m.round++
+	m.pingedAt.Store(new(time.Now()))
+	m.view.Load().broadcast(&packet{verb: sayPing, reached: m.hub.serials.now(), round: uint64(m.round)})
+}
+
+// wasSilent reports whether this node was paused for so long that its peers have given it up. What they sent before
+// is not read then: their later events have gone to other homes, and have lower serials than these would get.
+func (m *mesh) wasSilent() bool {
+	at := m.pingedAt.Load()
+	return at != nil && time.Since(*at) > silenceLimit
 }
 
 // track dials nodes that have joined the cluster and forgets those that were removed. Of two nodes the
@@ -181,7 +201,7 @@ type hello struct {
 func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
 	own := hello{slices.Collect(maps.Keys(m.hub.apps)), m.hub.hooks.stoodInFor(p.node)}
 	body, _ := json.Marshal(own) // of strings
-	p.send(&packet{verb: sayHello, body: body})
+	p.send(&packet{verb: sayHello, reached: m.hub.serials.now(), body: body})
 
 	var k packet
 	var theirs hello
@@ -189,6 +209,7 @@ func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
 		return false
 	}
 	p.apps = theirs.Apps
+	m.hub.serials.pass(k.reached)
 
 	if theirs.StoodIn && (!own.StoodIn || p.node < m.Node) {
 		m.hub.hooks.forget()
@@ -237,13 +258,20 @@ func (m *mesh) detach(p *peer) {
 	m.spreadDoubt(packet{body: p.sent.since(m.unconfirmed(p.node)), node: p.node})
 }
 
-var errBye = errors.New("the node has left")
+var (
+	errBye    = errors.New("the node has left")
+	errSilent = errors.New("this node was paused")
+)
 
 // receive handles a packet. An error ends the connection.
 func (m *mesh) receive(p *peer, k *packet) error {
+	if m.wasSilent() {
+		return errSilent
+	}
 	if p.lostAt.Load() != 0 {
 		return io.EOF // a newer connection speaks for the node
 	}
+	m.hub.serials.pass(max(k.reached, k.serial))
 
 	switch k.verb {
 	case sayPing:

@@ -77,7 +77,7 @@ func (c *channel) changeMember(id string, info []byte, change func(*member)) *me
 	}
 
 	if c.on.Load() != 0 {
-		c.toShards(c.memberFrame(m), 0)
+		c.toShards(c.memberFrame(m), exception{})
 	}
 	if c.home {
 		c.toFollowers(&packet{verb: sayMember, user: id, body: info, present: m.present()})

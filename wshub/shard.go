@@ -48,9 +48,19 @@ type batch struct {
 	skips  []skip
 }
 
-// skip is a part of a batch that one socket does not get.
+// exception says which subscribers do not get a frame. The zero value leaves nobody out.
+type exception struct {
+	socket uint64
+	serial uint64 // those that were this far when they subscribed
+}
+
+func (e exception) covers(sub *subscription) bool {
+	return e.socket == sub.conn.id || e.serial != 0 && e.serial <= sub.serial
+}
+
+// skip is a part of a batch that some subscribers do not get.
 type skip struct {
-	id       uint64
+	exception
 	from, to int
 }
 
@@ -233,7 +243,7 @@ func (s *shard) leave(sub *subscription) {
 
 // put adds the frame of an event to the channel's batch; its bytes are counted as queued
 // already. The caller holds the channel's lock, and the shard has subscribers.
-func (s *shard) put(ch *channel, number uint64, frame []byte, except uint64) {
+func (s *shard) put(ch *channel, number uint64, frame []byte, but exception) {
 	s.mu.Lock()
 	r := s.rosters[ch]
 	var b *batch
@@ -245,8 +255,8 @@ func (s *shard) put(ch *channel, number uint64, frame []byte, except uint64) {
 		r.batches = append(r.batches, b)
 	}
 
-	if except != 0 && s.conns[except] != nil {
-		b.skips = append(b.skips, skip{except, len(b.frames), len(b.frames) + len(frame)})
+	if but.serial != 0 || but.socket != 0 && s.conns[but.socket] != nil {
+		b.skips = append(b.skips, skip{but, len(b.frames), len(b.frames) + len(frame)})
 	}
 	b.frames = append(b.frames, frame...)
 
@@ -323,7 +333,7 @@ func (b *batch) write(sub *subscription, kept **shared) {
 		from += frameSize(b.frames[from:])
 	}
 	for _, k := range b.skips {
-		if k.id == sub.conn.id && k.from >= from {
+		if k.covers(sub) && k.from >= from {
 			b.send(sub, from, k.from, kept)
 			from = k.to
 		}

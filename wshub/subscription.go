@@ -10,6 +10,7 @@ type subscription struct {
 	conn    *conn
 	channel *channel
 	after   uint64  // channel.handed when it was answered: later frames are for it
+	serial  uint64  // where its client was then: only later events are for it
 	at      int     // in the roster's list; the shard's lock guards it
 	left    bool    // conn.mu guards it
 	member  *member // nil but on a presence channel
@@ -80,11 +81,12 @@ func (c *conn) subscribeTo(name string, m *member, from *recoverData) (refused s
 // admit answers a subscription, which counts from the next frame on; false: it has to wait. The caller holds
 // the channel's lock, so no event overtakes the answer, and none is missed that is published after it.
 func (c *channel) admit(sub *subscription, r *recovery) bool {
-	if c.epoch == 0 || c.ahead(r) {
+	if c.epoch == 0 {
 		return false
 	}
 	h, socket := c.app.hub, sub.conn
-	sub.after = c.handed
+	from, recovered := c.resume(r)
+	sub.after, sub.serial, c.furthest = c.handed, from, max(c.furthest, from)
 	socket.shard.join(sub)
 
 	var answer []byte
@@ -96,7 +98,7 @@ func (c *channel) admit(sub *subscription, r *recovery) bool {
 		socket.close(closeOverfull, "no room for missed events: come back later")
 		return true
 	default:
-		answer, hasLast = c.replay(r)
+		answer, hasLast = c.replay(r, from, recovered)
 	}
 
 	if c.kind&cached != 0 && !hasLast {

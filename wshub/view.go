@@ -82,7 +82,9 @@ func (m *mesh) update() {
 	own := status{Eligible: m.eligible(), Peers: slices.Sorted(maps.Keys(m.peers))}
 	old, v := m.view.Load(), m.newView(own)
 	if m.serving && m.status.Eligible && !own.Eligible {
-		m.noteBridged()
+		for _, node := range m.bridged() {
+			m.noteApart(node)
+		}
 	}
 
 	if !own.Eligible {
@@ -121,16 +123,22 @@ func (m *mesh) update() {
 // eligible reports whether this node takes channels. It does when it reaches all that its peers reach, so
 // where two nodes cannot talk, the third one is the home of all channels.
 func (m *mesh) eligible() bool {
-	lacks := func(node string) bool { return node != m.Node && m.peers[node] == nil }
-	complete := true
-	for _, p := range m.peers {
-		complete = complete && !slices.ContainsFunc(p.status.Peers, lacks)
-	}
-
-	if complete {
+	if len(m.bridged()) == 0 {
 		m.completeAt = m.round
 	}
 	return m.serving && m.round-m.completeAt < lackRounds
+}
+
+// bridged returns the nodes that only this one's peers reach.
+func (m *mesh) bridged() (nodes []string) {
+	for _, p := range m.peers {
+		for _, node := range p.status.Peers {
+			if node != m.Node && m.peers[node] == nil {
+				nodes = append(nodes, node)
+			}
+		}
+	}
+	return nodes
 }
 
 func (m *mesh) newView(own status) *view {

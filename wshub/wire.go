@@ -15,8 +15,8 @@ type verb uint64
 
 const (
 	// Of the two nodes.
-	sayHello    verb = iota + 1 // body: a hello
-	sayPing                     // round
+	sayHello    verb = iota + 1 // reached, body: a hello
+	sayPing                     // reached, round
 	sayPong                     // round: what was published before it has found its home
 	sayStatus                   // body: a status
 	sayDoubt                    // body: a channelSet that may have missed events; node: pass it on; age: see doubt
@@ -27,7 +27,7 @@ const (
 
 	// To the home of a channel.
 	sayPublish  // origin, except, body: a frame
-	sayFollow   // ticket, position, subscribers, recoverable, members: those of the sender
+	sayFollow   // ticket, position, reached, subscribers, recoverable, members: those of the sender
 	sayCount    // subscribers, recoverable
 	sayOwn      // user, present, body: a member came to the sender or left it
 	sayDigest   // digest
@@ -35,8 +35,8 @@ const (
 	sayHandOver // as saySnapshot, without a ticket
 
 	// From the home to a follower.
-	saySnapshot // ticket, position, recoverable, events, members; body and age: the cached frame
-	sayEvent    // position, origin, except, body: a frame
+	saySnapshot // ticket, position, before, reached, recoverable, events, members; body and age: the cached frame
+	sayEvent    // position, before, origin, except, body: a frame
 	sayMember   // user, present, body: a member came to the cluster or left it
 	sayTotal    // subscribers
 	sayAgain    // the follower is to send sayFollow again
@@ -47,6 +47,8 @@ type packet struct {
 	verb         verb
 	app, channel string
 	position
+	before      uint64 // the packet has all events after this serial
+	reached     uint64 // the receiver is to give only higher serials
 	origin      origin
 	except      uint64
 	ticket      uint64 // ties an answer to its request
@@ -58,7 +60,7 @@ type packet struct {
 	present     bool
 	user, node  string
 	body        []byte
-	events      []packet // except, age, body: the last events of the history
+	events      []packet // serial, except, age, body: the last events of the history
 	members     []packet // user, body
 }
 
@@ -68,8 +70,12 @@ const lengthBytes = 4
 
 func (p *packet) appendTo(b []byte) []byte {
 	at := len(b)
-	b = append(b, make([]byte, lengthBytes)...)
+	b = p.appendFields(append(b, make([]byte, lengthBytes)...))
+	binary.BigEndian.PutUint32(b[at:], uint32(len(b)-at-lengthBytes))
+	return b
+}
 
+func (p *packet) appendFields(b []byte) []byte {
 	b = tagged.Uint(b, 1, uint64(p.verb))
 	b = tagged.Bytes(b, 2, p.app)
 	b = tagged.Bytes(b, 3, p.channel)
@@ -89,14 +95,13 @@ func (p *packet) appendTo(b []byte) []byte {
 	b = tagged.Bytes(b, 17, encodeList(p.events))
 	b = tagged.Bytes(b, 18, encodeList(p.members))
 	b = tagged.Bytes(b, 19, p.node)
-
-	binary.BigEndian.PutUint32(b[at:], uint32(len(b)-at-lengthBytes))
-	return b
+	b = tagged.Uint(b, 20, p.before)
+	return tagged.Uint(b, 21, p.reached)
 }
 
 func encodeList(list []packet) (b []byte) {
 	for i := range list {
-		b = list[i].appendTo(b)
+		b = tagged.Item(b, list[i].appendFields(nil))
 	}
 	return b
 }
@@ -159,6 +164,10 @@ func (p *packet) decodeFields(b []byte) (events, members []byte, err error) {
 			members = r.Bytes()
 		case 19:
 			p.node = string(r.Bytes())
+		case 20:
+			p.before = r.Uint()
+		case 21:
+			p.reached = r.Uint()
 		default:
 			r.Unknown(tag)
 		}
@@ -167,19 +176,12 @@ func (p *packet) decodeFields(b []byte) (events, members []byte, err error) {
 }
 
 func decodeList(b []byte) (list []packet, err error) {
-	for len(b) > 0 {
-		if len(b) < lengthBytes || int(binary.BigEndian.Uint32(b)) > len(b)-lengthBytes {
-			return nil, errPacket
-		}
-		end := lengthBytes + int(binary.BigEndian.Uint32(b))
-
-		var p packet
-		if _, _, err := p.decodeFields(b[lengthBytes:end]); err != nil {
-			return nil, err
-		}
-		list, b = append(list, p), b[end:]
-	}
-	return list, nil
+	err = tagged.Each(b, func(item []byte) error {
+		list = append(list, packet{})
+		_, _, err := list[len(list)-1].decodeFields(item)
+		return err
+	})
+	return list, err
 }
 
 // sound reports whether the frames and sets in a packet are whole: the rest of the hub relies on it.
@@ -193,7 +195,7 @@ func (p *packet) sound() bool {
 				return false
 			}
 		}
-		return p.epoch != 0 && uint64(len(p.events)) <= p.serial && (p.body == nil || wholeFrame(p.body))
+		return p.epoch != 0 && (p.body == nil || wholeFrame(p.body))
 	case sayDoubt:
 		return len(p.body) == buckets/8
 	default:

@@ -12,8 +12,8 @@ export default function recovery(pusher) {
     if (type !== 'message') return;
     const { channel, epoch, serial } = JSON.parse(message.data);
     const position = positions.get(channel);
-    if (!position || serial === undefined) return;
-    position.serial = serial;
+    if (!position) return;
+    if (serial !== undefined) position.serial = serial;
     if (epoch) Object.assign(position, { epoch, socket_id: pusher.connection.socket_id });
   });
   pusher.connection.bind('connected', listen);

@@ -21,7 +21,7 @@ func (c *Cluster) passToHub(k *conn) {
 		_ = k.Close()
 		return
 	}
-	c.hub(k.node, k)
+	c.hub(k.node, k.forHub())
 }
 
 // DialHub connects to the hub of another node.
@@ -30,7 +30,16 @@ func (c *Cluster) DialHub(node string) (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	return k, nil
+	return k.forHub(), nil
+}
+
+// forHub makes Close drop what was not sent yet. Otherwise the kernel could deliver an event after later ones, which
+// have gone another way.
+func (k *conn) forHub() *conn {
+	if tcp, ok := k.NetConn().(*net.TCPConn); ok {
+		_ = tcp.SetLinger(0) // it fails only for a closed connection
+	}
+	return k
 }
 
 // Others returns the names of the other nodes by their ids. It needs no leader.

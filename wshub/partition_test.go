@@ -1,0 +1,148 @@
+package wshub
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"pogod/internal/clock"
+)
+
+// isolate cuts node 2 off, and waits until both sides serve.
+func (l *lan) isolate() {
+	l.cut(2, 0, 1)
+	l.settle(0, 1)
+	l.settle(2)
+}
+
+// getsBetweenGaps expects these events next, with any number of pusher:missed.
+func (c *client) getsBetweenGaps(channel string, data ...string) {
+	c.t.Helper()
+	for _, d := range data {
+		c.expect("the next event", c.nextBut(), event{"e", channel, d})
+	}
+}
+
+// follows reads up to an event, and returns the position that a client has then.
+func (c *client) follows(at recoverData, data string) recoverData {
+	c.t.Helper()
+	for {
+		e := c.numbered()
+		if e.Epoch != "" {
+			at.Epoch = e.Epoch
+		}
+		if e.Data == data {
+			at.Serial = e.Serial
+			return at
+		}
+	}
+}
+
+// When a partition heals, each side gets what the other has published since its own last event.
+func TestTheOtherSideIsReplayed(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	type side struct {
+		node int
+		*client
+	}
+	sides := map[string][2]side{} // by channel; the second publishes last
+	for home := range 3 {
+		for _, nodes := range [][2]int{{0, 2}, {2, 0}} {
+			name := l.at(home, fmt.Sprint(nodes[0], "-"))
+			sides[name] = [2]side{{nodes[0], l.client(nodes[0], name)}, {nodes[1], l.client(nodes[1], name)}}
+		}
+	}
+
+	l.isolate()
+	for name, s := range sides {
+		for n, from := range []side{s[0], s[1], s[1]} {
+			l.hub[from.node].serials.pass(l.hub[2-from.node].serials.now() + 1e6) // clocks differ by a little
+			l.hub[1].serials.pass(l.hub[0].serials.now())
+			must(t, publish(l.hub[from.node], name, fmt.Sprint(n)))
+			from.getsBetweenGaps(name, fmt.Sprint(n))
+		}
+	}
+
+	l.heal()
+	for name, s := range sides {
+		s[0].getsBetweenGaps(name, "1", "2")
+		must(t, publish(l.hub[1], name, "3"))
+		s[0].getsBetweenGaps(name, "3")
+		s[1].getsBetweenGaps(name, "3") // 0 would be out of order
+	}
+}
+
+// A client that was away while the home was lost gets the events of both homes.
+func TestHistoryOutlivesItsHome(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.atOr(2, 0, "a")
+	stays, at := l.client(0, name), l.client(2).recover(name, recoverData{})
+	must(t, publish(l.hub[0], name, "1"))
+	stays.gets(name, "1")
+
+	l.cut(2, 0, 1)
+	l.settle(0, 1)
+	must(t, publish(l.hub[0], name, "2"))
+
+	back := l.client(1)
+	back.recover(name, at.recoverData)
+	back.gets(name, "missed")
+	back.getsBetweenGaps(name, "1", "2")
+}
+
+// A client that changes sides gets nothing twice when they meet, and its new neighbor gets all.
+func TestClientThatChangesSides(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.at(0, "a")
+	neighbor, first := l.client(2, name), l.client(0)
+	at := first.recover(name, recoverData{}).recoverData
+
+	l.isolate()
+	must(t, publish(l.hub[0], name, "1"))
+	second := l.client(2)
+	at = first.follows(at, "1")
+	l.hub[2].serials.pass(at.Serial) // no real client is quicker than the clocks differ
+	second.recover(name, at)
+	must(t, publish(l.hub[0], name, "2"))
+
+	l.heal()
+	neighbor.getsBetweenGaps(name, "1", "2")
+	second.getsBetweenGaps(name, "2")
+}
+
+func TestSerialsFollowTheClockThatIsAhead(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	ahead := l.hub[1].serials.now() + uint64(time.Hour.Microseconds())
+	l.hub[1].serials.pass(ahead)
+	eventually(t, "all have its time", func() bool { return min(l.hub[0].serials.now(), l.hub[2].serials.now()) > ahead })
+}
+
+func TestRecoveryAfterARestartWithAnEarlierClock(t *testing.T) {
+	t.Parallel()
+	_, before := newHub(t, Config{Clock: clock.NewFake(time.Now().Add(time.Hour))})
+	at := connect(t, before).recover("a", recoverData{})
+
+	h, addr := newHub(t, Config{})
+	c := connect(t, addr)
+	c.recover("a", at.recoverData)
+	must(t, publish(h, "a", "1"))
+	c.gets("a", "missed", "1")
+}
+
+// A home that wakes up gives no serial to what has waited for it: its publisher has gone on elsewhere.
+func TestPausedHomeDropsWhatWaited(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name, m := l.at(1, "a"), l.hub[1].mesh
+	c := l.client(1, name)
+
+	m.change(func() {
+		m.pingedAt.Store(new(time.Now().Add(-2 * silenceLimit)))
+		must(t, publish(l.hub[0], name, `"old"`))
+	})
+	c.gets(name, "missed")
+}
