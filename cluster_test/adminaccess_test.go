@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -15,35 +14,18 @@ import (
 	"pogod/internal/certificate/certtest"
 )
 
-// A real node serves its admin endpoint over TLS to who has a token, which the command line
-// makes and uses; a renewed certificate is taken without a start.
-//
-// It is long because it is one scenario, whose steps build on each other.
+// A real node serves its admin endpoint over TLS to clients with a token. The command line
+// makes and uses the tokens. A renewed certificate needs no restart.
 func TestAdminWithTLSAndTokens(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
 	n := newNode(t, build(t, ""), "")
 	cert, key := filepath.Join(n.home, "a.crt"), filepath.Join(n.home, "a.key")
 	pool := certtest.Issue(t, 1, cert, key)
-	text := "\n[admin.tls]\ncert = \"a.crt\"\nkey = \"a.key\"\n"
-	tokens := map[string]string{}
-	for _, role := range []string{"read", "operate"} {
-		out, err := exec.Command(n.bin, "admin", "token", "the-"+role, "--role", role, "--json").Output()
-		var made struct{ Name, Role, Token, Hash string }
-		if err == nil {
-			err = json.Unmarshal(out, &made)
-		}
-		if err != nil {
-			t.Fatal(err, string(out))
-		}
-		tokens[role] = filepath.Join(n.home, role)
-		if err := os.WriteFile(tokens[role], []byte(made.Token), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		text += fmt.Sprintf("\n[[admin.tokens]]\nname = %q\nrole = %q\nhash = %q\n", made.Name, made.Role, made.Hash)
-	}
-	n.php = text // what is appended to the configuration
+	tokens, entries := makeAdminTokens(t, n)
+	n.php = "\n[admin.tls]\ncert = \"a.crt\"\nkey = \"a.key\"\n" + entries // appended to the configuration
 	n.start()
+
 	client := &http.Client{Transport: &http.Transport{TLSClientConfig: trusting(pool), DisableKeepAlives: true}}
 	ready := func() bool {
 		r, err := client.Get("https://" + n.admin + "/readyz")
@@ -54,6 +36,47 @@ func TestAdminWithTLSAndTokens(t *testing.T) {
 		return r.StatusCode == 200
 	}
 	eventually(t, "the node is ready", ready)
+	testCommandsWithTokens(t, n, cert, tokens)
+
+	pool = certtest.Issue(t, 2, cert, key)
+	client.Transport = &http.Transport{TLSClientConfig: trusting(pool), DisableKeepAlives: true}
+	eventually(t, "the new certificate is served", ready)
+
+	said := readFile(t, n.logPath())
+	for _, line := range []string{
+		`msg="asked for a change" who=the-operate from=127.0.0.1:`,
+		"method=POST path=/api/v1/queues/now/pause status=200", "who=the-read",
+		"path=/api/v1/queues/now/pause status=403", "status   https://" + n.admin + "/status",
+	} {
+		if !strings.Contains(string(said), line) {
+			t.Errorf("no %q in the log", line)
+		}
+	}
+	n.stop()
+}
+
+// makeAdminTokens returns the file of a token for each role, and the text that configures them.
+func makeAdminTokens(t *testing.T, n *node) (tokens map[string]string, text string) {
+	t.Helper()
+	tokens = map[string]string{}
+	for _, role := range []string{"read", "operate"} {
+		out, err := exec.Command(n.bin, "admin", "token", "the-"+role, "--role", role, "--json").Output()
+		var made struct{ Name, Role, Token, Hash string }
+		if err == nil {
+			err = json.Unmarshal(out, &made)
+		}
+		if err != nil {
+			t.Fatal(err, string(out))
+		}
+
+		tokens[role] = filepath.Join(n.home, role)
+		writeFile(t, tokens[role], []byte(made.Token))
+		text += fmt.Sprintf("\n[[admin.tokens]]\nname = %q\nrole = %q\nhash = %q\n", made.Name, made.Role, made.Hash)
+	}
+	return tokens, text
+}
+
+func testCommandsWithTokens(t *testing.T, n *node, cert string, tokens map[string]string) {
 	pogod := func(args ...string) (string, int) {
 		cmd := exec.Command(n.bin, args...)
 		out, _ := cmd.CombinedOutput() // the code says
@@ -86,6 +109,7 @@ func TestAdminWithTLSAndTokens(t *testing.T) {
 			t.Errorf("%q: %d %s", c.args, code, out)
 		}
 	}
+
 	for env, want := range map[string]string{
 		"POGOD_TOKEN_FILE=" + tokens["read"]: " is ready: node ", "POGOD_TOKEN=": " is ready: node ",
 	} {
@@ -95,24 +119,6 @@ func TestAdminWithTLSAndTokens(t *testing.T) {
 			t.Errorf("doctor with %s says %s", env, out)
 		}
 	}
-	pool = certtest.Issue(t, 2, cert, key)
-	client.Transport = &http.Transport{TLSClientConfig: trusting(pool), DisableKeepAlives: true}
-	eventually(t, "the new certificate is served", ready)
-
-	said, err := os.ReadFile(n.logPath())
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, line := range []string{
-		`msg="asked for a change" who=the-operate from=127.0.0.1:`,
-		"method=POST path=/api/v1/queues/now/pause status=200", "who=the-read",
-		"path=/api/v1/queues/now/pause status=403", "status   https://" + n.admin + "/status",
-	} {
-		if !strings.Contains(string(said), line) {
-			t.Errorf("no %q in the log", line)
-		}
-	}
-	n.stop()
 }
 
 func trusting(pool *x509.CertPool) *tls.Config {

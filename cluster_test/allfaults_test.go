@@ -55,9 +55,7 @@ func (n *node) slowReadsFile() string { return filepath.Join(n.home, "slow-reads
 // slowReads has so many in a hundred reads of the node's log take up to most.
 func (n *node) slowReads(share int, most time.Duration) {
 	n.t.Helper()
-	if err := os.WriteFile(n.slowReadsFile(), fmt.Appendln(nil, share, most), 0o600); err != nil {
-		n.t.Fatal(err)
-	}
+	writeFile(n.t, n.slowReadsFile(), fmt.Appendln(nil, share, most))
 }
 
 // strikeMore begins a fault of the kinds that strikeKinds has not.

@@ -37,8 +37,6 @@ func (n *node) backup(file string) (doc saved) {
 // TestBackupAndRestore saves a follower under load, and begins a new cluster of three with
 // that: jobs of every state are there, on all nodes, and go on. POGOD_BACKUP_JOBS says how
 // many there are, 2,000 without.
-//
-// It is long because it is one scenario, whose steps build on each other.
 func TestBackupAndRestore(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
@@ -47,6 +45,7 @@ func TestBackupAndRestore(t *testing.T) {
 	old := newCluster(t, build(t, ""), nil)
 	leads := old.leader()
 	lead, follower := old.nodes[leads], old.nodes[(leads+1)%3]
+
 	worker := lead.caller(link.RoleWorker, workerExt)
 	lead.done("push", queueLater, "to fail")
 	worker.failNext("to fail", "it broke")
@@ -59,20 +58,8 @@ func TestBackupAndRestore(t *testing.T) {
 	if before.Reserved != 1 || before.Delayed != 1 || before.Failed != 1 {
 		t.Fatalf("%+v", before)
 	}
-	first := old.pushesFor(leads, time.Second)
-	ctx, stop := context.WithCancel(t.Context())
-	var during []time.Duration
-	var pushing sync.WaitGroup
-	pushing.Go(func() { during = old.pushesUntil(ctx, leads) }) // ended by stop
-	began := time.Now()
-	doc := follower.backup(file)
-	took := time.Since(began)
-	stop()
-	pushing.Wait()
-	t.Logf("jobs=%d backup-bytes=%d backup-ms=%d pushes-before=%d p50-before-us=%d p99-before-us=%d pushes-during=%d "+
-		"p50-during-us=%d p99-during-us=%d max-during-us=%d",
-		jobs, doc.Size, took.Milliseconds(), len(first), quantile(first, .5), quantile(first, .99),
-		len(during), quantile(during, .5), quantile(during, .99), quantile(during, 1))
+
+	doc, first, during := old.backupUnderLoad(leads, follower, file, jobs)
 	if st, err := os.Stat(file); err != nil || st.Mode() != 0o600 ||
 		doc.Index == 0 || doc.Cluster == "" || doc.Format != 1 {
 		t.Fatalf("%+v %v", doc, err)
@@ -81,7 +68,7 @@ func TestBackupAndRestore(t *testing.T) {
 		n.kill()
 	}
 
-	began = time.Now()
+	began := time.Now()
 	c := newCluster(t, build(t, ""), func(n *node) {
 		if n.addr != old.nodes[0].addr {
 			return
@@ -95,9 +82,10 @@ func TestBackupAndRestore(t *testing.T) {
 		}
 		t.Logf("jobs=%d restore-ms=%d", jobs, time.Since(began).Milliseconds())
 	})
+
 	for i, n := range c.nodes {
 		now, later := n.figures(queueNow), n.figures(queueLater)
-		if now.Pending < jobs+len(first) || now.Pending > jobs+len(first)+len(during) ||
+		if now.Pending < jobs+first || now.Pending > jobs+first+during ||
 			later.Pending != 1 || later.Delayed != 1 || later.Failed != 1 || later.Reserved != 0 {
 			t.Errorf("node %d: %+v %+v", i, now, later)
 		}
@@ -105,6 +93,35 @@ func TestBackupAndRestore(t *testing.T) {
 			t.Errorf("node %d joined without a stream: %+v %v", i, st, err)
 		}
 	}
+	testRestoredClusterWorks(t, c, running)
+}
+
+// backupUnderLoad saves a follower while jobs are pushed at the leader, and logs the latencies.
+// It also returns how many jobs were pushed before the backup, and how many during it.
+func (c *cluster) backupUnderLoad(leads int, follower *node, file string, jobs int) (saved, int, int) {
+	t := c.t
+	t.Helper()
+	first := c.pushesFor(leads, time.Second)
+
+	ctx, stop := context.WithCancel(t.Context())
+	var during []time.Duration
+	var pushing sync.WaitGroup
+	pushing.Go(func() { during = c.pushesUntil(ctx, leads) }) // ended by stop
+	began := time.Now()
+	doc := follower.backup(file)
+	took := time.Since(began)
+	stop()
+	pushing.Wait()
+
+	t.Logf("jobs=%d backup-bytes=%d backup-ms=%d pushes-before=%d p50-before-us=%d p99-before-us=%d pushes-during=%d "+
+		"p50-during-us=%d p99-during-us=%d max-during-us=%d",
+		jobs, doc.Size, took.Milliseconds(), len(first), quantile(first, .5), quantile(first, .99),
+		len(during), quantile(during, .5), quantile(during, .99), quantile(during, 1))
+	return doc, len(first), len(during)
+}
+
+// testRestoredClusterWorks is given a delivery that was running at the time of the backup.
+func testRestoredClusterWorks(t *testing.T, c *cluster, running *delivery) {
 	n := c.nodes[1]
 	if out := n.done("peek", queueLater, "--state", "delayed"); !regexp.MustCompile(`in 5\dm`).MatchString(out) {
 		t.Errorf("the delayed job: %s", out)
@@ -113,6 +130,7 @@ func TestBackupAndRestore(t *testing.T) {
 	if code, _ := k.call(link.Request(nil, link.Ack).String(queueLater).String(running.ID)); code != 5 {
 		t.Errorf("a lease of before the backup was answered %d", code)
 	}
+
 	had := n.figures(queueNow).Pending
 	for i := range 100 { // none of them may be skipped as one that the file has
 		k.mustPush(queueNow, fmt.Sprint("after ", i))
@@ -123,6 +141,7 @@ func TestBackupAndRestore(t *testing.T) {
 		}
 	}
 	c.same()
+
 	n.stop()
 	n.start()
 	c.whole()
@@ -176,10 +195,7 @@ func TestRestoreRefusals(t *testing.T) {
 	n.refusedCommand("restored into an empty data directory: name another one with --data", "restore", file)
 	unchanged(t, before, contents(t, n.dir))
 
-	b, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	b := readFile(t, file)
 	fresh := newNode(t, build(t, ""), "")
 	if err := fresh.configure(); err != nil {
 		t.Fatal(err)
@@ -194,9 +210,7 @@ func TestRestoreRefusals(t *testing.T) {
 		"newer":   {func(b []byte) []byte { b[len("pogod backup")] = 9; return b }, "a newer pogod made the backup"},
 		"another": {func([]byte) []byte { return []byte("#!/bin/sh\nexit 0 # and so on\n") }, "this is not a backup"},
 	} {
-		if err := os.WriteFile(spoilt, c.spoil(append([]byte{}, b...)), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		writeFile(t, spoilt, c.spoil(append([]byte{}, b...)))
 		fresh.refusedCommand(c.want, "restore", spoilt)
 		if _, err := os.Lstat(fresh.dir); err == nil {
 			t.Errorf("%s: the data directory was made", name)
@@ -219,8 +233,6 @@ func TestRestoreRefusals(t *testing.T) {
 // TestClusterRecover loses two of three nodes for good. The third one goes on alone, with all
 // that it has, and the others come back as new nodes. Started on their old data they do it no
 // harm.
-//
-// It is long because it is one scenario, whose steps build on each other.
 func TestClusterRecover(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
@@ -230,30 +242,13 @@ func TestClusterRecover(t *testing.T) {
 	n.done("push", queueLater, "delayed", "--delay", "1h")
 	before := n.figures(queueNow) // and so the node has applied it all
 	n.refusedCommand("belongs to the running pogod", "cluster", "recover", "--yes")
+
 	back.kill()
 	ghost.kill()
-	n.logged(t, "level=ERROR", "no leader is known: 1 of 3 voters can be reached, and it takes 2",
-		"pogod cluster recover")
-	if err := n.within(func() error {
-		if found, _ := doctor(t, n.command("doctor")); !strings.Contains(found, "1 of 3 voters can be reached") ||
-			!strings.Contains(found, `"pogod cluster recover"`) {
-			t.Errorf("with two of three nodes gone doctor says\n%s", found)
-		}
-		return nil
-	}); err != nil {
-		t.Fatal(err)
-	}
+	testLostMajorityIsReported(t, n)
+
 	n.kill()
-	was := contents(t, n.dir, "/lock")
-	if out := n.run("cluster", "recover", "--dry-run"); !strings.Contains(out, "would recover node") ||
-		!strings.Contains(out, "left behind: ") {
-		t.Error(out)
-	}
-	if out, err := n.command("cluster", "recover").CombinedOutput(); err == nil ||
-		!strings.Contains(string(out), "nothing was changed: recover it with --yes") {
-		t.Errorf("%v %s", err, out)
-	}
-	unchanged(t, was, contents(t, n.dir, "/lock"))
+	testRecoverNeedsConsent(t, n)
 	if out := n.run("cluster", "recover", "--yes"); !strings.Contains(out, "never start them again on their data") {
 		t.Error(out)
 	}
@@ -262,6 +257,7 @@ func TestClusterRecover(t *testing.T) {
 		t.Errorf("%+v, and before %+v", q, before)
 	}
 	n.caller(link.RoleTool, "test").mustPush(queueNow, "after")
+
 	// What must not be done: both others on their old data. They go on as the cluster that
 	// was, and cannot reach this one.
 	for _, old := range []*node{back, ghost} {
@@ -277,6 +273,7 @@ func TestClusterRecover(t *testing.T) {
 		doc.Raft.State != "Leader" || doc.queue(queueNow).Pending != before.Pending+1 {
 		t.Errorf("%+v %v", doc, err)
 	}
+
 	for _, old := range []*node{back, ghost} {
 		old.kill()
 		if err := os.RemoveAll(old.dir); err != nil {
@@ -296,6 +293,33 @@ func TestClusterRecover(t *testing.T) {
 		}
 	}
 	c.same()
+}
+
+func testLostMajorityIsReported(t *testing.T, n *node) {
+	n.logged(t, "level=ERROR", "no leader is known: 1 of 3 voters can be reached, and it takes 2",
+		"pogod cluster recover")
+	if err := n.within(func() error {
+		if found, _ := doctor(t, n.command("doctor")); !strings.Contains(found, "1 of 3 voters can be reached") ||
+			!strings.Contains(found, `"pogod cluster recover"`) {
+			t.Errorf("with two of three nodes gone doctor says\n%s", found)
+		}
+		return nil
+	}); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func testRecoverNeedsConsent(t *testing.T, n *node) {
+	was := contents(t, n.dir, "/lock")
+	if out := n.run("cluster", "recover", "--dry-run"); !strings.Contains(out, "would recover node") ||
+		!strings.Contains(out, "left behind: ") {
+		t.Error(out)
+	}
+	if out, err := n.command("cluster", "recover").CombinedOutput(); err == nil ||
+		!strings.Contains(string(out), "nothing was changed: recover it with --yes") {
+		t.Errorf("%v %s", err, out)
+	}
+	unchanged(t, was, contents(t, n.dir, "/lock"))
 }
 
 // rejoin brings a node in anew.

@@ -19,10 +19,7 @@ import (
 // pemFile reads the one block of a file of the node's cluster folder.
 func (n *node) pemFile(name string) []byte {
 	n.t.Helper()
-	b, err := os.ReadFile(filepath.Join(n.dir, "cluster", name))
-	if err != nil {
-		n.t.Fatal(err)
-	}
+	b := readFile(n.t, filepath.Join(n.dir, "cluster", name))
 	block, _ := pem.Decode(b)
 	if block == nil {
 		n.t.Fatalf("%s of the node is no PEM file", name)
@@ -129,17 +126,13 @@ func (n *node) turnsAway(c tls.Certificate, why string) {
 // beyond the end: a node that is restarted then links with the others both ways. No call
 // fails for it, and there is no election. Who shows a certificate that has ended, or one of
 // elsewhere, is refused by the others, who say why.
-//
-// It is long because it is one scenario, whose steps build on each other.
 func TestClusterCertificatesAreRenewedWithoutAStop(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
 	c := newCluster(t, build(t, ""), nil)
-	l := c.startLoad(loadSpec{
-		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
-		Outstanding: outstanding, Rate: pushRate,
-	})
+	l := c.usualLoad(pushRate)
 	term := c.term()
+
 	const life = 9 * time.Second // renewed with three left
 	begin := time.Now().Truncate(time.Second)
 	end := begin.Add(life)
@@ -148,12 +141,29 @@ func TestClusterCertificatesAreRenewedWithoutAStop(t *testing.T) {
 		short[n] = n.signed(nil, begin, end)
 		n.putCertificate(short[n])
 	}
+	testCertificatesAreRenewed(t, c, short, end)
+	pause(t.Context(), time.Until(end)+time.Second)
+	testExpiredCertificateIsNotLoaded(t, c.nodes[0], short[c.nodes[0]])
+
+	i := (c.leader() + 1) % 3
+	c.restartNow(l, i, 1, c.nodes[i].start)
+	if now := c.term(); now != term {
+		t.Errorf("there was an election: term %d, and %d before", now, term)
+	}
+
+	testBadCertificatesAreRefused(t, c, i, begin, end)
+	c.unharmed(l)
+}
+
+// Each node shows its short certificate, and renews it before its end.
+func testCertificatesAreRenewed(t *testing.T, c *cluster, short map[*node]*x509.Certificate, end time.Time) {
 	for i, n := range c.nodes {
 		eventually(t, fmt.Sprint("node ", i, " shows the short one"), func() bool {
 			shown, _ := n.greets(tls.Certificate{})
 			return shown != nil && shown.Equal(short[n])
 		})
 	}
+
 	for i, n := range c.nodes {
 		eventually(t, fmt.Sprint("node ", i, " has renewed it, and shows that"), func() bool {
 			shown, _ := n.greets(tls.Certificate{})
@@ -167,43 +177,31 @@ func TestClusterCertificatesAreRenewedWithoutAStop(t *testing.T) {
 		}
 		n.logged(t, "the certificate of this node was renewed")
 	}
-	pause(t.Context(), time.Until(end)+time.Second)
+}
 
-	// One that has ended is not taken over; the node says so as long as it is there.
-	own := c.nodes[0].ownCertificate()
-	c.nodes[0].putCertificate(short[c.nodes[0]])
-	c.nodes[0].logged(t, "cannot be taken from its files or renewed: the one from before stays",
+// The node keeps its certificate, and says so while the expired one is in its files.
+func testExpiredCertificateIsNotLoaded(t *testing.T, n *node, expired *x509.Certificate) {
+	own := n.ownCertificate()
+	n.putCertificate(expired)
+
+	n.logged(t, "cannot be taken from its files or renewed: the one from before stays",
 		"is not valid by this machine's clock")
-	if note := c.nodes[0].note(); !strings.Contains(note, "the certificate of this node, which ends at ") {
+	if note := n.note(); !strings.Contains(note, "the certificate of this node, which ends at ") {
 		t.Errorf("it is not in the notes: %q", note)
 	}
-	if shown, _ := c.nodes[0].greets(tls.Certificate{}); !shown.Equal(own) {
+	if shown, _ := n.greets(tls.Certificate{}); !shown.Equal(own) {
 		t.Error("it is shown")
 	}
-	if doc, err := c.nodes[0].document(t.Context(), ""); err != nil ||
-		!doc.Node.CertificateExpiresAt.Equal(own.NotAfter) {
+	if doc, err := n.document(t.Context(), ""); err != nil || !doc.Node.CertificateExpiresAt.Equal(own.NotAfter) {
 		t.Errorf("it is said to end at %s, not %s: %v", doc.Node.CertificateExpiresAt, own.NotAfter, err)
 	}
-	c.nodes[0].putCertificate(own)
 
-	i := (c.leader() + 1) % 3
+	n.putCertificate(own)
+}
+
+// The other nodes refuse an expired and a foreign certificate in the name of node i.
+func testBadCertificatesAreRefused(t *testing.T, c *cluster, i int, begin, end time.Time) {
 	n := c.nodes[i]
-	if err := l.tell(fmt.Sprint("fault 1 ", faultLeave, " ", i)); err != nil {
-		t.Fatal(err)
-	}
-	n.stop()
-	if line, err := l.ask(fmt.Sprint("killed ", i, " 1"), nil); err != nil || !strings.HasPrefix(line, "cut ") {
-		t.Fatal(line, err)
-	}
-	n.start()
-	c.whole()
-	if err := l.tell("heal 1"); err != nil {
-		t.Fatal(err)
-	}
-	if now := c.term(); now != term {
-		t.Errorf("there was an election: term %d, and %d before", now, term)
-	}
-
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		t.Fatal(err)
@@ -215,12 +213,9 @@ func TestClusterCertificatesAreRenewedWithoutAStop(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c.nodes[(i+1)%3].turnsAway(tls.Certificate{Certificate: [][]byte{ended.Raw}, PrivateKey: key},
 		"the certificate of node "+n.id()+" is not valid by this machine's clock")
 	c.nodes[(i+2)%3].turnsAway(tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key},
 		"the peer is not of this cluster: node "+n.id()+" says that it is")
-
-	r, err := c.judge(l, nil)
-	r.consistent(t, err)
-	r.unhurt(t)
 }

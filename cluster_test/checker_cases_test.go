@@ -31,7 +31,7 @@ func failedOne(reason string, attempts int) []failedJob {
 // TestChecker shows that each kind of violation is caught, and that what php-api.md
 // allows is not one.
 //
-// It is long because it lists many cases.
+// It is one table, so that each violation stands beside the similar history that is allowed.
 func TestChecker(t *testing.T) {
 	t.Parallel()
 	released := func(lease, attempts string) string {
@@ -266,7 +266,7 @@ func (h *history) want(t *testing.T, record string, failed []failedJob, want []k
 // TestCheckerOfCluster shows which faults justify what with three nodes. Connection 9 is to
 // node 0 and 8 to node 1, which gets the job again after 6.5 s.
 //
-// It is long because it lists many cases.
+// It is one table, because the rows tell the same story and differ in the fault or its timing.
 func TestCheckerOfCluster(t *testing.T) {
 	t.Parallel()
 	const (

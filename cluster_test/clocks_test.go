@@ -23,9 +23,7 @@ func (n *node) skewFile() string { return filepath.Join(n.home, "skew") }
 // skew sets the node's clock to be wrong by d.
 func (n *node) skew(d time.Duration) {
 	n.t.Helper()
-	if err := os.WriteFile(n.skewFile()+".new", []byte(d.String()), 0o600); err != nil {
-		n.t.Fatal(err)
-	}
+	writeFile(n.t, n.skewFile()+".new", []byte(d.String()))
 	if err := os.Rename(n.skewFile()+".new", n.skewFile()); err != nil {
 		n.t.Fatal(err)
 	}

@@ -260,6 +260,15 @@ func (c *cluster) startLoad(spec loadSpec) *loader {
 	return l
 }
 
+// usualLoad starts the load that most tests use, with so many pushes a second.
+func (c *cluster) usualLoad(rate int) *loader {
+	c.t.Helper()
+	return c.startLoad(loadSpec{
+		Seed: newSeed(c.t), Producers: producers, Consumers: consumers, Late: lates,
+		Outstanding: outstanding, Rate: rate,
+	})
+}
+
 // tell gives the load a command whose answer is its first word.
 func (l *loader) tell(command string) error {
 	word, _, _ := strings.Cut(command, " ")

@@ -47,82 +47,86 @@ func (n *node) failed() string {
 // the data file fail, on a node alone, and on the leader and on a follower of three under
 // load. The node refuses with a reason and shows what it has; when the disk works again it is
 // back by itself, as the same process, and nothing that was accepted is lost.
-//
-// It is long because it is one scenario, whose steps build on each other.
 func TestADiskThatFailsStopsTheNodeUntilItCanBeWritten(t *testing.T) {
 	t.Parallel()
 	notTwice(t)
-	t.Run("three nodes", func(t *testing.T) {
-		t.Parallel()
-		c, disks := onFaultyDisks(t)
-		l := c.startLoad(loadSpec{
-			Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
-			Outstanding: outstanding, Rate: pushRate,
-		})
-		number := 0
-		for nth, f := range diskFaults {
-			for _, who := range []string{"leader", "follower"} {
-				i := c.leader()
-				if who == "follower" {
-					i = (i + 1) % 3
-					if nth%2 == 1 {
-						continue // much the same as the one before
-					}
+	t.Run("three nodes", testFailingDiskInACluster)
+	t.Run("a node alone", testFailingDiskOfASingleNode)
+}
+
+func testFailingDiskInACluster(t *testing.T) {
+	t.Parallel()
+	c, disks := onFaultyDisks(t)
+	l := c.usualLoad(pushRate)
+
+	number := 0
+	for nth, f := range diskFaults {
+		for _, who := range []string{"leader", "follower"} {
+			i := c.leader()
+			if who == "follower" {
+				i = (i + 1) % 3
+				if nth%2 == 1 {
+					continue // much the same as the one before
 				}
-				number++
-				t.Logf("%s of the %s, node %d", f.name, who, i)
-				before := c.nodes[i].enqueued()
-				if err := l.tell(fmt.Sprint("fault ", number, " ", faultDisk, " ", i)); err != nil {
-					t.Fatal(err)
-				}
-				c.nodes[i].outlives(disks[i], f.diskFault, nil, func() {
-					until(t, func() bool { now := c.leads(); return now >= 0 && now != i },
-						func() string { return "no other node leads" })
-					other := c.nodes[(i+1)%3]
-					until(t, func() bool { return other.enqueued() > before },
-						func() string { return "the others accept nothing" })
-				})
-				if err := l.tell(fmt.Sprint("heal ", number)); err != nil {
-					t.Fatal(err)
-				}
-				c.whole()
 			}
-		}
-		r, err := c.judge(l, nil)
-		r.consistent(t, err)
-	})
-	t.Run("a node alone", func(t *testing.T) {
-		t.Parallel()
-		n := newNode(t, build(t, ""), "")
-		d := n.onFaultyDisk()
-		m := newManager(t, n)
-		n.start()
-		m.await("READY=1", "STATUS=serving")
-		accepted := 0
-		for _, f := range diskFaults {
-			k := n.caller(link.RoleTool, "test")
-			k.mustPush(queuePHP, "before")
-			accepted++
-			n.outlives(d, f.diskFault, k, func() {
-				doc, err := n.document(t.Context(), "")
-				if err != nil || doc.queue(queuePHP).Enqueued < accepted {
-					t.Errorf("%s: it shows %+v %v", f.name, doc.queue(queuePHP), err)
-				}
-				if out, err := n.get(t.Context(), "/api/v1/queues/"+queuePHP+"/jobs"); err != nil ||
-					!strings.Contains(string(out), "before") {
-					t.Errorf("%s: its jobs are %s %v", f.name, out, err)
-				}
+
+			number++
+			t.Logf("%s of the %s, node %d", f.name, who, i)
+			before := c.nodes[i].enqueued()
+			if err := l.tell(fmt.Sprint("fault ", number, " ", faultDisk, " ", i)); err != nil {
+				t.Fatal(err)
+			}
+			c.nodes[i].outlives(disks[i], f.diskFault, nil, func() {
+				until(t, func() bool { now := c.leads(); return now >= 0 && now != i },
+					func() string { return "no other node leads" })
+				other := c.nodes[(i+1)%3]
+				until(t, func() bool { return other.enqueued() > before },
+					func() string { return "the others accept nothing" })
 			})
-			m.await("STATUS=not ready: .*the disk failed.*")
-			m.await("READY=1", "STATUS=serving")
-			doc, err := n.document(t.Context(), "")
-			if got := doc.queue(queuePHP).Enqueued; err != nil || got < accepted || got > accepted+1 {
-				t.Errorf("%s: %d pushes are there, and %d were accepted: %v", f.name, got, accepted, err)
+			if err := l.tell(fmt.Sprint("heal ", number)); err != nil {
+				t.Fatal(err)
 			}
-			accepted = doc.queue(queuePHP).Enqueued // that of unknown outcome may be there
+			c.whole()
 		}
-		n.stop()
-	})
+	}
+
+	r, err := c.judge(l, nil)
+	r.consistent(t, err)
+}
+
+func testFailingDiskOfASingleNode(t *testing.T) {
+	t.Parallel()
+	n := newNode(t, build(t, ""), "")
+	d := n.onFaultyDisk()
+	m := newManager(t, n)
+	n.start()
+	m.await("READY=1", "STATUS=serving")
+
+	accepted := 0
+	for _, f := range diskFaults {
+		k := n.caller(link.RoleTool, "test")
+		k.mustPush(queuePHP, "before")
+		accepted++
+		n.outlives(d, f.diskFault, k, func() {
+			doc, err := n.document(t.Context(), "")
+			if err != nil || doc.queue(queuePHP).Enqueued < accepted {
+				t.Errorf("%s: it shows %+v %v", f.name, doc.queue(queuePHP), err)
+			}
+			if out, err := n.get(t.Context(), "/api/v1/queues/"+queuePHP+"/jobs"); err != nil ||
+				!strings.Contains(string(out), "before") {
+				t.Errorf("%s: its jobs are %s %v", f.name, out, err)
+			}
+		})
+
+		m.await("STATUS=not ready: .*the disk failed.*")
+		m.await("READY=1", "STATUS=serving")
+		doc, err := n.document(t.Context(), "")
+		if got := doc.queue(queuePHP).Enqueued; err != nil || got < accepted || got > accepted+1 {
+			t.Errorf("%s: %d pushes are there, and %d were accepted: %v", f.name, got, accepted, err)
+		}
+		accepted = doc.queue(queuePHP).Enqueued // that of unknown outcome may be there
+	}
+	n.stop()
 }
 
 // TestAnotherNodeLeadsWhenTheLeadersDiskHangs has the syncs of the leader's disk take longer than
@@ -294,10 +298,7 @@ func TestAFullDiskStopsTheNodeUntilThereIsRoom(t *testing.T) {
 	t.Parallel()
 	notTwice(t)
 	c, disks := onSmallDisks(t, 0)
-	l := c.startLoad(loadSpec{
-		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
-		Outstanding: outstanding, Rate: pushRate,
-	})
+	l := c.usualLoad(pushRate)
 	for number := range 2 {
 		i := (c.leader() + number) % 3
 		n := c.nodes[i]

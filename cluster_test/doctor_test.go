@@ -62,15 +62,10 @@ func TestDoctor(t *testing.T) {
 			t.Errorf("code %d, no %s in\n%s", code, want, found)
 		}
 	}
-	good, err := os.ReadFile(n.config())
-	if err != nil {
-		t.Fatal(err)
-	}
+	good := readFile(t, n.config())
 	write := func(text string) {
 		t.Helper()
-		if err := os.WriteFile(n.config(), []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		writeFile(t, n.config(), []byte(text))
 	}
 	// What a reload has left for a restart.
 	write(string(good) + "\n[cluster]\njoin = [\"other:8083\"]\n")

@@ -18,14 +18,7 @@ func TestE2EAccessLog(t *testing.T) {
 		t.Run(to, func(t *testing.T) {
 			t.Parallel()
 			s := newSite(t, inApp(t, ""), "")
-			conf, err := os.ReadFile(s.config())
-			if err != nil {
-				t.Fatal(err)
-			}
-			conf = []byte(strings.Replace(string(conf), "[web]\n", "[web]\naccess_log = \""+to+"\"\n", 1))
-			if err := os.WriteFile(s.config(), conf, 0o600); err != nil {
-				t.Fatal(err)
-			}
+			s.rewrite(t, "[web]\n", "[web]\naccess_log = \""+to+"\"\n")
 			s.serve(t)
 			file := filepath.Join(s.home, "access.jsonl")
 			s.page(t, "/static.txt?first")
@@ -55,10 +48,7 @@ func TestE2EAccessLog(t *testing.T) {
 				eventually(t, "the line in the new file", noted(file, "/page/second"))
 				s.page(t, "/last")
 				s.stop()
-				b, err := os.ReadFile(file)
-				if err != nil {
-					t.Fatal(err)
-				}
+				b := readFile(t, file)
 				var last struct {
 					Method, Path, Agent string
 					Status, Bytes       int

@@ -4,7 +4,6 @@ package cluster_test
 
 import (
 	"errors"
-	"os"
 	"strings"
 	"syscall"
 	"testing"
@@ -17,18 +16,13 @@ func TestE2EDiskFails(t *testing.T) {
 	t.Parallel()
 	d := newFaultyDisk(t)
 	s := newSite(t, inApp(t, ""), worker(t, "first", "plan.php", 2))
-	text, err := os.ReadFile(s.config())
-	if err != nil {
-		t.Fatal(err)
-	}
+	text := readFile(t, s.config())
 	conf := strings.Replace(string(text), s.dir, d.data(), 1)
 	for range 2 { // of the pages and of the admin endpoint: the new process has to find them free
 		conf = strings.Replace(conf, `"127.0.0.1:0"`, `"`+freeAddress(t)+`"`, 1)
 	}
 	s.dir = d.data()
-	if err := os.WriteFile(s.config(), []byte(conf), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	writeFile(t, s.config(), []byte(conf))
 	s.serve(t)
 	waits := s.push(t, "first", always(step{"ack"}), 5)
 	runs := s.push(t, "first", always(step{"gate", "never"}, step{"ack"}))

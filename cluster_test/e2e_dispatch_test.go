@@ -411,9 +411,7 @@ func TestE2EDispatchWithoutFile(t *testing.T) {
 		if err := os.MkdirAll(filepath.Dir(filepath.Join(app, name)), 0o700); err != nil {
 			t.Fatal(err)
 		}
-		if err := os.WriteFile(filepath.Join(app, name), []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		writeFile(t, filepath.Join(app, name), []byte(text))
 	}
 	s := newSite(t, app, "")
 	s.args = []string{"serve", "--app", app}

@@ -41,14 +41,9 @@ func TestE2EDoctor(t *testing.T) {
 	}
 	write := func(path, text string) {
 		t.Helper()
-		if err := os.WriteFile(filepath.Join(app, path), []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		writeFile(t, filepath.Join(app, path), []byte(text))
 	}
-	good, err := os.ReadFile(filepath.Join(app, "worker.php"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	good := readFile(t, filepath.Join(app, "worker.php"))
 	write("worker.php", "<?php\nfoo(;\n")
 	write("public/index.php", "<?php }\n")
 	found, code := examine()

@@ -36,9 +36,7 @@ func TestE2EKilledInAPCu(t *testing.T) {
 	if err := os.Mkdir(filepath.Join(app, "public"), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(app, "public", "index.php"), []byte(cachePage), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	writeFile(t, filepath.Join(app, "public", "index.php"), []byte(cachePage))
 	s := newSite(t, app, "")
 	s.serve(t)
 	if s.lacksAPCu(t) {

@@ -123,7 +123,7 @@ func form(t *testing.T) string {
 // worker mode: the answers are the same to the byte, and as they should be. All requests
 // of worker mode meet one thread, in this order, twice.
 //
-// It is long because it lists many cases.
+// The table is not split: each request must meet what the earlier ones left in the worker.
 func TestE2EModes(t *testing.T) {
 	t.Parallel()
 	const keys = "processes = 1\ntrusted_proxies = [\"127.0.0.1\"]"

@@ -23,9 +23,7 @@ while (frankenphp_handle_request(function () {
 	echo getmypid(), opcache_get_status(false)['restart_pending'] ? ' waits' : ' works';
 })) {}
 `
-	if err := os.WriteFile(filepath.Join(app, "worker.php"), []byte(script), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	writeFile(t, filepath.Join(app, "worker.php"), []byte(script))
 	s := newSite(t, app, "")
 	s.rewrite(t, "[web]\n", "[web]\nprocesses = 3\nworker = \"worker.php\"\n")
 	s.serve(t)

@@ -22,9 +22,7 @@ echo 'answered';
 fastcgi_finish_request();
 sleep(60);
 `
-	if err := os.WriteFile(filepath.Join(app, "public", "index.php"), []byte(page), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	writeFile(t, filepath.Join(app, "public", "index.php"), []byte(page))
 	s := newSite(t, app, "")
 	s.rewrite(t, "[web]\n", "[web]\nprocesses = 1\nfinish_timeout = \"1s\"\n")
 	s.serve(t)

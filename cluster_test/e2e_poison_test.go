@@ -209,10 +209,7 @@ type usage struct{ rssKB, threads, descriptors int }
 
 func usageOf(t *testing.T, pid int) (u usage) {
 	t.Helper()
-	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
-	if err != nil {
-		t.Fatal(err)
-	}
+	b := readFile(t, fmt.Sprintf("/proc/%d/status", pid))
 	for line := range strings.Lines(string(b)) {
 		if f := strings.Fields(line); len(f) > 1 {
 			switch f[0] {

@@ -5,7 +5,6 @@ package cluster_test
 import (
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -16,23 +15,16 @@ import (
 // reload of the configuration with another text in the place of one.
 func (s *site) reconfigure(t *testing.T, from, to string) (string, error) {
 	t.Helper()
-	text, err := os.ReadFile(s.config())
-	if err != nil {
-		t.Fatal(err)
-	}
+	text := readFile(t, s.config())
 	if from != "" && !strings.Contains(string(text), from) {
 		t.Fatalf("%s\nhas no %q", text, from)
 	}
-	if err := os.WriteFile(s.config(), []byte(strings.Replace(string(text), from, to, 1)), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	s.rewrite(t, from, to)
 	return s.cli(t, "config", "reload")
 }
 
 // TestE2EReconfigure changes workers, pools and the settings of PHP while pages are asked
 // for and jobs run: no request fails, no job is lost, and each change is seen from PHP.
-//
-// It is long because it is one scenario, whose steps build on each other.
 func TestE2EReconfigure(t *testing.T) {
 	t.Parallel()
 	first, second := worker(t, "first", "plan.php", 1), worker(t, "second", "plan.php", 1)
@@ -45,7 +37,25 @@ func TestE2EReconfigure(t *testing.T) {
 	long := s.push(t, "first", always(step{"gate", "long"}, step{"ack"}))
 	s.await(t, "first", long, "start", 1)
 
-	// A worker with a queue of its own, another memory limit for all.
+	testAddingAWorker(t, s, first, second)
+	testAddingAPool(t, s)
+	testFailedReloadChangesNothing(t, s)
+	testRemovingAWorker(t, s)
+
+	// What began before all of it has run to its end, once.
+	s.open(t, "long")
+	if n := s.await(t, "first", long, "ack", 1); n.Attempts != 1 || n.code() != "1" {
+		t.Errorf("%+v", n)
+	}
+	eventually(t, "the hosts of today are left", func() bool { return s.document(t).settled() })
+
+	stop()
+	v.finish(t)
+	t.Logf("%d requests, %d wrong", v.asked.Load(), len(v.wrong))
+}
+
+// All get another memory limit. Then a worker is added with its own queue, and gets one more.
+func testAddingAWorker(t *testing.T, s *site, first, second string) {
 	out, err := s.reconfigure(t, "memory_limit = \"64M\"\n", "memory_limit = \"66M\"\n")
 	if want := "applied       [php] memory_limit\n"; err != nil || out != want {
 		t.Fatalf("%v\n%swant %s", err, out, want)
@@ -54,6 +64,7 @@ func TestE2EReconfigure(t *testing.T) {
 	if want := "applied       [queue.second]\napplied       [[worker]] \"second\"\n"; err != nil || out != want {
 		t.Fatalf("%v\n%swant %s", err, out, want)
 	}
+
 	job := s.push(t, "second", always(step{"ini", "memory_limit"}, step{"ack"}))
 	if n := s.await(t, "second", job, "ack", 1); n.Attempts != 1 ||
 		!slices.Contains(s.document(t).host(t, "worker/second").pids(), n.PID) {
@@ -62,14 +73,16 @@ func TestE2EReconfigure(t *testing.T) {
 	if n := s.notes(t, "second", job, "ini"); len(n) != 1 || n[0].code() != `"66M"` {
 		t.Errorf("%+v", n)
 	}
-	// Its queues.
+
 	if out, err := s.reconfigure(t, `queues = ["second"]`, `queues = ["third", "second"]`); err != nil ||
 		out != "applied       [queue.third]\napplied       [[worker]] \"second\" queues\n" {
 		t.Error(out, err)
 	}
 	job = s.push(t, "third", always(step{"ack"}))
 	s.await(t, "third", job, "ack", 1)
-	// A pool comes, and the first one's thread is told of its new size.
+}
+
+func testAddingAPool(t *testing.T, s *site) {
 	if out, err := s.reconfigure(t, "\n[[pool]]\n", pool(t, "extra", 2, "")+"\n[[pool]]\n"); err != nil ||
 		out != "applied       [[pool]] \"extra\"\n" {
 		t.Error(out, err)
@@ -77,9 +90,12 @@ func TestE2EReconfigure(t *testing.T) {
 	s.client.CloseIdleConnections() // an old host may answer once more on one that is kept
 	s.evals(t, `return [pogo_pool_size('extra'), pogo_await(pogo_dispatch('Echo', ['x'], 'extra')), `+
 		`pogo_await(pogo_dispatch('Echo', ['y']))];`, `[2,["x"],["y"]]`)
+}
+
+func testFailedReloadChangesNothing(t *testing.T, s *site) {
 	// A host that cannot start leaves everything as it was.
 	before := s.document(t)
-	out, err = s.reconfigure(t, "processes = 2\n", "processes = 2\nenv = { BREAKS = \"1\" }\n")
+	out, err := s.reconfigure(t, "processes = 2\n", "processes = 2\nenv = { BREAKS = \"1\" }\n")
 	if err == nil || !strings.Contains(out, "the configuration was not reloaded, the old one goes on") ||
 		!strings.Contains(out, "PHP host pool/extra ended before it was ready") {
 		t.Errorf("%v %s", err, out)
@@ -96,24 +112,25 @@ func TestE2EReconfigure(t *testing.T) {
 		!slices.Equal(h.pids(), before.host(t, "worker/first").pids()) {
 		t.Errorf("%+v", h)
 	}
+
 	// A script that is not there is refused before anything happens.
 	if out, err := s.reconfigure(t, "processes = 2\nenv = { BREAKS = \"1\" }\n", "processes = 2\nmax_wait = \"7s\"\n"+
 		"[[worker]]\nscript = \"nowhere.php\"\n"); err == nil ||
 		!strings.Contains(out, "[[worker]] script must be a PHP file, but there is no") {
 		t.Errorf("%v %s", err, out)
 	}
-	// A worker goes, with its processes; its queue takes no more pushes.
 	if out, err = s.reconfigure(t, "\n[[worker]]\nscript = \"nowhere.php\"\n", "\n"); err != nil ||
 		out != "applied       [[pool]] \"extra\" max_wait\n" {
 		t.Error(out, err)
 	}
-	text, err := os.ReadFile(s.config())
-	if err != nil {
-		t.Fatal(err)
-	}
+}
+
+// A worker goes, with its processes; its queue takes no more pushes.
+func testRemovingAWorker(t *testing.T, s *site) {
+	text := readFile(t, s.config())
 	i := strings.Index(string(text), "\n[[worker]]\nname = \"second\"")
 	j := strings.Index(string(text), "\n[[pool]]")
-	if out, err = s.reconfigure(t, string(text)[i:j], ""); err != nil ||
+	if out, err := s.reconfigure(t, string(text)[i:j], ""); err != nil ||
 		out != "applied       [[worker]] \"second\"\napplied       [queue.second]\napplied       [queue.third]\n" &&
 			out != "applied       [queue.second]\napplied       [queue.third]\napplied       [[worker]] \"second\"\n" {
 		t.Error(out, err)
@@ -121,20 +138,6 @@ func TestE2EReconfigure(t *testing.T) {
 	if a := s.call(t, "pogo_queue_push", "second", "x").answer(t); *a.Code != 6 {
 		t.Errorf("%+v", a)
 	}
-	// What began before all of it has run to its end, once.
-	s.open(t, "long")
-	if n := s.await(t, "first", long, "ack", 1); n.Attempts != 1 || n.code() != "1" {
-		t.Errorf("%+v", n)
-	}
-	eventually(t, "the hosts of today are left", func() bool { return s.document(t).settled() })
-	stop()
-	v.done.Wait()
-	for i, wrong := range v.wrong {
-		if i < 5 {
-			t.Error(wrong)
-		}
-	}
-	t.Logf("%d requests, %d wrong", v.asked.Load(), len(v.wrong))
 }
 
 // TestE2EReconfigureLive has what counts without a new host: whether files are watched, and

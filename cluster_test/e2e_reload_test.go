@@ -49,16 +49,10 @@ func (s *site) cli(t *testing.T, args ...string) (string, error) {
 	return string(out), err
 }
 
-// rewrite changes the configuration of a site that is not started yet.
+// rewrite changes the configuration file of a site, without a reload.
 func (s *site) rewrite(t *testing.T, from, to string) {
 	t.Helper()
-	conf, err := os.ReadFile(s.config())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(s.config(), []byte(strings.Replace(string(conf), from, to, 1)), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	replaceInFile(t, s.config(), from, to)
 }
 
 // visitors ask for pages as clients of all kinds, and count what went wrong.
@@ -75,6 +69,28 @@ func (v *visitors) fail(kind string, err error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	v.wrong = append(v.wrong, kind+": "+err.Error())
+}
+
+// finish waits for the visitors, and reports the first five things that went wrong.
+func (v *visitors) finish(t *testing.T) {
+	t.Helper()
+	v.done.Wait()
+	for _, wrong := range v.wrong[:min(5, len(v.wrong))] {
+		t.Error(wrong)
+	}
+}
+
+// longPage is the body of a POST whose answer is 12,000 bytes of text.
+const longPage = `[["str_repeat", "page", 3000]]`
+
+// visitAllWays starts quick, rare and slow visitors, on new connections and on kept ones.
+func (v *visitors) visitAllWays(ctx context.Context, s *site) {
+	for _, keep := range []bool{true, false} {
+		v.visit(ctx, s, fmt.Sprintf("GET, kept %v", keep), keep, "", 2*time.Millisecond)
+		v.visit(ctx, s, fmt.Sprintf("POST, kept %v", keep), keep, longPage, 2*time.Millisecond)
+	}
+	v.visit(ctx, s, "GET, seldom", true, "", 400*time.Millisecond)
+	v.visit(ctx, s, "POST, slow", true, `[["usleep", 300000], ["strval", "page"]]`, time.Millisecond)
 }
 
 // visit asks again and again until ctx ends, and waits in between for a growing while.
@@ -134,81 +150,83 @@ func TestE2EReload(t *testing.T) {
 	}
 }
 
-// testReload is long because it is one scenario, whose steps build on each other.
+// pushBusy pushes job number i to the queue busy, through a page. Every tenth job sleeps.
+func (s *site) pushBusy(i int, sleep time.Duration) ([]reply, error) {
+	steps := always(step{"ack"})
+	if i%10 == 0 {
+		steps = always(step{"call", "usleep", sleep.Microseconds()}, step{"ack"})
+	}
+	text, err := json.Marshal(steps)
+	if err != nil {
+		panic(err) // no plan that json cannot write
+	}
+	return s.tryCalls([]any{"pogo_queue_push", "busy", string(text)})
+}
+
+// ackedOnce checks that no job of the queues had a second attempt or ack. It counts the acks by job.
+func (s *site) ackedOnce(t *testing.T, queues ...string) map[string]int {
+	t.Helper()
+	acked := map[string]int{}
+	for _, queue := range queues {
+		for _, n := range s.notes(t, queue, "", "start") {
+			if n.Attempts != 1 {
+				t.Errorf("an attempt was spent: %+v", n)
+			}
+		}
+		for _, n := range s.notes(t, queue, "", "ack") {
+			if acked[n.Job]++; n.code() != "1" || acked[n.Job] > 1 {
+				t.Errorf("%+v", n)
+			}
+		}
+	}
+	return acked
+}
+
 func testReload(t *testing.T, s *site) {
 	web := s.document(t).host(t, "web").pids()
 	long := time.Duration(envInt(t, "POGOD_RELOAD_SECONDS", 6)) * time.Second
 	ctx, stop := context.WithTimeout(t.Context(), long)
 	defer stop()
+
 	var v visitors
-	post := `[["str_repeat", "page", 3000]]`
-	for _, keep := range []bool{true, false} {
-		v.visit(ctx, s, fmt.Sprintf("GET, kept %v", keep), keep, "", 2*time.Millisecond)
-		v.visit(ctx, s, fmt.Sprintf("POST, kept %v", keep), keep, post, 2*time.Millisecond)
-	}
-	v.visit(ctx, s, "GET, seldom", true, "", 400*time.Millisecond)
-	v.visit(ctx, s, "POST, seldom", true, post, 700*time.Millisecond)
-	v.visit(ctx, s, "POST, slow", true, `[["usleep", 300000], ["strval", "page"]]`, time.Millisecond)
+	v.visitAllWays(ctx, s)
+	v.visit(ctx, s, "POST, seldom", true, longPage, 700*time.Millisecond)
 	var jobs []string
 	v.done.Go(func() { // ended by ctx
 		for i := 0; ctx.Err() == nil; i++ {
-			steps := always(step{"ack"})
-			if i%10 == 0 { // some run through a reload
-				steps = always(step{"call", "usleep", 1_500_000}, step{"ack"})
-			}
-			text, err := json.Marshal(steps)
-			if err != nil {
-				panic(err) // no plan that json cannot write
-			}
-			replies, err := s.tryCalls([]any{"pogo_queue_push", "busy", string(text)})
+			replies, err := s.pushBusy(i, 1500*time.Millisecond) // some run through a reload
 			if err != nil {
 				v.fail("push", err)
 				continue
 			}
 			jobs = append(jobs, replies[0].answer(t).ID)
-			select {
-			case <-ctx.Done():
-			case <-time.After(100 * time.Millisecond):
-			}
+			pause(ctx, 100*time.Millisecond)
 		}
 	})
+
 	reloads := 0
 	for next := time.Now(); ctx.Err() == nil; next = next.Add(2 * time.Second) {
 		if err := s.reload(t); err != nil {
 			t.Errorf("reload %d: %v", reloads+1, err)
 		}
 		reloads++
-		select {
-		case <-ctx.Done():
-		case <-time.After(time.Until(next.Add(2 * time.Second))):
-		}
+		pause(ctx, time.Until(next.Add(2*time.Second)))
 	}
-	v.done.Wait()
-	for i, wrong := range v.wrong {
-		if i < 5 {
-			t.Error(wrong)
-		}
-	}
+	v.finish(t)
+
 	eventually(t, "all jobs are acked", func() bool {
 		q := s.queue(t, "busy")
 		return q.Acked >= len(jobs) || q.Failed > 0
 	})
-	starts, acks, pids := s.notes(t, "busy", "", "start"), s.notes(t, "busy", "", "ack"), map[int]bool{}
-	for _, n := range starts {
-		pids[n.PID] = true
-		if n.Attempts != 1 {
-			t.Errorf("%+v", n)
-		}
-	}
-	acked := map[string]int{}
-	for _, n := range acks {
-		if acked[n.Job]++; n.code() != "1" || acked[n.Job] > 1 {
-			t.Errorf("%+v", n)
-		}
-	}
+	acked := s.ackedOnce(t, "busy")
 	if q := s.queue(t, "busy"); len(acked) != len(jobs) ||
 		q.Acked != len(jobs) || q.Failed != 0 || q.Released != 0 || q.waiting() != 0 {
 		t.Errorf("%d of %d jobs acked: %+v", len(acked), len(jobs), q)
+	}
+
+	pids := map[int]bool{}
+	for _, n := range s.notes(t, "busy", "", "start") {
+		pids[n.PID] = true
 	}
 	if pages := s.document(t).host(t, "pages"); len(pids) < 2 || pages.Restarts != 0 {
 		t.Errorf("jobs ran in %d processes, %+v", len(pids), pages)
@@ -268,9 +286,7 @@ func deploy(t *testing.T, dir, name string) {
 		if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 			t.Fatal(err)
 		}
-		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		writeFile(t, path, []byte(text))
 	}
 }
 

@@ -75,9 +75,7 @@ func newSite(t *testing.T, app, settings string, nodeKeys ...string) *site {
 	conf := fmt.Sprintf("[node]\ndata_dir = %q\nsocket = %q\n%s\n[php]\napp = %q\nmemory_limit = \"64M\"\n[web]\n"+
 		"listen = \"127.0.0.1:0\"\n[admin]\nlisten = \"127.0.0.1:0\"\n%s",
 		s.dir, s.socket(), strings.Join(nodeKeys, "\n"), app, settings)
-	if err := os.WriteFile(s.config(), []byte(conf), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	writeFile(t, s.config(), []byte(conf))
 	return s
 }
 
@@ -128,12 +126,7 @@ func (s *site) begin(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	exited := make(chan struct{})
-	s.cmd, s.exited = cmd, exited
-	go func() { // ended by the end of the process
-		s.err = cmd.Wait()
-		close(exited)
-	}()
+	s.adopt(cmd)
 	lines := make(chan string, 64) // a banner; what does not fit is dropped
 	go func() {                    // ended by the end of the process
 		defer r.Close()
@@ -158,7 +151,7 @@ func (s *site) begin(t *testing.T) {
 			case len(fields) > 1 && fields[0] == "status":
 				s.admin = strings.TrimSuffix(strings.TrimPrefix(fields[1], "http://"), "/status,")
 			}
-		case <-exited:
+		case <-s.exited:
 			t.Fatalf("the node ended before its banner: %v: %s", s.err, s.lastLine())
 		case <-late:
 			t.Fatalf("no banner within %s", readyWithin)
@@ -370,17 +363,11 @@ func (s *site) await(t *testing.T, queue, job, what string, n int) noted {
 // open lets the handlers go on that wait at a gate.
 func (s *site) open(t *testing.T, gate string) {
 	t.Helper()
-	if err := os.WriteFile(filepath.Join(s.record, gate+".open"), nil, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	writeFile(t, filepath.Join(s.record, gate+".open"), nil)
 }
 
 // log is all that the node has logged.
 func (s *site) log(t *testing.T) string {
 	t.Helper()
-	b, err := os.ReadFile(s.logPath())
-	if err != nil {
-		t.Fatal(err)
-	}
-	return string(b)
+	return string(readFile(t, s.logPath()))
 }

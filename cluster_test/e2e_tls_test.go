@@ -3,11 +3,9 @@
 package cluster_test
 
 import (
-	"bytes"
 	"context"
 	"crypto/tls"
 	"net/http"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -30,20 +28,7 @@ func (s *site) issue(t *testing.T, serial int64) {
 // tlsSite is a site of testdata/web with TLS, not started yet and without its certificate.
 func tlsSite(t *testing.T) *site {
 	t.Helper()
-	app, err := filepath.Abs("testdata/web")
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := newSite(t, app, "")
-	conf, err := os.ReadFile(s.config())
-	if err != nil {
-		t.Fatal(err)
-	}
-	conf = bytes.Replace(conf, []byte("[web]\n"), []byte("[web]\ntls = { cert = \"web.crt\", key = \"web.key\" }\n"), 1)
-	if err := os.WriteFile(s.config(), conf, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	return s
+	return newWebSite(t, "", `tls = { cert = "web.crt", key = "web.key" }`)
 }
 
 // TestE2ETLS serves pages over TLS, with a certificate that is replaced.
@@ -84,9 +69,7 @@ func TestE2ETLS(t *testing.T) {
 		defer res.Body.Close()
 		return res.TLS.PeerCertificates[0].SerialNumber.Int64() == 2
 	})
-	if err := os.WriteFile(filepath.Join(s.home, "web.crt"), []byte("nonsense"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	writeFile(t, filepath.Join(s.home, "web.crt"), []byte("nonsense"))
 	eventually(t, "the node says that the certificate is of no use", func() bool {
 		check("HTTP/2.0")
 		return strings.Contains(s.log(t), "cannot be used: the one from before stays")

@@ -21,23 +21,22 @@ import (
 	"testing"
 )
 
-// webSite makes a site of testdata/web, with more keys of [php] and [web], and waits until
-// it serves.
-func webSite(t *testing.T, phpKeys, webKeys string) *site {
+// newWebSite makes a site of testdata/web, with more keys of [php] and [web]. It is not started.
+func newWebSite(t *testing.T, phpKeys, webKeys string) *site {
 	t.Helper()
 	app, err := filepath.Abs("testdata/web")
 	if err != nil {
 		t.Fatal(err)
 	}
 	s := newSite(t, app, "")
-	conf, err := os.ReadFile(s.config())
-	if err != nil {
-		t.Fatal(err)
-	}
-	text := strings.Replace(string(conf), "[web]\n", phpKeys+"\n[web]\n"+webKeys+"\n", 1)
-	if err := os.WriteFile(s.config(), []byte(text), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	s.rewrite(t, "[web]\n", phpKeys+"\n[web]\n"+webKeys+"\n")
+	return s
+}
+
+// webSite starts such a site, and waits until it serves.
+func webSite(t *testing.T, phpKeys, webKeys string) *site {
+	t.Helper()
+	s := newWebSite(t, phpKeys, webKeys)
 	s.serve(t)
 	return s
 }
@@ -111,10 +110,7 @@ func TestE2ETrustedProxies(t *testing.T) {
 				t.Errorf("without headers PHP sees %v", plain)
 			}
 			s.stop()
-			log, err := os.ReadFile(filepath.Join(s.home, "access.jsonl"))
-			if err != nil {
-				t.Fatal(err)
-			}
+			log := readFile(t, filepath.Join(s.home, "access.jsonl"))
 			if line, _, _ := strings.Cut(string(log), "\n"); !strings.Contains(line, `"client":"`+tc.client+`"`) {
 				t.Errorf("the access log has %s, want client %s", line, tc.client)
 			}
@@ -212,9 +208,7 @@ func TestE2EStreaming(t *testing.T) {
 		in := bufio.NewReader(res.Body)
 		for i := 1; i <= 3; i++ {
 			if i > 1 {
-				if err := os.WriteFile(filepath.Join(s.record, fmt.Sprint("event", i)), nil, 0o600); err != nil {
-					t.Fatal(err)
-				}
+				writeFile(t, filepath.Join(s.record, fmt.Sprint("event", i)), nil)
 			}
 			line, err := in.ReadString('\n')
 			if err != nil || line != fmt.Sprintf("data: %d\n", i) {

@@ -54,10 +54,7 @@ func (s *site) marked(name string) bool {
 // come to its own end.
 func (s *site) starts(t *testing.T) (begun, ended int) {
 	t.Helper()
-	b, err := os.ReadFile(filepath.Join(s.record, "worker"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	b := readFile(t, filepath.Join(s.record, "worker"))
 	return strings.Count(string(b), "start 1 modes\n"), strings.Count(string(b), "end\n")
 }
 
@@ -329,9 +326,7 @@ func TestE2EWebWorkerWatch(t *testing.T) {
 		if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 			t.Fatal(err)
 		}
-		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		writeFile(t, path, []byte(text))
 	}
 	write("public/style.css", "")
 	write("worker.php", "<?php require __DIR__ . '/page.php'; while (frankenphp_handle_request(page(...))) {}\n")

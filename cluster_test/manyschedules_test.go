@@ -2,7 +2,6 @@ package cluster_test
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -52,10 +51,7 @@ func TestManySchedules(t *testing.T) {
 }
 
 func (n *node) processorTime() time.Duration {
-	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", n.cmd.Process.Pid))
-	if err != nil {
-		n.t.Fatal(err)
-	}
+	stat := readFile(n.t, fmt.Sprintf("/proc/%d/stat", n.cmd.Process.Pid))
 	var user, system time.Duration // ticks
 	if _, err := fmt.Sscan(strings.Join(strings.Fields(string(stat))[13:], " "), &user, &system); err != nil {
 		n.t.Fatal(err)

@@ -193,12 +193,17 @@ func (n *node) start() {
 	if err := n.within(n.cmd.Start); err != nil {
 		n.t.Fatal(err)
 	}
+	n.adopt(n.cmd)
+}
+
+// adopt makes a started command the node's process, and notes when and how it ends.
+func (n *node) adopt(cmd *exec.Cmd) {
 	exited := make(chan struct{})
-	n.exited = exited
-	go func(cmd *exec.Cmd) { // ended by the end of the process
+	n.cmd, n.exited = cmd, exited
+	go func() { // ended by the end of the process
 		n.err = cmd.Wait()
 		close(exited)
-	}(n.cmd)
+	}()
 }
 
 // command is pogod with the node's configuration and environment.

@@ -29,25 +29,41 @@ func (n *node) figures(queue string) queueStatus {
 
 // TestQueueOperations does to the queues of a real node what an operator does, with the
 // command line.
-//
-// It is long because it is one scenario, whose steps build on each other.
 func TestQueueOperations(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
 	n := newNode(t, build(t, ""), "")
 	n.up()
-	// Paused, through a kill: nothing comes, from others it does.
+
+	worker := testPauseSurvivesAKill(t, n)
+	running := testQueueClear(t, n, worker)
+	testQueueDelete(t, n, worker, running)
+	testRetryByFilter(t, n, worker)
+	testQueueDrain(t, n, worker)
+
+	q := n.figures(queueNow)
+	if q.Enqueued != q.Acked+q.FailedTotal+q.Deleted || q.FailedTotal != q.Failed+q.Purged+q.Retried ||
+		q.Retried != 1 || q.Deleted != 1203 {
+		t.Errorf("%+v", q)
+	}
+	n.stop()
+}
+
+// A paused queue delivers nothing, while others do. It returns a worker of the restarted node.
+func testPauseSurvivesAKill(t *testing.T, n *node) *caller {
 	if out := n.done("pause", queueNow); out != "now is paused" {
 		t.Error(out)
 	}
 	n.done("push", queueNow, "while paused")
 	n.kill()
 	n.up()
+
 	worker := n.caller(link.RoleWorker, workerExt)
 	n.done("push", queueLater, "other")
 	if d := worker.next(); d.Payload != "other" || worker.ack(d) != 1 {
 		t.Errorf("%+v", d)
 	}
+
 	if out := n.done("show", queueNow); !strings.Contains(out, "now (paused: no job is handed out)") ||
 		!strings.Contains(out, "1 ready") {
 		t.Error(out)
@@ -63,17 +79,23 @@ func TestQueueOperations(t *testing.T) {
 		!strings.Contains(errs, "is paused and does not get empty") {
 		t.Errorf("%d %s", code, errs)
 	}
+
 	n.done("resume", queueNow)
 	if d := worker.next(); d.Payload != "while paused" || worker.ack(d) != 1 {
 		t.Errorf("%+v", d)
 	}
+	return worker
+}
 
-	// Clear takes what waits, in several commands, and neither what is reserved nor failed.
+// Clear deletes waiting jobs, in several commands, but no reserved or failed ones. The queue is
+// left paused, and the returned delivery still runs.
+func testQueueClear(t *testing.T, n *node, worker *caller) *delivery {
 	n.done("push", queueNow, "fails")
 	worker.failNext("fails", "it broke")
 	n.done("push", queueNow, "runs")
 	running := worker.next()
 	n.done("pause", queueNow)
+
 	var pushes sync.WaitGroup
 	for i := range 24 {
 		tool := n.caller(link.RoleTool, "tool")
@@ -87,6 +109,7 @@ func TestQueueOperations(t *testing.T) {
 	}
 	pushes.Wait()
 	n.done("push", queueNow, "later", "--delay", "1h")
+
 	if out := n.done("clear", queueNow, "--dry-run"); out != "1201 jobs would be deleted: 1200 ready, 1 delayed" {
 		t.Error(out)
 	}
@@ -97,6 +120,7 @@ func TestQueueOperations(t *testing.T) {
 		!strings.Contains(out, "by "+workerExt) {
 		t.Error(out)
 	}
+
 	if out := n.done("clear", queueNow); out != "1201 jobs deleted" {
 		t.Error(out)
 	}
@@ -104,12 +128,15 @@ func TestQueueOperations(t *testing.T) {
 		q.Reserved != 1 || q.Failed != 1 || q.Deleted != 1201 {
 		t.Errorf("%+v", q)
 	}
+	return running
+}
 
-	// Delete, of what waits and of what runs.
+func testQueueDelete(t *testing.T, n *node, worker *caller, running *delivery) {
 	id := n.done("push", queueNow, "to go")
 	if out := n.done("delete", queueNow, id); out != "1 job deleted" {
 		t.Error(out)
 	}
+
 	if out := n.done("delete", queueNow, running.Job); out != "1 job asked to stop" {
 		t.Error(out)
 	}
@@ -120,11 +147,13 @@ func TestQueueOperations(t *testing.T) {
 		!strings.Contains(errs, "answers 404") {
 		t.Errorf("%d %s", code, errs)
 	}
+}
 
-	// A retry of those that are meant.
+func testRetryByFilter(t *testing.T, n *node, worker *caller) {
 	n.done("resume", queueNow)
 	n.done("push", queueNow, "times out")
 	worker.failNext("times out", "timed out after 5s")
+
 	for args, want := range map[string]string{
 		"--before 1h": "0 failed jobs retried", "--error Timed": "0 failed jobs retried",
 		"--error timed": "1 failed job retried",
@@ -136,14 +165,17 @@ func TestQueueOperations(t *testing.T) {
 	if d := worker.next(); d.Payload != "times out" || worker.ack(d) != 1 {
 		t.Errorf("%+v", d)
 	}
+}
 
-	// Drain waits for the last one.
+// Drain waits for the last job.
+func testQueueDrain(t *testing.T, n *node, worker *caller) {
 	n.done("push", queueNow, "last")
 	last := worker.next()
 	if code, _, errs := n.queueCommand("", "drain", queueNow, "--timeout", "1s"); code != 1 ||
 		!strings.Contains(errs, "is not empty after 1s: 0 ready, 0 delayed, 1 reserved") {
 		t.Errorf("%d %s", code, errs)
 	}
+
 	drained := make(chan string, 1)
 	go func() { drained <- n.done("drain", queueNow) }() // ended by the ack
 	if worker.ack(last) != 1 {
@@ -152,12 +184,6 @@ func TestQueueOperations(t *testing.T) {
 	if out := <-drained; !strings.HasPrefix(out, "now is empty: ") {
 		t.Error(out)
 	}
-	q := n.figures(queueNow)
-	if q.Enqueued != q.Acked+q.FailedTotal+q.Deleted || q.FailedTotal != q.Failed+q.Purged+q.Retried ||
-		q.Retried != 1 || q.Deleted != 1203 {
-		t.Errorf("%+v", q)
-	}
-	n.stop()
 }
 
 // A pause holds on all nodes, whoever leads, until a resumption on any.

@@ -98,8 +98,6 @@ func (n *node) failedPage(query string) (payloads, ids []string, next string) {
 }
 
 // TestQueueCommands does to a real node what a person does to a queue.
-//
-// It is long because it is one scenario, whose steps build on each other.
 func TestQueueCommands(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
@@ -111,15 +109,35 @@ func TestQueueCommands(t *testing.T) {
 		!strings.Contains(errs, "no node answers") {
 		t.Errorf("without a node: %d %s", code, errs)
 	}
+
 	n.up()
 	worker := n.caller(link.RoleWorker, workerExt)
+	testQueuePush(t, n, worker)
+	testQueuePeek(t, n)
+	ids := testFailedJobsInPages(t, n, worker)
+	testRetryForgetAndPurge(t, n, worker, ids)
+	testQueueRefusals(t, n)
 
-	// Pushed jobs come to a worker as they are.
+	// All that is there after a kill.
+	n.kill()
+	n.up()
+	if out := n.done("show", queueTight); !strings.Contains(out, "2 ready") {
+		t.Error(out)
+	}
+	if out := n.done("show", queueNow); !strings.Contains(out, "0 failed\n") {
+		t.Error(out)
+	}
+	n.stop()
+}
+
+// Pushed jobs come to a worker as they are.
+func testQueuePush(t *testing.T, n *node, worker *caller) {
 	const payload = "{\"a\":\"<é\u2028😀>\"}"
 	id := n.done("push", queueNow, payload)
 	if d := worker.next(); d.Payload != payload || d.Job != id || worker.ack(d) != 1 {
 		t.Errorf("%+v is not %s", d, id)
 	}
+
 	if code, out, errs := n.queueCommand("two\nlines\n", "push", queueNow, "-", "--json"); code != 0 ||
 		!strings.HasPrefix(out, `{"queue":"now","id":"`) {
 		t.Errorf("%d %s%s", code, out, errs)
@@ -127,13 +145,16 @@ func TestQueueCommands(t *testing.T) {
 	if d := worker.next(); d.Payload != "two\nlines\n" || worker.ack(d) != 1 {
 		t.Errorf("%+v", d)
 	}
+
 	n.done("push", queueLate, "later", "--delay", "1h")
 	if out := n.done("show", queueLate); !strings.Contains(out, "0 ready, 1 delayed, 0 reserved") {
 		t.Error(out)
 	}
+}
 
-	// A look takes none. Nobody takes them from this queue; of the other one a job may be
-	// reserved for the worker before it asks.
+// Peek takes no job. It looks at a queue without a worker, because a job may be reserved for a
+// worker before it asks.
+func testQueuePeek(t *testing.T, n *node) {
 	one, two := n.done("push", queueLate, "one"), n.done("push", queueLate, "two")
 	for range 2 {
 		out := n.done("peek", queueLate)
@@ -145,8 +166,10 @@ func TestQueueCommands(t *testing.T) {
 	if out := n.done("peek", queueNow); out != "no ready job" {
 		t.Error(out)
 	}
+}
 
-	// Failed jobs, in pages.
+// testFailedJobsInPages fails five jobs, and returns the ids of the newest two.
+func testFailedJobsInPages(t *testing.T, n *node, worker *caller) []string {
 	for i := range 5 {
 		text := fmt.Sprint("job ", i)
 		n.done("push", queueNow, text)
@@ -159,6 +182,7 @@ func TestQueueCommands(t *testing.T) {
 		"pogod_job_wait_seconds_count{worker=\""+workerExt+"\"} 7\n") {
 		t.Error("seven jobs have waited")
 	}
+
 	first, ids, next := n.failedPage("?limit=2")
 	second, _, rest := n.failedPage("?limit=2" + next)
 	third, _, end := n.failedPage("?limit=2" + rest)
@@ -169,8 +193,10 @@ func TestQueueCommands(t *testing.T) {
 		!strings.Contains(out, ids[0]) || !strings.Contains(out, "because of job 4") {
 		t.Error(out)
 	}
+	return ids
+}
 
-	// Retried ones are fresh jobs.
+func testRetryForgetAndPurge(t *testing.T, n *node, worker *caller, ids []string) {
 	fresh := n.done("retry", queueNow, ids[0])
 	if d := worker.next(); d.Payload != "job 4" || d.Job != fresh ||
 		d.Attempts != 1 || fresh == ids[0] || worker.ack(d) != 1 {
@@ -180,6 +206,7 @@ func TestQueueCommands(t *testing.T) {
 		!strings.Contains(errs, "answers 404: queue now, job "+ids[0]+": there is no failed job") {
 		t.Errorf("retried again: %d %s", code, errs)
 	}
+
 	n.done("forget", queueNow, ids[1])
 	if out := n.done("retry", queueNow, "--all"); out != "3 failed jobs retried" {
 		t.Error(out)
@@ -187,6 +214,7 @@ func TestQueueCommands(t *testing.T) {
 	for _, text := range []string{"job 0", "job 1", "job 2"} { // the oldest first
 		worker.failNext(text, "because of "+text)
 	}
+
 	if out := n.done("purge", queueNow); out != "3 failed jobs deleted" {
 		t.Error(out)
 	}
@@ -197,10 +225,12 @@ func TestQueueCommands(t *testing.T) {
 	if out := n.done("ls"); strings.Count(out, "\n") != len(queueRules)+1 { // and default
 		t.Error(out)
 	}
+}
 
-	// What a node refuses.
+func testQueueRefusals(t *testing.T, n *node) {
 	n.done("push", queueTight, "1")
 	n.done("push", queueTight, "2")
+
 	quote := func(payload string) string { return fmt.Sprintf(`{"payload":%q}`, payload) }
 	for _, c := range []struct {
 		method, path, body string
@@ -224,17 +254,6 @@ func TestQueueCommands(t *testing.T) {
 			t.Errorf("%s %s: %d %s", c.method, c.path, status, body)
 		}
 	}
-
-	// All that is there after a kill.
-	n.kill()
-	n.up()
-	if out := n.done("show", queueTight); !strings.Contains(out, "2 ready") {
-		t.Error(out)
-	}
-	if out := n.done("show", queueNow); !strings.Contains(out, "0 failed\n") {
-		t.Error(out)
-	}
-	n.stop()
 }
 
 // TestQueueCommandsWithoutAQuorum asks a node whose two others are dead: each change says

@@ -28,13 +28,8 @@ func plainNode(t *testing.T) *node {
 // [node], and reloads it.
 func (n *node) reconfigured(t *testing.T, edit func(text string) string) (applied, restart string, err error) {
 	t.Helper()
-	text, err := os.ReadFile(n.config())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(n.config(), []byte(edit(string(text))), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	text := readFile(t, n.config())
+	writeFile(t, n.config(), []byte(edit(string(text))))
 	out, err := exec.Command(n.bin, "config", "reload", "--json", "--admin", n.own()).Output()
 	var exit *exec.ExitError
 	if errors.As(err, &exit) {
@@ -57,10 +52,7 @@ func (n *node) logged(t *testing.T, parts ...string) string {
 	ctx, cancel := context.WithTimeout(t.Context(), readyWithin)
 	defer cancel()
 	for {
-		b, err := os.ReadFile(n.logPath())
-		if err != nil {
-			t.Fatal(err)
-		}
+		b := readFile(t, n.logPath())
 		for line := range strings.Lines(string(b)) {
 			if !slices.ContainsFunc(parts, func(p string) bool { return !strings.Contains(line, p) }) {
 				return line
@@ -90,8 +82,6 @@ func (n *node) post(t *testing.T, queue, payload string) int {
 
 // TestReconfigure changes the configuration of a running node: what can count at once does,
 // the rest is named until the node is started again, and what is wrong changes nothing.
-//
-// It is long because it is one scenario, whose steps build on each other.
 func TestReconfigure(t *testing.T) {
 	t.Parallel()
 	n := plainNode(t)
@@ -102,7 +92,23 @@ func TestReconfigure(t *testing.T) {
 		err != nil {
 		t.Error(applied, restart, err)
 	}
-	// Queues: one comes, a limit changes, what is not declared is refused.
+
+	testReloadOfQueues(t, n)
+	testInvalidReload(t, n)
+	testReloadThatNeedsARestart(t, n)
+	testReloadOfNodeKeys(t, n)
+	if n.cmd.Process.Pid != pid {
+		t.Error("it is another process")
+	}
+
+	began := time.Now()
+	n.stop()
+	n.logged(t, "leaving", "within=7s")
+	t.Logf("it left after %s", time.Since(began).Round(time.Millisecond))
+}
+
+// A queue is added, changed and removed. Pushes to an undeclared queue are refused.
+func testReloadOfQueues(t *testing.T, n *node) {
 	if code := n.post(t, "fresh", "x"); code != http.StatusNotFound {
 		t.Errorf("a push to a queue that is not declared: %d", code)
 	}
@@ -116,6 +122,7 @@ func TestReconfigure(t *testing.T) {
 		large != http.StatusRequestEntityTooLarge {
 		t.Errorf("pushes answer %d and %d", small, large)
 	}
+
 	if applied, _, err = n.reconfigured(t, func(s string) string {
 		return strings.Replace(s, "max_payload_bytes = 10\n", "max_payload_bytes = 20\n", 1)
 	}); applied != "[queue.fresh] max_payload_bytes" || err != nil {
@@ -124,6 +131,7 @@ func TestReconfigure(t *testing.T) {
 	if code := n.post(t, "fresh", strings.Repeat("x", 11)); code != http.StatusOK {
 		t.Errorf("a push answers %d", code)
 	}
+
 	// One that goes keeps its jobs and takes no pushes.
 	if applied, _, err = n.reconfigured(t, func(s string) string {
 		return strings.Replace(s, "\n[queue.fresh]\nmax_payload_bytes = 20\n", "", 1)
@@ -137,6 +145,7 @@ func TestReconfigure(t *testing.T) {
 	if code, q := n.post(t, "fresh", "x"), doc.queue("fresh"); code != http.StatusNotFound || q.Pending != 2 {
 		t.Errorf("a push answers %d, %+v", code, q)
 	}
+
 	if applied, _, err = n.reconfigured(t, func(s string) string {
 		return s + "\n[queue]\nauto_create = true\n"
 	}); err != nil || applied != "[queue] auto_create" {
@@ -145,12 +154,11 @@ func TestReconfigure(t *testing.T) {
 	if code := n.post(t, "made-by-a-push", "x"); code != http.StatusOK {
 		t.Errorf("a push answers %d", code)
 	}
+}
 
-	// What is wrong changes nothing, and says what in one line.
-	good, err := os.ReadFile(n.config())
-	if err != nil {
-		t.Fatal(err)
-	}
+// An invalid file changes nothing, and one line says why.
+func testInvalidReload(t *testing.T, n *node) {
+	good := readFile(t, n.config())
 	for wrong, want := range map[string]string{
 		"log_levels = \"debug\"": `unknown key "log_levels" in [node]: did you mean "log_level"?`,
 		"push_timeout = \"1ms\"": "[node] push_timeout must be 100ms to 10m, not 1ms",
@@ -162,27 +170,23 @@ func TestReconfigure(t *testing.T) {
 		}
 		n.logged(t, "level=ERROR", "the configuration was not reloaded, the old one goes on",
 			strings.ReplaceAll(want, `"`, `\"`))
-		if err := os.WriteFile(n.config(), good, 0o600); err != nil {
-			t.Fatal(err)
-		}
+		writeFile(t, n.config(), good)
 	}
+}
 
-	// What needs a restart is named, in status too, until it is changed back.
+// What needs a restart is named, in status too, until it is changed back.
+func testReloadThatNeedsARestart(t *testing.T, n *node) {
 	admin := n.admin
 	moved := func(s string) string {
 		return strings.Replace(strings.Replace(s, admin, "127.0.0.1:1", 1), "[node]\n",
 			"[node]\nlog_format = \"json\"\n", 1) + "\n[cluster]\njoin = [\"other:8083\"]\n"
 	}
-	text, err := os.ReadFile(n.config())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(n.config(), []byte(moved(string(text))), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	text := readFile(t, n.config())
+	writeFile(t, n.config(), []byte(moved(string(text))))
+
 	out, err := exec.Command(n.bin, "config", "reload", "--admin", n.own()).CombinedOutput()
-	if want := "applied       [node] log_format\nneeds restart [admin] listen\nneeds restart [cluster] join\n"; err !=
-		nil || string(out) != want {
+	want := "applied       [node] log_format\nneeds restart [admin] listen\nneeds restart [cluster] join\n"
+	if err != nil || string(out) != want {
 		t.Errorf("%v\n%swant\n%s", err, out, want)
 	}
 	var record struct{ Msg, Applied string }
@@ -196,10 +200,9 @@ func TestReconfigure(t *testing.T) {
 		"the configuration has changed\n") {
 		t.Errorf("%v\n%s", err, out)
 	}
-	if err := os.WriteFile(n.config(), text, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	// SIGHUP does the same.
+
+	// SIGHUP reloads too.
+	writeFile(t, n.config(), text)
 	if err := n.cmd.Process.Signal(syscall.SIGHUP); err != nil {
 		t.Fatal(err)
 	}
@@ -217,9 +220,11 @@ func TestReconfigure(t *testing.T) {
 			t.Fatalf("%s", body)
 		}
 	}
+}
 
-	// Mode, level and the time to leave.
-	if applied, _, err = n.reconfigured(t,
+// Mode and log level apply at once. The new shutdown_timeout shows when the node stops.
+func testReloadOfNodeKeys(t *testing.T, n *node) {
+	if applied, _, err := n.reconfigured(t,
 		inNode("mode = \"development\"\nlog_level = \"error\"\nshutdown_timeout = \"7s\"")); err != nil ||
 		applied != "[node] log_level, [node] mode, [node] shutdown_timeout, [web] access_log, "+
 			"[[worker]] \"ext\" processes, [[worker]] \"ext-late\" processes" {
@@ -229,10 +234,8 @@ func TestReconfigure(t *testing.T) {
 	if err != nil || !strings.Contains(string(body), `"mode":"development"`) {
 		t.Errorf("%s %v", body, err)
 	}
-	before, err := os.ReadFile(n.logPath())
-	if err != nil {
-		t.Fatal(err)
-	}
+
+	before := readFile(t, n.logPath())
 	if _, _, err = n.reconfigured(t, func(s string) string { return s }); err != nil {
 		t.Error(err)
 	}
@@ -244,11 +247,4 @@ func TestReconfigure(t *testing.T) {
 		func(s string) string { return strings.Replace(s, "log_level = \"error\"\n", "", 1) }); err != nil {
 		t.Error(err)
 	}
-	if n.cmd.Process.Pid != pid {
-		t.Error("it is another process")
-	}
-	began := time.Now()
-	n.stop()
-	n.logged(t, "leaving", "within=7s")
-	t.Logf("it left after %s", time.Since(began).Round(time.Millisecond))
 }

@@ -22,10 +22,7 @@ func TestClusterReplacingANode(t *testing.T) {
 	}
 	c.whole()
 	first, second := c.nodes[0], c.nodes[1]
-	l := c.startLoad(loadSpec{
-		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
-		Outstanding: outstanding, Rate: pushRate,
-	})
+	l := c.usualLoad(pushRate)
 	c.add(bin, 3, nil)
 	c.whole()
 	former := first.id()

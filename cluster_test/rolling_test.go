@@ -16,10 +16,7 @@ func TestClusterRollingRestart(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
 	c := newCluster(t, build(t, ""), nil)
-	l := c.startLoad(loadSpec{
-		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
-		Outstanding: outstanding, Rate: pushRate,
-	})
+	l := c.usualLoad(pushRate)
 	term := c.term()
 	var took []time.Duration
 	round, leaders := 0, 0
@@ -54,9 +51,17 @@ func (c *cluster) restarted(l *loader, i, round int, start func()) (took time.Du
 		t.Fatal(err)
 	}
 	pause(t.Context(), burstFor/2)
+	return c.restartNow(l, i, round, start)
+}
+
+// restartNow is restarted without a burst of load first.
+func (c *cluster) restartNow(l *loader, i, round int, start func()) (took time.Duration) {
+	t := c.t
+	t.Helper()
 	if err := l.tell(fmt.Sprint("fault ", round, " ", faultLeave, " ", i)); err != nil {
 		t.Fatal(err)
 	}
+
 	began := time.Now()
 	c.nodes[i].stop()
 	took = time.Since(began).Round(time.Millisecond)
@@ -64,6 +69,7 @@ func (c *cluster) restarted(l *loader, i, round int, start func()) (took time.Du
 	if err != nil || !strings.HasPrefix(line, "cut ") {
 		t.Fatal(line, err)
 	}
+
 	start()
 	c.whole()
 	if err := l.tell(fmt.Sprint("heal ", round)); err != nil {

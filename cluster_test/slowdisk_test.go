@@ -19,10 +19,7 @@ func TestASlowDiskIsToldAndStartsNoElection(t *testing.T) {
 	t.Parallel()
 	notTwice(t)
 	c, disks := onFaultyDisks(t)
-	l := c.startLoad(loadSpec{
-		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
-		Outstanding: outstanding, Rate: pushRate,
-	})
+	l := c.usualLoad(pushRate)
 	term := c.term()
 	delays := []time.Duration{200 * time.Millisecond}
 	if os.Getenv("POGOD_SLOW_DISKS") == "all" {

@@ -109,10 +109,7 @@ func TestPushesAreRefusedBelowTheFloorOfFreeSpace(t *testing.T) {
 	t.Parallel()
 	notTwice(t)
 	c, disks := onSmallDisks(t, smallFloor)
-	l := c.startLoad(loadSpec{
-		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
-		Outstanding: outstanding, Rate: pushRate,
-	})
+	l := c.usualLoad(pushRate)
 	leader := c.leader()
 	other := (leader + 1) % 3
 	until(t, func() bool { return c.nodes[leader].enqueued() > 2*pushRate },
@@ -170,10 +167,7 @@ func TestALeaderWithLittleRoomHandsOver(t *testing.T) {
 	t.Parallel()
 	notTwice(t)
 	c, disks := onSmallDisks(t, smallFloor)
-	l := c.startLoad(loadSpec{
-		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
-		Outstanding: outstanding, Rate: pushRate,
-	})
+	l := c.usualLoad(pushRate)
 	former := c.leader()
 	until(t, func() bool { return c.nodes[former].enqueued() > pushRate },
 		func() string { return "the load does not run" })

@@ -120,10 +120,7 @@ const calmRate = 50
 func (h trouble) siege(t *testing.T, env ...string) *siege {
 	t.Helper()
 	c, disks := newFrail(t, "", append(env, h.env...)...)
-	l := c.startLoad(loadSpec{
-		Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
-		Outstanding: outstanding, Rate: calmRate,
-	})
+	l := c.usualLoad(calmRate)
 	return &siege{c: c, l: l, disks: disks, compare: compare(c.nodes)}
 }
 

@@ -87,13 +87,8 @@ func TestSystemd(t *testing.T) {
 	}
 	hangup()
 	m.await("READY=1", "STATUS=serving")
-	good, err := os.ReadFile(n.config())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(n.config(), append([]byte("[nodes]\n"), good...), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	good := readFile(t, n.config())
+	writeFile(t, n.config(), append([]byte("[nodes]\n"), good...))
 	hangup()
 	m.await("READY=1", "STATUS=serving; the configuration was not reloaded, the old one goes on: "+
 		".*unknown section \"nodes\".*")
@@ -184,10 +179,7 @@ func TestUnitFile(t *testing.T) {
 	if err != nil {
 		t.Skip("needs systemd-analyze (Debian: systemd): ", err)
 	}
-	text, err := os.ReadFile("../examples/systemd/pogod.service")
-	if err != nil {
-		t.Fatal(err)
-	}
+	text := readFile(t, "../examples/systemd/pogod.service")
 	bin := build(t, "")
 	// what is on this machine
 	for from, to := range map[string]string{

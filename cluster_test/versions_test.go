@@ -24,10 +24,7 @@ func (n *node) level() int {
 // logs reports whether the node's log has a line with these texts.
 func (n *node) logs(texts ...string) bool {
 	n.t.Helper()
-	b, err := os.ReadFile(n.logPath())
-	if err != nil {
-		n.t.Fatal(err)
-	}
+	b := readFile(n.t, n.logPath())
 	for line := range bytes.Lines(b) {
 		found := true
 		for _, text := range texts {
@@ -44,13 +41,12 @@ func (n *node) logs(texts ...string) bool {
 // last one under load, or, with POGOD_ROLLS set, all of them. Its command is held back until
 // the last one knows it, and used then. Nothing is lost, and there is no way back: an older
 // version starts no more, and cannot join.
-//
-// It is long because it is one scenario, whose steps build on each other.
 func TestVersionsSideBySide(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
 	bin := build(t, "seeded")
 	c := newCluster(t, bin, nil)
+
 	var l *loader
 	const probed = "probed with a command of a newer level"
 	for i, n := range c.nodes {
@@ -59,10 +55,7 @@ func TestVersionsSideBySide(t *testing.T) {
 			n.start()
 		}
 		if l == nil && (i == 2 || os.Getenv("POGOD_ROLLS") != "") {
-			l = c.startLoad(loadSpec{
-				Seed: newSeed(t), Producers: producers, Consumers: consumers, Late: lates,
-				Outstanding: outstanding, Rate: pushRate,
-			})
+			l = c.usualLoad(pushRate)
 		}
 		if l != nil {
 			c.restarted(l, i, i+1, newer)
@@ -71,6 +64,7 @@ func TestVersionsSideBySide(t *testing.T) {
 			newer()
 			c.whole()
 		}
+
 		eventually(t, "the newer one has asked", func() bool { return n.logs(probed) })
 		if i < 2 && !strings.Contains(string(must(n.get(t.Context(), "/readyz"))),
 			"knows feature level 2, and the cluster has 1 until all members") {
@@ -82,6 +76,7 @@ func TestVersionsSideBySide(t *testing.T) {
 				i+1, n.level())
 		}
 	}
+
 	for i, n := range c.nodes {
 		eventually(t, "the newer command is used", func() bool { return n.level() == 2 && n.logs(probed, "done=true") })
 		if !strings.Contains(string(must(n.get(t.Context(), "/status"))), `"known_level":2`) {
@@ -90,27 +85,34 @@ func TestVersionsSideBySide(t *testing.T) {
 	}
 	c.unharmed(l)
 
-	// Back to the older one.
-	n := c.nodes[1]
+	testDowngradeIsRefused(t, c, c.nodes[1])
+	testOlderVersionCannotJoin(t, c, c.nodes[1])
+}
+
+func testDowngradeIsRefused(t *testing.T, c *cluster, n *node) {
 	n.stop()
 	n.env = nil
 	n.start()
 	n.refuses("a newer pogod was here: the cluster has feature level 2, and this version knows up to 1; " +
 		"start the newer one again")
+
 	n.env = []string{newerEnv}
 	n.start()
 	c.whole()
 	c.same()
+
 	file := t.TempDir() + "/b"
 	n.backup(file)
 	n.env = nil
 	n.refusedCommand("a newer pogod was here", "restore", file, "--data", t.TempDir())
+}
 
-	// An older one that would join.
+func testOlderVersionCannotJoin(t *testing.T, c *cluster, n *node) {
 	n.kill()
 	if err := os.RemoveAll(n.dir); err != nil {
 		t.Fatal(err)
 	}
+
 	token := tokenOf(c.nodes[0])
 	n.env = nil
 	var out []byte

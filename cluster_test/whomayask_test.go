@@ -22,67 +22,17 @@ var (
 // The commands of a node's own user reach it, of root, and of the group that its configuration
 // names. Others see figures, and neither a payload nor a token to join with, also by asking
 // the address that the web server's users can reach.
-//
-// It is long because it is one scenario, whose steps build on each other.
 func TestWhoMayAskANode(t *testing.T) {
 	if os.Geteuid() != 0 {
 		t.Skip("it takes root to run commands as others")
 	}
 	notTwice(t)
 	t.Parallel()
+
 	n := newNode(t, build(t, ""), "")
-	program, err := os.ReadFile(n.bin)
-	if err != nil {
-		t.Fatal(err)
-	}
+	program := readFile(t, n.bin)
 	n.bin = filepath.Join(n.home, "pogod")
 	n.php = "\n[queue.mail]\n"
-	node := &syscall.Credential{Uid: nobody.Uid, Gid: nobody.Gid, Groups: []uint32{inAdm.Groups[0]}}
-	begin := func(more string) {
-		t.Helper()
-		if err := n.configure(); err != nil {
-			t.Fatal(err)
-		}
-		text, err := os.ReadFile(n.config())
-		if err != nil {
-			t.Fatal(err)
-		}
-		text = []byte(strings.Replace(string(text), "[admin]\n", "[admin]\n"+more+"\n", 1))
-		if err := os.WriteFile(n.config(), text, 0o600); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.Chmod(n.config(), 0o644); err != nil {
-			t.Fatal(err)
-		}
-		cmd := n.command("serve")
-		cmd.SysProcAttr.Credential = node
-		if err := cmd.Start(); err != nil {
-			t.Fatal(err)
-		}
-		n.cmd, n.exited = cmd, make(chan struct{})
-		go func(done chan struct{}) { // ended by the end of the process
-			n.err = cmd.Wait()
-			close(done)
-		}(n.exited)
-		n.serving()
-	}
-	as := func(who *syscall.Credential, args ...string) (out string, code int) {
-		cmd := n.command(args...)
-		cmd.SysProcAttr.Credential = who
-		said, _ := cmd.CombinedOutput() // the code says
-		return string(said), cmd.ProcessState.ExitCode()
-	}
-	may := func(who *syscall.Credential, want bool) {
-		t.Helper()
-		out, code := as(who, "queue", "push", "mail", "a secret")
-		if want != (code == 0) || !want && !strings.Contains(out,
-			"games may not use the node's socket "+n.own()+`: run this as nobody, as "sudo -u nobody pogod ..."`) {
-			t.Errorf("a push by user %d: %d %s", who.Uid, code, out)
-		}
-		if out, code := as(who, "status"); code != 0 || !strings.Contains(out, "mail") {
-			t.Errorf("status of user %d: %d %s", who.Uid, code, out)
-		}
-	}
 	for _, step := range []error{
 		os.WriteFile(n.bin, program, 0o600), os.Chmod(n.bin, 0o755), os.Chmod(n.home, 0o755),
 		os.Chown(n.home, int(nobody.Uid), int(nobody.Gid)),
@@ -92,11 +42,65 @@ func TestWhoMayAskANode(t *testing.T) {
 		}
 	}
 
-	begin("")
-	may(nobody, true)
-	may(root, true)
-	may(games, false)
-	may(inAdm, false)
+	n.serveAsNobody("")
+	n.wantAccess(nobody, true)
+	n.wantAccess(root, true)
+	n.wantAccess(games, false)
+	n.wantAccess(inAdm, false)
+	testAdminAddressKeepsSecrets(t, n)
+	testCommandsInAPrivateDirectory(t, n)
+	n.stop()
+
+	n.serveAsNobody(`group = "adm"`)
+	n.wantAccess(nobody, true)
+	n.wantAccess(inAdm, true)
+	n.wantAccess(games, false)
+	n.stop()
+}
+
+// serveAsNobody starts the node as the user nobody, in the group adm, with more keys of [admin].
+func (n *node) serveAsNobody(adminKeys string) {
+	t := n.t
+	t.Helper()
+	if err := n.configure(); err != nil {
+		t.Fatal(err)
+	}
+	replaceInFile(t, n.config(), "[admin]\n", "[admin]\n"+adminKeys+"\n")
+	if err := os.Chmod(n.config(), 0o644); err != nil {
+		t.Fatal(err)
+	}
+
+	cmd := n.command("serve")
+	cmd.SysProcAttr.Credential = &syscall.Credential{Uid: nobody.Uid, Gid: nobody.Gid, Groups: inAdm.Groups}
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+	n.adopt(cmd)
+	n.serving()
+}
+
+// wantAccess checks whether a user may push. Every user may see the status.
+func (n *node) wantAccess(who *syscall.Credential, want bool) {
+	t := n.t
+	t.Helper()
+	as := func(who *syscall.Credential, args ...string) (out string, code int) {
+		cmd := n.command(args...)
+		cmd.SysProcAttr.Credential = who
+		said, _ := cmd.CombinedOutput() // the code says
+		return string(said), cmd.ProcessState.ExitCode()
+	}
+
+	out, code := as(who, "queue", "push", "mail", "a secret")
+	if want != (code == 0) || !want && !strings.Contains(out,
+		"games may not use the node's socket "+n.own()+`: run this as nobody, as "sudo -u nobody pogod ..."`) {
+		t.Errorf("a push by user %d: %d %s", who.Uid, code, out)
+	}
+	if out, code := as(who, "status"); code != 0 || !strings.Contains(out, "mail") {
+		t.Errorf("status of user %d: %d %s", who.Uid, code, out)
+	}
+}
+
+func testAdminAddressKeepsSecrets(t *testing.T, n *node) {
 	for _, path := range []string{"/api/v1/queues/mail/jobs", "/api/v1/queues", "/api/v1/cluster/members"} {
 		r, err := http.Get("http://" + n.admin + path)
 		if err != nil {
@@ -108,11 +112,15 @@ func TestWhoMayAskANode(t *testing.T) {
 			t.Errorf("%s: %s %s", path, r.Status, body)
 		}
 	}
-	// As after "sudo -u" in somebody's home: this user cannot look into the working directory.
+}
+
+// As after "sudo -u" in somebody's home: this user cannot look into the working directory.
+func testCommandsInAPrivateDirectory(t *testing.T, n *node) {
 	private := filepath.Join(n.home, "private")
 	if err := os.Mkdir(private, 0o700); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, c := range []struct {
 		args []string
 		code int
@@ -131,11 +139,4 @@ func TestWhoMayAskANode(t *testing.T) {
 			t.Errorf("%q in another's directory: %d %s", c.args, cmd.ProcessState.ExitCode(), out)
 		}
 	}
-	n.stop()
-
-	begin(`group = "adm"`)
-	may(nobody, true)
-	may(inAdm, true)
-	may(games, false)
-	n.stop()
 }

@@ -12,8 +12,6 @@ import (
 // by way of the leader, and when it is killed its jobs go to the others. It counts in no
 // majority: with it and a voter dead the other two go on, and with two voters dead it helps
 // nobody. It cannot lead, and leaves as any node does.
-//
-// It is long because it is one scenario, whose steps build on each other.
 func TestClusterWorkerNode(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
@@ -26,6 +24,7 @@ func TestClusterWorkerNode(t *testing.T) {
 	c.add(bin, 3, prepare)
 	voters := []*node{c.nodes[0], c.nodes[2], c.nodes[3]}
 	c.whole()
+
 	if out := w.run("cluster", "members"); strings.Count(out, "  worker  ") != 1 || strings.Contains(out, "non-voter") {
 		t.Errorf("its members:\n%s", out)
 	}
@@ -38,38 +37,11 @@ func TestClusterWorkerNode(t *testing.T) {
 	if code := thread.ack(d); code != 1 {
 		t.Fatalf("its ack was answered %d", code)
 	}
-	w.holds("held")
-	down, up := voters[0], voters[1]
-	down.kill()
-	other := up.caller(link.RoleWorker, workerExt)
-	got := make(chan *delivery, 2)
-	go func() { // ended by two deliveries, or with the connection
-		for range cap(got) {
-			d := other.next()
-			if code := other.ack(d); code != 1 {
-				t.Errorf("the ack of %q was answered %d", d.Payload, code)
-			}
-			got <- d
-		}
-	}()
-	w.kill()
-	up.caller(link.RoleTool, "test").mustPush(queueLater, "by two of three voters")
-	seen := map[string]bool{}
-	for range cap(got) {
-		select {
-		case d := <-got:
-			seen[d.Payload] = true
-		case <-time.After(readyWithin):
-			t.Fatalf("only %v came to another node", seen)
-		}
-	}
-	if !seen["held"] {
-		t.Errorf("the job of the dead worker did not come: %v", seen)
-	}
-
-	down.start()
+	testJobsOfADeadWorkerNodeMove(t, w, voters[0], voters[1])
+	voters[0].start()
 	w.start()
 	c.whole()
+
 	for _, n := range voters[:2] {
 		n.kill()
 	}
@@ -92,4 +64,37 @@ func TestClusterWorkerNode(t *testing.T) {
 	}
 	c.nodes = voters
 	c.whole()
+}
+
+// The worker node w dies with a job, and the voter down dies too. The voter up gets the job.
+func testJobsOfADeadWorkerNodeMove(t *testing.T, w, down, up *node) {
+	w.holds("held")
+	down.kill()
+	other := up.caller(link.RoleWorker, workerExt)
+	got := make(chan *delivery, 2)
+	go func() { // ended by two deliveries, or with the connection
+		for range cap(got) {
+			d := other.next()
+			if code := other.ack(d); code != 1 {
+				t.Errorf("the ack of %q was answered %d", d.Payload, code)
+			}
+			got <- d
+		}
+	}()
+
+	w.kill()
+	up.caller(link.RoleTool, "test").mustPush(queueLater, "by two of three voters")
+
+	seen := map[string]bool{}
+	for range cap(got) {
+		select {
+		case d := <-got:
+			seen[d.Payload] = true
+		case <-time.After(readyWithin):
+			t.Fatalf("only %v came to another node", seen)
+		}
+	}
+	if !seen["held"] {
+		t.Errorf("the job of the dead worker did not come: %v", seen)
+	}
 }

@@ -90,7 +90,7 @@ func orNew(a *syscall.SysProcAttr) *syscall.SysProcAttr {
 // TestWrongConfiguration starts a node with each of many mistakes: it says which, in the
 // same words as pogod config check, and makes nothing.
 //
-// It is long because it lists many cases.
+// Most of its length is the messages, which are spelled out as the user sees them.
 func TestWrongConfiguration(t *testing.T) {
 	t.Parallel()
 	notTwice(t)
@@ -162,9 +162,7 @@ func TestWrongConfiguration(t *testing.T) {
 			t.Parallel()
 			dir := t.TempDir()
 			if c.file != "" {
-				if err := os.WriteFile(filepath.Join(dir, "pogod.toml"), []byte(c.file), 0o600); err != nil {
-					t.Fatal(err)
-				}
+				writeFile(t, filepath.Join(dir, "pogod.toml"), []byte(c.file))
 			}
 			before := contents(t, dir)
 			for _, command := range [][]string{{"serve"}, {"config", "check"}} {
@@ -185,128 +183,137 @@ func TestWrongConfiguration(t *testing.T) {
 
 // TestWrongSituation starts a node where it cannot be: it says why in one line, and changes
 // nothing that is stored.
-//
-// It is long because it lists many cases.
 func TestWrongSituation(t *testing.T) {
 	t.Parallel()
 	notTwice(t)
 	bin := build(t, "")
-	line := func(t *testing.T, got, want string) {
-		t.Helper()
-		if got != "pogod: "+want+"\n" {
-			t.Errorf("it says\n%swant\npogod: %s\n", got, want)
+	for name, test := range map[string]func(*testing.T, string){
+		"data directory in use":    testDataDirInUse,
+		"address in use":           testAddressInUse,
+		"data of a newer pogod":    testDataOfANewerVersion,
+		"data directory is a file": testDataDirIsAFile,
+		"not writable":             testDataDirNotWritable,
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			test(t, bin)
+		})
+	}
+}
+
+// wantError checks that the output of a command is exactly one error.
+func wantError(t *testing.T, got, want string) {
+	t.Helper()
+	if got != "pogod: "+want+"\n" {
+		t.Errorf("it says\n%swant\npogod: %s\n", got, want)
+	}
+}
+
+func testDataDirInUse(t *testing.T, bin string) {
+	n := newNode(t, bin, "")
+	n.up()
+	held := map[string]string{}
+	for _, name := range []string{"lock", "node.json"} {
+		held[name] = string(readFile(t, filepath.Join(n.dir, name)))
+	}
+
+	wantError(t, turnedAway(t, n.command("serve")), fmt.Sprintf("the data directory is in use: "+
+		"%s belongs to the running pogod with process id %d; end that one first. "+
+		"A second node needs a data directory of its own: --data", n.dir, n.cmd.Process.Pid))
+	for name, was := range held {
+		if b, err := os.ReadFile(filepath.Join(n.dir, name)); err != nil || string(b) != was {
+			t.Errorf("%s: %q, was %q (%v)", name, b, was, err)
 		}
 	}
-	t.Run("data directory in use", func(t *testing.T) {
-		t.Parallel()
-		n := newNode(t, bin, "")
-		n.up()
-		held := map[string]string{}
-		for _, name := range []string{"lock", "node.json"} {
-			b, err := os.ReadFile(filepath.Join(n.dir, name))
-			if err != nil {
-				t.Fatal(err)
+	if _, err := n.get(t.Context(), "/readyz"); err != nil {
+		t.Error("the first node:", err)
+	}
+	n.stop()
+}
+
+func testAddressInUse(t *testing.T, bin string) {
+	n := newNode(t, bin, "")
+	n.up()
+	n.stop()
+	ln, err := net.Listen("tcp", n.admin)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer ln.Close()
+
+	before := contents(t, n.dir, "/lock")
+	wantError(t, turnedAway(t, n.command("serve")), fmt.Sprintf("[admin] listen = %q: listen tcp %[1]s: bind: "+
+		"address already in use; end what uses it, or choose another address", n.admin))
+	unchanged(t, before, contents(t, n.dir, "/lock"))
+}
+
+func testDataOfANewerVersion(t *testing.T, bin string) {
+	n := newNode(t, bin, "")
+	n.up()
+	n.stop()
+
+	db, err := bolt.Open(filepath.Join(n.dir, "state.db"), 0o600, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = db.Update(func(tx *bolt.Tx) error {
+		return tx.Bucket([]byte("format")).Put([]byte("version"), []byte{0, 0, 1000 >> 8, 1000 & 0xff})
+	})
+	if err := errors.Join(err, db.Close()); err != nil {
+		t.Fatal(err)
+	}
+
+	before := contents(t, n.dir, "/lock")
+	wantError(t, turnedAway(t, n.command("serve")), fmt.Sprintf("open %s/state.db: storage: "+
+		"the data file was written by a newer pogod: format 1000, this one reads up to 1; "+
+		"run the pogod that wrote it, or name another data directory", n.dir))
+	unchanged(t, before, contents(t, n.dir, "/lock"))
+}
+
+func testDataDirIsAFile(t *testing.T, bin string) {
+	dir := t.TempDir()
+	writeFile(t, dir+"/data", []byte("mine"))
+
+	before := contents(t, dir)
+	cmd := exec.Command(bin, "serve", "--data", "data")
+	cmd.Dir = dir
+	wantError(t, turnedAway(t, cmd), "make the data directory: mkdir "+dir+"/data: not a directory; "+
+		"it must be a directory that this user may write to: "+
+		"change its rights, or name another with --data or [node] data_dir")
+	unchanged(t, before, contents(t, dir))
+}
+
+func testDataDirNotWritable(t *testing.T, bin string) {
+	dir, err := os.MkdirTemp("", "pogod") // which another user can enter
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = os.RemoveAll(dir) }) // what is left in the temporary directory harms nobody
+	program := readFile(t, bin)
+	err = errors.Join(os.WriteFile(dir+"/program", program, 0o700), os.Chmod(dir+"/program", 0o755),
+		os.Mkdir(dir+"/data", 0o755), os.Chmod(dir+"/data", 0o555), os.Chmod(dir, 0o555))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	before := contents(t, dir, "/program")
+	for data, want := range map[string]string{
+		"data": "lock the data directory: open " + dir + "/data/lock: permission denied; it must be",
+		"new":  "make the data directory: mkdir " + dir + "/new: permission denied; it must be",
+	} {
+		for _, command := range []string{"serve", "config check"} {
+			cmd := exec.Command(dir+"/program", append(strings.Fields(command), "--data", data)...)
+			cmd.Dir = dir
+			if os.Geteuid() == 0 { // who may write anywhere
+				cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: 65534, Gid: 65534}}
 			}
-			held[name] = string(b)
-		}
-		line(t, turnedAway(t, n.command("serve")), fmt.Sprintf("the data directory is in use: "+
-			"%s belongs to the running pogod with process id %d; end that one first. "+
-			"A second node needs a data directory of its own: --data", n.dir, n.cmd.Process.Pid))
-		for name, was := range held {
-			if b, err := os.ReadFile(filepath.Join(n.dir, name)); err != nil || string(b) != was {
-				t.Errorf("%s: %q, was %q (%v)", name, b, was, err)
+			if command == "config check" {
+				want = "[node] data_dir must be a directory that can be written to, but this user cannot "
 			}
-		}
-		if _, err := n.get(t.Context(), "/readyz"); err != nil {
-			t.Error("the first node:", err)
-		}
-		n.stop()
-	})
-	t.Run("address in use", func(t *testing.T) {
-		t.Parallel()
-		n := newNode(t, bin, "")
-		n.up()
-		n.stop()
-		ln, err := net.Listen("tcp", n.admin)
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer ln.Close()
-		before := contents(t, n.dir, "/lock")
-		line(t, turnedAway(t, n.command("serve")), fmt.Sprintf("[admin] listen = %q: listen tcp %[1]s: bind: "+
-			"address already in use; end what uses it, or choose another address", n.admin))
-		unchanged(t, before, contents(t, n.dir, "/lock"))
-	})
-	t.Run("data of a newer pogod", func(t *testing.T) {
-		t.Parallel()
-		n := newNode(t, bin, "")
-		n.up()
-		n.stop()
-		db, err := bolt.Open(filepath.Join(n.dir, "state.db"), 0o600, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		err = db.Update(func(tx *bolt.Tx) error {
-			return tx.Bucket([]byte("format")).Put([]byte("version"), []byte{0, 0, 1000 >> 8, 1000 & 0xff})
-		})
-		if err := errors.Join(err, db.Close()); err != nil {
-			t.Fatal(err)
-		}
-		before := contents(t, n.dir, "/lock")
-		line(t, turnedAway(t, n.command("serve")), fmt.Sprintf("open %s/state.db: storage: "+
-			"the data file was written by a newer pogod: format 1000, this one reads up to 1; "+
-			"run the pogod that wrote it, or name another data directory", n.dir))
-		unchanged(t, before, contents(t, n.dir, "/lock"))
-	})
-	t.Run("data directory is a file", func(t *testing.T) {
-		t.Parallel()
-		dir := t.TempDir()
-		if err := os.WriteFile(dir+"/data", []byte("mine"), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		before := contents(t, dir)
-		cmd := exec.Command(bin, "serve", "--data", "data")
-		cmd.Dir = dir
-		line(t, turnedAway(t, cmd), "make the data directory: mkdir "+dir+"/data: not a directory; "+
-			"it must be a directory that this user may write to: "+
-			"change its rights, or name another with --data or [node] data_dir")
-		unchanged(t, before, contents(t, dir))
-	})
-	t.Run("not writable", func(t *testing.T) {
-		t.Parallel()
-		dir, err := os.MkdirTemp("", "pogod") // which another user can enter
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { _ = os.RemoveAll(dir) }) // what is left in the temporary directory harms nobody
-		program, err := os.ReadFile(bin)
-		if err != nil {
-			t.Fatal(err)
-		}
-		err = errors.Join(os.WriteFile(dir+"/program", program, 0o700), os.Chmod(dir+"/program", 0o755),
-			os.Mkdir(dir+"/data", 0o755), os.Chmod(dir+"/data", 0o555), os.Chmod(dir, 0o555))
-		if err != nil {
-			t.Fatal(err)
-		}
-		before := contents(t, dir, "/program")
-		for data, want := range map[string]string{
-			"data": "lock the data directory: open " + dir + "/data/lock: permission denied; it must be",
-			"new":  "make the data directory: mkdir " + dir + "/new: permission denied; it must be",
-		} {
-			for _, command := range []string{"serve", "config check"} {
-				cmd := exec.Command(dir+"/program", append(strings.Fields(command), "--data", data)...)
-				cmd.Dir = dir
-				if os.Geteuid() == 0 { // who may write anywhere
-					cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: 65534, Gid: 65534}}
-				}
-				if command == "config check" {
-					want = "[node] data_dir must be a directory that can be written to, but this user cannot "
-				}
-				if got := turnedAway(t, cmd); !strings.HasPrefix(got, "pogod: "+want) {
-					t.Errorf("%s --data %s says\n%swant\n%s", command, data, got, want)
-				}
+			if got := turnedAway(t, cmd); !strings.HasPrefix(got, "pogod: "+want) {
+				t.Errorf("%s --data %s says\n%swant\n%s", command, data, got, want)
 			}
 		}
-		unchanged(t, before, contents(t, dir, "/program"))
-	})
+	}
+	unchanged(t, before, contents(t, dir, "/program"))
 }
