@@ -3,6 +3,7 @@
 package cluster_test
 
 import (
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -20,7 +21,9 @@ func TestE2EAFailedReloadIsNoted(t *testing.T) {
 		return strings.Contains(string(must(s.get(t.Context(), "/status"))), "the last reload has failed")
 	}
 
-	writeFile(t, filepath.Join(dir, "app", "worker.php"), []byte("<?php new Missing;"))
+	if err := os.WriteFile(filepath.Join(dir, "app", "worker.php"), []byte("<?php new Missing;"), 0o600); err != nil {
+		t.Fatal(err)
+	}
 	if err := s.reload(t); err == nil || !noted() {
 		t.Error("a broken release is not noted:", err)
 	}
