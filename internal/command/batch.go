@@ -78,7 +78,7 @@ func CheckBatch(p []byte) (b Batch, level uint64, err error) {
 	level = founding
 	for rest := b.Commands; len(rest) > 0; {
 		var op Op
-		if op, rest, err = check(rest); err != nil {
+		if op, rest, err = read(rest, nil); err != nil {
 			return b, 0, err
 		}
 		if op < Push {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"time"
 
 	"pogod/internal/tagged"
 )
@@ -101,7 +102,7 @@ type Command struct {
 	Job         JobID
 	Lease       uint64
 	Payload     []byte // aliases the entry when decoded
-	Delay       uint64 // milliseconds until the job is ready; Touch: that it may still run; RetryAll: its least age
+	Delay       uint64 // milliseconds until the job is ready; it also carries RunFor and MinAge
 	Reason      string
 	Cause       Cause
 	Session     uint64
@@ -126,6 +127,16 @@ type Command struct {
 
 	// Moves is how many bytes of a stored job it may write again. It sizes the batch, and is not encoded.
 	Moves int
+}
+
+// RunFor is how long a Touch lets the attempt run from now on; 0: its whole time-out.
+func (c *Command) RunFor() time.Duration { return c.delayUpTo(MaxTime) }
+
+// MinAge is how long ago a job must have failed for a RetryAll to take it.
+func (c *Command) MinAge() time.Duration { return c.delayUpTo(math.MaxInt64) }
+
+func (c *Command) delayUpTo(most time.Duration) time.Duration {
+	return time.Duration(min(c.Delay, uint64(most.Milliseconds()))) * time.Millisecond
 }
 
 // The tags of a command's fields. Append-only.
@@ -208,7 +219,7 @@ func bits(tags ...uint) (m uint64) {
 
 // fields returns the tags of the fields that are set: one bit a tag.
 func (c *Command) fields() (m uint64) {
-	for _, f := range [...]struct {
+	all := [...]struct {
 		tag uint
 		set bool
 	}{
@@ -220,6 +231,7 @@ func (c *Command) fields() (m uint64) {
 		{tagDelay, c.Delay != 0},
 		{tagReason, c.Reason != ""},
 		{tagCause, c.Cause != 0},
+
 		{tagSession, c.Session != 0},
 		{tagNode, c.Node != ""},
 		{tagNumber, c.Number != 0},
@@ -227,6 +239,7 @@ func (c *Command) fields() (m uint64) {
 		{tagCount, c.Count != 0},
 		{tagHash, c.Hash != ""},
 		{tagDefinitions, len(c.Definitions) > 0},
+
 		{tagTooLarge, c.TooLarge != 0},
 		{tagShutdown, c.Shutdown != 0},
 		{tagBackend, c.Backend != 0},
@@ -234,12 +247,15 @@ func (c *Command) fields() (m uint64) {
 		{tagFrom, c.From != 0},
 		{tagTo, c.To != 0},
 		{tagTime, c.Time != 0},
+
 		{tagOptions, len(c.Options) > 0},
 		{tagItems, len(c.Items) > 0},
 		{tagStates, c.States != 0},
 		{tagTag, c.Tag != ""},
 		{tagText, c.Text != ""},
-	} {
+	}
+
+	for _, f := range &all {
 		if f.set {
 			m |= 1 << f.tag
 		}
@@ -320,53 +336,39 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 // Decode reads one command from the front of b into c, whose earlier content is
 // lost, and returns what follows. Byte fields alias b.
 func (c *Command) Decode(b []byte) (rest []byte, err error) {
-	op, fields, rest, err := open(b)
-	if err != nil {
-		return nil, err
-	}
-	*c = Command{Op: op}
-	r := tagged.Read(fields)
-	for tag := range r.Tags() {
-		if err := op.admits(tag, &r); err != nil {
-			return nil, err
-		}
-		c.set(tag, &r)
-	}
-	if r.Err() != nil {
-		return nil, fmt.Errorf("%w: %w", ErrMalformed, r.Err())
-	}
-	return rest, nil
+	*c = Command{}
+	c.Op, rest, err = read(b, c)
+	return rest, err
 }
 
-// check says whether Decode accepts the first command of b, and returns what follows. It
-// allocates nothing for one without options that is accepted.
-func check(b []byte) (op Op, rest []byte, err error) {
-	op, fields, rest, err := open(b)
+// read checks the first command of b, sets its fields in into unless that is nil, and returns what follows. Checking
+// a good command without options allocates nothing.
+func read(b []byte, into *Command) (op Op, rest []byte, err error) {
+	if len(b) == 0 {
+		return 0, nil, ErrMalformed
+	}
+	if op = Op(b[0]); known[op].name == "" {
+		return op, nil, fmt.Errorf("%w: command %d", ErrUnknown, op)
+	}
+	fields, rest, err := cut(b[1:])
 	if err != nil {
 		return op, nil, err
 	}
+
 	r := tagged.Read(fields)
 	for tag := range r.Tags() {
 		if err := op.admits(tag, &r); err != nil {
 			return op, nil, err
 		}
+		if into != nil {
+			into.set(tag, &r)
+		}
 	}
+
 	if r.Err() != nil {
 		return op, nil, fmt.Errorf("%w: %w", ErrMalformed, r.Err())
 	}
 	return op, rest, nil
-}
-
-// open returns the op and the fields of the first command of b, and what follows.
-func open(b []byte) (op Op, fields, rest []byte, err error) {
-	if len(b) == 0 {
-		return 0, nil, nil, ErrMalformed
-	}
-	if op = Op(b[0]); known[op].name == "" {
-		return op, nil, nil, fmt.Errorf("%w: command %d", ErrUnknown, op)
-	}
-	fields, rest, err = cut(b[1:])
-	return op, fields, rest, err
 }
 
 // admits says whether a command may have the field that r is at, with its value.

@@ -1,7 +1,9 @@
 package command
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -13,61 +15,51 @@ func Describe(p []byte) (batch Batch, held string) {
 	if err != nil {
 		return batch, unreadable(len(p))
 	}
-	var all listing
+
+	var items []string
 	if len(e.Batch) > 0 {
 		if batch, err = DecodeBatch(e.Batch); err != nil {
-			all.add(unreadable(len(e.Batch)))
+			items = append(items, unreadable(len(e.Batch)))
 		}
-		all.commands(batch.Commands)
 	}
-	all.commands(e.Commands)
-	return batch, all.String()
+	items = slices.Concat(items, describeEach(batch.Commands), describeEach(e.Commands))
+	return batch, cmp.Or(tally(items), "nothing")
 }
 
 func unreadable(n int) string { return fmt.Sprintf("%d bytes that cannot be read", n) }
 
-// listing is what an entry holds, in the order of the first of each.
-type listing struct {
-	items []string
-	count map[string]int
-}
-
-func (l *listing) add(item string) {
-	if l.count == nil {
-		l.count = map[string]int{}
-	}
-	if l.count[item]++; l.count[item] == 1 {
-		l.items = append(l.items, item)
-	}
-}
-
-// commands adds commands, up to one that cannot be read.
-func (l *listing) commands(b []byte) {
+// describeEach names commands, up to one that cannot be read.
+func describeEach(b []byte) (items []string) {
 	for len(b) > 0 {
 		var c Command
 		rest, err := c.Decode(b)
 		if err != nil {
-			l.add(unreadable(len(b)))
-			return
+			return append(items, unreadable(len(b)))
 		}
+
 		item := known[c.Op].name
 		if c.Queue != "" {
 			item += " " + c.Queue
 		}
-		l.add(item)
-		b = rest
+		items, b = append(items, item), rest
 	}
+	return items
 }
 
-func (l *listing) String() string {
-	if len(l.items) == 0 {
-		return "nothing"
-	}
-	all := make([]string, len(l.items))
-	for i, item := range l.items {
-		if all[i] = item; l.count[item] > 1 {
-			all[i] = fmt.Sprintf("%s (%d)", item, l.count[item])
+// tally lists each item once, where it comes first, and says how often it comes.
+func tally(items []string) string {
+	var distinct []string
+	count := map[string]int{}
+	for _, item := range items {
+		if count[item]++; count[item] == 1 {
+			distinct = append(distinct, item)
 		}
 	}
-	return strings.Join(all, ", ")
+
+	for i, item := range distinct {
+		if count[item] > 1 {
+			distinct[i] = fmt.Sprintf("%s (%d)", item, count[item])
+		}
+	}
+	return strings.Join(distinct, ", ")
 }

@@ -23,10 +23,7 @@ func (id JobID) Append(b []byte) []byte {
 
 // ParseJobID reads what String returned; ok is false for anything else.
 func ParseJobID(s string) (id JobID, ok bool) {
-	ms, seq, found := strings.Cut(s, "-")
-	if !found {
-		return id, false
-	}
+	ms, seq, _ := strings.Cut(s, "-")
 	m, err1 := strconv.ParseUint(ms, 10, 63)
 	n, err2 := strconv.ParseUint(seq, 10, 64)
 	id = JobID{int64(m), n}

@@ -28,11 +28,22 @@ type Result struct {
 	Running   bool   // Delete: the job runs, and was asked to stop
 	Job       JobID  // Push, RetryFailed: the new job; PushMany: the first, and the others have the next numbers
 	Session   uint64 // OpenSession: the session's id
-	Count     uint64 // the jobs that the command concerned; with Full: max_idempotency_keys, if that is why
+	Count     uint64 // the jobs that the command concerned
 	More      bool   // PurgeFailed, Clear, RetryAll: there was more than one entry may move, call again
-	Next      uint64 // Clear, RetryAll: From of that call; Tick: failed jobs that their queues kept no longer
-	To        uint64 // RetryAll: To of that call; Tick: queues that nobody needed
+	Next      uint64 // Clear, RetryAll: From of that call; DeleteMany: how many of its ids it has looked at
+	To        uint64 // RetryAll: To of that call
 }
+
+// Three rare answers have no field of their own, and travel in one that their command does not use.
+
+// KeyLimit is, for a push that was answered Full, the queue's max_idempotency_keys if that is why; else 0.
+func (r Result) KeyLimit() uint64 { return r.Count }
+
+// TrimmedJobs is how many failed jobs a Tick has deleted, because their queues keep them no longer.
+func (r Result) TrimmedJobs() uint64 { return r.Next }
+
+// RemovedQueues is how many idle queues a Tick has removed.
+func (r Result) RemovedQueues() uint64 { return r.To }
 
 // AppendResult appends the encoded result, behind its length, to b.
 func AppendResult(b []byte, r Result) []byte {
