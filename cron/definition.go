@@ -87,62 +87,33 @@ func (d *Definition) payload(slot int64) []byte {
 	return []byte(strings.ReplaceAll(d.Payload, Slot, time.UnixMilli(slot).UTC().Format(time.RFC3339)))
 }
 
+// fields has the tags of a definition. Append-only.
+func (d *Definition) fields() tagged.Fields {
+	return tagged.Fields{
+		1:  &d.Cron,
+		2:  &d.Every,
+		3:  &d.At,
+		4:  &d.Timezone,
+		5:  &d.Queue,
+		6:  &d.Payload,
+		7:  (*uint8)(&d.CatchUp),
+		8:  &d.Window,
+		9:  &d.Name,
+		10: &d.Exclude,
+		11: &d.Jitter,
+		12: (*uint8)(&d.Overlap),
+		13: &d.Options,
+	}
+}
+
 // Encode returns the bytes that travel with the definitions of the queues; equal definitions
 // give equal bytes.
-func (d *Definition) Encode() string {
-	b := tagged.Bytes(make([]byte, 0, 128), 1, d.Cron)
-	b = tagged.Uint(b, 2, uint64(d.Every.Milliseconds()))
-	b = tagged.Bytes(b, 3, d.At)
-	b = tagged.Bytes(b, 4, d.Timezone)
-	b = tagged.Bytes(b, 5, d.Queue)
-	b = tagged.Bytes(b, 6, d.Payload)
-	b = tagged.Uint(b, 7, uint64(d.CatchUp))
-	b = tagged.Uint(b, 8, uint64(d.Window.Milliseconds()))
-	b = tagged.Bytes(b, 9, d.Name)
-	b = tagged.Bytes(b, 10, d.Exclude)
-	b = tagged.Uint(b, 11, uint64(d.Jitter.Milliseconds()))
-	b = tagged.Uint(b, 12, uint64(d.Overlap))
-	return string(tagged.Bytes(b, 13, d.Options))
-}
+func (d *Definition) Encode() string { return string(d.fields().Append(make([]byte, 0, 128))) }
 
 // Decode reads what Encode returned.
 func Decode(encoded string) (d Definition, err error) {
-	r := tagged.Read([]byte(encoded))
-	for tag := range r.Tags() {
-		switch tag {
-		case 1:
-			d.Cron = string(r.Bytes())
-		case 2:
-			d.Every = time.Duration(r.Uint()) * time.Millisecond
-		case 3:
-			d.At = string(r.Bytes())
-		case 4:
-			d.Timezone = string(r.Bytes())
-		case 5:
-			d.Queue = string(r.Bytes())
-		case 6:
-			d.Payload = string(r.Bytes())
-		case 7:
-			d.CatchUp = CatchUp(r.Uint())
-		case 8:
-			d.Window = time.Duration(r.Uint()) * time.Millisecond
-		case 9:
-			d.Name = string(r.Bytes())
-		case 10:
-			d.Exclude = string(r.Bytes())
-		case 11:
-			d.Jitter = time.Duration(r.Uint()) * time.Millisecond
-		case 12:
-			d.Overlap = Overlap(r.Uint())
-		case 13:
-			d.Options = string(r.Bytes())
-		default:
-			r.Unknown(tag)
-		}
-	}
-
-	if r.Err() != nil {
-		return d, fmt.Errorf("a schedule's definition: %w", r.Err())
+	if err := d.fields().Decode([]byte(encoded)); err != nil {
+		return d, fmt.Errorf("a schedule's definition: %w", err)
 	}
 	return d, nil
 }

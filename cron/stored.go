@@ -58,16 +58,13 @@ func (s *State) Flush(tx *storage.Tx) error {
 	return nil
 }
 
-// The tags of a stored schedule. Append-only.
-const (
-	storedDefinition = 1
-	storedRefused    = 2
-	storedReason     = 3 // of the last miss
-	storedFlags      = 4
-	storedRuns       = 5 // the last that ended, then those that are kept
-	storedTaken      = 6
-	storedNumbers    = 8 // and up, see numbers
-)
+// packed has the parts of a schedule that are stored in another form than they have in memory.
+type packed struct {
+	definition string
+	flags      uint64
+	runs       []byte // rows: the last that ended, then those that are kept
+	taken      []byte // rows
+}
 
 const (
 	flagAhead  = 1
@@ -75,94 +72,53 @@ const (
 	flagInRow  = 4
 )
 
-// numbers lists the stored numbers in the order of their tags. Append-only.
-func (x *schedule) numbers() []*int64 {
-	return []*int64{
-		&x.slot, &x.retryAt, &x.last.slot, &x.last.at, &x.last.job.Millis, &x.lastMissed.slot, &x.failingSince,
+// fields has the tags of a stored schedule. Append-only: times from 8 on, other numbers from 32 on.
+func (x *schedule) fields(p *packed) tagged.Fields {
+	return tagged.Fields{
+		1: &p.definition, 2: &x.refused, 3: &x.lastMissed.reason, 4: &p.flags, 5: &p.runs, 6: &p.taken,
+
+		8: &x.slot, 9: &x.retryAt, 10: &x.last.slot, 11: &x.last.at, 12: &x.last.job.Millis,
+		13: &x.lastMissed.slot, 14: &x.failingSince,
+
+		32: &x.number, 33: &x.fired, 34: &x.missed, 35: &x.last.job.Seq, 36: &x.skipped, 37: &x.failed,
 	}
 }
-
-// counts are those that are no times, behind them.
-func (x *schedule) counts() []*uint64 {
-	return []*uint64{&x.number, &x.fired, &x.missed, &x.last.job.Seq, &x.skipped, &x.failed}
-}
-
-const storedCounts = 32
 
 func (x *schedule) encode() []byte {
-	flags := uint64(0)
+	p := packed{definition: x.def.Encode()}
 	if x.ahead {
-		flags |= flagAhead
+		p.flags |= flagAhead
 	}
 	if x.paused {
-		flags |= flagPaused
+		p.flags |= flagPaused
 	}
 	if x.inRow {
-		flags |= flagInRow
+		p.flags |= flagInRow
 	}
 
-	runs := x.lastEnded.append(make([]byte, 0, 32*keptRuns))
+	p.runs = x.lastEnded.append(make([]byte, 0, 32*keptRuns))
 	for _, r := range x.runs {
-		runs = r.append(runs)
+		p.runs = r.append(p.runs)
 	}
-	var taken []byte
 	for _, s := range x.taken {
-		taken = appendRow(taken, s.from, s.to)
+		p.taken = appendRow(p.taken, s.from, s.to)
 	}
-
-	b := tagged.Bytes(make([]byte, 0, 256+len(runs)+len(x.def.Payload)), storedDefinition, x.def.Encode())
-	b = tagged.Bytes(b, storedRefused, x.refused)
-	b = tagged.Bytes(b, storedReason, x.lastMissed.reason)
-	b = tagged.Uint(b, storedFlags, flags)
-	b = tagged.Bytes(b, storedRuns, runs)
-	b = tagged.Bytes(b, storedTaken, taken)
-	for i, n := range x.numbers() {
-		b = tagged.Uint(b, uint64(storedNumbers+i), uint64(*n))
-	}
-	for i, n := range x.counts() {
-		b = tagged.Uint(b, uint64(storedCounts+i), *n)
-	}
-	return b
+	return x.fields(&p).Append(make([]byte, 0, 256+len(p.runs)+len(x.def.Payload)))
 }
 
-func decodeSchedule(p []byte) (*schedule, error) {
-	x := &schedule{}
-	numbers, counts := x.numbers(), x.counts()
+func decodeSchedule(stored []byte) (_ *schedule, err error) {
+	x, p := &schedule{}, &packed{}
+	if err := x.fields(p).Decode(stored); err != nil {
+		return nil, fmt.Errorf("a stored schedule: %w", err)
+	}
+	if x.def, err = Decode(p.definition); err != nil {
+		return nil, err
+	}
+	x.ahead, x.paused, x.inRow = p.flags&flagAhead != 0, p.flags&flagPaused != 0, p.flags&flagInRow != 0
+
 	var runs []Run
-	whole := true
-
-	r := tagged.Read(p)
-	for tag := range r.Tags() {
-		switch {
-		case tag == storedDefinition:
-			def, err := Decode(string(r.Bytes()))
-			if err != nil {
-				return nil, err
-			}
-			x.def = def
-		case tag == storedRefused:
-			x.refused = string(r.Bytes())
-		case tag == storedReason:
-			x.lastMissed.reason = string(r.Bytes())
-		case tag == storedFlags:
-			x.ahead, x.paused = r.Uint()&flagAhead != 0, r.Uint()&flagPaused != 0
-			x.inRow = r.Uint()&flagInRow != 0
-		case tag == storedRuns:
-			whole = whole && eachRow(r.Bytes(), 6, func(n []int64) { runs = append(runs, runOf(n)) })
-		case tag == storedTaken:
-			whole = whole && eachRow(r.Bytes(), 2, func(n []int64) { x.taken = append(x.taken, span{n[0], n[1]}) })
-		case tag >= storedNumbers && tag < storedNumbers+uint64(len(numbers)):
-			*numbers[tag-storedNumbers] = int64(r.Uint())
-		case tag >= storedCounts && tag < storedCounts+uint64(len(counts)):
-			*counts[tag-storedCounts] = r.Uint()
-		default:
-			r.Unknown(tag)
-		}
-	}
-
-	if r.Err() != nil {
-		return nil, fmt.Errorf("a stored schedule: %w", r.Err())
-	}
+	whole := eachRow(p.runs, 6, func(n []int64) { runs = append(runs, runOf(n)) }) &&
+		eachRow(p.taken, 2, func(n []int64) { x.taken = append(x.taken, span{n[0], n[1]}) })
 	if !whole || len(runs) == 0 {
 		return nil, fmt.Errorf("the runs and slots of a stored schedule: %w", command.ErrMalformed)
 	}

@@ -158,9 +158,7 @@ func (s *State) define(c *command.Command) (command.Result, error) {
 
 // count adds the calls that a node has refused before they reached the log.
 func (q *queueState) count(c *command.Command) command.Result {
-	q.counters.DroppedPayloadTooLarge += c.TooLarge
-	q.counters.DroppedShutdown += c.Shutdown
-	q.counters.BackendErrors += c.Backend
+	q.counters.addRefusals(refusals{c.TooLarge, c.Shutdown, c.Backend})
 	q.dirty = true
 	return command.Result{Code: command.Accepted}
 }

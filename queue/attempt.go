@@ -98,7 +98,7 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 		return failure(command.Failure)
 	}
 	if c.Op == command.Touch {
-		return s.touch(env, j, c.Delay)
+		return s.touch(env, j, c.RunFor())
 	}
 	if c.Cause != command.Unstarted { // which printed nothing: the last attempt is another
 		j.Output = c.Output
@@ -123,11 +123,10 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 
 // touch gives an attempt more time, and never less. Its refusal is how a handler that nobody can
 // interrupt learns that it is to stop.
-func (s *State) touch(env *Env, j *Job, millis uint64) (command.Result, error) {
+func (s *State) touch(env *Env, j *Job, run time.Duration) (command.Result, error) {
 	if j.Stopping {
 		return failure(command.Failure)
 	}
-	run := time.Duration(min(millis, uint64(command.MaxTime.Milliseconds()))) * time.Millisecond
 	if later := j.deadline(env.Now, run); later > j.Deadline {
 		j.Deadline = later
 		s.rewrite(j)

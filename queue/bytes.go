@@ -3,19 +3,10 @@ package queue
 import (
 	"maps"
 	"slices"
-	"strconv"
 	"unicode/utf8"
 )
 
-func appendUint(b []byte, v uint64) []byte { return strconv.AppendUint(b, v, 10) }
-
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
-
-// parseUint reads a number in the form that appendUint writes, and in no other.
-func parseUint(s string) (uint64, bool) {
-	v, err := strconv.ParseUint(s, 10, 64)
-	return v, err == nil && strconv.FormatUint(v, 10) == s
-}
 
 // firstBytes returns at most n bytes of s and cuts no rune.
 func firstBytes[T string | []byte](s T, n int) T {

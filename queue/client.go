@@ -6,8 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"pogod/internal/command"
@@ -71,11 +73,11 @@ type Client struct {
 
 	proposer Proposer
 	reader   Reader
+	draining atomic.Bool
 
-	mu       sync.Mutex                  // guards the rest; held for map operations only
-	attempts map[uint64]*running         // by lease: attempts that run on this node
-	refused  map[string]*command.Command // by queue: the next Count command, see Report
-	draining bool
+	mu       sync.Mutex          // guards the rest; held for map operations only
+	attempts map[uint64]*running // by lease: attempts that run on this node
+	refused  map[string]refusals // by queue, until Report
 }
 
 // running is an attempt on this node.
@@ -91,7 +93,7 @@ type running struct {
 
 // NewClient returns a client over p and r.
 func NewClient(p Proposer, r Reader) *Client {
-	return &Client{proposer: p, reader: r, attempts: map[uint64]*running{}, refused: map[string]*command.Command{}}
+	return &Client{proposer: p, reader: r, attempts: map[uint64]*running{}, refused: map[string]refusals{}}
 }
 
 // Ack settles a delivery: its job is done. Errors: ErrUnknownQueue,
@@ -164,7 +166,7 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 
 	switch {
 	case err != nil:
-		c.refuse(cmd.Queue, func(n *command.Command) { n.Backend++ })
+		c.refuse(cmd.Queue, refusals{backend: 1})
 		return err
 	case r.Code == command.UnknownQueue:
 		return ErrUnknownQueue
@@ -277,20 +279,6 @@ func (c *Client) onFailed(ctx context.Context, op command.Op, queue, id string) 
 	return c.operate(ctx, &command.Command{Op: op, Queue: queue, Job: job, Moves: moves})
 }
 
-// PurgeFailed deletes all failed jobs of a queue and returns how many. It takes
-// command.MaxRecords at a time; jobs that fail meanwhile may go too.
-func (c *Client) PurgeFailed(ctx context.Context, queue string) (n uint64, err error) {
-	for {
-		r, err := c.operate(ctx, &command.Command{Op: command.PurgeFailed, Queue: queue})
-		if err != nil {
-			return n, err
-		}
-		if n += r.Count; !r.More {
-			return n, nil
-		}
-	}
-}
-
 // readTimeout bounds how long a read waits for this node to apply its own writes.
 const readTimeout = 5 * time.Second
 
@@ -325,11 +313,7 @@ func (c *Client) Seen(name string) (all []Stats, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for i := range all {
-		if n := c.refused[all[i].Name]; n != nil {
-			all[i].Counters.DroppedPayloadTooLarge += n.TooLarge
-			all[i].Counters.DroppedShutdown += n.Shutdown
-			all[i].Counters.BackendErrors += n.Backend
-		}
+		all[i].Counters.addRefusals(c.refused[all[i].Name])
 	}
 	return all, err
 }
@@ -355,36 +339,29 @@ func (c *Client) seeAll() (all []Stats, err error) {
 }
 
 // Drain makes pushes fail with ErrShuttingDown from now on.
-func (c *Client) Drain() {
-	c.mu.Lock()
-	c.draining = true
-	c.mu.Unlock()
-}
-
-func (c *Client) isDraining() bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.draining
-}
+func (c *Client) Drain() { c.draining.Store(true) }
 
 // maxRefused bounds how many queues' refusals are kept until Report.
 const maxRefused = 10_000
 
-func (c *Client) refuse(queue string, add func(*command.Command)) {
+// refusals counts calls that a node refused before they reached the log.
+type refusals struct{ tooLarge, shutdown, backend uint64 }
+
+func (c *Counters) addRefusals(n refusals) {
+	c.DroppedPayloadTooLarge += n.tooLarge
+	c.DroppedShutdown += n.shutdown
+	c.BackendErrors += n.backend
+}
+
+func (c *Client) refuse(queue string, more refusals) {
 	if !ValidName(queue) {
 		return
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	n := c.refused[queue]
-	if n == nil {
-		if len(c.refused) >= maxRefused {
-			return
-		}
-		n = &command.Command{Op: command.Count, Queue: queue}
-		c.refused[queue] = n
+	if n, known := c.refused[queue]; known || len(c.refused) < maxRefused {
+		c.refused[queue] = refusals{n.tooLarge + more.tooLarge, n.shutdown + more.shutdown, n.backend + more.backend}
 	}
-	add(n)
 }
 
 // Report replicates the counters of calls that were refused before they reached the log, if there were any. Call it
@@ -392,38 +369,33 @@ func (c *Client) refuse(queue string, add func(*command.Command)) {
 func (c *Client) Report(ctx context.Context) error {
 	c.mu.Lock()
 	refused := c.refused
-	c.refused = map[string]*command.Command{}
+	c.refused = map[string]refusals{}
 	c.mu.Unlock()
 
 	var failed error
 	for _, queue := range sortedKeys(refused) {
 		n := refused[queue]
 		if failed == nil {
-			_, failed = c.proposer.Propose(ctx, n)
+			_, failed = c.proposer.Propose(ctx, &command.Command{
+				Op: command.Count, Queue: queue, TooLarge: n.tooLarge, Shutdown: n.shutdown, Backend: n.backend,
+			})
 			if failed == nil || errors.Is(failed, command.ErrOutcomeUnknown) {
 				continue // it is or may be counted, and must not be counted twice
 			}
 		}
-		c.refuse(queue, func(m *command.Command) {
-			m.TooLarge += n.TooLarge
-			m.Shutdown += n.Shutdown
-			m.Backend += n.Backend
-		})
+		c.refuse(queue, n)
 	}
 	return failed
 }
 
 // ParseDeliveryID reads "<job id>:<lease>"; ok is false for anything else.
 func ParseDeliveryID(s string) (id command.JobID, lease uint64, ok bool) {
-	job, l, found := strings.Cut(s, ":")
-	if !found {
-		return id, 0, false
-	}
+	job, digits, _ := strings.Cut(s, ":")
 	if id, ok = command.ParseJobID(job); !ok {
 		return id, 0, false
 	}
-	lease, ok = parseUint(l)
-	return id, lease, ok
+	lease, err := strconv.ParseUint(digits, 10, 64)
+	return id, lease, err == nil && strconv.FormatUint(lease, 10) == digits // in no other spelling
 }
 
 // CutReason returns at most MaxReason bytes of reason, as valid UTF-8.

@@ -80,7 +80,7 @@ func (c *Client) PushMany(ctx context.Context, queue string, payloads [][]byte, 
 		size += len(p)
 	}
 	if len(payloads) > command.MaxRecords || size > command.MaxPayload || len(payloads)*len(o.Tags) > maxTagged {
-		c.refuse(queue, func(n *command.Command) { n.TooLarge++ })
+		c.refuse(queue, refusals{tooLarge: 1})
 		return Pushed{}, ErrTooMany
 	}
 
@@ -93,15 +93,15 @@ func (c *Client) PushMany(ctx context.Context, queue string, payloads [][]byte, 
 
 // checkPush makes the checks that need no log. blamed is the payload that fails one, or -1.
 func (c *Client) checkPush(queue string, payloads ...[]byte) (blamed int, err error) {
-	if c.isDraining() {
-		c.refuse(queue, func(n *command.Command) { n.Shutdown++ })
+	if c.draining.Load() {
+		c.refuse(queue, refusals{shutdown: 1})
 		return -1, ErrShuttingDown
 	}
 
 	limit, declared := c.reader.Queues().Declared(queue)
 	for i, p := range payloads {
 		if uint64(len(p)) > limit && limit > 0 || len(p) > command.MaxPayload || !deliverable(p) {
-			c.refuse(queue, func(n *command.Command) { n.TooLarge++ })
+			c.refuse(queue, refusals{tooLarge: 1})
 			return i, ErrPayloadTooLarge
 		}
 		if !utf8.Valid(p) {
@@ -121,15 +121,15 @@ func (c *Client) push(ctx context.Context, cmd *command.Command, o *PushOptions)
 	cmd.Delay, cmd.Options = uint64(o.Delay.Milliseconds()), o.Encode()
 	r, err := c.proposer.Propose(ctx, cmd)
 	if err != nil {
-		c.refuse(cmd.Queue, func(n *command.Command) { n.Backend++ })
+		c.refuse(cmd.Queue, refusals{backend: 1})
 		return Pushed{}, err
 	}
 
 	switch {
 	case r.Code == command.Accepted:
 		return Pushed{r.Job, max(int(r.Count), 1), r.Duplicate}, nil
-	case r.Code == command.Full && r.Count > 0:
-		return Pushed{}, fmt.Errorf("%w of idempotency keys: its max_idempotency_keys is %d", ErrFull, r.Count)
+	case r.Code == command.Full && r.KeyLimit() > 0:
+		return Pushed{}, fmt.Errorf("%w of idempotency keys: its max_idempotency_keys is %d", ErrFull, r.KeyLimit())
 	case r.Code == command.Full:
 		return Pushed{}, ErrFull
 	case r.Code == command.TooLarge:

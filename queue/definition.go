@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"strings"
 	"time"
 	"unicode"
 	"unicode/utf8"
@@ -45,72 +46,37 @@ const MaxQueueName = 128
 // ValidName reports whether name may name a queue: 1 to MaxQueueName bytes of UTF-8
 // without spaces, slashes and control characters.
 func ValidName(name string) bool {
-	if name == "" || len(name) > MaxQueueName || !utf8.ValidString(name) {
-		return false
-	}
-	for _, r := range name {
-		if r == '/' || unicode.IsSpace(r) || unicode.IsControl(r) {
-			return false
-		}
-	}
-	return true
+	unfit := func(r rune) bool { return r == '/' || unicode.IsSpace(r) || unicode.IsControl(r) }
+	return name != "" && len(name) <= MaxQueueName && utf8.ValidString(name) && !strings.ContainsFunc(name, unfit)
 }
 
 // graceAfterTimeout is how long after an attempt's time-out the cluster frees the
 // job, whatever its node does.
 const graceAfterTimeout = 5 * time.Second
 
-func (d *Definition) encode() []byte {
-	var b []byte
-	b = tagged.Uint(b, 1, d.MaxMessages)
-	b = tagged.Uint(b, 2, d.MaxBytes)
-	b = tagged.Uint(b, 3, d.MaxPayloadBytes)
-	b = tagged.Uint(b, 4, d.MaxAttempts)
-	b = tagged.Uint(b, 5, uint64(d.VisibilityTimeout.Milliseconds()))
-	b = tagged.Durations(b, 6, d.Backoff)
-	b = tagged.Uint(b, 7, d.MaxCrashes)
-	b = tagged.Uint(b, 8, d.MaxFailed)
-	b = tagged.Uint(b, 9, uint64(d.RetainFailed.Milliseconds()))
-	b = tagged.Uint(b, 10, d.MaxCompleted)
-	b = tagged.Uint(b, 11, d.MaxIdempotencyKeys)
-	return tagged.Bytes(b, 12, d.FailedTo)
+// fields has the tags of a definition. Append-only.
+func (d *Definition) fields() tagged.Fields {
+	return tagged.Fields{
+		1:  &d.MaxMessages,
+		2:  &d.MaxBytes,
+		3:  &d.MaxPayloadBytes,
+		4:  &d.MaxAttempts,
+		5:  &d.VisibilityTimeout,
+		6:  &d.Backoff,
+		7:  &d.MaxCrashes,
+		8:  &d.MaxFailed,
+		9:  &d.RetainFailed,
+		10: &d.MaxCompleted,
+		11: &d.MaxIdempotencyKeys,
+		12: &d.FailedTo,
+	}
 }
 
-func decodeDefinition(p []byte) (d Definition, err error) {
-	r := tagged.Read(p)
-	for tag := range r.Tags() {
-		switch tag {
-		case 1:
-			d.MaxMessages = r.Uint()
-		case 2:
-			d.MaxBytes = r.Uint()
-		case 3:
-			d.MaxPayloadBytes = r.Uint()
-		case 4:
-			d.MaxAttempts = r.Uint()
-		case 5:
-			d.VisibilityTimeout = time.Duration(r.Uint()) * time.Millisecond
-		case 6:
-			d.Backoff = r.Durations()
-		case 7:
-			d.MaxCrashes = r.Uint()
-		case 8:
-			d.MaxFailed = r.Uint()
-		case 9:
-			d.RetainFailed = time.Duration(r.Uint()) * time.Millisecond
-		case 10:
-			d.MaxCompleted = r.Uint()
-		case 11:
-			d.MaxIdempotencyKeys = r.Uint()
-		case 12:
-			d.FailedTo = string(r.Bytes())
-		default:
-			r.Unknown(tag)
-		}
-	}
+func (d *Definition) encode() []byte { return d.fields().Append(make([]byte, 0, 64)) }
 
-	if r.Err() != nil {
-		return d, fmt.Errorf("a queue's definition: %w", r.Err())
+func decodeDefinition(p []byte) (d Definition, err error) {
+	if err := d.fields().Decode(p); err != nil {
+		return d, fmt.Errorf("a queue's definition: %w", err)
 	}
 	return d, nil
 }
@@ -128,32 +94,23 @@ func (d *Definitions) Encode() (b []byte, hash string) {
 
 // DecodeDefinitions reads what Encode returned.
 func DecodeDefinitions(p []byte) (d Definitions, err error) {
-	d.Queues = map[string]Definition{}
-	r := tagged.Read(p)
-	for tag := range r.Tags() {
-		switch tag {
-		case 1:
-			if d.Default, err = decodeDefinition(r.Bytes()); err != nil {
-				return d, err
-			}
-		case 2:
-			d.AutoCreate = r.Uint() == 1
-		case 3:
-			if d.Queues, err = decodeNamed(r.Bytes(), decodeDefinition); err != nil {
-				return d, fmt.Errorf("the list of queues: %w", err)
-			}
-		case 4:
-			asText := func(p []byte) (string, error) { return string(p), nil }
-			if d.Schedules, err = decodeNamed(r.Bytes(), asText); err != nil {
-				return d, fmt.Errorf("the list of schedules: %w", err)
-			}
-		default:
-			r.Unknown(tag)
-		}
+	var defaults, queues, schedules []byte
+	fields := tagged.Fields{1: &defaults, 2: &d.AutoCreate, 3: &queues, 4: &schedules}
+	if err := fields.Decode(p); err != nil {
+		return d, fmt.Errorf("definitions of queues: %w", err)
 	}
 
-	if r.Err() != nil {
-		return d, fmt.Errorf("definitions of queues: %w", r.Err())
+	if d.Default, err = decodeDefinition(defaults); err != nil {
+		return d, err
+	}
+	if d.Queues, err = decodeNamed(queues, decodeDefinition); err != nil {
+		return d, fmt.Errorf("the list of queues: %w", err)
+	}
+	if schedules != nil {
+		asText := func(p []byte) (string, error) { return string(p), nil }
+		if d.Schedules, err = decodeNamed(schedules, asText); err != nil {
+			return d, fmt.Errorf("the list of schedules: %w", err)
+		}
 	}
 	return d, nil
 }
@@ -185,19 +142,8 @@ func decodeNamed[V any](list []byte, decode func([]byte) (V, error)) (map[string
 	all := map[string]V{}
 	return all, tagged.Each(list, func(item []byte) (err error) {
 		var name, value []byte
-		r := tagged.Read(item)
-		for tag := range r.Tags() {
-			switch tag {
-			case 1:
-				name = r.Bytes()
-			case 2:
-				value = r.Bytes()
-			default:
-				r.Unknown(tag)
-			}
-		}
-
+		malformed := tagged.Fields{1: &name, 2: &value}.Decode(item)
 		all[string(name)], err = decode(value)
-		return cmp.Or(err, r.Err())
+		return cmp.Or(err, malformed)
 	})
 }

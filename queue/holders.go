@@ -5,7 +5,6 @@ package queue
 // number.
 type holder struct {
 	first, last *Job
-	jobs        int
 }
 
 func (s *State) holder(session uint64) *holder {
@@ -26,7 +25,6 @@ func (h *holder) add(j *Job) {
 		h.last.after = j
 	}
 	h.last = j
-	h.jobs++
 }
 
 // drop forgets a job that is not reserved any more.
@@ -42,7 +40,6 @@ func (h *holder) drop(j *Job) {
 		j.after.before = j.before
 	}
 	j.holder, j.before, j.after = nil, nil, nil
-	h.jobs--
 }
 
 // Reserved appends the deliveries of a session to buf, oldest lease first.

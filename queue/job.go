@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"sync"
 	"time"
 
@@ -319,11 +320,9 @@ type Delivery struct {
 }
 
 // ID returns the delivery's id, "<job id>:<lease>".
-func (d *Delivery) ID() string { return string(appendDeliveryID(nil, d.Job, d.Lease)) }
-
-func appendDeliveryID(b []byte, id command.JobID, lease uint64) []byte {
-	b = append(id.Append(b), ':')
-	return appendUint(b, lease)
+func (d *Delivery) ID() string {
+	b := append(d.Job.Append(nil), ':')
+	return string(strconv.AppendUint(b, d.Lease, 10))
 }
 
 // Keys of the buckets. Numbers are big-endian so that they sort.

@@ -83,15 +83,16 @@ func changed[T comparable](now, before, after T) T {
 // New returns the before for a Change that only adds the queues and schedules which d lacks. It is for a node whose
 // file is read for the first time.
 func (d Definitions) New(after Definitions) (before Definitions) {
-	before = Definitions{Default: after.Default, AutoCreate: after.AutoCreate, Queues: map[string]Definition{}}
-	for name, is := range after.Queues {
-		if _, there := d.Queues[name]; there {
-			before.Queues[name] = is
-		}
-	}
-	before.Schedules = maps.Clone(after.Schedules)
-	maps.DeleteFunc(before.Schedules, func(name, _ string) bool { _, there := d.Schedules[name]; return !there })
+	before = after
+	before.Queues, before.Schedules = alsoIn(after.Queues, d.Queues), alsoIn(after.Schedules, d.Schedules)
 	return before
+}
+
+// alsoIn returns the entries of all whose names other has too.
+func alsoIn[V any](all, other map[string]V) map[string]V {
+	both := maps.Clone(all)
+	maps.DeleteFunc(both, func(name string, _ V) bool { _, there := other[name]; return !there })
+	return both
 }
 
 // Equal reports whether both say the same.

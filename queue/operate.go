@@ -22,16 +22,13 @@ var (
 // Pause has nothing more reserved from the queue, on any node, until Resume. Attempts that
 // run go on, pushes are accepted. It fails with ErrUnknownQueue, or an error of Proposer.
 func (c *Client) Pause(ctx context.Context, queue string) error {
-	return c.onQueue(ctx, command.Pause, queue)
+	_, err := c.operate(ctx, &command.Command{Op: command.Pause, Queue: queue})
+	return err
 }
 
 // Resume ends a Pause. Errors as with Pause.
 func (c *Client) Resume(ctx context.Context, queue string) error {
-	return c.onQueue(ctx, command.Resume, queue)
-}
-
-func (c *Client) onQueue(ctx context.Context, op command.Op, queue string) error {
-	_, err := c.operate(ctx, &command.Command{Op: op, Queue: queue})
+	_, err := c.operate(ctx, &command.Command{Op: command.Resume, Queue: queue})
 	return err
 }
 
@@ -57,6 +54,15 @@ func (c *Client) Remove(ctx context.Context, queue string) error {
 		return ErrDeclared
 	}
 	return nil
+}
+
+// There are two ways to delete many jobs. Clear and PurgeFailed take all jobs of their states: the state machine walks
+// them in order, and no id goes through the log. DeleteThose takes a selection: this node searches, and sends the ids.
+
+// PurgeFailed deletes all failed jobs of a queue and returns how many. It takes
+// command.MaxRecords at a time; jobs that fail meanwhile may go too.
+func (c *Client) PurgeFailed(ctx context.Context, queue string) (n uint64, err error) {
+	return c.repeat(ctx, command.Command{Op: command.PurgeFailed, Queue: queue})
 }
 
 // Clear deletes the jobs of a queue that wait (ready and delayed ones) and
@@ -94,6 +100,11 @@ func (c *Client) Clear(ctx context.Context, queue string) (n uint64, err error) 
 func (c *Client) RetryAll(ctx context.Context, queue string, f Filter) (n uint64, err error) {
 	cmd := command.Command{Op: command.RetryAll, Queue: queue, Tag: f.Tag, Text: f.Text, Reason: f.Reason}
 	cmd.Delay = uint64(f.Age.Milliseconds())
+	return c.repeat(ctx, cmd)
+}
+
+// repeat proposes a command until nothing is left for it, and returns how many jobs it concerned.
+func (c *Client) repeat(ctx context.Context, cmd command.Command) (n uint64, err error) {
 	for {
 		each := cmd // Propose may keep it when it fails
 		r, err := c.operate(ctx, &each)

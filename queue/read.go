@@ -28,8 +28,7 @@ func (s *State) Stats(tx *storage.Tx, name string) (st Stats, known bool, err er
 	return st, true, err
 }
 
-// StatsOf lists these queues, those left out that are neither declared nor hold a job, or
-// are not known, or hold the runs of a schedule.
+// StatsOf lists those of these queues that are declared or hold a job, without the queues of runs.
 func (s *State) StatsOf(tx *storage.Tx, names []string) ([]Stats, error) {
 	all := make([]Stats, 0, len(names))
 	for _, name := range names {

@@ -60,20 +60,15 @@ func (c *Client) FailedReasons(ctx context.Context, queue string, f Filter, now 
 // withoutNumbers makes texts the same that differ in numbers, as ids and times do.
 func withoutNumbers(text string) string {
 	var b strings.Builder
-	digits := false
+	inNumber := false
 	for _, r := range text {
-		if r >= '0' && r <= '9' {
-			digits = true
-			continue
-		}
-		if digits {
+		digit := r >= '0' && r <= '9'
+		if !digit {
+			b.WriteRune(r)
+		} else if !inNumber {
 			b.WriteByte('0')
-			digits = false
 		}
-		b.WriteRune(r)
-	}
-	if digits {
-		b.WriteByte('0')
+		inNumber = digit
 	}
 	return b.String()
 }

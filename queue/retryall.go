@@ -3,7 +3,6 @@ package queue
 import (
 	"cmp"
 	"math"
-	"time"
 
 	"pogod/internal/command"
 )
@@ -18,8 +17,7 @@ func (s *State) retryAll(env *Env, q *queueState, c *command.Command) (command.R
 		return all, nil
 	}
 
-	age := time.Duration(min(c.Delay, math.MaxInt64/uint64(time.Millisecond))) * time.Millisecond
-	filter := Filter{Tag: c.Tag, Text: c.Text, Reason: c.Reason, Age: age}
+	filter := Filter{Tag: c.Tag, Text: c.Text, Reason: c.Reason, Age: c.MinAge()}
 	a := env.allow(command.MaxRecords)
 	var found []record
 	err := q.scan(env.Tx, IsFailed, pairKey(c.From+1, 0), func(r record) bool {

@@ -288,107 +288,52 @@ func (s *State) flushReserved(tx *storage.Tx) error {
 	return nil
 }
 
+// settingsFields has the tags of the settings, given the encoded defaults and the number of queues. Append-only.
+func (s *State) settingsFields(defaults *[]byte, queues *uint64) tagged.Fields {
+	return tagged.Fields{1: defaults, 2: &s.autoCreate, 3: &s.defHash, 5: &s.moved, 6: &s.queues.last, 7: queues}
+}
+
 func (s *State) encodeSettings() []byte {
-	b := tagged.Bytes(nil, 1, s.defaults.encode())
-	b = tagged.Bool(b, 2, s.autoCreate)
-	b = tagged.Bytes(b, 3, s.defHash)
-	b = tagged.Uint(b, 5, uint64(s.moved))
-	b = tagged.Uint(b, 6, uint64(s.queues.last))
-	return tagged.Uint(b, 7, uint64(len(s.queues.all)))
+	defaults, queues := s.defaults.encode(), uint64(len(s.queues.all))
+	return s.settingsFields(&defaults, &queues).Append(nil)
 }
 
 // decodeSettings reads the settings, and returns how many queues belong to them.
 func (s *State) decodeSettings(p []byte) (queues uint64, err error) {
-	r := tagged.Read(p)
-	for tag := range r.Tags() {
-		switch tag {
-		case 1:
-			if s.defaults, err = decodeDefinition(r.Bytes()); err != nil {
-				return 0, err
-			}
-		case 2:
-			s.autoCreate = r.Uint() == 1
-		case 3:
-			s.defHash = string(r.Bytes())
-		case 5:
-			s.moved = int64(r.Uint())
-		case 6:
-			s.queues.last = uint32(r.Uint())
-		case 7:
-			queues = r.Uint()
-		default:
-			r.Unknown(tag)
-		}
+	var defaults []byte
+	if err := s.settingsFields(&defaults, &queues).Decode(p); err != nil {
+		return 0, err
 	}
-	return queues, r.Err()
+	s.defaults, err = decodeDefinition(defaults)
+	return queues, err
+}
+
+// fields has the tags of a stored queue, given its encoded definition. Append-only: figures from 16 on.
+func (q *queueState) fields(def *[]byte) tagged.Fields {
+	g, c := &q.gauges, &q.counters
+	return tagged.Fields{
+		1: &q.name, 2: def, 3: &q.declared, 4: &q.auto, 5: &q.paused,
+		6: &q.idleCheckAt, 7: &q.idle, 8: &q.seen, 9: &q.serial,
+
+		16: &g.Ready, 17: &g.Delayed, 18: &g.Reserved, 19: &g.Failed, 20: &g.Bytes,
+		21: &c.Enqueued, 22: &c.ReservedTotal, 23: &c.Acked, 24: &c.Released, 25: &c.FailedTotal,
+		26: &c.DroppedFull, 27: &c.DroppedPayloadTooLarge, 28: &c.DroppedShutdown, 29: &c.BackendErrors,
+		30: &c.Deleted, 31: &c.Purged, 32: &c.Retried, 33: &c.Trimmed,
+		34: &g.Completed, 35: &g.IdempotencyKeys, 36: &c.Expired, 37: &c.Duplicates,
+	}
 }
 
 func (q *queueState) encode() []byte {
-	b := tagged.Bytes(make([]byte, 0, 160), 1, q.name)
-	b = tagged.Bytes(b, 2, q.def.encode())
-	b = tagged.Bool(b, 3, q.declared)
-	b = tagged.Bool(b, 4, q.auto)
-	b = tagged.Bool(b, 5, q.paused)
-	b = tagged.Uint(b, 6, uint64(q.idleCheckAt))
-	b = tagged.Bool(b, 7, q.idle)
-	b = tagged.Uint(b, 8, q.seen)
-	b = tagged.Bool(b, 9, q.serial)
-	for i, v := range q.figures() {
-		b = tagged.Uint(b, uint64(16+i), *v)
-	}
-	return b
+	def := q.def.encode()
+	return q.fields(&def).Append(make([]byte, 0, 160))
 }
 
-// figures lists the stored numbers in the order of their tags, 16 and up.
-// Append-only.
-func (q *queueState) figures() []*uint64 {
-	g, c := &q.gauges, &q.counters
-	return []*uint64{
-		&g.Ready, &g.Delayed, &g.Reserved, &g.Failed, &g.Bytes,
-		&c.Enqueued, &c.ReservedTotal, &c.Acked, &c.Released, &c.FailedTotal,
-		&c.DroppedFull, &c.DroppedPayloadTooLarge, &c.DroppedShutdown, &c.BackendErrors,
-		&c.Deleted, &c.Purged, &c.Retried, &c.Trimmed,
-		&g.Completed, &g.IdempotencyKeys, &c.Expired, &c.Duplicates,
+func decodeQueueState(p []byte) (q *queueState, err error) {
+	q = &queueState{}
+	var def []byte
+	if err := q.fields(&def).Decode(p); err != nil {
+		return nil, fmt.Errorf("a stored queue: %w", err)
 	}
-}
-
-func decodeQueueState(p []byte) (*queueState, error) {
-	q := &queueState{}
-	figures := q.figures()
-	r := tagged.Read(p)
-	for tag := range r.Tags() {
-		switch {
-		case tag == 1:
-			q.name = string(r.Bytes())
-		case tag == 2:
-			def, err := decodeDefinition(r.Bytes())
-			if err != nil {
-				return nil, err
-			}
-			q.def = def
-		case tag == 3:
-			q.declared = r.Uint() == 1
-		case tag == 4:
-			q.auto = r.Uint() == 1
-		case tag == 5:
-			q.paused = r.Uint() == 1
-		case tag == 6:
-			q.idleCheckAt = int64(r.Uint())
-		case tag == 7:
-			q.idle = r.Uint() == 1
-		case tag == 8:
-			q.seen = r.Uint()
-		case tag == 9:
-			q.serial = r.Uint() == 1
-		case tag >= 16 && tag-16 < uint64(len(figures)):
-			*figures[tag-16] = r.Uint()
-		default:
-			r.Unknown(tag)
-		}
-	}
-
-	if r.Err() != nil {
-		return nil, fmt.Errorf("a stored queue: %w", r.Err())
-	}
-	return q, nil
+	q.def, err = decodeDefinition(def)
+	return q, err
 }

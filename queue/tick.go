@@ -78,7 +78,7 @@ func (s *State) freeOrphans(env *Env, a *allowance) error {
 		for j := h.first; j != nil; j = j.after {
 			orphans = append(orphans, j)
 		}
-		if h.jobs == 0 {
+		if h.first == nil {
 			delete(s.holders, session)
 		}
 	}

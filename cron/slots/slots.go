@@ -69,9 +69,9 @@ func Parse(s Spec) (*Rule, error) {
 	if err != nil {
 		return nil, &Error{"timezone", err}
 	}
-	r, err := parseTimes(s)
+	r, key, err := parseTimes(s)
 	if err != nil {
-		return nil, err
+		return nil, &Error{key, err}
 	}
 
 	r.zone = zone
@@ -81,44 +81,35 @@ func Parse(s Spec) (*Rule, error) {
 	return r, nil
 }
 
-func parseTimes(s Spec) (*Rule, error) {
+// parseTimes also returns the key that an error is about.
+func parseTimes(s Spec) (r *Rule, key string, err error) {
 	switch {
 	case s.Cron == "" && s.Every == 0 && s.At == "":
-		return nil, &Error{"cron", errors.New(`must say when, as "0 9 * * MON-FRI", or else every or at`)}
+		return nil, "cron", errors.New(`must say when, as "0 9 * * MON-FRI", or else every or at`)
 	case s.Every != 0 && (s.Cron != "" || s.At != ""):
-		return nil, &Error{"every", errAlone}
+		return nil, "every", errAlone
 	case s.At != "" && s.Cron != "":
-		return nil, &Error{"at", errAlone}
+		return nil, "at", errAlone
 	case s.Every != 0:
-		r, err := parseEvery(s.Every)
-		return r, asError("every", err)
+		r, err = parseEvery(s.Every)
+		return r, "every", err
 	case s.At != "":
-		r, err := parseAt(s.At)
-		return r, asError("at", err)
+		r, err = parseAt(s.At)
+		return r, "at", err
 	}
-	r, err := parseCron(s.Cron, s.Name)
-	return r, asError("cron", err)
-}
-
-func asError(key string, err error) error {
-	if err == nil {
-		return nil
-	}
-	return &Error{key, err}
+	r, err = parseCron(s.Cron, s.Name)
+	return r, "cron", err
 }
 
 // zones has each *time.Location that was read, by name: thousands of schedules share a few.
 var zones sync.Map
 
 func parseZone(name string) (*time.Location, error) {
-	if name == "" {
-		return time.UTC, nil
-	}
 	if zone, ok := zones.Load(name); ok {
 		return zone.(*time.Location), nil
 	}
 
-	zone, err := time.LoadLocation(name)
+	zone, err := time.LoadLocation(name) // UTC for ""
 	if err == nil && name != "Local" {
 		zones.Store(name, zone)
 		return zone, nil
