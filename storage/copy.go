@@ -30,11 +30,8 @@ const copySum = 4
 // Copy begins a copy of what was committed last. Close ends it.
 func (s *Store) Copy() (*Copy, error) {
 	tx, err := s.db.Begin(false)
-	if errors.Is(err, bolterrors.ErrDatabaseNotOpen) {
-		return nil, ErrClosed
-	}
 	if err != nil {
-		return nil, fmt.Errorf("begin a copy: %w", err)
+		return nil, fmt.Errorf("begin a copy: %w", asClosed(err))
 	}
 	return &Copy{tx}, nil
 }

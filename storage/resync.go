@@ -20,10 +20,7 @@ func Resync(path string) error {
 
 	metas := make([]byte, 2*os.Getpagesize())
 	n, err := f.ReadAt(metas, 0)
-	if errors.Is(err, io.EOF) {
-		err = nil
-	}
-	if err == nil {
+	if err == nil || errors.Is(err, io.EOF) {
 		_, err = f.WriteAt(metas[:n], 0)
 	}
 	if err == nil {

@@ -172,7 +172,11 @@ func (s *Store) Rollback() error {
 // View calls f with what was committed last. Keep it short: pages that it can see
 // are not reused meanwhile. Byte slices from tx are valid until f returns.
 func (s *Store) View(f func(tx *Tx) error) error {
-	err := s.db.View(func(tx *bolt.Tx) error { return f(&Tx{tx: tx}) })
+	return asClosed(s.db.View(func(tx *bolt.Tx) error { return f(&Tx{tx: tx}) }))
+}
+
+// asClosed turns bbolt's error for a closed file into ErrClosed, and leaves others as they are.
+func asClosed(err error) error {
 	if errors.Is(err, bolterrors.ErrDatabaseNotOpen) {
 		return ErrClosed
 	}
@@ -399,21 +403,11 @@ func (b *Bucket) Cursor() *Cursor {
 type Cursor struct{ c *bolt.Cursor }
 
 // First moves to the smallest key.
-func (c *Cursor) First() (key, value []byte, err error) {
-	if c.c == nil {
-		return nil, nil, nil
-	}
-	return opened(c.c.First())
-}
+func (c *Cursor) First() (key, value []byte, err error) { return c.move((*bolt.Cursor).First) }
 
 // Last moves to the greatest key. In a view only: in the write transaction bbolt can
 // go round for ever in pages that were emptied and not yet committed.
-func (c *Cursor) Last() (key, value []byte, err error) {
-	if c.c == nil {
-		return nil, nil, nil
-	}
-	return opened(c.c.Last())
-}
+func (c *Cursor) Last() (key, value []byte, err error) { return c.move((*bolt.Cursor).Last) }
 
 // Seek moves to the first key at or after key.
 func (c *Cursor) Seek(key []byte) (k, value []byte, err error) {
@@ -432,11 +426,14 @@ func (c *Cursor) Next() (key, value []byte, err error) {
 }
 
 // Prev moves back. In a view only, see Last.
-func (c *Cursor) Prev() (key, value []byte, err error) {
+func (c *Cursor) Prev() (key, value []byte, err error) { return c.move((*bolt.Cursor).Prev) }
+
+// move makes a step. Seek and Next, which each reservation calls, spare themselves the indirect call.
+func (c *Cursor) move(step func(*bolt.Cursor) (key, sealed []byte)) (key, value []byte, err error) {
 	if c.c == nil {
 		return nil, nil, nil
 	}
-	return opened(c.c.Prev())
+	return opened(step(c.c))
 }
 
 // SealSize is what sealing adds to a value, in bytes.

@@ -12,7 +12,6 @@ import (
 	"slices"
 
 	bolt "go.etcd.io/bbolt"
-	bolterrors "go.etcd.io/bbolt/errors"
 )
 
 // bbolt's file, little-endian on all machines that pogod runs on:
@@ -31,14 +30,12 @@ import (
 // twice or not at all.
 const (
 	pageHeader   = 16
-	branchSize   = 16
-	leafSize     = 16
+	elementSize  = 16 // of a branch or a leaf
 	bucketSize   = 16
 	headSize     = pageHeader + 64
 	metaMagic    = 0xED0CDAED
 	branchFlag   = 0x01
 	leafFlag     = 0x02
-	metaFlag     = 0x04
 	freelistFlag = 0x10
 	noFreelist   = 1<<64 - 1
 	maxDepth     = 64
@@ -104,11 +101,8 @@ func (s *Store) committed() (*bolt.Tx, *meta, error) {
 	const attempts = 100
 	for i := 1; ; i++ {
 		tx, err := s.db.Begin(false)
-		if errors.Is(err, bolterrors.ErrDatabaseNotOpen) {
-			return nil, nil, ErrClosed
-		}
 		if err != nil {
-			return nil, nil, err
+			return nil, nil, asClosed(err)
 		}
 
 		m, err := readMeta(s.file, int64(tx.ID()%2)*int64(s.db.Info().PageSize))
@@ -161,23 +155,13 @@ type verifier struct {
 
 func verify(r io.ReaderAt, m *meta, values bool, p Progress) error {
 	v := &verifier{r: r, m: m, values: values, p: p, seen: make([]uint64, m.pages/64+1)}
-	err := errors.Join(v.take(0, 0), v.take(1, 0))
-	if err == nil {
-		err = v.tree(m.root, nil, nil, nil, 0)
-	}
-	if err == nil && m.freelist != noFreelist {
-		err = v.freelist()
-	}
-	if err != nil {
+	if err := errors.Join(v.take(0, 0), v.take(1, 0)); err != nil { // the meta pages
 		return err
 	}
-
-	for id := range m.pages {
-		if m.freelist != noFreelist && v.seen[id/64]&(1<<(id%64)) == 0 {
-			return fmt.Errorf("%w: page %d is neither used nor free", ErrCorrupt, id)
-		}
+	if err := v.tree(m.root, nil, nil, nil, 0); err != nil || m.freelist == noFreelist {
+		return err
 	}
-	return nil
+	return v.freelist()
 }
 
 // take notes that a page, and overflow more behind it, are used.
@@ -245,13 +229,13 @@ type element struct {
 func elements(id uint64, page []byte, inline, root bool) ([]element, error) {
 	broken := func(i int) error { return fmt.Errorf("%w: element %d of page %d is not whole", ErrCorrupt, i, id) }
 	all := make([]element, count(page))
-	next := uint64(pageHeader + len(all)*leafSize)
+	next := uint64(pageHeader + len(all)*elementSize)
 	if next > uint64(len(page)) || len(all) == 0 && !inline && !root {
 		return nil, broken(len(all))
 	}
 
 	for i := range all {
-		at := uint64(pageHeader + i*leafSize)
+		at := uint64(pageHeader + i*elementSize)
 		b := page[at:]
 		e := &all[i]
 		var position, key, value uint64
@@ -286,19 +270,20 @@ func (v *verifier) tree(id uint64, path [][]byte, low, high []byte, depth int) e
 	if err != nil {
 		return err
 	}
-	all, err := elements(id, page, false, depth == 0)
+	return v.walk(id, page, false, path, low, high, depth)
+}
+
+// walk checks the elements of a page. An inline one is a part of the page with that id.
+func (v *verifier) walk(id uint64, page []byte, inline bool, path [][]byte, low, high []byte, depth int) error {
+	all, err := elements(id, page, inline, depth == 0)
 	if err != nil {
 		return err
 	}
-	return v.walk(id, flags(page), all, path, low, high, depth)
-}
 
-// walk checks the elements of a page.
-func (v *verifier) walk(id uint64, kind uint16, all []element, path [][]byte, low, high []byte, depth int) (err error) {
+	kind, n := flags(page), len(all)
 	if kind != branchFlag && kind != leafFlag {
 		return fmt.Errorf("%w: page %d is neither a branch nor a leaf", ErrCorrupt, id)
 	}
-	n := len(all)
 	if n > 0 && (bytes.Compare(all[0].key, low) < 0 || high != nil && bytes.Compare(all[n-1].key, high) >= 0) {
 		return fmt.Errorf("%w: page %d has keys that belong elsewhere", ErrCorrupt, id)
 	}
@@ -344,22 +329,19 @@ func (v *verifier) bucket(id uint64, e element, path [][]byte, depth int) error 
 	if len(inline) < pageHeader || flags(inline) != leafFlag {
 		return fmt.Errorf("%w: the bucket %x in page %d is not whole", ErrCorrupt, e.key, id)
 	}
-	all, err := elements(id, inline, true, false)
-	if err != nil {
-		return err
-	}
-	return v.walk(id, leafFlag, all, path, nil, nil, depth+1)
+	return v.walk(id, inline, true, path, nil, nil, depth+1)
 }
 
 // nameSum is what a bucket has in place of a sequence: the CRC32C of its name.
 func nameSum(name []byte) uint64 { return uint64(crc32.Checksum(name, castagnoli)) }
 
-// freelist takes the pages that are free.
+// freelist takes the pages that are free, and checks that no page is left then.
 func (v *verifier) freelist() error {
 	page, err := v.page(v.m.freelist, 0)
 	if err != nil {
 		return err
 	}
+
 	n, ids := uint64(count(page)), page[pageHeader:]
 	if n == 0xffff && len(ids) >= 8 {
 		n, ids = binary.LittleEndian.Uint64(ids), ids[8:]
@@ -367,9 +349,16 @@ func (v *verifier) freelist() error {
 	if flags(page) != freelistFlag || n > uint64(len(ids)/8) {
 		return fmt.Errorf("%w: the list of free pages is not whole", ErrCorrupt)
 	}
+
 	for i := range n {
 		if err := v.take(binary.LittleEndian.Uint64(ids[8*i:]), 0); err != nil {
 			return fmt.Errorf("a free page: %w", err)
+		}
+	}
+
+	for id := range v.m.pages {
+		if v.seen[id/64]&(1<<(id%64)) == 0 {
+			return fmt.Errorf("%w: page %d is neither used nor free", ErrCorrupt, id)
 		}
 	}
 	return nil

@@ -49,14 +49,13 @@ func Sleep(c Clock, d time.Duration, stop <-chan struct{}) bool {
 type system struct{}
 
 func (system) Now() time.Time                            { return time.Now() }
-func (system) Boot() time.Duration                       { return boot() }
 func (system) Mono() time.Duration                       { return time.Since(born) }
 func (system) AfterFunc(d time.Duration, f func()) Timer { return time.AfterFunc(d, f) }
 
 // born is where Mono counts from.
 var born = time.Now()
 
-func boot() time.Duration {
+func (system) Boot() time.Duration {
 	var ts unix.Timespec
 	_ = unix.ClockGettime(unix.CLOCK_BOOTTIME, &ts) // fails for an unknown clock alone
 	return time.Duration(ts.Nano())

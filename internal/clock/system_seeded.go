@@ -22,6 +22,7 @@ var skewed = func() *Skewed {
 	if path == "" {
 		return c
 	}
+
 	read := func() {
 		if b, err := os.ReadFile(path); err == nil {
 			if d, err := time.ParseDuration(strings.TrimSpace(string(b))); err == nil {
@@ -29,10 +30,10 @@ var skewed = func() *Skewed {
 			}
 		}
 	}
+
 	read()
 	go func() { // ended with the process
-		for {
-			time.Sleep(20 * time.Millisecond)
+		for range time.Tick(20 * time.Millisecond) {
 			read()
 		}
 	}()

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"golang.org/x/sys/unix"
 )
@@ -35,8 +36,7 @@ type Dir struct {
 
 	lock    *os.File
 	writing sync.Mutex // held while node.json is written: who only reads id does not wait for a disk
-	mu      sync.Mutex // guards id
-	id      identity
+	id      atomic.Pointer[identity]
 }
 
 // identity is the content of node.json.
@@ -76,26 +76,25 @@ func Open(path string) (*Dir, error) {
 	}
 
 	d := &Dir{Path: path, lock: lock}
-	if err := errors.Join(lock.Truncate(0), writeAt(lock, fmt.Sprintln(os.Getpid()))); err != nil {
-		return nil, errors.Join(fmt.Errorf("write the lock: %w", err), d.Close())
-	}
 	if err := d.load(); err != nil {
 		return nil, errors.Join(err, d.Close())
 	}
 	return d, nil
 }
 
-func writeAt(f *os.File, s string) error {
-	_, err := f.WriteAt([]byte(s), 0)
-	return err
-}
-
+// load writes into the lock who holds it, and reads the node's identity, or makes one.
 func (d *Dir) load() error {
-	id, err := read(d.Path)
-	if errors.Is(err, os.ErrNotExist) {
-		return d.change(func(id *identity) { id.ID = newID() })
+	emptied := d.lock.Truncate(0)
+	_, err := fmt.Fprintln(d.lock, os.Getpid())
+	if err := errors.Join(emptied, err); err != nil {
+		return fmt.Errorf("write the lock: %w", err)
 	}
-	d.id = id
+
+	id, err := read(d.Path)
+	d.id.Store(&id)
+	if errors.Is(err, os.ErrNotExist) {
+		return d.Renew()
+	}
 	return err
 }
 
@@ -125,7 +124,7 @@ func read(path string) (id identity, err error) {
 func (d *Dir) change(f func(id *identity)) error {
 	d.writing.Lock()
 	defer d.writing.Unlock()
-	id := d.identity()
+	id := *d.id.Load()
 	f(&id)
 
 	err := replace(d.File(nodeFile), func(f *os.File) ([]byte, error) {
@@ -137,28 +136,21 @@ func (d *Dir) change(f func(id *identity)) error {
 		return fmt.Errorf("write the node's identity: %w", err)
 	}
 
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.id = id
+	d.id.Store(&id)
 	return nil
-}
-
-func (d *Dir) identity() identity {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	return d.id
 }
 
 // File returns the path of a file in the directory.
 func (d *Dir) File(name string) string { return filepath.Join(d.Path, name) }
 
 // NodeID returns the node's id: 16 hexadecimal digits, made once.
-func (d *Dir) NodeID() string { return d.identity().ID }
+func (d *Dir) NodeID() string { return d.id.Load().ID }
 
 // Renew makes it the directory of a new node, with an id of its own.
-func (d *Dir) Renew() error { return d.change(func(id *identity) { *id = identity{ID: newID()} }) }
+func (d *Dir) Renew() error { return d.change(func(id *identity) { *id = identity{ID: NewID()} }) }
 
-func newID() string {
+// NewID returns 16 random hexadecimal digits.
+func NewID() string {
 	raw := make([]byte, 8)
 	_, _ = rand.Read(raw) // never fails
 	return hex.EncodeToString(raw)
@@ -167,9 +159,8 @@ func newID() string {
 // NextOpening returns a number that is greater than any it returned before, in this
 // process or an earlier one. A node takes one when it opens its cluster port, each minute after
 // that, and for each session. So of two states of a directory the older has the lower number.
-func (d *Dir) NextOpening() (uint64, error) {
-	var next uint64
-	err := d.change(func(id *identity) {
+func (d *Dir) NextOpening() (next uint64, err error) {
+	err = d.change(func(id *identity) {
 		id.Openings++
 		next = id.Openings
 	})
@@ -177,7 +168,7 @@ func (d *Dir) NextOpening() (uint64, error) {
 }
 
 // LogID returns what SetLogID was given, "" before that.
-func (d *Dir) LogID() string { return d.identity().Log }
+func (d *Dir) LogID() string { return d.id.Load().Log }
 
 // SetLogID keeps the id of the log that belongs to this node's id.
 func (d *Dir) SetLogID(log string) error { return d.change(func(id *identity) { id.Log = log }) }
@@ -202,6 +193,7 @@ func replace(path string, content func(f *os.File) ([]byte, error)) error {
 	if err != nil {
 		return err
 	}
+
 	b, err := content(f)
 	if err == nil {
 		_, err = f.Write(b)
@@ -209,6 +201,7 @@ func replace(path string, content func(f *os.File) ([]byte, error)) error {
 	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return err
 	}
+
 	if err := os.Rename(tmp, path); err != nil {
 		return err
 	}

@@ -74,7 +74,7 @@ func Refused(path string) error {
 }
 
 // Refused says what the function of that name does.
-func (d *Dir) Refused() error { return d.identity().refused(d.Path) }
+func (d *Dir) Refused() error { return d.id.Load().refused(d.Path) }
 
 func (id identity) refused(path string) error {
 	const anew = "bring the node in anew with another data directory: " +
@@ -100,7 +100,7 @@ func (id identity) refused(path string) error {
 
 // Accept makes the directory the node's own, whatever was known of it.
 func (d *Dir) Accept() error {
-	if d.identity().Refused == "" {
+	if d.id.Load().Refused == "" {
 		return nil
 	}
 	return d.change(func(id *identity) { id.Refused = "" })
