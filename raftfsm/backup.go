@@ -171,10 +171,7 @@ func (h *BackupHeader) Verify(f io.ReaderAt, read func(done, total int64)) error
 }
 
 func (h *BackupHeader) verify(f io.ReaderAt, m *metered) error {
-	return backupDamaged(storage.VerifyAt(io.NewSectionReader(f, h.begin, h.Size), func(n int) error {
-		m.add(n)
-		return nil
-	}))
+	return backupDamaged(storage.VerifyAt(io.NewSectionReader(f, h.begin, h.Size), m.add))
 }
 
 func backupDamaged(err error) error {
@@ -191,12 +188,11 @@ type metered struct {
 }
 
 // Write implements io.Writer.
-func (m *metered) Write(p []byte) (int, error) {
-	m.add(len(p))
-	return len(p), nil
-}
+func (m *metered) Write(p []byte) (int, error) { return len(p), m.add(len(p)) }
 
-func (m *metered) add(n int) {
+// add is a storage.Progress.
+func (m *metered) add(n int) error {
 	m.done += int64(n)
 	m.read(m.done, m.total)
+	return nil
 }

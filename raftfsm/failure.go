@@ -113,10 +113,8 @@ func probe(dir string, space int64) (err error) {
 	}
 	defer func() { err = errors.Join(err, os.Remove(f.Name())) }()
 
-	if err = unix.Fallocate(int(f.Fd()), 0, 0, space); errors.Is(err, unix.EOPNOTSUPP) {
-		err = nil // not on this file system
-	}
-	if err == nil {
+	// Not every file system can reserve space.
+	if err = unix.Fallocate(int(f.Fd()), 0, 0, space); err == nil || errors.Is(err, unix.EOPNOTSUPP) {
 		_, err = f.Write(make([]byte, probed))
 	}
 	if err == nil {

@@ -2,8 +2,6 @@ package raftfsm
 
 import (
 	"bytes"
-	"crypto/rand"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"sync"
@@ -98,19 +96,6 @@ type FSM struct {
 // position names an entry of the log.
 type position struct{ index, term uint64 }
 
-var (
-	metaBucket  = []byte("raft")
-	keyApplied  = []byte("applied")
-	keyTerm     = []byte("term")
-	keyCounter  = []byte("counter")
-	keyNow      = []byte("now")
-	keyEpoch    = []byte("epoch")
-	keyConf     = []byte("configuration")
-	keyConfIdx  = []byte("configuration-index")
-	keyLevel    = []byte("feature-level")
-	errBatchFSM = errors.New("raftfsm: entries come through ApplyBatch")
-)
-
 var _ raft.BatchingFSM = (*FSM)(nil)
 
 // OpenFSM reads the state that store holds, or begins a new one.
@@ -125,79 +110,7 @@ func OpenFSM(store *storage.Store, c clock.Clock) (*FSM, error) {
 	return f, nil
 }
 
-// openMeta returns the open transaction and its bucket of raft's own values. mu is held.
-func (f *FSM) openMeta() (*storage.Tx, *storage.Bucket, error) {
-	tx, err := f.store.Tx()
-	if err != nil {
-		return nil, nil, err
-	}
-	meta, err := tx.Bucket(metaBucket)
-	return tx, meta, err
-}
-
-// newEpoch gives the file's content a new identity. mu is held.
-func (f *FSM) newEpoch(meta *storage.Bucket) error {
-	f.epoch = make([]byte, 16)
-	_, _ = rand.Read(f.epoch) // never fails
-	return meta.Put(keyEpoch, append(make([]byte, 0, 16+storage.SealSize), f.epoch...))
-}
-
-func putNumber(meta *storage.Bucket, key []byte, n uint64) error {
-	return meta.Put(key, binary.BigEndian.AppendUint64(make([]byte, 0, 8+storage.SealSize), n))
-}
-
-func (f *FSM) load() error {
-	tx, meta, err := f.openMeta()
-	if err != nil {
-		return err
-	}
-
-	var bad error
-	read := func(key []byte) uint64 {
-		v, err := meta.Get(key)
-		if err == nil && v != nil && len(v) != 8 {
-			err = fmt.Errorf("%w: %s has %d bytes", storage.ErrCorrupt, key, len(v))
-		}
-		bad = errors.Join(bad, err)
-		if err != nil || v == nil {
-			return 0
-		}
-		return binary.BigEndian.Uint64(v)
-	}
-
-	f.applied = position{read(keyApplied), read(keyTerm)}
-	f.counter, f.now, f.confIdx = read(keyCounter), int64(read(keyNow)), read(keyConfIdx)
-	f.level.Store(max(read(keyLevel), 1)) // none is stored before the first was raised
-	epoch, err := meta.Get(keyEpoch)
-	if bad = errors.Join(bad, err); bad != nil {
-		return bad
-	}
-	if err := command.CheckLevel(f.level.Load()); err != nil {
-		return err
-	}
-
-	f.epoch = bytes.Clone(epoch)
-	if f.epoch == nil {
-		if err := f.newEpoch(meta); err != nil {
-			return err
-		}
-	}
-
-	if err := f.sessions.load(tx); err != nil {
-		return err
-	}
-	if err := errors.Join(f.queue.Load(tx, f.sessions.live), f.cron.Load(tx)); err != nil {
-		return err
-	}
-
-	if err := f.store.Commit(); err != nil {
-		return err
-	}
-	f.committed.Store(f.applied.index)
-	f.lastIndex.Store(f.applied.index)
-	f.env = queue.Env{Counter: &f.counter, Live: f.sessions.live, Node: f.sessions.node, Ended: f.runEnded}
-	return nil
-}
+var errBatchFSM = errors.New("raftfsm: entries come through ApplyBatch")
 
 // Apply is not used: raft calls ApplyBatch.
 func (f *FSM) Apply(*raft.Log) any { return &Outcome{Err: errBatchFSM} }
@@ -378,55 +291,6 @@ func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 	return f.queue.Apply(&f.env, c)
 }
 
-// commit writes everything applied so far to the disk. mu is held.
-func (f *FSM) commit() error { return storage.Guard(f.write) }
-
-// commitOrStop commits unless the state machine has stopped, and stops it if that fails. mu is held.
-func (f *FSM) commitOrStop() {
-	if f.err == nil {
-		f.stop(f.commit())
-	}
-}
-
-func (f *FSM) write() error {
-	if !f.store.Dirty() {
-		return nil
-	}
-	if f.pending != nil {
-		f.pending.Stop()
-		f.pending = nil
-	}
-
-	tx, meta, err := f.openMeta()
-	if err != nil {
-		return err
-	}
-	err = errors.Join(
-		putNumber(meta, keyApplied, f.applied.index), putNumber(meta, keyTerm, f.applied.term),
-		putNumber(meta, keyCounter, f.counter), putNumber(meta, keyNow, uint64(f.now)),
-		putNumber(meta, keyConfIdx, f.confIdx))
-	if err != nil {
-		return err
-	}
-
-	if err := errors.Join(f.sessions.flush(tx), f.queue.Flush(tx), f.cron.Flush(tx)); err != nil {
-		return err
-	}
-	if err := f.disk.do(f.store.Commit); err != nil {
-		return diskFailed(fmt.Errorf("%s: %w", f.store.Path(), err))
-	}
-	f.cmds, f.looked = 0, 0
-	f.committed.Store(f.applied.index)
-	return nil
-}
-
-// flush commits when commitDelay has passed.
-func (f *FSM) flush() {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	f.commitOrStop()
-}
-
 // stop keeps the first error and closes failed. It does nothing for nil. mu is held.
 func (f *FSM) stop(err error) {
 	if err != nil && f.err == nil {
@@ -457,44 +321,6 @@ func (f *FSM) Err() error {
 
 // halt notes that nothing more will be applied, so that reads stop waiting.
 func (f *FSM) halt() { f.halting.Do(func() { close(f.halted) }) }
-
-// reference is a snapshot: the name of what the data file holds.
-type reference struct {
-	index uint64 // what the state machine saw last; raft's own may be greater
-	epoch []byte
-}
-
-// Snapshot makes everything applied so far durable. raft then drops the log up to
-// here; nothing is copied. It fails with raft.ErrNothingNewToSnapshot when there is
-// nothing, and while the log is to be kept, see streams.
-func (f *FSM) Snapshot() (raft.FSMSnapshot, error) {
-	if f.hold != nil && f.hold() {
-		return nil, raft.ErrNothingNewToSnapshot
-	}
-
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.last != nil {
-		if m := f.last(); m != nil && f.applied.index <= m.FSMIndex {
-			return nil, raft.ErrNothingNewToSnapshot
-		}
-	}
-	f.commitOrStop()
-	if f.err != nil {
-		return nil, f.err
-	}
-	return &reference{f.applied.index, f.epoch}, nil
-}
-
-// Persist hands the reference to the sink, which writes the marker when raft closes
-// it.
-func (r *reference) Persist(s raft.SnapshotSink) error {
-	s.(*sink).ref = r
-	return nil
-}
-
-// Release has nothing to free.
-func (r *reference) Release() {}
 
 // Close commits what is open and closes the data file, unless that is damaged: bbolt may
 // hold its locks then.

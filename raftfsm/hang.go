@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"sync/atomic"
 	"time"
+
+	"pogod/internal/clock"
 )
 
 // A disk that hangs fails no write, and raft's heartbeats do not wait for the disk, so a leader would go on leading and
@@ -47,16 +49,7 @@ func (d *onDisk) hangs() bool {
 // watchDisk ends the node when its disk hangs.
 func (g *Group) watchDisk() {
 	every := cmp.Or(g.cfg.diskLook, diskLook)
-	look := make(chan struct{}, 1)
-	t := g.cfg.Clock.AfterFunc(every, func() { signal(look) })
-	defer t.Stop()
-	for {
-		select {
-		case <-g.quit:
-			return
-		case <-look:
-		}
-
+	for clock.Sleep(g.cfg.Clock, every, g.quit) {
 		what := ""
 		switch {
 		case g.log.disk.hangs():
@@ -70,6 +63,5 @@ func (g *Group) watchDisk() {
 				ErrDisk, g.cfg.Dir.File(what), hangsAfter*every))
 			return
 		}
-		t.Reset(every)
 	}
 }

@@ -41,7 +41,7 @@ func (h *heartbeats) Consumer() <-chan raft.RPC { return h.rpcs }
 
 // SetHeartbeatHandler implements raft.Transport. raft's own handler is not used.
 func (h *heartbeats) SetHeartbeatHandler(plain func(raft.RPC)) {
-	if !answersHeartbeats() {
+	if seeded("plain-heartbeat") {
 		h.memberTransport.SetHeartbeatHandler(plain)
 		return
 	}

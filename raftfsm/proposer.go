@@ -1,6 +1,7 @@
 package raftfsm
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -279,10 +280,7 @@ func (p *Proposer) giveUp(k *call) (command.Result, error) {
 	defer p.mu.Unlock()
 	if i := slices.Index(p.waiting, k); i >= 0 {
 		p.waiting = slices.Delete(p.waiting, i, i+1)
-		if p.failure != nil {
-			return command.Result{}, p.failure
-		}
-		return command.Result{}, command.ErrNotTaken
+		return command.Result{}, cmp.Or(p.failure, command.ErrNotTaken)
 	}
 	select {
 	case <-k.done:

@@ -189,16 +189,9 @@ func (f *FSM) Hash() (sum [sha256.Size]byte, applied uint64, err error) {
 
 // hashState is the Hash of what a transaction sees.
 func hashState(tx *storage.Tx) (sum [sha256.Size]byte, applied uint64, err error) {
-	meta, err := tx.Bucket(metaBucket)
-	if err != nil {
-		return sum, 0, err
-	}
-	v, err := meta.Get(keyApplied)
-	if err != nil {
-		return sum, 0, err
-	}
-	if len(v) == 8 { // else nothing was applied yet
-		applied = binary.BigEndian.Uint64(v)
+	m := readMeta(tx)
+	if applied = m.number(keyApplied); m.err != nil {
+		return sum, 0, m.err
 	}
 
 	h := sha256.New()

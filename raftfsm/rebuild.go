@@ -117,7 +117,7 @@ func (g *Group) fetch(node string, r io.Reader) error {
 		return err
 	}
 
-	g.streams.from(in.t, node)
+	g.streams.setPeer(in.t, node)
 	n, err := io.Copy(in, io.LimitReader(r, meta.Size))
 	if err == nil && n != meta.Size {
 		err = io.ErrUnexpectedEOF

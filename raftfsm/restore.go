@@ -2,7 +2,6 @@ package raftfsm
 
 import (
 	"bytes"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -31,28 +30,12 @@ type viewer interface {
 
 func holds(v viewer) (c contents, err error) {
 	err = v.View(func(tx *storage.Tx) error {
-		meta, err := tx.Bucket(metaBucket)
-		if err != nil {
-			return err
+		m := readMeta(tx)
+		c.index, c.term, c.epoch = m.number(keyApplied), m.number(keyTerm), bytes.Clone(m.bytes(keyEpoch))
+		if index, conf := m.number(keyConfIdx), m.bytes(keyConf); len(conf) > 0 {
+			c.configuration, c.configurationIndex = raft.DecodeConfiguration(conf), index // copies
 		}
-		number := func(key []byte) uint64 {
-			b, err2 := meta.Get(key)
-			if err = errors.Join(err, err2); len(b) != 8 {
-				return 0
-			}
-			return binary.BigEndian.Uint64(b)
-		}
-
-		c.index, c.term, c.configurationIndex = number(keyApplied), number(keyTerm), number(keyConfIdx)
-		epoch, err2 := meta.Get(keyEpoch)
-		conf, err3 := meta.Get(keyConf)
-		c.epoch = bytes.Clone(epoch)
-		if len(conf) > 0 {
-			c.configuration = raft.DecodeConfiguration(conf) // copies
-		} else {
-			c.configurationIndex = 0
-		}
-		return errors.Join(err, err2, err3)
+		return m.err
 	})
 	return c, err
 }
@@ -70,20 +53,31 @@ func fileHolds(path string) (c contents, err error) {
 	return c, err
 }
 
-// copy begins a copy of the data file as it was committed last.
-func (f *FSM) copy() (*storage.Copy, error) {
+// withStore calls use with the data file, outside the lock, and again if Restore has replaced the file meanwhile.
+// Damage that use finds stops the state machine.
+func (f *FSM) withStore(use func(*storage.Store) error) error {
 	for {
 		f.mu.Lock()
 		store, err := f.store, f.err
 		f.mu.Unlock()
 		if err != nil {
-			return nil, err
+			return err
 		}
-		c, err := store.Copy()
-		if !errors.Is(err, storage.ErrClosed) {
-			return c, err
+
+		if err := use(store); !errors.Is(err, storage.ErrClosed) {
+			f.report(store, err)
+			return err
 		}
 	}
+}
+
+// copy begins a copy of the data file as it was committed last.
+func (f *FSM) copy() (c *storage.Copy, err error) {
+	err = f.withStore(func(s *storage.Store) error {
+		c, err = s.Copy()
+		return err
+	})
+	return c, err
 }
 
 // receivedFile is a file that waits for Restore.
@@ -96,7 +90,7 @@ func (f *FSM) Restore(rc io.ReadCloser) error {
 		rc = w.WrappedReadCloser()
 	}
 	r, ok := rc.(*receivedFile)
-	if !ok || !restores() {
+	if !ok || seeded("restore-skipped") {
 		return nil // raft closes it
 	}
 

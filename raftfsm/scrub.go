@@ -96,10 +96,7 @@ func (g *Group) scrubLog(read storage.Progress) error {
 	first, last, err := g.log.indexes()
 	var l raft.Log
 	for i := first; err == nil && i <= last && last > 0; i++ {
-		if err = g.log.GetLog(i, &l); errors.Is(err, raft.ErrLogNotFound) {
-			err = nil // cut off meanwhile
-		}
-		if err == nil {
+		if err = g.log.GetLog(i, &l); err == nil || errors.Is(err, raft.ErrLogNotFound) { // it may be cut off by now
 			err = read(len(l.Data))
 		}
 	}
@@ -108,18 +105,5 @@ func (g *Group) scrubLog(read storage.Progress) error {
 
 // Verify checks all of the data file, as it was committed last; see storage.Store.Verify.
 func (f *FSM) Verify(p storage.Progress) error {
-	for {
-		f.mu.Lock()
-		store, err := f.store, f.err
-		f.mu.Unlock()
-		if err != nil {
-			return err
-		}
-		err = store.Verify(p)
-		if errors.Is(err, storage.ErrClosed) {
-			continue // Restore came between: there is another file
-		}
-		f.report(store, err)
-		return err
-	}
+	return f.withStore(func(s *storage.Store) error { return s.Verify(p) })
 }

@@ -20,26 +20,28 @@ import (
 // Seeded bugs, for the positive controls of cluster_test: a test of durability that
 // cannot fail shows nothing. A build with the tag "seeded" has the bug that
 // POGOD_SEEDED_BUG names, and is good for nothing else.
+//
+//	answer-before-commit  a push is answered before its batch is submitted
+//	no-log-fsync          the log's segments are written and never synced
+//	dropped-dedupe        a batch that was applied is applied again
+//	snapshot-race         a stream has the meta of the marker, not of what it holds
+//	restore-skipped       a received file is not swapped in
+//	wall-clock            the state machine takes the time from its node's clock
+//	early-commit          an append has a commit index beyond its last entry
+//	plain-heartbeat       raft itself handles heartbeats, beside its main goroutine
+//
+// internal/cluster has early-promotion; queue has no-fencing, unique-freed-early, starving-priority and
+// expired-delivered.
 var seededBug = os.Getenv("POGOD_SEEDED_BUG")
 
-const (
-	bugAnswerBeforeCommit = "answer-before-commit" // a push is answered before its batch is submitted
-	bugNoLogFsync         = "no-log-fsync"         // the log's segments are written and never synced
-	bugDroppedDedupe      = "dropped-dedupe"       // a batch that was applied is applied again
-	bugSnapshotRace       = "snapshot-race"        // a stream has the meta of the marker, not of what it holds
-	bugRestoreSkipped     = "restore-skipped"      // a received file is not swapped in
-	bugWallClock          = "wall-clock"           // the state machine takes the time from its node's clock
-	bugEarlyCommit        = "early-commit"         // an append has a commit index beyond its last entry
-	bugPlainHeartbeat     = "plain-heartbeat"      // raft itself handles heartbeats, beside its main goroutine
-	// and "early-promotion", in internal/cluster;
-// "no-fencing", "unique-freed-early", "starving-priority" and "expired-delivered", in queue
-)
+// seeded reports whether this process is to have that bug.
+func seeded(bug string) bool { return bug == seededBug }
 
 var earlyAnswers atomic.Uint64
 
 // answerEarly answers a push with an id that is made up.
 func answerEarly(c *command.Command) (r command.Result, early bool) {
-	if seededBug != bugAnswerBeforeCommit || c.Op != command.Push {
+	if !seeded("answer-before-commit") || c.Op != command.Push {
 		return r, false
 	}
 	return command.Result{Code: command.Accepted, Job: command.JobID{Millis: 1, Seq: earlyAnswers.Add(1)}}, true
@@ -47,7 +49,7 @@ func answerEarly(c *command.Command) (r command.Result, early bool) {
 
 // dedupes reports whether a batch is applied once.
 // Batch 0 is never applied, see overtake.
-func dedupes(batch uint64) bool { return batch == 0 || seededBug != bugDroppedDedupe }
+func dedupes(batch uint64) bool { return batch == 0 || !seeded("dropped-dedupe") }
 
 // logBytes is POGOD_SEEDED_LOG_BYTES: tests of members that lag behind the log want a short
 // one. 0: the default.
@@ -56,26 +58,17 @@ func logBytes() int64 {
 	return n
 }
 
-// namesItself reports whether a stream is named by what it holds.
-func namesItself() bool { return seededBug != bugSnapshotRace }
-
-// restores reports whether a received file is swapped in.
-func restores() bool { return seededBug != bugRestoreSkipped }
-
 // safeCommitIndex returns how much of what is committed an append may tell whose last entry is last.
 func safeCommitIndex(committed, last uint64) uint64 {
-	if seededBug == bugEarlyCommit {
+	if seeded("early-commit") {
 		return committed
 	}
 	return min(committed, last)
 }
 
-// answersHeartbeats reports whether heartbeats are kept from raft's own handler.
-func answersHeartbeats() bool { return seededBug != bugPlainHeartbeat }
-
 // seededTime returns the time of an entry that was stamped so.
 func seededTime(stamp int64, c clock.Clock) int64 {
-	if seededBug != bugWallClock {
+	if !seeded("wall-clock") {
 		return stamp
 	}
 	return c.Now().UnixMilli()
@@ -99,7 +92,7 @@ func (p *Proposer) StartProbe(ctx context.Context, wg *sync.WaitGroup) {
 
 // walFiles are raft-wal's own, or files that never sync.
 func walFiles() types.VFS {
-	if seededBug != bugNoLogFsync {
+	if !seeded("no-log-fsync") {
 		return fs.New()
 	}
 	return unsynced{fs.New()}

@@ -15,6 +15,8 @@ import (
 
 // The seeded bugs of seeded.go are not in this build: these functions compile away.
 
+func seeded(string) bool { return false }
+
 func answerEarly(*command.Command) (r command.Result, early bool) { return r, false }
 
 // dedupes reports that a batch is applied once.
@@ -23,17 +25,8 @@ func dedupes(uint64) bool { return true }
 // logBytes returns 0: the default.
 func logBytes() int64 { return 0 }
 
-// namesItself reports that a stream is named by what it holds.
-func namesItself() bool { return true }
-
-// restores reports that a received file is swapped in.
-func restores() bool { return true }
-
 // safeCommitIndex returns how much of what is committed an append may tell whose last entry is last.
 func safeCommitIndex(committed, last uint64) uint64 { return min(committed, last) }
-
-// answersHeartbeats reports that heartbeats are kept from raft's own handler.
-func answersHeartbeats() bool { return true }
 
 // seededTime returns the stamp.
 func seededTime(stamp int64, _ clock.Clock) int64 { return stamp }

@@ -1,6 +1,7 @@
 package raftfsm
 
 import (
+	"cmp"
 	"encoding/binary"
 	"fmt"
 	"slices"
@@ -142,24 +143,9 @@ func (n *session) encode() []byte {
 
 func decodeSession(p []byte) (*session, error) {
 	n := &session{}
-	r := tagged.Read(p)
-	for tag := range r.Tags() {
-		switch tag {
-		case 1:
-			n.number = r.Uint()
-		case 2:
-			n.id = r.Uint()
-		case 3:
-			n.last = r.Uint()
-		case 4:
-			if err := n.decodeResults(r.Bytes()); err != nil {
-				return nil, err
-			}
-		default:
-			r.Unknown(tag)
-		}
-	}
-	return n, r.Err()
+	var results []byte
+	err := tagged.Fields{1: &n.number, 2: &n.id, 3: &n.last, 4: &results}.Decode(p)
+	return n, cmp.Or(n.decodeResults(results), err)
 }
 
 func (n *session) decodeResults(p []byte) error {

@@ -1,8 +1,6 @@
 package raftfsm
 
 import (
-	"crypto/rand"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -126,8 +124,7 @@ func (s *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	if m == nil {
 		return nil, nil
 	}
-	meta := m.Meta
-	return []*raft.SnapshotMeta{&meta}, nil
+	return []*raft.SnapshotMeta{new(m.Meta)}, nil
 }
 
 // Open returns the file that was just received, for Restore. Otherwise it streams the data file as it is now, with a
@@ -173,7 +170,7 @@ func (s *snapshotStore) copy() (*storage.Copy, *raft.SnapshotMeta, error) {
 		return nil, nil, errors.Join(errNotYet, c.Close())
 	}
 
-	if h.index > m.FSMIndex && namesItself() {
+	if h.index > m.FSMIndex && !seeded("snapshot-race") {
 		meta.Index, meta.Term = h.index, h.term
 		if h.configurationIndex > meta.ConfigurationIndex {
 			meta.Configuration, meta.ConfigurationIndex = h.configuration, h.configurationIndex
@@ -202,6 +199,44 @@ func (s *snapshotStore) publish(m *marker) error {
 	s.cur = m
 	return nil
 }
+
+// reference is a snapshot: the name of what the data file holds.
+type reference struct {
+	index uint64 // what the state machine saw last; raft's own may be greater
+	epoch []byte
+}
+
+// Snapshot makes everything applied so far durable. raft then drops the log up to
+// here; nothing is copied. It fails with raft.ErrNothingNewToSnapshot when there is
+// nothing, and while the log is to be kept, see streams.
+func (f *FSM) Snapshot() (raft.FSMSnapshot, error) {
+	if f.hold != nil && f.hold() {
+		return nil, raft.ErrNothingNewToSnapshot
+	}
+
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.last != nil {
+		if m := f.last(); m != nil && f.applied.index <= m.FSMIndex {
+			return nil, raft.ErrNothingNewToSnapshot
+		}
+	}
+	f.commitOrStop()
+	if f.err != nil {
+		return nil, f.err
+	}
+	return &reference{f.applied.index, f.epoch}, nil
+}
+
+// Persist hands the reference to the sink, which writes the marker when raft closes
+// it.
+func (r *reference) Persist(s raft.SnapshotSink) error {
+	s.(*sink).ref = r
+	return nil
+}
+
+// Release has nothing to free.
+func (r *reference) Release() {}
 
 // sink takes a reference, see reference.Persist, or the stream of another node.
 type sink struct {
@@ -234,11 +269,7 @@ func (k *sink) Write(p []byte) (int, error) {
 }
 
 // receivedName returns a new random name, so that no marker can name a half-received file.
-func receivedName() string {
-	b := make([]byte, 8)
-	_, _ = rand.Read(b) // never fails
-	return strings.Replace(receivedFiles, "*", hex.EncodeToString(b), 1)
-}
+func receivedName() string { return strings.Replace(receivedFiles, "*", datadir.NewID(), 1) }
 
 // Cancel drops what has come.
 func (k *sink) Cancel() error {

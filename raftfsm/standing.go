@@ -1,6 +1,7 @@
 package raftfsm
 
 import (
+	"slices"
 	"sync"
 	"time"
 
@@ -98,8 +99,7 @@ func (s *standing) of(applied uint64) Standing {
 	}
 	s.looked = now
 
-	for i := len(s.confirms) - 1; i >= 0; i-- {
-		c := s.confirms[i]
+	for _, c := range slices.Backward(s.confirms) {
 		if now-c.sent >= s.ttl/2 {
 			break
 		}
@@ -119,8 +119,8 @@ func (s *standing) age(applied uint64) (age time.Duration, ok bool) {
 	now := s.clock.Boot()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for i := len(s.confirms) - 1; i >= 0; i-- {
-		if c := s.confirms[i]; c.index != 0 && c.index <= applied {
+	for _, c := range slices.Backward(s.confirms) {
+		if c.index != 0 && c.index <= applied {
 			return now - c.sent, true
 		}
 	}

@@ -49,7 +49,7 @@ type streams struct {
 	mu       sync.Mutex // guards the rest
 	active   []*stream
 	held     map[string]time.Time // members that got a whole stream, until when
-	backoff  map[string]*backoff  // members that took none the last time
+	backoff  map[string]backoff   // members that took none the last time
 	sent     uint64               // whole streams, since the start
 	received uint64
 }
@@ -64,7 +64,7 @@ type stream struct {
 }
 
 func newStreams(c clock.Clock, log *slog.Logger) *streams {
-	return &streams{clock: c, log: log, held: map[string]time.Time{}, backoff: map[string]*backoff{}}
+	return &streams{clock: c, log: log, held: map[string]time.Time{}, backoff: map[string]backoff{}}
 }
 
 // backoff is the pause for a member that did not take the data file. Its disk may be full, and the file may be large.
@@ -87,8 +87,7 @@ var ErrBackoff = errors.New("raftfsm: the member did not take the data file, and
 func (s *streams) waits(peer string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	v := s.backoff[peer]
-	return v != nil && s.clock.Now().Before(v.until)
+	return s.clock.Now().Before(s.backoff[peer].until)
 }
 
 // took notes whether a member took the file that it was sent.
@@ -100,12 +99,11 @@ func (s *streams) took(peer string, ok bool) {
 		return
 	}
 	v := s.backoff[peer]
-	if v == nil {
-		s.backoff[peer] = &backoff{times: 1}
-		return
+	if v.times > 0 {
+		v.until = s.clock.Now().Add(min(minBackoff<<min(v.times-1, 10), maxBackoff))
 	}
-	v.until = s.clock.Now().Add(min(minBackoff<<min(v.times-1, 10), maxBackoff))
 	v.times++
+	s.backoff[peer] = v
 }
 
 // forget takes out a stream that was not begun.
@@ -161,14 +159,12 @@ func (s *streams) end(t *stream, err error) {
 
 // to names the node that a stream goes to.
 func (s *streams) to(t *stream, peer string) {
-	s.mu.Lock()
-	t.peer = peer
-	s.mu.Unlock()
+	s.setPeer(t, peer)
 	s.log.Info("the data file is sent to a node that lags behind the log", "node", peer, "bytes", t.total.Load())
 }
 
-// from names the node that a stream comes from.
-func (s *streams) from(t *stream, peer string) {
+// setPeer names the node at the other end of a stream.
+func (s *streams) setPeer(t *stream, peer string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	t.peer = peer
@@ -319,8 +315,7 @@ func (t streamed) InstallSnapshot(
 
 	t.streams.to(o.t, string(id))
 	err := t.memberTransport.InstallSnapshot(id, to, args, resp, data)
-	var lost *net.OpError // a member that starts again gets it as soon as it is back
-	if !errors.As(err, &lost) {
+	if _, lost := errors.AsType[*net.OpError](err); !lost { // a member that restarts gets it as soon as it is back
 		t.streams.took(string(id), err == nil && resp.Success)
 	}
 	return err

@@ -14,17 +14,15 @@ import (
 type Space struct {
 	dir string
 
-	mu    sync.Mutex // guards the rest
-	floor int64
-	free  int64
-	low   bool
-	err   error // of the last look
+	mu  sync.Mutex // guards the rest
+	now Standing
+	err error // of the last look
 }
 
 // NewSpace looks at the file system of dir for the first time. floor is in bytes, 0 for
 // none.
 func NewSpace(dir string, floor int64) *Space {
-	s := &Space{dir: dir, floor: floor}
+	s := &Space{dir: dir, now: Standing{Floor: floor}}
 	s.Refresh()
 	return s
 }
@@ -36,7 +34,7 @@ func (s *Space) Refresh() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.err = err; err == nil {
-		s.free = int64(st.Bavail) * st.Bsize
+		s.now.Free = int64(st.Bavail) * st.Bsize
 	}
 	s.judge()
 }
@@ -45,7 +43,7 @@ func (s *Space) Refresh() {
 func (s *Space) SetFloor(floor int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.floor, s.low = floor, false
+	s.now.Floor, s.now.Low = floor, false
 	s.judge()
 }
 
@@ -54,10 +52,10 @@ func (s *Space) SetFloor(floor int64) {
 func (s *Space) judge() {
 	switch {
 	case s.err != nil:
-	case s.low:
-		s.low = s.free < s.floor+s.floor/4
+	case s.now.Low:
+		s.now.Low = s.now.Free < s.now.Floor+s.now.Floor/4
 	default:
-		s.low = s.free < s.floor
+		s.now.Low = s.now.Free < s.now.Floor
 	}
 }
 
@@ -71,7 +69,7 @@ type Standing struct {
 func (s *Space) Standing() Standing {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return Standing{s.free, s.floor, s.low}
+	return s.now
 }
 
 // LowSpace reports whether free space is less than a quarter above the floor. Another node should then lead.

@@ -28,12 +28,10 @@ var Bounds = [...]time.Duration{
 type Syncs struct {
 	clock clock.Clock
 
-	mu      sync.Mutex // guards the rest; not held across a sync
-	buckets [len(Bounds)]uint64
-	count   uint64
-	sum     time.Duration
-	last    []timed // at most kept, the oldest first
-	slow    bool
+	mu    sync.Mutex   // guards the rest; not held across a sync
+	total SyncStanding // its Count, Sum and Buckets
+	last  []timed      // at most kept, the oldest first
+	slow  bool
 }
 
 // timed is one sync.
@@ -53,11 +51,11 @@ func (s *Syncs) Time(sync func() error) error {
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.count++
-	s.sum += took
+	s.total.Count++
+	s.total.Sum += took
 	for i, b := range Bounds {
 		if took <= b {
-			s.buckets[i]++
+			s.total.Buckets[i]++
 		}
 	}
 
@@ -85,7 +83,7 @@ func (s *Syncs) Standing() SyncStanding {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
-	t := SyncStanding{Count: s.count, Sum: s.sum, Buckets: s.buckets}
+	t := s.total
 	var took []time.Duration
 	for _, x := range s.last {
 		if now-x.end <= recently {

@@ -1,6 +1,7 @@
 package leader
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -181,9 +182,7 @@ func (b *softState) next() *supply {
 		}) {
 			return queue
 		}
-		if first == nil {
-			first = queue // for pools that serve the same queues in different orders
-		}
+		first = cmp.Or(first, queue) // for pools that serve the same queues in different orders
 	}
 	return first
 }

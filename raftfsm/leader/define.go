@@ -1,6 +1,7 @@
 package leader
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -53,15 +54,13 @@ func (l *Leader) define(definitions []byte, hash string) error {
 	return err
 }
 
+// check says whether every node can take over the queues and the schedules.
 func check(definitions []byte, hash string) error {
-	if err := queue.CheckDefinitions(definitions, hash); err != nil {
-		return err
-	}
 	d, err := queue.DecodeDefinitions(definitions)
 	if err != nil {
 		return err
 	}
-	return cron.Check(d.Schedules)
+	return cmp.Or(queue.CheckDefinitions(definitions, hash), cron.Check(d.Schedules))
 }
 
 // defineOwn proposes this node's definitions if there are none yet. Later each node proposes only what has changed in

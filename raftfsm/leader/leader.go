@@ -102,7 +102,8 @@ type Leader struct {
 	looked  time.Duration // Mono, when it last looked for silent sessions; of run alone
 	planner cron.Planner  // of run alone
 
-	defining chan struct{} // full while Redefine is under way
+	defining  chan struct{} // full while Redefine is under way
+	firstLead sync.Once     // closes ready
 
 	wake  chan struct{} // holds one signal: credits came, an entry was applied, a timer fired
 	ready chan struct{} // closed when it first leads, with the queues defined
@@ -383,8 +384,8 @@ func (l *Leader) run() {
 		}
 
 		if changed {
-			if again := l.follow(elected); again > 0 {
-				retry.Reset(again)
+			if pause := l.follow(elected); pause > 0 {
+				retry.Reset(pause)
 			}
 		}
 		timer.Reset(min(l.work(), l.expireSessions()))
@@ -419,11 +420,7 @@ func (l *Leader) follow(elected bool) (again time.Duration) {
 		return retryPause
 	}
 
-	select {
-	case <-l.ready:
-	default:
-		close(l.ready)
-	}
+	l.firstLead.Do(func() { close(l.ready) })
 	return 0
 }
 
@@ -454,81 +451,6 @@ func (l *Leader) takeOver() error {
 	}
 	l.leading, l.term = true, term
 	return nil
-}
-
-// work proposes an entry of the leader's own when there is a reason, one at a time, and
-// returns when to look again.
-func (l *Leader) work() time.Duration {
-	due, _ := l.cfg.State.NextTick()
-	slots, wait := l.planSlots()
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.ended.flush(l.cfg.Log, l.cfg.Clock.Mono())
-	if !l.leading || l.solo {
-		return time.Hour // the change of either is a signal
-	}
-
-	// The entry holds a Tick if one is due, then the commands of schedules, then Reserves.
-	commands, before, ticks := l.commands[:0], 0, false
-	now := l.cfg.Clock.Mono()
-	switch left := due - l.time(); {
-	case left <= 0 && now < l.restUntil:
-		wait = min(wait, l.restUntil-now)
-	case left <= 0:
-		tick, err := (&command.Command{Op: command.Tick, Time: l.inherited()}).Append(commands)
-		if err != nil {
-			return wait
-		}
-		commands, before, ticks = tick, 1, true
-	case left < wait.Milliseconds():
-		wait = time.Duration(left) * time.Millisecond
-	}
-
-	commands, pushes, added := appendSlots(commands, slots)
-	x := l.assign(commands, pushes)
-	x.skip = before + added
-	if len(x.commands) == 0 {
-		return wait
-	}
-
-	l.solo = true
-	l.propose(x, func(o *raftfsm.Outcome) {
-		l.solo = false
-		if o != nil && ticks {
-			l.ended.add(o.Leader[0])
-			l.rest(now)
-		}
-	})
-	return wait
-}
-
-// longestRest bounds the pause between two Ticks.
-const longestRest = 20 * time.Millisecond
-
-// rest holds the next Tick back for a quarter of the time that the last one took. A node sends one
-// batch at a time: without a pause a push waits for two Ticks, one ahead of the batch before it
-// and one ahead of its own. mu is held.
-func (l *Leader) rest(proposed time.Duration) {
-	now := l.cfg.Clock.Mono()
-	l.restUntil = now + min((now-proposed)/4, longestRest)
-}
-
-// propose gives raft an entry of the leader's own, and calls then, with mu held, when it
-// is answered; its outcome is nil when that is not known. mu is held.
-func (l *Leader) propose(x extra, then func(*raftfsm.Outcome)) {
-	outcome := l.apply(nil, x)
-	l.wg.Add(1)
-	go func() { // ended by the entry's outcome: applied, or raft shut down
-		defer l.wg.Done()
-		o, err := outcome()
-		if err != nil {
-			l.cfg.Log.Debug("an entry of the leader's own failed", "error", err)
-		}
-		l.mu.Lock()
-		then(o)
-		l.mu.Unlock()
-		l.signal()
-	}()
 }
 
 // WaitReady waits until the node has led for the first time, with the queues defined, or

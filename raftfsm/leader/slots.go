@@ -1,7 +1,6 @@
 package leader
 
 import (
-	"slices"
 	"time"
 
 	"pogod/cron"
@@ -46,7 +45,7 @@ func (l *Leader) planSlots() (steps []cron.Step, wait time.Duration) {
 	return steps, time.Hour // its outcome is a signal
 }
 
-// appendSlots appends commands for schedules, and returns how many jobs they push where, so that
+// appendSlots appends commands for schedules, and returns the queue of each job that they push, so that
 // a process that is free gets one in the same entry.
 func appendSlots(commands []byte, steps []cron.Step) (all []byte, pushes []raftfsm.QueueCount, added int) {
 	for i := range steps {
@@ -57,13 +56,7 @@ func appendSlots(commands []byte, steps []cron.Step) (all []byte, pushes []raftf
 		commands = enc
 		added++
 
-		queue := steps[i].Queue
-		if queue == "" {
-			continue
-		}
-		if k := slices.IndexFunc(pushes, func(q raftfsm.QueueCount) bool { return q.Queue == queue }); k >= 0 {
-			pushes[k].Count++
-		} else {
+		if queue := steps[i].Queue; queue != "" {
 			pushes = append(pushes, raftfsm.QueueCount{Queue: queue, Count: 1})
 		}
 	}

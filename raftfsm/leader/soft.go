@@ -193,22 +193,19 @@ func (l *Leader) prune() {
 
 // retain forgets all sessions but the live ones, and returns these. mu is held.
 func (l *Leader) retain(live map[uint64]string) map[uint64]string {
-	again := false
-	l.soft.sessions = slices.DeleteFunc(l.soft.sessions, func(s *session) bool {
-		if _, ok := live[s.id]; ok {
-			return false
-		}
-		if !again { // one may have been opened since
-			live, again = l.cfg.State.Sessions(), true
-		}
-		_, ok := live[s.id]
-		if !ok {
+	gone := func(s *session) bool { _, ok := live[s.id]; return !ok }
+	if slices.ContainsFunc(l.soft.sessions, gone) {
+		live = l.cfg.State.Sessions() // it may have been opened since
+	}
+
+	for _, s := range l.soft.sessions {
+		if gone(s) {
 			for _, p := range s.proposals {
 				p.unclaim()
 			}
 			s.proposals, s.pools = nil, nil
 		}
-		return !ok
-	})
+	}
+	l.soft.sessions = slices.DeleteFunc(l.soft.sessions, gone)
 	return live
 }

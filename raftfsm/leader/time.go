@@ -133,48 +133,50 @@ type Reset struct {
 // that, and returns by how much. Leases are moved along. What is due at a time stays due
 // then. An error that wraps raftfsm.ErrNotSent says that another leader is to be asked.
 func (l *Leader) ResetTime(context.Context) (Reset, error) {
-	l.mu.Lock()
-	if !l.unbroken() {
-		l.mu.Unlock()
-		return Reset{}, fmt.Errorf("%w: node %s, which was asked, does not lead", raftfsm.ErrNotSent, l.cfg.Node)
-	}
-	if err := l.begin(); err != nil {
-		l.mu.Unlock()
-		return Reset{}, err
-	}
-
-	from := l.time()
-	to, known, mono := l.median()
-	back := time.Duration(from-to) * time.Millisecond
-	var err error
-	switch {
-	case !known:
-		err = fmt.Errorf("%w: the clocks of a majority of the voters are not known; "+
-			"see that the members are up and ask again", ErrNotReset)
-	case back < resetFrom:
-		err = fmt.Errorf("%w: it is not ahead of the clocks", ErrNotReset)
-	}
-	var enc []byte
-	if err == nil {
-		enc, err = (&command.Command{Op: command.SetTime, Time: to}).Append(nil)
-	}
+	r, wait, err := l.proposeReset()
 	if err != nil {
-		l.mu.Unlock()
 		return Reset{}, err
 	}
-
-	wait := l.apply(nil, extra{commands: enc})
-	// Entries behind it in the log are stamped from there, or they would set it ahead again.
-	l.stamps = stamps{begun: true, last: to, at: mono}
-	l.mu.Unlock()
-
 	if _, err := wait(); err != nil {
 		l.mu.Lock()
 		l.stamps = stamps{} // the state knows
 		l.mu.Unlock()
 		return Reset{}, err
 	}
+
 	l.signal() // what is due later now
-	l.cfg.Log.Warn("cluster time was set back to the median of the voters' clocks", "by", back)
-	return Reset{back, time.UnixMilli(to)}, nil
+	l.cfg.Log.Warn("cluster time was set back to the median of the voters' clocks", "by", r.Back)
+	return r, nil
+}
+
+// proposeReset gives raft the entry that sets time back, or says why not.
+func (l *Leader) proposeReset() (r Reset, wait func() (*raftfsm.Outcome, error), err error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if !l.unbroken() {
+		return r, nil, fmt.Errorf("%w: node %s, which was asked, does not lead", raftfsm.ErrNotSent, l.cfg.Node)
+	}
+	if err := l.begin(); err != nil {
+		return r, nil, err
+	}
+
+	from := l.time()
+	to, known, mono := l.median()
+	r = Reset{Back: time.Duration(from-to) * time.Millisecond, To: time.UnixMilli(to)}
+	switch {
+	case !known:
+		return r, nil, fmt.Errorf("%w: the clocks of a majority of the voters are not known; "+
+			"see that the members are up and ask again", ErrNotReset)
+	case r.Back < resetFrom:
+		return r, nil, fmt.Errorf("%w: it is not ahead of the clocks", ErrNotReset)
+	}
+
+	enc, err := (&command.Command{Op: command.SetTime, Time: to}).Append(nil)
+	if err != nil {
+		return r, nil, err
+	}
+	wait = l.apply(nil, extra{commands: enc})
+	// Entries behind it in the log are stamped from there, or they would set it ahead again.
+	l.stamps = stamps{begun: true, last: to, at: mono}
+	return r, wait, nil
 }
