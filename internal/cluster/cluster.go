@@ -156,7 +156,7 @@ func Open(cfg Config) (*Cluster, error) {
 	c.table.learn(known...)
 
 	c.ctx, c.cancel = context.WithCancel(context.Background())
-	c.stream = newStream(c)
+	c.stream = &stream{c: c, conns: make(chan *conn), closed: make(chan struct{})}
 	c.transport = newTransport(c.stream, cfg.Log)
 
 	c.spawn(c.accept)        // ended by Close, which closes the listener
@@ -234,6 +234,16 @@ func (c *Cluster) pause(d time.Duration, wake <-chan struct{}) (woken bool) {
 	return false
 }
 
+// isClosed reports whether a channel, which nothing is sent to, is closed.
+func isClosed(ch <-chan struct{}) bool {
+	select {
+	case <-ch:
+		return true
+	default:
+		return false
+	}
+}
+
 // run serves a connection until it ends, and returns why it did. up reports whether it got past the greeting.
 func (c *Cluster) run(k *conn, dialed bool) (up bool, err error) {
 	defer func() { _ = k.Close() }()
@@ -282,13 +292,7 @@ func (c *Cluster) run(k *conn, dialed bool) (up bool, err error) {
 // withdraw takes back what the other side offered over a connection that has ended, unless it
 // has another: a node that died gets no more jobs, while its session lives on.
 func (c *Cluster) withdraw(pc *peerConn) {
-	c.mu.Lock()
-	connected := false
-	for o := range c.peerConns {
-		connected = connected || o.node == pc.node && !o.dialed
-	}
-	c.mu.Unlock()
-	if o := pc.offered; o.Session != 0 && !connected {
+	if o := pc.offered; o.Session != 0 && c.connFrom(pc.node) == nil {
 		o.Pools = nil
 		c.services.Leader.Offer(o)
 	}
@@ -324,7 +328,8 @@ func (c *Cluster) sharePeers() {
 	}
 }
 
-// sendPeers wakes the dialer of each known node, and sends the peer table to all peers.
+// sendPeers wakes the dialer of each known node, sends the peer table to all peers, and ends the
+// connections of nodes that were removed.
 func (c *Cluster) sendPeers(peers []identity.Peer) {
 	for _, p := range peers {
 		if p.ID != c.cfg.Identity.Node && p.Version != removed {
@@ -332,11 +337,19 @@ func (c *Cluster) sendPeers(peers []identity.Peer) {
 		}
 	}
 
-	c.mu.Lock()
-	peerConns := slices.Collect(maps.Keys(c.peerConns))
-	c.mu.Unlock()
-	for _, pc := range peerConns {
+	for _, pc := range c.connections() {
 		pc.post(appendPeers(newFrame(opPeers, 1024), peers), 0)
 	}
-	c.cutOff()
+	for _, pc := range c.connections() {
+		if c.table.isRemoved(pc.node) {
+			pc.end()
+		}
+	}
+}
+
+// connections returns all peer connections that are up, either way.
+func (c *Cluster) connections() []*peerConn {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.Collect(maps.Keys(c.peerConns))
 }

@@ -157,15 +157,10 @@ func (c *Cluster) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raf
 // on that one. It fails while this node's own connection is down, for a node that can settle no job
 // must lose its session.
 func (c *Cluster) Overtake(ctx context.Context, batch []byte) (*raftfsm.Outcome, error) {
-	c.mu.Lock()
-	_, own, _ := c.routeLocked()
 	var other *peerConn
-	for pc := range c.peerConns {
-		if own != nil && pc.node == own.node && !pc.dialed {
-			other = pc
-		}
+	if _, own, _ := c.route(); own != nil {
+		other = c.connFrom(own.node)
 	}
-	c.mu.Unlock()
 	if other == nil {
 		return nil, fmt.Errorf("%w: there is no second connection to a leader", raftfsm.ErrNotSent)
 	}
@@ -201,14 +196,8 @@ func (c *Cluster) ReadIndex(ctx context.Context) (uint64, error) {
 
 // ResetTime has the leader set cluster time back, on whichever node.
 func (c *Cluster) ResetTime(ctx context.Context) (leader.Reset, error) {
-	local, pc, err := c.route()
-	switch {
-	case err != nil:
-		return leader.Reset{}, err
-	case local:
-		return c.services.Leader.ResetTime(ctx)
-	}
-	a, err := c.ask(pc, newFrame(opResetTime, 0)).wait(ctx)
+	a, err := c.onLeader(ctx, newFrame(opResetTime, 0),
+		func() (answer, error) { return resetAnswer(c.services.Leader.ResetTime(ctx)) })
 	if err != nil {
 		return leader.Reset{}, err
 	}
@@ -303,10 +292,7 @@ func (c *Cluster) beginRequest(pc *peerConn, f frame, body *fields) func() (answ
 	case opReadIndex:
 		return func() (answer, error) { return valueAnswer(lead.ReadIndex(c.ctx)) }
 	case opResetTime:
-		return func() (answer, error) {
-			r, err := lead.ResetTime(c.ctx)
-			return answer{value: uint64(r.Back.Milliseconds()), time: r.To.UnixMilli()}, err
-		}
+		return func() (answer, error) { return resetAnswer(lead.ResetTime(c.ctx)) }
 	case opDefine:
 		d := body.define()
 		return func() (answer, error) { return answer{}, lead.Redefine(c.ctx, d.definitions, d.hash, d.base) }
@@ -337,6 +323,10 @@ func (c *Cluster) beginRequest(pc *peerConn, f frame, body *fields) func() (answ
 }
 
 func valueAnswer(v uint64, err error) (answer, error) { return answer{value: v}, err }
+
+func resetAnswer(r leader.Reset, err error) (answer, error) {
+	return answer{value: uint64(r.Back.Milliseconds()), time: r.To.UnixMilli()}, err
+}
 
 // outcome is the answer to a batch.
 func outcome(o *raftfsm.Outcome, err error) (answer, error) {

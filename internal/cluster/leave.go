@@ -147,18 +147,3 @@ func (c *Cluster) removable(r Removal, own bool, servers []raft.Server) error {
 // Removed returns a channel that is closed when this node learns that it was removed from
 // the cluster.
 func (c *Cluster) Removed() <-chan struct{} { return c.table.gone }
-
-// cutOff ends the connections of nodes that were removed.
-func (c *Cluster) cutOff() {
-	c.mu.Lock()
-	var ended []*peerConn
-	for pc := range c.peerConns {
-		if c.table.isRemoved(pc.node) {
-			ended = append(ended, pc)
-		}
-	}
-	c.mu.Unlock()
-	for _, pc := range ended {
-		pc.end()
-	}
-}

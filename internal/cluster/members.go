@@ -140,6 +140,16 @@ func (c *Cluster) connTo(node string) *peerConn {
 	return nil
 }
 
+// connFrom returns a connection that a node has dialed to this one, or nil.
+func (c *Cluster) connFrom(node string) *peerConn {
+	for _, pc := range c.connections() {
+		if pc.node == node && !pc.dialed {
+			return pc
+		}
+	}
+	return nil
+}
+
 // attach takes a connection in; false when it was dialed and there is one to that node.
 func (c *Cluster) attach(pc *peerConn) bool {
 	p := c.peer(pc.node)
@@ -150,9 +160,7 @@ func (c *Cluster) attach(pc *peerConn) bool {
 	}
 
 	c.peerConns[pc] = struct{}{}
-	select {
-	case <-c.met:
-	default:
+	if !isClosed(c.met) {
 		close(c.met)
 	}
 
@@ -348,13 +356,9 @@ func (c *Cluster) inPlaceOf(p identity.Peer, servers []raft.Server) (old []strin
 // there would only make both complain.
 func (c *Cluster) replaced(node string) bool {
 	address := c.table.address(node)
-	for _, p := range c.table.all() {
-		if p.ID != node && p.Version != removed && p.Address == address &&
-			(p.ID == c.cfg.Identity.Node || c.connTo(p.ID) != nil) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(c.table.present(), func(p identity.Peer) bool {
+		return p.ID != node && p.Address == address && (p.ID == c.cfg.Identity.Node || c.connTo(p.ID) != nil)
+	})
 }
 
 // promote makes voters, while this node leads, of members that are up and have caught up.
@@ -431,9 +435,7 @@ type Member struct {
 
 // Members returns the members of raft's configuration, sorted by id. Until this node has one, it uses the peer table.
 func (c *Cluster) Members() []Member {
-	select {
-	case <-c.serving:
-	default:
+	if !isClosed(c.serving) {
 		return nil
 	}
 

@@ -4,7 +4,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"io"
 	"time"
 
 	"pogod/internal/cluster/identity"
@@ -60,14 +59,7 @@ func (c *Cluster) watchOutdated() {
 	c.older <- c.cfg.Dir.Refused()
 }
 
-func (c *Cluster) isOutdated() bool {
-	select {
-	case <-c.outdated:
-		return true
-	default:
-		return false
-	}
-}
+func (c *Cluster) isOutdated() bool { return isClosed(c.outdated) }
 
 // Older returns a channel that says why this node must end, when it learns from others that
 // its data directory is older than the node was.
@@ -80,34 +72,25 @@ func (c *Cluster) exchangeOpenings(k *conn, dialed bool) error {
 	if err := k.SetDeadline(time.Now().Add(dialFor)); err != nil {
 		return err
 	}
-	say := func() error {
-		_, err := k.Write(binary.LittleEndian.AppendUint64(nil, c.table.version(k.node)))
+	say := func() error { return binary.Write(k, binary.LittleEndian, c.table.version(k.node)) }
+	if err := inTurn(dialed, say, func() error { return c.hearOpening(k) }); err != nil {
 		return err
 	}
+	return k.SetDeadline(time.Time{})
+}
 
-	if dialed {
-		if err := say(); err != nil {
-			return err
-		}
-	}
-	var b [8]byte
-	if _, err := io.ReadFull(k, b[:]); err != nil {
+// hearOpening reads which opening of this node the other side knows. It fails with errOutdated.
+func (c *Cluster) hearOpening(k *conn) error {
+	own := identity.Peer{ID: c.cfg.Identity.Node, Address: c.cfg.Advertise, Name: c.cfg.Name}
+	if err := binary.Read(k, binary.LittleEndian, &own.Version); err != nil {
 		return err
 	}
 
 	// The peer table finds out whether that is later than this node knows of itself, and has watchOutdated
 	// end it. Until watchOutdated has run, isOutdated does not know.
-	own := identity.Peer{
-		ID: c.cfg.Identity.Node, Address: c.cfg.Advertise, Name: c.cfg.Name, Version: binary.LittleEndian.Uint64(b[:]),
-	}
 	c.table.learn(own)
 	if c.isOutdated() || own.Version > c.table.version(own.ID) {
 		return errOutdated
 	}
-	if !dialed {
-		if err := say(); err != nil {
-			return err
-		}
-	}
-	return k.SetDeadline(time.Time{})
+	return nil
 }

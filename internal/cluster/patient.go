@@ -78,11 +78,11 @@ func (p *patient) Read(b []byte) (int, error) {
 	}
 
 	for {
-		checkMembers := time.Now().Add(patientLook)
-		if checkMembers.After(until) {
-			checkMembers = until
+		nextLook := time.Now().Add(patientLook)
+		if nextLook.After(until) {
+			nextLook = until
 		}
-		if err := p.conn.SetReadDeadline(checkMembers); err != nil {
+		if err := p.conn.SetReadDeadline(nextLook); err != nil {
 			return 0, err
 		}
 		n, err := p.conn.Read(b)

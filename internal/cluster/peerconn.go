@@ -285,23 +285,26 @@ func greet(k *conn, r *bufio.Reader, own hello, dialed bool) (hello, error) {
 	seal(b, 0)
 	say := func() error { _, err := paced{k}.Write(b); return err }
 
-	if dialed {
-		if err := say(); err != nil {
-			return hello{}, err
-		}
-	}
-	f, err := readFrame(r)
-	if err != nil {
+	var f frame
+	hear := func() (err error) { f, err = readFrame(r); return err }
+	if err := inTurn(dialed, say, hear); err != nil {
 		return hello{}, err
-	}
-	if !dialed {
-		if err := say(); err != nil {
-			return hello{}, err
-		}
 	}
 
 	if f.op != opHello {
 		return hello{}, fmt.Errorf("%w: op %d instead of a hello", errMalformed, f.op)
 	}
 	return decodeHello(f.body)
+}
+
+// inTurn makes one exchange, in which the side that dialed speaks first.
+func inTurn(dialed bool, say, hear func() error) error {
+	first, second := hear, say
+	if dialed {
+		first, second = say, hear
+	}
+	if err := first(); err != nil {
+		return err
+	}
+	return second()
 }

@@ -85,10 +85,6 @@ type stream struct {
 	once   sync.Once
 }
 
-func newStream(c *Cluster) *stream {
-	return &stream{c: c, conns: make(chan *conn), closed: make(chan struct{})}
-}
-
 // Dial implements raft.StreamLayer.
 func (s *stream) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
 	id := nodeAt(to)

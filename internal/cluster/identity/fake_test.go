@@ -44,7 +44,7 @@ func enrol(t testing.TB, ca *authority) *Identity {
 	if err != nil {
 		t.Fatal(err)
 	}
-	leaf, err := ca.sign(newID(), key.Public())
+	leaf, err := ca.sign(datadir.NewID(), key.Public())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -23,6 +23,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"pogod/internal/datadir"
 	"pogod/internal/stranger"
 )
 
@@ -55,7 +56,7 @@ func TestForeignMemberNeverSeesTheSecret(t *testing.T) {
 	// A member's certificate proves nothing without its key; a member is no CA.
 	member := enrol(t, a.ca)
 	under, err := certify(&x509.Certificate{
-		DNSNames: []string{certName(newID(), a.Cluster)}, NotAfter: time.Now().Add(time.Hour),
+		DNSNames: []string{certName(datadir.NewID(), a.Cluster)}, NotAfter: time.Now().Add(time.Hour),
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 	}, member.leaf, forged.key.Public(), member.key)
 	if err != nil {

@@ -3,10 +3,8 @@ package identity
 import (
 	"bytes"
 	"crypto"
-	"crypto/rand"
 	"crypto/tls"
 	"crypto/x509"
-	"encoding/hex"
 	"encoding/json"
 	"encoding/pem"
 	"errors"
@@ -81,7 +79,7 @@ func Init(dir *datadir.Dir) (*Identity, error) {
 		return nil, err
 	}
 
-	ca, err := newAuthority(newID())
+	ca, err := newAuthority(datadir.NewID())
 	if err != nil {
 		return nil, err
 	}
@@ -277,15 +275,7 @@ func readNodePair(path string) (*x509.Certificate, crypto.Signer, error) {
 }
 
 func readCertificate(path string) (*x509.Certificate, error) {
-	der, err := readPEM(path, pemCertificate)
-	if err != nil {
-		return nil, damaged(path, err)
-	}
-	c, err := x509.ParseCertificate(der)
-	if err != nil {
-		return nil, damaged(path, err)
-	}
-	return c, nil
+	return readPEM(path, x509.ParseCertificate, pemCertificate)
 }
 
 func readKey(path string) (crypto.Signer, error) {
@@ -297,41 +287,33 @@ func readKey(path string) (crypto.Signer, error) {
 		return nil, fmt.Errorf("the key %s can be used by more than its owner (mode %04o): run `chmod 600 %s`",
 			path, mode, path)
 	}
-	der, err := readPEM(path, pemKey, "EC PRIVATE KEY", "RSA PRIVATE KEY")
-	if err != nil {
-		return nil, damaged(path, err)
-	}
-	k, err := parseKey(der)
-	if err != nil {
-		return nil, damaged(path, err)
-	}
-	return k, nil
+	return readPEM(path, parseKey, pemKey, "EC PRIVATE KEY", "RSA PRIVATE KEY")
 }
 
-func readPEM(path string, kinds ...string) ([]byte, error) {
+// readPEM parses a file that is one PEM block of one of these types.
+func readPEM[T any](path string, parse func(der []byte) (T, error), kinds ...string) (v T, err error) {
 	b, err := os.ReadFile(path)
 	if err != nil {
-		return nil, err
+		return v, damaged(path, err)
 	}
+
 	block, rest := pem.Decode(b)
 	if block != nil && block.Type == "EC PARAMETERS" { // openssl writes them before a key, which names its curve itself
 		block, rest = pem.Decode(rest)
 	}
 	if block == nil || !slices.Contains(kinds, block.Type) || len(bytes.TrimSpace(rest)) > 0 {
-		return nil, fmt.Errorf("it is not one PEM block of the type %s", kinds[0])
+		return v, damaged(path, fmt.Errorf("it is not one PEM block of the type %s", kinds[0]))
 	}
-	return block.Bytes, nil
+
+	if v, err = parse(block.Bytes); err != nil {
+		return v, damaged(path, err)
+	}
+	return v, nil
 }
 
 func damaged(path string, err error) error {
 	return fmt.Errorf("%s is damaged: %w; keep the directory, and bring the node in anew with another one and "+
 		"`pogod cluster join`. If no other member is left, `pogod cluster recover` goes on with this one", path, err)
-}
-
-func newID() string {
-	b := make([]byte, 8)
-	_, _ = rand.Read(b) // never fails
-	return hex.EncodeToString(b)
 }
 
 // validID says whether s is the id of a node or of a cluster.

@@ -28,7 +28,8 @@ func TestJoin(t *testing.T) {
 	t.Parallel()
 	a := found(t)
 	peers := []Peer{
-		{ID: a.Node, Address: "10.0.0.1:8083", Version: 7}, {ID: newID(), Address: "node-2:8083", Version: 1 << 60},
+		{ID: a.Node, Address: "10.0.0.1:8083", Version: 7},
+		{ID: datadir.NewID(), Address: "node-2:8083", Version: 1 << 60},
 	}
 	var admitted []Peer
 	g := open(t, a, time.Now, func(ctx context.Context, p Peer) ([]Peer, error) {
@@ -283,7 +284,7 @@ func TestWrongAnswers(t *testing.T) {
 		"another cluster":  func(_ *joinRequest, n *joinAnswer) { n.Cluster = x.Cluster },
 		"another key":      func(_ *joinRequest, n *joinAnswer) { n.Certificate = a.leaf.Raw },
 		"another node": func(r *joinRequest, n *joinAnswer) {
-			n.Certificate = signRequest(t, a.ca, newID(), r).Raw
+			n.Certificate = signRequest(t, a.ca, datadir.NewID(), r).Raw
 		},
 		"another signer": func(r *joinRequest, n *joinAnswer) {
 			n.Certificate = signRequest(t,

@@ -21,11 +21,7 @@ func due(leaf *x509.Certificate) time.Time {
 }
 
 // Expires returns when the node's certificate ends.
-func (i *Identity) Expires() time.Time {
-	i.mu.Lock()
-	defer i.mu.Unlock()
-	return i.leaf.NotAfter
-}
+func (i *Identity) Expires() time.Time { return i.certificate().Leaf.NotAfter }
 
 // Refresh loads the node's certificate and key if their files have changed, and renews the certificate when that is
 // due. New connections use the result. It returns what it did, "" for nothing. After an error the old pair stays in

@@ -23,10 +23,7 @@ func (i *Identity) ServerTLS() *tls.Config {
 	byProto := map[string]*tls.Config{}
 	for _, proto := range []string{ProtoRaft, ProtoPeer, ProtoState, ProtoHub, ProtoJoin} {
 		c := config(proto)
-		c.GetCertificate = func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
-			now := i.certificate()
-			return &now, nil
-		}
+		c.GetCertificate = func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return new(i.certificate()), nil }
 		if proto != ProtoJoin {
 			// VerifyConnection verifies, for errors that name the clusters. ClientCAs
 			// stays empty: else a foreign client would keep its certificate to itself.
