@@ -3,8 +3,12 @@
 package cluster_test
 
 import (
+	"io"
+	"net/http"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -26,6 +30,22 @@ func TestE2EAFailedReloadIsNoted(t *testing.T) {
 	}
 	if err := s.reload(t); err == nil || !noted() {
 		t.Error("a broken release is not noted:", err)
+	}
+
+	found, _ := doctor(t, exec.Command(s.bin, "doctor", "--config", s.config()))
+	if !regexp.MustCompile(`the last reload has failed.*"Missing" not found.*worker\.php\D+1`).MatchString(found) {
+		t.Errorf("doctor does not name the error, its file and its line:\n%s", found)
+	}
+	for _, path := range []string{"/readyz", "/status", "/metrics"} {
+		res, err := http.Get("http://" + s.admin + path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		body := must(io.ReadAll(res.Body))
+		res.Body.Close()
+		if res.StatusCode != http.StatusOK || strings.Contains(string(body), "Missing") {
+			t.Errorf("%s without a token: %s %s", path, res.Status, body)
+		}
 	}
 
 	deploy(t, dir, "app")

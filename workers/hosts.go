@@ -67,7 +67,7 @@ type Hosts struct {
 	stopping bool
 	changed  chan struct{} // closed and made anew when a host's state changes
 
-	reloadFailed bool // guarded by mu
+	reloadError string // guarded by mu
 }
 
 // keptEnded is how many hosts are remembered after their end, for Ended.

@@ -375,7 +375,7 @@ func (h *Hosts) Configure(ctx context.Context, sets []Set, fork bool) error {
 		h.failLocked(r, "its hosts were not ready in time: "+ctx.Err().Error()) // unless it has taken over
 	}
 	if r.failure != superseded {
-		h.reloadFailed = r.failure != ""
+		h.reloadError = r.failure
 	}
 	if r.failure != "" {
 		h.cfg.Fork = before
@@ -385,11 +385,11 @@ func (h *Hosts) Configure(ctx context.Context, sets []Set, fork bool) error {
 	return nil
 }
 
-// ReloadFailed says whether the last reload that came to its end has failed.
-func (h *Hosts) ReloadFailed() bool {
+// ReloadError says why the last reload that came to its end has failed; "": it has not.
+func (h *Hosts) ReloadError() string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.reloadFailed
+	return h.reloadError
 }
 
 // servedLocked tells whether the HTTP process knows that requests are for this release, or a

@@ -344,6 +344,7 @@ func withoutOutput(st *Status) *Status {
 	for i := range shown.PHP.Hosts {
 		hide(&shown.PHP.Hosts[i].LastExit)
 	}
+	hide(&shown.PHP.ReloadError)
 	hide(&shown.Web.LastError)
 	return &shown
 }

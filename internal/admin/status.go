@@ -185,7 +185,13 @@ type Web struct {
 type PHP struct {
 	Hosts   []Host `json:"hosts"`
 	Version string `json:"version"` // "8.4.16"; "" in a node built without PHP, or before a host is up
+
+	ReloadError string `json:"reload_error,omitempty"` // why the last reload has failed, with what PHP said
 }
+
+// NoteReload is the note that goes with a ReloadError. It leaves the error out: everybody may see notes, but not what
+// PHP has printed.
+const NoteReload = `the last reload has failed, and the PHP hosts from before go on: "pogod doctor" says why`
 
 // Host is the PHP processes of a worker, a pool or the pages, or the process that speaks HTTP.
 type Host struct {

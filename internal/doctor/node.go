@@ -49,7 +49,7 @@ func (p *patient) running(ctx context.Context) {
 	}
 
 	p.warnings(check, &st)
-	p.queues(st.Queues, time.Now())
+	p.queues(ctx, st.Queues, time.Now())
 	for _, w := range st.Workers {
 		p.failing("worker "+w.Name, w.Waiting+w.Running, w.Processes, w.LastError)
 	}
@@ -69,7 +69,12 @@ func (p *patient) failing(check string, working, wanted int, lastError string) {
 // warnings reports what the status of a running node shows to be wrong.
 func (p *patient) warnings(check string, st *admin.Status) {
 	for _, note := range st.Notes {
-		p.warn(check, "do what the line says", "%s", note)
+		if note == admin.NoteReload {
+			p.warn(check, `mend it, and "pogod php reload"`,
+				"the last reload has failed, and the PHP hosts from before go on: %s", st.PHP.ReloadError)
+		} else {
+			p.warn(check, "do what the line says", "%s", note)
+		}
 	}
 	for _, m := range st.Raft.Members {
 		if !m.Up {
@@ -163,12 +168,13 @@ func (p *patient) port(key, address string) {
 
 // Thresholds of warnings about queues.
 const (
-	longWait  = 15 * time.Minute // of the job that is next
-	mostNamed = 10               // queues with a warning
+	longWait    = 15 * time.Minute // of the job that is next
+	mostNamed   = 10               // queues with a warning
+	mostReasons = 3                // of one queue
 )
 
 // queues looks at what is in them.
-func (p *patient) queues(all []admin.Queue, now time.Time) {
+func (p *patient) queues(ctx context.Context, all []admin.Queue, now time.Time) {
 	named := 0
 	for _, q := range all {
 		if named == mostNamed {
@@ -179,8 +185,9 @@ func (p *patient) queues(all []admin.Queue, now time.Time) {
 		before := len(p.all)
 		check := "queue " + q.Queue
 		if q.Failed > 0 {
-			const advice = `"pogod queue reasons %s" says why; "pogod queue retry %[1]s --all" makes fresh jobs of them`
-			p.warn(check, fmt.Sprintf(advice, q.Queue), "%d of its jobs have failed", q.Failed)
+			const advice = `"pogod queue reasons %s" lists all reasons; mend them, and "pogod queue retry %[1]s --all"`
+			p.warn(check, fmt.Sprintf(advice, q.Queue), "%d of its jobs have failed%s",
+				q.Failed, p.reasons(ctx, q.Queue))
 		}
 		switch waits := q.OldestPendingAt != nil && now.Sub(*q.OldestPendingAt) > longWait; {
 		case waits && q.Paused:
@@ -195,6 +202,20 @@ func (p *patient) queues(all []admin.Queue, now time.Time) {
 			named++
 		}
 	}
+}
+
+// reasons lists why most jobs of a queue have failed. It returns "" for a user whom the node does not tell.
+func (p *patient) reasons(ctx context.Context, queue string) (list string) {
+	var doc admin.FailedReasons
+	body, err := p.Get(ctx, p.cfg.Admin, admin.QueuePath(queue, "failed", "reasons"))
+	if err != nil || json.Unmarshal(body, &doc) != nil {
+		return ""
+	}
+
+	for _, r := range doc.Reasons[:min(len(doc.Reasons), mostReasons)] {
+		list += fmt.Sprintf("; %d for: %.200s", r.Count, cmp.Or(r.Reason, "other reasons, or none"))
+	}
+	return list
 }
 
 func (p *patient) inCluster() bool {

@@ -13,8 +13,8 @@ func TestQueuesThatAreNotWell(t *testing.T) {
 	t.Parallel()
 	now := time.Now()
 	long, short := now.Add(-2*time.Hour), now.Add(-time.Minute)
-	p := &patient{}
-	p.queues([]admin.Queue{
+	p := answering(nil)
+	p.queues(t.Context(), []admin.Queue{
 		{Queue: "well", Pending: 9, OldestPendingAt: &short},
 		{Queue: "mail", Failed: 3},
 		{Queue: "slow", Pending: 7, OldestPendingAt: &long},
@@ -33,13 +33,13 @@ func TestQueuesThatAreNotWell(t *testing.T) {
 			t.Fatalf("%q", got)
 		}
 	}
-	p = &patient{}
-	p.queues(make([]admin.Queue, 50), now)
+	p = answering(nil)
+	p.queues(t.Context(), make([]admin.Queue, 50), now)
 	many := make([]admin.Queue, 50)
 	for i := range many {
 		many[i].Failed = 1
 	}
-	if p.queues(many, now); len(p.all) != mostNamed+1 {
+	if p.queues(t.Context(), many, now); len(p.all) != mostNamed+1 {
 		t.Error(len(p.all), "findings")
 	}
 }

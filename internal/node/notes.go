@@ -177,14 +177,10 @@ func noteEnds(c admin.Certificate, now time.Time) string {
 	return ""
 }
 
-// noteReload leaves the error out: everybody may see notes, but not what PHP has printed.
-const noteReload = `the last reload has failed, and the PHP hosts from before go on. ` +
-	`The log says why; mend it, and "pogod php reload"`
-
 // lasting are the notes about what look found, about a failed reload, and about certificates.
 func (n *node) lasting() (all []string) {
-	if n.hosts != nil && n.hosts.ReloadFailed() {
-		all = append(all, noteReload)
+	if n.hosts != nil && n.hosts.ReloadError() != "" {
+		all = append(all, admin.NoteReload)
 	}
 	if down := n.still.Load(); down != nil {
 		for _, name := range *down {

@@ -61,6 +61,7 @@ func (s source) Status(ctx context.Context, o admin.StatusOptions) (*admin.Statu
 	doc.Pools = n.statusPools()
 	doc.Hub = n.statusHub()
 	doc.Web = n.statusWeb()
+	doc.PHP.ReloadError = n.hosts.ReloadError()
 	for _, h := range n.hosts.Status() {
 		doc.PHP.Version = cmp.Or(doc.PHP.Version, h.Version)
 		doc.PHP.Hosts = append(doc.PHP.Hosts, admin.Host{
