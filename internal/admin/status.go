@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"runtime"
 	"runtime/debug"
+	"strings"
 	"time"
 
 	"pogod/queue"
@@ -92,6 +93,9 @@ type Member struct {
 	Lag          uint64     `json:"lag"`           // entries behind the commit index, as far as this node knows
 	RoundTripMS  float64    `json:"round_trip_ms"` // of the connection, in milliseconds; 0: not measured
 }
+
+// Title is how messages name the member: by its name, if that is known, and its id.
+func (m *Member) Title() string { return strings.TrimSpace(m.Name + " " + m.ID) }
 
 // Queue is one queue, as in pogo_queue_status.
 type Queue = queue.Status

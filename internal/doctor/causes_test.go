@@ -35,3 +35,15 @@ func TestTheMostFrequentReasonsAreNamed(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 }
+
+func TestAMemberThatIsDownIsNamed(t *testing.T) {
+	t.Parallel()
+	p := answering(map[string]string{
+		"/status": `{"node":{"pid":7},"raft":{"members":[{"id":"5bfe","name":"node2","address":"n2:8083"}]}}`,
+	})
+	p.running(t.Context())
+
+	if got := p.all[len(p.all)-1]; got.Text != "member node2 5bfe at n2:8083 cannot be reached" {
+		t.Errorf("%+v", got)
+	}
+}

@@ -79,7 +79,7 @@ func (p *patient) warnings(check string, st *admin.Status) {
 	for _, m := range st.Raft.Members {
 		if !m.Up {
 			p.warn(check, "start it, or look at the network between them",
-				"member %s at %s cannot be reached", m.ID, m.Address)
+				"member %s at %s cannot be reached", m.Title(), m.Address)
 		}
 	}
 	if s := st.Storage.Syncs; s.Slow {

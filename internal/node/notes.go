@@ -33,7 +33,7 @@ func leaderless(members []admin.Member) string {
 		case m.Up:
 			up++
 		default:
-			gone = append(gone, strings.TrimSpace(m.Name+" "+m.ID)+" at "+m.Address)
+			gone = append(gone, m.Title()+" at "+m.Address)
 		}
 		voters++
 	}
