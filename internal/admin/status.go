@@ -61,8 +61,10 @@ type Node struct {
 
 // Certificate is one of the configuration.
 type Certificate struct {
-	Of        string    `json:"of"` // "[web] tls" or "[admin] tls"
-	ExpiresAt time.Time `json:"expires_at"`
+	Of        string    `json:"of"`         // "[web] tls" or "[admin] tls"
+	ExpiresAt time.Time `json:"expires_at"` // of the one in the file
+	// FormerUntil is set when that has ended, and the node goes on with the one from before: until when it is valid.
+	FormerUntil time.Time `json:"former_until,omitzero"`
 }
 
 // Raft is this node's view of its Raft group.

@@ -154,12 +154,19 @@ func (n *node) certificates() (all []admin.Certificate) {
 		of string
 		config.TLS
 	}{{"[web] tls", cfg.Web.TLS}, {"[admin] tls", cfg.Admin.TLS}, {"[websocket] tls", cfg.Websocket.TLS}} {
-		if c.TLS == (config.TLS{}) {
+		end, err := certificate.End(c.Cert)
+		if err != nil {
 			continue
 		}
-		if end, err := certificate.End(c.Cert); err == nil {
-			all = append(all, admin.Certificate{Of: c.of, ExpiresAt: end.UTC()})
+
+		// Servers do not take a certificate that has ended over a valid one.
+		doc := admin.Certificate{Of: c.of, ExpiresAt: end.UTC()}
+		if time.Now().Before(end) {
+			n.validUntil.Store(c.Cert, doc.ExpiresAt)
+		} else if former, ok := n.validUntil.Load(c.Cert); ok && time.Now().Before(former.(time.Time)) {
+			doc.FormerUntil = former.(time.Time)
 		}
+		all = append(all, doc)
 	}
 	return all
 }
@@ -167,6 +174,10 @@ func (n *node) certificates() (all []admin.Certificate) {
 // noteEnds says that a certificate ends soon, or has ended; "": neither.
 func noteEnds(c admin.Certificate, now time.Time) string {
 	switch left := c.ExpiresAt.Sub(now); {
+	case !c.FormerUntil.IsZero():
+		return fmt.Sprintf("the certificate in the files of %s has ended, at %s: the node goes on with the one "+
+			"from before, until %s or a restart. Put a valid one into its files, which are read again",
+			c.Of, c.ExpiresAt.Format(time.RFC3339), c.FormerUntil.Format(time.RFC3339))
 	case left <= 0:
 		return fmt.Sprintf("the certificate of %s has ended, at %s: clients refuse it. "+
 			"Put a new one into its files, which are read again", c.Of, c.ExpiresAt.Format(time.RFC3339))

@@ -1,12 +1,14 @@
 package node
 
 import (
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"pogod/internal/admin"
+	"pogod/internal/certificate/certtest"
 )
 
 func TestWhyNobodyLeads(t *testing.T) {
@@ -70,5 +72,26 @@ func TestCertificatesThatEnd(t *testing.T) {
 			want) || want == "" && got != "" {
 			t.Errorf("%s left: %s", left, got)
 		}
+	}
+}
+
+func TestAnEndedCertificateOverAValidOne(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	n := &node{}
+	n.now.Store(configuration(t, dir, "[web]\ntls = { cert = 'c', key = 'k' }\n"))
+	noteWith := func(left time.Duration) string {
+		certtest.IssueUntil(t, time.Now().Add(left), 1, filepath.Join(dir, "c"), filepath.Join(dir, "k"))
+		return noteEnds(n.certificates()[0], time.Now())
+	}
+
+	if got := noteWith(-time.Minute); !strings.Contains(got, "clients refuse it") {
+		t.Error("ended from the start:", got)
+	}
+	if got := noteWith(2 * endsSoon); got != "" {
+		t.Error("valid:", got)
+	}
+	if got := noteWith(-time.Minute); !strings.Contains(got, "goes on with the one from before") {
+		t.Error("ended, over a valid one:", got)
 	}
 }
