@@ -54,6 +54,8 @@ type watch struct {
 	still      map[string]time.Time // since when a worker has no process that works or waits
 	logged     map[string]string    // the notes that were logged, by subject
 	certified  time.Time            // when it looked at certificates
+	expired    map[string]uint64    // how many jobs had expired, by queue; nil before the first look
+	counted    time.Time            // when it looked at that
 }
 
 // logOnce logs a note once when it appears, and logs over when it is gone, which the text "" means.
@@ -112,6 +114,30 @@ func (n *node) logLasting(w *watch, now time.Time) {
 	w.certified = now
 	for _, c := range n.certificates() {
 		n.logOnce(w, c.Of, noteEnds(c, now), "the certificate of "+c.Of+" was renewed", n.log.Warn)
+	}
+}
+
+// expiredEvery is how often expired jobs are counted, for which all queues are read.
+const expiredEvery = 5 * time.Second
+
+// logExpired has the leader log the jobs that have expired since the last look. They have no attempt that would.
+func (n *node) logExpired(w *watch, now time.Time) {
+	if now.Sub(w.counted) < expiredEvery {
+		return
+	}
+	all, err := n.queue.Seen("")
+	if err != nil {
+		return // the next look makes up for it
+	}
+
+	before := w.expired
+	w.expired, w.counted = map[string]uint64{}, now
+	for _, q := range all {
+		w.expired[q.Name] = q.Counters.Expired
+		if before != nil && q.Counters.Expired > before[q.Name] && n.leader.Leading() {
+			n.log.Warn("jobs have failed",
+				"queue", q.Name, "count", q.Counters.Expired-before[q.Name], "reason", "expired")
+		}
 	}
 }
 

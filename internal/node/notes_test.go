@@ -1,6 +1,8 @@
 package node
 
 import (
+	"bytes"
+	"log/slog"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -9,6 +11,8 @@ import (
 
 	"pogod/internal/admin"
 	"pogod/internal/certificate/certtest"
+	"pogod/internal/command"
+	"pogod/queue"
 )
 
 func TestWhyNobodyLeads(t *testing.T) {
@@ -93,5 +97,34 @@ func TestAnEndedCertificateOverAValidOne(t *testing.T) {
 	}
 	if got := noteWith(-time.Minute); !strings.Contains(got, "goes on with the one from before") {
 		t.Error("ended, over a valid one:", got)
+	}
+}
+
+// failures passes on the lines of a log that say "failed".
+type failures chan string
+
+func (f failures) Write(line []byte) (int, error) {
+	if bytes.Contains(line, []byte("failed")) {
+		f <- string(line)
+	}
+	return len(line), nil
+}
+
+func TestAnExpiredJobIsLogged(t *testing.T) {
+	t.Parallel()
+	logged := make(failures, 100)
+	n, _ := startLogging(t, short(t), "", slog.NewTextHandler(logged, nil))
+	soon := queue.PushOptions{Options: command.Options{Expires: time.Second}}
+	if _, err := n.queue.PushWith(t.Context(), "default", []byte("x"), soon); err != nil {
+		t.Fatal(err)
+	}
+
+	select {
+	case line := <-logged:
+		if !strings.Contains(line, `level=WARN msg="jobs have failed" queue=default count=1 reason=expired`) {
+			t.Error(line)
+		}
+	case <-time.After(30 * time.Second):
+		t.Error("no line says that the job has failed")
 	}
 }

@@ -166,10 +166,16 @@ func TestLoggingIsSwitched(t *testing.T) {
 // startNode starts a node in this process, whose log the test shuts down.
 func startNode(t *testing.T, dir, text string) (n *node, rewrite func(text string)) {
 	t.Helper()
+	return startLogging(t, dir, text, slog.DiscardHandler)
+}
+
+// startLogging is startNode with a handler for what the node logs.
+func startLogging(t *testing.T, dir, text string, to slog.Handler) (n *node, rewrite func(text string)) {
+	t.Helper()
 	head := fmt.Sprintf("[admin]\nlisten = \"127.0.0.1:0\"\n[node]\nsocket = %q\n", filepath.Join(dir, "s"))
 	cfg := configuration(t, dir, head+text)
 	n = &node{
-		cfg: cfg, log: slog.New(slog.DiscardHandler), logging: &logging{}, manager: &systemd.Notifier{},
+		cfg: cfg, log: slog.New(to), logging: &logging{}, manager: &systemd.Notifier{},
 		started: time.Now(),
 		hangups: make(chan os.Signal, 1), rewatch: make(chan struct{}, 1),
 		reread: func() (*config.Config, error) { return config.Load(config.Options{File: cfg.File}) },

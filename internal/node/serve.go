@@ -426,7 +426,9 @@ func (n *node) report(life context.Context) {
 	defer t.Stop()
 
 	seen := watch{logged: map[string]string{}}
+	n.logExpired(&seen, time.Now())
 	for nextTick(life, t) {
+		n.logExpired(&seen, time.Now())
 		n.logConditions(&seen)
 		n.logLasting(&seen, time.Now())
 		if err := n.queue.Report(life); err != nil && life.Err() == nil {
