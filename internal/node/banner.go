@@ -15,21 +15,17 @@ type place struct{ what, where string }
 func (n *node) places() []place {
 	pages := "none: there is no pogod-host beside this pogod"
 	if n.web.web != nil {
-		pages = scheme(n.cfg.Web.TLS) + n.web.web.Addr().String()
+		pages = scheme("http", n.cfg.Web.TLS) + n.web.web.Addr().String()
 		if n.cfg.Web.Worker != "" {
 			pages += " (worker mode)"
 		}
 	}
 	all := []place{{"pages", pages}}
 	if n.hub != nil {
-		at := "ws://"
-		if n.cfg.Websocket.TLS != (config.TLS{}) {
-			at = "wss://"
-		}
-		all = append(all, place{"sockets", at + n.sockets.String()})
+		all = append(all, place{"sockets", scheme("ws", n.cfg.Websocket.TLS) + n.sockets.String()})
 	}
 
-	status := scheme(n.cfg.Admin.TLS) + n.admin.tcp.Addr().String() + "/status"
+	status := scheme("http", n.cfg.Admin.TLS) + n.admin.tcp.Addr().String() + "/status"
 	all = append(all, place{"status", status}, place{"data", n.dir.Path})
 	if n.cluster != nil {
 		all = append(all, place{"cluster", fmt.Sprintf("node %s at %s", n.dir.NodeID(), n.cfg.Cluster.Advertise)})
@@ -37,11 +33,11 @@ func (n *node) places() []place {
 	return all
 }
 
-func scheme(t config.TLS) string {
+func scheme(plain string, t config.TLS) string {
 	if t != (config.TLS{}) {
-		return "https://"
+		return plain + "s://"
 	}
-	return "http://"
+	return plain + "://"
 }
 
 // banner prints where everything is. It uses JSON if the log does.

@@ -8,7 +8,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/admin"
-	"pogod/internal/command"
 	"pogod/raftfsm/leader"
 )
 
@@ -31,8 +30,8 @@ func (n *node) voters() []string {
 	return ids
 }
 
-// clock is how cluster time and the clocks stand, as this node knows it.
-func (n *node) clock() admin.Clock {
+// Clock is how cluster time and the clocks stand, as this node knows it.
+func (n *node) Clock() admin.Clock {
 	_, last := n.group.FSM.NextTick()
 	r := n.clocks.Report()
 	var doc admin.Clock
@@ -66,31 +65,11 @@ func (n *node) clock() admin.Clock {
 const (
 	noteAhead = `cluster time is %s ahead of the clocks and goes on at half speed until they have caught up; ` +
 		`"pogod cluster clock --reset" sets it back`
-	noteCertificate = "the certificate of this node, which ends at %s, cannot be taken from its files or renewed: %v"
-	noteLevel       = "this node's pogod knows feature level %d, " +
-		"and the cluster has %d until all members are up and know it: what is newer is held back"
 	noteClock = "the clock of %s is %s the median of the voters' clocks: set it, and keep it right with NTP"
 )
 
-// notes are what is wrong with a node that serves all the same.
-func (n *node) notes() []string {
-	all := append(n.diskNotes(), n.lasting()...)
-	if differs := n.noteDiffers(); differs != "" {
-		all = append(all, differs)
-	}
-	if n.cluster != nil {
-		if expires, err := n.cluster.Certificate(); err != nil {
-			all = append(all, fmt.Sprintf(noteCertificate, expires.UTC().Format(time.RFC3339), err))
-		}
-	}
-	if level := n.group.FSM.Level(); level < command.MaxLevel() {
-		all = append(all, fmt.Sprintf(noteLevel, command.MaxLevel(), level))
-	}
-
-	c := n.clock()
-	if ahead := aheadNote(c); ahead != "" {
-		all = append(all, ahead)
-	}
+// clockNotes name the clocks that are wrong.
+func clockNotes(c admin.Clock) (all []string) {
 	for _, k := range c.Nodes {
 		if k.OffsetMS == nil {
 			continue
@@ -118,13 +97,7 @@ func aheadNote(c admin.Clock) string {
 	return ""
 }
 
-// Clock implements admin.Service.
-func (s source) Clock() admin.Clock { return s.n.clock() }
-
 // ResetClock implements admin.Service.
-func (s source) ResetClock(ctx context.Context) (leader.Reset, error) {
-	return s.n.toLeader.ResetTime(ctx)
+func (n *node) ResetClock(ctx context.Context) (leader.Reset, error) {
+	return n.toLeader.ResetTime(ctx)
 }
-
-// Notes implements admin.Service.
-func (s source) Notes() []string { return s.n.notes() }

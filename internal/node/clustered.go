@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -67,28 +68,25 @@ func (n *node) clusterView() admin.Cluster {
 	if n.cluster == nil {
 		return nil
 	}
-	return view{n}
+	return n
 }
 
-// view implements admin.Cluster.
-type view struct{ n *node }
-
 // NewToken implements admin.Cluster.
-func (v view) NewToken(worker bool) (token string, expires time.Time, err error) {
-	issue := v.n.tokens.Issue
+func (n *node) NewToken(worker bool) (token string, expires time.Time, err error) {
+	issue := n.tokens.Issue
 	if worker {
-		issue = v.n.tokens.IssueWorker
+		issue = n.tokens.IssueWorker
 	}
 	token, expires = issue()
 	return token, expires, nil
 }
 
 // Members implements admin.Cluster.
-func (v view) Members(context.Context) ([]admin.Member, error) { return v.n.members(), nil }
+func (n *node) Members(context.Context) ([]admin.Member, error) { return n.members(), nil }
 
 // Transfer implements admin.Cluster.
-func (v view) Transfer(ctx context.Context, node string) (string, error) {
-	leads, err := v.n.cluster.Transfer(ctx, node)
+func (n *node) Transfer(ctx context.Context, node string) (string, error) {
+	leads, err := n.cluster.Transfer(ctx, node)
 	return leads, changed(err)
 }
 
@@ -103,11 +101,8 @@ func changed(err error) error {
 
 // name is what people call this node.
 func (n *node) name() string {
-	if n.cfg.Node.Name != "" {
-		return n.cfg.Node.Name
-	}
 	host, _ := os.Hostname() // without one the node has its id alone
-	return host
+	return cmp.Or(n.cfg.Node.Name, host)
 }
 
 // members of the group, as this node sees them.
@@ -118,18 +113,17 @@ func (n *node) members() []admin.Member {
 			AppliedIndex: n.group.FSM.Applied(),
 		}}
 	}
+
 	known := n.cluster.Members()
 	var head uint64
 	for _, m := range known {
 		head = max(head, m.Applied)
 	}
-	all := make([]admin.Member, 0, len(known))
-	for _, m := range known {
-		all = append(all, admin.Member{
+	return mapped(known, func(m cluster.Member) admin.Member {
+		return admin.Member{
 			ID: m.ID, Name: m.Name, Address: m.Address, Voter: m.Voter, Worker: m.Worker, Leader: m.Leader,
 			Self: m.Self, Up: m.Up, LastHeardAt: timeOrNil(m.LastHeard),
 			AppliedIndex: m.Applied, Lag: head - m.Applied, RoundTripMS: milliseconds(m.RoundTrip),
-		})
-	}
-	return all
+		}
+	})
 }

@@ -59,9 +59,9 @@ func (n *node) proposeChanges(
 	ctx context.Context, cfg *config.Config, whole bool,
 ) (undo func(context.Context) error, err error) {
 	former, after := definitions(n.now.Load()), definitions(cfg)
-	n.setOwn(after)
+	n.leader.SetOwn(after.Encode())
 	if !whole && n.read != nil && n.read.Equal(after) {
-		return func(context.Context) error { n.setOwn(former); return nil }, nil
+		return func(context.Context) error { n.leader.SetOwn(former.Encode()); return nil }, nil
 	}
 
 	was, is, err := n.redefine(ctx, after, func(now queue.Definitions) queue.Definitions {
@@ -74,20 +74,15 @@ func (n *node) proposeChanges(
 		return *n.read
 	})
 	if err != nil {
-		n.setOwn(former)
+		n.leader.SetOwn(former.Encode())
 		return nil, err
 	}
 
 	return func(ctx context.Context) error {
-		n.setOwn(former)
+		n.leader.SetOwn(former.Encode())
 		_, _, err := n.redefine(ctx, was, func(queue.Definitions) queue.Definitions { return is })
 		return err
 	}, nil
-}
-
-func (n *node) setOwn(d queue.Definitions) {
-	encoded, hash := d.Encode()
-	n.leader.SetOwn(encoded, hash)
 }
 
 // redefine applies the difference from before(now) to after to the definitions in force. It returns those that were in
@@ -125,10 +120,9 @@ const (
 // proposeAtStart proposes what has changed in the file while the node was down, until that succeeds or life ends.
 func (n *node) proposeAtStart(life context.Context) {
 	n.background.Go(func() { // ended by life
-		t := time.NewTicker(askEvery)
-		defer t.Stop()
+		ticks := time.Tick(askEvery)
 		for !n.proposedAtStart(life) {
-			if !nextTick(life, t) {
+			if !nextTick(life, ticks) {
 				return
 			}
 		}
@@ -188,4 +182,25 @@ func (n *node) noteDiffers() string {
 		`Give this node the newer file and reload it. Or, to undo that change, `+
 		`"pogod config reload --queues" makes all queues and schedules what this node's says`,
 		strings.Join(names, ", "), more)
+}
+
+func definitions(cfg *config.Config) queue.Definitions {
+	d := queue.Definitions{
+		Default: definition(cfg.Queue.Defaults), AutoCreate: cfg.Queue.AutoCreate,
+		Queues: map[string]queue.Definition{},
+	}
+	for _, q := range cfg.Queue.Declared {
+		d.Queues[q.Name] = definition(q)
+	}
+	d.Schedules = schedules(cfg)
+	return d
+}
+
+func definition(q config.Queue) queue.Definition {
+	return queue.Definition{
+		MaxMessages: uint64(q.MaxMessages), MaxBytes: uint64(q.MaxBytes), MaxPayloadBytes: uint64(q.MaxPayloadBytes),
+		MaxAttempts: uint64(q.MaxAttempts), VisibilityTimeout: q.VisibilityTimeout, Backoff: q.Backoff,
+		MaxCrashes: uint64(q.MaxCrashes), MaxFailed: uint64(q.MaxFailed), RetainFailed: q.RetainFailed,
+		FailedTo: q.FailedTo, MaxCompleted: uint64(q.MaxCompleted), MaxIdempotencyKeys: uint64(q.MaxIdempotencyKeys),
+	}
 }

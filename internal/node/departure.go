@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -29,8 +28,8 @@ func newDeparture() departure {
 }
 
 // Leave implements admin.Cluster.
-func (v view) Leave(ctx context.Context, node string, force bool) error {
-	n, d := v.n, &v.n.departure
+func (n *node) Leave(ctx context.Context, node string, force bool) error {
+	d := &n.departure
 	if node != "" && node != n.dir.NodeID() {
 		return changed(n.cluster.Remove(ctx, cluster.Removal{Node: node, Force: force}))
 	}
@@ -85,27 +84,4 @@ func (n *node) depart() {
 		return
 	}
 	n.log.Info("the node has left its cluster; its data is kept", "data", n.dir.Path)
-}
-
-// older returns a channel that gets an error when peers show that the data directory is an outdated copy.
-func (n *node) older() <-chan error {
-	if n.cluster == nil {
-		return nil
-	}
-	return n.cluster.Older()
-}
-
-// removed returns a channel that is closed when the node was removed by others; one that
-// leaves by itself does not look.
-func (n *node) removed() <-chan struct{} {
-	if n.cluster == nil {
-		return nil
-	}
-	return n.cluster.Removed()
-}
-
-// wasRemoved marks the directory, and returns why the node ends.
-func (n *node) wasRemoved() error {
-	err := fmt.Errorf("%w: it was removed by another one", identity.ErrLeft)
-	return errors.Join(err, identity.MarkLeft(n.dir))
 }

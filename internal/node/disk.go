@@ -2,7 +2,6 @@ package node
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"pogod/internal/admin"
@@ -16,23 +15,12 @@ const spaceEvery = 250 * time.Millisecond
 func (n *node) watchSpace() {
 	n.space = disk.NewSpace(n.dir.Path, n.cfg.Node.MinFreeBytes)
 	go func() { // ended by life, or with the process
-		t := time.NewTicker(spaceEvery)
-		defer t.Stop()
-		for nextTick(n.life, t) {
+		ticks := time.Tick(spaceEvery)
+		for nextTick(n.life, ticks) {
 			n.space.Refresh()
 		}
 	}()
 }
-
-const (
-	noteRefuses = "pushes are refused, with 5, until there is more"
-	noteLow     = "if this node led, pushes would be refused"
-
-	noteSlow = "the disk is slow: a sync of the log in %s takes %s (median of the last %d, the longest %s); " +
-		"pushes wait for %s"
-	slowLeader = "it"
-	slowOther  = "it while no other node that follows is quicker"
-)
 
 // lowNote says that there is too little space; "" while there is enough.
 func (n *node) lowNote() string {
@@ -40,29 +28,25 @@ func (n *node) lowNote() string {
 	if err == nil {
 		return ""
 	}
-	what := noteLow
 	if n.leader.Leading() {
-		what = noteRefuses
+		return err.Error() + ": pushes are refused, with 5, until there is more"
 	}
-	return err.Error() + ": " + what
+	return err.Error() + ": if this node led, pushes would be refused"
 }
 
 // slowNote says that the disk is slow; "" while it is not.
 func (n *node) slowNote() string {
-	s, who := n.group.Syncs(), slowOther
+	s := n.group.Syncs()
 	if !s.Slow {
 		return ""
 	}
-	if n.leader.Leading() {
-		who = slowLeader
-	}
-	round := func(d time.Duration) string { return d.Round(time.Millisecond).String() }
-	return fmt.Sprintf(noteSlow, n.dir.Path, round(s.Median), s.Recent, round(s.Longest), who)
-}
 
-// diskNotes are what is wrong with the disk of a node that serves all the same.
-func (n *node) diskNotes() []string {
-	return slices.DeleteFunc([]string{n.lowNote(), n.slowNote()}, func(s string) bool { return s == "" })
+	note := "the disk is slow: a sync of the log in %s takes %s (median of the last %d, the longest %s); " +
+		"pushes wait for it"
+	if !n.leader.Leading() {
+		note += " while no other node that follows is quicker"
+	}
+	return fmt.Sprintf(note, n.dir.Path, s.Median.Round(time.Millisecond), s.Recent, s.Longest.Round(time.Millisecond))
 }
 
 // statusSyncs shows how long syncs take.

@@ -7,6 +7,6 @@
 //	outlast.go      what it does when its disk fails; rebuilding.go: what it shows meanwhile
 //	phphosts.go     which PHP hosts it starts; dispatch.go, websocket.go: pools, the hub
 //	reconfigure.go  reloads the configuration; supervised.go: messages to systemd
-//	status.go       /status; queues.go, clock.go, disk.go, adminaccess.go, backup.go: the rest
+//	status.go       /status; service.go, notes.go, clock.go, disk.go, adminaccess.go: the rest
 //	                of what the admin endpoint shows and does
 package node

@@ -1,19 +1,48 @@
 package node
 
 import (
+	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"pogod/internal/admin"
 	"pogod/internal/certificate"
+	"pogod/internal/command"
 	"pogod/internal/config"
 	"pogod/raftfsm/disk"
 )
 
-// Notes are the problems that the node shows in its status and writes to its log.
+// Notes are what is wrong with a node that serves all the same. It shows them in its status, and logs them.
+func (n *node) Notes() []string {
+	all := []string{n.lowNote(), n.slowNote()}
+	if n.hosts.ReloadError() != "" {
+		all = append(all, admin.NoteReload)
+	}
+	if still := n.still.Load(); still != nil {
+		all = append(all, mapped(*still, noteStill)...)
+	}
+	for _, c := range n.certificates() {
+		all = append(all, noteEnds(c, time.Now()))
+	}
+
+	all = append(all, n.noteDiffers())
+	if n.cluster != nil {
+		if expires, err := n.cluster.Certificate(); err != nil {
+			all = append(all, fmt.Sprintf("the certificate of this node, which ends at %s, "+
+				"cannot be taken from its files or renewed: %v", expires.UTC().Format(time.RFC3339), err))
+		}
+	}
+	if level := n.group.FSM.Level(); level < command.MaxLevel() {
+		all = append(all, fmt.Sprintf("this node's pogod knows feature level %d, and the cluster has %d "+
+			"until all members are up and know it: what is newer is held back", command.MaxLevel(), level))
+	}
+
+	clock := n.Clock()
+	all = slices.Concat(all, []string{aheadNote(clock)}, clockNotes(clock))
+	return slices.DeleteFunc(all, func(note string) bool { return note == "" })
+}
 
 // leaderlessFor is how long an election may take before it is logged. stillFor is how long a worker may do nothing
 // while its script starts again.
@@ -24,20 +53,17 @@ const (
 
 // leaderless says why no leader is known, and what to do.
 func leaderless(members []admin.Member) string {
-	voters, up := 0, 0
+	up := 0
 	var gone []string
 	for _, m := range members {
-		switch {
-		case !m.Voter:
-			continue
-		case m.Up:
+		if m.Voter && m.Up {
 			up++
-		default:
+		} else if m.Voter {
 			gone = append(gone, m.Title()+" at "+m.Address)
 		}
-		voters++
 	}
 
+	voters := up + len(gone)
 	if up > voters/2 {
 		return "no leader is known: the members elect one"
 	}
@@ -78,7 +104,7 @@ func (n *node) logConditions(w *watch) {
 	}
 	n.logOnce(w, "queues", differs, "the queues are as this node's configuration says again", n.log.Warn)
 
-	n.logOnce(w, "time", aheadNote(n.clock()), "cluster time is no longer ahead of the clocks by more than an hour",
+	n.logOnce(w, "time", aheadNote(n.Clock()), "cluster time is no longer ahead of the clocks by more than an hour",
 		n.log.Warn)
 	n.logOnce(w, "space", n.lowNote(), "there is space for pushes again", n.log.Warn,
 		"free", disk.Size(n.space.Standing().Free))
@@ -99,7 +125,7 @@ func (n *node) logLasting(w *watch, now time.Time) {
 
 	down := w.stillWorkers(n.statusWorkers(), now)
 	n.still.Store(&down)
-	for of := range maps.Clone(w.logged) {
+	for of := range w.logged {
 		if name, ok := strings.CutPrefix(of, "worker "); ok && !slices.Contains(down, name) {
 			n.logOnce(w, of, "", of+" works again", nil)
 		}
@@ -149,12 +175,8 @@ func (w *watch) stillWorkers(all []admin.Worker, now time.Time) (names []string)
 		if x.Script == "" || x.Waiting+x.Running > 0 { // one without a script is run by others
 			continue
 		}
-		since, ok := before[x.Name]
-		if !ok {
-			since = now
-		}
-		w.still[x.Name] = since
-		if now.Sub(since) >= stillFor {
+		w.still[x.Name] = cmp.Or(before[x.Name], now)
+		if now.Sub(w.still[x.Name]) >= stillFor {
 			names = append(names, x.Name)
 		}
 	}
@@ -212,22 +234,4 @@ func noteEnds(c admin.Certificate, now time.Time) string {
 			c.Of, c.ExpiresAt.Format(time.RFC3339))
 	}
 	return ""
-}
-
-// lasting are the notes about what look found, about a failed reload, and about certificates.
-func (n *node) lasting() (all []string) {
-	if n.hosts != nil && n.hosts.ReloadError() != "" {
-		all = append(all, admin.NoteReload)
-	}
-	if down := n.still.Load(); down != nil {
-		for _, name := range *down {
-			all = append(all, noteStill(name))
-		}
-	}
-	for _, c := range n.certificates() {
-		if ends := noteEnds(c, time.Now()); ends != "" {
-			all = append(all, ends)
-		}
-	}
-	return all
 }

@@ -78,8 +78,7 @@ func (n *node) outlastStart(ctx context.Context, why error) error {
 
 // repaired waits until the disk can be written again; false: the node is to end.
 func (n *node) repaired(ctx context.Context, repair func() error) bool {
-	t := time.NewTicker(tryDiskEvery)
-	defer t.Stop()
+	ticks := time.Tick(tryDiskEvery)
 	tried := make(chan error, 1)
 	trying := false
 	for {
@@ -87,7 +86,7 @@ func (n *node) repaired(ctx context.Context, repair func() error) bool {
 		select {
 		case <-ctx.Done():
 			return false
-		case <-t.C:
+		case <-ticks:
 			n.notified(n.manager.Ping()) // nobody else does for a start that waits
 			if !trying {
 				trying = true
@@ -115,7 +114,7 @@ func (n *node) abandon() {
 	defer cancel()
 	n.leaving.Store(true)
 	n.hosts.Drain()
-	drained := n.drainHub(ctx)
+	awaitHub := n.drainHub(ctx)
 	now, cancel := context.WithCancel(ctx)
 	cancel()
 	n.runners.Drain(now)
@@ -123,7 +122,7 @@ func (n *node) abandon() {
 	n.tasks.Cut()
 	n.hosts.Stop(ctx)
 	n.link.Shutdown(ctx)
-	<-drained
+	awaitHub()
 }
 
 // reexec replaces the process by a new one of the same id, which opens everything

@@ -97,9 +97,7 @@ func (n *node) sets(cfg *config.Config) []workers.Set {
 	}
 
 	for _, w := range cfg.Workers {
-		add("worker/"+w.Name, w.Processes, link.WorkerSpec{
-			Name: w.Name, Script: w.Script, Env: w.Env, Ini: scriptIni(w.Ini, w.MemoryLimit),
-		})
+		add("worker/"+w.Name, w.Processes, workerSpec(w.Host))
 	}
 	for _, s := range cfg.Schedules {
 		if s.Worker != "" {
@@ -109,9 +107,9 @@ func (n *node) sets(cfg *config.Config) []workers.Set {
 		}
 	}
 	for _, p := range cfg.Pools {
-		add("pool/"+p.Name, p.Processes, link.WorkerSpec{
-			Name: p.Name, Script: p.Script, Env: p.Env, Ini: scriptIni(p.Ini, p.MemoryLimit), Dispatch: true,
-		})
+		spec := workerSpec(p.Host)
+		spec.Dispatch = true
+		add("pool/"+p.Name, p.Processes, spec)
 	}
 	return all
 }
@@ -157,47 +155,45 @@ func ini(cfg *config.Config, own map[string]string) map[string]string {
 	return all
 }
 
-// scriptIni is what the script of a worker or a pool sets over its parent.
-func scriptIni(ini map[string]string, memoryLimit string) map[string]string {
-	all := maps.Clone(ini)
-	if memoryLimit != "" {
-		if all == nil {
-			all = map[string]string{}
-		}
-		all["memory_limit"] = memoryLimit
+// workerSpec describes the script of a worker or a pool, with what it sets over its parent.
+func workerSpec(h config.Host) link.WorkerSpec {
+	spec := link.WorkerSpec{Name: h.Name, Script: h.Script, Env: h.Env, Ini: map[string]string{}}
+	maps.Copy(spec.Ini, h.Ini)
+	if h.MemoryLimit != "" {
+		spec.Ini["memory_limit"] = h.MemoryLimit
 	}
-	return all
+	return spec
 }
 
 // reloadWithin bounds a reload that nobody waits for.
 const reloadWithin = 2 * time.Minute
 
 // Reload implements admin.Service.
-func (s source) Reload(ctx context.Context) error {
-	if !s.n.build.hasPHP() {
+func (n *node) Reload(ctx context.Context) error {
+	if !n.build.hasPHP() {
 		return admin.ErrNoPHP
 	}
-	if err := s.n.hosts.Reload(ctx); err != nil {
-		s.n.log.Error("reload", "error", err)
+	if err := n.hosts.Reload(ctx); err != nil {
+		n.log.Error("reload", "error", err)
 		return err
 	}
-	s.n.log.Info("the PHP hosts were reloaded")
+	n.log.Info("the PHP hosts were reloaded")
 	return nil
 }
 
 // ReloadNode implements admin.Service.
-func (s source) ReloadNode(ctx context.Context, node string) error {
-	if node == s.n.dir.NodeID() {
-		return s.Reload(ctx)
+func (n *node) ReloadNode(ctx context.Context, node string) error {
+	if node == n.dir.NodeID() {
+		return n.Reload(ctx)
 	}
-	return changed(s.n.cluster.Reload(ctx, node))
+	return changed(n.cluster.Reload(ctx, node))
 }
 
 // reloadForOthers is Reload for another member, which bounds nothing.
 func (n *node) reloadForOthers(ctx context.Context) error {
 	bounded, cancel := context.WithTimeout(ctx, reloadWithin)
 	defer cancel()
-	return source{n}.Reload(bounded)
+	return n.Reload(bounded)
 }
 
 // reloads reads the configuration again on SIGHUP, and reloads the hosts when a PHP file of
@@ -228,9 +224,9 @@ func (n *node) reloadOnChange(life context.Context, file string) {
 
 	n.log.Info("a PHP file has changed: new PHP hosts are started", "file", file)
 	if n.now.Load().ScriptsMoved() {
-		_, _ = source{n}.Reconfigure(ctx, false) // which logs its errors
+		_, _ = n.Reconfigure(ctx, false) // which logs its errors
 	} else {
-		_ = source{n}.Reload(ctx) // likewise
+		_ = n.Reload(ctx) // likewise
 	}
 }
 

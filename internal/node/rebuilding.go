@@ -2,8 +2,7 @@ package node
 
 import (
 	"context"
-
-	"golang.org/x/sys/unix"
+	"os"
 
 	"pogod/internal/admin"
 	"pogod/raftfsm"
@@ -21,7 +20,7 @@ type unserving struct {
 // The endpoint is opened again when the node serves.
 func (n *node) showRebuilding(reason error, running func() []raftfsm.Stream) {
 	n.showUnserving(unserving{n, "rebuilding", func() error { return reason }, func() admin.Storage {
-		return admin.Storage{Damage: reason.Error(), Streams: streams(running())}
+		return admin.Storage{Damage: reason.Error(), Streams: mapped(running(), streamDoc)}
 	}})
 }
 
@@ -59,7 +58,7 @@ func (u unserving) Status(_ context.Context, o admin.StatusOptions) (*admin.Stat
 	return &admin.Status{
 		Node: admin.Node{
 			ID: id, Role: u.role, Mode: n.cfg.Node.Mode, Version: n.build.Version,
-			StartedAt: n.started, PID: unix.Getpid(), DataDir: dir,
+			StartedAt: n.started, PID: os.Getpid(), DataDir: dir,
 		},
 		Read:    admin.Read{Node: id},
 		Raft:    admin.Raft{State: "Shutdown"}, // raft does not run
@@ -68,13 +67,7 @@ func (u unserving) Status(_ context.Context, o admin.StatusOptions) (*admin.Stat
 	}, nil
 }
 
-// streams are data files on their way.
-func streams(all []raftfsm.Stream) []admin.Stream {
-	doc := make([]admin.Stream, 0, len(all))
-	for _, s := range all {
-		doc = append(doc, admin.Stream{
-			Node: s.Peer, Sending: s.Sending, Bytes: s.Bytes, Total: s.Total, Since: s.Since,
-		})
-	}
-	return doc
+// streamDoc shows a data file on its way.
+func streamDoc(s raftfsm.Stream) admin.Stream {
+	return admin.Stream{Node: s.Peer, Sending: s.Sending, Bytes: s.Bytes, Total: s.Total, Since: s.Since}
 }

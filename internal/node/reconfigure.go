@@ -14,8 +14,7 @@ import (
 )
 
 // Reconfigure implements admin.Service.
-func (s source) Reconfigure(ctx context.Context, allQueues bool) (admin.Reconfigured, error) {
-	n := s.n
+func (n *node) Reconfigure(ctx context.Context, allQueues bool) (admin.Reconfigured, error) {
 	n.reconfiguring.Lock()
 	defer n.reconfiguring.Unlock()
 	done, err := n.reconfigure(ctx, allQueues)

@@ -218,7 +218,7 @@ func TestReconfiguredPushTimeout(t *testing.T) {
 	t.Parallel()
 	n, rewrite := startNode(t, short(t), "push_timeout = \"10m\"\n")
 	rewrite("push_timeout = \"100ms\"\n")
-	done, err := source{n}.Reconfigure(t.Context(), false)
+	done, err := n.Reconfigure(t.Context(), false)
 	if err != nil || fmt.Sprint(done.Applied) != "[[node] push_timeout]" {
 		t.Fatal(done, err)
 	}

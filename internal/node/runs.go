@@ -68,14 +68,14 @@ func (n *node) runEnv(cfg *config.Config, s *config.Schedule) map[string]string 
 }
 
 // History implements admin.Schedules.
-func (s source) History(ctx context.Context, name string) (list []admin.RunDetail, err error) {
-	runs, in, err := s.n.cron.History(ctx, name)
+func (n *node) History(ctx context.Context, name string) (list []admin.RunDetail, err error) {
+	runs, in, err := n.cron.History(ctx, name)
 	if err != nil {
 		return nil, err
 	}
 
 	for _, run := range runs {
-		switch job, err := s.n.queue.Job(ctx, in, run.Job.String()); {
+		switch job, err := n.queue.Job(ctx, in, run.Job.String()); {
 		case err == nil:
 			list = append(list, runDetail(run, job, in))
 		case errors.Is(err, queue.ErrNoJob) || errors.Is(err, queue.ErrUnknownQueue):

@@ -63,30 +63,19 @@ func jobOptions(s *config.Schedule) *command.Options {
 }
 
 // Schedules implements admin.Schedules.
-func (s source) Schedules(ctx context.Context) ([]admin.Schedule, error) {
-	all, err := s.n.cron.All(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return scheduleDocs(all), nil
+func (n *node) Schedules(ctx context.Context) ([]admin.Schedule, error) {
+	all, err := n.cron.All(ctx)
+	return mapped(all, scheduleDoc), err
 }
 
 // statusSchedules shows the schedules as this node has them, and waits for nothing.
 func (n *node) statusSchedules() ([]admin.Schedule, error) {
 	var all []cron.Status
 	err := n.group.FSM.Schedules(func(s *cron.State, _ int64) { all = s.All() })
-	return scheduleDocs(all), err
+	return mapped(all, scheduleDoc), err
 }
 
-func scheduleDocs(all []cron.Status) []admin.Schedule {
-	list := make([]admin.Schedule, 0, len(all))
-	for i := range all {
-		list = append(list, scheduleDoc(&all[i]))
-	}
-	return list
-}
-
-func scheduleDoc(s *cron.Status) admin.Schedule {
+func scheduleDoc(s cron.Status) admin.Schedule {
 	d := &s.Definition
 	doc := admin.Schedule{
 		Name: s.Name, Cron: d.Cron, At: d.At, Timezone: d.Timezone, Queue: d.Queue, Paused: s.Paused,
@@ -110,28 +99,26 @@ func scheduleDoc(s *cron.Status) admin.Schedule {
 }
 
 // NextSlots implements admin.Schedules.
-func (s source) NextSlots(ctx context.Context, name string, n int) ([]time.Time, error) {
-	return s.n.cron.Next(ctx, name, n)
+func (n *node) NextSlots(ctx context.Context, name string, most int) ([]time.Time, error) {
+	return n.cron.Next(ctx, name, most)
 }
 
 // RunSchedule implements admin.Schedules.
-func (s source) RunSchedule(ctx context.Context, name string) (command.JobID, error) {
-	return s.n.cron.Run(ctx, name)
+func (n *node) RunSchedule(ctx context.Context, name string) (command.JobID, error) {
+	return n.cron.Run(ctx, name)
 }
 
 // Backfill implements admin.Schedules.
-func (s source) Backfill(ctx context.Context, name string, from, to time.Time) ([]command.JobID, error) {
-	return s.n.cron.Backfill(ctx, name, from, to)
+func (n *node) Backfill(ctx context.Context, name string, from, to time.Time) ([]command.JobID, error) {
+	return n.cron.Backfill(ctx, name, from, to)
 }
 
 // PauseSchedule implements admin.Schedules.
-func (s source) PauseSchedule(ctx context.Context, name string) error {
-	return s.n.cron.Pause(ctx, name)
+func (n *node) PauseSchedule(ctx context.Context, name string) error {
+	return n.cron.Pause(ctx, name)
 }
 
 // ResumeSchedule implements admin.Schedules.
-func (s source) ResumeSchedule(ctx context.Context, name string) error {
-	return s.n.cron.Resume(ctx, name)
+func (n *node) ResumeSchedule(ctx context.Context, name string) error {
+	return n.cron.Resume(ctx, name)
 }
-
-var _ admin.Schedules = source{}

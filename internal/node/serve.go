@@ -120,13 +120,19 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 	banner(os.Stdout, n.build, n.cfg.Node, n.places())
 	n.supervised(n.life)
 
+	var removed <-chan struct{} // by other members
+	var older <-chan error      // they show that the data directory is an outdated copy
+	if n.cluster != nil {
+		removed, older = n.cluster.Removed(), n.cluster.Older()
+	}
+
 	var gone error
 	select {
 	case <-ctx.Done():
 	case <-n.departure.asked:
-	case <-n.removed():
-		gone = n.wasRemoved()
-	case gone = <-n.older():
+	case <-removed:
+		gone = errors.Join(fmt.Errorf("%w: it was removed by another one", identity.ErrLeft), identity.MarkLeft(n.dir))
+	case gone = <-older:
 	case <-n.group.Failed():
 		if err := n.group.Err(); errors.Is(err, raftfsm.ErrDisk) || errors.Is(err, raftfsm.ErrAnew) {
 			return n.outlast(ctx)
@@ -205,7 +211,7 @@ func (n *node) start(ctx context.Context) (err error) {
 		n.log.Warn("it is not known what this node's file said of the queues: "+
 			"just those are added that the cluster does not have", "error", err)
 	}
-	if err := n.serveAdmin(access, source{n}, served{source{n}, n.queue}, n.clusterView()); err != nil {
+	if err := n.serveAdmin(access, n, served{n, n.queue}, n.clusterView()); err != nil {
 		return err
 	}
 
@@ -220,13 +226,15 @@ func (n *node) start(ctx context.Context) (err error) {
 // is started again and again must not write to its log each time. The addresses are taken
 // later, when there is something behind them.
 func (n *node) addressesFree() error {
-	keys := []struct{ addr, key string }{{n.cfg.Admin.Listen, "[admin] listen"}}
+	type address struct{ addr, key string }
+	keys := []address{{n.cfg.Admin.Listen, "[admin] listen"}}
 	if n.build.hasPHP() {
-		keys = append(keys, struct{ addr, key string }{n.cfg.Web.Listen, "[web] listen"})
+		keys = append(keys, address{n.cfg.Web.Listen, "[web] listen"})
 	}
 	if len(n.cfg.Websocket.Apps) > 0 {
-		keys = append(keys, struct{ addr, key string }{n.cfg.Websocket.Listen, socketsKey})
+		keys = append(keys, address{n.cfg.Websocket.Listen, socketsKey})
 	}
+
 	for _, k := range keys {
 		ln, err := bind(k.addr, k.key)
 		if err != nil {
@@ -353,7 +361,7 @@ func (n *node) startPHP(life context.Context) (err error) {
 		Clock: clock.System(), Log: n.log,
 	})
 
-	handler := api.New(life, n.queue, n.runners, n.hosts, func() bool { return n.ready() == nil })
+	handler := api.New(life, n.queue, n.runners, n.hosts, func() bool { return n.Ready() == nil })
 	handler.ServeTasks(n.tasks)
 	handler.QueueOrder = func() []string { return n.now.Load().Queue.Order }
 	n.queue.OnFail = n.runners.LogFailure
@@ -388,46 +396,27 @@ func bind(addr, key string) (*net.TCPListener, error) {
 
 // workersOf returns the workers of a configuration, with those of schedules and webhooks.
 func (n *node) workersOf(cfg *config.Config) []workers.Worker {
-	all := make([]workers.Worker, 0, len(cfg.Workers))
-	for _, w := range cfg.Workers {
-		worker := workers.Worker{Name: w.Name, Queues: w.Queues, MaxJobs: w.MaxJobs}
-		if n.build.hasPHP() && w.Processes > 0 {
-			worker.Script = w.Script
-		}
-		all = append(all, worker)
-	}
+	all := mapped(cfg.Workers, func(w config.Worker) workers.Worker {
+		return workers.Worker{Name: w.Name, Script: n.ownScript(w.Host), Queues: w.Queues, MaxJobs: w.MaxJobs}
+	})
 	return slices.Concat(all, n.runWorkers(cfg), n.webhookWorkers())
 }
 
-func definitions(cfg *config.Config) queue.Definitions {
-	d := queue.Definitions{
-		Default: definition(cfg.Queue.Defaults), AutoCreate: cfg.Queue.AutoCreate,
-		Queues: map[string]queue.Definition{},
+// ownScript is the script of a worker or a pool if this node starts it, and "" otherwise.
+func (n *node) ownScript(h config.Host) string {
+	if n.build.hasPHP() && h.Processes > 0 {
+		return h.Script
 	}
-	for _, q := range cfg.Queue.Declared {
-		d.Queues[q.Name] = definition(q)
-	}
-	d.Schedules = schedules(cfg)
-	return d
-}
-
-func definition(q config.Queue) queue.Definition {
-	return queue.Definition{
-		MaxMessages: uint64(q.MaxMessages), MaxBytes: uint64(q.MaxBytes), MaxPayloadBytes: uint64(q.MaxPayloadBytes),
-		MaxAttempts: uint64(q.MaxAttempts), VisibilityTimeout: q.VisibilityTimeout, Backoff: q.Backoff,
-		MaxCrashes: uint64(q.MaxCrashes), MaxFailed: uint64(q.MaxFailed), RetainFailed: q.RetainFailed,
-		FailedTo: q.FailedTo, MaxCompleted: uint64(q.MaxCompleted), MaxIdempotencyKeys: uint64(q.MaxIdempotencyKeys),
-	}
+	return ""
 }
 
 // report logs the node's problems, and replicates the counters of calls that were refused before they reached raft.
 func (n *node) report(life context.Context) {
-	t := time.NewTicker(reportEvery)
-	defer t.Stop()
+	ticks := time.Tick(reportEvery)
 
 	seen := watch{logged: map[string]string{}}
 	n.logExpired(&seen, time.Now())
-	for nextTick(life, t) {
+	for nextTick(life, ticks) {
 		n.logExpired(&seen, time.Now())
 		n.logConditions(&seen)
 		n.logLasting(&seen, time.Now())
@@ -438,17 +427,17 @@ func (n *node) report(life context.Context) {
 }
 
 // nextTick waits for the ticker. It returns false if ctx ends first.
-func nextTick(ctx context.Context, t *time.Ticker) bool {
+func nextTick(ctx context.Context, ticks <-chan time.Time) bool {
 	select {
-	case <-t.C:
+	case <-ticks:
 		return true
 	case <-ctx.Done():
 		return false
 	}
 }
 
-// ready says why the node does not serve, nil when it does.
-func (n *node) ready() error {
+// Ready says why the node does not serve, nil when it does.
+func (n *node) Ready() error {
 	switch {
 	case n.leaving.Load():
 		return errors.New("the node is shutting down")

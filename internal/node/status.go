@@ -4,20 +4,15 @@ import (
 	"cmp"
 	"context"
 	"encoding/hex"
+	"os"
 	"slices"
 	"strings"
 	"time"
 
-	"golang.org/x/sys/unix"
-
 	"pogod/internal/admin"
 	"pogod/internal/command"
-	"pogod/internal/config"
 	"pogod/workers"
 )
-
-// source shows a node to its admin endpoint.
-type source struct{ n *node }
 
 // ownWritesWithin is how long a status waits for this node to apply its own callers' writes. A node that lags must
 // still show its status.
@@ -25,20 +20,16 @@ const ownWritesWithin = time.Second
 
 const noteLags = "this node lags: the figures of queues lack what its callers were answered last"
 
-// Ready implements admin.Source.
-func (s source) Ready() error { return s.n.ready() }
-
 // Status implements admin.Source.
-func (s source) Status(ctx context.Context, o admin.StatusOptions) (*admin.Status, error) {
-	n := s.n
+func (n *node) Status(ctx context.Context, o admin.StatusOptions) (*admin.Status, error) {
 	if o.Consistent {
 		if err := n.catchUp(ctx); err != nil {
 			return nil, err
 		}
 	}
 	doc := &admin.Status{
-		Node: n.statusNode(), Read: n.statusRead(o.Consistent), Notes: n.notes(), Raft: n.statusRaft(),
-		Clock: n.clock(), Defined: n.definitionsDoc(), Build: admin.ReadBuild(n.build.Version, n.build.hasPHP()),
+		Node: n.statusNode(), Read: n.statusRead(o.Consistent), Notes: n.Notes(), Raft: n.statusRaft(),
+		Clock: n.Clock(), Defined: n.definitionsDoc(), Build: admin.ReadBuild(n.build.Version, n.build.hasPHP()),
 	}
 
 	soon, cancel := context.WithTimeout(ctx, ownWritesWithin)
@@ -58,14 +49,14 @@ func (s source) Status(ctx context.Context, o admin.StatusOptions) (*admin.Statu
 	}
 	doc.Workers = n.statusWorkers()
 	doc.Times = n.times.status()
-	doc.Pools = n.statusPools()
+	doc.Pools = mapped(n.tasks.Status(), poolDoc)
 	doc.Hub = n.statusHub()
 	doc.Web = n.statusWeb()
 	doc.PHP.ReloadError = n.hosts.ReloadError()
 	for _, h := range n.hosts.Status() {
 		doc.PHP.Version = cmp.Or(doc.PHP.Version, h.Version)
 		doc.PHP.Hosts = append(doc.PHP.Hosts, admin.Host{
-			Name: h.Name, Processes: h.Size, Ready: h.Ready(), Running: processes(h.Hosts),
+			Name: h.Name, Processes: h.Size, Ready: h.Ready(), Running: mapped(h.Hosts, processDoc),
 			StartedAt: timeOrNil(h.StartedAt), Restarts: int64(h.Restarts), LastExit: h.LastExit,
 		})
 	}
@@ -90,12 +81,10 @@ func (n *node) catchUp(ctx context.Context) error {
 // statusRead says whose state it is and how old it may be. It is taken before the state.
 func (n *node) statusRead(consistent bool) admin.Read {
 	r := admin.Read{Node: n.dir.NodeID(), Consistent: consistent, AppliedIndex: n.group.FSM.Applied()}
-	age, known := n.proposer.Age(r.AppliedIndex)
 	if n.cluster == nil || consistent {
-		age, known = 0, true
-	}
-	if ms := age.Milliseconds(); known {
-		r.AgeMS = &ms
+		r.AgeMS = new(int64(0))
+	} else if age, known := n.proposer.Age(r.AppliedIndex); known {
+		r.AgeMS = new(age.Milliseconds())
 	}
 	return r
 }
@@ -104,7 +93,7 @@ func (n *node) statusNode() admin.Node {
 	role := strings.ToLower(n.group.Raft.State().String())
 	doc := admin.Node{
 		ID: n.dir.NodeID(), Name: n.name(), Role: role, Mode: n.now.Load().Node.Mode, Version: n.build.Version,
-		StartedAt: n.started, PID: unix.Getpid(), DataDir: n.dir.Path, Certificates: n.certificates(),
+		StartedAt: n.started, PID: os.Getpid(), DataDir: n.dir.Path, Certificates: n.certificates(),
 	}
 	if keys := n.restartFor.Load(); keys != nil {
 		doc.RestartFor = *keys
@@ -120,13 +109,11 @@ func (n *node) statusRaft() admin.Raft {
 	r := n.group.Raft
 	_, leaderID := r.LeaderWithID()
 	applied, committed := n.group.FSM.Indexes()
-	doc := admin.Raft{
+	return admin.Raft{
 		State: r.State().String(), Leader: string(leaderID), Term: r.CurrentTerm(),
 		CommitIndex: r.CommitIndex(), AppliedIndex: applied, CommittedIndex: committed,
-		FeatureLevel: n.group.FSM.Level(), KnownLevel: command.MaxLevel(),
+		FeatureLevel: n.group.FSM.Level(), KnownLevel: command.MaxLevel(), Members: n.members(),
 	}
-	doc.Members = n.members()
-	return doc
 }
 
 func (n *node) statusWeb() admin.Web {
@@ -146,31 +133,25 @@ func (n *node) statusWeb() admin.Web {
 }
 
 func (n *node) statusWorkers() []admin.Worker {
-	cfg := n.now.Load()
-	configured := slices.Clone(cfg.Workers)
-	for i := range cfg.Schedules {
-		if s := &cfg.Schedules[i]; s.Worker != "" {
-			configured = append(configured, config.Worker{Host: config.Host{Name: runQueue(s), Processes: s.Processes}})
+	cfg, processes := n.now.Load(), map[string]int{}
+	for _, w := range cfg.Workers {
+		processes[w.Name] = w.Processes
+	}
+	for _, s := range cfg.Schedules {
+		if s.Worker != "" {
+			processes[runQueue(&s)] = s.Processes
 		}
 	}
 
-	all := make([]admin.Worker, 0, len(configured))
-	for _, p := range n.runners.Status() {
-		w := admin.Worker{
-			Name: p.Name, Script: p.Script, Queues: p.Queues,
-			Waiting: p.Waiting, Running: p.Running, Restarts: int64(p.Restarts),
-			LastError: p.LastError, LastErrorAt: timeOrNil(p.LastErrorAt),
+	still := n.still.Load()
+	return mapped(n.runners.Status(), func(w workers.WorkerStatus) admin.Worker {
+		return admin.Worker{
+			Name: w.Name, Script: w.Script, Queues: w.Queues, Processes: processes[w.Name],
+			Waiting: w.Waiting, Running: w.Running, Restarts: int64(w.Restarts),
+			LastError: w.LastError, LastErrorAt: timeOrNil(w.LastErrorAt),
+			Still: still != nil && slices.Contains(*still, w.Name),
 		}
-		// one that just came is not there yet
-		if i := slices.IndexFunc(configured, func(c config.Worker) bool { return c.Name == p.Name }); i >= 0 {
-			w.Processes = configured[i].Processes
-		}
-		if still := n.still.Load(); still != nil {
-			w.Still = slices.Contains(*still, w.Name)
-		}
-		all = append(all, w)
-	}
-	return all
+	})
 }
 
 func (n *node) statusStorage() (admin.Storage, error) {
@@ -188,7 +169,7 @@ func (n *node) statusStorage() (admin.Storage, error) {
 		LogFirstIndex: log.First, LogLastIndex: log.Last, LogBytes: log.Bytes, SnapshotIndex: log.SnapshotIndex,
 	}
 	running, sent, received := n.group.Streams()
-	doc.Streams, doc.StreamsSent, doc.StreamsReceived = streams(running), sent, received
+	doc.Streams, doc.StreamsSent, doc.StreamsReceived = mapped(running, streamDoc), sent, received
 	s := n.group.ScrubStats()
 	doc.Scrub = admin.Scrub{Running: s.Running, Runs: s.Runs, Bytes: s.Bytes, LastEndAt: timeOrNil(s.LastEnd)}
 	doc.Syncs = statusSyncs(n.group.Syncs())
@@ -201,6 +182,8 @@ func (n *node) statusStorage() (admin.Storage, error) {
 	return doc, nil
 }
 
+func processDoc(h workers.HostLife) admin.Process { return admin.Process(h) }
+
 func timeOrNil(t time.Time) *time.Time {
 	if t.IsZero() {
 		return nil
@@ -208,10 +191,11 @@ func timeOrNil(t time.Time) *time.Time {
 	return &t
 }
 
-func processes(hosts []workers.HostLife) []admin.Process {
-	all := make([]admin.Process, 0, len(hosts))
-	for _, x := range hosts {
-		all = append(all, admin.Process{PID: x.PID, State: x.State})
+// mapped applies f to each of a list. The result is never nil.
+func mapped[T, U any](list []T, f func(T) U) []U {
+	all := make([]U, len(list))
+	for i, x := range list {
+		all[i] = f(x)
 	}
 	return all
 }

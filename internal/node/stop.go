@@ -3,11 +3,13 @@ package node
 import (
 	"context"
 	"errors"
+	"os"
 	"time"
 
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/config"
+	"pogod/internal/datadir"
 )
 
 // stop shuts the node down in order. It takes no new work, lets running work end until ctx does, gives the rest back,
@@ -31,20 +33,18 @@ func (n *node) drainWork(ctx context.Context) {
 			n.hosts.Hurry() // whoever develops waits for it; their browser keeps connections
 		}
 	}
-	drained := n.drainHub(ctx)
+	awaitHub := n.drainHub(ctx)
 
-	if n.runners != nil && !n.runners.Drain(ctx) {
-		n.outlived(ctx)
-	}
-	if n.tasks != nil {
+	if n.hosts != nil { // runners and tasks are made with it
+		if !n.runners.Drain(ctx) {
+			n.outlived(ctx)
+		}
 		n.drainTasks(ctx)
-	}
-	if n.hosts != nil {
 		n.hosts.Stop(ctx)
 	}
 	n.web.close() // a page that waits for a PHP host until then has found one
 
-	<-drained // its last webhooks are pushes
+	awaitHub() // its last webhooks are pushes
 	if n.queue != nil {
 		n.queue.Drain()
 	}
@@ -73,8 +73,6 @@ func (n *node) endSession(ctx context.Context) {
 	}
 	if n.runners != nil {
 		n.runners.Close()
-	}
-	if n.tasks != nil {
 		n.tasks.Close()
 	}
 
@@ -137,7 +135,26 @@ func (n *node) outlived(ctx context.Context) {
 		n.runners.Cut()
 	}
 	n.tasks.Cut()
+
 	end, cancel := context.WithTimeout(context.WithoutCancel(ctx), interruptedFor)
 	defer cancel()
 	n.hosts.Stop(end)
+}
+
+// noteEnd leaves in the data directory why the node did not start, or could not go on, for
+// "pogod doctor"; nil: it serves.
+func (n *node) noteEnd(why error) {
+	if n.dir == nil { // another process may have it
+		return
+	}
+	path := n.dir.File(datadir.EndFile)
+	var err error
+	if why == nil {
+		err = os.Remove(path)
+	} else {
+		err = datadir.WriteFile(path, []byte(time.Now().UTC().Format(time.RFC3339)+"\n"+why.Error()+"\n"))
+	}
+	if err != nil && !errors.Is(err, os.ErrNotExist) {
+		n.log.Debug("why the node ended could not be noted", "error", err)
+	}
 }

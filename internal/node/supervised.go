@@ -28,7 +28,7 @@ func (n *node) supervised(life context.Context) {
 		ready, last, lastSent := false, "", time.Time{}
 		for {
 			status := "serving"
-			err := n.ready()
+			err := n.Ready()
 			if err != nil {
 				status = "not ready: " + err.Error()
 			}
@@ -41,12 +41,11 @@ func (n *node) supervised(life context.Context) {
 			case !ready && (status != last || time.Since(lastSent) > waitFurther/3):
 				n.notified(n.manager.Waiting(status, waitFurther))
 				lastSent = time.Now()
-			case !ready:
 			case status != last:
 				n.notified(n.manager.Status(status))
 			}
 			last = status
-			if !nextTick(life, t) {
+			if !nextTick(life, t.C) {
 				return
 			}
 		}
@@ -60,8 +59,7 @@ func (n *node) supervised(life context.Context) {
 // ping tells the watchdog that the node is alive as long as that is true: raft's loop and
 // the state machine have answered since the last time.
 func (n *node) ping(life context.Context, every time.Duration) {
-	t := time.NewTicker(every)
-	defer t.Stop()
+	ticks := time.Tick(every)
 	for {
 		// Any answer will do: a follower is alive too. Inspect takes the state's lock.
 		_ = n.group.Raft.VerifyLeader().Error()
@@ -70,7 +68,7 @@ func (n *node) ping(life context.Context, every time.Duration) {
 			return
 		}
 		n.notified(n.manager.Ping())
-		if !nextTick(life, t) {
+		if !nextTick(life, ticks) {
 			return
 		}
 	}
@@ -84,7 +82,7 @@ func (n *node) reloadOnHangup(life context.Context) {
 	n.log.Info("SIGHUP: the configuration is read again, and new PHP hosts are started")
 	n.notified(n.manager.Reloading("reading the configuration again"))
 	status := "serving"
-	if _, err := (source{n}).Reconfigure(ctx, false); err != nil { // which has logged it
+	if _, err := n.Reconfigure(ctx, false); err != nil { // which has logged it
 		status = "serving; " + firstLine(err)
 	}
 	n.notified(n.manager.Ready(status))

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/tls"
 	"fmt"
+	"sync"
 	"time"
 
 	"pogod/internal/admin"
@@ -124,18 +125,13 @@ func (n *node) hubOnWeb() *link.HubSpec {
 }
 
 // drainHub closes the sockets over a few seconds, while running jobs and requests may still
-// publish. The returned channel is closed when the drain has ended.
-func (n *node) drainHub(ctx context.Context) <-chan struct{} {
-	drained := make(chan struct{})
-	if n.hub == nil {
-		close(drained)
-		return drained
+// publish. wait returns when the drain has ended.
+func (n *node) drainHub(ctx context.Context) (wait func()) {
+	var draining sync.WaitGroup
+	if n.hub != nil {
+		draining.Go(func() { n.hub.Drain(ctx) }) // ended by ctx at the latest
 	}
-	go func() { // ended by ctx at the latest
-		defer close(drained)
-		n.hub.Drain(ctx)
-	}()
-	return drained
+	return draining.Wait
 }
 
 // statusHub is the hub in /status.

@@ -1,0 +1,51 @@
+package node
+
+import (
+	"context"
+	"io"
+
+	"pogod/queue"
+	"pogod/raftfsm"
+)
+
+// Queues implements admin.Queues.
+func (n *node) Queues(ctx context.Context) ([]queue.Status, error) {
+	all, err := n.queue.Stats(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	return n.queueStatuses(all), nil
+}
+
+func (n *node) queueStatuses(all []queue.Stats) []queue.Status {
+	ready := n.Ready() == nil
+	return mapped(all, func(s queue.Stats) queue.Status { return s.Status(ready) })
+}
+
+// Queue implements admin.Queues.
+func (n *node) Queue(ctx context.Context, name string) (queue.Status, error) {
+	all, err := n.queue.Stats(ctx, name)
+	if err != nil {
+		return queue.Status{}, err
+	}
+	st := all[0]
+	if g := st.Gauges; !st.Declared && g.Ready+g.Delayed+g.Reserved+g.Failed == 0 {
+		return queue.Status{}, queue.ErrUnknownQueue
+	}
+	return st.Status(n.Ready() == nil), nil
+}
+
+// served is what the admin endpoint is given: the node, and its queues as they are.
+type served struct {
+	*node
+	*queue.Client
+}
+
+// Backup implements admin.Service.
+func (n *node) Backup() (r io.ReadCloser, size int64, err error) {
+	about := raftfsm.BackupHeader{Version: n.build.Version}
+	if n.id != nil {
+		about.Cluster = n.id.Cluster
+	}
+	return n.group.Backup(about)
+}
