@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"mime"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -35,10 +36,8 @@ func (r Role) String() string { return roleNames[r] }
 
 // ParseRole reads what String returned.
 func ParseRole(name string) (Role, error) {
-	for r := RoleRead; r <= RoleAdmin; r++ {
-		if roleNames[r] == name {
-			return r, nil
-		}
+	if r := Role(slices.Index(roleNames, name)); r >= RoleRead {
+		return r, nil
 	}
 	return 0, fmt.Errorf("a role is read, operate or admin, not %q", name)
 }
@@ -65,19 +64,18 @@ func NewToken() (token, hash string) {
 
 // NewBearer makes a Bearer of what the configuration says.
 func NewBearer(name, role, hash string) (Bearer, error) {
-	b := Bearer{Name: name}
-	var err error
-	if b.Role, err = ParseRole(role); err != nil {
-		return b, err
+	r, err := ParseRole(role)
+	if err != nil {
+		return Bearer{}, err
 	}
 
 	digits, ok := strings.CutPrefix(hash, hashPrefix)
-	n, err := hex.Decode(b.Hash[:], []byte(digits[:min(len(digits), 2*sha256.Size)]))
-	if !ok || err != nil || n != sha256.Size || len(digits) != 2*sha256.Size {
-		return b, errors.New(
+	sum, err := hex.DecodeString(digits)
+	if !ok || err != nil || len(sum) != sha256.Size {
+		return Bearer{}, errors.New(
 			`the hash of a token is "sha256:" and 64 hexadecimal digits, as "pogod admin token" prints it`)
 	}
-	return b, nil
+	return Bearer{name, r, [sha256.Size]byte(sum)}, nil
 }
 
 // Access says who may use a server that listens on TCP. On a unix socket the file's mode decides

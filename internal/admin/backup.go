@@ -2,6 +2,8 @@ package admin
 
 import (
 	"io"
+	"net"
+	"sync/atomic"
 	"time"
 )
 
@@ -23,27 +25,23 @@ func (s *Server) backup(c *call) (any, error) {
 		return nil, err
 	}
 
-	conn := c.http.Conn()
 	c.http.SetContentType("application/octet-stream")
 	c.http.SetConnectionClose()
-	c.http.SetBodyStream(&backupStream{
-		r: r, extend: func() error { return conn.SetWriteDeadline(time.Now().Add(writeTimeout)) },
-		end: func() { s.reading.Add(-1) },
-	}, int(size))
+	c.http.SetBodyStream(&backupStream{r, c.http.Conn(), &s.reading}, int(size))
 	return nil, nil
 }
 
 // backupStream is a backup as fasthttp sends it: the whole of it may take longer than
 // writeTimeout, no part of it.
 type backupStream struct {
-	r      io.ReadCloser
-	extend func() error
-	end    func()
+	r       io.ReadCloser
+	conn    net.Conn
+	reading *atomic.Int32 // counts this one until Close
 }
 
 // Read implements io.Reader.
 func (b *backupStream) Read(p []byte) (int, error) {
-	if err := b.extend(); err != nil {
+	if err := b.conn.SetWriteDeadline(time.Now().Add(writeTimeout)); err != nil {
 		return 0, err
 	}
 	return b.r.Read(p)
@@ -56,6 +54,6 @@ func (b *backupStream) WriteTo(w io.Writer) (int64, error) {
 
 // Close implements io.Closer: fasthttp calls it once, whatever becomes of the answer.
 func (b *backupStream) Close() error {
-	defer b.end()
+	defer b.reading.Add(-1)
 	return b.r.Close()
 }

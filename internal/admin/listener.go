@@ -22,23 +22,23 @@ import (
 // other, and do not count towards the limits at which new connections are refused.
 type listener struct {
 	net.Listener
-	closing   chan struct{} // closed by Close
 	strangers *stranger.Crowd
+	muted     bool            // refused connections get no answer, because they expect TLS; set before Accept
+	open      context.Context // ended by Close, with mu held
+	shut      context.CancelFunc
+	empty     chan struct{} // closed when Close was called and no connection is left
 
 	mu      sync.Mutex // guards the following
-	shut    bool       // Close was called
-	muted   bool       // refused connections get no answer, because they expect TLS
 	conns   map[*conn]struct{}
 	from    map[stranger.Network]int // the trusted ones among conns
 	trusted int                      // their sum
-	empty   chan struct{}            // closed when shut and no connection is left
 }
 
 func newListener(ln net.Listener) *listener {
-	return &listener{
-		Listener: ln, closing: make(chan struct{}), conns: map[*conn]struct{}{}, from: map[stranger.Network]int{},
-		empty: make(chan struct{}), strangers: stranger.NewCrowd(maxStrangers),
-	}
+	l := &listener{Listener: ln, conns: map[*conn]struct{}{}, from: map[stranger.Network]int{}}
+	l.strangers, l.empty = stranger.NewCrowd(maxStrangers), make(chan struct{})
+	l.open, l.shut = context.WithCancel(context.Background())
+	return l
 }
 
 // shortages of the machine pass; the next connection may be accepted.
@@ -64,7 +64,7 @@ func (l *listener) Accept() (net.Conn, error) {
 		}
 		select {
 		case <-time.After(100 * time.Millisecond):
-		case <-l.closing:
+		case <-l.open.Done():
 			return nil, net.ErrClosed
 		}
 	}
@@ -74,7 +74,7 @@ func (l *listener) Accept() (net.Conn, error) {
 func (l *listener) keep(c net.Conn) (kept net.Conn, full string, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.shut {
+	if l.open.Err() != nil {
 		_ = c.Close() // nobody has written to it
 		return nil, "", net.ErrClosed
 	}
@@ -94,19 +94,9 @@ func (l *listener) keep(c net.Conn) (kept net.Conn, full string, err error) {
 	return k, "", nil
 }
 
-// mute has refused connections closed without a word.
-func (l *listener) mute() {
-	l.mu.Lock()
-	l.muted = true
-	l.mu.Unlock()
-}
-
 // refuse answers a connection before its request has come. The answer is too short to block.
 func (l *listener) refuse(c net.Conn, why string) {
-	l.mu.Lock()
-	muted := l.muted
-	l.mu.Unlock()
-	if !muted {
+	if !l.muted {
 		body := (&problem{status: fasthttp.StatusServiceUnavailable, detail: why}).document()
 		_ = c.SetWriteDeadline(time.Now().Add(time.Second)) // an error shows at the next
 		_, _ = fmt.Fprintf(c, "HTTP/1.1 503 Service Unavailable\r\nContent-Type: %s\r\nRetry-After: 1\r\n"+
@@ -119,11 +109,10 @@ func (l *listener) refuse(c net.Conn, why string) {
 func (l *listener) Close() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.shut {
+	if l.open.Err() != nil {
 		return nil
 	}
-	l.shut = true
-	close(l.closing)
+	l.shut()
 	if len(l.conns) == 0 {
 		close(l.empty)
 	}
@@ -195,7 +184,7 @@ func (c *conn) Close() error {
 		}
 
 		delete(c.of.conns, c)
-		if c.of.shut && len(c.of.conns) == 0 {
+		if c.of.open.Err() != nil && len(c.of.conns) == 0 {
 			close(c.of.empty)
 		}
 	})

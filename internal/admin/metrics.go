@@ -1,7 +1,7 @@
 package admin
 
 import (
-	"bytes"
+	"io"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -31,28 +31,27 @@ func (s *Server) metrics(c *call) (any, error) {
 		return nil, err
 	}
 
-	r := prometheus.NewRegistry()
-	err = r.Register(&collector{status: st, ready: s.src.Ready() == nil})
-	var body bytes.Buffer
-	if err == nil {
-		err = encode(&body, prometheus.Gatherers{process, r})
-	}
-	if err != nil {
+	if err := encode(c.http, &collector{status: st, ready: s.src.Ready() == nil}); err != nil {
 		return nil, fail(fasthttp.StatusInternalServerError, "the metrics cannot be put together: %v", err)
 	}
 
-	c.http.Success(string(expfmt.NewFormat(expfmt.TypeTextPlain)), body.Bytes())
+	c.http.SetContentType(string(expfmt.NewFormat(expfmt.TypeTextPlain)))
 	return nil, nil
 }
 
-func encode(to *bytes.Buffer, from prometheus.Gatherer) error {
-	families, err := from.Gather()
+// encode writes the metrics of the process and of the node.
+func encode(to io.Writer, node *collector) error {
+	r := prometheus.NewRegistry()
+	if err := r.Register(node); err != nil {
+		return err
+	}
+	all, err := prometheus.Gatherers{process, r}.Gather()
 	if err != nil {
 		return err
 	}
-	e := expfmt.NewEncoder(to, expfmt.NewFormat(expfmt.TypeTextPlain))
-	for _, f := range families {
-		if err := e.Encode(f); err != nil {
+
+	for _, f := range all {
+		if _, err := expfmt.MetricFamilyToText(to, f); err != nil {
 			return err
 		}
 	}
@@ -85,8 +84,7 @@ func gauge(name, help string, labels ...string) metric {
 }
 
 func counter(name, help string, labels ...string) metric {
-	families = append(families, family{"pogod_" + name + "_total", help, labels})
-	return metric{prometheus.NewDesc("pogod_"+name+"_total", help, labels, nil), prometheus.CounterValue}
+	return metric{gauge(name+"_total", help, labels...).desc, prometheus.CounterValue}
 }
 
 // histogram describes a family that sink.times fills.
@@ -249,17 +247,22 @@ func (s sink) put(m metric, value float64, labels ...string) {
 	s <- prometheus.MustNewConstMetric(m.desc, m.kind, value, labels...)
 }
 
+// moment puts a time to that precision, unless there is none.
+func (s sink) moment(m metric, at *time.Time, precision time.Duration, labels ...string) {
+	if at != nil {
+		s.put(m, float64(at.Truncate(precision).UnixMilli())/1000, labels...)
+	}
+}
+
 func (s sink) node(st *Status) {
 	b := st.Build
 	s.put(buildInfo, 1, b.Version, b.Go, yes(b.PHP), b.Revision)
 	if st.Read.AgeMS != nil {
-		s.put(readAge, (time.Duration(*st.Read.AgeMS) * time.Millisecond).Seconds())
+		s.put(readAge, float64(*st.Read.AgeMS)/1000)
 	}
 	s.put(definitionsDiffer, flag(st.Defined.Differ))
 
-	if at := st.Node.CertificateExpiresAt; at != nil {
-		s.put(certificateExpires, float64(at.Unix()))
-	}
+	s.moment(certificateExpires, st.Node.CertificateExpiresAt, time.Second)
 	for _, c := range st.Node.Certificates {
 		s.put(tlsExpires, float64(c.ExpiresAt.Unix()), c.Of)
 	}
@@ -322,9 +325,7 @@ func (s sink) storage(st *Storage) {
 
 	s.put(scrubRuns, float64(st.Scrub.Runs))
 	s.put(scrubBytes, float64(st.Scrub.Bytes))
-	if at := st.Scrub.LastEndAt; at != nil {
-		s.put(scrubEnd, float64(at.UnixMilli())/1000)
-	}
+	s.moment(scrubEnd, st.Scrub.LastEndAt, time.Millisecond)
 }
 
 func (s sink) queues(all []Queue) {
@@ -335,9 +336,7 @@ func (s sink) queues(all []Queue) {
 		s.put(queueJobs, float64(q.Delayed), q.Queue, "delayed")
 		s.put(queueJobs, float64(q.Reserved), q.Queue, "reserved")
 		s.put(queueJobs, float64(q.Failed), q.Queue, "failed")
-		if q.OldestPendingAt != nil {
-			s.put(queueOldest, float64(q.OldestPendingAt.UnixMilli())/1000, q.Queue)
-		}
+		s.moment(queueOldest, q.OldestPendingAt, time.Millisecond, q.Queue)
 
 		s.put(queueEnqueued, float64(q.Enqueued), q.Queue)
 		s.put(queueDelivered, float64(q.ReservedTotal), q.Queue)
@@ -367,9 +366,7 @@ func (s sink) schedules(all []Schedule) {
 		if x.LastSlot != nil {
 			s.put(scheduleLate, float64(x.LateMS)/1000, x.Name)
 		}
-		if x.NextAt != nil {
-			s.put(scheduleNext, float64(x.NextAt.Unix()), x.Name)
-		}
+		s.moment(scheduleNext, x.NextAt, time.Second, x.Name)
 		s.put(scheduleRefused, flag(x.Refused != ""), x.Name)
 
 		s.put(scheduleSkipped, float64(x.Skipped), x.Name)
@@ -377,9 +374,7 @@ func (s sink) schedules(all []Schedule) {
 		if x.LastRun != nil {
 			s.put(scheduleTook, float64(x.LastRun.DurationMS)/1000, x.Name)
 		}
-		if x.FailingSince != nil {
-			s.put(scheduleFailing, float64(x.FailingSince.Unix()), x.Name)
-		}
+		s.moment(scheduleFailing, x.FailingSince, time.Second, x.Name)
 	}
 }
 

@@ -107,18 +107,14 @@ type Server struct {
 	ctx    context.Context // of every handler; ends when Shutdown stops waiting
 	cancel context.CancelFunc
 
-	mu      sync.Mutex // guards the following
-	started bool       // Serve runs or has run, or never will
-	closed  bool       // Shutdown was called
-	err     error      // of serving
-
-	done chan struct{} // closed when the listener is not served any more
+	serving sync.Once // runs while the listener is served; Shutdown uses it up
+	err     error     // of serving
 }
 
 // New makes a server, which owns the listener from here on. service is nil for a node that does
 // not serve yet, cl for one that is not in a cluster.
 func New(ln net.Listener, src Source, service Service, cl Cluster, log *slog.Logger) *Server {
-	s := &Server{ln: newListener(ln), src: src, service: service, cluster: cl, log: log, done: make(chan struct{})}
+	s := &Server{ln: newListener(ln), src: src, service: service, cluster: cl, log: log}
 	s.loopback = onLoopback(ln.Addr())
 	_, s.socket = ln.Addr().(*net.UnixAddr)
 	s.ctx, s.cancel = context.WithCancel(context.Background())
@@ -154,7 +150,7 @@ func New(ln net.Listener, src Source, service Service, cl Cluster, log *slog.Log
 // called before Serve.
 func (s *Server) Secure(get func(*tls.ClientHelloInfo) (*tls.Certificate, error)) {
 	s.tls = &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: get, NextProtos: []string{"http/1.1"}}
-	s.ln.mute()
+	s.ln.muted = true
 }
 
 // Addr returns the address that the server listens on.
@@ -163,33 +159,16 @@ func (s *Server) Addr() net.Addr { return s.ln.Addr() }
 // Serve answers requests until Shutdown, and then returns nil. A second call
 // waits with the first.
 func (s *Server) Serve() error {
-	if s.start() {
+	s.serving.Do(func() {
 		var ln net.Listener = s.ln
 		if s.tls != nil {
 			ln = tls.NewListener(ln, s.tls)
 		}
-		err := s.http.Serve(ln)
-		s.mu.Lock()
-		if err != nil && !s.closed {
+		if err := s.http.Serve(ln); err != nil && s.ln.open.Err() == nil {
 			s.err = fmt.Errorf("the admin endpoint ended: %w", err)
 		}
-		s.mu.Unlock()
-		close(s.done)
-	}
-
-	<-s.done
-	s.mu.Lock()
-	defer s.mu.Unlock()
+	})
 	return s.err
-}
-
-// start says whether the caller is the first, who has to close done.
-func (s *Server) start() bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	first := !s.started
-	s.started = true
-	return first
 }
 
 // Shutdown takes no new connection, lets running requests finish until the
@@ -197,25 +176,18 @@ func (s *Server) start() bool {
 // more. It returns the context's error when it cut something off. It may be
 // called before Serve, which then returns at once, and again.
 func (s *Server) Shutdown(ctx context.Context) error {
-	s.mu.Lock()
-	s.closed = true
-	s.mu.Unlock()
-
 	// Closed here, not only by fasthttp: that overlooks a listener whose Serve
 	// has not come so far as to register it.
 	if err := s.ln.Close(); err != nil {
 		s.log.Warn("closing the admin listener", "error", err)
-	}
-	if s.start() {
-		close(s.done)
 	}
 
 	err := s.http.ShutdownWithContext(ctx) // closes idle connections
 	if err != nil {
 		s.ln.cut()
 	}
-	s.cancel() // no Status waits any longer
-	<-s.done
+	s.cancel()              // no Status waits any longer
+	s.serving.Do(func() {}) // waits for Serve, or keeps it from starting
 	<-s.ln.empty
 	return err
 }

@@ -384,7 +384,7 @@ func TestShutdownWaitsForRequest(t *testing.T) {
 	<-entered
 	ended := make(chan error, 1)
 	go func() { ended <- s.Shutdown(context.Background()) }()
-	<-s.ln.closing
+	<-s.ln.open.Done()
 	select {
 	case err := <-ended:
 		t.Fatal("shut down under a running request:", err)
