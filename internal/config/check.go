@@ -88,11 +88,11 @@ func checkExposed(a *Admin) error {
 	if ip, err := netip.ParseAddr(host); a.Insecure || host == "localhost" || err == nil && ip.IsLoopback() {
 		return nil
 	}
-	if a.TLS != (TLS{}) && len(a.Tokens) > 0 {
-		return nil
-	}
+
 	missing := "tls and tokens"
 	switch {
+	case a.TLS != (TLS{}) && len(a.Tokens) > 0:
+		return nil
 	case a.TLS != (TLS{}):
 		missing = "tokens"
 	case len(a.Tokens) > 0:

@@ -96,17 +96,14 @@ func (d *decoder) expand(v *value) error {
 			return err
 		}
 	}
-	if err := v.each(d.expand); err != nil || v.kind != kindString || !strings.Contains(v.text, "${") {
+	if err := v.each(d.expand); err != nil || v.kind != kindString {
 		return err
 	}
 
 	var b strings.Builder
-	for rest := v.text; ; {
-		before, after, found := strings.Cut(rest, "${")
-		if !found {
-			b.WriteString(rest)
-			break
-		}
+	rest := v.text
+	for strings.Contains(rest, "${") {
+		before, after, _ := strings.Cut(rest, "${")
 		if literal, ok := strings.CutSuffix(before, "$"); ok {
 			b.WriteString(literal + "${")
 			rest = after
@@ -132,7 +129,7 @@ func (d *decoder) expand(v *value) error {
 		rest = behind
 	}
 
-	v.text = b.String()
+	v.text = b.String() + rest
 	return nil
 }
 

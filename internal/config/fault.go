@@ -1,6 +1,7 @@
 package config
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"slices"
@@ -26,17 +27,11 @@ type Error struct {
 // Error returns `file:line:column: message`, and below it the line with a
 // caret. The first line can stand alone.
 func (e *Error) Error() string {
-	var b strings.Builder
-	if e.File != "" {
-		b.WriteString(e.File)
-		if e.Line > 0 {
-			fmt.Fprintf(&b, ":%d:%d", e.Line, e.Column)
-		}
-		b.WriteString(": ")
-	}
-	b.WriteString(e.Message)
-	if e.Line == 0 {
-		return b.String()
+	switch {
+	case e.File == "":
+		return e.Message
+	case e.Line == 0:
+		return e.File + ": " + e.Message
 	}
 
 	text, column := window([]rune(e.Text), e.Column-1)
@@ -49,8 +44,8 @@ func (e *Error) Error() string {
 	}, string(text[:column]))
 
 	n := fmt.Sprint(e.Line)
-	fmt.Fprintf(&b, "\n  %s | %s\n  %*s | %s%s", n, string(text), len(n), "", pad, strings.Repeat("^", width))
-	return b.String()
+	return fmt.Sprintf("%s:%d:%d: %s\n  %s | %s\n  %*s | %s%s",
+		e.File, e.Line, e.Column, e.Message, n, string(text), len(n), "", pad, strings.Repeat("^", width))
 }
 
 // Unwrap returns ErrInvalid.
@@ -127,16 +122,13 @@ func (d *document) fault(s span, format string, args ...any) *Error {
 
 	s.from = max(0, min(s.from, len(d.data)))
 	s.to = max(s.from, min(s.to, len(d.data)))
-	start := 1 + strings.LastIndexByte(string(d.data[:s.from]), '\n')
-	end := len(d.data)
-	if i := strings.IndexByte(string(d.data[s.from:]), '\n'); i >= 0 {
-		end = s.from + i
-	}
+	start := 1 + bytes.LastIndexByte(d.data[:s.from], '\n')
+	line, _, _ := bytes.Cut(d.data[start:], []byte("\n"))
 
 	e.Line = d.line(s.from)
 	e.Column = 1 + utf8.RuneCount(d.data[start:s.from])
-	e.Width = max(1, utf8.RuneCount(d.data[s.from:min(s.to, end)]))
-	e.Text = strings.TrimRight(printable(masked(string(d.data[start:end]))), " ")
+	e.Width = max(1, utf8.RuneCount(d.data[s.from:min(s.to, start+len(line))]))
+	e.Text = strings.TrimRight(printable(masked(string(line))), " ")
 	return e
 }
 

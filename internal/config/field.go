@@ -37,6 +37,18 @@ func newField[T any](to *T, initial T, typ, bounds string, decode decodeFunc) fi
 	return field{typ: typ, bounds: bounds, initial: initial, get: get, set: set, decode: decode}
 }
 
+// only refuses a value of another kind before it is decoded. want says what to write.
+func (f field) only(of kind, want string) field {
+	decode := f.decode
+	f.decode = func(d *decoder, key string, v *value) error {
+		if v.kind != of {
+			return d.wrong(key, v, want)
+		}
+		return decode(d, key, v)
+	}
+	return f
+}
+
 // byDefault describes a default that depends on other keys or on the machine.
 func (f field) byDefault(words string) field {
 	f.defaultText = words
@@ -101,12 +113,9 @@ func (d *decoder) refuse(key string, v *value, err error) error {
 
 func text(to *string, initial string, r rule[string]) field {
 	return newField(to, initial, "string", r.words, func(d *decoder, key string, v *value) error {
-		if v.kind != kindString {
-			return d.wrong(key, v, "a string in quotes")
-		}
 		*to = v.text
 		return d.refuse(key, v, r.check(v.text))
-	})
+	}).only(kindString, "a string in quotes")
 }
 
 // path is a text that is made absolute, unless it is one of the keywords.
@@ -130,10 +139,6 @@ func secret(to *string, r rule[string]) field {
 
 func texts(to *[]string, initial []string, example string, check func([]string) error) field {
 	return newField(to, initial, "list of strings", "", func(d *decoder, key string, v *value) error {
-		if v.kind != kindArray {
-			return d.wrong(key, v, "a list, as "+example)
-		}
-
 		// The list is checked as it grows, so that an error points at its entry.
 		var list []string
 		for _, i := range v.items {
@@ -148,7 +153,7 @@ func texts(to *[]string, initial []string, example string, check func([]string) 
 
 		*to = list
 		return d.refuse(key, v, check(list))
-	})
+	}).only(kindArray, "a list, as "+example)
 }
 
 func integer[N int | int64](to *N, initial N, r rule[int64]) field {
@@ -164,12 +169,9 @@ func integer[N int | int64](to *N, initial N, r rule[int64]) field {
 
 func boolean(to *bool, initial bool) field {
 	return newField(to, initial, typeBoolean, "", func(d *decoder, key string, v *value) error {
-		if v.kind != kindBool {
-			return d.wrong(key, v, "true or false without quotes")
-		}
 		*to = v.text == "true"
 		return nil
-	})
+	}).only(kindBool, "true or false without quotes")
 }
 
 func duration(to *time.Duration, initial time.Duration, r rule[time.Duration]) field {
@@ -195,9 +197,6 @@ func waits(to *[]time.Duration, initial ...time.Duration) field {
 	bounds := fmt.Sprintf("at most %d, each %s", most, upToYear.words)
 
 	return newField(to, initial, "list of durations", bounds, func(d *decoder, key string, v *value) error {
-		if v.kind != kindArray {
-			return d.wrong(key, v, `a list of durations, as ["1s", "10s"]`)
-		}
 		if len(v.items) > most {
 			return d.doc.fault(v.at, "%s must have at most %d entries, not %d", key, most, len(v.items))
 		}
@@ -209,7 +208,7 @@ func waits(to *[]time.Duration, initial ...time.Duration) field {
 			}
 		}
 		return nil
-	})
+	}).only(kindArray, `a list of durations, as ["1s", "10s"]`)
 }
 
 func memory(to *string) field {
@@ -225,10 +224,6 @@ func memory(to *string) field {
 
 func environment(to *map[string]string) field {
 	return newField(to, map[string]string{}, "table of strings", "", func(d *decoder, key string, v *value) error {
-		if v.kind != kindTable {
-			return d.wrong(key, v, `a table of strings, as { APP_ENV = "prod" }`)
-		}
-
 		for _, e := range v.entries {
 			if e.val.kind != kindString {
 				return d.wrong(key+"."+e.key, e.val, "a string in quotes")
@@ -239,18 +234,15 @@ func environment(to *map[string]string) field {
 			(*to)[e.key] = e.val.text
 		}
 		return nil
-	})
+	}).only(kindTable, `a table of strings, as { APP_ENV = "prod" }`)
 }
 
 // ini takes php.ini settings. A name with dots may be written with or without
 // quotes: TOML reads the latter as tables in tables.
 func ini(to *map[string]string, example string, check func(name, text string) error) field {
 	return newField(to, map[string]string{}, "table of settings", "", func(d *decoder, key string, v *value) error {
-		if v.kind != kindTable {
-			return d.wrong(key, v, "a table of settings, as { "+example+" }")
-		}
 		return d.ini(key, "", v, *to, check)
-	})
+	}).only(kindTable, "a table of settings, as { "+example+" }")
 }
 
 func (d *decoder) ini(key, prefix string, v *value, to map[string]string, check func(name, text string) error) error {
@@ -285,10 +277,6 @@ func (d *decoder) ini(key, prefix string, v *value, to map[string]string, check 
 // certificate takes the two files of a certificate.
 func certificate(to *TLS) field {
 	return newField(to, TLS{}, "table", "cert and key, two PEM files", func(d *decoder, name string, v *value) error {
-		if v.kind != kindTable {
-			return d.wrong(name, v, `a table, as { cert = "tls/web.crt", key = "tls/web.key" }`)
-		}
-
 		keys := []key{{name: "cert", field: path(&to.Cert, "", aPath)}, {name: "key", field: path(&to.Key, "", aPath)}}
 		if err := d.table(table{header: name, keys: keys}, v); err != nil {
 			return err
@@ -298,7 +286,7 @@ func certificate(to *TLS) field {
 				errors.New(`must have both "cert" and "key", the PEM files of the certificate and of its private key`))
 		}
 		return nil
-	}).optional("none")
+	}).only(kindTable, `a table, as { cert = "tls/web.crt", key = "tls/web.key" }`).optional("none")
 }
 
 func adminTokens(to *[]AdminToken) field {

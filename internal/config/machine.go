@@ -87,13 +87,10 @@ func (c *Config) ScriptsMoved() bool {
 // for it. It returns nil if there is none.
 func (c *Config) IdleScript() error {
 	idle := func(script, table string, named int) error {
-		if named > 0 || isFile(filepath.Join(c.PHP.App, script)) != nil {
+		if c.File == "" || named > 0 || isFile(filepath.Join(c.PHP.App, script)) != nil {
 			return nil
 		}
 		return fmt.Errorf("%s does not run: %s has no %s table; add one", script, c.File, table)
-	}
-	if c.File == "" {
-		return nil
 	}
 	return cmp.Or(idle(defaultScript, "[[worker]]", len(c.Workers)), idle(defaultPoolScript, "[[pool]]", len(c.Pools)))
 }
@@ -169,18 +166,16 @@ func isFile(path string) error {
 // canWrite returns nil for a directory that can be written to, or that can be made.
 func canWrite(path string) error {
 	dir := path
-	for {
-		info, err := os.Stat(dir)
-		if err == nil && !info.IsDir() {
-			return fmt.Errorf("must be a directory, but %s is none: name another", dir)
-		}
-		if err == nil {
-			break
-		}
-		if !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, unix.ENOTDIR) || dir == filepath.Dir(dir) {
-			return fmt.Errorf("must be a directory that can be written to, but: %w", err)
-		}
+	info, err := os.Stat(dir)
+	for (errors.Is(err, fs.ErrNotExist) || errors.Is(err, unix.ENOTDIR)) && dir != filepath.Dir(dir) {
 		dir = filepath.Dir(dir)
+		info, err = os.Stat(dir)
+	}
+	if err != nil {
+		return fmt.Errorf("must be a directory that can be written to, but: %w", err)
+	}
+	if !info.IsDir() {
+		return fmt.Errorf("must be a directory, but %s is none: name another", dir)
 	}
 
 	if err := unix.Access(dir, unix.W_OK|unix.X_OK); err != nil {

@@ -2,6 +2,7 @@ package config
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -141,31 +142,33 @@ func syntaxError(doc *document, err error) error {
 // which Unmarshal has already refused.
 var errShape = errors.New("a key has two meanings")
 
+// child returns the value of a key in a table. One that is missing is made, of that kind.
+func (v *value) child(key *unstable.Node, of kind) *value {
+	e := v.entry(string(key.Data))
+	if e == nil {
+		e = &entry{string(key.Data), raw(key), &value{kind: of, at: raw(key)}}
+		v.entries = append(v.entries, e)
+	}
+	return e.val
+}
+
 // header finds or makes the table of a [header] or [[header]].
 func (v *value) header(n *unstable.Node, list bool) (*value, error) {
 	t := v
 	for it := n.Key(); it.Next(); {
-		k := it.Node()
-		key, at := string(k.Data), raw(k)
-		e := t.entry(key)
-		last := it.IsLast()
-		switch {
-		case e == nil && last && list:
-			e = &entry{key, at, &value{kind: kindTables, at: at}}
-			t.entries = append(t.entries, e)
-		case e == nil:
-			e = &entry{key, at, &value{kind: kindTable, at: at}}
-			t.entries = append(t.entries, e)
+		at, last, want := raw(it.Node()), it.IsLast(), kindTable
+		if last && list {
+			want = kindTables
 		}
 
-		switch {
-		case last && list && e.val.kind == kindTables:
+		switch child := t.child(it.Node(), want); {
+		case last && list && child.kind == kindTables:
 			t = &value{kind: kindTable, at: at}
-			e.val.items = append(e.val.items, t)
-		case e.val.kind == kindTables && len(e.val.items) > 0:
-			t = e.val.items[len(e.val.items)-1]
-		case e.val.kind == kindTable:
-			t = e.val
+			child.items = append(child.items, t)
+		case child.kind == kindTables && len(child.items) > 0:
+			t = child.items[len(child.items)-1]
+		case child.kind == kindTable:
+			t = child
 		default:
 			return nil, errShape
 		}
@@ -178,74 +181,61 @@ func (v *value) header(n *unstable.Node, list bool) (*value, error) {
 
 // assign puts a key = value line into its table.
 func (v *value) assign(data []byte, n *unstable.Node) error {
-	t := v
-	for it := n.Key(); it.Next(); {
-		k := it.Node()
-		key, at := string(k.Data), raw(k)
-		e := t.entry(key)
-		if it.IsLast() {
-			if e != nil {
-				return errShape
-			}
-
-			from := at.to // of the value: behind the equals sign
-			from += 1 + bytes.IndexByte(data[from:], '=')
-			from += len(data[from:]) - len(bytes.TrimLeft(data[from:], " \t"))
-			val, err := plain(data, n.Value(), span{from, int(n.Raw.Offset + n.Raw.Length)})
-			if err != nil {
-				return err
-			}
-			t.entries = append(t.entries, &entry{key, at, val})
-			return nil
-		}
-
-		if e == nil {
-			e = &entry{key, at, &value{kind: kindTable, at: at}}
-			t.entries = append(t.entries, e)
-		}
-		if e.val.kind != kindTable {
+	t, it := v, n.Key()
+	for it.Next() && !it.IsLast() { // the tables of a dotted key
+		if t = t.child(it.Node(), kindTable); t.kind != kindTable {
 			return errShape
 		}
-		t = e.val
 	}
-	return errShape
+	key, at := string(it.Node().Data), raw(it.Node())
+	if t.entry(key) != nil {
+		return errShape
+	}
+
+	from := at.to // of the value: behind the equals sign
+	from += 1 + bytes.IndexByte(data[from:], '=')
+	from += len(data[from:]) - len(bytes.TrimLeft(data[from:], " \t"))
+	val, err := plain(data, n.Value(), span{from, raw(n).to})
+	if err != nil {
+		return err
+	}
+
+	t.entries = append(t.entries, &entry{key, at, val})
+	return nil
+}
+
+// kinds are those of the parser. All others are dates and times.
+var kinds = map[unstable.Kind]kind{
+	unstable.String: kindString, unstable.Integer: kindInteger, unstable.Float: kindFloat, unstable.Bool: kindBool,
+	unstable.Array: kindArray, unstable.InlineTable: kindTable,
 }
 
 // plain copies a node out of the parser; at is its place.
 func plain(data []byte, n *unstable.Node, at span) (*value, error) {
-	v := &value{at: at, text: string(n.Data)}
-	switch n.Kind {
-	case unstable.String:
-		v.kind = kindString
-	case unstable.Integer:
-		v.kind = kindInteger
-	case unstable.Float:
-		v.kind = kindFloat
-	case unstable.Bool:
-		v.kind = kindBool
-	case unstable.Array:
-		v.kind = kindArray
+	v := &value{kind: cmp.Or(kinds[n.Kind], kindTime), at: at, text: string(n.Data)}
+
+	switch v.kind {
+	case kindArray:
 		for it := n.Children(); it.Next(); {
 			c := it.Node()
 			place := at // a list or table in a list has no place of its own
 			if c.Raw.Length > 1 || c.Kind == unstable.Integer {
 				place = raw(c)
 			}
+
 			item, err := plain(data, c, place)
 			if err != nil {
 				return nil, err
 			}
 			v.items = append(v.items, item)
 		}
-	case unstable.InlineTable:
-		v.kind = kindTable
+
+	case kindTable:
 		for it := n.Children(); it.Next(); {
 			if err := v.assign(data, it.Node()); err != nil {
 				return nil, err
 			}
 		}
-	default:
-		v.kind = kindTime
 	}
 	return v, nil
 }

@@ -3,6 +3,7 @@ package config
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -14,17 +15,9 @@ func TOML(v any) string {
 	case string:
 		return quoted(v)
 	case []string:
-		list := make([]string, 0, len(v))
-		for _, s := range v {
-			list = append(list, quoted(s))
-		}
-		return "[" + strings.Join(list, ", ") + "]"
+		return listText(v)
 	case []map[string]string:
-		list := make([]string, 0, len(v))
-		for _, m := range v {
-			list = append(list, TOML(m))
-		}
-		return "[" + strings.Join(list, ", ") + "]"
+		return listText(v)
 	case map[string]string:
 		if len(v) == 0 {
 			return "{}"
@@ -38,15 +31,22 @@ func TOML(v any) string {
 	return fmt.Sprint(v)
 }
 
+func listText[T any](items []T) string {
+	var list []string
+	for _, item := range items {
+		list = append(list, TOML(item))
+	}
+	return "[" + strings.Join(list, ", ") + "]"
+}
+
 // quoted is literal for a value, in which ${ would stand for a variable.
 func quoted(s string) string { return literal(strings.ReplaceAll(s, "${", "$${")) }
 
+var isBareKey = regexp.MustCompile(`^[\w-]+$`).MatchString
+
 // keyText writes a key of TOML, which needs no quotes when it is a plain word.
 func keyText(s string) string {
-	word := func(r rune) bool {
-		return r == '_' || r == '-' || 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z' || '0' <= r && r <= '9'
-	}
-	if s == "" || strings.ContainsFunc(s, func(r rune) bool { return !word(r) }) {
+	if !isBareKey(s) {
 		return literal(s)
 	}
 	return s
