@@ -28,7 +28,5 @@ func main() {
 		WebHost: webHost,
 		HasPHP:  host != "",
 		PHP:     commandLine,
-		Stdout:  os.Stdout,
-		Stderr:  os.Stderr,
 	}, os.Args[1:]))
 }

@@ -32,9 +32,7 @@ type Certificate struct {
 // Load loads the certificate of a server, which what names in the log, as "the web server".
 func Load(what, cert, key string, log *slog.Logger) (*Certificate, error) {
 	c := &Certificate{what: what, cert: cert, key: key, log: log, every: lookEvery}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	_, err := c.loadLocked()
+	_, err := c.loadLocked() // nobody else has c yet
 	return c, err
 }
 

@@ -71,17 +71,6 @@ func Examine(ctx context.Context, o Options) []Finding {
 	return p.all
 }
 
-// Worst is the worst level among findings.
-func Worst(all []Finding) Level {
-	worst := OK
-	for _, f := range all {
-		if f.Level == Problem || f.Level == Warning && worst == OK {
-			worst = f.Level
-		}
-	}
-	return worst
-}
-
 func (p *patient) ok(check, format string, args ...any) {
 	p.all = append(p.all, Finding{check, OK, line(fmt.Sprintf(format, args...)), ""})
 }

@@ -124,7 +124,7 @@ func TestBrokenPlaces(t *testing.T) {
 	}{
 		"unknown key": {
 			func(p *place) { p.add("[web]\nprocess = 1\n") },
-			`problem: configuration: DIR/pogod.toml:5:2: unknown section`,
+			`problem: configuration: DIR/pogod.toml:6:1: unknown key "process" in [web]: did you mean "processes"?`,
 		},
 		"no app": {
 			func(p *place) { p.add("[php]\napp = \"nowhere\"\n") }, `problem: configuration: DIR/pogod.toml:6:7: ` +
@@ -194,13 +194,8 @@ func TestBrokenPlaces(t *testing.T) {
 			}
 			got = regexp.MustCompile(`127\.0\.0\.1:[1-9][0-9]*`).ReplaceAllString(got, "127.0.0.1:PORT")
 			got = regexp.MustCompile(`/dev/shm/pogod-doctor[0-9]*`).ReplaceAllString(got, "MEMORY")
-			want := c.want
-			if name == "unknown key" {
-				want = `problem: configuration: DIR/pogod.toml:6:1: unknown key "process" in [web]: ` +
-					`did you mean "processes"?`
-			}
-			if !strings.Contains(got, want) {
-				t.Errorf("no %s in\n%s", want, got)
+			if !strings.Contains(got, c.want) {
+				t.Errorf("no %s in\n%s", c.want, got)
 			}
 		})
 	}
@@ -241,20 +236,5 @@ func TestClock(t *testing.T) {
 	p.clock(time.Date(1970, 1, 1, 0, 0, 7, 0, time.UTC))
 	if len(p.all) != 1 || p.all[0].Level != Problem || !strings.Contains(p.all[0].Text, "1970-01-01 00:00:07") {
 		t.Errorf("%+v", p.all)
-	}
-}
-
-func TestWorst(t *testing.T) {
-	t.Parallel()
-	for want, levels := range map[Level][]Level{
-		OK: {OK, OK}, Warning: {OK, Warning, OK}, Problem: {Warning, Problem, Warning},
-	} {
-		var all []Finding
-		for _, l := range levels {
-			all = append(all, Finding{Level: l})
-		}
-		if got := Worst(all); got != want {
-			t.Errorf("%v: %s", levels, got)
-		}
 	}
 }

@@ -27,7 +27,7 @@ const about = `echo json_encode(['version' => PHP_VERSION,
 
 func (p *patient) php(ctx context.Context) {
 	const check = "PHP"
-	if !p.HasPHP || p.PHP == nil {
+	if p.PHP == nil {
 		p.warn(check, "build one with \"make build\" where pages and workers are to run",
 			"this pogod was built without PHP: it serves the queue alone")
 		return

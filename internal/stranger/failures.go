@@ -47,10 +47,8 @@ func (f *Failures) Add(n Network, now time.Time) (many bool) {
 
 // Hold waits for Pause, or until the context ends.
 func Hold(ctx context.Context) {
-	t := time.NewTimer(Pause)
-	defer t.Stop()
 	select {
-	case <-t.C:
+	case <-time.After(Pause):
 	case <-ctx.Done():
 	}
 }
