@@ -20,9 +20,7 @@ wants tokens and TLS.`,
   pogod admin token ada --role admin`,
 	}
 
-	group(cmd)
-	cmd.AddCommand(p.adminToken())
-	return cmd
+	return group(cmd, p.adminToken())
 }
 
 // madeToken is what is printed of a token with --json.

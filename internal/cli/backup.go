@@ -142,9 +142,6 @@ func (q *question) receive(ctx context.Context, w io.Writer, m *meter) (h raftfs
 	defer silent.Stop()
 
 	r, err := request(ctx, q.node, http.MethodPost, admin.BackupPath, "", nil)
-	if errors.Is(err, ErrUsage) {
-		return h, err
-	}
 	if err != nil {
 		return h, unanswered(q.node, false, err)
 	}

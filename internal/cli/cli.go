@@ -72,6 +72,10 @@ func newProgram(d Deps) *program {
 	d.Stdout = cmp.Or[io.Writer](d.Stdout, os.Stdout)
 	d.Stderr = cmp.Or[io.Writer](d.Stderr, os.Stderr)
 
+	if !d.HasPHP || d.PHP == nil {
+		d.PHP = func() (CommandLine, error) { return CommandLine{}, errNoPHP }
+	}
+
 	tick := func() (<-chan time.Time, func()) {
 		t := time.NewTicker(time.Second)
 		return t.C, t.Stop
@@ -151,21 +155,27 @@ it is a single node in development mode, with its data in ./.pogod.`,
 		SilenceErrors: true,
 	}
 
-	group(root)
 	root.SetOut(p.Stdout)
 	root.SetErr(p.Stderr)
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
 		return usage(`%v: "%s --help" lists the flags`, err, cmd.CommandPath())
 	})
 
-	root.AddCommand(p.serve(), p.status(), p.queue(), p.cron(), p.ws(), p.cluster(), p.backup(), p.restore(),
+	return group(root, p.serve(), p.status(), p.queue(), p.cron(), p.ws(), p.cluster(), p.backup(), p.restore(),
 		p.compact(), p.config(), p.admin(), p.php(), p.doctor(), p.version(), p.webHost())
-	return root
 }
 
-// group makes cmd a command that only has subcommands. It checks its arguments itself, so that
+// group makes cmd a command that only has these subcommands. It checks its arguments itself, so that
 // an unknown subcommand is an error of one line.
-func group(cmd *cobra.Command) {
+func group(cmd *cobra.Command, subcommands ...*cobra.Command) *cobra.Command {
+	for _, sub := range subcommands {
+		if sub.Args == nil { // a command takes no arguments unless it says so
+			sub.Args, sub.ValidArgsFunction = noArgs, cobra.NoFileCompletions
+		}
+		cmd.AddCommand(sub)
+	}
+
+	cmd.ValidArgsFunction = cobra.NoFileCompletions
 	cmd.SuggestionsMinimumDistance = 2
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		if len(args) == 0 {
@@ -178,6 +188,7 @@ func group(cmd *cobra.Command) {
 		return usage(`there is no command %q: "%s --help" lists them`, path+args[0], cmd.CommandPath())
 	}
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
+	return cmd
 }
 
 // noArgs refuses arguments that are no flags.

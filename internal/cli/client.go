@@ -99,16 +99,15 @@ func (c call) decode(t *target, body []byte, into any) error {
 	got := members[c.member]
 	empty := got == nil || got == false || got == ""
 	if c.member != "" && (empty || c.value != anyValue && got != c.value) {
-		return unreadable(t, nil)
+		return unreadable(t, errEmpty)
 	}
 	return nil
 }
 
+var errEmpty = errors.New("it is empty")
+
 // unreadable is the error of an answer that is not as this program knows it.
 func unreadable(u *target, err error) error {
-	if err == nil {
-		err = errors.New("it is empty")
-	}
 	return fmt.Errorf("the node at %s sent an answer that this pogod cannot read (%w): "+
 		"use one of the same version, or --json", u, err)
 }
@@ -120,9 +119,6 @@ func ask(ctx context.Context, base *target, c call) ([]byte, error) {
 
 	changes := c.method != http.MethodGet
 	r, err := request(ctx, base, c.method, c.path, c.query, c.body)
-	if errors.Is(err, ErrUsage) {
-		return nil, err
-	}
 	if dialFailed(err) && base.isPublic(c) {
 		if body, err := ask(ctx, base.public, c); err == nil {
 			return body, nil
@@ -188,16 +184,21 @@ func (r *refusal) Error() string {
 // unanswered is the error of a request without an answer. A change that may have reached the
 // node may have been made.
 func unanswered(base *target, changes bool, err error) error {
-	var untrusted *tls.CertificateVerificationError
-	if errors.As(err, &untrusted) {
+	untrusted, isUntrusted := errors.AsType[*tls.CertificateVerificationError](err)
+	switch {
+	case errors.Is(err, ErrUsage):
+		return err
+	case isUntrusted:
 		return fmt.Errorf("the certificate of the node at %s is not trusted (%s): name its authority with "+
 			"--admin-ca, or the name that it is for with --admin", base, clean(untrusted.Err.Error()))
-	}
-	if changes && !dialFailed(err) {
+	case changes && !dialFailed(err):
 		return fmt.Errorf("the node at %s was asked and did not answer (%s): it may have done it, or do it yet; "+
 			"look before you ask again", base, clean(cause(err).Error()))
+	case base.socket != "" && dialFailed(err):
+		return unconnected(base.socket, err)
 	}
-	return unreachable(base, err)
+	return noNode(`no node answers at %s (%s): start one with "pogod serve", or name its admin address with --admin`,
+		base, clean(cause(err).Error()))
 }
 
 // cause strips the method and the URL from an error of the HTTP client.
@@ -212,13 +213,4 @@ func cause(err error) error {
 func dialFailed(err error) bool {
 	var dial *net.OpError
 	return errors.As(err, &dial) && dial.Op == "dial"
-}
-
-// unreachable is the error of a node that does not answer.
-func unreachable(base *target, err error) error {
-	if base.socket != "" && dialFailed(err) {
-		return unconnected(base.socket, err)
-	}
-	return noNode(`no node answers at %s (%s): start one with "pogod serve", or name its admin address with --admin`,
-		base, clean(cause(err).Error()))
 }

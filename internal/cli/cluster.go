@@ -20,13 +20,10 @@ for the others at [cluster] advertise.`,
   node2$ pogod cluster join node1:8083 TOKEN
   node2$ pogod serve
   node2$ pogod cluster members`,
-		ValidArgsFunction: cobra.NoFileCompletions,
 	}
 
-	group(cmd)
-	cmd.AddCommand(p.clusterInit(), p.clusterToken(), p.clusterJoin(), p.clusterMembers(), p.clusterClock(),
+	return group(cmd, p.clusterInit(), p.clusterToken(), p.clusterJoin(), p.clusterMembers(), p.clusterClock(),
 		p.clusterTransfer(), p.clusterLeave(), p.clusterMoved(), p.clusterRecover())
-	return cmd
 }
 
 // membership is the JSON of init and join.

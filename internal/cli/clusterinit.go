@@ -17,7 +17,6 @@ import (
 
 func (p *program) clusterInit() *cobra.Command {
 	var o config.Options
-	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "init",
 		Short: "Make this node the first one of a new cluster",
@@ -31,47 +30,42 @@ can pass for any of its nodes. Keep it as you keep a password.`,
 		Example: `  pogod cluster init
   pogod cluster init --config /etc/pogod/pogod.toml
   pogod cluster init --data /srv/pogod --json`,
-		Args:              noArgs,
-		ValidArgsFunction: cobra.NoFileCompletions,
-		RunE: func(*cobra.Command, []string) error {
-			o := orDefault(o)
-			c, err := loadPart(o)
-			if err != nil {
-				return err
-			}
-			dir, err := datadir.Open(c.Node.DataDir)
-			if err != nil {
-				return err
-			}
-			defer func() { _ = dir.Close() }() // the lock ends with the process at the latest
-
-			id, err := identity.Init(dir)
-			if errors.Is(err, identity.ErrExists) {
-				return fmt.Errorf(`%w; "pogod serve" starts it, "pogod cluster token" lets one more node join`, err)
-			}
-			if err == nil {
-				err = dir.Accept() // there is nobody yet who has seen the node later
-			}
-			if err != nil {
-				return err
-			}
-
-			m := &membership{
-				Cluster: id.Cluster, Node: id.Node, Address: c.Cluster.Advertise, DataDir: dir.Path,
-				Members: []identity.Peer{},
-			}
-			_, err = os.Stat(dir.File("state.db")) // as raftfsm names it
-			m.HasJobs = err == nil
-			if asJSON {
-				return p.print(m)
-			}
-			return p.initiated(m, &o)
-		},
 	}
 
-	dataFlags(cmd, &o)
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document instead of the next steps")
+	locally(p, cmd, &o, func([]string) (*membership, error) { return initiate(o) }, p.initiated)
+	cmd.Flags().Lookup("json").Usage = "print a JSON document instead of the next steps"
 	return cmd
+}
+
+func initiate(o config.Options) (*membership, error) {
+	c, err := loadPart(o)
+	if err != nil {
+		return nil, err
+	}
+	dir, err := datadir.Open(c.Node.DataDir)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = dir.Close() }() // the lock ends with the process at the latest
+
+	id, err := identity.Init(dir)
+	if errors.Is(err, identity.ErrExists) {
+		return nil, fmt.Errorf(`%w; "pogod serve" starts it, "pogod cluster token" lets one more node join`, err)
+	}
+	if err == nil {
+		err = dir.Accept() // there is nobody yet who has seen the node later
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	m := &membership{
+		Cluster: id.Cluster, Node: id.Node, Address: c.Cluster.Advertise, DataDir: dir.Path,
+		Members: []identity.Peer{},
+	}
+	_, err = os.Stat(dir.File("state.db")) // as raftfsm names it
+	m.HasJobs = err == nil
+	return m, nil
 }
 
 // initiated says what was made, and what comes next.

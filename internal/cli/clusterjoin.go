@@ -19,7 +19,6 @@ const clusterPort = "8083" // of an address that says none
 
 func (p *program) clusterJoin() *cobra.Command {
 	var o config.Options
-	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "join ADDRESS TOKEN",
 		Short: "Bring this node into a cluster",
@@ -43,44 +42,32 @@ that was at the address is removed, and the jobs come from the others.`,
 				return usage(`%s takes an address and a token, as "%[1]s node1:8083 TOKEN": `+
 					`"pogod cluster token" prints one on a member`, cmd.CommandPath())
 			}
+			if err := config.CheckAddress(withPort(args[0])); err != nil {
+				return usage("ADDRESS %v", err)
+			}
 			return nil
 		},
 		ValidArgsFunction: cobra.NoFileCompletions,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			address := withPort(args[0])
-			if err := config.CheckAddress(address); err != nil {
-				return usage("ADDRESS %v", err)
-			}
-
-			o := orDefault(o)
-			ctx, stop := interruptible(cmd.Context())
-			defer stop()
-			m, err := p.join(ctx, &o, address, args[1])
-			if err != nil {
-				return err
-			}
-			if asJSON {
-				return p.print(m)
-			}
-
-			return p.joined(m, o)
-		},
 	}
 
-	dataFlags(cmd, &o)
+	locally(p, cmd, &o, func(args []string) (*membership, error) {
+		ctx, stop := interruptible(cmd.Context())
+		defer stop()
+		return p.join(ctx, &o, withPort(args[0]), args[1])
+	}, p.joined)
+
 	cmd.Flags().StringVar(&o.Advertise, "advertise", "",
 		"`address` at which the other nodes reach this one, over [cluster] advertise")
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document")
 	completeFlag(cmd, "advertise")
 	return cmd
 }
 
-func (p *program) joined(m *membership, o config.Options) error {
+func (p *program) joined(m *membership, o *config.Options) error {
 	as := "node"
 	if m.Worker {
 		as = "worker node"
 	}
-	err := p.printf("joined cluster %s as %s %s; start it with \"%s\"\n", m.Cluster, as, m.Node, serveCommand(o))
+	err := p.printf("joined cluster %s as %s %s; start it with \"%s\"\n", m.Cluster, as, m.Node, serveCommand(*o))
 	if err == nil && len(m.Replaces) > 0 {
 		err = p.printf("it takes the place of node %s, which was at %s and is removed from the cluster\n",
 			strings.Join(m.Replaces, ", "), m.Address)

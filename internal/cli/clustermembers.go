@@ -23,13 +23,12 @@ never.`,
   pogod cluster members --json | jq '.members[] | select(.up | not) | .id'`,
 	}
 
-	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		return show(ctx, q, reading(admin.MembersPath), func(m *admin.Members) error {
 			members(p.Stdout, m.Members, p.now(), p.colours())
 			return nil
 		})
 	})
-	return cmd
 }
 
 func members(w io.Writer, list []admin.Member, now time.Time, p paint) {
@@ -63,4 +62,19 @@ func members(w io.Writer, list []admin.Member, now time.Time, p paint) {
 		})
 	}
 	table(w, p, []string{"MEMBER", "NAME", "ADDRESS", "ROLE", "UP", ">LAG", "LAST HEARD"}, rows)
+}
+
+// nodeNames returns a function that puts a node's name before its id. The id stands alone for a node
+// that is no member of a cluster, and when the members cannot be asked for.
+func (q *question) nodeNames(ctx context.Context) func(id string) string {
+	doc, _ := fetch[admin.Members](ctx, q.node, reading(admin.MembersPath))
+
+	return func(id string) string {
+		for _, m := range doc.Members {
+			if m.ID == id && m.Name != "" {
+				return clean(m.Name) + " " + id
+			}
+		}
+		return id
+	}
 }

@@ -20,7 +20,6 @@ type moved struct {
 
 func (p *program) clusterMoved() *cobra.Command {
 	var o config.Options
-	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "moved",
 		Short: "Go on with a data directory that was moved here",
@@ -38,28 +37,9 @@ It works on the data directory, so the node must not run. Never start the node a
 the directory that this one was copied from.`,
 		Example: `  pogod cluster moved
   pogod cluster moved --config /etc/pogod/pogod.toml`,
-		Args:              noArgs,
-		ValidArgsFunction: cobra.NoFileCompletions,
-		RunE: func(*cobra.Command, []string) error {
-			o := orDefault(o)
-			doc, err := takeMoved(o)
-			switch {
-			case err != nil:
-				return err
-			case asJSON:
-				return p.print(doc)
-			}
-
-			text := "node %s goes on with %s"
-			if !doc.Changed {
-				text = "nothing is to be done: node %s has not been refused with %s"
-			}
-			return p.printf(text+"; start it with \"%s\"\n", doc.Node, doc.DataDir, serveCommand(o))
-		},
 	}
 
-	dataFlags(cmd, &o)
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document")
+	locally(p, cmd, &o, func([]string) (*moved, error) { return takeMoved(o) }, p.tookMoved)
 	return cmd
 }
 
@@ -79,4 +59,12 @@ func takeMoved(o config.Options) (*moved, error) {
 	}
 	doc := &moved{Node: dir.NodeID(), DataDir: dir.Path, Changed: refused != nil}
 	return doc, dir.Accept()
+}
+
+func (p *program) tookMoved(doc *moved, o *config.Options) error {
+	text := "node %s goes on with %s"
+	if !doc.Changed {
+		text = "nothing is to be done: node %s has not been refused with %s"
+	}
+	return p.printf(text+"; start it with \"%s\"\n", doc.Node, doc.DataDir, serveCommand(*o))
 }

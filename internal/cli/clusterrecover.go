@@ -39,7 +39,7 @@ type leftOut struct {
 
 func (p *program) clusterRecover() *cobra.Command {
 	var o config.Options
-	var dry, yes, leave, asJSON bool
+	var dry, yes, leave bool
 	cmd := &cobra.Command{
 		Use:   "recover",
 		Short: "Go on with one node when a majority, or its log, is lost",
@@ -64,33 +64,19 @@ the data file. The log and the cluster's keys of before are kept, in log.replace
 cluster.replaced.`,
 		Example: `  pogod cluster recover --dry-run
   pogod cluster recover --yes --config /etc/pogod/pogod.toml`,
-		Args:              noArgs,
-		ValidArgsFunction: cobra.NoFileCompletions,
-		RunE: func(*cobra.Command, []string) error {
-			o := orDefault(o)
-			r, err := p.recover(&o, dry || !yes, leave)
-			if err != nil {
-				return err
-			}
-
-			r.DryRun = dry || !yes
-			if asJSON {
-				err = p.print(r)
-			} else {
-				err = p.recovered(r, &o)
-			}
-			if err == nil && !dry && !yes {
-				err = errors.New("nothing was changed: recover it with --yes, when this is what you want")
-			}
-			return err
-		},
 	}
 
-	dataFlags(cmd, &o)
+	locally(p, cmd, &o, func([]string) (*recovery, error) { return p.recover(&o, dry || !yes, leave) }, p.recovered)
+	cmd.PostRunE = func(*cobra.Command, []string) error {
+		if !dry && !yes {
+			return errors.New("nothing was changed: recover it with --yes, when this is what you want")
+		}
+		return nil
+	}
+
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "say what would be kept and what may be missing, and change nothing")
 	cmd.Flags().BoolVar(&yes, "yes", false, "do it")
 	cmd.Flags().BoolVar(&leave, "leave-out", false, "go on without the entries of the log that this pogod cannot apply")
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document")
 	return cmd
 }
 
@@ -106,7 +92,7 @@ func (p *program) recover(o *config.Options, dry, leave bool) (*recovery, error)
 
 	refused := dir.Refused()
 	doc := &recovery{
-		Node: dir.NodeID(), DataDir: dir.Path, LeftBehind: []string{}, LeftOut: []leftOut{},
+		Node: dir.NodeID(), DataDir: dir.Path, DryRun: dry, LeftBehind: []string{}, LeftOut: []leftOut{},
 		Older: errors.Is(refused, datadir.ErrOlder), Overtaken: errors.Is(refused, datadir.ErrOvertaken),
 	}
 

@@ -23,7 +23,6 @@ type compacted struct {
 
 func (p *program) compact() *cobra.Command {
 	var o config.Options
-	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "compact",
 		Short: "Make the data file of a stopped node small again",
@@ -33,23 +32,9 @@ free. It works on the data directory, so the node must not run, and needs space 
 is left. Until it is done, the file of before stays.`,
 		Example: `  pogod compact
   pogod compact --config /etc/pogod/pogod.toml --json`,
-		Args:              noArgs,
-		ValidArgsFunction: cobra.NoFileCompletions,
-		RunE: func(*cobra.Command, []string) error {
-			doc, err := p.compactData(orDefault(o))
-			switch {
-			case err != nil:
-				return err
-			case asJSON:
-				return p.print(doc)
-			}
-			return p.printf("%s: %s before, %s now\n", filepath.Join(doc.DataDir, "state.db"), disk.Size(doc.Before),
-				disk.Size(doc.After))
-		},
 	}
 
-	dataFlags(cmd, &o)
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document")
+	locally(p, cmd, &o, func([]string) (*compacted, error) { return p.compactData(o) }, p.compacted)
 	return cmd
 }
 
@@ -84,4 +69,9 @@ func (p *program) compactData(o config.Options) (*compacted, error) {
 		return nil, fmt.Errorf("nothing was changed: %w", err)
 	}
 	return doc, nil
+}
+
+func (p *program) compacted(doc *compacted, _ *config.Options) error {
+	return p.printf("%s: %s before, %s now\n", filepath.Join(doc.DataDir, "state.db"), disk.Size(doc.Before),
+		disk.Size(doc.After))
 }

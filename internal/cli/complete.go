@@ -14,19 +14,19 @@ import (
 // none to offer.
 const completeWithin = 300 * time.Millisecond
 
-// listed returns the names that a node lists. Errors are ignored: then there is nothing to offer.
-type listed func(ctx context.Context, t *target, queue string) []string
+// listed returns the names that a node has for the argument after args. After an error there is nothing to offer.
+type listed func(ctx context.Context, t *target, args []string) []string
 
-// completes offers the queues for the first argument, and what of returns for the second.
-func (q *question) completes(of ...listed) cobra.CompletionFunc {
-	return q.offers(queueNames, of...)
+// offered says what is offered for each kind of argument.
+var offered = map[string][]listed{
+	queueArg: {queueNames}, scheduleArg: {scheduleNames}, jobArg: {failedIDs}, anyJobArg: {readyIDs, failedIDs},
 }
 
-// offers offers what first returns for the first argument, and what of returns for the second.
-func (q *question) offers(first listed, of ...listed) cobra.CompletionFunc {
+// completes offers what the node has for the arguments that what names.
+func (q *question) completes(what []string) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) (found []string, d cobra.ShellCompDirective) {
 		d = cobra.ShellCompDirectiveNoFileComp
-		if len(args) > 1 || len(args) == 1 && len(of) == 0 {
+		if len(args) >= len(what) {
 			return nil, d
 		}
 		t, err := q.from.url(cmd)
@@ -36,13 +36,8 @@ func (q *question) offers(first listed, of ...listed) cobra.CompletionFunc {
 
 		ctx, cancel := context.WithTimeout(cmd.Context(), completeWithin)
 		defer cancel()
-		lists, queue := []listed{first}, ""
-		if len(args) == 1 {
-			lists, queue = of, args[0]
-		}
-
-		for _, list := range lists {
-			for _, name := range list(ctx, t, queue) {
+		for _, list := range offered[what[len(args)]] {
+			for _, name := range list(ctx, t, args) {
 				if strings.HasPrefix(name, typed) && clean(name) == name {
 					found = append(found, name)
 				}
@@ -52,7 +47,7 @@ func (q *question) offers(first listed, of ...listed) cobra.CompletionFunc {
 	}
 }
 
-func queueNames(ctx context.Context, t *target, _ string) (names []string) {
+func queueNames(ctx context.Context, t *target, _ []string) (names []string) {
 	doc, _ := fetch[admin.QueueList](ctx, t, reading(admin.QueuesPath))
 	for _, q := range doc.Queues {
 		names = append(names, q.Queue)
@@ -60,7 +55,7 @@ func queueNames(ctx context.Context, t *target, _ string) (names []string) {
 	return names
 }
 
-func scheduleNames(ctx context.Context, t *target, _ string) (names []string) {
+func scheduleNames(ctx context.Context, t *target, _ []string) (names []string) {
 	doc, _ := fetch[admin.ScheduleList](ctx, t, reading(admin.SchedulesPath))
 	for i := range doc.Schedules {
 		names = append(names, doc.Schedules[i].Name)
@@ -68,16 +63,16 @@ func scheduleNames(ctx context.Context, t *target, _ string) (names []string) {
 	return names
 }
 
-func failedIDs(ctx context.Context, t *target, queue string) (ids []string) {
-	doc, _ := fetch[admin.FailedPage](ctx, t, onQueue(reading, queue, "failed").with("limit=50"))
+func failedIDs(ctx context.Context, t *target, args []string) (ids []string) {
+	doc, _ := fetch[admin.FailedPage](ctx, t, onQueue(reading, args[0], "failed").with("limit=50"))
 	for _, j := range doc.Failed {
 		ids = append(ids, j.ID)
 	}
 	return ids
 }
 
-func readyIDs(ctx context.Context, t *target, queue string) (ids []string) {
-	doc, _ := fetch[admin.JobPage](ctx, t, onQueue(reading, queue, "jobs").with("limit=50"))
+func readyIDs(ctx context.Context, t *target, args []string) (ids []string) {
+	doc, _ := fetch[admin.JobPage](ctx, t, onQueue(reading, args[0], "jobs").with("limit=50"))
 	for _, j := range doc.Jobs {
 		ids = append(ids, j.ID)
 	}

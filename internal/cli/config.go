@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"strings"
 
@@ -25,9 +24,7 @@ node, need none and change nothing.`,
   pogod config docs      every key, with its type, default and bounds`,
 	}
 
-	group(cmd)
-	cmd.AddCommand(p.configCheck(), p.configShow(), p.configDocs(), p.configReload())
-	return cmd
+	return group(cmd, p.configCheck(), p.configShow(), p.configDocs(), p.configReload())
 }
 
 // configFlags are the flags of a command that reads a configuration which may be named
@@ -104,14 +101,9 @@ a running node does not disturb it.`,
 }
 
 // origin names what a configuration was read from.
-func origin(c *config.Config) string {
-	if c.File == "" {
-		return "the configuration without a file"
-	}
-	return c.File
-}
+func origin(c *config.Config) string { return cmp.Or(c.File, "the configuration without a file") }
 
-func counted(n int, what string) string {
+func counted[N int | uint64](n N, what string) string {
 	if n != 1 {
 		what += "s"
 	}
@@ -144,7 +136,7 @@ a ${VARIABLE}, and URLs with a password.`,
 					Settings []config.Setting `json:"settings"`
 				}{c.File, settings})
 			}
-			return showSettings(p.Stdout, origin(c), settings)
+			return p.printf("%s", settingsText(origin(c), settings))
 		},
 	}
 
@@ -156,8 +148,8 @@ a ${VARIABLE}, and URLs with a password.`,
 // sourceColumn is where the sources begin, if the value is not longer.
 const sourceColumn = 40
 
-// showSettings prints settings as TOML, with comments.
-func showSettings(w io.Writer, origin string, settings []config.Setting) error {
+// settingsText writes settings as TOML, with comments.
+func settingsText(origin string, settings []config.Setting) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# %s\n", origin)
 
@@ -174,8 +166,7 @@ func showSettings(w io.Writer, origin string, settings []config.Setting) error {
 		}
 		fmt.Fprintf(&b, "%-*s # %s\n", sourceColumn, line, cmp.Or(s.Where, config.FromDefault))
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
+	return b.String()
 }
 
 func (p *program) configDocs() *cobra.Command {
@@ -191,13 +182,11 @@ but for auto_create can stand in a table [queue.NAME] too. A duration is written
 "90s", "1h30m" or "500ms".`,
 		Example: `  pogod config docs
   pogod config docs --json | jq -r '.[] | select(.env != "") | .env'`,
-		Args:              noArgs,
-		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(*cobra.Command, []string) error {
 			if asJSON {
 				return p.print(config.Keys())
 			}
-			return showKeys(p.Stdout, config.Keys())
+			return p.printf("%s", keysText(config.Keys()))
 		},
 	}
 
@@ -205,7 +194,7 @@ but for auto_create can stand in a table [queue.NAME] too. A duration is written
 	return cmd
 }
 
-func showKeys(w io.Writer, keys []config.Key) error {
+func keysText(keys []config.Key) string {
 	var b strings.Builder
 	table := ""
 	for _, k := range keys {
@@ -232,6 +221,5 @@ func showKeys(w io.Writer, keys []config.Key) error {
 		b.WriteByte('\n')
 	}
 
-	_, err := io.WriteString(w, b.String())
-	return err
+	return b.String()
 }

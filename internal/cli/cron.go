@@ -22,13 +22,10 @@ do. Schedules are made in pogod.toml, each with a [[schedule]].`,
 		Example: `  pogod cron ls
   pogod cron next report
   pogod cron run report`,
-		ValidArgsFunction: cobra.NoFileCompletions,
 	}
 
-	group(cmd)
-	cmd.AddCommand(p.cronLs(), p.cronNext(), p.cronHistory())
-	cmd.AddCommand(p.cronRun(), p.cronBackfill(), p.cronPause(), p.cronResume())
-	return cmd
+	return group(cmd, p.cronLs(), p.cronNext(), p.cronHistory(),
+		p.cronRun(), p.cronBackfill(), p.cronPause(), p.cronResume())
 }
 
 func (p *program) cronLs() *cobra.Command {
@@ -42,14 +39,13 @@ Below the table is why.`,
   pogod cron ls --json | jq -r '.schedules[] | select(.missed > 0) | .name'`,
 	}
 
-	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		c := reading(admin.SchedulesPath).expecting("schedules", anyValue)
 		return show(ctx, q, c, func(doc *admin.ScheduleList) error {
 			schedules(q.Stdout, doc.Schedules, q.now(), q.colours())
 			return nil
 		})
 	})
-	return cmd
 }
 
 // schedules prints them for people.
@@ -147,12 +143,11 @@ The schedule goes on as before. It works for one that is paused, too.`,
 		Example: `  pogod cron run report`,
 	}
 
-	p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
+	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
 		return show(ctx, q, onSchedule(posting, args[0], "run"), func(doc *admin.ScheduleRun) error {
 			return q.printf("%s\n", clean(doc.ID))
 		})
 	})
-	return cmd
 }
 
 func (p *program) cronPause() *cobra.Command {
@@ -176,10 +171,9 @@ func (p *program) cronResume() *cobra.Command {
 
 // pausingSchedule completes pause or resume. The command's name is also the end of its path.
 func (p *program) pausingSchedule(cmd *cobra.Command, done string) *cobra.Command {
-	p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
+	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
 		return q.change(ctx, onSchedule(posting, args[0], cmd.Name()), clean(args[0])+" is "+done)
 	})
-	return cmd
 }
 
 func (p *program) cronBackfill() *cobra.Command {

@@ -22,7 +22,7 @@ last line that it printed. --json has the last 8 KiB of that.`,
   pogod cron history report --json | jq -r '.runs[0].output'`,
 	}
 
-	p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
+	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
 		return show(ctx, q, onSchedule(reading, args[0], "history"), func(doc *admin.ScheduleHistory) error {
 			named := q.nodeNames(ctx)
 			for i, r := range doc.Runs {
@@ -32,7 +32,6 @@ last line that it printed. --json has the last 8 KiB of that.`,
 			return nil
 		})
 	})
-	return cmd
 }
 
 // scheduleRuns prints them for people.

@@ -28,8 +28,6 @@ Run it as the user that the node runs as.`,
 		Example: `  pogod doctor
   sudo -u pogod pogod doctor --config /etc/pogod/pogod.toml
   pogod doctor --json | jq '.findings[] | select(.level != "ok")'`,
-		Args:              noArgs,
-		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return p.diagnosis(p.examine(cmd, orDefault(o)), asJSON)
 		},
@@ -50,7 +48,7 @@ func (p *program) examine(cmd *cobra.Command, o config.Options) []doctor.Finding
 		}
 		return ask(ctx, node, reading(path))
 	}
-	if p.HasPHP && p.PHP != nil {
+	if p.HasPHP {
 		opts.PHP = p.runPHP
 	}
 

@@ -13,6 +13,28 @@ import (
 	"pogod/internal/datadir"
 )
 
+// locally makes cmd a command that reads a configuration and needs no running node. It prints what run returns: as
+// JSON with --json, and otherwise through text. run and text find the flags in o.
+func locally[T any](
+	p *program, cmd *cobra.Command, o *config.Options, run func(args []string) (T, error),
+	text func(T, *config.Options) error,
+) {
+	dataFlags(cmd, o)
+	asJSON := cmd.Flags().Bool("json", false, "print a JSON document")
+
+	cmd.RunE = func(_ *cobra.Command, args []string) error {
+		*o = orDefault(*o)
+		doc, err := run(args)
+		switch {
+		case err != nil:
+			return err
+		case *asJSON:
+			return p.print(doc)
+		}
+		return text(doc, o)
+	}
+}
+
 // dataFlags are the flags of the commands that work on a node's data.
 func dataFlags(cmd *cobra.Command, o *config.Options) {
 	cmd.Flags().StringVar(&o.File, "config", "", "configuration `file` (default pogod.toml, if there is one)")

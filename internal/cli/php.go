@@ -44,6 +44,7 @@ working directory, or the defaults.`,
 		Example: `  pogod php artisan migrate
   pogod php -r 'echo pogo_queue_status();'
   pogod --config /etc/pogod/pogod.toml php bin/console messenger:stats`,
+		Args:               cobra.ArbitraryArgs,
 		DisableFlagParsing: true,
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 			return nil, cobra.ShellCompDirectiveDefault // scripts
@@ -85,15 +86,9 @@ func phpArgs(args []string) (o config.Options, rest []string, ok bool) {
 
 // ownPHP reports whether the first argument of php names a command of pogod's.
 func ownPHP(root *cobra.Command, args []string) bool {
-	if len(args) == 0 {
-		return false
-	}
-	for _, c := range root.Commands() {
-		if c.Name() == "php" {
-			return slices.ContainsFunc(c.Commands(), func(own *cobra.Command) bool { return own.Name() == args[0] })
-		}
-	}
-	return false
+	php, _, _ := root.Find([]string{"php"}) // it is there
+	named := func(own *cobra.Command) bool { return own.Name() == args[0] }
+	return len(args) > 0 && slices.ContainsFunc(php.Commands(), named)
 }
 
 // socketEnv names the environment variable that tells PHP where the node is.
@@ -101,9 +96,6 @@ const socketEnv = "POGOD_SOCKET"
 
 // becomePHP replaces this process by php. It returns only when that fails.
 func (p *program) becomePHP(o config.Options, args []string) error {
-	if !p.HasPHP || p.PHP == nil {
-		return errNoPHP
-	}
 	php, err := p.PHP()
 	if err != nil {
 		return err

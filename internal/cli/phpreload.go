@@ -104,7 +104,7 @@ func (q *question) membersToReload(ctx context.Context) ([]admin.Member, error) 
 		return []admin.Member{{ID: "alone", Self: true, Up: true}}, nil
 	}
 	if err == nil && len(m.Members) == 0 {
-		err = unreadable(q.node, nil)
+		err = unreadable(q.node, errEmpty)
 	}
 	return m.Members, err
 }

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"time"
 
@@ -26,7 +25,6 @@ const (
 // question is a command that asks the admin endpoint.
 type question struct {
 	*program
-	cmd    *cobra.Command
 	from   endpoint
 	asJSON bool
 	node   *target // once it runs
@@ -36,15 +34,10 @@ type question struct {
 type action func(ctx context.Context, q *question, args []string) error
 
 // asking makes cmd a command that asks a node. what names its arguments.
-func (p *program) asking(cmd *cobra.Command, what []string, f action) *question {
-	q := &question{program: p, cmd: cmd}
+func (p *program) asking(cmd *cobra.Command, what []string, f action) *cobra.Command {
+	q := &question{program: p}
 	cmd.Args = takes(cmd.Use, what...)
-	cmd.ValidArgsFunction = cobra.NoFileCompletions
-	if slices.Contains(what, queueArg) {
-		cmd.ValidArgsFunction = q.completes()
-	} else if slices.Contains(what, scheduleArg) {
-		cmd.ValidArgsFunction = q.offers(scheduleNames)
-	}
+	cmd.ValidArgsFunction = q.completes(what)
 
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		if q.node, err = q.from.url(cmd); err != nil {
@@ -57,7 +50,7 @@ func (p *program) asking(cmd *cobra.Command, what []string, f action) *question 
 
 	cmd.Flags().BoolVar(&q.asJSON, "json", false, "print the document as the node sent it")
 	q.from.flags(cmd)
-	return q
+	return cmd
 }
 
 // takes checks that a command has exactly these arguments, and that only a payload is empty.

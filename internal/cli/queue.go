@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/spf13/cobra"
 
@@ -20,14 +19,11 @@ with all that it answered before.`,
   pogod queue push mail '{"to":"ada@example.org"}'
   pogod queue failed mail
   pogod queue retry mail --all`,
-		ValidArgsFunction: cobra.NoFileCompletions,
 	}
 
-	group(cmd)
-	cmd.AddCommand(p.queueLs(), p.queueShow(), p.queuePeek(), p.queueFailed(), p.queueReasons())
-	cmd.AddCommand(p.queuePush(), p.queueRetry(), p.queuePause(), p.queueResume(), p.queueDrain())
-	cmd.AddCommand(p.queueForget(), p.queuePurge(), p.queueClear(), p.queueDelete(), p.queueRemove())
-	return cmd
+	return group(cmd, p.queueLs(), p.queueShow(), p.queuePeek(), p.queueFailed(), p.queueReasons(),
+		p.queuePush(), p.queueRetry(), p.queuePause(), p.queueResume(), p.queueDrain(),
+		p.queueForget(), p.queuePurge(), p.queueClear(), p.queueDelete(), p.queueRemove())
 }
 
 func (p *program) queueLs() *cobra.Command {
@@ -40,13 +36,12 @@ yet, with a worker, failed and acked, and since when the oldest ready one waits.
   pogod queue ls --json | jq -r '.queues[] | select(.failed > 0) | .queue'`,
 	}
 
-	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		return show(ctx, q, reading(admin.QueuesPath).expecting("queues", anyValue), func(doc *admin.QueueList) error {
 			queues(q.Stdout, doc.Queues, q.now(), q.colours())
 			return nil
 		})
 	})
-	return cmd
 }
 
 func (p *program) queuePause() *cobra.Command {
@@ -71,10 +66,9 @@ func (p *program) queueResume() *cobra.Command {
 
 // pausing completes pause or resume. The command's name is also the end of its path.
 func (p *program) pausing(cmd *cobra.Command, done string) *cobra.Command {
-	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
 		return q.change(ctx, onQueue(posting, args[0], cmd.Name()), clean(args[0])+" is "+done)
 	})
-	return cmd
 }
 
 func (p *program) queueForget() *cobra.Command {
@@ -85,11 +79,9 @@ func (p *program) queueForget() *cobra.Command {
 		Example: `  pogod queue forget mail 1763849472123-57`,
 	}
 
-	q := p.asking(cmd, []string{queueArg, jobArg}, func(ctx context.Context, q *question, args []string) error {
+	return p.asking(cmd, []string{queueArg, jobArg}, func(ctx context.Context, q *question, args []string) error {
 		return q.removed(ctx, onQueue(deleting, args[0], "failed", args[1]), "failed job", "deleted")
 	})
-	cmd.ValidArgsFunction = q.completes(failedIDs)
-	return cmd
 }
 
 func (p *program) queueDelete() *cobra.Command {
@@ -102,11 +94,9 @@ again.`,
 		Example: `  pogod queue delete mail 1763849472123-57`,
 	}
 
-	q := p.asking(cmd, []string{queueArg, anyJobArg}, func(ctx context.Context, q *question, args []string) error {
+	return p.asking(cmd, []string{queueArg, anyJobArg}, func(ctx context.Context, q *question, args []string) error {
 		return q.removed(ctx, onQueue(deleting, args[0], "jobs", args[1]), "job", "deleted")
 	})
-	cmd.ValidArgsFunction = q.completes(readyIDs, failedIDs)
-	return cmd
 }
 
 func (p *program) queueRemove() *cobra.Command {
@@ -121,10 +111,9 @@ idempotency keys go with it.`,
   pogod queue clear sms --yes && pogod queue purge sms --yes && pogod queue remove sms`,
 	}
 
-	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
 		return q.change(ctx, onQueue(deleting, args[0]), clean(args[0])+" is removed")
 	})
-	return cmd
 }
 
 // fetchQueue returns a queue as the node sees it.
@@ -143,9 +132,4 @@ func (q *question) removed(ctx context.Context, c call, kind, what string) error
 }
 
 // jobs writes a count, such as "3 failed jobs deleted".
-func jobs(n uint64, kind, what string) string {
-	if n == 1 {
-		return "1 " + kind + " " + what
-	}
-	return fmt.Sprintf("%d %ss %s", n, kind, what)
-}
+func jobs(n uint64, kind, what string) string { return counted(n, kind) + " " + what }

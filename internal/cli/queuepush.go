@@ -38,7 +38,7 @@ begins with a dash.`,
 
 	var options optionFlags
 	options.add(cmd)
-	p.asking(cmd, []string{queueArg, payloadArg}, func(ctx context.Context, q *question, args []string) error {
+	return p.asking(cmd, []string{queueArg, payloadArg}, func(ctx context.Context, q *question, args []string) error {
 		if options.delay < 0 {
 			return usage("--delay must not be below 0")
 		}
@@ -62,7 +62,6 @@ begins with a dash.`,
 		c.body = sent
 		return q.newJob(ctx, c)
 	})
-	return cmd
 }
 
 // optionFlags are the options of a push. The node checks them.

@@ -26,7 +26,7 @@ one has its unique key.`,
   pogod queue retry mail --all --error 'timed out' --before 1h --dry-run`,
 	}
 
-	q := p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
+	p.asking(cmd, []string{queueArg, jobArg}, func(ctx context.Context, q *question, args []string) error {
 		switch {
 		case all && dry:
 			return q.would(ctx, args[0], which.failed(), "retried")
@@ -54,7 +54,6 @@ one has its unique key.`,
 		}
 		return takes(cmd.Use, queueArg, jobArg)(cmd, args)
 	}
-	cmd.ValidArgsFunction = q.completes(failedIDs)
 	return cmd
 }
 

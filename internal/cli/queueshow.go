@@ -27,7 +27,7 @@ attempts. Jobs that are done can be shown while they are among the newest max_co
   pogod queue show mail 1763849472123-57`,
 	}
 
-	q := p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
+	p.asking(cmd, []string{queueArg, anyJobArg}, func(ctx context.Context, q *question, args []string) error {
 		if len(args) == 2 {
 			return q.showJob(ctx, args[0], args[1])
 		}
@@ -40,7 +40,6 @@ attempts. Jobs that are done can be shown while they are among the newest max_co
 		}
 		return takes(cmd.Use, queueArg)(cmd, args)
 	}
-	cmd.ValidArgsFunction = q.completes(readyIDs, failedIDs)
 	return cmd
 }
 

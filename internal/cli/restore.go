@@ -26,7 +26,7 @@ type restored struct {
 
 func (p *program) restore() *cobra.Command {
 	var o config.Options
-	var dry, asJSON bool
+	var dry bool
 	cmd := &cobra.Command{
 		Use:   "restore FILE",
 		Short: "Begin a new node with the jobs of a backup",
@@ -48,30 +48,15 @@ they get everything from it.`,
 			}
 			return nil
 		},
-		RunE: func(cmd *cobra.Command, args []string) error {
-			o := orDefault(o)
-			ctx, stop := interruptible(cmd.Context())
-			defer stop()
-			doc, err := p.restoreFrom(ctx, args[0], &o, dry)
-			if err != nil {
-				return err
-			}
-			if asJSON {
-				return p.print(doc)
-			}
-
-			is := fmt.Sprintf("entry %d of node %s, saved %s by pogod %s",
-				doc.Index, clean(doc.Node), doc.TakenAt.Format(time.RFC3339), clean(doc.Version))
-			if dry {
-				return p.printf("%s is whole: %s\n%s is empty: it can be restored there\n", doc.File, is, doc.DataDir)
-			}
-			return p.printf("restored %s into %s; start it with \"%s\"\n", is, doc.DataDir, serveCommand(o))
-		},
 	}
 
-	dataFlags(cmd, &o)
+	locally(p, cmd, &o, func(args []string) (*restored, error) {
+		ctx, stop := interruptible(cmd.Context())
+		defer stop()
+		return p.restoreFrom(ctx, args[0], &o, dry)
+	}, p.restored)
+
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "check the backup and the data directory, and change nothing")
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document")
 	return cmd
 }
 
@@ -96,7 +81,10 @@ func (p *program) restoreFrom(ctx context.Context, path string, o *config.Option
 	}
 	doc.Bytes = st.Size()
 
-	if err := vacant(doc.DataDir); err != nil {
+	if err := raftfsm.Vacant(doc.DataDir); errors.Is(err, raftfsm.ErrHasData) {
+		return nil, fmt.Errorf("%w; a backup is restored into an empty data directory: "+
+			"name another one with --data, and keep %s", err, doc.DataDir)
+	} else if err != nil {
 		return nil, err
 	}
 	err = p.measured("check", func(m *meter) (err error) {
@@ -142,12 +130,12 @@ func (p *program) restoreInto(path string, backup *os.File, size int64) error {
 	return dir.Accept() // all that it holds is new
 }
 
-// vacant says why a directory cannot take what is restored.
-func vacant(dir string) error {
-	err := raftfsm.Vacant(dir)
-	if errors.Is(err, raftfsm.ErrHasData) {
-		return fmt.Errorf("%w; a backup is restored into an empty data directory: "+
-			"name another one with --data, and keep %s", err, dir)
+// restored says what the backup is, and what comes next.
+func (p *program) restored(doc *restored, o *config.Options) error {
+	is := fmt.Sprintf("entry %d of node %s, saved %s by pogod %s",
+		doc.Index, clean(doc.Node), doc.TakenAt.Format(time.RFC3339), clean(doc.Version))
+	if doc.DryRun {
+		return p.printf("%s is whole: %s\n%s is empty: it can be restored there\n", doc.File, is, doc.DataDir)
 	}
-	return err
+	return p.printf("restored %s into %s; start it with \"%s\"\n", is, doc.DataDir, serveCommand(*o))
 }

@@ -10,6 +10,7 @@ import (
 	"io"
 	"net"
 	"net/netip"
+	"net/url"
 	"os"
 	"strings"
 
@@ -101,23 +102,15 @@ func (e *endpoint) local(cmd *cobra.Command, a config.Admin) (*target, error) {
 		}
 	}
 
-	scheme := "http://"
-	if a.TLS != (config.TLS{}) {
-		scheme = "https://"
+	t := &target{URL: &url.URL{Scheme: "http", Host: net.JoinHostPort(host, port)}}
+	t.tls, err = e.authority(cmd)
+	if err == nil && a.TLS != (config.TLS{}) {
+		t.Scheme = "https"
+		if t.tls == nil {
+			t.tls, err = pinned(a.TLS.Cert)
+		}
 	}
-	u, err := adminURL(scheme + net.JoinHostPort(host, port))
 	if err != nil {
-		return nil, err
-	}
-
-	t := &target{URL: u}
-	if t.tls, err = e.authority(cmd); err != nil {
-		return nil, err
-	}
-	if t.tls != nil || a.TLS == (config.TLS{}) {
-		return t, nil
-	}
-	if t.tls, err = pinned(a.TLS.Cert); err != nil {
 		return nil, err
 	}
 	return t, nil

@@ -32,8 +32,6 @@ both.`,
 		Example: `  pogod serve
   pogod serve --app ~/shop --data /tmp/shop-data
   pogod serve --config /etc/pogod/pogod.toml`,
-		Args:              noArgs,
-		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			o := orDefault(o)
 			c, err := load(o)
@@ -70,7 +68,6 @@ func (p *program) webHost() *cobra.Command {
 		Use:    "web-host",
 		Short:  "The web server of pages; the server starts it",
 		Hidden: true,
-		Args:   noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if p.WebHost == nil {
 				return errors.New("this binary has no server")

@@ -35,9 +35,7 @@ old it may be. --consistent waits until the node has caught up with the leader.`
 
 	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		v := &viewer{program: p, url: q.node, json: q.asJSON, screen: p.screen(p.Stdout), paint: p.colours()}
-		if consistent {
-			v.query = "consistent=1"
-		}
+		v.consistent = consistent
 
 		if watch {
 			return v.watch(ctx, v.look)
@@ -63,16 +61,16 @@ func (p *program) colours() paint {
 // viewer shows a node's status.
 type viewer struct {
 	*program
-	url    *target
-	query  string // of the question
-	json   bool   // the document as it came
-	screen bool   // stdout is a terminal
-	paint  paint
+	url        *target
+	consistent bool
+	json       bool // the document as it came
+	screen     bool // stdout is a terminal
+	paint      paint
 }
 
 // look asks once and returns what to print.
 func (v *viewer) look(ctx context.Context) ([]byte, error) {
-	body, err := ask(ctx, v.url, reading("/status").with(v.query))
+	body, err := ask(ctx, v.url, reading("/status").withFlag("consistent", v.consistent))
 	if err != nil {
 		return nil, err
 	}

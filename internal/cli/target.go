@@ -52,12 +52,7 @@ type target struct {
 }
 
 // String names the target in a message.
-func (t *target) String() string {
-	if t.socket != "" {
-		return t.socket
-	}
-	return t.URL.String()
-}
+func (t *target) String() string { return cmp.Or(t.socket, t.URL.String()) }
 
 func (e *endpoint) flags(cmd *cobra.Command) {
 	dataFlags(cmd, &e.of)

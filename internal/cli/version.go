@@ -20,8 +20,6 @@ func (p *program) version() *cobra.Command {
 		Short: "Say how this binary was made",
 		Example: `  pogod version
   pogod version --json`,
-		Args:              noArgs,
-		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			v := versions{admin.ReadBuild(p.Version, p.HasPHP), p.phpVersion(cmd.Context())}
 			text, err := versionText(v, runtime.GOOS+"/"+runtime.GOARCH, asJSON)
@@ -44,9 +42,6 @@ type versions struct {
 
 // phpVersion asks PHP itself, which may have been updated since the build. It returns "" without an answer.
 func (p *program) phpVersion(ctx context.Context) string {
-	if !p.HasPHP || p.PHP == nil {
-		return ""
-	}
 	php, err := p.PHP()
 	if err != nil {
 		return ""

@@ -89,9 +89,7 @@ func count[N int | int64 | uint64](n N, s style) cell {
 // the right.
 func table(w io.Writer, p paint, header []string, rows [][]cell) {
 	head := make([]cell, len(header))
-	right := make([]bool, len(header))
 	for i, h := range header {
-		right[i] = strings.HasPrefix(h, ">")
 		head[i] = cell{strings.TrimPrefix(h, ">"), dim}
 	}
 	rows = append([][]cell{head}, rows...)
@@ -104,22 +102,17 @@ func table(w io.Writer, p paint, header []string, rows [][]cell) {
 	}
 
 	for _, r := range rows {
-		var line strings.Builder
+		var line []string
 		for i, c := range r {
-			if i > 0 {
-				line.WriteString("  ")
+			text, pad := p.the(c.style, c.text), strings.Repeat(" ", width[i]-utf8.RuneCountInString(c.text))
+			if strings.HasPrefix(header[i], ">") {
+				text = pad + text
+			} else if i < len(r)-1 { // the last column is not padded
+				text += pad
 			}
-			pad := strings.Repeat(" ", width[i]-utf8.RuneCountInString(c.text))
-			switch {
-			case right[i]:
-				line.WriteString(pad + p.the(c.style, c.text))
-			case i == len(r)-1: // the last column is not padded
-				line.WriteString(p.the(c.style, c.text))
-			default:
-				line.WriteString(p.the(c.style, c.text) + pad)
-			}
+			line = append(line, text)
 		}
-		fmt.Fprintln(w, line.String())
+		fmt.Fprintln(w, strings.Join(line, "  "))
 	}
 }
 
@@ -358,12 +351,9 @@ func web(w io.Writer, k *admin.Web, now time.Time, p paint) {
 func pools(w io.Writer, list []admin.Pool, now time.Time, p paint) {
 	var rows [][]cell
 	for _, k := range list {
-		script := "-"
-		if k.Script != "" {
-			script = filepath.Base(k.Script)
-		}
 		rows = append(rows, []cell{
-			plain(k.Name), plain(script), count(k.Processes, ""), count(k.Running, green), count(k.Queued, yellow),
+			plain(k.Name), plain(filepath.Base(dash(k.Script))),
+			count(k.Processes, ""), count(k.Running, green), count(k.Queued, yellow),
 			count(k.Done, ""), count(k.Failed, red), count(k.TimedOut, yellow), count(k.Cancelled, ""),
 			plain(fmt.Sprintf("%.1f ms", k.WaitMS)), plain(fmt.Sprintf("%.1f ms", k.RunMS)),
 		})
@@ -406,10 +396,7 @@ func hosts(w io.Writer, s *admin.Status, now time.Time, p paint) {
 		})
 	}
 
-	name := "PHP"
-	if s.PHP.Version != "" {
-		name += " " + clean(s.PHP.Version)
-	}
+	name := strings.TrimSpace("PHP " + clean(s.PHP.Version))
 	table(w, p, []string{name, ">PROCESSES", ">READY", ">STARTING", ">DRAINING", ">UP", ">RESTARTS", "LAST EXIT"}, rows)
 }
 

@@ -29,11 +29,9 @@ need the configuration of the node, with its secrets. It answers for the whole c
 		Example: `  pogod ws channels
   pogod ws top
   pogod ws publish orders created '{"id":7}'`,
-		ValidArgsFunction: cobra.NoFileCompletions,
 	}
-	group(cmd)
-	cmd.AddCommand(p.wsChannels(), p.wsPublish(), p.wsTop())
-	return cmd
+
+	return group(cmd, p.wsChannels(), p.wsPublish(), p.wsTop())
 }
 
 // hubClient calls a hub's HTTP API for one command.
@@ -47,7 +45,8 @@ type hubClient struct {
 	unanswered []string // nodes whose sockets are missing in the answers so far
 }
 
-func (p *program) askingHub(cmd *cobra.Command, f func(ctx context.Context, q *hubClient, args []string) error) {
+// askingHub makes cmd a command that asks the hub.
+func (p *program) askingHub(cmd *cobra.Command, f func(context.Context, *hubClient, []string) error) *cobra.Command {
 	q := &hubClient{program: p}
 	cmd.ValidArgsFunction = cobra.NoFileCompletions
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -59,10 +58,12 @@ func (p *program) askingHub(cmd *cobra.Command, f func(ctx context.Context, q *h
 		defer q.warnUnanswered(q.Stderr)
 		return f(ctx, q, args)
 	}
+
 	cmd.Flags().StringVar(&q.options.File, "config", "",
 		"configuration `file` of the node (default pogod.toml, if there is one)")
 	_ = cmd.MarkFlagFilename("config", "toml") // fails only for a flag that does not exist
 	cmd.Flags().StringVar(&q.id, "app-id", "", "`id` of the application (default the first one)")
+	return cmd
 }
 
 // find finds the hub and the application in the configuration.
@@ -71,6 +72,7 @@ func (q *hubClient) find(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
+
 	w := c.Websocket
 	i := slices.IndexFunc(w.Apps, func(a config.WebsocketApp) bool { return q.id == "" || a.ID == q.id })
 	if i < 0 {
@@ -79,12 +81,9 @@ func (q *hubClient) find(cmd *cobra.Command) error {
 	if _, port, _ := net.SplitHostPort(w.Listen); port == "0" {
 		return usage("[websocket] listen = %q takes any free port: give it one to ask the hub", w.Listen)
 	}
-	a := w.Apps[i]
-	q.app = wshub.App{ID: a.ID, Key: a.Key, Secret: a.Secret}
+
+	q.app = wshub.App(w.Apps[i])
 	q.at, err = new(endpoint).local(cmd, config.Admin{Listen: w.Listen, TLS: w.TLS})
-	if err == nil {
-		q.at.token = "" // which is for the admin endpoint
-	}
 	return err
 }
 
@@ -98,9 +97,6 @@ func (q *hubClient) ask(ctx context.Context, method, path string, query url.Valu
 		}
 	}
 
-	if query == nil {
-		query = url.Values{}
-	}
 	path = "/apps/" + q.app.ID + "/" + path
 	q.app.SignRequest(method, path, query, body, q.now())
 
@@ -108,9 +104,9 @@ func (q *hubClient) ask(ctx context.Context, method, path string, query url.Valu
 	defer cancel()
 	r, err := request(ctx, q.at, method, path, query.Encode(), body)
 	if err != nil {
-		return &fault{fmt.Sprintf(`no hub answers at %s (%s): `+
+		return noNode(`no hub answers at %s (%s): `+
 			`start the node with "pogod serve", or name its configuration with --config`,
-			q.at, clean(cause(err).Error())), ErrUnreachable}
+			q.at, clean(cause(err).Error()))
 	}
 	defer func() { _ = r.Body.Close() }() // it was read to its end, or failed
 
@@ -158,6 +154,7 @@ func (q *hubClient) channels(ctx context.Context) ([]hubChannel, error) {
 		url.Values{"info": {"user_count"}, "filter_by_prefix": {"presence-"}}, nil, &present); err != nil {
 		return nil, err
 	}
+
 	list := make([]hubChannel, 0, len(all.Channels))
 	for name, c := range all.Channels {
 		c.Name, c.Users = name, present.Channels[name].Users
@@ -193,7 +190,6 @@ func (p *program) wsChannels() *cobra.Command {
 and on presence channels how many users.`,
 		Example: `  pogod ws channels
   pogod ws channels --config /etc/pogod/pogod.toml --app-id shop --json`,
-		Args: noArgs,
 	}
 
 	p.askingHub(cmd, func(ctx context.Context, q *hubClient, _ []string) error {
@@ -222,20 +218,20 @@ func (p *program) wsTop() *cobra.Command {
 subscribers, and looks again each second until it is interrupted.`,
 		Example: `  pogod ws top
   pogod ws top --app-id shop`,
-		Args: noArgs,
 	}
 
-	p.askingHub(cmd, func(ctx context.Context, q *hubClient, _ []string) error {
+	return p.askingHub(cmd, func(ctx context.Context, q *hubClient, _ []string) error {
 		v := &viewer{program: p, screen: p.screen(p.Stdout), paint: p.colours()}
 		return v.watch(ctx, func(ctx context.Context) ([]byte, error) {
 			var sockets struct{ Connections int }
-			if err := q.ask(ctx, http.MethodGet, "connections", nil, nil, &sockets); err != nil {
+			if err := q.ask(ctx, http.MethodGet, "connections", url.Values{}, nil, &sockets); err != nil {
 				return nil, err
 			}
 			list, err := q.channels(ctx)
 			if err != nil {
 				return nil, err
 			}
+
 			slices.SortStableFunc(list, func(a, b hubChannel) int { return cmp.Compare(b.Subscribers, a.Subscribers) })
 			var b bytes.Buffer
 			fmt.Fprintf(&b, "%s, %s\n\n", counted(sockets.Connections, "socket"), counted(len(list), "channel"))
@@ -244,7 +240,6 @@ subscribers, and looks again each second until it is interrupted.`,
 			return b.Bytes(), nil
 		})
 	})
-	return cmd
 }
 
 func (p *program) wsPublish() *cobra.Command {
@@ -263,14 +258,12 @@ clients read JSON as what it says.`,
 		return nil
 	}
 
-	p.askingHub(cmd, func(ctx context.Context, q *hubClient, args []string) error {
+	return p.askingHub(cmd, func(ctx context.Context, q *hubClient, args []string) error {
 		sent := map[string]string{"channel": args[0], "name": args[1], "data": args[2], "info": "subscription_count"}
 		var got struct{ Channels map[string]hubChannel }
-		if err := q.ask(ctx, http.MethodPost, "events", nil, sent, &got); err != nil {
+		if err := q.ask(ctx, http.MethodPost, "events", url.Values{}, sent, &got); err != nil {
 			return err
 		}
-		_, err := fmt.Fprintf(q.Stdout, "published to %s\n", counted(got.Channels[args[0]].Subscribers, "subscriber"))
-		return err
+		return q.printf("published to %s\n", counted(got.Channels[args[0]].Subscribers, "subscriber"))
 	})
-	return cmd
 }
