@@ -43,7 +43,8 @@ func (p *patient) running(ctx context.Context) {
 
 	p.status = &st
 	if _, err := p.Get(ctx, p.cfg.Admin, "/readyz"); err != nil {
-		p.problem(check, "if that stays, look at its log", "process %d is not ready: %v", p.node, err)
+		p.problem(check, "do what the line says; if it stays so, look at its log",
+			"process %d is not ready: %v", p.node, err)
 	} else {
 		p.ok(check, "process %d is ready: node %s, %s, version %s", p.node, st.Node.ID, st.Node.Role, st.Node.Version)
 	}
