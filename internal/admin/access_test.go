@@ -85,7 +85,7 @@ func start(t *testing.T, s *Server) {
 }
 
 // Each path takes a role, which others do not have; who has none gets nothing.
-// This test is long because of its table of cases.
+// This test is long because it has a row for each method and path, with the role that it takes.
 func TestRoles(t *testing.T) {
 	t.Parallel()
 	s, src, tokens, log := guarded(t)

@@ -58,7 +58,7 @@ func problemOf(t *testing.T, what string, r *http.Response, body string) int {
 
 // Every path answers everything that it does not take with a problem document, and does
 // nothing.
-// This test is long because of its table of cases.
+// This test is long because it sends each kind of wrong request to every path.
 func TestEveryErrorIsAProblem(t *testing.T) {
 	t.Parallel()
 	open := &queued{fake: &fake{status: some}}

@@ -166,7 +166,7 @@ func request(method, path, headers, body string) string {
 	return method + " " + path + " HTTP/1.1\r\nHost: localhost\r\n" + headers + "\r\n" + body
 }
 
-// This test is long because of its table of cases.
+// This test is long because it has a row for each request about queues, good or wrong.
 func TestQueues(t *testing.T) {
 	t.Parallel()
 	const jobs, failedPath = QueuesPath + "/mail/jobs", QueuesPath + "/mail/failed"

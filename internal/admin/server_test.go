@@ -169,7 +169,7 @@ var some = func(_ context.Context, o StatusOptions) (*Status, error) {
 	return st, nil
 }
 
-// This test is long because of its table of cases.
+// This test is long because it has a row for each request, as it is on the wire.
 func TestPaths(t *testing.T) {
 	t.Parallel()
 	s := serve(t, &fake{status: some})

@@ -129,7 +129,7 @@ func TestHelp(t *testing.T) {
 	}
 }
 
-// This test is long because of its table of cases.
+// This test is long because it has the whole message for each wrong command line.
 func TestUsage(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {

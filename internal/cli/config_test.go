@@ -53,7 +53,7 @@ func tree(t *testing.T, dir string) string {
 	return b.String()
 }
 
-// This test is long because of its table of cases.
+// This test is long because it has each broken file, and all that check says of it.
 func TestConfigCheck(t *testing.T) { // not parallel: it changes the working directory
 	dir := laid(t, map[string]string{
 		"pogod.toml": "[[worker]]\nscript = \"work.php\"\n[[pool]]\nprocesses = 0\n" +

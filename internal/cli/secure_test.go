@@ -53,7 +53,7 @@ func guarded(t *testing.T) (address, token, dir string) {
 }
 
 // A command has a token and trusts a certificate as its flags and variables say.
-// This test is long because of its table of cases.
+// This test is long because it has a row for each way to name a token and an authority.
 func TestAsksSecurely(t *testing.T) {
 	address, token, dir := guarded(t)
 	in := func(name string) string { return filepath.Join(dir, name) }

@@ -47,7 +47,7 @@ func TestChanges(t *testing.T) {
 }
 
 // A node keeps every value that needs a restart, and takes every other.
-// This test is long because of its table of cases.
+// This test is long because it has a sample for each key that needs a restart.
 func TestOver(t *testing.T) {
 	t.Parallel()
 	samples := map[string]string{ // a text that changes the key

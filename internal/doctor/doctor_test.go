@@ -115,7 +115,7 @@ func TestGoodPlace(t *testing.T) {
 	}
 }
 
-// This test is long because of its table of cases.
+// This test is long because it has a row for each way to break a set-up, with its finding.
 func TestBrokenPlaces(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
