@@ -169,7 +169,7 @@ var some = func(_ context.Context, o StatusOptions) (*Status, error) {
 	return st, nil
 }
 
-// This test is long because of its table of cases.
+// This test is long because it has a row for each request, as it is on the wire.
 func TestPaths(t *testing.T) {
 	t.Parallel()
 	s := serve(t, &fake{status: some})
@@ -384,7 +384,7 @@ func TestShutdownWaitsForRequest(t *testing.T) {
 	<-entered
 	ended := make(chan error, 1)
 	go func() { ended <- s.Shutdown(context.Background()) }()
-	<-s.ln.closing
+	<-s.ln.open.Done()
 	select {
 	case err := <-ended:
 		t.Fatal("shut down under a running request:", err)

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"runtime"
 	"runtime/debug"
+	"strings"
 	"time"
 
 	"pogod/queue"
@@ -60,8 +61,10 @@ type Node struct {
 
 // Certificate is one of the configuration.
 type Certificate struct {
-	Of        string    `json:"of"` // "[web] tls" or "[admin] tls"
-	ExpiresAt time.Time `json:"expires_at"`
+	Of        string    `json:"of"`         // "[web] tls" or "[admin] tls"
+	ExpiresAt time.Time `json:"expires_at"` // of the one in the file
+	// FormerUntil is set when that has ended, and the node goes on with the one from before: until when it is valid.
+	FormerUntil time.Time `json:"former_until,omitzero"`
 }
 
 // Raft is this node's view of its Raft group.
@@ -92,6 +95,9 @@ type Member struct {
 	Lag          uint64     `json:"lag"`           // entries behind the commit index, as far as this node knows
 	RoundTripMS  float64    `json:"round_trip_ms"` // of the connection, in milliseconds; 0: not measured
 }
+
+// Title is how messages name the member: by its name, if that is known, and its id.
+func (m *Member) Title() string { return strings.TrimSpace(m.Name + " " + m.ID) }
 
 // Queue is one queue, as in pogo_queue_status.
 type Queue = queue.Status
@@ -185,7 +191,13 @@ type Web struct {
 type PHP struct {
 	Hosts   []Host `json:"hosts"`
 	Version string `json:"version"` // "8.4.16"; "" in a node built without PHP, or before a host is up
+
+	ReloadError string `json:"reload_error,omitempty"` // why the last reload has failed, with what PHP said
 }
+
+// NoteReload is the note that goes with a ReloadError. It leaves the error out: everybody may see notes, but not what
+// PHP has printed.
+const NoteReload = `the last reload has failed, and the PHP hosts from before go on: "pogod doctor" says why`
 
 // Host is the PHP processes of a worker, a pool or the pages, or the process that speaks HTTP.
 type Host struct {

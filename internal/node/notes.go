@@ -1,19 +1,48 @@
 package node
 
 import (
+	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"pogod/internal/admin"
 	"pogod/internal/certificate"
+	"pogod/internal/command"
 	"pogod/internal/config"
 	"pogod/raftfsm/disk"
 )
 
-// Notes are the problems that the node shows in its status and writes to its log.
+// Notes are what is wrong with a node that serves all the same. It shows them in its status, and logs them.
+func (n *node) Notes() []string {
+	all := []string{n.lowNote(), n.slowNote()}
+	if n.hosts.ReloadError() != "" {
+		all = append(all, admin.NoteReload)
+	}
+	if still := n.still.Load(); still != nil {
+		all = append(all, mapped(*still, noteStill)...)
+	}
+	for _, c := range n.certificates() {
+		all = append(all, noteEnds(c, time.Now()))
+	}
+
+	all = append(all, n.noteDiffers())
+	if n.cluster != nil {
+		if expires, err := n.cluster.Certificate(); err != nil {
+			all = append(all, fmt.Sprintf("the certificate of this node, which ends at %s, "+
+				"cannot be taken from its files or renewed: %v", expires.UTC().Format(time.RFC3339), err))
+		}
+	}
+	if level := n.group.FSM.Level(); level < command.MaxLevel() {
+		all = append(all, fmt.Sprintf("this node's pogod knows feature level %d, and the cluster has %d "+
+			"until all members are up and know it: what is newer is held back", command.MaxLevel(), level))
+	}
+
+	clock := n.Clock()
+	all = slices.Concat(all, []string{aheadNote(clock)}, clockNotes(clock))
+	return slices.DeleteFunc(all, func(note string) bool { return note == "" })
+}
 
 // leaderlessFor is how long an election may take before it is logged. stillFor is how long a worker may do nothing
 // while its script starts again.
@@ -24,20 +53,17 @@ const (
 
 // leaderless says why no leader is known, and what to do.
 func leaderless(members []admin.Member) string {
-	voters, up := 0, 0
+	up := 0
 	var gone []string
 	for _, m := range members {
-		switch {
-		case !m.Voter:
-			continue
-		case m.Up:
+		if m.Voter && m.Up {
 			up++
-		default:
-			gone = append(gone, strings.TrimSpace(m.Name+" "+m.ID)+" at "+m.Address)
+		} else if m.Voter {
+			gone = append(gone, m.Title()+" at "+m.Address)
 		}
-		voters++
 	}
 
+	voters := up + len(gone)
 	if up > voters/2 {
 		return "no leader is known: the members elect one"
 	}
@@ -54,6 +80,8 @@ type watch struct {
 	still      map[string]time.Time // since when a worker has no process that works or waits
 	logged     map[string]string    // the notes that were logged, by subject
 	certified  time.Time            // when it looked at certificates
+	expired    map[string]uint64    // how many jobs had expired, by queue; nil before the first look
+	counted    time.Time            // when it looked at that
 }
 
 // logOnce logs a note once when it appears, and logs over when it is gone, which the text "" means.
@@ -76,7 +104,7 @@ func (n *node) logConditions(w *watch) {
 	}
 	n.logOnce(w, "queues", differs, "the queues are as this node's configuration says again", n.log.Warn)
 
-	n.logOnce(w, "time", aheadNote(n.clock()), "cluster time is no longer ahead of the clocks by more than an hour",
+	n.logOnce(w, "time", aheadNote(n.Clock()), "cluster time is no longer ahead of the clocks by more than an hour",
 		n.log.Warn)
 	n.logOnce(w, "space", n.lowNote(), "there is space for pushes again", n.log.Warn,
 		"free", disk.Size(n.space.Standing().Free))
@@ -97,7 +125,7 @@ func (n *node) logLasting(w *watch, now time.Time) {
 
 	down := w.stillWorkers(n.statusWorkers(), now)
 	n.still.Store(&down)
-	for of := range maps.Clone(w.logged) {
+	for of := range w.logged {
 		if name, ok := strings.CutPrefix(of, "worker "); ok && !slices.Contains(down, name) {
 			n.logOnce(w, of, "", of+" works again", nil)
 		}
@@ -115,6 +143,30 @@ func (n *node) logLasting(w *watch, now time.Time) {
 	}
 }
 
+// expiredEvery is how often expired jobs are counted, for which all queues are read.
+const expiredEvery = 5 * time.Second
+
+// logExpired has the leader log the jobs that have expired since the last look. They have no attempt that would.
+func (n *node) logExpired(w *watch, now time.Time) {
+	if now.Sub(w.counted) < expiredEvery {
+		return
+	}
+	all, err := n.queue.Seen("")
+	if err != nil {
+		return // the next look makes up for it
+	}
+
+	before := w.expired
+	w.expired, w.counted = map[string]uint64{}, now
+	for _, q := range all {
+		w.expired[q.Name] = q.Counters.Expired
+		if before != nil && q.Counters.Expired > before[q.Name] && n.leader.Leading() {
+			n.log.Warn("jobs have failed",
+				"queue", q.Name, "count", q.Counters.Expired-before[q.Name], "reason", "expired")
+		}
+	}
+}
+
 // stillWorkers are the workers of which no process has worked or waited for stillFor.
 func (w *watch) stillWorkers(all []admin.Worker, now time.Time) (names []string) {
 	before := w.still
@@ -123,12 +175,8 @@ func (w *watch) stillWorkers(all []admin.Worker, now time.Time) (names []string)
 		if x.Script == "" || x.Waiting+x.Running > 0 { // one without a script is run by others
 			continue
 		}
-		since, ok := before[x.Name]
-		if !ok {
-			since = now
-		}
-		w.still[x.Name] = since
-		if now.Sub(since) >= stillFor {
+		w.still[x.Name] = cmp.Or(before[x.Name], now)
+		if now.Sub(w.still[x.Name]) >= stillFor {
 			names = append(names, x.Name)
 		}
 	}
@@ -154,12 +202,19 @@ func (n *node) certificates() (all []admin.Certificate) {
 		of string
 		config.TLS
 	}{{"[web] tls", cfg.Web.TLS}, {"[admin] tls", cfg.Admin.TLS}, {"[websocket] tls", cfg.Websocket.TLS}} {
-		if c.TLS == (config.TLS{}) {
+		end, err := certificate.End(c.Cert)
+		if err != nil {
 			continue
 		}
-		if end, err := certificate.End(c.Cert); err == nil {
-			all = append(all, admin.Certificate{Of: c.of, ExpiresAt: end.UTC()})
+
+		// Servers do not take a certificate that has ended over a valid one.
+		doc := admin.Certificate{Of: c.of, ExpiresAt: end.UTC()}
+		if time.Now().Before(end) {
+			n.validUntil.Store(c.Cert, doc.ExpiresAt)
+		} else if former, ok := n.validUntil.Load(c.Cert); ok && time.Now().Before(former.(time.Time)) {
+			doc.FormerUntil = former.(time.Time)
 		}
+		all = append(all, doc)
 	}
 	return all
 }
@@ -167,6 +222,10 @@ func (n *node) certificates() (all []admin.Certificate) {
 // noteEnds says that a certificate ends soon, or has ended; "": neither.
 func noteEnds(c admin.Certificate, now time.Time) string {
 	switch left := c.ExpiresAt.Sub(now); {
+	case !c.FormerUntil.IsZero():
+		return fmt.Sprintf("the certificate in the files of %s has ended, at %s: the node goes on with the one "+
+			"from before, until %s or a restart. Put a valid one into its files, which are read again",
+			c.Of, c.ExpiresAt.Format(time.RFC3339), c.FormerUntil.Format(time.RFC3339))
 	case left <= 0:
 		return fmt.Sprintf("the certificate of %s has ended, at %s: clients refuse it. "+
 			"Put a new one into its files, which are read again", c.Of, c.ExpiresAt.Format(time.RFC3339))
@@ -175,26 +234,4 @@ func noteEnds(c admin.Certificate, now time.Time) string {
 			c.Of, c.ExpiresAt.Format(time.RFC3339))
 	}
 	return ""
-}
-
-// noteReload leaves the error out: everybody may see notes, but not what PHP has printed.
-const noteReload = `the last reload has failed, and the PHP hosts from before go on. ` +
-	`The log says why; mend it, and "pogod php reload"`
-
-// lasting are the notes about what look found, about a failed reload, and about certificates.
-func (n *node) lasting() (all []string) {
-	if n.hosts != nil && n.hosts.ReloadFailed() {
-		all = append(all, noteReload)
-	}
-	if down := n.still.Load(); down != nil {
-		for _, name := range *down {
-			all = append(all, noteStill(name))
-		}
-	}
-	for _, c := range n.certificates() {
-		if ends := noteEnds(c, time.Now()); ends != "" {
-			all = append(all, ends)
-		}
-	}
-	return all
 }

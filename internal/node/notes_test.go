@@ -1,12 +1,18 @@
 package node
 
 import (
+	"bytes"
+	"log/slog"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"pogod/internal/admin"
+	"pogod/internal/certificate/certtest"
+	"pogod/internal/command"
+	"pogod/queue"
 )
 
 func TestWhyNobodyLeads(t *testing.T) {
@@ -70,5 +76,55 @@ func TestCertificatesThatEnd(t *testing.T) {
 			want) || want == "" && got != "" {
 			t.Errorf("%s left: %s", left, got)
 		}
+	}
+}
+
+func TestAnEndedCertificateOverAValidOne(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	n := &node{}
+	n.now.Store(configuration(t, dir, "[web]\ntls = { cert = 'c', key = 'k' }\n"))
+	noteWith := func(left time.Duration) string {
+		certtest.IssueUntil(t, time.Now().Add(left), 1, filepath.Join(dir, "c"), filepath.Join(dir, "k"))
+		return noteEnds(n.certificates()[0], time.Now())
+	}
+
+	if got := noteWith(-time.Minute); !strings.Contains(got, "clients refuse it") {
+		t.Error("ended from the start:", got)
+	}
+	if got := noteWith(2 * endsSoon); got != "" {
+		t.Error("valid:", got)
+	}
+	if got := noteWith(-time.Minute); !strings.Contains(got, "goes on with the one from before") {
+		t.Error("ended, over a valid one:", got)
+	}
+}
+
+// failures passes on the lines of a log that say "failed".
+type failures chan string
+
+func (f failures) Write(line []byte) (int, error) {
+	if bytes.Contains(line, []byte("failed")) {
+		f <- string(line)
+	}
+	return len(line), nil
+}
+
+func TestAnExpiredJobIsLogged(t *testing.T) {
+	t.Parallel()
+	logged := make(failures, 100)
+	n, _ := startLogging(t, short(t), "", slog.NewTextHandler(logged, nil))
+	soon := queue.PushOptions{Options: command.Options{Expires: time.Second}}
+	if _, err := n.queue.PushWith(t.Context(), "default", []byte("x"), soon); err != nil {
+		t.Fatal(err)
+	}
+
+	select {
+	case line := <-logged:
+		if !strings.Contains(line, `level=WARN msg="jobs have failed" queue=default count=1 reason=expired`) {
+			t.Error(line)
+		}
+	case <-time.After(30 * time.Second):
+		t.Error("no line says that the job has failed")
 	}
 }
