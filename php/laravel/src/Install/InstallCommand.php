@@ -115,7 +115,10 @@ final class InstallCommand extends Command
         foreach ($files as $name => $content) {
             $path = base_path($name);
             if (File::exists($path) && File::get($path) !== $content && !$this->option('force')) {
-                throw new InvalidArgumentException("There is another $name already, which --force would replace.");
+                throw new InvalidArgumentException(
+                    "There is another $name already, which --force would replace. To keep your settings, "
+                    . 'rename it, and copy them into the new one afterwards.',
+                );
             }
         }
 
