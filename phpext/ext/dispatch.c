@@ -6,8 +6,6 @@
  * results as they are: JSON is made and read by PHP at both ends. */
 #include "pogo.h"
 
-#include <Zend/zend_smart_str.h>
-#include <ext/json/php_json.h>
 #include <ext/json/php_json_parser.h>
 #include <math.h>
 
@@ -26,17 +24,8 @@ typedef struct {
   zend_string *result;
 } pending;
 
-ZEND_COLD static void fail(const char *format, ...) ZEND_ATTRIBUTE_FORMAT(printf, 1, 2);
-
 /* Throws RuntimeException; an exception that was thrown already becomes its previous one. */
-static void fail(const char *format, ...) {
-  va_list args;
-  va_start(args, format);
-  zend_string *message = zend_vstrpprintf(0, format, args);
-  va_end(args);
-  zend_throw_exception(spl_ce_RuntimeException, ZSTR_VAL(message), 0);
-  zend_string_release(message);
-}
+#define fail(...) zend_throw_exception_ex(spl_ce_RuntimeException, 0, __VA_ARGS__)
 
 /* ---- handles ---- */
 
@@ -53,9 +42,7 @@ static void free_pending(zval *v) {
 static HashTable *handles(void) {
   pogo_tasks *t = &POGO_G(tasks);
   if (t->handles && t->pid != getpid()) {
-    zend_hash_destroy(t->handles);
-    FREE_HASHTABLE(t->handles);
-    t->handles = NULL;
+    pogo_tasks_end(); /* it tells the node nothing of them */
   }
   if (!t->handles) {
     ALLOC_HASHTABLE(t->handles);
@@ -64,8 +51,6 @@ static HashTable *handles(void) {
   }
   return t->handles;
 }
-
-void pogo_tasks_rinit(void) { memset(&POGO_G(tasks), 0, sizeof(pogo_tasks)); }
 
 /* The end of a request, or of an attempt: what was not awaited is cancelled. */
 void pogo_tasks_end(void) {
@@ -85,8 +70,7 @@ void pogo_tasks_end(void) {
   t->handles = NULL;
 
   if (tell && t->pid == getpid() && l->pid == getpid() && l->fd >= 0) {
-    pogo_request r;
-    pogo_request_begin(&r, POGO_ABANDON);
+    pogo_request r = {.op = POGO_ABANDON};
     (void)pogo_send(l, &r, POGO_WAIT_DEAF); /* a connection that is lost has lost them, too */
   }
 }
@@ -153,50 +137,56 @@ static enum outcome judge(zval *envelope) {
   return Z_TYPE_P(ok) == IS_TRUE ? RETURNED : REFUSED;
 }
 
-/* ---- pools ---- */
+/* ---- the fields of an answer ---- */
 
-/* Finds a pool in the node's greeting: its size, or -1. */
-static int64_t pool_size(const pogo_link *l, const char *name, size_t n) {
+/* Takes the first of the fields in rest. False: there is none. */
+static bool take(pogo_field *rest, pogo_field *field) {
   uint32_t len;
-  if (l->greeting_len < sizeof len) {
-    return -1;
+  if (rest->len < sizeof len) {
+    return false;
+  }
+  memcpy(&len, rest->p, sizeof len);
+  if (rest->len - sizeof len < len) {
+    return false;
   }
 
-  memcpy(&len, l->greeting, sizeof len);
-  const char *p = l->greeting + sizeof len, *end = p + MIN(len, l->greeting_len - sizeof len);
-  while (end - p >= (ptrdiff_t)sizeof len) {
-    memcpy(&len, p, sizeof len);
-    p += sizeof len;
-    if (end - p < (ptrdiff_t)len || end - p - (ptrdiff_t)len < 12) {
-      break;
-    }
-    if (len == n && !memcmp(p, name, n)) {
-      int64_t size;
-      memcpy(&size, p + len + 4, sizeof size);
-      return size;
-    }
-    p += len + 12;
-  }
-  return -1;
+  *field = pogo_bytes(rest->p + sizeof len, len);
+  *rest = pogo_bytes(field->p + len, rest->len - sizeof len - len);
+  return true;
 }
 
-/* Connects and returns the size of the pool; throws and returns -1 when there is none. */
-static int64_t find_pool(const zend_string *name) {
+static bool take_int(pogo_field *rest, int64_t *number) {
+  pogo_field field;
+  if (!take(rest, &field) || field.len != sizeof *number) {
+    return false;
+  }
+  memcpy(number, field.p, sizeof *number);
+  return true;
+}
+
+/* ---- pools ---- */
+
+/* Connects, and finds the size of a pool in the node's greeting. Throws and returns -1 when there is none. */
+static int64_t find_pool(pogo_field wanted) {
   pogo_link *l = &POGO_G(link);
   if (!pogo_connect(l, POGO_WAIT_PLAIN)) {
     fail("%s", l->error);
     return -1;
   }
 
-  int64_t size = pool_size(l, ZSTR_VAL(name), ZSTR_LEN(name));
-  if (size < 0) {
-    fail("unknown Pogo pool \"%s\": name it with [[pool]] in pogod.toml", ZSTR_VAL(name));
+  pogo_field greeting = pogo_bytes(l->greeting, l->greeting_len), pools = {0}, name;
+  take(&greeting, &pools); /* an empty greeting has none */
+  for (int64_t size; take(&pools, &name) && take_int(&pools, &size);) {
+    if (name.len == wanted.len && !memcmp(name.p, wanted.p, name.len)) {
+      return size;
+    }
   }
-  return size;
+  fail("unknown Pogo pool \"%s\": name it with [[pool]] in pogod.toml", wanted.p);
+  return -1;
 }
 
-static zend_string *or_default(zend_string *pool) {
-  return pool && ZSTR_LEN(pool) ? zend_string_copy(pool) : zend_string_init(ZEND_STRL("default"), 0);
+static pogo_field or_default(const zend_string *pool) {
+  return pool && ZSTR_LEN(pool) ? pogo_text(pool) : pogo_bytes(ZEND_STRL("default"));
 }
 
 ZEND_FUNCTION(pogo_pool_size) {
@@ -205,9 +195,8 @@ ZEND_FUNCTION(pogo_pool_size) {
     Z_PARAM_OPTIONAL
     Z_PARAM_STR(name)
   ZEND_PARSE_PARAMETERS_END();
-  name = or_default(name);
-  int64_t size = find_pool(name);
-  zend_string_release(name);
+
+  int64_t size = find_pool(or_default(name));
   if (size < 0) {
     RETURN_THROWS();
   }
@@ -240,7 +229,7 @@ static bool make_message(smart_str *s, zend_string *class, zval *args) {
 }
 
 /* Sends the message; the handle, or 0 and an exception. */
-static int64_t send_task(zend_string *pool, zend_string *message) {
+static int64_t send_task(pogo_field pool, zend_string *message) {
   pogo_link *l = &POGO_G(link);
   HashTable *all = handles();
   if (l->borrowed) {
@@ -256,13 +245,9 @@ static int64_t send_task(zend_string *pool, zend_string *message) {
   }
 
   int64_t handle = __atomic_add_fetch(&last_handle, 1, __ATOMIC_RELAXED);
-  pogo_request r;
-  pogo_request_begin(&r, POGO_DISPATCH);
-  pogo_request_int(&r, handle);
-  pogo_request_bytes(&r, ZSTR_VAL(pool), ZSTR_LEN(pool));
-  pogo_request_bytes(&r, ZSTR_VAL(message), ZSTR_LEN(message));
-  if (r.len > POGO_MAX_FRAME) {
-    fail("the arguments are too large: the request has %zu bytes and %u fit", r.len, POGO_MAX_FRAME);
+  pogo_request r = POGO_REQUEST(POGO_DISPATCH, pogo_int(handle), pool, pogo_text(message));
+  if (pogo_request_len(&r) > POGO_MAX_FRAME) {
+    fail("the arguments are too large: the request has %zu bytes and %u fit", pogo_request_len(&r), POGO_MAX_FRAME);
     return 0;
   }
 
@@ -277,7 +262,7 @@ static int64_t send_task(zend_string *pool, zend_string *message) {
   return handle;
 }
 
-static void dispatch(INTERNAL_FUNCTION_PARAMETERS) {
+ZEND_FUNCTION(pogo_dispatch) {
   zend_string *class, *pool = NULL;
   zval *args = NULL;
   ZEND_PARSE_PARAMETERS_START(1, 3)
@@ -292,12 +277,7 @@ static void dispatch(INTERNAL_FUNCTION_PARAMETERS) {
   }
 
   smart_str message = {0};
-  int64_t handle = 0;
-  if (make_message(&message, class, args)) {
-    pool = or_default(pool);
-    handle = send_task(pool, message.s);
-    zend_string_release(pool);
-  }
+  int64_t handle = make_message(&message, class, args) ? send_task(or_default(pool), message.s) : 0;
   smart_str_free(&message);
 
   if (!handle) {
@@ -306,78 +286,50 @@ static void dispatch(INTERNAL_FUNCTION_PARAMETERS) {
   RETURN_LONG(handle);
 }
 
-ZEND_FUNCTION(pogo_dispatch) { dispatch(INTERNAL_FUNCTION_PARAM_PASSTHRU); }
-ZEND_FUNCTION(pogo_spawn) { dispatch(INTERNAL_FUNCTION_PARAM_PASSTHRU); }
+ZEND_FUNCTION(pogo_spawn) { ZEND_FN(pogo_dispatch)(INTERNAL_FUNCTION_PARAM_PASSTHRU); }
 
 /* ---- await ---- */
 
-/* Takes a field of n bytes, or of any length where n is 0. */
-static const char *take(const char **at, const char *end, uint32_t n, uint32_t *len) {
-  if (end - *at < 4) {
-    return NULL;
-  }
-  memcpy(len, *at, 4);
-  if ((n && *len != n) || (size_t)(end - *at - 4) < *len) {
-    return NULL;
-  }
-  const char *p = *at + 4;
-  *at = p + *len;
-  return p;
-}
-
 /* Keeps the results of an answer, each with its handle. */
 static void keep_results(const pogo_answer *a) {
-  const char *at = a->body, *end = at + a->len;
-  while (at < end) {
-    uint32_t n;
-    int64_t handle, outcome;
-    const char *h = take(&at, end, 8, &n), *o = h ? take(&at, end, 8, &n) : NULL, *r = o ? take(&at, end, 0, &n) : NULL;
-    if (!r) {
-      return;
-    }
-
-    memcpy(&handle, h, 8);
-    memcpy(&outcome, o, 8);
+  pogo_field rest = pogo_bytes(a->body, a->len), result;
+  int64_t handle, outcome;
+  while (take_int(&rest, &handle) && take_int(&rest, &outcome) && take(&rest, &result)) {
     pending *p = zend_hash_index_find_ptr(handles(), (zend_ulong)handle);
     if (p && !p->outcome) {
       p->outcome = outcome;
-      p->result = zend_string_init(r, n, 0);
+      p->result = zend_string_init(result.p, result.len, 0);
     }
   }
 }
 
-/* Waits for the result of a handle. False: an exception, and the handle is consumed
- * unless it could not even be asked for. */
-static bool fetch(zend_long handle, double timeout) {
+/* Returns the handle with its result, for which it waits. NULL: an exception, and the handle is
+ * consumed unless it could not even be asked for. */
+static pending *fetch(zend_long handle, double timeout) {
   pogo_link *l = &POGO_G(link);
   pending *p = zend_hash_index_find_ptr(handles(), (zend_ulong)handle);
+  if (!p) {
+    fail("handle " ZEND_LONG_FMT " is unknown, or was awaited already", handle);
+    return NULL;
+  }
   if (p->outcome) {
-    return true;
+    return p;
   }
   if (l->borrowed) {
     fail("a signal handler cannot await while it interrupts a wait for the node");
-    return false;
+    return NULL;
   }
 
   pogo_answer a;
-  pogo_request r;
   timeout = MIN(timeout, 1e8); /* three years */
-  pogo_request_begin(&r, POGO_AWAIT);
-  pogo_request_int(&r, handle);
-  pogo_request_int(&r, (int64_t)ceil(timeout * 1e6));
-
-  pogo_outcome o = POGO_UNSENT;
-  if (p->serial == l->serial) {
-    o = pogo_call_open(l, &r, POGO_WAIT_HANDLERS, AWAIT_SLACK_MS + (int64_t)ceil(timeout * 1e3), &a);
-  } else {
-    snprintf(l->error, sizeof l->error, "the link to the node was lost");
-  }
+  pogo_request r = POGO_REQUEST(POGO_AWAIT, pogo_int(handle), pogo_int((int64_t)ceil(timeout * 1e6)));
+  pogo_outcome o = pogo_call_on(l, p->serial, &r, pogo_now_ms() + (int64_t)ceil(timeout * 1e3) + AWAIT_SLACK_MS, &a);
 
   if (o == POGO_ANSWERED && a.code == 1) {
     keep_results(&a);
     p = zend_hash_index_find_ptr(handles(), (zend_ulong)handle);
     if (p && p->outcome) {
-      return true;
+      return p;
     }
     snprintf(l->error, sizeof l->error, "the node sent another result");
     pogo_link_close(l);
@@ -385,17 +337,17 @@ static bool fetch(zend_long handle, double timeout) {
 
   zend_hash_index_del(handles(), (zend_ulong)handle);
   if (EG(exception)) { /* a signal handler's */
-    return false;
+    return NULL;
   }
   if (o == POGO_ANSWERED && a.code != 1) {
     fail("%.*s", (int)MIN(a.len, 500), a.body);
-    return false;
+    return NULL;
   }
   if (l->stopped && zend_atomic_bool_load_ex(&EG(timed_out))) {
     zend_timeout();
   }
   fail("the job is lost: %s", l->error);
-  return false;
+  return NULL;
 }
 
 /* Returns what an envelope holds, or throws what it says. */
@@ -407,22 +359,18 @@ static void open_envelope(zval *return_value, zend_string *text) {
     return;
   }
 
-  switch (judge(&envelope)) {
-    case RETURNED: {
-      zval *result = zend_hash_str_find(Z_ARRVAL(envelope), ZEND_STRL("result"));
-      if (result) {
-        ZVAL_COPY(return_value, result);
-      }
-      break;
+  enum outcome outcome = judge(&envelope);
+  if (outcome == RETURNED) {
+    zval *result = zend_hash_str_find(Z_ARRVAL(envelope), ZEND_STRL("result"));
+    if (result) {
+      ZVAL_COPY(return_value, result);
     }
-    case REFUSED: {
-      zval *error = zend_hash_str_find(Z_ARRVAL(envelope), ZEND_STRL("error"));
-      bool is_text = error && Z_TYPE_P(error) == IS_STRING;
-      fail("%s", is_text ? Z_STRVAL_P(error) : "the job failed, and its envelope has no \"error\"");
-      break;
-    }
-    default:
-      fail("the worker returned an invalid envelope: it has no \"ok\"; return " ENVELOPE);
+  } else if (outcome == REFUSED) {
+    zval *error = zend_hash_str_find(Z_ARRVAL(envelope), ZEND_STRL("error"));
+    bool is_text = error && Z_TYPE_P(error) == IS_STRING;
+    fail("%s", is_text ? Z_STRVAL_P(error) : "the job failed, and its envelope has no \"error\"");
+  } else {
+    fail("the worker returned an invalid envelope: it has no \"ok\"; return " ENVELOPE);
   }
   zval_ptr_dtor(&envelope);
 }
@@ -440,15 +388,11 @@ ZEND_FUNCTION(pogo_await) {
     fail("timeout must be greater than or equal to zero");
     RETURN_THROWS();
   }
-  if (!zend_hash_index_exists(handles(), (zend_ulong)handle)) {
-    fail("handle " ZEND_LONG_FMT " is unknown, or was awaited already", handle);
-    RETURN_THROWS();
-  }
 
-  if (!fetch(handle, timeout)) {
+  pending *p = fetch(handle, timeout);
+  if (!p) {
     RETURN_THROWS();
   }
-  pending *p = zend_hash_index_find_ptr(handles(), (zend_ulong)handle);
   int64_t outcome = p->outcome;
   zend_string *result = zend_string_copy(p->result);
   zend_hash_index_del(handles(), (zend_ulong)handle);
@@ -464,17 +408,12 @@ ZEND_FUNCTION(pogo_await) {
 /* ---- the processes of a pool ---- */
 
 static void keep(pogo_worker *w, enum outcome outcome, zend_string *result) {
-  pogo_task_forget(w);
+  if (w->last.result) zend_string_release(w->last.result);
   w->last.outcome = outcome;
   w->last.result = result;
 }
 
-void pogo_task_forget(pogo_worker *w) {
-  if (w->last.result) zend_string_release(w->last.result);
-  w->last.outcome = NO_OUTCOME;
-  w->last.result = NULL;
-}
-
+void pogo_task_forget(pogo_worker *w) { keep(w, NO_OUTCOME, NULL); }
 void pogo_task_broke(pogo_worker *w, zend_string *why) { keep(w, BROKE, why); }
 
 /* The outcome in an envelope that is a string. One from json_encode() need not be parsed. */
@@ -514,26 +453,20 @@ void pogo_task_returned(pogo_worker *w, zval *value) {
   }
 
   if (o == BROKE) {
-    if (text) zend_string_release(text);
     const char *type = zend_zval_type_name(value);
     keep(w, BROKE, strpprintf(0, "the worker returned an invalid envelope, of type %s: return " ENVELOPE, type));
-    return;
-  }
-  size_t frame = ZSTR_LEN(text) + ZSTR_LEN(w->name) + 64;
-  if (frame > POGO_MAX_FRAME) {
+  } else if (ZSTR_LEN(text) + ZSTR_LEN(w->name) + 64 > POGO_MAX_FRAME) {
     keep(w, BROKE, strpprintf(0, "the result is too large: its envelope has %zu bytes and about %u fit",
                               ZSTR_LEN(text), POGO_MAX_FRAME));
-    zend_string_release(text);
-    return;
+  } else {
+    keep(w, o, zend_string_copy(text));
   }
-  keep(w, o, text);
+  if (text) zend_string_release(text);
 }
 
-void pogo_task_request(pogo_request *r, const pogo_worker *w, enum pogo_op op, const char *text, size_t n) {
-  bool has = w->last.outcome != NO_OUTCOME;
-  pogo_request_begin(r, op);
-  pogo_request_bytes(r, ZSTR_VAL(w->name), ZSTR_LEN(w->name));
-  pogo_request_int(r, (int64_t)w->last.number);
-  pogo_request_int(r, has ? w->last.outcome : n ? BROKE : NO_OUTCOME);
-  pogo_request_bytes(r, has ? ZSTR_VAL(w->last.result) : text, has ? ZSTR_LEN(w->last.result) : n);
+pogo_request pogo_task_request(const pogo_worker *w, enum pogo_op op, const zend_string *text) {
+  bool kept = w->last.outcome != NO_OUTCOME;
+  int64_t outcome = kept ? w->last.outcome : ZSTR_LEN(text) ? BROKE : NO_OUTCOME;
+  pogo_field result = pogo_text(kept ? w->last.result : text);
+  return POGO_REQUEST(op, pogo_text(w->name), pogo_int((int64_t)w->last.number), pogo_int(outcome), result);
 }

@@ -14,7 +14,7 @@
 //	echo.c       the short pieces of a page are gathered
 //	apcu.c       a host that is killed keeps no lock of APCu
 //	opcache.c    opcache is emptied although scripts run for ever
-//	pogo.c       the module
+//	pogo.c       the module; signatures.h has a row for each function
 //
 // The C files have the build tag php, as Go reads it in their first line.
 package ext

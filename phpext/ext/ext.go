@@ -63,16 +63,12 @@ func Install(socket string) (*Gate, error) {
 		return nil, err
 	}
 	C.pogo_use_gate(C.int(asks.Fd()), C.int(begins.Fd())) // Fd makes them block: PHP's thread waits there
-	return &Gate{asked: keep(asked, asks), begin: keep(begin, begins)}, nil
+	kept = append(kept, asks, begins)
+	return &Gate{asked, begin}, nil
 }
 
 // kept are the ends that C uses: a file that nobody refers to is closed.
 var kept []*os.File
-
-func keep(ours, theirs *os.File) *os.File {
-	kept = append(kept, theirs)
-	return ours
-}
 
 // Asked returns when a script has asked for work.
 func (g *Gate) Asked() {

@@ -4,12 +4,6 @@
  * The node decides what they mean; here is only what must work without a node. */
 #include "pogo.h"
 
-#include <Zend/zend_smart_str.h>
-#include <ext/json/php_json.h>
-
-#include "dispatch_arginfo.h"
-#include "websocket_arginfo.h"
-
 #define MAX_REASON ((size_t)64 << 10) /* the node keeps 8 KiB of it */
 
 /* ---- answers that the extension gives itself ---- */
@@ -17,9 +11,7 @@
 static void fail_json(zval *return_value, enum pogo_op op, int code, const char *message) {
   smart_str s = {0};
   zval text;
-  smart_str_appends(&s, "{\"ok\":false,\"code\":");
-  smart_str_append_long(&s, code);
-  smart_str_appends(&s, ",\"message\":");
+  smart_str_append_printf(&s, "{\"ok\":false,\"code\":%d,\"message\":", code);
   ZVAL_STRING(&text, message);
   php_json_encode(&s, &text, POGO_JSON_TEXT);
   zval_ptr_dtor(&text);
@@ -53,7 +45,7 @@ static void call_json(zval *return_value, pogo_request *r) {
       break;
     case POGO_TOO_LONG:
       snprintf(message, sizeof message, "the request has %zu bytes and %u fit: the payload is too large",
-               r->len, POGO_MAX_FRAME);
+               pogo_request_len(r), POGO_MAX_FRAME);
       break;
     default:
       snprintf(message, sizeof message, "%s", l->error);
@@ -61,9 +53,19 @@ static void call_json(zval *return_value, pogo_request *r) {
   fail_json(return_value, r->op, code_of(o), message);
 }
 
-/* Makes the call and returns the node's code. A settling call that does not fit a
- * frame names a delivery that cannot exist. */
+/* Makes a call whose first fields are a queue and an id, and returns the node's code. One that does
+ * not fit a frame names a delivery that cannot exist. */
 static zend_long call_settle(pogo_request *r) {
+  if (!r->field[0].len || !r->field[1].len) {
+    return POGO_CODE_BACKEND; /* before "no node": it is wrong with every node */
+  }
+
+  /* The node keeps an attempt's output with the job, so it must have it before the job is settled.
+   * Output buffers stay as they are. */
+  if (r->op != POGO_DELETE && pogo_in_worker()) {
+    sapi_flush();
+  }
+
   pogo_answer a;
   pogo_outcome o = pogo_call(&POGO_G(link), r, POGO_WAIT_PLAIN, &a);
   return o == POGO_ANSWERED ? a.code : o == POGO_TOO_LONG ? POGO_CODE_BACKEND : code_of(o);
@@ -75,20 +77,6 @@ static bool is_attempt(const zend_string *id) {
   return lease && pogo_in_worker() && ZEND_STRTOUL(lease + 1, NULL, 10) == POGO_G(worker).lease;
 }
 
-/* The node keeps an attempt's output with the job, so it must have it before the job is
- * settled. Output buffers stay as they are. */
-static void print_first(void) {
-  if (pogo_in_worker()) {
-    sapi_flush();
-  }
-}
-
-static void begin2(pogo_request *r, enum pogo_op op, const zend_string *a, const zend_string *b) {
-  pogo_request_begin(r, op);
-  pogo_request_bytes(r, ZSTR_VAL(a), ZSTR_LEN(a));
-  pogo_request_bytes(r, ZSTR_VAL(b), ZSTR_LEN(b));
-}
-
 static bool bad_delay(zend_long delay) {
   if (delay >= 0 && delay <= POGO_MAX_DELAY) {
     return false;
@@ -98,12 +86,6 @@ static bool bad_delay(zend_long delay) {
 }
 
 /* ---- the functions ---- */
-
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_push, 0, 2, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, payload, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, delaySeconds, IS_LONG, 0, "0")
-ZEND_END_ARG_INFO()
 
 ZEND_FUNCTION(pogo_queue_push) {
   zend_string *queue, *payload;
@@ -118,16 +100,8 @@ ZEND_FUNCTION(pogo_queue_push) {
     RETURN_THROWS();
   }
 
-  pogo_request r;
-  begin2(&r, POGO_PUSH, queue, payload);
-  pogo_request_int(&r, delay);
-  call_json(return_value, &r);
+  call_json(return_value, &POGO_REQUEST(POGO_PUSH, pogo_text(queue), pogo_text(payload), pogo_int(delay)));
 }
-
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_ack, 0, 2, IS_LONG, 0)
-  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, deliveryId, IS_STRING, 0)
-ZEND_END_ARG_INFO()
 
 ZEND_FUNCTION(pogo_queue_ack) {
   zend_string *queue, *id;
@@ -135,25 +109,13 @@ ZEND_FUNCTION(pogo_queue_ack) {
     Z_PARAM_STR(queue)
     Z_PARAM_STR(id)
   ZEND_PARSE_PARAMETERS_END();
-  if (!ZSTR_LEN(queue) || !ZSTR_LEN(id)) {
-    RETURN_LONG(POGO_CODE_BACKEND); /* before "no node": it is wrong with every node */
-  }
 
-  pogo_request r;
-  print_first();
-  begin2(&r, POGO_ACK, queue, id);
-  zend_long code = call_settle(&r);
+  zend_long code = call_settle(&POGO_REQUEST(POGO_ACK, pogo_text(queue), pogo_text(id)));
   if (code == 1 && is_attempt(id)) {
     pogo_attempt_ack();
   }
   RETURN_LONG(code);
 }
-
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_release, 0, 2, IS_LONG, 0)
-  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, deliveryId, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, delaySeconds, IS_LONG, 0, "0")
-ZEND_END_ARG_INFO()
 
 /* A call that names a delivery and a number of seconds. */
 static void on_delivery(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
@@ -168,32 +130,13 @@ static void on_delivery(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
   if (bad_delay(delay)) {
     RETURN_THROWS();
   }
-  if (!ZSTR_LEN(queue) || !ZSTR_LEN(id)) {
-    RETURN_LONG(POGO_CODE_BACKEND);
-  }
 
-  pogo_request r;
-  print_first();
-  begin2(&r, op, queue, id);
-  pogo_request_int(&r, delay);
-  RETURN_LONG(call_settle(&r));
+  RETURN_LONG(call_settle(&POGO_REQUEST(op, pogo_text(queue), pogo_text(id), pogo_int(delay))));
 }
 
 ZEND_FUNCTION(pogo_queue_release) { on_delivery(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_RELEASE); }
 
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_touch, 0, 2, IS_LONG, 0)
-  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, deliveryId, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, seconds, IS_LONG, 0, "0")
-ZEND_END_ARG_INFO()
-
 ZEND_FUNCTION(pogo_queue_touch) { on_delivery(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_TOUCH); }
-
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_fail, 0, 2, IS_LONG, 0)
-  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, deliveryId, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, reason, IS_STRING, 0, "\'\'")
-ZEND_END_ARG_INFO()
 
 ZEND_FUNCTION(pogo_queue_fail) {
   zend_string *queue, *id, *reason = NULL;
@@ -203,20 +146,9 @@ ZEND_FUNCTION(pogo_queue_fail) {
     Z_PARAM_OPTIONAL
     Z_PARAM_STR(reason)
   ZEND_PARSE_PARAMETERS_END();
-  if (!ZSTR_LEN(queue) || !ZSTR_LEN(id)) {
-    RETURN_LONG(POGO_CODE_BACKEND);
-  }
 
-  pogo_request r;
-  print_first();
-  begin2(&r, POGO_FAIL, queue, id);
-  pogo_request_bytes(&r, reason ? ZSTR_VAL(reason) : "", reason ? MIN(ZSTR_LEN(reason), MAX_REASON) : 0);
-  RETURN_LONG(call_settle(&r));
+  RETURN_LONG(call_settle(&POGO_REQUEST(POGO_FAIL, pogo_text(queue), pogo_text(id), pogo_cut(reason, MAX_REASON))));
 }
-
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_status, 0, 0, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, queue, IS_STRING, 1, "null")
-ZEND_END_ARG_INFO()
 
 ZEND_FUNCTION(pogo_queue_status) {
   zend_string *queue = NULL;
@@ -225,19 +157,13 @@ ZEND_FUNCTION(pogo_queue_status) {
     Z_PARAM_STR_OR_NULL(queue)
   ZEND_PARSE_PARAMETERS_END();
 
-  pogo_request r;
   pogo_answer a;
-  pogo_request_begin(&r, POGO_STATUS);
-  pogo_request_bytes(&r, queue ? ZSTR_VAL(queue) : "", queue ? ZSTR_LEN(queue) : 0);
+  pogo_request r = POGO_REQUEST(POGO_STATUS, pogo_text(queue));
   if (pogo_call(&POGO_G(link), &r, POGO_WAIT_PLAIN, &a) != POGO_ANSWERED) {
     RETURN_STRING("{\"ready\":false,\"queues\":[]}");
   }
   RETURN_STRINGL(a.body, a.len);
 }
-
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue, 0, 1, IS_LONG, 0)
-  ZEND_ARG_TYPE_INFO(0, data, IS_STRING, 0)
-ZEND_END_ARG_INFO()
 
 ZEND_FUNCTION(pogo_queue) {
   zend_string *data;
@@ -245,20 +171,11 @@ ZEND_FUNCTION(pogo_queue) {
     Z_PARAM_STR(data)
   ZEND_PARSE_PARAMETERS_END();
 
-  pogo_request r;
   pogo_answer a;
-  pogo_request_begin(&r, POGO_PUSH);
-  pogo_request_bytes(&r, ZEND_STRL("default"));
-  pogo_request_bytes(&r, ZSTR_VAL(data), ZSTR_LEN(data));
-  pogo_request_int(&r, 0);
+  pogo_request r = POGO_REQUEST(POGO_PUSH, pogo_bytes(ZEND_STRL("default")), pogo_text(data), pogo_int(0));
   pogo_outcome o = pogo_call(&POGO_G(link), &r, POGO_WAIT_PLAIN, &a);
   RETURN_LONG(o == POGO_ANSWERED ? a.code : code_of(o));
 }
-
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_failed, 0, 1, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, limit, IS_LONG, 0, "100")
-ZEND_END_ARG_INFO()
 
 ZEND_FUNCTION(pogo_queue_failed) {
   zend_string *queue;
@@ -269,19 +186,8 @@ ZEND_FUNCTION(pogo_queue_failed) {
     Z_PARAM_LONG(limit)
   ZEND_PARSE_PARAMETERS_END();
 
-  pogo_request r;
-  pogo_request_begin(&r, POGO_FAILED);
-  pogo_request_bytes(&r, ZSTR_VAL(queue), ZSTR_LEN(queue));
-  pogo_request_int(&r, limit);
-  call_json(return_value, &r);
+  call_json(return_value, &POGO_REQUEST(POGO_FAILED, pogo_text(queue), pogo_int(limit)));
 }
-
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_retry_failed, 0, 2, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, failedId, IS_STRING, 0)
-ZEND_END_ARG_INFO()
-
-#define arginfo_pogo_queue_forget_failed arginfo_pogo_queue_retry_failed
 
 static void on_failed(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
   zend_string *queue, *id;
@@ -290,27 +196,18 @@ static void on_failed(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
     Z_PARAM_STR(id)
   ZEND_PARSE_PARAMETERS_END();
 
-  pogo_request r;
-  begin2(&r, op, queue, id);
-  call_json(return_value, &r);
+  call_json(return_value, &POGO_REQUEST(op, pogo_text(queue), pogo_text(id)));
 }
 
 ZEND_FUNCTION(pogo_queue_retry_failed) { on_failed(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_RETRY_FAILED); }
 ZEND_FUNCTION(pogo_queue_forget_failed) { on_failed(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_FORGET_FAILED); }
-
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_on_queue, 0, 1, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
-ZEND_END_ARG_INFO()
 
 static void on_queue(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
   zend_string *queue;
   ZEND_PARSE_PARAMETERS_START(1, 1)
     Z_PARAM_STR(queue)
   ZEND_PARSE_PARAMETERS_END();
-  pogo_request r;
-  pogo_request_begin(&r, op);
-  pogo_request_bytes(&r, ZSTR_VAL(queue), ZSTR_LEN(queue));
-  call_json(return_value, &r);
+  call_json(return_value, &POGO_REQUEST(op, pogo_text(queue)));
 }
 
 ZEND_FUNCTION(pogo_queue_purge_failed) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_PURGE_FAILED); }
@@ -318,24 +215,17 @@ ZEND_FUNCTION(pogo_queue_clear) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POG
 ZEND_FUNCTION(pogo_queue_pause) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_PAUSE); }
 ZEND_FUNCTION(pogo_queue_resume) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_RESUME); }
 
-/* Adds $options to a push and makes the call. The node checks the options. */
-static void call_with(zval *return_value, pogo_request *r, zval *options) {
+/* Makes a push with $options. The node checks the options. */
+static void call_with(zval *return_value, enum pogo_op op, zend_string *queue, zend_string *payload, zval *options) {
   smart_str json = {0};
   const char *wrong = options && zend_hash_num_elements(Z_ARRVAL_P(options)) ? pogo_json(&json, options) : NULL;
   if (!wrong) {
-    pogo_request_bytes(r, json.s ? ZSTR_VAL(json.s) : "", smart_str_get_len(&json));
-    call_json(return_value, r);
+    call_json(return_value, &POGO_REQUEST(op, pogo_text(queue), pogo_text(payload), pogo_text(json.s)));
   } else if (!EG(exception)) {
     zend_argument_value_error(3, "cannot be sent: %s", wrong);
   }
   smart_str_free(&json);
 }
-
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_push_with, 0, 3, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, payload, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, options, IS_ARRAY, 0)
-ZEND_END_ARG_INFO()
 
 ZEND_FUNCTION(pogo_queue_push_with) {
   zend_string *queue, *payload;
@@ -346,9 +236,7 @@ ZEND_FUNCTION(pogo_queue_push_with) {
     Z_PARAM_ARRAY(options)
   ZEND_PARSE_PARAMETERS_END();
 
-  pogo_request r;
-  begin2(&r, POGO_PUSH_WITH, queue, payload);
-  call_with(return_value, &r, options);
+  call_with(return_value, POGO_PUSH_WITH, queue, payload, options);
 }
 
 /* Writes each payload as a field, but no more than it takes for the call to be refused as too long:
@@ -370,12 +258,6 @@ static bool take_payloads(smart_str *fields, HashTable *payloads) {
   return true;
 }
 
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_push_many, 0, 2, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, payloads, IS_ARRAY, 0)
-  ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, options, IS_ARRAY, 0, "[]")
-ZEND_END_ARG_INFO()
-
 ZEND_FUNCTION(pogo_queue_push_many) {
   zend_string *queue;
   HashTable *payloads;
@@ -389,19 +271,10 @@ ZEND_FUNCTION(pogo_queue_push_many) {
 
   smart_str fields = {0};
   if (take_payloads(&fields, payloads)) {
-    pogo_request r;
-    begin2(&r, POGO_PUSH_MANY, queue, fields.s ? fields.s : ZSTR_EMPTY_ALLOC());
-    call_with(return_value, &r, options);
+    call_with(return_value, POGO_PUSH_MANY, queue, fields.s, options);
   }
   smart_str_free(&fields);
 }
-
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_list, 0, 2, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, state, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, limit, IS_LONG, 0, "100")
-  ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, cursor, IS_STRING, 0, "\'\'")
-ZEND_END_ARG_INFO()
 
 ZEND_FUNCTION(pogo_queue_list) {
   zend_string *queue, *state, *cursor = ZSTR_EMPTY_ALLOC();
@@ -414,17 +287,9 @@ ZEND_FUNCTION(pogo_queue_list) {
     Z_PARAM_STR(cursor)
   ZEND_PARSE_PARAMETERS_END();
 
-  pogo_request r;
-  begin2(&r, POGO_LIST, queue, state);
-  pogo_request_int(&r, limit);
-  pogo_request_bytes(&r, ZSTR_VAL(cursor), ZSTR_LEN(cursor));
+  pogo_request r = POGO_REQUEST(POGO_LIST, pogo_text(queue), pogo_text(state), pogo_int(limit), pogo_text(cursor));
   call_json(return_value, &r);
 }
-
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_delete, 0, 2, IS_LONG, 0)
-  ZEND_ARG_TYPE_INFO(0, queue, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, jobId, IS_STRING, 0)
-ZEND_END_ARG_INFO()
 
 ZEND_FUNCTION(pogo_queue_delete) {
   zend_string *queue, *id;
@@ -432,48 +297,6 @@ ZEND_FUNCTION(pogo_queue_delete) {
     Z_PARAM_STR(queue)
     Z_PARAM_STR(id)
   ZEND_PARSE_PARAMETERS_END();
-  if (!ZSTR_LEN(queue) || !ZSTR_LEN(id)) {
-    RETURN_LONG(POGO_CODE_BACKEND);
-  }
 
-  pogo_request r;
-  begin2(&r, POGO_DELETE, queue, id);
-  RETURN_LONG(call_settle(&r));
+  RETURN_LONG(call_settle(&POGO_REQUEST(POGO_DELETE, pogo_text(queue), pogo_text(id))));
 }
-
-ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_pogo_queue_reserve, 0, 1, IS_STRING, 0)
-  ZEND_ARG_TYPE_INFO(0, queues, IS_ARRAY, 0)
-  ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, wait, IS_DOUBLE, 0, "0.0")
-ZEND_END_ARG_INFO()
-
-ZEND_FUNCTION(pogo_queue_reserve); /* reserve.c */
-
-const zend_function_entry pogo_functions[] = {
-  ZEND_FE(pogo_queue_push, arginfo_pogo_queue_push)
-  ZEND_FE(pogo_queue_ack, arginfo_pogo_queue_ack)
-  ZEND_FE(pogo_queue_release, arginfo_pogo_queue_release)
-  ZEND_FE(pogo_queue_fail, arginfo_pogo_queue_fail)
-  ZEND_FE(pogo_queue_status, arginfo_pogo_queue_status)
-  ZEND_FE(pogo_queue, arginfo_pogo_queue)
-  ZEND_FE(pogo_queue_failed, arginfo_pogo_queue_failed)
-  ZEND_FE(pogo_queue_retry_failed, arginfo_pogo_queue_retry_failed)
-  ZEND_FE(pogo_queue_forget_failed, arginfo_pogo_queue_forget_failed)
-  ZEND_FE(pogo_queue_purge_failed, arginfo_on_queue)
-  ZEND_FE(pogo_dispatch, arginfo_pogo_dispatch)
-  ZEND_FE(pogo_await, arginfo_pogo_await)
-  ZEND_FE(pogo_pool_size, arginfo_pogo_pool_size)
-  ZEND_FE(pogo_spawn, arginfo_pogo_spawn)
-  ZEND_FE(pogo_queue_reserve, arginfo_pogo_queue_reserve)
-  ZEND_FE(pogo_queue_push_with, arginfo_pogo_queue_push_with)
-  ZEND_FE(pogo_queue_push_many, arginfo_pogo_queue_push_many)
-  ZEND_FE(pogo_queue_touch, arginfo_pogo_queue_touch)
-  ZEND_FE(pogo_queue_list, arginfo_pogo_queue_list)
-  ZEND_FE(pogo_queue_delete, arginfo_pogo_queue_delete)
-  ZEND_FE(pogo_queue_clear, arginfo_on_queue)
-  ZEND_FE(pogo_queue_pause, arginfo_on_queue)
-  ZEND_FE(pogo_queue_resume, arginfo_on_queue)
-  ZEND_FE(pogo_websocket_publish, arginfo_pogo_websocket_publish)
-  ZEND_FE(pogo_websocket_broadcast_multi, arginfo_pogo_websocket_broadcast_multi)
-  ZEND_FE(pogo_websocket_publish_with, arginfo_pogo_websocket_publish_with)
-  ZEND_FE_END
-};

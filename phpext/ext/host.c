@@ -100,7 +100,7 @@ static void take_time_limit(void) {
   EG(timeout_seconds) = 0;
 }
 
-/* ---- functions that a host cannot have ---- */
+/* ---- functions that are different in a host ---- */
 
 /* Go owns the process's signals: a handler that PHP installs crashes at the first
  * signal that arrives on a thread of Go's. It refuses without a warning, which a framework
@@ -113,9 +113,37 @@ static ZEND_NAMED_FUNCTION(no_fork) {
   RETURN_LONG(-1);
 }
 
-static void replace(const char *name, zif_handler handler) {
+static zif_handler frankenphp_handler; /* FrankenPHP's own frankenphp_handle_request */
+
+/* It takes a job in a worker script, and a page in any other. */
+static ZEND_NAMED_FUNCTION(handle_request_in_host) {
+  pogo_look_at_opcache();
+  if (POGO_G(worker).active) {
+    pogo_worker_handle_request(INTERNAL_FUNCTION_PARAM_PASSTHRU);
+  } else {
+    pogo_web_handle_request(frankenphp_handler, INTERNAL_FUNCTION_PARAM_PASSTHRU);
+  }
+}
+
+static zif_handler frankenphp_finish; /* FrankenPHP's own fastcgi_finish_request */
+
+/* A worker script is one long request to FrankenPHP, and its process ends with it. So a job
+ * cannot finish it, and a framework that sends a response in one goes on. */
+static ZEND_NAMED_FUNCTION(finish_request_in_host) {
+  if (!POGO_G(worker).active) {
+    pogo_echo_end();
+    frankenphp_finish(INTERNAL_FUNCTION_PARAM_PASSTHRU);
+    return;
+  }
+  ZEND_PARSE_PARAMETERS_NONE();
+  RETURN_FALSE;
+}
+
+/* Gives a function another handler, and keeps the old one in previous unless that is NULL. */
+static void replace(const char *name, zif_handler handler, zif_handler *previous) {
   zend_internal_function *f = zend_hash_str_find_ptr(CG(function_table), name, strlen(name));
-  if (f && f->type == ZEND_INTERNAL_FUNCTION) {
+  if (f && f->type == ZEND_INTERNAL_FUNCTION && f->handler != handler) {
+    if (previous) *previous = f->handler;
     f->handler = handler;
   }
 }
@@ -270,8 +298,12 @@ void pogo_host_rshutdown(void) {
 }
 
 void pogo_host_minit(void) {
-  replace("pcntl_signal", no_signal_handlers);
-  replace("pcntl_fork", no_fork);
+  replace("frankenphp_handle_request", handle_request_in_host, &frankenphp_handler);
+  replace("frankenphp_finish_request", finish_request_in_host, &frankenphp_finish);
+  replace("fastcgi_finish_request", finish_request_in_host, &frankenphp_finish); /* an alias: the same handler */
+  replace("pcntl_signal", no_signal_handlers, NULL);
+  replace("pcntl_fork", no_fork, NULL);
+
   take_time_limit();
   pogo_interrupt_minit();
 }

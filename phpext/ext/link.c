@@ -26,26 +26,21 @@
 
 /* ---- requests ---- */
 
-void pogo_request_begin(pogo_request *r, enum pogo_op op) {
-  r->op = (uint8_t)op;
-  r->n = 0;
-  r->len = 1;
+size_t pogo_request_len(const pogo_request *r) {
+  size_t len = 1;
+  for (unsigned i = 0; i < r->n; i++) {
+    len += 4 + r->field[i].len;
+  }
+  return len;
 }
 
-/* A field over 4 GiB would not fit its length; the frame is too long long before. */
-void pogo_request_bytes(pogo_request *r, const char *p, size_t n) {
-  r->field[r->n].p = p;
-  r->field[r->n].len = n > UINT32_MAX ? UINT32_MAX : (uint32_t)n;
-  r->n++;
-  r->len += 4 + n;
-}
-
-void pogo_request_int(pogo_request *r, int64_t v) {
-  r->field[r->n].p = NULL;
-  r->field[r->n].number = v;
-  r->field[r->n].len = 8;
-  r->n++;
-  r->len += 4 + 8;
+/* Notes why the call is not answered, and returns false. */
+ZEND_ATTRIBUTE_FORMAT(printf, 2, 3) static bool fail(pogo_link *l, const char *format, ...) {
+  va_list args;
+  va_start(args, format);
+  vsnprintf(l->error, sizeof l->error, format, args);
+  va_end(args);
+  return false;
 }
 
 /* ---- waiting ---- */
@@ -106,16 +101,14 @@ static bool stopped(pogo_link *l, enum pogo_wait how) {
 static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until) {
   for (;;) {
     if (stopped(l, how)) {
-      snprintf(l->error, sizeof l->error, "the call was interrupted");
-      return false;
+      return fail(l, "the call was interrupted");
     }
 
     int ms = POLL_MS;
     if (until) {
       int64_t left = until - pogo_now_ms();
       if (left <= 0) {
-        snprintf(l->error, sizeof l->error, "the node did not answer in time");
-        return false;
+        return fail(l, "the node did not answer in time");
       }
       if (left < ms) ms = (int)left;
     }
@@ -126,8 +119,7 @@ static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until)
       return true; /* a closed peer too: the read or write says so */
     }
     if (n < 0 && errno != EINTR) {
-      snprintf(l->error, sizeof l->error, "poll: %s", strerror(errno));
-      return false;
+      return fail(l, "poll: %s", strerror(errno));
     }
   }
 }
@@ -163,8 +155,7 @@ void pogo_link_free(pogo_link *l) {
   pogo_link_close(l);
   free(l->in);
   free(l->greeting);
-  l->in = l->greeting = NULL;
-  l->cap = l->greeting_len = 0;
+  pogo_link_init(l);
 }
 
 void pogo_link_trim(pogo_link *l) {
@@ -198,21 +189,16 @@ static bool send_all(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t 
 static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer *a);
 
 static bool greet(pogo_link *l, enum pogo_wait how, int64_t until) {
-  pogo_request r;
-  pogo_answer a;
-  pogo_request_begin(&r, POGO_HELLO);
-  pogo_request_int(&r, POGO_PROTOCOL);
-  pogo_request_int(&r, l->role);
   const zend_string *name = l->role == POGO_ROLE_WORKER ? POGO_G(worker).name : NULL;
-  pogo_request_bytes(&r, name ? ZSTR_VAL(name) : "", name ? ZSTR_LEN(name) : 0);
+  pogo_request r = POGO_REQUEST(POGO_HELLO, pogo_int(POGO_PROTOCOL), pogo_int(l->role), pogo_text(name));
+  pogo_answer a;
   int64_t latest = pogo_now_ms() + GREETING_MS;
   until = until ? MIN(until, latest) : latest;
   if (!send_all(l, &r, how, until) || !receive(l, how, until, &a)) {
     return false;
   }
   if (a.code != 1) {
-    snprintf(l->error, sizeof l->error, "the node refused: %.*s", (int)MIN(a.len, 250), a.body);
-    return false;
+    return fail(l, "the node refused: %.*s", (int)MIN(a.len, 250), a.body);
   }
 
   free(l->greeting);
@@ -228,14 +214,12 @@ static bool open_link(pogo_link *l, enum pogo_wait how, int64_t until) {
   struct sockaddr_un to = {.sun_family = AF_UNIX};
   pogo_socket_path(to.sun_path, sizeof to.sun_path);
   if (!*to.sun_path) {
-    snprintf(l->error, sizeof l->error, "no node is reachable: neither pogo.socket nor POGOD_SOCKET names its socket");
-    return false;
+    return fail(l, "no node is reachable: neither pogo.socket nor POGOD_SOCKET names its socket");
   }
 
   l->fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
   if (l->fd < 0) {
-    snprintf(l->error, sizeof l->error, "no node is reachable: socket: %s", strerror(errno));
-    return false;
+    return fail(l, "no node is reachable: socket: %s", strerror(errno));
   }
   static uint64_t last_serial;
   l->serial = __atomic_add_fetch(&last_serial, 1, __ATOMIC_RELAXED);
@@ -250,16 +234,12 @@ static bool open_link(pogo_link *l, enum pogo_wait how, int64_t until) {
     failed = connect(l->fd, (struct sockaddr *)&to, sizeof to);
   } while (failed && errno == EINTR && !stopped(l, how));
   if (failed || fcntl(l->fd, F_SETFL, O_NONBLOCK) < 0) {
-    snprintf(l->error, sizeof l->error, "no node is reachable at %s: %s", to.sun_path, strerror(errno));
-    pogo_link_close(l);
-    return false;
+    fail(l, "no node is reachable at %s: %s", to.sun_path, strerror(errno));
+  } else if (greet(l, how, until)) {
+    return true;
   }
-
-  if (!greet(l, how, until)) {
-    pogo_link_close(l);
-    return false;
-  }
-  return true;
+  pogo_link_close(l);
+  return false;
 }
 
 /* Whether the connection that we have can carry a call: ours, not a parent's, of
@@ -285,28 +265,16 @@ static bool usable(pogo_link *l) {
 /* ---- bytes ---- */
 
 static bool send_all(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until) {
-  char head[5];
-  uint32_t n = (uint32_t)r->len;
-  memcpy(head, &n, 4);
-  head[4] = (char)r->op;
-  struct iovec v[1 + 2 * POGO_MAX_FIELDS] = {{head, sizeof head}};
-  int count = 1;
-  for (unsigned i = 0; i < r->n; i++) {
-    v[count++] = (struct iovec){&r->field[i].len, 4};
-    const void *p = r->field[i].p ? (const void *)r->field[i].p : (const void *)&r->field[i].number;
-    v[count++] = (struct iovec){(void *)p, r->field[i].len};
+  /* Of a length, the wire has the four low bytes. They come first in memory. */
+  size_t len = pogo_request_len(r);
+  struct iovec v[2 + 2 * POGO_MAX_FIELDS] = {{&len, 4}, {&r->op, 1}}, *end = v + 2;
+  for (pogo_field *f = r->field; f < r->field + r->n; f++) {
+    *end++ = (struct iovec){&f->len, 4};
+    *end++ = (struct iovec){f->p ? (void *)f->p : &f->number, f->len};
   }
 
   for (struct iovec *at = v;;) {
-    while (count && at->iov_len == 0) {
-      at++;
-      count--;
-    }
-    if (!count) {
-      return true;
-    }
-
-    struct msghdr m = {.msg_iov = at, .msg_iovlen = (size_t)count};
+    struct msghdr m = {.msg_iov = at, .msg_iovlen = (size_t)(end - at)};
     ssize_t k = sendmsg(l->fd, &m, MSG_NOSIGNAL);
     if (k < 0) {
       if (errno == EINTR) continue;
@@ -314,20 +282,17 @@ static bool send_all(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t 
         if (!await(l, POLLOUT, how, until)) return false;
         continue;
       }
-      snprintf(l->error, sizeof l->error, "no node is reachable: %s", strerror(errno));
-      return false;
+      return fail(l, "no node is reachable: %s", strerror(errno));
     }
 
-    for (size_t left = (size_t)k; left;) {
-      size_t part = MIN(left, at->iov_len);
-      at->iov_base = (char *)at->iov_base + part;
-      at->iov_len -= part;
-      left -= part;
-      if (at->iov_len == 0 && left) {
-        at++;
-        count--;
-      }
+    size_t sent = (size_t)k;
+    for (; at < end && sent >= at->iov_len; at++) {
+      sent -= at->iov_len;
     }
+    if (at == end) {
+      return true;
+    }
+    *at = (struct iovec){(char *)at->iov_base + sent, at->iov_len - sent};
   }
 }
 
@@ -341,8 +306,7 @@ static bool reserve(pogo_link *l, size_t want) {
   if (cap < want) cap = want;
   char *bigger = realloc(l->in, cap);
   if (!bigger) {
-    snprintf(l->error, sizeof l->error, "no memory for an answer of %zu bytes", want);
-    return false;
+    return fail(l, "no memory for an answer of %zu bytes", want);
   }
   l->in = bigger;
   l->cap = cap;
@@ -359,8 +323,7 @@ static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer
     if (k <= 0) {
       if (k < 0 && (errno == EINTR || errno == EAGAIN || errno == EWOULDBLOCK)) continue;
       const char *why = k ? strerror(errno) : "it closed the connection";
-      snprintf(l->error, sizeof l->error, "the link to the node was lost: %s", why);
-      return false;
+      return fail(l, "the link to the node was lost: %s", why);
     }
 
     have += (size_t)k;
@@ -368,16 +331,14 @@ static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer
       uint32_t n;
       memcpy(&n, l->in, 4);
       if (n < 4 || n > POGO_MAX_FRAME) {
-        snprintf(l->error, sizeof l->error, "the node sent an answer of %u bytes", n);
-        return false;
+        return fail(l, "the node sent an answer of %u bytes", n);
       }
       need = 4 + (size_t)n;
     }
   }
 
   if (have > need) { /* one call at a time: more than an answer is no answer */
-    snprintf(l->error, sizeof l->error, "the node sent more than an answer");
-    return false;
+    return fail(l, "the node sent more than an answer");
   }
   l->in[need] = 0; /* PHP's snprintf looks for it even with %.*s */
 
@@ -407,7 +368,7 @@ pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, 
     if (fresh && !open_link(l, how, until)) {
       return POGO_UNSENT;
     }
-    if (r->len > POGO_MAX_FRAME) {
+    if (pogo_request_len(r) > POGO_MAX_FRAME) {
       return POGO_TOO_LONG; /* asked after the connection: without a node the answer is 2 */
     }
     if (send_all(l, r, how, until)) {
@@ -427,19 +388,18 @@ pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, 
   return POGO_ANSWERED;
 }
 
-pogo_outcome pogo_call_open(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t milliseconds, pogo_answer *a) {
-  int64_t until = milliseconds ? pogo_now_ms() + milliseconds : 0;
+pogo_outcome pogo_call_on(pogo_link *l, uint64_t serial, pogo_request *r, int64_t until, pogo_answer *a) {
   begin_call(l);
-  if (!usable(l)) {
-    snprintf(l->error, sizeof l->error, "the link to the node was lost");
+  if (l->serial != serial || !usable(l)) {
+    fail(l, "the link to the node was lost");
     return POGO_UNSENT;
   }
 
-  if (!send_all(l, r, how, until)) {
+  if (!send_all(l, r, POGO_WAIT_HANDLERS, until)) {
     pogo_link_close(l);
     return POGO_UNSENT;
   }
-  if (!receive(l, how, until, a)) {
+  if (!receive(l, POGO_WAIT_HANDLERS, until, a)) {
     pogo_link_close(l);
     return POGO_LOST;
   }

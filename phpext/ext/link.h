@@ -4,10 +4,7 @@
 #ifndef POGO_LINK_H
 #define POGO_LINK_H
 
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <sys/types.h>
+#include <php.h>
 
 #define POGO_PROTOCOL 2
 #define POGO_MAX_FRAME (17u << 20)
@@ -90,18 +87,32 @@ typedef struct {
   char error[320]; /* why the last call was not answered */
 } pogo_link;
 
-/* A request. Fields point at the caller's bytes: nothing is copied before it is
- * written to the socket. */
+/* A field of a frame. It points at the caller's bytes: nothing is copied before it is written to
+ * the socket. */
+typedef struct {
+  const char *p; /* NULL: it is number */
+  size_t len;
+  int64_t number; /* on the wire little-endian, as is the machine (checked in link.c) */
+} pogo_field;
+
+static inline pogo_field pogo_int(int64_t v) { return (pogo_field){.number = v, .len = sizeof v}; }
+static inline pogo_field pogo_bytes(const char *p, size_t n) { return (pogo_field){.p = p, .len = n}; }
+
+/* The field of a string, cut to at most that many bytes. NULL stands for "". */
+static inline pogo_field pogo_cut(const zend_string *s, size_t most) {
+  return s ? pogo_bytes(ZSTR_VAL(s), MIN(ZSTR_LEN(s), most)) : pogo_bytes("", 0);
+}
+static inline pogo_field pogo_text(const zend_string *s) { return pogo_cut(s, SIZE_MAX); }
+
 typedef struct {
   uint8_t op;
   unsigned n;
-  size_t len; /* of the frame behind its length: the op and all fields */
-  struct {
-    const char *p;
-    uint32_t len; /* on the wire little-endian, as is the machine (checked in link.c) */
-    int64_t number;
-  } field[POGO_MAX_FIELDS];
+  pogo_field field[POGO_MAX_FIELDS];
 } pogo_request;
+
+/* A request with these fields. Its address is good until the end of the block. */
+#define POGO_REQUEST(op, ...) \
+  ((pogo_request){op, sizeof((pogo_field[]){__VA_ARGS__}) / sizeof(pogo_field), {__VA_ARGS__}})
 
 typedef struct {
   int32_t code;
@@ -109,18 +120,17 @@ typedef struct {
   size_t len;
 } pogo_answer;
 
-void pogo_request_begin(pogo_request *r, enum pogo_op op);
-void pogo_request_bytes(pogo_request *r, const char *p, size_t n);
-void pogo_request_int(pogo_request *r, int64_t v);
+/* The bytes of its frame behind the length: the op and all fields. */
+size_t pogo_request_len(const pogo_request *r);
 
 /* Sends r and waits for its answer, over the thread's connection or a new one. */
 pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_answer *a);
 /* The same, but it gives up at a time of pogo_now_ms; 0: never. */
 pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until, pogo_answer *a);
 
-/* The same over the connection that is open, for a request about something that
- * lives with it. Waits for milliseconds, or for ever with 0. */
-pogo_outcome pogo_call_open(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t milliseconds, pogo_answer *a);
+/* The same over the connection with that serial, for a request about something that lives with it.
+ * Signal handlers run meanwhile. */
+pogo_outcome pogo_call_on(pogo_link *l, uint64_t serial, pogo_request *r, int64_t until, pogo_answer *a);
 /* Opens the connection if it is not. False: the link's error says why. */
 bool pogo_connect(pogo_link *l, enum pogo_wait how);
 /* Sends a request that has no answer over the open connection. False: likewise, and

@@ -8,6 +8,18 @@
 
 ZEND_DECLARE_MODULE_GLOBALS(pogo)
 
+/* Each signature declares a function and describes its arguments, and then enters it in the table. */
+#define FUNCTION(name, result, required, arguments) \
+  ZEND_FUNCTION(name);                              \
+  ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_##name, 0, required, result, 0) arguments ZEND_END_ARG_INFO()
+#include "signatures.h"
+
+static const zend_function_entry pogo_functions[] = {
+#define FUNCTION(name, ...) ZEND_FE(name, arginfo_##name)
+#include "signatures.h"
+  ZEND_FE_END
+};
+
 PHP_INI_BEGIN()
   /* Path of the node's socket; empty: POGOD_SOCKET, then .pogod/pogod.sock under the working directory. */
   PHP_INI_ENTRY("pogo.socket", "", PHP_INI_SYSTEM, NULL)
@@ -43,8 +55,8 @@ static PHP_MSHUTDOWN_FUNCTION(pogo) {
 }
 
 static PHP_RINIT_FUNCTION(pogo) {
-  pogo_worker_rinit();
-  pogo_tasks_rinit();
+  POGO_G(worker) = (pogo_worker){0};
+  POGO_G(tasks) = (pogo_tasks){0};
 #ifdef POGO_STATIC
   pogo_host_rinit();
 #endif

@@ -9,6 +9,8 @@
 #include <php.h>
 #include <SAPI.h>
 #include <Zend/zend_exceptions.h>
+#include <Zend/zend_smart_str.h>
+#include <ext/json/php_json.h>
 #include <ext/spl/spl_exceptions.h>
 
 #include "link.h"
@@ -61,7 +63,6 @@ ZEND_EXTERN_MODULE_GLOBALS(pogo)
 #define POGO_G(v) ZEND_MODULE_GLOBALS_ACCESSOR(pogo, v)
 
 extern zend_module_entry pogo_module_entry;
-extern const zend_function_entry pogo_functions[]; /* functions.c */
 
 /* pogo.c: gives back what a request holds of the node's. It may be called again. */
 void pogo_request_end(void);
@@ -72,7 +73,8 @@ void pogo_restore_time_limit(zend_long seconds);
 void pogo_forget_last_error(void);
 void pogo_worker_minit(void);
 void pogo_worker_mshutdown(void);
-void pogo_worker_rinit(void);
+/* frankenphp_handle_request in a worker script. */
+ZEND_NAMED_FUNCTION(pogo_worker_handle_request);
 void pogo_worker_rshutdown(void);
 /* Begins a worker script; name and pool as in pogo_worker. */
 void pogo_worker_begin(zend_string *name, bool pool);
@@ -85,7 +87,6 @@ static inline bool pogo_in_worker(void) {
 /* Appends v as JSON that brings back what it was: floats stay floats, to the last
  * digit. Returns NULL, or why there is none; an exception may have been thrown. */
 const char *pogo_json(smart_str *to, zval *v);
-void pogo_tasks_rinit(void);
 /* Cancels what was dispatched and not awaited. */
 void pogo_tasks_end(void);
 /* Keeps what the closure of a pool's worker returned. */
@@ -94,7 +95,7 @@ void pogo_task_returned(pogo_worker *w, zval *value);
 void pogo_task_broke(pogo_worker *w, zend_string *why);
 void pogo_task_forget(pogo_worker *w);
 /* Builds a request that tells how the last task ended: what was kept, or else text. */
-void pogo_task_request(pogo_request *r, const pogo_worker *w, enum pogo_op op, const char *text, size_t n);
+pogo_request pogo_task_request(const pogo_worker *w, enum pogo_op op, const zend_string *text);
 
 #ifdef POGO_STATIC
 /* host.c: what is different inside a PHP host */

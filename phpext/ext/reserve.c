@@ -5,8 +5,6 @@
  * (pogo.c). */
 #include "pogo.h"
 
-#include <Zend/zend_smart_str.h>
-
 #define MAX_WAIT 86400.0 /* seconds */
 #define SLACK_MS 3000    /* how late the node may answer: even without a wait it may take a second */
 
@@ -43,11 +41,8 @@ static void reserve(zval *return_value, const zend_string *names, int64_t wait) 
   int64_t until = pogo_now_ms() + wait + (wait > 0); /* the clock is cut to whole milliseconds */
   for (int delay = 50;; delay = MIN(2 * delay, 1000)) {
     int64_t left = MIN(MAX(until - pogo_now_ms(), 0), wait);
-    pogo_request r;
     pogo_answer a;
-    pogo_request_begin(&r, POGO_RESERVE);
-    pogo_request_bytes(&r, ZSTR_VAL(names), ZSTR_LEN(names));
-    pogo_request_int(&r, left);
+    pogo_request r = POGO_REQUEST(POGO_RESERVE, pogo_text(names), pogo_int(left));
     pogo_outcome o = pogo_call_until(l, &r, POGO_WAIT_HANDLERS, until + SLACK_MS, &a);
 
     if (EG(exception)) { /* a signal handler's */

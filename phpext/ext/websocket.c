@@ -4,9 +4,6 @@
  * code back. */
 #include "pogo.h"
 
-#include <Zend/zend_smart_str.h>
-#include <ext/json/php_json.h>
-
 #define PUBLISH_FAILED 6 /* of the codes of this section: no node, or one that was lost */
 
 /* Longer arguments are cut to these sizes, which fit a frame together. Each is more than the node
@@ -14,10 +11,6 @@
 #define MOST_NAME ((size_t)64 << 10)
 #define MOST_LIST ((size_t)7 << 20)
 #define MOST_DATA ((size_t)9 << 20)
-
-static void add(pogo_request *r, const zend_string *s, size_t most) {
-  pogo_request_bytes(r, ZSTR_VAL(s), MIN(ZSTR_LEN(s), most));
-}
 
 static zend_long publish(pogo_request *r) {
   pogo_answer a;
@@ -33,12 +26,8 @@ static void publish_to(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op, size_t mos
     Z_PARAM_STR(data)
   ZEND_PARSE_PARAMETERS_END();
 
-  pogo_request r;
-  pogo_request_begin(&r, op);
-  add(&r, app, MOST_NAME);
-  add(&r, to, most);
-  add(&r, event, MOST_NAME);
-  add(&r, data, MOST_DATA);
+  pogo_request r = POGO_REQUEST(op, pogo_cut(app, MOST_NAME), pogo_cut(to, most), pogo_cut(event, MOST_NAME),
+                                pogo_cut(data, MOST_DATA));
   RETURN_LONG(publish(&r));
 }
 
@@ -103,13 +92,8 @@ ZEND_FUNCTION(pogo_websocket_publish_with) {
   }
   smart_str to = {0};
   if (list(&to, channels)) {
-    pogo_request r;
-    pogo_request_begin(&r, POGO_PUBLISH_WITH);
-    add(&r, app, MOST_NAME);
-    add(&r, to.s, MOST_LIST);
-    add(&r, event, MOST_NAME);
-    add(&r, data, MOST_DATA);
-    add(&r, except, MOST_NAME);
+    pogo_request r = POGO_REQUEST(POGO_PUBLISH_WITH, pogo_cut(app, MOST_NAME), pogo_cut(to.s, MOST_LIST),
+                                  pogo_cut(event, MOST_NAME), pogo_cut(data, MOST_DATA), pogo_cut(except, MOST_NAME));
     RETVAL_LONG(publish(&r));
   }
   smart_str_free(&to);

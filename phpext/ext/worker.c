@@ -8,8 +8,6 @@
  * returns: a script may settle afterwards. */
 #include "pogo.h"
 
-#include "host.h"
-
 #include <ext/standard/html.h>
 #include <main/php_output.h>
 
@@ -20,9 +18,9 @@
 
 /* ---- why a script ended ---- */
 
-static void forget_thrown(pogo_worker *w) {
-  if (w->thrown) zend_string_release(w->thrown);
-  w->thrown = NULL;
+static void forget(zend_string **s) {
+  if (*s) zend_string_release(*s);
+  *s = NULL;
 }
 
 static const char *string_property(zend_object *e, zend_known_string_id id) {
@@ -33,7 +31,7 @@ static const char *string_property(zend_object *e, zend_known_string_id id) {
 /* Keeps the text of an exception: the application's handler may consume it before the script ends. */
 static void keep_thrown(pogo_worker *w, zend_object *e) {
   zval rv, *line = zend_read_property_ex(zend_get_exception_base(e), e, ZSTR_KNOWN(ZEND_STR_LINE), 1, &rv);
-  forget_thrown(w);
+  forget(&w->thrown);
   w->thrown = strpprintf(2 * MAX_MESSAGE, "%s: %s in %s:" ZEND_LONG_FMT, ZSTR_VAL(e->ce->name),
                          string_property(e, ZEND_STR_MESSAGE), string_property(e, ZEND_STR_FILE), zval_get_long(line));
 }
@@ -136,14 +134,8 @@ static void watch_stop_signal(int number) {
 void pogo_forget_last_error(void) {
   PG(last_error_type) = 0;
   PG(last_error_lineno) = 0;
-  if (PG(last_error_message)) {
-    zend_string_release(PG(last_error_message));
-    PG(last_error_message) = NULL;
-  }
-  if (PG(last_error_file)) {
-    zend_string_release(PG(last_error_file));
-    PG(last_error_file) = NULL;
-  }
+  forget(&PG(last_error_message));
+  forget(&PG(last_error_file));
 }
 
 void pogo_restore_time_limit(zend_long seconds) {
@@ -178,7 +170,7 @@ static bool end_attempt(pogo_worker *w) {
   w->lease = 0;
 
   w->exited = w->escaped = false;
-  forget_thrown(w);
+  forget(&w->thrown);
   pogo_forget_last_error();
   PG(connection_status) = PHP_CONNECTION_NORMAL;
   PG(ignore_user_abort) = 1; /* no user is connected to a job */
@@ -195,14 +187,8 @@ static bool ask(pogo_worker *w, pogo_answer *a) {
   pogo_link *l = &POGO_G(link);
   int waited = 0, delay = 50;
   for (;;) {
-    pogo_request r;
-    if (w->pool) {
-      pogo_task_request(&r, w, POGO_NEXT_TASK, "", 0);
-    } else {
-      pogo_request_begin(&r, POGO_NEXT);
-      pogo_request_bytes(&r, ZSTR_VAL(w->name), ZSTR_LEN(w->name));
-    }
-
+    pogo_request r = w->pool ? pogo_task_request(w, POGO_NEXT_TASK, ZSTR_EMPTY_ALLOC())
+                             : POGO_REQUEST(POGO_NEXT, pogo_text(w->name));
     if (pogo_call(l, &r, POGO_WAIT_WORK, a) == POGO_ANSWERED) {
       pogo_task_forget(w);
       w->last.number = 0;
@@ -296,7 +282,7 @@ static void call_for_run(pogo_worker *w, zend_fcall_info *fci, zend_fcall_info_c
 
 /* ---- the function ---- */
 
-static void handle_request(INTERNAL_FUNCTION_PARAMETERS) {
+ZEND_NAMED_FUNCTION(pogo_worker_handle_request) {
   zend_fcall_info fci;
   zend_fcall_info_cache fcc;
   ZEND_PARSE_PARAMETERS_START(1, 1)
@@ -346,42 +332,6 @@ static void handle_request(INTERNAL_FUNCTION_PARAMETERS) {
   RETURN_TRUE;
 }
 
-#ifdef POGO_STATIC
-static zif_handler frankenphp_handler; /* FrankenPHP's own frankenphp_handle_request */
-
-/* In a host: a job thread's, or that of pages. */
-static ZEND_NAMED_FUNCTION(handle_request_in_host) {
-  pogo_look_at_opcache();
-  if (POGO_G(worker).active) {
-    handle_request(INTERNAL_FUNCTION_PARAM_PASSTHRU);
-  } else {
-    pogo_web_handle_request(frankenphp_handler, INTERNAL_FUNCTION_PARAM_PASSTHRU);
-  }
-}
-
-static zif_handler frankenphp_finish; /* FrankenPHP's own fastcgi_finish_request */
-
-/* A worker script is one long request to FrankenPHP, and its process ends with it. So a job
- * cannot finish it, and a framework that sends a response in one goes on. */
-static ZEND_NAMED_FUNCTION(finish_request_in_host) {
-  if (!POGO_G(worker).active) {
-    pogo_echo_end();
-    frankenphp_finish(INTERNAL_FUNCTION_PARAM_PASSTHRU);
-    return;
-  }
-  ZEND_PARSE_PARAMETERS_NONE();
-  RETURN_FALSE;
-}
-
-static void replace_finish_request(const char *name) {
-  zend_internal_function *f = zend_hash_str_find_ptr(CG(function_table), name, strlen(name));
-  if (f && f->handler != finish_request_in_host) {
-    frankenphp_finish = f->handler;
-    f->handler = finish_request_in_host;
-  }
-}
-#endif
-
 /* On the command line: the worker that the environment names. */
 static ZEND_NAMED_FUNCTION(handle_request_on_command_line) {
   if (!POGO_G(worker).active) {
@@ -400,7 +350,7 @@ static ZEND_NAMED_FUNCTION(handle_request_on_command_line) {
 
   watch_stop_signal(SIGTERM);
   watch_stop_signal(SIGINT);
-  handle_request(INTERNAL_FUNCTION_PARAM_PASSTHRU);
+  pogo_worker_handle_request(INTERNAL_FUNCTION_PARAM_PASSTHRU);
 }
 
 ZEND_BEGIN_ARG_WITH_RETURN_TYPE_INFO_EX(arginfo_handle_request, 0, 1, _IS_BOOL, 0)
@@ -416,21 +366,10 @@ static bool defined_here;
 /* ---- a worker script's life ---- */
 
 void pogo_worker_minit(void) {
-  zend_internal_function *f = zend_hash_str_find_ptr(CG(function_table), ZEND_STRL("frankenphp_handle_request"));
-#ifdef POGO_STATIC
-  if (f && f->handler != handle_request_in_host) {
-    frankenphp_handler = f->handler;
-    f->handler = handle_request_in_host;
-  }
-  replace_finish_request("frankenphp_finish_request");
-  replace_finish_request("fastcgi_finish_request"); /* an alias: the same handler */
-  (void)command_line_functions;
-  (void)handle_request_on_command_line;
-#else
-  if (!f && !strcmp(sapi_module.name, "cli")) {
+  bool exists = zend_hash_str_exists(CG(function_table), ZEND_STRL("frankenphp_handle_request"));
+  if (!exists && !strcmp(sapi_module.name, "cli")) { /* in a host it exists, and host.c replaces it */
     defined_here = zend_register_functions(NULL, command_line_functions, NULL, MODULE_PERSISTENT) == SUCCESS;
   }
-#endif
 
   previous_throw_hook = zend_throw_exception_hook;
   zend_throw_exception_hook = on_throw;
@@ -448,17 +387,8 @@ void pogo_worker_mshutdown(void) {
   defined_here = false;
 }
 
-void pogo_worker_rinit(void) {
-  memset(&POGO_G(worker), 0, sizeof(pogo_worker));
-}
-
 void pogo_worker_begin(zend_string *name, bool pool) {
-  pogo_worker *w = &POGO_G(worker);
-  w->active = true;
-  w->pid = getpid();
-  w->name = name;
-  w->pool = pool;
-  w->limit = -1;
+  POGO_G(worker) = (pogo_worker){.active = true, .pid = getpid(), .name = name, .pool = pool, .limit = -1};
 }
 
 /* Tells the node why the script has ended. */
@@ -466,17 +396,14 @@ static void report_end(pogo_worker *w) {
   zend_string *reason = one_line(why(w));
   pogo_keep_end_reason(ZSTR_VAL(reason), ZSTR_LEN(reason));
 
+  pogo_field status = pogo_int(EG(exit_status));
   pogo_request r;
   if (w->pool) {
     if (w->lease) w->last.number = w->lease;
-    pogo_task_request(&r, w, POGO_TASK_ENDED, ZSTR_VAL(reason), ZSTR_LEN(reason));
-    pogo_request_int(&r, EG(exit_status));
+    r = pogo_task_request(w, POGO_TASK_ENDED, reason);
+    r.field[r.n++] = status;
   } else {
-    pogo_request_begin(&r, POGO_ENDED);
-    pogo_request_bytes(&r, ZSTR_VAL(w->name), ZSTR_LEN(w->name));
-    pogo_request_int(&r, (int64_t)w->lease);
-    pogo_request_int(&r, EG(exit_status));
-    pogo_request_bytes(&r, ZSTR_VAL(reason), ZSTR_LEN(reason));
+    r = POGO_REQUEST(POGO_ENDED, pogo_text(w->name), pogo_int((int64_t)w->lease), status, pogo_text(reason));
   }
 
   pogo_answer a;
@@ -498,7 +425,7 @@ void pogo_worker_rshutdown(void) {
   }
 
   pogo_link_close(&POGO_G(link)); /* its Hello named this worker */
-  forget_thrown(w);
+  forget(&w->thrown);
   pogo_task_forget(w);
   zend_string_release(w->name);
   memset(w, 0, sizeof *w);

@@ -1,0 +1,45 @@
+/* The signatures of the functions, as reflection shows them. A row has the name, the type of the
+ * result, how many arguments are required, and the arguments. pogo.c reads the rows twice. */
+#define STRING(name) ZEND_ARG_TYPE_INFO(0, name, IS_STRING, 0)
+#define ARRAY(name) ZEND_ARG_TYPE_INFO(0, name, IS_ARRAY, 0)
+#define INT(name) ZEND_ARG_TYPE_INFO(0, name, IS_LONG, 0)
+#define OPTIONAL(type, name, value) ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, name, type, 0, value)
+#define NULLABLE(type, name) ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, name, type, 1, "null")
+
+/* Queue, as Pogo has it: functions.c */
+FUNCTION(pogo_queue_push, IS_STRING, 2, STRING(queue) STRING(payload) OPTIONAL(IS_LONG, delaySeconds, "0"))
+FUNCTION(pogo_queue_ack, IS_LONG, 2, STRING(queue) STRING(deliveryId))
+FUNCTION(pogo_queue_release, IS_LONG, 2, STRING(queue) STRING(deliveryId) OPTIONAL(IS_LONG, delaySeconds, "0"))
+FUNCTION(pogo_queue_fail, IS_LONG, 2, STRING(queue) STRING(deliveryId) OPTIONAL(IS_STRING, reason, "''"))
+FUNCTION(pogo_queue_status, IS_STRING, 0, NULLABLE(IS_STRING, queue))
+FUNCTION(pogo_queue, IS_LONG, 1, STRING(data))
+FUNCTION(pogo_queue_failed, IS_STRING, 1, STRING(queue) OPTIONAL(IS_LONG, limit, "100"))
+FUNCTION(pogo_queue_retry_failed, IS_STRING, 2, STRING(queue) STRING(failedId))
+FUNCTION(pogo_queue_forget_failed, IS_STRING, 2, STRING(queue) STRING(failedId))
+FUNCTION(pogo_queue_purge_failed, IS_STRING, 1, STRING(queue))
+
+/* Dispatch: dispatch.c */
+FUNCTION(pogo_dispatch, IS_LONG, 1, STRING(class) OPTIONAL(IS_ARRAY, args, "[]") OPTIONAL(IS_STRING, pool, "'default'"))
+FUNCTION(pogo_await, IS_MIXED, 1, INT(handle) OPTIONAL(IS_DOUBLE, timeout, "5.0"))
+FUNCTION(pogo_pool_size, IS_LONG, 0, OPTIONAL(IS_STRING, pool, "'default'"))
+FUNCTION(pogo_spawn, IS_LONG, 1, STRING(class) OPTIONAL(IS_ARRAY, args, "[]") OPTIONAL(IS_STRING, pool, "'default'"))
+
+/* Queue, beyond Pogo: reserve.c and functions.c */
+FUNCTION(pogo_queue_reserve, IS_STRING, 1, ARRAY(queues) OPTIONAL(IS_DOUBLE, wait, "0.0"))
+FUNCTION(pogo_queue_push_with, IS_STRING, 3, STRING(queue) STRING(payload) ARRAY(options))
+FUNCTION(pogo_queue_push_many, IS_STRING, 2, STRING(queue) ARRAY(payloads) OPTIONAL(IS_ARRAY, options, "[]"))
+FUNCTION(pogo_queue_touch, IS_LONG, 2, STRING(queue) STRING(deliveryId) OPTIONAL(IS_LONG, seconds, "0"))
+FUNCTION(pogo_queue_list, IS_STRING, 2,
+         STRING(queue) STRING(state) OPTIONAL(IS_LONG, limit, "100") OPTIONAL(IS_STRING, cursor, "''"))
+FUNCTION(pogo_queue_delete, IS_LONG, 2, STRING(queue) STRING(jobId))
+FUNCTION(pogo_queue_clear, IS_STRING, 1, STRING(queue))
+FUNCTION(pogo_queue_pause, IS_STRING, 1, STRING(queue))
+FUNCTION(pogo_queue_resume, IS_STRING, 1, STRING(queue))
+
+/* WebSocket: websocket.c */
+FUNCTION(pogo_websocket_publish, IS_LONG, 4, STRING(appId) STRING(channel) STRING(event) STRING(data))
+FUNCTION(pogo_websocket_broadcast_multi, IS_LONG, 4, STRING(appId) STRING(channels) STRING(event) STRING(data))
+FUNCTION(pogo_websocket_publish_with, IS_LONG, 5,
+         STRING(appId) ARRAY(channels) STRING(event) STRING(data) ARRAY(options))
+
+#undef FUNCTION
