@@ -18,15 +18,14 @@ func (rs *Runners) Next(c *link.Conn, worker string) error {
 	script, known := rs.script(worker)
 	rs.mu.Lock()
 	r := rs.runners[c]
-	rs.mu.Unlock()
 	if !known && r == nil {
+		rs.mu.Unlock()
 		rs.cfg.Log.Warn("a worker that the configuration does not name asked for jobs; add it as [[worker]]",
 			"worker", worker, "pid", c.Peer.PID)
 		return c.Answer(0, nil)
 	}
 
-	rs.mu.Lock()
-	if r == nil { // nobody but this goroutine adds one
+	if r == nil {
 		r = &runner{conn: c, worker: worker}
 		rs.runners[c] = r
 	}
@@ -97,19 +96,17 @@ func (rs *Runners) Closed(c *link.Conn) {
 	rs.loseHolds(c, "the connection that reserved it was closed")
 	rs.mu.Lock()
 	r := rs.runners[c]
-	delete(rs.runners, c)
-	var a *attempt
-	wasCut := false
-	if r != nil {
-		r.waiting = false
-		if a = r.running; a != nil {
-			wasCut = a.cut.done
-		}
+	if r == nil {
+		rs.mu.Unlock()
+		return
 	}
+	delete(rs.runners, c)
+	r.waiting = false
+	a := r.running
+	wasCut := a != nil && a.cut.done
 	rs.mu.Unlock()
 
 	switch {
-	case r == nil:
 	case a == nil:
 		rs.signal()
 	case wasCut:

@@ -1,6 +1,7 @@
 package workers
 
 import (
+	"container/list"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -50,8 +51,8 @@ const resultHeader = 28
 // and their results back. All of it is in memory, and a task ends with its caller's
 // connection: nothing here outlives a process.
 //
-// Each event is handled on the goroutine of its connection. Answers are gathered under the lock and
-// written after it.
+// Each event is handled on the goroutine of its connection. Answers and interrupts are gathered under
+// the lock, and unlock sends them.
 type Dispatch struct {
 	cfg     DispatchConfig
 	maxKept int          // maxKeptSize, but for tests
@@ -69,6 +70,8 @@ type Dispatch struct {
 	leaving bool             // only tasks that run may still dispatch
 	closed  bool             // no task starts
 	idle    chan struct{}    // non-nil while somebody waits until no task is queued or runs
+	replies []reply          // for unlock to write
+	stops   []*task          // for unlock to interrupt
 
 	wg sync.WaitGroup // writes of large answers
 }
@@ -76,14 +79,16 @@ type Dispatch struct {
 // taskPool is a pool and its figures.
 type taskPool struct {
 	TaskPool
-	head, tail *task // the queue, the oldest at the head: it is the first to wait too long
-	length     int
-	size       int           // bytes of the messages in the queue
-	free       []*taskRunner // those that wait; the last that came has the warmest caches and is taken first
-	timer      clock.Timer   // looks at the head; nil before the first task that waited
-	armed      bool
-	figures    taskFigures
+	queue   list.List     // of *task, the oldest first: it is the first to wait too long
+	size    int           // bytes of the messages in the queue
+	free    []*taskRunner // those that wait; the last that came has the warmest caches and is taken first
+	timer   clock.Timer   // looks at the head; nil before the first task that waited
+	armed   bool
+	figures taskFigures
 }
+
+// oldest returns the task that has waited longest. One must wait.
+func (p *taskPool) oldest() *task { return p.queue.Front().Value.(*task) }
 
 // taskRunner is one connection that has called NextTask.
 type taskRunner struct {
@@ -108,19 +113,18 @@ type taskCaller struct {
 
 // task is one dispatched call.
 type task struct {
-	handle     int64
-	number     uint64
-	caller     *taskCaller
-	pool       *taskPool
-	body       []byte // of NextTask's answer
-	at, began  time.Time
-	runner     *taskRunner // that runs it
-	prev, next *task       // in the pool's queue
-	queued     bool
-	cut        string       // why nobody waits for its result any more; "" while somebody does
-	delivered  bool         // its caller has the result
-	outcome    link.Outcome // NoOutcome until it has ended
-	result     []byte
+	handle    int64
+	number    uint64
+	caller    *taskCaller
+	pool      *taskPool
+	body      []byte // of NextTask's answer
+	at, began time.Time
+	runner    *taskRunner   // that runs it
+	queued    *list.Element // its place in the pool's queue; nil: it has none
+	cut       string        // why nobody waits for its result any more; "" while somebody does
+	delivered bool          // its caller has the result
+	outcome   link.Outcome  // NoOutcome until it has ended
+	result    []byte
 }
 
 // reply is an answer that is to be written.
@@ -155,13 +159,14 @@ func (d *Dispatch) Sizes() []link.PoolSize {
 // Dispatch takes a task. If it is refused, Await says why.
 func (d *Dispatch) Dispatch(c *link.Conn, handle int64, pool string, message []byte) error {
 	d.mu.Lock()
+	defer d.unlock()
+
 	caller := d.callers[c]
 	if caller == nil {
 		caller = &taskCaller{conn: c, tasks: map[int64]*task{}}
 		d.callers[c] = caller
 	}
 	if caller.tasks[handle] != nil {
-		d.mu.Unlock()
 		return fmt.Errorf("%w: handle %d is in use", link.ErrFrame, handle)
 	}
 
@@ -170,26 +175,21 @@ func (d *Dispatch) Dispatch(c *link.Conn, handle int64, pool string, message []b
 	caller.tasks[handle] = t
 	if why := d.refusalLocked(c, p, pool, len(message)); why != "" {
 		if p != nil {
-			p.figures.failed++
+			p.figures.Failed++
 		}
 		d.concludeLocked(t, link.Broke, []byte(why))
-		d.mu.Unlock()
 		return nil
 	}
 
 	d.number++
 	t.number = d.number | link.TaskBit
 	t.body = link.AppendDelivery(make([]byte, 0, 8+len(message)), t.number, message)
-	var r reply
 	if n := len(p.free); n > 0 {
-		r = d.beginLocked(t, p.free[n-1])
+		d.beginLocked(t, p.free[n-1])
 		p.free = p.free[:n-1]
 	} else {
 		d.enqueueLocked(t)
 	}
-	d.mu.Unlock()
-
-	d.post(r)
 	return nil
 }
 
@@ -202,8 +202,8 @@ func (d *Dispatch) refusalLocked(c *link.Conn, p *taskPool, name string, size in
 		return "the node is shutting down"
 	case len(p.free) > 0:
 		return ""
-	case p.length >= maxQueued:
-		return fmt.Sprintf("pool %q is full: %d jobs wait for a runner", name, p.length)
+	case p.queue.Len() >= maxQueued:
+		return fmt.Sprintf("pool %q is full: %d jobs wait for a runner", name, p.queue.Len())
 	case p.size+size > maxQueuedSize:
 		return fmt.Sprintf("pool %q is full: the jobs that wait for a runner have %d MiB", name, p.size>>20)
 	}
@@ -213,14 +213,7 @@ func (d *Dispatch) refusalLocked(c *link.Conn, p *taskPool, name string, size in
 // enqueueLocked puts a task behind those that wait. mu is held.
 func (d *Dispatch) enqueueLocked(t *task) {
 	p := t.pool
-	t.queued, t.prev = true, p.tail
-	if p.tail != nil {
-		p.tail.next = t
-	} else {
-		p.head = t
-	}
-	p.tail = t
-	p.length++
+	t.queued = p.queue.PushBack(t)
 	p.size += len(t.body)
 	d.queued++
 
@@ -238,32 +231,21 @@ func (d *Dispatch) enqueueLocked(t *task) {
 // unqueueLocked takes a task out of its pool's queue. mu is held.
 func (d *Dispatch) unqueueLocked(t *task) {
 	p := t.pool
-	if t.prev != nil {
-		t.prev.next = t.next
-	} else {
-		p.head = t.next
-	}
-	if t.next != nil {
-		t.next.prev = t.prev
-	} else {
-		p.tail = t.prev
-	}
-	t.queued, t.prev, t.next = false, nil, nil
-	p.length--
+	p.queue.Remove(t.queued)
+	t.queued = nil
 	p.size -= len(t.body)
 	d.queued--
 }
 
 // beginLocked makes a runner run a task. mu is held.
-func (d *Dispatch) beginLocked(t *task, runner *taskRunner) reply {
+func (d *Dispatch) beginLocked(t *task, runner *taskRunner) {
 	t.began, t.runner = d.cfg.Clock.Now(), runner
 	runner.running = t
 	d.running[t.number] = t
 	t.pool.figures.begun++
 	t.pool.figures.waited += t.began.Sub(t.at)
-	r := reply{conn: runner.conn, code: 1, body: t.body}
+	d.replies = append(d.replies, reply{conn: runner.conn, code: 1, body: t.body})
 	t.body = nil
-	return r
 }
 
 // freeLocked notes that a task runs no more. mu is held.
@@ -276,17 +258,9 @@ func (d *Dispatch) freeLocked(t *task) {
 	t.pool.figures.ran += d.cfg.Clock.Now().Sub(t.began)
 }
 
-// idleLocked wakes Drain when all tasks have ended. mu is held.
-func (d *Dispatch) idleLocked() {
-	if d.idle != nil && d.queued == 0 && len(d.running) == 0 {
-		close(d.idle)
-		d.idle = nil
-	}
-}
-
-// concludeLocked keeps a task's result for its caller, and returns the answer if the caller waits for it
-// now. mu is held.
-func (d *Dispatch) concludeLocked(t *task, outcome link.Outcome, result []byte) reply {
+// concludeLocked keeps a task's result for its caller, and answers if the caller waits for it now.
+// mu is held.
+func (d *Dispatch) concludeLocked(t *task, outcome link.Outcome, result []byte) {
 	caller := t.caller
 	if caller.kept+len(result) > d.maxKept && caller.awaited != t {
 		const why = "the results that this script has not awaited have over %d MiB: await them sooner"
@@ -295,16 +269,15 @@ func (d *Dispatch) concludeLocked(t *task, outcome link.Outcome, result []byte) 
 	t.outcome, t.result = outcome, slices.Clone(result) // it lies in a buffer that is used again
 	caller.kept += len(t.result)
 	caller.done = append(caller.done, t)
-	if caller.awaited != t {
-		return reply{}
+	if caller.awaited == t {
+		caller.awaited = nil
+		d.resultsLocked(caller, t)
 	}
-	caller.awaited = nil
-	return d.resultsLocked(caller, t)
 }
 
 // resultsLocked gathers the answer of Await: the result that it is about, and others that
 // are done, as far as they fit. mu is held.
-func (d *Dispatch) resultsLocked(caller *taskCaller, t *task) reply {
+func (d *Dispatch) resultsLocked(caller *taskCaller, t *task) {
 	r := reply{conn: caller.conn, code: 1}
 	size := 0
 	take := func(t *task) {
@@ -331,7 +304,7 @@ func (d *Dispatch) resultsLocked(caller *taskCaller, t *task) reply {
 	if caller.done = caller.done[n:]; len(caller.done) == 0 {
 		caller.done = nil
 	}
-	return r
+	d.replies = append(d.replies, r)
 }
 
 // NextTask is a runner's call for its next task: its last one has ended, with that
@@ -349,6 +322,7 @@ func (d *Dispatch) NextTask(c *link.Conn, pool string, number uint64, outcome li
 			"pool", pool, "pid", c.Peer.PID)
 		return c.Answer(0, nil)
 	}
+	defer d.unlock()
 
 	if runner == nil {
 		_, retired := d.retired[c.Peer.PID]
@@ -356,44 +330,50 @@ func (d *Dispatch) NextTask(c *link.Conn, pool string, number uint64, outcome li
 		d.runners[c] = runner
 	}
 	if runner.pool != p || slices.Contains(p.free, runner) {
-		d.mu.Unlock()
 		return fmt.Errorf("%w: a runner of pool %q that waits, or is another's, asked for a task", link.ErrFrame, pool)
 	}
 
 	if last := runner.running; last != nil && last.number != number {
 		number, outcome, result = last.number, link.Broke, []byte("the worker went on without its result")
 	}
-	concluded := d.endLocked(number, outcome, result)
+	d.endLocked(number, outcome, result)
 
-	var next reply
-	switch t := p.head; {
+	switch {
 	case runner.leaving || d.closed:
-		next = reply{conn: c}
-	case t != nil:
+		d.replies = append(d.replies, reply{conn: c})
+	case p.queue.Len() > 0:
+		t := p.oldest()
 		d.unqueueLocked(t)
-		next = d.beginLocked(t, runner)
+		d.beginLocked(t, runner)
 	default:
 		p.free = append(p.free, runner)
 	}
-	d.idleLocked()
-	d.mu.Unlock()
-
-	d.post(next)
-	d.post(concluded)
 	return nil
 }
 
-func (d *Dispatch) postAll(replies []reply) {
-	for _, r := range replies {
+// unlock ends an event. It wakes Drain if all tasks have ended, releases mu, and sends what was gathered.
+func (d *Dispatch) unlock() {
+	if d.idle != nil && d.queued == 0 && len(d.running) == 0 {
+		close(d.idle)
+		d.idle = nil
+	}
+
+	replies := append(make([]reply, 0, 2), d.replies...) // most events have no more, and allocate nothing
+	stops := d.stops
+	clear(d.replies)
+	d.replies, d.stops = d.replies[:0], nil
+	d.mu.Unlock()
+
+	for _, t := range stops {
+		d.interrupt(t)
+	}
+	for _, r := range slices.Backward(replies) { // a runner gets its next task before its last result is passed on
 		d.post(r)
 	}
 }
 
 // post writes an answer. A peer that is gone needs none: Closed cleans up after it.
 func (d *Dispatch) post(r reply) {
-	if r.conn == nil {
-		return
-	}
 	size := len(r.body)
 	for _, t := range r.of {
 		size += resultHeader + len(t.result)

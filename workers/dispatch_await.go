@@ -15,49 +15,40 @@ const maxAwait = 365 * 24 * time.Hour
 func (d *Dispatch) Await(c *link.Conn, handle int64, timeout time.Duration) error {
 	timeout = min(max(timeout, 0), maxAwait)
 	d.mu.Lock()
+	defer d.unlock()
+
 	caller := d.callers[c]
 	var t *task
 	if caller != nil {
 		t = caller.tasks[handle]
 	}
-	if t == nil {
-		d.mu.Unlock()
-		return c.Answer(5, fmt.Appendf(nil, "the node knows no handle %d of this connection", handle))
-	}
 
-	if caller.awaited != nil {
-		d.mu.Unlock()
+	switch {
+	case t == nil:
+		why := fmt.Appendf(nil, "the node knows no handle %d of this connection", handle)
+		d.replies = append(d.replies, reply{conn: c, code: 5, body: why})
+	case caller.awaited != nil:
 		return fmt.Errorf("%w: a connection awaits one handle at a time", link.ErrFrame)
+	case t.outcome != link.NoOutcome:
+		d.resultsLocked(caller, t)
+	default:
+		caller.awaited, caller.timeout, caller.deadline = t, timeout, d.cfg.Clock.Now().Add(timeout)
+		d.armLocked(caller, timeout)
 	}
-
-	if t.outcome != link.NoOutcome {
-		r := d.resultsLocked(caller, t)
-		d.mu.Unlock()
-		d.post(r)
-		return nil
-	}
-
-	caller.awaited, caller.timeout = t, timeout
-	if timeout == 0 {
-		r, stops := d.timeOutLocked(caller)
-		d.mu.Unlock()
-		d.post(r)
-		d.interrupt(stops)
-		return nil
-	}
-
-	caller.deadline = d.cfg.Clock.Now().Add(timeout)
-	d.armLocked(caller, timeout)
-	d.mu.Unlock()
 	return nil
 }
 
 // armLocked makes the caller's timer fire at the deadline or before. One that fires early is set again,
-// so most calls leave the timer alone. mu is held.
+// so most calls leave the timer alone. With no time left, the call times out now. mu is held.
 func (d *Dispatch) armLocked(caller *taskCaller, left time.Duration) {
+	if left <= 0 {
+		d.timeOutLocked(caller)
+		return
+	}
 	if !caller.fires.IsZero() && !caller.fires.After(caller.deadline) {
 		return
 	}
+
 	caller.fires = caller.deadline
 	if caller.timer == nil {
 		caller.timer = d.cfg.Clock.AfterFunc(left, func() { d.awaitedTooLong(caller) })
@@ -69,107 +60,89 @@ func (d *Dispatch) armLocked(caller *taskCaller, left time.Duration) {
 // awaitedTooLong is a caller's timer.
 func (d *Dispatch) awaitedTooLong(caller *taskCaller) {
 	d.mu.Lock()
+	defer d.unlock()
+
 	now := d.cfg.Clock.Now()
 	if caller.fires.After(now) || d.callers[caller.conn] != caller { // it was set anew meanwhile, or the caller is gone
-		d.mu.Unlock()
 		return
 	}
 
 	caller.fires = time.Time{}
-	if caller.awaited == nil {
-		d.mu.Unlock()
-		return
+	if caller.awaited != nil {
+		d.armLocked(caller, caller.deadline.Sub(now))
 	}
-	if left := caller.deadline.Sub(now); left > 0 {
-		d.armLocked(caller, left)
-		d.mu.Unlock()
-		return
-	}
-
-	r, stops := d.timeOutLocked(caller)
-	d.mu.Unlock()
-	d.post(r)
-	d.interrupt(stops)
 }
 
 // timeOutLocked cancels what the caller waits for and tells it so. mu is held.
-func (d *Dispatch) timeOutLocked(caller *taskCaller) (reply, []taskInterrupt) {
+func (d *Dispatch) timeOutLocked(caller *taskCaller) {
 	t := caller.awaited
 	where := "its job runs"
-	if t.queued {
+	if t.queued != nil {
 		where = fmt.Sprintf("its job waits for a process of pool %q", t.pool.Name)
 	}
-	t.pool.figures.timedOut++
-	stops := d.cutLocked(t, "its caller's time-out was over")
+	t.pool.figures.TimedOut++
+	d.cutLocked(t, "its caller's time-out was over")
 	why := fmt.Appendf(nil, "no result within the time-out of %s: %s, and is cancelled", caller.timeout, where)
-	r := d.concludeLocked(t, link.Broke, why)
-	d.idleLocked()
-	return r, stops
+	d.concludeLocked(t, link.Broke, why)
 }
 
-// cutLocked takes a task from its queue, or returns the interrupt for one that runs. It leaves the
-// caller alone. mu is held.
-func (d *Dispatch) cutLocked(t *task, why string) []taskInterrupt {
+// cutLocked takes a task from its queue, or interrupts one that runs. It leaves the caller alone.
+// mu is held.
+func (d *Dispatch) cutLocked(t *task, why string) {
 	switch {
-	case t.queued:
+	case t.queued != nil:
 		d.unqueueLocked(t)
 	case t.runner != nil && d.running[t.number] == t:
 		t.cut = why
-		return []taskInterrupt{{t.runner.conn.Peer.PID, t.number}}
+		d.stops = append(d.stops, t)
 	}
-	return nil
 }
 
 // Abandon gives up all handles of a connection.
 func (d *Dispatch) Abandon(c *link.Conn) {
 	d.mu.Lock()
-	var stops []taskInterrupt
+	defer d.unlock()
+
 	if caller := d.callers[c]; caller != nil {
-		stops = d.abandonLocked(caller, "the script that dispatched it has ended")
-		d.idleLocked()
+		d.abandonLocked(caller, "the script that dispatched it has ended")
 	}
-	d.mu.Unlock()
-	d.interrupt(stops)
 }
 
 // abandonLocked cancels what a caller has not awaited. mu is held.
-func (d *Dispatch) abandonLocked(caller *taskCaller, why string) (stops []taskInterrupt) {
+func (d *Dispatch) abandonLocked(caller *taskCaller, why string) {
 	for _, t := range caller.tasks {
 		if t.outcome == link.NoOutcome {
-			t.pool.figures.cancelled++
-			stops = append(stops, d.cutLocked(t, why)...)
+			t.pool.figures.Cancelled++
+			d.cutLocked(t, why)
 		}
 	}
 	clear(caller.tasks)
 	caller.done, caller.kept, caller.awaited = nil, 0, nil
-	return stops
 }
 
 // waitedTooLong is a pool's timer: it breaks the tasks that found no runner in time.
 func (d *Dispatch) waitedTooLong(p *taskPool) {
 	d.mu.Lock()
+	defer d.unlock()
+
 	now := d.cfg.Clock.Now()
-	var replies []reply
 	p.armed = false
 
-	for t := p.head; t != nil; t = p.head {
+	for p.queue.Len() > 0 {
+		t := p.oldest()
 		if left := p.MaxWait - now.Sub(t.at); left > 0 {
 			p.armed = true
 			p.timer.Reset(left)
 			break
 		}
 		d.unqueueLocked(t)
-		p.figures.timedOut++
+		p.figures.TimedOut++
 		why := fmt.Sprintf("no process of pool %q was free within %s (its max_wait)", p.Name, p.MaxWait)
-		if p.figures.lastError != "" && d.runnersLocked(p) == 0 {
-			why += "; its script last failed with: " + p.figures.lastError
+		if p.figures.LastError != "" && d.runnersLocked(p) == 0 {
+			why += "; its script last failed with: " + p.figures.LastError
 		}
-		replies = append(replies, d.concludeLocked(t, link.Broke, []byte(why)))
+		d.concludeLocked(t, link.Broke, []byte(why))
 	}
-
-	d.idleLocked()
-	d.mu.Unlock()
-	d.postAll(replies)
 }
 
 // runnersLocked counts the runners of a pool that are connected. mu is held.

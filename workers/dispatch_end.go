@@ -8,35 +8,29 @@ import (
 	"pogod/internal/link"
 )
 
-// taskInterrupt is an interrupt that is to be sent.
-type taskInterrupt struct {
-	pid    int
-	number uint64
-}
-
 // endLocked ends a task, if it runs. mu is held.
-func (d *Dispatch) endLocked(number uint64, outcome link.Outcome, result []byte) reply {
+func (d *Dispatch) endLocked(number uint64, outcome link.Outcome, result []byte) {
 	t := d.running[number]
 	if t == nil {
-		return reply{}
+		return
 	}
 	d.freeLocked(t)
 	if t.cut != "" {
-		return reply{}
+		return
 	}
 
 	switch outcome {
 	case link.Returned:
-		t.pool.figures.done++
+		t.pool.figures.Done++
 	case link.Refused:
-		t.pool.figures.failed++
+		t.pool.figures.Failed++
 	default:
-		t.pool.figures.failed++
+		t.pool.figures.Failed++
 		if outcome = link.Broke; len(result) == 0 {
 			result = []byte("the script ended before the job returned")
 		}
 	}
-	return d.concludeLocked(t, outcome, result)
+	d.concludeLocked(t, outcome, result)
 }
 
 // TaskEnded is called when a runner's script has ended, within the task with that
@@ -56,9 +50,9 @@ func (d *Dispatch) TaskEnded(
 	}
 	p := d.pools[pool]
 	if p != nil {
-		p.figures.restarts++
+		p.figures.Restarts++
 		if text != "" {
-			p.figures.lastError, p.figures.lastErrorAt = text, d.cfg.Clock.Now()
+			p.figures.LastError, p.figures.LastErrorAt = text, d.cfg.Clock.Now()
 		}
 	}
 
@@ -68,14 +62,12 @@ func (d *Dispatch) TaskEnded(
 	if text != "" && t != nil {
 		result = fmt.Appendf(nil, "the worker of pool %q failed: %s", pool, text)
 	}
-	concluded := d.endLocked(number, outcome, result)
-	d.idleLocked()
-	d.mu.Unlock()
+	d.endLocked(number, outcome, result)
+	d.unlock()
 
 	if text != "" {
 		d.cfg.Log.Warn("the script of a pool ended", "pool", pool, "status", status, "error", text)
 	}
-	d.post(concluded)
 	return c.Answer(1, nil)
 }
 
@@ -83,9 +75,8 @@ func (d *Dispatch) TaskEnded(
 // its runner ran is broken.
 func (d *Dispatch) Closed(c *link.Conn) {
 	d.mu.Lock()
-	var stops []taskInterrupt
 	if caller := d.callers[c]; caller != nil {
-		stops = d.abandonLocked(caller, "the connection that dispatched it was lost")
+		d.abandonLocked(caller, "the connection that dispatched it was lost")
 		delete(d.callers, c)
 		if caller.timer != nil {
 			caller.timer.Stop()
@@ -102,10 +93,8 @@ func (d *Dispatch) Closed(c *link.Conn) {
 			t = nil
 		}
 	}
-	d.idleLocked()
-	d.mu.Unlock()
+	d.unlock()
 
-	d.interrupt(stops)
 	if t == nil {
 		return
 	}
@@ -114,33 +103,28 @@ func (d *Dispatch) Closed(c *link.Conn) {
 	if e, ok := d.cfg.Processes.Ended(c.Peer.PID); ok {
 		why = "PHP ended by " + e.How
 	} else {
-		d.interrupt([]taskInterrupt{{c.Peer.PID, t.number}}) // it lives on, for nobody
+		d.interrupt(t) // it lives on, for nobody
 	}
 
 	d.mu.Lock()
 	result := fmt.Appendf(nil, "the worker of pool %q failed: %s", runner.pool.Name, why)
-	concluded := d.endLocked(t.number, link.Broke, result)
-	d.idleLocked()
-	d.mu.Unlock()
-	d.post(concluded)
+	d.endLocked(t.number, link.Broke, result)
+	d.unlock()
 }
 
-// interrupt stops tasks that nobody waits for any more, and kills the processes of those that
-// are stuck.
-func (d *Dispatch) interrupt(stops []taskInterrupt) {
-	for _, h := range stops {
-		d.cfg.Processes.Interrupt(h.pid, h.number)
-		d.cfg.Clock.AfterFunc(max(time.Duration(d.grace.Load()), minGrace), func() { d.kill(h) }) // it runs once
-	}
+// interrupt stops a task that nobody waits for any more, and kills its process if it is stuck.
+func (d *Dispatch) interrupt(t *task) {
+	d.cfg.Processes.Interrupt(t.runner.conn.Peer.PID, t.number)
+	d.cfg.Clock.AfterFunc(max(time.Duration(d.grace.Load()), minGrace), func() { d.kill(t) }) // it runs once
 }
 
 // kill ends the process of a task that was interrupted and has not come back.
-func (d *Dispatch) kill(h taskInterrupt) {
+func (d *Dispatch) kill(t *task) {
 	d.mu.Lock()
-	t := d.running[h.number]
+	runs := d.running[t.number] == t
 	d.mu.Unlock()
-	if t != nil && d.cfg.Processes.Kill(h.pid, "a job of a pool was stuck") {
+	if pid := t.runner.conn.Peer.PID; runs && d.cfg.Processes.Kill(pid, "a job of a pool was stuck") {
 		d.cfg.Log.Error("a job of a pool was stuck in an operation that PHP cannot interrupt: its process was killed",
-			"pool", t.pool.Name, "pid", h.pid)
+			"pool", t.pool.Name, "pid", pid)
 	}
 }

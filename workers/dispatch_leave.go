@@ -14,6 +14,8 @@ func (d *Dispatch) Configure(pools []TaskPool, killGrace time.Duration) {
 	d.grace.Store(int64(killGrace))
 
 	d.mu.Lock()
+	defer d.unlock()
+
 	before := d.pools
 	d.pools, d.order = make(map[string]*taskPool, len(pools)), make([]*taskPool, 0, len(pools))
 	for _, c := range pools {
@@ -29,19 +31,15 @@ func (d *Dispatch) Configure(pools []TaskPool, killGrace time.Duration) {
 		}
 	}
 
-	var replies []reply
 	for name, p := range before {
 		if d.pools[name] == nil {
-			replies = append(replies, d.removeLocked(p)...)
+			d.removeLocked(p)
 		}
 	}
-	d.idleLocked()
-	d.mu.Unlock()
-	d.postAll(replies)
 }
 
 // removeLocked ends a pool that is no longer configured. mu is held.
-func (d *Dispatch) removeLocked(p *taskPool) []reply {
+func (d *Dispatch) removeLocked(p *taskPool) {
 	if p.timer != nil {
 		p.timer.Stop()
 	}
@@ -49,21 +47,20 @@ func (d *Dispatch) removeLocked(p *taskPool) []reply {
 		runner.leaving = runner.leaving || runner.pool == p
 	}
 
-	replies := d.failQueuedLocked(p, `pool "`+p.Name+`" is no longer in the configuration`)
-	return append(replies, d.dismissFreeLocked(p)...)
+	d.failQueuedLocked(p, `pool "`+p.Name+`" is no longer in the configuration`)
+	d.dismissFreeLocked(p)
 }
 
 // Retire lets the runners of a process go: those that wait now, the others after their
 // task, and those that have not come yet when they do.
 func (d *Dispatch) Retire(pid int) {
 	d.mu.Lock()
+	defer d.unlock()
 	d.retired[pid] = struct{}{}
 	for _, runner := range d.runners {
 		runner.leaving = runner.leaving || runner.conn.Peer.PID == pid
 	}
-	replies := d.dismissFreeLocked(d.order...)
-	d.mu.Unlock()
-	d.postAll(replies)
+	d.dismissFreeLocked(d.order...)
 }
 
 // Left is called when a process has ended: its id may come again.
@@ -81,8 +78,7 @@ func (d *Dispatch) Drain(ctx context.Context) (idle bool) {
 	d.leaving = true
 	ended := make(chan struct{})
 	d.idle = ended
-	d.idleLocked()
-	d.mu.Unlock()
+	d.unlock()
 
 	select {
 	case <-ended:
@@ -96,34 +92,32 @@ func (d *Dispatch) Drain(ctx context.Context) (idle bool) {
 // dismiss starts no task any more and lets the runners that wait go.
 func (d *Dispatch) dismiss() {
 	d.mu.Lock()
+	defer d.unlock()
 	d.leaving, d.closed = true, true
-	replies := d.dismissFreeLocked(d.order...)
-	d.mu.Unlock()
-	d.postAll(replies)
+	d.dismissFreeLocked(d.order...)
 }
 
-// dismissFreeLocked returns the answers to the waiting runners that must leave. mu is held.
-func (d *Dispatch) dismissFreeLocked(pools ...*taskPool) (replies []reply) {
+// dismissFreeLocked answers the waiting runners that must leave. mu is held.
+func (d *Dispatch) dismissFreeLocked(pools ...*taskPool) {
 	for _, p := range pools {
 		p.free = slices.DeleteFunc(p.free, func(runner *taskRunner) bool {
 			leaves := runner.leaving || d.closed
 			if leaves {
-				replies = append(replies, reply{conn: runner.conn})
+				d.replies = append(d.replies, reply{conn: runner.conn})
 			}
 			return leaves
 		})
 	}
-	return replies
 }
 
 // failQueuedLocked fails all tasks that wait in a pool. mu is held.
-func (d *Dispatch) failQueuedLocked(p *taskPool, why string) (replies []reply) {
-	for t := p.head; t != nil; t = p.head {
+func (d *Dispatch) failQueuedLocked(p *taskPool, why string) {
+	for p.queue.Len() > 0 {
+		t := p.oldest()
 		d.unqueueLocked(t)
-		p.figures.failed++
-		replies = append(replies, d.concludeLocked(t, link.Broke, []byte(why)))
+		p.figures.Failed++
+		d.concludeLocked(t, link.Broke, []byte(why))
 	}
-	return replies
 }
 
 // Cut breaks what is queued or runs, and lets all runners go.
@@ -132,22 +126,18 @@ func (d *Dispatch) Cut() {
 	d.dismiss()
 
 	d.mu.Lock()
-	var replies []reply
-	var stops []taskInterrupt
+	defer d.unlock()
+
 	for _, p := range d.order {
-		replies = append(replies, d.failQueuedLocked(p, why+" before a process was free")...)
+		d.failQueuedLocked(p, why+" before a process was free")
 	}
 	for _, t := range d.running {
 		if t.cut == "" {
-			stops = append(stops, d.cutLocked(t, why)...)
-			t.pool.figures.failed++
-			replies = append(replies, d.concludeLocked(t, link.Broke, []byte(why+" while the job ran")))
+			d.cutLocked(t, why)
+			t.pool.figures.Failed++
+			d.concludeLocked(t, link.Broke, []byte(why+" while the job ran"))
 		}
 	}
-	d.mu.Unlock()
-
-	d.interrupt(stops)
-	d.postAll(replies)
 }
 
 // Close stops the timers and waits for answers that are being written. The link is to be

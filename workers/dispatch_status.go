@@ -6,12 +6,9 @@ import (
 
 // taskFigures count what became of a pool's tasks since the node started.
 type taskFigures struct {
-	done, failed, timedOut, cancelled uint64
-	begun, ended                      uint64 // given to runners; of these, no longer with one
-	waited, ran                       time.Duration
-	restarts                          uint64
-	lastError                         string
-	lastErrorAt                       time.Time
+	TaskPoolStatus        // its counters, and the last error; Status adds the rest
+	begun, ended   uint64 // given to runners; of these, no longer with one
+	waited, ran    time.Duration
 }
 
 // TaskPoolStatus is the status of a pool.
@@ -40,11 +37,9 @@ func (d *Dispatch) Status() []TaskPoolStatus {
 	all := make([]TaskPoolStatus, 0, len(d.order))
 	for _, p := range d.order {
 		f := &p.figures
-		s := TaskPoolStatus{
-			Name: p.Name, Script: p.Script, Size: p.Size, Waiting: len(p.free), Queued: p.length,
-			Done: f.done, Failed: f.failed, TimedOut: f.timedOut, Cancelled: f.cancelled,
-			Restarts: f.restarts, LastError: f.lastError, LastErrorAt: f.lastErrorAt,
-		}
+		s := f.TaskPoolStatus
+		s.Name, s.Script, s.Size = p.Name, p.Script, p.Size
+		s.Waiting, s.Queued = len(p.free), p.queue.Len()
 
 		if f.begun > 0 {
 			s.Wait = f.waited / time.Duration(f.begun)

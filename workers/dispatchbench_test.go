@@ -210,3 +210,9 @@ func (b *dispatchBench) result(c <-chan taskReply, want ...taskResult) {
 		b.t.Errorf("got  %+v\nwant %+v", r, want)
 	}
 }
+
+// taskInterrupt is a call of Interrupt that the bench has seen.
+type taskInterrupt struct {
+	pid    int
+	number uint64
+}

@@ -13,7 +13,7 @@ import (
 func (rs *Runners) Drain(ctx context.Context) (idle bool) {
 	rs.mu.Lock()
 	rs.draining = true
-	answer := rs.drainReservers()
+	calls := rs.drainReservers()
 	ended := make(chan struct{})
 	if len(rs.attempts) == 0 {
 		close(ended)
@@ -23,7 +23,9 @@ func (rs *Runners) Drain(ctx context.Context) (idle bool) {
 	rs.mu.Unlock()
 
 	rs.dismissWaiting()
-	answer()
+	for _, r := range calls {
+		_ = r.conn.Answer(0, nothing) // a connection that is gone needs no answer
+	}
 
 	select {
 	case <-ended:

@@ -1,6 +1,7 @@
 package workers
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -195,17 +196,10 @@ func exitReason(st *os.ProcessState, banner string) string {
 	}
 	ws, ok := st.Sys().(syscall.WaitStatus)
 	if ok && ws.Signaled() {
-		return signalName(ws.Signal())
+		return cmp.Or(unix.SignalName(ws.Signal()), fmt.Sprintf("signal %d", ws.Signal()))
 	}
 	if st.ExitCode() == 2 && banner != "" {
 		return banner
 	}
 	return fmt.Sprintf("exit code %d", st.ExitCode())
-}
-
-func signalName(s syscall.Signal) string {
-	if name := unix.SignalName(s); name != "" {
-		return name
-	}
-	return fmt.Sprintf("signal %d", int(s))
 }

@@ -33,11 +33,9 @@ type HostsConfig struct {
 	// Named tells which job runs, or ran lately, under a lease, for the output that a
 	// host sends.
 	Named func(lease uint64) (Named, bool)
-	// Printed takes what the attempt with a lease printed, to be kept with its job; nil:
-	// nobody does.
+	// Printed takes what the attempt with a lease printed, to be kept with its job.
 	Printed func(lease uint64, text string)
 	// Leave is called with the process id of a host that gets no more work, and Left when it has ended.
-	// Both may be nil.
 	Leave, Left func(pid int)
 	Clock       clock.Clock
 	Log         *slog.Logger
@@ -62,8 +60,9 @@ type Hosts struct {
 	next     *release   // that stands by; nil: none
 	places   []*place   // of all releases, until nothing runs there any more
 	byPID    map[int]*host
-	ended    []*host // the last keptEnded, still in byPID
-	records  map[string]*record
+	ended    []*host           // the last keptEnded, still in byPID
+	records  map[string]record // by the name of the set
+	served   PageStatus        // the counters of all hosts of pages, and their last error
 	stopping bool
 	changed  chan struct{} // closed and made anew when a host's state changes
 
@@ -77,21 +76,13 @@ const keptEnded = 256
 type record struct {
 	restarts uint64 // hosts that ended unexpectedly
 	lastExit string // how the last of them ended
-	pages    PageStatus
 }
 
 // NewHosts returns the hosts, not yet started.
 func NewHosts(cfg HostsConfig) *Hosts {
-	nobody := func(int) {}
-	if cfg.Leave == nil {
-		cfg.Leave = nobody
-	}
-	if cfg.Left == nil {
-		cfg.Left = nobody
-	}
 	return &Hosts{
 		cfg: cfg, wake: make(chan struct{}, 1), over: make(chan struct{}), byPID: map[int]*host{},
-		records: map[string]*record{}, changed: make(chan struct{}), now: &release{},
+		records: map[string]record{}, changed: make(chan struct{}), now: &release{},
 	}
 }
 
@@ -109,12 +100,7 @@ func (h *Hosts) Start() {
 	go h.keep() // ended by Stop
 }
 
-func (h *Hosts) signal() {
-	select {
-	case h.wake <- struct{}{}:
-	default:
-	}
-}
+func (h *Hosts) signal() { notify(h.wake) }
 
 // announceLocked wakes whoever waits for a state. mu is held.
 func (h *Hosts) announceLocked() {
@@ -270,12 +256,8 @@ func (h *Hosts) waitUntil(ctx context.Context, done func() bool) bool {
 func (h *Hosts) replace(retire, begin []*host) {
 	h.dismiss(link.Retire, retire) // first, so that new work goes to the new hosts
 	h.updateWeb()
-	h.begin(begin)
-}
 
-// begin tells hosts that work may come. mu is not held.
-func (h *Hosts) begin(hosts []*host) {
-	for _, x := range hosts {
+	for _, x := range begin {
 		h.cfg.Log.Debug("PHP host is ready", "host", x.place.set.Spec.Name, "pid", x.pid, "php", x.version)
 		_ = x.control.Send(link.Request(nil, link.Begin)) // one that is gone has ended
 	}
@@ -334,7 +316,7 @@ func (h *Hosts) refusalLocked() (why string) {
 			return ""
 		}
 		if p.failed {
-			why = h.recordLocked(p.set.Spec.Name).lastExit
+			why = h.records[p.set.Spec.Name].lastExit
 		}
 	}
 	return why

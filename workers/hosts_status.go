@@ -1,6 +1,7 @@
 package workers
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -49,27 +50,22 @@ func (h *Hosts) Status() []HostStatus {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	all := make([]HostStatus, 0, len(h.now.sets))
-	of := map[string]int{}
-	add := func(name string, size int) int {
-		i, ok := of[name]
-		if !ok {
-			rec := h.recordLocked(name)
-			i = len(all)
-			of[name] = i
-			all = append(all, HostStatus{Name: name, Size: size, Restarts: rec.restarts, LastExit: rec.lastExit})
+	entry := func(name string) *HostStatus {
+		if i := slices.IndexFunc(all, func(s HostStatus) bool { return s.Name == name }); i >= 0 {
+			return &all[i]
 		}
-		return i
+		rec := h.records[name]
+		all = append(all, HostStatus{Name: name, Restarts: rec.restarts, LastExit: rec.lastExit})
+		return &all[len(all)-1]
 	}
 
 	for _, s := range h.now.sets {
-		add(s.Spec.Name, s.Size)
+		entry(s.Spec.Name).Size = s.Size
 	}
 	for _, x := range h.runningLocked() {
-		s := &all[add(x.place.set.Spec.Name, 0)]
+		s := entry(x.place.set.Spec.Name)
 		s.Hosts = append(s.Hosts, HostLife{PID: x.pid, State: x.state()})
-		if x.version != "" {
-			s.Version = x.version
-		}
+		s.Version = cmp.Or(x.version, s.Version)
 		if x.ready && !x.leaving && (s.StartedAt.IsZero() || x.startedAt.Before(s.StartedAt)) {
 			s.StartedAt = x.startedAt
 		}
@@ -107,7 +103,7 @@ func (h *Hosts) notReadyLocked() string {
 			continue
 		}
 		text := fmt.Sprintf("PHP host %s is not ready", set.Spec.Name)
-		if exit := h.recordLocked(set.Spec.Name).lastExit; exit != "" {
+		if exit := h.records[set.Spec.Name].lastExit; exit != "" {
 			text += fmt.Sprintf(" (last exit: %s)", exit)
 		}
 		missing = append(missing, text)

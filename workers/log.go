@@ -20,7 +20,7 @@ import (
 
 // Output logs what a worker printed, with the job that printed it.
 func (h *Hosts) Output(worker string, lease uint64, text string) {
-	if h.cfg.Printed != nil && lease != 0 {
+	if lease != 0 {
 		h.cfg.Printed(lease, text)
 	}
 	attrs := []any{"worker", worker}

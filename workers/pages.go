@@ -35,7 +35,7 @@ func (h *Hosts) pages(c *link.Conn, text []byte) error {
 
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	s, before := &h.recordLocked(x.place.set.Spec.Name).pages, x.pages
+	s, before := &h.served, x.pages
 	s.Requests += f.Requests - before.Requests
 	s.Restarts += f.Restarts - before.Restarts
 	s.Crashes += f.Crashes - before.Crashes
@@ -51,17 +51,8 @@ func (h *Hosts) pages(c *link.Conn, text []byte) error {
 func (h *Hosts) Pages() PageStatus {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	var s PageStatus
-	for _, r := range h.records {
-		s.Requests += r.pages.Requests
-		s.Restarts += r.pages.Restarts
-		s.Crashes += r.pages.Crashes
-		s.Failed += r.pages.Failed
-		if r.pages.LastErrorAt.After(s.LastErrorAt) {
-			s.LastError, s.LastErrorAt = r.pages.LastError, r.pages.LastErrorAt
-		}
-	}
 
+	s := h.served
 	for _, x := range h.runningLocked() {
 		s.Busy += x.pages.Busy
 		s.Waiting += x.pages.Waiting

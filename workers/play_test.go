@@ -187,6 +187,7 @@ func beNode() {
 			Name: "jobs", Socket: filepath.Join(dir, "s"),
 			Job: &link.WorkerSpec{Env: map[string]string{"part": "deaf"}},
 		}, Size: 1}},
+		Leave: func(int) {}, Left: func(int) {},
 		Named: func(uint64) (Named, bool) { return Named{}, false },
 		Clock: clock.System(), Log: slog.New(slog.DiscardHandler),
 	})
@@ -232,6 +233,7 @@ func newHostBench(t *testing.T, part string, change ...func(*HostsConfig)) *host
 	log := slog.New(slog.NewTextHandler(b.log, &slog.HandlerOptions{Level: slog.LevelDebug}))
 	cfg := HostsConfig{
 		Program: os.Args[0], Sets: []Set{{Spec: spec, Size: 1, Parent: "jobs"}}, Clock: b.clock, Log: log,
+		Leave: func(int) {}, Left: func(int) {},
 		Named: func(lease uint64) (Named, bool) {
 			return Named{"q", "1763849472123-57", 2, false}, lease == 58
 		},

@@ -62,7 +62,7 @@ type place struct {
 	failed   bool          // the last host that has ended was not ready
 }
 
-// releaseLocked makes a release of sets whose paths it resolves. The HTTP process keeps its
+// releaseLocked resolves the paths of sets, and makes their places and parents. The HTTP process keeps its
 // place as long as its specification is the same. mu is held.
 func (h *Hosts) releaseLocked(sets []Set) *release {
 	r := &release{parents: map[string]*parent{}}
@@ -76,12 +76,7 @@ func (h *Hosts) releaseLocked(sets []Set) *release {
 		}
 		r.sets = append(r.sets, s)
 	}
-	h.fillLocked(r)
-	return r
-}
 
-// fillLocked makes the places and the parents of a release. mu is held.
-func (h *Hosts) fillLocked(r *release) {
 	for i := range r.sets {
 		s := &r.sets[i]
 		if s.Spec.Web != nil {
@@ -96,6 +91,7 @@ func (h *Hosts) fillLocked(r *release) {
 			r.places = append(r.places, &place{set: s, parent: r.parents[s.Parent], pause: firstPause})
 		}
 	}
+	return r
 }
 
 func (h *Hosts) sameWebLocked(s *Set) *place {
@@ -230,7 +226,7 @@ func (h *Hosts) lostLocked(x *host) {
 	attrs := []any{"host", name, "pid", x.pid, "by", x.exit.How}
 	p.host, p.tried, p.failed = nil, true, !x.ready
 
-	rec := h.recordLocked(name)
+	rec := h.records[name]
 	stuck := x.ready && x.why != "" // also one that has been replaced
 	if !x.exit.Well && (stuck || !x.leaving) {
 		rec.lastExit = x.exit.How
@@ -238,6 +234,7 @@ func (h *Hosts) lostLocked(x *host) {
 	if !x.exit.Well && !x.leaving {
 		rec.restarts++
 	}
+	h.records[name] = rec
 
 	switch {
 	case p.closed:
@@ -265,15 +262,6 @@ func (h *Hosts) lostLocked(x *host) {
 		h.failLocked(r, fmt.Sprintf("the new PHP host %s ended before it was ready (%s)", name, x.exit.How))
 	}
 	h.announceLocked()
-}
-
-func (h *Hosts) recordLocked(name string) *record {
-	r := h.records[name]
-	if r == nil {
-		r = &record{}
-		h.records[name] = r
-	}
-	return r
 }
 
 // renewPause is how long after the end of a parent another takes its place. It doubles while

@@ -214,18 +214,12 @@ func (rs *Runners) loseHolds(c *link.Conn, reason string) {
 	}
 }
 
-// drainReservers answers the calls that wait. mu is held; the answers are sent by the
-// function that it returns.
-func (rs *Runners) drainReservers() (answer func()) {
-	var calls []*runner
+// drainReservers ends the calls that wait, and returns them to be answered. mu is held.
+func (rs *Runners) drainReservers() (calls []*runner) {
 	for _, res := range rs.reservers {
 		if r := res.waiting; res.leave(r) {
 			calls = append(calls, r)
 		}
 	}
-	return func() {
-		for _, r := range calls {
-			_ = r.conn.Answer(0, nothing) // a connection that is gone needs no answer
-		}
-	}
+	return calls
 }

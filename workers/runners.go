@@ -102,16 +102,16 @@ type Runners struct {
 
 	mu       sync.Mutex // guards what follows; held for map operations, never across a call that waits
 	runners  map[*link.Conn]*runner
-	attempts map[uint64]*attempt // by lease: running
-	started  map[uint64]struct{} // leases that were started or given back, until the state no longer has them
-	pending  map[uint64]pending  // leases that have no runner yet
-	view     view                // when credits were counted last
-	failures map[string]failure  // by worker: the last script that ended badly
-	restarts map[string]uint64   // by worker: scripts that ended
-	programs map[string]int      // by worker: programs that run
-	recent   []endedName         // names of attempts that ended, a ring
-	nextName int                 // where recent is written next
-	leaving  map[int]struct{}    // process ids of hosts that get no new jobs
+	attempts map[uint64]*attempt  // by lease: running
+	started  map[uint64]struct{}  // leases that were started or given back, until the state no longer has them
+	pending  map[uint64]pending   // leases that have no runner yet
+	view     view                 // when credits were counted last
+	failures map[string]failure   // by worker: the last script that ended badly
+	restarts map[string]uint64    // by worker: scripts that ended
+	programs map[string]int       // by worker: programs that run
+	recent   [keptNames]endedName // names of attempts that ended, a ring
+	nextName int                  // where recent is written next
+	leaving  map[int]struct{}     // process ids of hosts that get no new jobs
 	// Connections that have asked for a delivery (reserve.go).
 	reservers map[*link.Conn]*reserver
 	draining  bool
@@ -141,15 +141,37 @@ func NewRunners(cfg Config) *Runners {
 	return rs
 }
 
+// While the configuration changes, old and new hosts both have runners. So the node first configures
+// Runners and Dispatch with the old and the new entries together, then replaces the hosts, and then
+// configures the new entries alone.
+
+// settings of Runners, which change together.
+type settings struct {
+	workers   []Worker
+	killGrace time.Duration
+}
+
+// Configure replaces Config.Workers and KillGrace. Runners of a worker that is gone end their
+// attempts and get no more jobs.
+func (rs *Runners) Configure(workers []Worker, killGrace time.Duration) {
+	rs.set.Store(&settings{workers, killGrace})
+	rs.dismissWaiting()
+}
+
+func (rs *Runners) workers() []Worker { return rs.set.Load().workers }
+
 // Close stops reconciling and waits for what is under way. Drain first.
 func (rs *Runners) Close() {
 	close(rs.quit)
 	rs.wg.Wait()
 }
 
-func (rs *Runners) signal() {
+func (rs *Runners) signal() { notify(rs.wake) }
+
+// notify leaves a signal in a channel that holds one.
+func notify(wake chan<- struct{}) {
 	select {
-	case rs.wake <- struct{}{}:
+	case wake <- struct{}{}:
 	default:
 	}
 }

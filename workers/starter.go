@@ -34,8 +34,7 @@ func newStarter() *starter {
 
 func (s *starter) run() {
 	runtime.LockOSThread()
-	t := time.NewTicker(reapEvery)
-	defer t.Stop()
+	tick := time.Tick(reapEvery)
 	var dead []int
 	for {
 		select {
@@ -44,7 +43,7 @@ func (s *starter) run() {
 				return
 			}
 			order()
-		case <-t.C:
+		case <-tick:
 			dead = reap(dead)
 		}
 	}

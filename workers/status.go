@@ -69,8 +69,8 @@ func (rs *Runners) Named(lease uint64) (n Named, ok bool) {
 		n.Unsettled = a.settled.IsZero() && a.runner.execute == nil
 		return n, true
 	}
-	for _, old := range rs.recent {
-		if old.lease == lease {
+	for _, old := range &rs.recent {
+		if lease != 0 && old.lease == lease { // an empty slot has 0
 			return old.Named, true
 		}
 	}
@@ -83,12 +83,7 @@ func (a *attempt) named() Named {
 
 // remember keeps the name of an attempt that ends. mu is held.
 func (rs *Runners) remember(a *attempt) {
-	old := endedName{a.delivery.Lease, a.named()}
-	if len(rs.recent) < keptNames {
-		rs.recent = append(rs.recent, old)
-		return
-	}
-	rs.recent[rs.nextName] = old
+	rs.recent[rs.nextName] = endedName{a.delivery.Lease, a.named()}
 	rs.nextName = (rs.nextName + 1) % keptNames
 }
 
