@@ -60,7 +60,7 @@ func RunHost(ctx context.Context, spec link.HostSpec, listener net.Listener, log
 	var sending sync.WaitGroup
 	sending.Go(func() { h.out.run(h.gone) }) // ended by its close below, or with the node
 	defer sending.Wait()
-	defer h.out.close()
+	defer close(h.out.closed)
 	defer h.interrupt(0) // waits for one under way: a script may end before its children are killed
 
 	if spec.Job != nil {
@@ -150,28 +150,24 @@ func (h *host) receive(node *link.Client) {
 			return
 		}
 
-		switch op {
-		case link.Begin:
-			if err = f.Done(); err == nil {
-				begin()
-			}
-		case link.Interrupt:
-			lease := f.Int()
-			if err = f.Done(); err == nil {
-				h.interrupt(uint64(lease))
-			}
-		case link.Synced:
-			number := f.Int()
-			if err = f.Done(); err == nil {
-				h.out.synced(number)
-			}
-		case link.Drain, link.Retire, link.Hurry:
-			if err = f.Done(); err == nil {
-				leave()
-			}
+		var number int64
+		if op == link.Interrupt || op == link.Synced {
+			number = f.Int()
+		}
+		switch err = f.Done(); {
+		case err != nil:
+		case op == link.Begin:
+			begin()
+		case op == link.Interrupt:
+			h.interrupt(uint64(number))
+		case op == link.Synced:
+			h.out.synced(number)
+		case op == link.Drain, op == link.Retire, op == link.Hurry:
+			leave()
 		default:
 			err = fmt.Errorf("%w: operation %d to a host", link.ErrFrame, op)
 		}
+
 		if err != nil {
 			h.log.Error("the node's control connection makes no sense: ending", "error", err)
 			return

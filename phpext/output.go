@@ -9,6 +9,7 @@ import (
 	"io"
 	"log/slog"
 	"net/http"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -30,8 +31,7 @@ type sender struct {
 	node    *link.Client
 	log     *slog.Logger
 	frames  chan link.Builder // at most maxFrames; full: the frame is dropped
-	closed  chan struct{}     // closed by close: send what waits, then end
-	once    sync.Once
+	closed  chan struct{}     // closed by RunHost: send what waits, then end
 	dropped atomic.Int64
 
 	mu    sync.Mutex              // guards what follows
@@ -65,18 +65,14 @@ func (s *sender) sync() {
 	number := s.last
 	s.syncs[number] = taken
 	s.mu.Unlock()
+	defer s.synced(number) // forgets it, if no answer has come
 
 	if s.send(link.Request(nil, link.Sync).Int(number)) {
 		select {
 		case <-taken:
-			return
 		case <-time.After(syncWithin):
 		}
 	}
-
-	s.mu.Lock()
-	delete(s.syncs, number)
-	s.mu.Unlock()
 }
 
 func (s *sender) synced(number int64) {
@@ -88,9 +84,7 @@ func (s *sender) synced(number int64) {
 	}
 }
 
-func (s *sender) close() { s.once.Do(func() { close(s.closed) }) }
-
-// run sends until close, and then what still waits, or until gone.
+// run sends until closed, and then what still waits, or until gone.
 func (s *sender) run(gone <-chan struct{}) {
 	write := func(f link.Builder) {
 		if err := s.node.Send(f); err != nil {
@@ -188,11 +182,9 @@ func (o *output) flush() {
 		o.timer = nil
 	}
 
-	for b := o.buf; len(b) > 0; {
-		n := min(len(b), maxFrame)
+	for part := range slices.Chunk(o.buf, maxFrame) {
 		o.sent = true
-		o.send(link.Request(nil, link.Output).String(o.worker).Int(int64(o.lease)).Bytes(b[:n]))
-		b = b[n:]
+		o.send(link.Request(nil, link.Output).String(o.worker).Int(int64(o.lease)).Bytes(part))
 	}
 
 	o.buf = o.buf[:0]

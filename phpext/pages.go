@@ -54,12 +54,14 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 
 	h.gate.Open() // a worker of pages asks FrankenPHP for work, not the node
 	var options []frankenphp.Option
+	var changed, failed <-chan struct{} // in classic mode nothing ever comes
 	if spec.Worker != "" {
 		p.worker = newWebWorker(spec.Worker)
 		if err := p.worker.exists(); err != nil {
 			return err
 		}
-		options = p.worker.options(h.spec.App, h.log)
+		options = p.worker.options(h.spec.App)
+		changed, failed = p.worker.changed, p.worker.down
 	}
 	if err := startPHP(h.log, options...); err != nil {
 		if p.worker != nil && p.worker.hasFailed() {
@@ -81,15 +83,11 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 		}, h.leave)
 	}()
 
-	var failed <-chan struct{} // nil: nothing ever comes
-	if p.worker != nil {
-		failed = p.worker.down
-	}
 	for {
 		select {
 		case err := <-served:
 			return err
-		case <-p.changed():
+		case <-changed:
 			h.out.send(p.worker.figures())
 		case <-failed: // another process is started, after a pause if need be
 			h.out.send(p.worker.figures())
@@ -100,14 +98,6 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 			return ctx.Err()
 		}
 	}
-}
-
-// changed gets a signal when the figures of the worker have changed; in classic mode never.
-func (p *pages) changed() <-chan struct{} {
-	if p.worker == nil {
-		return nil
-	}
-	return p.worker.changed
 }
 
 // overdue ends a script that has gone on for too long after its answer, or else the process.

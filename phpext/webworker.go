@@ -38,14 +38,10 @@ type webWorker struct {
 	changed chan struct{} // holds one signal: the figures have changed
 	down    chan struct{} // closed when the script ended before it asked for a request
 
-	mu       sync.Mutex // guards the rest
-	restarts uint64
-	crashes  uint64
-	failed   uint64
-	why      string // it failed last
-	whyAt    time.Time
-	said     string // the last error that PHP logged outside of requests
-	printed  string // the last that a script printed there
+	mu      sync.Mutex       // guards the rest
+	ends    link.PageFigures // how often the script has ended, and why it failed last
+	said    string           // the last error that PHP logged outside of requests
+	printed string           // the last that a script printed there
 }
 
 func newWebWorker(script string) *webWorker {
@@ -54,7 +50,7 @@ func newWebWorker(script string) *webWorker {
 
 // options start the worker with PHP. A script that does not come to ask for a request is
 // an error of frankenphp.Init then, at its first attempt.
-func (w *webWorker) options(app string, log *slog.Logger) []frankenphp.Option {
+func (w *webWorker) options(app string) []frankenphp.Option {
 	outside := slog.New(&outsideLog{Handler: pageMessages, worker: w})
 	return []frankenphp.Option{
 		frankenphp.WithNumThreads(2), // it wants one beside the worker's, and makes none
@@ -86,36 +82,25 @@ func (w *webWorker) exists() error {
 func (w *webWorker) hasFailed() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return w.failed > 0
+	return w.ends.Failed > 0
 }
 
 // failure is why the worker does not start, one line.
 func (w *webWorker) failure() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return fmt.Errorf("the worker script %s ended before it called frankenphp_handle_request: %s", w.script, w.why)
+	return fmt.Errorf("the worker script %s ended before it called frankenphp_handle_request: %s", w.script, w.ends.Error)
 }
 
 // figures returns the frame that reports the worker to the node.
 func (w *webWorker) figures() link.Builder {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	f := link.PageFigures{Restarts: w.restarts, Crashes: w.crashes, Failed: w.failed, Error: w.why}
-	if !w.whyAt.IsZero() {
-		f.ErrorAt = w.whyAt.UnixMilli()
-	}
-	text, err := json.Marshal(f)
+	text, err := json.Marshal(w.ends)
 	if err != nil {
 		panic(err) // numbers and a string: never
 	}
 	return link.Request(nil, link.Pages).Bytes(text)
-}
-
-func (w *webWorker) signal() {
-	select {
-	case w.changed <- struct{}{}:
-	default:
-	}
 }
 
 // tags are those of HTML, in which PHP displays its errors.
@@ -153,26 +138,29 @@ func (w *webWorker) StopWorker(_ string, reason frankenphp.StopReason) {
 	defer w.mu.Unlock()
 	switch reason {
 	case frankenphp.StopReasonRestart:
-		w.restarts++
+		w.ends.Restarts++
 	case frankenphp.StopReasonCrash:
-		w.crashes++
+		w.ends.Crashes++
 	case frankenphp.StopReasonBootFailure:
-		w.failed++
+		w.ends.Failed++
 		switch {
 		case w.said != "":
-			w.why = w.said
+			w.ends.Error = w.said
 		case w.printed != "":
-			w.why = "it printed: " + w.printed
+			w.ends.Error = "it printed: " + w.printed
 		default:
-			w.why = "it has said nothing"
+			w.ends.Error = "it has said nothing"
 		}
-		w.whyAt = time.Now()
-		if w.failed == 1 {
+		w.ends.ErrorAt = time.Now().UnixMilli()
+		if w.ends.Failed == 1 {
 			close(w.down)
 		}
 	}
 
-	w.signal()
+	select {
+	case w.changed <- struct{}{}:
+	default:
+	}
 }
 
 // The rest of frankenphp.Metrics is not needed.

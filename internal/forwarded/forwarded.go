@@ -20,30 +20,24 @@ func (p Proxies) Trust(a netip.Addr) bool {
 // are trusted it is the first. A malformed entry ends the list. The headers count only if peer, the sender of the
 // request, is trusted.
 func (p Proxies) Client(headers []string, peer netip.Addr) netip.Addr {
-	peer = peer.Unmap().WithZone("")
 	hops := strings.Split(strings.Join(headers, ","), ",")
 	for _, hop := range slices.Backward(hops) {
 		if !p.Trust(peer) {
 			break
 		}
-		a, ok := address(strings.TrimSpace(hop))
-		if !ok {
+		a, err := address(strings.TrimSpace(hop))
+		if err != nil {
 			break
 		}
 		peer = a
 	}
-	return peer
+	return peer.Unmap().WithZone("")
 }
 
 // address reads "192.0.2.7", "2001:db8::1" and "[2001:db8::1]", with a port or without.
-func address(hop string) (netip.Addr, bool) {
-	a, err := netip.ParseAddr(strings.TrimSuffix(strings.TrimPrefix(hop, "["), "]"))
-	if err != nil {
-		with, err := netip.ParseAddrPort(hop)
-		if err != nil {
-			return a, false
-		}
-		a = with.Addr()
+func address(hop string) (netip.Addr, error) {
+	if withPort, err := netip.ParseAddrPort(hop); err == nil {
+		return withPort.Addr(), nil
 	}
-	return a.Unmap().WithZone(""), true
+	return netip.ParseAddr(strings.TrimSuffix(strings.TrimPrefix(hop, "["), "]"))
 }

@@ -69,7 +69,7 @@ func Take(from *net.UnixConn) (conn net.Conn, c Client, err error) {
 	if err != nil {
 		return nil, c, errors.Join(err, from.Close())
 	}
-	files := filesOf(control[:controlled])
+	files := Files(control[:controlled])
 	defer func() {
 		for _, f := range files {
 			_ = f.Close() // FileConn has its own
@@ -101,13 +101,13 @@ func Take(from *net.UnixConn) (conn net.Conn, c Client, err error) {
 	return conn, c, err
 }
 
-// filesOf returns the descriptors that came with a message.
-func filesOf(control []byte) (files []*os.File) {
+// Files returns the descriptors that came with a message, from its control data.
+func Files(control []byte) (files []*os.File) {
 	messages, _ := unix.ParseSocketControlMessage(control) // the kernel has written them
 	for i := range messages {
 		fds, _ := unix.ParseUnixRights(&messages[i]) // a message of another kind has none
 		for _, fd := range fds {
-			files = append(files, os.NewFile(uintptr(fd), "client"))
+			files = append(files, os.NewFile(uintptr(fd), "received"))
 		}
 	}
 	return files

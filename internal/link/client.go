@@ -47,11 +47,7 @@ func Dial(ctx context.Context, path string, role Role, name string) (*Client, er
 // Call sends a request and waits for its answer. After an error the connection is
 // of no further use. Errors wrap ErrNotSent or ErrLost.
 func (c *Client) Call(f Builder) (code int32, body []byte, err error) {
-	b, err := f.Frame()
-	if err != nil {
-		return 0, nil, errors.Join(ErrNotSent, err)
-	}
-	if _, err := c.nc.Write(b); err != nil {
+	if err := c.Send(f); err != nil {
 		return 0, nil, fmt.Errorf("%w: %w", ErrNotSent, err) // the node does nothing for half a frame
 	}
 	code, body, err = readAnswer(c.r)
@@ -74,8 +70,8 @@ func (c *Client) Send(f Builder) error {
 // Receive waits for a frame of the node: control connections only. The fields
 // are valid until the next call.
 func (c *Client) Receive() (Op, *Fields, error) {
-	op, body, buf, err := readFrame(c.r, c.buf)
-	c.buf = buf
+	op, body, err := readFrame(c.r, c.buf)
+	c.buf = body
 	return op, NewFields(body), err
 }
 

@@ -1,7 +1,5 @@
 package link
 
-import "encoding/binary"
-
 // Outcome says how a task ended, in NextTask and TaskEnded, and in the answer of
 // Await. Numbers are append-only.
 type Outcome int64
@@ -25,14 +23,11 @@ type PoolSize struct {
 
 // AppendGreeting appends the body of Hello's answer.
 func AppendGreeting(b []byte, pools []PoolSize) []byte {
-	at := len(b)
-	b = append(b, 0, 0, 0, 0)
-	f := Builder{b}
+	var f Builder // fields without a frame
 	for _, p := range pools {
 		f = f.String(p.Name).Int(int64(p.Processes))
 	}
-	binary.LittleEndian.PutUint32(f.b[at:], uint32(len(f.b)-at-4))
-	return f.b
+	return Builder{b}.Bytes(f.b).b
 }
 
 // AppendResult appends one result to the body of Await's answer.

@@ -101,22 +101,19 @@ func Request(buf []byte, op Op) Builder {
 // Bytes adds a field.
 func (f Builder) Bytes(p []byte) Builder {
 	f.b = binary.LittleEndian.AppendUint32(f.b, uint32(len(p)))
-	f.b = append(f.b, p...)
-	return f
+	return Builder{append(f.b, p...)}
 }
 
 // String adds a field.
 func (f Builder) String(s string) Builder {
 	f.b = binary.LittleEndian.AppendUint32(f.b, uint32(len(s)))
-	f.b = append(f.b, s...)
-	return f
+	return Builder{append(f.b, s...)}
 }
 
 // Int adds a field of 8 bytes.
 func (f Builder) Int(v int64) Builder {
 	f.b = binary.LittleEndian.AppendUint32(f.b, 8)
-	f.b = binary.LittleEndian.AppendUint64(f.b, uint64(v))
-	return f
+	return Builder{binary.LittleEndian.AppendUint64(f.b, uint64(v))}
 }
 
 // Frame returns the finished frame, length included. It fails with ErrTooLong.
@@ -181,27 +178,32 @@ func (f *Fields) Done() error {
 	return nil
 }
 
-// readFrame reads one frame into buf, which grows and is returned. The fields
-// alias it.
-func readFrame(r io.Reader, buf []byte) (Op, []byte, []byte, error) {
-	var h [5]byte
-	if _, err := io.ReadFull(r, h[:]); err != nil {
-		return 0, nil, buf, err
+// readFrame reads one frame. Its body is in buf, or in a larger buffer that the next call may use.
+func readFrame(r io.Reader, buf []byte) (Op, []byte, error) {
+	var head [5]byte
+	body, err := readMessage(r, head[:], buf)
+	return Op(head[4]), body, err
+}
+
+// readMessage reads a frame or an answer: it fills head, which begins with the length, and returns the rest.
+func readMessage(r io.Reader, head, buf []byte) ([]byte, error) {
+	if _, err := io.ReadFull(r, head); err != nil {
+		return nil, err
 	}
-	n := binary.LittleEndian.Uint32(h[:])
-	if n < 1 {
-		return 0, nil, buf, ErrFrame
+
+	length, inHead := binary.LittleEndian.Uint32(head), uint32(len(head)-4)
+	if length < inHead {
+		return nil, ErrFrame
 	}
-	if n > MaxFrame {
-		return 0, nil, buf, ErrTooLong
+	if length > MaxFrame {
+		return nil, ErrTooLong
 	}
-	body, buf, err := readBody(r, buf, int(n)-1)
-	return Op(h[4]), body, buf, err
+	return readBody(r, buf, int(length-inHead))
 }
 
 // readBody reads n bytes. Memory grows with what arrives, not with what a length
 // announced, so that a peer cannot make us allocate by claiming.
-func readBody(r io.Reader, buf []byte, n int) (body, grown []byte, err error) {
+func readBody(r io.Reader, buf []byte, n int) ([]byte, error) {
 	const step = 1 << 20
 	buf = buf[:0]
 	for len(buf) < n {
@@ -218,10 +220,10 @@ func readBody(r io.Reader, buf []byte, n int) (body, grown []byte, err error) {
 			if errors.Is(err, io.EOF) {
 				err = io.ErrUnexpectedEOF
 			}
-			return nil, buf, err
+			return nil, err
 		}
 	}
-	return buf[:n], buf, nil
+	return buf, nil
 }
 
 // appendAnswer appends one answer to b.
@@ -233,19 +235,9 @@ func appendAnswer(b []byte, code int32, body []byte) []byte {
 
 // readAnswer reads one answer; body is the caller's.
 func readAnswer(r io.Reader) (code int32, body []byte, err error) {
-	var h [8]byte
-	if _, err := io.ReadFull(r, h[:]); err != nil {
-		return 0, nil, err
-	}
-	n := binary.LittleEndian.Uint32(h[:])
-	if n < 4 {
-		return 0, nil, ErrFrame
-	}
-	if n > MaxFrame {
-		return 0, nil, ErrTooLong
-	}
-	body, _, err = readBody(r, nil, int(n)-4)
-	return int32(binary.LittleEndian.Uint32(h[4:])), body, err
+	var head [8]byte
+	body, err = readMessage(r, head[:], nil)
+	return int32(binary.LittleEndian.Uint32(head[4:])), body, err
 }
 
 // AppendDelivery appends the body of Next's answer: the lease and the message.

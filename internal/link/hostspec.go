@@ -3,7 +3,7 @@ package link
 // HostSpec is the configuration of a PHP host. The process runs pages, or one script for the jobs of a worker or the
 // tasks of a pool. The node passes it as JSON, to a parent or in the environment variable HostSpecEnv.
 type HostSpec struct {
-	Name   string      `json:"name"`            // of the worker, "pool/" and that of the pool, "pages", or "web"
+	Name   string      `json:"name"`            // "worker/" or "pool/" and its name, "pages", or "web"
 	Socket string      `json:"socket"`          // path of the node's socket
 	App    string      `json:"app"`             // absolute path, the working directory of PHP
 	Job    *WorkerSpec `json:"job,omitempty"`   // nil: it runs no script by itself

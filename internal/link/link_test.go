@@ -196,7 +196,7 @@ func FuzzFrame(f *testing.F) {
 	f.Add([]byte{1, 0, 0, 0, 2})
 	f.Add([]byte{255, 255, 0, 1, 2, 0, 0})
 	f.Fuzz(func(t *testing.T, b []byte) {
-		op, body, _, err := readFrame(bytes.NewReader(b), nil)
+		op, body, err := readFrame(bytes.NewReader(b), nil)
 		if err != nil {
 			return
 		}

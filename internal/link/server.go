@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"syscall"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -160,13 +161,7 @@ func allow(path string, group int) error {
 // each connection ends with its last one. It waits for that until ctx ends. Close comes
 // after it.
 func (s *Server) Shutdown(ctx context.Context) {
-	s.mu.Lock()
-	s.closed = true
-	for c := range s.conns {
-		_ = c.nc.CloseRead() // what has come is still read; a peer that is gone needs nothing
-	}
-	s.mu.Unlock()
-	_ = s.ln.Close()
+	s.stop((*net.UnixConn).CloseRead) // what has come is still read
 
 	over := make(chan struct{})
 	go func() { // ended by the connections' ends, which Close brings about
@@ -181,14 +176,19 @@ func (s *Server) Shutdown(ctx context.Context) {
 
 // Close stops accepting, ends every connection and waits for their goroutines.
 func (s *Server) Close() {
+	s.stop((*net.UnixConn).Close)
+	s.wg.Wait()
+}
+
+// stop calls end for each connection, and takes no more.
+func (s *Server) stop(end func(*net.UnixConn) error) {
 	s.mu.Lock()
 	s.closed = true
 	for c := range s.conns {
-		c.Close()
+		_ = end(c.nc) // a peer that is gone needs nothing
 	}
 	s.mu.Unlock()
 	_ = s.ln.Close()
-	s.wg.Wait()
 }
 
 func (s *Server) accept() {
@@ -231,14 +231,14 @@ func (s *Server) serve(nc *net.UnixConn) {
 
 	var buf []byte
 	for {
-		op, body, grown, err := readFrame(r, buf)
+		op, body, err := readFrame(r, buf)
 		if err != nil {
 			if errors.Is(err, ErrFrame) || errors.Is(err, ErrTooLong) {
 				s.log.Warn("link: closed a connection", "pid", c.Peer.PID, "error", err)
 			}
 			return
 		}
-		if buf = grown; cap(buf) > 1<<20 {
+		if buf = body; cap(buf) > 1<<20 {
 			buf = nil // body keeps it for this frame only
 		}
 		if err := s.h.Serve(c, op, NewFields(body)); err != nil {
@@ -250,7 +250,11 @@ func (s *Server) serve(nc *net.UnixConn) {
 
 // greet checks the peer's user and reads Hello.
 func (s *Server) greet(c *Conn, r *bufio.Reader, nc *net.UnixConn) error {
-	cred, err := peerCred(nc)
+	var cred *unix.Ucred
+	err := WithDescriptor(nc, func(fd int) (err error) {
+		cred, err = unix.GetsockoptUcred(fd, unix.SOL_SOCKET, unix.SO_PEERCRED)
+		return err
+	})
 	if err != nil {
 		return err
 	}
@@ -259,7 +263,7 @@ func (s *Server) greet(c *Conn, r *bufio.Reader, nc *net.UnixConn) error {
 	}
 
 	_ = nc.SetReadDeadline(time.Now().Add(10 * time.Second))
-	op, body, _, err := readFrame(r, nil)
+	op, body, err := readFrame(r, nil)
 	if err != nil {
 		return err
 	}
@@ -289,17 +293,14 @@ func (s *Server) greet(c *Conn, r *bufio.Reader, nc *net.UnixConn) error {
 	return c.Answer(1, greeting)
 }
 
-func peerCred(nc *net.UnixConn) (*unix.Ucred, error) {
-	raw, err := nc.SyscallConn()
+// WithDescriptor calls f with the descriptor of a socket, which stays open meanwhile.
+func WithDescriptor(socket syscall.Conn, f func(fd int) error) error {
+	raw, err := socket.SyscallConn()
 	if err != nil {
-		return nil, err
+		return err
 	}
-	var cred *unix.Ucred
-	var inner error
-	if err := raw.Control(func(fd uintptr) {
-		cred, inner = unix.GetsockoptUcred(int(fd), unix.SOL_SOCKET, unix.SO_PEERCRED)
-	}); err != nil {
-		return nil, err
-	}
-	return cred, inner
+
+	var failed error
+	err = raw.Control(func(fd uintptr) { failed = f(int(fd)) })
+	return errors.Join(err, failed)
 }

@@ -61,9 +61,7 @@ func (w *Watcher) Changed() <-chan string { return w.changed }
 func (w *Watcher) Run(ctx context.Context) {
 	defer func() { _ = w.files.Close() }() // nothing is lost with it
 	var first string                       // changed, and not reported yet
-	quiet := time.NewTimer(time.Hour)
-	quiet.Stop()
-	defer quiet.Stop()
+	var quiet <-chan time.Time
 
 	for {
 		select {
@@ -75,12 +73,12 @@ func (w *Watcher) Run(ctx context.Context) {
 			}
 			if name := w.concerns(e); name != "" {
 				first = cmp.Or(first, name)
-				quiet.Reset(settled)
+				quiet = time.After(settled)
 			}
 		case err := <-w.files.Errors:
 			w.log.Warn("watching PHP files: changes may have been missed", "error", err)
 
-		case <-quiet.C:
+		case <-quiet:
 			select {
 			case w.changed <- first:
 			default: // one waits to be taken, and whoever takes it reads all files again
@@ -130,9 +128,7 @@ func (w *Watcher) add(dir string) (found string, err error) {
 		case err != nil:
 			return err
 		case !d.IsDir():
-			if name := w.php(path); name != "" {
-				found = name
-			}
+			found = cmp.Or(w.php(path), found)
 			return nil
 		case path != w.root && (slices.Contains(skipped, d.Name()) || strings.HasPrefix(d.Name(), ".")):
 			return filepath.SkipDir

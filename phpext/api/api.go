@@ -13,7 +13,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"time"
 
 	"pogod/internal/command"
@@ -23,7 +22,6 @@ import (
 
 // Queue is what the functions need of the queues; *queue.Client does it.
 type Queue interface {
-	Jobs
 	Push(ctx context.Context, queue string, payload []byte, delay time.Duration) (command.JobID, error)
 	Ack(ctx context.Context, queue, delivery string) error
 	Release(ctx context.Context, queue, delivery string, delay time.Duration) error
@@ -34,6 +32,18 @@ type Queue interface {
 	Failed(ctx context.Context, queue string, limit int) ([]*queue.Job, error)
 	Stats(ctx context.Context, name string) ([]queue.Stats, error)
 	Reservable(ctx context.Context, queues []string) error
+
+	// For the functions beyond Pogo's.
+	PushWith(ctx context.Context, queue string, payload []byte, o queue.PushOptions) (queue.Pushed, error)
+	PushMany(ctx context.Context, queue string, payloads [][]byte, o queue.PushOptions) (queue.Pushed, error)
+	Touch(ctx context.Context, queue, delivery string, run time.Duration) error
+	List(
+		ctx context.Context, queue string, which queue.Selection, after queue.Position, limit int,
+	) ([]*queue.Job, queue.Position, error)
+	Delete(ctx context.Context, queue, id string) (running bool, err error)
+	Clear(ctx context.Context, queue string) (uint64, error)
+	Pause(ctx context.Context, queue string) error
+	Resume(ctx context.Context, queue string) error
 }
 
 // Runners hands jobs to the processes that ask for them; *workers.Runners does.
@@ -166,6 +176,7 @@ func (s *Server) onFailedJob(c *link.Conn, op link.Op, f *link.Fields) error {
 	return s.answerCount(c, n, err)
 }
 
+// seconds returns -1 for a delay that is out of bounds, which check refuses.
 func seconds(n int64) time.Duration {
 	if n < 0 || n > int64(maxDelay/time.Second) {
 		return -1
@@ -174,13 +185,10 @@ func seconds(n int64) time.Duration {
 }
 
 func check(f *link.Fields, delay time.Duration) error {
-	if err := f.Done(); err != nil {
-		return err
-	}
 	if delay < 0 {
 		return fmt.Errorf("%w: a delay below 0 or over ten years", link.ErrFrame)
 	}
-	return nil
+	return f.Done()
 }
 
 // settle answers the functions that name a delivery.
@@ -246,11 +254,11 @@ func (s *Server) refuseAs(c *link.Conn, r refusal, err error) error {
 		return c.Answer(link.BadArgument, []byte(err.Error()))
 	}
 	r.Code, r.Message = int32(code(err)), err.Error()
-	return s.answer(c, r.Code, r)
+	return s.answerOr(c, r.Code, r, refusal{})
 }
 
-func (s *Server) answer(c *link.Conn, code int32, v any) error {
-	return s.answerOr(c, code, v, refusal{})
+func (s *Server) accept(c *link.Conn, v any) error {
+	return s.answerOr(c, int32(command.Accepted), v, refusal{})
 }
 
 // answerOr answers with v as JSON, or with the refusal when that is too large.
@@ -284,9 +292,7 @@ func (s *Server) answerCount(c *link.Conn, n uint64, err error) error {
 	if err != nil {
 		return s.refuse(c, err)
 	}
-	b := append(make([]byte, 0, 48), `{"ok":true,"count":`...)
-	b = strconv.AppendUint(b, n, 10)
-	return c.Answer(int32(command.Accepted), append(b, `,"code":1}`...))
+	return c.Answer(int32(command.Accepted), fmt.Appendf(nil, `{"ok":true,"count":%d,"code":1}`, n))
 }
 
 func rfc3339(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z07:00") }
@@ -311,7 +317,7 @@ func (s *Server) status(c *link.Conn, f *link.Fields) error {
 	for i := range all {
 		doc.Queues = append(doc.Queues, all[i].Status(ready))
 	}
-	return s.answer(c, int32(command.Accepted), doc)
+	return s.accept(c, doc)
 }
 
 // sortAsConfigured sorts queues by QueueOrder: applications take the first for their main one.
@@ -364,12 +370,11 @@ func (s *Server) failed(c *link.Conn, f *link.Fields) error {
 		Code   int32       `json:"code"`
 	}{true, name, make([]failedJob, 0, len(jobs)), int32(command.Accepted)}
 	for _, j := range jobs {
-		f := failedJob{
+		doc.Failed = append(doc.Failed, failedJob{
 			ID: j.ID.String(), Queue: name, OriginalID: j.FirstID().String(), Payload: string(j.Payload),
 			Reason: j.Reason, FailedAt: rfc3339(time.UnixMilli(j.EndedAt)), Attempts: j.Attempts,
 			Output: j.Output,
-		}
-		doc.Failed = append(doc.Failed, f)
+		})
 	}
 	return s.answerOr(c, doc.Code, doc, none)
 }

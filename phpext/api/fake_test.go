@@ -26,7 +26,7 @@ func TestMain(m *testing.M) {
 
 // fakeQueue answers every call with what the test set, and notes it.
 type fakeQueue struct {
-	Jobs // none: cluster_test calls those functions from PHP
+	Queue // nil: cluster_test calls the other functions from PHP
 
 	mu    sync.Mutex // guards the rest
 	calls []string

@@ -1,31 +1,15 @@
 package api
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"maps"
 	"strconv"
-	"time"
 
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
 )
-
-// Jobs is what the functions beyond Pogo's need of the queues.
-type Jobs interface {
-	PushWith(ctx context.Context, queue string, payload []byte, o queue.PushOptions) (queue.Pushed, error)
-	PushMany(ctx context.Context, queue string, payloads [][]byte, o queue.PushOptions) (queue.Pushed, error)
-	Touch(ctx context.Context, queue, delivery string, run time.Duration) error
-	List(
-		ctx context.Context, queue string, which queue.Selection, after queue.Position, limit int,
-	) ([]*queue.Job, queue.Position, error)
-	Delete(ctx context.Context, queue, id string) (running bool, err error)
-	Clear(ctx context.Context, queue string) (uint64, error)
-	Pause(ctx context.Context, queue string) error
-	Resume(ctx context.Context, queue string) error
-}
 
 // readOptions reads $options as the extension has encoded them. One that is null is not given, so
 // that a script can pass on what it may not have.
@@ -69,7 +53,7 @@ func (s *Server) pushWith(c *link.Conn, f *link.Fields) error {
 		return s.refuse(c, err)
 	}
 	doc := pushedJobs{OK: true, ID: pushed.ID.String(), Duplicate: pushed.Duplicate, Code: command.Accepted}
-	return s.answer(c, int32(doc.Code), doc)
+	return s.accept(c, doc)
 }
 
 func (s *Server) pushMany(c *link.Conn, f *link.Fields) error {
@@ -97,7 +81,7 @@ func (s *Server) pushMany(c *link.Conn, f *link.Fields) error {
 		return s.refuseAs(c, refusal{Step: "push." + strconv.Itoa(blamed)}, err)
 	}
 	doc := pushedJobs{OK: true, IDs: pushed.IDs(), Duplicate: pushed.Duplicate, Code: command.Accepted}
-	return s.answer(c, int32(doc.Code), doc)
+	return s.accept(c, doc)
 }
 
 // listedJobs is the JSON of pogo_queue_list.
@@ -136,7 +120,7 @@ func (s *Server) list(c *link.Conn, f *link.Fields) error {
 	if next != (queue.Position{}) {
 		doc.Cursor = next.String()
 	}
-	return s.answer(c, int32(doc.Code), doc)
+	return s.accept(c, doc)
 }
 
 func (s *Server) delete(c *link.Conn, f *link.Fields) error {

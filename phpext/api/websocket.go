@@ -3,6 +3,7 @@ package api
 import (
 	"encoding/json"
 	"errors"
+	"slices"
 
 	"pogod/internal/link"
 	"pogod/wshub"
@@ -52,19 +53,15 @@ func (s *Server) published(m wshub.Message, op link.Op, to []byte) int32 {
 	}
 
 	if op == link.Publish {
-		one := [1][]byte{to}
-		m.Channels = one[:]
+		m.Channels = [][]byte{to}
 		return publishCode(s.hub.Publish(m))
 	}
 
 	var list []*string // a null is no name
-	if err := json.Unmarshal(to, &list); err != nil || list == nil {
+	if err := json.Unmarshal(to, &list); err != nil || list == nil || slices.Contains(list, nil) {
 		return listNotJSON
 	}
 	for _, name := range list {
-		if name == nil {
-			return listNotJSON
-		}
 		m.Channels = append(m.Channels, []byte(*name))
 	}
 	return publishCode(s.hub.Publish(m))

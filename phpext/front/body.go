@@ -7,8 +7,6 @@ import (
 	"net/http"
 	"os"
 	"time"
-
-	"pogod/phpext/relay"
 )
 
 // bodyMemory is how much of a request's body is kept in memory, in bytes.
@@ -87,43 +85,32 @@ func (b *body) spill(from io.Reader) (err error) {
 	if b.file, err = b.store.file(); err != nil {
 		return err
 	}
-	if err := b.keep(b.bytes); err != nil {
+	if _, err := b.Write(b.bytes); err != nil {
 		return err
 	}
 	b.store.memory.give(int64(b.memory))
 	b.bytes, b.memory = nil, 0
 
-	part := make([]byte, 32<<10)
-	for {
-		n, err := from.Read(part)
-		if full := b.keep(part[:n]); full != nil {
-			return full
-		}
-		b.size += int64(n)
-		if errors.Is(err, io.EOF) {
-			_, err = b.file.Seek(0, io.SeekStart)
-			return err
-		}
-		if err != nil {
-			return err
-		}
+	rest, err := io.Copy(b, from)
+	if err != nil {
+		return err
 	}
+	b.size += rest
+	_, err = b.file.Seek(0, io.SeekStart)
+	return err
 }
 
-// keep writes to the file.
-func (b *body) keep(p []byte) error {
+// Write implements io.Writer: it adds to the file, within the quota.
+func (b *body) Write(p []byte) (int, error) {
 	if !b.store.files.take(len(p)) {
-		return errFull
+		return 0, errFull
 	}
 	b.kept += len(p)
-	if _, err := b.file.Write(p); err != nil {
-		return fmt.Errorf("%w: %w", errFull, err)
+	if n, err := b.file.Write(p); err != nil {
+		return n, fmt.Errorf("%w: %w", errFull, err)
 	}
-	return nil
+	return len(p), nil
 }
-
-// put makes the body part of a page.
-func (b *body) put(p *relay.Page) { p.Body, p.File, p.Size = b.bytes, b.file, b.size }
 
 // close gives the quota back. A PHP process that has the file keeps it as long as it needs it.
 func (b *body) close() {
@@ -143,9 +130,5 @@ type pacedReader struct {
 
 // Read implements io.Reader.
 func (p *pacedReader) Read(b []byte) (int, error) {
-	n, err := p.pace.move(func() (int64, error) {
-		n, err := p.Reader.Read(b)
-		return int64(n), err
-	})
-	return int(n), err
+	return move(p.pace, func() (int, error) { return p.Reader.Read(b) })
 }

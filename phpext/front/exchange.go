@@ -35,9 +35,12 @@ func newExchange(s *store) *exchange {
 }
 
 // signal wakes the request's goroutine.
-func (x *exchange) signal() {
+func (x *exchange) signal() { notify(x.changed) }
+
+// notify leaves a signal in a channel that holds one.
+func notify(wake chan<- struct{}) {
 	select {
-	case x.changed <- struct{}{}:
+	case wake <- struct{}{}:
 	default:
 	}
 }
@@ -53,8 +56,8 @@ func (x *exchange) receive(op relay.Op, frame []byte) error {
 	if op == relay.Piece {
 		x.piece(frame)
 		return nil
-
 	}
+
 	var a relay.Answer
 	if op == relay.Head || op == relay.Info {
 		var err error

@@ -15,8 +15,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"golang.org/x/sys/unix"
-
 	"pogod/internal/handover"
 	"pogod/internal/link"
 )
@@ -42,11 +40,8 @@ type hub struct {
 }
 
 func newHub(life context.Context, spec *link.HubSpec) *hub {
-	limit := unix.Rlimit{Cur: 1024}
-	_ = unix.Getrlimit(unix.RLIMIT_NOFILE, &limit) // else the usual one
-
 	// A socket that is kept has two descriptors. A quarter of all stays for pages.
-	most := int64(min(limit.Cur, 1<<30)) * 3 / 4 / 2
+	most := maxDescriptors() * 3 / 4 / 2
 	return &hub{spec: spec, life: life, most: most, left: make(chan struct{}, 1)}
 }
 
@@ -110,7 +105,7 @@ func (h *hub) open(w http.ResponseWriter, r *http.Request) {
 	client := handover.Client{Address: clientOf(r), Read: append(handshake(r), early...)}
 	end := func() { _, _ = node.Close(), conn.Close() } // a client that the hub has not got tries again
 	if plain, ok := conn.(*net.TCPConn); ok {
-		forgetUnsent(plain)
+		limitUnsent(plain, 0) // with maxUnsent, a burst of events costs the hub nearly twice as much
 		_ = handover.Give(node, client, plain)
 		end()
 		return
@@ -146,15 +141,6 @@ func clientOf(r *http.Request) netip.Addr {
 	host, _, _ := net.SplitHostPort(r.RemoteAddr)
 	address, _ := netip.ParseAddr(host) // a client of TCP has one
 	return address
-}
-
-// forgetUnsent takes maxUnsent back: with it a burst of events costs the hub nearly twice as much.
-func forgetUnsent(conn *net.TCPConn) {
-	if raw, err := conn.SyscallConn(); err == nil {
-		_ = raw.Control(func(fd uintptr) { // a closed one needs nothing
-			_ = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_NOTSENT_LOWAT, 0)
-		})
-	}
 }
 
 // call has the hub answer one request. The client's connection stays here: it may ask for a page next.
@@ -213,10 +199,7 @@ func hubUnavailable(w http.ResponseWriter, why string) {
 
 func (h *hub) release() {
 	h.kept.Add(-1)
-	select {
-	case h.left <- struct{}{}:
-	default:
-	}
+	notify(h.left)
 }
 
 // wait returns when the sockets that are kept have closed, socketsLast after last was closed, or when

@@ -21,7 +21,6 @@ type orders struct {
 	leave chan struct{} // take no new clients, end when they have gone
 	last  chan struct{} // before leave or later: nobody takes over
 	hurry chan struct{} // do not wait for clients that are idle
-	gone  chan struct{} // the node has gone
 }
 
 // control is the connection to the node.
@@ -30,23 +29,21 @@ type control struct {
 	log    *slog.Logger
 	orders orders
 	hub    *hub
-	down   func(why string)
-	move   func(root string, release uint64) // the files are there from now on, and the pages are that release's
-	frames chan link.Builder                 // at most maxFrames; full: the frame is dropped
+	site   *site
+	frames chan link.Builder // at most maxFrames; full: the frame is dropped
 }
 
-func newControl(node *link.Client, log *slog.Logger, down func(string), move func(string, uint64)) *control {
-	c := &control{node: node, log: log, down: down, move: move, frames: make(chan link.Builder, maxFrames)}
+func newControl(node *link.Client, log *slog.Logger, site *site) *control {
+	c := &control{node: node, log: log, site: site, frames: make(chan link.Builder, maxFrames)}
 	c.orders = orders{
 		begin: make(chan struct{}), leave: make(chan struct{}), last: make(chan struct{}),
-		hurry: make(chan struct{}), gone: make(chan struct{}),
+		hurry: make(chan struct{}),
 	}
 	return c
 }
 
 // receive does what the node says until the connection ends.
 func (c *control) receive() {
-	defer close(c.orders.gone)
 	begin, leave := closing(c.orders.begin), closing(c.orders.leave)
 	last, hurry := closing(c.orders.last), closing(c.orders.hurry)
 	for {
@@ -76,9 +73,9 @@ func (c *control) receive() {
 			case link.Hurry:
 				hurry()
 			case link.Down:
-				c.down(text)
+				c.site.pages.pool.down(text)
 			case link.Root:
-				c.move(text, uint64(release))
+				c.site.move(text, uint64(release))
 				err = c.node.Send(link.Request(nil, link.Root).Int(release))
 			default:
 				err = fmt.Errorf("%w: operation %d to the process that speaks HTTP", link.ErrFrame, op)
@@ -126,12 +123,10 @@ func (c *control) write(stop <-chan struct{}) {
 
 // report sends the figures of the pages to the node, until stop is closed.
 func (c *control) report(p *Pages, stop <-chan struct{}) {
-	t := time.NewTicker(figuresEvery)
-	defer t.Stop()
 	var sent link.PageFigures
 	for more := true; more; {
 		select {
-		case <-t.C:
+		case <-time.After(figuresEvery):
 		case <-stop:
 			more = false
 		}

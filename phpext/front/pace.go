@@ -30,8 +30,8 @@ type pace struct {
 
 func newPace(most time.Duration, cut func()) *pace { return &pace{cut: cut, most: most, left: most} }
 
-// move runs f, which moves bytes and says how many.
-func (p *pace) move(f func() (int64, error)) (int64, error) {
+// move runs f, which moves bytes and says how many, at the pace p.
+func move[N int | int64](p *pace, f func() (N, error)) (N, error) {
 	begin := time.Now()
 	p.mu.Lock()
 	p.waiting = true
@@ -89,11 +89,8 @@ func (p *pacedWriter) Unwrap() http.ResponseWriter { return p.ResponseWriter }
 func (p *pacedWriter) Write(b []byte) (written int, err error) {
 	for {
 		part := b[:min(len(b), step)]
-		n, err := p.pace.move(func() (int64, error) {
-			n, err := p.ResponseWriter.Write(part)
-			return int64(n), err
-		})
-		written += int(n)
+		n, err := move(p.pace, func() (int, error) { return p.ResponseWriter.Write(part) })
+		written += n
 		if b = b[n:]; err != nil || len(b) == 0 {
 			return written, err
 		}
@@ -102,7 +99,7 @@ func (p *pacedWriter) Write(b []byte) (written int, err error) {
 
 // FlushError is for http.ResponseController.
 func (p *pacedWriter) FlushError() error {
-	_, err := p.pace.move(func() (int64, error) { return 0, p.server.Flush() })
+	_, err := move(p.pace, func() (int64, error) { return 0, p.server.Flush() })
 	return err
 }
 
@@ -114,7 +111,7 @@ func (p *pacedWriter) ReadFrom(r io.Reader) (written int64, err error) {
 	}
 	for all.N > 0 {
 		part := &io.LimitedReader{R: all.R, N: min(all.N, step)}
-		n, err := p.pace.move(func() (int64, error) { return io.Copy(p.ResponseWriter, part) })
+		n, err := move(p.pace, func() (int64, error) { return io.Copy(p.ResponseWriter, part) })
 		written += n
 		all.N -= n
 		if err != nil || part.N > 0 {

@@ -35,10 +35,6 @@ func NewPages(address, dir string, log *slog.Logger) *Pages {
 // Close lets the PHP processes go. No request may be under way.
 func (p *Pages) Close() { p.pool.close() }
 
-// Down says why no process can answer, and "" that one can again. Requests are refused
-// meanwhile, unless a process takes connections all the same.
-func (p *Pages) Down(why string) { p.pool.down(why) }
-
 // figures is what the pages do now.
 func (p *Pages) figures() link.PageFigures {
 	p.pool.mu.Lock()
@@ -58,8 +54,7 @@ func (p *Pages) Run(w http.ResponseWriter, r *http.Request, script, pathInfo str
 	}
 	defer b.close()
 
-	page := &relay.Page{Request: r, Script: script, PathInfo: pathInfo}
-	b.put(page)
+	page := &relay.Page{Request: r, Script: script, PathInfo: pathInfo, Body: b.bytes, File: b.file, Size: b.size}
 	c, x, err := p.ask(r.Context(), page)
 	if err != nil {
 		p.refuse(w, r, err)
@@ -186,12 +181,12 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) bool
 
 // hint sends an informational answer, such as 103 Early Hints.
 func hint(w http.ResponseWriter, h relay.Answer) {
-	h0 := w.Header()
-	before := maps.Clone(h0)
-	maps.Copy(h0, h.Header)
+	header := w.Header()
+	before := maps.Clone(header)
+	maps.Copy(header, h.Header)
 	w.WriteHeader(h.Status)
-	clear(h0)
-	maps.Copy(h0, before)
+	clear(header)
+	maps.Copy(header, before)
 }
 
 // put sends the head of an answer, all of it but what the server says itself.

@@ -14,7 +14,7 @@ import (
 	"pogod/phpext/relay"
 )
 
-// errDown is returned when no PHP process can answer: Pages.Down has said so.
+// errDown is returned when no PHP process can answer: the node has said so.
 var errDown = errors.New("front: no PHP process can answer")
 
 // Timings of the search for PHP processes.
@@ -121,14 +121,14 @@ func (p *pool) since(release uint64) {
 // connect returns when a process has taken the connection and says hello.
 func (p *pool) connect(ctx context.Context) (*process, error) {
 	var d net.Dialer
-	conn, err := d.DialContext(ctx, "unix", p.address)
+	conn, err := d.DialUnix(ctx, "unix", nil, &net.UnixAddr{Name: p.address, Net: "unix"})
 	if err != nil {
 		return nil, err
 	}
 	stop := context.AfterFunc(ctx, func() { _ = conn.Close() }) // nobody has taken it
 	defer stop()
 
-	c := newProcess(p, conn.(*net.UnixConn))
+	c := &process{pool: p, conn: conn, in: relay.NewReader(conn)}
 	op, frame, err := c.in.Next()
 	if err == nil && op != relay.Hello {
 		err = fmt.Errorf("%w: operation %d instead of a hello", relay.ErrFrame, op)
@@ -257,13 +257,11 @@ func (p *pool) last(ctx context.Context) {
 	p.leaving = false
 	p.mu.Unlock()
 
-	t := time.NewTicker(lastPause / 4)
-	defer t.Stop()
 	for since := time.Now(); time.Since(since) < lastPause; {
 		select {
 		case <-ctx.Done():
 			return
-		case <-t.C:
+		case <-time.After(lastPause / 4):
 		}
 		p.mu.Lock()
 		if len(p.processes) > 0 {
@@ -278,10 +276,6 @@ func (p *pool) last(ctx context.Context) {
 func (p *pool) withdraw(c *process) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.withdrawLocked(c)
-}
-
-func (p *pool) withdrawLocked(c *process) bool {
 	i := slices.Index(p.idle, c)
 	if i < 0 {
 		return false
@@ -294,7 +288,7 @@ func (p *pool) withdrawLocked(c *process) bool {
 func (p *pool) lost(c *process) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.withdrawLocked(c)
+	p.idle = slices.DeleteFunc(p.idle, func(other *process) bool { return other == c })
 	delete(p.processes, c)
 	p.refuseLocked()
 }

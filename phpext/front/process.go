@@ -26,10 +26,6 @@ type process struct {
 	out     []byte     // reused
 }
 
-func newProcess(p *pool, conn *net.UnixConn) *process {
-	return &process{pool: p, conn: conn, in: relay.NewReader(conn)}
-}
-
 // hadTurn tells whether another front may have the process. Sooner, two of them could hand it
 // to each other for ever.
 func (c *process) hadTurn() bool { return time.Since(c.since) >= turn }

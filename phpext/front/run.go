@@ -1,6 +1,7 @@
 package front
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -54,44 +55,28 @@ func Run(ctx context.Context, spec link.HostSpec, ln net.Listener, log *slog.Log
 	defer node.Close()
 
 	pages := NewPages(spec.Web.Pages, spec.Web.Temp, log)
-	site := newSite(spec.Web, pages, log)
-	c := newControl(node, log, pages.Down, site.move)
-	go c.receive() // ended by node.Close
+	c := newControl(node, log, newSite(spec.Web, pages, log))
+	life, end := context.WithCancelCause(ctx)
+	defer end(nil)
+	go func() { // ended by node.Close
+		c.receive()
+		end(ErrNodeGone)
+	}()
 	if err := node.Send(link.Request(nil, link.Ready).String("")); err != nil {
 		return ErrNodeGone
 	}
 
 	select {
 	case <-c.orders.begin:
+		c.hub = newHub(life, spec.Web.Hub)
+		c.serve(life, ln, cert)
+		c.hub.wait(c.orders.last, life.Done())
 	case <-c.orders.leave:
 		pages.Close()
-		return nil
-	case <-c.orders.gone:
+	case <-life.Done():
 		pages.Close()
-		return ErrNodeGone
 	}
-
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
-	c.hub = newHub(ctx, spec.Web.Hub)
-
-	ended, cut := make(chan struct{}), make(chan struct{})
-	go func() { // ended by Drain, Retire or cut
-		c.serve(ln, cert, site, cut)
-		c.hub.wait(c.orders.last, cut)
-		close(ended)
-	}()
-	select {
-	case <-ended:
-		return nil
-	case <-c.orders.gone:
-		err = ErrNodeGone
-	case <-ctx.Done():
-		err = ctx.Err()
-	}
-	close(cut)
-	<-ended
-	return err
+	return cmp.Or(ctx.Err(), context.Cause(life))
 }
 
 // prepare sets what a listener and the connections that it accepts need.
@@ -100,22 +85,21 @@ func prepare(ln net.Listener) error {
 	if !ok {
 		return nil
 	}
-	raw, err := conn.SyscallConn()
-	if err != nil {
-		return err
-	}
-	if err := raw.Control(func(fd uintptr) {
-		_ = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_NOTSENT_LOWAT, maxUnsent) // a unix socket has none
-	}); err != nil {
-		return err
-	}
+	limitUnsent(conn, maxUnsent)
 	return relay.Share(conn)
 }
 
+// limitUnsent sets how many bytes the kernel takes beyond those on their way; 0: as many as usual.
+func limitUnsent(socket syscall.Conn, most int) {
+	_ = link.WithDescriptor(socket, func(fd int) error { // a unix socket has no such limit, a closed one needs none
+		return unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_NOTSENT_LOWAT, most)
+	})
+}
+
 // serve answers clients until the node lets them go, and returns when the last has gone. When
-// cut is closed it cuts them off.
-func (c *control) serve(ln net.Listener, cert *certificate.Certificate, site *site, cut <-chan struct{}) {
-	pages := site.pages
+// life ends it cuts them off.
+func (c *control) serve(life context.Context, ln net.Listener, cert *certificate.Certificate) {
+	pages := c.site.pages
 	stop := make(chan struct{})
 	var reporting, writing sync.WaitGroup
 	writing.Go(func() { c.write(stop) })
@@ -130,25 +114,21 @@ func (c *control) serve(ln net.Listener, cert *certificate.Certificate, site *si
 	defer reporting.Wait()
 	defer close(quiet)
 
-	handler, end := c.handler(site.spec, site)
+	handler, end := c.logged(pages.store.paced(c.hub.before(c.site)), c.site.spec.AccessLog)
 	defer end()
+	if trusted := c.site.spec.TrustedProxies; len(trusted) > 0 {
+		handler = web.NewProxies(handler, trusted)
+	}
 	srv := web.NewServer(handler, c.log)
+	stopCutting := context.AfterFunc(life, srv.Close)
+	defer stopCutting()
 
 	var leaving sync.WaitGroup
-	left := make(chan struct{})
-	leaving.Go(func() { // ended by Drain, Retire or cut
+	leaving.Go(func() { // ended by Drain, Retire or life
 		select {
 		case <-c.orders.leave:
 			c.leave(srv, ln, pages)
-			close(left) // not after a cut: the select below might choose this case, and close nothing
-		case <-cut:
-		}
-	})
-	leaving.Go(func() {
-		select {
-		case <-cut:
-			srv.Close()
-		case <-left:
+		case <-life.Done():
 		}
 	})
 
@@ -183,17 +163,8 @@ func (c *control) leave(srv *web.Server, ln net.Listener, pages *Pages) {
 	srv.Leave(ln, c.orders.last, c.orders.hurry)
 }
 
-// handler is all that is between a client and the pages. end writes what the access log has;
-// no request may be under way then.
-func (c *control) handler(spec *link.WebSpec, site *site) (h http.Handler, end func()) {
-	h, end = c.logged(site.pages.store.paced(c.hub.before(site)), spec.AccessLog)
-	if len(spec.TrustedProxies) > 0 {
-		h = web.NewProxies(h, spec.TrustedProxies)
-	}
-	return h, end
-}
-
-// logged notes the requests in a file, or has the node do it.
+// logged notes the requests in a file, or has the node do it. end writes the last lines; no request
+// may be under way then.
 func (c *control) logged(h http.Handler, to string) (logged http.Handler, end func()) {
 	switch to {
 	case "":

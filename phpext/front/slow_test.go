@@ -199,7 +199,7 @@ func TestPace(t *testing.T) {
 	cuts := make(chan struct{}, 1)
 	p := newPace(2*time.Second, func() { cuts <- struct{}{} })
 	p.left = time.Second
-	_, _ = p.move(func() (int64, error) { return 50, nil }) // worth half a second
+	_, _ = move(p, func() (int64, error) { return 50, nil }) // worth half a second
 	if p.left <= time.Second || p.left > 1500*time.Millisecond {
 		t.Errorf("%s are left", p.left)
 	}
@@ -209,7 +209,7 @@ func TestPace(t *testing.T) {
 		t.Fatal("it was cut off while there was nothing to move")
 	default:
 	}
-	_, _ = p.move(func() (int64, error) { // a client that hangs
+	_, _ = move(p, func() (int64, error) { // a client that hangs
 		select {
 		case <-cuts:
 		case <-time.After(within):

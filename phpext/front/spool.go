@@ -96,7 +96,7 @@ func (s *spool) take() ([]byte, error) {
 		s.from += int64(n)
 	}
 
-	s.signal()
+	notify(s.freed)
 	return s.lent, nil
 }
 
@@ -105,13 +105,6 @@ func (s *spool) empty() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return len(s.bytes) == 0 && s.from == s.to
-}
-
-func (s *spool) signal() {
-	select {
-	case s.freed <- struct{}{}:
-	default:
-	}
 }
 
 // close drops what is there and what comes.
@@ -128,5 +121,5 @@ func (s *spool) close() {
 		s.store.drop(s.file)
 	}
 	s.bytes, s.lent, s.file = nil, nil, nil
-	s.signal()
+	notify(s.freed)
 }

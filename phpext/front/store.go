@@ -1,6 +1,7 @@
 package front
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -33,9 +34,7 @@ type store struct {
 // newStore makes a store whose files are in dir. "" is TMPDIR, or else /var/tmp: /tmp is memory
 // on many systems.
 func newStore(dir string) *store {
-	if dir == "" {
-		dir = os.Getenv("TMPDIR")
-	}
+	dir = cmp.Or(dir, os.Getenv("TMPDIR"))
 	if dir == "" {
 		dir = "/var/tmp"
 		if _, err := os.Stat(dir); err != nil {
@@ -44,11 +43,15 @@ func newStore(dir string) *store {
 	}
 	s := &store{dir: dir, patience: patience}
 	s.memory.most, s.files.most = maxMemory, maxFiles
+	s.open.most = maxDescriptors() / 2
+	return s
+}
 
+// maxDescriptors is how many files and sockets this process may have open.
+func maxDescriptors() int64 {
 	limit := unix.Rlimit{Cur: 1024}
 	_ = unix.Getrlimit(unix.RLIMIT_NOFILE, &limit) // else the usual one
-	s.open.most = int64(min(limit.Cur, 1<<30)) / 2
-	return s
+	return int64(min(limit.Cur, 1<<30))
 }
 
 // quota is a number of bytes that may be taken.

@@ -87,10 +87,8 @@ func (a *answer) end() {
 
 // forget drops what nobody wants.
 func (a *answer) forget() {
-	select {
-	case <-a.gone:
+	if closed(a.gone) {
 		a.buf = a.buf[:0]
-	default:
 	}
 }
 

@@ -9,6 +9,8 @@ import (
 	"os"
 
 	"golang.org/x/sys/unix"
+
+	"pogod/internal/handover"
 )
 
 // Op says what a frame is.
@@ -165,18 +167,7 @@ func (r *Reader) read(p []byte) (int, error) {
 		return r.conn.Read(p)
 	}
 	n, oobn, _, _, err := r.conn.ReadMsgUnix(p, r.oob)
-	if oobn > 0 {
-		messages, parseErr := unix.ParseSocketControlMessage(r.oob[:oobn])
-		for i := range messages {
-			fds, _ := unix.ParseUnixRights(&messages[i]) // other messages have none
-			for _, fd := range fds {
-				r.files = append(r.files, os.NewFile(uintptr(fd), "request body"))
-			}
-		}
-		if parseErr != nil {
-			return 0, parseErr
-		}
-	}
+	r.files = append(r.files, handover.Files(r.oob[:oobn])...)
 	return max(n, 0), err // -1 with an error
 }
 

@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"os"
 	"strconv"
+	"strings"
 )
 
 // Page is a request on its way to a PHP process.
@@ -188,7 +189,7 @@ func (r *Reader) page(frame []byte) (*Page, error) {
 	switch place {
 	case noBody:
 	case bodyHere:
-		q.Body = &text{s: f.s}
+		q.Body = io.NopCloser(strings.NewReader(f.s))
 	case bodyInFile:
 		file, err := r.file()
 		if err != nil {
@@ -200,22 +201,6 @@ func (r *Reader) page(frame []byte) (*Page, error) {
 	}
 	return p, nil
 }
-
-// text is a body in memory.
-type text struct{ s string }
-
-// Read implements io.Reader.
-func (t *text) Read(p []byte) (int, error) {
-	if t.s == "" {
-		return 0, io.EOF
-	}
-	n := copy(p, t.s)
-	t.s = t.s[n:]
-	return n, nil
-}
-
-// Close implements io.Closer.
-func (t *text) Close() error { return nil }
 
 // Answer is what a Head or an Info frame says.
 type Answer struct {

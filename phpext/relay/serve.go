@@ -60,13 +60,11 @@ func Serve(ln *net.UnixListener, cfg Config, leave <-chan struct{}) error {
 
 	for {
 		conn, err := ln.AcceptUnix()
-		select {
-		case <-leave:
+		if closed(leave) {
 			if err == nil {
 				_ = conn.Close() // it was promised nothing
 			}
 			return nil
-		default:
 		}
 		if err != nil {
 			return fmt.Errorf("accept requests for pages: %w", err)
@@ -162,31 +160,26 @@ func (s *session) serve() (done bool) {
 		return false
 	}
 
-	for {
+	for leave := s.leave; ; {
 		select {
 		case r, ok := <-s.requests:
 			if !ok {
-				return s.leaves()
+				return closed(s.leave)
 			}
 			s.run(r)
-			continue
-		case <-s.leave:
+		case <-leave:
+			leave = nil // one more request may come, which has crossed Leaving
+			if !s.announced {
+				_, _ = s.conn.Write(AppendEmpty(nil, Leaving)) // a front that is gone has no request
+				s.announced = true
+			}
 		}
-
-		if !s.announced {
-			_, _ = s.conn.Write(AppendEmpty(nil, Leaving)) // a front that is gone has no request
-			s.announced = true
-		}
-		for r := range s.requests { // one at most, which crossed Leaving
-			s.run(r)
-		}
-		return true
 	}
 }
 
-func (s *session) leaves() bool {
+func closed(c <-chan struct{}) bool {
 	select {
-	case <-s.leave:
+	case <-c:
 		return true
 	default:
 		return false
@@ -214,7 +207,7 @@ func (s *session) run(r *running) {
 
 // free appends Free, and before it Leaving if the process wants to leave: then no more requests come.
 func (s *session) free(b []byte) []byte {
-	if s.leaves() && !s.announced {
+	if closed(s.leave) && !s.announced {
 		b = AppendEmpty(b, Leaving)
 		s.announced = true
 	}
@@ -225,9 +218,7 @@ func (s *session) free(b []byte) []byte {
 func (s *session) wait(ended <-chan struct{}) {
 	var over <-chan time.Time
 	if s.cfg.FinishTimeout > 0 {
-		t := time.NewTimer(s.cfg.FinishTimeout)
-		defer t.Stop()
-		over = t.C
+		over = time.After(s.cfg.FinishTimeout)
 	}
 
 	select {

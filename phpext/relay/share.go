@@ -1,12 +1,13 @@
 package relay
 
 import (
-	"cmp"
 	"fmt"
 	"syscall"
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"pogod/internal/link"
 )
 
 // acceptWithin bounds an accept that finds nobody on a listener that blocks.
@@ -17,19 +18,14 @@ const acceptWithin = 50 * time.Millisecond
 // and finds that another process was quicker, would hang in accept, where no Close reaches
 // it. So an accept ends by itself.
 func Share(ln syscall.Conn) error {
-	raw, err := ln.SyscallConn()
-	if err != nil {
-		return err
-	}
-
 	within := unix.NsecToTimeval(acceptWithin.Nanoseconds())
-	var failed error
-	err = raw.Control(func(fd uintptr) {
-		if failed = unix.SetsockoptTimeval(int(fd), unix.SOL_SOCKET, unix.SO_RCVTIMEO, &within); failed == nil {
-			failed = unix.SetNonblock(int(fd), true)
+	err := link.WithDescriptor(ln, func(fd int) error {
+		if err := unix.SetsockoptTimeval(fd, unix.SOL_SOCKET, unix.SO_RCVTIMEO, &within); err != nil {
+			return err
 		}
+		return unix.SetNonblock(fd, true)
 	})
-	if err := cmp.Or(err, failed); err != nil {
+	if err != nil {
 		return fmt.Errorf("share a listener: %w", err)
 	}
 	return nil

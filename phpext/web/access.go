@@ -1,6 +1,7 @@
 package web
 
 import (
+	"bufio"
 	"bytes"
 	"cmp"
 	"encoding/json"
@@ -59,14 +60,13 @@ func (a *AccessLog) Close() {
 
 func (a *AccessLog) run() {
 	defer close(a.ended)
-	t := time.NewTicker(accessEvery)
-	defer t.Stop()
+	tick := time.Tick(accessEvery)
 	for {
 		select {
 		case <-a.quit:
 			a.flush()
 			return
-		case <-t.C:
+		case <-tick:
 		case <-a.full:
 		}
 		a.flush()
@@ -178,6 +178,12 @@ func (m *measured) sent(n int64) {
 // Flush implements http.Flusher.
 func (m *measured) Flush() { _ = http.NewResponseController(m.ResponseWriter).Flush() }
 
+// Hijack implements http.Hijacker. The access log has 101 for a connection that leaves HTTP.
+func (m *measured) Hijack() (net.Conn, *bufio.ReadWriter, error) {
+	m.status = http.StatusSwitchingProtocols
+	return http.NewResponseController(m.ResponseWriter).Hijack()
+}
+
 // LogFile appends lines to a file. One that was moved away or removed is made anew at the
 // next write, so a program that rotates logs tells nobody.
 type LogFile struct {
@@ -198,11 +204,8 @@ func (l *LogFile) open() (err error) {
 
 // Append writes whole lines. It is not safe for concurrent use.
 func (l *LogFile) Append(lines []byte) error {
-	if l.f != nil && !l.same() {
-		_ = l.f.Close() // nothing is buffered
-		l.f = nil
-	}
-	if l.f == nil {
+	if l.f == nil || !l.same() {
+		_ = l.Close() // nothing is buffered
 		if err := l.open(); err != nil {
 			return err
 		}

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"pogod/internal/link"
 )
 
 // Bounds of a last call.
@@ -23,14 +25,13 @@ func lastCall(ln net.Listener, hurry <-chan struct{}) {
 	if !ok {
 		return
 	}
-	queued, err := refuseNew(tcp)
-	if err != nil {
+	if link.WithDescriptor(tcp, refuseNew) != nil {
 		return // closed already, or no plain TCP
 	}
 
 	begin := time.Now()
 	for quiet := begin; time.Since(quiet) < lastCallQuiet && time.Since(begin) < lastCallMost; {
-		if queued() {
+		if queued(tcp) {
 			quiet = time.Now()
 		}
 		select {
@@ -51,30 +52,18 @@ var withoutSyn = []unix.SockFilter{
 	{Code: unix.BPF_RET | unix.BPF_K, K: 0xffffffff},
 }
 
-// refuseNew keeps new connections out of a listener's queue, in all processes that share it,
-// and returns what tells whether a client is in the queue.
-func refuseNew(ln *net.TCPListener) (queued func() bool, err error) {
-	raw, err := ln.SyscallConn()
-	if err != nil {
-		return nil, err
-	}
-
+// refuseNew keeps new connections out of a listener's queue, in all processes that share it.
+func refuseNew(listener int) error {
 	program := &unix.SockFprog{Len: uint16(len(withoutSyn)), Filter: &withoutSyn[0]}
-	var failed error
-	if err := raw.Control(func(fd uintptr) {
-		failed = unix.SetsockoptSockFprog(int(fd), unix.SOL_SOCKET, unix.SO_ATTACH_FILTER, program)
-	}); err != nil {
-		return nil, err
-	}
-	if failed != nil {
-		return nil, failed
-	}
+	return unix.SetsockoptSockFprog(listener, unix.SOL_SOCKET, unix.SO_ATTACH_FILTER, program)
+}
 
-	return func() bool {
-		n := 0
-		_ = raw.Control(func(fd uintptr) { // a closed listener has no queue
-			n, _ = unix.Poll([]unix.PollFd{{Fd: int32(fd), Events: unix.POLLIN}}, 0)
-		})
-		return n > 0
-	}, nil
+// queued reports whether a client waits in a listener's queue. A closed one has none.
+func queued(ln *net.TCPListener) bool {
+	n := 0
+	err := link.WithDescriptor(ln, func(fd int) (err error) {
+		n, err = unix.Poll([]unix.PollFd{{Fd: int32(fd), Events: unix.POLLIN}}, 0)
+		return err
+	})
+	return err == nil && n > 0
 }

@@ -11,34 +11,25 @@ import (
 	"pogod/internal/forwarded"
 )
 
-// Proxies believes what trusted proxies say of the client that a request came from.
-type Proxies struct {
-	next    http.Handler
-	trusted forwarded.Proxies
-}
-
 // NewProxies makes a handler that hands requests to next. What comes from an address in
 // trusted has, for next, the address (without a port), TLS and Host that its
 // X-Forwarded-For, -Proto, -Host and -Port say. Other requests are as they are. No header
 // is taken away.
-func NewProxies(next http.Handler, trusted []netip.Prefix) *Proxies {
-	return &Proxies{next: next, trusted: trusted}
+func NewProxies(next http.Handler, trusted forwarded.Proxies) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		peer, err := netip.ParseAddrPort(r.RemoteAddr)
+		if err == nil && trusted.Trust(peer.Addr()) {
+			r = original(r, peer.Addr(), trusted)
+		}
+		next.ServeHTTP(w, r)
+	})
 }
 
-// ServeHTTP implements http.Handler.
-func (p *Proxies) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	peer, err := netip.ParseAddrPort(r.RemoteAddr)
-	if err == nil && p.trusted.Trust(peer.Addr()) {
-		r = p.forwarded(r, peer.Addr())
-	}
-	p.next.ServeHTTP(w, r)
-}
-
-// forwarded is r as the client sent it to the first proxy. What a header says that makes
+// original is r as the client sent it to the first proxy. What a header says that makes
 // no sense changes nothing.
-func (p *Proxies) forwarded(r *http.Request, peer netip.Addr) *http.Request {
+func original(r *http.Request, peer netip.Addr, trusted forwarded.Proxies) *http.Request {
 	of := r.WithContext(r.Context()) // a copy
-	if client := p.trusted.Client(r.Header.Values("X-Forwarded-For"), peer); client != peer.Unmap().WithZone("") {
+	if client := trusted.Client(r.Header.Values("X-Forwarded-For"), peer); client != peer.Unmap().WithZone("") {
 		of.RemoteAddr = net.JoinHostPort(client.String(), "") // its port is not known
 	}
 

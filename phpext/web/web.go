@@ -107,20 +107,15 @@ const (
 // follows the script.
 func (h *Handler) find(p string) (k kind, name, info string) {
 	name = path.Clean("/" + p)
-	for rest := name; rest != ""; { // from the left: /app.php/img/a.png is app.php's
-		end := strings.IndexByte(rest[1:], '/') + 1
-		if end == 0 {
-			end = len(rest)
-		}
-		part := rest[1:end]
-		rest = rest[end:]
-
-		if strings.HasPrefix(part, ".") && name[:len(name)-len(rest)] != wellKnown {
+	end := 0
+	for part := range strings.SplitSeq(name[1:], "/") { // from the left: /app.php/img/a.png is app.php's
+		end += len("/") + len(part)
+		if strings.HasPrefix(part, ".") && name[:end] != wellKnown {
 			return isNothing, "", ""
 		}
 		if strings.HasSuffix(part, ".php") {
 			// What follows is the script's own, as the client sent it.
-			script := name[:len(name)-len(rest)]
+			script := name[:end]
 			if h.isScript(script) {
 				return isScript, script, pathInfo(p, script)
 			}

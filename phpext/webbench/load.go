@@ -4,6 +4,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"net"
@@ -39,17 +40,14 @@ func load(addr, path string, connections int, lasting time.Duration) error {
 	all.Wait()
 
 	r := result{Took: time.Since(begin), Bytes: sizes[0]}
-	var each []time.Duration
-	for i, t := range took {
-		if errs[i] != nil {
-			return errs[i]
-		}
-		if sizes[i] != r.Bytes {
-			return fmt.Errorf("answers of %d and %d bytes", sizes[i], r.Bytes)
-		}
-		each = append(each, t...)
+	if err := cmp.Or(errs...); err != nil {
+		return err
+	}
+	if least, most := slices.Min(sizes), slices.Max(sizes); least != most {
+		return fmt.Errorf("answers of %d and %d bytes", least, most)
 	}
 
+	each := slices.Concat(took...)
 	slices.Sort(each)
 	r.Requests, r.P50, r.P99 = len(each), each[len(each)/2], each[len(each)*99/100]
 	return json.NewEncoder(os.Stdout).Encode(r)

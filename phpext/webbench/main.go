@@ -107,8 +107,7 @@ func (b *bench) compare(names, pages []string, rounds int) error {
 // spread writes a median, the lowest and the highest.
 func spread(v []float64, digits int) string {
 	s := slices.Sorted(slices.Values(v))
-	f := func(x float64) string { return strconv.FormatFloat(x, 'f', digits, 64) }
-	return fmt.Sprintf("%s (%s to %s)", f(s[len(s)/2]), f(s[0]), f(s[len(s)-1]))
+	return fmt.Sprintf("%.*f (%.*f to %.*f)", digits, s[len(s)/2], digits, s[0], digits, s[len(s)-1])
 }
 
 // ask loads a server, from a process of its own.

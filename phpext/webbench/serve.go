@@ -115,10 +115,7 @@ func (b *bench) own(pogod, home, addr string, worker bool) ([]*exec.Cmd, error) 
 	config := filepath.Join(home, "pogod.toml")
 	text := fmt.Sprintf("[node]\ndata_dir = \"data\"\n[php]\napp = %q\n[admin]\nlisten = \"127.0.0.1:0\"\n", b.app) +
 		fmt.Sprintf("[web]\nlisten = %q\nprocesses = %d\n%s", addr, b.processes, mode)
-	if err := os.WriteFile(config, []byte(text), 0o600); err != nil {
-		return nil, err
-	}
-	return []*exec.Cmd{exec.Command(pogod, "serve", "--config", config)}, nil
+	return []*exec.Cmd{exec.Command(pogod, "serve", "--config", config)}, os.WriteFile(config, []byte(text), 0o600)
 }
 
 // fpm is nginx before php-fpm, over a unix socket, as their packages have it.
@@ -129,7 +126,7 @@ func (b *bench) fpm(home, addr string) ([]*exec.Cmd, error) {
 	}
 
 	socket, fpm, nginx := home+"/fpm.sock", home+"/fpm.conf", home+"/nginx.conf"
-	if err := os.WriteFile(fpm, fmt.Appendf(nil, `[global]
+	fpmText := fmt.Appendf(nil, `[global]
 error_log = /dev/stderr
 daemonize = no
 [www]
@@ -139,11 +136,9 @@ pm = static
 pm.max_children = %d
 user = root
 group = root
-`, socket, b.processes), 0o600); err != nil {
-		return nil, err
-	}
+`, socket, b.processes)
 
-	if err := os.WriteFile(nginx, fmt.Appendf(nil, `daemon off;
+	nginxText := fmt.Appendf(nil, `daemon off;
 user root;
 pid %[1]s/nginx.pid;
 error_log stderr error;
@@ -163,7 +158,9 @@ http {
 		}
 	}
 }
-`, home, socket, addr, b.app), 0o600); err != nil {
+`, home, socket, addr, b.app)
+
+	if err := cmp.Or(os.WriteFile(fpm, fpmText, 0o600), os.WriteFile(nginx, nginxText, 0o600)); err != nil {
 		return nil, err
 	}
 	return []*exec.Cmd{
