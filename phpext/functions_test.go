@@ -146,6 +146,25 @@ func TestRefusedGreeting(t *testing.T) {
 	}
 }
 
+// The extension puts a NUL behind each answer, for PHP's snprintf looks for one even with %.*s. Without it,
+// the rest of a longer answer that is still in the buffer would show in a message.
+func TestAnswerIsNotReadPastItsEnd(t *testing.T) {
+	n := newNode(t)
+	n.onFrame(func(c *link.Conn, op link.Op, _ *link.Fields) (bool, error) {
+		if op != link.List {
+			return false, nil
+		}
+		return true, c.Answer(link.BadArgument, []byte("short"))
+	})
+
+	got := run(t, php(t, n.path, "-r", `
+		pogo_queue_push('echo', "what an earlier answer left\0");
+		try { pogo_queue_list('q', 'x'); } catch (ValueError $e) { echo $e->getMessage(); }`))
+	if want := "pogo_queue_list(): short"; got != want {
+		t.Errorf("%q, want %q", got, want)
+	}
+}
+
 func TestArguments(t *testing.T) {
 	n := newNode(t)
 	const tenYears = 10 * 365 * 86400
