@@ -77,6 +77,28 @@ func TestE2EOneLineAnAttempt(t *testing.T) {
 	s.logged(t, `level=ERROR msg="PHP Fatal error:`, "host=pages")
 }
 
+// A script that fails in its start costs the log one line each time: of a worker, of a pool, and of pages.
+func TestE2EOneLineABrokenStart(t *testing.T) {
+	t.Parallel()
+	script := inApp(t, "workers/boot-fails.php")
+	s := newSite(t, inApp(t, ""), worker(t, "q", "boot-fails.php", 1)+
+		fmt.Sprintf("[[pool]]\nname = 'p'\nscript = %q\nprocesses = 1\n", script))
+	s.rewrite(t, "[web]\n", fmt.Sprintf("[web]\nworker = %q\nprocesses = 1\n", script))
+	s.begin(t)
+
+	const ended, why = "a PHP host ended before it was ready", "LogicException: the configuration is missing"
+	for _, host := range []string{"worker/q", "pool/p", "pages"} {
+		s.logged(t, "level=ERROR", ended, "host="+host+" ", why, "boot-fails.php:3")
+	}
+	for line := range strings.Lines(s.log(t)) {
+		ofAStart := strings.Contains(line, " host=") || strings.Contains(line, " worker=") ||
+			strings.Contains(line, " pool=")
+		if ofAStart && !strings.Contains(line, ended) {
+			t.Error("another line:", line)
+		}
+	}
+}
+
 func TestE2EStatusKeepsTheOrderOfTheFile(t *testing.T) {
 	t.Parallel()
 	s := startSite(t, "[queue.mail]\n[queue.bulk]\n")

@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/dunglas/frankenphp"
@@ -37,6 +38,7 @@ type webWorker struct {
 	script  string
 	changed chan struct{} // holds one signal: the figures have changed
 	down    chan struct{} // closed when the script ended before it asked for a request
+	started atomic.Bool   // a script has asked for a request
 
 	mu      sync.Mutex       // guards the rest
 	ends    link.PageFigures // how often the script has ended, and why it failed last
@@ -89,7 +91,8 @@ func (w *webWorker) hasFailed() bool {
 func (w *webWorker) failure() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return fmt.Errorf("the worker script %s ended before it called frankenphp_handle_request: %s", w.script, w.ends.Error)
+	return fmt.Errorf("the worker script %s ended before it called frankenphp_handle_request: %s",
+		w.script, w.ends.Error)
 }
 
 // figures returns the frame that reports the worker to the node.
@@ -127,6 +130,7 @@ func (w *webWorker) remember(printed bool, level slog.Level, text string) {
 
 // ReadyWorker implements frankenphp.Metrics: a script has asked for its first request.
 func (w *webWorker) ReadyWorker(string) {
+	w.started.Store(true)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.said, w.printed = "", "" // it was no reason
@@ -218,6 +222,10 @@ func (o *outsideLog) Handle(ctx context.Context, r slog.Record) error {
 	o.worker.remember(printed, r.Level, r.Message)
 	if printed {
 		return nil
+	}
+
+	if r.Level >= slog.LevelError && strings.HasPrefix(r.Message, "PHP ") && !o.worker.started.Load() {
+		r.Level = slog.LevelDebug // it ends the host, and the node logs that with this reason
 	}
 	return o.Handler.Handle(ctx, r)
 }

@@ -83,7 +83,7 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 		children.Kill(c.Peer.PID, lease) // before the job can run again
 	}
 	released := a != nil && rs.finish(a, command.Broke, cmp.Or(text, "the script ended before the job was settled"))
-	if text != "" && !released {
+	if text != "" && !released && !rs.cfg.Processes.Starting(c.Peer.PID) {
 		rs.cfg.Log.Warn("a worker script ended", "worker", worker, "status", status, "error", text)
 	}
 	return c.Answer(1, nil)

@@ -65,7 +65,7 @@ func (d *Dispatch) TaskEnded(
 	d.endLocked(number, outcome, result)
 	d.unlock()
 
-	if text != "" {
+	if text != "" && !d.cfg.Processes.Starting(c.Peer.PID) {
 		d.cfg.Log.Warn("the script of a pool ended", "pool", pool, "status", status, "error", text)
 	}
 	return c.Answer(1, nil)

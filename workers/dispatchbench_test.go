@@ -60,6 +60,8 @@ func (b *dispatchBench) Interrupt(pid int, number uint64) {
 	b.stops = append(b.stops, taskInterrupt{pid, number})
 }
 
+func (b *dispatchBench) Starting(int) bool { return false }
+
 func (b *dispatchBench) Kill(pid int, _ string) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -316,3 +316,5 @@ func (s *fakeState) free(pool string) int {
 	}
 	return -1
 }
+
+func (s *fakeState) Starting(int) bool { return false }

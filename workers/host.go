@@ -119,7 +119,7 @@ func (x *host) ending(state *os.ProcessState, err error) *Exit {
 	case x.killed && x.why != "":
 		e.How += " by the node: " + x.why
 	case !x.ready && state.Exited() && !state.Success() && x.banner == "" && x.lastLine != "":
-		e.How += ": " + strings.TrimPrefix(x.lastLine, "pogod-host: ") // a program that does not start says why
+		e.How += ": " + strings.TrimPrefix(x.lastLine, lastWords) // a program that does not start says why
 	}
 	return e
 }

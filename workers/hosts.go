@@ -152,7 +152,7 @@ func (h *Hosts) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		if err := f.Done(); err != nil {
 			return err
 		}
-		h.Output(worker, uint64(lease), text)
+		h.output(c.Peer.PID, worker, uint64(lease), text)
 		return nil
 
 	case link.Sync:
@@ -368,6 +368,14 @@ func (h *Hosts) Kill(pid int, why string) bool {
 		x.killLocked(why)
 	}
 	return x != nil
+}
+
+// Starting implements Processes.
+func (h *Hosts) Starting(pid int) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	x := h.byPID[pid]
+	return x != nil && !x.ready
 }
 
 // Drain tells all hosts to take no new work and to end when they are idle. They are not

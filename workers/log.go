@@ -18,8 +18,11 @@ import (
 	"pogod/queue"
 )
 
-// Output logs what a worker printed, with the job that printed it.
-func (h *Hosts) Output(worker string, lease uint64, text string) {
+// Output logs what a Program printed, with its job.
+func (h *Hosts) Output(worker string, lease uint64, text string) { h.output(0, worker, lease, text) }
+
+// output logs what a worker printed, with the job that printed it. pid is that of its host, or 0.
+func (h *Hosts) output(pid int, worker string, lease uint64, text string) {
 	if lease != 0 {
 		h.cfg.Printed(lease, text)
 	}
@@ -34,7 +37,7 @@ func (h *Hosts) Output(worker string, lease uint64, text string) {
 		level := phpLevel(line)
 		if level == slog.LevelError {
 			line, rest = text, "" // with its stack trace
-			if job.Unsettled || strings.Contains(line, "Stopped by pogod") {
+			if job.Unsettled || h.Starting(pid) || strings.Contains(line, "Stopped by pogod") {
 				level = slog.LevelDebug // the node logs how it ended, and a job keeps the trace
 			}
 		}
@@ -60,6 +63,10 @@ func phpLevel(line string) slog.Level {
 // maxLastLine bounds what is kept of a line that a host printed, in bytes.
 const maxLastLine = 1000
 
+// lastWords begins the line in which a host says why it ends. If it was never ready, the line that logs its
+// end repeats that.
+const lastWords = "pogod-host: "
+
 var fatalSignal = regexp.MustCompile(`^(SIG[A-Z]+)[: ]|^\[signal (SIG[A-Z]+)`)
 
 // copyOutput logs what a host writes to its standard output and error, longer lines in pieces of 64 KiB.
@@ -69,7 +76,7 @@ func (h *Hosts) copyOutput(name string, x *host, r io.Reader) {
 	for {
 		piece, err := in.ReadSlice('\n')
 		if level, line, attrs := parseLine(strings.TrimRight(string(piece), "\r\n")); line != "" {
-			if crashed {
+			if crashed || strings.HasPrefix(line, lastWords) && !h.wasReady(x) {
 				level = slog.LevelDebug
 			}
 			h.cfg.Log.Log(context.Background(), level, line, append(attrs, "host", name)...)
@@ -85,6 +92,12 @@ func (h *Hosts) copyOutput(name string, x *host, r io.Reader) {
 			return
 		}
 	}
+}
+
+func (h *Hosts) wasReady(x *host) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return x.ready
 }
 
 // parseLine takes a record of a host's own log apart, which is JSON. Any other line is the message.

@@ -63,6 +63,9 @@ type Processes interface {
 	Ended(pid int) (e Exit, ok bool)
 	// Kill ends the process, and reports whether it is a host.
 	Kill(pid int, why string) bool
+	// Starting reports whether the process is a host that has not been ready. If its script ends, the
+	// host does too, and one line of the log tells both.
+	Starting(pid int) bool
 }
 
 // Worker is one worker of the configuration: a script and its runners, or runners that
