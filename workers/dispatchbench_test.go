@@ -60,6 +60,8 @@ func (b *dispatchBench) Interrupt(pid int, number uint64) {
 	b.stops = append(b.stops, taskInterrupt{pid, number})
 }
 
+func (b *dispatchBench) Starting(int) bool { return false }
+
 func (b *dispatchBench) Kill(pid int, _ string) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -209,4 +211,10 @@ func (b *dispatchBench) result(c <-chan taskReply, want ...taskResult) {
 	if r := b.reply(c); r.code != 1 || fmt.Sprint(r.results) != fmt.Sprint(want) {
 		b.t.Errorf("got  %+v\nwant %+v", r, want)
 	}
+}
+
+// taskInterrupt is a call of Interrupt that the bench has seen.
+type taskInterrupt struct {
+	pid    int
+	number uint64
 }

@@ -1,6 +1,7 @@
 package workers
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -118,7 +119,7 @@ func (x *host) ending(state *os.ProcessState, err error) *Exit {
 	case x.killed && x.why != "":
 		e.How += " by the node: " + x.why
 	case !x.ready && state.Exited() && !state.Success() && x.banner == "" && x.lastLine != "":
-		e.How += ": " + strings.TrimPrefix(x.lastLine, "pogod-host: ") // a program that does not start says why
+		e.How += ": " + strings.TrimPrefix(x.lastLine, lastWords) // a program that does not start says why
 	}
 	return e
 }
@@ -195,17 +196,10 @@ func exitReason(st *os.ProcessState, banner string) string {
 	}
 	ws, ok := st.Sys().(syscall.WaitStatus)
 	if ok && ws.Signaled() {
-		return signalName(ws.Signal())
+		return cmp.Or(unix.SignalName(ws.Signal()), fmt.Sprintf("signal %d", ws.Signal()))
 	}
 	if st.ExitCode() == 2 && banner != "" {
 		return banner
 	}
 	return fmt.Sprintf("exit code %d", st.ExitCode())
-}
-
-func signalName(s syscall.Signal) string {
-	if name := unix.SignalName(s); name != "" {
-		return name
-	}
-	return fmt.Sprintf("signal %d", int(s))
 }
