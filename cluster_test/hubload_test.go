@@ -1,6 +1,7 @@
 package cluster_test
 
 import (
+	"cmp"
 	"context"
 	"crypto/hmac"
 	"crypto/sha256"
@@ -74,7 +75,7 @@ type hubClient struct {
 	channel int
 	user    string // another on each socket, so that ghosts show
 	members map[string]bool
-	epoch   string // as the hub has signed it
+	pass    string
 	place
 	epochAt time.Time
 	socket  *hubSocket
@@ -94,9 +95,9 @@ type hubSocket struct {
 }
 
 type hubFrame struct {
-	Event, Data, Epoch string
-	Serial             *uint64
-	Recovered          *bool
+	Event, Data, Epoch, Pass string
+	Serial                   *uint64
+	Recovered                *bool
 }
 
 func (c *cluster) startHubLoad(seed uint64) *hubLoad {
@@ -200,7 +201,7 @@ func (l *hubLoad) visit(ctx context.Context, client *hubClient, r *rand.Rand) {
 	})
 	err = ws.WriteJSON(map[string]any{"event": "pusher:subscribe", "data": map[string]any{
 		"channel": channel, "channel_data": member, "auth": fmt.Sprintf("app-key:%x", mac.Sum(nil)),
-		"recover": map[string]any{"epoch": client.epoch, "serial": client.serial},
+		"recover": map[string]any{"epoch": client.epoch, "serial": client.serial, "pass": client.pass},
 	}})
 
 	for end := time.Now().Add(time.Duration(r.IntN(30_000)) * time.Millisecond); err == nil; {
@@ -229,7 +230,7 @@ func (l *hubLoad) checkPlace(client *hubClient, f *hubFrame) {
 		return
 	}
 	to := client.place
-	to.epoch, _, _ = strings.Cut(f.Epoch, ".")
+	to.epoch = f.Epoch
 	if f.Serial != nil {
 		to.serial = *f.Serial
 	}
@@ -237,10 +238,10 @@ func (l *hubLoad) checkPlace(client *hubClient, f *hubFrame) {
 	if client.epoch != "" && (to.serial != client.serial || to != client.place && f.Event != "pusher:missed") {
 		l.violation(client, "%s skips to %v", f.Event, to)
 	}
-	if to.epoch != client.place.epoch {
+	if to.epoch != client.epoch {
 		client.epochAt = time.Now()
 	}
-	client.epoch, client.place = f.Epoch, to
+	client.pass, client.place = cmp.Or(f.Pass, client.pass), to
 }
 
 // checkEvent checks that an event comes once, in the order of the channel and of its publisher, through all epochs.
@@ -253,7 +254,7 @@ func (l *hubLoad) checkEvent(client *hubClient, e hubEvent, serial uint64) {
 	}
 	l.serials[e] = serial
 	if seen, ok := l.since[e]; !ok || client.epochAt.Before(seen.at) {
-		l.since[e] = sighting{client.place.epoch, client.epochAt}
+		l.since[e] = sighting{client.epoch, client.epochAt}
 	}
 
 	s := client.socket

@@ -97,6 +97,9 @@ func (c *cache) ttl(l *lastEvent) time.Duration {
 
 // appendLast appends what a new subscriber gets: the last event, or that there is none.
 func (c *cache) appendLast(b []byte, ch *channel) []byte {
+	if ch.kind&cached == 0 {
+		return b
+	}
 	if l := c.last(ch); l != nil {
 		return append(b, l.frame...)
 	}

@@ -10,12 +10,14 @@ type following struct {
 	synced bool   // the snapshot with that ticket has come: what came before it was for an earlier copy
 	stale  bool   // the source could not take something, and will be sent sayFollow instead
 	moved  bool   // a former source may still count this node as a follower
+	orphan bool   // the former source was lost, so the new one may lack its events
 }
 
 // follow makes a peer the source, or nobody. The former one is not told: it keeps this node's members
 // until it hands the channel over.
 func (c *channel) follow(source *peer) {
-	c.following = following{source: source, moved: c.moved || c.ticket != 0}
+	orphan := c.source != nil && c.source.lostAt.Load() != 0
+	c.following = following{source: source, moved: c.moved || c.ticket != 0, orphan: orphan}
 	if source == nil {
 		return
 	}
@@ -42,6 +44,9 @@ func (c *channel) sendFollow() {
 	}
 	k := c.ownCount()
 	k.verb, k.ticket, k.position, k.reached = sayFollow, c.ticket, c.position, c.latest()
+	if c.orphan && !c.synced {
+		k.events = c.packetsAfter(0)
+	}
 	for _, m := range c.members {
 		if m.here() {
 			k.members = append(k.members, packet{user: m.id, body: m.info})

@@ -68,7 +68,7 @@ func (c *channel) toSubscribers(e pastEvent) {
 	c.delivered = e.serial
 
 	but := exception{socket: e.except}
-	if e.serial <= c.furthest {
+	if e.except != 0 || e.serial <= c.furthest {
 		but.serial = e.serial
 	}
 	c.toShards(e.frame, but)
@@ -83,7 +83,7 @@ func (c *channel) tellGap(epoch uint64) {
 	if known && !c.internal() {
 		h.cache.set(c, nil, 0)
 		h.gaps.Add(1)
-		c.toShards(withFields(c.missed().frame, c.epochField(c.delivered)), exception{})
+		c.toShards(withFields(c.missed().frame, c.epochField()), exception{})
 	}
 }
 
@@ -152,6 +152,16 @@ func (c *channel) forgetOldest() {
 		own.events = nil
 		h.histories.Add(-1)
 	}
+}
+
+// packetsAfter is after for another node.
+func (c *channel) packetsAfter(serial uint64) (events []packet) {
+	now := c.app.hub.time.Load()
+	for _, e := range c.after(serial) {
+		at := position{serial: e.serial}
+		events = append(events, packet{position: at, body: e.frame, except: e.except, age: uint64(now - e.at)})
+	}
+	return events
 }
 
 // after returns the events behind a serial, as far as they are kept.

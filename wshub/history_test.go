@@ -85,9 +85,9 @@ func TestRecoveryKeepsSecrets(t *testing.T) {
 	must(t, publish(h, "a", `"before he came"`))
 	at := connect(t, addr).recover("a", recoverData{})
 
-	for _, epoch := range []string{at.Epoch, strings.Replace(at.Epoch, fmt.Sprint(at.Serial), "0", 1), "x"} {
+	for _, pass := range []string{at.Pass, strings.Replace(at.Pass, fmt.Sprint(at.Serial), "0", 1), "x"} {
 		c := connect(t, addr)
-		c.recover("a", recoverData{Epoch: epoch})
+		c.recover("a", recoverData{Epoch: at.Epoch, Pass: pass})
 		c.gets("a", "missed")
 		c.expect("nothing more", c.ask(`{"event":"pusher:ping"}`), event{Event: "pusher:pong", Data: "{}"})
 	}

@@ -42,6 +42,7 @@ type follower struct {
 	behind      bool // it gets nothing until it gets a snapshot
 	subscribers int
 	members     map[string]bool // its own
+	rescued     []packet        // its history of a lost home, until this node is the home
 }
 
 // accept takes an event that was published, here or on another node. It keeps none of its bytes.
@@ -123,6 +124,9 @@ func (c *channel) address(k *packet) *packet {
 func (c *channel) claim() {
 	if !c.inherited {
 		c.tellGap(newEpoch())
+		for _, f := range c.followers {
+			c.merge(f.rescued)
+		}
 		c.serial = c.nextSerial()
 	}
 	c.setListed(nil) // the followers have said who is there
@@ -134,6 +138,7 @@ func (c *channel) claim() {
 	// Those who get a new epoch are to have it before its first event.
 	held := c.takeHeld()
 	for _, f := range c.followers {
+		f.rescued = nil
 		if len(held) > 0 && !f.peer.full() {
 			c.sendSnapshot(f)
 		} else {
@@ -256,6 +261,12 @@ func (c *channel) addFollower(p *peer, k *packet) {
 	if c.home && (!f.behind || f.peer != p) {
 		p.owe(c)
 	}
+	if !c.home {
+		f.rescued = k.events
+		for i, e := range f.rescued {
+			f.rescued[i].body = bytes.Clone(e.body)
+		}
+	}
 
 	f.peer, f.ticket, f.position, f.behind = p, k.ticket, k.position, true
 	c.setCount(f, k)
@@ -319,11 +330,7 @@ func (c *channel) snapshot(verb verb, has position) *packet {
 	if has.epoch != c.epoch {
 		has.serial = 0
 	}
-	for _, e := range c.after(has.serial) {
-		k.events = append(k.events, packet{
-			position: position{serial: e.serial}, body: e.frame, except: e.except, age: uint64(now - e.at),
-		})
-	}
+	k.events = c.packetsAfter(has.serial)
 
 	for _, m := range c.members {
 		k.members = append(k.members, packet{user: m.id, body: m.info})

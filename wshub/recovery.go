@@ -3,6 +3,8 @@ package wshub
 import (
 	"crypto/hmac"
 	"fmt"
+	"slices"
+	"strconv"
 )
 
 // What a client gets that comes back. The caller of each method here holds the channel's lock.
@@ -11,78 +13,89 @@ import (
 type recoverData struct {
 	Epoch    string `json:"epoch"`
 	Serial   uint64 `json:"serial"`
+	Pass     string `json:"pass"`
 	SocketID string `json:"socket_id"`
 }
 
 // recovery is what a client asks for that wants to miss nothing.
 type recovery struct {
 	returns  bool   // it had subscribed before
-	signed   bool   // and can prove it
+	allowed  bool   // its pass covers its position
 	position        // of its last event
 	socket   uint64 // its id then: what was not for that socket is not for this one
 }
 
-// signedEpoch is the epoch as clients get it. It includes the client's serial at that moment, and is signed. So no
-// client recovers events from before it was let into a private channel.
-func (c *channel) signedEpoch(p position) string {
-	text := fmt.Sprintf("%x.%d", p.epoch, p.serial)
-	return text + "." + c.app.mac("epoch " + text + " " + c.name)[:24]
+// pass lets a client recover the events after a serial. It is signed, so no client recovers events from before it was
+// let into a private channel.
+func (c *channel) pass(serial uint64) string {
+	text := strconv.FormatUint(serial, 10)
+	return text + "." + c.app.mac("pass " + text + " " + c.name)[:24]
 }
 
-func (c *channel) epochField(serial uint64) string {
-	return `,"epoch":"` + c.signedEpoch(position{c.epoch, serial}) + `"`
-}
+func (c *channel) epochField() string { return fmt.Sprintf(`,"epoch":"%x"`, c.epoch) }
 
 func (c *channel) newRecovery(d *recoverData) *recovery {
-	var first position
-	_, _ = fmt.Sscanf(d.Epoch, "%x.%d.", &first.epoch, &first.serial) // or the signature is wrong
+	var admitted uint64
+	_, _ = fmt.Sscanf(d.Pass, "%d.", &admitted) // or the signature is wrong
 
-	r := &recovery{returns: d.Epoch != "", position: position{first.epoch, d.Serial}}
-	r.signed = hmac.Equal([]byte(d.Epoch), []byte(c.signedEpoch(first)))
+	r := &recovery{returns: d.Epoch != "", position: position{serial: d.Serial}}
+	r.allowed = hmac.Equal([]byte(d.Pass), []byte(c.pass(admitted))) && d.Serial >= admitted
+	r.epoch, _ = strconv.ParseUint(d.Epoch, 16, 64)
 	r.socket, _ = parseSocketID([]byte(d.SocketID))
-	if d.Serial < first.serial {
-		r.position = position{serial: first.serial}
-	}
 	return r
 }
 
+// maxLead is how far, in serials, a client from a quicker node is believed to be ahead of this one: ten seconds.
+const maxLead = 10e6
+
 // resume returns the serial after which a client goes on, and whether it then misses nothing.
 func (c *channel) resume(r *recovery) (serial uint64, recovered bool) {
-	if r == nil || !r.signed {
+	if r == nil || !r.allowed {
 		return c.latest(), false
 	}
-	c.trimHistory()
-	if r.epoch == c.epoch && r.serial >= c.history.floor {
-		return r.serial, true
-	}
 
-	if len(c.after(r.serial)) > 0 {
+	c.trimHistory()
+	switch next := c.nextSerial(); {
+	case r.epoch == c.epoch && r.serial >= c.history.floor && r.serial < next+maxLead:
+		return r.serial, true
+	case r.serial >= next: // from a clock that was ahead: it would hide the events to come
+		return next - 1, false
+	case len(c.after(r.serial)) == 0: // so that the same gap is not told at its next return
+		return max(r.serial, c.history.floor), false
+	default:
 		return r.serial, false
 	}
-	// A serial from a clock that was ahead would hide the events to come.
-	return max(min(r.serial, c.nextSerial()-1), c.history.floor), false
 }
 
 // replay is the answer to a subscription with recovery: the greeting with its position, and the events since.
-// hasLast: with them the client has had the event that a cache channel keeps.
-func (c *channel) replay(r *recovery, from uint64, recovered bool) (frames []byte, hasLast bool) {
-	fields := fmt.Sprintf(`%s,"serial":%d`, c.epochField(from), from)
+func (c *channel) replay(r *recovery, from uint64, recovered bool) (frames []byte) {
+	fields := fmt.Sprintf(`%s,"serial":%d,"pass":"%s"`, c.epochField(), from, c.pass(from))
 	switch {
 	case !r.returns:
-		return withFields(c.greeting(), fields), false
+		frames = withFields(c.greeting(), fields)
 	case recovered:
 		frames = withFields(c.greeting(), fields+`,"recovered":true`)
 	default: // the new position comes with the word of the gap, so that no client has one without the other
 		frames = append(withFields(c.greeting(), `,"recovered":false`), withFields(c.missed().frame, fields)...)
 	}
 
-	last := c.app.hub.cache.last(c)
-	for _, e := range c.after(from) {
-		hasLast = hasLast || last != nil && last.is(e.frame)
-		if e.except != 0 && e.except == r.socket { // its position is to move on all the same
-			e.frame = withSerial(appendEvent(nil, "pusher_internal:skipped", c.name, "{}"), e.serial)
+	// A cached event that is not among these events is older than all of them.
+	events, cache := c.after(from), &c.app.hub.cache
+	last := cache.last(c)
+	if !recovered && !slices.ContainsFunc(events, func(e pastEvent) bool { return last != nil && last.is(e.frame) }) {
+		frames = cache.appendLast(frames, c)
+	}
+
+	for _, e := range events {
+		if e.except != 0 && e.except == r.socket {
+			e.frame = c.skipped(e.serial)
 		}
 		frames = append(frames, e.frame...)
 	}
-	return frames, recovered || hasLast
+	return frames
+}
+
+// skipped stands for an event that leaves a client out, and moves its position on. It needs no lock.
+func (c *channel) skipped(serial uint64) []byte {
+	return withSerial(appendEvent(nil, "pusher_internal:skipped", c.name, "{}"), serial)
 }

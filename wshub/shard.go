@@ -335,6 +335,7 @@ func (b *batch) write(sub *subscription, kept **shared) {
 	for _, k := range b.skips {
 		if k.covers(sub) && k.from >= from {
 			b.send(sub, from, k.from, kept)
+			sub.tellSkipped(k.serial)
 			from = k.to
 		}
 	}

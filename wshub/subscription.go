@@ -7,13 +7,14 @@ import (
 
 // subscription is a socket's place among the subscribers of a channel.
 type subscription struct {
-	conn    *conn
-	channel *channel
-	after   uint64  // channel.handed when it was answered: later frames are for it
-	serial  uint64  // where its client was then: only later events are for it
-	at      int     // in the roster's list; the shard's lock guards it
-	left    bool    // conn.mu guards it
-	member  *member // nil but on a presence channel
+	conn     *conn
+	channel  *channel
+	after    uint64 // channel.handed when it was answered: later frames are for it
+	serial   uint64 // where its client was then: only later events are for it
+	at       int    // in the roster's list; the shard's lock guards it
+	left     bool   // conn.mu guards it
+	recovers bool
+	member   *member // nil but on a presence channel
 }
 
 // subscription returns the socket's subscription to a channel, or nil.
@@ -60,7 +61,7 @@ func (c *conn) subscribeTo(name string, m *member, from *recoverData) (refused s
 		}
 	}
 
-	sub := &subscription{conn: c, channel: ch}
+	sub := &subscription{conn: c, channel: ch, recovers: r != nil}
 	c.channels = append(c.channels, sub)
 	ch.addSubscribers(1)
 	if m != nil {
@@ -89,23 +90,25 @@ func (c *channel) admit(sub *subscription, r *recovery) bool {
 	sub.after, sub.serial, c.furthest = c.handed, from, max(c.furthest, from)
 	socket.shard.join(sub)
 
-	var answer []byte
-	var hasLast bool
 	switch {
 	case r == nil:
-		answer = c.greeting()
+		socket.write(h.cache.appendLast(c.greeting(), c))
 	case r.returns && (h.freeBytes() < 0 || socket.visitor.over(h.cfg.MaxVisitorBytes)):
 		socket.close(closeOverfull, "no room for missed events: come back later")
-		return true
 	default:
-		answer, hasLast = c.replay(r, from, recovered)
+		socket.write(c.replay(r, from, recovered))
 	}
-
-	if c.kind&cached != 0 && !hasLast {
-		answer = h.cache.appendLast(answer, c)
-	}
-	socket.write(answer)
 	return true
+}
+
+// tellSkipped tells a client that recovers of an event that left it out.
+func (s *subscription) tellSkipped(serial uint64) {
+	s.conn.mu.Lock()
+	left := s.left
+	s.conn.mu.Unlock()
+	if s.recovers && serial > s.serial && !left {
+		s.conn.write(s.channel.skipped(serial))
+	}
 }
 
 func (c *channel) admitWaiting() {

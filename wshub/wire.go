@@ -27,7 +27,7 @@ const (
 
 	// To the home of a channel.
 	sayPublish  // origin, except, body: a frame
-	sayFollow   // ticket, position, reached, subscribers, recoverable, members: those of the sender
+	sayFollow   // ticket, position, reached, subscribers, recoverable, events, members: those of the sender
 	sayCount    // subscribers, recoverable
 	sayOwn      // user, present, body: a member came to the sender or left it
 	sayDigest   // digest
@@ -186,15 +186,16 @@ func decodeList(b []byte) (list []packet, err error) {
 
 // sound reports whether the frames and sets in a packet are whole: the rest of the hub relies on it.
 func (p *packet) sound() bool {
+	for i := range p.events {
+		if !wholeFrame(p.events[i].body) {
+			return false
+		}
+	}
+
 	switch p.verb {
 	case sayPublish, sayEvent:
 		return wholeFrame(p.body)
 	case saySnapshot, sayHandOver:
-		for i := range p.events {
-			if !wholeFrame(p.events[i].body) {
-				return false
-			}
-		}
 		return p.epoch != 0 && (p.body == nil || wholeFrame(p.body))
 	case sayDoubt:
 		return len(p.body) == buckets/8

@@ -98,8 +98,8 @@ class Room {
   open() {
     this.socket = new WebSocket(hub);
     this.socket.onmessage = async ({ data: text }) => {
-      const { event, data, user_id, epoch = this.position.epoch, serial = this.position.serial } = JSON.parse(text);
-      this.position = { epoch, serial };
+      const { event, data, user_id, epoch, serial, pass } = { ...this.position, ...JSON.parse(text) };
+      this.position = { epoch, serial, pass };
       const d = typeof data === 'string' ? JSON.parse(data) : data;
       if (event === 'pusher:connection_established') {
         const auth = await post('/auth', { socket_id: d.socket_id });

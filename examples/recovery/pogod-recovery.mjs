@@ -10,11 +10,12 @@ export default function recovery(pusher) {
   // bind_global comes before the page's handlers, which may throw.
   const listen = () => pusher.connection.connection?.transport.bind_global((type, message) => {
     if (type !== 'message') return;
-    const { channel, epoch, serial } = JSON.parse(message.data);
+    const { channel, epoch, serial, pass } = JSON.parse(message.data);
     const position = positions.get(channel);
     if (!position) return;
     if (serial !== undefined) position.serial = serial;
-    if (epoch) Object.assign(position, { epoch, socket_id: pusher.connection.socket_id });
+    if (epoch) position.epoch = epoch;
+    if (pass) Object.assign(position, { pass, socket_id: pusher.connection.socket_id });
   });
   pusher.connection.bind('connected', listen);
   listen();
