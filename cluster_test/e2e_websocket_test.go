@@ -68,7 +68,7 @@ func TestE2EWebsocket(t *testing.T) {
 	t.Run("leave and come back", func(t *testing.T) { testReconnect(t, s) })
 }
 
-// testPusherJS is long because it is one scenario, whose steps build on each other.
+// testPusherJS is long because its steps share their clients, which are slow to start.
 func testPusherJS(t *testing.T, s *site) {
 	a, b := newPusher(t, s, nil), newPusher(t, s, nil)
 	if a.id == "" || a.id == b.id {
@@ -169,10 +169,10 @@ func (s *site) publishesTo(t *testing.T, all ...*pusher) bool {
 	return clean
 }
 
-// testPublishCodes makes each code from a page, with a subscriber; each call has all faults
-// from one on.
+// testPublishCodes makes each code from a page, with a subscriber. Each call also has the faults that
+// are checked later, which shows the order of the checks.
 //
-// It is long because it lists many cases.
+// It is long because each code needs a call of its own.
 func testPublishCodes(t *testing.T, s *site) {
 	ws := dialHub(t, s)
 	subscribeHub(t, ws, "busy")

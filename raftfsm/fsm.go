@@ -29,10 +29,10 @@ type Status uint8
 
 // The statuses.
 const (
-	Applied Status = iota // now, or before: Results are those of then
+	Applied Status = iota // now or earlier; Results are those of the first time
 	Gap                   // an earlier batch is missing: send it first, from Last + 1
 	Ended                 // the session is not live: nothing was applied
-	Passed                // applied before, its results were given up by the watermark
+	Passed                // applied earlier; the node has had its results, so they are gone
 )
 
 // Outcome is what one log entry did.
@@ -199,7 +199,7 @@ func (f *FSM) applyCommands(tx *storage.Tx, l *raft.Log, o *Outcome) error {
 	f.now = max(f.now, seededTime(e.Time, f.clock))
 	f.env.Tx, f.env.Now, f.env.Budget = tx, f.now, queue.EntryBudget
 	if len(e.Batch) > 0 {
-		if err := f.applyBatch(e.Batch, o); err != nil {
+		if err := f.applyNodeBatch(e.Batch, o); err != nil {
 			return err
 		}
 	}
@@ -207,8 +207,8 @@ func (f *FSM) applyCommands(tx *storage.Tx, l *raft.Log, o *Outcome) error {
 	return err
 }
 
-// applyBatch applies a node's batch exactly once and in order, however often it was sent.
-func (f *FSM) applyBatch(p []byte, o *Outcome) error {
+// applyNodeBatch applies a node's batch exactly once and in order, however often it was sent.
+func (f *FSM) applyNodeBatch(p []byte, o *Outcome) error {
 	b, err := command.DecodeBatch(p)
 	if err != nil {
 		return err

@@ -63,8 +63,8 @@ func TestSlowRunnerIsNotOfferedAhead(t *testing.T) {
 	s.apply(func() {}) // look again
 	s.await(t, "the offer is taken back", func() bool { return s.free("mail") == 0 && s.credits.Applied == s.applied })
 	next := s.reserve(job("mail", "q", "3")) // it was reserved before that
-	b.clock.await(t, startWithin)
-	b.clock.Advance(startWithin)
+	b.clock.await(t, maxRunnerWait)
+	b.clock.Advance(maxRunnerWait)
 	s.await(t, "it is given back", func() bool { return len(s.gaveBack) == 1 && s.gaveBack[0].Lease == next.Lease })
 	last := b.deliver(k, job("mail", "q", "4"))
 	if free := b.settling(last.Lease); free != 0 {
@@ -80,13 +80,13 @@ func TestAReservationOfLongAgoIsGivenBack(t *testing.T) {
 	k := b.runner("mail")
 	call := k.next()
 	old := job("mail", "q", "old")
-	old.Waited = startUntil
+	old.Waited = maxReservedAge
 	old = b.state.reserve(old)
 	b.state.await(t, "it is given back", func() bool {
 		return len(b.state.gaveBack) == 1 && b.state.gaveBack[0].Lease == old.Lease
 	})
 	fresh := job("mail", "q", "fresh")
-	fresh.Waited = startUntil - time.Millisecond
+	fresh.Waited = maxReservedAge - time.Millisecond
 	fresh = b.state.reserve(fresh)
 	if got := get(t, call); got.lease != fresh.Lease {
 		t.Errorf("lease %d starts, not %d", got.lease, fresh.Lease)

@@ -47,8 +47,8 @@ func TestReservedForALeavingHost(t *testing.T) {
 	b.runners.Leave(os.Getpid())
 	get(t, answer)
 	d := s.reserve(job("mail", "q", "x"))
-	b.clock.await(t, startWithin)
-	b.clock.Advance(startWithin)
+	b.clock.await(t, maxRunnerWait)
+	b.clock.Advance(maxRunnerWait)
 	s.await(t, "it is given back", func() bool { return len(s.gaveBack) == 1 && s.gaveBack[0].Lease == d.Lease })
 }
 

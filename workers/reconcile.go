@@ -10,13 +10,13 @@ import (
 	"pogod/raftfsm"
 )
 
-// startWithin is how long a reserved job may wait for its runner before it is given
+// maxRunnerWait is how long a reserved job may wait for its runner before it is given
 // back, its attempt not counted.
-const startWithin = time.Second
+const maxRunnerWait = time.Second
 
-// startUntil is how long after its reservation a job may still start. This node's state may be 3 s old
+// maxReservedAge is how long after its reservation a job may still start. This node's state may be 3 s old
 // (half the time to live of its session), and a lease may end after 5 s. So within 2 s it is surely valid.
-const startUntil = 2 * time.Second
+const maxReservedAge = 2 * time.Second
 
 func (rs *Runners) run() {
 	applied := rs.cfg.Reservations.Watch()
@@ -53,7 +53,7 @@ type plan struct {
 // leader how many runners are free. It returns buf, for the next call, and plan.again.
 func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Duration) {
 	session := rs.cfg.Session.Session()
-	empty := rs.callsWithoutJobs()
+	jobless := rs.callsWithoutJobs() // first, so that a job reserved meanwhile is not overlooked
 	reserved, applied := rs.cfg.Reservations.Reserved(buf, session)
 	standing := rs.cfg.Session.Standing(applied)
 	now := rs.cfg.Clock.Now()
@@ -69,7 +69,7 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 		rs.cfg.Offers.Offer(credits)
 	}
 	rs.carryOut(&todo)
-	for _, r := range empty {
+	for _, r := range jobless {
 		rs.answerNothing(r)
 	}
 	return reserved, todo.again
@@ -81,14 +81,14 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 func (rs *Runners) matchLocked(reserved []queue.Delivery, now time.Time) (todo plan) {
 	var free map[string][]*runner // listed when the first is needed
 	for _, d := range reserved {
-		if _, ok := rs.started[d.Lease]; ok {
-			if d.Stopping && rs.cutStopped(d.Lease) {
+		if _, ok := rs.started[d.Lease]; ok { // or given back
+			if d.Stopping && rs.cutStopped(d.Lease) { // its job was deleted, and it is not interrupted yet
 				todo.deleted = append(todo.deleted, rs.attempts[d.Lease])
 			}
 			continue
 		}
 
-		if !d.Stopping && d.Waited < startUntil && !rs.callEnded(&d) {
+		if !d.Stopping && d.Waited < maxReservedAge && !rs.callEnded(&d) {
 			if free == nil && rs.view.fresh {
 				free = rs.free()
 			}
@@ -114,7 +114,7 @@ func (rs *Runners) pendLocked(d *queue.Delivery, now time.Time) time.Duration {
 	if _, ok := rs.pending[d.Lease]; !ok {
 		rs.pending[d.Lease] = pending{d.Pool, now}
 	}
-	return startWithin - now.Sub(rs.pending[d.Lease].since)
+	return maxRunnerWait - now.Sub(rs.pending[d.Lease].since)
 }
 
 // dropLostLocked forgets the leases that the state no longer has, and returns the attempts that still run
@@ -129,7 +129,7 @@ func (rs *Runners) dropLostLocked(reserved []queue.Delivery, standing raftfsm.St
 
 	for lease, a := range rs.attempts {
 		switch {
-		case a.cut.done, held[lease] && standing != raftfsm.Overdue:
+		case a.cut.done, held[lease] && standing != raftfsm.Overdue: // already interrupted, or still ours
 		case !rs.cfg.Attempts.Settling(lease):
 			a.cut = cut{true, command.Interrupted, "its lease was lost"}
 			lost = append(lost, a)

@@ -133,7 +133,7 @@ var (
 	queueExpired    = counter("cluster_queue_expired", "Jobs that failed because they expired.", "queue")
 	queueDuplicates = counter("cluster_queue_duplicates", "Pushes that a key answered with an earlier job.", "queue")
 	queueKeys       = gauge("cluster_queue_idempotency_keys", "Idempotency keys that are kept.", "queue")
-	queueRetried    = counter("cluster_queue_retried", "Failed jobs made fresh ones.", "queue")
+	queueRetried    = counter("cluster_queue_retried", "Failed jobs that were retried.", "queue")
 	queueErrors     = counter("cluster_queue_backend_errors",
 		"Calls that answered 5 for the node's own reasons.", "queue")
 	queuesOmitted = gauge("cluster_queues_omitted",
