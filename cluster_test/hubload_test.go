@@ -65,8 +65,8 @@ type sighting struct {
 	at    time.Time
 }
 
-// step is a client's move from a place to the serial of its next event.
-type step struct {
+// hubStep is a client's move from a place to the serial of its next event.
+type hubStep struct {
 	place
 	to uint64
 }
@@ -81,7 +81,7 @@ type hubClient struct {
 	socket  *hubSocket
 	last    [3]int // of each node
 	got     map[hubEvent]bool
-	steps   []step
+	steps   []hubStep
 	told    []time.Time
 }
 
@@ -264,7 +264,7 @@ func (l *hubLoad) checkEvent(client *hubClient, e hubEvent, serial uint64) {
 		}
 	}
 
-	s.got, client.steps = append(s.got, serial), append(client.steps, step{client.place, serial})
+	s.got, client.steps = append(s.got, serial), append(client.steps, hubStep{client.place, serial})
 	client.got[e], client.last[e[0]], client.serial = true, e[1], serial
 }
 
