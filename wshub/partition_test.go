@@ -118,7 +118,7 @@ func TestSerialsFollowTheClockThatIsAhead(t *testing.T) {
 	l := newLAN(t, Config{})
 	ahead := l.hub[1].serials.now() + uint64(time.Hour.Microseconds())
 	l.hub[1].serials.pass(ahead)
-	eventually(t, "all have its time", func() bool { return min(l.hub[0].serials.now(), l.hub[2].serials.now()) > ahead })
+	eventually(t, "all follow", func() bool { return min(l.hub[0].serials.now(), l.hub[2].serials.now()) > ahead })
 }
 
 func TestRecoveryAfterARestartWithAnEarlierClock(t *testing.T) {
