@@ -39,7 +39,8 @@ func (n fakeNode) Serve(c *link.Conn, op link.Op, _ *link.Fields) error {
 
 func (fakeNode) Closed(*link.Conn) {}
 
-// The command finds its listener and its specification where the node leaves them.
+// The command finds its listener and its specification where the node leaves them. The test is long because it plays
+// all four parts: the node, a PHP host, the command and a client.
 func TestWebHost(t *testing.T) {
 	if os.Getenv(link.HostSpecEnv) != "" {
 		if err := webHost(context.Background()); err != nil {
@@ -66,6 +67,7 @@ func TestWebHost(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer srv.Close()
+
 	pages, err := net.ListenUnix("unix", &net.UnixAddr{Name: filepath.Join(dir, "pages"), Net: "unix"})
 	if err != nil {
 		t.Fatal(err)
@@ -74,6 +76,7 @@ func TestWebHost(t *testing.T) {
 	go func() { // ended by leave
 		left <- relay.Serve(pages, relay.Config{Handler: script{}, Log: slog.New(slog.DiscardHandler)}, leave)
 	}()
+
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -104,6 +107,7 @@ func TestWebHost(t *testing.T) {
 	if err := control.Send(link.Request(nil, link.Begin)); err != nil {
 		t.Fatal(err)
 	}
+
 	client := &http.Client{Transport: &http.Transport{}, Timeout: time.Minute}
 	res, err := client.Get("http://" + ln.Addr().String() + "/a/b")
 	if err != nil {
@@ -114,6 +118,7 @@ func TestWebHost(t *testing.T) {
 	if string(body) != "/index.php /a/b" || err != nil {
 		t.Errorf("%q, %v", body, err)
 	}
+
 	client.CloseIdleConnections()
 	_ = control.Send(link.Request(nil, link.Drain)) // what is wrong with it is seen below
 	if err := host.Wait(); err != nil {

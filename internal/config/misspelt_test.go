@@ -73,8 +73,10 @@ func TestMisspeltVariables(t *testing.T) {
 	if c, err := read(quiet, false); err != nil || len(c.Inert) > 0 {
 		t.Error(err, c)
 	}
+}
 
-	// Every variable is taken for itself.
+func TestEveryVariableIsTakenForItself(t *testing.T) {
+	t.Parallel()
 	for _, k := range Keys() {
 		if similar := similarVariable(k.Env, map[string]bool{k.Env: true}); k.Env != "" && similar != k.Env {
 			t.Error(k.Env, similar)

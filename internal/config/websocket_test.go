@@ -75,8 +75,10 @@ webhook_events = ["cache_miss"]
 	}; !reflect.DeepEqual(c.Websocket.Apps, want) {
 		t.Errorf("%+v", c.Websocket.Apps)
 	}
+}
 
-	// Without a hub its address is anybody's.
+func TestWithoutAHubItsAddressIsFree(t *testing.T) {
+	t.Parallel()
 	if c := parsed(t, "[web]\nlisten = \"127.0.0.1:8081\"\n", nil); c.Web.Listen != c.Websocket.Listen {
 		t.Error(c.Web)
 	}
