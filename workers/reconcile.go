@@ -50,7 +50,8 @@ type plan struct {
 }
 
 // reconcile makes what runs agree with what the state has reserved for this node's session, and tells the
-// leader how many runners are free. It returns buf, for the next call, and plan.again.
+// leader how many runners are free. It also answers calls of pogo_queue_reserve that have no wait and no
+// ready job. It returns buf for reuse, and when to look again.
 func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Duration) {
 	session := rs.cfg.Session.Session()
 	jobless := rs.callsWithoutJobs() // first, so that a job reserved meanwhile is not overlooked
