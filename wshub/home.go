@@ -23,9 +23,10 @@ const (
 
 // publication is an event on its way to the subscribers of one channel.
 type publication struct {
-	frame  []byte
-	except uint64 // a socket that does not get it; 0: none
-	origin origin
+	frame    []byte
+	except   uint64 // a socket that does not get it; 0: none
+	origin   origin
+	rerouted bool // earlier events of its publisher may still be on their way to another home
 
 	views  *atomic.Uint32 // counts the views of its publisher's node; nil: it has none
 	sentBy uint32         // that count, when it began to be held
@@ -47,11 +48,19 @@ type follower struct {
 
 // accept takes an event that was published, here or on another node. It keeps none of its bytes.
 func (c *channel) accept(e publication) {
-	if !c.home {
+	switch {
+	case !c.home || slices.Contains(c.heldFrom, e.views):
 		c.hold(e)
-		return
+	case e.rerouted && !c.app.hub.mesh.view.Load().settled:
+		c.heldFrom = append(c.heldFrom, e.views)
+		c.hold(e)
+	default:
+		c.number(e)
 	}
+}
 
+// number makes an event the channel's next one, on all nodes.
+func (c *channel) number(e publication) {
 	before, to := c.serial, c.position
 	if e.origin == fromHub {
 		to.epoch = newEpoch()
@@ -67,7 +76,7 @@ func (c *channel) accept(e publication) {
 	}
 }
 
-// hold keeps an event until it is known whether this node is the home.
+// hold keeps an event until it is known whether this node is the home, and the only one.
 func (c *channel) hold(e publication) {
 	h := c.app.hub
 	if h.heldFull() {
@@ -95,7 +104,7 @@ func (c *channel) takeHeld() []publication {
 	if c.dropped || len(held) < len(c.held) {
 		held = append(held, c.missed())
 	}
-	c.held, c.dropped = nil, false
+	c.held, c.heldFrom, c.dropped = nil, nil, false
 	return held
 }
 
@@ -146,7 +155,7 @@ func (c *channel) claim() {
 		}
 	}
 	for _, e := range held {
-		c.accept(e)
+		c.number(e)
 	}
 }
 
@@ -168,6 +177,11 @@ func (c *channel) move() {
 	for _, f := range c.followers {
 		if c.home && v.settled && c.hadAnotherHome(f) {
 			f.peer.owe(c)
+		}
+	}
+	if c.home && v.settled {
+		for _, e := range c.takeHeld() {
+			c.number(e)
 		}
 	}
 	c.dropStrays(v)
@@ -225,7 +239,7 @@ func (c *channel) fromFollower(p *peer, k *packet) {
 	f := c.follower(p.node)
 	switch {
 	case k.verb == sayPublish:
-		c.accept(publication{frame: k.body, except: k.except, origin: k.origin, views: &p.views})
+		c.accept(publication{frame: k.body, except: k.except, origin: k.origin, rerouted: k.rerouted, views: &p.views})
 	case k.verb == sayHandOver:
 		c.inherit(k)
 	case k.verb == sayFollow:

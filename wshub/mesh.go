@@ -54,6 +54,7 @@ type mesh struct {
 	confirmed map[string]uint32 // of each node that was a peer and has not said bye: the round of its last pong
 	doubts    []packet          // for moveChannels
 	status    status            // as the peers have it
+	settled   *view             // the last that was, while serving; nil: none yet
 	serving   bool              // between Join and Drain
 	done      bool              // see status.Done
 

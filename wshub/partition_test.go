@@ -146,3 +146,24 @@ func TestPausedHomeDropsWhatWaited(t *testing.T) {
 	})
 	c.gets(name, "missed")
 }
+
+// A home that was cut off numbers no event of a publisher while earlier ones are on their way to its stand-in.
+func TestReturningHomeWaitsForItsStandIn(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.atOr(2, 1, "a")
+	c := l.client(2, name)
+	l.isolate()
+	l.client(1, name)
+
+	l.inspect(1, name, func(*channel) bool { // meanwhile the stand-in takes no event
+		must(t, publish(l.hub[0], name, "1"))
+		l.mend(0, 2)
+		l.mend(1, 2)
+		eventually(t, "the home is back", func() bool { return len(l.hub[0].mesh.view.Load().homes) == 2 })
+		must(t, publish(l.hub[0], name, "2"))
+		l.await(2, name, func(c *channel) bool { return len(c.held)+len(c.history.events) > 0 })
+		return true
+	})
+	c.getsBetweenGaps(name, "1", "2")
+}

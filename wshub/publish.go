@@ -148,11 +148,12 @@ func (h *Hub) publish(a *app, s *scratch) error {
 }
 
 func (h *Hub) send(a *app, t *target) {
+	rerouted := h.mesh.rerouted(a, t)
 	if t.home != nil {
 		t.home.sent.note(t.hash, h.mesh.round)
 		t.home.send(&packet{
 			verb: sayPublish, app: a.ID, channel: string(t.post.channel),
-			origin: t.origin, except: t.except, body: t.frame,
+			origin: t.origin, except: t.except, rerouted: rerouted, body: t.frame,
 		})
 		return
 	}
@@ -162,7 +163,9 @@ func (h *Hub) send(a *app, t *target) {
 	defer c.mu.Unlock()
 	h.count(t.on, -len(t.frame)) // toShards counts what the shards really get
 	if c.kept || t.entered {     // or its last subscriber has left since addTarget
-		c.accept(publication{frame: t.frame, except: t.except, origin: t.origin, views: &h.mesh.views})
+		c.accept(publication{
+			frame: t.frame, except: t.except, origin: t.origin, rerouted: rerouted, views: &h.mesh.views,
+		})
 		c.review()
 	}
 }

@@ -99,6 +99,9 @@ func (m *mesh) update() {
 		m.done = false
 	}
 	m.judge(v)
+	if v.settled && m.serving {
+		m.settled = v
+	}
 	switch {
 	case v.agreed:
 	case old.settled:
@@ -118,6 +121,18 @@ func (m *mesh) update() {
 		m.view.Store(v)
 		signal(m.wake)
 	}
+}
+
+// rerouted reports whether an event goes to another home than by the last settled view. The caller holds mu.
+func (m *mesh) rerouted(a *app, t *target) bool {
+	if m.settled == nil || m.view.Load().settled {
+		return false
+	}
+	former := m.settled.homeOf(a, t.hash)
+	if former == nil || t.home == nil {
+		return former != t.home
+	}
+	return former.node != t.home.node
 }
 
 // eligible reports whether this node takes channels. It does when it reaches all that its peers reach, so

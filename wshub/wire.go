@@ -26,7 +26,7 @@ const (
 	sayReported                 // app, channel, user, present: a webhook has said so
 
 	// To the home of a channel.
-	sayPublish  // origin, except, body: a frame
+	sayPublish  // origin, except, rerouted, body: a frame
 	sayFollow   // ticket, position, reached, subscribers, recoverable, events, members: those of the sender
 	sayCount    // subscribers, recoverable
 	sayOwn      // user, present, body: a member came to the sender or left it
@@ -58,6 +58,7 @@ type packet struct {
 	age         uint64 // in nanoseconds
 	recoverable bool
 	present     bool
+	rerouted    bool
 	user, node  string
 	body        []byte
 	events      []packet // serial, except, age, body: the last events of the history
@@ -96,7 +97,8 @@ func (p *packet) appendFields(b []byte) []byte {
 	b = tagged.Bytes(b, 18, encodeList(p.members))
 	b = tagged.Bytes(b, 19, p.node)
 	b = tagged.Uint(b, 20, p.before)
-	return tagged.Uint(b, 21, p.reached)
+	b = tagged.Uint(b, 21, p.reached)
+	return tagged.Bool(b, 22, p.rerouted)
 }
 
 func encodeList(list []packet) (b []byte) {
@@ -168,6 +170,8 @@ func (p *packet) decodeFields(b []byte) (events, members []byte, err error) {
 			p.before = r.Uint()
 		case 21:
 			p.reached = r.Uint()
+		case 22:
+			p.rerouted = r.Uint() != 0
 		default:
 			r.Unknown(tag)
 		}
