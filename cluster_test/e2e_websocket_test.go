@@ -296,7 +296,10 @@ func testSlowConsumer(t *testing.T, s *site) {
 	subscribeHub(t, slow, "flood")
 	p := newPusher(t, s, nil)
 	p.subscribe("flood")
-	data := `"` + strings.Repeat("x", 100_000) + `"`
+
+	// One event in each shard and one half sent must leave a quarter of max_pending_bytes free. Otherwise the hub cuts
+	// the socket off without a close.
+	data := `"` + strings.Repeat("x", 40_000) + `"`
 	sent := 0
 	for ; s.hubStatus(t).SlowClosed == 0; sent++ {
 		if sent > 1000 {
