@@ -104,16 +104,17 @@ func (o oneThread) Handle(ctx context.Context, r slog.Record) error {
 	return o.Handler.Handle(ctx, r)
 }
 
-// ready tells the node that work may come, and waits for Begin. false: the node no longer wants this host.
-func (h *host) ready() (begin bool) {
+// ready tells the node that work may come, and waits for Begin. Without it the host is to end with err.
+func (h *host) ready() (begin bool, err error) {
 	h.out.send(link.Request(nil, link.Ready).String(frankenphp.Version().Version))
 	select {
 	case <-h.begin:
-		return true
+		return true, nil
 	case <-h.leave:
+		return false, nil
 	case <-h.gone:
+		return false, ErrNodeGone
 	}
-	return false
 }
 
 // prepare sets the working directory and the environment, which PHP copies at its start. Programs that

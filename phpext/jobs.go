@@ -44,8 +44,8 @@ func (h *host) job(ctx context.Context) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	if !h.ready() {
-		return nil
+	if begin, err := h.ready(); !begin {
+		return err
 	}
 
 	h.gate.Open()

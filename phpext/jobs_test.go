@@ -308,12 +308,26 @@ func TestWarningsOnce(t *testing.T) {
 }
 
 func TestNodeGone(t *testing.T) {
-	n := newNode(t)
-	h := startHost(t, n, worker(t, "ways.php"), nil)
-	n.stop()
-	var exit *exec.ExitError
-	if err := h.wait(t); !errors.As(err, &exit) || exit.ExitCode() != 3 {
-		t.Fatal(err)
+	for when, last := range map[string]link.Op{"before Begin": link.Ready, "while it waits for a job": link.Next} {
+		t.Run(when, func(t *testing.T) {
+			n := newNode(t)
+			n.onFrame(func(c *link.Conn, op link.Op, _ *link.Fields) (bool, error) {
+				if op == last {
+					n.ready <- c.Peer.Name
+				}
+				return op == last, nil // never answered
+			})
+			h := startHost(t, n, worker(t, "ways.php"), nil)
+			if last == link.Next {
+				receive(t, "the host to ask", n.ready)
+			}
+
+			n.stop()
+			var exit *exec.ExitError
+			if err := h.wait(t); !errors.As(err, &exit) || exit.ExitCode() != 3 {
+				t.Fatal(err)
+			}
+		})
 	}
 }
 

@@ -71,8 +71,8 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 		return err
 	}
 
-	if !h.ready() {
-		return nil
+	if begin, err := h.ready(); !begin {
+		return err
 	}
 
 	served := make(chan error, 1)
