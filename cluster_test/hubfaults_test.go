@@ -43,7 +43,7 @@ func TestHubFaults(t *testing.T) {
 	}
 
 	hub.silent.Store(true)
-	pause(t.Context(), time.Second) // so that what is on its way counts as got, not as lost with a node
+	pause(t.Context(), time.Second) // so that what is on its way counts as got, not as told
 	defer func() {
 		hub.stop()
 		t.Logf("%+v; %d returns recovered, %d were told", hub.tally(), hub.recovered, hub.notRecovered)

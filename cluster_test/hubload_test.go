@@ -36,7 +36,6 @@ type hubLoad struct {
 	mu      sync.Mutex // guards the rest, and all of the clients
 	clients []*hubClient
 	taken   [hubChannels][]takenEvent
-	ended   [3][]time.Time      // when a publisher saw its node end
 	serials map[hubEvent]uint64 // as the first client got them
 	since   map[hubEvent]sighting
 	wrong   []string
@@ -148,9 +147,7 @@ func (l *hubLoad) publish(ctx context.Context, node int) {
 			var code int32
 			code, _, err = conn.Call(link.Request(nil, link.Publish).String("shop").
 				String(fmt.Sprint("presence-", channel)).String("e").String(fmt.Sprintf("[%d,%d]", node, n)))
-			if err != nil {
-				l.locked(func() { l.ended[node] = append(l.ended[node], time.Now()) })
-			} else if code == 0 {
+			if err == nil && code == 0 {
 				l.locked(func() { l.taken[channel] = append(l.taken[channel], e) })
 			}
 		}
@@ -361,11 +358,10 @@ func (l *hubLoad) presenceDiffers() string {
 
 // hubTally is what became of the events that were taken, for each client.
 type hubTally struct {
-	Got, Told    int
-	DiedWithNode int // not told, for the node that had taken it was killed
-	Untold       int
-	LatestTold   time.Duration
-	Example      string
+	Got, Told  int
+	Untold     int
+	LatestTold time.Duration
+	Example    string
 }
 
 // toldWithin is more than two faults in a row take.
@@ -389,8 +385,6 @@ func (l *hubLoad) tally() (sum hubTally) {
 			case told < toldWithin:
 				sum.Told++
 				sum.LatestTold = max(sum.LatestTold, told)
-			case next(l.ended[e.hubEvent[0]], e.at) < toldWithin:
-				sum.DiedWithNode++
 			default:
 				sum.Untold++
 				sum.Example = fmt.Sprint("channel ", client.channel, e.hubEvent, e.at, told)

@@ -17,7 +17,7 @@ type traffic [buckets]atomic.Uint32
 
 func (t *traffic) note(hash uint64, round uint32) { t[hash%buckets].Store(round) }
 
-// since returns the channels that were published to in this round or later. Round 0 gives all channels.
+// since returns the channels that were published to in this round or later.
 func (t *traffic) since(round uint32) channelSet {
 	set := make(channelSet, buckets/8)
 	for i := range t {
@@ -28,10 +28,12 @@ func (t *traffic) since(round uint32) channelSet {
 	return set
 }
 
-// channelSet has a bit for each bucket.
+// channelSet has a bit for each bucket. Without any bytes it is all channels.
 type channelSet []byte
 
-func (s channelSet) has(hash uint64) bool { return s[hash%buckets/8]&(1<<(hash%8)) != 0 }
+func (s channelSet) has(hash uint64) bool {
+	return len(s) == 0 || s[hash%buckets/8]&(1<<(hash%8)) != 0
+}
 
 // The caller of the next five methods holds mu.
 
@@ -65,12 +67,26 @@ func (m *mesh) confirm(p *peer, round uint32) {
 	}
 }
 
-// spreadDoubt tells all homes, this one too.
+// spreadDoubt tells all homes, this one too, of the channelSet in the body.
 func (m *mesh) spreadDoubt(k packet) {
 	k.verb = sayDoubt
 	m.doubts = append(m.doubts, k)
 	for _, p := range m.peers {
 		p.send(&k)
+	}
+}
+
+// receiveDoubt takes a sayDoubt, and passes it on to the node that its sender has lost.
+func (m *mesh) receiveDoubt(p *peer, k *packet) {
+	if len(k.body) == 0 {
+		m.change(m.absencesTold)
+	}
+	m.doubt(k, p.metAt)
+
+	for _, other := range m.view.Load().peers {
+		if other.node == k.node {
+			other.send(&packet{verb: sayDoubt, body: k.body})
+		}
 	}
 }
 

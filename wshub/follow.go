@@ -43,7 +43,7 @@ func (c *channel) sendFollow() {
 		c.ticket = c.app.hub.mesh.tickets.Add(1)
 	}
 	k := c.ownCount()
-	k.verb, k.ticket, k.position, k.reached = sayFollow, c.ticket, c.position, c.latest()
+	k.verb, k.ticket, k.position = sayFollow, c.ticket, c.position
 	if c.orphan && !c.synced {
 		k.events = c.packetsAfter(0)
 	}
@@ -58,7 +58,8 @@ func (c *channel) sendFollow() {
 }
 
 func (c *channel) ownCount() packet {
-	return packet{verb: sayCount, subscribers: uint64(c.subscribers), recoverable: c.recoverable}
+	reached := max(c.latest(), c.app.hub.serials.now())
+	return packet{verb: sayCount, reached: reached, subscribers: uint64(c.subscribers), recoverable: c.recoverable}
 }
 
 // toHome tells the source of a change, if there is one.

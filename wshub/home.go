@@ -43,7 +43,7 @@ type follower struct {
 	behind      bool // it gets nothing until it gets a snapshot
 	subscribers int
 	members     map[string]bool // its own
-	rescued     []packet        // its history of a lost home, until this node is the home
+	rescued     []packet        // its history of a lost home, until this node is the home; its own budget bounds it
 }
 
 // accept takes an event that was published, here or on another node. It keeps none of its bytes.

@@ -36,9 +36,11 @@ const (
 type mesh struct {
 	Cluster
 	hub       *Hub
+	run       uint64               // see hello.Run
 	view      atomic.Pointer[view] // replaced under mu
 	published *traffic             // by this node; nil: it is alone
 	views     atomic.Uint32        // how often the homes have changed
+	others    atomic.Int32         // len(Others()) in the last round
 	tickets   atomic.Uint64
 	pingedAt  atomic.Pointer[time.Time]
 	questions sync.Map // of chan []byte by ticket: those that wait for their answer
@@ -49,14 +51,16 @@ type mesh struct {
 
 	// mu guards the rest. Who publishes holds it for reading. It comes before every other lock.
 	mu        sync.RWMutex
-	peers     map[string]*peer  // by node
-	dialing   map[string]bool   // nodes that a goroutine keeps connected
-	confirmed map[string]uint32 // of each node that was a peer and has not said bye: the round of its last pong
-	doubts    []packet          // for moveChannels
-	status    status            // as the peers have it
-	settled   *view             // the last that was, while serving; nil: none yet
-	serving   bool              // between Join and Drain
-	done      bool              // see status.Done
+	peers     map[string]*peer    // by node
+	dialing   map[string]bool     // nodes that a goroutine keeps connected
+	confirmed map[string]uint32   // of each node that was a peer and has not said bye: the round of its last pong
+	absent    map[string]*absence // by node
+	died      bool                // an absent node is known to have ended, and the channels were not told yet
+	doubts    []packet            // for moveChannels
+	status    status              // as the peers have it
+	settled   *view               // the last that was, while serving; nil: none yet
+	serving   bool                // between Join and Drain
+	done      bool                // see status.Done
 
 	round        uint32
 	completeAt   uint32 // the last round in which this node had all peers that others have
@@ -68,8 +72,9 @@ type mesh struct {
 
 func newMesh(h *Hub) *mesh {
 	m := &mesh{
-		hub: h, round: 1, wake: make(chan struct{}, 1), stop: make(chan struct{}),
-		peers: map[string]*peer{}, dialing: map[string]bool{}, confirmed: map[string]uint32{},
+		hub: h, run: newID() | 1, round: 1, wake: make(chan struct{}, 1), stop: make(chan struct{}),
+		peers: map[string]*peer{}, dialing: map[string]bool{},
+		confirmed: map[string]uint32{}, absent: map[string]*absence{},
 	}
 	m.view.Store(&view{self: true, agreed: true, settled: true})
 	if h.clustered() {
@@ -105,9 +110,11 @@ func (m *mesh) change(f func()) {
 func (m *mesh) countRounds() {
 	for open := true; open; open = sleep(m.stop, roundEvery) {
 		others := m.Others()
+		m.others.Store(int32(len(others)))
 		m.change(func() {
 			m.ping()
 			m.track(others)
+			m.tellAbsences()
 		})
 	}
 }
@@ -147,6 +154,7 @@ func (m *mesh) track(others map[string]string) {
 			continue
 		}
 		delete(m.confirmed, node)
+		m.endAbsence(node, 0)
 		if p := m.peers[node]; p != nil {
 			p.close()
 		}
@@ -195,12 +203,13 @@ func (h *Hub) ServePeer(node string, conn net.Conn) {
 
 // hello is the first packet each way.
 type hello struct {
+	Run     uint64 // a random id, which is another at each start of the node
 	Apps    []string
 	StoodIn bool // the sender has reported facts while the receiver was lost, so the receiver's are out of date
 }
 
 func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
-	own := hello{slices.Collect(maps.Keys(m.hub.apps)), m.hub.hooks.stoodInFor(p.node)}
+	own := hello{m.run, slices.Collect(maps.Keys(m.hub.apps)), m.hub.hooks.stoodInFor(p.node)}
 	body, _ := json.Marshal(own) // of strings
 	p.send(&packet{verb: sayHello, reached: m.hub.serials.now(), body: body})
 
@@ -209,8 +218,8 @@ func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
 	if readPacket(r, &k) != nil || k.verb != sayHello || json.Unmarshal(k.body, &theirs) != nil {
 		return false
 	}
-	p.apps = theirs.Apps
-	m.hub.serials.pass(k.reached)
+	p.run, p.apps = theirs.Run, theirs.Apps
+	m.hub.serials.advance(k.reached)
 
 	if theirs.StoodIn && (!own.StoodIn || p.node < m.Node) {
 		m.hub.hooks.forget()
@@ -232,6 +241,7 @@ func (m *mesh) attach(p *peer) bool {
 		m.detach(former)
 	}
 	m.peers[p.node], p.metAt = p, m.round
+	m.endAbsence(p.node, p.run)
 	m.running.Add(1)
 
 	// The channels that it has kept meanwhile did not get what was published here.
@@ -255,6 +265,7 @@ func (m *mesh) detach(p *peer) {
 		delete(m.confirmed, p.node)
 		return
 	}
+	m.absent[p.node] = &absence{run: p.run, since: m.hub.time.Load()}
 	m.aloneFrom = m.round + aloneRounds
 	m.spreadDoubt(packet{body: p.sent.since(m.unconfirmed(p.node)), node: p.node})
 }
@@ -272,7 +283,7 @@ func (m *mesh) receive(p *peer, k *packet) error {
 	if p.lostAt.Load() != 0 {
 		return io.EOF // a newer connection speaks for the node
 	}
-	m.hub.serials.pass(max(k.reached, k.serial))
+	m.hub.serials.advance(max(k.reached, k.serial))
 
 	switch k.verb {
 	case sayPing:
@@ -288,12 +299,7 @@ func (m *mesh) receive(p *peer, k *packet) error {
 		}
 		m.change(func() { m.setStatus(p, s) })
 	case sayDoubt:
-		m.doubt(k, p.metAt)
-		for _, other := range m.view.Load().peers {
-			if other.node == k.node {
-				other.send(&packet{verb: sayDoubt, body: k.body})
-			}
-		}
+		m.receiveDoubt(p, k)
 	case sayBye:
 		m.change(func() { p.saidBye = !p.status.Eligible })
 		return errBye

@@ -57,8 +57,8 @@ func TestTheOtherSideIsReplayed(t *testing.T) {
 	l.isolate()
 	for name, s := range sides {
 		for n, from := range []side{s[0], s[1], s[1]} {
-			l.hub[from.node].serials.pass(l.hub[2-from.node].serials.now() + 1e6) // clocks differ by a little
-			l.hub[1].serials.pass(l.hub[0].serials.now())
+			l.hub[from.node].serials.advance(l.hub[2-from.node].serials.now() + 1e6) // clocks differ by a little
+			l.hub[1].serials.advance(l.hub[0].serials.now())
 			must(t, publish(l.hub[from.node], name, fmt.Sprint(n)))
 			from.getsBetweenGaps(name, fmt.Sprint(n))
 		}
@@ -104,7 +104,6 @@ func TestClientThatChangesSides(t *testing.T) {
 	must(t, publish(l.hub[0], name, "1"))
 	second := l.client(2)
 	at = first.follows(at, "1")
-	l.hub[2].serials.pass(at.Serial) // no real client is quicker than the clocks differ
 	second.recover(name, at)
 	must(t, publish(l.hub[0], name, "2"))
 
@@ -117,7 +116,7 @@ func TestSerialsFollowTheClockThatIsAhead(t *testing.T) {
 	t.Parallel()
 	l := newLAN(t, Config{})
 	ahead := l.hub[1].serials.now() + uint64(time.Hour.Microseconds())
-	l.hub[1].serials.pass(ahead)
+	l.hub[1].serials.advance(ahead)
 	eventually(t, "all follow", func() bool { return min(l.hub[0].serials.now(), l.hub[2].serials.now()) > ahead })
 }
 
@@ -166,4 +165,68 @@ func TestReturningHomeWaitsForItsStandIn(t *testing.T) {
 		return true
 	})
 	c.getsBetweenGaps(name, "1", "2")
+}
+
+// A node that starts during a partition has only its own clock. A client from the other side sets it right.
+func TestClientFromASideWhoseClockIsAhead(t *testing.T) {
+	t.Parallel()
+	for _, way := range [][2]int{{0, 2}, {2, 0}, {2, 1}} {
+		from, to := way[0], way[1]
+		t.Run(fmt.Sprintf("from=%d/to=%d", from, to), func(t *testing.T) {
+			t.Parallel()
+			l := newLAN(t, Config{})
+			name := l.at(0, "a")
+			l.client(to, name)
+			l.isolate()
+			l.hub[from].serials.advance(l.hub[from].serials.now() + uint64(time.Hour.Microseconds()))
+
+			first, second := l.client(from), l.client(to)
+			at := first.recover(name, recoverData{}).recoverData
+			must(t, publish(l.hub[from], name, "1"))
+			second.recover(name, first.follows(at, "1"))
+			must(t, publish(l.hub[to], name, "2"))
+			second.getsBetweenGaps(name, "2")
+
+			l.heal()
+			must(t, publish(l.hub[to], name, "3"))
+			second.getsBetweenGaps(name, "3")
+			first.getsBetweenGaps(name, "2", "3")
+		})
+	}
+}
+
+// kill ends node 2 with an event for each of these channels that it has accepted, and not passed on.
+func (l *lan) kill(channels ...string) {
+	l.jam[2].Store(true)
+	defer l.jam[2].Store(false)
+	for _, name := range channels {
+		must(l.t, publish(l.hub[2], name, `"lost"`))
+	}
+
+	l.cut(2, 0, 1)
+	l.hub[2].Close()
+	l.settle(0, 1)
+}
+
+func TestEventThatDiesWithItsNodeIsTold(t *testing.T) {
+	t.Parallel()
+	for name, then := range map[string]func(*lan){
+		"it stays away": func(l *lan) { l.pass(absentFor + time.Second) },
+		"it starts again": func(l *lan) {
+			l.start(2).Join()
+			l.heal()
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			l := newLAN(t, Config{})
+			a, b := l.at(0, "a"), l.at(1, "b")
+			atHome, elsewhere := l.client(0, a), l.client(0, b)
+
+			l.kill(a, b)
+			then(l)
+			atHome.gets(a, "missed")
+			elsewhere.gets(b, "missed")
+		})
+	}
 }

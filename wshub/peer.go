@@ -26,6 +26,7 @@ type peer struct {
 	hub    *Hub
 	node   string
 	seed   uint64 // the hash of node
+	run    uint64 // see hello.Run
 	apps   []string
 	conn   net.Conn
 	sent   traffic       // what was published to it

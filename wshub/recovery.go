@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"time"
 )
 
 // What a client gets that comes back. The caller of each method here holds the channel's lock.
@@ -48,6 +49,21 @@ func (c *channel) newRecovery(d *recoverData) *recovery {
 // maxLead is how far, in serials, a client from a quicker node is believed to be ahead of this one: ten seconds.
 const maxLead = 10e6
 
+// maxSkew is how far beyond the system's time clients can set the serial clock. Their serials are not signed.
+const maxSkew = 24 * time.Hour
+
+// believe lets a client set the serial clock, because it may come from a node that this one does not reach.
+func (c *channel) believe(serial uint64) {
+	h := c.app.hub
+	if len(h.mesh.view.Load().peers) >= int(h.mesh.others.Load()) || serial < c.nextSerial() {
+		return
+	}
+	if serial < uint64(h.cfg.Clock.Now().Add(maxSkew).UnixMicro()) {
+		h.serials.advance(serial)
+		c.toHome(c.ownCount())
+	}
+}
+
 // resume returns the serial after which a client goes on, and whether it then misses nothing.
 func (c *channel) resume(r *recovery) (serial uint64, recovered bool) {
 	if r == nil || !r.allowed {
@@ -55,10 +71,11 @@ func (c *channel) resume(r *recovery) (serial uint64, recovered bool) {
 	}
 
 	c.trimHistory()
+	c.believe(r.serial)
 	switch next := c.nextSerial(); {
 	case r.epoch == c.epoch && r.serial >= c.history.floor && r.serial < next+maxLead:
 		return r.serial, true
-	case r.serial >= next: // from a clock that was ahead: it would hide the events to come
+	case r.serial >= next: // from a clock that no node has any more: it would hide the events to come
 		return next - 1, false
 	case len(c.after(r.serial)) == 0: // so that the same gap is not told at its next return
 		return max(r.serial, c.history.floor), false

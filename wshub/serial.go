@@ -30,8 +30,8 @@ func (c *serialClock) elapsed() uint64 { return uint64(time.Since(c.start).Micro
 
 func (c *serialClock) now() uint64 { return c.atStart.Load() + c.elapsed() }
 
-// pass moves the clock beyond a serial that another node has reached.
-func (c *serialClock) pass(serial uint64) {
+// advance moves the clock beyond a serial that another node has reached.
+func (c *serialClock) advance(serial uint64) {
 	for {
 		atStart, elapsed := c.atStart.Load(), c.elapsed()
 		if atStart+elapsed > serial || c.atStart.CompareAndSwap(atStart, serial+1-elapsed) {

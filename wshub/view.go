@@ -193,7 +193,7 @@ func (m *mesh) judge(v *view) {
 	case v.settled:
 		m.settledAt = m.round
 		if overdue { // any channel may have had two homes
-			m.spreadDoubt(packet{body: m.published.since(0)})
+			m.spreadDoubt(packet{})
 		}
 	case overdue:
 		v.agreed, v.settled = true, true

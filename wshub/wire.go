@@ -28,7 +28,7 @@ const (
 	// To the home of a channel.
 	sayPublish  // origin, except, rerouted, body: a frame
 	sayFollow   // ticket, position, reached, subscribers, recoverable, events, members: those of the sender
-	sayCount    // subscribers, recoverable
+	sayCount    // reached, subscribers, recoverable
 	sayOwn      // user, present, body: a member came to the sender or left it
 	sayDigest   // digest
 	sayUnfollow // the sender has no subscribers any more
@@ -202,7 +202,7 @@ func (p *packet) sound() bool {
 	case saySnapshot, sayHandOver:
 		return p.epoch != 0 && (p.body == nil || wholeFrame(p.body))
 	case sayDoubt:
-		return len(p.body) == buckets/8
+		return len(p.body) == 0 || len(p.body) == buckets/8
 	default:
 		return true
 	}

@@ -12,7 +12,7 @@ const (
 	ProtoRaft  = "pogod-raft/1"  // raft, between members
 	ProtoPeer  = "pogod-peer/1"  // forwarding, pings and addresses, between members
 	ProtoState = "pogod-state/1" // a member's data file, for one whose own cannot be used
-	ProtoHub   = "pogod-hub/1"   // between the WebSocket hubs of members
+	ProtoHub   = "pogod-hub/2"   // between the WebSocket hubs of members
 	ProtoJoin  = "pogod-join/1"  // a node that joins, which has no certificate yet
 )
 
