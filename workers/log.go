@@ -81,7 +81,9 @@ func (h *Hosts) copyOutput(name string, x *host, r io.Reader) {
 			}
 			h.cfg.Log.Log(context.Background(), level, line, append(attrs, "host", name)...)
 
-			x.lastLine = strings.ToValidUTF8(line[:min(len(line), maxLastLine)], "")
+			if !strings.HasPrefix(x.lastLine, lastWords) { // what the host has started may write on
+				x.lastLine = strings.ToValidUTF8(line[:min(len(line), maxLastLine)], "")
+			}
 			if m := fatalSignal.FindStringSubmatch(line); m != nil && x.banner == "" {
 				x.banner = m[1] + m[2]
 			}

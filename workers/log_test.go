@@ -25,3 +25,13 @@ func TestAccessLinesAreLogged(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// What a host has started may still write after the host has said why it ends.
+func TestLastWordsOutlastLaterOutput(t *testing.T) {
+	t.Parallel()
+	h, x := NewHosts(HostsConfig{Log: slog.New(slog.DiscardHandler)}), &host{}
+	h.copyOutput("w", x, strings.NewReader("booting\n"+lastWords+"no database\na child's line\n"))
+	if x.lastLine != lastWords+"no database" {
+		t.Error(x.lastLine)
+	}
+}
