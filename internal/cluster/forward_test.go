@@ -387,3 +387,10 @@ func BenchmarkForward(b *testing.B) {
 		})
 	}
 }
+
+func TestLossOfTheLeaderIsAWarning(t *testing.T) {
+	t.Parallel()
+	_, b, _ := three(t)
+	b.lead("")
+	b.journal.await(t, 1, "level=WARN", "no leader is known")
+}

@@ -3,6 +3,7 @@ package node
 import (
 	"bytes"
 	"log/slog"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -75,6 +76,30 @@ func TestCertificatesThatEnd(t *testing.T) {
 		if got := noteEnds(admin.Certificate{Of: "[web] tls", ExpiresAt: now.Add(left)}, now); !strings.HasPrefix(got,
 			want) || want == "" && got != "" {
 			t.Errorf("%s left: %s", left, got)
+		}
+	}
+}
+
+func TestEachServersCertificateIsWatched(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	certtest.IssueUntil(t, time.Now().Add(time.Hour), 1, filepath.Join(dir, "c"), filepath.Join(dir, "k"))
+
+	for _, section := range []string{"[web]", "[admin]", "[websocket]"} {
+		n := &node{}
+		n.now.Store(configuration(t, dir, section+"\ntls = { cert = 'c', key = 'k' }\n"))
+		if all := n.certificates(); len(all) != 1 || all[0].Of != section+" tls" {
+			t.Errorf("%s: %+v", section, all)
+		}
+	}
+}
+
+func TestNodeIsNamedAfterItsHost(t *testing.T) {
+	t.Parallel()
+	host, _ := os.Hostname()
+	for text, want := range map[string]string{"": host, "[node]\nname = 'ant'\n": "ant"} {
+		if got := (&node{cfg: configuration(t, t.TempDir(), text)}).name(); got != want {
+			t.Errorf("%q, want %q", got, want)
 		}
 	}
 }
