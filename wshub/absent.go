@@ -26,16 +26,17 @@ func (m *mesh) endAbsence(node string, run uint64) {
 	delete(m.absent, node)
 }
 
-// tellAbsences tells all channels if a node has died, or may have. It waits until each channel has its home.
-func (m *mesh) tellAbsences() {
+// tellAbsences tells all channels if a node has died, or is absent for longer than grace. It tells nothing while
+// channels move.
+func (m *mesh) tellAbsences(grace time.Duration) {
 	due := m.died
 	for node, a := range m.absent {
-		overdue := m.hub.time.Load()-a.since >= int64(absentFor)
+		overdue := m.hub.time.Load()-a.since >= int64(grace)
 		due = due || overdue && !a.told && !slices.Contains(m.bridged(), node)
 	}
 
 	if due && m.view.Load().settled {
-		m.spreadDoubt(packet{})
+		m.spreadDoubt(packet{body: everyChannel})
 		m.absencesTold()
 	}
 }

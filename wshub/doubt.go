@@ -28,8 +28,11 @@ func (t *traffic) since(round uint32) channelSet {
 	return set
 }
 
-// channelSet has a bit for each bucket. Without any bytes it is all channels.
+// channelSet has a bit for each bucket.
 type channelSet []byte
+
+// everyChannel is the one set without bytes.
+var everyChannel channelSet
 
 func (s channelSet) has(hash uint64) bool {
 	return len(s) == 0 || s[hash%buckets/8]&(1<<(hash%8)) != 0
@@ -78,7 +81,7 @@ func (m *mesh) spreadDoubt(k packet) {
 
 // receiveDoubt takes a sayDoubt, and passes it on to the node that its sender has lost.
 func (m *mesh) receiveDoubt(p *peer, k *packet) {
-	if len(k.body) == 0 {
+	if len(k.body) == len(everyChannel) {
 		m.change(m.absencesTold)
 	}
 	m.doubt(k, p.metAt)

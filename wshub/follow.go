@@ -22,7 +22,10 @@ func (c *channel) follow(source *peer) {
 		return
 	}
 
-	c.inherited = false
+	if c.inherited { // it moves on before this node has become its home
+		source.send(c.snapshot(sayHandOver, position{}))
+		c.inherited = false
+	}
 	if source.full() {
 		c.followAgain()
 	} else {
@@ -43,7 +46,7 @@ func (c *channel) sendFollow() {
 		c.ticket = c.app.hub.mesh.tickets.Add(1)
 	}
 	k := c.ownCount()
-	k.verb, k.ticket, k.position = sayFollow, c.ticket, c.position
+	k.verb, k.ticket, k.position, k.reached = sayFollow, c.ticket, c.position, c.latest()
 	if c.orphan && !c.synced {
 		k.events = c.packetsAfter(0)
 	}
@@ -58,8 +61,7 @@ func (c *channel) sendFollow() {
 }
 
 func (c *channel) ownCount() packet {
-	reached := max(c.latest(), c.app.hub.serials.now())
-	return packet{verb: sayCount, reached: reached, subscribers: uint64(c.subscribers), recoverable: c.recoverable}
+	return packet{verb: sayCount, subscribers: uint64(c.subscribers), recoverable: c.recoverable}
 }
 
 // toHome tells the source of a change, if there is one.

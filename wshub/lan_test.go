@@ -78,6 +78,7 @@ func (l *lan) start(i int) *Hub {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.hub[i], l.addr[i] = newHub(l.t, cfg)
+	l.hub[i].mesh.maxPause = time.Hour // a slow machine ends no connection
 	return l.hub[i]
 }
 

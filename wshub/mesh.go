@@ -41,6 +41,7 @@ type mesh struct {
 	published *traffic             // by this node; nil: it is alone
 	views     atomic.Uint32        // how often the homes have changed
 	others    atomic.Int32         // len(Others()) in the last round
+	maxPause  time.Duration        // see wasSilent
 	tickets   atomic.Uint64
 	pingedAt  atomic.Pointer[time.Time]
 	questions sync.Map // of chan []byte by ticket: those that wait for their answer
@@ -58,7 +59,7 @@ type mesh struct {
 	died      bool                // an absent node is known to have ended, and the channels were not told yet
 	doubts    []packet            // for moveChannels
 	status    status              // as the peers have it
-	settled   *view               // the last that was, while serving; nil: none yet
+	settled   *view               // the last that was, since Join; nil: none yet
 	serving   bool                // between Join and Drain
 	done      bool                // see status.Done
 
@@ -72,7 +73,8 @@ type mesh struct {
 
 func newMesh(h *Hub) *mesh {
 	m := &mesh{
-		hub: h, run: newID() | 1, round: 1, wake: make(chan struct{}, 1), stop: make(chan struct{}),
+		hub: h, run: newID() | 1, maxPause: silenceLimit, round: 1,
+		wake: make(chan struct{}, 1), stop: make(chan struct{}),
 		peers: map[string]*peer{}, dialing: map[string]bool{},
 		confirmed: map[string]uint32{}, absent: map[string]*absence{},
 	}
@@ -84,6 +86,8 @@ func newMesh(h *Hub) *mesh {
 }
 
 func (h *Hub) clustered() bool { return h.cfg.Cluster != nil }
+
+func (m *mesh) lacksPeer() bool { return len(m.view.Load().peers) < int(m.others.Load()) }
 
 // Join connects a hub with Config.Cluster to the others and takes its share of the channels. It waits a
 // second at most for those that are down. Call it once, before sockets are served and events published.
@@ -114,7 +118,7 @@ func (m *mesh) countRounds() {
 		m.change(func() {
 			m.ping()
 			m.track(others)
-			m.tellAbsences()
+			m.tellAbsences(absentFor)
 		})
 	}
 }
@@ -136,7 +140,7 @@ func (m *mesh) ping() {
 // is not read then: their later events have gone to other homes, and have lower serials than these would get.
 func (m *mesh) wasSilent() bool {
 	at := m.pingedAt.Load()
-	return at != nil && time.Since(*at) > silenceLimit
+	return at != nil && time.Since(*at) > m.maxPause
 }
 
 // track dials nodes that have joined the cluster and forgets those that were removed. Of two nodes the
@@ -181,8 +185,9 @@ func (h *Hub) ServePeer(node string, conn net.Conn) {
 	defer writer.Wait()
 	defer p.close()
 
+	// A hub that has said bye greets nobody: it would count as lost.
 	r := bufio.NewReaderSize(p, writePart)
-	if !m.greet(p, r) || !m.attach(p) {
+	if m.closed() || !m.greet(p, r) || !m.attach(p) {
 		return
 	}
 	defer m.running.Done()
@@ -231,10 +236,8 @@ func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
 func (m *mesh) attach(p *peer) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	select {
-	case <-m.stop:
+	if m.closed() {
 		return false
-	default:
 	}
 
 	if former := m.peers[p.node]; former != nil {
@@ -327,7 +330,7 @@ func (a *app) receive(p *peer, k *packet) {
 	c := a.lock(k.channel)
 	defer c.unlock()
 	switch {
-	case p.lostAt.Load() != 0: // while this packet waited, those of a newer connection may have passed it
+	case h.mesh.wasSilent() || p.lostAt.Load() != 0: // while this packet waited, later ones may have passed it
 	case k.verb < saySnapshot:
 		c.fromFollower(p, k)
 	case p == c.source:
@@ -361,10 +364,20 @@ func (m *mesh) retire() {
 	}
 }
 
+func (m *mesh) closed() bool {
+	select {
+	case <-m.stop:
+		return true
+	default:
+		return false
+	}
+}
+
 // close says bye when all is handed over, and ends the connections.
 func (m *mesh) close() {
 	settled := await(meetWithin, func() bool { return m.view.Load().settled })
 	m.mu.Lock()
+	m.tellAbsences(0) // this node may be the only one that knows of them
 	close(m.stop)
 	v := m.view.Load()
 	m.mu.Unlock()

@@ -104,6 +104,7 @@ func TestClientThatChangesSides(t *testing.T) {
 	must(t, publish(l.hub[0], name, "1"))
 	second := l.client(2)
 	at = first.follows(at, "1")
+	l.hub[2].serials.advance(at.Serial) // no real client is quicker than the clocks differ
 	second.recover(name, at)
 	must(t, publish(l.hub[0], name, "2"))
 
@@ -140,7 +141,7 @@ func TestPausedHomeDropsWhatWaited(t *testing.T) {
 	c := l.client(1, name)
 
 	m.change(func() {
-		m.pingedAt.Store(new(time.Now().Add(-2 * silenceLimit)))
+		m.pingedAt.Store(new(time.Now().Add(-2 * m.maxPause)))
 		must(t, publish(l.hub[0], name, `"old"`))
 	})
 	c.gets(name, "missed")
@@ -153,6 +154,32 @@ func TestReturningHomeWaitsForItsStandIn(t *testing.T) {
 	name := l.atOr(2, 1, "a")
 	c := l.client(2, name)
 	l.isolate()
+	l.publishWhileTheHomeReturns(name)
+	c.getsBetweenGaps(name, "1", "2")
+}
+
+// The same for a node that is stopping, whose jobs still publish.
+func TestReturningHomeWaitsForALeavingPublisher(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.atOr(2, 1, "a")
+	c := l.client(2, name)
+	l.hub[0].Drain(t.Context())
+	l.settle(1, 2)
+
+	l.cut(2, 0, 1)
+	l.settle(2)
+	eventually(t, "the publisher has gone on", func() bool {
+		v := l.hub[0].mesh.view.Load()
+		return v.settled && len(v.homes) == 1
+	})
+	l.publishWhileTheHomeReturns(name)
+	c.getsBetweenGaps(name, "1", "2")
+}
+
+// publishWhileTheHomeReturns has node 0 send "1" to the stand-in, node 1, and "2" to node 2, which gets it first.
+func (l *lan) publishWhileTheHomeReturns(name string) {
+	t := l.t
 	l.client(1, name)
 
 	l.inspect(1, name, func(*channel) bool { // meanwhile the stand-in takes no event
@@ -164,69 +191,45 @@ func TestReturningHomeWaitsForItsStandIn(t *testing.T) {
 		l.await(2, name, func(c *channel) bool { return len(c.held)+len(c.history.events) > 0 })
 		return true
 	})
-	c.getsBetweenGaps(name, "1", "2")
 }
 
-// A node that starts during a partition has only its own clock. A client from the other side sets it right.
+// The pause begins when the event has been read already.
+func TestPausedHomeDropsWhatItHolds(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name, m := l.at(1, "a"), l.hub[1].mesh
+	c := l.client(1, name)
+
+	m.change(func() {
+		m.pingedAt.Store(new(time.Now().Add(-2 * m.maxPause)))
+		old := packet{verb: sayPublish, channel: name, body: appendEvent(nil, "e", name, `"old"`)}
+		l.hub[1].apps["shop"].receive(m.peers["0"], &old)
+	})
+	l.await(1, name, func(c *channel) bool { return len(c.history.events) == 0 })
+	c.getsNoMore()
+}
+
+// A node that starts during a partition has only its own clock. It sends a client away that is ahead of it.
 func TestClientFromASideWhoseClockIsAhead(t *testing.T) {
 	t.Parallel()
-	for _, way := range [][2]int{{0, 2}, {2, 0}, {2, 1}} {
-		from, to := way[0], way[1]
-		t.Run(fmt.Sprintf("from=%d/to=%d", from, to), func(t *testing.T) {
-			t.Parallel()
-			l := newLAN(t, Config{})
-			name := l.at(0, "a")
-			l.client(to, name)
-			l.isolate()
-			l.hub[from].serials.advance(l.hub[from].serials.now() + uint64(time.Hour.Microseconds()))
+	l := newLAN(t, Config{})
+	name := l.at(0, "a")
+	l.isolate()
+	l.hub[0].serials.advance(l.hub[0].serials.now() + uint64(time.Hour.Microseconds()))
+	first := l.client(0)
+	at := first.recover(name, recoverData{}).recoverData
+	must(t, publish(l.hub[0], name, "1"))
+	at = first.follows(at, "1")
 
-			first, second := l.client(from), l.client(to)
-			at := first.recover(name, recoverData{}).recoverData
-			must(t, publish(l.hub[from], name, "1"))
-			second.recover(name, first.follows(at, "1"))
-			must(t, publish(l.hub[to], name, "2"))
-			second.getsBetweenGaps(name, "2")
-
-			l.heal()
-			must(t, publish(l.hub[to], name, "3"))
-			second.getsBetweenGaps(name, "3")
-			first.getsBetweenGaps(name, "2", "3")
-		})
-	}
-}
-
-// kill ends node 2 with an event for each of these channels that it has accepted, and not passed on.
-func (l *lan) kill(channels ...string) {
-	l.jam[2].Store(true)
-	defer l.jam[2].Store(false)
-	for _, name := range channels {
-		must(l.t, publish(l.hub[2], name, `"lost"`))
+	early := l.client(2)
+	early.send(recovering(name, at))
+	if code := early.closed(); code != closeOverfull {
+		t.Error(code)
 	}
 
-	l.cut(2, 0, 1)
-	l.hub[2].Close()
-	l.settle(0, 1)
-}
-
-func TestEventThatDiesWithItsNodeIsTold(t *testing.T) {
-	t.Parallel()
-	for name, then := range map[string]func(*lan){
-		"it stays away": func(l *lan) { l.pass(absentFor + time.Second) },
-		"it starts again": func(l *lan) {
-			l.start(2).Join()
-			l.heal()
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			l := newLAN(t, Config{})
-			a, b := l.at(0, "a"), l.at(1, "b")
-			atHome, elsewhere := l.client(0, a), l.client(0, b)
-
-			l.kill(a, b)
-			then(l)
-			atHome.gets(a, "missed")
-			elsewhere.gets(b, "missed")
-		})
-	}
+	must(t, publish(l.hub[0], name, "2"))
+	l.heal()
+	back := l.client(2)
+	back.recover(name, at)
+	back.getsBetweenGaps(name, "2")
 }

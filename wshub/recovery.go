@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"time"
 )
 
 // What a client gets that comes back. The caller of each method here holds the channel's lock.
@@ -49,19 +48,10 @@ func (c *channel) newRecovery(d *recoverData) *recovery {
 // maxLead is how far, in serials, a client from a quicker node is believed to be ahead of this one: ten seconds.
 const maxLead = 10e6
 
-// maxSkew is how far beyond the system's time clients can set the serial clock. Their serials are not signed.
-const maxSkew = 24 * time.Hour
-
-// believe lets a client set the serial clock, because it may come from a node that this one does not reach.
-func (c *channel) believe(serial uint64) {
-	h := c.app.hub
-	if len(h.mesh.view.Load().peers) >= int(h.mesh.others.Load()) || serial < c.nextSerial() {
-		return
-	}
-	if serial < uint64(h.cfg.Clock.Now().Add(maxSkew).UnixMicro()) {
-		h.serials.advance(serial)
-		c.toHome(c.ownCount())
-	}
+// fromAhead reports whether a client may come from the other side of a partition, whose clock is ahead. Going on
+// here, it would either miss this side's events or get the other side's again.
+func (c *channel) fromAhead(r *recovery) bool {
+	return r != nil && r.allowed && r.epoch != c.epoch && r.serial >= c.nextSerial() && c.app.hub.mesh.lacksPeer()
 }
 
 // resume returns the serial after which a client goes on, and whether it then misses nothing.
@@ -71,7 +61,6 @@ func (c *channel) resume(r *recovery) (serial uint64, recovered bool) {
 	}
 
 	c.trimHistory()
-	c.believe(r.serial)
 	switch next := c.nextSerial(); {
 	case r.epoch == c.epoch && r.serial >= c.history.floor && r.serial < next+maxLead:
 		return r.serial, true

@@ -110,20 +110,3 @@ func TestCachedEventComesInOrder(t *testing.T) {
 		t.Errorf("%v, then %v", a, b)
 	}
 }
-
-func TestMadeUpSerialDoesNotRunTheClockOut(t *testing.T) {
-	t.Parallel()
-	l := newLAN(t, Config{})
-	at := l.client(2).recover("a", recoverData{}).recoverData
-	claim := func(lead time.Duration) {
-		at.Serial = uint64(l.clock.Now().Add(lead).UnixMicro())
-		l.client(2).recover("a", at)
-		if l.hub[2].serials.now() > at.Serial {
-			t.Errorf("a client has set the clock %s ahead", lead)
-		}
-	}
-
-	claim(time.Hour) // all nodes are there to say what the time is
-	l.isolate()
-	claim(maxSkew + time.Hour)
-}

@@ -86,6 +86,7 @@ func (c *channel) admit(sub *subscription, r *recovery) bool {
 		return false
 	}
 	h, socket := c.app.hub, sub.conn
+	ahead := c.fromAhead(r)
 	from, recovered := c.resume(r)
 	sub.after, sub.serial, c.furthest = c.handed, from, max(c.furthest, from)
 	socket.shard.join(sub)
@@ -93,6 +94,8 @@ func (c *channel) admit(sub *subscription, r *recovery) bool {
 	switch {
 	case r == nil:
 		socket.write(h.cache.appendLast(c.greeting(), c))
+	case ahead:
+		socket.close(closeOverfull, "the clock of this node is behind that of your last one: come back later")
 	case r.returns && (h.freeBytes() < 0 || socket.visitor.over(h.cfg.MaxVisitorBytes)):
 		socket.close(closeOverfull, "no room for missed events: come back later")
 	default:

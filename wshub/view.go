@@ -99,7 +99,7 @@ func (m *mesh) update() {
 		m.done = false
 	}
 	m.judge(v)
-	if v.settled && m.serving {
+	if v.settled && (m.serving || m.settled != nil) {
 		m.settled = v
 	}
 	switch {
@@ -193,7 +193,7 @@ func (m *mesh) judge(v *view) {
 	case v.settled:
 		m.settledAt = m.round
 		if overdue { // any channel may have had two homes
-			m.spreadDoubt(packet{})
+			m.spreadDoubt(packet{body: everyChannel})
 		}
 	case overdue:
 		v.agreed, v.settled = true, true

@@ -28,7 +28,7 @@ const (
 	// To the home of a channel.
 	sayPublish  // origin, except, rerouted, body: a frame
 	sayFollow   // ticket, position, reached, subscribers, recoverable, events, members: those of the sender
-	sayCount    // reached, subscribers, recoverable
+	sayCount    // subscribers, recoverable
 	sayOwn      // user, present, body: a member came to the sender or left it
 	sayDigest   // digest
 	sayUnfollow // the sender has no subscribers any more
