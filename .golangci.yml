@@ -41,6 +41,7 @@ linters:
             - "${config-path}/internal/stranger/**"
             - "${config-path}/internal/systemd/**"
             - "${config-path}/internal/tagged/**"
+            - "${config-path}/internal/wake/**"
             - "${config-path}/cron/slots/**"
           deny:
             - { pkg: pogod, desc: "an L0 package imports none of ours but cron/slots, which checks what a configuration says of schedules" }
@@ -109,6 +110,7 @@ linters:
             - pogod/internal/datadir
             - pogod/internal/link
             - pogod/internal/tagged
+            - pogod/internal/wake
         l3-workers:
           list-mode: lax
           files: ["${config-path}/workers/**"]

@@ -19,6 +19,7 @@ import (
 	"github.com/dunglas/frankenphp"
 
 	"pogod/internal/link"
+	"pogod/internal/wake"
 )
 
 // webWorkerName is what FrankenPHP calls the worker of pages. Names that begin with "m#"
@@ -161,10 +162,7 @@ func (w *webWorker) StopWorker(_ string, reason frankenphp.StopReason) {
 		}
 	}
 
-	select {
-	case w.changed <- struct{}{}:
-	default:
-	}
+	wake.Signal(w.changed)
 }
 
 // The rest of frankenphp.Metrics is not needed.

@@ -9,6 +9,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/internal/wake"
 )
 
 // How batches are gathered, sent and answered.
@@ -140,7 +141,7 @@ func (p *Proposer) openSession() {
 	p.mu.Lock()
 	p.session, p.number = id, 0
 	p.mu.Unlock()
-	signal(p.confirmed)
+	wake.Signal(p.confirmed)
 }
 
 // pause waits for retryPause or Close.
@@ -243,7 +244,7 @@ func (p *Proposer) conclude(f *flight, o *Outcome, err error) bool {
 	case Applied:
 		p.noteAnswered(o.Index)
 		if p.standing.confirmed(f.sent, o.Index) && p.cfg.SessionTTL > 0 {
-			signal(p.confirmed)
+			wake.Signal(p.confirmed)
 		}
 		if f.refused != nil && len(o.Results) < len(f.calls) {
 			p.splitRefused(f)
@@ -403,7 +404,7 @@ func (p *Proposer) sessionEnded(f *flight) {
 	p.cfg.Log.Warn("the node's session ended; a new one is opened", "session", f.session)
 	p.standing.opened(0, 0)
 	if p.cfg.SessionTTL > 0 {
-		signal(p.confirmed)
+		wake.Signal(p.confirmed)
 	}
 
 	p.mu.Lock()

@@ -22,6 +22,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/datadir"
+	"pogod/internal/wake"
 	"pogod/raftfsm/disk"
 	"pogod/storage"
 )
@@ -357,7 +358,7 @@ func (g *Group) snapshotLoop() {
 			g.cfg.Log.Warn("snapshot failed, the log grows on", "error", err)
 		}
 		if clock.Sleep(g.cfg.Clock, snapshotPause, g.quit) { // without a pause the next entry would ask at once
-			signal(g.log.full)
+			wake.Signal(g.log.full)
 		}
 	}
 }

@@ -21,6 +21,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/datadir"
+	"pogod/internal/wake"
 	"pogod/raftfsm/disk"
 	"pogod/storage"
 )
@@ -147,7 +148,7 @@ func (s *logStore) StoreLogs(logs []*raft.Log) error {
 	noteHeld(logs...)
 	s.entries.Add(int64(len(logs)))
 	if s.bytes.Add(int64(size)) > s.limit {
-		signal(s.full)
+		wake.Signal(s.full)
 	}
 	return nil
 }
@@ -312,7 +313,7 @@ func (s *logStore) check(after uint64) error {
 	}
 
 	if s.bytes.Load() > s.limit {
-		signal(s.full)
+		wake.Signal(s.full)
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"pogod/internal/command"
+	"pogod/internal/wake"
 )
 
 // Overtaker is a Submitter with a second connection to the leader. On a slow network a large batch may travel for
@@ -41,7 +42,7 @@ func (p *Proposer) overtake(ctx context.Context) {
 
 		// A later session was opened after sent, and so takes no confirmation from this one.
 		if p.standing.confirmed(sent, o.Index) {
-			signal(p.confirmed)
+			wake.Signal(p.confirmed)
 		}
 	})
 }

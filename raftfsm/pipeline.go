@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/clock"
+	"pogod/internal/wake"
 )
 
 // announcer is a transport that tells followers of a commit without delay.
@@ -122,11 +123,11 @@ func (a *announcer) applied(index uint64, urgent bool) {
 		p.index.Store(index)
 		switch {
 		case urgent:
-			signal(p.now)
+			wake.Signal(p.now)
 		case !p.armed.Swap(true):
 			a.clock.AfterFunc(announceAfter, func() {
 				p.armed.Store(false)
-				signal(p.now)
+				wake.Signal(p.now)
 			})
 		}
 	}

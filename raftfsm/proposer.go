@@ -14,6 +14,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/internal/wake"
 )
 
 // Submitter takes a node's batches to the leader: directly (raftfsm/leader), or over the network (internal/cluster).
@@ -141,7 +142,7 @@ func NewProposer(cfg ProposerConfig) *Proposer {
 	go p.run() // ended by Close
 	if every := cfg.SessionTTL / keepAlives / 2; every > 0 {
 		tick := make(chan struct{}, 1)
-		t := cfg.Clock.AfterFunc(every, func() { signal(tick) })
+		t := cfg.Clock.AfterFunc(every, func() { wake.Signal(tick) })
 		p.wg.Go(func() { p.keepAlive(every, t, tick) }) // ended by Close
 	}
 	return p
@@ -168,7 +169,7 @@ func (p *Proposer) keepAlive(every time.Duration, t clock.Timer, tick <-chan str
 		t.Reset(every)
 		was := overdue
 		if overdue = p.Standing(math.MaxUint64) == Overdue; overdue && !was {
-			signal(p.confirmed)
+			wake.Signal(p.confirmed)
 		}
 		if p.cfg.Clock.Boot()-p.standing.last() >= every+every/2 { // two ticks, or a slow one
 			p.Nudge()
@@ -183,13 +184,6 @@ func (p *Proposer) Nudge() {
 	p.silent = p.session != 0 && len(p.flying) == 0 && p.cfg.SessionTTL > 0
 	p.mu.Unlock()
 	p.cond.Broadcast()
-}
-
-func signal(c chan struct{}) {
-	select {
-	case c <- struct{}{}:
-	default:
-	}
 }
 
 // Standing says what may be done with the state as it was after the entry applied.

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/storage"
 )
@@ -163,10 +164,7 @@ func (f *FSM) WaitApplied(ctx context.Context, index uint64) error {
 			if err := f.Err(); !errors.Is(err, ErrDisk) {
 				return err
 			}
-			select { // it is halted next
-			case <-f.halted:
-			case <-ctx.Done():
-			}
+			wake.Wait(ctx, f.halted) // it is halted next
 			return nil
 		case <-ctx.Done():
 			return fmt.Errorf("entry %d is not applied on this node yet, which is at %d: %w",
@@ -238,6 +236,6 @@ func (f *FSM) notify() {
 	f.watchMu.Lock()
 	defer f.watchMu.Unlock()
 	for _, c := range f.watchers {
-		signal(c)
+		wake.Signal(c)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/clock"
+	"pogod/internal/wake"
 )
 
 // plain is a member of a group with raft and our transport, over TCP, and nothing else.
@@ -61,7 +62,7 @@ func (s *plainStore) release() {
 
 func (s *plainStore) StoreLogs(logs []*raft.Log) error {
 	if h := s.held.Load(); h != nil {
-		signal(h.begun)
+		wake.Signal(h.begun)
 		<-h.over
 	}
 	time.Sleep(s.sync)
@@ -147,7 +148,7 @@ func (m *plain) Apply(l *raft.Log) any {
 	m.mu.Lock()
 	m.applied = append(m.applied, string(l.Data))
 	m.mu.Unlock()
-	signal(m.moved)
+	wake.Signal(m.moved)
 	m.a.applied(l.Index, !m.lazy)
 	return nil
 }
@@ -203,7 +204,7 @@ func (p *behindPipeline) AppendEntries(
 		<-p.t.release
 	}
 	f, err := p.AppendPipeline.AppendEntries(args, resp)
-	signal(p.t.begun)
+	wake.Signal(p.t.begun)
 	return f, err
 }
 

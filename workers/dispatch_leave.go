@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"pogod/internal/link"
+	"pogod/internal/wake"
 )
 
 // Configure replaces DispatchConfig.Pools and KillGrace. A pool that stays keeps its queue and its
@@ -80,9 +81,7 @@ func (d *Dispatch) Drain(ctx context.Context) (idle bool) {
 	d.idle = ended
 	d.unlock()
 
-	select {
-	case <-ended:
-	case <-ctx.Done():
+	if !wake.Wait(ctx, ended) {
 		return false
 	}
 	d.dismiss()

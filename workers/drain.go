@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"pogod/internal/command"
+	"pogod/internal/wake"
 )
 
 // Drain stops handing out jobs, tells waiting runners to leave their loops, and waits
@@ -27,12 +28,7 @@ func (rs *Runners) Drain(ctx context.Context) (idle bool) {
 		_ = r.conn.Answer(0, nothing) // a connection that is gone needs no answer
 	}
 
-	select {
-	case <-ended:
-		return true
-	case <-ctx.Done():
-		return false
-	}
+	return wake.Wait(ctx, ended)
 }
 
 // Cut interrupts the attempts that still run and releases their jobs, as interruptions.

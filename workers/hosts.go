@@ -12,6 +12,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/link"
+	"pogod/internal/wake"
 )
 
 // Set is a group of equal PHP hosts: those of a worker, of a pool, or of the pages. The HTTP process,
@@ -100,7 +101,7 @@ func (h *Hosts) Start() {
 	go h.keep() // ended by Stop
 }
 
-func (h *Hosts) signal() { notify(h.wake) }
+func (h *Hosts) signal() { wake.Signal(h.wake) }
 
 // announceLocked wakes whoever waits for a state. mu is held.
 func (h *Hosts) announceLocked() {
@@ -244,9 +245,7 @@ func (h *Hosts) waitUntil(ctx context.Context, done func() bool) bool {
 			return true
 		}
 
-		select {
-		case <-changed:
-		case <-ctx.Done():
+		if !wake.Wait(ctx, changed) {
 			return false
 		}
 	}
@@ -429,10 +428,8 @@ func (h *Hosts) runningLocked() (all []*host) {
 // Stop drains, waits until the hosts have ended or ctx ends, and kills what is left.
 func (h *Hosts) Stop(ctx context.Context) {
 	h.Drain()
-	select {
-	case <-h.over:
+	if wake.Wait(ctx, h.over) {
 		return
-	case <-ctx.Done():
 	}
 
 	h.mu.Lock()

@@ -10,6 +10,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
@@ -169,12 +170,4 @@ func (rs *Runners) Close() {
 	rs.wg.Wait()
 }
 
-func (rs *Runners) signal() { notify(rs.wake) }
-
-// notify leaves a signal in a channel that holds one.
-func notify(wake chan<- struct{}) {
-	select {
-	case wake <- struct{}{}:
-	default:
-	}
-}
+func (rs *Runners) signal() { wake.Signal(rs.wake) }

@@ -20,6 +20,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/datadir"
 	"pogod/internal/stranger"
+	"pogod/internal/wake"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
 )
@@ -221,13 +222,13 @@ func (c *Cluster) spawn(f func()) bool {
 	return true
 }
 
-// pause waits for d, a signal on wake, or Close.
-func (c *Cluster) pause(d time.Duration, wake <-chan struct{}) (woken bool) {
+// pause waits for d, a signal on early, or Close.
+func (c *Cluster) pause(d time.Duration, early <-chan struct{}) (woken bool) {
 	over := make(chan struct{})
 	defer c.cfg.Clock.AfterFunc(d, func() { close(over) }).Stop()
 	select {
 	case <-over:
-	case <-wake:
+	case <-early:
 		return true
 	case <-c.ctx.Done():
 	}
@@ -320,9 +321,7 @@ func (c *Cluster) sharePeers() {
 			c.cfg.Log.Warn("after a restart this node may not find the others", "error", err)
 		}
 		c.sendPeers(peers)
-		select {
-		case <-c.table.changed:
-		case <-c.ctx.Done():
+		if !wake.Wait(c.ctx, c.table.changed) {
 			return
 		}
 	}
@@ -333,7 +332,7 @@ func (c *Cluster) sharePeers() {
 func (c *Cluster) sendPeers(peers []identity.Peer) {
 	for _, p := range peers {
 		if p.ID != c.cfg.Identity.Node && p.Version != removed {
-			notify(c.peer(p.ID).wake)
+			wake.Signal(c.peer(p.ID).wake)
 		}
 	}
 

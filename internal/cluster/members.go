@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/cluster/identity"
+	"pogod/internal/wake"
 	"pogod/raftfsm"
 )
 
@@ -168,7 +169,7 @@ func (c *Cluster) attach(pc *peerConn) bool {
 		p.conn, p.loggedDown = pc, false
 		close(p.up)
 		if c.leader == p.id {
-			notify(c.connected)
+			wake.Signal(c.connected)
 		}
 	}
 	c.mu.Unlock()

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"pogod/internal/cluster/identity"
+	"pogod/internal/wake"
 )
 
 // reopenEvery is how often a node takes a new opening number while it runs. A state of its
@@ -18,10 +19,7 @@ var errOutdated = errors.New("the data directory of this node is older than the 
 // reopen takes new numbers from the first connection on. The first comes at once: a state of before
 // this start would begin with the same number as this one.
 func (c *Cluster) reopen() {
-	select {
-	case <-c.met:
-	case <-c.ctx.Done():
-	}
+	wake.Wait(c.ctx, c.met)
 	for c.ctx.Err() == nil {
 		number, err := c.cfg.Dir.NextOpening()
 		switch {

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"pogod/internal/wake"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
 )
@@ -95,7 +96,7 @@ func (pc *peerConn) post(b []byte, id uint64) {
 // enqueue leaves a frame to the writer. mu is held.
 func (pc *peerConn) enqueue(o outgoing) {
 	pc.queue = append(pc.queue, o)
-	notify(pc.wake)
+	wake.Signal(pc.wake)
 }
 
 // request queues a frame that is answered. Frames are written in the order of the calls.

@@ -12,6 +12,7 @@ import (
 
 	"pogod/internal/cluster/identity"
 	"pogod/internal/datadir"
+	"pogod/internal/wake"
 )
 
 // peerTable holds the address that each node last gave for itself. Nodes send each other the whole table whenever it
@@ -61,15 +62,7 @@ func (t *peerTable) learn(peers ...identity.Peer) {
 		}
 
 		t.peers[p.ID] = p
-		notify(t.changed)
-	}
-}
-
-// notify leaves a signal in a channel that holds one, unless one waits there already.
-func notify(ch chan<- struct{}) {
-	select {
-	case ch <- struct{}{}:
-	default:
+		wake.Signal(t.changed)
 	}
 }
 
@@ -97,7 +90,7 @@ func (t *peerTable) reopened(number uint64) {
 	if own := t.peers[t.self]; own.Version < number { // or it was removed
 		own.Version = number
 		t.peers[t.self] = own
-		notify(t.changed)
+		wake.Signal(t.changed)
 	}
 }
 

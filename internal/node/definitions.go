@@ -13,6 +13,7 @@ import (
 	"pogod/internal/admin"
 	"pogod/internal/config"
 	"pogod/internal/datadir"
+	"pogod/internal/wake"
 	"pogod/queue"
 )
 
@@ -122,7 +123,7 @@ func (n *node) proposeAtStart(life context.Context) {
 	n.background.Go(func() { // ended by life
 		ticks := time.Tick(askEvery)
 		for !n.proposedAtStart(life) {
-			if !nextTick(life, ticks) {
+			if !wake.Wait(life, ticks) {
 				return
 			}
 		}

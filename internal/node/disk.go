@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"pogod/internal/admin"
+	"pogod/internal/wake"
 	"pogod/raftfsm/disk"
 )
 
@@ -16,7 +17,7 @@ func (n *node) watchSpace() {
 	n.space = disk.NewSpace(n.dir.Path, n.cfg.Node.MinFreeBytes)
 	go func() { // ended by life, or with the process
 		ticks := time.Tick(spaceEvery)
-		for nextTick(n.life, ticks) {
+		for wake.Wait(n.life, ticks) {
 			n.space.Refresh()
 		}
 	}()

@@ -10,6 +10,7 @@ import (
 
 	"pogod/internal/admin"
 	"pogod/internal/config"
+	"pogod/internal/wake"
 	"pogod/workers"
 )
 
@@ -74,10 +75,7 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 	n.now.Store(next)
 	n.keepRead(definitions(next))
 	n.restartFor.Store(&restart)
-	select {
-	case n.rewatch <- struct{}{}:
-	default:
-	}
+	wake.Signal(n.rewatch)
 
 	done.Restart, done.Notes = restart, slices.Clone(read.Inert)
 	if differs := n.noteDiffers(); differs != "" {

@@ -23,6 +23,7 @@ import (
 	"pogod/internal/datadir"
 	"pogod/internal/link"
 	"pogod/internal/systemd"
+	"pogod/internal/wake"
 	"pogod/phpext/api"
 	"pogod/queue"
 	"pogod/raftfsm"
@@ -301,11 +302,8 @@ func (n *node) lead(ctx context.Context) error {
 	ctx, stop := context.WithTimeout(ctx, 30*time.Second)
 	defer stop()
 	go func() { // ended by the return, or by the failure
-		select {
-		case <-n.group.Failed():
-			stop()
-		case <-ctx.Done():
-		}
+		wake.Wait(ctx, n.group.Failed())
+		stop()
 	}()
 	err := n.leader.WaitReady(ctx)
 	if err == nil && n.group.FSM.Level() < command.MaxLevel() {
@@ -416,23 +414,13 @@ func (n *node) report(life context.Context) {
 
 	seen := watch{logged: map[string]string{}}
 	n.logExpired(&seen, time.Now())
-	for nextTick(life, ticks) {
+	for wake.Wait(life, ticks) {
 		n.logExpired(&seen, time.Now())
 		n.logConditions(&seen)
 		n.logLasting(&seen, time.Now())
 		if err := n.queue.Report(life); err != nil && life.Err() == nil {
 			n.log.Debug("counters were not reported", "error", err)
 		}
-	}
-}
-
-// nextTick waits for the ticker. It returns false if ctx ends first.
-func nextTick(ctx context.Context, ticks <-chan time.Time) bool {
-	select {
-	case <-ticks:
-		return true
-	case <-ctx.Done():
-		return false
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/storage"
 )
@@ -45,7 +46,7 @@ func (n *node) supervised(life context.Context) {
 				n.notified(n.manager.Status(status))
 			}
 			last = status
-			if !nextTick(life, t.C) {
+			if !wake.Wait(life, t.C) {
 				return
 			}
 		}
@@ -68,7 +69,7 @@ func (n *node) ping(life context.Context, every time.Duration) {
 			return
 		}
 		n.notified(n.manager.Ping())
-		if !nextTick(life, ticks) {
+		if !wake.Wait(life, ticks) {
 			return
 		}
 	}

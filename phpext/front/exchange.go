@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"sync"
 
+	"pogod/internal/wake"
 	"pogod/phpext/relay"
 )
 
@@ -35,15 +36,7 @@ func newExchange(s *store) *exchange {
 }
 
 // signal wakes the request's goroutine.
-func (x *exchange) signal() { notify(x.changed) }
-
-// notify leaves a signal in a channel that holds one.
-func notify(wake chan<- struct{}) {
-	select {
-	case wake <- struct{}{}:
-	default:
-	}
-}
+func (x *exchange) signal() { wake.Signal(x.changed) }
 
 // errUnasked is returned when a process answers a request that it has not got.
 var errUnasked = errors.New("it answers what nobody has asked")

@@ -17,6 +17,7 @@ import (
 
 	"pogod/internal/handover"
 	"pogod/internal/link"
+	"pogod/internal/wake"
 )
 
 const (
@@ -199,7 +200,7 @@ func hubUnavailable(w http.ResponseWriter, why string) {
 
 func (h *hub) release() {
 	h.kept.Add(-1)
-	notify(h.left)
+	wake.Signal(h.left)
 }
 
 // wait returns when the sockets that are kept have closed, socketsLast after last was closed, or when

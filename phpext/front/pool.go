@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"pogod/internal/wake"
 	"pogod/phpext/relay"
 )
 
@@ -93,10 +94,7 @@ func (p *pool) seek(ctx context.Context) {
 			p.log.Warn("the socket of the PHP processes takes no connections: pages wait",
 				"socket", p.address, "error", err)
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(pause):
-		}
+		wake.Wait(ctx, time.After(pause))
 		pause = min(2*pause, lastPause)
 	}
 }
@@ -153,10 +151,8 @@ func (p *pool) takeTurns(ctx context.Context) {
 			wait = turn
 		}
 		p.mu.Unlock()
-		select {
-		case <-ctx.Done():
+		if !wake.Wait(ctx, time.After(wait)) {
 			return
-		case <-time.After(wait):
 		}
 
 		p.mu.Lock()
@@ -258,10 +254,8 @@ func (p *pool) last(ctx context.Context) {
 	p.mu.Unlock()
 
 	for since := time.Now(); time.Since(since) < lastPause; {
-		select {
-		case <-ctx.Done():
+		if !wake.Wait(ctx, time.After(lastPause/4)) {
 			return
-		case <-time.After(lastPause / 4):
 		}
 		p.mu.Lock()
 		if len(p.processes) > 0 {

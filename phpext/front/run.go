@@ -15,6 +15,7 @@ import (
 
 	"pogod/internal/certificate"
 	"pogod/internal/link"
+	"pogod/internal/wake"
 	"pogod/phpext/relay"
 	"pogod/phpext/web"
 )
@@ -125,10 +126,8 @@ func (c *control) serve(life context.Context, ln net.Listener, cert *certificate
 
 	var leaving sync.WaitGroup
 	leaving.Go(func() { // ended by Drain, Retire or life
-		select {
-		case <-c.orders.leave:
+		if wake.Wait(life, c.orders.leave) {
 			c.leave(srv, ln, pages)
-		case <-life.Done():
 		}
 	})
 
@@ -154,10 +153,8 @@ func (c *control) leave(srv *web.Server, ln net.Listener, pages *Pages) {
 		default:
 			pages.pool.leave()
 		}
-		select {
-		case <-c.orders.last:
+		if wake.Wait(ctx, c.orders.last) {
 			pages.pool.last(ctx)
-		case <-ctx.Done():
 		}
 	})
 	srv.Leave(ln, c.orders.last, c.orders.hurry)

@@ -3,6 +3,8 @@ package front
 import (
 	"os"
 	"sync"
+
+	"pogod/internal/wake"
 )
 
 // Bounds of what a client has not taken of one answer, in bytes. Beyond them its script
@@ -96,7 +98,7 @@ func (s *spool) take() ([]byte, error) {
 		s.from += int64(n)
 	}
 
-	notify(s.freed)
+	wake.Signal(s.freed)
 	return s.lent, nil
 }
 
@@ -121,5 +123,5 @@ func (s *spool) close() {
 		s.store.drop(s.file)
 	}
 	s.bytes, s.lent, s.file = nil, nil, nil
-	notify(s.freed)
+	wake.Signal(s.freed)
 }

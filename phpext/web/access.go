@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"pogod/internal/link"
+	"pogod/internal/wake"
 )
 
 // Bounds of an access log's buffer.
@@ -129,10 +130,7 @@ func (a *AccessLog) note(r link.AccessLine) {
 		a.dropped++
 	}
 	if a.lines.Len() >= accessFull {
-		select {
-		case a.full <- struct{}{}:
-		default:
-		}
+		wake.Signal(a.full)
 	}
 }
 

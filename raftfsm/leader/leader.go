@@ -20,6 +20,7 @@ import (
 	"pogod/cron"
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/internal/wake"
 	"pogod/raftfsm"
 )
 
@@ -150,15 +151,7 @@ func (l *Leader) Leading() bool {
 func (l *Leader) unbroken() bool { return l.leading && l.term == l.cfg.Raft.CurrentTerm() }
 
 // signal wakes run.
-func (l *Leader) signal() { notify(l.wake) }
-
-// notify leaves a signal in a channel that holds one, unless one waits there already.
-func notify(c chan<- struct{}) {
-	select {
-	case c <- struct{}{}:
-	default:
-	}
-}
+func (l *Leader) signal() { wake.Signal(l.wake) }
 
 // Submit implements raftfsm.Submitter. Of its errors those that wrap raftfsm.ErrNotSent,
 // raftfsm.ErrNoSpace or raftfsm.ErrBatchRefused say that the batch is in no log. wait is to be
@@ -364,7 +357,7 @@ func (l *Leader) run() {
 	timer := l.cfg.Clock.AfterFunc(time.Hour, l.signal)
 	defer timer.Stop()
 	again := make(chan struct{}, 1)
-	retry := l.cfg.Clock.AfterFunc(time.Hour, func() { notify(again) })
+	retry := l.cfg.Clock.AfterFunc(time.Hour, func() { wake.Signal(again) })
 	defer retry.Stop()
 
 	elected := false // raft says so
@@ -456,10 +449,8 @@ func (l *Leader) takeOver() error {
 // WaitReady waits until the node has led for the first time, with the queues defined, or
 // ctx ends.
 func (l *Leader) WaitReady(ctx context.Context) error {
-	select {
-	case <-l.ready:
-		return nil
-	case <-ctx.Done():
+	if !wake.Wait(ctx, l.ready) {
 		return ctx.Err()
 	}
+	return nil
 }
