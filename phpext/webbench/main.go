@@ -62,26 +62,29 @@ type bench struct {
 	pogod, app             string
 	processes, connections int
 	lasting                time.Duration
+
+	running []*exec.Cmd // the processes of the servers
+	homes   []string    // their temporary directories
 }
 
 // compare prints a line for each page and server.
 func (b *bench) compare(names, pages []string, rounds int) error {
-	var all []*server
+	defer b.stop()
+	var addrs []string
 	for _, name := range names {
-		s, err := b.start(name)
+		addr, err := b.start(name)
 		if err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
-		defer s.stop()
-		all = append(all, s)
+		addrs = append(addrs, addr)
 	}
 
 	for _, page := range pages {
-		rates, last := make([][]float64, len(all)), make([]result, len(all))
+		rates, last := make([][]float64, len(names)), make([]result, len(names))
 		for round := range rounds + 1 { // the first warms up
-			for i := range all {
-				which := (i + round) % len(all) // who is first changes
-				r, err := b.ask(all[which].addr, "/index.php?"+page)
+			for i := range names {
+				which := (i + round) % len(names) // who is first changes
+				r, err := b.ask(addrs[which], "/index.php?"+page)
 				if err != nil {
 					return fmt.Errorf("%s: %w", names[which], err)
 				}

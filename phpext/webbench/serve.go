@@ -17,21 +17,15 @@ import (
 	"github.com/dunglas/frankenphp"
 )
 
-// server is one of those that are compared.
-type server struct {
-	addr string
-	stop func()
-}
-
-// start starts a server, and returns when it answers pages.
-func (b *bench) start(name string) (*server, error) {
+// start starts a server, and returns its address when it answers pages.
+func (b *bench) start(name string) (addr string, err error) {
 	home, err := os.MkdirTemp("", "webbench")
 	if err != nil {
-		return nil, err
+		return "", err
 	}
-	addr, err := freeAddress()
-	if err != nil {
-		return nil, err
+	b.homes = append(b.homes, home)
+	if addr, err = freeAddress(); err != nil {
+		return "", err
 	}
 
 	var commands []*exec.Cmd
@@ -47,18 +41,7 @@ func (b *bench) start(name string) (*server, error) {
 		err = fmt.Errorf("there is no such server")
 	}
 	if err != nil {
-		return nil, err
-	}
-
-	s := &server{addr: addr}
-	s.stop = func() {
-		for _, cmd := range commands {
-			if cmd.Process != nil {
-				_ = cmd.Process.Signal(syscall.SIGTERM)
-				_ = cmd.Wait()
-			}
-		}
-		_ = os.RemoveAll(home) // a left-over in the temporary directory harms nobody
+		return "", err
 	}
 
 	for _, cmd := range commands {
@@ -68,16 +51,22 @@ func (b *bench) start(name string) (*server, error) {
 		// processors out by sessions.
 		cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM, Setpgid: true}
 		if err := cmd.Start(); err != nil {
-			s.stop()
-			return nil, err
+			return "", err
 		}
+		b.running = append(b.running, cmd)
 	}
+	return addr, awaitPage(addr)
+}
 
-	if err := s.awaitPage(); err != nil {
-		s.stop()
-		return nil, err
+// stop ends all servers, and removes their files.
+func (b *bench) stop() {
+	for _, cmd := range b.running {
+		_ = cmd.Process.Signal(syscall.SIGTERM)
+		_ = cmd.Wait()
 	}
-	return s, nil
+	for _, home := range b.homes {
+		_ = os.RemoveAll(home) // a left-over in the temporary directory harms nobody
+	}
 }
 
 func freeAddress() (string, error) {
@@ -89,10 +78,10 @@ func freeAddress() (string, error) {
 }
 
 // awaitPage waits until pages are answered.
-func (s *server) awaitPage() error {
+func awaitPage(addr string) error {
 	client := &http.Client{Timeout: time.Minute, Transport: &http.Transport{DisableKeepAlives: true}}
 	for begin := time.Now(); ; time.Sleep(50 * time.Millisecond) {
-		res, err := client.Get("http://" + s.addr + "/index.php")
+		res, err := client.Get("http://" + addr + "/index.php")
 		if err == nil {
 			_ = res.Body.Close()
 			if res.StatusCode == http.StatusOK {

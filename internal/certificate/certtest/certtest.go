@@ -42,21 +42,18 @@ func IssueUntil(t testing.TB, end time.Time, serial int64, cert, key string) *x5
 		t.Fatal(err)
 	}
 
-	files := map[string]*pem.Block{cert: {Type: "CERTIFICATE", Bytes: der}, key: {Type: "PRIVATE KEY", Bytes: pkcs8}}
-	for name, block := range files {
+	certPEM := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})
+	keyPEM := pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: pkcs8})
+	for name, content := range map[string][]byte{cert: certPEM, key: keyPEM} {
 		if name == "" {
 			continue
 		}
-		if err := os.WriteFile(name, pem.EncodeToMemory(block), 0o600); err != nil {
+		if err := os.WriteFile(name, content, 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
 
 	pool := x509.NewCertPool()
-	parsed, err := x509.ParseCertificate(der)
-	if err != nil {
-		t.Fatal(err)
-	}
-	pool.AddCert(parsed)
+	pool.AppendCertsFromPEM(certPEM)
 	return pool
 }
