@@ -2,6 +2,7 @@ package front
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"log/slog"
 	"sync"
@@ -15,37 +16,32 @@ const (
 	figuresEvery = time.Second // how often changed figures are sent to the node
 )
 
-// orders are what the node says. Each channel is closed once.
-type orders struct {
-	begin chan struct{} // clients may come
-	leave chan struct{} // take no new clients, end when they have gone
-	last  chan struct{} // before leave or later: nobody takes over
-	hurry chan struct{} // do not wait for clients that are idle
-}
-
 // control is the connection to the node.
 type control struct {
 	node   *link.Client
 	log    *slog.Logger
-	orders orders
 	hub    *hub
 	site   *site
 	frames chan link.Builder // at most maxFrames; full: the frame is dropped
+
+	// What the node says. Each channel is closed once.
+	begin  chan struct{} // clients may come
+	retire chan struct{} // take no new clients, end when they have gone
+	last   chan struct{} // before retire or later: nobody takes over
+	hurry  chan struct{} // do not wait for clients that are idle
 }
 
 func newControl(node *link.Client, log *slog.Logger, site *site) *control {
-	c := &control{node: node, log: log, site: site, frames: make(chan link.Builder, maxFrames)}
-	c.orders = orders{
-		begin: make(chan struct{}), leave: make(chan struct{}), last: make(chan struct{}),
-		hurry: make(chan struct{}),
+	return &control{
+		node: node, log: log, site: site, frames: make(chan link.Builder, maxFrames),
+		begin: make(chan struct{}), retire: make(chan struct{}), last: make(chan struct{}), hurry: make(chan struct{}),
 	}
-	return c
 }
 
 // receive does what the node says until the connection ends.
 func (c *control) receive() {
-	begin, leave := closing(c.orders.begin), closing(c.orders.leave)
-	last, hurry := closing(c.orders.last), closing(c.orders.hurry)
+	begin, retire := closing(c.begin), closing(c.retire)
+	last, hurry := closing(c.last), closing(c.hurry)
 	for {
 		op, f, err := c.node.Receive()
 		if err != nil {
@@ -67,9 +63,9 @@ func (c *control) receive() {
 				begin()
 			case link.Drain:
 				last()
-				leave()
+				retire()
 			case link.Retire:
-				leave()
+				retire()
 			case link.Hurry:
 				hurry()
 			case link.Down:
@@ -93,12 +89,12 @@ func (c *control) receive() {
 func closing(c chan struct{}) func() { return sync.OnceFunc(func() { close(c) }) }
 
 // send has a frame sent, unless too many wait.
-func (c *control) send(f link.Builder) (kept bool) {
+func (c *control) send(f link.Builder) error {
 	select {
 	case c.frames <- f:
-		return true
+		return nil
 	default:
-		return false
+		return errors.New("the node does not take its lines")
 	}
 }
 
@@ -136,7 +132,7 @@ func (c *control) report(p *Pages, stop <-chan struct{}) {
 			continue
 		}
 		text, err := json.Marshal(now)
-		if err == nil && c.send(link.Request(nil, link.Pages).Bytes(text)) {
+		if err == nil && c.send(link.Request(nil, link.Pages).Bytes(text)) == nil {
 			sent = now
 		}
 	}

@@ -56,7 +56,7 @@ func Run(ctx context.Context, spec link.HostSpec, ln net.Listener, log *slog.Log
 	defer node.Close()
 
 	pages := NewPages(spec.Web.Pages, spec.Web.Temp, log)
-	c := newControl(node, log, newSite(spec.Web, pages, log))
+	c := newControl(node, log, newSite(spec.Web, pages))
 	life, end := context.WithCancelCause(ctx)
 	defer end(nil)
 	go func() { // ended by node.Close
@@ -68,11 +68,11 @@ func Run(ctx context.Context, spec link.HostSpec, ln net.Listener, log *slog.Log
 	}
 
 	select {
-	case <-c.orders.begin:
+	case <-c.begin:
 		c.hub = newHub(life, spec.Web.Hub)
 		c.serve(life, ln, cert)
-		c.hub.wait(c.orders.last, life.Done())
-	case <-c.orders.leave:
+		c.hub.wait(c.last, life.Done())
+	case <-c.retire:
 		pages.Close()
 	case <-life.Done():
 		pages.Close()
@@ -126,7 +126,7 @@ func (c *control) serve(life context.Context, ln net.Listener, cert *certificate
 
 	var leaving sync.WaitGroup
 	leaving.Go(func() { // ended by Drain, Retire or life
-		if wake.Wait(life, c.orders.leave) {
+		if wake.Wait(life, c.retire) {
 			c.leave(srv, ln, pages)
 		}
 	})
@@ -149,15 +149,15 @@ func (c *control) leave(srv *web.Server, ln net.Listener, pages *Pages) {
 	defer left()
 	watching.Go(func() { // ended by left
 		select {
-		case <-c.orders.last:
+		case <-c.last:
 		default:
 			pages.pool.leave()
 		}
-		if wake.Wait(ctx, c.orders.last) {
+		if wake.Wait(ctx, c.last) {
 			pages.pool.last(ctx)
 		}
 	})
-	srv.Leave(ln, c.orders.last, c.orders.hurry)
+	srv.Leave(ln, c.last, c.hurry)
 }
 
 // logged notes the requests in a file, or has the node do it. end writes the last lines; no request
@@ -168,10 +168,7 @@ func (c *control) logged(h http.Handler, to string) (logged http.Handler, end fu
 		return h, func() {}
 	case link.AccessToNode:
 		a := web.NewAccessLog(h, func(lines []byte) error {
-			if !c.send(link.Request(nil, link.Access).Bytes(lines)) {
-				return errors.New("the node does not take its lines")
-			}
-			return nil
+			return c.send(link.Request(nil, link.Access).Bytes(lines))
 		}, c.log)
 		return a, a.Close
 	}

@@ -1,7 +1,6 @@
 package front
 
 import (
-	"log/slog"
 	"net/http"
 	"sync/atomic"
 
@@ -13,12 +12,11 @@ import (
 type site struct {
 	spec  *link.WebSpec
 	pages *Pages
-	log   *slog.Logger
 	now   atomic.Pointer[web.Handler]
 }
 
-func newSite(spec *link.WebSpec, pages *Pages, log *slog.Logger) *site {
-	s := &site{spec: spec, pages: pages, log: log}
+func newSite(spec *link.WebSpec, pages *Pages) *site {
+	s := &site{spec: spec, pages: pages}
 	s.move(spec.Root, 0)
 	return s
 }
@@ -30,7 +28,7 @@ func (s *site) move(root string, release uint64) {
 	if s.spec.Worker != "" {
 		s.now.Store(web.NewWorker(root, s.spec.Index, s.pages))
 	} else {
-		s.now.Store(web.New(root, s.spec.Index, s.pages, s.log))
+		s.now.Store(web.New(root, s.spec.Index, s.pages, s.pages.log))
 	}
 }
 
