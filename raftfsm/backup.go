@@ -10,6 +10,8 @@ import (
 	"io"
 	"time"
 
+	"github.com/hashicorp/raft"
+
 	"pogod/storage"
 )
 
@@ -51,11 +53,7 @@ type BackupHeader struct {
 // node goes on meanwhile. about has Cluster and Version. The reader has exactly size bytes;
 // whoever reads it closes it, and pages of the data file are not reused before.
 func (g *Group) Backup(about BackupHeader) (r io.ReadCloser, size int64, err error) {
-	if err := g.Err(); err != nil {
-		return nil, 0, err
-	}
-	g.FSM.flush()
-	c, meta, err := g.snaps.copy()
+	c, meta, err := g.copyApplied()
 	if err != nil {
 		return nil, 0, err
 	}
@@ -77,6 +75,15 @@ func (g *Group) Backup(about BackupHeader) (r io.ReadCloser, size int64, err err
 		_ = in.CloseWithError(errors.Join(err, c.Close())) // nil: the end; never fails
 	}()
 	return out, int64(len(head)) + h.Size, nil
+}
+
+// copyApplied begins a copy of the data file with all that this node has applied.
+func (g *Group) copyApplied() (*storage.Copy, *raft.SnapshotMeta, error) {
+	if err := g.Err(); err != nil {
+		return nil, nil, err
+	}
+	g.FSM.flush()
+	return g.snaps.copy()
 }
 
 func (h *BackupHeader) encode() ([]byte, error) {

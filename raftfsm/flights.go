@@ -393,9 +393,7 @@ func (p *Proposer) finish(f *flight, results []command.Result, err error) {
 
 // remove takes a batch out of flying. mu is held.
 func (p *Proposer) remove(f *flight) {
-	if i := slices.Index(p.flying, f); i >= 0 {
-		p.flying = slices.Delete(p.flying, i, i+1)
-	}
+	p.flying = slices.DeleteFunc(p.flying, func(other *flight) bool { return other == f })
 }
 
 // sessionEnded lets run open a new session. A batch that was surely not applied moves to that session. The outcome of

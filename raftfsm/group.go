@@ -136,7 +136,7 @@ func (g *Group) open(ctx context.Context) error {
 	if g.snaps, damage = openSnapshotStore(g.cfg.Dir.Path, g.streams); g.snaps == nil {
 		return damage
 	}
-	files, logger := cmp.Or(g.cfg.logDisk, walFiles()), hcLogger(g.cfg.Log, "log")
+	files, logger := cmp.Or(g.cfg.logDisk, walFiles()), LibraryLog(g.cfg.Log, "log", slog.LevelError)
 	if g.log, err = openLogOn(files, g.cfg.Dir.File(logDir), limit, logger); err != nil {
 		return err
 	}
@@ -194,14 +194,7 @@ func (g *Group) openState() error {
 		}
 	}
 
-	store, err := storage.Open(path)
-	if err != nil {
-		return err
-	}
-	if g.FSM, err = OpenFSM(store, g.cfg.Clock); err != nil {
-		if !errors.Is(err, storage.ErrCorrupt) { // else bbolt may hold its locks
-			err = errors.Join(err, store.Close())
-		}
+	if g.FSM, err = openFile(path, g.cfg.Clock); err != nil {
 		return err
 	}
 
@@ -249,7 +242,7 @@ func (g *Group) giveUp(first uint64) error {
 func (g *Group) raftConfig() *raft.Config {
 	c := raft.DefaultConfig()
 	c.LocalID = raft.ServerID(g.cfg.Dir.NodeID())
-	c.Logger = hcLogger(g.cfg.Log, "raft")
+	c.Logger = LibraryLog(g.cfg.Log, "raft", slog.LevelError)
 	c.NoSnapshotRestoreOnStart = true // the data file is the state
 	c.BatchApplyCh = true
 	c.MaxAppendEntries = 64
@@ -305,7 +298,7 @@ func (g *Group) start() (err error) {
 	switch {
 	case g.cfg.Joins: // the leader will send everything
 	case exists:
-		err = g.finishBootstrap(one)
+		err = g.finishBootstrap(one, term)
 	default:
 		err = raft.BootstrapCluster(c, g.log, g.log, g.snaps, transport, one)
 	}
@@ -324,13 +317,9 @@ func (g *Group) start() (err error) {
 
 // finishBootstrap completes a first start that was killed. raft writes term 1 and then the group's configuration as
 // entry 1, and without that entry the node would never lead. An empty log with a later term has been lost.
-func (g *Group) finishBootstrap(one raft.Configuration) error {
+func (g *Group) finishBootstrap(one raft.Configuration, term uint64) error {
 	_, last, err := g.log.indexes()
 	if err != nil || last > 0 || g.snaps.marker() != nil {
-		return err
-	}
-	term, err := g.log.GetUint64(currentTerm)
-	if err != nil {
 		return err
 	}
 	if term > 1 {
@@ -399,7 +388,7 @@ func (g *Group) Failed() <-chan struct{} {
 	go func() { // ended by the failure, or by Close
 		select {
 		case <-g.FSM.Failed():
-		case <-g.log.failed:
+		case <-g.log.life.Done():
 		case <-g.quit:
 			return
 		}
@@ -458,14 +447,18 @@ func (g *Group) closeFiles() error {
 	return err
 }
 
-// hcLogger passes raft's log to ours. All but errors go to the debug level: even a healthy start warns of an election.
-func hcLogger(log *slog.Logger, name string) hclog.Logger {
+// LibraryLog passes the log of a part of raft to ours, its errors at the level errorsAt. All else goes to the debug
+// level: even a healthy start warns of an election.
+func LibraryLog(log *slog.Logger, name string, errorsAt slog.Level) hclog.Logger {
 	l := hclog.NewInterceptLogger(&hclog.LoggerOptions{Name: name, Level: hclog.Info, Output: io.Discard})
-	l.RegisterSink(sinkAdapter{log})
+	l.RegisterSink(sinkAdapter{log, errorsAt})
 	return l
 }
 
-type sinkAdapter struct{ log *slog.Logger }
+type sinkAdapter struct {
+	log      *slog.Logger
+	errorsAt slog.Level
+}
 
 // unreached are prefixes of raft's errors about a member that is down or lags. raft logs many a second; package cluster
 // and streams report the same once.
@@ -478,11 +471,9 @@ var unreached = []string{
 // Accept implements hclog.SinkAdapter.
 func (s sinkAdapter) Accept(name string, level hclog.Level, msg string, args ...any) {
 	known := slices.ContainsFunc(unreached, func(begin string) bool { return strings.HasPrefix(msg, begin) })
-	msg = name + ": " + msg
-	switch {
-	case level >= hclog.Error && !known:
-		s.log.Error(msg, args...)
-	default:
-		s.log.Debug(msg, args...)
+	at := slog.LevelDebug
+	if level >= hclog.Error && !known {
+		at = s.errorsAt
 	}
+	s.log.Log(context.Background(), at, name+": "+msg, args...)
 }

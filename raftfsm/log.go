@@ -1,13 +1,11 @@
 package raftfsm
 
 import (
-	"crypto/rand"
-	"encoding/hex"
+	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
-	"sync"
 	"sync/atomic"
 	"syscall"
 
@@ -58,10 +56,9 @@ type logStore struct {
 	entries atomic.Int64
 	full    chan struct{} // holds a signal when limit was reached
 
-	halted atomic.Bool // nothing is written any more
-	mu     sync.Mutex  // guards err
-	err    error
-	failed chan struct{} // closed with err set
+	halted atomic.Bool     // nothing is written any more
+	life   context.Context // ended by the first failure, which is its cause
+	fail   context.CancelCauseFunc
 }
 
 // defaultLogBytes of log since the last snapshot ask for the next one. As much is kept
@@ -91,8 +88,8 @@ func openLogOn(on types.VFS, dir string, limit int64, logger hclog.Logger) (*log
 
 	s := &logStore{
 		meta: &metadb.BoltMetaDB{}, syncs: disk.NewSyncs(clock.System()), limit: limit, full: make(chan struct{}, 1),
-		failed: make(chan struct{}),
 	}
+	s.life, s.fail = context.WithCancelCause(context.Background())
 	files := logFiles{on, func(err error) { s.fail(diskFailed(fmt.Errorf("write the log: %w", err))) }, s.syncs}
 	var err error
 	filer := segment.NewFiler(dir, files)
@@ -260,9 +257,7 @@ func (s *logStore) belongs(dir *datadir.Dir) error {
 	case known != "":
 		return nil
 	case len(id) == 0:
-		raw := make([]byte, 8)
-		_, _ = rand.Read(raw) // never fails
-		id = []byte(hex.EncodeToString(raw))
+		id = []byte(datadir.NewID())
 		if err := s.put(idKey, id); err != nil {
 			return err
 		}
@@ -325,20 +320,7 @@ func (s *logStore) opened() error {
 	return s.put(endKey, number(0))
 }
 
-func (s *logStore) fail(err error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.err == nil {
-		s.err = err
-		close(s.failed)
-	}
-}
-
-func (s *logStore) firstErr() error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.err
-}
+func (s *logStore) firstErr() error { return context.Cause(s.life) }
 
 // trailing returns how many entries make up that many bytes, by the mean size of those
 // since the last snapshot.

@@ -18,8 +18,7 @@ type logFiles struct {
 }
 
 func (f logFiles) Create(dir, name string, size uint64) (types.WritableFile, error) {
-	w, err := f.VFS.Create(dir, name, size)
-	return f.file(w, err)
+	return f.file(f.VFS.Create(dir, name, size))
 }
 
 func (f logFiles) OpenWriter(dir, name string) (types.WritableFile, error) {

@@ -94,10 +94,10 @@ func openFile(path string, c clock.Clock) (*FSM, error) {
 		return nil, err
 	}
 	f, err := OpenFSM(store, c)
-	if err != nil {
-		return nil, errors.Join(err, store.Close())
+	if err != nil && !errors.Is(err, storage.ErrCorrupt) { // else bbolt may hold its locks
+		err = errors.Join(err, store.Close())
 	}
-	return f, nil
+	return f, err
 }
 
 // rebase resets a closed data file to index 0, and returns its new epoch. Otherwise entries of a new log would be

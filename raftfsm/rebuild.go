@@ -39,12 +39,7 @@ var errNotYet = errors.New("its data file does not reach this node's log yet")
 
 // SendState writes this node's data file for another one, whose own cannot be used.
 func (g *Group) SendState(node string, w io.Writer) error {
-	if err := g.Err(); err != nil {
-		return err
-	}
-
-	g.FSM.flush()
-	c, meta, err := g.snaps.copy()
+	c, meta, err := g.copyApplied()
 	if err != nil {
 		return err
 	}
@@ -138,9 +133,8 @@ func (g *Group) reaches(meta *raft.SnapshotMeta) error {
 	if err != nil {
 		return err
 	}
-	if m := g.snaps.marker(); m != nil && meta.Index < m.Meta.Index {
-		return fmt.Errorf("%w: it ends at entry %d, and the last snapshot here at %d",
-			errNotYet, meta.Index, m.Meta.Index)
+	if end := g.snaps.end(); meta.Index < end {
+		return fmt.Errorf("%w: it ends at entry %d, and the last snapshot here at %d", errNotYet, meta.Index, end)
 	}
 	if meta.Index > last {
 		return nil

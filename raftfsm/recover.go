@@ -131,13 +131,12 @@ func (r *Recovery) replay(path, logPath string, dir *datadir.Dir, m *marker, c c
 		return err
 	}
 
-	log, err := openLog(logPath, defaultLogBytes, hclog.NewNullLogger())
-	if err == nil {
-		r.LogLost, err = r.fromLog(f, log, dir.LogID(), m)
+	log, lost := openLog(logPath, defaultLogBytes, hclog.NewNullLogger())
+	if lost == nil {
+		lost, err = r.fromLog(f, log, dir.LogID(), m)
 		_ = log.close() // a copy
-	} else {
-		r.LogLost, err = err, nil
 	}
+	r.LogLost = lost
 	r.Index, r.Term = f.applied.index, f.applied.term
 	err = errors.Join(err, f.Close())
 	if err != nil {

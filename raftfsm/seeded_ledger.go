@@ -66,11 +66,16 @@ func ledgerWrite(b []byte) {
 	}
 }
 
+// ledgerNote writes one line, if there is a ledger.
+func ledgerNote(kind byte, index, term, sum uint64) {
+	if ledger() != nil {
+		ledgerWrite(ledgerAppend(nil, kind, index, term, sum))
+	}
+}
+
 // noteOpened says that the log was opened.
 func noteOpened() {
-	if ledger() != nil {
-		ledgerWrite(ledgerAppend(nil, ledgerOpened, 0, 0, 0))
-	}
+	ledgerNote(ledgerOpened, 0, 0, 0)
 }
 
 // noteHeld says that the log holds these entries.
@@ -87,9 +92,7 @@ func noteHeld(logs ...*raft.Log) {
 
 // noteCut says that the log holds these entries no more.
 func noteCut(first, last uint64) {
-	if ledger() != nil {
-		ledgerWrite(ledgerAppend(nil, ledgerCut, first, last, 0))
-	}
+	ledgerNote(ledgerCut, first, last, 0)
 }
 
 func sumOf(l *raft.Log) uint64 { return uint64(binary.LittleEndian.Uint32(entrySum(l))) }
@@ -110,7 +113,7 @@ func noteLeader(r *raft.Raft) {
 			if o.Data.(raft.RaftState) == raft.Leader {
 				leads = 1
 			}
-			ledgerWrite(ledgerAppend(nil, ledgerLeads, 0, r.CurrentTerm(), leads))
+			ledgerNote(ledgerLeads, 0, r.CurrentTerm(), leads)
 		}
 	}()
 }
@@ -121,7 +124,7 @@ func (f *FSM) noteApplied(l *raft.Log, before int64) error {
 	if ledger() == nil {
 		return nil
 	}
-	ledgerWrite(ledgerAppend(nil, ledgerApplied, l.Index, l.Term, sumOf(l)))
+	ledgerNote(ledgerApplied, l.Index, l.Term, sumOf(l))
 	if f.now/stateEvery == before/stateEvery {
 		return nil
 	}
@@ -143,7 +146,7 @@ func (f *FSM) noteApplied(l *raft.Log, before int64) error {
 			})
 		})
 		if err == nil {
-			ledgerWrite(ledgerAppend(nil, ledgerState, index, term, binary.BigEndian.Uint64(sum[:])))
+			ledgerNote(ledgerState, index, term, binary.BigEndian.Uint64(sum[:]))
 		} else if !errors.Is(err, storage.ErrClosed) {
 			f.report(store, err)
 		}

@@ -38,9 +38,7 @@ func (s *staller) AddSampleWithLabels(key []string, _ float32, _ []metrics.Label
 	if !slices.Equal(key, []string{"raft", "thread", "main", "saturation"}) || !hasWork() {
 		return
 	}
-	if ledger() != nil {
-		ledgerWrite(ledgerAppend(nil, ledgerStalls, 0, 0, 0))
-	}
+	ledgerNote(ledgerStalls, 0, 0, 0)
 	for range s.steps {
 		time.Sleep(time.Millisecond)
 	}

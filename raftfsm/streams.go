@@ -210,11 +210,18 @@ func (s *streams) send(c *storage.Copy) *outgoing {
 	s.begin(t)
 	r, w := io.Pipe()
 	go func() { // ended by the end of the copy, or by Close
-		_, err := c.WriteTo(counting{w, &t.bytes})
+		_, err := c.WriteTo(w)
 		err = errors.Join(err, c.Close())
 		_ = w.CloseWithError(err) // nil: the end; never fails
 	}()
 	return &outgoing{r, s, t}
+}
+
+// Read implements io.Reader.
+func (o *outgoing) Read(p []byte) (int, error) {
+	n, err := o.PipeReader.Read(p)
+	o.t.bytes.Add(int64(n))
+	return n, err
 }
 
 // Close implements io.Closer.
@@ -226,17 +233,6 @@ func (o *outgoing) Close() error {
 	}
 	o.s.end(o.t, end)
 	return err
-}
-
-type counting struct {
-	io.Writer
-	n *atomic.Int64
-}
-
-func (c counting) Write(p []byte) (int, error) {
-	n, err := c.Writer.Write(p)
-	c.n.Add(int64(n))
-	return n, err
 }
 
 // incoming is a stream that is received.

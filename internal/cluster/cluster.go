@@ -66,28 +66,27 @@ type Config struct {
 	Log       *slog.Logger
 }
 
-// Services are what the cluster's messages are for.
+// Services are what the cluster's messages are for. All but SendState must be set.
 type Services struct {
 	Raft    Raft
 	Leader  Leader
 	Applied func() uint64 // the entry that this node applied last
 	// LeaderChanged is called, from one goroutine, when the leader changes or is lost, and when the connection to it is
-	// up again. The node must then send its batches and credits again. It must return soon. It may be nil.
+	// up again. The node must then send its batches and credits again. It must return soon.
 	LeaderChanged func()
 	// Reaches reports whether a node that has applied so far gets the rest from this one's
-	// log. Another one is sent the data file first. nil: every one does.
+	// log. Another one is sent the data file first.
 	Reaches func(applied uint64) bool
 	// SendState writes this node's data file for the node with that id. nil: there is none.
 	SendState func(node string, w io.Writer) error
-	// Level is the cluster's feature level, and Raise raises it, when this node leads. nil:
-	// it stays what it is.
+	// Level is the cluster's feature level, and Raise raises it, when this node leads.
 	Level func() uint64
 	Raise func(level uint64) error
-	// Measured gets a reading of a peer's wall clock, taken between two readings of this node's Mono. It may be nil.
+	// Measured gets a reading of a peer's wall clock, taken between two readings of this node's Mono.
 	Measured func(node string, wall time.Time, sent, received time.Duration)
-	// LowSpace reports whether this node's disk is nearly full, so that another node should lead. It may be nil.
+	// LowSpace reports whether this node's disk is nearly full, so that another node should lead.
 	LowSpace func() bool
-	// Reload starts new PHP hosts, and returns when they have taken over. nil: there are none.
+	// Reload starts new PHP hosts, and returns when they have taken over.
 	Reload func(ctx context.Context) error
 }
 

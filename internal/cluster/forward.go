@@ -35,7 +35,7 @@ func (c *Cluster) follow() {
 				current() // raft drops observations when the channel is full
 			}
 		case <-c.connected:
-			c.leaderChanged()
+			c.services.LeaderChanged()
 		case <-c.ctx.Done():
 			return
 		}
@@ -69,13 +69,7 @@ func (c *Cluster) setLeader(id string) {
 	default:
 		c.cfg.Log.Info("node leads", "node", id, "name", c.table.name(id))
 	}
-	c.leaderChanged()
-}
-
-func (c *Cluster) leaderChanged() {
-	if c.services.LeaderChanged != nil {
-		c.services.LeaderChanged()
-	}
+	c.services.LeaderChanged()
 }
 
 // route finds the leader: this node itself, or the peer behind pc. It fails with raftfsm.ErrNotSent.
@@ -144,13 +138,7 @@ func (c *Cluster) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raf
 	}
 
 	r := c.ask(pc, appendSubmit(newFrame(opSubmit, len(batch)+512), submit{batch, pushes, credits}))
-	return func() (*raftfsm.Outcome, error) {
-		a, err := r.wait(context.Background())
-		if err != nil {
-			return nil, err
-		}
-		return &a.outcome, nil
-	}
+	return func() (*raftfsm.Outcome, error) { return r.outcome(context.Background()) }
 }
 
 // Overtake implements raftfsm.Overtaker, over the connection that the leader has dialed: no batch is
@@ -165,7 +153,12 @@ func (c *Cluster) Overtake(ctx context.Context, batch []byte) (*raftfsm.Outcome,
 		return nil, fmt.Errorf("%w: there is no second connection to a leader", raftfsm.ErrNotSent)
 	}
 
-	a, err := other.request(appendSubmit(newFrame(opSubmit, 64), submit{batch: batch})).wait(ctx)
+	return other.request(appendSubmit(newFrame(opSubmit, 64), submit{batch: batch})).outcome(ctx)
+}
+
+// outcome waits for the answer to a batch.
+func (r *request) outcome(ctx context.Context) (*raftfsm.Outcome, error) {
+	a, err := r.wait(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -238,7 +231,7 @@ func (c *Cluster) handle(pc *peerConn, f frame) error {
 	case opPing:
 		if p := body.ping(); body.done() == nil {
 			c.heard(pc.node, p.applied)
-			reply := pong{ping{c.services.Applied(), p.sent}, c.cfg.Clock.Now(), c.lowSpace()}
+			reply := pong{ping{c.services.Applied(), p.sent}, c.cfg.Clock.Now(), c.services.LowSpace()}
 			pc.post(appendPong(newFrame(opPong, 32), reply), 0)
 		}
 	case opPong:
@@ -302,7 +295,7 @@ func (c *Cluster) beginRequest(pc *peerConn, f frame, body *fields) func() (answ
 		p.Worker = f.op == opAdmitWorker
 		return func() (answer, error) { return answer{}, c.admitHere(p) }
 	case opReload:
-		return func() (answer, error) { return answer{}, c.reloadHere() }
+		return func() (answer, error) { return answer{}, c.services.Reload(c.ctx) }
 	case opTransfer:
 		node := string(body.bytes())
 		return func() (answer, error) { return answer{}, c.transferHere(node) }

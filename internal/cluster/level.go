@@ -11,7 +11,7 @@ import (
 // checkLevel says why a node with a pogod of that feature level cannot be a member: it
 // would stop at the first command that it does not know.
 func (c *Cluster) checkLevel(level uint64) error {
-	if c.services.Level == nil || level >= c.services.Level() {
+	if level >= c.services.Level() {
 		return nil
 	}
 	return fmt.Errorf("its pogod knows feature level %d and the cluster has level %d: "+
@@ -21,10 +21,6 @@ func (c *Cluster) checkLevel(level uint64) error {
 // raise lifts the cluster's feature level to the highest that all members know, voters or not. It does nothing while a
 // member is not connected.
 func (c *Cluster) raise(servers []raft.Server) {
-	if c.services.Level == nil {
-		return
-	}
-
 	all := command.MaxLevel()
 	c.mu.Lock()
 	for _, s := range servers {

@@ -246,9 +246,7 @@ func (c *Cluster) pings(pc *peerConn) {
 // pong takes the answer to a ping.
 func (c *Cluster) pong(pc *peerConn, said pong) {
 	sent, received := time.Duration(said.sent), c.cfg.Clock.Mono()
-	if c.services.Measured != nil {
-		c.services.Measured(pc.node, said.wall, sent, received)
-	}
+	c.services.Measured(pc.node, said.wall, sent, received)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if p := c.peers[pc.node]; p != nil && p.conn == pc {
@@ -377,7 +375,7 @@ func (p *peer) upToDate(applied uint64, now time.Time) bool {
 }
 
 func (c *Cluster) reaches(applied uint64) bool {
-	return promotesEarly || c.services.Reaches == nil || c.services.Reaches(applied)
+	return promotesEarly || c.services.Reaches(applied)
 }
 
 // checkMembers does the leader's periodic work on the members. It promotes one that had caught up at two checks in a

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"io"
 	"net"
 	"slices"
@@ -101,7 +102,7 @@ func (n *node) serve() {
 		leads = n.leader
 	}
 	n.Serve(Services{
-		Raft: n.raft, Leader: leads,
+		Raft: n.raft, Leader: leads, Level: noLevel, Raise: neverRaise,
 		Applied: func() uint64 {
 			n.raft.mu.Lock()
 			defer n.raft.mu.Unlock()
@@ -123,6 +124,20 @@ func (n *node) serve() {
 			return <-outcome
 		},
 	})
+}
+
+func noLevel() uint64         { return 0 }
+func neverRaise(uint64) error { return errors.ErrUnsupported }
+
+// plainServices are those of a node that only replicates.
+func plainServices(r Raft, l Leader, applied func() uint64, leaderChanged func()) Services {
+	return Services{
+		Raft: r, Leader: l, Applied: applied, LeaderChanged: leaderChanged, Level: noLevel, Raise: neverRaise,
+		Reaches:  func(uint64) bool { return true },
+		Measured: func(string, time.Time, time.Duration, time.Duration) {},
+		LowSpace: func() bool { return false },
+		Reload:   func(context.Context) error { return errors.ErrUnsupported },
+	}
 }
 
 // applies sets how far it has applied, and waits until all of them know.

@@ -114,7 +114,7 @@ func run(t *testing.T, dir *datadir.Dir, ln net.Listener, first bool) *memberNod
 		}
 	})
 	t.Cleanup(m.stop)
-	m.Serve(Services{Raft: m.r, Leader: applier{m.r}, Applied: m.s.applied.Load})
+	m.Serve(plainServices(m.r, applier{m.r}, m.s.applied.Load, func() {}))
 	return m
 }
 

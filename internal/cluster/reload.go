@@ -12,11 +12,3 @@ func (c *Cluster) Reload(ctx context.Context, node string) error {
 	_, err := pc.requestOf(newFrame(opReload, 0)).wait(ctx)
 	return err
 }
-
-// reloadHere is what another member asks for.
-func (c *Cluster) reloadHere() error {
-	if c.services.Reload == nil {
-		return declined("node %s has no PHP hosts", c.cfg.Identity.Node)
-	}
-	return c.services.Reload(c.ctx)
-}

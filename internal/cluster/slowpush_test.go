@@ -37,7 +37,7 @@ func (n *node) runWhole() *raftfsm.Proposer {
 		Node: n.id, NextOpening: n.dir.NextOpening, Submitter: n.Cluster, Clock: n.clock, SessionTTL: ttl,
 		Timeout: 40 * time.Second, Log: log,
 	})
-	n.Serve(Services{Raft: g.Raft, Leader: l, Applied: g.FSM.Applied, LeaderChanged: p.Nudge})
+	n.Serve(plainServices(g.Raft, l, g.FSM.Applied, p.Nudge))
 	n.t.Cleanup(func() {
 		_ = p.Close(n.t.Context()) // which has ended: what is under way is of no interest
 		l.Close()

@@ -10,10 +10,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/cluster/identity"
+	"pogod/raftfsm"
 )
 
 const (
@@ -37,8 +37,9 @@ const (
 type transport struct{ *raft.NetworkTransport }
 
 func newTransport(s *stream, log *slog.Logger) transport {
+	logger := raftfsm.LibraryLog(log, "raft transport", slog.LevelDebug) // logDown already reports missing nodes
 	t := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Logger: transportLog(log), Stream: s, MaxPool: raftPool, Timeout: raftTimeout, MsgpackUseNewTimeFormat: true,
+		Logger: logger, Stream: s, MaxPool: raftPool, Timeout: raftTimeout, MsgpackUseNewTimeFormat: true,
 	})
 	t.TimeoutScale = raftScale
 	return transport{t}
@@ -185,18 +186,4 @@ func (k *raftConn) Write(p []byte) (int, error) {
 	n, err := k.conn.Write(p)
 	k.inside.Store(false)
 	return n, err
-}
-
-// transportLog passes the transport's log to ours, at the debug level: logDown already reports missing nodes.
-func transportLog(log *slog.Logger) hclog.Logger {
-	l := hclog.NewInterceptLogger(&hclog.LoggerOptions{Name: "raft transport", Level: hclog.Info, Output: io.Discard})
-	l.RegisterSink(logSink{log})
-	return l
-}
-
-type logSink struct{ log *slog.Logger }
-
-// Accept implements hclog.SinkAdapter.
-func (s logSink) Accept(name string, _ hclog.Level, msg string, args ...any) {
-	s.log.Debug(name+": "+msg, args...)
 }

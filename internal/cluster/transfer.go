@@ -93,16 +93,13 @@ func (c *Cluster) handTo(to string) error {
 	return err
 }
 
-// lowSpace reports whether this node's disk has little space.
-func (c *Cluster) lowSpace() bool { return c.services.LowSpace != nil && c.services.LowSpace() }
-
 // yieldPause is the time between two attempts of yield.
 const yieldPause = 10 * time.Second
 
 // yield hands leadership over when this node's disk is nearly full, before it must refuse pushes. If all disks are
 // nearly full, it goes on leading.
 func (c *Cluster) yield(servers []raft.Server) {
-	if !c.lowSpace() {
+	if !c.services.LowSpace() {
 		return
 	}
 

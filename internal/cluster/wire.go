@@ -14,6 +14,7 @@ import (
 
 	"pogod/internal/cluster/identity"
 	"pogod/internal/command"
+	"pogod/internal/tagged"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
 )
@@ -118,9 +119,7 @@ func appendBool(b []byte, v bool) []byte {
 	return append(b, 0)
 }
 
-func appendBytes[T ~[]byte | ~string](b []byte, p T) []byte {
-	return append(binary.AppendUvarint(b, uint64(len(p))), p...)
-}
+func appendBytes[T ~[]byte | ~string](b []byte, p T) []byte { return tagged.Item(b, p) }
 
 // fields reads the fields of a body in order. The first failure sticks: read all, then
 // ask done.

@@ -71,9 +71,7 @@ func (l *Leader) rest(proposed time.Duration) {
 // is answered; its outcome is nil when that is not known. mu is held.
 func (l *Leader) propose(x extra, then func(*raftfsm.Outcome)) {
 	outcome := l.apply(nil, x)
-	l.wg.Add(1)
-	go func() { // ended by the entry's outcome: applied, or raft shut down
-		defer l.wg.Done()
+	l.wg.Go(func() { // ended by the entry's outcome: applied, or raft shut down
 		o, err := outcome()
 		if err != nil {
 			l.cfg.Log.Debug("an entry of the leader's own failed", "error", err)
@@ -82,7 +80,7 @@ func (l *Leader) propose(x extra, then func(*raftfsm.Outcome)) {
 		then(o)
 		l.mu.Unlock()
 		l.signal()
-	}()
+	})
 }
 
 // ended sums up the failed jobs and idle queues that Ticks have deleted, so that the log does not get a line for each.

@@ -228,17 +228,14 @@ func (i *Identity) write(path string) error {
 		return err
 	}
 
-	for _, f := range []struct {
-		name    string
-		content []byte
-	}{
-		{caFile, encodePEM(pemCertificate, i.ca.cert.Raw)},
-		{caKeyFile, encodePEM(pemKey, caKey)},
-		{nodeFile, encodePEM(pemCertificate, i.leaf.Raw)},
-		{nodeKeyFile, encodePEM(pemKey, nodeKey)},
-		{clusterFile, append(doc, '\n')},
+	for name, content := range map[string][]byte{
+		caFile:      encodePEM(pemCertificate, i.ca.cert.Raw),
+		caKeyFile:   encodePEM(pemKey, caKey),
+		nodeFile:    encodePEM(pemCertificate, i.leaf.Raw),
+		nodeKeyFile: encodePEM(pemKey, nodeKey),
+		clusterFile: append(doc, '\n'),
 	} {
-		if err := datadir.WriteFile(filepath.Join(path, f.name), f.content); err != nil {
+		if err := datadir.WriteFile(filepath.Join(path, name), content); err != nil {
 			return err
 		}
 	}

@@ -54,11 +54,9 @@ func (i *Identity) Refresh(dir *datadir.Dir) (did string, err error) {
 		did = "renewed"
 	}
 
-	if did != "" {
-		i.mu.Lock()
-		i.leaf, i.key = leaf, key
-		i.mu.Unlock()
-	}
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	i.leaf, i.key = leaf, key
 	return did, nil
 }
 
