@@ -69,10 +69,12 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 		text = a.cut.reason // PHP says what the interrupt looked like to it
 	}
 	if rs.worker(worker) != nil {
-		rs.restarts[worker]++
+		s := rs.ends[worker]
+		s.Restarts++
 		if text != "" {
-			rs.failures[worker] = failure{text, rs.cfg.Clock.Now()}
+			s.LastError, s.LastErrorAt = text, rs.cfg.Clock.Now()
 		}
+		rs.ends[worker] = s
 	}
 	if r := rs.runners[c]; r != nil {
 		r.waiting = false

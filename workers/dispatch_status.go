@@ -40,17 +40,13 @@ func (d *Dispatch) Status() []TaskPoolStatus {
 		s := f.TaskPoolStatus
 		s.Name, s.Script, s.Size = p.Name, p.Script, p.Size
 		s.Waiting, s.Queued = len(p.free), p.queue.Len()
+		s.Running = int(f.begun - f.ended)
 
 		if f.begun > 0 {
 			s.Wait = f.waited / time.Duration(f.begun)
 		}
 		if f.ended > 0 {
 			s.Run = f.ran / time.Duration(f.ended)
-		}
-		for _, t := range d.running {
-			if t.pool == p {
-				s.Running++
-			}
 		}
 		all = append(all, s)
 	}

@@ -120,7 +120,7 @@ func (h *Hosts) keep() {
 		done := h.stopping && len(h.places) == 0
 		h.mu.Unlock()
 		if done {
-			h.now.end(nil)
+			h.now.end()
 			h.wg.Wait()
 			return
 		}
@@ -347,15 +347,10 @@ func (h *Hosts) Ended(pid int) (e Exit, ok bool) {
 		return Exit{}, false
 	}
 
-	over := make(chan struct{})
-	t := h.cfg.Clock.AfterFunc(endedWithin, func() { close(over) })
-	defer t.Stop()
-	select {
-	case <-x.over:
-		return *x.exit, true
-	case <-over:
+	if livesOn := clock.Sleep(h.cfg.Clock, endedWithin, x.over); livesOn {
 		return Exit{}, false
 	}
+	return *x.exit, true
 }
 
 // Kill ends the process with that id at once. It reports whether it is a PHP host.
@@ -382,9 +377,7 @@ func (h *Hosts) Starting(pid int) bool {
 func (h *Hosts) Drain() {
 	h.mu.Lock()
 	h.stopping = true
-	if h.next != nil {
-		h.failLocked(h.next, "the node is shutting down")
-	}
+	h.failLocked(h.next, "the node is shutting down")
 	leaving := h.drainLocked()
 	h.announceLocked()
 	h.mu.Unlock()

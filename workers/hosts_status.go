@@ -22,6 +22,7 @@ const (
 type HostStatus struct {
 	Name      string
 	Size      int        // as configured
+	Ready     int        // hosts that work may go to
 	Hosts     []HostLife // that run now: more than Size while they are replaced
 	Restarts  uint64     // hosts that ended unexpectedly
 	LastExit  string     // how the last of these ended, "" if none has
@@ -33,16 +34,6 @@ type HostStatus struct {
 type HostLife struct {
 	PID   int // 0 before there is one
 	State string
-}
-
-// Ready is how many hosts work may go to.
-func (s *HostStatus) Ready() (n int) {
-	for _, x := range s.Hosts {
-		if x.State == hostReady {
-			n++
-		}
-	}
-	return n
 }
 
 // Status of all sets, as configured, and behind them of those that only finish what they run.
@@ -66,7 +57,12 @@ func (h *Hosts) Status() []HostStatus {
 		s := entry(x.place.set.Spec.Name)
 		s.Hosts = append(s.Hosts, HostLife{PID: x.pid, State: x.state()})
 		s.Version = cmp.Or(x.version, s.Version)
-		if x.ready && !x.leaving && (s.StartedAt.IsZero() || x.startedAt.Before(s.StartedAt)) {
+		if x.state() != hostReady {
+			continue
+		}
+
+		s.Ready++
+		if s.StartedAt.IsZero() || x.startedAt.Before(s.StartedAt) {
 			s.StartedAt = x.startedAt
 		}
 	}
@@ -79,10 +75,7 @@ func (h *Hosts) Status() []HostStatus {
 func (h *Hosts) NotReady() string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.notReadyLocked()
-}
 
-func (h *Hosts) notReadyLocked() string {
 	var missing []string
 	for i := range h.now.sets {
 		set := &h.now.sets[i]
@@ -109,15 +102,6 @@ func (h *Hosts) notReadyLocked() string {
 		missing = append(missing, text)
 	}
 	return strings.Join(missing, "; ")
-}
-
-// WaitReady waits until NotReady says "" or ctx ends.
-func (h *Hosts) WaitReady(ctx context.Context) error {
-	var missing string
-	if !h.waitUntil(ctx, func() bool { missing = h.notReadyLocked(); return missing == "" }) {
-		return fmt.Errorf("%s: %w", missing, ctx.Err())
-	}
-	return nil
 }
 
 // WaitStopped waits until the hosts for which of holds have ended for good, or ctx ends.

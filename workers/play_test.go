@@ -194,7 +194,7 @@ func beNode() {
 	_, err = link.Listen(filepath.Join(dir, "s"), b, slog.New(slog.DiscardHandler))
 	check(err)
 	b.hosts.Start()
-	check(b.hosts.WaitReady(context.Background()))
+	awaitReady(b.hosts)
 	check(b.hosts.Reload(context.Background())) // the deaf one before lives on
 	check(os.RemoveAll(dir))
 	for _, s := range b.hosts.Status() {
@@ -299,7 +299,7 @@ func (b *hostBench) states(states ...string) (pids []int) {
 func (b *hostBench) ready(before int) (pid int) {
 	b.t.Helper()
 	b.await("ready", func(s HostStatus) bool {
-		if len(s.Hosts) != 1 || s.Ready() != 1 || s.Hosts[0].PID == before {
+		if len(s.Hosts) != 1 || s.Ready != 1 || s.Hosts[0].PID == before {
 			return false
 		}
 		pid = s.Hosts[0].PID
@@ -391,5 +391,18 @@ func (s *sink) await(t *testing.T, parts ...string) string {
 		case <-late:
 			t.Fatalf("no line with %q in\n%s", parts, text)
 		}
+	}
+}
+
+// awaitReady waits until NotReady says "".
+func awaitReady(h *Hosts) {
+	for {
+		h.mu.Lock()
+		changed := h.changed
+		h.mu.Unlock()
+		if h.NotReady() == "" {
+			return
+		}
+		<-changed
 	}
 }

@@ -147,7 +147,7 @@ func (h *Hosts) takeOverLocked() (begin, retire []*host) {
 		for _, p := range r.places {
 			p.serves = true
 		}
-		h.now.end(r)
+		h.now.end()
 		h.now, h.next = r, nil
 	}
 
@@ -176,12 +176,10 @@ func (r *release) site() (root string, number uint64) {
 	return "", 0
 }
 
-// end lets the parents go that no host of a later release is forked from.
-func (r *release) end(next *release) {
-	for name, p := range r.parents {
-		if next == nil || next.parents[name] != p {
-			p.end()
-		}
+// end lets its parents go. A release that stands by shares none with the one that serves.
+func (r *release) end() {
+	for _, p := range r.parents {
+		p.end()
 	}
 }
 
@@ -200,14 +198,14 @@ func (h *Hosts) closeLocked(p *place) (leaving []*host) {
 	return []*host{p.host}
 }
 
-// failLocked gives up the release that stands by. mu is held.
+// failLocked gives up r, if that is a release that stands by. mu is held.
 func (h *Hosts) failLocked(r *release, why string) {
-	if h.next != r {
+	if r == nil || h.next != r {
 		return
 	}
 	h.next = nil
 	r.failure = why
-	r.end(h.now)
+	r.end()
 	for _, p := range r.places {
 		if slices.Contains(h.now.places, p) {
 			continue
@@ -282,7 +280,7 @@ func (h *Hosts) orphaned(lost *parent, ran bool) {
 	if h.stopping || h.now.parents[lost.name] != lost {
 		return
 	}
-	if h.next != nil && ran { // else the reload may be what mends it
+	if ran { // else the reload may be what mends it
 		h.failLocked(h.next, "the parent of the old PHP hosts has ended meanwhile")
 	}
 
@@ -335,9 +333,7 @@ func (h *Hosts) Configure(ctx context.Context, sets []Set, fork bool) error {
 		h.mu.Unlock()
 		return fmt.Errorf("%w: the node is shutting down", ErrReload)
 	}
-	if h.next != nil {
-		h.failLocked(h.next, superseded)
-	}
+	h.failLocked(h.next, superseded)
 
 	before := h.cfg.Fork
 	h.cfg.Fork = fork
@@ -389,19 +385,17 @@ func (h *Hosts) servedLocked(r *release) bool {
 	})
 }
 
-// resolved is a host's specification with all symlinks followed. So a symlink that
+// resolved is a copy of a host's specification with all symlinks followed. So a symlink that
 // is switched takes effect with the next release, for all of it at once.
 func resolved(s link.HostSpec) link.HostSpec {
 	s.App = resolve(s.App)
 	if s.Pages != nil {
-		pages := *s.Pages
-		pages.Root, pages.Worker = resolve(pages.Root), resolve(pages.Worker)
-		s.Pages = &pages
+		s.Pages = new(*s.Pages)
+		s.Pages.Root, s.Pages.Worker = resolve(s.Pages.Root), resolve(s.Pages.Worker)
 	}
 	if s.Job != nil {
-		job := *s.Job
-		job.Script = resolve(job.Script)
-		s.Job = &job
+		s.Job = new(*s.Job)
+		s.Job.Script = resolve(s.Job.Script)
 	}
 	return s
 }

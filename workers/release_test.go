@@ -47,7 +47,7 @@ func TestReloadTakesOverWithAllHostsOrNone(t *testing.T) {
 	answer := b.reload(t.Context())
 	g.arrived()()
 	last := g.arrived()
-	b.await("one is ready", func(s HostStatus) bool { return s.Ready() == 3 })
+	b.await("one is ready", func(s HostStatus) bool { return s.Ready == 3 })
 	if begun := strings.Count(b.log.String(), " begins"); begun != 2 ||
 		len(k.dismissed()) != 0 || b.hosts.NotReady() != "" {
 		t.Errorf("%d have begun, %v were told to leave, %s", begun, k.dismissed(), b.hosts.NotReady())
@@ -210,7 +210,7 @@ func TestConfigureChangesTheSets(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.states(hostReady, hostReady, hostReady)
-	if all := b.hosts.Status(); len(all) != 2 || all[0].Name != "mail" || all[1].Ready() != 1 {
+	if all := b.hosts.Status(); len(all) != 2 || all[0].Name != "mail" || all[1].Ready != 1 {
 		t.Errorf("%+v", all)
 	}
 	if err := b.hosts.Configure(t.Context(), []Set{jobs}, false); err != nil {

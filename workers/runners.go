@@ -106,16 +106,15 @@ type Runners struct {
 
 	mu       sync.Mutex // guards what follows; held for map operations, never across a call that waits
 	runners  map[*link.Conn]*runner
-	attempts map[uint64]*attempt  // by lease: running
-	started  map[uint64]struct{}  // leases that were started or given back, until the state no longer has them
-	pending  map[uint64]pending   // leases that have no runner yet
-	view     view                 // when credits were counted last
-	failures map[string]failure   // by worker: the last script that ended badly
-	restarts map[string]uint64    // by worker: scripts that ended
-	programs map[string]int       // by worker: programs that run
-	recent   [keptNames]endedName // names of attempts that ended, a ring
-	nextName int                  // where recent is written next
-	leaving  map[int]struct{}     // process ids of hosts that get no new jobs
+	attempts map[uint64]*attempt     // by lease: running
+	started  map[uint64]struct{}     // leases that were started or given back, until the state no longer has them
+	pending  map[uint64]pending      // leases that have no runner yet
+	view     view                    // when credits were counted last
+	ends     map[string]WorkerStatus // by worker: restarts and the last error; Status adds the rest
+	programs map[string]int          // by worker: programs that run
+	recent   [keptNames]endedName    // names of attempts that ended, a ring
+	nextName int                     // where recent is written next
+	leaving  map[int]struct{}        // process ids of hosts that get no new jobs
 	// Connections that have asked for a delivery (reserve.go).
 	reservers map[*link.Conn]*reserver
 	draining  bool
@@ -126,18 +125,13 @@ type Runners struct {
 	wg   sync.WaitGroup
 }
 
-type failure struct {
-	message string
-	at      time.Time
-}
-
 // NewRunners starts to serve runners. Close stops it.
 func NewRunners(cfg Config) *Runners {
 	rs := &Runners{
 		cfg: cfg, runners: map[*link.Conn]*runner{}, reservers: map[*link.Conn]*reserver{},
 		attempts: map[uint64]*attempt{},
 		started:  map[uint64]struct{}{}, pending: map[uint64]pending{}, programs: map[string]int{},
-		failures: map[string]failure{}, restarts: map[string]uint64{}, leaving: map[int]struct{}{},
+		ends: map[string]WorkerStatus{}, leaving: map[int]struct{}{},
 		wake: make(chan struct{}, 1), quit: make(chan struct{}),
 	}
 	rs.set.Store(&settings{cfg.Workers, cfg.KillGrace})

@@ -60,10 +60,8 @@ func (s *starter) start(command, env []string, output *os.File, files []*os.File
 	cmd.Stdout, cmd.Stderr, cmd.ExtraFiles = output, output, files
 	started := make(chan error)
 	s.orders <- func() { started <- cmd.Start() }
-	if err := <-started; err != nil {
-		return nil, err
-	}
-	return cmd.Process, nil
+	err := <-started
+	return cmd.Process, err
 }
 
 // reap waits for dead children that nobody waits for: those that were dead at the last look, too.

@@ -23,5 +23,5 @@ func TestHostsThatHangAtTheirStartHoldNoOthersUp(t *testing.T) {
 	}
 
 	b.hosts.Interrupt(pid, dieOfKill)
-	b.await("another in its place", func(s HostStatus) bool { return s.Restarts == 1 && s.Ready() == 1 })
+	b.await("another in its place", func(s HostStatus) bool { return s.Restarts == 1 && s.Ready == 1 })
 }

@@ -24,11 +24,8 @@ func (rs *Runners) Status() []WorkerStatus {
 		if worker.Program != nil {
 			continue
 		}
-		f := rs.failures[worker.Name]
-		s := WorkerStatus{
-			Name: worker.Name, Queues: worker.Queues, Script: worker.Script,
-			Restarts: rs.restarts[worker.Name], LastError: f.message, LastErrorAt: f.at,
-		}
+		s := rs.ends[worker.Name]
+		s.Name, s.Queues, s.Script = worker.Name, worker.Queues, worker.Script
 
 		for _, r := range rs.runners {
 			if r.worker != worker.Name {

@@ -34,7 +34,7 @@ func (n *node) openCluster(group *raftfsm.Config) error {
 		return err
 	}
 
-	n.id = id
+	n.clusterID = id.Cluster
 	n.tokens = identity.NewTokens(id, time.Now)
 	n.cluster, err = cluster.Open(cluster.Config{
 		Identity: id, Tokens: n.tokens, Listener: ln, Advertise: n.cfg.Cluster.Advertise, Name: n.name(),

@@ -120,14 +120,12 @@ const (
 
 // proposeAtStart proposes what has changed in the file while the node was down, until that succeeds or life ends.
 func (n *node) proposeAtStart(life context.Context) {
-	n.background.Go(func() { // ended by life
-		ticks := time.Tick(askEvery)
-		for !n.proposedAtStart(life) {
-			if !wake.Wait(life, ticks) {
-				return
-			}
+	ticks := time.Tick(askEvery)
+	for !n.proposedAtStart(life) {
+		if !wake.Wait(life, ticks) {
+			return
 		}
-	})
+	}
 }
 
 func (n *node) proposedAtStart(life context.Context) bool {
@@ -188,12 +186,11 @@ func (n *node) noteDiffers() string {
 func definitions(cfg *config.Config) queue.Definitions {
 	d := queue.Definitions{
 		Default: definition(cfg.Queue.Defaults), AutoCreate: cfg.Queue.AutoCreate,
-		Queues: map[string]queue.Definition{},
+		Queues: map[string]queue.Definition{}, Schedules: schedules(cfg),
 	}
 	for _, q := range cfg.Queue.Declared {
 		d.Queues[q.Name] = definition(q)
 	}
-	d.Schedules = schedules(cfg)
 	return d
 }
 

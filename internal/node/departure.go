@@ -16,7 +16,7 @@ const departWithin = 15 * time.Second
 
 // departure of a node from its cluster: asked for at the admin endpoint, done by stop.
 type departure struct {
-	once  *sync.Once
+	once  sync.Once
 	asked chan struct{} // closed when the node is to leave
 	force bool          // set before that
 	done  chan struct{} // closed when it has left, or has not
@@ -24,7 +24,7 @@ type departure struct {
 }
 
 func newDeparture() departure {
-	return departure{once: &sync.Once{}, asked: make(chan struct{}), done: make(chan struct{})}
+	return departure{asked: make(chan struct{}), done: make(chan struct{})}
 }
 
 // Leave implements admin.Cluster.

@@ -199,23 +199,21 @@ func (n *node) reloadForOthers(ctx context.Context) error {
 // reloads reads the configuration again on SIGHUP, and reloads the hosts when a PHP file of
 // the application changes, until life ends.
 func (n *node) reloads(life context.Context) {
-	n.background.Go(func() { // ended by life
-		changed, stop := n.watchFiles(life)
-		defer func() { stop() }()
-		for {
-			select {
-			case <-n.hangups:
-				n.reloadOnHangup(life)
-			case file := <-changed:
-				n.reloadOnChange(life, file)
-			case <-n.rewatch:
-				stop()
-				changed, stop = n.watchFiles(life)
-			case <-life.Done():
-				return
-			}
+	changed, stop := n.watchFiles(life)
+	defer func() { stop() }()
+	for {
+		select {
+		case <-n.hangups:
+			n.reloadOnHangup(life)
+		case file := <-changed:
+			n.reloadOnChange(life, file)
+		case <-n.rewatch:
+			stop()
+			changed, stop = n.watchFiles(life)
+		case <-life.Done():
+			return
 		}
-	})
+	}
 }
 
 func (n *node) reloadOnChange(life context.Context, file string) {

@@ -254,7 +254,7 @@ func TestLateHangupHasItsWholeTime(t *testing.T) {
 			leader: &leader.Leader{}, toLeader: spy, reread: func() (*config.Config, error) { return cfg, nil },
 		}
 		n.now.Store(cfg)
-		n.reloads(t.Context())
+		n.background.Go(func() { n.reloads(t.Context()) })
 		t.Cleanup(n.background.Wait)
 
 		time.Sleep(time.Hour) // of synctest's clock

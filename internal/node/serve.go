@@ -45,27 +45,27 @@ type node struct {
 	manager *systemd.Notifier
 	started time.Time
 
-	dir      *datadir.Dir
-	cluster  *cluster.Cluster   // nil: a node alone
-	id       *identity.Identity // of a member; nil: a node alone
-	tokens   *identity.Tokens   // of cluster
-	space    *disk.Space
-	group    *raftfsm.Group
-	clocks   *clocks.Clocks
-	leader   *leader.Leader
-	toLeader cluster.Leader // leader when the node is alone, else cluster, which forwards
-	proposer *raftfsm.Proposer
-	queue    *queue.Client
-	cron     *cron.Client
-	runners  *workers.Runners
-	times    *timed
-	tasks    *workers.Dispatch
-	hosts    *workers.Hosts
-	link     *link.Server
-	admin    *endpoint
-	hub      *wshub.Hub // nil without a [[websocket.app]]
-	sockets  net.Addr   // where it listens
-	web      listeners
+	dir       *datadir.Dir
+	cluster   *cluster.Cluster // nil: a node alone
+	clusterID string           // "": a node alone
+	tokens    *identity.Tokens // of cluster
+	space     *disk.Space
+	group     *raftfsm.Group
+	clocks    *clocks.Clocks
+	leader    *leader.Leader
+	toLeader  cluster.Leader // leader when the node is alone, else cluster, which forwards
+	proposer  *raftfsm.Proposer
+	queue     *queue.Client
+	cron      *cron.Client
+	runners   *workers.Runners
+	times     *timed
+	tasks     *workers.Dispatch
+	hosts     *workers.Hosts
+	link      *link.Server
+	admin     *endpoint
+	hub       *wshub.Hub // nil without a [[websocket.app]]
+	sockets   net.Addr   // where it listens
+	web       listeners
 
 	unwritable atomic.Pointer[string]   // why the disk that failed could not be written at the last look
 	still      atomic.Pointer[[]string] // workers that do nothing
@@ -216,10 +216,11 @@ func (n *node) start(ctx context.Context) (err error) {
 		return err
 	}
 
-	n.proposeAtStart(life)
+	// All are ended by life.
+	n.background.Go(func() { n.proposeAtStart(life) })
 	n.background.Go(func() { n.report(life) })
 	n.proposer.StartProbe(life, &n.background)
-	n.reloads(life)
+	n.background.Go(func() { n.reloads(life) })
 	return nil
 }
 
@@ -359,8 +360,7 @@ func (n *node) startPHP(life context.Context) (err error) {
 		Clock: clock.System(), Log: n.log,
 	})
 
-	handler := api.New(life, n.queue, n.runners, n.hosts, func() bool { return n.Ready() == nil })
-	handler.ServeTasks(n.tasks)
+	handler := api.New(life, n.queue, n.runners, n.tasks, n.hosts, func() bool { return n.Ready() == nil })
 	handler.QueueOrder = func() []string { return n.now.Load().Queue.Order }
 	n.queue.OnFail = n.runners.LogFailure
 	if n.hub != nil {

@@ -43,9 +43,5 @@ type served struct {
 
 // Backup implements admin.Service.
 func (n *node) Backup() (r io.ReadCloser, size int64, err error) {
-	about := raftfsm.BackupHeader{Version: n.build.Version}
-	if n.id != nil {
-		about.Cluster = n.id.Cluster
-	}
-	return n.group.Backup(about)
+	return n.group.Backup(raftfsm.BackupHeader{Version: n.build.Version, Cluster: n.clusterID})
 }

@@ -56,7 +56,7 @@ func (n *node) Status(ctx context.Context, o admin.StatusOptions) (*admin.Status
 	for _, h := range n.hosts.Status() {
 		doc.PHP.Version = cmp.Or(doc.PHP.Version, h.Version)
 		doc.PHP.Hosts = append(doc.PHP.Hosts, admin.Host{
-			Name: h.Name, Processes: h.Size, Ready: h.Ready(), Running: mapped(h.Hosts, processDoc),
+			Name: h.Name, Processes: h.Size, Ready: h.Ready, Running: mapped(h.Hosts, processDoc),
 			StartedAt: timeOrNil(h.StartedAt), Restarts: int64(h.Restarts), LastExit: h.LastExit,
 		})
 	}

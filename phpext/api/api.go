@@ -70,20 +70,18 @@ type Server struct {
 	runners Runners
 	hosts   Hosts
 	ready   func() bool
-	tasks   Tasks // nil: no pool is served
-	hub     Hub   // nil: there is none
+	tasks   Tasks
+	hub     Hub // nil: there is none
 }
 
 // New returns a server. ctx ends calls under way; ready is what status tells.
-func New(ctx context.Context, q Queue, t Runners, h Hosts, ready func() bool) *Server {
-	return &Server{ctx: ctx, queue: q, runners: t, hosts: h, ready: ready}
+func New(ctx context.Context, q Queue, r Runners, t Tasks, h Hosts, ready func() bool) *Server {
+	return &Server{ctx: ctx, queue: q, runners: r, tasks: t, hosts: h, ready: ready}
 }
 
 // Closed implements link.Handler.
 func (s *Server) Closed(c *link.Conn) {
-	if s.tasks != nil {
-		s.tasks.Closed(c)
-	}
+	s.tasks.Closed(c)
 	s.runners.Closed(c)
 }
 
@@ -129,9 +127,7 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 	case link.Publish, link.Broadcast, link.PublishWith:
 		return s.publish(c, op, f)
 	case link.Dispatch, link.Await, link.Abandon, link.NextTask, link.TaskEnded:
-		if s.tasks != nil {
-			return s.task(c, op, f)
-		}
+		return s.task(c, op, f)
 	}
 	return fmt.Errorf("%w: operation %d", link.ErrFrame, op)
 }

@@ -17,15 +17,8 @@ type Tasks interface {
 	Closed(c *link.Conn)
 }
 
-// ServeTasks serves the operations of dispatch, too. It is to be called before the link
-// listens.
-func (s *Server) ServeTasks(t Tasks) { s.tasks = t }
-
 // Greeting implements link.Greeter: it names the pools.
 func (s *Server) Greeting() []byte {
-	if s.tasks == nil {
-		return nil
-	}
 	return link.AppendGreeting(nil, s.tasks.Sizes())
 }
 

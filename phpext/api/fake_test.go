@@ -13,9 +13,11 @@ import (
 
 	"go.uber.org/goleak"
 
+	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/workers"
 )
 
 func TestMain(m *testing.M) {
@@ -146,7 +148,8 @@ func newBench(t *testing.T, ready bool) *bench {
 		t.Fatal(err)
 	}
 	b.path = filepath.Join(dir, "s")
-	s := New(context.Background(), b.queue, b.runners, b.runners, func() bool { return ready })
+	tasks := workers.NewDispatch(workers.DispatchConfig{Clock: clock.System(), Log: slog.New(slog.DiscardHandler)})
+	s := New(context.Background(), b.queue, b.runners, tasks, b.runners, func() bool { return ready })
 	b.server = s
 	server, err := link.Listen(b.path, s, slog.New(slog.DiscardHandler))
 	if err != nil {
