@@ -12,6 +12,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/link"
+	"pogod/internal/wake"
 )
 
 // Set is a group of equal PHP hosts: those of a worker, of a pool, or of the pages. The HTTP process,
@@ -100,7 +101,7 @@ func (h *Hosts) Start() {
 	go h.keep() // ended by Stop
 }
 
-func (h *Hosts) signal() { notify(h.wake) }
+func (h *Hosts) signal() { wake.Signal(h.wake) }
 
 // announceLocked wakes whoever waits for a state. mu is held.
 func (h *Hosts) announceLocked() {
@@ -119,7 +120,7 @@ func (h *Hosts) keep() {
 		done := h.stopping && len(h.places) == 0
 		h.mu.Unlock()
 		if done {
-			h.now.end(nil)
+			h.now.end()
 			h.wg.Wait()
 			return
 		}
@@ -244,9 +245,7 @@ func (h *Hosts) waitUntil(ctx context.Context, done func() bool) bool {
 			return true
 		}
 
-		select {
-		case <-changed:
-		case <-ctx.Done():
+		if !wake.Wait(ctx, changed) {
 			return false
 		}
 	}
@@ -348,15 +347,10 @@ func (h *Hosts) Ended(pid int) (e Exit, ok bool) {
 		return Exit{}, false
 	}
 
-	over := make(chan struct{})
-	t := h.cfg.Clock.AfterFunc(endedWithin, func() { close(over) })
-	defer t.Stop()
-	select {
-	case <-x.over:
-		return *x.exit, true
-	case <-over:
+	if livesOn := clock.Sleep(h.cfg.Clock, endedWithin, x.over); livesOn {
 		return Exit{}, false
 	}
+	return *x.exit, true
 }
 
 // Kill ends the process with that id at once. It reports whether it is a PHP host.
@@ -383,9 +377,7 @@ func (h *Hosts) Starting(pid int) bool {
 func (h *Hosts) Drain() {
 	h.mu.Lock()
 	h.stopping = true
-	if h.next != nil {
-		h.failLocked(h.next, "the node is shutting down")
-	}
+	h.failLocked(h.next, "the node is shutting down")
 	leaving := h.drainLocked()
 	h.announceLocked()
 	h.mu.Unlock()
@@ -429,10 +421,8 @@ func (h *Hosts) runningLocked() (all []*host) {
 // Stop drains, waits until the hosts have ended or ctx ends, and kills what is left.
 func (h *Hosts) Stop(ctx context.Context) {
 	h.Drain()
-	select {
-	case <-h.over:
+	if wake.Wait(ctx, h.over) {
 		return
-	case <-ctx.Done():
 	}
 
 	h.mu.Lock()

@@ -20,6 +20,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/datadir"
 	"pogod/internal/stranger"
+	"pogod/internal/wake"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
 )
@@ -65,28 +66,27 @@ type Config struct {
 	Log       *slog.Logger
 }
 
-// Services are what the cluster's messages are for.
+// Services are what the cluster's messages are for. All but SendState must be set.
 type Services struct {
 	Raft    Raft
 	Leader  Leader
 	Applied func() uint64 // the entry that this node applied last
 	// LeaderChanged is called, from one goroutine, when the leader changes or is lost, and when the connection to it is
-	// up again. The node must then send its batches and credits again. It must return soon. It may be nil.
+	// up again. The node must then send its batches and credits again. It must return soon.
 	LeaderChanged func()
 	// Reaches reports whether a node that has applied so far gets the rest from this one's
-	// log. Another one is sent the data file first. nil: every one does.
+	// log. Another one is sent the data file first.
 	Reaches func(applied uint64) bool
 	// SendState writes this node's data file for the node with that id. nil: there is none.
 	SendState func(node string, w io.Writer) error
-	// Level is the cluster's feature level, and Raise raises it, when this node leads. nil:
-	// it stays what it is.
+	// Level is the cluster's feature level, and Raise raises it, when this node leads.
 	Level func() uint64
 	Raise func(level uint64) error
-	// Measured gets a reading of a peer's wall clock, taken between two readings of this node's Mono. It may be nil.
+	// Measured gets a reading of a peer's wall clock, taken between two readings of this node's Mono.
 	Measured func(node string, wall time.Time, sent, received time.Duration)
-	// LowSpace reports whether this node's disk is nearly full, so that another node should lead. It may be nil.
+	// LowSpace reports whether this node's disk is nearly full, so that another node should lead.
 	LowSpace func() bool
-	// Reload starts new PHP hosts, and returns when they have taken over. nil: there are none.
+	// Reload starts new PHP hosts, and returns when they have taken over.
 	Reload func(ctx context.Context) error
 }
 
@@ -221,13 +221,13 @@ func (c *Cluster) spawn(f func()) bool {
 	return true
 }
 
-// pause waits for d, a signal on wake, or Close.
-func (c *Cluster) pause(d time.Duration, wake <-chan struct{}) (woken bool) {
+// pause waits for d, a signal on early, or Close.
+func (c *Cluster) pause(d time.Duration, early <-chan struct{}) (woken bool) {
 	over := make(chan struct{})
 	defer c.cfg.Clock.AfterFunc(d, func() { close(over) }).Stop()
 	select {
 	case <-over:
-	case <-wake:
+	case <-early:
 		return true
 	case <-c.ctx.Done():
 	}
@@ -320,9 +320,7 @@ func (c *Cluster) sharePeers() {
 			c.cfg.Log.Warn("after a restart this node may not find the others", "error", err)
 		}
 		c.sendPeers(peers)
-		select {
-		case <-c.table.changed:
-		case <-c.ctx.Done():
+		if !wake.Wait(c.ctx, c.table.changed) {
 			return
 		}
 	}
@@ -333,7 +331,7 @@ func (c *Cluster) sharePeers() {
 func (c *Cluster) sendPeers(peers []identity.Peer) {
 	for _, p := range peers {
 		if p.ID != c.cfg.Identity.Node && p.Version != removed {
-			notify(c.peer(p.ID).wake)
+			wake.Signal(c.peer(p.ID).wake)
 		}
 	}
 

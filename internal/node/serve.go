@@ -23,6 +23,7 @@ import (
 	"pogod/internal/datadir"
 	"pogod/internal/link"
 	"pogod/internal/systemd"
+	"pogod/internal/wake"
 	"pogod/phpext/api"
 	"pogod/queue"
 	"pogod/raftfsm"
@@ -44,27 +45,27 @@ type node struct {
 	manager *systemd.Notifier
 	started time.Time
 
-	dir      *datadir.Dir
-	cluster  *cluster.Cluster   // nil: a node alone
-	id       *identity.Identity // of a member; nil: a node alone
-	tokens   *identity.Tokens   // of cluster
-	space    *disk.Space
-	group    *raftfsm.Group
-	clocks   *clocks.Clocks
-	leader   *leader.Leader
-	toLeader cluster.Leader // leader when the node is alone, else cluster, which forwards
-	proposer *raftfsm.Proposer
-	queue    *queue.Client
-	cron     *cron.Client
-	runners  *workers.Runners
-	times    *timed
-	tasks    *workers.Dispatch
-	hosts    *workers.Hosts
-	link     *link.Server
-	admin    *endpoint
-	hub      *wshub.Hub // nil without a [[websocket.app]]
-	sockets  net.Addr   // where it listens
-	web      listeners
+	dir       *datadir.Dir
+	cluster   *cluster.Cluster // nil: a node alone
+	clusterID string           // "": a node alone
+	tokens    *identity.Tokens // of cluster
+	space     *disk.Space
+	group     *raftfsm.Group
+	clocks    *clocks.Clocks
+	leader    *leader.Leader
+	toLeader  cluster.Leader // leader when the node is alone, else cluster, which forwards
+	proposer  *raftfsm.Proposer
+	queue     *queue.Client
+	cron      *cron.Client
+	runners   *workers.Runners
+	times     *timed
+	tasks     *workers.Dispatch
+	hosts     *workers.Hosts
+	link      *link.Server
+	admin     *endpoint
+	hub       *wshub.Hub // nil without a [[websocket.app]]
+	sockets   net.Addr   // where it listens
+	web       listeners
 
 	unwritable atomic.Pointer[string]   // why the disk that failed could not be written at the last look
 	still      atomic.Pointer[[]string] // workers that do nothing
@@ -215,10 +216,11 @@ func (n *node) start(ctx context.Context) (err error) {
 		return err
 	}
 
-	n.proposeAtStart(life)
+	// All are ended by life.
+	n.background.Go(func() { n.proposeAtStart(life) })
 	n.background.Go(func() { n.report(life) })
 	n.proposer.StartProbe(life, &n.background)
-	n.reloads(life)
+	n.background.Go(func() { n.reloads(life) })
 	return nil
 }
 
@@ -301,11 +303,8 @@ func (n *node) lead(ctx context.Context) error {
 	ctx, stop := context.WithTimeout(ctx, 30*time.Second)
 	defer stop()
 	go func() { // ended by the return, or by the failure
-		select {
-		case <-n.group.Failed():
-			stop()
-		case <-ctx.Done():
-		}
+		wake.Wait(ctx, n.group.Failed())
+		stop()
 	}()
 	err := n.leader.WaitReady(ctx)
 	if err == nil && n.group.FSM.Level() < command.MaxLevel() {
@@ -361,8 +360,7 @@ func (n *node) startPHP(life context.Context) (err error) {
 		Clock: clock.System(), Log: n.log,
 	})
 
-	handler := api.New(life, n.queue, n.runners, n.hosts, func() bool { return n.Ready() == nil })
-	handler.ServeTasks(n.tasks)
+	handler := api.New(life, n.queue, n.runners, n.tasks, n.hosts, func() bool { return n.Ready() == nil })
 	handler.QueueOrder = func() []string { return n.now.Load().Queue.Order }
 	n.queue.OnFail = n.runners.LogFailure
 	if n.hub != nil {
@@ -416,23 +414,13 @@ func (n *node) report(life context.Context) {
 
 	seen := watch{logged: map[string]string{}}
 	n.logExpired(&seen, time.Now())
-	for nextTick(life, ticks) {
+	for wake.Wait(life, ticks) {
 		n.logExpired(&seen, time.Now())
 		n.logConditions(&seen)
 		n.logLasting(&seen, time.Now())
 		if err := n.queue.Report(life); err != nil && life.Err() == nil {
 			n.log.Debug("counters were not reported", "error", err)
 		}
-	}
-}
-
-// nextTick waits for the ticker. It returns false if ctx ends first.
-func nextTick(ctx context.Context, ticks <-chan time.Time) bool {
-	select {
-	case <-ticks:
-		return true
-	case <-ctx.Done():
-		return false
 	}
 }
 
