@@ -56,7 +56,9 @@ func (n *Notifier) Ready(status string) error { return n.send("READY=1", state(s
 // Reloading says that a reload begins, which Ready ends.
 func (n *Notifier) Reloading(status string) error {
 	var ts unix.Timespec
-	_ = unix.ClockGettime(unix.CLOCK_MONOTONIC, &ts) // fails for an unknown clock alone
+	if err := unix.ClockGettime(unix.CLOCK_MONOTONIC, &ts); err != nil {
+		return err
+	}
 	return n.send("RELOADING=1", fmt.Sprintf("MONOTONIC_USEC=%d", ts.Nano()/1000), state(status))
 }
 
@@ -84,15 +86,16 @@ func (n *Notifier) send(lines ...string) error {
 	if n.socket == "" {
 		return nil
 	}
-
-	c, err := net.Dial("unixgram", n.socket) // a leading @ is an abstract socket
+	// a leading @ is an abstract socket
+	c, err := net.DialUnix("unixgram", nil, &net.UnixAddr{Name: n.socket, Net: "unixgram"})
 	if err != nil {
 		return fmt.Errorf("tell systemd: %w", err)
 	}
 	defer func() { _ = c.Close() }() // everything was sent, or failed
-
 	// A manager that does not read is not waited for.
-	_ = c.SetWriteDeadline(time.Now().Add(time.Second)) // it is open
+	if err := c.SetWriteDeadline(time.Now().Add(time.Second)); err != nil {
+		return err
+	}
 	if _, err := c.Write([]byte(strings.Join(lines, "\n"))); err != nil {
 		return fmt.Errorf("tell systemd: %w", err)
 	}
