@@ -76,6 +76,7 @@ func (p *packet) appendTo(b []byte) []byte {
 	return b
 }
 
+// appendFields runs for each event and follower, and tagged.Fields would take twice as long.
 func (p *packet) appendFields(b []byte) []byte {
 	b = tagged.Uint(b, 1, uint64(p.verb))
 	b = tagged.Bytes(b, 2, p.app)
@@ -124,59 +125,14 @@ func (p *packet) decode(b []byte) error {
 // decodeFields leaves the two lists encoded.
 func (p *packet) decodeFields(b []byte) (events, members []byte, err error) {
 	*p = packet{}
-	r := tagged.Read(b)
-
-	for tag := range r.Tags() {
-		switch tag {
-		case 1:
-			p.verb = verb(r.Uint())
-		case 2:
-			p.app = string(r.Bytes())
-		case 3:
-			p.channel = string(r.Bytes())
-		case 4:
-			p.epoch = r.Uint()
-		case 5:
-			p.serial = r.Uint()
-		case 6:
-			p.origin = origin(r.Uint())
-		case 7:
-			p.except = r.Uint()
-		case 8:
-			p.ticket = r.Uint()
-		case 9:
-			p.round = r.Uint()
-		case 10:
-			p.digest = r.Uint()
-		case 11:
-			p.subscribers = r.Uint()
-		case 12:
-			p.age = r.Uint()
-		case 13:
-			p.recoverable = r.Uint() != 0
-		case 14:
-			p.present = r.Uint() != 0
-		case 15:
-			p.user = string(r.Bytes())
-		case 16:
-			p.body = r.Bytes()
-		case 17:
-			events = r.Bytes()
-		case 18:
-			members = r.Bytes()
-		case 19:
-			p.node = string(r.Bytes())
-		case 20:
-			p.before = r.Uint()
-		case 21:
-			p.reached = r.Uint()
-		case 22:
-			p.rerouted = r.Uint() != 0
-		default:
-			r.Unknown(tag)
-		}
-	}
-	return events, members, r.Err()
+	err = tagged.Fields{
+		1: (*uint64)(&p.verb), 2: &p.app, 3: &p.channel, 4: &p.epoch, 5: &p.serial,
+		6: (*uint8)(&p.origin), 7: &p.except, 8: &p.ticket, 9: &p.round, 10: &p.digest,
+		11: &p.subscribers, 12: &p.age, 13: &p.recoverable, 14: &p.present, 15: &p.user,
+		16: &p.body, 17: &events, 18: &members, 19: &p.node, 20: &p.before,
+		21: &p.reached, 22: &p.rerouted,
+	}.Decode(b)
+	return events, members, err
 }
 
 func decodeList(b []byte) (list []packet, err error) {
