@@ -202,8 +202,11 @@ func (h *Hub) freeBytes() int64 {
 	return h.cfg.MaxPendingBytes - h.queued.Load() - h.backlogBytes.Load()
 }
 
-// shed closes the sockets that are furthest behind until a quarter of the budget is free.
+// shed acts when the budget is used up: it closes the sockets that are furthest behind until a quarter is free.
 func (h *Hub) shed() {
+	if h.freeBytes() >= 0 || h.backlogBytes.Load() <= 0 {
+		return
+	}
 	if !h.shedding.TryLock() {
 		return // another goroutine is at it
 	}
@@ -214,14 +217,12 @@ func (h *Hub) shed() {
 		backlogSize int
 	}
 	var all []laggard
-	for _, s := range h.shards {
-		for _, c := range s.all() {
-			c.mu.Lock()
-			if n := c.backlogSize(); n > 0 {
-				all = append(all, laggard{c, n})
-			}
-			c.mu.Unlock()
+	for _, c := range h.allConns() {
+		c.mu.Lock()
+		if n := c.backlogSize(); n > 0 {
+			all = append(all, laggard{c, n})
 		}
+		c.mu.Unlock()
 	}
 
 	slices.SortFunc(all, func(a, b laggard) int { return b.backlogSize - a.backlogSize })

@@ -88,10 +88,8 @@ func TestBatches(t *testing.T) {
 	c.join("a")
 	var s *shard
 	var held *conn
-	for _, one := range h.shards {
-		for _, c := range one.all() {
-			s, held = one, c
-		}
+	for _, c := range h.allConns() {
+		s, held = c.shard, c
 	}
 	const n = 400
 	held.mu.Lock() // the shard comes no further than the first batch
@@ -252,12 +250,10 @@ func TestBacklog(t *testing.T) {
 	c := connect(t, addr)
 	c.join("a")
 	backlog := func() (n int) {
-		for _, s := range h.shards {
-			for _, c := range s.all() {
-				c.mu.Lock()
-				n += c.backlogSize()
-				c.mu.Unlock()
-			}
+		for _, c := range h.allConns() {
+			c.mu.Lock()
+			n += c.backlogSize()
+			c.mu.Unlock()
 		}
 		return n
 	}
@@ -288,14 +284,12 @@ func stalled(t *testing.T, h *Hub, addr string) {
 	for {
 		must(t, publish(h, "a", `"`+strings.Repeat("x", 50_000)+`"`))
 		eventually(t, "it is written", func() bool { return h.queued.Load() == 0 })
-		for _, s := range h.shards {
-			for _, c := range s.all() {
-				c.mu.Lock()
-				n := c.backlogSize()
-				c.mu.Unlock()
-				if n > 100_000 {
-					return
-				}
+		for _, c := range h.allConns() {
+			c.mu.Lock()
+			n := c.backlogSize()
+			c.mu.Unlock()
+			if n > 100_000 {
+				return
 			}
 		}
 	}

@@ -201,9 +201,7 @@ func (c *Config) setDefaults() {
 	c.MaxHistoryEvents = cmp.Or(c.MaxHistoryEvents, DefaultMaxHistoryEvents)
 	c.MaxHistoryBytes = cmp.Or(c.MaxHistoryBytes, DefaultMaxHistoryBytes)
 	c.Log = cmp.Or(c.Log, slog.New(slog.DiscardHandler))
-	if c.Clock == nil {
-		c.Clock = clock.System()
-	}
+	c.Clock = cmp.Or(c.Clock, clock.System())
 
 	if c.MaxConnections <= 0 {
 		c.MaxConnections = descriptors()
@@ -276,14 +274,10 @@ func (h *Hub) tick() {
 	paused := time.Duration(now-h.time.Swap(now)) > silenceLimit
 	ping := h.cfg.Ping + h.cfg.Ping/4
 	pong := max(pongWait-h.cfg.Ping/4, pongWait/3)
-	for _, s := range h.shards {
-		for _, c := range s.all() {
-			c.checkTimeouts(now, ping, pong)
-		}
+	for _, c := range h.allConns() {
+		c.checkTimeouts(now, ping, pong)
 	}
-	if h.freeBytes() < 0 {
-		h.shed()
-	}
+	h.shed()
 
 	if time.Duration(now-h.sweptAt.Load()) >= sweepEvery {
 		h.sweptAt.Store(now)
@@ -308,19 +302,11 @@ func (h *Hub) tick() {
 // other nodes get its channels, and the queue its last webhooks.
 func (h *Hub) Drain(ctx context.Context) {
 	h.stopListening()
-	var all []*conn
-	for _, s := range h.shards {
-		all = append(all, s.all()...)
-	}
+
+	all := h.allConns()
 	for i, c := range all {
 		if wait := drainPause(i, len(all)); wait > 0 && ctx.Err() == nil {
-			due := make(chan struct{})
-			t := h.cfg.Clock.AfterFunc(wait, func() { close(due) })
-			select {
-			case <-due:
-			case <-ctx.Done():
-				t.Stop()
-			}
+			clock.Sleep(h.cfg.Clock, wait, ctx.Done())
 		}
 		c.close(closeReconnect, "the server leaves: reconnect")
 	}
@@ -371,20 +357,19 @@ func (h *Hub) Close() {
 		h.running.Wait()
 		return
 	}
+
 	for _, s := range h.shards {
 		s.mu.Lock()
 		s.closed = true // no more sockets
 		s.mu.Unlock()
-		for _, c := range s.all() {
-			c.close(closeReconnect, "the server leaves: reconnect")
-		}
+	}
+	for _, c := range h.allConns() {
+		c.close(closeReconnect, "the server leaves: reconnect")
 	}
 
 	if gone := func() bool { return h.connections.Load() == 0 }; !await(time.Second, gone) {
-		for _, s := range h.shards {
-			for _, c := range s.all() {
-				c.cutOff()
-			}
+		for _, c := range h.allConns() {
+			c.cutOff()
 		}
 		await(time.Minute, gone) // a reader only needs its turn
 	}
@@ -401,6 +386,7 @@ func (h *Hub) Close() {
 	h.timer.Stop()
 	h.timer = nil
 	h.mu.Unlock()
+
 	for _, s := range h.shards {
 		close(s.stop)
 		_ = s.poll.Close() // which ends its reader

@@ -119,14 +119,12 @@ func TestBudget(t *testing.T) {
 			t.Fatalf("%.100v", e)
 		}
 		behind = 0
-		for _, s := range h.shards {
-			for _, c := range s.all() {
-				c.mu.Lock()
-				if c.backlogSize() > 0 {
-					behind++
-				}
-				c.mu.Unlock()
+		for _, c := range h.allConns() {
+			c.mu.Lock()
+			if c.backlogSize() > 0 {
+				behind++
 			}
+			c.mu.Unlock()
 		}
 	}
 	if n := h.Status().Pending; n > 12<<20 || h.Status().Slow > 0 {
@@ -159,18 +157,14 @@ func TestAskedBehindABacklog(t *testing.T) {
 	c := connect(t, addr)
 	c.join("a")
 	must(t, c.NetConn().(*net.TCPConn).SetReadBuffer(64<<10)) // so that little is on its way
-	for _, s := range h.shards {
-		for _, one := range s.all() {
-			must(t, unix.SetsockoptInt(one.fd, unix.SOL_SOCKET, unix.SO_SNDBUF, 64<<10))
-		}
+	for _, one := range h.allConns() {
+		must(t, unix.SetsockoptInt(one.fd, unix.SOL_SOCKET, unix.SO_SNDBUF, 64<<10))
 	}
 	behind := func() (n int) {
-		for _, s := range h.shards {
-			for _, c := range s.all() {
-				c.mu.Lock()
-				n += c.backlogSize()
-				c.mu.Unlock()
-			}
+		for _, c := range h.allConns() {
+			c.mu.Lock()
+			n += c.backlogSize()
+			c.mu.Unlock()
 		}
 		return n
 	}

@@ -237,18 +237,14 @@ func (h *Hub) reserve(targets []target) error {
 		}
 	}
 
-	if h.freeBytes() < 0 && h.backlogBytes.Load() > 0 {
-		h.shed()
-	}
+	h.shed()
 	return nil
 }
 
 // awaitShards holds the reader of a peer back while too much is queued. Fan-out waits for no socket, so this
 // ends; meanwhile the peer drops or refuses.
 func (h *Hub) awaitShards() {
-	if h.freeBytes() < 0 && h.backlogBytes.Load() > 0 {
-		h.shed()
-	}
+	h.shed()
 	if free := func() bool { return h.queued.Load() <= h.cfg.MaxPendingBytes }; !free() {
 		await(silenceLimit/2, free)
 	}

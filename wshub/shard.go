@@ -2,7 +2,9 @@ package wshub
 
 import (
 	"errors"
+	"maps"
 	"os"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -193,13 +195,13 @@ func (s *shard) remove(c *conn) {
 	s.hub.dismiss(c.app)
 }
 
-// all returns a copy of the list of sockets.
-func (s *shard) all() []*conn {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	list := make([]*conn, 0, len(s.conns))
-	for _, c := range s.conns {
-		list = append(list, c)
+// allConns returns the sockets of all shards.
+func (h *Hub) allConns() []*conn {
+	list := make([]*conn, 0, h.connections.Load())
+	for _, s := range h.shards {
+		s.mu.Lock()
+		list = slices.AppendSeq(list, maps.Values(s.conns))
+		s.mu.Unlock()
 	}
 	return list
 }

@@ -90,13 +90,11 @@ func watchlist(m *member) []byte {
 
 // terminate closes the sockets on which the user has signed in.
 func (h *Hub) terminate(a *app, id string) {
-	for _, s := range h.shards {
-		for _, c := range s.all() {
-			c.mu.Lock()
-			if c.app == a && c.user != nil && c.user.id == id {
-				c.closeLocked(closeForbidden, "the application has ended this connection")
-			}
-			c.mu.Unlock()
+	for _, c := range h.allConns() {
+		c.mu.Lock()
+		if c.app == a && c.user != nil && c.user.id == id {
+			c.closeLocked(closeForbidden, "the application has ended this connection")
 		}
+		c.mu.Unlock()
 	}
 }
