@@ -132,14 +132,6 @@ func (c *conn) backlogSize() int {
 	return c.backlog.size
 }
 
-// startBacklog notes that the kernel took n bytes of these frames and no more. The caller holds c.mu,
-// and appends the rest.
-func (c *conn) startBacklog(frames []byte, n int) {
-	c.backlog = &backlog{cut: unfinished(frames, n)}
-	c.since = c.shard.hub.time.Load()
-	c.shard.watch(c, unix.EPOLLIN|unix.EPOLLRDHUP|unix.EPOLLOUT)
-}
-
 // flushBacklog gives what waits to the kernel, as far as it takes it. The reader calls it.
 func (c *conn) flushBacklog() {
 	c.mu.Lock()
@@ -157,7 +149,7 @@ func (c *conn) flushBacklog() {
 			size += len(p.bytes)
 		}
 
-		n, ok := c.putAll(all)
+		n, ok := c.outcome(unix.Writev(c.fd, all))
 		if !ok {
 			return
 		}
@@ -174,7 +166,7 @@ func (c *conn) flushBacklog() {
 	if c.pingedAt > c.seen.Load() {
 		c.pingedAt = now // the ping has only now been sent
 	}
-	c.shard.watch(c, unix.EPOLLIN|unix.EPOLLRDHUP)
+	_ = c.epoll(unix.EPOLL_CTL_MOD) // the socket is registered and open
 }
 
 // closeSlow closes a socket whose client does not read. The backlog is replaced by the rest of the

@@ -95,37 +95,23 @@ func (c *conn) write(frames []byte) {
 }
 
 // send is write without bounds. The caller holds mu.
-func (c *conn) send(frames []byte) {
-	if c.backlog == nil {
-		n, ok := c.put(frames)
-		if !ok || n == len(frames) {
-			return
-		}
-		c.startBacklog(frames, n)
-		frames = frames[n:]
-	}
-	c.appendCopy(frames)
-}
+func (c *conn) send(frames []byte) { c.appendCopy(c.put(frames)) }
 
-// put gives bytes to the kernel; ok is false when the socket is lost. The caller holds mu.
-func (c *conn) put(b []byte) (n int, ok bool) {
-	for len(b) > 0 {
-		n, err := unix.Write(c.fd, b)
-		if err != unix.EINTR {
-			return c.outcome(n, err)
-		}
+// put gives frames to the kernel, unless others wait before them. The caller holds mu, and appends the rest to
+// the backlog. A socket that is lost leaves no rest.
+func (c *conn) put(frames []byte) (rest []byte) {
+	if c.backlog != nil || len(frames) == 0 {
+		return frames
 	}
-	return 0, true
-}
+	n, ok := c.outcome(unix.Write(c.fd, frames))
+	if !ok || n == len(frames) {
+		return nil
+	}
 
-// putAll is put for several pieces.
-func (c *conn) putAll(all [][]byte) (n int, ok bool) {
-	for {
-		n, err := unix.Writev(c.fd, all)
-		if err != unix.EINTR {
-			return c.outcome(n, err)
-		}
-	}
+	c.backlog = &backlog{cut: unfinished(frames, n)}
+	c.since = c.shard.hub.time.Load()
+	_ = c.epoll(unix.EPOLL_CTL_MOD) // it fails before register, which then sees the backlog
+	return frames[n:]
 }
 
 // outcome interprets the result of a write, and ends the socket if it is broken.
@@ -133,7 +119,7 @@ func (c *conn) outcome(n int, err error) (int, bool) {
 	if err == nil {
 		return n, true
 	}
-	if errors.Is(err, unix.EAGAIN) {
+	if errors.Is(err, unix.EAGAIN) || errors.Is(err, unix.EINTR) { // epoll says when to try again
 		return 0, true
 	}
 	c.end()

@@ -40,7 +40,6 @@ type shard struct {
 type roster struct {
 	subscribers []*subscription
 	batches     []*batch
-	dirty       bool
 }
 
 // batch holds whole frames of consecutive events. All subscribers get them, except for the skips.
@@ -48,6 +47,7 @@ type batch struct {
 	first  uint64 // the number of the first event
 	frames []byte
 	skips  []skip
+	kept   *shared // the copy that backlogs refer to; the first socket that falls behind makes it
 }
 
 // exception says which subscribers do not get a frame. The zero value leaves nobody out.
@@ -106,28 +106,24 @@ func (s *shard) register(c *conn) bool {
 	if s.closed || s.conns[c.id] != nil { // 64 random bits are not drawn twice; if they are, one must go
 		return false
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	events := uint32(unix.EPOLLIN | unix.EPOLLRDHUP)
-	if c.backlog != nil {
-		events |= unix.EPOLLOUT
-	}
-	if unix.EpollCtl(s.epfd, unix.EPOLL_CTL_ADD, c.fd, s.event(c, events)) != nil {
+	if c.epoll(unix.EPOLL_CTL_ADD) != nil {
 		return false
 	}
 	s.conns[c.id] = c
 	return true
 }
 
-// event carries the socket's id through epoll.
-func (s *shard) event(c *conn, events uint32) *unix.EpollEvent {
-	return &unix.EpollEvent{Events: events, Fd: int32(uint32(c.id)), Pad: int32(uint32(c.id >> 32))}
-}
-
-// watch changes what the reader waits for. The caller holds c.mu. Before register has made the
-// socket known to epoll it does nothing: register checks for a backlog itself.
-func (s *shard) watch(c *conn, events uint32) {
-	_ = unix.EpollCtl(s.epfd, unix.EPOLL_CTL_MOD, c.fd, s.event(c, events))
+// epoll adds, changes or deletes what the reader waits for: input, and room to write while there is a backlog.
+// The event carries the socket's id. The caller holds c.mu.
+func (c *conn) epoll(op int) error {
+	e := unix.EpollEvent{Events: unix.EPOLLIN | unix.EPOLLRDHUP, Fd: int32(c.id), Pad: int32(c.id >> 32)}
+	if c.backlog != nil {
+		e.Events |= unix.EPOLLOUT
+	}
+	return unix.EpollCtl(c.shard.epfd, op, c.fd, &e)
 }
 
 // read serves the sockets until poll is closed.
@@ -136,24 +132,19 @@ func (s *shard) read() {
 	buf := make([]byte, 2*maxMessage) // a frame that is too large is known by its header
 	n := 0
 	wait := func(fd uintptr) bool {
-		var err error
-		for {
-			if n, err = unix.EpollWait(int(fd), events, 0); err != unix.EINTR {
-				break
-			}
-		}
+		n, _ = unix.EpollWait(int(fd), events, 0) // -1 if interrupted: the loop below asks again
 		return n != 0
 	}
 
 	for s.raw.Read(wait) == nil {
-		for i := range max(n, 0) {
-			e := &events[i]
+		for _, e := range events[:max(n, 0)] {
 			s.mu.Lock()
 			c := s.conns[uint64(uint32(e.Pad))<<32|uint64(uint32(e.Fd))]
 			s.mu.Unlock()
 			if c == nil {
 				continue
 			}
+
 			if e.Events&unix.EPOLLOUT != 0 {
 				c.flushBacklog()
 			}
@@ -185,7 +176,7 @@ func (s *shard) remove(c *conn) {
 	c.state = ended
 	c.dropBacklog()
 	// Closing would leave it in epoll for as long as the process that handed it over has it too.
-	_ = unix.EpollCtl(s.epfd, unix.EPOLL_CTL_DEL, c.fd, nil)
+	_ = c.epoll(unix.EPOLL_CTL_DEL)
 	_ = unix.Close(c.fd) // there is nothing to be lost in it
 	c.mu.Unlock()
 
@@ -248,6 +239,10 @@ func (s *shard) leave(sub *subscription) {
 func (s *shard) put(ch *channel, number uint64, frame []byte, but exception) {
 	s.mu.Lock()
 	r := s.rosters[ch]
+	if len(r.batches) == 0 {
+		s.dirty = append(s.dirty, r)
+	}
+
 	var b *batch
 	if n := len(r.batches); n > 0 && len(r.batches[n-1].frames)+len(frame) <= maxBatch {
 		b = r.batches[n-1]
@@ -262,18 +257,8 @@ func (s *shard) put(ch *channel, number uint64, frame []byte, but exception) {
 	}
 	b.frames = append(b.frames, frame...)
 
-	if !r.dirty {
-		r.dirty = true
-		s.dirty = append(s.dirty, r)
-	}
 	s.mu.Unlock()
 	signal(s.kick)
-}
-
-// written takes bytes off what is queued.
-func (s *shard) written(n int) {
-	s.queued.Add(int64(-n))
-	s.hub.queued.Add(int64(-n))
 }
 
 // fanOut writes batches until stop is closed.
@@ -291,15 +276,15 @@ func (s *shard) fanOut() {
 			if b, subscribers = s.take(subscribers); b == nil {
 				break
 			}
-			var kept *shared
-			for _, m := range subscribers {
-				b.write(m, &kept)
+
+			for _, sub := range subscribers {
+				b.write(sub)
 			}
-			if kept != nil {
-				kept.drop()
+			if b.kept != nil {
+				b.kept.drop()
 			}
 			clear(subscribers)
-			s.written(len(b.frames))
+			s.hub.count(1<<s.index, -len(b.frames))
 			b.release()
 		}
 	}
@@ -312,13 +297,15 @@ func (s *shard) take(subscribers []*subscription) (*batch, []*subscription) {
 	if s.first == len(s.dirty) {
 		return nil, subscribers
 	}
+
 	r := s.dirty[s.first]
 	s.first++
 	b := r.batches[0]
 	r.batches = r.batches[:copy(r.batches, r.batches[1:])]
-	if r.dirty = len(r.batches) > 0; r.dirty {
+	if len(r.batches) > 0 {
 		s.dirty = append(s.dirty, r) // behind the other channels
 	}
+
 	if 2*s.first >= len(s.dirty) {
 		kept := copy(s.dirty, s.dirty[s.first:])
 		clear(s.dirty[kept:])
@@ -327,24 +314,23 @@ func (s *shard) take(subscribers []*subscription) (*batch, []*subscription) {
 	return b, append(subscribers[:0], r.subscribers...)
 }
 
-// write sends a subscriber its part of the batch. kept is the copy that backlogs refer to; the
-// first socket that falls behind creates it.
-func (b *batch) write(sub *subscription, kept **shared) {
+// write sends a subscriber its part of the batch.
+func (b *batch) write(sub *subscription) {
 	from := 0
 	for n := b.first; n <= sub.after && from < len(b.frames); n++ { // it has joined since
 		from += frameSize(b.frames[from:])
 	}
 	for _, k := range b.skips {
 		if k.covers(sub) && k.from >= from {
-			b.send(sub, from, k.from, kept)
+			b.send(sub, from, k.from)
 			sub.tellSkipped(k.serial)
 			from = k.to
 		}
 	}
-	b.send(sub, from, len(b.frames), kept)
+	b.send(sub, from, len(b.frames))
 }
 
-func (b *batch) send(sub *subscription, from, to int, kept **shared) {
+func (b *batch) send(sub *subscription, from, to int) {
 	if from == to {
 		return
 	}
@@ -356,23 +342,17 @@ func (b *batch) send(sub *subscription, from, to int, kept **shared) {
 		return
 	}
 
-	frames := b.frames[from:to]
-	if c.backlog == nil {
-		n, ok := c.put(frames)
-		if !ok || n == len(frames) {
-			return
-		}
-		c.startBacklog(frames, n)
-		from += n
-	} else if c.backlog.size+len(frames) > maxBacklog {
+	if c.backlog != nil && c.backlog.size+to-from > maxBacklog {
 		c.closeSlow()
 		return
 	}
 
-	if *kept == nil {
-		*kept = c.shard.hub.share(b.frames)
+	if rest := c.put(b.frames[from:to]); len(rest) > 0 {
+		if b.kept == nil {
+			b.kept = c.shard.hub.share(b.frames)
+		}
+		c.backlog.appendShared(b.kept, b.kept.frames[to-len(rest):to])
 	}
-	c.backlog.appendShared(*kept, (*kept).frames[from:to])
 }
 
 // release gives the batch back, unless an unusual one made it large.
@@ -380,6 +360,6 @@ func (b *batch) release() {
 	if cap(b.frames) > maxBatch {
 		return
 	}
-	b.frames, b.skips = b.frames[:0], b.skips[:0]
+	*b = batch{frames: b.frames[:0], skips: b.skips[:0]}
 	batches.Put(b)
 }
