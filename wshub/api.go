@@ -1,6 +1,7 @@
 package wshub
 
 import (
+	"cmp"
 	"crypto/hmac"
 	"crypto/md5"
 	"encoding/hex"
@@ -8,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -45,17 +47,21 @@ func refused(status int, format string, args ...any) *refusal {
 	return &refusal{status: status, reason: fmt.Sprintf(format, args...)}
 }
 
+func invalid(format string, args ...any) error {
+	return refused(fasthttp.StatusBadRequest, format, args...)
+}
+
+func unauthorized(reason string) error { return refused(fasthttp.StatusUnauthorized, "%s", reason) }
+
 // api answers a request to /apps/.
 func (h *Hub) api(ctx *fasthttp.RequestCtx) {
 	answer, err := h.call(ctx)
 	if err == nil {
-		var body []byte
-		if body, err = json.Marshal(answer); err == nil {
-			ctx.SetContentType("application/json")
-			ctx.SetBody(body)
-			return
-		}
+		body, _ := json.Marshal(answer) // of strings and numbers
+		ctx.Success("application/json", body)
+		return
 	}
+
 	r := &refusal{status: fasthttp.StatusInternalServerError}
 	_ = errors.As(err, &r) // or it is none of ours
 	ctx.Error(err.Error()+"\n", r.status)
@@ -66,10 +72,10 @@ func (h *Hub) api(ctx *fasthttp.RequestCtx) {
 }
 
 // call routes a request, checks its signature, and runs it.
-func (h *Hub) call(ctx *fasthttp.RequestCtx) (any, error) {
+func (h *Hub) call(ctx *fasthttp.RequestCtx) (answer, error) {
 	path, err := url.PathUnescape(string(ctx.URI().PathOriginal()))
 	if err != nil {
-		return nil, refused(fasthttp.StatusBadRequest, "the path cannot be read: %v", err)
+		return nil, invalid("the path cannot be read: %v", err)
 	}
 	id, rest, _ := strings.Cut(strings.TrimPrefix(path, apiPrefix), "/")
 	a := h.apps[id]
@@ -77,7 +83,7 @@ func (h *Hub) call(ctx *fasthttp.RequestCtx) (any, error) {
 		return nil, refused(fasthttp.StatusNotFound, "no application has the id %q", clip(id))
 	}
 
-	do, method := a.route(rest)
+	do, method, subject := a.route(rest)
 	if do == nil {
 		return nil, refused(fasthttp.StatusNotFound, "there is nothing at %s", clip(path))
 	}
@@ -96,50 +102,56 @@ func (h *Hub) call(ctx *fasthttp.RequestCtx) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return do(ctx.QueryArgs(), body)
+	return do(apiRequest{subject, ctx.QueryArgs(), body})
 }
 
-type apiCall func(query *fasthttp.Args, body []byte) (any, error)
+// apiRequest is a request whose signature is good.
+type apiRequest struct {
+	subject string // the channel or user that the path names
+	query   *fasthttp.Args
+	body    []byte
+}
 
 // route returns what is at a path below /apps/{id}/.
-func (a *app) route(path string) (do apiCall, method string) {
+func (a *app) route(path string) (do func(apiRequest) (answer, error), method, subject string) {
 	first, rest, more := strings.Cut(path, "/")
 	switch {
 	case path == "events":
-		return a.postEvent, fasthttp.MethodPost
+		return a.postEvent, fasthttp.MethodPost, ""
 	case path == "batch_events":
-		return a.postBatch, fasthttp.MethodPost
+		return a.postBatch, fasthttp.MethodPost, ""
 	case path == "channels":
-		return a.getChannels, fasthttp.MethodGet
+		return a.getChannels, fasthttp.MethodGet, ""
 	case path == "connections":
-		return a.getConnections, fasthttp.MethodGet
+		return a.getConnections, fasthttp.MethodGet, ""
 	case first == "channels" && more:
 		if name, ok := strings.CutSuffix(rest, "/users"); ok {
-			return a.getUsers(name), fasthttp.MethodGet
+			return a.getUsers, fasthttp.MethodGet, name
 		}
-		return a.getChannel(rest), fasthttp.MethodGet
+		return a.getChannel, fasthttp.MethodGet, rest
 	case first == "users" && more:
 		if id, ok := strings.CutSuffix(rest, "/terminate_connections"); ok && id != "" {
-			return func(_ *fasthttp.Args, _ []byte) (any, error) {
-				all := a.ask(question{Terminate: id})
-				return all.answer(answer{}), nil
-			}, fasthttp.MethodPost
+			return a.postTerminate, fasthttp.MethodPost, id
 		}
 	}
-	return nil, ""
+	return nil, "", ""
 }
 
-// requestMAC is the signature of a request whose query has these parameters, "key=value" without
-// escapes.
-func (a *App) requestMAC(method, path string, params []string) string {
+// requestMAC is the signature of a request. It covers the query's parameters without their escapes.
+func (a *App) requestMAC(method, path string, query *fasthttp.Args) string {
 	var signed []string
-	for _, p := range params {
-		if k, v, _ := strings.Cut(p, "="); k != "auth_signature" {
-			signed = append(signed, strings.ToLower(k)+"="+v)
+	for k, v := range query.All() {
+		if string(k) != "auth_signature" {
+			signed = append(signed, strings.ToLower(string(k))+"="+string(v))
 		}
 	}
 	slices.Sort(signed)
 	return a.mac(method + "\n" + path + "\n" + strings.Join(signed, "&"))
+}
+
+func bodyHash(body []byte) string {
+	sum := md5.Sum(body)
+	return hex.EncodeToString(sum[:])
 }
 
 // SignRequest adds the signature parameters to the query of a request to the HTTP API.
@@ -148,26 +160,16 @@ func (a *App) SignRequest(method, path string, query url.Values, body []byte, no
 	query.Set("auth_timestamp", strconv.FormatInt(now.Unix(), 10))
 	query.Set("auth_version", "1.0")
 	if len(body) > 0 {
-		sum := md5.Sum(body)
-		query.Set("body_md5", hex.EncodeToString(sum[:]))
+		query.Set("body_md5", bodyHash(body))
 	}
-	var params []string
-	for k, values := range query {
-		for _, v := range values {
-			params = append(params, k+"="+v)
-		}
-	}
-	query.Set("auth_signature", a.requestMAC(method, path, params))
+
+	var args fasthttp.Args
+	args.Parse(query.Encode())
+	query.Set("auth_signature", a.requestMAC(method, path, &args))
 }
 
 // checkSignature checks a request's key, signature and time. Hub.body checks the body's hash.
 func (a *app) checkSignature(ctx *fasthttp.RequestCtx, path string, now time.Time) error {
-	unauthorized := func(reason string) error { return refused(fasthttp.StatusUnauthorized, "%s", reason) }
-	var params []string
-	for k, v := range ctx.QueryArgs().All() {
-		params = append(params, string(k)+"="+string(v))
-	}
-
 	query := ctx.QueryArgs()
 	if string(query.Peek("auth_key")) != a.Key {
 		return unauthorized("auth_key is not the application's key")
@@ -175,7 +177,7 @@ func (a *app) checkSignature(ctx *fasthttp.RequestCtx, path string, now time.Tim
 	if string(query.Peek("auth_version")) != "1.0" {
 		return unauthorized("auth_version must be 1.0")
 	}
-	if !hmac.Equal(query.Peek("auth_signature"), []byte(a.requestMAC(string(ctx.Method()), path, params))) {
+	if !hmac.Equal(query.Peek("auth_signature"), []byte(a.requestMAC(string(ctx.Method()), path, query))) {
 		return unauthorized("auth_signature is not that of this request with the application's secret")
 	}
 
@@ -190,24 +192,17 @@ func (a *app) checkSignature(ctx *fasthttp.RequestCtx, path string, now time.Tim
 func (h *Hub) body(ctx *fasthttp.RequestCtx) ([]byte, error) {
 	// JSON writes a byte as six at most
 	limit := maxEvents*(6*h.cfg.MaxHTTPEventBytes+MaxChannel+MaxEvent) + maxPosts*MaxChannel + 4096
-	var b []byte
-	var err error
-	if stream := ctx.RequestBodyStream(); stream != nil {
-		b, err = io.ReadAll(io.LimitReader(stream, int64(limit)+1))
-	} else {
-		b = ctx.Request.Body()
-	}
+	stream := cmp.Or[io.Reader](ctx.RequestBodyStream(), http.NoBody) // every body is a stream: see newServer
+	b, err := io.ReadAll(io.LimitReader(stream, int64(limit)+1))
 	if err != nil {
-		return nil, refused(fasthttp.StatusBadRequest, "the body could not be read: %v", err)
+		return nil, invalid("the body could not be read: %v", err)
 	}
 	if len(b) > limit {
 		return nil, refused(fasthttp.StatusRequestEntityTooLarge, "the body has more than %d bytes", limit)
 	}
 
-	sum := md5.Sum(b)
-	if said := ctx.QueryArgs().Peek("body_md5"); (len(b) > 0 || len(said) > 0) &&
-		string(said) != hex.EncodeToString(sum[:]) {
-		return nil, refused(fasthttp.StatusUnauthorized, "body_md5 is not the hash of the body")
+	if said := string(ctx.QueryArgs().Peek("body_md5")); (len(b) > 0 || said != "") && said != bodyHash(b) {
+		return nil, unauthorized("body_md5 is not the hash of the body")
 	}
 	return b, nil
 }
@@ -224,9 +219,6 @@ type apiEvent struct {
 
 // posts checks an event and appends one post for each of its channels.
 func (e *apiEvent) posts(h *Hub, to []post) ([]post, error) {
-	invalid := func(format string, args ...any) error {
-		return refused(fasthttp.StatusBadRequest, format, args...)
-	}
 	if e.Channel != "" {
 		e.Channels = append(e.Channels, e.Channel)
 	}
@@ -243,29 +235,18 @@ func (e *apiEvent) posts(h *Hub, to []post) ([]post, error) {
 		}
 	}
 
-	data := []byte(e.Data)
-	if len(data) == 0 {
+	if len(e.Data) == 0 {
 		return nil, invalid("an event has data")
 	}
-	if data[0] == '"' {
-		var text string
-		if err := json.Unmarshal(data, &text); err != nil {
-			return nil, invalid("the data cannot be read: %v", err)
-		}
-		data = []byte(text)
-	}
+	data := unquote(e.Data)
 	if len(data) > h.cfg.MaxHTTPEventBytes {
 		return nil, refused(fasthttp.StatusRequestEntityTooLarge, "the data of an event have at most %d bytes",
 			h.cfg.MaxHTTPEventBytes)
 	}
 
-	var except uint64
-	if e.SocketID != "" {
-		id, ok := parseSocketID([]byte(e.SocketID))
-		if !ok {
-			return nil, invalid("%q is no socket_id", clip(e.SocketID))
-		}
-		except = id
+	except, ok := parseSocketID([]byte(e.SocketID))
+	if !ok && e.SocketID != "" {
+		return nil, invalid("%q is no socket_id", clip(e.SocketID))
 	}
 
 	for _, c := range e.Channels {
@@ -290,16 +271,16 @@ func (a *app) publish(events []apiEvent) error {
 	return nil
 }
 
-func (a *app) postEvent(_ *fasthttp.Args, body []byte) (any, error) {
+func (a *app) postEvent(r apiRequest) (answer, error) {
 	var e apiEvent
-	if err := json.Unmarshal(body, &e); err != nil {
-		return nil, refused(fasthttp.StatusBadRequest, "the body is no event: %v", err)
+	if err := json.Unmarshal(r.body, &e); err != nil {
+		return nil, invalid("the body is no event: %v", err)
 	}
 	if err := a.publish([]apiEvent{e}); err != nil {
 		return nil, err
 	}
 	if e.Info == "" {
-		return struct{}{}, nil
+		return answer{}, nil
 	}
 
 	if e.Channel != "" {
@@ -313,13 +294,13 @@ func (a *app) postEvent(_ *fasthttp.Args, body []byte) (any, error) {
 	return all.answer(answer{"channels": channels}), nil
 }
 
-func (a *app) postBatch(_ *fasthttp.Args, body []byte) (any, error) {
+func (a *app) postBatch(r apiRequest) (answer, error) {
 	var b struct{ Batch []apiEvent }
-	if err := json.Unmarshal(body, &b); err != nil {
-		return nil, refused(fasthttp.StatusBadRequest, "the body is no batch: %v", err)
+	if err := json.Unmarshal(r.body, &b); err != nil {
+		return nil, invalid("the body is no batch: %v", err)
 	}
 	if len(b.Batch) == 0 || len(b.Batch) > maxEvents {
-		return nil, refused(fasthttp.StatusBadRequest, "a batch has 1 to %d events", maxEvents)
+		return nil, invalid("a batch has 1 to %d events", maxEvents)
 	}
 	if err := a.publish(b.Batch); err != nil {
 		return nil, err
@@ -332,7 +313,7 @@ func (a *app) postBatch(_ *fasthttp.Args, body []byte) (any, error) {
 		}
 	}
 	if names == nil {
-		return struct{}{}, nil
+		return answer{}, nil
 	}
 
 	all := a.ask(questionFor(strings.Join(attributes, ","), names...))
@@ -343,6 +324,11 @@ func (a *app) postBatch(_ *fasthttp.Args, body []byte) (any, error) {
 		}
 	}
 	return all.answer(answer{"batch": infos}), nil
+}
+
+func (a *app) postTerminate(r apiRequest) (answer, error) {
+	all := a.ask(question{Terminate: r.subject})
+	return all.answer(answer{}), nil
 }
 
 // answer is the body of a response. It names the nodes whose sockets are not counted in it.
@@ -378,26 +364,23 @@ func (c *census) info(name, attributes string) answer {
 	return info
 }
 
-func (a *app) getChannel(name string) apiCall {
-	return func(query *fasthttp.Args, _ []byte) (any, error) {
-		attributes := string(query.Peek("info"))
-		if kindOf(name) == nameless {
-			return nil, refused(fasthttp.StatusBadRequest, "%q is no name of a channel", clip(name))
-		}
-		if kindOf(name)&presence == 0 && asks(attributes, "user_count") {
-			return nil, refused(fasthttp.StatusBadRequest, "only presence channels have a user_count")
-		}
-
-		all := a.ask(questionFor(attributes, name))
-		return all.answer(all.info(name, attributes)), nil
+func (a *app) getChannel(r apiRequest) (answer, error) {
+	name, attributes := r.subject, string(r.query.Peek("info"))
+	if kindOf(name) == nameless {
+		return nil, invalid("%q is no name of a channel", clip(name))
 	}
+	if kindOf(name)&presence == 0 && asks(attributes, "user_count") {
+		return nil, invalid("only presence channels have a user_count")
+	}
+
+	all := a.ask(questionFor(attributes, name))
+	return all.answer(all.info(name, attributes)), nil
 }
 
-func (a *app) getChannels(query *fasthttp.Args, _ []byte) (any, error) {
-	prefix, attributes := string(query.Peek("filter_by_prefix")), string(query.Peek("info"))
+func (a *app) getChannels(r apiRequest) (answer, error) {
+	prefix, attributes := string(r.query.Peek("filter_by_prefix")), string(r.query.Peek("info"))
 	if !strings.HasPrefix(prefix, "presence-") && asks(attributes, "user_count") {
-		return nil, refused(fasthttp.StatusBadRequest,
-			"only presence channels have a user_count: add filter_by_prefix=presence-")
+		return nil, invalid("only presence channels have a user_count: add filter_by_prefix=presence-")
 	}
 
 	q := questionFor(attributes)
@@ -414,22 +397,20 @@ func (a *app) getChannels(query *fasthttp.Args, _ []byte) (any, error) {
 	return all.answer(answer{"channels": channels}), nil
 }
 
-func (a *app) getUsers(name string) apiCall {
-	return func(*fasthttp.Args, []byte) (any, error) {
-		if kindOf(name)&presence == 0 {
-			return nil, refused(fasthttp.StatusBadRequest, "only presence channels have users")
-		}
-
-		all := a.ask(question{Channels: []string{name}, Users: true})
-		users := []answer{}
-		for _, id := range all.Channels[name].Users {
-			users = append(users, answer{"id": id})
-		}
-		return all.answer(answer{"users": users}), nil
+func (a *app) getUsers(r apiRequest) (answer, error) {
+	if kindOf(r.subject)&presence == 0 {
+		return nil, invalid("only presence channels have users")
 	}
+
+	all := a.ask(question{Channels: []string{r.subject}, Users: true})
+	users := []answer{}
+	for _, id := range all.Channels[r.subject].Users {
+		users = append(users, answer{"id": id})
+	}
+	return all.answer(answer{"users": users}), nil
 }
 
-func (a *app) getConnections(*fasthttp.Args, []byte) (any, error) {
+func (a *app) getConnections(apiRequest) (answer, error) {
 	all := a.ask(question{})
 	return all.answer(answer{"connections": all.Connections}), nil
 }

@@ -1,6 +1,7 @@
 package wshub
 
 import (
+	"bytes"
 	"errors"
 	"strconv"
 	"sync"
@@ -64,18 +65,12 @@ func (c *conn) socketID() string {
 
 // parseSocketID is the reverse of socketID; ok is false if b is not a socket id.
 func parseSocketID(b []byte) (id uint64, ok bool) {
-	dot := -1
-	for i, c := range b {
-		if c == '.' {
-			dot = i
-			break
-		}
-	}
-	if dot < 0 {
+	before, after, found := bytes.Cut(b, []byte("."))
+	if !found {
 		return 0, false
 	}
-	high, err1 := strconv.ParseUint(string(b[:dot]), 10, 32)
-	low, err2 := strconv.ParseUint(string(b[dot+1:]), 10, 32)
+	high, err1 := strconv.ParseUint(string(before), 10, 32)
+	low, err2 := strconv.ParseUint(string(after), 10, 32)
 	return high<<32 | low, err1 == nil && err2 == nil
 }
 

@@ -22,17 +22,14 @@ type requestData struct {
 	Recover     *recoverData `json:"recover"`
 }
 
-func (r *request) data() (d requestData, err error) {
-	raw := []byte(r.Data)
-	if len(raw) > 0 && raw[0] == '"' {
-		var text string
-		if err := json.Unmarshal(raw, &text); err != nil {
-			return d, err
-		}
-		raw = []byte(text)
+// unquote returns the text of a JSON string, and any other value as it is written.
+func unquote(value json.RawMessage) []byte {
+	if !hasPrefix(value, `"`) {
+		return value
 	}
-	err = json.Unmarshal(raw, &d)
-	return d, err
+	var text string
+	_ = json.Unmarshal(value, &text) // it was read once, with the object around it
+	return []byte(text)
 }
 
 // appendEvent appends the frame of an event: {"event","channel","data"}, the data as a
@@ -63,14 +60,15 @@ func appendEventOf[S ~string | ~[]byte](b []byte, event, channel, data S, user s
 	return append(b[:at+len(head)], payload...)
 }
 
-// errorData is the data of pusher:error. Clients know the codes that end a connection; others
+// errorFrame is a pusher:error. Clients know the codes that end a connection; others
 // are null.
-func errorData(code int, message string) string {
+func errorFrame(code int, message string) []byte {
 	number := "null"
 	if code != 0 {
 		number = strconv.Itoa(code)
 	}
-	return `{"code":` + number + `,"message":` + string(appendString(nil, message)) + `}`
+	data := `{"code":` + number + `,"message":` + string(appendString(nil, message)) + `}`
+	return appendEvent(nil, "pusher:error", "", data)
 }
 
 const hexDigits = "0123456789abcdef"

@@ -44,12 +44,10 @@ func newMember(data string) (*member, error) {
 		return nil, errors.New("channel_data must be a JSON object with a user_id")
 	}
 
-	id := string(d.ID) // a number, as it is written
-	if len(id) > 0 && id[0] == '"' {
-		_ = json.Unmarshal(d.ID, &id) // a string: it was read once
-	} else if len(id) == 0 || id[0] != '-' && (id[0] < '0' || id[0] > '9') {
+	if len(d.ID) == 0 || !bytes.ContainsAny(d.ID[:1], `"-0123456789`) {
 		return nil, errors.New("channel_data must have a user_id, a string or a number")
 	}
+	id := string(unquote(d.ID))
 	if id == "" || len(id) > maxUser {
 		return nil, errors.New("a user_id has 1 to 128 bytes")
 	}

@@ -106,11 +106,7 @@ func (h *Hub) Publish(m Message) error {
 		return ErrNotJSON
 	}
 
-	var except uint64
-	if len(m.Except) > 0 {
-		except, _ = parseSocketID(m.Except)
-	}
-
+	except, _ := parseSocketID(m.Except)
 	s := scratches.Get().(*scratch)
 	defer s.release()
 	for _, c := range m.Channels {

@@ -135,9 +135,9 @@ func (c *conn) message(text []byte) {
 		c.write(pongFrame)
 	case "pusher:pong":
 	case "pusher:subscribe", "pusher:unsubscribe", "pusher:signin":
-		d, err := r.data()
+		var d requestData
 		switch {
-		case err != nil:
+		case json.Unmarshal(unquote(r.Data), &d) != nil:
 			c.sendError(0, r.Event+" must have an object as its data")
 		case r.Event == "pusher:subscribe":
 			c.subscribe(d)
@@ -167,9 +167,7 @@ func clip(s string) string {
 }
 
 // sendError sends an error that does not end the connection by itself.
-func (c *conn) sendError(code int, message string) {
-	c.write(appendEvent(nil, "pusher:error", "", errorData(code, message)))
-}
+func (c *conn) sendError(code int, message string) { c.write(errorFrame(code, message)) }
 
 // refuse answers a subscription with an error.
 func (c *conn) refuse(channel, kind string, status int, message string) {

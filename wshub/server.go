@@ -174,8 +174,8 @@ func refuse(ws *websocket.Conn, code int, reason string) {
 	_ = ws.SetWriteDeadline(time.Now().Add(refusalLimit))
 	_ = ws.SetReadDeadline(time.Now().Add(refusalLimit))
 	ws.SetReadLimit(maxMessage)
-	event := appendEvent(nil, "pusher:error", "", errorData(code, reason))
-	if ws.WriteMessage(websocket.TextMessage, payload(event)) != nil {
+
+	if ws.WriteMessage(websocket.TextMessage, payload(errorFrame(code, reason))) != nil {
 		return
 	}
 	if ws.WriteMessage(websocket.CloseMessage, websocket.FormatCloseMessage(code, reason)) != nil {
