@@ -59,22 +59,19 @@ func (a *App) origin(origin string) bool {
 	if origin == "" || len(a.AllowedOrigins) == 0 {
 		return true
 	}
-	host := origin
+
+	host := strings.ToLower(origin)
 	if _, rest, ok := strings.Cut(host, "://"); ok {
 		host = rest
 	}
 	if i := strings.LastIndexByte(host, ':'); i > strings.LastIndexByte(host, ']') {
 		host = host[:i]
 	}
-	host = strings.ToLower(host)
-	for _, pattern := range a.AllowedOrigins {
-		pattern = strings.ToLower(pattern)
-		if suffix, ok := strings.CutPrefix(pattern, "*"); pattern == "*" ||
-			pattern == host || ok && suffix != "" && strings.HasSuffix(host, suffix) {
-			return true
-		}
-	}
-	return false
+
+	return slices.ContainsFunc(a.AllowedOrigins, func(pattern string) bool {
+		name, wildcard := strings.CutPrefix(strings.ToLower(pattern), "*")
+		return host == name || wildcard && strings.HasSuffix(host, name)
+	})
 }
 
 // kind is what a channel's name says of it; one can be several.
@@ -100,11 +97,10 @@ const (
 	watchPrefix    = "#user-" // of the hub's own channels, which say whether a user is there
 )
 
-func kindOf[S ~string | ~[]byte](channel S) kind {
-	if len(channel) == 0 || len(channel) > MaxChannel {
+func kindOf[S ~string | ~[]byte](name S) (k kind) {
+	if len(name) == 0 || len(name) > MaxChannel {
 		return nameless
 	}
-	name := channel
 	if hasPrefix(name, personalPrefix) {
 		return personal
 	}
@@ -115,11 +111,7 @@ func kindOf[S ~string | ~[]byte](channel S) kind {
 			return nameless
 		}
 	}
-	return prefixes(name)
-}
 
-// prefixes is kindOf for a name that is known to be good.
-func prefixes[S ~string | ~[]byte](name S) (k kind) {
 	switch {
 	case hasPrefix(name, "presence-"):
 		k, name = private|presence, name[len("presence-"):]

@@ -1,7 +1,9 @@
 package wshub
 
 import (
+	"bytes"
 	"errors"
+	"io"
 	"net"
 	"net/netip"
 	"os"
@@ -52,7 +54,7 @@ func (h *Hub) takeOver(from *net.UnixConn) {
 // begun is a connection that another server has accepted and begun to read.
 type begun struct {
 	net.Conn
-	read   []byte // what it has read
+	all    io.Reader // what it has read, and then the rest
 	client netip.Addr
 }
 
@@ -61,18 +63,11 @@ type begun struct {
 // is whom it is from. A connection with a descriptor, of TCP or a unix socket, outlives the one that
 // was accepted. It returns when the connection has become a socket, or has closed.
 func (h *Hub) ServeConn(c net.Conn, read []byte, client netip.Addr) error {
-	return h.server.ServeConn(&begun{c, read, client})
+	return h.server.ServeConn(&begun{c, io.MultiReader(bytes.NewReader(read), c), client})
 }
 
 // Read implements net.Conn.
-func (c *begun) Read(b []byte) (int, error) {
-	if len(c.read) > 0 {
-		n := copy(b, c.read)
-		c.read = c.read[n:]
-		return n, nil
-	}
-	return c.Conn.Read(b)
-}
+func (c *begun) Read(b []byte) (int, error) { return c.all.Read(b) }
 
 // RemoteAddr implements net.Conn.
 func (c *begun) RemoteAddr() net.Addr {

@@ -53,20 +53,11 @@ func parseFrame(b []byte, limit int) (f frame, size int, err error) {
 		return f, 0, errMalformed
 	}
 
-	n, head := uint64(b[1]&127), 2
-	switch n {
-	case 126:
-		if head = 4; len(b) < head {
-			return f, 0, nil
-		}
-		n = uint64(binary.BigEndian.Uint16(b[2:]))
-	case 127:
-		if head = 10; len(b) < head {
-			return f, 0, nil
-		}
-		n = binary.BigEndian.Uint64(b[2:])
+	head := headerSize(b)
+	if len(b) < head {
+		return f, 0, nil
 	}
-
+	n := payloadSize(b)
 	if f.op.control() && (n > maxControl || !f.fin) {
 		return f, 0, errMalformed
 	}
@@ -109,17 +100,32 @@ func appendClose(b []byte, code int, reason string) []byte {
 	return append(b, reason...)
 }
 
-// frameSize is how many bytes the server's frame takes that b begins with.
-func frameSize(b []byte) int {
-	switch n := int(b[1]); n {
+// headerSize is how many bytes the header takes that b begins with, without a mask.
+func headerSize(b []byte) int {
+	switch b[1] & 127 {
 	case 126:
-		return 4 + int(binary.BigEndian.Uint16(b[2:]))
+		return 4
 	case 127:
-		return 10 + int(binary.BigEndian.Uint64(b[2:]))
+		return maxHeader
 	default:
-		return 2 + n
+		return 2
 	}
 }
+
+// payloadSize is the length in the header that b begins with.
+func payloadSize(b []byte) uint64 {
+	switch n := b[1] & 127; n {
+	case 126:
+		return uint64(binary.BigEndian.Uint16(b[2:]))
+	case 127:
+		return binary.BigEndian.Uint64(b[2:])
+	default:
+		return uint64(n)
+	}
+}
+
+// frameSize is how many bytes the server's frame takes that b begins with.
+func frameSize(b []byte) int { return headerSize(b) + int(payloadSize(b)) }
 
 // unfinished is how many bytes behind n the frame of b ends that n lies in; 0 between frames.
 // b begins with a frame.
@@ -132,13 +138,4 @@ func unfinished(b []byte, n int) int {
 }
 
 // payload is what one frame of the server carries.
-func payload(frame []byte) []byte {
-	switch frame[1] {
-	case 126:
-		return frame[4:]
-	case 127:
-		return frame[10:]
-	default:
-		return frame[2:]
-	}
-}
+func payload(frame []byte) []byte { return frame[headerSize(frame):] }

@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"io"
+	"log"
 	"net"
 	"net/netip"
 	"os"
@@ -29,46 +30,42 @@ const (
 	idleWorker = 100 * time.Millisecond // fasthttp's sweeper of goroutines sleeps so long, after Close too
 )
 
-func (h *Hub) newServer() *fasthttp.Server {
-	up := websocket.FastHTTPUpgrader{
-		ReadBufferSize: 256, WriteBufferSize: 256, // only a refusal uses them
-		CheckOrigin: func(*fasthttp.RequestCtx) bool { return true }, // that of the app, see refusal
-	}
+var upgrader = websocket.FastHTTPUpgrader{
+	ReadBufferSize: 256, WriteBufferSize: 256, // only a refusal uses them
+	CheckOrigin: func(*fasthttp.RequestCtx) bool { return true }, // that of the app, see refusal
+}
 
+func (h *Hub) newServer() *fasthttp.Server {
 	return &fasthttp.Server{
-		Name: "pogod",
-		Handler: func(ctx *fasthttp.RequestCtx) {
-			key, isApp := bytes.CutPrefix(ctx.Path(), []byte("/app/"))
-			switch {
-			case string(ctx.Path()) == "/up":
-				h.up(ctx)
-			case bytes.HasPrefix(ctx.Path(), []byte(apiPrefix)):
-				h.api(ctx)
-			case isApp && len(key) > 0 && bytes.IndexByte(key, '/') < 0:
-				a := h.keys[string(key)]
-				code, reason := h.refusal(ctx, a)
-				h.open(ctx, &up, a, code, reason)
-			case websocket.FastHTTPIsWebSocketUpgrade(ctx):
-				h.open(ctx, &up, nil, closeNoPath, "sockets are opened at /app/{key}")
-			default:
-				ctx.Error("there is nothing here: sockets are opened at /app/{key}, and /apps/{id} is the HTTP API\n",
-					fasthttp.StatusNotFound)
-			}
-		},
+		Name: "pogod", Handler: h.handle,
 		ReadBufferSize: maxRequest, MaxRequestBodySize: maxUnsigned, StreamRequestBody: true,
 		DisablePreParseMultipartForm: true,
 		ReadTimeout:                  handshakeLimit, WriteTimeout: handshakeLimit, IdleTimeout: handshakeLimit,
 		MaxIdleWorkerDuration: idleWorker,
 		ReduceMemoryUsage:     true, // in a storm of connections, those that have sent nothing yet have no buffer
-		KeepHijackedConns:     true, Concurrency: 1 << 20, NoDefaultContentType: true,
-		Logger: quiet{}, CloseOnShutdown: true,
+		KeepHijackedConns:     true, Concurrency: 1 << 20, NoDefaultContentType: true, CloseOnShutdown: true,
+		Logger: log.New(io.Discard, "", 0), // its messages are about bad clients
 	}
 }
 
-// quiet is a logger that discards fasthttp's messages about bad clients.
-type quiet struct{}
-
-func (quiet) Printf(string, ...any) {}
+func (h *Hub) handle(ctx *fasthttp.RequestCtx) {
+	key, isApp := bytes.CutPrefix(ctx.Path(), []byte("/app/"))
+	switch {
+	case string(ctx.Path()) == "/up":
+		h.up(ctx)
+	case hasPrefix(ctx.Path(), apiPrefix):
+		h.api(ctx)
+	case isApp && len(key) > 0 && bytes.IndexByte(key, '/') < 0:
+		a := h.keys[string(key)]
+		code, reason := h.refusal(ctx, a)
+		h.open(ctx, a, code, reason)
+	case websocket.FastHTTPIsWebSocketUpgrade(ctx):
+		h.open(ctx, nil, closeNoPath, "sockets are opened at /app/{key}")
+	default:
+		ctx.Error("there is nothing here: sockets are opened at /app/{key}, and /apps/{id} is the HTTP API\n",
+			fasthttp.StatusNotFound)
+	}
+}
 
 // up is for load balancers.
 func (h *Hub) up(ctx *fasthttp.RequestCtx) {
@@ -79,16 +76,15 @@ func (h *Hub) up(ctx *fasthttp.RequestCtx) {
 	case h.leaving.Load():
 		ctx.Error("leaving\n", fasthttp.StatusServiceUnavailable)
 	default:
-		ctx.SetContentType("text/plain; charset=utf-8")
-		ctx.SetBodyString("OK\n")
+		ctx.SuccessString("text/plain; charset=utf-8", "OK\n")
 	}
 }
 
 // open makes a socket of a request, unless a code says why not. A client that is refused is told
 // so over the socket: a browser hides the answer to a failed handshake from the page.
-func (h *Hub) open(ctx *fasthttp.RequestCtx, up *websocket.FastHTTPUpgrader, a *app, code int, reason string) {
+func (h *Hub) open(ctx *fasthttp.RequestCtx, a *app, code int, reason string) {
 	from := h.client(ctx)
-	err := up.Upgrade(ctx, func(ws *websocket.Conn) {
+	err := upgrader.Upgrade(ctx, func(ws *websocket.Conn) {
 		if code == 0 {
 			code, reason = h.take(a, ws, from)
 		}
@@ -195,13 +191,16 @@ func (h *Hub) take(a *app, ws *websocket.Conn, from netip.Addr) (code int, reaso
 	if code != 0 {
 		return code, reason
 	}
-	fd, leftover, err := h.detach(ws)
+
+	fd, leftover, err := h.detach(ws.NetConn())
 	if err != nil {
+		_ = ws.Close() // detach may have done it
 		h.visitors.leave(v)
 		h.dismiss(a)
 		h.cfg.Log.Warn("websocket: a socket was lost as it opened", "error", err)
 		return 0, ""
 	}
+
 	s := h.shards[h.next.Add(1)%uint64(len(h.shards))]
 	c := &conn{id: newID(), shard: s, app: a, visitor: v, fd: fd}
 	c.seen.Store(h.time.Load())
@@ -210,43 +209,38 @@ func (h *Hub) take(a *app, ws *websocket.Conn, from netip.Addr) (code int, reaso
 }
 
 // detach takes the descriptor out of the hands of fasthttp and of Go's poller, which would
-// be woken by every message too, and closes what is left.
-func (h *Hub) detach(ws *websocket.Conn) (fd int, leftover []byte, err error) {
-	nc := ws.NetConn()
+// be woken by every message too, and closes what is left. After an error the caller closes nc.
+func (h *Hub) detach(nc net.Conn) (fd int, leftover []byte, err error) {
 	wrapper, ok := nc.(interface{ UnsafeConn() net.Conn })
 	if !ok {
-		return 0, nil, errors.Join(errors.New("fasthttp gave a connection that cannot be unwrapped"), ws.Close())
+		return 0, nil, errors.New("fasthttp gave a connection that cannot be unwrapped")
 	}
 
 	// Past its deadline a connection gives what was read from it already, and no more. So the
 	// wrapper is not needed any longer, nor its buffer.
 	outer := wrapper.UnsafeConn()
 	if err := nc.SetReadDeadline(time.Unix(1, 0)); err != nil {
-		return 0, nil, errors.Join(err, ws.Close())
+		return 0, nil, err
 	}
 	leftover, err = io.ReadAll(nc)
 	if err != nil && !errors.Is(err, os.ErrDeadlineExceeded) {
-		return 0, nil, errors.Join(err, ws.Close())
+		return 0, nil, err
 	}
 
 	sc, ok := outer.(syscall.Conn)
 	if !ok { // TLS
-		if fd, err = h.bridge(outer); err != nil {
-			err = errors.Join(err, ws.Close())
-		}
+		fd, err = h.bridge(outer)
 		return fd, leftover, err
 	}
 
-	defer func() { _ = ws.Close() }() // fd is another descriptor of the same socket
+	defer func() { _ = nc.Close() }() // fd is another descriptor of the same socket
 	raw, err := sc.SyscallConn()
 	if err != nil {
 		return 0, nil, err
 	}
 	var inner error
-	if err := raw.Control(func(p uintptr) { fd, inner = unix.FcntlInt(p, unix.F_DUPFD_CLOEXEC, 0) }); err != nil {
-		return 0, nil, err
-	}
-	return fd, leftover, inner
+	err = raw.Control(func(p uintptr) { fd, inner = unix.FcntlInt(p, unix.F_DUPFD_CLOEXEC, 0) })
+	return fd, leftover, errors.Join(err, inner)
 }
 
 // Serve takes sockets from ln until Drain or Close, which close it.

@@ -34,10 +34,7 @@ func (v *visitors) enter(a netip.Addr) *visitor {
 	if a.Is6() {
 		bits = 64
 	}
-	p, err := a.Prefix(bits)
-	if err != nil { // not with these bits
-		return &v.here
-	}
+	p := netip.PrefixFrom(a, bits).Masked()
 
 	v.mu.Lock()
 	defer v.mu.Unlock()
