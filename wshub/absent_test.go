@@ -97,3 +97,22 @@ func TestHistoryMovesOnWithASecondStop(t *testing.T) {
 	back.recover(name, at)
 	back.gets(name, "1")
 }
+
+// Node 1 stops while an event waits for a channel that moves between the two others.
+func TestHeldEventOutlastsAnotherNodesStop(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.atOr(2, 0, "a")
+	c := l.client(0, name)
+	homes := func(n int) func() bool { return func() bool { return len(l.hub[0].mesh.view.Load().nodes) == n } }
+
+	l.inspect(2, name, func(*channel) bool { // meanwhile it is not handed over
+		l.hub[2].mesh.retire()
+		eventually(t, "node 2 leaves", homes(2))
+		must(t, publish(l.hub[0], name, "1"))
+		l.hub[1].mesh.retire()
+		eventually(t, "node 1 leaves", homes(1))
+		return true
+	})
+	c.gets(name, "1")
+}

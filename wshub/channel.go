@@ -48,7 +48,7 @@ type channel struct {
 	inherited bool // the former home has handed it over
 	dropped   bool // there were more events than could be held
 	held      []publication
-	heldFrom  []*atomic.Uint32 // the publishers, by their views, whose events are held although this is the home
+	heldFrom  []*atomic.Uint32 // the publishers, by their turns, whose events are held although this is the home
 	followers []*follower
 	keptUntil int64 // the hub's time, while it is kept only for clients that may come back; else 0
 

@@ -45,11 +45,11 @@ func (m *mesh) unconfirmed(node string) uint32 { return max(m.confirmed[node], 1
 
 // setStatus takes a peer's status. The first one says whether the two have served apart.
 func (m *mesh) setStatus(p *peer, s status) {
-	if p.status.View == 0 && s.Eligible && m.serving {
+	if p.status.Homes == nil && s.Eligible && m.serving {
 		m.noteApart(p.node)
 	}
-	if s.View != p.status.View {
-		p.views.Add(1)
+	if turnsFrom(m.Node, p.status.Homes, s.Homes) {
+		p.turns.Add(1)
 	}
 	p.status = s
 }

@@ -28,12 +28,12 @@ type publication struct {
 	origin   origin
 	rerouted bool // earlier events of its publisher may still be on their way to another home
 
-	views  *atomic.Uint32 // counts the views of its publisher's node; nil: it has none
+	turns  *atomic.Uint32 // see peer.turns; the pointer also tells its publisher from others. nil: it has none
 	sentBy uint32         // that count, when it began to be held
 }
 
 // overtaken reports whether later events of a held one's publisher may have gone to another home.
-func (e publication) overtaken() bool { return e.views != nil && e.views.Load() != e.sentBy }
+func (e publication) overtaken() bool { return e.turns != nil && e.turns.Load() != e.sentBy }
 
 // follower is another node that has subscribers.
 type follower struct {
@@ -49,10 +49,10 @@ type follower struct {
 // accept takes an event that was published, here or on another node. It keeps none of its bytes.
 func (c *channel) accept(e publication) {
 	switch {
-	case !c.home || slices.Contains(c.heldFrom, e.views):
+	case !c.home || slices.Contains(c.heldFrom, e.turns):
 		c.hold(e)
 	case e.rerouted && !c.app.hub.mesh.view.Load().settled:
-		c.heldFrom = append(c.heldFrom, e.views)
+		c.heldFrom = append(c.heldFrom, e.turns)
 		c.hold(e)
 	default:
 		c.number(e)
@@ -84,8 +84,8 @@ func (c *channel) hold(e publication) {
 		return
 	}
 
-	if e.views != nil {
-		e.sentBy = e.views.Load()
+	if e.turns != nil {
+		e.sentBy = e.turns.Load()
 	}
 	e.frame = bytes.Clone(e.frame)
 	c.held = append(c.held, e)
@@ -239,7 +239,7 @@ func (c *channel) fromFollower(p *peer, k *packet) {
 	f := c.follower(p.node)
 	switch {
 	case k.verb == sayPublish:
-		c.accept(publication{frame: k.body, except: k.except, origin: k.origin, rerouted: k.rerouted, views: &p.views})
+		c.accept(publication{frame: k.body, except: k.except, origin: k.origin, rerouted: k.rerouted, turns: &p.turns})
 	case k.verb == sayHandOver:
 		c.inherit(k)
 	case k.verb == sayFollow:

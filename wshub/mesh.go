@@ -39,7 +39,7 @@ type mesh struct {
 	run       uint64               // see hello.Run
 	view      atomic.Pointer[view] // replaced under mu
 	published *traffic             // by this node; nil: it is alone
-	views     atomic.Uint32        // how often the homes have changed
+	turns     atomic.Uint32        // as peer.turns, for this node's own events
 	others    atomic.Int32         // len(Others()) in the last round
 	maxPause  time.Duration        // see wasSilent
 	tickets   atomic.Uint64
@@ -248,8 +248,8 @@ func (m *mesh) attach(p *peer) bool {
 	m.running.Add(1)
 
 	// The channels that it has kept meanwhile did not get what was published here.
-	p.send(&packet{verb: sayDoubt, body: m.published.since(m.unconfirmed(p.node))})
 	m.confirmed[p.node] = m.unconfirmed(p.node)
+	p.send(&packet{verb: sayDoubt, body: m.published.since(m.confirmed[p.node])})
 	m.update()
 	return true
 }
@@ -261,7 +261,7 @@ func (m *mesh) detach(p *peer) {
 	}
 	delete(m.peers, p.node)
 	p.close()
-	p.views.Add(1)
+	p.turns.Add(1)
 	p.lostAt.Store(max(m.hub.time.Load(), 1))
 
 	if p.saidBye {

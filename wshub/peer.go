@@ -30,7 +30,7 @@ type peer struct {
 	apps   []string
 	conn   net.Conn
 	sent   traffic       // what was published to it
-	views  atomic.Uint32 // how many it has told; its loss counts as one
+	turns  atomic.Uint32 // how often it may have turned from this node to another home; its loss counts too
 	lostAt atomic.Int64  // the hub's time; 0: it is connected
 
 	status  status // the last that it sent; mesh.mu guards it

@@ -160,7 +160,7 @@ func (h *Hub) send(a *app, t *target) {
 	h.count(t.on, -len(t.frame)) // toShards counts what the shards really get
 	if c.kept || t.entered {     // or its last subscriber has left since addTarget
 		c.accept(publication{
-			frame: t.frame, except: t.except, origin: t.origin, rerouted: rerouted, views: &h.mesh.views,
+			frame: t.frame, except: t.except, origin: t.origin, rerouted: rerouted, turns: &h.mesh.turns,
 		})
 		c.review()
 	}

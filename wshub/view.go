@@ -20,13 +20,13 @@ const (
 
 // view is what a node knows of the homes. It is never changed, only replaced.
 type view struct {
-	peers []*peer // all that are connected, by node
-	homes []*peer // those that take channels
-	self  bool    // this node takes channels
-	seed  uint64  // the hash of this node's id
-	hash  uint64  // of the ids of all that take channels
+	peers []*peer  // all that are connected, by node
+	homes []*peer  // those that take channels
+	self  bool     // this node takes channels
+	seed  uint64   // the hash of this node's id
+	nodes []string // the ids of all that take channels, sorted
 
-	agreed  bool  // all peers have the same hash, so none publishes to a former home any more
+	agreed  bool  // all peers have the same nodes, so none publishes to a former home any more
 	settled bool  // and all have handed over: a channel that is not at its home is nowhere
 	former  *view // the last settled one, as long as none was agreed on since; else nil
 }
@@ -35,7 +35,7 @@ type view struct {
 type status struct {
 	Eligible bool     // it takes channels
 	Peers    []string // the nodes that it is connected to
-	View     uint64   // the hash of its view
+	Homes    []string // those that take channels in its view, sorted; nil: it has told nothing yet
 	Done     bool     // it has handed over and follows as that view says
 }
 
@@ -52,6 +52,12 @@ func (v *view) homeOf(a *app, hash uint64) (home *peer) {
 		}
 	}
 	return home
+}
+
+// turnsFrom reports whether a change of the homes can take channels from a node. It does not if only others go.
+func turnsFrom(node string, before, after []string) bool {
+	isNew := func(home string) bool { return !slices.Contains(before, home) }
+	return slices.ContainsFunc(after, isNew) || slices.Contains(before, node) && !slices.Contains(after, node)
 }
 
 func (v *view) broadcast(k *packet) {
@@ -91,10 +97,10 @@ func (m *mesh) update() {
 		m.ineligibleAt = m.round
 	}
 
-	if v.hash != old.hash {
-		m.views.Add(1)
+	if turnsFrom(m.Node, old.nodes, v.nodes) {
+		m.turns.Add(1)
 	}
-	moved := v.hash != old.hash || !slices.Equal(v.peers, old.peers)
+	moved := !slices.Equal(v.nodes, old.nodes) || !slices.Equal(v.peers, old.peers)
 	if moved {
 		m.done = false
 	}
@@ -110,7 +116,7 @@ func (m *mesh) update() {
 		v.former = old.former
 	}
 
-	own.View, own.Done = v.hash, m.done
+	own.Homes, own.Done = v.nodes, m.done
 	if moved || own.Eligible != m.status.Eligible || own.Done != m.status.Done {
 		m.status = own
 		body, _ := json.Marshal(own) // of strings and numbers
@@ -170,11 +176,12 @@ func (m *mesh) newView(own status) *view {
 	}
 
 	if v.self {
-		v.hash = v.seed
+		v.nodes = append(v.nodes, m.Node)
 	}
 	for _, p := range v.homes {
-		v.hash ^= p.seed
+		v.nodes = append(v.nodes, p.node)
 	}
+	slices.Sort(v.nodes)
 	return v
 }
 
@@ -183,7 +190,7 @@ func (m *mesh) judge(v *view) {
 	v.agreed = len(v.peers) > 0 || m.round >= m.aloneFrom
 	done := m.done
 	for _, p := range v.peers {
-		v.agreed = v.agreed && p.status.View == v.hash
+		v.agreed = v.agreed && slices.Equal(p.status.Homes, v.nodes)
 		done = done && p.status.Done
 	}
 	v.settled = v.agreed && done
@@ -202,7 +209,7 @@ func (m *mesh) judge(v *view) {
 
 // moveChannels brings all channels in line with each new view, until the mesh is closed.
 func (m *mesh) moveChannels() {
-	var logged uint64
+	var logged []string
 	for {
 		select {
 		case <-m.wake:
@@ -225,9 +232,9 @@ func (m *mesh) moveChannels() {
 			c.move()
 		}
 		m.hub.hooks.adopt(v)
-		if v.settled && v.self && v.hash != logged {
-			logged = v.hash
-			m.hub.cfg.Log.Info("websocket: the channels have their homes", "nodes", len(v.homes)+1)
+		if v.settled && v.self && !slices.Equal(v.nodes, logged) {
+			logged = v.nodes
+			m.hub.cfg.Log.Info("websocket: the channels have their homes", "nodes", len(v.nodes))
 		}
 
 		m.change(func() { m.done = m.done || v.agreed && v == m.view.Load() })
