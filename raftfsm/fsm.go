@@ -124,7 +124,7 @@ func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 	for i, l := range logs {
 		o := &Outcome{Index: l.Index}
 		if f.err == nil {
-			f.stop(storage.Guard(func() error { return f.applyEntry(l, o) }))
+			f.stopOnError(storage.Guard(func() error { return f.applyEntry(l, o) }))
 		}
 		o.Err = f.err
 		out[i] = o
@@ -180,7 +180,7 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	}
 
 	f.applied = position{l.Index, l.Term}
-	if err := f.noteApplied(l, before); err != nil {
+	if err := f.noteApplied(l, before); err != nil { // it does something only in builds for fault tests
 		return err
 	}
 	if f.cmds+f.looked >= commitCommands || f.store.Written()+f.queue.Unwritten() >= commitBytes {
@@ -261,6 +261,7 @@ func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 		if !ok {
 			return command.Result{Code: command.Failure}, nil
 		}
+		// The node's earlier session has ended by this, so its jobs are freed.
 		return command.Result{Code: command.Accepted, Session: id}, f.queue.EndSession(&f.env)
 	case command.EndSession:
 		if !f.sessions.end(c.Session) {
@@ -291,8 +292,8 @@ func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 	return f.queue.Apply(&f.env, c)
 }
 
-// stop keeps the first error and closes failed. It does nothing for nil. mu is held.
-func (f *FSM) stop(err error) {
+// stopOnError keeps the first error and closes failed. It does nothing for nil. mu is held.
+func (f *FSM) stopOnError(err error) {
 	if err != nil && f.err == nil {
 		if f.err = err; !errors.Is(err, ErrDisk) {
 			f.err = fmt.Errorf("%w: %w", ErrStopped, err)

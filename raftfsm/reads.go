@@ -58,7 +58,7 @@ func (f *FSM) Inspect(g func(s *queue.State, tx *storage.Tx) error) error {
 		return f.store.View(func(tx *storage.Tx) error { return g(f.queue, tx) })
 	})
 	if errors.Is(err, storage.ErrCorrupt) {
-		f.stop(err)
+		f.stopOnError(err)
 	}
 	return err
 }
@@ -91,7 +91,7 @@ func (f *FSM) report(store *storage.Store, err error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.store == store {
-		f.stop(err)
+		f.stopOnError(err)
 	}
 }
 

@@ -100,7 +100,7 @@ func (f *FSM) Restore(rc io.ReadCloser) error {
 		if Refused(err) { // the marker names the file, so the next start finishes the swap
 			err = diskFailed(err)
 		}
-		f.stop(err)
+		f.stopOnError(err)
 	}
 	err := f.err
 	f.mu.Unlock()

@@ -123,7 +123,7 @@ func (f *FSM) commit() error { return storage.Guard(f.write) }
 // commitOrStop commits unless the state machine has stopped, and stops it if that fails. mu is held.
 func (f *FSM) commitOrStop() {
 	if f.err == nil {
-		f.stop(f.commit())
+		f.stopOnError(f.commit())
 	}
 }
 

@@ -97,7 +97,7 @@ func (rs *Runners) begin(r *runner, d queue.Delivery) *attempt {
 	r.jobs++
 	rs.attempts[d.Lease] = a
 	delete(rs.pending, d.Lease)
-	rs.started[d.Lease] = struct{}{}
+	rs.handled[d.Lease] = struct{}{}
 	if r.reserver != nil {
 		r.reserver.took(a)
 	}

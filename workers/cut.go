@@ -41,9 +41,9 @@ func (rs *Runners) timeOut(a *attempt, limit time.Duration) {
 
 const reasonStopped = "it was deleted while it ran"
 
-// cutStopped reports, once, that the attempt of a job which was deleted is to be interrupted. Nobody
+// markDeleted reports, once, that the attempt of a job which was deleted is to be interrupted. Nobody
 // can interrupt one of pogo_queue_reserve, and one that is being settled ends anyway. mu is held.
-func (rs *Runners) cutStopped(lease uint64) bool {
+func (rs *Runners) markDeleted(lease uint64) bool {
 	a := rs.attempts[lease]
 	if a == nil || a.cut.done || a.runner.reserver != nil || rs.cfg.Attempts.Settling(lease) {
 		return false

@@ -82,8 +82,8 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 func (rs *Runners) matchLocked(reserved []queue.Delivery, now time.Time) (todo plan) {
 	var free map[string][]*runner // listed when the first is needed
 	for _, d := range reserved {
-		if _, ok := rs.started[d.Lease]; ok { // or given back
-			if d.Stopping && rs.cutStopped(d.Lease) { // its job was deleted, and it is not interrupted yet
+		if _, ok := rs.handled[d.Lease]; ok {
+			if d.Stopping && rs.markDeleted(d.Lease) { // its job was deleted, and it is not interrupted yet
 				todo.deleted = append(todo.deleted, rs.attempts[d.Lease])
 			}
 			continue
@@ -104,7 +104,7 @@ func (rs *Runners) matchLocked(reserved []queue.Delivery, now time.Time) (todo p
 		}
 
 		delete(rs.pending, d.Lease)
-		rs.started[d.Lease] = struct{}{}
+		rs.handled[d.Lease] = struct{}{}
 		todo.late = append(todo.late, d)
 	}
 	return todo
@@ -125,7 +125,7 @@ func (rs *Runners) dropLostLocked(reserved []queue.Delivery, standing raftfsm.St
 	for i := range reserved {
 		held[reserved[i].Lease] = true
 	}
-	maps.DeleteFunc(rs.started, func(lease uint64, _ struct{}) bool { return !held[lease] })
+	maps.DeleteFunc(rs.handled, func(lease uint64, _ struct{}) bool { return !held[lease] })
 	maps.DeleteFunc(rs.pending, func(lease uint64, _ pending) bool { return !held[lease] })
 
 	for lease, a := range rs.attempts {
@@ -134,7 +134,7 @@ func (rs *Runners) dropLostLocked(reserved []queue.Delivery, standing raftfsm.St
 		case !rs.cfg.Attempts.Settling(lease):
 			a.cut = cut{true, command.Interrupted, "its lease was lost"}
 			lost = append(lost, a)
-		case !held[lease] && a.runner.reserver != nil:
+		case !held[lease] && a.runner.reserver != nil: // settled, and taken with pogo_queue_reserve
 			rs.settledHold(a) // no Next will end it
 		}
 	}

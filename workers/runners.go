@@ -107,7 +107,7 @@ type Runners struct {
 	mu       sync.Mutex // guards what follows; held for map operations, never across a call that waits
 	runners  map[*link.Conn]*runner
 	attempts map[uint64]*attempt     // by lease: running
-	started  map[uint64]struct{}     // leases that were started or given back, until the state no longer has them
+	handled  map[uint64]struct{}     // leases that were started or given back, until the state no longer has them
 	pending  map[uint64]pending      // leases that have no runner yet
 	view     view                    // when credits were counted last
 	ends     map[string]WorkerStatus // by worker: restarts and the last error; Status adds the rest
@@ -130,7 +130,7 @@ func NewRunners(cfg Config) *Runners {
 	rs := &Runners{
 		cfg: cfg, runners: map[*link.Conn]*runner{}, reservers: map[*link.Conn]*reserver{},
 		attempts: map[uint64]*attempt{},
-		started:  map[uint64]struct{}{}, pending: map[uint64]pending{}, programs: map[string]int{},
+		handled:  map[uint64]struct{}{}, pending: map[uint64]pending{}, programs: map[string]int{},
 		ends: map[string]WorkerStatus{}, leaving: map[int]struct{}{},
 		wake: make(chan struct{}, 1), quit: make(chan struct{}),
 	}

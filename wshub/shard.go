@@ -10,6 +10,8 @@ import (
 	"syscall"
 
 	"golang.org/x/sys/unix"
+
+	"pogod/internal/wake"
 )
 
 // maxBatch limits a batch, in bytes, so that a long burst on one channel neither starves the others
@@ -258,7 +260,7 @@ func (s *shard) put(ch *channel, number uint64, frame []byte, but exception) {
 	b.frames = append(b.frames, frame...)
 
 	s.mu.Unlock()
-	signal(s.kick)
+	wake.Signal(s.kick)
 }
 
 // fanOut writes batches until stop is closed.

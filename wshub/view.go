@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+
+	"pogod/internal/wake"
 )
 
 // Who is the home of which channel, and how homes move: see "Several nodes" in DESIGN.md.
@@ -125,7 +127,7 @@ func (m *mesh) update() {
 
 	if moved || v.agreed != old.agreed || v.settled != old.settled || len(m.doubts) > 0 {
 		m.view.Store(v)
-		signal(m.wake)
+		wake.Signal(m.wake)
 	}
 }
 

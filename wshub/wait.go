@@ -21,11 +21,3 @@ func sleep(stop <-chan struct{}, d time.Duration) bool {
 		return false
 	}
 }
-
-// signal wakes the reader of a channel that holds one signal, unless one waits for it already.
-func signal(c chan<- struct{}) {
-	select {
-	case c <- struct{}{}:
-	default:
-	}
-}

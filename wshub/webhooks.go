@@ -13,6 +13,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"pogod/internal/wake"
 )
 
 // The events of webhooks, as Pusher names them.
@@ -122,7 +124,7 @@ func (w *webhooks) enqueue(a *app, e hookEvent) {
 	hook.Time, hook.Events = w.hub.cfg.Clock.Now().UnixMilli(), append(hook.Events, text)
 	hook.size += len(text)
 	w.size += len(text)
-	signal(w.wake)
+	wake.Signal(w.wake)
 }
 
 func (w *webhooks) pushAll(ctx context.Context) {

@@ -9,7 +9,7 @@ import (
 // level 1 is proposed only when the cluster has reached its level. SetLevel raises the cluster's level once all members
 // know the new one.
 
-// founding is the level of the commands that there always were.
+// founding is the level of the commands of the first version.
 const founding = 1
 
 // levels of the commands that came later. Append-only.
@@ -36,8 +36,7 @@ var (
 	ErrNewerLevel = errors.New("a newer pogod was here")
 )
 
-// CheckLevel fails with ErrNewerLevel for the level of a cluster that this version does not
-// know all commands of.
+// CheckLevel fails with ErrNewerLevel if a cluster's level is higher than this version's.
 func CheckLevel(level uint64) error {
 	if level <= MaxLevel() {
 		return nil
