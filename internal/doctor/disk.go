@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -109,10 +108,9 @@ func (p *patient) synced(check, dir string, took time.Duration, err error) {
 	switch {
 	case errors.Is(err, unix.ENOSPC):
 		p.problem(check, "free some space: a node that runs goes on by itself then", "%s is full", dir)
+	case err != nil && unix.Access(dir, unix.W_OK) != nil: // the configuration's check has said so
 	case err != nil:
-		if unix.Access(dir, unix.W_OK) == nil { // else the configuration's check has said so
-			p.problem(check, "look at the kernel's log: the disk may be failing", "a sync in %s failed: %v", dir, err)
-		}
+		p.problem(check, "look at the kernel's log: the disk may be failing", "a sync in %s failed: %v", dir, err)
 	case took > slowSync:
 		p.warn(check,
 			"a disk of its own, or a faster one: each push waits for a sync, though pushes at the same time share one",
@@ -163,14 +161,11 @@ func holderIn(locks, file string) (likely int) {
 		return 0
 	}
 
-	end := fmt.Sprintf(":%d", st.Ino)
 	for line := range strings.Lines(locks) { // 1: FLOCK  ADVISORY  WRITE 4242 08:01:1234 0 EOF
-		f := strings.Fields(line)
-		if len(f) < 6 || f[1] != "FLOCK" || f[3] != "WRITE" || !strings.HasSuffix(f[5], end) {
-			continue
-		}
-		pid, err := strconv.Atoi(f[4])
-		if err != nil || pid <= 0 {
+		var nth, pid, major, minor int
+		var inode uint64
+		_, err := fmt.Sscanf(line, "%d: FLOCK ADVISORY WRITE %d %x:%x:%d", &nth, &pid, &major, &minor, &inode)
+		if err != nil || inode != st.Ino || pid <= 0 {
 			continue
 		}
 

@@ -12,7 +12,6 @@ import (
 	"regexp"
 	"strings"
 
-	"pogod/internal/admin"
 	"pogod/internal/config"
 )
 
@@ -49,10 +48,9 @@ type Options struct {
 // patient is one examination.
 type patient struct {
 	Options
-	cfg    *config.Config
-	node   int // process id of the node that runs on the data directory; 0: none does
-	all    []Finding
-	status *admin.Status // of the node; nil: it does not tell
+	cfg  *config.Config
+	node int // process id of the node that runs on the data directory; 0: none does
+	all  []Finding
 }
 
 // Examine makes all checks, the most basic first.
@@ -62,8 +60,11 @@ func Examine(ctx context.Context, o Options) []Finding {
 		p.node = holder(p.cfg.Node.DataDir)
 		p.dataDirectory()
 		p.disk()
-		p.running(ctx)
-		p.addresses(ctx)
+		answers := p.running(ctx)
+		p.ports()
+		if answers { // a node that gives no status might never answer on its sockets either
+			p.sockets(ctx)
+		}
 		p.php(ctx)
 		p.parent(ctx)
 	}

@@ -19,12 +19,12 @@ import (
 	"pogod/internal/link"
 )
 
-// running asks the node that has the data directory.
-func (p *patient) running(ctx context.Context) {
+// running asks the node that has the data directory, and reports whether it tells its status.
+func (p *patient) running(ctx context.Context) bool {
 	const check = "node"
 	if p.node == 0 {
 		p.ended(check)
-		return
+		return false
 	}
 
 	body, err := p.Get(ctx, p.cfg.Admin, "/status")
@@ -33,15 +33,14 @@ func (p *patient) running(ctx context.Context) {
 		p.problem(check,
 			fmt.Sprintf("if the log of process %d does not say why, end it with SIGTERM and start it again", p.node),
 			"process %d runs, and its admin endpoint does not tell its status: %v", p.node, err)
-		return
+		return false
 	}
 	if st.Node.PID != p.node {
 		p.problem(check, "look which configuration each was started with",
 			"process %d has the data directory, and at %s answers process %d", p.node, p.cfg.Admin.Socket, st.Node.PID)
-		return
+		return false
 	}
 
-	p.status = &st
 	if _, err := p.Get(ctx, p.cfg.Admin, "/readyz"); err != nil {
 		p.problem(check, "do what the line says; if it stays so, look at its log",
 			"process %d is not ready: %v", p.node, err)
@@ -57,6 +56,7 @@ func (p *patient) running(ctx context.Context) {
 	for _, x := range st.Pools {
 		p.failing("pool "+x.Name, x.Waiting+x.Running, x.Processes, x.LastError)
 	}
+	return true
 }
 
 // failing reports a script that has failed and is short of processes.
@@ -111,8 +111,8 @@ func (p *patient) ended(check string) {
 		"none runs here: the last one ended at %s: %s", at, line(why))
 }
 
-// addresses tries the ports and the socket of a node that is to start here.
-func (p *patient) addresses(ctx context.Context) {
+// ports tries those of a node that is to start here.
+func (p *patient) ports() {
 	p.port("[admin] listen", p.cfg.Admin.Listen)
 	if p.HasPHP {
 		p.port("[web] listen", p.cfg.Web.Listen)
@@ -120,25 +120,25 @@ func (p *patient) addresses(ctx context.Context) {
 	if p.inCluster() {
 		p.port("[cluster] listen", p.cfg.Cluster.Listen)
 	}
+}
 
-	// A node that gives no status might never answer on its sockets either.
-	if socket := p.cfg.Node.Socket; p.status != nil {
-		if c, err := link.Dial(ctx, socket, link.RoleTool, "doctor"); err == nil {
-			c.Close()
-			p.ok("[node] socket", "%s answers", socket)
-		} else {
-			p.problem("[node] socket",
-				"start the node again; something has removed the file, or its directory's rights keep this user out",
-				"PHP cannot connect: %v", err)
-		}
+// sockets connects to those of the node that runs.
+func (p *patient) sockets(ctx context.Context) {
+	if c, err := link.Dial(ctx, p.cfg.Node.Socket, link.RoleTool, "doctor"); err == nil {
+		c.Close()
+		p.ok("[node] socket", "%s answers", p.cfg.Node.Socket)
+	} else {
+		p.problem("[node] socket",
+			"start the node again; something has removed the file, or its directory's rights keep this user out",
+			"PHP cannot connect: %v", err)
+	}
 
-		if c, err := new(net.Dialer).DialContext(ctx, "unix", p.cfg.Admin.Socket); err == nil {
-			_ = c.Close() // nothing was asked
-		} else {
-			p.problem("[admin] socket",
-				"run this as the node's user; if you do, something has removed the file: start the node again",
-				"commands cannot reach the node: %v", err)
-		}
+	if c, err := new(net.Dialer).DialContext(ctx, "unix", p.cfg.Admin.Socket); err == nil {
+		_ = c.Close() // nothing was asked
+	} else {
+		p.problem("[admin] socket",
+			"run this as the node's user; if you do, something has removed the file: start the node again",
+			"commands cannot reach the node: %v", err)
 	}
 }
 
