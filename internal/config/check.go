@@ -171,7 +171,7 @@ func oneOf(words ...string) rule[string] {
 			return nil
 		}
 		err := fmt.Errorf("must be %s, not %q", choice, s)
-		if w := nearest(s, slices.Clone(words)); w != "" {
+		if w := nearest(s, words); w != "" {
 			err = fmt.Errorf("%w: did you mean %q?", err, w)
 		}
 		return err
@@ -324,23 +324,6 @@ func checkWithin(app, root string) error {
 		return fmt.Errorf("must be in the application, %s, but is %s: move it there, or set [php] app", app, root)
 	}
 	return nil
-}
-
-func checkApart(listen, other, address string) error {
-	if listen == address && !strings.HasSuffix(listen, ":0") {
-		return fmt.Errorf("must not be %s, %s: give one of them another port", other, address)
-	}
-	return nil
-}
-
-// checkClusterApart lets the default pass: a node without a cluster, whose
-// configuration says nothing of one, does not listen there.
-func checkClusterApart(c *Config) error {
-	if c.Cluster.Listen == defaultCluster {
-		return nil
-	}
-	return cmp.Or(checkApart(c.Cluster.Listen, "[web] listen", c.Web.Listen),
-		checkApart(c.Cluster.Listen, "[admin] listen", c.Admin.Listen))
 }
 
 func checkQueues(names []string) error {

@@ -3,6 +3,7 @@ package config
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -48,18 +49,37 @@ func (d *decoder) completeWeb() error {
 
 func (d *decoder) completeAddresses() error {
 	c := d.cfg
-	err := cmp.Or(
-		d.blame(checkExposed(&c.Admin), "[admin] listen"),
-		d.blame(checkApart(c.Admin.Listen, "[web] listen", c.Web.Listen), "[admin] listen"),
-		d.blame(checkClusterApart(c), "[cluster] listen"),
-		d.blame(checkWebsocketApart(c), "[websocket] listen"),
-	)
+	err := cmp.Or(d.blame(checkExposed(&c.Admin), "[admin] listen"), d.checkApart())
 	if err != nil || c.Cluster.Advertise != "" {
 		return err
 	}
 
 	c.Cluster.Advertise = c.Cluster.Listen
 	return d.blame(checkOwn(c.Cluster.Listen), "[cluster] listen")
+}
+
+// checkApart refuses a listener that has the address of an earlier one.
+func (d *decoder) checkApart() error {
+	c := d.cfg
+	listeners := []struct {
+		key, address string
+		checked      bool
+	}{
+		{"[web] listen", c.Web.Listen, true},
+		{"[admin] listen", c.Admin.Listen, true},
+		{"[cluster] listen", c.Cluster.Listen, c.Cluster.Listen != defaultCluster}, // a node alone does not listen
+		{"[websocket] listen", c.Websocket.Listen, len(c.Websocket.Apps) > 0},      // nor does a hub without an app
+	}
+
+	for i, l := range listeners {
+		for _, earlier := range listeners[:i] {
+			if l.checked && l.address == earlier.address && !strings.HasSuffix(l.address, ":0") {
+				err := fmt.Errorf("must not be %s, %s: give one of them another port", earlier.key, l.address)
+				return d.blame(err, l.key)
+			}
+		}
+	}
+	return nil
 }
 
 func (d *decoder) checkMemoryLimit() error {

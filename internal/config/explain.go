@@ -122,13 +122,7 @@ func secretName(name string) bool {
 
 // withPassword reports whether a text looks like a URL with a user and a password.
 func withPassword(text string) bool {
-	_, rest, ok := strings.Cut(text, "://")
-	if !ok {
-		return false
-	}
-	if i := strings.IndexAny(rest, "/?#"); i >= 0 && !strings.Contains(rest[i:], "@") {
-		rest = rest[:i]
-	}
+	_, rest, _ := strings.Cut(text, "://")
 	user, _, ok := strings.Cut(rest, "@")
 	return ok && strings.Contains(user, ":")
 }

@@ -151,8 +151,7 @@ func nearest(word string, candidates []string) string {
 	}
 
 	best, least := "", 1+max(1, len(word)/3)
-	slices.Sort(candidates)
-	for _, c := range candidates {
+	for _, c := range slices.Sorted(slices.Values(candidates)) {
 		d := distance(word, c)
 		if len(word) >= 4 && strings.HasPrefix(c, word) || len(c) >= 4 && strings.HasPrefix(word, c) {
 			d = 1 // "warning" is "warn", "memory" is "memory_limit"

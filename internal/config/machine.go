@@ -34,10 +34,10 @@ func (d *decoder) machine() error {
 
 	look(place{"[node]", 0, "data_dir"}, canWrite(c.Node.DataDir))
 	if dir := filepath.Dir(c.Node.Socket); dir != c.Node.DataDir {
-		look(place{"[node]", 0, "socket"}, cmp.Or(isDirectory(dir), canWrite(dir)))
+		look(place{"[node]", 0, "socket"}, takesFiles(dir))
 	}
 	if dir := filepath.Dir(c.Admin.Socket); dir != filepath.Dir(c.Node.Socket) && dir != c.Node.DataDir {
-		look(place{"[admin]", 0, "socket"}, cmp.Or(isDirectory(dir), canWrite(dir)))
+		look(place{"[admin]", 0, "socket"}, takesFiles(dir))
 	}
 
 	app := isDirectory(c.PHP.App)
@@ -50,7 +50,7 @@ func (d *decoder) machine() error {
 		look(place{"[php]", 0, "extension_dir"}, isDirectory(c.PHP.ExtensionDir))
 	}
 	if to := c.Web.AccessLog; to != AccessOff && to != AccessLog {
-		look(place{"[web]", 0, "access_log"}, cmp.Or(isDirectory(filepath.Dir(to)), canWrite(filepath.Dir(to))))
+		look(place{"[web]", 0, "access_log"}, takesFiles(filepath.Dir(to)))
 	}
 
 	script := func(at place, path string, processes int) {
@@ -133,6 +133,9 @@ func (d *decoder) blamePlace(p place, err error) error {
 	}
 	return d.doc.fault(s.val.at, "%s %v", name, err)
 }
+
+// takesFiles returns nil for a directory that is there and can be written to.
+func takesFiles(dir string) error { return cmp.Or(isDirectory(dir), canWrite(dir)) }
 
 func isDirectory(path string) error {
 	info, err := os.Stat(path)

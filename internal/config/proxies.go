@@ -36,13 +36,12 @@ func parseProxy(s string) (netip.Prefix, error) {
 		p, err = netip.PrefixFrom(a, a.BitLen()), nil
 	}
 
+	const form = `must be addresses, as "192.0.2.7", or networks, as "10.0.0.0/8", not %q: `
 	switch {
 	case err != nil && strings.Contains(s, "*"):
-		return p, fmt.Errorf(`must be addresses, as "192.0.2.7", or networks, as "10.0.0.0/8", not %q: `+
-			`if only the proxy can reach this node, name the network that it comes from`, s)
+		return p, fmt.Errorf(form+"if only the proxy can reach this node, name the network that it comes from", s)
 	case err != nil:
-		return p, fmt.Errorf(`must be addresses, as "192.0.2.7", or networks, as "10.0.0.0/8", not %q: `+
-			`names of hosts are not looked up`, s)
+		return p, fmt.Errorf(form+"names of hosts are not looked up", s)
 	case p.Addr().Is4In6():
 		return p, fmt.Errorf("must have IPv4 addresses as such, not %q", s)
 	case p != p.Masked():

@@ -154,15 +154,3 @@ func (d *decoder) reverb() error {
 	return invalid("the environment has %s, but REVERB_APP_ID, REVERB_APP_KEY and REVERB_APP_SECRET belong together: "+
 		"set all three, or none", strings.Join(found, " and "))
 }
-
-// checkWebsocketApart is about a hub that listens: without an app none does.
-func checkWebsocketApart(c *Config) error {
-	if len(c.Websocket.Apps) == 0 {
-		return nil
-	}
-	return cmp.Or(
-		checkApart(c.Websocket.Listen, "[web] listen", c.Web.Listen),
-		checkApart(c.Websocket.Listen, "[admin] listen", c.Admin.Listen),
-		checkApart(c.Websocket.Listen, "[cluster] listen", c.Cluster.Listen),
-	)
-}
