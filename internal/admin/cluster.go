@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -56,9 +55,6 @@ type Transferred struct {
 const transferTimeout = 10 * time.Second
 
 func (s *Server) transfer(c *call) (any, error) {
-	if err := s.needCluster(); err != nil {
-		return nil, err
-	}
 	leader, err := s.cluster.Transfer(c.ctx, c.query("node"))
 	return Transferred{leader}, conflictIf(err, ErrDeclined)
 }
@@ -73,7 +69,7 @@ const leaveTimeout = 30 * time.Minute
 
 func (s *Server) leave(c *call) (any, error) {
 	var force bool
-	if err := cmp.Or(s.needCluster(), c.readBool("force", &force)); err != nil {
+	if err := c.readBool("force", &force); err != nil {
 		return nil, err
 	}
 
@@ -90,25 +86,25 @@ func (s *Server) leave(c *call) (any, error) {
 // that it says.
 var ErrDeclined = errors.New("declined")
 
-func (s *Server) needCluster() error {
+var errNoCluster = fail(fasthttp.StatusConflict,
+	`this node is part of no cluster: end it, make one with "pogod cluster init", and start it again`)
+
+// inCluster returns h, or on a node without a cluster a handler that says so.
+func (s *Server) inCluster(h handler) handler {
 	if s.cluster == nil {
-		return fail(fasthttp.StatusConflict,
-			`this node is part of no cluster: end it, make one with "pogod cluster init", and start it again`)
+		return func(*call) (any, error) { return nil, errNoCluster }
 	}
-	return nil
+	return h
 }
 
 func (s *Server) members(c *call) (any, error) {
-	if err := s.needCluster(); err != nil {
-		return nil, err
-	}
 	all, err := s.cluster.Members(c.ctx)
 	return Members{list(all)}, err
 }
 
 func (s *Server) newToken(c *call) (any, error) {
 	var worker bool
-	if err := cmp.Or(s.needCluster(), c.readBool("worker", &worker)); err != nil {
+	if err := c.readBool("worker", &worker); err != nil {
 		return nil, err
 	}
 	token, expires, err := s.cluster.NewToken(worker)

@@ -12,6 +12,7 @@ import (
 	"github.com/valyala/fasthttp"
 
 	"pogod/internal/stranger"
+	"pogod/internal/wake"
 )
 
 // listener keeps the connections that it accepted, so that Shutdown can cut them
@@ -62,9 +63,7 @@ func (l *listener) Accept() (net.Conn, error) {
 		if !isAny(err, shortages...) {
 			return nil, err
 		}
-		select {
-		case <-time.After(100 * time.Millisecond):
-		case <-l.open.Done():
+		if !wake.Wait(l.open, time.After(100*time.Millisecond)) {
 			return nil, net.ErrClosed
 		}
 	}

@@ -24,7 +24,7 @@ func (s *Server) reload(c *call) (any, error) {
 	var err error
 	switch node := c.query("node"); {
 	case node != "" && s.cluster == nil:
-		err = s.needCluster()
+		err = errNoCluster
 	case s.service == nil:
 		err = ErrNoPHP
 	case node != "":

@@ -69,23 +69,16 @@ func refused(subject string, err error) error {
 	case err == nil:
 		return nil
 
-	case isAny(err, cron.ErrUnknown):
+	case isAny(err, queue.ErrUnknownQueue, queue.ErrUnknownJob, queue.ErrNoJob, cron.ErrUnknown):
 		status = fasthttp.StatusNotFound
-	case isAny(err, cron.ErrRange):
-		status = fasthttp.StatusBadRequest
-	case isAny(err, cron.ErrChanged, cron.ErrRefused):
-		status = fasthttp.StatusConflict
-
-	case isAny(err, queue.ErrUnknownQueue, queue.ErrUnknownJob, queue.ErrNoJob):
-		status = fasthttp.StatusNotFound
-	case isAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty):
+	case isAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, cron.ErrChanged, cron.ErrRefused):
 		status = fasthttp.StatusConflict
 	case isAny(err, queue.ErrFull): // not 409, because it passes by itself
 		status = fasthttp.StatusInsufficientStorage
 		advice = ": ask again when jobs are done, or raise its max_messages or max_bytes"
 	case isAny(err, queue.ErrPayloadTooLarge, command.ErrTooLarge):
 		status = fasthttp.StatusRequestEntityTooLarge
-	case isAny(err, queue.ErrPayloadNotUTF8):
+	case isAny(err, queue.ErrPayloadNotUTF8, cron.ErrRange):
 		status = fasthttp.StatusBadRequest
 
 	case isAny(err, command.ErrOutcomeUnknown):

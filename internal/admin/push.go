@@ -1,11 +1,11 @@
 package admin
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"strconv"
-	"strings"
 	"unicode"
 	"unicode/utf16"
 	"unicode/utf8"
@@ -82,7 +82,7 @@ func hasLoneSurrogate(raw []byte) bool {
 		if !utf16.IsSurrogate(first) {
 			continue
 		}
-		if !strings.HasPrefix(string(raw[i+1:min(i+3, len(raw))]), `\u`) ||
+		if !bytes.HasPrefix(raw[i+1:], []byte(`\u`)) ||
 			utf16.DecodeRune(first, unit(raw[i+3:])) == unicode.ReplacementChar {
 			return true
 		}

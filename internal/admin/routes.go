@@ -15,11 +15,12 @@ type route struct {
 	method  string // GET includes HEAD
 	path    string
 	timeout time.Duration // of call.ctx
-
-	// handler returns the document to answer as JSON, or nil if it has written the body itself. After an error
-	// the document is ignored.
-	handler func(c *call) (any, error)
+	handler handler
 }
+
+// handler returns the document to answer as JSON, or nil if it has written the body itself. After an error
+// the document is ignored.
+type handler func(c *call) (any, error)
 
 // call is one request, as its handler sees it.
 type call struct {
@@ -51,10 +52,10 @@ func (s *Server) nodeRoutes() []route {
 		{"GET", "/status", statusTimeout, s.status},
 		{"GET", "/metrics", statusTimeout, s.metrics},
 
-		{"GET", MembersPath, statusTimeout, s.members},
-		{"POST", TokensPath, statusTimeout, s.newToken},
-		{"POST", TransferPath, transferTimeout, s.transfer},
-		{"POST", LeavePath, leaveTimeout, s.leave},
+		{"GET", MembersPath, statusTimeout, s.inCluster(s.members)},
+		{"POST", TokensPath, statusTimeout, s.inCluster(s.newToken)},
+		{"POST", TransferPath, transferTimeout, s.inCluster(s.transfer)},
+		{"POST", LeavePath, leaveTimeout, s.inCluster(s.leave)},
 
 		{"POST", ReloadPath, reloadTimeout, s.reload},
 		{"POST", ConfigReloadPath, reloadTimeout, s.reconfigure},

@@ -288,16 +288,12 @@ func ReadBuild(version string, php bool) Build {
 		return b
 	}
 
-	changed := false
+	settings := map[string]string{}
 	for _, s := range info.Settings {
-		switch s.Key {
-		case "vcs.revision":
-			b.Revision = s.Value
-		case "vcs.modified":
-			changed = s.Value == "true"
-		}
+		settings[s.Key] = s.Value
 	}
-	if changed && b.Revision != "" {
+	b.Revision = settings["vcs.revision"]
+	if settings["vcs.modified"] == "true" && b.Revision != "" {
 		b.Revision += "-dirty"
 	}
 	return b
