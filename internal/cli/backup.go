@@ -128,10 +128,8 @@ func (q *question) backupTo(ctx context.Context, path string, force bool) (err e
 		return err
 	}
 
-	if q.asJSON {
-		return q.print(doc)
-	}
-	return q.printf("saved entry %d of node %s to %s, %s\n", doc.Index, clean(doc.Node), path, disk.Size(doc.Bytes))
+	return q.report(doc, "saved entry %d of node %s to %s, %s\n",
+		doc.Index, clean(doc.Node), path, disk.Size(doc.Bytes))
 }
 
 // receive writes the backup that the node sends to w, and checks it as it comes.
@@ -141,7 +139,7 @@ func (q *question) receive(ctx context.Context, w io.Writer, m *meter) (h raftfs
 	silent := time.AfterFunc(silentFor, func() { cancel(fmt.Errorf("it sent nothing for %s", silentFor)) })
 	defer silent.Stop()
 
-	r, err := request(ctx, q.node, http.MethodPost, admin.BackupPath, "", nil)
+	r, err := request(ctx, q.node, posting(admin.BackupPath))
 	if err != nil {
 		return h, unanswered(q.node, false, err)
 	}

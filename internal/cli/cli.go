@@ -89,6 +89,13 @@ func (p *program) printf(format string, args ...any) error {
 	return err
 }
 
+// warn writes lines to standard error, behind the program's name.
+func (p *program) warn(lines ...string) {
+	for _, line := range lines {
+		fmt.Fprintln(p.Stderr, "pogod:", line)
+	}
+}
+
 // print writes a JSON document to standard output.
 func (p *program) print(v any) error {
 	e := json.NewEncoder(p.Stdout)
@@ -115,7 +122,7 @@ func (p *program) execute(ctx context.Context, args []string) int {
 		return ExitDone
 	}
 
-	fmt.Fprintln(p.Stderr, "pogod:", err)
+	p.warn(err.Error())
 	switch {
 	case errors.Is(err, ErrUsage):
 		return ExitUsage

@@ -532,9 +532,12 @@ func TestWatch(t *testing.T) {
 		}
 		ctx, cancel := context.WithCancel(t.Context())
 		ended := make(chan error, 1)
-		v := &viewer{program: p, url: &target{URL: u}, screen: screen}
-		go func() { ended <- v.watch(ctx, v.look) }() // ended by cancel
-		ticks <- noon                                 // taken after the first look is printed
+		p.screen = func(io.Writer) bool { return screen }
+		q := &question{program: newProgram(Deps{Stdout: &out}), node: &target{URL: u}} // without colours
+		q.now = p.now
+		look := func() ([]byte, error) { return q.look(ctx, false) }
+		go func() { ended <- p.watch(ctx, false, look) }() // ended by cancel
+		ticks <- noon                                      // taken after the first look is printed
 		ticks <- noon
 		select { // after the third
 		case ticks <- noon:

@@ -118,7 +118,7 @@ func ask(ctx context.Context, base *target, c call) ([]byte, error) {
 	defer cancel()
 
 	changes := c.method != http.MethodGet
-	r, err := request(ctx, base, c.method, c.path, c.query, c.body)
+	r, err := request(ctx, base, c)
 	if dialFailed(err) && base.isPublic(c) {
 		if body, err := ask(ctx, base.public, c); err == nil {
 			return body, nil
@@ -141,21 +141,20 @@ func ask(ctx context.Context, base *target, c call) ([]byte, error) {
 
 // refused is the error of an answer that is not what was asked for.
 func refused(base *target, r *http.Response, body []byte) error {
-	var problem struct {
-		Detail string `json:"detail"`
-	}
+	var problem struct{ Detail string }
 	if json.Unmarshal(body, &problem) == nil && problem.Detail != "" {
-		return &refusal{base.String(), r.StatusCode, clean(problem.Detail)}
+		err := fmt.Errorf("the node at %s answers %d: %s", base, r.StatusCode, clean(problem.Detail))
+		return &refusal{err, r.StatusCode}
 	}
 	return fmt.Errorf("what answers at %s (%s) is not pogod's admin endpoint: name that with --admin",
 		base, clean(r.Status))
 }
 
-// request sends a request and returns the response, whatever its status. The caller closes its body.
-func request(ctx context.Context, base *target, method, path, query string, sent []byte) (*http.Response, error) {
-	u := base.JoinPath(path)
-	u.RawQuery = query
-	req, err := http.NewRequestWithContext(ctx, method, u.String(), bytes.NewReader(sent))
+// request sends a call and returns the response, whatever its status. The caller bounds the time, and closes the body.
+func request(ctx context.Context, base *target, c call) (*http.Response, error) {
+	u := base.JoinPath(c.path)
+	u.RawQuery = c.query
+	req, err := http.NewRequestWithContext(ctx, c.method, u.String(), bytes.NewReader(c.body))
 	if err != nil {
 		return nil, usage("%v", err)
 	}
@@ -164,7 +163,7 @@ func request(ctx context.Context, base *target, method, path, query string, sent
 	if base.token != "" {
 		req.Header.Set("Authorization", "Bearer "+base.token)
 	}
-	if method != http.MethodGet {
+	if c.method != http.MethodGet {
 		req.Header.Set("Content-Type", "application/json")
 	}
 	return (&http.Client{Transport: base.transport()}).Do(req)
@@ -172,13 +171,8 @@ func request(ctx context.Context, base *target, method, path, query string, sent
 
 // refusal is a problem that a node answers.
 type refusal struct {
-	base   string
+	error
 	status int
-	detail string
-}
-
-func (r *refusal) Error() string {
-	return fmt.Sprintf("the node at %s answers %d: %s", r.base, r.status, r.detail)
 }
 
 // unanswered is the error of a request without an answer. A change that may have reached the
@@ -211,6 +205,6 @@ func cause(err error) error {
 
 // dialFailed reports whether the connection could not be made.
 func dialFailed(err error) bool {
-	var dial *net.OpError
-	return errors.As(err, &dial) && dial.Op == "dial"
+	dial, ok := errors.AsType[*net.OpError](err)
+	return ok && dial.Op == "dial"
 }

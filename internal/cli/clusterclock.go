@@ -30,7 +30,10 @@ was delayed while time was a year ahead waits for a year.`,
   pogod cluster clock --reset`,
 	}
 
-	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+	cmd.Flags().BoolVar(&reset, "reset", false,
+		"set cluster time back to the median of the clocks; refused when it is not ahead of it")
+
+	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		if reset {
 			c := posting(admin.ClockResetPath).expecting("time", anyValue)
 			return show(ctx, q, c, func(r *admin.ClockReset) error {
@@ -43,10 +46,6 @@ was delayed while time was a year ahead waits for a year.`,
 			return nil
 		})
 	})
-
-	cmd.Flags().BoolVar(&reset, "reset", false,
-		"set cluster time back to the median of the clocks; refused when it is not ahead of it")
-	return cmd
 }
 
 // instant prints a time to the millisecond.

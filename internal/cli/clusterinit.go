@@ -11,12 +11,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/cluster/identity"
-	"pogod/internal/config"
 	"pogod/internal/datadir"
 )
 
 func (p *program) clusterInit() *cobra.Command {
-	var o config.Options
+	l := &offline{program: p}
 	cmd := &cobra.Command{
 		Use:   "init",
 		Short: "Make this node the first one of a new cluster",
@@ -32,17 +31,13 @@ can pass for any of its nodes. Keep it as you keep a password.`,
   pogod cluster init --data /srv/pogod --json`,
 	}
 
-	locally(p, cmd, &o, func([]string) (*membership, error) { return initiate(o) }, p.initiated)
+	locally(l, cmd, l.initiate, l.initiated)
 	cmd.Flags().Lookup("json").Usage = "print a JSON document instead of the next steps"
 	return cmd
 }
 
-func initiate(o config.Options) (*membership, error) {
-	c, err := loadPart(o)
-	if err != nil {
-		return nil, err
-	}
-	dir, err := datadir.Open(c.Node.DataDir)
+func (l *offline) initiate([]string) (*membership, error) {
+	dir, err := datadir.Open(l.cfg.Node.DataDir)
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +55,7 @@ func initiate(o config.Options) (*membership, error) {
 	}
 
 	m := &membership{
-		Cluster: id.Cluster, Node: id.Node, Address: c.Cluster.Advertise, DataDir: dir.Path,
+		Cluster: id.Cluster, Node: id.Node, Address: l.cfg.Cluster.Advertise, DataDir: dir.Path,
 		Members: []identity.Peer{},
 	}
 	_, err = os.Stat(dir.File("state.db")) // as raftfsm names it
@@ -69,7 +64,7 @@ func initiate(o config.Options) (*membership, error) {
 }
 
 // initiated says what was made, and what comes next.
-func (p *program) initiated(m *membership, o *config.Options) error {
+func (l *offline) initiated(m *membership) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "made cluster %s with this node, %s, in %s\n",
 		m.Cluster, m.Node, filepath.Join(m.DataDir, "cluster"))
@@ -82,9 +77,9 @@ func (p *program) initiated(m *membership, o *config.Options) error {
 			m.Address)
 	}
 
-	file := asFlag("config", o.File)
-	fmt.Fprintf(&b, "\nnext:\n  %s\n", serveCommand(*o))
+	file := asFlag("config", l.options.File)
+	fmt.Fprintf(&b, "\nnext:\n  %s\n", l.serveCommand())
 	fmt.Fprintf(&b, "  pogod cluster token%s   # while it runs: prints a TOKEN for one more node\n", file)
 	fmt.Fprintf(&b, "  pogod cluster join %s TOKEN   # on that node\n", m.Address)
-	return p.printf("%s", b.String())
+	return l.printf("%s", b.String())
 }

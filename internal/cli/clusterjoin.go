@@ -18,7 +18,7 @@ import (
 const clusterPort = "8083" // of an address that says none
 
 func (p *program) clusterJoin() *cobra.Command {
-	var o config.Options
+	l := &offline{program: p}
 	cmd := &cobra.Command{
 		Use:   "join ADDRESS TOKEN",
 		Short: "Bring this node into a cluster",
@@ -50,56 +50,52 @@ that was at the address is removed, and the jobs come from the others.`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 	}
 
-	locally(p, cmd, &o, func(args []string) (*membership, error) {
+	locally(l, cmd, func(args []string) (*membership, error) {
 		ctx, stop := interruptible(cmd.Context())
 		defer stop()
-		return p.join(ctx, &o, withPort(args[0]), args[1])
-	}, p.joined)
+		return l.join(ctx, withPort(args[0]), args[1])
+	}, l.joined)
 
-	cmd.Flags().StringVar(&o.Advertise, "advertise", "",
+	cmd.Flags().StringVar(&l.options.Advertise, "advertise", "",
 		"`address` at which the other nodes reach this one, over [cluster] advertise")
 	completeFlag(cmd, "advertise")
 	return cmd
 }
 
-func (p *program) joined(m *membership, o *config.Options) error {
+func (l *offline) joined(m *membership) error {
 	as := "node"
 	if m.Worker {
 		as = "worker node"
 	}
-	err := p.printf("joined cluster %s as %s %s; start it with \"%s\"\n", m.Cluster, as, m.Node, serveCommand(*o))
+	err := l.printf("joined cluster %s as %s %s; start it with \"%s\"\n", m.Cluster, as, m.Node, l.serveCommand())
 	if err == nil && len(m.Replaces) > 0 {
-		err = p.printf("it takes the place of node %s, which was at %s and is removed from the cluster\n",
+		err = l.printf("it takes the place of node %s, which was at %s and is removed from the cluster\n",
 			strings.Join(m.Replaces, ", "), m.Address)
 	}
 	return err
 }
 
-func (p *program) join(ctx context.Context, o *config.Options, address, token string) (*membership, error) {
-	c, err := loadPart(*o)
-	if err != nil {
-		return nil, err
-	}
-	if err := config.CheckAddress(c.Cluster.Advertise); err != nil { // port 0 of [cluster] listen
+func (l *offline) join(ctx context.Context, address, token string) (*membership, error) {
+	if err := config.CheckAddress(l.cfg.Cluster.Advertise); err != nil { // port 0 of [cluster] listen
 		return nil, fmt.Errorf("[cluster] advertise %w: set it, or give --advertise", err)
 	}
 
-	dir, err := datadir.Open(c.Node.DataDir)
+	dir, err := datadir.Open(l.cfg.Node.DataDir)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = dir.Close() }() // the lock ends with the process at the latest
 
-	if p.screen(p.Stderr) {
-		fmt.Fprintf(p.Stderr, "asking %s to let node %s in, which is at %s\n",
-			address, dir.NodeID(), c.Cluster.Advertise)
+	if l.screen(l.Stderr) {
+		fmt.Fprintf(l.Stderr, "asking %s to let node %s in, which is at %s\n",
+			address, dir.NodeID(), l.cfg.Cluster.Advertise)
 	}
-	id, members, err := identity.Join(ctx, dir, address, token, c.Cluster.Advertise)
+	id, members, err := identity.Join(ctx, dir, address, token, l.cfg.Cluster.Advertise)
 	switch {
 	case err == nil:
 		// Should it fail, the members that know this node now will find it.
 		if err := cluster.WritePeers(dir, members); err != nil {
-			fmt.Fprintf(p.Stderr, "pogod: %v; the node is a member all the same\n", err)
+			fmt.Fprintf(l.Stderr, "pogod: %v; the node is a member all the same\n", err)
 		}
 	case ctx.Err() != nil:
 		return nil, errors.New(
@@ -115,12 +111,12 @@ func (p *program) join(ctx context.Context, o *config.Options, address, token st
 		return nil, &fault{clean(err.Error()), err} // it may have words of the other side
 	}
 
-	if o.Advertise != "" {
-		p.remind(o)
+	if l.options.Advertise != "" {
+		l.remind()
 	}
 
 	m := &membership{
-		Cluster: id.Cluster, Node: id.Node, Address: c.Cluster.Advertise, DataDir: dir.Path,
+		Cluster: id.Cluster, Node: id.Node, Address: l.cfg.Cluster.Advertise, DataDir: dir.Path,
 		Members: []identity.Peer{}, Worker: id.Worker,
 	}
 	for _, o := range members {
@@ -136,12 +132,12 @@ func (p *program) join(ctx context.Context, o *config.Options, address, token st
 }
 
 // remind warns when the configuration has another address than --advertise, a flag that serve lacks.
-func (p *program) remind(o *config.Options) {
-	without := *o
+func (l *offline) remind() {
+	without := l.options
 	without.Advertise = ""
-	if c, err := loadPart(without); err != nil || c.Cluster.Advertise != o.Advertise {
-		fmt.Fprintf(p.Stderr, "pogod: before it is started, set [cluster] advertise = %q in its configuration, "+
-			"or POGOD_CLUSTER_ADVERTISE: it tells the other nodes where it is at each start\n", o.Advertise)
+	if own, err := loadPart(without); err != nil || own.Cluster.Advertise != l.options.Advertise {
+		fmt.Fprintf(l.Stderr, "pogod: before it is started, set [cluster] advertise = %q in its configuration, "+
+			"or POGOD_CLUSTER_ADVERTISE: it tells the other nodes where it is at each start\n", l.options.Advertise)
 	}
 }
 

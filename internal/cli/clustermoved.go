@@ -7,7 +7,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/cluster/identity"
-	"pogod/internal/config"
 	"pogod/internal/datadir"
 )
 
@@ -19,7 +18,7 @@ type moved struct {
 }
 
 func (p *program) clusterMoved() *cobra.Command {
-	var o config.Options
+	l := &offline{program: p}
 	cmd := &cobra.Command{
 		Use:   "moved",
 		Short: "Go on with a data directory that was moved here",
@@ -39,19 +38,19 @@ the directory that this one was copied from.`,
   pogod cluster moved --config /etc/pogod/pogod.toml`,
 	}
 
-	locally(p, cmd, &o, func([]string) (*moved, error) { return takeMoved(o) }, p.tookMoved)
+	locally(l, cmd, l.takeMoved, l.tookMoved)
 	return cmd
 }
 
-func takeMoved(o config.Options) (*moved, error) {
-	dir, err := openExisting(o, "there is no node")
+func (l *offline) takeMoved([]string) (*moved, error) {
+	dir, err := l.openExisting("there is no node")
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = dir.Close() }() // the lock ends with the process at the latest
 
 	if !identity.Exists(dir) {
-		return nil, fmt.Errorf("%w, and starts with any copy of its data: \"%s\"", identity.ErrNone, serveCommand(o))
+		return nil, fmt.Errorf("%w, and starts with any copy of its data: \"%s\"", identity.ErrNone, l.serveCommand())
 	}
 	refused := dir.Refused()
 	if refused != nil && !errors.Is(refused, datadir.ErrCopied) { // others know better than who says "moved"
@@ -61,10 +60,10 @@ func takeMoved(o config.Options) (*moved, error) {
 	return doc, dir.Accept()
 }
 
-func (p *program) tookMoved(doc *moved, o *config.Options) error {
+func (l *offline) tookMoved(doc *moved) error {
 	text := "node %s goes on with %s"
 	if !doc.Changed {
 		text = "nothing is to be done: node %s has not been refused with %s"
 	}
-	return p.printf(text+"; start it with \"%s\"\n", doc.Node, doc.DataDir, serveCommand(*o))
+	return l.printf(text+"; start it with \"%s\"\n", doc.Node, doc.DataDir, l.serveCommand())
 }

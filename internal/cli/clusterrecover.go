@@ -9,7 +9,6 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/cluster/identity"
-	"pogod/internal/config"
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
 )
@@ -38,7 +37,7 @@ type leftOut struct {
 }
 
 func (p *program) clusterRecover() *cobra.Command {
-	var o config.Options
+	l := &offline{program: p}
 	var dry, yes, leave bool
 	cmd := &cobra.Command{
 		Use:   "recover",
@@ -66,7 +65,7 @@ cluster.replaced.`,
   pogod cluster recover --yes --config /etc/pogod/pogod.toml`,
 	}
 
-	locally(p, cmd, &o, func([]string) (*recovery, error) { return p.recover(&o, dry || !yes, leave) }, p.recovered)
+	locally(l, cmd, func([]string) (*recovery, error) { return l.recover(dry || !yes, leave) }, l.recovered)
 	cmd.PostRunE = func(*cobra.Command, []string) error {
 		if !dry && !yes {
 			return errors.New("nothing was changed: recover it with --yes, when this is what you want")
@@ -83,8 +82,8 @@ cluster.replaced.`,
 // errDry ends a recovery in which nothing is to be changed.
 var errDry = errors.New("nothing was changed")
 
-func (p *program) recover(o *config.Options, dry, leave bool) (*recovery, error) {
-	dir, err := openExisting(*o, "there is no node to recover")
+func (l *offline) recover(dry, leave bool) (*recovery, error) {
+	dir, err := l.openExisting("there is no node to recover")
 	if err != nil {
 		return nil, err
 	}
@@ -101,7 +100,7 @@ func (p *program) recover(o *config.Options, dry, leave bool) (*recovery, error)
 	proceed := func(r raftfsm.Recovery) error {
 		if r.LogLost == nil && len(r.Members)+len(r.LeftOut) == 0 {
 			return fmt.Errorf(`nothing is lost of node %s, which is alone: "%s" starts it`,
-				dir.NodeID(), serveCommand(*o))
+				dir.NodeID(), l.serveCommand())
 		}
 		if dry {
 			return errDry
@@ -124,7 +123,7 @@ func (p *program) recover(o *config.Options, dry, leave bool) (*recovery, error)
 	}
 
 	var r raftfsm.Recovery
-	err = p.measured("copy", func(m *meter) error {
+	err = l.measured("copy", func(m *meter) error {
 		r, err = raftfsm.Recover(dir, clock.System(), proceed, m.set)
 		return err
 	})
@@ -157,7 +156,7 @@ func (doc *recovery) describe(r raftfsm.Recovery) {
 }
 
 // recovered says what is kept, and what may be missing.
-func (p *program) recovered(r *recovery, o *config.Options) error {
+func (l *offline) recovered(r *recovery) error {
 	var b strings.Builder
 	word := "recovered"
 	if r.DryRun {
@@ -195,11 +194,11 @@ func (p *program) recovered(r *recovery, o *config.Options) error {
 		fmt.Fprintf(&b, "\nnext, in an empty directory, so that no configuration and no worker is found:\n"+
 			"  pogod serve --data %s\n", r.DataDir)
 	default:
-		fmt.Fprintf(&b, "\nnext:\n  %s\n", serveCommand(*o))
+		fmt.Fprintf(&b, "\nnext:\n  %s\n", l.serveCommand())
 		if r.Cluster != "" {
 			fmt.Fprintf(&b, "  pogod cluster token%s   # the cluster is %s now: one for each node that joins anew\n",
-				asFlag("config", o.File), r.Cluster)
+				asFlag("config", l.options.File), r.Cluster)
 		}
 	}
-	return p.printf("%s", b.String())
+	return l.printf("%s", b.String())
 }

@@ -8,7 +8,6 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
-	"pogod/internal/config"
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
 )
@@ -60,10 +59,10 @@ func TestRecoverSaysWhatBecomesOfTheOthers(t *testing.T) {
 		true:  {"up to entry 7 of term 3", "leave them and their data as they are", "pogod serve --data /d"},
 	} {
 		var out strings.Builder
-		p := program{Deps: Deps{Stdout: &out}}
+		p := offline{program: newProgram(Deps{Stdout: &out})}
 		err := p.recovered(&recovery{
 			Node: "a", Cluster: "c", DataDir: "/d", Index: 7, Term: 3, LeftBehind: []string{"b"}, Overtaken: overtaken,
-		}, &config.Options{})
+		})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -26,7 +26,9 @@ has a copy of the data, and never votes nor leads. The others go on when it is g
   pogod cluster token --json`,
 	}
 
-	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+	cmd.Flags().BoolVar(&worker, "worker", false, "for a node that never has a vote")
+
+	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		c := posting(admin.TokensPath).withFlag("worker", worker).within(askTimeout).expecting("token", anyValue)
 		return show(ctx, q, c, func(t *admin.Token) error {
 			if err := p.printf("%s\n", clean(t.Token)); err != nil {
@@ -41,9 +43,6 @@ has a copy of the data, and never votes nor leads. The others go on when it is g
 			return nil
 		})
 	})
-
-	cmd.Flags().BoolVar(&worker, "worker", false, "for a node that never has a vote")
-	return cmd
 }
 
 // advertised returns the cluster address of a node.

@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"pogod/internal/config"
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
 	"pogod/raftfsm/disk"
@@ -22,7 +21,7 @@ type compacted struct {
 }
 
 func (p *program) compact() *cobra.Command {
-	var o config.Options
+	l := &offline{program: p}
 	cmd := &cobra.Command{
 		Use:   "compact",
 		Short: "Make the data file of a stopped node small again",
@@ -34,21 +33,17 @@ is left. Until it is done, the file of before stays.`,
   pogod compact --config /etc/pogod/pogod.toml --json`,
 	}
 
-	locally(p, cmd, &o, func([]string) (*compacted, error) { return p.compactData(o) }, p.compacted)
+	locally(l, cmd, l.compactData, l.compacted)
 	return cmd
 }
 
-func (p *program) compactData(o config.Options) (*compacted, error) {
-	c, err := loadPart(o)
-	if err != nil {
-		return nil, err
-	}
-	st, err := os.Stat(filepath.Join(c.Node.DataDir, "state.db")) // as raftfsm names it
+func (l *offline) compactData([]string) (*compacted, error) {
+	st, err := os.Stat(filepath.Join(l.cfg.Node.DataDir, "state.db")) // as raftfsm names it
 	if err != nil {
 		return nil, fmt.Errorf("there is nothing to compact: %w: name the data directory with --data", err)
 	}
 
-	dir, err := datadir.Open(c.Node.DataDir)
+	dir, err := datadir.Open(l.cfg.Node.DataDir)
 	if err != nil {
 		return nil, err
 	}
@@ -56,13 +51,13 @@ func (p *program) compactData(o config.Options) (*compacted, error) {
 
 	doc := &compacted{DataDir: dir.Path}
 	var to atomic.Value // a string
-	err = p.while(func() (err error) {
+	err = l.while(func() (err error) {
 		doc.Before, doc.After, err = raftfsm.Compact(dir, func(path string) { to.Store(path) })
 		return err
-	}, func(l *line) {
+	}, func(progress *line) {
 		path, _ := to.Load().(string)
 		if made, err := os.Stat(path); err == nil {
-			l.write("compact: %s of at most %s", disk.Size(made.Size()), disk.Size(st.Size()))
+			progress.write("compact: %s of at most %s", disk.Size(made.Size()), disk.Size(st.Size()))
 		}
 	})
 	if err != nil {
@@ -71,7 +66,7 @@ func (p *program) compactData(o config.Options) (*compacted, error) {
 	return doc, nil
 }
 
-func (p *program) compacted(doc *compacted, _ *config.Options) error {
-	return p.printf("%s: %s before, %s now\n", filepath.Join(doc.DataDir, "state.db"), disk.Size(doc.Before),
+func (l *offline) compacted(doc *compacted) error {
+	return l.printf("%s: %s before, %s now\n", filepath.Join(doc.DataDir, "state.db"), disk.Size(doc.Before),
 		disk.Size(doc.After))
 }

@@ -44,9 +44,7 @@ func configFlags(cmd *cobra.Command, o *config.Options) {
 		}
 		return nil
 	}
-	cmd.ValidArgsFunction = func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-		return []string{"toml"}, cobra.ShellCompDirectiveFilterFileExt
-	}
+	cmd.ValidArgsFunction = cobra.FixedCompletions([]string{"toml"}, cobra.ShellCompDirectiveFilterFileExt)
 }
 
 // named is orDefault with a file that may be an argument.
@@ -82,9 +80,7 @@ a running node does not disturb it.`,
 		RunE: func(_ *cobra.Command, args []string) error {
 			c, err := config.Check(named(o, args))
 			if c != nil {
-				for _, line := range c.Inert {
-					fmt.Fprintln(p.Stderr, "pogod:", line)
-				}
+				p.warn(c.Inert...)
 			}
 			if err != nil {
 				return noSuchFile(err)

@@ -31,11 +31,13 @@ become what this node's file says, and those that it does not have are withdrawn
 	}
 
 	var queues bool
-	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+	cmd.Flags().BoolVar(&queues, "queues", false, "make all queues of the cluster what this node's file says")
+
+	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		c := posting(admin.ConfigReloadPath).withFlag("queues", queues).expecting("applied", anyValue)
 		return show(ctx, q, c, func(r *admin.Reconfigured) error {
 			for _, note := range r.Notes {
-				fmt.Fprintln(p.Stderr, "pogod:", clean(note))
+				p.warn(clean(note))
 			}
 			if len(r.Applied)+len(r.Restart) == 0 {
 				return p.printf("nothing has changed; the PHP hosts were reloaded\n")
@@ -50,7 +52,4 @@ become what this node's file says, and those that it does not have are withdrawn
 			return nil
 		})
 	})
-
-	cmd.Flags().BoolVar(&queues, "queues", false, "make all queues of the cluster what this node's file says")
-	return cmd
 }

@@ -117,7 +117,9 @@ time zone, as the node that is asked knows that. One that is paused has none.`,
   pogod cron next report --limit 100 --json`,
 	}
 
-	p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
+	cmd.Flags().IntVar(&limit, "limit", 10, "at most so many `times`, 1 to 1000")
+
+	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
 		c := onSchedule(reading, args[0], "next").with("limit=" + strconv.Itoa(limit))
 		return show(ctx, q, c, func(doc *admin.NextSlots) error {
 			for _, at := range doc.Next {
@@ -129,9 +131,6 @@ time zone, as the node that is asked knows that. One that is paused has none.`,
 			return nil
 		})
 	})
-
-	cmd.Flags().IntVar(&limit, "limit", 10, "at most so many `times`, 1 to 1000")
-	return cmd
 }
 
 func (p *program) cronRun() *cobra.Command {
@@ -186,7 +185,10 @@ first. It does not ask whether a slot has had its job. A range has 1000 slots at
 		Example: `  pogod cron backfill report --from 2026-03-01T00:00:00Z --to 2026-03-08T00:00:00Z`,
 	}
 
-	p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
+	cmd.Flags().StringVar(&from, "from", "", "the `time` at which the range begins, as 2026-03-01T00:00:00Z")
+	cmd.Flags().StringVar(&to, "to", "", "the `time` at which it ends")
+
+	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
 		query := url.Values{"from": {from}, "to": {to}}.Encode()
 		return show(ctx, q, onSchedule(posting, args[0], "backfill").with(query), func(doc *admin.Backfilled) error {
 			for _, id := range doc.IDs {
@@ -195,8 +197,4 @@ first. It does not ask whether a slot has had its job. A range has 1000 slots at
 			return nil
 		})
 	})
-
-	cmd.Flags().StringVar(&from, "from", "", "the `time` at which the range begins, as 2026-03-01T00:00:00Z")
-	cmd.Flags().StringVar(&to, "to", "", "the `time` at which it ends")
-	return cmd
 }

@@ -13,25 +13,32 @@ import (
 	"pogod/internal/datadir"
 )
 
-// locally makes cmd a command that reads a configuration and needs no running node. It prints what run returns: as
-// JSON with --json, and otherwise through text. run and text find the flags in o.
-func locally[T any](
-	p *program, cmd *cobra.Command, o *config.Options, run func(args []string) (T, error),
-	text func(T, *config.Options) error,
-) {
-	dataFlags(cmd, o)
+// offline is a command that works on a data directory, and needs no running node.
+type offline struct {
+	*program
+	options config.Options // its flags
+	cfg     *config.Config // once it runs
+}
+
+// locally makes cmd such a command. It prints what run returns: as JSON with --json, and otherwise through text.
+func locally[T any](l *offline, cmd *cobra.Command, run func(args []string) (T, error), text func(T) error) {
+	dataFlags(cmd, &l.options)
 	asJSON := cmd.Flags().Bool("json", false, "print a JSON document")
 
-	cmd.RunE = func(_ *cobra.Command, args []string) error {
-		*o = orDefault(*o)
+	cmd.RunE = func(_ *cobra.Command, args []string) (err error) {
+		l.options = orDefault(l.options)
+		if l.cfg, err = loadPart(l.options); err != nil {
+			return err
+		}
+
 		doc, err := run(args)
 		switch {
 		case err != nil:
 			return err
 		case *asJSON:
-			return p.print(doc)
+			return l.print(doc)
 		}
-		return text(doc, o)
+		return text(doc)
 	}
 }
 
@@ -81,20 +88,16 @@ func loadPart(o config.Options) (*config.Config, error) {
 }
 
 // openExisting locks the data directory of a stopped node. If there is none, the error begins with missing.
-func openExisting(o config.Options, missing string) (*datadir.Dir, error) {
-	c, err := loadPart(o)
-	if err != nil {
-		return nil, err
-	}
-	if _, err := os.Stat(c.Node.DataDir); err != nil { // to open it would make it
+func (l *offline) openExisting(missing string) (*datadir.Dir, error) {
+	if _, err := os.Stat(l.cfg.Node.DataDir); err != nil { // to open it would make it
 		return nil, fmt.Errorf("%s: %w: name its data directory with --data", missing, err)
 	}
-	return datadir.Open(c.Node.DataDir)
+	return datadir.Open(l.cfg.Node.DataDir)
 }
 
-// serveCommand returns the command that starts the node with these options.
-func serveCommand(o config.Options) string {
-	return "pogod serve" + asFlag("config", o.File) + asFlag("data", o.Data)
+// serveCommand returns the command that starts the node with the same flags.
+func (l *offline) serveCommand() string {
+	return "pogod serve" + asFlag("config", l.options.File) + asFlag("data", l.options.Data)
 }
 
 // asFlag writes a flag as a shell takes it, with a space before; an empty one is none.

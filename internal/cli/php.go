@@ -46,10 +46,8 @@ working directory, or the defaults.`,
   pogod --config /etc/pogod/pogod.toml php bin/console messenger:stats`,
 		Args:               cobra.ArbitraryArgs,
 		DisableFlagParsing: true,
-		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-			return nil, cobra.ShellCompDirectiveDefault // scripts
-		},
-		RunE: func(_ *cobra.Command, args []string) error { return p.becomePHP(config.Options{}, args) },
+		ValidArgsFunction:  cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault), // scripts
+		RunE:               func(_ *cobra.Command, args []string) error { return p.becomePHP(config.Options{}, args) },
 	}
 
 	cmd.AddCommand(p.phpReload(), p.phpStatus())
@@ -59,24 +57,18 @@ working directory, or the defaults.`,
 // phpArgs splits a command line "[--config FILE] [--data DIR] php ARGS..."; ok is false
 // for any other. cobra would look for flags and commands of pogod among PHP's.
 func phpArgs(args []string) (o config.Options, rest []string, ok bool) {
+	flags := map[string]*string{"--config": &o.File, "--data": &o.Data}
 	for len(args) > 0 {
 		name, value, joined := strings.Cut(args[0], "=")
-		var to *string
-		switch name {
-		case "php":
+		if name == "php" {
 			return o, args[1:], !joined
-		case "--config":
-			to = &o.File
-		case "--data":
-			to = &o.Data
-		default:
-			return o, nil, false
+		}
+		to, known := flags[name]
+		if !known || !joined && len(args) == 1 {
+			break
 		}
 
 		if args = args[1:]; !joined {
-			if len(args) == 0 {
-				return o, nil, false
-			}
 			value, args = args[0], args[1:]
 		}
 		*to = value

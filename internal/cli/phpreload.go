@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"net/url"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -33,7 +32,9 @@ with the code that works. Members that are down are left out.`,
 	}
 
 	var all bool
-	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+	cmd.Flags().BoolVar(&all, "all", false, "all nodes of the cluster, one after the other")
+
+	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		if all {
 			return q.reloadAll(ctx)
 		}
@@ -43,9 +44,6 @@ with the code that works. Members that are down are left out.`,
 			return p.printf("reloaded in %s\n", p.now().Sub(begin).Round(10*time.Millisecond))
 		})
 	})
-
-	cmd.Flags().BoolVar(&all, "all", false, "all nodes of the cluster, one after the other")
-	return cmd
 }
 
 // reloadAll reloads one node of the cluster after the other, and stops at the first that
@@ -65,10 +63,6 @@ func (q *question) reloadAll(ctx context.Context) error {
 	var failed error
 
 	for i, m := range members {
-		query := url.Values{}
-		if !m.Self {
-			query.Set("node", m.ID)
-		}
 		name := "node " + clean(m.ID)
 		if !m.Up { // it starts with the new code
 			all = append(all, result{m.ID, false, "it is down"})
@@ -76,8 +70,12 @@ func (q *question) reloadAll(ctx context.Context) error {
 			continue
 		}
 
+		c := posting(admin.ReloadPath)
+		if !m.Self {
+			c = c.with(ofNode([]string{m.ID}))
+		}
 		begin := q.now()
-		if _, err := ask(ctx, q.node, posting(admin.ReloadPath).with(query.Encode())); err != nil {
+		if _, err := ask(ctx, q.node, c); err != nil {
 			all = append(all, result{m.ID, false, err.Error()})
 			failed = fmt.Errorf("%s was not reloaded, and the %d behind it were not asked: %w",
 				name, len(members)-i-1, err)
@@ -99,8 +97,7 @@ func (q *question) reloadAll(ctx context.Context) error {
 // membersToReload are those of the cluster, or the node alone.
 func (q *question) membersToReload(ctx context.Context) ([]admin.Member, error) {
 	m, err := fetch[admin.Members](ctx, q.node, reading(admin.MembersPath))
-	var refused *refusal
-	if errors.As(err, &refused) && refused.status == http.StatusConflict {
+	if refused, ok := errors.AsType[*refusal](err); ok && refused.status == http.StatusConflict {
 		return []admin.Member{{ID: "alone", Self: true, Up: true}}, nil
 	}
 	if err == nil && len(m.Members) == 0 {

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+
+	"pogod/internal/wake"
 )
 
 // What arguments are called.
@@ -95,13 +97,24 @@ func show[T any](ctx context.Context, q *question, c call, text func(*T) error) 
 	return text(&doc)
 }
 
+// report prints a document of the command's own with --json, and otherwise a text.
+func (q *question) report(doc any, format string, args ...any) error {
+	if q.asJSON {
+		return q.print(doc)
+	}
+	return q.printf(format, args...)
+}
+
 // change is show for a call whose success is one fixed line.
 func (q *question) change(ctx context.Context, c call, done string) error {
 	return show(ctx, q, c, func(*struct{}) error { return q.printf("%s\n", done) })
 }
 
-// render is show with one of the functions that print tables.
-func render[T any](ctx context.Context, q *question, c call, view func(io.Writer, *T, time.Time, paint)) error {
+// printer is a function that prints a document for people. Ages are as of now.
+type printer[T any] func(w io.Writer, doc *T, now time.Time, p paint)
+
+// render is show with a printer.
+func render[T any](ctx context.Context, q *question, c call, view printer[T]) error {
 	return show(ctx, q, c, func(doc *T) error {
 		view(q.Stdout, doc, q.now(), q.colours())
 		return nil
@@ -132,9 +145,7 @@ func (q *question) input(ctx context.Context, read func(io.Reader) ([]byte, erro
 		close(done)
 	}()
 
-	select {
-	case <-done:
-	case <-ctx.Done():
+	if !wake.Wait(ctx, done) {
 		return nil, errors.New("interrupted: nothing was changed")
 	}
 	if err != nil && !errors.Is(err, io.EOF) {

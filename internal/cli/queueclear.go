@@ -26,7 +26,12 @@ one state instead. Reserved jobs are asked to stop, as by delete.`,
   pogod queue clear mail --yes --json`,
 	}
 
-	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+	which.flags(cmd)
+	which.stateFlag(cmd)
+	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask")
+	cmd.Flags().BoolVar(&dry, "dry-run", false, "say how many it would be, and delete none")
+
+	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
 		query, err := which.query(url.Values{})
 		switch {
 		case err != nil:
@@ -48,12 +53,6 @@ one state instead. Reserved jobs are asked to stop, as by delete.`,
 		}
 		return q.removed(ctx, c, which.kind(), "deleted")
 	})
-
-	which.flags(cmd)
-	which.stateFlag(cmd)
-	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask")
-	cmd.Flags().BoolVar(&dry, "dry-run", false, "say how many it would be, and delete none")
-	return cmd
 }
 
 // wouldClear says what clear would do without a choice.

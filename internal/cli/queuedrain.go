@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/admin"
+	"pogod/internal/wake"
 )
 
 func (p *program) queueDrain() *cobra.Command {
@@ -48,17 +49,18 @@ func (q *question) drain(ctx context.Context, name string, timeout time.Duration
 	var last *admin.Queue
 	for {
 		doc, err := q.waiting(ctx, name)
-		var refused *refusal
+		refused, answered := errors.AsType[*refusal](err)
 		switch {
 		case ctx.Err() != nil:
 			return errors.New("interrupted: the queue is not empty")
-		case err != nil && (last == nil || errors.As(err, &refused) && refused.status < http.StatusInternalServerError):
+		case err != nil && (last == nil || answered && refused.status < http.StatusInternalServerError):
 			return err
 		case err != nil:
 			line.write("%v", err)
 		case left(doc) == 0:
 			line.end()
-			return q.empty(doc)
+			return q.report(doc, "%s is empty: %d acked, %d failed so far\n",
+				clean(doc.Queue), doc.Acked, doc.FailedTotal)
 		case doc.Paused:
 			return fmt.Errorf(`queue %s is paused and does not get empty: "pogod queue resume %[1]s" `+
 				`has its %d jobs handed out, "pogod queue clear %[1]s" deletes those that wait`, clean(name), left(doc))
@@ -72,10 +74,7 @@ func (q *question) drain(ctx context.Context, name string, timeout time.Duration
 			return fmt.Errorf("queue %s is not empty after %s: %d ready, %d delayed, %d reserved",
 				clean(name), timeout, last.Pending, last.Delayed, last.Reserved)
 		}
-		select {
-		case <-ticks:
-		case <-ctx.Done():
-		}
+		wake.Wait(ctx, ticks) // the next round sees an interrupt
 	}
 }
 
@@ -98,12 +97,4 @@ func (q *question) waiting(ctx context.Context, name string) (*admin.Queue, erro
 		}
 	}
 	return doc, nil // no longer declared, and empty
-}
-
-// empty prints that a queue is empty.
-func (q *question) empty(doc *admin.Queue) error {
-	if q.asJSON {
-		return q.print(doc)
-	}
-	return q.printf("%s is empty: %d acked, %d failed so far\n", clean(doc.Queue), doc.Acked, doc.FailedTotal)
 }

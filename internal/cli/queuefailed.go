@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"context"
-	"fmt"
 	"io"
 	"time"
 
@@ -12,7 +10,6 @@ import (
 )
 
 func (p *program) queueFailed() *cobra.Command {
-	var page paging
 	cmd := &cobra.Command{
 		Use:   "failed QUEUE",
 		Short: "List the failed jobs of a queue, the newest first",
@@ -26,16 +23,7 @@ fails or is retried meanwhile. Pages are smaller when jobs are large.`,
   pogod queue failed mail --json | jq '.failed[0]'`,
 	}
 
-	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		c, err := page.call(cmd, args[0], "failed")
-		if err != nil {
-			return err
-		}
-		return render(ctx, q, c, failedJobs)
-	})
-
-	page.flags(cmd)
-	return cmd
+	return paging(p, cmd, &choice{}, "failed", failedJobs)
 }
 
 // failedJobs prints a page for people.
@@ -54,6 +42,6 @@ func failedJobs(w io.Writer, page *admin.FailedPage, now time.Time, p paint) {
 	}
 	table(w, p, []string{"JOB", ">FAILED", ">ATTEMPTS", "REASON", "PAYLOAD"}, rows)
 	if page.NextCursor != nil {
-		fmt.Fprintln(w, p.the(dim, "there are older ones: add --cursor "+clean(*page.NextCursor)))
+		p.line(w, dim, "there are older ones: add --cursor %s", clean(*page.NextCursor))
 	}
 }

@@ -65,13 +65,6 @@ func (c *choice) query(q url.Values) (string, error) {
 	return q.Encode(), nil
 }
 
-// failed returns the same choice among the failed jobs.
-func (c *choice) failed() choice {
-	failed := *c
-	failed.state = "failed"
-	return failed
-}
-
 // kind is what the chosen jobs are called.
 func (c *choice) kind() string { return strings.TrimSpace(clean(string(c.state)) + " job") }
 
@@ -104,34 +97,30 @@ func (q *question) would(ctx context.Context, name string, which choice, what st
 }
 
 func (q *question) dryRun(name string, n uint64, text string) error {
-	if q.asJSON {
-		return q.print(struct {
-			admin.Removed
-			DryRun bool `json:"dry_run"`
-		}{admin.Removed{Queue: name, Count: n}, true})
-	}
-	return q.printf("%s\n", text)
+	doc := struct {
+		admin.Removed
+		DryRun bool `json:"dry_run"`
+	}{admin.Removed{Queue: name, Count: n}, true}
+	return q.report(doc, "%s\n", text)
 }
 
-// paging holds the flags that choose a page of jobs.
-type paging struct {
-	choice
-	limit  int
-	cursor string
-}
+// paging makes cmd a command that prints a page of a list of a queue, "jobs" or "failed".
+func paging[T any](p *program, cmd *cobra.Command, which *choice, list string, view printer[T]) *cobra.Command {
+	limit := cmd.Flags().Int("limit", 100, "at most so many `jobs`, 1 to 1000")
+	cursor := cmd.Flags().String("cursor", "", "where the page before ended, as it says")
+	which.flags(cmd)
 
-func (p *paging) flags(cmd *cobra.Command) {
-	cmd.Flags().IntVar(&p.limit, "limit", 100, "at most so many `jobs`, 1 to 1000")
-	cmd.Flags().StringVar(&p.cursor, "cursor", "", "where the page before ended, as it says")
-	p.choice.flags(cmd)
-}
+	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+		values := url.Values{"limit": {strconv.Itoa(*limit)}}
+		if cmd.Flags().Changed("cursor") {
+			values.Set("cursor", *cursor)
+		}
+		query, err := which.query(values)
+		if err != nil {
+			return err
+		}
 
-// call asks for the page. It may take long: a filter can make the node read all jobs.
-func (p *paging) call(cmd *cobra.Command, queue, list string) (call, error) {
-	values := url.Values{"limit": {strconv.Itoa(p.limit)}}
-	if cmd.Flags().Changed("cursor") {
-		values.Set("cursor", p.cursor)
-	}
-	query, err := p.query(values)
-	return onQueue(reading, queue, list).with(query).within(changeTimeout), err
+		// It may take long: a filter can make the node read all jobs.
+		return render(ctx, q, onQueue(reading, args[0], list).with(query).within(changeTimeout), view)
+	})
 }

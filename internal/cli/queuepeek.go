@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"context"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -15,7 +13,7 @@ import (
 )
 
 func (p *program) queuePeek() *cobra.Command {
-	var page paging
+	var which choice
 	cmd := &cobra.Command{
 		Use:   "peek QUEUE",
 		Short: "List the ready jobs of a queue, or those of another state",
@@ -31,23 +29,14 @@ A page says how to get the next one. Pages are smaller when jobs are large.`,
   pogod queue peek mail --limit 1 --json | jq -r '.jobs[0].payload'`,
 	}
 
-	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		c, err := page.call(cmd, args[0], "jobs")
-		if err != nil {
-			return err
-		}
-		return render(ctx, q, c, listedJobs)
-	})
-
-	page.flags(cmd)
-	page.stateFlag(cmd)
-	return cmd
+	which.stateFlag(cmd)
+	return paging(p, cmd, &which, "jobs", listedJobs)
 }
 
 // listedJobs prints a page for people. A column that tells nothing of any job is left out.
 func listedJobs(w io.Writer, page *admin.JobPage, now time.Time, p paint) {
 	if len(page.Jobs) == 0 {
-		fmt.Fprintln(w, p.the(dim, "no "+clean(page.State)+" job"))
+		p.line(w, dim, "no %s job", clean(page.State))
 		return
 	}
 
@@ -78,6 +67,6 @@ func listedJobs(w io.Writer, page *admin.JobPage, now time.Time, p paint) {
 
 	table(w, p, header, rows)
 	if page.NextCursor != nil {
-		fmt.Fprintln(w, p.the(dim, "there are more: add --cursor "+clean(*page.NextCursor)))
+		p.line(w, dim, "there are more: add --cursor %s", clean(*page.NextCursor))
 	}
 }

@@ -6,8 +6,6 @@ import (
 	"net/url"
 
 	"github.com/spf13/cobra"
-
-	"pogod/internal/admin"
 )
 
 func (p *program) queuePurge() *cobra.Command {
@@ -24,17 +22,23 @@ func (p *program) queuePurge() *cobra.Command {
   pogod queue purge mail --yes`,
 	}
 
-	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+	which.flags(cmd)
+	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask")
+	cmd.Flags().BoolVar(&dry, "dry-run", false, "say how many it would be, and delete none")
+
+	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
 		query, err := which.query(url.Values{})
 		if err != nil {
 			return err
 		}
+
+		which.state = "failed" // not in the query: its path says so
 		if dry {
-			return q.would(ctx, args[0], which.failed(), "deleted")
+			return q.would(ctx, args[0], which, "deleted")
 		}
 
 		if !yes && q.screen(q.Stderr) {
-			n, err := q.countChosen(ctx, args[0], which.failed())
+			n, err := q.countChosen(ctx, args[0], which)
 			if err != nil {
 				return err
 			}
@@ -45,14 +49,7 @@ func (p *program) queuePurge() *cobra.Command {
 		}
 
 		c := onQueue(deleting, args[0], "failed").with(query)
-		c.progress = q.countdown(ctx, args[0], "failed jobs left", failedLeft)
+		c.progress = q.countdown(ctx, args[0], "failed jobs left", which.among)
 		return q.removed(ctx, c, "failed job", "deleted")
 	})
-
-	which.flags(cmd)
-	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask")
-	cmd.Flags().BoolVar(&dry, "dry-run", false, "say how many it would be, and delete none")
-	return cmd
 }
-
-func failedLeft(d *admin.Queue) uint64 { return d.Failed }

@@ -23,15 +23,15 @@ its job. A part of a reason chooses its jobs for failed, retry and purge, by --e
   pogod queue reasons mail --before 24h --json | jq '.reasons[0]'`,
 	}
 
-	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+	which.flags(cmd)
+
+	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
 		query, err := which.query(url.Values{})
 		if err != nil {
 			return err
 		}
 		return render(ctx, q, onQueue(reading, args[0], "failed", "reasons").with(query), reasons)
 	})
-	which.flags(cmd)
-	return cmd
 }
 
 func reasons(w io.Writer, doc *admin.FailedReasons, now time.Time, p paint) {

@@ -27,9 +27,10 @@ one has its unique key.`,
 	}
 
 	p.asking(cmd, []string{queueArg, jobArg}, func(ctx context.Context, q *question, args []string) error {
+		which.state = "failed"
 		switch {
 		case all && dry:
-			return q.would(ctx, args[0], which.failed(), "retried")
+			return q.would(ctx, args[0], which, "retried")
 		case all:
 			return q.retryAll(ctx, args[0], which)
 		}
@@ -60,7 +61,7 @@ one has its unique key.`,
 // retryAll retries failed jobs of a queue, all in one request.
 func (q *question) retryAll(ctx context.Context, name string, which choice) (err error) {
 	c := onQueue(posting, name, "failed", "retry")
-	c.progress = q.countdown(ctx, name, "failed jobs left", failedLeft)
+	c.progress = q.countdown(ctx, name, "failed jobs left", which.among)
 	c.body, err = json.Marshal(admin.Retry{
 		Tag: string(which.tag), Text: string(which.text), Error: string(which.reason), Before: which.before.Seconds(),
 	})

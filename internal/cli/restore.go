@@ -12,7 +12,6 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/cluster/identity"
-	"pogod/internal/config"
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
 )
@@ -25,7 +24,7 @@ type restored struct {
 }
 
 func (p *program) restore() *cobra.Command {
-	var o config.Options
+	l := &offline{program: p}
 	var dry bool
 	cmd := &cobra.Command{
 		Use:   "restore FILE",
@@ -50,22 +49,18 @@ they get everything from it.`,
 		},
 	}
 
-	locally(p, cmd, &o, func(args []string) (*restored, error) {
+	locally(l, cmd, func(args []string) (*restored, error) {
 		ctx, stop := interruptible(cmd.Context())
 		defer stop()
-		return p.restoreFrom(ctx, args[0], &o, dry)
-	}, p.restored)
+		return l.restoreFrom(ctx, args[0], dry)
+	}, l.restored)
 
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "check the backup and the data directory, and change nothing")
 	return cmd
 }
 
-func (p *program) restoreFrom(ctx context.Context, path string, o *config.Options, dry bool) (*restored, error) {
-	c, err := loadPart(*o)
-	if err != nil {
-		return nil, err
-	}
-	doc := &restored{DryRun: dry, DataDir: c.Node.DataDir}
+func (l *offline) restoreFrom(ctx context.Context, path string, dry bool) (doc *restored, err error) {
+	doc = &restored{DryRun: dry, DataDir: l.cfg.Node.DataDir}
 	if doc.File, err = filepath.Abs(path); err != nil {
 		return nil, err
 	}
@@ -87,7 +82,7 @@ func (p *program) restoreFrom(ctx context.Context, path string, o *config.Option
 	} else if err != nil {
 		return nil, err
 	}
-	err = p.measured("check", func(m *meter) (err error) {
+	err = l.measured("check", func(m *meter) (err error) {
 		doc.BackupHeader, err = raftfsm.VerifyBackup(f, doc.Bytes, m.set)
 		return err
 	})
@@ -98,11 +93,11 @@ func (p *program) restoreFrom(ctx context.Context, path string, o *config.Option
 	if dry || ctx.Err() != nil {
 		return doc, ctx.Err()
 	}
-	return doc, p.restoreInto(doc.DataDir, f, doc.Bytes)
+	return doc, l.restoreInto(doc.DataDir, f, doc.Bytes)
 }
 
 // restoreInto writes a verified backup into an empty data directory.
-func (p *program) restoreInto(path string, backup *os.File, size int64) error {
+func (l *offline) restoreInto(path string, backup *os.File, size int64) error {
 	dir, err := datadir.Open(path)
 	if err != nil {
 		return err
@@ -120,7 +115,7 @@ func (p *program) restoreInto(path string, backup *os.File, size int64) error {
 		}
 	}
 
-	err = p.measured("restore", func(m *meter) error {
+	err = l.measured("restore", func(m *meter) error {
 		_, err := raftfsm.RestoreBackup(dir, clock.System(), backup, size, m.set)
 		return err
 	})
@@ -131,11 +126,11 @@ func (p *program) restoreInto(path string, backup *os.File, size int64) error {
 }
 
 // restored says what the backup is, and what comes next.
-func (p *program) restored(doc *restored, o *config.Options) error {
+func (l *offline) restored(doc *restored) error {
 	is := fmt.Sprintf("entry %d of node %s, saved %s by pogod %s",
 		doc.Index, clean(doc.Node), doc.TakenAt.Format(time.RFC3339), clean(doc.Version))
 	if doc.DryRun {
-		return p.printf("%s is whole: %s\n%s is empty: it can be restored there\n", doc.File, is, doc.DataDir)
+		return l.printf("%s is whole: %s\n%s is empty: it can be restored there\n", doc.File, is, doc.DataDir)
 	}
-	return p.printf("restored %s into %s; start it with \"%s\"\n", is, doc.DataDir, serveCommand(*o))
+	return l.printf("restored %s into %s; start it with \"%s\"\n", is, doc.DataDir, l.serveCommand())
 }

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"errors"
-	"fmt"
 
 	"github.com/spf13/cobra"
 
@@ -38,9 +37,7 @@ both.`,
 			if err != nil {
 				return err
 			}
-			for _, line := range c.Inert {
-				fmt.Fprintln(p.Stderr, "pogod:", line)
-			}
+			p.warn(c.Inert...)
 
 			if p.Serve == nil {
 				return errors.New("this binary has no server in it: build pogod from its main package")

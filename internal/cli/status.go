@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/admin"
+	"pogod/internal/wake"
 )
 
 func (p *program) status() *cobra.Command {
@@ -33,24 +34,20 @@ old it may be. --consistent waits until the node has caught up with the leader.`
   pogod status --admin http://127.0.0.1:9082`,
 	}
 
-	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
-		v := &viewer{program: p, url: q.node, json: q.asJSON, screen: p.screen(p.Stdout), paint: p.colours()}
-		v.consistent = consistent
-
-		if watch {
-			return v.watch(ctx, v.look)
-		}
-		text, err := v.look(ctx)
-		if err == nil {
-			_, err = p.Stdout.Write(text)
-		}
-		return err
-	})
-
 	cmd.Flags().BoolVar(&watch, "watch", false, "look again each second, until interrupted")
 	cmd.Flags().BoolVar(&consistent, "consistent", false,
 		"with all that any node of the cluster has answered before; fails without a leader")
-	return cmd
+
+	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+		if watch {
+			return p.watch(ctx, q.asJSON, func() ([]byte, error) { return q.look(ctx, consistent) })
+		}
+		text, err := q.look(ctx, consistent)
+		if err != nil {
+			return err
+		}
+		return p.printf("%s", text)
+	})
 }
 
 // colours says whether stdout takes colours.
@@ -58,32 +55,22 @@ func (p *program) colours() paint {
 	return paint(p.screen(p.Stdout) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb")
 }
 
-// viewer shows a node's status.
-type viewer struct {
-	*program
-	url        *target
-	consistent bool
-	json       bool // the document as it came
-	screen     bool // stdout is a terminal
-	paint      paint
-}
-
-// look asks once and returns what to print.
-func (v *viewer) look(ctx context.Context) ([]byte, error) {
-	body, err := ask(ctx, v.url, reading("/status").withFlag("consistent", v.consistent))
+// look asks once for the status, and returns what to print.
+func (q *question) look(ctx context.Context, consistent bool) ([]byte, error) {
+	body, err := ask(ctx, q.node, reading("/status").withFlag("consistent", consistent))
 	if err != nil {
 		return nil, err
 	}
-	if v.json {
+	if q.asJSON {
 		return append(bytes.TrimSuffix(body, []byte("\n")), '\n'), nil
 	}
 
 	var s admin.Status
 	if err := json.Unmarshal(body, &s); err != nil {
-		return nil, unreadable(v.url, err)
+		return nil, unreadable(q.node, err)
 	}
 	var b bytes.Buffer
-	view(&b, &s, v.now(), v.paint)
+	view(&b, &s, q.now(), q.colours())
 	return b.Bytes(), nil
 }
 
@@ -97,38 +84,38 @@ const (
 
 // watch shows what look returns, each second until the context ends, which is no error. A node
 // that answered once may go away and come back meanwhile.
-func (v *viewer) watch(ctx context.Context, look func(context.Context) ([]byte, error)) error {
-	ticks, stop := v.tick()
+func (p *program) watch(ctx context.Context, asJSON bool, look func() ([]byte, error)) error {
+	redraw := p.screen(p.Stdout) && !asJSON
+	ticks, stop := p.tick()
 	defer stop()
+
 	for first := true; ; first = false {
-		text, err := look(ctx)
+		text, err := look()
 		switch {
 		case ctx.Err() != nil:
 			return nil
 		case err != nil && first:
 			return err
-		case err != nil && v.screen && !v.json:
+		case err != nil && redraw:
 			text = fmt.Appendf(nil, "%v\n\ntrying again each second, until interrupted\n", err)
 		case err != nil:
-			fmt.Fprintln(v.Stderr, "pogod:", err)
+			p.warn(err.Error())
 		}
 
-		if v.screen && !v.json { // drawn over the last view, without flicker
+		if redraw { // drawn over the last view, without flicker
 			text = append(bytes.ReplaceAll(text, []byte("\n"), []byte(clearLine+"\n")), clearBelow...)
 			text = append([]byte(home), text...)
 			if first {
 				text = append([]byte(clearScreen), text...)
 			}
-		} else if !v.json && !first && len(text) > 0 {
+		} else if !asJSON && !first && len(text) > 0 {
 			text = append([]byte("\n"), text...)
 		}
-		if _, err := v.Stdout.Write(text); err != nil {
+		if _, err := p.Stdout.Write(text); err != nil {
 			return err
 		}
 
-		select {
-		case <-ticks:
-		case <-ctx.Done():
+		if !wake.Wait(ctx, ticks) {
 			return nil
 		}
 	}

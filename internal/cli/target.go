@@ -198,13 +198,9 @@ func unconnected(socket string, err error) error {
 // can look at; "" when nobody knows.
 func ownerOf(path string) string {
 	for ; path != "/" && path != "."; path = filepath.Dir(path) {
-		info, err := os.Stat(path)
-		if err != nil {
+		var st syscall.Stat_t
+		if syscall.Stat(path, &st) != nil {
 			continue
-		}
-		st, ok := info.Sys().(*syscall.Stat_t)
-		if !ok {
-			return ""
 		}
 		id := strconv.FormatUint(uint64(st.Uid), 10)
 		if u, err := user.LookupId(id); err == nil {

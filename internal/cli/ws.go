@@ -88,21 +88,13 @@ func (q *hubClient) find(cmd *cobra.Command) error {
 }
 
 // ask makes a signed request and reads its answer.
-func (q *hubClient) ask(ctx context.Context, method, path string, query url.Values, sent, into any) error {
-	var body []byte
-	if sent != nil {
-		var err error
-		if body, err = json.Marshal(sent); err != nil {
-			return err
-		}
-	}
+func (q *hubClient) ask(ctx context.Context, c call, query url.Values, into any) error {
+	c.path = "/apps/" + q.app.ID + "/" + c.path
+	q.app.SignRequest(c.method, c.path, query, c.body, q.now())
 
-	path = "/apps/" + q.app.ID + "/" + path
-	q.app.SignRequest(method, path, query, body, q.now())
-
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
-	r, err := request(ctx, q.at, method, path, query.Encode(), body)
+	r, err := request(ctx, q.at, c.with(query.Encode()))
 	if err != nil {
 		return noNode(`no hub answers at %s (%s): `+
 			`start the node with "pogod serve", or name its configuration with --config`,
@@ -146,12 +138,11 @@ type hubChannel struct {
 // channels returns the channels that have subscribers, sorted by name.
 func (q *hubClient) channels(ctx context.Context) ([]hubChannel, error) {
 	var all, present struct{ Channels map[string]hubChannel }
-	if err := q.ask(ctx, http.MethodGet, "channels", url.Values{"info": {"subscription_count"}},
-		nil, &all); err != nil {
+	if err := q.ask(ctx, reading("channels"), url.Values{"info": {"subscription_count"}}, &all); err != nil {
 		return nil, err
 	}
-	if err := q.ask(ctx, http.MethodGet, "channels",
-		url.Values{"info": {"user_count"}, "filter_by_prefix": {"presence-"}}, nil, &present); err != nil {
+	presence := url.Values{"info": {"user_count"}, "filter_by_prefix": {"presence-"}}
+	if err := q.ask(ctx, reading("channels"), presence, &present); err != nil {
 		return nil, err
 	}
 
@@ -167,7 +158,7 @@ func (q *hubClient) channels(ctx context.Context) ([]hubChannel, error) {
 // hubChannels prints channels for people.
 func hubChannels(w io.Writer, list []hubChannel, p paint) {
 	if len(list) == 0 {
-		fmt.Fprintln(w, p.the(dim, "nobody has subscribed to a channel"))
+		p.line(w, dim, "nobody has subscribed to a channel")
 		return
 	}
 	var rows [][]cell
@@ -192,7 +183,9 @@ and on presence channels how many users.`,
   pogod ws channels --config /etc/pogod/pogod.toml --app-id shop --json`,
 	}
 
-	p.askingHub(cmd, func(ctx context.Context, q *hubClient, _ []string) error {
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print a list in JSON")
+
+	return p.askingHub(cmd, func(ctx context.Context, q *hubClient, _ []string) error {
 		list, err := q.channels(ctx)
 		if err != nil {
 			return err
@@ -203,8 +196,6 @@ and on presence channels how many users.`,
 		hubChannels(q.Stdout, list, q.colours())
 		return nil
 	})
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print a list in JSON")
-	return cmd
 }
 
 // topChannels is how many channels top shows.
@@ -221,10 +212,9 @@ subscribers, and looks again each second until it is interrupted.`,
 	}
 
 	return p.askingHub(cmd, func(ctx context.Context, q *hubClient, _ []string) error {
-		v := &viewer{program: p, screen: p.screen(p.Stdout), paint: p.colours()}
-		return v.watch(ctx, func(ctx context.Context) ([]byte, error) {
+		return p.watch(ctx, false, func() ([]byte, error) {
 			var sockets struct{ Connections int }
-			if err := q.ask(ctx, http.MethodGet, "connections", url.Values{}, nil, &sockets); err != nil {
+			if err := q.ask(ctx, reading("connections"), url.Values{}, &sockets); err != nil {
 				return nil, err
 			}
 			list, err := q.channels(ctx)
@@ -235,7 +225,7 @@ subscribers, and looks again each second until it is interrupted.`,
 			slices.SortStableFunc(list, func(a, b hubChannel) int { return cmp.Compare(b.Subscribers, a.Subscribers) })
 			var b bytes.Buffer
 			fmt.Fprintf(&b, "%s, %s\n\n", counted(sockets.Connections, "socket"), counted(len(list), "channel"))
-			hubChannels(&b, list[:min(len(list), topChannels)], v.paint)
+			hubChannels(&b, list[:min(len(list), topChannels)], p.colours())
 			q.warnUnanswered(&b)
 			return b.Bytes(), nil
 		})
@@ -258,10 +248,15 @@ clients read JSON as what it says.`,
 		return nil
 	}
 
-	return p.askingHub(cmd, func(ctx context.Context, q *hubClient, args []string) error {
+	return p.askingHub(cmd, func(ctx context.Context, q *hubClient, args []string) (err error) {
 		sent := map[string]string{"channel": args[0], "name": args[1], "data": args[2], "info": "subscription_count"}
+		c := posting("events").within(askTimeout)
+		if c.body, err = json.Marshal(sent); err != nil {
+			return err
+		}
+
 		var got struct{ Channels map[string]hubChannel }
-		if err := q.ask(ctx, http.MethodPost, "events", url.Values{}, sent, &got); err != nil {
+		if err := q.ask(ctx, c, url.Values{}, &got); err != nil {
 			return err
 		}
 		return q.printf("published to %s\n", counted(got.Channels[args[0]].Subscribers, "subscriber"))
