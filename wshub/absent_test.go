@@ -47,9 +47,7 @@ func TestLeavingWitnessTellsADeath(t *testing.T) {
 	t.Parallel()
 	l := newLAN(t, Config{})
 	name := l.at(0, "a")
-	l.hub[1].Drain(t.Context())
-	l.settle(0, 2)
-	l.hub[1].Close()
+	l.stop(1)
 	l.kill(name)
 	l.start(1).Join()
 	l.settle(0, 1)
@@ -75,44 +73,19 @@ func TestClosedHubGreetsNobody(t *testing.T) {
 	}
 }
 
-// Node 2 stops, and its heir too before the view is settled.
-func TestHistoryMovesOnWithASecondStop(t *testing.T) {
+// Node 2 starts during a partition, so it does not see node 1 publish and end.
+func TestNodeThatStartedApartIsTold(t *testing.T) {
 	t.Parallel()
 	l := newLAN(t, Config{})
-	name, away := l.atOr(2, 1, "a"), l.client(2)
-	at := away.recover(name, recoverData{}).recoverData
-	away.Close()
-	eventually(t, "it is away", func() bool { return l.hub[2].Status().Connections == 0 })
-	must(t, publish(l.hub[2], name, "1"))
+	name := l.at(0, "a")
+	l.stop(2)
+	l.cut(2, 0, 1)
+	l.start(2).Join()
+	c := l.client(2, name)
 
-	l.inspect(0, "slow", func(*channel) bool { // meanwhile node 0 does not get through its channels
-		l.hub[2].mesh.retire()
-		l.await(1, name, func(c *channel) bool { return c.inherited })
-		l.hub[1].mesh.retire()
-		return true
-	})
-	l.settle(0)
-
-	back := l.client(0)
-	back.recover(name, at)
-	back.gets(name, "1")
-}
-
-// Node 1 stops while an event waits for a channel that moves between the two others.
-func TestHeldEventOutlastsAnotherNodesStop(t *testing.T) {
-	t.Parallel()
-	l := newLAN(t, Config{})
-	name := l.atOr(2, 0, "a")
-	c := l.client(0, name)
-	homes := func(n int) func() bool { return func() bool { return len(l.hub[0].mesh.view.Load().nodes) == n } }
-
-	l.inspect(2, name, func(*channel) bool { // meanwhile it is not handed over
-		l.hub[2].mesh.retire()
-		eventually(t, "node 2 leaves", homes(2))
-		must(t, publish(l.hub[0], name, "1"))
-		l.hub[1].mesh.retire()
-		eventually(t, "node 1 leaves", homes(1))
-		return true
-	})
-	c.gets(name, "1")
+	must(t, publish(l.hub[1], name, `"lost"`))
+	l.hub[1].Close()
+	l.start(1).Join()
+	l.heal()
+	c.gets(name, "missed")
 }

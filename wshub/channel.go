@@ -79,8 +79,11 @@ func (c *channel) review() {
 	v := c.app.hub.mesh.view.Load()
 	home := v.homeOf(c.app, c.hash)
 	mine := home == nil && v.settled
-	if home != nil && len(c.held) > 0 && v.former != nil && v.former.homeOf(c.app, c.hash) == nil {
-		home, mine = nil, true // the event was sent by the former view, and will be handed over with the rest
+
+	// An event that was sent by the former view need not wait. It is handed over with the rest, if the channel moves.
+	sentByFormer := len(c.held) > 0 && (home != nil || !c.held[0].rerouted)
+	if sentByFormer && v.former != nil && v.former.homeOf(c.app, c.hash) == nil {
+		home, mine = nil, true
 	}
 
 	if home != c.source {

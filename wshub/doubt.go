@@ -47,6 +47,7 @@ func (m *mesh) unconfirmed(node string) uint32 { return max(m.confirmed[node], 1
 func (m *mesh) setStatus(p *peer, s status) {
 	if p.status.Homes == nil && s.Eligible && m.serving {
 		m.noteApart(p.node)
+		m.died = m.died || p.isNew // neither knows who has ended on the other side
 	}
 	if turnsFrom(m.Node, p.status.Homes, s.Homes) {
 		p.turns.Add(1)

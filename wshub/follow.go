@@ -24,6 +24,7 @@ func (c *channel) follow(source *peer) {
 
 	if c.inherited { // it moves on before this node has become its home
 		source.send(c.snapshot(sayHandOver, position{}))
+		c.giveUpHeld(source)
 		c.inherited = false
 	}
 	if source.full() {

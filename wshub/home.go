@@ -191,10 +191,12 @@ func (c *channel) move() {
 // inherit takes the channel from its former home, epoch and all, if no event can have passed it by.
 func (c *channel) inherit(k *packet) {
 	v := c.app.hub.mesh.view.Load()
-	switch {
+	switch home := v.homeOf(c.app, c.hash); {
 	case c.home || c.inherited:
 		c.unite(k)
-	case !v.settled && v.homeOf(c.app, c.hash) == nil:
+	case home != nil && !v.self: // this node has begun to leave meanwhile
+		home.send(k)
+	case !v.settled && home == nil:
 		c.restore(k)
 		c.inheritedAt = c.app.hub.time.Load()
 		c.inherited, c.recoverable = true, c.recoverable || k.recoverable
@@ -222,6 +224,11 @@ func (c *channel) dropStrays(v *view) {
 	}
 
 	c.dismissFollowers()
+	c.giveUpHeld(home)
+}
+
+// giveUpHeld drops the held events, and has the home tell that.
+func (c *channel) giveUpHeld(home *peer) {
 	if len(c.takeHeld()) > 0 {
 		home.send(c.address(&packet{verb: sayPublish, origin: fromHub, body: c.missed().frame}))
 	}

@@ -133,11 +133,15 @@ func (l *lan) settle(nodes ...int) {
 	}
 }
 
-// restart is what SIGTERM and a new start do.
-func (l *lan) restart(i int) {
+// stop is what SIGTERM does.
+func (l *lan) stop(i int) {
 	l.hub[i].Drain(l.t.Context())
 	l.settle((i+1)%3, (i+2)%3)
 	l.hub[i].Close()
+}
+
+func (l *lan) restart(i int) {
+	l.stop(i)
 	l.start(i).Join()
 	l.settle(0, 1, 2)
 }

@@ -56,7 +56,7 @@ type mesh struct {
 	dialing   map[string]bool     // nodes that a goroutine keeps connected
 	confirmed map[string]uint32   // of each node that was a peer and has not said bye: the round of its last pong
 	absent    map[string]*absence // by node
-	died      bool                // an absent node is known to have ended, and the channels were not told yet
+	died      bool                // a node may have taken events with it, and the channels were not told yet
 	doubts    []packet            // for moveChannels
 	status    status              // as the peers have it
 	settled   *view               // the last that was, since Join; nil: none yet
@@ -244,6 +244,7 @@ func (m *mesh) attach(p *peer) bool {
 		m.detach(former)
 	}
 	m.peers[p.node], p.metAt = p, m.round
+	p.isNew = m.confirmed[p.node] == 0
 	m.endAbsence(p.node, p.run)
 	m.running.Add(1)
 

@@ -35,6 +35,7 @@ type peer struct {
 
 	status  status // the last that it sent; mesh.mu guards it
 	saidBye bool   // as well
+	isNew   bool   // as well: this node had not met it, or it had said bye
 	metAt   uint32 // as well: the round in which it was attached
 
 	mu      sync.Mutex // guards the rest

@@ -30,7 +30,7 @@ type view struct {
 
 	agreed  bool  // all peers have the same nodes, so none publishes to a former home any more
 	settled bool  // and all have handed over: a channel that is not at its home is nowhere
-	former  *view // the last settled one, as long as none was agreed on since; else nil
+	former  *view // the last settled one, as long as no other homes were agreed on since; else nil
 }
 
 // status is what a node tells its peers whenever it changes.
@@ -110,13 +110,7 @@ func (m *mesh) update() {
 	if v.settled && (m.serving || m.settled != nil) {
 		m.settled = v
 	}
-	switch {
-	case v.agreed:
-	case old.settled:
-		v.former = old
-	default:
-		v.former = old.former
-	}
+	v.former = v.formerAfter(old)
 
 	own.Homes, own.Done = v.nodes, m.done
 	if moved || own.Eligible != m.status.Eligible || own.Done != m.status.Done {
@@ -129,6 +123,18 @@ func (m *mesh) update() {
 		m.view.Store(v)
 		wake.Signal(m.wake)
 	}
+}
+
+// formerAfter returns the field former for a view that replaces old.
+func (v *view) formerAfter(old *view) *view {
+	former := old.former
+	if old.settled {
+		former = old
+	}
+	if v.settled || v.agreed && former != nil && !slices.Equal(v.nodes, former.nodes) {
+		return nil
+	}
+	return former
 }
 
 // rerouted reports whether an event goes to another home than by the last settled view. The caller holds mu.

@@ -1,6 +1,7 @@
 package wshub
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 )
@@ -22,4 +23,125 @@ func TestTurnsFrom(t *testing.T) {
 			t.Errorf("from %q to %q: %v", c.before, c.after, got)
 		}
 	}
+}
+
+func (l *lan) awaitView(node int, f func(*view) bool) {
+	l.t.Helper()
+	eventually(l.t, fmt.Sprint("a view of node ", node), func() bool { return f(l.hub[node].mesh.view.Load()) })
+}
+
+// Cache channels get their first event between a node's first connection and its taking channels.
+func TestStartKeepsFirstEvents(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	names := []string{l.at(0, "cache-stays"), l.atOr(2, 0, "cache-moves")}
+	l.stop(2)
+	l.awaitView(0, func(v *view) bool { return v.settled && len(v.peers) == 1 })
+
+	l.inspect(1, "slow", func(*channel) bool { // meanwhile node 1 does not get through its channels
+		h := l.start(2)
+		l.awaitView(0, func(v *view) bool { return v.agreed && len(v.peers) == 2 })
+		for _, name := range names {
+			must(t, publish(l.hub[0], name, "1"))
+		}
+		h.Join()
+		l.awaitView(0, func(v *view) bool { return len(v.nodes) == 3 })
+		return true
+	})
+
+	l.settle(0, 1, 2)
+	for _, name := range names {
+		l.client(0, name).gets(name, "1")
+	}
+}
+
+// missOne has a client miss the event "1" of a channel that is at home on node 2, and without it on node 1.
+func (l *lan) missOne() (string, recoverData) {
+	name, away := l.atOr(2, 1, "a"), l.client(2)
+	at := away.recover(name, recoverData{}).recoverData
+	away.Close()
+	eventually(l.t, "it is away", func() bool { return l.hub[2].Status().Connections == 0 })
+	must(l.t, publish(l.hub[2], name, "1"))
+	return name, at
+}
+
+// Node 2 stops, and its heir too before the view is settled.
+func TestHistoryMovesOnWithASecondStop(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name, at := l.missOne()
+
+	l.inspect(0, "slow", func(*channel) bool { // meanwhile node 0 does not get through its channels
+		l.hub[2].mesh.retire()
+		l.await(1, name, func(c *channel) bool { return c.inherited })
+		l.hub[1].mesh.retire()
+		return true
+	})
+	l.settle(0)
+
+	back := l.client(0)
+	back.recover(name, at)
+	back.gets(name, "1")
+}
+
+// Node 1 stops while an event waits for a channel that moves between the two others.
+func TestHeldEventOutlastsAnotherNodesStop(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.atOr(2, 0, "a")
+	c := l.client(0, name)
+	homes := func(n int) func() bool { return func() bool { return len(l.hub[0].mesh.view.Load().nodes) == n } }
+
+	l.inspect(2, name, func(*channel) bool { // meanwhile it is not handed over
+		l.hub[2].mesh.retire()
+		eventually(t, "node 2 leaves", homes(2))
+		must(t, publish(l.hub[0], name, "1"))
+		l.hub[1].mesh.retire()
+		eventually(t, "node 1 leaves", homes(1))
+		return true
+	})
+	c.gets(name, "1")
+}
+
+// The hand-over is still on its way when the heir begins to leave.
+func TestHandOverMeetsALeavingHeir(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name, at := l.missOne()
+
+	l.inspect(0, "slow", func(*channel) bool { // meanwhile no view is settled
+		l.inspect(1, name, func(*channel) bool {
+			l.hub[2].mesh.retire()
+			l.await(2, name, func(c *channel) bool { return !c.home })
+			l.hub[1].mesh.retire()
+			return true
+		})
+		l.await(0, name, func(c *channel) bool { return c.inherited })
+		return true
+	})
+
+	back := l.client(0)
+	back.recover(name, at)
+	back.gets(name, "1")
+}
+
+// An heir that leaves tells at once what it has held: it may say bye before it sees the channel again.
+func TestLeavingHeirTellsWhatItHeld(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.atOr(2, 1, "a")
+	c := l.client(0, name)
+
+	l.inspect(0, "slow", func(*channel) bool { // meanwhile no view is settled
+		l.hub[2].mesh.retire()
+		l.await(1, name, func(c *channel) bool { return c.inherited })
+		must(t, publish(l.hub[1], name, `"lost"`))
+		l.hub[1].mesh.retire()
+		l.await(1, name, func(c *channel) bool { return !c.inherited })
+		if l.inspect(1, name, func(c *channel) bool { return len(c.held) > 0 }) {
+			t.Error("it has handed the channel on, and keeps the event")
+		}
+		return true
+	})
+	c.gets(name, "missed")
 }
