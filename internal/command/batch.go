@@ -48,8 +48,7 @@ func BeginBatch(buf []byte, b Batch) []byte {
 	h = tagged.Uint(h, 2, b.Number)
 	h = tagged.Uint(h, 3, b.Watermark)
 	buf = append(buf, 0, 0, 0, 0) // the CRC32C
-	buf = binary.AppendUvarint(buf, uint64(len(h)))
-	return append(buf, h...)
+	return tagged.Item(buf, h)
 }
 
 // SealBatch writes the checksum of a batch, to which nothing is appended any more.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"pogod/internal/tagged"
@@ -217,48 +218,11 @@ func bits(tags ...uint) (m uint64) {
 	return m
 }
 
-// fields returns the tags of the fields that are set: one bit a tag.
-func (c *Command) fields() (m uint64) {
-	all := [...]struct {
-		tag uint
-		set bool
-	}{
-		{tagQueue, c.Queue != ""},
-		{tagMillis, c.Job.Millis != 0},
-		{tagSeq, c.Job.Seq != 0},
-		{tagLease, c.Lease != 0},
-		{tagPayload, len(c.Payload) > 0},
-		{tagDelay, c.Delay != 0},
-		{tagReason, c.Reason != ""},
-		{tagCause, c.Cause != 0},
-
-		{tagSession, c.Session != 0},
-		{tagNode, c.Node != ""},
-		{tagNumber, c.Number != 0},
-		{tagPool, c.Pool != ""},
-		{tagCount, c.Count != 0},
-		{tagHash, c.Hash != ""},
-		{tagDefinitions, len(c.Definitions) > 0},
-
-		{tagTooLarge, c.TooLarge != 0},
-		{tagShutdown, c.Shutdown != 0},
-		{tagBackend, c.Backend != 0},
-		{tagOutput, c.Output != ""},
-		{tagFrom, c.From != 0},
-		{tagTo, c.To != 0},
-		{tagTime, c.Time != 0},
-
-		{tagOptions, len(c.Options) > 0},
-		{tagItems, len(c.Items) > 0},
-		{tagStates, c.States != 0},
-		{tagTag, c.Tag != ""},
-		{tagText, c.Text != ""},
-	}
-
-	for _, f := range &all {
-		if f.set {
-			m |= 1 << f.tag
-		}
+// tagsOf returns the tags of fields that were just encoded: one bit a tag.
+func tagsOf(fields []byte) (m uint64) {
+	r := tagged.Read(fields)
+	for tag := range r.Tags() {
+		m |= 1 << tag
 	}
 	return m
 }
@@ -267,21 +231,13 @@ func (c *Command) fields() (m uint64) {
 // ErrMalformed for a command that Decode would refuse, which would stop every node
 // that met it in the log, and leaves b as it was. The command's fields are copied.
 func (c *Command) Append(b []byte) ([]byte, error) {
-	may := &known[c.Op]
-	if may.name == "" || c.fields()&^may.fields != 0 || c.Job.Millis < 0 ||
-		c.Time < 0 || c.Delay > math.MaxInt64 || c.Cause > lastCause {
-		return b, fmt.Errorf("%w: command %d with a field or a value that it may not have", ErrMalformed, c.Op)
-	}
 	if err := cmp.Or(checkOptions(c.Options), checkItems(c.Items)); err != nil {
 		return b, err
 	}
 
 	start := len(b)
-	b = append(b, byte(c.Op))
-	// The length comes before the fields and is rarely over two bytes: leave two,
-	// and move the fields in the rare case.
-	const reserved = 2
-	b = append(b, 0, 0)
+	// The length comes before the fields. Most payloads need two bytes for it, and then need not move.
+	b = append(b, byte(c.Op), 0, 0)
 	at := len(b)
 
 	b = tagged.Bytes(b, tagQueue, c.Queue)
@@ -314,6 +270,11 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Bytes(b, tagTag, c.Tag)
 	b = tagged.Bytes(b, tagText, c.Text)
 
+	may := &known[c.Op]
+	if may.name == "" || tagsOf(b[at:])&^may.fields != 0 || c.Job.Millis < 0 ||
+		c.Time < 0 || c.Delay > math.MaxInt64 || c.Cause > lastCause {
+		return b[:start], fmt.Errorf("%w: command %d with a field or a value that it may not have", ErrMalformed, c.Op)
+	}
 	n := len(b) - at
 	if n > MaxCommand {
 		return b[:start], ErrTooLarge
@@ -321,16 +282,7 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 
 	var length [binary.MaxVarintLen32]byte
 	k := binary.PutUvarint(length[:], uint64(n))
-	switch {
-	case k < reserved:
-		copy(b[at-reserved+k:], b[at:])
-		b = b[:len(b)-reserved+k]
-	case k > reserved:
-		b = append(b, length[:k-reserved]...)
-		copy(b[at+k-reserved:], b[at:at+n])
-	}
-	copy(b[at-reserved:], length[:k])
-	return b, nil
+	return slices.Replace(b, start+1, at, length[:k]...), nil
 }
 
 // Decode reads one command from the front of b into c, whose earlier content is

@@ -25,11 +25,8 @@ func AppendEntry(buf []byte, e Entry) []byte {
 	start := len(buf)
 	buf = append(buf, EntryVersion, 0, 0, 0, 0)
 	var head [1 + binary.MaxVarintLen64]byte
-	h := tagged.Uint(head[:0], 1, uint64(e.Time))
-	buf = binary.AppendUvarint(buf, uint64(len(h)))
-	buf = append(buf, h...)
-	buf = binary.AppendUvarint(buf, uint64(len(e.Batch)))
-	buf = append(buf, e.Batch...)
+	buf = tagged.Item(buf, tagged.Uint(head[:0], 1, uint64(e.Time)))
+	buf = tagged.Item(buf, e.Batch)
 	buf = append(buf, e.Commands...)
 	binary.LittleEndian.PutUint32(buf[start+1:], crc32.Checksum(buf[start+5:], castagnoli))
 	return buf
