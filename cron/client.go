@@ -94,23 +94,6 @@ func moment(millis int64) time.Time {
 	return time.UnixMilli(millis).UTC()
 }
 
-// Status returns a schedule; ok is false when there is none with the name.
-func (s *State) Status(name string) (st Status, ok bool) {
-	if x := s.named(name); x != nil {
-		return x.status(), true
-	}
-	return st, false
-}
-
-func (s *State) named(name string) *schedule {
-	for _, x := range s.line {
-		if x.name() == name {
-			return x
-		}
-	}
-	return nil
-}
-
 // All returns all schedules, by name.
 func (s *State) All() []Status {
 	all := make([]Status, 0, len(s.byID))
@@ -148,8 +131,8 @@ func (c *Client) read(ctx context.Context, f func(s *State, now int64)) error {
 func (c *Client) find(ctx context.Context, name string) (x schedule, err error) {
 	unknown := ErrUnknown
 	err = c.read(ctx, func(s *State, _ int64) {
-		if found := s.named(name); found != nil {
-			x, unknown = *found, nil
+		if i := slices.IndexFunc(s.line, func(x *schedule) bool { return x.name() == name }); i >= 0 {
+			x, unknown = *s.line[i], nil
 			x.runs, x.taken = slices.Clone(x.runs), slices.Clone(x.taken)
 		}
 	})

@@ -181,7 +181,7 @@ func (w *world) judge(seed uint64, all map[string]cron.Definition, every map[str
 	w.t.Helper()
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		d := all[name]
-		st, _ := w.state.Status(name)
+		st := w.status(name)
 		slots, fired, order := uint64(0), uint64(0), 0
 		for second := start.Unix() + 1; second < st.Next.Unix(); second++ {
 			if second%every[name] != 0 {
@@ -232,7 +232,7 @@ func TestWhatIsCaughtUpWith(t *testing.T) {
 	for name, want := range map[string][2]uint64{
 		"all": {6, 0}, "some": {2, 4}, "last": {1, 5}, "late": {0, 6}, "none": {0, 6},
 	} {
-		if st, _ := w.state.Status(name); st.Fired != want[0] || st.Missed != want[1] {
+		if st := w.status(name); st.Fired != want[0] || st.Missed != want[1] {
 			t.Errorf("%s: %d fired and %d missed, want %v; %s", name, st.Fired, st.Missed, want, st.MissedReason)
 		}
 	}
@@ -253,7 +253,7 @@ func TestARefusedSlotStaysDue(t *testing.T) {
 	w.lead()
 	w.now, w.full = time.Date(2026, 5, 1, 13, 0, 0, 0, time.UTC).UnixMilli(), true
 	w.lead()
-	if st, _ := w.state.Status("a"); st.Refused != "queue q is full" ||
+	if st := w.status("a"); st.Refused != "queue q is full" ||
 		st.Missed+st.Fired > 0 || w.state.Next() != w.now+1000 {
 		t.Errorf("%+v, due at %d", st, w.state.Next())
 	}
@@ -262,12 +262,12 @@ func TestARefusedSlotStaysDue(t *testing.T) {
 	w.lead()
 	w.now += 1000
 	w.lead()
-	if st, _ := w.state.Status("a"); st.Missed != 1 || st.MissedReason != "queue q is full" || st.Next.Hour() != 14 {
+	if st := w.status("a"); st.Missed != 1 || st.MissedReason != "queue q is full" || st.Next.Hour() != 14 {
 		t.Errorf("%+v", st)
 	}
 	w.now, w.full = time.Date(2026, 5, 1, 14, 0, 0, 0, time.UTC).UnixMilli(), false
 	w.lead()
-	if st, _ := w.state.Status("a"); st.Fired != 1 || st.Refused != "" {
+	if st := w.status("a"); st.Fired != 1 || st.Refused != "" {
 		t.Errorf("%+v", st)
 	}
 }
@@ -289,7 +289,7 @@ func TestAChangeLosesNoSlot(t *testing.T) {
 		}
 	}
 	w.lead()
-	if st, _ := w.state.Status("a"); len(w.jobs["2026-05-01T13:00:00Z"]) != 1 || st.Next.Hour() != 14 {
+	if st := w.status("a"); len(w.jobs["2026-05-01T13:00:00Z"]) != 1 || st.Next.Hour() != 14 {
 		t.Errorf("%v, %+v", w.jobs, st)
 	}
 	w.restart()
@@ -318,12 +318,12 @@ func TestPause(t *testing.T) {
 	}
 	w.apply(command.Command{Op: command.ResumeSchedule, Number: due[0].Number})
 	w.lead()
-	if st, _ := w.state.Status("a"); st.Fired+st.Missed > 0 || st.Next.UnixMilli() <= w.now {
+	if st := w.status("a"); st.Fired+st.Missed > 0 || st.Next.UnixMilli() <= w.now {
 		t.Errorf("%+v", st)
 	}
 	w.now += 60_000
 	w.lead()
-	if st, _ := w.state.Status("a"); st.Fired != 1 {
+	if st := w.status("a"); st.Fired != 1 {
 		t.Errorf("%+v", st)
 	}
 }
@@ -345,11 +345,11 @@ func TestWithoutRoomSlotsStayDue(t *testing.T) {
 	for _, s := range w.planner.Plan(w.state.Due(w.now, 1), w.now, "no room") {
 		w.apply(s.Command)
 	}
-	if st, _ := w.state.Status("a"); st.Missed != 1 || st.Fired != 0 || st.MissedReason != "no room" {
+	if st := w.status("a"); st.Missed != 1 || st.Fired != 0 || st.MissedReason != "no room" {
 		t.Errorf("%+v", st)
 	}
 	w.lead()
-	if st, _ := w.state.Status("a"); st.Missed != 1 || st.Fired != 2 {
+	if st := w.status("a"); st.Missed != 1 || st.Fired != 2 {
 		t.Errorf("%+v", st)
 	}
 }
@@ -368,9 +368,14 @@ func TestTimeThatLeaps(t *testing.T) {
 	w.lead()
 	// the last ten seconds, or the minute, and the slot before
 	for name, want := range map[string]uint64{"last": 11, "all": 61, "none": 11} {
-		if st, _ := w.state.Status(name); st.Fired+1 < want ||
+		if st := w.status(name); st.Fired+1 < want ||
 			st.Fired > want || st.Missed < 10_000 || st.Next.UnixMilli() <= w.now {
 			t.Errorf("%s: %+v", name, st)
 		}
 	}
+}
+
+func (w *world) status(name string) cron.Status {
+	all := w.state.All()
+	return all[slices.IndexFunc(all, func(st cron.Status) bool { return st.Name == name })]
 }

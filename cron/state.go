@@ -109,9 +109,7 @@ func (s *State) Next() int64 { return s.next.Load() }
 func (s *State) Define(env *Env, encoded map[string]string) error {
 	for _, id := range s.ids() {
 		if _, stays := encoded[id]; !stays {
-			x := s.byID[id]
-			s.remove(x)
-			if err := env.Queues.DropRuns(x.def.Queue); err != nil {
+			if err := s.remove(env, s.byID[id]); err != nil {
 				return err
 			}
 		}
@@ -192,11 +190,13 @@ func (s *State) number(env *Env, x *schedule) {
 	s.byNumber[x.number] = x
 }
 
-func (s *State) remove(x *schedule) {
+// remove forgets a schedule, with its runs.
+func (s *State) remove(env *Env, x *schedule) error {
 	heap.Remove(&s.line, x.place)
 	delete(s.byID, x.id)
 	delete(s.byNumber, x.number)
 	s.gone = append(s.gone, x.id)
+	return env.Queues.DropRuns(x.def.Queue)
 }
 
 // changed puts a changed schedule at its place in the heap, and marks it for Flush.

@@ -31,12 +31,10 @@ func (s *State) afterCommand(env *Env) (err error) {
 	if len(s.notices) > 0 {
 		err = s.pushNotices(env)
 	}
-	if len(s.failedChanged) > 0 {
-		for _, q := range s.failedChanged {
-			err = errors.Join(err, q.loadFailedAt(env.Tx))
-		}
-		s.failedChanged = s.failedChanged[:0]
+	for _, q := range s.failedChanged {
+		err = errors.Join(err, q.loadFailedAt(env.Tx))
 	}
+	s.failedChanged = s.failedChanged[:0]
 	return err
 }
 

@@ -83,8 +83,6 @@ type Client struct {
 // running is an attempt on this node.
 type running struct {
 	delivery *Delivery
-	queue    string
-	job      command.JobID
 	settled  command.Op // 0: not yet
 	settling int        // calls under way
 	before   func()     // called before a settling call is proposed; nil: nothing
@@ -130,11 +128,10 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 
 	c.mu.Lock()
 	a := c.attempts[lease]
-	if a == nil || a.queue != cmd.Queue || a.job != id {
+	if a == nil || a.delivery.Queue != cmd.Queue || a.delivery.Job != id {
 		a = &running{} // of another node, or over, or a wrong id
 	}
 	settled := a.settled
-	before := a.before
 	if cmd.Op != command.Ack && a.delivery != nil {
 		cmd.Moves = len(a.delivery.Payload)
 	}
@@ -152,8 +149,8 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 		}
 		return ErrNotHeld
 	}
-	if before != nil {
-		before()
+	if a.before != nil {
+		a.before()
 	}
 
 	r, err := c.proposer.Propose(ctx, cmd)
@@ -203,7 +200,7 @@ func (c *Client) Touch(ctx context.Context, queue, delivery string, run time.Dur
 // called before a call of the handler that may settle it is proposed; nil: nothing is.
 func (c *Client) Begin(d *Delivery, settling func()) {
 	c.mu.Lock()
-	c.attempts[d.Lease] = &running{delivery: d, queue: d.Queue, job: d.Job, before: settling}
+	c.attempts[d.Lease] = &running{delivery: d, before: settling}
 	c.mu.Unlock()
 }
 
@@ -304,7 +301,7 @@ func (c *Client) Seen(name string) (all []Stats, err error) {
 		all, err = c.seeAll()
 	} else {
 		err = c.reader.Inspect(func(s *State, tx *storage.Tx) error {
-			st, _, err := s.Stats(tx, name)
+			st, err := s.Stats(tx, name)
 			all = []Stats{st}
 			return err
 		})

@@ -109,6 +109,9 @@ func (j *Job) expired(now int64) bool { return j.ExpiresAt() != 0 && j.ExpiresAt
 // FirstID returns the id of the first job of its chain of retries.
 func (j *Job) FirstID() command.JobID { return cmp.Or(j.Origin, j.ID) }
 
+func bySeq(a, b *Job) int   { return cmp.Compare(a.ID.Seq, b.ID.Seq) }
+func byLease(a, b *Job) int { return cmp.Compare(a.Lease, b.Lease) }
+
 // What follows is asked of reserved jobs: their own options decide, and else their queue.
 
 func (j *Job) maxAttempts() uint64 { return j.Options().MaxAttempts.Or(j.queue.def.MaxAttempts) }
@@ -174,13 +177,11 @@ const (
 
 // encode returns the stored form, with space for the seal. The payload is copied.
 func (j *Job) encode() []byte {
-	var options, history []byte
+	var options []byte
 	if j.options != nil {
 		options = j.options.Encode()
 	}
-	if j.History != nil {
-		history = encodeHistory(j.History)
-	}
+	history := encodeHistory(j.History)
 
 	size := len(j.Payload) + len(j.Reason) + len(j.Output) + len(j.Pool) + len(j.Node) + len(options) + len(history)
 	b := make([]byte, 0, 64+size+len(j.Schedule)+storage.SealSize)
@@ -215,15 +216,6 @@ func (j *Job) encode() []byte {
 	return tagged.Bytes(b, jobSchedule, j.Schedule)
 }
 
-// decodeJob reads a stored job and its queue's number, 0 when it has none. The
-// payload is cloned, so that the job outlives the transaction.
-func decodeJob(b []byte) (j *Job, queue uint64, err error) {
-	if j, queue, err = readJob(b); err == nil {
-		j.Payload = append([]byte(nil), j.Payload...)
-	}
-	return j, queue, err
-}
-
 // spareJobs are empty ones. A Job is larger than most payloads, and each reservation needs one.
 var spareJobs = sync.Pool{New: func() any { return new(Job) }}
 
@@ -233,8 +225,8 @@ func (j *Job) recycle() {
 	spareJobs.Put(j)
 }
 
-// readJob is decodeJob with a payload that is good until the transaction ends.
-func readJob(b []byte) (j *Job, queue uint64, err error) {
+// decodeJob reads a stored job and its queue's number, 0 when it has none. The payload aliases b.
+func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 	j = spareJobs.Get().(*Job)
 	r := tagged.Read(b)
 	for tag := range r.Tags() {

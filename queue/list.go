@@ -171,7 +171,7 @@ func (c *Client) eachReserved(queue uint32, after Position, f func(record) bool)
 		return nil
 	})
 
-	slices.SortFunc(jobs, func(a, b *Job) int { return cmp.Compare(a.Lease, b.Lease) })
+	slices.SortFunc(jobs, byLease)
 	for _, j := range jobs {
 		if !f(record{Job: j}) {
 			break

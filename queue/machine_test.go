@@ -186,7 +186,7 @@ func (m *machine) tick(now int64) uint64 {
 
 func (m *machine) stats(name string) queue.Stats {
 	m.t.Helper()
-	st, _, err := m.state.Stats(m.tx(), name)
+	st, err := m.state.Stats(m.tx(), name)
 	m.ok(err)
 	return st
 }

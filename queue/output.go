@@ -1,8 +1,6 @@
 package queue
 
-import (
-	"strings"
-)
+import "strings"
 
 // MaxOutput is how much of what an attempt printed is kept with its job, in bytes: the
 // last of it.

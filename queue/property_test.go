@@ -432,7 +432,8 @@ func (p *pair) compare(t *rapid.T) {
 }
 
 func (p *pair) compareQueue(name string) {
-	st, known, err := p.m.state.Stats(p.m.tx(), name)
+	_, known := p.m.state.Table().Number(name)
+	st, err := p.m.state.Stats(p.m.tx(), name)
 	p.m.ok(err)
 	q := p.model.queue(name)
 	if known != (q != nil) {

@@ -17,15 +17,13 @@ type Stats struct {
 	OldestPending   time.Time // push of the oldest job that is the next of its priority; zero: none is ready
 }
 
-// Stats of one queue; known is false for one that was never declared nor made. tx
-// is what the state was applied to last, or a view.
-func (s *State) Stats(tx *storage.Tx, name string) (st Stats, known bool, err error) {
-	q := s.queues.byName[name]
-	if q == nil {
-		return Stats{Name: name}, false, nil
+// Stats of one queue; zeros for one that was never declared nor made. tx is what the state was
+// applied to last, or a view.
+func (s *State) Stats(tx *storage.Tx, name string) (Stats, error) {
+	if q := s.queues.byName[name]; q != nil {
+		return q.stats(tx)
 	}
-	st, err = q.stats(tx)
-	return st, true, err
+	return Stats{Name: name}, nil
 }
 
 // StatsOf lists those of these queues that are declared or hold a job, without the queues of runs.

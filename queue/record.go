@@ -64,7 +64,7 @@ func (r record) placeKept() bool { return r.State != IsReady || r.place() != r.I
 
 // readRecord reads what a bucket holds. The payload is good until the transaction ends.
 func readRecord(state JobState, key, value []byte) (record, error) {
-	j, _, err := readJob(value)
+	j, _, err := decodeJob(value)
 	if err != nil {
 		return record{}, err
 	}

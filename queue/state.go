@@ -1,7 +1,6 @@
 package queue
 
 import (
-	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -214,6 +213,7 @@ func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) err
 		}
 
 		j.queue, j.State, j.stored = q, IsReserved, true
+		j.Payload = slices.Clone(j.Payload) // it outlives the transaction
 		j.ReservedAt += s.moved
 		j.Deadline += s.moved
 		s.reserved[j.ID.Seq] = j
@@ -222,7 +222,6 @@ func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) err
 		return nil
 	})
 
-	byLease := func(a, b *Job) int { return cmp.Compare(a.Lease, b.Lease) }
 	for _, j := range slices.SortedFunc(maps.Values(s.reserved), byLease) {
 		s.holder(j.Session).add(j)
 	}
@@ -273,7 +272,7 @@ func (s *State) flushReserved(tx *storage.Tx) error {
 			fresh = append(fresh, j)
 		}
 	}
-	slices.SortFunc(fresh, func(a, b *Job) int { return cmp.Compare(a.ID.Seq, b.ID.Seq) })
+	slices.SortFunc(fresh, bySeq)
 
 	for _, j := range fresh {
 		j.stored = true

@@ -83,7 +83,7 @@ func (s *State) freeOrphans(env *Env, a *allowance) error {
 		}
 	}
 
-	slices.SortFunc(orphans, func(a, b *Job) int { return cmp.Compare(a.ID.Seq, b.ID.Seq) })
+	slices.SortFunc(orphans, bySeq)
 	s.orphans = false
 	for _, j := range orphans {
 		if a.spent() {
@@ -112,9 +112,7 @@ func (s *State) freeLate(env *Env, a *allowance, inherited int64) error {
 		}
 	}
 
-	slices.SortFunc(late, func(a, b *Job) int {
-		return cmp.Or(cmp.Compare(a.Deadline, b.Deadline), cmp.Compare(a.ID.Seq, b.ID.Seq))
-	})
+	slices.SortFunc(late, func(a, b *Job) int { return cmp.Or(cmp.Compare(a.Deadline, b.Deadline), bySeq(a, b)) })
 	for _, j := range late {
 		if a.spent() {
 			s.firstDeadline = j.Deadline

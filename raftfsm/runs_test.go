@@ -67,7 +67,7 @@ func (r *runner) end(op command.Op) {
 }
 
 func (r *runner) status() (st cron.Status) {
-	if err := r.fsm.Schedules(func(s *cron.State, _ int64) { st, _ = s.Status("a") }); err != nil {
+	if err := r.fsm.Schedules(func(s *cron.State, _ int64) { st = s.All()[0] }); err != nil {
 		r.t.Fatal(err)
 	}
 	return st
