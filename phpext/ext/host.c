@@ -72,11 +72,7 @@ static char end_reason[1024];
 
 const char *pogo_end_reason(void) { return end_reason; }
 
-void pogo_keep_end_reason(const char *text, size_t n) {
-  n = MIN(n, sizeof end_reason - 1);
-  memcpy(end_reason, text, n);
-  end_reason[n] = 0;
-}
+void pogo_keep_end_reason(const char *text) { strlcpy(end_reason, text, sizeof end_reason); }
 
 /* ---- the time limit ---- */
 

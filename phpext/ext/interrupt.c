@@ -137,13 +137,6 @@ static void interrupt(int64_t now) {
   look_at(s.nudge);
 }
 
-/* Takes back an interrupt that was not acted upon. vm_interrupt stays, for it may be
- * another's, and alone it does nothing. mu is held. */
-static void cancel_interrupt(void) {
-  s.nudge = 0;
-  zend_atomic_bool_store_ex(s.timed_out, false);
-}
-
 static void (*previous_error)(int, zend_string *, const uint32_t, zend_string *);
 static zend_string *stopped_message;
 
@@ -203,7 +196,11 @@ void pogo_attempt_end(void) {
   pthread_mutex_lock(&s.mu);
   s.lease = 0;
   s.deadline = 0;
-  cancel_interrupt();
+
+  /* Takes back an interrupt that was not acted upon. vm_interrupt stays, for it may be
+   * another's, and alone it does nothing. */
+  s.nudge = 0;
+  zend_atomic_bool_store_ex(s.timed_out, false);
   pthread_mutex_unlock(&s.mu);
 }
 

@@ -34,12 +34,14 @@ size_t pogo_request_len(const pogo_request *r) {
   return len;
 }
 
-/* Notes why the call is not answered, and returns false. */
+/* Notes why the call is not answered, and returns false. It closes the connection: what comes
+ * now would answer the next call. */
 ZEND_ATTRIBUTE_FORMAT(printf, 2, 3) static bool fail(pogo_link *l, const char *format, ...) {
   va_list args;
   va_start(args, format);
   vsnprintf(l->error, sizeof l->error, format, args);
   va_end(args);
+  pogo_link_close(l);
   return false;
 }
 
@@ -104,17 +106,13 @@ static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until)
       return fail(l, "the call was interrupted");
     }
 
-    int ms = POLL_MS;
-    if (until) {
-      int64_t left = until - pogo_now_ms();
-      if (left <= 0) {
-        return fail(l, "the node did not answer in time");
-      }
-      if (left < ms) ms = (int)left;
+    int64_t left = until ? until - pogo_now_ms() : POLL_MS;
+    if (left <= 0) {
+      return fail(l, "the node did not answer in time");
     }
 
     struct pollfd p = {.fd = l->fd, .events = events};
-    int n = poll(&p, 1, ms);
+    int n = poll(&p, 1, (int)MIN(left, POLL_MS));
     if (n > 0) {
       return true; /* a closed peer too: the read or write says so */
     }
@@ -133,133 +131,6 @@ bool pogo_pause(pogo_link *l, int milliseconds, enum pogo_wait how) {
     poll(NULL, 0, (int)left);
   }
   return !stopped(l, how);
-}
-
-/* ---- the connection ---- */
-
-void pogo_link_init(pogo_link *l) {
-  memset(l, 0, sizeof *l);
-  l->fd = -1;
-}
-
-/* In a forked child this closes the child's copy of the descriptor alone. */
-void pogo_link_close(pogo_link *l) {
-  if (l->fd >= 0) {
-    close(l->fd);
-    l->fd = -1;
-  }
-  l->holds = false;
-}
-
-void pogo_link_free(pogo_link *l) {
-  pogo_link_close(l);
-  free(l->in);
-  free(l->greeting);
-  pogo_link_init(l);
-}
-
-void pogo_link_trim(pogo_link *l) {
-  if (l->cap > KEEP_BUFFER) {
-    free(l->in);
-    l->in = NULL;
-    l->cap = 0;
-  }
-}
-
-void pogo_socket_path(char *path, size_t cap) {
-  const char *p = pogo_host_socket();
-  if (!p || !*p) p = INI_STR("pogo.socket");
-  if (!p || !*p) p = getenv("POGOD_SOCKET");
-  path[0] = 0;
-  if (p && *p) {
-    if (strlen(p) < cap) strcpy(path, p);
-    return;
-  }
-
-  static const char fallback[] = "/.pogod/pogod.sock";
-  char dir[MAXPATHLEN];
-  if (!VCWD_GETCWD(dir, sizeof dir) || strlen(dir) + sizeof fallback > cap) {
-    return;
-  }
-  strcat(strcpy(path, dir), fallback);
-  if (access(path, F_OK)) path[0] = 0;
-}
-
-static bool send_all(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until);
-static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer *a);
-
-static bool greet(pogo_link *l, enum pogo_wait how, int64_t until) {
-  const zend_string *name = l->role == POGO_ROLE_WORKER ? POGO_G(worker).name : NULL;
-  pogo_request r = POGO_REQUEST(POGO_HELLO, pogo_int(POGO_PROTOCOL), pogo_int(l->role), pogo_text(name));
-  pogo_answer a;
-  int64_t latest = pogo_now_ms() + GREETING_MS;
-  until = until ? MIN(until, latest) : latest;
-  if (!send_all(l, &r, how, until) || !receive(l, how, until, &a)) {
-    return false;
-  }
-  if (a.code != 1) {
-    return fail(l, "the node refused: %.*s", (int)MIN(a.len, 250), a.body);
-  }
-
-  free(l->greeting);
-  l->greeting_len = 0;
-  if ((l->greeting = malloc(a.len))) {
-    memcpy(l->greeting, a.body, a.len);
-    l->greeting_len = a.len;
-  }
-  return true;
-}
-
-static bool open_link(pogo_link *l, enum pogo_wait how, int64_t until) {
-  struct sockaddr_un to = {.sun_family = AF_UNIX};
-  pogo_socket_path(to.sun_path, sizeof to.sun_path);
-  if (!*to.sun_path) {
-    return fail(l, "no node is reachable: neither pogo.socket nor POGOD_SOCKET names its socket");
-  }
-
-  l->fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  if (l->fd < 0) {
-    return fail(l, "no node is reachable: socket: %s", strerror(errno));
-  }
-  static uint64_t last_serial;
-  l->serial = __atomic_add_fetch(&last_serial, 1, __ATOMIC_RELAXED);
-  l->pid = getpid();
-  l->role = pogo_in_worker() ? POGO_ROLE_WORKER : POGO_ROLE_PHP;
-
-  /* A full backlog is the only thing that a connect to a unix socket waits for. */
-  struct timeval wait = {.tv_sec = 1};
-  setsockopt(l->fd, SOL_SOCKET, SO_SNDTIMEO, &wait, sizeof wait);
-  int failed;
-  do {
-    failed = connect(l->fd, (struct sockaddr *)&to, sizeof to);
-  } while (failed && errno == EINTR && !stopped(l, how));
-  if (failed || fcntl(l->fd, F_SETFL, O_NONBLOCK) < 0) {
-    fail(l, "no node is reachable at %s: %s", to.sun_path, strerror(errno));
-  } else if (greet(l, how, until)) {
-    return true;
-  }
-  pogo_link_close(l);
-  return false;
-}
-
-/* Whether the connection that we have can carry a call: ours, not a parent's, of
- * the right role, not closed by the node while idle, and with nothing unread. */
-static bool usable(pogo_link *l) {
-  if (l->fd < 0) {
-    return false;
-  }
-  if (l->pid == getpid() && l->role == (pogo_in_worker() ? POGO_ROLE_WORKER : POGO_ROLE_PHP)) {
-    char c;
-    ssize_t n;
-    do {
-      n = recv(l->fd, &c, 1, MSG_PEEK | MSG_DONTWAIT);
-    } while (n < 0 && errno == EINTR);
-    if (n < 0 && (errno == EAGAIN || errno == EWOULDBLOCK)) {
-      return true;
-    }
-  }
-  pogo_link_close(l);
-  return false;
 }
 
 /* ---- bytes ---- */
@@ -348,6 +219,129 @@ static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer
   return true;
 }
 
+/* ---- the connection ---- */
+
+void pogo_link_init(pogo_link *l) {
+  memset(l, 0, sizeof *l);
+  l->fd = -1;
+}
+
+/* In a forked child this closes the child's copy of the descriptor alone. */
+void pogo_link_close(pogo_link *l) {
+  if (l->fd >= 0) {
+    close(l->fd);
+    l->fd = -1;
+  }
+  l->holds = false;
+}
+
+void pogo_link_free(pogo_link *l) {
+  pogo_link_close(l);
+  free(l->in);
+  free(l->greeting);
+  pogo_link_init(l);
+}
+
+void pogo_link_trim(pogo_link *l) {
+  if (l->cap > KEEP_BUFFER) {
+    free(l->in);
+    l->in = NULL;
+    l->cap = 0;
+  }
+}
+
+void pogo_socket_path(char *path, size_t cap) {
+  const char *p = pogo_host_socket();
+  if (!p || !*p) p = INI_STR("pogo.socket");
+  if (!p || !*p) p = getenv("POGOD_SOCKET");
+  path[0] = 0;
+  if (p && *p) {
+    if (strlen(p) < cap) strcpy(path, p);
+    return;
+  }
+
+  static const char fallback[] = "/.pogod/pogod.sock";
+  char dir[MAXPATHLEN];
+  if (!VCWD_GETCWD(dir, sizeof dir) || strlen(dir) + sizeof fallback > cap) {
+    return;
+  }
+  strcat(strcpy(path, dir), fallback);
+  if (access(path, F_OK)) path[0] = 0;
+}
+
+static bool greet(pogo_link *l, enum pogo_wait how, int64_t until) {
+  const zend_string *name = l->role == POGO_ROLE_WORKER ? POGO_G(worker).name : NULL;
+  pogo_request r = POGO_REQUEST(POGO_HELLO, pogo_int(POGO_PROTOCOL), pogo_int(l->role), pogo_text(name));
+  pogo_answer a;
+  int64_t latest = pogo_now_ms() + GREETING_MS;
+  until = until ? MIN(until, latest) : latest;
+  if (!send_all(l, &r, how, until) || !receive(l, how, until, &a)) {
+    return false;
+  }
+  if (a.code != 1) {
+    return fail(l, "the node refused: %.*s", (int)MIN(a.len, 250), a.body);
+  }
+
+  free(l->greeting);
+  l->greeting_len = 0;
+  if ((l->greeting = malloc(a.len))) {
+    memcpy(l->greeting, a.body, a.len);
+    l->greeting_len = a.len;
+  }
+  return true;
+}
+
+static bool open_link(pogo_link *l, enum pogo_wait how, int64_t until) {
+  struct sockaddr_un to = {.sun_family = AF_UNIX};
+  pogo_socket_path(to.sun_path, sizeof to.sun_path);
+  if (!*to.sun_path) {
+    return fail(l, "no node is reachable: neither pogo.socket nor POGOD_SOCKET names its socket");
+  }
+
+  l->fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  if (l->fd < 0) {
+    return fail(l, "no node is reachable: socket: %s", strerror(errno));
+  }
+  static uint64_t last_serial;
+  l->serial = __atomic_add_fetch(&last_serial, 1, __ATOMIC_RELAXED);
+  l->pid = getpid();
+  l->role = pogo_in_worker() ? POGO_ROLE_WORKER : POGO_ROLE_PHP;
+
+  /* A full backlog is the only thing that a connect to a unix socket waits for. */
+  struct timeval wait = {.tv_sec = 1};
+  setsockopt(l->fd, SOL_SOCKET, SO_SNDTIMEO, &wait, sizeof wait);
+  int failed;
+  do {
+    failed = connect(l->fd, (struct sockaddr *)&to, sizeof to);
+  } while (failed && errno == EINTR && !stopped(l, how));
+  if (failed || fcntl(l->fd, F_SETFL, O_NONBLOCK) < 0) {
+    return fail(l, "no node is reachable at %s: %s", to.sun_path, strerror(errno));
+  }
+  return greet(l, how, until);
+}
+
+/* Whether the connection that we have can carry a call: ours, not a parent's, of
+ * the right role, not closed by the node while idle, and with nothing unread. */
+static bool usable(pogo_link *l) {
+  if (l->fd < 0) {
+    return false;
+  }
+  if (l->pid == getpid() && l->role == (pogo_in_worker() ? POGO_ROLE_WORKER : POGO_ROLE_PHP)) {
+    char c;
+    ssize_t n;
+    do {
+      n = recv(l->fd, &c, 1, MSG_PEEK | MSG_DONTWAIT);
+    } while (n < 0 && errno == EINTR);
+    if (n < 0 && (errno == EAGAIN || errno == EWOULDBLOCK)) {
+      return true;
+    }
+  }
+  pogo_link_close(l);
+  return false;
+}
+
+/* ---- calls ---- */
+
 static void begin_call(pogo_link *l) {
   l->stopped = false;
   l->error[0] = 0;
@@ -363,8 +357,7 @@ pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_a
  * a frame. After the last byte was written there is no second try. */
 pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until, pogo_answer *a) {
   begin_call(l);
-  bool fresh = !usable(l);
-  for (;;) {
+  for (bool fresh = !usable(l);; fresh = true) {
     if (fresh && !open_link(l, how, until)) {
       return POGO_UNSENT;
     }
@@ -372,38 +365,25 @@ pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, 
       return POGO_TOO_LONG; /* asked after the connection: without a node the answer is 2 */
     }
     if (send_all(l, r, how, until)) {
-      break;
+      return receive(l, how, until, a) ? POGO_ANSWERED : POGO_LOST;
     }
-    pogo_link_close(l);
     if (fresh || l->stopped) {
       return POGO_UNSENT;
     }
-    fresh = true;
   }
-
-  if (!receive(l, how, until, a)) {
-    pogo_link_close(l); /* what comes now would answer the next call */
-    return POGO_LOST;
-  }
-  return POGO_ANSWERED;
 }
 
 pogo_outcome pogo_call_on(pogo_link *l, uint64_t serial, pogo_request *r, int64_t until, pogo_answer *a) {
   begin_call(l);
   if (l->serial != serial || !usable(l)) {
-    fail(l, "the link to the node was lost");
+    snprintf(l->error, sizeof l->error, "the link to the node was lost"); /* a newer connection stays open */
     return POGO_UNSENT;
   }
 
   if (!send_all(l, r, POGO_WAIT_HANDLERS, until)) {
-    pogo_link_close(l);
     return POGO_UNSENT;
   }
-  if (!receive(l, POGO_WAIT_HANDLERS, until, a)) {
-    pogo_link_close(l);
-    return POGO_LOST;
-  }
-  return POGO_ANSWERED;
+  return receive(l, POGO_WAIT_HANDLERS, until, a) ? POGO_ANSWERED : POGO_LOST;
 }
 
 bool pogo_connect(pogo_link *l, enum pogo_wait how) {
@@ -413,9 +393,5 @@ bool pogo_connect(pogo_link *l, enum pogo_wait how) {
 
 bool pogo_send(pogo_link *l, pogo_request *r, enum pogo_wait how) {
   begin_call(l);
-  if (send_all(l, r, how, how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0)) {
-    return true;
-  }
-  pogo_link_close(l);
-  return false;
+  return send_all(l, r, how, how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0);
 }

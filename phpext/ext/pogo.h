@@ -104,7 +104,7 @@ void pogo_host_minit(void);
 void pogo_host_rinit(void);
 void pogo_host_rshutdown(void);
 void pogo_pass_gate(void);
-void pogo_keep_end_reason(const char *text, size_t n);
+void pogo_keep_end_reason(const char *text);
 
 /* web.c: pages */
 void pogo_web_minit(void);
@@ -121,7 +121,7 @@ void pogo_echo_end(void);
 #else
 static inline const char *pogo_host_socket(void) { return NULL; }
 static inline void pogo_pass_gate(void) {}
-static inline void pogo_keep_end_reason(const char *text, size_t n) { (void)text; (void)n; }
+static inline void pogo_keep_end_reason(const char *text) { (void)text; }
 #endif
 
 #if PHP_VERSION_ID < 80300

@@ -394,7 +394,7 @@ void pogo_worker_begin(zend_string *name, bool pool) {
 /* Tells the node why the script has ended. */
 static void report_end(pogo_worker *w) {
   zend_string *reason = one_line(why(w));
-  pogo_keep_end_reason(ZSTR_VAL(reason), ZSTR_LEN(reason));
+  pogo_keep_end_reason(ZSTR_VAL(reason));
 
   pogo_field status = pogo_int(EG(exit_status));
   pogo_request r;
