@@ -64,7 +64,11 @@ func (c *Conn) Answer(code int32, body []byte) error {
 	c.wmu.Lock()
 	defer c.wmu.Unlock()
 	c.out = appendAnswer(c.out[:0], code, body)
-	return c.write(c.out)
+	_, err := c.nc.Write(c.out)
+	if cap(c.out) > 1<<20 {
+		c.out = nil // do not keep the buffer of one large answer
+	}
+	return err
 }
 
 // Send sends a frame without an answer: control connections only.
@@ -75,14 +79,7 @@ func (c *Conn) Send(f Builder) error {
 	}
 	c.wmu.Lock()
 	defer c.wmu.Unlock()
-	return c.write(b)
-}
-
-func (c *Conn) write(b []byte) error {
-	if cap(c.out) > 1<<20 {
-		c.out = nil // do not keep the buffer of one large answer
-	}
-	_, err := c.nc.Write(b)
+	_, err = c.nc.Write(b)
 	return err
 }
 
@@ -210,7 +207,7 @@ func (s *Server) serve(nc *net.UnixConn) {
 	defer func() { _ = nc.Close() }()
 	c := &Conn{nc: nc}
 	r := bufio.NewReaderSize(nc, 32<<10)
-	if err := s.greet(c, r, nc); err != nil {
+	if err := s.greet(c, r); err != nil {
 		s.log.Warn("link: refused a connection", "error", err)
 		return
 	}
@@ -249,9 +246,9 @@ func (s *Server) serve(nc *net.UnixConn) {
 }
 
 // greet checks the peer's user and reads Hello.
-func (s *Server) greet(c *Conn, r *bufio.Reader, nc *net.UnixConn) error {
+func (s *Server) greet(c *Conn, r *bufio.Reader) error {
 	var cred *unix.Ucred
-	err := WithDescriptor(nc, func(fd int) (err error) {
+	err := WithDescriptor(c.nc, func(fd int) (err error) {
 		cred, err = unix.GetsockoptUcred(fd, unix.SOL_SOCKET, unix.SO_PEERCRED)
 		return err
 	})
@@ -262,12 +259,12 @@ func (s *Server) greet(c *Conn, r *bufio.Reader, nc *net.UnixConn) error {
 		return fmt.Errorf("process %d runs as user %d, the node as %d", cred.Pid, cred.Uid, uid)
 	}
 
-	_ = nc.SetReadDeadline(time.Now().Add(10 * time.Second))
+	_ = c.nc.SetReadDeadline(time.Now().Add(10 * time.Second))
 	op, body, err := readFrame(r, nil)
 	if err != nil {
 		return err
 	}
-	_ = nc.SetReadDeadline(time.Time{})
+	_ = c.nc.SetReadDeadline(time.Time{})
 
 	f := NewFields(body)
 	version, role, name := f.Int(), Role(f.Int()), f.String()

@@ -10,6 +10,8 @@ import (
 	"os"
 	"strconv"
 	"strings"
+
+	"pogod/internal/tagged"
 )
 
 // Page is a request on its way to a PHP process.
@@ -36,10 +38,6 @@ const (
 // protocols are those that a request may have; others are written by their numbers.
 var protocols = map[[2]byte]string{{1, 0}: "HTTP/1.0", {1, 1}: "HTTP/1.1", {2, 0}: "HTTP/2.0"}
 
-func appendString(b []byte, s string) []byte {
-	return append(binary.AppendUvarint(b, uint64(len(s))), s...)
-}
-
 func appendHeader(b []byte, h http.Header) []byte {
 	values := 0
 	for _, v := range h {
@@ -48,10 +46,10 @@ func appendHeader(b []byte, h http.Header) []byte {
 	b = binary.AppendUvarint(b, uint64(len(h)))
 	b = binary.AppendUvarint(b, uint64(values))
 	for name, all := range h {
-		b = appendString(b, name)
+		b = tagged.Item(b, name)
 		b = binary.AppendUvarint(b, uint64(len(all)))
 		for _, v := range all {
-			b = appendString(b, v)
+			b = tagged.Item(b, v)
 		}
 	}
 	return b
@@ -64,7 +62,7 @@ func AppendPage(b []byte, p *Page) ([]byte, error) {
 	for _, s := range [...]string{
 		p.Script, p.PathInfo, r.Method, r.Host, r.RemoteAddr, r.RequestURI, r.URL.Path, r.URL.RawPath, r.URL.RawQuery,
 	} {
-		b = appendString(b, s)
+		b = tagged.Item(b, s)
 	}
 
 	b = append(b, byte(r.ProtoMajor), byte(r.ProtoMinor))

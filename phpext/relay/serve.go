@@ -7,7 +7,6 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
-	"sync/atomic"
 	"time"
 )
 
@@ -30,7 +29,7 @@ type Config struct {
 	// FinishTimeout is how long a script may go on after its answer. 0: as long as it likes.
 	FinishTimeout time.Duration
 	// Overdue is called when one has gone on for FinishTimeout, and must end the script or the process.
-	// ended is the script's, see Handler. It may be nil.
+	// ended is the script's, see Handler. It is needed only with a FinishTimeout.
 	Overdue func(ended <-chan struct{})
 	Log     *slog.Logger
 }
@@ -69,7 +68,10 @@ func Serve(ln *net.UnixListener, cfg Config, leave <-chan struct{}) error {
 		if err != nil {
 			return fmt.Errorf("accept requests for pages: %w", err)
 		}
-		if done := newSession(conn, &cfg, leave).serve(); done {
+
+		s := &session{cfg: &cfg, conn: conn, leave: leave, requests: make(chan *running, 1)}
+		s.serve()
+		if closed(leave) {
 			return nil
 		}
 	}
@@ -82,74 +84,60 @@ type session struct {
 	leave     <-chan struct{}
 	announced bool          // the front knows that the process wants to leave
 	requests  chan *running // holds one; closed when the front has no more
-	last      atomic.Pointer[running]
-	out       []byte // reused by each answer
+	out       []byte        // reused by each answer
 }
 
 // running is a request that came.
 type running struct {
 	*Page
-	number uint64
-	gone   context.CancelFunc // ends the context of the request
-}
-
-func newSession(conn *net.UnixConn, cfg *Config, leave <-chan struct{}) *session {
-	s := &session{cfg: cfg, conn: conn, leave: leave, requests: make(chan *running, 1)}
-	go s.read() // ended by the front, or by serve, which closes the connection
-	return s
+	gone context.CancelFunc // ends the context of the request
 }
 
 // read takes what the front sends, also while a script runs.
 func (s *session) read() {
 	defer close(s.requests)
+	if err := s.readFrames(); errors.Is(err, ErrFrame) {
+		s.cfg.Log.Error("a front makes no sense: its connection is closed", "error", err)
+	}
+}
+
+// readFrames returns why it can read no more. The client of the last request has gone then.
+func (s *session) readFrames() error {
 	in := newFileReader(s.conn)
 	defer in.close()
-	for number := uint64(1); ; {
+	number, gone := uint64(0), func() {} // of the last request
+	defer func() { gone() }()
+
+	for {
 		op, frame, err := in.Next()
-		switch {
-		case err != nil:
-		case op == Request:
-			var r *running
-			if r, err = s.request(in, frame, number); err == nil {
-				number++
-				s.last.Store(r)
-				s.requests <- r // a front sends the next after Free: there is room
+		if err != nil {
+			return err
+		}
+
+		switch op {
+		case Request:
+			p, err := in.page(frame)
+			if err != nil {
+				return err
 			}
-		case op == Abort:
+			ctx, cancel := context.WithCancel(context.Background())
+			p.Request = p.Request.WithContext(ctx)
+			number, gone = number+1, cancel
+			s.requests <- &running{p, gone} // a front sends the next after Free: there is room
+		case Abort:
 			f := fields{s: string(frame)}
-			if r, n := s.last.Load(), f.int(); r != nil && r.number == n { // else it crossed our Free
-				r.gone()
+			if f.int() == number { // else it crossed our Free
+				gone()
 			}
 		default:
-			err = fmt.Errorf("%w: operation %d from a front", ErrFrame, op)
+			return fmt.Errorf("%w: operation %d from a front", ErrFrame, op)
 		}
-		if err == nil {
-			continue
-		}
-
-		if errors.Is(err, ErrFrame) {
-			s.cfg.Log.Error("a front makes no sense: its connection is closed", "error", err)
-		}
-		if r := s.last.Load(); r != nil {
-			r.gone()
-		}
-		return
 	}
 }
 
-func (s *session) request(in *Reader, frame []byte, number uint64) (*running, error) {
-	p, err := in.page(frame)
-	if err != nil {
-		return nil, err
-	}
-	ctx, gone := context.WithCancel(context.Background())
-	p.Request = p.Request.WithContext(ctx)
-	return &running{Page: p, number: number, gone: gone}, nil
-}
-
-// serve answers the front's requests until it has no more. done tells that the process was
-// told to leave.
-func (s *session) serve() (done bool) {
+// serve answers the front's requests until it has no more.
+func (s *session) serve() {
+	go s.read() // ended by the front, or when the connection is closed below
 	defer func() {
 		_ = s.conn.Close() // all was written
 		for r := range s.requests {
@@ -157,14 +145,14 @@ func (s *session) serve() (done bool) {
 		}
 	}()
 	if _, err := s.conn.Write(AppendEmpty(appendNumber(nil, Hello, s.cfg.Release), Free)); err != nil {
-		return false
+		return
 	}
 
 	for leave := s.leave; ; {
 		select {
 		case r, ok := <-s.requests:
 			if !ok {
-				return closed(s.leave)
+				return
 			}
 			s.run(r)
 		case <-leave:
@@ -216,18 +204,12 @@ func (s *session) free(b []byte) []byte {
 
 // wait waits for a script that goes on after its answer.
 func (s *session) wait(ended <-chan struct{}) {
-	var over <-chan time.Time
 	if s.cfg.FinishTimeout > 0 {
-		over = time.After(s.cfg.FinishTimeout)
-	}
-
-	select {
-	case <-ended:
-		return
-	case <-over:
-	}
-	if s.cfg.Overdue != nil {
-		s.cfg.Overdue(ended)
+		select {
+		case <-ended:
+		case <-time.After(s.cfg.FinishTimeout):
+			s.cfg.Overdue(ended)
+		}
 	}
 	<-ended
 }

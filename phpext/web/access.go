@@ -30,9 +30,9 @@ type AccessLog struct {
 	next  http.Handler
 	write func(lines []byte) error
 	log   *slog.Logger
-	full  chan struct{} // holds one signal: write now
-	quit  chan struct{} // closed by Close
-	ended chan struct{} // closed by run
+	full  chan struct{}  // holds one signal: write now
+	quit  chan struct{}  // closed by Close
+	ended sync.WaitGroup // run
 
 	mu      sync.Mutex // guards the rest
 	lines   bytes.Buffer
@@ -43,24 +43,20 @@ type AccessLog struct {
 // NewAccessLog notes the requests that next answers. write takes whole lines; its
 // errors are logged, and the lines are lost. Close ends it.
 func NewAccessLog(next http.Handler, write func(lines []byte) error, log *slog.Logger) *AccessLog {
-	a := &AccessLog{
-		next: next, write: write, log: log,
-		full: make(chan struct{}, 1), quit: make(chan struct{}), ended: make(chan struct{}),
-	}
+	a := &AccessLog{next: next, write: write, log: log, full: make(chan struct{}, 1), quit: make(chan struct{})}
 	a.encoder = json.NewEncoder(&a.lines)
 	a.encoder.SetEscapeHTML(false)
-	go a.run() // ended by Close
+	a.ended.Go(a.run) // ended by Close
 	return a
 }
 
 // Close writes what waits. No request may be under way.
 func (a *AccessLog) Close() {
 	close(a.quit)
-	<-a.ended
+	a.ended.Wait()
 }
 
 func (a *AccessLog) run() {
-	defer close(a.ended)
 	tick := time.Tick(accessEvery)
 	for {
 		select {
@@ -168,9 +164,7 @@ func (m *measured) ReadFrom(r io.Reader) (int64, error) {
 
 func (m *measured) sent(n int64) {
 	m.bytes += n
-	if m.status < http.StatusOK {
-		m.status = http.StatusOK
-	}
+	m.status = max(m.status, http.StatusOK)
 }
 
 // Flush implements http.Flusher.

@@ -6,6 +6,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"pogod/internal/clock"
 	"pogod/internal/link"
 )
 
@@ -22,10 +23,7 @@ const (
 // the next process. It returns early when hurry is closed.
 func lastCall(ln net.Listener, hurry <-chan struct{}) {
 	tcp, ok := ln.(*net.TCPListener)
-	if !ok {
-		return
-	}
-	if link.WithDescriptor(tcp, refuseNew) != nil {
+	if !ok || link.WithDescriptor(tcp, refuseNew) != nil {
 		return // closed already, or no plain TCP
 	}
 
@@ -34,9 +32,7 @@ func lastCall(ln net.Listener, hurry <-chan struct{}) {
 		if queued(tcp) {
 			quiet = time.Now()
 		}
-		select {
-		case <-time.After(lastCallLook):
-		case <-hurry:
+		if !clock.Sleep(clock.System(), lastCallLook, hurry) {
 			return
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"pogod/internal/certificate"
+	"pogod/internal/wake"
 )
 
 // Bounds of a client's connection.
@@ -30,17 +31,17 @@ const (
 type Server struct {
 	http    *http.Server
 	leaving atomic.Bool
+	changed chan struct{} // holds one signal, for Leave: idle or ended have changed
 
-	mu      sync.Mutex // guards the rest
-	idle    map[net.Conn]time.Time
-	ended   bool          // Serve has returned: no connection is added
-	changed chan struct{} // closed and made anew when idle or ended change while it leaves
+	mu    sync.Mutex // guards the rest
+	idle  map[net.Conn]time.Time
+	ended bool // Serve has returned: no connection is added
 }
 
 // NewServer makes a server, of HTTP/1.1 and HTTP/2, the latter also without TLS, to clients
 // that begin with it.
 func NewServer(h http.Handler, log *slog.Logger) *Server {
-	s := &Server{idle: map[net.Conn]time.Time{}, changed: make(chan struct{})}
+	s := &Server{idle: map[net.Conn]time.Time{}, changed: make(chan struct{}, 1)}
 	s.http = &http.Server{
 		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if s.leaving.Load() {
@@ -75,15 +76,7 @@ func (s *Server) state(c net.Conn, now http.ConnState) {
 	case http.StateClosed, http.StateHijacked:
 		delete(s.idle, c)
 	}
-	s.announceLocked()
-}
-
-// announceLocked wakes Leave. mu is held.
-func (s *Server) announceLocked() {
-	if s.leaving.Load() {
-		close(s.changed)
-		s.changed = make(chan struct{})
-	}
+	wake.Signal(s.changed)
 }
 
 // Serve answers requests until the listener is closed or fails, and says which. It is to
@@ -101,7 +94,7 @@ func (s *Server) serve(err error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.ended = true
-	s.announceLocked()
+	wake.Signal(s.changed)
 	return err
 }
 
@@ -109,7 +102,7 @@ func (s *Server) serve(err error) error {
 // been answered, and each client that kept its connection has noticed, or was idle for
 // leaveIdle. When last is closed, nobody takes over: clients that wait in the listener's
 // queue are answered, and idle ones have lastIdle. When hurry is closed, it does not wait
-// for idle ones. How long requests may take is the caller's to say.
+// for idle ones. How long requests may take is the caller's to say. It is to be called once.
 func (s *Server) Leave(ln net.Listener, last, hurry <-chan struct{}) {
 	s.leaving.Store(true)
 	patience := leaveIdle
@@ -125,7 +118,7 @@ func (s *Server) Leave(ln net.Listener, last, hurry <-chan struct{}) {
 	for {
 		s.mu.Lock()
 		next := s.closeIdleLocked(begin, patience)
-		done, changed := s.ended && len(s.idle) == 0, s.changed
+		done := s.ended && len(s.idle) == 0
 		s.mu.Unlock()
 		if done {
 			return
@@ -136,7 +129,7 @@ func (s *Server) Leave(ln net.Listener, last, hurry <-chan struct{}) {
 			over = time.After(next)
 		}
 		select {
-		case <-changed:
+		case <-s.changed:
 		case <-over:
 		case <-last:
 			patience, last = lastIdle, nil

@@ -29,9 +29,8 @@ type Syncs struct {
 	clock clock.Clock
 
 	mu    sync.Mutex   // guards the rest; not held across a sync
-	total SyncStanding // its Count, Sum and Buckets
+	total SyncStanding // its Count, Sum, Buckets and Slow
 	last  []timed      // at most kept, the oldest first
-	slow  bool
 }
 
 // timed is one sync.
@@ -96,10 +95,10 @@ func (s *Syncs) Standing() SyncStanding {
 	}
 
 	limit := SlowSync
-	if s.slow {
+	if t.Slow {
 		limit /= 2
 	}
-	s.slow = t.Median >= limit && (s.slow || t.Recent >= judged)
-	t.Slow = s.slow
+	t.Slow = t.Median >= limit && (t.Slow || t.Recent >= judged)
+	s.total.Slow = t.Slow
 	return t
 }
