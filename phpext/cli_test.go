@@ -240,7 +240,7 @@ func TestValgrind(t *testing.T) {
 func TestLoopThatIgnoresFalse(t *testing.T) {
 	n := newNode(t)
 	spec := worker(t, "ignores-false.php")
-	h := startHost(t, n, spec, nil)
+	h := startWaitingHost(t, n, spec)
 	_, out, done := cliWorker(t, n, spec.Job.Script)
 
 	n.drain()

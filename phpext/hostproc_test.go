@@ -35,6 +35,24 @@ func startHost(t testing.TB, n *node, spec link.HostSpec, ini map[string]string)
 	return h
 }
 
+// startWaitingHost starts a host and waits until its script has asked for a job. A host that is let go
+// before that ends without a word to its script.
+func startWaitingHost(t testing.TB, n *node, spec link.HostSpec) *hostProcess {
+	t.Helper()
+	asked := make(chan struct{}, 1)
+	n.onFrame(func(_ *link.Conn, op link.Op, _ *link.Fields) (bool, error) {
+		if op == link.Next {
+			n.onFrame(nil)
+			asked <- struct{}{}
+		}
+		return false, nil
+	})
+
+	h := startHost(t, n, spec, nil)
+	receive(t, "the script to ask for a job", asked)
+	return h
+}
+
 func launch(t testing.TB, n *node, spec link.HostSpec, ini map[string]string) *hostProcess {
 	t.Helper()
 	if spec.App == "" {

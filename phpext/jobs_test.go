@@ -267,7 +267,7 @@ func TestScriptThatDoesNotBoot(t *testing.T) {
 
 func TestDrain(t *testing.T) {
 	n := newNode(t)
-	runs, waits := startHost(t, n, worker(t, "ways.php"), nil), startHost(t, n, worker(t, "ways.php"), nil)
+	runs, waits := startWaitingHost(t, n, worker(t, "ways.php")), startWaitingHost(t, n, worker(t, "ways.php"))
 	n.push("q", "nap") // runs to its end
 	n.printed(t, 1, "napping")
 	n.drain()
@@ -368,7 +368,7 @@ func TestInterruptEndsACall(t *testing.T) {
 // A script that goes on after frankenphp_handle_request answered false is ended.
 func TestScriptThatDoesNotLeave(t *testing.T) {
 	n := newNode(t)
-	h := startHost(t, n, worker(t, "leaves.php"), nil)
+	h := startWaitingHost(t, n, worker(t, "leaves.php"))
 	n.drain()
 	n.printed(t, 0, "shutdown\n")
 	if e := n.event(t, "ended"); !strings.HasPrefix(e.reason, "Maximum execution time of 5 seconds exceeded") {
