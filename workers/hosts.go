@@ -114,9 +114,14 @@ func (h *Hosts) announceLocked() {
 func (h *Hosts) keep() {
 	defer close(h.over)
 	defer h.starter.close()
+	timer := h.cfg.Clock.AfterFunc(time.Hour, h.signal)
+	defer timer.Stop()
+
+	var setFor time.Time
 	for {
 		h.mu.Lock()
-		due, wait := h.dueLocked(h.cfg.Clock.Now())
+		now := h.cfg.Clock.Now()
+		due, wait := h.dueLocked(now)
 		done := h.stopping && len(h.places) == 0
 		h.mu.Unlock()
 		if done {
@@ -128,13 +133,12 @@ func (h *Hosts) keep() {
 		for _, x := range due {
 			h.wg.Go(func() { h.live(x) }) // ended with its process
 		}
-		if wait == 0 {
-			<-h.wake
-			continue
+		// A timer that is right is left alone: set again, it would be late by the time that has passed since now.
+		if next := now.Add(wait); wait > 0 && !next.Equal(setFor) {
+			timer.Reset(wait)
+			setFor = next
 		}
-		t := h.cfg.Clock.AfterFunc(wait, h.signal)
 		<-h.wake
-		t.Stop()
 	}
 }
 
