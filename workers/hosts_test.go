@@ -242,7 +242,7 @@ func TestHostsDieWithTheirNode(t *testing.T) {
 		pids = append(pids, pid)
 		watch = append(watch, unix.PollFd{Fd: int32(fd), Events: unix.POLLIN})
 	}
-	if n, _ := unix.Poll(watch, 0); n != 0 || len(pids) != 2 {
+	if n, _ := poll(watch, 0); n != 0 || len(pids) != 2 {
 		t.Fatal("dead already, or not two hosts:", line)
 	}
 	if err := cmd.Process.Signal(syscall.SIGKILL); err != nil {
@@ -250,9 +250,18 @@ func TestHostsDieWithTheirNode(t *testing.T) {
 	}
 	_ = cmd.Wait()
 	for i, pid := range pids {
-		if n, err := unix.Poll(watch[i:i+1], int(patience.Milliseconds())); n != 1 {
+		if n, err := poll(watch[i:i+1], patience); n != 1 {
 			t.Error("it lives on", err)
 			_ = syscall.Kill(pid, syscall.SIGKILL)
+		}
+	}
+}
+
+// poll is unix.Poll that goes on after a signal: each child that ends sends one.
+func poll(fds []unix.PollFd, wait time.Duration) (int, error) {
+	for {
+		if n, err := unix.Poll(fds, int(wait.Milliseconds())); !errors.Is(err, unix.EINTR) {
+			return n, err
 		}
 	}
 }

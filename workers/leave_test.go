@@ -29,7 +29,8 @@ func TestRunnersOfALeavingHost(t *testing.T) {
 		t.Errorf("%+v", a)
 	}
 	b.reconciled()
-	if now := s.seen(); len(now.ends)+len(now.interrupts)+len(now.gaveBack) != 0 || s.free("mail") != 0 {
+	_, free := s.offered("mail")
+	if now := s.seen(); len(now.ends)+len(now.interrupts)+len(now.gaveBack) != 0 || free != 0 {
 		t.Errorf("%+v", now)
 	}
 	b.runners.Left(os.Getpid()) // the process id comes again
@@ -66,7 +67,7 @@ func TestScriptEndsAfterMaxJobs(t *testing.T) {
 		s.settle(d.Lease)
 	}
 	b.reconciled()
-	if s.free("mail") != 0 {
+	if _, free := s.offered("mail"); free != 0 {
 		t.Error("a runner that is to leave counts as free")
 	}
 	if a := get(t, k.next()); a.code != 0 || a.err != nil {

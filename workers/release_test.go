@@ -44,6 +44,9 @@ func TestReloadTakesOverWithAllHostsOrNone(t *testing.T) {
 		g.arrived()()
 	}
 	old := b.states(hostReady, hostReady)
+	for _, pid := range old {
+		b.log.await(t, fmt.Sprintf("host %d begins", pid))
+	}
 	answer := b.reload(t.Context())
 	g.arrived()()
 	last := g.arrived()

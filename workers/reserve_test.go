@@ -289,7 +289,7 @@ func TestReserveStartsNothingWhileTheSessionIsStale(t *testing.T) {
 	s.change(func() { s.standing = raftfsm.Stale })
 	d := s.reserve(job("reserve/q", "q", "x"))
 	b.reconciled()
-	if s.seen().running != 0 || s.free("reserve/q") != -1 {
+	if _, free := s.offered("reserve/q"); s.seen().running != 0 || free != -1 {
 		t.Fatal("it was started")
 	}
 	s.change(func() { s.standing = raftfsm.Fresh })

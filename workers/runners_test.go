@@ -365,8 +365,9 @@ func TestUnknownWorkerIsToldToLeave(t *testing.T) {
 }
 
 // The runner has died and nobody has noticed: its job never started.
+//
+// It runs alone: a process that another test starts keeps the connection open from its fork to its exec.
 func TestDeliveryToDeadConnectionIsGivenBackUncounted(t *testing.T) {
-	t.Parallel()
 	b := &bench{t: t, state: newFakeState(), clock: newSpyClock(), closed: make(chan struct{})}
 	b.start(nil)
 	s := b.state
