@@ -210,7 +210,7 @@ func (s *Server) serve(nc *net.UnixConn) {
 	defer func() { _ = nc.Close() }()
 	c := &Conn{nc: nc}
 	r := bufio.NewReaderSize(nc, 32<<10)
-	if err := s.greet(c, r, nc); err != nil {
+	if err := s.admit(c, r, nc); err != nil {
 		s.log.Warn("link: refused a connection", "error", err)
 		return
 	}
@@ -228,6 +228,11 @@ func (s *Server) serve(nc *net.UnixConn) {
 		s.mu.Unlock()
 		s.h.Closed(c)
 	}()
+
+	// Not sooner: a peer that is greeted sends its call, and Shutdown must know of it.
+	if err := s.greet(c); err != nil {
+		return // the peer has gone
+	}
 
 	var buf []byte
 	for {
@@ -248,8 +253,8 @@ func (s *Server) serve(nc *net.UnixConn) {
 	}
 }
 
-// greet checks the peer's user and reads Hello.
-func (s *Server) greet(c *Conn, r *bufio.Reader, nc *net.UnixConn) error {
+// admit checks the peer's user and reads Hello.
+func (s *Server) admit(c *Conn, r *bufio.Reader, nc *net.UnixConn) error {
 	var cred *unix.Ucred
 	err := WithDescriptor(nc, func(fd int) (err error) {
 		cred, err = unix.GetsockoptUcred(fd, unix.SOL_SOCKET, unix.SO_PEERCRED)
@@ -286,6 +291,11 @@ func (s *Server) greet(c *Conn, r *bufio.Reader, nc *net.UnixConn) error {
 	}
 
 	c.Peer = Peer{Role: role, Name: name, PID: int(cred.Pid)}
+	return nil
+}
+
+// greet answers Hello.
+func (s *Server) greet(c *Conn) error {
 	var greeting []byte
 	if g, ok := s.h.(Greeter); ok {
 		greeting = g.Greeting()
