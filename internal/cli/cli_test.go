@@ -15,7 +15,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -503,24 +503,20 @@ func TestWatch(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var mu sync.Mutex
-	asked, ticks := 0, make(chan time.Time)
-	h := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		mu.Lock()
-		defer mu.Unlock()
-		asked++
-		if asked == 2 {
-			w.WriteHeader(503)
-			_, _ = w.Write([]byte(`{"detail":"away"}`))
-			return
-		}
-		_, _ = w.Write(small)
-	}))
-	defer h.Close()
 	for _, screen := range []bool{false, true} {
-		mu.Lock()
-		asked = 0
-		mu.Unlock()
+		// Each has its own server: the look that cancel cuts off may still arrive.
+		var asked atomic.Int64
+		h := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			if asked.Add(1) == 2 {
+				w.WriteHeader(503)
+				_, _ = w.Write([]byte(`{"detail":"away"}`))
+				return
+			}
+			_, _ = w.Write(small)
+		}))
+		t.Cleanup(h.Close)
+
+		ticks := make(chan time.Time)
 		var out, errs bytes.Buffer
 		p := newProgram(Deps{Stdout: &out, Stderr: &errs})
 		p.now = func() time.Time { return noon }
@@ -537,12 +533,12 @@ func TestWatch(t *testing.T) {
 		q.now = p.now
 		look := func() ([]byte, error) { return q.look(ctx, false) }
 		go func() { ended <- p.watch(ctx, false, look) }() // ended by cancel
-		ticks <- noon                                      // taken after the first look is printed
-		ticks <- noon
-		select { // after the third
-		case ticks <- noon:
-		case err := <-ended:
-			t.Fatal(err)
+		for range 3 {
+			select {
+			case ticks <- noon: // taken after a look is printed
+			case err := <-ended:
+				t.Fatal(err)
+			}
 		}
 		cancel()
 		if err := <-ended; err != nil || !stopped {
