@@ -60,10 +60,7 @@ func TestAdmissionTwiceIsOne(t *testing.T) {
 // once it is known to be gone, and before the new one has a vote.
 func TestANodeInPlaceOfOneThatIsGone(t *testing.T) {
 	t.Parallel()
-	a, b, c := three(t)
-	for len(a.raft.added) > 0 {
-		<-a.raft.added
-	}
+	a, b, c := threeVoters(t)
 	again := newNode(t)
 	p := identity.Peer{ID: again.id, Address: c.way.address()}
 	for _, n := range []*node{a, b} {
@@ -165,7 +162,7 @@ func TestAdmissionWaitsForALeader(t *testing.T) {
 
 func TestFollowerAdmitsNobody(t *testing.T) {
 	t.Parallel()
-	a, b, c := three(t)
+	a, b, c := threeVoters(t)
 	c.lead(b.id) // wrong
 	c.journal.await(t, 1, "node leads", b.id)
 	ctx, cancel := context.WithTimeout(t.Context(), admitAgain/2)
@@ -173,7 +170,7 @@ func TestFollowerAdmitsNobody(t *testing.T) {
 	if _, err := c.admit(ctx, identity.Peer{ID: other, Address: "127.0.0.1:1"}); err == nil {
 		t.Error("a follower admitted a node")
 	}
-	if len(b.raft.added) != 0 || len(a.raft.added) != 2 {
+	if len(b.raft.added) != 0 || len(a.raft.added) != 0 {
 		t.Error("it was added")
 	}
 }
