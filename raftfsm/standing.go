@@ -84,7 +84,6 @@ func (s *standing) last() time.Duration {
 
 // of returns the standing of a state that has applied up to that entry.
 func (s *standing) of(applied uint64) Standing {
-	now := s.clock.Boot()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !s.live {
@@ -94,6 +93,7 @@ func (s *standing) of(applied uint64) Standing {
 		return Fresh
 	}
 
+	now := s.clock.Boot() // under mu: an older reading would set looked back, and the next one would see a stall
 	if now-s.looked > s.ttl/stalled {
 		s.grace = now + s.ttl/2
 	}
