@@ -115,13 +115,13 @@ func TestASessionThatIsNotConfirmedIsOverdue(t *testing.T) {
 func TestAfterAStallTheSessionIsConfirmedOnceMore(t *testing.T) {
 	t.Parallel()
 	b := withSession(t)
-	b.clock.Advance(time.Minute)
+	b.clock.Stall(time.Minute)
 	b.wantStanding(math.MaxUint64, raftfsm.Stale)
 	b.batch().appliedAs(9)
 	for b.Standing(9) != raftfsm.Fresh {
 		<-b.Confirmed()
 	}
-	b.clock.Advance(time.Minute)
+	b.clock.Stall(time.Minute)
 	b.wantStanding(math.MaxUint64, raftfsm.Stale)
 	b.tick(ttl / 2)
 	b.wantStanding(math.MaxUint64, raftfsm.Overdue)

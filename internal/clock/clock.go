@@ -61,8 +61,8 @@ func (system) Boot() time.Duration {
 	return time.Duration(ts.Nano())
 }
 
-// Fake is a Clock for tests that moves only by Advance and Step. Advance makes its calls one after the other, in the
-// order of their times.
+// Fake is a Clock for tests that moves only by Advance, Stall and Step. Advance makes its calls one after the other,
+// in the order of their times.
 type Fake struct {
 	mu     sync.Mutex // guards the rest
 	now    time.Time
@@ -133,6 +133,15 @@ func (c *Fake) Step(d time.Duration) {
 	for _, t := range c.timers {
 		t.at = t.at.Add(d)
 	}
+}
+
+// Stall moves the clock ahead by d at once, as for a process that stood still, and then makes the calls that came
+// due. With Advance, a goroutine that a call wakes may see the times in between.
+func (c *Fake) Stall(d time.Duration) {
+	c.mu.Lock()
+	c.now = c.now.Add(d)
+	c.mu.Unlock()
+	c.Advance(0)
 }
 
 // Advance moves the clock by d (a negative d sets it back) and makes the calls

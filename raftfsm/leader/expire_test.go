@@ -228,7 +228,7 @@ func TestAStallOfTheLeaderStartsTheCountAnew(t *testing.T) {
 	t.Parallel()
 	b := cluster(t)
 	b.pass(ttl / 2)
-	b.clock.Advance(ttl/stallFrom + time.Millisecond) // from the look at half of it
+	b.clock.Stall(ttl/stallFrom + time.Millisecond) // from the look at half of it
 	b.settle()
 	b.pass(ttl - time.Millisecond)
 	b.quiet("it counts from the stall")
@@ -240,7 +240,7 @@ func TestAStallOfTheLeaderStartsTheCountAnew(t *testing.T) {
 	// A shorter one is no reason: it still hears within the time to live.
 	b = cluster(t)
 	b.pass(ttl / 2)
-	b.clock.Advance(ttl / stallFrom)
+	b.clock.Stall(ttl / stallFrom)
 	b.settle()
 	b.pass(ttl/4 - time.Millisecond)
 	b.quiet("less than the time to live")

@@ -199,7 +199,24 @@ func (s *fakeState) set(f func()) {
 }
 
 // spyClock is a clock.Spy that fails the test.
-type spyClock struct{ *clock.Spy }
+type spyClock struct {
+	*clock.Spy
+	reading sync.Locker // held by the leader while it reads the wall clock and then the monotonic one
+}
+
+// Advance moves the clock, but not between those two readings: that would look like a clock that was set.
+func (c *spyClock) Advance(d time.Duration) {
+	c.reading.Lock()
+	defer c.reading.Unlock()
+	c.Spy.Advance(d)
+}
+
+// Stall likewise.
+func (c *spyClock) Stall(d time.Duration) {
+	c.reading.Lock()
+	defer c.reading.Unlock()
+	c.Spy.Stall(d)
+}
 
 // await waits until a timer of d was set.
 func (c *spyClock) await(t *testing.T, d time.Duration) {

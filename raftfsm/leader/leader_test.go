@@ -341,8 +341,7 @@ func TestTakeOverIsNotTriedAgainWhenAnotherLeads(t *testing.T) {
 	b.barrier().resolve(nil, errFake)
 	b.clock.await(t, retryPause)
 	b.raft.lead <- false
-	b.settle()
-	b.settle()
+	b.until("it has heard of that", func() bool { return len(b.raft.lead) == 0 })
 	b.clock.Advance(retryPause)
 	b.settle()
 	select {

@@ -77,13 +77,14 @@ func newBenchTTL(t *testing.T, ttl time.Duration) *bench {
 			ready: map[string]uint64{}, due: math.MaxInt64, level: 1, hash: own.hash, watch: make(chan struct{}, 1),
 			sessions: map[uint64]string{7: "own", 8: "a", 9: "b"},
 		},
-		clock: &spyClock{clock.NewSpy(time.UnixMilli(begin))},
+		clock: &spyClock{Spy: clock.NewSpy(time.UnixMilli(begin))},
 		index: 100,
 	}
 	b.Leader = New(Config{
 		Raft: b.raft, State: b.state, Clock: b.clock, Node: "own", SessionTTL: ttl, Definitions: own.encoded,
 		Hash: own.hash, Log: slog.New(slog.DiscardHandler),
 	})
+	b.clock.reading = &b.mu
 	t.Cleanup(b.stop)
 	return b
 }

@@ -155,7 +155,7 @@ func TestANewLeaderWaitsForTheClocksOfAMajority(t *testing.T) {
 	for _, measured := range []bool{true, false} {
 		b := newBench(t)
 		b.voters()
-		b.clock.Advance(year)
+		b.clock.Step(year) // it was off: none of its timers has run
 		b.raft.lead <- true
 		for range 3 {
 			b.barrier().resolve(nil, nil)
@@ -171,7 +171,7 @@ func TestANewLeaderWaitsForTheClocksOfAMajority(t *testing.T) {
 		}
 		want := 0 * time.Second // where the state is
 		if measured {
-			b.measures("a", 0)
+			b.measures("a", year)
 			want = year + 3*clocksPause
 		} else {
 			b.clock.Advance(clocksWithin)
