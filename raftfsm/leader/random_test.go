@@ -243,7 +243,12 @@ func (w *world) submit(b batch) {
 		pushes = append(pushes, b.push)
 	}
 	wait := w.Submit(command.AppendBatch(nil, command.Batch{Session: b.session, Number: 1}), pushes)
-	w.waiting.Go(func() { _, _ = wait() }) // ended by the outcome
+	w.waiting.Go(func() { // ended by the outcome
+		// A node sends a failed batch again, and then the leader assigns what has become free.
+		if _, err := wait(); err != nil {
+			w.signal()
+		}
+	})
 	w.take(b)
 }
 
