@@ -207,7 +207,7 @@ func (s *Server) serve(nc *net.UnixConn) {
 	defer func() { _ = nc.Close() }()
 	c := &Conn{nc: nc}
 	r := bufio.NewReaderSize(nc, 32<<10)
-	if err := s.greet(c, r); err != nil {
+	if err := s.admit(c, r); err != nil {
 		s.log.Warn("link: refused a connection", "error", err)
 		return
 	}
@@ -225,6 +225,11 @@ func (s *Server) serve(nc *net.UnixConn) {
 		s.mu.Unlock()
 		s.h.Closed(c)
 	}()
+
+	// Not sooner: a peer that is greeted sends its call, and Shutdown must know of it.
+	if err := s.greet(c); err != nil {
+		return // the peer has gone
+	}
 
 	var buf []byte
 	for {
@@ -245,8 +250,8 @@ func (s *Server) serve(nc *net.UnixConn) {
 	}
 }
 
-// greet checks the peer's user and reads Hello.
-func (s *Server) greet(c *Conn, r *bufio.Reader) error {
+// admit checks the peer's user and reads Hello.
+func (s *Server) admit(c *Conn, r *bufio.Reader) error {
 	var cred *unix.Ucred
 	err := WithDescriptor(c.nc, func(fd int) (err error) {
 		cred, err = unix.GetsockoptUcred(fd, unix.SOL_SOCKET, unix.SO_PEERCRED)
@@ -283,6 +288,11 @@ func (s *Server) greet(c *Conn, r *bufio.Reader) error {
 	}
 
 	c.Peer = Peer{Role: role, Name: name, PID: int(cred.Pid)}
+	return nil
+}
+
+// greet answers Hello.
+func (s *Server) greet(c *Conn) error {
 	var greeting []byte
 	if g, ok := s.h.(Greeter); ok {
 		greeting = g.Greeting()
