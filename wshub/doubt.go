@@ -101,7 +101,7 @@ func (m *mesh) receiveDoubt(p *peer, k *packet) {
 // sent here all events of the channels whose first choice this node is: those that did not move are spared.
 func (m *mesh) doubt(k *packet, metAt uint32) {
 	age := time.Duration(k.age)
-	allHomes := len(m.view.Load().homes) == len(m.Others())
+	allHomes := len(m.view.Load().homes) == int(m.others.Load())
 	m.mu.RLock()
 	sameSide := age > 0 && time.Duration(m.round-max(metAt, m.ineligibleAt))*roundEvery > age
 	m.mu.RUnlock()

@@ -393,3 +393,13 @@ func (h *Hub) Close() {
 	}
 	h.running.Wait()
 }
+
+// await waits until done reports true, or for d.
+func await(d time.Duration, done func() bool) bool {
+	for end := time.Now().Add(d); !done(); time.Sleep(2 * time.Millisecond) {
+		if time.Now().After(end) {
+			return false
+		}
+	}
+	return true
+}

@@ -2,6 +2,7 @@ package wshub
 
 import (
 	"bufio"
+	"context"
 	"encoding/json"
 	"errors"
 	"io"
@@ -11,6 +12,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"pogod/internal/wake"
 )
 
 // Cluster is how a hub reaches those of the other nodes.
@@ -47,7 +50,8 @@ type mesh struct {
 	questions sync.Map // of chan []byte by ticket: those that wait for their answer
 
 	wake    chan struct{} // holds one signal: there is a new view
-	stop    chan struct{} // closed under mu
+	life    context.Context
+	end     context.CancelFunc // called under mu
 	running sync.WaitGroup
 
 	// mu guards the rest. Who publishes holds it for reading. It comes before every other lock.
@@ -73,11 +77,11 @@ type mesh struct {
 
 func newMesh(h *Hub) *mesh {
 	m := &mesh{
-		hub: h, run: newID() | 1, maxPause: silenceLimit, round: 1,
-		wake: make(chan struct{}, 1), stop: make(chan struct{}),
+		hub: h, run: newID() | 1, maxPause: silenceLimit, round: 1, wake: make(chan struct{}, 1),
 		peers: map[string]*peer{}, dialing: map[string]bool{},
 		confirmed: map[string]uint32{}, absent: map[string]*absence{},
 	}
+	m.life, m.end = context.WithCancel(context.Background())
 	m.view.Store(&view{self: true, agreed: true, settled: true})
 	if h.clustered() {
 		m.Cluster, m.published = *h.cfg.Cluster, new(traffic)
@@ -112,7 +116,7 @@ func (m *mesh) change(f func()) {
 }
 
 func (m *mesh) countRounds() {
-	for open := true; open; open = sleep(m.stop, roundEvery) {
+	for open := true; open; open = wake.Wait(m.life, time.After(roundEvery)) {
 		others := m.Others()
 		m.others.Store(int32(len(others)))
 		m.change(func() {
@@ -167,7 +171,7 @@ func (m *mesh) track(others map[string]string) {
 
 func (m *mesh) keepConnected(node string) {
 	defer m.change(func() { delete(m.dialing, node) })
-	for open := true; open; open = sleep(m.stop, redialAfter) {
+	for open := true; open; open = wake.Wait(m.life, time.After(redialAfter)) {
 		if _, member := m.Others()[node]; !member {
 			return
 		}
@@ -365,21 +369,14 @@ func (m *mesh) retire() {
 	}
 }
 
-func (m *mesh) closed() bool {
-	select {
-	case <-m.stop:
-		return true
-	default:
-		return false
-	}
-}
+func (m *mesh) closed() bool { return m.life.Err() != nil }
 
 // close says bye when all is handed over, and ends the connections.
 func (m *mesh) close() {
 	settled := await(meetWithin, func() bool { return m.view.Load().settled })
 	m.mu.Lock()
 	m.tellAbsences(0) // this node may be the only one that knows of them
-	close(m.stop)
+	m.end()
 	v := m.view.Load()
 	m.mu.Unlock()
 

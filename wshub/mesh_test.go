@@ -11,6 +11,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"pogod/internal/clock"
 )
 
 func TestOneOrderOnAllNodes(t *testing.T) {
@@ -67,7 +69,7 @@ func TestRestartsLoseNothing(t *testing.T) {
 	stop, sent := make(chan struct{}), make(chan int)
 	go func() { // ended by stop
 		n := 0
-		for ; sleep(stop, 100*time.Microsecond); n++ {
+		for ; clock.Sleep(clock.System(), 100*time.Microsecond, stop); n++ {
 			if err := publish(h, names[n%3], fmt.Sprint(n)); err != nil {
 				t.Error(err)
 			}

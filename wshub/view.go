@@ -218,13 +218,7 @@ func (m *mesh) judge(v *view) {
 // moveChannels brings all channels in line with each new view, until the mesh is closed.
 func (m *mesh) moveChannels() {
 	var logged []string
-	for {
-		select {
-		case <-m.wake:
-		case <-m.stop:
-			return
-		}
-
+	for wake.Wait(m.life, m.wake) {
 		m.mu.Lock()
 		v, doubts := m.view.Load(), m.doubts
 		m.doubts = nil

@@ -131,7 +131,7 @@ func (w *webhooks) pushAll(ctx context.Context) {
 	for {
 		select {
 		case <-w.wake:
-			sleep(ctx.Done(), hookGather)
+			wake.Wait(ctx, time.After(hookGather))
 		case <-ctx.Done():
 			return
 		}
@@ -161,7 +161,7 @@ func (w *webhooks) push(ctx context.Context, hook *webhook) {
 		if tries%60 == 0 {
 			w.hub.cfg.Log.Warn("websocket: the queue takes no webhooks; they wait in memory", "error", err)
 		}
-		if !sleep(ctx.Done(), time.Second) {
+		if !wake.Wait(ctx, time.After(time.Second)) {
 			return
 		}
 	}
