@@ -54,9 +54,7 @@ func (c *channel) deliver(e publication, to position) {
 		return
 	}
 	c.serial = to.serial
-	past := pastEvent{withSerial(e.frame, to.serial), to.serial, e.except, h.time.Load()}
-	c.remember(past)
-	c.toSubscribers(past)
+	c.add(pastEvent{withSerial(e.frame, to.serial), to.serial, e.except, h.time.Load()})
 	c.trimHistory()
 }
 
@@ -96,8 +94,7 @@ func (c *channel) merge(events []packet) {
 		e := pastEvent{serial: k.serial, except: k.except, at: now - int64(k.age)}
 		if _, known := slices.BinarySearchFunc(had, e, bySerial); !known {
 			e.frame = bytes.Clone(k.body)
-			c.remember(e)
-			c.toSubscribers(e)
+			c.add(e)
 		}
 	}
 
@@ -105,7 +102,8 @@ func (c *channel) merge(events []packet) {
 	c.trimHistory()
 }
 
-func (c *channel) remember(e pastEvent) {
+// add puts an event into the history, and gives it to the subscribers.
+func (c *channel) add(e pastEvent) {
 	h := c.app.hub
 	if len(c.history.events) == 0 {
 		h.histories.Add(1)
@@ -113,6 +111,8 @@ func (c *channel) remember(e pastEvent) {
 	c.history.events = append(c.history.events, e)
 	c.history.size += e.size()
 	h.historyBytes.Add(int64(e.size()))
+
+	c.toSubscribers(e)
 }
 
 func (c *channel) trimHistory() {

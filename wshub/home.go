@@ -174,12 +174,12 @@ func (c *channel) move() {
 		c.dismissFollowers()
 	}
 
-	for _, f := range c.followers {
-		if c.home && v.settled && c.hadAnotherHome(f) {
-			f.peer.owe(c)
-		}
-	}
 	if c.home && v.settled {
+		for _, f := range c.followers {
+			if c.hadAnotherHome(f) {
+				f.peer.owe(c)
+			}
+		}
 		for _, e := range c.takeHeld() {
 			c.number(e)
 		}

@@ -128,13 +128,8 @@ func (w *webhooks) enqueue(a *app, e hookEvent) {
 }
 
 func (w *webhooks) pushAll(ctx context.Context) {
-	for {
-		select {
-		case <-w.wake:
-			wake.Wait(ctx, time.After(hookGather))
-		case <-ctx.Done():
-			return
-		}
+	for wake.Wait(ctx, w.wake) {
+		wake.Wait(ctx, time.After(hookGather))
 
 		w.mu.Lock()
 		hooks := w.unpushed
