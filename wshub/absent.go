@@ -13,21 +13,21 @@ const absentFor = 6 * time.Second
 
 // absence is a node that was lost without a bye.
 type absence struct {
-	run   uint64 // see hello.Run
-	since int64  // the hub's time
-	told  bool   // all channels were told since
+	process uint64 // see hello.Process
+	since   int64  // the hub's time
+	told    bool   // all channels were told since
 }
 
-// endAbsence is for a node that is back with this run, or with 0 for one that was removed from the cluster.
-func (m *mesh) endAbsence(node string, run uint64) {
-	if a := m.absent[node]; a != nil && a.run != run {
+// endAbsence is for a node that is back, or was removed (process 0). If the process is another, the lost one has died.
+func (m *mesh) endAbsence(node string, process uint64) {
+	if a := m.absent[node]; a != nil && a.process != process {
 		m.died = true
 	}
 	delete(m.absent, node)
 }
 
-// tellAbsences tells all channels if a node has died, or is absent for longer than grace. It tells nothing while
-// channels move.
+// tellAbsences puts all channels in doubt if a node has died, or no peer reaches one that is absent for longer than
+// grace. It does nothing until the view is settled.
 func (m *mesh) tellAbsences(grace time.Duration) {
 	due := m.died
 	for node, a := range m.absent {

@@ -39,7 +39,7 @@ const (
 type mesh struct {
 	Cluster
 	hub       *Hub
-	run       uint64               // see hello.Run
+	process   uint64               // see hello.Process
 	view      atomic.Pointer[view] // replaced under mu
 	published *traffic             // by this node; nil: it is alone
 	turns     atomic.Uint32        // as peer.turns, for this node's own events
@@ -77,7 +77,7 @@ type mesh struct {
 
 func newMesh(h *Hub) *mesh {
 	m := &mesh{
-		hub: h, run: newID() | 1, maxPause: silenceLimit, round: 1, wake: make(chan struct{}, 1),
+		hub: h, process: newID() | 1, maxPause: silenceLimit, round: 1, wake: make(chan struct{}, 1),
 		peers: map[string]*peer{}, dialing: map[string]bool{},
 		confirmed: map[string]uint32{}, absent: map[string]*absence{},
 	}
@@ -212,13 +212,13 @@ func (h *Hub) ServePeer(node string, conn net.Conn) {
 
 // hello is the first packet each way.
 type hello struct {
-	Run     uint64 // a random id, which is another at each start of the node
+	Process uint64 // a random id, which is another at each start of the node
 	Apps    []string
 	StoodIn bool // the sender has reported facts while the receiver was lost, so the receiver's are out of date
 }
 
 func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
-	own := hello{m.run, slices.Collect(maps.Keys(m.hub.apps)), m.hub.hooks.stoodInFor(p.node)}
+	own := hello{m.process, slices.Collect(maps.Keys(m.hub.apps)), m.hub.hooks.stoodInFor(p.node)}
 	body, _ := json.Marshal(own) // of strings
 	p.send(&packet{verb: sayHello, reached: m.hub.serials.now(), body: body})
 
@@ -227,7 +227,7 @@ func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
 	if readPacket(r, &k) != nil || k.verb != sayHello || json.Unmarshal(k.body, &theirs) != nil {
 		return false
 	}
-	p.run, p.apps = theirs.Run, theirs.Apps
+	p.process, p.apps = theirs.Process, theirs.Apps
 	m.hub.serials.advance(k.reached)
 
 	if theirs.StoodIn && (!own.StoodIn || p.node < m.Node) {
@@ -249,7 +249,7 @@ func (m *mesh) attach(p *peer) bool {
 	}
 	m.peers[p.node], p.metAt = p, m.round
 	p.isNew = m.confirmed[p.node] == 0
-	m.endAbsence(p.node, p.run)
+	m.endAbsence(p.node, p.process)
 	m.running.Add(1)
 
 	// The channels that it has kept meanwhile did not get what was published here.
@@ -273,7 +273,7 @@ func (m *mesh) detach(p *peer) {
 		delete(m.confirmed, p.node)
 		return
 	}
-	m.absent[p.node] = &absence{run: p.run, since: m.hub.time.Load()}
+	m.absent[p.node] = &absence{process: p.process, since: m.hub.time.Load()}
 	m.aloneFrom = m.round + aloneRounds
 	m.spreadDoubt(packet{body: p.sent.since(m.unconfirmed(p.node)), node: p.node})
 }

@@ -23,15 +23,15 @@ const (
 
 // peer is one connection to the hub of another node. A node that connects again is another peer.
 type peer struct {
-	hub    *Hub
-	node   string
-	seed   uint64 // the hash of node
-	run    uint64 // see hello.Run
-	apps   []string
-	conn   net.Conn
-	sent   traffic       // what was published to it
-	turns  atomic.Uint32 // how often it may have turned from this node to another home; its loss counts too
-	lostAt atomic.Int64  // the hub's time; 0: it is connected
+	hub     *Hub
+	node    string
+	seed    uint64 // the hash of node
+	process uint64 // see hello.Process
+	apps    []string
+	conn    net.Conn
+	sent    traffic       // what was published to it
+	turns   atomic.Uint32 // how often it may have turned from this node to another home; its loss counts too
+	lostAt  atomic.Int64  // the hub's time; 0: it is connected
 
 	status  status // the last that it sent; mesh.mu guards it
 	saidBye bool   // as well

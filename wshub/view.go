@@ -10,7 +10,7 @@ import (
 
 // Who is the home of which channel, and how homes move: see "Several nodes" in DESIGN.md.
 
-// In rounds.
+// These count rounds of pings: see roundEvery.
 const (
 	// lackRounds is how long a node may lack a peer that others have, before it gives up its channels.
 	lackRounds = 6
@@ -28,6 +28,7 @@ type view struct {
 	seed  uint64   // the hash of this node's id
 	nodes []string // the ids of all that take channels, sorted
 
+	// judge sets these two anyway when the peers take too long.
 	agreed  bool  // all peers have the same nodes, so none publishes to a former home any more
 	settled bool  // and all have handed over: a channel that is not at its home is nowhere
 	former  *view // the last settled one, as long as no other homes were agreed on since; else nil
@@ -56,7 +57,7 @@ func (v *view) homeOf(a *app, hash uint64) (home *peer) {
 	return home
 }
 
-// turnsFrom reports whether a change of the homes can take channels from a node. It does not if only others go.
+// turnsFrom reports whether a node may lose channels: a home was added, or the node is no longer one.
 func turnsFrom(node string, before, after []string) bool {
 	isNew := func(home string) bool { return !slices.Contains(before, home) }
 	return slices.ContainsFunc(after, isNew) || slices.Contains(before, node) && !slices.Contains(after, node)
@@ -193,7 +194,8 @@ func (m *mesh) newView(own status) *view {
 	return v
 }
 
-// judge sets agreed and settled in a new view.
+// judge sets agreed and settled in a new view, and forces both after settleRounds. When the nodes really settle
+// after that, it puts all channels in doubt.
 func (m *mesh) judge(v *view) {
 	v.agreed = len(v.peers) > 0 || m.round >= m.aloneFrom
 	done := m.done

@@ -6,7 +6,7 @@
 //
 // ALPN says what an accepted connection carries: raft's messages go to a
 // raft.NetworkTransport, connections are served here, joining nodes are answered by
-// identity.Admit. In raft a node's address is its id; where that is, the peer table knows. Before
+// Identity.Admit. In raft a node's address is its id; where that is, the peer table knows. Before
 // raft's first message each side, the one that dialed first, says in 8 bytes which opening of
 // the other's node it knows: see Cluster.exchangeOpenings.
 //

@@ -29,7 +29,7 @@
 //	SetTime         time                   cluster time is that from here on, ahead or back, and leases move with it
 //	SetLevel        number                 commands up to that feature level may come from here on
 //	Fire            number, from, to       pushes the job of a schedule's slot, if that is still the next one
-//	Skip            number, from, to, count, reason  likewise goes on to another slot without a job; so many were missed
+//	Skip            number, from, to, count, reason  likewise moves on, without a job; count slots were missed
 //	Push            queue, payload, delay, options
 //	PushMany        queue, items, delay, options  all of the payloads, or none
 //	Touch           queue, job, lease, delay  the attempt may run so long from now on; 0: its whole time-out
