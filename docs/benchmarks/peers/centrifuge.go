@@ -91,21 +91,24 @@ func serveCentrifuge(redis, listen, socket string) error {
 	if err != nil {
 		return err
 	}
-	go func() { // ended with the process
-		for c, err := ln.Accept(); err == nil; c, err = ln.Accept() {
-			go publishLines(n, c)
-		}
-	}()
+	go answerLines(ln, func(channel, data string) error { // ended with the process
+		// As much history as pogod keeps by default.
+		_, err := n.Publish(channel, []byte(data), centrifuge.WithHistory(1000, 2*time.Minute))
+		return err
+	})
 	noPings := centrifuge.WebsocketConfig{PingPongConfig: centrifuge.PingPongConfig{PingInterval: -1, PongTimeout: -1}}
 	return http.ListenAndServe(listen, centrifuge.NewWebsocketHandler(n, noPings))
 }
 
-// publishLines publishes each line "CHANNEL DATA", with as much history as pogod keeps by default.
-func publishLines(n *centrifuge.Node, c net.Conn) {
-	for lines := bufio.NewScanner(c); lines.Scan(); {
-		channel, data, _ := strings.Cut(lines.Text(), " ")
-		_, err := n.Publish(channel, []byte(data), centrifuge.WithHistory(1000, 2*time.Minute))
-		fmt.Fprintln(c, err == nil)
+// answerLines serves events.php until ln is closed: it publishes each line "CHANNEL DATA".
+func answerLines(ln net.Listener, publish func(channel, data string) error) {
+	for c, err := ln.Accept(); err == nil; c, err = ln.Accept() {
+		go func() { // ended by the page
+			for lines := bufio.NewScanner(c); lines.Scan(); {
+				channel, data, _ := strings.Cut(lines.Text(), " ")
+				fmt.Fprintln(c, publish(channel, data) == nil)
+			}
+			_ = c.Close()
+		}()
 	}
-	_ = c.Close()
 }

@@ -6,7 +6,9 @@ import (
 	_ "embed"
 	"errors"
 	"fmt"
+	"net"
 	"net/url"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,11 +27,18 @@ const (
 	eventsWarm    = 300 * time.Millisecond
 )
 
-// eventRates are events a second. The first is as good as idle.
-var eventRates = []int{100, 2000, 10000}
+// pace is how many events a second are asked for, and how many pages share them.
+type pace struct{ rate, pages int }
+
+// The first pace is as good as idle. The last is more than one page can do, so it never pauses.
+var paces = []pace{{100, eventPages}, {2000, eventPages}, {10_000, eventPages}, {200_000, 1}}
+
+const profiledRate = 10_000
 
 // eventFigures names what a measurement returns.
-var eventFigures = []string{"events_per_s", "p50_us", "p99_us", "call_p50_us", "call_p99_us", "servers_cpu_us"}
+var eventFigures = []string{
+	"events_per_s", "p50_us", "p99_us", "call_p50_us", "call_p99_us", "echo_p50_us", "servers_cpu_us",
+}
 
 // hub is one side of the comparison of events.
 type hub struct {
@@ -38,6 +47,13 @@ type hub struct {
 	url       string     // of WebSockets, on another node
 	subscribe string     // a client's first message, with %d for the channel
 	processes []*process // the publishers' node, the sockets' node, the rest
+}
+
+// publishers are the pages of events.php.
+type publishers struct {
+	web     string // their address
+	echo    string // a socket that answers them at once: the least that a call can cost on this machine
+	seconds time.Duration
 }
 
 // runEvents measures events from PHP on one node to sockets on another, and prints a table.
@@ -63,20 +79,32 @@ func runEvents(ctx context.Context, o *options, dir string) error {
 	}
 	fmt.Printf("# %s\n# %s\n", firstLine(ctx, o.pogod, "version"), firstLine(ctx, "redis-server", "--version"))
 
+	echo, err := net.Listen("unix", filepath.Join(dir, "echo"))
+	if err != nil {
+		return err
+	}
+	defer echo.Close()
+	go answerLines(echo, func(string, string) error { return nil }) // ended by Close
+
+	return compareHubs(ctx, o, publishers{c.nodes[0].web, echo.Addr().String(), o.seconds}, ours, theirs)
+}
+
+// compareHubs measures both sides in interleaved rounds.
+func compareHubs(ctx context.Context, o *options, pages publishers, ours, theirs *hub) error {
 	var rows []string
 	figures := map[string][2][]float64{} // by row, side and round
 	for round := 1; round <= o.rounds; round++ {
-		for _, rate := range eventRates {
+		for _, p := range paces {
 			for side, h := range []*hub{ours, theirs} {
-				fmt.Printf("round=%d side=%s rate=%d", round, h.name, rate)
-				got, err := h.measure(ctx, o, c.nodes[0].web, rate, round)
+				fmt.Printf("round=%d side=%s rate=%d", round, h.name, p.rate)
+				got, err := h.measure(ctx, o, pages, p, round)
 				if err != nil {
 					return err
 				}
 
 				for i, name := range eventFigures {
 					fmt.Printf(" %s=%.0f", name, got[i])
-					row := fmt.Sprint(rate, " | ", name)
+					row := fmt.Sprint(p.rate, " | ", name)
 					both, known := figures[row]
 					if !known {
 						rows = append(rows, row)
@@ -102,19 +130,23 @@ func runEvents(ctx context.Context, o *options, dir string) error {
 	return nil
 }
 
-// measure has the pages at web publish, and returns the eventFigures. It fails unless as many events arrive.
-func (h *hub) measure(ctx context.Context, o *options, web string, rate, round int) ([]float64, error) {
-	ctx, cancel := context.WithTimeout(ctx, o.seconds+20*time.Second)
+// measure has the pages publish, and returns the eventFigures. It fails unless as many events arrive.
+func (h *hub) measure(ctx context.Context, o *options, pages publishers, p pace, round int) ([]float64, error) {
+	ctx, cancel := context.WithTimeout(ctx, 2*o.seconds+20*time.Second)
 	defer cancel()
+	echoes, err := pages.publish(ctx, p, pages.echo, time.Now().Add(eventsWarm))
+	if err != nil {
+		return nil, err
+	}
 
-	arrivals := make(chan arrival, rate*int(o.seconds.Seconds()+2)) // room for all
+	arrivals := make(chan arrival, p.rate*int(o.seconds.Seconds()+2)) // room for all
 	for channel := range eventChannels {
 		if err := h.listen(ctx, channel, arrivals); err != nil {
 			return nil, err
 		}
 	}
 
-	for i := 0; o.perf != "" && rate == slices.Max(eventRates) && i < len(h.processes); i++ {
+	for i := 0; o.perf != "" && p.rate == profiledRate && i < len(h.processes); i++ {
 		s := &sample{side: h.name, round: round, work: &work{id: fmt.Sprint("node", i)}}
 		stop, err := profile(o.perf, s, h.processes[i].pid())
 		if err != nil {
@@ -123,29 +155,18 @@ func (h *hub) measure(ctx context.Context, o *options, web string, rate, round i
 		defer stop()
 	}
 
-	var pages sync.WaitGroup
-	first := time.Now().UnixMicro()
-	warm, gap := first+eventsWarm.Microseconds(), int64(1e6/rate)
-	took, errs := make([][]float64, eventPages), make([]error, eventPages)
-	for i := range int64(eventPages) {
-		page := fmt.Sprintf("http://%s/?first=%d&every=%d&warm=%d&end=%d&channels=%d&socket=%s", web,
-			first+i*gap, eventPages*gap, warm, warm+o.seconds.Microseconds(), eventChannels, url.QueryEscape(h.socket))
-		pages.Go(func() { errs[i] = awaitJSON(ctx, page, &took[i]) })
-	}
-
-	sleep(ctx, eventsWarm)
-	before := h.cpu()
-	pages.Wait()
-	calls := slices.Concat(took...)
-	if err := cmp.Or(errs...); err != nil || len(calls) == 0 {
-		return nil, cmp.Or(err, errors.New("no event was published"))
+	warm, before := time.Now().Add(eventsWarm), make(chan float64, 1)
+	time.AfterFunc(eventsWarm, func() { before <- h.cpu() })
+	calls, err := pages.publish(ctx, p, h.socket, warm)
+	if err != nil {
+		return nil, err
 	}
 
 	var ways []float64
 	for len(ways) < len(calls) {
 		select {
 		case a := <-arrivals:
-			if a.sent >= warm {
+			if a.sent >= warm.UnixMicro() {
 				ways = append(ways, float64(a.read-a.sent))
 			}
 		case <-ctx.Done():
@@ -154,10 +175,31 @@ func (h *hub) measure(ctx context.Context, o *options, web string, rate, round i
 	}
 
 	slices.Sort(ways)
-	slices.Sort(calls)
 	n, p50, p99 := float64(len(ways)), len(ways)/2, len(ways)*99/100
-	cpu := (h.cpu() - before) * 1e6 / n
-	return []float64{n / o.seconds.Seconds(), ways[p50], ways[p99], calls[p50], calls[p99], cpu}, nil
+	cpu := (h.cpu() - <-before) * 1e6 / n
+	echo := echoes[len(echoes)/2]
+	return []float64{n / o.seconds.Seconds(), ways[p50], ways[p99], calls[p50], calls[p99], echo, cpu}, nil
+}
+
+// publish runs the pages, and returns the sorted microseconds of their calls after the time warm.
+func (s publishers) publish(ctx context.Context, p pace, socket string, warm time.Time) ([]float64, error) {
+	var pages sync.WaitGroup
+	first, gap := warm.Add(-eventsWarm).UnixMicro(), 1_000_000/p.rate
+	took, errs := make([][]float64, p.pages), make([]error, p.pages)
+	for i := range p.pages {
+		page := fmt.Sprintf("http://%s/?first=%d&every=%d&warm=%d&end=%d&channels=%d&socket=%s", s.web,
+			first+int64(i*gap), p.pages*gap, warm.UnixMicro(), warm.Add(s.seconds).UnixMicro(),
+			eventChannels, url.QueryEscape(socket))
+		pages.Go(func() { errs[i] = awaitJSON(ctx, page, &took[i]) })
+	}
+	pages.Wait()
+
+	calls := slices.Concat(took...)
+	if err := cmp.Or(errs...); err != nil || len(calls) == 0 {
+		return nil, cmp.Or(err, errors.New("no event was published"))
+	}
+	slices.Sort(calls)
+	return calls, nil
 }
 
 // cpu returns the seconds of processor time of all servers.
