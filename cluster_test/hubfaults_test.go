@@ -82,27 +82,36 @@ func measurement(t *testing.T) {
 	}
 }
 
-// TestPushesBesideTheHub times pushes on a follower with the load of TestHubFaults and without, in turns.
+// TestPushesBesideTheHub times pushes on a follower with the load of TestHubFaults and without, in turns. The same
+// load on a second cluster shows how much of the difference comes from sharing the machine.
 func TestPushesBesideTheHub(t *testing.T) {
 	measurement(t)
 	c := newHubs(t, "")
-	hub, k := c.startHubLoad(1), c.nodes[(c.leader()+1)%3].caller(link.RoleTool, "test")
+	own, other := c.startHubLoad(1), newHubs(t, "").startHubLoad(1)
+	k := c.nodes[(c.leader()+1)%3].caller(link.RoleTool, "test")
+	turns := []struct {
+		name string
+		busy *hubLoad
+		took []time.Duration
+	}{{name: "none"}, {name: "own", busy: own}, {name: "other", busy: other}}
 
-	var took [2][]time.Duration
-	for round := range 20 {
-		hub.silent.Store(round%2 == 0)
-		hub.calm.Store(round%2 == 0)
+	for i := range 10 * len(turns) {
+		turn := &turns[i%len(turns)]
+		for _, hub := range []*hubLoad{own, other} {
+			hub.silent.Store(hub != turn.busy)
+			hub.calm.Store(hub != turn.busy)
+		}
 		for range 300 {
 			begin := time.Now()
 			k.mustPush(queueNow, "a job")
-			took[round%2] = append(took[round%2], time.Since(begin))
+			turn.took = append(turn.took, time.Since(begin))
 			pause(t.Context(), 3*time.Millisecond)
 		}
 	}
 
-	for i, all := range took {
-		slices.Sort(all)
-		t.Logf("with the hub's load: %v; p50 %s, p99 %s", i == 1, all[len(all)/2], all[len(all)*99/100])
+	for _, turn := range turns {
+		all := slices.Sorted(slices.Values(turn.took))
+		t.Logf("load=%s p50=%s p99=%s", turn.name, all[len(all)/2], all[len(all)*99/100])
 	}
 }
 
