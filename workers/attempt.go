@@ -34,17 +34,16 @@ type runner struct {
 
 // attempt is one handler that was started.
 type attempt struct {
-	delivery queue.Delivery
-	runner   *runner
-	timer    clock.Timer // interrupts it at the job's time-out
-	stuck    clock.Timer // after it was interrupted: looks whether it came back
-	settled  time.Time   // when its handler began to settle it; zero: not yet
-	cut      cut
+	delivery    queue.Delivery
+	runner      *runner
+	timer       clock.Timer   // interrupts it at the job's time-out
+	stuck       clock.Timer   // after an interrupt: kills its process if it has not ended
+	settled     time.Time     // when its handler began to settle it; zero: not yet
+	interrupted *interruption // nil until the node decides to interrupt it
 }
 
-// cut says whether the node has interrupted an attempt, and why.
-type cut struct {
-	done   bool
+// interruption says why the node interrupts an attempt.
+type interruption struct {
 	cause  command.Cause
 	reason string
 }
@@ -109,7 +108,7 @@ func (rs *Runners) begin(r *runner, d queue.Delivery) *attempt {
 func (rs *Runners) deliver(a *attempt) {
 	if a.runner.execute != nil {
 		rs.timeOutIn(a, a.delivery.Timeout, a.delivery.Timeout)
-		rs.wg.Go(func() { a.runner.execute(a) }) // ended with the program, by its time-out or by Cut
+		rs.wg.Go(func() { a.runner.execute(a) }) // ended with the program, by its time-out or by InterruptAll
 		return
 	}
 
@@ -192,8 +191,8 @@ func (rs *Runners) finish(a *attempt, cause command.Cause, reason string) (relea
 		}
 	}
 
-	if a.cut.done && cause != command.Unstarted {
-		cause, reason = a.cut.cause, a.cut.reason
+	if a.interrupted != nil && cause != command.Unstarted {
+		cause, reason = a.interrupted.cause, a.interrupted.reason
 	}
 	rs.mu.Unlock()
 

@@ -63,10 +63,10 @@ func (rs *Runners) worker(name string) *Worker {
 func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error {
 	rs.mu.Lock()
 	a := rs.attempts[lease]
-	wasCut := a != nil && a.cut.done
+	interrupted := a != nil && a.interrupted != nil
 	overLimit := a != nil && a.settled.IsZero() && strings.HasPrefix(text, "Maximum execution time") // PHP's own
-	if wasCut {
-		text = a.cut.reason // PHP says what the interrupt looked like to it
+	if interrupted {
+		text = a.interrupted.reason // PHP says what the interrupt looked like to it
 	}
 	if rs.worker(worker) != nil {
 		s := rs.ends[worker]
@@ -81,7 +81,7 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 	}
 	rs.mu.Unlock()
 
-	if wasCut || overLimit {
+	if interrupted || overLimit {
 		children.Kill(c.Peer.PID, lease) // before the job can run again
 	}
 	released := a != nil && rs.finish(a, command.Broke, cmp.Or(text, "the script ended before the job was settled"))
@@ -105,13 +105,13 @@ func (rs *Runners) Closed(c *link.Conn) {
 	delete(rs.runners, c)
 	r.waiting = false
 	a := r.running
-	wasCut := a != nil && a.cut.done
+	interrupted := a != nil && a.interrupted != nil
 	rs.mu.Unlock()
 
 	switch {
 	case a == nil:
 		rs.signal()
-	case wasCut:
+	case interrupted:
 		children.Kill(c.Peer.PID, a.delivery.Lease)
 		rs.finish(a, command.TimedOut, "")
 	default:

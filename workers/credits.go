@@ -31,7 +31,7 @@ func (rs *Runners) settling(a *attempt) {
 	rs.mu.Lock()
 	a.settled = rs.cfg.Clock.Now()
 	r := a.runner
-	r.soon = r.running == a && r.quick && !a.cut.done && !rs.leavesLocked(r) && rs.view.fresh
+	r.soon = r.running == a && r.quick && a.interrupted == nil && !rs.leavesLocked(r) && rs.view.fresh
 	if !a.runner.soon {
 		rs.mu.Unlock()
 		return

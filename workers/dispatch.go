@@ -121,7 +121,7 @@ type task struct {
 	at, began time.Time
 	runner    *taskRunner   // that runs it
 	queued    *list.Element // its place in the pool's queue; nil: it has none
-	cut       string        // why nobody waits for its result any more; "" while somebody does
+	canceled  string        // why nobody waits for its result any more; "" while somebody does
 	delivered bool          // its caller has the result
 	outcome   link.Outcome  // NoOutcome until it has ended
 	result    []byte

@@ -81,19 +81,19 @@ func (d *Dispatch) timeOutLocked(caller *taskCaller) {
 		where = fmt.Sprintf("its job waits for a process of pool %q", t.pool.Name)
 	}
 	t.pool.figures.TimedOut++
-	d.cutLocked(t, "its caller's time-out was over")
+	d.cancelLocked(t, "its caller's time-out was over")
 	why := fmt.Appendf(nil, "no result within the time-out of %s: %s, and is cancelled", caller.timeout, where)
 	d.concludeLocked(t, link.Broke, why)
 }
 
-// cutLocked takes a task from its queue, or interrupts one that runs. It leaves the caller alone.
+// cancelLocked takes a task from its queue, or interrupts one that runs. It does not answer the caller.
 // mu is held.
-func (d *Dispatch) cutLocked(t *task, why string) {
+func (d *Dispatch) cancelLocked(t *task, why string) {
 	switch {
 	case t.queued != nil:
 		d.unqueueLocked(t)
 	case t.runner != nil && d.running[t.number] == t:
-		t.cut = why
+		t.canceled = why
 		d.stops = append(d.stops, t)
 	}
 }
@@ -113,7 +113,7 @@ func (d *Dispatch) abandonLocked(caller *taskCaller, why string) {
 	for _, t := range caller.tasks {
 		if t.outcome == link.NoOutcome {
 			t.pool.figures.Cancelled++
-			d.cutLocked(t, why)
+			d.cancelLocked(t, why)
 		}
 	}
 	clear(caller.tasks)

@@ -15,7 +15,7 @@ func (d *Dispatch) endLocked(number uint64, outcome link.Outcome, result []byte)
 		return
 	}
 	d.freeLocked(t)
-	if t.cut != "" {
+	if t.canceled != "" {
 		return
 	}
 
@@ -45,8 +45,8 @@ func (d *Dispatch) TaskEnded(
 
 	d.mu.Lock()
 	t := d.running[number]
-	if t != nil && t.cut != "" {
-		text = t.cut // PHP says what the interrupt looked like to it
+	if t != nil && t.canceled != "" {
+		text = t.canceled // PHP says what the interrupt looked like to it
 	}
 	p := d.pools[pool]
 	if p != nil {
@@ -88,7 +88,7 @@ func (d *Dispatch) Closed(c *link.Conn) {
 	var t *task
 	if runner != nil {
 		runner.pool.free = slices.DeleteFunc(runner.pool.free, func(x *taskRunner) bool { return x == runner })
-		if t = runner.running; t != nil && t.cut != "" {
+		if t = runner.running; t != nil && t.canceled != "" {
 			d.freeLocked(t)
 			t = nil
 		}

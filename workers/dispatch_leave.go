@@ -72,7 +72,7 @@ func (d *Dispatch) Left(pid int) {
 }
 
 // Drain refuses new tasks, except those that running tasks dispatch. It waits until none is queued or runs,
-// or ctx ends, and then tells all runners to leave their loops. It reports whether all have ended; Cut ends
+// or ctx ends, and then tells all runners to leave their loops. It reports whether all have ended; CancelAll ends
 // the others. Pages and jobs, which may dispatch, must have ended before.
 func (d *Dispatch) Drain(ctx context.Context) (idle bool) {
 	d.mu.Lock()
@@ -119,8 +119,8 @@ func (d *Dispatch) failQueuedLocked(p *taskPool, why string) {
 	}
 }
 
-// Cut breaks what is queued or runs, and lets all runners go.
-func (d *Dispatch) Cut() {
+// CancelAll fails the tasks that are queued or run, and tells all runners to leave their loops.
+func (d *Dispatch) CancelAll() {
 	const why = "the node was shut down"
 	d.dismiss()
 
@@ -131,8 +131,8 @@ func (d *Dispatch) Cut() {
 		d.failQueuedLocked(p, why+" before a process was free")
 	}
 	for _, t := range d.running {
-		if t.cut == "" {
-			d.cutLocked(t, why)
+		if t.canceled == "" {
+			d.cancelLocked(t, why)
 			t.pool.figures.Failed++
 			d.concludeLocked(t, link.Broke, []byte(why+" while the job ran"))
 		}
@@ -142,7 +142,7 @@ func (d *Dispatch) Cut() {
 // Close stops the timers and waits for answers that are being written. The link is to be
 // closed before.
 func (d *Dispatch) Close() {
-	d.Cut()
+	d.CancelAll()
 	d.mu.Lock()
 	for _, p := range d.order {
 		if p.timer != nil {

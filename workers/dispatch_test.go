@@ -305,7 +305,7 @@ func TestDispatchIsCut(t *testing.T) {
 	if b.d.Drain(ctx) {
 		t.Error("idle")
 	}
-	b.d.Cut()
+	b.d.CancelAll()
 	b.result(waits,
 		taskResult{1, link.Broke, "the node was shut down while the job ran"},
 		taskResult{2, link.Broke, "the node was shut down before a process was free"})

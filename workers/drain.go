@@ -9,7 +9,7 @@ import (
 )
 
 // Drain stops handing out jobs, tells waiting runners to leave their loops, and waits
-// until no attempt runs or ctx ends. It reports whether all have ended; Cut ends the
+// until no attempt runs or ctx ends. It reports whether all have ended; InterruptAll ends the
 // others.
 func (rs *Runners) Drain(ctx context.Context) (idle bool) {
 	rs.mu.Lock()
@@ -31,14 +31,14 @@ func (rs *Runners) Drain(ctx context.Context) (idle bool) {
 	return wake.Wait(ctx, ended)
 }
 
-// Cut interrupts the attempts that still run and releases their jobs, as interruptions.
+// InterruptAll interrupts the attempts that still run and releases their jobs, as interruptions.
 // Drain first.
-func (rs *Runners) Cut() {
+func (rs *Runners) InterruptAll() {
 	rs.mu.Lock()
 	var left []*attempt
 	for _, a := range rs.attempts {
-		if !a.cut.done {
-			a.cut = cut{true, command.Interrupted, "the node was shut down while it ran"}
+		if a.interrupted == nil {
+			a.interrupted = &interruption{command.Interrupted, "the node was shut down while it ran"}
 		}
 		left = append(left, a)
 	}

@@ -1,9 +1,5 @@
 package workers
 
-import (
-	"time"
-)
-
 // Leave stops handing out jobs to the runners of a host, by its process id: those that
 // wait are told to leave their loops, the others when they ask. What runs there goes on.
 func (rs *Runners) Leave(pid int) {
@@ -46,36 +42,4 @@ func (rs *Runners) leavesLocked(r *runner) bool {
 	}
 	worker := rs.worker(r.worker)
 	return worker == nil || worker.Program != nil || worker.MaxJobs > 0 && r.jobs >= worker.MaxJobs
-}
-
-// minGrace is what an interrupted attempt gets to come back, whatever kill_grace says: PHP
-// looks at an interrupt between two operations.
-const minGrace = 2 * time.Second
-
-// interrupt stops an attempt that was cut. One that does not come back is inside an operation
-// that PHP cannot interrupt: its process is killed, and ends nothing else with it.
-func (rs *Runners) interrupt(a *attempt) {
-	if a.runner.stop != nil {
-		a.runner.stop()
-		return
-	}
-
-	rs.cfg.Processes.Interrupt(a.runner.conn.Peer.PID, a.delivery.Lease)
-	rs.mu.Lock()
-	defer rs.mu.Unlock()
-	if a.runner.running != a {
-		return
-	}
-	a.stuck = rs.cfg.Clock.AfterFunc(max(rs.set.Load().killGrace, minGrace), func() { rs.kill(a) })
-}
-
-// kill ends the process of an attempt that is stuck, if it is a host. Other processes are not the node's.
-func (rs *Runners) kill(a *attempt) {
-	rs.mu.Lock()
-	runs := a.runner.running == a
-	rs.mu.Unlock()
-	if runs && rs.cfg.Processes.Kill(a.runner.conn.Peer.PID, "a job was stuck") {
-		const message = "a job was stuck in an operation that PHP cannot interrupt: its process was killed"
-		rs.jobLog(&a.delivery).Error(message, "worker", a.runner.worker)
-	}
 }

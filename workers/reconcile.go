@@ -130,9 +130,9 @@ func (rs *Runners) dropLostLocked(reserved []queue.Delivery, standing raftfsm.St
 
 	for lease, a := range rs.attempts {
 		switch {
-		case a.cut.done, held[lease] && standing != raftfsm.Overdue: // already interrupted, or still ours
+		case a.interrupted != nil, held[lease] && standing != raftfsm.Overdue: // already interrupted, or still ours
 		case !rs.cfg.Attempts.Settling(lease):
-			a.cut = cut{true, command.Interrupted, "its lease was lost"}
+			a.interrupted = &interruption{command.Interrupted, "its lease was lost"}
 			lost = append(lost, a)
 		case !held[lease] && a.runner.reserver != nil: // settled, and taken with pogo_queue_reserve
 			rs.settledHold(a) // no Next will end it

@@ -327,7 +327,7 @@ func TestDrainReleasesWhatRunsOn(t *testing.T) {
 	if b.runners.Drain(ctx) {
 		t.Error("idle, while an attempt runs")
 	}
-	b.runners.Cut()
+	b.runners.InterruptAll()
 	b.onlyEnd(d.Lease, command.Interrupted, "the node was shut down while it ran")
 	if n, ok := b.runners.Named(d.Lease); n.Job != d.Job.String() || !ok {
 		t.Error("what it printed last has no name:", n, ok)

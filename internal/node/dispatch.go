@@ -24,7 +24,7 @@ func (n *node) drainTasks(ctx context.Context) {
 		return spec.Job == nil || !spec.Job.Dispatch
 	})
 	if !n.tasks.Drain(ctx) {
-		n.tasks.Cut()
+		n.tasks.CancelAll()
 	}
 }
 

@@ -118,8 +118,8 @@ func (n *node) abandon() {
 	now, cancel := context.WithCancel(ctx)
 	cancel()
 	n.runners.Drain(now)
-	n.runners.Cut() // what runs cannot be settled any more
-	n.tasks.Cut()
+	n.runners.InterruptAll() // what runs cannot be settled any more
+	n.tasks.CancelAll()
 	n.hosts.Stop(ctx)
 	n.link.Shutdown(ctx)
 	awaitHub()

@@ -132,9 +132,9 @@ func (n *node) outlived(ctx context.Context) {
 	wait, cancel := context.WithTimeout(context.WithoutCancel(ctx), grace)
 	defer cancel()
 	if !n.runners.Drain(wait) {
-		n.runners.Cut()
+		n.runners.InterruptAll()
 	}
-	n.tasks.Cut()
+	n.tasks.CancelAll()
 
 	end, cancel := context.WithTimeout(context.WithoutCancel(ctx), interruptedFor)
 	defer cancel()

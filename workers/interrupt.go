@@ -1,0 +1,85 @@
+package workers
+
+import (
+	"time"
+
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+// timeOutIn starts the timer of an attempt. It fires after wait, when the attempt has run for limit in total.
+func (rs *Runners) timeOutIn(a *attempt, wait, limit time.Duration) {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	if a.runner.running == a {
+		a.timer = rs.cfg.Clock.AfterFunc(wait, func() { rs.timeOut(a, limit) })
+	}
+}
+
+// timeOut interrupts an attempt that has run for limit, unless a touch has given it more time.
+func (rs *Runners) timeOut(a *attempt, limit time.Duration) {
+	held, _ := rs.cfg.Reservations.Reserved(nil, rs.cfg.Session.Session())
+	for i := range held {
+		if d := &held[i]; d.Lease == a.delivery.Lease && d.Timeout > limit {
+			rs.timeOutIn(a, d.Timeout-limit, d.Timeout)
+			return
+		}
+	}
+
+	reason := queue.TimeoutReason(limit)
+	rs.mu.Lock()
+	if a.runner.running != a || a.interrupted != nil {
+		rs.mu.Unlock()
+		return
+	}
+	a.interrupted = &interruption{command.TimedOut, reason}
+	rs.mu.Unlock()
+
+	rs.jobLog(&a.delivery).Warn("an attempt " + reason + " and is interrupted")
+	rs.interrupt(a)
+}
+
+const reasonStopped = "it was deleted while it ran"
+
+// markDeleted reports, once, that the attempt of a job which was deleted is to be interrupted. Nobody
+// can interrupt one of pogo_queue_reserve, and one that is being settled ends anyway. mu is held.
+func (rs *Runners) markDeleted(lease uint64) bool {
+	a := rs.attempts[lease]
+	if a == nil || a.interrupted != nil || a.runner.reserver != nil || rs.cfg.Attempts.Settling(lease) {
+		return false
+	}
+	a.interrupted = &interruption{command.Interrupted, reasonStopped}
+	return true
+}
+
+// minGrace is the least time that an interrupted attempt gets to end, whatever kill_grace says: PHP
+// checks for an interrupt only between two operations.
+const minGrace = 2 * time.Second
+
+// interrupt stops an attempt; a.interrupted says why. If it does not end in time, it is inside an operation
+// that PHP cannot interrupt, and its process is killed. That process runs nothing else.
+func (rs *Runners) interrupt(a *attempt) {
+	if a.runner.stop != nil {
+		a.runner.stop()
+		return
+	}
+
+	rs.cfg.Processes.Interrupt(a.runner.conn.Peer.PID, a.delivery.Lease)
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	if a.runner.running != a {
+		return
+	}
+	a.stuck = rs.cfg.Clock.AfterFunc(max(rs.set.Load().killGrace, minGrace), func() { rs.kill(a) })
+}
+
+// kill ends the process of an attempt that is stuck, if it is a host. Other processes are not the node's.
+func (rs *Runners) kill(a *attempt) {
+	rs.mu.Lock()
+	runs := a.runner.running == a
+	rs.mu.Unlock()
+	if runs && rs.cfg.Processes.Kill(a.runner.conn.Peer.PID, "a job was stuck") {
+		const message = "a job was stuck in an operation that PHP cannot interrupt: its process was killed"
+		rs.jobLog(&a.delivery).Error(message, "worker", a.runner.worker)
+	}
+}
