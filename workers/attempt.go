@@ -17,14 +17,14 @@ import (
 // runner runs one attempt at a time. As a rule it is a connection that has called Next, from a PHP host
 // or from the command line.
 type runner struct {
-	conn    *link.Conn
-	worker  string
-	waiting bool     // in Next
-	running *attempt // nil between attempts
-	jobs    int      // attempts that it began
-	quick   bool     // its last handler came back to Next right after it had settled
-	soon    bool     // its handler is settling, and it is quick: as good as free
-	// Of a delivery that Reserve handed out, or its call that waits; nil for a runner.
+	conn       *link.Conn
+	worker     string
+	waiting    bool     // in Next
+	running    *attempt // nil between attempts
+	jobs       int      // attempts that it began
+	quick      bool     // its last handler came back to Next right after it had settled
+	almostFree bool     // it is quick and its handler is settling, so it counts as free
+	// Set if this runner stands for a call of pogo_queue_reserve, or for the delivery that the call got.
 	reserver *reserver
 
 	// Of a Program, which has no connection; nil otherwise.
@@ -76,7 +76,7 @@ func encodeDelivery(d *queue.Delivery) ([]byte, error) {
 	b.Grow(256 + len(d.Payload) + len(d.Payload)/8)
 	b.Write(link.AppendDelivery(nil, d.Lease, nil))
 	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false) // it makes six bytes of one
+	e.SetEscapeHTML(false) // escaping turns one byte into six
 	if err := e.Encode(message{d.ID(), d.Queue, string(d.Payload), d.Attempts, d.Job.String()}); err != nil {
 		return nil, fmt.Errorf("the message of a job: %w", err)
 	}
@@ -114,8 +114,8 @@ func (rs *Runners) deliver(a *attempt) {
 
 	body, err := encodeDelivery(&a.delivery)
 	if err != nil {
-		// It will never fit, so the attempt counts: given back, it would come at once
-		// and for ever.
+		// The message will never fit, so the attempt counts. If the job were given back,
+		// it would be delivered again at once, without end.
 		rs.jobLog(&a.delivery).Error("a job cannot be handed out", "error", err)
 		rs.later(func() {
 			rs.finish(a, command.Broke, err.Error())
@@ -147,7 +147,7 @@ func (rs *Runners) later(f func()) { rs.wg.Go(f) }
 
 func (rs *Runners) answer(a *attempt, body []byte) {
 	if a.runner.conn.Answer(1, body) != nil {
-		// The runner is gone before it could start: Closed sees to the runner.
+		// The runner is gone before it could start: Closed removes the runner.
 		rs.later(func() { rs.finish(a, command.Unstarted, "") })
 	}
 }
@@ -165,8 +165,8 @@ func (rs *Runners) setFree(r *runner) {
 	rs.signal()
 }
 
-// settleTimeout bounds how long the node tries to tell the state how an attempt ended.
-// After it the lease's deadline does.
+// settleTimeout bounds how long the node tries to propose the end of an attempt.
+// If that fails, the lease's deadline frees the job.
 const settleTimeout = 10 * time.Second
 
 // finish ends an attempt: the runner is free of it, and the job is released unless the
@@ -178,7 +178,7 @@ func (rs *Runners) finish(a *attempt, cause command.Cause, reason string) (relea
 		return false
 	}
 
-	a.runner.running, a.runner.soon = nil, false
+	a.runner.running, a.runner.almostFree = nil, false
 	a.runner.quick = !a.settled.IsZero() && rs.cfg.Clock.Now().Sub(a.settled) < quickReturn
 	rs.dropAttempt(a)
 	rs.remember(a)

@@ -32,7 +32,7 @@ func (rs *Runners) Next(c *link.Conn, worker string) error {
 	last := r.running
 	rs.mu.Unlock()
 
-	rs.loseHolds(c, "the attempt that reserved it has ended")
+	rs.releaseHeld(c, "the attempt that reserved it has ended")
 	if last != nil {
 		rs.finish(last, command.Unsettled, "the handler in "+script+" ended without ack, release or fail")
 	}
@@ -95,7 +95,7 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 // signal that ended the host, or as lost. The connections of a dead host come here at
 // once, each on its goroutine, so that their releases share log entries.
 func (rs *Runners) Closed(c *link.Conn) {
-	rs.loseHolds(c, "the connection that reserved it was closed")
+	rs.releaseHeld(c, "the connection that reserved it was closed")
 	rs.mu.Lock()
 	r := rs.runners[c]
 	if r == nil {

@@ -16,23 +16,22 @@ type pending struct {
 type view struct {
 	session uint64
 	applied uint64
-	fresh   bool // jobs might be started
+	fresh   bool // the session was Fresh: jobs may start
 }
 
 // quickReturn is how soon after it began to settle its job a handler must be back in Next to count as
 // quick: one sync of the log, and a little more.
 const quickReturn = 20 * time.Millisecond
 
-// settling notes that the handler of a settles its job. A runner that came back quickly
-// the last time is offered to the leader now, so that its next job is reserved in the very
-// entry of the settling, and waits for it when it comes: one sync a job instead of two. If
-// it does not come, another runner takes the job, or it is given back.
+// settling notes that an attempt's handler begins to settle its job. If the runner was quick last time, it is
+// offered to the leader now. Then one entry settles this job and reserves the next: one sync per job instead
+// of two. If the runner does not call Next in time, another runner takes that job, or it is given back.
 func (rs *Runners) settling(a *attempt) {
 	rs.mu.Lock()
 	a.settled = rs.cfg.Clock.Now()
 	r := a.runner
-	r.soon = r.running == a && r.quick && a.interrupted == nil && !rs.leavesLocked(r) && rs.view.fresh
-	if !a.runner.soon {
+	r.almostFree = r.running == a && r.quick && a.interrupted == nil && !rs.leavesLocked(r) && rs.view.fresh
+	if !a.runner.almostFree {
 		rs.mu.Unlock()
 		return
 	}
@@ -61,8 +60,8 @@ func (rs *Runners) countFreeLocked(worker *Worker, now time.Time) int {
 
 	free := rs.freePrograms(worker)
 	for _, r := range rs.runners {
-		soon := r.soon && now.Sub(r.running.settled) < quickReturn
-		if r.worker == worker.Name && (r.waiting || soon) && !rs.leavesLocked(r) {
+		almostFree := r.almostFree && now.Sub(r.running.settled) < quickReturn
+		if r.worker == worker.Name && (r.waiting || almostFree) && !rs.leavesLocked(r) {
 			free++
 		}
 	}

@@ -27,15 +27,15 @@ func (rs *Runners) dismissWaiting() {
 	}
 }
 
-// Left is called when a host has ended: its process id may come again.
+// Left is called when a host has ended: its process id may be reused.
 func (rs *Runners) Left(pid int) {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	delete(rs.leaving, pid)
 }
 
-// leavesLocked says whether a runner gets no more jobs: the node drains, its host is let
-// go, its worker is gone or has no runners, or its script has had its share. mu is held.
+// leavesLocked reports whether a runner gets no more jobs: the node drains, its host is leaving, its
+// worker is gone or is now a Program, or its script has run MaxJobs jobs. mu is held.
 func (rs *Runners) leavesLocked(r *runner) bool {
 	if _, ok := rs.leaving[r.conn.Peer.PID]; ok || rs.draining {
 		return true

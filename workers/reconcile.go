@@ -14,8 +14,8 @@ import (
 // back, its attempt not counted.
 const maxRunnerWait = time.Second
 
-// maxReservedAge is how long after its reservation a job may still start. This node's state may be 3 s old
-// (half the time to live of its session), and a lease may end after 5 s. So within 2 s it is surely valid.
+// maxReservedAge is how long after its reservation a job may still start. A lease lasts at least 5 s, and this
+// node's state may be 3 s old (half the time to live of its session). That leaves 2 s in which the lease is valid.
 const maxReservedAge = 2 * time.Second
 
 func (rs *Runners) run() {
@@ -49,9 +49,9 @@ type plan struct {
 	again   time.Duration    // when to look again; 0: only when something happens
 }
 
-// reconcile makes what runs agree with what the state has reserved for this node's session, and tells the
-// leader how many runners are free. It also answers calls of pogo_queue_reserve that have no wait and no
-// ready job. It returns buf for reuse, and when to look again.
+// reconcile compares the jobs that are reserved for this node's session with the attempts that run. It starts,
+// interrupts or gives back jobs until both agree, and tells the leader how many runners are free. It also answers
+// "no job" to calls of pogo_queue_reserve with a wait of 0. It returns buf for reuse, and when to run again.
 func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Duration) {
 	session := rs.cfg.Session.Session()
 	jobless := rs.callsWithoutJobs() // first, so that a job reserved meanwhile is not overlooked
@@ -76,9 +76,9 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	return reserved, todo.again
 }
 
-// matchLocked gives each new reservation a free runner. One that finds none waits a moment, and is late
-// then. Nothing starts unless the session was confirmed lately: its jobs may be another node's by now.
-// mu is held.
+// matchLocked gives each new reservation a free runner. If there is none, the reservation waits for
+// maxRunnerWait, and is then given back. Nothing starts unless the session was confirmed recently: otherwise
+// its jobs may belong to another node by now. mu is held.
 func (rs *Runners) matchLocked(reserved []queue.Delivery, now time.Time) (todo plan) {
 	var free map[string][]*runner // listed when the first is needed
 	for _, d := range reserved {
@@ -97,7 +97,7 @@ func (rs *Runners) matchLocked(reserved []queue.Delivery, now time.Time) (todo p
 				todo.start = append(todo.start, rs.begin(r, d))
 				continue
 			}
-			if left := rs.pendLocked(&d, now); left > 0 && !rs.draining {
+			if left := rs.notePendingLocked(&d, now); left > 0 && !rs.draining {
 				todo.again = min(cmp.Or(todo.again, left), left)
 				continue
 			}
@@ -110,8 +110,8 @@ func (rs *Runners) matchLocked(reserved []queue.Delivery, now time.Time) (todo p
 	return todo
 }
 
-// pendLocked notes that a reservation has no runner yet, and returns how much longer it may wait. mu is held.
-func (rs *Runners) pendLocked(d *queue.Delivery, now time.Time) time.Duration {
+// notePendingLocked notes that a reservation has no runner yet, and returns how much longer it may wait. mu is held.
+func (rs *Runners) notePendingLocked(d *queue.Delivery, now time.Time) time.Duration {
 	if _, ok := rs.pending[d.Lease]; !ok {
 		rs.pending[d.Lease] = pending{d.Pool, now}
 	}
@@ -135,7 +135,7 @@ func (rs *Runners) dropLostLocked(reserved []queue.Delivery, standing raftfsm.St
 			a.interrupted = &interruption{command.Interrupted, "its lease was lost"}
 			lost = append(lost, a)
 		case !held[lease] && a.runner.reserver != nil: // settled, and taken with pogo_queue_reserve
-			rs.settledHold(a) // no Next will end it
+			rs.dropSettledLocked(a) // no Next will end it
 		}
 	}
 	return lost

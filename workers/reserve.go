@@ -15,16 +15,16 @@ import (
 	"pogod/raftfsm/leader"
 )
 
-// Reserving for loops of one's own: a connection may ask for a delivery at any time, and
-// hold several. While it asks it is one more free runner to the leader, of a worker that is
-// named by the queues it asks for; a delivery that it got is an attempt like any other,
-// in a runner of its own that nobody can interrupt, and belongs to the connection.
+// pogo_queue_reserve is for scripts that have their own loop. A connection may ask for a delivery at any time, and
+// hold several. While it waits, the leader counts it as a free runner of a worker named after its queues.
+// Each delivery is a normal attempt, with a runner of its own. It belongs to the connection, and nobody can
+// interrupt it.
 
 // reserver is a connection that has asked for a delivery.
 type reserver struct {
 	waiting *runner // of the call that waits; nil: none does
 	queues  []string
-	soon    bool // that call takes only what is ready now
+	noWait  bool // that call has a wait of 0: it takes only a job that is ready now
 	timer   clock.Timer
 	held    map[uint64]*attempt // by lease
 	// Settled, and known to queue.Client until the next call: a settling call that is
@@ -37,9 +37,9 @@ const reservePrefix = "reserve/"
 
 func reserveWorker(queues []string) string { return reservePrefix + strings.Join(queues, "/") }
 
-// readySoon bounds a call that does not wait for jobs to come: what is ready has to go
-// through the log to be reserved, and may go to somebody else there.
-const readySoon = time.Second
+// noWaitLimit bounds a call with a wait of 0. Even a ready job must be reserved through the log,
+// and another runner may get it first.
+const noWaitLimit = time.Second
 
 // nothing is the answer without a delivery.
 var nothing = []byte("null")
@@ -49,10 +49,10 @@ var nothing = []byte("null")
 // none within wait, or with 0 and "null" when the node gives out no more. The delivery is
 // held until it is settled or Closed, Next or the job's time-out frees it.
 func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration) error {
-	soon := wait <= 0
-	empty := soon && !rs.anyReady(queues)
-	if soon {
-		wait = readySoon
+	noWait := wait <= 0
+	empty := noWait && !rs.anyReady(queues)
+	if noWait {
+		wait = noWaitLimit
 	}
 
 	rs.mu.Lock()
@@ -75,7 +75,7 @@ func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration) er
 	}
 
 	r := &runner{conn: c, worker: reserveWorker(queues), waiting: true, reserver: res}
-	res.waiting, res.queues, res.soon = r, queues, soon
+	res.waiting, res.queues, res.noWait = r, queues, noWait
 	res.timer = rs.cfg.Clock.AfterFunc(wait, func() { rs.answerNothing(r) })
 	rs.mu.Unlock()
 	rs.forget(settled)
@@ -90,7 +90,7 @@ func (rs *Runners) anyReady(queues []string) bool {
 // answerNothing ends a call that got nothing. What was reserved for it and comes now is late.
 func (rs *Runners) answerNothing(r *runner) {
 	rs.mu.Lock()
-	waits := r.reserver.leave(r)
+	waits := r.reserver.endCall(r)
 	rs.mu.Unlock()
 	if waits {
 		_ = r.conn.Answer(1, nothing) // a connection that is gone needs no answer
@@ -98,8 +98,8 @@ func (rs *Runners) answerNothing(r *runner) {
 	}
 }
 
-// leave takes the call of r back and reports whether it waited. mu is held.
-func (res *reserver) leave(r *runner) bool {
+// endCall ends the call of r without an answer, and reports whether it still waited. mu is held.
+func (res *reserver) endCall(r *runner) bool {
 	if r == nil || res.waiting != r {
 		return false
 	}
@@ -110,24 +110,24 @@ func (res *reserver) leave(r *runner) bool {
 
 // took notes that the waiting call got a delivery. mu is held.
 func (res *reserver) took(a *attempt) {
-	res.leave(a.runner)
+	res.endCall(a.runner)
 	res.held[a.delivery.Lease] = a
 }
 
-// callsWithoutJobs returns the calls without a wait whose queues have no ready job. Call it before the
-// reservations are read: a job that was ready a moment ago is then among those.
+// callsWithoutJobs returns the calls with a wait of 0 whose queues have no ready job. Call it before
+// reading the reservations: a job that has just been reserved is then among them.
 func (rs *Runners) callsWithoutJobs() (calls []*runner) {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	for _, res := range rs.reservers {
-		if res.waiting != nil && res.soon && !rs.anyReady(res.queues) {
+		if res.waiting != nil && res.noWait && !rs.anyReady(res.queues) {
 			calls = append(calls, res.waiting)
 		}
 	}
 	return calls
 }
 
-// callEnded reports whether a reservation is for a call that waits no more. mu is held.
+// callEnded reports whether d was reserved for a call of pogo_queue_reserve that no longer waits. mu is held.
 func (rs *Runners) callEnded(d *queue.Delivery) bool {
 	if !strings.HasPrefix(d.Pool, reservePrefix) {
 		return false
@@ -140,8 +140,8 @@ func (rs *Runners) callEnded(d *queue.Delivery) bool {
 	return true
 }
 
-// settledHold notes that the attempt of a reserver was settled and is over. mu is held.
-func (rs *Runners) settledHold(a *attempt) {
+// dropSettledLocked ends the attempt of a reserver whose job was settled. mu is held.
+func (rs *Runners) dropSettledLocked(a *attempt) {
 	res := a.runner.reserver
 	delete(res.held, a.delivery.Lease)
 	res.settled = append(res.settled, a.delivery)
@@ -184,9 +184,9 @@ func (rs *Runners) reserverCredits(all []leader.Pool) []leader.Pool {
 	return all
 }
 
-// loseHolds gives back what a connection holds and ends its call: it was closed, or the
+// releaseHeld releases what a connection holds and ends its call: it was closed, or the
 // attempt whose handler reserved has ended.
-func (rs *Runners) loseHolds(c *link.Conn, reason string) {
+func (rs *Runners) releaseHeld(c *link.Conn, reason string) {
 	rs.mu.Lock()
 	res := rs.reservers[c]
 	if res == nil {
@@ -194,7 +194,7 @@ func (rs *Runners) loseHolds(c *link.Conn, reason string) {
 		return
 	}
 	delete(rs.reservers, c)
-	waited := res.leave(res.waiting)
+	waited := res.endCall(res.waiting)
 	held := slices.Collect(maps.Values(res.held))
 	rs.mu.Unlock()
 
@@ -217,7 +217,7 @@ func (rs *Runners) loseHolds(c *link.Conn, reason string) {
 // drainReservers ends the calls that wait, and returns them to be answered. mu is held.
 func (rs *Runners) drainReservers() (calls []*runner) {
 	for _, res := range rs.reservers {
-		if r := res.waiting; res.leave(r) {
+		if r := res.waiting; res.endCall(r) {
 			calls = append(calls, r)
 		}
 	}

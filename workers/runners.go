@@ -27,7 +27,7 @@ type Reservations interface {
 	Ready(queue string) uint64
 }
 
-// Session tells this node's session.
+// Session describes this node's session; *raftfsm.Proposer does.
 type Session interface {
 	// Session returns the present session, 0 while there is none.
 	Session() uint64

@@ -261,7 +261,7 @@ func (s *Server) accept(c *link.Conn, v any) error {
 func (s *Server) answerOr(c *link.Conn, code int32, v any, r refusal) error {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false) // it makes six bytes of one
+	e.SetEscapeHTML(false) // escaping turns one byte into six
 	if err := e.Encode(v); err != nil {
 		return err
 	}
