@@ -43,7 +43,7 @@ func newAlone(t *testing.T, dir string) *alone {
 	if b.fsm, err = OpenFSM(store, b.clock); err != nil {
 		t.Fatal(err)
 	}
-	b.snaps.fsm, b.fsm.hold, b.fsm.last = b.fsm, b.snaps.streams.holding, b.snaps.marker
+	b.snaps.fsm, b.fsm.holdSnapshots, b.fsm.lastSnapshot = b.fsm, b.snaps.streams.holding, b.snaps.marker
 	t.Cleanup(func() { _ = b.fsm.Close() }) // it may be closed already
 	return b
 }

@@ -34,8 +34,8 @@ var errHalted = errors.New("raftfsm: the group was halted")
 // errHangs is returned while something that was written has not come back from the disk.
 var errHangs = errors.New("the disk hangs: what was written to it has not come back yet")
 
-// StartAnew asks for a new process: raft is stuck, but the data on the disk is good.
-func (g *Group) StartAnew(why error) { g.log.fail(fmt.Errorf("%w: %w", ErrAnew, why)) }
+// AskRestart asks for a new process: raft is stuck, but the data on the disk is good.
+func (g *Group) AskRestart(why error) { g.log.fail(fmt.Errorf("%w: %w", ErrRestart, why)) }
 
 // Halt takes this node out of raft after a failure. It does not wait for raft, which may hang with the disk. Another
 // node is elected, and the state can still be read.

@@ -65,7 +65,7 @@ func (p *Proposer) canGoOn() bool {
 	if p.session == 0 {
 		return len(p.flying) == 0
 	}
-	return !p.blocked && (len(p.waiting) > 0 || p.silent && !p.closing) && len(p.flying) < max(p.cfg.InFlight, 1)
+	return !p.blocked && (len(p.waiting) > 0 || p.keepAliveDue && !p.closing) && len(p.flying) < max(p.cfg.InFlight, 1)
 }
 
 // gather waits until the callers that were just answered call again, or Gather has
@@ -75,8 +75,8 @@ func (p *Proposer) gather() {
 	if p.cfg.Gather == 0 || before >= target || before == 0 {
 		return
 	}
-	if p.alone > 0 {
-		p.alone--
+	if p.skipGather > 0 {
+		p.skipGather--
 		return
 	}
 
@@ -86,7 +86,7 @@ func (p *Proposer) gather() {
 		p.cond.Wait()
 	}
 	if len(p.waiting) == before {
-		p.alone = gatherAgain
+		p.skipGather = gatherAgain
 	}
 }
 
@@ -173,7 +173,7 @@ func (p *Proposer) take() (f *flight, watermark uint64) {
 	f = &flight{number: p.number, session: p.session, calls: slices.Clone(p.waiting[:n]), started: p.cfg.Clock.Now()}
 	p.waiting = slices.Delete(p.waiting, 0, n)
 	p.flying = append(p.flying, f)
-	p.silent = false
+	p.keepAliveDue = false
 	return f, p.flying[0].number - 1
 }
 
@@ -231,13 +231,13 @@ func (p *Proposer) awaitOutcome(f *flight, wait func() (*Outcome, error)) {
 	}
 }
 
-// conclude acts on the outcome of one attempt. It returns false if the batch must be sent again.
+// conclude acts on the outcome of one send. It returns false if the batch must be sent again.
 func (p *Proposer) conclude(f *flight, o *Outcome, err error) bool {
 	if err == nil {
 		err = o.Err
 	}
 	if err != nil {
-		return p.attemptFailed(f, err)
+		return p.sendFailed(f, err)
 	}
 
 	switch o.Status {
@@ -253,7 +253,7 @@ func (p *Proposer) conclude(f *flight, o *Outcome, err error) bool {
 		}
 	case Ended:
 		p.sessionEnded(f)
-	case Passed:
+	case Forgotten:
 		p.finish(f, nil, command.ErrOutcomeUnknown)
 	default: // Gap: an earlier batch has to arrive first
 		return false
@@ -261,8 +261,8 @@ func (p *Proposer) conclude(f *flight, o *Outcome, err error) bool {
 	return true
 }
 
-// attemptFailed is conclude for an error. A batch can be taken back only if no attempt may have reached a log.
-func (p *Proposer) attemptFailed(f *flight, err error) (takenBack bool) {
+// sendFailed is conclude for an error. A batch can be taken back only if no send may have reached a log.
+func (p *Proposer) sendFailed(f *flight, err error) (takenBack bool) {
 	switch {
 	case errors.Is(err, ErrNotSent):
 		return !f.ambiguous && p.takeBack(f)
@@ -314,7 +314,7 @@ func (p *Proposer) undo(f *flight, calls []*call) bool {
 	p.remove(f)
 	p.number--
 	p.waiting = append(slices.Clone(calls), p.waiting...)
-	p.silent = len(f.calls) == 0
+	p.keepAliveDue = len(f.calls) == 0
 	return true
 }
 
@@ -328,7 +328,7 @@ func (p *Proposer) withoutPushes(f *flight, err error) bool {
 		return false
 	}
 
-	p.noSpace, p.refused = fmt.Errorf("%w: %w", command.ErrNotAccepted, err), p.cfg.Clock.Now()
+	p.noSpace, p.noSpaceAt = fmt.Errorf("%w: %w", command.ErrNotAccepted, err), p.cfg.Clock.Now()
 	for _, k := range f.calls {
 		if k.push != "" {
 			k.err = p.noSpace

@@ -24,15 +24,15 @@ const (
 	commitDelay    = 100 * time.Millisecond
 )
 
-// Status of a batch when it met the state machine.
+// Status says what the state machine did with a batch.
 type Status uint8
 
 // The statuses.
 const (
-	Applied Status = iota // now or earlier; Results are those of the first time
-	Gap                   // an earlier batch is missing: send it first, from Last + 1
-	Ended                 // the session is not live: nothing was applied
-	Passed                // applied earlier; the node has had its results, so they are gone
+	Applied   Status = iota // now or earlier; Results are those of the first time
+	Gap                     // an earlier batch is missing: send it first, from Last + 1
+	Ended                   // the session is not live: nothing was applied
+	Forgotten               // applied earlier; its results were dropped, because the node has received them
 )
 
 // Outcome is what one log entry did.
@@ -45,8 +45,8 @@ type Outcome struct {
 	Err     error            // the node must stop
 }
 
-// ErrStopped is returned when the state machine met an error that it must not go on
-// after, other than ErrDisk; Failed tells which.
+// ErrStopped is returned after an error that stops the state machine, other than ErrDisk.
+// Err returns that error.
 var ErrStopped = errors.New("the state machine has stopped")
 
 // FSM is the replicated state: queues, schedules, sessions, the counter, cluster time. It
@@ -57,29 +57,29 @@ type FSM struct {
 
 	// mu guards what follows, and the writing side of store. It is held across the commit's fsync, when nothing can be
 	// applied anyway.
-	mu       sync.Mutex
-	store    *storage.Store
-	queue    *queue.State
-	cron     *cron.State
-	sessions sessions
-	counter  uint64
-	now      int64 // cluster time of the last entry, unix milliseconds
-	applied  position
-	epoch    []byte      // of the file's content: new when it is made or rebased
-	confIdx  uint64      // of the last raft configuration
-	cmds     int         // since the last commit
-	looked   int         // buckets that Inspect opened since then; each counts like a command
-	pending  clock.Timer // commits after commitDelay; nil when nothing is open
-	err      error       // the first error that stops the state machine
+	mu          sync.Mutex
+	store       *storage.Store
+	queue       *queue.State
+	cron        *cron.State
+	sessions    sessions
+	counter     uint64
+	now         int64 // cluster time of the last entry, unix milliseconds
+	applied     position
+	epoch       []byte      // of the file's content: new when it is made or rebased
+	confIdx     uint64      // of the last raft configuration
+	cmds        int         // commands since the last commit
+	inspected   int         // buckets that Inspect opened since then; each counts like a command
+	commitTimer clock.Timer // commits after commitDelay; nil when nothing is open
+	err         error       // the first error that stops the state machine
 
 	handedOut bool           // a job was reserved since the last call of announce
 	closing   sync.WaitGroup // files that Restore replaced
 
 	// These are set before raft runs, and may be nil.
-	announce func(index uint64, urgent bool) // entries were applied; urgent if one has jobs for a node
-	hold     func() bool                     // reports that no snapshot may be taken now
-	last     func() *marker                  // returns the current snapshot
-	damaged  func(err error)                 // the data file is damaged
+	announce      func(index uint64, urgent bool) // entries were applied; urgent if one has jobs for a node
+	holdSnapshots func() bool                     // reports that no snapshot may be taken now
+	lastSnapshot  func() *marker                  // returns the current snapshot
+	damaged       func(err error)                 // the data file is damaged
 
 	failed    chan struct{} // closed with err set
 	halted    chan struct{} // closed by halt
@@ -161,8 +161,8 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 		return err
 	}
 	before := f.now
-	if f.pending == nil {
-		f.pending = f.clock.AfterFunc(commitDelay, f.flush)
+	if f.commitTimer == nil {
+		f.commitTimer = f.clock.AfterFunc(commitDelay, f.flush)
 	}
 
 	switch l.Type {
@@ -183,7 +183,7 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	if err := f.noteApplied(l, before); err != nil { // it does something only in builds for fault tests
 		return err
 	}
-	if f.cmds+f.looked >= commitCommands || f.store.Written()+f.queue.Unwritten() >= commitBytes {
+	if f.cmds+f.inspected >= commitCommands || f.store.Written()+f.queue.Unwritten() >= commitBytes {
 		return f.commit()
 	}
 	return nil
@@ -214,22 +214,22 @@ func (f *FSM) applyNodeBatch(p []byte, o *Outcome) error {
 		return err
 	}
 
-	n := f.sessions.byID[b.Session]
+	s := f.sessions.byID[b.Session]
 	switch {
-	case n == nil:
+	case s == nil:
 		o.Status = Ended
-	case b.Number > n.last+1:
-		o.Status, o.Last = Gap, n.last
-	case b.Number <= n.last && dedupes(b.Number):
+	case b.Number > s.last+1:
+		o.Status, o.Last = Gap, s.last
+	case b.Number <= s.last && dedupes(b.Number):
 		var ok bool
-		if o.Results, ok = n.stored(b.Number); !ok {
-			o.Status = Passed
+		if o.Results, ok = s.stored(b.Number); !ok {
+			o.Status = Forgotten
 		}
 	default:
 		if o.Results, err = f.applyAll(b.Commands, make([]command.Result, 0, 64)); err != nil {
 			return err
 		}
-		n.done(b, o.Results)
+		s.done(b, o.Results)
 	}
 	return nil
 }
@@ -305,8 +305,7 @@ func (f *FSM) stopOnError(err error) {
 	}
 }
 
-// Failed is closed when the state machine met an error that the node must end for;
-// Err returns it.
+// Failed is closed when an error has stopped the state machine. Err returns that error.
 func (f *FSM) Failed() <-chan struct{} { return f.failed }
 
 // Err returns the error that stopped the state machine, nil while it runs. It does not wait for
@@ -314,7 +313,7 @@ func (f *FSM) Failed() <-chan struct{} { return f.failed }
 func (f *FSM) Err() error {
 	select {
 	case <-f.failed:
-		return f.err // for good
+		return f.err // it no longer changes
 	default:
 		return nil
 	}

@@ -212,7 +212,7 @@ func (g *Group) openState() error {
 	}
 
 	g.snaps.fsm, g.snaps.log, g.log.snapshotEnd = g.FSM, g.log, g.snaps.end
-	g.FSM.hold, g.FSM.last, g.FSM.damaged = g.streams.holding, g.snaps.marker, g.noteDamage
+	g.FSM.holdSnapshots, g.FSM.lastSnapshot, g.FSM.damaged = g.streams.holding, g.snaps.marker, g.noteDamage
 	return nil
 }
 

@@ -7,8 +7,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// ErrAnew stops a node whose disk works but whose raft cannot go on. A new process continues from the disk.
-var ErrAnew = errors.New("this node starts anew")
+// ErrRestart stops a node whose disk works but whose raft cannot go on. A new process continues from the disk.
+var ErrRestart = errors.New("this node starts anew")
 
 // errHere refuses a data file that brings nothing.
 var errHere = errors.New("raftfsm: what the data file holds is here already")
@@ -62,7 +62,7 @@ func (s *snapshotStore) beginAnew(meta *raft.SnapshotMeta) error {
 		return err
 	}
 	err = fmt.Errorf("%w: its log has entries up to %d that no majority took, and the data file of another node, "+
-		"up to entry %d, takes their place", ErrAnew, last, meta.Index)
+		"up to entry %d, takes their place", ErrRestart, last, meta.Index)
 	s.log.fail(err)
 	return err
 }

@@ -111,7 +111,7 @@ func TestAFileTakesThePlaceOfALongerLog(t *testing.T) {
 	case <-time.After(patience):
 		t.Fatal("the log of another history stays")
 	}
-	if err := old.group.Err(); !errors.Is(err, ErrAnew) {
+	if err := old.group.Err(); !errors.Is(err, ErrRestart) {
 		t.Error(err)
 	}
 	old.anew()

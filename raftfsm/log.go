@@ -129,7 +129,7 @@ func (s *logStore) StoreLogs(logs []*raft.Log) error {
 	size, err := sizeOf(logs)
 	if err != nil {
 		if s.cut { // raft notes where the log ends only after the append
-			s.fail(fmt.Errorf("%w: its log was cut for entries that it did not take: %w", ErrAnew, err))
+			s.fail(fmt.Errorf("%w: its log was cut for entries that it did not take: %w", ErrRestart, err))
 		}
 		return err
 	}
@@ -175,7 +175,7 @@ func (s *logStore) follows(logs []*raft.Log) error {
 	_, last, err := s.indexes()
 	if end := s.snapshotEnd(); err == nil && last == 0 && logs[0].Index > end+1 {
 		s.fail(fmt.Errorf("%w: it was to append entry %d to an empty log behind a snapshot at %d",
-			ErrAnew, logs[0].Index, end))
+			ErrRestart, logs[0].Index, end))
 		return s.firstErr()
 	}
 	return err

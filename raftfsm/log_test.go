@@ -16,7 +16,7 @@ import (
 // An empty log begins behind the snapshot, or where the snapshot already reaches.
 func TestTheLogHasNoHoleBehindTheSnapshot(t *testing.T) {
 	t.Parallel()
-	for first, want := range map[uint64]error{8: nil, 10: nil, 11: nil, 12: ErrAnew} {
+	for first, want := range map[uint64]error{8: nil, 10: nil, 11: nil, 12: ErrRestart} {
 		s, err := openLog(t.TempDir(), defaultLogBytes, hclog.NewNullLogger())
 		if err != nil {
 			t.Fatal(err)
@@ -58,7 +58,7 @@ func TestALogThatWasCutForARefusedEntryIsOpenedAnew(t *testing.T) {
 	if err := s.DeleteRange(4, 5); err != nil {
 		t.Fatal(err)
 	}
-	if err := append3(4, raft.LogCommand); err == nil || !errors.Is(s.firstErr(), ErrAnew) {
+	if err := append3(4, raft.LogCommand); err == nil || !errors.Is(s.firstErr(), ErrRestart) {
 		t.Error(err, s.firstErr())
 	}
 }

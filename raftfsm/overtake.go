@@ -34,9 +34,9 @@ func (p *Proposer) overtake(ctx context.Context) {
 		ctx, cancel := context.WithTimeout(ctx, p.cfg.SessionTTL)
 		defer cancel()
 
-		// Number 0 is below all batches: it changes nothing, and is Passed while the session lives.
+		// Number 0 is below all batches: it changes nothing, and is Forgotten while the session lives.
 		o, err := second.Overtake(ctx, command.AppendBatch(nil, command.Batch{Session: session}))
-		if err != nil || o.Status != Passed {
+		if err != nil || o.Status != Forgotten {
 			return
 		}
 

@@ -87,28 +87,28 @@ type ProposerConfig struct {
 	Timeout    time.Duration // after which a call is withdrawn, or its outcome is unknown: push_timeout
 }
 
-// Proposer gathers the node's commands into numbered batches and sees each through:
-// every error on the way means that the same batch is sent again.
+// Proposer gathers the node's commands into numbered batches, and sends each until it has an outcome.
+// After an error it sends the same batch again.
 type Proposer struct {
 	cfg ProposerConfig
 
-	mu      sync.Mutex    // guards what follows
-	cond    *sync.Cond    // of mu: waiting, flying, session or closing changed
-	waiting []*call       // not yet numbered; withdrawn ones are removed
-	flying  []*flight     // numbered, oldest first; all of one session
-	ended   []*flight     // surely not applied when their session ended, for the next one
-	session uint64        // 0: none
-	number  uint64        // of the last batch
-	target  int           // calls that the next batch waits for, see gather
-	alone   int           // batches that will not wait for that
-	took    time.Duration // a batch, of late
-	blocked bool          // for retryPause: there was no leader
-	noSpace error         // why the leader took no pushes, as of refused
-	refused time.Time
-	silent  bool  // a keep-alive is due
-	closing bool  // no new calls
-	quit    bool  // give up
-	failure error // why this node takes nothing any more
+	mu           sync.Mutex    // guards what follows
+	cond         *sync.Cond    // of mu: waiting, flying, session or closing changed
+	waiting      []*call       // not yet numbered; withdrawn ones are removed
+	flying       []*flight     // numbered, oldest first; all of one session
+	ended        []*flight     // surely not applied when their session ended, for the next one
+	session      uint64        // 0: none
+	number       uint64        // of the last batch
+	target       int           // calls that the next batch waits for, see gather
+	skipGather   int           // batches that will not wait for that
+	took         time.Duration // moving average of the time that a batch takes
+	blocked      bool          // for retryPause: there was no leader
+	noSpace      error         // why the leader took no pushes at noSpaceAt
+	noSpaceAt    time.Time
+	keepAliveDue bool  // send a batch, even an empty one
+	closing      bool  // no new calls
+	quit         bool  // give up
+	failure      error // why this node takes nothing any more
 
 	opening uint64 // run's: the number of an opening whose outcome is not known; 0: none
 
@@ -138,7 +138,7 @@ func NewProposer(cfg ProposerConfig) *Proposer {
 	p := &Proposer{cfg: cfg, failed: make(chan struct{}), done: make(chan struct{}), confirmed: make(chan struct{}, 1)}
 	p.cond = sync.NewCond(&p.mu)
 	p.SetTimeout(cfg.Timeout)
-	p.standing.clock, p.standing.ttl, p.standing.looked = cfg.Clock, cfg.SessionTTL, cfg.Clock.Boot()
+	p.standing.clock, p.standing.ttl, p.standing.checked = cfg.Clock, cfg.SessionTTL, cfg.Clock.Boot()
 	go p.run() // ended by Close
 	if every := cfg.SessionTTL / keepAlives / 2; every > 0 {
 		tick := make(chan struct{}, 1)
@@ -181,16 +181,16 @@ func (p *Proposer) keepAlive(every time.Duration, t clock.Timer, tick <-chan str
 // Nudge has the session confirmed soon, for example so that a new leader hears of this node.
 func (p *Proposer) Nudge() {
 	p.mu.Lock()
-	p.silent = p.session != 0 && len(p.flying) == 0 && p.cfg.SessionTTL > 0
+	p.keepAliveDue = p.session != 0 && len(p.flying) == 0 && p.cfg.SessionTTL > 0
 	p.mu.Unlock()
 	p.cond.Broadcast()
 }
 
-// Standing says what may be done with the state as it was after the entry applied.
+// Standing says what may be done with a state that has applied up to that index.
 func (p *Proposer) Standing(applied uint64) Standing { return p.standing.of(applied) }
 
-// Age returns how old the state after the entry applied may be; ok is false when that is
-// not known, or not asked of the only voter.
+// Age returns the greatest possible age of a state that has applied up to that index.
+// ok is false when that is not known.
 func (p *Proposer) Age(applied uint64) (age time.Duration, ok bool) { return p.standing.age(applied) }
 
 // LastIndex returns the latest entry whose outcome a caller on this node has got. To read its own writes, a caller
@@ -257,7 +257,7 @@ func (p *Proposer) enqueue(k *call) error {
 		return p.failure
 	case p.closing:
 		return command.ErrClosed
-	case k.push != "" && p.noSpace != nil && p.cfg.Clock.Now().Sub(p.refused) < refusedFor:
+	case k.push != "" && p.noSpace != nil && p.cfg.Clock.Now().Sub(p.noSpaceAt) < refusedFor:
 		return p.noSpace
 	}
 
@@ -284,7 +284,7 @@ func (p *Proposer) giveUp(k *call) (command.Result, error) {
 	}
 }
 
-// retryPause is between two attempts when there is no leader.
+// retryPause is the pause before sending again when there is no leader.
 const retryPause = 20 * time.Millisecond
 
 // refusedFor is how long pushes are refused after the leader has refused some, before it is

@@ -235,11 +235,11 @@ func TestEndedSessionWhoseOtherBatchWasApplied(t *testing.T) {
 	b.want(a2, nil)
 }
 
-func TestPassedIsUnknown(t *testing.T) {
+func TestForgottenIsUnknown(t *testing.T) {
 	t.Parallel()
 	b := newProposerBench(t)
 	c := b.propose("a", 0)
-	b.batch().status(raftfsm.Passed)
+	b.batch().status(raftfsm.Forgotten)
 	b.want(c, command.ErrOutcomeUnknown)
 }
 

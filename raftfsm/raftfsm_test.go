@@ -231,7 +231,7 @@ func TestBatchesAreAppliedOnceAndInOrder(t *testing.T) {
 		t.Fatalf("after a restart: %+v", again)
 	}
 	a.batch(s, 2, 1, "c")
-	if o := a.batch(s, 1, 1, "a", "b"); o.Status != raftfsm.Passed || a.pending() != 3 {
+	if o := a.batch(s, 1, 1, "a", "b"); o.Status != raftfsm.Forgotten || a.pending() != 3 {
 		t.Errorf("below the watermark: %+v", o)
 	}
 	// A late opening of an earlier life changes nothing; the same one answers the same.

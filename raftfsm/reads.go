@@ -52,7 +52,7 @@ func (f *FSM) Inspect(g func(s *queue.State, tx *storage.Tx) error) error {
 
 			// Or the commit after a status of many queues would be a long one.
 			before := tx.Opened()
-			defer func() { f.looked += tx.Opened() - before }()
+			defer func() { f.inspected += tx.Opened() - before }()
 			return g(f.queue, tx)
 		}
 		return f.store.View(func(tx *storage.Tx) error { return g(f.queue, tx) })

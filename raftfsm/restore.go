@@ -112,9 +112,9 @@ func (f *FSM) Restore(rc io.ReadCloser) error {
 
 // swap puts a file in the data file's place. mu is held.
 func (f *FSM) swap(path string) error {
-	if f.pending != nil {
-		f.pending.Stop()
-		f.pending = nil
+	if f.commitTimer != nil {
+		f.commitTimer.Stop()
+		f.commitTimer = nil
 	}
 	if err := f.store.Rollback(); err != nil {
 		return fmt.Errorf("drop the open transaction: %w", err)

@@ -168,7 +168,7 @@ func TestNoSnapshotWhileAStreamRuns(t *testing.T) {
 	held("after another whole one", true)
 	b.clock.Advance(heldFor + time.Second)
 	held("when its receiver has not come back", false)
-	b.fsm.hold = nil
+	b.fsm.holdSnapshots = nil
 	if _, err := b.fsm.Snapshot(); err != nil {
 		t.Error("as raft.RecoverCluster needs it:", err)
 	}

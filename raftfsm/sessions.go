@@ -11,7 +11,7 @@ import (
 	"pogod/storage"
 )
 
-// session is what the state machine keeps of a node's session, one a node.
+// session is what the state machine keeps of a node's session. Each node has one.
 type session struct {
 	node    string
 	number  uint64 // of the opening

@@ -210,14 +210,14 @@ type reference struct {
 // here; nothing is copied. It fails with raft.ErrNothingNewToSnapshot when there is
 // nothing, and while the log is to be kept, see streams.
 func (f *FSM) Snapshot() (raft.FSMSnapshot, error) {
-	if f.hold != nil && f.hold() {
+	if f.holdSnapshots != nil && f.holdSnapshots() {
 		return nil, raft.ErrNothingNewToSnapshot
 	}
 
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.last != nil {
-		if m := f.last(); m != nil && f.applied.index <= m.FSMIndex {
+	if f.lastSnapshot != nil {
+		if m := f.lastSnapshot(); m != nil && f.applied.index <= m.FSMIndex {
 			return nil, raft.ErrNothingNewToSnapshot
 		}
 	}

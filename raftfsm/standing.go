@@ -13,8 +13,8 @@ type Standing uint8
 
 // The standings.
 const (
-	Fresh   Standing = iota // confirmed within half of its time to live, and what is seen is no older: jobs may start
-	Stale                   // not so: nothing starts
+	Fresh   Standing = iota // confirmed within half its time to live, by an entry that is applied: jobs may start
+	Stale                   // neither Fresh nor Overdue: nothing starts
 	Overdue                 // not confirmed for its whole time to live, or ended: what runs is interrupted
 )
 
@@ -29,7 +29,7 @@ type standing struct {
 	mu       sync.Mutex // guards the rest
 	live     bool
 	confirms []confirmation // oldest first, spaced, none older than ttl but the last
-	looked   time.Duration  // when time was looked at last
+	checked  time.Duration  // when the clock was last read
 	grace    time.Duration  // not overdue before: after a stall the session is to be confirmed once more
 }
 
@@ -93,11 +93,11 @@ func (s *standing) of(applied uint64) Standing {
 		return Fresh
 	}
 
-	now := s.clock.Boot() // under mu: an older reading would set looked back, and the next one would see a stall
-	if now-s.looked > s.ttl/stalled {
+	now := s.clock.Boot() // under mu: an older reading would set checked back, and the next one would see a stall
+	if now-s.checked > s.ttl/stalled {
 		s.grace = now + s.ttl/2
 	}
-	s.looked = now
+	s.checked = now
 
 	for _, c := range slices.Backward(s.confirms) {
 		if now-c.sent >= s.ttl/2 {
@@ -113,8 +113,7 @@ func (s *standing) of(applied uint64) Standing {
 	return Stale
 }
 
-// age returns how old the state after the entry applied may be; ok is false when that is
-// not known.
+// age implements Proposer.Age.
 func (s *standing) age(applied uint64) (age time.Duration, ok bool) {
 	now := s.clock.Boot()
 	s.mu.Lock()

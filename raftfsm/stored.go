@@ -131,9 +131,9 @@ func (f *FSM) write() error {
 	if !f.store.Dirty() {
 		return nil
 	}
-	if f.pending != nil {
-		f.pending.Stop()
-		f.pending = nil
+	if f.commitTimer != nil {
+		f.commitTimer.Stop()
+		f.commitTimer = nil
 	}
 
 	tx, meta, err := f.openMeta()
@@ -154,7 +154,7 @@ func (f *FSM) write() error {
 	if err := f.disk.do(f.store.Commit); err != nil {
 		return diskFailed(fmt.Errorf("%s: %w", f.store.Path(), err))
 	}
-	f.cmds, f.looked = 0, 0
+	f.cmds, f.inspected = 0, 0
 	f.committed.Store(f.applied.index)
 	return nil
 }

@@ -33,7 +33,7 @@ type Session interface {
 	Session() uint64
 	// Confirmed gets a signal when one was opened, ended, confirmed or became overdue.
 	Confirmed() <-chan struct{}
-	// Standing says what may be done with what the state showed after the entry applied.
+	// Standing says what may be done with a state that has applied up to that index.
 	Standing(applied uint64) raftfsm.Standing
 }
 

@@ -391,7 +391,7 @@ func (f *fields) answer() answer {
 	a := answer{class: class(f.uint(math.MaxUint64)), text: string(f.bytes()), value: f.uint(math.MaxUint64)}
 	a.time = int64(f.uint(math.MaxUint64))
 	o := &a.outcome
-	o.Index, o.Status = f.uint(math.MaxUint64), raftfsm.Status(f.uint(uint64(raftfsm.Passed)))
+	o.Index, o.Status = f.uint(math.MaxUint64), raftfsm.Status(f.uint(uint64(raftfsm.Forgotten)))
 	o.Last = f.uint(math.MaxUint64)
 	f.list(maxList, func() {
 		r, rest, err := command.DecodeResult(f.b)

@@ -33,7 +33,7 @@ var (
 		Pools: []leader.Pool{{Name: "jobs", Queues: []string{"mail", ""}, Free: 4}, {}},
 	}
 	someAnswer = answer{class: classOther, text: "the disk is full", value: 7, outcome: raftfsm.Outcome{
-		Index: 9, Status: raftfsm.Passed, Last: 3,
+		Index: 9, Status: raftfsm.Forgotten, Last: 3,
 		Results: []command.Result{{}, {Code: command.Accepted, Job: command.JobID{Millis: 1763849472123, Seq: 57}}},
 	}}
 )
@@ -149,9 +149,11 @@ func TestMalformedBodies(t *testing.T) {
 		"too many pools": {
 			append([]byte{1, 1, 1}, many(maxList+1, []byte{0, 1, 0})...), func(f *fields) { f.credits() },
 		},
-		"a count over 31 bits":  {append(appendUint([]byte{1, 0}, math.MaxInt32+1), 0), func(f *fields) { f.submit() }},
-		"follows neither way":   {[]byte{1, 1, 2, 0}, func(f *fields) { f.credits() }},
-		"an unknown status":     {[]byte{0, 0, 0, 0, byte(raftfsm.Passed) + 1, 0, 0}, func(f *fields) { f.answer() }},
+		"a count over 31 bits": {append(appendUint([]byte{1, 0}, math.MaxInt32+1), 0), func(f *fields) { f.submit() }},
+		"follows neither way":  {[]byte{1, 1, 2, 0}, func(f *fields) { f.credits() }},
+		"an unknown status": {
+			[]byte{0, 0, 0, 0, byte(raftfsm.Forgotten) + 1, 0, 0}, func(f *fields) { f.answer() },
+		},
 		"a damaged result":      {[]byte{0, 0, 0, 0, 0, 0, 1, 5}, func(f *fields) { f.answer() }},
 		"bytes beyond the end":  {appendUint(nil, math.MaxUint64), func(f *fields) { f.bytes() }},
 		"a number without end":  {bytes.Repeat([]byte{0xff}, 11), func(f *fields) { f.uint(math.MaxUint64) }},

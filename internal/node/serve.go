@@ -135,7 +135,7 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 		gone = errors.Join(fmt.Errorf("%w: it was removed by another one", identity.ErrLeft), identity.MarkLeft(n.dir))
 	case gone = <-older:
 	case <-n.group.Failed():
-		if err := n.group.Err(); errors.Is(err, raftfsm.ErrDisk) || errors.Is(err, raftfsm.ErrAnew) {
+		if err := n.group.Err(); errors.Is(err, raftfsm.ErrDisk) || errors.Is(err, raftfsm.ErrRestart) {
 			return n.outlast(ctx)
 		}
 		n.noteEnd(n.group.Err())
@@ -278,7 +278,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 	n.leader = leader.New(leader.Config{
 		Raft: n.group.Raft, State: n.group.FSM, Clock: clock.System(), Clocks: n.clocks,
 		Definitions: encoded, Hash: hash,
-		Node: n.dir.NodeID(), SessionTTL: ttl, CheckSpace: n.space.CheckSpace, Stuck: n.group.StartAnew, Log: n.log,
+		Node: n.dir.NodeID(), SessionTTL: ttl, CheckSpace: n.space.CheckSpace, Stuck: n.group.AskRestart, Log: n.log,
 	})
 	if n.toLeader = n.leader; n.cluster != nil {
 		n.toLeader = n.cluster
