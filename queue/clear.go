@@ -27,7 +27,7 @@ func (q *queueState) clear(env *Env, c *command.Command) (command.Result, error)
 			return answer(more, 0), err
 		}
 		q.nextDue = math.MaxInt64
-		q.schedule()
+		q.updateDue()
 		bound = *env.Counter
 	}
 

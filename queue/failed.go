@@ -17,7 +17,7 @@ func (s *State) fail(env *Env, q *queueState, j *Job, reason string) error {
 	if q.gauges.Failed == 1 {
 		q.failedAt = env.Now
 	}
-	q.schedule()
+	q.updateDue()
 
 	if j.Schedule != "" {
 		startedAt := int64(0)

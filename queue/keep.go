@@ -64,7 +64,7 @@ func (q *queueState) trimCompleted(a *allowance) error {
 // loadFailedAt reads when the oldest failed job failed. Call it after failed jobs were removed or retain_failed
 // changed.
 func (q *queueState) loadFailedAt(tx *storage.Tx) error {
-	defer q.schedule()
+	defer q.updateDue()
 	if q.def.RetainFailed == 0 || q.gauges.Failed == 0 {
 		return nil
 	}

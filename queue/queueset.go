@@ -26,7 +26,7 @@ func (r *queueSet) add(q *queueState) {
 	r.byName[q.name] = q
 	r.all = append(r.all, q)
 	r.due = append(r.due, math.MaxInt64)
-	q.schedule()
+	q.updateDue()
 }
 
 // number returns the queue with that number, nil when there is none.
@@ -52,12 +52,12 @@ func (q *queueState) due() int64 {
 func (q *queueState) wake(bound *int64, at int64) {
 	if at < *bound {
 		*bound = at
-		q.schedule()
+		q.updateDue()
 	}
 }
 
-// schedule notes when a queue is due, after that may have changed.
-func (q *queueState) schedule() {
+// updateDue notes when a queue is due, after that may have changed.
+func (q *queueState) updateDue() {
 	r := q.set
 	old, due := r.due[q.slot], q.due()
 	r.due[q.slot] = due

@@ -50,7 +50,7 @@ func (s *State) tick(env *Env, inherited int64) (command.Result, error) {
 				needless = append(needless, q)
 			}
 		}
-		q.schedule()
+		q.updateDue()
 	}
 
 	r := command.Result{Code: command.Accepted, Count: uint64(a.moved), Next: trimmed, To: uint64(len(needless))}

@@ -180,7 +180,7 @@ func (c *Cluster) Serve(s Services) {
 
 	// All are ended by Close.
 	c.spawn(func() {
-		c.follow()
+		c.watchLeader()
 		s.Raft.DeregisterObserver(o)
 	})
 	c.spawn(c.sharePeers)

@@ -17,8 +17,8 @@ var (
 	_ raftfsm.Overtaker = (*Cluster)(nil)
 )
 
-// follow takes note of who leads.
-func (c *Cluster) follow() {
+// watchLeader notes each change of the leader.
+func (c *Cluster) watchLeader() {
 	current := func() {
 		_, id := c.services.Raft.LeaderWithID()
 		c.setLeader(string(id))

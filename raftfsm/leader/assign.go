@@ -38,10 +38,10 @@ type candidate struct {
 
 // grant is a planned Reserve.
 type grant struct {
-	session *session
-	pool    *pool
-	queue   *supply
-	n, old  int // as of proposal
+	session    *session
+	pool       *pool
+	queue      *supply
+	n, claimed int // as in proposal
 }
 
 func (t *supply) left() int { return t.pushed + t.ready }
@@ -53,18 +53,18 @@ func (l *Leader) assign(commands []byte, pushes []raftfsm.QueueCount) extra {
 		return x
 	}
 
-	b := l.soft
+	soft := l.soft
 	l.findCandidates(pushes)
-	b.dealLater()
-	for queue := b.next(); queue != nil; queue = b.next() {
-		b.deal(queue)
+	soft.dealLater()
+	for queue := soft.next(); queue != nil; queue = soft.next() {
+		soft.deal(queue)
 	}
-	if len(b.assignment.grants) == 0 {
+	if len(soft.assignment.grants) == 0 {
 		return x
 	}
 
-	x.proposals = make([]proposal, len(b.assignment.grants))
-	for i, g := range b.assignment.grants {
+	x.proposals = make([]proposal, len(soft.assignment.grants))
+	for i, g := range soft.assignment.grants {
 		c := command.Command{
 			Op: command.Reserve, Session: g.session.id, Queue: g.queue.queue, Pool: g.pool.name, Count: uint64(g.n),
 		}
@@ -75,10 +75,10 @@ func (l *Leader) assign(commands []byte, pushes []raftfsm.QueueCount) extra {
 		}
 		x.commands = enc
 		p := &x.proposals[i]
-		*p = proposal{session: g.session, pool: g.pool.name, queue: g.queue, n: g.n, old: g.old}
+		*p = proposal{session: g.session, pool: g.pool.name, queue: g.queue, n: g.n, claimed: g.claimed}
 		g.session.proposals = append(g.session.proposals, p)
 		g.pool.spent += g.n
-		g.queue.claimed += g.old
+		g.queue.claimed += g.claimed
 	}
 	l.commands = x.commands
 	return x
@@ -89,14 +89,14 @@ func (p *pool) capacity() int { return min(p.free-p.spent, command.MaxRecords) }
 
 // findCandidates begins an assignment: it finds the pools with free processes, and counts their jobs. mu is held.
 func (l *Leader) findCandidates(pushes []raftfsm.QueueCount) {
-	b := l.soft
-	t := &b.assignment
+	soft := l.soft
+	t := &soft.assignment
 	t.round++
 	t.candidates, t.grants = t.candidates[:0], t.grants[:0]
 
 	for rank := range 3 {
-		for _, s := range b.sessions {
-			if s.rank(b.last) != rank || s.ending {
+		for _, s := range soft.sessions {
+			if s.rank(soft.last) != rank || s.ending {
 				continue
 			}
 			for i := range s.pools {
@@ -123,7 +123,7 @@ func (l *Leader) findCandidates(pushes []raftfsm.QueueCount) {
 	}
 
 	for _, p := range pushes {
-		if q := b.queues[p.Queue]; q != nil && !l.cfg.State.Paused(p.Queue) {
+		if q := soft.queues[p.Queue]; q != nil && !l.cfg.State.Paused(p.Queue) {
 			q.pushed += p.Count
 		}
 	}
@@ -141,11 +141,11 @@ func (s *session) rank(last uint64) int {
 }
 
 // dealLater gives each pool whose turn it is a job of a later queue; the freest first.
-func (b *softState) dealLater() {
+func (soft *softState) dealLater() {
 	for {
 		var freest *candidate
-		for i := range b.assignment.candidates {
-			s := &b.assignment.candidates[i]
+		for i := range soft.assignment.candidates {
+			s := &soft.assignment.candidates[i]
 			if s.later != nil && s.later.left() > 0 && (freest == nil || s.free > freest.free) {
 				freest = s
 			}
@@ -153,16 +153,16 @@ func (b *softState) dealLater() {
 		if freest == nil {
 			return
 		}
-		b.grant(freest, freest.later, 1)
+		soft.grant(freest, freest.later, 1)
 		freest.later = nil
-		b.served(freest.session)
+		soft.served(freest.session)
 	}
 }
 
 // next returns the queue to deal next, or nil when no free process can get a job. A pool takes from a queue only when
 // its earlier queues are empty. A queue that some pool has yet to reach is dealt later, so that all its pools share it.
-func (b *softState) next() *supply {
-	candidates := b.assignment.candidates
+func (soft *softState) next() *supply {
+	candidates := soft.assignment.candidates
 	for i := range candidates {
 		s := &candidates[i]
 		for len(s.queues) > 0 && s.queues[0].left() == 0 {
@@ -188,8 +188,8 @@ func (b *softState) next() *supply {
 }
 
 // deal hands out the jobs of a queue.
-func (b *softState) deal(queue *supply) {
-	t := &b.assignment
+func (soft *softState) deal(queue *supply) {
+	t := &soft.assignment
 	t.wanted = t.wanted[:0]
 	free := 0
 	for i := range t.candidates {
@@ -205,12 +205,12 @@ func (b *softState) deal(queue *supply) {
 		free += s.free
 	}
 
-	b.share(min(queue.left(), free))
+	soft.share(min(queue.left(), free))
 	for i := range t.candidates {
 		if s := &t.candidates[i]; s.session.take > 0 && s.wants(queue) {
 			n := min(s.free, s.session.take)
 			s.session.take -= n
-			b.grant(s, queue, n)
+			soft.grant(s, queue, n)
 		}
 	}
 }
@@ -222,10 +222,10 @@ func (s *candidate) wants(queue *supply) bool {
 // share divides n jobs among the sessions; n is at most the number of free processes. The result is as if each job went
 // to the session with the most free processes, or the first of several. Each round brings the freest sessions down to
 // the level of the next.
-func (b *softState) share(n int) {
+func (soft *softState) share(n int) {
 	for n > 0 {
 		most, next, equal := 0, 0, 0
-		for _, s := range b.assignment.wanted {
+		for _, s := range soft.assignment.wanted {
 			switch {
 			case s.free > most:
 				most, next, equal = s.free, most, 1
@@ -237,7 +237,7 @@ func (b *softState) share(n int) {
 		}
 
 		each := min(n/equal, most-next)
-		for _, s := range b.assignment.wanted {
+		for _, s := range soft.assignment.wanted {
 			if s.free != most || n == 0 {
 				continue
 			}
@@ -245,34 +245,34 @@ func (b *softState) share(n int) {
 			s.free -= k
 			s.take += k
 			if n -= k; each == 0 {
-				b.served(s)
+				soft.served(s)
 			}
 		}
 	}
 }
 
 // served notes who was preferred to its equals.
-func (b *softState) served(s *session) {
+func (soft *softState) served(s *session) {
 	if !s.own {
-		b.last = s.id
+		soft.last = s.id
 	}
 }
 
 // grant gives n jobs of a queue to a candidate, those that the entry pushes first.
-func (b *softState) grant(s *candidate, queue *supply, n int) {
-	old := max(n-queue.pushed, 0)
-	queue.pushed -= n - old
-	queue.ready -= old
+func (soft *softState) grant(s *candidate, queue *supply, n int) {
+	claimed := max(n-queue.pushed, 0)
+	queue.pushed -= n - claimed
+	queue.ready -= claimed
 	s.free -= n
 	*s.pool.turns = s.turn
 
-	t := &b.assignment
+	t := &soft.assignment
 	for i := range t.grants {
 		if g := &t.grants[i]; g.pool == s.pool && g.queue == queue {
 			g.n += n
-			g.old += old
+			g.claimed += claimed
 			return
 		}
 	}
-	t.grants = append(t.grants, grant{s.session, s.pool, queue, n, old})
+	t.grants = append(t.grants, grant{s.session, s.pool, queue, n, claimed})
 }

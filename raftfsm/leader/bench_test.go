@@ -139,7 +139,7 @@ func BenchmarkAssign(b *testing.B) {
 				for b.Loop() {
 					x := l.assign(l.commands[:0], nil)
 					for i := range x.proposals {
-						x.proposals[i].settle(0, 0)
+						x.proposals[i].resolve(0, 0)
 					}
 				}
 			})

@@ -72,7 +72,7 @@ type Pool struct {
 // Credits are a node's free processes. They replace what it said before in that session.
 type Credits struct {
 	Session uint64
-	Applied uint64 // the entry up to which the node had looked
+	Applied uint64 // the last entry that the node had applied when it counted
 	Pools   []Pool
 	Follows bool // a batch of the node follows at once, and can carry what this allows
 }
@@ -171,7 +171,7 @@ func (l *Leader) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raft
 	defer l.mu.Unlock()
 	x := l.assign(l.commands[:0], pushes)
 	l.hear(session)
-	return l.apply(batch, x)
+	return l.giveToRaft(batch, x)
 }
 
 // check makes sure that every node can apply a batch, and returns its session. A bad batch in the log would stop every
@@ -252,7 +252,7 @@ func (l *Leader) command(c *command.Command) (command.Result, error) {
 		return command.Result{}, err
 	}
 	l.mu.Lock()
-	wait := l.apply(nil, extra{commands: enc})
+	wait := l.giveToRaft(nil, extra{commands: enc})
 	l.mu.Unlock()
 	o, err := wait()
 	if err != nil {
@@ -268,8 +268,8 @@ type extra struct {
 	skip      int        // commands before them
 }
 
-// apply stamps an entry and gives it to raft. mu is held.
-func (l *Leader) apply(batch []byte, x extra) (wait func() (*raftfsm.Outcome, error)) {
+// giveToRaft stamps an entry and gives it to raft. mu is held.
+func (l *Leader) giveToRaft(batch []byte, x extra) (wait func() (*raftfsm.Outcome, error)) {
 	err := l.begin()
 	if l.closed {
 		err = errClosed
@@ -331,17 +331,17 @@ func (l *Leader) answered(number uint64, x extra, outcome *raftfsm.Outcome) {
 	for i := range x.proposals {
 		p := &x.proposals[i]
 		if outcome == nil {
-			p.settle(0, 0)
+			p.resolve(0, 0)
 			continue
 		}
 		got := int(outcome.Leader[x.skip+i].Count)
 		short = short || got < p.n
-		p.settle(outcome.Index, got)
+		p.resolve(outcome.Index, got)
 	}
 	l.mu.Unlock()
 
 	if short {
-		l.prune() // or it would be asked for a session that has ended again and again
+		l.prune() // otherwise it would keep reserving for a session that has ended
 	}
 	if outcome != nil && len(x.proposals) > 0 {
 		l.signal()
@@ -351,7 +351,7 @@ func (l *Leader) answered(number uint64, x extra, outcome *raftfsm.Outcome) {
 // retryPause is between two attempts to take over while raft says that this node leads.
 const retryPause = time.Second
 
-// run follows leadership, and proposes what no batch carries.
+// run watches leadership, and proposes what no batch carries.
 func (l *Leader) run() {
 	defer close(l.done)
 	timer := l.cfg.Clock.AfterFunc(time.Hour, l.signal)
@@ -377,7 +377,7 @@ func (l *Leader) run() {
 		}
 
 		if changed {
-			if pause := l.follow(elected); pause > 0 {
+			if pause := l.changeRole(elected); pause > 0 {
 				retry.Reset(pause)
 			}
 		}
@@ -385,9 +385,9 @@ func (l *Leader) run() {
 	}
 }
 
-// follow takes leadership over or gives it up. If it could not take over, it returns when to try again. raft reports
-// only the last of several changes, so a leader may be elected twice in a row.
-func (l *Leader) follow(elected bool) (again time.Duration) {
+// changeRole takes leadership over or gives it up. If it could not take over, it returns when to try again. raft
+// reports only the last of several changes, so a leader may be elected twice in a row.
+func (l *Leader) changeRole(elected bool) (again time.Duration) {
 	l.mu.Lock()
 	if l.leading || !elected {
 		l.leading = false
@@ -424,8 +424,8 @@ func (l *Leader) takeOver() error {
 	if err := l.cfg.Raft.Barrier(applyTimeout).Error(); err != nil {
 		return err
 	}
-	// Up to here others led. What this node proposed as an earlier leader is below too, or
-	// in no log: raft takes entries in the order of the calls, and none since has a Reserve.
+	// The Reserves of all earlier leaders, this node included, are at or below floor, or in no log:
+	// raft takes entries in the order of the calls, and no later entry has a Reserve.
 	floor := l.cfg.State.Applied()
 	if err := l.defineOwn(); err != nil {
 		return err

@@ -48,9 +48,9 @@ type supply struct {
 	queue   string
 	claimed int // ready jobs that Reserves on their way will take
 
-	round  uint64 // the assignment that the rest is of
-	pushed int    // jobs that its entry pushes and nobody has
-	ready  int    // jobs that were ready before and nobody has
+	round  uint64 // the assignment that the next two fields belong to
+	pushed int    // jobs that its entry pushes, not yet assigned
+	ready  int    // jobs that were ready before, not yet assigned
 }
 
 // proposal is a Reserve that was proposed and that its session's credits do not show yet.
@@ -59,7 +59,7 @@ type proposal struct {
 	pool    string
 	queue   *supply
 	n       int
-	old     int    // of n, jobs that its own entry does not push
+	claimed int    // of n, the jobs that were ready before its entry, see supply.claimed
 	index   uint64 // of its entry; 0 until it is applied
 }
 
@@ -68,30 +68,30 @@ func newSoftState() *softState {
 }
 
 // find returns where a session is, or would be.
-func (b *softState) find(id uint64) (i int, ok bool) {
-	return slices.BinarySearchFunc(b.sessions, id, func(s *session, id uint64) int { return cmp.Compare(s.id, id) })
+func (soft *softState) find(id uint64) (i int, ok bool) {
+	return slices.BinarySearchFunc(soft.sessions, id, func(s *session, id uint64) int { return cmp.Compare(s.id, id) })
 }
 
 // session returns what is known of a session; a new one may be of this node or not.
-func (b *softState) session(id uint64) (s *session, known bool) {
-	i, known := b.find(id)
+func (soft *softState) session(id uint64) (s *session, known bool) {
+	i, known := soft.find(id)
 	if !known {
-		b.sessions = slices.Insert(b.sessions, i, &session{id: id})
+		soft.sessions = slices.Insert(soft.sessions, i, &session{id: id})
 	}
-	return b.sessions[i], known
+	return soft.sessions[i], known
 }
 
 // live notes that a session is live and of a node; own says whether of this one.
-func (b *softState) live(id uint64, own bool) *session {
-	s, _ := b.session(id)
+func (soft *softState) live(id uint64, own bool) *session {
+	s, _ := soft.session(id)
 	s.own = own
 	return s
 }
 
 // begin forgets the credits of before floor.
-func (b *softState) begin(floor uint64) {
-	b.floor = floor
-	for _, s := range b.sessions {
+func (soft *softState) begin(floor uint64) {
+	soft.floor = floor
+	for _, s := range soft.sessions {
 		if s.applied < floor {
 			s.pools = nil
 		}
@@ -99,7 +99,7 @@ func (b *softState) begin(floor uint64) {
 }
 
 // credit notes what a session says, and forgets the proposals that it has seen.
-func (b *softState) credit(s *session, c Credits) {
+func (soft *softState) credit(s *session, c Credits) {
 	s.applied = c.Applied
 	s.proposals = slices.DeleteFunc(s.proposals, func(p *proposal) bool { return p.index != 0 && p.index <= c.Applied })
 
@@ -109,12 +109,12 @@ func (b *softState) credit(s *session, c Credits) {
 	for i := range c.Pools {
 		said, p := &c.Pools[i], &s.pools[i]
 		if p.turns == nil || p.name != said.Name {
-			p.name, p.turns = said.Name, entryOf(b.turns, said.Name)
+			p.name, p.turns = said.Name, entryOf(soft.turns, said.Name)
 		}
 		if !slices.EqualFunc(p.queues, said.Queues, func(t *supply, queue string) bool { return t.queue == queue }) {
 			p.queues = nil
 			for _, queue := range said.Queues {
-				t := entryOf(b.queues, queue)
+				t := entryOf(soft.queues, queue)
 				t.queue = queue
 				p.queues = append(p.queues, t)
 			}
@@ -146,8 +146,8 @@ func (s *session) spend(pool string, n int) {
 	}
 }
 
-// settle notes how many jobs a proposal got; index is that of its entry.
-func (p *proposal) settle(index uint64, got int) {
+// resolve notes how many jobs a proposal got; index is that of its entry.
+func (p *proposal) resolve(index uint64, got int) {
 	s := p.session
 	p.unclaim()
 	s.spend(p.pool, got-p.n)
@@ -160,8 +160,8 @@ func (p *proposal) settle(index uint64, got int) {
 
 // unclaim leaves the ready jobs of a queue that a proposal was to take to others.
 func (p *proposal) unclaim() {
-	p.queue.claimed -= p.old
-	p.old = 0
+	p.queue.claimed -= p.claimed
+	p.claimed = 0
 }
 
 // Offer takes a node's credits.

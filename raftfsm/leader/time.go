@@ -175,7 +175,7 @@ func (l *Leader) proposeReset() (r Reset, wait func() (*raftfsm.Outcome, error),
 	if err != nil {
 		return r, nil, err
 	}
-	wait = l.apply(nil, extra{commands: enc})
+	wait = l.giveToRaft(nil, extra{commands: enc})
 	// Entries behind it in the log are stamped from there, or they would set it ahead again.
 	l.stamps = stamps{begun: true, last: to, at: mono}
 	return r, wait, nil

@@ -70,7 +70,7 @@ func (l *Leader) rest(proposed time.Duration) {
 // propose gives raft an entry of the leader's own, and calls then, with mu held, when it
 // is answered; its outcome is nil when that is not known. mu is held.
 func (l *Leader) propose(x extra, then func(*raftfsm.Outcome)) {
-	outcome := l.apply(nil, x)
+	outcome := l.giveToRaft(nil, x)
 	l.wg.Go(func() { // ended by the entry's outcome: applied, or raft shut down
 		o, err := outcome()
 		if err != nil {
