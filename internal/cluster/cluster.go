@@ -97,19 +97,19 @@ type Cluster struct {
 	stream    *stream
 	transport transport
 
-	ctx       context.Context // ended by Close
-	cancel    context.CancelFunc
-	wg        sync.WaitGroup
-	closing   sync.Once
-	serving   chan struct{} // closed by Serve
-	services  Services      // set before that
-	observed  chan raft.Observation
-	connected chan struct{}   // holds one signal: the connection to the leader is up
-	met       chan struct{}   // closed by the first connection
-	outdated  chan struct{}   // closed when this node must not take part: see older.go
-	older     chan error      // holds why, then
-	joining   *stranger.Crowd // the nodes that want to join
-	sending   chan struct{}   // the data files that are being sent
+	ctx         context.Context // ended by Close
+	cancel      context.CancelFunc
+	wg          sync.WaitGroup
+	closing     sync.Once
+	serving     chan struct{} // closed by Serve
+	services    Services      // set before that
+	observed    chan raft.Observation
+	connected   chan struct{}   // holds one signal: the connection to the leader is up
+	met         chan struct{}   // closed by the first connection
+	outdated    chan struct{}   // closed when this node must not take part: see outdated.go
+	whyOutdated chan error      // holds the reason after that
+	joining     *stranger.Crowd // the nodes that want to join
+	sending     chan struct{}   // the data files that are being sent
 
 	hub    func(node string, conn net.Conn)
 	hasHub chan struct{} // closed when hub is set
@@ -145,7 +145,7 @@ func Open(cfg Config) (*Cluster, error) {
 		cfg: cfg, table: newPeerTable(own), serving: make(chan struct{}), hasHub: make(chan struct{}),
 		observed: make(chan raft.Observation, observations), connected: make(chan struct{}, 1),
 		joining: stranger.NewCrowd(joins), sending: make(chan struct{}, sends),
-		met: make(chan struct{}), outdated: make(chan struct{}), older: make(chan error, 1),
+		met: make(chan struct{}), outdated: make(chan struct{}), whyOutdated: make(chan error, 1),
 		conns: map[net.Conn]struct{}{}, peerConns: map[*peerConn]struct{}{}, peers: map[string]*peer{},
 	}
 	known, err := readPeers(cfg.Dir)

@@ -337,7 +337,7 @@ func (c *Cluster) answer(pc *peerConn, id uint64, work func() (answer, error)) e
 	select {
 	case pc.slots <- struct{}{}:
 	case <-pc.quit:
-		c.spawn(func() { _, _ = work() }) // what was begun is seen through; nobody asks for the answer
+		c.spawn(func() { _, _ = work() }) // work that has begun must finish, though nobody reads the answer
 		return errLost
 	}
 	c.spawn(func() { // ended by the entry's outcome: applied, or raft shut down

@@ -20,7 +20,7 @@ const (
 	raftPool = 3 // idle connections that raft keeps to a node
 
 	// raftTimeout is how long one RPC takes at most, from when the other side last took some
-	// of it (patient.go); installing a snapshot may take that for each raftScale bytes. It is
+	// of it (sliding.go); installing a snapshot may take that for each raftScale bytes. It is
 	// also how long an accepted connection may be silent in the middle of an RPC.
 	raftTimeout = 5 * time.Second
 	raftScale   = 4 << 20
@@ -100,7 +100,7 @@ func (s *stream) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn, e
 	if err != nil {
 		return nil, &dialError{err}
 	}
-	return &patient{conn: k}, nil
+	return &slidingConn{conn: k}, nil
 }
 
 func (s *stream) dial(id string, timeout time.Duration) (*conn, error) {

@@ -122,9 +122,9 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 	n.supervised(n.life)
 
 	var removed <-chan struct{} // by other members
-	var older <-chan error      // they show that the data directory is an outdated copy
+	var outdated <-chan error   // the peers show that the data directory is an old copy
 	if n.cluster != nil {
-		removed, older = n.cluster.Removed(), n.cluster.Older()
+		removed, outdated = n.cluster.Removed(), n.cluster.Outdated()
 	}
 
 	var gone error
@@ -133,7 +133,7 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 	case <-n.departure.asked:
 	case <-removed:
 		gone = errors.Join(fmt.Errorf("%w: it was removed by another one", identity.ErrLeft), identity.MarkLeft(n.dir))
-	case gone = <-older:
+	case gone = <-outdated:
 	case <-n.group.Failed():
 		if err := n.group.Err(); errors.Is(err, raftfsm.ErrDisk) || errors.Is(err, raftfsm.ErrRestart) {
 			return n.outlast(ctx)

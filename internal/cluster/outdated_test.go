@@ -68,7 +68,7 @@ func TestAMemberThatIsOlderHasNoConnectionOfRaft(t *testing.T) {
 			if err := dial(a, b); err == nil {
 				t.Error("raft has a connection")
 			}
-			if err := get(t, b.Older(), "that it is older"); !errors.Is(err, datadir.ErrOlder) {
+			if err := get(t, b.Outdated(), "that it is older"); !errors.Is(err, datadir.ErrOlder) {
 				t.Error(err)
 			}
 			b.Close()
@@ -88,7 +88,7 @@ func TestAMemberThatIsOlderIsToldOverLinks(t *testing.T) {
 	b.Close()
 	a.table.learn(peerAt(b.id, "1", 1000))
 	b.open()
-	if err := get(t, b.Older(), "that it is older"); !errors.Is(err, datadir.ErrOlder) {
+	if err := get(t, b.Outdated(), "that it is older"); !errors.Is(err, datadir.ErrOlder) {
 		t.Error(err)
 	}
 	eventually(t, "the connection is down", func() bool { return a.connTo(b.id) == nil && b.connTo(a.id) == nil })

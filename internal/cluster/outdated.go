@@ -10,14 +10,14 @@ import (
 	"pogod/internal/wake"
 )
 
-// reopenEvery is how often a node takes a new opening number while it runs. A state of its
-// directory, or of its disk, that is older than that has a lower number than others know.
+// reopenEvery is how often a node takes a new opening number while it runs. So a copy of its
+// directory or disk that is older than this has a lower number than the peers know.
 const reopenEvery = time.Minute
 
 var errOutdated = errors.New("the data directory of this node is older than the node was")
 
-// reopen takes new numbers from the first connection on. The first comes at once: a state of before
-// this start would begin with the same number as this one.
+// reopen takes new numbers from the first connection on. It takes the first at once: a copy made before
+// this start would begin with the same number as this start.
 func (c *Cluster) reopen() {
 	wake.Wait(c.ctx, c.met)
 	for c.ctx.Err() == nil {
@@ -51,17 +51,17 @@ func (c *Cluster) watchOutdated() {
 	c.mu.Unlock()
 
 	if err := c.cfg.Dir.RefuseOlder(later); err != nil {
-		c.older <- fmt.Errorf("%w, which could not be noted there: %w", errOutdated, err)
+		c.whyOutdated <- fmt.Errorf("%w, which could not be noted there: %w", errOutdated, err)
 		return
 	}
-	c.older <- c.cfg.Dir.Refused()
+	c.whyOutdated <- c.cfg.Dir.Refused()
 }
 
 func (c *Cluster) isOutdated() bool { return isClosed(c.outdated) }
 
-// Older returns a channel that says why this node must end, when it learns from others that
-// its data directory is older than the node was.
-func (c *Cluster) Older() <-chan error { return c.older }
+// Outdated returns a channel that says why this node must end, when it learns from its peers that
+// its data directory is an old copy.
+func (c *Cluster) Outdated() <-chan error { return c.whyOutdated }
 
 // exchangeOpenings begins a connection of raft. Each side, the dialer first, sends the last opening number that it
 // knows of the other (8 bytes, little-endian). A node that finds its own number lower refuses the connection, so it
