@@ -21,12 +21,12 @@ import (
 // only those queues and schedules that have changed in its file. To find them it stores what the file said at its last
 // successful proposal.
 
-// readFile holds that in the data directory: the hash, a line feed, and the encoded definitions.
-const readFile = "queues.read"
+// proposedFile holds that in the data directory: the hash, a line feed, and the encoded definitions.
+const proposedFile = "queues.read"
 
-// loadRead returns what the file holds; nil: this node has asked for nothing yet.
-func loadRead(dir *datadir.Dir) (*queue.Definitions, error) {
-	b, err := os.ReadFile(dir.File(readFile))
+// loadProposed returns what the file holds; nil: this node has proposed nothing yet.
+func loadProposed(dir *datadir.Dir) (*queue.Definitions, error) {
+	b, err := os.ReadFile(dir.File(proposedFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
@@ -35,33 +35,33 @@ func loadRead(dir *datadir.Dir) (*queue.Definitions, error) {
 	}
 	hash, encoded, _ := bytes.Cut(b, []byte("\n"))
 	if err := queue.CheckDefinitions(encoded, string(hash)); err != nil {
-		return nil, fmt.Errorf("%s: %w", dir.File(readFile), err)
+		return nil, fmt.Errorf("%s: %w", dir.File(proposedFile), err)
 	}
 	d, err := queue.DecodeDefinitions(encoded)
 	return &d, err
 }
 
-// keepRead remembers what was read. reconfiguring is held.
-func (n *node) keepRead(d queue.Definitions) {
-	if n.read != nil && n.read.Equal(d) {
+// saveProposed stores the definitions of a successful proposal. reconfiguring is held.
+func (n *node) saveProposed(d queue.Definitions) {
+	if n.proposed != nil && n.proposed.Equal(d) {
 		return
 	}
-	n.read = &d
+	n.proposed = &d
 	encoded, hash := d.Encode()
-	if err := datadir.WriteFile(n.dir.File(readFile), append([]byte(hash+"\n"), encoded...)); err != nil {
+	if err := datadir.WriteFile(n.dir.File(proposedFile), append([]byte(hash+"\n"), encoded...)); err != nil {
 		n.log.Warn("what this node's file says of the queues could not be noted: "+
 			"it may ask for it again when it is started", "error", err)
 	}
 }
 
-// proposeChanges proposes what differs between cfg and the last reading. With whole, or on a node alone, it proposes
-// all of cfg. undo takes the change back. reconfiguring is held.
+// proposeChanges proposes what differs between cfg and the last proposal. With whole, or on a node alone, it
+// proposes all of cfg. undo takes the change back. reconfiguring is held.
 func (n *node) proposeChanges(
 	ctx context.Context, cfg *config.Config, whole bool,
 ) (undo func(context.Context) error, err error) {
-	former, after := definitions(n.now.Load()), definitions(cfg)
+	former, after := definitions(n.current.Load()), definitions(cfg)
 	n.leader.SetOwn(after.Encode())
-	if !whole && n.read != nil && n.read.Equal(after) {
+	if !whole && n.proposed != nil && n.proposed.Equal(after) {
 		return func(context.Context) error { n.leader.SetOwn(former.Encode()); return nil }, nil
 	}
 
@@ -69,10 +69,10 @@ func (n *node) proposeChanges(
 		switch {
 		case whole || n.cluster == nil:
 			return now
-		case n.read == nil:
+		case n.proposed == nil:
 			return now.New(after)
 		}
-		return *n.read
+		return *n.proposed
 	})
 	if err != nil {
 		n.leader.SetOwn(former.Encode())
@@ -133,18 +133,18 @@ func (n *node) proposedAtStart(life context.Context) bool {
 	defer cancel()
 	n.reconfiguring.Lock()
 	defer n.reconfiguring.Unlock()
-	cfg := n.now.Load()
+	cfg := n.current.Load()
 	if _, err := n.proposeChanges(ctx, cfg, false); err != nil {
 		n.log.Debug("the queues are not changed yet as this node's file has", "error", err)
 		return false
 	}
-	n.keepRead(definitions(cfg))
+	n.saveProposed(definitions(cfg))
 	return true
 }
 
 // definitionsDoc says whose definitions of the queues are in force.
 func (n *node) definitionsDoc() admin.Definitions {
-	own := definitions(n.now.Load())
+	own := definitions(n.current.Load())
 	_, hash := own.Encode()
 	return admin.Definitions{Hash: n.group.FSM.DefinitionsHash(), Own: hash, Differ: n.leader.Differs()}
 }
@@ -159,7 +159,7 @@ func (n *node) noteDiffers() string {
 	}
 
 	now, _ := n.group.FSM.Definitions()
-	own := definitions(n.now.Load())
+	own := definitions(n.current.Load())
 	names := now.Differences(own)
 	for i, name := range names {
 		if names[i] = config.TableHeader("[queue." + name + "]"); name == "" {

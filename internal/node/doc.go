@@ -4,7 +4,7 @@
 //	serve.go        Serve and the start: what is opened in which order, and who gets whom
 //	clustered.go    the same as a member of a cluster
 //	stop.go         how it leaves; departure.go: how it is taken out of the cluster
-//	outlast.go      what it does when its disk fails; rebuilding.go: what it shows meanwhile
+//	restart.go      what it does when its disk fails; rebuilding.go: what it shows meanwhile
 //	phphosts.go     which PHP hosts it starts; dispatch.go, websocket.go: pools, the hub
 //	reconfigure.go  reloads the configuration; supervised.go: messages to systemd
 //	status.go       /status; service.go, notes.go, clock.go, disk.go, adminaccess.go: the rest

@@ -14,7 +14,7 @@ import (
 	"pogod/raftfsm/disk"
 )
 
-// Notes are what is wrong with a node that serves all the same. It shows them in its status, and logs them.
+// Notes lists the problems of a node that still serves. The node shows them in its status, and logs them.
 func (n *node) Notes() []string {
 	all := []string{n.lowNote(), n.slowNote()}
 	if n.hosts.ReloadError() != "" {
@@ -84,7 +84,7 @@ type watch struct {
 	counted    time.Time            // when it looked at that
 }
 
-// logOnce logs a note once when it appears, and logs over when it is gone, which the text "" means.
+// logOnce logs text when the note on a subject appears. When text becomes "", it logs the message over.
 func (n *node) logOnce(w *watch, of, text, over string, log func(string, ...any), overArgs ...any) {
 	switch former := w.logged[of]; {
 	case text != "" && former == "":
@@ -146,7 +146,7 @@ func (n *node) logLasting(w *watch, now time.Time) {
 // expiredEvery is how often expired jobs are counted, for which all queues are read.
 const expiredEvery = 5 * time.Second
 
-// logExpired has the leader log the jobs that have expired since the last look. They have no attempt that would.
+// logExpired has the leader log the jobs that have expired since the last look. No attempt logs them.
 func (n *node) logExpired(w *watch, now time.Time) {
 	if now.Sub(w.counted) < expiredEvery {
 		return
@@ -197,7 +197,7 @@ const certificatesEvery = time.Minute
 // certificates are those of the configuration, with their ends. One that cannot be read is
 // left out: whoever serves with it says so.
 func (n *node) certificates() (all []admin.Certificate) {
-	cfg := n.now.Load()
+	cfg := n.current.Load()
 	for _, c := range []struct {
 		of string
 		config.TLS

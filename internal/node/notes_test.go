@@ -87,7 +87,7 @@ func TestEachServersCertificateIsWatched(t *testing.T) {
 
 	for _, section := range []string{"[web]", "[admin]", "[websocket]"} {
 		n := &node{}
-		n.now.Store(configuration(t, dir, section+"\ntls = { cert = 'c', key = 'k' }\n"))
+		n.current.Store(configuration(t, dir, section+"\ntls = { cert = 'c', key = 'k' }\n"))
 		if all := n.certificates(); len(all) != 1 || all[0].Of != section+" tls" {
 			t.Errorf("%s: %+v", section, all)
 		}
@@ -108,7 +108,7 @@ func TestAnEndedCertificateOverAValidOne(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	n := &node{}
-	n.now.Store(configuration(t, dir, "[web]\ntls = { cert = 'c', key = 'k' }\n"))
+	n.current.Store(configuration(t, dir, "[web]\ntls = { cert = 'c', key = 'k' }\n"))
 	noteWith := func(left time.Duration) string {
 		certtest.IssueUntil(t, time.Now().Add(left), 1, filepath.Join(dir, "c"), filepath.Join(dir, "k"))
 		return noteEnds(n.certificates()[0], time.Now())

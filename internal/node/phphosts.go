@@ -221,7 +221,7 @@ func (n *node) reloadOnChange(life context.Context, file string) {
 	defer cancel()
 
 	n.log.Info("a PHP file has changed: new PHP hosts are started", "file", file)
-	if n.now.Load().ScriptsMoved() {
+	if n.current.Load().ScriptsMoved() {
 		_, _ = n.Reconfigure(ctx, false) // which logs its errors
 	} else {
 		_ = n.Reload(ctx) // likewise
@@ -231,7 +231,7 @@ func (n *node) reloadOnChange(life context.Context, file string) {
 // watchFiles tells of changed PHP files until stop or the end of life, if that is wanted;
 // otherwise it returns nil, on which nothing ever comes.
 func (n *node) watchFiles(life context.Context) (changed <-chan string, stop func()) {
-	cfg := n.now.Load()
+	cfg := n.current.Load()
 	if !n.build.hasPHP() || cfg.Node.Mode != config.ModeDevelopment || !cfg.PHP.Watch {
 		return nil, func() {}
 	}

@@ -38,7 +38,7 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 	if err != nil {
 		return done, fmt.Errorf("%w: %s", admin.ErrConfig, firstLine(err))
 	}
-	before := n.now.Load()
+	before := n.current.Load()
 	next, restart := read.Over(before)
 	if err := webCertificate(next); n.build.hasPHP() && err != nil {
 		return done, fmt.Errorf("%w: %w", admin.ErrConfig, err)
@@ -72,9 +72,9 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 	n.proposer.SetTimeout(next.Node.PushTimeout)
 	n.space.SetFloor(next.Node.MinFreeBytes)
 	n.admin.tcp.SetAccess(known)
-	n.now.Store(next)
-	n.keepRead(definitions(next))
-	n.restartFor.Store(&restart)
+	n.current.Store(next)
+	n.saveProposed(definitions(next))
+	n.needRestart.Store(&restart)
 	wake.Signal(n.rewatch)
 
 	done.Restart, done.Notes = restart, slices.Clone(read.Inert)

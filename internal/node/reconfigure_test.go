@@ -180,7 +180,7 @@ func startLogging(t *testing.T, dir, text string, to slog.Handler) (n *node, rew
 		hangups: make(chan os.Signal, 1), rewatch: make(chan struct{}, 1),
 		reread: func() (*config.Config, error) { return config.Load(config.Options{File: cfg.File}) },
 	}
-	n.now.Store(cfg)
+	n.current.Store(cfg)
 	if err := n.start(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -253,7 +253,7 @@ func TestLateHangupHasItsWholeTime(t *testing.T) {
 			log: slog.New(slog.DiscardHandler), manager: &systemd.Notifier{}, hangups: make(chan os.Signal, 1),
 			leader: &leader.Leader{}, toLeader: spy, reread: func() (*config.Config, error) { return cfg, nil },
 		}
-		n.now.Store(cfg)
+		n.current.Store(cfg)
 		n.background.Go(func() { n.reloads(t.Context()) })
 		t.Cleanup(n.background.Wait)
 

@@ -38,8 +38,8 @@ import (
 type node struct {
 	build   Build
 	self    string         // the path of this program
-	cfg     *config.Config // of the start; what may change meanwhile is read from now
-	now     atomic.Pointer[config.Config]
+	cfg     *config.Config // as at the start; keys that a reload can change are read from current
+	current atomic.Pointer[config.Config]
 	log     *slog.Logger
 	logging *logging
 	manager *systemd.Notifier
@@ -78,9 +78,9 @@ type node struct {
 	background sync.WaitGroup // goroutines that end with life
 
 	reread        func() (*config.Config, error) // the configuration, as it is now
-	reconfiguring sync.Mutex                     // held while the node goes over to another configuration
-	read          *queue.Definitions             // see readFile; nil: none yet. Guarded by reconfiguring
-	restartFor    atomic.Pointer[[]string]       // keys that count at the next start; nil: none do
+	reconfiguring sync.Mutex                     // held while the node switches to another configuration
+	proposed      *queue.Definitions             // see proposedFile; nil: none yet. Guarded by reconfiguring
+	needRestart   atomic.Pointer[[]string]       // changed keys that take effect at the next start; nil: none
 	hangups       chan os.Signal                 // SIGHUP; holds one
 	rewatch       chan struct{}                  // holds one signal: which files are watched may have changed
 }
@@ -89,7 +89,7 @@ type node struct {
 // on a disk that is slow to sync.
 const gatherFor = time.Millisecond
 
-// reportEvery is how often what never reached the log is counted through it.
+// reportEvery is how often the node proposes its counts of calls that were refused before they reached the log.
 const reportEvery = time.Second
 
 // Build is what the binary is.
@@ -110,7 +110,7 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 		build: build, cfg: cfg, log: log, logging: logging, started: time.Now(), reread: reread, manager: systemd.New(),
 		departure: newDeparture(), hangups: make(chan os.Signal, 1), rewatch: make(chan struct{}, 1),
 	}
-	n.now.Store(cfg)
+	n.current.Store(cfg)
 	signal.Notify(n.hangups, syscall.SIGHUP) // one that comes during the start is for afterwards
 	defer signal.Stop(n.hangups)
 
@@ -136,7 +136,7 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 	case gone = <-outdated:
 	case <-n.group.Failed():
 		if err := n.group.Err(); errors.Is(err, raftfsm.ErrDisk) || errors.Is(err, raftfsm.ErrRestart) {
-			return n.outlast(ctx)
+			return n.restart(ctx)
 		}
 		n.noteEnd(n.group.Err())
 		// Nothing can be closed well: the process ends, and its hosts with it.
@@ -163,15 +163,15 @@ func (n *node) startFailed(ctx context.Context, err error) error {
 	if errors.Is(err, context.Canceled) && ctx.Err() != nil {
 		return nil // ended while it waited for another node's data file
 	}
-	if os.Getenv(outlastedEnv) != "" && raftfsm.Refused(err) {
-		return n.outlastStart(ctx, err)
+	if os.Getenv(restartedEnv) != "" && raftfsm.Refused(err) {
+		return n.retryStart(ctx, err)
 	}
 	return err
 }
 
 // shutDown stops the node. Running work has shutdown_timeout to end, or until a second signal.
 func (n *node) shutDown() {
-	within := n.now.Load().Node.ShutdownTimeout
+	within := n.current.Load().Node.ShutdownTimeout
 	limited, cancel := context.WithTimeout(context.Background(), within)
 	defer cancel()
 	leave, stop := signal.NotifyContext(limited, os.Interrupt, syscall.SIGTERM)
@@ -208,7 +208,7 @@ func (n *node) start(ctx context.Context) (err error) {
 		return err
 	}
 
-	if n.read, err = loadRead(n.dir); err != nil {
+	if n.proposed, err = loadProposed(n.dir); err != nil {
 		n.log.Warn("it is not known what this node's file said of the queues: "+
 			"just those are added that the cluster does not have", "error", err)
 	}
@@ -361,7 +361,7 @@ func (n *node) startPHP(life context.Context) (err error) {
 	})
 
 	handler := api.New(life, n.queue, n.runners, n.tasks, n.hosts, func() bool { return n.Ready() == nil })
-	handler.QueueOrder = func() []string { return n.now.Load().Queue.Order }
+	handler.QueueOrder = func() []string { return n.current.Load().Queue.Order }
 	n.queue.OnFail = n.runners.LogFailure
 	if n.hub != nil {
 		handler.ServeHub(n.hub)
@@ -438,7 +438,7 @@ func (n *node) Ready() error {
 	case n.proposer.Session() == 0:
 		return errors.New("the node has no session yet")
 	case n.proposer.Standing(n.group.FSM.Applied()) != raftfsm.Fresh:
-		return errors.New("the node has not heard from the leader of late, or lags behind it")
+		return errors.New("the node has not heard from the leader recently, or lags behind it")
 	}
 
 	if missing := n.hosts.NotReady(); missing != "" {

@@ -92,10 +92,10 @@ func (n *node) statusRead(consistent bool) admin.Read {
 func (n *node) statusNode() admin.Node {
 	role := strings.ToLower(n.group.Raft.State().String())
 	doc := admin.Node{
-		ID: n.dir.NodeID(), Name: n.name(), Role: role, Mode: n.now.Load().Node.Mode, Version: n.build.Version,
+		ID: n.dir.NodeID(), Name: n.name(), Role: role, Mode: n.current.Load().Node.Mode, Version: n.build.Version,
 		StartedAt: n.started, PID: os.Getpid(), DataDir: n.dir.Path, Certificates: n.certificates(),
 	}
-	if keys := n.restartFor.Load(); keys != nil {
+	if keys := n.needRestart.Load(); keys != nil {
 		doc.RestartFor = *keys
 	}
 	if n.cluster != nil {
@@ -120,7 +120,7 @@ func (n *node) statusWeb() admin.Web {
 	if !n.build.hasPHP() {
 		return admin.Web{}
 	}
-	p, w := n.hosts.Pages(), n.now.Load().Web
+	p, w := n.hosts.Pages(), n.current.Load().Web
 	mode := "classic"
 	if w.Worker != "" {
 		mode = "worker"
@@ -133,7 +133,7 @@ func (n *node) statusWeb() admin.Web {
 }
 
 func (n *node) statusWorkers() []admin.Worker {
-	cfg, processes := n.now.Load(), map[string]int{}
+	cfg, processes := n.current.Load(), map[string]int{}
 	for _, w := range cfg.Workers {
 		processes[w.Name] = w.Processes
 	}

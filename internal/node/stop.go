@@ -12,7 +12,7 @@ import (
 	"pogod/internal/datadir"
 )
 
-// stop shuts the node down in order. It takes no new work, lets running work end until ctx does, gives the rest back,
+// stop shuts the node down in order. It takes no new work, lets running work end until ctx does, releases the rest,
 // and closes the parts from the top down. The node may be only half started.
 func (n *node) stop(ctx context.Context) {
 	n.leaving.Store(true)
@@ -30,14 +30,14 @@ func (n *node) drainWork(ctx context.Context) {
 	if n.hosts != nil {
 		n.hosts.Drain()
 		if n.cfg.Node.Mode == config.ModeDevelopment {
-			n.hosts.Hurry() // whoever develops waits for it; their browser keeps connections
+			n.hosts.Hurry() // a developer is waiting, and their browser keeps idle connections open
 		}
 	}
 	awaitHub := n.drainHub(ctx)
 
 	if n.hosts != nil { // runners and tasks are made with it
 		if !n.runners.Drain(ctx) {
-			n.outlived(ctx)
+			n.interruptLate(ctx)
 		}
 		n.drainTasks(ctx)
 		n.hosts.Stop(ctx)
@@ -111,7 +111,7 @@ func (n *node) warnIf(err error, msg string) {
 	}
 }
 
-// handOver has another member lead, when this one does.
+// handOver transfers leadership to another member, if this node leads.
 func (n *node) handOver() {
 	if n.cluster == nil || n.group == nil || n.leader == nil || n.group.Raft.State() != raft.Leader {
 		return
@@ -121,9 +121,9 @@ func (n *node) handOver() {
 	}
 }
 
-// outlived ends jobs that outlive shutdown_timeout: their pushes answer 4 for a while,
-// then they are interrupted and given back.
-func (n *node) outlived(ctx context.Context) {
+// interruptLate ends jobs that outlive shutdown_timeout: their pushes answer 4 for a while,
+// then they are interrupted and released.
+func (n *node) interruptLate(ctx context.Context) {
 	n.queue.Drain()
 	grace := refusedFor
 	if errors.Is(ctx.Err(), context.Canceled) {

@@ -23,26 +23,26 @@ func (n *node) failure() error {
 	if !errors.Is(err, raftfsm.ErrDisk) {
 		return err
 	}
-	return n.waits(err)
+	return n.explainWait(err)
 }
 
-// waits adds to a disk error what the node does about it.
-func (n *node) waits(err error) error {
+// explainWait adds to a disk error what the node does about it.
+func (n *node) explainWait(err error) error {
 	if why := n.unwritable.Load(); why != nil {
 		err = fmt.Errorf("%w; the last attempt to write to it: %s", err, *why)
 	}
 	return fmt.Errorf("%w; this node takes nothing until its disk can be written, and starts anew by itself then", err)
 }
 
-// outlast runs after the disk refused a write or a sync, or when raft needs a new process. The node takes no part in
+// restart runs after the disk refused a write or a sync, or when raft needs a new process. The node takes no part in
 // raft and answers 5, but can still be read. Once the disk works, the process executes itself again, because raft-wal
 // cannot be opened twice.
-func (n *node) outlast(ctx context.Context) error {
+func (n *node) restart(ctx context.Context) error {
 	n.proposer.Fail(n.failure())
 	n.log.Error(n.failure().Error())
 	n.notified(n.manager.Status("not ready: " + n.failure().Error()))
 	n.group.Halt()
-	if errors.Is(n.group.Err(), raftfsm.ErrDisk) && !n.repaired(ctx, n.group.Repair) {
+	if errors.Is(n.group.Err(), raftfsm.ErrDisk) && !n.awaitRepair(ctx, n.group.Repair) {
 		n.abandon()
 		return nil
 	}
@@ -50,19 +50,19 @@ func (n *node) outlast(ctx context.Context) error {
 	return n.reexec()
 }
 
-// outlastedEnv is set for a process that took the place of one whose disk had failed.
-const outlastedEnv = "POGOD_OUTLASTED"
+// restartedEnv is set in a process that restart has started.
+const restartedEnv = "POGOD_OUTLASTED"
 
-// outlastStart waits for the disk when such a process cannot start either: no supervisor has seen it fail. A first
+// retryStart waits for the disk when such a process cannot start either: no supervisor has seen it fail. A first
 // start returns the error instead, to whoever started it.
-func (n *node) outlastStart(ctx context.Context, why error) error {
+func (n *node) retryStart(ctx context.Context, why error) error {
 	if !errors.Is(why, raftfsm.ErrDisk) {
 		why = fmt.Errorf("%w: %w", raftfsm.ErrDisk, why)
 	}
-	n.log.Error(n.waits(why).Error())
-	n.notified(n.manager.Status("not ready: " + n.waits(why).Error()))
-	n.showUnserving(unserving{n, "waiting", func() error { return n.waits(why) }, func() admin.Storage {
-		return admin.Storage{Failure: n.waits(why).Error()}
+	n.log.Error(n.explainWait(why).Error())
+	n.notified(n.manager.Status("not ready: " + n.explainWait(why).Error()))
+	n.showUnserving(unserving{n, "waiting", func() error { return n.explainWait(why) }, func() admin.Storage {
+		return admin.Storage{Failure: n.explainWait(why).Error()}
 	}})
 
 	repair := func() error { return raftfsm.Repair(n.cfg.Node.DataDir, why) }
@@ -70,14 +70,14 @@ func (n *node) outlastStart(ctx context.Context, why error) error {
 		n.group.Halt()
 		repair = n.group.Repair
 	}
-	if !n.repaired(ctx, repair) {
+	if !n.awaitRepair(ctx, repair) {
 		return nil
 	}
 	return n.reexec()
 }
 
-// repaired waits until the disk can be written again; false: the node is to end.
-func (n *node) repaired(ctx context.Context, repair func() error) bool {
+// awaitRepair waits until the disk can be written again; false: the node is to end.
+func (n *node) awaitRepair(ctx context.Context, repair func() error) bool {
 	ticks := time.Tick(tryDiskEvery)
 	tried := make(chan error, 1)
 	trying := false
@@ -87,7 +87,7 @@ func (n *node) repaired(ctx context.Context, repair func() error) bool {
 		case <-ctx.Done():
 			return false
 		case <-ticks:
-			n.notified(n.manager.Ping()) // nobody else does for a start that waits
+			n.notified(n.manager.Ping()) // nothing else pings while a start waits
 			if !trying {
 				trying = true
 				go func() { tried <- repair() }() // ended by the disk, which may hang, or with the process
@@ -130,7 +130,7 @@ func (n *node) abandon() {
 func (n *node) reexec() error {
 	self, err := os.Executable()
 	if err == nil {
-		err = os.Setenv(outlastedEnv, "1")
+		err = os.Setenv(restartedEnv, "1")
 	}
 	if err == nil {
 		err = syscall.Exec(self, os.Args, append(os.Environ(), n.manager.Environment()...))
