@@ -69,8 +69,8 @@ func endedEarly(script string) error {
 	return fmt.Errorf("the script %s ended before it asked for a job", script)
 }
 
-// overdue gets a value when the script was told to leave, and then had nothing to run for
-// leaveWithin.
+// overdue returns a channel that is closed when the script was told to leave, and then had nothing
+// to run for leaveWithin.
 func (h *host) overdue() <-chan struct{} {
 	over := make(chan struct{})
 	go func() { // ended by itself, or with the process

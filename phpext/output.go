@@ -156,9 +156,9 @@ func (o *output) Write(p []byte) (int, error) {
 	return n, nil
 }
 
-// Flush sends what is there, and sees that the node has it unless the attempt was acked:
-// then nobody keeps it. The extension asks for it at the end of an attempt, and before
-// its handler settles it.
+// Flush sends the buffered output, and waits until the node has it. It does not wait if the
+// attempt was acked, because nobody keeps that output. The extension calls it before a handler
+// settles its job, and at the end of an attempt.
 func (o *output) Flush() {
 	o.mu.Lock()
 	o.flush()

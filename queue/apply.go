@@ -113,7 +113,7 @@ func (s *State) addQueue(name string) *queueState {
 	q := &queueState{id: s.queues.last + 1, name: name, dirty: true}
 	q.nextDue, q.nextExpiry, q.nextKeyEnd = math.MaxInt64, math.MaxInt64, math.MaxInt64
 	s.queues.add(q)
-	s.settingsDirty = true // which has how many there are
+	s.settingsDirty = true // the settings hold the number of queues
 	return q
 }
 

@@ -100,13 +100,13 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 	if c.Op == command.Touch {
 		return s.touch(env, j, c.RunFor())
 	}
-	if c.Cause != command.Unstarted { // which printed nothing: the last attempt is another
+	if c.Cause != command.Unstarted { // an unstarted attempt printed nothing: keep the earlier output
 		j.Output = c.Output
 	}
 
 	var err error
 	switch {
-	case c.Op == command.Ack: // of a job that was asked to stop, too: its work is done
+	case c.Op == command.Ack: // even if the job was asked to stop: its work is done
 		q.counters.Acked++
 		err = s.complete(env, j, Acked)
 	case c.Op == command.Release:

@@ -27,7 +27,7 @@ func (p Pushed) IDs() []string {
 	return ids
 }
 
-// PayloadError says for which of its payloads PushMany has pushed none.
+// PayloadError names the payload because of which PushMany pushed nothing.
 type PayloadError struct {
 	Index int
 	Err   error
@@ -109,8 +109,8 @@ func (c *Client) checkPush(queue string, payloads ...[]byte) (blamed int, err er
 		}
 	}
 
-	// A queue that is not declared here may be on the other nodes, and its limit may be another
-	// one: this node may lag, when it has just joined say. The state machine decides.
+	// This node may lag, for example when it has just joined. So a queue that is not declared here may
+	// exist, or have another limit. The state machine decides.
 	if !declared && !ValidName(queue) {
 		return -1, ErrUnknownQueue
 	}
@@ -142,8 +142,8 @@ func (c *Client) push(ctx context.Context, cmd *command.Command, o *PushOptions)
 // holds it, and what stands around it.
 const maxQuoted = 16 << 20
 
-// deliverable reports whether the payload fits a message to its worker, whose JSON makes
-// up to six bytes of one.
+// deliverable reports whether the payload fits a message to its worker, where JSON may turn
+// one byte into six.
 func deliverable(payload []byte) bool {
 	return len(payload) <= maxQuoted/6 || quotedSize(payload) <= maxQuoted
 }

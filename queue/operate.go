@@ -19,7 +19,7 @@ var (
 		"it is done or deleted, it was retried with another id, or it never was")
 )
 
-// Pause has nothing more reserved from the queue, on any node, until Resume. Attempts that
+// Pause stops all reservations from the queue, on every node, until Resume. Attempts that
 // run go on, pushes are accepted. It fails with ErrUnknownQueue, or an error of Proposer.
 func (c *Client) Pause(ctx context.Context, queue string) error {
 	_, err := c.operate(ctx, &command.Command{Op: command.Pause, Queue: queue})
@@ -40,8 +40,8 @@ func (c *Client) operate(ctx context.Context, cmd *command.Command) (command.Res
 	return r, err
 }
 
-// Remove removes a queue that has no job, with its figures; one that takes no push any more, or
-// that a push made and the next would make again. It fails with ErrUnknownQueue, ErrDeclared,
+// Remove removes an empty queue and its counters. The queue must be undeclared, or created by a
+// push; the next push creates such a queue again. It fails with ErrUnknownQueue, ErrDeclared,
 // ErrNotEmpty, or an error of Proposer.
 func (c *Client) Remove(ctx context.Context, queue string) error {
 	r, err := c.operate(ctx, &command.Command{Op: command.RemoveQueue, Queue: queue})
@@ -125,7 +125,7 @@ func (c *Client) repeat(ctx context.Context, cmd command.Command) (n uint64, err
 // Delete deletes one job that waits or has failed. One that runs is asked to stop, and is not tried
 // again: running says so. It fails with ErrUnknownQueue, ErrNoJob, or an error of Proposer.
 func (c *Client) Delete(ctx context.Context, queue, id string) (running bool, err error) {
-	job, _ := command.ParseJobID(id) // what is no id is no job's
+	job, _ := command.ParseJobID(id) // an invalid id matches no job
 	r, err := c.operate(ctx, &command.Command{Op: command.Delete, Queue: queue, Job: job})
 	if err == nil && r.Count == 0 {
 		err = ErrNoJob

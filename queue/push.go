@@ -34,7 +34,7 @@ func (s *State) push(env *Env, c *command.Command, payloads ...[]byte) (command.
 	switch {
 	case err != nil:
 		return command.Result{}, err
-	case o.UniqueKey != "" && c.Op == command.PushMany: // one job has it at a time
+	case o.UniqueKey != "" && c.Op == command.PushMany: // only one job may hold a unique key
 		return failure(command.Failure)
 	case o.IdempotencyKey != "":
 		return q.admitOnce(env, c, o, payloads)
@@ -47,7 +47,7 @@ func (q *queueState) admitOnce(
 	env *Env, c *command.Command, o *command.Options, payloads [][]byte,
 ) (command.Result, error) {
 	key := o.IdempotencyKey
-	o.IdempotencyKey = "" // it is the push's, and the jobs do not keep it
+	o.IdempotencyKey = "" // it belongs to the push; the jobs do not keep it
 	if first, err := q.readClaim(env.Tx, idempotencyKeys, key); err != nil || first.exists() {
 		return q.duplicate(first), err
 	}
@@ -69,10 +69,10 @@ func (q *queueState) duplicate(of claim) command.Result {
 	return command.Result{Code: command.Accepted, Duplicate: true, Job: of.job, Count: of.count}
 }
 
-// admit stores the jobs of a push, unless their unique key is taken or they pass a limit. They have the
-// options and the schedule of like.
-func (q *queueState) admit(env *Env, c *command.Command, like *Job, payloads [][]byte) (command.Result, error) {
-	if o := like.options; o != nil {
+// admit stores the jobs of a push, unless their unique key is taken or they pass a limit. They get the
+// options and the schedule of base.
+func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][]byte) (command.Result, error) {
+	if o := base.options; o != nil {
 		if holder, err := q.uniqueClaim(env, o.UniqueKey); err != nil || holder.exists() {
 			return q.duplicate(holder), err
 		}
@@ -96,7 +96,7 @@ func (q *queueState) admit(env *Env, c *command.Command, like *Job, payloads [][
 		r.Count = uint64(len(payloads))
 	}
 	for _, p := range payloads {
-		if err := q.enter(env, &Job{Payload: p, Schedule: like.Schedule, options: like.options}, c.Delay); err != nil {
+		if err := q.enter(env, &Job{Payload: p, Schedule: base.Schedule, options: base.options}, c.Delay); err != nil {
 			return r, err
 		}
 	}

@@ -24,7 +24,7 @@ const (
 	payloadArg  = "a payload"
 )
 
-// question is a command that asks the admin endpoint.
+// question is a command that sends requests to the admin endpoint.
 type question struct {
 	*program
 	from   endpoint
@@ -121,7 +121,7 @@ func render[T any](ctx context.Context, q *question, c call, view printer[T]) er
 	})
 }
 
-// confirm asks the user a question. Any answer but yes gives the error otherwise.
+// confirm asks the user a question. Unless the answer is yes, it fails with the text in otherwise.
 func (q *question) confirm(ctx context.Context, what, otherwise string) error {
 	fmt.Fprint(q.Stderr, what, " [y/N] ")
 	line, err := q.input(ctx, func(r io.Reader) ([]byte, error) { return bufio.NewReader(r).ReadBytes('\n') })

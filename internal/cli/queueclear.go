@@ -10,7 +10,7 @@ import (
 
 func (p *program) queueClear() *cobra.Command {
 	var yes, dry bool
-	var which choice
+	var which jobFilter
 	cmd := &cobra.Command{
 		Use:   "clear QUEUE",
 		Short: "Delete the jobs that wait in a queue, all or some",
@@ -39,7 +39,7 @@ one state instead. Reserved jobs are asked to stop, as by delete.`,
 		case dry && query == "":
 			return q.wouldClear(ctx, args[0])
 		case dry:
-			return q.would(ctx, args[0], which, "deleted")
+			return q.dryRunOn(ctx, args[0], which, "deleted")
 		case !yes && q.screen(q.Stderr):
 			if err := q.confirmClear(ctx, args[0], which); err != nil {
 				return err
@@ -55,7 +55,7 @@ one state instead. Reserved jobs are asked to stop, as by delete.`,
 	})
 }
 
-// wouldClear says what clear would do without a choice.
+// wouldClear says what clear would do without a filter.
 func (q *question) wouldClear(ctx context.Context, name string) error {
 	d, err := q.fetchQueue(ctx, name)
 	if err != nil {
@@ -67,7 +67,7 @@ func (q *question) wouldClear(ctx context.Context, name string) error {
 }
 
 // confirmClear asks a person whether the chosen jobs are to be deleted; an error: they are not.
-func (q *question) confirmClear(ctx context.Context, name string, which choice) error {
+func (q *question) confirmClear(ctx context.Context, name string, which jobFilter) error {
 	d, err := q.fetchQueue(ctx, name)
 	if err != nil {
 		return err
@@ -75,7 +75,7 @@ func (q *question) confirmClear(ctx context.Context, name string, which choice) 
 	what := fmt.Sprintf("the jobs that wait in queue %s, %d ready and %d delayed now",
 		clean(name), d.Pending, d.Delayed)
 
-	if which != (choice{}) {
+	if which != (jobFilter{}) {
 		n, err := q.countChosen(ctx, name, which)
 		if err != nil {
 			return err

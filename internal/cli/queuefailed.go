@@ -23,7 +23,7 @@ fails or is retried meanwhile. Pages are smaller when jobs are large.`,
   pogod queue failed mail --json | jq '.failed[0]'`,
 	}
 
-	return paging(p, cmd, &choice{}, "failed", failedJobs)
+	return paging(p, cmd, &jobFilter{}, "failed", failedJobs)
 }
 
 // failedJobs prints a page for people.

@@ -13,29 +13,29 @@ import (
 	"pogod/internal/admin"
 )
 
-// choice says which jobs of a queue a command means; zero: all.
-type choice struct {
-	state             once // only some commands have this flag
-	tag, text, reason once
+// jobFilter says which jobs of a queue a command means; zero: all.
+type jobFilter struct {
+	state             onceFlag // only some commands have this flag
+	tag, text, reason onceFlag
 	before            time.Duration
 }
 
-// once is a flag that must not be empty or repeated. An empty variable in a script must not turn
-// some jobs into all.
-type once string
+// onceFlag is a flag that must not be empty or repeated. Otherwise an empty variable in a script would
+// select all jobs.
+type onceFlag string
 
-func (o *once) String() string { return string(*o) }
-func (o *once) Type() string   { return "string" }
+func (o *onceFlag) String() string { return string(*o) }
+func (o *onceFlag) Type() string   { return "string" }
 
-func (o *once) Set(text string) error {
-	if text == "" || *o != "" && *o != once(text) {
+func (o *onceFlag) Set(text string) error {
+	if text == "" || *o != "" && *o != onceFlag(text) {
 		return errors.New("it must not be empty, and stands once")
 	}
-	*o = once(text)
+	*o = onceFlag(text)
 	return nil
 }
 
-func (c *choice) flags(cmd *cobra.Command) {
+func (c *jobFilter) flags(cmd *cobra.Command) {
 	cmd.Flags().Var(&c.tag, "tag", "those that have this `tag`")
 	cmd.Flags().Var(&c.text, "text", "those whose payload has this `text` in it, as it is written")
 	cmd.Flags().Var(&c.reason, "error", "those whose reason has this `text` in it, as it is written")
@@ -43,18 +43,18 @@ func (c *choice) flags(cmd *cobra.Command) {
 		"those that ended, or else were pushed, at least this `time` ago, as 30m")
 }
 
-func (c *choice) stateFlag(cmd *cobra.Command) {
+func (c *jobFilter) stateFlag(cmd *cobra.Command) {
 	states := []string{"ready", "delayed", "reserved", "failed", "completed"}
 	cmd.Flags().Var(&c.state, "state", "`which` jobs: "+strings.Join(states, ", "))
 	completeFlag(cmd, "state", states...)
 }
 
-// query adds the choice to a query, and encodes it.
-func (c *choice) query(q url.Values) (string, error) {
+// query adds the filter to a query, and encodes it.
+func (c *jobFilter) query(q url.Values) (string, error) {
 	if c.before < 0 {
 		return "", usage("--before must not be below 0")
 	}
-	for name, value := range map[string]once{"state": c.state, "tag": c.tag, "text": c.text, "error": c.reason} {
+	for name, value := range map[string]onceFlag{"state": c.state, "tag": c.tag, "text": c.text, "error": c.reason} {
 		if value != "" {
 			q.Set(name, string(value))
 		}
@@ -66,18 +66,18 @@ func (c *choice) query(q url.Values) (string, error) {
 }
 
 // kind is what the chosen jobs are called.
-func (c *choice) kind() string { return strings.TrimSpace(clean(string(c.state)) + " job") }
+func (c *jobFilter) kind() string { return strings.TrimSpace(clean(string(c.state)) + " job") }
 
 // among is how many jobs of a queue there are to choose from.
-func (c *choice) among(q *admin.Queue) uint64 {
-	return map[once]uint64{
+func (c *jobFilter) among(q *admin.Queue) uint64 {
+	return map[onceFlag]uint64{
 		"": q.Pending + q.Delayed, "ready": q.Pending, "delayed": q.Delayed,
 		"reserved": q.Reserved, "failed": q.Failed, "completed": q.Completed,
 	}[c.state]
 }
 
 // countChosen returns how many jobs of a queue are chosen; without a state, of those that wait.
-func (q *question) countChosen(ctx context.Context, name string, which choice) (uint64, error) {
+func (q *question) countChosen(ctx context.Context, name string, which jobFilter) (uint64, error) {
 	query, err := which.query(url.Values{})
 	if err != nil {
 		return 0, err
@@ -87,8 +87,8 @@ func (q *question) countChosen(ctx context.Context, name string, which choice) (
 	return doc.Count, err
 }
 
-// would prints how many jobs something would be done to, and does nothing.
-func (q *question) would(ctx context.Context, name string, which choice, what string) error {
+// dryRunOn prints how many jobs a command would change, and changes none.
+func (q *question) dryRunOn(ctx context.Context, name string, which jobFilter, what string) error {
 	n, err := q.countChosen(ctx, name, which)
 	if err != nil {
 		return err
@@ -105,7 +105,7 @@ func (q *question) dryRun(name string, n uint64, text string) error {
 }
 
 // paging makes cmd a command that prints a page of a list of a queue, "jobs" or "failed".
-func paging[T any](p *program, cmd *cobra.Command, which *choice, list string, view printer[T]) *cobra.Command {
+func paging[T any](p *program, cmd *cobra.Command, which *jobFilter, list string, view printer[T]) *cobra.Command {
 	limit := cmd.Flags().Int("limit", 100, "at most so many `jobs`, 1 to 1000")
 	cursor := cmd.Flags().String("cursor", "", "where the page before ended, as it says")
 	which.flags(cmd)

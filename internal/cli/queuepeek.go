@@ -13,7 +13,7 @@ import (
 )
 
 func (p *program) queuePeek() *cobra.Command {
-	var which choice
+	var which jobFilter
 	cmd := &cobra.Command{
 		Use:   "peek QUEUE",
 		Short: "List the ready jobs of a queue, or those of another state",

@@ -10,7 +10,7 @@ import (
 
 func (p *program) queuePurge() *cobra.Command {
 	var yes, dry bool
-	var which choice
+	var which jobFilter
 	cmd := &cobra.Command{
 		Use:   "purge QUEUE",
 		Short: "Delete failed jobs of a queue",
@@ -34,7 +34,7 @@ func (p *program) queuePurge() *cobra.Command {
 
 		which.state = "failed" // not in the query: its path says so
 		if dry {
-			return q.would(ctx, args[0], which, "deleted")
+			return q.dryRunOn(ctx, args[0], which, "deleted")
 		}
 
 		if !yes && q.screen(q.Stderr) {

@@ -12,7 +12,7 @@ import (
 )
 
 func (p *program) queueReasons() *cobra.Command {
-	var which choice
+	var which jobFilter
 	cmd := &cobra.Command{
 		Use:   "reasons QUEUE",
 		Short: "Say how many jobs of a queue failed for which reason",

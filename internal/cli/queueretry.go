@@ -11,7 +11,7 @@ import (
 
 func (p *program) queueRetry() *cobra.Command {
 	var all, dry bool
-	var which choice
+	var which jobFilter
 	cmd := &cobra.Command{
 		Use:   "retry QUEUE ID",
 		Short: "Make fresh jobs of failed ones",
@@ -30,7 +30,7 @@ one has its unique key.`,
 		which.state = "failed"
 		switch {
 		case all && dry:
-			return q.would(ctx, args[0], which, "retried")
+			return q.dryRunOn(ctx, args[0], which, "retried")
 		case all:
 			return q.retryAll(ctx, args[0], which)
 		}
@@ -45,7 +45,7 @@ one has its unique key.`,
 	}
 
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
-		switch chosen := which != (choice{}) || cmd.Flags().Changed("before") || dry; {
+		switch chosen := which != (jobFilter{}) || cmd.Flags().Changed("before") || dry; {
 		case which.before < 0:
 			return usage("--before must not be below 0")
 		case all:
@@ -59,7 +59,7 @@ one has its unique key.`,
 }
 
 // retryAll retries failed jobs of a queue, all in one request.
-func (q *question) retryAll(ctx context.Context, name string, which choice) (err error) {
+func (q *question) retryAll(ctx context.Context, name string, which jobFilter) (err error) {
 	c := onQueue(posting, name, "failed", "retry")
 	c.progress = q.countdown(ctx, name, "failed jobs left", which.among)
 	c.body, err = json.Marshal(admin.Retry{
