@@ -17,14 +17,14 @@ import (
 // runner runs one attempt at a time. As a rule it is a connection that has called Next, from a PHP host
 // or from the command line.
 type runner struct {
-	conn    *link.Conn
-	worker  string
-	waiting bool     // in Next
-	running *attempt // nil between attempts
-	jobs    int      // attempts that it began
-	quick   bool     // its last handler came back to Next right after it had settled
-	soon    bool     // its handler is settling, and it is quick: as good as free
-	// Of a delivery that Reserve handed out, or its call that waits; nil for a runner.
+	conn       *link.Conn
+	worker     string
+	waiting    bool     // in Next
+	running    *attempt // nil between attempts
+	jobs       int      // attempts that it began
+	quick      bool     // its last handler came back to Next right after it had settled
+	almostFree bool     // it is quick and its handler is settling, so it counts as free
+	// Set if this runner stands for a call of pogo_queue_reserve, or for the delivery that the call got.
 	reserver *reserver
 
 	// Of a Program, which has no connection; nil otherwise.
@@ -34,17 +34,16 @@ type runner struct {
 
 // attempt is one handler that was started.
 type attempt struct {
-	delivery queue.Delivery
-	runner   *runner
-	timer    clock.Timer // interrupts it at the job's time-out
-	stuck    clock.Timer // after it was interrupted: looks whether it came back
-	settled  time.Time   // when its handler began to settle it; zero: not yet
-	cut      cut
+	delivery    queue.Delivery
+	runner      *runner
+	timer       clock.Timer   // interrupts it at the job's time-out
+	stuck       clock.Timer   // after an interrupt: kills its process if it has not ended
+	settled     time.Time     // when its handler began to settle it; zero: not yet
+	interrupted *interruption // nil until the node decides to interrupt it
 }
 
-// cut says whether the node has interrupted an attempt, and why.
-type cut struct {
-	done   bool
+// interruption says why the node interrupts an attempt.
+type interruption struct {
 	cause  command.Cause
 	reason string
 }
@@ -77,7 +76,7 @@ func encodeDelivery(d *queue.Delivery) ([]byte, error) {
 	b.Grow(256 + len(d.Payload) + len(d.Payload)/8)
 	b.Write(link.AppendDelivery(nil, d.Lease, nil))
 	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false) // it makes six bytes of one
+	e.SetEscapeHTML(false) // escaping turns one byte into six
 	if err := e.Encode(message{d.ID(), d.Queue, string(d.Payload), d.Attempts, d.Job.String()}); err != nil {
 		return nil, fmt.Errorf("the message of a job: %w", err)
 	}
@@ -109,14 +108,14 @@ func (rs *Runners) begin(r *runner, d queue.Delivery) *attempt {
 func (rs *Runners) deliver(a *attempt) {
 	if a.runner.execute != nil {
 		rs.timeOutIn(a, a.delivery.Timeout, a.delivery.Timeout)
-		rs.wg.Go(func() { a.runner.execute(a) }) // ended with the program, by its time-out or by Cut
+		rs.wg.Go(func() { a.runner.execute(a) }) // ended with the program, by its time-out or by InterruptAll
 		return
 	}
 
 	body, err := encodeDelivery(&a.delivery)
 	if err != nil {
-		// It will never fit, so the attempt counts: given back, it would come at once
-		// and for ever.
+		// The message will never fit, so the attempt counts. If the job were given back,
+		// it would be delivered again at once, without end.
 		rs.jobLog(&a.delivery).Error("a job cannot be handed out", "error", err)
 		rs.later(func() {
 			rs.finish(a, command.Broke, err.Error())
@@ -148,7 +147,7 @@ func (rs *Runners) later(f func()) { rs.wg.Go(f) }
 
 func (rs *Runners) answer(a *attempt, body []byte) {
 	if a.runner.conn.Answer(1, body) != nil {
-		// The runner is gone before it could start: Closed sees to the runner.
+		// The runner is gone before it could start: Closed removes the runner.
 		rs.later(func() { rs.finish(a, command.Unstarted, "") })
 	}
 }
@@ -166,8 +165,8 @@ func (rs *Runners) setFree(r *runner) {
 	rs.signal()
 }
 
-// settleTimeout bounds how long the node tries to tell the state how an attempt ended.
-// After it the lease's deadline does.
+// settleTimeout bounds how long the node tries to propose the end of an attempt.
+// If that fails, the lease's deadline frees the job.
 const settleTimeout = 10 * time.Second
 
 // finish ends an attempt: the runner is free of it, and the job is released unless the
@@ -179,7 +178,7 @@ func (rs *Runners) finish(a *attempt, cause command.Cause, reason string) (relea
 		return false
 	}
 
-	a.runner.running, a.runner.soon = nil, false
+	a.runner.running, a.runner.almostFree = nil, false
 	a.runner.quick = !a.settled.IsZero() && rs.cfg.Clock.Now().Sub(a.settled) < quickReturn
 	rs.dropAttempt(a)
 	rs.remember(a)
@@ -192,8 +191,8 @@ func (rs *Runners) finish(a *attempt, cause command.Cause, reason string) (relea
 		}
 	}
 
-	if a.cut.done && cause != command.Unstarted {
-		cause, reason = a.cut.cause, a.cut.reason
+	if a.interrupted != nil && cause != command.Unstarted {
+		cause, reason = a.interrupted.cause, a.interrupted.reason
 	}
 	rs.mu.Unlock()
 

@@ -27,13 +27,13 @@ type Reservations interface {
 	Ready(queue string) uint64
 }
 
-// Session tells this node's session.
+// Session describes this node's session; *raftfsm.Proposer does.
 type Session interface {
 	// Session returns the present session, 0 while there is none.
 	Session() uint64
 	// Confirmed gets a signal when one was opened, ended, confirmed or became overdue.
 	Confirmed() <-chan struct{}
-	// Standing says what may be done with what the state showed after the entry applied.
+	// Standing says what may be done with a state that has applied up to that index.
 	Standing(applied uint64) raftfsm.Standing
 }
 
