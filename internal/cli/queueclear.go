@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"net/url"
 
 	"github.com/spf13/cobra"
 )
@@ -26,16 +25,13 @@ one state instead. Reserved jobs are asked to stop, as by delete.`,
   pogod queue clear mail --yes --json`,
 	}
 
-	which.flags(cmd)
 	which.stateFlag(cmd)
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "say how many it would be, and delete none")
 
-	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		query, err := which.query(url.Values{})
+	return p.choosing(cmd, &which, func(ctx context.Context, q *question, args []string) error {
+		query := which.query().Encode()
 		switch {
-		case err != nil:
-			return err
 		case dry && query == "":
 			return q.wouldClear(ctx, args[0])
 		case dry:

@@ -49,11 +49,20 @@ func (c *jobFilter) stateFlag(cmd *cobra.Command) {
 	completeFlag(cmd, "state", states...)
 }
 
-// query adds the filter to a query, and encodes it.
-func (c *jobFilter) query(q url.Values) (string, error) {
-	if c.before < 0 {
-		return "", usage("--before must not be below 0")
-	}
+// choosing makes cmd a command about the jobs of a queue that its flags choose.
+func (p *program) choosing(cmd *cobra.Command, which *jobFilter, f action) *cobra.Command {
+	which.flags(cmd)
+	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+		if which.before < 0 {
+			return usage("--before must not be below 0")
+		}
+		return f(ctx, q, args)
+	})
+}
+
+// query returns the filter as the parameters of a request.
+func (c *jobFilter) query() url.Values {
+	q := url.Values{}
 	for name, value := range map[string]onceFlag{"state": c.state, "tag": c.tag, "text": c.text, "error": c.reason} {
 		if value != "" {
 			q.Set(name, string(value))
@@ -62,7 +71,7 @@ func (c *jobFilter) query(q url.Values) (string, error) {
 	if c.before > 0 {
 		q.Set("before", strconv.FormatFloat(c.before.Seconds(), 'f', 3, 64))
 	}
-	return q.Encode(), nil
+	return q
 }
 
 // kind is what the chosen jobs are called.
@@ -78,11 +87,7 @@ func (c *jobFilter) among(q *admin.Queue) uint64 {
 
 // countChosen returns how many jobs of a queue are chosen; without a state, of those that wait.
 func (q *question) countChosen(ctx context.Context, name string, which jobFilter) (uint64, error) {
-	query, err := which.query(url.Values{})
-	if err != nil {
-		return 0, err
-	}
-	c := onQueue(reading, name, "jobs", "count").with(query).within(changeTimeout)
+	c := onQueue(reading, name, "jobs", "count").with(which.query().Encode()).within(changeTimeout)
 	doc, err := fetch[admin.Removed](ctx, q.node, c)
 	return doc.Count, err
 }
@@ -108,19 +113,15 @@ func (q *question) dryRun(name string, n uint64, text string) error {
 func paging[T any](p *program, cmd *cobra.Command, which *jobFilter, list string, view printer[T]) *cobra.Command {
 	limit := cmd.Flags().Int("limit", 100, "at most so many `jobs`, 1 to 1000")
 	cursor := cmd.Flags().String("cursor", "", "where the page before ended, as it says")
-	which.flags(cmd)
 
-	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		values := url.Values{"limit": {strconv.Itoa(*limit)}}
+	return p.choosing(cmd, which, func(ctx context.Context, q *question, args []string) error {
+		query := which.query()
+		query.Set("limit", strconv.Itoa(*limit))
 		if cmd.Flags().Changed("cursor") {
-			values.Set("cursor", *cursor)
-		}
-		query, err := which.query(values)
-		if err != nil {
-			return err
+			query.Set("cursor", *cursor)
 		}
 
 		// It may take long: a filter can make the node read all jobs.
-		return render(ctx, q, onQueue(reading, args[0], list).with(query).within(changeTimeout), view)
+		return render(ctx, q, onQueue(reading, args[0], list).with(query.Encode()).within(changeTimeout), view)
 	})
 }

@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"fmt"
-	"net/url"
 
 	"github.com/spf13/cobra"
 )
@@ -22,15 +21,11 @@ func (p *program) queuePurge() *cobra.Command {
   pogod queue purge mail --yes`,
 	}
 
-	which.flags(cmd)
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "say how many it would be, and delete none")
 
-	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		query, err := which.query(url.Values{})
-		if err != nil {
-			return err
-		}
+	return p.choosing(cmd, &which, func(ctx context.Context, q *question, args []string) error {
+		query := which.query().Encode()
 
 		which.state = "failed" // not in the query: its path says so
 		if dry {

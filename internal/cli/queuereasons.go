@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"io"
-	"net/url"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -23,13 +22,8 @@ its job. A part of a reason chooses its jobs for failed, retry and purge, by --e
   pogod queue reasons mail --before 24h --json | jq '.reasons[0]'`,
 	}
 
-	which.flags(cmd)
-
-	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		query, err := which.query(url.Values{})
-		if err != nil {
-			return err
-		}
+	return p.choosing(cmd, &which, func(ctx context.Context, q *question, args []string) error {
+		query := which.query().Encode()
 		return render(ctx, q, onQueue(reading, args[0], "failed", "reasons").with(query), reasons)
 	})
 }
