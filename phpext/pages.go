@@ -18,6 +18,7 @@ import (
 
 	"github.com/dunglas/frankenphp"
 
+	"pogod/internal/wake"
 	"pogod/phpext/ext"
 	"pogod/phpext/relay"
 )
@@ -105,9 +106,7 @@ func (p *pages) overdue(ended <-chan struct{}) {
 	p.log.Warn("a script has gone on after its answer for longer than [web] finish_timeout, and is interrupted")
 	ext.StopScript()
 	time.AfterFunc(overdueGrace, func() { // it runs once, if the process is still there
-		select {
-		case <-ended: // what runs now is another's
-		default:
+		if !wake.Closed(ended) { // else what runs now is another's
 			p.log.Error("it is stuck: its process ends")
 			os.Exit(1)
 		}

@@ -13,6 +13,7 @@ import (
 	"pogod/cron"
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/storage"
 )
@@ -311,12 +312,10 @@ func (f *FSM) Failed() <-chan struct{} { return f.failed }
 // Err returns the error that stopped the state machine, nil while it runs. It does not wait for
 // the lock, which a commit may hold for as long as the disk hangs.
 func (f *FSM) Err() error {
-	select {
-	case <-f.failed:
+	if wake.Closed(f.failed) {
 		return f.err // it no longer changes
-	default:
-		return nil
 	}
+	return nil
 }
 
 // halt notes that nothing more will be applied, so that reads stop waiting.

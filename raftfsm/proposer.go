@@ -276,12 +276,10 @@ func (p *Proposer) giveUp(k *call) (command.Result, error) {
 		p.waiting = slices.Delete(p.waiting, i, i+1)
 		return command.Result{}, cmp.Or(p.failure, command.ErrNotTaken)
 	}
-	select {
-	case <-k.done:
+	if wake.Closed(k.done) {
 		return k.result, k.err
-	default:
-		return command.Result{}, command.ErrOutcomeUnknown
 	}
+	return command.Result{}, command.ErrOutcomeUnknown
 }
 
 // retryPause is the pause before sending again when there is no leader.

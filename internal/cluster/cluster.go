@@ -234,16 +234,6 @@ func (c *Cluster) pause(d time.Duration, early <-chan struct{}) (woken bool) {
 	return false
 }
 
-// isClosed reports whether a channel, which nothing is sent to, is closed.
-func isClosed(ch <-chan struct{}) bool {
-	select {
-	case <-ch:
-		return true
-	default:
-		return false
-	}
-}
-
 // run serves a connection until it ends, and returns why it did. up reports whether it got past the greeting.
 func (c *Cluster) run(k *conn, dialed bool) (up bool, err error) {
 	defer func() { _ = k.Close() }()

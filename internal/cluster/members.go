@@ -161,7 +161,7 @@ func (c *Cluster) attach(pc *peerConn) bool {
 	}
 
 	c.peerConns[pc] = struct{}{}
-	if !isClosed(c.met) {
+	if !wake.Closed(c.met) {
 		close(c.met)
 	}
 
@@ -434,7 +434,7 @@ type Member struct {
 
 // Members returns the members of raft's configuration, sorted by id. Until this node has one, it uses the peer table.
 func (c *Cluster) Members() []Member {
-	if !isClosed(c.serving) {
+	if !wake.Closed(c.serving) {
 		return nil
 	}
 

@@ -57,7 +57,7 @@ func (c *Cluster) watchOutdated() {
 	c.whyOutdated <- c.cfg.Dir.Refused()
 }
 
-func (c *Cluster) isOutdated() bool { return isClosed(c.outdated) }
+func (c *Cluster) isOutdated() bool { return wake.Closed(c.outdated) }
 
 // Outdated returns a channel that says why this node must end, when it learns from its peers that
 // its data directory is an old copy.

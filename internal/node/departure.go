@@ -8,6 +8,7 @@ import (
 
 	"pogod/internal/cluster"
 	"pogod/internal/cluster/identity"
+	"pogod/internal/wake"
 )
 
 // departWithin is how long a node that leaves its cluster tries to be removed from it, once
@@ -63,9 +64,7 @@ func (n *node) Leave(ctx context.Context, node string, force bool) error {
 // ended.
 func (n *node) depart() {
 	d := &n.departure
-	select {
-	case <-d.asked:
-	default:
+	if !wake.Closed(d.asked) {
 		return
 	}
 	defer close(d.done)

@@ -20,3 +20,13 @@ func Wait[T any](ctx context.Context, c <-chan T) bool {
 		return false
 	}
 }
+
+// Closed reports whether c, which nothing is sent to, is closed. It never blocks.
+func Closed(c <-chan struct{}) bool {
+	select {
+	case <-c:
+		return true
+	default:
+		return false
+	}
+}

@@ -148,9 +148,7 @@ func (c *control) leave(srv *web.Server, ln net.Listener, pages *Pages) {
 	defer watching.Wait()
 	defer left()
 	watching.Go(func() { // ended by left
-		select {
-		case <-c.last:
-		default:
+		if !wake.Closed(c.last) {
 			pages.pool.leave()
 		}
 		if wake.Wait(ctx, c.last) {

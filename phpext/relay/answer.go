@@ -3,6 +3,8 @@ package relay
 import (
 	"net"
 	"net/http"
+
+	"pogod/internal/wake"
 )
 
 // sendAt is how many bytes of an answer are sent without a flush.
@@ -87,7 +89,7 @@ func (a *answer) end() {
 
 // forget drops what nobody wants.
 func (a *answer) forget() {
-	if closed(a.gone) {
+	if wake.Closed(a.gone) {
 		a.buf = a.buf[:0]
 	}
 }

@@ -8,6 +8,8 @@ import (
 	"net"
 	"net/http"
 	"time"
+
+	"pogod/internal/wake"
 )
 
 // Handler runs the scripts of a PHP process, one at a time.
@@ -59,7 +61,7 @@ func Serve(ln *net.UnixListener, cfg Config, leave <-chan struct{}) error {
 
 	for {
 		conn, err := ln.AcceptUnix()
-		if closed(leave) {
+		if wake.Closed(leave) {
 			if err == nil {
 				_ = conn.Close() // it was promised nothing
 			}
@@ -71,7 +73,7 @@ func Serve(ln *net.UnixListener, cfg Config, leave <-chan struct{}) error {
 
 		s := &session{cfg: &cfg, conn: conn, leave: leave, requests: make(chan *running, 1)}
 		s.serve()
-		if closed(leave) {
+		if wake.Closed(leave) {
 			return nil
 		}
 	}
@@ -165,15 +167,6 @@ func (s *session) serve() {
 	}
 }
 
-func closed(c <-chan struct{}) bool {
-	select {
-	case <-c:
-		return true
-	default:
-		return false
-	}
-}
-
 // run answers a request and waits until its script has ended.
 func (s *session) run(r *running) {
 	defer r.gone()
@@ -195,7 +188,7 @@ func (s *session) run(r *running) {
 
 // free appends Free, and before it Leaving if the process wants to leave: then no more requests come.
 func (s *session) free(b []byte) []byte {
-	if closed(s.leave) && !s.announced {
+	if wake.Closed(s.leave) && !s.announced {
 		b = AppendEmpty(b, Leaving)
 		s.announced = true
 	}
