@@ -34,7 +34,8 @@ var ErrEntryTooLarge = errors.New("raftfsm: log entry too large")
 // logStore is raft's log and its stable store (term and vote), on raft-wal: one fsync
 // a commit. The first failure is final for the process: nothing is written after it.
 type logStore struct {
-	*wal.WAL
+	*wal.WAL // its IsMonotonic tells raft that the log has no holes
+
 	meta  *metadb.BoltMetaDB // ours to close: WAL.Close leaves it locked
 	syncs *disk.Syncs
 	disk  onDisk
@@ -234,9 +235,6 @@ func (s *logStore) refuses() error {
 	}
 	return errHalted
 }
-
-// IsMonotonic tells raft that the log has no holes, as WAL does.
-func (s *logStore) IsMonotonic() bool { return s.WAL.IsMonotonic() }
 
 // idKey is the stable store's key of the log's id.
 var idKey = []byte("pogod-log-id")

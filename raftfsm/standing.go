@@ -26,9 +26,8 @@ type standing struct {
 	clock clock.Clock
 	ttl   time.Duration // 0: nobody ends the session
 
-	mu       sync.Mutex // guards the rest
-	live     bool
-	confirms []confirmation // oldest first, spaced, none older than ttl but the last
+	mu       sync.Mutex     // guards the rest
+	confirms []confirmation // oldest first, spaced, none older than ttl but the last; empty: there is no session
 	checked  time.Duration  // when the clock was last read
 	grace    time.Duration  // not overdue before: after a stall the session is to be confirmed once more
 }
@@ -50,8 +49,8 @@ const stalled = 4
 func (s *standing) opened(session uint64, sent time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.live, s.confirms = session != 0, nil
-	if s.live {
+	s.confirms = nil
+	if session != 0 {
 		// Nothing was reserved for it before its opening, so what is seen is never too old.
 		s.confirms = append(s.confirms, confirmation{sent, 0})
 	}
@@ -62,7 +61,7 @@ func (s *standing) opened(session uint64, sent time.Duration) {
 func (s *standing) confirmed(sent time.Duration, index uint64) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if n := len(s.confirms); !s.live || n > 0 && sent-s.confirms[n-1].sent < spacing {
+	if n := len(s.confirms); n == 0 || sent-s.confirms[n-1].sent < spacing {
 		return false
 	}
 	for len(s.confirms) > 1 && sent-s.confirms[0].sent > s.ttl {
@@ -86,7 +85,7 @@ func (s *standing) last() time.Duration {
 func (s *standing) of(applied uint64) Standing {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if !s.live {
+	if len(s.confirms) == 0 {
 		return Overdue
 	}
 	if s.ttl == 0 {

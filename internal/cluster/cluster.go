@@ -210,15 +210,13 @@ func (c *Cluster) Close() error {
 	return err
 }
 
-// spawn starts a goroutine that Close ends and waits for; false when that has begun.
-func (c *Cluster) spawn(f func()) bool {
+// spawn starts a goroutine that Close ends and waits for, unless that has begun.
+func (c *Cluster) spawn(f func()) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.closed {
-		return false
+	if !c.closed {
+		c.wg.Go(f)
 	}
-	c.wg.Go(f)
-	return true
 }
 
 // pause waits for d, a signal on early, or Close.
