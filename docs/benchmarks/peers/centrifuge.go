@@ -26,10 +26,8 @@ func startCentrifuge(ctx context.Context, dir string) (*hub, error) {
 	}
 
 	var at [4]string // of the nodes, then of Redis
-	for i := range at {
-		if at[i], err = freeAddress(); err != nil {
-			return h, err
-		}
+	if err := freeAddresses(&at[0], &at[1], &at[2], &at[3]); err != nil {
+		return h, err
 	}
 	h.url = "ws://" + at[1]
 

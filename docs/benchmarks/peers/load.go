@@ -49,8 +49,7 @@ type loadResult struct {
 // client is how the load speaks to one side.
 type client interface {
 	producer(node int) (producer, error)
-	// consumer returns the connection with number i.
-	consumer(node, i int) (consumer, error)
+	consumer(node int) (consumer, error)
 }
 
 // producer is one connection that pushes.
@@ -170,9 +169,9 @@ func (l *load) begin(c client) error {
 	if s.Kind == kindCycle {
 		tokens = make(chan struct{}, backlog*s.Conns)
 	}
-	if s.Kind == kindCycle || s.Kind == kindWake {
+	if s.Kind.consumes() {
 		for i := range s.Conns {
-			k, err := c.consumer(at(s.To, i), i)
+			k, err := c.consumer(at(s.To, i))
 			if err != nil {
 				return err
 			}

@@ -25,7 +25,7 @@ func (c *natsClient) producer(node int) (producer, error) {
 }
 
 // consumer pulls, asking for a few messages ahead; of a wake-up, it is pushed to.
-func (c *natsClient) consumer(node, _ int) (consumer, error) {
+func (c *natsClient) consumer(node int) (consumer, error) {
 	js, err := c.dial(node)
 	if err != nil {
 		return nil, err

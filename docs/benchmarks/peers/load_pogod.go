@@ -15,10 +15,10 @@ type pogodClient struct{ spec *loadSpec }
 
 func (c *pogodClient) producer(node int) (producer, error) {
 	l, err := link.Dial(context.Background(), c.spec.Nodes[node], link.RoleTool, "peers")
-	return &pogodProducer{l, c.spec.ID, c.spec.Many, nil}, err
+	return &pogodProducer{l, c.spec.ID, c.spec.Many}, err
 }
 
-func (c *pogodClient) consumer(node, _ int) (consumer, error) {
+func (c *pogodClient) consumer(node int) (consumer, error) {
 	l, err := link.Dial(context.Background(), c.spec.Nodes[node], link.RoleWorker, c.spec.ID)
 	return &pogodConsumer{l, c.spec.ID}, err
 }
@@ -27,11 +27,10 @@ type pogodProducer struct {
 	*link.Client
 	queue string
 	many  int
-	buf   []byte
 }
 
 func (p *pogodProducer) push(payload []byte) error {
-	return p.call(link.Request(p.buf, link.Push).String(p.queue).Bytes(payload).Int(0))
+	return p.call(link.Request(nil, link.Push).String(p.queue).Bytes(payload).Int(0))
 }
 
 // pushes has many jobs in each call, as pogo_queue_push_many does.
@@ -43,7 +42,7 @@ func (p *pogodProducer) pushes(payload func() []byte, done func(begin time.Time)
 		for range p.many {
 			fields = append(binary.LittleEndian.AppendUint32(fields, payloadBytes), payload()...)
 		}
-		if err := p.call(link.Request(p.buf, link.PushMany).String(p.queue).Bytes(fields).String("")); err != nil {
+		if err := p.call(link.Request(nil, link.PushMany).String(p.queue).Bytes(fields).String("")); err != nil {
 			return err
 		}
 		for range p.many {

@@ -90,8 +90,8 @@ type cluster interface {
 	start(ctx context.Context) error
 	// prepare makes what the work needs and returns the nodes, the leader first.
 	prepare(ctx context.Context, w *work) ([]node, error)
-	// entries is the length of the log that w writes to, at the leader; 0: unknown.
-	entries(ctx context.Context, w *work) uint64
+	// entries is the length of the log that the prepared work writes to, at the leader; 0: unknown.
+	entries(ctx context.Context) uint64
 	stop()
 }
 

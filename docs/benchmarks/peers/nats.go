@@ -17,11 +17,12 @@ const natsConsumerName = "c"
 
 // natsSide is three servers of NATS with JetStream.
 type natsSide struct {
-	bin   string
-	nodes []*natsNode
-	conn  *nats.Conn
-	js    jetstream.JetStream
-	group string // of the work that was prepared last: its stream's Raft group
+	bin     string
+	nodes   []*natsNode
+	started []*process
+	conn    *nats.Conn
+	js      jetstream.JetStream
+	group   string // of the work that was prepared last: its stream's Raft group
 }
 
 type natsNode struct {
@@ -39,10 +40,8 @@ func newNATS(o *options, home string) (cluster, error) {
 	var routes []string
 	for i := range o.nodes {
 		n := &natsNode{name: fmt.Sprintf("n%d", i), home: filepath.Join(home, fmt.Sprint(i))}
-		for _, a := range []*string{&n.listen, &n.monitor, &n.route} {
-			if *a, err = freeAddress(); err != nil {
-				return nil, err
-			}
+		if err := freeAddresses(&n.listen, &n.monitor, &n.route); err != nil {
+			return nil, err
 		}
 		c.nodes = append(c.nodes, n)
 		routes = append(routes, "nats-route://"+n.route)
@@ -72,6 +71,7 @@ func (c *natsSide) start(ctx context.Context) (err error) {
 		if err != nil {
 			return err
 		}
+		c.started = append(c.started, n.process)
 	}
 
 	for _, n := range c.nodes {
@@ -122,7 +122,7 @@ func (c *natsSide) stream(ctx context.Context, name string, keep jetstream.Reten
 
 func (c *natsSide) prepare(ctx context.Context, w *work) ([]node, error) {
 	keep := jetstream.LimitsPolicy
-	if w.kind == kindCycle || w.kind == kindWake {
+	if w.kind.consumes() {
 		keep = jetstream.WorkQueuePolicy
 	}
 	leader, err := c.stream(ctx, w.id, keep)
@@ -176,7 +176,7 @@ func (c *natsSide) consumer(ctx context.Context, w *work, leader string) error {
 }
 
 // entries is the length of the log of the stream's group. A consumer has a log of its own.
-func (c *natsSide) entries(ctx context.Context, _ *work) uint64 {
+func (c *natsSide) entries(ctx context.Context) uint64 {
 	var z map[string]map[string]struct{ PIndex uint64 }
 	if c.group == "" || getJSON(ctx, "http://"+c.nodes[0].monitor+"/raftz?acc=$G&group="+c.group, &z) != nil {
 		return 0
@@ -188,11 +188,5 @@ func (c *natsSide) stop() {
 	if c.conn != nil {
 		c.conn.Close()
 	}
-	var all []*process
-	for _, n := range c.nodes {
-		if n.process != nil {
-			all = append(all, n.process)
-		}
-	}
-	endAll(all)
+	endAll(c.started)
 }

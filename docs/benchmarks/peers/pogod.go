@@ -12,8 +12,9 @@ import (
 
 // pogod is the product's side.
 type pogod struct {
-	bin, home string
-	nodes     []*pogodNode
+	bin     string
+	nodes   []*pogodNode
+	started []*process
 }
 
 type pogodNode struct {
@@ -47,11 +48,11 @@ func newPogod(o *options, home string) (*pogod, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &pogod{bin: bin, home: home}
+	c := &pogod{bin: bin}
 	var workers strings.Builder
 	for _, g := range groups(o) {
 		for _, w := range g {
-			if w.kind == kindCycle || w.kind == kindWake {
+			if w.kind.consumes() {
 				fmt.Fprintf(&workers, "[[worker]]\nname = %q\nqueues = [%q]\nprocesses = 0\n", w.id, w.id)
 			}
 		}
@@ -66,10 +67,8 @@ func newPogod(o *options, home string) (*pogod, error) {
 
 	for i := range o.nodes {
 		n := &pogodNode{home: filepath.Join(home, fmt.Sprint(i))}
-		for _, a := range []*string{&n.admin, &n.advertise, &n.web} {
-			if *a, err = freeAddress(); err != nil {
-				return nil, err
-			}
+		if err := freeAddresses(&n.admin, &n.advertise, &n.web); err != nil {
+			return nil, err
 		}
 		public := filepath.Join(n.home, "public") // a node with PHP wants one
 		if err := os.MkdirAll(public, 0o700); err != nil {
@@ -111,6 +110,7 @@ func (c *pogod) start(ctx context.Context) error {
 			n.config()); err != nil {
 			return err
 		}
+		c.started = append(c.started, n.process)
 		if err := until(ctx, "node "+n.home,
 			func() error { return getJSON(ctx, "http://"+n.admin+"/readyz", nil) }); err != nil {
 			return err
@@ -150,8 +150,7 @@ func (c *pogod) start(ctx context.Context) error {
 func (c *pogod) command(ctx context.Context, arg ...string) (string, error) {
 	out, err := exec.CommandContext(ctx, c.bin, append([]string{"cluster"}, arg...)...).Output()
 	if err != nil {
-		var exit *exec.ExitError
-		if errors.As(err, &exit) {
+		if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 			err = fmt.Errorf("%w: %s", err, exit.Stderr)
 		}
 		return "", fmt.Errorf("pogod cluster %s: %w", arg[0], err)
@@ -180,7 +179,7 @@ func (c *pogod) prepare(ctx context.Context, _ *work) ([]node, error) {
 	return append(leader, others...), nil
 }
 
-func (c *pogod) entries(ctx context.Context, _ *work) uint64 {
+func (c *pogod) entries(ctx context.Context) uint64 {
 	s, err := c.nodes[0].status(ctx)
 	if err != nil {
 		return 0
@@ -188,12 +187,4 @@ func (c *pogod) entries(ctx context.Context, _ *work) uint64 {
 	return s.Raft.Commit
 }
 
-func (c *pogod) stop() {
-	var all []*process
-	for _, n := range c.nodes {
-		if n.process != nil {
-			all = append(all, n.process)
-		}
-	}
-	endAll(all)
-}
+func (c *pogod) stop() { endAll(c.started) }

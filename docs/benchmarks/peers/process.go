@@ -82,19 +82,17 @@ func cpuOf(pid int) (float64, error) {
 
 // measure has the work done, with what the machine tells at its begin and end.
 func measure(ctx context.Context, o *options, c cluster, w *work, nodes []node, d *disk, s *sample) error {
+	s.cpu = make([]float64, len(nodes))
 	take := func(sign float64) error {
 		for i, n := range nodes {
 			cpu, err := cpuOf(n.pid)
 			if err != nil {
 				return err
 			}
-			if sign < 0 {
-				s.cpu = append(s.cpu, 0)
-			}
 			s.cpu[i] += sign * cpu
 		}
 		s.flushes += sign * d.flushes()
-		s.entries += sign * float64(c.entries(ctx, w))
+		s.entries += sign * float64(c.entries(ctx))
 		return nil
 	}
 
@@ -192,14 +190,17 @@ func withLoad(ctx context.Context, spec *loadSpec, f func(lines *bufio.Scanner) 
 	return err
 }
 
-// freeAddress returns an address of this machine that nobody listens at now.
-func freeAddress() (string, error) {
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return "", err
+// freeAddresses sets each to an address of this machine that nobody listens at now.
+func freeAddresses(all ...*string) error {
+	for _, address := range all {
+		ln, err := net.Listen("tcp", "127.0.0.1:0")
+		if err != nil {
+			return err
+		}
+		*address = ln.Addr().String()
+		_ = ln.Close()
 	}
-	defer func() { _ = ln.Close() }()
-	return ln.Addr().String(), nil
+	return nil
 }
 
 // getJSON asks for a document; v may be nil.

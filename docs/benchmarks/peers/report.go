@@ -150,11 +150,9 @@ func (r *report) print(w io.Writer) {
 			if p.work.kind != kindIdle {
 				return nil
 			}
-			share := func(f func(cpu []float64) float64) func(*sample) float64 {
-				return func(s *sample) float64 { return 100 * f(s.cpu) / s.Seconds }
-			}
 			percent := func(all []*sample, f func(cpu []float64) float64) string {
-				return number(each(all, share(f))) + "%"
+				share := func(s *sample) float64 { return 100 * f(s.cpu) / s.Seconds }
+				return number(each(all, share)) + "%"
 			}
 			leader := func(cpu []float64) float64 { return cpu[0] }
 			follower := func(cpu []float64) float64 { return sum(cpu[1:]) / float64(len(cpu)-1) }

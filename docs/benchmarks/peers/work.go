@@ -16,6 +16,9 @@ const (
 	kindIdle  kind = "idle"  // nothing
 )
 
+// consumes reports whether jobs are taken, too.
+func (k kind) consumes() bool { return k == kindCycle || k == kindWake }
+
 // work is one measurement.
 type work struct {
 	name     string
