@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -26,10 +27,8 @@ func contents(t *testing.T, dir string, leftOut ...string) map[string]string {
 			return err
 		}
 		name := strings.TrimPrefix(path, dir)
-		for _, out := range leftOut {
-			if name == out {
-				return nil
-			}
+		if slices.Contains(leftOut, name) {
+			return nil
 		}
 		all[name] = d.Type().String()
 		if d.Type().IsRegular() {

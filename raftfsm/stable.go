@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"runtime"
+	"slices"
 
 	"pogod/storage"
 )
@@ -74,7 +75,7 @@ func number(v uint64) []byte { return binary.LittleEndian.AppendUint64(nil, v) }
 
 func (s *logStore) put(key, value []byte) error {
 	err := storage.Guard(func() error {
-		return s.WAL.Set(key, binary.LittleEndian.AppendUint32(value[:len(value):len(value)], stableSum(key, value)))
+		return s.WAL.Set(key, binary.LittleEndian.AppendUint32(slices.Clip(value), stableSum(key, value)))
 	})
 	if err != nil {
 		return fmt.Errorf("write %s: %w", key, err)

@@ -18,6 +18,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"os"
+	"slices"
 	"time"
 
 	bolt "go.etcd.io/bbolt"
@@ -341,7 +342,7 @@ func (t *Tx) Walk(f func(path [][]byte, key, value []byte)) error {
 func walk(path [][]byte, b *bolt.Bucket, f func(path [][]byte, key, value []byte)) error {
 	return b.ForEach(func(k, v []byte) error {
 		if v == nil {
-			return walk(append(path[:len(path):len(path)], k), b.Bucket(k), f)
+			return walk(append(slices.Clip(path), k), b.Bucket(k), f)
 		}
 		value, err := open(k, v)
 		if err != nil {

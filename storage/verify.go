@@ -320,7 +320,7 @@ func (v *verifier) bucket(id uint64, e element, path [][]byte, depth int) error 
 		return fmt.Errorf("%w: the name of the bucket %x in page %d does not match its CRC32C", ErrCorrupt, e.key, id)
 	}
 
-	path = append(path[:len(path):len(path)], e.key)
+	path = append(slices.Clip(path), e.key)
 	if root != 0 {
 		return v.tree(root, path, nil, nil, depth+1)
 	}
@@ -344,7 +344,7 @@ func (v *verifier) freelist() error {
 
 	n, ids := uint64(count(page)), page[pageHeader:]
 	if n == 0xffff && len(ids) >= 8 {
-		n, ids = binary.LittleEndian.Uint64(ids), ids[8:]
+		n, ids = u64(ids, 0), ids[8:]
 	}
 	if flags(page) != freelistFlag || n > uint64(len(ids)/8) {
 		return fmt.Errorf("%w: the list of free pages is not whole", ErrCorrupt)

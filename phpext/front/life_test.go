@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/http/httptrace"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -100,10 +101,8 @@ func TestReload(t *testing.T) {
 		}
 		waitFor(t, "a process does not leave", func() bool {
 			for _, cmd := range f.now() {
-				for _, o := range old {
-					if cmd == o {
-						return false
-					}
+				if slices.Contains(old, cmd) {
+					return false
 				}
 			}
 			return true
