@@ -18,9 +18,11 @@ import (
 
 // The three scripts are those of applications: they run as they are.
 func TestWorkerScripts(t *testing.T) {
+	const app = "../../cluster_test/testdata/app/workers/" // from testdata
+
 	t.Run("acks-in-callback", func(t *testing.T) {
 		n := newNode(t)
-		keepHosts(t, n, worker(t, "acks-in-callback.php"), 1)
+		keepHosts(t, n, worker(t, app+"acks-in-callback.php"), 1)
 		n.push("mail", "good")
 		n.push("mail", "bad")
 		if e := n.event(t, "ack"); e.payload != "good" || e.lease != 1 {
@@ -32,7 +34,7 @@ func TestWorkerScripts(t *testing.T) {
 	})
 	t.Run("acks-after-callback", func(t *testing.T) {
 		n := newNode(t)
-		keepHosts(t, n, worker(t, "acks-after-callback.php"), 2)
+		keepHosts(t, n, worker(t, app+"acks-after-callback.php"), 2)
 		for i := range 20 {
 			n.push("mail", fmt.Sprint(i))
 		}
@@ -47,7 +49,7 @@ func TestWorkerScripts(t *testing.T) {
 	})
 	t.Run("counts-requests", func(t *testing.T) {
 		n := newNode(t)
-		keepHosts(t, n, worker(t, "counts-requests.php", "MAX_REQUESTS", "2"), 1)
+		keepHosts(t, n, worker(t, app+"counts-requests.php", "MAX_REQUESTS", "2"), 1)
 		for i := range 4 {
 			n.push("mail", fmt.Sprint(i))
 		}
