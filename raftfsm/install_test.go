@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 )
 
@@ -128,10 +127,7 @@ func TestAFileThatLacksWhatWasAppliedIsRefused(t *testing.T) {
 	from, to := newAlone(t, t.TempDir()), newAlone(t, t.TempDir())
 	from.snapped(2, 1)
 	meta, p := from.stream()
-	var err error
-	if to.snaps.log, err = openLog(t.TempDir(), defaultLogBytes, hclog.NewNullLogger()); err != nil {
-		t.Fatal(err)
-	}
+	to.snaps.log = logIn(t, t.TempDir())
 	defer func() { _ = to.snaps.log.close() }() // nothing is noted in it any more
 	for i := uint64(1); i <= 4; i++ {
 		if err := to.snaps.log.StoreLog(&raft.Log{Index: i, Term: 5, Type: raft.LogNoop}); err != nil {

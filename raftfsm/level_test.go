@@ -1,7 +1,6 @@
 package raftfsm_test
 
 import (
-	"context"
 	"errors"
 	"strings"
 	"testing"
@@ -28,12 +27,5 @@ func TestANewerLevelStopsTheNode(t *testing.T) {
 	if err := n.group.Err(); !errors.Is(err, command.ErrNewerLevel) || !strings.Contains(err.Error(), newer) {
 		t.Error(err)
 	}
-	n.leader.Close()
-	over, cancel := context.WithCancel(t.Context())
-	cancel()
-	_ = n.proposer.Close(over) // nobody applies its last batch
-	_ = n.group.Close()
-	if err := n.dir.Close(); err != nil {
-		t.Fatal(err)
-	}
+	n.stopFailed(t)
 }

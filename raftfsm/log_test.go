@@ -13,14 +13,21 @@ import (
 	"pogod/internal/command"
 )
 
+// logIn opens the log in dir. The caller closes it.
+func logIn(t *testing.T, dir string) *logStore {
+	t.Helper()
+	s, err := openLog(dir, defaultLogBytes, hclog.NewNullLogger())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
 // An empty log begins behind the snapshot, or where the snapshot already reaches.
 func TestTheLogHasNoHoleBehindTheSnapshot(t *testing.T) {
 	t.Parallel()
 	for first, want := range map[uint64]error{8: nil, 10: nil, 11: nil, 12: ErrRestart} {
-		s, err := openLog(t.TempDir(), defaultLogBytes, hclog.NewNullLogger())
-		if err != nil {
-			t.Fatal(err)
-		}
+		s := logIn(t, t.TempDir())
 		s.snapshotEnd = func() uint64 { return 10 }
 		if err := s.StoreLogs([]*raft.Log{
 			{Index: first, Term: 1, Type: raft.LogNoop}, {Index: first + 1, Term: 1, Type: raft.LogNoop},
@@ -36,10 +43,7 @@ func TestTheLogHasNoHoleBehindTheSnapshot(t *testing.T) {
 // raft would go on believing that a log ends where it did before it was cut.
 func TestALogThatWasCutForARefusedEntryIsOpenedAnew(t *testing.T) {
 	t.Parallel()
-	s, err := openLog(t.TempDir(), defaultLogBytes, hclog.NewNullLogger())
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := logIn(t, t.TempDir())
 	defer func() { _ = s.close() }() // nothing is noted in it any more
 	append3 := func(first uint64, of raft.LogType) error {
 		return s.StoreLogs([]*raft.Log{
@@ -68,15 +72,7 @@ func TestALogThatWasCutForARefusedEntryIsOpenedAnew(t *testing.T) {
 func TestALogThatWasCutIsReadAfterARestart(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	reopen := func() *logStore {
-		t.Helper()
-		s, err := openLog(dir, defaultLogBytes, hclog.NewNullLogger())
-		if err != nil {
-			t.Fatal(err)
-		}
-		return s
-	}
-	s := reopen()
+	s := logIn(t, dir)
 	for i := range uint64(10) {
 		if err := s.StoreLog(&raft.Log{Index: i + 1, Term: 1, Type: raft.LogNoop, Data: []byte("first")}); err != nil {
 			t.Fatal(err)
@@ -93,7 +89,7 @@ func TestALogThatWasCutIsReadAfterARestart(t *testing.T) {
 	if err := s.close(); err != nil {
 		t.Fatal(err)
 	}
-	s = reopen()
+	s = logIn(t, dir)
 	defer func() {
 		if err := s.close(); err != nil {
 			t.Error(err)
@@ -116,10 +112,7 @@ func TestALogThatWasCutIsReadAfterARestart(t *testing.T) {
 // An entry whose bytes changed between the leader's check and the log would stop every node.
 func TestAnEntryThatChangedInMemoryIsNotWritten(t *testing.T) {
 	t.Parallel()
-	s, err := openLog(t.TempDir(), defaultLogBytes, hclog.NewNullLogger())
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := logIn(t, t.TempDir())
 	defer func() {
 		if err := s.close(); err != nil {
 			t.Error(err)
@@ -142,10 +135,7 @@ func TestAnEntryThatChangedInMemoryIsNotWritten(t *testing.T) {
 // A leader may have entries cut off, but none that was applied. What a snapshot holds goes.
 func TestTheLogKeepsWhatWasApplied(t *testing.T) {
 	t.Parallel()
-	s, err := openLog(t.TempDir(), defaultLogBytes, hclog.NewNullLogger())
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := logIn(t, t.TempDir())
 	defer func() { _ = s.close() }() // it has failed
 	for i := range uint64(10) {
 		if err := s.StoreLog(&raft.Log{Index: i + 1, Term: 1, Type: raft.LogNoop}); err != nil {
@@ -173,10 +163,7 @@ func TestTheLogKeepsWhatWasApplied(t *testing.T) {
 // A leader sends its last entries from memory.
 func TestAnEntryThatChangedInMemoryIsReadFromTheLog(t *testing.T) {
 	t.Parallel()
-	s, err := openLog(t.TempDir(), defaultLogBytes, hclog.NewNullLogger())
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := logIn(t, t.TempDir())
 	defer func() {
 		if err := s.close(); err != nil {
 			t.Error(err)
@@ -197,10 +184,7 @@ func TestAnEntryThatChangedInMemoryIsReadFromTheLog(t *testing.T) {
 // The entries in memory are bounded in bytes, and those that are not there are read.
 func TestRecentEntriesAreBoundedInBytes(t *testing.T) {
 	t.Parallel()
-	s, err := openLog(t.TempDir(), defaultLogBytes, hclog.NewNullLogger())
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := logIn(t, t.TempDir())
 	defer func() { _ = s.close() }()
 	r := newRecent(s)
 	store := func(index uint64, size int) {
@@ -239,10 +223,7 @@ func TestRecentEntriesAreBoundedInBytes(t *testing.T) {
 func TestALogThatBeginsAfterItsEndIsDamaged(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	s, err := openLog(dir, defaultLogBytes, hclog.NewNullLogger())
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := logIn(t, dir)
 	if err := errors.Join(s.StoreLog(&raft.Log{Index: 1, Term: 1, Type: raft.LogNoop}), s.close()); err != nil {
 		t.Fatal(err)
 	}

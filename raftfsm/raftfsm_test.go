@@ -94,6 +94,19 @@ func (n *node) stop(t testing.TB) {
 	}
 }
 
+// stopFailed stops a node whose group has failed.
+func (n *node) stopFailed(t *testing.T) {
+	t.Helper()
+	n.leader.Close()
+	over, cancel := context.WithCancel(t.Context())
+	cancel()
+	_ = n.proposer.Close(over) // nobody applies its last batch
+	_ = n.group.Close()
+	if err := n.dir.Close(); err != nil {
+		t.Fatal(err)
+	}
+}
+
 func (n *node) push(t *testing.T, payload string) command.JobID {
 	t.Helper()
 	id, err := n.queue.Push(t.Context(), "q", []byte(payload), 0)

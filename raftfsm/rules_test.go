@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
 	"pogod/storage"
@@ -305,10 +304,7 @@ func TestRestoreOfOnesOwnStreamChangesNothing(t *testing.T) {
 // raft treats the log otherwise after an install when it is not told this.
 func TestTheLogIsMonotonic(t *testing.T) {
 	t.Parallel()
-	s, err := openLog(t.TempDir(), defaultLogBytes, hclog.NewNullLogger())
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := logIn(t, t.TempDir())
 	defer func() { _ = s.close() }()
 	if m, ok := any(newRecent(s)).(raft.MonotonicLogStore); !ok || !m.IsMonotonic() {
 		t.Error("raft does not know it")
@@ -389,10 +385,7 @@ func TestWhatAStartFinds(t *testing.T) {
 func TestTheFileThatIsFetchedReachesTheLog(t *testing.T) {
 	t.Parallel()
 	g := &Group{snaps: &snapshotStore{cur: &marker{Meta: raft.SnapshotMeta{Index: 12}}}}
-	var err error
-	if g.log, err = openLog(t.TempDir(), defaultLogBytes, hclog.NewNullLogger()); err != nil {
-		t.Fatal(err)
-	}
+	g.log = logIn(t, t.TempDir())
 	defer func() { _ = g.log.close() }()
 	for i := uint64(10); i <= 20; i++ {
 		if err := g.log.StoreLog(&raft.Log{Index: i, Term: 1 + i/16, Type: raft.LogNoop}); err != nil {
@@ -428,10 +421,7 @@ func TestTheEndOfTheLogIsNotForgotten(t *testing.T) {
 	dir := t.TempDir()
 	reopen := func() (*logStore, error) {
 		t.Helper()
-		s, err := openLog(dir, defaultLogBytes, hclog.NewNullLogger())
-		if err != nil {
-			t.Fatal(err)
-		}
+		s := logIn(t, dir)
 		if err := s.check(0); err != nil {
 			return s, err
 		}
@@ -472,10 +462,7 @@ func TestTheEndOfTheLogIsNotForgotten(t *testing.T) {
 // Whom a node has voted for is not forgotten by a flipped bit.
 func TestTermAndVoteHaveASum(t *testing.T) {
 	t.Parallel()
-	s, err := openLog(t.TempDir(), defaultLogBytes, hclog.NewNullLogger())
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := logIn(t, t.TempDir())
 	defer func() { _ = s.close() }()
 	if err := errors.Join(s.SetUint64(currentTerm, 77), s.SetUint64(lastVoteTerm, 76),
 		s.Set(lastVoteCand, []byte("0123456789abcdef"))); err != nil {

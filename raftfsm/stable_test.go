@@ -3,8 +3,6 @@ package raftfsm
 import (
 	"errors"
 	"testing"
-
-	"github.com/hashicorp/go-hclog"
 )
 
 // A node that is killed while it votes has voted as before, or as it was about to, and not
@@ -12,21 +10,13 @@ import (
 func TestAVoteIsWrittenWhole(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	open := func() *logStore {
-		t.Helper()
-		s, err := openLog(dir, defaultLogBytes, hclog.NewNullLogger())
-		if err != nil {
-			t.Fatal(err)
-		}
-		return s
-	}
-	s := open()
+	s := logIn(t, dir)
 	voted := func(term uint64, candidate string) {
 		t.Helper()
 		if err := s.close(); err != nil {
 			t.Fatal(err)
 		}
-		s = open()
+		s = logIn(t, dir)
 		gotTerm, err := s.GetUint64(lastVoteTerm)
 		got, err2 := s.Get(lastVoteCand)
 		if err := errors.Join(err, err2); gotTerm != term || string(got) != candidate || err != nil {

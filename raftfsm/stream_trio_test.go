@@ -2,7 +2,6 @@ package raftfsm_test
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -275,14 +274,7 @@ func TestTheScrubberFindsAFlip(t *testing.T) {
 	if err := n.group.Err(); !errors.Is(err, storage.ErrCorrupt) {
 		t.Error(err)
 	}
-	n.leader.Close()
-	over, cancel := context.WithCancel(t.Context())
-	cancel()
-	_ = n.proposer.Close(over)
-	_ = n.group.Close()
-	if err := n.dir.Close(); err != nil {
-		t.Fatal(err)
-	}
+	n.stopFailed(t)
 	flipIn(t, dir, []byte("` payload to be found")) // back: it may have been the disk's mood
 	if _, err := tryStart(t, dir); err == nil ||
 		!strings.Contains(err.Error(), "`pogod restore` begins with the last backup") {
