@@ -213,7 +213,7 @@ func TestAStartThatTheDiskRefusesIsTriedAgain(t *testing.T) {
 					t.Errorf("a first start ended with %v, and without the reason", n.err)
 				}
 			}
-			n.env = []string{"POGOD_OUTLASTED=1"}
+			n.env = []string{"POGOD_RESTARTED=1"}
 			n.start()
 			pid := n.cmd.Process.Pid
 			text := n.failed()

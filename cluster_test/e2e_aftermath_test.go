@@ -124,7 +124,7 @@ func TestE2ENotesOfANodeThatServes(t *testing.T) {
 	for _, c := range [][2]string{
 		{"/readyz", "worker broken does nothing"},
 		{"/status", "worker broken does nothing"},
-		{"/metrics", `worker_still{worker="broken"} 1`},
+		{"/metrics", `worker_stalled{worker="broken"} 1`},
 		{"/readyz", "the certificate of [websocket] tls ends"},
 	} {
 		eventually(t, c[0]+" says "+c[1], func() bool {

@@ -27,27 +27,27 @@ type Exit struct {
 // host is one process. Hosts.mu guards its fields, but for banner and lastLine, which belong to
 // copyOutput until the process has ended.
 type host struct {
-	place     *place
-	startedAt time.Time
-	pid       int // 0 before there is a process
-	process   *os.Process
-	control   *link.Conn       // nil until it said Ready
-	version   string           // of its PHP; "" until then
-	pages     link.PageFigures // its last report
-	ready     bool
-	readyAt   time.Time
-	begun     bool          // it was sent Begin
-	leaving   bool          // it gets no new work, and ends when it is idle
-	drained   bool          // and nobody takes over
-	killed    bool          // by the node
-	why       string        // the node killed it
-	down      string        // of the HTTP process: the last Down that it was sent, which is why it refuses requests
-	release   uint64        // of the HTTP process: the last release that it was sent
-	serves    uint64        // of the HTTP process: the last release that it has confirmed
-	over      chan struct{} // closed when it has ended
-	exit      *Exit         // nil until then
-	banner    string        // what Go's runtime printed of a fatal signal
-	lastLine  string        // that it printed
+	place      *place
+	startedAt  time.Time
+	pid        int // 0 before there is a process
+	process    *os.Process
+	control    *link.Conn       // nil until it said Ready
+	version    string           // of its PHP; "" until then
+	pages      link.PageFigures // its last report
+	ready      bool
+	readyAt    time.Time
+	begun      bool          // it was sent Begin
+	leaving    bool          // it gets no new work, and ends when it is idle
+	drained    bool          // and nobody takes over
+	killed     bool          // by the node
+	why        string        // the node killed it
+	down       string        // of the HTTP process: the last Down that it was sent, which is why it refuses requests
+	generation uint64        // of the HTTP process: the last generation that it was sent
+	serves     uint64        // of the HTTP process: the last generation that it has confirmed
+	over       chan struct{} // closed when it has ended
+	exit       *Exit         // nil until then
+	banner     string        // what Go's runtime printed of a fatal signal
+	lastLine   string        // that it printed
 }
 
 func (x *host) state() string {

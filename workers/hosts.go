@@ -18,7 +18,7 @@ import (
 // Set is a group of equal PHP hosts: those of a worker, of a pool, or of the pages. The HTTP process,
 // whose specification has Web, is a set of one that runs no PHP.
 type Set struct {
-	Spec     link.HostSpec     // its paths are resolved, symlinks too, when a release begins
+	Spec     link.HostSpec     // its paths are resolved, symlinks too, when a generation begins
 	Size     int               // how many hosts
 	Parent   string            // which parent they are forked from; "" for the HTTP process
 	Ini      map[string]string // settings over php.ini: those of the parent, so all its sets have the same
@@ -45,8 +45,8 @@ type HostsConfig struct {
 // Hosts runs the PHP hosts: processes that run one script each. It starts them again when
 // they end, replaces all of them in a reload, and ends with them.
 //
-// What was started together is a release. A host's place in it stays while its processes come
-// and go. A new release stands by until each of its hosts is ready, and takes over with all
+// What was started together is a generation. A host's place in it stays while its processes come
+// and go. A new generation stands by until each of its hosts is ready, and takes over with all
 // of them, or not at all.
 type Hosts struct {
 	cfg     HostsConfig
@@ -55,17 +55,17 @@ type Hosts struct {
 	wake    chan struct{} // holds one signal: keep must look again
 	over    chan struct{} // closed when everything has ended
 
-	mu       sync.Mutex // guards what follows, and the fields of release, place and host
-	releases uint64     // that there were
-	now      *release   // that work goes to
-	next     *release   // that stands by; nil: none
-	places   []*place   // of all releases, until nothing runs there any more
-	byPID    map[int]*host
-	ended    []*host           // the last keptEnded, still in byPID
-	records  map[string]record // by the name of the set
-	served   PageStatus        // the counters of all hosts of pages, and their last error
-	stopping bool
-	changed  chan struct{} // closed and made anew when a host's state changes
+	mu          sync.Mutex  // guards what follows, and the fields of generation, place and host
+	generations uint64      // that there were
+	current     *generation // that work goes to
+	next        *generation // that stands by; nil: none
+	places      []*place    // of all generations, until nothing runs there any more
+	byPID       map[int]*host
+	ended       []*host           // the last keptEnded, still in byPID
+	records     map[string]record // by the name of the set
+	served      PageStatus        // the counters of all hosts of pages, and their last error
+	stopping    bool
+	changed     chan struct{} // closed and made anew when a host's state changes
 
 	reloadError string // guarded by mu
 }
@@ -83,7 +83,7 @@ type record struct {
 func NewHosts(cfg HostsConfig) *Hosts {
 	return &Hosts{
 		cfg: cfg, wake: make(chan struct{}, 1), over: make(chan struct{}), byPID: map[int]*host{},
-		records: map[string]record{}, changed: make(chan struct{}), now: &release{},
+		records: map[string]record{}, changed: make(chan struct{}), current: &generation{},
 	}
 }
 
@@ -92,10 +92,10 @@ func NewHosts(cfg HostsConfig) *Hosts {
 func (h *Hosts) Start() {
 	h.starter = newStarter()
 	h.mu.Lock()
-	h.now = h.releaseLocked(h.cfg.Sets)
-	h.places = slices.Clone(h.now.places)
+	h.current = h.newGenerationLocked(h.cfg.Sets)
+	h.places = slices.Clone(h.current.places)
 	for _, p := range h.places {
-		p.serves = true // there is no older release to wait for
+		p.serves = true // there is no older generation to wait for
 	}
 	h.mu.Unlock()
 	go h.keep() // ended by Stop
@@ -125,7 +125,7 @@ func (h *Hosts) keep() {
 		done := h.stopping && len(h.places) == 0
 		h.mu.Unlock()
 		if done {
-			h.now.end()
+			h.current.end()
 			h.wg.Wait()
 			return
 		}
@@ -175,13 +175,13 @@ func (h *Hosts) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return h.access(lines)
 
 	case link.Root:
-		release := f.Int()
+		generation := f.Int()
 		if err := f.Done(); err != nil {
 			return err
 		}
 		if x := h.started(c.Peer.PID); x != nil { // else it has ended already
 			h.mu.Lock()
-			x.serves = uint64(release)
+			x.serves = uint64(generation)
 			h.announceLocked()
 			h.mu.Unlock()
 		}
@@ -197,7 +197,7 @@ func (h *Hosts) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 	return fmt.Errorf("%w: operation %d on a control connection", link.ErrFrame, op)
 }
 
-// isReady handles a host's Ready. If it is the last of a new release, that takes over.
+// isReady handles a host's Ready. If it is the last of a new generation, that takes over.
 func (h *Hosts) isReady(c *link.Conn, version string) error {
 	x := h.started(c.Peer.PID)
 	if x == nil {
@@ -284,12 +284,12 @@ func (h *Hosts) dismiss(op link.Op, hosts []*host) {
 }
 
 // updateWeb tells the HTTP process whether its requests wait for a PHP host that will come, or
-// are to be refused, and where the files are that belong to the release. mu is not held.
+// are to be refused, and where the files are that belong to the generation. mu is not held.
 func (h *Hosts) updateWeb() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	why := h.refusalLocked()
-	root, number := h.now.site()
+	root, number := h.current.site()
 
 	for _, p := range h.places {
 		x := p.host
@@ -298,8 +298,8 @@ func (h *Hosts) updateWeb() {
 		}
 
 		// A send fails only when the process has ended.
-		if x.release != number {
-			x.release = number
+		if x.generation != number {
+			x.generation = number
 			_ = x.control.Send(link.Request(nil, link.Root).String(root).Int(int64(number)))
 		}
 		if x.down != why {

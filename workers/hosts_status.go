@@ -40,7 +40,7 @@ type HostLife struct {
 func (h *Hosts) Status() []HostStatus {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	all := make([]HostStatus, 0, len(h.now.sets))
+	all := make([]HostStatus, 0, len(h.current.sets))
 	entry := func(name string) *HostStatus {
 		if i := slices.IndexFunc(all, func(s HostStatus) bool { return s.Name == name }); i >= 0 {
 			return &all[i]
@@ -50,7 +50,7 @@ func (h *Hosts) Status() []HostStatus {
 		return &all[len(all)-1]
 	}
 
-	for _, s := range h.now.sets {
+	for _, s := range h.current.sets {
 		entry(s.Spec.Name).Size = s.Size
 	}
 	for _, x := range h.runningLocked() {
@@ -77,10 +77,10 @@ func (h *Hosts) NotReady() string {
 	defer h.mu.Unlock()
 
 	var missing []string
-	for i := range h.now.sets {
-		set := &h.now.sets[i]
+	for i := range h.current.sets {
+		set := &h.current.sets[i]
 		serve, untried := 0, 0
-		for _, p := range h.now.places {
+		for _, p := range h.current.places {
 			if p.set.Spec.Name != set.Spec.Name {
 				continue
 			}

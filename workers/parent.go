@@ -30,7 +30,7 @@ type parent struct {
 	forks bool // as configured
 	// answers is how long it may take to fork a host.
 	answers time.Duration
-	// pause is how long after the end of another it is started; 0 for the first of a release.
+	// pause is how long after the end of another it is started; 0 for the first of a generation.
 	pause time.Duration
 
 	mu       sync.Mutex // held while it starts, and while it forks

@@ -32,7 +32,7 @@ groups:
           summary: "Member {{ $labels.member }} is down: one more, and the cluster may stop"
           next: "pogod cluster members"
       - alert: PogodWorkerStill
-        expr: pogod_worker_still == 1
+        expr: pogod_worker_stalled == 1
         for: 1m
         labels: { severity: critical }
         annotations:

@@ -8,7 +8,7 @@ tests:
       - { series: 'pogod_ready{job="pogod", instance="node1:8082"}', values: '0x2000' }
       - { series: 'pogod_raft_is_leader{job="pogod", instance="node1:8082"}', values: '0x2000' }
       - { series: 'pogod_member_up{job="pogod", instance="node1:8082", member="b"}', values: '0x2000' }
-      - { series: 'pogod_worker_still{job="pogod", instance="node1:8082", worker="mail"}', values: '1x2000' }
+      - { series: 'pogod_worker_stalled{job="pogod", instance="node1:8082", worker="mail"}', values: '1x2000' }
       - series: 'pogod_cluster_queue_oldest_pending_timestamp_seconds{job="pogod", instance="node1:8082", queue="mail"}'
         values: '0x2000'
       - series:

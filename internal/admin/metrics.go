@@ -160,8 +160,8 @@ var (
 		"Times that the worker's script has ended, on this node.", "worker")
 	jobWait = histogram("job_wait_seconds",
 		"From the push of a job to its first attempt on this node, its delay included.", "worker")
-	jobRun      = histogram("job_run_seconds", "How long attempts ran on this node.", "worker")
-	workerStill = gauge("worker_still",
+	jobRun        = histogram("job_run_seconds", "How long attempts ran on this node.", "worker")
+	workerStalled = gauge("worker_stalled",
 		"1 while the worker's script on this node does not come to ask for jobs, for 10 seconds and more.", "worker")
 
 	poolProcesses = gauge("pool_processes", "Processes of the dispatch pool on this node, by what they do.",
@@ -291,7 +291,7 @@ func (s sink) php(st *Status) {
 		s.put(workerProcesses, float64(w.Waiting), w.Name, "waiting")
 		s.put(workerProcesses, float64(w.Running), w.Name, "running")
 		s.put(workerRestarts, float64(w.Restarts), w.Name)
-		s.put(workerStill, flag(w.Still), w.Name)
+		s.put(workerStalled, flag(w.Stalled), w.Name)
 	}
 	for _, t := range st.Times {
 		s.times(jobWait, &t.Wait, t.Worker)

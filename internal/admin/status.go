@@ -113,7 +113,7 @@ type Worker struct {
 	Restarts    int64      `json:"restarts"`      // of its script, since the node started
 	LastError   string     `json:"last_error"`    // why the script last ended; "" if it never failed
 	LastErrorAt *time.Time `json:"last_error_at"` // null if it never failed
-	Still       bool       `json:"still"`         // its script has not come to ask for jobs for 10 s
+	Stalled     bool       `json:"stalled"`       // its script has not come to ask for jobs for 10 s
 }
 
 // JobTimes is how long the jobs of one worker waited and ran on this node, since it started.

@@ -80,9 +80,9 @@
 //	Synced        number                     all that the host sent before that Sync was taken
 //	Down          why                        to the process that speaks HTTP: no PHP process can
 //	                                         answer pages, so refuse them; "": one can again
-//	Root          path, release              likewise: the files are there from now on, and PHP
-//	                                         processes of older releases get no pages; it answers
-//	                                         with Root and the release
+//	Root          path, generation              likewise: the files are there from now on, and PHP
+//	                                         processes of older generations get no pages; it answers
+//	                                         with Root and the generation
 //
 // and host to node:
 //

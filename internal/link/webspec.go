@@ -43,8 +43,8 @@ type PagesSpec struct {
 	// Worker is the absolute path of the script that is run once for many requests, in the
 	// place of Index; "": classic mode.
 	Worker string `json:"worker,omitempty"`
-	// Release counts the releases of the node: pages go to the newest alone.
-	Release uint64 `json:"release,omitempty"`
+	// Generation counts the generations of the node: pages go to the newest alone.
+	Generation uint64 `json:"generation,omitempty"`
 	// FinishSeconds is how long a script may go on after its answer.
 	FinishSeconds float64           `json:"finish_seconds"`
 	Env           map[string]string `json:"env,omitempty"` // added to $_SERVER and getenv()

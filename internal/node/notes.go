@@ -20,8 +20,8 @@ func (n *node) Notes() []string {
 	if n.hosts.ReloadError() != "" {
 		all = append(all, admin.NoteReload)
 	}
-	if still := n.still.Load(); still != nil {
-		all = append(all, mapped(*still, noteStill)...)
+	if stalled := n.stalled.Load(); stalled != nil {
+		all = append(all, mapped(*stalled, noteStalled)...)
 	}
 	for _, c := range n.certificates() {
 		all = append(all, noteEnds(c, time.Now()))
@@ -44,11 +44,11 @@ func (n *node) Notes() []string {
 	return slices.DeleteFunc(all, func(note string) bool { return note == "" })
 }
 
-// leaderlessFor is how long an election may take before it is logged. stillFor is how long a worker may do nothing
+// leaderlessFor is how long an election may take before it is logged. stalledAfter is how long a worker may do nothing
 // while its script starts again.
 const (
 	leaderlessFor = 10 * time.Second
-	stillFor      = 10 * time.Second
+	stalledAfter  = 10 * time.Second
 )
 
 // leaderless says why no leader is known, and what to do.
@@ -77,7 +77,7 @@ func leaderless(members []admin.Member) string {
 // watch is what the node has looked at while it ran. One goroutine uses it.
 type watch struct {
 	leaderless time.Time            // since when no leader is known; zero: one is
-	still      map[string]time.Time // since when a worker has no process that works or waits
+	stalled    map[string]time.Time // since when a worker has no process that works or waits
 	logged     map[string]string    // the notes that were logged, by subject
 	certified  time.Time            // when it looked at certificates
 	expired    map[string]uint64    // how many jobs had expired, by queue; nil before the first look
@@ -123,15 +123,15 @@ func (n *node) logLasting(w *watch, now time.Time) {
 	}
 	n.logOnce(w, "leader", text, "a leader is known again", n.log.Error)
 
-	down := w.stillWorkers(n.statusWorkers(), now)
-	n.still.Store(&down)
+	down := w.stalledWorkers(n.statusWorkers(), now)
+	n.stalled.Store(&down)
 	for of := range w.logged {
 		if name, ok := strings.CutPrefix(of, "worker "); ok && !slices.Contains(down, name) {
 			n.logOnce(w, of, "", of+" works again", nil)
 		}
 	}
 	for _, name := range down {
-		n.logOnce(w, "worker "+name, noteStill(name), "", n.log.Error)
+		n.logOnce(w, "worker "+name, noteStalled(name), "", n.log.Error)
 	}
 
 	if now.Sub(w.certified) < certificatesEvery {
@@ -167,23 +167,23 @@ func (n *node) logExpired(w *watch, now time.Time) {
 	}
 }
 
-// stillWorkers are the workers of which no process has worked or waited for stillFor.
-func (w *watch) stillWorkers(all []admin.Worker, now time.Time) (names []string) {
-	before := w.still
-	w.still = map[string]time.Time{}
+// stalledWorkers are the workers of which no process has worked or waited for stalledAfter.
+func (w *watch) stalledWorkers(all []admin.Worker, now time.Time) (names []string) {
+	before := w.stalled
+	w.stalled = map[string]time.Time{}
 	for _, x := range all {
 		if x.Script == "" || x.Waiting+x.Running > 0 { // one without a script is run by others
 			continue
 		}
-		w.still[x.Name] = cmp.Or(before[x.Name], now)
-		if now.Sub(w.still[x.Name]) >= stillFor {
+		w.stalled[x.Name] = cmp.Or(before[x.Name], now)
+		if now.Sub(w.stalled[x.Name]) >= stalledAfter {
 			names = append(names, x.Name)
 		}
 	}
 	return names
 }
 
-func noteStill(worker string) string {
+func noteStalled(worker string) string {
 	return fmt.Sprintf(`worker %s does nothing: its script does not come to ask for jobs. `+
 		`"pogod php status" says why; mend it, and "pogod php reload"`, worker)
 }

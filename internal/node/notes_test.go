@@ -50,20 +50,20 @@ func TestWorkersThatDoNothing(t *testing.T) {
 	logLasting := func(after time.Duration, want ...string) {
 		t.Helper()
 		now = now.Add(after)
-		if got := w.stillWorkers(workers, now); !slices.Equal(got, want) {
+		if got := w.stalledWorkers(workers, now); !slices.Equal(got, want) {
 			t.Errorf("%q do nothing, not %q", got, want)
 		}
 	}
 	logLasting(0)
-	logLasting(stillFor - time.Second)
+	logLasting(stalledAfter - time.Second)
 	workers[0].Waiting = 1
 	logLasting(time.Second)
 	workers[0].Waiting = 0
 	logLasting(time.Second)
-	logLasting(stillFor, "mail")
+	logLasting(stalledAfter, "mail")
 	workers[1].Running = 0
 	logLasting(time.Second, "mail")
-	logLasting(stillFor, "mail", "busy")
+	logLasting(stalledAfter, "mail", "busy")
 }
 
 func TestCertificatesThatEnd(t *testing.T) {

@@ -51,7 +51,7 @@ func (n *node) restart(ctx context.Context) error {
 }
 
 // restartedEnv is set in a process that restart has started.
-const restartedEnv = "POGOD_OUTLASTED"
+const restartedEnv = "POGOD_RESTARTED"
 
 // retryStart waits for the disk when such a process cannot start either: no supervisor has seen it fail. A first
 // start returns the error instead, to whoever started it.

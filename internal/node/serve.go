@@ -68,7 +68,7 @@ type node struct {
 	web       listeners
 
 	unwritable atomic.Pointer[string]   // why the disk that failed could not be written at the last look
-	still      atomic.Pointer[[]string] // workers that do nothing
+	stalled    atomic.Pointer[[]string] // workers that do nothing
 	validUntil sync.Map                 // by file, the time.Time at which its last valid certificate ends
 
 	life       context.Context

@@ -143,13 +143,13 @@ func (n *node) statusWorkers() []admin.Worker {
 		}
 	}
 
-	still := n.still.Load()
+	stalled := n.stalled.Load()
 	return mapped(n.runners.Status(), func(w workers.WorkerStatus) admin.Worker {
 		return admin.Worker{
 			Name: w.Name, Script: w.Script, Queues: w.Queues, Processes: processes[w.Name],
 			Waiting: w.Waiting, Running: w.Running, Restarts: int64(w.Restarts),
 			LastError: w.LastError, LastErrorAt: timeOrNil(w.LastErrorAt),
-			Still: still != nil && slices.Contains(*still, w.Name),
+			Stalled: stalled != nil && slices.Contains(*stalled, w.Name),
 		}
 	})
 }

@@ -53,9 +53,9 @@ func (c *control) receive() {
 		if op == link.Down || op == link.Root {
 			text = f.String()
 		}
-		release := int64(0)
+		generation := int64(0)
 		if op == link.Root {
-			release = f.Int()
+			generation = f.Int()
 		}
 		if err = f.Done(); err == nil {
 			switch op {
@@ -71,8 +71,8 @@ func (c *control) receive() {
 			case link.Down:
 				c.site.pages.pool.down(text)
 			case link.Root:
-				c.site.move(text, uint64(release))
-				err = c.node.Send(link.Request(nil, link.Root).Int(release))
+				c.site.move(text, uint64(generation))
+				err = c.node.Send(link.Request(nil, link.Root).Int(generation))
 			default:
 				err = fmt.Errorf("%w: operation %d to the process that speaks HTTP", link.ErrFrame, op)
 			}

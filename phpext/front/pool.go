@@ -44,7 +44,7 @@ type pool struct {
 	waiting   list.List  // of chan *process: requests without one, the oldest first
 	why       string     // no process can answer; "": that is not said
 	giveBack  bool       // the next that is free goes back
-	newest    uint64     // release: processes of older ones get no more requests
+	newest    uint64     // generation: processes of older ones get no more requests
 	leaving   bool       // another front has taken over: this one needs little
 }
 
@@ -83,7 +83,7 @@ func (p *pool) seek(ctx context.Context) {
 				_ = c.conn.Close()
 			}
 			p.mu.Unlock()
-			p.since(c.release)
+			p.since(c.generation)
 			p.running.Go(c.run) // ended by the process, or by close
 			if !leaving {
 				continue
@@ -99,16 +99,16 @@ func (p *pool) seek(ctx context.Context) {
 	}
 }
 
-// since sends requests only to processes of that release or a newer one from now on.
-func (p *pool) since(release uint64) {
+// since sends requests only to processes of that generation or a newer one from now on.
+func (p *pool) since(generation uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if release <= p.newest {
+	if generation <= p.newest {
 		return
 	}
-	p.newest = release
+	p.newest = generation
 	p.idle = slices.DeleteFunc(p.idle, func(c *process) bool {
-		old := c.release < release
+		old := c.generation < generation
 		if old {
 			c.leave()
 		}
@@ -132,7 +132,7 @@ func (p *pool) connect(ctx context.Context) (*process, error) {
 		err = fmt.Errorf("%w: operation %d instead of a hello", relay.ErrFrame, op)
 	}
 	if err == nil {
-		c.release, err = relay.Release(frame)
+		c.generation, err = relay.Generation(frame)
 	}
 	if err != nil {
 		_ = conn.Close() // likewise
@@ -222,7 +222,7 @@ func (p *pool) free(c *process) {
 
 	first := p.waiting.Front()
 	switch {
-	case c.release < p.newest:
+	case c.generation < p.newest:
 		c.leave()
 	case p.giveBack && c.hadTurn():
 		p.giveBack = false

@@ -14,12 +14,12 @@ import (
 // process is the connection to a PHP process. Its own goroutine reads all that the process
 // sends, so a script never waits for a client that is slow.
 type process struct {
-	pool    *pool
-	conn    *net.UnixConn
-	in      *relay.Reader
-	release uint64                   // of its scripts
-	since   time.Time                // it said that it is free
-	current atomic.Pointer[exchange] // that it answers, or whose script goes on; nil: it is free
+	pool       *pool
+	conn       *net.UnixConn
+	in         *relay.Reader
+	generation uint64                   // of its scripts
+	since      time.Time                // it said that it is free
+	current    atomic.Pointer[exchange] // that it answers, or whose script goes on; nil: it is free
 
 	writing sync.Mutex // guards the rest, and the order of what is written
 	sent    uint64     // requests

@@ -8,7 +8,7 @@ import (
 	"pogod/phpext/web"
 )
 
-// site answers requests from the public root of the release that the pages run.
+// site answers requests from the public root of the generation that the pages run.
 type site struct {
 	spec  *link.WebSpec
 	pages *Pages
@@ -22,9 +22,9 @@ func newSite(spec *link.WebSpec, pages *Pages) *site {
 }
 
 // move has requests answered from another root from now on, and by PHP processes of that
-// release or a newer one.
-func (s *site) move(root string, release uint64) {
-	s.pages.pool.since(release)
+// generation or a newer one.
+func (s *site) move(root string, generation uint64) {
+	s.pages.pool.since(generation)
 	if s.spec.Worker != "" {
 		s.now.Store(web.NewWorker(root, s.spec.Index, s.pages))
 	} else {

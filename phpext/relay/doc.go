@@ -24,7 +24,7 @@
 //
 // PHP to front:
 //
-//	Hello    release         what begins a connection; a front uses the newest release alone
+//	Hello    generation         what begins a connection; a front uses the newest generation alone
 //	Free                     the last script has ended: a request can come
 //	Info     status, header  an answer that comes before the answer: 103
 //	Head     status, header  the answer begins

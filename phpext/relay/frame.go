@@ -62,8 +62,8 @@ func appendNumber(b []byte, op Op, n uint64) []byte {
 	return b
 }
 
-// Release reads the bytes of a Hello.
-func Release(frame []byte) (uint64, error) {
+// Generation reads the bytes of a Hello.
+func Generation(frame []byte) (uint64, error) {
 	f := fields{s: string(frame)}
 	n := f.int()
 	if f.bad || f.s != "" {

@@ -26,8 +26,8 @@ type Handler interface {
 
 // Config is what Serve needs.
 type Config struct {
-	Handler Handler
-	Release uint64 // of the scripts; fronts use the newest alone
+	Handler    Handler
+	Generation uint64 // of the scripts; fronts use the newest alone
 	// FinishTimeout is how long a script may go on after its answer. 0: as long as it likes.
 	FinishTimeout time.Duration
 	// Overdue is called when one has gone on for FinishTimeout, and must end the script or the process.
@@ -146,7 +146,7 @@ func (s *session) serve() {
 			_ = r.Request.Body.Close() // nobody is there for its answer
 		}
 	}()
-	if _, err := s.conn.Write(AppendEmpty(appendNumber(nil, Hello, s.cfg.Release), Free)); err != nil {
+	if _, err := s.conn.Write(AppendEmpty(appendNumber(nil, Hello, s.cfg.Generation), Free)); err != nil {
 		return
 	}
 

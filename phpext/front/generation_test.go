@@ -14,7 +14,7 @@ import (
 	"pogod/phpext/web"
 )
 
-// number answers with the release that it belongs to.
+// number answers with the generation that it belongs to.
 type number uint64
 
 func (n number) ServePage(w http.ResponseWriter, _ *http.Request, _, _ string) <-chan struct{} {
@@ -22,9 +22,9 @@ func (n number) ServePage(w http.ResponseWriter, _ *http.Request, _, _ string) <
 	return nil
 }
 
-// A process of an older release, which does not know yet that it is to leave, gets no request
+// A process of an older generation, which does not know yet that it is to leave, gets no request
 // once a newer one has answered.
-func TestNewestReleaseAlone(t *testing.T) {
+func TestNewestGenerationAlone(t *testing.T) {
 	t.Parallel()
 	socket := filepath.Join(t.TempDir(), "s")
 	first, err := net.ListenUnix("unix", &net.UnixAddr{Name: socket, Net: "unix"})
@@ -38,13 +38,13 @@ func TestNewestReleaseAlone(t *testing.T) {
 	defer func() { _ = file.Close() }()
 	leave := make(chan struct{})
 	var serving sync.WaitGroup
-	serve := func(release uint64) {
+	serve := func(generation uint64) {
 		ln, err := net.FileListener(file)
 		if err != nil {
 			t.Fatal(err)
 		}
 		serving.Go(func() {
-			cfg := relay.Config{Handler: number(release), Release: release, Log: discard()}
+			cfg := relay.Config{Handler: number(generation), Generation: generation, Log: discard()}
 			if err := relay.Serve(ln.(*net.UnixListener), cfg, leave); err != nil {
 				t.Error(err)
 			}
@@ -66,13 +66,13 @@ func TestNewestReleaseAlone(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 	serve(2)
-	waitFor(t, "the new release answers", func() bool { return ask() == "2" })
+	waitFor(t, "the new generation answers", func() bool { return ask() == "2" })
 	var asking sync.WaitGroup
 	for range 4 {
 		asking.Go(func() {
 			for range 100 {
 				if got := ask(); got != "2" {
-					t.Errorf("%q after the new release has answered", got)
+					t.Errorf("%q after the new generation has answered", got)
 					return
 				}
 			}

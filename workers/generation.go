@@ -15,10 +15,10 @@ import (
 	"pogod/internal/link"
 )
 
-// ErrReload is returned when a new release did not take over. The old one goes on.
+// ErrReload is returned when a new generation did not take over. The old one goes on.
 var ErrReload = errors.New("the PHP hosts were not reloaded")
 
-// superseded is the failure of a release that has done nothing wrong.
+// superseded is the failure of a generation that has done nothing wrong.
 const superseded = "a later reload took its place"
 
 // Timings of hosts.
@@ -38,16 +38,16 @@ const (
 // set may start one beyond it, for the others may hang.
 var maxStarting = max(4, 2*runtime.GOMAXPROCS(0))
 
-// release is hosts that were started together, from the same code and the same settings.
+// generation is hosts that were started together, from the same code and the same settings.
 // Hosts.mu guards it.
-type release struct {
+type generation struct {
 	sets    []Set // with resolved paths
 	parents map[string]*parent
 	places  []*place
 	failure string // why it did not take over
 }
 
-// place is where one host of a release runs, and the next one after it. Hosts.mu guards it.
+// place is where one host of a generation runs, and the next one after it. Hosts.mu guards it.
 type place struct {
 	set      *Set
 	parent   *parent // nil for the HTTP process
@@ -62,40 +62,40 @@ type place struct {
 	failed   bool          // the last host that has ended was not ready
 }
 
-// releaseLocked resolves the paths of sets, and makes their places and parents. The HTTP process keeps its
+// newGenerationLocked resolves the paths of sets, and makes their places and parents. The HTTP process keeps its
 // place as long as its specification is the same. mu is held.
-func (h *Hosts) releaseLocked(sets []Set) *release {
-	r := &release{parents: map[string]*parent{}}
-	h.releases++
+func (h *Hosts) newGenerationLocked(sets []Set) *generation {
+	g := &generation{parents: map[string]*parent{}}
+	h.generations++
 	for _, s := range sets {
 		if s.Spec.Web == nil {
 			s.Spec = resolved(s.Spec)
 		}
 		if s.Spec.Pages != nil {
-			s.Spec.Pages.Release = h.releases // it is a copy
+			s.Spec.Pages.Generation = h.generations // it is a copy
 		}
-		r.sets = append(r.sets, s)
+		g.sets = append(g.sets, s)
 	}
 
-	for i := range r.sets {
-		s := &r.sets[i]
+	for i := range g.sets {
+		s := &g.sets[i]
 		if s.Spec.Web != nil {
 			if old := h.sameWebLocked(s); old != nil {
-				r.places = append(r.places, old)
+				g.places = append(g.places, old)
 				continue
 			}
-		} else if r.parents[s.Parent] == nil {
-			r.parents[s.Parent] = newParent(h, s.Parent, s.Ini)
+		} else if g.parents[s.Parent] == nil {
+			g.parents[s.Parent] = newParent(h, s.Parent, s.Ini)
 		}
 		for range s.Size {
-			r.places = append(r.places, &place{set: s, parent: r.parents[s.Parent], pause: firstPause})
+			g.places = append(g.places, &place{set: s, parent: g.parents[s.Parent], pause: firstPause})
 		}
 	}
-	return r
+	return g
 }
 
 func (h *Hosts) sameWebLocked(s *Set) *place {
-	for _, p := range h.now.places {
+	for _, p := range h.current.places {
 		if p.set.Spec.Web != nil && !p.closed && reflect.DeepEqual(p.set.Spec, s.Spec) {
 			return p
 		}
@@ -134,21 +134,21 @@ func (h *Hosts) dueLocked(now time.Time) (due []*host, wait time.Duration) {
 	return due, wait
 }
 
-// takeOverLocked lets the release that stands by take over, if all its hosts are ready, and
+// takeOverLocked lets the generation that stands by take over, if all its hosts are ready, and
 // returns the hosts that are to begin, and those that they replace. mu is held.
 func (h *Hosts) takeOverLocked() (begin, retire []*host) {
 	notReady := func(p *place) bool { return p.host == nil || !p.host.ready }
-	if r := h.next; r != nil && !slices.ContainsFunc(r.places, notReady) {
+	if g := h.next; g != nil && !slices.ContainsFunc(g.places, notReady) {
 		for _, p := range slices.Clone(h.places) {
-			if !slices.Contains(r.places, p) {
+			if !slices.Contains(g.places, p) {
 				retire = append(retire, h.closeLocked(p)...)
 			}
 		}
-		for _, p := range r.places {
+		for _, p := range g.places {
 			p.serves = true
 		}
-		h.now.end()
-		h.now, h.next = r, nil
+		h.current.end()
+		h.current, h.next = g, nil
 	}
 
 	for _, p := range h.places {
@@ -166,19 +166,19 @@ func (h *Hosts) takeOverLocked() (begin, retire []*host) {
 	return begin, retire
 }
 
-// site is where the pages of the release are, and its number; "" and 0 if it has none.
-func (r *release) site() (root string, number uint64) {
-	for i := range r.sets {
-		if p := r.sets[i].Spec.Pages; p != nil {
-			return p.Root, p.Release
+// site is where the pages of the generation are, and its number; "" and 0 if it has none.
+func (g *generation) site() (root string, number uint64) {
+	for i := range g.sets {
+		if p := g.sets[i].Spec.Pages; p != nil {
+			return p.Root, p.Generation
 		}
 	}
 	return "", 0
 }
 
-// end lets its parents go. A release that stands by shares none with the one that serves.
-func (r *release) end() {
-	for _, p := range r.parents {
+// end lets its parents go. A generation that stands by shares none with the one that serves.
+func (g *generation) end() {
+	for _, p := range g.parents {
 		p.end()
 	}
 }
@@ -198,20 +198,20 @@ func (h *Hosts) closeLocked(p *place) (leaving []*host) {
 	return []*host{p.host}
 }
 
-// failLocked gives up r, if that is a release that stands by. mu is held.
-func (h *Hosts) failLocked(r *release, why string) {
-	if r == nil || h.next != r {
+// failLocked gives up g, if that is a generation that stands by. mu is held.
+func (h *Hosts) failLocked(g *generation, why string) {
+	if g == nil || h.next != g {
 		return
 	}
 	h.next = nil
-	r.failure = why
-	r.end()
-	for _, p := range r.places {
-		if slices.Contains(h.now.places, p) {
+	g.failure = why
+	g.end()
+	for _, p := range g.places {
+		if slices.Contains(h.current.places, p) {
 			continue
 		}
 		for _, x := range h.closeLocked(p) {
-			x.killLocked("its release was given up")
+			x.killLocked("its generation was given up")
 		}
 	}
 	h.announceLocked()
@@ -256,8 +256,8 @@ func (h *Hosts) lostLocked(x *host) {
 		}
 	}
 
-	if r := h.next; r != nil && !x.exit.Well && slices.Contains(r.places, p) && !p.serves {
-		h.failLocked(r, fmt.Sprintf("the new PHP host %s ended before it was ready (%s)", name, x.exit.How))
+	if g := h.next; g != nil && !x.exit.Well && slices.Contains(g.places, p) && !p.serves {
+		h.failLocked(g, fmt.Sprintf("the new PHP host %s ended before it was ready (%s)", name, x.exit.How))
 	}
 	h.announceLocked()
 }
@@ -277,7 +277,7 @@ func (h *Hosts) orphaned(lost *parent, ran bool) {
 		h.failLocked(h.next, "the parent of the new PHP hosts has ended") // none of them could be restarted
 		return
 	}
-	if h.stopping || h.now.parents[lost.name] != lost {
+	if h.stopping || h.current.parents[lost.name] != lost {
 		return
 	}
 	if ran { // else the reload may be what mends it
@@ -290,12 +290,12 @@ func (h *Hosts) orphaned(lost *parent, ran bool) {
 		next.pause = min(max(2*lost.pause, renewPause), longestPause)
 	}
 
-	old := h.now
-	r := &release{sets: old.sets, parents: maps.Clone(old.parents)}
-	r.parents[lost.name] = next
+	old := h.current
+	g := &generation{sets: old.sets, parents: maps.Clone(old.parents)}
+	g.parents[lost.name] = next
 	for _, p := range old.places {
 		if p.parent != lost {
-			r.places = append(r.places, p)
+			g.places = append(g.places, p)
 			continue
 		}
 		for p.replaces != nil && p.replaces.host == nil {
@@ -305,17 +305,17 @@ func (h *Hosts) orphaned(lost *parent, ran bool) {
 			set: p.set, parent: next, replaces: p, serves: true, tried: true, failed: !ran,
 			pause: firstPause, resume: h.cfg.Clock.Now().Add(next.pause),
 		}
-		r.places = append(r.places, successor)
+		g.places = append(g.places, successor)
 		h.places = append(h.places, successor)
 		if p.closed = true; p.host == nil {
 			h.closeLocked(p)
 		}
 	}
-	h.now = r
+	h.current = g
 	h.announceLocked()
 }
 
-// Reload starts a new release beside the old one, with the code and the settings as they are
+// Reload starts a new generation beside the old one, with the code and the settings as they are
 // now, and waits until it has taken over; the old one then finishes what it runs. Errors wrap
 // ErrReload: then nothing has changed.
 func (h *Hosts) Reload(ctx context.Context) error {
@@ -337,9 +337,9 @@ func (h *Hosts) Configure(ctx context.Context, sets []Set, fork bool) error {
 
 	before := h.cfg.Fork
 	h.cfg.Fork = fork
-	r := h.releaseLocked(sets)
-	h.next = r
-	for _, p := range r.places {
+	g := h.newGenerationLocked(sets)
+	h.next = g
+	for _, p := range g.places {
 		if !slices.Contains(h.places, p) {
 			h.places = append(h.places, p)
 		}
@@ -350,20 +350,20 @@ func (h *Hosts) Configure(ctx context.Context, sets []Set, fork bool) error {
 	h.mu.Unlock()
 	h.replace(retire, begin)
 
-	tookOver := func() bool { return h.next != r && h.servedLocked(r) }
-	inTime := h.waitUntil(ctx, func() bool { return r.failure != "" || tookOver() })
+	tookOver := func() bool { return h.next != g && h.servedLocked(g) }
+	inTime := h.waitUntil(ctx, func() bool { return g.failure != "" || tookOver() })
 
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if !inTime {
-		h.failLocked(r, "its hosts were not ready in time: "+ctx.Err().Error()) // unless it has taken over
+		h.failLocked(g, "its hosts were not ready in time: "+ctx.Err().Error()) // unless it has taken over
 	}
-	if r.failure != superseded {
-		h.reloadError = r.failure
+	if g.failure != superseded {
+		h.reloadError = g.failure
 	}
-	if r.failure != "" {
+	if g.failure != "" {
 		h.cfg.Fork = before
-		return fmt.Errorf("%w: %s", ErrReload, r.failure)
+		return fmt.Errorf("%w: %s", ErrReload, g.failure)
 	}
 	h.cfg.Sets = sets
 	return nil
@@ -376,17 +376,17 @@ func (h *Hosts) ReloadError() string {
 	return h.reloadError
 }
 
-// servedLocked tells whether the HTTP process knows that requests are for this release, or a
+// servedLocked tells whether the HTTP process knows that requests are for this generation, or a
 // later one: whoever waits for a reload asks for a page next. mu is held.
-func (h *Hosts) servedLocked(r *release) bool {
-	_, number := r.site()
+func (h *Hosts) servedLocked(g *generation) bool {
+	_, number := g.site()
 	return !slices.ContainsFunc(h.places, func(p *place) bool {
 		return p.set.Spec.Web != nil && p.host != nil && p.host.begun && !p.host.leaving && p.host.serves < number
 	})
 }
 
 // resolved is a copy of a host's specification with all symlinks followed. So a symlink that
-// is switched takes effect with the next release, for all of it at once.
+// is switched takes effect with the next generation, for all of it at once.
 func resolved(s link.HostSpec) link.HostSpec {
 	s.App = resolve(s.App)
 	if s.Pages != nil {

@@ -87,10 +87,10 @@ func TestReloadThatFailsChangesNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	current := filepath.Join(dir, "current")
-	deploy := func(release string) {
+	deploy := func(generation string) {
 		t.Helper()
-		if err := errors.Join(os.MkdirAll(filepath.Join(dir, release), 0o700),
-			os.Symlink(release, current+".new"), os.Rename(current+".new", current)); err != nil {
+		if err := errors.Join(os.MkdirAll(filepath.Join(dir, generation), 0o700),
+			os.Symlink(generation, current+".new"), os.Rename(current+".new", current)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -108,11 +108,11 @@ func TestReloadThatFailsChangesNothing(t *testing.T) {
 	if now := b.states(hostReady); now[0] != old {
 		t.Errorf("%v, was %d", now, old)
 	}
-	// Whoever takes the place of a crashed one is of the old release, too.
+	// Whoever takes the place of a crashed one is of the old generation, too.
 	b.hosts.Interrupt(old, dieOfKill)
 	old = b.ready(old)
 	if n := strings.Count(b.log.String(), fmt.Sprintf("paths %s/r1 %s/r1/not/there.php", dir, dir)); n != 2 {
-		t.Errorf("%d hosts of the old release\n%s", n, b.log)
+		t.Errorf("%d hosts of the old generation\n%s", n, b.log)
 	}
 
 	deploy("r3")
@@ -230,12 +230,12 @@ func forked(c *HostsConfig) { c.Fork = true }
 func (b *hostBench) parentOf(name string) int {
 	b.t.Helper()
 	b.hosts.mu.Lock()
-	p := b.hosts.now.parents[name]
+	p := b.hosts.current.parents[name]
 	b.hosts.mu.Unlock()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.process == nil {
-		b.t.Fatalf("there is no parent %s: %v", name, slices.Collect(maps.Keys(b.hosts.now.parents)))
+		b.t.Fatalf("there is no parent %s: %v", name, slices.Collect(maps.Keys(b.hosts.current.parents)))
 	}
 	return p.process.Pid
 }
@@ -319,7 +319,7 @@ func (b *hostBench) end(p *parent) {
 	b.t.Fatal("its end was not seen")
 }
 
-// No release takes over that could not replace its hosts.
+// No generation takes over that could not replace its hosts.
 func TestReloadWhoseParentDies(t *testing.T) {
 	t.Parallel()
 	g := newGate(t)
@@ -355,14 +355,14 @@ func TestTwoParentsDieInARow(t *testing.T) {
 		b.clock.Advance(renewPause)
 	}
 	b.hosts.mu.Lock()
-	first := b.hosts.now.parents["jobs"]
+	first := b.hosts.current.parents["jobs"]
 	b.hosts.mu.Unlock()
 	b.end(first)
 	renewed()
 	g.arrived()
 	second := b.states(hostReady, hostStarting)[1]
 	b.hosts.mu.Lock()
-	next := b.hosts.now.parents["jobs"]
+	next := b.hosts.current.parents["jobs"]
 	b.hosts.mu.Unlock()
 	b.end(next)
 	if err := syscall.Kill(second, syscall.SIGKILL); err != nil {
@@ -382,7 +382,7 @@ func TestParentThatHangs(t *testing.T) {
 	old := b.ready(0)
 	first := b.parentOf("jobs")
 	b.hosts.mu.Lock()
-	p := b.hosts.now.parents["jobs"]
+	p := b.hosts.current.parents["jobs"]
 	b.hosts.mu.Unlock()
 	p.mu.Lock()
 	p.answers = 10 * time.Millisecond
@@ -427,7 +427,7 @@ func TestPausesGrowWhileNoParentStarts(t *testing.T) {
 	b.clock.await(t, renewPause)
 }
 
-// A reload that may mend PHP is not given up because the release before it still does not start.
+// A reload that may mend PHP is not given up because the generation before it still does not start.
 func TestReloadOutlivesAParentThatDoesNotStart(t *testing.T) {
 	t.Parallel()
 	program := filepath.Join(t.TempDir(), "php")
