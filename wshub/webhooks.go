@@ -168,8 +168,9 @@ func (w *webhooks) push(ctx context.Context, hook *webhook) {
 
 // flush waits a moment for all webhooks to be in the queue. The last hub to leave reports that all has ended.
 func (w *webhooks) flush() {
+	_, cutOff := w.hub.mesh.lost() // then the others may still have members
 	w.mu.Lock()
-	if len(w.hub.mesh.view.Load().peers) == 0 {
+	if len(w.hub.mesh.view.Load().peers) == 0 && !cutOff {
 		w.endAll(slices.Collect(maps.Keys(w.reported)))
 		w.muted = true
 	}

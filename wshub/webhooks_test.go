@@ -131,3 +131,14 @@ func TestWebhooksAfterTwoNodesDied(t *testing.T) {
 	l.heal()
 	l.reports(10*time.Second, "member_removed ada", "channel_vacated")
 }
+
+// A node that is cut off has no peer, but it is not the last one.
+func TestCutOffNodeThatStopsEndsNothing(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	l.visited(0)
+	l.isolate()
+
+	l.hub[2].Drain(t.Context())
+	l.reports(0)
+}
