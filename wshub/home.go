@@ -303,6 +303,10 @@ func (c *channel) removeFollower(f *follower) {
 	c.followers = slices.DeleteFunc(c.followers, func(other *follower) bool { return other == f })
 	c.setMembersOf(f, nil)
 	c.recount()
+
+	if owesFollow := c.source == f.peer && c.stale; !owesFollow {
+		f.peer.oweNothing(c)
+	}
 }
 
 // dropLostFollowers removes those whose connection ended a while ago.

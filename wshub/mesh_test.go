@@ -403,8 +403,30 @@ func TestChurnOnAFullConnection(t *testing.T) {
 	p := l.hub[0].mesh.view.Load().peers[0]
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if len(p.owed) > 2048 {
-		t.Errorf("%d dead channels are kept", len(p.owed))
+	if p.owed.Len() > 2048 {
+		t.Errorf("%d dead channels are kept", p.owed.Len())
+	}
+}
+
+// The follower's direction of the connection is free, so the follower sends no client away.
+func TestChurnWhileTheHomeCannotWrite(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name, last, c := l.at(1, "a"), l.at(1, "b"), l.client(0)
+	l.jam[1].Store(true)
+	defer l.jam[1].Store(false)
+	for range 2000 {
+		c.send(subscribe(name, ""))
+		c.send(`{"event":"pusher:unsubscribe","data":{"channel":"` + name + `"}}`)
+	}
+	c.send(subscribe(last, ""))
+	l.await(1, last, func(c *channel) bool { return len(c.followers) > 0 })
+
+	p := l.hub[1].mesh.view.Load().peers[0]
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.owed.Len() > 1 {
+		t.Errorf("%d channels wait for the writer, and one has a follower", p.owed.Len())
 	}
 }
 

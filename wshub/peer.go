@@ -2,6 +2,7 @@ package wshub
 
 import (
 	"bufio"
+	"container/list"
 	"encoding/binary"
 	"io"
 	"net"
@@ -40,13 +41,14 @@ type peer struct {
 
 	mu      sync.Mutex // guards the rest
 	changed sync.Cond
-	out     []byte     // packets that wait; the writer may have as much again in its hands
-	owed    []*channel // those that have something to say when the writer has time
+	out     []byte                     // packets that wait; the writer may have as much again in its hands
+	owed    list.List                  // of *channel: those that have something to say when the writer has time
+	places  map[*channel]*list.Element // in owed, which has each channel once
 	closed  bool
 }
 
 func newPeer(h *Hub, node string, conn net.Conn) *peer {
-	p := &peer{hub: h, node: node, seed: hashOf(0, node), conn: conn}
+	p := &peer{hub: h, node: node, seed: hashOf(0, node), conn: conn, places: map[*channel]*list.Element{}}
 	p.changed.L = &p.mu
 	return p
 }
@@ -97,22 +99,33 @@ func (p *peer) awaitSpace() {
 func (p *peer) clogged() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return int64(len(p.owed)) >= p.hub.cfg.MaxPendingBytes/channelCost
+	return int64(p.owed.Len()) >= p.hub.cfg.MaxPendingBytes/channelCost
 }
 
 // owe has the writer call c.catchUp when it has time.
 func (p *peer) owe(c *channel) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if !p.closed {
-		p.owed = append(p.owed, c)
+	if !p.closed && p.places[c] == nil {
+		p.places[c] = p.owed.PushBack(c)
 		p.changed.Broadcast()
+	}
+}
+
+// oweNothing takes owe back.
+func (p *peer) oweNothing(c *channel) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if place := p.places[c]; place != nil {
+		p.owed.Remove(place)
+		delete(p.places, c)
 	}
 }
 
 func (p *peer) close() {
 	p.mu.Lock()
-	p.closed, p.out, p.owed = true, nil, nil
+	p.closed, p.out, p.places = true, nil, nil
+	p.owed.Init()
 	p.mu.Unlock()
 
 	p.changed.Broadcast()
@@ -145,16 +158,16 @@ func (p *peer) write() {
 func (p *peer) take(spare []byte) (b []byte, more bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for len(p.out) == 0 && len(p.owed) == 0 {
+	for len(p.out) == 0 && p.owed.Len() == 0 {
 		if p.closed {
 			return nil, false
 		}
 		p.changed.Wait()
 	}
 
-	for enough := len(p.out) + writePart; len(p.owed) > 0 && len(p.out) < enough; {
-		c := p.owed[0]
-		p.owed[0], p.owed = nil, p.owed[1:]
+	for enough := len(p.out) + writePart; p.owed.Len() > 0 && len(p.out) < enough; {
+		c := p.owed.Remove(p.owed.Front()).(*channel)
+		delete(p.places, c)
 		p.mu.Unlock() // a channel's lock comes first
 		c.catchUp(p)
 		p.mu.Lock()
