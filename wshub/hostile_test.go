@@ -169,3 +169,24 @@ func TestReferencesCount(t *testing.T) {
 		t.Errorf("%d references count as %d bytes", sockets*events, counted)
 	}
 }
+
+// visiting is a socket that no reader knows, of an address that has limits. Its client does not read.
+func visiting(t *testing.T, h *Hub) *conn {
+	c, _ := pairedConn(t, h)
+	c.visitor = h.visitors.enter(netip.MustParseAddr("192.0.2.1"))
+	t.Cleanup(func() { c.shard.remove(c) })
+	return c
+}
+
+func TestOneByteKeepsNoLargeBuffer(t *testing.T) {
+	t.Parallel()
+	h, _ := newHub(t, Config{})
+	c := visiting(t, h)
+	message := masked(0x81, `{"event":"pusher:pong","data":"`+strings.Repeat("x", 60_000)+`"}`)
+
+	c.consume(message[:len(message)-1])
+	c.consume(append(message, 0x81))
+	if counted := h.Status().Pending; int64(cap(c.in)) > counted+64 {
+		t.Errorf("%d bytes are kept, and %d are counted", cap(c.in), counted)
+	}
+}

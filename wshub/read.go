@@ -52,9 +52,11 @@ func (c *conn) consume(b []byte) {
 
 // keep keeps the beginning of a frame, and counts what is kept of messages that have not ended.
 func (c *conn) keep(b []byte) {
-	if c.in = append(c.in[:0], b...); len(c.in) == 0 {
-		c.in = nil // most sockets say nothing for long
+	if cap(c.in) > 2*len(b) {
+		c.in = nil // only its length counts, and most sockets say nothing for long
 	}
+	c.in = append(c.in[:0], b...)
+
 	n := len(c.in) + len(c.text)
 	if n == c.charged {
 		return
