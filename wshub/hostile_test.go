@@ -190,3 +190,19 @@ func TestOneByteKeepsNoLargeBuffer(t *testing.T) {
 		t.Errorf("%d bytes are kept, and %d are counted", cap(c.in), counted)
 	}
 }
+
+func TestPiecesWithoutRoomAreDropped(t *testing.T) {
+	t.Parallel()
+	const limit = 100_000
+	h, _ := newHub(t, Config{MaxVisitorBytes: limit})
+	piece := strings.Repeat("x", 60_000)
+
+	for range 20 {
+		c := visiting(t, h)
+		c.consume(masked(0x01, piece))
+		c.consume(masked(0x00, piece)[:len(piece)])
+	}
+	if n := h.Status().Pending; n > limit {
+		t.Errorf("%d bytes are kept for one visitor", n)
+	}
+}

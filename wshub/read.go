@@ -66,6 +66,8 @@ func (c *conn) keep(b []byte) {
 	c.charged = n
 	if h := c.shard.hub; more && (h.freeBytes() < 0 || c.visitor.over(h.cfg.MaxVisitorBytes)) {
 		c.close(closeOverfull, "no room for messages in pieces")
+		c.text = nil // a client can take seconds to close
+		c.keep(nil)
 	}
 }
 
