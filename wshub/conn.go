@@ -82,11 +82,20 @@ func (c *conn) write(frames []byte) {
 	if c.state != open {
 		return
 	}
-	if n := c.backlogSize(); n > 0 && (n+len(frames) > maxBacklog || c.visitor.over(c.shard.hub.cfg.MaxVisitorBytes)) {
+	h := c.shard.hub
+	noRoom := c.visitor.over(h.cfg.MaxVisitorBytes)
+	if n := c.backlogSize(); n > 0 && (n+len(frames) > maxBacklog || noRoom) {
 		c.closeSlow()
 		return
 	}
-	c.send(frames)
+
+	rest := c.put(frames)
+	if len(rest) > 0 && noRoom { // a close could only follow the rest, which may be megabytes
+		h.slow.Add(1)
+		c.end()
+		return
+	}
+	c.appendCopy(rest)
 }
 
 // send is write without bounds. The caller holds mu.

@@ -206,3 +206,18 @@ func TestPiecesWithoutRoomAreDropped(t *testing.T) {
 		t.Errorf("%d bytes are kept for one visitor", n)
 	}
 }
+
+// Each socket asks once, for more than the kernel takes.
+func TestFirstAnswersCountForAVisitor(t *testing.T) {
+	t.Parallel()
+	const limit = 1 << 20
+	h, _ := newHub(t, Config{MaxVisitorBytes: limit, MaxEventBytes: limit})
+	must(t, publish(h, "cache-a", quote(strings.Repeat("x", 900_000))))
+
+	for range 20 {
+		visiting(t, h).subscribeTo("cache-a", nil, nil)
+	}
+	if n := h.Status().Pending; n > 2*limit {
+		t.Errorf("%d bytes are kept for one visitor", n)
+	}
+}
