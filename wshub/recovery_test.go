@@ -5,6 +5,8 @@ import (
 	"math"
 	"testing"
 	"time"
+
+	"github.com/fasthttp/websocket"
 )
 
 func (c *client) getsNoMore() {
@@ -108,5 +110,20 @@ func TestCachedEventComesInOrder(t *testing.T) {
 	c.gets("cache-a", "missed")
 	if a, b := c.next(), c.next(); a.Data != "1" || b.Data != "2" {
 		t.Errorf("%v, then %v", a, b)
+	}
+}
+
+// It is the pass that gets a client events, with or without an epoch.
+func TestReplayWithoutAnEpochNeedsRoom(t *testing.T) {
+	t.Parallel()
+	h, addr := newHub(t, Config{})
+	at := connect(t, addr).recover("a", recoverData{})
+	must(t, publish(h, "a", "1"))
+
+	c := connect(t, addr)
+	h.backlogBytes.Add(2 * h.cfg.MaxPendingBytes)
+	c.send(recovering("a", recoverData{Serial: at.Serial, Pass: at.Pass}))
+	if _, text, err := c.ReadMessage(); !websocket.IsCloseError(err, closeOverfull) {
+		t.Errorf("%s %v", text, err)
 	}
 }
