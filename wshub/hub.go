@@ -119,6 +119,7 @@ type Hub struct {
 	hooks        *webhooks
 	serials      *serialClock
 	held         atomic.Int64 // bytes of events that wait for their home to be known
+	outgoing     atomic.Int64 // bytes of events that are reserved for peers, and not given to them yet
 	historyBytes atomic.Int64
 	histories    atomic.Int64 // channels that have a history
 	deserted     atomic.Int64 // channels that are kept only for clients that may come back

@@ -358,6 +358,24 @@ func TestHugeBroadcastEndsNoConnection(t *testing.T) {
 	}
 }
 
+// The second broadcast comes when the first has its place, and has sent nothing yet.
+func TestBroadcastsAtOnceEndNoConnection(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	h, name := l.hub[0], l.at(1, "a")
+	frame := appendEvent(nil, "e", name, strings.Repeat("x", 100_000))
+	one := target{post: &post{channel: []byte(name)}, frame: frame, home: h.mesh.view.Load().peers[0]}
+	broadcast := slices.Repeat([]target{one}, overdraft/2/len(frame))
+
+	must(t, h.reserve(broadcast))
+	if err := h.reserve(broadcast); !errors.Is(err, ErrHubFull) {
+		t.Errorf("the second: %v", err)
+	}
+
+	h.mesh.change(func() { h.send(h.apps["shop"], &one) })
+	must(t, h.reserve([]target{one})) // in the place of what was sent
+}
+
 // Whatever a peer says, the hub goes on.
 func FuzzPeer(f *testing.F) {
 	frame := appendEvent(nil, "e", "presence-cache-a", "1")

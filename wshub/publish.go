@@ -151,6 +151,7 @@ func (h *Hub) send(a *app, t *target) {
 			verb: sayPublish, app: a.ID, channel: string(t.post.channel),
 			origin: t.origin, except: t.except, rerouted: rerouted, body: t.frame,
 		})
+		h.outgoing.Add(-int64(len(t.frame)))
 		return
 	}
 
@@ -194,31 +195,48 @@ func (h *Hub) addTarget(a *app, s *scratch, p *post) {
 	s.targets = append(s.targets, t)
 }
 
-// reserve counts the frames as queued, in every shard that they are for or in none.
+// reserve counts all frames, as outgoing or as queued, or none.
 func (h *Hub) reserve(targets []target) error {
 	if len(targets) == 0 {
 		return nil
 	}
 
+	var remote int64
+	for _, t := range targets {
+		if t.home != nil {
+			remote += int64(len(t.frame))
+		}
+	}
+	if remote == 0 {
+		return h.reserveQueued(targets)
+	}
+
+	// Publishers that find a connection free at the same moment must not end it together.
+	err := ErrHubFull
+	if h.outgoing.Add(remote) <= overdraft/2 {
+		err = h.reserveQueued(targets)
+	}
+	if err != nil {
+		h.outgoing.Add(-remote)
+	}
+	return err
+}
+
+// reserveQueued counts the frames as queued in every shard that they are for, unless a shard or a home is full.
+func (h *Hub) reserveQueued(targets []target) error {
 	var need [maxShards]int64
-	var total, remote int64
+	var total int64
 	for _, t := range targets {
 		if t.home != nil && t.home.full() || t.entered && h.heldFull() {
 			return ErrHubFull
 		}
 		n := int64(len(t.frame))
-		if t.home != nil {
-			remote += n
-		}
 		for on := t.on; on != 0; on &= on - 1 {
 			need[bits.TrailingZeros64(on)] += n
 			total += n
 		}
 	}
 
-	if remote > overdraft/2 { // it could end a connection
-		return ErrHubFull
-	}
 	if h.queued.Add(total) > h.cfg.MaxPendingBytes {
 		h.queued.Add(-total)
 		return ErrHubFull
