@@ -358,6 +358,20 @@ func TestHugeBroadcastEndsNoConnection(t *testing.T) {
 	}
 }
 
+// On several nodes a frame is made for most channels, whether somebody listens or not.
+func TestHugeBroadcastIsRefusedEarly(t *testing.T) {
+	t.Parallel()
+	h := newLAN(t, Config{MaxPendingBytes: 1 << 20}).hub[0]
+	s, data := new(scratch), bytes.Repeat([]byte("x"), 100_000)
+	for i := range 2000 {
+		s.posts = append(s.posts, post{channel: fmt.Append(nil, i), event: []byte("e"), data: data})
+	}
+
+	if err := h.publish(h.apps["shop"], s); !errors.Is(err, ErrHubFull) || len(s.frames) > overdraft {
+		t.Errorf("%v, after %d bytes of frames", err, len(s.frames))
+	}
+}
+
 // The second broadcast comes when the first has its place, and has sent nothing yet.
 func TestBroadcastsAtOnceEndNoConnection(t *testing.T) {
 	t.Parallel()

@@ -123,10 +123,10 @@ func (h *Hub) publish(a *app, s *scratch) error {
 		return ErrClosed
 	}
 
-	for i := range s.posts {
-		h.addTarget(a, s, &s.posts[i])
+	err := h.addTargets(a, s)
+	if err == nil {
+		err = h.reserve(s.targets)
 	}
-	err := h.reserve(s.targets)
 	for i := range s.targets {
 		t := &s.targets[i]
 		if err == nil {
@@ -165,6 +165,17 @@ func (h *Hub) send(a *app, t *target) {
 		})
 		c.review()
 	}
+}
+
+// addTargets makes the frames of all posts. It gives up when they are more than shards and peers could ever take.
+func (h *Hub) addTargets(a *app, s *scratch) error {
+	for i := range s.posts {
+		h.addTarget(a, s, &s.posts[i])
+		if int64(len(s.frames)) > h.cfg.MaxPendingBytes+overdraft/2 {
+			return ErrHubFull
+		}
+	}
+	return nil
 }
 
 // addTarget makes a target of a post, unless it is certain that nobody listens and nothing keeps it.
