@@ -96,8 +96,10 @@ func (c *channel) fromHome(k *packet) {
 		c.followAgain()
 	case k.verb == sayEvent:
 		c.deliver(publication{frame: k.body, except: k.except, origin: k.origin}, k.position)
+	case k.verb == sayMember && k.present:
+		c.changeMember(k.user, k.body, func(m *member) { m.list(k.body) })
 	case k.verb == sayMember:
-		c.changeMember(k.user, k.body, func(m *member) { m.listed = k.present })
+		c.changeMember(k.user, nil, func(m *member) { m.listed = false })
 	case k.verb == sayTotal:
 		c.tellTotal(int(k.subscribers))
 	}

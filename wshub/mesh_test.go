@@ -223,6 +223,26 @@ func TestMembersOfALostNode(t *testing.T) {
 	}
 }
 
+// Ada's second tab is the first subscriber on its node, and says something else of her.
+func TestAllNodesSayTheSameOfAMember(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	room, second := l.at(0, "presence-"), l.client(1)
+	l.client(0).enter(room, `{"user_id":"ada","user_info":"first"}`)
+	second.enter(room, `{"user_id":"ada","user_info":"the second"}`)
+
+	for node := range l.hub {
+		c := l.client(node)
+		if e := c.ask(signedSubscribe(c.id, room, `{"user_id":"bob"}`)); !strings.Contains(e.Data, `"ada":"first"`) {
+			t.Errorf("on node %d: %s", node, e.Data)
+		}
+		c.Close()
+	}
+
+	second.Close()
+	eventually(t, "nothing counts any more", func() bool { return l.hub[1].Status().Pending == 0 })
+}
+
 func TestDigestsRepair(t *testing.T) {
 	t.Parallel()
 	l := newLAN(t, Config{})

@@ -31,6 +31,14 @@ func (m *member) present() bool { return m.here() || m.nodes > 0 || m.listed }
 
 func (m *member) size() int { return len(m.id) + len(m.info) }
 
+// list notes that the home has the member. Each tab may say something else of a user: what the home says counts.
+func (m *member) list(info []byte) {
+	m.listed = true
+	if !bytes.Equal(m.info, info) {
+		m.info = bytes.Clone(info)
+	}
+}
+
 // newMember reads the channel_data of a subscription.
 func newMember(data string) (*member, error) {
 	var d struct {
@@ -117,7 +125,7 @@ func (c *channel) setListed(list []packet) {
 	ids := make(map[string]bool, len(list))
 	for _, k := range list {
 		ids[k.user] = true
-		c.changeMember(k.user, k.body, func(m *member) { m.listed = true })
+		c.changeMember(k.user, k.body, func(m *member) { m.list(k.body) })
 	}
 	for id := range c.members {
 		c.changeMember(id, nil, func(m *member) { m.listed = ids[id] })

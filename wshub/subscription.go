@@ -14,6 +14,7 @@ type subscription struct {
 	at       int    // in the roster's list; the shard's lock guards it
 	left     bool   // conn.mu guards it
 	recovers bool
+	charged  int32   // bytes, for its member
 	member   *member // nil but on a presence channel
 }
 
@@ -66,7 +67,8 @@ func (c *conn) subscribeTo(name string, m *member, from *recoverData) (refused s
 	ch.addSubscribers(1)
 	if m != nil {
 		sub.member = ch.addSockets(m.id, m.info, 1)
-		c.charge(sub.member.size())
+		sub.charged = int32(sub.member.size())
+		c.charge(int(sub.charged))
 	}
 
 	ch.review()
@@ -158,7 +160,7 @@ func (s *subscription) end() {
 	}
 
 	if s.member != nil {
-		s.conn.charge(-s.member.size())
+		s.conn.charge(-int(s.charged))
 		ch.addSockets(s.member.id, nil, -1)
 	}
 	ch.addSubscribers(-1)
