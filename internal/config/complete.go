@@ -150,6 +150,11 @@ func (c *Config) declareQueues() {
 			c.Queue.declare(name)
 		}
 	}
+	for i, q := range c.Queue.Declared {
+		if q.Name == WebhookQueue {
+			c.Queue.Declared[i].MaxPayloadBytes = max(q.MaxPayloadBytes, webhookBytes)
+		}
+	}
 	slices.SortFunc(c.Queue.Declared, func(a, b Queue) int { return strings.Compare(a.Name, b.Name) })
 }
 

@@ -52,6 +52,9 @@ type WebsocketApp struct {
 // WebhookQueue is where webhooks wait. It is declared when an app has some.
 const WebhookQueue = "pogod-webhooks"
 
+// webhookBytes is more than any webhook has. One that its queue refused would hold up all later ones.
+const webhookBytes = 1 << 20
+
 // HasWebhooks reports whether any app has webhooks.
 func (w *Websocket) HasWebhooks() bool {
 	return slices.ContainsFunc(w.Apps, func(a WebsocketApp) bool { return a.WebhookURL != "" })

@@ -84,6 +84,25 @@ func TestWithoutAHubItsAddressIsFree(t *testing.T) {
 	}
 }
 
+// A limit that is meant for the application's jobs does not stop the hub's.
+func TestWebhooksFitTheirQueue(t *testing.T) {
+	t.Parallel()
+	const text = `
+[[websocket.app]]
+id = "1"
+key = "k"
+secret = "s"
+webhook_url = "https://example.org/h"
+[queue]
+max_payload_bytes = 16384
+`
+	for _, table := range []string{"", "[queue.pogod-webhooks]\nmax_messages = 1000\n"} {
+		if q, _ := parsed(t, text+table, nil).Queue.Lookup(WebhookQueue); q.MaxPayloadBytes != 1<<20 {
+			t.Errorf("with %q it takes %d bytes", table, q.MaxPayloadBytes)
+		}
+	}
+}
+
 func TestReverbTogether(t *testing.T) {
 	t.Parallel()
 	for _, env := range []vars{
