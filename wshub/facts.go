@@ -134,9 +134,9 @@ func (w *webhooks) adopt(v *view) {
 	}
 
 	// A node that is cut off leaves the reports to the others. If they are dead, it catches up when they are back.
-	lost, majority := w.hub.mesh.lost()
+	lost, cutOff := w.hub.mesh.lost()
 	w.mu.Lock()
-	if w.muted = majority; !majority {
+	if w.muted = cutOff; !cutOff {
 		maps.Copy(w.stoodIn, lost)
 	}
 	w.mu.Unlock()

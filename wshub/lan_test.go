@@ -21,6 +21,7 @@ type lan struct {
 	clock *clock.Fake
 	addr  [3]string
 	jam   [3]atomic.Bool // what this node writes waits, until its connection is closed
+	led   atomic.Bool    // the nodes know a leader
 
 	mu    sync.Mutex // guards the rest
 	hub   [3]*Hub
@@ -72,7 +73,7 @@ func (l *lan) start(i int) *Hub {
 	cfg := l.cfg
 	cfg.Cluster = &Cluster{
 		Node: fmt.Sprint(i), Others: func() map[string]string { return others },
-		Dial: func(node string) (net.Conn, error) { return l.dial(i, node) },
+		Dial: func(node string) (net.Conn, error) { return l.dial(i, node) }, KnowsLeader: l.led.Load,
 	}
 
 	l.mu.Lock()

@@ -25,6 +25,8 @@ type Cluster struct {
 	// Dial connects to a node, which gives its end to ServePeer. It returns within seconds. Close of the
 	// connection must not wait.
 	Dial func(node string) (net.Conn, error)
+	// KnowsLeader reports whether this node knows a leader of the cluster. It must not wait.
+	KnowsLeader func() bool
 }
 
 const (
@@ -66,6 +68,7 @@ type mesh struct {
 	settled   *view               // the last that was, since Join; nil: none yet
 	serving   bool                // between Join and Drain
 	done      bool                // see status.Done
+	led       bool                // KnowsLeader() in the last round
 
 	round        uint32
 	completeAt   uint32 // the last round in which this node had all peers that others have
@@ -120,6 +123,7 @@ func (m *mesh) countRounds() {
 		others := m.Others()
 		m.others.Store(int32(len(others)))
 		m.change(func() {
+			m.led = m.KnowsLeader()
 			m.ping()
 			m.track(others)
 			m.tellAbsences(absentFor)
@@ -343,9 +347,9 @@ func (a *app) receive(p *peer, k *packet) {
 	}
 }
 
-// lost returns the known hubs that neither this one nor a peer reaches, and whether they are the
-// majority.
-func (m *mesh) lost() (nodes map[string]bool, majority bool) {
+// lost returns the known hubs that neither this one nor a peer reaches, and whether this one is cut off: they are
+// the majority, or it is outnumbered.
+func (m *mesh) lost() (nodes map[string]bool, cutOff bool) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
 	nodes = map[string]bool{}
@@ -359,7 +363,7 @@ func (m *mesh) lost() (nodes map[string]bool, majority bool) {
 			delete(nodes, node)
 		}
 	}
-	return nodes, 2*len(nodes) > len(m.confirmed)+1
+	return nodes, 2*len(nodes) > len(m.confirmed)+1 || m.view.Load().outnumbered
 }
 
 // retire has the others take this node's channels. Its sockets go on getting their events.

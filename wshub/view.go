@@ -28,6 +28,10 @@ type view struct {
 	seed  uint64   // the hash of this node's id
 	nodes []string // the ids of all that take channels, sorted
 
+	// This node reaches fewer than half of the nodes and knows no leader. So the others may have hubs that it has
+	// never met; with a leader, they are taken for nodes without one.
+	outnumbered bool
+
 	// judge sets these two anyway when the peers take too long.
 	agreed  bool  // all peers have the same nodes, so none publishes to a former home any more
 	settled bool  // and all have handed over: a channel that is not at its home is nowhere
@@ -120,7 +124,8 @@ func (m *mesh) update() {
 		v.broadcast(&packet{verb: sayStatus, body: body})
 	}
 
-	if moved || v.agreed != old.agreed || v.settled != old.settled || len(m.doubts) > 0 {
+	judged := v.agreed != old.agreed || v.settled != old.settled || v.outnumbered != old.outnumbered
+	if moved || judged || len(m.doubts) > 0 {
 		m.view.Store(v)
 		wake.Signal(m.wake)
 	}
@@ -173,6 +178,7 @@ func (m *mesh) bridged() (nodes []string) {
 
 func (m *mesh) newView(own status) *view {
 	v := &view{self: own.Eligible, seed: hashOf(0, m.Node)}
+	v.outnumbered = !m.led && 2*(len(own.Peers)+1) < int(m.others.Load())+1
 	for _, node := range own.Peers {
 		p := m.peers[node]
 		v.peers = append(v.peers, p)

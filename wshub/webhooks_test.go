@@ -142,3 +142,38 @@ func TestCutOffNodeThatStopsEndsNothing(t *testing.T) {
 	l.hub[2].Drain(t.Context())
 	l.reports(0)
 }
+
+// Node 2 has met no hub since its start, so it has lost none. Ada's second tab comes and goes there.
+func TestWebhooksOfANodeThatStartedApart(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	room := l.at(0, "presence-")
+	l.visited(0)
+	l.stop(2)
+	l.cut(2, 0, 1)
+	l.start(2).Join()
+	l.reports(0)
+
+	tab := l.client(2)
+	tab.enter(room, `{"user_id":"ada"}`)
+	tab.Close()
+	l.await(2, room, func(c *channel) bool { return !c.inUse() })
+	l.reports(10 * time.Second)
+	l.heal()
+	l.reports(10 * time.Second)
+}
+
+// The other nodes run and elect a leader, but have no hub.
+func TestWebhooksOfTheOnlyHub(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	l.stop(2)
+	l.hub[1].Drain(t.Context())
+	l.hub[1].Close()
+	l.hub[0].Close()
+	l.start(0).Join()
+	l.client(0, "a")
+
+	l.led.Store(true)
+	eventually(t, "it reports", func() bool { return len(l.events) > 0 })
+}

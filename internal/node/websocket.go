@@ -78,7 +78,9 @@ func (n *node) hubConfig() (wshub.Config, error) {
 		cfg.PushWebhook = n.pushWebhook
 	}
 	if n.cluster != nil {
-		cfg.Cluster = &wshub.Cluster{Node: n.dir.NodeID(), Others: n.cluster.Others, Dial: n.cluster.DialHub}
+		cfg.Cluster = &wshub.Cluster{
+			Node: n.dir.NodeID(), Others: n.cluster.Others, Dial: n.cluster.DialHub, KnowsLeader: n.knowsLeader,
+		}
 	}
 
 	if w.TLS != (config.TLS{}) {
