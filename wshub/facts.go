@@ -70,7 +70,13 @@ func (w *webhooks) announce(f fact, holds bool) {
 	w.set(f, holds)
 	w.enqueue(f.app, f.event(holds))
 	w.hub.mesh.view.Load().broadcast(f.packet(holds))
+	if holds {
+		w.toldIn[f] = w.hub.mesh.pingedIn.Load()
+	}
 }
+
+// unheard reports whether this node may have told a fact to a peer's former connection in vain. The caller holds mu.
+func (w *webhooks) unheard(f fact, p *peer) bool { return p.heard != 0 && w.toldIn[f] >= p.heard }
 
 // learn takes what another node has reported.
 func (w *webhooks) learn(f fact, holds bool) {
@@ -83,6 +89,7 @@ func (w *webhooks) learn(f fact, holds bool) {
 
 func (w *webhooks) set(f fact, holds bool) {
 	delete(w.ending, f)
+	delete(w.toldIn, f)
 	if holds {
 		w.reported[f] = true
 	} else {
@@ -171,12 +178,18 @@ func (w *webhooks) stoodInFor(node string) bool {
 	return w.stoodIn[node]
 }
 
-// forget is for a node that others have stood in for. It reports again when it has learned from them.
-func (w *webhooks) forget() {
+// forget is for a node that a peer has stood in for. It reports again when it has learned from the peer.
+// Nobody else ends a fact that the peer has not heard of. So that is ended here, unless it turns out to hold.
+func (w *webhooks) forget(p *peer) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	clear(w.reported)
-	clear(w.ending)
+	for f := range w.reported {
+		unheard := w.unheard(f, p)
+		w.set(f, false)
+		if unheard {
+			w.ending[f] = w.hub.cfg.Clock.Boot() + endAfter
+		}
+	}
 	w.muted = true
 }
 

@@ -49,7 +49,8 @@ type mesh struct {
 	maxPause  time.Duration        // see wasSilent
 	tickets   atomic.Uint64
 	pingedAt  atomic.Pointer[time.Time]
-	questions sync.Map // of chan []byte by ticket: those that wait for their answer
+	pingedIn  atomic.Uint32 // round, for those who cannot take mu
+	questions sync.Map      // of chan []byte by ticket: those that wait for their answer
 
 	wake    chan struct{} // holds one signal: there is a new view
 	life    context.Context
@@ -140,6 +141,7 @@ func (m *mesh) ping() {
 	}
 
 	m.round++
+	m.pingedIn.Store(m.round)
 	m.pingedAt.Store(new(time.Now()))
 	m.view.Load().broadcast(&packet{verb: sayPing, reached: m.hub.serials.now(), round: uint64(m.round)})
 }
@@ -233,9 +235,12 @@ func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
 	}
 	p.process, p.apps = theirs.Process, theirs.Apps
 	m.hub.serials.advance(k.reached)
+	m.mu.RLock()
+	p.heard = m.confirmed[p.node]
+	m.mu.RUnlock()
 
 	if theirs.StoodIn && (!own.StoodIn || p.node < m.Node) {
-		m.hub.hooks.forget()
+		m.hub.hooks.forget(p)
 	}
 	return true
 }

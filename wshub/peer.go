@@ -28,6 +28,7 @@ type peer struct {
 	node    string
 	seed    uint64 // the hash of node
 	process uint64 // see hello.Process
+	heard   uint32 // the node's earlier connections have brought it all from before this round; 0: it had none
 	apps    []string
 	conn    net.Conn
 	sent    traffic       // what was published to it

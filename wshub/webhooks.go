@@ -74,6 +74,7 @@ type webhooks struct {
 	lost     uint64
 
 	reported map[fact]bool
+	toldIn   map[fact]uint32        // of those that this node has reported: the round in which it told its peers
 	ending   map[fact]time.Duration // when to report it, by Clock.Boot
 	settled  *view                  // the last one that was audited
 	muted    bool
@@ -85,7 +86,7 @@ func startWebhooks(h *Hub) *webhooks {
 	w := &webhooks{
 		hub: h, wake: make(chan struct{}, 1), stop: stop, settled: h.mesh.view.Load(),
 		open: map[*app]*webhook{}, reported: map[fact]bool{}, ending: map[fact]time.Duration{},
-		stoodIn: map[string]bool{},
+		toldIn: map[fact]uint32{}, stoodIn: map[string]bool{},
 	}
 	if h.cfg.PushWebhook != nil {
 		h.running.Go(func() { w.pushAll(ctx) }) // ended by stop

@@ -177,3 +177,21 @@ func TestWebhooksOfTheOnlyHub(t *testing.T) {
 	l.led.Store(true)
 	eventually(t, "it reports", func() bool { return len(l.events) > 0 })
 }
+
+// Ada comes when her node's connections are dead already, but not given up yet. She leaves during the partition.
+func TestMemberThatNoPeerHasHeardOfIsRemoved(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	room, ada := l.at(2, "presence-"), l.client(2)
+	l.jam[2].Store(true)
+	ada.enter(room, `{"user_id":"ada"}`)
+	l.isolate()
+	l.jam[2].Store(false)
+	l.reports(0, "channel_occupied", "member_added ada")
+
+	ada.Close()
+	l.await(2, room, func(c *channel) bool { return !c.inUse() })
+	l.reports(10 * time.Second)
+	l.heal()
+	l.reports(10*time.Second, "member_removed ada", "channel_vacated")
+}
