@@ -155,13 +155,14 @@ func (w *webhooks) adopt(v *view) {
 }
 
 // inform tells a new peer what was reported. A home that is still there tells its own facts, in order with
-// their changes, unless the peer was told to forget.
+// their changes, unless the peer was told to forget. What a former connection has lost is told again.
 func (w *webhooks) inform(p *peer) {
 	all := w.stoodInFor(p.node)
 	for _, f := range w.facts() {
 		p.awaitSpace()
 		w.mu.Lock()
-		if home := f.home(w.settled); w.reported[f] && (all || home == nil || home.lostAt.Load() != 0) {
+		home := f.home(w.settled)
+		if w.reported[f] && (all || home == nil || home.lostAt.Load() != 0 || w.unheard(f, p)) {
 			p.send(f.packet(true))
 		}
 		w.mu.Unlock()

@@ -195,3 +195,25 @@ func TestMemberThatNoPeerHasHeardOfIsRemoved(t *testing.T) {
 	l.heal()
 	l.reports(10*time.Second, "member_removed ada", "channel_vacated")
 }
+
+// Node 2 does not hear that Ada has come, for only node 1 reaches both. Later it is her channel's heir.
+func TestHeirLearnsWhatALostConnectionCarried(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	room := l.atOr(0, 2, "presence-")
+	l.client(1).enter(room, `{"user_id":"bob"}`)
+	l.reports(0, "channel_occupied", "member_added bob")
+
+	ada := l.client(0)
+	l.jam[0].Store(true)
+	ada.enter(room, `{"user_id":"ada"}`)
+	l.cut(0, 2)
+	l.jam[0].Store(false)
+	l.settle(1)
+	l.reports(0, "member_added ada")
+	l.heal()
+
+	l.cut(0, 1, 2)
+	l.settle(1, 2)
+	l.reports(20*time.Second, "member_removed ada")
+}
