@@ -70,7 +70,13 @@ func (w *webhooks) announce(f fact, holds bool) {
 	w.set(f, holds)
 	w.enqueue(f.app, f.event(holds))
 	w.hub.mesh.view.Load().broadcast(f.packet(holds))
+	if holds {
+		w.toldIn[f] = w.hub.mesh.pingedIn.Load()
+	}
 }
+
+// unheard reports whether this node may have told a fact to a peer's former connection in vain. The caller holds mu.
+func (w *webhooks) unheard(f fact, p *peer) bool { return p.heard != 0 && w.toldIn[f] >= p.heard }
 
 // learn takes what another node has reported.
 func (w *webhooks) learn(f fact, holds bool) {
@@ -83,6 +89,7 @@ func (w *webhooks) learn(f fact, holds bool) {
 
 func (w *webhooks) set(f fact, holds bool) {
 	delete(w.ending, f)
+	delete(w.toldIn, f)
 	if holds {
 		w.reported[f] = true
 	} else {
@@ -134,9 +141,9 @@ func (w *webhooks) adopt(v *view) {
 	}
 
 	// A node that is cut off leaves the reports to the others. If they are dead, it catches up when they are back.
-	lost, majority := w.hub.mesh.lost()
+	lost, cutOff := w.hub.mesh.lost()
 	w.mu.Lock()
-	if w.muted = majority; !majority {
+	if w.muted = cutOff; !cutOff {
 		maps.Copy(w.stoodIn, lost)
 	}
 	w.mu.Unlock()
@@ -148,13 +155,14 @@ func (w *webhooks) adopt(v *view) {
 }
 
 // inform tells a new peer what was reported. A home that is still there tells its own facts, in order with
-// their changes, unless the peer was told to forget.
+// their changes, unless the peer was told to forget. What a former connection has lost is told again.
 func (w *webhooks) inform(p *peer) {
 	all := w.stoodInFor(p.node)
 	for _, f := range w.facts() {
 		p.awaitSpace()
 		w.mu.Lock()
-		if home := f.home(w.settled); w.reported[f] && (all || home == nil || home.lostAt.Load() != 0) {
+		home := f.home(w.settled)
+		if w.reported[f] && (all || home == nil || home.lostAt.Load() != 0 || w.unheard(f, p)) {
 			p.send(f.packet(true))
 		}
 		w.mu.Unlock()
@@ -171,12 +179,18 @@ func (w *webhooks) stoodInFor(node string) bool {
 	return w.stoodIn[node]
 }
 
-// forget is for a node that others have stood in for. It reports again when it has learned from them.
-func (w *webhooks) forget() {
+// forget is for a node that a peer has stood in for. It reports again when it has learned from the peer.
+// Nobody else ends a fact that the peer has not heard of. So that is ended here, unless it turns out to hold.
+func (w *webhooks) forget(p *peer) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	clear(w.reported)
-	clear(w.ending)
+	for f := range w.reported {
+		unheard := w.unheard(f, p)
+		w.set(f, false)
+		if unheard {
+			w.ending[f] = w.hub.cfg.Clock.Boot() + endAfter
+		}
+	}
 	w.muted = true
 }
 

@@ -169,3 +169,55 @@ func TestReferencesCount(t *testing.T) {
 		t.Errorf("%d references count as %d bytes", sockets*events, counted)
 	}
 }
+
+// visiting is a socket that no reader knows, of an address that has limits. Its client does not read.
+func visiting(t *testing.T, h *Hub) *conn {
+	c, _ := pairedConn(t, h)
+	c.visitor = h.visitors.enter(netip.MustParseAddr("192.0.2.1"))
+	t.Cleanup(func() { c.shard.remove(c) })
+	return c
+}
+
+func TestOneByteKeepsNoLargeBuffer(t *testing.T) {
+	t.Parallel()
+	h, _ := newHub(t, Config{})
+	c := visiting(t, h)
+	message := masked(0x81, `{"event":"pusher:pong","data":"`+strings.Repeat("x", 60_000)+`"}`)
+
+	c.consume(message[:len(message)-1])
+	c.consume(append(message, 0x81))
+	if counted := h.Status().Pending; int64(cap(c.in)) > counted+64 {
+		t.Errorf("%d bytes are kept, and %d are counted", cap(c.in), counted)
+	}
+}
+
+func TestPiecesWithoutRoomAreDropped(t *testing.T) {
+	t.Parallel()
+	const limit = 100_000
+	h, _ := newHub(t, Config{MaxVisitorBytes: limit})
+	piece := strings.Repeat("x", 60_000)
+
+	for range 20 {
+		c := visiting(t, h)
+		c.consume(masked(0x01, piece))
+		c.consume(masked(0x00, piece)[:len(piece)])
+	}
+	if n := h.Status().Pending; n > limit {
+		t.Errorf("%d bytes are kept for one visitor", n)
+	}
+}
+
+// Each socket asks once, for more than the kernel takes.
+func TestFirstAnswersCountForAVisitor(t *testing.T) {
+	t.Parallel()
+	const limit = 1 << 20
+	h, _ := newHub(t, Config{MaxVisitorBytes: limit, MaxEventBytes: limit})
+	must(t, publish(h, "cache-a", quote(strings.Repeat("x", 900_000))))
+
+	for range 20 {
+		visiting(t, h).subscribeTo("cache-a", nil, nil)
+	}
+	if n := h.Status().Pending; n > 2*limit {
+		t.Errorf("%d bytes are kept for one visitor", n)
+	}
+}

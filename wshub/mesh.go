@@ -25,6 +25,8 @@ type Cluster struct {
 	// Dial connects to a node, which gives its end to ServePeer. It returns within seconds. Close of the
 	// connection must not wait.
 	Dial func(node string) (net.Conn, error)
+	// KnowsLeader reports whether this node knows a leader of the cluster. It must not wait.
+	KnowsLeader func() bool
 }
 
 const (
@@ -47,7 +49,8 @@ type mesh struct {
 	maxPause  time.Duration        // see wasSilent
 	tickets   atomic.Uint64
 	pingedAt  atomic.Pointer[time.Time]
-	questions sync.Map // of chan []byte by ticket: those that wait for their answer
+	pingedIn  atomic.Uint32 // round, for those who cannot take mu
+	questions sync.Map      // of chan []byte by ticket: those that wait for their answer
 
 	wake    chan struct{} // holds one signal: there is a new view
 	life    context.Context
@@ -66,6 +69,7 @@ type mesh struct {
 	settled   *view               // the last that was, since Join; nil: none yet
 	serving   bool                // between Join and Drain
 	done      bool                // see status.Done
+	led       bool                // KnowsLeader() in the last round
 
 	round        uint32
 	completeAt   uint32 // the last round in which this node had all peers that others have
@@ -120,6 +124,7 @@ func (m *mesh) countRounds() {
 		others := m.Others()
 		m.others.Store(int32(len(others)))
 		m.change(func() {
+			m.led = m.KnowsLeader()
 			m.ping()
 			m.track(others)
 			m.tellAbsences(absentFor)
@@ -136,6 +141,7 @@ func (m *mesh) ping() {
 	}
 
 	m.round++
+	m.pingedIn.Store(m.round)
 	m.pingedAt.Store(new(time.Now()))
 	m.view.Load().broadcast(&packet{verb: sayPing, reached: m.hub.serials.now(), round: uint64(m.round)})
 }
@@ -229,9 +235,12 @@ func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
 	}
 	p.process, p.apps = theirs.Process, theirs.Apps
 	m.hub.serials.advance(k.reached)
+	m.mu.RLock()
+	p.heard = m.confirmed[p.node]
+	m.mu.RUnlock()
 
 	if theirs.StoodIn && (!own.StoodIn || p.node < m.Node) {
-		m.hub.hooks.forget()
+		m.hub.hooks.forget(p)
 	}
 	return true
 }
@@ -343,9 +352,9 @@ func (a *app) receive(p *peer, k *packet) {
 	}
 }
 
-// lost returns the known hubs that neither this one nor a peer reaches, and whether they are the
-// majority.
-func (m *mesh) lost() (nodes map[string]bool, majority bool) {
+// lost returns the known hubs that neither this one nor a peer reaches, and whether this one is cut off: they are
+// the majority, or it is outnumbered.
+func (m *mesh) lost() (nodes map[string]bool, cutOff bool) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
 	nodes = map[string]bool{}
@@ -359,7 +368,7 @@ func (m *mesh) lost() (nodes map[string]bool, majority bool) {
 			delete(nodes, node)
 		}
 	}
-	return nodes, 2*len(nodes) > len(m.confirmed)+1
+	return nodes, 2*len(nodes) > len(m.confirmed)+1 || m.view.Load().outnumbered
 }
 
 // retire has the others take this node's channels. Its sockets go on getting their events.

@@ -223,6 +223,26 @@ func TestMembersOfALostNode(t *testing.T) {
 	}
 }
 
+// Ada's second tab is the first subscriber on its node, and says something else of her.
+func TestAllNodesSayTheSameOfAMember(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	room, second := l.at(0, "presence-"), l.client(1)
+	l.client(0).enter(room, `{"user_id":"ada","user_info":"first"}`)
+	second.enter(room, `{"user_id":"ada","user_info":"the second"}`)
+
+	for node := range l.hub {
+		c := l.client(node)
+		if e := c.ask(signedSubscribe(c.id, room, `{"user_id":"bob"}`)); !strings.Contains(e.Data, `"ada":"first"`) {
+			t.Errorf("on node %d: %s", node, e.Data)
+		}
+		c.Close()
+	}
+
+	second.Close()
+	eventually(t, "nothing counts any more", func() bool { return l.hub[1].Status().Pending == 0 })
+}
+
 func TestDigestsRepair(t *testing.T) {
 	t.Parallel()
 	l := newLAN(t, Config{})
@@ -358,6 +378,38 @@ func TestHugeBroadcastEndsNoConnection(t *testing.T) {
 	}
 }
 
+// On several nodes a frame is made for most channels, whether somebody listens or not.
+func TestHugeBroadcastIsRefusedEarly(t *testing.T) {
+	t.Parallel()
+	h := newLAN(t, Config{MaxPendingBytes: 1 << 20}).hub[0]
+	s, data := new(scratch), bytes.Repeat([]byte("x"), 100_000)
+	for i := range 2000 {
+		s.posts = append(s.posts, post{channel: fmt.Append(nil, i), event: []byte("e"), data: data})
+	}
+
+	if err := h.publish(h.apps["shop"], s); !errors.Is(err, ErrHubFull) || len(s.frames) > overdraft {
+		t.Errorf("%v, after %d bytes of frames", err, len(s.frames))
+	}
+}
+
+// The second broadcast comes when the first has its place, and has sent nothing yet.
+func TestBroadcastsAtOnceEndNoConnection(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	h, name := l.hub[0], l.at(1, "a")
+	frame := appendEvent(nil, "e", name, strings.Repeat("x", 100_000))
+	one := target{post: &post{channel: []byte(name)}, frame: frame, home: h.mesh.view.Load().peers[0]}
+	broadcast := slices.Repeat([]target{one}, overdraft/2/len(frame))
+
+	must(t, h.reserve(broadcast))
+	if err := h.reserve(broadcast); !errors.Is(err, ErrHubFull) {
+		t.Errorf("the second: %v", err)
+	}
+
+	h.mesh.change(func() { h.send(h.apps["shop"], &one) })
+	must(t, h.reserve([]target{one})) // in the place of what was sent
+}
+
 // Whatever a peer says, the hub goes on.
 func FuzzPeer(f *testing.F) {
 	frame := appendEvent(nil, "e", "presence-cache-a", "1")
@@ -403,8 +455,30 @@ func TestChurnOnAFullConnection(t *testing.T) {
 	p := l.hub[0].mesh.view.Load().peers[0]
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if len(p.owed) > 2048 {
-		t.Errorf("%d dead channels are kept", len(p.owed))
+	if p.owed.Len() > 2048 {
+		t.Errorf("%d dead channels are kept", p.owed.Len())
+	}
+}
+
+// The follower's direction of the connection is free, so the follower sends no client away.
+func TestChurnWhileTheHomeCannotWrite(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name, last, c := l.at(1, "a"), l.at(1, "b"), l.client(0)
+	l.jam[1].Store(true)
+	defer l.jam[1].Store(false)
+	for range 2000 {
+		c.send(subscribe(name, ""))
+		c.send(`{"event":"pusher:unsubscribe","data":{"channel":"` + name + `"}}`)
+	}
+	c.send(subscribe(last, ""))
+	l.await(1, last, func(c *channel) bool { return len(c.followers) > 0 })
+
+	p := l.hub[1].mesh.view.Load().peers[0]
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.owed.Len() > 1 {
+		t.Errorf("%d channels wait for the writer, and one has a follower", p.owed.Len())
 	}
 }
 

@@ -123,10 +123,10 @@ func (h *Hub) publish(a *app, s *scratch) error {
 		return ErrClosed
 	}
 
-	for i := range s.posts {
-		h.addTarget(a, s, &s.posts[i])
+	err := h.addTargets(a, s)
+	if err == nil {
+		err = h.reserve(s.targets)
 	}
-	err := h.reserve(s.targets)
 	for i := range s.targets {
 		t := &s.targets[i]
 		if err == nil {
@@ -151,6 +151,7 @@ func (h *Hub) send(a *app, t *target) {
 			verb: sayPublish, app: a.ID, channel: string(t.post.channel),
 			origin: t.origin, except: t.except, rerouted: rerouted, body: t.frame,
 		})
+		h.outgoing.Add(-int64(len(t.frame)))
 		return
 	}
 
@@ -164,6 +165,17 @@ func (h *Hub) send(a *app, t *target) {
 		})
 		c.review()
 	}
+}
+
+// addTargets makes the frames of all posts. It gives up when they are more than shards and peers could ever take.
+func (h *Hub) addTargets(a *app, s *scratch) error {
+	for i := range s.posts {
+		h.addTarget(a, s, &s.posts[i])
+		if int64(len(s.frames)) > h.cfg.MaxPendingBytes+overdraft/2 {
+			return ErrHubFull
+		}
+	}
+	return nil
 }
 
 // addTarget makes a target of a post, unless it is certain that nobody listens and nothing keeps it.
@@ -194,31 +206,48 @@ func (h *Hub) addTarget(a *app, s *scratch, p *post) {
 	s.targets = append(s.targets, t)
 }
 
-// reserve counts the frames as queued, in every shard that they are for or in none.
+// reserve counts all frames, as outgoing or as queued, or none.
 func (h *Hub) reserve(targets []target) error {
 	if len(targets) == 0 {
 		return nil
 	}
 
+	var remote int64
+	for _, t := range targets {
+		if t.home != nil {
+			remote += int64(len(t.frame))
+		}
+	}
+	if remote == 0 {
+		return h.reserveQueued(targets)
+	}
+
+	// Publishers that find a connection free at the same moment must not end it together.
+	err := ErrHubFull
+	if h.outgoing.Add(remote) <= overdraft/2 {
+		err = h.reserveQueued(targets)
+	}
+	if err != nil {
+		h.outgoing.Add(-remote)
+	}
+	return err
+}
+
+// reserveQueued counts the frames as queued in every shard that they are for, unless a shard or a home is full.
+func (h *Hub) reserveQueued(targets []target) error {
 	var need [maxShards]int64
-	var total, remote int64
+	var total int64
 	for _, t := range targets {
 		if t.home != nil && t.home.full() || t.entered && h.heldFull() {
 			return ErrHubFull
 		}
 		n := int64(len(t.frame))
-		if t.home != nil {
-			remote += n
-		}
 		for on := t.on; on != 0; on &= on - 1 {
 			need[bits.TrailingZeros64(on)] += n
 			total += n
 		}
 	}
 
-	if remote > overdraft/2 { // it could end a connection
-		return ErrHubFull
-	}
 	if h.queued.Add(total) > h.cfg.MaxPendingBytes {
 		h.queued.Add(-total)
 		return ErrHubFull

@@ -74,6 +74,7 @@ type webhooks struct {
 	lost     uint64
 
 	reported map[fact]bool
+	toldIn   map[fact]uint32        // of those that this node has reported: the round in which it told its peers
 	ending   map[fact]time.Duration // when to report it, by Clock.Boot
 	settled  *view                  // the last one that was audited
 	muted    bool
@@ -85,7 +86,7 @@ func startWebhooks(h *Hub) *webhooks {
 	w := &webhooks{
 		hub: h, wake: make(chan struct{}, 1), stop: stop, settled: h.mesh.view.Load(),
 		open: map[*app]*webhook{}, reported: map[fact]bool{}, ending: map[fact]time.Duration{},
-		stoodIn: map[string]bool{},
+		toldIn: map[fact]uint32{}, stoodIn: map[string]bool{},
 	}
 	if h.cfg.PushWebhook != nil {
 		h.running.Go(func() { w.pushAll(ctx) }) // ended by stop
@@ -168,8 +169,9 @@ func (w *webhooks) push(ctx context.Context, hook *webhook) {
 
 // flush waits a moment for all webhooks to be in the queue. The last hub to leave reports that all has ended.
 func (w *webhooks) flush() {
+	_, cutOff := w.hub.mesh.lost() // then the others may still have members
 	w.mu.Lock()
-	if len(w.hub.mesh.view.Load().peers) == 0 {
+	if len(w.hub.mesh.view.Load().peers) == 0 && !cutOff {
 		w.endAll(slices.Collect(maps.Keys(w.reported)))
 		w.muted = true
 	}

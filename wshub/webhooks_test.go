@@ -131,3 +131,89 @@ func TestWebhooksAfterTwoNodesDied(t *testing.T) {
 	l.heal()
 	l.reports(10*time.Second, "member_removed ada", "channel_vacated")
 }
+
+// A node that is cut off has no peer, but it is not the last one.
+func TestCutOffNodeThatStopsEndsNothing(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	l.visited(0)
+	l.isolate()
+
+	l.hub[2].Drain(t.Context())
+	l.reports(0)
+}
+
+// Node 2 has met no hub since its start, so it has lost none. Ada's second tab comes and goes there.
+func TestWebhooksOfANodeThatStartedApart(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	room := l.at(0, "presence-")
+	l.visited(0)
+	l.stop(2)
+	l.cut(2, 0, 1)
+	l.start(2).Join()
+	l.reports(0)
+
+	tab := l.client(2)
+	tab.enter(room, `{"user_id":"ada"}`)
+	tab.Close()
+	l.await(2, room, func(c *channel) bool { return !c.inUse() })
+	l.reports(10 * time.Second)
+	l.heal()
+	l.reports(10 * time.Second)
+}
+
+// The other nodes run and elect a leader, but have no hub.
+func TestWebhooksOfTheOnlyHub(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	l.stop(2)
+	l.hub[1].Drain(t.Context())
+	l.hub[1].Close()
+	l.hub[0].Close()
+	l.start(0).Join()
+	l.client(0, "a")
+
+	l.led.Store(true)
+	eventually(t, "it reports", func() bool { return len(l.events) > 0 })
+}
+
+// Ada comes when her node's connections are dead already, but not given up yet. She leaves during the partition.
+func TestMemberThatNoPeerHasHeardOfIsRemoved(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	room, ada := l.at(2, "presence-"), l.client(2)
+	l.jam[2].Store(true)
+	ada.enter(room, `{"user_id":"ada"}`)
+	l.isolate()
+	l.jam[2].Store(false)
+	l.reports(0, "channel_occupied", "member_added ada")
+
+	ada.Close()
+	l.await(2, room, func(c *channel) bool { return !c.inUse() })
+	l.reports(10 * time.Second)
+	l.heal()
+	l.reports(10*time.Second, "member_removed ada", "channel_vacated")
+}
+
+// Node 2 does not hear that Ada has come, for only node 1 reaches both. Later it is her channel's heir.
+func TestHeirLearnsWhatALostConnectionCarried(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	room := l.atOr(0, 2, "presence-")
+	l.client(1).enter(room, `{"user_id":"bob"}`)
+	l.reports(0, "channel_occupied", "member_added bob")
+
+	ada := l.client(0)
+	l.jam[0].Store(true)
+	ada.enter(room, `{"user_id":"ada"}`)
+	l.cut(0, 2)
+	l.jam[0].Store(false)
+	l.settle(1)
+	l.reports(0, "member_added ada")
+	l.heal()
+
+	l.cut(0, 1, 2)
+	l.settle(1, 2)
+	l.reports(20*time.Second, "member_removed ada")
+}
