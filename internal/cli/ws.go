@@ -68,6 +68,7 @@ func (p *program) askingHub(cmd *cobra.Command, f func(context.Context, *hubClie
 
 // find finds the hub and the application in the configuration.
 func (q *hubClient) find(cmd *cobra.Command) error {
+	q.options.Secrets = true
 	c, err := loadPart(orDefault(q.options))
 	if err != nil {
 		return err

@@ -15,9 +15,9 @@ import (
 	"pogod/wshub"
 )
 
-// The commands ask a real hub.
-func TestWS(t *testing.T) {
-	t.Parallel()
+// serveHub starts a hub with the apps "a" and "b".
+func serveHub(t *testing.T) net.Addr {
+	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -32,13 +32,28 @@ func TestWS(t *testing.T) {
 	}
 	go func() { _ = hub.Serve(ln) }() // ended by Close
 	t.Cleanup(hub.Close)
+	return ln.Addr()
+}
+
+// appA is the app "a" without its secret.
+const appA = "[[websocket.app]]\nid = 'a'\nkey = 'ka'\n"
+
+// hubFile writes the configuration of the hub at addr, and returns its path.
+func hubFile(t *testing.T, addr net.Addr, apps string) string {
+	t.Helper()
 	file := filepath.Join(t.TempDir(), "pogod.toml")
-	text := fmt.Sprintf("[websocket]\nlisten = %q\n[[websocket.app]]\nid = \"a\"\nkey = \"ka\"\nsecret = \"sa\"\n"+
-		"[[websocket.app]]\nid = \"b\"\nkey = \"kb\"\nsecret = \"wrong\"\n", ln.Addr())
-	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+	if err := os.WriteFile(file, fmt.Appendf(nil, "[websocket]\nlisten = %q\n%s", addr, apps), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	ws, _, err := websocket.DefaultDialer.Dial("ws://"+ln.Addr().String()+"/app/ka?protocol=7", nil)
+	return file
+}
+
+// The commands ask a real hub.
+func TestWS(t *testing.T) {
+	t.Parallel()
+	addr := serveHub(t)
+	file := hubFile(t, addr, appA+"secret = 'sa'\n[[websocket.app]]\nid = 'b'\nkey = 'kb'\nsecret = 'wrong'\n")
+	ws, _, err := websocket.DefaultDialer.Dial("ws://"+addr.String()+"/app/ka?protocol=7", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -79,5 +94,27 @@ func TestWS(t *testing.T) {
 	}
 	if got, want := next(), `{"event":"e","channel":"orders","data":"{\"n\":1}"}`; got != want {
 		t.Errorf("%s, want %s", got, want)
+	}
+}
+
+// The commands need the app's secret, and no other variable of the node's environment.
+func TestWSSecrets(t *testing.T) {
+	t.Parallel()
+	addr, secret := serveHub(t), filepath.Join(t.TempDir(), "secret")
+	if err := os.WriteFile(secret, []byte("sa\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	const worker = "\n[[worker]]\nenv = { DB = '${NOT_SET_EITHER}' }\n"
+	for line, want := range map[string]string{
+		"secret_file = '" + secret + "'":    "nobody has subscribed",
+		"secret_file = 'nowhere'":           "must be a file that can be read",
+		"secret_file = '${NOT_SET}/secret'": "the environment has no variable NOT_SET:",
+		"secret = '${NOT_SET}'":             "the environment has no variable NOT_SET:",
+	} {
+		_, out, errs := run(Deps{}, "ws", "channels", "--config", hubFile(t, addr, appA+line+worker))
+		if !strings.Contains(out+errs, want) {
+			t.Errorf("%s: %s%s, want %s", line, out, errs, want)
+		}
 	}
 }

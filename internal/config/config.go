@@ -223,6 +223,8 @@ type Options struct {
 	// in the environment of the node alone. Files with secrets are not read, and misspelt
 	// variables not looked for.
 	Unset bool
+	// Secrets leaves the secrets of apps out of Unset, for a command that signs with them.
+	Secrets bool
 	// Insecure lets [admin] listen be any address without TLS and a token.
 	Insecure bool
 	// Dir is what relative paths of the options and the environment are

@@ -67,7 +67,11 @@ func (d *decoder) section(e *entry) error {
 // table decodes every key of a table, in the order of the file.
 func (d *decoder) table(t table, v *value) (err error) {
 	for _, e := range v.entries {
-		if base, ok := strings.CutSuffix(e.key, fileSuffix); ok && t.key(base).secret {
+		base, inFile := strings.CutSuffix(e.key, fileSuffix)
+		if t.key(base).secret && d.options.Secrets && e.val.unset != nil {
+			return e.val.unset
+		}
+		if t.key(base).secret && inFile {
 			if e, err = d.secret(t.header, v, e, base); err != nil {
 				return err
 			}

@@ -116,12 +116,13 @@ func (d *decoder) expand(v *value) error {
 				"digits and _: write $${ where the text is to have ${")
 		}
 		text, ok := d.options.Env(name)
-		if !ok && d.options.Unset {
-			text, ok = "${"+name+"}", true
-		}
 		if !ok {
-			return d.doc.fault(d.within(v.at, "${"+name+"}"),
+			text = "${" + name + "}"
+			v.unset = d.doc.fault(d.within(v.at, text),
 				"the environment has no variable %s: set it, or write $${ where the text is to have ${", name)
+			if !d.options.Unset {
+				return v.unset
+			}
 		}
 
 		b.WriteString(before + text)

@@ -29,7 +29,7 @@ func (d *decoder) secret(name string, t *value, e *entry, base string) (*entry, 
 	}
 
 	v := &value{kind: kindString, at: e.val.at, text: e.val.text}
-	if !d.options.Unset { // else nobody needs it
+	if !d.options.Unset || d.options.Secrets { // else nobody needs it
 		text, err := readSecret(resolve(d.base, e.val.text))
 		if err != nil {
 			return nil, d.refuse(key, e.val, err)

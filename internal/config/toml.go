@@ -33,7 +33,8 @@ type value struct {
 	entries []*entry // of a table, in the order of the document
 	items   []*value // of a list
 
-	expanded bool // a ${VARIABLE} was in it
+	expanded bool  // a ${VARIABLE} was in it
+	unset    error // names one that the environment lacks, which Options.Unset has let pass
 }
 
 // entry is one key of a table. Its value is never nil.
