@@ -69,15 +69,19 @@ func (p *program) askingHub(cmd *cobra.Command, f func(context.Context, *hubClie
 // find finds the hub and the application in the configuration.
 func (q *hubClient) find(cmd *cobra.Command) error {
 	q.options.Secrets = true
-	c, err := loadPart(orDefault(q.options))
+	c, err := loadPart(meant(q.options))
 	if err != nil {
 		return err
 	}
 
 	w := c.Websocket
+	if len(w.Apps) == 0 {
+		return usage("%s has no [[websocket.app]]: name the node's configuration with --config", origin(c))
+	}
 	i := slices.IndexFunc(w.Apps, func(a config.WebsocketApp) bool { return q.id == "" || a.ID == q.id })
 	if i < 0 {
-		return usage("%s has no [[websocket.app]] with the id %q: name the node's with --config", origin(c), q.id)
+		return usage("%s has no [[websocket.app]] with the id %q: --app-id takes an id such as %q",
+			origin(c), q.id, w.Apps[0].ID)
 	}
 	if _, port, _ := net.SplitHostPort(w.Listen); port == "0" {
 		return usage("[websocket] listen = %q takes any free port: give it one to ask the hub", w.Listen)

@@ -84,7 +84,7 @@ func TestWS(t *testing.T) {
 		{0, "published to 0 subscribers\n", []string{"publish", "nobody", "e", ""}},
 		{1, "answers 400", []string{"publish", "no name", "e", ""}},
 		{1, "answers 401: auth_signature", []string{"channels", "--app-id", "b"}},
-		{2, `no [[websocket.app]] with the id "c"`, []string{"top", "--app-id", "c"}},
+		{2, `with the id "c": --app-id takes an id such as "a"`, []string{"top", "--app-id", "c"}},
 		{2, "takes a channel, an event and its data", []string{"publish", "x"}},
 	} {
 		code, out, errs := run(Deps{}, append(append([]string{"ws"}, x.args...), "--config", file)...)
@@ -116,5 +116,13 @@ func TestWSSecrets(t *testing.T) {
 		if !strings.Contains(out+errs, want) {
 			t.Errorf("%s: %s%s, want %s", line, out, errs, want)
 		}
+	}
+}
+
+func TestWSWithoutAnApp(t *testing.T) {
+	t.Parallel()
+	code, _, errs := run(Deps{}, "ws", "channels", "--config", hubFile(t, &net.TCPAddr{Port: 1}, ""))
+	if code != ExitUsage || !strings.Contains(errs, "has no [[websocket.app]]: name the node's configuration") {
+		t.Error(code, errs)
 	}
 }
