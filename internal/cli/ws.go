@@ -100,6 +100,10 @@ func (q *hubClient) ask(ctx context.Context, c call, query url.Values, into any)
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
 	r, err := request(ctx, q.at, c.with(query.Encode()))
+	if err != nil && c.method == http.MethodPost && !dialFailed(err) {
+		return fmt.Errorf("the hub at %s was asked and did not answer (%s): it may have published the event, "+
+			"or publish it yet", q.at, clean(cause(err).Error()))
+	}
 	if err != nil {
 		return noNode(`no hub answers at %s (%s): `+
 			`start the node with "pogod serve", or name its configuration with --config`,

@@ -3,6 +3,8 @@ package cli
 import (
 	"fmt"
 	"net"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -123,6 +125,24 @@ func TestWSWithoutAnApp(t *testing.T) {
 	t.Parallel()
 	code, _, errs := run(Deps{}, "ws", "channels", "--config", hubFile(t, &net.TCPAddr{Port: 1}, ""))
 	if code != ExitUsage || !strings.Contains(errs, "has no [[websocket.app]]: name the node's configuration") {
+		t.Error(code, errs)
+	}
+}
+
+// A hub that was asked and did not answer may have published; one that is not there has not.
+func TestWSPublishUnanswered(t *testing.T) {
+	t.Parallel()
+	h := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }))
+	defer h.Close()
+	publish := func(addr net.Addr) (code int, out, errs string) {
+		return run(Deps{}, "ws", "publish", "orders", "e", "1", "--config", hubFile(t, addr, appA+"secret = 'sa'"))
+	}
+
+	code, _, errs := publish(h.Listener.Addr())
+	if code != ExitFailed || !strings.Contains(errs, "may have published") {
+		t.Error(code, errs)
+	}
+	if code, _, errs := publish(&net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 1}); code != ExitUnreachable {
 		t.Error(code, errs)
 	}
 }
