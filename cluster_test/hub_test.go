@@ -83,6 +83,20 @@ func TestPusherClientsOnThreeNodes(t *testing.T) {
 	}
 }
 
+func TestNodesWithOtherAppsAreNamed(t *testing.T) {
+	t.Parallel()
+	c := newHubs(t, "")
+	cat := c.nodes[2]
+	cat.stop()
+	cat.php = strings.Replace(cat.php, "app secret", "another secret", 1)
+	cat.up()
+
+	eventually(t, "a note names the node", func() bool {
+		status, _ := c.nodes[0].get(t.Context(), "/readyz")
+		return strings.Contains(string(status), "cat has another secret")
+	})
+}
+
 // pusher-js with the script of examples/recovery misses nothing while every node is restarted.
 func TestRecoveryThroughARollingRestart(t *testing.T) {
 	t.Parallel()

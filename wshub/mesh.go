@@ -215,10 +215,12 @@ type hello struct {
 	Process uint64 // a random id, which is another at each start of the node
 	Apps    []string
 	StoodIn bool // the sender has reported facts while the receiver was lost, so the receiver's are out of date
+
+	Marks map[string]appMark // by the ids of Apps
 }
 
 func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
-	own := hello{m.process, slices.Collect(maps.Keys(m.hub.apps)), m.hub.hooks.stoodInFor(p.node)}
+	own := hello{m.process, slices.Collect(maps.Keys(m.hub.apps)), m.hub.hooks.stoodInFor(p.node), m.hub.appMarks()}
 	body, _ := json.Marshal(own) // of strings
 	p.send(&packet{verb: sayHello, reached: m.hub.serials.now(), body: body})
 
@@ -227,7 +229,7 @@ func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
 	if readPacket(r, &k) != nil || k.verb != sayHello || json.Unmarshal(k.body, &theirs) != nil {
 		return false
 	}
-	p.process, p.apps = theirs.Process, theirs.Apps
+	p.process, p.apps, p.marks = theirs.Process, theirs.Apps, theirs.Marks
 	m.hub.serials.advance(k.reached)
 
 	if theirs.StoodIn && (!own.StoodIn || p.node < m.Node) {

@@ -27,7 +27,7 @@ func (n *node) Notes() []string {
 		all = append(all, noteEnds(c, time.Now()))
 	}
 
-	all = append(all, n.noteDiffers())
+	all = append(all, n.noteDiffers(), n.noteApps())
 	if n.cluster != nil {
 		if expires, err := n.cluster.Certificate(); err != nil {
 			all = append(all, fmt.Sprintf("the certificate of this node, which ends at %s, "+
@@ -96,13 +96,14 @@ func (n *node) logOnce(w *watch, of, text, over string, log func(string, ...any)
 	}
 }
 
-// logConditions logs changes in the notes on definitions, time and disk.
+// logConditions logs changes in the notes on definitions, apps, time and disk.
 func (n *node) logConditions(w *watch) {
 	differs := n.noteDiffers()
 	if differs != "" && differs != w.logged["queues"] {
 		delete(w.logged, "queues") // other queues differ now: say so again
 	}
 	n.logOnce(w, "queues", differs, "the queues are as this node's configuration says again", n.log.Warn)
+	n.logOnce(w, "apps", n.noteApps(), "the connected nodes have the same WebSocket apps again", n.log.Warn)
 
 	n.logOnce(w, "time", aheadNote(n.Clock()), "cluster time is no longer ahead of the clocks by more than an hour",
 		n.log.Warn)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/tls"
 	"fmt"
+	"strings"
 	"sync"
 	"time"
 
@@ -132,6 +133,20 @@ func (n *node) drainHub(ctx context.Context) (wait func()) {
 		draining.Go(func() { n.hub.Drain(ctx) }) // ended by ctx at the latest
 	}
 	return draining.Wait
+}
+
+// noteApps says how the apps of other nodes differ from this one's; "": they do not.
+func (n *node) noteApps() string {
+	if n.hub == nil {
+		return ""
+	}
+	differences := n.hub.Differences()
+	if len(differences) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("other nodes have other WebSocket apps than this one (%s): events or webhooks may be lost, "+
+		"and clients refused. Give all nodes the same [[websocket.app]], and restart those that you change",
+		strings.Join(differences[:min(len(differences), maxNamed)], "; "))
 }
 
 // statusHub is the hub in /status.

@@ -1,0 +1,68 @@
+package wshub
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+)
+
+// Each node reads its apps from its own file. Nothing fails at once when the files differ, so hubs compare them.
+
+// appMark is what the nodes must agree on about an app.
+type appMark struct {
+	Key      string
+	Secret   string // a signature that shows whether two secrets are the same
+	Webhooks bool
+}
+
+func (a *App) mark() appMark { return appMark{a.Key, a.mac("mark"), a.WebhookURL != ""} }
+
+func (h *Hub) appMarks() map[string]appMark {
+	marks := map[string]appMark{}
+	for id, a := range h.apps {
+		marks[id] = a.mark()
+	}
+	return marks
+}
+
+// Differences says how the apps of the connected hubs differ from this one's, as `node3 has no app "shop"`.
+func (h *Hub) Differences() (all []string) {
+	peers := h.mesh.view.Load().peers
+	if len(peers) == 0 {
+		return nil
+	}
+
+	names, own := h.mesh.Others(), h.appMarks()
+	for _, p := range peers {
+		for _, difference := range p.differences(own) {
+			all = append(all, cmp.Or(names[p.node], p.node)+" "+difference)
+		}
+	}
+	return all
+}
+
+func (p *peer) differences(own map[string]appMark) (all []string) {
+	for _, id := range slices.Sorted(maps.Keys(own)) {
+		switch theirs, marked := p.marks[id]; {
+		case !slices.Contains(p.apps, id):
+			all = append(all, fmt.Sprintf("has no app %q", id))
+		case !marked: // an older pogod sends only ids
+		case theirs.Key != own[id].Key:
+			all = append(all, fmt.Sprintf("has another key for %q", id))
+		case theirs.Secret != own[id].Secret:
+			all = append(all, fmt.Sprintf("has another secret for %q", id))
+		case theirs.Webhooks && !own[id].Webhooks:
+			all = append(all, fmt.Sprintf("has a webhook_url for %q", id))
+		case !theirs.Webhooks && own[id].Webhooks:
+			all = append(all, fmt.Sprintf("has no webhook_url for %q", id))
+		}
+	}
+
+	for _, id := range slices.Sorted(slices.Values(p.apps)) {
+		if _, here := own[id]; !here {
+			all = append(all, fmt.Sprintf("has an app %q", id))
+		}
+	}
+	return all
+}
