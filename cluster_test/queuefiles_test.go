@@ -70,7 +70,9 @@ func TestQueuesOfFilesThatChange(t *testing.T) {
 	takes("after a start of a node that never had it", "sms", "a", http.StatusOK)
 
 	// One node's file is to be right, whatever the others have.
-	old.run("config", "reload", "--queues")
+	if said := old.run("config", "reload", "--queues"); !strings.Contains(said, "applied       [queue.sms]") {
+		t.Error(said)
+	}
 	takes("after a reload of all queues", "sms", "a", http.StatusNotFound)
 	takes("after a reload of all queues", "telex", "a", http.StatusOK)
 }

@@ -159,16 +159,7 @@ func (n *node) noteDiffers() string {
 	}
 
 	now, _ := n.group.FSM.Definitions()
-	own := definitions(n.now.Load())
-	names := now.Differences(own)
-	for i, name := range names {
-		if names[i] = config.TableHeader("[queue." + name + "]"); name == "" {
-			names[i] = "[queue]"
-		}
-	}
-	for _, name := range now.ScheduleDifferences(own) {
-		names = append(names, fmt.Sprintf("[[schedule]] %q", name))
-	}
+	names := differingTables(now, definitions(n.now.Load()))
 	if len(names) == 0 {
 		return "" // it was changed this moment
 	}
@@ -181,6 +172,20 @@ func (n *node) noteDiffers() string {
 		`Give this node the newer file and reload it. Or, to undo that change, `+
 		`"pogod config reload --queues" makes all queues and schedules what this node's says`,
 		strings.Join(names, ", "), more)
+}
+
+// differingTables names the queues and schedules that differ, as a file does.
+func differingTables(a, b queue.Definitions) []string {
+	names := a.Differences(b)
+	for i, name := range names {
+		if names[i] = config.TableHeader("[queue." + name + "]"); name == "" {
+			names[i] = "[queue]"
+		}
+	}
+	for _, name := range a.ScheduleDifferences(b) {
+		names = append(names, fmt.Sprintf("[[schedule]] %q", name))
+	}
+	return names
 }
 
 func definitions(cfg *config.Config) queue.Definitions {

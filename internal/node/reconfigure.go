@@ -48,6 +48,11 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 		return done, fmt.Errorf("%w: %w", admin.ErrConfig, err)
 	}
 
+	var replaced []string // these can change in the cluster although the file has not
+	if allQueues {
+		inForce, _ := n.group.FSM.Definitions()
+		replaced = differingTables(inForce, definitions(next))
+	}
 	undo, err := n.proposeChanges(ctx, next, allQueues)
 	if err != nil {
 		return done, fmt.Errorf("%w: the queues could not be defined: %w", admin.ErrConfig, err)
@@ -83,6 +88,11 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 	}
 	for _, c := range config.Changes(before, next) {
 		done.Applied = append(done.Applied, c.Name)
+	}
+	for _, table := range replaced {
+		if !slices.ContainsFunc(done.Applied, func(name string) bool { return strings.HasPrefix(name, table) }) {
+			done.Applied = append(done.Applied, table)
+		}
 	}
 	return done, nil
 }
