@@ -50,6 +50,12 @@ func TestE2EChat(t *testing.T) {
 	ada.screenshot("chat")
 	bob.eval(`(() => { location.href = 'about:blank'; return true; })()`, &ok)
 	ada.see("#talk", "Bob has left")
+
+	// What cannot be sent is not lost without a word.
+	ada.eval(`(() => { window.fetch = () => Promise.reject(new TypeError('Failed to fetch')); `+
+		`document.querySelector('#say input').value = 'Anybody?'; return true; })()`, &ok)
+	ada.click("#say button")
+	ada.see("#talk", "This may not have been sent: Anybody?")
 	if len(ada.errors)+len(bob.errors) > 0 {
 		t.Errorf("the page's script threw %s %s", ada.errors, bob.errors)
 	}

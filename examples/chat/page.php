@@ -151,7 +151,10 @@ at('enter').onsubmit = (submit) => {
     },
     'pusher_internal:member_removed': ({ user_id }) => { people.delete(user_id); show(); line(`${user_id} has left`); },
     'pusher:subscription_error': ({ error }) => { at('state').textContent = error; },
-    'pusher:missed': () => line('Some of what was said may be missing here'),
+    'pusher:missed': () => { // it can come several times for one loss
+      const gap = 'Some of what was said may be missing here';
+      if (at('talk').lastChild?.textContent !== gap) line(gap);
+    },
     'client-typing': (_, who) => {
       at('typing').textContent = `${who} is typing`;
       clearTimeout(quiet);
@@ -174,10 +177,16 @@ at('enter').onsubmit = (submit) => {
   at('say').text.oninput = () => { if (Date.now() - last > 1000) { last = Date.now(); joined.whisper('typing'); } };
   at('work').onclick = () => post('/work', {});
 };
-at('say').onsubmit = (submit) => {
+at('say').onsubmit = async (submit) => {
   submit.preventDefault();
-  post('/say', { text: submit.target.text.value });
-  submit.target.reset();
+  const field = at('say').text, text = field.value;
+  field.value = '';
+
+  const { ok } = await post('/say', { text }).catch(() => ({ ok: false }));
+  if (!ok) {
+    line(`This may not have been sent: ${text}`);
+    field.value ||= text;
+  }
 };
 </script>
 <?php
