@@ -16,12 +16,10 @@ type appMark struct {
 	Webhooks bool
 }
 
-func (a *App) mark() appMark { return appMark{a.Key, a.mac("mark"), a.WebhookURL != ""} }
-
-func (h *Hub) appMarks() map[string]appMark {
-	marks := map[string]appMark{}
+func (h *Hub) appMarks() map[string]*appMark {
+	marks := map[string]*appMark{}
 	for id, a := range h.apps {
-		marks[id] = a.mark()
+		marks[id] = &appMark{a.Key, a.mac("mark"), a.WebhookURL != ""}
 	}
 	return marks
 }
@@ -42,12 +40,11 @@ func (h *Hub) Differences() (all []string) {
 	return all
 }
 
-func (p *peer) differences(own map[string]appMark) (all []string) {
+func (p *peer) differences(own map[string]*appMark) (all []string) {
 	for _, id := range slices.Sorted(maps.Keys(own)) {
-		switch theirs, marked := p.marks[id]; {
-		case !slices.Contains(p.apps, id):
+		switch theirs := p.apps[id]; {
+		case theirs == nil:
 			all = append(all, fmt.Sprintf("has no app %q", id))
-		case !marked: // an older pogod sends only ids
 		case theirs.Key != own[id].Key:
 			all = append(all, fmt.Sprintf("has another key for %q", id))
 		case theirs.Secret != own[id].Secret:
@@ -59,8 +56,8 @@ func (p *peer) differences(own map[string]appMark) (all []string) {
 		}
 	}
 
-	for _, id := range slices.Sorted(slices.Values(p.apps)) {
-		if _, here := own[id]; !here {
+	for _, id := range slices.Sorted(maps.Keys(p.apps)) {
+		if own[id] == nil {
 			all = append(all, fmt.Sprintf("has an app %q", id))
 		}
 	}

@@ -6,9 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
-	"maps"
 	"net"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -218,15 +216,13 @@ func (h *Hub) ServePeer(node string, conn net.Conn) {
 
 // hello is the first packet each way.
 type hello struct {
-	Process uint64 // a random id, which is another at each start of the node
-	Apps    []string
-	StoodIn bool // the sender has reported facts while the receiver was lost, so the receiver's are out of date
-
-	Marks map[string]appMark // by the ids of Apps
+	Process uint64              // a random id, which is another at each start of the node
+	Apps    map[string]*appMark // by id
+	StoodIn bool                // the sender has reported facts while the receiver was lost, so its facts are newer
 }
 
 func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
-	own := hello{m.process, slices.Collect(maps.Keys(m.hub.apps)), m.hub.hooks.stoodInFor(p.node), m.hub.appMarks()}
+	own := hello{m.process, m.hub.appMarks(), m.hub.hooks.stoodInFor(p.node)}
 	body, _ := json.Marshal(own) // of strings
 	p.send(&packet{verb: sayHello, reached: m.hub.serials.now(), body: body})
 
@@ -235,7 +231,7 @@ func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
 	if readPacket(r, &k) != nil || k.verb != sayHello || json.Unmarshal(k.body, &theirs) != nil {
 		return false
 	}
-	p.process, p.apps, p.marks = theirs.Process, theirs.Apps, theirs.Marks
+	p.process, p.apps = theirs.Process, theirs.Apps
 	m.hub.serials.advance(k.reached)
 	m.mu.RLock()
 	p.heard = m.confirmed[p.node]

@@ -29,8 +29,7 @@ type peer struct {
 	seed    uint64 // the hash of node
 	process uint64 // see hello.Process
 	heard   uint32 // the node's earlier connections have brought it all from before this round; 0: it had none
-	apps    []string
-	marks   map[string]appMark
+	apps    map[string]*appMark
 	conn    net.Conn
 	sent    traffic       // what was published to it
 	turns   atomic.Uint32 // how often it may have turned from this node to another home; its loss counts too

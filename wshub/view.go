@@ -54,7 +54,7 @@ func (v *view) homeOf(a *app, hash uint64) (home *peer) {
 		best = mix(hash ^ v.seed)
 	}
 	for _, p := range v.homes {
-		if score := mix(hash ^ p.seed); score > best && slices.Contains(p.apps, a.ID) {
+		if score := mix(hash ^ p.seed); score > best && p.apps[a.ID] != nil {
 			home, best = p, score
 		}
 	}
