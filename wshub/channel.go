@@ -59,6 +59,9 @@ type channel struct {
 // internal reports whether this is one of the hub's own channels, which no client can name.
 func (c *channel) internal() bool { return c.kind == nameless }
 
+// public reports whether a subscription needs no signature, so that anybody can make up such channels.
+func (c *channel) public() bool { return c.kind&(private|personal) == 0 }
+
 // review follows every change: it forgets a channel that nobody needs, and finds a home for one that
 // somebody does. The caller holds mu.
 func (c *channel) review() {
@@ -109,8 +112,8 @@ func (c *channel) awaitsReturn() bool {
 	}
 
 	limit := h.cfg.MaxPendingBytes / channelCost
-	if c.kind&(private|personal) == 0 {
-		limit /= 2 // anybody can make up such names
+	if c.public() {
+		limit /= 2
 	}
 	if c.keptUntil == 0 && h.deserted.Load() < limit {
 		c.keepUntil(h.time.Load() + int64(h.cfg.History))

@@ -13,6 +13,9 @@ import (
 // endAfter is how long the end of a fact is not reported: a page that is loaded again has not left.
 const endAfter = 3 * time.Second
 
+// endingCost limits the ends that wait: one for so many bytes of Config.MaxPendingBytes. Each takes about 700.
+const endingCost = 4 << 10
+
 // fact is that a user is on a channel or, without a user, that the channel is occupied.
 type fact struct {
 	app           *app
@@ -52,9 +55,17 @@ func (w *webhooks) note(c *channel, user string, holds bool) {
 		delete(w.ending, f)
 	case holds:
 		w.announce(f, true)
-	case w.reported[f] && w.ending[f] == 0:
+	case !w.reported[f] || w.ending[f] != 0:
+	case c.public() && w.tooManyEnding():
+		w.announce(f, false)
+	default:
 		w.ending[f] = w.hub.cfg.Clock.Boot() + endAfter
 	}
+}
+
+// tooManyEnding reports whether no more ends should wait. While homes move, all must. The caller holds mu.
+func (w *webhooks) tooManyEnding() bool {
+	return int64(len(w.ending)) >= w.hub.cfg.MaxPendingBytes/endingCost && w.settled == w.hub.mesh.view.Load()
 }
 
 // noteAll notes all facts that hold of a channel.

@@ -3,6 +3,7 @@ package wshub
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -216,4 +217,36 @@ func TestHeirLearnsWhatALostConnectionCarried(t *testing.T) {
 	l.cut(0, 1, 2)
 	l.settle(1, 2)
 	l.reports(20*time.Second, "member_removed ada")
+}
+
+// Anybody can make up public channels. Only so many of their ends wait; those of signed channels always do.
+func TestMadeUpChannelsKeepBoundedFacts(t *testing.T) {
+	t.Parallel()
+	const limit = 16
+	l := newHooked(t)
+	l.cfg.MaxPendingBytes = limit * endingCost
+	l.restart(2)
+	l.reports(0)
+	c := l.client(2)
+	leave := func(name string) {
+		c.send(`{"event":"pusher:unsubscribe","data":{"channel":"` + name + `"}}`)
+		l.await(2, name, func(c *channel) bool { return !c.inUse() })
+	}
+	visit := func(i int) {
+		name := l.at(2, fmt.Sprint("made-up-", i, "-"))
+		c.join(name)
+		leave(name)
+	}
+
+	for i := range limit {
+		visit(i)
+	}
+	l.reports(0, slices.Repeat([]string{"channel_occupied"}, limit)...)
+	visit(limit)
+	l.reports(0, "channel_occupied", "channel_vacated")
+
+	room := l.at(2, "presence-")
+	c.enter(room, `{"user_id":"ada"}`)
+	leave(room)
+	l.reports(0, "channel_occupied", "member_added ada")
 }
