@@ -189,7 +189,7 @@ func TestRestoreRefusals(t *testing.T) {
 	n.done("push", queueNow, "kept")
 	file := filepath.Join(t.TempDir(), "b")
 	n.backup(file)
-	n.refusedCommand("there is a node's data already", "restore", file)
+	n.refusedCommand("already holds a node's data", "restore", file)
 	n.stop()
 	before := contents(t, n.dir)
 	n.refusedCommand("restored into an empty data directory: name another one with --data", "restore", file)
@@ -205,8 +205,8 @@ func TestRestoreRefusals(t *testing.T) {
 		spoil func(b []byte) []byte
 		want  string
 	}{
-		"flipped": {func(b []byte) []byte { b[len(b)/2] ^= 8; return b }, "the backup is damaged or not whole"},
-		"cut off": {func(b []byte) []byte { return b[:len(b)-4096] }, "the backup is damaged or not whole"},
+		"flipped": {func(b []byte) []byte { b[len(b)/2] ^= 8; return b }, "the backup is damaged or incomplete"},
+		"cut off": {func(b []byte) []byte { return b[:len(b)-4096] }, "the backup is damaged or incomplete"},
 		"newer":   {func(b []byte) []byte { b[len("pogod backup")] = 9; return b }, "a newer pogod made the backup"},
 		"another": {func([]byte) []byte { return []byte("#!/bin/sh\nexit 0 # and so on\n") }, "this is not a backup"},
 	} {

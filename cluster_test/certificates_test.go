@@ -184,7 +184,7 @@ func testExpiredCertificateIsNotLoaded(t *testing.T, n *node, expired *x509.Cert
 	own := n.ownCertificate()
 	n.putCertificate(expired)
 
-	n.logged(t, "cannot be taken from its files or renewed: the one from before stays",
+	n.logged(t, "cannot be loaded from its files or renewed: the previous certificate stays",
 		"is not valid by this machine's clock")
 	if note := n.note(); !strings.Contains(note, "the certificate of this node, which ends at ") {
 		t.Errorf("it is not in the notes: %q", note)
@@ -217,5 +217,5 @@ func testBadCertificatesAreRefused(t *testing.T, c *cluster, i int, begin, end t
 	c.nodes[(i+1)%3].turnsAway(tls.Certificate{Certificate: [][]byte{ended.Raw}, PrivateKey: key},
 		"the certificate of node "+n.id()+" is not valid by this machine's clock")
 	c.nodes[(i+2)%3].turnsAway(tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key},
-		"the peer is not of this cluster: node "+n.id()+" says that it is")
+		"the peer does not belong to this cluster: node "+n.id()+" claims to")
 }

@@ -107,7 +107,7 @@ func TestMembersFindAnOlderCopy(t *testing.T) {
 
 	f.has.start()
 	f.old.start()
-	f.old.refuses("another member has seen the node later than this")
+	f.old.refuses("another member has seen a later state of the node")
 	if f.leads() >= 0 {
 		t.Error("it has voted")
 	}
@@ -116,7 +116,7 @@ func TestMembersFindAnOlderCopy(t *testing.T) {
 		t.Error(out)
 	}
 	f.old.start()
-	f.old.refuses("another member has seen the node later than this")
+	f.old.refuses("another member has seen a later state of the node")
 
 	f.away.start()
 	for _, n := range []*node{f.has, f.away} {
@@ -148,7 +148,7 @@ func TestTheOnlyCopyIsKept(t *testing.T) {
 
 	for range 2 {
 		f.has.start()
-		f.has.refuses("which may be the only one that has them")
+		f.has.refuses("which may be the only copy of these jobs")
 	}
 	if out := f.has.refused("cluster", "moved"); !strings.Contains(out, "pogod cluster recover") {
 		t.Error(out)

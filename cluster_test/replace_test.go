@@ -34,8 +34,8 @@ func TestClusterReplacingANode(t *testing.T) {
 	for _, refused := range []struct{ args, want string }{
 		{"leave --yes " + former, "leads: run `pogod cluster leave` on it"},
 		{"leave --yes " + c.nodes[3].id(), "is up: run `pogod cluster leave` on it"},
-		{"leave --yes 0123456789abcdef", "is no member"},
-		{"transfer 0123456789abcdef", "is no member"},
+		{"leave --yes 0123456789abcdef", "is not a member"},
+		{"transfer 0123456789abcdef", "is not a member"},
 	} {
 		if got := second.refused(append([]string{"cluster"},
 			strings.Fields(refused.args)...)...); !strings.Contains(got, refused.want) {

@@ -25,7 +25,7 @@ func TestControlSnapshotRace(t *testing.T) {
 	pause()
 	until(t, func() bool {
 		b, err := os.ReadFile(n.logPath())
-		return err == nil && bytes.Contains(b, []byte("the received data file is not what its sender says"))
+		return err == nil && bytes.Contains(b, []byte("the received data file does not match its sender's description"))
 	}, func() string { return "the bug is not found" })
 }
 

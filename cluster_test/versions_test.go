@@ -71,7 +71,7 @@ func TestVersionsSideBySide(t *testing.T) {
 			t.Errorf("node %d does not say that something is held back", i)
 		}
 		if i < 2 && (n.level() != 1 || n.logs(probed, "done=true") ||
-			!n.logs(probed, "not all nodes of the cluster know this yet")) {
+			!n.logs(probed, "not all nodes of the cluster support this yet")) {
 			t.Fatalf("with %d newer nodes of three the level is %d, or the newer command was not held back",
 				i+1, n.level())
 		}
@@ -93,8 +93,8 @@ func testDowngradeIsRefused(t *testing.T, c *cluster, n *node) {
 	n.stop()
 	n.env = nil
 	n.start()
-	n.refuses("a newer pogod was here: the cluster has feature level 2, and this version knows up to 1; " +
-		"start the newer one again")
+	n.refuses("a newer pogod has used this data: the cluster has feature level 2, and this version knows up to 1; " +
+		"start the newer pogod again")
 
 	n.env = []string{newerEnv}
 	n.start()
@@ -104,7 +104,7 @@ func testDowngradeIsRefused(t *testing.T, c *cluster, n *node) {
 	file := t.TempDir() + "/b"
 	n.backup(file)
 	n.env = nil
-	n.refusedCommand("a newer pogod was here", "restore", file, "--data", t.TempDir())
+	n.refusedCommand("a newer pogod has used this data", "restore", file, "--data", t.TempDir())
 }
 
 func testOlderVersionCannotJoin(t *testing.T, c *cluster, n *node) {

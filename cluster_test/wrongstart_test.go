@@ -217,7 +217,7 @@ func testDataDirInUse(t *testing.T, bin string) {
 	}
 
 	wantError(t, turnedAway(t, n.command("serve")), fmt.Sprintf("the data directory is in use: "+
-		"%s belongs to the running pogod with process id %d; end that one first. "+
+		"%s belongs to the running pogod with process id %d; stop that process first. "+
 		"A second node needs a data directory of its own: --data", n.dir, n.cmd.Process.Pid))
 	for name, was := range held {
 		if b, err := os.ReadFile(filepath.Join(n.dir, name)); err != nil || string(b) != was {
@@ -264,7 +264,7 @@ func testDataOfANewerVersion(t *testing.T, bin string) {
 
 	before := contents(t, n.dir, "/lock")
 	wantError(t, turnedAway(t, n.command("serve")), fmt.Sprintf("open %s/state.db: storage: "+
-		"the data file was written by a newer pogod: format 1000, this one reads up to 1; "+
+		"the data file was written by a newer pogod: format 1000, this pogod reads up to 1; "+
 		"run the pogod that wrote it, or name another data directory", n.dir))
 	unchanged(t, before, contents(t, n.dir, "/lock"))
 }
@@ -278,7 +278,7 @@ func testDataDirIsAFile(t *testing.T, bin string) {
 	cmd.Dir = dir
 	wantError(t, turnedAway(t, cmd), "make the data directory: mkdir "+dir+"/data: not a directory; "+
 		"it must be a directory that this user may write to: "+
-		"change its rights, or name another with --data or [node] data_dir")
+		"change its permissions, or choose another directory with --data or [node] data_dir")
 	unchanged(t, before, contents(t, dir))
 }
 

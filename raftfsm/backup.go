@@ -28,11 +28,11 @@ const (
 
 var (
 	// ErrNoBackup is returned for bytes that do not begin as a backup does.
-	ErrNoBackup = errors.New("this is not a backup that \"pogod backup\" made")
+	ErrNoBackup = errors.New("this is not a backup made by \"pogod backup\"")
 	// ErrNewerBackup is returned for a backup that only a later version of pogod reads.
-	ErrNewerBackup = errors.New("a newer pogod made the backup: restore it with that one")
+	ErrNewerBackup = errors.New("a newer pogod made the backup: restore it with that version")
 	// ErrBackupDamaged is returned for a backup that is not as it was made.
-	ErrBackupDamaged = errors.New("the backup is damaged or not whole")
+	ErrBackupDamaged = errors.New("the backup is damaged or incomplete")
 )
 
 // BackupHeader says what a backup is. It stands at its beginning.
@@ -111,7 +111,7 @@ func readBackupHeader(r io.Reader) (h BackupHeader, raw []byte, err error) {
 		return h, nil, ErrNoBackup
 	}
 	if v := binary.LittleEndian.Uint32(raw[len(backupMagic):]); v > backupVersion {
-		return h, nil, fmt.Errorf("%w (version %d of backups, this one reads up to %d)",
+		return h, nil, fmt.Errorf("%w (backup version %d; this pogod reads up to %d)",
 			ErrNewerBackup, v, backupVersion)
 	}
 
@@ -131,7 +131,7 @@ func readBackupHeader(r io.Reader) (h BackupHeader, raw []byte, err error) {
 		return h, nil, fmt.Errorf("%w: its header cannot be read", ErrBackupDamaged)
 	}
 	if h.Format > storage.FormatVersion {
-		return h, nil, fmt.Errorf("%w (format %d of the data file, this one reads up to %d)",
+		return h, nil, fmt.Errorf("%w (data file format %d; this pogod reads up to %d)",
 			ErrNewerBackup, h.Format, storage.FormatVersion)
 	}
 	h.begin = int64(len(raw))
@@ -153,7 +153,7 @@ func RelayBackup(w io.Writer, r io.Reader, onSize func(total int64)) (BackupHead
 		return h, backupDamaged(err)
 	}
 	if n, err := io.ReadFull(r, make([]byte, 1)); n > 0 || !errors.Is(err, io.EOF) {
-		return h, fmt.Errorf("%w: there is more behind its end", ErrBackupDamaged)
+		return h, fmt.Errorf("%w: there is extra data after its end", ErrBackupDamaged)
 	}
 	return h, nil
 }

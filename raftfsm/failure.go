@@ -32,7 +32,7 @@ const handOverWithin = time.Second
 var errHalted = errors.New("raftfsm: the group was halted")
 
 // errHangs is returned while something that was written has not come back from the disk.
-var errHangs = errors.New("the disk hangs: what was written to it has not come back yet")
+var errHangs = errors.New("the disk hangs: a write has not returned yet")
 
 // AskRestart asks for a new process: raft is stuck, but the data on the disk is good.
 func (g *Group) AskRestart(why error) { g.log.fail(fmt.Errorf("%w: %w", ErrRestart, why)) }
@@ -180,7 +180,7 @@ func (g *Group) resync() error {
 		err = resyncFile(tail)
 	}
 	if err != nil {
-		return fmt.Errorf("write the end of the log anew: %w", err)
+		return fmt.Errorf("rewrite the end of the log: %w", err)
 	}
 	return storage.Resync(g.cfg.Dir.File(stateFile))
 }

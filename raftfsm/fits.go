@@ -13,7 +13,7 @@ var ErrFileDamaged = errors.New("the data file cannot be used")
 
 // ErrLogLost is returned when entries are missing from the log: the node may have
 // forgotten entries that it acknowledged.
-var ErrLogLost = errors.New("the log is lost, in whole or in part")
+var ErrLogLost = errors.New("all or part of the log is lost")
 
 // found is what a start finds on the disk.
 type found struct {
@@ -62,7 +62,7 @@ func (f *found) fits() (cut bool, err error) {
 		return false, file("the log begins at entry %d but the snapshot ends at %d", f.first, m.Meta.Index)
 	case f.term != 0 && f.term != m.Meta.Term:
 		if f.file.index > m.FSMIndex {
-			return false, log("the data file is at entry %d, and the log is of another history from entry %d on",
+			return false, log("the data file is at entry %d, and the log has a different history from entry %d on",
 				f.file.index, m.Meta.Index)
 		}
 		return true, nil

@@ -274,7 +274,7 @@ func (p *Proposer) sendFailed(f *flight, err error) (takenBack bool) {
 	case errors.Is(err, ErrBatchRefused):
 		f.refused = err
 	default:
-		p.cfg.Log.Debug("a batch is sent again", "number", f.number, "error", err)
+		p.cfg.Log.Debug("sending a batch again", "number", f.number, "error", err)
 		f.ambiguous = true
 	}
 	return false
@@ -399,7 +399,7 @@ func (p *Proposer) remove(f *flight) {
 // sessionEnded lets run open a new session. A batch that was surely not applied moves to that session. The outcome of
 // any other is unknown.
 func (p *Proposer) sessionEnded(f *flight) {
-	p.cfg.Log.Warn("the node's session ended; a new one is opened", "session", f.session)
+	p.cfg.Log.Warn("the node's session ended; opening a new one", "session", f.session)
 	p.standing.opened(0, 0)
 	if p.cfg.SessionTTL > 0 {
 		wake.Signal(p.confirmed)

@@ -175,7 +175,7 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	}
 	switch {
 	case errors.Is(err, command.ErrUnknown), errors.Is(err, command.ErrMalformed):
-		return fmt.Errorf("apply entry %d: %w; `pogod cluster recover --help` says what can be done", l.Index, err)
+		return fmt.Errorf("apply entry %d: %w; see `pogod cluster recover --help`", l.Index, err)
 	case err != nil:
 		return fmt.Errorf("apply entry %d: %w", l.Index, err)
 	}

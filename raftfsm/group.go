@@ -116,16 +116,16 @@ func (g *Group) advise(err error) error {
 	log := errors.Is(err, ErrLogLost) || errors.Is(err, ErrLogDamaged)
 	switch {
 	case log && g.cfg.Transport != nil:
-		return fmt.Errorf("%w; node %s cannot come back under its id, for it may have forgotten what it accepted: "+
-			"bring it in anew with another data directory, by `pogod cluster token` on another node and "+
-			"`pogod cluster join` here. Keep %s until the others are seen to have all jobs: "+
-			"if they are lost, `pogod cluster recover` goes on with it",
+		return fmt.Errorf("%w. Node %s may have forgotten what it accepted, so it cannot return under its id. "+
+			"Rejoin it with another data directory: run `pogod cluster token` on another node and "+
+			"`pogod cluster join` here. Keep %s until you have checked that the other nodes have all jobs. "+
+			"If those nodes are lost, `pogod cluster recover` can continue from this directory",
 			err, g.cfg.Dir.NodeID(), g.cfg.Dir.Path)
 	case log:
-		return fmt.Errorf("%w; `pogod cluster recover` goes on with what there is, and says what may be missing", err)
+		return fmt.Errorf("%w; `pogod cluster recover` keeps the remaining data and reports what may be missing", err)
 	case file && g.cfg.Peers == nil:
-		return fmt.Errorf("%w; `pogod restore` begins with the last backup, in another data directory; "+
-			"keep %s, which may have what was accepted since", err, g.cfg.Dir.Path)
+		return fmt.Errorf("%w; restore the last backup into another data directory with `pogod restore`. "+
+			"Keep %s: it may hold jobs that were accepted after the backup", err, g.cfg.Dir.Path)
 	}
 	return err
 }
@@ -219,7 +219,7 @@ func (g *Group) openState() error {
 // noteDamage keeps the data file from being used again.
 func (g *Group) noteDamage(err error) {
 	if err := datadir.WriteFile(g.cfg.Dir.File(damagedFile), []byte(err.Error()+"\n")); err != nil {
-		g.cfg.Log.Error("that the data file is damaged could not be noted: do not start this node again with it",
+		g.cfg.Log.Error("could not mark the data file as damaged: do not start this node with that file again",
 			"error", err)
 	}
 }
@@ -232,7 +232,7 @@ func (g *Group) giveUp(first uint64) error {
 		return nil
 	}
 	if err := g.cfg.Dir.RefuseOvertaken(); err != nil {
-		return fmt.Errorf("%w, and that could not be noted: do not start this node again: %w",
+		return fmt.Errorf("%w, and the data directory could not be marked: do not start this node again: %w",
 			datadir.ErrOvertaken, err)
 	}
 	return g.cfg.Dir.Refused()
@@ -344,7 +344,7 @@ func (g *Group) snapshotLoop() {
 			continue
 		}
 		if !errors.Is(err, raft.ErrNothingNewToSnapshot) {
-			g.cfg.Log.Warn("snapshot failed, the log grows on", "error", err)
+			g.cfg.Log.Warn("snapshot failed, so the log keeps growing", "error", err)
 		}
 		if clock.Sleep(g.cfg.Clock, snapshotPause, g.quit) { // without a pause the next entry would ask at once
 			wake.Signal(g.log.full)

@@ -58,8 +58,8 @@ func (g *Group) watchDisk() {
 			what = stateFile
 		}
 		if what != "" {
-			g.log.fail(fmt.Errorf("%w: what was written to %s has not come back for %s: "+
-				"see whether the disk, or the storage behind it, still answers, and what the kernel's log says of it",
+			g.log.fail(fmt.Errorf("%w: a write to %s has not returned for %s: "+
+				"check that the disk, or the storage behind it, still responds, and read the kernel's log",
 				ErrDisk, g.cfg.Dir.File(what), hangsAfter*every))
 			return
 		}

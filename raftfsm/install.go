@@ -8,10 +8,10 @@ import (
 )
 
 // ErrRestart stops a node whose disk works but whose raft cannot go on. A new process continues from the disk.
-var ErrRestart = errors.New("this node starts anew")
+var ErrRestart = errors.New("this node restarts")
 
 // errHere refuses a data file that brings nothing.
-var errHere = errors.New("raftfsm: what the data file holds is here already")
+var errHere = errors.New("raftfsm: this node already has everything in the data file")
 
 // After installing a data file raft empties the log, even entries after the file's end, and still believes that the
 // log ends where it did. So a file is installed only over a log that ends before it. Otherwise:
@@ -61,8 +61,8 @@ func (s *snapshotStore) beginAnew(meta *raft.SnapshotMeta) error {
 	if err != nil || last < meta.Index {
 		return err
 	}
-	err = fmt.Errorf("%w: its log has entries up to %d that no majority took, and the data file of another node, "+
-		"up to entry %d, takes their place", ErrRestart, last, meta.Index)
+	err = fmt.Errorf("%w: its log has entries up to %d that no majority stored, and the data file of another node, "+
+		"up to entry %d, replaces them", ErrRestart, last, meta.Index)
 	s.log.fail(err)
 	return err
 }

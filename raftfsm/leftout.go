@@ -60,7 +60,7 @@ type passing struct {
 type batchID struct{ session, number uint64 }
 
 // errNoSession is why a batch behind a left out entry cannot be applied.
-var errNoSession = errors.New("its session has ended, or was opened by what is left out or behind it")
+var errNoSession = errors.New("its session has ended, or was opened in or after an entry that is left out")
 
 // stepsLeftOut is how far the counter, of which ids and leases are made, goes on for an entry that
 // is left out: further than any entry takes it. Another node may have applied that entry, and given

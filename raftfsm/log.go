@@ -130,7 +130,7 @@ func (s *logStore) StoreLogs(logs []*raft.Log) error {
 	size, err := sizeOf(logs)
 	if err != nil {
 		if s.cut { // raft notes where the log ends only after the append
-			s.fail(fmt.Errorf("%w: its log was cut for entries that it did not take: %w", ErrRestart, err))
+			s.fail(fmt.Errorf("%w: its log was truncated for new entries, which it then refused: %w", ErrRestart, err))
 		}
 		return err
 	}
@@ -175,7 +175,7 @@ func (s *logStore) follows(logs []*raft.Log) error {
 	}
 	_, last, err := s.indexes()
 	if end := s.snapshotEnd(); err == nil && last == 0 && logs[0].Index > end+1 {
-		s.fail(fmt.Errorf("%w: it was to append entry %d to an empty log behind a snapshot at %d",
+		s.fail(fmt.Errorf("%w: raft tried to append entry %d to an empty log after a snapshot at %d",
 			ErrRestart, logs[0].Index, end))
 		return s.firstErr()
 	}
@@ -250,8 +250,8 @@ func (s *logStore) belongs(dir *datadir.Dir) error {
 	known := dir.LogID()
 	switch {
 	case known != "" && string(id) != known:
-		return fmt.Errorf("%w: it is not the one that node %s has had before: "+
-			"it was removed, or put in place of another", ErrLogDamaged, dir.NodeID())
+		return fmt.Errorf("%w: it is not the log that node %s had before: "+
+			"that log was removed or replaced", ErrLogDamaged, dir.NodeID())
 	case known != "":
 		return nil
 	case len(id) == 0:

@@ -42,7 +42,7 @@ func newAnnouncer(t memberTransport, leads func(term uint64) bool, c clock.Clock
 }
 
 // errDeposed is returned for an append of a node that does not lead.
-var errDeposed = errors.New("raftfsm: this node does not lead any more")
+var errDeposed = errors.New("raftfsm: this node is no longer the leader")
 
 // appendBytes bounds the entries of one append, unless it has only one. raft bounds their
 // number alone, and an append must have arrived, been synced and answered within seconds:

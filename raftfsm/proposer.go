@@ -34,7 +34,7 @@ type Submitter interface {
 // ErrNotSent is returned by a Submitter when the batch is surely in no log and never will be: no leader is known, it
 // cannot be reached, or it refused. After any other error the batch may be in a log. Either way the proposer sends it
 // again.
-var ErrNotSent = errors.New("no leader has taken it")
+var ErrNotSent = errors.New("no leader has accepted it")
 
 // ErrSessionRefused is returned by Submitter.OpenSession when the opening came late: a
 // newer one of this node was applied, or its session has ended since.
@@ -42,7 +42,7 @@ var ErrSessionRefused = errors.New("a newer session of this node was opened")
 
 // ErrNoSpace is returned by a Submitter for a batch with pushes that is surely in no log: the
 // leader takes none, for its disk has little space. The proposer sends the rest of it.
-var ErrNoSpace = errors.New("the leader takes no pushes")
+var ErrNoSpace = errors.New("the leader accepts no pushes")
 
 // ErrBatchRefused is returned by a Submitter for a batch that is surely in no log and never will
 // be, however often it is sent: nodes could not apply it. The proposer finds the call that is to

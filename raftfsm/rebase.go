@@ -15,7 +15,7 @@ import (
 )
 
 // ErrHasData is returned when a data directory holds a node's data already.
-var ErrHasData = errors.New("there is a node's data already")
+var ErrHasData = errors.New("the directory already holds a node's data")
 
 // Vacant says whether a data directory, which need not exist, holds no data of a node. It
 // fails with ErrHasData.

@@ -65,7 +65,7 @@ func (g *Group) SendState(node string, w io.Writer) error {
 // used. The log is whole, so the node keeps its id and its votes: raft is not running
 // yet, and the leader would never send a file to a node that has the entries.
 func (g *Group) rebuild(ctx context.Context, reason error) error {
-	g.cfg.Log.Error("this node does not serve: it fetches the data file of another one", "reason", reason)
+	g.cfg.Log.Error("this node does not serve until it has fetched the data file of another node", "reason", reason)
 	if g.cfg.Rebuilding != nil {
 		g.cfg.Rebuilding(reason, func() []Stream {
 			running, _, _ := g.streams.all()
@@ -79,7 +79,7 @@ func (g *Group) rebuild(ctx context.Context, reason error) error {
 			break
 		}
 		if ctx.Err() != nil {
-			return fmt.Errorf("%w; no other node's took its place: %w", reason, errors.Join(ctx.Err(), err))
+			return fmt.Errorf("%w; no other node supplied a replacement: %w", reason, errors.Join(ctx.Err(), err))
 		}
 		if last != err.Error() {
 			last = err.Error()
@@ -91,7 +91,7 @@ func (g *Group) rebuild(ctx context.Context, reason error) error {
 	if err := os.Remove(g.cfg.Dir.File(damagedFile)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
-	g.cfg.Log.Info("the data file of another node took the place of this one's")
+	g.cfg.Log.Info("this node's data file was replaced with a copy from another node")
 	return nil
 }
 
@@ -172,7 +172,7 @@ func readStateHeader(r io.Reader) (*raft.SnapshotMeta, error) {
 		return nil, fmt.Errorf("%w: %w", ErrForeignStream, err)
 	}
 	if h.Meta.Index == 0 || h.Meta.Size <= 0 {
-		return nil, fmt.Errorf("%w: its header names nothing", ErrForeignStream)
+		return nil, fmt.Errorf("%w: its header has no index or no size", ErrForeignStream)
 	}
 	return &h.Meta, nil
 }

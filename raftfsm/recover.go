@@ -163,7 +163,7 @@ func (r *Recovery) fromLog(f *FSM, log *logStore, id string, m *marker) (lost, e
 		return err, nil //nolint:nilerr // it is why the log is lost
 	}
 	if string(got) != id {
-		return fmt.Errorf("%w: it is not the one that this node has had before", ErrLogLost), nil
+		return fmt.Errorf("%w: it is not the log that this node had before", ErrLogLost), nil
 	}
 	first, last, err := log.indexes()
 	end, err2 := log.GetUint64(endKey)
@@ -192,7 +192,7 @@ func (r *Recovery) fromLog(f *FSM, log *logStore, id string, m *marker) (lost, e
 			return err, nil //nolint:nilerr // likewise
 		}
 		if l.Term != at.term {
-			return fmt.Errorf("%w: it is of another history than the data file", ErrLogLost), nil
+			return fmt.Errorf("%w: its history differs from the data file's", ErrLogLost), nil
 		}
 	}
 	if last < end {

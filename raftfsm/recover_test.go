@@ -97,7 +97,7 @@ func TestRecoverTakesWhatTheLogHas(t *testing.T) {
 				t.Fatal(err)
 			}
 			remove(t, d, "other")
-		}, 1, "it is not the one that this node has had before"},
+		}, 1, "it is not the log that this node had before"},
 	} {
 		dir := filepath.Join(t.TempDir(), "d")
 		if err := os.CopyFS(dir, os.DirFS(base)); err != nil {

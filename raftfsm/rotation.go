@@ -85,7 +85,7 @@ func withoutIndex(path string, index uint64) error {
 	}
 	_, err = f.WriteAt(make([]byte, header), int64(index)-header)
 	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
-		return fmt.Errorf("take back what an append had begun: %w", err)
+		return fmt.Errorf("undo an incomplete append: %w", err)
 	}
 	return nil
 }

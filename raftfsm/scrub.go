@@ -47,7 +47,7 @@ func (g *Group) ScrubStats() ScrubStats {
 func (g *Group) scrubLoop() {
 	for wait := scrubFirst; clock.Sleep(g.cfg.Clock, wait, g.quit); wait = scrubEvery {
 		if err := g.Scrub(scrubRate); err != nil && !errors.Is(err, errClosing) {
-			g.cfg.Log.Error("what is on this node's disk is damaged", "error", err)
+			g.cfg.Log.Error("the data on this node's disk is damaged", "error", err)
 		}
 	}
 }

@@ -18,10 +18,10 @@ import (
 
 // ErrStaleSnapshot is returned for a snapshot below the one that there is: it would move
 // the node back.
-var ErrStaleSnapshot = errors.New("raftfsm: a snapshot is older than the one that there is")
+var ErrStaleSnapshot = errors.New("raftfsm: a snapshot is older than the current one")
 
 // ErrForeignStream is returned when a received data file is not what its sender says.
-var ErrForeignStream = errors.New("raftfsm: the received data file is not what its sender says")
+var ErrForeignStream = errors.New("raftfsm: the received data file does not match its sender's description")
 
 // marker is all that a snapshot stores: it names what the data file held durably at that time. It is replaced
 // atomically.

@@ -33,7 +33,7 @@ var (
 )
 
 // errHalfVote is returned for a candidate without the term of the vote.
-var errHalfVote = errors.New("raftfsm: raft names whom it votes for before the term")
+var errHalfVote = errors.New("raftfsm: raft wrote the candidate of a vote before its term")
 
 // Set implements raft.StableStore. raft panics when it cannot write term or vote. Here the failure stops the node, and
 // raft's main goroutine exits, so that nothing acts on the unwritten value.

@@ -277,7 +277,7 @@ func TestTheScrubberFindsAFlip(t *testing.T) {
 	n.stopFailed(t)
 	flipIn(t, dir, []byte("` payload to be found")) // back: it may have been the disk's mood
 	if _, err := tryStart(t, dir); err == nil ||
-		!strings.Contains(err.Error(), "`pogod restore` begins with the last backup") {
+		!strings.Contains(err.Error(), "backup into another data directory with `pogod restore`") {
 		t.Error(err)
 	}
 }

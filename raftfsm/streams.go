@@ -81,7 +81,7 @@ const (
 )
 
 // ErrBackoff is returned instead of sending the data file, while the member's pause lasts.
-var ErrBackoff = errors.New("raftfsm: the member did not take the data file, and is sent it again later")
+var ErrBackoff = errors.New("raftfsm: the member did not accept the data file; it will be sent again later")
 
 // waits reports whether a member is not to be sent the file yet.
 func (s *streams) waits(peer string) bool {
@@ -150,7 +150,7 @@ func (s *streams) end(t *stream, err error) {
 		attrs = append(attrs, "node", peer)
 	}
 	if err != nil {
-		s.log.Warn("a stream of the data file did not come to its end; it is begun anew if it is needed",
+		s.log.Warn("a transfer of the data file did not finish; it will start again if needed",
 			append(attrs, "sending", t.sending, "reason", err)...)
 		return
 	}
@@ -160,7 +160,7 @@ func (s *streams) end(t *stream, err error) {
 // to names the node that a stream goes to.
 func (s *streams) to(t *stream, peer string) {
 	s.setPeer(t, peer)
-	s.log.Info("the data file is sent to a node that lags behind the log", "node", peer, "bytes", t.total.Load())
+	s.log.Info("sending the data file to a node that lags behind the log", "node", peer, "bytes", t.total.Load())
 }
 
 // setPeer names the node at the other end of a stream.
@@ -254,7 +254,7 @@ func (s *streams) receive(path string) (*incoming, error) {
 	}
 	t := &stream{}
 	s.begin(t)
-	s.log.Info("this node lags behind the log and is sent the data file")
+	s.log.Info("this node lags behind the log and is receiving the data file")
 	return &incoming{Incoming: in, s: s, t: t, path: path}, nil
 }
 
@@ -276,7 +276,7 @@ func (i *incoming) checkSpace(total int64) error {
 		return err
 	}
 	if free := int64(st.Bavail) * st.Bsize; free < total-i.Received() {
-		return fmt.Errorf("%w: it takes %s, and %s has %s free; free some space there",
+		return fmt.Errorf("%w: it needs %s, and %s has %s free; free some space there",
 			ErrNoSpaceForFile, disk.Size(total), filepath.Dir(i.path), disk.Size(free))
 	}
 	return nil

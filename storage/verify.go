@@ -77,7 +77,7 @@ func verifyAt(f io.ReaderAt, values bool, p Progress) error {
 		newest = m
 	}
 	if newest == nil {
-		return fmt.Errorf("%w: it has no whole meta page", ErrCorrupt)
+		return fmt.Errorf("%w: it has no intact meta page", ErrCorrupt)
 	}
 	return verify(f, newest, values, p)
 }
@@ -136,9 +136,9 @@ func readMeta(r io.ReaderAt, at int64) (*meta, error) {
 	}
 	switch {
 	case u32(p, 0) != metaMagic:
-		return nil, fmt.Errorf("%w: it is no data file", ErrCorrupt)
+		return nil, fmt.Errorf("%w: it is not a data file", ErrCorrupt)
 	case u64(p, 56) != h.Sum64():
-		return nil, fmt.Errorf("%w: a meta page does not match its sum", ErrCorrupt)
+		return nil, fmt.Errorf("%w: a meta page does not match its checksum", ErrCorrupt)
 	}
 	return m, nil
 }
@@ -227,7 +227,7 @@ type element struct {
 // the last element, each one behind the one before. An inline page has nothing behind them;
 // it, and the root of a new file, may have none.
 func elements(id uint64, page []byte, inline, root bool) ([]element, error) {
-	broken := func(i int) error { return fmt.Errorf("%w: element %d of page %d is not whole", ErrCorrupt, i, id) }
+	broken := func(i int) error { return fmt.Errorf("%w: element %d of page %d is damaged", ErrCorrupt, i, id) }
 	all := make([]element, count(page))
 	next := uint64(pageHeader + len(all)*elementSize)
 	if next > uint64(len(page)) || len(all) == 0 && !inline && !root {
@@ -313,7 +313,7 @@ func (v *verifier) walk(id uint64, page []byte, inline bool, path [][]byte, low,
 // bucket checks a bucket's name and walks it.
 func (v *verifier) bucket(id uint64, e element, path [][]byte, depth int) error {
 	if len(e.value) < bucketSize {
-		return fmt.Errorf("%w: the bucket %x in page %d is not whole", ErrCorrupt, e.key, id)
+		return fmt.Errorf("%w: the bucket %x in page %d is damaged", ErrCorrupt, e.key, id)
 	}
 	root, sum := u64(e.value, 0), u64(e.value, 8)
 	if sum != 0 && sum != nameSum(e.key) { // 0: an earlier version made it
@@ -327,7 +327,7 @@ func (v *verifier) bucket(id uint64, e element, path [][]byte, depth int) error 
 
 	inline := e.value[bucketSize:]
 	if len(inline) < pageHeader || flags(inline) != leafFlag {
-		return fmt.Errorf("%w: the bucket %x in page %d is not whole", ErrCorrupt, e.key, id)
+		return fmt.Errorf("%w: the bucket %x in page %d is damaged", ErrCorrupt, e.key, id)
 	}
 	return v.walk(id, inline, true, path, nil, nil, depth+1)
 }
@@ -347,7 +347,7 @@ func (v *verifier) freelist() error {
 		n, ids = u64(ids, 0), ids[8:]
 	}
 	if flags(page) != freelistFlag || n > uint64(len(ids)/8) {
-		return fmt.Errorf("%w: the list of free pages is not whole", ErrCorrupt)
+		return fmt.Errorf("%w: the list of free pages is damaged", ErrCorrupt)
 	}
 
 	for i := range n {

@@ -352,7 +352,7 @@ func TestJoinFails(t *testing.T) {
 		{"no cluster port", mute.Addr().String(), f.token(), ExitFailed, "[cluster] listen"},
 		{"no token", f.addr, "abc", ExitFailed, "`pogod cluster token` prints"},
 		{"old token", f.addr, old, ExitFailed, "the token has expired"},
-		{"token of another cluster", f.addr, other.token(), ExitFailed, "is not of this cluster"},
+		{"token of another cluster", f.addr, other.token(), ExitFailed, "does not belong to this cluster"},
 		{"refused", f.addr, f.token(), ExitFailed, "the log is cut \uFFFD[2J at 7"},
 	} {
 		f.admit = func(context.Context, identity.Peer) ([]identity.Peer, error) {

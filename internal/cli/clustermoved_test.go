@@ -59,10 +59,10 @@ func TestAMovedDirectoryIsAccepted(t *testing.T) {
 
 	// What others know stands, however often somebody insists.
 	for want, refuse := range map[string]func(d *datadir.Dir) error{
-		"another member has seen the node later than this": func(d *datadir.Dir) error {
+		"another member has seen a later state of the node": func(d *datadir.Dir) error {
 			return d.RefuseOlder(70)
 		},
-		"the other members have gone on without jobs that this node has": (*datadir.Dir).RefuseOvertaken,
+		"the other members have continued without jobs that this node has": (*datadir.Dir).RefuseOvertaken,
 	} {
 		d, err := datadir.Open(dir)
 		if err == nil {

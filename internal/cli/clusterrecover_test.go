@@ -45,7 +45,7 @@ func TestRecoverRefuses(t *testing.T) {
 	}
 
 	code, _, errs = run(Deps{}, "restore", b, "--data", dir)
-	if code != 1 || !strings.Contains(errs, "there is a node's data already") {
+	if code != 1 || !strings.Contains(errs, "already holds a node's data") {
 		t.Errorf("%d %s", code, errs)
 	}
 }

@@ -150,8 +150,8 @@ func Open(cfg Config) (*Cluster, error) {
 	}
 	known, err := readPeers(cfg.Dir)
 	if err != nil {
-		cfg.Log.Warn("where the members are is to be learned anew: "+
-			"from those that reach this node, and from [cluster] join", "error", err)
+		cfg.Log.Warn("cannot read the members' addresses; this node will learn them again "+
+			"from members that connect to it, and from [cluster] join", "error", err)
 	}
 	c.table.learn(known...)
 

@@ -310,8 +310,8 @@ func (c *Cluster) beginRequest(pc *peerConn, f frame, body *fields) func() (answ
 	}
 	body.b = nil
 	return func() (answer, error) {
-		return answer{}, declined("node %s runs an older pogod, which does not know this (request %d): "+
-			"bring it to the version of the others first", c.cfg.Identity.Node, f.op)
+		return answer{}, declined("node %s runs an older pogod, which does not know request %d: "+
+			"upgrade it to the version of the other nodes first", c.cfg.Identity.Node, f.op)
 	}
 }
 

@@ -48,7 +48,7 @@ func (c *Cluster) Remove(ctx context.Context, r Removal) error {
 func (c *Cluster) removeOnce(ctx context.Context, r Removal, own bool) error {
 	_, err := c.onLeader(ctx, appendRemoval(newFrame(opRemove, 32), r), func() (answer, error) {
 		if own && !r.Check { // a leader does not remove itself: its successor does, at the next attempt
-			return answer{}, cmp.Or(c.transferHere(""), errors.New("another node is to lead first"))
+			return answer{}, cmp.Or(c.transferHere(""), errors.New("another node must become the leader first"))
 		}
 		return answer{}, c.removeHere(r, own)
 	})
@@ -126,20 +126,20 @@ func (c *Cluster) removable(r Removal, own bool, servers []raft.Server) error {
 	p := c.peers[r.Node]
 	switch {
 	case !known:
-		return declined("node %s is no member: `pogod cluster members` lists their ids", r.Node)
+		return declined("node %s is not a member: `pogod cluster members` lists their ids", r.Node)
 	case voters == 0:
-		return declined("it is the last node with a vote, and has all jobs: to end the cluster, end it")
+		return declined("it is the last node with a vote, and has all jobs: to shut the cluster down, stop this node")
 	case voter && up <= voters/2:
-		return declined("of the %d voters that would be left %d would be up, and the cluster would stop: "+
-			"bring the others up first, or remove those that are dead", voters, up)
+		return declined("of the %d remaining voters, %d would be up, and the cluster would stop: "+
+			"start the other voters first, or remove the dead ones", voters, up)
 	case !own && !r.Force && r.Node == c.cfg.Identity.Node:
 		return declined("node %s leads: run `pogod cluster leave` on it", r.Node)
 	case !own && !r.Force && p != nil && p.conn != nil:
-		return declined("node %s is up: run `pogod cluster leave` on it, so that its jobs end well; "+
+		return declined("node %s is up: run `pogod cluster leave` on it, so that its jobs can finish; "+
 			"--force cuts it off", r.Node)
 	case own && voter && !r.Force && up < voters && up-1 <= voters/2:
-		return declined("of the %d voters that would be left only %d would be up, and when one more dies the cluster "+
-			"stops: remove those that are dead first, or take the risk with --force", voters, up)
+		return declined("of the %d remaining voters, only %d would be up, and if one more dies the cluster "+
+			"stops: remove the dead voters first, or take the risk with --force", voters, up)
 	}
 	return nil
 }

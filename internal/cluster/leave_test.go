@@ -21,7 +21,7 @@ func TestARemovedNodeIsNoMember(t *testing.T) {
 			t.Error(err)
 		}
 		if err := at.Remove(t.Context(), Removal{Node: other}); !errors.Is(err, ErrDeclined) ||
-			!strings.Contains(err.Error(), "no member") {
+			!strings.Contains(err.Error(), "not a member") {
 			t.Error(err)
 		}
 	}
@@ -65,7 +65,7 @@ func TestARemovalThatWouldStopTheClusterIsDeclined(t *testing.T) {
 	eventually(t, "it is down", func() bool { return a.connTo(c.id) == nil })
 	for _, r := range []Removal{{}, {Force: true}} {
 		if err := b.Remove(t.Context(), r); !errors.Is(err, ErrDeclined) ||
-			!strings.Contains(err.Error(), "of the 2 voters that would be left 1 would be up") {
+			!strings.Contains(err.Error(), "of the 2 remaining voters, 1 would be up") {
 			t.Error(err)
 		}
 	}

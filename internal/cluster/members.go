@@ -274,7 +274,7 @@ func (c *Cluster) admit(ctx context.Context, p identity.Peer) ([]identity.Peer, 
 		// Admitting is idempotent, so any other error is worth another attempt.
 		c.pause(admitAgain, ctx.Done())
 		if ctx.Err() != nil || c.ctx.Err() != nil {
-			return nil, fmt.Errorf("no leader has taken it in time: "+
+			return nil, fmt.Errorf("no leader accepted the node in time: "+
 				"are a majority of the members up? The last attempt: %w", err)
 		}
 	}
@@ -306,7 +306,7 @@ func (c *Cluster) admitHere(p identity.Peer) error {
 
 	id, address := raft.ServerID(p.ID), raftAddress(p.ID, p.Worker)
 	if c.table.isRemoved(p.ID) {
-		return fmt.Errorf("%w: node %s was removed, and comes back as a new one only: "+
+		return fmt.Errorf("%w: node %s was removed, and can only return as a new node: "+
 			"join with an empty data directory", errBarred, p.ID)
 	}
 	old, err := c.inPlaceOf(p, f.Configuration().Servers)
@@ -343,7 +343,7 @@ func (c *Cluster) inPlaceOf(p identity.Peer, servers []raft.Server) (old []strin
 			continue
 		}
 		if o == c.cfg.Identity.Node || c.connTo(o) != nil {
-			return nil, fmt.Errorf("%w: node %s is up at %s; end it, or give this one another [cluster] advertise",
+			return nil, fmt.Errorf("%w: node %s is up at %s; stop it, or give this node another [cluster] advertise",
 				errBarred, o, p.Address)
 		}
 		old = append(old, o)

@@ -128,7 +128,7 @@ func TestAdmissionWaitsForALeader(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	p := identity.Peer{ID: other, Address: "127.0.0.1:1"}
-	if _, err := b.admit(ctx, p); err == nil || !strings.Contains(err.Error(), "no leader has taken it in time") ||
+	if _, err := b.admit(ctx, p); err == nil || !strings.Contains(err.Error(), "no leader accepted the node in time") ||
 		!strings.Contains(err.Error(), "majority") {
 		t.Error(err)
 	}

@@ -14,7 +14,7 @@ import (
 // directory or disk that is older than this has a lower number than the peers know.
 const reopenEvery = time.Minute
 
-var errOutdated = errors.New("the data directory of this node is older than the node was")
+var errOutdated = errors.New("the data directory of this node is an old copy")
 
 // reopen takes new numbers from the first connection on. It takes the first at once: a copy made before
 // this start would begin with the same number as this start.
@@ -51,7 +51,7 @@ func (c *Cluster) watchOutdated() {
 	c.mu.Unlock()
 
 	if err := c.cfg.Dir.RefuseOlder(later); err != nil {
-		c.whyOutdated <- fmt.Errorf("%w, which could not be noted there: %w", errOutdated, err)
+		c.whyOutdated <- fmt.Errorf("%w, and could not be marked as such: %w", errOutdated, err)
 		return
 	}
 	c.whyOutdated <- c.cfg.Dir.Refused()

@@ -137,7 +137,7 @@ func WritePeers(dir *datadir.Dir, peers []identity.Peer) error {
 		err = datadir.WriteFile(dir.File(peersFile), append(b, '\n'))
 	}
 	if err != nil {
-		return fmt.Errorf("write where the members are: %w", err)
+		return fmt.Errorf("write the members' addresses: %w", err)
 	}
 	return nil
 }

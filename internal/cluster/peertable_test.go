@@ -126,7 +126,7 @@ func TestDamagedBook(t *testing.T) {
 			t.Fatal(err)
 		}
 		a.open()
-		if a.journal.said("level=WARN", "to be learned anew") != 1 {
+		if a.journal.said("level=WARN", "will learn them again") != 1 {
 			t.Error(name, "was not told")
 		}
 	}

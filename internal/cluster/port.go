@@ -124,7 +124,7 @@ func (c *Cluster) receive(k *conn, guest *stranger.Guest) {
 		}
 		if err := c.exchangeOpenings(k, false); err != nil {
 			_ = k.Close()
-			c.cfg.Log.Debug("a raft connection was not taken", "node", k.node, "from", k.RemoteAddr(), "reason", err)
+			c.cfg.Log.Debug("a raft connection was refused", "node", k.node, "from", k.RemoteAddr(), "reason", err)
 			return
 		}
 		c.stream.give(k)
@@ -158,7 +158,7 @@ func (c *Cluster) refused(k *conn, err error) {
 }
 
 // errCrowded is why a connection was closed that was to bring a node in.
-var errCrowded = fmt.Errorf("%d others want to join at once, and this one was the slowest to say with which token",
+var errCrowded = fmt.Errorf("%d other nodes want to join at once, and this one was the slowest to send its token",
 	joins)
 
 // join answers a node that wants to become a member.
@@ -202,8 +202,8 @@ func (c *Cluster) refresh() {
 		case err == nil && did != "":
 			c.cfg.Log.Info("the certificate of this node was "+did, "expires", expires)
 		case err != nil && (former == nil || former.Error() != err.Error()):
-			c.cfg.Log.Error("the certificate of this node cannot be taken from its files or renewed: "+
-				"the one from before stays", "expires", expires, "error", err)
+			c.cfg.Log.Error("the certificate of this node cannot be loaded from its files or renewed: "+
+				"the previous certificate stays in use", "expires", expires, "error", err)
 		}
 		c.pause(refreshEvery, nil)
 	}

@@ -7,7 +7,7 @@ import "context"
 func (c *Cluster) Reload(ctx context.Context, node string) error {
 	pc := c.connTo(node)
 	if pc == nil {
-		return declined("node %s is no member that can be reached: `pogod cluster members` lists them", node)
+		return declined("node %s is not a reachable member: `pogod cluster members` lists the members", node)
 	}
 	_, err := pc.requestOf(newFrame(opReload, 0)).wait(ctx)
 	return err

@@ -115,7 +115,7 @@ func (c *Cluster) yield(servers []raft.Server) {
 		return
 	}
 
-	c.cfg.Log.Warn("this node has little space on its disk: another one is to lead", "node", to)
+	c.cfg.Log.Warn("this node has little space on its disk: handing leadership to another node", "node", to)
 	if err := c.handTo(to); err != nil {
 		c.cfg.Log.Warn("leadership was not handed over", "error", err)
 	}
@@ -152,12 +152,12 @@ func (c *Cluster) successor(node string, servers []raft.Server) (string, error) 
 	case best != "":
 		return best, nil
 	case stuck != "": // which may pass
-		return "", fmt.Errorf("node %s did not take leadership over when it was asked last, "+
+		return "", fmt.Errorf("node %s did not take over leadership when it was last asked, "+
 			"and has applied no entry since", stuck)
 	case node == "":
 		return "", declined("no other voter is up and near the end of the log: `pogod cluster members` shows them")
 	case !known:
-		return "", declined("node %s is no member: `pogod cluster members` lists their ids", node)
+		return "", declined("node %s is not a member: `pogod cluster members` lists their ids", node)
 	case !votes:
 		return "", declined("node %s has no vote, so it cannot lead", node)
 	}

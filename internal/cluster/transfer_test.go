@@ -40,7 +40,7 @@ func TestTransferToANodeThatCanLead(t *testing.T) {
 	transfer(c, b.id, b.id)
 	for _, at := range []*node{a, b} {
 		if _, err := at.Transfer(t.Context(), other); !errors.Is(err, ErrDeclined) ||
-			!strings.Contains(err.Error(), "no member") {
+			!strings.Contains(err.Error(), "not a member") {
 			t.Error(err)
 		}
 	}
@@ -89,7 +89,7 @@ func TestALeaderWithLittleRoomHandsOver(t *testing.T) {
 	if got := get(t, a.raft.added, "the hand-over"); got != "leader "+b.id {
 		t.Error(got)
 	}
-	a.journal.await(t, 1, "level=WARN", "another one is to lead", b.id)
+	a.journal.await(t, 1, "level=WARN", "handing leadership to another node", b.id)
 }
 
 // A member that did not take leadership over is asked again when it has applied what came since,

@@ -200,7 +200,7 @@ func checkPeer(p identity.Peer) error {
 	}
 	unfit := func(r rune) bool { return unicode.IsSpace(r) || !unicode.IsPrint(r) }
 	if len(p.Name) > maxName || strings.ContainsFunc(p.Name, unfit) {
-		return fmt.Errorf("the name %q of node %s is none", p.Name, p.ID)
+		return fmt.Errorf("the name %q of node %s is not valid", p.Name, p.ID)
 	}
 	return nil
 }

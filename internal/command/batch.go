@@ -81,7 +81,7 @@ func CheckBatch(p []byte) (b Batch, level uint64, err error) {
 			return b, 0, err
 		}
 		if op < Push {
-			return b, 0, fmt.Errorf("%w: command %d is the leader's own, and no node's", ErrMalformed, op)
+			return b, 0, fmt.Errorf("%w: only the leader may propose command %d", ErrMalformed, op)
 		}
 		level = max(level, op.Level())
 	}

@@ -30,10 +30,10 @@ func (o Op) Level() uint64 { return max(levels[o], founding) }
 var (
 	// ErrHeldBack is returned by a proposer for a command that is not yet known to all
 	// members. Nothing was proposed.
-	ErrHeldBack = errors.New("not accepted: not all nodes of the cluster know this yet; " +
+	ErrHeldBack = errors.New("not accepted: not all nodes of the cluster support this yet; " +
 		"run the same pogod on all of them")
 	// ErrNewerLevel is returned for what a later version of pogod left behind.
-	ErrNewerLevel = errors.New("a newer pogod was here")
+	ErrNewerLevel = errors.New("a newer pogod has used this data")
 )
 
 // CheckLevel fails with ErrNewerLevel if a cluster's level is higher than this version's.
@@ -42,5 +42,5 @@ func CheckLevel(level uint64) error {
 		return nil
 	}
 	return fmt.Errorf("%w: the cluster has feature level %d, and this version knows up to %d; "+
-		"start the newer one again, for there is no way back", ErrNewerLevel, level, MaxLevel())
+		"start the newer pogod again, because a downgrade is not possible", ErrNewerLevel, level, MaxLevel())
 }

@@ -22,13 +22,13 @@ var ErrInUse = errors.New("the data directory is in use")
 
 // whatToDo ends the message about a directory that this user cannot use.
 const whatToDo = "it must be a directory that this user may write to: " +
-	"change its rights, or name another with --data or [node] data_dir"
+	"change its permissions, or choose another directory with --data or [node] data_dir"
 
 // unnamed says what to do without the node's id.
-const unnamed = `it says which node this is. Keep the directory: ` +
-	`a member of a cluster comes back with "pogod cluster join" and another one, as a new node; ` +
-	`a node alone starts when the file has {"id":"ID","openings":1000000000000} again, ` +
-	`with the ID that snapshot.json or a backup of it names`
+const unnamed = `it holds the node's id. Keep the directory. ` +
+	`A member of a cluster must rejoin as a new node, with "pogod cluster join" and another directory. ` +
+	`A single node starts when the file contains {"id":"ID","openings":1000000000000} again, ` +
+	`with the ID from snapshot.json or from a backup of the node`
 
 // Dir is a locked data directory.
 type Dir struct {
@@ -68,7 +68,7 @@ func Open(path string) (*Dir, error) {
 		holder, _ := os.ReadFile(lock.Name())
 		_ = lock.Close()
 		if errors.Is(err, unix.EWOULDBLOCK) {
-			return nil, fmt.Errorf("%w: %s belongs to the running pogod with process id %s; end that one first. "+
+			return nil, fmt.Errorf("%w: %s belongs to the running pogod with process id %s; stop that process first. "+
 				"A second node needs a data directory of its own: --data",
 				ErrInUse, path, strings.TrimSpace(string(holder)))
 		}

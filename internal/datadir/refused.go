@@ -17,7 +17,7 @@ var ErrOlder = errors.New("this may be an older copy of the node's data director
 var ErrCopied = errors.New("node.json is not the file that the node wrote last, but a copy")
 
 // ErrOvertaken is returned when the other members have lost what a data directory has.
-var ErrOvertaken = errors.New("the other members have gone on without jobs that this node has")
+var ErrOvertaken = errors.New("the other members have continued without jobs that this node has")
 
 // reason says why a member's directory is refused.
 type reason string
@@ -77,24 +77,24 @@ func Refused(path string) error {
 func (d *Dir) Refused() error { return d.id.Load().refused(d.Path) }
 
 func (id identity) refused(path string) error {
-	const anew = "bring the node in anew with another data directory: " +
+	const anew = "rejoin the node with another data directory: " +
 		"`pogod cluster token` on another node, `pogod cluster join` here"
 	switch id.Refused {
 	case "":
 		return nil
 	case copied:
 		return fmt.Errorf("%w: %w. Node %s may have accepted jobs that are not in %s, so it is not started. "+
-			"If you have moved the directory here and know that it is the newest there is, "+
+			"If you have moved the directory here and know that it is the newest copy, "+
 			"run `pogod cluster moved`. If not, keep it, and %s",
 			ErrOlder, ErrCopied, id.ID, path, anew)
 	case overtaken:
-		return fmt.Errorf("%w: an older copy of another node's data was put back, perhaps. "+
-			"Keep %s, which may be the only one that has them. "+
-			"To go on with what it has, `pogod cluster recover`; to go on without, %s", ErrOvertaken, path, anew)
+		return fmt.Errorf("%w: perhaps another node was restored from an older copy. "+
+			"Keep %s, which may be the only copy of these jobs. "+
+			"To keep them, run `pogod cluster recover`. To give them up, %s", ErrOvertaken, path, anew)
 	}
-	return fmt.Errorf("%w: another member has seen the node later than this. "+
+	return fmt.Errorf("%w: another member has seen a later state of the node. "+
 		"Node %s may have accepted jobs that are not in %s, so it is not started. "+
-		"If you have the directory with which it ran last, start it with that one. If not, keep this one, and %s",
+		"If you have the directory that it last ran with, use that. If not, keep this directory, and %s",
 		ErrOlder, id.ID, path, anew)
 }
 

@@ -140,7 +140,7 @@ func TestRefusalsAreKept(t *testing.T) {
 		}
 		d = reopened(t, d, d.Path)
 		if err := d.Refused(); !errors.Is(err, c.want) || errors.Is(err, ErrCopied) ||
-			!strings.Contains(err.Error(), "keep this one") && !strings.Contains(err.Error(), "Keep "+d.Path) {
+			!strings.Contains(err.Error(), "keep this directory") && !strings.Contains(err.Error(), "Keep "+d.Path) {
 			t.Errorf("%v, want %v", err, c.want)
 		}
 		if n := opened(t, d); n != c.next {

@@ -21,7 +21,7 @@ func (l *Leader) SetOwn(definitions []byte, hash string) {
 }
 
 // errBase says that a change was made of definitions that are not in force any more.
-var errBase = errors.New("the queues were defined anew meanwhile: make the change of those that are in force now")
+var errBase = errors.New("the queue definitions have changed meanwhile: base the change on the current ones")
 
 // Redefine replaces the definitions with the hash base, and waits until that is applied. It refuses if others are in
 // force by now, so that two nodes do not undo each other's changes. After raftfsm.ErrNotSent, ask another leader.
@@ -34,7 +34,7 @@ func (l *Leader) Redefine(ctx context.Context, definitions []byte, hash, base st
 	}
 
 	if !l.Leading() {
-		return fmt.Errorf("%w: node %s, which was asked, does not lead", raftfsm.ErrNotSent, l.cfg.Node)
+		return fmt.Errorf("%w: node %s, which was asked, is not the leader", raftfsm.ErrNotSent, l.cfg.Node)
 	}
 	if l.cfg.State.DefinitionsHash() != base {
 		return errBase

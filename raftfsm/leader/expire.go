@@ -65,7 +65,7 @@ func (l *Leader) expireSessions() time.Duration {
 		}
 		commands, s.ending = enc, true
 		silent = append(silent, s)
-		l.cfg.Log.Warn("a node was silent for the time to live of its session, which is ended: its jobs are free",
+		l.cfg.Log.Warn("a node was silent for too long: ending its session and releasing its jobs",
 			"node", node, "session", id)
 	}
 

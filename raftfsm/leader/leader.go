@@ -186,7 +186,7 @@ func (l *Leader) check(batch []byte) (session uint64, err error) {
 		l.cfg.Log.Error("a batch was refused", "session", b.Session, "number", b.Number, "error", err)
 		return 0, fmt.Errorf("%w: %w", raftfsm.ErrBatchRefused, err)
 	case level > l.cfg.State.Level(): // its node may have seen it raised before this one
-		return 0, fmt.Errorf("%w: a command of feature level %d, and the leader knows the cluster at %d",
+		return 0, fmt.Errorf("%w: a command needs feature level %d, but the leader sees the cluster at level %d",
 			raftfsm.ErrNotSent, level, l.cfg.State.Level())
 	}
 	return b.Session, nil

@@ -16,8 +16,8 @@ import (
 const stuckFor = 15 * time.Second
 
 // errStuck says what is wrong then, and what mends it.
-var errStuck = fmt.Errorf("raft has refused all entries for %s, since it was to hand leadership over, "+
-	"and would do so for ever", stuckFor)
+var errStuck = fmt.Errorf("raft has refused all entries for %s because a leadership transfer hangs, "+
+	"and will not recover by itself", stuckFor)
 
 // stuckTransfer detects a transfer of leadership that hangs. raft then takes no entries, and its heartbeats keep the
 // others from electing another leader.

@@ -154,7 +154,7 @@ func (l *Leader) proposeReset() (r Reset, wait func() (*raftfsm.Outcome, error),
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if !l.unbroken() {
-		return r, nil, fmt.Errorf("%w: node %s, which was asked, does not lead", raftfsm.ErrNotSent, l.cfg.Node)
+		return r, nil, fmt.Errorf("%w: node %s, which was asked, is not the leader", raftfsm.ErrNotSent, l.cfg.Node)
 	}
 	if err := l.begin(); err != nil {
 		return r, nil, err
@@ -166,7 +166,7 @@ func (l *Leader) proposeReset() (r Reset, wait func() (*raftfsm.Outcome, error),
 	switch {
 	case !known:
 		return r, nil, fmt.Errorf("%w: the clocks of a majority of the voters are not known; "+
-			"see that the members are up and ask again", ErrNotReset)
+			"check that the members are up, and try again", ErrNotReset)
 	case r.Back < resetFrom:
 		return r, nil, fmt.Errorf("%w: it is not ahead of the clocks", ErrNotReset)
 	}

@@ -74,7 +74,7 @@ func (l *Leader) propose(x extra, then func(*raftfsm.Outcome)) {
 	l.wg.Go(func() { // ended by the entry's outcome: applied, or raft shut down
 		o, err := outcome()
 		if err != nil {
-			l.cfg.Log.Debug("an entry of the leader's own failed", "error", err)
+			l.cfg.Log.Debug("one of the leader's own entries failed", "error", err)
 		}
 		l.mu.Lock()
 		then(o)
@@ -103,11 +103,11 @@ func (e *ended) flush(log *slog.Logger, now time.Duration) {
 		return
 	}
 	if e.jobs > 0 {
-		log.Info("failed jobs were deleted, for the max_failed or retain_failed of their queues; "+
-			"\"trimmed\" in their status says which", "jobs", e.jobs)
+		log.Info("failed jobs were deleted because of the max_failed or retain_failed of their queues; "+
+			"see \"trimmed\" in the status of each queue", "jobs", e.jobs)
 	}
 	if e.queues > 0 {
-		log.Info("queues that pushes had made were removed: they were empty for a day", "queues", e.queues)
+		log.Info("queues created by pushes were removed: they were empty for a day", "queues", e.queues)
 	}
 	*e = ended{logged: now}
 }

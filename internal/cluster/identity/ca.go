@@ -15,7 +15,7 @@ import (
 )
 
 // ErrForeign is returned when a peer is no member of this cluster.
-var ErrForeign = errors.New("the peer is not of this cluster")
+var ErrForeign = errors.New("the peer does not belong to this cluster")
 
 const (
 	caYears   = 20
@@ -89,7 +89,7 @@ func (a *authority) verify(leaf *x509.Certificate) (node string, err error) {
 		return "", fmt.Errorf("%w: its certificate is not that of a pogod node", ErrForeign)
 	}
 	if cluster != a.cluster {
-		return "", fmt.Errorf("%w: node %s is of cluster %s, this node is of cluster %s",
+		return "", fmt.Errorf("%w: node %s is in cluster %s, this node is in cluster %s",
 			ErrForeign, node, cluster, a.cluster)
 	}
 
@@ -98,7 +98,7 @@ func (a *authority) verify(leaf *x509.Certificate) (node string, err error) {
 		return "", fmt.Errorf("the certificate of node %s is not valid by this machine's clock: %w", node, err)
 	}
 	if err != nil {
-		return "", fmt.Errorf("%w: node %s says that it is, but this cluster's CA did not sign its certificate (%w)",
+		return "", fmt.Errorf("%w: node %s claims to, but this cluster's CA did not sign its certificate (%w)",
 			ErrForeign, node, err)
 	}
 	return node, nil
@@ -148,7 +148,7 @@ func parseKey(der []byte) (crypto.Signer, error) {
 	}
 	key, ok := k.(crypto.Signer)
 	if !ok {
-		return nil, fmt.Errorf("it is a key of type %T, which signs nothing", k)
+		return nil, fmt.Errorf("it is a key of type %T, which cannot sign", k)
 	}
 	return key, nil
 }

@@ -86,7 +86,7 @@ func TestForeignMemberNeverSeesTheSecret(t *testing.T) {
 				t.Error("it joined")
 			}
 			if name == "of another cluster" &&
-				(!errors.Is(err, ErrForeign) || !strings.Contains(err.Error(), "the token was made in another")) {
+				(!errors.Is(err, ErrForeign) || !strings.Contains(err.Error(), "the token is from another cluster")) {
 				t.Error(err)
 			}
 			if <-errs == nil {

@@ -111,11 +111,11 @@ func Init(dir *datadir.Dir) (*Identity, error) {
 // when it has left it.
 func Load(dir *datadir.Dir) (*Identity, error) {
 	if !Exists(dir) {
-		return nil, fmt.Errorf("%w: `pogod cluster init` makes one, `pogod cluster join` enters one (%s)",
+		return nil, fmt.Errorf("%w: `pogod cluster init` creates one, `pogod cluster join` joins one (%s)",
 			ErrNone, dir.Path)
 	}
 	if _, left := hasLeft(dir); left {
-		return nil, fmt.Errorf("%w, and its data in %s is kept but not used: to bring the machine in again, "+
+		return nil, fmt.Errorf("%w, and its data in %s is kept but not used: to rejoin "+
 			"as a new node, run `pogod cluster token` on a member and `pogod cluster join` here", ErrLeft, dir.Path)
 	}
 
@@ -147,7 +147,7 @@ func Load(dir *datadir.Dir) (*Identity, error) {
 		return nil, damaged(path, err)
 	}
 	if node := dir.NodeID(); i.Node != node {
-		return nil, fmt.Errorf("%s is of node %s, but this data directory is of node %s: "+
+		return nil, fmt.Errorf("%s belongs to node %s, but this data directory belongs to node %s: "+
 			"it was copied from another node. Give node %s its own folder back; to make this a new member, "+
 			"use an empty data directory and `pogod cluster join`", path, i.Node, node, i.Node)
 	}
@@ -159,10 +159,10 @@ func Load(dir *datadir.Dir) (*Identity, error) {
 // that the certificate names.
 func assemble(ca *authority, leaf *x509.Certificate, key crypto.Signer) (*Identity, error) {
 	if !isOf(ca.key, ca.cert.PublicKey) {
-		return nil, errors.New("the CA's key is not that of its certificate")
+		return nil, errors.New("the CA's key does not match its certificate")
 	}
 	if !isOf(key, leaf.PublicKey) {
-		return nil, errors.New("the node's key is not that of its certificate")
+		return nil, errors.New("the node's key does not match its certificate")
 	}
 	node, err := ca.verify(leaf)
 	if err != nil {
@@ -281,7 +281,7 @@ func readKey(path string) (crypto.Signer, error) {
 		return nil, damaged(path, err)
 	}
 	if mode := st.Mode().Perm(); mode&0o077 != 0 {
-		return nil, fmt.Errorf("the key %s can be used by more than its owner (mode %04o): run `chmod 600 %s`",
+		return nil, fmt.Errorf("the key %s is accessible to other users (mode %04o): run `chmod 600 %s`",
 			path, mode, path)
 	}
 	return readPEM(path, parseKey, pemKey, "EC PRIVATE KEY", "RSA PRIVATE KEY")
@@ -309,8 +309,8 @@ func readPEM[T any](path string, parse func(der []byte) (T, error), kinds ...str
 }
 
 func damaged(path string, err error) error {
-	return fmt.Errorf("%s is damaged: %w; keep the directory, and bring the node in anew with another one and "+
-		"`pogod cluster join`. If no other member is left, `pogod cluster recover` goes on with this one", path, err)
+	return fmt.Errorf("%s is damaged: %w; keep the directory, and rejoin the node with another directory and "+
+		"`pogod cluster join`. If no other member is left, `pogod cluster recover` can use this one", path, err)
 }
 
 // validID says whether s is the id of a node or of a cluster.

@@ -37,7 +37,7 @@ func (i *Identity) Admit(ctx context.Context, conn net.Conn, t *Tokens, admit Ad
 	// The CA's key goes out here: over nothing else.
 	c, ok := conn.(interface{ ConnectionState() tls.ConnectionState })
 	if !ok || c.ConnectionState().NegotiatedProtocol != ProtoJoin {
-		return errors.New("a connection that is not one of " + ProtoJoin)
+		return errors.New("the connection does not use the protocol " + ProtoJoin)
 	}
 	ctx, cancel := context.WithTimeout(ctx, joinTime)
 	defer cancel()
@@ -211,7 +211,7 @@ func ask(ctx context.Context, conn net.Conn, wanted [sha256.Size]byte, r *joinRe
 	t := tls.Client(conn, c)
 	if err := t.HandshakeContext(ctx); err != nil {
 		if _, ok := errors.AsType[tls.RecordHeaderError](err); ok {
-			return nil, fmt.Errorf("this is no cluster port (see [cluster] listen of the node there): %w", err)
+			return nil, fmt.Errorf("this is not a cluster port (see [cluster] listen of the node there): %w", err)
 		}
 		return nil, err
 	}
@@ -221,7 +221,7 @@ func ask(ctx context.Context, conn net.Conn, wanted [sha256.Size]byte, r *joinRe
 	}
 	b, err := readMessage(t, maxAnswer)
 	if err != nil {
-		return nil, fmt.Errorf("no whole answer came, so the token may be used up; join again with a new one: %w",
+		return nil, fmt.Errorf("no complete answer arrived, so the token may be used up; join again with a new one: %w",
 			noEOF(err))
 	}
 
@@ -242,7 +242,7 @@ func pinned(shown []*x509.Certificate, wanted [sha256.Size]byte) error {
 			return verifyLeaf(c, shown[0])
 		}
 	}
-	return fmt.Errorf("%w: the token was made in another; use a token of a node of that one", ErrForeign)
+	return fmt.Errorf("%w: the token is from another cluster; use a token from the node that you join", ErrForeign)
 }
 
 // identity is what a member has handed over, checked.
@@ -253,7 +253,7 @@ func (a *joinAnswer) identity(wanted [sha256.Size]byte, key crypto.Signer) (*Ide
 		return nil, err
 	}
 	if pin(ca.cert) != wanted {
-		return nil, errors.New("the CA is not that of the token")
+		return nil, errors.New("the CA does not match the token")
 	}
 	if ca.key, err = parseKey(a.CAKey); err != nil {
 		return nil, err

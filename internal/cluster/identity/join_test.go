@@ -143,7 +143,7 @@ func TestJoinIsRefusedBeforeItDials(t *testing.T) {
 	}
 	dir := newDir(t)
 	if err := try(dir, g.addr, token[:70], advertised); err == nil ||
-		!strings.Contains(err.Error(), "not a whole token") {
+		!strings.Contains(err.Error(), "not a complete token") {
 		t.Error(err)
 	}
 	if err := try(dir, "nowhere", token, advertised); err == nil ||

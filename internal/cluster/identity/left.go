@@ -28,7 +28,7 @@ func MarkLeft(dir *datadir.Dir) error {
 		err = datadir.WriteFile(filepath.Join(dir.File(folder), leftFile), append(b, '\n'))
 	}
 	if err != nil {
-		return fmt.Errorf("note that the node has left: %w", err)
+		return fmt.Errorf("record that the node has left: %w", err)
 	}
 	return nil
 }
@@ -73,7 +73,7 @@ func putAway(dir *datadir.Dir) error {
 		err = errors.Join(datadir.SyncDir(to), datadir.SyncDir(dir.Path))
 	}
 	if err != nil {
-		return fmt.Errorf("put the data of node %s, which has left, into %s: %w", node, to, err)
+		return fmt.Errorf("move the data of node %s, which has left, into %s: %w", node, to, err)
 	}
 	return nil
 }

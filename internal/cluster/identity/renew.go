@@ -39,12 +39,12 @@ func (i *Identity) Refresh(dir *datadir.Dir) (did string, err error) {
 	if !same {
 		o, err := assemble(i.ca, leaf, key)
 		if err == nil && o.Node != i.Node {
-			err = fmt.Errorf("the certificate is of node %s, and this is node %s", o.Node, i.Node)
+			err = fmt.Errorf("the certificate belongs to node %s, but this is node %s", o.Node, i.Node)
 		}
 		if err != nil {
 			return "", fmt.Errorf("%s: %w", filepath.Join(path, nodeFile), err)
 		}
-		did = "taken from its files"
+		did = "loaded from its files"
 	}
 
 	if now := time.Now(); !now.Before(due(leaf)) && i.ca.cert.NotAfter.After(leaf.NotAfter) {
@@ -66,7 +66,7 @@ func (i *Identity) Refresh(dir *datadir.Dir) (did string, err error) {
 func (a *authority) renew(path string, leaf *x509.Certificate, key crypto.Signer) (*x509.Certificate, error) {
 	node, cluster, ok := parseName(leaf)
 	if !ok || cluster != a.cluster || leaf.CheckSignatureFrom(a.cert) != nil || !isOf(key, leaf.PublicKey) {
-		return nil, errors.New("the node's certificate has ended and is not one of this cluster and of the node's " +
+		return nil, errors.New("the node's certificate has expired and does not match this cluster or the node's " +
 			"key, so it is not renewed")
 	}
 	renewed, err := a.sign(node, key.Public())
@@ -74,7 +74,7 @@ func (a *authority) renew(path string, leaf *x509.Certificate, key crypto.Signer
 		err = datadir.WriteFile(filepath.Join(path, nodeFile), encodePEM(pemCertificate, renewed.Raw))
 	}
 	if err != nil {
-		return nil, fmt.Errorf("renew the node's certificate, which ends at %s: %w",
+		return nil, fmt.Errorf("renew the node's certificate, which expires at %s: %w",
 			leaf.NotAfter.UTC().Format(time.RFC3339), err)
 	}
 	return renewed, nil

@@ -79,7 +79,7 @@ func TestACertificateIsRenewedWhenItIsDue(t *testing.T) {
 
 		now := time.Now()
 		put(t, dir, i.ca.living(t, i.Node, i.key, now, now.Add(30*time.Second)), i.key)
-		refresh("taken from its files", "a short one")
+		refresh("loaded from its files", "a short one")
 		time.Sleep(20*time.Second - time.Nanosecond)
 		refresh("", "just before its last third")
 		time.Sleep(time.Nanosecond)
@@ -125,13 +125,13 @@ func TestTheCertificateIsTakenFromItsFilesWhenTheyChange(t *testing.T) {
 		key  crypto.Signer
 		want string
 	}{
-		"foreign":        {foreign.leaf, foreign.key, "is of cluster " + foreign.Cluster},
-		"forged":         {foreign.ca.living(t, a.Node, key, now, now.Add(day)), key, "is of cluster"},
-		"another node's": {b.leaf, b.key, "is of node " + b.Node},
+		"foreign":        {foreign.leaf, foreign.key, "is in cluster " + foreign.Cluster},
+		"forged":         {foreign.ca.living(t, a.Node, key, now, now.Add(day)), key, "is in cluster"},
+		"another node's": {b.leaf, b.key, "belongs to node " + b.Node},
 		"ended": {
 			a.ca.living(t, a.Node, key, now.Add(-2*day), now.Add(-day)), key, "is not valid by this machine's clock",
 		},
-		"of another key": {first, key, "key is not that of its certificate"},
+		"of another key": {first, key, "key does not match its certificate"},
 		"not yet good": {
 			a.ca.living(t, a.Node, key, now.Add(day), now.Add(2*day)), key, "is not valid by this machine's clock",
 		},
@@ -152,7 +152,7 @@ func TestTheCertificateIsTakenFromItsFilesWhenTheyChange(t *testing.T) {
 	}
 	shows(first)
 	put(t, dir, next, key)
-	if did, err := a.Refresh(dir); did != "taken from its files" || err != nil {
+	if did, err := a.Refresh(dir); did != "loaded from its files" || err != nil {
 		t.Error(did, err)
 	}
 	shows(next)
@@ -196,7 +196,7 @@ func TestKeysOfAnyKind(t *testing.T) {
 		if err := datadir.WriteFile(filepath.Join(dir.File(folder), nodeKeyFile), []byte(c.pem)); err != nil {
 			t.Fatal(err)
 		}
-		if did, err := a.Refresh(dir); did != "taken from its files" || err != nil {
+		if did, err := a.Refresh(dir); did != "loaded from its files" || err != nil {
 			t.Errorf("%s: %q %v", name, did, err)
 		}
 		if s, c := meet(t, a.ServerTLS(), b.ClientTLS(a.Node, ProtoPeer)); s.err != nil ||

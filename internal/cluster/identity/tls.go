@@ -43,7 +43,7 @@ func (i *Identity) ServerTLS() *tls.Config {
 		MinVersion: tls.VersionTLS13,
 		GetConfigForClient: func(h *tls.ClientHelloInfo) (*tls.Config, error) {
 			if len(h.SupportedProtos) != 1 {
-				return nil, fmt.Errorf("the client asks for the protocols %q, not for one of this cluster port",
+				return nil, fmt.Errorf("the client asks for the protocols %q, but must ask for exactly one",
 					h.SupportedProtos)
 			}
 			if c := byProto[h.SupportedProtos[0]]; c != nil {
@@ -84,7 +84,7 @@ func (i *Identity) ClientTLS(node, proto string) *tls.Config {
 // does not rely on how the connection was configured.
 func (i *Identity) Peer(s tls.ConnectionState) (node string, err error) {
 	if !s.HandshakeComplete {
-		return "", errors.New("the TLS handshake has not ended")
+		return "", errors.New("the TLS handshake is not complete")
 	}
 	return i.member(s.PeerCertificates)
 }

@@ -88,8 +88,8 @@ func parseToken(line string) (pin [sha256.Size]byte, secret []byte, err error) {
 	text, ok := strings.CutPrefix(strings.TrimSpace(line), tokenPrefix)
 	b, err := tokenEncoding.DecodeString(text)
 	if !ok || err != nil || len(b) != len(pin)+secretSize {
-		return pin, nil, fmt.Errorf("this is not a whole token: "+
-			"it is the line that `pogod cluster token` prints, %q and 64 characters", tokenPrefix)
+		return pin, nil, fmt.Errorf("this is not a complete token: "+
+			"a token is the line that `pogod cluster token` prints, %q and 64 characters", tokenPrefix)
 	}
 	return [sha256.Size]byte(b), b[len(pin):], nil
 }
@@ -97,8 +97,8 @@ func parseToken(line string) (pin [sha256.Size]byte, secret []byte, err error) {
 // Why a token is refused, in words for who joins.
 var (
 	errUnknown = errors.New("the token is wrong: " +
-		"one is good at the node that made it alone, until that node restarts; `pogod cluster token` makes a new one")
-	errUsed = errors.New("the token has been used, and each brings in one node; " +
+		"a token works only at the node that made it, until that node restarts; `pogod cluster token` makes a new one")
+	errUsed = errors.New("the token has been used, and each token admits only one node; " +
 		"`pogod cluster token` makes a new one")
 	errExpired = errors.New("the token has expired, after 15 minutes; `pogod cluster token` makes a new one")
 	errClaimed = errors.New("another node is joining with this token; `pogod cluster token` makes one for each node")

@@ -117,7 +117,7 @@ func checkAddress(s string) error {
 		return fmt.Errorf("the address %q is not host:port", s)
 	}
 	if n, err := strconv.ParseUint(port, 10, 16); err != nil || n == 0 {
-		return fmt.Errorf("the address %q has no port of 1 to 65535", s)
+		return fmt.Errorf("the address %q has no port between 1 and 65535", s)
 	}
 	if ip, err := netip.ParseAddr(host); err == nil {
 		if ip.Unmap().IsUnspecified() || ip.Unmap().IsMulticast() || ip.Zone() != "" {
@@ -146,7 +146,7 @@ func checkReach(address string, local net.Addr) error {
 	}
 	host, port, _ := net.SplitHostPort(address)
 	if ip, err := netip.ParseAddr(host); host == "localhost" || err == nil && ip.Unmap().IsLoopback() {
-		return fmt.Errorf("the members cannot reach this node at %s, which is on their own machines: "+
+		return fmt.Errorf("the members cannot reach this node at %s, a loopback address: "+
 			"set [cluster] advertise, perhaps to %s", address, net.JoinHostPort(from.Addr().Unmap().String(), port))
 	}
 	return nil
