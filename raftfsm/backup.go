@@ -27,31 +27,31 @@ const (
 )
 
 var (
-	// ErrNoBackup is returned for bytes that do not begin as a backup does.
+	// ErrNoBackup is returned for data that does not start with a backup header.
 	ErrNoBackup = errors.New("this is not a backup made by \"pogod backup\"")
 	// ErrNewerBackup is returned for a backup that only a later version of pogod reads.
 	ErrNewerBackup = errors.New("a newer pogod made the backup: restore it with that version")
-	// ErrBackupDamaged is returned for a backup that is not as it was made.
+	// ErrBackupDamaged is returned for a backup that has changed since it was made.
 	ErrBackupDamaged = errors.New("the backup is damaged or incomplete")
 )
 
-// BackupHeader says what a backup is. It stands at its beginning.
+// BackupHeader describes a backup. It is at the start of the file.
 type BackupHeader struct {
-	Index   uint64    `json:"index"`             // of the log's last entry that it holds
+	Index   uint64    `json:"index"`             // the last log entry that the backup holds
 	Term    uint64    `json:"term"`              // of that entry
 	TakenAt time.Time `json:"taken_at"`          // by the clock of the node that made it, UTC
-	Cluster string    `json:"cluster,omitempty"` // id of the cluster; "": a node alone
+	Cluster string    `json:"cluster,omitempty"` // the cluster's id; "" for a single node
 	Node    string    `json:"node"`              // id of the node that made it
-	Version string    `json:"version"`           // of that pogod
+	Version string    `json:"version"`           // of the pogod that made it
 	Format  int       `json:"format"`            // of the data file: storage.FormatVersion
 	Size    int64     `json:"size"`              // of the copy that follows, in bytes
 
 	begin int64 // bytes before the copy
 }
 
-// Backup makes a backup of what this node has applied, from one read transaction: the
-// node goes on meanwhile. about has Cluster and Version. The reader has exactly size bytes;
-// whoever reads it closes it, and pages of the data file are not reused before.
+// Backup makes a backup of what this node has applied. It uses one read transaction, so the node
+// keeps running. about supplies Cluster and Version. The reader returns exactly size bytes. The
+// caller must close it: until then, pages of the data file are not reused.
 func (g *Group) Backup(about BackupHeader) (r io.ReadCloser, size int64, err error) {
 	c, meta, err := g.copyApplied()
 	if err != nil {
@@ -72,7 +72,7 @@ func (g *Group) Backup(about BackupHeader) (r io.ReadCloser, size int64, err err
 		if err == nil {
 			_, err = c.WriteTo(in)
 		}
-		_ = in.CloseWithError(errors.Join(err, c.Close())) // nil: the end; never fails
+		_ = in.CloseWithError(errors.Join(err, c.Close())) // nil means EOF; never fails
 	}()
 	return out, int64(len(head)) + h.Size, nil
 }
@@ -158,9 +158,9 @@ func RelayBackup(w io.Writer, r io.Reader, onSize func(total int64)) (BackupHead
 	return h, nil
 }
 
-// VerifyBackup reads all that a backup of size bytes holds and checks it: its sums, and the
-// pages and values of the data file. read is called with how many bytes were read of how
-// many; each is read twice. It fails as RelayBackup does.
+// VerifyBackup reads a whole backup of size bytes, and checks its checksums and the pages and
+// values of the data file. read reports the progress in bytes; each byte is read twice. It fails
+// with the same errors as RelayBackup.
 func VerifyBackup(f io.ReaderAt, size int64, read func(done, total int64)) (BackupHeader, error) {
 	m := &metered{read: read, total: 2 * size}
 	h, err := RelayBackup(m, io.NewSectionReader(f, 0, size), func(int64) {})
@@ -170,9 +170,9 @@ func VerifyBackup(f io.ReaderAt, size int64, read func(done, total int64)) (Back
 	return h, h.verify(f, m)
 }
 
-// Verify checks the pages and values of the data file in a backup whose header this is and
-// whose sums were checked. read is called with how many bytes were read of how many. It fails
-// with ErrBackupDamaged.
+// Verify checks the pages and values of the data file in f, the backup with this header. The
+// checksums must have been checked before. read reports the progress in bytes. It fails with
+// ErrBackupDamaged.
 func (h *BackupHeader) Verify(f io.ReaderAt, read func(done, total int64)) error {
 	return h.verify(f, &metered{read: read, total: h.Size})
 }

@@ -15,9 +15,8 @@ var ErrLogDamaged = errors.New("the log is damaged")
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// entrySum is the CRC32C of an entry: raft-wal looks at its own sums when it opens the
-// tail of the log, and at no other time. It stands in the entry's Extensions, which
-// nothing else uses.
+// entrySum is the CRC32C of an entry. raft-wal checks its own checksums only when it opens the tail
+// of the log. The sum is stored in the entry's Extensions, which nothing else uses.
 func entrySum(l *raft.Log) []byte {
 	head := make([]byte, 17)
 	binary.LittleEndian.PutUint64(head, l.Index)
@@ -26,7 +25,7 @@ func entrySum(l *raft.Log) []byte {
 	return binary.LittleEndian.AppendUint32(nil, crc32.Update(crc32.Checksum(head, castagnoli), castagnoli, l.Data))
 }
 
-// sealed are the entries as they are stored.
+// sealed returns copies of the entries with their checksums, as they are stored.
 func sealed(logs []*raft.Log) []*raft.Log {
 	stored := make([]raft.Log, len(logs))
 	all := make([]*raft.Log, len(logs))
@@ -38,8 +37,8 @@ func sealed(logs []*raft.Log) []*raft.Log {
 	return all
 }
 
-// GetLog reads an entry and checks it. A damaged one is final for the process: it must
-// not be sent to others, nor applied.
+// GetLog reads an entry and checks it. A damaged entry stops the node: it must not be sent to peers
+// or applied.
 func (s *logStore) GetLog(index uint64, l *raft.Log) error {
 	err := s.read(index, l)
 	if errors.Is(err, ErrLogDamaged) {
@@ -49,7 +48,7 @@ func (s *logStore) GetLog(index uint64, l *raft.Log) error {
 }
 
 func (s *logStore) read(index uint64, l *raft.Log) (err error) {
-	defer func() { // raft-wal panics on some lengths that cannot be
+	defer func() { // raft-wal panics on some impossible lengths
 		if p := recover(); p != nil {
 			err = fmt.Errorf("%w: entry %d cannot be read: %v", ErrLogDamaged, index, p)
 		}
@@ -63,7 +62,7 @@ func (s *logStore) read(index uint64, l *raft.Log) (err error) {
 
 	sum := l.Extensions
 	l.Extensions = nil
-	// An earlier version stored entries without.
+	// An earlier version stored entries without a checksum.
 	if l.Index != index || len(sum) > 0 && string(sum) != string(entrySum(l)) {
 		return fmt.Errorf("%w: entry %d does not match its CRC32C", ErrLogDamaged, index)
 	}

@@ -20,18 +20,18 @@ import (
 	"pogod/storage"
 )
 
-// ErrDisk stops the node when the disk refuses a write or a sync of the log or the data file. The page cache may then
-// differ from the disk, and raft-wal cannot be opened again. Nothing accepted is lost: a new process goes on once
-// Repair has succeeded.
+// ErrDisk stops the node when a write or sync of the log or the data file fails. The page cache may then differ from
+// the disk, and raft-wal cannot be opened again. Nothing that was accepted is lost: a new process continues once Repair
+// has succeeded.
 var ErrDisk = errors.New("the disk failed")
 
-// handOverWithin bounds how long a leader whose log is whole tries to have another one lead.
+// handOverWithin bounds how long a leader with an intact log tries to transfer leadership.
 const handOverWithin = time.Second
 
 // errHalted refuses writes that raft still tries while it shuts down.
 var errHalted = errors.New("raftfsm: the group was halted")
 
-// errHangs is returned while something that was written has not come back from the disk.
+// errHangs is returned while a write to the disk has not returned.
 var errHangs = errors.New("the disk hangs: a write has not returned yet")
 
 // AskRestart asks for a new process: raft is stuck, but the data on the disk is good.
@@ -44,7 +44,7 @@ func (g *Group) Halt() {
 	if g.log.firstErr() == nil && g.cfg.Transport != nil && g.Raft.State() == raft.Leader {
 		over := make(chan struct{})
 		go func() { // ended by raft, or with the process
-			_ = g.Raft.LeadershipTransfer().Error() // else the others find out
+			_ = g.Raft.LeadershipTransfer().Error() // if it fails, the others hold an election
 			close(over)
 		}()
 		clock.Sleep(g.cfg.Clock, handOverWithin, over)
@@ -52,7 +52,7 @@ func (g *Group) Halt() {
 
 	g.log.halted.Store(true)
 	over := g.Raft.Shutdown()
-	// it closes the transport; ended by raft, which may wait for the disk for ever, or with the process
+	// Shutdown closes the transport. Ended by raft, which may wait for the disk forever, or with the process.
 	go func() { _ = over.Error() }()
 }
 
@@ -60,20 +60,21 @@ func (g *Group) Halt() {
 // sync the kernel marks pages clean that never reached the disk. Call it on a halted group, before the process is
 // replaced. It fails as long as the disk does.
 func (g *Group) Repair() error {
-	if !g.log.disk.idle() || !g.FSM.disk.idle() { // it would write beside us
+	if !g.log.disk.idle() || !g.FSM.disk.idle() { // the hanging write could race with ours
 		return errHangs
 	}
 	return repair(g.cfg.Dir.Path, g.Err(), g.log.limit, g.log.firstErr() != nil)
 }
 
-// Repair is Group.Repair for a data directory whose disk refused a start. why is the error of that start, see Refused.
+// Repair is Group.Repair for a data directory whose disk made a start fail. why is the error of that start; see
+// Refused.
 func Repair(path string, why error) error { return repair(path, why, defaultLogBytes, true) }
 
 func repair(path string, why error, segment int64, tail bool) error {
 	dir := filepath.Join(path, logDir)
 	space := int64(probed)
 	if isErrno(why, unix.ENOSPC, unix.EDQUOT) {
-		space += segment // which could not be begun, say
+		space += segment // perhaps a new segment did not fit
 	}
 
 	for _, d := range []string{path, dir} {
@@ -91,8 +92,8 @@ func repair(path string, why error, segment int64, tail bool) error {
 		storage.Resync(filepath.Join(path, stateFile)))
 }
 
-// Refused reports whether an error of a start is that the disk refused something: ErrDisk,
-// or what the kernel says.
+// Refused reports whether an error of a start comes from the disk: ErrDisk, or a disk error of the
+// kernel.
 func Refused(err error) bool {
 	return err != nil && (errors.Is(err, ErrDisk) || isErrno(err, unix.EIO, unix.ENOSPC, unix.EDQUOT, unix.EROFS))
 }
@@ -105,7 +106,7 @@ func isErrno(err error, all ...unix.Errno) bool {
 // probed is how much probe writes: space for what the next start writes itself.
 const probed = 1 << 20
 
-// probe writes and syncs a file, and its directory, and sees that there is so much space.
+// probe writes and syncs a file and its directory, and checks that space bytes are free.
 func probe(dir string, space int64) (err error) {
 	f, err := os.CreateTemp(dir, ".probe-*")
 	if err != nil {
@@ -141,8 +142,8 @@ func tailOf(dir string) (string, error) {
 	return tail, err
 }
 
-// rewriteTail puts a synced copy in place of the newest segment of the log: the others were
-// synced whole before it was begun.
+// rewriteTail replaces the newest segment of the log with a synced copy. The other segments were
+// fully synced before that one was created.
 func rewriteTail(dir string) error {
 	tail, err := tailOf(dir)
 	if tail == "" || err != nil {
@@ -185,8 +186,8 @@ func (g *Group) resync() error {
 	return storage.Resync(g.cfg.Dir.File(stateFile))
 }
 
-// resyncFile writes what a file holds over itself, and syncs it; zeros are what nobody has
-// written yet.
+// resyncFile writes a file's content back in place, and syncs it. It skips chunks of zeros, which
+// nobody has written yet.
 func resyncFile(path string) (err error) {
 	f, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {

@@ -6,9 +6,8 @@ import (
 	"fmt"
 )
 
-// ErrFileDamaged is returned when the data file, or the marker that belongs to it, is
-// damaged, missing or an older copy, while the log is whole. The node keeps its id: the
-// file of another node takes its place.
+// ErrFileDamaged is returned when the log is intact, but the data file or its marker is damaged,
+// missing or an older copy. The node keeps its id, and another node's file replaces its own.
 var ErrFileDamaged = errors.New("the data file cannot be used")
 
 // ErrLogLost is returned when entries are missing from the log: the node may have
@@ -22,7 +21,7 @@ type found struct {
 	epoch       []byte
 	fresh       bool   // there is no data file
 	first, last uint64 // entries of the log, 0 for none
-	term        uint64 // of the log's entry at the marker; 0: it is not there
+	term        uint64 // of the log's entry at the marker; 0 if the log lacks it
 }
 
 // fits checks, before raft starts, that data file, marker and log belong together. cut means that the log must be
@@ -41,7 +40,7 @@ func (f *found) fits() (cut bool, err error) {
 	case m == nil && f.fresh && f.last == 0:
 		return false, nil // a fresh node
 	case m == nil && f.fresh && f.first == 1:
-		return false, nil // stopped before its first commit: the log has it all
+		return false, nil // stopped before its first commit: the log has everything
 	case f.fresh && m != nil:
 		return false, file("there is a snapshot marker at entry %d but no data file", m.Meta.Index)
 	case m == nil && f.first > 1:

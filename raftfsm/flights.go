@@ -14,15 +14,15 @@ import (
 
 // How batches are gathered, sent and answered.
 
-// flight is a batch on its way.
+// flight is a batch that has been sent and has no outcome yet.
 type flight struct {
 	number    uint64
 	session   uint64
 	calls     []*call
 	ambiguous bool  // it may have been applied
-	refused   error // why the leader refused it: from then on it travels without its calls
+	refused   error // why the leader refused it; it is then sent without its calls
 	started   time.Time
-	sent      time.Duration // the last time, see clock.Boot
+	sent      time.Duration // when it was last sent, by clock.Boot
 }
 
 // run opens the session, and numbers and starts one batch after the other.
@@ -68,8 +68,8 @@ func (p *Proposer) canGoOn() bool {
 	return !p.blocked && (len(p.waiting) > 0 || p.keepAliveDue && !p.closing) && len(p.flying) < max(p.cfg.InFlight, 1)
 }
 
-// gather waits until the callers that were just answered call again, or Gather has
-// passed. mu is held, and let go meanwhile.
+// gather waits until the callers that were just answered call again, or Gather has passed. mu is
+// held, and is released while it waits.
 func (p *Proposer) gather() {
 	target, before := min(p.target, batchCommands), len(p.waiting)
 	if p.cfg.Gather == 0 || before >= target || before == 0 {
@@ -90,13 +90,13 @@ func (p *Proposer) gather() {
 	}
 }
 
-// alarm sets over after d, under mu, and wakes those who wait on cond.
+// alarm sets over after d, under mu, and wakes the goroutines that wait on cond.
 func (p *Proposer) alarm(d time.Duration) (over *bool, t clock.Timer) {
 	rang := new(bool)
 	return rang, p.cfg.Clock.AfterFunc(d, func() { p.set(rang, true) })
 }
 
-// set changes a flag that mu guards, and wakes those who wait on cond.
+// set changes a flag that mu guards, and wakes the goroutines that wait on cond.
 func (p *Proposer) set(flag *bool, to bool) {
 	p.mu.Lock()
 	*flag = to
@@ -104,7 +104,7 @@ func (p *Proposer) set(flag *bool, to bool) {
 	p.cond.Broadcast()
 }
 
-// requeue puts what the last session did not apply first, in its old order. mu is held.
+// requeue moves the calls that the last session did not apply to the front, in their old order. mu is held.
 func (p *Proposer) requeue() {
 	slices.SortFunc(p.ended, func(a, b *flight) int { return cmp.Compare(a.number, b.number) })
 	var calls []*call
@@ -115,8 +115,8 @@ func (p *Proposer) requeue() {
 	p.waiting = append(calls, p.waiting...)
 }
 
-// openSession tries once, and waits a little after a failure. An opening that may have
-// been applied is tried again under the same number, which answers the same session.
+// openSession tries once to open a session, and pauses after a failure. An opening that may have
+// been applied is retried with the same number, which returns the same session.
 func (p *Proposer) openSession() {
 	var err error
 	if p.opening == 0 {
@@ -155,7 +155,7 @@ func (p *Proposer) pause() {
 	}
 }
 
-// take makes a batch of what waits. mu is held.
+// take makes a batch of the waiting calls. mu is held.
 func (p *Proposer) take() (f *flight, watermark uint64) {
 	n, size := 0, 0
 	for records := 0; n < len(p.waiting) && n < batchCommands && records < batchRecords; {
@@ -301,7 +301,7 @@ func (p *Proposer) takeBack(f *flight) bool {
 
 	p.blocked = true
 	p.cfg.Clock.AfterFunc(retryPause, func() { p.set(&p.blocked, false) })
-	p.cond.Broadcast() // Close may wait for the last flight
+	p.cond.Broadcast() // Close may be waiting for the last flight
 	return true
 }
 
@@ -396,8 +396,8 @@ func (p *Proposer) remove(f *flight) {
 	p.flying = slices.DeleteFunc(p.flying, func(other *flight) bool { return other == f })
 }
 
-// sessionEnded lets run open a new session. A batch that was surely not applied moves to that session. The outcome of
-// any other is unknown.
+// sessionEnded lets run open a new session. A batch that was certainly not applied moves to that session. The outcome
+// of any other batch is unknown.
 func (p *Proposer) sessionEnded(f *flight) {
 	p.cfg.Log.Warn("the node's session ended; opening a new one", "session", f.session)
 	p.standing.opened(0, 0)

@@ -18,7 +18,7 @@ import (
 	"pogod/storage"
 )
 
-// When the open transaction is committed: whichever comes first.
+// The open transaction is committed when it reaches one of these limits.
 const (
 	commitCommands = 4096
 	commitBytes    = 8 << 20 // of values
@@ -40,7 +40,7 @@ const (
 type Outcome struct {
 	Index   uint64 // of the entry in the log
 	Status  Status
-	Last    uint64           // of Gap: the batch that was applied last
+	Last    uint64           // for Gap: the batch that was applied last
 	Results []command.Result // of the batch's commands
 	Leader  []command.Result // of the leader's own commands
 	Err     error            // the node must stop
@@ -56,7 +56,7 @@ type FSM struct {
 	clock clock.Clock
 	disk  onDisk
 
-	// mu guards what follows, and the writing side of store. It is held across the commit's fsync, when nothing can be
+	// mu guards the fields below, and writes to store. It is held across the commit's fsync, when nothing can be
 	// applied anyway.
 	mu          sync.Mutex
 	store       *storage.Store
@@ -74,7 +74,7 @@ type FSM struct {
 	err         error       // the first error that stops the state machine
 
 	handedOut bool           // a job was reserved since the last call of announce
-	closing   sync.WaitGroup // files that Restore replaced
+	closing   sync.WaitGroup // closes the files that Restore replaced
 
 	// These are set before raft runs, and may be nil.
 	announce      func(index uint64, urgent bool) // entries were applied; urgent if one has jobs for a node
@@ -99,7 +99,7 @@ type position struct{ index, term uint64 }
 
 var _ raft.BatchingFSM = (*FSM)(nil)
 
-// OpenFSM reads the state that store holds, or begins a new one.
+// OpenFSM reads the state that store holds, or creates an empty state.
 func OpenFSM(store *storage.Store, c clock.Clock) (*FSM, error) {
 	f := &FSM{
 		clock: c, store: store, queue: queue.NewState(), cron: cron.NewState(), failed: make(chan struct{}),
@@ -147,8 +147,9 @@ func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 // applyEntry applies one entry to the open transaction, and commits that when it has grown large. mu is held.
 func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	if l.Index <= f.applied.index {
-		// Replayed after a restart: the file has it. Terms never fall along a log, so a
-		// greater one means that the log below the file was rewritten.
+		// The entry is replayed after a restart, and the file already has it. Terms never decrease
+		// along a log, so a greater term means that entries which the file has applied were
+		// rewritten.
 		if l.Term > f.applied.term {
 			return fmt.Errorf("the data file is at entry %d of term %d, but the log has term %d at %d: "+
 				"the file and the log do not belong together",
@@ -262,7 +263,7 @@ func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 		if !ok {
 			return command.Result{Code: command.Failure}, nil
 		}
-		// The node's earlier session has ended by this, so its jobs are freed.
+		// This has ended the node's earlier session, so its jobs are freed.
 		return command.Result{Code: command.Accepted, Session: id}, f.queue.EndSession(&f.env)
 	case command.EndSession:
 		if !f.sessions.end(c.Session) {
@@ -321,8 +322,8 @@ func (f *FSM) Err() error {
 // halt notes that nothing more will be applied, so that reads stop waiting.
 func (f *FSM) halt() { f.halting.Do(func() { close(f.halted) }) }
 
-// Close commits what is open and closes the data file, unless that is damaged: bbolt may
-// hold its locks then.
+// Close commits the open transaction and closes the data file. It does not close a damaged file,
+// because bbolt may still hold its locks.
 func (f *FSM) Close() error {
 	f.mu.Lock()
 	f.commitOrStop()

@@ -33,27 +33,27 @@ type Config struct {
 	Clock clock.Clock
 	Log   *slog.Logger
 
-	// Transport to the other members, whose addresses are their ids. nil: there are
-	// none, and will be none; the node is alone.
+	// Transport connects to the other members, whose addresses are their ids. It is nil for a
+	// single node, which never has other members.
 	Transport raft.Transport
-	// Joins says that a new node waits for the group that it was admitted to; otherwise
-	// it begins a group of one.
+	// Joins makes a new node wait for the group that admitted it. Otherwise a new node starts a
+	// group of one.
 	Joins bool
-	// Peers have a data file when this node's cannot be used. nil: Open fails then.
+	// Peers supply a data file when this node's file cannot be used. If Peers is nil, Open fails in that case.
 	Peers Peers
-	// Rebuilding is called during Open when a data file is fetched from them, with the reason and a way to follow the
-	// progress. It may be nil.
+	// Rebuilding is called during Open when a data file is fetched from Peers, with the reason and a function that
+	// reports the progress. It may be nil.
 	Rebuilding func(reason error, running func() []Stream)
-	// LogBytes of log since the last snapshot ask for the next one, and as many are kept
-	// behind it for members that were away. 0: 64 MiB.
+	// LogBytes is how much the log may grow before the next snapshot. The same amount is kept
+	// before a snapshot, for members that were away. 0 means 64 MiB.
 	LogBytes int64
 
-	logDisk  types.VFS     // of a test; nil: the log's directory
-	diskLook time.Duration // likewise; 0: the constant
+	logDisk  types.VFS     // for tests; nil: the log's directory
+	diskLook time.Duration // for tests; 0: the constant diskLook
 }
 
-// The times of a group with a transport. An election takes between one and three of the
-// first; a session lives six seconds, and so through an election.
+// The timing of a cluster. An election takes one to three times electionTimeout. A session lives
+// for six seconds, so it survives an election.
 const (
 	electionTimeout = 500 * time.Millisecond
 	leaderLease     = 250 * time.Millisecond
@@ -79,14 +79,14 @@ type Group struct {
 // The files in the data directory.
 const (
 	stateFile    = "state.db"
-	damagedFile  = "state.db.damaged" // is there when the data file must not be used, and says why
+	damagedFile  = "state.db.damaged" // marks a data file that must not be used, and says why
 	snapshotFile = "snapshot.json"
 	logDir       = "log"
 )
 
 // Open opens the data file, snapshot marker and log, checks that they belong together, and starts raft. A new node
-// becomes a group of one. If the log is whole but the data file is not, Open waits for another node's file until ctx
-// ends. It fails with ErrFileDamaged, storage.ErrCorrupt, ErrLogLost or ErrLogDamaged, and says what to do.
+// becomes a group of one. If the log is intact but the data file is not, Open waits for another node's file until ctx
+// ends. It fails with ErrFileDamaged, storage.ErrCorrupt, ErrLogLost or ErrLogDamaged, and the error says what to do.
 func Open(ctx context.Context, cfg Config) (*Group, error) {
 	g := &Group{cfg: cfg, quit: make(chan struct{}), streams: newStreams(cfg.Clock, cfg.Log)}
 	err := g.open(ctx)
@@ -105,12 +105,12 @@ func Open(ctx context.Context, cfg Config) (*Group, error) {
 	}
 
 	g.loops.Go(g.snapshotLoop) // ended by Close
-	g.loops.Go(g.scrubLoop)    // as well
-	g.loops.Go(g.watchDisk)    // as well
+	g.loops.Go(g.scrubLoop)    // ended by Close
+	g.loops.Go(g.watchDisk)    // ended by Close
 	return g, nil
 }
 
-// advise adds to an error of the start what to do.
+// advise adds advice for the operator to an error of the start.
 func (g *Group) advise(err error) error {
 	file := errors.Is(err, ErrFileDamaged) || errors.Is(err, storage.ErrCorrupt)
 	log := errors.Is(err, ErrLogLost) || errors.Is(err, ErrLogDamaged)
@@ -161,8 +161,8 @@ func (g *Group) open(ctx context.Context) error {
 	return damage
 }
 
-// verifiedAtStart is how large a data file is verified whole at each start; a larger one
-// is by the scrubber.
+// verifiedAtStart is the size up to which a data file is fully verified at each start. The scrubber
+// verifies larger files.
 const verifiedAtStart = 64 << 20
 
 // openState opens the data file, if it belongs to marker and log.
@@ -184,7 +184,7 @@ func (g *Group) openState() error {
 		return fmt.Errorf("read the log: %w", err)
 	}
 	if f.fresh {
-		// Before a file is made: a refused directory is left as it was.
+		// Check before the file is created, so that a refused directory stays unchanged.
 		if _, err := f.fits(); err != nil {
 			return err
 		}
@@ -216,7 +216,7 @@ func (g *Group) openState() error {
 	return nil
 }
 
-// noteDamage keeps the data file from being used again.
+// noteDamage marks the data file as damaged, so that it is not used again.
 func (g *Group) noteDamage(err error) {
 	if err := datadir.WriteFile(g.cfg.Dir.File(damagedFile), []byte(err.Error()+"\n")); err != nil {
 		g.cfg.Log.Error("could not mark the data file as damaged: do not start this node with that file again",
@@ -330,8 +330,8 @@ func (g *Group) finishBootstrap(one raft.Configuration, term uint64) error {
 	})
 }
 
-// snapshotLoop takes a snapshot when the log has grown enough, so that it stays bounded
-// whatever the size of its entries.
+// snapshotLoop takes a snapshot when the log has grown by enough bytes, so that the log stays
+// bounded whatever the size of its entries.
 func (g *Group) snapshotLoop() {
 	for {
 		select {
@@ -352,7 +352,7 @@ func (g *Group) snapshotLoop() {
 	}
 }
 
-// snapshotPause is how long after a snapshot that was not taken the next one is tried.
+// snapshotPause is the pause before a snapshot that was not taken is tried again.
 const snapshotPause = time.Second
 
 // Snapshot makes the data file the new beginning of the log. It fails with
@@ -374,15 +374,15 @@ func (g *Group) Snapshot() error {
 	return nil
 }
 
-// Streams returns the data files that are on their way from or to this node, and how many
-// it has sent and received whole since its start.
+// Streams returns the running transfers of data files from or to this node, and how many files the
+// node has completely sent and received since it started.
 func (g *Group) Streams() (running []Stream, sent, received uint64) { return g.streams.all() }
 
 // Syncs returns how long the syncs of the log take.
 func (g *Group) Syncs() disk.SyncStanding { return g.log.syncs.Standing() }
 
-// Failed returns a channel that is closed when the node must end: its log or its state
-// machine cannot go on. Err says why.
+// Failed returns a channel that is closed when the node must stop, because its log or its state
+// machine has failed. Err says why.
 func (g *Group) Failed() <-chan struct{} {
 	c := make(chan struct{})
 	go func() { // ended by the failure, or by Close
@@ -397,12 +397,11 @@ func (g *Group) Failed() <-chan struct{} {
 	return c
 }
 
-// Err returns why the node must end, nil if it need not. Such a node is not closed: raft
-// may wait for ever for a disk that failed. Its process ends, and the next start goes on
-// from the log.
+// Err returns why the node must stop, or nil. Do not close a failed group: raft may wait forever
+// for a failed disk. The process exits instead, and the next start continues from the log.
 func (g *Group) Err() error { return errors.Join(g.FSM.Err(), g.log.firstErr()) }
 
-// Reaches reports whether a member that has applied so far gets the rest from the log.
+// Reaches reports whether the log has all entries after applied, so that a member can catch up from it.
 func (g *Group) Reaches(applied uint64) bool {
 	first, _, err := g.log.indexes()
 	return err == nil && applied+1 >= first
@@ -415,7 +414,7 @@ type LogStats struct {
 	Bytes         int64  // of the log's files
 }
 
-// LogStats of now.
+// LogStats returns the current size of the log.
 func (g *Group) LogStats() (LogStats, error) {
 	first, last, err := g.log.indexes()
 	st := LogStats{First: first, Last: last, SnapshotIndex: g.snaps.end()}
@@ -428,8 +427,7 @@ func (g *Group) LogStats() (LogStats, error) {
 	return st, errors.Join(err, err2)
 }
 
-// Close stops raft, commits the data file and closes everything. It is to be called
-// once.
+// Close stops raft, commits the data file and closes everything. Call it only once.
 func (g *Group) Close() error {
 	close(g.quit)
 	g.loops.Wait()
@@ -447,8 +445,8 @@ func (g *Group) closeFiles() error {
 	return err
 }
 
-// LibraryLog passes the log of a part of raft to ours, its errors at the level errorsAt. All else goes to the debug
-// level: even a healthy start warns of an election.
+// LibraryLog passes the log lines of a raft library to log. Errors get the level errorsAt. Everything else gets the
+// debug level, because even a healthy start warns of an election.
 func LibraryLog(log *slog.Logger, name string, errorsAt slog.Level) hclog.Logger {
 	l := hclog.NewInterceptLogger(&hclog.LoggerOptions{Name: name, Level: hclog.Info, Output: io.Discard})
 	l.RegisterSink(sinkAdapter{log, errorsAt})

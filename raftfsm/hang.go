@@ -9,20 +9,20 @@ import (
 	"pogod/internal/clock"
 )
 
-// A disk that hangs fails no write, and raft's heartbeats do not wait for the disk, so a leader would go on leading and
-// commit nothing. Therefore a write or sync that is still open after hangsAfter checks, diskLook apart, is ErrDisk.
-// Checks are counted instead of time, so that a paused process or machine does not look like a hanging disk.
+// A hanging disk fails no write, and raft's heartbeats do not wait for the disk. So a leader would keep leading and
+// commit nothing. Therefore a write or sync that has not returned after hangsAfter checks, diskLook apart, causes
+// ErrDisk. Checks are counted instead of time, so that a paused process or machine does not look like a hanging disk.
 const (
 	diskLook   = time.Second
 	hangsAfter = 10
 )
 
-// onDisk counts the disk operations that have begun and ended, of callers that take turns.
+// onDisk counts the disk operations that have started (given) and returned (back). Its callers take turns.
 type onDisk struct {
 	given, back atomic.Uint64
 
-	seen  uint64 // back at the last look
-	looks int    // since then, with something given
+	seen  uint64 // the value of back at the last check
+	looks int    // checks since then that found an operation pending
 }
 
 // do calls f, which writes to the disk.
@@ -32,10 +32,10 @@ func (d *onDisk) do(f func() error) error {
 	return f()
 }
 
-// idle reports whether all has come back.
+// idle reports whether all operations have returned.
 func (d *onDisk) idle() bool { return d.back.Load() == d.given.Load() }
 
-// hangs looks, and reports whether nothing comes back. It is called by one goroutine.
+// hangs makes one check, and reports whether the disk hangs. Only one goroutine calls it.
 func (d *onDisk) hangs() bool {
 	back := d.back.Load()
 	if back != d.seen || back == d.given.Load() {
@@ -46,7 +46,7 @@ func (d *onDisk) hangs() bool {
 	return d.looks > hangsAfter
 }
 
-// watchDisk ends the node when its disk hangs.
+// watchDisk stops the node when its disk hangs.
 func (g *Group) watchDisk() {
 	every := cmp.Or(g.cfg.diskLook, diskLook)
 	for clock.Sleep(g.cfg.Clock, every, g.quit) {

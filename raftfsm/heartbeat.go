@@ -6,27 +6,27 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// heartbeats is a transport that answers heartbeats while raft's main goroutine waits for
-// the disk, and leaves what they change to that goroutine.
+// heartbeats is a transport that answers heartbeats while raft's main goroutine waits for the disk.
+// It leaves all changes of state to that goroutine.
 //
-// raft has them handled on the goroutine of their connection, so that a follower with a
-// slow disk keeps its leader. But its handler also sets term and role, beside the main
-// goroutine that works with both: a leader can write an entry under the term of its
-// successor, and a candidate can fall back into a term in which it has voted. Two nodes
-// then have different entries with the same index and term, and nothing finds that out.
+// raft normally handles a heartbeat on the goroutine of its connection, so that a follower with a
+// slow disk keeps its leader. But that handler also sets term and role, while the main goroutine
+// uses both. A leader can then write an entry under its successor's term, and a candidate can fall
+// back to a term in which it has voted. Two nodes then have different entries with the same index
+// and term, and nothing detects it.
 //
-// Here a heartbeat of the term that the node is in is answered at once, and raft sees it
-// when it has time: it counts as contact then. Any other waits for raft like an append.
+// Here a heartbeat of the node's current term is answered at once. raft sees it later, and counts
+// it as contact then. A heartbeat of any other term waits for raft, like an append.
 type heartbeats struct {
 	memberTransport
-	term     func() uint64 // that this node is in
-	rpcs     chan raft.RPC // what raft's main goroutine takes
+	term     func() uint64 // this node's current term
+	rpcs     chan raft.RPC // read by raft's main goroutine
 	answered chan raft.RPC // holds one: another, 50 ms later, would tell raft nothing new
 	closed   chan struct{}
 	once     sync.Once
 }
 
-// newHeartbeats is to be closed, or stopped.
+// newHeartbeats wraps t. The caller must call Close or stop.
 func newHeartbeats(t memberTransport, term func() uint64) *heartbeats {
 	h := &heartbeats{
 		memberTransport: t, term: term, rpcs: make(chan raft.RPC), answered: make(chan raft.RPC, 1),
@@ -63,7 +63,7 @@ func (h *heartbeats) handle(rpc raft.RPC) {
 	}
 }
 
-// forward gives raft what comes.
+// forward passes incoming RPCs to raft.
 func (h *heartbeats) forward() {
 	for {
 		select {
@@ -77,7 +77,7 @@ func (h *heartbeats) forward() {
 	}
 }
 
-// give waits until raft takes it.
+// give waits until raft takes the RPC.
 func (h *heartbeats) give(rpc raft.RPC) {
 	select {
 	case h.rpcs <- rpc:
@@ -85,7 +85,7 @@ func (h *heartbeats) give(rpc raft.RPC) {
 	}
 }
 
-// stop ends what newHeartbeats began, and leaves the transport below open.
+// stop ends the goroutine of newHeartbeats, and leaves the wrapped transport open.
 func (h *heartbeats) stop() { h.once.Do(func() { close(h.closed) }) }
 
 // Close implements raft.WithClose.

@@ -10,14 +10,14 @@ import (
 // ErrRestart stops a node whose disk works but whose raft cannot go on. A new process continues from the disk.
 var ErrRestart = errors.New("this node restarts")
 
-// errHere refuses a data file that brings nothing.
+// errHere refuses a data file that has nothing new for this node.
 var errHere = errors.New("raftfsm: this node already has everything in the data file")
 
 // After installing a data file raft empties the log, even entries after the file's end, and still believes that the
 // log ends where it did. So a file is installed only over a log that ends before it. Otherwise:
 //
 //   - The log has the file's last entry. The logs agree up to there, and later entries may count for a commit. The
-//     file is refused, but the sender hears that it was installed and goes on with entries. This also helps a sender
+//     file is refused, but the sender hears that it was installed and continues with entries. This also helps a sender
 //     whose file cannot grow because it needs this node to commit.
 //   - The log has another history, which no majority has. A new process replaces it with the file, see fits.
 
@@ -29,7 +29,7 @@ func (s *snapshotStore) end() uint64 {
 	return 0
 }
 
-// has reports whether this node holds all that a snapshot does.
+// has reports whether this node already has everything that a snapshot holds.
 func (s *snapshotStore) has(meta *raft.SnapshotMeta) bool {
 	if meta.Index <= s.end() {
 		return true
@@ -37,13 +37,13 @@ func (s *snapshotStore) has(meta *raft.SnapshotMeta) bool {
 	return s.log != nil && s.log.termOf(meta.Index) == meta.Term
 }
 
-// giveUp is logStore.giveUp for the entries that a snapshot would take the place of.
+// giveUp is logStore.giveUp for the entries that a snapshot would replace.
 func (s *snapshotStore) giveUp(meta *raft.SnapshotMeta) error {
 	if s.log == nil || s.log.giveUp == nil {
 		return nil
 	}
 	_, last, err := s.log.indexes()
-	if err == nil && last >= meta.Index { // with another entry there
+	if err == nil && last >= meta.Index { // the log has a different entry there
 		if err = s.log.giveUp(meta.Index); err != nil {
 			s.log.fail(err)
 		}
@@ -51,8 +51,8 @@ func (s *snapshotStore) giveUp(meta *raft.SnapshotMeta) error {
 	return err
 }
 
-// beginAnew stops the node when the log does not end before the snapshot that was just received: a
-// new process empties the log, and goes on from the snapshot.
+// beginAnew stops the node if its log does not end before the snapshot that it just received. A new
+// process then empties the log, and continues from the snapshot.
 func (s *snapshotStore) beginAnew(meta *raft.SnapshotMeta) error {
 	if s.log == nil {
 		return nil

@@ -9,7 +9,7 @@ import (
 	"pogod/queue"
 )
 
-// LeftOut is an entry that this version cannot apply, and that Recover skips. The leader lets no such entry in, so it
+// LeftOut is an entry that this version cannot apply, and that Recover skips. The leader accepts no such entry, so it
 // was damaged in memory or written by a newer version.
 type LeftOut struct {
 	Index uint64
@@ -17,8 +17,7 @@ type LeftOut struct {
 	Held  string // what can still be read of it: its commands, with their queues
 }
 
-// readable says whether the state machine can read all of an entry of commands, and returns
-// its batch.
+// readable checks that the state machine can read a whole entry of commands, and returns its batch.
 func readable(l *raft.Log) (b command.Batch, err error) {
 	e, err := command.DecodeEntry(l.Data)
 	if err != nil {
@@ -50,7 +49,7 @@ func readable(l *raft.Log) (b command.Batch, err error) {
 	return b, nil
 }
 
-// passing applies the entries of a log, and passes over those that cannot be read.
+// passing applies the entries of a log, and skips those that cannot be read.
 type passing struct {
 	fsm  *FSM
 	left []LeftOut
@@ -59,13 +58,13 @@ type passing struct {
 
 type batchID struct{ session, number uint64 }
 
-// errNoSession is why a batch behind a left out entry cannot be applied.
+// errNoSession is why a batch after a left-out entry cannot be applied.
 var errNoSession = errors.New("its session has ended, or was opened in or after an entry that is left out")
 
-// stepsLeftOut is how far the counter, of which ids and leases are made, goes on for an entry that
-// is left out: further than any entry takes it. Another node may have applied that entry, and given
-// out ids and leases for it and behind it. An ack of one of those must not settle a job that has
-// the same id here.
+// stepsLeftOut is how far the counter of ids and leases advances for a left-out entry: further than
+// any entry can advance it. Another node may have applied that entry, and given out ids and leases
+// for it and for later entries. An ack of such a job must not settle a job that has the same id
+// here.
 const stepsLeftOut = 1 << 40
 
 // apply applies an entry; applied is false when it was left out.
@@ -73,7 +72,7 @@ func (p *passing) apply(l *raft.Log) (applied bool, err error) {
 	if l.Type == raft.LogCommand {
 		b, why := readable(l)
 		if why == nil && len(p.left) > 0 && b.Session != 0 && !p.opened(b.Session) {
-			why = errNoSession // the counter was another where it was opened, and so is the session's id
+			why = errNoSession // the counter differed when the session was opened, so its id differs too
 		}
 		if why != nil {
 			return false, p.leaveOut(l, why)
@@ -89,7 +88,7 @@ func (p *passing) opened(session uint64) bool {
 	return p.fsm.sessions.live(session)
 }
 
-// fillGap lets a batch be applied whose predecessors were left out. It would otherwise wait for them for ever.
+// fillGap lets a batch be applied although earlier batches were left out. Otherwise it would wait for them forever.
 func (p *passing) fillGap(b command.Batch) {
 	p.fsm.mu.Lock()
 	defer p.fsm.mu.Unlock()
@@ -106,7 +105,7 @@ func (p *passing) leaveOut(l *raft.Log, why error) error {
 
 	p.fsm.mu.Lock()
 	defer p.fsm.mu.Unlock()
-	if _, err := p.fsm.store.Tx(); err != nil { // what changes is to be committed
+	if _, err := p.fsm.store.Tx(); err != nil { // so that the changes below are committed
 		return err
 	}
 	p.fsm.applied = position{l.Index, l.Term}

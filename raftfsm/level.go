@@ -4,12 +4,12 @@ import (
 	"pogod/internal/command"
 )
 
-// Level is the cluster's feature level, without waiting for the lock: commands up to it may
-// be proposed, for all members know them.
+// Level returns the cluster's feature level, without waiting for the lock. Commands up to that
+// level may be proposed, because all members know them.
 func (f *FSM) Level() uint64 { return f.level.Load() }
 
-// setLevel raises the level; a lower one changes nothing. A level that this version does
-// not know stops it here, before the first command that it would not know. mu is held.
+// setLevel raises the level; a lower level changes nothing. A level that this version does not know
+// stops the state machine here, before the first unknown command. mu is held.
 func (f *FSM) setLevel(level uint64) error {
 	if err := command.CheckLevel(level); err != nil {
 		return err

@@ -24,35 +24,36 @@ import (
 	"pogod/storage"
 )
 
-// MaxEntry is the largest log entry, in bytes: a command of command.MaxCommand and
-// what stands around it. raft-wal would write a larger one and not read it back.
+// MaxEntry is the largest log entry, in bytes: a command of command.MaxCommand bytes plus overhead.
+// raft-wal would write a larger entry, but could not read it back.
 const MaxEntry = command.MaxCommand + 1<<20
 
 // ErrEntryTooLarge is returned for an entry over MaxEntry. Nothing was written.
 var ErrEntryTooLarge = errors.New("raftfsm: log entry too large")
 
-// logStore is raft's log and its stable store (term and vote), on raft-wal: one fsync
-// a commit. The first failure is final for the process: nothing is written after it.
+// logStore is raft's log and its stable store (term and vote). It uses raft-wal, with one fsync per
+// commit. After the first failure, this process writes nothing more.
 type logStore struct {
 	*wal.WAL // its IsMonotonic tells raft that the log has no holes
 
 	meta  *metadb.BoltMetaDB // ours to close: WAL.Close leaves it locked
 	syncs *disk.Syncs
 	disk  onDisk
-	term  atomic.Uint64 // that raft is in
+	term  atomic.Uint64 // raft's current term
 
-	giveUp func(first uint64) error // fails when the entries from first on must stay; nil: they need not
-	// the entry behind which an empty log begins; set before raft runs, nil: it may begin anywhere
+	giveUp func(first uint64) error // fails if the entries from first on must be kept; may be nil
+	// snapshotEnd returns the entry after which an empty log must begin. It is set before raft
+	// runs. If it is nil, the log may begin anywhere.
 	snapshotEnd func() uint64
 
 	// Only raft's main goroutine uses these.
-	cut      bool   // the end was cut off, for the entries that come next
+	cut      bool   // the end was truncated, and the new entries come next
 	raft     bool   // raft runs, and must not see an error from writing term or vote
-	voteTerm uint64 // of a vote whose candidate raft names next; 0: none
+	voteTerm uint64 // term of a vote whose candidate raft writes next; 0: none
 
 	checked bool         // check found nothing wrong, and the log is open
 	closed  bool         // check found that the last process had closed it
-	limit   int64        // bytes since the last snapshot that ask for the next one
+	limit   int64        // bytes after which the next snapshot is due
 	bytes   atomic.Int64 // appended since the last snapshot
 	entries atomic.Int64
 	full    chan struct{} // holds a signal when limit was reached
@@ -62,20 +63,21 @@ type logStore struct {
 	fail   context.CancelCauseFunc
 }
 
-// defaultLogBytes of log since the last snapshot ask for the next one. As much is kept
-// behind a snapshot: a member that was away is sent what it lacks from there, as long as
-// that is not more. A node alone keeps a quarter of it.
+// defaultLogBytes is how much the log may grow before the next snapshot. The same amount is kept
+// before a snapshot, so that a member that was away can catch up from the log if it lacks no more
+// than that. A single node keeps a quarter of it.
 const defaultLogBytes = 64 << 20
 
-// endKey is the stable store's key of the log's last index when it was closed, 0 while it
-// is open: raft-wal takes a damaged end for a write that was cut off, and forgets it.
+// endKey is the stable store's key for the log's last index at close. The value is 0 while the log
+// is open. It is needed because raft-wal mistakes a damaged end for an interrupted write, and drops
+// it.
 var endKey = []byte("pogod-log-end")
 
 func openLog(dir string, limit int64, logger hclog.Logger) (*logStore, error) {
 	return openLogOn(walFiles(), dir, limit, logger)
 }
 
-// openLogOn is openLog on a disk of a test's own.
+// openLogOn is openLog on a given file system, which tests can replace.
 func openLogOn(on types.VFS, dir string, limit int64, logger hclog.Logger) (*logStore, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("make the log's directory: %w", err)
@@ -99,7 +101,7 @@ func openLogOn(on types.VFS, dir string, limit int64, logger hclog.Logger) (*log
 			return nil, err
 		}
 		return wal.Open(dir, wal.WithMetaStore(s.meta), wal.WithLogger(logger), wal.WithSegmentFiler(filer),
-			wal.WithSegmentSize(int(limit))) // an entry that was cut off is gone with its segment, not before
+			wal.WithSegmentSize(int(limit))) // a truncated entry stays on disk until its segment is deleted
 	})
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open the log in %s: %w", dir, err), s.meta.Close())
@@ -107,7 +109,7 @@ func openLogOn(on types.VFS, dir string, limit int64, logger hclog.Logger) (*log
 	return s, nil
 }
 
-// openWAL opens raft-wal, which panics on some things that cannot be.
+// openWAL opens raft-wal, which panics on some kinds of damage.
 func openWAL(open func() (*wal.WAL, error)) (w *wal.WAL, err error) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -167,8 +169,8 @@ func sizeOf(logs []*raft.Log) (size int, err error) {
 	return size, nil
 }
 
-// follows refuses entries that would leave a hole behind the snapshot: raft-wal takes any into
-// an empty log. raft is wrong about what it has then.
+// follows refuses entries that would leave a gap after the snapshot, which means that raft is wrong
+// about what it has. raft-wal itself accepts any index into an empty log.
 func (s *logStore) follows(logs []*raft.Log) error {
 	if s.snapshotEnd == nil || len(logs) == 0 {
 		return nil
@@ -194,8 +196,9 @@ func (s *logStore) termOf(index uint64) uint64 {
 // DeleteRange implements raft.LogStore.
 func (s *logStore) DeleteRange(first, last uint64) error {
 	begin, end, err := s.indexes()
-	// raft cuts off the beginning, or empties the log, when a snapshot has all that goes. It cuts
-	// off the end when a leader has other entries there, and it has compared the one in front then.
+	// raft deletes the beginning of the log, or all of it, when a snapshot covers the deleted
+	// entries. It deletes the end when a leader has different entries there; it has then already
+	// compared the entry before them.
 	conflict := first > begin && last == end
 	if err == nil && conflict && s.giveUp != nil {
 		if err := s.giveUp(first); err != nil {
@@ -204,7 +207,7 @@ func (s *logStore) DeleteRange(first, last uint64) error {
 		}
 	}
 
-	if last == end { // a snapshot leaves it
+	if last == end { // a snapshot leaves the end in place
 		s.cut = true
 	}
 	err = s.write("cut the log", func() error { return s.WAL.DeleteRange(first, last) })
@@ -214,8 +217,8 @@ func (s *logStore) DeleteRange(first, last uint64) error {
 	return err
 }
 
-// write changes the log, unless something has failed before. raft-wal would go on after a failure, but raft may then be
-// wrong about its log, and what it reads may not be on the disk.
+// write changes the log, unless something has failed before. raft-wal would continue after a failure, but raft may then
+// be wrong about its log, and what it reads may not be on the disk.
 func (s *logStore) write(what string, change func() error) error {
 	return s.disk.do(func() error {
 		if err := s.refuses(); err != nil {
@@ -224,11 +227,11 @@ func (s *logStore) write(what string, change func() error) error {
 		if err := change(); err != nil {
 			s.fail(diskFailed(fmt.Errorf("%s: %w", what, err)))
 		}
-		return s.refuses() // watchDisk may have given the disk up meanwhile: then it does not count
+		return s.refuses() // if watchDisk has declared the disk failed meanwhile, the write does not count
 	})
 }
 
-// refuses returns why nothing is written any more, nil while it is.
+// refuses returns why writes are refused, or nil while they are allowed.
 func (s *logStore) refuses() error {
 	if err := s.firstErr(); err != nil || !s.halted.Load() {
 		return err
@@ -284,7 +287,7 @@ func (s *logStore) check(after uint64) error {
 	if last < end {
 		return fmt.Errorf("%w: it ends at entry %d, and was closed at %d", ErrLogDamaged, last, end)
 	}
-	if last > 0 && first > last { // wal-meta.db has no checksum for where the log begins
+	if last > 0 && first > last { // wal-meta.db has no checksum for the first index
 		return fmt.Errorf("%w: it begins at entry %d, after its end at %d", ErrLogDamaged, first, last)
 	}
 
@@ -292,7 +295,7 @@ func (s *logStore) check(after uint64) error {
 	var l raft.Log
 	for i := first; i <= last && last > 0; i++ {
 		err := s.GetLog(i, &l)
-		if errors.Is(err, raft.ErrLogNotFound) { // and wal-meta.db says that it is there
+		if errors.Is(err, raft.ErrLogNotFound) { // although wal-meta.db lists it
 			err = fmt.Errorf("%w: entry %d of %d to %d is missing", ErrLogDamaged, i, first, last)
 		}
 		if err != nil {
@@ -311,8 +314,8 @@ func (s *logStore) check(after uint64) error {
 	return nil
 }
 
-// opened notes that the log, which check has read, may grow from now on. A start that is
-// refused before changes nothing.
+// opened notes that the log, which check has read, may grow from now on. A start that fails before
+// this call changes nothing.
 func (s *logStore) opened() error {
 	s.checked = true
 	return s.put(endKey, number(0))
@@ -320,8 +323,8 @@ func (s *logStore) opened() error {
 
 func (s *logStore) firstErr() error { return context.Cause(s.life) }
 
-// trailing returns how many entries make up that many bytes, by the mean size of those
-// since the last snapshot.
+// trailing converts bytes to a number of entries, by the mean size of the entries since the last
+// snapshot.
 func (s *logStore) trailing(bytes int64) uint64 {
 	n := s.entries.Load()
 	if n == 0 {
@@ -342,7 +345,7 @@ func (s *logStore) indexes() (first, last uint64, err error) {
 	return first, last, errors.Join(err1, err2)
 }
 
-// close notes where the log ends, unless that is not known to be right, and closes it.
+// close closes the log. First it records the last index, if that is known to be correct.
 func (s *logStore) close() error {
 	var err error
 	if _, last, bad := s.indexes(); s.checked && s.firstErr() == nil && bad == nil {

@@ -24,7 +24,7 @@ func (f logFiles) Create(dir, name string, size uint64) (types.WritableFile, err
 func (f logFiles) OpenWriter(dir, name string) (types.WritableFile, error) {
 	w, err := f.VFS.OpenWriter(dir, name)
 	if errors.Is(err, os.ErrNotExist) {
-		return nil, err // the node was killed before it was made, and raft-wal makes it
+		return nil, err // the node was killed before the file was created; raft-wal creates it
 	}
 	return f.file(w, err)
 }

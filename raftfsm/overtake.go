@@ -11,15 +11,15 @@ import (
 // Overtaker is a Submitter with a second connection to the leader. On a slow network a large batch may travel for
 // longer than its session lives, and the next batch waits behind it.
 type Overtaker interface {
-	// Overtake takes a batch to the leader, past those that Submit was given, and waits for
-	// its outcome.
+	// Overtake sends a batch to the leader, ahead of the batches given to Submit, and waits for its
+	// outcome.
 	Overtake(ctx context.Context, batch []byte) (*Outcome, error)
 }
 
 // large reports whether the batch is one command that was too large to share a batch.
 func (f *flight) large() bool { return len(f.calls) == 1 && len(f.calls[0].enc) > batchBytes }
 
-// overtake has the session confirmed while a large batch is on its way. It does not wait.
+// overtake gets the session confirmed while a large batch is on its way. It does not wait.
 func (p *Proposer) overtake(ctx context.Context) {
 	second, ok := p.cfg.Submitter.(Overtaker)
 	sent := p.cfg.Clock.Boot()
@@ -30,7 +30,7 @@ func (p *Proposer) overtake(ctx context.Context) {
 		return
 	}
 
-	p.wg.Go(func() { // ended by the answer, by ctx, or when the answer would confirm nothing any more
+	p.wg.Go(func() { // ended by the answer, by ctx, or when an answer would come too late to confirm
 		ctx, cancel := context.WithTimeout(ctx, p.cfg.SessionTTL)
 		defer cancel()
 
@@ -40,7 +40,7 @@ func (p *Proposer) overtake(ctx context.Context) {
 			return
 		}
 
-		// A later session was opened after sent, and so takes no confirmation from this one.
+		// A later session was opened after sent, so this confirmation cannot count for it.
 		if p.standing.confirmed(sent, o.Index) {
 			wake.Signal(p.confirmed)
 		}

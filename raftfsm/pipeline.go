@@ -30,7 +30,7 @@ type announcer struct {
 	pipelines map[*pipeline]struct{}
 }
 
-// memberTransport is what raft looks for in a transport between members.
+// memberTransport is what raft needs from a transport between members.
 type memberTransport interface {
 	raft.Transport
 	raft.WithPreVote
@@ -44,16 +44,16 @@ func newAnnouncer(t memberTransport, leads func(term uint64) bool, c clock.Clock
 // errDeposed is returned for an append of a node that does not lead.
 var errDeposed = errors.New("raftfsm: this node is no longer the leader")
 
-// appendBytes bounds the entries of one append, unless it has only one. raft bounds their
-// number alone, and an append must have arrived, been synced and answered within seconds:
-// a member behind a slow line would never catch up.
+// appendBytes bounds the entries of one append, unless it has only one entry. raft bounds only
+// their number. But an append must arrive, be synced and be answered within seconds, so a member on
+// a slow network would never catch up.
 const appendBytes = 4 << 20
 
 // prepare makes an append safe to send. Without it the members' states can diverge.
 //
 //   - Its commit index is at most its last entry. A follower takes all that it has up to the commit index as
 //     committed, and after that entry it may have entries of a deposed leader.
-//   - It is refused if this node no longer leads in its term. raft goes on reading entries for a moment, while the
+//   - It is refused if this node no longer leads in its term. raft keeps reading entries for a moment, while the
 //     next leader may be rewriting that log. And a halted node must not keep its followers from electing another.
 //
 // applied is the last index applied here, or 0. It is committed, even if raft did not know that when it made the
@@ -70,8 +70,8 @@ func (a *announcer) prepare(args *raft.AppendEntriesRequest, applied uint64) err
 		args.LeaderCommitIndex = index
 	}
 
-	// Asked last: a term ends before its log is touched, and before anything of the next
-	// one is applied.
+	// Check this last: a term ends before its log is changed, and before any entry of the next term
+	// is applied.
 	if !a.leads(args.Term) {
 		return fmt.Errorf("%w: an append of term %d is not sent", errDeposed, args.Term)
 	}
@@ -88,7 +88,7 @@ func (a *announcer) AppendEntries(
 	return a.memberTransport.AppendEntries(id, target, args, resp)
 }
 
-// lastOf returns the index of the last entry that an append names or brings.
+// lastOf returns the index of an append's last entry, or of the previous entry if the append is empty.
 func lastOf(args *raft.AppendEntriesRequest) uint64 {
 	if n := len(args.Entries); n > 0 {
 		return args.Entries[n-1].Index
@@ -110,7 +110,7 @@ func (a *announcer) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAd
 	a.pipelines[p] = struct{}{}
 	a.mu.Unlock()
 	go p.run()  // ended by Close
-	go p.take() // as well
+	go p.take() // ended by Close
 	return p, nil
 }
 
@@ -136,16 +136,16 @@ func (a *announcer) applied(index uint64, urgent bool) {
 const (
 	// announceAfter is how long the announcement of a commit may wait when it is not urgent.
 	announceAfter = 2 * time.Millisecond
-	// quietAtMost is how long nothing is sent, so that a broken pipeline is noticed.
+	// quietAtMost is the longest time without an append, so that a broken pipeline is noticed.
 	quietAtMost = 100 * time.Millisecond
 )
 
-// pipeline is one of raft's, which sends on one goroutine, and takes answers on another.
+// pipeline wraps a pipeline of raft, which sends on one goroutine and reads answers on another.
 type pipeline struct {
 	raft.AppendPipeline
 	a     *announcer
 	index atomic.Uint64 // applied here
-	armed atomic.Bool   // announceAfter runs
+	armed atomic.Bool   // the announceAfter timer is running
 	now   chan struct{} // holds one signal: announce index
 
 	answers chan raft.AppendFuture // for raft
@@ -199,7 +199,7 @@ func (p *pipeline) announce() {
 	}
 
 	p.next, p.sent = args, p.a.clock.Now()
-	_, _ = p.AppendPipeline.AppendEntries(&args, new(raft.AppendEntriesResponse)) // raft's next one fails, too
+	_, _ = p.AppendPipeline.AppendEntries(&args, new(raft.AppendEntriesResponse)) // raft's next append fails too
 }
 
 // take passes answers to raft up to the first refusal, after which raft reads no more. Later ones must still be

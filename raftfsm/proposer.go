@@ -19,15 +19,15 @@ import (
 
 // Submitter takes a node's batches to the leader: directly (raftfsm/leader), or over the network (internal/cluster).
 type Submitter interface {
-	// Submit starts a batch on its way, in the order of the calls, and returns how to
-	// wait for it. pushes says which queues the batch pushes to, and what it makes ready
-	// there, so that the leader can hand it out in the same entry. It is nil for a batch
-	// that may be in a log already: that is never refused for its pushes.
+	// Submit sends a batch, in the order of the calls, and returns a function that waits for the
+	// outcome. pushes lists the queues that the batch pushes to and how many jobs become ready, so
+	// that the leader can reserve them in the same entry. pushes is nil for a batch that may
+	// already be in a log: such a batch is never refused because of its pushes.
 	Submit(batch []byte, pushes []QueueCount) (wait func() (*Outcome, error))
 	// OpenSession opens a session for this node; number as in command.OpenSession. It
 	// fails while there is no leader.
 	OpenSession(node string, number uint64) (session uint64, err error)
-	// EndSession ends it.
+	// EndSession ends a session.
 	EndSession(session uint64) error
 }
 
@@ -40,22 +40,22 @@ var ErrNotSent = errors.New("no leader has accepted it")
 // newer one of this node was applied, or its session has ended since.
 var ErrSessionRefused = errors.New("a newer session of this node was opened")
 
-// ErrNoSpace is returned by a Submitter for a batch with pushes that is surely in no log: the
-// leader takes none, for its disk has little space. The proposer sends the rest of it.
+// ErrNoSpace is returned by a Submitter when the leader refuses pushes because its disk is nearly
+// full. The batch is certainly in no log. The proposer sends it again without the pushes.
 var ErrNoSpace = errors.New("the leader accepts no pushes")
 
-// ErrBatchRefused is returned by a Submitter for a batch that is surely in no log and never will
-// be, however often it is sent: nodes could not apply it. The proposer finds the call that is to
-// blame and sends the others.
+// ErrBatchRefused is returned by a Submitter for a batch that nodes could not apply. The batch is
+// certainly in no log and never will be, however often it is sent. The proposer finds the bad call
+// and sends the others.
 var ErrBatchRefused = errors.New("the leader refused it")
 
-// QueueCount is a number of jobs of a queue, 0 when they are all delayed.
+// QueueCount is how many jobs a batch makes ready in a queue. Count is 0 if all of them are delayed.
 type QueueCount struct {
 	Queue string
 	Count int
 }
 
-// A batch is closed by whichever comes first; a larger command travels alone.
+// A batch is full when it reaches one of these limits. A larger command gets a batch of its own.
 const (
 	batchCommands = 512
 	batchRecords  = 2048 // see command.Command.Records
@@ -77,13 +77,13 @@ type ProposerConfig struct {
 	Submitter   Submitter
 	Clock       clock.Clock
 	Log         *slog.Logger
-	Level       func() uint64 // of the cluster: commands above it are held back; nil: none is
+	Level       func() uint64 // of the cluster; commands above it are refused; nil: no limit
 
 	// InFlight is how many batches travel at once: 1 (also for 0) or 2. On one node two are slower: each holds fewer
 	// commands, and the disk syncs them in turn.
 	InFlight   int
 	Gather     time.Duration // the longest wait for more calls, see leastGather; 0: none
-	SessionTTL time.Duration // after which the leader ends a silent session; 0: never, the node is alone
+	SessionTTL time.Duration // the leader ends a session that is silent this long; 0: never (a single node)
 	Timeout    time.Duration // after which a call is withdrawn, or its outcome is unknown: push_timeout
 }
 
@@ -96,23 +96,23 @@ type Proposer struct {
 	cond         *sync.Cond    // of mu: waiting, flying, session or closing changed
 	waiting      []*call       // not yet numbered; withdrawn ones are removed
 	flying       []*flight     // numbered, oldest first; all of one session
-	ended        []*flight     // surely not applied when their session ended, for the next one
+	ended        []*flight     // certainly not applied when their session ended; kept for the next
 	session      uint64        // 0: none
 	number       uint64        // of the last batch
 	target       int           // calls that the next batch waits for, see gather
-	skipGather   int           // batches that will not wait for that
+	skipGather   int           // how many batches will not wait for them
 	took         time.Duration // moving average of the time that a batch takes
-	blocked      bool          // for retryPause: there was no leader
-	noSpace      error         // why the leader took no pushes at noSpaceAt
+	blocked      bool          // there was no leader: wait for retryPause
+	noSpace      error         // why the leader refused pushes at noSpaceAt
 	noSpaceAt    time.Time
 	keepAliveDue bool  // send a batch, even an empty one
 	closing      bool  // no new calls
 	quit         bool  // give up
-	failure      error // why this node takes nothing any more
+	failure      error // why this node refuses all calls
 
-	opening uint64 // run's: the number of an opening whose outcome is not known; 0: none
+	opening uint64 // only run uses it: an opening whose outcome is unknown; 0: none
 
-	timeout   atomic.Int64 // nanoseconds: ProposerConfig.Timeout, until SetTimeout gives another
+	timeout   atomic.Int64 // nanoseconds; ProposerConfig.Timeout, or the last SetTimeout
 	standing  standing
 	lastIndex atomic.Uint64 // see LastIndex
 	confirmed chan struct{} // see Confirmed
@@ -127,7 +127,7 @@ type call struct {
 	push    string // the queue that it pushes to, or ""
 	ready   int    // jobs that it makes ready there
 	records int
-	alone   bool // it travels alone: a batch with it was refused
+	alone   bool // it gets its own batch, because a batch with it was refused
 	result  command.Result
 	err     error
 	done    chan struct{}
@@ -148,12 +148,12 @@ func NewProposer(cfg ProposerConfig) *Proposer {
 	return p
 }
 
-// keepAlives is how many confirmations the session gets in its time to live, while the
-// leader is there.
+// keepAlives is how often a session is confirmed within its time to live, while the leader is
+// reachable.
 const keepAlives = 6
 
-// keepAlive asks for an empty batch when nothing else confirmed the session for a while,
-// and tells when it is overdue.
+// keepAlive asks for an empty batch when nothing else has confirmed the session for a while. It
+// signals Confirmed when the session becomes overdue.
 func (p *Proposer) keepAlive(every time.Duration, t clock.Timer, tick <-chan struct{}) {
 	defer t.Stop()
 	ctx, cancel := context.WithCancel(context.Background())
@@ -178,7 +178,7 @@ func (p *Proposer) keepAlive(every time.Duration, t clock.Timer, tick <-chan str
 	}
 }
 
-// Nudge has the session confirmed soon, for example so that a new leader hears of this node.
+// Nudge gets the session confirmed soon, for example so that a new leader hears from this node.
 func (p *Proposer) Nudge() {
 	p.mu.Lock()
 	p.keepAliveDue = p.session != 0 && len(p.flying) == 0 && p.cfg.SessionTTL > 0
@@ -197,7 +197,7 @@ func (p *Proposer) Age(applied uint64) (age time.Duration, ok bool) { return p.s
 // waits until that entry is applied here.
 func (p *Proposer) LastIndex() uint64 { return p.lastIndex.Load() }
 
-// Session returns the node's present session, 0 while it has none.
+// Session returns the node's current session, or 0 if it has none.
 func (p *Proposer) Session() uint64 {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -208,7 +208,7 @@ func (p *Proposer) Session() uint64 {
 // It holds one signal.
 func (p *Proposer) Confirmed() <-chan struct{} { return p.confirmed }
 
-// SetTimeout replaces ProposerConfig.Timeout for the calls to come.
+// SetTimeout replaces ProposerConfig.Timeout for later calls.
 func (p *Proposer) SetTimeout(d time.Duration) { p.timeout.Store(int64(d)) }
 
 // Propose implements queue.Proposer.
@@ -268,7 +268,7 @@ func (p *Proposer) enqueue(k *call) error {
 	return nil
 }
 
-// giveUp withdraws a call that is not yet numbered; the outcome of another is unknown.
+// giveUp withdraws a call that is not yet in a batch. For a call in an unanswered batch, the outcome is unknown.
 func (p *Proposer) giveUp(k *call) (command.Result, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -285,12 +285,13 @@ func (p *Proposer) giveUp(k *call) (command.Result, error) {
 // retryPause is the pause before sending again when there is no leader.
 const retryPause = 20 * time.Millisecond
 
-// refusedFor is how long pushes are refused after the leader has refused some, before it is
-// asked again.
+// refusedFor is how long this node refuses pushes after the leader has refused some. Then it asks
+// the leader again.
 const refusedFor = 200 * time.Millisecond
 
-// Fail gives up, for a node that cannot go on: from now on calls get command.ErrNotAccepted
-// with the reason, and those that were sent command.ErrOutcomeUnknown, all at once.
+// Fail stops the proposer of a node that cannot continue. Waiting and later calls get
+// command.ErrNotAccepted with the reason. Calls that were already sent get
+// command.ErrOutcomeUnknown. No call waits.
 func (p *Proposer) Fail(why error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -302,9 +303,9 @@ func (p *Proposer) Fail(why error) {
 	p.cond.Broadcast()
 }
 
-// Close takes no more calls, waits until those under way are answered or ctx ends,
-// ends the session, and stops. Calls that are left get command.ErrClosed, or
-// ErrOutcomeUnknown when they were sent.
+// Close refuses new calls, waits until the pending calls are answered or ctx ends, ends the
+// session, and stops. Remaining calls get command.ErrClosed, or ErrOutcomeUnknown if they were
+// sent.
 func (p *Proposer) Close(ctx context.Context) error {
 	p.mu.Lock()
 	p.closing = true

@@ -15,9 +15,10 @@ import (
 	"pogod/storage"
 )
 
-// What others read of the state machine.
+// The methods with which other packages read the state machine.
 
-// unreadable returns why the state cannot be read. After a failed commit the file and the memory still can. mu is held.
+// unreadable returns why the state cannot be read, or nil. After a failed commit, the file and the memory can still be
+// read. mu is held.
 func (f *FSM) unreadable() error {
 	if errors.Is(f.err, ErrDisk) {
 		return nil
@@ -34,8 +35,8 @@ func (f *FSM) Ready(name string) uint64 { return f.Queues().Ready(name) }
 // Paused reports whether nothing is reserved from a queue, without waiting for the lock.
 func (f *FSM) Paused(name string) bool { return f.Queues().Paused(name) }
 
-// Inspect calls g with the state and the open transaction. g is short: nothing is
-// applied meanwhile.
+// Inspect calls g with the state and the open transaction. g must be quick: nothing is applied
+// while it runs.
 func (f *FSM) Inspect(g func(s *queue.State, tx *storage.Tx) error) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -50,7 +51,7 @@ func (f *FSM) Inspect(g func(s *queue.State, tx *storage.Tx) error) error {
 				return err
 			}
 
-			// Or the commit after a status of many queues would be a long one.
+			// Count the opened buckets. Otherwise the commit after a status of many queues would take long.
 			before := tx.Opened()
 			defer func() { f.inspected += tx.Opened() - before }()
 			return g(f.queue, tx)
@@ -63,7 +64,7 @@ func (f *FSM) Inspect(g func(s *queue.State, tx *storage.Tx) error) error {
 	return err
 }
 
-// View calls g with the data file, all that was applied included.
+// View calls g with a view of the data file that includes everything applied so far.
 func (f *FSM) View(g func(tx *storage.Tx) error) error {
 	for {
 		f.mu.Lock()
@@ -76,7 +77,7 @@ func (f *FSM) View(g func(tx *storage.Tx) error) error {
 
 		err = storage.Guard(func() error { return store.View(g) })
 		if errors.Is(err, storage.ErrClosed) {
-			continue // Restore came between: there is another file
+			continue // Restore has replaced the file meanwhile
 		}
 		f.report(store, err)
 		return err
@@ -95,8 +96,8 @@ func (f *FSM) report(store *storage.Store, err error) {
 	}
 }
 
-// Reserved appends the deliveries that a session holds to buf, oldest lease first,
-// and returns the index up to which that is so.
+// Reserved appends the deliveries that a session holds to buf, oldest lease first. It also returns
+// the index of the last applied entry.
 func (f *FSM) Reserved(buf []queue.Delivery, session uint64) (deliveries []queue.Delivery, applied uint64) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -108,15 +109,15 @@ func (f *FSM) Reserved(buf []queue.Delivery, session uint64) (deliveries []queue
 	return deliveries, f.applied.index
 }
 
-// NextTick returns when a Tick is wanted next, see queue.State.NextDue, and cluster
-// time, both in unix milliseconds.
+// NextTick returns when the next Tick is due (see queue.State.NextDue) and the cluster time, both
+// in unix milliseconds.
 func (f *FSM) NextTick() (due, now int64) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.queue.NextDue(), f.now
 }
 
-// Definitions returns those of the queues and schedules that are in force, with their hash.
+// Definitions returns the current definitions of the queues and schedules, with their hash.
 func (f *FSM) Definitions() (d queue.Definitions, hash string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -146,8 +147,8 @@ func (f *FSM) Sessions() map[uint64]string {
 // Applied returns the entry that was applied last.
 func (f *FSM) Applied() uint64 { return f.lastIndex.Load() }
 
-// WaitApplied waits until the entry with that index is applied here. It fails when ctx
-// ends, or the state machine has stopped; in a halted group it waits for nothing.
+// WaitApplied waits until the entry with that index is applied here. It fails when ctx ends or the
+// state machine has stopped. In a halted group it returns at once.
 func (f *FSM) WaitApplied(ctx context.Context, index uint64) error {
 	if f.lastIndex.Load() >= index {
 		return nil
@@ -164,7 +165,7 @@ func (f *FSM) WaitApplied(ctx context.Context, index uint64) error {
 			if err := f.Err(); !errors.Is(err, ErrDisk) {
 				return err
 			}
-			wake.Wait(ctx, f.halted) // it is halted next
+			wake.Wait(ctx, f.halted) // the group is about to be halted
 			return nil
 		case <-ctx.Done():
 			return fmt.Errorf("entry %d is not applied on this node yet, which is at %d: %w",
@@ -174,9 +175,9 @@ func (f *FSM) WaitApplied(ctx context.Context, index uint64) error {
 	return nil
 }
 
-// Hash returns a SHA-256 of the replicated state and the entry up to which it is so:
-// nodes at the same entry have the same. It reads everything, and nothing is applied
-// before it has begun to.
+// Hash returns a SHA-256 of the replicated state, and the last entry that this state includes.
+// Nodes at the same entry have the same hash. Hash reads the whole state, and nothing is applied
+// until the read has begun.
 func (f *FSM) Hash() (sum [sha256.Size]byte, applied uint64, err error) {
 	err = f.View(func(tx *storage.Tx) (err error) {
 		sum, applied, err = hashState(tx)
@@ -195,7 +196,7 @@ func hashState(tx *storage.Tx) (sum [sha256.Size]byte, applied uint64, err error
 	h := sha256.New()
 	err = tx.Walk(func(path [][]byte, key, value []byte) {
 		if len(path) == 1 && bytes.Equal(path[0], metaBucket) && bytes.Equal(key, keyEpoch) {
-			return // each file's own
+			return // differs between files
 		}
 		for _, p := range append(path, key, value) {
 			_, _ = h.Write(binary.AppendUvarint(nil, uint64(len(p)))) // never fails
@@ -216,8 +217,8 @@ func (f *FSM) StoreStats() (storage.Stats, error) {
 	return f.store.Stats()
 }
 
-// Watch returns a channel that gets a signal after entries were applied. It holds one
-// signal; more of them are one.
+// Watch returns a channel that gets a signal after entries were applied. It holds one signal, so
+// several may merge into one.
 func (f *FSM) Watch() <-chan struct{} {
 	c := make(chan struct{}, 1)
 	f.watchMu.Lock()

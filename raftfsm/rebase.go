@@ -17,8 +17,8 @@ import (
 // ErrHasData is returned when a data directory holds a node's data already.
 var ErrHasData = errors.New("the directory already holds a node's data")
 
-// Vacant says whether a data directory, which need not exist, holds no data of a node. It
-// fails with ErrHasData.
+// Vacant checks that a data directory, which need not exist, holds no data of a node. It fails with
+// ErrHasData.
 func Vacant(dir string) error {
 	for _, name := range []string{stateFile, damagedFile, snapshotFile, logDir} {
 		if _, err := os.Lstat(filepath.Join(dir, name)); err == nil {
@@ -51,9 +51,10 @@ func RestoreBackup(
 	}, func(path string) ([]byte, error) { return rebase(path, c) }))
 }
 
-// begin starts a group of one from the data file that write writes, whatever was there before. The file is received and
-// checked. then rebases it and returns its new epoch. It is published as a snapshot at entry 1, and the log begins
-// after it, so that members that join get the file. A crash leaves the old state or the new one.
+// begin starts a group of one from the data file that write produces, and replaces whatever was there. The file is
+// received and checked. The function then rebases it and returns its new epoch. The file is published as a snapshot at
+// entry 1, and the log begins after it, so that members that join get the file. A crash leaves the old state or the new
+// one.
 func (s *snapshotStore) begin(
 	node string, write func(w io.Writer) error, then func(path string) (epoch []byte, err error),
 ) error {
@@ -79,7 +80,7 @@ func (s *snapshotStore) begin(
 		ConfigurationIndex: 1,
 	}
 	s.mu.Lock()
-	s.cur = nil // of another history
+	s.cur = nil // it belongs to another history
 	s.mu.Unlock()
 	if err := s.publish(&m); err != nil {
 		return err
@@ -94,15 +95,15 @@ func openFile(path string, c clock.Clock) (*FSM, error) {
 		return nil, err
 	}
 	f, err := OpenFSM(store, c)
-	if err != nil && !errors.Is(err, storage.ErrCorrupt) { // else bbolt may hold its locks
+	if err != nil && !errors.Is(err, storage.ErrCorrupt) { // after ErrCorrupt, bbolt may hold its locks
 		err = errors.Join(err, store.Close())
 	}
 	return f, err
 }
 
 // rebase resets a closed data file to index 0, and returns its new epoch. Otherwise entries of a new log would be
-// skipped up to the file's index, and lost. The counter and cluster time go on, so that no id comes twice. Sessions
-// end, and their jobs are ready again.
+// skipped up to the file's index, and lost. The counter and cluster time continue, so that no id is used twice.
+// Sessions end, and their jobs are ready again.
 func rebase(path string, c clock.Clock) (epoch []byte, err error) {
 	err = storage.Guard(func() error {
 		f, err := openFile(path, c)
@@ -118,7 +119,7 @@ func rebase(path string, c clock.Clock) (epoch []byte, err error) {
 	return epoch, err
 }
 
-// rebase is the rebase of an FSM that nothing is applied to. mu is held.
+// rebase does the work of the function rebase. No entries may be applied meanwhile. mu is held.
 func (f *FSM) rebase() error {
 	tx, meta, err := f.openMeta()
 	if err != nil {

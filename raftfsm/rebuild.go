@@ -17,12 +17,12 @@ import (
 
 // Peers are the other members, before raft runs.
 type Peers interface {
-	// Fetch asks a member for its data file, another one with each call, and hands what
-	// it sends, which is what Group.SendState writes, to take. It returns take's error.
+	// Fetch asks the members for a data file, and passes the stream that Group.SendState writes to
+	// take. It returns nil once take has accepted a file.
 	Fetch(ctx context.Context, take func(node string, r io.Reader) error) error
 }
 
-// A state on its way between two nodes:
+// stateHeader begins a data file that one node sends to another:
 //
 //	length 4, little-endian | header, JSON | a copy as storage writes it
 type stateHeader struct {
@@ -34,10 +34,10 @@ const (
 	rebuildPause   = time.Second // before another member is asked
 )
 
-// errNotYet is returned for a data file that this node cannot go on from.
+// errNotYet is returned for a data file that this node cannot continue from.
 var errNotYet = errors.New("its data file does not reach this node's log yet")
 
-// SendState writes this node's data file for another one, whose own cannot be used.
+// SendState writes this node's data file for another node, whose own file cannot be used.
 func (g *Group) SendState(node string, w io.Writer) error {
 	c, meta, err := g.copyApplied()
 	if err != nil {
@@ -61,9 +61,9 @@ func (g *Group) SendState(node string, w io.Writer) error {
 	return err
 }
 
-// rebuild puts the data file of another member in place of this node's, which cannot be
-// used. The log is whole, so the node keeps its id and its votes: raft is not running
-// yet, and the leader would never send a file to a node that has the entries.
+// rebuild replaces this node's unusable data file with that of another member. The log is intact,
+// so the node keeps its id and its votes. It must fetch the file itself: raft is not running yet,
+// and the leader would never send a file to a node that has the entries.
 func (g *Group) rebuild(ctx context.Context, reason error) error {
 	g.cfg.Log.Error("this node does not serve until it has fetched the data file of another node", "reason", reason)
 	if g.cfg.Rebuilding != nil {
@@ -95,7 +95,7 @@ func (g *Group) rebuild(ctx context.Context, reason error) error {
 	return nil
 }
 
-// fetch takes a member's data file, if this node can go on from it.
+// fetch receives a member's data file, if this node can continue from it.
 func (g *Group) fetch(node string, r io.Reader) error {
 	meta, err := readStateHeader(r)
 	if err != nil {
@@ -126,8 +126,8 @@ func (g *Group) fetch(node string, r io.Reader) error {
 	return g.snaps.swap()
 }
 
-// reaches checks that this node can go on from another node's data file. The file must end after this node's log, or at
-// an entry that the log has with the same term. Later entries of the log stay, because others may count on them.
+// reaches checks that this node can continue from another node's data file. The file must end after this node's log, or
+// at an entry that the log has with the same term. Later entries of the log stay, because other nodes may rely on them.
 func (g *Group) reaches(meta *raft.SnapshotMeta) error {
 	first, last, err := g.log.indexes()
 	if err != nil {

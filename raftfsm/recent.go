@@ -9,17 +9,18 @@ import (
 	"pogod/internal/command"
 )
 
-// What recent keeps: entries that followers are sent next. One alone may be larger.
+// The limits of recent, which keeps the entries that followers get next. A single entry may exceed recentBytes.
 const (
 	recentEntries = 64
 	recentBytes   = 32 << 20
 )
 
-// recent is raft's log with its last entries in memory. raft's own cache bounds their number
-// alone, and 64 entries of large jobs are a gigabyte on each node. An entry that has changed in
-// memory is read from the disk: it would be sent again and again, and refused by each follower.
+// recent is raft's log with its last entries cached in memory. raft's own cache bounds only their
+// number, and 64 entries of large jobs take a gigabyte on each node. An entry that was damaged in
+// memory is read from the disk. Otherwise it would be sent again and again, and every follower
+// would refuse it.
 type recent struct {
-	*logStore // IsMonotonic, too
+	*logStore // also provides IsMonotonic
 
 	mu    sync.RWMutex // guards the rest
 	last  []*raft.Log  // consecutive
@@ -46,8 +47,8 @@ func (r *recent) GetLog(index uint64, l *raft.Log) error {
 // StoreLog implements raft.LogStore.
 func (r *recent) StoreLog(l *raft.Log) error { return r.StoreLogs([]*raft.Log{l}) }
 
-// StoreLogs implements raft.LogStore. What it fails with is opaque: raft answers it to the
-// entries, of which nobody knows whether the disk has them.
+// StoreLogs implements raft.LogStore. Its error wraps nothing, because raft returns it for these
+// entries, and nobody knows whether the disk has them.
 func (r *recent) StoreLogs(logs []*raft.Log) error {
 	if err := r.logStore.StoreLogs(logs); err != nil {
 		return fmt.Errorf("store entries in the log: %v", err) //nolint:errorlint // see above

@@ -15,27 +15,27 @@ import (
 	"pogod/storage"
 )
 
-// Recovery is what a node can go on with whose log, or whose majority, is lost.
+// Recovery describes the data that a node can continue with after it has lost its log or its majority.
 type Recovery struct {
 	Index   uint64    // of the last entry that it holds
-	Term    uint64    // of that entry. The node with the later term has more; then the later Index decides
+	Term    uint64    // of that entry; the node with the higher Term, then the higher Index, has more
 	FromLog uint64    // entries of the log that the data file did not hold
-	LeftOut []LeftOut // of the entries up to Index
-	Members []string  // ids of the others in the group, which are left behind
-	LogLost error     // why the log, or the rest of it, cannot be used; nil: it is whole
+	LeftOut []LeftOut // skipped entries, up to Index
+	Members []string  // ids of the other members, which are left behind
+	LogLost error     // why all or part of the log cannot be used; nil: it is intact
 }
 
-// ErrNotRecoverable is returned when there is no data file to go on with, or no need to.
+// ErrNotRecoverable is returned when there is no usable data file, or no need to recover.
 var ErrNotRecoverable = errors.New("this node cannot be recovered")
 
 const (
-	replacedLog  = "log.replaced" // where the log goes
+	replacedLog  = "log.replaced" // the new name of the old log
 	recoverFiles = "recover-*"    // the copy of the log that is read
 )
 
-// Recover makes a stopped node the only member of a new group, with all that its data file and the readable part of its
-// log hold. What only others had is missing, and so is each entry that this version cannot apply. The old log is kept
-// as log.replaced.
+// Recover makes a stopped node the only member of a new group, with everything in its data file and in the readable
+// part of its log. Entries that only other nodes had are missing, and so are entries that this version cannot apply.
+// The old log is kept as log.replaced.
 //
 // proceed sees the result before anything changes, and can stop it with an error. copied reports the progress. A crash
 // leaves the old state, the new one, or a directory with which no node starts until Recover runs again. It fails with
@@ -61,7 +61,7 @@ func Recover(
 
 	from := dir.File(logDir)
 	if _, err := os.Lstat(from); errors.Is(err, os.ErrNotExist) {
-		from = dir.File(replacedLog) // an earlier call was cut off
+		from = dir.File(replacedLog) // an earlier call was interrupted
 	}
 	log, err := copyLog(dir, from)
 	if err != nil {
@@ -80,7 +80,7 @@ func Recover(
 		if epoch, err = rebase(copy, c); err != nil {
 			return nil, err
 		}
-		// From here on no node starts before the end.
+		// From here on, no node can start until Recover has finished.
 		if to := dir.File(replacedLog); from != to {
 			err = errors.Join(os.RemoveAll(to), os.Rename(from, to), datadir.SyncDir(dir.Path))
 		}
@@ -124,7 +124,7 @@ func copyState(path string, w io.Writer, copied func(done, total int64)) error {
 	return errors.Join(err, c.Close(), store.Close())
 }
 
-// replay applies what the log has and the data file has not, as far as that can be read.
+// replay applies the log entries that the data file lacks, as far as they can be read.
 func (r *Recovery) replay(path, logPath string, dir *datadir.Dir, m *marker, c clock.Clock) error {
 	f, err := openFile(path, c)
 	if err != nil {
@@ -155,8 +155,8 @@ func (r *Recovery) replay(path, logPath string, dir *datadir.Dir, m *marker, c c
 	return err
 }
 
-// fromLog is replay with a log that could be opened. It returns why not all of it can be
-// used, and an error when the state machine refused what it holds.
+// fromLog is replay for a log that could be opened. lost says why part of the log cannot be used.
+// err is set if the state machine refused an entry.
 func (r *Recovery) fromLog(f *FSM, log *logStore, id string, m *marker) (lost, err error) {
 	got, err := log.Get(idKey)
 	if err != nil {
@@ -173,7 +173,7 @@ func (r *Recovery) fromLog(f *FSM, log *logStore, id string, m *marker) (lost, e
 
 	// The log must continue the data file.
 	at := f.applied
-	floor := at.index // up to where nothing of the log is needed
+	floor := at.index // entries up to here are not needed
 	if m != nil && m.FSMIndex <= at.index {
 		floor = max(floor, m.Meta.Index)
 	}

@@ -12,7 +12,7 @@ import (
 	"pogod/storage"
 )
 
-// The files of streams in the data directory.
+// receivedFiles matches the files in the data directory that streams are received into.
 const receivedFiles = "received-*.db"
 
 // contents says what a data file, or a copy, holds.
@@ -40,7 +40,7 @@ func holds(v viewer) (c contents, err error) {
 	return c, err
 }
 
-// fileHolds looks at a file that nobody has open.
+// fileHolds reads the contents of a file that nobody has open.
 func fileHolds(path string) (c contents, err error) {
 	err = storage.Guard(func() error {
 		s, err := storage.Open(path)
@@ -71,7 +71,7 @@ func (f *FSM) withStore(use func(*storage.Store) error) error {
 	}
 }
 
-// copy begins a copy of the data file as it was committed last.
+// copy begins a copy of the data file at its last commit.
 func (f *FSM) copy() (c *storage.Copy, err error) {
 	err = f.withStore(func(s *storage.Store) error {
 		c, err = s.Copy()
@@ -110,7 +110,7 @@ func (f *FSM) Restore(rc io.ReadCloser) error {
 	return err
 }
 
-// swap puts a file in the data file's place. mu is held.
+// swap replaces the data file with the file at path. mu is held.
 func (f *FSM) swap(path string) error {
 	if f.commitTimer != nil {
 		f.commitTimer.Stop()

@@ -13,11 +13,11 @@ import (
 	"pogod/internal/clock"
 )
 
-// The append that fills a segment of the log seals it by writing its index, and raft-wal begins the next segment a
-// moment later. A node that is killed in between comes back with a sealed last segment, and raft-wal would refuse every
-// append for ever.
+// The append that fills a segment of the log seals it by writing its index, and raft-wal creates the next segment a
+// moment later. A node that is killed in between restarts with a sealed last segment, and raft-wal would refuse every
+// append forever.
 
-// finishRotation does the rest, before raft-wal opens the log.
+// finishRotation completes such a rotation, before raft-wal opens the log.
 func finishRotation(dir string, meta *metadb.BoltMetaDB, filer types.SegmentFiler, limit int64) error {
 	state, err := meta.Load(dir)
 	if err != nil || len(state.Segments) == 0 {
@@ -30,7 +30,7 @@ func finishRotation(dir string, meta *metadb.BoltMetaDB, filer types.SegmentFile
 
 	w, err := filer.RecoverTail(*tail)
 	if errors.Is(err, os.ErrNotExist) {
-		return nil // it was not begun yet, and raft-wal does that
+		return nil // the segment does not exist yet; raft-wal creates it
 	}
 	if err != nil {
 		return err
@@ -75,10 +75,10 @@ func readAll(filer types.SegmentFiler, info types.SegmentInfo) error {
 	return nil
 }
 
-// withoutIndex removes the index of a segment whose last append was cut off. That append was never acknowledged, so the
-// segment goes on after the one before it.
+// withoutIndex removes the index of a segment whose last append was interrupted. That append was never acknowledged, so
+// the segment continues after the previous append.
 func withoutIndex(path string, index uint64) error {
-	const header = 8 // of a frame; zeros are the end of all frames
+	const header = 8 // of a frame; a header of zeros marks the end of the frames
 	f, err := os.OpenFile(path, os.O_WRONLY, 0)
 	if err != nil {
 		return err

@@ -6,7 +6,7 @@ import (
 	"pogod/queue"
 )
 
-// define takes over the definitions of the queues, and of the schedules with them.
+// define applies the definitions of the queues and the schedules.
 func (f *FSM) define(c *command.Command) (command.Result, error) {
 	r, err := f.queue.Apply(&f.env, c)
 	if err != nil {
@@ -19,7 +19,7 @@ func (f *FSM) define(c *command.Command) (command.Result, error) {
 	return r, f.cron.Define(f.cronEnv(), d.Schedules)
 }
 
-// cronEnv is the world of a schedule's command: its job is pushed in the same entry.
+// cronEnv is the environment of a schedule's command. The schedule's job is pushed in the same entry.
 func (f *FSM) cronEnv() *cron.Env {
 	return &cron.Env{Now: f.now, Counter: &f.counter, Queues: scheduleQueues{f}}
 }
@@ -49,13 +49,13 @@ var runOutcomes = map[queue.Outcome]cron.Outcome{
 	queue.Acked: cron.OK, queue.Failed: cron.Failed, queue.Stopped: cron.Stopped,
 }
 
-// runEnded tells a schedule of the end of its job.
+// runEnded tells a schedule that its job has ended.
 func (f *FSM) runEnded(j *queue.Job, how queue.Outcome, startedAt int64) {
 	f.cron.Ended(j.Schedule, cron.Run{Job: j.ID, StartedAt: startedAt, EndedAt: f.now, Outcome: runOutcomes[how]})
 }
 
-// Schedules calls g with the schedules and cluster time in unix milliseconds. g is short: nothing
-// is applied meanwhile.
+// Schedules calls g with the schedules and the cluster time in unix milliseconds. g must be quick:
+// nothing is applied while it runs.
 func (f *FSM) Schedules(g func(s *cron.State, now int64)) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()

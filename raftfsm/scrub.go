@@ -11,25 +11,25 @@ import (
 	"pogod/storage"
 )
 
-// The scrubber reads everything that the node has on its disk, once a day and slowly: a
-// flipped bit in what nobody reads would else be found when it is needed. While it reads
-// the data file, pages of it are not reused.
+// The scrubber slowly reads all of the node's data on disk, once a day. Otherwise a flipped bit in
+// rarely read data would be found only when that data is needed. While the scrubber reads the data
+// file, its pages are not reused.
 const (
 	scrubFirst = time.Minute // after the start
 	scrubEvery = 24 * time.Hour
-	scrubRate  = 64 << 20 // bytes a second, at most
+	scrubRate  = 64 << 20 // bytes per second, at most
 	scrubStep  = 1 << 20  // bytes between two pauses
 )
 
-// errClosing ends a scrub when the node does.
+// errClosing ends a scrub when the node shuts down.
 var errClosing = errors.New("the node is shutting down")
 
 // ScrubStats say what the scrubber has done since the start.
 type ScrubStats struct {
-	Runs    uint64 // that came to their end
-	Bytes   uint64 // read in all
+	Runs    uint64 // completed runs
+	Bytes   uint64 // read in total
 	Running bool
-	LastEnd time.Time // of a run that came to its end; zero: none has
+	LastEnd time.Time // of the last completed run; zero if there is none
 }
 
 type scrub struct {
@@ -37,7 +37,7 @@ type scrub struct {
 	stats ScrubStats
 }
 
-// ScrubStats of now.
+// ScrubStats returns the scrubber's current statistics.
 func (g *Group) ScrubStats() ScrubStats {
 	g.scrub.mu.Lock()
 	defer g.scrub.mu.Unlock()
@@ -52,9 +52,9 @@ func (g *Group) scrubLoop() {
 	}
 }
 
-// Scrub reads data file and log whole, at so many bytes a second, and checks them; 0: as
-// fast as it can. What it finds ends the node: Failed is closed, and Err says why. It fails
-// with storage.ErrCorrupt or ErrLogDamaged.
+// Scrub reads and checks the whole data file and log, at rate bytes per second; 0 means no limit.
+// Any damage stops the node: Failed is closed, and Err says why. It fails with storage.ErrCorrupt
+// or ErrLogDamaged.
 func (g *Group) Scrub(rate int) error {
 	s := &g.scrub
 	s.mu.Lock()
@@ -96,14 +96,14 @@ func (g *Group) scrubLog(read storage.Progress) error {
 	first, last, err := g.log.indexes()
 	var l raft.Log
 	for i := first; err == nil && i <= last && last > 0; i++ {
-		if err = g.log.GetLog(i, &l); err == nil || errors.Is(err, raft.ErrLogNotFound) { // it may be cut off by now
+		if err = g.log.GetLog(i, &l); err == nil || errors.Is(err, raft.ErrLogNotFound) { // it may be deleted by now
 			err = read(len(l.Data))
 		}
 	}
 	return err
 }
 
-// Verify checks all of the data file, as it was committed last; see storage.Store.Verify.
+// Verify checks the whole data file at its last commit; see storage.Store.Verify.
 func (f *FSM) Verify(p storage.Progress) error {
 	return f.withStore(func(s *storage.Store) error { return s.Verify(p) })
 }

@@ -17,9 +17,9 @@ import (
 	"pogod/internal/command"
 )
 
-// Seeded bugs, for the positive controls of cluster_test: a test of durability that
-// cannot fail shows nothing. A build with the tag "seeded" has the bug that
-// POGOD_SEEDED_BUG names, and is good for nothing else.
+// Seeded bugs, for the positive controls of cluster_test: a durability test that cannot fail proves
+// nothing. A build with the tag "seeded" has the bug that POGOD_SEEDED_BUG names. Use it only for
+// tests.
 //
 //	answer-before-commit  a push is answered before its batch is submitted
 //	no-log-fsync          the log's segments are written and never synced
@@ -34,7 +34,7 @@ import (
 // expired-delivered.
 var seededBug = os.Getenv("POGOD_SEEDED_BUG")
 
-// seeded reports whether this process is to have that bug.
+// seeded reports whether that bug is enabled in this process.
 func seeded(bug string) bool { return bug == seededBug }
 
 var earlyAnswers atomic.Uint64
@@ -51,14 +51,14 @@ func answerEarly(c *command.Command) (r command.Result, early bool) {
 // Batch 0 is never applied, see overtake.
 func dedupes(batch uint64) bool { return batch == 0 || !seeded("dropped-dedupe") }
 
-// logBytes is POGOD_SEEDED_LOG_BYTES: tests of members that lag behind the log want a short
-// one. 0: the default.
+// logBytes returns POGOD_SEEDED_LOG_BYTES, or 0 for the default. Tests of lagging members need a
+// short log.
 func logBytes() int64 {
 	n, _ := strconv.ParseInt(os.Getenv("POGOD_SEEDED_LOG_BYTES"), 10, 64)
 	return n
 }
 
-// safeCommitIndex returns how much of what is committed an append may tell whose last entry is last.
+// safeCommitIndex returns the commit index that an append may carry if its last entry is last.
 func safeCommitIndex(committed, last uint64) uint64 {
 	if seeded("early-commit") {
 		return committed
@@ -66,7 +66,7 @@ func safeCommitIndex(committed, last uint64) uint64 {
 	return min(committed, last)
 }
 
-// seededTime returns the time of an entry that was stamped so.
+// seededTime returns the time of an entry with that stamp.
 func seededTime(stamp int64, c clock.Clock) int64 {
 	if !seeded("wall-clock") {
 		return stamp

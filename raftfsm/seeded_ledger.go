@@ -14,28 +14,28 @@ import (
 	"pogod/storage"
 )
 
-// The ledger is a file, named by POGOD_SEEDED_LEDGER, in which a node writes down what its log
-// holds and what its state machine was given, so that a test can compare running nodes at each
-// entry. Each process goes on where the last one has stopped. A line has 25 bytes:
+// The ledger is a file, named by POGOD_SEEDED_LEDGER, in which a node records what its log holds
+// and what its state machine was given. With it, a test can compare running nodes at each entry.
+// Each process appends to the file of the previous one. A line has 25 bytes:
 //
 //	kind (1) | index (8) | term (8) | sum (8), little-endian
 const (
 	ledgerOpened  = 'o' // a process has opened the log, and holds what the following lines say
 	ledgerHeld    = 'h' // the log holds an entry; sum is its CRC32C
-	ledgerCut     = 'c' // the log holds the entries from index to term no more
+	ledgerCut     = 'c' // the entries from index to term were deleted from the log
 	ledgerApplied = 'a' // the state machine was given an entry; sum is its CRC32C
-	ledgerState   = 's' // the state behind an entry; sum is the beginning of its SHA-256
-	ledgerLeads   = 'l' // the node leads in a term, if sum is 1; else it leads no more
-	ledgerStalls  = 'w' // raft's main goroutine begins to stand still, see staller
+	ledgerState   = 's' // the state after an entry; sum is the beginning of its SHA-256
+	ledgerLeads   = 'l' // the node leads in a term if sum is 1; otherwise it has stopped leading
+	ledgerStalls  = 'w' // raft's main goroutine begins to stall; see staller
 
 	ledgerLine = 25
 )
 
-// stateEvery is how much cluster time lies between two entries that the state is written down
-// for, in milliseconds. They are the same on all nodes, for that time is part of the state.
+// stateEvery is the cluster time between two records of the state, in milliseconds. All nodes
+// record it at the same entries, because cluster time is part of the state.
 const stateEvery = 5000
 
-// ledger is the open file; nil: nobody wants one.
+// ledger returns the open file, or nil if no ledger was asked for.
 var ledger = sync.OnceValue(func() *os.File {
 	path := os.Getenv("POGOD_SEEDED_LEDGER")
 	if path == "" {
@@ -62,7 +62,7 @@ func ledgerAppend(b []byte, kind byte, index, term, sum uint64) []byte {
 
 func ledgerWrite(b []byte) {
 	if _, err := ledger().Write(b); err != nil {
-		panic(err) // a test that misses something would find nothing
+		panic(err) // with a line missing, a test could pass wrongly
 	}
 }
 
@@ -73,12 +73,12 @@ func ledgerNote(kind byte, index, term, sum uint64) {
 	}
 }
 
-// noteOpened says that the log was opened.
+// noteOpened records that the log was opened.
 func noteOpened() {
 	ledgerNote(ledgerOpened, 0, 0, 0)
 }
 
-// noteHeld says that the log holds these entries.
+// noteHeld records that the log holds these entries.
 func noteHeld(logs ...*raft.Log) {
 	if ledger() == nil {
 		return
@@ -90,19 +90,19 @@ func noteHeld(logs ...*raft.Log) {
 	ledgerWrite(b)
 }
 
-// noteCut says that the log holds these entries no more.
+// noteCut records that these entries were deleted from the log.
 func noteCut(first, last uint64) {
 	ledgerNote(ledgerCut, first, last, 0)
 }
 
 func sumOf(l *raft.Log) uint64 { return uint64(binary.LittleEndian.Uint32(entrySum(l))) }
 
-// noteLeader says whenever the node begins or ends to lead.
+// noteLeader records each time that the node starts or stops leading.
 func noteLeader(r *raft.Raft) {
 	if ledger() == nil {
 		return
 	}
-	changes := make(chan raft.Observation, 64) // more are not seen; the next one tells
+	changes := make(chan raft.Observation, 64) // more are dropped; the next change shows the state
 	r.RegisterObserver(raft.NewObserver(changes, false, func(o *raft.Observation) bool {
 		_, is := o.Data.(raft.RaftState)
 		return is
@@ -118,8 +118,8 @@ func noteLeader(r *raft.Raft) {
 	}()
 }
 
-// noteApplied says that the state machine was given an entry, and now and then what its state
-// is then. before is cluster time before the entry. mu is held.
+// noteApplied records that the state machine was given an entry, and periodically the resulting
+// state. before is the cluster time before the entry. mu is held.
 func (f *FSM) noteApplied(l *raft.Log, before int64) error {
 	if ledger() == nil {
 		return nil
@@ -134,7 +134,7 @@ func (f *FSM) noteApplied(l *raft.Log, before int64) error {
 
 	store, index, term := f.store, l.Index, l.Term
 	begun := make(chan struct{})
-	go func() { // ended by the end of the data file; what is applied meanwhile it does not see
+	go func() { // ends when it has read the data file; it does not see what is applied meanwhile
 		begin := sync.OnceFunc(func() { close(begun) })
 		defer begin()
 		var sum [sha256.Size]byte

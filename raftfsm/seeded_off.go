@@ -25,7 +25,7 @@ func dedupes(uint64) bool { return true }
 // logBytes returns 0: the default.
 func logBytes() int64 { return 0 }
 
-// safeCommitIndex returns how much of what is committed an append may tell whose last entry is last.
+// safeCommitIndex returns the commit index that an append may carry if its last entry is last.
 func safeCommitIndex(committed, last uint64) uint64 { return min(committed, last) }
 
 // seededTime returns the stamp.

@@ -12,9 +12,9 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// slowFile names a file that says how slow the log is to be read, so that a test can make it
-// so while the node runs: "SHARE MOST". So many reads in a hundred take up to MOST, a duration.
-// They are slow above raft's cache of the last entries, as if each came from the disk.
+// slowFile is the variable that names a file with "SHARE MOST": SHARE percent of the log's reads
+// take up to MOST, a duration. A test can change the file while the node runs. Reads from the cache
+// of recent entries are slow too, as if they came from the disk.
 const slowFile = "POGOD_SEEDED_SLOW_READS"
 
 type slowness struct {
@@ -24,7 +24,7 @@ type slowness struct {
 
 // POGOD_SEEDED_SECOND_READ is how long the second read of a leader's first entry takes, so that
 // one of two followers gets it late.
-var secondRead, _ = time.ParseDuration(os.Getenv("POGOD_SEEDED_SECOND_READ")) // 0 without
+var secondRead, _ = time.ParseDuration(os.Getenv("POGOD_SEEDED_SECOND_READ")) // 0 if unset
 
 // slowReads returns raft's log, with reads that take as long as the file says.
 func slowReads(c *recent) raft.LogStore {
@@ -40,7 +40,7 @@ func slowReads(c *recent) raft.LogStore {
 			var now slowness
 			var most string
 			if b, err := os.ReadFile(path); err == nil {
-				_, _ = fmt.Sscan(string(b), &now.share, &most) // an empty one is none
+				_, _ = fmt.Sscan(string(b), &now.share, &most) // an empty file means no delay
 				now.most, _ = time.ParseDuration(most)
 			}
 			s.now.Store(&now)
@@ -50,7 +50,7 @@ func slowReads(c *recent) raft.LogStore {
 }
 
 type slowLog struct {
-	*recent // IsMonotonic, too
+	*recent // also provides IsMonotonic
 	now     atomic.Pointer[slowness]
 	first   atomic.Uint64 // the last leader's first entry that was read
 }

@@ -12,10 +12,10 @@ import (
 	"github.com/hashicorp/go-metrics"
 )
 
-// POGOD_SEEDED_STALL is for how long raft's main goroutine stands still, once in a second at
-// most. It does so where a busy machine could let it wait, too: it has seen that it leads, has
-// taken something to do, and is about to do it as the leader. There it tells how busy it was,
-// and that is where it is held.
+// POGOD_SEEDED_STALL is how long raft's main goroutine stalls, at most once a second. It stalls
+// where a busy machine could also delay it: it has seen that it leads, has picked up some work, and
+// is about to do that work as the leader. At that point raft reports a metric of how busy it was,
+// and the metric's sink holds it.
 func init() {
 	d, err := time.ParseDuration(os.Getenv("POGOD_SEEDED_STALL"))
 	if err != nil {
@@ -44,7 +44,7 @@ func (s *staller) AddSampleWithLabels(key []string, _ float32, _ []metrics.Label
 	}
 }
 
-// hasWork reports whether raft has just taken something to do; else it has just done it.
+// hasWork reports whether raft has just picked up work. Otherwise it has just finished some.
 func hasWork() bool {
 	callers := make([]uintptr, 16)
 	for frames := runtime.CallersFrames(callers[:runtime.Callers(2, callers)]); ; {

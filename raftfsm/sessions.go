@@ -47,9 +47,9 @@ func (s *sessions) live(id uint64) bool { return s.byID[id] != nil }
 // node returns the node of a live session.
 func (s *sessions) node(id uint64) string { return s.byID[id].node }
 
-// open opens a session for a node. An opening with a lower number than an earlier one
-// comes late, from an earlier life of the node, and is refused; the same number again
-// answers the session that it opened. A node without a name has none.
+// open opens a session for a node. It refuses an opening with a lower number than an earlier one,
+// which comes late from an earlier process of the node. The same number again returns the same
+// session. A node with an empty id gets no session.
 func (s *sessions) open(node string, number uint64, next func() uint64) (id uint64, ok bool) {
 	if node == "" || len(node) > maxNode {
 		return 0, false
@@ -80,7 +80,7 @@ func (s *sessions) end(id uint64) bool {
 	return true
 }
 
-// done notes that a batch was applied, and forgets what the node no longer wants.
+// done notes that a batch was applied, and drops the results that the node no longer needs.
 func (n *session) done(b command.Batch, results []command.Result) {
 	n.last, n.dirty = b.Number, true
 	keep := slices.DeleteFunc(n.results, func(r batchResults) bool { return r.number <= b.Watermark })

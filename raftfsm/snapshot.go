@@ -16,8 +16,8 @@ import (
 	"pogod/storage"
 )
 
-// ErrStaleSnapshot is returned for a snapshot below the one that there is: it would move
-// the node back.
+// ErrStaleSnapshot is returned for a snapshot that is older than the current one. It would move the
+// node back.
 var ErrStaleSnapshot = errors.New("raftfsm: a snapshot is older than the current one")
 
 // ErrForeignStream is returned when a received data file is not what its sender says.
@@ -43,7 +43,7 @@ type snapshotStore struct {
 	log     *logStore // likewise; nil: there is none
 	streams *streams
 
-	mu  sync.Mutex // guards cur; held across the marker's fsync, by raft's snapshot and main goroutines alone
+	mu  sync.Mutex // guards cur; held across the marker's fsync, only by raft's snapshot and main goroutines
 	cur *marker
 }
 
@@ -85,8 +85,8 @@ func (s *snapshotStore) received() string {
 	return path
 }
 
-// swap gives a received file the data file's name, when a crash came before Restore did,
-// and removes what was received in part.
+// swap renames a received file to the data file, if a crash came before Restore did that. It also
+// removes partly received files.
 func (s *snapshotStore) swap() error {
 	if path := s.received(); path != "" {
 		if err := replace(path, s.path(stateFile)); err != nil {
@@ -166,7 +166,7 @@ func (s *snapshotStore) copy() (*storage.Copy, *raft.SnapshotMeta, error) {
 	if err != nil {
 		return nil, nil, errors.Join(err, c.Close())
 	}
-	if h.index < m.FSMIndex { // a received file takes its place right now
+	if h.index < m.FSMIndex { // a received file is replacing it right now
 		return nil, nil, errors.Join(errNotYet, c.Close())
 	}
 
@@ -188,8 +188,8 @@ func (s *snapshotStore) publish(m *marker) error {
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	// raft fetches the index of a snapshot before one that it installs replaces the state;
-	// the late marker would move the node back.
+	// raft may choose the index of a snapshot, and then install a received one that replaces the
+	// state. The late marker of the first snapshot would move the node back.
 	if s.cur != nil && m.Meta.Index < s.cur.Meta.Index {
 		return fmt.Errorf("%w: %d, and %d", ErrStaleSnapshot, m.Meta.Index, s.cur.Meta.Index)
 	}
@@ -206,9 +206,9 @@ type reference struct {
 	epoch []byte
 }
 
-// Snapshot makes everything applied so far durable. raft then drops the log up to
-// here; nothing is copied. It fails with raft.ErrNothingNewToSnapshot when there is
-// nothing, and while the log is to be kept, see streams.
+// Snapshot makes everything applied so far durable. raft then drops the log up to here; nothing is
+// copied. It fails with raft.ErrNothingNewToSnapshot if nothing is new, or while the log must be
+// kept (see streams).
 func (f *FSM) Snapshot() (raft.FSMSnapshot, error) {
 	if f.holdSnapshots != nil && f.holdSnapshots() {
 		return nil, raft.ErrNothingNewToSnapshot
@@ -238,7 +238,7 @@ func (r *reference) Persist(s raft.SnapshotSink) error {
 // Release has nothing to free.
 func (r *reference) Release() {}
 
-// sink takes a reference, see reference.Persist, or the stream of another node.
+// sink receives either a reference (see reference.Persist) or the stream of another node.
 type sink struct {
 	store *snapshotStore
 	m     marker
@@ -271,7 +271,7 @@ func (k *sink) Write(p []byte) (int, error) {
 // receivedName returns a new random name, so that no marker can name a half-received file.
 func receivedName() string { return strings.Replace(receivedFiles, "*", datadir.NewID(), 1) }
 
-// Cancel drops what has come.
+// Cancel drops what was received.
 func (k *sink) Cancel() error {
 	if k.done {
 		return nil
@@ -283,8 +283,8 @@ func (k *sink) Cancel() error {
 	return k.in.drop(errCut)
 }
 
-// Close makes the snapshot durable and proves it before the marker names it. From then on
-// a crash at any point ends with the swap done at the next start.
+// Close makes the snapshot durable and verifies it before the marker names it. After that, the next
+// start finishes the swap if the node crashes at any point.
 func (k *sink) Close() error {
 	if k.done {
 		return nil
@@ -305,7 +305,7 @@ func (k *sink) Close() error {
 	return k.store.publish(&k.m)
 }
 
-// take checks a file that was received whole, and publishes it as m.
+// take checks a completely received file, and publishes it as m.
 func (s *snapshotStore) take(in *incoming, m *marker) error {
 	if err := in.Finish(); err != nil {
 		return err

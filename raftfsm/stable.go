@@ -12,18 +12,18 @@ import (
 	"pogod/storage"
 )
 
-// Term and vote are what a node has promised, as its log is. Each ends in a CRC32C of its
-// key and itself:
+// Term and vote are promises of the node, like its log. Each value ends with a CRC32C of its key
+// and itself:
 //
 //	value ... | CRC32C (4, little-endian)
 //
-// A vote is one record, that of LastVoteCand:
+// A vote is one record, under the key LastVoteCand:
 //
 //	term (8, little-endian) | candidate
 //
-// raft writes it in two steps, the term first. A node that is killed between them would have
-// voted, in the new term, for the candidate of the last one: raft grants that one its vote
-// again without a look at its log.
+// raft writes a vote in two steps, the term first. With two records, a node that is killed between
+// the steps would appear to have voted for the previous candidate in the new term. raft would then
+// grant that candidate the vote again, without checking its log.
 
 // raft's keys.
 var (

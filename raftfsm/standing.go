@@ -8,28 +8,28 @@ import (
 	"pogod/internal/clock"
 )
 
-// Standing says what a node may do with what its state machine shows of its session.
+// Standing says how recently a node's session was confirmed, and so what the node may do with the session's jobs.
 type Standing uint8
 
 // The standings.
 const (
-	Fresh   Standing = iota // confirmed within half its time to live, by an entry that is applied: jobs may start
+	Fresh   Standing = iota // confirmed by an applied entry within half its time to live: jobs may start
 	Stale                   // neither Fresh nor Overdue: nothing starts
-	Overdue                 // not confirmed for its whole time to live, or ended: what runs is interrupted
+	Overdue                 // ended, or not confirmed for its whole time to live: running jobs are interrupted
 )
 
 // standing tracks when the node's session was confirmed.
 //
-// An applied batch confirms the session as of the moment it was sent; the leader counts from later. Times are of
-// clock.Boot, which goes on while the machine is suspended.
+// An applied batch confirms the session as of the moment it was sent; the leader counts from a later moment. Times come
+// from clock.Boot, which keeps running while the machine is suspended.
 type standing struct {
 	clock clock.Clock
 	ttl   time.Duration // 0: nobody ends the session
 
 	mu       sync.Mutex     // guards the rest
-	confirms []confirmation // oldest first, spaced, none older than ttl but the last; empty: there is no session
+	confirms []confirmation // oldest first, spaced; only the last may be older than ttl; empty: no session
 	checked  time.Duration  // when the clock was last read
-	grace    time.Duration  // not overdue before: after a stall the session is to be confirmed once more
+	grace    time.Duration  // not overdue before this: after a stall the session gets time to be confirmed
 }
 
 // confirmation of the session by an entry of the log.
@@ -42,22 +42,22 @@ type confirmation struct {
 // slowly finds one that it has reached.
 const spacing = 20 * time.Millisecond
 
-// stalled: a gap of ttl/stalled between two checks means that this process stood still, not that the leader was silent.
+// stalled: a gap of ttl/stalled between two checks means that this process was paused, not that the leader was silent.
 const stalled = 4
 
-// opened notes a new session; 0: it has ended.
+// opened notes a new session, or the end of the session if session is 0.
 func (s *standing) opened(session uint64, sent time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.confirms = nil
 	if session != 0 {
-		// Nothing was reserved for it before its opening, so what is seen is never too old.
+		// Nothing was reserved for the session before it was opened, so the state is never too old.
 		s.confirms = append(s.confirms, confirmation{sent, 0})
 	}
 }
 
-// confirmed notes that a batch sent at that time was applied as that entry. It reports
-// whether that changes more than a little.
+// confirmed notes that a batch sent at that time was applied as that entry. It returns false, and
+// notes nothing, if there is no session or the last confirmation is less than spacing older.
 func (s *standing) confirmed(sent time.Duration, index uint64) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

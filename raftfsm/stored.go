@@ -26,7 +26,7 @@ var (
 	keyLevel   = []byte("feature-level")
 )
 
-// metaReader reads metaBucket and gathers its errors: read all, then look at err.
+// metaReader reads metaBucket and collects its errors: read everything, then check err.
 type metaReader struct {
 	bucket *storage.Bucket
 	err    error
@@ -85,7 +85,7 @@ func (f *FSM) load() error {
 	m := metaReader{bucket: meta}
 	f.applied = position{m.number(keyApplied), m.number(keyTerm)}
 	f.counter, f.now, f.confIdx = m.number(keyCounter), int64(m.number(keyNow)), m.number(keyConfIdx)
-	f.level.Store(max(m.number(keyLevel), 1)) // none is stored before the first was raised
+	f.level.Store(max(m.number(keyLevel), 1)) // no level is stored until it is first raised
 	epoch := m.bytes(keyEpoch)
 	if m.err != nil {
 		return m.err

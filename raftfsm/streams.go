@@ -24,37 +24,37 @@ import (
 // Stream is a data file on its way from one node to another.
 type Stream struct {
 	Peer    string // the other node; "" when it is not known
-	Sending bool   // else it is received
+	Sending bool   // false: this node receives it
 	Bytes   int64  // so far
 	Total   int64  // 0: not known yet
 	Since   time.Time
 }
 
-// heldFor is how long after a stream the log is kept for the member that got it, at most:
-// one that never follows again must not make the log grow for ever.
+// heldFor is the longest time after a stream that the log is kept for its receiver. A member that
+// never catches up must not make the log grow forever.
 const heldFor = 30 * time.Second
 
-// errCut ends a stream that did not come to its end.
+// errCut is the error of a stream that did not finish.
 var errCut = errors.New("raftfsm: the stream was cut off")
 
-// streams are the data files on their way, and the members for which the log is kept.
+// streams tracks the running transfers of data files, and the members for which the log is kept.
 //
-// While a stream runs, and until its receiver follows the log again, no snapshot is taken:
-// it would cut off the very entries that the receiver needs next, and the file would have
-// to be sent again, without end.
+// No snapshot is taken while a stream runs, or until its receiver follows the log again. A snapshot
+// would delete the entries that the receiver needs next, and the file would be sent again and
+// again.
 type streams struct {
 	clock clock.Clock
 	log   *slog.Logger
 
 	mu       sync.Mutex // guards the rest
 	active   []*stream
-	held     map[string]time.Time // members that got a whole stream, until when
-	backoff  map[string]backoff   // members that took none the last time
+	held     map[string]time.Time // until when the log is kept for members that got a whole file
+	backoff  map[string]backoff   // members that did not accept the last file
 	sent     uint64               // whole streams, since the start
 	received uint64
 }
 
-// stream is one of them. peer is guarded by streams.mu.
+// stream is one transfer. peer is guarded by streams.mu.
 type stream struct {
 	peer    string
 	sending bool
@@ -67,14 +67,14 @@ func newStreams(c clock.Clock, log *slog.Logger) *streams {
 	return &streams{clock: c, log: log, held: map[string]time.Time{}, backoff: map[string]backoff{}}
 }
 
-// backoff is the pause for a member that did not take the data file. Its disk may be full, and the file may be large.
+// backoff is the pause for a member that did not accept the data file. Its disk may be full, and the file may be large.
 type backoff struct {
 	times int
 	until time.Time
 }
 
-// The pause before a member is sent the file again. The second time comes at once; from then on
-// it doubles.
+// The pause before the file is sent to a member again. The second attempt has no pause. After that
+// the pause doubles each time.
 const (
 	minBackoff = 5 * time.Second
 	maxBackoff = 2 * time.Minute
@@ -83,14 +83,14 @@ const (
 // ErrBackoff is returned instead of sending the data file, while the member's pause lasts.
 var ErrBackoff = errors.New("raftfsm: the member did not accept the data file; it will be sent again later")
 
-// waits reports whether a member is not to be sent the file yet.
+// waits reports whether a member's pause still lasts.
 func (s *streams) waits(peer string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.clock.Now().Before(s.backoff[peer].until)
 }
 
-// took notes whether a member took the file that it was sent.
+// took notes whether a member accepted the file.
 func (s *streams) took(peer string, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -106,7 +106,7 @@ func (s *streams) took(peer string, ok bool) {
 	s.backoff[peer] = v
 }
 
-// forget takes out a stream that was not begun.
+// forget removes a stream that never started.
 func (s *streams) forget(t *stream) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -120,7 +120,7 @@ func (s *streams) begin(t *stream) {
 	s.active = append(s.active, t)
 }
 
-// end takes a stream out, once; err is nil when it was whole.
+// end removes a stream; a second call does nothing. err is nil if the stream was complete.
 func (s *streams) end(t *stream, err error) {
 	s.mu.Lock()
 	i := slices.Index(s.active, t)
@@ -129,7 +129,7 @@ func (s *streams) end(t *stream, err error) {
 		return
 	}
 	s.active = slices.Delete(s.active, i, i+1)
-	switch { // who has got a part of a file needs another whole one, and no entries
+	switch { // a node that got only part of a file needs a whole file again, not entries
 	case err == nil && t.sending:
 		s.sent++
 		if t.peer != "" {
@@ -170,14 +170,14 @@ func (s *streams) setPeer(t *stream, peer string) {
 	t.peer = peer
 }
 
-// follows notes that a member takes entries as they come.
+// follows notes that a member has caught up and gets new entries from the log.
 func (s *streams) follows(peer string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.held, peer)
 }
 
-// holding reports whether the log is to be kept as it is.
+// holding reports whether the log must be kept as it is.
 func (s *streams) holding() bool {
 	now := s.clock.Now()
 	s.mu.Lock()
@@ -186,7 +186,7 @@ func (s *streams) holding() bool {
 	return len(s.held) > 0 || slices.ContainsFunc(s.active, func(t *stream) bool { return t.sending })
 }
 
-// all returns the streams that run, and how many have come to their end.
+// all returns the running streams, and how many were completed.
 func (s *streams) all() (running []Stream, sent, received uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -212,7 +212,7 @@ func (s *streams) send(c *storage.Copy) *outgoing {
 	go func() { // ended by the end of the copy, or by Close
 		_, err := c.WriteTo(w)
 		err = errors.Join(err, c.Close())
-		_ = w.CloseWithError(err) // nil: the end; never fails
+		_ = w.CloseWithError(err) // nil means EOF; never fails
 	}()
 	return &outgoing{r, s, t}
 }
@@ -241,7 +241,7 @@ type incoming struct {
 	s      *streams
 	t      *stream
 	path   string
-	looked bool // whether there is space
+	looked bool // the free space was checked
 }
 
 // ErrNoSpaceForFile is returned for a data file that the disk has no space for.
@@ -269,7 +269,7 @@ func (i *incoming) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// checkSpace fails when the disk cannot take all of the file: it would be full for the log, too.
+// checkSpace fails if the whole file does not fit on the disk. A full disk would stop the log too.
 func (i *incoming) checkSpace(total int64) error {
 	var st unix.Statfs_t
 	if err := unix.Statfs(filepath.Dir(i.path), &st); err != nil {
@@ -289,7 +289,7 @@ func (i *incoming) drop(err error) error {
 	return i.Cancel()
 }
 
-// streamed is a transport that tells streams who gets them, and who follows.
+// streamed is a transport that tells streams which member receives a file, and which has caught up.
 type streamed struct {
 	memberTransport
 	streams *streams
@@ -317,8 +317,8 @@ func (t streamed) InstallSnapshot(
 	return err
 }
 
-// AppendEntriesPipeline implements raft.Transport. raft opens one when the member has all
-// entries that there were a moment ago.
+// AppendEntriesPipeline implements raft.Transport. raft opens a pipeline when the member has caught
+// up.
 func (t streamed) AppendEntriesPipeline(id raft.ServerID, to raft.ServerAddress) (raft.AppendPipeline, error) {
 	p, err := t.memberTransport.AppendEntriesPipeline(id, to)
 	if err == nil {

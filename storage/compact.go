@@ -11,9 +11,9 @@ import (
 // compactBatch is how much of a file Compact writes with one fsync, in bytes.
 const compactBatch = 16 << 20
 
-// Compact writes what the data file at from holds, which nobody has open, to a new one at
-// to, without free pages, and makes that durable. Both are verified whole. It fails with
-// ErrCorrupt; what is at to is then to be removed.
+// Compact copies the data file at from, which nobody may have open, to a new file at to, without
+// the free pages. It syncs the new file, and fully verifies both. It fails with ErrCorrupt; the
+// caller must then remove the file at to.
 func Compact(from, to string) error {
 	if err := VerifyFile(from); err != nil {
 		return err

@@ -17,14 +17,14 @@ import (
 // ErrDamaged is returned when the bytes of a copy are not those that were sent.
 var ErrDamaged = errors.New("storage: the copy does not match its CRC32C")
 
-// Copy is the file as it was at one commit, to be written somewhere else while the
-// writer goes on. Its pages are not reused before Close, so the file grows meanwhile.
+// Copy is the file as it was at one commit. It can be written elsewhere while the writer continues.
+// Its pages are not reused before Close, so the file grows meanwhile.
 //
-// What it writes is a data file as Open takes it, and behind that the CRC32C of all its
-// bytes, 4 of them, big-endian.
+// It writes a data file that Open accepts, followed by the CRC32C of all its bytes (4 bytes,
+// big-endian).
 type Copy struct{ tx *bolt.Tx }
 
-// copySum is what a copy has behind the file.
+// copySum is the size of the checksum that follows the file in a copy.
 const copySum = 4
 
 // Copy begins a copy of what was committed last. Close ends it.
@@ -61,8 +61,8 @@ func (c *Copy) Close() error {
 	return nil
 }
 
-// Relay passes a copy of that size, its sum included, from r to w, and checks the sum. It
-// fails with ErrDamaged, also when r ends too soon, and with the errors of both.
+// Relay passes a copy of that size, including its checksum, from r to w, and verifies the checksum.
+// It fails with ErrDamaged, also when r ends too soon, or with an error of r or w.
 func Relay(w io.Writer, r io.Reader, size int64) error {
 	sum := crc32.New(castagnoli)
 	n, err := io.Copy(io.MultiWriter(w, sum), io.LimitReader(r, size-copySum))
@@ -87,11 +87,11 @@ func Relay(w io.Writer, r io.Reader, size int64) error {
 // Steady writes a file from start to end and flushes it as it goes. One large sync at the end would hold up other syncs
 // on that disk.
 type Steady struct {
-	File    *os.File // not embedded: its ReadFrom and Seek would go past Write
-	n, sent int64    // bytes written, and of them on their way to the disk
+	File    *os.File // not embedded: its ReadFrom and Seek would bypass Write
+	n, sent int64    // bytes written, and how many of them are on their way to the disk
 }
 
-// writeBack is after how many bytes the kernel is asked to begin to write them.
+// writeBack is the number of bytes after which the kernel is asked to start writing them to the disk.
 const writeBack = 8 << 20
 
 // Write implements io.Writer.
@@ -108,12 +108,12 @@ func (s *Steady) Write(p []byte) (int, error) {
 // Incoming is a copy that is being received into a file. It implements io.Writer.
 type Incoming struct {
 	f    Steady
-	head []byte // the first page's, as far as Total needs it
+	head []byte // the start of the first page, as much as Total needs
 	last []byte // the bytes seen last: the sum, if no more come
-	sum  uint32 // of those before
+	sum  uint32 // of the bytes before last
 }
 
-// Receive begins a copy in the file at path, in place of what is there.
+// Receive starts receiving a copy into the file at path, and overwrites any file there.
 func Receive(path string) (*Incoming, error) {
 	f, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
 	if err != nil {
@@ -122,7 +122,7 @@ func Receive(path string) (*Incoming, error) {
 	return &Incoming{f: Steady{File: f}}, nil
 }
 
-// Write takes the next bytes. The file has the sum too, until Finish.
+// Write appends the next bytes. The file also contains the checksum until Finish.
 func (i *Incoming) Write(p []byte) (int, error) {
 	if n := headSize - len(i.head); n > 0 {
 		i.head = append(i.head, p[:min(n, len(p))]...)
@@ -130,16 +130,16 @@ func (i *Incoming) Write(p []byte) (int, error) {
 	n, err := i.f.Write(p)
 	p = p[:n]
 	keep := p[max(0, len(p)-copySum):]
-	old := max(0, len(i.last)+len(keep)-copySum) // bytes of last that are of the file after all
+	old := max(0, len(i.last)+len(keep)-copySum) // bytes of last that turn out to belong to the file
 	i.sum = crc32.Update(crc32.Update(i.sum, castagnoli, i.last[:old]), castagnoli, p[:len(p)-len(keep)])
 	i.last = append(i.last[:copy(i.last, i.last[old:])], keep...)
 	return n, err
 }
 
-// Received is how many bytes have come, the sum's included.
+// Received returns how many bytes have arrived, including the checksum.
 func (i *Incoming) Received() int64 { return i.f.n }
 
-// Total is how many bytes come in all, by the first of them; 0: that is not known yet.
+// Total returns the full size of the copy, which it reads from the first page. It returns 0 until that is known.
 func (i *Incoming) Total() int64 {
 	m, err := readMeta(bytes.NewReader(i.head), 0)
 	if err != nil {
@@ -148,9 +148,8 @@ func (i *Incoming) Total() int64 {
 	return int64(m.pages)*int64(m.pageSize) + copySum
 }
 
-// Finish makes the file durable, and checks all of it: its sum, and what Verify looks
-// at. It fails with ErrDamaged or ErrCorrupt; the file is there all the same, until
-// Cancel.
+// Finish makes the file durable, and checks its checksum and everything that Verify checks. It
+// fails with ErrDamaged or ErrCorrupt; the file then remains until Cancel.
 func (i *Incoming) Finish() error {
 	if err := errors.Join(i.sync(), i.f.File.Close()); err != nil {
 		return fmt.Errorf("write %s: %w", i.f.File.Name(), err)

@@ -7,9 +7,9 @@ import (
 	"strings"
 )
 
-// Guard calls f, and turns a panic of bbolt, or a page of the map that is not there, into
-// ErrCorrupt: that is how bbolt tells that its pages are damaged. The Store must not be
-// used afterwards, not even closed, for bbolt may hold its locks. Other panics go on.
+// Guard calls f, and turns a panic of bbolt or a fault in the memory map into ErrCorrupt. That is
+// how damaged pages show in bbolt. The Store must not be used afterwards, not even closed, because
+// bbolt may hold its locks. Other panics are passed on.
 func Guard(f func() error) (err error) {
 	before := debug.SetPanicOnFault(true) // of this goroutine
 	defer debug.SetPanicOnFault(before)

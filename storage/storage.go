@@ -1,14 +1,14 @@
-// Package storage is the node's data file: one bbolt file, written through one open
-// transaction that is committed, always with fsync, every so often, and read
-// through snapshots of what was committed.
+// Package storage is the node's data file, a single bbolt file. Writes go through one open
+// transaction, which is committed periodically, always with fsync. Reads use snapshots of what was
+// committed.
 //
 // Every value carries a CRC32C over its key and itself, because bbolt's pages carry
 // none. The file carries a format version; a newer one is refused. NoSync is never
 // used: after a power loss such a file can be unreadable. DESIGN.md says why the
 // transaction stays open.
 //
-// The writer's side (Tx, Commit, Rollback, Close) belongs to one goroutine at a
-// time: raftfsm holds it under its lock. Views may be opened from anywhere.
+// Only one goroutine at a time may use the writing methods (Tx, Commit, Rollback, Close); raftfsm
+// calls them under its lock. Any goroutine may open a view.
 package storage
 
 import (
@@ -28,8 +28,8 @@ import (
 // FormatVersion of the data file. A file with a greater one is refused.
 const FormatVersion = 1
 
-// mmapSize is address space, not memory: bbolt cannot grow its map while a read
-// transaction is open, so the map is made large enough for good.
+// mmapSize is address space, not memory. bbolt cannot grow its map while a read transaction is
+// open, so the map is so large that it never needs to grow.
 const mmapSize = 64 << 30
 
 var (
@@ -52,7 +52,7 @@ var (
 // Store is an open data file.
 type Store struct {
 	db   *bolt.DB
-	file *os.File // the db's, which its path may not name any more
+	file *os.File // db's file; its path may name another file by now
 	tx   *Tx      // the open transaction; nil before the first write after a commit
 }
 
@@ -84,7 +84,7 @@ func Open(path string) (*Store, error) {
 	}
 
 	if err := Guard(func() error { return checkFormat(s.db) }); err != nil {
-		if !errors.Is(err, ErrCorrupt) { // else it may hold its locks
+		if !errors.Is(err, ErrCorrupt) { // after ErrCorrupt, bbolt may hold its locks
 			err = errors.Join(err, s.db.Close())
 		}
 		return nil, fmt.Errorf("open %s: %w", path, err)
@@ -123,7 +123,7 @@ func checkFormat(db *bolt.DB) error {
 	return nil
 }
 
-// Tx returns the open write transaction, begun when there is none.
+// Tx returns the open write transaction, and begins one if there is none.
 func (s *Store) Tx() (*Tx, error) {
 	if s.tx == nil {
 		tx, err := s.db.Begin(true)
@@ -138,8 +138,8 @@ func (s *Store) Tx() (*Tx, error) {
 // Dirty reports whether a write transaction is open.
 func (s *Store) Dirty() bool { return s.tx != nil }
 
-// Commit writes the open transaction to the disk and waits for fsync; nothing to
-// do without one. After an error the file must not be written again.
+// Commit writes the open transaction, if there is one, to the disk and waits for fsync. After an
+// error the file must not be written again.
 func (s *Store) Commit() error {
 	if s.tx == nil {
 		return nil
@@ -194,10 +194,10 @@ func (s *Store) Close() error { return errors.Join(s.Rollback(), s.db.Close()) }
 // Stats says how large the file is.
 type Stats struct {
 	FileBytes int64 // on disk; bbolt files do not shrink
-	FreeBytes int64 // of it, in pages that the next writes reuse
+	FreeBytes int64 // the part of it in free pages, which the next writes reuse
 }
 
-// Stats of the file, as of the last commit.
+// Stats returns the size of the file, as of the last commit.
 func (s *Store) Stats() (Stats, error) {
 	st, err := s.file.Stat()
 	if err != nil {
@@ -214,20 +214,19 @@ type Tx struct {
 	opened  int // buckets
 }
 
-// PageSize is what a commit writes at least for each place of the file that was changed.
+// PageSize is the least that a commit writes for each changed place in the file.
 const PageSize = 4 << 10
 
-// Scattered notes so many changes that are likely to be on a page of their own each, as those
-// of an index are. Written counts a page for each.
+// Scattered records changes that are each likely to be on a different page, as in an index. Written
+// counts a page for each.
 func (t *Tx) Scattered(changes int) { t.written += changes * PageSize }
 
 // Opened is how often the write transaction has opened a bucket. Its commit visits each of them,
 // also those that were only read.
 func (t *Tx) Opened() int { return t.opened }
 
-// Bucket returns the bucket at path, nested ones behind their parents; in a write
-// transaction it is made when it is missing, in a view a missing one is nil, and a
-// nil Bucket is empty.
+// Bucket returns the bucket at path, which lists parents before nested buckets. A write transaction
+// creates a missing bucket. A view returns nil for it, and a nil Bucket is empty.
 func (t *Tx) Bucket(path ...[]byte) (*Bucket, error) {
 	if !t.tx.Writable() {
 		b := t.find(path)
@@ -247,7 +246,7 @@ func (t *Tx) Bucket(path ...[]byte) (*Bucket, error) {
 			b, err = b.CreateBucketIfNotExists(name)
 		}
 		if err == nil && b.Sequence() == 0 {
-			err = b.SetSequence(nameSum(name)) // for Verify: bbolt has no sum of it
+			err = b.SetSequence(nameSum(name)) // for Verify: bbolt has no checksum of the name
 		}
 		if err != nil {
 			return nil, fmt.Errorf("bucket %s: %w", path, err)
@@ -328,8 +327,8 @@ func drop(parent *bolt.Bucket, name []byte) error {
 	return errors.Join(err, parent.DeleteBucket(name))
 }
 
-// Walk calls f with every value, in the order of buckets and keys; path names the
-// bucket. The format's version is left out. What f is given is valid during the call.
+// Walk calls f with every value, in the order of buckets and keys; path names the bucket. It skips
+// the format version. The arguments of f are valid only during the call.
 func (t *Tx) Walk(f func(path [][]byte, key, value []byte)) error {
 	return t.tx.ForEach(func(name []byte, b *bolt.Bucket) error {
 		if bytes.Equal(name, formatBucket) {
@@ -353,14 +352,14 @@ func walk(path [][]byte, b *bolt.Bucket, f func(path [][]byte, key, value []byte
 	})
 }
 
-// Bucket is a sorted map of sealed values.
+// Bucket is a sorted map of values, each stored with its checksum.
 type Bucket struct {
 	b  *bolt.Bucket
 	tx *Tx
 }
 
-// Put stores value under key. It takes value over: leave SealSize bytes of capacity
-// free to spare a copy, and do not use it again, for bbolt keeps it until commit.
+// Put stores value under key, and takes ownership of value: do not use it again, because bbolt
+// keeps it until the commit. Leave SealSize bytes of spare capacity to avoid a copy.
 func (b *Bucket) Put(key, value []byte) error {
 	b.tx.written += len(value)
 	if err := b.b.Put(key, seal(key, value)); err != nil {
@@ -390,8 +389,8 @@ func (b *Bucket) Delete(key []byte) error {
 	return nil
 }
 
-// Cursor returns a cursor over b in the order of keys. Do not change the bucket
-// while using it: gather first.
+// Cursor returns a cursor over b in the order of keys. Do not change the bucket while using it:
+// collect the keys first.
 func (b *Bucket) Cursor() *Cursor {
 	if b == nil {
 		return &Cursor{}
@@ -406,8 +405,8 @@ type Cursor struct{ c *bolt.Cursor }
 // First moves to the smallest key.
 func (c *Cursor) First() (key, value []byte, err error) { return c.move((*bolt.Cursor).First) }
 
-// Last moves to the greatest key. In a view only: in the write transaction bbolt can
-// go round for ever in pages that were emptied and not yet committed.
+// Last moves to the greatest key. Use it only in a view: in the write transaction, bbolt can loop
+// forever in pages that were emptied and not yet committed.
 func (c *Cursor) Last() (key, value []byte, err error) { return c.move((*bolt.Cursor).Last) }
 
 // Seek moves to the first key at or after key.
@@ -418,7 +417,7 @@ func (c *Cursor) Seek(key []byte) (k, value []byte, err error) {
 	return opened(c.c.Seek(key))
 }
 
-// Next moves on.
+// Next moves to the next key.
 func (c *Cursor) Next() (key, value []byte, err error) {
 	if c.c == nil {
 		return nil, nil, nil
@@ -426,10 +425,10 @@ func (c *Cursor) Next() (key, value []byte, err error) {
 	return opened(c.c.Next())
 }
 
-// Prev moves back. In a view only, see Last.
+// Prev moves to the previous key. Use it only in a view; see Last.
 func (c *Cursor) Prev() (key, value []byte, err error) { return c.move((*bolt.Cursor).Prev) }
 
-// move makes a step. Seek and Next, which each reservation calls, spare themselves the indirect call.
+// move makes one step. Seek and Next avoid this indirect call, because every reservation uses them.
 func (c *Cursor) move(step func(*bolt.Cursor) (key, sealed []byte)) (key, value []byte, err error) {
 	if c.c == nil {
 		return nil, nil, nil
@@ -437,7 +436,7 @@ func (c *Cursor) move(step func(*bolt.Cursor) (key, sealed []byte)) (key, value 
 	return opened(step(c.c))
 }
 
-// SealSize is what sealing adds to a value, in bytes.
+// SealSize is the size of the checksum that is added to a value, in bytes.
 const SealSize = 4
 
 func seal(key, value []byte) []byte {

@@ -24,10 +24,9 @@ import (
 //	bucket   root 8 | sequence 8 | a page, when root is 0        the value of a leaf element with flag 1
 //	freelist ids of 8 bytes; when count is 0xffff the first is their number
 //
-// bbolt has no checksums but the meta pages'. It writes pages without gaps, though, and
-// each page is either in the tree or free; so a flipped bit in what the values' CRC32C do
-// not cover leaves a page that is not whole, a key out of order, or a page that is used
-// twice or not at all.
+// bbolt has checksums only for its meta pages. But it writes pages without gaps, and each page is
+// either in the tree or free. So a flipped bit outside the values' CRC32C causes a malformed page,
+// a key out of order, or a page that is used twice or not at all.
 const (
 	pageHeader   = 16
 	elementSize  = 16 // of a branch or a leaf
@@ -41,15 +40,15 @@ const (
 	maxDepth     = 64
 )
 
-// Progress of a Verify: it is called for each page, from the same goroutine, with how many
-// bytes were read for it. An error ends the Verify.
+// Progress is called by Verify for each page, on the same goroutine, with the number of bytes read
+// for that page. An error stops Verify.
 type Progress func(read int) error
 
 // VerifyFile checks a file that is not open: see Store.Verify.
 func VerifyFile(path string) error { return verifyFile(path, true) }
 
-// VerifyPages checks the pages of any file of bbolt's that is not open, and not the values,
-// which have sums in a data file alone.
+// VerifyPages checks the pages of any bbolt file that is not open. It does not check the values,
+// which have checksums only in a data file.
 func VerifyPages(path string) error { return verifyFile(path, false) }
 
 func verifyFile(path string, values bool) error {
@@ -64,7 +63,7 @@ func verifyFile(path string, values bool) error {
 	return nil
 }
 
-// VerifyAt checks a data file that r reads at any place: see Store.Verify.
+// VerifyAt checks the data file that r reads: see Store.Verify.
 func VerifyAt(r io.ReaderAt, p Progress) error { return verifyAt(r, true, p) }
 
 func verifyAt(f io.ReaderAt, values bool, p Progress) error {
@@ -82,9 +81,9 @@ func verifyAt(f io.ReaderAt, values bool, p Progress) error {
 	return verify(f, newest, values, p)
 }
 
-// Verify reads everything that was committed last and checks it: each value's CRC32C,
-// and that the pages are whole and make one tree. The writer goes on meanwhile. It fails
-// with ErrCorrupt, and with the error of p.
+// Verify reads everything in the last commit. It checks each value's CRC32C, and that the pages are
+// intact and form one tree. The writer continues meanwhile. It fails with ErrCorrupt, or with the
+// error of p.
 func (s *Store) Verify(p Progress) error {
 	tx, m, err := s.committed()
 	if err != nil {
@@ -95,8 +94,8 @@ func (s *Store) Verify(p Progress) error {
 }
 
 // committed begins a view and returns it with its meta page. The commit after the next one
-// writes over that page, so it is read at once, and again from a newer view if that was
-// not soon enough.
+// overwrites that page. So the page is read at once, and if that was too late, committed tries
+// again with a newer view.
 func (s *Store) committed() (*bolt.Tx, *meta, error) {
 	const attempts = 100
 	for i := 1; ; i++ {
@@ -147,10 +146,10 @@ func readMeta(r io.ReaderAt, at int64) (*meta, error) {
 type verifier struct {
 	r      io.ReaderAt
 	m      *meta
-	values bool // have sums
+	values bool // the values have checksums
 	p      Progress
 	seen   []uint64 // a bit for each page
-	pages  [][]byte // the last one read of each depth: a page is needed until what is below it was walked
+	pages  [][]byte // the last page read at each depth; it is needed until its children were walked
 }
 
 func verify(r io.ReaderAt, m *meta, values bool, p Progress) error {
@@ -164,7 +163,7 @@ func verify(r io.ReaderAt, m *meta, values bool, p Progress) error {
 	return v.freelist()
 }
 
-// take notes that a page, and overflow more behind it, are used.
+// take marks a page and its overflow pages as used.
 func (v *verifier) take(id, overflow uint64) error {
 	if id >= v.m.pages || overflow >= v.m.pages-id {
 		return fmt.Errorf("%w: page %d with %d more is beyond the last, %d", ErrCorrupt, id, overflow, v.m.pages)
@@ -178,7 +177,7 @@ func (v *verifier) take(id, overflow uint64) error {
 	return nil
 }
 
-// page reads a page with all that belongs to it. It is good until the next one of that depth.
+// page reads a page with its overflow pages. The result is valid until the next page of that depth is read.
 func (v *verifier) page(id uint64, depth int) ([]byte, error) {
 	if id < 2 || id >= v.m.pages {
 		return nil, fmt.Errorf("%w: there is no page %d", ErrCorrupt, id)
@@ -216,16 +215,16 @@ func count(page []byte) int    { return int(binary.LittleEndian.Uint16(page[10:]
 func u32(b []byte, at int) uint64 { return uint64(binary.LittleEndian.Uint32(b[at:])) }
 func u64(b []byte, at int) uint64 { return binary.LittleEndian.Uint64(b[at:]) }
 
-// element is one of a page's, with its key and, in a leaf, its value.
+// element is one element of a page, with its key and, in a leaf, its value.
 type element struct {
 	flags      uint32
 	page       uint64
 	key, value []byte
 }
 
-// elements of a branch or leaf. They are written without gaps: the first begins behind
-// the last element, each one behind the one before. An inline page has nothing behind them;
-// it, and the root of a new file, may have none.
+// elements returns the elements of a branch or leaf. Their data has no gaps: it starts after the
+// last element header, and each element's data follows the previous one's. An inline page ends with
+// that data. Only an inline page and the root of a new file may have no elements.
 func elements(id uint64, page []byte, inline, root bool) ([]element, error) {
 	broken := func(i int) error { return fmt.Errorf("%w: element %d of page %d is damaged", ErrCorrupt, i, id) }
 	all := make([]element, count(page))
@@ -260,8 +259,8 @@ func elements(id uint64, page []byte, inline, root bool) ([]element, error) {
 	return all, nil
 }
 
-// tree walks the pages from one on, whose keys are from low up to, and without, high; nil:
-// no bound. path names the bucket.
+// tree walks page id and the pages below it. Their keys must be at least low and less than high;
+// nil means no bound. path names the bucket.
 func (v *verifier) tree(id uint64, path [][]byte, low, high []byte, depth int) error {
 	if depth > maxDepth {
 		return fmt.Errorf("%w: the tree is too deep at page %d", ErrCorrupt, id)
@@ -332,10 +331,10 @@ func (v *verifier) bucket(id uint64, e element, path [][]byte, depth int) error 
 	return v.walk(id, inline, true, path, nil, nil, depth+1)
 }
 
-// nameSum is what a bucket has in place of a sequence: the CRC32C of its name.
+// nameSum is the CRC32C of a bucket's name. A bucket stores it as its sequence number.
 func nameSum(name []byte) uint64 { return uint64(crc32.Checksum(name, castagnoli)) }
 
-// freelist takes the pages that are free, and checks that no page is left then.
+// freelist marks the free pages, and then checks that every page is either used or free.
 func (v *verifier) freelist() error {
 	page, err := v.page(v.m.freelist, 0)
 	if err != nil {

@@ -1,6 +1,6 @@
-// Package clock is the only source of time for the packages that must be testable
-// to the millisecond: whoever needs the time is given a Clock. The state machines
-// are not: they learn it from the log.
+// Package clock is the only source of time for packages that must be testable to the millisecond:
+// code that needs the time gets a Clock. The state machines get none, because they read the time
+// from the log.
 package clock
 
 import (
@@ -15,12 +15,11 @@ import (
 type Clock interface {
 	// Now returns the time, wall clock and monotonic reading.
 	Now() time.Time
-	// Boot returns the time since the machine was booted (CLOCK_BOOTTIME): it is never
-	// set, and goes on while the machine is suspended, which Now's monotonic reading
-	// does not.
+	// Boot returns the time since the machine booted (CLOCK_BOOTTIME). It is never set. Unlike
+	// Now's monotonic reading, it keeps running while the machine is suspended.
 	Boot() time.Duration
-	// Mono returns the time since some moment of this process: Now's monotonic reading
-	// alone. It is never set, and stands still while the machine is suspended.
+	// Mono returns only Now's monotonic reading, as the time since a fixed moment in this process.
+	// It is never set, and stops while the machine is suspended.
 	Mono() time.Duration
 	// AfterFunc calls f in its own goroutine after d.
 	AfterFunc(d time.Duration, f func()) Timer
@@ -28,9 +27,9 @@ type Clock interface {
 
 // Timer is a pending AfterFunc.
 type Timer interface {
-	// Stop prevents the call; false when it came too late for that.
+	// Stop prevents the call. It returns false if it is too late for that.
 	Stop() bool
-	// Reset sets the call to d from now, pending or not.
+	// Reset schedules the call for d from now, whether or not it is pending.
 	Reset(d time.Duration) bool
 }
 
@@ -57,7 +56,7 @@ var born = time.Now()
 
 func (system) Boot() time.Duration {
 	var ts unix.Timespec
-	_ = unix.ClockGettime(unix.CLOCK_BOOTTIME, &ts) // fails for an unknown clock alone
+	_ = unix.ClockGettime(unix.CLOCK_BOOTTIME, &ts) // fails only for an unknown clock
 	return time.Duration(ts.Nano())
 }
 
@@ -70,7 +69,7 @@ type Fake struct {
 	timers []*fakeTimer
 }
 
-// NewFake returns a Fake that stands at t.
+// NewFake returns a Fake that is set to t.
 func NewFake(t time.Time) *Fake { return &Fake{now: t, booted: t} }
 
 type fakeTimer struct {
@@ -80,14 +79,14 @@ type fakeTimer struct {
 	pending bool
 }
 
-// Now returns where the clock stands.
+// Now returns the fake time.
 func (c *Fake) Now() time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.now
 }
 
-// Boot returns how far the clock was moved forward in all.
+// Boot returns how far the clock has moved forward in total.
 func (c *Fake) Boot() time.Duration {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -125,7 +124,7 @@ func (t *fakeTimer) Reset(d time.Duration) bool {
 	return was
 }
 
-// Step sets the wall clock by d, ahead or back, and nothing else: no time passes.
+// Step moves only the wall clock by d, forward or back. No time passes.
 func (c *Fake) Step(d time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -135,8 +134,8 @@ func (c *Fake) Step(d time.Duration) {
 	}
 }
 
-// Stall moves the clock ahead by d at once, as for a process that stood still, and then makes the calls that came
-// due. With Advance, a goroutine that a call wakes may see the times in between.
+// Stall moves the clock forward by d in one step, as for a paused process, and then makes the calls that are due. With
+// Advance, a goroutine that a call wakes may see the times in between.
 func (c *Fake) Stall(d time.Duration) {
 	c.mu.Lock()
 	c.now = c.now.Add(d)

@@ -6,23 +6,22 @@ import (
 	"unsafe"
 )
 
-// Skewed is the machine's clock, for tests, with a wall clock that is off by what Set
-// says. As with a machine's clock that is set, the monotonic reading of Now, Boot, Mono
-// and timers do not change with it.
+// Skewed is the machine's clock with an offset on the wall clock, for tests. As when a real clock
+// is set, the offset does not affect Now's monotonic reading, Boot, Mono or timers.
 type Skewed struct {
 	system
 	seconds atomic.Int64
 }
 
-// Set has the wall clock be off by d, of which whole seconds count.
+// Set sets the offset of the wall clock to d, truncated to whole seconds.
 func (c *Skewed) Set(d time.Duration) { c.seconds.Store(int64(d / time.Second)) }
 
 // Now returns the time, wall clock and monotonic reading.
 func (c *Skewed) Now() time.Time {
 	t := time.Now()
-	// Package time has no way to change the one without the other: Add moves both. With a
-	// monotonic reading the first word holds the wall clock's seconds, above 30 bits of
-	// nanoseconds. TestSkewedSetsTheWallClockAlone would see another layout.
+	// Package time cannot change the wall clock without the monotonic reading: Add moves both. In a
+	// Time with a monotonic reading, the first word holds the wall clock's seconds, above 30 bits
+	// of nanoseconds. TestSkewedSetsTheWallClockAlone fails if that layout changes.
 	*(*uint64)(unsafe.Pointer(&t)) += uint64(c.seconds.Load()) << 30
 	return t
 }

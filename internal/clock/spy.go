@@ -2,8 +2,8 @@ package clock
 
 import "time"
 
-// Spy is a Fake that tells of every timer that is set, for tests that advance it only
-// when somebody waits.
+// Spy is a Fake that reports every timer that is set, for tests that advance the clock only when
+// something waits.
 type Spy struct {
 	*Fake
 	set chan time.Duration
@@ -12,13 +12,13 @@ type Spy struct {
 // spied bounds how many timers may be set and not yet awaited; past it AfterFunc waits.
 const spied = 10_000
 
-// NewSpy returns a Spy that stands at t.
+// NewSpy returns a Spy that is set to t.
 func NewSpy(t time.Time) *Spy { return &Spy{NewFake(t), make(chan time.Duration, spied)} }
 
-// Set gets the duration of every timer that is set or reset.
+// Set returns a channel that gets the duration of every timer that is set or reset.
 func (c *Spy) Set() <-chan time.Duration { return c.set }
 
-// AfterFunc registers f to be called by Advance, and tells of it.
+// AfterFunc registers f to be called by Advance, and reports the timer on Set.
 func (c *Spy) AfterFunc(d time.Duration, f func()) Timer {
 	t := c.Fake.AfterFunc(d, f)
 	c.set <- d
@@ -36,8 +36,8 @@ func (t spyTimer) Reset(d time.Duration) bool {
 	return was
 }
 
-// Await waits until a timer of d was set, or reset to d, and forgets those before it;
-// false when patience, of the machine's clock, ends first.
+// Await waits until a timer is set or reset to d, and discards the reports of earlier timers. It
+// returns false if patience, in real time, runs out first.
 func (c *Spy) Await(d, patience time.Duration) bool {
 	late := time.After(patience)
 	for {

@@ -8,12 +8,12 @@ import (
 	"time"
 )
 
-// skewFile is the variable that names a file with a duration, by whole seconds: how far
-// the wall clock is off. A build with the tag "seeded" reads it now and again, so that a
-// test of real processes can set the clock of one.
+// skewFile is the variable that names a file with the wall clock's offset, a duration in whole
+// seconds. A build with the tag "seeded" reads the file periodically, so that a test can set the
+// clock of a real process.
 const skewFile = "POGOD_SEEDED_CLOCK"
 
-// System returns the machine's clock, off by what the file of POGOD_SEEDED_CLOCK says.
+// System returns the machine's clock, with the offset from the file that POGOD_SEEDED_CLOCK names.
 func System() Clock { return skewed }
 
 var skewed = func() *Skewed {

@@ -29,13 +29,13 @@ import (
 // not lead. A *Cluster forwards to the node that does.
 type Leader interface {
 	raftfsm.Submitter
-	// Offer takes a node's credits.
+	// Offer records a node's credits.
 	Offer(c leader.Credits)
-	// ReadIndex returns an entry that holds all that was answered before the call.
+	// ReadIndex returns the index of an entry that covers everything answered before the call.
 	ReadIndex(ctx context.Context) (uint64, error)
 	// ResetTime sets cluster time back to the median of the voters' clocks.
 	ResetTime(ctx context.Context) (leader.Reset, error)
-	// Redefine replaces the definitions of the queues, if those in force still have the hash base.
+	// Redefine replaces the definitions of the queues, if the current ones still have the hash base.
 	Redefine(ctx context.Context, definitions []byte, hash, base string) error
 }
 
@@ -56,17 +56,17 @@ type Raft interface {
 // Config of a Cluster.
 type Config struct {
 	Identity  *identity.Identity
-	Tokens    *identity.Tokens // with which nodes may join here
+	Tokens    *identity.Tokens // the tokens with which nodes may join here
 	Listener  net.Listener     // plain TCP; the Cluster puts TLS over it and closes it
 	Advertise string           // host:port at which the members reach this node
 	Name      string           // what people call this node
 	Seeds     []string         // more addresses to look for members at
-	Dir       *datadir.Dir     // counts the node's openings, and keeps where the members are
+	Dir       *datadir.Dir     // counts the node's openings, and stores the members' addresses
 	Clock     clock.Clock
 	Log       *slog.Logger
 }
 
-// Services are what the cluster's messages are for. All but SendState must be set.
+// Services handle the cluster's messages. All except SendState must be set.
 type Services struct {
 	Raft    Raft
 	Leader  Leader
@@ -74,10 +74,10 @@ type Services struct {
 	// LeaderChanged is called, from one goroutine, when the leader changes or is lost, and when the connection to it is
 	// up again. The node must then send its batches and credits again. It must return soon.
 	LeaderChanged func()
-	// Reaches reports whether a node that has applied so far gets the rest from this one's
-	// log. Another one is sent the data file first.
+	// Reaches reports whether this node's log has all entries after applied. If not, a node that
+	// has only applied that far must get the data file first.
 	Reaches func(applied uint64) bool
-	// SendState writes this node's data file for the node with that id. nil: there is none.
+	// SendState writes this node's data file for the node with that id. If it is nil, no file is sent.
 	SendState func(node string, w io.Writer) error
 	// Level is the cluster's feature level, and Raise raises it, when this node leads.
 	Level func() uint64
@@ -102,7 +102,7 @@ type Cluster struct {
 	wg          sync.WaitGroup
 	closing     sync.Once
 	serving     chan struct{} // closed by Serve
-	services    Services      // set before that
+	services    Services      // set before serving is closed
 	observed    chan raft.Observation
 	connected   chan struct{}   // holds one signal: the connection to the leader is up
 	met         chan struct{}   // closed by the first connection
@@ -117,20 +117,20 @@ type Cluster struct {
 	mu          sync.Mutex // guards the rest
 	closed      bool
 	conns       map[net.Conn]struct{}
-	peerConns   map[*peerConn]struct{} // all that are up, either way
+	peerConns   map[*peerConn]struct{} // all that are up, dialed or accepted
 	peers       map[string]*peer       // the other nodes, by id
 	leader      string                 // as raft last reported it; "": nobody
-	credits     *leader.Credits        // wait for the next batch
+	credits     *leader.Credits        // they wait to be sent with the next batch
 	lastRefused time.Time              // when a refused connection was last logged
 	yieldAt     time.Duration          // by Mono: the earliest time for the next yield
-	unrenewed   error                  // why the node's certificate could not be taken from its files or renewed
+	unrenewed   error                  // why the node's certificate could not be loaded or renewed
 }
 
-// observations bounds the changes of the leader that wait; when more come at once, the
-// last is asked for.
+// observations bounds the queue of leader changes. If more come at once, watchLeader asks raft for
+// the current leader.
 const observations = 64
 
-// Open accepts connections. Peer connections and forwarding begin with Serve, raft may begin at once.
+// Open starts accepting connections. Raft may start at once; peer connections and forwarding start with Serve.
 func Open(cfg Config) (*Cluster, error) {
 	own := identity.Peer{ID: cfg.Identity.Node, Address: cfg.Advertise, Name: cfg.Name}
 	if err := checkPeer(own); err != nil {
@@ -160,15 +160,15 @@ func Open(cfg Config) (*Cluster, error) {
 	c.transport = newTransport(c.stream, cfg.Log)
 
 	c.spawn(c.accept)        // ended by Close, which closes the listener
-	c.spawn(c.refresh)       // as well
-	c.spawn(c.watchOutdated) // as well
+	c.spawn(c.refresh)       // ended by Close
+	c.spawn(c.watchOutdated) // ended by Close
 	return c, nil
 }
 
 // Transport connects raft to the other members. Its addresses are those of raftAddress.
 func (c *Cluster) Transport() raft.Transport { return c.transport }
 
-// Serve begins connections and forwarding. It is to be called once.
+// Serve starts peer connections and forwarding. Call it only once.
 func (c *Cluster) Serve(s Services) {
 	c.services = s
 	o := raft.NewObserver(c.observed, false, func(o *raft.Observation) bool {
@@ -191,8 +191,8 @@ func (c *Cluster) Serve(s Services) {
 	}
 }
 
-// Close ends everything. It waits for entries that other nodes asked for, which end when
-// they are applied or raft is shut down.
+// Close stops everything. It waits for the entries that other nodes have asked for, until they are
+// applied or raft is shut down.
 func (c *Cluster) Close() error {
 	var err error
 	c.closing.Do(func() {
@@ -210,7 +210,7 @@ func (c *Cluster) Close() error {
 	return err
 }
 
-// spawn starts a goroutine that Close ends and waits for, unless that has begun.
+// spawn starts a goroutine that Close stops and waits for. It does nothing once Close has begun.
 func (c *Cluster) spawn(f func()) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -253,7 +253,7 @@ func (c *Cluster) run(k *conn, dialed bool) (up bool, err error) {
 
 	c.table.learn(h.table...)
 	if c.table.isRemoved(k.node) || c.table.isRemoved(c.cfg.Identity.Node) {
-		return false, errRemoved // this side's hello has said so
+		return false, errRemoved // this node's hello has told the peer
 	}
 	if c.isOutdated() {
 		return false, errOutdated
@@ -267,7 +267,7 @@ func (c *Cluster) run(k *conn, dialed bool) (up bool, err error) {
 	c.heard(pc.node, h.applied)
 
 	c.spawn(pc.write)                                               // ended by the end of the connection
-	c.spawn(func() { c.pings(pc) })                                 // as well
+	c.spawn(func() { c.pings(pc) })                                 // ended by the end of the connection
 	pc.post(appendPeers(newFrame(opPeers, 1024), c.table.all()), 0) // it may have changed since the hello
 
 	err = c.logMalformed(k, pc.read(r, c.handle))
@@ -277,8 +277,8 @@ func (c *Cluster) run(k *conn, dialed bool) (up bool, err error) {
 	return true, err
 }
 
-// withdraw takes back what the other side offered over a connection that has ended, unless it
-// has another: a node that died gets no more jobs, while its session lives on.
+// withdraw cancels the credits that a peer offered over a connection that has ended, unless the
+// peer has another connection. So a dead node gets no more jobs, although its session still lives.
 func (c *Cluster) withdraw(pc *peerConn) {
 	if o := pc.offered; o.Session != 0 && c.connFrom(pc.node) == nil {
 		o.Pools = nil
@@ -300,7 +300,7 @@ func (c *Cluster) logMalformed(k *conn, err error) error {
 	return err
 }
 
-// sharePeers keeps the peer table in the data directory, and tells the others, whenever it changes.
+// sharePeers stores the peer table in the data directory and sends it to the peers, whenever it changes.
 func (c *Cluster) sharePeers() {
 	for {
 		peers := c.table.all()
@@ -333,7 +333,7 @@ func (c *Cluster) sendPeers(peers []identity.Peer) {
 	}
 }
 
-// connections returns all peer connections that are up, either way.
+// connections returns all peer connections that are up, dialed or accepted.
 func (c *Cluster) connections() []*peerConn {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -1,27 +1,28 @@
-// Package cluster is a node's port to the other nodes: one TCP port, TLS both ways (package
-// identity), over which raft talks, nodes forward to the one that leads, and new nodes
-// join. DESIGN.md says why it is as it is.
+// Package cluster is a node's port to the other nodes: one TCP port with mutual TLS (package
+// identity). Raft talks over it, nodes forward requests to the leader, and new nodes join.
+// DESIGN.md gives the reasons for the design.
 //
 // # The port
 //
-// ALPN says what an accepted connection carries: raft's messages go to a
-// raft.NetworkTransport, connections are served here, joining nodes are answered by
-// Identity.Admit. In raft a node's address is its id; where that is, the peer table knows. Before
-// raft's first message each side, the one that dialed first, says in 8 bytes which opening of
-// the other's node it knows: see Cluster.exchangeOpenings.
+// ALPN says what an accepted connection carries. Raft's messages go to a raft.NetworkTransport,
+// peer connections are served here, and Identity.Admit answers joining nodes. In raft, a node's
+// address is its id; the peer table has the network address. Before raft's first message, each side
+// sends 8 bytes, the dialer first: the last opening that it knows of the other node. See
+// Cluster.exchangeOpenings.
 //
 // # Peer connections
 //
-// Each node keeps one connection to every other that it knows of, on which it asks; the other
-// answers on the same connection and asks on its own. All integers are little-endian:
+// Each node dials one connection to every other node that it knows, and sends its requests on it.
+// The other node answers on the same connection, and sends its own requests on the connection that
+// it has dialed. All integers are little-endian:
 //
 //	0        4    5            13
 //	+--------+----+------------+----------+
 //	| length | op | request id | body ... |    length = 9 + the body's bytes, at most 64 MiB
 //	+--------+----+------------+----------+
 //
-// A body is its fields, one after the other: numbers are uvarints, bytes and lists are
-// behind their length. The request id is 0 for what has no answer.
+// A body is a sequence of fields. Numbers are uvarints; bytes and lists follow their length. The
+// request id is 0 for a frame that gets no answer.
 //
 //	op              body
 //	hello         1 version (1 byte), applied, feature level, list of peers    each side's first frame
@@ -36,8 +37,8 @@
 //	read index   19
 //	admit        20 peer
 //	reset time   21
-//	define       22 definitions, hash, hash of those that they replace
-//	transfer     23 node id, or nothing for the best
+//	define       22 definitions, hash, hash of the definitions that they replace
+//	transfer     23 node id, or nothing for the best follower
 //	remove       24 node id, check, force (0 or 1)
 //	admit worker 25 peer
 //	reload       26                                        the PHP hosts of the node that is asked, whoever leads
@@ -50,7 +51,6 @@
 //	class     0 no error, 1 surely not done, 2 session refused, 3 other, 4 that node cannot join,
 //	          5 time was not set back, 6 the leader has no disk space for pushes, 7 declined, 8 batch refused
 //
-// A request of an op that the node does not know is a newer node's, and is declined. Whatever
-// else is not of this form closes the connection, with a line in the log. So does silence of two
-// seconds, in either direction.
+// A request with an unknown op comes from a newer node, and is declined. Any other malformed frame
+// closes the connection, with a line in the log. So do two seconds of silence in either direction.
 package cluster

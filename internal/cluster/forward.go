@@ -141,9 +141,9 @@ func (c *Cluster) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raf
 	return func() (*raftfsm.Outcome, error) { return r.outcome(context.Background()) }
 }
 
-// Overtake implements raftfsm.Overtaker, over the connection that the leader has dialed: no batch is
-// on that one. It fails while this node's own connection is down, for a node that can settle no job
-// must lose its session.
+// Overtake implements raftfsm.Overtaker. It uses the connection that the leader has dialed, which carries no other
+// batches. It fails while this node's own connection is down, because a node that cannot settle jobs must lose its
+// session.
 func (c *Cluster) Overtake(ctx context.Context, batch []byte) (*raftfsm.Outcome, error) {
 	var other *peerConn
 	if _, own, _ := c.route(); own != nil {
@@ -179,15 +179,15 @@ func (c *Cluster) EndSession(session uint64) error {
 	return err
 }
 
-// ReadIndex asks the leader for an entry that holds all that was answered before the
-// call, on whichever node.
+// ReadIndex asks the leader for the index of an entry that covers everything that any node answered
+// before the call.
 func (c *Cluster) ReadIndex(ctx context.Context) (uint64, error) {
 	a, err := c.onLeader(ctx, newFrame(opReadIndex, 0),
 		func() (answer, error) { return valueAnswer(c.services.Leader.ReadIndex(ctx)) })
 	return a.value, err
 }
 
-// ResetTime has the leader set cluster time back, on whichever node.
+// ResetTime asks the leader, on whichever node it runs, to set cluster time back.
 func (c *Cluster) ResetTime(ctx context.Context) (leader.Reset, error) {
 	a, err := c.onLeader(ctx, newFrame(opResetTime, 0),
 		func() (answer, error) { return resetAnswer(c.services.Leader.ResetTime(ctx)) })
@@ -204,13 +204,13 @@ func (c *Cluster) Redefine(ctx context.Context, definitions []byte, hash, base s
 	return err
 }
 
-// Offer hands this node's credits to the leader. They may get lost; LeaderChanged asks
-// for new ones. Credits that a batch follows travel with it, so that the leader has them
-// before it hands out what the batch makes ready.
+// Offer sends this node's credits to the leader. They may get lost; LeaderChanged asks for new
+// ones. If a batch follows, the credits travel with it, so that the leader has them before it
+// assigns the batch's jobs.
 func (c *Cluster) Offer(cr leader.Credits) {
 	c.mu.Lock()
 	local, pc, _ := c.routeLocked()
-	c.credits = nil // overtaken
+	c.credits = nil // out of date now
 	if cr.Follows && !local {
 		c.credits = &cr
 	}
@@ -223,8 +223,8 @@ func (c *Cluster) Offer(cr leader.Credits) {
 	}
 }
 
-// handle serves one frame, on the goroutine that reads the connection: batches are given to the
-// leader in the order in which they came, and waited for elsewhere.
+// handle serves one frame, on the goroutine that reads the connection. So batches reach the leader
+// in the order of their arrival. Other goroutines wait for their outcomes.
 func (c *Cluster) handle(pc *peerConn, f frame) error {
 	body := fields{b: f.body}
 	switch f.op {
@@ -332,7 +332,7 @@ func outcome(o *raftfsm.Outcome, err error) (answer, error) {
 	return answer{outcome: *o}, nil
 }
 
-// answer finishes a request on a goroutine of its own. It holds up the reader while too many are running.
+// answer finishes a request on its own goroutine. It blocks the reader while too many requests are running.
 func (c *Cluster) answer(pc *peerConn, id uint64, work func() (answer, error)) error {
 	select {
 	case pc.slots <- struct{}{}:

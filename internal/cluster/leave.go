@@ -14,15 +14,16 @@ import (
 // removed is the version of a removed peer. It is the greatest, so no older entry can undo the removal.
 const removed = math.MaxUint64
 
-// Removal says what is to be removed, and how.
+// Removal says which node to remove, and how.
 type Removal struct {
 	Node  string // the id; "": this node
 	Check bool   // only find out whether it would be declined
-	Force bool   // though it is up and has not asked for it, or no other node may fail afterwards
+	Force bool   // remove it even if it is up and did not ask, or if no other node may fail afterwards
 }
 
 // Remove demotes a node and takes it out of raft's configuration. From then on no member talks to it. Remove is
-// idempotent, and tries until ctx ends. It fails with ErrDeclined when the other members could not go on.
+// idempotent, and retries until ctx ends. It fails with ErrDeclined if the other members could not continue without the
+// node.
 func (c *Cluster) Remove(ctx context.Context, r Removal) error {
 	own := r.Node == "" || r.Node == c.cfg.Identity.Node
 	if own {
@@ -35,7 +36,7 @@ func (c *Cluster) Remove(ctx context.Context, r Removal) error {
 			return err
 		}
 		if own && !r.Check && c.table.isRemoved(r.Node) {
-			return nil // the answer was lost with the connection, which is closed to a removed node
+			return nil // the answer was lost: members close the connections of a removed node
 		}
 		c.pause(admitAgain, ctx.Done())
 		if ctx.Err() != nil || c.ctx.Err() != nil {
@@ -63,7 +64,7 @@ func (f *fields) removal() Removal {
 	return Removal{Node: string(f.bytes()), Check: f.uint(1) == 1, Force: f.uint(1) == 1}
 }
 
-// removeHere removes a node from the group that this one leads. own: it asks for itself.
+// removeHere removes a node from the group that this node leads. own means that the node asked for its own removal.
 func (c *Cluster) removeHere(r Removal, own bool) error {
 	if !c.leads() {
 		return errors.New("this node does not lead")
@@ -100,8 +101,8 @@ func (c *Cluster) removeHere(r Removal, own bool) error {
 	return nil
 }
 
-// removable says why a node cannot be removed, nil when it can: a majority of the voters
-// that are left must be up.
+// removable returns why a node cannot be removed, or nil. A majority of the remaining voters must
+// be up.
 func (c *Cluster) removable(r Removal, own bool, servers []raft.Server) error {
 	now := c.cfg.Clock.Now()
 	c.mu.Lock()

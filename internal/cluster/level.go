@@ -8,7 +8,7 @@ import (
 	"pogod/internal/command"
 )
 
-// checkLevel says why a node with a pogod of that feature level cannot be a member: it
+// checkLevel returns an error if a node with that feature level cannot be a member. Such a node
 // would stop at the first command that it does not know.
 func (c *Cluster) checkLevel(level uint64) error {
 	if level >= c.services.Level() {

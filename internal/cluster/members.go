@@ -19,15 +19,15 @@ const (
 	minPause = 100 * time.Millisecond // before a node is dialed again; doubled each time
 	maxPause = time.Second
 
-	checkEvery  = 500 * time.Millisecond // at the nodes that may become voters
-	heardWithin = time.Second            // by a node that becomes one
-	lagWithin   = 1000                   // entries, behind this node
+	checkEvery  = 500 * time.Millisecond // between two checks for nodes that may become voters
+	heardWithin = time.Second            // a new voter must have been heard within this time
+	lagWithin   = 1000                   // and may be this many entries behind this node
 
 	admitAgain  = 100 * time.Millisecond
 	raftEnqueue = 5 * time.Second // how long raft may be too busy to take a change of the members
 )
 
-// errBarred is the class of the errors with which the leader refuses a node.
+// errBarred is wrapped by the errors with which the leader refuses a node.
 var errBarred = errors.New("this node cannot join")
 
 // workerPrefix marks, in raft's configuration, the address of a member that never votes. The configuration is
@@ -42,22 +42,22 @@ func raftAddress(id string, worker bool) raft.ServerAddress {
 	return raft.ServerAddress(id)
 }
 
-// nodeAt is the node at an address of raft's.
+// nodeAt returns the id of the node at a raft address.
 func nodeAt(a raft.ServerAddress) string { return strings.TrimPrefix(string(a), workerPrefix) }
 
 func isWorker(s raft.Server) bool { return strings.HasPrefix(string(s.Address), workerPrefix) }
 
-// peer is another node. All but id and wake is guarded by Cluster.mu.
+// peer is another node. Cluster.mu guards all fields except id and wake.
 type peer struct {
 	id   string
-	wake chan struct{} // holds one signal: it may be somewhere else
+	wake chan struct{} // holds one signal: its address may have changed
 
-	conn       *peerConn     // the one dialed, nil while it is down
+	conn       *peerConn     // the dialed connection; nil while it is down
 	up         chan struct{} // closed while it is up
 	loggedDown bool          // the log says that it is down
 	heard      time.Time
 	applied    uint64
-	trip       time.Duration // there and back
+	trip       time.Duration // round-trip time
 	lowSpace   bool          // its disk has little space
 	caughtUp   bool          // at the last check it was up and had applied nearly everything
 	missed     uint64        // the log's last entry when a transfer to it failed; 0: none has
@@ -104,8 +104,8 @@ func (c *Cluster) keepConnected(p *peer) {
 	}
 }
 
-// dialSeed looks for a member at an address until Close: which node answers there is not
-// known before, and may change.
+// dialSeed looks for a member at an address until Close. The node that answers there is not known
+// in advance, and may change.
 func (c *Cluster) dialSeed(address string) {
 	node, logged := "", false
 	for pause := minPause; c.ctx.Err() == nil; pause = min(2*pause, maxPause) {
@@ -151,7 +151,7 @@ func (c *Cluster) connFrom(node string) *peerConn {
 	return nil
 }
 
-// attach takes a connection in; false when it was dialed and there is one to that node.
+// attach registers a connection. It returns false for a dialed connection if this node has already dialed that peer.
 func (c *Cluster) attach(pc *peerConn) bool {
 	p := c.peer(pc.node)
 	c.mu.Lock()
@@ -180,7 +180,7 @@ func (c *Cluster) attach(pc *peerConn) bool {
 	return true
 }
 
-// detach takes out a connection that has ended.
+// detach unregisters a connection that has ended.
 func (c *Cluster) detach(pc *peerConn, err error) {
 	c.mu.Lock()
 	delete(c.peerConns, pc)
@@ -194,7 +194,7 @@ func (c *Cluster) detach(pc *peerConn, err error) {
 	}
 }
 
-// logDown says that a node cannot be reached, once.
+// logDown logs that a node cannot be reached. Repeats go to the debug level.
 func (c *Cluster) logDown(p *peer, err error) {
 	if c.ctx.Err() != nil {
 		return
@@ -243,7 +243,7 @@ func (c *Cluster) pings(pc *peerConn) {
 	}
 }
 
-// pong takes the answer to a ping.
+// pong handles the answer to a ping.
 func (c *Cluster) pong(pc *peerConn, said pong) {
 	sent, received := time.Duration(said.sent), c.cfg.Clock.Mono()
 	c.services.Measured(pc.node, said.wall, sent, received)
@@ -254,8 +254,8 @@ func (c *Cluster) pong(pc *peerConn, said pong) {
 	}
 }
 
-// admit has the leader add a node that has shown a token. It returns the node and all earlier members, including any
-// that it replaces.
+// admit asks the leader to add a node that has shown a token. It returns the node and all earlier members, including
+// any that it replaces.
 func (c *Cluster) admit(ctx context.Context, p identity.Peer) ([]identity.Peer, error) {
 	if err := c.checkLevel(max(p.Level, 1)); err != nil {
 		return nil, fmt.Errorf("%w: %w", errBarred, err)
@@ -323,7 +323,7 @@ func (c *Cluster) admitHere(p identity.Peer) error {
 	}
 
 	for _, o := range old {
-		// Before the new node votes: a group of four voters with one dead could not lose another.
+		// Remove them before the new node votes: a group of four voters with one dead could not lose another.
 		if err := c.services.Raft.RemoveServer(raft.ServerID(o), 0, raftEnqueue).Error(); err != nil {
 			return err
 		}
@@ -351,8 +351,8 @@ func (c *Cluster) inPlaceOf(p identity.Peer, servers []raft.Server) (old []strin
 	return old, nil
 }
 
-// replaced reports whether another node has the address at which that one was: dialing it
-// there would only make both complain.
+// replaced reports whether another node now has this node's address. Dialing it would only make
+// both sides log errors.
 func (c *Cluster) replaced(node string) bool {
 	address := c.table.address(node)
 	return slices.ContainsFunc(c.table.present(), func(p identity.Peer) bool {
@@ -360,7 +360,7 @@ func (c *Cluster) replaced(node string) bool {
 	})
 }
 
-// promote makes voters, while this node leads, of members that are up and have caught up.
+// promote gives a vote to members that are up and have caught up, while this node leads.
 func (c *Cluster) promote() {
 	for c.ctx.Err() == nil {
 		c.checkMembers()

@@ -10,8 +10,8 @@ import (
 	"pogod/internal/wake"
 )
 
-// reopenEvery is how often a node takes a new opening number while it runs. So a copy of its
-// directory or disk that is older than this has a lower number than the peers know.
+// reopenEvery is how often a running node takes a new opening number. So a copy of its directory or
+// disk that is older than this has a lower number than the peers know.
 const reopenEvery = time.Minute
 
 var errOutdated = errors.New("the data directory of this node is an old copy")
@@ -25,7 +25,7 @@ func (c *Cluster) reopen() {
 		switch {
 		case err != nil:
 			c.cfg.Log.Debug("no new opening number", "error", err)
-		case !c.isOutdated(): // an older state must not tell others a number above the one that they know
+		case !c.isOutdated(): // an old copy must not announce a number above the one that the peers know
 			c.table.reopened(number)
 		}
 		c.pause(reopenEvery, nil)
@@ -59,8 +59,8 @@ func (c *Cluster) watchOutdated() {
 
 func (c *Cluster) isOutdated() bool { return wake.Closed(c.outdated) }
 
-// Outdated returns a channel that says why this node must end, when it learns from its peers that
-// its data directory is an old copy.
+// Outdated returns a channel that gets the reason why this node must stop, when its peers reveal
+// that its data directory is an old copy.
 func (c *Cluster) Outdated() <-chan error { return c.whyOutdated }
 
 // exchangeOpenings begins a connection of raft. Each side, the dialer first, sends the last opening number that it
@@ -84,8 +84,8 @@ func (c *Cluster) hearOpening(k *conn) error {
 		return err
 	}
 
-	// The peer table finds out whether that is later than this node knows of itself, and has watchOutdated
-	// end it. Until watchOutdated has run, isOutdated does not know.
+	// The peer table checks whether that opening is later than this node's own, and then makes watchOutdated stop the
+	// node. isOutdated stays false until watchOutdated has run.
 	c.table.learn(own)
 	if c.isOutdated() || own.Version > c.table.version(own.ID) {
 		return errOutdated

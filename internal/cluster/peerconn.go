@@ -15,13 +15,13 @@ import (
 )
 
 const (
-	// silence is how long a connection may be silent, and how long a part of a frame may take
-	// to be written. pingEvery is how often each side says something.
+	// silence is how long a connection may be silent, and how long writing a part of a frame may
+	// take. pingEvery is how often each side sends a ping.
 	silence   = 2 * time.Second
 	pingEvery = 500 * time.Millisecond
 
-	// maxRequests bounds the requests that wait for their answers on a connection, at each end:
-	// one more is not sent; the reader of the other end waits.
+	// maxRequests bounds the unanswered requests on a connection, at each end. At the limit the
+	// sender fails further requests, and the receiver stops reading.
 	maxRequests = 1024
 
 	// maxQueue bounds the frames that wait to be written. More means a peer that writes
@@ -44,8 +44,8 @@ type peerConn struct {
 	slots chan struct{} // the other side's requests that this one works on
 
 	dialed  bool           // by this node
-	level   uint64         // that the other side knows
-	offered leader.Credits // the reader's: what the other side offered last
+	level   uint64         // the feature level of the other side
+	offered leader.Credits // the other side's last credits; only the reader uses it
 
 	mu      sync.Mutex // guards the rest
 	queue   []outgoing
@@ -63,7 +63,7 @@ type outgoing struct {
 // request waits for its answer. begun is guarded by the connection's mu, the rest by done.
 type request struct {
 	pc    *peerConn
-	own   bool // it is for that very node, not for the leader
+	own   bool // it is for this peer itself, not for the leader
 	id    uint64
 	begun bool          // its frame may be on its way
 	done  chan struct{} // closed with body or err set
@@ -93,13 +93,13 @@ func (pc *peerConn) post(b []byte, id uint64) {
 	}
 }
 
-// enqueue leaves a frame to the writer. mu is held.
+// enqueue passes a frame to the writer. mu is held.
 func (pc *peerConn) enqueue(o outgoing) {
 	pc.queue = append(pc.queue, o)
 	wake.Signal(pc.wake)
 }
 
-// request queues a frame that is answered. Frames are written in the order of the calls.
+// request queues a frame that expects an answer. Frames are written in the order of the calls.
 func (pc *peerConn) request(b []byte) *request {
 	return pc.await(&request{pc: pc, done: make(chan struct{})}, b)
 }
@@ -132,7 +132,7 @@ func (pc *peerConn) await(r *request, b []byte) *request {
 	return r
 }
 
-// wait returns the answer. When ctx ends first the answer is not wanted any more.
+// wait returns the answer. If ctx ends first, the request is abandoned.
 func (r *request) wait(ctx context.Context) (answer, error) {
 	select {
 	case <-r.done:
@@ -154,7 +154,7 @@ func (r *request) wait(ctx context.Context) (answer, error) {
 	return a, a.err(r.pc.node)
 }
 
-// answered takes an answer in. One that nobody waits for any more is dropped.
+// answered delivers an answer to its request. It drops an answer that nobody waits for.
 func (pc *peerConn) answered(f frame) {
 	pc.mu.Lock()
 	defer pc.mu.Unlock()
@@ -165,8 +165,8 @@ func (pc *peerConn) answered(f frame) {
 	}
 }
 
-// failPending fails the requests that wait for the leader, or all requests if the connection has ended. One of which no
-// byte was written fails with raftfsm.ErrNotSent, and will never be written.
+// failPending fails the requests that wait for the leader, or all requests if the connection has ended. A request whose
+// writing has not begun fails with raftfsm.ErrNotSent, and will never be written.
 func (pc *peerConn) failPending(reason error) {
 	pc.mu.Lock()
 	defer pc.mu.Unlock()
@@ -183,7 +183,7 @@ func (pc *peerConn) failPending(reason error) {
 	}
 }
 
-// end closes the connection and fails what waits. It is idempotent.
+// end closes the connection and fails the pending requests. It is idempotent.
 func (pc *peerConn) end() {
 	pc.mu.Lock()
 	if !pc.ended {
@@ -252,7 +252,7 @@ func (pc *peerConn) read(r *bufio.Reader, handle func(pc *peerConn, f frame) err
 	}
 }
 
-// paced bounds how long a connection stands still, whatever the size of its frames.
+// paced bounds how long a connection may make no progress, whatever the size of its frames.
 type paced struct{ *conn }
 
 func (p paced) Read(b []byte) (int, error) {
@@ -279,8 +279,8 @@ func (p paced) Write(b []byte) (n int, err error) {
 	return n, err
 }
 
-// greet exchanges hellos. The one that dialed speaks first; a hello of another version is
-// answered too, so that both sides can say what is wrong.
+// greet exchanges hellos. The dialer speaks first. A hello of another version is answered too, so
+// that both sides can report what is wrong.
 func greet(k *conn, r *bufio.Reader, own hello, dialed bool) (hello, error) {
 	b := appendHello(newFrame(opHello, 1024), own)
 	seal(b, 0)

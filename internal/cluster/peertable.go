@@ -21,7 +21,7 @@ type peerTable struct {
 	self    string
 	changed chan struct{} // holds one signal: something was learned
 	gone    chan struct{} // closed when this node was removed
-	older   chan uint64   // holds one: a later opening of this node than its own, which others know
+	older   chan uint64   // holds one value: an opening of this node that peers know and that is later than its own
 
 	mu    sync.Mutex // guards peers
 	peers map[string]identity.Peer
@@ -34,8 +34,8 @@ func newPeerTable(own identity.Peer) *peerTable {
 	}
 }
 
-// learn takes the entries that are newer than the known ones. Nobody has a newer entry for this node itself, unless its
-// directory was restored from an older copy.
+// learn stores the entries that are newer than the known ones. Nobody has a newer entry for this node itself, unless
+// its directory was restored from an older copy.
 func (t *peerTable) learn(peers ...identity.Peer) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -53,7 +53,7 @@ func (t *peerTable) learn(peers ...identity.Peer) {
 			if p.Version > known.Version {
 				select {
 				case t.older <- p.Version:
-				default: // it is known
+				default: // already reported
 				}
 			}
 			continue
@@ -87,7 +87,7 @@ func (t *peerTable) fitsLocked(p identity.Peer) bool {
 func (t *peerTable) reopened(number uint64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if own := t.peers[t.self]; own.Version < number { // or it was removed
+	if own := t.peers[t.self]; own.Version < number { // otherwise it was removed
 		own.Version = number
 		t.peers[t.self] = own
 		wake.Signal(t.changed)
@@ -106,7 +106,7 @@ func (t *peerTable) address(id string) string { return t.get(id).Address }
 func (t *peerTable) name(id string) string    { return t.get(id).Name }
 func (t *peerTable) isRemoved(id string) bool { return t.get(id).Version == removed }
 
-// remove notes that a node was removed, for good.
+// remove notes that a node was removed permanently.
 func (t *peerTable) remove(id string) {
 	t.learn(identity.Peer{ID: id, Address: t.address(id), Version: removed})
 }
@@ -118,7 +118,7 @@ func (t *peerTable) all() []identity.Peer {
 	return slices.SortedFunc(maps.Values(t.peers), func(x, y identity.Peer) int { return strings.Compare(x.ID, y.ID) })
 }
 
-// present is all but the nodes that were removed.
+// present returns the known nodes that were not removed.
 func (t *peerTable) present() []identity.Peer {
 	return slices.DeleteFunc(t.all(), func(p identity.Peer) bool { return p.Version == removed })
 }
@@ -142,7 +142,7 @@ func WritePeers(dir *datadir.Dir, peers []identity.Peer) error {
 	return nil
 }
 
-// readPeers reads what WritePeers wrote; nothing when there is no file.
+// readPeers reads what WritePeers wrote. It returns nil if there is no file.
 func readPeers(dir *datadir.Dir) ([]identity.Peer, error) {
 	b, err := os.ReadFile(dir.File(peersFile))
 	if errors.Is(err, os.ErrNotExist) {

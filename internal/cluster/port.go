@@ -15,13 +15,13 @@ import (
 const (
 	handshakeFor = 5 * time.Second // an accepted connection's TLS handshake
 	handshakes   = 256             // at once
-	joins        = 16              // at once, until their tokens are known to be right
-	dialFor      = 2 * time.Second // TCP and TLS. Behind a partition that has healed a new SYN is out within a second
+	joins        = 16              // at once, until their tokens are verified
+	dialFor      = 2 * time.Second // TCP and TLS. After a partition heals, a new SYN is sent within a second
 	refusedEvery = 10 * time.Second
-	refreshEvery = 3 * time.Second // how often the files of the node's certificate are looked at
+	refreshEvery = 3 * time.Second // how often the files of the node's certificate are checked
 )
 
-// conn is a connection of the port, accepted or dialed, whose handshake has ended.
+// conn is a connection of the port, accepted or dialed, whose handshake is complete.
 type conn struct {
 	*tls.Conn
 	node string // the other side's id, from its certificate; "" for a node that joins
@@ -31,7 +31,7 @@ type conn struct {
 // Close ends the connection without TLS's closing alert, which would wait for a peer that does not read.
 func (k *conn) Close() error { return k.c.drop(k.NetConn()) }
 
-// keep notes an open connection for Close; false when that has begun.
+// keep registers an open connection for Close. If Close has begun, it closes the connection and returns false.
 func (c *Cluster) keep(nc net.Conn) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -50,7 +50,7 @@ func (c *Cluster) drop(nc net.Conn) error {
 	return nc.Close()
 }
 
-// dial connects to the node with that id, or to any of the cluster if it is "".
+// dial connects to the node with that id, or to any member if id is "".
 func (c *Cluster) dial(address, id, proto string, timeout time.Duration) (*conn, error) {
 	ctx, cancel := context.WithTimeout(c.ctx, timeout)
 	defer cancel()
@@ -92,11 +92,11 @@ func (c *Cluster) accept() {
 			return
 		}
 		k, guest := &conn{Conn: tls.Server(nc, config), c: c}, shaking.Enter(nc)
-		c.spawn(func() { c.receive(k, guest) }) // ended by the peer, by others that come, or by Close
+		c.spawn(func() { c.receive(k, guest) }) // ended by the peer, by newer connections, or by Close
 	}
 }
 
-// receive makes the handshake and hands the connection to what it is for.
+// receive does the handshake and passes the connection to the handler of its protocol.
 func (c *Cluster) receive(k *conn, guest *stranger.Guest) {
 	ctx, cancel := context.WithTimeout(c.ctx, handshakeFor)
 	err := k.HandshakeContext(ctx)
@@ -112,7 +112,7 @@ func (c *Cluster) receive(k *conn, guest *stranger.Guest) {
 		c.refused(k, err)
 		return
 	}
-	if proto != identity.ProtoPeer && c.table.isRemoved(k.node) { // a hello tells it that it was removed
+	if proto != identity.ProtoPeer && c.table.isRemoved(k.node) { // on ProtoPeer, the hello reports the removal
 		_ = k.Close()
 		return
 	}
@@ -157,7 +157,7 @@ func (c *Cluster) refused(k *conn, err error) {
 	}
 }
 
-// errCrowded is why a connection was closed that was to bring a node in.
+// errCrowded is why the connection of a joining node was closed.
 var errCrowded = fmt.Errorf("%d other nodes want to join at once, and this one was the slowest to send its token",
 	joins)
 
@@ -188,7 +188,7 @@ func (c *Cluster) join(k *conn) {
 	}
 }
 
-// refresh keeps the node's certificate good, and takes over what its files hold, until Close.
+// refresh renews the node's certificate when it is due, and loads changes of its files, until Close.
 func (c *Cluster) refresh() {
 	for c.ctx.Err() == nil {
 		did, err := c.cfg.Identity.Refresh(c.cfg.Dir)
@@ -209,8 +209,8 @@ func (c *Cluster) refresh() {
 	}
 }
 
-// Certificate says when this node's certificate ends, and why what is in its files cannot be
-// used or it was not renewed, nil: all is well.
+// Certificate returns when this node's certificate expires. err says why it could not be loaded
+// from its files or renewed, and is nil if all is well.
 func (c *Cluster) Certificate() (expires time.Time, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

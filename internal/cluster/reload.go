@@ -2,8 +2,8 @@ package cluster
 
 import "context"
 
-// Reload has another member start new PHP hosts, and waits for the result. It fails with ErrDeclined when that node
-// cannot be asked. A change of the leader does not affect it.
+// Reload asks another member to start new PHP hosts, and waits for the result. It fails with ErrDeclined when that node
+// cannot be reached. A change of the leader does not affect it.
 func (c *Cluster) Reload(ctx context.Context, node string) error {
 	pc := c.connTo(node)
 	if pc == nil {

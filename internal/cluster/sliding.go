@@ -10,8 +10,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// slidingConn is a connection that raft has dialed. raft limits the time of a whole RPC, whatever its size, so on
-// a slow network a large entry would always time out. Here the deadline slides on while the peer takes bytes.
+// slidingConn is a connection that raft has dialed. raft limits the time of a whole RPC, whatever its size, so on a
+// slow network a large entry would always time out. Here the deadline moves on while the peer keeps receiving bytes.
 type slidingConn struct {
 	*conn
 	read, write atomic.Pointer[time.Time] // raft's deadlines; nil or zero: none
@@ -20,11 +20,11 @@ type slidingConn struct {
 
 const (
 	writePart     = 128 << 10   // bytes that must be written within raftTimeout
-	progressEvery = time.Second // how often a waiting read checks that the peer still takes bytes
+	progressEvery = time.Second // how often a waiting read checks that the peer still receives bytes
 )
 
-// SetDeadline implements net.Conn. It does not end a call that is under way: raft has none
-// then.
+// SetDeadline implements net.Conn. It does not affect a running call; raft never has one at that
+// point.
 func (c *slidingConn) SetDeadline(t time.Time) error {
 	c.read.Store(&t)
 	c.write.Store(&t)
@@ -117,7 +117,7 @@ func (c *slidingConn) taken() (bytes uint64) {
 	if err != nil {
 		return 0
 	}
-	_ = raw.Control(func(fd uintptr) { // a closed one tells at the next read
+	_ = raw.Control(func(fd uintptr) { // the next read reports a closed connection
 		if info, err := unix.GetsockoptTCPInfo(int(fd), unix.IPPROTO_TCP, unix.TCP_INFO); err == nil {
 			bytes = info.Bytes_acked
 		}

@@ -10,7 +10,7 @@ import (
 	"pogod/internal/cluster/identity"
 )
 
-// sends is how many data files are sent at once; who asks for one more asks another node.
+// sends is how many data files are sent at once. A further request is refused, and its sender asks another node.
 const sends = 2
 
 var errNoState = errors.New("no member has sent its data file")
@@ -71,5 +71,5 @@ func (c *Cluster) sendState(k *conn) {
 		c.cfg.Log.Warn("the data file was not sent", "node", k.node, "error", err)
 		return
 	}
-	_ = k.CloseWrite() // the other side reads what is under way, and then the end
+	_ = k.CloseWrite() // the other side reads the remaining bytes, and then EOF
 }

@@ -19,21 +19,21 @@ import (
 const (
 	raftPool = 3 // idle connections that raft keeps to a node
 
-	// raftTimeout is how long one RPC takes at most, from when the other side last took some
-	// of it (sliding.go); installing a snapshot may take that for each raftScale bytes. It is
-	// also how long an accepted connection may be silent in the middle of an RPC.
+	// raftTimeout is the longest time for one RPC, counted from when the other side last received
+	// part of it (sliding.go). Installing a snapshot may take this long for each raftScale bytes.
+	// It is also how long an accepted connection may be silent in the middle of an RPC.
 	raftTimeout = 5 * time.Second
 	raftScale   = 4 << 20
 
-	// raftHold is how long dialing waits for the connection to a node that did not answer. After
-	// failures that come quickly, one upon the other, raft would not try again for up to
-	// ten seconds, and a node that restarts would be without its leader for so long.
+	// raftHold is how long Dial waits for the peer connection to a node that did not answer. After
+	// several quick failures, raft would not retry for up to ten seconds, and a restarted node
+	// would be without its leader for that long.
 	raftHold = time.Second
 )
 
-// transport is raft's network transport. Votes are asked for once more on a new
-// connection when a kept one turns out to be dead: a voter that has restarted would else
-// be missed in an election, and the election would begin again.
+// transport is raft's network transport. It repeats a vote request on a new connection if a pooled
+// connection is dead. Otherwise an election would miss a voter that has restarted, and would have
+// to start again.
 type transport struct{ *raft.NetworkTransport }
 
 func newTransport(s *stream, log *slog.Logger) transport {
@@ -59,8 +59,8 @@ func (t transport) RequestPreVote(
 	return again(func() error { return t.NetworkTransport.RequestPreVote(id, to, req, resp) })
 }
 
-// again repeats a call that failed quickly on a connection, until all kept ones are used
-// up. A call whose own dialing failed is not repeated.
+// again repeats a call that failed quickly on a connection, until all pooled connections are used
+// up. It does not repeat a call that failed to dial.
 func again(call func() error) (err error) {
 	for range raftPool + 1 {
 		begun := time.Now()
@@ -134,7 +134,7 @@ func (s *stream) Accept() (net.Conn, error) {
 	}
 }
 
-// Close implements net.Listener: raft takes no more connections.
+// Close implements net.Listener: raft accepts no more connections.
 func (s *stream) Close() error {
 	s.once.Do(func() { close(s.closed) })
 	return nil
@@ -148,13 +148,13 @@ type nodeAddr string
 func (nodeAddr) Network() string  { return "pogod" }
 func (a nodeAddr) String() string { return string(a) }
 
-// raftConn is a connection that raft accepted. In the middle of an RPC, from its first
-// byte until its answer, the other side must not fall silent: it would hold up raft's
-// only thread. Between RPCs it may: raft keeps connections for the next vote.
+// raftConn is a connection that raft accepted. The other side must not fall silent during an RPC,
+// from its first byte until its answer, because that would block raft's only thread. It may be
+// silent between RPCs: raft keeps connections for the next vote.
 //
-// The end of an answer is the end of the RPC, exactly: a Read returns bytes of one TLS
-// record at most, and the other side begins each RPC with a record of its own, so none of
-// the next has been read.
+// The end of an answer is exactly the end of the RPC. A Read returns bytes of at most one TLS
+// record, and the other side starts each RPC with a new record, so no byte of the next RPC has been
+// read.
 type raftConn struct {
 	*conn
 	inside atomic.Bool
@@ -167,7 +167,7 @@ func (k *raftConn) Read(p []byte) (int, error) {
 		deadline = time.Now().Add(raftTimeout)
 	}
 	if err := k.SetReadDeadline(deadline); err != nil {
-		return 0, io.EOF // closed here
+		return 0, io.EOF // this side has closed it
 	}
 
 	n, err := k.conn.Read(p)

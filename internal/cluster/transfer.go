@@ -9,8 +9,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// ErrDeclined is the class of the errors with which the leader declines a change of the
-// members or of who leads. Nothing was changed.
+// ErrDeclined is wrapped by the errors with which the leader declines a change of members or of
+// leadership. Nothing was changed.
 var ErrDeclined = errors.New("declined")
 
 func declined(format string, args ...any) error {
@@ -53,7 +53,7 @@ func (c *Cluster) leaderNow() string {
 	return c.leader
 }
 
-// transferHere hands over the leadership of this node.
+// transferHere hands over the leadership that this node holds.
 func (c *Cluster) transferHere(node string) error {
 	f := c.services.Raft.GetConfiguration()
 	if err := f.Error(); err != nil {
@@ -61,7 +61,7 @@ func (c *Cluster) transferHere(node string) error {
 	}
 	if node == c.cfg.Identity.Node {
 		if c.leads() {
-			return nil // as it is
+			return nil // nothing to do
 		}
 		return errors.New("this node does not lead")
 	}
@@ -122,7 +122,7 @@ func (c *Cluster) yield(servers []raft.Server) {
 }
 
 // successor chooses the next leader: the node with that id if it can lead. For "" it takes the voter that is up and has
-// applied most, and prefers those with disk space.
+// applied the most, and prefers voters with free disk space.
 func (c *Cluster) successor(node string, servers []raft.Server) (string, error) {
 	own, now := c.services.Applied(), c.cfg.Clock.Now()
 	c.mu.Lock()
@@ -151,7 +151,7 @@ func (c *Cluster) successor(node string, servers []raft.Server) (string, error) 
 	switch {
 	case best != "":
 		return best, nil
-	case stuck != "": // which may pass
+	case stuck != "": // this may be temporary
 		return "", fmt.Errorf("node %s did not take over leadership when it was last asked, "+
 			"and has applied no entry since", stuck)
 	case node == "":

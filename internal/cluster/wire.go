@@ -19,8 +19,8 @@ import (
 	"pogod/raftfsm/leader"
 )
 
-// version of the connection's protocol, the first byte of a hello. Whatever changes an encoding
-// is a new one: readers are strict.
+// version is the version of the peer protocol, and the first byte of a hello. Any change of an
+// encoding needs a new version, because readers are strict.
 const version = 5
 
 const (
@@ -28,7 +28,7 @@ const (
 	headSize = 4 + 1 + 8 // before a frame's body: length, op, request id
 	maxList  = 1 << 16   // entries of a list
 	maxPeers = 1000      // that a peer table names
-	maxText  = 4 << 10   // words of an error, in bytes
+	maxText  = 4 << 10   // the text of an error, in bytes
 )
 
 // op is the operation of a frame. Numbers are append-only.
@@ -78,7 +78,7 @@ func seal(b []byte, id uint64) {
 	binary.LittleEndian.PutUint64(b[5:], id)
 }
 
-// readFrame reads one frame, whose body is the caller's.
+// readFrame reads one frame. The caller owns its body.
 func readFrame(r io.Reader) (frame, error) {
 	var head [headSize]byte
 	if _, err := io.ReadFull(r, head[:]); err != nil {
@@ -92,7 +92,7 @@ func readFrame(r io.Reader) (frame, error) {
 	return frame{op(head[4]), binary.LittleEndian.Uint64(head[5:]), body}, err
 }
 
-// readBody reads n bytes. Memory grows with what comes, not with what was announced.
+// readBody reads n bytes. Memory grows with the bytes that arrive, not with the announced length.
 func readBody(r io.Reader, n int) (b []byte, err error) {
 	const step = 1 << 20
 	for len(b) < n && err == nil {
@@ -107,8 +107,7 @@ func readBody(r io.Reader, n int) (b []byte, err error) {
 	return b, err
 }
 
-// A body is its fields, one after the other: numbers as uvarints, bytes and lists behind
-// their length.
+// A body is a sequence of fields. Numbers are uvarints; bytes and lists follow their length.
 
 func appendUint(b []byte, v uint64) []byte { return binary.AppendUvarint(b, v) }
 
@@ -121,8 +120,8 @@ func appendBool(b []byte, v bool) []byte {
 
 func appendBytes[T ~[]byte | ~string](b []byte, p T) []byte { return tagged.Item(b, p) }
 
-// fields reads the fields of a body in order. The first failure sticks: read all, then
-// ask done.
+// fields reads the fields of a body in order. It keeps the first failure: read all fields, then
+// call done.
 type fields struct {
 	b   []byte
 	err error
@@ -165,7 +164,7 @@ func (f *fields) list(limit uint64, entry func()) {
 	}
 }
 
-// done returns the first failure; bytes that are left over are one.
+// done returns the first failure. Leftover bytes are a failure too.
 func (f *fields) done() error {
 	if len(f.b) > 0 {
 		f.fail("%d bytes too many", len(f.b))
@@ -190,7 +189,7 @@ func (f *fields) peer() identity.Peer {
 // maxName bounds the name of a node, in bytes.
 const maxName = 256
 
-// checkPeer refuses what is no node's id or no address: both go into files and log lines.
+// checkPeer refuses an invalid id, address or name, because they go into files and log lines.
 func checkPeer(p identity.Peer) error {
 	if len(p.ID) != 16 || strings.Trim(p.ID, "0123456789abcdef") != "" {
 		return fmt.Errorf("the node id %q is not 16 hexadecimal digits", p.ID)
@@ -240,7 +239,7 @@ func decodeHello(b []byte) (h hello, err error) {
 	return h, f.done()
 }
 
-// ping is the body of ping, and the beginning of that of pong.
+// ping is the body of a ping, and the first part of the body of a pong.
 type ping struct {
 	applied uint64
 	sent    uint64 // Mono of the side that pings; a pong gives it back
@@ -252,8 +251,8 @@ func (f *fields) ping() ping { return ping{f.uint(math.MaxUint64), f.uint(math.M
 
 // pong answers a ping.
 type pong struct {
-	ping               // applied is that of the side that answers, sent is given back
-	wall     time.Time // its wall clock; one from before 1970 says 1970
+	ping               // applied is the answering side's; sent is echoed
+	wall     time.Time // its wall clock; a time before 1970 is sent as 1970
 	lowSpace bool      // its disk has little space
 }
 
@@ -265,11 +264,11 @@ func (f *fields) pong() pong {
 	return pong{f.ping(), time.UnixMicro(int64(f.uint(math.MaxInt64))), f.uint(1) == 1}
 }
 
-// define is definitions of the queues, encoded, that are to be put in force.
+// define is a request to replace the definitions of the queues, which it carries encoded.
 type define struct {
 	definitions []byte // aliases the frame
 	hash        string
-	base        string // the hash of those that they were made of
+	base        string // the hash of the definitions that they replace
 }
 
 func appendDefine(b []byte, d define) []byte {
@@ -332,14 +331,14 @@ func (f *fields) credits() leader.Credits {
 	return c
 }
 
-// class says what an error means to the one that asked. Numbers are append-only.
+// class says what an error means to the node that asked. Numbers are append-only.
 type class uint64
 
 const (
 	classNone     class = 0
 	classNotSent  class = 1 // raftfsm.ErrNotSent
 	classRefused  class = 2 // raftfsm.ErrSessionRefused
-	classOther    class = 3 // nobody knows
+	classOther    class = 3 // the outcome is unknown
 	classBarred   class = 4 // errBarred
 	classKept     class = 5 // leader.ErrNotReset
 	classNoSpace  class = 6 // raftfsm.ErrNoSpace
@@ -354,7 +353,7 @@ var sentinels = map[class]error{
 	classBatch: raftfsm.ErrBatchRefused,
 }
 
-// answer is the answer to a request: an error, or what its op answers.
+// answer is the answer to a request: an error, or the result of its op.
 type answer struct {
 	class   class
 	text    string          // of the error

@@ -9,11 +9,11 @@ import (
 	"pogod/internal/tagged"
 )
 
-// ErrDamaged is returned for a batch that is not what its node made: a bit has flipped in
-// a memory or on the way.
+// ErrDamaged is returned for a batch that has changed since its node made it: a bit has flipped in
+// memory or on the network.
 var ErrDamaged = errors.New("command: damaged on the way")
 
-// maxBatch is the largest encoded batch: a command of MaxCommand and what stands around it.
+// maxBatch is the largest encoded batch: a command of MaxCommand bytes plus overhead.
 const maxBatch = MaxCommand + 1<<10
 
 // Batch is the commands that a node sends together, numbered in its session. The
@@ -26,7 +26,7 @@ type Batch struct {
 	Commands  []byte // encoded one after the other
 }
 
-// BatchOverhead is how many bytes a batch takes beside its commands, at most.
+// BatchOverhead is the most bytes that a batch needs in addition to its commands.
 const BatchOverhead = sumSize + 1 + 3*(1+binary.MaxVarintLen64)
 
 // sumSize is the length of a batch's CRC32C.
@@ -40,8 +40,8 @@ func AppendBatch(buf []byte, b Batch) []byte {
 	return buf
 }
 
-// BeginBatch appends what stands in front of a batch's commands to buf, for a caller that
-// appends them itself and then calls SealBatch. b.Commands is not looked at.
+// BeginBatch appends the header of a batch to buf. The caller then appends the commands and calls
+// SealBatch. b.Commands is ignored.
 func BeginBatch(buf []byte, b Batch) []byte {
 	var head [3 * (1 + binary.MaxVarintLen64)]byte
 	h := tagged.Uint(head[:0], 1, b.Session)
@@ -51,7 +51,7 @@ func BeginBatch(buf []byte, b Batch) []byte {
 	return tagged.Item(buf, h)
 }
 
-// SealBatch writes the checksum of a batch, to which nothing is appended any more.
+// SealBatch writes the checksum of a batch. Nothing may be appended afterwards.
 func SealBatch(p []byte) {
 	binary.LittleEndian.PutUint32(p, crc32.Checksum(p[sumSize:], castagnoli))
 }
@@ -88,8 +88,8 @@ func CheckBatch(p []byte) (b Batch, level uint64, err error) {
 	return b, level, nil
 }
 
-// DecodeBatch reads what AppendBatch wrote. It does not look at the checksum: in the log the
-// entry has one. Commands aliases p.
+// DecodeBatch reads what AppendBatch wrote. It does not verify the checksum, because a log entry
+// has its own. Commands aliases p.
 func DecodeBatch(p []byte) (b Batch, err error) {
 	if len(p) < sumSize {
 		return b, fmt.Errorf("%w: a batch of %d bytes", ErrMalformed, len(p))

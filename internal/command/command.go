@@ -15,8 +15,8 @@ import (
 // Op is the number of a command. Numbers are append-only.
 type Op uint8
 
-// The commands; doc.go lists their fields. Those below Push are the leader's own: no
-// node's batch may have them.
+// The commands; doc.go lists their fields. Only the leader may propose those below Push: a node's
+// batch must not contain them.
 const (
 	OpenSession  Op = 1
 	EndSession   Op = 2
@@ -57,7 +57,7 @@ type Cause uint8
 
 // The causes. Numbers are append-only.
 const (
-	Asked       Cause = 0 // the handler called release; Delay is its own
+	Asked       Cause = 0 // the handler called release, and chose Delay
 	Unsettled   Cause = 1 // the handler ended without settling: back-off
 	Broke       Cause = 2 // it threw, exited, ran out of memory: back-off
 	TimedOut    Cause = 3 // it ran past its time-out: back-off
@@ -69,20 +69,20 @@ const (
 // lastCause is the greatest cause that this version knows.
 const lastCause = Crashed
 
-// RunQueues begins the name of the queue in which a schedule's runs wait; its id follows. No queue
-// that takes pushes has a slash in its name.
+// RunQueues is the prefix of the queue in which a schedule's runs wait; the schedule's id follows.
+// No queue that accepts pushes has a slash in its name.
 const RunQueues = "schedule/"
 
 // MaxPayload is the largest payload that a queue may allow, in bytes. A command
 // with it stays under MaxCommand.
 const MaxPayload = 15 << 20
 
-// MaxCommand is the largest encoded command, in bytes. A larger one is refused
-// before it is proposed, and the log refuses its entry unwritten.
+// MaxCommand is the largest encoded command, in bytes. A larger one is refused before it is
+// proposed, and the log refuses to write its entry.
 const MaxCommand = 16 << 20
 
-// MaxRecords is how many jobs one command moves at most, fewer when they are large; who
-// sent it repeats it until nothing is left.
+// MaxRecords is the most jobs that one command moves, fewer if they are large. The sender repeats
+// the command until nothing is left.
 const MaxRecords = 1000
 
 var (
@@ -108,7 +108,7 @@ type Command struct {
 	Cause       Cause
 	Session     uint64
 	Node        string
-	Number      uint64 // of the opening, grows with each; SetLevel: the level; of the schedule
+	Number      uint64 // OpenSession: the opening; SetLevel: the level; schedules: the schedule's number
 	Pool        string
 	Count       uint64 // jobs to reserve; Skip: slots that were missed
 	Hash        string // of Definitions
@@ -117,7 +117,7 @@ type Command struct {
 	Shutdown    uint64 // Count: pushes refused while shutting down
 	Backend     uint64 // Count: calls that failed with code 5
 	Output      string // what the attempt printed last
-	From        uint64 // Clear, RetryAll: Result.Next of the command before; schedules: the slot, unix milliseconds
+	From        uint64 // Clear, RetryAll: Result.Next of the last command; schedules: the slot, unix milliseconds
 	To          uint64 // RetryAll: Result.To of the first command, 0 in that one; Fire, Skip: the next slot
 	Time        int64  // cluster time, unix milliseconds
 	Options     []byte // Options.Encode; aliases the entry when decoded
@@ -126,11 +126,12 @@ type Command struct {
 	Tag         string // RetryAll: a tag that the jobs have
 	Text        string // RetryAll: a part of their payloads
 
-	// Moves is how many bytes of a stored job it may write again. It sizes the batch, and is not encoded.
+	// Moves is how many bytes of a stored job the command may rewrite. It is used to size the batch, and is not
+	// encoded.
 	Moves int
 }
 
-// RunFor is how long a Touch lets the attempt run from now on; 0: its whole time-out.
+// RunFor is how long a Touch lets the attempt run from now on; 0 means its whole time-out.
 func (c *Command) RunFor() time.Duration { return c.delayUpTo(MaxTime) }
 
 // MinAge is how long ago a job must have failed for a RetryAll to take it.
@@ -227,9 +228,9 @@ func tagsOf(fields []byte) (m uint64) {
 	return m
 }
 
-// Append appends the encoded command to b. It fails with ErrTooLarge, or with
-// ErrMalformed for a command that Decode would refuse, which would stop every node
-// that met it in the log, and leaves b as it was. The command's fields are copied.
+// Append appends the encoded command to b, and copies its fields. It fails with ErrTooLarge, or
+// with ErrMalformed for a command that Decode would refuse: in the log, such a command would stop
+// every node. After a failure b is unchanged.
 func (c *Command) Append(b []byte) ([]byte, error) {
 	if err := cmp.Or(checkOptions(c.Options), checkItems(c.Items)); err != nil {
 		return b, err
@@ -285,8 +286,7 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	return slices.Replace(b, start+1, at, length[:k]...), nil
 }
 
-// Decode reads one command from the front of b into c, whose earlier content is
-// lost, and returns what follows. Byte fields alias b.
+// Decode overwrites c with the first command in b, and returns the rest of b. Byte fields alias b.
 func (c *Command) Decode(b []byte) (rest []byte, err error) {
 	*c = Command{}
 	c.Op, rest, err = read(b, c)
@@ -323,7 +323,7 @@ func read(b []byte, into *Command) (op Op, rest []byte, err error) {
 	return op, rest, nil
 }
 
-// admits says whether a command may have the field that r is at, with its value.
+// admits checks that a command may have r's current field, and that its value is valid.
 func (o Op) admits(tag uint64, r *tagged.Reader) error {
 	switch {
 	case tag > 63 || known[o].fields&(1<<tag) == 0:
@@ -333,7 +333,7 @@ func (o Op) admits(tag uint64, r *tagged.Reader) error {
 	case tag == tagItems:
 		return checkItems(r.Bytes())
 	case texts&(1<<tag) != 0:
-		r.Bytes() // it is r's error when the field is a number
+		r.Bytes() // sets r's error if the field is a number
 	case r.Uint() > greatest[tag]:
 		return fmt.Errorf("%w: field %d of command %d is out of range", ErrMalformed, tag, o)
 	}
@@ -353,7 +353,7 @@ var greatest = func() (most [64]uint64) {
 	return most
 }()
 
-// set sets the field that r is at, which admits has let pass.
+// set stores r's current field, which admits has accepted.
 func (c *Command) set(tag uint64, r *tagged.Reader) {
 	switch tag {
 	case tagQueue:
@@ -417,7 +417,7 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 	}
 }
 
-// cut splits b behind a length and that many bytes.
+// cut reads a length from b, and returns that many bytes and the rest.
 func cut(b []byte) (head, rest []byte, err error) {
 	n, k := binary.Uvarint(b)
 	if k <= 0 || n > uint64(len(b)-k) {

@@ -46,7 +46,7 @@ func describeEach(b []byte) (items []string) {
 	return items
 }
 
-// tally lists each item once, where it comes first, and says how often it comes.
+// tally lists each item once, in the order of first appearance, with its count.
 func tally(items []string) string {
 	var distinct []string
 	count := map[string]int{}

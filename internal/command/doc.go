@@ -4,8 +4,8 @@
 //
 // # Bytes
 //
-// Fields are encoded by package tagged: with a tag, zero values left out, so that
-// an option of a later version changes no byte of an entry without it.
+// Package tagged encodes the fields. Each has a tag, and zero values are left out. So an option
+// that a later version adds does not change the bytes of entries that do not use it.
 //
 //	entry     version (1) | CRC32C of the rest (4, little-endian) | head | batch | commands of the leader
 //	head      uvarint length | fields: 1 time
@@ -23,16 +23,16 @@
 //	OpenSession     node, number           ends the node's earlier session
 //	EndSession      session                its reservations are free at once
 //	Define          definitions, hash      of the queues and schedules, from the leader's configuration
-//	Tick            time                   promote delayed jobs, free lost leases, end what nobody keeps;
+//	Tick            time                   promote delayed jobs, free lost leases, delete what has expired;
 //	                                       a lease that began by that time spends no attempt
 //	Reserve         session, queue, pool, count
-//	SetTime         time                   cluster time is that from here on, ahead or back, and leases move with it
+//	SetTime         time                   sets cluster time, forward or back, and moves leases with it
 //	SetLevel        number                 commands up to that feature level may come from here on
 //	Fire            number, from, to       pushes the job of a schedule's slot, if that is still the next one
 //	Skip            number, from, to, count, reason  likewise moves on, without a job; count slots were missed
 //	Push            queue, payload, delay, options
 //	PushMany        queue, items, delay, options  all of the payloads, or none
-//	Touch           queue, job, lease, delay  the attempt may run so long from now on; 0: its whole time-out
+//	Touch           queue, job, lease, delay  the attempt may run this long from now on; 0: its whole time-out
 //	Ack             queue, job, lease, output
 //	Release         queue, job, lease, delay, reason, cause, output
 //	Fail            queue, job, lease, reason, output
@@ -42,16 +42,15 @@
 //	Count           queue, three counters  of what never reached the log
 //	Pause           queue                  nothing is reserved from it
 //	Resume          queue
-//	Clear           queue, from            deletes waiting jobs; answers where to go on
-//	Delete          queue, job             one that runs is asked to stop
-//	DeleteMany      queue, items, states   those of the jobs that are in one of the states
-//	RetryAll        queue, reason, tag, text, delay, from, to  reads up to 1,000 failed jobs; answers where to go on
-//	RemoveQueue     queue                  one without jobs that no configuration declares
+//	Clear           queue, from            deletes waiting jobs; answers where to resume
+//	Delete          queue, job             a running job is asked to stop
+//	DeleteMany      queue, items, states   deletes the listed jobs that are in one of the states
+//	RetryAll        queue, reason, tag, text, delay, from, to  reads up to 1,000 failed jobs; answers where to resume
+//	RemoveQueue     queue                  only if it has no jobs and no configuration declares it
 //	PauseSchedule   number                 it has no slots until it is resumed
 //	ResumeSchedule  number
 //	RunSchedule     queue, number, from    one more job of a schedule, for that slot; 0: for now
 //
-// Numbers of commands and of fields are append-only. A command or a field that this
-// version does not know stops the node that meets it in the log: it must not guess. So
-// the leader lets none in.
+// Numbers of commands and of fields are append-only. A node that finds an unknown command or field
+// in the log stops, because it must not guess. So the leader accepts none.
 package command

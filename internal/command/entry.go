@@ -43,7 +43,7 @@ func DecodeEntry(p []byte) (e Entry, err error) {
 	return readEntry(p[5:])
 }
 
-// CheckEntry says whether an entry is what AppendEntry wrote, by its CRC.
+// CheckEntry verifies the CRC of an entry.
 func CheckEntry(p []byte) error {
 	if len(p) < 5 {
 		return fmt.Errorf("%w: an entry of %d bytes", ErrMalformed, len(p))
@@ -55,7 +55,7 @@ func CheckEntry(p []byte) error {
 	return nil
 }
 
-// readEntry reads what stands behind an entry's CRC.
+// readEntry reads the bytes after an entry's CRC.
 func readEntry(p []byte) (e Entry, err error) {
 	head, rest, err := cut(p)
 	if err != nil {

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// JobID is the id of a job: unique in the cluster for ever.
+// JobID is the id of a job. It is unique in the cluster, and never reused.
 type JobID struct {
 	Millis int64  // unix milliseconds of cluster time at its push
 	Seq    uint64 // the state's counter at its push

@@ -32,7 +32,7 @@ var (
 	// members. Nothing was proposed.
 	ErrHeldBack = errors.New("not accepted: not all nodes of the cluster support this yet; " +
 		"run the same pogod on all of them")
-	// ErrNewerLevel is returned for what a later version of pogod left behind.
+	// ErrNewerLevel is returned for data that a later version of pogod has written.
 	ErrNewerLevel = errors.New("a newer pogod has used this data")
 )
 

@@ -19,7 +19,7 @@ const (
 	MaxTime     = 10 * 365 * 24 * time.Hour // of each duration
 )
 
-// Options are what a push says of its jobs beside payload and delay. Where they are zero the
+// Options are the settings of a push other than payload and delay. Where an option is zero, the
 // queue's definition decides. Durations count in whole milliseconds.
 type Options struct {
 	Priority       Optional        // 0 to MaxPriority, larger first
@@ -27,14 +27,14 @@ type Options struct {
 	MaxCrashes     Optional        // 0: unlimited
 	Backoff        []time.Duration // before the 2nd, 3rd, ... attempt; the last repeats
 	Timeout        time.Duration   // of each attempt
-	Expires        time.Duration   // so long after its push no attempt begins any more
-	UniqueKey      string          // one job of the queue has it at a time
-	UniqueFor      time.Duration   // so long after its push the key is free, whatever the job does
+	Expires        time.Duration   // no attempt starts later than this after the push
+	UniqueKey      string          // only one job of the queue has it at a time
+	UniqueFor      time.Duration   // the key is free this long after the push, whatever the job does
 	IdempotencyKey string          // a second push with it gets the answer of the first
 	Tags           []string
 }
 
-// Optional is a number that may be left out, which 0 cannot say. Its zero value is none.
+// Optional is a number that may be absent, for fields where 0 is a valid value. Its zero value means absent.
 type Optional uint64
 
 // Some returns n as an Optional.
@@ -48,7 +48,7 @@ func (o Optional) Or(otherwise uint64) uint64 {
 	return uint64(o) - 1
 }
 
-// Encode returns the bytes that a command carries and a job keeps: none without options.
+// Encode returns the bytes that a command carries and a job keeps. They are empty if no option is set.
 func (o *Options) Encode() []byte {
 	var tags []byte
 	for _, tag := range o.Tags {
@@ -129,7 +129,7 @@ func checkOptions(p []byte) error {
 	return err
 }
 
-// Records is a measure of the work that a command makes: its jobs, their tags, and each 4 KiB that it moves.
+// Records estimates the work that a command causes: it counts its jobs, their tags, and each 4 KiB that it moves.
 func (c *Command) Records() int {
 	if len(c.Options) > 0 {
 		if o, err := DecodeOptions(c.Options); err == nil {

@@ -24,19 +24,19 @@ const (
 // Result is what the state machine answers to one command.
 type Result struct {
 	Code      Code
-	Duplicate bool   // Push, PushMany, RetryFailed: nothing is new, and Job is the one that has the key
+	Duplicate bool   // Push, PushMany, RetryFailed: nothing was added; Job is the job that has the key
 	Running   bool   // Delete: the job runs, and was asked to stop
 	Job       JobID  // Push, RetryFailed: the new job; PushMany: the first, and the others have the next numbers
 	Session   uint64 // OpenSession: the session's id
 	Count     uint64 // the jobs that the command concerned
 	More      bool   // PurgeFailed, Clear, RetryAll: there was more than one entry may move, call again
-	Next      uint64 // Clear, RetryAll: From of that call; DeleteMany: how many of its ids it has looked at
-	To        uint64 // RetryAll: To of that call
+	Next      uint64 // Clear, RetryAll: From for the next call; DeleteMany: how many ids it has processed
+	To        uint64 // RetryAll: To for the next call
 }
 
-// Three rare answers have no field of their own, and travel in one that their command does not use.
+// Three rare answers have no field of their own. Each uses a field that its command does not need.
 
-// KeyLimit is, for a push that was answered Full, the queue's max_idempotency_keys if that is why; else 0.
+// KeyLimit returns the queue's max_idempotency_keys if that limit made a push return Full, and otherwise 0.
 func (r Result) KeyLimit() uint64 { return r.Count }
 
 // TrimmedJobs is how many failed jobs a Tick has deleted, because their queues keep them no longer.
@@ -45,7 +45,7 @@ func (r Result) TrimmedJobs() uint64 { return r.Next }
 // RemovedQueues is how many idle queues a Tick has removed.
 func (r Result) RemovedQueues() uint64 { return r.To }
 
-// AppendResult appends the encoded result, behind its length, to b.
+// AppendResult appends the length and the encoded result to b.
 func AppendResult(b []byte, r Result) []byte {
 	b = append(b, 0) // the length: all fields take under 80 bytes
 	at := len(b)
@@ -105,14 +105,14 @@ func DecodeResult(b []byte) (r Result, rest []byte, err error) {
 }
 
 var (
-	// ErrNotAccepted is returned by a proposer when a command was certainly not
-	// accepted; what wraps it says why.
+	// ErrNotAccepted is returned by a proposer when a command was certainly not accepted. The
+	// wrapping error says why.
 	ErrNotAccepted = errors.New("not accepted")
 	// ErrNotTaken is the ErrNotAccepted of a command that no leader took in time.
 	ErrNotTaken = fmt.Errorf("%w: no leader took the command in time", ErrNotAccepted)
-	// ErrOutcomeUnknown is returned by a proposer when a command was sent but its
-	// answer did not come in time. It may be applied now, later or never; the node
-	// goes on trying, and never applies it twice.
+	// ErrOutcomeUnknown is returned by a proposer when a command was sent but its answer did not
+	// come in time. It may be applied now, later or never. The node keeps trying, and never applies
+	// it twice.
 	ErrOutcomeUnknown = errors.New("the outcome is unknown: the command was sent and not answered in time")
 	// ErrClosed is returned by a proposer that was closed. Nothing was accepted.
 	ErrClosed = errors.New("the node is shutting down")

@@ -4,8 +4,8 @@ package command
 
 import "os"
 
-// Probe is a command of level 2, for tests of versions side by side: it does nothing. A
-// build with the tag "seeded" knows it when POGOD_SEEDED_LEVEL is 2, and is older otherwise.
+// Probe is a command of level 2 that does nothing, for tests of mixed versions. A build with the
+// tag "seeded" knows it if POGOD_SEEDED_LEVEL is 2, and otherwise acts as an older version.
 const Probe Op = 255
 
 func init() {

@@ -1,4 +1,4 @@
-// Package datadir holds a node's data directory: who has it, and which node it is.
+// Package datadir manages a node's data directory: its lock, and the identity of the node.
 package datadir
 
 import (
@@ -24,7 +24,7 @@ var ErrInUse = errors.New("the data directory is in use")
 const whatToDo = "it must be a directory that this user may write to: " +
 	"change its permissions, or choose another directory with --data or [node] data_dir"
 
-// unnamed says what to do without the node's id.
+// unnamed is the advice for a damaged node.json, which leaves the node without its id.
 const unnamed = `it holds the node's id. Keep the directory. ` +
 	`A member of a cluster must rejoin as a new node, with "pogod cluster join" and another directory. ` +
 	`A single node starts when the file contains {"id":"ID","openings":1000000000000} again, ` +
@@ -35,22 +35,22 @@ type Dir struct {
 	Path string
 
 	lock    *os.File
-	writing sync.Mutex // held while node.json is written: who only reads id does not wait for a disk
+	writing sync.Mutex // held while node.json is written; readers of id do not wait for the disk
 	id      atomic.Pointer[identity]
 }
 
 // identity is the content of node.json.
 type identity struct {
-	ID       string `json:"id"`                // of the node, random, for ever
+	ID       string `json:"id"`                // the node's id: random and permanent
 	Openings uint64 `json:"openings"`          // the number that NextOpening returned last
 	Log      string `json:"log,omitempty"`     // id of the log that is here; "" before the first start
-	Refused  reason `json:"refused,omitempty"` // why the directory is not to be used in its cluster; "": it may be
+	Refused  reason `json:"refused,omitempty"` // why the directory must not be used in its cluster; "": it may be used
 	File     file   `json:"file"`              // node.json itself, when it was written
 }
 
-// Open makes the directory with mode 0700 if it is missing, locks it until Close, and
-// reads which node it is, or makes a new one. It fails with ErrInUse, naming the
-// holder.
+// Open creates the directory with mode 0700 if it is missing, and locks it until Close. It reads
+// the node's identity, or creates a new one. It fails with ErrInUse, which names the process that
+// holds the lock.
 func Open(path string) (*Dir, error) {
 	path, err := filepath.Abs(path)
 	if err != nil {
@@ -82,7 +82,7 @@ func Open(path string) (*Dir, error) {
 	return d, nil
 }
 
-// load writes into the lock who holds it, and reads the node's identity, or makes one.
+// load writes the process id into the lock file, and reads or creates the node's identity.
 func (d *Dir) load() error {
 	emptied := d.lock.Truncate(0)
 	_, err := fmt.Fprintln(d.lock, os.Getpid())
@@ -98,10 +98,10 @@ func (d *Dir) load() error {
 	return err
 }
 
-// read reads node.json, and sees whether it is a copy.
+// read reads node.json, and detects whether it is a copy.
 func read(path string) (id identity, err error) {
 	path = filepath.Join(path, nodeFile)
-	f, err := os.Open(path) // a node that runs replaces it now and then
+	f, err := os.Open(path) // a running node replaces it periodically
 	if err != nil {
 		return id, fmt.Errorf("read the node's identity: %w", err)
 	}
@@ -120,7 +120,7 @@ func read(path string) (id identity, err error) {
 	return id, nil
 }
 
-// change writes node.json again. Until that has succeeded the Dir says what it said before.
+// change rewrites node.json. The Dir keeps its old values until the write has succeeded.
 func (d *Dir) change(f func(id *identity)) error {
 	d.writing.Lock()
 	defer d.writing.Unlock()
@@ -146,7 +146,7 @@ func (d *Dir) File(name string) string { return filepath.Join(d.Path, name) }
 // NodeID returns the node's id: 16 hexadecimal digits, made once.
 func (d *Dir) NodeID() string { return d.id.Load().ID }
 
-// Renew makes it the directory of a new node, with an id of its own.
+// Renew gives the directory a new identity, with a new node id.
 func (d *Dir) Renew() error { return d.change(func(id *identity) { *id = identity{ID: NewID()} }) }
 
 // NewID returns 16 random hexadecimal digits.
@@ -156,9 +156,9 @@ func NewID() string {
 	return hex.EncodeToString(raw)
 }
 
-// NextOpening returns a number that is greater than any it returned before, in this
-// process or an earlier one. A node takes one when it opens its cluster port, each minute after
-// that, and for each session. So of two states of a directory the older has the lower number.
+// NextOpening returns a number that is greater than any it returned before, in this process or an
+// earlier one. A node takes one when it opens its cluster port, each minute after that, and for
+// each session. So an older copy of a directory has a lower number.
 func (d *Dir) NextOpening() (next uint64, err error) {
 	err = d.change(func(id *identity) {
 		id.Openings++
@@ -173,20 +173,20 @@ func (d *Dir) LogID() string { return d.id.Load().Log }
 // SetLogID keeps the id of the log that belongs to this node's id.
 func (d *Dir) SetLogID(log string) error { return d.change(func(id *identity) { id.Log = log }) }
 
-// Close gives the directory up.
+// Close releases the lock on the directory.
 func (d *Dir) Close() error { return d.lock.Close() }
 
-// EndFile says, in a data directory, why its node did not start or could not go on the last
-// time: a line with the time, and the reason. It is not there after a start that went well.
+// EndFile is the file in a data directory that says why its node last failed to start or had to
+// stop: a line with the time, and the reason. It does not exist after a successful start.
 const EndFile = "ended"
 
-// WriteFile replaces the file at path, with mode 0600, so that after a crash or a
-// power loss it has the old content or the new, whole.
+// WriteFile replaces the file at path, with mode 0600. After a crash or a power loss, the file has
+// either all of the old content or all of the new.
 func WriteFile(path string, content []byte) error {
 	return replace(path, func(*os.File) ([]byte, error) { return content, nil })
 }
 
-// replace is WriteFile of a content that may name the file that it is written to.
+// replace is WriteFile for content that depends on the file that it is written to.
 func replace(path string, content func(f *os.File) ([]byte, error)) error {
 	tmp := path + ".tmp"
 	f, err := os.OpenFile(tmp, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)

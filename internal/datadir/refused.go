@@ -8,15 +8,15 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// ErrOlder is returned when a data directory may be an older copy of the node's: what the
-// node has accepted since, and whom it voted for, would be forgotten.
+// ErrOlder is returned when a data directory may be an older copy of the node's. The node would
+// forget what it has accepted since, and whom it voted for.
 var ErrOlder = errors.New("this may be an older copy of the node's data directory")
 
-// ErrCopied is an ErrOlder for a directory that is a copy. It may be the newest there is of the
-// node, moved to another disk: only who has moved it knows.
+// ErrCopied is an ErrOlder for a directory that is a copy. It may be the node's newest data, moved
+// to another disk. Only the person who moved it knows.
 var ErrCopied = errors.New("node.json is not the file that the node wrote last, but a copy")
 
-// ErrOvertaken is returned when the other members have lost what a data directory has.
+// ErrOvertaken is returned when the other members have lost entries that this data directory has.
 var ErrOvertaken = errors.New("the other members have continued without jobs that this node has")
 
 // reason says why a member's directory is refused.
@@ -28,11 +28,11 @@ const (
 	overtaken reason = "overtaken"  // ErrOvertaken
 )
 
-// nodeFile says which node a directory is of.
+// nodeFile holds the identity of the directory's node.
 const nodeFile = "node.json"
 
-// file is what tells a file from its copies, where the file system keeps birth times: a
-// rename changes neither. Both are 0 where it does not.
+// file distinguishes a file from its copies, by inode and birth time. A rename changes neither.
+// Both are 0 if the file system keeps no birth times.
 type file struct {
 	Inode uint64 `json:"inode"`
 	Born  int64  `json:"born"` // Unix time in nanoseconds
@@ -52,8 +52,8 @@ func (f file) another(written file) bool {
 	return f != file{} && written != file{} && f != written
 }
 
-// TellsCopies reports whether the file system of a directory keeps birth times, without
-// which a copy cannot be told from the directory that the node wrote.
+// TellsCopies reports whether the file system of a directory keeps birth times. Without them, a
+// copy looks the same as the directory that the node wrote.
 func TellsCopies(path string) bool {
 	f, err := os.Open(path)
 	if err != nil {
@@ -63,8 +63,9 @@ func TellsCopies(path string) bool {
 	return identify(f) != file{}
 }
 
-// Refused says why the directory at path, which need not be locked, must not be used in its
-// cluster, and what to do: ErrOlder or ErrOvertaken. nil: it may be.
+// Refused returns why the directory at path must not be used in its cluster, or nil if it may be
+// used. The error wraps ErrOlder or ErrOvertaken, and says what to do. The directory need not be
+// locked.
 func Refused(path string) error {
 	id, err := read(path)
 	if err != nil {
@@ -73,7 +74,7 @@ func Refused(path string) error {
 	return id.refused(path)
 }
 
-// Refused says what the function of that name does.
+// Refused is like the function Refused, for this directory.
 func (d *Dir) Refused() error { return d.id.Load().refused(d.Path) }
 
 func (id identity) refused(path string) error {
@@ -98,7 +99,7 @@ func (id identity) refused(path string) error {
 		ErrOlder, id.ID, path, anew)
 }
 
-// Accept makes the directory the node's own, whatever was known of it.
+// Accept clears any refusal, so that the node can use the directory again.
 func (d *Dir) Accept() error {
 	if d.id.Load().Refused == "" {
 		return nil
@@ -106,14 +107,14 @@ func (d *Dir) Accept() error {
 	return d.change(func(id *identity) { id.Refused = "" })
 }
 
-// RefuseOlder keeps the directory from being used in its cluster, where the node is known to
-// have got as far as that opening, until Accept.
+// RefuseOlder blocks the use of the directory in its cluster until Accept, because the node is
+// known to have reached that opening.
 func (d *Dir) RefuseOlder(opening uint64) error {
 	return d.change(func(id *identity) { id.Refused, id.Openings = seen, max(id.Openings, opening) })
 }
 
-// RefuseOvertaken keeps the directory from being used in its cluster, whose members would
-// replace what it has by what they have, until Accept.
+// RefuseOvertaken blocks the use of the directory in its cluster until Accept, because the other
+// members would overwrite its data with theirs.
 func (d *Dir) RefuseOvertaken() error {
 	return d.change(func(id *identity) { id.Refused = overtaken })
 }

@@ -2,11 +2,11 @@ package tagged
 
 import "time"
 
-// Fields describes a record once, for both directions: at each tag it points to the variable that holds the field.
-// That is a uint8, uint32, uint64, int64, bool, string, []byte, time.Duration or []time.Duration. Durations count in
-// whole milliseconds. It is an array, so that making one allocates nothing.
+// Fields describes a record once, for encoding and decoding: at each tag it points to the variable that holds the
+// field. That variable is a uint8, uint32, uint64, int64, bool, string, []byte, time.Duration or []time.Duration.
+// Durations count in whole milliseconds. Fields is an array, so creating one allocates nothing.
 //
-// Records that are written for each job or command do without it: plain calls are faster.
+// Records that are written for each job or command do not use it, because plain calls are faster.
 type Fields [40]any
 
 const badField = "tagged: a field of a type that Fields does not know"

@@ -7,8 +7,8 @@
 //	value   kind 0: uvarint
 //	        kind 1: uvarint length, then that many bytes
 //
-// Readers are strict: a tag they do not know is their error to report, because a
-// state machine that skips a field would diverge from one that knows it.
+// Readers are strict: they must report an unknown tag as an error, because a state machine that
+// skips a field would diverge from one that knows it.
 package tagged
 
 import (
@@ -48,7 +48,7 @@ func Bytes[T ~[]byte | ~string](b []byte, tag uint64, p T) []byte {
 	return append(b, p...)
 }
 
-// Reader reads fields in order. The first failure sticks and ends the reading.
+// Reader reads fields in order. It stops at the first failure, and keeps that error.
 type Reader struct {
 	b    []byte
 	last uint64 // the tag before, plus 1
@@ -86,8 +86,7 @@ func (r *Reader) next() (tag uint64, ok bool) {
 	return tag, r.err == nil
 }
 
-// Tags moves through the fields; it ends at the end and after a failure, which Err
-// returns.
+// Tags iterates over the fields. It stops early after a failure, which Err returns.
 func (r *Reader) Tags() iter.Seq[uint64] {
 	return func(yield func(uint64) bool) {
 		for {

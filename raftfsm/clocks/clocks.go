@@ -1,16 +1,15 @@
-// Package clocks knows the median of the voters' clocks, as well as this node can measure
-// them, and says when one is off.
+// Package clocks estimates the median of the voters' clocks, and logs when a clock is wrong.
 //
-// A measurement is a question to another node, with what its wall clock said in the
-// answer: that was between the question and the answer, both on this node's monotonic
-// clock. So it bounds how far that wall clock is ahead of this node's *monotonic* clock,
-// for sure, and a step of this node's own wall clock changes nothing of it.
+// To measure a clock, this node sends a request, and the peer answers with its wall time. The peer
+// read that time between the request and the answer, which this node times on its monotonic clock.
+// This gives certain bounds for how far the peer's wall clock is ahead of this node's *monotonic*
+// clock. A step of this node's own wall clock does not affect them.
 //
-// The median is then two bounds, which are published and read without a lock: with the
-// other voters' clocks sorted, this node's own is the median if it is between the two in
-// the middle, and otherwise the nearer of them is. As the bounds are the outer ends of what
-// was measured, clocks that agree within the precision of the measurements count as equal,
-// and the median is this node's own clock, smooth, and not moved by a slow network.
+// The median is published as two bounds, which are read without a lock. They are the two middle
+// values of the other voters' sorted clocks. If this node's clock is between them, it is the
+// median; otherwise the nearer bound is. The bounds are the outer ends of the measurements, so
+// clocks that agree within the measured precision count as equal. The median is then this node's
+// own clock, which is smooth and not affected by a slow network.
 package clocks
 
 import (
@@ -26,15 +25,15 @@ import (
 )
 
 const (
-	// fresh is how long a clock counts after it was measured last, less and less precisely.
-	// It is measured twice a second while the connection is up; a node that was cut off for a
-	// while, and leads when it is back, still knows the clocks.
+	// fresh is how long a measurement counts, with decreasing precision. A clock is measured twice
+	// a second while the connection is up. A node that was cut off for a while, and leads when it
+	// is back, still knows the clocks.
 	fresh = time.Minute
 
-	// samples of each clock are kept: the most precise of them counts.
+	// samples is how many samples of each clock are kept. The most precise one counts.
 	samples = 8
 
-	// drift is how many parts of a time two clocks may run apart in it.
+	// drift: two clocks are assumed to drift apart by at most one part in this many.
 	drift = 5000
 )
 
@@ -42,25 +41,25 @@ const (
 type Config struct {
 	Clock  clock.Clock
 	Node   string          // this node's id
-	Voters func() []string // ids of the voters of now; called from many goroutines, must not block
+	Voters func() []string // ids of the current voters; called from many goroutines, must not block
 	Log    *slog.Logger
 }
 
-// Clocks knows how the clocks stand. It is safe for concurrent use.
+// Clocks tracks the offsets of the nodes' clocks. It is safe for concurrent use.
 type Clocks struct {
 	cfg    Config
 	bounds atomic.Pointer[bounds]
 
 	mu       sync.Mutex // guards the rest
 	nodes    map[string]*node
-	logsFrom time.Duration // Mono, from when wrong clocks are logged; 0: none was measured yet
+	logsFrom time.Duration // Mono from which wrong clocks are logged; 0: nothing was measured yet
 }
 
 // bounds of the median: microseconds of unix time at Mono 0.
 type bounds struct {
 	low, high int64
 	known     bool          // a majority's clocks are fresh
-	until     time.Duration // Mono: to be made again then
+	until     time.Duration // Mono at which the bounds must be computed again
 }
 
 // node is what is known of a node's clock.
@@ -71,8 +70,8 @@ type node struct {
 
 // sample is one measurement.
 type sample struct {
-	offset int64         // unix time less this node's Mono, microseconds
-	err    int64         // that much more or less, microseconds
+	offset int64         // unix time minus this node's Mono, microseconds
+	err    int64         // possible error either way, microseconds
 	at     time.Duration // Mono
 }
 
@@ -88,10 +87,10 @@ func New(cfg Config) *Clocks {
 	return c
 }
 
-// Median returns the median of the voters' clocks in unix milliseconds; of two it is the
-// earlier. known is false while the clocks of a majority, this one included, were not
-// measured lately. now and mono are this node's, read together. It takes no lock, but for
-// when measurements have grown old.
+// Median returns the median of the voters' clocks in unix milliseconds; of two middle clocks it
+// takes the earlier. known is true only if the clocks of a majority, including this node, were
+// measured recently. now and mono are this node's clocks, read together. It takes a lock only when
+// measurements have expired.
 func (c *Clocks) Median(now time.Time, mono time.Duration) (millis int64, known bool) {
 	b := c.bounds.Load()
 	if mono >= b.until {
@@ -108,11 +107,11 @@ func (b *bounds) median(now time.Time, mono time.Duration) int64 {
 	return min(max(now.UnixMicro(), b.low+at), b.high+at)
 }
 
-// Measured takes a measurement: node's wall clock said that at some moment between sent and
-// received, which are of this node's Mono.
+// Measured records a measurement: the wall clock of node id showed wall at some moment between sent
+// and received, which are readings of this node's Mono.
 func (c *Clocks) Measured(id string, wall time.Time, sent, received time.Duration) {
 	if received < sent || id == c.cfg.Node {
-		return // of nothing
+		return // not a usable measurement
 	}
 	half := (received - sent) / 2
 	s := sample{offset: wall.UnixMicro() - (sent + half).Microseconds(), err: half.Microseconds() + 1, at: received}
@@ -135,8 +134,8 @@ func (c *Clocks) Measured(id string, wall time.Time, sent, received time.Duratio
 	}
 }
 
-// add keeps a sample. Earlier ones that it contradicts are from before a step of that
-// clock.
+// add keeps a sample. It drops earlier samples that contradict it: they are from before a step of
+// that clock.
 func (n *node) add(s sample) {
 	n.samples = slices.DeleteFunc(n.samples, func(o sample) bool {
 		o = o.grown(s.at)
@@ -170,7 +169,7 @@ func (n *node) best(mono time.Duration) (best sample, ok bool) {
 	return best, ok
 }
 
-// renew makes the bounds of now and publishes them. mu is held.
+// renew computes the current bounds and publishes them. mu is held.
 func (c *Clocks) renew(mono time.Duration) *bounds {
 	voters := c.cfg.Voters()
 	b := &bounds{low: -beyond, high: beyond, until: never}
@@ -184,13 +183,13 @@ func (c *Clocks) renew(mono time.Duration) *bounds {
 		n := c.nodes[id]
 		s, ok := n.best(mono)
 		if !ok {
-			b.until = min(b.until, mono+time.Second) // the voters may change with nobody to measure
+			b.until = min(b.until, mono+time.Second) // the voters may change without a new measurement
 			continue
 		}
 		low, high = append(low, s.offset-s.err), append(high, s.offset+s.err)
 		for _, s := range n.samples {
 			if mono-s.at < fresh {
-				b.until = min(b.until, s.at+fresh) // or it would count for longer
+				b.until = min(b.until, s.at+fresh) // so that the sample expires on time
 			}
 		}
 	}
@@ -200,7 +199,7 @@ func (c *Clocks) renew(mono time.Duration) *bounds {
 	all := len(low) + own
 	b.known = all > len(voters)/2
 	if k := (all - 1) / 2; all > 0 {
-		// The k-th of all is the nearest to this node's own between the k-1-th and the k-th of the others.
+		// The k-th of all clocks is this node's own, clamped between the (k-1)-th and the k-th of the others.
 		if i := k - own; i >= 0 {
 			b.low = low[i]
 		}
@@ -212,25 +211,25 @@ func (c *Clocks) renew(mono time.Duration) *bounds {
 	return b
 }
 
-// Node is how a node's clock stands.
+// Node is the state of one node's clock.
 type Node struct {
 	ID     string
 	Self   bool
 	Voter  bool
-	Known  bool          // it was measured lately, or is this node's
-	Offset time.Duration // to the median: above 0 it is ahead
+	Known  bool          // it was measured recently, or is this node's
+	Offset time.Duration // from the median; positive means ahead
 	Error  time.Duration // of Offset, either way
-	Age    time.Duration // since it was measured, 0 of this node
+	Age    time.Duration // since it was measured; 0 for this node
 }
 
-// Report is how the clocks stand.
+// Report is the state of all clocks.
 type Report struct {
-	Known  bool      // the clocks of a majority are
+	Known  bool      // the clocks of a majority are known
 	Median time.Time // of the voters; only if known
-	Nodes  []Node    // sorted by id: the voters, and others that were measured lately
+	Nodes  []Node    // sorted by id: the voters, and others that were measured recently
 }
 
-// Report returns how the clocks stand now.
+// Report returns the current state of the clocks.
 func (c *Clocks) Report() Report {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -264,7 +263,7 @@ func (c *Clocks) report(b *bounds, now time.Time, mono time.Duration) Report {
 		}
 
 		if !b.known {
-			n.Offset = 0 // to nothing
+			n.Offset = 0 // there is no median to compare with
 		}
 		if n.Known || n.Voter {
 			r.Nodes = append(r.Nodes, n)

@@ -6,18 +6,18 @@ import (
 )
 
 const (
-	// A clock that is more than off from the median is logged, and again when it has moved by as much. Within well it
-	// is right again.
+	// A clock that differs from the median by more than off is logged, and logged again when it has moved by that much.
+	// It counts as right again once it is within well.
 	off  = time.Second
 	well = off / 2
 
-	// settle is how long after its first measurement a node says nothing: with two of three
-	// clocks known, either may be the one that is off.
+	// settle is how long a node logs nothing after its first measurement. With two of three clocks
+	// known, either may be the wrong one.
 	settle = 3 * time.Second
 )
 
-// logOffsets says in the log which clocks are off, once for each change, and forgets nodes that
-// are gone. The median is known. mu is held.
+// logOffsets logs which clocks are wrong, once for each change, and forgets nodes that are gone.
+// The median must be known. mu is held.
 func (c *Clocks) logOffsets(b *bounds, now time.Time, mono time.Duration) {
 	r := c.report(b, now, mono)
 	listed := make(map[string]bool, len(r.Nodes))

@@ -8,19 +8,18 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Space is the free space of a file system, and whether it is above its floor. It falls
-// below at once, and is above again with a quarter of the floor more, so that pushes do
-// not come and go with each segment of the log.
+// Space tracks the free space of a file system. The space is low as soon as it falls below the
+// floor, and stays low until it is a quarter above the floor. So pushes are not refused and
+// accepted in turn with each segment of the log.
 type Space struct {
 	dir string
 
 	mu  sync.Mutex // guards the rest
 	now Standing
-	err error // of the last look
+	err error // of the last Refresh
 }
 
-// NewSpace looks at the file system of dir for the first time. floor is in bytes, 0 for
-// none.
+// NewSpace makes the first measurement of the file system of dir. floor is in bytes, 0 for none.
 func NewSpace(dir string, floor int64) *Space {
 	s := &Space{dir: dir, now: Standing{Floor: floor}}
 	s.Refresh()
@@ -47,8 +46,7 @@ func (s *Space) SetFloor(floor int64) {
 	s.judge()
 }
 
-// judge decides whether there is too little. What cannot be asked stays as it was. mu is
-// held.
+// judge decides whether the space is low. If the last Refresh failed, nothing changes. mu is held.
 func (s *Space) judge() {
 	switch {
 	case s.err != nil:
@@ -62,10 +60,10 @@ func (s *Space) judge() {
 // Standing is the space as of the last Refresh.
 type Standing struct {
 	Free, Floor int64 // bytes
-	Low         bool  // it is below the floor, or was and is not yet well above it
+	Low         bool  // below the floor, or not yet a quarter above it again
 }
 
-// Standing of now.
+// Standing returns the space as of the last Refresh.
 func (s *Space) Standing() Standing {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -81,8 +79,8 @@ func (s *Space) LowSpace() bool {
 // ErrLow is returned when there is less free space than the floor.
 var ErrLow = errors.New("too little free space")
 
-// CheckSpace returns nil while there is space for pushes, else ErrLow with how much there is, how
-// much is needed, and where.
+// CheckSpace returns nil while there is space for pushes. Otherwise it returns ErrLow, with the
+// directory, its free space and the floor.
 func (s *Space) CheckSpace() error {
 	t := s.Standing()
 	if !t.Low {
@@ -96,7 +94,7 @@ func (s *Space) CheckSpace() error {
 		ErrLow, s.dir, Size(t.Free), Size(t.Floor), again)
 }
 
-// Size writes bytes for people, in units of 1024.
+// Size formats a number of bytes for people, in units of 1024.
 func Size(n int64) string {
 	if n < 1024 {
 		return fmt.Sprintf("%d B", n)

@@ -8,13 +8,13 @@ import (
 	"pogod/internal/clock"
 )
 
-// A disk is slow when the median of its last syncs is SlowSync, and is quick again below
-// half of that, or when there were none for recently.
+// A disk is slow when the median of its last syncs reaches SlowSync. It is fast again when the
+// median is below half of that, or when there was no sync within recently.
 const (
 	SlowSync = 100 * time.Millisecond
 	recently = 30 * time.Second
-	kept     = 16 // of the last syncs
-	judged   = 5  // at least, to be called slow
+	kept     = 16 // how many of the last syncs are kept
+	judged   = 5  // how many are needed to call the disk slow
 )
 
 // Bounds of the histogram's buckets.
@@ -24,19 +24,19 @@ var Bounds = [...]time.Duration{
 	500 * time.Millisecond, time.Second, 2 * time.Second, 5 * time.Second,
 }
 
-// Syncs is how long the syncs of a file take: pushes wait for those of the log.
+// Syncs tracks how long the syncs of a file take. Pushes wait for the syncs of the log.
 type Syncs struct {
 	clock clock.Clock
 
 	mu    sync.Mutex   // guards the rest; not held across a sync
-	total SyncStanding // its Count, Sum, Buckets and Slow
+	total SyncStanding // only Count, Sum, Buckets and Slow are set
 	last  []timed      // at most kept, the oldest first
 }
 
 // timed is one sync.
 type timed struct{ end, took time.Duration }
 
-// NewSyncs returns the figures of no syncs.
+// NewSyncs returns empty statistics.
 func NewSyncs(c clock.Clock) *Syncs { return &Syncs{clock: c} }
 
 // Time calls a sync, and counts it if it succeeds.
@@ -65,18 +65,18 @@ func (s *Syncs) Time(sync func() error) error {
 	return nil
 }
 
-// SyncStanding is how syncs are.
+// SyncStanding holds the statistics of syncs.
 type SyncStanding struct {
 	Count   uint64              // since the start of the process
-	Sum     time.Duration       // that they took
-	Buckets [len(Bounds)]uint64 // how many took at most so long, by Bounds
-	Recent  int                 // of the last 16, those of the last 30 s
-	Median  time.Duration       // of these; 0: there were none
-	Longest time.Duration       // of these
-	Slow    bool                // the median is, or was and is not yet well below, SlowSync
+	Sum     time.Duration       // their total duration
+	Buckets [len(Bounds)]uint64 // how many took no longer than each of Bounds
+	Recent  int                 // how many of the last 16 were in the last 30 s
+	Median  time.Duration       // of the recent syncs; 0 if there were none
+	Longest time.Duration       // of the recent syncs
+	Slow    bool                // the median reached SlowSync, and is not yet below half of it
 }
 
-// Standing of now.
+// Standing returns the current statistics.
 func (s *Syncs) Standing() SyncStanding {
 	now := s.clock.Mono()
 	s.mu.Lock()

@@ -9,19 +9,19 @@ import (
 	"pogod/raftfsm"
 )
 
-// laterShare keeps the later queues of a pool from starving: one is served first in every so many entries that reserve
-// for pools of that name.
+// laterShare keeps the later queues of a pool from starving. In every laterShare-th entry that reserves for pools of
+// that name, one of the later queues is served first.
 const laterShare = 8
 
-// maxReserves is how many bytes of Reserves an entry may have: the log takes
-// raftfsm.MaxEntry, and a batch may fill all but 1 MiB of it.
+// maxReserves is how many bytes of Reserves an entry may have. The log accepts raftfsm.MaxEntry,
+// and a batch may fill all but 1 MiB of that.
 const maxReserves = 512 << 10
 
 // assignment is the scratch space of one assignment. Its slices are reused.
 type assignment struct {
 	round      uint64
 	candidates []candidate
-	wanted     []*session // of deal: who has processes for a queue
+	wanted     []*session // for deal: the sessions with free processes for a queue
 	grants     []grant
 }
 
@@ -140,7 +140,8 @@ func (s *session) rank(last uint64) int {
 	return 2
 }
 
-// dealLater gives each pool whose turn it is a job of a later queue; the freest first.
+// dealLater gives a job of a later queue to each pool whose turn it is. The pool with the most free
+// processes comes first.
 func (soft *softState) dealLater() {
 	for {
 		var freest *candidate
@@ -251,14 +252,14 @@ func (soft *softState) share(n int) {
 	}
 }
 
-// served notes who was preferred to its equals.
+// served notes which session won a tie.
 func (soft *softState) served(s *session) {
 	if !s.own {
 		soft.last = s.id
 	}
 }
 
-// grant gives n jobs of a queue to a candidate, those that the entry pushes first.
+// grant gives n jobs of a queue to a candidate. Jobs that the entry itself pushes are given first.
 func (soft *softState) grant(s *candidate, queue *supply, n int) {
 	claimed := max(n-queue.pushed, 0)
 	queue.pushed -= n - claimed

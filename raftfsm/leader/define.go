@@ -12,19 +12,20 @@ import (
 	"pogod/raftfsm"
 )
 
-// SetOwn takes the definitions of this node's reloaded configuration, with their hash. Only Redefine, on the leader,
-// puts definitions in force.
+// SetOwn stores the definitions of this node's reloaded configuration, with their hash. Only Redefine, on the leader,
+// puts definitions into effect.
 func (l *Leader) SetOwn(definitions []byte, hash string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.cfg.Definitions, l.cfg.Hash = definitions, hash
 }
 
-// errBase says that a change was made of definitions that are not in force any more.
+// errBase is returned for a change that is based on definitions which are no longer current.
 var errBase = errors.New("the queue definitions have changed meanwhile: base the change on the current ones")
 
-// Redefine replaces the definitions with the hash base, and waits until that is applied. It refuses if others are in
-// force by now, so that two nodes do not undo each other's changes. After raftfsm.ErrNotSent, ask another leader.
+// Redefine replaces the definitions whose hash is base, and waits until that is applied. It refuses if the current
+// definitions have another hash, so that two nodes do not undo each other's changes. After raftfsm.ErrNotSent, ask
+// another leader.
 func (l *Leader) Redefine(ctx context.Context, definitions []byte, hash, base string) error {
 	select {
 	case l.defining <- struct{}{}:
@@ -42,19 +43,19 @@ func (l *Leader) Redefine(ctx context.Context, definitions []byte, hash, base st
 	return l.define(definitions, hash)
 }
 
-// define proposes definitions that are not in force.
+// define proposes definitions, unless they are already the current ones.
 func (l *Leader) define(definitions []byte, hash string) error {
 	if l.cfg.State.DefinitionsHash() == hash {
 		return nil
 	}
 	if err := check(definitions, hash); err != nil {
-		return err // every node would stop at them
+		return err // they would stop every node
 	}
 	_, err := l.command(&command.Command{Op: command.Define, Definitions: definitions, Hash: hash})
 	return err
 }
 
-// check says whether every node can take over the queues and the schedules.
+// check verifies that every node can apply the definitions of the queues and the schedules.
 func check(definitions []byte, hash string) error {
 	d, err := queue.DecodeDefinitions(definitions)
 	if err != nil {
@@ -64,7 +65,7 @@ func check(definitions []byte, hash string) error {
 }
 
 // defineOwn proposes this node's definitions if there are none yet. Later each node proposes only what has changed in
-// its file. On a node alone its own definitions are always in force.
+// its file. A single node always uses its own definitions.
 func (l *Leader) defineOwn() error {
 	if l.cfg.SessionTTL > 0 && l.cfg.State.DefinitionsHash() != "" {
 		return nil
@@ -75,8 +76,8 @@ func (l *Leader) defineOwn() error {
 	return l.define(definitions, hash)
 }
 
-// Differs reports whether the definitions in force are others than this node's
-// configuration has. Before the node knows any they are not.
+// Differs reports whether the current definitions differ from this node's configuration. It returns
+// false until the node knows any.
 func (l *Leader) Differs() bool {
 	l.mu.Lock()
 	own := l.cfg.Hash

@@ -14,7 +14,7 @@ const (
 	stallFrom = 4
 )
 
-// hear notes that a batch of a session has come, which the next entry carries. mu is held.
+// hear notes that a batch of a session has arrived. The next entry carries it. mu is held.
 func (l *Leader) hear(session uint64) {
 	if l.cfg.SessionTTL == 0 {
 		return
@@ -61,7 +61,7 @@ func (l *Leader) expireSessions() time.Duration {
 		}
 		enc, err := (&command.Command{Op: command.EndSession, Session: id}).Append(commands)
 		if err != nil {
-			continue // it is small, so never
+			continue // cannot happen: the command is small
 		}
 		commands, s.ending = enc, true
 		silent = append(silent, s)
@@ -80,12 +80,12 @@ func (l *Leader) expireSessions() time.Duration {
 	return every
 }
 
-// openedWithin is how long a node that was started needs to end its old session with a new one.
+// openedWithin is how long a restarted node needs to replace its old session with a new one.
 const openedWithin = 2 * time.Second
 
-// inherited returns the time up to which leases come from earlier leaders, as long as this leader cannot know whether
-// their nodes are alive; then 0. A job is not blamed when such a lease ends: the machine may have been off for an hour.
-// mu is held.
+// inherited returns the time up to which leases come from earlier leaders. It returns 0 once this leader can know
+// whether their nodes are alive. A job is not blamed when such a lease ends, because the machine may have been off for
+// an hour. mu is held.
 func (l *Leader) inherited() int64 {
 	if l.cfg.Clock.Mono()-l.stamps.begunAt > l.cfg.SessionTTL+openedWithin {
 		return 0

@@ -2,9 +2,9 @@
 // assigns ready jobs to the free processes of all nodes. It also wakes delayed jobs, ends lost leases and silent
 // sessions, and fires schedules.
 //
-// All that it knows beyond the replicated state is soft, and begins empty with each leadership: the free processes of
-// each node (credits), the reservations that no credit shows yet, and when it last heard each session. Nothing is lost
-// when a leader dies: the nodes tell the next one.
+// Beyond the replicated state it keeps only soft state, which starts empty with each leadership: the free processes of
+// each node (credits), the reservations that the credits do not show yet, and when it last heard from each session.
+// Nothing is lost when a leader dies, because the nodes report to the next one.
 package leader
 
 import (
@@ -35,7 +35,7 @@ type Raft interface {
 
 // State is the part of *raftfsm.FSM that a leader needs.
 type State interface {
-	Ready(queue string) uint64 // 0 of a paused one
+	Ready(queue string) uint64 // 0 for a paused queue
 	Paused(queue string) bool
 	NextTick() (due, now int64)
 	DefinitionsHash() string // of the definitions in force; "" before there are any
@@ -52,12 +52,12 @@ type Config struct {
 	Raft        Raft
 	State       State
 	Clock       clock.Clock
-	Clocks      Clocks        // of the voters; nil: this node is alone, and its own clock is all
+	Clocks      Clocks        // of the voters; nil: a single node, with only its own clock
 	Node        string        // this node's id
-	SessionTTL  time.Duration // after which another node's silent session is ended; 0: never, the node is alone
-	Definitions []byte        // queue.Definitions, encoded; until SetOwn gives others
+	SessionTTL  time.Duration // ends another node's session after this much silence; 0: never
+	Definitions []byte        // queue.Definitions, encoded; SetOwn replaces them
 	Hash        string        // of Definitions
-	CheckSpace  func() error  // nil while the disk has space for pushes, else why not; nil: it always has
+	CheckSpace  func() error  // returns why the disk has no space for pushes, or nil; may be nil
 	Stuck       func(error)   // asks for a new process when a transfer of leadership hangs; may be nil
 	Log         *slog.Logger
 }
@@ -69,15 +69,15 @@ type Pool struct {
 	Free   int
 }
 
-// Credits are a node's free processes. They replace what it said before in that session.
+// Credits are a node's free processes. They replace the earlier credits of that session.
 type Credits struct {
 	Session uint64
 	Applied uint64 // the last entry that the node had applied when it counted
 	Pools   []Pool
-	Follows bool // a batch of the node follows at once, and can carry what this allows
+	Follows bool // a batch of the node follows at once, and its entry can carry the Reserves
 }
 
-// applyTimeout bounds how long an entry waits to be taken by raft.
+// applyTimeout bounds how long an entry waits for raft to accept it.
 const applyTimeout = 5 * time.Second
 
 // Leader implements raftfsm.Submitter on the node that leads.
@@ -85,7 +85,8 @@ type Leader struct {
 	cfg   Config
 	stuck stuckTransfer
 
-	// mu guards what follows. It is held while an entry is given to raft, so that stamps and entries have one order
+	// mu guards the fields below. It is held while an entry is given to raft, so that stamps and entries have the same
+	// order.
 	mu           sync.Mutex
 	leading      bool   // the entry that opens the term is applied, the queues are defined
 	term         uint64 // of this leadership
@@ -98,10 +99,10 @@ type Leader struct {
 	given        uint64 // entries that raft was given
 	lastAnswered uint64 // the last of them that has an answer: raft answers in order
 
-	restUntil time.Duration // Mono: no Tick is proposed before; guarded by mu
+	restUntil time.Duration // Mono: no Tick is proposed before this; guarded by mu
 
-	looked  time.Duration // Mono, when it last looked for silent sessions; of run alone
-	planner cron.Planner  // of run alone
+	looked  time.Duration // Mono of the last check for silent sessions; only run uses it
+	planner cron.Planner  // only run uses it
 
 	defining  chan struct{} // full while Redefine is under way
 	firstLead sync.Once     // closes ready
@@ -124,9 +125,8 @@ func New(cfg Config) *Leader {
 	return l
 }
 
-// Close stops it, gives raft nothing more, and waits for the entries under way: those that
-// raft has not taken from its queue when it is shut down are never answered. Call it once,
-// while raft still runs.
+// Close stops the leader, gives raft no more entries, and waits for the pending ones. Call it once,
+// while raft still runs: raft never answers entries that are still in its queue when it shuts down.
 func (l *Leader) Close() {
 	close(l.quit)
 	<-l.done
@@ -136,7 +136,7 @@ func (l *Leader) Close() {
 	l.wg.Wait()
 }
 
-// errClosed is the answer to what comes after Close.
+// errClosed is returned for requests after Close.
 var errClosed = fmt.Errorf("%w: the node is shutting down", raftfsm.ErrNotSent)
 
 // Leading reports whether the node leads now.
@@ -153,9 +153,9 @@ func (l *Leader) unbroken() bool { return l.leading && l.term == l.cfg.Raft.Curr
 // signal wakes run.
 func (l *Leader) signal() { wake.Signal(l.wake) }
 
-// Submit implements raftfsm.Submitter. Of its errors those that wrap raftfsm.ErrNotSent,
-// raftfsm.ErrNoSpace or raftfsm.ErrBatchRefused say that the batch is in no log. wait is to be
-// called, once.
+// Submit implements raftfsm.Submitter. An error that wraps raftfsm.ErrNotSent, raftfsm.ErrNoSpace
+// or raftfsm.ErrBatchRefused means that the batch is in no log. The caller must call the returned
+// function exactly once.
 func (l *Leader) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raftfsm.Outcome, error) {
 	session, err := l.check(batch)
 	if err == nil && len(pushes) > 0 && l.cfg.CheckSpace != nil {
@@ -179,13 +179,13 @@ func (l *Leader) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raft
 func (l *Leader) check(batch []byte) (session uint64, err error) {
 	b, level, err := command.CheckBatch(batch)
 	switch {
-	case errors.Is(err, command.ErrDamaged): // its node has a good one
+	case errors.Is(err, command.ErrDamaged): // its node has an intact copy
 		l.cfg.Log.Warn("a batch was damaged on its way to the leader; its node sends it again", "error", err)
 		return 0, fmt.Errorf("%w: %w", raftfsm.ErrNotSent, err)
 	case err != nil:
 		l.cfg.Log.Error("a batch was refused", "session", b.Session, "number", b.Number, "error", err)
 		return 0, fmt.Errorf("%w: %w", raftfsm.ErrBatchRefused, err)
-	case level > l.cfg.State.Level(): // its node may have seen it raised before this one
+	case level > l.cfg.State.Level(): // its node may have seen the new level before this node
 		return 0, fmt.Errorf("%w: a command needs feature level %d, but the leader sees the cluster at level %d",
 			raftfsm.ErrNotSent, level, l.cfg.State.Level())
 	}
@@ -217,13 +217,12 @@ func (l *Leader) EndSession(session uint64) error {
 	return err
 }
 
-// ReadIndex returns an entry that a node must have applied to show all that was answered
-// before the call. An error that wraps raftfsm.ErrNotSent says that another leader is to
-// be asked.
+// ReadIndex returns an index for consistent reads: a node that has applied it shows everything that
+// was answered before the call. After an error that wraps raftfsm.ErrNotSent, ask another leader.
 func (l *Leader) ReadIndex(ctx context.Context) (uint64, error) {
 	done := make(chan error, 1)
-	go func() { // ended by raft's answers: it steps down when it has none
-		err := l.cfg.Raft.VerifyLeader().Error() // one that was deposed finds out without an entry
+	go func() { // ended by raft's answers; raft steps down if the followers do not respond
+		err := l.cfg.Raft.VerifyLeader().Error() // a deposed leader finds out without writing an entry
 		if err == nil {
 			err = l.cfg.Raft.Barrier(applyTimeout).Error()
 		}
@@ -310,7 +309,7 @@ func answer(future raft.ApplyFuture) (*raftfsm.Outcome, error) {
 	return outcome, nil
 }
 
-// unsent marks the errors that raft answers only for what it has not appended to its log.
+// unsent wraps in ErrNotSent the errors that raft returns only for entries that it has not appended to its log.
 func unsent(err error) error {
 	if errors.Is(err, raft.ErrNotLeader) || errors.Is(err, raft.ErrEnqueueTimeout) ||
 		errors.Is(err, raft.ErrLeadershipTransferInProgress) {
@@ -319,7 +318,7 @@ func unsent(err error) error {
 	return err
 }
 
-// answered notes what became of an entry; outcome is nil when that is not known.
+// answered records the result of an entry. outcome is nil if the result is unknown.
 func (l *Leader) answered(number uint64, x extra, outcome *raftfsm.Outcome) {
 	if len(x.proposals) == 0 && l.cfg.SessionTTL == 0 {
 		return
@@ -348,7 +347,7 @@ func (l *Leader) answered(number uint64, x extra, outcome *raftfsm.Outcome) {
 	}
 }
 
-// retryPause is between two attempts to take over while raft says that this node leads.
+// retryPause is the pause between two attempts to take over, while raft says that this node leads.
 const retryPause = time.Second
 
 // run watches leadership, and proposes what no batch carries.
@@ -417,8 +416,8 @@ func (l *Leader) changeRole(elected bool) (again time.Duration) {
 	return 0
 }
 
-// takeOver waits until the entries of earlier terms are applied, defines the queues if
-// nobody has, and leads.
+// takeOver waits until the entries of earlier terms are applied, defines the queues if necessary,
+// and starts leading.
 func (l *Leader) takeOver() error {
 	term := l.cfg.Raft.CurrentTerm()
 	if err := l.cfg.Raft.Barrier(applyTimeout).Error(); err != nil {

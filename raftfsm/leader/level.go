@@ -2,11 +2,11 @@ package leader
 
 import "pogod/internal/command"
 
-// Raise raises the cluster's feature level, when this node leads, and returns when that is
-// applied: all members know it. A lower one changes nothing.
+// Raise raises the cluster's feature level, if this node leads, and returns when that is applied.
+// All members must know the level. A lower level changes nothing.
 func (l *Leader) Raise(level uint64) error {
 	if err := command.CheckLevel(level); err != nil {
-		return err // this node would stop at it
+		return err // it would stop this node
 	}
 	_, err := l.command(&command.Command{Op: command.SetLevel, Number: level})
 	return err

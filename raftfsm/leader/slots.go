@@ -7,12 +7,12 @@ import (
 	"pogod/raftfsm"
 )
 
-// noSpacePause is between two looks at schedules that are due while the disk has no space for
+// noSpacePause is the pause between two checks of due schedules while the disk has no space for
 // their jobs.
 const noSpacePause = time.Second
 
-// planSlots returns what is to be proposed for schedules that are due, and when to look again.
-// Rules of zones are asked without the lock: pushes go on meanwhile. Only run calls it.
+// planSlots returns the commands to propose for due schedules, and when to check again. It
+// evaluates time zone rules without the lock, so that pushes continue meanwhile. Only run calls it.
 func (l *Leader) planSlots() (steps []cron.Step, wait time.Duration) {
 	next := l.cfg.State.NextSlot()
 	if next == cron.Never {
@@ -42,16 +42,16 @@ func (l *Leader) planSlots() (steps []cron.Step, wait time.Duration) {
 	if len(steps) == 0 {
 		return nil, noSpacePause
 	}
-	return steps, time.Hour // its outcome is a signal
+	return steps, time.Hour // the entry's outcome wakes run
 }
 
-// appendSlots appends commands for schedules, and returns the queue of each job that they push, so that
-// a process that is free gets one in the same entry.
+// appendSlots appends commands for schedules. It returns the queue of each job that they push, so that a free process
+// gets the job in the same entry.
 func appendSlots(commands []byte, steps []cron.Step) (all []byte, pushes []raftfsm.QueueCount, added int) {
 	for i := range steps {
 		enc, err := steps[i].Command.Append(commands)
 		if err != nil {
-			break // they are small, so never
+			break // cannot happen: the commands are small
 		}
 		commands = enc
 		added++

@@ -9,29 +9,29 @@ import (
 // softState is what the leader knows beyond the replicated state. Each leadership has a new one, so late outcomes of an
 // earlier leadership go into one that nobody reads.
 type softState struct {
-	sessions []*session         // by id: the live ones, and until the next prune some that are not
-	queues   map[string]*supply // those that pools name
+	sessions []*session         // sorted by id; may include ended ones until the next prune
+	queues   map[string]*supply // the queues that pools name
 	turns    map[string]*int    // by pool: entries with Reserves for it, for the share of later queues
 	last     uint64             // the session that last won a tie, see rank
 	floor    uint64             // credits from before this entry are void: an earlier leader may have spent them
 
-	assignment assignment // of assign
+	assignment assignment // scratch space of assign
 }
 
 // session is a node's session as the leader knows it.
 type session struct {
 	id        uint64
 	own       bool   // of this node
-	applied   uint64 // of its credits
+	applied   uint64 // Credits.Applied of its last credits
 	pools     []pool // its credits
 	proposals []*proposal
 
 	counts bool          // heard is set; otherwise the next check sets it
-	heard  time.Duration // Mono, when a batch of it came last
-	batch  uint64        // the number of the entry that carries it, see Leader.given
+	heard  time.Duration // Mono when its last batch arrived
+	batch  uint64        // the number of that batch's entry; see Leader.given
 	ending bool          // an EndSession is under way
 
-	free, take int // of deal
+	free, take int // scratch space of deal
 }
 
 // pool is what is left of a pool's credits.
@@ -40,7 +40,7 @@ type pool struct {
 	queues []*supply
 	turns  *int
 	free   int
-	spent  int // of free, by proposals
+	spent  int // how many of free are used by proposals
 }
 
 // supply is the ready jobs of a queue.
@@ -72,7 +72,7 @@ func (soft *softState) find(id uint64) (i int, ok bool) {
 	return slices.BinarySearchFunc(soft.sessions, id, func(s *session, id uint64) int { return cmp.Compare(s.id, id) })
 }
 
-// session returns what is known of a session; a new one may be of this node or not.
+// session returns the record of a session, and creates it if needed. The caller must set own on a new record.
 func (soft *softState) session(id uint64) (s *session, known bool) {
 	i, known := soft.find(id)
 	if !known {
@@ -81,14 +81,14 @@ func (soft *softState) session(id uint64) (s *session, known bool) {
 	return soft.sessions[i], known
 }
 
-// live notes that a session is live and of a node; own says whether of this one.
+// live notes that a session is live. own says whether it belongs to this node.
 func (soft *softState) live(id uint64, own bool) *session {
 	s, _ := soft.session(id)
 	s.own = own
 	return s
 }
 
-// begin forgets the credits of before floor.
+// begin drops the credits that were counted before entry floor.
 func (soft *softState) begin(floor uint64) {
 	soft.floor = floor
 	for _, s := range soft.sessions {
@@ -98,7 +98,7 @@ func (soft *softState) begin(floor uint64) {
 	}
 }
 
-// credit notes what a session says, and forgets the proposals that it has seen.
+// credit stores a session's credits, and drops the proposals that they already include.
 func (soft *softState) credit(s *session, c Credits) {
 	s.applied = c.Applied
 	s.proposals = slices.DeleteFunc(s.proposals, func(p *proposal) bool { return p.index != 0 && p.index <= c.Applied })
@@ -158,13 +158,13 @@ func (p *proposal) resolve(index uint64, got int) {
 	}
 }
 
-// unclaim leaves the ready jobs of a queue that a proposal was to take to others.
+// unclaim frees the ready jobs that a proposal had claimed, so that other proposals can take them.
 func (p *proposal) unclaim() {
 	p.queue.claimed -= p.claimed
 	p.claimed = 0
 }
 
-// Offer takes a node's credits.
+// Offer records a node's credits.
 func (l *Leader) Offer(c Credits) {
 	l.mu.Lock()
 	s, known := l.soft.session(c.Session)
@@ -174,7 +174,7 @@ func (l *Leader) Offer(c Credits) {
 	}
 	if c.Applied < max(s.applied, l.soft.floor) {
 		l.mu.Unlock()
-		return // overtaken
+		return // these credits are out of date
 	}
 	l.soft.credit(s, c)
 	l.mu.Unlock()
@@ -191,7 +191,7 @@ func (l *Leader) prune() {
 	l.retain(live)
 }
 
-// retain forgets all sessions but the live ones, and returns these. mu is held.
+// retain drops all sessions except the live ones, and returns the live ones. mu is held.
 func (l *Leader) retain(live map[uint64]string) map[uint64]string {
 	gone := func(s *session) bool { _, ok := live[s.id]; return !ok }
 	if slices.ContainsFunc(l.soft.sessions, gone) {

@@ -15,7 +15,7 @@ import (
 // waits for the member: up to 5 seconds, plus the time to connect.
 const stuckFor = 15 * time.Second
 
-// errStuck says what is wrong then, and what mends it.
+// errStuck is the reason for a restart after a transfer of leadership has hung.
 var errStuck = fmt.Errorf("raft has refused all entries for %s because a leadership transfer hangs, "+
 	"and will not recover by itself", stuckFor)
 
@@ -28,10 +28,10 @@ type stuckTransfer struct {
 	mu   sync.Mutex    // guards the rest
 	on   bool          // the last answer was such a refusal
 	last time.Duration // when it came, Mono
-	sum  time.Duration // since the first one, no step above a second: a process that was paused has heard nothing
+	sum  time.Duration // since the first refusal; a step counts at most 1 s, in case the process was paused
 }
 
-// note takes what raft answered to an entry.
+// note records raft's answer to an entry.
 func (b *stuckTransfer) note(err error) {
 	now := b.clock.Mono()
 	b.mu.Lock()

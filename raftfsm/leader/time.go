@@ -12,30 +12,30 @@ import (
 
 // Clocks is *clocks.Clocks: what is known of the voters' clocks.
 type Clocks interface {
-	// Median returns the median of the voters' clocks in unix milliseconds, of two the
-	// earlier; known is false while the clocks of a majority are not. now and mono are this
-	// node's, read together. It is called for each entry, and takes no lock.
+	// Median returns the median of the voters' clocks in unix milliseconds; of two middle clocks it
+	// takes the earlier. known is false while the clocks of a majority are unknown. now and mono
+	// are this node's clocks, read together. It is called for each entry, and takes no lock.
 	Median(now time.Time, mono time.Duration) (millis int64, known bool)
 }
 
 // stamps is this leader's cluster time. The zero value starts from the time in the state.
 type stamps struct {
 	begun bool
-	first bool          // nothing was stamped since: what passed in an election is no leap
+	first bool          // nothing was stamped yet; time that passed in an election is not a leap
 	last  int64         // unix milliseconds
-	at    time.Duration // Mono, when time was last
-	leap  int64         // of last, milliseconds that no time has passed for and no entry tells of yet
+	at    time.Duration // Mono at which the time was last
+	leap  int64         // milliseconds by which last has leapt, and that no entry has announced yet
 
 	found   int64         // cluster time when it began
 	begunAt time.Duration // Mono
 
-	waits bool          // for the clocks of a majority, before it begins
+	waits bool          // it waits for the clocks of a majority before it begins
 	since time.Duration // Mono
 }
 
-// A new leader that does not know the clocks of a majority yet takes nothing for
-// clocksWithin, and looks again each clocksPause: time would stand where its predecessor
-// left it, perhaps a night ago, and leap when the clocks are known.
+// A new leader that does not know the clocks of a majority yet accepts nothing for up to
+// clocksWithin, and checks again every clocksPause. Otherwise time would start where the previous
+// leader left it, perhaps a night ago, and leap when the clocks become known.
 const (
 	clocksWithin = 2 * time.Second
 	clocksPause  = 20 * time.Millisecond
@@ -80,9 +80,9 @@ func (l *Leader) median() (millis int64, known bool, mono time.Duration) {
 	return millis, known, mono
 }
 
-// time is cluster time: the median of the voters' clocks, which never goes back here. While
-// the median is behind the last stamp, or not known, time goes on at half speed until the
-// clocks have caught up. It has begun. mu is held.
+// time returns cluster time: the median of the voters' clocks, except that it never goes back.
+// While the median is unknown or behind the last stamp, time runs at half speed until the clocks
+// have caught up. begin must have succeeded. mu is held.
 func (l *Leader) time() int64 {
 	median, known, mono := l.median()
 	s := &l.stamps
@@ -111,13 +111,13 @@ func (l *Leader) stamp(commands []byte) (millis int64, all []byte) {
 	l.stamps.leap = 0
 	enc, err := (&command.Command{Op: command.SetTime, Time: millis}).Append(commands)
 	if err != nil {
-		return millis, commands // it is small, so never
+		return millis, commands // cannot happen: the command is small
 	}
 	return millis - leap, enc
 }
 
-// resetFrom is how far ahead of the clocks time must be to be set back: less is caught up
-// with in seconds.
+// resetFrom is how far cluster time must be ahead of the clocks before it can be set back. The
+// clocks catch up with less in seconds.
 const resetFrom = time.Second
 
 // ErrNotReset is wrapped by the errors with which ResetTime refuses.
@@ -125,13 +125,13 @@ var ErrNotReset = errors.New("cluster time was not set back")
 
 // Reset is what ResetTime has done.
 type Reset struct {
-	Back time.Duration // by so much time was set back
-	To   time.Time     // and is that now
+	Back time.Duration // how far time was set back
+	To   time.Time     // the new cluster time
 }
 
-// ResetTime sets cluster time back to the median of the voters' clocks, when it is ahead of
-// that, and returns by how much. Leases are moved along. What is due at a time stays due
-// then. An error that wraps raftfsm.ErrNotSent says that another leader is to be asked.
+// ResetTime sets cluster time back to the median of the voters' clocks, if it is ahead, and returns
+// by how much. Leases move with it. Anything that is due at a given time stays due at that time.
+// After an error that wraps raftfsm.ErrNotSent, ask another leader.
 func (l *Leader) ResetTime(context.Context) (Reset, error) {
 	r, wait, err := l.proposeReset()
 	if err != nil {
@@ -139,12 +139,12 @@ func (l *Leader) ResetTime(context.Context) (Reset, error) {
 	}
 	if _, err := wait(); err != nil {
 		l.mu.Lock()
-		l.stamps = stamps{} // the state knows
+		l.stamps = stamps{} // start again from the time in the state
 		l.mu.Unlock()
 		return Reset{}, err
 	}
 
-	l.signal() // what is due later now
+	l.signal() // due times are further away now
 	l.cfg.Log.Warn("cluster time was set back to the median of the voters' clocks", "by", r.Back)
 	return r, nil
 }
@@ -176,7 +176,7 @@ func (l *Leader) proposeReset() (r Reset, wait func() (*raftfsm.Outcome, error),
 		return r, nil, err
 	}
 	wait = l.giveToRaft(nil, extra{commands: enc})
-	// Entries behind it in the log are stamped from there, or they would set it ahead again.
+	// Later entries are stamped from the new time. Otherwise they would set it ahead again.
 	l.stamps = stamps{begun: true, last: to, at: mono}
 	return r, wait, nil
 }

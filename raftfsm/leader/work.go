@@ -10,8 +10,8 @@ import (
 
 // The entries that the leader proposes by itself, when no batch carries what is due.
 
-// work proposes an entry of the leader's own when there is a reason, one at a time, and
-// returns when to look again.
+// work proposes one of the leader's own entries if there is something to do, and returns when to
+// check again. Only one such entry is pending at a time.
 func (l *Leader) work() time.Duration {
 	due, _ := l.cfg.State.NextTick()
 	slots, wait := l.planSlots()
@@ -19,7 +19,7 @@ func (l *Leader) work() time.Duration {
 	defer l.mu.Unlock()
 	l.ended.flush(l.cfg.Log, l.cfg.Clock.Mono())
 	if !l.leading || l.solo {
-		return time.Hour // the change of either is a signal
+		return time.Hour // run is woken when either changes
 	}
 
 	// The entry holds a Tick if one is due, then the commands of schedules, then Reserves.
@@ -67,8 +67,8 @@ func (l *Leader) rest(proposed time.Duration) {
 	l.restUntil = now + min((now-proposed)/4, longestRest)
 }
 
-// propose gives raft an entry of the leader's own, and calls then, with mu held, when it
-// is answered; its outcome is nil when that is not known. mu is held.
+// propose gives raft one of the leader's own entries. When the entry is answered, it calls then
+// with mu held; the outcome is nil if it is unknown. mu is held.
 func (l *Leader) propose(x extra, then func(*raftfsm.Outcome)) {
 	outcome := l.giveToRaft(nil, x)
 	l.wg.Go(func() { // ended by the entry's outcome: applied, or raft shut down

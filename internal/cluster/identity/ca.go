@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// ErrForeign is returned when a peer is no member of this cluster.
+// ErrForeign is returned when a peer is not a member of this cluster.
 var ErrForeign = errors.New("the peer does not belong to this cluster")
 
 const (
@@ -66,7 +66,7 @@ func (a *authority) sign(node string, pub crypto.PublicKey) (*x509.Certificate, 
 	return certify(&x509.Certificate{
 		Subject:               pkix.Name{CommonName: "pogod node " + node},
 		DNSNames:              []string{certName(node, a.cluster)},
-		NotBefore:             a.cert.NotBefore, // so that a clock that is ahead signs nothing that is good later only
+		NotBefore:             a.cert.NotBefore, // so that a clock that is ahead signs nothing that is not valid yet
 		NotAfter:              end,
 		KeyUsage:              x509.KeyUsageDigitalSignature,
 		ExtKeyUsage:           []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
@@ -82,7 +82,7 @@ func certify(template, parent *x509.Certificate, pub crypto.PublicKey, key crypt
 	return x509.ParseCertificate(der)
 }
 
-// verify returns whose certificate it is, and ErrForeign if not that of a member.
+// verify returns the node that a certificate belongs to. It fails with ErrForeign if that node is not a member.
 func (a *authority) verify(leaf *x509.Certificate) (node string, err error) {
 	node, cluster, ok := parseName(leaf)
 	if !ok {
@@ -107,8 +107,8 @@ func (a *authority) verify(leaf *x509.Certificate) (node string, err error) {
 // pin identifies a CA: the hash of its public key.
 func pin(ca *x509.Certificate) [sha256.Size]byte { return sha256.Sum256(ca.RawSubjectPublicKeyInfo) }
 
-// verifyLeaf says whether ca signed the certificate, itself and for now. Every node's
-// certificate is good for both ends of a connection, so one end is asked for.
+// verifyLeaf checks that ca signed the certificate directly, and that it is valid now. Every node's
+// certificate is valid for both ends of a connection, so only one usage is checked.
 func verifyLeaf(ca, leaf *x509.Certificate) error {
 	roots := x509.NewCertPool()
 	roots.AddCert(ca)
@@ -120,8 +120,8 @@ const domain = "pogod"
 
 func certName(node, cluster string) string { return node + "." + cluster + "." + domain }
 
-// parseName takes the one name of a node's certificate apart. It is not to be believed
-// before the certificate is verified, but can be printed.
+// parseName splits the single name in a node's certificate. Until the certificate is verified, the
+// result may be printed but not trusted.
 func parseName(leaf *x509.Certificate) (node, cluster string, ok bool) {
 	if len(leaf.DNSNames) != 1 {
 		return "", "", false
@@ -153,14 +153,14 @@ func parseKey(der []byte) (crypto.Signer, error) {
 	return key, nil
 }
 
-// isOf reports whether a private key is that of a public one.
+// isOf reports whether a private key matches a public key.
 func isOf(key crypto.Signer, public crypto.PublicKey) bool {
 	own, ok := key.Public().(interface{ Equal(crypto.PublicKey) bool })
 	return ok && own.Equal(public)
 }
 
-// publicKey takes the key out of a certificate request whose sender has proved that it
-// has the private one. Nothing else in the request matters.
+// publicKey returns the key of a certificate request, after checking that the sender has the
+// private key. Nothing else in the request matters.
 func publicKey(csr []byte) (*ecdsa.PublicKey, error) {
 	r, err := x509.ParseCertificateRequest(csr)
 	if err == nil {

@@ -28,12 +28,12 @@ var ErrNone = errors.New("this node is in no cluster")
 // ErrHasData is returned by Join when the data directory holds a node's jobs.
 var ErrHasData = errors.New("a node joins with an empty data directory")
 
-// Identity is a node's membership of a cluster. It does not change, but for the certificate
-// that Refresh replaces.
+// Identity is a node's membership of a cluster. Only its certificate and key change, when Refresh
+// replaces them.
 type Identity struct {
 	Cluster string // the cluster's id, 16 hexadecimal digits
 	Node    string // this node's id, 16 hexadecimal digits
-	Joined  bool   // it was admitted by a member; else it began the cluster
+	Joined  bool   // a member admitted it; otherwise it created the cluster
 	Worker  bool   // it was admitted as a worker, which never has a vote
 
 	ca   *authority
@@ -66,14 +66,14 @@ const (
 	pemKey         = "PRIVATE KEY"
 )
 
-// Exists says whether the data directory belongs to a cluster.
+// Exists reports whether the data directory belongs to a cluster.
 func Exists(dir *datadir.Dir) bool {
 	_, err := os.Lstat(dir.File(folder))
 	return !errors.Is(err, os.ErrNotExist)
 }
 
-// Init makes a new cluster with this node as its first member. What else is in the
-// directory stays as it is. It fails with ErrExists.
+// Init makes a new cluster with this node as its first member. Other files in the directory stay
+// unchanged. It fails with ErrExists.
 func Init(dir *datadir.Dir) (*Identity, error) {
 	if err := joinable(dir); err != nil {
 		return nil, err
@@ -106,9 +106,9 @@ func Init(dir *datadir.Dir) (*Identity, error) {
 	return i, nil
 }
 
-// Load reads and checks the identity of a node that is in a cluster. A certificate that has
-// ended is renewed. It fails with ErrNone when the node is in no cluster, and with ErrLeft
-// when it has left it.
+// Load reads and checks the identity of a node that is in a cluster. It renews an expired
+// certificate. It fails with ErrNone if the node is in no cluster, and with ErrLeft if it has left
+// its cluster.
 func Load(dir *datadir.Dir) (*Identity, error) {
 	if !Exists(dir) {
 		return nil, fmt.Errorf("%w: `pogod cluster init` creates one, `pogod cluster join` joins one (%s)",
@@ -136,7 +136,7 @@ func Load(dir *datadir.Dir) (*Identity, error) {
 	if err != nil {
 		return nil, err
 	}
-	if time.Now().After(leaf.NotAfter) { // the node was down for so long
+	if time.Now().After(leaf.NotAfter) { // it expired while the node was down
 		if leaf, err = ca.renew(path, leaf, key); err != nil {
 			return nil, damaged(path, err)
 		}
@@ -155,8 +155,8 @@ func Load(dir *datadir.Dir) (*Identity, error) {
 	return i, nil
 }
 
-// assemble makes an identity of its parts, if they belong together. The node is the one
-// that the certificate names.
+// assemble builds an identity from its parts, if they belong together. The node is the one that the
+// certificate names.
 func assemble(ca *authority, leaf *x509.Certificate, key crypto.Signer) (*Identity, error) {
 	if !isOf(ca.key, ca.cert.PublicKey) {
 		return nil, errors.New("the CA's key does not match its certificate")
@@ -190,7 +190,7 @@ func joinable(dir *datadir.Dir) error {
 	return nil
 }
 
-// stage makes an empty folder, for store, in place of what an earlier attempt left over.
+// stage creates an empty folder for store, and removes what an earlier attempt left there.
 func stage(dir *datadir.Dir) (string, error) {
 	tmp := dir.File(unfinished)
 	if err := errors.Join(os.RemoveAll(tmp), os.Mkdir(tmp, 0o700)); err != nil {
@@ -199,7 +199,7 @@ func stage(dir *datadir.Dir) (string, error) {
 	return tmp, nil
 }
 
-// store writes the identity to the staged folder and gives it its name.
+// store writes the identity to the staged folder, and renames that to its final name.
 func (i *Identity) store(dir *datadir.Dir, tmp string) error {
 	err := i.write(tmp)
 	if err == nil {
@@ -313,5 +313,5 @@ func damaged(path string, err error) error {
 		"`pogod cluster join`. If no other member is left, `pogod cluster recover` can use this one", path, err)
 }
 
-// validID says whether s is the id of a node or of a cluster.
+// validID reports whether s is a well-formed id of a node or a cluster.
 func validID(s string) bool { return len(s) == 16 && strings.Trim(s, "0123456789abcdef") == "" }

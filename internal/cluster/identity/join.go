@@ -21,7 +21,7 @@ import (
 )
 
 const (
-	joinTime  = 15 * time.Second // for all of it, at each end
+	joinTime  = 15 * time.Second // for the whole exchange, at each end
 	admitTime = 10 * time.Second // for the cluster's part, so that a failure can still be reported
 )
 
@@ -34,7 +34,7 @@ type AdmitFunc = func(ctx context.Context, p Peer) ([]Peer, error)
 // admit has 10 seconds. It must be idempotent: if the answer is lost, the node is a member without a certificate, and
 // joins again with the same id and a new token. A token is used up only when admit succeeds.
 func (i *Identity) Admit(ctx context.Context, conn net.Conn, t *Tokens, admit AdmitFunc) error {
-	// The CA's key goes out here: over nothing else.
+	// The answer contains the CA's key, so it must not go over any other kind of connection.
 	c, ok := conn.(interface{ ConnectionState() tls.ConnectionState })
 	if !ok || c.ConnectionState().NegotiatedProtocol != ProtoJoin {
 		return errors.New("the connection does not use the protocol " + ProtoJoin)
@@ -45,7 +45,7 @@ func (i *Identity) Admit(ctx context.Context, conn net.Conn, t *Tokens, admit Ad
 
 	a, err := i.answer(ctx, conn, t, admit)
 	if err != nil {
-		_ = writeMessage(conn, &joinAnswer{Error: err.Error()}) // it may be gone
+		_ = writeMessage(conn, &joinAnswer{Error: err.Error()}) // the node may be gone
 		return err
 	}
 	if err := writeMessage(conn, a); err != nil {
@@ -105,11 +105,11 @@ func (i *Identity) answer(ctx context.Context, conn net.Conn, t *Tokens, admit A
 	}, nil
 }
 
-// Join brings the node into the cluster of the member at addr, with a token of that
-// member. advertise is where the members shall reach this node. It returns the members
-// that are known. It fails with ErrExists if the node is in a cluster, ErrHasData if the
-// directory holds a node's jobs, and ErrForeign if addr is not of the token's cluster. A
-// node that got no answer can join again, with a new token.
+// Join adds the node to the cluster of the member at addr, with a token from that member. advertise
+// is the address at which the members can reach this node. It returns the known members. It fails
+// with ErrExists if the node is in a cluster, ErrHasData if the directory holds a node's jobs, and
+// ErrForeign if addr is not in the token's cluster. A node that got no answer can join again, with
+// a new token.
 func Join(ctx context.Context, dir *datadir.Dir, addr, token, advertise string) (*Identity, []Peer, error) {
 	wanted, secret, err := parseToken(token)
 	if err != nil {
@@ -124,7 +124,7 @@ func Join(ctx context.Context, dir *datadir.Dir, addr, token, advertise string) 
 	if err != nil {
 		return nil, nil, err
 	}
-	defer func() { _ = os.RemoveAll(tmp) }() // it has its other name when all went well
+	defer func() { _ = os.RemoveAll(tmp) }() // on success it has been renamed
 
 	key, err := newKey()
 	if err != nil {
@@ -195,12 +195,12 @@ func empty(dir *datadir.Dir) error {
 	return nil
 }
 
-// ask is the joining node's side of a connection. The request is sent to a member of the
-// cluster with that CA only.
+// ask is the joining node's side of a connection. It sends the request only to a member whose CA
+// has the wanted pin.
 func ask(ctx context.Context, conn net.Conn, wanted [sha256.Size]byte, r *joinRequest) (*joinAnswer, error) {
 	defer cutOff(ctx, conn)()
 	c := config(ProtoJoin)
-	c.InsecureSkipVerify = true // VerifyConnection does it, by the pin: there is no CA to begin with
+	c.InsecureSkipVerify = true // VerifyConnection checks the pin instead: this node has no CA yet
 	c.VerifyConnection = func(s tls.ConnectionState) error {
 		if err := carries(s, ProtoJoin); err != nil {
 			return err
@@ -235,7 +235,7 @@ func ask(ctx context.Context, conn net.Conn, wanted [sha256.Size]byte, r *joinRe
 	return &a, nil
 }
 
-// pinned wants the CA with that pin among the certificates, and the first signed by it.
+// pinned checks that the certificates include the CA with that pin, and that this CA signed the first one.
 func pinned(shown []*x509.Certificate, wanted [sha256.Size]byte) error {
 	for _, c := range shown {
 		if c.IsCA && pin(c) == wanted {
@@ -245,7 +245,7 @@ func pinned(shown []*x509.Certificate, wanted [sha256.Size]byte) error {
 	return fmt.Errorf("%w: the token is from another cluster; use a token from the node that you join", ErrForeign)
 }
 
-// identity is what a member has handed over, checked.
+// identity checks the member's answer, and builds the node's identity from it.
 func (a *joinAnswer) identity(wanted [sha256.Size]byte, key crypto.Signer) (*Identity, error) {
 	ca := &authority{cluster: a.Cluster}
 	var err error
@@ -265,8 +265,8 @@ func (a *joinAnswer) identity(wanted [sha256.Size]byte, key crypto.Signer) (*Ide
 	return assemble(ca, leaf, key)
 }
 
-// cutOff ends reading from and writing to the connection when the context ends, until
-// the returned function is called.
+// cutOff interrupts reads and writes on the connection when ctx ends. The returned function cancels
+// that.
 func cutOff(ctx context.Context, conn net.Conn) (stop func() bool) {
 	return context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Unix(1, 0)) })
 }

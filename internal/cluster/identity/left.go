@@ -13,15 +13,15 @@ import (
 // ErrLeft is returned by Load when the node has left its cluster, or was removed from it.
 var ErrLeft = errors.New("this node has left its cluster")
 
-// leftFile, in the cluster's folder, marks a directory whose node is no member any more.
+// leftFile, in the cluster's folder, marks a directory whose node is no longer a member.
 const leftFile = "left.json"
 
 type leftDoc struct {
 	Node string `json:"node"`
 }
 
-// MarkLeft notes that the node is no member any more. Its data stays; Load fails with
-// ErrLeft from now on, and Join makes a new node of the directory.
+// MarkLeft records that the node is no longer a member. Its data stays. From now on Load fails with
+// ErrLeft, and Join turns the directory into that of a new node.
 func MarkLeft(dir *datadir.Dir) error {
 	b, err := json.Marshal(leftDoc{dir.NodeID()})
 	if err == nil {
@@ -33,7 +33,7 @@ func MarkLeft(dir *datadir.Dir) error {
 	return nil
 }
 
-// hasLeft says whether the node has left, and who it was.
+// hasLeft reports whether the node has left, and returns its former id.
 func hasLeft(dir *datadir.Dir) (node string, left bool) {
 	b, err := os.ReadFile(filepath.Join(dir.File(folder), leftFile))
 	if err != nil {
@@ -59,7 +59,7 @@ func putAway(dir *datadir.Dir) error {
 	if err == nil && dir.NodeID() == node {
 		err = dir.Renew()
 	}
-	// all but the last as raftfsm names them
+	// raftfsm defines all of these names except the last.
 	for _, name := range []string{"state.db", "state.db.damaged", "log", "snapshot.json", folder} {
 		if err != nil {
 			break

@@ -7,9 +7,9 @@ import (
 	"pogod/internal/datadir"
 )
 
-// Refound makes a new cluster with this node as its first member, in place of the one that it
-// was in, whose folder is kept as cluster.replaced: members of that one cannot reach it any
-// more, nor it them. undo brings that one back. It fails with ErrNone.
+// Refound replaces the node's cluster with a new one, in which this node is the first member. The
+// old folder is kept as cluster.replaced. This node and the old members can no longer reach each
+// other. undo restores the old cluster. It fails with ErrNone.
 func Refound(dir *datadir.Dir) (i *Identity, undo func() error, err error) {
 	if !Exists(dir) {
 		return nil, nil, ErrNone

@@ -11,16 +11,16 @@ import (
 	"pogod/internal/datadir"
 )
 
-// leastLeft is how much of a certificate's life is left when it is renewed; of one that
-// lives for less than three times that, a third.
+// leastLeft is how much of a certificate's life is left when it is renewed, or a third of its life
+// if that is less.
 const leastLeft = 365 * 24 * time.Hour
 
-// due is when a certificate is to be renewed.
+// due returns when a certificate must be renewed.
 func due(leaf *x509.Certificate) time.Time {
 	return leaf.NotAfter.Add(-min(leastLeft, leaf.NotAfter.Sub(leaf.NotBefore)/3))
 }
 
-// Expires returns when the node's certificate ends.
+// Expires returns when the node's certificate expires.
 func (i *Identity) Expires() time.Time { return i.certificate().Leaf.NotAfter }
 
 // Refresh loads the node's certificate and key if their files have changed, and renews the certificate when that is
@@ -60,9 +60,9 @@ func (i *Identity) Refresh(dir *datadir.Dir) (did string, err error) {
 	return did, nil
 }
 
-// renew signs a new certificate in place of one that this CA signed, whatever the time, and
-// writes it to the node's file in the folder. The key stays: one file changes, at once, and
-// who could read the node's key could read the CA's as well.
+// renew replaces a certificate that this CA signed, even an expired one, and writes the new one to
+// the node's file in the folder. The key stays the same. So only one file changes, atomically; and
+// anyone who could read the node's key could read the CA's key too.
 func (a *authority) renew(path string, leaf *x509.Certificate, key crypto.Signer) (*x509.Certificate, error) {
 	node, cluster, ok := parseName(leaf)
 	if !ok || cluster != a.cluster || leaf.CheckSignatureFrom(a.cert) != nil || !isOf(key, leaf.PublicKey) {

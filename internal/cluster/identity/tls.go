@@ -11,22 +11,22 @@ import (
 const (
 	ProtoRaft  = "pogod-raft/1"  // raft, between members
 	ProtoPeer  = "pogod-peer/1"  // forwarding, pings and addresses, between members
-	ProtoState = "pogod-state/1" // a member's data file, for one whose own cannot be used
+	ProtoState = "pogod-state/1" // a member's data file, for a node whose own file cannot be used
 	ProtoHub   = "pogod-hub/2"   // between the WebSocket hubs of members
 	ProtoJoin  = "pogod-join/1"  // a node that joins, which has no certificate yet
 )
 
-// ServerTLS is the configuration for connections that this node accepts. A client must
-// ask for exactly one of these protocols and, but for ProtoJoin, be a member; the
-// handshake fails with ErrForeign if it is none.
+// ServerTLS is the configuration for connections that this node accepts. A client must ask for
+// exactly one of these protocols. Except for ProtoJoin it must be a member, or the handshake fails
+// with ErrForeign.
 func (i *Identity) ServerTLS() *tls.Config {
 	byProto := map[string]*tls.Config{}
 	for _, proto := range []string{ProtoRaft, ProtoPeer, ProtoState, ProtoHub, ProtoJoin} {
 		c := config(proto)
 		c.GetCertificate = func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return new(i.certificate()), nil }
 		if proto != ProtoJoin {
-			// VerifyConnection verifies, for errors that name the clusters. ClientCAs
-			// stays empty: else a foreign client would keep its certificate to itself.
+			// VerifyConnection checks the certificate, so that errors can name the clusters.
+			// ClientCAs stays empty; otherwise a foreign client would not send its certificate.
 			c.ClientAuth = tls.RequireAnyClientCert
 		}
 		c.VerifyConnection = func(s tls.ConnectionState) error {
@@ -49,7 +49,7 @@ func (i *Identity) ServerTLS() *tls.Config {
 			if c := byProto[h.SupportedProtos[0]]; c != nil {
 				return c, nil
 			}
-			return byProto[ProtoPeer], nil // which refuses every other, with the alert for that
+			return byProto[ProtoPeer], nil // which refuses an unknown protocol with the proper alert
 		},
 	}
 }
@@ -64,9 +64,9 @@ func (i *Identity) ClientTLS(node, proto string) *tls.Config {
 		c.ServerName = certName(node, i.Cluster)
 	}
 
-	c.InsecureSkipVerify = true // VerifyConnection does it, for errors that name nodes and clusters
+	c.InsecureSkipVerify = true // VerifyConnection checks instead, so that errors can name nodes and clusters
 	c.VerifyConnection = func(s tls.ConnectionState) error {
-		// First who it is: a stranger does not speak the protocol either.
+		// Check the identity first: a stranger would also fail the protocol check.
 		got, err := i.member(s.PeerCertificates)
 		if err != nil {
 			return err
@@ -79,8 +79,8 @@ func (i *Identity) ClientTLS(node, proto string) *tls.Config {
 	return c
 }
 
-// Peer returns the id of the member at the other end of a connection whose handshake has
-// ended. It fails with ErrForeign when that is none: it asks the certificate again, and
+// Peer returns the id of the member at the other end of a connection whose handshake is complete.
+// It fails with ErrForeign if the other end is not a member. It verifies the certificate again, and
 // does not rely on how the connection was configured.
 func (i *Identity) Peer(s tls.ConnectionState) (node string, err error) {
 	if !s.HandshakeComplete {

@@ -32,13 +32,13 @@ type Tokens struct {
 	failures stranger.Failures // wrong tokens
 
 	mu   sync.Mutex // guards made
-	made []*token   // the oldest first, at most maxTokens: open ones, and closed ones for a better answer
+	made []*token   // oldest first, at most maxTokens; used and expired ones stay, for a clearer error
 }
 
 type token struct {
 	hash    [sha256.Size]byte // of the secret
 	expires time.Time
-	worker  bool // who joins with it is one
+	worker  bool // the node that joins with it is a worker
 	state   tokenState
 }
 
@@ -50,16 +50,16 @@ const (
 	tokenUsed
 )
 
-// NewTokens makes a set without tokens. c tells the time.
+// NewTokens returns an empty set of tokens. c returns the current time.
 func NewTokens(i *Identity, c func() time.Time) *Tokens {
 	return &Tokens{pin: pin(i.ca.cert), now: c}
 }
 
-// Issue makes a token, one line, with which one node can join until it expires, 15
-// minutes later. At most 100 are open: the oldest is void when there are more.
+// Issue makes a token: one line of text, with which one node can join within 15 minutes. At most
+// 100 tokens are valid at a time; beyond that the oldest becomes invalid.
 func (t *Tokens) Issue() (line string, expires time.Time) { return t.issue(false) }
 
-// IssueWorker makes a token as Issue does; who joins with it is a worker, and never has a
+// IssueWorker is like Issue, but the node that joins with the token is a worker, and never has a
 // vote.
 func (t *Tokens) IssueWorker() (line string, expires time.Time) { return t.issue(true) }
 
@@ -83,7 +83,7 @@ func (t *Tokens) issue(worker bool) (line string, expires time.Time) {
 	return tokenPrefix + tokenEncoding.EncodeToString(append(t.pin[:], secret...)), k.expires
 }
 
-// parseToken takes a token's line apart.
+// parseToken splits a token into its pin and its secret.
 func parseToken(line string) (pin [sha256.Size]byte, secret []byte, err error) {
 	text, ok := strings.CutPrefix(strings.TrimSpace(line), tokenPrefix)
 	b, err := tokenEncoding.DecodeString(text)
@@ -94,7 +94,7 @@ func parseToken(line string) (pin [sha256.Size]byte, secret []byte, err error) {
 	return [sha256.Size]byte(b), b[len(pin):], nil
 }
 
-// Why a token is refused, in words for who joins.
+// Why a token is refused. The person who joins the node reads these texts.
 var (
 	errUnknown = errors.New("the token is wrong: " +
 		"a token works only at the node that made it, until that node restarts; `pogod cluster token` makes a new one")

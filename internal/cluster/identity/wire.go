@@ -15,21 +15,21 @@ import (
 const (
 	joinVersion = 1
 	maxRequest  = 64 << 10 // from anybody
-	maxAnswer   = 1 << 20  // from a member, some 10000 peers
+	maxAnswer   = 1 << 20  // from a member; enough for about 10,000 peers
 )
 
 // Peer is where a member says it can be reached.
 type Peer struct {
 	ID      string `json:"id"`
 	Address string `json:"address"` // host:port
-	Name    string `json:"name"`    // what people call it; "": nobody has said
-	// Version is the number of the start at which the member said it: the greater is
-	// the newer. A node that joins has not started: 0.
+	Name    string `json:"name"`    // what people call it; "": not known
+	// Version is the member's opening number when it gave this address; a greater one is newer. It
+	// is 0 for a joining node, which has not started yet.
 	Version uint64 `json:"version"`
-	// Worker is said of a node that joins, by its token: it never has a vote. Of a member
-	// raft's configuration says so.
+	// Worker is set for a joining node whose token is for a worker: it never has a vote. For
+	// members, raft's configuration records this.
 	Worker bool `json:"-"`
-	// Level is the feature level that a node knows which joins; 0: it does not say.
+	// Level is the feature level of a joining node, or 0 if it sent none.
 	Level uint64 `json:"-"`
 }
 
@@ -42,19 +42,18 @@ type joinRequest struct {
 	Level   uint64 `json:"level,omitempty"` // command.MaxLevel of the pogod that asks
 }
 
-// joinAnswer has an Error, or all of the rest.
+// joinAnswer has either an Error or all the other fields.
 type joinAnswer struct {
 	Error       string `json:"error,omitempty"`
 	Cluster     string `json:"cluster,omitempty"`
-	Certificate []byte `json:"certificate,omitempty"` // DER, as the next
+	Certificate []byte `json:"certificate,omitempty"` // DER, like CA
 	CA          []byte `json:"ca,omitempty"`
 	CAKey       []byte `json:"ca_key,omitempty"` // PKCS #8
 	Peers       []Peer `json:"peers,omitempty"`
 	Worker      bool   `json:"worker,omitempty"` // by the token
 }
 
-// decodeRequest reads a request that anybody may have sent. What it returns is well
-// formed, but for the CSR.
+// decodeRequest reads a request that anybody may have sent. It validates all fields except the CSR.
 func decodeRequest(b []byte) (*joinRequest, error) {
 	var r joinRequest
 	if err := json.Unmarshal(b, &r); err != nil {
@@ -110,7 +109,7 @@ func noEOF(err error) error {
 	return err
 }
 
-// checkAddress says what is wrong with an address at which others shall reach a node.
+// checkAddress checks an address at which other nodes must reach a node.
 func checkAddress(s string) error {
 	host, port, err := net.SplitHostPort(s)
 	if err != nil {
@@ -137,8 +136,8 @@ func validHost(s string) bool {
 	return s != "" && len(s) <= 253 && strings.Trim(s, allowed) == ""
 }
 
-// checkReach refuses a loopback address for a node that reaches the cluster over the
-// network: there, it would be the address of each member's own machine.
+// checkReach refuses a loopback address for a node that reaches the cluster over the network. On
+// each member, that address would mean the member's own machine.
 func checkReach(address string, local net.Addr) error {
 	from, err := netip.ParseAddrPort(local.String())
 	if err != nil || from.Addr().Unmap().IsLoopback() {
