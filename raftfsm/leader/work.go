@@ -10,8 +10,8 @@ import (
 
 // The entries that the leader proposes by itself, when no batch carries what is due.
 
-// work proposes an entry of the leader's own when there is a reason, one at a time, and
-// returns when to look again.
+// work proposes one of the leader's own entries if there is something to do, and returns when to
+// check again. Only one such entry is pending at a time.
 func (l *Leader) work() time.Duration {
 	due, _ := l.cfg.State.NextTick()
 	slots, wait := l.planSlots()
@@ -19,7 +19,7 @@ func (l *Leader) work() time.Duration {
 	defer l.mu.Unlock()
 	l.ended.flush(l.cfg.Log, l.cfg.Clock.Mono())
 	if !l.leading || l.solo {
-		return time.Hour // the change of either is a signal
+		return time.Hour // run is woken when either changes
 	}
 
 	// The entry holds a Tick if one is due, then the commands of schedules, then Reserves.
@@ -67,14 +67,14 @@ func (l *Leader) rest(proposed time.Duration) {
 	l.restUntil = now + min((now-proposed)/4, longestRest)
 }
 
-// propose gives raft an entry of the leader's own, and calls then, with mu held, when it
-// is answered; its outcome is nil when that is not known. mu is held.
+// propose gives raft one of the leader's own entries. When the entry is answered, it calls then
+// with mu held; the outcome is nil if it is unknown. mu is held.
 func (l *Leader) propose(x extra, then func(*raftfsm.Outcome)) {
 	outcome := l.giveToRaft(nil, x)
 	l.wg.Go(func() { // ended by the entry's outcome: applied, or raft shut down
 		o, err := outcome()
 		if err != nil {
-			l.cfg.Log.Debug("an entry of the leader's own failed", "error", err)
+			l.cfg.Log.Debug("one of the leader's own entries failed", "error", err)
 		}
 		l.mu.Lock()
 		then(o)
@@ -103,11 +103,11 @@ func (e *ended) flush(log *slog.Logger, now time.Duration) {
 		return
 	}
 	if e.jobs > 0 {
-		log.Info("failed jobs were deleted, for the max_failed or retain_failed of their queues; "+
-			"\"trimmed\" in their status says which", "jobs", e.jobs)
+		log.Info("failed jobs were deleted because of the max_failed or retain_failed of their queues; "+
+			"see \"trimmed\" in the status of each queue", "jobs", e.jobs)
 	}
 	if e.queues > 0 {
-		log.Info("queues that pushes had made were removed: they were empty for a day", "queues", e.queues)
+		log.Info("queues created by pushes were removed: they were empty for a day", "queues", e.queues)
 	}
 	*e = ended{logged: now}
 }

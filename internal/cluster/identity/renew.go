@@ -11,16 +11,16 @@ import (
 	"pogod/internal/datadir"
 )
 
-// leastLeft is how much of a certificate's life is left when it is renewed; of one that
-// lives for less than three times that, a third.
+// leastLeft is how much of a certificate's life is left when it is renewed, or a third of its life
+// if that is less.
 const leastLeft = 365 * 24 * time.Hour
 
-// due is when a certificate is to be renewed.
+// due returns when a certificate must be renewed.
 func due(leaf *x509.Certificate) time.Time {
 	return leaf.NotAfter.Add(-min(leastLeft, leaf.NotAfter.Sub(leaf.NotBefore)/3))
 }
 
-// Expires returns when the node's certificate ends.
+// Expires returns when the node's certificate expires.
 func (i *Identity) Expires() time.Time { return i.certificate().Leaf.NotAfter }
 
 // Refresh loads the node's certificate and key if their files have changed, and renews the certificate when that is
@@ -39,12 +39,12 @@ func (i *Identity) Refresh(dir *datadir.Dir) (did string, err error) {
 	if !same {
 		o, err := assemble(i.ca, leaf, key)
 		if err == nil && o.Node != i.Node {
-			err = fmt.Errorf("the certificate is of node %s, and this is node %s", o.Node, i.Node)
+			err = fmt.Errorf("the certificate belongs to node %s, but this is node %s", o.Node, i.Node)
 		}
 		if err != nil {
 			return "", fmt.Errorf("%s: %w", filepath.Join(path, nodeFile), err)
 		}
-		did = "taken from its files"
+		did = "loaded from its files"
 	}
 
 	if now := time.Now(); !now.Before(due(leaf)) && i.ca.cert.NotAfter.After(leaf.NotAfter) {
@@ -60,13 +60,13 @@ func (i *Identity) Refresh(dir *datadir.Dir) (did string, err error) {
 	return did, nil
 }
 
-// renew signs a new certificate in place of one that this CA signed, whatever the time, and
-// writes it to the node's file in the folder. The key stays: one file changes, at once, and
-// who could read the node's key could read the CA's as well.
+// renew replaces a certificate that this CA signed, even an expired one, and writes the new one to
+// the node's file in the folder. The key stays the same. So only one file changes, atomically; and
+// anyone who could read the node's key could read the CA's key too.
 func (a *authority) renew(path string, leaf *x509.Certificate, key crypto.Signer) (*x509.Certificate, error) {
 	node, cluster, ok := parseName(leaf)
 	if !ok || cluster != a.cluster || leaf.CheckSignatureFrom(a.cert) != nil || !isOf(key, leaf.PublicKey) {
-		return nil, errors.New("the node's certificate has ended and is not one of this cluster and of the node's " +
+		return nil, errors.New("the node's certificate has expired and does not match this cluster or the node's " +
 			"key, so it is not renewed")
 	}
 	renewed, err := a.sign(node, key.Public())
@@ -74,7 +74,7 @@ func (a *authority) renew(path string, leaf *x509.Certificate, key crypto.Signer
 		err = datadir.WriteFile(filepath.Join(path, nodeFile), encodePEM(pemCertificate, renewed.Raw))
 	}
 	if err != nil {
-		return nil, fmt.Errorf("renew the node's certificate, which ends at %s: %w",
+		return nil, fmt.Errorf("renew the node's certificate, which expires at %s: %w",
 			leaf.NotAfter.UTC().Format(time.RFC3339), err)
 	}
 	return renewed, nil
