@@ -1,7 +1,6 @@
-// pogod is one server beside a PHP application: a durable job queue, the PHP that works on it,
-// and the endpoints that show it. This file joins the commands (internal/cli) and the node
-// (internal/node); PHP itself runs in the program pogod-host beside this one
-// (phpext/pogod-host). docs/architecture.md draws them.
+// pogod is one server for a PHP application: it serves the pages, keeps a durable job queue and
+// runs the workers. This file connects the commands (internal/cli) and the node (internal/node).
+// PHP itself runs in a separate program, pogod-host (phpext/pogod-host). See docs/architecture.md.
 package main
 
 import (
@@ -22,7 +21,7 @@ func main() {
 	os.Exit(cli.Execute(cli.Deps{
 		Version: version,
 		Serve: func(ctx context.Context, c *config.Config, again func() (*config.Config, error)) error {
-			php, _ := commandLine() // a node can do without
+			php, _ := commandLine() // a node also works without it
 			return node.Serve(ctx, node.Build{Version: version, PHPHost: host, PHPBinary: php.Name}, c, again)
 		},
 		WebHost: webHost,

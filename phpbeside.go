@@ -8,8 +8,7 @@ import (
 	"pogod/internal/cli"
 )
 
-// phpBinary is the php of the build, set by it: the command line of the PHP that pogod-host is
-// linked with.
+// phpBinary is set by the build. It is the php command of the PHP that pogod-host is linked with.
 var phpBinary string
 
 // commandLine finds php and pogo.so. A release has both in lib/ beside the binary; a
@@ -30,7 +29,7 @@ func commandLineOf(dir, built string) (c cli.CommandLine, err error) {
 	if c.Extension, err = firstOf("pogo.so", filepath.Join(lib, "pogo.so"), filepath.Join(dir, "pogo.so")); err != nil {
 		return c, err
 	}
-	// Without it, programs that a script starts by PHP_BINARY get the plain php.
+	// Without pogod-php, a script that starts PHP_BINARY gets php without the extension.
 	c.Name, _ = firstOf("pogod-php", filepath.Join(dir, "pogod-php"))
 	return c, nil
 }
@@ -42,6 +41,6 @@ func firstOf(what string, paths ...string) (string, error) {
 			return p, nil
 		}
 	}
-	const remedy = "run make build, or put the parts of a release together again"
+	const remedy = "run make build, or restore the missing files of the release"
 	return "", fmt.Errorf("%s is not at any of %q: %s", what, paths, remedy)
 }

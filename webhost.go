@@ -13,8 +13,8 @@ import (
 	"pogod/phpext/front"
 )
 
-// webHost is the hidden command that a node starts to speak HTTP. PHP processes run what it is
-// asked for.
+// webHost is the hidden command that a node starts as its HTTP server. It passes requests for pages
+// to PHP hosts.
 func webHost(ctx context.Context) error {
 	raw, ok := os.LookupEnv(link.HostSpecEnv)
 	if !ok {
@@ -33,10 +33,10 @@ func webHost(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("the web listener that the node handed over: %w", err)
 	}
-	_ = f.Close() // FileListener has its own
+	_ = f.Close() // FileListener has its own descriptor
 
-	// Little lives long here, so Go would collect garbage every few hundred requests. This ballast makes
-	// that rarer, and costs no memory because it is never touched.
+	// The live heap is small, so Go would collect garbage every few hundred requests. This ballast
+	// makes that rarer, and costs no memory because it is never touched.
 	defer runtime.KeepAlive(make([]byte, 16<<20))
 	log := slog.New(slog.NewJSONHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
 	return front.Run(ctx, spec, ln, log)
