@@ -93,10 +93,10 @@ func testCommandsWithTokens(t *testing.T, n *node, cert string, tokens map[strin
 		{[]string{"status", "--config", n.config(), "--token-file", tokens["read"]}, 0, "leader, production"},
 		{
 			append([]string{"queue", "pause", queueNow, "--token-file", tokens["read"]}, where...), 1,
-			"answers 403: the token the-read has the role read, and this takes operate",
+			"answers 403: the token the-read has the role read, but this request needs operate",
 		},
 		{append([]string{"queue", "pause", queueNow, "--token-file", tokens["operate"]}, where...), 0, "now is paused"},
-		{append([]string{"cluster", "token", "--token-file", tokens["operate"]}, where...), 1, "this takes admin"},
+		{append([]string{"cluster", "token", "--token-file", tokens["operate"]}, where...), 1, "request needs admin"},
 		{[]string{"queue", "pause", queueLater, "--config", n.config()}, 0, "later is paused"},
 		{[]string{"status", "--admin", "https://" + n.admin, "--token-file", tokens["read"]}, 1, "is not trusted"},
 		{

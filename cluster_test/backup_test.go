@@ -316,7 +316,7 @@ func testRecoverNeedsConsent(t *testing.T, n *node) {
 		t.Error(out)
 	}
 	if out, err := n.command("cluster", "recover").CombinedOutput(); err == nil ||
-		!strings.Contains(string(out), "nothing was changed: recover it with --yes") {
+		!strings.Contains(string(out), "nothing was changed: if this is what you want, run it again with --yes") {
 		t.Errorf("%v %s", err, out)
 	}
 	unchanged(t, was, contents(t, n.dir, "/lock"))

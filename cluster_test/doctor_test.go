@@ -52,7 +52,7 @@ func TestDoctor(t *testing.T) {
 	}
 	out, err := n.command("doctor").Output()
 	if err != nil || !strings.Contains(string(out), "\nok       node ") ||
-		!strings.Contains(string(out), "[admin] listen  "+n.admin+" is in use, by the node that runs\n") {
+		!strings.Contains(string(out), "[admin] listen  "+n.admin+" is in use, by the running node\n") {
 		t.Errorf("%v\n%s", err, out)
 	}
 	broken := func(want string) {
@@ -72,7 +72,7 @@ func TestDoctor(t *testing.T) {
 	if out, err := n.command("config", "reload").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	broken("warning: node: [cluster] join changed in the configuration and count at the next start")
+	broken("warning: node: [cluster] join changed in the configuration, which needs a restart")
 	write(string(good))
 	// Its socket is gone.
 	if err := os.Rename(n.socket(), n.socket()+".away"); err != nil {
@@ -92,13 +92,13 @@ func TestDoctor(t *testing.T) {
 	// Nobody answers where its configuration says that it listens.
 	free := freeAddress(t)
 	write(strings.Replace(string(good), n.admin, free, 1))
-	broken("warning: [admin] listen: " + free + " is free: the node that runs listens elsewhere")
+	broken("warning: [admin] listen: " + free + " is free: the running node listens elsewhere")
 	write(string(good))
 	// It hangs: the lock is held, and nothing is answered.
 	if err := n.freeze(); err != nil {
 		t.Fatal(err)
 	}
-	broken("and its admin endpoint does not tell its status")
+	broken("but its admin endpoint gives no status")
 	n.kill()
 	if found, code := doctor(t, n.command("doctor")); code != 0 || strings.Contains(found, ": node:") {
 		t.Errorf("of a node that ended: %d\n%s", code, found)

@@ -354,7 +354,7 @@ func TestE2ENothingToServe(t *testing.T) {
 	for name, c := range map[string]struct{ dir, want string }{
 		"no root": {"", "no page can be answered: [web] root must be a directory, but there is no "},
 		"no index": {
-			"public", "paths that are no file are answered with 404: [web] index must be a PHP file, but there is no ",
+			"public", "paths that are not files get 404: [web] index must be a PHP file, but there is no ",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -96,7 +96,7 @@ func testFailedReloadChangesNothing(t *testing.T, s *site) {
 	// A host that cannot start leaves everything as it was.
 	before := s.document(t)
 	out, err := s.reconfigure(t, "processes = 2\n", "processes = 2\nenv = { BREAKS = \"1\" }\n")
-	if err == nil || !strings.Contains(out, "the configuration was not reloaded, the old one goes on") ||
+	if err == nil || !strings.Contains(out, "the configuration was not reloaded, the old one stays in effect") ||
 		!strings.Contains(out, "PHP host pool/extra ended before it was ready") {
 		t.Errorf("%v %s", err, out)
 	}

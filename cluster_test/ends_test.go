@@ -32,7 +32,7 @@ func TestThingsEnd(t *testing.T) {
 		t.Error(payloads)
 	}
 	if out := n.done("show", queueNow); !strings.Contains(out,
-		"3 failed jobs deleted, for the queue's max_failed or retain_failed") {
+		"3 failed jobs deleted because of the queue's max_failed or retain_failed") {
 		t.Error(out)
 	}
 

@@ -131,7 +131,7 @@ func TestTheOnlyCopyIsKept(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
 	f := newForgetful(t)
-	if out := f.old.run("cluster", "moved"); !strings.Contains(out, "goes on with") {
+	if out := f.old.run("cluster", "moved"); !strings.Contains(out, "now accepts") {
 		t.Error(out)
 	}
 	f.away.start()

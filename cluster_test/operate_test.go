@@ -64,7 +64,7 @@ func testPauseSurvivesAKill(t *testing.T, n *node) *caller {
 		t.Errorf("%+v", d)
 	}
 
-	if out := n.done("show", queueNow); !strings.Contains(out, "now (paused: no job is handed out)") ||
+	if out := n.done("show", queueNow); !strings.Contains(out, "now (paused: no job is delivered)") ||
 		!strings.Contains(out, "1 ready") {
 		t.Error(out)
 	}
@@ -76,7 +76,7 @@ func testPauseSurvivesAKill(t *testing.T, n *node) *caller {
 		t.Error(body)
 	}
 	if code, _, errs := n.queueCommand("", "drain", queueNow); code != 1 ||
-		!strings.Contains(errs, "is paused and does not get empty") {
+		!strings.Contains(errs, "is paused and will not become empty") {
 		t.Errorf("%d %s", code, errs)
 	}
 

@@ -278,7 +278,7 @@ func TestQueueCommandsWithoutAQuorum(t *testing.T) {
 		count[status]++
 		switch {
 		case status == 503 && strings.Contains(body, "nothing was changed"):
-		case status == 504 && strings.Contains(body, "look at the queue before you ask again"):
+		case status == 504 && strings.Contains(body, "check the queue before you try again"):
 		default:
 			t.Errorf("%s %s: %d %s", r[0], r[1], status, body)
 		}

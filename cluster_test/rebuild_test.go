@@ -77,7 +77,7 @@ func (c *cluster) wipe(i int) {
 		token = regexp.MustCompile(`pogod1_\S+`).FindString(at.run("cluster", "token"))
 		return token != ""
 	}, func() string { return "no token" })
-	if out := n.run("cluster", "join", at.addr, token); !strings.Contains(out, "it takes the place of node ") {
+	if out := n.run("cluster", "join", at.addr, token); !strings.Contains(out, "it replaces node ") {
 		c.t.Errorf("pogod cluster join says %q", out)
 	}
 }

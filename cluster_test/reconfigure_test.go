@@ -165,7 +165,7 @@ func testInvalidReload(t *testing.T, n *node) {
 	} {
 		_, _, err := n.reconfigured(t, inNode(wrong))
 		if err == nil || strings.Count(err.Error(), "\n") != 1 || !strings.Contains(err.Error(),
-			"the configuration was not reloaded, the old one goes on") || !strings.Contains(err.Error(), want) {
+			"the configuration was not reloaded, the old one stays in effect") || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", wrong, err)
 		}
 		n.logged(t, "level=ERROR", "the configuration was not reloaded, the old one goes on",

@@ -90,7 +90,7 @@ func TestSystemd(t *testing.T) {
 	good := readFile(t, n.config())
 	writeFile(t, n.config(), append([]byte("[nodes]\n"), good...))
 	hangup()
-	m.await("READY=1", "STATUS=serving; the configuration was not reloaded, the old one goes on: "+
+	m.await("READY=1", "STATUS=serving; the configuration was not reloaded, the old one stays in effect: "+
 		".*unknown section \"nodes\".*")
 	n.stop()
 	m.await("STOPPING=1", "EXTEND_TIMEOUT_USEC=67000000", "STATUS=leaving: .*")

@@ -92,7 +92,7 @@ func (n *node) wantAccess(who *syscall.Credential, want bool) {
 
 	out, code := as(who, "queue", "push", "mail", "a secret")
 	if want != (code == 0) || !want && !strings.Contains(out,
-		"games may not use the node's socket "+n.own()+`: run this as nobody, as "sudo -u nobody pogod ..."`) {
+		"games may not use the node's socket "+n.own()+`: run this as nobody, with "sudo -u nobody pogod ..."`) {
 		t.Errorf("a push by user %d: %d %s", who.Uid, code, out)
 	}
 	if out, code := as(who, "status"); code != 0 || !strings.Contains(out, "mail") {

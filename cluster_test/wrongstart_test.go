@@ -113,8 +113,8 @@ func TestWrongConfiguration(t *testing.T) {
 		},
 		"bad duration": {
 			file: "[node]\npush_timeout = \"10 s\"\n",
-			want: "pogod.toml:2:16: [node] push_timeout must be a duration, as \"90s\", \"1h30m\" or \"168h\", " +
-				"not \"10 s\": the units are ms, s, m and h\n  2 | push_timeout = \"10 s\"\n" +
+			want: "pogod.toml:2:16: [node] push_timeout must be a duration like \"90s\", \"1h30m\" or \"168h\", " +
+				"not \"10 s\": units are ms, s, m and h\n  2 | push_timeout = \"10 s\"\n" +
 				"    |                ^^^^^^\n",
 		},
 		"no TOML": {
@@ -124,28 +124,28 @@ func TestWrongConfiguration(t *testing.T) {
 		},
 		"variable": {
 			file: "[[worker]]\nenv = { A = \"${NOT_SET}\" }\n",
-			want: "pogod.toml:2:14: the environment has no variable NOT_SET: set it, or write $${ where the text is " +
-				"to have ${\n  2 | env = { A = \"${NOT_SET}\" }\n    |              ^^^^^^^^^^\n",
+			want: "pogod.toml:2:14: the environment has no variable NOT_SET: set it, or write $${ for a " +
+				"literal ${\n  2 | env = { A = \"${NOT_SET}\" }\n    |              ^^^^^^^^^^\n",
 		},
 		"environment": {
 			env: "POGOD_LOG_LEVEL=warning", want: "the environment's POGOD_LOG_LEVEL must be \"debug\", \"info\", " +
 				"\"warn\" or \"error\", not \"warning\": did you mean \"warn\"?\n",
 		},
 		"misspelt": {
-			env: "POGOD_WEB_LISTN=:80", want: "the environment's POGOD_WEB_LISTN is no variable that pogod knows: " +
+			env: "POGOD_WEB_LISTN=:80", want: "the environment's POGOD_WEB_LISTN is not a known variable: " +
 				"did you mean POGOD_WEB_LISTEN?\n",
 		},
 		"open secret": {
 			file: "[[websocket.app]]\nsecret_file = \"/etc/passwd\"\n",
-			want: "pogod.toml:2:15: [[websocket.app]] secret_file must be a file that not everybody can read or " +
-				"write, but /etc/passwd has mode 0644: say chmod o= /etc/passwd\n" +
+			want: "pogod.toml:2:15: [[websocket.app]] secret_file must be a file that other users cannot read or " +
+				"write, but /etc/passwd has mode 0644: run chmod o= /etc/passwd\n" +
 				"  2 | secret_file = \"/etc/passwd\"\n    |               ^^^^^^^^^^^^^\n",
 		},
 		"wide admin": {
 			file: "[admin]\nlisten = \"0.0.0.0:8082\"\n",
 			want: "pogod.toml:2:10: [admin] listen is \"0.0.0.0:8082\", which others can reach: " +
 				"set [admin] tls and tokens (\"pogod admin token NAME\" makes a token), " +
-				"or take an address of this machine alone, as \"127.0.0.1:8082\"; --insecure does without\n" +
+				"or use a loopback address, such as \"127.0.0.1:8082\"; --insecure skips this check\n" +
 				"  2 | listen = \"0.0.0.0:8082\"\n    |          ^^^^^^^^^^^^^^\n",
 		},
 		"no file": {

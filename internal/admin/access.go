@@ -19,14 +19,14 @@ import (
 	"pogod/internal/stranger"
 )
 
-// Role says what somebody may do. Each includes those before it.
+// Role says what a client may do. Each role includes the roles before it.
 type Role int
 
-// The roles. The zero one, which no token has, looks at health, figures and metrics.
+// The roles. No token has the zero role, which sees only health, status and metrics.
 const (
-	RoleRead    Role = iota + 1 // read all there is, payloads too
+	RoleRead    Role = iota + 1 // read everything, including payloads
 	RoleOperate                 // change queues, reload PHP
-	RoleAdmin                   // change who is in the cluster
+	RoleAdmin                   // change the members of the cluster
 )
 
 var roleNames = []string{RoleRead: "read", RoleOperate: "operate", RoleAdmin: "admin"}
@@ -49,11 +49,10 @@ type Bearer struct {
 	Hash [sha256.Size]byte // of the token
 }
 
-// hashPrefix says how a token was hashed. A token is 256 random bits, which nobody can
-// guess however quick the hash.
+// hashPrefix says how a token was hashed. A fast hash is safe, because a token is 256 random bits.
 const hashPrefix = "sha256:"
 
-// NewToken makes a token, and what is to be kept of it: the text of its hash.
+// NewToken makes a token, and the text of its hash for the configuration.
 func NewToken() (token, hash string) {
 	var b [32]byte
 	_, _ = rand.Read(b[:]) // never fails
@@ -62,7 +61,7 @@ func NewToken() (token, hash string) {
 	return token, hashPrefix + hex.EncodeToString(sum[:])
 }
 
-// NewBearer makes a Bearer of what the configuration says.
+// NewBearer makes a Bearer from the values in the configuration.
 func NewBearer(name, role, hash string) (Bearer, error) {
 	r, err := ParseRole(role)
 	if err != nil {
@@ -81,15 +80,15 @@ func NewBearer(name, role, hash string) (Bearer, error) {
 // Access says who may use a server that listens on TCP. On a unix socket the file's mode decides
 // who may connect, and they may do everything.
 type Access struct {
-	// Bearers are those who have a token. If there are any, all but /healthz and /readyz
-	// takes one.
+	// Bearers are the holders of tokens. If there are any, every path except /healthz and /readyz
+	// requires a token.
 	Bearers []Bearer
-	// Open lets whoever can connect do everything, where there are no bearers and only this
-	// machine can reach the listener. Otherwise they see only health, status and metrics.
+	// Open lets every client do everything, if there are no bearers and only this machine can reach
+	// the listener. Otherwise, without bearers, clients see only health, status and metrics.
 	Open bool
 }
 
-// SetAccess says who may ask. It may be called at any time; before, Access is zero.
+// SetAccess sets who may use the server. It may be called at any time. Until then, Access is zero.
 func (s *Server) SetAccess(a Access) { s.access.Store(&a) }
 
 // bearer returns who sent a request. ok is false if it needs a token and has no valid one;
@@ -111,7 +110,7 @@ func (s *Server) bearer(h *fasthttp.RequestHeader) (who Bearer, given, ok bool) 
 	}
 
 	sum := sha256.Sum256([]byte(strings.TrimSpace(token)))
-	for _, b := range access.Bearers { // all, so that the time tells nothing
+	for _, b := range access.Bearers { // compare all, so that the timing reveals nothing
 		if subtle.ConstantTimeCompare(sum[:], b.Hash[:]) == 1 {
 			who, ok = b, true
 		}
@@ -131,7 +130,7 @@ func (s *Server) authenticate(c *call) error {
 	if !given {
 		ctx.Response.Header.Set("WWW-Authenticate", `Bearer realm="pogod"`)
 		return fail(fasthttp.StatusUnauthorized, "a token is needed, as Authorization: Bearer TOKEN; "+
-			"the command line takes one from --token-file or POGOD_TOKEN")
+			"commands read it from --token-file or POGOD_TOKEN")
 	}
 
 	if s.failures.Add(stranger.NetworkOf(ctx.RemoteAddr()), time.Now()) {
@@ -141,7 +140,7 @@ func (s *Server) authenticate(c *call) error {
 			"path", string(ctx.URI().PathOriginal()))
 	}
 	ctx.Response.Header.Set("WWW-Authenticate", `Bearer realm="pogod", error="invalid_token"`)
-	return fail(fasthttp.StatusUnauthorized, "this token is not known here: [admin] tokens has those that are")
+	return fail(fasthttp.StatusUnauthorized, "this token is not known here: it must be listed in [admin] tokens")
 }
 
 // authorize refuses a call whose sender lacks the role for it. path is that of its route.
@@ -151,11 +150,11 @@ func authorize(c *call, path string) error {
 		return nil
 	case c.who.Role == 0:
 		return fail(fasthttp.StatusForbidden,
-			"without a token this address shows /healthz, /readyz, /status and /metrics alone: "+
-				`ask over the node's socket, as pogod's commands do on its machine, `+
-				`or with a token, which "pogod admin token" makes`)
+			"without a token this address shows only /healthz, /readyz, /status and /metrics: "+
+				`use the node's socket, as pogod's commands do on its machine, `+
+				`or a token from "pogod admin token"`)
 	default:
-		return fail(fasthttp.StatusForbidden, "the token %s has the role %s, and this takes %s",
+		return fail(fasthttp.StatusForbidden, "the token %s has the role %s, but this request needs %s",
 			c.who.Name, c.who.Role, role)
 	}
 }
@@ -172,13 +171,13 @@ func neededRole(ctx *fasthttp.RequestCtx, path string) Role {
 	return RoleOperate
 }
 
-// checkCrossSite keeps the pages of other sites from changing anything. A browser sends their Origin, and
-// sends this Content-Type for them only after a preflight request, which is never granted.
+// checkCrossSite keeps the pages of other sites from changing anything. A browser sends such a page's Origin.
+// It also sends this Content-Type only after a preflight request, which is never granted.
 func checkCrossSite(h *fasthttp.RequestHeader) error {
 	for _, o := range h.PeekAll("Origin") {
 		if u, err := url.Parse(string(o)); err != nil || !local(u.Host) {
 			return fail(fasthttp.StatusForbidden,
-				"this is not for pages of elsewhere: ask without Origin, or from a page of localhost")
+				"pages of other sites may not do this: send no Origin, or use a page on localhost")
 		}
 	}
 	if kind, _, err := mime.ParseMediaType(string(h.ContentType())); err != nil || kind != "application/json" {

@@ -252,7 +252,7 @@ func TestWithoutTokens(t *testing.T) {
 			src.calls = nil
 			r, body := send(t, s, request(c.method, c.path, asJSON, c.body))
 			if r.StatusCode != want ||
-				want == 403 && (src.calls != nil || !strings.Contains(body, "over the node's socket")) {
+				want == 403 && (src.calls != nil || !strings.Contains(body, "use the node's socket")) {
 				t.Errorf("%s %s at %s: %d %s, done: %q", c.method, c.path, s.Addr(), r.StatusCode, body, src.calls)
 			}
 		}

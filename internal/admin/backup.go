@@ -7,17 +7,16 @@ import (
 	"time"
 )
 
-// BackupPath is where a backup is asked for, with POST; a node that is part of no cluster
-// has one, too.
+// BackupPath returns a backup, for POST. It also works on a single node.
 const BackupPath = "/api/v1/cluster/backup"
 
-// maxBackups are read at once: the data file grows while one is.
+// maxBackups limits concurrent backups, because the data file grows while one is read.
 const maxBackups = 2
 
 func (s *Server) backup(c *call) (any, error) {
 	if s.reading.Add(1) > maxBackups {
 		s.reading.Add(-1)
-		return nil, notNow(10, "%d backups are under way already; ask again when one is done", maxBackups)
+		return nil, notNow(10, "%d backups are already in progress; try again when one is done", maxBackups)
 	}
 	r, size, err := s.service.Backup()
 	if err != nil {
@@ -31,8 +30,8 @@ func (s *Server) backup(c *call) (any, error) {
 	return nil, nil
 }
 
-// backupStream is a backup as fasthttp sends it: the whole of it may take longer than
-// writeTimeout, no part of it.
+// backupStream is a backup that fasthttp sends. writeTimeout applies to each part, not to the whole
+// backup.
 type backupStream struct {
 	r       io.ReadCloser
 	conn    net.Conn
@@ -47,12 +46,12 @@ func (b *backupStream) Read(p []byte) (int, error) {
 	return b.r.Read(p)
 }
 
-// WriteTo implements io.WriterTo: fasthttp would read little at once.
+// WriteTo implements io.WriterTo. Without it, fasthttp would read in small pieces.
 func (b *backupStream) WriteTo(w io.Writer) (int64, error) {
 	return io.CopyBuffer(struct{ io.Writer }{w}, struct{ io.Reader }{b}, make([]byte, 64<<10))
 }
 
-// Close implements io.Closer: fasthttp calls it once, whatever becomes of the answer.
+// Close implements io.Closer. fasthttp calls it once, even if the answer fails.
 func (b *backupStream) Close() error {
 	defer b.reading.Add(-1)
 	return b.r.Close()

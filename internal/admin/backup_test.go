@@ -71,7 +71,7 @@ func TestBackup(t *testing.T) {
 	}
 	s.SetAccess(Access{Bearers: []Bearer{bearer}})
 	code, body := ask(s, asJSON+"Authorization: Bearer "+token+"\r\n")
-	if code != 403 || !strings.Contains(body, "this takes admin") {
+	if code != 403 || !strings.Contains(body, "request needs admin") {
 		t.Error(code, body)
 	}
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// maxBodies bounds the total size of the long bodies, over maxBody each, that the node holds at once, however
-// many connections send one.
+// maxBodies bounds the total size of the long bodies (over maxBody each) that the node holds at
+// once, across all connections.
 const maxBodies = 64 << 20
 
 // budget counts the bytes of maxBodies that are in use.
@@ -57,7 +57,7 @@ func (s *Server) readBody(c *call) (err error) {
 		c.reserved = size
 	default: // a chunked body may still turn out to be short
 		limit = maxBody
-		tooLong = notNow(1, "bodies of %d MiB are under way already, and nothing of this one was read; ask again",
+		tooLong = notNow(1, "bodies of %d MiB are already in progress, so this one was not read; try again",
 			maxBodies>>20)
 	}
 
@@ -89,11 +89,11 @@ func (s *Server) bodyLimit(h *fasthttp.RequestHeader) int {
 	return MaxPush
 }
 
-// checkNoBody is the check of a change that takes no body.
+// checkNoBody checks the body of a change that expects none.
 func checkNoBody(body []byte) error {
 	var o map[string]json.RawMessage
 	if body = bytes.TrimSpace(body); len(body) > 0 && (json.Unmarshal(body, &o) != nil || o == nil || len(o) > 0) {
-		return badRequest("the body must be empty or {}: there is nothing to choose")
+		return badRequest("the body must be empty or {}: this request has no options")
 	}
 	return nil
 }

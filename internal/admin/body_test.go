@@ -73,7 +73,7 @@ func TestBodiesAreBounded(t *testing.T) {
 		r, body := answerOn(t, pushing(t, s, long, begin))
 		got := problemOf(t, "a push too many", r, body)
 		if got != 503 || r.Header.Get("Retry-After") != "1" || !r.Close ||
-			!strings.Contains(body, "bodies of 64 MiB are under way") {
+			!strings.Contains(body, "bodies of 64 MiB are already in progress") {
 			t.Fatal(r.StatusCode, r.Header, body)
 		}
 	}

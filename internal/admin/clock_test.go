@@ -54,7 +54,7 @@ func TestClockReset(t *testing.T) {
 			"refused", asJSON, "{}", fmt.Errorf("%w: it is not ahead of the clocks", leader.ErrNotReset), 409,
 			"it is not ahead of the clocks",
 		},
-		{"no leader", asJSON, "", errors.New("no leader is known"), 503, "perhaps not set back: no leader is known"},
+		{"no leader", asJSON, "", errors.New("no leader is known"), 503, "not have been set back: no leader is known"},
 		{"form", "Content-Type: text/plain\r\n", "", nil, 415, "application/json"},
 		{"page of elsewhere", asJSON + "Origin: https://evil.example\r\n", "", nil, 403, ""},
 		{"wishes", asJSON, `{"to":1}`, nil, 400, ""},

@@ -8,22 +8,20 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// Cluster is what the endpoint needs of the cluster that the node is part of. Its
-// methods are called from many goroutines at once.
+// Cluster is what the endpoint needs from the node's cluster. Its methods are called from many
+// goroutines at once.
 type Cluster interface {
-	// NewToken makes a token with which one more node may join, until it expires; as a
-	// worker, which never has a vote, or else for a vote.
+	// NewToken makes a token that lets one more node join until it expires. The node joins as a
+	// voter, or as a worker, which never votes.
 	NewToken(worker bool) (token string, expires time.Time, err error)
-	// Members returns the members, sorted by id. It ends with an error when its
-	// context does.
+	// Members returns the members, sorted by id. It returns an error when its context ends.
 	Members(ctx context.Context) ([]Member, error)
-	// Leave removes a member from the cluster: the one with that id, which is dead, or
-	// this node if it is "", which ends. It returns when that is done, and fails with
-	// ErrDeclined when nothing was begun.
+	// Leave removes the dead member with that id from the cluster. If node is "", it removes this
+	// node, which then exits. It returns when that is done. ErrDeclined means that nothing was
+	// started.
 	Leave(ctx context.Context, node string, force bool) error
-	// Transfer has the member with that id lead, or the best follower if it is "", and
-	// returns who leads then. It fails with ErrDeclined when that cannot be, and nothing
-	// was changed.
+	// Transfer makes the member with that id the leader, or the best follower if node is "". It
+	// returns the new leader. ErrDeclined means that this is not possible, and nothing was changed.
 	Transfer(ctx context.Context, node string) (leads string, err error)
 }
 
@@ -51,7 +49,7 @@ type Transferred struct {
 	Leader string `json:"leader"` // the id of the node that leads now
 }
 
-// transferTimeout bounds a hand-over; raft gives its own up after an election's time.
+// transferTimeout bounds a leadership transfer. Raft itself gives up after an election time-out.
 const transferTimeout = 10 * time.Second
 
 func (s *Server) transfer(c *call) (any, error) {
@@ -82,12 +80,12 @@ func (s *Server) leave(c *call) (any, error) {
 	return Left{node}, conflictIf(s.cluster.Leave(ctx, node, force), ErrDeclined)
 }
 
-// ErrDeclined is what a Cluster's error wraps when the change was not begun, for the reason
-// that it says.
+// ErrDeclined is wrapped by a Cluster's error when the change was not started. That error gives the
+// reason.
 var ErrDeclined = errors.New("declined")
 
 var errNoCluster = fail(fasthttp.StatusConflict,
-	`this node is part of no cluster: end it, make one with "pogod cluster init", and start it again`)
+	`this node is part of no cluster: stop it, run "pogod cluster init", and start it again`)
 
 // inCluster returns h, or on a node without a cluster a handler that says so.
 func (s *Server) inCluster(h handler) handler {

@@ -69,10 +69,10 @@ func TestNewToken(t *testing.T) {
 		{"own page", post(asJSON+"Origin: http://localhost:8082\r\n", ""), 200, token},
 		{"own page v6", post(asJSON+"Origin: https://[::1]\r\n", ""), 200, token},
 		{"worker", toPath(TokensPath+"?worker=1", asJSON), 200, "pogod1_worker"},
-		{"worker or not", toPath(TokensPath+"?worker=yes", asJSON), 400, "worker is 1 or 0"},
+		{"worker or not", toPath(TokensPath+"?worker=yes", asJSON), 400, "worker must be 1 or 0"},
 		{"pretty", strings.Replace(post(asJSON, ""), TokensPath, TokensPath+"?pretty", 1), 200, "{\n  \"token\": "},
 
-		{"page of elsewhere", post(asJSON+"Origin: https://evil.example\r\n", ""), 403, "pages of elsewhere"},
+		{"page of elsewhere", post(asJSON+"Origin: https://evil.example\r\n", ""), 403, "pages of other sites"},
 		{"page with our name in it", post(asJSON+"Origin: http://localhost.evil.example\r\n", ""), 403, ""},
 		{"page with our name as its user", post(asJSON+"Origin: http://localhost@evil.example\r\n", ""), 403, ""},
 		{"page of a sandbox", post(asJSON+"Origin: null\r\n", ""), 403, ""},
@@ -94,7 +94,7 @@ func TestNewToken(t *testing.T) {
 		{"wishes", post(asJSON, `{"n":1}`), 400, ""},
 		{"two", post(asJSON, "{}{}"), 400, ""},
 		{"not JSON", post(asJSON, "{"), 400, ""},
-		{"read", get(TokensPath), 405, "no other method than POST"},
+		{"read", get(TokensPath), 405, "allows only POST"},
 		{"head", "HEAD " + TokensPath + " HTTP/1.1\r\nHost: localhost\r\n\r\n", 405, ""},
 		{
 			"asked by a browser", "OPTIONS " + TokensPath +
@@ -166,7 +166,7 @@ func TestTransferAndLeave(t *testing.T) {
 		{TransferPath + "?node=a", `{"leader":"leads-a"}`, 200},
 		{LeavePath, `{"left":""}`, 200},
 		{LeavePath + "?node=a&force=1", `{"left":"a"}`, 200},
-		{LeavePath + "?force=yes", "force is 1 or 0", 400},
+		{LeavePath + "?force=yes", "force must be 1 or 0", 400},
 	} {
 		if r, body := send(t, s, toPath(c.path, asJSON)); r.StatusCode != c.code || !strings.Contains(body, c.want) {
 			t.Error(c.path, r.StatusCode, body)
@@ -214,7 +214,7 @@ func TestWithoutCluster(t *testing.T) {
 		post(asJSON, ""), get(MembersPath), toPath(TransferPath, asJSON), toPath(LeavePath, asJSON),
 	} {
 		r, body := send(t, s, request)
-		if r.StatusCode != 409 || !strings.Contains(body, `make one with \"pogod cluster init\"`) {
+		if r.StatusCode != 409 || !strings.Contains(body, `run \"pogod cluster init\"`) {
 			t.Error(r.StatusCode, body)
 		}
 	}

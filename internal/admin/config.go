@@ -8,16 +8,16 @@ import (
 )
 
 // ErrConfig is returned by Reconfigure when the node keeps its old configuration.
-var ErrConfig = errors.New("the configuration was not reloaded, the old one goes on")
+var ErrConfig = errors.New("the configuration was not reloaded, the old one stays in effect")
 
-// ConfigReloadPath is where the configuration is read again, by POST; ?queues=1.
+// ConfigReloadPath reloads the configuration, for POST. With ?queues=1 this node's file defines all queues.
 const ConfigReloadPath = "/api/v1/config/reload"
 
 // Reconfigured is the answer of ConfigReloadPath. Lists are never null.
 type Reconfigured struct {
-	Applied []string `json:"applied"` // keys and tables that have changed and count now, as "[web] processes"
-	Restart []string `json:"restart"` // keys that have changed and count at the node's next start
-	Notes   []string `json:"notes"`   // what has no effect, or not here
+	Applied []string `json:"applied"` // changed keys and tables now in effect, such as "[web] processes"
+	Restart []string `json:"restart"` // changed keys that take effect at the node's next start
+	Notes   []string `json:"notes"`   // what has no effect, or none on this node
 }
 
 func (s *Server) reconfigure(c *call) (any, error) {

@@ -6,11 +6,11 @@ import (
 	"pogod/queue"
 )
 
-// ListedJob is a job with all that is known of it.
+// ListedJob is a job with all its details.
 type ListedJob = queue.JobStatus
 
-// JobPage is a page of the jobs of one state: of ready ones the next first,
-// of delayed ones the first due, of reserved ones the oldest, of the others the newest.
+// JobPage is a page of the jobs in one state. Ready jobs are in the order of delivery, delayed jobs
+// by due time, reserved jobs the oldest first, and the others the newest first.
 type JobPage struct {
 	Queue      string      `json:"queue"`
 	State      string      `json:"state"`
@@ -18,18 +18,18 @@ type JobPage struct {
 	NextCursor *string     `json:"next_cursor"` // of the next page; null: there is none
 }
 
-// Paused is the answer to a pause and to a resumption.
+// Paused is the answer to pause and resume.
 type Paused struct {
 	Queue  string `json:"queue"`
 	Paused bool   `json:"paused"`
 }
 
-// Retry is the body of a retry of many jobs; empty: of all.
+// Retry is the filter in the body of a retry of many jobs. An empty one matches all.
 type Retry struct {
 	Tag    string  `json:"tag,omitempty"`    // one of the job's tags
-	Text   string  `json:"text,omitempty"`   // a part of its payload, as it is written
-	Error  string  `json:"error,omitempty"`  // a part of the job's reason, as it is written
-	Before float64 `json:"before,omitempty"` // seconds since it failed, at least, to the millisecond
+	Text   string  `json:"text,omitempty"`   // an exact part of its payload
+	Error  string  `json:"error,omitempty"`  // an exact part of its reason
+	Before float64 `json:"before,omitempty"` // the least seconds since it failed, to the millisecond
 }
 
 func (s *Server) jobs(c *call) (any, error) {

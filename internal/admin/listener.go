@@ -15,9 +15,9 @@ import (
 	"pogod/internal/wake"
 )
 
-// listener keeps the connections that it accepted, so that Shutdown can cut them
-// off and wait for their end, which fasthttp cannot; and it lives through a
-// shortage of descriptors, which would end fasthttp's Serve.
+// listener tracks the connections that it accepted, so that Shutdown can close them and wait for
+// them, which fasthttp cannot. It also survives a shortage of descriptors, which would end
+// fasthttp's Serve.
 //
 // A connection is a stranger until a request on it proves a role. Strangers displace only each
 // other, and do not count towards the limits at which new connections are refused.
@@ -42,12 +42,12 @@ func newListener(ln net.Listener) *listener {
 	return l
 }
 
-// shortages of the machine pass; the next connection may be accepted.
+// shortages are temporary errors. After one, the next connection may be accepted.
 var shortages = []error{
 	syscall.EMFILE, syscall.ENFILE, syscall.ENOBUFS, syscall.ENOMEM, syscall.ECONNABORTED, syscall.EINTR,
 }
 
-// Accept waits for a connection, as long as there are only shortages.
+// Accept waits for a connection, and tries again after a shortage.
 func (l *listener) Accept() (net.Conn, error) {
 	for {
 		c, err := l.Listener.Accept()
@@ -69,7 +69,7 @@ func (l *listener) Accept() (net.Conn, error) {
 	}
 }
 
-// keep keeps a connection, unless it is one too many: full says so.
+// keep tracks a connection. If it is over a limit, keep returns the reason in full instead.
 func (l *listener) keep(c net.Conn) (kept net.Conn, full string, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -81,9 +81,9 @@ func (l *listener) keep(c net.Conn) (kept net.Conn, full string, err error) {
 	k := &conn{Conn: c, of: l, from: stranger.NetworkOf(c.RemoteAddr())}
 	switch {
 	case l.trusted >= maxConns:
-		return nil, fmt.Sprintf("%d connections are open: close some, and ask again", maxConns), nil
+		return nil, fmt.Sprintf("%d connections are open: close some, and try again", maxConns), nil
 	case l.from[k.from] >= maxConnsPerIP:
-		return nil, fmt.Sprintf("%d connections from this address are open: close some, and ask again",
+		return nil, fmt.Sprintf("%d connections from this address are open: close some, and try again",
 			maxConnsPerIP), nil
 	}
 
@@ -97,14 +97,14 @@ func (l *listener) keep(c net.Conn) (kept net.Conn, full string, err error) {
 func (l *listener) refuse(c net.Conn, why string) {
 	if !l.muted {
 		body := (&problem{status: fasthttp.StatusServiceUnavailable, detail: why}).document()
-		_ = c.SetWriteDeadline(time.Now().Add(time.Second)) // an error shows at the next
+		_ = c.SetWriteDeadline(time.Now().Add(time.Second)) // an error shows in the write
 		_, _ = fmt.Fprintf(c, "HTTP/1.1 503 Service Unavailable\r\nContent-Type: %s\r\nRetry-After: 1\r\n"+
 			"Connection: close\r\nContent-Length: %d\r\n\r\n%s", problemType, len(body), body)
 	}
 	_ = c.Close() // it is not needed
 }
 
-// Close ends Accept; the connections stay. Only the first call does something.
+// Close ends Accept, and leaves the connections open. Later calls do nothing.
 func (l *listener) Close() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -127,7 +127,7 @@ func (l *listener) cut() {
 	}
 }
 
-// conn is a connection that is kept until the one who serves it closes it.
+// conn is a connection that the listener tracks until its goroutine closes it.
 type conn struct {
 	net.Conn
 	of   *listener
@@ -149,7 +149,7 @@ func connOf(ctx *fasthttp.RequestCtx) *conn {
 	return ctx.Conn().(*conn)
 }
 
-// trust takes a connection out of the strangers.
+// trust marks a connection as no longer a stranger.
 func (c *conn) trust() {
 	c.of.mu.Lock()
 	defer c.of.mu.Unlock()

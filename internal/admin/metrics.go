@@ -10,21 +10,21 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// maxQueueSeries is how many queues have series of their own, the first by name:
-// queues that a push makes have no bound.
+// maxQueueSeries is how many queues have their own series, the first by name. Pushes can create any
+// number of queues.
 const maxQueueSeries = 1000
 
-// process are the figures of Go's runtime and of the process; they cost nothing until
-// they are asked for.
+// process has the metrics of Go's runtime and of the process. They cost nothing until they are
+// requested.
 var process = func() *prometheus.Registry {
 	r := prometheus.NewRegistry()
 	r.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	return r
 }()
 
-// metrics answers the status of the node in Prometheus's text format. What begins with
-// pogod_cluster_ is the same on every node: ask one for it, or take the maximum. All else is
-// the node's own, so that a sum over nodes is right.
+// metrics answers with the node's status in Prometheus's text format. Metrics that begin with
+// pogod_cluster_ are the same on every node, so read them from one node or take the maximum. All
+// others are the node's own, and can be summed over nodes.
 func (s *Server) metrics(c *call) (any, error) {
 	st, err := s.src.Status(c.ctx, StatusOptions{})
 	if err != nil {
@@ -32,7 +32,7 @@ func (s *Server) metrics(c *call) (any, error) {
 	}
 
 	if err := encode(c.http, &collector{status: st, ready: s.src.Ready() == nil}); err != nil {
-		return nil, fail(fasthttp.StatusInternalServerError, "the metrics cannot be put together: %v", err)
+		return nil, fail(fasthttp.StatusInternalServerError, "the metrics cannot be encoded: %v", err)
 	}
 
 	c.http.SetContentType(string(expfmt.NewFormat(expfmt.TypeTextPlain)))
@@ -64,13 +64,13 @@ type collector struct {
 	ready  bool
 }
 
-// metric describes one family: its name behind "pogod_", its help, and its labels.
+// metric describes one family: its name after "pogod_", its help, and its labels.
 type metric struct {
 	desc *prometheus.Desc
 	kind prometheus.ValueType
 }
 
-// family is how docs/operations.md lists one.
+// family is a metric as docs/operations.md lists it.
 type family struct {
 	name, help string
 	labels     []string
@@ -91,13 +91,13 @@ func counter(name, help string, labels ...string) metric {
 func histogram(name, help string, labels ...string) metric { return gauge(name, help, labels...) }
 
 var (
-	buildInfo = gauge("build_info", "How this binary was made; always 1.", "version", "go", "php", "revision")
-	ready     = gauge("ready", "1 when the node takes pushes and its PHP is up, as /readyz says.")
+	buildInfo = gauge("build_info", "The build of this binary; always 1.", "version", "go", "php", "revision")
+	ready     = gauge("ready", "1 when the node accepts pushes and its PHP is up, as /readyz says.")
 	readAge   = gauge("read_age_seconds",
-		"How old the figures of queues may be: time since a leader confirmed the state of this node.")
+		"How old the queue statistics may be: the time since a leader confirmed this node's state.")
 
-	raftLeader    = gauge("raft_is_leader", "1 on the node that leads.")
-	raftTerm      = gauge("raft_term", "The present term.")
+	raftLeader    = gauge("raft_is_leader", "1 on the leader.")
+	raftTerm      = gauge("raft_term", "The current term.")
 	raftCommitted = gauge("raft_commit_index", "Last index of the log that a quorum has.")
 	raftApplied   = gauge("raft_applied_index", "Last index of the log that this node has applied.")
 	memberUp      = gauge("member_up", "1 when the connection to the member is up, or it is this node.", "member")
@@ -105,16 +105,16 @@ var (
 		"member")
 
 	clockOffset = gauge("clock_offset_seconds", "How far the clock of a node is ahead of the median of the "+
-		"voters' clocks, by the measurements of this one; absent while it is not known.", "member")
-	certificateExpires = gauge("certificate_expiry_timestamp_seconds", "When the certificate that this node shows "+
-		"the others ends, which is renewed a year before; absent on a node in no cluster.")
+		"voters' clocks, as this node measures it; absent while it is not known.", "member")
+	certificateExpires = gauge("certificate_expiry_timestamp_seconds", "When this node's cluster certificate "+
+		"expires. It is renewed a year before. Absent on a single node.")
 	tlsExpires = gauge("tls_certificate_expiry_timestamp_seconds",
-		"When a certificate of the configuration ends, which an operator renews.", "of")
+		"When a certificate from the configuration expires. An operator must renew it.", "of")
 	clockAhead = gauge("cluster_time_ahead_seconds",
-		"How far cluster time is ahead of the median of the voters' clocks: it goes on at half speed then.")
+		"How far cluster time is ahead of the median of the voters' clocks. While ahead, it runs at half speed.")
 
 	definitionsDiffer = gauge("definitions_differ",
-		"1 while the queues are defined as the configuration of another node says, not as this one's.")
+		"1 while the queues are defined by another node's configuration, which differs from this node's.")
 
 	queueJobs   = gauge("cluster_queue_jobs", "Jobs in the queue, by state, in the cluster.", "queue", "state")
 	queueOldest = gauge("cluster_queue_oldest_pending_timestamp_seconds",
@@ -125,52 +125,52 @@ var (
 	queueReleased  = counter("cluster_queue_released", "Jobs released, by their handler or by the node.", "queue")
 	queueFailed    = counter("cluster_queue_failed", "Jobs that failed.", "queue")
 	queueDropped   = counter("cluster_queue_dropped", "Pushes refused.", "queue", "reason")
-	queuePaused    = gauge("cluster_queue_paused", "1 while the queue is paused: it takes jobs and hands none out.",
+	queuePaused    = gauge("cluster_queue_paused", "1 while the queue is paused: it accepts jobs but delivers none.",
 		"queue")
 	queueDeleted    = counter("cluster_queue_deleted", "Jobs deleted while they waited or ran.", "queue")
 	queuePurged     = counter("cluster_queue_purged", "Failed jobs deleted.", "queue")
 	queueTrimmed    = counter("cluster_queue_trimmed", "Failed jobs deleted for max_failed or retain_failed.", "queue")
 	queueExpired    = counter("cluster_queue_expired", "Jobs that failed because they expired.", "queue")
-	queueDuplicates = counter("cluster_queue_duplicates", "Pushes that a key answered with an earlier job.", "queue")
+	queueDuplicates = counter("cluster_queue_duplicates", "Pushes whose key matched an earlier job.", "queue")
 	queueKeys       = gauge("cluster_queue_idempotency_keys", "Idempotency keys that are kept.", "queue")
 	queueRetried    = counter("cluster_queue_retried", "Failed jobs that were retried.", "queue")
 	queueErrors     = counter("cluster_queue_backend_errors",
-		"Calls that answered 5 for the node's own reasons.", "queue")
+		"Calls that answered 5 because of a problem of the node.", "queue")
 	queuesOmitted = gauge("cluster_queues_omitted",
-		"Queues that have no series here: only the first 1,000 by name have.")
+		"Queues that have no series here. Only the first 1,000 by name have series.")
 
 	scheduleFired  = counter("cluster_schedule_fired", "Slots of the schedule whose job was pushed.", "schedule")
 	scheduleMissed = counter("cluster_schedule_missed", "Slots of the schedule that had no job.", "schedule")
 	scheduleLate   = gauge("cluster_schedule_lateness_seconds",
-		"How long behind its slot the schedule's last job was pushed; absent before the first.", "schedule")
+		"How long after its slot the schedule's last job was pushed; absent before the first.", "schedule")
 	scheduleNext = gauge("cluster_schedule_next_timestamp_seconds",
-		"The next slot of the schedule, which is due when it is past; "+
-			"absent while there is none, or it is paused.", "schedule")
+		"The next slot of the schedule, which is in the past while it is due; "+
+			"absent if there is none, or the schedule is paused.", "schedule")
 	scheduleRefused = gauge("cluster_schedule_refused",
 		"1 while the job of a slot that is due cannot be pushed.", "schedule")
 	scheduleSkipped = counter("cluster_schedule_skipped", "Slots left out for overlap or a unique key.", "schedule")
 	scheduleFailed  = counter("cluster_schedule_failed", "Runs that failed with no retry left.", "schedule")
-	scheduleTook    = gauge("cluster_schedule_duration_seconds", "Of the run that ended last, if any.", "schedule")
+	scheduleTook    = gauge("cluster_schedule_duration_seconds", "How long the last run took, if any.", "schedule")
 	scheduleFailing = gauge("cluster_schedule_failing_since_timestamp_seconds",
-		"When the first run failed since the last that went well; absent while none has.", "schedule")
+		"When the first run failed after the last successful one; absent if none has.", "schedule")
 
-	workerProcesses = gauge("worker_processes", "Processes of the worker on this node, by what they do.",
+	workerProcesses = gauge("worker_processes", "Processes of the worker on this node, by state.",
 		"worker", "state")
 	workerRestarts = counter("worker_script_restarts",
-		"Times that the worker's script has ended, on this node.", "worker")
+		"Times that the worker's script has exited on this node.", "worker")
 	jobWait = histogram("job_wait_seconds",
-		"From the push of a job to its first attempt on this node, its delay included.", "worker")
+		"Time from the push of a job to its first attempt on this node, including its delay.", "worker")
 	jobRun        = histogram("job_run_seconds", "How long attempts ran on this node.", "worker")
 	workerStalled = gauge("worker_stalled",
-		"1 while the worker's script on this node does not come to ask for jobs, for 10 seconds and more.", "worker")
+		"1 while the worker's script on this node has not asked for a job for 10 seconds or more.", "worker")
 
-	poolProcesses = gauge("pool_processes", "Processes of the dispatch pool on this node, by what they do.",
+	poolProcesses = gauge("pool_processes", "Processes of the dispatch pool on this node, by state.",
 		"pool", "state")
 	poolQueued   = gauge("pool_queued_tasks", "Tasks that wait for a process of the pool.", "pool")
-	poolTasks    = counter("pool_tasks", "Tasks that ended, by how.", "pool", "outcome")
-	poolWait     = gauge("pool_mean_wait_seconds", "For a process of the pool, the mean of all tasks.", "pool")
-	poolRun      = gauge("pool_mean_run_seconds", "In a process of the pool, the mean of all tasks.", "pool")
-	poolRestarts = counter("pool_script_restarts", "Times that the pool's script has ended, on this node.", "pool")
+	poolTasks    = counter("pool_tasks", "Tasks that ended, by outcome.", "pool", "outcome")
+	poolWait     = gauge("pool_mean_wait_seconds", "Mean time that tasks waited for a process of the pool.", "pool")
+	poolRun      = gauge("pool_mean_run_seconds", "Mean time that tasks ran in a process of the pool.", "pool")
+	poolRestarts = counter("pool_script_restarts", "Times that the pool's script has exited on this node.", "pool")
 
 	hubConnections  = gauge("websocket_connections", "Sockets that are connected to this node.")
 	hubChannels     = gauge("websocket_channels", "Channels with a subscriber on this node.")
@@ -179,40 +179,40 @@ var (
 	hubPending      = gauge("websocket_pending_bytes", "Bytes that wait to be written to sockets of this node.")
 	hubPeers        = gauge("websocket_peers", "Hubs of other nodes that this node is connected to.")
 	hubHistory      = gauge("websocket_history_bytes", "Bytes of events kept for clients that were away.")
-	hubGaps         = counter("websocket_gaps", "Times that a channel on this node was told pusher:missed.")
-	hubDrops        = counter("websocket_drops", "Times that another node could not take events at once.")
-	hubWebhooksLost = counter("websocket_webhooks_lost", "Webhook events that the queue did not take.")
+	hubGaps         = counter("websocket_gaps", "Times that a channel on this node was sent pusher:missed.")
+	hubDrops        = counter("websocket_drops", "Times that another node could not accept events at once.")
+	hubWebhooksLost = counter("websocket_webhooks_lost", "Webhook events that the queue did not accept.")
 
 	webProcesses = gauge("web_processes",
-		"Processes of pages on this node that can answer requests (ready), and those that do (busy).", "state")
-	webWaiting  = gauge("web_waiting_requests", "Requests of pages that wait for a process.")
-	webRequests = counter("web_requests", "Requests that PHP has answered, or answers; files are not among them.")
-	webRestarts = counter("web_worker_restarts", "Ends of the script that answers pages in worker mode, "+
-		"on this node: by itself, by a fatal error, or before it had started.", "cause")
-	hostReady    = gauge("php_host_ready_processes", "PHP processes that work goes to.", "host")
+		"Processes for pages on this node that can answer requests (ready), or are answering one (busy).", "state")
+	webWaiting  = gauge("web_waiting_requests", "Requests for pages that wait for a process.")
+	webRequests = counter("web_requests", "Requests that PHP has answered or is answering, without static files.")
+	webRestarts = counter("web_worker_restarts", "Exits of the script that answers pages in worker mode, "+
+		"on this node: normal, by a fatal error, or during its start.", "cause")
+	hostReady    = gauge("php_host_ready_processes", "PHP processes that are ready for work.", "host")
 	hostRestarts = counter("php_host_restarts", "Times that a PHP process has crashed, or did not start.", "host")
 
 	dataBytes   = gauge("data_file_bytes", "Size of the data file.")
-	dataFree    = gauge("data_file_free_bytes", "Of the data file, pages that are free for reuse.")
+	dataFree    = gauge("data_file_free_bytes", "Size of the pages in the data file that are free for reuse.")
 	logBytes    = gauge("log_bytes", "Size of the log's files.")
-	streams     = counter("streams", "Data files that were sent or received whole, by direction.", "direction")
-	streamBytes = gauge("stream_bytes", "Of the data file that is on its way, bytes so far.", "direction", "member")
-	streamTotal = gauge("stream_total_bytes", "Size of the data file that is on its way.", "direction", "member")
+	streams     = counter("streams", "Data files sent or received completely, by direction.", "direction")
+	streamBytes = gauge("stream_bytes", "Bytes transferred so far of a data file in transit.", "direction", "member")
+	streamTotal = gauge("stream_total_bytes", "Size of a data file in transit.", "direction", "member")
 
-	scrubRuns  = counter("scrub_runs", "Times that everything on the disk was read and found whole.")
+	scrubRuns  = counter("scrub_runs", "Times that everything on the disk was read and found intact.")
 	scrubBytes = counter("scrub_bytes", "Bytes that the scrubber has read.")
-	scrubEnd   = gauge("scrub_last_end_timestamp_seconds", "When everything was last found whole; absent before.")
+	scrubEnd   = gauge("scrub_last_end_timestamp_seconds", "When everything was last found intact; absent until then.")
 
-	diskFree  = gauge("disk_free_bytes", "Free on the file system of the data directory.")
+	diskFree  = gauge("disk_free_bytes", "Free space on the file system of the data directory.")
 	diskFloor = gauge("disk_min_free_bytes",
-		"Below so much free space the cluster takes no pushes while this node leads; 0: no floor.")
+		"Below this much free space, the cluster refuses pushes while this node leads; 0: no minimum.")
 	logSync    = histogram("log_sync_seconds", "How long the syncs of the log took.")
 	diskSlow   = gauge("disk_slow", "1 while the median of the last syncs of the log is 100 ms or more.")
-	diskFailed = gauge("disk_failed", "1 while the node takes nothing because its disk refused a write or a sync.")
-	diskLow    = gauge("disk_low_space", "1 while less is free than that, or was and not yet a quarter more is.")
+	diskFailed = gauge("disk_failed", "1 while the node accepts nothing because a disk write or sync failed.")
+	diskLow    = gauge("disk_low_space", "1 from when free space is below the minimum until it is 25% above it.")
 )
 
-// Describe implements prometheus.Collector: what there is depends on the status.
+// Describe implements prometheus.Collector. It describes nothing, because the metrics depend on the status.
 func (c *collector) Describe(chan<- *prometheus.Desc) {}
 
 // Collect implements prometheus.Collector.
@@ -240,14 +240,14 @@ func (c *collector) Collect(to chan<- prometheus.Metric) {
 	}
 }
 
-// sink takes metrics.
+// sink receives metrics.
 type sink chan<- prometheus.Metric
 
 func (s sink) put(m metric, value float64, labels ...string) {
 	s <- prometheus.MustNewConstMetric(m.desc, m.kind, value, labels...)
 }
 
-// moment puts a time to that precision, unless there is none.
+// moment puts a time, truncated to that precision. It skips a nil time.
 func (s sink) moment(m metric, at *time.Time, precision time.Duration, labels ...string) {
 	if at != nil {
 		s.put(m, float64(at.Truncate(precision).UnixMilli())/1000, labels...)
@@ -402,7 +402,7 @@ func (s sink) times(m metric, t *Times, labels ...string) {
 func (s sink) streams(st *Storage) {
 	s.put(streams, float64(st.StreamsSent), "sent")
 	s.put(streams, float64(st.StreamsReceived), "received")
-	put := map[[2]string]bool{} // a member may be sent one while another is being given up
+	put := map[[2]string]bool{} // a new stream to a member may overlap one that is being abandoned
 	for _, r := range st.Streams {
 		direction := "received"
 		if r.Sending {

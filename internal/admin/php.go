@@ -8,11 +8,10 @@ import (
 // ErrNoPHP is returned by Reload in a node that was built without PHP.
 var ErrNoPHP = errors.New("this pogod was built without PHP: it has no PHP hosts")
 
-// ReloadPath is where a reload of the PHP hosts is asked for, by POST; ?node= names another
-// member.
+// ReloadPath reloads the PHP hosts, for POST. ?node= names another member.
 const ReloadPath = "/api/v1/php/reload"
 
-// reloadTimeout is how long a reload is waited for; it goes on by itself.
+// reloadTimeout is how long a request waits for a reload. The reload itself continues after that.
 const reloadTimeout = 2 * time.Minute
 
 // Reloaded is the answer of ReloadPath.

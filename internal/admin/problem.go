@@ -73,9 +73,9 @@ func refused(subject string, err error) error {
 		status = fasthttp.StatusNotFound
 	case isAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, cron.ErrChanged, cron.ErrRefused):
 		status = fasthttp.StatusConflict
-	case isAny(err, queue.ErrFull): // not 409, because it passes by itself
+	case isAny(err, queue.ErrFull): // not 409, because it is temporary
 		status = fasthttp.StatusInsufficientStorage
-		advice = ": ask again when jobs are done, or raise its max_messages or max_bytes"
+		advice = ": try again when jobs are done, or raise its max_messages or max_bytes"
 	case isAny(err, queue.ErrPayloadTooLarge, command.ErrTooLarge):
 		status = fasthttp.StatusRequestEntityTooLarge
 	case isAny(err, queue.ErrPayloadNotUTF8, cron.ErrRange):
@@ -83,9 +83,9 @@ func refused(subject string, err error) error {
 
 	case isAny(err, command.ErrOutcomeUnknown):
 		status = fasthttp.StatusGatewayTimeout
-		advice = ". It may be done already, or be done yet: look at the queue before you ask again"
+		advice = ". The change may be done, or may still happen: check the queue before you try again"
 	case isAny(err, command.ErrNotAccepted):
-		advice = ": nothing was changed; ask again, or another node"
+		advice = ": nothing was changed; try again, or try another node"
 	}
 	return fail(status, "%s: %v%s", subject, err, advice)
 }
@@ -100,7 +100,7 @@ func unreadable(err error) error {
 	case errors.As(err, &small):
 		return fail(fasthttp.StatusRequestHeaderFieldsTooLarge, "the request's headers are over %d bytes", maxHeader)
 	case errors.As(err, &timeout) && timeout.Timeout():
-		return fail(fasthttp.StatusRequestTimeout, "the request did not come whole within %s", readTimeout)
+		return fail(fasthttp.StatusRequestTimeout, "the request did not arrive completely within %s", readTimeout)
 	}
 	return badRequest("this is not an HTTP request that can be read")
 }

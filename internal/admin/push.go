@@ -17,7 +17,7 @@ import (
 // A longer body is refused unread, and its connection is closed.
 const MaxPush = 16<<20 + maxBody
 
-// maxDelay of a filter: ten years, as of a push.
+// maxDelay is the largest age in a filter: ten years, like the longest delay of a push.
 const maxDelay = 10 * 365 * 24 * 3600 // seconds
 
 func (s *Server) push(c *call) (any, error) {
@@ -31,18 +31,18 @@ func (s *Server) push(c *call) (any, error) {
 
 // readJob reads the body of a push.
 func readJob(body []byte) (payload []byte, o queue.PushOptions, err error) {
-	if !utf8.Valid(body) { // the decoder would put other characters there
+	if !utf8.Valid(body) { // the decoder would replace the invalid bytes
 		return nil, o, queue.ErrPayloadNotUTF8
 	}
 	var parts map[string]json.RawMessage
 	if json.Unmarshal(body, &parts) != nil || parts == nil {
-		return nil, o, errors.New(`the body must be an object {"payload":"...","delay":seconds}, options as you like`)
+		return nil, o, errors.New(`the body must be an object {"payload":"...","delay":seconds}, with any options`)
 	}
 
 	options, bytesLeft := map[string]any{}, queue.MaxOptions
 	for name, raw := range parts {
 		if hasLoneSurrogate(raw) {
-			return nil, o, fmt.Errorf(`%.40s has half of a surrogate pair, as \ud800 alone, which is no character`,
+			return nil, o, fmt.Errorf(`%.40s has half of a surrogate pair, such as a lone \ud800, which is not valid`,
 				name)
 		}
 		if name == "payload" {
@@ -50,7 +50,7 @@ func readJob(body []byte) (payload []byte, o queue.PushOptions, err error) {
 		}
 		var value any
 		if bytesLeft -= len(raw); bytesLeft >= 0 {
-			_ = json.Unmarshal(raw, &value) // what stays nil is refused below, with what it must be
+			_ = json.Unmarshal(raw, &value) // a value that stays nil is refused below, with its expected type
 		}
 		options[name] = value
 	}
@@ -60,13 +60,13 @@ func readJob(body []byte) (payload []byte, o queue.PushOptions, err error) {
 
 	text, raw := "", parts["payload"]
 	if len(raw) == 0 || raw[0] != '"' || json.Unmarshal(raw, &text) != nil {
-		return nil, o, errors.New("payload must be there and be a string: encode other values as JSON into it")
+		return nil, o, errors.New("payload is required, and must be a string: encode other values as JSON first")
 	}
 	return []byte(text), o, nil
 }
 
-// hasLoneSurrogate says whether valid JSON escapes half of a surrogate
-// pair alone. The decoder would put another character there.
+// hasLoneSurrogate reports whether valid JSON has an escape for only half of a surrogate pair. The
+// decoder would replace it with another character.
 func hasLoneSurrogate(raw []byte) bool {
 	for i := 0; i < len(raw); i++ {
 		if raw[i] != '\\' {

@@ -27,7 +27,7 @@ func readOnce[T any](c *call, name, allowed string, to *T, parse func(string) (T
 
 	value, ok := parse(string(values[0]))
 	if !ok || len(values) > 1 {
-		return badRequest("%s is %s, and stands once", name, allowed)
+		return badRequest("%s must be %s, and be given only once", name, allowed)
 	}
 	*to = value
 	return nil
@@ -57,9 +57,9 @@ func (c *call) readState(to *queue.JobState) error {
 	return readOnce(c, "state", "ready, delayed, reserved, failed or completed", to, queue.ParseJobState)
 }
 
-const aCursor = "the next_cursor of a page, which is null behind the last one"
+const aCursor = "the next_cursor of a page, which is null on the last page"
 
-// textOf returns the part of a filter that takes a text of that name, or nil.
+// textOf returns the text field of a filter that has this name, or nil.
 func textOf(f *queue.Filter, name string) *string {
 	return map[string]*string{"tag": &f.Tag, "text": &f.Text, "error": &f.Reason}[name]
 }
@@ -68,14 +68,14 @@ func textOf(f *queue.Filter, name string) *string {
 func readBefore(text []byte) (time.Duration, error) {
 	seconds, err := strconv.ParseFloat(string(text), 64)
 	if err != nil || !(seconds >= 0 && seconds <= maxDelay) {
-		return 0, fmt.Errorf("before must be a number of seconds from 0 to %d (ten years): the least age of the jobs",
+		return 0, fmt.Errorf("before must be a number of seconds from 0 to %d (ten years): the minimum age of jobs",
 			maxDelay)
 	}
 	return time.Duration(math.Round(seconds*1000)) * time.Millisecond, nil
 }
 
-// readFilter reads which jobs a request means. The query may also have the other parameters. A filter that is
-// misspelt or empty is refused: to ignore it would select all jobs, also for a request that deletes them.
+// readFilter reads a filter for jobs. The query may also have the parameters in others. A misspelt or empty
+// filter is refused, because ignoring it would select all jobs, even for a request that deletes them.
 func (c *call) readFilter(f *queue.Filter, others ...string) error {
 	args := c.http.QueryArgs()
 	for key, value := range args.All() {
@@ -84,9 +84,9 @@ func (c *call) readFilter(f *queue.Filter, others ...string) error {
 		case slices.Contains(others, name):
 		case name != "before" && textOf(f, name) == nil:
 			known := append([]string{"tag", "text", "error", "before"}, others...)
-			err = fmt.Errorf("unknown parameter %.40q: there are %s", name, strings.Join(known, ", "))
+			err = fmt.Errorf("unknown parameter %.40q: the parameters are %s", name, strings.Join(known, ", "))
 		case len(value) == 0 || len(args.PeekMulti(name)) > 1:
-			err = fmt.Errorf("%s must not be empty, and stands once", name)
+			err = fmt.Errorf("%s must not be empty, and must be given only once", name)
 		case name == "before":
 			f.Age, err = readBefore(value)
 		default:
@@ -104,8 +104,8 @@ func selection(state queue.JobState, f queue.Filter) queue.Selection {
 	return queue.Selection{State: state, Filter: f, Now: time.Now()}
 }
 
-// readSelections reads a filter and a state. Without a state it means the jobs that wait: the delayed ones
-// first, so that none is missed that comes due meanwhile.
+// readSelections reads a filter and a state. Without a state it selects the waiting jobs. Delayed
+// jobs come first, so that a job that becomes due meanwhile is not missed.
 func (c *call) readSelections() ([]queue.Selection, error) {
 	var f queue.Filter
 	var state queue.JobState
@@ -119,7 +119,7 @@ func (c *call) readSelections() ([]queue.Selection, error) {
 // readRetry reads the body of a retry of many jobs.
 func readRetry(body []byte) (f queue.Filter, err error) {
 	const form = `the body must be empty or an object {"tag":"...","text":"...","error":"...",` +
-		`"before":seconds}, each as you like`
+		`"before":seconds}, where each member is optional`
 	var parts map[string]json.RawMessage
 	if len(body) > 0 && (json.Unmarshal(body, &parts) != nil || parts == nil) {
 		return f, errors.New(form)

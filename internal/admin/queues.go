@@ -13,9 +13,8 @@ import (
 	"pogod/queue"
 )
 
-// Queues is what the endpoint needs of the queues. Its
-// methods are called from many goroutines at once; their errors are those of package
-// queue, and of its Proposer.
+// Queues is what the endpoint needs from the queues. Its methods are called from many goroutines at
+// once. Their errors come from package queue and its Proposer.
 type Queues interface {
 	// Queues lists the queues that are declared or hold a job, sorted by name.
 	Queues(ctx context.Context) ([]Queue, error)
@@ -64,7 +63,7 @@ func QueuePath(name string, below ...string) string {
 	path := QueuesPath
 	for _, part := range append([]string{name}, below...) {
 		part = url.PathEscape(part)
-		if strings.Trim(part, ".") == "" { // "." and ".." are names, and would be taken for more
+		if strings.Trim(part, ".") == "" { // "." and ".." are valid names, but special in a path
 			part = strings.ReplaceAll(part, ".", "%2E")
 		}
 		path += "/" + part
@@ -78,7 +77,7 @@ const (
 	maxPage     = 1000
 )
 
-// changeTimeout bounds what may be many commands; each has its push_timeout.
+// changeTimeout bounds a change, which may need many commands. Each command has its own push_timeout.
 const changeTimeout = 2 * time.Minute
 
 // QueueList is the answer of QueuesPath.
@@ -95,7 +94,7 @@ type FailedJob struct {
 	Reason     string    `json:"reason"`
 	FailedAt   time.Time `json:"failed_at"`
 	Attempts   uint64    `json:"attempts"`
-	Output     string    `json:"output"` // what its last attempt printed last
+	Output     string    `json:"output"` // the end of its last attempt's output
 }
 
 // FailedPage is a page of failed jobs, the newest first.
@@ -111,9 +110,9 @@ type FailedReasons struct {
 	Reasons []FailedReason `json:"reasons"` // the most frequent first
 }
 
-// FailedReason are failed jobs whose reasons are the same but for numbers.
+// FailedReason is a group of failed jobs whose reasons differ only in numbers.
 type FailedReason struct {
-	Reason   string    `json:"reason"` // of the newest, its first line; "": all that are left over
+	Reason   string    `json:"reason"` // the first line of the newest; "": all remaining jobs
 	Count    uint64    `json:"count"`
 	OldestAt time.Time `json:"oldest_at"`
 	NewestAt time.Time `json:"newest_at"`
@@ -130,7 +129,7 @@ type Pushed struct {
 // Removed is the answer to a deletion.
 type Removed struct {
 	Queue    string `json:"queue"`
-	Count    uint64 `json:"count"`              // jobs that are gone by it, or would be
+	Count    uint64 `json:"count"`              // jobs that were removed, or would be
 	Stopping bool   `json:"stopping,omitempty"` // the one job runs, and was asked to stop
 }
 
@@ -225,7 +224,7 @@ func (s *Server) purge(c *call) (any, error) {
 	return c.removed(n, "failed jobs were deleted", err)
 }
 
-// removed answers a change that takes many commands. An error says how far it got.
+// removed answers a change that needs many commands. An error says how far it got.
 func (c *call) removed(n uint64, what string, err error) (any, error) {
 	subject := c.subject
 	if n > 0 {

@@ -201,18 +201,18 @@ func TestQueues(t *testing.T) {
 		{"peek at the last", get(jobs + "?cursor=77-78"), 200, `}],"next_cursor":null}`, ""},
 		{
 			"peek at lost ones", get(jobs + "?state=lost"), 400,
-			"state is ready, delayed, reserved, failed or completed", "",
+			"state must be ready, delayed, reserved, failed or completed", "",
 		},
 		{
 			"peek by filter", get(jobs + "?state=completed&tag=T&text=X&before=2"), 200,
 			`mail completed 0-0 100 of \"\" after 2sTX`, "",
 		},
 		{"count", get(jobs + "/count?tag=T"), 200, `{"queue":"mail","count":6}`, ""},
-		{"peek at two", get(jobs + "?state=ready&state=delayed"), 400, "stands once", ""},
-		{"peek cursor null", get(jobs + "?cursor=null"), 400, "cursor is the next_cursor of a page", ""},
-		{"peek cursor twice", get(jobs + "?cursor=1-2&cursor=1-2"), 400, "stands once", ""},
+		{"peek at two", get(jobs + "?state=ready&state=delayed"), 400, "given only once", ""},
+		{"peek cursor null", get(jobs + "?cursor=null"), 400, "cursor must be the next_cursor of a page", ""},
+		{"peek cursor twice", get(jobs + "?cursor=1-2&cursor=1-2"), 400, "given only once", ""},
 		{"peek at some", get(jobs + "?limit=7"), 200, `"payload":"mail ready 0-0 7"`, ""},
-		{"peek at none", get(jobs + "?limit=0"), 400, "limit is a number from 1 to 1000", ""},
+		{"peek at none", get(jobs + "?limit=0"), 400, "limit must be a number from 1 to 1000", ""},
 		{"failed", get(QueuesPath + "/mail/failed"), 200, `{"queue":"mail","failed":[` +
 			`{"id":"5-6","queue":"mail","original_id":"5-6","payload":"mail 0 100","reason":"boom",` +
 			`"failed_at":"2026-01-02T03:04:05Z","attempts":3,"output":"o"},` +
@@ -241,12 +241,12 @@ func TestQueues(t *testing.T) {
 			"failed last", get(QueuesPath + "/mail/failed?cursor=77"), 200,
 			`{"queue":"mail","failed":[],"next_cursor":null}`, "",
 		},
-		{"failed limit", get(QueuesPath + "/mail/failed?limit=1001"), 400, "limit is a number from 1 to 1000", ""},
+		{"failed limit", get(QueuesPath + "/mail/failed?limit=1001"), 400, "limit must be a number from 1 to 1000", ""},
 		{"failed limit 0", get(QueuesPath + "/mail/failed?limit=0"), 400, "", ""},
-		{"failed limit twice", get(QueuesPath + "/mail/failed?limit=1&limit=2"), 400, "stands once", ""},
+		{"failed limit twice", get(QueuesPath + "/mail/failed?limit=1&limit=2"), 400, "given only once", ""},
 		{
 			"failed cursor null", get(QueuesPath + "/mail/failed?cursor=null"), 400,
-			"cursor is the next_cursor of a page, which is null behind the last one", "",
+			"cursor must be the next_cursor of a page, which is null on the last page", "",
 		},
 		{"failed cursor empty", get(QueuesPath + "/mail/failed?cursor="), 400, "", ""},
 		{"failed cursor +1", get(QueuesPath + "/mail/failed?cursor=%2B1"), 400, "", ""},
@@ -291,9 +291,9 @@ func TestQueues(t *testing.T) {
 		{"push at null", request("POST", jobs, asJSON, `{"payload":"a","delay":null}`), 400, "delay must be", ""},
 		{
 			"push an object", request("POST", jobs, asJSON, `{"payload":{"a":1}}`), 400,
-			"payload must be there and be a string", "",
+			"payload is required, and must be a string", "",
 		},
-		{"push nothing", request("POST", jobs, asJSON, `{}`), 400, "payload must be there and be a string", ""},
+		{"push nothing", request("POST", jobs, asJSON, `{}`), 400, "payload is required, and must be a string", ""},
 		{"push null", request("POST", jobs, asJSON, `null`), 400, "the body must be an object", ""},
 		{"push without a body", request("POST", jobs, asJSON, ""), 400, "the body must be an object", ""},
 		{"push two", request("POST", jobs, asJSON, `{"payload":"a"}{}`), 400, "the body must be an object", ""},
@@ -320,7 +320,7 @@ func TestQueues(t *testing.T) {
 		},
 		{
 			"push of elsewhere", request("POST", jobs, asJSON+"Origin: https://evil.example\r\n", `{"payload":"a"}`),
-			403, "pages of elsewhere", "",
+			403, "pages of other sites", "",
 		},
 		{"push as a form", request("POST", jobs, "Content-Type: text/plain\r\n", `{"payload":"a"}`), 415, "", ""},
 		{
@@ -388,14 +388,14 @@ func TestQueues(t *testing.T) {
 		},
 		{"retry all bare", request("POST", failedPath+"/retry", "", ""), 415, "", ""},
 		{"retry all of elsewhere", request("POST", failedPath+"/retry", asJSON+"Origin: null\r\n", ""), 403, "", ""},
-		{"read retry", get(failedPath + "/retry"), 405, "no other method than POST", ""},
+		{"read retry", get(failedPath + "/retry"), 405, "allows only POST", ""},
 		{
 			"pause", request("POST", QueuesPath+"/mail/pause", asJSON, ""), 200,
 			`{"queue":"mail","paused":true}`, "pause mail",
 		},
 		{"pause bare", request("POST", QueuesPath+"/mail/pause", "", ""), 415, "", ""},
 		{"pause of elsewhere", request("POST", QueuesPath+"/mail/pause", asJSON+"Origin: null\r\n", ""), 403, "", ""},
-		{"read pause", get(QueuesPath + "/mail/pause"), 405, "no other method than POST", ""},
+		{"read pause", get(QueuesPath + "/mail/pause"), 405, "allows only POST", ""},
 		{
 			"resume", request("POST", QueuesPath+"/mail/resume", asJSON, "{}"), 200,
 			`{"queue":"mail","paused":false}`, "resume mail",
@@ -412,14 +412,14 @@ func TestQueues(t *testing.T) {
 		{"stop one", request("DELETE", jobs+"/7-7", asJSON, ""), 200, `"count":1,"stopping":true}`, "delete mail 7-7"},
 		{"read one", get(jobs + "/1-2"), 200, `{"id":"1-2","queue":"mail","state":"ready",`, ""},
 		{"read none", get(jobs + "/x"), 404, "there is no job with this id", ""},
-		{"post to one", request("POST", jobs+"/1-2", asJSON, ""), 405, "no other method than GET, HEAD, DELETE", ""},
+		{"post to one", request("POST", jobs+"/1-2", asJSON, ""), 405, "allows only GET, HEAD, DELETE", ""},
 		{
 			"clear a state", request("DELETE", jobs+"?state=delayed", asJSON, ""), 200, `"count":3`,
 			"delete mail delayed",
 		},
 		{"clear by a misspelt filter", request("DELETE", jobs+"?tags=a", asJSON, ""), 400, "unknown parameter", ""},
 		{"clear by an empty filter", request("DELETE", jobs+"?tag=", asJSON, ""), 400, "tag must not be empty", ""},
-		{"clear by two tags", request("DELETE", jobs+"?tag=a&tag=b", asJSON, ""), 400, "stands once", ""},
+		{"clear by two tags", request("DELETE", jobs+"?tag=a&tag=b", asJSON, ""), 400, "given only once", ""},
 		{"retry by a query", request("POST", failedPath+"/retry?tag=a", asJSON, ""), 400, "filter in the body", ""},
 
 		{"no name", get(QueuesPath + "/"), 404, "there is nothing at this path", ""},
@@ -431,14 +431,14 @@ func TestQueues(t *testing.T) {
 			"below a job", request("POST", QueuesPath+"/mail/failed/1-2/fail", asJSON, ""), 404,
 			"there is nothing at this path", "",
 		},
-		{"delete all", request("DELETE", QueuesPath, asJSON, ""), 405, "no other method than GET, HEAD", ""},
-		{"put jobs", request("PUT", jobs, asJSON, ""), 405, "no other method than GET, HEAD, POST, DELETE", ""},
+		{"delete all", request("DELETE", QueuesPath, asJSON, ""), 405, "allows only GET, HEAD", ""},
+		{"put jobs", request("PUT", jobs, asJSON, ""), 405, "allows only GET, HEAD, POST, DELETE", ""},
 		{
 			"post to failed", request("POST", QueuesPath+"/mail/failed", asJSON, ""), 405,
-			"no other method than GET, HEAD, DELETE", "",
+			"allows only GET, HEAD, DELETE", "",
 		},
-		{"read one failed", get(QueuesPath + "/mail/failed/1-2"), 405, "no other method than DELETE", ""},
-		{"read a retry", get(QueuesPath + "/mail/failed/1-2/retry"), 405, "no other method than POST", ""},
+		{"read one failed", get(QueuesPath + "/mail/failed/1-2"), 405, "allows only DELETE", ""},
+		{"read a retry", get(QueuesPath + "/mail/failed/1-2/retry"), 405, "allows only POST", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -491,7 +491,7 @@ func TestQueuesFail(t *testing.T) {
 		{queue.ErrNoJob, change[8:], 404, "queue mail, job 1-2: there is no job with this id"},
 		{queue.ErrKeyTaken, change[1:2], 409, "queue mail, job 1-2: another job has its unique key"},
 		{queue.ErrFull, change[4:5], 507, "queue mail, after 4 failed jobs were retried: the queue is full"},
-		{queue.ErrFull, change[:2], 507, "the queue is full: ask again when jobs are done, or raise its max_messages"},
+		{queue.ErrFull, change[:2], 507, "the queue is full: try again when jobs are done, or raise its max_messages"},
 		{queue.ErrPayloadTooLarge, change[:1], 413, "the payload is over the queue's max_payload_bytes"},
 		{command.ErrTooLarge, change[:1], 413, ""},
 		{queue.ErrPayloadNotUTF8, change[:1], 400, "base64-encode it"},
@@ -500,7 +500,7 @@ func TestQueuesFail(t *testing.T) {
 		{command.ErrNotTaken, change, 503, "no leader took the command in time: nothing was changed"},
 		{
 			fmt.Errorf("%w: x", command.ErrOutcomeUnknown), change, 504,
-			"It may be done already, or be done yet: look at the queue before you ask again",
+			"The change may be done, or may still happen: check the queue before you try again",
 		},
 		{context.DeadlineExceeded, read, 503, "deadline"},
 		{queue.ErrUnknownQueue, read[1:], 404, "queue mail: the queue is not declared"},

@@ -152,7 +152,7 @@ func (s *Server) dispatch(c *call, path string) error {
 
 	allow := strings.Replace(strings.Join(methods, ", "), "GET", "GET, HEAD", 1)
 	c.http.Response.Header.Set("Allow", allow)
-	return fail(fasthttp.StatusMethodNotAllowed, "this path takes no other method than %s", allow)
+	return fail(fasthttp.StatusMethodNotAllowed, "this path allows only %s", allow)
 }
 
 func (s *Server) run(c *call, r route) error {

@@ -8,13 +8,12 @@ import (
 	"pogod/internal/command"
 )
 
-// Schedules is what the endpoint needs of the schedules. Its
-// methods are called from many goroutines at once; their errors are those of package cron, and of
-// package queue.
+// Schedules is what the endpoint needs from the schedules. Its methods are called from many
+// goroutines at once. Their errors come from the packages cron and queue.
 type Schedules interface {
 	// Schedules lists the schedules, sorted by name.
 	Schedules(ctx context.Context) ([]Schedule, error)
-	// NextSlots returns the next slots of a schedule, n at most; none of one that is paused.
+	// NextSlots returns at most n next slots of a schedule. A paused schedule has none.
 	NextSlots(ctx context.Context, name string, n int) ([]time.Time, error)
 	// RunSchedule pushes the job of a schedule now, and returns its id.
 	RunSchedule(ctx context.Context, name string) (command.JobID, error)
@@ -22,7 +21,7 @@ type Schedules interface {
 	Backfill(ctx context.Context, name string, from, to time.Time) ([]command.JobID, error)
 	// History returns the last runs of a schedule, the newest first.
 	History(ctx context.Context, name string) ([]RunDetail, error)
-	// PauseSchedule has it push nothing, until ResumeSchedule.
+	// PauseSchedule stops a schedule from pushing jobs, until ResumeSchedule.
 	PauseSchedule(ctx context.Context, name string) error
 	// ResumeSchedule ends a pause.
 	ResumeSchedule(ctx context.Context, name string) error
@@ -31,17 +30,17 @@ type Schedules interface {
 // SchedulesPath is where the schedules are; SchedulePath makes the paths below it.
 const SchedulesPath = "/api/v1/schedules" // GET
 
-// SchedulePath returns the path of what can be asked of a schedule: next or history (GET), run,
-// backfill, pause or resume (POST).
+// SchedulePath returns a path below a schedule: next or history (GET), run, backfill, pause or
+// resume (POST).
 func SchedulePath(name, what string) string {
 	return SchedulesPath + strings.TrimPrefix(QueuePath(name, what), QueuesPath)
 }
 
-// Schedule is one [[schedule]]. A slot is a time at which a job of it is due.
+// Schedule is one [[schedule]]. A slot is a time at which one of its jobs is due.
 type Schedule struct {
 	Name         string     `json:"name"`
-	Cron         string     `json:"cron"`           // one of cron, every and at says when; "" are the others
-	Every        string     `json:"every"`          // as "15m0s"
+	Cron         string     `json:"cron"`           // only one of cron, every and at is set
+	Every        string     `json:"every"`          // such as "15m0s"
 	At           string     `json:"at"`             //
 	Timezone     string     `json:"timezone"`       //
 	Queue        string     `json:"queue"`          // that its jobs are pushed to
@@ -53,7 +52,7 @@ type Schedule struct {
 	LastSlot     *time.Time `json:"last_slot"`      // whose job was pushed last; null: none was
 	LastFiredAt  *time.Time `json:"last_fired_at"`  // when it was
 	LastJob      string     `json:"last_job"`       // its id; "": none was
-	LateMS       int64      `json:"late_ms"`        // how long behind the slot, in milliseconds
+	LateMS       int64      `json:"late_ms"`        // how long after the slot, in milliseconds
 	LastMissed   *time.Time `json:"last_missed_at"` // the slot, or the first of several; null: none was
 	MissedReason string     `json:"missed_reason"`
 
@@ -61,11 +60,11 @@ type Schedule struct {
 	JitterMS     int64      `json:"jitter_ms"`     // how long after each slot its job is due
 	Skipped      uint64     `json:"skipped"`       // slots without a job, for overlap or a unique key
 	Failed       uint64     `json:"failed"`        // runs
-	FailingSince *time.Time `json:"failing_since"` // null: no run has failed since the last that went well
-	LastRun      *Run       `json:"last_run"`      // that has ended; null: none has
+	FailingSince *time.Time `json:"failing_since"` // null: no run has failed since the last success
+	LastRun      *Run       `json:"last_run"`      // the last finished run; null: none
 }
 
-// Run is one job of a schedule. Everybody may see it who may see /status.
+// Run is one job of a schedule. Everybody who may see /status may see it.
 type Run struct {
 	Slot       *time.Time `json:"slot"` // null: the history does not have the job
 	Job        string     `json:"job"`
@@ -75,13 +74,13 @@ type Run struct {
 	DurationMS int64      `json:"duration_ms"`
 }
 
-// RunDetail is a Run with what its job knows. That is empty when the queue keeps the job no longer.
+// RunDetail is a Run with the details of its job. They are empty if the queue no longer keeps the job.
 type RunDetail struct {
 	Run
 	Node     string `json:"node"` // its id
 	Attempts uint64 `json:"attempts"`
 	ExitCode *int   `json:"exit_code"` // null: it did not exit, or is a job of a worker's queue
-	Reason   string `json:"reason"`    // why an attempt last went wrong
+	Reason   string `json:"reason"`    // why the last failed attempt failed
 	Output   string `json:"output"`    // the end of what its last attempt printed
 }
 
@@ -146,7 +145,7 @@ func (s *Server) backfill(c *call) (any, error) {
 	from, badFrom := time.Parse(time.RFC3339, c.query("from"))
 	to, badTo := time.Parse(time.RFC3339, c.query("to"))
 	if badFrom != nil || badTo != nil || to.Before(from) || to.After(time.Now()) {
-		return nil, badRequest("from and to must be times that are past, the earlier first, as 2026-12-24T09:00:00Z")
+		return nil, badRequest("from and to must be past times, the earlier first, such as 2026-12-24T09:00:00Z")
 	}
 
 	jobs, err := s.service.Backfill(c.ctx, c.name, from, to)

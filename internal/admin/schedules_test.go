@@ -92,7 +92,7 @@ func TestSchedules(t *testing.T) {
 		{post(backfill + "2020-01-02T00:00:00Z"), nil, 200, `"ids":["8-9"]`, "backfill 24h0m0s a/b"},
 		{post(backfill + "2020-01-02T00:00:00Z"), cron.ErrRange, 400, "at most 1000", "backfill 24h0m0s a/b"},
 		{post(backfill + "2019-01-01T00:00:00Z"), nil, 400, "the earlier first", ""},
-		{post(backfill + "2999-01-01T00:00:00Z"), nil, 400, "that are past", ""},
+		{post(backfill + "2999-01-01T00:00:00Z"), nil, 400, "must be past times", ""},
 		{get("/api/v1/schedules/a"), nil, 404, "nothing at this path", ""},
 		{get("/api/v1/schedulesque"), nil, 404, "nothing at this path", ""},
 	} {

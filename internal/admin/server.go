@@ -27,12 +27,11 @@ import (
 // Source is what every node can report, also one that does not serve yet. Its methods are
 // called from many goroutines at once.
 type Source interface {
-	// Ready returns nil when the node takes pushes and its PHP is up, otherwise
-	// an error whose text is the reason. It does not block.
+	// Ready returns nil when the node accepts pushes and its PHP is up. Otherwise the error's text
+	// is the reason. It does not block.
 	Ready() error
-	// Status returns the state of the node, which the caller does not change. It
-	// ends with an error when its context does, and when the state cannot be as o
-	// wants it; the error's text is the reason.
+	// Status returns the state of the node, which the caller must not change. It fails when its
+	// context ends, or when it cannot provide what o asks for. The error's text is the reason.
 	Status(ctx context.Context, o StatusOptions) (*Status, error)
 }
 
@@ -48,12 +47,12 @@ type Service interface {
 
 	// Clock returns cluster time and the nodes' clocks.
 	Clock() Clock
-	// ResetClock sets cluster time back to the clocks. It fails with leader.ErrNotReset
-	// when that is not to be done.
+	// ResetClock sets cluster time back to the clocks. It fails with leader.ErrNotReset when the
+	// leader refuses to.
 	ResetClock(ctx context.Context) (leader.Reset, error)
 
-	// Reload starts new PHP hosts and returns when they have taken over, with an error
-	// when one did not, or when ctx ended before; ErrNoPHP when there are none.
+	// Reload starts new PHP hosts and returns when they have taken over. It fails if a host did not
+	// start, or if ctx ended first. It returns ErrNoPHP if the node has no PHP.
 	Reload(ctx context.Context) error
 	// ReloadNode is Reload on the member with that id.
 	ReloadNode(ctx context.Context, node string) error
@@ -63,12 +62,12 @@ type Service interface {
 	Reconfigure(ctx context.Context, allQueues bool) (Reconfigured, error)
 }
 
-// StatusOptions says what is wanted of a Status.
+// StatusOptions says what a Status must include.
 type StatusOptions struct {
-	// Consistent wants a state that has all that was answered before the call, by
-	// whichever node. Otherwise it is the node's own, which may be old.
+	// Consistent asks for a state with every change that any node confirmed before the call.
+	// Otherwise the state is the node's own, which may be old.
 	Consistent bool
-	// Hash wants the hash of the replicated state, for which all of it is read.
+	// Hash asks for the hash of the replicated state. Computing it reads the whole state.
 	Hash bool
 }
 
@@ -83,7 +82,7 @@ const (
 	maxConns      = 256
 	maxConnsPerIP = 128
 	maxStrangers  = 256
-	idleWorker    = 250 * time.Millisecond // fasthttp's sweeper of goroutines sleeps so long, after Shutdown too
+	idleWorker    = 250 * time.Millisecond // fasthttp's goroutine sweeper sleeps this long, even after Shutdown
 )
 
 // Server serves the endpoint on one listener.
@@ -102,7 +101,7 @@ type Server struct {
 	access   atomic.Pointer[Access]
 	failures stranger.Failures // wrong tokens
 	budget   budget
-	reading  atomic.Int32 // backups that are under way
+	reading  atomic.Int32 // backups in progress
 
 	ctx    context.Context // of every handler; ends when Shutdown stops waiting
 	cancel context.CancelFunc
@@ -146,8 +145,8 @@ func New(ln net.Listener, src Source, service Service, cl Cluster, log *slog.Log
 	return s
 }
 
-// Secure has the endpoint serve over TLS, with the certificates that get returns. It is
-// called before Serve.
+// Secure makes the endpoint serve over TLS, with the certificates that get returns. Call it before
+// Serve.
 func (s *Server) Secure(get func(*tls.ClientHelloInfo) (*tls.Certificate, error)) {
 	s.tls = &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: get, NextProtos: []string{"http/1.1"}}
 	s.ln.muted = true
@@ -171,13 +170,12 @@ func (s *Server) Serve() error {
 	return s.err
 }
 
-// Shutdown takes no new connection, lets running requests finish until the
-// context ends, then cuts off what is left, and returns when no request runs any
-// more. It returns the context's error when it cut something off. It may be
-// called before Serve, which then returns at once, and again.
+// Shutdown stops accepting connections, and lets running requests finish until the context ends. It
+// then closes the remaining connections, and returns when no request is running. If it had to close
+// any, it returns the context's error. It may be called more than once, and before Serve, which
+// then returns at once.
 func (s *Server) Shutdown(ctx context.Context) error {
-	// Closed here, not only by fasthttp: that overlooks a listener whose Serve
-	// has not come so far as to register it.
+	// fasthttp also closes the listener, but misses it if Serve has not registered it yet.
 	if err := s.ln.Close(); err != nil {
 		s.log.Warn("closing the admin listener", "error", err)
 	}
@@ -200,7 +198,7 @@ func (s *Server) handle(ctx *fasthttp.RequestCtx) {
 				"path", string(ctx.Path()), "panic", p, "stack", string(debug.Stack()))
 			ctx.Response.Reset()
 			writeProblem(ctx,
-				fail(fasthttp.StatusInternalServerError, "this is a fault in pogod: its log has the details"))
+				fail(fasthttp.StatusInternalServerError, "this is a bug in pogod: its log has the details"))
 		}
 	}()
 
@@ -252,7 +250,7 @@ func (s *Server) answer(c *call, path string) error {
 	return s.dispatch(c, path)
 }
 
-// private keeps an answer from being kept by a proxy or guessed into a page by a browser.
+// private tells proxies not to cache an answer, and browsers not to guess its type.
 func private(ctx *fasthttp.RequestCtx) {
 	ctx.Response.Header.Set("Cache-Control", "no-store")
 	ctx.Response.Header.Set("X-Content-Type-Options", "nosniff")
@@ -288,7 +286,7 @@ func (s *Server) status(c *call) (any, error) {
 	switch {
 	case err != nil && o.Consistent:
 		return nil, fmt.Errorf(
-			"a consistent status cannot be had now (%w): ask again, or without consistent for what this node has", err)
+			"a consistent status is not available (%w): try again, or omit consistent for this node's view", err)
 	case err == nil && c.who.Role == 0:
 		return withoutOutput(st), nil
 	}
@@ -376,7 +374,7 @@ func checkFraming(h *fasthttp.RequestHeader) error {
 	return nil
 }
 
-// logger takes fasthttp's complaints about connections.
+// logger logs fasthttp's messages about connections.
 type logger struct{ log *slog.Logger }
 
 func (l logger) Printf(format string, args ...any) {

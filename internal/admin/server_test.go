@@ -189,13 +189,13 @@ func TestPaths(t *testing.T) {
 			"hash", get("/status?hash=1&consistent=1"), "application/json",
 			`"state_hash":"abcd","state_hash_index":9}`, 200,
 		},
-		{"consistent?", get("/status?consistent=yes"), "application/problem+json", "consistent is 1 or 0", 400},
-		{"consistent bare", get("/status?consistent"), "application/problem+json", "consistent is 1 or 0", 400},
+		{"consistent?", get("/status?consistent=yes"), "application/problem+json", "consistent must be 1 or 0", 400},
+		{"consistent bare", get("/status?consistent"), "application/problem+json", "consistent must be 1 or 0", 400},
 		{
 			"consistent twice", get("/status?consistent=1&consistent=0"), "application/problem+json",
-			"consistent is 1 or 0", 400,
+			"consistent must be 1 or 0", 400,
 		},
-		{"hash?", get("/status?hash=sha512"), "application/problem+json", "hash is 1 or 0", 400},
+		{"hash?", get("/status?hash=sha512"), "application/problem+json", "hash must be 1 or 0", 400},
 		{"pretty", get("/status?pretty"), "application/json", "\n  \"node\": {\n    \"id\": \"n1\"", 200},
 		{"unknown", get("/nothing"), "application/problem+json", "ask for /healthz, /readyz, /status, /metrics, " +
 			"/api/v1/queues, /api/v1/schedules or /api/v1/cluster/members", 404},
@@ -299,7 +299,7 @@ func TestNotReady(t *testing.T) {
 	}
 
 	r, body = send(t, s, get("/status?consistent=1"))
-	if r.StatusCode != 503 || !strings.Contains(body, "cannot be had now (the file is closed): ask again") {
+	if r.StatusCode != 503 || !strings.Contains(body, "is not available (the file is closed): try again") {
 		t.Error(r.StatusCode, body)
 	}
 	if r, _ := send(t, s, get("/healthz")); r.StatusCode != 200 {

@@ -15,7 +15,7 @@ import (
 type Status struct {
 	Read      Read        `json:"read"`
 	Node      Node        `json:"node"`
-	Notes     []string    `json:"notes"` // what is wrong with a node that serves all the same, for people
+	Notes     []string    `json:"notes"` // for people: what is wrong with a node that still serves
 	Raft      Raft        `json:"raft"`
 	Clock     Clock       `json:"clock"`
 	Queues    []Queue     `json:"queues"`      // sorted by name
@@ -24,7 +24,7 @@ type Status struct {
 	Times     []JobTimes  `json:"times"`       // of the jobs that ran on this node, sorted by worker
 	Pools     []Pool      `json:"pools"`       // in the order of the configuration
 	Schedules []Schedule  `json:"schedules"`   // sorted by name
-	Hub       *Hub        `json:"hub"`         // null: there is none, for no [[websocket.app]] is configured
+	Hub       *Hub        `json:"hub"`         // null: no [[websocket.app]] is configured
 	Web       Web         `json:"web"`
 	PHP       PHP         `json:"php"`
 	Storage   Storage     `json:"storage"`
@@ -34,7 +34,7 @@ type Status struct {
 // Read says whose state the document shows, and how old it may be.
 type Read struct {
 	Node         string `json:"node"`          // id of the node whose state it is
-	Consistent   bool   `json:"consistent"`    // it has all that was answered before the request, by whichever node
+	Consistent   bool   `json:"consistent"`    // it has every change that any node confirmed before the request
 	AppliedIndex uint64 `json:"applied_index"` // last index of the log that it has
 	AgeMS        *int64 `json:"age_ms"`        // milliseconds since a leader confirmed it; null: none has yet
 }
@@ -49,21 +49,22 @@ type Node struct {
 	StartedAt time.Time `json:"started_at"` // of this process
 	PID       int       `json:"pid"`
 	DataDir   string    `json:"data_dir"` // absolute path
-	// RestartFor are the keys of the configuration, as "[web] listen", that differ from what
-	// the node runs with and count at its next start. They were seen by its last reload.
+	// RestartFor lists the keys, such as "[web] listen", that the last reload found changed but
+	// that take effect only at the next start.
 	RestartFor []string `json:"restart_for"`
-	// CertificateExpiresAt is when the certificate that the node shows the others ends,
-	// unless it is renewed before; null: it is part of no cluster.
+	// CertificateExpiresAt is when the node's cluster certificate expires, unless it is renewed
+	// first. null: a single node.
 	CertificateExpiresAt *time.Time `json:"certificate_expires_at"`
 	// Certificates are those that an operator renews.
 	Certificates []Certificate `json:"certificates"`
 }
 
-// Certificate is one of the configuration.
+// Certificate is a TLS certificate that the configuration names.
 type Certificate struct {
 	Of        string    `json:"of"`         // "[web] tls" or "[admin] tls"
 	ExpiresAt time.Time `json:"expires_at"` // of the one in the file
-	// FormerUntil is set when that has ended, and the node goes on with the one from before: until when it is valid.
+	// FormerUntil is set if the certificate in the file has expired and the node still uses the
+	// previous one. It is when the previous one expires.
 	FormerUntil time.Time `json:"former_until,omitzero"`
 }
 
@@ -91,7 +92,7 @@ type Member struct {
 	Self         bool       `json:"self"`          // it is the node that answers
 	Up           bool       `json:"up"`            // the connection to it is up, or it is the node that answers
 	LastHeardAt  *time.Time `json:"last_heard_at"` // null: never, or the node that answers
-	AppliedIndex uint64     `json:"applied_index"` // last index that it applied, by its own last word
+	AppliedIndex uint64     `json:"applied_index"` // last index that it has reported as applied
 	Lag          uint64     `json:"lag"`           // entries behind the commit index, as far as this node knows
 	RoundTripMS  float64    `json:"round_trip_ms"` // of the connection, in milliseconds; 0: not measured
 }
@@ -113,7 +114,7 @@ type Worker struct {
 	Restarts    int64      `json:"restarts"`      // of its script, since the node started
 	LastError   string     `json:"last_error"`    // why the script last ended; "" if it never failed
 	LastErrorAt *time.Time `json:"last_error_at"` // null if it never failed
-	Stalled     bool       `json:"stalled"`       // its script has not come to ask for jobs for 10 s
+	Stalled     bool       `json:"stalled"`       // its script has not asked for a job for 10 s
 }
 
 // JobTimes is how long the jobs of one worker waited and ran on this node, since it started.
@@ -130,7 +131,7 @@ type Times struct {
 	Buckets      []TimeBucket `json:"buckets"`
 }
 
-// TimeBucket is how many took at most so long.
+// TimeBucket counts the durations of at most Seconds.
 type TimeBucket struct {
 	Seconds float64 `json:"seconds"`
 	Count   uint64  `json:"count"`
@@ -145,7 +146,7 @@ type Pool struct {
 	Running     int        `json:"running"`       // tasks that run
 	Queued      int        `json:"queued"`        // tasks that wait for a process
 	Done        uint64     `json:"done"`          // tasks whose envelope says ok
-	Failed      uint64     `json:"failed"`        // whose envelope does not, or whose worker failed; the pool was full
+	Failed      uint64     `json:"failed"`        // the envelope is not ok, the worker failed, or the pool was full
 	TimedOut    uint64     `json:"timed_out"`     // past the caller's time-out, or max_wait
 	Cancelled   uint64     `json:"cancelled"`     // not awaited when their script ended
 	WaitMS      float64    `json:"wait_ms"`       // for a process, on average, in milliseconds
@@ -165,13 +166,13 @@ type Hub struct {
 	Pending     int64  `json:"pending_bytes"` // that wait to be written to sockets
 
 	Peers        int    `json:"peers"`         // hubs of other nodes that are connected
-	History      int64  `json:"history_bytes"` // of events that are kept for who was away
-	Gaps         uint64 `json:"gaps"`          // times that a channel was told pusher:missed
-	Drops        uint64 `json:"drops"`         // times that another node could not take a channel's events at once
-	WebhooksLost uint64 `json:"webhooks_lost"` // events that were given up because the queue took none
+	History      int64  `json:"history_bytes"` // of events kept for clients that were away
+	Gaps         uint64 `json:"gaps"`          // times that a channel was sent pusher:missed
+	Drops        uint64 `json:"drops"`         // times that another node could not accept a channel's events at once
+	WebhooksLost uint64 `json:"webhooks_lost"` // events dropped because the queue did not accept them
 }
 
-// Web is the pages of this node, a second old at most. Counters are since the node started.
+// Web describes the pages of this node. It is at most a second old. Counters are since the node started.
 type Web struct {
 	Mode         string     `json:"mode"`          // "classic" or "worker"; "" in a node built without PHP
 	Script       string     `json:"script"`        // absolute path of the worker; "" in classic mode
@@ -181,8 +182,8 @@ type Web struct {
 	Waiting      int        `json:"waiting"`       // requests that wait for a process
 	Requests     uint64     `json:"requests"`      // that PHP answers or has answered
 	Restarts     uint64     `json:"restarts"`      // of the worker, which ended by itself or by exit
-	Crashes      uint64     `json:"crashes"`       // ends of the worker by a fatal error, or an exit with a status
-	FailedStarts uint64     `json:"failed_starts"` // ends of the worker before it asked for a request
+	Crashes      uint64     `json:"crashes"`       // exits of the worker by a fatal error, or with a status
+	FailedStarts uint64     `json:"failed_starts"` // exits of the worker before it asked for a request
 	LastError    string     `json:"last_error"`    // why it did not start; "" if it always did
 	LastErrorAt  *time.Time `json:"last_error_at"` // null if it always did
 }
@@ -197,13 +198,13 @@ type PHP struct {
 
 // NoteReload is the note that goes with a ReloadError. It leaves the error out: everybody may see notes, but not what
 // PHP has printed.
-const NoteReload = `the last reload has failed, and the PHP hosts from before go on: "pogod doctor" says why`
+const NoteReload = `the last reload has failed, and the old PHP hosts keep running: "pogod doctor" says why`
 
-// Host is the PHP processes of a worker, a pool or the pages, or the process that speaks HTTP.
+// Host is the PHP processes of a worker, a pool or the pages, or the process of the HTTP server.
 type Host struct {
-	Name      string     `json:"name"`       // "worker/NAME", "pool/NAME", "pages", or "web", which speaks HTTP
-	Processes int        `json:"processes"`  // as configured; 0: the last of them only finish what they run
-	Ready     int        `json:"ready"`      // that work goes to
+	Name      string     `json:"name"`       // "worker/NAME", "pool/NAME", "pages", or "web", the HTTP server
+	Processes int        `json:"processes"`  // as configured; 0: the remaining ones are finishing their work
+	Ready     int        `json:"ready"`      // processes that are ready for work
 	StartedAt *time.Time `json:"started_at"` // of the oldest of these; null while there is none
 	Restarts  int64      `json:"restarts"`   // since the node started: crashes, and failed starts
 	LastExit  string     `json:"last_exit"`  // how the last of these ended; "" if none has
@@ -225,14 +226,14 @@ type Storage struct {
 	LogBytes        int64  `json:"log_bytes"`          // size of the log's files
 	SnapshotIndex   uint64 `json:"snapshot_index"`     // 0: there is none
 	DiskFreeBytes   int64  `json:"disk_free_bytes"`    // free for this user in data_dir, at most a second ago
-	MinFreeBytes    int64  `json:"min_free_bytes"`     // [node] min_free_bytes; 0: no floor
-	LowSpace        bool   `json:"low_space"`          // less than that is free: as leader it takes no pushes
+	MinFreeBytes    int64  `json:"min_free_bytes"`     // [node] min_free_bytes; 0: no minimum
+	LowSpace        bool   `json:"low_space"`          // less than that is free: as leader it refuses pushes
 
 	Syncs           Syncs    `json:"syncs"`
 	Failure         string   `json:"failure,omitempty"` // the disk's error: the node waits until it can write again
 	Damage          string   `json:"damage,omitempty"`  // why the node is fetching another node's data file
 	Streams         []Stream `json:"streams"`           // data files that are being sent or received
-	StreamsSent     uint64   `json:"streams_sent"`      // that came to their end, since the node started
+	StreamsSent     uint64   `json:"streams_sent"`      // completed since the node started
 	StreamsReceived uint64   `json:"streams_received"`  //
 	Scrub           Scrub    `json:"scrub"`
 
@@ -241,8 +242,8 @@ type Storage struct {
 	StateHashIndex uint64 `json:"state_hash_index,omitempty"` // last index that is in it
 }
 
-// Stream is a data file that is sent to a node which lags behind the log, or whose own
-// cannot be used.
+// Stream is a data file that is sent to a node which lags behind the log, or whose own data file is
+// unusable.
 type Stream struct {
 	Node    string    `json:"node"`    // the other one; "" when it is not known
 	Sending bool      `json:"sending"` // else this node receives it
@@ -251,36 +252,36 @@ type Stream struct {
 	Since   time.Time `json:"since"`
 }
 
-// Syncs is how long the syncs of the log take: a push waits for one on the node that leads,
-// and for one on another node.
+// Syncs is how long the syncs of the log take. A push waits for one on the leader, and in a cluster
+// for one on another node.
 type Syncs struct {
-	Slow         bool         `json:"slow"`          // the median is 100 ms, or was and is not yet below 50
-	Recent       int          `json:"recent"`        // of the last 16 syncs, those within the last 30 s, of which are
-	MedianMS     float64      `json:"median_ms"`     // the median, in milliseconds
-	LongestMS    float64      `json:"longest_ms"`    // and the longest
+	Slow         bool         `json:"slow"`          // the median reached 100 ms, and is not yet below 50
+	Recent       int          `json:"recent"`        // how many of the last 16 syncs were in the last 30 s
+	MedianMS     float64      `json:"median_ms"`     // the median of those, in milliseconds
+	LongestMS    float64      `json:"longest_ms"`    // the longest of those
 	Count        uint64       `json:"count"`         // since the node started
 	TotalSeconds float64      `json:"total_seconds"` // that all of them took
 	Buckets      []TimeBucket `json:"buckets"`       // a cumulative histogram of all of them
 }
 
-// Scrub is the reading of everything on the disk, once a day, that finds flipped bits.
+// Scrub describes the daily reading of everything on the disk, which finds flipped bits.
 type Scrub struct {
 	Running   bool       `json:"running"`
-	Runs      uint64     `json:"runs"`        // that came to their end, since the node started
+	Runs      uint64     `json:"runs"`        // completed since the node started
 	Bytes     uint64     `json:"bytes"`       // read, since the node started
-	LastEndAt *time.Time `json:"last_end_at"` // null: no run has come to its end
+	LastEndAt *time.Time `json:"last_end_at"` // null: no run has completed
 }
 
 // Build is how this binary was made.
 type Build struct {
 	Version  string `json:"version"`  // of pogod
-	Go       string `json:"go"`       // version of Go, as "go1.26.0"
-	PHP      bool   `json:"php"`      // whether PHP is built in
+	Go       string `json:"go"`       // version of Go, such as "go1.26.0"
+	PHP      bool   `json:"php"`      // whether it can run PHP
 	Revision string `json:"revision"` // of the source, with "-dirty" when it was changed; "" when unknown
 }
 
-// ReadBuild returns how the running binary was made, with the version and the
-// presence of PHP that its maker states.
+// ReadBuild returns how the running binary was made. The caller supplies the version, and whether
+// it has PHP.
 func ReadBuild(version string, php bool) Build {
 	b := Build{Version: version, Go: runtime.Version(), PHP: php}
 	info, ok := debug.ReadBuildInfo()

@@ -11,11 +11,12 @@ func (p *program) admin() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "admin",
 		Short: "Make tokens for the admin endpoint",
-		Long: `Commands on the node's machine ask over its socket, [admin] socket, which its user and
-the members of [admin] group may use, and need no token. At [admin] listen a node
-without tokens shows its health, status and metrics; one with tokens answers only to
-whoever has one, but for /healthz and /readyz. On an address that others can reach it
-wants tokens and TLS.`,
+		Long: `Commands on the node's machine use its unix socket, [admin] socket, and need no token.
+The node's user and the members of [admin] group may use that socket.
+
+At [admin] listen, a node without tokens shows its health, status and metrics. A node
+with tokens requires one for every path except /healthz and /readyz. If other machines
+can reach the address, the node requires tokens and TLS.`,
 		Example: `  pogod admin token prometheus
   pogod admin token ada --role admin`,
 	}
@@ -23,7 +24,7 @@ wants tokens and TLS.`,
 	return group(cmd, p.adminToken())
 }
 
-// madeToken is what is printed of a token with --json.
+// madeToken is the JSON of admin token.
 type madeToken struct {
 	Name  string `json:"name"`
 	Role  string `json:"role"`
@@ -36,24 +37,24 @@ func (p *program) adminToken() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "token NAME",
-		Short: "Make a token, and what the configuration has of it",
-		Long: `token makes a token for NAME, which the node's log will name, and prints it once, with
-the lines for the configuration. These have a hash of the token: it is nowhere but
-with whoever uses it, and cannot be shown again. Nothing is stored, no node is
-asked; a node knows the token once it runs with the lines.
+		Short: "Make a token, and print the lines for the configuration",
+		Long: `token makes a token and prints it once, with the lines to add to the configuration. NAME
+identifies the token in the node's log. The lines hold only a hash, so the token cannot
+be shown again. The command stores nothing and contacts no node. A node accepts the
+token once it has loaded the lines.
 
-Roles: read sees everything, payloads of jobs too; operate also changes queues and
-reloads PHP; admin also changes who is in the cluster.
+There are three roles. "read" sees everything, including the payloads of jobs. "operate"
+also changes queues and reloads PHP. "admin" also changes the members of the cluster.
 
-The command line takes a token from --token-file, POGOD_TOKEN or --token; other
-programs send the header "Authorization: Bearer TOKEN".`,
+Commands read the token from --token-file, POGOD_TOKEN or --token. Other programs send
+the header "Authorization: Bearer TOKEN".`,
 		Example: `  pogod admin token prometheus
   pogod admin token ada --role admin
   pogod admin token deploy --role operate --json | jq -r .token > /etc/pogod/deploy.token`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return usage(`%s takes a name, as "pogod admin token prometheus": "%[1]s --help" has examples`,
+				return usage(`%s takes a name, as in "pogod admin token prometheus": "%[1]s --help" has examples`,
 					cmd.CommandPath())
 			}
 			if err := config.CheckName(args[0]); err != nil {
@@ -76,7 +77,7 @@ programs send the header "Authorization: Bearer TOKEN".`,
 
     %s
 
-Add this to pogod.toml, and have the node read it with "pogod config reload":
+Add this to pogod.toml, then run "pogod config reload":
 
 [[admin.tokens]]
 name = %s
@@ -86,7 +87,7 @@ hash = %s
 		},
 	}
 
-	cmd.Flags().StringVar(&role, "role", admin.RoleRead.String(), "`role` of who has it: read, operate or admin")
+	cmd.Flags().StringVar(&role, "role", admin.RoleRead.String(), "`role` of the token: read, operate or admin")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document with name, role, token and hash")
 	completeFlag(cmd, "role", "read", "operate", "admin")
 	return cmd

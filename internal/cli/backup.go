@@ -20,7 +20,7 @@ import (
 	"pogod/storage"
 )
 
-// silentFor is how long a node may send nothing of a backup.
+// silentFor is how long a node may send no data during a backup.
 const silentFor = 30 * time.Second
 
 // backupDoc is the JSON of backup and restore.
@@ -35,14 +35,15 @@ func (p *program) backup() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "backup FILE",
 		Short: "Save all jobs of a running node to a file",
-		Long: `backup asks a running node, any of a cluster, for all that it holds, and writes it to
-FILE: jobs of every state, queues and their figures, cluster time. The node goes on
-meanwhile; of a node that lags behind the others it is as old as that. It is checked
-as it comes and once more when it is there, and has the name FILE only then. - writes
-it to standard output.
+		Long: `backup saves the state of a running node to FILE: all jobs, the queues with their
+statistics, and cluster time. Any node of a cluster will do, and it keeps running. If
+the node lags behind the others, so does its backup.
 
-The file has the payloads of all jobs: keep it as you keep those. It does not have the
-keys of the cluster, nor the configuration. A token must have the role admin.`,
+The backup is checked while it arrives, and again when it is complete. Only then does it
+get the name FILE. If FILE is -, the backup goes to standard output.
+
+The file holds the payloads of all jobs, so protect it like them. It does not hold the
+keys of the cluster or the configuration. If you use a token, it needs the role admin.`,
 		Example: `  pogod backup pogod-monday.backup
   pogod backup --force /var/backups/pogod.backup
   pogod backup - | ssh vault 'cat > pogod.backup'
@@ -54,10 +55,10 @@ keys of the cluster, nor the configuration. A token must have the role admin.`,
 			return q.backupTo(ctx, args[0], force)
 		}
 		if q.asJSON {
-			return usage("--json writes to standard output, where the backup goes: name a file")
+			return usage("--json and the backup cannot both go to standard output: name a file")
 		}
 		if q.screen(q.Stdout) {
-			return usage("a backup is no text for a terminal: name a file, or send standard output to one")
+			return usage("a backup cannot be written to a terminal: name a file, or redirect standard output")
 		}
 		return p.measured("backup", func(m *meter) error {
 			_, err := q.receive(ctx, q.Stdout, m)
@@ -66,7 +67,7 @@ keys of the cluster, nor the configuration. A token must have the role admin.`,
 	})
 
 	cmd.ValidArgsFunction = nil // files
-	cmd.Flags().BoolVar(&force, "force", false, "write over a file that is there")
+	cmd.Flags().BoolVar(&force, "force", false, "overwrite an existing file")
 	cmd.Flags().Lookup("json").Usage = "print a JSON document of what was saved"
 	return cmd
 }
@@ -79,9 +80,9 @@ func (q *question) backupTo(ctx context.Context, path string, force bool) (err e
 	}
 	switch st, err := os.Lstat(path); {
 	case err == nil && !force:
-		return fmt.Errorf("%s is there already: name another file, or write over it with --force", path)
+		return fmt.Errorf("%s already exists: name another file, or overwrite it with --force", path)
 	case err == nil && !st.Mode().IsRegular():
-		return fmt.Errorf("%s is no file: name another one", path)
+		return fmt.Errorf("%s is not a regular file: name another one", path)
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return err
 	}
@@ -91,7 +92,7 @@ func (q *question) backupTo(ctx context.Context, path string, force bool) (err e
 		return err
 	}
 	defer func() {
-		_ = f.Close() // it is closed already when all is well
+		_ = f.Close() // already closed on success
 		if err != nil {
 			_ = os.Remove(f.Name()) // the error says what is wrong
 		}
@@ -113,11 +114,11 @@ func (q *question) backupTo(ctx context.Context, path string, force bool) (err e
 
 	err = q.measured("check", func(m *meter) error { return doc.Verify(f, m.set) })
 	if err != nil {
-		return fmt.Errorf("what the node at %s holds is not whole, and nothing was kept: %w; ask another node",
+		return fmt.Errorf("the backup from the node at %s is damaged, and nothing was kept: %w; try another node",
 			q.node, err)
 	}
 
-	// The file gets its name only when it is whole and on the disk.
+	// The file gets its name only when it is complete and synced.
 	if err := errors.Join(f.Sync(), f.Close()); err != nil {
 		return err
 	}
@@ -132,7 +133,7 @@ func (q *question) backupTo(ctx context.Context, path string, force bool) (err e
 		doc.Index, clean(doc.Node), path, disk.Size(doc.Bytes))
 }
 
-// receive writes the backup that the node sends to w, and checks it as it comes.
+// receive writes the backup that the node sends to w, and checks it while it arrives.
 func (q *question) receive(ctx context.Context, w io.Writer, m *meter) (h raftfsm.BackupHeader, err error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -146,7 +147,7 @@ func (q *question) receive(ctx context.Context, w io.Writer, m *meter) (h raftfs
 	defer func() { _ = r.Body.Close() }() // it was read to its end, or failed
 
 	if r.StatusCode != http.StatusOK {
-		body, _ := io.ReadAll(io.LimitReader(r.Body, maxAnswer)) // what has come of it
+		body, _ := io.ReadAll(io.LimitReader(r.Body, maxAnswer)) // a partial body is enough
 		return h, refused(q.node, r, body)
 	}
 
@@ -159,14 +160,14 @@ func (q *question) receive(ctx context.Context, w io.Writer, m *meter) (h raftfs
 	case err == nil:
 		return h, nil
 	case errors.Is(err, raftfsm.ErrNoBackup):
-		return h, fmt.Errorf("what answers at %s is not pogod's admin endpoint: name that with --admin", q.node)
+		return h, fmt.Errorf("the server at %s is not pogod's admin endpoint: give its address with --admin", q.node)
 	case errors.Is(context.Cause(ctx), context.Canceled):
 		return h, errors.New("interrupted: nothing was saved")
 	case ctx.Err() != nil:
 		err = context.Cause(ctx)
 	}
 	return h, fmt.Errorf("the backup from the node at %s broke off after %s, and nothing was kept: %w; "+
-		"ask again, or another node", q.node, disk.Size(m.done.Load()), err)
+		"try again, or try another node", q.node, disk.Size(m.done.Load()), err)
 }
 
 // arriving reports each read.

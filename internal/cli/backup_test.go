@@ -75,7 +75,7 @@ func TestBackup(t *testing.T) {
 
 	// What is there is not written over, unless that is asked for.
 	if code, _, errs := run(Deps{}, "backup", "--admin", at, file); code != 1 ||
-		!strings.Contains(errs, "is there already: name another file, or write over it with --force") {
+		!strings.Contains(errs, "already exists: name another file, or overwrite it with --force") {
 		t.Errorf("%d %s", code, errs)
 	}
 
@@ -88,7 +88,7 @@ func TestBackup(t *testing.T) {
 	}
 
 	code, _, errs = run(Deps{}, "backup", "--admin", at, dir, "--force")
-	if code != 1 || !strings.Contains(errs, "is no file") {
+	if code != 1 || !strings.Contains(errs, "is not a regular file") {
 		t.Errorf("%d %s", code, errs)
 	}
 	if code, out, errs := run(Deps{}, "backup", "--admin", at, "-"); code != 0 || errs != "" || out != string(whole) {
@@ -101,7 +101,7 @@ func TestBackup(t *testing.T) {
 	}
 
 	code, _, errs = runOn(screens{stdout: true}, Deps{}, "backup", "--admin", at, "-")
-	if code != 2 || !strings.Contains(errs, "no text for a terminal") {
+	if code != 2 || !strings.Contains(errs, "cannot be written to a terminal") {
 		t.Errorf("%d %s", code, errs)
 	}
 	if names := files(t, dir); len(names) != 1 {

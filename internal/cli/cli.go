@@ -32,28 +32,27 @@ var ErrUsage = errors.New("wrong usage")
 // ErrUnreachable is returned when no node answers at the admin address.
 var ErrUnreachable = errors.New("no node is reachable")
 
-// Deps is what the commands need of the rest.
+// Deps is what the commands need from the rest of the program.
 type Deps struct {
-	// Version of pogod, as "0.1.0". Default "dev".
+	// Version of pogod, such as "0.1.0". Default "dev".
 	Version string
-	// Serve runs the server with this configuration until the context ends, which
-	// SIGINT or SIGTERM makes it do, and returns nil when everything is put away.
-	// Whoever wants to hear a second signal asks os/signal too. again reads and checks
-	// the same configuration as it is when it is called. nil: there is no server in
-	// this binary.
+	// Serve runs the node with this configuration until SIGINT or SIGTERM ends the context. It
+	// returns nil after a clean shutdown. To see a second signal, it must use os/signal itself.
+	// again reads and checks the same configuration each time it is called. nil: this binary has no
+	// server.
 	Serve func(ctx context.Context, c *config.Config, again func() (*config.Config, error)) error
-	// WebHost speaks HTTP for the pages until it has ended. No signal ends its context: it ends
-	// with its node. nil: there is no server in this binary.
+	// WebHost runs the HTTP server for pages. No signal ends its context, because it exits with its
+	// node. nil: this binary has no server.
 	WebHost func(ctx context.Context) error
-	// HasPHP says whether the program that runs PHP is there.
+	// HasPHP says whether the program that runs PHP was found.
 	HasPHP bool
 	// PHP finds the php command line of this build. nil: there is none.
 	PHP func() (CommandLine, error)
 	// Stdin gives payloads and confirmations. Default os.Stdin.
 	Stdin io.Reader
-	// Stdout takes what was asked for. Default os.Stdout.
+	// Stdout receives the output of commands. Default os.Stdout.
 	Stdout io.Writer
-	// Stderr takes errors and warnings. Default os.Stderr.
+	// Stderr receives errors and warnings. Default os.Stderr.
 	Stderr io.Writer
 }
 
@@ -62,8 +61,8 @@ type program struct {
 	Deps
 	now    func() time.Time
 	tick   func() (ticks <-chan time.Time, stop func()) // each second
-	screen func(io.Writer) bool                         // whether a person sees what is written
-	exec   func(path string, argv, env []string) error  // becomes that program
+	screen func(io.Writer) bool                         // whether the writer is a terminal
+	exec   func(path string, argv, env []string) error  // replaces this process
 }
 
 func newProgram(d Deps) *program {
@@ -89,7 +88,7 @@ func (p *program) printf(format string, args ...any) error {
 	return err
 }
 
-// warn writes lines to standard error, behind the program's name.
+// warn writes lines to standard error, each after the program's name.
 func (p *program) warn(lines ...string) {
 	for _, line := range lines {
 		fmt.Fprintln(p.Stderr, "pogod:", line)
@@ -132,7 +131,7 @@ func (p *program) execute(ctx context.Context, args []string) int {
 	return ExitFailed
 }
 
-// fault is an error with a sentence of its own.
+// fault is an error with its own message, which hides the message of the error that it wraps.
 type fault struct {
 	text string
 	is   error
@@ -152,10 +151,10 @@ func noNode(format string, args ...any) error {
 func (p *program) root() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "pogod",
-		Short: "A durable job queue and PHP server in one process",
-		Long: `pogod runs a PHP application and its jobs: one process beside it in place of a
-queue server, a worker supervisor and a web server. Without a configuration file
-it is a single node in development mode, with its data in ./.pogod.`,
+		Short: "A server for PHP applications, with a durable job queue",
+		Long: `pogod runs a PHP application and its jobs. It replaces a queue server, a worker
+supervisor and a web server. Without a configuration file it runs as a single node in
+development mode, with its data in ./.pogod.`,
 		Example: `  pogod serve            serve the application in this directory
   pogod status --watch   see its queues and workers at work`,
 		SilenceUsage:  true,
@@ -176,7 +175,7 @@ it is a single node in development mode, with its data in ./.pogod.`,
 // an unknown subcommand is an error of one line.
 func group(cmd *cobra.Command, subcommands ...*cobra.Command) *cobra.Command {
 	for _, sub := range subcommands {
-		if sub.Args == nil { // a command takes no arguments unless it says so
+		if sub.Args == nil { // by default a command has no arguments
 			sub.Args, sub.ValidArgsFunction = noArgs, cobra.NoFileCompletions
 		}
 		cmd.AddCommand(sub)
@@ -198,7 +197,7 @@ func group(cmd *cobra.Command, subcommands ...*cobra.Command) *cobra.Command {
 	return cmd
 }
 
-// noArgs refuses arguments that are no flags.
+// noArgs refuses positional arguments.
 func noArgs(cmd *cobra.Command, args []string) error {
 	if len(args) > 0 {
 		return usage(`%s takes no argument, but got %q: "%[1]s --help" lists its flags`,

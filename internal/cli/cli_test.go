@@ -168,14 +168,14 @@ func TestUsage(t *testing.T) {
 		{[]string{"cluster", "members", "all"}, `pogod: pogod cluster members takes no argument, but got "all": ` +
 			`"pogod cluster members --help" lists its flags`},
 		{[]string{"cluster", "join", "node1"}, `pogod: pogod cluster join takes an address and a token, ` +
-			`as "pogod cluster join node1:8083 TOKEN": "pogod cluster token" prints one on a member`},
+			`as in "pogod cluster join node1:8083 TOKEN": "pogod cluster token" prints one on a member`},
 		{
 			[]string{"cluster", "join", "http://node1", "t"},
 			`pogod: ADDRESS must have a port from 0 to 65535, not "//node1"`,
 		},
 		{
 			[]string{"cluster", "join", "0.0.0.0", "t"},
-			`pogod: ADDRESS must be an address that other nodes connect to, as "node1:8083", not "0.0.0.0:8083"`,
+			`pogod: ADDRESS must be an address that other nodes connect to, such as "node1:8083", not "0.0.0.0:8083"`,
 		},
 		{
 			[]string{"serve", "now"},
@@ -440,7 +440,7 @@ func TestStatusOfAdmin(t *testing.T) {
 
 	code, out, errs = run(Deps{}, "status", "--consistent", "--admin", addr)
 	if code != 0 || errs != "" ||
-		!strings.Contains(out, "state    consistent: all that was answered before, to entry 104200\n") {
+		!strings.Contains(out, "state    consistent: includes all confirmed changes, to entry 104200\n") {
 		t.Error(code, out, errs)
 	}
 	lone, _ := endpointOf(t, "small.json", false)
@@ -480,9 +480,9 @@ func TestStatusOfOthers(t *testing.T) {
 		body, want string
 	}{
 		{503, `{"status":503,"detail":"the file is closed"}`, "answers 503: the file is closed\n"},
-		{404, "<html>not here</html>", "is not pogod's admin endpoint: name that with --admin\n"},
-		{200, "<html>hello</html>", "is not pogod's admin endpoint: name that with --admin\n"},
-		{200, `{"node":[]}`, "use one of the same version, or --json\n"},
+		{404, "<html>not here</html>", "is not pogod's admin endpoint: give its address with --admin\n"},
+		{200, "<html>hello</html>", "is not pogod's admin endpoint: give its address with --admin\n"},
+		{200, `{"node":[]}`, "use the node's version of pogod, or --json\n"},
 	} {
 		h := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 			w.WriteHeader(c.code)

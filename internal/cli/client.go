@@ -20,7 +20,7 @@ import (
 
 const (
 	askTimeout    = 10 * time.Second
-	changeTimeout = 130 * time.Second // a little longer than a node takes for a change or a reload
+	changeTimeout = 130 * time.Second // a little longer than a node allows for a change or a reload
 	maxAnswer     = 64 << 20          // bytes of an answer
 )
 
@@ -75,7 +75,7 @@ func (c call) within(timeout time.Duration) call {
 // anyValue stands for every value except null, false and "".
 const anyValue = ""
 
-// expecting names a member that the answer must have. That tells pogod's answer from another program's JSON.
+// expecting names a member that the answer must have, so that another program's JSON is not mistaken for pogod's.
 func (c call) expecting(member, value string) call {
 	c.member, c.value = member, value
 	return c
@@ -106,13 +106,13 @@ func (c call) decode(t *target, body []byte, into any) error {
 
 var errEmpty = errors.New("it is empty")
 
-// unreadable is the error of an answer that is not as this program knows it.
+// unreadable is the error for an answer that this program cannot decode.
 func unreadable(u *target, err error) error {
 	return fmt.Errorf("the node at %s sent an answer that this pogod cannot read (%w): "+
-		"use one of the same version, or --json", u, err)
+		"use the node's version of pogod, or --json", u, err)
 }
 
-// ask makes a call and returns the JSON of its answer. A problem that the node answers is a *refusal.
+// ask makes a call and returns the JSON of its answer. If the node answers with a problem, the error is a *refusal.
 func ask(ctx context.Context, base *target, c call) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
@@ -139,14 +139,14 @@ func ask(ctx context.Context, base *target, c call) ([]byte, error) {
 	return nil, refused(base, r, body)
 }
 
-// refused is the error of an answer that is not what was asked for.
+// refused is the error for a failed or unexpected answer.
 func refused(base *target, r *http.Response, body []byte) error {
 	var problem struct{ Detail string }
 	if json.Unmarshal(body, &problem) == nil && problem.Detail != "" {
 		err := fmt.Errorf("the node at %s answers %d: %s", base, r.StatusCode, clean(problem.Detail))
 		return &refusal{err, r.StatusCode}
 	}
-	return fmt.Errorf("what answers at %s (%s) is not pogod's admin endpoint: name that with --admin",
+	return fmt.Errorf("the server at %s (%s) is not pogod's admin endpoint: give its address with --admin",
 		base, clean(r.Status))
 }
 
@@ -169,25 +169,25 @@ func request(ctx context.Context, base *target, c call) (*http.Response, error) 
 	return (&http.Client{Transport: base.transport()}).Do(req)
 }
 
-// refusal is a problem that a node answers.
+// refusal is a problem document that a node answered with.
 type refusal struct {
 	error
 	status int
 }
 
-// unanswered is the error of a request without an answer. A change that may have reached the
-// node may have been made.
+// unanswered is the error for a request that got no answer. If a change may have reached the node,
+// its outcome is unknown.
 func unanswered(base *target, changes bool, err error) error {
 	untrusted, isUntrusted := errors.AsType[*tls.CertificateVerificationError](err)
 	switch {
 	case errors.Is(err, ErrUsage):
 		return err
 	case isUntrusted:
-		return fmt.Errorf("the certificate of the node at %s is not trusted (%s): name its authority with "+
-			"--admin-ca, or the name that it is for with --admin", base, clean(untrusted.Err.Error()))
+		return fmt.Errorf("the certificate of the node at %s is not trusted (%s): give its authority with "+
+			"--admin-ca, or use the certificate's host name in --admin", base, clean(untrusted.Err.Error()))
 	case changes && !dialFailed(err):
-		return fmt.Errorf("the node at %s was asked and did not answer (%s): it may have done it, or do it yet; "+
-			"look before you ask again", base, clean(cause(err).Error()))
+		return fmt.Errorf("the node at %s did not answer the request (%s): the change may be done, now or later; "+
+			"check before you try again", base, clean(cause(err).Error()))
 	case base.socket != "" && dialFailed(err):
 		return unconnected(base.socket, err)
 	}

@@ -112,7 +112,7 @@ func TestInit(t *testing.T) {
 	code, out, errs := run(Deps{}, "cluster", "init", "--data", dir)
 	id := loaded(t, dir)
 	want := "made cluster " + id.Cluster + " with this node, " + id.Node + ", in " + dir + `/cluster
-only this machine reaches it at 127.0.0.1:8083: for nodes elsewhere, set [cluster] listen before it starts
+only this machine can reach 127.0.0.1:8083: for other machines, set [cluster] listen before you start the node
 
 next:
   pogod serve --data '` + dir + `'
@@ -228,7 +228,7 @@ func TestJoin(t *testing.T) {
 		m.Address != "127.0.0.1:8083" || len(m.Members) != 1 || m.Members[0].Address != f.addr {
 		t.Errorf("%d %q %q %v", code, out, errs, err)
 	}
-	if want := "asking " + f.addr + " to let node " + m.Node + " in, which is at 127.0.0.1:8083\n"; errs != want {
+	if want := "asking " + f.addr + " to admit node " + m.Node + ", which is at 127.0.0.1:8083\n"; errs != want {
 		t.Errorf("%q, want %q", errs, want)
 	}
 }
@@ -244,7 +244,7 @@ func TestJoinInPlaceOf(t *testing.T) {
 	}
 
 	code, out, errs := run(Deps{}, "cluster", "join", f.addr, f.token(), "--data", t.TempDir())
-	want := "\nit takes the place of node 00000000000000aa, " +
+	want := "\nit replaces node 00000000000000aa, " +
 		"which was at 127.0.0.1:8083 and is removed from the cluster\n"
 	if code != 0 || errs != "" || !strings.HasSuffix(out, want) {
 		t.Errorf("%d %q %q", code, out, errs)
@@ -285,7 +285,7 @@ func TestJoinAdvertise(t *testing.T) {
 	// What others cannot connect to is not advertised.
 	for flag, want := range map[string]string{
 		"node2": "--advertise must be an address", "0.0.0.0:83": "--advertise must be an address",
-		"": "which is every address of this machine",
+		"": "which means every address of this machine",
 	} {
 		code, out, errs := run(Deps{}, "cluster", "join", "--config", filepath.Join(dir, "none.toml"), "--data",
 			t.TempDir(), "--advertise", flag, f.addr, f.token())
@@ -346,9 +346,9 @@ func TestJoinFails(t *testing.T) {
 	}{
 		{
 			"closed port", closed.Addr().String(), f.token(), ExitUnreachable,
-			`no node is reached at ` + closed.Addr().String() + ` (dial tcp`,
+			`no node answers at ` + closed.Addr().String() + ` (dial tcp`,
 		},
-		{"no such host", "nowhere.invalid", f.token(), ExitUnreachable, `no node is reached at nowhere.invalid:8083 (`},
+		{"no such host", "nowhere.invalid", f.token(), ExitUnreachable, `no node answers at nowhere.invalid:8083 (`},
 		{"no cluster port", mute.Addr().String(), f.token(), ExitFailed, "[cluster] listen"},
 		{"no token", f.addr, "abc", ExitFailed, "`pogod cluster token` prints"},
 		{"old token", f.addr, old, ExitFailed, "the token has expired"},

@@ -15,23 +15,23 @@ func (p *program) clusterClock() *cobra.Command {
 	var reset bool
 	cmd := &cobra.Command{
 		Use:   "clock",
-		Short: "Show cluster time and the nodes' clocks, or set the time back to them",
-		Long: `clock asks a running node for cluster time, which says when jobs are due, and for the
-clocks of the nodes: time is the median of the voters', so that one wrong clock does
-not matter, and never goes back. While it is ahead of the clocks, because one was
-wrong for a time on a node alone, or most were, it goes on at half speed until they
+		Short: "Show cluster time and the nodes' clocks, or reset cluster time",
+		Long: `clock shows cluster time, which decides when jobs are due, and the clock of each node.
+Cluster time is the median of the voters' clocks, so one wrong clock does not matter. It
+never goes back. It can get ahead of the clocks if the clock of a single node, or most
+clocks of a cluster, were wrong for a while. It then runs at half speed until the clocks
 have caught up.
 
---reset sets it back to the clocks at once. Jobs that run may run on for as long as
-before. Jobs that are delayed stay due at the time that they were due at: one that
-was delayed while time was a year ahead waits for a year.`,
+--reset sets cluster time back to the clocks at once. Running jobs keep the time that
+they have left. Delayed jobs keep their due time: a job that was delayed while cluster
+time was a year ahead waits for a year.`,
 		Example: `  pogod cluster clock
   pogod cluster clock --json | jq '.nodes[] | {node, offset_ms}'
   pogod cluster clock --reset`,
 	}
 
 	cmd.Flags().BoolVar(&reset, "reset", false,
-		"set cluster time back to the median of the clocks; refused when it is not ahead of it")
+		"set cluster time back to the clocks, if it is ahead of them")
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		if reset {
@@ -60,21 +60,21 @@ func showClock(w io.Writer, c *admin.Clock, p paint) {
 	label := labels(w, p, 6)
 	at := instant(c.Time)
 	if ahead := time.Duration(c.AheadMS) * time.Millisecond; ahead >= admin.ClockOff {
-		at += p.the(yellow, fmt.Sprintf("  %s ahead of the clocks: it goes on at half speed until they have caught up",
+		at += p.the(yellow, fmt.Sprintf("  %s ahead of the clocks: it runs at half speed until they have caught up",
 			ahead))
 	}
 	label("time", at)
 
 	median := instant(c.Median) + ", of the voters' clocks"
 	if c.Median == nil {
-		median = p.the(yellow, "not known: the clocks of a majority of the voters were not measured lately")
+		median = p.the(yellow, "not known: no recent measurement of a majority of the voters' clocks")
 	}
 	label("median", median)
 	fmt.Fprintln(w)
 
 	var rows [][]cell
 	for _, n := range c.Nodes {
-		vote, offset, err, measured := plain("voter"), cell{"-", dim}, plain("-"), plain("not lately")
+		vote, offset, err, measured := plain("voter"), cell{"-", dim}, plain("not recently"), plain("not lately")
 		if !n.Voter {
 			vote = cell{"does not count", dim}
 		}

@@ -19,13 +19,12 @@ func (p *program) clusterInit() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "init",
 		Short: "Make this node the first one of a new cluster",
-		Long: `init makes a cluster with this node as its only member: an authority for
-certificates, the cluster's id and this node's certificate, in data_dir/cluster.
-It works on the data directory, so the node must not run. The jobs of a node that
-was alone until now are kept.
+		Long: `init makes a cluster with this node as its only member. It writes a certificate
+authority, the cluster's id and this node's certificate to data_dir/cluster. It works on
+the data directory, so the node must be stopped. The node keeps its jobs.
 
-The directory data_dir/cluster holds the keys of the cluster: whoever can read it
-can pass for any of its nodes. Keep it as you keep a password.`,
+The directory data_dir/cluster holds the keys of the cluster. Anyone who can read it can
+pretend to be any of its nodes. Protect it like a password.`,
 		Example: `  pogod cluster init
   pogod cluster init --config /etc/pogod/pogod.toml
   pogod cluster init --data /srv/pogod --json`,
@@ -48,7 +47,7 @@ func (l *offline) initiate([]string) (*membership, error) {
 		return nil, fmt.Errorf(`%w; "pogod serve" starts it, "pogod cluster token" lets one more node join`, err)
 	}
 	if err == nil {
-		err = dir.Accept() // there is nobody yet who has seen the node later
+		err = dir.Accept() // no peer can have seen a newer copy yet
 	}
 	if err != nil {
 		return nil, err
@@ -73,7 +72,7 @@ func (l *offline) initiated(m *membership) error {
 	}
 	if host, _, _ := net.SplitHostPort(m.Address); host == "localhost" || net.ParseIP(host).IsLoopback() {
 		fmt.Fprintf(&b,
-			"only this machine reaches it at %s: for nodes elsewhere, set [cluster] listen before it starts\n",
+			"only this machine can reach %s: for other machines, set [cluster] listen before you start the node\n",
 			m.Address)
 	}
 

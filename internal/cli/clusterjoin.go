@@ -15,31 +15,31 @@ import (
 	"pogod/internal/datadir"
 )
 
-const clusterPort = "8083" // of an address that says none
+const clusterPort = "8083" // for an address without a port
 
 func (p *program) clusterJoin() *cobra.Command {
 	l := &offline{program: p}
 	cmd := &cobra.Command{
 		Use:   "join ADDRESS TOKEN",
-		Short: "Bring this node into a cluster",
-		Long: `join makes this node a member of the cluster that the node at ADDRESS, its
-[cluster] advertise, is part of. Without a port it is asked at 8083. TOKEN is what
-"pogod cluster token" printed there: it proves to each of both that the other is
-the right one, and is good once, for 15 minutes.
+		Short: "Add this node to a cluster",
+		Long: `join makes this node a member of a cluster. ADDRESS is the [cluster] advertise address
+of a member. The default port is 8083. TOKEN is what "pogod cluster token" printed on
+that member. The two nodes use it to authenticate each other. It is valid once, for 15
+minutes.
 
-It works on the data directory, which must not have jobs. If it fails, nothing of
-the cluster is left there, and it can be run again.
+join works on the data directory, which must not hold jobs. If it fails, it leaves
+nothing of the cluster there, and you can run it again.
 
-A node whose log was lost or is damaged comes back this way, too: end it, give it
-another data directory, and join with the same address. Keep the old one until the
-others are seen to have all jobs. It is a new node then; the one
-that was at the address is removed, and the jobs come from the others.`,
+You also use join when a node's log is lost or damaged. Stop the node, give it a new
+data directory, and join with the same address. It becomes a new node, which replaces
+the old member at that address and gets the jobs from the others. Keep the old directory
+until you have checked that the others have all jobs.`,
 		Example: `  pogod cluster join node1 TOKEN
   pogod cluster join --config /etc/pogod/pogod.toml 10.0.0.1:8083 TOKEN
   pogod cluster join node1:8083 TOKEN --advertise node2.example:8083`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 2 {
-				return usage(`%s takes an address and a token, as "%[1]s node1:8083 TOKEN": `+
+				return usage(`%s takes an address and a token, as in "%[1]s node1:8083 TOKEN": `+
 					`"pogod cluster token" prints one on a member`, cmd.CommandPath())
 			}
 			if err := config.CheckAddress(withPort(args[0])); err != nil {
@@ -57,7 +57,7 @@ that was at the address is removed, and the jobs come from the others.`,
 	}, l.joined)
 
 	cmd.Flags().StringVar(&l.options.Advertise, "advertise", "",
-		"`address` at which the other nodes reach this one, over [cluster] advertise")
+		"this node's `address` for its peers; overrides [cluster] advertise")
 	completeFlag(cmd, "advertise")
 	return cmd
 }
@@ -69,7 +69,7 @@ func (l *offline) joined(m *membership) error {
 	}
 	err := l.printf("joined cluster %s as %s %s; start it with \"%s\"\n", m.Cluster, as, m.Node, l.serveCommand())
 	if err == nil && len(m.Replaces) > 0 {
-		err = l.printf("it takes the place of node %s, which was at %s and is removed from the cluster\n",
+		err = l.printf("it replaces node %s, which was at %s and is removed from the cluster\n",
 			strings.Join(m.Replaces, ", "), m.Address)
 	}
 	return err
@@ -87,28 +87,28 @@ func (l *offline) join(ctx context.Context, address, token string) (*membership,
 	defer func() { _ = dir.Close() }() // the lock ends with the process at the latest
 
 	if l.screen(l.Stderr) {
-		fmt.Fprintf(l.Stderr, "asking %s to let node %s in, which is at %s\n",
+		fmt.Fprintf(l.Stderr, "asking %s to admit node %s, which is at %s\n",
 			address, dir.NodeID(), l.cfg.Cluster.Advertise)
 	}
 	id, members, err := identity.Join(ctx, dir, address, token, l.cfg.Cluster.Advertise)
 	switch {
 	case err == nil:
-		// Should it fail, the members that know this node now will find it.
+		// If this fails, the members that now know this node will still find it.
 		if err := cluster.WritePeers(dir, members); err != nil {
-			fmt.Fprintf(l.Stderr, "pogod: %v; the node is a member all the same\n", err)
+			fmt.Fprintf(l.Stderr, "pogod: %v; the node has joined anyway\n", err)
 		}
 	case ctx.Err() != nil:
 		return nil, errors.New(
 			"interrupted: this node has not joined; run it again, with a new token if this one is refused")
 	case errors.Is(err, identity.ErrExists):
-		return nil, fmt.Errorf("%w; a node is in one cluster: name another directory with --data to make a new node",
+		return nil, fmt.Errorf("%w; a node has only one cluster: name another directory with --data for a new node",
 			err)
 	case dialFailed(err):
-		return nil, noNode("no node is reached at %s (%s): "+
-			"start it there with \"pogod serve\", and see that its [cluster] listen is reachable from here",
+		return nil, noNode("no node answers at %s (%s): "+
+			"start it there with \"pogod serve\", and check that its [cluster] listen is reachable from here",
 			address, clean(err.Error()))
 	default:
-		return nil, &fault{clean(err.Error()), err} // it may have words of the other side
+		return nil, &fault{clean(err.Error()), err} // it may contain text from the other node
 	}
 
 	if l.options.Advertise != "" {
@@ -136,12 +136,12 @@ func (l *offline) remind() {
 	without := l.options
 	without.Advertise = ""
 	if own, err := loadPart(without); err != nil || own.Cluster.Advertise != l.options.Advertise {
-		fmt.Fprintf(l.Stderr, "pogod: before it is started, set [cluster] advertise = %q in its configuration, "+
-			"or POGOD_CLUSTER_ADVERTISE: it tells the other nodes where it is at each start\n", l.options.Advertise)
+		fmt.Fprintf(l.Stderr, "pogod: before you start the node, set [cluster] advertise = %q in its configuration, "+
+			"or POGOD_CLUSTER_ADVERTISE: the node announces that address at each start\n", l.options.Advertise)
 	}
 }
 
-// withPort adds the port that an address leaves out.
+// withPort adds the default port to an address that has none.
 func withPort(address string) string {
 	if _, _, err := net.SplitHostPort(address); err == nil {
 		return address

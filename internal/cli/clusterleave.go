@@ -17,19 +17,19 @@ func (p *program) clusterLeave() *cobra.Command {
 	var force, yes bool
 	cmd := &cobra.Command{
 		Use:   "leave [NODE]",
-		Short: "Take this node, or a dead one, out of the cluster",
-		Long: `leave takes the node that is asked out of its cluster: it hands leadership over,
-lets its jobs end within [node] shutdown_timeout and gives the rest back, is removed,
-and ends. Its data directory is kept, but "pogod serve" refuses it: "pogod cluster
-join" with a new token makes a new node of it.
+		Short: "Remove this node, or a dead one, from the cluster",
+		Long: `leave removes the node that you ask from its cluster. The node hands over leadership,
+gives its jobs [node] shutdown_timeout to finish, and returns the rest to their queues.
+Then it is removed, and exits. Its data directory is kept, but "pogod serve" refuses it.
+To make it a new node, run "pogod cluster join" with a new token.
 
-With NODE, the id of a node that is dead, that one is removed. When it comes back it
-learns that, and ends.
+With NODE, the id of a dead node, leave removes that node instead. If the node comes
+back, it learns that it was removed, and exits.
 
-It is declined when fewer than a majority of the voters that are left would be up. A
-node that is up is to be asked itself, and a removal after which no other node may
-fail is declined, both unless --force is given: --force may cost running jobs their
-attempt, or the cluster its majority. On a terminal it asks first.`,
+leave is refused if fewer than a majority of the remaining voters would be up. Without
+--force it is also refused if NODE is up (ask that node itself), or if the cluster could
+not survive another failure afterwards. --force may cost running jobs their attempt, or
+the cluster its majority. On a terminal, leave asks for confirmation.`,
 		Example: `  pogod cluster leave
   pogod cluster leave 5bfe60e1a2c34d7f
   pogod cluster leave --yes --json`,
@@ -37,10 +37,10 @@ attempt, or the cluster its majority. On a terminal it asks first.`,
 
 	p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
 		node := strings.Join(args, "")
-		what := "take the node at " + q.node.String() + " out of the cluster for good, and end it?"
+		what := "permanently remove the node at " + q.node.String() + " from the cluster, and stop it?"
 		done := "this node has left the cluster"
 		if node != "" {
-			what = "remove node " + clean(node) + " from the cluster for good?"
+			what = "permanently remove node " + clean(node) + " from the cluster?"
 			done = "node " + clean(node) + " was removed from the cluster"
 		}
 
@@ -54,7 +54,7 @@ attempt, or the cluster its majority. On a terminal it asks first.`,
 	})
 
 	cmd.Args = oneNode
-	cmd.Flags().BoolVar(&force, "force", false, "even if the node is up, or no other one may fail afterwards")
-	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask")
+	cmd.Flags().BoolVar(&force, "force", false, "even if the node is up, or no other node could fail afterwards")
+	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
 	return cmd
 }

@@ -14,10 +14,10 @@ func (p *program) clusterMembers() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "members",
 		Short: "List the members of the cluster, as a node sees them",
-		Long: `members asks a running node which nodes are in its cluster: who leads, who votes,
-which of them it reaches, how many entries of the log each is behind, and when it
-last heard of each. A node that has just joined votes once it has caught up, a worker
-never.`,
+		Long: `members lists the nodes of the cluster, as one running node sees them. It shows which
+node leads, which nodes vote, which are reachable, how many log entries each is behind,
+and when each was last heard from. A new node votes once it has caught up. A worker node
+never votes.`,
 		Example: `  pogod cluster members
   pogod cluster members --admin http://127.0.0.1:9082
   pogod cluster members --json | jq '.members[] | select(.up | not) | .id'`,
@@ -64,8 +64,8 @@ func members(w io.Writer, list []admin.Member, now time.Time, p paint) {
 	table(w, p, []string{"MEMBER", "NAME", "ADDRESS", "ROLE", "UP", ">LAG", "LAST HEARD"}, rows)
 }
 
-// nodeNames returns a function that puts a node's name before its id. The id stands alone for a node
-// that is no member of a cluster, and when the members cannot be asked for.
+// nodeNames returns a function that puts a node's name before its id. That function returns only
+// the id if the node is not a cluster member, or if the members cannot be fetched.
 func (q *question) nodeNames(ctx context.Context) func(id string) string {
 	doc, _ := fetch[admin.Members](ctx, q.node, reading(admin.MembersPath))
 

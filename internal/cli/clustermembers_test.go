@@ -84,7 +84,7 @@ func TestAskingWithoutCluster(t *testing.T) {
 	t.Parallel()
 	addr, _ := endpointOf(t, "small.json", false)
 	want := "pogod: the node at http://" + addr + ` answers 409: this node is part of no cluster: ` +
-		`end it, make one with "pogod cluster init", and start it again` + "\n"
+		`stop it, run "pogod cluster init", and start it again` + "\n"
 	for _, name := range []string{"token", "members", "transfer"} {
 		code, out, errs := run(Deps{}, "cluster", name, "--admin", addr)
 		if code != ExitFailed || out != "" || errs != want {
@@ -108,7 +108,7 @@ func TestLeave(t *testing.T) {
 		{"n\n", "", ExitFailed, "", "pogod: nothing was changed\n"},
 		{
 			"y\n", "abc", ExitDone, "node abc was removed from the cluster\n",
-			"remove node abc from the cluster for good? [y/N] ",
+			"permanently remove node abc from the cluster? [y/N] ",
 		},
 		{"n\n", "--yes", ExitDone, "this node has left the cluster\n", ""},
 	} {
@@ -153,9 +153,9 @@ func TestTransfer(t *testing.T) {
 func TestAskingOthers(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ body, want string }{
-		{`{}`, "sent an answer that this pogod cannot read (it is empty): use one of the same version, or --json"},
+		{`{}`, "sent an answer that this pogod cannot read (it is empty): use the node's version of pogod, or --json"},
 		{`{"token":7}`, "sent an answer that this pogod cannot read ("},
-		{`<html>`, "is not pogod's admin endpoint: name that with --admin"},
+		{`<html>`, "is not pogod's admin endpoint: give its address with --admin"},
 	} {
 		h := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 			_, _ = w.Write([]byte(c.body))
@@ -191,7 +191,7 @@ func TestSeen(t *testing.T) {
 		},
 		{
 			admin.Read{Node: "a", AppliedIndex: 7, Consistent: true},
-			"consistent: all that was answered before, to entry 7",
+			"consistent: includes all confirmed changes, to entry 7",
 		},
 	} {
 		if got := seen(&c.r, noon, true); got != c.want {

@@ -14,26 +14,26 @@ import (
 type moved struct {
 	Node    string `json:"node"`
 	DataDir string `json:"data_dir"` // absolute path
-	Changed bool   `json:"changed"`  // false: it was the node's own already
+	Changed bool   `json:"changed"`  // false: the node already accepted the directory
 }
 
 func (p *program) clusterMoved() *cobra.Command {
 	l := &offline{program: p}
 	cmd := &cobra.Command{
 		Use:   "moved",
-		Short: "Go on with a data directory that was moved here",
-		Long: `moved is for a member of a cluster whose data directory you have moved to another disk
-or machine. "pogod serve" refuses it, because an older copy looks the same, such as one
-from a backup of the disk. A node that started with that would have forgotten jobs that
-it had accepted, and together with it the others could go on without them.
+		Short: "Accept a data directory that was moved here",
+		Long: `Use moved after you have moved a member's data directory to another disk or machine.
+"pogod serve" refuses such a directory, because it looks the same as an older copy, such
+as one from a disk backup. A node that started from an older copy would have forgotten
+jobs that it had accepted, and the cluster could lose them.
 
-So say "moved" only if you know that the directory is the newest that there is of this
-node. If you do not, keep it, and bring the node in anew with another data directory, by
-"pogod cluster token" and "pogod cluster join": the others send it all jobs. It is declined
-when another member has seen the node later than the directory is.
+So run moved only if you know that this directory is the node's newest. It is refused if
+another member has seen a newer state of the node. If you are not sure, keep the
+directory and join the node again with a new one, using "pogod cluster token" and
+"pogod cluster join". The others then send it all jobs.
 
-It works on the data directory, so the node must not run. Never start the node again with
-the directory that this one was copied from.`,
+moved works on the data directory, so the node must be stopped. Never start the node
+again from the directory that this one was copied from.`,
 		Example: `  pogod cluster moved
   pogod cluster moved --config /etc/pogod/pogod.toml`,
 	}
@@ -53,7 +53,7 @@ func (l *offline) takeMoved([]string) (*moved, error) {
 		return nil, fmt.Errorf("%w, and starts with any copy of its data: \"%s\"", identity.ErrNone, l.serveCommand())
 	}
 	refused := dir.Refused()
-	if refused != nil && !errors.Is(refused, datadir.ErrCopied) { // others know better than who says "moved"
+	if refused != nil && !errors.Is(refused, datadir.ErrCopied) { // what peers have seen overrules the operator
 		return nil, refused
 	}
 	doc := &moved{Node: dir.NodeID(), DataDir: dir.Path, Changed: refused != nil}
@@ -61,9 +61,9 @@ func (l *offline) takeMoved([]string) (*moved, error) {
 }
 
 func (l *offline) tookMoved(doc *moved) error {
-	text := "node %s goes on with %s"
+	text := "node %s now accepts %s"
 	if !doc.Changed {
-		text = "nothing is to be done: node %s has not been refused with %s"
+		text = "nothing to do: node %s already accepts %s"
 	}
 	return l.printf(text+"; start it with \"%s\"\n", doc.Node, doc.DataDir, l.serveCommand())
 }

@@ -49,10 +49,10 @@ func TestAMovedDirectoryIsAccepted(t *testing.T) {
 	if code, _, errs := run(Deps{}, "cluster", "init", "--data", dir); code != 0 {
 		t.Fatal(errs)
 	}
-	moved("nothing is to be done: node ", 0) // a new cluster has not seen it before
+	moved("nothing to do: node ", 0) // a new cluster has not seen it before
 
 	copyNode(t, dir)
-	moved("goes on with "+dir, 0)
+	moved("now accepts "+dir, 0)
 	if err := datadir.Refused(dir); err != nil {
 		t.Error(err)
 	}

@@ -16,7 +16,7 @@ import (
 // recovery is the JSON of recover.
 type recovery struct {
 	Node       string    `json:"node"`
-	Cluster    string    `json:"cluster,omitempty"` // id of the new one; absent: a node alone, or a dry run
+	Cluster    string    `json:"cluster,omitempty"` // id of the new one; absent: a single node, or a dry run
 	DataDir    string    `json:"data_dir"`          // absolute path
 	DryRun     bool      `json:"dry_run"`           // nothing was changed
 	Index      uint64    `json:"index"`             // of the last entry that is kept
@@ -26,10 +26,10 @@ type recovery struct {
 	LogLost    string    `json:"log_lost"`          // why the log, or the rest of it, could not be used; "": it could
 	LeftOut    []leftOut `json:"left_out"`          // entries that this pogod cannot apply
 	Older      bool      `json:"older"`             // the directory may be an older copy of the node's
-	Overtaken  bool      `json:"overtaken"`         // the others have gone on without jobs that this node has
+	Overtaken  bool      `json:"overtaken"`         // the others have continued without jobs that this node has
 }
 
-// leftOut is an entry of the log without which recover goes on.
+// leftOut is a log entry that recover skips.
 type leftOut struct {
 	Index  uint64 `json:"index"`
 	Held   string `json:"held"`   // what is known of its content
@@ -41,26 +41,28 @@ func (p *program) clusterRecover() *cobra.Command {
 	var dry, yes, leave bool
 	cmd := &cobra.Command{
 		Use:   "recover",
-		Short: "Go on with one node when a majority, or its log, is lost",
-		Long: `recover is for when nothing else helps: most nodes of a cluster are gone for good, or
-a node alone has lost its log. It makes this node alone the first of a new cluster (or
-a node alone again), with all that its data file and its log hold, and says what may be
-missing. Where two nodes or more are left, take the one whose last entry has the highest
-term, and of the same term the one with the highest entry: --dry-run says both, and
-changes nothing.
+		Short: "Continue with one node after a majority, or a node's log, is lost",
+		Long: `recover is the last resort. Use it when most nodes of a cluster are permanently lost, or
+when a single node has lost its log. It makes this node the first node of a new cluster
+(a single node stays single). It keeps everything in the data file and the log, and
+reports what may be missing.
 
-The other members are left behind: they cannot reach this node any more. Never start
-them again on their data, for two of them would go on without this one. Keep their data,
-and let them join anew with another directory: "pogod cluster token", and then "pogod
-cluster join".
+If several nodes are left, choose the one whose last entry has the highest term. If the
+terms are equal, choose the one with the highest entry. --dry-run shows both numbers,
+and changes nothing.
 
-An entry of the log that this pogod cannot apply stops a node, and stops it again at each
-start. When other nodes go on, let this one join anew. When a newer pogod wrote it, start
-that one. Otherwise recover goes on without it, with --leave-out; --dry-run says what it held.
+The other members are left behind, and can no longer reach this node. Never start them
+again on their data, because two of them would continue without this one. Keep their
+data, and join them again with new directories: run "pogod cluster token", then
+"pogod cluster join".
 
-It works on the data directory, so the node must not run. It needs space for a copy of
-the data file. The log and the cluster's keys of before are kept, in log.replaced and
-cluster.replaced.`,
+A log entry that this pogod cannot apply stops the node at every start. If other nodes
+still work, join this one again. If a newer pogod wrote the entry, start that version.
+Otherwise use --leave-out to skip the entry. --dry-run shows what it held.
+
+recover works on the data directory, so the node must be stopped. It needs space for a
+copy of the data file. The old log and the old cluster keys are kept, in log.replaced
+and cluster.replaced.`,
 		Example: `  pogod cluster recover --dry-run
   pogod cluster recover --yes --config /etc/pogod/pogod.toml`,
 	}
@@ -68,18 +70,18 @@ cluster.replaced.`,
 	locally(l, cmd, func([]string) (*recovery, error) { return l.recover(dry || !yes, leave) }, l.recovered)
 	cmd.PostRunE = func(*cobra.Command, []string) error {
 		if !dry && !yes {
-			return errors.New("nothing was changed: recover it with --yes, when this is what you want")
+			return errors.New("nothing was changed: if this is what you want, run it again with --yes")
 		}
 		return nil
 	}
 
-	cmd.Flags().BoolVar(&dry, "dry-run", false, "say what would be kept and what may be missing, and change nothing")
-	cmd.Flags().BoolVar(&yes, "yes", false, "do it")
-	cmd.Flags().BoolVar(&leave, "leave-out", false, "go on without the entries of the log that this pogod cannot apply")
+	cmd.Flags().BoolVar(&dry, "dry-run", false, "show what would be kept and what may be missing; change nothing")
+	cmd.Flags().BoolVar(&yes, "yes", false, "really recover the node")
+	cmd.Flags().BoolVar(&leave, "leave-out", false, "skip the log entries that this pogod cannot apply")
 	return cmd
 }
 
-// errDry ends a recovery in which nothing is to be changed.
+// errDry stops a dry run before it changes anything.
 var errDry = errors.New("nothing was changed")
 
 func (l *offline) recover(dry, leave bool) (*recovery, error) {
@@ -99,7 +101,7 @@ func (l *offline) recover(dry, leave bool) (*recovery, error) {
 	undo := func() error { return nil }
 	proceed := func(r raftfsm.Recovery) error {
 		if r.LogLost == nil && len(r.Members)+len(r.LeftOut) == 0 {
-			return fmt.Errorf(`nothing is lost of node %s, which is alone: "%s" starts it`,
+			return fmt.Errorf(`node %s is a single node, and has lost nothing: "%s" starts it`,
 				dir.NodeID(), l.serveCommand())
 		}
 		if dry {
@@ -108,8 +110,8 @@ func (l *offline) recover(dry, leave bool) (*recovery, error) {
 		if len(r.LeftOut) > 0 && !leave {
 			first := r.LeftOut[0]
 			return fmt.Errorf("nothing was changed: the log has entries that this pogod cannot apply, "+
-				"the first is %d: %w: if a newer pogod wrote it, start that one; else --dry-run says what is lost "+
-				"with them, and --leave-out goes on without", first.Index, first.Why)
+				"the first is %d: %w. If a newer pogod wrote it, start that version. Otherwise --dry-run shows "+
+				"what they hold, and --leave-out skips them", first.Index, first.Why)
 		}
 
 		if identity.Exists(dir) {
@@ -131,11 +133,11 @@ func (l *offline) recover(dry, leave bool) (*recovery, error) {
 	case errors.Is(err, errDry):
 	case errors.Is(err, raftfsm.ErrNotRecoverable):
 		return nil, fmt.Errorf(
-			`%w; nothing was changed: "pogod restore" begins with a backup, in another data directory`, err)
+			`%w; nothing was changed: use "pogod restore" with a backup, in another data directory`, err)
 	case err != nil:
 		return nil, errors.Join(err, undo())
 	default:
-		if err := dir.Accept(); err != nil { // whoever has seen it later is left behind
+		if err := dir.Accept(); err != nil { // any peer that saw a newer copy is left behind
 			return nil, err
 		}
 	}
@@ -166,25 +168,25 @@ func (l *offline) recovered(r *recovery) error {
 		word, r.Node, r.Index, r.Term, r.FromLog)
 
 	if r.LogLost != "" {
-		fmt.Fprintf(&b, "may be missing: what was accepted after entry %d, for %s\n", r.Index, r.LogLost)
+		fmt.Fprintf(&b, "may be missing: what was accepted after entry %d, because %s\n", r.Index, r.LogLost)
 	}
 	if r.Older {
-		fmt.Fprintln(&b, "may be missing: what the node accepted later, for this may be an older copy of its directory")
+		fmt.Fprintln(&b, "may be missing: what the node accepted later, because its directory may be an older copy")
 	}
 	for _, l := range r.LeftOut {
 		fmt.Fprintf(&b, "left out: entry %d, which held: %s. It cannot be applied: %s\n", l.Index, l.Held, l.Reason)
 	}
 	if len(r.LeftOut) > 0 {
-		b.WriteString("what they held is missing, and jobs that were done behind them may run again\n")
+		b.WriteString("what they held is missing, and jobs that were done after them may run again\n")
 	}
 
 	if others := strings.Join(r.LeftBehind, ", "); r.Overtaken {
-		fmt.Fprintf(&b, "the others, %s, go on as the cluster that was, with jobs that are not here: "+
+		fmt.Fprintf(&b, "the others, %s, continue as the old cluster, with jobs that are not here: "+
 			"leave them and their data as they are\n", others)
 		b.WriteString(
 			"most jobs are in both: start this node without workers, and push to the others what only this one has\n")
 	} else if others != "" {
-		fmt.Fprintf(&b, "may be missing: what the others had accepted and this node was not sent\n"+
+		fmt.Fprintf(&b, "may be missing: what the others accepted but did not send to this node\n"+
 			"left behind: %s; never start them again on their data\n", others)
 	}
 
@@ -196,7 +198,7 @@ func (l *offline) recovered(r *recovery) error {
 	default:
 		fmt.Fprintf(&b, "\nnext:\n  %s\n", l.serveCommand())
 		if r.Cluster != "" {
-			fmt.Fprintf(&b, "  pogod cluster token%s   # the cluster is %s now: one for each node that joins anew\n",
+			fmt.Fprintf(&b, "  pogod cluster token%s   # the cluster is now %s: one for each node that joins again\n",
 				asFlag("config", l.options.File), r.Cluster)
 		}
 	}

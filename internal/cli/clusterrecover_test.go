@@ -40,7 +40,7 @@ func TestRecoverRefuses(t *testing.T) {
 	}
 
 	code, _, errs = run(Deps{}, "cluster", "recover", "--data", dir, "--yes")
-	if code != 1 || !strings.Contains(errs, "nothing is lost of node") {
+	if code != 1 || !strings.Contains(errs, "is a single node, and has lost nothing") {
 		t.Errorf("%d %s", code, errs)
 	}
 

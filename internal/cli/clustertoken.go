@@ -13,20 +13,21 @@ func (p *program) clusterToken() *cobra.Command {
 	var worker bool
 	cmd := &cobra.Command{
 		Use:   "token",
-		Short: "Make a token with which one more node may join",
-		Long: `token asks a running node for a token and prints it, alone. One node can join with
-it, at the node that made it, within 15 minutes and until that node restarts. It
-opens the whole cluster: give it to nobody else.
+		Short: "Make a token that lets one more node join",
+		Long: `token gets a token from a running node, and prints only the token. It lets one node
+join, through the node that made it. It expires after 15 minutes, or when that node
+restarts. It gives access to the whole cluster, so keep it secret.
 
-With --worker it lets in a worker: a node that pushes and runs jobs as the others do,
-has a copy of the data, and never votes nor leads. The others go on when it is gone.`,
+With --worker the token admits a worker node. Such a node pushes and runs jobs like the
+others and has a copy of the data, but never votes or leads. The cluster keeps working
+without it.`,
 		Example: `  pogod cluster token
   pogod cluster token --worker
   pogod cluster token --config /etc/pogod/pogod.toml
   pogod cluster token --json`,
 	}
 
-	cmd.Flags().BoolVar(&worker, "worker", false, "for a node that never has a vote")
+	cmd.Flags().BoolVar(&worker, "worker", false, "for a node that never votes")
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		c := posting(admin.TokensPath).withFlag("worker", worker).within(askTimeout).expecting("token", anyValue)
@@ -54,5 +55,5 @@ func advertised(ctx context.Context, u *target) string {
 			}
 		}
 	}
-	return "ADDRESS" // whoever reads it knows the machine
+	return "ADDRESS" // the user knows the machine
 }

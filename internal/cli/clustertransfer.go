@@ -16,10 +16,10 @@ const transferWait = 15 * time.Second
 func (p *program) clusterTransfer() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "transfer [NODE]",
-		Short: "Have another node lead",
-		Long: `transfer hands leadership to the node with the id NODE, or to the follower that has
-most of the log, and prints the id of the node that leads then. It can be asked of
-any node. No call fails for it: what is under way goes to the new leader.`,
+		Short: "Make another node the leader",
+		Long: `transfer hands leadership to the node with the id NODE, and prints the id of the new
+leader. Without NODE it chooses the follower that has most of the log. You can ask any
+node. No call fails because of a transfer: calls in progress go to the new leader.`,
 		Example: `  pogod cluster transfer
   pogod cluster transfer 5bfe60e1a2c34d7f
   pogod cluster transfer --json | jq -r .leader`,
@@ -36,10 +36,10 @@ any node. No call fails for it: what is under way goes to the new leader.`,
 	return cmd
 }
 
-// ofNode is the query that names the node of the arguments, if they name one.
+// ofNode returns the query that names the node in args, if there is one.
 func ofNode(args []string) string { return url.Values{"node": args}.Encode() }
 
-// oneNode wants the id of a node, or nothing.
+// oneNode accepts the id of one node, or no argument.
 func oneNode(cmd *cobra.Command, args []string) error {
 	if len(args) > 1 || len(args) == 1 && args[0] == "" {
 		return usage(`%s takes the id of one node at most: "pogod cluster members" lists them`, cmd.CommandPath())

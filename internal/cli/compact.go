@@ -24,11 +24,13 @@ func (p *program) compact() *cobra.Command {
 	l := &offline{program: p}
 	cmd := &cobra.Command{
 		Use:   "compact",
-		Short: "Make the data file of a stopped node small again",
-		Long: `compact writes the data file anew without its free pages. The file never gets smaller
-by itself: what jobs leave is used for the next ones. "pogod status" shows how much is
-free. It works on the data directory, so the node must not run, and needs space for what
-is left. Until it is done, the file of before stays.`,
+		Short: "Shrink the data file of a stopped node",
+		Long: `compact rewrites the data file without its free pages. The file never shrinks by itself,
+because the space of old jobs is reused for new ones. "pogod status" shows how much is
+free.
+
+compact works on the data directory, so the node must be stopped. It needs space for the
+new file, and keeps the old file until it is done.`,
 		Example: `  pogod compact
   pogod compact --config /etc/pogod/pogod.toml --json`,
 	}

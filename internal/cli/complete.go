@@ -10,8 +10,8 @@ import (
 	"pogod/internal/admin"
 )
 
-// completeWithin is how long a shell waits for names: a node that is slower, or none, has
-// none to offer.
+// completeWithin is how long a shell waits for names. If no node answers in time, nothing is
+// offered.
 const completeWithin = 300 * time.Millisecond
 
 // listed returns the names that a node has for the argument after args. After an error there is nothing to offer.
@@ -22,7 +22,7 @@ var offered = map[string][]listed{
 	queueArg: {queueNames}, scheduleArg: {scheduleNames}, jobArg: {failedIDs}, anyJobArg: {readyIDs, failedIDs},
 }
 
-// completes offers what the node has for the arguments that what names.
+// completes offers the node's names and ids as completions. what names the command's arguments.
 func (q *question) completes(what []string) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) (found []string, d cobra.ShellCompDirective) {
 		d = cobra.ShellCompDirectiveNoFileComp

@@ -15,20 +15,20 @@ import (
 func (p *program) config() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "config",
-		Short: "Check a configuration, show what it comes to, list its keys, reload it",
-		Long: `These commands read a configuration as "pogod serve" would: the file, variables of
-the environment over it, flags over both. All but reload, which asks a running
-node, need none and change nothing.`,
+		Short: "Check, show or reload a configuration, or list its keys",
+		Long: `These commands read a configuration as "pogod serve" would. Environment variables
+override the file, and flags override both. Only reload needs a running node. The other
+commands change nothing.`,
 		Example: `  pogod config check && pogod serve
-  pogod config show      every value, and what says it
+  pogod config show      every value, and where it comes from
   pogod config docs      every key, with its type, default and bounds`,
 	}
 
 	return group(cmd, p.configCheck(), p.configShow(), p.configDocs(), p.configReload())
 }
 
-// configFlags are the flags of a command that reads a configuration which may be named
-// as an argument too.
+// configFlags adds the flags of a command whose configuration file may also be given as an
+// argument.
 func configFlags(cmd *cobra.Command, o *config.Options) {
 	dataFlags(cmd, o)
 	appFlag(cmd, o)
@@ -55,7 +55,7 @@ func named(o config.Options, args []string) config.Options {
 	return orDefault(o)
 }
 
-// noSuchFile says what to do about a file that is not there.
+// noSuchFile adds advice to the error for a missing file.
 func noSuchFile(err error) error {
 	if errors.Is(err, fs.ErrNotExist) && !errors.Is(err, config.ErrInvalid) {
 		return fmt.Errorf("%w: name a file that exists, or leave it out to read none", err)
@@ -67,13 +67,15 @@ func (p *program) configCheck() *cobra.Command {
 	var o config.Options
 	cmd := &cobra.Command{
 		Use:   "check [FILE]",
-		Short: "Say whether a node would start with a configuration",
-		Long: `check reads the configuration (FILE, or pogod.toml in the working directory, or
-none) and looks whether what it names is on this machine: the application, the
-web's root, the scripts of workers and pools that have processes here, and a data
-directory that can be written to or made. It prints one line and ends with 0, or
-names what is wrong, with file and line, and ends with 1. It opens no port, and
-a running node does not disturb it.`,
+		Short: "Check whether a node would start with a configuration",
+		Long: `check reads the configuration: FILE, or pogod.toml in the working directory, or only the
+defaults. It then checks that these exist on this machine: the application, the document
+root, and the scripts of workers and pools that have processes here. It also checks that
+the data directory is writable or can be created.
+
+If all is well, it prints one line and exits with 0. Otherwise it says what is wrong,
+with file and line, and exits with 1. It opens no port, so you can run it while the node
+is running.`,
 		Example: `  pogod config check
   pogod config check /etc/pogod/pogod.toml
   POGOD_WEB_LISTEN=:80 pogod config check --app /srv/shop/current`,
@@ -111,12 +113,13 @@ func (p *program) configShow() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "show [FILE]",
-		Short: "Show every value of a configuration, and what says it",
-		Long: `show prints the configuration that a node would run with, as a file of its own,
-with what each value comes from behind it: "default", file and line, a variable of
-the environment, or a flag. Paths are absolute. In env and ini secrets are replaced
-by (redacted): values of names such as PASSWORD or API_KEY, those that came out of
-a ${VARIABLE}, and URLs with a password.`,
+		Short: "Show every value of a configuration, and where it comes from",
+		Long: `show prints the configuration that a node would run with, as TOML. A comment after each
+value says where it comes from: "default", a file and line, an environment variable, or
+a flag. Paths are absolute.
+
+In env and ini, secrets are shown as (redacted). These are the values of names such as
+PASSWORD or API_KEY, values that came from a ${VARIABLE}, and URLs with a password.`,
 		Example: `  pogod config show
   pogod config show /etc/pogod/pogod.toml
   pogod config show --json | jq '.settings[] | select(.from != "default")'`,
@@ -170,12 +173,12 @@ func (p *program) configDocs() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "docs",
 		Short: "List every key of the configuration",
-		Long: `docs lists every key that the file can have, with its type, default and bounds, the
-variable of the environment that goes over it, and what it means. A change counts
-when the node reads its configuration again ("pogod config reload"), unless the
-line says that it needs a restart. Keys of [queue]
-but for auto_create can stand in a table [queue.NAME] too. A duration is written as
-"90s", "1h30m" or "500ms".`,
+		Long: `docs lists every key of the configuration file, with its meaning, type, default and
+bounds, and the environment variable that overrides it. A change takes effect at
+"pogod config reload", unless the line says that it needs a restart.
+
+All keys of [queue] except auto_create are also allowed in a table [queue.NAME]. A
+duration is written as "90s", "1h30m" or "500ms".`,
 		Example: `  pogod config docs
   pogod config docs --json | jq -r '.[] | select(.env != "") | .env'`,
 		RunE: func(*cobra.Command, []string) error {

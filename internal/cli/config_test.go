@@ -108,7 +108,7 @@ missing.toml:5:10: [[worker]] script must be a PHP file, but there is no DIR/wro
 		{
 			[]string{"directory.toml"},
 			1,
-			`pogod: directory.toml:2:12: [node] data_dir must be a directory, but DIR/work.php is none: name another
+			`pogod: directory.toml:2:12: [node] data_dir must be a directory, but DIR/work.php is not: name another
   2 | data_dir = "work.php/data"
     |            ^^^^^^^^^^^^^^^
 directory.toml:3:10: [node] socket must be a directory, but there is no DIR/run: make it, or name another
@@ -117,7 +117,7 @@ directory.toml:3:10: [node] socket must be a directory, but there is no DIR/run:
 directory.toml:7:14: [web] access_log must be a directory, but there is no DIR/log: make it, or name another
   7 | access_log = "log/a"
     |              ^^^^^^^
-directory.toml:5:10: [[worker]] script must be a PHP file, but DIR/public is none: name another
+directory.toml:5:10: [[worker]] script must be a PHP file, but DIR/public is not: name another
   5 | script = "public"
     |          ^^^^^^^^
 `,
@@ -138,7 +138,7 @@ directory.toml:5:10: [[worker]] script must be a PHP file, but DIR/public is non
 			[]string{"ahead.toml", "--app", "gone"},
 			1,
 			"pogod: ahead.toml:2: [admin] dashboard is not built yet and has no effect\npogod: " +
-				"[php] app must be a directory, but there is no DIR/gone: make it, or name another (--app says so)\n",
+				"[php] app must be a directory, but there is no DIR/gone: make it, or name another (set by --app)\n",
 		},
 	} {
 		code, out, errs := run(Deps{}, append([]string{"config", "check"}, c.args...)...)
@@ -166,7 +166,7 @@ directory.toml:5:10: [[worker]] script must be a PHP file, but DIR/public is non
 	}
 	want := "pogod: [node] data_dir must be a directory that can be written to, but this user cannot make it in " +
 		locked +
-		"/locked (permission denied): change its rights, or name another (--data says so)\n"
+		"/locked (permission denied): change its permissions, or name another (set by --data)\n"
 	if code, _, errs := run(Deps{}, "config", "check", "--data", "locked/data"); code != 1 || errs != want {
 		t.Error(code, errs)
 	}

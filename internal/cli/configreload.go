@@ -12,26 +12,27 @@ import (
 func (p *program) configReload() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "reload",
-		Short: "Have a running node take its configuration anew",
-		Long: `reload has the node read the configuration that it was started with again: file,
-environment and flags, of which only the file can have changed. It is checked first;
-if it is wrong the node goes on as it was, and the command ends with 1. Otherwise it
-prints what has changed and counts now, and what counts when the node is started
-again, which its status shows until then. New PHP hosts are started in any case, as
-by "pogod php reload": requests and jobs that run end in the old ones. SIGHUP to the
-node does the same.
+		Short: "Make a running node read its configuration again",
+		Long: `reload makes the node read its configuration file again. The environment and the flags
+stay as they were at its start. If the new configuration is invalid, the node keeps the
+old one and the command exits with 1.
 
-In a cluster it concerns the node that is asked, but for the queues, which all nodes
-have in common. Of these it changes what has changed in this node's file since the node
-last read it: what other nodes' files have beyond that stays. With --queues all queues
-become what this node's file says, and those that it does not have are withdrawn.`,
+Otherwise it prints which changes were applied, and which need a restart. The node's
+status lists the latter until you restart it. A reload always starts new PHP hosts, as
+"pogod php reload" does. Running requests and jobs finish in the old hosts. Sending
+SIGHUP to the node does the same.
+
+In a cluster, reload affects only the node that you ask, except for the queues, which
+all nodes share. For queues it applies only what has changed in this node's file since
+the node last read it. Settings from other nodes' files stay. With --queues, this node's
+file defines all queues, and queues that it does not list are no longer declared.`,
 		Example: `  pogod config check && pogod config reload
   pogod config reload --config /etc/pogod/pogod.toml
   pogod config reload --json | jq -e '.restart == []'`,
 	}
 
 	var queues bool
-	cmd.Flags().BoolVar(&queues, "queues", false, "make all queues of the cluster what this node's file says")
+	cmd.Flags().BoolVar(&queues, "queues", false, "define all queues of the cluster from this node's file")
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		c := posting(admin.ConfigReloadPath).withFlag("queues", queues).expecting("applied", anyValue)

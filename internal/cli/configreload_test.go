@@ -49,7 +49,8 @@ func TestConfigReload(t *testing.T) {
 		},
 		{
 			err: fmt.Errorf("%w: pogod.toml:2:1: unknown key", admin.ErrConfig), code: 1,
-			errs: "answers 422: the configuration was not reloaded, the old one goes on: pogod.toml:2:1: unknown key\n",
+			errs: "answers 422: the configuration was not reloaded, the old one stays in effect: " +
+				"pogod.toml:2:1: unknown key\n",
 		},
 	} {
 		a := serveOpen(t, reconfiguring{source{s: &admin.Status{}}, c.done, c.err}, nil)

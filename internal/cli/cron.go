@@ -16,9 +16,9 @@ import (
 func (p *program) cron() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "cron",
-		Short: "Show the schedules of a running node, run, pause and resume them",
-		Long: `These commands ask the admin endpoint of a running node. In a cluster any node will
-do. Schedules are made in pogod.toml, each with a [[schedule]].`,
+		Short: "List, run, pause and resume the schedules of a running node",
+		Long: `These commands ask the admin endpoint of a running node. In a cluster you can ask any
+node. Each schedule is defined by a [[schedule]] in pogod.toml.`,
 		Example: `  pogod cron ls
   pogod cron next report
   pogod cron run report`,
@@ -32,9 +32,9 @@ func (p *program) cronLs() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "ls",
 		Short: "List the schedules",
-		Long: `ls lists the schedules: when each is due next, when its last job was pushed, and how many
-slots were fired, missed, and skipped for an overlap, and how many runs have failed.
-Below the table is why.`,
+		Long: `ls lists the schedules. For each it shows when it is next due and when its last job was
+pushed. It counts the slots that were fired, missed, or skipped for an overlap, and the
+runs that failed. The reasons are below the table.`,
 		Example: `  pogod cron ls
   pogod cron ls --json | jq -r '.schedules[] | select(.missed > 0) | .name'`,
 	}
@@ -48,7 +48,7 @@ Below the table is why.`,
 	})
 }
 
-// schedules prints them for people.
+// schedules prints schedules for people.
 func schedules(w io.Writer, list []admin.Schedule, now time.Time, p paint) {
 	if len(list) == 0 {
 		p.line(w, dim, "no schedule: make one with [[schedule]] in pogod.toml")
@@ -82,7 +82,7 @@ func schedules(w io.Writer, list []admin.Schedule, now time.Time, p paint) {
 	}
 }
 
-// when says it as the configuration does.
+// when describes a schedule's times as the configuration does.
 func when(s *admin.Schedule) string {
 	switch {
 	case s.Every != "":
@@ -110,14 +110,14 @@ func (p *program) cronNext() *cobra.Command {
 	var limit int
 	cmd := &cobra.Command{
 		Use:   "next SCHEDULE",
-		Short: "Say when a schedule is due next",
-		Long: `next prints the next times at which a job of a schedule is pushed, in the schedule's own
-time zone, as the node that is asked knows that. One that is paused has none.`,
+		Short: "Show when a schedule is next due",
+		Long: `next prints the next times at which a schedule pushes a job. They are in the schedule's
+time zone, by the zone data of the node that you ask. A paused schedule has none.`,
 		Example: `  pogod cron next report
   pogod cron next report --limit 100 --json`,
 	}
 
-	cmd.Flags().IntVar(&limit, "limit", 10, "at most so many `times`, 1 to 1000")
+	cmd.Flags().IntVar(&limit, "limit", 10, "the most `times` to print, 1 to 1000")
 
 	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {
 		c := onSchedule(reading, args[0], "next").with("limit=" + strconv.Itoa(limit))
@@ -137,8 +137,8 @@ func (p *program) cronRun() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "run SCHEDULE",
 		Short: "Push the job of a schedule now, and print its id",
-		Long: `run pushes a job as the schedule does when it is due, with the present time for its slot.
-The schedule goes on as before. It works for one that is paused, too.`,
+		Long: `run pushes the schedule's job now, with the current time as its slot. The schedule
+itself does not change. This also works for a paused schedule.`,
 		Example: `  pogod cron run report`,
 	}
 
@@ -152,9 +152,10 @@ The schedule goes on as before. It works for one that is paused, too.`,
 func (p *program) cronPause() *cobra.Command {
 	return p.pausingSchedule(&cobra.Command{
 		Use:   "pause SCHEDULE",
-		Short: "Push no more jobs of a schedule",
-		Long: `pause has a schedule push nothing until it is resumed, in the whole cluster and through
-restarts. What passes meanwhile is not made up for. Jobs that were pushed go on.`,
+		Short: "Stop pushing the jobs of a schedule",
+		Long: `pause stops a schedule from pushing jobs until you resume it. The pause applies to the
+whole cluster, and survives restarts. Slots that pass meanwhile are not run later. Jobs
+that were already pushed still run.`,
 		Example: `  pogod cron pause report`,
 	}, "paused")
 }
@@ -180,12 +181,13 @@ func (p *program) cronBackfill() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "backfill SCHEDULE",
 		Short: "Push a job for each past slot of a range, and print their ids",
-		Long: `backfill does what run does for each slot from --from to --to, both included, the oldest
-first. It does not ask whether a slot has had its job. A range has 1000 slots at most.`,
+		Long: `backfill pushes a job for each slot from --from to --to, both included, the oldest
+first. It does not check whether a slot already had a job. A range can have at most 1000
+slots.`,
 		Example: `  pogod cron backfill report --from 2026-03-01T00:00:00Z --to 2026-03-08T00:00:00Z`,
 	}
 
-	cmd.Flags().StringVar(&from, "from", "", "the `time` at which the range begins, as 2026-03-01T00:00:00Z")
+	cmd.Flags().StringVar(&from, "from", "", "the `time` at which the range begins, such as 2026-03-01T00:00:00Z")
 	cmd.Flags().StringVar(&to, "to", "", "the `time` at which it ends")
 
 	return p.asking(cmd, []string{scheduleArg}, func(ctx context.Context, q *question, args []string) error {

@@ -94,7 +94,7 @@ full is due and cannot be fired: queue mail is full
 report missed ` + noon.Add(-24*time.Hour).Format(time.RFC3339) + `: the cluster was down
 still has been failing for 21h: "pogod cron history still" says why
 `, "", ""},
-		{"history report", 0, `SLOT                  JOB  STARTED  TOOK  NODE  OUTCOME  EXIT  SAID
+		{"history report", 0, `SLOT                  JOB  STARTED  TOOK  NODE  OUTCOME  EXIT  MESSAGE
 1970-01-01T00:00:00Z  5-7        -     -  -     waiting     -  -
 1970-01-01T00:00:00Z  5-6      21h  1.5s  n1    failed      3  two
 1970-01-01T00:00:00Z  5-6      21h  1.5s  n1    failed      -  SIGSEGV: one
@@ -115,7 +115,7 @@ still has been failing for 21h: "pogod cron history still" says why
 		},
 		{
 			"run", 2, "",
-			`pogod cron run takes a schedule, as "pogod cron run SCHEDULE": "pogod cron run --help" has examples` +
+			`pogod cron run takes a schedule, as in "pogod cron run SCHEDULE": "pogod cron run --help" has examples` +
 				"\n", "",
 		},
 	} {

@@ -16,8 +16,8 @@ func (p *program) cronHistory() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "history SCHEDULE",
 		Short: "Show the last runs of a schedule",
-		Long: `history lists the last 20 runs, the newest first. SAID is why a run went wrong, and the
-last line that it printed. --json has the last 8 KiB of that.`,
+		Long: `history lists the last 20 runs, the newest first. MESSAGE shows why a run failed, and
+the last line that it printed. --json includes the last 8 KiB of its output.`,
 		Example: `  pogod cron history report
   pogod cron history report --json | jq -r '.runs[0].output'`,
 	}
@@ -34,7 +34,7 @@ last line that it printed. --json has the last 8 KiB of that.`,
 	})
 }
 
-// scheduleRuns prints them for people.
+// scheduleRuns prints runs for people.
 func scheduleRuns(w io.Writer, runs []admin.RunDetail, now time.Time, p paint) {
 	if len(runs) == 0 {
 		p.line(w, dim, "no run yet")
@@ -60,10 +60,10 @@ func scheduleRuns(w io.Writer, runs []admin.RunDetail, now time.Time, p paint) {
 			plain(exit), plain(cut(dash(lastWords(&r)), 80)),
 		})
 	}
-	table(w, p, []string{"SLOT", "JOB", ">STARTED", ">TOOK", "NODE", "OUTCOME", ">EXIT", "SAID"}, rows)
+	table(w, p, []string{"SLOT", "JOB", ">STARTED", ">TOOK", "NODE", "OUTCOME", ">EXIT", "MESSAGE"}, rows)
 }
 
-// lastWords is the last line of a run's output, behind its reason where no exit code says that.
+// lastWords is the last line of a run's output. If the run has no exit code, its reason comes first.
 func lastWords(r *admin.RunDetail) string {
 	line := lastLine(r.Output)
 	if r.ExitCode != nil || r.Reason == "" {

@@ -17,12 +17,12 @@ func (p *program) doctor() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "doctor",
-		Short: "Say what is wrong here, and what to do",
-		Long: `doctor looks at the configuration that "pogod serve" would take, at the data
-directory and its disk, the ports, the PHP of this build and the scripts, limits and
-clock of the machine, and at the node that runs on the data directory, if one does.
-Each line is ok, a warning, or a problem, with what to do about it. It changes
-nothing. It ends with 0 when nothing is a problem, and otherwise with 1.
+		Short: "Find problems on this machine, and say what to do",
+		Long: `doctor checks the configuration that "pogod serve" would use, the data directory and its
+disk, the ports, PHP and the scripts, and the machine's limits and clock. If a node runs
+on the data directory, doctor checks that too. Each line is ok, a warning or a problem,
+and says what to do. doctor changes nothing. It exits with 1 if it finds a problem, and
+otherwise with 0.
 
 Run it as the user that the node runs as.`,
 		Example: `  pogod doctor
@@ -78,7 +78,7 @@ func (p *program) diagnosis(all []doctor.Finding, asJSON bool) error {
 	return nil
 }
 
-// findings prints a line for each, and below it the advice.
+// findings prints a line for each finding, with its advice below.
 func (p *program) findings(all []doctor.Finding) {
 	paint, width := p.colours(), 0
 	for _, f := range all {
@@ -94,8 +94,8 @@ func (p *program) findings(all []doctor.Finding) {
 	}
 }
 
-// runPHP runs the php command line with the extension, which connects to nobody unless the
-// script asks it to.
+// runPHP runs the php command line with the extension, which connects to a node only if the script
+// calls it.
 func (p *program) runPHP(ctx context.Context, args ...string) (string, error) {
 	php, err := p.PHP()
 	if err != nil {

@@ -45,24 +45,24 @@ func locally[T any](l *offline, cmd *cobra.Command, run func(args []string) (T, 
 // dataFlags are the flags of the commands that work on a node's data.
 func dataFlags(cmd *cobra.Command, o *config.Options) {
 	cmd.Flags().StringVar(&o.File, "config", "", "configuration `file` (default pogod.toml, if there is one)")
-	cmd.Flags().StringVar(&o.Data, "data", "", "`directory` for everything that is stored, over [node] data_dir")
+	cmd.Flags().StringVar(&o.Data, "data", "", "`directory` for all stored data; overrides [node] data_dir")
 	// These fail only for a flag that does not exist.
 	_ = cmd.MarkFlagFilename("config", "toml")
 	_ = cmd.MarkFlagDirname("data")
 }
 
 func appFlag(cmd *cobra.Command, o *config.Options) {
-	cmd.Flags().StringVar(&o.App, "app", "", "the application's `directory`, over [php] app")
+	cmd.Flags().StringVar(&o.App, "app", "", "the application's `directory`; overrides [php] app")
 	_ = cmd.MarkFlagDirname("app") // fails only for a flag that does not exist
 }
 
-// insecureFlag is the flag of the commands that judge how open [admin] is.
+// insecureFlag adds --insecure, for the commands that check whether [admin] listen is exposed.
 func insecureFlag(cmd *cobra.Command, o *config.Options) {
 	cmd.Flags().BoolVar(&o.Insecure, "insecure", false,
-		"let [admin] listen be an address that others can reach, without TLS and tokens")
+		"allow a public [admin] listen without TLS and tokens")
 }
 
-// orDefault names the file that is read where none was named, if it is there.
+// orDefault chooses the default file if no file was named and the default one exists.
 func orDefault(o config.Options) config.Options {
 	if o.File == "" {
 		if _, err := os.Stat(config.DefaultFile); !errors.Is(err, fs.ErrNotExist) {
@@ -80,8 +80,7 @@ func load(o config.Options) (*config.Config, error) {
 	return c, err
 }
 
-// loadPart is load for a command that needs no secrets of the configuration, only where
-// its node is.
+// loadPart is load for a command that only needs to find the node, and needs no secrets.
 func loadPart(o config.Options) (*config.Config, error) {
 	o.Unset, o.Insecure = true, true
 	return load(o)
@@ -89,7 +88,7 @@ func loadPart(o config.Options) (*config.Config, error) {
 
 // openExisting locks the data directory of a stopped node. If there is none, the error begins with missing.
 func (l *offline) openExisting(missing string) (*datadir.Dir, error) {
-	if _, err := os.Stat(l.cfg.Node.DataDir); err != nil { // to open it would make it
+	if _, err := os.Stat(l.cfg.Node.DataDir); err != nil { // Open would create it
 		return nil, fmt.Errorf("%s: %w: name its data directory with --data", missing, err)
 	}
 	return datadir.Open(l.cfg.Node.DataDir)
@@ -100,7 +99,7 @@ func (l *offline) serveCommand() string {
 	return "pogod serve" + asFlag("config", l.options.File) + asFlag("data", l.options.Data)
 }
 
-// asFlag writes a flag as a shell takes it, with a space before; an empty one is none.
+// asFlag returns a flag quoted for a shell, with a leading space. It returns "" for an empty value.
 func asFlag(name, value string) string {
 	if value == "" {
 		return ""

@@ -13,34 +13,32 @@ import (
 	"pogod/internal/config"
 )
 
-// CommandLine is a php command line program and what makes it one of this pogod.
+// CommandLine is the php command, and the files that connect it to this pogod.
 type CommandLine struct {
 	Binary    string // the real php
 	Extension string // pogo.so, built for it
-	// Name is what PHP takes for its own path, which PHP_BINARY and the programs
-	// that a script starts by it go by: a program that runs php with the extension.
-	// "": Binary.
+	// Name is the path that PHP reports as PHP_BINARY: a program that runs php with the extension.
+	// Scripts use it to start other PHP processes. "": Binary.
 	Name string
 }
 
-// errNoPHP is what a binary without PHP says.
+// errNoPHP is the error of a binary without PHP.
 var errNoPHP = errors.New("this binary was built without PHP: build it with \"make build\"")
 
-// php is PHP's own command line, but for the subcommands, which are reserved words.
+// php runs PHP's own command line, unless the first argument names one of the subcommands.
 func (p *program) php() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "php ARGS...",
-		Short: "The php command line, with the queue functions connected",
-		Long: `php becomes the real php command line of this build, with the pogo extension
-loaded and connected to the node: everything behind "php" is PHP's own, and so are
-signals, standard input and exit codes. PHP_BINARY names a php that has the
-extension too, so that programs which a script starts by it are connected as well.
+		Short: "Run the php command line, connected to the node",
+		Long: `php runs the real php command of this build, with the pogo extension loaded and
+connected to the node. PHP gets all arguments after "php", the signals and standard
+input, and sets the exit code. PHP_BINARY names a php that also has the extension, so
+PHP processes that a script starts with it are connected too.
 
-"reload" and "status" are no scripts but commands of pogod, see below.
+"reload" and "status" are commands of pogod, not scripts. See below.
 
-The flags --config and --data go before "php". Without them the node is the one
-that POGOD_SOCKET names, or else that of the configuration: pogod.toml in the
-working directory, or the defaults.`,
+Put the flags --config and --data before "php". Without them, POGOD_SOCKET names the
+node. If it is not set, pogod.toml in the working directory or the defaults do.`,
 		Example: `  pogod php artisan migrate
   pogod php -r 'echo pogo_queue_status();'
   pogod --config /etc/pogod/pogod.toml php bin/console messenger:stats`,
@@ -54,8 +52,8 @@ working directory, or the defaults.`,
 	return cmd
 }
 
-// phpArgs splits a command line "[--config FILE] [--data DIR] php ARGS..."; ok is false
-// for any other. cobra would look for flags and commands of pogod among PHP's.
+// phpArgs splits a command line "[--config FILE] [--data DIR] php ARGS...". ok is false for any
+// other. Without this, cobra would look for pogod's flags and commands among PHP's arguments.
 func phpArgs(args []string) (o config.Options, rest []string, ok bool) {
 	flags := map[string]*string{"--config": &o.File, "--data": &o.Data}
 	for len(args) > 0 {

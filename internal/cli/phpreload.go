@@ -15,16 +15,16 @@ import (
 func (p *program) phpReload() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "reload",
-		Short: "Put new code into service without losing a request or a job",
-		Long: `reload has the node start a new PHP host beside each that runs, and returns when
-the new ones have taken over. Requests and jobs that run end in the old ones.
-Paths are resolved anew, symlinks too. If a new host does not start, the old one
-goes on and the command fails. "pogod config reload" does the same, and reads the
-configuration again.
+		Short: "Load new code without losing a request or a job",
+		Long: `reload starts a new PHP host beside each running one, and returns when the new hosts
+have taken over. Running requests and jobs finish in the old hosts. Paths and symlinks
+are resolved again. If a new host does not start, the old hosts keep working and the
+command fails. "pogod config reload" does the same, and also reads the configuration
+again.
 
-In a cluster it concerns the node that is asked, alone. With --all it does one node
-after the other, and stops at the first whose new hosts do not start: the others go on
-with the code that works. Members that are down are left out.`,
+In a cluster, reload affects only the node that you ask. With --all it reloads one node
+after the other. It stops at the first node whose new hosts do not start, so the
+remaining nodes keep the code that works. Members that are down are skipped.`,
 		Example: `  ln -sfn releases/42 current && pogod php reload
   pogod php reload --config /etc/pogod/pogod.toml
   pogod php reload --all
@@ -46,8 +46,8 @@ with the code that works. Members that are down are left out.`,
 	})
 }
 
-// reloadAll reloads one node of the cluster after the other, and stops at the first that
-// does not take the new code: the others go on with the old one.
+// reloadAll reloads one node of the cluster after the other. It stops at the first node that fails,
+// so the remaining nodes keep the old code.
 func (q *question) reloadAll(ctx context.Context) error {
 	members, err := q.membersToReload(ctx)
 	if err != nil {
@@ -66,7 +66,7 @@ func (q *question) reloadAll(ctx context.Context) error {
 		name := "node " + clean(m.ID)
 		if !m.Up { // it starts with the new code
 			all = append(all, result{m.ID, false, "it is down"})
-			fmt.Fprintf(q.Stderr, "pogod: %s is down, and left out\n", name)
+			fmt.Fprintf(q.Stderr, "pogod: %s is down, and was skipped\n", name)
 			continue
 		}
 
@@ -77,7 +77,7 @@ func (q *question) reloadAll(ctx context.Context) error {
 		begin := q.now()
 		if _, err := ask(ctx, q.node, c); err != nil {
 			all = append(all, result{m.ID, false, err.Error()})
-			failed = fmt.Errorf("%s was not reloaded, and the %d behind it were not asked: %w",
+			failed = fmt.Errorf("%s was not reloaded, and the %d after it were not tried: %w",
 				name, len(members)-i-1, err)
 			break
 		}
@@ -94,7 +94,7 @@ func (q *question) reloadAll(ctx context.Context) error {
 	return failed
 }
 
-// membersToReload are those of the cluster, or the node alone.
+// membersToReload returns the members of the cluster, or the single node.
 func (q *question) membersToReload(ctx context.Context) ([]admin.Member, error) {
 	m, err := fetch[admin.Members](ctx, q.node, reading(admin.MembersPath))
 	if refused, ok := errors.AsType[*refusal](err); ok && refused.status == http.StatusConflict {

@@ -37,13 +37,13 @@ func TestReloadOfAllNodes(t *testing.T) {
 	code, out, errs := reload()
 	if code != 0 ||
 		out != "node a at n1:1 reloaded in 0s\nnode c at n3:1 reloaded in 0s\nnode d at n4:1 reloaded in 0s\n" ||
-		errs != "pogod: node b is down, and left out\n" || strings.Join(asked, ",") != ",c,d" {
+		errs != "pogod: node b is down, and was skipped\n" || strings.Join(asked, ",") != ",c,d" {
 		t.Errorf("%d %q %q, asked: %q", code, out, errs, asked)
 	}
 	broken = "c"
 	code, out, errs = reload()
 	if code != ExitFailed || out != "node a at n1:1 reloaded in 0s\n" ||
-		!strings.Contains(errs, "node c was not reloaded, and the 1 behind it were not asked: ") ||
+		!strings.Contains(errs, "node c was not reloaded, and the 1 after it were not tried: ") ||
 		!strings.Contains(errs, "PHP Parse error") || len(asked) != 2 {
 		t.Errorf("%d %q %q, asked: %q", code, out, errs, asked)
 	}

@@ -14,10 +14,10 @@ func (p *program) phpStatus() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "status",
 		Short: "Show the PHP hosts, pages and workers of a running node",
-		Long: `status shows the PHP hosts, which are processes, by what they run; the pages, in
-worker mode with the ends of their script; and of each worker how many processes
-wait for a job, how many run one, and why its script last ended badly. Old hosts
-that finish what they run are shown beside those that new work goes to.`,
+		Long: `status shows the PHP hosts (processes), grouped by what they run. For pages in worker
+mode it counts the restarts and crashes of the script. For each worker it shows how many
+processes wait for a job, how many run one, and why its script last failed. Old hosts
+that are finishing their work are shown beside the new ones.`,
 		Example: `  pogod php status
   pogod php status --json | jq '.workers[] | {name, last_error}'`,
 	}

@@ -26,7 +26,7 @@ func (l *line) write(format string, args ...any) {
 	}
 }
 
-// end takes the line away. A second call does nothing.
+// end erases the line. A second call does nothing.
 func (l *line) end() {
 	if l.written {
 		l.written = false
@@ -34,7 +34,7 @@ func (l *line) end() {
 	}
 }
 
-// while runs do, and on a terminal calls show each second, unless that is nil.
+// while runs do. On a terminal it also calls show each second, unless show is nil.
 func (p *program) while(do func() error, show func(l *line)) error {
 	l := p.newLine()
 	if !l.shown || show == nil {
@@ -42,7 +42,7 @@ func (p *program) while(do func() error, show func(l *line)) error {
 	}
 
 	done := make(chan error, 1)
-	go func() { done <- do() }() // ended with what is done
+	go func() { done <- do() }() // ends when do returns
 	ticks, stop := p.tick()
 	defer stop()
 	defer l.end()
@@ -66,7 +66,7 @@ func (q *question) countdown(ctx context.Context, name, what string, left func(*
 	}
 }
 
-// meter is how far something is.
+// meter holds the progress of an operation, in bytes.
 type meter struct{ done, total atomic.Int64 }
 
 func (m *meter) set(done, total int64) {
@@ -74,8 +74,7 @@ func (m *meter) set(done, total int64) {
 	m.total.Store(total)
 }
 
-// measured does something with many bytes, and each second shows on a terminal how far it
-// is.
+// measured runs do, and on a terminal shows its progress in bytes each second.
 func (p *program) measured(what string, do func(m *meter) error) error {
 	m := &meter{}
 	return p.while(func() error { return do(m) }, func(l *line) {

@@ -15,7 +15,7 @@ import (
 	"pogod/internal/wake"
 )
 
-// What arguments are called.
+// The names of arguments in error messages.
 const (
 	queueArg    = "a queue"
 	scheduleArg = "a schedule"
@@ -63,7 +63,7 @@ func takes(form string, what ...string) cobra.PositionalArgs {
 	}
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) != len(what) {
-			return usage(`%s takes %s, as "%s": "%[1]s --help" has examples`,
+			return usage(`%s takes %s, as in "%s": "%[1]s --help" has examples`,
 				cmd.CommandPath(), strings.Join(what, " and "), cmd.Parent().CommandPath()+" "+form)
 		}
 		for i, arg := range args {
@@ -97,7 +97,7 @@ func show[T any](ctx context.Context, q *question, c call, text func(*T) error) 
 	return text(&doc)
 }
 
-// report prints a document of the command's own with --json, and otherwise a text.
+// report prints doc with --json, and otherwise the formatted text.
 func (q *question) report(doc any, format string, args ...any) error {
 	if q.asJSON {
 		return q.print(doc)
@@ -139,8 +139,8 @@ func (q *question) confirm(ctx context.Context, what, otherwise string) error {
 func (q *question) input(ctx context.Context, read func(io.Reader) ([]byte, error)) ([]byte, error) {
 	var text []byte
 	var err error
-	done := make(chan struct{}) // closed when they are written
-	go func() {                 // ended by what is typed, or with the process
+	done := make(chan struct{}) // closed when text and err are set
+	go func() {                 // ends when the read returns, or with the process
 		text, err = read(q.Stdin)
 		close(done)
 	}()

@@ -11,10 +11,10 @@ import (
 func (p *program) queue() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "queue",
-		Short: "Show the queues of a running node, push, pause and clear them, and deal with failed jobs",
-		Long: `These commands ask the admin endpoint of a running node. In a cluster any node will
-do: what is changed is changed for all, and what is shown is that node's state,
-with all that it answered before.`,
+		Short: "Show and manage the queues and jobs of a running node",
+		Long: `These commands ask the admin endpoint of a running node. In a cluster you can ask any
+node. A change applies to the whole cluster. A command shows that node's state, which
+includes every change that the node has confirmed.`,
 		Example: `  pogod queue ls
   pogod queue push mail '{"to":"ada@example.org"}'
   pogod queue failed mail
@@ -30,8 +30,9 @@ func (p *program) queueLs() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "ls",
 		Short: "List the queues",
-		Long: `ls lists the queues that are declared or hold a job: how many jobs are ready, not due
-yet, with a worker, failed and acked, and since when the oldest ready one waits.`,
+		Long: `ls lists the queues that are declared or hold a job. It shows how many jobs are ready,
+delayed, reserved by a worker, failed and acked, and how long the oldest ready job has
+waited.`,
 		Example: `  pogod queue ls
   pogod queue ls --json | jq -r '.queues[] | select(.failed > 0) | .queue'`,
 	}
@@ -47,10 +48,10 @@ yet, with a worker, failed and acked, and since when the oldest ready one waits.
 func (p *program) queuePause() *cobra.Command {
 	return p.pausing(&cobra.Command{
 		Use:   "pause QUEUE",
-		Short: "Hand out no more jobs of a queue",
-		Long: `pause has nothing more handed to workers from a queue, on any node, until it is
-resumed. Jobs that run go on, pushes are accepted, delayed jobs become ready. It
-stays paused through restarts.`,
+		Short: "Stop delivering the jobs of a queue",
+		Long: `pause stops the delivery of a queue's jobs, on all nodes, until you resume it. Running
+jobs continue, pushes are accepted, and delayed jobs become ready. The pause survives
+restarts.`,
 		Example: `  pogod queue pause mail`,
 	}, "paused")
 }
@@ -58,7 +59,7 @@ stays paused through restarts.`,
 func (p *program) queueResume() *cobra.Command {
 	return p.pausing(&cobra.Command{
 		Use:     "resume QUEUE",
-		Short:   "Hand out the jobs of a paused queue again",
+		Short:   "Deliver the jobs of a paused queue again",
 		Long:    `resume ends a pause. A queue that is not paused stays as it is.`,
 		Example: `  pogod queue resume mail`,
 	}, "resumed")
@@ -75,7 +76,7 @@ func (p *program) queueForget() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "forget QUEUE ID",
 		Short:   "Delete a failed job",
-		Long:    `forget deletes one failed job, for good.`,
+		Long:    `forget permanently deletes one failed job.`,
 		Example: `  pogod queue forget mail 1763849472123-57`,
 	}
 
@@ -87,10 +88,9 @@ func (p *program) queueForget() *cobra.Command {
 func (p *program) queueDelete() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "delete QUEUE ID",
-		Short: "Delete a job, or stop one that runs",
-		Long: `delete deletes one job that is ready, delayed or failed, for good. One that a worker
-has is asked to stop: PHP is interrupted as at a time-out, and the job is not tried
-again.`,
+		Short: "Delete a job, or stop a running one",
+		Long: `delete permanently deletes one ready, delayed or failed job. A running job is asked to
+stop: PHP is interrupted as at a time-out, and the job is not tried again.`,
 		Example: `  pogod queue delete mail 1763849472123-57`,
 	}
 
@@ -102,11 +102,11 @@ again.`,
 func (p *program) queueRemove() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "remove QUEUE",
-		Short: "Remove a queue that nobody needs",
-		Long: `remove removes a queue without jobs, with its figures: one that a push made, and that the
-next one would make again, or one that was taken out of the configuration. Those that a
-push made go by themselves when they were empty for a day. Its completed jobs and its
-idempotency keys go with it.`,
+		Short: "Remove an unused queue",
+		Long: `remove removes a queue that has no jobs, with its statistics, completed jobs and
+idempotency keys. The queue must be one that a push created, or one that is no longer in
+the configuration. A queue that a push created is created again by the next push. It is
+also removed automatically after it has been empty for a day.`,
 		Example: `  pogod queue remove sms
   pogod queue clear sms --yes && pogod queue purge sms --yes && pogod queue remove sms`,
 	}

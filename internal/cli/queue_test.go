@@ -375,7 +375,7 @@ func TestQueueTables(t *testing.T) {
 	}
 
 	code, _, errs = run(Deps{}, "queue", "failed", "mail", "--limit", "0", "--admin", addr)
-	if code != ExitFailed || !strings.Contains(errs, "limit is a number from 1 to 1000") {
+	if code != ExitFailed || !strings.Contains(errs, "limit must be a number from 1 to 1000") {
 		t.Errorf("%d %q", code, errs)
 	}
 }
@@ -398,14 +398,14 @@ func TestQueuePush(t *testing.T) {
 		{[]string{"mail", "-"}, strings.Repeat("<", 15<<20), 0, "8-9\n", "", `push mail "15728640 bytes" 0s`},
 		{[]string{"--", "mail", "-x"}, "", 0, "8-9\n", "", `push mail "-x" 0s`},
 		{[]string{"full", "a"}, "", 1, "", "answers 507: queue full: the queue is full: " +
-			"ask again when jobs are done, or raise its max_messages or max_bytes\n", `push full "a" 0s`},
+			"try again when jobs are done, or raise its max_messages or max_bytes\n", `push full "a" 0s`},
 		{[]string{"mail", "\xff"}, "", 1, "", "the payload is not UTF-8: encode it, with base64 for example\n", ""},
 		{
 			[]string{"mail", "-"},
 			strings.Repeat("x", 17<<20), 1, "",
-			"the payload is over 16 MiB as a JSON string: no queue takes it\n", "",
+			"the payload is over 16 MiB as a JSON string: no queue accepts it\n", "",
 		},
-		{[]string{"mail", "a", "--delay", "-1s"}, "", 2, "", "--delay must not be below 0\n", ""},
+		{[]string{"mail", "a", "--delay", "-1s"}, "", 2, "", "--delay must not be negative\n", ""},
 		{
 			[]string{"mail", "a", "--delay", "90000h"},
 			"", 1, "",
@@ -414,7 +414,7 @@ func TestQueuePush(t *testing.T) {
 		{[]string{"mail", "a", "--delay", "5"}, "", 2, "", "\"pogod queue push --help\" lists the flags\n", ""},
 		{[]string{"", "a"}, "", 2, "", "a queue must not be empty\n", ""},
 		{[]string{"mail"}, "", 2, "", `pogod queue push takes a queue and a payload, ` +
-			`as "pogod queue push QUEUE PAYLOAD": "pogod queue push --help" has examples` + "\n", ""},
+			`as in "pogod queue push QUEUE PAYLOAD": "pogod queue push --help" has examples` + "\n", ""},
 	} {
 		q.calls = nil
 		code, out, errs := run(Deps{Stdin: strings.NewReader(c.stdin)},
@@ -459,12 +459,12 @@ func TestQueueRetry(t *testing.T) {
 	}
 
 	for args, want := range map[string]string{
-		"mail":                    `takes a queue and the id of a failed job, as "pogod queue retry QUEUE ID"`,
-		"mail 1-2 --all":          `takes a queue, as "pogod queue retry QUEUE --all"`,
-		"--all":                   `takes a queue, as "pogod queue retry QUEUE --all"`,
-		"mail --error x":          "--error, --before and --dry-run are for all failed jobs: add --all, and no ID",
-		"mail 1-2 --before 1h":    "--error, --before and --dry-run are for all failed jobs: add --all, and no ID",
-		"mail --all --before -1h": "--before must not be below 0",
+		"mail":                    `takes a queue and the id of a failed job, as in "pogod queue retry QUEUE ID"`,
+		"mail 1-2 --all":          `takes a queue, as in "pogod queue retry QUEUE --all"`,
+		"--all":                   `takes a queue, as in "pogod queue retry QUEUE --all"`,
+		"mail --error x":          "--error, --before and --dry-run need --all: add it, and give no ID",
+		"mail 1-2 --before 1h":    "--error, --before and --dry-run need --all: add it, and give no ID",
+		"mail --all --before -1h": "--before must not be negative",
 	} {
 		code, _, errs := run(Deps{}, append([]string{"queue", "retry"}, strings.Fields(args)...)...)
 		if code != ExitUsage || !strings.Contains(errs, want) {
@@ -576,7 +576,7 @@ func TestQueueUnanswered(t *testing.T) {
 	t.Parallel()
 	h := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }))
 	defer h.Close()
-	const may = "was asked and did not answer (EOF): it may have done it, or do it yet; look before you ask again"
+	const may = "did not answer the request (EOF): the change may be done, now or later; check before you try again"
 	for args, want := range map[string]string{
 		"push mail a": may, "retry mail 1-2": may, "forget mail 1-2": may, "purge mail": may, "retry mail --all": may,
 		"pause mail": may, "resume mail": may, "clear mail": may, "delete mail 1-2": may, "remove mail": may,

@@ -12,13 +12,14 @@ func (p *program) queueClear() *cobra.Command {
 	var which jobFilter
 	cmd := &cobra.Command{
 		Use:   "clear QUEUE",
-		Short: "Delete the jobs that wait in a queue, all or some",
-		Long: `clear deletes the jobs of a queue that wait, ready or delayed, for good, and prints how
-many. Jobs that run stay, and so do failed ones, which purge deletes. What is pushed
-meanwhile may go or stay. On a terminal it asks first, unless you give --yes.
+		Short: "Delete all or some of the waiting jobs of a queue",
+		Long: `clear permanently deletes the ready and delayed jobs of a queue, and prints how many. It
+keeps running jobs and failed jobs (purge deletes failed jobs). Jobs that are pushed
+meanwhile may or may not be deleted. On a terminal it asks for confirmation, unless you
+give --yes.
 
---tag, --text, --error and --before choose among them, and --state takes the jobs of
-one state instead. Reserved jobs are asked to stop, as by delete.`,
+--tag, --text, --error and --before filter the jobs. --state selects the jobs of one
+state instead. Reserved jobs are asked to stop, as with delete.`,
 		Example: `  pogod queue clear mail --dry-run
   pogod queue clear mail
   pogod queue clear mail --tag newsletter:42 --state delayed
@@ -26,8 +27,8 @@ one state instead. Reserved jobs are asked to stop, as by delete.`,
 	}
 
 	which.stateFlag(cmd)
-	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask")
-	cmd.Flags().BoolVar(&dry, "dry-run", false, "say how many it would be, and delete none")
+	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
+	cmd.Flags().BoolVar(&dry, "dry-run", false, "only count the jobs, and delete none")
 
 	return p.choosing(cmd, &which, func(ctx context.Context, q *question, args []string) error {
 		query := which.query().Encode()
@@ -62,7 +63,7 @@ func (q *question) wouldClear(ctx context.Context, name string) error {
 		fmt.Sprintf("%s: %d ready, %d delayed", jobs(n, "job", "would be deleted"), d.Pending, d.Delayed))
 }
 
-// confirmClear asks a person whether the chosen jobs are to be deleted; an error: they are not.
+// confirmClear asks the user whether to delete the chosen jobs. It returns an error unless the answer is yes.
 func (q *question) confirmClear(ctx context.Context, name string, which jobFilter) error {
 	d, err := q.fetchQueue(ctx, name)
 	if err != nil {

@@ -18,28 +18,27 @@ func (p *program) queueDrain() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "drain QUEUE",
 		Short: "Wait until a queue is empty",
-		Long: `drain waits until no job of a queue is ready, delayed or with a worker, as all nodes see
-it; failed jobs do not count. It changes nothing: stop what pushes before. With
---timeout it fails when the queue is not empty by then. A paused queue does not get
-empty and is refused.`,
+		Long: `drain waits until a queue has no ready, delayed or reserved job in the whole cluster.
+Failed jobs do not count. It changes nothing, so first stop whatever pushes to the
+queue. With --timeout it fails if the queue is not empty in time. It also fails for a
+paused queue that has jobs, which would never become empty.`,
 		Example: `  pogod queue drain mail
   pogod queue drain mail --timeout 10m && pogod queue pause mail`,
 	}
 
 	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
 		if timeout < 0 {
-			return usage("--timeout must not be below 0")
+			return usage("--timeout must not be negative")
 		}
 		return q.drain(ctx, args[0], timeout)
 	})
 
-	cmd.Flags().DurationVar(&timeout, "timeout", 0, "the longest `time` to wait, as 90s or 10m; 0: as long as it takes")
-	cmd.Flags().Lookup("json").Usage = "print the queue as it is then, as show does"
+	cmd.Flags().DurationVar(&timeout, "timeout", 0, "the longest `time` to wait, such as 90s or 10m; 0: no limit")
+	cmd.Flags().Lookup("json").Usage = "print the queue at the end, as show does"
 	return cmd
 }
 
-// drain waits until a queue is empty. A node that answered once may go away and come back
-// meanwhile.
+// drain waits until a queue is empty. After its first answer, the node may go down and come back.
 func (q *question) drain(ctx context.Context, name string, timeout time.Duration) error {
 	ticks, stop := q.tick()
 	defer stop()
@@ -62,8 +61,8 @@ func (q *question) drain(ctx context.Context, name string, timeout time.Duration
 			return q.report(doc, "%s is empty: %d acked, %d failed so far\n",
 				clean(doc.Queue), doc.Acked, doc.FailedTotal)
 		case doc.Paused:
-			return fmt.Errorf(`queue %s is paused and does not get empty: "pogod queue resume %[1]s" `+
-				`has its %d jobs handed out, "pogod queue clear %[1]s" deletes those that wait`, clean(name), left(doc))
+			return fmt.Errorf(`queue %s is paused and will not become empty: "pogod queue resume %[1]s" `+
+				`delivers its %d jobs, "pogod queue clear %[1]s" deletes those that wait`, clean(name), left(doc))
 		default:
 			last = doc
 			line.write("%s: %d ready, %d delayed, %d reserved, after %s",

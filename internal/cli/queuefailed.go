@@ -13,10 +13,13 @@ func (p *program) queueFailed() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "failed QUEUE",
 		Short: "List the failed jobs of a queue, the newest first",
-		Long: `failed lists jobs that failed, the newest first, with why and when. Payloads and
-reasons are cut to a line; --json has them whole, with what the job printed last.
-A page says how to get the next one, which goes on behind its last job whatever
-fails or is retried meanwhile. Pages are smaller when jobs are large.`,
+		Long: `failed lists the failed jobs, the newest first, with the time and reason of each
+failure. Payloads and reasons are cut to one line. --json shows them in full, with the
+job's last output.
+
+Each page says how to get the next one. The next page continues after the last job
+shown, even if jobs fail or are retried meanwhile. Pages are smaller when jobs are
+large.`,
 		Example: `  pogod queue failed mail
   pogod queue failed mail --limit 1000
   pogod queue failed mail --error 'timed out' --before 1h

@@ -29,18 +29,18 @@ func (o *onceFlag) Type() string   { return "string" }
 
 func (o *onceFlag) Set(text string) error {
 	if text == "" || *o != "" && *o != onceFlag(text) {
-		return errors.New("it must not be empty, and stands once")
+		return errors.New("it must not be empty, and must be given only once")
 	}
 	*o = onceFlag(text)
 	return nil
 }
 
 func (c *jobFilter) flags(cmd *cobra.Command) {
-	cmd.Flags().Var(&c.tag, "tag", "those that have this `tag`")
-	cmd.Flags().Var(&c.text, "text", "those whose payload has this `text` in it, as it is written")
-	cmd.Flags().Var(&c.reason, "error", "those whose reason has this `text` in it, as it is written")
+	cmd.Flags().Var(&c.tag, "tag", "only jobs with this `tag`")
+	cmd.Flags().Var(&c.text, "text", "only jobs whose payload contains this exact `text`")
+	cmd.Flags().Var(&c.reason, "error", "only jobs whose reason contains this exact `text`")
 	cmd.Flags().DurationVar(&c.before, "before", 0,
-		"those that ended, or else were pushed, at least this `time` ago, as 30m")
+		"only jobs that ended (else were pushed) this `time` ago or more")
 }
 
 func (c *jobFilter) stateFlag(cmd *cobra.Command) {
@@ -54,7 +54,7 @@ func (p *program) choosing(cmd *cobra.Command, which *jobFilter, f action) *cobr
 	which.flags(cmd)
 	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
 		if which.before < 0 {
-			return usage("--before must not be below 0")
+			return usage("--before must not be negative")
 		}
 		return f(ctx, q, args)
 	})
@@ -85,7 +85,7 @@ func (c *jobFilter) among(q *admin.Queue) uint64 {
 	}[c.state]
 }
 
-// countChosen returns how many jobs of a queue are chosen; without a state, of those that wait.
+// countChosen counts the jobs of a queue that match a filter. Without a state, it counts waiting jobs.
 func (q *question) countChosen(ctx context.Context, name string, which jobFilter) (uint64, error) {
 	c := onQueue(reading, name, "jobs", "count").with(which.query().Encode()).within(changeTimeout)
 	doc, err := fetch[admin.Removed](ctx, q.node, c)
@@ -109,10 +109,10 @@ func (q *question) dryRun(name string, n uint64, text string) error {
 	return q.report(doc, "%s\n", text)
 }
 
-// paging makes cmd a command that prints a page of a list of a queue, "jobs" or "failed".
+// paging makes cmd a command that prints one page of a queue's list, "jobs" or "failed".
 func paging[T any](p *program, cmd *cobra.Command, which *jobFilter, list string, view printer[T]) *cobra.Command {
-	limit := cmd.Flags().Int("limit", 100, "at most so many `jobs`, 1 to 1000")
-	cursor := cmd.Flags().String("cursor", "", "where the page before ended, as it says")
+	limit := cmd.Flags().Int("limit", 100, "the most `jobs` to list, 1 to 1000")
+	cursor := cmd.Flags().String("cursor", "", "where to continue, as printed below the previous page")
 
 	return p.choosing(cmd, which, func(ctx context.Context, q *question, args []string) error {
 		query := which.query()

@@ -36,7 +36,7 @@ func TestQueueOperate(t *testing.T) {
 			"pause nowhere",
 		},
 		{
-			"pause", screens{}, "", 2, "", `pogod queue pause takes a queue, as "pogod queue pause QUEUE": ` +
+			"pause", screens{}, "", 2, "", `pogod queue pause takes a queue, as in "pogod queue pause QUEUE": ` +
 				`"pogod queue pause --help" has examples` + "\n", "",
 		},
 		{"remove sms", screens{}, "", 0, "sms is removed\n", "", "remove sms"},
@@ -52,8 +52,8 @@ func TestQueueOperate(t *testing.T) {
 		{"clear nowhere --dry-run", screens{}, "", 1, "", "add it to [queue] or switch auto_create on\n", ""},
 		{"delete mail 5-6", screens{}, "", 0, "1 job deleted\n", "", "delete mail 5-6"},
 		{"delete mail 1-2", screens{}, "", 0, "1 job asked to stop\n", "", "delete mail 1-2"},
-		{"delete mail", screens{}, "", 2, "", `takes a queue and the id of a job, as "pogod queue delete QUEUE ID": ` +
-			`"pogod queue delete --help" has examples` + "\n", ""},
+		{"delete mail", screens{}, "", 2, "", `takes a queue and the id of a job, ` +
+			`as in "pogod queue delete QUEUE ID": "pogod queue delete --help" has examples` + "\n", ""},
 	} {
 		q.calls = nil
 		code, out, errs := runOn(c.on, Deps{Stdin: strings.NewReader(c.stdin)},
@@ -113,12 +113,12 @@ func TestQueueDrain(t *testing.T) {
 			false, false, 1, "",
 			"pogod: queue mail is not empty after 2s: 3 ready, 1 delayed, 0 reserved\n",
 		},
-		{"paused", "mail", []uint64{3}, true, false, 1, "", "pogod: queue mail is paused and does not get empty: " +
-			"\"pogod queue resume mail\" has its 4 jobs handed out, " +
+		{"paused", "mail", []uint64{3}, true, false, 1, "", "pogod: queue mail is paused and will not become empty: " +
+			"\"pogod queue resume mail\" delivers its 4 jobs, " +
 			"\"pogod queue clear mail\" deletes those that wait\n"},
 		{"paused and empty", "mail", []uint64{0}, true, false, 0, "mail is empty", ""},
 		{"unknown", "nowhere", []uint64{0}, false, false, 1, "", "add it to [queue] or switch auto_create on\n"},
-		{"no time", "mail --timeout -1s", []uint64{0}, false, false, 2, "", "--timeout must not be below 0\n"},
+		{"no time", "mail --timeout -1s", []uint64{0}, false, false, 2, "", "--timeout must not be negative\n"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()

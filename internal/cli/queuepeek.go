@@ -17,12 +17,13 @@ func (p *program) queuePeek() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "peek QUEUE",
 		Short: "List the ready jobs of a queue, or those of another state",
-		Long: `peek lists jobs that wait for a worker, in the order in which they will be taken, and
-takes none. Payloads are cut to a line; --json has them whole. --state delayed lists
-those that are not due, the first due first; reserved those that a worker has, the
-oldest first; failed and completed the newest first.
+		Long: `peek lists the jobs that wait for a worker, in the order of delivery. It does not
+reserve them. Payloads are cut to one line. --json shows them in full.
 
-A page says how to get the next one. Pages are smaller when jobs are large.`,
+--state lists other jobs: delayed (the next due first), reserved (the oldest first),
+failed or completed (the newest first).
+
+Each page says how to get the next one. Pages are smaller when jobs are large.`,
 		Example: `  pogod queue peek mail
   pogod queue peek mail --state delayed
   pogod queue peek mail --state completed --tag user:7
@@ -33,7 +34,7 @@ A page says how to get the next one. Pages are smaller when jobs are large.`,
 	return paging(p, cmd, &which, "jobs", listedJobs)
 }
 
-// listedJobs prints a page for people. A column that tells nothing of any job is left out.
+// listedJobs prints a page for people. It leaves out columns that no job needs.
 func listedJobs(w io.Writer, page *admin.JobPage, now time.Time, p paint) {
 	if len(page.Jobs) == 0 {
 		p.line(w, dim, "no %s job", clean(page.State))

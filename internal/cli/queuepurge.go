@@ -13,21 +13,21 @@ func (p *program) queuePurge() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "purge QUEUE",
 		Short: "Delete failed jobs of a queue",
-		Long: `purge deletes all failed jobs of a queue, for good, and prints how many; --tag, --text,
---error and --before choose among them. On a terminal it asks first, unless you give
---yes. Other jobs stay.`,
+		Long: `purge permanently deletes all failed jobs of a queue, and prints how many. It keeps all
+other jobs. --tag, --text, --error and --before filter the jobs. On a terminal it asks
+for confirmation, unless you give --yes.`,
 		Example: `  pogod queue purge mail
   pogod queue purge mail --error 'order was deleted' --before 24h
   pogod queue purge mail --yes`,
 	}
 
-	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask")
-	cmd.Flags().BoolVar(&dry, "dry-run", false, "say how many it would be, and delete none")
+	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
+	cmd.Flags().BoolVar(&dry, "dry-run", false, "only count the jobs, and delete none")
 
 	return p.choosing(cmd, &which, func(ctx context.Context, q *question, args []string) error {
 		query := which.query().Encode()
 
-		which.state = "failed" // not in the query: its path says so
+		which.state = "failed" // not in the query, because the path implies it
 		if dry {
 			return q.dryRunOn(ctx, args[0], which, "deleted")
 		}

@@ -22,14 +22,14 @@ func (p *program) queuePush() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "push QUEUE PAYLOAD",
 		Short: "Push a job, and print its id",
-		Long: `push adds a job and prints its id once it is durable: in a cluster, on most nodes. A
-payload that is - is read from standard input to its end, and pushed as it is,
-line end included. It must be UTF-8.
+		Long: `push adds a job, and prints its id once the job is durable. In a cluster that means that
+a majority of the nodes have it. The payload must be UTF-8. If PAYLOAD is -, all of
+standard input is pushed unchanged, including a final newline. Put -- before a payload
+that begins with a dash.
 
-When the node answers 504, or not at all, the job may have been accepted: look at
-the queue before you push it again, or give it an --idempotency-key. When another job
-has the key, nothing is pushed and the id is that job's. Put -- before a payload that
-begins with a dash.`,
+If the node answers 504, or does not answer, the job may have been accepted. Check the
+queue before you push it again, or use --idempotency-key. If another job has the key,
+nothing is pushed, and push prints the id of that job.`,
 		Example: `  pogod queue push mail '{"to":"ada@example.org"}'
   pogod queue push mail --delay 5m '{"to":"ada@example.org"}'
   pogod queue push reports --priority 9 --unique-key daily --tag shop:7 '{}'
@@ -40,7 +40,7 @@ begins with a dash.`,
 	options.add(cmd)
 	return p.asking(cmd, []string{queueArg, payloadArg}, func(ctx context.Context, q *question, args []string) error {
 		if options.delay < 0 {
-			return usage("--delay must not be below 0")
+			return usage("--delay must not be negative")
 		}
 
 		payload := []byte(args[1])
@@ -75,20 +75,20 @@ type optionFlags struct {
 
 func (o *optionFlags) add(cmd *cobra.Command) {
 	f := cmd.Flags()
-	f.DurationVar(&o.delay, "delay", 0, "`time` until it is ready, as 5s or 1h30m, to the millisecond")
-	f.IntVar(&o.priority, "priority", queue.DefaultPriority, "a `number` from 0 to 9, larger first")
-	f.IntVar(&o.maxAttempts, "max-attempts", 0, "this `number` instead of the queue's; 0: unlimited")
-	f.IntVar(&o.maxCrashes, "max-crashes", 0, "this `number` instead of the queue's; 0: unlimited")
-	f.DurationSliceVar(&o.backoff, "backoff", nil, "the `times` between attempts instead of the queue's, as 1s,1m")
-	f.DurationVar(&o.timeout, "timeout", 0, "the `time` for each attempt instead of the queue's")
-	f.DurationVar(&o.expires, "expires", 0, "it fails if it still waits after this `time`")
+	f.DurationVar(&o.delay, "delay", 0, "`time` until the job is ready, such as 500ms or 1h30m")
+	f.IntVar(&o.priority, "priority", queue.DefaultPriority, "a `number` from 0 to 9; higher runs first")
+	f.IntVar(&o.maxAttempts, "max-attempts", 0, "the `number` of attempts; overrides the queue's; 0: unlimited")
+	f.IntVar(&o.maxCrashes, "max-crashes", 0, "the `number` of crashes; overrides the queue's; 0: unlimited")
+	f.DurationSliceVar(&o.backoff, "backoff", nil, "`times` between attempts, such as 1s,1m; overrides the queue's")
+	f.DurationVar(&o.timeout, "timeout", 0, "the `time` limit of each attempt; overrides the queue's")
+	f.DurationVar(&o.expires, "expires", 0, "the job fails if it still waits after this `time`")
 	f.StringVar(&o.uniqueKey, "unique-key", "", "push nothing while a job with this `key` waits or runs")
-	f.DurationVar(&o.uniqueFor, "unique-for", 0, "the unique key is free after this `time` at the latest")
-	f.StringVar(&o.idempotencyKey, "idempotency-key", "", "push nothing if a push had this `key` within a day")
-	f.StringArrayVar(&o.tags, "tag", nil, "a `tag` to find it by; may be repeated")
+	f.DurationVar(&o.uniqueFor, "unique-for", 0, "the longest `time` that the job holds its unique key")
+	f.StringVar(&o.idempotencyKey, "idempotency-key", "", "push nothing if a push used this `key` in the last day")
+	f.StringArrayVar(&o.tags, "tag", nil, "a `tag` to find the job by; may be repeated")
 }
 
-// given returns those that the command line has, as the node takes them.
+// given returns the options that were set on the command line, in the form that the node expects.
 func (o *optionFlags) given(cmd *cobra.Command) map[string]any {
 	var backoff []float64
 	for _, wait := range o.backoff {
@@ -121,19 +121,19 @@ func (q *question) newJob(ctx context.Context, c call) error {
 
 // pushBody adds the payload to the options of a push, and encodes them.
 func pushBody(payload []byte, body map[string]any) ([]byte, error) {
-	if !utf8.Valid(payload) { // the encoder would put other characters there
+	if !utf8.Valid(payload) { // the encoder would replace the invalid bytes
 		return nil, errors.New("the payload is not UTF-8: encode it, with base64 for example")
 	}
 
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false) // it would be longer, and may be too long then
+	e.SetEscapeHTML(false) // escapes could make the body too long
 	body["payload"] = string(payload)
 	if err := e.Encode(body); err != nil {
 		return nil, err
 	}
 	if b.Len() > admin.MaxPush {
-		return nil, errors.New("the payload is over 16 MiB as a JSON string: no queue takes it")
+		return nil, errors.New("the payload is over 16 MiB as a JSON string: no queue accepts it")
 	}
 	return b.Bytes(), nil
 }

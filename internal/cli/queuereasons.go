@@ -14,10 +14,11 @@ func (p *program) queueReasons() *cobra.Command {
 	var which jobFilter
 	cmd := &cobra.Command{
 		Use:   "reasons QUEUE",
-		Short: "Say how many jobs of a queue failed for which reason",
-		Long: `reasons groups all failed jobs of a queue by the first line of their reason, the most
-frequent first. Reasons that differ in numbers alone are one: the newest is shown, with
-its job. A part of a reason chooses its jobs for failed, retry and purge, by --error.`,
+		Short: "Count the failed jobs of a queue by reason",
+		Long: `reasons groups the failed jobs of a queue by the first line of their reason, the most
+frequent first. Reasons that differ only in numbers form one group. Each group shows its
+newest reason and job. To select a group's jobs in failed, retry or purge, pass a part
+of the reason to --error.`,
 		Example: `  pogod queue reasons mail
   pogod queue reasons mail --before 24h --json | jq '.reasons[0]'`,
 	}

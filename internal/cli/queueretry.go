@@ -14,13 +14,15 @@ func (p *program) queueRetry() *cobra.Command {
 	var which jobFilter
 	cmd := &cobra.Command{
 		Use:   "retry QUEUE ID",
-		Short: "Make fresh jobs of failed ones",
-		Long: `retry makes a fresh job of a failed one and prints its id: it is ready at once and has
-all its attempts again, and the failed one is gone. --all does it for all that have
-failed by now, the oldest first, and prints how many; --tag, --text, --error and
---before choose among them. It ends when the queue is full, and can be called again.
-Jobs that fail again meanwhile are not retried again. A job stays failed while another
-one has its unique key.`,
+		Short: "Retry failed jobs as new jobs",
+		Long: `retry replaces a failed job with a new job, and prints the new id. The new job is ready
+at once, and has all its attempts again. A job stays failed while another job has its
+unique key.
+
+--all retries all jobs that have failed so far, the oldest first, and prints how many.
+Jobs that fail again meanwhile are not retried twice. --tag, --text, --error and
+--before filter the jobs. If the queue becomes full, retry stops, and you can run it
+again later.`,
 		Example: `  pogod queue retry mail 1763849472123-57
   pogod queue retry mail --all
   pogod queue retry mail --all --error 'timed out' --before 1h --dry-run`,
@@ -37,8 +39,8 @@ one has its unique key.`,
 		return q.newJob(ctx, onQueue(posting, args[0], "failed", args[1], "retry"))
 	})
 
-	cmd.Flags().BoolVar(&all, "all", false, "all failed jobs of the queue; no ID then")
-	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: say how many it would be, and retry none")
+	cmd.Flags().BoolVar(&all, "all", false, "retry all failed jobs of the queue; give no ID")
+	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: only count the jobs, and retry none")
 	which.flags(cmd)
 	for _, flag := range []string{"tag", "text", "error", "before"} {
 		cmd.Flags().Lookup(flag).Usage = "with --all: " + cmd.Flags().Lookup(flag).Usage
@@ -47,11 +49,11 @@ one has its unique key.`,
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		switch chosen := which != (jobFilter{}) || cmd.Flags().Changed("before") || dry; {
 		case which.before < 0:
-			return usage("--before must not be below 0")
+			return usage("--before must not be negative")
 		case all:
 			return takes("retry QUEUE --all", queueArg)(cmd, args)
 		case chosen:
-			return usage("--tag, --text, --error, --before and --dry-run are for all failed jobs: add --all, and no ID")
+			return usage("--tag, --text, --error, --before and --dry-run need --all: add it, and give no ID")
 		}
 		return takes(cmd.Use, queueArg, jobArg)(cmd, args)
 	}

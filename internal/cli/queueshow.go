@@ -16,12 +16,12 @@ import (
 func (p *program) queueShow() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "show QUEUE [JOB]",
-		Short: "Show a queue with all its figures, or a job with its whole life",
-		Long: `show shows what is in a queue now, and what became of its jobs since it was made. Its
-name is one that "pogod queue ls" lists.
+		Short: "Show a queue with its statistics, or a job with its history",
+		Long: `show prints what is in a queue now, and what has happened to its jobs since the queue
+was created. "pogod queue ls" lists the names of the queues.
 
-With the id of a job it shows that job: its state, options and payload, and its last ten
-attempts. Jobs that are done can be shown while they are among the newest max_completed.`,
+With the id of a job, it prints that job's state, options and payload, and its last ten
+attempts. A completed job can be shown while it is among the newest max_completed.`,
 		Example: `  pogod queue show mail
   pogod queue show mail --json | jq .pending
   pogod queue show mail 1763849472123-57`,
@@ -51,7 +51,7 @@ func oneQueue(w io.Writer, q *admin.Queue, now time.Time, p paint) {
 		name += p.the(yellow, " (not ready)")
 	}
 	if q.Paused {
-		name += p.the(yellow, " (paused: no job is handed out)")
+		name += p.the(yellow, " (paused: no job is delivered)")
 	}
 	label("queue", name)
 
@@ -74,13 +74,13 @@ func oneQueue(w io.Writer, q *admin.Queue, now time.Time, p paint) {
 		label("not run", fmt.Sprintf("%d expired, %d duplicates", q.Expired, q.Duplicates))
 	}
 	if q.Trimmed > 0 {
-		label("trimmed", jobs(q.Trimmed, "failed job", "deleted, for the queue's max_failed or retain_failed"))
+		label("trimmed", jobs(q.Trimmed, "failed job", "deleted because of the queue's max_failed or retain_failed"))
 	}
 	if q.Deleted+q.Purged+q.Retried > 0 {
 		label("operated", fmt.Sprintf("%d deleted or stopped, %d failed ones deleted, %d retried",
 			q.Deleted, q.Purged, q.Retried))
 	}
-	label("refused", fmt.Sprintf("%d full, %d too large, %d while shutting down, %d for the node's own reasons",
+	label("refused", fmt.Sprintf("%d full, %d too large, %d while shutting down, %d for problems of the node",
 		q.DroppedFull, q.DroppedPayloadTooLarge, q.DroppedShutdown, q.BackendErrors))
 
 	limit := "no limit of its own"
@@ -141,7 +141,7 @@ func oneJob(w io.Writer, j *admin.ListedJob, now time.Time, p paint) {
 	}
 }
 
-// stateTime tells the time that belongs to a job's state; a ready job has none.
+// stateTime describes when a job entered its state, or when it is due. It returns "" for a ready job.
 func stateTime(j *admin.ListedJob, now time.Time) string {
 	switch {
 	case j.DueAt != nil:

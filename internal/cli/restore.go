@@ -28,22 +28,22 @@ func (p *program) restore() *cobra.Command {
 	var dry bool
 	cmd := &cobra.Command{
 		Use:   "restore FILE",
-		Short: "Begin a new node with the jobs of a backup",
-		Long: `restore makes what "pogod backup" saved the beginning of a new node, whose data
-directory must not hold data. All of the backup is checked before anything is written.
-Jobs are as they were: delayed ones keep their time, and those that ran when it was
-taken are ready again, with no attempt spent. What happened after the backup is not in
-it: jobs that were acked since then run again.
+		Short: "Make a new node from a backup",
+		Long: `restore makes a new node from a file that "pogod backup" saved. The node's data
+directory must be empty. The whole backup is checked before anything is written.
 
-It works on the data directory, so the node must not run. For a new cluster, restore on
-its first node, before or after "pogod cluster init", and let the others join empty:
-they get everything from it.`,
-		Example: `  pogod restore pogod.backup --dry-run       checks the backup and the directory, and changes nothing
+Delayed jobs keep their due time. Jobs that were running during the backup are ready
+again, and lose no attempt. Jobs that were acked after the backup run again.
+
+restore works on the data directory, so the node must be stopped. For a new cluster,
+restore on its first node, before or after "pogod cluster init". Then join the other
+nodes with empty directories. They get everything from the first node.`,
+		Example: `  pogod restore pogod.backup --dry-run       only checks the backup and the directory
   pogod restore pogod.backup --config /etc/pogod/pogod.toml
   pogod restore pogod.backup --data /srv/pogod --json`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 1 || args[0] == "" {
-				return usage(`%s takes a file, as "%[1]s pogod.backup": "%[1]s --help" has examples`, cmd.CommandPath())
+				return usage(`%s takes a file, as in "%[1]s pogod.backup": see "%[1]s --help"`, cmd.CommandPath())
 			}
 			return nil
 		},
@@ -130,7 +130,7 @@ func (l *offline) restored(doc *restored) error {
 	is := fmt.Sprintf("entry %d of node %s, saved %s by pogod %s",
 		doc.Index, clean(doc.Node), doc.TakenAt.Format(time.RFC3339), clean(doc.Version))
 	if doc.DryRun {
-		return l.printf("%s is whole: %s\n%s is empty: it can be restored there\n", doc.File, is, doc.DataDir)
+		return l.printf("%s is intact: %s\n%s is empty: it can be restored there\n", doc.File, is, doc.DataDir)
 	}
 	return l.printf("restored %s into %s; start it with \"%s\"\n", is, doc.DataDir, l.serveCommand())
 }

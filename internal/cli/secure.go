@@ -19,15 +19,15 @@ import (
 	"pogod/internal/config"
 )
 
-// maxToken bounds the file of a token, in bytes.
+// maxToken is the most bytes that are read from a token file.
 const maxToken = 4 << 10
 
-// bearer returns the token to ask with: that of the flags or the environment, or none.
+// bearer returns the token from the flags or the environment, or "" if there is none.
 func (e *endpoint) bearer(cmd *cobra.Command) (string, error) {
 	byFlag, fileByFlag := cmd.Flags().Changed("token"), cmd.Flags().Changed("token-file")
 	switch {
 	case byFlag && fileByFlag:
-		return "", usage("--token and --token-file name a token each: name one")
+		return "", usage("--token and --token-file both give a token: use one")
 	case byFlag:
 		return token(e.token, "--token")
 	case fileByFlag:
@@ -57,7 +57,7 @@ func tokenOf(file, from string) (string, error) {
 func token(text, from string) (string, error) {
 	text = strings.TrimSpace(text)
 	if text == "" || strings.ContainsFunc(text, func(r rune) bool { return r <= ' ' || r > '~' }) {
-		return "", usage(`%s has no token: it is one word, as "pogod admin token" prints it`, from)
+		return "", usage(`%s has no token: a token is one word, as "pogod admin token" prints it`, from)
 	}
 	return text, nil
 }
@@ -91,8 +91,8 @@ func (e *endpoint) local(cmd *cobra.Command, a config.Admin) (*target, error) {
 		return nil, err
 	}
 	if port == "0" {
-		return nil, fmt.Errorf("[admin] listen = %q takes any free port: "+
-			"name the address that \"pogod serve\" printed with --admin", a.Listen)
+		return nil, fmt.Errorf("[admin] listen = %q uses any free port: "+
+			"pass the address that \"pogod serve\" printed to --admin", a.Listen)
 	}
 
 	if ip, err := netip.ParseAddr(host); host == "" || err == nil && ip.IsUnspecified() {
@@ -116,12 +116,12 @@ func (e *endpoint) local(cmd *cobra.Command, a config.Admin) (*target, error) {
 	return t, nil
 }
 
-// pinned trusts the first certificate of a file, whatever it says.
+// pinned trusts exactly the first certificate of a file, whatever its names and dates.
 func pinned(file string) (*tls.Config, error) {
 	text, err := os.ReadFile(file)
 	if err != nil {
-		return nil, fmt.Errorf("[admin] tls: %w: it tells the node from others; "+
-			"name it with --admin and its authority with --admin-ca", err)
+		return nil, fmt.Errorf("[admin] tls: %w: the certificate is needed to recognize the node; "+
+			"or give the address with --admin and the authority with --admin-ca", err)
 	}
 	block, _ := pem.Decode(text)
 	if block == nil {
@@ -130,7 +130,7 @@ func pinned(file string) (*tls.Config, error) {
 
 	return &tls.Config{
 		MinVersion:         tls.VersionTLS12,
-		InsecureSkipVerify: true, // in favour of what is stricter
+		InsecureSkipVerify: true, // VerifyConnection is stricter
 		VerifyConnection: func(s tls.ConnectionState) error {
 			if len(s.PeerCertificates) > 0 && bytes.Equal(s.PeerCertificates[0].Raw, block.Bytes) {
 				return nil

@@ -84,7 +84,7 @@ func TestAsksSecurely(t *testing.T) {
 			nil,
 			[]string{"queue", "ls", "--config", in("other.toml"), "--token", token},
 			1,
-			"is not trusted (it is not the one in " + in("other.crt") + "): name its authority with --admin-ca",
+			"is not trusted (it is not the one in " + in("other.crt") + "): give its authority with --admin-ca",
 		},
 		"no certificate": {
 			nil,
@@ -96,24 +96,24 @@ func TestAsksSecurely(t *testing.T) {
 			nil,
 			[]string{"queue", "ls", "--admin", "https://" + address, "--token", token},
 			1,
-			"certificate signed by unknown authority): name its authority with --admin-ca",
+			"certificate signed by unknown authority): give its authority with --admin-ca",
 		},
 		"no authority": {nil, []string{"queue", "ls", "--admin-ca", in("none")}, 2, "--admin-ca: open "},
 		"none": {nil, with(), 1, "answers 401: a token is needed, as Authorization: Bearer TOKEN; " +
-			"the command line takes one from --token-file or POGOD_TOKEN"},
+			"commands read it from --token-file or POGOD_TOKEN"},
 		"wrong": {nil, with("--token-file", in("wrong")), 1, "answers 401: this token is not known here"},
 		"role": {
 			nil, append([]string{"queue", "push", "mail", "a", "--token", token}, https...), 1,
-			"answers 403: the token ada has the role read, and this takes operate",
+			"answers 403: the token ada has the role read, but this request needs operate",
 		},
 		"two": {
-			nil, with("--token", "a", "--token-file", "b"), 2, "--token and --token-file name a token each: name one",
+			nil, with("--token", "a", "--token-file", "b"), 2, "--token and --token-file both give a token: use one",
 		},
 		"empty": {
 			nil, with("--token-file", in("empty")), 2,
-			"--token-file " + in("empty") + ` has no token: it is one word, as "pogod admin token" prints it`,
+			"--token-file " + in("empty") + ` has no token: a token is one word, as "pogod admin token" prints it`,
 		},
-		"two words": {nil, with("--token-file", in("two")), 2, "has no token: it is one word"},
+		"two words": {nil, with("--token-file", in("two")), 2, "has no token: a token is one word"},
 		"no file":   {nil, with("--token-file", in("none")), 2, "--token-file: open "},
 	} {
 		t.Run(name, func(t *testing.T) {

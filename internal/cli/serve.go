@@ -13,21 +13,21 @@ func (p *program) serve() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "serve",
 		Short: "Serve the application, its queue and its workers",
-		Long: `serve runs the node: the queue, the PHP application on [web] listen (default
-127.0.0.1:8080), its workers, sockets of browsers there and on [websocket] listen
-(default 127.0.0.1:8081) if there is a [[websocket.app]], and status on [admin] listen
-(default 127.0.0.1:8082). In a cluster, which "pogod cluster" makes, the other nodes
-reach it on [cluster] listen (default 127.0.0.1:8083). It ends on SIGTERM or an
-interrupt, when running jobs have had [node] shutdown_timeout to finish. SIGHUP
-has it read its configuration again and start new PHP hosts, as "pogod config
-reload" does.
+		Long: `serve runs the node: the queue, the PHP application and its workers. It serves pages on
+[web] listen (default 127.0.0.1:8080), and its status on [admin] listen (default
+127.0.0.1:8082). If there is a [[websocket.app]], it accepts WebSockets on [web] listen
+and on [websocket] listen (default 127.0.0.1:8081). In a cluster (see "pogod cluster"),
+the other nodes reach it on [cluster] listen (default 127.0.0.1:8083).
 
-The configuration is the file named by --config, or pogod.toml in the working
-directory if there is one. Without a file pogod runs as a single node in
-development mode; if the application has a queue-worker.php, it is run for the
-queue "default". Variables of the environment such as POGOD_DATA_DIR and
-POGOD_WEB_LISTEN, which "pogod config docs" lists, go over the file, flags over
-both.`,
+On SIGTERM or SIGINT it gives running jobs [node] shutdown_timeout to finish, and exits.
+On SIGHUP it reads its configuration again and starts new PHP hosts, as
+"pogod config reload" does.
+
+The configuration is the file named by --config, or pogod.toml in the working directory
+if it exists. Without a file, pogod runs as a single node in development mode. It then
+runs the application's queue-worker.php, if there is one, for the queue "default".
+Environment variables such as POGOD_DATA_DIR and POGOD_WEB_LISTEN override the file, and
+flags override both. "pogod config docs" lists the variables.`,
 		Example: `  pogod serve
   pogod serve --app ~/shop --data /tmp/shop-data
   pogod serve --config /etc/pogod/pogod.toml`,
@@ -59,11 +59,11 @@ both.`,
 	return cmd
 }
 
-// webHost is the command that the server starts to speak HTTP.
+// webHost is the command that the node starts as its HTTP server.
 func (p *program) webHost() *cobra.Command {
 	return &cobra.Command{
 		Use:    "web-host",
-		Short:  "The web server of pages; the server starts it",
+		Short:  "The web server for pages; the node starts it",
 		Hidden: true,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if p.WebHost == nil {

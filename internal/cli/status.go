@@ -18,15 +18,15 @@ func (p *program) status() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "status",
 		Short: "Show what a running node does",
-		Long: `status asks a node's admin endpoint and shows the node, its queues, workers, pools,
-PHP hosts and storage. Numbers of queues are jobs: ready, delayed until later,
-reserved by an attempt that runs, failed, and acked since the queue was first
-used; OLDEST is how long the oldest ready job has waited. Those of pools count what
-was dispatched since the node started; WAIT and RUN are averages. SOCKETS is the
-WebSocket hub.
+		Long: `status shows a running node with its queues, workers, pools, PHP hosts and storage.
 
-In a cluster every node answers for itself: "state" says whose view it is, and how
-old it may be. --consistent waits until the node has caught up with the leader.`,
+The numbers of a queue count jobs: ready, delayed, reserved by a running attempt,
+failed, and acked since the queue was first used. OLDEST is how long the oldest ready
+job has waited. The numbers of a pool count tasks since the node started. WAIT and RUN
+are averages. SOCKETS is the WebSocket hub.
+
+In a cluster each node shows its own view. The line "state" says whose view it is, and
+how old it may be. --consistent waits until the node has caught up with the leader.`,
 		Example: `  pogod status
   pogod status --watch
   pogod status --consistent --config /etc/pogod/pogod.toml
@@ -34,9 +34,9 @@ old it may be. --consistent waits until the node has caught up with the leader.`
   pogod status --admin http://127.0.0.1:9082`,
 	}
 
-	cmd.Flags().BoolVar(&watch, "watch", false, "look again each second, until interrupted")
+	cmd.Flags().BoolVar(&watch, "watch", false, "refresh each second, until interrupted")
 	cmd.Flags().BoolVar(&consistent, "consistent", false,
-		"with all that any node of the cluster has answered before; fails without a leader")
+		"include all that any node has confirmed; needs a leader")
 
 	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
 		if watch {
@@ -50,7 +50,7 @@ old it may be. --consistent waits until the node has caught up with the leader.`
 	})
 }
 
-// colours says whether stdout takes colours.
+// colours says whether to use colours on stdout.
 func (p *program) colours() paint {
 	return paint(p.screen(p.Stdout) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb")
 }
@@ -74,7 +74,7 @@ func (q *question) look(ctx context.Context, consistent bool) ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// Sequences of a terminal.
+// Terminal escape sequences.
 const (
 	clearScreen = "\x1b[2J"
 	home        = "\x1b[H"
@@ -82,8 +82,8 @@ const (
 	clearBelow  = "\x1b[J"
 )
 
-// watch shows what look returns, each second until the context ends, which is no error. A node
-// that answered once may go away and come back meanwhile.
+// watch shows what look returns, each second, and returns nil when the context ends. After its
+// first answer, the node may go down and come back.
 func (p *program) watch(ctx context.Context, asJSON bool, look func() ([]byte, error)) error {
 	redraw := p.screen(p.Stdout) && !asJSON
 	ticks, stop := p.tick()

@@ -32,8 +32,8 @@ const (
 	exampleAdmin = "http://127.0.0.1:8082"
 )
 
-// machineFile is the configuration of the machine's node, for commands that are run where
-// no node is.
+// machineFile is the configuration of the machine's node. Commands use it if they run outside a
+// node's directory.
 const machineFile = "/etc/pogod/pogod.toml"
 
 // endpoint holds the flags that say which node to ask, and with which token.
@@ -48,7 +48,7 @@ type target struct {
 	socket string      // the node's unix socket; "": URL says where
 	public *target     // the TCP address that shows the status to everyone; nil: none
 	token  string      // "": none
-	tls    *tls.Config // nil: as the system has it
+	tls    *tls.Config // nil: the system's defaults
 }
 
 // String names the target in a message.
@@ -57,20 +57,20 @@ func (t *target) String() string { return cmp.Or(t.socket, t.URL.String()) }
 func (e *endpoint) flags(cmd *cobra.Command) {
 	dataFlags(cmd, &e.of)
 	cmd.Flags().StringVar(&e.admin, "admin", "",
-		"`URL` or socket of the node's admin endpoint, over --config and --data (default $"+adminEnv+")")
+		"`URL` or socket; overrides --config, --data (default $"+adminEnv+")")
 	cmd.Flags().StringVar(&e.ca, "admin-ca", "",
-		"`file` of the authority of the endpoint's certificate, PEM (default $"+caEnv+")")
+		"PEM `file` of the node's TLS authority (default $"+caEnv+")")
 	cmd.Flags().StringVar(&e.tokenFile, "token-file", "",
-		"`file` with a token, to ask at [admin] listen (default $"+tokenFileEnv+")")
+		"token `file`, for [admin] listen (default $"+tokenFileEnv+")")
 	cmd.Flags().StringVar(&e.token, "token", "",
-		"the `token` itself, which others on this machine may see (default $"+tokenEnv+")")
+		"the `token`; other users may see it (default $"+tokenEnv+")")
 	for _, flag := range []string{"admin-ca", "token-file"} {
 		_ = cmd.MarkFlagFilename(flag) // fails only for a flag that does not exist
 	}
 }
 
-// url returns where to ask: at the address that is given, or else the node of the
-// configuration that "pogod serve" would take with the same flags.
+// url returns the target: the given address, or else the node that "pogod serve" would run with the
+// same flags.
 func (e *endpoint) url(cmd *cobra.Command) (*target, error) {
 	address, from := os.Getenv(adminEnv), "the environment's "+adminEnv
 	switch {
@@ -104,7 +104,7 @@ func (e *endpoint) url(cmd *cobra.Command) (*target, error) {
 func (e *endpoint) configured(cmd *cobra.Command) (*target, error) {
 	c, err := loadPart(meant(e.of))
 	if errors.Is(err, fs.ErrPermission) {
-		return nil, fmt.Errorf(`%w: run this as the node's user, as "sudo -u pogod pogod ..."`, err)
+		return nil, fmt.Errorf(`%w: run this as the node's user, for example with "sudo -u pogod pogod ..."`, err)
 	}
 	if err != nil {
 		return nil, err
@@ -112,8 +112,8 @@ func (e *endpoint) configured(cmd *cobra.Command) (*target, error) {
 	return e.node(cmd, c.Admin)
 }
 
-// node returns how to ask the node with that configuration, which is on this machine: over
-// its socket, or with a token at its address.
+// node returns the target for a node on this machine: its socket, or its TCP address if there is a
+// token.
 func (e *endpoint) node(cmd *cobra.Command, a config.Admin) (*target, error) {
 	token, err := e.bearer(cmd)
 	if err != nil {
@@ -131,10 +131,9 @@ func (e *endpoint) node(cmd *cobra.Command, a config.Admin) (*target, error) {
 	return t, nil
 }
 
-// meant names the file that is read where none was named: that of the working directory, or
-// that of the machine's node when nothing else says which one is meant, no flag, no variable
-// and no node's data here. After "sudo -u" the working directory may be one that this user
-// cannot look into: then there is nothing in it.
+// meant chooses the configuration file if none was named. The file in the working directory comes
+// first. Next is machineFile, unless a flag, a variable or a data directory here points to another
+// node. A working directory that this user cannot read, as after "sudo -u", counts as empty.
 func meant(o config.Options) config.Options {
 	there := func(path string) bool {
 		_, err := os.Stat(path)
@@ -173,7 +172,7 @@ func (t *target) isPublic(c call) bool {
 	return t.public != nil && c.query == "" && (c.path == "/status" || c.path == "/readyz")
 }
 
-// unconnected is the error of a socket to which nobody could connect.
+// unconnected is the error for a failed connection to the socket.
 func unconnected(socket string, err error) error {
 	which := "say with --config or --data which node you mean"
 	switch {
@@ -182,10 +181,10 @@ func unconnected(socket string, err error) error {
 		if u, err := user.Current(); err == nil {
 			me = u.Username
 		}
-		return fmt.Errorf(`%s may not use the node's socket %s: run this as %s, as "sudo -u %[3]s pogod ...", `+
-			`or give a group the right to with [admin] group and socket; or %s`, me, socket, owner, which)
+		return fmt.Errorf(`%s may not use the node's socket %s: run this as %s, with "sudo -u %[3]s pogod ...", `+
+			`or give a group access with [admin] group and socket; or %s`, me, socket, owner, which)
 	case errors.Is(err, syscall.ECONNREFUSED):
-		return noNode(`no node answers at %s: the one that made this socket has ended; `+
+		return noNode(`no node answers at %s: the node that made this socket has exited; `+
 			`start it with "pogod serve", or %s`, socket, which)
 	case errors.Is(err, fs.ErrNotExist):
 		return noNode(`no node answers at %s: there is no such socket; start one with "pogod serve", or %s`,
@@ -194,8 +193,8 @@ func unconnected(socket string, err error) error {
 	return noNode("no node answers at %s (%s): %s", socket, clean(err.Error()), which)
 }
 
-// ownerOf names the user who has a file, or the nearest directory above it that this user
-// can look at; "" when nobody knows.
+// ownerOf names the owner of a file, or of the nearest parent directory that this user can see. It
+// returns "" if there is none.
 func ownerOf(path string) string {
 	for ; path != "/" && path != "."; path = filepath.Dir(path) {
 		var st syscall.Stat_t
@@ -211,14 +210,14 @@ func ownerOf(path string) string {
 	return ""
 }
 
-// transport carries one question to the target.
+// transport returns a transport for one request to the target.
 func (t *target) transport() *http.Transport {
 	d := &net.Dialer{Timeout: askTimeout}
 	transport := &http.Transport{
 		Proxy:             http.ProxyFromEnvironment,
 		DialContext:       d.DialContext,
 		TLSClientConfig:   t.tls,
-		DisableKeepAlives: true, // so that no connection outlives the question
+		DisableKeepAlives: true, // so that no connection outlives the request
 	}
 	if t.socket != "" {
 		transport.Proxy = nil

@@ -80,7 +80,7 @@ func TestSocketThatDoesNotAnswer(t *testing.T) {
 	ln.Close()
 	for _, args := range [][]string{{"queue", "ls"}, {"queue", "push", "mail", "a"}, {"status"}} {
 		for socket, want := range map[string]string{
-			dead: "the one that made this socket has ended; " +
+			dead: "the node that made this socket has exited; " +
 				"start it with \"pogod serve\", or say with --config or --data which node you mean",
 			filepath.Join(dir, "none"): "there is no such socket; start one with \"pogod serve\"",
 		} {
@@ -95,7 +95,7 @@ func TestSocketThatDoesNotAnswer(t *testing.T) {
 	err = unconnected(filepath.Join("/proc/1/none", "s"),
 		&net.OpError{Op: "dial", Err: os.NewSyscallError("connect", syscall.EACCES)})
 	if errors.Is(err, ErrUnreachable) ||
-		!strings.Contains(err.Error(), `run this as root, as "sudo -u root pogod ..."`) {
+		!strings.Contains(err.Error(), `run this as root, with "sudo -u root pogod ..."`) {
 		t.Error(err)
 	}
 }

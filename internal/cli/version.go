@@ -17,7 +17,7 @@ func (p *program) version() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "version",
-		Short: "Say how this binary was made",
+		Short: "Show the version and build details",
 		Example: `  pogod version
   pogod version --json`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -30,7 +30,7 @@ func (p *program) version() *cobra.Command {
 		},
 	}
 
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document, as build in the status")
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document, like build in the status")
 	return cmd
 }
 

@@ -18,7 +18,7 @@ import (
 	"pogod/raftfsm/disk"
 )
 
-// terminal says whether a person sees what is written.
+// terminal reports whether w is a terminal.
 func terminal(w io.Writer) bool {
 	f, ok := w.(*os.File)
 	if !ok {
@@ -85,8 +85,7 @@ func count[N int | int64 | uint64](n N, s style) cell {
 	return cell{strconv.FormatInt(int64(n), 10), s}
 }
 
-// table prints rows in columns. A header that begins with '>' puts its column to
-// the right.
+// table prints rows in columns. A header that begins with '>' aligns its column to the right.
 func table(w io.Writer, p paint, header []string, rows [][]cell) {
 	head := make([]cell, len(header))
 	for i, h := range header {
@@ -149,7 +148,7 @@ func view(w io.Writer, s *admin.Status, now time.Time, p paint) {
 		fmt.Fprintf(w, "SOCKETS  %d at %s, %d channels, %d events published",
 			h.Connections, clean(h.Listen), h.Channels, h.Messages)
 		if h.SlowClosed > 0 {
-			fmt.Fprint(w, p.the(yellow, fmt.Sprintf(", %d closed for they did not read", h.SlowClosed)))
+			fmt.Fprint(w, p.the(yellow, fmt.Sprintf(", %d closed because they did not read", h.SlowClosed)))
 		}
 		fmt.Fprint(w, "\n\n")
 	}
@@ -221,7 +220,7 @@ func stream(s *admin.Stream, now time.Time) string {
 	if s.Total > 0 {
 		done = fmt.Sprintf("%s of %s, %d%%", done, disk.Size(s.Total), 100*s.Bytes/s.Total)
 	}
-	node := "the node that leads"
+	node := "the leader"
 	if s.Node != "" {
 		node = "node " + clean(s.Node)
 	}
@@ -242,7 +241,7 @@ func reached(list []admin.Member, p paint) string {
 	return fmt.Sprintf("%d members, all up", up)
 }
 
-// oldAfter is the age of a state that is worth a colour: a leader confirms it each second.
+// oldAfter is the age at which a state is shown in yellow. A leader normally confirms it each second.
 const oldAfter = 5 * time.Second
 
 // seen says whose state it is, and how old it may be.
@@ -250,7 +249,7 @@ func seen(r *admin.Read, now time.Time, p paint) string {
 	who := "as node " + clean(r.Node) + " saw it"
 	switch {
 	case r.Consistent:
-		return fmt.Sprintf("consistent: all that was answered before, to entry %d", r.AppliedIndex)
+		return fmt.Sprintf("consistent: includes all confirmed changes, to entry %d", r.AppliedIndex)
 	case r.AgeMS == nil:
 		return p.the(yellow, fmt.Sprintf("%s, to entry %d: it has not heard from a leader since it started",
 			who, r.AppliedIndex))
@@ -345,7 +344,7 @@ func web(w io.Writer, k *admin.Web, now time.Time, p paint) {
 	}
 	table(w, p, header, [][]cell{row})
 
-	lastError(w, "the worker of pages failed to start", k.LastError, k.LastErrorAt, now, p)
+	lastError(w, "the worker for pages failed to start", k.LastError, k.LastErrorAt, now, p)
 }
 
 func pools(w io.Writer, list []admin.Pool, now time.Time, p paint) {
@@ -427,7 +426,7 @@ func age(now time.Time, at *time.Time) string {
 
 func dash(s string) string { return cmp.Or(s, "-") }
 
-// cut shortens a text to some characters.
+// cut shortens a text to at most that many characters.
 func cut(s string, most int) string {
 	if r := []rune(s); len(r) > most {
 		return string(r[:most-1]) + "…"

@@ -16,8 +16,8 @@ import (
 	"unicode/utf8"
 )
 
-// The checks of single values. Their errors begin with a verb, so that the name
-// of the key goes before: "[web] listen" + " must be host:port".
+// The checks of single values. Their errors begin with a verb, so that the name of the key can come
+// first: "[web] listen" + " must be host:port".
 
 // rule says which values a key allows: in words for the documentation, and as a check.
 type rule[T any] struct {
@@ -34,7 +34,7 @@ var (
 	aDirectory    = must("a directory", checkPath)
 	aScript       = must("a PHP file, relative to app", checkPath)
 	aSocket       = must(fmt.Sprintf("a path of at most %d bytes", MaxSocketPath), checkPath)
-	aListener     = must("host:port (port 0 takes a free one)", checkListen)
+	aListener     = must("host:port (port 0 picks a free one)", checkListen)
 	aPayloadSize  = must(between(1, MaxPayloadBytes).words, checkPayloadBytes)
 	aProcessCount = between(0, MaxProcesses)
 	aTimeLimit    = lasting(100*time.Millisecond, year)
@@ -43,8 +43,8 @@ var (
 	upToYear      = lasting(0, year)
 )
 
-// CheckName returns nil for a good name of a queue or a worker: 1 to MaxName
-// bytes of UTF-8 without control characters, spaces and '/'.
+// CheckName returns nil for a valid name of a queue or a worker: 1 to MaxName bytes of UTF-8
+// without control characters, spaces and '/'.
 func CheckName(name string) error {
 	switch {
 	case name == "":
@@ -68,7 +68,7 @@ func isWord(text, forbidden string) bool {
 func checkListen(addr string) error {
 	host, port, err := net.SplitHostPort(addr)
 	if err != nil {
-		return fmt.Errorf(`must be host:port, as "127.0.0.1:8080", not %q`, addr)
+		return fmt.Errorf(`must be host:port, such as "127.0.0.1:8080", not %q`, addr)
 	}
 	if n, err := strconv.ParseUint(port, 10, 16); err != nil {
 		return fmt.Errorf("must have a port from 0 to 65535, not %q", port)
@@ -99,7 +99,7 @@ func checkExposed(a *Admin) error {
 		missing = "tls"
 	}
 	return fmt.Errorf(`is %q, which others can reach: set [admin] %s ("pogod admin token NAME" makes a token), `+
-		`or take an address of this machine alone, as "127.0.0.1:8082"; --insecure does without`, a.Listen, missing)
+		`or use a loopback address, such as "127.0.0.1:8082"; --insecure skips this check`, a.Listen, missing)
 }
 
 var tokenHash = regexp.MustCompile(`^sha256:[0-9a-fA-F]{64}$`)
@@ -114,7 +114,7 @@ func checkHash(hash string) error {
 
 func checkToken(t AdminToken, earlier []AdminToken) error {
 	if t.Name == "" || t.Role == "" || t.Hash == "" {
-		return errors.New(`must have "name", "role" and "hash" of each, as "pogod admin token" prints them`)
+		return errors.New(`must each have "name", "role" and "hash", as "pogod admin token" prints them`)
 	}
 	if slices.ContainsFunc(earlier, func(o AdminToken) bool { return o.Name == t.Name }) {
 		return fmt.Errorf("must have each name once, not %q twice", t.Name)
@@ -126,22 +126,22 @@ func checkToken(t AdminToken, earlier []AdminToken) error {
 func CheckAddress(addr string) error {
 	host, port, err := net.SplitHostPort(addr)
 	if err != nil || everywhere(host) || port == "0" {
-		return fmt.Errorf(`must be an address that other nodes connect to, as "node1:8083", not %q`, addr)
+		return fmt.Errorf(`must be an address that other nodes connect to, such as "node1:8083", not %q`, addr)
 	}
 	return checkListen(addr)
 }
 
-// checkOwn is the check of [cluster] listen where nothing else says at which
-// address the other nodes reach this one.
+// checkOwn checks [cluster] listen when it is also the address at which the other nodes reach this
+// one.
 func checkOwn(addr string) error {
 	if host, _, _ := net.SplitHostPort(addr); everywhere(host) {
-		return fmt.Errorf(`is %q, which is every address of this machine and names none: `+
-			`set [cluster] advertise to the one at which the other nodes reach it, as "node1:8083"`, addr)
+		return fmt.Errorf(`is %q, which means every address of this machine: `+
+			`set [cluster] advertise to the address that the other nodes use, such as "node1:8083"`, addr)
 	}
 	return nil
 }
 
-// everywhere says whether a host is all addresses of a machine.
+// everywhere reports whether a host means all addresses of a machine.
 func everywhere(host string) bool {
 	ip, err := netip.ParseAddr(host)
 	return host == "" || err == nil && ip.Unmap().IsUnspecified()
@@ -185,7 +185,7 @@ func checkPath(path string) error {
 	case strings.ContainsRune(path, 0):
 		return errors.New("must have no NUL character")
 	case path == "~" || strings.HasPrefix(path, "~/"):
-		return fmt.Errorf("must be a plain path, not %q: write the home directory out", path)
+		return fmt.Errorf("must be a plain path, not %q: write the full path of the home directory", path)
 	}
 	return nil
 }
@@ -200,7 +200,7 @@ func checkIndex(path string) error {
 	return nil
 }
 
-// checkAccessLog refuses any other bare word than its two keywords: that is more likely a mistake than a path.
+// checkAccessLog refuses a bare word other than its two keywords, which is more likely a mistake than a path.
 func checkAccessLog(to string) error {
 	if to == AccessOff || to == AccessLog {
 		return nil
@@ -210,7 +210,7 @@ func checkAccessLog(to string) error {
 	}
 	if !strings.ContainsAny(to, "/.") {
 		return fmt.Errorf(
-			`must be "off", "log" for the node's log, or the path of a file, as "log/access.jsonl", not %q`, to)
+			`must be "off", "log" for the node's log, or the path of a file, such as "log/access.jsonl", not %q`, to)
 	}
 	return nil
 }
@@ -222,7 +222,7 @@ func checkMemoryLimit(s string) error {
 	if memoryLimit.MatchString(s) {
 		return nil
 	}
-	return fmt.Errorf(`must be PHP's memory_limit, as "256M", or "-1" for no limit, not %q`, s)
+	return fmt.Errorf(`must be PHP's memory_limit, such as "256M", or "-1" for no limit, not %q`, s)
 }
 
 func checkIni(name, text string) error {
@@ -230,7 +230,7 @@ func checkIni(name, text string) error {
 	case name == "" || !isWord(name, "=;"):
 		return fmt.Errorf("must have names of php.ini settings, not %q", name)
 	case strings.ContainsAny(text, "\x00\r\n"):
-		return fmt.Errorf("must have values of one line, but that of %q has more", name)
+		return fmt.Errorf("must have values of one line, but the value of %q has more", name)
 	}
 	return nil
 }
@@ -240,7 +240,7 @@ func checkEnv(name, text string) error {
 	case name == "" || strings.ContainsAny(name, "=\x00"):
 		return fmt.Errorf("must have names of variables, not %q", name)
 	case strings.ContainsRune(text, 0):
-		return fmt.Errorf("must have values without NUL, but that of %q has one", name)
+		return fmt.Errorf("must have values without NUL, but the value of %q has one", name)
 	}
 	return nil
 }
@@ -274,7 +274,7 @@ func short(d time.Duration) string {
 	return s
 }
 
-// checkFailedTo takes "" too: one queue may do without what [queue] says for all.
+// checkFailedTo also accepts "", so that one queue can turn off the default from [queue].
 func checkFailedTo(name string) error {
 	if name == "" {
 		return nil
@@ -285,7 +285,7 @@ func checkFailedTo(name string) error {
 func checkPayloadBytes(n int64) error {
 	if n < 1 || n > MaxPayloadBytes {
 		return fmt.Errorf("must be 1 to %d (15 MiB, so that a job fits into one entry of the log), not %d: "+
-			"keep larger things in a file or an object store and push their name", MaxPayloadBytes, n)
+			"keep larger data in a file or an object store, and push its name", MaxPayloadBytes, n)
 	}
 	return nil
 }
@@ -293,7 +293,7 @@ func checkPayloadBytes(n int64) error {
 func checkSocket(key, path string) error {
 	if len(path) > MaxSocketPath {
 		return fmt.Errorf(`must be at most %d bytes, the longest path of a unix socket, but %s has %d: `+
-			`set %s to a shorter path, as "/run/pogod/pogod.sock", or move data_dir`,
+			`set %s to a shorter path, such as "/run/pogod/pogod.sock", or move data_dir`,
 			MaxSocketPath, path, len(path), key)
 	}
 	return nil
@@ -303,10 +303,10 @@ func checkSocket(key, path string) error {
 func checkAdminSocket(c *Config) error {
 	switch {
 	case c.Admin.Socket == c.Node.Socket:
-		return errors.New("must not be that of [node] socket, to which PHP connects")
+		return errors.New("must differ from [node] socket, to which PHP connects")
 	case c.Admin.Group != "" && filepath.Dir(c.Admin.Socket) == c.Node.DataDir:
-		return fmt.Errorf(`is %s, where the group %s cannot reach it, for data_dir is the node's alone: `+
-			`put it into a directory that the group can enter, as "/run/pogod/admin.sock"`,
+		return fmt.Errorf(`is %s, where the group %s cannot reach it, because only the node may enter data_dir: `+
+			`put it into a directory that the group can enter, such as "/run/pogod/admin.sock"`,
 			c.Admin.Socket, c.Admin.Group)
 	}
 	return nil
@@ -314,7 +314,7 @@ func checkAdminSocket(c *Config) error {
 
 func checkGroup(name string) error {
 	if name == "" || !isWord(name, ":/") {
-		return fmt.Errorf("must be the name of a group, as \"adm\", not %q", name)
+		return fmt.Errorf("must be the name of a group, such as \"adm\", not %q", name)
 	}
 	return nil
 }

@@ -67,7 +67,7 @@ func (d *decoder) checkApart() error {
 	}{
 		{"[web] listen", c.Web.Listen, true},
 		{"[admin] listen", c.Admin.Listen, true},
-		{"[cluster] listen", c.Cluster.Listen, c.Cluster.Listen != defaultCluster}, // a node alone does not listen
+		{"[cluster] listen", c.Cluster.Listen, c.Cluster.Listen != defaultCluster}, // a single node does not listen
 		{"[websocket] listen", c.Websocket.Listen, len(c.Websocket.Apps) > 0},      // nor does a hub without an app
 	}
 
@@ -84,7 +84,7 @@ func (d *decoder) checkApart() error {
 
 func (d *decoder) checkMemoryLimit() error {
 	if _, ok := d.cfg.PHP.Ini["memory_limit"]; ok && d.cfg.PHP.MemoryLimit != "" {
-		return d.blame(errors.New("must not be in [php] ini too: take one out"), "[php] memory_limit")
+		return d.blame(errors.New("must not also be in [php] ini: remove one"), "[php] memory_limit")
 	}
 	return nil
 }
@@ -161,8 +161,8 @@ func (q *Queues) declare(name string) *Queue {
 	return one
 }
 
-// blame turns the result of a check into an error about keys[0], or nil. The error points at the first of the keys
-// that is set, if it is the file that sets it.
+// blame turns the result of a check into an error about keys[0], or nil. If the first key that is
+// set comes from the file, the error points at its line.
 func (d *decoder) blame(err error, keys ...string) error {
 	if err == nil {
 		return nil

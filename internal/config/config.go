@@ -22,7 +22,7 @@ const (
 	ModeProduction  = "production"  // the default with a file
 )
 
-// Values of Web.AccessLog that are no path.
+// Values of Web.AccessLog that are not paths.
 const (
 	AccessOff = "off"
 	AccessLog = "log"
@@ -35,7 +35,7 @@ const (
 	MaxPayloadBytes = 15 << 20
 	// MaxSocketPath is the longest path of a unix socket on Linux, in bytes.
 	MaxSocketPath = 107
-	// MaxProcesses is the most processes of the web or of one worker.
+	// MaxProcesses is the largest number of processes for pages, or for one worker.
 	MaxProcesses = 1024
 	// MaxName is the longest name of a queue or a worker, in bytes.
 	MaxName = 128
@@ -58,10 +58,9 @@ type Config struct {
 	Admin     Admin
 	Cluster   Cluster
 
-	// Inert names, with file and line, what is in the file but not built yet, as
-	// `pogod.toml:12: [queue] rate is not built yet and has no effect`. Each
-	// section and key is named once, in the order of the file. Behind them are variables
-	// of the environment that name a key and have no effect.
+	// Inert lists the sections and keys of the file that are not built yet, such as `pogod.toml:12:
+	// [queue] rate is not built yet and has no effect`. Each is listed once, in the order of the
+	// file. After them come environment variables that name a key but have no effect.
 	Inert []string
 }
 
@@ -105,7 +104,7 @@ type Web struct {
 
 // TLS names a certificate: both files, or none.
 type TLS struct {
-	// Cert is a PEM file with the certificate, and those between it and its authority.
+	// Cert is a PEM file with the certificate and its intermediate certificates.
 	Cert string
 	// Key is a PEM file with the certificate's private key.
 	Key string
@@ -114,8 +113,7 @@ type TLS struct {
 // Queues is the section [queue].
 type Queues struct {
 	AutoCreate bool
-	// Defaults are the settings of a queue that does not say otherwise; its Name
-	// is "".
+	// Defaults are the settings that a queue has unless it overrides them. Its Name is "".
 	Defaults Queue
 	// Declared are all queues, sorted by name: those with a table of their own,
 	// those that a worker or a schedule names, and "default".
@@ -186,9 +184,9 @@ type Admin struct {
 
 // AdminToken describes a token of the admin endpoint. The token itself is not stored.
 type AdminToken struct {
-	// Name obeys CheckName and is unique: the log names it.
+	// Name identifies the token in the log. It is unique, and passes CheckName.
 	Name string
-	// Role is "read", "operate" or "admin", each with what those before it may.
+	// Role is "read", "operate" or "admin". Each includes the roles before it.
 	Role string
 	// Hash is "sha256:" and the 64 hexadecimal digits of the token's hash.
 	Hash string
@@ -198,7 +196,7 @@ type AdminToken struct {
 // directory belongs to a cluster.
 type Cluster struct {
 	Listen    string
-	Advertise string // if it is Listen, port 0 stands for the port that was taken
+	Advertise string // if it is Listen, port 0 means the port that was picked
 	Join      []string
 }
 
@@ -212,28 +210,26 @@ type Options struct {
 	App string
 	// Advertise overrides [cluster] advertise; "" does not.
 	Advertise string
-	// Env looks up a variable of the environment; nil is os.LookupEnv. An empty
-	// POGOD_ variable counts as absent.
+	// Env looks up an environment variable; nil means os.LookupEnv. An empty POGOD_ variable counts
+	// as absent.
 	Env func(name string) (value string, ok bool)
-	// Names are those of the environment's variables, among which misspelt ones are looked
-	// for; nil are those of os.Environ, or none when Env is not nil.
+	// Names lists the environment variables to check for misspellings. nil means those of
+	// os.Environ, or none if Env is set.
 	Names []string
-	// Unset lets ${NAME} stand for itself where the environment has no such variable: for
-	// a command that needs an address or a directory of a configuration whose secrets are
-	// in the environment of the node alone. Files with secrets are not read, and misspelt
-	// variables not looked for.
+	// Unset leaves ${NAME} as it is if the variable is not set. It is for commands that need only
+	// an address or a directory, and lack the secrets in the node's environment. Secret files are
+	// not read, and variables are not checked for misspellings.
 	Unset bool
 	// Insecure lets [admin] listen be any address without TLS and a token.
 	Insecure bool
-	// Dir is what relative paths of the options and the environment are
-	// relative to; "" is the working directory.
+	// Dir is the base of relative paths in the options and the environment. "" means the working
+	// directory.
 	Dir string
 }
 
-// Load reads the configuration, puts the environment and the flags over it, and
-// checks it. What is wrong with a value is an *Error, for which errors.Is says
-// ErrInvalid; a file that cannot be read is another error, for which errors.Is
-// says fs.ErrNotExist when there is none.
+// Load reads the configuration, applies the environment and the flags, and checks the result. A bad
+// value gives an *Error, which matches ErrInvalid. A file that cannot be read gives another error,
+// which matches fs.ErrNotExist if the file is missing.
 func Load(o Options) (*Config, error) {
 	d, err := load(o)
 	if err != nil {
@@ -320,8 +316,8 @@ func resolve(dir, path string) string {
 	return filepath.Join(dir, path)
 }
 
-// absolute is filepath.Abs, also for a user who cannot look into the working directory, as
-// after "sudo -u" in somebody's home.
+// absolute is filepath.Abs, but also works for a user who cannot read the working directory, as
+// after "sudo -u" in another user's home.
 func absolute(dir string) (string, error) {
 	if abs, err := filepath.Abs(dir); !errors.Is(err, fs.ErrPermission) {
 		return abs, err

@@ -207,7 +207,7 @@ func (d *decoder) host(t table, v *value, h *Host) error {
 		return err
 	}
 	if _, ok := h.Ini["memory_limit"]; ok && h.MemoryLimit != "" {
-		return d.doc.fault(v.spanOf("memory_limit"), "%s memory_limit must not be in its ini too: take one out",
+		return d.doc.fault(v.spanOf("memory_limit"), "%s memory_limit must not also be in its ini: remove one",
 			t.header)
 	}
 	return nil

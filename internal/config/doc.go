@@ -1,31 +1,30 @@
-// Package config reads the node's configuration: a TOML file, the environment
-// and the flags of the command line, later ones over earlier ones.
+// Package config reads the node's configuration from a TOML file, the environment and the flags.
+// Later sources override earlier ones.
 //
 //	file pogod.toml  <  POGOD_* of the environment  <  --data, --app, --advertise
 //
-// A variable is named as its key: POGOD_KEY for one of [node], POGOD_SECTION_KEY
-// for one of [php], [web], [queue], [admin] or [cluster] that is neither a list nor
-// a table. [node] socket has none: POGOD_SOCKET tells PHP which node to connect to.
+// A variable is named after its key: POGOD_KEY for [node], and POGOD_SECTION_KEY for [php], [web],
+// [queue], [websocket], [admin] and [cluster]. Lists and tables have no variable. Nor does [node]
+// socket, because POGOD_SOCKET tells PHP which node to connect to.
 //
 // Without a file every default works on a laptop: a single node in development
 // mode, with its data in ./.pogod and everything on loopback.
 //
 // # Strict
 //
-// An unknown key, a value of the wrong type and a bad value are refused, with
-// file, line, the line's text, a caret and the nearest right key:
+// An unknown key, a value of the wrong type and a bad value are refused. The error shows the file,
+// the line, a caret and the most similar valid key:
 //
 //	pogod.toml:7:1: unknown key "process" in [web]: did you mean "processes"?
 //	  7 | process = 4
 //	    | ^^^^^^^
 //
-// A section or key that has its place in the configuration but whose part is
-// not built yet is accepted, and named in Config.Inert.
+// A section or key for a feature that is not built yet is accepted, and listed in Config.Inert.
 //
 // # Variables in the file
 //
-// ${NAME} in a string of the file, also in one of a list or a table, is what the
-// environment says; a variable that is not set is refused. $${ is a literal ${.
+// ${NAME} in any string of the file, also in a list or a table, is replaced by that environment
+// variable. A variable that is not set is an error. $${ is a literal ${.
 //
 // # One row for each key
 //
@@ -35,13 +34,12 @@
 //
 // # Paths
 //
-// A path in the file is relative to the file, one in the environment or a flag
-// to the working directory; [web] root and a worker's script are relative to
-// the application. Config holds absolute paths whose symbolic links are not
-// resolved, so that whoever uses one follows a symlink that a deployment changed.
+// A path in the file is relative to the file. A path in the environment or a flag is relative to
+// the working directory. [web] root and a worker's script are relative to the application. Config
+// holds absolute paths with unresolved symbolic links, so that their users follow a symlink that a
+// deployment has changed.
 //
-// The package reads the file and, without one, looks for queue-worker.php
-// and dispatch-worker.php in the application; it touches nothing else, but for
-// Check, which also looks at what the values name. Values from a file, the
-// environment and flags pass the same checks.
+// The package reads the file, and the secret files that it names. Without a file, it looks for
+// queue-worker.php and dispatch-worker.php in the application. Check also looks at the paths that
+// the values name. Values from the file, the environment and flags pass the same checks.
 package config

@@ -11,15 +11,15 @@ type Effect string
 // Values of Effect.
 const (
 	Live    Effect = "live"    // at once
-	NewPHP  Effect = "php"     // for what new PHP hosts do, which the reload starts
+	NewPHP  Effect = "php"     // in the new PHP hosts that the reload starts
 	Restart Effect = "restart" // at the node's next start
 )
 
 // Change is a value, or a whole table, in which two configurations differ. It never has the
 // value itself, which may be a secret.
 type Change struct {
-	// Name is as `[web] processes`, `[queue.mail] max_attempts` or `[[worker]] "mail" script`;
-	// of a table that came or went as `[[worker]] "mail"`.
+	// Name is for example `[web] processes`, `[queue.mail] max_attempts` or `[[worker]] "mail"
+	// script`. For a table that was added or removed it is `[[worker]] "mail"`.
 	Name   string
 	Effect Effect
 }
@@ -66,7 +66,7 @@ func (t table) changes(was, is map[string]table) (all []Change) {
 	return all
 }
 
-// title tells a table from all others of its configuration, such as `[[worker]] "mail"`.
+// title identifies a table within its configuration, such as `[[worker]] "mail"`.
 func (t table) title() string {
 	if t.entry > 0 {
 		return fmt.Sprintf("%s %q", t.header, t.name)

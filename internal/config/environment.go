@@ -112,8 +112,8 @@ func (d *decoder) expand(v *value) error {
 
 		name, behind, closed := strings.Cut(after, "}")
 		if !closed || !isVariable(name) {
-			return d.doc.fault(d.within(v.at, "${"), "a variable of the environment is written ${NAME}, of letters, "+
-				"digits and _: write $${ where the text is to have ${")
+			return d.doc.fault(d.within(v.at, "${"), "an environment variable is written ${NAME}, with letters, "+
+				"digits and _: write $${ for a literal ${")
 		}
 		text, ok := d.options.Env(name)
 		if !ok && d.options.Unset {
@@ -121,7 +121,7 @@ func (d *decoder) expand(v *value) error {
 		}
 		if !ok {
 			return d.doc.fault(d.within(v.at, "${"+name+"}"),
-				"the environment has no variable %s: set it, or write $${ where the text is to have ${", name)
+				"the environment has no variable %s: set it, or write $${ for a literal ${", name)
 		}
 
 		b.WriteString(before + text)
@@ -133,8 +133,8 @@ func (d *decoder) expand(v *value) error {
 	return nil
 }
 
-// within finds a text in a span of the document. One that is written with escapes is
-// not found; then the whole span is to blame.
+// within finds a text in a span of the document. If the text is written with escapes, it is not
+// found, and within returns the whole span.
 func (d *decoder) within(at span, text string) span {
 	whole := string(d.doc.data[at.from:at.to])
 	for from := 0; ; {

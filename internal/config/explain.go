@@ -15,8 +15,8 @@ const (
 	FromFlag        = "flag"
 )
 
-// place is where a value of the configuration belongs: a table, which of the tables of
-// a list (as table.entry), and the key.
+// place is where a value belongs in the configuration: a table, its position in a list (as
+// table.entry), and the key.
 type place struct {
 	table string // "[node]", "[queue.mail]", "[[worker]]"
 	nth   int
@@ -32,8 +32,8 @@ type source struct {
 
 // Setting is one value of a configuration, and where it came from.
 type Setting struct {
-	Table string `json:"table"` // as "[node]", "[queue.mail]", "[[worker]]"
-	Entry int    `json:"entry"` // which of the tables of a list, from 1; 0 in others
+	Table string `json:"table"` // such as "[node]", "[queue.mail]", "[[worker]]"
+	Entry int    `json:"entry"` // the position in a list of tables, from 1; otherwise 0
 	Key   string `json:"key"`
 	// Value is a string, an int64, a bool, a []string, a map[string]string or a list of such. Durations are
 	// strings. "" and an empty map say that nothing is set.
@@ -41,16 +41,15 @@ type Setting struct {
 	// Redacted says that Value, or a value in it, is Redacted in place of a secret.
 	Redacted bool   `json:"redacted"`
 	From     string `json:"from"`  // FromDefault, FromFile, FromEnvironment or FromFlag
-	Where    string `json:"where"` // as "pogod.toml:3", "POGOD_LOG_LEVEL" or "--data"; "" of a default
+	Where    string `json:"where"` // such as "pogod.toml:3", "POGOD_LOG_LEVEL" or "--data"; "" for a default
 }
 
-// Redacted stands where a secret is.
+// Redacted is shown in place of a secret.
 const Redacted = "(redacted)"
 
-// Explain is Load that also lists every value with what says it, tables in a fixed
-// order, keys sorted. Secrets are redacted, and what may be one: in env and ini the value of a
-// name that speaks of one, one that came out of a ${VARIABLE}, and a URL with a
-// password.
+// Explain is like Load, but also lists every value with its source. Tables are in a fixed order,
+// and keys are sorted. Secrets are redacted. So are likely secrets in env and ini: a value whose
+// name suggests one, a value from a ${VARIABLE}, and a URL with a password.
 func Explain(o Options) (*Config, []Setting, error) {
 	d, err := load(o)
 	if err != nil {
@@ -97,8 +96,8 @@ func (s *Setting) redact(k key, inFile *value) {
 	s.Value = shown
 }
 
-// expandedIn reports whether the value of a name in a table, or in tables in it whose
-// names are joined by dots, had a ${VARIABLE}.
+// expandedIn reports whether a named value in a table contained a ${VARIABLE}. A dotted name
+// reaches into nested tables.
 func (v *value) expandedIn(name string) bool {
 	if v == nil {
 		return false

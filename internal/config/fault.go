@@ -10,14 +10,14 @@ import (
 	"unicode/utf8"
 )
 
-// ErrInvalid is returned when the configuration says something that cannot be:
-// an unknown key, a value of the wrong type, a bad value.
+// ErrInvalid is returned when the configuration has an unknown key, a value of the wrong type, or a
+// bad value.
 var ErrInvalid = errors.New("invalid configuration")
 
 // Error is what is wrong with a configuration, and where.
 type Error struct {
 	File    string // as it was named; "" when the value came from elsewhere
-	Line    int    // from 1; 0 when no line is to blame
+	Line    int    // from 1; 0 if the error is not about a line
 	Column  int    // from 1, in characters
 	Text    string // the line, made printable
 	Width   int    // how many characters the caret spans, at least 1
@@ -56,7 +56,7 @@ const (
 	maxMessage = 600 // characters of a message
 )
 
-// window cuts a long line around a column, which it returns anew.
+// window cuts a long line around a column. It also returns the column's position in the cut line.
 func window(text []rune, column int) ([]rune, int) {
 	column = max(0, min(column, len(text)))
 	if len(text) <= maxShown {
@@ -74,7 +74,7 @@ func window(text []rune, column int) ([]rune, int) {
 	return shown, column - from
 }
 
-// document is a file's bytes and the name it is called by in messages.
+// document is a file's bytes, and its name in messages.
 type document struct {
 	name string
 	data []byte
@@ -104,8 +104,8 @@ func invalid(format string, args ...any) *Error {
 	return none.fault(span{}, format, args...)
 }
 
-// fault makes the error of a place in the document; a nil document or the zero
-// span blames no line.
+// fault makes an error about a place in the document. With a nil document or the zero span, it
+// names no line.
 func (d *document) fault(s span, format string, args ...any) *Error {
 	e := &Error{Message: printable(fmt.Sprintf(format, args...)), Width: 1}
 	if r := []rune(e.Message); len(r) > maxMessage { // someone else's text may be in it
@@ -132,8 +132,8 @@ func (d *document) fault(s span, format string, args ...any) *Error {
 	return e
 }
 
-// printable replaces what could move a terminal's cursor, character for
-// character; tabs stay, a carriage return at the end goes.
+// printable replaces each character that could move a terminal's cursor. It keeps tabs, and drops a
+// final carriage return.
 func printable(s string) string {
 	return strings.Map(func(r rune) rune {
 		if r == '\t' || unicode.IsPrint(r) {

@@ -153,7 +153,7 @@ func texts(to *[]string, initial []string, example string, check func([]string) 
 
 		*to = list
 		return d.refuse(key, v, check(list))
-	}).only(kindArray, "a list, as "+example)
+	}).only(kindArray, "a list, such as "+example)
 }
 
 func integer[N int | int64](to *N, initial N, r rule[int64]) field {
@@ -177,15 +177,15 @@ func boolean(to *bool, initial bool) field {
 func duration(to *time.Duration, initial time.Duration, r rule[time.Duration]) field {
 	return newField(to, initial, "duration", r.words, func(d *decoder, key string, v *value) (err error) {
 		if v.kind == kindInteger || v.kind == kindFloat {
-			return d.doc.fault(v.at, `%s must be a duration in quotes: write the unit, as "%ss"`, key, v.text)
+			return d.doc.fault(v.at, `%s must be a duration in quotes: write the unit, such as "%ss"`, key, v.text)
 		}
 		if v.kind != kindString {
-			return d.wrong(key, v, `a duration in quotes, as "90s"`)
+			return d.wrong(key, v, `a duration in quotes, such as "90s"`)
 		}
 
 		if *to, err = time.ParseDuration(v.text); err != nil {
 			return d.doc.fault(v.at,
-				`%s must be a duration, as "90s", "1h30m" or "168h", not %q: the units are ms, s, m and h`, key, v.text)
+				`%s must be a duration like "90s", "1h30m" or "168h", not %q: units are ms, s, m and h`, key, v.text)
 		}
 		return d.refuse(key, v, r.check(*to))
 	})
@@ -208,14 +208,14 @@ func waits(to *[]time.Duration, initial ...time.Duration) field {
 			}
 		}
 		return nil
-	}).only(kindArray, `a list of durations, as ["1s", "10s"]`)
+	}).only(kindArray, `a list of durations, such as ["1s", "10s"]`)
 }
 
 func memory(to *string) field {
 	const bounds = `bytes, such as "256M", or -1 for no limit`
 	return newField(to, "", "string or integer", bounds, func(d *decoder, key string, v *value) error {
 		if v.kind != kindString && v.kind != kindInteger {
-			return d.wrong(key, v, `PHP's memory_limit, as "256M"`)
+			return d.wrong(key, v, `PHP's memory_limit, such as "256M"`)
 		}
 		*to = strings.ReplaceAll(v.text, "_", "")
 		return d.refuse(key, v, checkMemoryLimit(*to))
@@ -234,15 +234,15 @@ func environment(to *map[string]string) field {
 			(*to)[e.key] = e.val.text
 		}
 		return nil
-	}).only(kindTable, `a table of strings, as { APP_ENV = "prod" }`)
+	}).only(kindTable, `a table of strings, such as { APP_ENV = "prod" }`)
 }
 
-// ini takes php.ini settings. A name with dots may be written with or without
-// quotes: TOML reads the latter as tables in tables.
+// ini decodes php.ini settings. A name with dots may be written with or without quotes. Without
+// them, TOML reads it as nested tables.
 func ini(to *map[string]string, example string, check func(name, text string) error) field {
 	return newField(to, map[string]string{}, "table of settings", "", func(d *decoder, key string, v *value) error {
 		return d.ini(key, "", v, *to, check)
-	}).only(kindTable, "a table of settings, as { "+example+" }")
+	}).only(kindTable, "a table of settings, such as { "+example+" }")
 }
 
 func (d *decoder) ini(key, prefix string, v *value, to map[string]string, check func(name, text string) error) error {
@@ -264,7 +264,7 @@ func (d *decoder) ini(key, prefix string, v *value, to map[string]string, check 
 		}
 
 		if _, ok := to[name]; ok {
-			return d.doc.fault(e.at, "%s sets %q twice: take one out", key, name)
+			return d.doc.fault(e.at, "%s sets %q twice: remove one", key, name)
 		}
 		if err := check(name, s); err != nil {
 			return d.doc.fault(e.at, "%s %v", key, err)
@@ -274,7 +274,7 @@ func (d *decoder) ini(key, prefix string, v *value, to map[string]string, check 
 	return nil
 }
 
-// certificate takes the two files of a certificate.
+// certificate decodes the paths of a certificate and its key.
 func certificate(to *TLS) field {
 	return newField(to, TLS{}, "table", "cert and key, two PEM files", func(d *decoder, name string, v *value) error {
 		keys := []key{{name: "cert", field: path(&to.Cert, "", aPath)}, {name: "key", field: path(&to.Key, "", aPath)}}
@@ -286,7 +286,7 @@ func certificate(to *TLS) field {
 				errors.New(`must have both "cert" and "key", the PEM files of the certificate and of its private key`))
 		}
 		return nil
-	}).only(kindTable, `a table, as { cert = "tls/web.crt", key = "tls/web.key" }`).optional("none")
+	}).only(kindTable, `a table, such as { cert = "tls/web.crt", key = "tls/web.key" }`).optional("none")
 }
 
 func adminTokens(to *[]AdminToken) field {

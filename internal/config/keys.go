@@ -17,7 +17,7 @@ const (
 	defaultProcesses            = 4
 	defaultProcessesDevelopment = 2
 
-	notSet = -1 // a number whose default depends on other keys
+	notSet = -1 // marks a number whose default depends on other keys
 	year   = 8760 * time.Hour
 )
 
@@ -130,9 +130,9 @@ func (q *Queue) keys() []key {
 func (h *Host) sharedKeys(script, nameMeaning string) []key {
 	return []key{
 		row("name", text(&h.Name, defaultName, aUniqueName), NewPHP, nameMeaning),
-		row("script", text(&h.Script, script, aScript), NewPHP, "The script that runs the jobs."),
+		row("script", text(&h.Script, script, aScript), NewPHP, "The script that runs the jobs or tasks."),
 		row("processes", integer(&h.Processes, notSet, aProcessCount).byDefault("4, in development mode 2"), NewPHP,
-			"How many jobs run at once on this node, each in a process. With 0 you start them with the php command."),
+			"How many processes run the script on this node. With 0 you start them with the php command."),
 		row("env", environment(&h.Env), NewPHP, "Variables added to $_SERVER and getenv()."),
 		row("memory_limit", memory(&h.MemoryLimit).byDefault("as in [php]"), NewPHP, "The script's memory_limit."),
 		row("ini", ini(&h.Ini, `"date.timezone" = "UTC"`, checkWorkerIni), NewPHP,
@@ -151,7 +151,7 @@ func (w *Worker) keys() []key {
 func (p *Pool) keys() []key {
 	return append(p.sharedKeys(defaultPoolScript, "The name of the pool in pogo_dispatch."),
 		row("max_wait", duration(&p.MaxWait, 30*time.Second, lasting(time.Millisecond, time.Hour)), Live,
-			"How long a job may wait for a process."))
+			"How long a task may wait for a process."))
 }
 
 func (s *Schedule) keys() []key {
@@ -223,9 +223,9 @@ func (w *Websocket) keys() []key {
 		row("ping", duration(&w.Ping, 30*time.Second, lasting(time.Second, time.Hour)), Restart,
 			"How long a client may be silent before the hub pings it."),
 		row("max_event_bytes", integer(&w.MaxEventBytes, 256<<10, between(1, MaxEventBytes)), Restart,
-			"The largest data of an event from PHP."),
+			"The largest data size of an event from PHP."),
 		row("max_http_event_bytes", integer(&w.MaxHTTPEventBytes, 10<<10, between(1, MaxEventBytes)), Restart,
-			"The largest data of an event from the HTTP API or from a client."),
+			"The largest data size of an event from the HTTP API or from a client."),
 		row("max_pending_bytes", integer(&w.MaxPendingBytes, 64<<20, between(1, 1<<40)), Restart,
 			"The total size of the events that wait to be written. One shard of the sockets may use half of it."),
 		row("max_connections", integer(&w.MaxConnections, 0, between(0, 10_000_000)), Restart,
@@ -241,9 +241,9 @@ func (w *Websocket) keys() []key {
 		row("history", duration(&w.History, 2*time.Minute, lasting(time.Second, time.Hour)), Restart,
 			"How long events are kept for clients and nodes that were away."),
 		row("max_history_events", integer(&w.MaxHistoryEvents, 1000, between(1, 100_000)), Restart,
-			"How many events are kept of one channel."),
+			"How many events are kept for one channel."),
 		row("max_history_bytes", integer(&w.MaxHistoryBytes, 1<<20, between(1, 2<<20)), Restart,
-			"How many bytes are kept of one channel. All channels together may keep max_pending_bytes."),
+			"How many bytes are kept for one channel. All channels together may keep max_pending_bytes."),
 	}
 }
 
@@ -264,7 +264,7 @@ func (a *WebsocketApp) keys() []key {
 		row("max_client_events", integer(&a.MaxClientEvents, 10, between(0, 10_000)), Restart,
 			"How many events a client may send per second. 0 allows none."),
 		row("subscription_count", boolean(&a.SubscriptionCount, false), Restart,
-			"Tell the subscribers of a channel how many they are."),
+			"Tell the subscribers of a channel how many there are."),
 
 		row("webhook_url", text(&a.WebhookURL, "", must("an http or https URL", checkWebhookURL)), Restart,
 			"Where webhooks are posted. They wait in the queue "+WebhookQueue+"."),

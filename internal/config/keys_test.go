@@ -159,8 +159,8 @@ func TestEnvironment(t *testing.T) {
 		"POGOD_WEB_PROCESSES=two": `the environment's POGOD_WEB_PROCESSES must be an integer, not "two"`,
 		"POGOD_WEB_PROCESSES=0":   "the environment's POGOD_WEB_PROCESSES must be 1 to 1024, not 0",
 		"POGOD_PHP_WATCH=yes":     `the environment's POGOD_PHP_WATCH must be true or false, not "yes"`,
-		"POGOD_PUSH_TIMEOUT=5": `the environment's POGOD_PUSH_TIMEOUT must be a duration, as "90s", ` +
-			`"1h30m" or "168h", not "5": the units are ms, s, m and h`,
+		"POGOD_PUSH_TIMEOUT=5": `the environment's POGOD_PUSH_TIMEOUT must be a duration like "90s", ` +
+			`"1h30m" or "168h", not "5": units are ms, s, m and h`,
 		"POGOD_QUEUE_MAX_PAYLOAD_BYTES=": "",
 	} {
 		k, v, _ := strings.Cut(name, "=")

@@ -11,10 +11,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Check is Load that also looks whether what the values name is on this machine:
-// the application, the web's root, scripts with processes, and a data directory that can
-// be written to or made. It changes nothing, and does not care whether a node runs.
-// All that is missing is in the error, one *Error each.
+// Check is like Load, but also checks this machine: the application, the document root and the
+// scripts that have processes must exist, and the data directory must be writable or creatable. It
+// changes nothing, and works while a node runs. The error joins one *Error for each failed check.
 func Check(o Options) (*Config, error) {
 	d, err := load(o)
 	if err != nil {
@@ -42,7 +41,7 @@ func (d *decoder) machine() error {
 
 	app := isDirectory(c.PHP.App)
 	look(place{"[php]", 0, "app"}, app)
-	if app == nil { // else all that is in it would be named too
+	if app == nil { // otherwise everything in it would be reported too
 		key, err := c.pages()
 		look(place{"[web]", 0, key}, err)
 	}
@@ -95,22 +94,22 @@ func (c *Config) IdleScript() error {
 	return cmp.Or(idle(defaultScript, "[[worker]]", len(c.Workers)), idle(defaultPoolScript, "[[pool]]", len(c.Pools)))
 }
 
-// MissingPages says, in a line, which paths cannot be answered as things are on this
-// machine, because [web] root, worker or index is not there. nil: all can.
+// MissingPages says in one line which paths cannot be served because [web] root, worker or index is
+// missing on this machine. It returns nil if all can be served.
 func (c *Config) MissingPages() error {
 	if key, err := c.pages(); err != nil {
 		return fmt.Errorf("no page can be answered: [web] %s %w", key, err)
 	}
 	if index := filepath.Join(c.Web.Root, c.Web.Index); c.Web.Worker == "" {
 		if err := isFile(index); err != nil {
-			return fmt.Errorf("paths that are no file are answered with 404: [web] index %w", err)
+			return fmt.Errorf("paths that are not files get 404: [web] index %w", err)
 		}
 	}
 	return nil
 }
 
-// pages looks for what the web side cannot do without, and returns the key that is to
-// blame. An index is not among it: a site may consist of files.
+// pages checks the files that the web server needs, and returns the key of a missing one. The index
+// is optional, because a site may have only static files.
 func (c *Config) pages() (key string, err error) {
 	if err := isDirectory(c.Web.Root); err != nil {
 		return "root", err
@@ -121,7 +120,7 @@ func (c *Config) pages() (key string, err error) {
 	return "", nil
 }
 
-// blamePlace is blame for a value that may be of one of the tables of a list.
+// blamePlace is like blame, but also works for a value in a list of tables.
 func (d *decoder) blamePlace(p place, err error) error {
 	name := p.table + " " + p.key
 	s, ok := d.sources[p]
@@ -129,12 +128,12 @@ func (d *decoder) blamePlace(p place, err error) error {
 	case !ok:
 		return invalid("%s %v", name, err)
 	case s.val == nil:
-		return invalid("%s %v (%s says so)", name, err, s.where)
+		return invalid("%s %v (set by %s)", name, err, s.where)
 	}
 	return d.doc.fault(s.val.at, "%s %v", name, err)
 }
 
-// takesFiles returns nil for a directory that is there and can be written to.
+// takesFiles returns nil for a directory that exists and is writable.
 func takesFiles(dir string) error { return cmp.Or(isDirectory(dir), canWrite(dir)) }
 
 func isDirectory(path string) error {
@@ -145,7 +144,7 @@ func isDirectory(path string) error {
 	case err != nil:
 		return fmt.Errorf("must be a directory that can be read, but: %w", err)
 	case !info.IsDir():
-		return fmt.Errorf("must be a directory, but %s is none: name another", path)
+		return fmt.Errorf("must be a directory, but %s is not: name another", path)
 	}
 	return nil
 }
@@ -161,7 +160,7 @@ func isFile(path string) error {
 	case err != nil:
 		return fmt.Errorf("must be a PHP file that can be read, but %s cannot: %w", path, err)
 	case !info.Mode().IsRegular():
-		return fmt.Errorf("must be a PHP file, but %s is none: name another", path)
+		return fmt.Errorf("must be a PHP file, but %s is not: name another", path)
 	}
 	return nil
 }
@@ -178,7 +177,7 @@ func canWrite(path string) error {
 		return fmt.Errorf("must be a directory that can be written to, but: %w", err)
 	}
 	if !info.IsDir() {
-		return fmt.Errorf("must be a directory, but %s is none: name another", dir)
+		return fmt.Errorf("must be a directory, but %s is not: name another", dir)
 	}
 
 	if err := unix.Access(dir, unix.W_OK|unix.X_OK); err != nil {
@@ -187,7 +186,7 @@ func canWrite(path string) error {
 			what = "make it in " + dir
 		}
 		return fmt.Errorf("must be a directory that can be written to, but this user cannot %s (%w): "+
-			"change its rights, or name another", what, err)
+			"change its permissions, or name another", what, err)
 	}
 	return nil
 }

@@ -31,7 +31,7 @@ func TestMissingPages(t *testing.T) {
 	if err := os.Mkdir(c.Web.Root, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	says("a root", c, "paths that are no file are answered with 404: "+
+	says("a root", c, "paths that are not files get 404: "+
 		"[web] index must be a PHP file, but there is no APP/public/index.php: write it, or name another")
 	says("a root", worker, "no page can be answered: "+
 		"[web] worker must be a PHP file, but there is no APP/worker.php: write it, or name another")

@@ -10,9 +10,9 @@ import (
 // notKeys are variables that other parts of pogod read.
 var notKeys = []string{"POGOD_SOCKET", "POGOD_ADMIN", "POGOD_ADMIN_CA", "POGOD_TOKEN", "POGOD_TOKEN_FILE"}
 
-// misspelt refuses an environment variable whose name is almost that of a key: it was meant to
-// change something. It notes those that name a key which has no variable. All other variables
-// belong to someone else, such as those that Kubernetes makes for a service called pogod.
+// misspelt refuses an environment variable whose name is almost that of a key, because it was meant
+// to change something. It adds a note for one that names a key without a variable. It ignores all
+// others, such as those that Kubernetes sets for a service called pogod.
 func (d *decoder) misspelt() error {
 	if d.options.Unset {
 		return nil
@@ -39,20 +39,20 @@ func (d *decoder) misspelt() error {
 		}
 
 		if key, ok := fileOnly[name]; ok {
-			d.ignored(name, key+" is said in the file alone")
+			d.ignored(name, key+" can only be set in the file")
 		} else if all := withSection[name]; len(all) > 0 {
 			slices.Sort(all)
 			d.ignored(name, "did you mean "+strings.Join(all, " or ")+"?")
 		} else if similar := similarVariable(name, good); similar != "" {
-			return invalid("the environment's %s is no variable that pogod knows: did you mean %s?", name, similar)
+			return invalid("the environment's %s is not a known variable: did you mean %s?", name, similar)
 		}
 	}
 	return nil
 }
 
-// similarVariable returns the variable that a name is a letter away from, or two when it is
-// long, and "" when there is none. The name of a short one that is two letters away may
-// well be another's: Kubernetes has POGOD_WEB_PORT for a service "pogod-web", which is not
+// similarVariable returns the variable that differs from name by one letter, or by two if name is
+// long. It returns "" if there is none. A short name that differs by two letters may belong to
+// another program: Kubernetes sets POGOD_WEB_PORT for a service "pogod-web", and does not mean
 // POGOD_WEB_ROOT.
 func similarVariable(name string, good map[string]bool) string {
 	least, best := 2, ""

@@ -31,7 +31,7 @@ func TestMisspeltVariables(t *testing.T) {
 		_, err := read(vars{name: "x"}, false)
 		if (err == nil) != (want == "") ||
 			err != nil && (!errors.Is(err, ErrInvalid) ||
-				err.Error() != "the environment's "+name+" is no variable that pogod knows: did you mean "+want+"?") {
+				err.Error() != "the environment's "+name+" is not a known variable: did you mean "+want+"?") {
 			t.Errorf("%s: %v", name, err)
 		}
 		if _, err := read(vars{name: "x"}, true); err != nil {
@@ -46,10 +46,10 @@ func TestMisspeltVariables(t *testing.T) {
 		"POGOD_LISTEN": "did you mean POGOD_ADMIN_LISTEN or POGOD_CLUSTER_LISTEN or " +
 			"POGOD_WEBSOCKET_LISTEN or POGOD_WEB_LISTEN?",
 		"POGOD_MAX_ATTEMPTS":        "did you mean POGOD_QUEUE_MAX_ATTEMPTS?",
-		"POGOD_WEB_TRUSTED_PROXIES": "[web] trusted_proxies is said in the file alone",
-		"POGOD_PHP_INI":             "[php] ini is said in the file alone",
-		"POGOD_WORKER_PROCESSES":    "[[worker]] processes is said in the file alone",
-		"POGOD_POOL_MAX_WAIT":       "[[pool]] max_wait is said in the file alone",
+		"POGOD_WEB_TRUSTED_PROXIES": "[web] trusted_proxies can only be set in the file",
+		"POGOD_PHP_INI":             "[php] ini can only be set in the file",
+		"POGOD_WORKER_PROCESSES":    "[[worker]] processes can only be set in the file",
+		"POGOD_POOL_MAX_WAIT":       "[[pool]] max_wait can only be set in the file",
 	} {
 		c, err := read(vars{name: "x"}, false)
 		if err != nil || len(c.Inert) != 1 || c.Inert[0] != "the environment's "+name+" has no effect: "+want {

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Proxies are the networks of TrustedProxies; an address is one of its own.
+// Proxies returns TrustedProxies as networks. A single address becomes a network of one address.
 func (w *Web) Proxies() (all []netip.Prefix) {
 	for _, s := range w.TrustedProxies {
 		if p, err := parseProxy(s); err == nil { // it was checked
@@ -36,16 +36,16 @@ func parseProxy(s string) (netip.Prefix, error) {
 		p, err = netip.PrefixFrom(a, a.BitLen()), nil
 	}
 
-	const form = `must be addresses, as "192.0.2.7", or networks, as "10.0.0.0/8", not %q: `
+	const form = `must be addresses, such as "192.0.2.7", or networks, such as "10.0.0.0/8", not %q: `
 	switch {
 	case err != nil && strings.Contains(s, "*"):
 		return p, fmt.Errorf(form+"if only the proxy can reach this node, name the network that it comes from", s)
 	case err != nil:
-		return p, fmt.Errorf(form+"names of hosts are not looked up", s)
+		return p, fmt.Errorf(form+"host names are not looked up", s)
 	case p.Addr().Is4In6():
-		return p, fmt.Errorf("must have IPv4 addresses as such, not %q", s)
+		return p, fmt.Errorf("must have IPv4 addresses in IPv4 form, not %q", s)
 	case p != p.Masked():
-		return p, fmt.Errorf("must be whole networks, not %q: write %q, or the address alone", s, p.Masked())
+		return p, fmt.Errorf("must be whole networks, not %q: write %q, or only the address", s, p.Masked())
 	}
 	return p, nil
 }

@@ -11,11 +11,11 @@ import (
 	"pogod/cron/slots"
 )
 
-// Schedule is one [[schedule]]: a job that is pushed, or something that is run, at
-// certain times, once in a cluster.
+// Schedule is one [[schedule]]. At set times it pushes a job or runs something, once for the whole
+// cluster.
 type Schedule struct {
 	Name string
-	ID   string // what the cluster knows it by
+	ID   string // identifies it in the cluster
 
 	// When, as in slots.Spec.
 	Cron     string
@@ -37,8 +37,8 @@ type Schedule struct {
 	// What it pushes otherwise. Queue is "" if it Runs.
 	Queue, Payload string
 
-	// The options of its jobs. Where a number is below 0 or anything else is empty, which is the
-	// default of one that pushes, the queue decides.
+	// The options of its jobs. If a number is below 0, or another value is empty, the queue's
+	// setting applies. That is the default for a schedule that pushes.
 	Retries, MaxCrashes, Priority int
 	Timeout, Expires, UniqueFor   time.Duration
 	Backoff                       []time.Duration
@@ -98,7 +98,7 @@ var inBraces = regexp.MustCompile(`\{\{\s*[A-Za-z_.]*\s*\}\}`)
 
 const (
 	maxTemplate  = 64 << 10
-	maxUniqueKey = 256 // as of any job, like the next two
+	maxUniqueKey = 256 // the limit for any job, like the next two
 	maxTags      = 16
 	maxTag       = 128
 )
@@ -126,18 +126,18 @@ func checkTags(tags []string) error {
 
 func checkTemplate(payload string) error {
 	if len(payload) > maxTemplate {
-		return fmt.Errorf("must be at most %d bytes, not %d: keep larger things in a file and name it",
+		return fmt.Errorf("must be at most %d bytes, not %d: keep larger data in a file, and push its name",
 			maxTemplate, len(payload))
 	}
 	for _, found := range inBraces.FindAllString(payload, -1) {
 		if found != "{{slot}}" {
-			return fmt.Errorf("must have no %s: {{slot}} is all that stands for something", found)
+			return fmt.Errorf("must have no %s: {{slot}} is the only placeholder", found)
 		}
 	}
 	return nil
 }
 
-// misfit returns a key of a schedule's table that does not go with the others, and why; "" if all do.
+// misfit returns a key of a schedule's table that conflicts with the others, and why. It returns "" if none does.
 func (s *Schedule) misfit(t *value) (key, why string) {
 	present := func(keys ...string) []string {
 		return slices.DeleteFunc(keys, func(key string) bool { return t.entry(key) == nil })
@@ -146,15 +146,15 @@ func (s *Schedule) misfit(t *value) (key, why string) {
 
 	switch {
 	case s.Runs() && len(actions) > 1:
-		return actions[1], "must not stand beside " + actions[0] + ": a schedule runs one thing, or pushes a job"
+		return actions[1], "cannot be used with " + actions[0] + ": a schedule runs one thing, or pushes a job"
 	case !s.Runs() && len(ofRuns) > 0:
-		return ofRuns[0], "needs a script, a worker or a command: for a job that is pushed it belongs in [[worker]]"
+		return ofRuns[0], "needs a script, a worker or a command: for a pushed job, set it in [[worker]]"
 	case !s.Runs() && s.Overlap == OverlapQueue:
-		return "overlap", `"queue" needs a script, a worker or a command: for a job that is pushed say "skip"`
+		return "overlap", `"queue" needs a script, a worker or a command: for a pushed job, use "skip"`
 	case s.UniqueFor > 0 && s.UniqueKey == "":
 		return "unique_for", "needs a unique_key"
 	case s.UniqueKey != "" && (s.Overlap == OverlapQueue || s.Overlap == OverlapReplace):
-		return "unique_key", "would keep out the job that overlap lets in: take one out"
+		return "unique_key", "would block the job that overlap allows: remove one"
 	}
 	return "", ""
 }
@@ -168,7 +168,7 @@ func (d *decoder) schedule(v *value) error {
 	s.complete()
 
 	if s.Name == "" {
-		return d.doc.fault(v.at, `[[schedule]] must have a name, as name = "nightly"`)
+		return d.doc.fault(v.at, `[[schedule]] must have a name, such as name = "nightly"`)
 	}
 	if err := d.unique(v.spanOf("name"), "[[schedule]] name", s.Name, "a name"); err != nil {
 		return err

@@ -14,22 +14,22 @@ const (
 	maxSecretFile = 64 << 10 // bytes
 )
 
-// secret reads the file that e, which is KEY_file of the key base, names. What it returns
-// stands for base = "..." at the same place.
+// secret reads the file that e names. e is the KEY_file form of the key base. The result is an
+// entry base = "..." at the same place.
 func (d *decoder) secret(name string, t *value, e *entry, base string) (*entry, error) {
 	key := name + " " + e.key
 	if e.val.kind != kindString {
 		return nil, d.wrong(key, e.val, "a path in quotes")
 	}
 	if t.entry(base) != nil {
-		return nil, d.doc.fault(e.at, "%s must not be beside %s: take one out", key, base)
+		return nil, d.doc.fault(e.at, "%s cannot be used with %s: remove one", key, base)
 	}
 	if err := checkPath(e.val.text); err != nil {
 		return nil, d.refuse(key, e.val, err)
 	}
 
 	v := &value{kind: kindString, at: e.val.at, text: e.val.text}
-	if !d.options.Unset { // else nobody needs it
+	if !d.options.Unset { // otherwise the secret is not needed
 		text, err := readSecret(resolve(d.base, e.val.text))
 		if err != nil {
 			return nil, d.refuse(key, e.val, err)
@@ -39,7 +39,7 @@ func (d *decoder) secret(name string, t *value, e *entry, base string) (*entry, 
 	return &entry{base, e.at, v}, nil
 }
 
-// readSecret returns what a file holds, without the line's end.
+// readSecret returns the contents of a file, without the final newline.
 func readSecret(path string) (string, error) {
 	f, err := os.Open(path)
 	if err != nil {
@@ -52,10 +52,10 @@ func readSecret(path string) (string, error) {
 	case err != nil:
 		return "", fmt.Errorf("must be a file that can be read, but: %w", err)
 	case !info.Mode().IsRegular():
-		return "", fmt.Errorf("must be a file, but %s is none: name another", path)
+		return "", fmt.Errorf("must be a file, but %s is not: name another", path)
 	case info.Mode().Perm()&0o006 != 0:
-		return "", fmt.Errorf("must be a file that not everybody can read or write, but %s has mode %04o: "+
-			"say chmod o= %[1]s", path, info.Mode().Perm())
+		return "", fmt.Errorf("must be a file that other users cannot read or write, but %s has mode %04o: "+
+			"run chmod o= %[1]s", path, info.Mode().Perm())
 	}
 
 	b, err := io.ReadAll(io.LimitReader(f, maxSecretFile+1))
@@ -73,14 +73,13 @@ func readSecret(path string) (string, error) {
 	return text, nil
 }
 
-// secretText finds what a line of the file says a secret is, by the name of the key, in
-// quotes that may not be closed.
+// secretText finds a quoted value whose key suggests a secret. The closing quote may be missing.
 var secretText = regexp.MustCompile(
 	`(?i)([\w.-]*(?:secret|passw|pwd|token|credential|private|api_?key)[\w.-]*["']?\s*=\s*)` +
 		`(\[?\s*"(?:[^"\\]|\\.)*|\[?\s*'[^']*)`)
 
-// masked hides secrets in a line that is shown with what is wrong in it, character for
-// character, so that a caret stays below its text.
+// masked hides the secrets in a line that an error shows. It keeps the line's length, so that the
+// caret stays below its text.
 func masked(line string) string {
 	return secretText.ReplaceAllStringFunc(line, func(s string) string {
 		m := secretText.FindStringSubmatch(s)

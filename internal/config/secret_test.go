@@ -69,19 +69,19 @@ func TestSecretFile(t *testing.T) {
 	}
 
 	for line, want := range map[string]string{
-		`secret_file = "all"`: "must be a file that not everybody can read or write, " +
-			"but DIR/all has mode 0644: say chmod o= DIR/all",
-		`secret_file = "write"`: "must be a file that not everybody can read or write, " +
-			"but DIR/write has mode 0602: say chmod o= DIR/write",
+		`secret_file = "all"`: "must be a file that other users cannot read or write, " +
+			"but DIR/all has mode 0644: run chmod o= DIR/all",
+		`secret_file = "write"`: "must be a file that other users cannot read or write, " +
+			"but DIR/write has mode 0602: run chmod o= DIR/write",
 		`secret_file = "empty"`: "must be a file with a secret, but DIR/empty is empty",
 		`secret_file = "huge"`: "must be a file with a secret, " +
 			"but DIR/huge is larger than 64 KiB: name another",
 		`secret_file = "nowhere"`: "must be a file that can be read, but: open DIR/nowhere: " +
 			"no such file or directory",
-		`secret_file = "."`: "must be a file, but DIR is none: name another",
+		`secret_file = "."`: "must be a file, but DIR is not: name another",
 		`secret_file = ""`:  "must not be empty",
 		`secret_file = 5`:   "must be a path in quotes, not an integer",
-		"secret_file = \"line\"\nsecret = \"inline\"": "must not be beside secret: take one out",
+		"secret_file = \"line\"\nsecret = \"inline\"": "cannot be used with secret: remove one",
 	} {
 		_, err := app(t, dir, line, Options{Env: env.lookup})
 		if err == nil {

@@ -8,11 +8,11 @@ import (
 
 // Key describes a key of the configuration, for the documentation.
 type Key struct {
-	Table   string `json:"table"` // as "[node]"; "[queue]" stands for "[queue.NAME]" too
+	Table   string `json:"table"` // such as "[node]"; "[queue]" stands for "[queue.NAME]" too
 	Name    string `json:"key"`
-	Type    string `json:"type"`    // as "duration", "list of strings"
+	Type    string `json:"type"`    // such as "duration", "list of strings"
 	Default string `json:"default"` // as it would be written in the file, or in words
-	Bounds  string `json:"bounds"`  // "" where the type says all
+	Bounds  string `json:"bounds"`  // "" if the type is the only bound
 	Env     string `json:"env"`     // the variable that overrides the file; "" when there is none
 	Meaning string `json:"meaning"` // one line
 	Effect  Effect `json:"effect"`  // when a change takes effect in a running node
@@ -56,7 +56,7 @@ type table struct {
 	header string // such as "[node]", "[queue.mail]" or "[[worker]]"
 	keys   []key
 
-	// Only for the tables that come and go: queues, and the entries of lists.
+	// Only for tables that can be added and removed: queues, and the entries of lists.
 	entry  int // the position in its list, from 1
 	name   string
 	effect Effect // of adding or removing it

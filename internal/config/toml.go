@@ -82,9 +82,9 @@ func (v *value) split(match func(*entry) bool) (rest *value, matched []*entry) {
 	return rest, slices.DeleteFunc(slices.Clone(v.entries), func(e *entry) bool { return !match(e) })
 }
 
-// parse reads a document into a tree that keeps the place of every key and
-// value, which toml.Unmarshal alone does not. Unmarshal goes first: it holds
-// the grammar, and refuses what is defined twice.
+// parse reads a document into a tree that keeps the place of every key and value, which
+// toml.Unmarshal does not. Unmarshal still runs first, because it checks the grammar and refuses
+// duplicate definitions.
 func parse(doc *document) (*value, error) {
 	doc.data = bytes.TrimPrefix(doc.data, []byte("\xEF\xBB\xBF"))
 	var all map[string]any
@@ -138,11 +138,11 @@ func syntaxError(doc *document, err error) error {
 	return doc.fault(span{from, from + 1}, "this is not TOML: %s", why)
 }
 
-// errShape is returned when a key runs through something that is no table,
-// which Unmarshal has already refused.
+// errShape is returned when a dotted key passes through a value that is not a table. Unmarshal has
+// already refused such a file.
 var errShape = errors.New("a key has two meanings")
 
-// child returns the value of a key in a table. One that is missing is made, of that kind.
+// child returns the value of a key in a table. If the key is missing, child adds a value of that kind.
 func (v *value) child(key *unstable.Node, of kind) *value {
 	e := v.entry(string(key.Data))
 	if e == nil {
@@ -192,7 +192,7 @@ func (v *value) assign(data []byte, n *unstable.Node) error {
 		return errShape
 	}
 
-	from := at.to // of the value: behind the equals sign
+	from := at.to // of the value, which follows the equals sign
 	from += 1 + bytes.IndexByte(data[from:], '=')
 	from += len(data[from:]) - len(bytes.TrimLeft(data[from:], " \t"))
 	val, err := plain(data, n.Value(), span{from, raw(n).to})
@@ -204,7 +204,7 @@ func (v *value) assign(data []byte, n *unstable.Node) error {
 	return nil
 }
 
-// kinds are those of the parser. All others are dates and times.
+// kinds maps the parser's kinds to ours. All others are dates and times.
 var kinds = map[unstable.Kind]kind{
 	unstable.String: kindString, unstable.Integer: kindInteger, unstable.Float: kindFloat, unstable.Bool: kindBool,
 	unstable.Array: kindArray, unstable.InlineTable: kindTable,

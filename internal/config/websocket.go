@@ -90,8 +90,8 @@ func checkOrigins(hosts []string) error {
 	for _, h := range hosts {
 		bare := strings.TrimPrefix(strings.TrimPrefix(h, "*"), ".")
 		if h == "" || strings.ContainsAny(bare, "*/: ") || h != "*" && bare == "" {
-			return fmt.Errorf(`must have hosts without scheme and port, as "example.org" or "*.example.org", `+
-				`or "*" for every one, not %q`, h)
+			return fmt.Errorf(`must have hosts without scheme and port, such as "example.org" or "*.example.org", `+
+				`or "*" for all, not %q`, h)
 		}
 	}
 	return nil
@@ -123,8 +123,7 @@ func (d *decoder) app(v *value) error {
 	return cmp.Or(d.unique(v.at, appTable+" id", a.ID, "an id"), d.unique(v.at, appTable+" key", a.Key, "a key"))
 }
 
-// reverb takes the app of the environment where the file has none: the variables of Laravel
-// Reverb mean the same.
+// reverb defines an app from Laravel Reverb's environment variables, if the file has no app.
 func (d *decoder) reverb() error {
 	w := &d.cfg.Websocket
 	if len(w.Apps) > 0 {

@@ -7,9 +7,9 @@ import (
 	"strings"
 )
 
-// atStart are the settings that PHP 8.4 reads when it starts, or when a request does:
-// they belong to a whole host. Sorted. A setting that is not here and cannot change
-// either, as one of an extension, is named in the log when the worker's script starts.
+// atStart lists, sorted, the settings that PHP 8.4 reads when it starts or when a request starts.
+// They apply to a whole host. Other settings that cannot change, such as an extension's, are
+// reported in the log when the worker's script starts.
 var atStart = []string{
 	"allow_url_fopen", "allow_url_include", "arg_separator.input", "auto_append_file", "auto_globals_jit",
 	"auto_prepend_file", "browscap", "curl.cainfo", "disable_classes", "disable_functions", "doc_root", "enable_dl",
@@ -31,8 +31,8 @@ var atStart = []string{
 	"zend_extension",
 }
 
-// checkWorkerIni takes what can change while PHP runs, for the processes of a node share
-// the rest.
+// checkWorkerIni accepts only settings that can change while PHP runs, because all processes of a
+// node share the rest.
 func checkWorkerIni(name, text string) error {
 	if err := checkIni(name, text); err != nil {
 		return err
@@ -40,10 +40,10 @@ func checkWorkerIni(name, text string) error {
 	_, found := slices.BinarySearch(atStart, name)
 	switch {
 	case found || strings.HasPrefix(name, "opcache."):
-		return fmt.Errorf("must have settings that can change while PHP runs, and %q is read at its start: "+
-			"set it for all in [php] ini", name)
+		return fmt.Errorf("must have settings that can change while PHP runs, but PHP reads %q at its start: "+
+			"set it for all scripts in [php] ini", name)
 	case name == "max_execution_time":
-		return errors.New(`must not have "max_execution_time": an attempt ends by its queue's visibility_timeout`)
+		return errors.New(`must not have "max_execution_time": the queue's visibility_timeout limits an attempt`)
 	}
 	return nil
 }

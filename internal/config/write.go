@@ -39,7 +39,7 @@ func listText[T any](items []T) string {
 	return "[" + strings.Join(list, ", ") + "]"
 }
 
-// quoted is literal for a value, in which ${ would stand for a variable.
+// quoted is like literal, but also escapes ${, which would start a variable in a value.
 func quoted(s string) string { return literal(strings.ReplaceAll(s, "${", "$${")) }
 
 var isBareKey = regexp.MustCompile(`^[\w-]+$`).MatchString
@@ -60,7 +60,7 @@ func literal(s string) string {
 		switch {
 		case r == '"' || r == '\\':
 			b.WriteString(`\` + string(r))
-		case r < ' ' || r >= 0x7f && r < 0xa0: // a terminal would take them for commands
+		case r < ' ' || r >= 0x7f && r < 0xa0: // a terminal would treat them as commands
 			fmt.Fprintf(&b, `\u%04X`, r)
 		default:
 			b.WriteRune(r)

@@ -21,7 +21,7 @@ import (
 const (
 	littleSpace = 1 << 30 // bytes
 	slowSync    = 20 * time.Millisecond
-	syncs       = 15 // that are measured
+	syncs       = 15 // how many are measured
 )
 
 func (p *patient) dataDirectory() {
@@ -30,16 +30,16 @@ func (p *patient) dataDirectory() {
 	info, err := os.Stat(dir)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		p.ok(check, "%s is not there yet: the first start makes it", dir)
+		p.ok(check, "%s does not exist yet: the first start creates it", dir)
 	case err != nil || !info.IsDir():
-		return // the configuration's check has said so
+		return // the configuration check has reported it
 	case info.Mode().Perm()&0o077 != 0:
 		p.warn(check, "chmod 700 "+dir,
 			"%s can be entered by other users of this machine (mode %04o): jobs are in it", dir, info.Mode().Perm())
 	case p.node != 0:
 		p.ok(check, "%s belongs to the node that runs as process %d", dir, p.node)
 	default:
-		p.ok(check, "%s is there, and no node runs on it", dir)
+		p.ok(check, "%s exists, and no node runs on it", dir)
 	}
 
 	// A member's directory must be the one that the node wrote, not an older copy.
@@ -51,7 +51,7 @@ func (p *patient) dataDirectory() {
 	}
 	if !datadir.TellsCopies(dir) {
 		p.warn(check,
-			"put [node] data_dir on a file system that has them, such as XFS, btrfs, or ext4 with inodes of 256 bytes",
+			"put [node] data_dir on a file system with birth times: XFS, btrfs, or ext4 with inodes of 256 bytes",
 			"the file system of %s keeps no birth times of files: if an older copy of the directory is put back, "+
 				"the node starts with it and may lose jobs", dir)
 	}
@@ -65,14 +65,14 @@ func existingParent(dir string) string {
 	return existingParent(filepath.Dir(dir))
 }
 
-// fileSystems are those that are unfit for data, by their number in statfs(2).
+// fileSystems lists the file systems that are unfit for data, by their number in statfs(2).
 var fileSystems = map[int64]struct{ name, why string }{
-	0x6969:     {"NFS", "a lock or a sync may not hold there"},
-	0xff534d42: {"SMB", "a lock or a sync may not hold there"},
-	0xfe534d42: {"SMB", "a lock or a sync may not hold there"},
-	0x01021997: {"9P", "a lock or a sync may not hold there"},
-	0x01021994: {"tmpfs", "it is memory, and gone with the machine"},
-	0x858458f6: {"ramfs", "it is memory, and gone with the machine"},
+	0x6969:     {"NFS", "locks and syncs may be unreliable there"},
+	0xff534d42: {"SMB", "locks and syncs may be unreliable there"},
+	0xfe534d42: {"SMB", "locks and syncs may be unreliable there"},
+	0x01021997: {"9P", "locks and syncs may be unreliable there"},
+	0x01021994: {"tmpfs", "it is in memory, and a reboot erases it"},
+	0x858458f6: {"ramfs", "it is in memory, and a reboot erases it"},
 }
 
 func (p *patient) disk() {
@@ -80,7 +80,7 @@ func (p *patient) disk() {
 	dir := existingParent(p.cfg.Node.DataDir)
 	var st unix.Statfs_t
 	if err := unix.Statfs(dir, &st); err != nil {
-		p.warn(check, "look at the directory's rights", "the file system of %s does not tell its size: %v", dir, err)
+		p.warn(check, "check the directory's permissions", "cannot read the free space of %s: %v", dir, err)
 		return
 	}
 	if kind, ok := fileSystems[int64(st.Type)&0xffffffff]; ok {
@@ -91,7 +91,7 @@ func (p *patient) disk() {
 	switch {
 	case free < p.cfg.Node.MinFreeBytes:
 		p.problem(check,
-			"free some space, or put [node] data_dir elsewhere: while this node leads no pushes are taken",
+			"free some space, or put [node] data_dir elsewhere: while this node leads, pushes are refused",
 			"%s has %s free, and [node] min_free_bytes is %s", dir, disk.Size(free), disk.Size(p.cfg.Node.MinFreeBytes))
 	case free < littleSpace:
 		p.warn(check, "free some space, or put [node] data_dir elsewhere", "%s has %s free", dir, disk.Size(free))
@@ -107,13 +107,13 @@ func (p *patient) disk() {
 func (p *patient) synced(check, dir string, took time.Duration, err error) {
 	switch {
 	case errors.Is(err, unix.ENOSPC):
-		p.problem(check, "free some space: a node that runs goes on by itself then", "%s is full", dir)
-	case err != nil && unix.Access(dir, unix.W_OK) != nil: // the configuration's check has said so
+		p.problem(check, "free some space: a running node then continues by itself", "%s is full", dir)
+	case err != nil && unix.Access(dir, unix.W_OK) != nil: // the configuration check has reported it
 	case err != nil:
 		p.problem(check, "look at the kernel's log: the disk may be failing", "a sync in %s failed: %v", dir, err)
 	case took > slowSync:
 		p.warn(check,
-			"a disk of its own, or a faster one: each push waits for a sync, though pushes at the same time share one",
+			"use a separate or faster disk: each push waits for a sync, though concurrent pushes share one",
 			"a sync in %s takes %s (median of %d)", dir, took.Round(100*time.Microsecond), syncs)
 	default:
 		p.ok(check, "a sync takes %s (median of %d)", took.Round(10*time.Microsecond), syncs)
@@ -129,7 +129,7 @@ func syncTime(dir string) (time.Duration, error) {
 		}
 		_ = os.Remove(f.Name()) // it stays usable while it is open
 	}
-	defer func() { _ = f.Close() }() // nothing in it is wanted
+	defer func() { _ = f.Close() }() // its contents are not needed
 
 	page := make([]byte, 4096)
 	took := make([]time.Duration, 0, syncs)
@@ -146,15 +146,15 @@ func syncTime(dir string) (time.Duration, error) {
 	return took[len(took)/2], nil
 }
 
-// holder returns the process that holds the lock of a data directory, 0 when none does. The
-// kernel's list is read: to try the lock might turn a node away that starts just now.
+// holder returns the process that holds the lock of a data directory, or 0. It reads the kernel's
+// list of locks, because trying the lock could make a node fail that is just starting.
 func holder(dir string) int {
 	locks, _ := os.ReadFile("/proc/locks") // without it none is found
 	return holderIn(string(locks), filepath.Join(dir, "lock"))
 }
 
-// holderIn finds the file in that list. Its inode number may be another file's on another disk, and on btrfs
-// the list names another device than stat does. So the open files of a process decide, where they can be seen.
+// holderIn finds the file in that list. A file on another disk may have the same inode number, and on btrfs the list
+// names a different device than stat does. So the open files of a process decide, if they can be seen.
 func holderIn(locks, file string) (likely int) {
 	var st unix.Stat_t
 	if unix.Stat(file, &st) != nil {
@@ -178,7 +178,7 @@ func holderIn(locks, file string) (likely int) {
 	return likely
 }
 
-// hasOpen says whether a process has that file open. It is not known of another user's process.
+// hasOpen reports whether a process has that file open. known is false for another user's process.
 func hasOpen(pid int, file *unix.Stat_t) (open, known bool) {
 	paths, _ := filepath.Glob(fmt.Sprintf("/proc/%d/fd/*", pid)) // the pattern is valid
 	for _, path := range paths {

@@ -1,6 +1,6 @@
-// Package doctor looks at a configuration, the machine and the node that runs here, if one
-// does, and says what is wrong and what to do. It changes nothing: what it writes to measure
-// the disk has no name and is gone with it, and a port that it tries it gives back at once.
+// Package doctor checks a configuration, the machine and the node that runs here, if any. It says
+// what is wrong and what to do. It changes nothing: the file that it writes to measure the disk has
+// no name, and it releases each port that it tries at once.
 package doctor
 
 import (
@@ -27,13 +27,13 @@ const (
 
 // Finding is what one check has found.
 type Finding struct {
-	Check  string `json:"check"` // as "data directory"
+	Check  string `json:"check"` // such as "data directory"
 	Level  Level  `json:"level"`
 	Text   string `json:"text"`   // one line
-	Advice string `json:"advice"` // what to do; "" of OK
+	Advice string `json:"advice"` // what to do; "" for OK
 }
 
-// Options says what is looked at.
+// Options says what to check.
 type Options struct {
 	Config  config.Options
 	Version string // of this program
@@ -90,12 +90,12 @@ func line(text string) string {
 	return first
 }
 
-// configuration reads it, and reports whether there is one to go on with.
+// configuration reads the configuration, and reports whether the other checks can use it.
 func (p *patient) configuration() bool {
 	const check = "configuration"
 	c, err := config.Check(p.Config)
 	if p.cfg = c; c == nil {
-		advice := "mend it; \"pogod config docs\" lists every key"
+		advice := "fix it; \"pogod config docs\" lists every key"
 		if errors.Is(err, fs.ErrNotExist) {
 			advice = "name a file that exists with --config, or leave it out to run without one"
 		}
@@ -104,7 +104,7 @@ func (p *patient) configuration() bool {
 	}
 
 	for _, inert := range c.Inert {
-		p.warn(check, "take it out, or leave it for a version that has it", "%s", inert)
+		p.warn(check, "remove it, or keep it for a version that supports it", "%s", inert)
 	}
 	if err == nil {
 		p.ok(check, "%s: %s mode", cmp.Or(c.File, "no file, all defaults"), c.Node.Mode)
@@ -123,7 +123,7 @@ func (p *patient) configuration() bool {
 	return true
 }
 
-// forPHP reports whether a mistake is one of those that a node without PHP does not mind.
+// forPHP reports whether an error matters only to a node with PHP.
 func forPHP(err error) bool {
 	e, ok := errors.AsType[*config.Error](err)
 	return ok && phpKeys.MatchString(e.Message)

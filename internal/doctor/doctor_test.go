@@ -96,7 +96,7 @@ func TestGoodPlace(t *testing.T) {
 	got := p.find(filepath.Join(p.dir, "pogod.toml"))
 	for _, want := range []string{
 		`(?m)^ok: configuration: DIR/pogod.toml: production mode$`,
-		`(?m)^ok: data directory: DIR/data is there, and no node runs on it$`,
+		`(?m)^ok: data directory: DIR/data exists, and no node runs on it$`,
 		`(?m)^(ok|warning): disk: DIR/data has .* free$`,
 		`(?m)^(ok: disk: a sync takes|warning: disk: a sync in DIR/data takes) .* \(median of 15\)$`,
 		`(?m)^ok: node: none runs here`, `(?m)^ok: \[admin\] listen: 127.0.0.1:0 is free$`,
@@ -148,20 +148,20 @@ func TestBrokenPlaces(t *testing.T) {
 		}, `problem: configuration: DIR/pogod.toml:2:10: [node] socket must be at most 107 bytes`},
 		"no data yet": {
 			func(p *place) { p.file = "[admin]\nlisten = \"127.0.0.1:0\"\n" },
-			`ok: data directory: DIR/.pogod is not there yet: the first start makes it`,
+			`ok: data directory: DIR/.pogod does not exist yet: the first start creates it`,
 		},
 		"open data": {func(p *place) { p.mode("data", 0o755) }, `warning: data directory: ` +
 			`DIR/data can be entered by other users of this machine (mode 0755): jobs are in it`},
 		"data is a file": {func(p *place) {
 			p.file = "[node]\ndata_dir = \"pogod.toml/x\"\n[admin]\nlisten = \"127.0.0.1:0\"\n"
 		}, `problem: configuration: DIR/pogod.toml:2:12: ` +
-			`[node] data_dir must be a directory, but DIR/pogod.toml is none`},
+			`[node] data_dir must be a directory, but DIR/pogod.toml is not: name another`},
 		"port in use": {func(p *place) {
 			p.file = "[admin]\nlisten = \"" + taken(p.t) + "\"\n"
 		}, `problem: [admin] listen: 127.0.0.1:PORT is in use by another program`},
 		"data in memory": {func(p *place) {
 			p.file = "[node]\ndata_dir = \"" + memory(p.t) + "\"\n[admin]\nlisten = \"127.0.0.1:0\"\n"
-		}, `warning: disk: MEMORY is on tmpfs: it is memory, and gone with the machine`},
+		}, `warning: disk: MEMORY is on tmpfs: it is in memory, and a reboot erases it`},
 		"below the floor": {func(p *place) {
 			p.file = "[node]\nmin_free_bytes = 1_000_000_000_000_000\n" + p.file[len("[node]\n"):]
 		}, `iB free, and [node] min_free_bytes is 909 TiB`},
@@ -171,11 +171,11 @@ func TestBrokenPlaces(t *testing.T) {
 			if err != nil {
 				p.t.Fatal(err)
 			}
-		}, `problem: node: none runs here: the last one ended at 2026-01-02T03:04:05Z: the log is damaged`},
+		}, `problem: node: none runs here: the last one exited at 2026-01-02T03:04:05Z: the log is damaged`},
 		"secret for all": {func(p *place) {
 			p.add("[[websocket.app]]\nsecret_file = \"/etc/passwd\"\n")
 		}, `problem: configuration: DIR/pogod.toml:6:15: ` +
-			`[[websocket.app]] secret_file must be a file that not everybody can read or write`},
+			`[[websocket.app]] secret_file must be a file that other users cannot read or write`},
 		"no such file": {
 			func(p *place) { p.dir += "/nowhere" }, `problem: configuration: the configuration cannot be read: ` +
 				`open DIR/pogod.toml: no such file or directory`,

@@ -16,25 +16,25 @@ const (
 // built is a time before this program existed.
 var built = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 
-// machine looks at what the kernel gives to a process like this one.
+// machine checks the limits, the user and the clock that a node started like this process would have.
 func (p *patient) machine() {
 	var files, processes unix.Rlimit
 	if unix.Getrlimit(unix.RLIMIT_NOFILE, &files) == nil { // Go's runtime raises the soft limit to the hard one
 		if files.Max < fewFiles {
-			p.warn("open files", "LimitNOFILE=65536 in the unit, or \"ulimit -Hn 65536\" before the start",
-				"a process may open %d at once: each connection and each PHP thread is one", files.Max)
+			p.warn("open files", "set LimitNOFILE=65536 in the unit, or run \"ulimit -Hn 65536\" before the start",
+				"a process may open %d at once: each connection and each PHP host needs at least one", files.Max)
 		} else {
 			p.ok("open files", "a process may open %d at once", files.Max)
 		}
 	}
 
 	if unix.Getrlimit(unix.RLIMIT_NPROC, &processes) == nil && processes.Cur < fewProcesses && os.Geteuid() != 0 {
-		p.warn("threads", "LimitNPROC= in the unit, or \"ulimit -u\" before the start",
+		p.warn("threads", "set LimitNPROC= in the unit, or raise \"ulimit -u\" before the start",
 			"this user may have %d processes and threads", processes.Cur)
 	}
 	if os.Geteuid() == 0 {
-		p.warn("user", "run it as a user of its own: User= in the unit",
-			"this is root: so would be all PHP code of a node that is started so")
+		p.warn("user", "run the node as a separate user: set User= in the unit",
+			"this is root: a node started like this runs all PHP code as root")
 	}
 	p.clock(time.Now())
 }
@@ -42,15 +42,15 @@ func (p *patient) machine() {
 func (p *patient) clock(now time.Time) {
 	const check = "clock"
 	if now.Before(built) {
-		p.problem(check, "set it, and have it kept by NTP",
-			"it says %s: delayed jobs and time-outs go by it", now.Format(time.DateTime))
+		p.problem(check, "set the clock, and synchronize it with NTP",
+			"it says %s: delayed jobs and time-outs depend on it", now.Format(time.DateTime))
 		return
 	}
 
 	var x unix.Timex
 	if _, err := unix.Adjtimex(&x); err == nil && x.Status&unix.STA_UNSYNC != 0 {
-		p.warn(check, "chrony or systemd-timesyncd, or see to it on the machine that hosts this one",
-			"nobody keeps it by NTP, as far as the kernel knows: delayed jobs and time-outs go by it")
+		p.warn(check, "run chrony or systemd-timesyncd, here or on the machine that hosts this one",
+			"the kernel says that NTP does not synchronize it: delayed jobs and time-outs depend on it")
 		return
 	}
 	p.ok(check, "%s", now.UTC().Format(time.RFC3339))

@@ -19,7 +19,7 @@ import (
 	"pogod/internal/link"
 )
 
-// running asks the node that has the data directory, and reports whether it tells its status.
+// running checks the node that holds the data directory, and reports whether it answered with its status.
 func (p *patient) running(ctx context.Context) bool {
 	const check = "node"
 	if p.node == 0 {
@@ -31,18 +31,18 @@ func (p *patient) running(ctx context.Context) bool {
 	var st admin.Status
 	if err := cmp.Or(err, json.Unmarshal(body, &st)); err != nil {
 		p.problem(check,
-			fmt.Sprintf("if the log of process %d does not say why, end it with SIGTERM and start it again", p.node),
-			"process %d runs, and its admin endpoint does not tell its status: %v", p.node, err)
+			fmt.Sprintf("if the log of process %d does not say why, stop it with SIGTERM and start it again", p.node),
+			"process %d runs, but its admin endpoint gives no status: %v", p.node, err)
 		return false
 	}
 	if st.Node.PID != p.node {
-		p.problem(check, "look which configuration each was started with",
-			"process %d has the data directory, and at %s answers process %d", p.node, p.cfg.Admin.Socket, st.Node.PID)
+		p.problem(check, "check which configuration each was started with",
+			"process %d has the data directory, but %s belongs to process %d", p.node, p.cfg.Admin.Socket, st.Node.PID)
 		return false
 	}
 
 	if _, err := p.Get(ctx, p.cfg.Admin, "/readyz"); err != nil {
-		p.problem(check, "do what the line says; if it stays so, look at its log",
+		p.problem(check, "do what the line says; if that does not help, read the node's log",
 			"process %d is not ready: %v", p.node, err)
 	} else {
 		p.ok(check, "process %d is ready: node %s, %s, version %s", p.node, st.Node.ID, st.Node.Role, st.Node.Version)
@@ -62,7 +62,7 @@ func (p *patient) running(ctx context.Context) bool {
 // failing reports a script that has failed and is short of processes.
 func (p *patient) failing(check string, working, wanted int, lastError string) {
 	if lastError != "" && working < wanted {
-		p.problem(check, "mend the script; it is tried again by itself",
+		p.problem(check, "fix the script; the node restarts it automatically",
 			"%d of %d processes work: %s", working, wanted, lastError)
 	}
 }
@@ -71,8 +71,8 @@ func (p *patient) failing(check string, working, wanted int, lastError string) {
 func (p *patient) warnings(check string, st *admin.Status) {
 	for _, note := range st.Notes {
 		if note == admin.NoteReload {
-			p.warn(check, `mend it, and "pogod php reload"`,
-				"the last reload has failed, and the PHP hosts from before go on: %s", st.PHP.ReloadError)
+			p.warn(check, `fix it, then run "pogod php reload"`,
+				"the last reload has failed, and the old PHP hosts keep running: %s", st.PHP.ReloadError)
 		} else {
 			p.warn(check, "do what the line says", "%s", note)
 		}
@@ -84,22 +84,22 @@ func (p *patient) warnings(check string, st *admin.Status) {
 		}
 	}
 	if s := st.Storage.Syncs; s.Slow {
-		p.warn(check, "a disk of its own, or a faster one; see what else writes to it",
+		p.warn(check, "use a separate or faster disk, and check what else writes to it",
 			"the disk is slow: a sync of the log takes %.0f ms (median of the last %d, the longest %.0f ms)",
 			s.MedianMS, s.Recent, s.LongestMS)
 	}
 
 	if len(st.Node.RestartFor) > 0 {
-		p.warn(check, "start it again when it suits",
-			"%s changed in the configuration and count at the next start", strings.Join(st.Node.RestartFor, ", "))
+		p.warn(check, "restart the node when convenient",
+			"%s changed in the configuration, which needs a restart", strings.Join(st.Node.RestartFor, ", "))
 	}
 	if st.Node.Version != p.Version {
-		p.warn(check, "start it again when it suits",
+		p.warn(check, "restart the node when convenient",
 			"process %d is version %s, and this program %s", p.node, st.Node.Version, p.Version)
 	}
 }
 
-// ended says why the node that ran here last does not.
+// ended reports that no node runs here, and why the last one exited, if that is known.
 func (p *patient) ended(check string) {
 	text, err := os.ReadFile(filepath.Join(p.cfg.Node.DataDir, datadir.EndFile))
 	at, why, ok := strings.Cut(string(text), "\n")
@@ -108,10 +108,10 @@ func (p *patient) ended(check string) {
 		return
 	}
 	p.problem(check, "do what the line says, and start it again with \"pogod serve\"",
-		"none runs here: the last one ended at %s: %s", at, line(why))
+		"none runs here: the last one exited at %s: %s", at, line(why))
 }
 
-// ports tries those of a node that is to start here.
+// ports tries the ports that a node here would listen on.
 func (p *patient) ports() {
 	p.port("[admin] listen", p.cfg.Admin.Listen)
 	if p.HasPHP {
@@ -122,14 +122,14 @@ func (p *patient) ports() {
 	}
 }
 
-// sockets connects to those of the node that runs.
+// sockets connects to the unix sockets of the running node.
 func (p *patient) sockets(ctx context.Context) {
 	if c, err := link.Dial(ctx, p.cfg.Node.Socket, link.RoleTool, "doctor"); err == nil {
 		c.Close()
 		p.ok("[node] socket", "%s answers", p.cfg.Node.Socket)
 	} else {
 		p.problem("[node] socket",
-			"start the node again; something has removed the file, or its directory's rights keep this user out",
+			"restart the node: the file was removed, or its directory's permissions keep this user out",
 			"PHP cannot connect: %v", err)
 	}
 
@@ -137,7 +137,7 @@ func (p *patient) sockets(ctx context.Context) {
 		_ = c.Close() // nothing was asked
 	} else {
 		p.problem("[admin] socket",
-			"run this as the node's user; if you do, something has removed the file: start the node again",
+			"run this as the node's user; if you already do, the file was removed: restart the node",
 			"commands cannot reach the node: %v", err)
 	}
 }
@@ -151,16 +151,16 @@ func (p *patient) port(key, address string) {
 	switch {
 	case err == nil && p.node != 0 && !strings.HasSuffix(address, ":0"):
 		p.warn(key, "reload the configuration, or start the node again",
-			"%s is free: the node that runs listens elsewhere", address)
+			"%s is free: the running node listens elsewhere", address)
 	case err == nil:
 		p.ok(key, "%s is free", address)
 	case errors.Is(err, unix.EADDRINUSE) && p.node != 0:
-		p.ok(key, "%s is in use, by the node that runs", address)
+		p.ok(key, "%s is in use, by the running node", address)
 	case errors.Is(err, unix.EADDRINUSE):
-		p.problem(key, "end what uses it (\"ss -ltnp\" names it), or choose another address",
+		p.problem(key, "stop the program that uses it (\"ss -ltnp\" names it), or choose another address",
 			"%s is in use by another program", address)
 	case errors.Is(err, unix.EACCES):
-		p.problem(key, "AmbientCapabilities=CAP_NET_BIND_SERVICE in the unit, or a port from 1024 on behind a proxy",
+		p.problem(key, "set AmbientCapabilities=CAP_NET_BIND_SERVICE in the unit, or use a higher port behind a proxy",
 			"%s: this user may not listen on a port below 1024", address)
 	default:
 		p.problem(key, "choose an address of this machine", "%s cannot be listened on: %v", address, err)
@@ -174,28 +174,28 @@ const (
 	mostReasons = 3                // of one queue
 )
 
-// queues looks at what is in them.
+// queues warns about failed jobs, and about jobs that have waited long.
 func (p *patient) queues(ctx context.Context, all []admin.Queue, now time.Time) {
 	named := 0
 	for _, q := range all {
 		if named == mostNamed {
-			p.warn("queues", "\"pogod queue ls\" shows all", "there are more with failed jobs, or with jobs that wait")
+			p.warn("queues", "\"pogod queue ls\" shows all", "more queues have failed or waiting jobs")
 			return
 		}
 
 		before := len(p.all)
 		check := "queue " + q.Queue
 		if q.Failed > 0 {
-			const advice = `"pogod queue reasons %s" lists all reasons; mend them, and "pogod queue retry %[1]s --all"`
+			const advice = `"pogod queue reasons %s" lists all reasons; fix them, then "pogod queue retry %[1]s --all"`
 			p.warn(check, fmt.Sprintf(advice, q.Queue), "%d of its jobs have failed%s",
 				q.Failed, p.reasons(ctx, q.Queue))
 		}
 		switch waits := q.OldestPendingAt != nil && now.Sub(*q.OldestPendingAt) > longWait; {
 		case waits && q.Paused:
-			p.warn(check, "\"pogod queue resume "+q.Queue+"\" has them handed out again",
+			p.warn(check, "\"pogod queue resume "+q.Queue+"\" delivers them again",
 				"it is paused, and %d of its jobs wait", q.Pending)
 		case waits:
-			p.warn(check, "see that a [[worker]] takes from it, and has enough to do so: \"pogod php status\"",
+			p.warn(check, "check that a [[worker]] serves this queue, and has enough processes: \"pogod php status\"",
 				"the next of %d jobs has waited for %s", q.Pending, now.Sub(*q.OldestPendingAt).Round(time.Minute))
 		}
 
@@ -205,7 +205,7 @@ func (p *patient) queues(ctx context.Context, all []admin.Queue, now time.Time) 
 	}
 }
 
-// reasons lists why most jobs of a queue have failed. It returns "" for a user whom the node does not tell.
+// reasons lists the most common reasons for a queue's failed jobs. It returns "" if this user may not see them.
 func (p *patient) reasons(ctx context.Context, queue string) (list string) {
 	var doc admin.FailedReasons
 	body, err := p.Get(ctx, p.cfg.Admin, admin.QueuePath(queue, "failed", "reasons"))

@@ -26,7 +26,7 @@ func TestQueuesThatAreNotWell(t *testing.T) {
 	}
 	for i, want := range []string{
 		"queue mail: 3 of its jobs have failed -> \"pogod queue reasons mail\"",
-		"queue slow: the next of 7 jobs has waited for 2h0m0s -> see that a [[worker]]",
+		"queue slow: the next of 7 jobs has waited for 2h0m0s -> check that a [[worker]]",
 		"queue held: it is paused, and 1 of its jobs wait -> \"pogod queue resume held\"",
 	} {
 		if len(got) != 3 || !strings.HasPrefix(got[i], want) {

@@ -28,8 +28,8 @@ const about = `echo json_encode(['version' => PHP_VERSION,
 func (p *patient) php(ctx context.Context) {
 	const check = "PHP"
 	if p.PHP == nil {
-		p.warn(check, "build one with \"make build\" where pages and workers are to run",
-			"this pogod was built without PHP: it serves the queue alone")
+		p.warn(check, "if pages and workers should run here, build it with \"make build\"",
+			"this pogod was built without PHP: it serves the queue only")
 		return
 	}
 
@@ -40,7 +40,7 @@ func (p *patient) php(ctx context.Context) {
 		Extensions []string
 	}
 	if err != nil || begin < 0 || json.Unmarshal([]byte(out[begin:strings.LastIndexByte(out, '}')+1]), &v) != nil {
-		p.problem(check, "build pogod again with \"make build\", or mend php.ini: \"pogod php -v\" shows it",
+		p.problem(check, "build pogod again with \"make build\", or fix php.ini: \"pogod php -v\" shows it",
 			"the php command line does not run: %v %s", err, line(out))
 		return
 	}
@@ -48,15 +48,15 @@ func (p *patient) php(ctx context.Context) {
 	switch warning := line(out[:begin]); {
 	case !slices.Contains(v.Extensions, "pogo"):
 		p.problem(check, "build pogod again with \"make build\"",
-			"%s on the command line is not the one of this build, or has not its extension", v.Version)
+			"%s on the command line is not the PHP of this build, or lacks its extension", v.Version)
 	case warning != "":
-		p.warn(check, "mend php.ini, or install the extension for this PHP",
+		p.warn(check, "fix php.ini, or install the extension for this PHP",
 			"%s says at its start: %s", v.Version, warning)
 	default:
 		p.ok(check, "%s with %s", v.Version, strings.Join(v.Extensions, " "))
 	}
 	if p.cfg.Node.Mode == config.ModeProduction && !slices.Contains(v.Extensions, "zend opcache") {
-		p.warn(check, "install PHP's opcache", "it has no opcache: each request compiles the code anew")
+		p.warn(check, "install PHP's opcache", "it has no opcache: each request compiles the code again")
 	}
 
 	p.scripts(ctx)
@@ -75,7 +75,7 @@ func (p *patient) scripts(ctx context.Context) {
 			return // the check of the configuration reports a missing one
 		}
 		if out, err := p.runPHP(ctx, "-l", script); err != nil {
-			p.problem(what, "mend the script",
+			p.problem(what, "fix the script",
 				"%s: %s", script, line(strings.TrimPrefix(strings.TrimSpace(out), "PHP ")))
 			return
 		}
@@ -95,11 +95,11 @@ func (p *patient) scripts(ctx context.Context) {
 	}
 
 	if err := p.cfg.IdleScript(); err != nil {
-		p.warn("configuration", "with processes = 0 in it where the script is to run elsewhere", "%s", err)
+		p.warn("configuration", "if the script runs elsewhere, set processes = 0 in that table", "%s", err)
 	}
 	if _, err := os.Stat(index); err != nil {
 		p.warn("[web] index", "write it, or name another with [web] index",
-			"there is no %s: a path that is no file has no page", index)
+			"there is no %s: paths that are not files have no page", index)
 	}
 }
 
@@ -119,7 +119,7 @@ func (p *patient) parent(ctx context.Context) {
 
 	switch word, err := askParent(ctx, program, ini); {
 	case err != nil:
-		p.problem(check, "do what it says, or mend the php.ini of embed", "PHP does not start: %v", err)
+		p.problem(check, "do what it says, or fix the php.ini of PHP's embed SAPI", "PHP does not start: %v", err)
 	case !p.cfg.PHP.Fork:
 		p.ok(check, "each starts PHP by itself: [php] fork is false")
 	case word != "ready":
@@ -129,8 +129,8 @@ func (p *patient) parent(ctx context.Context) {
 	}
 }
 
-// askParent starts a parent (phpext/ext/parent.c) and returns its first word. It has a pipe in the
-// place of its socket, and so ends after that.
+// askParent starts a parent (phpext/ext/parent.c) and returns its first message. The parent gets a
+// pipe instead of its socket, so it exits after that message.
 func askParent(ctx context.Context, program string, ini map[string]string) (string, error) {
 	r, w, err := os.Pipe()
 	if err != nil {
@@ -150,6 +150,6 @@ func askParent(ctx context.Context, program string, ini map[string]string) (stri
 	}
 
 	word := make([]byte, 1024)
-	n, err := r.Read(word) // not to the end: what an extension has started may keep the pipe open
+	n, err := r.Read(word) // not to the end: a process that an extension started may keep the pipe open
 	return string(word[:n]), err
 }
