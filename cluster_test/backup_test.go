@@ -296,7 +296,7 @@ func TestClusterRecover(t *testing.T) {
 }
 
 func testLostMajorityIsReported(t *testing.T, n *node) {
-	n.logged(t, "level=ERROR", "no leader is known: 1 of 3 voters can be reached, and it takes 2",
+	n.logged(t, "level=ERROR", "no leader is known: 1 of 3 voters can be reached, but 2 are needed",
 		"pogod cluster recover")
 	if err := n.within(func() error {
 		if found, _ := doctor(t, n.command("doctor")); !strings.Contains(found, "1 of 3 voters can be reached") ||

@@ -186,7 +186,7 @@ func testExpiredCertificateIsNotLoaded(t *testing.T, n *node, expired *x509.Cert
 
 	n.logged(t, "cannot be taken from its files or renewed: the one from before stays",
 		"is not valid by this machine's clock")
-	if note := n.note(); !strings.Contains(note, "the certificate of this node, which ends at ") {
+	if note := n.note(); !strings.Contains(note, "the certificate of this node, which expires at ") {
 		t.Errorf("it is not in the notes: %q", note)
 	}
 	if shown, _ := n.greets(tls.Certificate{}); !shown.Equal(own) {

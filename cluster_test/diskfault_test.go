@@ -169,7 +169,7 @@ func (n *node) outlives(d *faultyDisk, f diskFault, k *caller, meanwhile func())
 		k.push(queuePHP, "into the fault") // of unknown outcome, or accepted
 	}
 	text := n.failed()
-	for _, want := range []string{"the disk failed", "starts anew by itself"} {
+	for _, want := range []string{"the disk failed", "restarts by itself"} {
 		if !strings.Contains(text, want) {
 			n.t.Errorf("its status says %q, without %q", text, want)
 		}
@@ -217,7 +217,7 @@ func TestAStartThatTheDiskRefusesIsTriedAgain(t *testing.T) {
 			n.start()
 			pid := n.cmd.Process.Pid
 			text := n.failed()
-			for _, want := range []string{"the disk failed", f.says(), "starts anew by itself"} {
+			for _, want := range []string{"the disk failed", f.says(), "restarts by itself"} {
 				if !strings.Contains(text, want) {
 					t.Errorf("its status says %q, without %q", text, want)
 				}

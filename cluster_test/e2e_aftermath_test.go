@@ -86,7 +86,7 @@ func TestE2EOneLineABrokenStart(t *testing.T) {
 	s.rewrite(t, "[web]\n", fmt.Sprintf("[web]\nworker = %q\nprocesses = 1\n", script))
 	s.begin(t)
 
-	const ended, why = "a PHP host ended before it was ready", "LogicException: the configuration is missing"
+	const ended, why = "a PHP host exited before it was ready", "LogicException: the configuration is missing"
 	for _, host := range []string{"worker/q", "pool/p", "pages"} {
 		s.logged(t, "level=ERROR", ended, "host="+host+" ", why, "boot-fails.php:3")
 	}

@@ -122,7 +122,7 @@ func testDispatchDepth(t *testing.T, s *site) {
 			fmt.Sprintf(`[%d,%d,%d]`, depth, depth, depth))
 	}
 	if got := s.thrown(t, `pogo_await(pogo_dispatch('Deep', [3000]))`); got != "RuntimeException: "+
-		"the result cannot be encoded: it is nested too deep" {
+		"the result cannot be encoded: it is nested too deeply" {
 		t.Error(got)
 	}
 }
@@ -162,15 +162,15 @@ func testDispatchRefusals(t *testing.T, s *site) {
 		`pogo_dispatch('Echo', ["\xff"])`: `the arguments cannot be encoded: ` +
 			`a string in it is not UTF-8`,
 		`pogo_dispatch('Echo', [NAN])`: `the arguments cannot be encoded: ` +
-			`INF and NAN have no JSON`,
+			`INF and NAN cannot be written as JSON`,
 		`pogo_dispatch('Echo', [fopen('php://memory', 'r')])`: `the arguments cannot be encoded: ` +
-			`a resource or a closure has no JSON`,
+			`a resource or a closure cannot be written as JSON`,
 		`pogo_await(pogo_dispatch('Unencodable', ['bytes']))`: `the result cannot be encoded: ` +
 			`a string in it is not UTF-8`,
 		`pogo_await(pogo_dispatch('Unencodable', ['nan']))`: `the result cannot be encoded: ` +
-			`INF and NAN have no JSON`,
+			`INF and NAN cannot be written as JSON`,
 		`pogo_await(pogo_dispatch('Unencodable', ['resource']))`: `the result cannot be encoded: ` +
-			`a resource or a closure has no JSON`,
+			`a resource or a closure cannot be written as JSON`,
 		`pogo_await(pogo_dispatch('Unencodable', ['loop']))`: `the result cannot be encoded: ` +
 			`its jsonSerialize() threw an exception`,
 		`pogo_await(1 << 40)`: `handle 1099511627776 is unknown, ` +
@@ -200,7 +200,7 @@ func testDispatchEnvelopes(t *testing.T, s *site) {
 		{`'{"ok":false,"error":"as text"}'`, `RuntimeException: as text`},
 		{`' { "ok" : false, "error" : "spaced" } '`, `RuntimeException: spaced`},
 		{`['ok' => false, 'error' => '']`, `RuntimeException: `},
-		{`['ok' => false]`, `RuntimeException: the job failed, and its envelope has no "error"`},
+		{`['ok' => false]`, `RuntimeException: the task failed, and its envelope has no "error"`},
 		{`['ok' => true]`, `nothing`},
 		{`' {"ok":true}'`, `nothing`},
 		{`'{"ok":true,"result":'`, `RuntimeException: the worker returned an invalid envelope: it is malformed`},
@@ -237,7 +237,7 @@ func testDispatchHandles(t *testing.T, s *site) {
 		ini_set('memory_limit', '256M');
 		for ($n = 0; ($said = thrown(fn () => pogo_dispatch('Echo', [], 'outside'))) === 'nothing' && $n < 100000;
 			$n++);
-		return [$n, $said];`, `[65536,"RuntimeException: 65536 jobs of this script were dispatched and not awaited: `+
+		return [$n, $said];`, `[65536,"RuntimeException: 65536 tasks of this script were dispatched and not awaited: `+
 		`await some first"]`)
 	eventually(t, "they are cancelled with their page", func() bool { return s.pool(t, "outside").Queued == 0 })
 	// Not even the handle of another page's task: handles are unique in the host.

@@ -26,7 +26,7 @@ func testDispatchTimeouts(t *testing.T, s *site) {
 			return [$said, $took >= 0.19,
 				thrown(fn () => pogo_await($h)) === "RuntimeException: handle $h is unknown, or was awaited already"];`,
 			class, name),
-			`["RuntimeException: no result within the time-out of 200ms: its job runs, and is cancelled",true,true]`)
+			`["RuntimeException: no result within the time-out of 200ms: its task runs, and is cancelled",true,true]`)
 	}
 	s.settled(t, "default") // both were interrupted
 	if after := s.pool(t, "default"); after.TimedOut != before.TimedOut+2 ||
@@ -40,7 +40,7 @@ func testDispatchTimeouts(t *testing.T, s *site) {
 		$h = pogo_dispatch('Nest', ['class' => 'Sleep', 'args' => ['nested'], 'pool' => 'default'], 'one');
 		while (!file_exists(getenv('E2E_RECORD') . '/nested')) { usleep(2000); clearstatcache(); }
 		return thrown(fn () => pogo_await($h, 0.1));`,
-		`"RuntimeException: no result within the time-out of 100ms: its job runs, and is cancelled"`)
+		`"RuntimeException: no result within the time-out of 100ms: its task runs, and is cancelled"`)
 	s.settled(t, "default", "one")
 	if after, nested := s.pool(t, "one"), s.pool(t, "default"); after.TimedOut != one.TimedOut+1 ||
 		nested.Cancelled != before.Cancelled+1 {
@@ -52,8 +52,8 @@ func testDispatchTimeouts(t *testing.T, s *site) {
 		$queued = pogo_dispatch('Touch', ['never'], 'one');
 		$poll = [thrown(fn () => pogo_await($queued, 0)), thrown(fn () => pogo_await($gate, 0.0))];
 		return $poll;`, `["RuntimeException: no result within the time-out of 0s: `+
-		`its job waits for a process of pool \"one\", and is cancelled",`+
-		`"RuntimeException: no result within the time-out of 0s: its job runs, and is cancelled"]`)
+		`its task waits for a process of pool \"one\", and is cancelled",`+
+		`"RuntimeException: no result within the time-out of 0s: its task runs, and is cancelled"]`)
 	s.settled(t, "one")
 	if _, err := os.Stat(filepath.Join(s.record, "never")); err == nil {
 		t.Error("a job that was cancelled while it waited has run")
@@ -234,7 +234,7 @@ func TestE2EDispatchShutdown(t *testing.T) {
 	}()
 	s.recorded(t, "leave")
 	go func() { // ended by the node's word that it leaves
-		eventually(t, "the node leaves", func() bool { return strings.Contains(s.log(t), "leaving: ") })
+		eventually(t, "the node leaves", func() bool { return strings.Contains(s.log(t), "shutting down: ") })
 		s.open(t, "leave")
 	}()
 	s.stop()
@@ -258,7 +258,7 @@ func TestE2EDispatchCut(t *testing.T) {
 		err := s.tryEval(&got, `
 			$h = [pogo_dispatch('Sleep', ['cut']), pogo_dispatch('Echo')];
 			return [thrown(fn () => pogo_await($h[0], 60)), thrown(fn () => pogo_await($h[1], 60))];`)
-		if err == nil && (len(got) != 2 || got[0] != "RuntimeException: the node was shut down while the job ran" ||
+		if err == nil && (len(got) != 2 || got[0] != "RuntimeException: the node was shut down while the task ran" ||
 			got[1] != "RuntimeException: the node was shut down before a thread was free") {
 			err = fmt.Errorf("the page got %q", got)
 		}

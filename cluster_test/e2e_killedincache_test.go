@@ -64,7 +64,7 @@ func TestE2EKilledInAPCu(t *testing.T) {
 			t.Fatalf("%d %q after %s", code, text, time.Since(began))
 		}
 	}
-	if !strings.Contains(s.log(t), "while it changed what is in APCu") {
+	if !strings.Contains(s.log(t), "while it was writing to APCu") {
 		t.Log("no process was killed while it had a lock")
 	}
 }

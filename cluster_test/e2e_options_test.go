@@ -264,16 +264,16 @@ var optionCases = []struct {
 
 // refusedOptions are options, and what their ValueError says.
 var refusedOptions = map[string]string{
-	"'dealy' => 1":                 `unknown option "dealy": there are backoff, delay, `,
+	"'dealy' => 1":                 `unknown option "dealy": the options are backoff, delay, `,
 	"5":                            "options must have names",
 	"'delay' => -1":                "delay must be a number of seconds from 0 to 315360000",
-	"'delay' => INF":               "INF and NAN have no JSON",
+	"'delay' => INF":               "INF and NAN cannot be written as JSON",
 	"'priority' => 10":             "priority must be a whole number from 0 to 9",
 	"'priority' => 1.5":            "priority must be",
 	"'max_attempts' => -1":         "max_attempts must be",
 	"'max_crashes' => '3'":         "max_crashes must be",
 	"'backoff' => [1, 'x']":        "backoff must be",
-	"'backoff' => range(0, 100)":   "a list of up to 100",
+	"'backoff' => range(0, 100)":   "up to 100 in a list",
 	"'timeout' => 0":               "timeout must be a number of seconds from 0.001",
 	"'expires' => 0":               "expires must be",
 	"'expires' => 5, 'delay' => 5": "expires must be longer than delay",

@@ -97,7 +97,7 @@ func testFailedReloadChangesNothing(t *testing.T, s *site) {
 	before := s.document(t)
 	out, err := s.reconfigure(t, "processes = 2\n", "processes = 2\nenv = { BREAKS = \"1\" }\n")
 	if err == nil || !strings.Contains(out, "the configuration was not reloaded, the old one goes on") ||
-		!strings.Contains(out, "PHP host pool/extra ended before it was ready") {
+		!strings.Contains(out, "PHP host pool/extra exited before it was ready") {
 		t.Errorf("%v %s", err, out)
 	}
 	if p := s.pool(t, "extra"); p.Processes != 2 {

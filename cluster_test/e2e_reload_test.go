@@ -398,7 +398,7 @@ func TestE2EReloadFails(t *testing.T) {
 	}
 	err := s.reload(t)
 	if err == nil || !strings.Contains(err.Error(), "503") ||
-		!strings.Contains(err.Error(), " ended before it was ready (exit code 1: the application's directory: ") {
+		!strings.Contains(err.Error(), " exited before it was ready (exit code 1: the application's directory: ") {
 		t.Error(err)
 	}
 	if err := os.Rename(app+".away", app); err != nil {
@@ -443,7 +443,7 @@ func TestE2EHostsComeBack(t *testing.T) {
 	slices.Sort(waits)
 	t.Logf("%d deaths: ready again within %s at the median and %s at most",
 		deaths, waits[len(waits)/2], waits[len(waits)-1])
-	if got := strings.Count(s.log(t), "ended and is started again after a pause"); got > 0 {
+	if got := strings.Count(s.log(t), "is restarted after a pause"); got > 0 {
 		t.Errorf("%d pauses", got)
 	}
 	for _, h := range s.document(t).PHP.Hosts {

@@ -295,11 +295,11 @@ func testReserveWrong(t *testing.T, s *site) {
 		},
 		{
 			[]any{[]string{"a", ""}},
-			"ValueError: pogo_queue_reserve(): Argument #1 ($queues) must have names of queues, not \"\"",
+			"ValueError: pogo_queue_reserve(): Argument #1 ($queues) must contain queue names, not \"\"",
 		},
 		{
 			[]any{[]string{"a\nb"}},
-			"ValueError: pogo_queue_reserve(): Argument #1 ($queues) must have names of queues, not \"a\nb\"",
+			"ValueError: pogo_queue_reserve(): Argument #1 ($queues) must contain queue names, not \"a\nb\"",
 		},
 		{
 			[]any{[]string{"a"}, -0.1},
@@ -311,7 +311,7 @@ func testReserveWrong(t *testing.T, s *site) {
 		},
 		{
 			[]any{[]string{"a b"}}, "ValueError: pogo_queue_reserve(): Argument #1 ($queues) must name queues that " +
-				"are declared: \"a b\": the queue is not declared: add it to [queue] or switch auto_create on",
+				"are declared: \"a b\": the queue is not declared: add it to [queue] or turn auto_create on",
 		},
 	} {
 		if got := s.call(t, "pogo_queue_reserve", c.args...); got.Error != c.want || got.Result != nil {

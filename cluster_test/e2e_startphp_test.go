@@ -50,10 +50,10 @@ func TestE2EAnotherPHP(t *testing.T) {
 func TestE2EDoctorSaysHowHostsStart(t *testing.T) {
 	t.Parallel()
 	for want, c := range map[string]struct{ keys, source string }{
-		"forked from a parent":                                {},
-		"by itself: [php] fork is false":                      {keys: "fork = false\n"},
-		"by itself: an extension of PHP has started a thread": {source: oneThread},
-		"and finds PHP 9.9: run make build":                   {source: anotherPHP},
+		"forked from a parent":                            {},
+		"by itself: [php] fork is false":                  {keys: "fork = false\n"},
+		"by itself: a PHP extension has started a thread": {source: oneThread},
+		"and finds PHP 9.9: run make build":               {source: anotherPHP},
 	} {
 		s := newSite(t, inApp(t, ""), "")
 		s.rewrite(t, "[php]\n", "[php]\n"+c.keys)

@@ -72,7 +72,7 @@ func TestE2ETLS(t *testing.T) {
 	writeFile(t, filepath.Join(s.home, "web.crt"), []byte("nonsense"))
 	eventually(t, "the node says that the certificate is of no use", func() bool {
 		check("HTTP/2.0")
-		return strings.Contains(s.log(t), "cannot be used: the one from before stays")
+		return strings.Contains(s.log(t), "cannot be used: the previous one stays in use")
 	})
 	check("HTTP/2.0")
 }

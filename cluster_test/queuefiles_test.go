@@ -38,7 +38,7 @@ func TestQueuesOfFilesThatChange(t *testing.T) {
 	change(old, same)
 	takes("after a reload of a node whose file is older", "sms", "a", http.StatusOK)
 	if out := old.run("config", "reload"); !strings.Contains(out,
-		"[queue.sms] of the cluster are not as this node's configuration says") {
+		"[queue.sms] of the cluster differ from this node's configuration") {
 		t.Errorf("nobody is told that the files differ: %s", out)
 	}
 

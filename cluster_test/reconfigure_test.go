@@ -103,7 +103,7 @@ func TestReconfigure(t *testing.T) {
 
 	began := time.Now()
 	n.stop()
-	n.logged(t, "leaving", "within=7s")
+	n.logged(t, "shutting down", "within=7s")
 	t.Logf("it left after %s", time.Since(began).Round(time.Millisecond))
 }
 

@@ -95,7 +95,7 @@ func TestClusterRemovingADeadNode(t *testing.T) {
 	}
 	c.whole()
 	dead.start()
-	dead.refuses("this node has left its cluster: it was removed by another one")
+	dead.refuses("this node has left its cluster: it was removed by another node")
 	if got := dead.refused("serve"); !strings.Contains(got, "has left its cluster") {
 		t.Error(got)
 	}

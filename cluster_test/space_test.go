@@ -190,8 +190,8 @@ func TestALeaderWithLittleRoomHandsOver(t *testing.T) {
 
 // What notes say of a disk with little room.
 const (
-	noteRefuses = "pushes are refused, with 5, until there is more"
-	noteLow     = "if this node led, pushes would be refused"
+	noteRefuses = "pushes are refused with code 5 until there is more space"
+	noteLow     = "if this node were the leader, pushes would be refused"
 )
 
 // enqueued is how many pushes were ever accepted.

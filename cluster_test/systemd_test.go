@@ -93,7 +93,7 @@ func TestSystemd(t *testing.T) {
 	m.await("READY=1", "STATUS=serving; the configuration was not reloaded, the old one goes on: "+
 		".*unknown section \"nodes\".*")
 	n.stop()
-	m.await("STOPPING=1", "EXTEND_TIMEOUT_USEC=67000000", "STATUS=leaving: .*")
+	m.await("STOPPING=1", "EXTEND_TIMEOUT_USEC=67000000", "STATUS=shutting down: .*")
 }
 
 // Of <linux/fs.h>.

@@ -67,7 +67,7 @@ func TestVersionsSideBySide(t *testing.T) {
 
 		eventually(t, "the newer one has asked", func() bool { return n.logs(probed) })
 		if i < 2 && !strings.Contains(string(must(n.get(t.Context(), "/readyz"))),
-			"knows feature level 2, and the cluster has 1 until all members") {
+			"knows feature level 2, but the cluster stays at 1 until all members") {
 			t.Errorf("node %d does not say that something is held back", i)
 		}
 		if i < 2 && (n.level() != 1 || n.logs(probed, "done=true") ||

@@ -242,7 +242,7 @@ func testAddressInUse(t *testing.T, bin string) {
 
 	before := contents(t, n.dir, "/lock")
 	wantError(t, turnedAway(t, n.command("serve")), fmt.Sprintf("[admin] listen = %q: listen tcp %[1]s: bind: "+
-		"address already in use; end what uses it, or choose another address", n.admin))
+		"address already in use; stop what uses it, or choose another address", n.admin))
 	unchanged(t, before, contents(t, n.dir, "/lock"))
 }
 

@@ -11,7 +11,7 @@ import (
 	"pogod/internal/command"
 )
 
-// Proposer takes commands to the state machine; raftfsm has one a node.
+// Proposer sends commands to the state machine. Each node has one, from raftfsm.
 type Proposer interface {
 	// Propose returns when c is committed on a quorum, fsynced and applied, with its result.
 	Propose(ctx context.Context, c *command.Command) (command.Result, error)
@@ -24,22 +24,22 @@ type Reader interface {
 	// WaitApplied waits until the log entry with that index is applied on this node.
 	WaitApplied(ctx context.Context, index uint64) error
 	// Schedules calls f with the schedules and cluster time in unix milliseconds, under the state
-	// machine's lock: f is short, and keeps nothing.
+	// machine's lock. f must be quick, and must keep no references.
 	Schedules(f func(s *State, now int64)) error
 }
 
 var (
-	// ErrUnknown is returned for a schedule that is not there.
+	// ErrUnknown is returned for a schedule that does not exist.
 	ErrUnknown = errors.New("there is no schedule with this name: `pogod cron ls` lists them")
-	// ErrChanged is returned when a schedule was redefined again and again meanwhile.
-	ErrChanged = errors.New("the schedule was changed meanwhile, and is as it was otherwise: ask again")
-	// ErrRefused is returned when the queue does not take a job that somebody asks for.
+	// ErrChanged is returned when a schedule was redefined during every try of a call.
+	ErrChanged = errors.New("the schedule was changed meanwhile, so the request had no effect: try again")
+	// ErrRefused is returned when the queue refuses the job of a manual run.
 	ErrRefused = errors.New("the job was not pushed")
 	// ErrRange is returned for a back-fill of too many slots.
 	ErrRange = fmt.Errorf("a back-fill has at most %d slots: ask for a part of the range", maxBackfill)
 )
 
-// Status is a schedule, as people see it.
+// Status describes a schedule for users.
 type Status struct {
 	ID         string
 	Name       string
@@ -48,10 +48,10 @@ type Status struct {
 	Next       time.Time // the next slot, due if past; zero: none, paused, or not planned yet
 	Refused    string    // why the job of Next could not be pushed yet; "": it was not tried
 	Fired      uint64    // slots whose jobs were pushed
-	Missed     uint64    // slots that had none in time
-	Skipped    uint64    // slots that had none because an earlier job had not ended
+	Missed     uint64    // slots that got no job in time
+	Skipped    uint64    // slots that got no job because an earlier job had not ended
 
-	Last    time.Time // the slot that was fired last; zero: none was, as of the others
+	Last    time.Time // the last slot that was fired; zero if none, like the next two fields
 	FiredAt time.Time
 	Job     command.JobID
 
@@ -60,10 +60,10 @@ type Status struct {
 
 	LastEnded    Run
 	Failed       uint64    // runs
-	FailingSince time.Time // zero: no run has failed since the last that went well
+	FailingSince time.Time // zero: no run has failed since the last successful one
 }
 
-// Delay is how long after each slot its job is due: the schedule's part of its jitter.
+// Delay is how long after each slot its job is due: a fixed fraction of the schedule's jitter.
 func (s *Status) Delay() time.Duration {
 	return time.Duration(s.Definition.delay(s.ID)) * time.Millisecond
 }
@@ -139,7 +139,7 @@ func (c *Client) find(ctx context.Context, name string) (x schedule, err error) 
 	return x, cmp.Or(err, unknown)
 }
 
-// Next returns the next slots of a schedule, in its zone, n at most; none of one that is paused. It
+// Next returns at most n next slots of a schedule, in its time zone. A paused schedule has none. It
 // fails with ErrUnknown.
 func (c *Client) Next(ctx context.Context, name string, n int) (list []time.Time, err error) {
 	x, err := c.find(ctx, name)
@@ -169,8 +169,8 @@ func (c *Client) History(ctx context.Context, name string) (runs []Run, queue st
 	return x.runs, x.def.Queue, err
 }
 
-// Run pushes the job of a schedule now, paused or not; its slot is the present second. The
-// schedule goes on as before. It fails with ErrRefused, or as Pause does.
+// Run pushes the job of a schedule now, even if it is paused. Its slot is the current second. The
+// regular slots are not affected. It fails with ErrRefused, or as Pause does.
 func (c *Client) Run(ctx context.Context, name string) (command.JobID, error) {
 	return c.operate(ctx, name, command.Command{Op: command.RunSchedule})
 }
@@ -178,8 +178,8 @@ func (c *Client) Run(ctx context.Context, name string) (command.JobID, error) {
 // maxBackfill is how many slots a back-fill may have.
 const maxBackfill = 1000
 
-// Backfill is Run for each slot from one time to another, both included, whether it was fired or
-// not. It fails with ErrRange, or as Run does: then the error says where to go on.
+// Backfill is Run for each slot from one time to another, both included, whether it was fired or not. It
+// fails with ErrRange, or as Run does. In that case the error names the slot to continue from.
 func (c *Client) Backfill(ctx context.Context, name string, from, to time.Time) (jobs []command.JobID, err error) {
 	x, err := c.find(ctx, name)
 	if err != nil {
@@ -208,20 +208,20 @@ func (c *Client) Backfill(ctx context.Context, name string, from, to time.Time) 
 	return jobs, nil
 }
 
-// Pause has a schedule push nothing until Resume. It fails with ErrUnknown, ErrChanged, or an
-// error of Proposer.
+// Pause stops a schedule from pushing jobs until Resume. It fails with ErrUnknown, ErrChanged, or
+// an error of Proposer.
 func (c *Client) Pause(ctx context.Context, name string) error {
 	_, err := c.operate(ctx, name, command.Command{Op: command.PauseSchedule})
 	return err
 }
 
-// Resume ends a Pause. The slots that passed meanwhile are not made up for. Errors as with Pause.
+// Resume ends a Pause. The slots that passed meanwhile are not caught up. Errors as with Pause.
 func (c *Client) Resume(ctx context.Context, name string) error {
 	_, err := c.operate(ctx, name, command.Command{Op: command.ResumeSchedule})
 	return err
 }
 
-// tries of a command for a schedule that is redefined meanwhile.
+// tries is how often a command is proposed if its schedule keeps being redefined.
 const tries = 3
 
 // operate proposes a command for a schedule, and returns the job that it has pushed, if any.

@@ -14,49 +14,49 @@ import (
 	"pogod/internal/tagged"
 )
 
-// CatchUp says which slots still count that could not be fired in time.
+// CatchUp says which late slots are still fired.
 type CatchUp uint8
 
 // The ways to catch up. Numbers are append-only.
 const (
-	CatchUpLast CatchUp = 0 // the last that was due
-	CatchUpAll  CatchUp = 1 // each
+	CatchUpLast CatchUp = 0 // only the last due slot
+	CatchUpAll  CatchUp = 1 // every slot
 	CatchUpNone CatchUp = 2
 )
 
-// Overlap says what a slot does while the job of the slot before has not ended.
+// Overlap says what a slot does while the job of the previous slot has not ended.
 type Overlap uint8
 
 // The ways to overlap. Numbers are append-only.
 const (
 	OverlapAllow   Overlap = 0
-	OverlapSkip    Overlap = 1 // it has no job
-	OverlapQueue   Overlap = 2 // it has none if that one waits
-	OverlapReplace Overlap = 3 // that one is deleted, and stopped if it runs
+	OverlapSkip    Overlap = 1 // the slot gets no job
+	OverlapQueue   Overlap = 2 // the slot gets no job if the previous job still waits
+	OverlapReplace Overlap = 3 // the previous job is deleted, and stopped if it runs
 )
 
-// Definition is what the configuration says of a schedule. Two that are equal mean the same. It
-// has no script and no command: each node has those from its own file.
+// Definition holds the replicated settings of a schedule. Equal values mean the same schedule. It
+// has no script and no command: each node reads those from its own file.
 type Definition struct {
-	Cron     string        // as slots.Spec has it, like the next three
+	Cron     string        // as in slots.Spec, like the next three
 	Every    time.Duration //
 	At       string        //
 	Timezone string        //
 	Queue    string        // that its jobs are pushed to
-	Payload  string        // of each; Slot stands for the time of the slot
+	Payload  string        // of each job; Slot is replaced by the time of the slot
 	CatchUp  CatchUp
-	Window   time.Duration // how late a slot may be caught up with, whole milliseconds
+	Window   time.Duration // how late a slot may still be fired, whole milliseconds
 	Name     string        // what people call it; "": its id
-	Exclude  string        // as slots.Spec has it, with spaces in between
-	Jitter   time.Duration // each slot is fired later by the same part of it, whole milliseconds
+	Exclude  string        // as in slots.Spec, joined by spaces
+	Jitter   time.Duration // each slot is delayed by the same fraction of it, whole milliseconds
 	Overlap  Overlap
 	Options  string // of its jobs: command.Options, encoded
 }
 
-// Slot stands in a payload for the time of its slot, as "2026-12-24T09:00:00Z".
+// Slot is the placeholder in a payload for the time of the slot, such as "2026-12-24T09:00:00Z".
 const Slot = "{{slot}}"
 
-// MaxPayload is the longest payload of a schedule, in bytes. Longer ones belong into a file.
+// MaxPayload is the longest payload of a schedule, in bytes. Longer ones belong in a file.
 const MaxPayload = 64 << 10
 
 // MaxName is the longest name of a schedule, in bytes.
@@ -82,7 +82,7 @@ func (d *Definition) sameTimes(o *Definition) bool {
 	return d.Cron == o.Cron && d.Every == o.Every && d.At == o.At && d.Timezone == o.Timezone && d.Exclude == o.Exclude
 }
 
-// payload of the job of a slot, in unix milliseconds.
+// payload returns the payload for a slot. slot is in unix milliseconds.
 func (d *Definition) payload(slot int64) []byte {
 	return []byte(strings.ReplaceAll(d.Payload, Slot, time.UnixMilli(slot).UTC().Format(time.RFC3339)))
 }
@@ -118,7 +118,7 @@ func Decode(encoded string) (d Definition, err error) {
 	return d, nil
 }
 
-// Check says whether every node can take over these definitions, by id, and knows when each is due.
+// Check checks that every node can apply these definitions and compute their slots. encoded is keyed by id.
 func Check(encoded map[string]string) error {
 	named := make(map[string]string, len(encoded))
 	for _, id := range slices.Sorted(maps.Keys(encoded)) {
@@ -128,7 +128,7 @@ func Check(encoded map[string]string) error {
 		}
 
 		name := cmp.Or(d.Name, id)
-		if other, taken := named[name]; taken { // by the file of another node
+		if other, taken := named[name]; taken { // the other may come from another node's file
 			return fmt.Errorf("the schedules with the ids %q and %q are both named %q", other, id, name)
 		}
 		named[name] = id

@@ -8,22 +8,22 @@ import (
 	"pogod/internal/command"
 )
 
-// Grace is how late a slot may be and count as in time, as after an election.
+// Grace is how late a slot may be and still count as on time, for example after an election.
 const Grace = 10 * time.Second
 
-// Bounds of what a Plan holds: it is one log entry.
+// Limits of one Plan, which must fit into one log entry.
 const (
 	MaxDue    = 1000    // schedules that one Plan is made for
 	maxFires  = 1000    // jobs of one Plan
-	maxOfOne  = 100     // of them, of one schedule
+	maxOfOne  = 100     // jobs of one schedule in one Plan
 	maxBytes  = 4 << 20 // of payloads
 	maxMissed = 10_000  // slots of one schedule that are counted as missed
 )
 
-// Step is a command that a leader is to propose.
+// Step is a command that a leader must propose.
 type Step struct {
 	Command command.Command
-	Queue   string // that a Fire pushes to; "" of a Skip
+	Queue   string // the queue that a Fire pushes to; "" for a Skip
 }
 
 // Planner computes when schedules are due. Time zone data may differ between nodes, so only the leader's counts. It
@@ -58,7 +58,7 @@ func (p *Planner) Plan(due []Due, now int64, full string) (steps []Step) {
 // planOne goes from slot to slot, up to now.
 func (p *Planner) planOne(d *Due, now int64, full string, most int) (steps []Step) {
 	rule, err := p.rule(d)
-	if err != nil { // no leader lets such a definition in
+	if err != nil { // no leader accepts such a definition
 		return []Step{skip(d.Number, d.Slot, Never, 1, err.Error())}
 	}
 	now -= d.Definition.delay(d.ID)
@@ -82,7 +82,7 @@ func (p *Planner) planOne(d *Due, now int64, full string, most int) (steps []Ste
 			fire := command.Command{Op: command.Fire, Number: d.Number, From: uint64(slot), To: uint64(next)}
 			steps = append(steps, Step{fire, d.Definition.Queue})
 		default:
-			if passed++; passed >= maxMissed { // cluster time was set ahead by a year, say
+			if passed++; passed >= maxMissed { // for example, cluster time was set ahead by a year
 				next = max(next, d.taken.next(rule, now-d.Definition.latest()-1))
 			}
 			if last := len(steps) - 1; last >= 0 && steps[last].Command.Count > 0 {
@@ -117,7 +117,7 @@ func (d *Definition) counts(late int64, superseded bool) bool {
 	return late <= d.latest()
 }
 
-// latest is how late a slot may be at most that is still to be fired, in milliseconds.
+// latest is how late a slot may be and still be fired, in milliseconds.
 func (d *Definition) latest() int64 {
 	if d.CatchUp == CatchUpNone {
 		return Grace.Milliseconds()
@@ -134,11 +134,11 @@ func (p *Planner) rule(d *Due) (*slots.Rule, error) {
 		return nil, err
 	}
 	if p.rules == nil || len(p.rules) >= maxRules {
-		p.rules = map[uint64]*slots.Rule{} // also those of schedules that are no more
+		p.rules = map[uint64]*slots.Rule{} // this also drops the rules of removed schedules
 	}
 	p.rules[d.Number] = r
 	return r, nil
 }
 
-// maxRules are remembered.
+// maxRules is how many rules the Planner caches.
 const maxRules = 50_000

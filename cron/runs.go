@@ -15,13 +15,13 @@ type Outcome uint8
 const (
 	Open    Outcome = iota // it waits or runs, or was deleted while it waited
 	OK                     // its job was acked
-	Failed                 // and has no attempt left
+	Failed                 // its job failed, and has no attempt left
 	Stopped                // its job was deleted while it ran
 )
 
 var outcomeNames = map[Outcome]string{OK: "ok", Failed: "failed", Stopped: "stopped"}
 
-// String returns the name that JSON has, "" for Open.
+// String returns the name used in JSON, "" for Open.
 func (o Outcome) String() string { return outcomeNames[o] }
 
 // Run is what a schedule remembers of one of its jobs. The job has the rest, while its queue keeps it.
@@ -33,7 +33,7 @@ type Run struct {
 	Outcome   Outcome
 }
 
-// Duration is how long the attempt took that ended it.
+// Duration is how long the run's last attempt took.
 func (r Run) Duration() time.Duration {
 	return time.Duration(r.EndedAt-cmp.Or(r.StartedAt, r.EndedAt)) * time.Millisecond
 }
@@ -51,7 +51,7 @@ func (x *schedule) push(env *Env, slot int64) (command.Result, error) {
 	return r, err
 }
 
-// runOnce pushes a job that somebody asks for. The slots and their overlap know nothing of it.
+// runOnce pushes the job of a manual run. It does not affect the slots or the overlap rule.
 func (s *State) runOnce(env *Env, x *schedule, c *command.Command) (command.Result, error) {
 	if c.Queue != x.def.Queue {
 		return command.Result{Code: command.Failure}, nil
@@ -60,7 +60,7 @@ func (s *State) runOnce(env *Env, x *schedule, c *command.Command) (command.Resu
 	return x.push(env, cmp.Or(int64(c.From), env.Now/1000*1000))
 }
 
-// Ended notes the end of a job of the schedule with that id. run need not say its slot.
+// Ended notes the end of a job of the schedule with that id. run.Slot may be unset.
 func (s *State) Ended(id string, run Run) {
 	x := s.byID[id]
 	if x == nil {

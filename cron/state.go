@@ -13,13 +13,13 @@ import (
 	"pogod/internal/command"
 )
 
-// Never is the slot of a schedule that has none any more.
+// Never is the slot of a schedule that has no more slots.
 const Never = math.MaxInt64
 
 // retryAfter is how long after a push was refused its slot is tried again.
 const retryAfter = time.Second
 
-// Env is all that a command may know of the world.
+// Env is everything that a command may use from outside the state.
 type Env struct {
 	Now     int64   // cluster time, unix milliseconds
 	Counter *uint64 // the state's counter
@@ -28,7 +28,7 @@ type Env struct {
 
 // Queues is the queue's state within the entry that is applied. An error means that the node must stop.
 type Queues interface {
-	// Push pushes a job of the schedule with that id. State.Ended hears of its end.
+	// Push pushes a job of the schedule with that id. State.Ended is called when the job ends.
 	Push(id string, d *Definition, payload []byte) (command.Result, error)
 	// Progress says whether a job waits or runs.
 	Progress(queue string, job command.JobID) (waits, runs bool, err error)
@@ -38,32 +38,31 @@ type Queues interface {
 	DropRuns(queue string) error
 }
 
-// State is the state machine. It is not safe for concurrent use, but for Next: raftfsm calls it
-// under its lock. All schedules are in memory; Flush writes those that changed, before each
-// commit.
+// State is the state machine. It is not safe for concurrent use, except for Next: raftfsm calls it
+// under its lock. All schedules are in memory; Flush writes those that changed, before each commit.
 type State struct {
 	byID     map[string]*schedule
 	byNumber map[uint64]*schedule
-	line     line // all of them, the first that is due in front
+	line     line // all schedules, the next due one first
 	next     atomic.Int64
 
 	dirty []*schedule
-	gone  []string // schedules that are stored and no more
+	gone  []string // removed schedules that are still stored
 }
 
 type schedule struct {
 	id     string
 	def    Definition
-	number uint64 // a step of the counter, another one when its times are redefined
+	number uint64 // a value of the counter; renewed when its times are redefined
 	slot   int64  // the next one, unix milliseconds; until that is planned, the time to plan from
 	ahead  bool   // slot is planned
 	paused bool
 
-	refused string // why the push of slot was; "": it was not
-	retryAt int64  // then it is tried again
+	refused string // why the push for slot was refused; "": it was not
+	retryAt int64  // when that push is tried again
 
 	taken spans // slots that were fired or skipped
-	inRow bool  // the slot before the next one is among them
+	inRow bool  // the previous slot is in taken
 
 	fired, missed, skipped uint64 // slots
 	last                   firing
@@ -72,7 +71,7 @@ type schedule struct {
 	runs         []Run // the last keptRuns, the oldest first
 	lastEnded    Run
 	failed       uint64 // runs
-	failingSince int64  // the end of the first run that failed since the last that went well; 0: none did
+	failingSince int64  // the end of the first run that failed since the last successful one; 0: none did
 
 	place int // in line
 	dirty bool
@@ -84,7 +83,7 @@ type firing struct {
 }
 
 type miss struct {
-	slot   int64 // the first of them
+	slot   int64 // the first of the slots that were missed together
 	reason string
 }
 
@@ -100,12 +99,12 @@ func (s *State) reset() {
 	s.next.Store(Never)
 }
 
-// Next returns when a schedule is due next, in unix milliseconds, or Never. It may be called
-// from anywhere.
+// Next returns when a schedule is due next, in unix milliseconds, or Never. It is safe for
+// concurrent use.
 func (s *State) Next() int64 { return s.next.Load() }
 
-// Define takes over the definitions of all schedules, by id. One that is no longer there stops, and
-// is forgotten with its runs.
+// Define applies the definitions of all schedules, keyed by id. A schedule that is missing from
+// them is removed with its runs.
 func (s *State) Define(env *Env, encoded map[string]string) error {
 	for _, id := range s.ids() {
 		if _, stays := encoded[id]; !stays {
@@ -141,7 +140,7 @@ func (s *State) define(env *Env, id string, def Definition) (err error) {
 	case !x.def.sameTimes(&def):
 		s.number(env, x)
 		if x.ahead {
-			// A slot that is due and was not fired yet is not lost, if it is one of the new times, too.
+			// Keep a slot that is due but not fired yet, if it also matches the new times.
 			x.beginAt(min(env.Now, x.slot-1))
 		}
 	}
@@ -154,8 +153,8 @@ func (s *State) define(env *Env, id string, def Definition) (err error) {
 	return err
 }
 
-// SetBack has the schedules go on from now, after cluster time was set back. They will leave out the
-// slots that they have taken while it was ahead.
+// SetBack makes the schedules continue from now, after cluster time was set back. They will leave
+// out the slots that they took while the time was ahead.
 func (s *State) SetBack(env *Env) {
 	for _, id := range s.ids() {
 		x := s.byID[id]
@@ -168,7 +167,7 @@ func (s *State) SetBack(env *Env) {
 	}
 }
 
-// Definitions returns those in force, as Define took them.
+// Definitions returns the current definitions, as Define received them.
 func (s *State) Definitions() map[string]string {
 	if len(s.byID) == 0 {
 		return nil
@@ -209,9 +208,8 @@ func (s *State) changed(x *schedule) {
 	}
 }
 
-// Apply applies one command. Its error means that the node must stop. A command for a slot that
-// is not the next one, and for a schedule that is redefined, is answered with Failure and
-// changes nothing.
+// Apply applies one command. An error means that the node must stop. If the command's slot is not
+// the next one, or its schedule was redefined, it answers Failure and changes nothing.
 func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 	x := s.byNumber[c.Number]
 	if x == nil {
@@ -240,10 +238,10 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 		}
 		return command.Result{Code: command.Accepted}, nil
 	}
-	return command.Result{}, fmt.Errorf("%w: command %d is not a schedule's", command.ErrUnknown, c.Op)
+	return command.Result{}, fmt.Errorf("%w: command %d is not a schedule command", command.ErrUnknown, c.Op)
 }
 
-// isNext reports whether a command is for the slot of a schedule that comes next, and leads on.
+// isNext reports whether a command is for the schedule's next slot, and names a later slot after it.
 func (x *schedule) isNext(c *command.Command) bool {
 	return !x.paused && c.From == uint64(x.slot) && c.To > c.From && c.To <= Never
 }
@@ -281,7 +279,7 @@ func (s *State) fire(env *Env, x *schedule, c *command.Command) (command.Result,
 // pushSlot pushes the job of the next slot, which is late by so many milliseconds. If overlap forbids that, the result
 // is Duplicate with the earlier job, as for a unique key.
 func (x *schedule) pushSlot(env *Env, late int64) (command.Result, error) {
-	// Slots that are caught up with come together, and all but one would be lost.
+	// Late slots are fired together, so the overlap rule would drop all but one.
 	if x.def.Overlap == OverlapAllow || x.def.takesTurn(late) {
 		return x.push(env, x.slot)
 	}
@@ -302,7 +300,7 @@ func (x *schedule) pushSlot(env *Env, late int64) (command.Result, error) {
 	return x.push(env, x.slot)
 }
 
-// takesTurn reports whether so late a slot is being caught up under CatchUpAll.
+// takesTurn reports whether a slot that is this late is being caught up under CatchUpAll.
 func (d *Definition) takesTurn(late int64) bool {
 	return d.CatchUp == CatchUpAll && late > Grace.Milliseconds()
 }
@@ -338,7 +336,7 @@ func (x *schedule) goOn(slot int64) {
 	x.slot, x.ahead, x.refused, x.retryAt = slot, true, "", 0
 }
 
-// beginAt has the leader plan the first slot after a time.
+// beginAt makes the leader plan the first slot after a time.
 func (x *schedule) beginAt(millis int64) {
 	x.slot, x.ahead, x.refused, x.retryAt = millis, false, "", 0
 }
@@ -348,17 +346,17 @@ type Due struct {
 	ID         string
 	Number     uint64
 	Definition Definition
-	Slot       int64 // unix milliseconds; or the time from which on there are slots
-	Planned    bool  // Slot is one
+	Slot       int64 // unix milliseconds; if not Planned, the time to plan from
+	Planned    bool  // Slot is a real slot
 	Refused    string
 
-	taken spans // behind Slot
+	taken spans // those after Slot
 }
 
 // Due returns schedules that are due by a time, the longest due first; limit bounds how many.
 func (s *State) Due(now int64, limit int) (all []Due) {
 	var look func(place int)
-	look = func(place int) { // those behind one in the heap are not due before it
+	look = func(place int) { // children in the heap are not due before their parent
 		if place >= len(s.line) || len(all) == limit || s.line[place].due() > now {
 			return
 		}

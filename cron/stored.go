@@ -144,7 +144,7 @@ func appendRow(b []byte, row ...int64) []byte {
 	return b
 }
 
-// eachRow reads rows of so many numbers, and reports whether all are whole.
+// eachRow reads rows of width numbers each, and reports whether all are complete.
 func eachRow(p []byte, width int, f func(row []int64)) (whole bool) {
 	row := make([]int64, width)
 	for len(p) > 0 {

@@ -7,15 +7,15 @@ import (
 	"pogod/cron/slots"
 )
 
-// spans cover all slots that a schedule has taken, in the order of time. They are asked only after
-// cluster time was set back: otherwise all of them are past.
+// spans cover all slots that a schedule has taken, in time order. They matter only after cluster
+// time was set back. Otherwise all of them are in the past.
 type spans []span
 
-// span has both its ends, in unix milliseconds.
+// span is a range in unix milliseconds, both ends included.
 type span struct{ from, to int64 }
 
-// keptSpans is how many past spans are kept apart. Of more, the two nearest are joined, and then cover
-// slots that were missed, too. A wide gap stays: time may have leapt over it, and come back.
+// keptSpans is how many past spans are kept separately. Beyond that, the two nearest are joined, and then
+// also cover missed slots. A wide gap stays, because time may have jumped over it and may come back.
 const keptSpans = 8
 
 // past is how many spans have ended by a time.
@@ -27,7 +27,7 @@ func (s spans) past(millis int64) int {
 	return n
 }
 
-// after returns a copy of those that have not.
+// after returns a copy of the spans that have not ended by a time.
 func (s spans) after(millis int64) spans { return slices.Clone(s[s.past(millis):]) }
 
 // take adds the next slot to those that were taken.

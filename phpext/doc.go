@@ -1,7 +1,7 @@
-// Package phpext is the PHP host: a process that runs one script of an application at a time
-// for its node, jobs or pages, on FrankenPHP. The node has it started, tells it what to run
-// (link.HostSpec) and speaks with it over the control connection; the queue functions and the
-// deliveries travel from PHP straight to the node (package ext).
+// Package phpext is the PHP host: a process that runs one script of an application at a time, on
+// FrankenPHP, for jobs or pages. The node starts it, tells it what to run (link.HostSpec), and
+// talks to it over the control connection. The queue functions and the deliveries travel directly
+// between PHP and the node (package ext).
 //
 //	host.go       the host's life: start, control connection, drain
 //	jobs.go       the script of a worker or a pool: one long request, started again when it ends
@@ -9,6 +9,6 @@
 //	pages.go      pages, for package relay
 //	webworker.go  the script that answers pages in worker mode: how it starts and ends
 //
-// All of it has the build tag php. Package api, which says what each function means, and
-// packages front, relay and web, which serve HTTP, have not.
+// This package has the build tag php. Package api, which implements the functions, and packages
+// front, relay and web, which serve HTTP, do not.
 package phpext

@@ -217,7 +217,7 @@ func TestLargePayloads(t *testing.T) {
 		echo memory_get_peak_usage() > 0 || getenv('USE_ZEND_ALLOC') === '0', "\n";`))
 	// 1 (op) + 8 (queue) + 4 (the payload's length) + 12 (delay)
 	want := fmt.Sprintf(
-		`{"ok":false,"code":3,"message":"the request has %d bytes and %d fit: the payload is too large"}`,
+		`{"ok":false,"code":3,"message":"the request has %d bytes and the limit is %d: the payload is too large"}`,
 		17<<20-20+25, 17<<20) + "\n355\n1\n"
 	if got != want {
 		t.Errorf("%s\nwant:\n%s", got, want)

@@ -20,23 +20,23 @@ import (
 	"pogod/phpext/ext"
 )
 
-// ErrNodeGone is returned by RunHost when the control connection has ended. PHP
-// may still run: the process is to end at once.
+// ErrNodeGone is returned by RunHost when the control connection has ended. PHP may still run: the
+// process must exit at once.
 var ErrNodeGone = errors.New("phpext: the node has gone")
 
-// leaveWithin is how long a script may go on after it was told to leave and runs nothing any
-// more. The extension interrupts it after 5 s; what is left then is stuck in C.
+// leaveWithin is how long a script may keep running without a job after it was told to leave. The
+// extension interrupts it after 5 s, so a script that still runs then is stuck in C.
 const leaveWithin = 7 * time.Second
 
-// RunHost runs the PHP host that spec describes: one script, or the pages that come from
-// listener, which is nil without them. It changes the process's working directory and
-// environment, and leaves PHP as it is: the process is to end when it returns.
+// RunHost runs the PHP host that spec describes: one script, or the pages that come from listener,
+// which is nil without them. It changes the process's working directory and environment, and does
+// not shut PHP down, so the process must exit when it returns.
 //
-// It returns nil when the script has ended, or the node has let the host go; ErrNodeGone when
+// It returns nil when the script has ended, or the node has told the host to stop; ErrNodeGone when
 // the control connection ended; ctx's error when ctx ended; or what went wrong at the start.
 func RunHost(ctx context.Context, spec link.HostSpec, listener net.Listener, log *slog.Logger) error {
 	if (spec.Job == nil) == (spec.Pages == nil) || (spec.Pages != nil) != (listener != nil) {
-		return fmt.Errorf("host %q: it runs a script, or pages and their listener", spec.Name)
+		return fmt.Errorf("host %q: it needs either a script, or pages and their listener", spec.Name)
 	}
 
 	if err := prepare(spec); err != nil {
@@ -61,7 +61,7 @@ func RunHost(ctx context.Context, spec link.HostSpec, listener net.Listener, log
 	sending.Go(func() { h.out.run(h.gone) }) // ended by its close below, or with the node
 	defer sending.Wait()
 	defer close(h.out.closed)
-	defer h.interrupt(0) // waits for one under way: a script may end before its children are killed
+	defer h.interrupt(0) // waits for a running interrupt: a script may end before its children are killed
 
 	if spec.Job != nil {
 		return h.job(ctx)
@@ -93,7 +93,7 @@ func startPHP(log *slog.Logger, opts ...frankenphp.Option) error {
 	return nil
 }
 
-// oneThread leaves out what FrankenPHP says of a PHP that is not thread-safe.
+// oneThread drops FrankenPHP's warning about a PHP that is not thread-safe.
 type oneThread struct{ slog.Handler }
 
 // Handle implements slog.Handler.
@@ -104,7 +104,7 @@ func (o oneThread) Handle(ctx context.Context, r slog.Record) error {
 	return o.Handler.Handle(ctx, r)
 }
 
-// ready tells the node that work may come, and waits for Begin. Without it the host is to end with err.
+// ready tells the node that work may come, and waits for Begin. If begin is false, the host must exit with err.
 func (h *host) ready() (begin bool, err error) {
 	h.out.send(link.Request(nil, link.Ready).String(frankenphp.Version().Version))
 	select {
@@ -170,7 +170,7 @@ func (h *host) receive(node *link.Client) {
 		}
 
 		if err != nil {
-			h.log.Error("the node's control connection makes no sense: ending", "error", err)
+			h.log.Error("the node sent an invalid control frame: exiting", "error", err)
 			return
 		}
 	}

@@ -53,7 +53,7 @@ func (h *host) job(ctx context.Context) error {
 	case err := <-ended:
 		return err
 	case <-h.overdue():
-		h.log.Warn("a script did not end after it was told to leave its loop: its process ends", "worker", h.spec.Name)
+		h.log.Warn("a script did not end after it was told to leave its loop: its process exits", "worker", h.spec.Name)
 		return nil
 	case <-h.gone:
 		return ErrNodeGone
@@ -90,7 +90,7 @@ func (h *host) overdue() <-chan struct{} {
 func (h *host) script(w *link.WorkerSpec) error {
 	env := map[string]string{
 		"FRANKENPHP_WORKER": "1", "APP_BASE_PATH": h.spec.App,
-		// Laravel and Symfony would take a job for a page, and render its errors as HTML.
+		// Laravel and Symfony would mistake a job for a page, and render its errors as HTML.
 		"APP_RUNNING_IN_CONSOLE": "true", "APP_RUNTIME_MODE": "web=0",
 	}
 	maps.Copy(env, w.Env)

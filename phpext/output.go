@@ -25,8 +25,8 @@ const (
 	syncWithin  = time.Second // how long an attempt waits for the node to have its output
 )
 
-// sender writes frames to the control connection. A node that does not read holds
-// up no job: past maxFrames frames that wait, output is dropped and counted.
+// sender writes frames to the control connection. A node that does not read blocks no job: when
+// maxFrames frames are waiting, further output is dropped and counted.
 type sender struct {
 	node    *link.Client
 	log     *slog.Logger
@@ -56,8 +56,8 @@ func (s *sender) send(f link.Builder) (kept bool) {
 	}
 }
 
-// sync waits a moment until the node has taken all that was sent. A job is settled over another socket,
-// and its output must arrive first to be kept with it.
+// sync waits a moment until the node has received all that was sent. A job is settled over another
+// socket, and its output must arrive first to be kept with it.
 func (s *sender) sync() {
 	taken := make(chan struct{})
 	s.mu.Lock()
@@ -91,7 +91,7 @@ func (s *sender) run(gone <-chan struct{}) {
 			s.log.Debug("a frame to the node was lost", "error", err)
 		}
 		if n := s.dropped.Swap(0); n > 0 {
-			s.log.Warn("the node did not take the output of jobs fast enough: some is lost", "frames", n)
+			s.log.Warn("the node did not read the output of jobs fast enough: some is lost", "frames", n)
 		}
 	}
 
@@ -110,9 +110,9 @@ func (s *sender) run(gone <-chan struct{}) {
 	}
 }
 
-// output is where a worker script prints: FrankenPHP's ResponseWriter
-// and logger for its request. Whole lines go to the node at once, the rest of one
-// after partialLine or with the attempt that printed it.
+// output is where a worker script prints: FrankenPHP's ResponseWriter and logger for its request.
+// Whole lines go to the node at once. A partial line follows after partialLine, or when its attempt
+// ends.
 type output struct {
 	*sender
 	worker string
@@ -124,13 +124,13 @@ type output struct {
 	sent  bool // since the last Flush
 }
 
-// Header belongs to http.ResponseWriter: a job has none.
+// Header implements http.ResponseWriter. A job has no headers.
 func (o *output) Header() http.Header { return http.Header{"Server": {}} }
 
-// WriteHeader belongs to http.ResponseWriter.
+// WriteHeader implements http.ResponseWriter.
 func (o *output) WriteHeader(int) {}
 
-// Write takes what the script prints, in the attempt that runs.
+// Write receives what the script prints, for the running attempt.
 func (o *output) Write(p []byte) (int, error) {
 	lease := ext.Lease()
 	o.mu.Lock()
@@ -216,5 +216,5 @@ func (l *lines) Handle(_ context.Context, r slog.Record) error {
 	return err
 }
 
-// syslogLevel is the attribute that PHP's own messages have, and what is printed has not.
+// syslogLevel is an attribute of PHP's own messages. Printed output does not have it.
 const syslogLevel = "syslog_level"

@@ -23,7 +23,7 @@ import (
 	"pogod/phpext/relay"
 )
 
-// overdueGrace is how long a script may go on after it was interrupted past finish_timeout.
+// overdueGrace is how long a script may keep running after it was interrupted for exceeding finish_timeout.
 const overdueGrace = 5 * time.Second
 
 // pages runs the scripts of pages: a relay.Handler.
@@ -43,7 +43,7 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 	spec := h.spec.Pages
 	shared, ok := ln.(*net.UnixListener)
 	if !ok {
-		return errors.New("requests for pages come over a unix socket")
+		return errors.New("requests for pages need a unix socket")
 	}
 
 	ends, err := ext.NewPageEnds()
@@ -53,7 +53,7 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 	p := &pages{root: spec.Root, index: path.Clean("/" + spec.Index), ends: ends, log: h.log}
 	p.env, p.messages = p.named(p.index, ""), slog.New(pageMessages)
 
-	h.gate.Open() // a worker of pages asks FrankenPHP for work, not the node
+	h.gate.Open() // a page worker asks FrankenPHP for work, not the node
 	var options []frankenphp.Option
 	var changed, failed <-chan struct{} // in classic mode nothing ever comes
 	if spec.Worker != "" {
@@ -90,7 +90,7 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 			return err
 		case <-changed:
 			h.out.send(p.worker.figures())
-		case <-failed: // another process is started, after a pause if need be
+		case <-failed: // the node starts another process, after a pause if needed
 			h.out.send(p.worker.figures())
 			return p.worker.failure()
 		case <-h.gone:
@@ -101,13 +101,13 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 	}
 }
 
-// overdue ends a script that has gone on for too long after its answer, or else the process.
+// overdue interrupts a script that has run too long after its answer. If that fails, the process exits.
 func (p *pages) overdue(ended <-chan struct{}) {
-	p.log.Warn("a script has gone on after its answer for longer than [web] finish_timeout, and is interrupted")
+	p.log.Warn("a script kept running after its answer for longer than [web] finish_timeout, and is interrupted")
 	ext.StopScript()
 	time.AfterFunc(overdueGrace, func() { // it runs once, if the process is still there
-		if !wake.Closed(ended) { // else what runs now is another's
-			p.log.Error("it is stuck: its process ends")
+		if !wake.Closed(ended) { // otherwise another request may be running by now
+			p.log.Error("the interrupted script is stuck: its process exits")
 			os.Exit(1)
 		}
 	})
@@ -117,7 +117,7 @@ func (p *pages) overdue(ended <-chan struct{}) {
 // as if it were that script.
 func (p *pages) ServePage(w http.ResponseWriter, r *http.Request, script, pathInfo string) (ended <-chan struct{}) {
 	opts, err := p.options(script, pathInfo)
-	if err != nil { // a name with bytes over 127, in which .php is not at the end alone
+	if err != nil { // a name with bytes over 127 that has .php elsewhere than only at its end
 		http.Error(w, "404 not found", http.StatusNotFound)
 		return nil
 	}
@@ -174,8 +174,8 @@ func (p *pages) options(script, pathInfo string) ([]frankenphp.RequestOption, er
 	return append(opts, opt), err
 }
 
-// named is what $_SERVER says of the script in classic mode. In worker mode FrankenPHP
-// would name the worker's file, or nothing.
+// named returns the $_SERVER entries that name the script in classic mode. In worker mode
+// FrankenPHP would name the worker's file, or nothing.
 func (p *pages) named(script, pathInfo string) frankenphp.PreparedEnv {
 	env := map[string]string{
 		"SCRIPT_NAME": script, "SCRIPT_FILENAME": filepath.Join(p.root, script),
@@ -190,8 +190,8 @@ func (p *pages) named(script, pathInfo string) frankenphp.PreparedEnv {
 	return frankenphp.PrepareEnv(env)
 }
 
-// passed returns the headers that a page gets. Foo_Bar would become the variable of
-// Foo-Bar, and Proxy the proxy of HTTP clients.
+// passed returns the headers that a page gets. It drops names with an underscore, because Foo_Bar would get
+// the same variable as Foo-Bar. It drops Proxy, which HTTP clients would use as their proxy.
 func passed(h http.Header) http.Header {
 	for name := range h {
 		if !passes(name) {

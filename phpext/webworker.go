@@ -22,37 +22,37 @@ import (
 	"pogod/internal/wake"
 )
 
-// webWorkerName is what FrankenPHP calls the worker of pages. Names that begin with "m#"
-// take no request by the path of its script: that could be a job thread's.
+// webWorkerName is what FrankenPHP calls the worker of pages. Names that begin with "m#" get no
+// request by the path of their script, which could be the request of a job thread.
 const webWorkerName = "m#pages"
 
 // startWithin is how long a request waits for a script that starts again, before it is
 // answered with 503. A start has as long as a request.
 const startWithin = 30 * time.Second
 
-// maxWhy bounds the text of why a worker failed, in bytes.
+// maxWhy limits the text that says why a worker failed, in bytes.
 const maxWhy = 1000
 
 // webWorker is the script that answers pages in worker mode: the process runs it for many
 // requests, and again when it has ended. FrankenPHP reports that through its Metrics.
 type webWorker struct {
 	script  string
-	changed chan struct{} // holds one signal: the figures have changed
+	changed chan struct{} // holds one signal: the statistics have changed
 	down    chan struct{} // closed when the script ended before it asked for a request
 	started atomic.Bool   // a script has asked for a request
 
 	mu      sync.Mutex       // guards the rest
 	ends    link.PageFigures // how often the script has ended, and why it failed last
 	said    string           // the last error that PHP logged outside of requests
-	printed string           // the last that a script printed there
+	printed string           // the last text that a script printed outside of requests
 }
 
 func newWebWorker(script string) *webWorker {
 	return &webWorker{script: script, changed: make(chan struct{}, 1), down: make(chan struct{})}
 }
 
-// options start the worker with PHP. A script that does not come to ask for a request is
-// an error of frankenphp.Init then, at its first attempt.
+// options start the worker together with PHP. If the script does not ask for a request at its first
+// try, frankenphp.Init fails.
 func (w *webWorker) options(app string) []frankenphp.Option {
 	outside := slog.New(&outsideLog{Handler: pageMessages, worker: w})
 	return []frankenphp.Option{
@@ -77,7 +77,7 @@ func (w *webWorker) exists() error {
 	case err != nil:
 		return fmt.Errorf("the worker script: %w", err)
 	case !info.Mode().IsRegular():
-		return fmt.Errorf("the worker script %s is no file: name another in [web] worker", w.script)
+		return fmt.Errorf("the worker script %s is not a file: name another in [web] worker", w.script)
 	}
 	return nil
 }
@@ -96,18 +96,18 @@ func (w *webWorker) failure() error {
 		w.script, w.ends.Error)
 }
 
-// figures returns the frame that reports the worker to the node.
+// figures returns the frame that reports the worker's statistics to the node.
 func (w *webWorker) figures() link.Builder {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	text, err := json.Marshal(w.ends)
 	if err != nil {
-		panic(err) // numbers and a string: never
+		panic(err) // cannot fail for numbers and a string
 	}
 	return link.Request(nil, link.Pages).Bytes(text)
 }
 
-// tags are those of HTML, in which PHP displays its errors.
+// tags matches HTML tags, because PHP displays its errors as HTML.
 var tags = regexp.MustCompile(`<[^>]*>`)
 
 // remember keeps what a script logged or printed outside of requests: if it ends, that is the reason.
@@ -134,7 +134,7 @@ func (w *webWorker) ReadyWorker(string) {
 	w.started.Store(true)
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.said, w.printed = "", "" // it was no reason
+	w.said, w.printed = "", "" // the script started, so they explain no failure
 }
 
 // StopWorker implements frankenphp.Metrics: a script has ended.
@@ -154,7 +154,7 @@ func (w *webWorker) StopWorker(_ string, reason frankenphp.StopReason) {
 		case w.printed != "":
 			w.ends.Error = "it printed: " + w.printed
 		default:
-			w.ends.Error = "it has said nothing"
+			w.ends.Error = "it printed nothing"
 		}
 		w.ends.ErrorAt = time.Now().UnixMilli()
 		if w.ends.Failed == 1 {
@@ -203,8 +203,8 @@ func (*webWorker) QueuedRequest() {}
 // DequeuedRequest implements frankenphp.Metrics.
 func (*webWorker) DequeuedRequest() {}
 
-// outsideLog takes what a worker script says outside of requests. PHP's messages are
-// logged as those of pages are; the worker listens to them, and to what is printed.
+// outsideLog receives what a worker script logs or prints outside of requests. PHP's messages are logged like
+// those of pages. The worker remembers both messages and output, in case the script fails.
 type outsideLog struct {
 	slog.Handler
 	worker *webWorker

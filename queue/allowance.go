@@ -19,13 +19,13 @@ func (e *Env) allow(jobs int) *allowance { return &allowance{env: e, jobs: jobs}
 // spent reports whether the command may move nothing more.
 func (a *allowance) spent() bool { return a.moved >= a.jobs || a.moved > 0 && a.env.Budget <= 0 }
 
-// take counts a job that the command moves. Ask spent before.
+// take counts a job that the command moves. Check spent first.
 func (a *allowance) take(j *Job) {
 	a.moved++
 	a.env.Budget -= j.bytes() + j.indexed()*storage.PageSize
 }
 
-// bytes is what a job takes in memory and in the data file, without what all jobs have.
+// bytes is the size of a job in memory and in the data file, without its fixed part.
 func (j *Job) bytes() int {
 	n := len(j.Payload) + len(j.Output) + len(j.Reason)
 	for i := range j.History {

@@ -16,8 +16,8 @@ const (
 	reasonExpired     = "expired"
 )
 
-// Apply applies one command. Its error means that the node must stop; everything a
-// caller can do wrong is a result.
+// Apply applies one command. An error means that the node must stop. A caller's mistake is always a
+// result, never an error.
 func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 	r, err := s.apply(env, c)
 	if err != nil {
@@ -26,7 +26,7 @@ func (s *State) Apply(env *Env, c *command.Command) (command.Result, error) {
 	return r, s.afterCommand(env)
 }
 
-// afterCommand does what a command has left for its end.
+// afterCommand does the work that a command has deferred to its end.
 func (s *State) afterCommand(env *Env) (err error) {
 	if len(s.notices) > 0 {
 		err = s.pushNotices(env)
@@ -72,7 +72,7 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 
 	case command.Clear:
 		return q.clear(env, c)
-	case command.Delete: // not a completed job: whoever cancels one must learn that it is too late
+	case command.Delete: // not a completed job: the caller must learn that it is too late to cancel
 		return s.deleteIn(env.allow(1), q, c.Job, stateBits(IsReady, IsDelayed, IsReserved, IsFailed))
 	case command.DeleteMany:
 		return s.deleteMany(env, q, c)
@@ -84,12 +84,12 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	case command.RemoveQueue:
 		return s.removeQueue(env, q)
 	}
-	return command.Result{}, fmt.Errorf("%w: command %d is not the queue's", command.ErrUnknown, c.Op)
+	return command.Result{}, fmt.Errorf("%w: command %d is not a queue command", command.ErrUnknown, c.Op)
 }
 
 func failure(code command.Code) (command.Result, error) { return command.Result{Code: code}, nil }
 
-// open returns the queue that a push goes to, nil when it takes none.
+// open returns the queue that a push goes to, or nil if it accepts no pushes.
 func (s *State) open(name string, now int64) *queueState {
 	q := s.queues.byName[name]
 	if q != nil && q.declared {
@@ -117,8 +117,8 @@ func (s *State) addQueue(name string) *queueState {
 	return q
 }
 
-// define takes over the definitions of all queues. A queue that is no longer
-// declared keeps its jobs and takes no pushes.
+// define applies the definitions of all queues. A queue that is no longer declared keeps its jobs,
+// but accepts no pushes.
 func (s *State) define(c *command.Command) (command.Result, error) {
 	d, err := DecodeDefinitions(c.Definitions)
 	if err != nil {

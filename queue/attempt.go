@@ -90,8 +90,8 @@ func (s *State) running(q *queueState, id command.JobID) *Job {
 	return nil
 }
 
-// settle applies a command that names a lease. It changes nothing when the lease is not, or no
-// longer, that of the job, or its session has ended.
+// settle applies a command that names a lease. It changes nothing if that is not the job's current
+// lease, or if the lease's session has ended.
 func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	j := s.running(q, c.Job)
 	if j == nil || j.Lease != c.Lease && !seeded("no-fencing") || !env.Live(j.Session) {
@@ -121,8 +121,8 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 	return command.Result{Code: command.Accepted}, err
 }
 
-// touch gives an attempt more time, and never less. Its refusal is how a handler that nobody can
-// interrupt learns that it is to stop.
+// touch gives an attempt more time, never less. It fails for a deleted job, which tells a handler
+// that cannot be interrupted to stop.
 func (s *State) touch(env *Env, j *Job, run time.Duration) (command.Result, error) {
 	if j.Stopping {
 		return failure(command.Failure)
@@ -134,7 +134,7 @@ func (s *State) touch(env *Env, j *Job, run time.Duration) (command.Result, erro
 	return command.Result{Code: command.Accepted}, nil
 }
 
-// rewrite has the next Flush store a reserved job that has changed.
+// rewrite makes the next Flush store a reserved job that has changed.
 func (s *State) rewrite(j *Job) {
 	if j.stored {
 		s.dropped = append(s.dropped, j.ID.Seq)
@@ -158,7 +158,7 @@ func (s *State) unreserve(j *Job) {
 	j.queue.dirty = true
 	j.queue.show()
 	if len(s.reserved) == 0 {
-		s.firstDeadline = math.MaxInt64 // spares an idle queue a Tick for jobs long acked
+		s.firstDeadline = math.MaxInt64 // so that an idle queue needs no Tick for jobs that were acked long ago
 	}
 }
 
@@ -166,7 +166,7 @@ func (s *State) unreserve(j *Job) {
 func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, reason string) error {
 	q := j.queue
 	switch {
-	case j.Stopping && cause == command.Unstarted: // as if it had still waited
+	case j.Stopping && cause == command.Unstarted: // delete it like a waiting job
 		s.unreserve(j)
 		q.counters.Deleted++
 		return q.leave(env, j)
@@ -178,7 +178,7 @@ func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, rea
 	if cause == command.Unstarted {
 		s.unreserve(j)
 		j.Attempts--
-		return q.insert(env.Tx, j, IsReady, j.order) // where it was
+		return q.insert(env.Tx, j, IsReady, j.order) // back to its old place
 	}
 
 	j.endAttempt(env.Now, outcomeOf[cause], reason)
@@ -198,7 +198,7 @@ func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, rea
 	if delay > 0 {
 		return q.delay(env, j, delay)
 	}
-	return q.insert(env.Tx, j, IsReady, env.next()) // behind those that wait now
+	return q.insert(env.Tx, j, IsReady, env.next()) // behind the jobs that wait now
 }
 
 // charge counts an attempt against the job's limits, and returns why the job fails now, or "". A crash spends no
@@ -231,8 +231,8 @@ func (s *State) stopped(env *Env, j *Job) error {
 // keptPayload is how much of its payload a completed job keeps, in bytes. It never runs again.
 const keptPayload = 16 << 10
 
-// complete ends a reserved job, and keeps it in the place of the oldest one that its queue keeps.
-// j must not be used afterwards.
+// complete ends a reserved job and keeps it as completed. If the queue keeps too many, the oldest
+// is deleted. j must not be used afterwards.
 func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
 	defer j.recycle()
 	if j.Schedule != "" {

@@ -72,8 +72,8 @@ func (q *queueState) delete(tx *storage.Tx, from bucket, key []byte) error {
 	return b.Delete(key)
 }
 
-// walk calls f with what a bucket holds from a key on, while f wants more. f must not change the
-// bucket: gather first.
+// walk calls f for each entry of a bucket, starting at the key from, until f returns false. f must
+// not change the bucket, so collect the keys first.
 func (q *queueState) walk(tx *storage.Tx, in bucket, from []byte, f func(k, v []byte) (more bool, err error)) error {
 	b, err := q.bucket(tx, in)
 	if err != nil {

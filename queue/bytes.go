@@ -20,7 +20,7 @@ func firstBytes[T string | []byte](s T, n int) T {
 	return s[:cut]
 }
 
-// lastBytes returns the last n bytes of s at most, from the beginning of a rune.
+// lastBytes returns at most the last n bytes of s, and cuts no rune.
 func lastBytes(s string, n int) string {
 	if len(s) <= n {
 		return s

@@ -26,7 +26,7 @@ func (s *State) Check(tx *storage.Tx) error {
 	return nil
 }
 
-// census is what the jobs of a queue say that its gauges and indexes must be.
+// census is the gauges and indexes that a queue should have, computed from its jobs.
 type census struct {
 	queue   *queueState
 	tx      *storage.Tx

@@ -11,9 +11,9 @@ import (
 	"pogod/storage"
 )
 
-// clear deletes as many waiting jobs as one command may move, and says whether more are left. Delayed jobs go first,
-// while From is 0. Then Next fixes the value of the counter up to which ready jobs go. That includes delayed jobs that
-// came due meanwhile, but no later push, so the clearing ends however much is pushed.
+// clear deletes as many waiting jobs as one command may move, and says whether more are left. It deletes delayed jobs
+// first, while From is 0. Then it returns the counter in Next, and deletes ready jobs up to that value. That includes
+// delayed jobs that came due meanwhile, but no later push. So clearing always ends, however much is pushed.
 func (q *queueState) clear(env *Env, c *command.Command) (command.Result, error) {
 	a := env.allow(command.MaxRecords)
 	answer := func(more bool, next uint64) command.Result {
@@ -83,15 +83,15 @@ func stateBits(states ...JobState) (bits uint64) {
 	return bits
 }
 
-// deleteMany deletes those of the listed jobs that are in one of the command's states. Next is how
-// many of the list it has looked at: large jobs end it early.
+// deleteMany deletes the listed jobs that are in one of the command's states. Next is how many ids
+// it has handled: large jobs make it stop early.
 func (s *State) deleteMany(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	all, a := command.Result{Code: command.Accepted}, env.allow(command.MaxRecords)
 	err := tagged.Each(c.Items, func(text []byte) error {
 		if a.spent() {
 			return nil
 		}
-		id, _ := command.ParseJobID(string(text)) // what is no id is no job's
+		id, _ := command.ParseJobID(string(text)) // an invalid id matches no job
 		one, err := s.deleteIn(a, q, id, c.States)
 		all.Count += one.Count
 		all.Next++
@@ -100,8 +100,8 @@ func (s *State) deleteMany(env *Env, q *queueState, c *command.Command) (command
 	return all, err
 }
 
-// deleteIn deletes a job if it is in one of the states; else the count is 0. One that runs is asked
-// to stop, and goes when its attempt ends.
+// deleteIn deletes a job if it is in one of the states. Otherwise the count is 0. A running job is
+// asked to stop, and is deleted when its attempt ends.
 func (s *State) deleteIn(a *allowance, q *queueState, id command.JobID, states uint64) (command.Result, error) {
 	r, err := s.lookUp(a.env.Tx, q, id)
 	if err != nil || r.Job == nil || states&stateBits(r.State) == 0 {

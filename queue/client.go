@@ -16,7 +16,7 @@ import (
 	"pogod/storage"
 )
 
-// Proposer takes commands to the state machine; raftfsm has one a node.
+// Proposer sends commands to the state machine. Each node has one, from raftfsm.
 type Proposer interface {
 	// Propose returns when c is committed on a quorum, fsynced and applied, with its
 	// result. Its errors are command.ErrNotAccepted, ErrOutcomeUnknown, ErrTooLarge
@@ -32,10 +32,10 @@ type Reader interface {
 	WaitApplied(ctx context.Context, index uint64) error
 	// Queues lists the queues without waiting for anything.
 	Queues() *Table
-	// Inspect calls f with the state and the transaction it was applied to, under
-	// the state machine's lock: f is short, and keeps nothing.
+	// Inspect calls f with the state and the transaction it was applied to, under the state
+	// machine's lock. f must be quick, and must keep no references.
 	Inspect(f func(s *State, tx *storage.Tx) error) error
-	// View calls f with what is committed in the file, all that was applied included.
+	// View calls f with a view of the data file that includes everything applied so far.
 	View(f func(tx *storage.Tx) error) error
 }
 
@@ -51,12 +51,11 @@ var (
 	// ErrPayloadNotUTF8 is returned for a payload that is not UTF-8. Code 5.
 	ErrPayloadNotUTF8 = errors.New("payload is not UTF-8: base64-encode it")
 	// ErrUnknownQueue is returned for a queue that is not declared. Code 6.
-	ErrUnknownQueue = errors.New("the queue is not declared: add it to [queue] or switch auto_create on")
-	// ErrNotHeld is returned when a delivery's lease is not, or no longer, its job's:
-	// it was settled, given to another worker after its time-out, or never existed.
-	// Code 5.
+	ErrUnknownQueue = errors.New("the queue is not declared: add it to [queue] or turn auto_create on")
+	// ErrNotHeld is returned when a delivery's lease is not the job's current lease. The job was
+	// settled, went to another worker after its time-out, or never existed. Code 5.
 	ErrNotHeld = errors.New("this delivery is not held: " +
-		"it was settled already, its lease was lost, or the id is not a delivery's")
+		"it was settled already, its lease was lost, or the id is not a delivery id")
 	// ErrUnknownJob is returned for a failed job that does not exist. Code 5.
 	ErrUnknownJob = errors.New("there is no failed job with this id")
 	// ErrKeyTaken is returned for the retry of a failed job whose unique key another job has. Code 5.
@@ -68,7 +67,7 @@ const MaxReason = 8 << 10
 
 // Client is a node's typed access to the queues.
 type Client struct {
-	// OnFail, if it is set before the first Begin, is called when a handler's own call has failed its job.
+	// OnFail is called when a handler's own call has failed its job. It is optional; set it before the first Begin.
 	OnFail func(d *Delivery, reason string)
 
 	proposer Proposer
@@ -84,7 +83,7 @@ type Client struct {
 type running struct {
 	delivery *Delivery
 	settled  command.Op // 0: not yet
-	settling int        // calls under way
+	settling int        // calls in progress
 	before   func()     // called before a settling call is proposed; nil: nothing
 	printed  tail       // what it printed last
 }
@@ -108,8 +107,7 @@ func (c *Client) Release(ctx context.Context, queue, delivery string, delay time
 	})
 }
 
-// Fail moves the job to the failed ones; MaxReason bytes of reason are kept. Errors
-// as with Ack.
+// Fail marks the job as failed, and keeps up to MaxReason bytes of reason. Errors as with Ack.
 func (c *Client) Fail(ctx context.Context, queue, delivery, reason string) error {
 	return c.settle(ctx, delivery, &command.Command{Op: command.Fail, Queue: queue, Reason: CutReason(reason)})
 }
@@ -129,7 +127,7 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 	c.mu.Lock()
 	a := c.attempts[lease]
 	if a == nil || a.delivery.Queue != cmd.Queue || a.delivery.Job != id {
-		a = &running{} // of another node, or over, or a wrong id
+		a = &running{} // the attempt runs on another node, has ended, or the id is wrong
 	}
 	settled := a.settled
 	if cmd.Op != command.Ack && a.delivery != nil {
@@ -178,8 +176,8 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 	return nil
 }
 
-// Touch extends an attempt to run from now on; 0 means its whole time-out again. It never shortens one. Errors as with
-// Ack; ErrNotHeld also when the job was asked to stop.
+// Touch lets an attempt run for the duration run from now on. 0 means its whole time-out again. It
+// never shortens an attempt. Errors as with Ack; ErrNotHeld also when the job was asked to stop.
 func (c *Client) Touch(ctx context.Context, queue, delivery string, run time.Duration) error {
 	cmd := &command.Command{Op: command.Touch, Queue: queue, Delay: uint64(run.Milliseconds())}
 	if id, lease, ok := ParseDeliveryID(delivery); ok {
@@ -196,8 +194,8 @@ func (c *Client) Touch(ctx context.Context, queue, delivery string, run time.Dur
 	return c.ownWrites(ctx) // this node times the attempt by its own state
 }
 
-// Begin notes that an attempt starts on this node. Every Begin has an End. settling is
-// called before a call of the handler that may settle it is proposed; nil: nothing is.
+// Begin notes that an attempt starts on this node. Every Begin needs an End. If settling is not
+// nil, it is called before each ack, release or fail of the handler is proposed.
 func (c *Client) Begin(d *Delivery, settling func()) {
 	c.mu.Lock()
 	c.attempts[d.Lease] = &running{delivery: d, before: settling}
@@ -212,9 +210,9 @@ func (c *Client) Settling(lease uint64) bool {
 	return a != nil && (a.settled != 0 || a.settling > 0)
 }
 
-// End notes that the attempt has ended, and releases the job when it was not
-// settled: released says whether that was so. Errors are those of Proposer; a lease
-// that was lost meanwhile is none.
+// End notes that the attempt has ended, and releases the job if it was not settled. released
+// reports whether it did. Errors are those of Proposer. A lease that was lost meanwhile is not an
+// error.
 func (c *Client) End(ctx context.Context, d *Delivery, cause command.Cause, reason string) (released bool, err error) {
 	c.mu.Lock()
 	a := c.attempts[d.Lease]
@@ -246,8 +244,8 @@ func (c *Client) giveBack(ctx context.Context, d *Delivery, cause command.Cause,
 	return err == nil && r.Code == command.Accepted, err
 }
 
-// RetryFailed makes a fresh job of a failed one and returns its id. Errors:
-// ErrUnknownQueue, ErrUnknownJob, ErrKeyTaken, ErrFull, those of Proposer.
+// RetryFailed turns a failed job into a new job, and returns the new id. Errors: ErrUnknownQueue,
+// ErrUnknownJob, ErrKeyTaken, ErrFull, those of Proposer.
 func (c *Client) RetryFailed(ctx context.Context, queue, id string) (command.JobID, error) {
 	r, err := c.onFailed(ctx, command.RetryFailed, queue, id)
 	switch {
@@ -263,14 +261,14 @@ func (c *Client) RetryFailed(ctx context.Context, queue, id string) (command.Job
 	return r.Job, nil
 }
 
-// ForgetFailed deletes a failed job and returns how many there were: 0 or 1.
+// ForgetFailed deletes a failed job and returns how many it deleted: 0 or 1.
 func (c *Client) ForgetFailed(ctx context.Context, queue, id string) (uint64, error) {
 	r, err := c.onFailed(ctx, command.ForgetFailed, queue, id)
 	return r.Count, err
 }
 
 func (c *Client) onFailed(ctx context.Context, op command.Op, queue, id string) (command.Result, error) {
-	job, _ := command.ParseJobID(id) // what is no id is no job's
+	job, _ := command.ParseJobID(id) // an invalid id matches no job
 	largest, _ := c.reader.Queues().Declared(queue)
 	moves := int(cmp.Or(largest, command.MaxPayload))
 	return c.operate(ctx, &command.Command{Op: op, Queue: queue, Job: job, Moves: moves})
@@ -315,12 +313,12 @@ func (c *Client) Seen(name string) (all []Stats, err error) {
 	return all, err
 }
 
-// seenAtOnce is how many queues are read under the state machine's lock: each takes some
-// microseconds, and pushes wait.
+// seenAtOnce is how many queues are read at a time under the state machine's lock. Each takes a few
+// microseconds, and pushes wait meanwhile.
 const seenAtOnce = 100
 
-// seeAll is Seen of all queues. Each is as it was at one moment, which is not the same for
-// all when there are many.
+// seeAll is Seen for all queues. Each queue's statistics are consistent, but with many queues they
+// are not all from the same moment.
 func (c *Client) seeAll() (all []Stats, err error) {
 	for names := range slices.Chunk(c.reader.Queues().Names(), seenAtOnce) {
 		err := c.reader.Inspect(func(s *State, tx *storage.Tx) error {
@@ -392,11 +390,11 @@ func ParseDeliveryID(s string) (id command.JobID, lease uint64, ok bool) {
 		return id, 0, false
 	}
 	lease, err := strconv.ParseUint(digits, 10, 64)
-	return id, lease, err == nil && strconv.FormatUint(lease, 10) == digits // in no other spelling
+	return id, lease, err == nil && strconv.FormatUint(lease, 10) == digits // only the canonical form
 }
 
 // CutReason returns at most MaxReason bytes of reason, as valid UTF-8.
 func CutReason(reason string) string {
-	// Twice: what replaces a byte that is not UTF-8 is longer than it.
+	// Cut twice, because the replacement for an invalid byte is longer than that byte.
 	return firstBytes(strings.ToValidUTF8(firstBytes(reason, MaxReason), "\uFFFD"), MaxReason)
 }

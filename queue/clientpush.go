@@ -27,7 +27,7 @@ func (p Pushed) IDs() []string {
 	return ids
 }
 
-// PayloadError names the payload because of which PushMany pushed nothing.
+// PayloadError names the payload that made PushMany push nothing.
 type PayloadError struct {
 	Index int
 	Err   error
@@ -36,12 +36,12 @@ type PayloadError struct {
 func (e *PayloadError) Error() string { return fmt.Sprintf("payload %d: %v", e.Index, e.Err) }
 func (e *PayloadError) Unwrap() error { return e.Err }
 
-// maxTagged is how many tags the jobs of one PushMany may have together. bbolt splits no page before
-// a commit, so the time for entries of an index grows with the square of their number.
+// maxTagged is how many tags the jobs of one PushMany may have together. bbolt splits no page
+// before a commit, so the time to add index entries grows with the square of their number.
 const maxTagged = 4000
 
 // ErrTooMany is returned when one commit cannot hold the payloads of PushMany. Code 3.
-var ErrTooMany = fmt.Errorf("one call pushes at most %d jobs, with %d MiB and %d tags together: push them in parts",
+var ErrTooMany = fmt.Errorf("one call pushes at most %d jobs, with %d MiB and %d tags in total: use several calls",
 	command.MaxRecords, command.MaxPayload>>20, maxTagged)
 
 // Push adds a job, to be ready after delay (whole milliseconds, 0 for at once), and
@@ -61,9 +61,9 @@ func (c *Client) PushWith(ctx context.Context, queue string, payload []byte, o P
 	return c.push(ctx, &command.Command{Op: command.Push, Queue: queue, Payload: payload}, &o)
 }
 
-// PushMany pushes a job for each payload in one commit, or none. All have the same options, and an
-// idempotency key is that of the whole call. It fails as Push does, within a PayloadError where one
-// payload is to blame; with ErrTooMany; and with an OptionError for a unique key.
+// PushMany pushes one job for each payload, all in one commit or none. All have the same options, and an
+// idempotency key applies to the whole call. It fails as Push does, and wraps the error in a PayloadError if
+// one payload caused it. It also fails with ErrTooMany, and with an OptionError for a unique key.
 func (c *Client) PushMany(ctx context.Context, queue string, payloads [][]byte, o PushOptions) (Pushed, error) {
 	if o.UniqueKey != "" {
 		return Pushed{}, OptionError("unique_key is for one job: push each with its own, or use idempotency_key")
@@ -138,8 +138,8 @@ func (c *Client) push(ctx context.Context, cmd *command.Command, o *PushOptions)
 	return Pushed{}, ErrUnknownQueue
 }
 
-// maxQuoted is the largest payload as a JSON string, in bytes: a message of the link
-// holds it, and what stands around it.
+// maxQuoted is the largest payload as a JSON string, in bytes. A message on the link has room for
+// that and for the other fields.
 const maxQuoted = 16 << 20
 
 // deliverable reports whether the payload fits a message to its worker, where JSON may turn

@@ -15,11 +15,10 @@ import (
 	"pogod/internal/tagged"
 )
 
-// Definition is what the configuration says of a queue. Zero values of the limits
-// mean unlimited.
+// Definition holds the settings of a queue. Zero values of the limits mean unlimited.
 type Definition struct {
 	MaxMessages        uint64          // ready, delayed and reserved jobs together
-	MaxBytes           uint64          // payload bytes of the same
+	MaxBytes           uint64          // payload bytes of those jobs
 	MaxPayloadBytes    uint64          // of one payload, at most command.MaxPayload
 	MaxAttempts        uint64          // attempts that may be spent; 0: unlimited
 	VisibilityTimeout  time.Duration   // the hard limit of an attempt, whole milliseconds
@@ -28,11 +27,11 @@ type Definition struct {
 	MaxFailed          uint64          // failed jobs that are kept, the newest; 0: all
 	RetainFailed       time.Duration   // how long one is kept, whole milliseconds; 0: for ever
 	MaxCompleted       uint64          // completed jobs that are kept, the newest; 0: none
-	MaxIdempotencyKeys uint64          // that are kept at a time
+	MaxIdempotencyKeys uint64          // how many are kept at a time
 	FailedTo           string          // the queue that gets a notice of each job that fails; "": none
 }
 
-// Definitions of all queues, as they go through the log.
+// Definitions holds the settings of all queues and schedules, as the log replicates them.
 type Definitions struct {
 	Default    Definition            // of queues made by a push
 	AutoCreate bool                  // whether a push to an undeclared queue makes it
@@ -115,8 +114,8 @@ func DecodeDefinitions(p []byte) (d Definitions, err error) {
 	return d, nil
 }
 
-// CheckDefinitions says whether every node of this version can take over what Encode
-// returned: that it can be read, and is what the hash was made of.
+// CheckDefinitions checks that every node of this version can apply what Encode returned: the bytes
+// can be decoded, and match the hash.
 func CheckDefinitions(p []byte, hash string) error {
 	d, err := DecodeDefinitions(p)
 	if err != nil {
@@ -124,7 +123,7 @@ func CheckDefinitions(p []byte, hash string) error {
 	}
 	if again, sum := d.Encode(); sum != hash || !bytes.Equal(again, p) {
 		return fmt.Errorf("definitions of queues: %w: they have the hash %s, not %s: "+
-			"their bytes changed on the way or in memory", command.ErrDamaged, sum, hash)
+			"their bytes changed in transit or in memory", command.ErrDamaged, sum, hash)
 	}
 	return nil
 }

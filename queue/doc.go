@@ -15,11 +15,10 @@
 //
 // A job that waits fails when it expires. The newest completed jobs are kept.
 //
-// An operator may delete what is delayed or ready (Clear, Delete), and pause a queue:
-// then nothing is reserved from it.
+// An operator may delete delayed and ready jobs (Clear, Delete), and pause a queue. Nothing is
+// reserved from a paused queue.
 //
-// State has no clock, no randomness, no goroutine and no log line in it: the time,
-// the counter and the transaction come with each command (Env), so every replica
-// that applies the same log has the same state. DESIGN.md says how it is laid out
-// and why.
+// State has no clock, no randomness, no goroutine and no logging. The time, the counter and the
+// transaction come with each command (Env), so every replica that applies the same log has the same
+// state. DESIGN.md explains the layout.
 package queue

@@ -6,7 +6,7 @@ import (
 	"pogod/internal/command"
 )
 
-// fail moves a job that was taken out of its state to the failed ones.
+// fail stores a job as failed. The caller has already removed it from its previous state.
 func (s *State) fail(env *Env, q *queueState, j *Job, reason string) error {
 	j.Reason, j.EndedAt = reason, env.Now
 	if err := errors.Join(q.leave(env, j), q.insert(env.Tx, j, IsFailed, env.next())); err != nil {
@@ -37,7 +37,7 @@ func (s *State) failExpired(env *Env, q *queueState, j *Job) error {
 	return s.fail(env, q, j, reasonExpired)
 }
 
-// retryFailed makes a fresh job of a failed one.
+// retryFailed turns a failed job into a new job.
 func (s *State) retryFailed(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	old, err := q.find(env.Tx, c.Job, IsFailed)
 	if err != nil || old.Job == nil {
@@ -47,8 +47,8 @@ func (s *State) retryFailed(env *Env, q *queueState, c *command.Command) (comman
 	return q.retry(env, old)
 }
 
-// retry makes a fresh job of a failed one, with its options. The failed one stays when the queue is
-// full, or another job has its unique key by now.
+// retry turns a failed job into a new job with the same options. The failed job stays if the queue
+// is full, or if another job has its unique key by now.
 func (q *queueState) retry(env *Env, old record) (command.Result, error) {
 	if holder, err := q.uniqueClaim(env, old.Options().UniqueKey); err != nil || holder.exists() {
 		return command.Result{Code: command.Failure, Duplicate: true, Job: holder.job}, err

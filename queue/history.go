@@ -13,11 +13,11 @@ const (
 	Acked       Outcome = iota
 	Failed              // its handler failed the job
 	Released            // its handler released the job
-	Unsettled           // its handler ended and did none of these
+	Unsettled           // its handler ended without ack, release or fail
 	Broke               // its handler threw, exited or ran out of memory
 	TimedOut            // it ran past its time-out
 	Interrupted         // its process or its node was lost, through no fault of the job
-	Crashed             // its process ended by itself
+	Crashed             // its process died
 	Stopped             // somebody deleted the job while it ran
 )
 
@@ -26,7 +26,7 @@ var outcomeNames = map[Outcome]string{
 	TimedOut: "timed_out", Interrupted: "interrupted", Crashed: "crashed", Stopped: "stopped",
 }
 
-// String returns the name that JSON has.
+// String returns the name used in JSON.
 func (o Outcome) String() string { return outcomeNames[o] }
 
 // outcomeOf has the outcome for each cause of a release that ends an attempt.
@@ -35,15 +35,15 @@ var outcomeOf = [...]Outcome{
 	command.TimedOut: TimedOut, command.Interrupted: Interrupted, command.Crashed: Crashed,
 }
 
-// Attempt is one attempt of a job that has ended.
+// Attempt is one finished attempt of a job.
 type Attempt struct {
 	Number    uint64 // from 1
 	StartedAt int64  // unix milliseconds
 	EndedAt   int64
-	Node      string // its id
+	Node      string // the node's id
 	Pool      string
 	Outcome   Outcome
-	Reason    string // its beginning
+	Reason    string // only its beginning
 	Output    string // the end of what it printed
 }
 
@@ -54,7 +54,7 @@ const (
 	keptText     = 1 << 10 // bytes of each reason and output
 )
 
-// endAttempt adds the attempt that a reserved job is in to its history.
+// endAttempt adds a reserved job's current attempt to its history.
 func (j *Job) endAttempt(now int64, outcome Outcome, reason string) {
 	earlier := j.History[max(len(j.History)-(keptAttempts-1), 0):]
 	j.History = append(earlier, Attempt{

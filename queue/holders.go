@@ -1,8 +1,7 @@
 package queue
 
-// holder is what a session has reserved, in the order of the leases: its node asks for it
-// after each entry. The jobs are linked, so that one leaves at the same cost whatever their
-// number.
+// holder lists the jobs that a session has reserved, in lease order. The session's node reads it
+// after each entry. It is a linked list, so removing a job takes constant time.
 type holder struct {
 	first, last *Job
 }
@@ -16,7 +15,7 @@ func (s *State) holder(session uint64) *holder {
 	return h
 }
 
-// add notes a reserved job, whose lease is newer than all before.
+// add notes a reserved job, whose lease is newer than all others.
 func (h *holder) add(j *Job) {
 	j.holder, j.before = h, h.last
 	if h.last == nil {

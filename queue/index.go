@@ -10,12 +10,12 @@ import (
 	"pogod/storage"
 )
 
-// tagPrefix begins the keys of the jobs of a state that have a tag. The key of each job follows,
-// so that a list by tag has the order of the list of all.
+// tagPrefix is the key prefix for the jobs of a state that have a tag. Each job's own key follows
+// it, so a list by tag has the same order as the full list.
 func tagPrefix(tag string, state JobState) []byte { return append(tagged.Item(nil, tag), byte(state)) }
 
-// expiryKey is nil for a job that does not wait, or never expires. Its value is the time of the
-// push, which makes the job's id whole.
+// expiryKey is the job's key in the expiry index, or nil if the job does not wait or never expires.
+// The value under that key is the time of the push, which completes the job's id.
 func (j *Job) expiryKey() []byte {
 	if !j.State.waits() || j.ExpiresAt() == 0 {
 		return nil
@@ -23,7 +23,7 @@ func (j *Job) expiryKey() []byte {
 	return pairKey(uint64(j.ExpiresAt()), j.ID.Seq)
 }
 
-// index enters a job with options, which has that key in its state, into the indexes.
+// index adds a job with options to the indexes. key is the job's key in its state.
 func (q *queueState) index(tx *storage.Tx, j *Job, key []byte) error {
 	tx.Scattered(j.indexed())
 	for _, tag := range j.options.Tags {
@@ -54,7 +54,7 @@ func (q *queueState) unindex(tx *storage.Tx, j *Job, key []byte) error {
 	return nil
 }
 
-// indexed is how many entries of indexes a job's options make.
+// indexed is how many index entries a job's options need.
 func (j *Job) indexed() int {
 	o := j.Options()
 	n := len(o.Tags)
@@ -67,8 +67,8 @@ func (j *Job) indexed() int {
 	return n
 }
 
-// walkDue calls f with what is due in a bucket whose keys begin with a time, while the command
-// may move more. It returns the time of the first that is left.
+// walkDue calls f for each due entry of a bucket whose keys begin with a time, while the command
+// may move more. It returns the time of the first remaining entry.
 func (q *queueState) walkDue(a *allowance, in bucket, f func(k, v []byte) error) (next int64, err error) {
 	next = math.MaxInt64
 	err = q.walk(a.env.Tx, in, nil, func(k, v []byte) (bool, error) {
@@ -81,7 +81,7 @@ func (q *queueState) walkDue(a *allowance, in bucket, f func(k, v []byte) error)
 	return next, err
 }
 
-// loadTimes reads when the first is due in each such bucket.
+// loadTimes reads the earliest time in each bucket whose keys begin with a time.
 func (q *queueState) loadTimes(tx *storage.Tx) error {
 	first := func(in bucket, at *int64) error {
 		*at = math.MaxInt64

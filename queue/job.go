@@ -18,7 +18,7 @@ import (
 // JobState is where a job is. Numbers are append-only.
 type JobState uint8
 
-// The states, with the order in which List has their jobs.
+// The states, with the order in which List returns their jobs.
 const (
 	IsReady     JobState = iota // the next one first
 	IsDelayed                   // the first due first
@@ -31,7 +31,7 @@ const (
 
 var stateNames = [jobStates]string{"ready", "delayed", "reserved", "failed", "completed"}
 
-// String returns the name that JSON has.
+// String returns the name used in JSON.
 func (s JobState) String() string { return stateNames[s] }
 
 // ParseJobState reads what String returned; ok is false for anything else.
@@ -49,41 +49,41 @@ type Job struct {
 	Origin  command.JobID // the first of its chain of retries; zero: itself
 	Payload []byte
 	Omitted uint64    // bytes at the end of a completed job's payload that were not kept
-	History []Attempt // the last that have ended, the oldest first
+	History []Attempt // the latest finished attempts, oldest first
 
 	Schedule string // the id of the schedule that pushed it; "": none did
 
 	Attempts      uint64 // handlers started
-	Interruptions uint64 // of them, ended through no fault of the handler
+	Interruptions uint64 // attempts that ended through no fault of the handler
 	Crashes       uint64 // of its PHP process, charged against max_crashes
 	Reason        string // why its last attempt ended badly
-	Output        string // what that attempt printed last, where its node could tell
+	Output        string // the end of that attempt's output, if its node reported it
 	EndedAt       int64  // unix milliseconds; failed and completed jobs only
 	DueAt         int64  // unix milliseconds; delayed jobs only
 
-	// Of a reserved job only.
+	// Only for a reserved job.
 	Lease      uint64 // new at every reservation
-	Session    uint64 // the node's that holds it
+	Session    uint64 // the session that holds it
 	Node       string // the id of that node
-	Pool       string // whose process it is for
+	Pool       string // the worker that it is for
 	ReservedAt int64  // unix milliseconds
-	Deadline   int64  // unix milliseconds: then the lease is lost
+	Deadline   int64  // unix milliseconds; the lease expires then
 	Stopping   bool   // somebody has deleted it: this attempt is its last
 
 	State JobState
 
-	stored        bool             // as reserved, in the transaction
+	stored        bool             // it is stored as reserved in the transaction
 	notice        bool             // it reports a failed job, and gets no notice of its own when it fails
 	options       *command.Options // nil: none. Never changed: jobs share them
 	queue         *queueState
-	holder        *holder // of a reserved one
-	before, after *Job    // there
+	holder        *holder // only for a reserved job
+	before, after *Job    // its neighbours in holder
 	order         uint64  // its place in line before it was reserved
 }
 
 var noOptions command.Options
 
-// Options returns what the job was pushed with. They are not to be changed.
+// Options returns what the job was pushed with. Do not change them.
 func (j *Job) Options() *command.Options { return cmp.Or(j.options, &noOptions) }
 
 // Priority is from 0 to 9, larger first.
@@ -96,7 +96,7 @@ func (j *Job) rank() byte {
 	return byte(command.MaxPriority - j.Priority())
 }
 
-// ExpiresAt returns from when on no attempt begins, in unix milliseconds; 0: never.
+// ExpiresAt returns the time from which no attempt begins, in unix milliseconds. 0 means never.
 func (j *Job) ExpiresAt() int64 {
 	if after := j.Options().Expires; after > 0 {
 		return j.ID.Millis + after.Milliseconds()
@@ -112,12 +112,12 @@ func (j *Job) FirstID() command.JobID { return cmp.Or(j.Origin, j.ID) }
 func bySeq(a, b *Job) int   { return cmp.Compare(a.ID.Seq, b.ID.Seq) }
 func byLease(a, b *Job) int { return cmp.Compare(a.Lease, b.Lease) }
 
-// What follows is asked of reserved jobs: their own options decide, and else their queue.
+// The following methods are for reserved jobs. The job's own options override its queue's settings.
 
 func (j *Job) maxAttempts() uint64 { return j.Options().MaxAttempts.Or(j.queue.def.MaxAttempts) }
 func (j *Job) maxCrashes() uint64  { return j.Options().MaxCrashes.Or(j.queue.def.MaxCrashes) }
 
-// deadline returns when the lease is lost of an attempt that may run so long from now on; 0: for
+// deadline returns when the lease expires if the attempt may take run from now on. A run of 0 means
 // the job's time-out.
 func (j *Job) deadline(now int64, run time.Duration) int64 {
 	return now + (cmp.Or(run, j.Options().Timeout, j.queue.def.VisibilityTimeout) + graceAfterTimeout).Milliseconds()
@@ -126,8 +126,8 @@ func (j *Job) deadline(now int64, run time.Duration) int64 {
 // Spent returns how many attempts count against max_attempts.
 func (j *Job) Spent() uint64 { return j.Attempts - min(j.Interruptions, j.Attempts) }
 
-// backoff is how long it waits after an attempt that ended badly, in milliseconds: longer
-// with each that did, whether it was spent or crashed.
+// backoff is how long the job waits after an unsuccessful attempt, in milliseconds. Each spent
+// attempt and each crash moves one step along the list of waits.
 func (j *Job) backoff() uint64 {
 	waits := j.Options().Backoff
 	if len(waits) == 0 {
@@ -140,8 +140,8 @@ func (j *Job) backoff() uint64 {
 	return uint64(waits[nth-1].Milliseconds())
 }
 
-// timeout is the hard limit of the attempt that a reserved job is in, as it was when
-// the attempt was reserved or touched; a later definition of its queue does not change it.
+// timeout is the hard limit of a reserved job's current attempt, as it was when the job was
+// reserved or touched. A later change to the queue's definition does not affect it.
 func (j *Job) timeout() time.Duration {
 	return time.Duration(j.Deadline-j.ReservedAt)*time.Millisecond - graceAfterTimeout
 }
@@ -216,7 +216,7 @@ func (j *Job) encode() []byte {
 	return tagged.Bytes(b, jobSchedule, j.Schedule)
 }
 
-// spareJobs are empty ones. A Job is larger than most payloads, and each reservation needs one.
+// spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
 var spareJobs = sync.Pool{New: func() any { return new(Job) }}
 
 // recycle takes back a job that nothing points to any more.
@@ -300,14 +300,14 @@ type Delivery struct {
 	Job        command.JobID
 	Lease      uint64
 	Pool       string
-	Payload    []byte        // not to be changed
-	Attempts   uint64        // this one counted
+	Payload    []byte        // must not be changed
+	Attempts   uint64        // including this one
 	ReservedAt int64         // unix milliseconds of cluster time
 	Waited     time.Duration // since then, in cluster time; set by raftfsm's FSM.Reserved
 	Timeout    time.Duration
 	Crashes    uint64 // charged to the job before this attempt
 	MaxCrashes uint64 // 0: unlimited
-	Stopping   bool   // somebody has deleted the job: the attempt is to be stopped
+	Stopping   bool   // somebody has deleted the job: the attempt must stop
 	Last       bool   // the job fails if this attempt is spent
 }
 

@@ -7,15 +7,15 @@ import (
 	"pogod/internal/command"
 )
 
-// JobStatus is one job in the JSON of pogo_queue_list and of the admin endpoint. What does not
-// apply to it is null, empty, or, of its options, left out.
+// JobStatus is one job in the JSON of pogo_queue_list and of the admin endpoint. Fields that do not
+// apply are null or empty, and unset options are left out.
 type JobStatus struct {
 	ID           string     `json:"id"`
 	Queue        string     `json:"queue"`
 	State        string     `json:"state"`
 	Payload      string     `json:"payload"`
 	PushedAt     time.Time  `json:"pushed_at"`
-	Attempts     uint64     `json:"attempts"` // so far; of a reserved one with this one
+	Attempts     uint64     `json:"attempts"` // so far, including a running one
 	DueAt        *time.Time `json:"due_at"`
 	ReservedAt   *time.Time `json:"reserved_at"`
 	Worker       string     `json:"worker"`        // that runs it
@@ -94,7 +94,7 @@ func number(o command.Optional) *uint64 {
 	return new(o.Or(0))
 }
 
-// quotedSize is about what the job takes in that JSON, and not less.
+// quotedSize estimates the job's size in that JSON. The estimate is never too low.
 func (j *Job) quotedSize() int {
 	const keys = 1 << 9 // of a job or an attempt, with its numbers and times
 	size := func(texts ...string) int { return keys + quotedSize([]byte(strings.Join(texts, ""))) }

@@ -17,7 +17,7 @@ import (
 // row and got no job in between.
 const idleCheckEvery = 24 * time.Hour
 
-// trimDue returns when failed jobs of the queue are to go: 0 for now.
+// trimDue returns when the next failed jobs must be deleted. 0 means now.
 func (q *queueState) trimDue() int64 {
 	switch {
 	case q.def.MaxFailed > 0 && q.gauges.Failed > q.def.MaxFailed:
@@ -28,8 +28,8 @@ func (q *queueState) trimDue() int64 {
 	return math.MaxInt64
 }
 
-// trim deletes the failed jobs that the queue keeps no longer, the oldest first: those over
-// max_failed, and those that failed before retain_failed. It ends at the first one that stays.
+// trim deletes failed jobs, oldest first, that exceed max_failed or are older than retain_failed.
+// It stops at the first job that stays.
 func (q *queueState) trim(env *Env, a *allowance) error {
 	if q.trimDue() > env.Now {
 		return nil
@@ -82,7 +82,7 @@ func (q *queueState) idleCheckDue() int64 {
 	return math.MaxInt64
 }
 
-// checkIdle reports whether the queue is idle and can go. A paused queue stays.
+// checkIdle reports whether the queue is idle and can be removed. A paused queue stays.
 func (q *queueState) checkIdle(env *Env) (needless bool) {
 	empty := q.jobs() == 0 && !q.paused
 	if empty && q.idle && q.gauges.IdempotencyKeys == 0 && q.seen == q.counters.Enqueued {
@@ -93,8 +93,8 @@ func (q *queueState) checkIdle(env *Env) (needless bool) {
 	return false
 }
 
-// removeQueue removes a queue that has no job. It answers Failure for a declared queue, which would come back, and for
-// one with jobs, whose number is the Count.
+// removeQueue removes an empty queue. It answers Failure for a declared queue, which would come
+// back. It also answers Failure for a queue with jobs, with their number in Count.
 func (s *State) removeQueue(env *Env, q *queueState) (command.Result, error) {
 	switch {
 	case q.declared && !q.auto:

@@ -12,10 +12,10 @@ import (
 // keepIdempotencyKey is how long an idempotency key is kept, at least.
 const keepIdempotencyKey = 24 * time.Hour
 
-// claim is what a unique key or an idempotency key stands for. The zero value is none.
+// claim is the job that holds a unique key or an idempotency key. The zero value means none.
 type claim struct {
 	job   command.JobID
-	count uint64 // of an idempotency key: the jobs of its push, of which job is the first
+	count uint64 // of an idempotency key: how many jobs its push had; job is the first
 	until int64  // of a unique key with unique_for, unix milliseconds
 }
 
@@ -103,7 +103,7 @@ func (q *queueState) rememberPush(env *Env, key string, answer command.Result) e
 		q.put(env.Tx, idempotencyEnds, append(seqKey(uint64(end)), key...), nil))
 }
 
-// forgetPushes deletes the idempotency keys that have ended.
+// forgetPushes deletes the idempotency keys that have expired.
 func (q *queueState) forgetPushes(env *Env, a *allowance) (err error) {
 	if q.nextKeyEnd > env.Now {
 		return nil

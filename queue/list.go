@@ -18,8 +18,8 @@ import (
 type Filter struct {
 	Tag    string        // is one of the job's tags
 	Text   string        // is a part of its payload, as it is written
-	Reason string        // is a part of its reason, likewise
-	Age    time.Duration // at least so long ago it failed or was completed; in other states, it was pushed
+	Reason string        // is a part of its reason, as it is written
+	Age    time.Duration // the minimum time since it failed or completed; in other states, since its push
 }
 
 func (f *Filter) matches(j *Job, now int64) bool {
@@ -38,7 +38,7 @@ type Selection struct {
 // Position is where a page of List ended. Zero is both the beginning and the end.
 type Position struct{ Place, Seq uint64 }
 
-// rankShift is where a Position has the rank of a ready job, above every step of the counter.
+// rankShift is the bit position of a ready job's rank in a Position. It is above every value of the counter.
 const rankShift = 59
 
 // String returns the cursor that clients are given.
@@ -70,9 +70,9 @@ func (p Position) key(state JobState) []byte {
 // maxListed bounds the bytes of one page.
 const maxListed = 8 << 20
 
-// List lists selected jobs of a queue from behind after: limit at most, fewer when they pass 8 MiB.
-// next is zero when there are no more. Jobs that come or go between two pages shift nothing. It waits
-// for this node's own writes, and fails with ErrUnknownQueue, or when the node does not catch up.
+// List returns the selected jobs of a queue that follow the position after. It returns at most limit, and fewer if they
+// exceed 8 MiB. next is zero when there are no more. Jobs that are added or removed between two pages do not shift the
+// list. List waits for this node's own writes. It fails with ErrUnknownQueue, or when the node does not catch up.
 func (c *Client) List(
 	ctx context.Context, queue string, which Selection, after Position, limit int,
 ) (jobs []*Job, next Position, err error) {
@@ -107,7 +107,7 @@ func (c *Client) Job(ctx context.Context, queue, id string) (j *Job, err error) 
 	if err := c.ownWrites(ctx); err != nil {
 		return nil, err
 	}
-	wanted, _ := command.ParseJobID(id) // what is no id is no job's
+	wanted, _ := command.ParseJobID(id) // an invalid id matches no job
 
 	err = c.reader.Inspect(func(s *State, tx *storage.Tx) error {
 		q := s.queues.byName[queue]
@@ -127,14 +127,14 @@ func (c *Client) Job(ctx context.Context, queue, id string) (j *Job, err error) 
 // detached returns a copy that outlives the transaction and the state's lock.
 func (j *Job) detached() *Job {
 	own := *j
-	if j.State != IsReserved { // which has a payload of its own, and never changes it
+	if j.State != IsReserved { // a reserved job owns its payload, and never changes it
 		own.Payload = bytes.Clone(j.Payload)
 	}
 	return &own
 }
 
-// each calls f with the selected jobs from behind after, as they are at one moment, while f wants
-// more. It holds up no push.
+// each calls f for the selected jobs that follow the position after, until f returns false. It sees
+// the jobs as they are at one moment, and blocks no push.
 func (c *Client) each(ctx context.Context, queue string, which Selection, after Position, f func(record) bool) error {
 	if err := c.ownWrites(ctx); err != nil {
 		return err
@@ -180,7 +180,7 @@ func (c *Client) eachReserved(queue uint32, after Position, f func(record) bool)
 	return err
 }
 
-// eachRecord walks the jobs of a state in a view, or with a tag its part of the index.
+// eachRecord walks the jobs of a state in a view. With a tag, it walks that tag's part of the index.
 func eachRecord(tx *storage.Tx, queue uint32, which Selection, after Position, f func(record) bool) error {
 	jobs, err := bucketsOf[which.State].jobs.open(tx, queue)
 	if err != nil {
@@ -206,7 +206,7 @@ func eachRecord(tx *storage.Tx, queue uint32, which Selection, after Position, f
 		key := k[len(prefix):]
 		if which.Tag != "" {
 			if v, err = jobs.Get(key); v == nil {
-				return cmp.Or(err, fmt.Errorf("%w: a tag of a job that is not there", ErrInconsistent))
+				return cmp.Or(err, fmt.Errorf("%w: the tag index names a missing job", ErrInconsistent))
 			}
 		}
 		if r, err := readRecord(which.State, key, v); err != nil || !f(r) {

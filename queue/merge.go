@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// Definitions returns those of the queues that are in force, as the last Define carried them.
+// Definitions returns the current definitions of the queues, as the last Define carried them.
 func (s *State) Definitions() Definitions {
 	d := Definitions{Default: s.defaults, AutoCreate: s.autoCreate, Queues: map[string]Definition{}}
 	for _, q := range s.queues.all {
@@ -80,8 +80,8 @@ func changed[T comparable](now, before, after T) T {
 	return after
 }
 
-// New returns the before for a Change that only adds the queues and schedules which d lacks. It is for a node whose
-// file is read for the first time.
+// New returns the before argument for a Change that only adds the queues and schedules that d
+// lacks. A node uses it when its file is read for the first time.
 func (d Definitions) New(after Definitions) (before Definitions) {
 	before = after
 	before.Queues, before.Schedules = alsoIn(after.Queues, d.Queues), alsoIn(after.Schedules, d.Schedules)
@@ -95,7 +95,7 @@ func alsoIn[V any](all, other map[string]V) map[string]V {
 	return both
 }
 
-// Equal reports whether both say the same.
+// Equal reports whether both have the same settings.
 func (d Definitions) Equal(other Definitions) bool {
 	return len(d.Differences(other)) == 0 && maps.Equal(d.Schedules, other.Schedules)
 }

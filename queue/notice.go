@@ -5,17 +5,17 @@ import (
 	"slices"
 )
 
-// notice tells the queue that failed_to names of a job that has failed.
+// notice reports a failed job to the queue that failed_to names.
 type notice struct {
 	queue   string
 	payload []byte
 }
 
-// pushNotices pushes those of a command. That waits for the command's end, because a push may make
-// a queue while a Tick walks over all of them.
+// pushNotices pushes the notices of a command. It runs at the end of the command, because a push
+// may create a queue while a Tick walks over all queues.
 //
-// max_payload_bytes does not count: a notice is longer than the payload that it holds. When its
-// queue is full or takes no pushes it is dropped; the job itself is among the failed ones anyway.
+// max_payload_bytes does not apply, because a notice is longer than the payload that it holds. A notice is
+// dropped if its queue is full or accepts no pushes. The failed job itself is kept anyway.
 func (s *State) pushNotices(env *Env) error {
 	notices := s.notices
 	s.notices = nil
@@ -59,7 +59,7 @@ const (
 	timeLayout = "2006-01-02T15:04:05.000Z" // RFC 3339
 
 	// maxNoticed is the largest payload that a notice holds. It is quoted twice on its way to a
-	// worker, which can make seven bytes of one, and must stay under maxQuoted.
+	// worker, which can turn one byte into seven, and must stay under maxQuoted.
 	maxNoticed = 2 << 20
 )
 

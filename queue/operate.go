@@ -10,17 +10,17 @@ import (
 )
 
 var (
-	// ErrDeclared is returned for a queue to remove that the configuration declares.
+	// ErrDeclared is returned by Remove for a queue that the configuration declares.
 	ErrDeclared = errors.New("the queue is declared: take it out of the configuration of all nodes, and reload them")
-	// ErrNotEmpty is returned for a queue to remove that has jobs.
-	ErrNotEmpty = errors.New("the queue has jobs: clear deletes those that wait, purge those that have failed")
-	// ErrNoJob is returned for a job that is not there.
+	// ErrNotEmpty is returned by Remove for a queue that has jobs.
+	ErrNotEmpty = errors.New("the queue has jobs: clear deletes the waiting jobs, and purge deletes the failed jobs")
+	// ErrNoJob is returned for a job that does not exist.
 	ErrNoJob = errors.New("there is no job with this id: " +
-		"it is done or deleted, it was retried with another id, or it never was")
+		"it is done or deleted, it was retried with another id, or it never existed")
 )
 
-// Pause stops all reservations from the queue, on every node, until Resume. Attempts that
-// run go on, pushes are accepted. It fails with ErrUnknownQueue, or an error of Proposer.
+// Pause stops all reservations from the queue, on every node, until Resume. Running attempts
+// continue, and pushes are accepted. It fails with ErrUnknownQueue, or an error of Proposer.
 func (c *Client) Pause(ctx context.Context, queue string) error {
 	_, err := c.operate(ctx, &command.Command{Op: command.Pause, Queue: queue})
 	return err
@@ -59,15 +59,15 @@ func (c *Client) Remove(ctx context.Context, queue string) error {
 // There are two ways to delete many jobs. Clear and PurgeFailed take all jobs of their states: the state machine walks
 // them in order, and no id goes through the log. DeleteThose takes a selection: this node searches, and sends the ids.
 
-// PurgeFailed deletes all failed jobs of a queue and returns how many. It takes
-// command.MaxRecords at a time; jobs that fail meanwhile may go too.
+// PurgeFailed deletes all failed jobs of a queue and returns how many. It deletes
+// command.MaxRecords at a time. Jobs that fail meanwhile may be deleted too.
 func (c *Client) PurgeFailed(ctx context.Context, queue string) (n uint64, err error) {
 	return c.repeat(ctx, command.Command{Op: command.PurgeFailed, Queue: queue})
 }
 
-// Clear deletes the jobs of a queue that wait (ready and delayed ones) and
-// returns how many, with an error too. Reserved and failed ones stay; what is pushed while it
-// goes on may go or stay, and does not prolong it. It takes command.MaxRecords at a time. Errors as with Pause.
+// Clear deletes the ready and delayed jobs of a queue, command.MaxRecords at a time. It returns how
+// many, also with an error. Reserved and failed jobs stay. Jobs that are pushed meanwhile may or
+// may not be deleted, and do not prolong the call. Errors as with Pause.
 func (c *Client) Clear(ctx context.Context, queue string) (n uint64, err error) {
 	before, err := c.Seen(queue)
 	if err != nil || queue == "" {
@@ -85,8 +85,8 @@ func (c *Client) Clear(ctx context.Context, queue string) (n uint64, err error) 
 			return n, nil
 		}
 
-		// Delayed jobs are pushed as fast as they go, and their order cannot tell old from new. A list of ids has an
-		// end.
+		// Delayed jobs are being pushed as fast as they are deleted, and their order does not
+		// separate old from new. So switch to a list of ids, which is finite.
 		if cmd.From = r.Next; cmd.From == 0 && n > before[0].Gauges.Delayed {
 			rest, err := c.DeleteThose(ctx, queue, Selection{State: IsDelayed}, Selection{State: IsReady})
 			return n + rest, err
@@ -94,8 +94,8 @@ func (c *Client) Clear(ctx context.Context, queue string) (n uint64, err error) 
 	}
 }
 
-// RetryAll makes fresh jobs of failed ones, the oldest first, and returns how many, with
-// an error too. Those that fail again meanwhile are not retried again. It looks at
+// RetryAll turns the failed jobs that match f into new jobs, oldest first. It returns how many,
+// also with an error. Jobs that fail again meanwhile are not retried again. It reads
 // command.MaxRecords at a time. Errors: ErrUnknownQueue, ErrFull, those of Proposer.
 func (c *Client) RetryAll(ctx context.Context, queue string, f Filter) (n uint64, err error) {
 	cmd := command.Command{Op: command.RetryAll, Queue: queue, Tag: f.Tag, Text: f.Text, Reason: f.Reason}
@@ -103,7 +103,7 @@ func (c *Client) RetryAll(ctx context.Context, queue string, f Filter) (n uint64
 	return c.repeat(ctx, cmd)
 }
 
-// repeat proposes a command until nothing is left for it, and returns how many jobs it concerned.
+// repeat proposes a command until nothing is left for it, and returns how many jobs it affected.
 func (c *Client) repeat(ctx context.Context, cmd command.Command) (n uint64, err error) {
 	for {
 		each := cmd // Propose may keep it when it fails
@@ -122,8 +122,8 @@ func (c *Client) repeat(ctx context.Context, cmd command.Command) (n uint64, err
 	}
 }
 
-// Delete deletes one job that waits or has failed. One that runs is asked to stop, and is not tried
-// again: running says so. It fails with ErrUnknownQueue, ErrNoJob, or an error of Proposer.
+// Delete deletes one job that waits or has failed. A running job is asked to stop and is not
+// retried; running is then true. It fails with ErrUnknownQueue, ErrNoJob, or an error of Proposer.
 func (c *Client) Delete(ctx context.Context, queue, id string) (running bool, err error) {
 	job, _ := command.ParseJobID(id) // an invalid id matches no job
 	r, err := c.operate(ctx, &command.Command{Op: command.Delete, Queue: queue, Job: job})
@@ -137,9 +137,9 @@ func (c *Client) Delete(ctx context.Context, queue, id string) (running bool, er
 // file, and pushes wait meanwhile.
 const deletedAtOnce = 250
 
-// DeleteThose deletes the selected jobs as Delete does, and returns how many, with an error too.
-// The search is this node's work alone, and the log gets the ids. A job that has left the selected
-// states by then stays. Errors as with Pause.
+// DeleteThose deletes the selected jobs as Delete does. It returns how many, also with an error.
+// Only this node searches, and the log gets the ids. A job that has left the selected states by
+// then stays. Errors as with Pause.
 func (c *Client) DeleteThose(ctx context.Context, queue string, which ...Selection) (n uint64, err error) {
 	var ids []command.JobID
 	var states uint64

@@ -10,22 +10,23 @@ import (
 	"pogod/internal/command"
 )
 
-// PushOptions are all that a push may say beside its payloads.
+// PushOptions holds the options of a push.
 type PushOptions struct {
 	Delay time.Duration // until the jobs are ready
 	command.Options
 }
 
-// OptionError is returned for an option that is unknown, or has a value that it may not have. PHP
-// throws ValueError.
+// OptionError is returned for an option that is unknown, or has an invalid value. PHP throws
+// ValueError.
 type OptionError string
 
 func (e OptionError) Error() string { return string(e) }
 
-// MaxOptions is more bytes of JSON than valid options take. Decoded, JSON can take 50 times its size.
+// MaxOptions limits the JSON of options, in bytes. Valid options are always smaller. Decoded JSON can take 50
+// times its size.
 const MaxOptions = 64 << 10
 
-// option is one that PHP and the admin endpoint take.
+// option is an option that PHP and the admin endpoint accept.
 type option struct {
 	must func() string // what it must be, for the error
 	read func(value any) (ok bool)
@@ -52,7 +53,7 @@ func ParseOptions(given map[string]any) (o PushOptions, err error) {
 		option, ok := known[name]
 		if !ok {
 			all := strings.Join(sortedKeys(known), ", ")
-			return o, OptionError(fmt.Sprintf("unknown option %.40q: there are %s", name, all))
+			return o, OptionError(fmt.Sprintf("unknown option %.40q: the options are %s", name, all))
 		}
 		if !option.read(given[name]) {
 			return o, OptionError(name + " must be " + option.must())
@@ -100,7 +101,7 @@ func textOption(to *string, longest int) option {
 func backoffOption(to *[]time.Duration) option {
 	var wait time.Duration
 	one := secondsOption(&wait, 0)
-	must := func() string { return fmt.Sprintf("%s, or a list of up to %d such", one.must(), command.MaxBackoffs) }
+	must := func() string { return fmt.Sprintf("%s, or up to %d in a list", one.must(), command.MaxBackoffs) }
 
 	return option{must, func(value any) bool {
 		list, isList := value.([]any)
@@ -123,7 +124,7 @@ func tagsOption(to *[]string) option {
 	var tag string
 	one := textOption(&tag, command.MaxTag)
 	must := func() string {
-		return fmt.Sprintf("a list of up to %d without keys or gaps, each %s", command.MaxTags, one.must())
+		return fmt.Sprintf("a list of up to %d tags without keys or gaps, each %s", command.MaxTags, one.must())
 	}
 
 	return option{must, func(value any) bool {

@@ -2,8 +2,7 @@ package queue
 
 import "strings"
 
-// MaxOutput is how much of what an attempt printed is kept with its job, in bytes: the
-// last of it.
+// MaxOutput is how many bytes from the end of an attempt's output are kept with its job.
 const MaxOutput = 8 << 10
 
 // tail keeps the last MaxOutput bytes that were written to it. The zero value is empty
@@ -23,18 +22,17 @@ func (t *tail) write(text string) {
 	t.b = append(t.b, text...)
 }
 
-// text returns at most MaxOutput bytes as valid UTF-8, cut at the front, where it cuts no
-// rune.
+// text returns at most the last MaxOutput bytes, as valid UTF-8. It cuts no rune.
 func (t *tail) text() string {
 	if len(t.b) == 0 {
 		return ""
 	}
-	// Twice: what replaces a byte that is not UTF-8 is longer than it.
+	// Cut twice, because the replacement for an invalid byte is longer than that byte.
 	return lastBytes(strings.ToValidUTF8(lastBytes(string(t.b), MaxOutput), "\uFFFD"), MaxOutput)
 }
 
-// Printed takes what the attempt with that lease has printed. It is kept with the job
-// when the attempt is settled or ends; what comes after that is not.
+// Printed receives output of the attempt with that lease. The output is stored with the job when
+// the attempt is settled or ends. Later output is not stored.
 func (c *Client) Printed(lease uint64, text string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -19,7 +19,7 @@ func (s *State) pushMany(env *Env, c *command.Command) (command.Result, error) {
 	return s.push(env, c, payloads...)
 }
 
-// push makes a job of each payload, or of none.
+// push creates one job for each payload, or no job at all.
 func (s *State) push(env *Env, c *command.Command, payloads ...[]byte) (command.Result, error) {
 	q := s.open(c.Queue, env.Now)
 	if q == nil {
@@ -69,8 +69,8 @@ func (q *queueState) duplicate(of claim) command.Result {
 	return command.Result{Code: command.Accepted, Duplicate: true, Job: of.job, Count: of.count}
 }
 
-// admit stores the jobs of a push, unless their unique key is taken or they pass a limit. They get the
-// options and the schedule of base.
+// admit stores the jobs of a push, unless their unique key is taken or they exceed a limit. They
+// get the options and the schedule of base.
 func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][]byte) (command.Result, error) {
 	if o := base.options; o != nil {
 		if holder, err := q.uniqueClaim(env, o.UniqueKey); err != nil || holder.exists() {
@@ -103,7 +103,7 @@ func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][
 	return r, nil
 }
 
-// full reports whether so many more jobs, with so many bytes together, are over the queue's limits.
+// full reports whether adding jobs, with size bytes in total, would exceed the queue's limits.
 func (q *queueState) full(jobs, size int) bool {
 	g := &q.gauges
 	return q.def.MaxMessages > 0 && g.Ready+g.Delayed+g.Reserved+uint64(jobs) > q.def.MaxMessages ||
@@ -125,7 +125,7 @@ func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
 	return q.insert(env.Tx, j, IsReady, j.ID.Seq)
 }
 
-// leave gives back what enter took, for a job that will not run any more.
+// leave frees the bytes and the unique key of a job that will not run again.
 func (q *queueState) leave(env *Env, j *Job) error {
 	q.gauges.Bytes -= uint64(len(j.Payload))
 	return q.freeUnique(env.Tx, j)

@@ -6,20 +6,20 @@ import (
 	"slices"
 )
 
-// queueSet is all queues, in the order of their numbers, and when each has something for a Tick.
-// With many thousands of queues nothing may look at each of them for every entry.
+// queueSet holds all queues in the order of their numbers, and when each next needs a Tick. There
+// may be many thousands of queues, so no code may visit all of them for every entry.
 type queueSet struct {
 	byName map[string]*queueState
 	all    []*queueState
 	due    []int64 // by queueState.slot: a lower bound, unix milliseconds. One array, so a Tick reads little
-	last   uint32  // the greatest number that was given: none is given twice
+	last   uint32  // the highest number assigned; numbers are never reused
 	first  int64   // no queue is due before; a lower bound while stale
 	stale  bool
 }
 
 func newQueueSet() queueSet { return queueSet{byName: map[string]*queueState{}, first: math.MaxInt64} }
 
-// add takes a queue in, whose number is greater than all before.
+// add adds a queue. Its number must be higher than all others.
 func (r *queueSet) add(q *queueState) {
 	q.set, q.slot = r, len(r.all)
 	r.last = max(r.last, q.id)
@@ -42,13 +42,13 @@ func (r *queueSet) number(id uint64) *queueState {
 
 // due returns when a Tick has something to do for the queue.
 func (q *queueState) due() int64 {
-	if q.gauges.Completed > q.def.MaxCompleted { // it was lowered
+	if q.gauges.Completed > q.def.MaxCompleted { // max_completed was lowered
 		return 0
 	}
 	return min(q.nextDue, q.nextExpiry, q.nextKeyEnd, q.trimDue(), q.idleCheckDue())
 }
 
-// wake sees that a Tick comes at a time, by lowering one of the queue's bounds.
+// wake makes sure that a Tick comes by the time at. It lowers one of the queue's bounds.
 func (q *queueState) wake(bound *int64, at int64) {
 	if at < *bound {
 		*bound = at
@@ -56,7 +56,7 @@ func (q *queueState) wake(bound *int64, at int64) {
 	}
 }
 
-// updateDue notes when a queue is due, after that may have changed.
+// updateDue recomputes when a queue is due.
 func (q *queueState) updateDue() {
 	r := q.set
 	old, due := r.due[q.slot], q.due()

@@ -6,19 +6,19 @@ import (
 	"pogod/storage"
 )
 
-// Stats is what status tells of a queue.
+// Stats holds the statistics of a queue.
 type Stats struct {
 	Name            string
-	Declared        bool // it takes pushes
+	Declared        bool // it accepts pushes
 	Paused          bool // nothing is reserved from it
 	Gauges          Gauges
 	Counters        Counters
 	MaxPayloadBytes uint64
-	OldestPending   time.Time // push of the oldest job that is the next of its priority; zero: none is ready
+	OldestPending   time.Time // earliest push time among the first jobs of each priority; zero: none is ready
 }
 
-// Stats of one queue; zeros for one that was never declared nor made. tx is what the state was
-// applied to last, or a view.
+// Stats returns the statistics of one queue, or zeros for an unknown queue. tx is the transaction
+// that the state was last applied to, or a view.
 func (s *State) Stats(tx *storage.Tx, name string) (Stats, error) {
 	if q := s.queues.byName[name]; q != nil {
 		return q.stats(tx)
@@ -49,7 +49,7 @@ func (q *queueState) stats(tx *storage.Tx) (Stats, error) {
 		MaxPayloadBytes: q.def.MaxPayloadBytes,
 	}
 
-	// The first of each priority, so that a low one shows which never has its turn.
+	// Check the first job of each priority, so that a starved low priority shows up.
 	for from := []byte{0}; from != nil; {
 		var next []byte
 		err := q.scan(tx, IsReady, from, func(r record) bool {

@@ -10,17 +10,16 @@ import (
 	"pogod/internal/command"
 )
 
-// ReasonGroup are failed jobs whose reasons are the same but for numbers.
+// ReasonGroup is a group of failed jobs whose reasons differ only in numbers.
 type ReasonGroup struct {
-	Reason string        // the first line of that of the newest
+	Reason string        // the first line of the newest job's reason
 	Count  uint64        // jobs
 	Oldest int64         // when the first of them failed, unix milliseconds
 	Newest int64         // and the last
 	Job    command.JobID // the newest
 }
 
-// maxGroups bounds the answer of FailedReasons: what is left over is one group, whose reason
-// is "".
+// maxGroups limits the answer of FailedReasons. All further jobs form one group with the reason "".
 const maxGroups = 200
 
 // FailedReasons groups the failed jobs of a queue that match a Filter, the largest group first. Errors as with Failed.
@@ -57,7 +56,7 @@ func (c *Client) FailedReasons(ctx context.Context, queue string, f Filter, now 
 	return all, nil
 }
 
-// withoutNumbers makes texts the same that differ in numbers, as ids and times do.
+// withoutNumbers replaces each number with 0, so that texts which differ only in ids or times become equal.
 func withoutNumbers(text string) string {
 	var b strings.Builder
 	inNumber := false

@@ -9,10 +9,10 @@ import (
 	"pogod/storage"
 )
 
-// Every job but a reserved one is a record in the bucket of its state. Records come by insert and
-// go by remove, and in no other way: these two keep gauges and indexes true.
+// Every job that is not reserved is a record in the bucket of its state. Only insert adds records
+// and only remove deletes them, because these two keep the gauges and indexes correct.
 
-// record is a job with where it stands.
+// record is a job with its key.
 type record struct {
 	*Job
 	key []byte
@@ -46,8 +46,8 @@ func (g *Gauges) of(state JobState) *uint64 {
 // ranks is how many priorities there are. The highest has rank 0, so that it sorts first.
 const ranks = command.MaxPriority + 1
 
-// recordKey is the key of a job at a place: when it is due, or else a step of the counter. That of
-// a ready job begins with its rank.
+// recordKey is the key of a job at a place. The place is the due time of a delayed job, and
+// otherwise a value of the counter. The key of a ready job begins with its rank.
 func recordKey(state JobState, rank byte, place, seq uint64) []byte {
 	k := make([]byte, 0, 17)
 	if state == IsReady {
@@ -58,11 +58,11 @@ func recordKey(state JobState, rank byte, place, seq uint64) []byte {
 
 func (r record) place() uint64 { return binary.BigEndian.Uint64(r.key[len(r.key)-16:]) }
 
-// placeKept reports whether the job's place is kept apart. Most jobs stand in line where they were
-// pushed to: their own number is their place, and they need no second record.
+// placeKept reports whether the job's place is stored separately. Most jobs keep the place that
+// their push gave them. It equals their own number, so they need no second record.
 func (r record) placeKept() bool { return r.State != IsReady || r.place() != r.ID.Seq }
 
-// readRecord reads what a bucket holds. The payload is good until the transaction ends.
+// readRecord reads what a bucket holds. The payload is valid until the transaction ends.
 func readRecord(state JobState, key, value []byte) (record, error) {
 	j, _, err := decodeJob(value)
 	if err != nil {
@@ -120,7 +120,7 @@ func (q *queueState) remove(tx *storage.Tx, r record) error {
 
 // removeFirst removes the first jobs of a state.
 func (q *queueState) removeFirst(tx *storage.Tx, first []record) error {
-	for _, r := range slices.Backward(first) { // bbolt moves all that stands behind a key that it deletes
+	for _, r := range slices.Backward(first) { // backwards, because bbolt moves everything after a deleted key
 		if err := q.remove(tx, r); err != nil {
 			return err
 		}
@@ -131,8 +131,8 @@ func (q *queueState) removeFirst(tx *storage.Tx, first []record) error {
 	return nil
 }
 
-// scan calls f with the jobs of a state from a key on, nil for the first, while f wants more.
-// f must not insert or remove.
+// scan calls f for the jobs of a state, starting at the key from (nil: the first), until f returns
+// false. f must not insert or remove.
 func (q *queueState) scan(tx *storage.Tx, state JobState, from []byte, f func(record) (more bool)) error {
 	if *q.gauges.of(state) == 0 {
 		return nil
@@ -146,8 +146,8 @@ func (q *queueState) scan(tx *storage.Tx, state JobState, from []byte, f func(re
 	})
 }
 
-// takeFirst removes and returns the first jobs of a state, up to one that is not wanted, and as
-// many as the command may move. wanted also sees the first job that stays.
+// takeFirst removes and returns the first jobs of a state. It stops at a job that is not wanted, or
+// when the command may move no more. wanted also sees the first job that stays.
 func (q *queueState) takeFirst(a *allowance, state JobState, wanted func(record) bool) (taken []record, err error) {
 	err = q.scan(a.env.Tx, state, nil, func(r record) bool {
 		if !wanted(r) || a.spent() {
@@ -187,7 +187,7 @@ func (q *queueState) find(tx *storage.Tx, id command.JobID, states ...JobState) 
 	return record{}, nil
 }
 
-// keysOf returns the keys that a job may have in a state. An id does not tell the priority, so a
+// keysOf returns the keys that a job may have in a state. An id does not include the priority, so a
 // ready job may have one for each.
 func (q *queueState) keysOf(tx *storage.Tx, state JobState, seq uint64) (keys [][]byte, err error) {
 	if *q.gauges.of(state) == 0 {

@@ -5,10 +5,9 @@ import (
 	"fmt"
 )
 
-// Reservable reports whether jobs may be reserved from these queues: each is known, or
-// would be made by a push. It waits for this node's own writes, so that a job which its
-// caller has pushed is ready here, and fails with ErrUnknownQueue and the queue's name,
-// or when the node does not catch up.
+// Reservable checks that jobs may be reserved from these queues: each exists, or a push would
+// create it. It waits for this node's own writes, so a job that the caller has pushed is ready
+// here. It fails with ErrUnknownQueue and the queue's name, or when the node does not catch up.
 func (c *Client) Reservable(ctx context.Context, queues []string) error {
 	if err := c.ownWrites(ctx); err != nil {
 		return err

@@ -7,13 +7,13 @@ import (
 	"pogod/internal/command"
 )
 
-// retryAll makes fresh jobs of the failed ones that match the command's filter, the oldest first. It reads as many as
-// one command may move, with places after From and up to To, and says whether there are more. The first command has To
-// 0 and later ones repeat the To of its result, so that a job which fails again is not retried again. A job whose
-// unique key is taken stays. A full queue ends it, with Full and the count so far.
+// retryAll turns the failed jobs that match the command's filter into new jobs, oldest first. It reads as many as one
+// command may move, with places after From and up to To, and says whether there are more. The first command has To 0.
+// Later ones repeat the To of its result, so a job that fails again is not retried again. A job whose unique key is
+// taken stays. If the queue is full, it stops and returns Full with the count so far.
 func (s *State) retryAll(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	all := command.Result{Code: command.Accepted, Next: c.From, To: cmp.Or(c.To, *env.Counter)}
-	if c.From == math.MaxUint64 { // behind it is nothing
+	if c.From == math.MaxUint64 { // nothing can follow
 		return all, nil
 	}
 

@@ -9,7 +9,7 @@ import (
 
 // What schedules do with queues, within the entry that is applied.
 
-// runQueue defines the queues of runs. They are never declared, so they take no Push.
+// runQueue defines the queues of runs. They are never declared, so they accept no Push.
 var runQueue = Definition{
 	MaxMessages: 10_000, MaxAttempts: 1, MaxCrashes: 1, VisibilityTimeout: time.Hour, MaxFailed: 100, MaxCompleted: 100,
 }
@@ -20,7 +20,7 @@ func holdsRuns(queue string) bool { return strings.HasPrefix(queue, command.RunQ
 type Scheduled struct {
 	Schedule string // its id, for Env.Ended
 	Queue    string // a queue of runs is made by its first job
-	Serial   bool   // a queue of runs has one job reserved at most, from now on
+	Serial   bool   // from now on, at most one job of this queue of runs is reserved at a time
 	Payload  []byte
 	Options  []byte // encoded
 }
@@ -60,7 +60,7 @@ func (s *State) openRuns(name string) *queueState {
 	return q
 }
 
-// Progress says whether a job waits or runs. One that has ended, or is not there, does neither.
+// Progress says whether a job waits or runs. A job that has ended or does not exist does neither.
 func (s *State) Progress(env *Env, queue string, id command.JobID) (waits, runs bool, err error) {
 	q := s.queues.byName[queue]
 	if q == nil {
@@ -70,14 +70,14 @@ func (s *State) Progress(env *Env, queue string, id command.JobID) (waits, runs 
 	return r.Job != nil, s.running(q, id) != nil, err
 }
 
-// DropRuns removes a queue of runs with all its jobs. Those that run lose their leases. Any other
+// DropRuns removes a queue of runs with all its jobs. Running jobs lose their leases. Any other
 // queue stays.
 func (s *State) DropRuns(env *Env, queue string) error {
 	q := s.queues.byName[queue]
 	if q == nil || !holdsRuns(queue) {
 		return nil
 	}
-	for _, j := range s.reserved { // the order leaves no trace in the state
+	for _, j := range s.reserved { // the map's random order does not affect the state
 		if j.queue == q {
 			s.unreserve(j)
 		}

@@ -6,5 +6,5 @@ import "os"
 
 var seededBug = os.Getenv("POGOD_SEEDED_BUG")
 
-// seeded reports whether this process is to have a bug that tests must find; see raftfsm/seeded.go.
+// seeded reports whether this process must have a bug that tests must find; see raftfsm/seeded.go.
 func seeded(bug string) bool { return bug == seededBug }

@@ -13,31 +13,30 @@ import (
 	"pogod/storage"
 )
 
-// Env is all that a command may know of the world.
+// Env is everything that a command may use from outside the state.
 type Env struct {
 	Tx      *storage.Tx
 	Now     int64   // cluster time, unix milliseconds; goes back only when it is set, see State.MoveLeases
 	Counter *uint64 // the state's counter: one step per id, lease or place in line
 	Live    func(session uint64) bool
-	Node    func(session uint64) string // whose a live session is
+	Node    func(session uint64) string // the node of a live session
 	Budget  int                         // bytes of jobs that this entry may still move, from EntryBudget
 
-	// Ended hears of the end of a schedule's job: Acked, Failed or Stopped. startedAt is when the attempt
-	// began that ended it, 0 when none did.
+	// Ended is called when a schedule's job ends as Acked, Failed or Stopped. startedAt is the
+	// start of the attempt that ended it, or 0 if no attempt did.
 	Ended func(j *Job, how Outcome, startedAt int64)
 }
 
-// next is the next step of the counter. A place in line or in the list of failed
-// jobs takes one too: with the last step it would tie with the job that got it.
+// next advances the counter. A place in a queue or in the list of failed jobs also needs a new
+// value. With the last value it would tie with the job that already has it.
 func (e *Env) next() uint64 {
 	*e.Counter++
 	return *e.Counter
 }
 
-// State is the state machine. It is not safe for concurrent use: raftfsm calls it
-// under its lock. Ready, delayed and failed jobs are in the transaction; reserved
-// jobs and the figures of the queues are in memory and exact there, and written
-// into the transaction by Flush, before each commit.
+// State is the state machine. It is not safe for concurrent use: raftfsm calls it under its lock.
+// Ready, delayed and failed jobs are in the transaction. Reserved jobs and the queues' statistics
+// are in memory, and Flush writes them into the transaction before each commit.
 type State struct {
 	queues   queueSet
 	reserved map[uint64]*Job
@@ -51,14 +50,14 @@ type State struct {
 
 	settingsDirty bool          // the four fields above have changed
 	failedChanged []*queueState // those that need loadFailedAt at the end of the command
-	notices       []notice      // of the jobs that a command has failed, until its end
+	notices       []notice      // for the jobs that the current command has failed
 	unwritten     int           // bytes of the reserved jobs that the next Flush writes
 
-	firstDeadline int64 // no lease of a reserved job ends before; a lower bound
+	firstDeadline int64 // a lower bound: no lease expires earlier
 	orphans       bool  // a session ended and some of its jobs are still reserved
 
 	table   atomic.Pointer[Table]
-	filling *Table // the same, but during Load: readers keep the old one until the new one is whole
+	filling *Table // the same as table, except during Load: readers keep the old one until the new one is complete
 }
 
 // Gauges count the jobs of a queue by state.
@@ -85,28 +84,28 @@ type queueState struct {
 	id       uint32
 	name     string
 	def      Definition
-	declared bool // takes pushes
+	declared bool // accepts pushes
 	auto     bool // was made by a push
 	paused   bool // nothing is reserved from it
-	serial   bool // nothing is reserved from it while a job is
+	serial   bool // at most one job is reserved at a time
 	gauges   Gauges
 	counters Counters
 	dirty    bool
 
 	readyNow atomic.Uint64 // how many may be reserved, for Table
 
-	set  *queueSet // that it is in
+	set  *queueSet // the set that it is in
 	slot int       // its place there
 
 	nextDue    int64 // no delayed job is due before
 	nextExpiry int64 // no waiting job expires before
-	nextKeyEnd int64 // no idempotency key ends before
-	failedAt   int64 // when the oldest failed job did; while RetainFailed bounds them
+	nextKeyEnd int64 // no idempotency key expires before
+	failedAt   int64 // when the oldest failed job failed; valid if RetainFailed is set
 
-	// Of a queue that a push made, see checkIdle.
-	idleCheckAt int64  // when it is looked at next
-	idle        bool   // it was empty at the last look
-	seen        uint64 // jobs that it had been given by then
+	// Only for a queue that a push created, see checkIdle.
+	idleCheckAt int64  // when it is checked next
+	idle        bool   // it was empty at the last check
+	seen        uint64 // how many jobs had been enqueued by then
 
 	heads [jobStates][]byte // by state: no key is below
 
@@ -114,7 +113,7 @@ type queueState struct {
 	buckets [len(bucketNames)]*storage.Bucket
 }
 
-// jobs is how many it has that are not completed.
+// jobs counts the queue's jobs, except completed ones.
 func (q *queueState) jobs() uint64 {
 	g := &q.gauges
 	return g.Ready + g.Delayed + g.Reserved + g.Failed
@@ -307,7 +306,7 @@ func (s *State) decodeSettings(p []byte) (queues uint64, err error) {
 	return queues, err
 }
 
-// fields has the tags of a stored queue, given its encoded definition. Append-only: figures from 16 on.
+// fields has the tags of a stored queue, given its encoded definition. Append-only: statistics from 16 on.
 func (q *queueState) fields(def *[]byte) tagged.Fields {
 	g, c := &q.gauges, &q.counters
 	return tagged.Fields{

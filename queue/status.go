@@ -2,9 +2,9 @@ package queue
 
 import "time"
 
-// Status is one queue in the JSON of pogo_queue_status and of the admin endpoint.
-// Gauges count jobs; counters go on since the queue was made. Both are the cluster's. No
-// job goes missing between them:
+// Status is one queue in the JSON of pogo_queue_status and of the admin endpoint. Gauges count
+// jobs; counters start when the queue is created. Both cover the whole cluster, and account for
+// every job:
 //
 //	enqueued     = pending + delayed + reserved + acked + failed_total + deleted
 //	failed_total = failed + purged + retried + trimmed
@@ -23,10 +23,10 @@ type Status struct {
 	DroppedFull            uint64     `json:"dropped_full"`              // pushes answered 0
 	DroppedPayloadTooLarge uint64     `json:"dropped_payload_too_large"` // pushes answered 3
 	DroppedShutdown        uint64     `json:"dropped_shutdown"`          // pushes answered 4
-	BackendErrors          uint64     `json:"backend_errors"`            // calls answered 5 for the node's own reasons
+	BackendErrors          uint64     `json:"backend_errors"`            // calls answered 5 because of the node
 	MaxPayloadBytes        uint64     `json:"max_payload_bytes"`         // bytes; 0: no limit of the queue's own
 	OldestPendingAt        *time.Time `json:"oldest_pending_at"`         // see Stats.OldestPending, null: none is ready
-	Paused                 bool       `json:"paused"`                    // no job is handed out; pushes are accepted
+	Paused                 bool       `json:"paused"`                    // no job is delivered; pushes are accepted
 	Deleted                uint64     `json:"deleted"`                   // jobs deleted while they waited or ran
 	Purged                 uint64     `json:"purged"`                    // failed jobs deleted
 	Retried                uint64     `json:"retried"`                   // failed jobs that were enqueued again
@@ -37,7 +37,7 @@ type Status struct {
 	IdempotencyKeys        uint64     `json:"idempotency_keys"`          // that are kept
 }
 
-// Status turns the figures of a queue into their JSON.
+// Status converts the statistics of a queue to their JSON form.
 func (st *Stats) Status(nodeReady bool) Status {
 	g, n := st.Gauges, st.Counters
 	s := Status{

@@ -6,20 +6,20 @@ import (
 	"sync/atomic"
 )
 
-// Table lists the queues, so that calls can be checked without the state machine's lock. Only apply decides whether a
-// job is taken. Each queue's entry is consistent in itself.
+// Table lists the queues, so that calls can be checked without the state machine's lock. Only apply
+// decides whether a job is accepted. Each queue's entry is consistent in itself.
 type Table struct {
 	queues   sync.Map // by name: *tableEntry
 	settings atomic.Pointer[tableSettings]
 }
 
-// tableSettings are those of queues that a push would make.
+// tableSettings are the settings for queues that a push would create.
 type tableSettings struct {
 	autoCreate bool
 	maxPayload uint64
 }
 
-// tableEntry is replaced when a queue changes, but for ready.
+// tableEntry is replaced when a queue changes. Only ready changes in place.
 type tableEntry struct {
 	id             uint32
 	declared       bool
@@ -57,8 +57,8 @@ func (t *Table) Paused(name string) bool {
 	return q != nil && q.paused
 }
 
-// Declared reports whether the queue takes pushes, and the largest payload that it
-// takes, in bytes; 0: no limit of its own.
+// Declared reports whether the queue accepts pushes, and its largest payload in bytes. 0 means that
+// the queue has no limit of its own.
 func (t *Table) Declared(name string) (maxPayload uint64, ok bool) {
 	s := t.settings.Load()
 	if q := t.find(name); q != nil && (q.declared || !s.autoCreate) {
@@ -86,8 +86,8 @@ func (t *Table) Names() (names []string) {
 	return names
 }
 
-// Table returns the queues, whose changes it shows. It may be called from anywhere. A state
-// that is loaded again has another one.
+// Table returns a live view of the queues. It is safe for concurrent use. Load replaces it with a
+// new one.
 func (s *State) Table() *Table { return s.table.Load() }
 
 // show tells the Table how many may be reserved.

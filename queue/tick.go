@@ -12,8 +12,8 @@ import (
 	"pogod/internal/command"
 )
 
-// tick frees leases that were lost, fails jobs that have expired, promotes those that are due, and
-// ends what nobody keeps. Next is how many failed jobs went, and To how many queues.
+// tick frees lost leases, fails expired jobs, promotes due jobs, and deletes what is no longer
+// kept. In the result, Next is how many failed jobs were deleted, and To how many queues.
 func (s *State) tick(env *Env, inherited int64) (command.Result, error) {
 	a := env.allow(command.MaxRecords)
 	if s.orphans {
@@ -61,14 +61,14 @@ func (s *State) tick(env *Env, inherited int64) (command.Result, error) {
 // next Ticks free the rest.
 func (s *State) EndSession(env *Env) error { return s.freeOrphans(env, env.allow(command.MaxRecords)) }
 
-// EndSessions gives back the jobs of all sessions that are not live, however many they are:
-// for a state that nothing else changes meanwhile.
+// EndSessions frees the jobs of all sessions that are not live, with no limit on their number. Use
+// it only on a state that nothing else changes meanwhile.
 func (s *State) EndSessions(env *Env) error {
 	env.Budget = math.MaxInt
 	return s.freeOrphans(env, env.allow(math.MaxInt))
 }
 
-// freeOrphans gives back jobs whose session is not live, in the order of their numbers.
+// freeOrphans releases jobs whose session is not live, in the order of their numbers.
 func (s *State) freeOrphans(env *Env, a *allowance) error {
 	var orphans []*Job
 	for session, h := range s.holders {
@@ -91,7 +91,7 @@ func (s *State) freeOrphans(env *Env, a *allowance) error {
 			break
 		}
 		a.take(j)
-		j.Output = "" // its node knew
+		j.Output = "" // only the lost node had it
 		if err := s.release(env, j, command.Interrupted, 0, reasonNodeLost); err != nil {
 			return err
 		}
@@ -99,8 +99,8 @@ func (s *State) freeOrphans(env *Env, a *allowance) error {
 	return nil
 }
 
-// freeLate releases the jobs whose lease has ended, the first that did first. Those reserved up to
-// the time inherited are not charged: a new leader does not know whether their nodes were there.
+// freeLate releases the jobs whose lease has expired, earliest first. For jobs reserved up to the time
+// inherited, the attempt does not count: a new leader does not know whether their nodes were up.
 func (s *State) freeLate(env *Env, a *allowance, inherited int64) error {
 	var late []*Job
 	s.firstDeadline = math.MaxInt64
@@ -119,7 +119,7 @@ func (s *State) freeLate(env *Env, a *allowance, inherited int64) error {
 			break
 		}
 		a.take(j)
-		j.Output = "" // its node knows, and did not say in time
+		j.Output = "" // its node did not report it in time
 		cause, reason := command.TimedOut, TimeoutReason(j.timeout())
 		if inherited > 0 && j.ReservedAt <= inherited {
 			cause, reason = command.Interrupted, reasonNodeLost
@@ -134,7 +134,7 @@ func (s *State) freeLate(env *Env, a *allowance, inherited int64) error {
 // TimeoutReason is the reason of an attempt that ran past its time-out.
 func TimeoutReason(limit time.Duration) string { return "timed out after " + limit.String() }
 
-// promote makes delayed jobs ready that are due.
+// promote moves due jobs from delayed to ready.
 func (q *queueState) promote(env *Env, a *allowance) (err error) {
 	if q.nextDue > env.Now {
 		return nil
@@ -169,7 +169,7 @@ func (s *State) expire(env *Env, q *queueState, a *allowance) (err error) {
 		id := command.JobID{Millis: int64(binary.BigEndian.Uint64(v)), Seq: binary.BigEndian.Uint64(k[8:])}
 		r, err := q.find(env.Tx, id, IsReady, IsDelayed)
 		if r.Job == nil {
-			return cmp.Or(err, fmt.Errorf("%w: job %s is to expire and does not wait", ErrInconsistent, id))
+			return cmp.Or(err, fmt.Errorf("%w: job %s is due to expire but is not waiting", ErrInconsistent, id))
 		}
 		a.take(r.Job)
 		expired = append(expired, r)
@@ -182,9 +182,9 @@ func (s *State) expire(env *Env, q *queueState, a *allowance) (err error) {
 	return err
 }
 
-// MoveLeases shifts all leases when cluster time was set, ahead or back: a lease says how long an attempt may run,
-// whatever the clocks say. Stored times leave out all such shifts, so that no job, which may be large, is written
-// again.
+// MoveLeases shifts all leases when cluster time was set forward or back. A lease says how long an
+// attempt may run, whatever the clocks say. Stored times do not include these shifts, so that jobs,
+// which may be large, need not be rewritten.
 func (s *State) MoveLeases(millis int64) {
 	s.moved += millis
 	s.settingsDirty = true

@@ -14,8 +14,8 @@ import (
 	"pogod/queue"
 )
 
-// runner runs one attempt at a time. As a rule it is a connection that has called Next, from a PHP host
-// or from the command line.
+// runner runs one attempt at a time. Usually it is a connection that has called Next, from a PHP
+// host or from the command line.
 type runner struct {
 	conn       *link.Conn
 	worker     string
@@ -27,8 +27,8 @@ type runner struct {
 	// Set if this runner stands for a call of pogo_queue_reserve, or for the delivery that the call got.
 	reserver *reserver
 
-	// Of a Program, which has no connection; nil otherwise.
-	execute func(*attempt) // runs it, and ends the attempt
+	// Set only for a Program, which has no connection.
+	execute func(*attempt) // runs the program, and ends the attempt
 	stop    func()
 }
 
@@ -48,7 +48,8 @@ type interruption struct {
 	reason string
 }
 
-// lostBy says how an attempt ended whose process has ended. The job is not charged if the node did that.
+// lostBy returns the cause and reason for an attempt whose process has exited. If the node stopped the
+// process, the attempt does not count against the job.
 func lostBy(e Exit) (command.Cause, string) {
 	reason := "PHP ended by " + e.How
 	if e.Planned {
@@ -116,7 +117,7 @@ func (rs *Runners) deliver(a *attempt) {
 	if err != nil {
 		// The message will never fit, so the attempt counts. If the job were given back,
 		// it would be delivered again at once, without end.
-		rs.jobLog(&a.delivery).Error("a job cannot be handed out", "error", err)
+		rs.jobLog(&a.delivery).Error("a job cannot be delivered", "error", err)
 		rs.later(func() {
 			rs.finish(a, command.Broke, err.Error())
 			if a.runner.reserver != nil {
@@ -169,8 +170,8 @@ func (rs *Runners) setFree(r *runner) {
 // If that fails, the lease's deadline frees the job.
 const settleTimeout = 10 * time.Second
 
-// finish ends an attempt: the runner is free of it, and the job is released unless the
-// handler settled it. The first call for an attempt counts.
+// finish ends an attempt. It frees the runner, and releases the job unless the handler settled it.
+// Only the first call for an attempt has an effect.
 func (rs *Runners) finish(a *attempt, cause command.Cause, reason string) (released bool) {
 	rs.mu.Lock()
 	if a.runner.running != a {
@@ -201,7 +202,7 @@ func (rs *Runners) finish(a *attempt, cause command.Cause, reason string) (relea
 	released, err := rs.cfg.Attempts.End(ctx, &a.delivery, cause, reason)
 	switch {
 	case err != nil:
-		rs.jobLog(&a.delivery).Warn("could not release a job; its lease will end by itself", "error", err)
+		rs.jobLog(&a.delivery).Warn("could not release a job; its lease will expire", "error", err)
 	case released:
 		rs.logRelease(&a.delivery, cause, reason)
 	}
@@ -224,7 +225,7 @@ func (rs *Runners) giveBack(d queue.Delivery) {
 		ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
 		defer cancel()
 		if err := rs.cfg.Attempts.GiveBack(ctx, &d); err != nil {
-			rs.jobLog(&d).Warn("could not give a job back; its lease will end by itself", "error", err)
+			rs.jobLog(&d).Warn("could not give a job back; its lease will expire", "error", err)
 		}
 	})
 }

@@ -12,15 +12,15 @@ import (
 
 // The calls that runners make over the link.
 
-// Next is a runner's call for its next job: its last attempt has ended. It is answered
-// when there is one, or with 0 when the script must leave its loop.
+// Next is a runner's call for its next job, and ends its previous attempt. It is answered when
+// there is a job, or with 0 when the script must leave its loop.
 func (rs *Runners) Next(c *link.Conn, worker string) error {
 	script, known := rs.script(worker)
 	rs.mu.Lock()
 	r := rs.runners[c]
 	if !known && r == nil {
 		rs.mu.Unlock()
-		rs.cfg.Log.Warn("a worker that the configuration does not name asked for jobs; add it as [[worker]]",
+		rs.cfg.Log.Warn("a worker that is not in the configuration asked for jobs; add it as [[worker]]",
 			"worker", worker, "pid", c.Peer.PID)
 		return c.Answer(0, nil)
 	}
@@ -59,14 +59,14 @@ func (rs *Runners) worker(name string) *Worker {
 	return &all[i]
 }
 
-// Ended is called when a runner's script has ended. lease is that of the attempt that it ran, or 0.
+// Ended is called when a runner's script has ended. lease belongs to the attempt that it was running, or 0.
 func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error {
 	rs.mu.Lock()
 	a := rs.attempts[lease]
 	interrupted := a != nil && a.interrupted != nil
 	overLimit := a != nil && a.settled.IsZero() && strings.HasPrefix(text, "Maximum execution time") // PHP's own
 	if interrupted {
-		text = a.interrupted.reason // PHP says what the interrupt looked like to it
+		text = a.interrupted.reason // PHP's own text only describes the effect of the interrupt
 	}
 	if rs.worker(worker) != nil {
 		s := rs.ends[worker]
@@ -91,9 +91,9 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 	return c.Answer(1, nil)
 }
 
-// Closed is called when a connection has ended. What its runner ran is released: with the
-// signal that ended the host, or as lost. The connections of a dead host come here at
-// once, each on its goroutine, so that their releases share log entries.
+// Closed is called when a connection has closed. It releases the runner's job. The reason is the
+// signal that killed the host, or the lost connection. The connections of a dead host call Closed
+// concurrently, so their releases share log entries.
 func (rs *Runners) Closed(c *link.Conn) {
 	rs.releaseHeld(c, "the connection that reserved it was closed")
 	rs.mu.Lock()
@@ -122,7 +122,7 @@ func (rs *Runners) Closed(c *link.Conn) {
 				children.Kill(c.Peer.PID, a.delivery.Lease)
 			}
 		} else {
-			rs.cfg.Processes.Interrupt(c.Peer.PID, a.delivery.Lease) // a handler that lives on has lost its job
+			rs.cfg.Processes.Interrupt(c.Peer.PID, a.delivery.Lease) // the handler still runs, but has lost its job
 		}
 		rs.finish(a, cause, reason)
 	}

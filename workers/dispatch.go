@@ -18,7 +18,7 @@ import (
 type TaskPool struct {
 	Name    string
 	Script  string        // for status
-	Size    int           // processes, as configured; 0: they come from outside
+	Size    int           // processes, as configured; 0: they run outside pogod
 	MaxWait time.Duration // the longest that a task waits for a runner
 }
 
@@ -33,7 +33,7 @@ type DispatchConfig struct {
 	Log       *slog.Logger
 }
 
-// Bounds of what waits. Past them a task breaks at once, with a sentence that says so.
+// Limits on waiting tasks and results. A task that exceeds one fails at once, with a message that says so.
 const (
 	maxQueued     = 65_536    // tasks of one pool that wait for a runner
 	maxQueuedSize = 256 << 20 // bytes of their messages
@@ -55,34 +55,34 @@ const resultHeader = 28
 // the lock, and unlock sends them.
 type Dispatch struct {
 	cfg     DispatchConfig
-	maxKept int          // maxKeptSize, but for tests
+	maxKept int          // maxKeptSize, except in tests
 	grace   atomic.Int64 // KillGrace, which Configure replaces
 
-	mu      sync.Mutex // guards what follows; held for moments, never across a write
+	mu      sync.Mutex // guards the fields below; held briefly, never during a write
 	pools   map[string]*taskPool
 	order   []*taskPool // as configured
 	callers map[*link.Conn]*taskCaller
 	runners map[*link.Conn]*taskRunner
-	retired map[int]struct{} // process ids whose runners are let go, those that come later too
+	retired map[int]struct{} // process ids whose runners must leave, including those that connect later
 	running map[uint64]*task // by number
 	queued  int              // in all pools
 	number  uint64           // of the last task, without link.TaskBit
 	leaving bool             // only tasks that run may still dispatch
 	closed  bool             // no task starts
-	idle    chan struct{}    // non-nil while somebody waits until no task is queued or runs
+	idle    chan struct{}    // non-nil while Drain waits for the last task
 	replies []reply          // for unlock to write
 	stops   []*task          // for unlock to interrupt
 
 	wg sync.WaitGroup // writes of large answers
 }
 
-// taskPool is a pool and its figures.
+// taskPool is a pool and its statistics.
 type taskPool struct {
 	TaskPool
 	queue   list.List     // of *task, the oldest first: it is the first to wait too long
 	size    int           // bytes of the messages in the queue
-	free    []*taskRunner // those that wait; the last that came has the warmest caches and is taken first
-	timer   clock.Timer   // looks at the head; nil before the first task that waited
+	free    []*taskRunner // waiting runners; the newest has the warmest caches and is used first
+	timer   clock.Timer   // checks the oldest task; nil until a task has waited
 	armed   bool
 	figures taskFigures
 }
@@ -101,14 +101,14 @@ type taskRunner struct {
 // taskCaller is one connection that has dispatched.
 type taskCaller struct {
 	conn     *link.Conn
-	tasks    map[int64]*task // by handle, until it has their results
+	tasks    map[int64]*task // by handle, until the caller has their results
 	done     []*task         // those that have ended; delivered ones are skipped
 	kept     int             // bytes of the results in done
 	awaited  *task           // what its call of Await waits for
 	timeout  time.Duration   // of that call
 	deadline time.Time       // of that call
 	timer    clock.Timer     // nil before the first call that waited
-	fires    time.Time       // when timer is set; zero: it is not
+	fires    time.Time       // when timer fires; zero: it is not set
 }
 
 // task is one dispatched call.
@@ -119,7 +119,7 @@ type task struct {
 	pool      *taskPool
 	body      []byte // of NextTask's answer
 	at, began time.Time
-	runner    *taskRunner   // that runs it
+	runner    *taskRunner   // the runner that runs it
 	queued    *list.Element // its place in the pool's queue; nil: it has none
 	canceled  string        // why nobody waits for its result any more; "" while somebody does
 	delivered bool          // its caller has the result
@@ -127,7 +127,7 @@ type task struct {
 	result    []byte
 }
 
-// reply is an answer that is to be written.
+// reply is an answer that waits to be written.
 type reply struct {
 	conn *link.Conn
 	code int32
@@ -145,7 +145,7 @@ func NewDispatch(cfg DispatchConfig) *Dispatch {
 	return d
 }
 
-// Sizes of the pools, for the greeting of connections.
+// Sizes returns the sizes of the pools, for the greeting on a new connection.
 func (d *Dispatch) Sizes() []link.PoolSize {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -156,7 +156,7 @@ func (d *Dispatch) Sizes() []link.PoolSize {
 	return all
 }
 
-// Dispatch takes a task. If it is refused, Await says why.
+// Dispatch accepts a task. If it is refused, Await says why.
 func (d *Dispatch) Dispatch(c *link.Conn, handle int64, pool string, message []byte) error {
 	d.mu.Lock()
 	defer d.unlock()
@@ -193,7 +193,7 @@ func (d *Dispatch) Dispatch(c *link.Conn, handle int64, pool string, message []b
 	return nil
 }
 
-// refusalLocked says why a task cannot be taken, "" when it can. mu is held.
+// refusalLocked says why a task cannot be accepted, "" when it can. mu is held.
 func (d *Dispatch) refusalLocked(c *link.Conn, p *taskPool, name string, size int) string {
 	switch runner := d.runners[c]; {
 	case p == nil:
@@ -203,9 +203,9 @@ func (d *Dispatch) refusalLocked(c *link.Conn, p *taskPool, name string, size in
 	case len(p.free) > 0:
 		return ""
 	case p.queue.Len() >= maxQueued:
-		return fmt.Sprintf("pool %q is full: %d jobs wait for a runner", name, p.queue.Len())
+		return fmt.Sprintf("pool %q is full: %d tasks wait for a process", name, p.queue.Len())
 	case p.size+size > maxQueuedSize:
-		return fmt.Sprintf("pool %q is full: the jobs that wait for a runner have %d MiB", name, p.size>>20)
+		return fmt.Sprintf("pool %q is full: the tasks that wait for a process take %d MiB", name, p.size>>20)
 	}
 	return ""
 }
@@ -248,7 +248,7 @@ func (d *Dispatch) beginLocked(t *task, runner *taskRunner) {
 	t.body = nil
 }
 
-// freeLocked notes that a task runs no more. mu is held.
+// freeLocked notes that a task no longer runs. mu is held.
 func (d *Dispatch) freeLocked(t *task) {
 	delete(d.running, t.number)
 	if t.runner.running == t {
@@ -263,10 +263,10 @@ func (d *Dispatch) freeLocked(t *task) {
 func (d *Dispatch) concludeLocked(t *task, outcome link.Outcome, result []byte) {
 	caller := t.caller
 	if caller.kept+len(result) > d.maxKept && caller.awaited != t {
-		const why = "the results that this script has not awaited have over %d MiB: await them sooner"
+		const why = "the results that this script has not awaited take over %d MiB: await them sooner"
 		outcome, result = link.Broke, fmt.Appendf(nil, why, d.maxKept>>20)
 	}
-	t.outcome, t.result = outcome, slices.Clone(result) // it lies in a buffer that is used again
+	t.outcome, t.result = outcome, slices.Clone(result) // result points into a reused buffer
 	caller.kept += len(t.result)
 	caller.done = append(caller.done, t)
 	if caller.awaited == t {
@@ -275,8 +275,8 @@ func (d *Dispatch) concludeLocked(t *task, outcome link.Outcome, result []byte) 
 	}
 }
 
-// resultsLocked gathers the answer of Await: the result that it is about, and others that
-// are done, as far as they fit. mu is held.
+// resultsLocked builds the answer to Await: the awaited result, and as many other finished results
+// as fit. mu is held.
 func (d *Dispatch) resultsLocked(caller *taskCaller, t *task) {
 	r := reply{conn: caller.conn, code: 1}
 	size := 0
@@ -307,18 +307,17 @@ func (d *Dispatch) resultsLocked(caller *taskCaller, t *task) {
 	d.replies = append(d.replies, r)
 }
 
-// NextTask is a runner's call for its next task: its last one has ended, with that
-// outcome. It is answered when there is a task, or with 0 when the script must leave its
-// loop.
+// NextTask is a runner's call for its next task, and reports the outcome of the previous one. It is
+// answered when there is a task, or with 0 when the script must leave its loop.
 func (d *Dispatch) NextTask(c *link.Conn, pool string, number uint64, outcome link.Outcome, result []byte) error {
 	d.mu.Lock()
 	p, runner := d.pools[pool], d.runners[c]
-	if runner != nil && runner.leaving && runner.pool.Name == pool { // the pool may be gone, or another of that name
+	if runner != nil && runner.leaving && runner.pool.Name == pool { // the pool may have been removed or replaced
 		p = runner.pool
 	}
 	if p == nil {
 		d.mu.Unlock()
-		d.cfg.Log.Warn("a script asked for tasks of a pool that the configuration does not name; add it as [[pool]]",
+		d.cfg.Log.Warn("a script asked for tasks of a pool that is not in the configuration; add it as [[pool]]",
 			"pool", pool, "pid", c.Peer.PID)
 		return c.Answer(0, nil)
 	}
@@ -330,11 +329,11 @@ func (d *Dispatch) NextTask(c *link.Conn, pool string, number uint64, outcome li
 		d.runners[c] = runner
 	}
 	if runner.pool != p || slices.Contains(p.free, runner) {
-		return fmt.Errorf("%w: a runner of pool %q that waits, or is another's, asked for a task", link.ErrFrame, pool)
+		return fmt.Errorf("%w: a runner that waits, or has another pool, asked pool %q for a task", link.ErrFrame, pool)
 	}
 
 	if last := runner.running; last != nil && last.number != number {
-		number, outcome, result = last.number, link.Broke, []byte("the worker went on without its result")
+		number, outcome, result = last.number, link.Broke, []byte("the worker did not return a result")
 	}
 	d.endLocked(number, outcome, result)
 
@@ -358,7 +357,7 @@ func (d *Dispatch) unlock() {
 		d.idle = nil
 	}
 
-	replies := append(make([]reply, 0, 2), d.replies...) // most events have no more, and allocate nothing
+	replies := append(make([]reply, 0, 2), d.replies...) // enough for most events, so they allocate nothing
 	stops := d.stops
 	clear(d.replies)
 	d.replies, d.stops = d.replies[:0], nil

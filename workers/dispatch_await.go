@@ -10,8 +10,8 @@ import (
 // maxAwait bounds a time-out, so that times can be added to it.
 const maxAwait = 365 * 24 * time.Hour
 
-// Await is a caller's call for the result of a handle. It is answered when there is one,
-// or at the time-out, which cancels the task; 0 takes what is there.
+// Await is a caller's request for the result of a handle. It is answered when there is a result, or
+// at the time-out, which cancels the task. A time-out of 0 does not wait.
 func (d *Dispatch) Await(c *link.Conn, handle int64, timeout time.Duration) error {
 	timeout = min(max(timeout, 0), maxAwait)
 	d.mu.Lock()
@@ -63,7 +63,7 @@ func (d *Dispatch) awaitedTooLong(caller *taskCaller) {
 	defer d.unlock()
 
 	now := d.cfg.Clock.Now()
-	if caller.fires.After(now) || d.callers[caller.conn] != caller { // it was set anew meanwhile, or the caller is gone
+	if caller.fires.After(now) || d.callers[caller.conn] != caller { // the timer was reset, or the caller is gone
 		return
 	}
 
@@ -76,12 +76,12 @@ func (d *Dispatch) awaitedTooLong(caller *taskCaller) {
 // timeOutLocked cancels what the caller waits for and tells it so. mu is held.
 func (d *Dispatch) timeOutLocked(caller *taskCaller) {
 	t := caller.awaited
-	where := "its job runs"
+	where := "its task runs"
 	if t.queued != nil {
-		where = fmt.Sprintf("its job waits for a process of pool %q", t.pool.Name)
+		where = fmt.Sprintf("its task waits for a process of pool %q", t.pool.Name)
 	}
 	t.pool.figures.TimedOut++
-	d.cancelLocked(t, "its caller's time-out was over")
+	d.cancelLocked(t, "its caller timed out")
 	why := fmt.Appendf(nil, "no result within the time-out of %s: %s, and is cancelled", caller.timeout, where)
 	d.concludeLocked(t, link.Broke, why)
 }
@@ -120,7 +120,7 @@ func (d *Dispatch) abandonLocked(caller *taskCaller, why string) {
 	caller.done, caller.kept, caller.awaited = nil, 0, nil
 }
 
-// waitedTooLong is a pool's timer: it breaks the tasks that found no runner in time.
+// waitedTooLong is a pool's timer: it fails the tasks that found no runner in time.
 func (d *Dispatch) waitedTooLong(p *taskPool) {
 	d.mu.Lock()
 	defer d.unlock()

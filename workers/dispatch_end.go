@@ -27,14 +27,14 @@ func (d *Dispatch) endLocked(number uint64, outcome link.Outcome, result []byte)
 	default:
 		t.pool.figures.Failed++
 		if outcome = link.Broke; len(result) == 0 {
-			result = []byte("the script ended before the job returned")
+			result = []byte("the script ended before the task returned")
 		}
 	}
 	d.concludeLocked(t, outcome, result)
 }
 
-// TaskEnded is called when a runner's script has ended, within the task with that
-// number, or 0. Without an envelope the result says why, "" when it came to its own end.
+// TaskEnded is called when a runner's script has ended. number is the task that it was running, or
+// 0. If result is not an envelope, it says why the script ended, and is empty for a normal end.
 func (d *Dispatch) TaskEnded(
 	c *link.Conn, pool string, number uint64, outcome link.Outcome, result []byte, status int64,
 ) error {
@@ -46,7 +46,7 @@ func (d *Dispatch) TaskEnded(
 	d.mu.Lock()
 	t := d.running[number]
 	if t != nil && t.canceled != "" {
-		text = t.canceled // PHP says what the interrupt looked like to it
+		text = t.canceled // PHP's own text only describes the effect of the interrupt
 	}
 	p := d.pools[pool]
 	if p != nil {
@@ -71,8 +71,8 @@ func (d *Dispatch) TaskEnded(
 	return c.Answer(1, nil)
 }
 
-// Closed is called when a connection has ended: nobody awaits its tasks any more, and what
-// its runner ran is broken.
+// Closed is called when a connection has closed. It cancels the tasks that the connection
+// dispatched, and fails the task that it was running.
 func (d *Dispatch) Closed(c *link.Conn) {
 	d.mu.Lock()
 	if caller := d.callers[c]; caller != nil {
@@ -103,7 +103,7 @@ func (d *Dispatch) Closed(c *link.Conn) {
 	if e, ok := d.cfg.Processes.Ended(c.Peer.PID); ok {
 		why = "PHP ended by " + e.How
 	} else {
-		d.interrupt(t) // it lives on, for nobody
+		d.interrupt(t) // it still runs, but its result cannot arrive
 	}
 
 	d.mu.Lock()
@@ -118,13 +118,13 @@ func (d *Dispatch) interrupt(t *task) {
 	d.cfg.Clock.AfterFunc(max(time.Duration(d.grace.Load()), minGrace), func() { d.kill(t) }) // it runs once
 }
 
-// kill ends the process of a task that was interrupted and has not come back.
+// kill kills the process of a task that was interrupted and has not stopped.
 func (d *Dispatch) kill(t *task) {
 	d.mu.Lock()
 	runs := d.running[t.number] == t
 	d.mu.Unlock()
-	if pid := t.runner.conn.Peer.PID; runs && d.cfg.Processes.Kill(pid, "a job of a pool was stuck") {
-		d.cfg.Log.Error("a job of a pool was stuck in an operation that PHP cannot interrupt: its process was killed",
+	if pid := t.runner.conn.Peer.PID; runs && d.cfg.Processes.Kill(pid, "a task was stuck") {
+		d.cfg.Log.Error("a task was stuck in an operation that PHP cannot interrupt: its process was killed",
 			"pool", t.pool.Name, "pid", pid)
 	}
 }

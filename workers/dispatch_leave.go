@@ -10,7 +10,7 @@ import (
 )
 
 // Configure replaces DispatchConfig.Pools and KillGrace. A pool that stays keeps its queue and its
-// figures. Tasks that wait in one that is gone break, those that run there may end.
+// statistics. In a removed pool, waiting tasks fail and running tasks may finish.
 func (d *Dispatch) Configure(pools []TaskPool, killGrace time.Duration) {
 	d.grace.Store(int64(killGrace))
 
@@ -27,7 +27,7 @@ func (d *Dispatch) Configure(pools []TaskPool, killGrace time.Duration) {
 		p.TaskPool = c
 		d.pools[c.Name] = p
 		d.order = append(d.order, p)
-		if p.armed { // max_wait may be another
+		if p.armed { // max_wait may have changed
 			p.timer.Reset(0)
 		}
 	}
@@ -52,8 +52,8 @@ func (d *Dispatch) removeLocked(p *taskPool) {
 	d.dismissFreeLocked(p)
 }
 
-// Retire lets the runners of a process go: those that wait now, the others after their
-// task, and those that have not come yet when they do.
+// Retire tells the runners of a process to leave: waiting ones now, busy ones after their task, and
+// new ones at their first call.
 func (d *Dispatch) Retire(pid int) {
 	d.mu.Lock()
 	defer d.unlock()
@@ -64,7 +64,7 @@ func (d *Dispatch) Retire(pid int) {
 	d.dismissFreeLocked(d.order...)
 }
 
-// Left is called when a process has ended: its id may come again.
+// Left is called when a process has exited: its id may be reused.
 func (d *Dispatch) Left(pid int) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -88,7 +88,7 @@ func (d *Dispatch) Drain(ctx context.Context) (idle bool) {
 	return true
 }
 
-// dismiss starts no task any more and lets the runners that wait go.
+// dismiss stops starting tasks, and tells the waiting runners to leave.
 func (d *Dispatch) dismiss() {
 	d.mu.Lock()
 	defer d.unlock()
@@ -134,13 +134,12 @@ func (d *Dispatch) CancelAll() {
 		if t.canceled == "" {
 			d.cancelLocked(t, why)
 			t.pool.figures.Failed++
-			d.concludeLocked(t, link.Broke, []byte(why+" while the job ran"))
+			d.concludeLocked(t, link.Broke, []byte(why+" while the task ran"))
 		}
 	}
 }
 
-// Close stops the timers and waits for answers that are being written. The link is to be
-// closed before.
+// Close stops the timers and waits for answers that are being written. Close the link first.
 func (d *Dispatch) Close() {
 	d.CancelAll()
 	d.mu.Lock()

@@ -4,10 +4,10 @@ import (
 	"time"
 )
 
-// taskFigures count what became of a pool's tasks since the node started.
+// taskFigures count the outcomes of a pool's tasks since the node started.
 type taskFigures struct {
 	TaskPoolStatus        // its counters, and the last error; Status adds the rest
-	begun, ended   uint64 // given to runners; of these, no longer with one
+	begun, ended   uint64 // tasks given to runners; those of them that no longer run
 	waited, ran    time.Duration
 }
 
@@ -20,7 +20,7 @@ type TaskPoolStatus struct {
 	Running     int // runners that run a task
 	Queued      int // tasks that wait for a runner
 	Done        uint64
-	Failed      uint64        // their envelope says so, or their worker broke, or the pool was full
+	Failed      uint64        // the envelope reports an error, the worker failed, or the pool was full
 	TimedOut    uint64        // past the caller's time-out or the pool's max_wait
 	Cancelled   uint64        // their caller has ended
 	Wait        time.Duration // for a runner, on average

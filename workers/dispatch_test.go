@@ -53,7 +53,7 @@ func TestAwaitTimesOut(t *testing.T) {
 	for _, x := range []struct {
 		handle int64
 		where  string
-	}{{2, `its job waits for a process of pool "default"`}, {1, "its job runs"}} {
+	}{{2, `its task waits for a process of pool "default"`}, {1, "its task runs"}} {
 		waits := script.await(x.handle, 2*time.Second)
 		b.clock.await(t, 2*time.Second)
 		b.clock.Advance(2*time.Second - 1)
@@ -98,7 +98,7 @@ func TestAwaitAgain(t *testing.T) {
 	b.clock.Advance(time.Second) // the first timer
 	b.clock.await(t, 2500*time.Millisecond)
 	b.clock.Advance(2 * time.Second)
-	b.result(waits, taskResult{2, link.Broke, "no result within the time-out of 3s: its job runs, and is cancelled"})
+	b.result(waits, taskResult{2, link.Broke, "no result within the time-out of 3s: its task runs, and is cancelled"})
 	if stops := b.interrupts(); len(stops) != 1 || stops[0].number != r.number {
 		t.Errorf("%+v", stops)
 	}
@@ -213,7 +213,7 @@ func TestScriptEndsWithinTask(t *testing.T) {
 		want    taskResult
 	}{
 		{link.Broke, "exit(0)", taskResult{0, link.Broke, `the worker of pool "default" failed: exit(0)`}},
-		{link.NoOutcome, "", taskResult{1, link.Broke, "the script ended before the job returned"}},
+		{link.NoOutcome, "", taskResult{1, link.Broke, "the script ended before the task returned"}},
 		{link.Returned, "{}", taskResult{2, link.Returned, "{}"}},
 	} {
 		script.dispatch(int64(h), "default", "x")
@@ -239,7 +239,7 @@ func TestUnknownAndFullPools(t *testing.T) {
 		}
 	}
 	b.result(script.await(maxQueued, time.Hour),
-		taskResult{maxQueued, link.Broke, `pool "default" is full: 65536 jobs wait for a runner`})
+		taskResult{maxQueued, link.Broke, `pool "default" is full: 65536 tasks wait for a process`})
 	if s := b.d.Status()[0]; s.Queued != maxQueued || s.Failed != 1 {
 		t.Errorf("%+v", s)
 	}
@@ -307,7 +307,7 @@ func TestDispatchIsCut(t *testing.T) {
 	}
 	b.d.CancelAll()
 	b.result(waits,
-		taskResult{1, link.Broke, "the node was shut down while the job ran"},
+		taskResult{1, link.Broke, "the node was shut down while the task ran"},
 		taskResult{2, link.Broke, "the node was shut down before a process was free"})
 	if stops := b.interrupts(); len(stops) != 1 || stops[0].number != r.number {
 		t.Errorf("%+v", stops)
@@ -357,7 +357,7 @@ func TestResultsNotAwaitedAreBounded(t *testing.T) {
 		r = b.reply(runner.next("default", r.number, link.Returned, mib))
 	}
 	b.result(script.await(2, 0),
-		taskResult{2, link.Broke, "the results that this script has not awaited have over 2 MiB: await them sooner"})
+		taskResult{2, link.Broke, "the results that this script has not awaited take over 2 MiB: await them sooner"})
 	waits := script.await(3, time.Hour) // one that is awaited is not kept
 	r = b.reply(runner.next("default", r.number, link.Returned, mib))
 	b.result(waits, taskResult{3, link.Returned, mib})

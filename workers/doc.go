@@ -1,6 +1,6 @@
 // Package workers runs this node's PHP processes and gives them work. It has three parts.
 //
-// Hosts starts the PHP hosts, restarts them when they end, and replaces them in a reload.
+// Hosts starts the PHP hosts, restarts them when they exit, and replaces them in a reload.
 //
 // Runners serves each [[worker]], and the schedules. A runner is a PHP process that runs a worker script
 // and asks for jobs, in a host or on the command line. One that waits in Next is a credit: the leader

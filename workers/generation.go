@@ -15,30 +15,30 @@ import (
 	"pogod/internal/link"
 )
 
-// ErrReload is returned when a new generation did not take over. The old one goes on.
+// ErrReload is returned when a new generation did not take over. The old one keeps running.
 var ErrReload = errors.New("the PHP hosts were not reloaded")
 
-// superseded is the failure of a generation that has done nothing wrong.
-const superseded = "a later reload took its place"
+// superseded is the failure of a generation that a later reload has replaced.
+const superseded = "a later reload replaced it"
 
 // Timings of hosts.
 const (
-	// A host that ended before it was ready is started again after a pause that doubles from
-	// firstPause to longestPause. One that was ready is started again at once, unless many
-	// have ended there right after they had begun.
+	// A host that exited before it was ready is restarted after a pause, which doubles from
+	// firstPause to longestPause. A host that was ready is restarted at once, unless many in a row
+	// have exited right after they became ready.
 	firstPause   = 100 * time.Millisecond
 	longestPause = 10 * time.Second
 	shortLife    = 50 * time.Millisecond
 	manyShort    = 20
 
-	readyWithin = time.Minute // what a host has to get ready, before it is killed
+	readyWithin = time.Minute // a host that is not ready by then is killed
 )
 
-// maxStarting bounds the hosts that start at once: they would only slow each other down. Each
-// set may start one beyond it, for the others may hang.
+// maxStarting limits how many hosts start at once, because more would only slow each other down.
+// Each set may always start one host, because those of other sets may hang.
 var maxStarting = max(4, 2*runtime.GOMAXPROCS(0))
 
-// generation is hosts that were started together, from the same code and the same settings.
+// generation is a group of hosts that were started together, from the same code and settings.
 // Hosts.mu guards it.
 type generation struct {
 	sets    []Set // with resolved paths
@@ -47,19 +47,19 @@ type generation struct {
 	failure string // why it did not take over
 }
 
-// place is where one host of a generation runs, and the next one after it. Hosts.mu guards it.
+// place is a position in a generation. One host runs there at a time. Hosts.mu guards it.
 type place struct {
 	set      *Set
 	parent   *parent // nil for the HTTP process
-	host     *host   // that runs here; nil between two
+	host     *host   // nil between two hosts
 	serves   bool    // its hosts are given work
 	closed   bool    // no host is started here any more
-	replaces *place  // the old place: its host, and those that it replaces, go on until one is ready here
+	replaces *place  // the old place; its host, and those it replaces, run until a host is ready here
 	resume   time.Time
 	pause    time.Duration // the next one
 	short    int           // hosts in a row that lived for less than shortLife
-	tried    bool          // a host was ready here, or has ended before it was
-	failed   bool          // the last host that has ended was not ready
+	tried    bool          // a host became ready here, or exited before that
+	failed   bool          // the last host that exited was not ready
 }
 
 // newGenerationLocked resolves the paths of sets, and makes their places and parents. The HTTP process keeps its
@@ -103,11 +103,11 @@ func (h *Hosts) sameWebLocked(s *Set) *place {
 	return nil
 }
 
-// dueLocked returns hosts that are to be started now, and when to look again, 0 for not by
-// itself. mu is held.
+// dueLocked returns the hosts to start now, and how long to wait before the next check (0: no timer
+// is needed). mu is held.
 func (h *Hosts) dueLocked(now time.Time) (due []*host, wait time.Duration) {
 	sets := map[*Set]bool{}
-	starting := map[bool]int{} // by serves: hosts that hang in their start must not hold up the reload that mends it
+	starting := map[bool]int{} // by serves: hosts that hang at start must not block the reload that fixes them
 	for _, p := range h.places {
 		if p.host != nil && !p.host.ready && !p.closed {
 			starting[p.serves]++
@@ -125,7 +125,7 @@ func (h *Hosts) dueLocked(now time.Time) (due []*host, wait time.Duration) {
 		}
 
 		if starting[p.serves]++; starting[p.serves] > maxStarting && sets[p.set] {
-			continue // the next that is ready, or ends, makes room
+			continue // there is room when another host is ready or exits
 		}
 		sets[p.set] = true
 		p.host = &host{place: p, startedAt: now, over: make(chan struct{})}
@@ -134,8 +134,8 @@ func (h *Hosts) dueLocked(now time.Time) (due []*host, wait time.Duration) {
 	return due, wait
 }
 
-// takeOverLocked lets the generation that stands by take over, if all its hosts are ready, and
-// returns the hosts that are to begin, and those that they replace. mu is held.
+// takeOverLocked lets the standby generation take over if all its hosts are ready. It returns the
+// hosts that must begin, and the hosts that they replace. mu is held.
 func (h *Hosts) takeOverLocked() (begin, retire []*host) {
 	notReady := func(p *place) bool { return p.host == nil || !p.host.ready }
 	if g := h.next; g != nil && !slices.ContainsFunc(g.places, notReady) {
@@ -166,7 +166,7 @@ func (h *Hosts) takeOverLocked() (begin, retire []*host) {
 	return begin, retire
 }
 
-// site is where the pages of the generation are, and its number; "" and 0 if it has none.
+// site returns the generation's document root and its number, or "" and 0 if it serves no pages.
 func (g *generation) site() (root string, number uint64) {
 	for i := range g.sets {
 		if p := g.sets[i].Spec.Pages; p != nil {
@@ -176,7 +176,7 @@ func (g *generation) site() (root string, number uint64) {
 	return "", 0
 }
 
-// end lets its parents go. A generation that stands by shares none with the one that serves.
+// end stops the generation's parents. A standby generation shares none with the serving one.
 func (g *generation) end() {
 	for _, p := range g.parents {
 		p.end()
@@ -198,7 +198,7 @@ func (h *Hosts) closeLocked(p *place) (leaving []*host) {
 	return []*host{p.host}
 }
 
-// failLocked gives up g, if that is a generation that stands by. mu is held.
+// failLocked abandons g if it is the standby generation. mu is held.
 func (h *Hosts) failLocked(g *generation, why string) {
 	if g == nil || h.next != g {
 		return
@@ -211,13 +211,13 @@ func (h *Hosts) failLocked(g *generation, why string) {
 			continue
 		}
 		for _, x := range h.closeLocked(p) {
-			x.killLocked("its generation was given up")
+			x.killLocked("its generation was abandoned")
 		}
 	}
 	h.announceLocked()
 }
 
-// lostLocked takes a host that has ended out of its place, and sets when the next one starts. mu is held.
+// lostLocked takes a host that has exited out of its place, and sets when the next one starts. mu is held.
 func (h *Hosts) lostLocked(x *host) {
 	p, now := x.place, h.cfg.Clock.Now()
 	name := p.set.Spec.Name
@@ -237,13 +237,13 @@ func (h *Hosts) lostLocked(x *host) {
 	switch {
 	case p.closed:
 		if x.leaving && !x.exit.Planned {
-			h.cfg.Log.Error("a PHP host ended before it had drained", attrs...)
+			h.cfg.Log.Error("a PHP host exited before it had drained", attrs...)
 		}
 		h.closeLocked(p)
 	case !x.ready:
 		p.resume = now.Add(p.pause)
 		attrs = append(attrs, "pause", p.pause)
-		h.cfg.Log.Error("a PHP host ended before it was ready, and is started again after a pause", attrs...)
+		h.cfg.Log.Error("a PHP host exited before it was ready, and is restarted after a pause", attrs...)
 		p.pause = min(2*p.pause, longestPause)
 	default:
 		if p.pause = firstPause; now.Sub(x.readyAt) >= shortLife {
@@ -252,36 +252,36 @@ func (h *Hosts) lostLocked(x *host) {
 			p.resume = now.Add(shortLife)
 		}
 		if !x.exit.Well {
-			h.cfg.Log.Error("a PHP host ended and is started again", attrs...)
+			h.cfg.Log.Error("a PHP host exited and is restarted", attrs...)
 		}
 	}
 
 	if g := h.next; g != nil && !x.exit.Well && slices.Contains(g.places, p) && !p.serves {
-		h.failLocked(g, fmt.Sprintf("the new PHP host %s ended before it was ready (%s)", name, x.exit.How))
+		h.failLocked(g, fmt.Sprintf("the new PHP host %s exited before it was ready (%s)", name, x.exit.How))
 	}
 	h.announceLocked()
 }
 
-// renewPause is how long after the end of a parent another takes its place. It doubles while
-// none starts.
+// renewPause is the pause before a parent that has exited is replaced. It doubles while new parents
+// fail to start.
 const renewPause = 500 * time.Millisecond
 
-// orphaned replaces the hosts that have lost their parent, one by one and from the same code. Each goes on
-// until its successor is ready. ran says whether the parent had started PHP.
+// orphaned replaces the hosts that have lost their parent, one by one and from the same code. Each
+// keeps running until its successor is ready. ran says whether the parent had started PHP.
 func (h *Hosts) orphaned(lost *parent, ran bool) {
 	lost.end()
 
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.next != nil && h.next.parents[lost.name] == lost {
-		h.failLocked(h.next, "the parent of the new PHP hosts has ended") // none of them could be restarted
+		h.failLocked(h.next, "the parent of the new PHP hosts has exited") // none of them could be restarted
 		return
 	}
 	if h.stopping || h.current.parents[lost.name] != lost {
 		return
 	}
-	if ran { // else the reload may be what mends it
-		h.failLocked(h.next, "the parent of the old PHP hosts has ended meanwhile")
+	if ran { // otherwise the reload may be the fix
+		h.failLocked(h.next, "the parent of the old PHP hosts has exited meanwhile")
 	}
 
 	next := newParent(h, lost.name, lost.ini)
@@ -299,7 +299,7 @@ func (h *Hosts) orphaned(lost *parent, ran bool) {
 			continue
 		}
 		for p.replaces != nil && p.replaces.host == nil {
-			p.replaces = p.replaces.replaces // it has ended
+			p.replaces = p.replaces.replaces // its host has exited
 		}
 		successor := &place{
 			set: p.set, parent: next, replaces: p, serves: true, tried: true, failed: !ran,
@@ -315,9 +315,9 @@ func (h *Hosts) orphaned(lost *parent, ran bool) {
 	h.announceLocked()
 }
 
-// Reload starts a new generation beside the old one, with the code and the settings as they are
-// now, and waits until it has taken over; the old one then finishes what it runs. Errors wrap
-// ErrReload: then nothing has changed.
+// Reload starts a new generation beside the old one, with the current code and settings, and waits
+// until it has taken over. The old one then finishes its work. Errors wrap ErrReload, and mean that
+// nothing has changed.
 func (h *Hosts) Reload(ctx context.Context) error {
 	h.mu.Lock()
 	sets, fork := h.cfg.Sets, h.cfg.Fork
@@ -369,15 +369,15 @@ func (h *Hosts) Configure(ctx context.Context, sets []Set, fork bool) error {
 	return nil
 }
 
-// ReloadError says why the last reload that came to its end has failed; "": it has not.
+// ReloadError says why the last finished reload failed. It returns "" if that reload succeeded.
 func (h *Hosts) ReloadError() string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.reloadError
 }
 
-// servedLocked tells whether the HTTP process knows that requests are for this generation, or a
-// later one: whoever waits for a reload asks for a page next. mu is held.
+// servedLocked reports whether the HTTP process sends requests to this generation or a later one. A
+// reload waits for that, because its caller may request a page next. mu is held.
 func (h *Hosts) servedLocked(g *generation) bool {
 	_, number := g.site()
 	return !slices.ContainsFunc(h.places, func(p *place) bool {
@@ -385,8 +385,8 @@ func (h *Hosts) servedLocked(g *generation) bool {
 	})
 }
 
-// resolved is a copy of a host's specification with all symlinks followed. So a symlink that
-// is switched takes effect with the next generation, for all of it at once.
+// resolved returns a copy of a host's specification with all symlinks followed. So a changed
+// symlink takes effect with the next generation, for all its hosts at once.
 func resolved(s link.HostSpec) link.HostSpec {
 	s.App = resolve(s.App)
 	if s.Pages != nil {
@@ -400,8 +400,8 @@ func resolved(s link.HostSpec) link.HostSpec {
 	return s
 }
 
-// resolve follows the symlinks of a path as far as it exists: whoever needs the rest will
-// say that it does not.
+// resolve follows the symlinks in the part of a path that exists. The code that uses the path
+// reports a missing file.
 func resolve(path string) string {
 	if path == "" {
 		return ""

@@ -102,7 +102,7 @@ func TestReloadThatFailsChangesNothing(t *testing.T) {
 	write(t, filepath.Join(dir, "r2", broken))
 	err = getError(t, b.reload(t.Context()))
 	if !errors.Is(err, ErrReload) ||
-		!strings.Contains(err.Error(), "PHP host jobs ended before it was ready (exit code 3: the worker is broken)") {
+		!strings.Contains(err.Error(), "PHP host jobs exited before it was ready (exit code 3: the worker is broken)") {
 		t.Error(err)
 	}
 	if now := b.states(hostReady); now[0] != old {
@@ -152,7 +152,7 @@ func TestLaterReloadTakesThePlaceOfOneThatWaits(t *testing.T) {
 	g.arrived()
 	second := b.reload(t.Context())
 	if err := getError(t, first); !errors.Is(err, ErrReload) ||
-		!strings.Contains(err.Error(), "a later reload took its place") {
+		!strings.Contains(err.Error(), "a later reload replaced it") {
 		t.Error(err)
 	}
 	g.arrived()()
@@ -334,7 +334,7 @@ func TestReloadWhoseParentDies(t *testing.T) {
 	b.end(next)
 	defer pass() // not sooner: it could be ready before the node has acted on that end
 	if err := getError(t, answer); !errors.Is(err, ErrReload) ||
-		!strings.Contains(err.Error(), "the parent of the new PHP hosts has ended") {
+		!strings.Contains(err.Error(), "the parent of the new PHP hosts has exited") {
 		t.Error(err)
 	}
 	if now := b.states(hostReady); now[0] != old {

@@ -15,17 +15,17 @@ import (
 	"pogod/internal/link"
 )
 
-// Exit is how a PHP host ended.
+// Exit is how a PHP host exited.
 type Exit struct {
 	How string // "SIGSEGV", "exit code 3"
-	// Planned: the node had it end or killed it, so what it ran was merely interrupted.
-	// Otherwise the job that it still ran has ended it, and is charged, whatever its exit code.
+	// Planned means that the node stopped or killed the host, so its job was only interrupted.
+	// Otherwise the exit counts as a crash of the running job, whatever the exit code.
 	Planned bool
-	Well    bool // by itself, with exit code 0
+	Well    bool // it exited by itself, with exit code 0
 }
 
-// host is one process. Hosts.mu guards its fields, but for banner and lastLine, which belong to
-// copyOutput until the process has ended.
+// host is one process. Hosts.mu guards its fields, except banner and lastLine, which belong to
+// copyOutput until the process has exited.
 type host struct {
 	place      *place
 	startedAt  time.Time
@@ -37,17 +37,17 @@ type host struct {
 	ready      bool
 	readyAt    time.Time
 	begun      bool          // it was sent Begin
-	leaving    bool          // it gets no new work, and ends when it is idle
-	drained    bool          // and nobody takes over
+	leaving    bool          // it gets no new work, and exits when it is idle
+	drained    bool          // it is leaving, and no host replaces it
 	killed     bool          // by the node
-	why        string        // the node killed it
+	why        string        // why the node killed it
 	down       string        // of the HTTP process: the last Down that it was sent, which is why it refuses requests
 	generation uint64        // of the HTTP process: the last generation that it was sent
 	serves     uint64        // of the HTTP process: the last generation that it has confirmed
-	over       chan struct{} // closed when it has ended
+	over       chan struct{} // closed when it has exited
 	exit       *Exit         // nil until then
 	banner     string        // what Go's runtime printed of a fatal signal
-	lastLine   string        // that it printed
+	lastLine   string        // the last line that it printed
 }
 
 func (x *host) state() string {
@@ -60,14 +60,14 @@ func (x *host) state() string {
 	return hostStarting
 }
 
-// killLocked ends the process, now or as soon as there is one. Hosts.mu is held.
+// killLocked kills the process, now or as soon as there is one. Hosts.mu is held.
 func (x *host) killLocked(why string) {
 	if x.killed {
 		return
 	}
 	x.killed, x.why = true, why
 	if x.process != nil {
-		_ = x.process.Kill() // one that has ended meanwhile is what we want
+		_ = x.process.Kill() // it may have exited already
 	}
 }
 
@@ -107,7 +107,7 @@ func (h *Hosts) live(x *host) {
 	h.updateWeb()
 }
 
-// ending says how the process has ended; err is why there was none.
+// ending says how the process exited. err is set if it could not be started.
 func (x *host) ending(state *os.ProcessState, err error) *Exit {
 	if err != nil {
 		return &Exit{How: err.Error(), Planned: x.leaving || x.killed}
@@ -124,20 +124,20 @@ func (x *host) ending(state *os.ProcessState, err error) *Exit {
 	return e
 }
 
-// run starts a host's process and waits for its end. state is nil with an error: there was no
-// process.
+// run starts a host's process and waits until it exits. If it cannot be started, state is nil and
+// err says why.
 func (h *Hosts) run(x *host) (state *os.ProcessState, err error) {
 	r, w, err := os.Pipe()
 	if err != nil {
 		return nil, err
 	}
 	copied := make(chan struct{})
-	go func() { // ended by the end of all that write, or by the deadline below
+	go func() { // ended when all writers have closed the pipe, or by the deadline below
 		defer close(copied)
 		h.copyOutput(x.place.set.Spec.Name, x, r)
 	}()
 	defer func() {
-		_ = r.SetReadDeadline(time.Now().Add(endedWithin / 2)) // what the host has started may keep the pipe open
+		_ = r.SetReadDeadline(time.Now().Add(endedWithin / 2)) // the host's children may keep the pipe open
 		<-copied
 		_ = r.Close()
 	}()
@@ -160,7 +160,7 @@ func (h *Hosts) run(x *host) (state *os.ProcessState, err error) {
 	return process.Wait()
 }
 
-// start starts the process of a host: by itself, or as a fork of its parent.
+// start starts the process of a host: directly, or as a fork of its parent.
 func (h *Hosts) start(x *host, output *os.File) (*os.Process, error) {
 	set := x.place.set
 	spec, err := json.Marshal(set.Spec)
@@ -181,7 +181,8 @@ func (h *Hosts) start(x *host, output *os.File) (*os.Process, error) {
 	if errors.Is(err, errPlain) {
 		env = append(env, link.StartPHP("host", set.Ini)...)
 		if process, err = h.starter.start([]string{h.cfg.Program}, env, output, files); err == nil {
-			// As a forked one, it goes before the node when memory runs out, where the system allows that.
+			// When memory runs out, the kernel should kill this host before the node, as with a forked host.
+			// The system may not allow this.
 			_ = os.WriteFile(fmt.Sprintf("/proc/%d/oom_score_adj", process.Pid), []byte("500"), 0o600)
 		}
 	}

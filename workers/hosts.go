@@ -15,13 +15,13 @@ import (
 	"pogod/internal/wake"
 )
 
-// Set is a group of equal PHP hosts: those of a worker, of a pool, or of the pages. The HTTP process,
-// whose specification has Web, is a set of one that runs no PHP.
+// Set is a group of identical PHP hosts: those of a worker, of a pool, or of the pages. The HTTP
+// process, whose specification has Web, is a set of one that runs no PHP.
 type Set struct {
 	Spec     link.HostSpec     // its paths are resolved, symlinks too, when a generation begins
 	Size     int               // how many hosts
 	Parent   string            // which parent they are forked from; "" for the HTTP process
-	Ini      map[string]string // settings over php.ini: those of the parent, so all its sets have the same
+	Ini      map[string]string // overrides php.ini; set in the parent, so the same for all its sets
 	Listener *os.File          // handed to each host; nil for none
 }
 
@@ -31,23 +31,23 @@ type HostsConfig struct {
 	Web     []string // the HTTP process: its program and arguments
 	Fork    bool     // hosts are forked from parents, where that works
 	Sets    []Set
-	// Named tells which job runs, or ran lately, under a lease, for the output that a
+	// Named returns the job that runs or recently ran under a lease. It labels the output that a
 	// host sends.
 	Named func(lease uint64) (Named, bool)
-	// Printed takes what the attempt with a lease printed, to be kept with its job.
+	// Printed receives what the attempt with a lease printed, to be kept with its job.
 	Printed func(lease uint64, text string)
-	// Leave is called with the process id of a host that gets no more work, and Left when it has ended.
+	// Leave is called with the process id of a host that gets no more work, and Left when it has exited.
 	Leave, Left func(pid int)
 	Clock       clock.Clock
 	Log         *slog.Logger
 }
 
-// Hosts runs the PHP hosts: processes that run one script each. It starts them again when
-// they end, replaces all of them in a reload, and ends with them.
+// Hosts runs the PHP hosts: processes that each run one script. It restarts them when they exit,
+// replaces all of them in a reload, and stops them at shutdown.
 //
-// What was started together is a generation. A host's place in it stays while its processes come
-// and go. A new generation stands by until each of its hosts is ready, and takes over with all
-// of them, or not at all.
+// Hosts that were started together form a generation. Each has a place in it, which stays while
+// processes come and go. A new generation stands by until all its hosts are ready. Then all of them
+// take over, or none.
 type Hosts struct {
 	cfg     HostsConfig
 	starter *starter
@@ -56,27 +56,27 @@ type Hosts struct {
 	over    chan struct{} // closed when everything has ended
 
 	mu          sync.Mutex  // guards what follows, and the fields of generation, place and host
-	generations uint64      // that there were
-	current     *generation // that work goes to
-	next        *generation // that stands by; nil: none
+	generations uint64      // how many were created
+	current     *generation // gets the work
+	next        *generation // stands by; nil: none
 	places      []*place    // of all generations, until nothing runs there any more
 	byPID       map[int]*host
 	ended       []*host           // the last keptEnded, still in byPID
 	records     map[string]record // by the name of the set
 	served      PageStatus        // the counters of all hosts of pages, and their last error
 	stopping    bool
-	changed     chan struct{} // closed and made anew when a host's state changes
+	changed     chan struct{} // closed and replaced when a host's state changes
 
 	reloadError string // guarded by mu
 }
 
-// keptEnded is how many hosts are remembered after their end, for Ended.
+// keptEnded is how many hosts are remembered after they exit, for Ended.
 const keptEnded = 256
 
 // record is the history of a set, over all its hosts.
 type record struct {
-	restarts uint64 // hosts that ended unexpectedly
-	lastExit string // how the last of them ended
+	restarts uint64 // hosts that exited unexpectedly
+	lastExit string // how the last of them exited
 }
 
 // NewHosts returns the hosts, not yet started.
@@ -87,8 +87,7 @@ func NewHosts(cfg HostsConfig) *Hosts {
 	}
 }
 
-// Start starts the hosts, which connect to the node's link. Stop ends them. It is to be
-// called once, before Stop.
+// Start starts the hosts, which connect to the node's link. Call it once, before Stop.
 func (h *Hosts) Start() {
 	h.starter = newStarter()
 	h.mu.Lock()
@@ -110,7 +109,7 @@ func (h *Hosts) announceLocked() {
 	h.signal()
 }
 
-// keep starts hosts when they are due, until all have ended after Drain.
+// keep starts hosts when they are due, until all have exited after Drain.
 func (h *Hosts) keep() {
 	defer close(h.over)
 	defer h.starter.close()
@@ -133,7 +132,8 @@ func (h *Hosts) keep() {
 		for _, x := range due {
 			h.wg.Go(func() { h.live(x) }) // ended with its process
 		}
-		// A timer that is right is left alone: set again, it would be late by the time that has passed since now.
+		// Do not reset a timer that is already right. It would fire late by the time that has passed since
+		// now was read.
 		if next := now.Add(wait); wait > 0 && !next.Equal(setFor) {
 			timer.Reset(wait)
 			setFor = next
@@ -179,7 +179,7 @@ func (h *Hosts) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		if err := f.Done(); err != nil {
 			return err
 		}
-		if x := h.started(c.Peer.PID); x != nil { // else it has ended already
+		if x := h.started(c.Peer.PID); x != nil { // otherwise it has exited already
 			h.mu.Lock()
 			x.serves = uint64(generation)
 			h.announceLocked()
@@ -197,11 +197,11 @@ func (h *Hosts) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 	return fmt.Errorf("%w: operation %d on a control connection", link.ErrFrame, op)
 }
 
-// isReady handles a host's Ready. If it is the last of a new generation, that takes over.
+// isReady handles a host's Ready. When the last host of a new generation is ready, the generation takes over.
 func (h *Hosts) isReady(c *link.Conn, version string) error {
 	x := h.started(c.Peer.PID)
 	if x == nil {
-		return errors.New("a process that this node has not started says that it is a host")
+		return errors.New("a process that this node did not start claims to be a host")
 	}
 
 	h.mu.Lock()
@@ -239,7 +239,8 @@ func (h *Hosts) started(pid int) *host {
 	return x
 }
 
-// waitUntil waits until done, which it calls under mu after each change. false: ctx has ended first.
+// waitUntil waits until done returns true. It calls done under mu after each change. It returns false if ctx
+// ends first.
 func (h *Hosts) waitUntil(ctx context.Context, done func() bool) bool {
 	for {
 		h.mu.Lock()
@@ -255,26 +256,26 @@ func (h *Hosts) waitUntil(ctx context.Context, done func() bool) bool {
 	}
 }
 
-// replace lets hosts go, and others begin. mu is not held.
+// replace retires the old hosts, and tells the new ones to begin. mu is not held.
 func (h *Hosts) replace(retire, begin []*host) {
 	h.dismiss(link.Retire, retire) // first, so that new work goes to the new hosts
 	h.updateWeb()
 
 	for _, x := range begin {
 		h.cfg.Log.Debug("PHP host is ready", "host", x.place.set.Spec.Name, "pid", x.pid, "php", x.version)
-		_ = x.control.Send(link.Request(nil, link.Begin)) // one that is gone has ended
+		_ = x.control.Send(link.Request(nil, link.Begin)) // fails only if the host has exited
 	}
 }
 
-// dismiss tells hosts to end when they are idle: op is Retire, Drain or Hurry. isReady does it for one that
-// is not ready yet. Only Retire calls cfg.Leave: in a shutdown the node decides when work stops. mu is not held.
+// dismiss tells hosts to exit when they are idle: op is Retire, Drain or Hurry. isReady does it for one that is not
+// ready yet. Only Retire calls cfg.Leave: in a shutdown the node decides when work stops. mu is not held.
 func (h *Hosts) dismiss(op link.Op, hosts []*host) {
 	for _, x := range hosts {
 		h.mu.Lock()
 		c, pid := x.control, x.pid
 		h.mu.Unlock()
 		if c != nil {
-			_ = c.Send(link.Request(nil, op)) // one that is gone has ended
+			_ = c.Send(link.Request(nil, op)) // fails only if the host has exited
 		}
 		if pid != 0 && op == link.Retire {
 			h.cfg.Leave(pid)
@@ -283,8 +284,8 @@ func (h *Hosts) dismiss(op link.Op, hosts []*host) {
 	}
 }
 
-// updateWeb tells the HTTP process whether its requests wait for a PHP host that will come, or
-// are to be refused, and where the files are that belong to the generation. mu is not held.
+// updateWeb tells the HTTP process whether to refuse requests or let them wait for a PHP host. It
+// also sends the document root of the current generation. mu is not held.
 func (h *Hosts) updateWeb() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -297,7 +298,7 @@ func (h *Hosts) updateWeb() {
 			continue
 		}
 
-		// A send fails only when the process has ended.
+		// A send fails only when the process has exited.
 		if x.generation != number {
 			x.generation = number
 			_ = x.control.Send(link.Request(nil, link.Root).String(root).Int(int64(number)))
@@ -309,7 +310,7 @@ func (h *Hosts) updateWeb() {
 	}
 }
 
-// refusalLocked is why no PHP host will answer pages soon, "" when one does, or may. mu is held.
+// refusalLocked says why no PHP host will answer pages soon. It returns "" if one does or may. mu is held.
 func (h *Hosts) refusalLocked() (why string) {
 	for _, p := range h.places {
 		if p.set.Spec.Pages == nil || !p.serves {
@@ -334,15 +335,15 @@ func (h *Hosts) Interrupt(pid int, lease uint64) {
 	}
 	h.mu.Unlock()
 	if c != nil {
-		_ = c.Send(link.Request(nil, link.Interrupt).Int(int64(lease))) // one that is gone runs nothing
+		_ = c.Send(link.Request(nil, link.Interrupt).Int(int64(lease))) // a host that has exited runs nothing
 	}
 }
 
 // endedWithin is how long Ended waits for a process whose connection was lost.
 const endedWithin = time.Second
 
-// Ended waits a moment for the end of a host and says how it ended; ok is false when it
-// lives on or is no host.
+// Ended waits a moment for a host to exit, and says how it exited. ok is false if the process still
+// runs or is not a host.
 func (h *Hosts) Ended(pid int) (e Exit, ok bool) {
 	h.mu.Lock()
 	x := h.byPID[pid]
@@ -357,7 +358,7 @@ func (h *Hosts) Ended(pid int) (e Exit, ok bool) {
 	return *x.exit, true
 }
 
-// Kill ends the process with that id at once. It reports whether it is a PHP host.
+// Kill kills the process with that id at once. It reports whether it is a PHP host.
 func (h *Hosts) Kill(pid int, why string) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -376,8 +377,8 @@ func (h *Hosts) Starting(pid int) bool {
 	return x != nil && !x.ready
 }
 
-// Drain tells all hosts to take no new work and to end when they are idle. They are not
-// started again, but for those of the pages, which go on until the HTTP process has ended.
+// Drain tells all hosts to accept no new work and to exit when they are idle. They are not restarted. The
+// hosts for pages are an exception: they keep running until the HTTP process has exited.
 func (h *Hosts) Drain() {
 	h.mu.Lock()
 	h.stopping = true
@@ -396,7 +397,7 @@ func (h *Hosts) drainLocked() (leaving []*host) {
 			continue
 		}
 		h.closeLocked(p)
-		if x := p.host; x != nil && !x.drained { // those that retire already are to know that nobody takes over
+		if x := p.host; x != nil && !x.drained { // retiring hosts must also learn that no host replaces them
 			x.leaving, x.drained = true, true
 			leaving = append(leaving, x)
 		}
@@ -404,8 +405,8 @@ func (h *Hosts) drainLocked() (leaving []*host) {
 	return leaving
 }
 
-// Hurry tells the hosts that drain to wait for no client whose connection is idle. Those that
-// are not ready yet have none. Drain first.
+// Hurry tells the draining hosts not to wait for idle client connections. Hosts that are not ready
+// yet have none. Call Drain first.
 func (h *Hosts) Hurry() {
 	h.mu.Lock()
 	all := h.runningLocked()
@@ -422,7 +423,7 @@ func (h *Hosts) runningLocked() (all []*host) {
 	return all
 }
 
-// Stop drains, waits until the hosts have ended or ctx ends, and kills what is left.
+// Stop drains, waits until the hosts have exited or ctx ends, and kills what is left.
 func (h *Hosts) Stop(ctx context.Context) {
 	h.Drain()
 	if wake.Wait(ctx, h.over) {

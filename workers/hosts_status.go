@@ -22,10 +22,10 @@ const (
 type HostStatus struct {
 	Name      string
 	Size      int        // as configured
-	Ready     int        // hosts that work may go to
-	Hosts     []HostLife // that run now: more than Size while they are replaced
-	Restarts  uint64     // hosts that ended unexpectedly
-	LastExit  string     // how the last of these ended, "" if none has
+	Ready     int        // hosts that can get work
+	Hosts     []HostLife // running now; more than Size during a replacement
+	Restarts  uint64     // hosts that exited unexpectedly
+	LastExit  string     // how the last of these exited, "" if none has
 	Version   string     // of PHP, "" before one is ready
 	StartedAt time.Time  // of the oldest that is ready; zero: none is
 }
@@ -36,7 +36,7 @@ type HostLife struct {
 	State string
 }
 
-// Status of all sets, as configured, and behind them of those that only finish what they run.
+// Status returns the status of all configured sets, followed by removed sets that are still finishing their work.
 func (h *Hosts) Status() []HostStatus {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -69,9 +69,9 @@ func (h *Hosts) Status() []HostStatus {
 	return all
 }
 
-// NotReady says what this node cannot do yet, "" when it can do its work. Pages need one host
-// and the HTTP process. Jobs wait in the queue, so their hosts count only until each of them
-// was ready, or has failed: status says how they are.
+// NotReady says what this node cannot do yet, or returns "" if it is ready. Pages need one host and
+// the HTTP process. Jobs can wait in the queue, so each of their hosts matters only until it has
+// been ready or has failed once. After that, the status shows their state.
 func (h *Hosts) NotReady() string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -104,7 +104,7 @@ func (h *Hosts) NotReady() string {
 	return strings.Join(missing, "; ")
 }
 
-// WaitStopped waits until the hosts for which of holds have ended for good, or ctx ends.
+// WaitStopped waits until all hosts that the function of selects have exited, or ctx ends. Call
 // Drain first.
 func (h *Hosts) WaitStopped(ctx context.Context, of func(*link.HostSpec) bool) {
 	h.waitUntil(ctx, func() bool {

@@ -41,8 +41,8 @@ func (rs *Runners) timeOut(a *attempt, limit time.Duration) {
 
 const reasonStopped = "it was deleted while it ran"
 
-// markDeleted reports, once, that the attempt of a job which was deleted is to be interrupted. Nobody
-// can interrupt one of pogo_queue_reserve, and one that is being settled ends anyway. mu is held.
+// markDeleted marks the attempt of a deleted job as interrupted. It returns true, once, if the caller must interrupt
+// it. An attempt of pogo_queue_reserve cannot be interrupted, and one that is being settled ends anyway. mu is held.
 func (rs *Runners) markDeleted(lease uint64) bool {
 	a := rs.attempts[lease]
 	if a == nil || a.interrupted != nil || a.runner.reserver != nil || rs.cfg.Attempts.Settling(lease) {
@@ -73,7 +73,7 @@ func (rs *Runners) interrupt(a *attempt) {
 	a.stuck = rs.cfg.Clock.AfterFunc(max(rs.set.Load().killGrace, minGrace), func() { rs.kill(a) })
 }
 
-// kill ends the process of an attempt that is stuck, if it is a host. Other processes are not the node's.
+// kill kills the process of a stuck attempt, if it is a host. Other processes do not belong to the node.
 func (rs *Runners) kill(a *attempt) {
 	rs.mu.Lock()
 	runs := a.runner.running == a

@@ -1,7 +1,7 @@
 package workers
 
-// Leave stops handing out jobs to the runners of a host, by its process id: those that
-// wait are told to leave their loops, the others when they ask. What runs there goes on.
+// Leave stops delivering jobs to the runners of the host with this process id. Waiting runners are
+// told to leave their loops now, the others at their next call. Running jobs continue.
 func (rs *Runners) Leave(pid int) {
 	rs.mu.Lock()
 	rs.leaving[pid] = struct{}{}
@@ -27,7 +27,7 @@ func (rs *Runners) dismissWaiting() {
 	}
 }
 
-// Left is called when a host has ended: its process id may be reused.
+// Left is called when a host has exited: its process id may be reused.
 func (rs *Runners) Left(pid int) {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()

@@ -63,8 +63,8 @@ func phpLevel(line string) slog.Level {
 // maxLastLine bounds what is kept of a line that a host printed, in bytes.
 const maxLastLine = 1000
 
-// lastWords begins the line in which a host says why it ends. If it was never ready, the line that logs its
-// end repeats that.
+// lastWords is the prefix of the line in which a host says why it exits. If the host was never
+// ready, the log line about its exit repeats that text.
 const lastWords = "pogod-host: "
 
 var fatalSignal = regexp.MustCompile(`^(SIG[A-Z]+)[: ]|^\[signal (SIG[A-Z]+)`)
@@ -81,7 +81,7 @@ func (h *Hosts) copyOutput(name string, x *host, r io.Reader) {
 			}
 			h.cfg.Log.Log(context.Background(), level, line, append(attrs, "host", name)...)
 
-			if !strings.HasPrefix(x.lastLine, lastWords) { // what the host has started may write on
+			if !strings.HasPrefix(x.lastLine, lastWords) { // the host's children may still write
 				x.lastLine = strings.ToValidUTF8(line[:min(len(line), maxLastLine)], "")
 			}
 			if m := fatalSignal.FindStringSubmatch(line); m != nil && x.banner == "" {
@@ -102,11 +102,11 @@ func (h *Hosts) wasReady(x *host) bool {
 	return x.ready
 }
 
-// parseLine takes a record of a host's own log apart, which is JSON. Any other line is the message.
+// parseLine parses a JSON record of a host's own log. Any other line is returned as the message.
 func parseLine(line string) (level slog.Level, message string, attrs []any) {
 	var record map[string]any
 	if strings.HasPrefix(line, `{"time":`) {
-		_ = json.Unmarshal([]byte(line), &record) // stays empty if it is no JSON
+		_ = json.Unmarshal([]byte(line), &record) // stays empty if it is not JSON
 	}
 	message, ok := record[slog.MessageKey].(string)
 	if !ok || level.UnmarshalText(fmt.Append(nil, record[slog.LevelKey])) != nil {
@@ -121,7 +121,7 @@ func parseLine(line string) (level slog.Level, message string, attrs []any) {
 	return level, message, attrs
 }
 
-// access logs the requests of pages that a host has noted.
+// access logs the page requests that a host has reported.
 func (h *Hosts) access(lines string) error {
 	for line := range strings.Lines(lines) {
 		var r link.AccessLine
@@ -145,7 +145,7 @@ func (rs *Runners) jobLog(d *queue.Delivery) *slog.Logger {
 	return rs.cfg.Log.With("queue", d.Queue, "job", d.Job.String(), "attempt", d.Attempts)
 }
 
-// LogFailure logs that a job has failed for good.
+// LogFailure logs that a job has failed and will not be retried.
 func (rs *Runners) LogFailure(d *queue.Delivery, reason string) {
 	rs.jobLog(d).Warn("a job has failed", "reason", reason, "worker", d.Pool)
 }
@@ -157,12 +157,12 @@ func (rs *Runners) logRelease(d *queue.Delivery, cause command.Cause, reason str
 	case cause == command.Crashed:
 		message := "a job crashed PHP and is tried again"
 		if d.MaxCrashes > 0 && d.Crashes+1 >= d.MaxCrashes {
-			message = "a job crashed PHP and is failed: it has had max_crashes"
+			message = "a job crashed PHP and has failed: it reached max_crashes"
 		}
 		rs.jobLog(d).Error(message, "crashes", d.Crashes+1, "max_crashes", d.MaxCrashes, "reason", reason)
 	case d.Last && cause != command.Interrupted:
 		rs.LogFailure(d, reason)
-	case cause != command.TimedOut: // timeOut has said it
+	case cause != command.TimedOut: // timeOut has logged it
 		rs.jobLog(d).Warn("a job was released", "reason", reason, "worker", d.Pool)
 	}
 }

@@ -8,29 +8,29 @@ import (
 	"pogod/internal/link"
 )
 
-// PageStatus is the status of the pages of this node. Counters are since the node
-// started; those of the worker are 0 in classic mode.
+// PageStatus is the status of the pages of this node. Counters start with the node. The worker's
+// counters are 0 in classic mode.
 type PageStatus struct {
-	Requests    uint64 // that PHP answers, or has answered
-	Busy        int    // hosts that answer one, those that drain too
+	Requests    uint64 // that PHP is answering or has answered
+	Busy        int    // hosts that are answering a request, including draining ones
 	Waiting     int    // requests that wait for a host
 	Ready       int    // hosts that new requests go to
-	Restarts    uint64 // times that the worker script ended by itself, or by exit
-	Crashes     uint64 // times that a fatal error ended it, or an exit with a status
+	Restarts    uint64 // times that the worker script ended normally or by exit
+	Crashes     uint64 // times that a fatal error or a non-zero exit ended it
 	Failed      uint64 // times that it ended before it asked for a request
 	LastError   string // why it failed last, "" if it never did
 	LastErrorAt time.Time
 }
 
-// pages takes the figures of a host: of the HTTP process, or of one that runs pages.
+// pages receives the statistics of the HTTP process, or of a host that runs pages.
 func (h *Hosts) pages(c *link.Conn, text []byte) error {
 	var f link.PageFigures
 	if err := json.Unmarshal(text, &f); err != nil {
-		return fmt.Errorf("%w: figures of pages: %w", link.ErrFrame, err)
+		return fmt.Errorf("%w: page statistics: %w", link.ErrFrame, err)
 	}
 	x := h.started(c.Peer.PID)
 	if x == nil {
-		return nil // it has ended already
+		return nil // it has exited already
 	}
 
 	h.mu.Lock()
@@ -47,7 +47,7 @@ func (h *Hosts) pages(c *link.Conn, text []byte) error {
 	return nil
 }
 
-// Pages is the status of the pages, of all processes that serve them.
+// Pages returns the status of the pages, summed over all processes that serve them.
 func (h *Hosts) Pages() PageStatus {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -63,10 +63,10 @@ func (h *Hosts) Pages() PageStatus {
 	return s
 }
 
-// lastPageWithin is how long a host that was replaced may go on with its page, beside finish_timeout.
+// lastPageWithin is how long a replaced host may keep running its page, in addition to finish_timeout.
 const lastPageWithin = 10 * time.Minute
 
-// limitPage gives a host of pages that retires an end: an event stream has none of its own.
+// limitPage sets a deadline for a retiring host of pages, because an event stream never ends by itself.
 func (h *Hosts) limitPage(x *host) {
 	pages := x.place.set.Spec.Pages
 	if pages == nil {

@@ -15,7 +15,7 @@ import (
 	"pogod/internal/link"
 )
 
-// errPlain is returned by fork where hosts are processes that start PHP by themselves.
+// errPlain is returned by fork when hosts are not forked, and each starts PHP itself.
 var errPlain = errors.New("hosts are not forked")
 
 // parentWithin is how long a parent may take to start PHP, and to fork a host.
@@ -28,16 +28,17 @@ type parent struct {
 	name  string
 	ini   map[string]string
 	forks bool // as configured
-	// answers is how long it may take to fork a host.
+	// answers is how long the parent may take to fork a host.
 	answers time.Duration
-	// pause is how long after the end of another it is started; 0 for the first of a generation.
+	// pause is the wait between the exit of the previous parent and this one's start. It is 0 for the first
+	// of a generation.
 	pause time.Duration
 
 	mu       sync.Mutex // held while it starts, and while it forks
 	process  *os.Process
 	control  *net.UnixConn
-	plain    string // why it forks none; "" when it does, or is not started yet
-	failed   error  // it did not start, or has ended
+	plain    string // why it cannot fork; "" if it can, or has not started yet
+	failed   error  // it did not start, or has exited
 	finished bool   // the node no longer needs it
 }
 
@@ -46,7 +47,7 @@ func newParent(h *Hosts, name string, ini map[string]string) *parent {
 	return &parent{hosts: h, name: name, ini: ini, forks: h.cfg.Fork, answers: parentWithin}
 }
 
-// fork starts a host. The node becomes its real parent, and waits for its end.
+// fork starts a host. The node becomes its real parent, and waits for it to exit.
 func (p *parent) fork(spec []byte, output *os.File, files []*os.File) (*os.Process, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -66,7 +67,7 @@ func (p *parent) fork(spec []byte, output *os.File, files []*os.File) (*os.Proce
 
 	kind, text, err := p.receive()
 	if err != nil {
-		_ = p.process.Kill() // a late answer would be taken for that to the next question
+		_ = p.process.Kill() // a late answer would be mistaken for the answer to the next request
 		return nil, err
 	}
 	pid := 0
@@ -76,7 +77,7 @@ func (p *parent) fork(spec []byte, output *os.File, files []*os.File) (*os.Proce
 	return os.FindProcess(pid)
 }
 
-// receive reads what the parent says: a word, and the rest.
+// receive reads a message from the parent, and splits it into the first word and the rest.
 func (p *parent) receive() (kind, text string, err error) {
 	buf := make([]byte, 1024)
 	n, err := p.control.Read(buf)
@@ -100,7 +101,7 @@ func (p *parent) startLocked() error {
 
 	if err := p.launchLocked(); err != nil {
 		p.failed = fmt.Errorf("start the parent of %s: %w", p.name, err)
-		p.hosts.cfg.Log.Error("PHP did not start, and is started again after a pause", "parent", p.name, "error", err)
+		p.hosts.cfg.Log.Error("PHP did not start, and is restarted after a pause", "parent", p.name, "error", err)
 		go p.hosts.orphaned(p, false) // ended by itself
 		return p.failed
 	}
@@ -142,7 +143,7 @@ func (p *parent) launchLocked() error {
 	if err != nil {
 		return err
 	}
-	_ = theirs.Close() // so that its end is heard
+	_ = theirs.Close() // so that we notice when the process exits
 
 	_ = p.control.SetDeadline(time.Now().Add(parentWithin))
 	kind, text, err := p.receive()
@@ -154,7 +155,7 @@ func (p *parent) launchLocked() error {
 			p.plain = text
 			return nil
 		}
-		return fmt.Errorf("it ended by %s: %s", exitReason(state, said.banner), said.lastLine)
+		return fmt.Errorf("it exited (%s): %s", exitReason(state, said.banner), said.lastLine)
 	}
 
 	p.process = process
@@ -162,24 +163,24 @@ func (p *parent) launchLocked() error {
 	return nil
 }
 
-// watch waits for the end of the process, and replaces its hosts if that was unexpected.
+// watch waits for the process to exit, and replaces its hosts if that was unexpected.
 func (p *parent) watch(process *os.Process) {
 	state, _ := process.Wait()
 	p.mu.Lock()
 	finished := p.finished
-	p.failed = fmt.Errorf("the parent of %s has ended by %s", p.name, exitReason(state, ""))
+	p.failed = fmt.Errorf("the parent of %s has exited (%s)", p.name, exitReason(state, ""))
 	p.mu.Unlock()
 	if !finished {
 		p.hosts.cfg.Log.Error(
-			"a parent of PHP hosts has ended: its hosts finish what they run, and others take their place",
+			"a parent of PHP hosts has exited: its hosts finish their work, and are replaced",
 			"parent", p.name, "by", exitReason(state, ""))
 		p.hosts.orphaned(p, true)
 	}
 }
 
-// end lets the process end; its hosts go on.
+// end lets the process exit. Its hosts keep running.
 func (p *parent) end() {
-	go func() { // ended by itself: a host may be forked right now
+	go func() { // ends by itself; the lock may be held for a fork right now
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		p.finished = true

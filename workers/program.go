@@ -14,13 +14,13 @@ import (
 	"pogod/internal/command"
 )
 
-// Program is what a worker starts for each job: the script or the command of a schedule. Its exit code
-// settles the job. Of the job it gets nothing but the payload, which is the slot.
+// Program is what a worker starts for each job: the script or the command of a schedule. Its exit
+// code settles the job. It gets only the job's payload, which is the slot.
 type Program struct {
 	Args []string
 	Dir  string
-	Env  []string // over the node's own
-	Most int      // at a time
+	Env  []string // overrides the node's environment
+	Most int      // how many may run at once
 
 	// Func is called in the node instead, if it is set. Its error releases the job.
 	Func func(ctx context.Context, payload []byte) error `json:"-"`
@@ -56,7 +56,7 @@ func (rs *Runners) programRunner(name string) *runner {
 	}}
 }
 
-// execute runs the program of an attempt and acks the job, or says why it is to be released.
+// execute runs the program of an attempt and acks the job, or says why the job must be released.
 func (rs *Runners) execute(ctx context.Context, program *Program, a *attempt) (command.Cause, string) {
 	if err := rs.call(ctx, program, a); err != nil {
 		return command.Broke, err.Error()
@@ -88,7 +88,7 @@ func (rs *Runners) call(ctx context.Context, program *Program, a *attempt) error
 	return nil
 }
 
-// lineWriter passes on whole lines, so that the log cuts none but those over longestLine.
+// lineWriter passes on whole lines, so the log splits only lines longer than longestLine.
 type lineWriter struct {
 	to   func(text string)
 	rest []byte
@@ -112,13 +112,13 @@ func (w *lineWriter) pass(n int) {
 	}
 }
 
-// guardScript kills its process group when its input is closed, which the end of the node does. The
-// kernel's own signal for that would reach the program, but not the program's children.
+// guardScript kills its process group when its input closes, which happens when the node exits. The
+// kernel's parent-death signal would reach the program, but not the program's children.
 const guardScript = `trap "" HUP TERM; read -r _; kill -KILL 0`
 
-// run waits for the end of the program; state is nil when it did not start. When ctx ends its
-// process group gets SIGTERM, and SIGKILL before the cluster may give the job to another node. What
-// a program leaves running when it ends by itself goes on.
+// run runs the program and waits for it to exit. state is nil if it did not start. When ctx ends,
+// the process group gets SIGTERM, and then SIGKILL before the cluster may give the job to another
+// node. If the program exits by itself, its children keep running.
 func (g *Program) run(ctx context.Context, slot string, output io.Writer) (state *os.ProcessState, err error) {
 	guard := exec.Command("/bin/sh", "-c", guardScript)
 	guard.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
@@ -138,7 +138,7 @@ func (g *Program) run(ctx context.Context, slot string, output io.Writer) (state
 	cmd.WaitDelay = minGrace
 	err = cmd.Run()
 
-	// These fail only for what has ended already.
+	// These fail only for processes that have exited already.
 	if ctx.Err() != nil {
 		_ = syscall.Kill(-group, syscall.SIGKILL)
 	}

@@ -10,8 +10,8 @@ import (
 	"pogod/raftfsm"
 )
 
-// maxRunnerWait is how long a reserved job may wait for its runner before it is given
-// back, its attempt not counted.
+// maxRunnerWait is how long a reserved job may wait for its runner before it is given back. That
+// does not count as an attempt.
 const maxRunnerWait = time.Second
 
 // maxReservedAge is how long after its reservation a job may still start. A lease lasts at least 5 s, and this

@@ -27,12 +27,13 @@ type reserver struct {
 	noWait  bool // that call has a wait of 0: it takes only a job that is ready now
 	timer   clock.Timer
 	held    map[uint64]*attempt // by lease
-	// Settled, and known to queue.Client until the next call: a settling call that is
-	// made again is answered as the first was.
+	// Deliveries that were settled. queue.Client remembers them until the next call, so a repeated
+	// ack, release or fail gets the same answer as the first.
 	settled []queue.Delivery
 }
 
-// reservePrefix begins the names under which reservers are offered. No [[worker]] has a '/' in its name.
+// reservePrefix begins the worker names under which reservers are offered to the leader. No [[worker]] has a
+// '/' in its name.
 const reservePrefix = "reserve/"
 
 func reserveWorker(queues []string) string { return reservePrefix + strings.Join(queues, "/") }
@@ -44,10 +45,10 @@ const noWaitLimit = time.Second
 // nothing is the answer without a delivery.
 var nothing = []byte("null")
 
-// Reserve is a connection's call for one delivery from the first of the queues that has
-// one. It is answered with 1 and the delivery's message, which is "null" when there was
-// none within wait, or with 0 and "null" when the node gives out no more. The delivery is
-// held until it is settled or Closed, Next or the job's time-out frees it.
+// Reserve is a connection's call for one delivery, from the first of the queues that has a job. The
+// answer is 1 and the delivery's message, or 1 and "null" if no job came within wait. A draining
+// node answers 0 and "null". The connection holds the delivery until it is settled, or until
+// Closed, Next or the job's time-out frees it.
 func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration) error {
 	noWait := wait <= 0
 	empty := noWait && !rs.anyReady(queues)
@@ -87,7 +88,7 @@ func (rs *Runners) anyReady(queues []string) bool {
 	return slices.ContainsFunc(queues, func(q string) bool { return rs.cfg.Reservations.Ready(q) > 0 })
 }
 
-// answerNothing ends a call that got nothing. What was reserved for it and comes now is late.
+// answerNothing ends a call that got no job. A job that arrives for it later is given back.
 func (rs *Runners) answerNothing(r *runner) {
 	rs.mu.Lock()
 	waits := r.reserver.endCall(r)
@@ -158,7 +159,7 @@ func (rs *Runners) forget(settled []queue.Delivery) {
 	}
 }
 
-// reserverCredits adds the calls that wait as workers. mu is held.
+// reserverCredits adds the waiting calls to all, as workers. mu is held.
 func (rs *Runners) reserverCredits(all []leader.Pool) []leader.Pool {
 	if len(rs.reservers) == 0 || rs.draining || !rs.view.fresh {
 		return all
@@ -184,8 +185,8 @@ func (rs *Runners) reserverCredits(all []leader.Pool) []leader.Pool {
 	return all
 }
 
-// releaseHeld releases what a connection holds and ends its call: it was closed, or the
-// attempt whose handler reserved has ended.
+// releaseHeld releases the jobs that a connection holds, and ends its waiting call. It runs when
+// the connection has closed, or when the attempt that reserved the jobs has ended.
 func (rs *Runners) releaseHeld(c *link.Conn, reason string) {
 	rs.mu.Lock()
 	res := rs.reservers[c]

@@ -18,8 +18,8 @@ import (
 
 // Reservations shows which jobs the state machine holds for this node.
 type Reservations interface {
-	// Reserved appends the deliveries of a session to buf, oldest lease first, and
-	// returns the entry up to which that is so.
+	// Reserved appends the deliveries of a session to buf, oldest lease first, and returns the
+	// index of the last applied entry.
 	Reserved(buf []queue.Delivery, session uint64) (deliveries []queue.Delivery, applied uint64)
 	// Watch gets a signal after entries were applied.
 	Watch() <-chan struct{}
@@ -27,54 +27,54 @@ type Reservations interface {
 	Ready(queue string) uint64
 }
 
-// Session describes this node's session; *raftfsm.Proposer does.
+// Session describes this node's session. *raftfsm.Proposer implements it.
 type Session interface {
-	// Session returns the present session, 0 while there is none.
+	// Session returns the current session, 0 while there is none.
 	Session() uint64
-	// Confirmed gets a signal when one was opened, ended, confirmed or became overdue.
+	// Confirmed gets a signal when a session was opened, ended, confirmed or became overdue.
 	Confirmed() <-chan struct{}
 	// Standing says what may be done with a state that has applied up to that index.
 	Standing(applied uint64) raftfsm.Standing
 }
 
-// Attempts settles what a handler left; *queue.Client does.
+// Attempts tracks running attempts, and releases the jobs that a handler left unsettled. *queue.Client implements it.
 type Attempts interface {
-	// Begin notes that an attempt starts; settling is called before a call of its
-	// handler that may settle it is proposed.
+	// Begin notes that an attempt starts. settling is called before each ack, release or fail of
+	// its handler is proposed.
 	Begin(d *queue.Delivery, settling func())
 	// Settling reports whether the handler has settled, or is settling, the delivery.
 	Settling(lease uint64) bool
-	// End notes that it ended, and releases the job when it was not settled.
+	// End notes that the attempt ended, and releases the job if it was not settled.
 	End(ctx context.Context, d *queue.Delivery, cause command.Cause, reason string) (released bool, err error)
 	// GiveBack releases a delivery that never started.
 	GiveBack(ctx context.Context, d *queue.Delivery) error
 }
 
-// Offers takes this node's free runners; *leader.Leader does.
+// Offers receives the number of this node's free runners. *leader.Leader implements it.
 type Offers interface {
 	Offer(c leader.Credits)
 }
 
-// Processes knows the PHP hosts; *Hosts does.
+// Processes controls the PHP hosts. *Hosts implements it.
 type Processes interface {
 	// Interrupt stops an attempt in the host with that process id.
 	Interrupt(pid int, lease uint64)
-	// Ended waits a moment for the end of the process and says how it ended; ok is
-	// false when it lives on or is no host.
+	// Ended waits a moment for the process to exit, and says how it exited. ok is false if it still
+	// runs or is not a host.
 	Ended(pid int) (e Exit, ok bool)
-	// Kill ends the process, and reports whether it is a host.
+	// Kill kills the process, and reports whether it is a host.
 	Kill(pid int, why string) bool
-	// Starting reports whether the process is a host that has not been ready. If its script ends, the
-	// host does too, and one line of the log tells both.
+	// Starting reports whether the process is a host that is not ready yet. If its script ends, the
+	// host exits too, and one log line reports both.
 	Starting(pid int) bool
 }
 
-// Worker is one worker of the configuration: a script and its runners, or runners that
-// come from outside.
+// Worker is one worker of the configuration: a script and its runners, or runners that run outside
+// pogod.
 type Worker struct {
 	Name   string
 	Queues []string // served in this order
-	Script string   // for messages; "" for runners from outside
+	Script string   // for messages; "" if the runners run outside pogod
 	// MaxJobs is how many jobs a script is given before it is told to end; 0: no bound.
 	MaxJobs int
 	// Program is started for each job, in place of runners; nil: it has runners.
@@ -89,7 +89,7 @@ type Config struct {
 	Attempts     Attempts
 	Offers       Offers
 	Processes    Processes
-	// Ack settles the job of a Program that has ended well, and Output takes what one prints.
+	// Ack settles the job of a Program that succeeded. Output receives what a Program prints.
 	Ack    func(ctx context.Context, queue, delivery string) error
 	Output func(worker string, lease uint64, text string)
 	// KillGrace is how long after its interrupt an attempt may be stuck before its PHP
@@ -104,7 +104,7 @@ type Runners struct {
 	cfg Config
 	set atomic.Pointer[settings] // what Configure replaces
 
-	mu       sync.Mutex // guards what follows; held for map operations, never across a call that waits
+	mu       sync.Mutex // guards the fields below; held for map operations, never during a call that waits
 	runners  map[*link.Conn]*runner
 	attempts map[uint64]*attempt     // by lease: running
 	handled  map[uint64]struct{}     // leases that were started or given back, until the state no longer has them
@@ -118,7 +118,7 @@ type Runners struct {
 	// Connections that have asked for a delivery (reserve.go).
 	reservers map[*link.Conn]*reserver
 	draining  bool
-	idle      chan struct{} // non-nil while somebody waits for no attempt to run
+	idle      chan struct{} // non-nil while Drain waits for the last attempt
 
 	wake chan struct{} // holds one signal: a runner came free, an attempt ended
 	quit chan struct{}
@@ -139,9 +139,9 @@ func NewRunners(cfg Config) *Runners {
 	return rs
 }
 
-// While the configuration changes, old and new hosts both have runners. So the node first configures
-// Runners and Dispatch with the old and the new entries together, then replaces the hosts, and then
-// configures the new entries alone.
+// While the configuration changes, old and new hosts both have runners. So the node first
+// configures Runners and Dispatch with the old and the new entries together, then replaces the
+// hosts, and then configures only the new entries.
 
 // settings of Runners, which change together.
 type settings struct {
@@ -149,8 +149,8 @@ type settings struct {
 	killGrace time.Duration
 }
 
-// Configure replaces Config.Workers and KillGrace. Runners of a worker that is gone end their
-// attempts and get no more jobs.
+// Configure replaces Config.Workers and KillGrace. Runners of a worker that was removed finish
+// their attempts and get no more jobs.
 func (rs *Runners) Configure(workers []Worker, killGrace time.Duration) {
 	rs.set.Store(&settings{workers, killGrace})
 	rs.dismissWaiting()
@@ -158,7 +158,7 @@ func (rs *Runners) Configure(workers []Worker, killGrace time.Duration) {
 
 func (rs *Runners) workers() []Worker { return rs.set.Load().workers }
 
-// Close stops reconciling and waits for what is under way. Drain first.
+// Close stops reconciling and waits for the work in progress. Call Drain first.
 func (rs *Runners) Close() {
 	close(rs.quit)
 	rs.wg.Wait()

@@ -15,8 +15,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// starter starts processes from one thread that lives as long as it: the kernel kills a process
-// when the thread that started it has gone. It also reaps what the node has inherited.
+// starter starts all processes from one long-lived thread, because the kernel kills a process when
+// the thread that started it exits. It also reaps the orphans that the node inherits.
 type starter struct {
 	orders chan func()
 }
@@ -26,7 +26,7 @@ const reapEvery = 10 * time.Second
 
 func newStarter() *starter {
 	s := &starter{orders: make(chan func())}
-	// Hosts whose parent has ended are the node's, and so is what jobs leave behind.
+	// The node inherits hosts whose parent has exited, and processes that jobs leave behind.
 	_ = unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) // Linux has it since 3.4
 	go s.run()                                              // ended by close
 	return s
@@ -51,8 +51,8 @@ func (s *starter) run() {
 
 func (s *starter) close() { close(s.orders) }
 
-// start runs a program with descriptors from 3 on, env over this process's own environment,
-// and its output going to output.
+// start runs a program. files become its descriptors from 3 on, env overrides this process's
+// environment, and its output goes to output.
 func (s *starter) start(command, env []string, output *os.File, files []*os.File) (*os.Process, error) {
 	cmd := exec.Command(command[0], command[1:]...)
 	cmd.Env = append(environment(), env...)
@@ -64,15 +64,15 @@ func (s *starter) start(command, env []string, output *os.File, files []*os.File
 	return cmd.Process, err
 }
 
-// reap waits for dead children that nobody waits for: those that were dead at the last look, too.
-// It returns the others that are dead now.
+// reap reaps the zombies that were already dead at the last check, because nobody else waits for
+// them. It returns the new zombies.
 func reap(before []int) (dead []int) {
 	var info unix.Siginfo
 	if unix.Waitid(unix.P_ALL, 0, &info, unix.WEXITED|unix.WNOHANG|unix.WNOWAIT, nil) != nil || info.Signo == 0 {
 		return nil // the usual case
 	}
 
-	files, _ := filepath.Glob("/proc/[0-9]*/stat") // the pattern is right
+	files, _ := filepath.Glob("/proc/[0-9]*/stat") // the pattern is valid
 	for _, file := range files {
 		pid, _ := strconv.Atoi(filepath.Base(filepath.Dir(file)))
 		switch {
@@ -80,18 +80,18 @@ func reap(before []int) (dead []int) {
 		case slices.Contains(before, pid):
 			_, _ = unix.Wait4(pid, nil, unix.WNOHANG, nil) // it is dead: this does not wait
 		default:
-			dead = append(dead, pid) // perhaps somebody is just about to wait for it
+			dead = append(dead, pid) // its owner may be about to wait for it
 		}
 	}
 	return dead
 }
 
-// deadChild tells whether that is the stat file of a zombie of this process.
+// deadChild reports whether file is the stat file of a zombie child of this process.
 func deadChild(file string) bool {
 	stat, err := os.ReadFile(file)
 	if err != nil {
 		return false // it has gone
 	}
-	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:])) // behind its name
+	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:])) // the fields after its name
 	return len(fields) > 1 && fields[0] == "Z" && fields[1] == strconv.Itoa(os.Getpid())
 }

@@ -44,20 +44,19 @@ func (rs *Runners) Status() []WorkerStatus {
 	return all
 }
 
-// Named is what the log calls an attempt.
+// Named identifies an attempt in the log.
 type Named struct {
 	Queue   string
 	Job     string
 	Attempt uint64
-	// Unsettled: a worker script runs it, so a fatal error becomes its reason.
+	// Unsettled means that a worker script runs the job and has not settled it, so a fatal error becomes its reason.
 	Unsettled bool
 }
 
-// keptNames is how many attempts that ended keep their names, for output that comes
-// behind the end.
+// keptNames is how many ended attempts keep their names, for output that arrives late.
 const keptNames = 256
 
-// Named returns which job runs, or ran lately, under a lease.
+// Named returns which job runs, or recently ran, under a lease.
 func (rs *Runners) Named(lease uint64) (n Named, ok bool) {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()

@@ -8,12 +8,12 @@ import (
 	"time"
 )
 
-// days go from the first to the last. Both are written in the layout, so they compare as text.
+// days is a range of days, both ends included. Both are written in layout, so they compare as text.
 type days struct{ layout, first, last string }
 
 const eachYear = "01-02"
 
-// maxExcluded is how many excluded days in a row are passed over before a rule has no slot any more.
+// maxExcluded is how many excluded days in a row are skipped. After that, the rule has no next slot.
 const maxExcluded = searchYears * 366
 
 func (r *Rule) exclude(list []string) error {
@@ -23,7 +23,7 @@ func (r *Rule) exclude(list []string) error {
 	for _, text := range list {
 		d, ok := parseDays(text)
 		if !ok {
-			return fmt.Errorf(`must have days, as "2026-12-24", "12-25" or "2026-08-01..2026-08-15", not %q`, text)
+			return fmt.Errorf(`must list days, such as "2026-12-24", "12-25" or "2026-08-01..2026-08-15", not %q`, text)
 		}
 		r.excluded = append(r.excluded, d)
 	}
@@ -59,7 +59,7 @@ func (r *Rule) excludes(slot time.Time) bool {
 	})
 }
 
-// sameDayUntil returns the next midnight, or when the clock is set before that.
+// sameDayUntil returns the next midnight, or the next change of the zone's offset if that comes first.
 func sameDayUntil(t time.Time) time.Time {
 	const day = 24 * time.Hour
 	midnight := t.Add(day - sinceSlot(showing(t, offset(t)), day))

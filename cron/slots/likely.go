@@ -15,7 +15,7 @@ func didYouMean(likely string) string {
 	return fmt.Sprintf(": did you mean %q?", likely)
 }
 
-// likelyZone is a zone's name as it is written: "america/new york" is America/New_York.
+// likelyZone guesses the correct name of a zone: "america/new york" is America/New_York.
 func likelyZone(name string) string {
 	words := strings.FieldsFunc(name, func(r rune) bool { return r == ' ' || r == '_' })
 	for i, word := range words {
@@ -41,7 +41,7 @@ func likelyZone(name string) string {
 	return ""
 }
 
-// likelyCron mends a word such as "@daily", or the number of fields. It guesses no number.
+// likelyCron corrects a word such as "@daily", or the number of fields. It guesses no number.
 func likelyCron(text string) string {
 	var guesses []string
 	switch fields := strings.Fields(text); {
@@ -60,7 +60,7 @@ func likelyCron(text string) string {
 	return ""
 }
 
-// slips returns the words that differ from one by a letter, or by two that have changed places.
+// slips returns the words that differ from word by one letter, or by two swapped letters.
 func slips(word string) (all []string) {
 	const longest = 40
 	for i := range min(len(word), longest) {

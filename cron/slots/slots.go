@@ -1,14 +1,14 @@
 // Package slots says when a schedule is due: the rules of clocks, calendars and time zones.
 //
-// An expression says what a clock on the wall shows. Which instants those are is decided here,
-// where a zone's clock is set ahead or back:
+// An expression describes wall-clock times. This package decides which instants those are when a
+// zone's clock is set forward or back:
 //
-//	the clock leaves a time out      it is due right after the gap
+//	the clock skips a time           it is due right after the gap
 //	the clock shows a time twice     it is due the first time
 //
-// An expression for each hour (its hours are *) is a pace rather than a time: it goes on with
-// what the clock shows, so that a job of each quarter of an hour runs in the repeated hour, too,
-// and nothing is made up for a missing one. An interval (every) does not look at clocks at all.
+// An expression for every hour (its hours are *) describes a pace rather than a time, and follows
+// the clock. So a job that runs every quarter of an hour also runs in the repeated hour, and a
+// skipped hour is not caught up. An interval (every) ignores wall clocks.
 package slots
 
 import (
@@ -22,9 +22,9 @@ import (
 	"github.com/netresearch/go-cron"
 )
 
-// Spec is what a configuration says of a schedule's times: just one of Cron, Every and At.
+// Spec holds the configured times of a schedule. Exactly one of Cron, Every and At is set.
 type Spec struct {
-	Name     string        // H in Cron is chosen by it
+	Name     string        // its hash chooses the value of H in Cron
 	Cron     string        // five fields, six with seconds before them, or "@daily" and the like
 	Every    time.Duration // whole seconds
 	At       string        // "2026-12-31 23:59", once
@@ -41,9 +41,9 @@ type Error struct {
 func (e *Error) Error() string { return e.Key + " " + e.Err.Error() }
 func (e *Error) Unwrap() error { return e.Err }
 
-// Rule gives the slots of a schedule, one after the other. It may be used from anywhere.
+// Rule gives the slots of a schedule, one after the other. It is safe for concurrent use.
 type Rule struct {
-	every time.Duration // wall and pace are empty with it
+	every time.Duration // if set, wall and pace are unset
 	zone  *time.Location
 	wall  func(after time.Time) time.Time // the next local time, written as if it were UTC; zero: none
 	pace  bool                            // each hour
@@ -51,8 +51,8 @@ type Rule struct {
 	excluded []days
 }
 
-// parser reads what crontab does, and L, W, # and H. As there, a day counts that either of two
-// restricted day fields names.
+// parser accepts crontab's syntax, and L, W, # and H. As in crontab, if both day fields are
+// restricted, a day must match only one of them.
 var parser = cron.MustNewParser(cron.SecondOptional | cron.Minute | cron.Hour | cron.Dom | cron.Month | cron.Dow |
 	cron.Descriptor | cron.Hash | cron.Extended | cron.DowOrDom | cron.StepWildcard).WithMaxSearchYears(searchYears)
 
@@ -61,7 +61,7 @@ const searchYears = 9
 
 const everyHour = 1<<24 - 1
 
-var errAlone = errors.New("must stand alone: say just one of cron, every and at")
+var errAlone = errors.New("must be used alone: set only one of cron, every and at")
 
 // Parse returns the rule of a Spec, or an *Error.
 func Parse(s Spec) (*Rule, error) {
@@ -85,7 +85,7 @@ func Parse(s Spec) (*Rule, error) {
 func parseTimes(s Spec) (r *Rule, key string, err error) {
 	switch {
 	case s.Cron == "" && s.Every == 0 && s.At == "":
-		return nil, "cron", errors.New(`must say when, as "0 9 * * MON-FRI", or else every or at`)
+		return nil, "cron", errors.New(`must be set, such as "0 9 * * MON-FRI", unless every or at is set`)
 	case s.Every != 0 && (s.Cron != "" || s.At != ""):
 		return nil, "every", errAlone
 	case s.At != "" && s.Cron != "":
@@ -101,7 +101,7 @@ func parseTimes(s Spec) (r *Rule, key string, err error) {
 	return r, "cron", err
 }
 
-// zones has each *time.Location that was read, by name: thousands of schedules share a few.
+// zones caches each loaded *time.Location by name, because thousands of schedules share a few.
 var zones sync.Map
 
 func parseZone(name string) (*time.Location, error) {
@@ -115,17 +115,17 @@ func parseZone(name string) (*time.Location, error) {
 		return zone, nil
 	}
 	hint := didYouMean(likelyZone(name))
-	return nil, fmt.Errorf(`must be the name of a time zone, as "Europe/Lisbon" or "UTC", not %q%s`, name, hint)
+	return nil, fmt.Errorf(`must be the name of a time zone, such as "Europe/Lisbon" or "UTC", not %q%s`, name, hint)
 }
 
 func parseEvery(d time.Duration) (*Rule, error) {
 	if d < time.Second || d%time.Second != 0 {
-		return nil, fmt.Errorf(`must be whole seconds, as "90s" or "15m", not %s`, d)
+		return nil, fmt.Errorf(`must be whole seconds, such as "90s" or "15m", not %s`, d)
 	}
 	return &Rule{every: d}, nil
 }
 
-// layouts of a time that At may be written in.
+// layouts are the time formats that At accepts.
 var layouts = []string{"2006-01-02 15:04", "2006-01-02 15:04:05", "2006-01-02T15:04", "2006-01-02T15:04:05"}
 
 func parseAt(text string) (*Rule, error) {
@@ -141,7 +141,7 @@ func parseAt(text string) (*Rule, error) {
 			return time.Time{}
 		}}, nil
 	}
-	return nil, fmt.Errorf(`must be a day and a time, as "2026-12-31 23:59", not %q: the zone is timezone's`, text)
+	return nil, fmt.Errorf(`must be a day and a time, such as "2026-12-31 23:59", not %q: timezone sets the zone`, text)
 }
 
 func parseCron(text, name string) (*Rule, error) {
@@ -151,14 +151,14 @@ func parseCron(text, name string) (*Rule, error) {
 	if every, ok := strings.CutPrefix(text, "@every "); ok {
 		d, err := time.ParseDuration(strings.TrimSpace(every))
 		if err != nil {
-			return nil, fmt.Errorf(`must have a duration behind @every, as "@every 15m", not %q`, every)
+			return nil, fmt.Errorf(`must have a duration after @every, such as "@every 15m", not %q`, every)
 		}
 		return parseEvery(d)
 	}
 
 	parsed, err := parser.ParseWithHashKey(text, name)
 	if err != nil {
-		const form = `minute, hour, day of the month, month and day of the week, as "0 9 * * MON-FRI", or "@daily"`
+		const form = `minute, hour, day of the month, month and day of the week, such as "0 9 * * MON-FRI", or "@daily"`
 		return nil, fmt.Errorf("must be %s, not %q: %w%s", form, text, err, didYouMean(likelyCron(text)))
 	}
 	spec, ok := parsed.(*cron.SpecSchedule)
@@ -169,13 +169,13 @@ func parseCron(text, name string) (*Rule, error) {
 
 	spec.Location = time.UTC
 	if spec.Next(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)).IsZero() {
-		return nil, fmt.Errorf("must come to pass, but no day is as %q says: "+
-			"look at its day of the month and its month", text)
+		return nil, fmt.Errorf("must match some day, but %q matches none: "+
+			"check its day of the month and its month", text)
 	}
 	return &Rule{wall: spec.Next, pace: spec.Hour&everyHour == everyHour}, nil
 }
 
-// Zone returns the zone whose clocks are meant.
+// Zone returns the rule's time zone.
 func (r *Rule) Zone() *time.Location { return r.zone }
 
 // Next returns the first slot after an instant, in UTC and whole seconds; ok is false when
@@ -194,11 +194,11 @@ func (r *Rule) Next(after time.Time) (slot time.Time, ok bool) {
 func (r *Rule) next(after time.Time) (slot time.Time, ok bool) {
 	after = time.Unix(after.Unix(), 0)
 	if r.every > 0 {
-		// The same slots whoever counts them, and since whenever.
+		// The slots do not depend on who computes them, or from when.
 		return after.Add(r.every - sinceSlot(after, r.every)).UTC(), true
 	}
 
-	// While a zone's offset stays the same, what its clock shows says the instant.
+	// While a zone's offset stays the same, each wall-clock time is exactly one instant.
 	t, floor := after.In(r.zone), showing(after, offset(after.In(r.zone)))
 	for {
 		begin, end := t.ZoneBounds()
@@ -220,13 +220,13 @@ func (r *Rule) next(after time.Time) (slot time.Time, ok bool) {
 			return slot.UTC(), true
 		}
 		if !r.pace && next.Before(showing(end, offset(end))) {
-			return end.UTC(), true // the clock leaves that time out
+			return end.UTC(), true // the clock skips that time
 		}
 		t, floor = end, showing(end, offset(end)).Add(-time.Second)
 	}
 }
 
-// sinceSlot is how long the last slot of an interval is ago. They are counted from 1970 on.
+// sinceSlot is the time since the last slot of an interval. Slots are counted from 1970.
 func sinceSlot(t time.Time, every time.Duration) time.Duration {
 	step := int64(every / time.Second)
 	past := t.Unix() % step

@@ -286,11 +286,11 @@ func TestWrongOnesAreRefused(t *testing.T) {
 		spec      slots.Spec
 		key, text string
 	}{
-		{slots.Spec{}, "cron", "must say when"},
-		{slots.Spec{Cron: "@daily", Every: time.Hour}, "every", "just one of cron, every and at"},
+		{slots.Spec{}, "cron", "must be set, such as"},
+		{slots.Spec{Cron: "@daily", Every: time.Hour}, "every", "only one of cron, every and at"},
 		{slots.Spec{Cron: "0 9 * *"}, "cron", `as "0 9 * * MON-FRI"`},
 		{slots.Spec{Cron: "61 * * * *"}, "cron", "above maximum"},
-		{slots.Spec{Cron: "0 0 30 2 *"}, "cron", "must come to pass"},
+		{slots.Spec{Cron: "0 0 30 2 *"}, "cron", "must match some day"},
 		{slots.Spec{Cron: "@triggered"}, "cron", "one of @hourly"},
 		{slots.Spec{Cron: "TZ=Europe/Rome 0 9 * * *"}, "cron", "timezone ="},
 		{slots.Spec{Cron: "@every soon"}, "cron", "@every 15m"},

@@ -83,7 +83,7 @@ func TestSchedules(t *testing.T) {
 		{post(SchedulePath("a/b", "run")), queue.ErrFull, 507, "the queue is full", "run a/b"},
 		{post(SchedulePath("a/b", "pause")), nil, 200, `{"schedule":"a/b","paused":true}`, "pause a/b"},
 		{post(SchedulePath("a/b", "resume")), nil, 200, `{"schedule":"a/b","paused":false}`, "resume a/b"},
-		{post(SchedulePath("a/b", "pause")), cron.ErrChanged, 409, "ask again", "pause a/b"},
+		{post(SchedulePath("a/b", "pause")), cron.ErrChanged, 409, "try again", "pause a/b"},
 		{post(SchedulePath("a/b", "pause")), errors.New("no leader"), 503, "no leader", "pause a/b"},
 		{post(SchedulePath("c", "pause")), nil, 404, "there is no schedule with this name", "pause c"},
 		{get(SchedulePath("a/b", "run")), nil, 405, "POST", ""},

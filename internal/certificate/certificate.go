@@ -13,11 +13,11 @@ import (
 	"time"
 )
 
-// lookEvery is how often the files of a certificate are looked at, when clients come.
+// lookEvery is how often the files of a certificate are checked, while clients connect.
 const lookEvery = time.Second
 
-// Certificate is a certificate and its key in two PEM files, which are loaded again when
-// they have changed. While they make no sense, the last that did is used.
+// Certificate is a certificate and its key in two PEM files, which are loaded again when they have
+// changed. While they are invalid, the last valid pair is used.
 type Certificate struct {
 	what, cert, key string
 	log             *slog.Logger
@@ -29,7 +29,7 @@ type Certificate struct {
 	seen   [2]os.FileInfo // of cert and key, before they were loaded, with success or not
 }
 
-// Load loads the certificate of a server, which what names in the log, as "the web server".
+// Load loads the certificate of a server. what names the server in the log, such as "the web server".
 func Load(what, cert, key string, log *slog.Logger) (*Certificate, error) {
 	c := &Certificate{what: what, cert: cert, key: key, log: log, every: lookEvery}
 	_, err := c.loadLocked() // nobody else has c yet
@@ -43,7 +43,7 @@ func (c *Certificate) Get(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	if time.Since(c.looked) >= c.every {
 		switch changed, err := c.loadLocked(); {
 		case err != nil && changed:
-			c.log.Error("the certificate of "+c.what+" has changed and cannot be used: the one from before stays",
+			c.log.Error("the certificate of "+c.what+" has changed and cannot be used: the previous one stays in use",
 				"cert", c.cert, "key", c.key, "error", err)
 		case changed:
 			c.log.Info("the certificate of "+c.what+" has changed", "cert", c.cert)
@@ -70,14 +70,14 @@ func (c *Certificate) loadLocked() (changed bool, err error) {
 		return true, fmt.Errorf("%s and %s: %w", c.cert, c.key, err)
 	}
 	if now := time.Now(); c.loaded != nil && now.After(pair.Leaf.NotAfter) && !now.After(c.loaded.Leaf.NotAfter) {
-		return true, fmt.Errorf("%s has ended, at %s", c.cert, pair.Leaf.NotAfter.UTC().Format(time.RFC3339))
+		return true, fmt.Errorf("%s expired at %s", c.cert, pair.Leaf.NotAfter.UTC().Format(time.RFC3339))
 	}
 
 	c.loaded = &pair
 	return true, nil
 }
 
-// End returns when the certificate in a PEM file ends, the first if there are several.
+// End returns when the first certificate in a PEM file expires.
 func End(file string) (time.Time, error) {
 	text, err := os.ReadFile(file)
 	if err != nil {
@@ -94,7 +94,7 @@ func End(file string) (time.Time, error) {
 	return cert.NotAfter, nil
 }
 
-// same tells whether a file, or none, is as it was.
+// same reports whether a file is unchanged. nil means that it does not exist.
 func same(now, then os.FileInfo) bool {
 	if now == nil || then == nil {
 		return now == nil && then == nil

@@ -1,4 +1,4 @@
-// Package children ends the processes that one attempt has started, and no others.
+// Package children kills the processes that one attempt has started, and no others.
 //
 // A process group cannot tell them apart: it also holds what earlier jobs left running, and programs
 // such as timeout and setsid leave it. An environment variable is lost when a script passes its own.
@@ -13,8 +13,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Kill kills what the PHP host with that process id has started under a lease. Interrupt the attempt
-// first: a script that waits for a child would go on, and might ack its job.
+// Kill kills what the PHP host with that process id has started under a lease. Interrupt the
+// attempt first: a script that waits for a child would continue, and might ack its job.
 func Kill(host int, lease uint64) {
 	mark := uint64(host)<<32 | uint64(uint32(lease))
 	seen := map[int]bool{host: true}
@@ -24,7 +24,7 @@ func Kill(host int, lease uint64) {
 		entries, _ := os.ReadDir("/proc") // without it none is found
 		for _, entry := range entries {
 			if pid, err := strconv.Atoi(entry.Name()); err == nil && !seen[pid] && marked(pid, mark) {
-				_ = unix.Kill(pid, unix.SIGKILL) // it may have ended
+				_ = unix.Kill(pid, unix.SIGKILL) // it may have exited
 				seen[pid], again = true, true
 			}
 		}

@@ -368,7 +368,7 @@ func TestQueueTables(t *testing.T) {
 		{"show", "nowhere"}, {"peek", "nowhere"}, {"failed", "nowhere"}, {"retry", "nowhere", "--all"},
 	} {
 		code, out, errs := run(Deps{}, append(append([]string{"queue"}, args...), "--admin", addr)...)
-		want := "answers 404: queue nowhere: the queue is not declared: add it to [queue] or switch auto_create on\n"
+		want := "answers 404: queue nowhere: the queue is not declared: add it to [queue] or turn auto_create on\n"
 		if code != ExitFailed || out != "" || !strings.HasSuffix(errs, want) {
 			t.Errorf("%v: %d %q %q", args, code, out, errs)
 		}

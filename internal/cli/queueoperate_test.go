@@ -32,7 +32,7 @@ func TestQueueOperate(t *testing.T) {
 			"pause nowhere",
 			screens{},
 			"", 1, "",
-			"answers 404: queue nowhere: the queue is not declared: add it to [queue] or switch auto_create on\n",
+			"answers 404: queue nowhere: the queue is not declared: add it to [queue] or turn auto_create on\n",
 			"pause nowhere",
 		},
 		{
@@ -41,7 +41,7 @@ func TestQueueOperate(t *testing.T) {
 		},
 		{"remove sms", screens{}, "", 0, "sms is removed\n", "", "remove sms"},
 		{"remove mail", screens{}, "", 1, "", "answers 409: queue mail: the queue has jobs: " +
-			"clear deletes those that wait, purge those that have failed\n", "remove mail"},
+			"clear deletes the waiting jobs, and purge deletes the failed jobs\n", "remove mail"},
 		{"clear mail", screens{}, "", 0, "15 jobs deleted\n", "", "clear mail"},
 		{"clear mail --json", screens{}, "", 0, `{"queue":"mail","count":15}` + "\n", "", "clear mail"},
 		{"clear mail", screens{stderr: true}, "y\n", 0, "15 jobs deleted\n", asked, "clear mail"},
@@ -49,7 +49,7 @@ func TestQueueOperate(t *testing.T) {
 		{"clear mail --yes", screens{true, true}, "", 0, "15 jobs deleted\n", "", "clear mail"},
 		{"clear mail --dry-run", screens{true, true}, "", 0, "15 jobs would be deleted: 12 ready, 3 delayed\n", "", ""},
 		{"clear mail --dry-run --json", screens{}, "", 0, `{"queue":"mail","count":15,"dry_run":true}` + "\n", "", ""},
-		{"clear nowhere --dry-run", screens{}, "", 1, "", "add it to [queue] or switch auto_create on\n", ""},
+		{"clear nowhere --dry-run", screens{}, "", 1, "", "add it to [queue] or turn auto_create on\n", ""},
 		{"delete mail 5-6", screens{}, "", 0, "1 job deleted\n", "", "delete mail 5-6"},
 		{"delete mail 1-2", screens{}, "", 0, "1 job asked to stop\n", "", "delete mail 1-2"},
 		{"delete mail", screens{}, "", 2, "", `takes a queue and the id of a job, as "pogod queue delete QUEUE ID": ` +
@@ -117,7 +117,7 @@ func TestQueueDrain(t *testing.T) {
 			"\"pogod queue resume mail\" has its 4 jobs handed out, " +
 			"\"pogod queue clear mail\" deletes those that wait\n"},
 		{"paused and empty", "mail", []uint64{0}, true, false, 0, "mail is empty", ""},
-		{"unknown", "nowhere", []uint64{0}, false, false, 1, "", "add it to [queue] or switch auto_create on\n"},
+		{"unknown", "nowhere", []uint64{0}, false, false, 1, "", "add it to [queue] or turn auto_create on\n"},
 		{"no time", "mail --timeout -1s", []uint64{0}, false, false, 2, "", "--timeout must not be below 0\n"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

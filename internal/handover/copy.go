@@ -6,21 +6,21 @@ import (
 	"time"
 )
 
-// Buffers of Copy, in bytes. An idle connection keeps them, and clients say little.
+// Buffers of Copy, in bytes. An idle connection keeps them, and clients send little.
 const (
 	toClient   = 4 << 10
 	fromClient = 512
 )
 
-// Patience is for Copy: a little longer than the hub waits for a client that takes nothing.
+// Patience is for Copy: a little longer than the hub waits for a client that reads nothing.
 const Patience = 40 * time.Second
 
-// Copy is for a connection that cannot be given away, as one with TLS. It copies both ways until one
-// side ends, and closes both. The client gets all that the server wrote before it closed, unless it
-// takes nothing for as long as patience: behind a write that waits, the server's end is not seen.
+// Copy is for a connection that cannot be handed over, such as one with TLS. It copies both ways until one side ends,
+// and closes both. The client gets everything that the server wrote before it closed, unless it reads nothing for the
+// time patience. That limit is needed because a blocked write hides that the server has closed.
 func Copy(client, server net.Conn, patience time.Duration) {
 	_, _ = client.SetDeadline(time.Time{}), server.SetDeadline(time.Time{}) // a closed one ends below
-	end := func() { _, _ = server.Close(), client.Close() }                 // again, for the second
+	end := func() { _, _ = server.Close(), client.Close() }                 // both directions call it
 
 	var listening sync.WaitGroup
 	defer listening.Wait()

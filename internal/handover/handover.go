@@ -4,8 +4,8 @@
 //
 //	| client's address, 16 bytes | n, 4 bytes, big-endian | n bytes that the client has sent |
 //
-// With a descriptor beside these bytes (SCM_RIGHTS) the receiver has the client's own connection, and
-// needs the sender no longer. Without one the unix connection stands for the client's.
+// If a descriptor comes with these bytes (SCM_RIGHTS), the receiver has the client's own connection, and no
+// longer needs the sender. Otherwise the unix connection carries the client's traffic.
 package handover
 
 import (
@@ -30,7 +30,7 @@ const (
 // Client is what the sender knows of a connection.
 type Client struct {
 	Address netip.Addr
-	Read    []byte // what comes before the connection's next byte
+	Read    []byte // bytes that the sender has already read from the client
 }
 
 func (c Client) encode() []byte {
@@ -61,8 +61,8 @@ func Announce(to *net.UnixConn, c Client) error {
 	return err
 }
 
-// Take reads what Give or Announce has sent, and returns the connection to the client. It closes from,
-// unless that is the one.
+// Take reads what Give or Announce has sent, and returns the connection to the client. It closes
+// from, unless it returns it.
 func Take(from *net.UnixConn) (conn net.Conn, c Client, err error) {
 	head, control := make([]byte, headSize), make([]byte, unix.CmsgSpace(4))
 	n, controlled, flags, _, err := from.ReadMsgUnix(head, control)
@@ -79,7 +79,7 @@ func Take(from *net.UnixConn) (conn net.Conn, c Client, err error) {
 		}
 	}()
 	if flags&unix.MSG_CTRUNC != 0 {
-		return nil, c, errors.New("a descriptor was lost: this process may have no more")
+		return nil, c, errors.New("a descriptor was lost: this process may have run out of descriptors")
 	}
 
 	if _, err := io.ReadFull(from, head[n:]); err != nil {
@@ -87,7 +87,7 @@ func Take(from *net.UnixConn) (conn net.Conn, c Client, err error) {
 	}
 	size := binary.BigEndian.Uint32(head[addressSize:])
 	if size > maxRead {
-		return nil, c, fmt.Errorf("%d bytes come with a connection, of %d that may", size, maxRead)
+		return nil, c, fmt.Errorf("%d bytes came with a connection, and the limit is %d", size, maxRead)
 	}
 	c = Client{Address: netip.AddrFrom16([addressSize]byte(head)).Unmap(), Read: make([]byte, size)}
 	if _, err := io.ReadFull(from, c.Read); err != nil {

@@ -3,7 +3,7 @@ package link
 // AccessLine is one line of the access log of pages, as JSON: in a file, and in an Access
 // frame.
 type AccessLine struct {
-	Time    string  `json:"time"`              // when it came, RFC 3339 with milliseconds
+	Time    string  `json:"time"`              // when the request arrived, RFC 3339 with milliseconds
 	Client  string  `json:"client"`            // its address
 	Method  string  `json:"method"`            //
 	Path    string  `json:"path"`              // with the query, as the client sent it

@@ -9,16 +9,16 @@ import (
 )
 
 var (
-	// ErrNotSent is returned by Client when the request did not leave: nothing
-	// happened. Its code towards PHP is 2.
+	// ErrNotSent is returned by Client when the request was not sent, so nothing happened. PHP gets
+	// code 2.
 	ErrNotSent = errors.New("link: no node is reachable")
-	// ErrLost is returned by Client when the link was lost after sending: the
-	// outcome is unknown. Its code towards PHP is 5.
+	// ErrLost is returned by Client when the link was lost after sending: the outcome is unknown.
+	// PHP gets code 5.
 	ErrLost = errors.New("link: the link was lost after sending, the outcome is unknown")
 )
 
-// Client is one connection to a node, for tools and tests. It carries one call at
-// a time and is not safe for use by several goroutines at once, Close excepted.
+// Client is one connection to a node, for tools and tests. It carries one call at a time and is not
+// safe for concurrent use, except for Close.
 type Client struct {
 	nc  net.Conn
 	r   *bufio.Reader
@@ -44,11 +44,11 @@ func Dial(ctx context.Context, path string, role Role, name string) (*Client, er
 	return c, nil
 }
 
-// Call sends a request and waits for its answer. After an error the connection is
-// of no further use. Errors wrap ErrNotSent or ErrLost.
+// Call sends a request and waits for its answer. After an error the connection cannot be used
+// again. Errors wrap ErrNotSent or ErrLost.
 func (c *Client) Call(f Builder) (code int32, body []byte, err error) {
 	if err := c.Send(f); err != nil {
-		return 0, nil, fmt.Errorf("%w: %w", ErrNotSent, err) // the node does nothing for half a frame
+		return 0, nil, fmt.Errorf("%w: %w", ErrNotSent, err) // the node ignores half a frame
 	}
 	code, body, err = readAnswer(c.r)
 	if err != nil {

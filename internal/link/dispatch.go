@@ -9,7 +9,7 @@ const (
 	NoOutcome Outcome = 0 // there was no task, or it has not returned
 	Returned  Outcome = 1 // the result is an envelope that says ok
 	Refused   Outcome = 2 // the result is an envelope that says not ok
-	Broke     Outcome = 3 // the result is a sentence: there is no envelope
+	Broke     Outcome = 3 // there is no envelope; the result is an error message
 )
 
 // TaskBit is set in the number of every task and in no lease.

@@ -7,7 +7,7 @@ import (
 	"io"
 )
 
-// Version of the protocol, sent in Hello. A node refuses another.
+// Version of the protocol, sent in Hello. A node refuses any other version.
 const Version = 2
 
 // MaxFrame bounds the length that a frame or an answer announces, in bytes:
@@ -75,7 +75,7 @@ const BadArgument = -1
 // Role says what a connection is for; the second field of Hello.
 type Role int64
 
-// The roles. The name beside them in Hello is the worker's or the host's.
+// The roles. Hello also carries the name of the worker or host.
 const (
 	RolePHP    Role = 1 // functions only: web pages, the command line
 	RoleWorker Role = 2 // a process that runs a worker script: Next, Ended, and functions
@@ -126,14 +126,14 @@ func (f Builder) Frame() ([]byte, error) {
 	return f.b, nil
 }
 
-// Fields reads the fields of a frame in order. The first failure sticks: read
-// all of them, then ask Done.
+// Fields reads the fields of a frame in order. The first failure sticks: read all of them, then
+// call Done.
 type Fields struct {
 	b   []byte
 	bad bool
 }
 
-// NewFields reads b, the bytes behind a frame's op. The fields alias b.
+// NewFields reads b, the bytes after a frame's op. The fields alias b.
 func NewFields(b []byte) *Fields { return &Fields{b: b} }
 
 // Bytes returns the next field; it aliases the frame.
@@ -201,8 +201,8 @@ func readMessage(r io.Reader, head, buf []byte) ([]byte, error) {
 	return readBody(r, buf, int(length-inHead))
 }
 
-// readBody reads n bytes. Memory grows with what arrives, not with what a length
-// announced, so that a peer cannot make us allocate by claiming.
+// readBody reads n bytes. Memory grows with the bytes that arrive, not with the announced length,
+// so a false length cannot make us allocate much.
 func readBody(r io.Reader, buf []byte, n int) ([]byte, error) {
 	const step = 1 << 20
 	buf = buf[:0]
@@ -233,7 +233,7 @@ func appendAnswer(b []byte, code int32, body []byte) []byte {
 	return append(b, body...)
 }
 
-// readAnswer reads one answer; body is the caller's.
+// readAnswer reads one answer; the caller owns body.
 func readAnswer(r io.Reader) (code int32, body []byte, err error) {
 	var head [8]byte
 	body, err = readMessage(r, head[:], nil)

@@ -31,13 +31,13 @@ type Handler interface {
 	Closed(c *Conn)
 }
 
-// Greeter is a Handler that has something to tell each connection at its beginning.
+// Greeter is a Handler that sends a greeting on each new connection.
 type Greeter interface {
 	// Greeting is the body of Hello's answer, see AppendGreeting.
 	Greeting() []byte
 }
 
-// Peer is what a connection said of itself in Hello, and what the kernel says.
+// Peer describes the other end of a connection, from its Hello and from the kernel.
 type Peer struct {
 	Role Role
 	Name string // the worker's, the host's or the tool's
@@ -95,7 +95,7 @@ type Server struct {
 	mu     sync.Mutex // guards conns and closed
 	conns  map[*Conn]struct{}
 	closed bool
-	wg     sync.WaitGroup // the accept loop and one goroutine a connection
+	wg     sync.WaitGroup // the accept loop and one goroutine per connection
 }
 
 // Listen makes the socket at path with mode 0600 (an old one there is replaced:
@@ -110,11 +110,11 @@ func Listen(path string, h Handler, log *slog.Logger) (*Server, error) {
 	return s, nil
 }
 
-// Nobody is no group for Open.
+// Nobody is the group argument of Open that allows no group.
 const Nobody = -1
 
-// Open makes a unix socket at path, to which this process's user can connect, and the
-// members of a group, which is its id. An old one there is replaced: the caller holds the
+// Open creates a unix socket at path. This process's user can connect to it, and so can the members
+// of the group with that id. It replaces an old socket, which is safe because the caller holds the
 // lock of the data directory.
 func Open(path string, group int) (*net.UnixListener, error) {
 	if len(path) > MaxSocketPath {
@@ -125,8 +125,7 @@ func Open(path string, group int) (*net.UnixListener, error) {
 		return nil, fmt.Errorf("replace the old socket: %w", err)
 	}
 
-	// A name that is not known until the mode is right: no moment at which
-	// another user could connect.
+	// Use a temporary name until the mode is right, so that no other user can connect in between.
 	tmp := filepath.Join(filepath.Dir(path), fmt.Sprintf(".s%d", os.Getpid()))
 	_ = os.Remove(tmp)
 	ln, err := net.ListenUnix("unix", &net.UnixAddr{Name: tmp, Net: "unix"})
@@ -149,19 +148,18 @@ func allow(path string, group int) error {
 		return os.Chmod(path, 0o600)
 	}
 	if err := os.Chown(path, -1, group); err != nil {
-		return fmt.Errorf("give it to group %d, in which this process's user must be: %w", group, err)
+		return fmt.Errorf("change its group to %d, which this process's user must belong to: %w", group, err)
 	}
 	return os.Chmod(path, 0o660)
 }
 
-// Shutdown stops accepting and reading: calls that have come are served and answered, and
-// each connection ends with its last one. It waits for that until ctx ends. Close comes
-// after it.
+// Shutdown stops accepting and reading. Calls that have arrived are still answered, and each
+// connection closes after its last one. It waits for that until ctx ends. Call Close afterwards.
 func (s *Server) Shutdown(ctx context.Context) {
-	s.stop((*net.UnixConn).CloseRead) // what has come is still read
+	s.stop((*net.UnixConn).CloseRead) // bytes that have arrived are still read
 
 	over := make(chan struct{})
-	go func() { // ended by the connections' ends, which Close brings about
+	go func() { // ends when all connections have closed, which Close forces
 		s.wg.Wait()
 		close(over)
 	}()
@@ -177,7 +175,7 @@ func (s *Server) Close() {
 	s.wg.Wait()
 }
 
-// stop calls end for each connection, and takes no more.
+// stop calls end for each connection, and accepts no new ones.
 func (s *Server) stop(end func(*net.UnixConn) error) {
 	s.mu.Lock()
 	s.closed = true
@@ -226,7 +224,7 @@ func (s *Server) serve(nc *net.UnixConn) {
 		s.h.Closed(c)
 	}()
 
-	// Not sooner: a peer that is greeted sends its call, and Shutdown must know of it.
+	// Greet only now: the peer then sends its call, and Shutdown must know the connection.
 	if err := s.greet(c); err != nil {
 		return // the peer has gone
 	}
@@ -275,7 +273,7 @@ func (s *Server) admit(c *Conn, r *bufio.Reader) error {
 	version, role, name := f.Int(), Role(f.Int()), f.String()
 	switch {
 	case op != Hello || f.Done() != nil:
-		err = fmt.Errorf("%w: a connection begins with Hello", ErrFrame)
+		err = fmt.Errorf("%w: a connection must begin with Hello", ErrFrame)
 	case version != Version:
 		err = fmt.Errorf("process %d speaks version %d of the link and this node %d: "+
 			"use the pogo.so that was built with this pogod", cred.Pid, version, Version)

@@ -11,8 +11,8 @@ import (
 	"strings"
 )
 
-// HostProgram finds the program that runs PHP: in lib/ beside this one, as a release has it, or
-// right beside it. "": there is none.
+// HostProgram finds the program that runs PHP. It looks in lib/ next to this program, as in a
+// release, and then directly next to it. It returns "" if there is none.
 func HostProgram() string {
 	self, err := os.Executable()
 	if err != nil {
@@ -28,17 +28,16 @@ func HostProgram() string {
 	return ""
 }
 
-// StartPHP returns the environment with which the program of PHP hosts starts PHP before
-// anything else: role is "parent", or "host" for a host without one. ini are settings over
-// php.ini.
+// StartPHP returns the environment that makes pogod-host start PHP before anything else. role is
+// "parent", or "host" for a host without a parent. ini overrides php.ini.
 func StartPHP(role string, ini map[string]string) []string {
 	return []string{"POGOD_PHP=" + role, "POGOD_PHP_INI=" + iniText(ini)}
 }
 
-// plainIni is what php.ini takes without quotes, expressions of constants included.
+// plainIni is what php.ini accepts without quotes, expressions of constants included.
 var plainIni = regexp.MustCompile(`^[\w .,:/+\-&|~!^%@]*$`)
 
-// iniText writes settings as php.ini has them, quoted where they would read as something else.
+// iniText writes settings in php.ini syntax, and quotes values that would otherwise be misread.
 func iniText(ini map[string]string) string {
 	var text bytes.Buffer
 	for _, name := range slices.Sorted(maps.Keys(ini)) {

@@ -14,14 +14,14 @@ import (
 	"pogod/internal/link"
 )
 
-// adminAccess is who may ask the admin endpoint, and how it proves itself.
+// adminAccess says who may use the admin endpoint, and which certificate the endpoint shows.
 type adminAccess struct {
 	admin.Access
 	cert  *certificate.Certificate // nil: no TLS
-	group int                      // whose members may use the socket, or link.Nobody
+	group int                      // the group whose members may use the socket, or link.Nobody
 }
 
-// readAccess reads what the configuration says of it; it stores nothing.
+// readAccess reads the adminAccess from the configuration. It stores nothing.
 func (n *node) readAccess() (a adminAccess, err error) {
 	if a.Access, err = access(n.cfg); err != nil {
 		return a, err
@@ -45,7 +45,7 @@ func (n *node) readAccess() (a adminAccess, err error) {
 	return a, nil
 }
 
-// access says who may ask at [admin] listen.
+// access says who may send requests to [admin] listen.
 func access(cfg *config.Config) (a admin.Access, err error) {
 	a.Open = cfg.Node.Mode == config.ModeDevelopment
 	for _, t := range cfg.Admin.Tokens {
@@ -58,11 +58,11 @@ func access(cfg *config.Config) (a admin.Access, err error) {
 	return a, nil
 }
 
-// endpoint is the admin endpoint, which others reach at [admin] listen, and the commands of
-// this machine over a socket. Neither takes connections from the other.
+// endpoint is the admin endpoint. It has two independent servers: one at [admin] listen, and one on
+// a unix socket for the commands on this machine.
 type endpoint struct {
 	tcp    *admin.Server
-	socket *admin.Server // nil: it could not be made
+	socket *admin.Server // nil if the socket could not be created
 }
 
 // serveAdmin starts the admin endpoint for src. If only the socket cannot be made, as on a full disk, it returns that
@@ -97,11 +97,11 @@ func (n *node) serveAdmin(a adminAccess, src admin.Source, service admin.Service
 // runAdmin serves one side of the endpoint.
 func (n *node) runAdmin(s *admin.Server) {
 	if err := s.Serve(); err != nil {
-		n.log.Error("the admin endpoint ended", "error", err)
+		n.log.Error("the admin endpoint has stopped", "error", err)
 	}
 }
 
-// Shutdown ends both, as admin.Server's does.
+// Shutdown stops both servers, like admin.Server.Shutdown.
 func (e *endpoint) Shutdown(ctx context.Context) error {
 	err := e.tcp.Shutdown(ctx)
 	if e.socket != nil {

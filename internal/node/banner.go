@@ -57,5 +57,5 @@ func banner(w io.Writer, b Build, c config.Node, all []place) {
 		}
 		fmt.Fprintf(w, "  %-8s %s\n", p.what, p.where)
 	}
-	fmt.Fprintln(w, "  end it with Ctrl-C")
+	fmt.Fprintln(w, "  stop it with Ctrl-C")
 }

@@ -17,7 +17,7 @@ func TestBanner(t *testing.T) {
 	var b bytes.Buffer
 	banner(&b, Build{Version: "1"}, config.Node{Mode: "production", LogFormat: "text"}, all)
 	if want := "pogod 1, production mode\n  pages    http://127.0.0.1:8080\n  status   http://127.0.0.1:8082/status, " +
-		"or pogod status\n  data     /srv/data\n  end it with Ctrl-C\n"; b.String() != want {
+		"or pogod status\n  data     /srv/data\n  stop it with Ctrl-C\n"; b.String() != want {
 		t.Errorf("%s, not %s", b.String(), want)
 	}
 	b.Reset()

@@ -30,7 +30,7 @@ func (n *node) voters() []string {
 	return ids
 }
 
-// Clock is how cluster time and the clocks stand, as this node knows it.
+// Clock reports cluster time and the nodes' clocks, as this node knows them.
 func (n *node) Clock() admin.Clock {
 	_, last := n.group.FSM.NextTick()
 	r := n.clocks.Report()
@@ -42,7 +42,7 @@ func (n *node) Clock() admin.Clock {
 		if ahead := at.Sub(median); ahead > 0 {
 			doc.AheadMS = ahead.Milliseconds()
 		} else {
-			at = median // the stamp of an entry of now
+			at = median // the time that a new entry would get
 		}
 	}
 	if last > 0 || r.Known {
@@ -63,7 +63,7 @@ func (n *node) Clock() admin.Clock {
 }
 
 const (
-	noteAhead = `cluster time is %s ahead of the clocks and goes on at half speed until they have caught up; ` +
+	noteAhead = `cluster time is %s ahead of the clocks and runs at half speed until they catch up; ` +
 		`"pogod cluster clock --reset" sets it back`
 	noteClock = "the clock of %s is %s the median of the voters' clocks: set it, and keep it right with NTP"
 )

@@ -16,8 +16,7 @@ import (
 	"pogod/raftfsm"
 )
 
-// sessionTTL is how long a node's jobs stay its own when nothing is heard of it: well
-// over an election.
+// sessionTTL is how long a silent node keeps its jobs. It is much longer than an election.
 const sessionTTL = 6 * time.Second
 
 // openCluster opens the cluster port, over which the group talks.
@@ -47,7 +46,7 @@ func (n *node) openCluster(group *raftfsm.Config) error {
 	return nil
 }
 
-// serveCluster lets the node forward to the leader, and be forwarded to.
+// serveCluster lets the node forward calls to the leader, and accept forwarded calls.
 func (n *node) serveCluster() {
 	n.cluster.Serve(cluster.Services{
 		Raft: n.group.Raft, Leader: n.leader, Applied: n.group.FSM.Applied,
@@ -93,7 +92,7 @@ func (n *node) Transfer(ctx context.Context, node string) (string, error) {
 // changed translates cluster.ErrDeclined to admin.ErrDeclined.
 func changed(err error) error {
 	if errors.Is(err, cluster.ErrDeclined) {
-		_, reason, _ := strings.Cut(err.Error(), cluster.ErrDeclined.Error()+": ") // whichever node said it
+		_, reason, _ := strings.Cut(err.Error(), cluster.ErrDeclined.Error()+": ") // it may come from another node
 		return fmt.Errorf("%w: %s", admin.ErrDeclined, reason)
 	}
 	return err
@@ -101,7 +100,7 @@ func changed(err error) error {
 
 // name is what people call this node.
 func (n *node) name() string {
-	host, _ := os.Hostname() // without one the node has its id alone
+	host, _ := os.Hostname() // without a host name the node has only its id
 	return cmp.Or(n.cfg.Node.Name, host)
 }
 

@@ -21,7 +21,7 @@ import (
 // only those queues and schedules that have changed in its file. To find them it stores what the file said at its last
 // successful proposal.
 
-// proposedFile holds that in the data directory: the hash, a line feed, and the encoded definitions.
+// proposedFile stores that proposal in the data directory: the hash, a line feed, and the encoded definitions.
 const proposedFile = "queues.read"
 
 // loadProposed returns what the file holds; nil: this node has proposed nothing yet.
@@ -49,13 +49,13 @@ func (n *node) saveProposed(d queue.Definitions) {
 	n.proposed = &d
 	encoded, hash := d.Encode()
 	if err := datadir.WriteFile(n.dir.File(proposedFile), append([]byte(hash+"\n"), encoded...)); err != nil {
-		n.log.Warn("what this node's file says of the queues could not be noted: "+
-			"it may ask for it again when it is started", "error", err)
+		n.log.Warn("could not save this node's queue settings in the data directory: "+
+			"it may propose them again at its next start", "error", err)
 	}
 }
 
-// proposeChanges proposes what differs between cfg and the last proposal. With whole, or on a node alone, it
-// proposes all of cfg. undo takes the change back. reconfiguring is held.
+// proposeChanges proposes what differs between cfg and the last proposal. With whole, or on a
+// single node, it proposes all of cfg. undo reverts the change. reconfiguring is held.
 func (n *node) proposeChanges(
 	ctx context.Context, cfg *config.Config, whole bool,
 ) (undo func(context.Context) error, err error) {
@@ -86,8 +86,8 @@ func (n *node) proposeChanges(
 	}, nil
 }
 
-// redefine applies the difference from before(now) to after to the definitions in force. It returns those that were in
-// force, and those that are.
+// redefine applies the difference from before(now) to after to the definitions in force. It returns
+// the definitions before and after the change.
 func (n *node) redefine(
 	ctx context.Context, after queue.Definitions, before func(now queue.Definitions) queue.Definitions,
 ) (was, is queue.Definitions, err error) {
@@ -135,7 +135,7 @@ func (n *node) proposedAtStart(life context.Context) bool {
 	defer n.reconfiguring.Unlock()
 	cfg := n.current.Load()
 	if _, err := n.proposeChanges(ctx, cfg, false); err != nil {
-		n.log.Debug("the queues are not changed yet as this node's file has", "error", err)
+		n.log.Debug("this node's queue settings are not applied yet", "error", err)
 		return false
 	}
 	n.saveProposed(definitions(cfg))
@@ -152,7 +152,7 @@ func (n *node) definitionsDoc() admin.Definitions {
 // maxNamed is how many queues and schedules a note names.
 const maxNamed = 5
 
-// noteDiffers says which queues are not as this node's file says; "": all are.
+// noteDiffers names the queues and schedules that differ from this node's file. It returns "" if none do.
 func (n *node) noteDiffers() string {
 	if !n.leader.Differs() {
 		return ""
@@ -170,16 +170,16 @@ func (n *node) noteDiffers() string {
 		names = append(names, fmt.Sprintf("[[schedule]] %q", name))
 	}
 	if len(names) == 0 {
-		return "" // it was changed this moment
+		return "" // the definitions have just changed
 	}
 
 	more := ""
 	if len(names) > maxNamed {
 		names, more = names[:maxNamed], fmt.Sprintf(" and %d more", len(names)-maxNamed)
 	}
-	return fmt.Sprintf(`%s%s of the cluster are not as this node's configuration says: another node's has changed. `+
+	return fmt.Sprintf(`%s%s of the cluster differ from this node's configuration: another node's file has changed. `+
 		`Give this node the newer file and reload it. Or, to undo that change, `+
-		`"pogod config reload --queues" makes all queues and schedules what this node's says`,
+		`"pogod config reload --queues" resets all queues and schedules to this node's file`,
 		strings.Join(names, ", "), more)
 }
 

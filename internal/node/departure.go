@@ -11,17 +11,17 @@ import (
 	"pogod/internal/wake"
 )
 
-// departWithin is how long a node that leaves its cluster tries to be removed from it, once
-// its own work has ended.
+// departWithin is how long a leaving node tries to get removed from its cluster, after its own work
+// has ended.
 const departWithin = 15 * time.Second
 
-// departure of a node from its cluster: asked for at the admin endpoint, done by stop.
+// departure is a node's exit from its cluster. The admin endpoint requests it, and stop carries it out.
 type departure struct {
 	once  sync.Once
-	asked chan struct{} // closed when the node is to leave
-	force bool          // set before that
-	done  chan struct{} // closed when it has left, or has not
-	err   error         // set before that: why it has not
+	asked chan struct{} // closed when the node must leave
+	force bool          // set before asked is closed
+	done  chan struct{} // closed when the node has left, or has failed to
+	err   error         // why it failed; set before done is closed
 }
 
 func newDeparture() departure {
@@ -56,7 +56,7 @@ func (n *node) Leave(ctx context.Context, node string, force bool) error {
 	case <-d.done:
 		return changed(d.err)
 	case <-ctx.Done():
-		return fmt.Errorf("the node is leaving, and has not come to the end of it: %w", ctx.Err())
+		return fmt.Errorf("the node is leaving, but has not finished yet: %w", ctx.Err())
 	}
 }
 
@@ -72,8 +72,8 @@ func (n *node) depart() {
 	ctx, cancel := context.WithTimeout(context.Background(), departWithin)
 	defer cancel()
 	if d.err = n.cluster.Remove(ctx, cluster.Removal{Force: d.force}); d.err != nil {
-		n.log.Error("the node ends but is still a member; start it again, and let it leave once more", "error", d.err)
-		d.err = fmt.Errorf("the node has ended, but is still a member; start it again, and let it leave once more: %w",
+		n.log.Error("the node stops but is still a member; start it again, and repeat the leave", "error", d.err)
+		d.err = fmt.Errorf("the node has stopped, but is still a member; start it again, and repeat the leave: %w",
 			d.err)
 		return
 	}

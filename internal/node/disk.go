@@ -9,7 +9,7 @@ import (
 	"pogod/raftfsm/disk"
 )
 
-// spaceEvery is how often the free space is asked for.
+// spaceEvery is how often the free disk space is checked.
 const spaceEvery = 250 * time.Millisecond
 
 // watchSpace polls the free disk space. Nobody waits for its goroutine, which may hang with the disk.
@@ -30,9 +30,9 @@ func (n *node) lowNote() string {
 		return ""
 	}
 	if n.leader.Leading() {
-		return err.Error() + ": pushes are refused, with 5, until there is more"
+		return err.Error() + ": pushes are refused with code 5 until there is more space"
 	}
-	return err.Error() + ": if this node led, pushes would be refused"
+	return err.Error() + ": if this node were the leader, pushes would be refused"
 }
 
 // slowNote says that the disk is slow; "" while it is not.
@@ -45,7 +45,7 @@ func (n *node) slowNote() string {
 	note := "the disk is slow: a sync of the log in %s takes %s (median of the last %d, the longest %s); " +
 		"pushes wait for it"
 	if !n.leader.Leading() {
-		note += " while no other node that follows is quicker"
+		note += " unless another follower is faster"
 	}
 	return fmt.Sprintf(note, n.dir.Path, s.Median.Round(time.Millisecond), s.Recent, s.Longest.Round(time.Millisecond))
 }

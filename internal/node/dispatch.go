@@ -17,8 +17,8 @@ func (n *node) taskPoolsOf(cfg *config.Config) []workers.TaskPool {
 	})
 }
 
-// drainTasks lets the tasks of the pools end, within ctx. Whatever may dispatch has ended
-// before, but for the tasks themselves: jobs have, and hosts that serve no pool are waited for.
+// drainTasks waits for the tasks of the pools until ctx ends. First everything that may dispatch must end,
+// except the tasks themselves. Jobs have ended already, so it waits for the hosts that serve no pool.
 func (n *node) drainTasks(ctx context.Context) {
 	n.hosts.WaitStopped(ctx, func(spec *link.HostSpec) bool {
 		return spec.Job == nil || !spec.Job.Dispatch

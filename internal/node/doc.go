@@ -2,8 +2,8 @@
 // endpoint, and closes them from the top down.
 //
 //	serve.go        Serve and the start: what is opened in which order, and who gets whom
-//	clustered.go    the same as a member of a cluster
-//	stop.go         how it leaves; departure.go: how it is taken out of the cluster
+//	clustered.go    the additional parts of a cluster member
+//	stop.go         how it shuts down; departure.go: how it leaves the cluster
 //	restart.go      what it does when its disk fails; rebuilding.go: what it shows meanwhile
 //	phphosts.go     which PHP hosts it starts; dispatch.go, websocket.go: pools, the hub
 //	reconfigure.go  reloads the configuration; supervised.go: messages to systemd

@@ -13,7 +13,7 @@ type logging struct {
 	json  atomic.Bool
 }
 
-// newLogger returns a log whose level and format set changes.
+// newLogger returns a logger, and the settings that change its level and format.
 func newLogger(w io.Writer, level, format string) (*slog.Logger, *logging) {
 	l := &logging{}
 	l.set(level, format)
@@ -21,7 +21,7 @@ func newLogger(w io.Writer, level, format string) (*slog.Logger, *logging) {
 	return slog.New(&switched{l, slog.NewTextHandler(w, o), slog.NewJSONHandler(w, o)}), l
 }
 
-// set takes values of the configuration, which have been checked.
+// set applies values from the configuration. They are already validated.
 func (l *logging) set(level, format string) {
 	var to slog.Level
 	if to.UnmarshalText([]byte(level)) == nil {
@@ -30,7 +30,7 @@ func (l *logging) set(level, format string) {
 	l.json.Store(format == "json")
 }
 
-// switched is a handler of both formats.
+// switched is a handler that writes text or JSON, as logging says.
 type switched struct {
 	*logging
 	asText, asJSON slog.Handler

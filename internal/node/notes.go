@@ -30,13 +30,13 @@ func (n *node) Notes() []string {
 	all = append(all, n.noteDiffers())
 	if n.cluster != nil {
 		if expires, err := n.cluster.Certificate(); err != nil {
-			all = append(all, fmt.Sprintf("the certificate of this node, which ends at %s, "+
-				"cannot be taken from its files or renewed: %v", expires.UTC().Format(time.RFC3339), err))
+			all = append(all, fmt.Sprintf("the certificate of this node, which expires at %s, "+
+				"cannot be read from its files or renewed: %v", expires.UTC().Format(time.RFC3339), err))
 		}
 	}
 	if level := n.group.FSM.Level(); level < command.MaxLevel() {
-		all = append(all, fmt.Sprintf("this node's pogod knows feature level %d, and the cluster has %d "+
-			"until all members are up and know it: what is newer is held back", command.MaxLevel(), level))
+		all = append(all, fmt.Sprintf("this node's pogod knows feature level %d, but the cluster stays at %d "+
+			"until all members are up and know it: newer features stay off", command.MaxLevel(), level))
 	}
 
 	clock := n.Clock()
@@ -65,23 +65,23 @@ func leaderless(members []admin.Member) string {
 
 	voters := up + len(gone)
 	if up > voters/2 {
-		return "no leader is known: the members elect one"
+		return "no leader is known: an election is running"
 	}
-	return fmt.Sprintf(`no leader is known: %d of %d voters can be reached, and it takes %d. `+
-		`Start %s, or look at the network between them. `+
+	return fmt.Sprintf(`no leader is known: %d of %d voters can be reached, but %d are needed. `+
+		`Start %s, or check the network between them. `+
 		`If they have other addresses now, name one in [cluster] join; `+
-		`if they are gone for good, "pogod cluster recover"`,
+		`if they are permanently lost, run "pogod cluster recover"`,
 		up, voters, voters/2+1, strings.Join(gone, " and "))
 }
 
-// watch is what the node has looked at while it ran. One goroutine uses it.
+// watch is what the node remembers between its checks. Only one goroutine uses it.
 type watch struct {
 	leaderless time.Time            // since when no leader is known; zero: one is
 	stalled    map[string]time.Time // since when a worker has no process that works or waits
 	logged     map[string]string    // the notes that were logged, by subject
-	certified  time.Time            // when it looked at certificates
-	expired    map[string]uint64    // how many jobs had expired, by queue; nil before the first look
-	counted    time.Time            // when it looked at that
+	certified  time.Time            // when certificates were last checked
+	expired    map[string]uint64    // how many jobs had expired, by queue; nil before the first check
+	counted    time.Time            // when expired jobs were last counted
 }
 
 // logOnce logs text when the note on a subject appears. When text becomes "", it logs the message over.
@@ -102,7 +102,7 @@ func (n *node) logConditions(w *watch) {
 	if differs != "" && differs != w.logged["queues"] {
 		delete(w.logged, "queues") // other queues differ now: say so again
 	}
-	n.logOnce(w, "queues", differs, "the queues are as this node's configuration says again", n.log.Warn)
+	n.logOnce(w, "queues", differs, "the queues match this node's configuration again", n.log.Warn)
 
 	n.logOnce(w, "time", aheadNote(n.Clock()), "cluster time is no longer ahead of the clocks by more than an hour",
 		n.log.Warn)
@@ -111,7 +111,7 @@ func (n *node) logConditions(w *watch) {
 	n.logOnce(w, "syncs", n.slowNote(), "the disk is no longer slow", n.log.Warn)
 }
 
-// logLasting logs what has lasted too long: an election, a worker that does nothing, a certificate near its end.
+// logLasting logs lasting problems: a long election, a stalled worker, a certificate that expires soon.
 func (n *node) logLasting(w *watch, now time.Time) {
 	text := ""
 	if n.cluster == nil || n.knowsLeader() {
@@ -143,17 +143,17 @@ func (n *node) logLasting(w *watch, now time.Time) {
 	}
 }
 
-// expiredEvery is how often expired jobs are counted, for which all queues are read.
+// expiredEvery is how often expired jobs are counted. Counting reads all queues.
 const expiredEvery = 5 * time.Second
 
-// logExpired has the leader log the jobs that have expired since the last look. No attempt logs them.
+// logExpired has the leader log the jobs that have expired since the last check. No attempt logs them.
 func (n *node) logExpired(w *watch, now time.Time) {
 	if now.Sub(w.counted) < expiredEvery {
 		return
 	}
 	all, err := n.queue.Seen("")
 	if err != nil {
-		return // the next look makes up for it
+		return // the next check counts them
 	}
 
 	before := w.expired
@@ -172,7 +172,7 @@ func (w *watch) stalledWorkers(all []admin.Worker, now time.Time) (names []strin
 	before := w.stalled
 	w.stalled = map[string]time.Time{}
 	for _, x := range all {
-		if x.Script == "" || x.Waiting+x.Running > 0 { // one without a script is run by others
+		if x.Script == "" || x.Waiting+x.Running > 0 { // a worker without a script runs outside pogod
 			continue
 		}
 		w.stalled[x.Name] = cmp.Or(before[x.Name], now)
@@ -184,8 +184,8 @@ func (w *watch) stalledWorkers(all []admin.Worker, now time.Time) (names []strin
 }
 
 func noteStalled(worker string) string {
-	return fmt.Sprintf(`worker %s does nothing: its script does not come to ask for jobs. `+
-		`"pogod php status" says why; mend it, and "pogod php reload"`, worker)
+	return fmt.Sprintf(`worker %s does nothing: its script does not ask for jobs. `+
+		`"pogod php status" says why; fix it, then run "pogod php reload"`, worker)
 }
 
 // endsSoon is how long before a certificate expires the node starts to warn.
@@ -194,8 +194,8 @@ const endsSoon = 14 * 24 * time.Hour
 // certificatesEvery is how often that is checked.
 const certificatesEvery = time.Minute
 
-// certificates are those of the configuration, with their ends. One that cannot be read is
-// left out: whoever serves with it says so.
+// certificates returns the configured certificates, with their expiry times. It skips one that
+// cannot be read: the server that uses it reports that.
 func (n *node) certificates() (all []admin.Certificate) {
 	cfg := n.current.Load()
 	for _, c := range []struct {
@@ -207,7 +207,7 @@ func (n *node) certificates() (all []admin.Certificate) {
 			continue
 		}
 
-		// Servers do not take a certificate that has ended over a valid one.
+		// Servers do not replace a valid certificate with an expired one.
 		doc := admin.Certificate{Of: c.of, ExpiresAt: end.UTC()}
 		if time.Now().Before(end) {
 			n.validUntil.Store(c.Cert, doc.ExpiresAt)
@@ -219,18 +219,18 @@ func (n *node) certificates() (all []admin.Certificate) {
 	return all
 }
 
-// noteEnds says that a certificate ends soon, or has ended; "": neither.
+// noteEnds says that a certificate expires soon or has expired. Otherwise it returns "".
 func noteEnds(c admin.Certificate, now time.Time) string {
 	switch left := c.ExpiresAt.Sub(now); {
 	case !c.FormerUntil.IsZero():
-		return fmt.Sprintf("the certificate in the files of %s has ended, at %s: the node goes on with the one "+
-			"from before, until %s or a restart. Put a valid one into its files, which are read again",
+		return fmt.Sprintf("the certificate in the files of %s expired at %s: the node keeps the previous "+
+			"one until %s or a restart. Put a valid one into the files; pogod reloads them",
 			c.Of, c.ExpiresAt.Format(time.RFC3339), c.FormerUntil.Format(time.RFC3339))
 	case left <= 0:
-		return fmt.Sprintf("the certificate of %s has ended, at %s: clients refuse it. "+
-			"Put a new one into its files, which are read again", c.Of, c.ExpiresAt.Format(time.RFC3339))
+		return fmt.Sprintf("the certificate of %s expired at %s: clients refuse it. "+
+			"Put a new one into its files; pogod reloads them", c.Of, c.ExpiresAt.Format(time.RFC3339))
 	case left < endsSoon:
-		return fmt.Sprintf("the certificate of %s ends at %s: put a new one into its files, which are read again",
+		return fmt.Sprintf("the certificate of %s expires at %s: put a new one into its files; pogod reloads them",
 			c.Of, c.ExpiresAt.Format(time.RFC3339))
 	}
 	return ""

@@ -26,7 +26,7 @@ func TestWhyNobodyLeads(t *testing.T) {
 	}
 	got := leaderless(members)
 	for _, want := range []string{
-		"1 of 3 voters can be reached, and it takes 2", "Start node2 b at n2:8083 and c at n3:8083", "[cluster] join",
+		"1 of 3 voters can be reached, but 2 are needed", "Start node2 b at n2:8083 and c at n3:8083", "[cluster] join",
 		"pogod cluster recover",
 	} {
 		if !strings.Contains(got, want) {
@@ -34,7 +34,7 @@ func TestWhyNobodyLeads(t *testing.T) {
 		}
 	}
 	members[1].Up = true
-	if got := leaderless(members); got != "no leader is known: the members elect one" {
+	if got := leaderless(members); got != "no leader is known: an election is running" {
 		t.Error(got)
 	}
 }
@@ -70,8 +70,8 @@ func TestCertificatesThatEnd(t *testing.T) {
 	t.Parallel()
 	now := time.Now()
 	for left, want := range map[time.Duration]string{
-		endsSoon + time.Hour: "", endsSoon - time.Hour: "the certificate of [web] tls ends at ",
-		-time.Hour: "the certificate of [web] tls has ended",
+		endsSoon + time.Hour: "", endsSoon - time.Hour: "the certificate of [web] tls expires at ",
+		-time.Hour: "the certificate of [web] tls expired at",
 	} {
 		if got := noteEnds(admin.Certificate{Of: "[web] tls", ExpiresAt: now.Add(left)}, now); !strings.HasPrefix(got,
 			want) || want == "" && got != "" {
@@ -120,7 +120,7 @@ func TestAnEndedCertificateOverAValidOne(t *testing.T) {
 	if got := noteWith(2 * endsSoon); got != "" {
 		t.Error("valid:", got)
 	}
-	if got := noteWith(-time.Minute); !strings.Contains(got, "goes on with the one from before") {
+	if got := noteWith(-time.Minute); !strings.Contains(got, "keeps the previous one") {
 		t.Error("ended, over a valid one:", got)
 	}
 }

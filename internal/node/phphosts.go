@@ -14,8 +14,8 @@ import (
 	"pogod/workers"
 )
 
-// listeners of the pages: clients connect to web, and the HTTP process to pages, where the PHP
-// hosts take requests from it. The node only holds them, for processes that come and go.
+// listeners are the two listeners for pages. Clients connect to web. The HTTP process connects to pages,
+// where the PHP hosts accept its requests. The node only keeps them open, while those processes come and go.
 type listeners struct {
 	web   *net.TCPListener
 	pages *net.UnixListener
@@ -40,7 +40,7 @@ func (n *node) openWeb() (err error) {
 	return err
 }
 
-// pagesSocket is beside the node's own.
+// pagesSocket is the path of the socket for pages, next to the node's own socket.
 func pagesSocket(cfg *config.Config) string { return cfg.Node.Socket + ".w" }
 
 // close closes the node's own handles. Nothing can be lost in them.
@@ -52,12 +52,12 @@ func (l *listeners) close() {
 		_ = l.pages.Close()
 	}
 	for _, f := range l.files {
-		_ = f.Close() // nil is an error like another
+		_ = f.Close() // a nil file only returns an error
 	}
 }
 
-// parents of PHP hosts: settings of PHP are those of a parent, and a job's long script is not
-// to hold up the opcache of pages.
+// The parents of PHP hosts. There are two because PHP settings belong to a parent, and because a
+// long job must not block the opcache of pages.
 const (
 	pagesParent = "pages"
 	jobsParent  = "jobs"
@@ -89,7 +89,7 @@ func (n *node) sets(cfg *config.Config) []workers.Set {
 	jobIni := ini(cfg, map[string]string{"max_execution_time": "0"})
 	add := func(name string, size int, w link.WorkerSpec) {
 		if size == 0 {
-			return // its processes come from outside
+			return // its processes run outside pogod
 		}
 		spec := host
 		spec.Name, spec.Job = name, &w
@@ -114,7 +114,7 @@ func (n *node) sets(cfg *config.Config) []workers.Set {
 	return all
 }
 
-// accessLog is where the HTTP process notes requests.
+// accessLog returns where the HTTP process logs requests.
 func accessLog(w config.Web) string {
 	switch w.AccessLog {
 	case config.AccessOff:
@@ -125,8 +125,8 @@ func accessLog(w config.Web) string {
 	return w.AccessLog
 }
 
-// pageIni is pogod's defaults for pages alone. Errors are in the log, and in development in
-// the page too. Answers are sent as they are written.
+// pageIni returns pogod's defaults that apply only to pages. Errors go to the log, and in
+// development also to the page. Output is not buffered.
 func pageIni(cfg *config.Config) map[string]string {
 	own := map[string]string{
 		"max_execution_time": "30", "output_buffering": "0", "log_errors": "1", "display_errors": "0",
@@ -137,8 +137,8 @@ func pageIni(cfg *config.Config) map[string]string {
 	return own
 }
 
-// ini is what a parent sets over php.ini: pogod's defaults, own among them, and the
-// configuration over them.
+// ini returns the settings that override php.ini in a parent: pogod's defaults, then own, then the
+// configuration. Later ones win.
 func ini(cfg *config.Config, own map[string]string) map[string]string {
 	all := map[string]string{
 		"post_max_size": "64M", "upload_max_filesize": "32M",
@@ -155,7 +155,7 @@ func ini(cfg *config.Config, own map[string]string) map[string]string {
 	return all
 }
 
-// workerSpec describes the script of a worker or a pool, with what it sets over its parent.
+// workerSpec describes the script of a worker or a pool, and the settings that override its parent's.
 func workerSpec(h config.Host) link.WorkerSpec {
 	spec := link.WorkerSpec{Name: h.Name, Script: h.Script, Env: h.Env, Ini: map[string]string{}}
 	maps.Copy(spec.Ini, h.Ini)
@@ -189,7 +189,7 @@ func (n *node) ReloadNode(ctx context.Context, node string) error {
 	return changed(n.cluster.Reload(ctx, node))
 }
 
-// reloadForOthers is Reload for another member, which bounds nothing.
+// reloadForOthers is Reload at the request of another member, which sets no time limit.
 func (n *node) reloadForOthers(ctx context.Context) error {
 	bounded, cancel := context.WithTimeout(ctx, reloadWithin)
 	defer cancel()
@@ -220,7 +220,7 @@ func (n *node) reloadOnChange(life context.Context, file string) {
 	ctx, cancel := context.WithTimeout(life, reloadWithin)
 	defer cancel()
 
-	n.log.Info("a PHP file has changed: new PHP hosts are started", "file", file)
+	n.log.Info("a PHP file has changed: starting new PHP hosts", "file", file)
 	if n.current.Load().ScriptsMoved() {
 		_, _ = n.Reconfigure(ctx, false) // which logs its errors
 	} else {
@@ -228,8 +228,8 @@ func (n *node) reloadOnChange(life context.Context, file string) {
 	}
 }
 
-// watchFiles tells of changed PHP files until stop or the end of life, if that is wanted;
-// otherwise it returns nil, on which nothing ever comes.
+// watchFiles reports changed PHP files until stop is called or life ends. If watching is off, it
+// returns a nil channel.
 func (n *node) watchFiles(life context.Context) (changed <-chan string, stop func()) {
 	cfg := n.current.Load()
 	if !n.build.hasPHP() || cfg.Node.Mode != config.ModeDevelopment || !cfg.PHP.Watch {

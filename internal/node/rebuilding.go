@@ -29,7 +29,7 @@ func (n *node) showUnserving(u unserving) {
 	if err == nil {
 		err = n.serveAdmin(a, u, nil, nil)
 	}
-	n.warnIf(err, "the admin endpoint does not tell why the node does not serve")
+	n.warnIf(err, "the admin endpoint cannot show why the node does not serve")
 }
 
 // rebuilt ends what showRebuilding began.
@@ -46,7 +46,7 @@ func (n *node) rebuilt(ctx context.Context) {
 // Ready implements admin.Source.
 func (u unserving) Ready() error { return u.reason() }
 
-// Status implements admin.Source: nothing but this is known yet.
+// Status implements admin.Source, with the little that is known so far.
 func (u unserving) Status(_ context.Context, o admin.StatusOptions) (*admin.Status, error) {
 	if o.Consistent || o.Hash {
 		return nil, u.reason()
@@ -67,7 +67,7 @@ func (u unserving) Status(_ context.Context, o admin.StatusOptions) (*admin.Stat
 	}, nil
 }
 
-// streamDoc shows a data file on its way.
+// streamDoc shows a data file that is being transferred.
 func streamDoc(s raftfsm.Stream) admin.Stream {
 	return admin.Stream{Node: s.Peer, Sending: s.Sending, Bytes: s.Bytes, Total: s.Total, Since: s.Since}
 }

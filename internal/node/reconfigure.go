@@ -60,7 +60,7 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 		if err := n.hosts.Configure(ctx, n.sets(next), next.PHP.Fork); err != nil {
 			n.setPools(n.workersOf(before), n.taskPoolsOf(before), before)
 			if stays := undo(ctx); stays != nil {
-				err = errors.Join(err, fmt.Errorf("the queues stay as the new configuration says: %w", stays))
+				err = errors.Join(err, fmt.Errorf("the queues keep the new settings: %w", stays))
 			}
 			return done, fmt.Errorf("%w: %w", admin.ErrConfig, err)
 		}
@@ -87,7 +87,7 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 	return done, nil
 }
 
-// setPools gives the pools to those who serve them.
+// setPools configures the workers and the pools.
 func (n *node) setPools(jobs []workers.Worker, tasks []workers.TaskPool, cfg *config.Config) {
 	n.runners.Configure(jobs, cfg.PHP.KillGrace)
 	n.tasks.Configure(tasks, cfg.PHP.KillGrace)
@@ -96,7 +96,7 @@ func (n *node) setPools(jobs []workers.Worker, tasks []workers.TaskPool, cfg *co
 func workerName(p workers.Worker) string     { return p.Name }
 func taskPoolName(p workers.TaskPool) string { return p.Name }
 
-// both returns the pools as they were, and those that are new.
+// both returns the pools in before, and the pools that after adds.
 func both[P any](before, after []P, name func(P) string) []P {
 	all := slices.Clone(before)
 	for _, p := range after {
@@ -107,19 +107,19 @@ func both[P any](before, after []P, name func(P) string) []P {
 	return all
 }
 
-// webCertificate returns nil when the web has a certificate and its key, or is to have none.
+// webCertificate returns nil if the certificate and key of [web] tls can be loaded, or if none is configured.
 func webCertificate(cfg *config.Config) error {
 	t := cfg.Web.TLS
 	if t == (config.TLS{}) {
 		return nil
 	}
 	if _, err := tls.LoadX509KeyPair(t.Cert, t.Key); err != nil { // each web host loads it
-		return fmt.Errorf("[web] tls: no certificate and its key in %s and %s: %w", t.Cert, t.Key, err)
+		return fmt.Errorf("[web] tls: cannot load a certificate and its key from %s and %s: %w", t.Cert, t.Key, err)
 	}
 	return nil
 }
 
-// firstLine is an error without the text of the file that it shows.
+// firstLine returns an error's message without the excerpt of the file that follows it.
 func firstLine(err error) string {
 	line, _, _ := strings.Cut(err.Error(), "\n")
 	return line

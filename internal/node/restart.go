@@ -13,11 +13,11 @@ import (
 )
 
 const (
-	tryDiskEvery  = time.Second     // while it cannot be written
+	tryDiskEvery  = time.Second     // while the disk cannot be written
 	abandonWithin = 5 * time.Second // for PHP hosts and calls under way, before the process is replaced
 )
 
-// failure is why the node cannot go on, nil while it can.
+// failure returns why the node cannot continue, or nil.
 func (n *node) failure() error {
 	err := n.group.Err()
 	if !errors.Is(err, raftfsm.ErrDisk) {
@@ -31,7 +31,7 @@ func (n *node) explainWait(err error) error {
 	if why := n.unwritable.Load(); why != nil {
 		err = fmt.Errorf("%w; the last attempt to write to it: %s", err, *why)
 	}
-	return fmt.Errorf("%w; this node takes nothing until its disk can be written, and starts anew by itself then", err)
+	return fmt.Errorf("%w; this node accepts nothing until its disk can be written, and then restarts by itself", err)
 }
 
 // restart runs after the disk refused a write or a sync, or when raft needs a new process. The node takes no part in
@@ -53,8 +53,8 @@ func (n *node) restart(ctx context.Context) error {
 // restartedEnv is set in a process that restart has started.
 const restartedEnv = "POGOD_RESTARTED"
 
-// retryStart waits for the disk when such a process cannot start either: no supervisor has seen it fail. A first
-// start returns the error instead, to whoever started it.
+// retryStart waits for the disk when a restarted process cannot start either, because no supervisor
+// has seen it fail. A first start returns the error instead.
 func (n *node) retryStart(ctx context.Context, why error) error {
 	if !errors.Is(why, raftfsm.ErrDisk) {
 		why = fmt.Errorf("%w: %w", raftfsm.ErrDisk, why)
@@ -76,7 +76,7 @@ func (n *node) retryStart(ctx context.Context, why error) error {
 	return n.reexec()
 }
 
-// awaitRepair waits until the disk can be written again; false: the node is to end.
+// awaitRepair waits until the disk can be written again. It returns false if the node must exit.
 func (n *node) awaitRepair(ctx context.Context, repair func() error) bool {
 	ticks := time.Tick(tryDiskEvery)
 	tried := make(chan error, 1)
@@ -98,7 +98,7 @@ func (n *node) awaitRepair(ctx context.Context, repair func() error) bool {
 		}
 
 		if err == nil {
-			n.log.Info("the disk can be written again: pogod executes itself anew")
+			n.log.Info("the disk can be written again: pogod restarts itself")
 			return true
 		}
 		why := err.Error()
@@ -125,8 +125,8 @@ func (n *node) abandon() {
 	awaitHub()
 }
 
-// reexec replaces the process by a new one of the same id, which opens everything
-// again: files and listeners of this one are closed by that. It returns only when that fails.
+// reexec replaces the process with a new one that has the same process id. That closes all files
+// and listeners, and the new process opens them again. It returns only on failure.
 func (n *node) reexec() error {
 	self, err := os.Executable()
 	if err == nil {
@@ -135,5 +135,5 @@ func (n *node) reexec() error {
 	if err == nil {
 		err = syscall.Exec(self, os.Args, append(os.Environ(), n.manager.Environment()...))
 	}
-	return fmt.Errorf("pogod could not execute itself anew: %w", err)
+	return fmt.Errorf("pogod could not restart itself: %w", err)
 }

@@ -42,7 +42,7 @@ func (n *node) program(cfg *config.Config, s *config.Schedule) *workers.Program 
 		p.Env = append(p.Env, name+"="+value)
 	}
 
-	// With a trap the shell waits for the program that it runs, which so has its time to clean up.
+	// With a trap the shell waits for its program, so the program has time to clean up.
 	line := `trap "exit 143" TERM; ` + s.Command
 	switch {
 	case s.Script != "":
@@ -56,8 +56,8 @@ func (n *node) program(cfg *config.Config, s *config.Schedule) *workers.Program 
 	return p
 }
 
-// runEnv is the environment of runs. Frameworks start their tasks by PHP_BINARY, and those are to have
-// the queue functions too.
+// runEnv returns the environment of runs. Frameworks start subprocesses with PHP_BINARY, and these
+// need the queue functions too.
 func (n *node) runEnv(cfg *config.Config, s *config.Schedule) map[string]string {
 	env := map[string]string{"APP_BASE_PATH": cfg.PHP.App, "POGO_SCHEDULE": s.Name, "POGOD_SOCKET": cfg.Node.Socket}
 	if n.build.PHPBinary != "" {
@@ -96,7 +96,7 @@ func runDoc(r cron.Run) admin.Run {
 	}
 }
 
-// runDetail adds what the job of a run knows, which is in that queue.
+// runDetail adds the details from the run's job. in is the job's queue.
 func runDetail(r cron.Run, j *queue.Job, in string) admin.RunDetail {
 	doc := admin.RunDetail{Run: runDoc(r), Attempts: j.Attempts, Reason: j.Reason, Output: j.Output}
 	if n := len(j.History); n > 0 {
@@ -116,7 +116,7 @@ func runDetail(r cron.Run, j *queue.Job, in string) admin.RunDetail {
 	return doc
 }
 
-// exitCode reads it from the reason that a program or a worker has left; nil: it did not exit.
+// exitCode parses the exit code from the reason that a program or a worker left. It returns nil if there was no exit.
 func exitCode(outcome cron.Outcome, reason string) *int {
 	code := 0
 	says := func(form string) bool { _, err := fmt.Sscanf(reason, form, &code); return err == nil }

@@ -21,7 +21,7 @@ var (
 	}
 )
 
-// schedules returns those of a configuration by id, as they go through the log.
+// schedules returns the schedules of a configuration by id, encoded for the log.
 func schedules(cfg *config.Config) map[string]string {
 	if len(cfg.Schedules) == 0 {
 		return nil
@@ -47,7 +47,7 @@ func jobOptions(s *config.Schedule) *command.Options {
 		Timeout: s.Timeout, Backoff: s.Backoff, Expires: s.Expires,
 		UniqueKey: s.UniqueKey, UniqueFor: s.UniqueFor, Tags: s.Tags,
 	}
-	if s.Backoff != nil && len(s.Backoff) == 0 { // no wait, as of a queue
+	if s.Backoff != nil && len(s.Backoff) == 0 { // no wait, as for a queue
 		o.Backoff = []time.Duration{0}
 	}
 	if s.Retries >= 0 {

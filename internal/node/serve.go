@@ -46,14 +46,14 @@ type node struct {
 	started time.Time
 
 	dir       *datadir.Dir
-	cluster   *cluster.Cluster // nil: a node alone
-	clusterID string           // "": a node alone
+	cluster   *cluster.Cluster // nil on a single node
+	clusterID string           // "" on a single node
 	tokens    *identity.Tokens // of cluster
 	space     *disk.Space
 	group     *raftfsm.Group
 	clocks    *clocks.Clocks
 	leader    *leader.Leader
-	toLeader  cluster.Leader // leader when the node is alone, else cluster, which forwards
+	toLeader  cluster.Leader // leader on a single node; otherwise cluster, which forwards
 	proposer  *raftfsm.Proposer
 	queue     *queue.Client
 	cron      *cron.Client
@@ -64,20 +64,20 @@ type node struct {
 	link      *link.Server
 	admin     *endpoint
 	hub       *wshub.Hub // nil without a [[websocket.app]]
-	sockets   net.Addr   // where it listens
+	sockets   net.Addr   // where the hub listens
 	web       listeners
 
-	unwritable atomic.Pointer[string]   // why the disk that failed could not be written at the last look
+	unwritable atomic.Pointer[string]   // why the last write to the failed disk did not work
 	stalled    atomic.Pointer[[]string] // workers that do nothing
-	validUntil sync.Map                 // by file, the time.Time at which its last valid certificate ends
+	validUntil sync.Map                 // by file, the time.Time at which its last valid certificate expires
 
 	life       context.Context
-	cancel     context.CancelFunc // ends life: calls that are under way
+	cancel     context.CancelFunc // ends life, and with it the calls in progress
 	leaving    atomic.Bool
 	departure  departure
 	background sync.WaitGroup // goroutines that end with life
 
-	reread        func() (*config.Config, error) // the configuration, as it is now
+	reread        func() (*config.Config, error) // reads the configuration again
 	reconfiguring sync.Mutex                     // held while the node switches to another configuration
 	proposed      *queue.Definitions             // see proposedFile; nil: none yet. Guarded by reconfiguring
 	needRestart   atomic.Pointer[[]string]       // changed keys that take effect at the next start; nil: none
@@ -85,14 +85,14 @@ type node struct {
 	rewatch       chan struct{}                  // holds one signal: which files are watched may have changed
 }
 
-// gatherFor is the longest that a batch waits for the callers that the last one answered,
-// on a disk that is slow to sync.
+// gatherFor is the longest time that a batch waits for the callers of the previous batch to call
+// again. It applies on a disk that syncs slowly.
 const gatherFor = time.Millisecond
 
 // reportEvery is how often the node proposes its counts of calls that were refused before they reached the log.
 const reportEvery = time.Second
 
-// Build is what the binary is.
+// Build describes the binary.
 type Build struct {
 	Version   string // of pogod, as "0.1.0"
 	PHPHost   string // the program that runs PHP; "": this node runs none
@@ -102,8 +102,8 @@ type Build struct {
 // hasPHP says whether this node runs PHP.
 func (b *Build) hasPHP() bool { return b.PHPHost != "" }
 
-// Serve runs a node until ctx ends, or until it can no longer go on. reread reads its
-// configuration again.
+// Serve runs a node until ctx ends, or until it cannot continue. reread reads its configuration
+// again.
 func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (*config.Config, error)) error {
 	log, logging := newLogger(os.Stderr, cfg.Node.LogLevel, cfg.Node.LogFormat)
 	n := &node{
@@ -111,7 +111,7 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 		departure: newDeparture(), hangups: make(chan os.Signal, 1), rewatch: make(chan struct{}, 1),
 	}
 	n.current.Store(cfg)
-	signal.Notify(n.hangups, syscall.SIGHUP) // one that comes during the start is for afterwards
+	signal.Notify(n.hangups, syscall.SIGHUP) // a signal during the start is handled afterwards
 	defer signal.Stop(n.hangups)
 
 	if err := n.start(ctx); err != nil {
@@ -132,16 +132,16 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 	case <-ctx.Done():
 	case <-n.departure.asked:
 	case <-removed:
-		gone = errors.Join(fmt.Errorf("%w: it was removed by another one", identity.ErrLeft), identity.MarkLeft(n.dir))
+		gone = errors.Join(fmt.Errorf("%w: it was removed by another node", identity.ErrLeft), identity.MarkLeft(n.dir))
 	case gone = <-outdated:
 	case <-n.group.Failed():
 		if err := n.group.Err(); errors.Is(err, raftfsm.ErrDisk) || errors.Is(err, raftfsm.ErrRestart) {
 			return n.restart(ctx)
 		}
 		n.noteEnd(n.group.Err())
-		// Nothing can be closed well: the process ends, and its hosts with it.
-		n.notified(n.manager.Status("the node cannot go on: " + n.group.Err().Error()))
-		return fmt.Errorf("the node cannot go on: %w", n.group.Err())
+		// Nothing can be closed cleanly. The process exits, and its hosts exit with it.
+		n.notified(n.manager.Status("the node cannot continue: " + n.group.Err().Error()))
+		return fmt.Errorf("the node cannot continue: %w", n.group.Err())
 	}
 	if gone != nil {
 		n.noteEnd(gone)
@@ -161,7 +161,7 @@ func (n *node) startFailed(ctx context.Context, err error) error {
 	}
 
 	if errors.Is(err, context.Canceled) && ctx.Err() != nil {
-		return nil // ended while it waited for another node's data file
+		return nil // stopped while it waited for another node's data file
 	}
 	if os.Getenv(restartedEnv) != "" && raftfsm.Refused(err) {
 		return n.retryStart(ctx, err)
@@ -177,8 +177,8 @@ func (n *node) shutDown() {
 	leave, stop := signal.NotifyContext(limited, os.Interrupt, syscall.SIGTERM)
 	defer stop()
 
-	n.log.Info("leaving: jobs and requests that run may end", "within", within)
-	n.notified(n.manager.Stopping("leaving: jobs and requests that run may end",
+	n.log.Info("shutting down: waiting for running jobs and requests", "within", within)
+	n.notified(n.manager.Stopping("shutting down: waiting for running jobs and requests",
 		within+refusedFor+interruptedFor+waitFurther))
 	n.stop(leave)
 }
@@ -209,8 +209,8 @@ func (n *node) start(ctx context.Context) (err error) {
 	}
 
 	if n.proposed, err = loadProposed(n.dir); err != nil {
-		n.log.Warn("it is not known what this node's file said of the queues: "+
-			"just those are added that the cluster does not have", "error", err)
+		n.log.Warn("could not read this node's saved queue settings: "+
+			"it only adds the queues that the cluster does not have", "error", err)
 	}
 	if err := n.serveAdmin(access, n, served{n, n.queue}, n.clusterView()); err != nil {
 		return err
@@ -224,9 +224,9 @@ func (n *node) start(ctx context.Context) (err error) {
 	return nil
 }
 
-// addressesFree finds out that an address is in use before anything is stored: a node that
-// is started again and again must not write to its log each time. The addresses are taken
-// later, when there is something behind them.
+// addressesFree checks that no address is in use, before anything is stored. A node in a restart
+// loop must not write to its log each time. The addresses are bound later, when their servers are
+// ready.
 func (n *node) addressesFree() error {
 	type address struct{ addr, key string }
 	keys := []address{{n.cfg.Admin.Listen, "[admin] listen"}}
@@ -247,19 +247,19 @@ func (n *node) addressesFree() error {
 	return nil
 }
 
-// startGroup starts what replicates: alone, or as a member of a cluster.
+// startGroup starts replication, for a single node or for a member of a cluster.
 func (n *node) startGroup(ctx context.Context) (err error) {
 	group := raftfsm.Config{Dir: n.dir, Clock: clock.System(), Log: n.log}
-	var ttl time.Duration // of sessions: nobody ends that of a node alone
+	var ttl time.Duration // of sessions; the session of a single node never expires
 	if identity.Exists(n.dir) {
 		ttl = sessionTTL
 		if err := n.openCluster(&group); err != nil {
 			return err
 		}
 	} else if n.dir.Refused() != nil {
-		n.log.Info("the data directory is a copy: what the node accepted after it was made is not there",
+		n.log.Info("the data directory is a copy: it lacks what the node accepted after the copy was made",
 			"data", n.dir.Path)
-		if err := n.dir.Accept(); err != nil { // nobody else counts on what it had
+		if err := n.dir.Accept(); err != nil { // no other node depends on the lost data
 			return err
 		}
 	}
@@ -298,7 +298,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 	return nil
 }
 
-// lead waits until a node alone leads its group of one.
+// lead waits until a single node is its own leader.
 func (n *node) lead(ctx context.Context) error {
 	ctx, stop := context.WithTimeout(ctx, 30*time.Second)
 	defer stop()
@@ -316,7 +316,7 @@ func (n *node) lead(ctx context.Context) error {
 	return nil
 }
 
-// startPHP starts the link, the pools, and the PHP hosts where PHP is built in.
+// startPHP starts the link, the pools, and the PHP hosts if this node runs PHP.
 func (n *node) startPHP(life context.Context) (err error) {
 	var all []workers.Set
 	if n.build.hasPHP() {
@@ -373,21 +373,21 @@ func (n *node) startPHP(life context.Context) (err error) {
 	return nil
 }
 
-// bindFor is how long an address that is in use is tried again: the PHP hosts of a killed
-// node take a moment to go.
+// bindFor is how long bind retries an address that is in use. The PHP hosts of a killed node need a
+// moment to exit.
 const bindFor = 2 * time.Second
 
-// bind listens on an address, which key of the configuration names.
+// bind listens on addr. key is its configuration key, for the error.
 func bind(addr, key string) (*net.TCPListener, error) {
 	var lc net.ListenConfig
-	lc.SetMultipathTCP(false) // such a socket takes no filter, which the last web host wants (phpext/web/lastcall.go)
+	lc.SetMultipathTCP(false) // MPTCP allows no filter, and the last web host needs one (phpext/web/lastcall.go)
 	for begin := time.Now(); ; time.Sleep(50 * time.Millisecond) {
 		ln, err := lc.Listen(context.Background(), "tcp", addr)
 		if err == nil {
 			return ln.(*net.TCPListener), nil
 		}
 		if !errors.Is(err, syscall.EADDRINUSE) || time.Since(begin) > bindFor {
-			return nil, fmt.Errorf("%s = %q: %w; end what uses it, or choose another address", key, addr, err)
+			return nil, fmt.Errorf("%s = %q: %w; stop what uses it, or choose another address", key, addr, err)
 		}
 	}
 }
@@ -432,7 +432,7 @@ func (n *node) Ready() error {
 	case n.failure() != nil:
 		return n.failure()
 	case n.cluster == nil && !n.leader.Leading():
-		return errors.New("the node does not lead its group")
+		return errors.New("the node is not the leader of its group")
 	case n.cluster != nil && !n.knowsLeader():
 		return errors.New(leaderless(n.members()))
 	case n.proposer.Session() == 0:
@@ -447,10 +447,10 @@ func (n *node) Ready() error {
 	return nil
 }
 
-// A job that outlives shutdown_timeout sees its pushes refused for refusedFor; once it
-// was interrupted its host has interruptedFor to end.
+// A job that outlives shutdown_timeout has its pushes refused for refusedFor. Then it is
+// interrupted, and its host has interruptedFor to exit.
 const (
 	refusedFor     = 5 * time.Second
 	interruptedFor = 2 * time.Second
-	answeredWithin = 5 * time.Second // for calls that were taken before the node refuses them
+	answeredWithin = 5 * time.Second // for calls that were accepted before the node began to refuse
 )

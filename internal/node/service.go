@@ -35,7 +35,7 @@ func (n *node) Queue(ctx context.Context, name string) (queue.Status, error) {
 	return st.Status(n.Ready() == nil), nil
 }
 
-// served is what the admin endpoint is given: the node, and its queues as they are.
+// served is what the admin endpoint gets: the node and the queue's client.
 type served struct {
 	*node
 	*queue.Client

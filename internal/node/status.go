@@ -18,7 +18,7 @@ import (
 // still show its status.
 const ownWritesWithin = time.Second
 
-const noteLags = "this node lags: the figures of queues lack what its callers were answered last"
+const noteLags = "this node lags: the queue statistics do not include its latest changes"
 
 // Status implements admin.Source.
 func (n *node) Status(ctx context.Context, o admin.StatusOptions) (*admin.Status, error) {
@@ -69,7 +69,7 @@ func (n *node) Status(ctx context.Context, o admin.StatusOptions) (*admin.Status
 	return doc, err
 }
 
-// catchUp waits until this node has applied all that was answered, on whichever node.
+// catchUp waits until this node has applied every command that any node has answered.
 func (n *node) catchUp(ctx context.Context) error {
 	index, err := n.toLeader.ReadIndex(ctx)
 	if err != nil {
@@ -78,7 +78,7 @@ func (n *node) catchUp(ctx context.Context) error {
 	return n.group.FSM.WaitApplied(ctx, index)
 }
 
-// statusRead says whose state it is and how old it may be. It is taken before the state.
+// statusRead says which node's state is shown and how old it may be. Call it before reading the state.
 func (n *node) statusRead(consistent bool) admin.Read {
 	r := admin.Read{Node: n.dir.NodeID(), Consistent: consistent, AppliedIndex: n.group.FSM.Applied()}
 	if n.cluster == nil || consistent {

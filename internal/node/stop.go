@@ -12,8 +12,8 @@ import (
 	"pogod/internal/datadir"
 )
 
-// stop shuts the node down in order. It takes no new work, lets running work end until ctx does, releases the rest,
-// and closes the parts from the top down. The node may be only half started.
+// stop shuts the node down in order. It accepts no new work, waits for running work until ctx ends, releases
+// the remaining jobs, and closes the parts from the top down. The node may be only half started.
 func (n *node) stop(ctx context.Context) {
 	n.leaving.Store(true)
 	n.handOver()
@@ -35,20 +35,20 @@ func (n *node) drainWork(ctx context.Context) {
 	}
 	awaitHub := n.drainHub(ctx)
 
-	if n.hosts != nil { // runners and tasks are made with it
+	if n.hosts != nil { // runners and tasks are created together with hosts
 		if !n.runners.Drain(ctx) {
 			n.interruptLate(ctx)
 		}
 		n.drainTasks(ctx)
 		n.hosts.Stop(ctx)
 	}
-	n.web.close() // a page that waits for a PHP host until then has found one
+	n.web.close() // by now every waiting page has got a PHP host
 
 	awaitHub() // its last webhooks are pushes
 	if n.queue != nil {
 		n.queue.Drain()
 	}
-	if n.link != nil { // pushes that were taken before are answered
+	if n.link != nil { // answer the pushes that were already accepted
 		answered, cancel := context.WithTimeout(context.WithoutCancel(ctx), answeredWithin)
 		n.link.Shutdown(answered)
 		cancel()
@@ -94,7 +94,7 @@ func (n *node) closeGroup(ctx context.Context) {
 
 	if n.group != nil {
 		if err := n.group.Close(); err != nil {
-			n.log.Error("the data was not closed well; the log has what the file lacks", "error", err)
+			n.log.Error("the data file was not closed cleanly; the log has the missing changes", "error", err)
 		}
 	}
 	if n.cluster != nil {
@@ -127,7 +127,7 @@ func (n *node) interruptLate(ctx context.Context) {
 	n.queue.Drain()
 	grace := refusedFor
 	if errors.Is(ctx.Err(), context.Canceled) {
-		grace = 0 // a second signal hurries
+		grace = 0 // a second signal skips the wait
 	}
 	wait, cancel := context.WithTimeout(context.WithoutCancel(ctx), grace)
 	defer cancel()
@@ -141,10 +141,10 @@ func (n *node) interruptLate(ctx context.Context) {
 	n.hosts.Stop(end)
 }
 
-// noteEnd leaves in the data directory why the node did not start, or could not go on, for
-// "pogod doctor"; nil: it serves.
+// noteEnd saves in the data directory why the node did not start or could not continue, for "pogod
+// doctor". nil means that the node serves.
 func (n *node) noteEnd(why error) {
-	if n.dir == nil { // another process may have it
+	if n.dir == nil { // another process may hold the directory
 		return
 	}
 	path := n.dir.File(datadir.EndFile)
@@ -155,6 +155,6 @@ func (n *node) noteEnd(why error) {
 		err = datadir.WriteFile(path, []byte(time.Now().UTC().Format(time.RFC3339)+"\n"+why.Error()+"\n"))
 	}
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
-		n.log.Debug("why the node ended could not be noted", "error", err)
+		n.log.Debug("could not save why the node stopped", "error", err)
 	}
 }

@@ -16,8 +16,8 @@ const (
 	waitFurther = 30 * time.Second // for a node that is not ready yet, but alive
 )
 
-// supervised tells the service manager what the node waits for, when it is ready, and later its status. A node that
-// hangs sends nothing, and the manager ends it.
+// supervised tells the service manager what the node waits for, when it is ready, and later its
+// status. A node that hangs sends nothing, and the manager kills it.
 func (n *node) supervised(life context.Context) {
 	if !n.manager.Enabled() {
 		return
@@ -53,12 +53,12 @@ func (n *node) supervised(life context.Context) {
 	})
 
 	if every := n.manager.Watchdog() / 3; every > 0 {
-		go n.ping(life, every) // ended by life, or with the process: what it asks may hang
+		go n.ping(life, every) // ended by life, or with the process, because its checks may hang
 	}
 }
 
-// ping tells the watchdog that the node is alive as long as that is true: raft's loop and
-// the state machine have answered since the last time.
+// ping tells the watchdog that the node is alive, each time that raft's loop and the state machine
+// have both answered.
 func (n *node) ping(life context.Context, every time.Duration) {
 	ticks := time.Tick(every)
 	for {
@@ -80,7 +80,7 @@ func (n *node) reloadOnHangup(life context.Context) {
 	ctx, cancel := context.WithTimeout(life, reloadWithin)
 	defer cancel()
 
-	n.log.Info("SIGHUP: the configuration is read again, and new PHP hosts are started")
+	n.log.Info("SIGHUP: reloading the configuration and starting new PHP hosts")
 	n.notified(n.manager.Reloading("reading the configuration again"))
 	status := "serving"
 	if _, err := n.Reconfigure(ctx, false); err != nil { // which has logged it

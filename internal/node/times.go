@@ -23,13 +23,13 @@ type timed struct {
 	by    map[string]*jobTimes
 }
 
-// jobTimes are those of one worker.
+// jobTimes are the wait and run times of one worker.
 type jobTimes struct{ wait, run histogram }
 
 // bounds of the buckets of a histogram, in seconds.
 var bounds = []float64{0.005, 0.025, 0.1, 0.5, 1, 5, 15, 60, 300, 1800, 7200}
 
-// histogram counts durations. The last count is of those beyond all bounds.
+// histogram counts durations. The last count is for durations above all bounds.
 type histogram struct {
 	counts [12]uint64 // one for each bound, and one more
 	sum    float64
@@ -42,7 +42,7 @@ func (h *histogram) add(d time.Duration) {
 	h.sum += s
 }
 
-// doc is the cumulative histogram that a status has.
+// doc returns the cumulative histogram for the status.
 func (h *histogram) doc() admin.Times {
 	t := admin.Times{TotalSeconds: h.sum}
 	for i, n := range h.counts {
@@ -82,8 +82,8 @@ func (t *timed) End(
 	return t.Attempts.End(ctx, d, cause, reason)
 }
 
-// maxTimed is how many workers have times of their own: calls that reserve jobs are one for
-// each list of queues that a script names.
+// maxTimed is how many workers get their own times. A limit is needed because each list of queues
+// that a script reserves from counts as a worker.
 const maxTimed = 200
 
 // of returns the times of a worker. mu is held.
@@ -97,7 +97,7 @@ func (t *timed) of(worker string) *jobTimes {
 	return t.by[worker]
 }
 
-// status lists them, sorted by worker.
+// status lists the times, sorted by worker.
 func (t *timed) status() (all []admin.JobTimes) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -1,5 +1,5 @@
-// Package phpwatch tells when a PHP file of an application changes, so that a node in
-// development mode serves the new code without being asked to.
+// Package phpwatch reports when a PHP file of an application changes, so that a node in development
+// mode serves the new code without being asked to.
 package phpwatch
 
 import (
@@ -22,8 +22,8 @@ import (
 // writes many files.
 const settled = 200 * time.Millisecond
 
-// skipped are directories, at any depth, in which an application's own code is not, or
-// which it writes to itself. Those whose names begin with a dot are skipped too.
+// skipped are directories, at any depth, that hold no application code or that the application
+// writes to. Directories whose names begin with a dot are skipped too.
 var skipped = []string{"vendor", "node_modules", "storage", "var"}
 
 // Watcher watches the PHP files under a directory.
@@ -34,8 +34,7 @@ type Watcher struct {
 	changed chan string // holds one name; later ones are dropped until it is taken
 }
 
-// New watches a directory; what is missed between New and Run is not lost. Run must
-// follow.
+// New starts watching a directory. Changes between New and Run are not lost. Run must follow.
 func New(root string, log *slog.Logger) (*Watcher, error) {
 	real, err := filepath.EvalSymlinks(root)
 	if err != nil {
@@ -47,7 +46,7 @@ func New(root string, log *slog.Logger) (*Watcher, error) {
 	}
 	w := &Watcher{root: real, log: log, files: files, changed: make(chan string, 1)}
 	if _, err := w.add(real); err != nil {
-		_ = files.Close() // the error is the other one
+		_ = files.Close() // the first error matters more
 		return nil, err
 	}
 	return w, nil
@@ -81,15 +80,15 @@ func (w *Watcher) Run(ctx context.Context) {
 		case <-quiet:
 			select {
 			case w.changed <- first:
-			default: // one waits to be taken, and whoever takes it reads all files again
+			default: // a name is already waiting, and its receiver reloads all files
 			}
 			first = ""
 		}
 	}
 }
 
-// concerns returns the PHP file that an event is about, "" for none. It watches what is
-// new.
+// concerns returns the PHP file that an event is about, "" for none. It also starts watching new
+// directories.
 func (w *Watcher) concerns(e fsnotify.Event) string {
 	if e.Op == fsnotify.Chmod {
 		return ""
@@ -100,7 +99,7 @@ func (w *Watcher) concerns(e fsnotify.Event) string {
 			if err != nil {
 				w.log.Warn("watching PHP files: a directory is not watched", "error", err)
 			}
-			return found // files that were there before the watch was
+			return found // files that were created before the watch began
 		}
 	}
 	return w.php(e.Name)
@@ -118,8 +117,8 @@ func (w *Watcher) php(path string) string {
 	return path
 }
 
-// add watches a directory and those in it, and returns one of their PHP files. A
-// directory that is gone meanwhile is no error.
+// add watches a directory and those in it, and returns one of their PHP files. A directory that is
+// gone meanwhile is not an error.
 func (w *Watcher) add(dir string) (found string, err error) {
 	err = filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		switch {

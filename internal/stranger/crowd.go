@@ -15,17 +15,17 @@ type Crowd struct {
 	all []*Guest   // the oldest first
 }
 
-// Guest is one of a Crowd.
+// Guest is one connection in a Crowd.
 type Guest struct {
 	of   *Crowd
 	conn net.Conn
 	from Network
 }
 
-// NewCrowd makes one of at most so many connections.
+// NewCrowd returns a Crowd that holds up to most connections.
 func NewCrowd(most int) *Crowd { return &Crowd{most: most} }
 
-// Enter takes a connection in, and closes another if there are too many.
+// Enter adds a connection, and closes another if there are too many.
 func (c *Crowd) Enter(conn net.Conn) *Guest {
 	g := &Guest{of: c, conn: conn, from: NetworkOf(conn.RemoteAddr())}
 	c.mu.Lock()
@@ -50,8 +50,8 @@ func (c *Crowd) closeOne() {
 	c.all = slices.Delete(c.all, i, i+1)
 }
 
-// Leave takes the connection out of the crowd: its other end has proved itself, or it has
-// ended. It reports whether it was still there, and not closed for another.
+// Leave removes the connection from the crowd, after it has authenticated or closed. It returns
+// false if the crowd had already closed it to make room.
 func (g *Guest) Leave() bool {
 	c := g.of
 	c.mu.Lock()

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// Bounds of wrong tokens: from the MaxFailures-th of one network within failureSpan on,
-// each is answered Pause later. maxNetworks are remembered.
+// Limits on wrong tokens. After MaxFailures from one network within failureSpan, each further one
+// is answered only after Pause. At most maxNetworks are remembered.
 const (
 	MaxFailures = 10
 	Pause       = time.Second
@@ -25,7 +25,7 @@ type Failures struct {
 // failed are the last MaxFailures wrong tokens of a network.
 type failed struct {
 	at   [MaxFailures]time.Time
-	next int // of at: the oldest
+	next int // the index of the oldest in at
 }
 
 // Add counts a wrong token, and reports whether there were too many lately. The caller then calls Hold before it

@@ -1,6 +1,6 @@
-// Package systemd tells the service manager that started this process how it is, by the
-// protocol of sd_notify(3): datagrams of NAME=VALUE lines to the socket that NOTIFY_SOCKET
-// names. Without that variable all of it does nothing, so a node says the same anywhere.
+// Package systemd reports this process's state to the service manager that started it. It uses the
+// protocol of sd_notify(3): datagrams of NAME=VALUE lines, sent to the socket that NOTIFY_SOCKET
+// names. Without that variable it does nothing, so a node can always call it.
 package systemd
 
 import (
@@ -21,8 +21,8 @@ type Notifier struct {
 	taken    []string
 }
 
-// New takes what the service manager has put into the environment, and removes it: a child
-// process is not to speak for this one.
+// New reads the service manager's variables, and removes them from the environment, so that a child
+// process cannot report for this one.
 func New() *Notifier {
 	n := &Notifier{socket: os.Getenv("NOTIFY_SOCKET")}
 	usec, err := strconv.ParseInt(os.Getenv("WATCHDOG_USEC"), 10, 64)
@@ -34,7 +34,7 @@ func New() *Notifier {
 		if value, ok := os.LookupEnv(name); ok {
 			n.taken = append(n.taken, name+"="+value)
 		}
-		_ = os.Unsetenv(name) // fails for no name like these
+		_ = os.Unsetenv(name) // cannot fail for these names
 	}
 	return n
 }
@@ -43,8 +43,8 @@ func New() *Notifier {
 // takes this one's place under the same process id.
 func (n *Notifier) Environment() []string { return n.taken }
 
-// Watchdog is how long the service manager waits for a Ping before it ends the process; 0
-// when it does not.
+// Watchdog is how long the service manager waits for a Ping before it kills the process, or 0 if
+// there is no watchdog.
 func (n *Notifier) Watchdog() time.Duration { return n.watchdog }
 
 // Enabled reports whether somebody listens.
@@ -62,12 +62,12 @@ func (n *Notifier) Reloading(status string) error {
 	return n.send("RELOADING=1", fmt.Sprintf("MONOTONIC_USEC=%d", ts.Nano()/1000), state(status))
 }
 
-// Stopping says that the process ends, which may take so long.
+// Stopping says that the process is stopping, and may need the time within.
 func (n *Notifier) Stopping(status string, within time.Duration) error {
 	return n.send("STOPPING=1", extend(within), state(status))
 }
 
-// Waiting says why the start, or a reload, goes on, and that it may take so long from now.
+// Waiting says why the start or a reload is not finished, and asks for the time within from now.
 func (n *Notifier) Waiting(status string, within time.Duration) error {
 	return n.send(extend(within), state(status))
 }
@@ -92,7 +92,7 @@ func (n *Notifier) send(lines ...string) error {
 		return fmt.Errorf("tell systemd: %w", err)
 	}
 	defer func() { _ = c.Close() }() // everything was sent, or failed
-	// A manager that does not read is not waited for.
+	// Do not wait for a manager that does not read.
 	if err := c.SetWriteDeadline(time.Now().Add(time.Second)); err != nil {
 		return err
 	}

@@ -1,6 +1,6 @@
-// Package api is what each native PHP function means: its checks in their order, its
-// result codes, its JSON. It serves the node's link and is the same for every caller:
-// web pages, workers, the php command line, tools.
+// Package api implements each native PHP function: its checks and their order, its result codes and
+// its JSON. It serves the node's link, and is the same for every caller: web pages, workers, the
+// php command line and tools.
 //
 // The contract is docs/php-api.md. All calls of one connection are made one after the
 // other, on the goroutine of that connection.
@@ -20,7 +20,7 @@ import (
 	"pogod/queue"
 )
 
-// Queue is what the functions need of the queues; *queue.Client does it.
+// Queue is what the functions need from the queues. *queue.Client implements it.
 type Queue interface {
 	Push(ctx context.Context, queue string, payload []byte, delay time.Duration) (command.JobID, error)
 	Ack(ctx context.Context, queue, delivery string) error
@@ -46,7 +46,7 @@ type Queue interface {
 	Resume(ctx context.Context, queue string) error
 }
 
-// Runners hands jobs to the processes that ask for them; *workers.Runners does.
+// Runners hands jobs to the processes that ask for them. *workers.Runners implements it.
 type Runners interface {
 	Next(c *link.Conn, worker string) error
 	Reserve(c *link.Conn, queues []string, wait time.Duration) error
@@ -54,7 +54,7 @@ type Runners interface {
 	Closed(c *link.Conn)
 }
 
-// Hosts takes the frames of control connections.
+// Hosts handles the frames of control connections.
 type Hosts interface {
 	Serve(c *link.Conn, op link.Op, f *link.Fields) error
 }
@@ -74,7 +74,7 @@ type Server struct {
 	hub     Hub // nil: there is none
 }
 
-// New returns a server. ctx ends calls under way; ready is what status tells.
+// New returns a server. When ctx ends, calls in progress end too. ready is reported by pogo_queue_status.
 func New(ctx context.Context, q Queue, r Runners, t Tasks, h Hosts, ready func() bool) *Server {
 	return &Server{ctx: ctx, queue: q, runners: r, tasks: t, hosts: h, ready: ready}
 }
@@ -85,7 +85,7 @@ func (s *Server) Closed(c *link.Conn) {
 	s.runners.Closed(c)
 }
 
-// maxDelay of a push or release: ten years. The extension throws ValueError before.
+// maxDelay of a push or release is ten years. For a longer one, the extension throws ValueError and sends nothing.
 const maxDelay = 10 * 365 * 24 * time.Hour
 
 // Serve implements link.Handler. An error ends the connection: the frame was malformed.
@@ -237,14 +237,14 @@ func code(err error) command.Code {
 type refusal struct {
 	OK      bool        `json:"ok"`
 	Code    int32       `json:"code"`
-	Step    string      `json:"step,omitempty"` // of several, the one that was refused
+	Step    string      `json:"step,omitempty"` // which of several steps was refused
 	Message string      `json:"message"`
 	Failed  []failedJob `json:"failed,omitzero"` // empty for pogo_queue_failed: applications read it unchecked
 }
 
 func (s *Server) refuse(c *link.Conn, err error) error { return s.refuseAs(c, refusal{}, err) }
 
-// refuseAs completes a refusal by err, and answers with it.
+// refuseAs fills a refusal from err, and answers with it.
 func (s *Server) refuseAs(c *link.Conn, r refusal, err error) error {
 	if _, is := errors.AsType[queue.OptionError](err); is {
 		return c.Answer(link.BadArgument, []byte(err.Error()))
@@ -316,7 +316,7 @@ func (s *Server) status(c *link.Conn, f *link.Fields) error {
 	return s.accept(c, doc)
 }
 
-// sortAsConfigured sorts queues by QueueOrder: applications take the first for their main one.
+// sortAsConfigured sorts queues by QueueOrder: applications treat the first as their main queue.
 func (s *Server) sortAsConfigured(all []queue.Stats) {
 	if s.QueueOrder == nil || len(all) < 2 {
 		return
@@ -339,7 +339,7 @@ type failedJob struct {
 	Reason     string `json:"reason"`
 	FailedAt   string `json:"failed_at"` // RFC 3339
 	Attempts   uint64 `json:"attempts"`
-	Output     string `json:"output"` // what its last attempt printed last
+	Output     string `json:"output"` // the end of its last attempt's output
 }
 
 // maxLimit is the greatest limit of pogo_queue_failed and pogo_queue_list.

@@ -6,7 +6,7 @@ import (
 	"pogod/internal/link"
 )
 
-// Tasks takes dispatched tasks and the processes that run them; *workers.Dispatch does.
+// Tasks hands dispatched tasks to the processes that run them. *workers.Dispatch implements it.
 type Tasks interface {
 	Sizes() []link.PoolSize
 	Dispatch(c *link.Conn, handle int64, pool string, message []byte) error

@@ -11,8 +11,8 @@ import (
 	"pogod/queue"
 )
 
-// readOptions reads $options as the extension has encoded them. One that is null is not given, so
-// that a script can pass on what it may not have.
+// readOptions reads $options as the extension has encoded them. A null option counts as unset, so a
+// script can pass on optional values.
 func readOptions(text []byte) (queue.PushOptions, error) {
 	if len(text) == 0 {
 		return queue.PushOptions{}, nil
@@ -105,7 +105,7 @@ func (s *Server) list(c *link.Conn, f *link.Fields) error {
 	}
 	after, ok := queue.ParsePosition(cursor)
 	if !ok && cursor != "" {
-		return c.Answer(link.BadArgument, []byte("cursor must be empty, or that of the page before"))
+		return c.Answer(link.BadArgument, []byte("cursor must be empty, or the cursor of the previous page"))
 	}
 
 	jobs, next, err := s.queue.List(s.ctx, name, queue.Selection{State: state}, after, clamp(limit))
@@ -139,7 +139,7 @@ func (s *Server) onQueue(c *link.Conn, op link.Op, f *link.Fields) (err error) {
 		return err
 	}
 
-	n := uint64(1) // of a pause and a resumption: the queue
+	n := uint64(1) // pause and resume count the queue itself
 	switch op {
 	case link.PurgeFailed:
 		n, err = s.queue.PurgeFailed(s.ctx, name)

@@ -15,7 +15,7 @@ import (
 // Bounds of a Reserve. The extension throws ValueError for a longer wait.
 const (
 	maxReserveWait   = 24 * time.Hour
-	maxReserveQueues = 64 // their names make the name of a pool
+	maxReserveQueues = 64 // their names are joined into the name of a worker
 )
 
 // reserve answers pogo_queue_reserve, at once or when there is a delivery.
@@ -46,6 +46,6 @@ func (s *Server) reserve(c *link.Conn, f *link.Fields) error {
 	case errors.Is(err, queue.ErrUnknownQueue):
 		return c.Answer(int32(command.UnknownQueue), []byte("must name queues that are declared: "+err.Error()))
 	default:
-		return c.Answer(0, []byte("null")) // this node lags behind its callers, or ends
+		return c.Answer(0, []byte("null")) // this node lags behind its own writes, or is shutting down
 	}
 }

@@ -9,14 +9,14 @@ import (
 	"pogod/wshub"
 )
 
-// Hub takes events for sockets; *wshub.Hub does.
+// Hub accepts events for sockets. *wshub.Hub implements it.
 type Hub interface {
 	Has(app []byte) bool
 	Publish(wshub.Message) error
 }
 
-// ServeHub serves the operations of the WebSocket functions, which answer 1 without a hub.
-// It is to be called before the link listens.
+// ServeHub serves the operations of the WebSocket functions, which answer 1 without a hub. Call it
+// before the link listens.
 func (s *Server) ServeHub(h Hub) { s.hub = h }
 
 // The codes of the WebSocket functions (docs/php-api.md).
@@ -57,7 +57,7 @@ func (s *Server) published(m wshub.Message, op link.Op, to []byte) int32 {
 		return publishCode(s.hub.Publish(m))
 	}
 
-	var list []*string // a null is no name
+	var list []*string // null is not a valid name
 	if err := json.Unmarshal(to, &list); err != nil || list == nil || slices.Contains(list, nil) {
 		return listNotJSON
 	}

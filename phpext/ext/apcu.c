@@ -1,33 +1,32 @@
 //go:build php
 
-/* APCu keeps its locks in memory that all hosts of a parent share, and a process that is killed
- * while it has one would stop all others for ever: they wait in C, where no time limit reaches
- * them. So the parent has APCu take locks of ours instead, which the kernel opens when their
- * owner ends.
+/* APCu keeps its locks in memory that all hosts of a parent share. A process that is killed while
+ * it holds one would block all others forever, because they wait in C, where no time limit applies.
+ * So the parent makes APCu use our locks instead, which the kernel releases when their owner exits.
  *
  * A dead reader has changed nothing. A dead writer may have left the data half changed, so nobody
- * gets its lock again: to the hosts APCu looks empty and stores nothing. The host that finds this
- * ends the parent, and the node replaces the parent and its hosts.
+ * gets its lock again. To the hosts, APCu then looks empty and stores nothing. The host that
+ * notices this kills the parent, and the node replaces the parent and its hosts.
  *
- * This leans on APCu 5.1 taking a lock that fails for a miss. */
+ * This relies on APCu 5.1 treating a failed lock as a cache miss. */
 #ifdef POGO_STATIC
 #include "pogo.h"
 
 #include "host.h"
 
 #include <errno.h>
-#include <../include/link.h> /* that of the C library: link.h is ours */
+#include <../include/link.h> /* the C library's; "link.h" is ours */
 #include <pthread.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
-#define MOST_LOCKS 64 /* APCu has one, and one for each of its segments; those beyond share the last */
+#define MOST_LOCKS 64 /* APCu has one, plus one per segment; any further ones share the last */
 
-/* In memory that the hosts share, as what it guards. */
+/* In memory that the hosts share, like the data that the locks guard. */
 static struct lock {
-  void *of; /* APCu's own lock, which is used no more; NULL: free */
+  void *of; /* APCu's own lock, which is no longer used; NULL: free */
   pthread_mutex_t mutex;
-  int depth;    /* how often its owner has it */
+  int depth;    /* how many times its owner holds it */
   bool changes; /* the owner may write */
 } *locks;
 
@@ -47,7 +46,7 @@ static int take(void *of, bool changes) {
   int err = pthread_mutex_lock(&l->mutex);
   if (err == EOWNERDEAD && l->changes) {
     pthread_mutex_unlock(&l->mutex); /* from now on it is ENOTRECOVERABLE */
-    pogo_end_parent("a process has ended while it changed what is in APCu: new processes take over, with an empty one");
+    pogo_end_parent("a process exited while it was writing to APCu: new processes take over, with an empty APCu");
     return err;
   }
 
@@ -73,7 +72,7 @@ static int give_back(void *of) {
   return pthread_mutex_unlock(&l->mutex);
 }
 
-/* A framework would make an exception of the warning that a lock was not taken. */
+/* Drops the warning about a failed lock, which a framework would turn into an exception. */
 static void warn(const char *format, ...) {
   if (!strncmp(format, ZEND_STRL("Failed to acquire"))) {
     return;
@@ -145,7 +144,7 @@ void pogo_guard_apcu(void) {
   pthread_mutexattr_init(&kind);
   pthread_mutexattr_setpshared(&kind, PTHREAD_PROCESS_SHARED);
   pthread_mutexattr_setrobust(&kind, PTHREAD_MUTEX_ROBUST);
-  pthread_mutexattr_settype(&kind, PTHREAD_MUTEX_RECURSIVE); /* a reader may read while it reads */
+  pthread_mutexattr_settype(&kind, PTHREAD_MUTEX_RECURSIVE); /* read locks may nest */
   for (int i = 0; i < MOST_LOCKS; i++) {
     pthread_mutex_init(&locks[i].mutex, &kind);
   }

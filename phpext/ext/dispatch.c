@@ -1,16 +1,15 @@
 //go:build php
 
-/* The functions of section Dispatch, and the results of the processes that serve a
- * pool. Handles are made here, so that a dispatch is one write and no wait; pogo_await
- * reports what went wrong with it. The node carries arguments and
- * results as they are: JSON is made and read by PHP at both ends. */
+/* The functions of section Dispatch, and the results of the processes that serve a pool. Handles
+ * are created here, so a dispatch is one write and no wait. pogo_await reports any error. The node
+ * passes arguments and results on unchanged: PHP encodes and decodes the JSON at both ends. */
 #include "pogo.h"
 
 #include <ext/json/php_json_parser.h>
 #include <math.h>
 
 #define DEPTH 2048          /* of arguments and results; PHP's own default is 512 */
-#define MAX_HANDLES 65536   /* of one script that it has not awaited */
+#define MAX_HANDLES 65536   /* per script, not yet awaited */
 #define AWAIT_SLACK_MS 10000 /* how long after the time-out the node may still answer */
 #define ENVELOPE "['ok' => true, 'result' => ...] or ['ok' => false, 'error' => 'message']"
 
@@ -29,7 +28,7 @@ typedef struct {
 
 /* ---- handles ---- */
 
-/* Unique in the process, so that a handle of another request is not taken for one of this. */
+/* Unique in the process, so that a handle of another request is not mistaken for one of this request. */
 static int64_t last_handle;
 
 static void free_pending(zval *v) {
@@ -38,11 +37,11 @@ static void free_pending(zval *v) {
   efree(p);
 }
 
-/* The handles of this request. Those of a parent process are not a forked child's. */
+/* The handles of this request. A forked child does not inherit them. */
 static HashTable *handles(void) {
   pogo_tasks *t = &POGO_G(tasks);
   if (t->handles && t->pid != getpid()) {
-    pogo_tasks_end(); /* it tells the node nothing of them */
+    pogo_tasks_end(); /* in a child this sends nothing to the node */
   }
   if (!t->handles) {
     ALLOC_HASHTABLE(t->handles);
@@ -71,7 +70,7 @@ void pogo_tasks_end(void) {
 
   if (tell && t->pid == getpid() && l->pid == getpid() && l->fd >= 0) {
     pogo_request r = {.op = POGO_ABANDON};
-    (void)pogo_send(l, &r, POGO_WAIT_DEAF); /* a connection that is lost has lost them, too */
+    (void)pogo_send(l, &r, POGO_WAIT_DEAF); /* a lost connection cancels them too */
   }
 }
 
@@ -79,12 +78,12 @@ void pogo_tasks_end(void) {
 
 static const char *json_error(php_json_error_code code) {
   switch (code) {
-    case PHP_JSON_ERROR_DEPTH: return "it is nested too deep";
+    case PHP_JSON_ERROR_DEPTH: return "it is nested too deeply";
     case PHP_JSON_ERROR_UTF8: return "a string in it is not UTF-8";
     case PHP_JSON_ERROR_RECURSION: return "it contains itself";
-    case PHP_JSON_ERROR_INF_OR_NAN: return "INF and NAN have no JSON";
-    case PHP_JSON_ERROR_UNSUPPORTED_TYPE: return "a resource or a closure has no JSON";
-    case PHP_JSON_ERROR_NON_BACKED_ENUM: return "an enum without values has no JSON";
+    case PHP_JSON_ERROR_INF_OR_NAN: return "INF and NAN cannot be written as JSON";
+    case PHP_JSON_ERROR_UNSUPPORTED_TYPE: return "a resource or a closure cannot be written as JSON";
+    case PHP_JSON_ERROR_NON_BACKED_ENUM: return "an enum without values cannot be written as JSON";
     default: return "it is malformed";
   }
 }
@@ -107,7 +106,7 @@ static zend_result encode_exactly(smart_str *to, zval *v) {
 }
 
 const char *pogo_json(smart_str *to, zval *v) {
-  php_json_error_code before = JSON_G(error_code); /* json_last_error() is the script's */
+  php_json_error_code before = JSON_G(error_code); /* json_last_error() belongs to the script */
   zend_result done = encode_exactly(to, v);
   php_json_error_code code = JSON_G(error_code);
   JSON_G(error_code) = before;
@@ -128,7 +127,7 @@ static const char *decode(zval *to, const char *s, size_t n) {
   return NULL;
 }
 
-/* What an envelope says; BROKE: it is none. */
+/* What an envelope says; BROKE if it is not an envelope. */
 static enum outcome judge(zval *envelope) {
   zval *ok = Z_TYPE_P(envelope) == IS_ARRAY ? zend_hash_str_find_deref(Z_ARRVAL_P(envelope), ZEND_STRL("ok")) : NULL;
   if (!ok || (Z_TYPE_P(ok) != IS_TRUE && Z_TYPE_P(ok) != IS_FALSE)) {
@@ -237,7 +236,7 @@ static int64_t send_task(pogo_field pool, zend_string *message) {
     return 0;
   }
   if (zend_hash_num_elements(all) >= MAX_HANDLES) {
-    fail("%d jobs of this script were dispatched and not awaited: await some first", MAX_HANDLES);
+    fail("%d tasks of this script were dispatched and not awaited: await some first", MAX_HANDLES);
     return 0;
   }
   if (find_pool(pool) < 0) {
@@ -247,7 +246,7 @@ static int64_t send_task(pogo_field pool, zend_string *message) {
   int64_t handle = __atomic_add_fetch(&last_handle, 1, __ATOMIC_RELAXED);
   pogo_request r = POGO_REQUEST(POGO_DISPATCH, pogo_int(handle), pool, pogo_text(message));
   if (pogo_request_len(&r) > POGO_MAX_FRAME) {
-    fail("the arguments are too large: the request has %zu bytes and %u fit", pogo_request_len(&r), POGO_MAX_FRAME);
+    fail("the arguments are too large: the request has %zu bytes, over %u", pogo_request_len(&r), POGO_MAX_FRAME);
     return 0;
   }
 
@@ -303,8 +302,8 @@ static void keep_results(const pogo_answer *a) {
   }
 }
 
-/* Returns the handle with its result, for which it waits. NULL: an exception, and the handle is
- * consumed unless it could not even be asked for. */
+/* Waits for the result of a handle, and returns its entry. On NULL an exception was thrown, and the
+ * handle is consumed unless the node could not be asked at all. */
 static pending *fetch(zend_long handle, double timeout) {
   pogo_link *l = &POGO_G(link);
   pending *p = zend_hash_index_find_ptr(handles(), (zend_ulong)handle);
@@ -336,7 +335,7 @@ static pending *fetch(zend_long handle, double timeout) {
   }
 
   zend_hash_index_del(handles(), (zend_ulong)handle);
-  if (EG(exception)) { /* a signal handler's */
+  if (EG(exception)) { /* thrown by a signal handler */
     return NULL;
   }
   if (o == POGO_ANSWERED && a.code != 1) {
@@ -346,7 +345,7 @@ static pending *fetch(zend_long handle, double timeout) {
   if (l->stopped && zend_atomic_bool_load_ex(&EG(timed_out))) {
     zend_timeout();
   }
-  fail("the job is lost: %s", l->error);
+  fail("the task is lost: %s", l->error);
   return NULL;
 }
 
@@ -368,7 +367,7 @@ static void open_envelope(zval *return_value, zend_string *text) {
   } else if (outcome == REFUSED) {
     zval *error = zend_hash_str_find(Z_ARRVAL(envelope), ZEND_STRL("error"));
     bool is_text = error && Z_TYPE_P(error) == IS_STRING;
-    fail("%s", is_text ? Z_STRVAL_P(error) : "the job failed, and its envelope has no \"error\"");
+    fail("%s", is_text ? Z_STRVAL_P(error) : "the task failed, and its envelope has no \"error\"");
   } else {
     fail("the worker returned an invalid envelope: it has no \"ok\"; return " ENVELOPE);
   }
@@ -442,7 +441,7 @@ void pogo_task_returned(pogo_worker *w, zval *value) {
     if (wrong) {
       smart_str_free(&s);
       if (EG(exception)) {
-        zend_clear_exception(); /* one of jsonSerialize(): the job is over, its worker is well */
+        zend_clear_exception(); /* from jsonSerialize(): the task is over, and its worker can continue */
         wrong = "its jsonSerialize() threw an exception";
       }
       keep(w, BROKE, strpprintf(0, "the result cannot be encoded: %s", wrong));
@@ -456,7 +455,7 @@ void pogo_task_returned(pogo_worker *w, zval *value) {
     const char *type = zend_zval_type_name(value);
     keep(w, BROKE, strpprintf(0, "the worker returned an invalid envelope, of type %s: return " ENVELOPE, type));
   } else if (ZSTR_LEN(text) + ZSTR_LEN(w->name) + 64 > POGO_MAX_FRAME) {
-    keep(w, BROKE, strpprintf(0, "the result is too large: its envelope has %zu bytes and about %u fit",
+    keep(w, BROKE, strpprintf(0, "the result is too large: its envelope has %zu bytes and the limit is about %u",
                               ZSTR_LEN(text), POGO_MAX_FRAME));
   } else {
     keep(w, o, zend_string_copy(text));

@@ -7,14 +7,14 @@
 //	websocket.c  the functions of section WebSocket
 //	reserve.c    pogo_queue_reserve
 //	worker.c     frankenphp_handle_request, attempts, the end of a script
-//	interrupt.c  how an attempt is cut short, and never another one; the time limit
+//	interrupt.c  how an attempt is interrupted, and never the wrong one; the time limit
 //	host.c       what is different inside a PHP host
 //	parent.c     PHP is started before Go, and hosts are forked from there
 //	web.c        pages
-//	echo.c       the short pieces of a page are gathered
+//	echo.c       buffers the short pieces of a page
 //	apcu.c       a host that is killed keeps no lock of APCu
-//	opcache.c    opcache is emptied although scripts run for ever
+//	opcache.c    opcache is emptied although scripts run forever
 //	pogo.c       the module; signatures.h has a row for each function
 //
-// The C files have the build tag php, as Go reads it in their first line.
+// The C files have the build tag php in their first line, where Go reads it.
 package ext

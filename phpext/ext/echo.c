@@ -1,8 +1,8 @@
 //go:build php
 
-/* Each echo is a call into Go, which costs more than most of what a template does between two. So
- * the short pieces of a page are gathered here. No client sees that: Go sends at a flush, at the
- * end, and when it has much more than this. */
+/* Each echo is a call into Go, which costs more than most of what a template does between two
+ * echoes. So the short pieces of a page are buffered here. Clients cannot notice this: Go itself
+ * sends only at a flush, at the end, and when it has much more than this buffer holds. */
 #ifdef POGO_STATIC
 #include "pogo.h"
 
@@ -13,7 +13,7 @@ static void (*go_flush)(void *);
 
 static struct {
   bool gathers;
-  struct timespec asked; /* when Go was called last, by a clock that ticks each few milliseconds */
+  struct timespec asked; /* when Go was last called, by a clock that ticks every few milliseconds */
   size_t len;
   char bytes[8 << 10];
 } out;
@@ -62,7 +62,7 @@ void pogo_echo_begin(void) {
 
 void pogo_echo_end(void) {
   bool ignores = PG(ignore_user_abort);
-  PG(ignore_user_abort) = true; /* whoever ends an answer has more to do */
+  PG(ignore_user_abort) = true; /* the caller has more to do, so this must return */
   pass_on();
   PG(ignore_user_abort) = ignores;
   out.gathers = false;

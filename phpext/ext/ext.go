@@ -21,10 +21,10 @@ import (
 	"pogod/internal/link"
 )
 
-// JobRequest is the ContentLength of a request that is a worker script. Its
-// environment has POGO_WORKER (the worker's name) or POGO_POOL (the pool's), and POGO_ENV: the
-// names, one a line, of variables that getenv() shows too. It may have POGO_INI:
-// settings, one name=value a line, for this request.
+// JobRequest is the ContentLength of a request that is a worker script. Its environment has
+// POGO_WORKER (the worker's name) or POGO_POOL (the pool's), and POGO_ENV: the names, one per line,
+// of variables that getenv() shows too. It may have POGO_INI: settings, one name=value per line,
+// for this request.
 const JobRequest = C.POGO_JOB_REQUEST
 
 // Given returns what this process was given when it was forked from a parent: its
@@ -41,7 +41,7 @@ func Given() (spec []byte, listener *os.File, ok bool) {
 	return C.GoBytes(unsafe.Pointer(p), C.int(n)), listener, true
 }
 
-// Gate is where a script stops when it asks for work for the first time.
+// Gate holds a script back when it first asks for work.
 type Gate struct{ asked, begin *os.File }
 
 // Install makes the extension part of the PHP that this process starts, connected to the
@@ -67,7 +67,7 @@ func Install(socket string) (*Gate, error) {
 	return &Gate{asked, begin}, nil
 }
 
-// kept are the ends that C uses: a file that nobody refers to is closed.
+// kept holds the pipe ends that C uses, because Go closes a file that nothing refers to.
 var kept []*os.File
 
 // Asked returns when a script has asked for work.
@@ -75,16 +75,16 @@ func (g *Gate) Asked() {
 	_, _ = g.asked.Read(make([]byte, 1)) // both ends are this process's own
 }
 
-// Open lets it go on.
+// Open lets the script continue.
 func (g *Gate) Open() {
 	_, _ = g.begin.Write([]byte{0})
 }
 
-// PageEnds tells when a page has ended whose script went on after its answer. One page runs at a
+// PageEnds reports the end of a page whose script kept running after its answer. One page runs at a
 // time.
 type PageEnds struct{ ends, end *os.File }
 
-// NewPageEnds makes the pipe that the extension tells it by.
+// NewPageEnds creates the pipe on which the extension reports that.
 func NewPageEnds() (*PageEnds, error) {
 	ends, end, err := os.Pipe()
 	if err != nil {
@@ -112,7 +112,7 @@ func (p *PageEnds) Wait() <-chan struct{} {
 // StopScript interrupts whatever runs.
 func StopScript() { C.pogo_script_kill() }
 
-// EndReason is why the last script has ended, "" when it came to its own end.
+// EndReason says why the last script ended, or returns "" if it ended normally.
 func EndReason() string { return C.GoString(C.pogo_end_reason()) }
 
 // Interrupt stops the attempt with that lease, if it runs or is about to start.

@@ -1,7 +1,7 @@
 //go:build php
 
-/* The functions of section Queue. They carry arguments to the node and its answer back.
- * The node decides what they mean; here is only what must work without a node. */
+/* The functions of section Queue. They carry arguments to the node and its answer back. The node
+ * implements them. This file has only what must work without a node. */
 #include "pogo.h"
 
 #define MAX_REASON ((size_t)64 << 10) /* the node keeps 8 KiB of it */
@@ -44,7 +44,7 @@ static void call_json(zval *return_value, pogo_request *r) {
       snprintf(message, sizeof message, "%s: the outcome is unknown", l->error);
       break;
     case POGO_TOO_LONG:
-      snprintf(message, sizeof message, "the request has %zu bytes and %u fit: the payload is too large",
+      snprintf(message, sizeof message, "the request has %zu bytes and the limit is %u: the payload is too large",
                pogo_request_len(r), POGO_MAX_FRAME);
       break;
     default:
@@ -57,7 +57,7 @@ static void call_json(zval *return_value, pogo_request *r) {
  * not fit a frame names a delivery that cannot exist. */
 static zend_long call_settle(pogo_request *r) {
   if (!r->field[0].len || !r->field[1].len) {
-    return POGO_CODE_BACKEND; /* before "no node": it is wrong with every node */
+    return POGO_CODE_BACKEND; /* checked before "no node", because no node would accept it */
   }
 
   /* The node keeps an attempt's output with the job, so it must have it before the job is settled.
@@ -239,7 +239,7 @@ ZEND_FUNCTION(pogo_queue_push_with) {
   call_with(return_value, POGO_PUSH_WITH, queue, payload, options);
 }
 
-/* Writes each payload as a field, but no more than it takes for the call to be refused as too long:
+/* Writes each payload as a field. It stops once the call is sure to be refused as too long, because
  * the copy counts against PHP's memory limit. False: an exception. */
 static bool take_payloads(smart_str *fields, HashTable *payloads) {
   zval *v;

@@ -29,8 +29,8 @@ int pogo_use_socket(const char *path) {
   return 1;
 }
 
-/* Runs when PHP starts. A php.ini that also names pogo.so comes later and is told that the
- * module is loaded. */
+/* Runs when PHP starts. A php.ini that also names pogo.so comes later and gets a warning that the
+ * module is already loaded. */
 static int register_pogo(void) {
   if (previous_register && previous_register() != SUCCESS) {
     return FAILURE;
@@ -45,7 +45,7 @@ void pogo_join_php(void) {
   }
 }
 
-/* ---- the first question for work ---- */
+/* ---- the first request for work ---- */
 
 static int gate_asks = -1, gate_begins = -1;
 
@@ -103,7 +103,7 @@ static void take_time_limit(void) {
  * would turn into an exception. */
 static ZEND_NAMED_FUNCTION(no_signal_handlers) { RETURN_FALSE; }
 
-/* A child has one thread and none of Go's, and waits for ever at its first echo. */
+/* A forked child has none of Go's threads, and would wait forever at its first echo. */
 static ZEND_NAMED_FUNCTION(no_fork) {
   zend_error(E_WARNING, "pcntl_fork() is not available in a PHP host: use the php command line");
   RETURN_LONG(-1);
@@ -123,8 +123,8 @@ static ZEND_NAMED_FUNCTION(handle_request_in_host) {
 
 static zif_handler frankenphp_finish; /* FrankenPHP's own fastcgi_finish_request */
 
-/* A worker script is one long request to FrankenPHP, and its process ends with it. So a job
- * cannot finish it, and a framework that sends a response in one goes on. */
+/* To FrankenPHP a worker script is one long request, and its process ends with it. So a job must
+ * not finish that request. A framework that sends a response inside a job just continues. */
 static ZEND_NAMED_FUNCTION(finish_request_in_host) {
   if (!POGO_G(worker).active) {
     pogo_echo_end();
@@ -146,8 +146,8 @@ static void replace(const char *name, zif_handler handler, zif_handler *previous
 
 /* ---- STDIN, STDOUT, STDERR of a job ---- */
 
-/* What a job writes there goes where its echo goes, past output buffering. Asked
- * for a descriptor (proc_open), the streams are those of the process. */
+/* What a job writes there goes where its echo goes, bypassing output buffering. If a descriptor is
+ * needed (proc_open), the streams return those of the process. */
 static ssize_t sink_write(php_stream *stream, const char *buf, size_t count) {
   return (ssize_t)sapi_module.ub_write(buf, count);
 }
@@ -204,8 +204,8 @@ static void drop_server(const char *name) {
   zend_hash_str_del(Z_ARRVAL(PG(http_globals)[TRACK_VARS_SERVER]), name, strlen(name));
 }
 
-/* Gives getenv() the variables of the request whose names POGO_ENV lists, one a
- * line. Not by putenv(), which is the whole process's. */
+/* Gives getenv() the request's variables whose names POGO_ENV lists, one per line. It does not use
+ * putenv(), which affects the whole process. */
 static void take_environment(void) {
   zend_string *list = server_string("POGO_ENV");
   if (!list) {
@@ -225,14 +225,14 @@ static void take_environment(void) {
   }
 }
 
-/* As the script itself could: ZEND_INI_SYSTEM would forbid set_time_limit(). */
+/* Sets it as the script itself could. ZEND_INI_SYSTEM would forbid set_time_limit(). */
 static void set_ini(const char *name, const char *value) {
   zend_string *n = zend_string_init(name, strlen(name), 0);
   zend_alter_ini_entry_chars(n, value, strlen(value), ZEND_INI_USER, ZEND_INI_STAGE_ACTIVATE);
   zend_string_release(n);
 }
 
-/* Sets what POGO_INI lists, one name=value a line, until the request ends. */
+/* Sets what POGO_INI lists, one name=value per line, until the request ends. */
 static void take_ini(void) {
   zend_string *list = server_string("POGO_INI");
   if (!list) {
@@ -277,7 +277,7 @@ void pogo_host_rinit(void) {
   define_streams();
 
   set_ini("html_errors", "0");
-  /* Each warning once: by the log, or where that leads elsewhere or nowhere, as output. */
+  /* Report each warning once: through the log, or as output if the log is off or goes elsewhere. */
   set_ini("display_errors", PG(log_errors) && !(PG(error_log) && *PG(error_log)) ? "0" : "1");
   take_ini();
   drop_server("POGO_INI");

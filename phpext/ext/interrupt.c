@@ -1,11 +1,11 @@
 //go:build php
 
-/* Two things cut a script short in a PHP host: an interrupt from the node, which names an attempt,
- * and the time limit. That is wall time and kept here, because PHP's own timer counts processor
- * time and sends its signal to any thread of Go's.
+/* Two things stop a script early in a PHP host: an interrupt from the node, which names an attempt,
+ * and the time limit. The limit is wall time and is enforced here, because PHP's own timer counts
+ * processor time and may send its signal to any of Go's threads.
  *
- * An interrupt must stop the attempt that it names, and never another one, nor the wait for
- * the next job. Three things hold that:
+ * An interrupt must stop the attempt that it names, and never another one, nor the wait for the
+ * next job. Three things ensure that:
  *
  * 1. Begin, end and kill exclude each other, and kill looks at the lease. Leases are never
  *    used twice, so a late kill finds another lease or none. The flags are set inside the
@@ -19,9 +19,9 @@
  *    takes effect in begin; leases grow, so a kill that is late does not push out one that is
  *    early.
  *
- * A signal that comes when PHP has looked at the flags for the last time before it begins to
- * sleep is lost, so a thread of our own, the watcher, sends more while a flag is still up. It
- * raises none: shutdown functions, which run after an interrupt, are left in peace. */
+ * A signal is lost if it arrives after PHP's last check of the flags and before PHP begins to
+ * sleep. So our own thread, the watcher, repeats the signal while a flag is still set. It does not
+ * set the flags again, so shutdown functions, which run after an interrupt, are not disturbed. */
 #ifdef POGO_STATIC
 #include "pogo.h"
 
@@ -34,13 +34,13 @@
 #define KILL_SIGNAL (SIGRTMIN + 3)
 
 #define FIRST_NUDGE_MS 5
-#define LAST_NUDGE_MS 60000 /* each signal has PHP begin a wait for a socket anew: it must come to its end */
+#define LAST_NUDGE_MS 60000 /* each signal restarts PHP's wait for a socket, which must be able to end */
 
 static struct {
   pthread_mutex_t mu; /* guards all of it */
   pthread_cond_t sooner;
   bool watched;       /* the watcher runs */
-  int64_t wakes;      /* when it looks next, a time of pogo_now_ms; 0: when it is told to */
+  int64_t wakes;      /* its next check, a time of pogo_now_ms; 0: when it is signalled */
 
   /* The thread that runs scripts, and what it looks at. */
   pthread_t thread;
@@ -48,9 +48,9 @@ static struct {
   zend_long *limit_shown; /* the seconds that PHP names in its error */
 
   uint64_t lease;     /* of the running attempt; 0: none */
-  uint64_t early;     /* of the kills that found their lease not running, the newest lease */
+  uint64_t early;     /* the newest lease whose kill arrived while it was not running */
   bool acked;         /* the running attempt was acked */
-  bool by_limit;      /* the last interrupt was that of the time limit */
+  bool by_limit;      /* the last interrupt came from the time limit */
 
   int64_t deadline;   /* of the time limit; 0: none */
   zend_long seconds;  /* that limit */
@@ -58,8 +58,8 @@ static struct {
   int64_t pause;      /* before the next one after that */
 } s = {.mu = PTHREAD_MUTEX_INITIALIZER};
 
-/* Without FrankenPHP's handler the signal would end the process; the flags alone stop
- * whatever does not sleep. */
+/* Without FrankenPHP's handler the signal would kill the process. The flags are enough to stop a
+ * script that is not sleeping. */
 static void wake(void) {
   struct sigaction now;
   if (sigaction(KILL_SIGNAL, NULL, &now) == 0 && now.sa_handler != SIG_DFL) {
@@ -100,8 +100,8 @@ static void *watch(void *unused) {
   return NULL;
 }
 
-/* Has the watcher look at `at` at the latest. It is started when it is needed first: a parent
- * that forks hosts must have one thread. mu is held. */
+/* Makes the watcher check no later than `at`. It is started on first use, because a parent that
+ * forks hosts must have only one thread. mu is held. */
 static void look_at(int64_t at) {
   if (s.watched) {
     if (!s.wakes || at < s.wakes) pthread_cond_signal(&s.sooner);
@@ -125,8 +125,8 @@ static void look_at(int64_t at) {
   pthread_sigmask(SIG_SETMASK, &before, NULL);
 }
 
-/* Interrupts the script. The order of the stores is FrankenPHP's: who sees vm_interrupt sees
- * timed_out. mu is held. */
+/* Interrupts the script. The order of the stores is FrankenPHP's: a thread that sees vm_interrupt
+ * also sees timed_out. mu is held. */
 static void interrupt(int64_t now) {
   s.by_limit = false;
   zend_atomic_bool_store_ex(s.timed_out, true);
@@ -197,8 +197,8 @@ void pogo_attempt_end(void) {
   s.lease = 0;
   s.deadline = 0;
 
-  /* Takes back an interrupt that was not acted upon. vm_interrupt stays, for it may be
-   * another's, and alone it does nothing. */
+  /* Takes back an interrupt that was not acted upon. vm_interrupt stays, because other code may
+   * have set it, and by itself it does nothing. */
   s.nudge = 0;
   zend_atomic_bool_store_ex(s.timed_out, false);
   pthread_mutex_unlock(&s.mu);

@@ -1,4 +1,4 @@
-/* The one attempt that a PHP host runs, its time limit, and how either is cut short. */
+/* The one attempt that a PHP host runs, its time limit, and how either stops a script. */
 #ifndef POGO_INTERRUPT_H
 #define POGO_INTERRUPT_H
 
@@ -18,7 +18,7 @@ void pogo_time_limit(int64_t seconds);     /* from now on; 0: none */
 /* The host calls these from any thread. */
 bool pogo_attempt_kill(uint64_t lease);    /* false: that attempt does not run */
 void pogo_script_kill(void);               /* whatever runs */
-bool pogo_attempt_acked(void);             /* whether the running attempt was */
+bool pogo_attempt_acked(void);             /* whether the running attempt was acked */
 uint64_t pogo_attempt_lease(void);         /* of the attempt that runs, or 0 */
 /* max_execution_time as it is now. */
 zend_long pogo_time_limit_now(void);

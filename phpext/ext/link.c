@@ -16,13 +16,13 @@
 #include <unistd.h>
 
 #if !defined(__BYTE_ORDER__) || __BYTE_ORDER__ != __ORDER_LITTLE_ENDIAN__
-#error "the link writes integers as they lie in memory, which must be little-endian"
+#error "the link writes integers in the machine's byte order, which must be little-endian"
 #endif
 
-#define KEEP_BUFFER ((size_t)1 << 20) /* a larger buffer is given back */
+#define KEEP_BUFFER ((size_t)1 << 20) /* a larger buffer is freed */
 #define GREETING_MS 10000             /* how long the node may take to greet */
 #define DEAF_MS 10000
-#define POLL_MS 1000 /* a signal between the look at a flag and poll() is seen after this */
+#define POLL_MS 1000 /* a signal between checking a flag and poll() is noticed after this long */
 
 /* ---- requests ---- */
 
@@ -34,8 +34,8 @@ size_t pogo_request_len(const pogo_request *r) {
   return len;
 }
 
-/* Notes why the call is not answered, and returns false. It closes the connection: what comes
- * now would answer the next call. */
+/* Notes why the call is not answered, and returns false. It closes the connection, because a late
+ * answer would be mistaken for the answer to the next call. */
 ZEND_ATTRIBUTE_FORMAT(printf, 2, 3) static bool fail(pogo_link *l, const char *format, ...) {
   va_list args;
   va_start(args, format);
@@ -54,9 +54,9 @@ int64_t pogo_now_ms(void) {
 }
 
 #ifndef POGO_STATIC
-/* Runs the handlers of signals that came (pcntl_async_signals). The connection
- * has a request under way, so calls that a handler makes get one of their own.
- * False: a handler threw, exited, or returned in a forked child. */
+/* Runs the handlers of signals that came (pcntl_async_signals). The connection has a request in
+ * progress, so calls that a handler makes get their own connection. False: a handler threw, exited,
+ * or returned in a forked child. */
 static bool run_handlers(pogo_link *l) {
   if (!zend_atomic_bool_exchange_ex(&EG(vm_interrupt), false) || !zend_interrupt_function) {
     return true;
@@ -80,8 +80,8 @@ static bool run_handlers(pogo_link *l) {
 }
 #endif
 
-/* Whether PHP wants this thread back. Only timed_out says so: vm_interrupt alone
- * also belongs to profilers, which must not turn a push into "outcome unknown". */
+/* Whether PHP wants to stop this thread. Only timed_out says so. Profilers also set vm_interrupt,
+ * and they must not turn a push into "outcome unknown". */
 static bool stopped(pogo_link *l, enum pogo_wait how) {
   if (how == POGO_WAIT_DEAF) {
     return false;
@@ -99,7 +99,7 @@ static bool stopped(pogo_link *l, enum pogo_wait how) {
   return false;
 }
 
-/* Waits until the socket is ready for `events`. until: a time of pogo_now_ms, 0 for ever. */
+/* Waits until the socket is ready for `events`. until: a time of pogo_now_ms, 0 forever. */
 static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until) {
   for (;;) {
     if (stopped(l, how)) {
@@ -136,7 +136,7 @@ bool pogo_pause(pogo_link *l, int milliseconds, enum pogo_wait how) {
 /* ---- bytes ---- */
 
 static bool send_all(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until) {
-  /* Of a length, the wire has the four low bytes. They come first in memory. */
+  /* Only the four low bytes of a length are sent. They come first in memory. */
   size_t len = pogo_request_len(r);
   struct iovec v[2 + 2 * POGO_MAX_FIELDS] = {{&len, 4}, {&r->op, 1}}, *end = v + 2;
   for (pogo_field *f = r->field; f < r->field + r->n; f++) {
@@ -208,8 +208,8 @@ static bool receive(pogo_link *l, enum pogo_wait how, int64_t until, pogo_answer
     }
   }
 
-  if (have > need) { /* one call at a time: more than an answer is no answer */
-    return fail(l, "the node sent more than an answer");
+  if (have > need) { /* one call at a time, so extra bytes are an error */
+    return fail(l, "the node sent more than one answer");
   }
   l->in[need] = 0; /* PHP's snprintf looks for it even with %.*s */
 
@@ -226,7 +226,7 @@ void pogo_link_init(pogo_link *l) {
   l->fd = -1;
 }
 
-/* In a forked child this closes the child's copy of the descriptor alone. */
+/* In a forked child this closes only the child's copy of the descriptor. */
 void pogo_link_close(pogo_link *l) {
   if (l->fd >= 0) {
     close(l->fd);
@@ -352,9 +352,9 @@ pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_a
   return pogo_call_until(l, r, how, how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0, a);
 }
 
-/* A connection that was found broken before all of the request was written is
- * opened anew once, and the call made there: the node does nothing for a part of
- * a frame. After the last byte was written there is no second try. */
+/* If the connection breaks before the whole request was written, it is reopened once and the call
+ * is repeated. That is safe because the node ignores a partial frame. After the last byte was
+ * written there is no second try. */
 pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until, pogo_answer *a) {
   begin_call(l);
   for (bool fresh = !usable(l);; fresh = true) {
@@ -362,7 +362,7 @@ pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, 
       return POGO_UNSENT;
     }
     if (pogo_request_len(r) > POGO_MAX_FRAME) {
-      return POGO_TOO_LONG; /* asked after the connection: without a node the answer is 2 */
+      return POGO_TOO_LONG; /* checked after connecting: without a node the answer is 2 */
     }
     if (send_all(l, r, how, until)) {
       return receive(l, how, until, a) ? POGO_ANSWERED : POGO_LOST;

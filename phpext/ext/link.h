@@ -1,6 +1,6 @@
-/* The wire between one PHP thread and its node: one connection, one call at a
- * time. The bytes are those of the Go package internal/link, whose doc.go is
- * the authority. Operations, roles and limits here repeat frame.go. */
+/* The protocol between one PHP thread and its node: one connection, one call at a time. The bytes
+ * are those of the Go package internal/link, whose doc.go is the authority. Operations, roles and
+ * limits here repeat frame.go. */
 #ifndef POGO_LINK_H
 #define POGO_LINK_H
 
@@ -53,9 +53,8 @@ enum pogo_code {
   POGO_CODE_UNKNOWN = 6,
 };
 
-/* What became of a call. The node executes a frame only when all of it arrived,
- * so UNSENT and TOO_LONG mean that nothing happened; after LOST nobody here can
- * know. */
+/* The outcome of a call. The node executes a frame only when all of it has arrived, so UNSENT and
+ * TOO_LONG mean that nothing happened. After LOST the outcome is unknown. */
 typedef enum {
   POGO_ANSWERED,
   POGO_UNSENT,
@@ -63,7 +62,7 @@ typedef enum {
   POGO_TOO_LONG,
 } pogo_outcome;
 
-/* How a call waits. A PHP time-out ends every wait but a deaf one. */
+/* How a call waits. A PHP time-out ends every wait except POGO_WAIT_DEAF. */
 enum pogo_wait {
   POGO_WAIT_PLAIN = 0,
   POGO_WAIT_HANDLERS = 1, /* on the command line: run asynchronous signal handlers meanwhile */
@@ -75,12 +74,12 @@ enum pogo_wait {
 typedef struct {
   int fd;          /* -1: none */
   pid_t pid;       /* the process that opened fd; in a forked child fd is the parent's */
-  int64_t role;    /* as it was said in Hello */
-  uint64_t serial; /* of the connection: no other of this process has it */
-  bool borrowed;   /* a signal handler's, while a call waits on the thread's own */
-  char *greeting;  /* what the node said at its beginning: see the Go package internal/link */
+  int64_t role;    /* as sent in Hello */
+  uint64_t serial; /* of the connection; unique in this process */
+  bool borrowed;   /* used by a signal handler, while a call waits on the thread's own link */
+  char *greeting;  /* the node's answer to Hello: see the Go package internal/link */
   size_t greeting_len;
-  char *in;        /* answers; grows, and is given back once it is over 1 MiB */
+  char *in;        /* answers; grows, and is freed once it is over 1 MiB */
   size_t cap;
   bool holds;      /* the node has given it deliveries by pogo_queue_reserve */
   bool stopped;    /* the last call was ended by a time-out or a signal handler */
@@ -90,7 +89,7 @@ typedef struct {
 /* A field of a frame. It points at the caller's bytes: nothing is copied before it is written to
  * the socket. */
 typedef struct {
-  const char *p; /* NULL: it is number */
+  const char *p; /* NULL: the field is number */
   size_t len;
   int64_t number; /* on the wire little-endian, as is the machine (checked in link.c) */
 } pogo_field;
@@ -110,17 +109,17 @@ typedef struct {
   pogo_field field[POGO_MAX_FIELDS];
 } pogo_request;
 
-/* A request with these fields. Its address is good until the end of the block. */
+/* A request with these fields. Its address is valid until the end of the block. */
 #define POGO_REQUEST(op, ...) \
   ((pogo_request){op, sizeof((pogo_field[]){__VA_ARGS__}) / sizeof(pogo_field), {__VA_ARGS__}})
 
 typedef struct {
   int32_t code;
-  const char *body; /* in the link's buffer: good until the next call; a NUL follows it */
+  const char *body; /* in the link's buffer: valid until the next call; a NUL follows it */
   size_t len;
 } pogo_answer;
 
-/* The bytes of its frame behind the length: the op and all fields. */
+/* The bytes of its frame after the length: the op and all fields. */
 size_t pogo_request_len(const pogo_request *r);
 
 /* Sends r and waits for its answer, over the thread's connection or a new one. */
@@ -131,7 +130,7 @@ pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, 
 /* The same over the connection with that serial, for a request about something that lives with it.
  * Signal handlers run meanwhile. */
 pogo_outcome pogo_call_on(pogo_link *l, uint64_t serial, pogo_request *r, int64_t until, pogo_answer *a);
-/* Opens the connection if it is not. False: the link's error says why. */
+/* Opens the connection if it is not open. False: the link's error says why. */
 bool pogo_connect(pogo_link *l, enum pogo_wait how);
 /* Sends a request that has no answer over the open connection. False: likewise, and
  * the connection is closed. */
@@ -139,9 +138,9 @@ bool pogo_send(pogo_link *l, pogo_request *r, enum pogo_wait how);
 
 void pogo_link_init(pogo_link *l);
 void pogo_link_close(pogo_link *l);
-/* Closes the connection and gives all memory back. */
+/* Closes the connection and frees all memory. */
 void pogo_link_free(pogo_link *l);
-/* Gives back a buffer that one large answer made large. */
+/* Frees a buffer that one large answer made large. */
 void pogo_link_trim(pogo_link *l);
 /* Writes the path of the node's socket, or "" when none is known. */
 void pogo_socket_path(char *path, size_t cap);

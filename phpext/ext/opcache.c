@@ -1,9 +1,9 @@
 //go:build php
 
-/* opcache empties its memory, when it is full of what has changed or a script calls
- * opcache_reset(), as soon as none of the processes that share it runs a script; until then it
- * takes nothing new. Scripts that run for ever leave it no such moment. So they look between two
- * requests or jobs, and end the parent: the node replaces it and its hosts. */
+/* opcache resets its memory when it is full of outdated scripts, or when a script calls
+ * opcache_reset(). But it waits until none of the processes that share it runs a script, and caches
+ * nothing new until then. With scripts that run forever that moment never comes. So they check
+ * between two requests or jobs, and kill the parent. The node then replaces it and its hosts. */
 #ifdef POGO_STATIC
 #include "pogo.h"
 
@@ -31,7 +31,7 @@ void pogo_look_at_opcache(void) {
   zend_call_known_function(status, NULL, NULL, &all, 1, &scripts, NULL);
   zval *waits = Z_TYPE(all) == IS_ARRAY ? zend_hash_str_find(Z_ARRVAL(all), ZEND_STRL("restart_pending")) : NULL;
   if (waits && Z_TYPE_P(waits) == IS_TRUE) {
-    pogo_end_parent("opcache is to be emptied: new processes take over, with an empty one");
+    pogo_end_parent("opcache needs a reset: new processes take over, with an empty opcache");
   }
   zval_ptr_dtor(&all);
 }

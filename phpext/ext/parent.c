@@ -1,9 +1,9 @@
 //go:build php
 
-/* PHP is started before Go, and a host is a fork of a process that has done so: all hosts of
- * one parent share its opcache and its APCu, and are there in milliseconds.
+/* PHP is started before Go, and a host is a fork of a process that has started PHP. So all hosts of
+ * one parent share its opcache and its APCu, and start in milliseconds.
  *
- * What POGOD_PHP says decides in a constructor, which runs before Go's runtime:
+ * A constructor runs before Go's runtime, and acts on the value of POGOD_PHP:
  *
  *   parent   PHP is started, and a host forked for each message on descriptor 3. The parent
  *            itself never comes to main.
@@ -14,11 +14,11 @@
  * why nothing can be forked from it; then "pid N" to each message, or "error" and what it was.
  * It ends when its node closes the socket.
  *
- * A host is forked twice, so that its real parent is the node, which adopts
- * orphans: it alone waits for a host, and the parent may end before its hosts do.
+ * A host is forked twice, so that its real parent is the node, which adopts orphans. Only the node
+ * waits for a host, and the parent may exit before its hosts do.
  *
- * This leans on FrankenPHP v1.12.4: on frankenphp_sapi_module, which is a global that can be
- * written to, and on the order of things in its php_main. */
+ * This relies on FrankenPHP v1.12.4: on frankenphp_sapi_module being a writable global, and on the
+ * order of the steps in its php_main. */
 #ifdef POGO_STATIC
 #include "pogo.h"
 
@@ -44,7 +44,7 @@
 
 #define CONTROL 3              /* the parent's end of its socket */
 #define MAX_SPEC (128 << 10)   /* bytes of a message: it has to fit the socket's buffer */
-#define GREEDY "500"           /* oom_score_adj of a host: it goes before the node */
+#define GREEDY "500"           /* oom_score_adj of a host: it is killed before the node */
 
 static struct {
   char spec[MAX_SPEC];
@@ -59,7 +59,7 @@ const char *pogo_given_spec(size_t *len) {
 
 int pogo_given_listener(void) { return given.listener; }
 
-static int parent = -1; /* a descriptor that stands for it; -1: there is none */
+static int parent = -1; /* a pidfd of the parent; -1: there is none */
 
 void pogo_end_parent(const char *why) {
   if (parent >= 0 && syscall(SYS_pidfd_send_signal, parent, SIGKILL, NULL, 0) == 0) {
@@ -67,9 +67,9 @@ void pogo_end_parent(const char *why) {
   }
 }
 
-/* While a thread goes in and out of Go, the runtime's monitor wakes each 20 us: for a short page
- * more often than all other threads together. The kernel may let it sleep this much longer, in
- * nanoseconds. Threads inherit that, so PHP's takes it back. */
+/* While a thread goes in and out of Go, the runtime's monitor wakes every 20 us. For a short page
+ * that is more often than all other threads together. This timer slack, in nanoseconds, lets it
+ * sleep longer. Threads inherit it, so PHP's thread resets it. */
 #define MONITOR_SLACK 500000
 
 static int usual_slack; /* 0: it was left alone */
@@ -110,7 +110,7 @@ static int early_headers(sapi_headers_struct *headers) { return SAPI_HEADER_SENT
 static int already_started(sapi_module_struct *module) { return SUCCESS; }
 
 #ifdef ZEND_CHECK_STACK_LIMIT
-/* Scripts run on another thread than the one that has started PHP. */
+/* Scripts run on a different thread from the one that started PHP. */
 static int on_activate(void) {
   static __thread bool known;
   if (!known) {
@@ -174,7 +174,7 @@ static int threads(void) {
   return n;
 }
 
-/* Makes the host that was just forked what a process is that was started anew. */
+/* Sets up a host that was just forked like a newly started process. */
 static void become_host(pid_t middle, int output) {
   close(CONTROL);
   dup2(output, STDOUT_FILENO);
@@ -183,7 +183,7 @@ static void become_host(pid_t middle, int output) {
   for (int s = 1; s < NSIG; s++) {
     signal(s, SIG_DFL);
   }
-  setpgid(0, 0); /* Ctrl-C is the node's */
+  setpgid(0, 0); /* Ctrl-C is for the node only */
 
   int f = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
   if (f >= 0) {
@@ -191,7 +191,7 @@ static void become_host(pid_t middle, int output) {
     close(f);
   }
 
-  while (getppid() == middle) { /* its end would be the death that the next line speaks of */
+  while (getppid() == middle) { /* wait for the middle process to exit, or that would trigger PDEATHSIG */
     sched_yield();
   }
   prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -268,17 +268,17 @@ static void be_parent(void) {
     _exit(0);
   }
   if (threads() > 1) {
-    dprintf(CONTROL, "plain an extension of PHP has started a thread");
+    dprintf(CONTROL, "plain a PHP extension has started a thread");
     _exit(0);
   }
 
-  parent = (int)syscall(SYS_pidfd_open, getpid(), 0); /* Linux has it since 5.3 */
+  parent = (int)syscall(SYS_pidfd_open, getpid(), 0); /* available since Linux 5.3 */
   pogo_guard_apcu();
   dprintf(CONTROL, "ready");
 
   for (int output; take_message(&output);) {
     if (!given.len || output < 0) {
-      dprintf(CONTROL, "error a host's specification may have %d bytes", MAX_SPEC);
+      dprintf(CONTROL, "error a host's specification may have at most %d bytes", MAX_SPEC);
     } else if (fork_host(output)) {
       return;
     }

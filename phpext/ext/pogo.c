@@ -65,7 +65,7 @@ static PHP_RINIT_FUNCTION(pogo) {
 
 void pogo_request_end(void) {
   pogo_tasks_end();
-  if (POGO_G(link).holds) { /* what this request has reserved and not settled goes back */
+  if (POGO_G(link).holds) { /* release the jobs that this request reserved and did not settle */
     pogo_link_close(&POGO_G(link));
   }
   pogo_link_trim(&POGO_G(link));

@@ -31,11 +31,11 @@ typedef struct {
   bool leaving;      /* frankenphp_handle_request has answered false */
   bool exited;       /* exit was called inside the closure */
   bool escaped;      /* an exception left the closure */
-  pid_t pid;         /* the process whose script it is: a forked child has no attempt */
+  pid_t pid;         /* the process that runs the script; a forked child has no attempt */
   zend_string *name; /* of the worker */
   bool pool;         /* it serves the pool of that name, and no queue */
   uint64_t lease;    /* of the attempt that runs, or the number of the task; 0 between attempts */
-  struct {           /* of a pool: the task that ended, and how, until the node knows */
+  struct {           /* for a pool: the last task and its outcome, until the node has them */
     uint64_t number;
     int64_t outcome;
     zend_string *result;
@@ -49,14 +49,14 @@ typedef struct {
 /* What this request has dispatched and not awaited; request memory. */
 typedef struct {
   HashTable *handles; /* NULL: nothing yet */
-  pid_t pid;          /* whose they are */
+  pid_t pid;          /* the process that owns them */
 } pogo_tasks;
 
 ZEND_BEGIN_MODULE_GLOBALS(pogo)
   pogo_link link;
   pogo_worker worker;
   pogo_tasks tasks;
-  bool serving; /* in a request of a worker of pages, from before its beginning to its end */
+  bool serving; /* a page worker is inside a request, including its start-up */
 ZEND_END_MODULE_GLOBALS(pogo)
 
 ZEND_EXTERN_MODULE_GLOBALS(pogo)
@@ -64,11 +64,11 @@ ZEND_EXTERN_MODULE_GLOBALS(pogo)
 
 extern zend_module_entry pogo_module_entry;
 
-/* pogo.c: gives back what a request holds of the node's. It may be called again. */
+/* pogo.c: releases the tasks and jobs that a request holds on the node. It may be called again. */
 void pogo_request_end(void);
 
 /* worker.c */
-/* Takes back a set_time_limit() of what ran last. */
+/* Undoes a set_time_limit() of the last job or request. */
 void pogo_restore_time_limit(zend_long seconds);
 void pogo_forget_last_error(void);
 void pogo_worker_minit(void);
@@ -84,14 +84,14 @@ static inline bool pogo_in_worker(void) {
 }
 
 /* dispatch.c */
-/* Appends v as JSON that brings back what it was: floats stay floats, to the last
- * digit. Returns NULL, or why there is none; an exception may have been thrown. */
+/* Appends v as JSON without loss: floats stay floats, to the last digit. Returns NULL, or an error
+ * message. An exception may have been thrown. */
 const char *pogo_json(smart_str *to, zval *v);
 /* Cancels what was dispatched and not awaited. */
 void pogo_tasks_end(void);
 /* Keeps what the closure of a pool's worker returned. */
 void pogo_task_returned(pogo_worker *w, zval *value);
-/* Keeps why it has returned nothing; takes the string. */
+/* Keeps the reason why the closure returned nothing. Takes ownership of the string. */
 void pogo_task_broke(pogo_worker *w, zend_string *why);
 void pogo_task_forget(pogo_worker *w);
 /* Builds a request that tells how the last task ended: what was kept, or else text. */
@@ -108,7 +108,7 @@ void pogo_keep_end_reason(const char *text);
 
 /* web.c: pages */
 void pogo_web_minit(void);
-/* Has module fill $_SERVER as web servers do. It does nothing where module fills none yet. */
+/* Makes module fill $_SERVER as web servers do. It does nothing if module does not fill $_SERVER yet. */
 void pogo_web_variables(sapi_module_struct *module);
 void pogo_web_mshutdown(void);
 void pogo_web_rshutdown(void);

@@ -1,14 +1,14 @@
 //go:build php
 
-/* pogo_queue_reserve: a delivery for a loop of one's own. The node holds the job for
- * this connection and gives it back when that closes, so a request's end closes it
+/* pogo_queue_reserve: a delivery for a script with its own loop. The node holds the job for this
+ * connection, and releases it when the connection closes. So the end of a request closes it
  * (pogo.c). */
 #include "pogo.h"
 
 #define MAX_WAIT 86400.0 /* seconds */
 #define SLACK_MS 3000    /* how late the node may answer: even without a wait it may take a second */
 
-/* Writes the names one a line. False: an exception. */
+/* Writes the names one per line. False: an exception. */
 static bool take_names(smart_str *names, HashTable *queues) {
   zval *v;
   if (!zend_hash_num_elements(queues)) {
@@ -22,7 +22,7 @@ static bool take_names(smart_str *names, HashTable *queues) {
       return false;
     }
     if (!Z_STRLEN_P(v) || memchr(Z_STRVAL_P(v), '\n', Z_STRLEN_P(v))) {
-      zend_argument_value_error(1, "must have names of queues, not \"%s\"", Z_STRVAL_P(v));
+      zend_argument_value_error(1, "must contain queue names, not \"%s\"", Z_STRVAL_P(v));
       return false;
     }
     if (names->s) {
@@ -33,9 +33,8 @@ static bool take_names(smart_str *names, HashTable *queues) {
   return true;
 }
 
-/* Asks until there is an answer or the time is over: a node that is not there, or that
- * shuts down, may come back within it. In a host that shuts down there is nothing to
- * wait for. */
+/* Asks until there is an answer or the time is over, because a node that is down or shutting down
+ * may come back in time. A host does not wait for a node that is shutting down. */
 static void reserve(zval *return_value, const zend_string *names, int64_t wait) {
   pogo_link *l = &POGO_G(link);
   int64_t until = pogo_now_ms() + wait + (wait > 0); /* the clock is cut to whole milliseconds */
@@ -45,7 +44,7 @@ static void reserve(zval *return_value, const zend_string *names, int64_t wait) 
     pogo_request r = POGO_REQUEST(POGO_RESERVE, pogo_text(names), pogo_int(left));
     pogo_outcome o = pogo_call_until(l, &r, POGO_WAIT_HANDLERS, until + SLACK_MS, &a);
 
-    if (EG(exception)) { /* a signal handler's */
+    if (EG(exception)) { /* thrown by a signal handler */
       RETURN_THROWS();
     }
     if (o == POGO_ANSWERED && a.code == 1) {

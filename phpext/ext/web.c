@@ -1,8 +1,8 @@
 //go:build php
 
-/* Pages in a PHP host. In worker mode a script answers many requests, and FrankenPHP's
- * own frankenphp_handle_request begins and ends each of them; what ends with a request in
- * classic mode, because its script does, is ended here. */
+/* Pages in a PHP host. In worker mode a script answers many requests, and FrankenPHP's own
+ * frankenphp_handle_request begins and ends each of them. This file cleans up what the end of the
+ * script would clean up in classic mode. */
 #ifdef POGO_STATIC
 #include "pogo.h"
 
@@ -14,10 +14,10 @@
 
 /* ---- whether a page runs ---- */
 
-/* A script may go on after its answer, and its process is free for the next request only when
- * it has ended. */
+/* A script may keep running after its answer. Its process is free for the next request only when it
+ * has ended. */
 static bool page_runs;
-static int page_end = -1; /* gets a byte when the page ends for which somebody waits; -1: nobody does */
+static int page_end = -1; /* gets a byte when the page ends; -1: nobody waits for that */
 
 void pogo_page_begins(void) { __atomic_store_n(&page_runs, true, __ATOMIC_SEQ_CST); }
 
@@ -50,10 +50,10 @@ static zend_module_entry *module(const char *name) {
   return zend_hash_str_find_ptr(&module_registry, name, strlen(name));
 }
 
-/* FrankenPHP starts few modules anew for a request of a worker, and zlib is not among
- * them: the encoding that one client accepts would be the next one's too, and
- * zlib.output_compression would compress nothing. The filter module is the last that it
- * starts, when the superglobals are the request's. */
+/* FrankenPHP restarts only a few modules for each request of a worker, and zlib is not among them.
+ * So one client's encoding would apply to the next client too, and zlib.output_compression would
+ * compress nothing. The filter module is the last that FrankenPHP starts, and by then the
+ * superglobals belong to the request. */
 static zend_result on_filter_startup(INIT_FUNC_ARGS) {
   zend_result result = previous_filter_startup ? previous_filter_startup(INIT_FUNC_ARGS_PASSTHRU) : SUCCESS;
   if (is_worker_thread ? POGO_G(serving) : __atomic_load_n(&page_runs, __ATOMIC_SEQ_CST)) {
@@ -87,8 +87,8 @@ static int on_deactivate(void) {
 
 static void (*previous_variables)(zval *);
 
-/* FrankenPHP says HTTPS = "" of a request without TLS. Other servers leave it out, and many a
- * page asks isset($_SERVER['HTTPS']) for whether its links begin with https. */
+/* FrankenPHP sets HTTPS = "" for a request without TLS. Other servers leave it out, and many pages
+ * use isset($_SERVER['HTTPS']) to decide whether their links begin with https. */
 static void on_variables(zval *server) {
   previous_variables(server);
   zval *https = zend_hash_str_find(Z_ARRVAL_P(server), ZEND_STRL("HTTPS"));
@@ -131,7 +131,7 @@ void pogo_web_handle_request(zif_handler frankenphp, INTERNAL_FUNCTION_PARAMETER
   pogo_time_limit(limit); /* what the script does between two requests is bounded, too */
   PG(ignore_user_abort) = ignore_user_abort;
   pogo_forget_last_error();
-  EG(exit_status) = 0; /* an uncaught exception was that request's alone */
+  EG(exit_status) = 0; /* an uncaught exception affects only that request */
 }
 
 /* ---- becoming part of PHP ---- */

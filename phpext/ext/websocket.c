@@ -4,10 +4,10 @@
  * code back. */
 #include "pogo.h"
 
-#define PUBLISH_FAILED 6 /* of the codes of this section: no node, or one that was lost */
+#define PUBLISH_FAILED 6 /* this section's code for no node, or a lost node */
 
 /* Longer arguments are cut to these sizes, which fit a frame together. Each is more than the node
- * takes in any configuration, so it still refuses them, in the order of its checks. */
+ * accepts in any configuration, so it still refuses them, in the order of its checks. */
 #define MOST_NAME ((size_t)64 << 10)
 #define MOST_LIST ((size_t)7 << 20)
 #define MOST_DATA ((size_t)9 << 20)
@@ -56,7 +56,7 @@ static bool list(smart_str *to, HashTable *channels) {
   return true;
 }
 
-/* Finds the socket that is not to get the event, "" for none. NULL: an exception. */
+/* Finds the socket that must not get the event, "" for none. NULL: an exception. */
 static zend_string *excepted(HashTable *options) {
   zend_string *name, *except = ZSTR_EMPTY_ALLOC();
   zval *v;

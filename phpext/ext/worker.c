@@ -13,7 +13,7 @@
 
 #define MAX_MESSAGE 8192   /* bytes of Ended's message */
 #define RECONNECT_MS 5000  /* how long a script waits for a node that has gone */
-#define LEAVE_SECONDS 5    /* what a host gives a script that was told to end */
+#define LEAVE_SECONDS 5    /* how long a host lets a script run after telling it to end */
 #define FATAL (E_ERROR | E_CORE_ERROR | E_COMPILE_ERROR | E_USER_ERROR | E_RECOVERABLE_ERROR | E_PARSE)
 
 /* ---- why a script ended ---- */
@@ -79,7 +79,8 @@ static zend_string *one_line(zend_string *text) {
   return text;
 }
 
-/* Takes the exception itself from PHP's text of an uncaught one, which has its causes first, and traces. */
+/* Extracts the outermost exception from PHP's text for an uncaught one. That text lists the causes first,
+ * each with its trace. */
 static zend_string *outermost(const char *text) {
   static const char next[] = "{main}\n\nNext ";
   for (const char *at; (at = strstr(text, next));) {
@@ -89,7 +90,7 @@ static zend_string *outermost(const char *text) {
   return zend_string_init(text, trace ? (size_t)(trace - text) : strlen(text), false);
 }
 
-/* Why the script ended, as a new string; "" when it came to its own end. */
+/* Why the script ended, as a new string; "" if it ended normally. */
 static zend_string *why(pogo_worker *w) {
   const char *error = PG(last_error_message) && (PG(last_error_type) & FATAL) ? ZSTR_VAL(PG(last_error_message)) : NULL;
   bool handled = !error && EG(exit_status) == 255 && !w->exited; /* by the application's exception handler */
@@ -116,8 +117,8 @@ static void on_stop_signal(int number, siginfo_t *info, void *context) {
   pcntl_handler(number, info, context);
 }
 
-/* A framework's handler only sets a flag, which its loop cannot see while we wait for a job. So we
- * put ourselves in front of that handler. pcntl takes both away at the end of the request. */
+/* A framework's handler only sets a flag, which its loop cannot see while we wait for a job. So our
+ * handler runs before that one. pcntl removes both at the end of the request. */
 static void watch_stop_signal(int number) {
   struct sigaction action = {0};
   zend_sigaction(number, NULL, &action);
@@ -149,8 +150,8 @@ void pogo_restore_time_limit(zend_long seconds) {
   zend_string_release(name);
 }
 
-/* The attempt that ran, if any, ends here: its output is out before, and nothing
- * of it is left for the next. False: an output callback threw. */
+/* Ends the previous attempt, if any. Its output is flushed first, and none of its state is left for
+ * the next. False: an output callback threw. */
 static bool end_attempt(pogo_worker *w) {
   php_output_end_all();
   sapi_flush();
@@ -174,7 +175,7 @@ static bool end_attempt(pogo_worker *w) {
   pogo_forget_last_error();
   PG(connection_status) = PHP_CONNECTION_NORMAL;
   PG(ignore_user_abort) = 1; /* no user is connected to a job */
-  if (SG(request_info).no_headers) { /* a host's: what header() has collected goes nowhere */
+  if (SG(request_info).no_headers) { /* in a host: discard what header() has collected */
     sapi_header_op(SAPI_HEADER_DELETE_ALL, NULL);
   }
   SG(sapi_headers).http_response_code = 200;
@@ -210,7 +211,7 @@ static bool leave(pogo_worker *w) {
   return false;
 }
 
-/* Waits for a delivery. False: the script is to leave its loop, or an exception. */
+/* Waits for a delivery. False: the script must leave its loop, or an exception. */
 static bool next(pogo_worker *w, zval *message) {
   pogo_answer a;
   pogo_pass_gate();
@@ -234,14 +235,14 @@ static bool next(pogo_worker *w, zval *message) {
   }
   pogo_attempt_begin(w->lease);
   if (zend_atomic_bool_load_ex(&EG(timed_out))) {
-    zend_timeout(); /* the interrupt was here before the delivery: the closure might begin with a sleep */
+    zend_timeout(); /* the interrupt came before the delivery, and the closure might begin with a sleep */
   }
   return true;
 }
 
 /* ---- the worker of a schedule ---- */
 
-/* Such a worker is named as the queue of its runs: command.RunQueues, and the schedule's id. */
+/* Such a worker is named after the queue of its runs: command.RunQueues, and the schedule's id. */
 static bool runs_schedule(pogo_worker *w) {
   return !w->pool && !strncmp(ZSTR_VAL(w->name), ZEND_STRL("schedule/"));
 }
@@ -271,7 +272,7 @@ static void call_for_run(pogo_worker *w, zend_fcall_info *fci, zend_fcall_info_c
 
   php_output_end_all();
   zend_function *ack = zend_hash_str_find_ptr(CG(function_table), ZEND_STRL("pogo_queue_ack"));
-  if (ack && !EG(exception)) { /* disable_functions may have taken it away */
+  if (ack && !EG(exception)) { /* disable_functions may have removed it */
     zval args[2];
     ZVAL_STR(&args[0], w->name);
     ZVAL_STRINGL(&args[1], message, id);
@@ -320,7 +321,7 @@ ZEND_NAMED_FUNCTION(pogo_worker_handle_request) {
   zval_ptr_dtor(&message);
   zval_ptr_dtor(&result);
 
-  if (EG(exception)) { /* goes on to the caller, who as a rule lets the script end */
+  if (EG(exception)) { /* it propagates to the caller, which usually lets the script end */
     w->exited = zend_is_unwind_exit(EG(exception)) || zend_is_graceful_exit(EG(exception));
     w->escaped = !w->exited;
     if (w->escaped) {
@@ -342,7 +343,7 @@ static ZEND_NAMED_FUNCTION(handle_request_on_command_line) {
     }
     if (!name || !*name) {
       zend_throw_exception(spl_ce_RuntimeException, "frankenphp_handle_request() needs a worker on the command line: "
-                           "set POGO_WORKER to the name of one, or POGO_POOL to that of a pool", 0);
+                           "set POGO_WORKER to the name of a worker, or POGO_POOL to the name of a pool", 0);
       RETURN_THROWS();
     }
     pogo_worker_begin(zend_string_init(name, strlen(name), 0), pool);
@@ -407,7 +408,7 @@ static void report_end(pogo_worker *w) {
   }
 
   pogo_answer a;
-  (void)pogo_call(&POGO_G(link), &r, POGO_WAIT_DEAF, &a); /* a node that has gone knows of no attempt */
+  (void)pogo_call(&POGO_G(link), &r, POGO_WAIT_DEAF, &a); /* if the node is gone, so is the attempt */
   zend_string_release(reason);
 }
 

@@ -12,10 +12,10 @@ import (
 // bodyMemory is how much of a request's body is kept in memory, in bytes.
 const bodyMemory = 64 << 10
 
-// errTooLarge is returned for a body that would not fit if it were alone.
-var errTooLarge = errors.New("front: the body is longer than all the space for bodies")
+// errTooLarge is returned for a body that is larger than the whole quota.
+var errTooLarge = errors.New("front: the body is larger than the total space for bodies")
 
-// body is what a client sent with a request: all of it.
+// body is the complete body of a request.
 type body struct {
 	store  *store
 	bytes  []byte
@@ -25,7 +25,7 @@ type body struct {
 	kept   int // bytes of its file quota
 }
 
-// receive takes the body of r. Its error is what the client did, errTooLarge, or errFull.
+// receive reads the body of r. It fails with the client's read error, errTooLarge or errFull.
 func (s *store) receive(w http.ResponseWriter, r *http.Request) (b *body, err error) {
 	b = &body{store: s}
 	if r.ContentLength == 0 || r.Body == http.NoBody {
@@ -37,7 +37,7 @@ func (s *store) receive(w http.ResponseWriter, r *http.Request) (b *body, err er
 
 	server := http.NewResponseController(w)
 	if r.ProtoMajor == 1 {
-		_ = server.SetReadDeadline(time.Time{}) // that of paced: this body is read
+		_ = server.SetReadDeadline(time.Time{}) // clear the deadline that paced set: this body is read
 	}
 	cutOff := func() { _ = server.SetReadDeadline(past) } // a client that has gone sends nothing
 	from := &pacedReader{r.Body, newPace(s.patience, cutOff)}
@@ -54,7 +54,7 @@ func (s *store) receive(w http.ResponseWriter, r *http.Request) (b *body, err er
 		err = b.spill(from)
 	}
 	if r.ProtoMajor == 1 && errors.Is(err, errFull) {
-		_ = server.SetReadDeadline(time.Now().Add(s.patience)) // its rest is not
+		_ = server.SetReadDeadline(time.Now().Add(s.patience)) // the rest of the body is not read
 	}
 
 	if err != nil {
@@ -64,7 +64,7 @@ func (s *store) receive(w http.ResponseWriter, r *http.Request) (b *body, err er
 	return b, nil
 }
 
-// fill reads into memory, and tells whether that is all.
+// fill reads into memory, and reports whether the whole body fitted.
 func (b *body) fill(from io.Reader) (whole bool, err error) {
 	for len(b.bytes) < cap(b.bytes) {
 		n, err := from.Read(b.bytes[len(b.bytes):cap(b.bytes)])
@@ -80,7 +80,7 @@ func (b *body) fill(from io.Reader) (whole bool, err error) {
 	return false, nil
 }
 
-// spill moves what is in memory into a file, and reads the rest behind it.
+// spill moves what is in memory into a file, and reads the rest into it.
 func (b *body) spill(from io.Reader) (err error) {
 	if b.file, err = b.store.file(); err != nil {
 		return err

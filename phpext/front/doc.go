@@ -1,4 +1,4 @@
-// Package front is the process that speaks HTTP: connections, TLS, HTTP/2, files, the access
-// log and clients of every speed. PHP processes run the scripts, one request at a time each;
-// package relay is the wire to them. DESIGN.md says how slow clients are kept from them.
+// Package front is the HTTP process. It handles connections, TLS, HTTP/2, files, the access log,
+// and fast and slow clients. PHP processes run the scripts, each one request at a time, and package
+// relay is the protocol to them. DESIGN.md says how they are shielded from slow clients.
 package front

@@ -9,8 +9,8 @@ import (
 	"pogod/phpext/relay"
 )
 
-// exchange is what a PHP process answers to one request. The process's goroutine fills it,
-// that of the request empties it.
+// exchange is a PHP process's answer to one request. The process's goroutine fills it, and the
+// request's goroutine empties it.
 type exchange struct {
 	number  uint64        // of the request on its connection
 	changed chan struct{} // holds one signal: more has come
@@ -22,13 +22,13 @@ type exchange struct {
 	state state
 }
 
-// state is how far an answer is.
+// state is the progress of an answer.
 type state int
 
 const (
 	coming state = iota
 	whole        // all of it has come
-	lost         // the process has ended before that
+	lost         // the process exited before that
 )
 
 func newExchange(s *store) *exchange {
@@ -38,10 +38,10 @@ func newExchange(s *store) *exchange {
 // signal wakes the request's goroutine.
 func (x *exchange) signal() { wake.Signal(x.changed) }
 
-// errUnasked is returned when a process answers a request that it has not got.
-var errUnasked = errors.New("it answers what nobody has asked")
+// errUnasked is returned when a process answers a request that it did not receive.
+var errUnasked = errors.New("it sent an answer without a request")
 
-// receive takes a frame of the answer. It waits while the client has too much to take.
+// receive handles a frame of the answer. It waits while the client's buffer is full.
 func (x *exchange) receive(op relay.Op, frame []byte) error {
 	if x == nil {
 		return errUnasked
@@ -77,12 +77,12 @@ func (x *exchange) receive(op relay.Op, frame []byte) error {
 // piece adds to the body as soon as there is space.
 func (x *exchange) piece(p []byte) {
 	for !x.body.try(p) {
-		x.signal() // there is a lot to be taken
+		x.signal() // the buffer is full
 		<-x.body.freed
 	}
 }
 
-// lose says that the process has ended. What came of the answer stays.
+// lose notes that the process has exited. The part of the answer that has arrived stays.
 func (x *exchange) lose() {
 	x.mu.Lock()
 	if x.state == coming {
@@ -92,8 +92,8 @@ func (x *exchange) lose() {
 	x.signal()
 }
 
-// next returns what came since it was called last, and how far the answer was before the
-// body was looked at: what is not in the body when the answer is whole never comes.
+// next returns what has arrived since the last call, and the state of the answer. Call it before
+// reading the body: if the state is whole, the body is already complete.
 func (x *exchange) next() (hints []relay.Answer, head *relay.Answer, s state) {
 	x.mu.Lock()
 	defer x.mu.Unlock()

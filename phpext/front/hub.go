@@ -23,25 +23,25 @@ import (
 const (
 	// hubWithin bounds a call of the hub's HTTP API, with its body, and the handing over of a socket.
 	hubWithin = 10 * time.Second
-	// callAhead is how many bytes of a call's body are read before the hub is asked: more than the 4 KiB
-	// that it waits for before it checks the signature, and the buffer on the way.
+	// callAhead is how many bytes of a call's body are read before the hub is dialed. It exceeds
+	// the 4 KiB that the hub waits for before it checks the signature, plus the buffer in between.
 	callAhead = 16 << 10
-	// socketsLast is how long sockets are waited for when the node leaves: its hub closes them within five
-	// seconds.
+	// socketsLast is how long to wait for sockets when the node shuts down. Its hub closes them
+	// within five seconds.
 	socketsLast = 6 * time.Second
 )
 
 // hub passes requests on to the node's WebSocket hub.
 type hub struct {
-	spec *link.HubSpec   // nil: all requests are the application's
+	spec *link.HubSpec   // nil: the application gets all requests
 	life context.Context // its end closes the sockets that are kept
-	most int64           // of kept
+	most int64           // the limit for kept
 	kept atomic.Int64    // sockets that are being handed over, or whose bytes are copied
 	left chan struct{}   // holds one signal: kept has fallen
 }
 
 func newHub(life context.Context, spec *link.HubSpec) *hub {
-	// A socket that is kept has two descriptors. A quarter of all stays for pages.
+	// A kept socket needs two descriptors. A quarter of all descriptors is left for pages.
 	most := maxDescriptors() * 3 / 4 / 2
 	return &hub{spec: spec, life: life, most: most, left: make(chan struct{}, 1)}
 }
@@ -82,9 +82,9 @@ func (h *hub) isCall(r *http.Request) bool {
 	return slices.Contains(h.spec.Apps, id) && r.URL.Query().Has("auth_signature")
 }
 
-// open leaves a client's connection to the hub, which answers the request.
+// open hands a client's connection to the hub, which answers the request.
 func (h *hub) open(w http.ResponseWriter, r *http.Request) {
-	kept := h.kept.Add(1) // before the server forgets the connection, so that one of both waits for it
+	kept := h.kept.Add(1) // before the server forgets the connection, so that either it or wait waits for it
 	defer h.release()
 	if kept > h.most {
 		hubUnavailable(w, "there is no space for more sockets")
@@ -102,9 +102,9 @@ func (h *hub) open(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 
-	early, _ := buffered.Peek(buffered.Reader.Buffered()) // they are there
+	early, _ := buffered.Peek(buffered.Reader.Buffered()) // already buffered, so this cannot fail
 	client := handover.Client{Address: clientOf(r), Read: append(handshake(r), early...)}
-	end := func() { _, _ = node.Close(), conn.Close() } // a client that the hub has not got tries again
+	end := func() { _, _ = node.Close(), conn.Close() } // a client that did not reach the hub reconnects
 	if plain, ok := conn.(*net.TCPConn); ok {
 		limitUnsent(plain, 0) // with maxUnsent, a burst of events costs the hub nearly twice as much
 		_ = handover.Give(node, client, plain)
@@ -125,7 +125,7 @@ func (h *hub) open(w http.ResponseWriter, r *http.Request) {
 	}()
 }
 
-// handshake is the request with what the hub needs of it: no cookies, and nothing that proxies have said.
+// handshake rebuilds the request with only what the hub needs: no cookies, and no proxy headers.
 func handshake(r *http.Request) []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "GET %s HTTP/1.1\r\nHost: hub\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n", r.URL.RequestURI())
@@ -137,14 +137,14 @@ func handshake(r *http.Request) []byte {
 	return append(b.Bytes(), "\r\n"...)
 }
 
-// clientOf is who has sent the request, also through trusted proxies.
+// clientOf returns the client's address, also behind trusted proxies.
 func clientOf(r *http.Request) netip.Addr {
 	host, _, _ := net.SplitHostPort(r.RemoteAddr)
 	address, _ := netip.ParseAddr(host) // a client of TCP has one
 	return address
 }
 
-// call has the hub answer one request. The client's connection stays here: it may ask for a page next.
+// call lets the hub answer one request. The client's connection stays here: it may ask for a page next.
 //
 // A client that stalls must hold no descriptor, because HTTP/2 allows it hundreds of requests at once. So
 // the hub is dialed only when it can check the signature, and closed as soon as it has answered.
@@ -153,7 +153,7 @@ func (h *hub) call(w http.ResponseWriter, r *http.Request) {
 	if r.ContentLength != 0 {
 		_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(hubWithin))
 		body := bufio.NewReaderSize(r.Body, callAhead)
-		_, _ = body.Peek(callAhead) // the hub refuses a body that broke off
+		_, _ = body.Peek(callAhead) // the hub refuses a truncated body
 		ask.Body, ask.ContentLength = io.NopCloser(body), r.ContentLength
 	}
 
@@ -164,7 +164,7 @@ func (h *hub) call(w http.ResponseWriter, r *http.Request) {
 	}
 	said := make(chan []byte, 1)
 	go func() { // ended by the hub, or by hubWithin
-		all, _ := io.ReadAll(node) // what is missing shows below
+		all, _ := io.ReadAll(node) // a truncated answer is noticed below
 		_ = node.Close()
 		said <- all
 	}()
@@ -172,11 +172,11 @@ func (h *hub) call(w http.ResponseWriter, r *http.Request) {
 	// The hub refuses a wrong signature without reading the body, so a write that fails may have an answer.
 	_ = handover.Announce(node, handover.Client{Address: clientOf(r)})
 	_ = ask.Write(node)
-	_ = node.CloseWrite() // the hub is not to wait for a body that broke off
+	_ = node.CloseWrite() // the hub must not wait for a truncated body
 
 	answer, err := http.ReadResponse(bufio.NewReader(bytes.NewReader(<-said)), ask)
 	if err != nil {
-		http.Error(w, "502 the WebSocket hub has not answered", http.StatusBadGateway)
+		http.Error(w, "502 the WebSocket hub did not answer", http.StatusBadGateway)
 		return
 	}
 	maps.Copy(w.Header(), answer.Header)
@@ -194,7 +194,7 @@ func (h *hub) dial() (*net.UnixConn, error) {
 
 func hubUnavailable(w http.ResponseWriter, why string) {
 	w.Header().Set("Retry-After", "1")
-	w.Header().Set("Connection", "close") // descriptors may be what is lacking
+	w.Header().Set("Connection", "close") // we may be out of descriptors
 	http.Error(w, "503 "+why, http.StatusServiceUnavailable)
 }
 
@@ -203,8 +203,8 @@ func (h *hub) release() {
 	wake.Signal(h.left)
 }
 
-// wait returns when the sockets that are kept have closed, socketsLast after last was closed, or when
-// cut is.
+// wait returns when all kept sockets have closed, or socketsLast after last was closed, or when cut
+// is closed.
 func (h *hub) wait(last, cut <-chan struct{}) {
 	var over <-chan time.Time
 	for h.kept.Load() > 0 {

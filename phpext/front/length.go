@@ -7,8 +7,8 @@ import (
 	"strconv"
 )
 
-// announced writes a body up to its Content-Length. Of a write that goes beyond that, net/http would
-// send nothing at all.
+// announced writes a body up to its Content-Length. net/http would drop all of a write that goes
+// beyond that.
 type announced struct {
 	to   io.Writer
 	left uint64

@@ -13,7 +13,7 @@ import (
 
 const (
 	maxFrames    = 256         // frames that wait for the node; further ones are dropped
-	figuresEvery = time.Second // how often changed figures are sent to the node
+	figuresEvery = time.Second // how often changed statistics are sent to the node
 )
 
 // control is the connection to the node.
@@ -26,8 +26,8 @@ type control struct {
 
 	// What the node says. Each channel is closed once.
 	begin  chan struct{} // clients may come
-	retire chan struct{} // take no new clients, end when they have gone
-	last   chan struct{} // before retire or later: nobody takes over
+	retire chan struct{} // accept no new clients, exit when they have gone
+	last   chan struct{} // before retire or later: no process takes over
 	hurry  chan struct{} // do not wait for clients that are idle
 }
 
@@ -79,22 +79,22 @@ func (c *control) receive() {
 		}
 
 		if err != nil {
-			c.log.Error("the node's control connection makes no sense: ending", "error", err)
+			c.log.Error("the node sent an invalid control frame: exiting", "error", err)
 			return
 		}
 	}
 }
 
-// closing closes c when it is called first.
+// closing returns a function that closes c on its first call.
 func closing(c chan struct{}) func() { return sync.OnceFunc(func() { close(c) }) }
 
-// send has a frame sent, unless too many wait.
+// send queues a frame, unless too many are waiting.
 func (c *control) send(f link.Builder) error {
 	select {
 	case c.frames <- f:
 		return nil
 	default:
-		return errors.New("the node does not take its lines")
+		return errors.New("the node does not read its control connection fast enough")
 	}
 }
 
@@ -117,7 +117,7 @@ func (c *control) write(stop <-chan struct{}) {
 	}
 }
 
-// report sends the figures of the pages to the node, until stop is closed.
+// report sends the page statistics to the node, until stop is closed.
 func (c *control) report(p *Pages, stop <-chan struct{}) {
 	var sent link.PageFigures
 	for more := true; more; {

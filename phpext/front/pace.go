@@ -7,20 +7,20 @@ import (
 	"time"
 )
 
-// Least rates. They count only while bytes wait to be moved: an event stream, a long poll
-// or a page that takes an hour may be silent.
+// Minimum rates. They apply only while bytes wait to be moved, so an event stream, a long poll or a
+// page that takes an hour may be silent.
 const (
 	patience  = 2 * time.Minute // a client that moves nothing is cut off after it
 	leastRate = 100             // bytes a second, once patience is used up
-	// step is how much is written at once. Time is measured from one to the next, so a
-	// larger one would make a slow client look like one that hangs.
+	// step is how much is written at once. Time is measured per step, so a larger step would make a
+	// slow client look like one that hangs.
 	step = 64 << 10
 )
 
 // pace cuts a client off that moves bytes too slowly.
 type pace struct {
 	cut  func()
-	most time.Duration // that left may be
+	most time.Duration // the upper limit of left
 	left time.Duration // until it is cut off, if it moves nothing
 
 	mu      sync.Mutex // guards the rest
@@ -55,7 +55,7 @@ func move[N int | int64](p *pace, f func() (N, error)) (N, error) {
 func (p *pace) over() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.waiting { // else it was just in time
+	if p.waiting { // otherwise the bytes moved just in time
 		p.cut()
 	}
 }
@@ -63,7 +63,7 @@ func (p *pace) over() {
 // past is a deadline that ends a read or a write at once.
 var past = time.Unix(1, 0)
 
-// paced cuts off clients that take their answers too slowly.
+// paced cuts off clients that read their answers too slowly.
 func (s *store) paced(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		p := &pacedWriter{ResponseWriter: w, server: http.NewResponseController(w)}
@@ -103,7 +103,7 @@ func (p *pacedWriter) FlushError() error {
 	return err
 }
 
-// ReadFrom lets files go by sendfile, a step at a time.
+// ReadFrom sends files with sendfile, a step at a time.
 func (p *pacedWriter) ReadFrom(r io.Reader) (written int64, err error) {
 	all, limited := r.(*io.LimitedReader)
 	if !limited {

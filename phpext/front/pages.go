@@ -14,7 +14,7 @@ import (
 	"pogod/phpext/relay"
 )
 
-// clientGone is the status that the access log has of a request whose client did not wait.
+// clientGone is the status in the access log for a request whose client did not wait.
 const clientGone = 499
 
 // Pages passes requests to PHP processes: a web.Runner.
@@ -25,17 +25,17 @@ type Pages struct {
 	requests atomic.Uint64
 }
 
-// NewPages makes pages of the PHP processes that accept connections of the unix socket at
-// address, now or later. dir is where files are made of what does not fit into memory; ""
-// is that of the system. Close ends it.
+// NewPages passes requests to the PHP processes that accept connections on the unix socket at
+// address, now or later. dir holds the files for what does not fit into memory. "" means the
+// system's directory. Close stops it.
 func NewPages(address, dir string, log *slog.Logger) *Pages {
 	return &Pages{log: log, pool: newPool(address, log), store: newStore(dir)}
 }
 
-// Close lets the PHP processes go. No request may be under way.
+// Close lets the PHP processes go. No request may be in progress.
 func (p *Pages) Close() { p.pool.close() }
 
-// figures is what the pages do now.
+// figures returns the current page statistics.
 func (p *Pages) figures() link.PageFigures {
 	p.pool.mu.Lock()
 	defer p.pool.mu.Unlock()
@@ -68,8 +68,8 @@ func (p *Pages) Run(w http.ResponseWriter, r *http.Request, script, pathInfo str
 	}
 }
 
-// ask gives the request to a process. If that ends before it has the whole request, nothing has run, and
-// another gets it.
+// ask gives the request to a process. If the process exits before it has the whole request, nothing
+// has run, and another process gets it.
 func (p *Pages) ask(ctx context.Context, page *relay.Page) (*process, *exchange, error) {
 	for {
 		c, err := p.pool.take(ctx)
@@ -88,7 +88,7 @@ func (p *Pages) ask(ctx context.Context, page *relay.Page) (*process, *exchange,
 	}
 }
 
-// refuse answers a request that no process has.
+// refuse answers a request that no process has received.
 func (p *Pages) refuse(w http.ResponseWriter, r *http.Request, err error) {
 	h := w.Header()
 	if r.ProtoMajor == 1 && !errors.Is(err, errDown) {
@@ -104,16 +104,16 @@ func (p *Pages) refuse(w http.ResponseWriter, r *http.Request, err error) {
 	case errors.Is(err, errFull):
 		p.log.Warn("a request was refused: there is no space for its body", "path", r.URL.Path, "error", err)
 		h.Set("Retry-After", "10")
-		http.Error(w, "503 the server has no space for more", http.StatusServiceUnavailable)
+		http.Error(w, "503 the server has no space for the request body", http.StatusServiceUnavailable)
 	case errors.Is(err, relay.ErrFrame):
 		http.Error(w, "431 the header is too long", http.StatusRequestHeaderFieldsTooLarge)
-	case errors.Is(err, os.ErrDeadlineExceeded): // before the next: the server takes it for the client's end
-		http.Error(w, "408 the request comes too slowly", http.StatusRequestTimeout)
+	case errors.Is(err, os.ErrDeadlineExceeded): // before the next case: a time-out also cancels the context
+		http.Error(w, "408 the request arrived too slowly", http.StatusRequestTimeout)
 	case r.Context().Err() != nil:
 		w.WriteHeader(clientGone)
 	default:
-		p.log.Debug("a request did not come", "path", r.URL.Path, "error", err)
-		http.Error(w, "400 the request did not come as it was announced", http.StatusBadRequest)
+		p.log.Debug("a request did not arrive completely", "path", r.URL.Path, "error", err)
+		http.Error(w, "400 the request body is incomplete or malformed", http.StatusBadRequest)
 	}
 }
 
@@ -174,7 +174,7 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) bool
 			return false
 		}
 		if now == lost {
-			panic(http.ErrAbortHandler) // which ends the connection, or the HTTP/2 stream: the client is to know
+			panic(http.ErrAbortHandler) // aborts the connection, or the HTTP/2 stream, so that the client notices
 		}
 	}
 }
@@ -189,7 +189,7 @@ func hint(w http.ResponseWriter, h relay.Answer) {
 	maps.Copy(header, before)
 }
 
-// put sends the head of an answer, all of it but what the server says itself.
+// put sends the head of an answer. The server's own Connection header overrides the script's.
 func put(w http.ResponseWriter, head *relay.Answer) {
 	h := w.Header()
 	closing := h["Connection"]
@@ -200,7 +200,7 @@ func put(w http.ResponseWriter, head *relay.Answer) {
 	w.WriteHeader(head.Status)
 }
 
-// length sets the Content-Length of an answer that came in one piece, unless its script has.
+// length sets the Content-Length of an answer that came in one piece, unless its script has set one.
 func length(r *http.Request, head *relay.Answer, n int) {
 	switch {
 	case n == 0, r.Method == http.MethodHead,

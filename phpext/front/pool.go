@@ -22,16 +22,16 @@ var errDown = errors.New("front: no PHP process can answer")
 const (
 	firstPause = 10 * time.Millisecond // after a connection that failed; it doubles
 	lastPause  = time.Second
-	// turn is how often a process is given back while there is likely another front: this one
-	// is new, or leaves. It is gone for as long as a connection takes.
+	// turn is how often a process is given back while there is probably another front, because this
+	// one is new or leaving. The process is unavailable for as long as it takes to connect again.
 	turn    = 25 * time.Millisecond
 	newTime = 10 * time.Second
-	// seldom is how often later: an old front has clients that take their time.
+	// seldom replaces turn after newTime. An old front may still have slow clients.
 	seldom = time.Second
 )
 
-// pool has the PHP processes that have taken one of this front's connections. There is
-// always one connection more, that waits for another process.
+// pool holds the PHP processes that have accepted one of this front's connections. There is always
+// one more connection, which waits for another process.
 type pool struct {
 	address string // of the listener that the processes share
 	log     *slog.Logger
@@ -40,12 +40,12 @@ type pool struct {
 
 	mu        sync.Mutex // guards the rest
 	processes map[*process]struct{}
-	idle      []*process // the one that worked last is last: it is taken first
+	idle      []*process // the most recently used is last, and is taken first
 	waiting   list.List  // of chan *process: requests without one, the oldest first
-	why       string     // no process can answer; "": that is not said
-	giveBack  bool       // the next that is free goes back
+	why       string     // why no process can answer; "": one may
+	giveBack  bool       // the next free process is given back
 	newest    uint64     // generation: processes of older ones get no more requests
-	leaving   bool       // another front has taken over: this one needs little
+	leaving   bool       // another front has taken over, so this one needs few processes
 }
 
 // newPool looks for processes until close.
@@ -57,13 +57,13 @@ func newPool(address string, log *slog.Logger) *pool {
 	return p
 }
 
-// close ends all connections. No request may be under way; scripts may go on after their
-// answers, and a process whose connection ends takes one of another front.
+// close closes all connections. No request may be in progress. Scripts may keep running after their
+// answers, and a process whose connection closes accepts one from another front.
 func (p *pool) close() {
 	p.quit()
 	p.mu.Lock()
 	for c := range p.processes {
-		_ = c.conn.Close() // a script that goes on does not need it
+		_ = c.conn.Close() // a script that keeps running does not need it
 	}
 	p.mu.Unlock()
 	p.running.Wait()
@@ -91,7 +91,7 @@ func (p *pool) seek(ctx context.Context) {
 		}
 
 		if err != nil && ctx.Err() == nil && pause < lastPause && 2*pause >= lastPause { // once
-			p.log.Warn("the socket of the PHP processes takes no connections: pages wait",
+			p.log.Warn("the socket of the PHP processes accepts no connections: pages are waiting",
 				"socket", p.address, "error", err)
 		}
 		wake.Wait(ctx, time.After(pause))
@@ -116,14 +116,14 @@ func (p *pool) since(generation uint64) {
 	})
 }
 
-// connect returns when a process has taken the connection and says hello.
+// connect returns when a process has accepted the connection and sent Hello.
 func (p *pool) connect(ctx context.Context) (*process, error) {
 	var d net.Dialer
 	conn, err := d.DialUnix(ctx, "unix", nil, &net.UnixAddr{Name: p.address, Net: "unix"})
 	if err != nil {
 		return nil, err
 	}
-	stop := context.AfterFunc(ctx, func() { _ = conn.Close() }) // nobody has taken it
+	stop := context.AfterFunc(ctx, func() { _ = conn.Close() }) // no process has accepted it
 	defer stop()
 
 	c := &process{pool: p, conn: conn, in: relay.NewReader(conn)}
@@ -141,8 +141,8 @@ func (p *pool) connect(ctx context.Context) (*process, error) {
 	return c, nil
 }
 
-// takeTurns gives processes back: there may be another front, all of them share the listener,
-// and who waits there longest is next.
+// takeTurns gives processes back, because there may be another front. All fronts share the
+// listener, and the connection that has waited longest gets the next process.
 func (p *pool) takeTurns(ctx context.Context) {
 	for begin := time.Now(); ; {
 		p.mu.Lock()
@@ -171,8 +171,8 @@ func (p *pool) giveBackLocked(i int) {
 	p.idle = slices.Delete(p.idle, i, i+1)
 }
 
-// take waits for a process that is free. It returns errDown when there is none that could
-// be, and ctx's error when the client has gone.
+// take waits for a free process. It returns errDown if there can be none, and ctx's error when the
+// client has gone.
 func (p *pool) take(ctx context.Context) (*process, error) {
 	p.mu.Lock()
 	if n := len(p.idle); n > 0 {
@@ -212,12 +212,12 @@ func (p *pool) take(ctx context.Context) (*process, error) {
 	return nil, ctx.Err()
 }
 
-// free takes a process that can answer a request.
+// free takes back a process that is ready for a request.
 func (p *pool) free(c *process) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if _, there := p.processes[c]; !there {
-		return // it has ended meanwhile
+		return // it has exited meanwhile
 	}
 
 	first := p.waiting.Front()
@@ -246,8 +246,8 @@ func (p *pool) leave() {
 	}
 }
 
-// last is leave when nobody takes over, perhaps after it. Then no process is started any
-// more either: without one, requests are refused.
+// last is called when no front takes over, perhaps after leave. No new process is started then, so
+// requests are refused once there is none left.
 func (p *pool) last(ctx context.Context) {
 	p.mu.Lock()
 	p.leaving = false
@@ -266,7 +266,7 @@ func (p *pool) last(ctx context.Context) {
 	p.down("the server stops")
 }
 
-// withdraw takes an idle process out, and tells whether it was idle.
+// withdraw takes an idle process out, and reports whether it was idle.
 func (p *pool) withdraw(c *process) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -287,8 +287,8 @@ func (p *pool) lost(c *process) {
 	p.refuseLocked()
 }
 
-// down says why no process can answer, or "" that one can again. Those that take
-// connections all the same are used.
+// down records why no process can answer. "" means that one can again. Processes that still accept
+// connections are used anyway.
 func (p *pool) down(why string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

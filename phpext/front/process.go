@@ -18,19 +18,19 @@ type process struct {
 	conn       *net.UnixConn
 	in         *relay.Reader
 	generation uint64                   // of its scripts
-	since      time.Time                // it said that it is free
-	current    atomic.Pointer[exchange] // that it answers, or whose script goes on; nil: it is free
+	since      time.Time                // when it accepted the connection
+	current    atomic.Pointer[exchange] // the request that it answers, or whose script still runs; nil: it is free
 
 	writing sync.Mutex // guards the rest, and the order of what is written
 	sent    uint64     // requests
 	out     []byte     // reused
 }
 
-// hadTurn tells whether another front may have the process. Sooner, two of them could hand it
-// to each other for ever.
+// hadTurn reports whether the process may be given to another front. Without a minimum time, two
+// fronts could pass it back and forth forever.
 func (c *process) hadTurn() bool { return time.Since(c.since) >= turn }
 
-// send gives the process a request. With an error it has not got it: half a frame is none.
+// send gives the process a request. After an error the process has no request, because it ignores half a frame.
 func (c *process) send(page *relay.Page, x *exchange) error {
 	c.writing.Lock()
 	defer c.writing.Unlock()
@@ -65,7 +65,7 @@ func (c *process) send(page *relay.Page, x *exchange) error {
 func (c *process) abort(x *exchange) {
 	c.writing.Lock()
 	defer c.writing.Unlock()
-	_, _ = c.conn.Write(relay.AppendAbort(nil, x.number)) // the process may have ended
+	_, _ = c.conn.Write(relay.AppendAbort(nil, x.number)) // the process may have exited
 }
 
 // run reads until the connection ends.
@@ -88,12 +88,12 @@ func (c *process) run() {
 			}
 		case relay.Leaving:
 			leaving = true
-			if c.pool.withdraw(c) { // else it has a request, perhaps one that crossed this frame
+			if c.pool.withdraw(c) { // otherwise it has a request, perhaps one that crossed this frame
 				c.leave()
 			}
 		default:
 			if err = x.receive(op, frame); err != nil {
-				c.pool.log.Error("a PHP process of pages is cut off", "error", err)
+				c.pool.log.Error("a PHP process for pages was disconnected", "error", err)
 			}
 		}
 

@@ -20,16 +20,16 @@ import (
 	"pogod/phpext/web"
 )
 
-// ErrNodeGone is returned by Run when the control connection has ended. The process is to
-// end at once.
+// ErrNodeGone is returned by Run when the control connection has ended. The process must exit at
+// once.
 var ErrNodeGone = errors.New("front: the node has gone")
 
-// maxUnsent is how much the kernel takes of an answer beyond what is on its way, in bytes.
-// It would take megabytes, and a slow client would look like one that hangs.
+// maxUnsent is how many unsent bytes of an answer the kernel may buffer. By default it buffers
+// megabytes, and a slow client would look like one that hangs.
 const maxUnsent = 128 << 10
 
-// Run serves the pages and files that spec.Web describes to the clients of ln, until its node
-// lets it go. PHP processes are found as they come.
+// Run serves the pages and files that spec.Web describes to the clients of ln, until its node tells
+// it to stop. It finds PHP processes as they start.
 //
 // It returns nil when the node has said Drain or Retire and all clients have gone;
 // ErrNodeGone when the control connection ended; ctx's error when ctx ended; or what went
@@ -90,14 +90,14 @@ func prepare(ln net.Listener) error {
 	return relay.Share(conn)
 }
 
-// limitUnsent sets how many bytes the kernel takes beyond those on their way; 0: as many as usual.
+// limitUnsent sets how many unsent bytes the kernel buffers. 0 means the default.
 func limitUnsent(socket syscall.Conn, most int) {
 	_ = link.WithDescriptor(socket, func(fd int) error { // a unix socket has no such limit, a closed one needs none
 		return unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_NOTSENT_LOWAT, most)
 	})
 }
 
-// serve answers clients until the node lets them go, and returns when the last has gone. When
+// serve answers clients until the node tells it to stop, and returns when the last has gone. When
 // life ends it cuts them off.
 func (c *control) serve(life context.Context, ln net.Listener, cert *certificate.Certificate) {
 	pages := c.site.pages
@@ -141,7 +141,7 @@ func (c *control) serve(life context.Context, ln net.Listener, cert *certificate
 	leaving.Wait()
 }
 
-// leave returns when the last client has gone. How long requests may take is the node's to say.
+// leave returns when the last client has gone. The node decides how long requests may take.
 func (c *control) leave(srv *web.Server, ln net.Listener, pages *Pages) {
 	ctx, left := context.WithCancel(context.Background())
 	var watching sync.WaitGroup
@@ -158,8 +158,8 @@ func (c *control) leave(srv *web.Server, ln net.Listener, pages *Pages) {
 	srv.Leave(ln, c.last, c.hurry)
 }
 
-// logged notes the requests in a file, or has the node do it. end writes the last lines; no request
-// may be under way then.
+// logged logs the requests to a file, or sends the lines to the node. end writes the last lines. No
+// request may be in progress then.
 func (c *control) logged(h http.Handler, to string) (logged http.Handler, end func()) {
 	switch to {
 	case "":

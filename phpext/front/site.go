@@ -21,8 +21,7 @@ func newSite(spec *link.WebSpec, pages *Pages) *site {
 	return s
 }
 
-// move has requests answered from another root from now on, and by PHP processes of that
-// generation or a newer one.
+// move switches to another document root, and to PHP processes of that generation or a newer one.
 func (s *site) move(root string, generation uint64) {
 	s.pages.pool.since(generation)
 	if s.spec.Worker != "" {

@@ -7,33 +7,32 @@ import (
 	"pogod/internal/wake"
 )
 
-// Bounds of what a client has not taken of one answer, in bytes. Beyond them its script
-// waits for the client.
+// Limits on the unsent part of one answer, in bytes. Beyond them, its script waits for the client.
 const (
 	answerMemory = 256 << 10
 	answerFile   = 1 << 30
 )
 
-// spool holds what a client has not taken of an answer: in memory, then in a file. One
-// goroutine puts, another takes.
+// spool holds the unsent part of an answer, first in memory and then in a file. One goroutine adds
+// to it, and another takes from it.
 type spool struct {
 	store *store
 	freed chan struct{} // holds one signal: there may be space again
 
 	mu     sync.Mutex // guards the rest, and what is in the file
-	bytes  []byte     // before those of the file
+	bytes  []byte     // they come before the bytes in the file
 	lent   []byte     // what take returned last, reused
 	file   *os.File   // nil: it was never needed
 	from   int64      // up to which the file was taken
 	to     int64      // up to which it was written
-	kept   int64      // of the store's files
-	closed bool       // nobody takes any more
+	kept   int64      // bytes of the store's file quota
+	closed bool       // the reader has gone
 }
 
 func newSpool(from *store) *spool { return &spool{store: from, freed: make(chan struct{}, 1)} }
 
-// try adds p if there is space; freed has a signal when that may have changed. When nobody
-// takes it any more, p is dropped.
+// try adds p if there is space. freed gets a signal when that may have changed. After close, p is
+// dropped.
 func (s *spool) try(p []byte) (done bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -45,7 +44,7 @@ func (s *spool) try(p []byte) (done bool) {
 		s.from, s.to = 0, 0
 		waits := len(s.bytes) + len(s.lent)
 		fits := waits+len(p) <= answerMemory && s.store.memory.take(len(p))
-		if !fits && waits == 0 { // its client is quick: others have taken all the space
+		if !fits && waits == 0 { // its client is fast, but others have used all the space
 			s.store.memory.force(len(p))
 			fits = true
 		}
@@ -77,8 +76,7 @@ func (s *spool) try(p []byte) (done bool) {
 	return true
 }
 
-// take returns what is there to be written next, nothing if there is nothing. It is valid
-// until the next call.
+// take returns the next bytes to write, which may be none. They are valid until the next call.
 func (s *spool) take() ([]byte, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -102,14 +100,14 @@ func (s *spool) take() ([]byte, error) {
 	return s.lent, nil
 }
 
-// empty tells whether all was taken.
+// empty reports whether everything was taken.
 func (s *spool) empty() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return len(s.bytes) == 0 && s.from == s.to
 }
 
-// close drops what is there and what comes.
+// close drops the contents, and everything that is added later.
 func (s *spool) close() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

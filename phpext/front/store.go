@@ -11,18 +11,17 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// errFull is returned when what clients send or have not taken has no more space.
+// errFull is returned when there is no more space for request bodies and unsent answers.
 var errFull = errors.New("front: no space for more bytes of slow clients")
 
-// Bounds of what is kept for clients, all together, in bytes.
+// Limits on what is kept for all clients together, in bytes.
 const (
 	maxMemory = 128 << 20
 	maxFiles  = 8 << 30
 )
 
-// store has space for what clients send and have not taken yet. Each body and each answer
-// has some memory first, and then a file without a name, which is gone when it is closed,
-// also by the end of the process.
+// store holds request bodies and unsent answers. Each gets some memory first, and then an unnamed
+// file. The file disappears when it is closed or the process exits.
 type store struct {
 	dir      string // of the files
 	memory   quota
@@ -50,7 +49,7 @@ func newStore(dir string) *store {
 // maxDescriptors is how many files and sockets this process may have open.
 func maxDescriptors() int64 {
 	limit := unix.Rlimit{Cur: 1024}
-	_ = unix.Getrlimit(unix.RLIMIT_NOFILE, &limit) // else the usual one
+	_ = unix.Getrlimit(unix.RLIMIT_NOFILE, &limit) // on failure, keep the usual limit
 	return int64(min(limit.Cur, 1<<30))
 }
 

@@ -1,7 +1,7 @@
 //go:build php
 
-// pogod-host is a PHP host: the program beside pogod that has PHP in it. A node starts it, as
-// the parent that its hosts are forked from or as a host by itself (phpext/ext/parent.c).
+// pogod-host is a PHP host: the program next to pogod that contains PHP. A node starts it, either
+// as the parent that its hosts are forked from or as a host without a parent (phpext/ext/parent.c).
 package main
 
 import (
@@ -24,7 +24,7 @@ func main() {
 		fmt.Fprintln(os.Stderr, "pogod-host:", err)
 		os.Exit(1)
 	}
-	os.Exit(0) // PHP is left as it is: the process's end is quicker than its shutdown
+	os.Exit(0) // exiting is faster than shutting PHP down
 }
 
 func run() error {
@@ -37,8 +37,8 @@ func run() error {
 	return phpext.RunHost(context.Background(), spec, listener, log)
 }
 
-// given returns what this host is to do: from the parent that it was forked from, or from its
-// environment.
+// given returns this host's specification and listener, from the parent that it was forked from or
+// from its environment.
 func given() (spec link.HostSpec, listener net.Listener, err error) {
 	raw, file, forked := ext.Given()
 	if !forked {

@@ -10,16 +10,16 @@ import (
 // sendAt is how many bytes of an answer are sent without a flush.
 const sendAt = 32 << 10
 
-// answer is the http.ResponseWriter of a script. It sends when it is flushed, when it has
-// sendAt bytes, and at its end. What is written for a client that has gone is dropped: that is
-// no error, for the script may want to go on.
+// answer is the http.ResponseWriter of a script. It sends when it is flushed, when it has sendAt
+// bytes, and at its end. Output for a client that has gone is dropped without an error, because the
+// script may want to continue.
 type answer struct {
 	conn   *net.UnixConn
-	gone   <-chan struct{} // closed when the client has
+	gone   <-chan struct{} // closed when the client has gone
 	header http.Header
 	buf    []byte
 	piece  int  // where the open piece begins in buf; 0: there is none, or it is the first
-	open   bool // there is one
+	open   bool // a piece is open
 	said   bool // the head is in buf, or was sent
 	err    error
 }
@@ -87,7 +87,7 @@ func (a *answer) end() {
 	a.forget()
 }
 
-// forget drops what nobody wants.
+// forget drops the buffer if the client has gone.
 func (a *answer) forget() {
 	if wake.Closed(a.gone) {
 		a.buf = a.buf[:0]

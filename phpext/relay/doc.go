@@ -1,5 +1,5 @@
-// Package relay is the wire between the process that speaks HTTP (phpext/front) and the
-// PHP processes, and the PHP process's end of it: Serve. DESIGN.md says why it is so.
+// Package relay is the protocol between the HTTP process (phpext/front) and the PHP processes.
+// Serve implements the PHP side. DESIGN.md explains the design.
 //
 // # Connections
 //
@@ -18,23 +18,23 @@
 //
 // Front to PHP:
 //
-//	Request  head, body      a whole request; its body, or that it is a file
+//	Request  head, body      a whole request; its body is inline or a file
 //	Abort    number          the client of the request with that number has gone
 //	(end)                    the front has no more requests
 //
 // PHP to front:
 //
-//	Hello    generation         what begins a connection; a front uses the newest generation alone
+//	Hello    generation      begins a connection; a front uses only the newest generation
 //	Free                     the last script has ended: a request can come
-//	Info     status, header  an answer that comes before the answer: 103
+//	Info     status, header  an informational answer, such as 103
 //	Head     status, header  the answer begins
 //	Piece    bytes           of its body
-//	End                      it is whole
-//	Leaving                  the process wants to end
+//	End                      the answer is complete
+//	Leaving                  the process wants to exit
 //
-// Requests are counted on each connection, from 1. In heads, integers are uvarints, and a
-// string is its length and its bytes. A body that is a file is its descriptor, which comes
-// with the first byte of the frame (SCM_RIGHTS).
+// Requests are counted on each connection, from 1. In heads, integers are uvarints, and a string is
+// its length and its bytes. A body in a file is sent as a descriptor, with the first byte of the
+// frame (SCM_RIGHTS).
 //
 // A small page is one write each way:
 //
@@ -42,16 +42,16 @@
 //	  | -- Request ----------------------> |
 //	  | <------- Head, Piece, End, Free -- |
 //
-// One whose script goes on after its answer is free later, and one that streams has its
-// pieces when it flushes:
+// A script that keeps running after its answer sends Free later, and a script that streams sends
+// its pieces when it flushes:
 //
 //	| -- Request ----------------------> |
 //	| <------------------ Head, Piece -- |  flush()
 //	| <------------------- Piece, End -- |  fastcgi_finish_request()
 //	| <-------------------------- Free -- |  the script has ended
 //
-// A process that is to leave says so, and waits until the front ends the connection. A
-// request that crossed that frame is served:
+// A process that must leave says so, and waits until the front closes the connection. A request
+// that crossed that frame is served:
 //
 //	| -- Request --.  .------ Leaving -- |
 //	|               \/                   |

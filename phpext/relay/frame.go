@@ -30,14 +30,13 @@ const (
 	Hello   Op = 22
 )
 
-// MaxFrame bounds a frame, in bytes: a head, for which HTTP allows 1 MiB, and a body that
-// is no file.
+// MaxFrame bounds a frame, in bytes: a head, for which HTTP allows 1 MiB, and an inline body.
 const MaxFrame = 4 << 20
 
-// ErrFrame is returned when bytes are no frame of this wire.
+// ErrFrame is returned when bytes are not a frame of this protocol.
 var ErrFrame = errors.New("relay: malformed frame")
 
-const prefix = 5 // bytes of a frame before its own
+const prefix = 5 // bytes of a frame's header
 
 // begin begins a frame at the end of b; finish writes its length, once its bytes are there.
 func begin(b []byte, op Op) (grown []byte, at int) {
@@ -75,7 +74,7 @@ func Generation(frame []byte) (uint64, error) {
 // Bounds of a Reader's buffer, in bytes.
 const (
 	readBuffer = 64 << 10
-	keepBuffer = 256 << 10 // a larger one is given back
+	keepBuffer = 256 << 10 // a larger one is freed
 )
 
 // Reader reads the frames of a connection.
@@ -83,7 +82,7 @@ type Reader struct {
 	conn     *net.UnixConn
 	buf      []byte
 	from, to int        // the bytes of buf that were read and not yet returned
-	oob      []byte     // nil: descriptors are not taken
+	oob      []byte     // nil: descriptors are not accepted
 	files    []*os.File // that came, in their order
 }
 
@@ -92,14 +91,14 @@ func NewReader(conn *net.UnixConn) *Reader {
 	return &Reader{conn: conn, buf: make([]byte, readBuffer)}
 }
 
-// newFileReader makes a reader that takes descriptors, too.
+// newFileReader makes a reader that accepts descriptors, too.
 func newFileReader(conn *net.UnixConn) *Reader {
 	r := NewReader(conn)
 	r.oob = make([]byte, unix.CmsgSpace(4))
 	return r
 }
 
-// frame returns the length of the next frame with its prefix, 0 when that has not come.
+// frame returns the length of the next frame with its prefix, 0 if the prefix has not arrived yet.
 func (r *Reader) frame() (int, error) {
 	if r.to-r.from < prefix {
 		return 0, nil
@@ -111,7 +110,7 @@ func (r *Reader) frame() (int, error) {
 	return int(n) + 4, nil
 }
 
-// More tells whether Next would return at once.
+// More reports whether Next would return at once.
 func (r *Reader) More() bool {
 	n, err := r.frame()
 	return err != nil || n > 0 && r.to-r.from >= n
@@ -148,7 +147,7 @@ func (r *Reader) Next() (Op, []byte, error) {
 	}
 }
 
-// grow makes the buffer take a frame of n bytes, of which some may have come.
+// grow makes room for a frame of n bytes, part of which may have arrived.
 func (r *Reader) grow(n int) {
 	have := r.buf[r.from:r.to]
 	switch {
@@ -174,7 +173,7 @@ func (r *Reader) read(p []byte) (int, error) {
 // file takes the descriptor that came first.
 func (r *Reader) file() (*os.File, error) {
 	if len(r.files) == 0 {
-		return nil, fmt.Errorf("%w: the file of a body did not come", ErrFrame)
+		return nil, fmt.Errorf("%w: the file of a body did not arrive", ErrFrame)
 	}
 	f := r.files[0]
 	r.files = r.files[1:]

@@ -18,10 +18,10 @@ import (
 type Page struct {
 	// Request is what the client asked. Its body is not read: Body or File have it.
 	Request *http.Request
-	// Script is the path, under the public root, of the script that is to answer, and
-	// PathInfo what followed it in the request's path.
+	// Script is the path, under the public root, of the script that must answer, and PathInfo what
+	// followed it in the request's path.
 	Script, PathInfo string
-	// Body is the whole body, and File a file with all of it that is read from its present
+	// Body is the whole body, and File a file with all of it that is read from its current
 	// position. Size is how long it is, in bytes.
 	Body []byte
 	File *os.File
@@ -156,7 +156,7 @@ func (f *fields) header() http.Header {
 	return h
 }
 
-// page makes the request of a Request frame. What it has of the frame is a copy.
+// page decodes a Request frame. The result does not alias the frame.
 func (r *Reader) page(frame []byte) (*Page, error) {
 	f := &fields{s: string(frame)}
 	p := &Page{Script: f.string(), PathInfo: f.string()}

@@ -14,34 +14,34 @@ import (
 
 // Handler runs the scripts of a PHP process, one at a time.
 type Handler interface {
-	// ServePage answers r with the script, a path under the public root that begins with a
-	// slash; pathInfo is what followed it in the request's path. r.Context ends when the
-	// client has gone. It returns when the answer is whole: the client has it then.
+	// ServePage answers r with the script, a path under the public root that begins with a slash;
+	// pathInfo is what followed it in the request's path. r.Context ends when the client has gone.
+	// It returns when the answer is complete, and the client then gets it.
 	//
-	// The script may go on: then ended is closed when the process is free for another
-	// request. nil says that it is free now, which spares the front a message of its own.
-	// w must not be used after the return.
+	// The script may keep running. Then ended is closed when the process is free for another
+	// request. nil means that it is free now, which saves a separate message to the front. w must
+	// not be used after the return.
 	ServePage(w http.ResponseWriter, r *http.Request, script, pathInfo string) (ended <-chan struct{})
 }
 
 // Config is what Serve needs.
 type Config struct {
 	Handler    Handler
-	Generation uint64 // of the scripts; fronts use the newest alone
-	// FinishTimeout is how long a script may go on after its answer. 0: as long as it likes.
+	Generation uint64 // of the scripts; fronts use only the newest
+	// FinishTimeout is how long a script may keep running after its answer. 0 means no limit.
 	FinishTimeout time.Duration
-	// Overdue is called when one has gone on for FinishTimeout, and must end the script or the process.
-	// ended is the script's, see Handler. It is needed only with a FinishTimeout.
+	// Overdue is called when a script exceeds FinishTimeout, and must stop the script or the
+	// process. ended is the channel from ServePage. It is needed only with a FinishTimeout.
 	Overdue func(ended <-chan struct{})
 	Log     *slog.Logger
 }
 
-// Serve answers requests of the fronts that connect to ln, which other processes may serve
-// too, one request at a time. It is to be called when a script can run: who accepts is taken
-// to be free.
+// Serve answers requests of the fronts that connect to ln, which other processes may serve too, one
+// request at a time. Call it only when a script can run, because a process that accepts counts as
+// free.
 //
-// When leave is closed it finishes the request that runs, and one that was on its way, and
-// returns nil. It closes ln in this process alone. Any other return is the error of ln.
+// When leave is closed it finishes the request that runs, and one that was on its way, and returns
+// nil. It closes ln only in this process. Any other return is the error of ln.
 func Serve(ln *net.UnixListener, cfg Config, leave <-chan struct{}) error {
 	if err := Share(ln); err != nil {
 		return err
@@ -63,7 +63,7 @@ func Serve(ln *net.UnixListener, cfg Config, leave <-chan struct{}) error {
 		conn, err := ln.AcceptUnix()
 		if wake.Closed(leave) {
 			if err == nil {
-				_ = conn.Close() // it was promised nothing
+				_ = conn.Close() // we have not sent Hello
 			}
 			return nil
 		}
@@ -99,11 +99,11 @@ type running struct {
 func (s *session) read() {
 	defer close(s.requests)
 	if err := s.readFrames(); errors.Is(err, ErrFrame) {
-		s.cfg.Log.Error("a front makes no sense: its connection is closed", "error", err)
+		s.cfg.Log.Error("the HTTP process sent an invalid frame: its connection is closed", "error", err)
 	}
 }
 
-// readFrames returns why it can read no more. The client of the last request has gone then.
+// readFrames returns why it cannot read any further. The client of the last request then counts as gone.
 func (s *session) readFrames() error {
 	in := newFileReader(s.conn)
 	defer in.close()
@@ -143,7 +143,7 @@ func (s *session) serve() {
 	defer func() {
 		_ = s.conn.Close() // all was written
 		for r := range s.requests {
-			_ = r.Request.Body.Close() // nobody is there for its answer
+			_ = r.Request.Body.Close() // nobody waits for its answer
 		}
 	}()
 	if _, err := s.conn.Write(AppendEmpty(appendNumber(nil, Hello, s.cfg.Generation), Free)); err != nil {
@@ -178,7 +178,7 @@ func (s *session) run(r *running) {
 	if ended == nil {
 		w.buf = s.free(w.buf)
 	}
-	w.write() // what fails is the front's end: the script is to end all the same
+	w.write() // this fails only if the front is gone; still wait for the script
 	s.out = w.buf
 	if ended != nil {
 		s.wait(ended)
@@ -195,7 +195,7 @@ func (s *session) free(b []byte) []byte {
 	return AppendEmpty(b, Free)
 }
 
-// wait waits for a script that goes on after its answer.
+// wait waits for a script that keeps running after its answer.
 func (s *session) wait(ended <-chan struct{}) {
 	if s.cfg.FinishTimeout > 0 {
 		select {

@@ -10,13 +10,13 @@ import (
 	"pogod/internal/link"
 )
 
-// acceptWithin bounds an accept that finds nobody on a listener that blocks.
+// acceptWithin limits how long an accept on a blocking listener waits for a connection.
 const acceptWithin = 50 * time.Millisecond
 
-// Share makes a listener safe for several processes. Whether it blocks is one flag for all
-// of them, and handing it to another program sets it for a moment: whoever is woken then,
-// and finds that another process was quicker, would hang in accept, where no Close reaches
-// it. So an accept ends by itself.
+// Share makes a listener safe for several processes. They all share its blocking flag, and passing
+// it to another program sets that flag for a moment. A process that wakes then, and loses the
+// connection to another process, would hang in accept, where Close cannot stop it. So Share gives
+// accept a time-out.
 func Share(ln syscall.Conn) error {
 	within := unix.NsecToTimeval(acceptWithin.Nanoseconds())
 	err := link.WithDescriptor(ln, func(fd int) error {

@@ -40,8 +40,8 @@ type AccessLog struct {
 	dropped int
 }
 
-// NewAccessLog notes the requests that next answers. write takes whole lines; its
-// errors are logged, and the lines are lost. Close ends it.
+// NewAccessLog logs the requests that next answers. write receives whole lines. If it fails, the
+// error is logged and the lines are lost. Close stops the log.
 func NewAccessLog(next http.Handler, write func(lines []byte) error, log *slog.Logger) *AccessLog {
 	a := &AccessLog{next: next, write: write, log: log, full: make(chan struct{}, 1), quit: make(chan struct{})}
 	a.encoder = json.NewEncoder(&a.lines)
@@ -50,7 +50,7 @@ func NewAccessLog(next http.Handler, write func(lines []byte) error, log *slog.L
 	return a
 }
 
-// Close writes what waits. No request may be under way.
+// Close writes the remaining lines. No request may be in progress.
 func (a *AccessLog) Close() {
 	close(a.quit)
 	a.ended.Wait()
@@ -88,7 +88,7 @@ func (a *AccessLog) flush() {
 		return
 	}
 	if err := a.write(lines); err != nil {
-		a.log.Error("the access log is not written", "error", err)
+		a.log.Error("the access log could not be written", "error", err)
 	}
 }
 
@@ -97,7 +97,7 @@ func (a *AccessLog) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	began := time.Now()
 	m := &measured{ResponseWriter: w}
 	path, method := r.RequestURI, r.Method // the handler may change what is in r
-	defer func() {                         // a handler that panics ends its connection, and is noted
+	defer func() {                         // a handler that panics ends its connection, and is logged too
 		a.note(link.AccessLine{
 			Time: began.UTC().Format("2006-01-02T15:04:05.000Z07:00"), Method: method, Path: path,
 			Client: host(r.RemoteAddr), Agent: r.UserAgent(), Referer: r.Referer(),
@@ -122,7 +122,7 @@ func (a *AccessLog) note(r link.AccessLine) {
 		a.dropped++
 		return
 	}
-	if err := a.encoder.Encode(r); err != nil { // strings and numbers: never
+	if err := a.encoder.Encode(r); err != nil { // cannot fail for strings and numbers
 		a.dropped++
 	}
 	if a.lines.Len() >= accessFull {
@@ -134,14 +134,14 @@ func (a *AccessLog) note(r link.AccessLine) {
 // writer can do.
 type measured struct {
 	http.ResponseWriter
-	status int // 0: not said
+	status int // 0: not set yet
 	bytes  int64
 }
 
 // Unwrap is for http.ResponseController.
 func (m *measured) Unwrap() http.ResponseWriter { return m.ResponseWriter }
 
-// WriteHeader implements http.ResponseWriter. Of 103 and then 200 the second counts.
+// WriteHeader implements http.ResponseWriter. After 103 and then 200, it records 200.
 func (m *measured) WriteHeader(status int) {
 	if m.status < http.StatusOK {
 		m.status = status
@@ -155,7 +155,7 @@ func (m *measured) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// ReadFrom lets files go by sendfile.
+// ReadFrom sends files with sendfile.
 func (m *measured) ReadFrom(r io.Reader) (int64, error) {
 	n, err := io.Copy(m.ResponseWriter, r)
 	m.sent(n)
@@ -176,8 +176,8 @@ func (m *measured) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	return http.NewResponseController(m.ResponseWriter).Hijack()
 }
 
-// LogFile appends lines to a file. One that was moved away or removed is made anew at the
-// next write, so a program that rotates logs tells nobody.
+// LogFile appends lines to a file. If the file was moved or removed, the next write creates it
+// again, so log rotation needs no signal.
 type LogFile struct {
 	path string
 	f    *os.File // nil: not open

@@ -31,7 +31,7 @@ var leftBehind = []string{
 	".bak", ".backup", ".orig", ".rej", ".save", ".sav", ".old", ".swp", ".swo", ".tmp", ".dist", ".inc", "~",
 }
 
-// published are the only ends with which a name that has .php. in it is not taken for a script's copy.
+// published are the only extensions that are served if a name contains ".php.". Any other may be a script's copy.
 var published = strings.Fields(".txt .html .css .js .mjs .map .json .svg .png .jpg .jpeg .gif .webp .pdf")
 
 // isSource reports whether PHP, here or behind another server, would run a file of that name, or whether
@@ -54,9 +54,9 @@ func isSource(name string) bool {
 
 func isNumber(ext string) bool { return len(ext) > 1 && strings.Trim(ext[1:], "0123456789") == "" }
 
-// shown tells whether name, which is no dotfile's and no source's, is a regular file or
-// leads to one by symlinks. These may lead anywhere (Laravel's storage, which a deployment
-// keeps out of the release), except to a dotfile or a source.
+// shown reports whether name is a regular file, or a symlink to one. name itself must not be a
+// dotfile or a source. Symlinks may lead anywhere except to a dotfile or a source. For example,
+// deployments keep Laravel's storage outside the release.
 func (h *Handler) shown(name string) bool {
 	full := h.path(name)
 	fi, err := os.Lstat(full)
@@ -106,11 +106,11 @@ func (h *Handler) file(w http.ResponseWriter, r *http.Request, name string) {
 	if encoding != "" {
 		if c, ci, err := h.open(name + suffix); err == nil { // else it is served as it is
 			defer func() { _ = c.Close() }()
-			header.Set("Content-Type", contentType(name, f)) // not that of what is compressed
+			header.Set("Content-Type", contentType(name, f)) // the type of the uncompressed file
 			header.Set("Content-Encoding", encoding)
-			// ServeContent leaves it out of what is encoded. Without a range and conditions
-			// that may fail, it answers with all of the file, or with 304, from which it
-			// takes the length away.
+			// ServeContent omits the length for encoded content. Without a range or conditions that
+			// may fail, it answers with the whole file, or with 304, from which it removes the
+			// length.
 			header.Set("Content-Length", strconv.FormatInt(ci.Size(), 10))
 			f, fi = c, ci
 		} else {
@@ -119,7 +119,7 @@ func (h *Handler) file(w http.ResponseWriter, r *http.Request, name string) {
 	}
 
 	changed := fi.ModTime()
-	if changed.Unix() <= 1 { // a build that erases times: they tell nothing
+	if changed.Unix() <= 1 { // the build erased the time, so it means nothing
 		changed = time.Time{}
 	} else {
 		header.Set("Etag", etag(fi, encoding))
@@ -152,7 +152,7 @@ func etag(fi fs.FileInfo, encoding string) string {
 	return fmt.Sprintf(`"%x-%x%s"`, fi.ModTime().UnixNano(), fi.Size(), encoding)
 }
 
-// contentType is what ServeContent would say of f, from which it may read.
+// contentType is the type that ServeContent would give f. It may read from f.
 func contentType(name string, f io.Reader) string {
 	if t := mime.TypeByExtension(path.Ext(name)); t != "" {
 		return t
@@ -162,9 +162,9 @@ func contentType(name string, f io.Reader) string {
 	return http.DetectContentType(begin[:n])
 }
 
-// encoding chooses a sibling of the file name for the client, or "". negotiated tells
-// whether there is a choice, which caches must know. Ranges are those of the file itself;
-// so are conditions for changing it.
+// encoding chooses a compressed sibling of the file for the client, or "". negotiated reports
+// whether there is a choice, which caches must know. A request with a range, If-Match or
+// If-Unmodified-Since gets the file itself.
 func (h *Handler) encoding(r *http.Request, name string) (encoding, suffix string, negotiated bool) {
 	plain := r.Header.Get("Range") != "" || r.Header.Get("If-Match") != "" || r.Header.Get("If-Unmodified-Since") != ""
 	best := 0.0
@@ -180,8 +180,8 @@ func (h *Handler) encoding(r *http.Request, name string) (encoding, suffix strin
 	return encoding, suffix, negotiated
 }
 
-// quality is how much a client wants an encoding, 0 to 1, by its Accept-Encoding. What it
-// does not name, it does not want, but for "*".
+// quality is how much a client wants an encoding, 0 to 1, by its Accept-Encoding. An encoding that
+// it does not name gets 0, unless it names "*".
 func quality(accepts []string, encoding string) (q float64) {
 	for _, part := range strings.Split(strings.Join(accepts, ","), ",") {
 		name, params, _ := strings.Cut(part, ";")
@@ -195,13 +195,13 @@ func quality(accepts []string, encoding string) (q float64) {
 
 		now := 1.0
 		if key, value, ok := strings.Cut(params, "="); ok && strings.EqualFold(strings.TrimSpace(key), "q") {
-			now, _ = strconv.ParseFloat(strings.TrimSpace(value), 64) // 0 when it is none
+			now, _ = strconv.ParseFloat(strings.TrimSpace(value), 64) // 0 if it is not a number
 			if !(now > 0 && now <= 1) {
 				now = 0
 			}
 		}
 		if name == encoding {
-			return now // over "*", wherever that stands
+			return now // overrides "*", in any order
 		}
 		q = now
 	}

@@ -12,15 +12,15 @@ import (
 
 // Bounds of a last call.
 const (
-	lastCallQuiet = 50 * time.Millisecond // without a client in the queue: handshakes under way end in it
+	lastCallQuiet = 50 * time.Millisecond // how long the queue must stay empty, so that running handshakes can finish
 	lastCallLook  = 5 * time.Millisecond
 	lastCallMost  = time.Second
 )
 
-// lastCall waits until the clients that are in the listener's queue have been accepted, for
-// closing it would reset them, and no server comes after this one. It lets no new client
-// into the queue: that one's system tries again a second later, and is refused, or finds
-// the next process. It returns early when hurry is closed.
+// lastCall waits until the clients in the listener's queue have been accepted. Closing the listener
+// would reset them, and no server follows this one. It lets no new client into the queue. A new
+// client's system tries again a second later, and is refused or finds the next process. It returns
+// early when hurry is closed.
 func lastCall(ln net.Listener, hurry <-chan struct{}) {
 	tcp, ok := ln.(*net.TCPListener)
 	if !ok || link.WithDescriptor(tcp, refuseNew) != nil {
@@ -43,7 +43,7 @@ func lastCall(ln net.Listener, hurry <-chan struct{}) {
 var withoutSyn = []unix.SockFilter{
 	{Code: unix.BPF_LD | unix.BPF_B | unix.BPF_ABS, K: 13},                  // the flags
 	{Code: unix.BPF_ALU | unix.BPF_AND | unix.BPF_K, K: 0x12},               // SYN and ACK
-	{Code: unix.BPF_JMP | unix.BPF_JEQ | unix.BPF_K, K: 0x02, Jt: 0, Jf: 1}, // SYN alone
+	{Code: unix.BPF_JMP | unix.BPF_JEQ | unix.BPF_K, K: 0x02, Jt: 0, Jf: 1}, // only SYN
 	{Code: unix.BPF_RET | unix.BPF_K, K: 0},
 	{Code: unix.BPF_RET | unix.BPF_K, K: 0xffffffff},
 }

@@ -11,10 +11,9 @@ import (
 	"pogod/internal/forwarded"
 )
 
-// NewProxies makes a handler that hands requests to next. What comes from an address in
-// trusted has, for next, the address (without a port), TLS and Host that its
-// X-Forwarded-For, -Proto, -Host and -Port say. Other requests are as they are. No header
-// is taken away.
+// NewProxies returns a handler that passes requests to next. For a request from a trusted address,
+// it sets the client's address (without a port), TLS and Host from X-Forwarded-For, -Proto, -Host
+// and -Port. Other requests are unchanged. No header is removed.
 func NewProxies(next http.Handler, trusted forwarded.Proxies) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		peer, err := netip.ParseAddrPort(r.RemoteAddr)
@@ -25,8 +24,7 @@ func NewProxies(next http.Handler, trusted forwarded.Proxies) http.Handler {
 	})
 }
 
-// original is r as the client sent it to the first proxy. What a header says that makes
-// no sense changes nothing.
+// original is r as the client sent it to the first proxy. Invalid header values are ignored.
 func original(r *http.Request, peer netip.Addr, trusted forwarded.Proxies) *http.Request {
 	of := r.WithContext(r.Context()) // a copy
 	if client := trusted.Client(r.Header.Values("X-Forwarded-For"), peer); client != peer.Unmap().WithZone("") {
@@ -36,7 +34,7 @@ func original(r *http.Request, peer netip.Addr, trusted forwarded.Proxies) *http
 	switch strings.ToLower(last(r, "X-Forwarded-Proto")) {
 	case "https":
 		if of.TLS == nil {
-			of.TLS = new(tls.ConnectionState) // of which no more is known
+			of.TLS = new(tls.ConnectionState) // its details are unknown
 		}
 	case "http":
 		of.TLS = nil
@@ -60,8 +58,8 @@ func original(r *http.Request, peer netip.Addr, trusted forwarded.Proxies) *http
 	return of
 }
 
-// last is the last element of a header that is a list: what the proxy that is trusted has
-// added. What came before it may be the client's.
+// last returns the last element of a list header, which the trusted proxy has added. Earlier
+// elements may come from the client.
 func last(r *http.Request, name string) string {
 	all := r.Header.Values(name)
 	if len(all) == 0 {
@@ -71,7 +69,7 @@ func last(r *http.Request, name string) string {
 	return strings.TrimSpace(list[strings.LastIndexByte(list, ',')+1:])
 }
 
-// split takes a port from a Host. The name of an IPv6 address keeps its brackets.
+// split separates the port from a Host. The name of an IPv6 address keeps its brackets.
 func split(host string) (name, port string) {
 	if i := strings.LastIndexByte(host, ':'); i > strings.LastIndexByte(host, ']') {
 		return host[:i], host[i+1:]

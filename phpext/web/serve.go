@@ -19,9 +19,9 @@ import (
 const (
 	readHeaderTimeout = 10 * time.Second
 	idleTimeout       = 2 * time.Minute
-	// leaveIdle is how long a kept connection may stay idle once its server leaves, and
-	// lastIdle once nobody takes over. Until then a request that is on its way is answered,
-	// and told that the connection ends.
+	// leaveIdle is how long a keep-alive connection may stay idle once its server leaves. lastIdle
+	// applies instead if no server takes over. Until then, a request is still answered, with
+	// Connection: close.
 	leaveIdle = 5 * time.Second
 	lastIdle  = time.Second
 )
@@ -38,7 +38,7 @@ type Server struct {
 	ended bool // Serve has returned: no connection is added
 }
 
-// NewServer makes a server, of HTTP/1.1 and HTTP/2, the latter also without TLS, to clients
+// NewServer returns a server for HTTP/1.1 and HTTP/2. HTTP/2 also works without TLS, for clients
 // that begin with it.
 func NewServer(h http.Handler, log *slog.Logger) *Server {
 	s := &Server{idle: map[net.Conn]time.Time{}, changed: make(chan struct{}, 1)}
@@ -55,7 +55,7 @@ func NewServer(h http.Handler, log *slog.Logger) *Server {
 		ErrorLog:          slog.NewLogLogger(log.Handler(), slog.LevelDebug),
 		Protocols:         new(http.Protocols),
 	}
-	// The deadline of a stream ends it with a frame, which a client that reads nothing never takes.
+	// The deadline of a stream ends it with a frame, which a client that reads nothing never receives.
 	s.http.HTTP2 = &http.HTTP2Config{WriteByteTimeout: idleTimeout}
 
 	s.http.Protocols.SetHTTP1(true)
@@ -64,7 +64,7 @@ func NewServer(h http.Handler, log *slog.Logger) *Server {
 	return s
 }
 
-// state keeps since when each connection is idle: zero while a request runs.
+// state records since when each connection has been idle. The time is zero while a request runs.
 func (s *Server) state(c net.Conn, now http.ConnState) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -79,8 +79,7 @@ func (s *Server) state(c net.Conn, now http.ConnState) {
 	wake.Signal(s.changed)
 }
 
-// Serve answers requests until the listener is closed or fails, and says which. It is to
-// be called once.
+// Serve answers requests until the listener is closed or fails, and says which. Call it only once.
 func (s *Server) Serve(ln net.Listener) error { return s.serve(s.http.Serve(ln)) }
 
 // ServeTLS is Serve, with TLS.
@@ -98,11 +97,11 @@ func (s *Server) serve(err error) error {
 	return err
 }
 
-// Leave closes the listener and returns when no connection is left: when each request has
-// been answered, and each client that kept its connection has noticed, or was idle for
-// leaveIdle. When last is closed, nobody takes over: clients that wait in the listener's
-// queue are answered, and idle ones have lastIdle. When hurry is closed, it does not wait
-// for idle ones. How long requests may take is the caller's to say. It is to be called once.
+// Leave closes the listener and returns when no connection is left. By then each request has been
+// answered, and each keep-alive client has noticed or was idle for leaveIdle. If last is closed, no
+// server takes over: clients in the listener's queue are answered, and idle ones get lastIdle. If
+// hurry is closed, it does not wait for idle ones. The caller decides how long requests may take.
+// Call it only once.
 func (s *Server) Leave(ln net.Listener, last, hurry <-chan struct{}) {
 	s.leaving.Store(true)
 	patience := leaveIdle
@@ -110,7 +109,7 @@ func (s *Server) Leave(ln net.Listener, last, hurry <-chan struct{}) {
 	case <-last:
 		lastCall(ln, hurry)
 		patience, last = lastIdle, nil
-	default: // what waits in the queue is the next server's
+	default: // the next server gets the clients in the queue
 	}
 	_ = ln.Close()
 
@@ -151,7 +150,7 @@ func (s *Server) closeIdleLocked(begin time.Time, patience time.Duration) (next 
 		left := patience - min(time.Since(since), time.Since(begin))
 		if left <= 0 {
 			if over, ok := c.(*tls.Conn); ok {
-				c = over.NetConn() // TLS would say goodbye, and wait for that
+				c = over.NetConn() // closing TLS would send an alert, and could block
 			}
 			_ = c.Close() // its goroutine sees it, and calls state
 			left = patience

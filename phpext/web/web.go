@@ -13,10 +13,9 @@ import (
 
 // Runner runs a PHP script for a request.
 type Runner interface {
-	// Run answers r with the script, a path under the root that begins with a
-	// slash. It exists, but for the index script of NewWorker. pathInfo is what followed
-	// it in the request's path, or "". r is the client's own: its path is that of the
-	// request, not the script's.
+	// Run answers r with the script, a path under the root that begins with a slash. The script
+	// exists, unless it is the index script of NewWorker. pathInfo is what followed it in the
+	// request's path, or "". r is the client's request, so its path is not the script's.
 	Run(w http.ResponseWriter, r *http.Request, script, pathInfo string)
 }
 
@@ -27,31 +26,31 @@ type Handler struct {
 	worker bool
 	php    Runner
 	log    *slog.Logger
-	seen   atomic.Bool  // the index script was there, once: it is not looked for again
+	seen   atomic.Bool  // the index script was found once, and is not checked again
 	warned atomic.Int64 // when its absence was logged last, in nanoseconds of Unix time
 }
 
 // missingEvery is how often it is logged that there is no index script.
 const missingEvery = time.Minute
 
-// New makes a handler for root, an absolute path. index is the script, relative to
-// root, that answers every path that is no file.
+// New makes a handler for root, an absolute path. index is the script, relative to root, that
+// answers every path that is not a file.
 func New(root, index string, php Runner, log *slog.Logger) *Handler {
 	return &Handler{root: root, index: path.Clean("/" + index), php: php, log: log}
 }
 
-// NewWorker makes a handler for worker mode: php answers every path that is no file, as if it were index.
-// Neither root nor index need exist.
+// NewWorker makes a handler for worker mode: php answers every path that is not a file, as if it
+// were index. Neither root nor index need exist.
 func NewWorker(root, index string, php Runner) *Handler {
 	h := New(root, index, php, nil)
 	h.worker = true
 	return h
 }
 
-// ServeHTTP serves the file that the path names, or runs the script that it names,
-// or else the index script. A directory with an index.php names that. A part of the path that begins with a dot names
-// nothing, but for /.well-known/, and the source of a script is never served. Without an index script a path
-// that names nothing is not found.
+// ServeHTTP serves the file or runs the script that the path names. Otherwise it runs the index
+// script, or answers 404 if there is none. A directory with an index.php names that script. A path
+// with a part that begins with a dot names nothing, except for /.well-known/. The source of a
+// script is never served.
 func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	p := r.URL.Path
 	if strings.ContainsRune(p, 0) {
@@ -69,14 +68,14 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, to.String(), http.StatusMovedPermanently)
 	default:
 		if !h.worker && !h.hasIndex() {
-			http.Error(w, "404 this path is no file, and the application has no index script", http.StatusNotFound)
+			http.Error(w, "404 this path is not a file, and the application has no index script", http.StatusNotFound)
 			return
 		}
 		h.php.Run(w, r, h.index, "")
 	}
 }
 
-// hasIndex tells whether there is an index script, and logs what to do when there is none.
+// hasIndex reports whether there is an index script, and logs what to do when there is none.
 func (h *Handler) hasIndex() bool {
 	if h.isScript(h.index) {
 		return true
@@ -84,14 +83,14 @@ func (h *Handler) hasIndex() bool {
 
 	now, last := time.Now().UnixNano(), h.warned.Load()
 	if now-last >= int64(missingEvery) && h.warned.CompareAndSwap(last, now) {
-		h.log.Error("paths that are no file are answered with 404: there is no index script; "+
+		h.log.Error("paths that are not files are answered with 404: there is no index script; "+
 			"write it, or name another in [web] root and index", "index", h.path(h.index))
 	}
 	return false
 }
 
-// wellKnown is the one name with a dot that others look for: certificates and passwords are
-// asked for below it.
+// wellKnown is the only name with a dot that is served. Clients look below it for certificate
+// challenges and password pages.
 const wellKnown = "/.well-known"
 
 type kind int
@@ -108,7 +107,7 @@ const (
 func (h *Handler) find(p string) (k kind, name, info string) {
 	name = path.Clean("/" + p)
 	end := 0
-	for part := range strings.SplitSeq(name[1:], "/") { // from the left: /app.php/img/a.png is app.php's
+	for part := range strings.SplitSeq(name[1:], "/") { // from the left: /app.php/img/a.png goes to app.php
 		end += len("/") + len(part)
 		if strings.HasPrefix(part, ".") && name[:end] != wellKnown {
 			return isNothing, "", ""
@@ -119,7 +118,7 @@ func (h *Handler) find(p string) (k kind, name, info string) {
 			if h.isScript(script) {
 				return isScript, script, pathInfo(p, script)
 			}
-			if _, err := os.Stat(h.path(script)); err != nil { // nor is anything below it, however many parts follow
+			if _, err := os.Stat(h.path(script)); err != nil { // nothing below it exists either
 				return isNothing, "", ""
 			}
 		}
@@ -139,8 +138,8 @@ func (h *Handler) find(p string) (k kind, name, info string) {
 	return isNothing, "", ""
 }
 
-// pathInfo returns what follows script in the path p. Where p had to be cleaned
-// before it named the script, its cleaned rest.
+// pathInfo returns what follows script in the path p. If p names the script only after cleaning, it
+// returns the cleaned rest.
 func pathInfo(p, script string) string {
 	if rest, ok := strings.CutPrefix(p, script); ok {
 		return rest
@@ -148,7 +147,7 @@ func pathInfo(p, script string) string {
 	return strings.TrimPrefix(path.Clean("/"+p), script)
 }
 
-// isScript tells whether name is run when a path names it.
+// isScript reports whether name is run when a path names it.
 func (h *Handler) isScript(name string) bool {
 	switch {
 	case name != h.index:
@@ -160,7 +159,7 @@ func (h *Handler) isScript(name string) bool {
 	return h.seen.Load()
 }
 
-// regular tells whether name is a regular file, or leads to one by symbolic links.
+// regular reports whether name is a regular file, or leads to one by symbolic links.
 func (h *Handler) regular(name string) bool {
 	fi, err := os.Stat(h.path(name))
 	return err == nil && fi.Mode().IsRegular()

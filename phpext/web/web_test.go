@@ -208,7 +208,7 @@ func TestServeWithoutIndex(t *testing.T) {
 	}
 	var log strings.Builder
 	h := New(root, "index.php", echoRunner{}, slog.New(slog.NewTextHandler(&log, nil)))
-	const missing = "404 this path is no file, and the application has no index script\n"
+	const missing = "404 this path is not a file, and the application has no index script\n"
 	for _, tc := range []struct {
 		path string
 		code int

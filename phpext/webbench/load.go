@@ -16,7 +16,7 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// result is what a load found.
+// result is what one load run measured.
 type result struct {
 	Requests int           `json:"requests"`
 	Bytes    int           `json:"bytes"` // of one answer's body
@@ -25,8 +25,8 @@ type result struct {
 	P99      time.Duration `json:"p99"`
 }
 
-// load asks for a page over connections that are kept, one request after the other on
-// each, for a while, and prints a result. Every answer must be as the first.
+// load requests a page for a while over keep-alive connections, one request at a time on each, and
+// prints a result. Every answer must have the same size as the first.
 func load(addr, path string, connections int, lasting time.Duration) error {
 	request := []byte("GET " + path + " HTTP/1.1\r\nHost: " + addr + "\r\nUser-Agent: load\r\nAccept: */*\r\n\r\n")
 	took := make([][]time.Duration, connections)

@@ -5,7 +5,7 @@
 // process of its own, in interleaved rounds. make bench-web builds and runs it.
 //
 // The servers are "fpm", "bare", which has one process, and pogod's "classic" and "worker". Another
-// build of pogod is named behind its mode: "classic=/tmp/before/pogod".
+// build of pogod is named after its mode: "classic=/tmp/before/pogod".
 package main
 
 import (
@@ -30,17 +30,17 @@ func main() {
 
 func run() error {
 	var (
-		as          = flag.String("as", "", `"bare" or "load": what the program starts itself as`)
+		as          = flag.String("as", "", `"bare" or "load": the role in which the program starts itself`)
 		pogod       = flag.String("pogod", "bin/pogod", "the program to compare")
 		app         = flag.String("app", "phpext/webbench/app", "the application")
-		servers     = flag.String("servers", "fpm,classic,worker", "with commas; ratios are to the first")
-		pages       = flag.String("pages", "hello,rows=150&name=somebody,work=5", "queries of index.php, with commas")
+		servers     = flag.String("servers", "fpm,classic,worker", "comma-separated; ratios are relative to the first")
+		pages       = flag.String("pages", "hello,rows=150&name=somebody,work=5", "queries for index.php, with commas")
 		rounds      = flag.Int("rounds", 5, "rounds")
-		lasting     = flag.Duration("for", 4*time.Second, "how long each server is asked in a round")
+		lasting     = flag.Duration("for", 4*time.Second, "how long each server is loaded in a round")
 		processes   = flag.Int("processes", 4, "PHP processes")
-		connections = flag.Int("connections", 16, "connections that are kept")
-		addr        = flag.String("addr", "", "of a load")
-		path        = flag.String("path", "", "of a load")
+		connections = flag.Int("connections", 16, "keep-alive connections")
+		addr        = flag.String("addr", "", "the server's address, for -as")
+		path        = flag.String("path", "", "the path to request, for -as load")
 	)
 	flag.Parse()
 	root, err := filepath.Abs(*app)
@@ -83,7 +83,7 @@ func (b *bench) compare(names, pages []string, rounds int) error {
 		rates, last := make([][]float64, len(names)), make([]result, len(names))
 		for round := range rounds + 1 { // the first warms up
 			for i := range names {
-				which := (i + round) % len(names) // who is first changes
+				which := (i + round) % len(names) // the order rotates
 				r, err := b.ask(addrs[which], "/index.php?"+page)
 				if err != nil {
 					return fmt.Errorf("%s: %w", names[which], err)

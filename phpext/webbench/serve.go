@@ -48,7 +48,7 @@ func (b *bench) start(name string) (addr string, err error) {
 		cmd.Stderr = os.Stderr
 		cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "TMPDIR=" + home} // each $_SERVER has a copy
 		// The leader of a group cannot begin a session, as php-fpm would: Linux may share the
-		// processors out by sessions.
+		// processors between sessions.
 		cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM, Setpgid: true}
 		if err := cmd.Start(); err != nil {
 			return "", err
@@ -95,7 +95,7 @@ func awaitPage(addr string) error {
 	}
 }
 
-// own is pogod.
+// own returns the command that runs pogod.
 func (b *bench) own(pogod, home, addr string, worker bool) ([]*exec.Cmd, error) {
 	mode := ""
 	if worker {
@@ -107,7 +107,7 @@ func (b *bench) own(pogod, home, addr string, worker bool) ([]*exec.Cmd, error) 
 	return []*exec.Cmd{exec.Command(pogod, "serve", "--config", config)}, os.WriteFile(config, []byte(text), 0o600)
 }
 
-// fpm is nginx before php-fpm, over a unix socket, as their packages have it.
+// fpm is nginx in front of php-fpm, over a unix socket, as their packages set it up.
 func (b *bench) fpm(home, addr string) ([]*exec.Cmd, error) {
 	found, err := filepath.Glob("/usr/sbin/php-fpm*")
 	if err != nil || len(found) == 0 {

@@ -14,14 +14,14 @@ import (
 	"time"
 )
 
-// Issue writes a certificate for 127.0.0.1, that is its own authority, and its private key,
-// as PEM files; one without a name is not written. It returns who trusts it.
+// Issue writes a self-signed certificate for 127.0.0.1 and its private key, as PEM files. A file
+// with an empty name is not written. It returns a pool that trusts the certificate.
 func Issue(t testing.TB, serial int64, cert, key string) *x509.CertPool {
 	t.Helper()
 	return IssueUntil(t, time.Now().Add(time.Hour), serial, cert, key)
 }
 
-// IssueUntil is Issue of a certificate that ends then.
+// IssueUntil is Issue for a certificate that expires at end.
 func IssueUntil(t testing.TB, end time.Time, serial int64, cert, key string) *x509.CertPool {
 	t.Helper()
 	private, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
