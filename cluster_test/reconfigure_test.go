@@ -168,7 +168,7 @@ func testInvalidReload(t *testing.T, n *node) {
 			"the configuration was not reloaded, the old one stays in effect") || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", wrong, err)
 		}
-		n.logged(t, "level=ERROR", "the configuration was not reloaded, the old one goes on",
+		n.logged(t, "level=ERROR", "the configuration was not reloaded, the old one stays in effect",
 			strings.ReplaceAll(want, `"`, `\"`))
 		writeFile(t, n.config(), good)
 	}

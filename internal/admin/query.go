@@ -36,7 +36,7 @@ func readOnce[T any](c *call, name, allowed string, to *T, parse func(string) (T
 func (c *call) readBool(name string, to *bool) error {
 	parse := func(text string) (value, ok bool) { return text == "1", text == "1" || text == "0" }
 	if err := readOnce(c, name, "1 or 0", to, parse); err != nil {
-		return badRequest("%v: as in /status?%s=1", err, name)
+		return badRequest("%v: as in ?%s=1", err, name)
 	}
 	return nil
 }

@@ -31,7 +31,7 @@ func (n *node) Notes() []string {
 	if n.cluster != nil {
 		if expires, err := n.cluster.Certificate(); err != nil {
 			all = append(all, fmt.Sprintf("the certificate of this node, which expires at %s, "+
-				"cannot be read from its files or renewed: %v", expires.UTC().Format(time.RFC3339), err))
+				"cannot be loaded from its files or renewed: %v", expires.UTC().Format(time.RFC3339), err))
 		}
 	}
 	if level := n.group.FSM.Level(); level < command.MaxLevel() {

@@ -20,7 +20,7 @@ func (n *node) Reconfigure(ctx context.Context, allQueues bool) (admin.Reconfigu
 	defer n.reconfiguring.Unlock()
 	done, err := n.reconfigure(ctx, allQueues)
 	if err != nil {
-		n.log.Error("the configuration was not reloaded, the old one goes on", "error", firstLine(err))
+		n.log.Error("the configuration was not reloaded, the old one stays in effect", "error", firstLine(err))
 		return done, err
 	}
 	n.log.Info("the configuration was reloaded",
