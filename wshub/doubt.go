@@ -85,6 +85,9 @@ func (m *mesh) receiveDoubt(p *peer, k *packet) {
 	if len(k.body) == len(everyChannel) {
 		m.change(m.absencesTold)
 	}
+	if forAllHomes := len(k.body) == len(everyChannel) || k.age > 0; forAllHomes {
+		m.change(func() { m.doubted.Store(true) }) // it may have overtaken a hand-over: see inherit
+	}
 	m.doubt(k, p.metAt)
 
 	for _, other := range m.view.Load().peers {

@@ -190,16 +190,22 @@ func (c *channel) move() {
 
 // inherit takes the channel from its former home, epoch and all, if no event can have passed it by.
 func (c *channel) inherit(k *packet) {
-	v := c.app.hub.mesh.view.Load()
+	m := c.app.hub.mesh
+	v := m.view.Load()
 	switch home := v.homeOf(c.app, c.hash); {
 	case c.home || c.inherited:
 		c.unite(k)
+		return
 	case home != nil && !v.self: // this node has begun to leave meanwhile
 		home.send(k)
 	case !v.settled && home == nil:
 		c.restore(k)
 		c.inheritedAt = c.app.hub.time.Load()
 		c.inherited, c.recoverable = true, c.recoverable || k.recoverable
+	}
+
+	if m.doubted.Load() { // while the channel was on its way, neither home could tell it
+		c.accept(c.missed())
 	}
 }
 

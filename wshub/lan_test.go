@@ -23,6 +23,8 @@ type lan struct {
 	jam   [3]atomic.Bool // what this node writes waits, until its connection is closed
 	led   atomic.Bool    // the nodes know a leader
 
+	stalls [3][3]stall // by writer and reader
+
 	mu    sync.Mutex // guards the rest
 	hub   [3]*Hub
 	isCut map[[2]int]bool
@@ -33,13 +35,36 @@ type lan struct {
 type wire struct {
 	net.Conn
 	jam, closed *atomic.Bool
+	stall       *stall
 }
 
-func (w *wire) Write(b []byte) (int, error) {
-	for w.jam.Load() && !w.closed.Load() {
-		time.Sleep(time.Millisecond)
+// stall stops one direction of a connection while a condition holds. That is asked before each KiB.
+type stall struct{ atomic.Pointer[func() bool] }
+
+func (s *stall) while(cond func() bool) { s.Store(&cond) }
+func (s *stall) begin()                 { s.while(func() bool { return true }) }
+func (s *stall) end()                   { s.Store(nil) }
+
+func (s *stall) holds() bool {
+	cond := s.Load()
+	return cond != nil && (*cond)()
+}
+
+func (w *wire) Write(b []byte) (n int, err error) {
+	for n < len(b) && err == nil {
+		for (w.jam.Load() || w.stall.holds()) && !w.closed.Load() {
+			time.Sleep(time.Millisecond)
+		}
+
+		part := b[n:]
+		if w.stall.Load() != nil {
+			part = part[:min(len(part), 1<<10)]
+		}
+		var written int
+		written, err = w.Conn.Write(part)
+		n += written
 	}
-	return w.Conn.Write(b)
+	return n, err
 }
 
 func (w *wire) Close() error {
@@ -93,8 +118,9 @@ func (l *lan) dial(from int, node string) (net.Conn, error) {
 	}
 
 	near, far := net.Pipe()
-	l.conns[pair] = &wire{near, &l.jam[from], new(atomic.Bool)}
-	go l.hub[to].ServePeer(fmt.Sprint(from), &wire{far, &l.jam[to], l.conns[pair].closed}) // ended by either hub
+	l.conns[pair] = &wire{near, &l.jam[from], new(atomic.Bool), &l.stalls[from][to]}
+	back := &wire{far, &l.jam[to], l.conns[pair].closed, &l.stalls[to][from]}
+	go l.hub[to].ServePeer(fmt.Sprint(from), back) // ended by either hub
 	return l.conns[pair], nil
 }
 

@@ -44,6 +44,7 @@ type mesh struct {
 	published *traffic             // by this node; nil: it is alone
 	turns     atomic.Uint32        // as peer.turns, for this node's own events
 	others    atomic.Int32         // len(Others()) in the last round
+	doubted   atomic.Bool          // a doubt for all homes has come since the view was last settled
 	maxPause  time.Duration        // see wasSilent
 	tickets   atomic.Uint64
 	pingedAt  atomic.Pointer[time.Time]

@@ -115,6 +115,9 @@ func (m *mesh) update() {
 	if v.settled && (m.serving || m.settled != nil) {
 		m.settled = v
 	}
+	if v.settled {
+		m.doubted.Store(false)
+	}
 	v.former = v.formerAfter(old)
 
 	own.Homes, own.Done = v.nodes, m.done

@@ -145,3 +145,44 @@ func TestLeavingHeirTellsWhatItHeld(t *testing.T) {
 	})
 	c.gets(name, "missed")
 }
+
+// agreedOnTwo reports whether a node has heard from all that only two take channels.
+func (l *lan) agreedOnTwo(node int) bool {
+	v := l.hub[node].mesh.view.Load()
+	return v.agreed && len(v.nodes) == 2
+}
+
+// doubtAll has a node put all channels in doubt, as when it learns that another has died.
+func (l *lan) doubtAll(node int) {
+	m := l.hub[node].mesh
+	m.change(func() {
+		m.died = true
+		m.tellAbsences(absentFor)
+	})
+}
+
+// Node 0 has heard that node 2 has handed over. Its doubt reaches the heir before the channel does.
+func TestDoubtThatOvertakesAHandOver(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.atOr(2, 1, "a")
+	c := l.client(0, name)
+
+	l.inspect(2, name, func(*channel) bool { // meanwhile it is not handed over
+		l.hub[2].mesh.retire()
+		eventually(t, "the heir agrees", func() bool { return l.agreedOnTwo(1) })
+		l.stalls[2][1].begin()
+		return true
+	})
+	eventually(t, "node 0 is settled", func() bool { return l.agreedOnTwo(0) && l.hub[0].mesh.view.Load().settled })
+	l.doubtAll(0)
+	must(t, publish(l.hub[0], name, "1"))
+	l.await(1, name, func(c *channel) bool { return len(c.held) > 0 })
+
+	l.stalls[2][1].end()
+	l.settle(0, 1)
+	must(t, publish(l.hub[0], name, "2"))
+	if a, b := c.next(), c.next(); a.Event != "pusher:missed" && b.Event != "pusher:missed" {
+		t.Errorf("%v and %v, and no pusher:missed", a, b)
+	}
+}
