@@ -160,11 +160,13 @@ func (c *channel) claim() {
 }
 
 // move hands the channel over if the view has another home for it. It takes the lock itself.
-func (c *channel) move() {
+func (c *channel) move(v *view) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if v != c.app.hub.mesh.view.Load() {
+		return // moveChannels comes again, and first tells the doubts that the newer view has brought
+	}
 
-	v := c.app.hub.mesh.view.Load()
 	if home := v.homeOf(c.app, c.hash); c.home && home != nil && v.agreed {
 		home.send(c.snapshot(sayHandOver, position{}))
 		c.home = false

@@ -242,7 +242,7 @@ func (m *mesh) moveChannels() {
 			if home := v.homeOf(c.app, c.hash); home != nil {
 				home.awaitSpace()
 			}
-			c.move()
+			c.move(v)
 		}
 		m.hub.hooks.adopt(v)
 		if v.settled && v.self && !slices.Equal(v.nodes, logged) {

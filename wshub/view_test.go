@@ -186,3 +186,28 @@ func TestDoubtThatOvertakesAHandOver(t *testing.T) {
 		t.Errorf("%v and %v, and no pusher:missed", a, b)
 	}
 }
+
+// Node 2 doubts and begins to leave, all while it goes through its channels for an earlier view.
+func TestOwnDoubtComesBeforeAHandOver(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name, m := l.atOr(2, 1, "a"), l.hub[2].mesh
+	c := l.client(0, name)
+
+	l.inspect(2, name, func(*channel) bool { // moveChannels stops here
+		m.change(func() { m.spreadDoubt(packet{body: make(channelSet, buckets/8)}) })
+		eventually(t, "it has begun", func() (taken bool) {
+			m.change(func() { taken = len(m.doubts) == 0 })
+			return taken
+		})
+
+		l.doubtAll(2)
+		m.retire()
+		eventually(t, "all agree", func() bool { return l.agreedOnTwo(2) })
+		return true
+	})
+
+	l.settle(0, 1)
+	must(t, publish(l.hub[0], name, "1"))
+	c.gets(name, "missed")
+}
