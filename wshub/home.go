@@ -188,6 +188,10 @@ func (c *channel) move(v *view) {
 	}
 	c.dropStrays(v)
 	c.review()
+
+	if c.stale { // the writer would say it after status.Done, when the new home has dropped this node's members
+		c.sendFollow()
+	}
 }
 
 // inherit takes the channel from its former home, epoch and all, if no event can have passed it by.

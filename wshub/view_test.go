@@ -1,8 +1,10 @@
 package wshub
 
 import (
+	"errors"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"testing"
 )
 
@@ -210,4 +212,49 @@ func TestOwnDoubtComesBeforeAHandOver(t *testing.T) {
 	l.settle(0, 1)
 	must(t, publish(l.hub[0], name, "1"))
 	c.gets(name, "missed")
+}
+
+// fill stalls one direction of a connection, and publishes until it is full.
+func (l *lan) fill(from, to int) {
+	var stalled atomic.Bool
+	l.stalls[from][to].while(func() bool { stalled.Store(true); return true })
+	eventually(l.t, "the writer waits", stalled.Load) // with a ping
+
+	name, data := l.at(to, "filler"), quote(strings.Repeat("x", 100_000))
+	eventually(l.t, "it is full", func() bool { return errors.Is(publish(l.hub[from], name, data), ErrHubFull) })
+}
+
+// The connection from Ada's node to the heir is full when her channels move. Bob does not see her leave.
+func TestMoveOverAFullConnection(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{MaxPendingBytes: 8 << 20})
+	ada, bob := l.client(0), l.client(1)
+	var rooms []string
+	for i := range 30 { // more than is said in one write
+		rooms = append(rooms, l.atOr(2, 1, fmt.Sprint("presence-", i, "-")))
+		ada.enter(rooms[i], `{"user_id":"ada","user_info":"`+strings.Repeat("x", 8000)+`"}`)
+	}
+	for _, room := range rooms {
+		bob.enter(room, `{"user_id":"bob"}`)
+	}
+
+	m, line := l.hub[0].mesh, &l.stalls[0][1]
+	l.fill(0, 1)
+	l.hub[2].mesh.retire()
+	eventually(t, "the homes change", func() bool { return len(m.view.Load().nodes) == 2 })
+	l.pass(sweepEvery) // which has all channels follow the heir
+
+	// The line is slow: it stops behind each status.
+	line.while(func() bool { return l.agreedOnTwo(1) })
+	eventually(t, "node 0 is done", func() bool { return m.view.Load().settled })
+	line.while(func() bool { return l.hub[1].mesh.view.Load().settled })
+	for _, room := range rooms {
+		l.await(1, room, func(c *channel) bool { return c.home })
+	}
+	line.end()
+
+	for _, room := range rooms {
+		must(t, publish(l.hub[1], room, "1"))
+		bob.gets(room, "1")
+	}
 }
