@@ -8,8 +8,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// maxBacklog is how many bytes may wait for a socket whose client does not read. Most of them are
-// shared with others.
+// maxBacklog is how many bytes of events may wait for a socket whose client does not read. Answers do not count:
+// a client that is closed for a long list of members would come back and ask for it again.
 const maxBacklog = 4 << 20
 
 // refCost is what a socket's reference to shared frames takes, in a list that may be half empty. With many
@@ -43,6 +43,7 @@ func (k *shared) drop() {
 type backlog struct {
 	parts []part
 	size  int // of all parts
+	own   int // of those that are not shared: answers
 	cut   int // bytes at their beginning that end a frame of which the client has a part already
 }
 
@@ -72,6 +73,7 @@ func (c *conn) appendCopy(b []byte) {
 		l.parts = append(l.parts, part{nil, bytes.Clone(b)})
 	}
 	l.size += len(b)
+	l.own += len(b)
 	c.charge(len(b))
 }
 
@@ -90,6 +92,7 @@ func (c *conn) trimBacklog(n int) {
 		l.size -= some
 		n -= some
 		if p.shared == nil {
+			l.own -= some
 			c.charge(-some)
 		}
 		if len(p.bytes) == 0 {

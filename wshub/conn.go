@@ -84,7 +84,8 @@ func (c *conn) write(frames []byte) {
 	}
 	h := c.shard.hub
 	noRoom := c.visitor.over(h.cfg.MaxVisitorBytes)
-	if n := c.backlogSize(); n > 0 && (n+len(frames) > maxBacklog || noRoom) {
+	limit := max(h.cfg.MaxVisitorBytes, maxBacklog) // for a socket whose visitor has none
+	if c.backlogSize() > 0 && (noRoom || int64(c.backlog.own) > limit) {
 		c.closeSlow()
 		return
 	}

@@ -488,3 +488,77 @@ func TestCloseStalled(t *testing.T) {
 		t.Errorf("%d sockets are left", n)
 	}
 }
+
+// narrow connects the only client of a hub. The kernel takes as little for it at once as on a real network.
+func narrow(t *testing.T, h *Hub, addr string) *client {
+	c := connect(t, addr)
+	eventually(t, "it is registered", func() bool { return len(h.allConns()) == 1 })
+	must(t, unix.SetsockoptInt(h.allConns()[0].fd, unix.SOL_SOCKET, unix.SO_SNDBUF, 64<<10))
+	return c
+}
+
+// A list of members can be larger than maxBacklog. A client that is closed for it would come back for ever.
+func TestLargeListClosesNobody(t *testing.T) {
+	t.Parallel()
+	h, addr := newHub(t, Config{})
+	const room = "presence-a"
+	info := []byte(quote(strings.Repeat("x", 5000)))
+	others := h.apps["shop"].lock(room)
+	others.addSubscribers(1)
+	for i := range DefaultMaxMembers - 1 {
+		others.addSockets(fmt.Sprint(i), info, 1)
+	}
+	others.unlock()
+
+	c := narrow(t, h, addr)
+	c.send(signedSubscribe(c.id, room, `{"user_id":"ada"}`))
+	c.send(subscribe("b", ""))
+	eventually(t, "it has both", func() bool { return h.Status().Channels == 2 })
+	must(t, publish(h, room, "1"))
+	eventually(t, "it is handed out", func() bool { return h.queued.Load() == 0 })
+
+	c.next()
+	c.expect("the second answer", c.next(), succeeded("b"))
+	c.gets(room, "1")
+}
+
+// A client that comes back to several busy channels gets their events on its first socket.
+func TestLargeReplaysCloseNobody(t *testing.T) {
+	t.Parallel()
+	h, addr := newHub(t, Config{})
+	names, data := strings.Fields("a b c d e f g"), quote(strings.Repeat("x", 200_000))
+	first, at := connect(t, addr), map[string]recoverData{}
+	for _, name := range names {
+		at[name] = first.recover(name, recoverData{}).recoverData
+	}
+	first.Close()
+	eventually(t, "it is away", func() bool { return h.Status().Connections == 0 })
+	for _, name := range slices.Repeat(names, 4) {
+		must(t, publish(h, name, data))
+	}
+
+	c := narrow(t, h, addr)
+	for _, name := range names {
+		c.send(recovering(name, at[name]))
+	}
+	eventually(t, "all are answered", func() bool { return h.Status().Channels == len(names) || h.Status().Slow > 0 })
+	for _, name := range names {
+		c.expect("the answer", c.next(), succeeded(name))
+		c.gets(name, data, data, data, data)
+	}
+}
+
+// An address of this machine has no limit, but each of its sockets has.
+func TestUnreadAnswersAreBounded(t *testing.T) {
+	t.Parallel()
+	h, _ := newHub(t, Config{})
+	c, _ := pairedConn(t, h)
+	defer c.shard.remove(c)
+
+	for range 20 {
+		c.write(appendEvent(nil, "answer", "", strings.Repeat("x", 1<<20)))
+		if n := h.Status().Pending; n > DefaultMaxVisitorBytes+2<<20 {
+			t.Fatalf("%d bytes are kept for one socket", n)
+		}
+	}
+}

@@ -344,7 +344,7 @@ func (b *batch) send(sub *subscription, from, to int) {
 		return
 	}
 
-	if c.backlog != nil && c.backlog.size+to-from > maxBacklog {
+	if c.backlog != nil && c.backlog.size-c.backlog.own+to-from > maxBacklog {
 		c.closeSlow()
 		return
 	}
