@@ -13,13 +13,20 @@ import (
 // endAfter is how long the end of a fact is not reported: a page that is loaded again has not left.
 const endAfter = 3 * time.Second
 
-// endingCost limits the ends that wait: one for so many bytes of Config.MaxPendingBytes. Each takes about 700.
+// endingCost limits the ends that wait, and those that are remembered: one of each for so many bytes of
+// Config.MaxPendingBytes. Each takes about 700.
 const endingCost = 4 << 10
 
 // fact is that a user is on a channel or, without a user, that the channel is occupied.
 type fact struct {
 	app           *app
 	channel, user string
+}
+
+// toldEnd is the end of a fact, and the round in which this node told its peers.
+type toldEnd struct {
+	fact
+	round uint32
 }
 
 func (f fact) event(holds bool) hookEvent {
@@ -81,8 +88,12 @@ func (w *webhooks) announce(f fact, holds bool) {
 	w.set(f, holds)
 	w.enqueue(f.app, f.event(holds))
 	w.hub.mesh.view.Load().broadcast(f.packet(holds))
-	if holds {
-		w.toldIn[f] = w.hub.mesh.pingedIn.Load()
+
+	if round := w.hub.mesh.pingedIn.Load(); holds {
+		w.toldIn[f] = round
+	} else if w.hub.clustered() {
+		w.ended = append(w.ended, toldEnd{f, round})
+		w.ended = w.ended[max(0, len(w.ended)-int(w.hub.cfg.MaxPendingBytes/endingCost)):]
 	}
 }
 
@@ -181,6 +192,11 @@ func (w *webhooks) inform(p *peer) {
 
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	for _, end := range w.ended {
+		if p.heard != 0 && end.round >= p.heard && !w.reported[end.fact] {
+			p.send(end.packet(false))
+		}
+	}
 	delete(w.stoodIn, p.node)
 }
 
@@ -202,6 +218,7 @@ func (w *webhooks) forget(p *peer) {
 			w.ending[f] = w.hub.cfg.Clock.Boot() + endAfter
 		}
 	}
+	w.ended = nil // they may have begun again meanwhile
 	w.muted = true
 }
 

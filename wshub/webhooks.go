@@ -76,6 +76,7 @@ type webhooks struct {
 	reported map[fact]bool
 	toldIn   map[fact]uint32        // of those that this node has reported: the round in which it told its peers
 	ending   map[fact]time.Duration // when to report it, by Clock.Boot
+	ended    []toldEnd              // the last ends that this node has reported, oldest first
 	settled  *view                  // the last one that was audited
 	muted    bool
 	stoodIn  map[string]bool // the lost nodes for which this one has reported

@@ -250,3 +250,29 @@ func TestMadeUpChannelsKeepBoundedFacts(t *testing.T) {
 	leave(room)
 	l.reports(0, "channel_occupied", "member_added ada")
 }
+
+// Node 2 does not hear that Ada has left. Later it is her channel's heir, and she comes back.
+func TestHeirLearnsAnEndThatALostConnectionCarried(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	room, ada := l.atOr(0, 2, "presence-"), l.client(0)
+	l.client(1).enter(room, `{"user_id":"bob"}`)
+	ada.enter(room, `{"user_id":"ada"}`)
+	l.reports(0, "channel_occupied", "member_added bob", "member_added ada")
+	l.api(0).expect(200, `"connections":2`, "GET", "/apps/shop/connections", "") // all have heard it
+
+	ada.Close()
+	l.await(0, room, func(c *channel) bool { return c.members["ada"] == nil })
+	l.stalls[0][2].begin()
+	l.reports(endAfter, "member_removed ada")
+	l.cut(0, 2)
+	l.stalls[0][2].end()
+	l.settle(1)
+	l.heal()
+	l.reports(0)
+
+	l.cut(0, 1, 2)
+	l.settle(1, 2)
+	l.client(1).enter(room, `{"user_id":"ada"}`)
+	l.reports(10*time.Second, "member_added ada")
+}
