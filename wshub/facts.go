@@ -130,7 +130,7 @@ func (w *webhooks) endDue(now time.Duration) {
 
 	var due []fact
 	for f, at := range w.ending {
-		if !f.atHome(v) {
+		if !f.atHome(v) && w.reported[f] { // no home knows of the others: see forget
 			delete(w.ending, f)
 		} else if at <= now {
 			due = append(due, f)

@@ -276,3 +276,24 @@ func TestHeirLearnsAnEndThatALostConnectionCarried(t *testing.T) {
 	l.client(1).enter(room, `{"user_id":"ada"}`)
 	l.reports(10*time.Second, "member_added ada")
 }
+
+// No peer has heard of Ada. When her node is back it reaches only node 1, which is then the home of all channels.
+func TestUnheardMemberIsRemovedWhileHalfHealed(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	room, ada := l.at(2, "presence-"), l.client(2)
+	l.jam[2].Store(true)
+	ada.enter(room, `{"user_id":"ada"}`)
+	l.isolate()
+	l.jam[2].Store(false)
+	l.reports(0, "channel_occupied", "member_added ada")
+
+	ada.Close()
+	l.await(2, room, func(c *channel) bool { return !c.inUse() })
+	l.mend(1, 2)
+	eventually(t, "node 1 has all channels", func() bool {
+		v := l.hub[2].mesh.view.Load()
+		return v.settled && !v.self
+	})
+	l.reports(10*time.Second, "member_removed ada", "channel_vacated")
+}
