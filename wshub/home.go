@@ -149,7 +149,7 @@ func (c *channel) claim() {
 	for _, f := range c.followers {
 		f.rescued = nil
 		if len(held) > 0 && !f.peer.full() {
-			c.sendSnapshot(f)
+			c.sendSnapshot(f, f.peer.send)
 		} else {
 			f.peer.owe(c)
 		}
@@ -330,13 +330,13 @@ func (c *channel) dropLostFollowers(now int64) {
 	}
 }
 
-// catchUp sends a peer what the channel owes it. It takes the lock itself.
+// catchUp sends a peer what the channel owes it. The peer's writer calls it, without the lock.
 func (c *channel) catchUp(p *peer) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if f := c.follower(p.node); c.home && f != nil && f.peer == p && f.behind {
 		if !c.hadAnotherHome(f) || c.app.hub.mesh.view.Load().settled {
-			c.sendSnapshot(f)
+			c.sendSnapshot(f, p.pay)
 		}
 	}
 	if c.source == p && c.stale {
@@ -348,10 +348,10 @@ func (c *channel) catchUp(p *peer) {
 // snapshot waits until the view is settled, or they would seem to leave.
 func (c *channel) hadAnotherHome(f *follower) bool { return f.epoch != 0 && f.epoch != c.epoch }
 
-func (c *channel) sendSnapshot(f *follower) {
+func (c *channel) sendSnapshot(f *follower, send func(*packet)) {
 	k := c.snapshot(saySnapshot, f.position)
 	k.ticket = f.ticket
-	f.peer.send(k)
+	send(k)
 	f.position, f.behind = c.position, false
 	c.app.hub.counts.note(c) // it may have missed the last total
 }

@@ -135,6 +135,13 @@ func (l *lan) cut(node int, others ...int) {
 	}
 }
 
+// stopWriter stalls one direction of a connection, and waits until its writer has run into that with a ping.
+func (l *lan) stopWriter(from, to int) {
+	var waits atomic.Bool
+	l.stalls[from][to].while(func() bool { waits.Store(true); return true })
+	eventually(l.t, "the writer waits", waits.Load)
+}
+
 // mend lets two nodes connect again.
 func (l *lan) mend(a, b int) {
 	l.mu.Lock()

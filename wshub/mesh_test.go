@@ -482,6 +482,28 @@ func TestChurnWhileTheHomeCannotWrite(t *testing.T) {
 	}
 }
 
+// Anybody can ask for a snapshot, again and again. One that is larger than the limit refuses nobody's events.
+func TestSnapshotFillsNoConnection(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{MaxPendingBytes: 256 << 10})
+	large, next, other := l.at(1, "a"), l.at(1, "b"), l.at(0, "c")
+	l.client(1, large)
+	must(t, publish(l.hub[1], large, quote(strings.Repeat("x", 40_000))))
+
+	l.stopWriter(1, 0)
+	c := l.client(0)
+	c.send(subscribe(large, ""))
+	c.send(subscribe(next, ""))
+	l.await(1, next, func(c *channel) bool { return len(c.followers) > 0 })
+
+	l.inspect(1, next, func(*channel) bool { // the writer stops here, with the first snapshot
+		l.stalls[1][0].end()
+		l.await(1, large, func(c *channel) bool { return !c.followers[0].behind })
+		must(t, publish(l.hub[1], other, "1"))
+		return true
+	})
+}
+
 // Node 1 tells node 2 what it has published, but node 2 has given the channel to node 0 by then.
 func TestLossIsToldAfterAMove(t *testing.T) {
 	t.Parallel()

@@ -43,6 +43,7 @@ type peer struct {
 	mu      sync.Mutex // guards the rest
 	changed sync.Cond
 	out     []byte                     // packets that wait; the writer may have as much again in its hands
+	paid    int                        // bytes of those that the writer has made itself, and is about to take
 	owed    list.List                  // of *channel: those that have something to say when the writer has time
 	places  map[*channel]*list.Element // in owed, which has each channel once
 	closed  bool
@@ -60,7 +61,7 @@ func (p *peer) limit() int { return int(p.hub.cfg.MaxPendingBytes / 8) }
 func (p *peer) full() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return len(p.out) >= p.limit()
+	return len(p.out)-p.paid >= p.limit()
 }
 
 // offer sends a packet, unless too much waits already. It never waits.
@@ -110,6 +111,17 @@ func (p *peer) owe(c *channel) {
 	if !p.closed && p.places[c] == nil {
 		p.places[c] = p.owed.PushBack(c)
 		p.changed.Broadcast()
+	}
+}
+
+// pay is send for the writer. The packet does not make the connection full, for any client can ask for a snapshot.
+func (p *peer) pay(k *packet) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if !p.closed {
+		before := len(p.out)
+		p.out = k.appendTo(p.out)
+		p.paid += len(p.out) - before
 	}
 }
 
@@ -174,7 +186,7 @@ func (p *peer) take(spare []byte) (b []byte, more bool) {
 		p.mu.Lock()
 	}
 
-	b, p.out = p.out, spare
+	b, p.out, p.paid = p.out, spare, 0
 	p.changed.Broadcast()
 	return b, true
 }

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"sync/atomic"
 	"testing"
 )
 
@@ -216,10 +215,7 @@ func TestOwnDoubtComesBeforeAHandOver(t *testing.T) {
 
 // fill stalls one direction of a connection, and publishes until it is full.
 func (l *lan) fill(from, to int) {
-	var stalled atomic.Bool
-	l.stalls[from][to].while(func() bool { stalled.Store(true); return true })
-	eventually(l.t, "the writer waits", stalled.Load) // with a ping
-
+	l.stopWriter(from, to)
 	name, data := l.at(to, "filler"), quote(strings.Repeat("x", 100_000))
 	eventually(l.t, "it is full", func() bool { return errors.Is(publish(l.hub[from], name, data), ErrHubFull) })
 }
