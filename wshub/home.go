@@ -149,7 +149,7 @@ func (c *channel) claim() {
 	for _, f := range c.followers {
 		f.rescued = nil
 		if len(held) > 0 && !f.peer.full() {
-			c.sendSnapshot(f)
+			c.sendSnapshot(f, f.peer.send)
 		} else {
 			f.peer.owe(c)
 		}
@@ -160,11 +160,13 @@ func (c *channel) claim() {
 }
 
 // move hands the channel over if the view has another home for it. It takes the lock itself.
-func (c *channel) move() {
+func (c *channel) move(v *view) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if v != c.app.hub.mesh.view.Load() {
+		return // moveChannels comes again, and first tells the doubts that the newer view has brought
+	}
 
-	v := c.app.hub.mesh.view.Load()
 	if home := v.homeOf(c.app, c.hash); c.home && home != nil && v.agreed {
 		home.send(c.snapshot(sayHandOver, position{}))
 		c.home = false
@@ -186,20 +188,30 @@ func (c *channel) move() {
 	}
 	c.dropStrays(v)
 	c.review()
+
+	if c.stale { // the writer would say it after status.Done, when the new home has dropped this node's members
+		c.sendFollow()
+	}
 }
 
 // inherit takes the channel from its former home, epoch and all, if no event can have passed it by.
 func (c *channel) inherit(k *packet) {
-	v := c.app.hub.mesh.view.Load()
+	m := c.app.hub.mesh
+	v := m.view.Load()
 	switch home := v.homeOf(c.app, c.hash); {
 	case c.home || c.inherited:
 		c.unite(k)
+		return
 	case home != nil && !v.self: // this node has begun to leave meanwhile
 		home.send(k)
 	case !v.settled && home == nil:
 		c.restore(k)
 		c.inheritedAt = c.app.hub.time.Load()
 		c.inherited, c.recoverable = true, c.recoverable || k.recoverable
+	}
+
+	if m.doubted.Load() { // while the channel was on its way, neither home could tell it
+		c.accept(c.missed())
 	}
 }
 
@@ -318,13 +330,13 @@ func (c *channel) dropLostFollowers(now int64) {
 	}
 }
 
-// catchUp sends a peer what the channel owes it. It takes the lock itself.
+// catchUp sends a peer what the channel owes it. The peer's writer calls it, without the lock.
 func (c *channel) catchUp(p *peer) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if f := c.follower(p.node); c.home && f != nil && f.peer == p && f.behind {
 		if !c.hadAnotherHome(f) || c.app.hub.mesh.view.Load().settled {
-			c.sendSnapshot(f)
+			c.sendSnapshot(f, p.pay)
 		}
 	}
 	if c.source == p && c.stale {
@@ -336,10 +348,10 @@ func (c *channel) catchUp(p *peer) {
 // snapshot waits until the view is settled, or they would seem to leave.
 func (c *channel) hadAnotherHome(f *follower) bool { return f.epoch != 0 && f.epoch != c.epoch }
 
-func (c *channel) sendSnapshot(f *follower) {
+func (c *channel) sendSnapshot(f *follower, send func(*packet)) {
 	k := c.snapshot(saySnapshot, f.position)
 	k.ticket = f.ticket
-	f.peer.send(k)
+	send(k)
 	f.position, f.behind = c.position, false
 	c.app.hub.counts.note(c) // it may have missed the last total
 }

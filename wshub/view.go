@@ -115,6 +115,9 @@ func (m *mesh) update() {
 	if v.settled && (m.serving || m.settled != nil) {
 		m.settled = v
 	}
+	if v.settled {
+		m.doubted.Store(false)
+	}
 	v.former = v.formerAfter(old)
 
 	own.Homes, own.Done = v.nodes, m.done
@@ -239,7 +242,7 @@ func (m *mesh) moveChannels() {
 			if home := v.homeOf(c.app, c.hash); home != nil {
 				home.awaitSpace()
 			}
-			c.move()
+			c.move(v)
 		}
 		m.hub.hooks.adopt(v)
 		if v.settled && v.self && !slices.Equal(v.nodes, logged) {

@@ -1,6 +1,7 @@
 package wshub
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -144,4 +145,112 @@ func TestLeavingHeirTellsWhatItHeld(t *testing.T) {
 		return true
 	})
 	c.gets(name, "missed")
+}
+
+// agreedOnTwo reports whether a node has heard from all that only two take channels.
+func (l *lan) agreedOnTwo(node int) bool {
+	v := l.hub[node].mesh.view.Load()
+	return v.agreed && len(v.nodes) == 2
+}
+
+// doubtAll has a node put all channels in doubt, as when it learns that another has died.
+func (l *lan) doubtAll(node int) {
+	m := l.hub[node].mesh
+	m.change(func() {
+		m.died = true
+		m.tellAbsences(absentFor)
+	})
+}
+
+// Node 0 has heard that node 2 has handed over. Its doubt reaches the heir before the channel does.
+func TestDoubtThatOvertakesAHandOver(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name := l.atOr(2, 1, "a")
+	c := l.client(0, name)
+
+	l.inspect(2, name, func(*channel) bool { // meanwhile it is not handed over
+		l.hub[2].mesh.retire()
+		eventually(t, "the heir agrees", func() bool { return l.agreedOnTwo(1) })
+		l.stalls[2][1].begin()
+		return true
+	})
+	eventually(t, "node 0 is settled", func() bool { return l.agreedOnTwo(0) && l.hub[0].mesh.view.Load().settled })
+	l.doubtAll(0)
+	must(t, publish(l.hub[0], name, "1"))
+	l.await(1, name, func(c *channel) bool { return len(c.held) > 0 })
+
+	l.stalls[2][1].end()
+	l.settle(0, 1)
+	must(t, publish(l.hub[0], name, "2"))
+	if a, b := c.next(), c.next(); a.Event != "pusher:missed" && b.Event != "pusher:missed" {
+		t.Errorf("%v and %v, and no pusher:missed", a, b)
+	}
+}
+
+// Node 2 doubts and begins to leave, all while it goes through its channels for an earlier view.
+func TestOwnDoubtComesBeforeAHandOver(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name, m := l.atOr(2, 1, "a"), l.hub[2].mesh
+	c := l.client(0, name)
+
+	l.inspect(2, name, func(*channel) bool { // moveChannels stops here
+		m.change(func() { m.spreadDoubt(packet{body: make(channelSet, buckets/8)}) })
+		eventually(t, "it has begun", func() (taken bool) {
+			m.change(func() { taken = len(m.doubts) == 0 })
+			return taken
+		})
+
+		l.doubtAll(2)
+		m.retire()
+		eventually(t, "all agree", func() bool { return l.agreedOnTwo(2) })
+		return true
+	})
+
+	l.settle(0, 1)
+	must(t, publish(l.hub[0], name, "1"))
+	c.gets(name, "missed")
+}
+
+// fill stalls one direction of a connection, and publishes until it is full.
+func (l *lan) fill(from, to int) {
+	l.stopWriter(from, to)
+	name, data := l.at(to, "filler"), quote(strings.Repeat("x", 100_000))
+	eventually(l.t, "it is full", func() bool { return errors.Is(publish(l.hub[from], name, data), ErrHubFull) })
+}
+
+// The connection from Ada's node to the heir is full when her channels move. Bob does not see her leave.
+func TestMoveOverAFullConnection(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{MaxPendingBytes: 8 << 20})
+	ada, bob := l.client(0), l.client(1)
+	var rooms []string
+	for i := range 30 { // more than is said in one write
+		rooms = append(rooms, l.atOr(2, 1, fmt.Sprint("presence-", i, "-")))
+		ada.enter(rooms[i], `{"user_id":"ada","user_info":"`+strings.Repeat("x", 8000)+`"}`)
+	}
+	for _, room := range rooms {
+		bob.enter(room, `{"user_id":"bob"}`)
+	}
+
+	m, line := l.hub[0].mesh, &l.stalls[0][1]
+	l.fill(0, 1)
+	l.hub[2].mesh.retire()
+	eventually(t, "the homes change", func() bool { return len(m.view.Load().nodes) == 2 })
+	l.pass(sweepEvery) // which has all channels follow the heir
+
+	// The line is slow: it stops behind each status.
+	line.while(func() bool { return l.agreedOnTwo(1) })
+	eventually(t, "node 0 is done", func() bool { return m.view.Load().settled })
+	line.while(func() bool { return l.hub[1].mesh.view.Load().settled })
+	for _, room := range rooms {
+		l.await(1, room, func(c *channel) bool { return c.home })
+	}
+	line.end()
+
+	for _, room := range rooms {
+		must(t, publish(l.hub[1], room, "1"))
+		bob.gets(room, "1")
+	}
 }
