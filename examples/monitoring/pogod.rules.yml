@@ -1,5 +1,6 @@
-# Rules of Prometheus for pogod: each names what is wrong, and in "next" the command to begin with. Scrape every
-# node, with job_name: pogod. docs/operations.md lists the metrics; pogod.test.yml fires each rule.
+# Prometheus alerts for pogod. Each says what is wrong, and "next" names the first command to run.
+# Scrape every node, with job_name: pogod. docs/operations.md lists the metrics, and pogod.test.yml
+# fires each rule.
 groups:
   - name: pogod
     rules:
