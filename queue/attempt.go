@@ -34,7 +34,7 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 		if seeded("unique-freed-early") {
 			err = errors.Join(err, q.freeUnique(env.Tx, r.Job))
 		}
-		r.queue, r.order, r.Session, r.Node, r.Pool = q, r.place(), c.Session, node, c.Pool
+		r.queue, r.order, r.Session, r.Node, r.Worker = q, r.place(), c.Session, node, c.Worker
 		s.lease(env, r.Job)
 		holder.add(r.Job)
 	}
@@ -153,7 +153,7 @@ func (s *State) unreserve(j *Job) {
 	} else {
 		s.unwritten -= len(j.Payload)
 	}
-	j.Lease, j.Session, j.Node, j.Pool, j.ReservedAt, j.Deadline, j.Stopping = 0, 0, "", "", 0, 0, false
+	j.Lease, j.Session, j.Node, j.Worker, j.ReservedAt, j.Deadline, j.Stopping = 0, 0, "", "", 0, 0, false
 	j.queue.gauges.Reserved--
 	j.queue.dirty = true
 	j.queue.show()

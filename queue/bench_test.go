@@ -46,7 +46,7 @@ func benchmarkCycles(b *testing.B, backlog, payload int, completed uint64) {
 	}})
 	session := m.openSession()
 	push := command.Command{Op: command.Push, Queue: "mail", Payload: make([]byte, payload)}
-	reserve := command.Command{Op: command.Reserve, Queue: "mail", Session: session, Pool: "jobs", Count: benchBatch}
+	reserve := command.Command{Op: command.Reserve, Queue: "mail", Session: session, Worker: "jobs", Count: benchBatch}
 	ack := command.Command{Op: command.Ack, Queue: "mail"}
 	commands := 0
 	env := m.env()

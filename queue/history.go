@@ -41,7 +41,7 @@ type Attempt struct {
 	StartedAt int64  // unix milliseconds
 	EndedAt   int64
 	Node      string // the node's id
-	Pool      string
+	Worker    string
 	Outcome   Outcome
 	Reason    string // only its beginning
 	Output    string // the end of what it printed
@@ -58,7 +58,7 @@ const (
 func (j *Job) endAttempt(now int64, outcome Outcome, reason string) {
 	earlier := j.History[max(len(j.History)-(keptAttempts-1), 0):]
 	j.History = append(earlier, Attempt{
-		Number: j.Attempts, StartedAt: j.ReservedAt, EndedAt: now, Node: j.Node, Pool: j.Pool,
+		Number: j.Attempts, StartedAt: j.ReservedAt, EndedAt: now, Node: j.Node, Worker: j.Worker,
 		Outcome: outcome, Reason: firstBytes(reason, keptText), Output: lastBytes(j.Output, keptText),
 	})
 }
@@ -70,7 +70,7 @@ func encodeHistory(history []Attempt) (list []byte) {
 		b = tagged.Uint(b, 2, uint64(a.StartedAt))
 		b = tagged.Uint(b, 3, uint64(a.EndedAt))
 		b = tagged.Bytes(b, 4, a.Node)
-		b = tagged.Bytes(b, 5, a.Pool)
+		b = tagged.Bytes(b, 5, a.Worker)
 		b = tagged.Uint(b, 6, uint64(a.Outcome))
 		b = tagged.Bytes(b, 7, a.Reason)
 		list = tagged.Item(list, tagged.Bytes(b, 8, a.Output))
@@ -93,7 +93,7 @@ func (j *Job) decodeAttempt(item []byte) error {
 		case 4:
 			a.Node = string(r.Bytes())
 		case 5:
-			a.Pool = string(r.Bytes())
+			a.Worker = string(r.Bytes())
 		case 6:
 			a.Outcome = Outcome(r.Uint())
 		case 7:

@@ -65,7 +65,7 @@ type Job struct {
 	Lease      uint64 // new at every reservation
 	Session    uint64 // the session that holds it
 	Node       string // the id of that node
-	Pool       string // the worker that it is for
+	Worker     string // the worker that it is for
 	ReservedAt int64  // unix milliseconds
 	Deadline   int64  // unix milliseconds; the lease expires then
 	Stopping   bool   // somebody has deleted it: this attempt is its last
@@ -159,7 +159,7 @@ const (
 	jobEndedAt       = 9
 	jobLease         = 10
 	jobSession       = 11
-	jobPool          = 12
+	jobWorker        = 12
 	jobReservedAt    = 13
 	jobDeadline      = 14
 	jobQueue         = 15 // the queue's number; reserved jobs only, which share one bucket
@@ -183,7 +183,7 @@ func (j *Job) encode() []byte {
 	}
 	history := encodeHistory(j.History)
 
-	size := len(j.Payload) + len(j.Reason) + len(j.Output) + len(j.Pool) + len(j.Node) + len(options) + len(history)
+	size := len(j.Payload) + len(j.Reason) + len(j.Output) + len(j.Worker) + len(j.Node) + len(options) + len(history)
 	b := make([]byte, 0, 64+size+len(j.Schedule)+storage.SealSize)
 	b = tagged.Uint(b, jobMillis, uint64(j.ID.Millis))
 	b = tagged.Uint(b, jobSeq, j.ID.Seq)
@@ -197,7 +197,7 @@ func (j *Job) encode() []byte {
 
 	b = tagged.Uint(b, jobLease, j.Lease)
 	b = tagged.Uint(b, jobSession, j.Session)
-	b = tagged.Bytes(b, jobPool, j.Pool)
+	b = tagged.Bytes(b, jobWorker, j.Worker)
 	b = tagged.Uint(b, jobReservedAt, uint64(j.ReservedAt))
 	b = tagged.Uint(b, jobDeadline, uint64(j.Deadline))
 	if j.stored {
@@ -254,8 +254,8 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.Lease = r.Uint()
 		case jobSession:
 			j.Session = r.Uint()
-		case jobPool:
-			j.Pool = string(r.Bytes())
+		case jobWorker:
+			j.Worker = string(r.Bytes())
 		case jobReservedAt:
 			j.ReservedAt = int64(r.Uint())
 		case jobDeadline:
@@ -299,7 +299,7 @@ type Delivery struct {
 	Queue      string
 	Job        command.JobID
 	Lease      uint64
-	Pool       string
+	Worker     string
 	Payload    []byte        // must not be changed
 	Attempts   uint64        // including this one
 	ReservedAt int64         // unix milliseconds of cluster time

@@ -59,7 +59,7 @@ func (j *Job) Status(queue string) JobStatus {
 		ID: j.ID.String(), OriginalID: j.FirstID().String(), Queue: queue, State: j.State.String(),
 		Payload: string(j.Payload), PayloadBytes: uint64(len(j.Payload)) + j.Omitted,
 		PushedAt: utc(j.ID.Millis), DueAt: moment(j.DueAt), EndedAt: moment(j.EndedAt),
-		ReservedAt: moment(j.ReservedAt), ReservedBy: j.Node, Worker: j.Pool, Stopping: j.Stopping,
+		ReservedAt: moment(j.ReservedAt), ReservedBy: j.Node, Worker: j.Worker, Stopping: j.Stopping,
 		Attempts: j.Attempts, Reason: j.Reason, Output: j.Output, History: []AttemptStatus{},
 
 		Priority: j.Priority(), Tags: append([]string{}, o.Tags...), ExpiresAt: moment(j.ExpiresAt()),
@@ -72,7 +72,7 @@ func (j *Job) Status(queue string) JobStatus {
 	}
 	for _, a := range j.History {
 		s.History = append(s.History, AttemptStatus{
-			a.Number, utc(a.StartedAt), utc(a.EndedAt), a.Node, a.Pool, a.Outcome.String(), a.Reason, a.Output,
+			a.Number, utc(a.StartedAt), utc(a.EndedAt), a.Node, a.Worker, a.Outcome.String(), a.Reason, a.Output,
 		})
 	}
 	return s
@@ -99,9 +99,9 @@ func (j *Job) quotedSize() int {
 	const keys = 1 << 9 // of a job or an attempt, with its numbers and times
 	size := func(texts ...string) int { return keys + quotedSize([]byte(strings.Join(texts, ""))) }
 
-	n := quotedSize(j.Payload) + size(j.Reason, j.Output, j.Pool, j.Options().UniqueKey) + size(j.Options().Tags...)
+	n := quotedSize(j.Payload) + size(j.Reason, j.Output, j.Worker, j.Options().UniqueKey) + size(j.Options().Tags...)
 	for _, a := range j.History {
-		n += size(a.Reason, a.Output, a.Pool)
+		n += size(a.Reason, a.Output, a.Worker)
 	}
 	return n
 }

@@ -88,7 +88,7 @@ func TestList(t *testing.T) {
 		l.all(queue.IsReady, limit+1, "efab")
 	}
 	jobs, _ := l.list(queue.IsReserved, begin, 1, "c")
-	if j := jobs[0]; j.Lease != held[2].Lease || j.Pool != "jobs" || j.ReservedAt != n.now || j.Attempts != 1 {
+	if j := jobs[0]; j.Lease != held[2].Lease || j.Worker != "jobs" || j.ReservedAt != n.now || j.Attempts != 1 {
 		t.Errorf("%+v", j)
 	}
 	jobs[0].Attempts = 99 // the caller's own

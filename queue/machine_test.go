@@ -164,7 +164,7 @@ func (m *machine) push(name, payload string) command.JobID {
 func (m *machine) reserve(name string, session, n uint64) []queue.Delivery {
 	m.t.Helper()
 	before := m.counter
-	m.apply(&command.Command{Op: command.Reserve, Queue: name, Session: session, Count: n, Pool: "jobs"})
+	m.apply(&command.Command{Op: command.Reserve, Queue: name, Session: session, Count: n, Worker: "jobs"})
 	return m.newer(session, before)
 }
 

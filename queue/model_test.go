@@ -50,7 +50,7 @@ type modelJob struct {
 	turn                    int   // grows with each job that becomes ready or fails
 	due                     int64 // delayed
 	lease, session          uint64
-	pool                    string
+	worker                  string
 	reservedAt, deadline    int64
 	endedAt                 int64
 	options                 command.Options
@@ -306,7 +306,7 @@ func (m *model) reserve(c *command.Command, o observed) command.Result {
 			j.lease = m.number(o.leases[n])
 		}
 		n++
-		j.place, j.session, j.pool = isReserved, c.Session, c.Pool
+		j.place, j.session, j.worker = isReserved, c.Session, c.Worker
 		j.reservedAt, j.deadline = m.now, m.now+j.limits().timeout+5000
 		j.attempts++
 		q.counters[reservedTotal]++

@@ -15,9 +15,9 @@ import (
 // The model of a job's options, and of what is kept of its life.
 
 type modelAttempt struct {
-	number                              uint64
-	started, ended                      int64
-	node, pool, outcome, reason, output string
+	number                                uint64
+	started, ended                        int64
+	node, worker, outcome, reason, output string
 }
 
 var modelOutcomes = map[command.Cause]string{
@@ -202,7 +202,7 @@ func (m *model) expireAll(q *modelQueue, r *ration) {
 
 // note ends an attempt.
 func (m *model) note(j *modelJob, outcome, reason string) {
-	a := modelAttempt{j.attempts, j.reservedAt, m.now, nodeOf(j.session), j.pool, outcome, reason, j.output}
+	a := modelAttempt{j.attempts, j.reservedAt, m.now, nodeOf(j.session), j.worker, outcome, reason, j.output}
 	if j.history = append(j.history, a); len(j.history) > 10 {
 		j.history = j.history[1:]
 	}

@@ -153,8 +153,8 @@ func (p *pair) session(t *rapid.T) uint64 {
 func (p *pair) reserve(t *rapid.T) {
 	p.apply(&command.Command{
 		Op: command.Reserve, Queue: p.name(t), Session: p.session(t),
-		Pool:  rapid.SampledFrom([]string{"", "jobs", "slow"}).Draw(t, "pool"),
-		Count: rapid.SampledFrom([]uint64{0, 1, 1, 2, 3, 5000}).Draw(t, "n"),
+		Worker: rapid.SampledFrom([]string{"", "jobs", "slow"}).Draw(t, "worker"),
+		Count:  rapid.SampledFrom([]uint64{0, 1, 1, 2, 3, 5000}).Draw(t, "n"),
 	})
 }
 
@@ -505,7 +505,7 @@ func (p *pair) compareReserved(session uint64) {
 		d, j := &got[i], want[i]
 		timeout := time.Duration(j.deadline-j.reservedAt-5000) * time.Millisecond
 		w := queue.Delivery{
-			Queue: j.queue.name, Job: j.id, Lease: j.lease, Pool: j.pool, Payload: []byte(j.payload),
+			Queue: j.queue.name, Job: j.id, Lease: j.lease, Worker: j.worker, Payload: []byte(j.payload),
 			Attempts: j.attempts, ReservedAt: j.reservedAt, Timeout: timeout,
 			Crashes: j.crashes, MaxCrashes: j.limits().crashes, Stopping: j.stopping,
 			Last: j.limits().attempts > 0 && j.spent() >= j.limits().attempts,

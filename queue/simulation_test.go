@@ -64,7 +64,7 @@ func generate(m *machine, r *rand.Rand, n int) (log []event, answers []string) {
 				withOptions(c, r.IntN)
 			}
 		case k < 55:
-			c.Op, c.Session, c.Pool, c.Count = command.Reserve, session, "jobs", uint64(r.IntN(4))
+			c.Op, c.Session, c.Worker, c.Count = command.Reserve, session, "jobs", uint64(r.IntN(4))
 			before := m.counter
 			do(event{command: c})
 			for _, d := range m.newer(session, before) {

@@ -20,7 +20,7 @@ func FuzzStored(f *testing.F) {
 	f.Add((&Job{
 		ID: id, Origin: command.JobID{Millis: 1, Seq: 2}, Payload: []byte("payload"), Attempts: 3,
 		Interruptions: 1, Reason: "it threw",
-		EndedAt: 9, Lease: 58, Session: 4, Pool: "jobs", ReservedAt: 7, Deadline: 8, Output: "half way", queue: q,
+		EndedAt: 9, Lease: 58, Session: 4, Worker: "jobs", ReservedAt: 7, Deadline: 8, Output: "half way", queue: q,
 		stored: true, order: 57, Crashes: 2,
 		History: []Attempt{{1, 2, 3, "node", "jobs", Broke, "it threw", "half way"}}, Node: "node", Stopping: true,
 		options: &command.Options{

@@ -79,7 +79,7 @@ func hand(n *node, free int, jobs chan<- queue.Delivery, stop <-chan struct{}) {
 		}
 		n.leader.Offer(leader.Credits{
 			Session: n.proposer.Session(), Applied: applied,
-			Pools: []leader.Pool{{Name: "p", Queues: []string{"q"}, Free: free - len(buf)}},
+			Workers: []leader.Worker{{Name: "p", Queues: []string{"q"}, Free: free - len(buf)}},
 		})
 		select {
 		case <-changed:

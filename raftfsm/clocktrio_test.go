@@ -108,7 +108,7 @@ func (c *trio) taken(m *member, n int) []queue.Delivery {
 		if l := m.reach(); l != nil {
 			l.Offer(leader.Credits{
 				Session: m.proposer.Session(), Applied: applied,
-				Pools: []leader.Pool{{Name: "p", Queues: []string{"q"}, Free: n - len(d)}},
+				Workers: []leader.Worker{{Name: "p", Queues: []string{"q"}, Free: n - len(d)}},
 			})
 		}
 		select {

@@ -142,7 +142,7 @@ func TestAReserveForASessionThatEndedDoesNothing(t *testing.T) {
 	gone := a.leader(command.Command{Op: command.OpenSession, Node: "gone", Number: 1}).Session
 	a.batch(live, 1, 0, "a", "b")
 	a.leader(command.Command{Op: command.EndSession, Session: gone})
-	reserve := command.Command{Op: command.Reserve, Session: gone, Queue: "q", Pool: "p", Count: 2}
+	reserve := command.Command{Op: command.Reserve, Session: gone, Queue: "q", Worker: "p", Count: 2}
 	if r := a.leader(reserve); r.Code != command.Accepted || r.Count != 0 || a.pending() != 2 {
 		t.Errorf("%+v, %d ready", r, a.pending())
 	}
@@ -162,7 +162,7 @@ func TestALateOpeningOfAnEarlierBoot(t *testing.T) {
 	a.leader(command.Command{Op: command.Define, Definitions: encoded, Hash: hash})
 	now := a.leader(command.Command{Op: command.OpenSession, Node: "n", Number: 8}).Session
 	a.batch(now, 1, 0, "a")
-	a.leader(command.Command{Op: command.Reserve, Session: now, Queue: "q", Pool: "p", Count: 1})
+	a.leader(command.Command{Op: command.Reserve, Session: now, Queue: "q", Worker: "p", Count: 1})
 	if r := a.leader(command.Command{Op: command.OpenSession, Node: "n", Number: 7}); r.Code != command.Failure {
 		t.Errorf("%+v", r)
 	}

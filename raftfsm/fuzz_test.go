@@ -169,7 +169,7 @@ func (m *monkey) lead(op command.Op, a, b, c byte) {
 			return // the leader proposes none
 		}
 	case command.Reserve:
-		cmd.Session, cmd.Queue, cmd.Pool, cmd.Count = pick(m.sessions, a), pick(someQueues, b), "p", uint64(c)
+		cmd.Session, cmd.Queue, cmd.Worker, cmd.Count = pick(m.sessions, a), pick(someQueues, b), "p", uint64(c)
 	case command.Fire, command.Skip:
 		due := m.schedule(b)
 		cmd.Number, cmd.From, cmd.To = due.Number, uint64(due.Slot), uint64(due.Slot)+uint64(c)

@@ -123,7 +123,7 @@ func (n *node) reserve(t *testing.T, free int) []queue.Delivery {
 	changed := n.group.FSM.Watch()
 	n.leader.Offer(leader.Credits{
 		Session: n.proposer.Session(), Applied: applied,
-		Pools: []leader.Pool{{Name: "p", Queues: []string{"q"}, Free: free}},
+		Workers: []leader.Worker{{Name: "p", Queues: []string{"q"}, Free: free}},
 	})
 	for {
 		if d, _ := n.group.FSM.Reserved(nil, n.proposer.Session()); len(d) >= free {

@@ -47,7 +47,7 @@ func (r *runner) minute(n int64) (running string) {
 	r.time = n * 60_000
 
 	ready := r.fsm.Ready(runsOfA)
-	got := r.leader(command.Command{Op: command.Reserve, Session: r.session, Queue: runsOfA, Pool: "p", Count: 9})
+	got := r.leader(command.Command{Op: command.Reserve, Session: r.session, Queue: runsOfA, Worker: "p", Count: 9})
 	if got.Count != ready || r.fsm.Ready(runsOfA) > 0 {
 		r.t.Errorf("the leader sees %d runs ready, gets %d, and then sees %d", ready, got.Count, r.fsm.Ready(runsOfA))
 	}

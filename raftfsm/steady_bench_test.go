@@ -219,7 +219,7 @@ func (s steady) run(jobs int) []queue.Delivery {
 	s.fill(jobs, 256, 0)
 	s.leader.Offer(leader.Credits{
 		Session: s.proposer.Session(), Applied: s.group.FSM.Applied(),
-		Pools: []leader.Pool{{Name: "p", Queues: []string{"q"}, Free: jobs}},
+		Workers: []leader.Worker{{Name: "p", Queues: []string{"q"}, Free: jobs}},
 	})
 	s.until(func(g queue.Gauges) bool { return g.Reserved == uint64(jobs) })
 	held, _ := s.group.FSM.Reserved(nil, s.proposer.Session())

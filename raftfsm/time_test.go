@@ -65,7 +65,7 @@ func TestLeasesMoveWithTheTimeAndDueJobsDoNot(t *testing.T) {
 			a.at(start,
 				command.Command{Op: command.Push, Queue: "q"}, command.Command{Op: command.Push, Queue: "q"},
 				command.Command{Op: command.Push, Queue: "q", Payload: []byte("later"), Delay: 1000},
-				command.Command{Op: command.Reserve, Session: s, Queue: "q", Pool: "p", Count: 2})
+				command.Command{Op: command.Reserve, Session: s, Queue: "q", Worker: "p", Count: 2})
 			again()
 			tick := command.Command{Op: command.Tick}
 			a.at(start, command.Command{Op: command.SetTime, Time: start + shift})

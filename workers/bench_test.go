@@ -153,9 +153,9 @@ func get(t *testing.T, c <-chan answer) answer {
 	}
 }
 
-// job of a queue for a pool.
-func job(pool, name, payload string) queue.Delivery {
-	return queue.Delivery{Queue: name, Pool: pool, Payload: []byte(payload), Timeout: 90 * time.Second}
+// job of a queue for a worker.
+func job(worker, name, payload string) queue.Delivery {
+	return queue.Delivery{Queue: name, Worker: worker, Payload: []byte(payload), Timeout: 90 * time.Second}
 }
 
 // deliver lets k run a job.

@@ -9,7 +9,7 @@ import (
 	"pogod/internal/link"
 )
 
-func TestConfigurePools(t *testing.T) {
+func TestConfigureWorkers(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
 	s := b.state
@@ -21,7 +21,7 @@ func TestConfigurePools(t *testing.T) {
 	if a := get(t, waiting); a.code != 0 || a.err != nil {
 		t.Errorf("the runner that waits: %+v", a)
 	}
-	s.await(t, "the new pool alone", func() bool { return len(s.credits.Pools) == 1 && s.free("other") == 0 })
+	s.await(t, "the new worker alone", func() bool { return len(s.credits.Workers) == 1 && s.free("other") == 0 })
 	// What runs is ended as ever.
 	if a := get(t, runs.next()); a.code != 0 || a.err != nil {
 		t.Errorf("the runner that ran: %+v", a)
@@ -36,7 +36,7 @@ func TestConfigurePools(t *testing.T) {
 		{Name: "other", Queues: []string{"p", "r"}, Script: "other.php", MaxJobs: 1},
 	}, killGrace)
 	s.await(t, "its queues", func() bool {
-		return slices.Equal(s.credits.Pools[0].Queues, []string{"p", "r"}) && s.free("other") == 1
+		return slices.Equal(s.credits.Workers[0].Queues, []string{"p", "r"}) && s.free("other") == 1
 	})
 	e := s.reserve(job("other", "r", "z"))
 	if a := get(t, answer); a.lease != e.Lease {

@@ -44,11 +44,11 @@ func (rs *Runners) settling(a *attempt) {
 
 // creditsLocked counts the free runners of each worker, for the leader. mu is held.
 func (rs *Runners) creditsLocked(now time.Time) leader.Credits {
-	all := make([]leader.Pool, 0, len(rs.workers()))
-	for _, worker := range rs.workers() {
-		all = append(all, leader.Pool{Name: worker.Name, Queues: worker.Queues, Free: rs.countFreeLocked(&worker, now)})
+	all := make([]leader.Worker, 0, len(rs.workers()))
+	for _, w := range rs.workers() {
+		all = append(all, leader.Worker{Name: w.Name, Queues: w.Queues, Free: rs.countFreeLocked(&w, now)})
 	}
-	return leader.Credits{Session: rs.view.session, Applied: rs.view.applied, Pools: rs.reserverCredits(all)}
+	return leader.Credits{Session: rs.view.session, Applied: rs.view.applied, Workers: rs.reserverCredits(all)}
 }
 
 // countFreeLocked counts the runners that are free or about to be, less those that pending reservations

@@ -56,7 +56,7 @@ type interrupt struct {
 	lease uint64
 }
 
-// fakeState stands for everything below Pools: the reservations of session 7, the
+// fakeState stands for everything below Runners: the reservations of session 7, the
 // attempts' settlement, the leader and the hosts.
 type fakeState struct {
 	standing raftfsm.Standing
@@ -307,10 +307,10 @@ func (s *fakeState) seen() seen {
 	}
 }
 
-// free returns what was offered for a pool last, -1 for nothing; mu is held.
-func (s *fakeState) free(pool string) int {
-	for _, p := range s.credits.Pools {
-		if p.Name == pool {
+// free returns what was offered for a worker last, -1 for nothing; mu is held.
+func (s *fakeState) free(worker string) int {
+	for _, p := range s.credits.Workers {
+		if p.Name == worker {
 			return p.Free
 		}
 	}

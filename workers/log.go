@@ -147,7 +147,7 @@ func (rs *Runners) jobLog(d *queue.Delivery) *slog.Logger {
 
 // LogFailure logs that a job has failed and will not be retried.
 func (rs *Runners) LogFailure(d *queue.Delivery, reason string) {
-	rs.jobLog(d).Warn("a job has failed", "reason", reason, "worker", d.Pool)
+	rs.jobLog(d).Warn("a job has failed", "reason", reason, "worker", d.Worker)
 }
 
 // logRelease writes the one line about an attempt whose job the node had to release.
@@ -163,6 +163,6 @@ func (rs *Runners) logRelease(d *queue.Delivery, cause command.Cause, reason str
 	case d.Last && cause != command.Interrupted:
 		rs.LogFailure(d, reason)
 	case cause != command.TimedOut: // timeOut has logged it
-		rs.jobLog(d).Warn("a job was released", "reason", reason, "worker", d.Pool)
+		rs.jobLog(d).Warn("a job was released", "reason", reason, "worker", d.Worker)
 	}
 }

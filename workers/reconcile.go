@@ -93,7 +93,7 @@ func (rs *Runners) matchLocked(reserved []queue.Delivery, now time.Time) (todo p
 			if free == nil && rs.view.fresh {
 				free = rs.free()
 			}
-			if r := rs.runnerFor(d.Pool, free); r != nil {
+			if r := rs.runnerFor(d.Worker, free); r != nil {
 				todo.start = append(todo.start, rs.begin(r, d))
 				continue
 			}
@@ -113,7 +113,7 @@ func (rs *Runners) matchLocked(reserved []queue.Delivery, now time.Time) (todo p
 // notePendingLocked notes that a reservation has no runner yet, and returns how much longer it may wait. mu is held.
 func (rs *Runners) notePendingLocked(d *queue.Delivery, now time.Time) time.Duration {
 	if _, ok := rs.pending[d.Lease]; !ok {
-		rs.pending[d.Lease] = pending{d.Pool, now}
+		rs.pending[d.Lease] = pending{d.Worker, now}
 	}
 	return maxRunnerWait - now.Sub(rs.pending[d.Lease].since)
 }

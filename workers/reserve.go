@@ -130,11 +130,11 @@ func (rs *Runners) callsWithoutJobs() (calls []*runner) {
 
 // callEnded reports whether d was reserved for a call of pogo_queue_reserve that no longer waits. mu is held.
 func (rs *Runners) callEnded(d *queue.Delivery) bool {
-	if !strings.HasPrefix(d.Pool, reservePrefix) {
+	if !strings.HasPrefix(d.Worker, reservePrefix) {
 		return false
 	}
 	for _, res := range rs.reservers {
-		if res.waiting != nil && res.waiting.worker == d.Pool {
+		if res.waiting != nil && res.waiting.worker == d.Worker {
 			return false
 		}
 	}
@@ -160,16 +160,16 @@ func (rs *Runners) forget(settled []queue.Delivery) {
 }
 
 // reserverCredits adds the waiting calls to all, as workers. mu is held.
-func (rs *Runners) reserverCredits(all []leader.Pool) []leader.Pool {
+func (rs *Runners) reserverCredits(all []leader.Worker) []leader.Worker {
 	if len(rs.reservers) == 0 || rs.draining || !rs.view.fresh {
 		return all
 	}
 
-	calls := map[string]leader.Pool{}
+	calls := map[string]leader.Worker{}
 	for _, res := range rs.reservers {
 		if res.waiting != nil {
-			worker := calls[res.waiting.worker]
-			calls[res.waiting.worker] = leader.Pool{Name: res.waiting.worker, Queues: res.queues, Free: worker.Free + 1}
+			name := res.waiting.worker
+			calls[name] = leader.Worker{Name: name, Queues: res.queues, Free: calls[name].Free + 1}
 		}
 	}
 

@@ -38,11 +38,11 @@ func messageOf(d queue.Delivery) string {
 		`","attempts":1,"job":"` + d.Job.String() + `"}`
 }
 
-func (s *fakeState) offered(pool string) (queues []string, free int) {
+func (s *fakeState) offered(worker string) (queues []string, free int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, p := range s.credits.Pools {
-		if p.Name == pool {
+	for _, p := range s.credits.Workers {
+		if p.Name == worker {
 			return p.Queues, p.Free
 		}
 	}

@@ -19,7 +19,7 @@ func TestWaitingRunnerIsCreditAndGetsItsJob(t *testing.T) {
 	fromMail, fromSlow := mail.next(), slow.next()
 	s.await(t, "two credits", func() bool { return s.free("mail") == 1 && s.free("slow") == 1 })
 	if c := s.seen().credits; c.Session != 7 || c.Applied != s.seen().applied ||
-		strings.Join(c.Pools[0].Queues, " ") != "q low" {
+		strings.Join(c.Workers[0].Queues, " ") != "q low" {
 		t.Errorf("%+v", c)
 	}
 	d := s.reserve(job("slow", "s", "a \"b\" <c>\x00 é\n"))
@@ -32,7 +32,7 @@ func TestWaitingRunnerIsCreditAndGetsItsJob(t *testing.T) {
 	s.await(t, "the credit is taken", func() bool { return s.free("slow") == 0 && s.free("mail") == 1 })
 	select {
 	case a := <-fromMail:
-		t.Errorf("the other pool's runner got %+v", a)
+		t.Errorf("the other worker's runner got %+v", a)
 	default:
 	}
 	if n, ok := b.runners.Named(d.Lease); n != (Named{"s", d.Job.String(), 1, true}) || !ok {
@@ -337,7 +337,7 @@ func TestDrainReleasesWhatRunsOn(t *testing.T) {
 	}
 }
 
-func TestTwoPoolsOnOneQueue(t *testing.T) {
+func TestTwoWorkersOnOneQueue(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, Worker{Name: "one", Queues: []string{"q"}}, Worker{Name: "two", Queues: []string{"q"}})
 	s := b.state
@@ -381,7 +381,7 @@ func TestDeliveryToDeadConnectionIsGivenBackUncounted(t *testing.T) {
 	d := s.reserve(job("mail", "q", "x"))
 	b.onlyEnd(d.Lease, command.Unstarted, "")
 	b.reconciled()
-	if s.seen().credits.Pools[0].Free != 0 {
+	if s.seen().credits.Workers[0].Free != 0 {
 		t.Error("a dead runner is a credit")
 	}
 	close(b.closed)

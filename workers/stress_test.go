@@ -31,7 +31,7 @@ func TestManyRunnersAndJobs(t *testing.T) {
 		if c.Applied < last {
 			return
 		}
-		for free := c.Pools[0].Free; free > 0 && len(backlog) > 0; free-- {
+		for free := c.Workers[0].Free; free > 0 && len(backlog) > 0; free-- {
 			s.reserveLocked(backlog[0])
 			backlog = backlog[1:]
 			s.applyLocked()

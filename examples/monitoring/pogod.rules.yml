@@ -23,7 +23,7 @@ groups:
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: "No node leads: nothing is pushed or worked off"
+          summary: "There is no leader: no job is pushed or run"
           next: "pogod doctor"
       - alert: PogodMemberDown
         expr: max by (member) (pogod_member_up) == 0
@@ -32,7 +32,7 @@ groups:
         annotations:
           summary: "Member {{ $labels.member }} is down: one more, and the cluster may stop"
           next: "pogod cluster members"
-      - alert: PogodWorkerStill
+      - alert: PogodWorkerStalled
         expr: pogod_worker_stalled == 1
         for: 1m
         labels: { severity: critical }
@@ -80,7 +80,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "Syncs of the log take 100 ms and more at {{ $labels.instance }}"
+          summary: "Syncs of the log take 100 ms or more at {{ $labels.instance }}"
           next: "pogod doctor"
       - alert: PogodCertificateEnds
         expr: min by (of, instance) (pogod_tls_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
@@ -88,7 +88,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary:
-            "The certificate of {{ $labels.of }} at {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
+            "The certificate of {{ $labels.of }} at {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
           next: "put a new one into its files"
       - alert: PogodClockOff
         expr: max by (member) (abs(pogod_clock_offset_seconds)) > 1
@@ -102,5 +102,5 @@ groups:
         for: 1h
         labels: { severity: warning }
         annotations:
-          summary: "The queues are not as the file of the node at {{ $labels.instance }} says"
+          summary: "The queues differ from the file of the node at {{ $labels.instance }}"
           next: "pogod doctor"

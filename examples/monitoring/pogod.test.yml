@@ -54,10 +54,10 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="PogodMemberDown", alertstate="firing", severity="warning", member="b"}'
             value: 1
-      - expr: ALERTS{alertname="PogodWorkerStill", alertstate="firing"}
+      - expr: ALERTS{alertname="PogodWorkerStalled", alertstate="firing"}
         eval_time: 3h
         exp_samples:
-          - labels: 'ALERTS{alertname="PogodWorkerStill", alertstate="firing", severity="critical",
+          - labels: 'ALERTS{alertname="PogodWorkerStalled", alertstate="firing", severity="critical",
               job="pogod", instance="node1:8082", worker="mail"}'
             value: 1
       - expr: ALERTS{alertname="PogodQueueWaits", alertstate="firing"}

@@ -77,7 +77,7 @@ func (q *queued) List(
 	case queue.IsDelayed:
 		j.DueAt = 1767323046000
 	case queue.IsReserved:
-		j.ReservedAt, j.Pool = 1767323047000, "jobs"
+		j.ReservedAt, j.Worker = 1767323047000, "jobs"
 	}
 	if after.Place == 77 {
 		return []*queue.Job{j}, queue.Position{}, nil

@@ -118,7 +118,7 @@ func (q *queued) List(
 			case queue.IsDelayed:
 				j.DueAt = noon.Add(90 * time.Second).UnixMilli()
 			case queue.IsReserved:
-				j.ReservedAt, j.Pool = noon.Add(-90*time.Second).UnixMilli(), "jobs"
+				j.ReservedAt, j.Worker = noon.Add(-90*time.Second).UnixMilli(), "jobs"
 			}
 		}
 		if after.Place == 7 {

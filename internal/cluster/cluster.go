@@ -281,7 +281,7 @@ func (c *Cluster) run(k *conn, dialed bool) (up bool, err error) {
 // peer has another connection. So a dead node gets no more jobs, although its session still lives.
 func (c *Cluster) withdraw(pc *peerConn) {
 	if o := pc.offered; o.Session != 0 && c.connFrom(pc.node) == nil {
-		o.Pools = nil
+		o.Workers = nil
 		c.services.Leader.Offer(o)
 	}
 }

@@ -76,7 +76,8 @@ func TestFollowerAsksTheLeader(t *testing.T) {
 	}
 	a.wants("reset")
 	a.leader.fail(nil)
-	cr := leader.Credits{Session: 7, Applied: 9, Pools: []leader.Pool{{Name: "p", Queues: []string{"a", "b"}, Free: 4}}}
+	free := []leader.Worker{{Name: "p", Queues: []string{"a", "b"}, Free: 4}}
+	cr := leader.Credits{Session: 7, Applied: 9, Workers: free}
 	b.Offer(cr)
 	a.wants(fmt.Sprintf("offer %+v", cr))
 }
@@ -88,7 +89,7 @@ func TestLeaderAsksItself(t *testing.T) {
 	if err := <-a.submit("batch"); err != nil {
 		t.Error(err)
 	}
-	a.wants("offer {Session:1 Applied:0 Pools:[] Follows:true}")
+	a.wants("offer {Session:1 Applied:0 Workers:[] Follows:true}")
 	a.wants("submit batch []")
 	if session, err := a.OpenSession(a.id, 1); session != 7 || err != nil {
 		t.Error(session, err)
@@ -189,10 +190,10 @@ func TestLinkCutLeavesTheOutcomeOpen(t *testing.T) {
 func TestANodeWhoseLinkIsLostOffersNothing(t *testing.T) {
 	t.Parallel()
 	a, b, _ := three(t)
-	b.Offer(leader.Credits{Session: 7, Applied: 3, Pools: []leader.Pool{{Name: "p", Free: 2}}})
-	a.wants("offer {Session:7 Applied:3 Pools:[{Name:p Queues:[] Free:2}] Follows:false}")
+	b.Offer(leader.Credits{Session: 7, Applied: 3, Workers: []leader.Worker{{Name: "p", Free: 2}}})
+	a.wants("offer {Session:7 Applied:3 Workers:[{Name:p Queues:[] Free:2}] Follows:false}")
 	a.way.cut("") // and it does not come back
-	a.wants("offer {Session:7 Applied:3 Pools:[] Follows:false}")
+	a.wants("offer {Session:7 Applied:3 Workers:[] Follows:false}")
 }
 
 // What waits for a leader that was deposed fails at once, though it is silent.
@@ -266,7 +267,7 @@ func TestCreditsThatABatchFollows(t *testing.T) {
 	a, b, _ := three(t)
 	follows := func(session uint64) leader.Credits { return leader.Credits{Session: session, Follows: true} }
 	offer := func(c leader.Credits) string {
-		return fmt.Sprintf("offer {Session:%d Applied:%d Pools:[] Follows:%v}", c.Session, c.Applied, c.Follows)
+		return fmt.Sprintf("offer {Session:%d Applied:%d Workers:[] Follows:%v}", c.Session, c.Applied, c.Follows)
 	}
 	b.Offer(follows(1))
 	b.Offer(follows(2)) // overtakes

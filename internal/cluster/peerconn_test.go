@@ -279,9 +279,9 @@ func TestOfferOutlivesOneOfTwoLinks(t *testing.T) {
 	offer := func(s visitor, session uint64) {
 		t.Helper()
 		s.say(t, appendCredits(newFrame(opOffer, 0), leader.Credits{
-			Session: session, Applied: 3, Pools: []leader.Pool{{Name: "p", Free: 2}},
+			Session: session, Applied: 3, Workers: []leader.Worker{{Name: "p", Free: 2}},
 		}), 0)
-		a.wants(fmt.Sprintf("offer {Session:%d Applied:3 Pools:[{Name:p Queues:[] Free:2}] Follows:false}", session))
+		a.wants(fmt.Sprintf("offer {Session:%d Applied:3 Workers:[{Name:p Queues:[] Free:2}] Follows:false}", session))
 	}
 	first := visit(t, a, b, identity.ProtoPeer)
 	offer(first, 7)
@@ -293,7 +293,7 @@ func TestOfferOutlivesOneOfTwoLinks(t *testing.T) {
 	read(second) // and no offer came
 	offer(second, 8)
 	second.Close()
-	a.wants("offer {Session:8 Applied:3 Pools:[] Follows:false}")
+	a.wants("offer {Session:8 Applied:3 Workers:[] Follows:false}")
 }
 
 // A peer that lives and speaks but does not read is given up as well: the batch that it

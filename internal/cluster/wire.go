@@ -310,8 +310,8 @@ func (f *fields) submit() (s submit) {
 
 func appendCredits(b []byte, c leader.Credits) []byte {
 	b = appendBool(appendUint(appendUint(b, c.Session), c.Applied), c.Follows)
-	b = appendUint(b, uint64(len(c.Pools)))
-	for _, p := range c.Pools {
+	b = appendUint(b, uint64(len(c.Workers)))
+	for _, p := range c.Workers {
 		b = appendUint(appendBytes(b, p.Name), uint64(p.Free))
 		b = appendUint(b, uint64(len(p.Queues)))
 		for _, q := range p.Queues {
@@ -324,9 +324,9 @@ func appendCredits(b []byte, c leader.Credits) []byte {
 func (f *fields) credits() leader.Credits {
 	c := leader.Credits{Session: f.uint(math.MaxUint64), Applied: f.uint(math.MaxUint64), Follows: f.uint(1) == 1}
 	f.list(maxList, func() {
-		p := leader.Pool{Name: string(f.bytes()), Free: int(f.uint(math.MaxInt32))}
+		p := leader.Worker{Name: string(f.bytes()), Free: int(f.uint(math.MaxInt32))}
 		f.list(maxList, func() { p.Queues = append(p.Queues, string(f.bytes())) })
-		c.Pools = append(c.Pools, p)
+		c.Workers = append(c.Workers, p)
 	})
 	return c
 }

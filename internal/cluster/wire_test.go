@@ -30,7 +30,7 @@ var (
 	}
 	someCredits = leader.Credits{
 		Session: 300, Applied: math.MaxUint64, Follows: true,
-		Pools: []leader.Pool{{Name: "jobs", Queues: []string{"mail", ""}, Free: 4}, {}},
+		Workers: []leader.Worker{{Name: "jobs", Queues: []string{"mail", ""}, Free: 4}, {}},
 	}
 	someAnswer = answer{class: classOther, text: "the disk is full", value: 7, outcome: raftfsm.Outcome{
 		Index: 9, Status: raftfsm.Forgotten, Last: 3,
@@ -146,7 +146,7 @@ func TestMalformedBodies(t *testing.T) {
 		"a long address":    {peer(id, strings.Repeat("x", 300)+":1"), func(f *fields) { f.peer() }},
 		"too many peers":    {many(maxPeers+1, peer(id, address)), func(f *fields) { f.peers() }},
 		"too many pushes":   {append(many(maxList+1, []byte{0, 1}), 0), func(f *fields) { f.submit() }},
-		"too many pools": {
+		"too many workers": {
 			append([]byte{1, 1, 1}, many(maxList+1, []byte{0, 1, 0})...), func(f *fields) { f.credits() },
 		},
 		"a count over 31 bits": {append(appendUint([]byte{1, 0}, math.MaxInt32+1), 0), func(f *fields) { f.submit() }},

@@ -109,7 +109,7 @@ type Command struct {
 	Session     uint64
 	Node        string
 	Number      uint64 // OpenSession: the opening; SetLevel: the level; schedules: the schedule's number
-	Pool        string
+	Worker      string
 	Count       uint64 // jobs to reserve; Skip: slots that were missed
 	Hash        string // of Definitions
 	Definitions []byte // queue.Definitions.Encode
@@ -154,7 +154,7 @@ const (
 	tagSession     = 9
 	tagNode        = 10
 	tagNumber      = 11
-	tagPool        = 12
+	tagWorker      = 12
 	tagCount       = 13
 	tagHash        = 14
 	tagDefinitions = 15
@@ -181,7 +181,7 @@ var known = [256]struct {
 	EndSession:   {"end a session", bits(tagSession)},
 	Define:       {"define the queues", bits(tagHash, tagDefinitions)},
 	Tick:         {"tick", bits(tagTime)},
-	Reserve:      {"reserve", bits(tagQueue, tagSession, tagPool, tagCount)},
+	Reserve:      {"reserve", bits(tagQueue, tagSession, tagWorker, tagCount)},
 	SetTime:      {"set the time", bits(tagTime)},
 	SetLevel:     {"raise the feature level", bits(tagNumber)},
 	Push:         {"push", bits(tagQueue, tagPayload, tagDelay, tagOptions)},
@@ -253,7 +253,7 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Uint(b, tagSession, c.Session)
 	b = tagged.Bytes(b, tagNode, c.Node)
 	b = tagged.Uint(b, tagNumber, c.Number)
-	b = tagged.Bytes(b, tagPool, c.Pool)
+	b = tagged.Bytes(b, tagWorker, c.Worker)
 	b = tagged.Uint(b, tagCount, c.Count)
 	b = tagged.Bytes(b, tagHash, c.Hash)
 	b = tagged.Bytes(b, tagDefinitions, c.Definitions)
@@ -341,7 +341,8 @@ func (o Op) admits(tag uint64, r *tagged.Reader) error {
 }
 
 // texts are the tags of the fields that are bytes; the others are numbers.
-var texts = bits(tagQueue, tagPayload, tagReason, tagNode, tagPool, tagHash, tagDefinitions, tagOutput, tagTag, tagText)
+var texts = bits(tagQueue, tagPayload, tagReason, tagNode, tagWorker, tagHash, tagDefinitions, tagOutput,
+	tagTag, tagText)
 
 // greatest is the greatest value of a number, by its tag.
 var greatest = func() (most [64]uint64) {
@@ -379,8 +380,8 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.Node = string(r.Bytes())
 	case tagNumber:
 		c.Number = r.Uint()
-	case tagPool:
-		c.Pool = string(r.Bytes())
+	case tagWorker:
+		c.Worker = string(r.Bytes())
 	case tagCount:
 		c.Count = r.Uint()
 

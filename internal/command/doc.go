@@ -25,7 +25,7 @@
 //	Define          definitions, hash      of the queues and schedules, from the leader's configuration
 //	Tick            time                   promote delayed jobs, free lost leases, delete what has expired;
 //	                                       a lease that began by that time spends no attempt
-//	Reserve         session, queue, pool, count
+//	Reserve         session, queue, worker, count
 //	SetTime         time                   sets cluster time, forward or back, and moves leases with it
 //	SetLevel        number                 commands up to that feature level may come from here on
 //	Fire            number, from, to       pushes the job of a schedule's slot, if that is still the next one

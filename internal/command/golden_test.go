@@ -36,7 +36,7 @@ var full = []Command{
 	{Op: EndSession, Session: 300},
 	{Op: Define, Hash: "0123456789abcdef", Definitions: []byte{1, 2, 3}},
 	{Op: Tick, Time: 1763849472123},
-	{Op: Reserve, Queue: "mail", Session: 300, Pool: "jobs", Count: 64},
+	{Op: Reserve, Queue: "mail", Session: 300, Worker: "jobs", Count: 64},
 	{
 		Op: Push, Queue: "mail", Payload: []byte("{\"to\":\"a\x00é\"}"), Delay: 315_360_000_000,
 		Options: allOptions.Encode(),
@@ -220,7 +220,7 @@ func clearField(c *Command, tag uint64) {
 	names := map[uint64]string{
 		tagQueue: "Queue", tagLease: "Lease", tagPayload: "Payload", tagDelay: "Delay", tagReason: "Reason",
 		tagCause: "Cause", tagSession: "Session", tagNode: "Node", tagNumber: "Number",
-		tagPool: "Pool", tagCount: "Count",
+		tagWorker: "Worker", tagCount: "Count",
 		tagHash: "Hash", tagDefinitions: "Definitions", tagTooLarge: "TooLarge", tagShutdown: "Shutdown",
 		tagBackend: "Backend",
 		tagOutput:  "Output", tagFrom: "From", tagTo: "To", tagTime: "Time",

@@ -63,7 +63,7 @@ func (t *timed) Begin(d *queue.Delivery, settling func()) {
 	t.mu.Lock()
 	t.begun[d.Lease] = t.now()
 	if d.Attempts == 1 { // later ones wait for their back-off
-		t.of(d.Pool).wait.add(time.Duration(d.ReservedAt-d.Job.Millis) * time.Millisecond)
+		t.of(d.Worker).wait.add(time.Duration(d.ReservedAt-d.Job.Millis) * time.Millisecond)
 	}
 	t.mu.Unlock()
 	t.Attempts.Begin(d, settling)
@@ -75,7 +75,7 @@ func (t *timed) End(
 ) (released bool, err error) {
 	t.mu.Lock()
 	if begun, ok := t.begun[d.Lease]; ok {
-		t.of(d.Pool).run.add(t.now().Sub(begun))
+		t.of(d.Worker).run.add(t.now().Sub(begun))
 		delete(t.begun, d.Lease)
 	}
 	t.mu.Unlock()

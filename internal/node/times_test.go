@@ -25,7 +25,8 @@ func TestTimesOfJobs(t *testing.T) {
 	x.now = func() time.Time { return now }
 	for i, ran := range []time.Duration{time.Millisecond, 2 * time.Second, 3 * time.Hour} {
 		d := &queue.Delivery{
-			Pool: "mail", Lease: uint64(i), Attempts: uint64(i + 1), ReservedAt: 5200, Job: command.JobID{Millis: 5000},
+			Worker: "mail", Lease: uint64(i), Attempts: uint64(i + 1),
+			ReservedAt: 5200, Job: command.JobID{Millis: 5000},
 		}
 		x.Begin(d, nil)
 		now = now.Add(ran)

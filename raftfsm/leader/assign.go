@@ -9,8 +9,8 @@ import (
 	"pogod/raftfsm"
 )
 
-// laterShare keeps the later queues of a pool from starving. In every laterShare-th entry that reserves for pools of
-// that name, one of the later queues is served first.
+// laterShare keeps the later queues of a worker from starving. In every laterShare-th entry that reserves for workers
+// of that name, one of the later queues is served first.
 const laterShare = 8
 
 // maxReserves is how many bytes of Reserves an entry may have. The log accepts raftfsm.MaxEntry,
@@ -25,11 +25,11 @@ type assignment struct {
 	grants     []grant
 }
 
-// candidate is a session's pool with free processes. Those of one session are adjacent. This node's session comes
+// candidate is a session's worker with free processes. Those of one session are adjacent. This node's session comes
 // first, because it learns of a commit first; the others take turns.
 type candidate struct {
 	session *session
-	pool    *pool
+	worker  *worker
 	queues  []*supply // from the first that may have jobs, in the worker's order
 	later   *supply   // the later queue whose turn it is
 	turn    int
@@ -39,7 +39,7 @@ type candidate struct {
 // grant is a planned Reserve.
 type grant struct {
 	session    *session
-	pool       *pool
+	worker     *worker
 	queue      *supply
 	n, claimed int // as in proposal
 }
@@ -66,7 +66,7 @@ func (l *Leader) assign(commands []byte, pushes []raftfsm.QueueCount) extra {
 	x.proposals = make([]proposal, len(soft.assignment.grants))
 	for i, g := range soft.assignment.grants {
 		c := command.Command{
-			Op: command.Reserve, Session: g.session.id, Queue: g.queue.queue, Pool: g.pool.name, Count: uint64(g.n),
+			Op: command.Reserve, Session: g.session.id, Queue: g.queue.queue, Worker: g.worker.name, Count: uint64(g.n),
 		}
 		enc, err := c.Append(x.commands)
 		if err != nil || len(enc) > maxReserves { // the rest is for the next entry
@@ -75,19 +75,19 @@ func (l *Leader) assign(commands []byte, pushes []raftfsm.QueueCount) extra {
 		}
 		x.commands = enc
 		p := &x.proposals[i]
-		*p = proposal{session: g.session, pool: g.pool.name, queue: g.queue, n: g.n, claimed: g.claimed}
+		*p = proposal{session: g.session, worker: g.worker.name, queue: g.queue, n: g.n, claimed: g.claimed}
 		g.session.proposals = append(g.session.proposals, p)
-		g.pool.spent += g.n
+		g.worker.spent += g.n
 		g.queue.claimed += g.claimed
 	}
 	l.commands = x.commands
 	return x
 }
 
-// capacity is how many jobs an entry may reserve for the pool.
-func (p *pool) capacity() int { return min(p.free-p.spent, command.MaxRecords) }
+// capacity is how many jobs an entry may reserve for the worker.
+func (p *worker) capacity() int { return min(p.free-p.spent, command.MaxRecords) }
 
-// findCandidates begins an assignment: it finds the pools with free processes, and counts their jobs. mu is held.
+// findCandidates begins an assignment: it finds the workers with free processes, and counts their jobs. mu is held.
 func (l *Leader) findCandidates(pushes []raftfsm.QueueCount) {
 	soft := l.soft
 	t := &soft.assignment
@@ -99,10 +99,10 @@ func (l *Leader) findCandidates(pushes []raftfsm.QueueCount) {
 			if s.rank(soft.last) != rank || s.ending {
 				continue
 			}
-			for i := range s.pools {
-				if p := &s.pools[i]; p.capacity() > 0 {
+			for i := range s.workers {
+				if p := &s.workers[i]; p.capacity() > 0 {
 					t.candidates = append(t.candidates, candidate{
-						session: s, pool: p, queues: p.queues, free: p.capacity(), turn: *p.turns + 1,
+						session: s, worker: p, queues: p.queues, free: p.capacity(), turn: *p.turns + 1,
 					})
 				}
 			}
@@ -140,7 +140,7 @@ func (s *session) rank(last uint64) int {
 	return 2
 }
 
-// dealLater gives a job of a later queue to each pool whose turn it is. The pool with the most free
+// dealLater gives a job of a later queue to each worker whose turn it is. The worker with the most free
 // processes comes first.
 func (soft *softState) dealLater() {
 	for {
@@ -160,8 +160,8 @@ func (soft *softState) dealLater() {
 	}
 }
 
-// next returns the queue to deal next, or nil when no free process can get a job. A pool takes from a queue only when
-// its earlier queues are empty. A queue that some pool has yet to reach is dealt later, so that all its pools share it.
+// next returns the queue to deal next, or nil when no free process can get a job. A worker takes from a queue only when
+// its earlier queues are empty. A queue that some worker has yet to reach is dealt later, so that all share it.
 func (soft *softState) next() *supply {
 	candidates := soft.assignment.candidates
 	for i := range candidates {
@@ -183,7 +183,7 @@ func (soft *softState) next() *supply {
 		}) {
 			return queue
 		}
-		first = cmp.Or(first, queue) // for pools that serve the same queues in different orders
+		first = cmp.Or(first, queue) // for workers that serve the same queues in different orders
 	}
 	return first
 }
@@ -265,15 +265,15 @@ func (soft *softState) grant(s *candidate, queue *supply, n int) {
 	queue.pushed -= n - claimed
 	queue.ready -= claimed
 	s.free -= n
-	*s.pool.turns = s.turn
+	*s.worker.turns = s.turn
 
 	t := &soft.assignment
 	for i := range t.grants {
-		if g := &t.grants[i]; g.pool == s.pool && g.queue == queue {
+		if g := &t.grants[i]; g.worker == s.worker && g.queue == queue {
 			g.n += n
 			g.claimed += claimed
 			return
 		}
 	}
-	t.grants = append(t.grants, grant{s.session, s.pool, queue, n, claimed})
+	t.grants = append(t.grants, grant{s.session, s.worker, queue, n, claimed})
 }

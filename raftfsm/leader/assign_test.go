@@ -131,7 +131,7 @@ func TestNodesAreNotGivenMoreThanThereIs(t *testing.T) {
 	wantShare(t, b.push("q", 4), map[uint64]int{7: 2, 8: 1, 9: 1})
 }
 
-func TestPoolsOfOneNameMayServeOtherQueues(t *testing.T) {
+func TestWorkersOfOneNameMayServeOtherQueues(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
 	b.offer(7, 3, "a", "b")
@@ -156,7 +156,7 @@ func TestAllWhoComeToAQueueShareIt(t *testing.T) {
 	want(t, e, map[string]uint64{"p/high": 2, "p/low": 2})
 }
 
-func TestPoolsMayServeQueuesInOppositeOrders(t *testing.T) {
+func TestWorkersMayServeQueuesInOppositeOrders(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
 	b.offer(7, 4, "a", "b")
@@ -171,12 +171,12 @@ func TestPoolsMayServeQueuesInOppositeOrders(t *testing.T) {
 	}
 }
 
-func TestPoolsOfOneNodeCountTogether(t *testing.T) {
+func TestWorkersOfOneNodeCountTogether(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
 	b.Offer(Credits{
 		Session: 8, Follows: true, Applied: b.index,
-		Pools: []Pool{{"one", []string{"q"}, 2}, {"two", []string{"q", "r"}, 2}},
+		Workers: []Worker{{"one", []string{"q"}, 2}, {"two", []string{"q", "r"}, 2}},
 	})
 	b.offer(9, 3, "q")
 	wantShare(t, b.push("q", 1), map[uint64]int{8: 1})
@@ -201,7 +201,7 @@ func TestLaterShareOverNodes(t *testing.T) {
 		e := b.push("x", 0)
 		seen := map[string]bool{}
 		for _, c := range e.commands {
-			if k := fmt.Sprint(c.Session, c.Pool, c.Queue); seen[k] {
+			if k := fmt.Sprint(c.Session, c.Worker, c.Queue); seen[k] {
 				t.Errorf("two Reserves for %s", k)
 			} else {
 				seen[k] = true

@@ -62,8 +62,8 @@ type Config struct {
 	Log         *slog.Logger
 }
 
-// Pool is how many processes of a pool are free.
-type Pool struct {
+// Worker is how many processes of a worker are free.
+type Worker struct {
 	Name   string
 	Queues []string // in the order in which they are served
 	Free   int
@@ -73,7 +73,7 @@ type Pool struct {
 type Credits struct {
 	Session uint64
 	Applied uint64 // the last entry that the node had applied when it counted
-	Pools   []Pool
+	Workers []Worker
 	Follows bool // a batch of the node follows at once, and its entry can carry the Reserves
 }
 

@@ -31,7 +31,7 @@ func TestReserveRidesWithThePush(t *testing.T) {
 	wait := b.Submit(batch, pushes("q", 2))
 	e := b.entry()
 	want(t, e, map[string]uint64{"p/q": 2})
-	if e.batch != string(batch) || e.commands[0].Session != 7 || e.commands[0].Pool != "p" {
+	if e.batch != string(batch) || e.commands[0].Session != 7 || e.commands[0].Worker != "p" {
 		t.Errorf("%+v", e)
 	}
 	b.apply(e)
@@ -68,9 +68,9 @@ func TestCreditsAreNotOverspentByEntriesInFlight(t *testing.T) {
 	b.state.set(func() { b.state.ready["q"] = 1 })
 	b.quiet("no credit is left")
 	// The first was seen and its three jobs run; two threads are for the second.
-	b.Offer(Credits{Session: 7, Applied: b.index - 1, Pools: []Pool{{"p", []string{"q"}, 2}}})
+	b.Offer(Credits{Session: 7, Applied: b.index - 1, Workers: []Worker{{"p", []string{"q"}, 2}}})
 	b.quiet("the credits are for the second entry")
-	b.Offer(Credits{Session: 7, Applied: b.index, Pools: []Pool{{"p", []string{"q"}, 1}}})
+	b.Offer(Credits{Session: 7, Applied: b.index, Workers: []Worker{{"p", []string{"q"}, 1}}})
 	want(t, b.entry(), map[string]uint64{"p/q": 1})
 }
 
@@ -107,11 +107,11 @@ func TestStaleCreditsAreIgnored(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
 	b.credits(1, "q")
-	b.Offer(Credits{Session: 7, Applied: b.index - 1, Pools: []Pool{{"p", []string{"q"}, 50}}})
+	b.Offer(Credits{Session: 7, Applied: b.index - 1, Workers: []Worker{{"p", []string{"q"}, 50}}})
 	b.Submit(nil, pushes("q", 9))
 	want(t, b.entry(), map[string]uint64{"p/q": 1})
 	// A new session's count from where it begins.
-	b.Offer(Credits{Session: 8, Applied: 1, Pools: []Pool{{"p", []string{"q"}, 4}}})
+	b.Offer(Credits{Session: 8, Applied: 1, Workers: []Worker{{"p", []string{"q"}, 4}}})
 	b.Submit(nil, pushes("q", 9))
 	e := b.entry()
 	want(t, e, map[string]uint64{"p/q": 4})
@@ -190,8 +190,8 @@ func TestEarlierQueuesFirstAndAShareForTheLater(t *testing.T) {
 	want(t, b.entry(), map[string]uint64{"p/high": 3, "p/mid": 2, "p/low": 5})
 }
 
-// Each pool has its own turns: with a common count one of two pools would never have one.
-func TestLaterShareOfTwoPools(t *testing.T) {
+// Each worker has its own turns: with a common count one of two workers would never have one.
+func TestLaterShareOfTwoWorkers(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
 	b.state.set(func() {
@@ -200,7 +200,7 @@ func TestLaterShareOfTwoPools(t *testing.T) {
 	got := map[string]uint64{}
 	for range 4 * laterShare {
 		b.Offer(Credits{
-			Session: 7, Applied: b.index, Pools: []Pool{{"p", []string{"a", "b"}, 1}, {"o", []string{"c", "d"}, 1}},
+			Session: 7, Applied: b.index, Workers: []Worker{{"p", []string{"a", "b"}, 1}, {"o", []string{"c", "d"}, 1}},
 		})
 		e := b.entry()
 		for k, n := range e.reserves() {
@@ -214,10 +214,10 @@ func TestLaterShareOfTwoPools(t *testing.T) {
 	}
 }
 
-func TestTwoPoolsShareOneQueue(t *testing.T) {
+func TestTwoWorkersShareOneQueue(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
-	b.Offer(Credits{Session: 7, Applied: 1, Pools: []Pool{{"one", []string{"q"}, 2}, {"two", []string{"q"}, 2}}})
+	b.Offer(Credits{Session: 7, Applied: 1, Workers: []Worker{{"one", []string{"q"}, 2}, {"two", []string{"q"}, 2}}})
 	b.Submit(nil, pushes("q", 3))
 	want(t, b.entry(), map[string]uint64{"one/q": 2, "two/q": 1})
 }

@@ -15,10 +15,10 @@ import (
 	"pogod/raftfsm"
 )
 
-// seatOf names a pool of a session.
+// seatOf names a worker of a session.
 type seatOf struct {
 	session uint64
-	pool    string
+	worker  string
 }
 
 // world is a group of nodes around the leader: a log, the state that it makes, and nodes
@@ -52,8 +52,8 @@ type batch struct {
 type worldNode struct {
 	name    string
 	session uint64
-	pools   []Pool // Free is how many threads there are
-	seen    uint64 // index
+	workers []Worker // Free is how many threads there are
+	seen    uint64   // index
 	held    map[string]int
 }
 
@@ -66,9 +66,10 @@ func newWorld(outer *testing.T, t *rapid.T) *world {
 	w.state.set(func() { w.state.sessions, w.state.applied = map[uint64]string{}, w.index })
 	for i, name := range []string{"own", "a", "b"} {
 		n := &worldNode{name: name}
-		for _, pool := range []string{"p", "o"}[:rapid.IntRange(1, 2).Draw(t, "pools")] {
+		for _, worker := range []string{"p", "o"}[:rapid.IntRange(1, 2).Draw(t, "workers")] {
 			queues := rapid.Permutation(worldQueues).Draw(t, "queues")[:rapid.IntRange(1, 3).Draw(t, "served")]
-			n.pools = append(n.pools, Pool{Name: pool, Queues: queues, Free: rapid.IntRange(1, 5).Draw(t, "threads")})
+			free := rapid.IntRange(1, 5).Draw(t, "processes")
+			n.workers = append(n.workers, Worker{Name: worker, Queues: queues, Free: free})
 		}
 		w.nodes = append(w.nodes, n)
 		w.begin(i)
@@ -112,8 +113,8 @@ func (w *world) live(session uint64) bool {
 
 func (w *world) threads(at seatOf) int {
 	for _, n := range w.nodes {
-		for _, p := range n.pools {
-			if n.session == at.session && p.Name == at.pool {
+		for _, p := range n.workers {
+			if n.session == at.session && p.Name == at.worker {
 				return p.Free
 			}
 		}
@@ -182,7 +183,7 @@ func (w *world) check(f *flying) {
 		for _, c := range x.commands {
 			if c.Op == command.Reserve && w.live(c.Session) {
 				ready[c.Queue] -= int(c.Count)
-				held[seatOf{c.Session, c.Pool}] += int(c.Count)
+				held[seatOf{c.Session, c.Worker}] += int(c.Count)
 			}
 		}
 	}
@@ -191,12 +192,12 @@ func (w *world) check(f *flying) {
 		if c.Op != command.Reserve {
 			continue
 		}
-		if k := fmt.Sprint(c.Session, c.Pool, c.Queue); seen[k] {
+		if k := fmt.Sprint(c.Session, c.Worker, c.Queue); seen[k] {
 			w.t.Fatalf("two Reserves of one entry for %s", k)
 		} else {
 			seen[k] = true
 		}
-		at := seatOf{c.Session, c.Pool}
+		at := seatOf{c.Session, c.Worker}
 		if w.live(c.Session) && held[at] > w.threads(at) {
 			w.t.Fatalf("%+v: %d jobs for %d threads, with those on their way", c, held[at], w.threads(at))
 		}
@@ -220,7 +221,7 @@ func (w *world) commit(err error) {
 		r := command.Result{Code: command.Accepted}
 		switch c.Op {
 		case command.Reserve:
-			r.Count = uint64(w.reserve(seatOf{c.Session, c.Pool}, c.Queue, int(c.Count)))
+			r.Count = uint64(w.reserve(seatOf{c.Session, c.Worker}, c.Queue, int(c.Count)))
 		case command.EndSession:
 			w.end(c.Session)
 		case command.OpenSession:
@@ -255,7 +256,7 @@ func (w *world) submit(b batch) {
 // see shows a node the state of now.
 func (w *world) see(n *worldNode) {
 	n.seen, n.held = w.index, map[string]int{}
-	for _, p := range n.pools {
+	for _, p := range n.workers {
 		n.held[p.Name] = w.held[seatOf{n.session, p.Name}]
 	}
 }
@@ -266,9 +267,9 @@ func (w *world) offer(n *worldNode, follows bool) {
 		return
 	}
 	c := Credits{Session: n.session, Applied: n.seen, Follows: follows}
-	for _, p := range n.pools {
+	for _, p := range n.workers {
 		p.Free -= n.held[p.Name]
-		c.Pools = append(c.Pools, p)
+		c.Workers = append(c.Workers, p)
 	}
 	w.offers = append(w.offers, c)
 }
@@ -302,7 +303,7 @@ func (w *world) another(elected bool) {
 		w.index++
 		n, queue := w.node(), rapid.SampledFrom(worldQueues).Draw(w.t, "queue")
 		w.state.set(func() { w.state.ready[queue] += uint64(rapid.IntRange(0, 3).Draw(w.t, "pushes")) })
-		for _, p := range n.pools {
+		for _, p := range n.workers {
 			at := seatOf{n.session, p.Name}
 			if free := p.Free - w.held[at]; n.session != 0 && free > 0 && slices.Contains(p.Queues, queue) {
 				w.reserve(at, queue, rapid.IntRange(1, free).Draw(w.t, "reserved"))
@@ -335,13 +336,13 @@ func (w *world) another(elected bool) {
 	w.take(batch{})
 }
 
-// idle returns a pool that has a free thread and a job for it.
+// idle returns a worker that has a free thread and a job for it.
 func (w *world) idle() string {
 	for _, n := range w.nodes {
-		for _, p := range n.pools {
+		for _, p := range n.workers {
 			for _, q := range p.Queues {
 				if n.session != 0 && w.held[seatOf{n.session, p.Name}] < p.Free && w.state.Ready(q) > 0 {
-					return fmt.Sprintf("pool %s of node %s could take a job of %s", p.Name, n.name, q)
+					return fmt.Sprintf("worker %s of node %s could take a job of %s", p.Name, n.name, q)
 				}
 			}
 		}
@@ -349,7 +350,7 @@ func (w *world) idle() string {
 	return ""
 }
 
-// Whatever nodes say, however late, and whoever leads meanwhile: no pool holds, with what
+// Whatever nodes say, however late, and whoever leads meanwhile: no worker holds, with what
 // is on its way, more jobs than it has threads, nobody is promised what is not there, and
 // in the end no thread is free that could have a job.
 func TestReservesNeverExceedCreditsAndNoThreadIsForgotten(outer *testing.T) {
@@ -368,7 +369,7 @@ func TestReservesNeverExceedCreditsAndNoThreadIsForgotten(outer *testing.T) {
 			},
 			"finish": func(t *rapid.T) {
 				n := w.node()
-				p := rapid.SampledFrom(n.pools).Draw(t, "pool")
+				p := rapid.SampledFrom(n.workers).Draw(t, "worker")
 				at := seatOf{n.session, p.Name}
 				if n.held[p.Name] > 0 {
 					w.submit(batch{session: n.session, finished: at})

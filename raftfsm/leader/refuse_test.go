@@ -47,18 +47,18 @@ func TestBatchesThatNodesWouldStopAtAreRefused(t *testing.T) {
 	}
 }
 
-// However many pools wait, an entry has space for the largest batch.
+// However many workers wait, an entry has space for the largest batch.
 func TestReservesAreBounded(t *testing.T) {
 	t.Parallel()
 	b := leading(t)
 	const n = 5000
 	b.state.set(func() { b.state.ready["q"] = n })
 	long := strings.Repeat("x", 250)
-	var pools []Pool
+	var workers []Worker
 	for i := range n {
-		pools = append(pools, Pool{Name: fmt.Sprint(long, i), Queues: []string{"q"}, Free: 1})
+		workers = append(workers, Worker{Name: fmt.Sprint(long, i), Queues: []string{"q"}, Free: 1})
 	}
-	b.Offer(Credits{Session: 7, Applied: b.index, Pools: pools})
+	b.Offer(Credits{Session: 7, Applied: b.index, Workers: workers})
 	reserved := 0
 	for reserved < n {
 		e := b.entry()

@@ -10,8 +10,8 @@ import (
 // earlier leadership go into one that nobody reads.
 type softState struct {
 	sessions []*session         // sorted by id; may include ended ones until the next prune
-	queues   map[string]*supply // the queues that pools name
-	turns    map[string]*int    // by pool: entries with Reserves for it, for the share of later queues
+	queues   map[string]*supply // the queues that workers name
+	turns    map[string]*int    // by worker: entries with Reserves for it, for the share of later queues
 	last     uint64             // the session that last won a tie, see rank
 	floor    uint64             // credits from before this entry are void: an earlier leader may have spent them
 
@@ -21,9 +21,9 @@ type softState struct {
 // session is a node's session as the leader knows it.
 type session struct {
 	id        uint64
-	own       bool   // of this node
-	applied   uint64 // Credits.Applied of its last credits
-	pools     []pool // its credits
+	own       bool     // of this node
+	applied   uint64   // Credits.Applied of its last credits
+	workers   []worker // its credits
 	proposals []*proposal
 
 	counts bool          // heard is set; otherwise the next check sets it
@@ -34,8 +34,8 @@ type session struct {
 	free, take int // scratch space of deal
 }
 
-// pool is what is left of a pool's credits.
-type pool struct {
+// worker is what is left of a worker's credits.
+type worker struct {
 	name   string
 	queues []*supply
 	turns  *int
@@ -56,7 +56,7 @@ type supply struct {
 // proposal is a Reserve that was proposed and that its session's credits do not show yet.
 type proposal struct {
 	session *session
-	pool    string
+	worker  string
 	queue   *supply
 	n       int
 	claimed int    // of n, the jobs that were ready before its entry, see supply.claimed
@@ -93,7 +93,7 @@ func (soft *softState) begin(floor uint64) {
 	soft.floor = floor
 	for _, s := range soft.sessions {
 		if s.applied < floor {
-			s.pools = nil
+			s.workers = nil
 		}
 	}
 }
@@ -103,11 +103,11 @@ func (soft *softState) credit(s *session, c Credits) {
 	s.applied = c.Applied
 	s.proposals = slices.DeleteFunc(s.proposals, func(p *proposal) bool { return p.index != 0 && p.index <= c.Applied })
 
-	if len(s.pools) != len(c.Pools) {
-		s.pools = make([]pool, len(c.Pools))
+	if len(s.workers) != len(c.Workers) {
+		s.workers = make([]worker, len(c.Workers))
 	}
-	for i := range c.Pools {
-		said, p := &c.Pools[i], &s.pools[i]
+	for i := range c.Workers {
+		said, p := &c.Workers[i], &s.workers[i]
 		if p.turns == nil || p.name != said.Name {
 			p.name, p.turns = said.Name, entryOf(soft.turns, said.Name)
 		}
@@ -123,7 +123,7 @@ func (soft *softState) credit(s *session, c Credits) {
 	}
 
 	for _, p := range s.proposals {
-		s.spend(p.pool, p.n)
+		s.spend(p.worker, p.n)
 	}
 }
 
@@ -137,9 +137,9 @@ func entryOf[T any](m map[string]*T, key string) *T {
 // hear notes a sign of life.
 func (s *session) hear(mono time.Duration) { s.counts, s.heard = true, mono }
 
-func (s *session) spend(pool string, n int) {
-	for i := range s.pools {
-		if p := &s.pools[i]; p.name == pool {
+func (s *session) spend(worker string, n int) {
+	for i := range s.workers {
+		if p := &s.workers[i]; p.name == worker {
 			p.spent += n
 			return
 		}
@@ -150,10 +150,10 @@ func (s *session) spend(pool string, n int) {
 func (p *proposal) resolve(index uint64, got int) {
 	s := p.session
 	p.unclaim()
-	s.spend(p.pool, got-p.n)
+	s.spend(p.worker, got-p.n)
 	p.index, p.n = index, got
 	if i := slices.Index(s.proposals, p); i >= 0 && (got == 0 || index <= s.applied) {
-		s.spend(p.pool, -got)
+		s.spend(p.worker, -got)
 		s.proposals = slices.Delete(s.proposals, i, i+1)
 	}
 }
@@ -203,7 +203,7 @@ func (l *Leader) retain(live map[uint64]string) map[uint64]string {
 			for _, p := range s.proposals {
 				p.unclaim()
 			}
-			s.proposals, s.pools = nil, nil
+			s.proposals, s.workers = nil, nil
 		}
 	}
 	l.soft.sessions = slices.DeleteFunc(l.soft.sessions, gone)

@@ -212,15 +212,15 @@ func (b *bench) apply(e *entry) {
 	b.answers(e, results...)
 }
 
-// credits offers free threads of the pool p for queues, as of everything applied.
+// credits offers free threads of the worker p for queues, as of everything applied.
 func (b *bench) credits(free int, queues ...string) {
-	b.Offer(Credits{Session: 7, Applied: b.index, Pools: []Pool{{Name: "p", Queues: queues, Free: free}}})
+	b.Offer(Credits{Session: 7, Applied: b.index, Workers: []Worker{{Name: "p", Queues: queues, Free: free}}})
 }
 
-// offer offers free threads of the pool p of a session, as of everything applied.
+// offer offers free threads of the worker p of a session, as of everything applied.
 func (b *bench) offer(session uint64, free int, queues ...string) {
 	b.Offer(Credits{
-		Session: session, Applied: b.index, Follows: true, Pools: []Pool{{Name: "p", Queues: queues, Free: free}},
+		Session: session, Applied: b.index, Follows: true, Workers: []Worker{{Name: "p", Queues: queues, Free: free}},
 	})
 }
 
@@ -244,7 +244,7 @@ func (b *bench) answers(e *entry, results ...command.Result) {
 	e.resolve(&raftfsm.Outcome{Index: b.index, Leader: results}, nil)
 }
 
-// share of an entry: jobs by session, whatever the pool and queue.
+// share of an entry: jobs by session, whatever the worker and queue.
 func (e *entry) share() map[uint64]int {
 	m := map[uint64]int{}
 	for _, c := range e.commands {
@@ -255,12 +255,12 @@ func (e *entry) share() map[uint64]int {
 	return m
 }
 
-// reserves of an entry: jobs by "pool/queue".
+// reserves of an entry: jobs by "worker/queue".
 func (e *entry) reserves() map[string]uint64 {
 	m := map[string]uint64{}
 	for _, c := range e.commands {
 		if c.Op == command.Reserve {
-			m[c.Pool+"/"+c.Queue] += c.Count
+			m[c.Worker+"/"+c.Queue] += c.Count
 		}
 	}
 	return m
