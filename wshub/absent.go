@@ -15,10 +15,10 @@ const absentFor = 6 * time.Second
 type absence struct {
 	process uint64 // see hello.Process
 	since   int64  // the hub's time
-	told    bool   // all channels were told since
+	told    bool   // all channels were put in doubt since then
 }
 
-// endAbsence is for a node that is back, or was removed (process 0). If the process is another, the lost one has died.
+// endAbsence handles a node that is back, or was removed (process 0). If the process differs, the lost one has died.
 func (m *mesh) endAbsence(node string, process uint64) {
 	if a := m.absent[node]; a != nil && a.process != process {
 		m.died = true
@@ -26,8 +26,8 @@ func (m *mesh) endAbsence(node string, process uint64) {
 	delete(m.absent, node)
 }
 
-// tellAbsences puts all channels in doubt if a node has died, or no peer reaches one that is absent for longer than
-// grace. It does nothing until the view is settled.
+// tellAbsences puts all channels in doubt if a node has died, or has been absent for grace and no peer reaches it. It
+// does nothing until the view is settled.
 func (m *mesh) tellAbsences(grace time.Duration) {
 	due := m.died
 	for node, a := range m.absent {

@@ -19,8 +19,7 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// The HTTP API of Pusher, by which every server SDK publishes and asks: requests to
-// /apps/{id}/..., signed with the application's secret.
+// Pusher's HTTP API, which all server SDKs use. Requests go to /apps/{id}/..., signed with the application's secret.
 
 const (
 	apiPrefix = "/apps/"
@@ -38,7 +37,7 @@ const (
 type refusal struct {
 	status int
 	reason string
-	allow  string // of 405: the method that there is
+	allow  string // for 405: the allowed method
 }
 
 func (r *refusal) Error() string { return r.reason }
@@ -63,7 +62,7 @@ func (h *Hub) api(ctx *fasthttp.RequestCtx) {
 	}
 
 	r := &refusal{status: fasthttp.StatusInternalServerError}
-	_ = errors.As(err, &r) // or it is none of ours
+	_ = errors.As(err, &r) // any other error is a 500
 	ctx.Error(err.Error()+"\n", r.status)
 	if r.allow != "" {
 		ctx.Response.Header.Set("Allow", r.allow)
@@ -190,7 +189,7 @@ func (a *app) checkSignature(ctx *fasthttp.RequestCtx, path string, now time.Tim
 
 // body reads the body and checks its signed hash.
 func (h *Hub) body(ctx *fasthttp.RequestCtx) ([]byte, error) {
-	// JSON writes a byte as six at most
+	// JSON needs at most six bytes to escape one.
 	limit := maxEvents*(6*h.cfg.MaxHTTPEventBytes+MaxChannel+MaxEvent) + maxPosts*MaxChannel + 4096
 	stream := cmp.Or[io.Reader](ctx.RequestBodyStream(), http.NoBody) // every body is a stream: see newServer
 	b, err := io.ReadAll(io.LimitReader(stream, int64(limit)+1))
@@ -210,7 +209,7 @@ func (h *Hub) body(ctx *fasthttp.RequestCtx) ([]byte, error) {
 // apiEvent is an event as it is posted, alone or in a batch.
 type apiEvent struct {
 	Name     string          `json:"name"`
-	Data     json.RawMessage `json:"data"` // a string, as a rule of JSON
+	Data     json.RawMessage `json:"data"` // a string, which usually contains JSON
 	Channel  string          `json:"channel"`
 	Channels []string        `json:"channels"`
 	SocketID string          `json:"socket_id"`
@@ -341,14 +340,14 @@ func (c *census) answer(body answer) answer {
 	return body
 }
 
-// asks reports whether a list of attributes has one: user_count, subscription_count or cache.
+// asks reports whether a list of attributes contains one: user_count, subscription_count or cache.
 func asks(attributes, one string) bool { return slices.Contains(strings.Split(attributes, ","), one) }
 
 func questionFor(attributes string, channels ...string) question {
 	return question{Channels: channels, Users: asks(attributes, "user_count"), Cache: asks(attributes, "cache")}
 }
 
-// info is what a list of attributes asks of a channel.
+// info returns the requested attributes of a channel.
 func (c *census) info(name, attributes string) answer {
 	one := c.Channels[name]
 	info := answer{"occupied": one.Subscribers > 0}

@@ -12,14 +12,13 @@ import (
 	"unicode/utf8"
 )
 
-// App is one application: its channels are its own.
+// App is one application. Each application has its own channels.
 type App struct {
-	ID     string // what the server side names it by
-	Key    string // what clients name it by; public
+	ID     string // identifies it to publishers
+	Key    string // identifies it to clients; public
 	Secret string // signs subscriptions
-	// AllowedOrigins are the hosts whose pages may connect, as "example.org" or
-	// "*.example.org"; "*" is every host. Clients that send no Origin are not asked. Empty:
-	// every host.
+	// AllowedOrigins are the hosts whose pages may connect, such as "example.org" or "*.example.org". "*" or an empty
+	// list allows every host. Clients that send no Origin header are always allowed.
 	AllowedOrigins []string
 	// Disabled refuses sockets and requests.
 	Disabled bool
@@ -30,11 +29,10 @@ type App struct {
 	// MaxClientEvents is how many events a client may send in a second. 0:
 	// DefaultMaxClientEvents; negative: none.
 	MaxClientEvents int
-	// SubscriptionCount tells the subscribers of a channel how many they are, once a second at
-	// most. Presence channels have their members instead.
+	// SubscriptionCount sends the number of subscribers to the subscribers of a channel, at most once a second.
+	// Presence channels get their members instead.
 	SubscriptionCount bool
-	// WebhookURL is where webhooks are posted, and WebhookEvents are the names of the events that they tell.
-	// "": there are none.
+	// WebhookURL is where webhooks are posted; "": no webhooks. WebhookEvents names the events to report.
 	WebhookURL    string
 	WebhookEvents []string
 }
@@ -46,7 +44,7 @@ func (a *App) mac(text string) string {
 	return hex.EncodeToString(mac.Sum(nil))
 }
 
-// sign returns "key:signature" of a text, as clients show it.
+// sign returns "key:signature" of a text, as clients send it.
 func (a *App) sign(text string) string { return a.Key + ":" + a.mac(text) }
 
 // signed reports whether auth is the application's signature of a text.
@@ -74,16 +72,16 @@ func (a *App) origin(origin string) bool {
 	})
 }
 
-// kind is what a channel's name says of it; one can be several.
+// kind is a set of flags that follow from a channel's name.
 type kind uint8
 
 const (
-	private   kind = 1 << iota // wants a signature
-	presence                   // says who is there
-	encrypted                  // its events are the publisher's and the clients' secret
-	cached                     // keeps its last event for who comes
-	personal                   // of one user, who has signed in
-	nameless                   // no client can subscribe to such a name
+	private   kind = 1 << iota // needs a signature
+	presence                   // has a list of members
+	encrypted                  // only the publisher and the clients can read its events
+	cached                     // keeps its last event for new subscribers
+	personal                   // for one signed-in user
+	nameless                   // an invalid name, or an internal channel: no client can subscribe
 )
 
 // MaxChannel and MaxEvent are the longest names, in characters.
@@ -94,7 +92,7 @@ const (
 
 const (
 	personalPrefix = "#server-to-user-"
-	watchPrefix    = "#user-" // of the hub's own channels, which say whether a user is there
+	watchPrefix    = "#user-" // of internal channels, which say whether a user is online
 )
 
 func kindOf[S ~string | ~[]byte](name S) (k kind) {
@@ -140,10 +138,10 @@ type app struct {
 	seed        uint64 // of the hashes of its channels
 	connections atomic.Int64
 	mu          sync.RWMutex        // guards channels, and refs of each
-	channels    map[string]*channel // those that somebody needs
+	channels    map[string]*channel // the channels with refs > 0
 }
 
-// find returns the channel, nil when nobody needs it.
+// find returns the channel, or nil if it does not exist. It takes no reference.
 func (a *app) find(name []byte) *channel {
 	a.mu.RLock()
 	c := a.channels[string(name)]
@@ -151,7 +149,7 @@ func (a *app) find(name []byte) *channel {
 	return c
 }
 
-// enter returns the channel, which stays until leave.
+// enter returns the channel, and creates it if necessary. It takes a reference, which leave gives back.
 func (a *app) enter(name string) *channel {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -172,13 +170,14 @@ func (c *channel) leave() {
 	}
 }
 
-// lock returns the channel, to be changed until unlock.
+// lock is enter, and also locks the channel. The caller must call unlock.
 func (a *app) lock(name string) *channel {
 	c := a.enter(name)
 	c.mu.Lock()
 	return c
 }
 
+// unlock reviews the channel after a change, and undoes app.lock.
 func (c *channel) unlock() {
 	c.review()
 	c.mu.Unlock()

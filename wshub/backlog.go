@@ -46,7 +46,7 @@ type backlog struct {
 	cut   int // bytes at their beginning that end a frame of which the client has a part already
 }
 
-// part is a piece of a backlog. If shared is nil, its bytes belong to this socket alone.
+// part is a piece of a backlog. If shared is nil, its bytes belong only to this socket.
 type part struct {
 	shared *shared
 	bytes  []byte
@@ -117,8 +117,7 @@ func (c *conn) dropBacklog() {
 	c.backlog = nil
 }
 
-// charge counts bytes that are kept for this socket alone, in the hub's budget and among those
-// of its visitor.
+// charge counts bytes that are kept only for this socket, in the hub's budget and in its visitor's.
 func (c *conn) charge(n int) {
 	c.shard.hub.backlogBytes.Add(int64(n))
 	c.visitor.bytes.Add(int64(n))
@@ -132,7 +131,7 @@ func (c *conn) backlogSize() int {
 	return c.backlog.size
 }
 
-// flushBacklog gives what waits to the kernel, as far as it takes it. The reader calls it.
+// flushBacklog writes as much of the backlog as the kernel accepts. The reader calls it.
 func (c *conn) flushBacklog() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -142,7 +141,7 @@ func (c *conn) flushBacklog() {
 
 	now := c.shard.hub.time.Load()
 	for len(c.backlog.parts) > 0 {
-		var some [8][]byte // more at once need memory of their own
+		var some [8][]byte // a longer list would need an allocation
 		all, size := some[:0], 0
 		for _, p := range c.backlog.parts[:min(len(c.backlog.parts), len(some))] {
 			all = append(all, p.bytes)
@@ -179,7 +178,7 @@ func (c *conn) closeSlow() {
 		if first := c.backlog.parts[0]; first.shared != nil && rest.cut > len(first.shared.frames)/16 {
 			rest.appendShared(first.shared, first.bytes[:rest.cut]) // thousands may be closed at the same frame
 		} else {
-			tail = first.bytes[:rest.cut] // a few bytes would hold a whole batch
+			tail = first.bytes[:rest.cut] // copy them: a reference would keep the whole batch in memory
 		}
 
 		c.dropBacklog()
@@ -200,7 +199,7 @@ func (h *Hub) shed() {
 		return
 	}
 	if !h.shedding.TryLock() {
-		return // another goroutine is at it
+		return // another goroutine is shedding
 	}
 	defer h.shedding.Unlock()
 

@@ -18,8 +18,8 @@ import (
 // acceptPause is how long TakeFrom waits when the process has no descriptor left.
 const acceptPause = 100 * time.Millisecond
 
-// TakeFrom serves the connections that another process hands over at ln (package handover) until Close,
-// which closes ln. It returns at once, and is to be called once, before Close.
+// TakeFrom serves the connections that another process hands over at ln (package handover), until Close closes ln. It
+// returns at once. Call it only once, before Close.
 func (h *Hub) TakeFrom(ln *net.UnixListener) {
 	h.mu.Lock()
 	h.handed = ln
@@ -58,10 +58,10 @@ type begun struct {
 	client netip.Addr
 }
 
-// ServeConn serves one connection that another server, as that of the pages, has accepted: a socket
-// at /app/{key}, or requests to /apps/{id}. read is what that server has read of it already, client
-// is whom it is from. A connection with a descriptor, of TCP or a unix socket, outlives the one that
-// was accepted. It returns when the connection has become a socket, or has closed.
+// ServeConn serves one connection that another server has accepted, such as the server of the pages. It carries a
+// socket at /app/{key}, or requests to /apps/{id}. read is what that server has already read, and client is the
+// client's address. If c has a descriptor (TCP or unix), the hub keeps a duplicate, which outlives c. ServeConn
+// returns when the connection has become a socket, or has closed.
 func (h *Hub) ServeConn(c net.Conn, read []byte, client netip.Addr) error {
 	return h.server.ServeConn(&begun{c, io.MultiReader(bytes.NewReader(read), c), client})
 }
@@ -82,8 +82,8 @@ func (c *begun) SyscallConn() (syscall.RawConn, error) {
 	return nil, errors.New("the connection has no descriptor")
 }
 
-// bridge makes a descriptor for a connection that has none to give away, as one with TLS: its bytes
-// are copied by two goroutines, until it ends or the hub closes the descriptor.
+// bridge makes a descriptor for a connection that has none to give away, such as a TLS connection. Two goroutines
+// copy the bytes until the connection ends or the hub closes the descriptor.
 func (h *Hub) bridge(outer net.Conn) (fd int, err error) {
 	pair, err := unix.Socketpair(unix.AF_UNIX, unix.SOCK_STREAM|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, 0)
 	if err != nil {

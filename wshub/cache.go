@@ -32,7 +32,7 @@ type lastEvent struct {
 	at    int64 // the hub's time
 }
 
-// size is what it takes, about.
+// size is about how many bytes the event uses.
 func (l *lastEvent) size() int { return len(l.channel) + len(l.frame) + 200 }
 
 // is reports whether a frame of the history is this event: it has the same fields, and then its serial.
@@ -41,8 +41,8 @@ func (l *lastEvent) is(frame []byte) bool {
 	return bytes.HasPrefix(payload(frame), object[:len(object)-1])
 }
 
-// set makes a frame the last one of a cache channel, as of the hub's time at; nil: it has none. The caller
-// holds the channel's lock, so the last is the one that subscribers got last.
+// set stores the last frame of a cache channel; nil removes it. at is the hub's time of the event. The caller holds
+// the channel's lock, so the cached frame is the one that subscribers got last.
 func (c *cache) set(ch *channel, frame []byte, at int64) {
 	if ch.kind&cached == 0 {
 		return
@@ -83,7 +83,7 @@ func (c *cache) last(ch *channel) *lastEvent {
 		c.remove(e)
 	}
 
-	// One from another node may be older than those before it.
+	// An event from another node may be older than those before it in the list, so check its age too.
 	if e := c.by[cacheKey{ch.app, ch.name}]; e != nil && c.ttl(e.Value.(*lastEvent)) > 0 {
 		return e.Value.(*lastEvent)
 	}
@@ -95,7 +95,7 @@ func (c *cache) ttl(l *lastEvent) time.Duration {
 	return cacheFor - time.Duration(c.hub.time.Load()-l.at)
 }
 
-// appendLast appends what a new subscriber gets: the last event, or that there is none.
+// appendLast appends what a new subscriber gets: the last event, or pusher:cache_miss.
 func (c *cache) appendLast(b []byte, ch *channel) []byte {
 	if ch.kind&cached == 0 {
 		return b

@@ -18,7 +18,7 @@ const answerWithin = 2 * time.Second
 // question is what each node is asked.
 type question struct {
 	Channels  []string `json:",omitempty"`
-	Prefix    *string  `json:",omitempty"` // all channels with subscribers whose names begin so
+	Prefix    *string  `json:",omitempty"` // all channels with subscribers whose names have this prefix
 	Users     bool     `json:",omitempty"` // with their members
 	Cache     bool     `json:",omitempty"` // with their last events
 	Terminate string   `json:",omitempty"` // a user whose sockets are to be closed
@@ -86,7 +86,7 @@ func receive(ctx context.Context, answer chan []byte) []byte {
 	}
 }
 
-// answer answers a peer beside its reader: a list of all channels takes a while.
+// answer answers a peer's question on a new goroutine, because listing all channels would hold up the reader.
 func (m *mesh) answer(p *peer, k *packet) error {
 	var q question
 	if err := json.Unmarshal(k.body, &q); err != nil {

@@ -10,18 +10,18 @@ import (
 const (
 	// channelCost is about how many bytes an empty channel takes.
 	channelCost = 512
-	// sweepEvery is how often all channels are looked at, for what ends by time.
+	// sweepEvery is how often the hub checks all channels for things that have expired.
 	sweepEvery = 4 * time.Second
 )
 
-// channel is what this node has of a channel: its home (home.go), or a copy of that (follow.go). Its lock
-// comes before those of shards, sockets and peers. No two channels are locked at once.
+// channel is this node's state of a channel. The node is either the home (home.go) or has a copy (follow.go). The
+// channel's lock is taken before those of shards, sockets and peers. No two channels are locked at once.
 type channel struct {
 	app  *app
 	name string
 	kind kind
 	hash uint64
-	refs int           // how many need it to stay in app.channels
+	refs int           // references that keep it in app.channels
 	on   atomic.Uint64 // bit i: shard i has subscribers. Changes under mu
 
 	mu sync.Mutex // guards the rest, and the order in which shards get frames
@@ -34,12 +34,12 @@ type channel struct {
 	// Of this node's sockets.
 	handed      uint64 // how many frames the shards were given: events, and news of members and counts
 	subscribers int
-	signedIn    int                         // as the user whom one of the hub's own channels is about
+	signedIn    int                         // on an internal channel: the sockets that are signed in as its user
 	waiting     map[*subscription]*recovery // subscribers that have no answer yet
 	delivered   uint64                      // the serial of the last event that the shards were given
 	furthest    uint64                      // the highest subscription.serial
 	recoverable bool                        // a client has asked for recovery
-	kept        bool                        // the channel has one of its refs itself
+	kept        bool                        // the channel holds a reference to itself: see review
 
 	following
 
@@ -48,22 +48,22 @@ type channel struct {
 	inherited bool // the former home has handed it over
 	dropped   bool // there were more events than could be held
 	held      []publication
-	heldFrom  []*atomic.Uint32 // the publishers, by their turns, whose events are held although this is the home
+	heldFrom  []*atomic.Uint32 // the nodes (see publication.turns) whose events are held even at the home
 	followers []*follower
 	keptUntil int64 // the hub's time, while it is kept only for clients that may come back; else 0
 
 	inheritedAt   int64 // the hub's time
-	reportedTotal int   // of subscribers, by a webhook
+	reportedTotal int   // the number of subscribers that a webhook last reported
 }
 
 // internal reports whether this is one of the hub's own channels, which no client can name.
 func (c *channel) internal() bool { return c.kind == nameless }
 
-// public reports whether a subscription needs no signature, so that anybody can make up such channels.
+// public reports whether a subscription needs no signature. Anybody can create such channels.
 func (c *channel) public() bool { return c.kind&(private|personal) == 0 }
 
-// review follows every change: it forgets a channel that nobody needs, and finds a home for one that
-// somebody does. The caller holds mu.
+// review must run after every change. It forgets a channel that is no longer needed. Otherwise it makes sure that
+// this node follows the channel's home, or becomes the home. The caller holds mu.
 func (c *channel) review() {
 	if c.inUse() {
 		c.keepUntil(0)
@@ -81,27 +81,29 @@ func (c *channel) review() {
 
 	v := c.app.hub.mesh.view.Load()
 	home := v.homeOf(c.app, c.hash)
-	mine := home == nil && v.settled
 
-	// An event that was sent by the former view need not wait. It is handed over with the rest, if the channel moves.
+	// While homes move, the home of the last settled view still serves, even a channel that is new to it. So it
+	// claims the channel for an event that was routed by that view. If the channel moves, the event moves with it.
+	// The publisher used that view if the new one names another home, or if it did not reroute the event.
 	sentByFormer := len(c.held) > 0 && (home != nil || !c.held[0].rerouted)
-	if sentByFormer && v.former != nil && v.former.homeOf(c.app, c.hash) == nil {
-		home, mine = nil, true
+	stillHome := sentByFormer && v.former != nil && v.former.homeOf(c.app, c.hash) == nil
+	if stillHome {
+		home = nil // this node
 	}
 
 	if home != c.source {
 		c.follow(home)
 	}
-	if mine {
+	if stillHome || home == nil && v.settled {
 		c.claim()
-		c.review() // it may have been needed for held events alone
+		c.review() // the channel may have been needed only for its held events
 	}
 }
 
 func (c *channel) inUse() bool {
 	h := c.app.hub
 	return c.subscribers+c.signedIn+len(c.followers)+len(c.held) > 0 || c.inherited || c.dropped ||
-		c.home && h.clustered() && h.cache.last(c) != nil // which is to move with its home
+		c.home && h.clustered() && h.cache.last(c) != nil // the cached event must move with the home
 }
 
 // awaitsReturn reports whether a channel without subscribers is kept for clients that may come back.
@@ -131,7 +133,8 @@ func (c *channel) keepUntil(end int64) {
 	c.keptUntil = end
 }
 
-// forget makes the channel as good as new: somebody may have entered it just now.
+// forget resets the channel and drops its reference to itself. The reset is needed because another goroutine may have
+// just entered the channel, and will use it again.
 func (c *channel) forget() {
 	if !c.kept {
 		return
@@ -148,7 +151,7 @@ func (c *channel) forget() {
 	c.leave()
 }
 
-// sweep ends what has had its time, and has the home check this node's members.
+// sweep drops what has expired, and asks the home to check this node's members.
 func (c *channel) sweep(now int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

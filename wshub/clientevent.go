@@ -2,11 +2,10 @@ package wshub
 
 import "time"
 
-// DefaultMaxClientEvents is how many events a client may send in a second, unless its App says so.
+// DefaultMaxClientEvents is how many events a client may send in a second, unless its App sets a limit.
 const DefaultMaxClientEvents = 10
 
-// clientEvent passes an event of the client on to the other subscribers of its channel. What
-// cannot be passed on is told.
+// clientEvent passes a client's event on to the other subscribers of its channel, or sends the client an error.
 func (c *conn) clientEvent(r request) {
 	h := c.shard.hub
 	sub := c.subscription(r.Channel)
@@ -31,7 +30,7 @@ func (c *conn) clientEvent(r request) {
 	}
 }
 
-// mayTalk counts one more event of the client in this second.
+// mayTalk counts one more event of the client, and reports whether it is within the limit for this second.
 func (c *conn) mayTalk() bool {
 	now := c.shard.hub.time.Load()
 	if now-c.window >= int64(time.Second) {

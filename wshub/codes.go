@@ -1,7 +1,7 @@
 package wshub
 
-// The codes that a socket is closed with, and those of pusher:error. Pusher's clients do not come
-// back after 4000 to 4099, wait after 4100 to 4199, and come back at once after 4200 to 4299.
+// The close codes, which pusher:error uses too. Pusher's clients give up after 4000 to 4099, reconnect later after
+// 4100 to 4199, and reconnect at once after 4200 to 4299.
 const (
 	closeNormal     = 1000
 	closeMalformed  = 1002
@@ -9,7 +9,7 @@ const (
 	closeOversized  = 1009
 	closeNoApp      = 4001
 	closeDisabled   = 4003
-	closeBinary     = 4003 // Pusher's, too
+	closeBinary     = 4003 // Pusher uses this code for both
 	closeOverQuota  = 4004
 	closeNoPath     = 4005
 	closeVersion    = 4006
@@ -19,5 +19,5 @@ const (
 	closeOverfull   = 4100
 	closeReconnect  = 4200
 	closePongMissed = 4201
-	errTooOften     = 4301 // of a client's events; the socket stays
+	errTooOften     = 4301 // too many client events; the socket stays open
 )

@@ -12,10 +12,10 @@ import (
 )
 
 const (
-	// stallLimit is how long a socket that is behind may take nothing at all: a telephone in a
-	// tunnel needs some time. What waits for it costs little, and ends sooner when there is no space.
+	// stallLimit is how long a socket with a backlog may read nothing: a phone in a tunnel needs some time. Its
+	// backlog costs little, and shed closes the socket sooner if memory runs out.
 	stallLimit = 30 * time.Second
-	// closeLimit is how long a client has to take the close and to answer it.
+	// closeLimit is how long a client has to read the close frame and answer it.
 	closeLimit = 5 * time.Second
 )
 
@@ -24,12 +24,12 @@ type state int
 
 const (
 	open    state = iota
-	closing       // the close is sent, or behind all that waits
+	closing       // the close frame is sent, or is last in the backlog
 	ended         // shut down; the shard's reader closes it
 )
 
-// conn is one socket. Its reader, the goroutine of its shard, alone subscribes, unsubscribes
-// and closes it, so that these happen in the order in which the client asked.
+// conn is one socket. Only its reader, a goroutine of its shard, subscribes, unsubscribes and closes it. So these
+// happen in the order in which the client asked.
 type conn struct {
 	id      uint64 // random: the socket id, one half before the dot and one behind
 	shard   *shard
@@ -39,18 +39,18 @@ type conn struct {
 	seen atomic.Int64 // the hub's time when the client last sent something
 
 	mu       sync.Mutex // guards the rest of this group, and writes to fd
-	fd       int        // not blocking; good until ended
+	fd       int        // non-blocking; valid until the state is ended
 	state    state
 	backlog  *backlog // nil: the kernel has taken all
-	user     *user    // nil: nobody has signed in. The reader alone changes it
+	user     *user    // nil: nobody has signed in. Only the reader changes it
 	pingedAt int64    // the hub's time when the kernel took the last ping
-	since    int64    // of closing, or else when the kernel last took something; the hub's time
+	since    int64    // the hub's time when closing began, or else when the kernel last took bytes
 
 	// Only the reader uses the rest.
 	in       []byte // the beginning of a frame
-	text     []byte // of a message in several frames
+	text     []byte // the frames so far of a fragmented message
 	charged  int    // bytes of both
-	inside   bool   // such a message has begun
+	inside   bool   // a fragmented message has begun
 	gone     bool
 	sent     int32 // events in the second that began at window
 	window   int64
@@ -101,8 +101,8 @@ func (c *conn) write(frames []byte) {
 // send is write without bounds. The caller holds mu.
 func (c *conn) send(frames []byte) { c.appendCopy(c.put(frames)) }
 
-// put gives frames to the kernel, unless others wait before them. The caller holds mu, and appends the rest to
-// the backlog. A socket that is lost leaves no rest.
+// put writes frames to the kernel, unless the socket has a backlog. It returns the unwritten rest, which the caller
+// must append to the backlog. A broken socket leaves no rest. The caller holds mu.
 func (c *conn) put(frames []byte) (rest []byte) {
 	if c.backlog != nil || len(frames) == 0 {
 		return frames
@@ -130,7 +130,7 @@ func (c *conn) outcome(n int, err error) (int, bool) {
 	return 0, false
 }
 
-// close sends the close behind all that was written.
+// close sends a close frame after everything that was written.
 func (c *conn) close(code int, reason string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -151,7 +151,7 @@ func (c *conn) closeLocked(code int, reason string) {
 func (c *conn) end() {
 	if c.state != ended {
 		c.state = ended
-		_ = unix.Shutdown(c.fd, unix.SHUT_RDWR) // lost already, or not: the reader closes it
+		_ = unix.Shutdown(c.fd, unix.SHUT_RDWR) // even if this fails, the reader closes the socket
 		c.dropBacklog()
 	}
 }

@@ -5,8 +5,8 @@ import (
 	"sync"
 )
 
-// counts are the channels whose subscribers are to be told how many they are. However many come
-// at once, they are told once at the next tick.
+// counts holds the channels whose number of subscribers has changed. The next tick sends each number once, however
+// many changes there were.
 type counts struct {
 	mu      sync.Mutex
 	changed map[*channel]struct{}
@@ -50,7 +50,7 @@ func (c *channel) addSubscribers(n int) {
 	c.recount()
 }
 
-// recount follows a change of the subscribers, here or at a follower.
+// recount must run after the number of subscribers has changed, here or at a follower.
 func (c *channel) recount() {
 	c.app.hub.counts.note(c)
 	if c.home {
@@ -58,7 +58,7 @@ func (c *channel) recount() {
 	}
 }
 
-// total is, at the home, the subscribers of all nodes. Only whether it is 0 is always up to date.
+// total returns, at the home, the number of subscribers on all nodes. It may lag, except in whether it is 0.
 func (c *channel) total() int {
 	n := c.subscribers
 	for _, f := range c.followers {

@@ -24,7 +24,7 @@ func (h *Hub) appMarks() map[string]*appMark {
 	return marks
 }
 
-// Differences says how the apps of the connected hubs differ from this one's, as `node3 has no app "shop"`.
+// Differences lists how the apps of the connected hubs differ from this hub's, such as `node3 has no app "shop"`.
 func (h *Hub) Differences() (all []string) {
 	peers := h.mesh.view.Load().peers
 	if len(peers) == 0 {

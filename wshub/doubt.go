@@ -6,10 +6,11 @@ import (
 	"time"
 )
 
-// An event that is lost on its way to the home has no serial yet, so no gap shows. Its node tells the
-// homes instead which channels it has published to at the time, and they tell the subscribers.
+// An event that is lost on its way to the home has no serial yet, so it leaves no gap. Instead, its node tells the
+// homes which channels it published to at that time. Those channels are "in doubt": their subscribers get
+// pusher:missed.
 
-// buckets is how many groups of channels are told apart. A channel may be told of another's loss.
+// buckets is the number of groups that channels are hashed into. A doubt affects all channels of a group.
 const buckets = 1 << 16
 
 // traffic is, for each bucket, the last round in which something was published to it.
@@ -31,7 +32,7 @@ func (t *traffic) since(round uint32) channelSet {
 // channelSet has a bit for each bucket.
 type channelSet []byte
 
-// everyChannel is the one set without bytes.
+// everyChannel is the set of all channels. It is the only set without bytes.
 var everyChannel channelSet
 
 func (s channelSet) has(hash uint64) bool {
@@ -40,14 +41,14 @@ func (s channelSet) has(hash uint64) bool {
 
 // The caller of the next five methods holds mu.
 
-// unconfirmed is the first round whose events a node has not confirmed.
+// unconfirmed returns the first round whose events the node has not confirmed with a pong.
 func (m *mesh) unconfirmed(node string) uint32 { return max(m.confirmed[node], 1) }
 
-// setStatus takes a peer's status. The first one says whether the two have served apart.
+// setStatus records a peer's status. Its first status shows whether both nodes were serving while they were apart.
 func (m *mesh) setStatus(p *peer, s status) {
 	if p.status.Homes == nil && s.Eligible && m.serving {
 		m.noteApart(p.node)
-		m.died = m.died || p.isNew // neither knows who has ended on the other side
+		m.died = m.died || p.isNew // neither knows which nodes have died on the other side
 	}
 	if turnsFrom(m.Node, p.status.Homes, s.Homes) {
 		p.turns.Add(1)
@@ -55,13 +56,13 @@ func (m *mesh) setStatus(p *peer, s status) {
 	p.status = s
 }
 
-// noteApart notes since when this node has published without another. The channels of that one may have moved,
-// or be about to, so all homes are told, and only when the view is settled.
+// noteApart records since when this node has published without reaching node. That node's channels may have moved, or
+// may be about to. So confirm tells all homes later, when the view is settled.
 func (m *mesh) noteApart(node string) {
 	m.apartFrom = min(cmp.Or(m.apartFrom, m.round), m.unconfirmed(node))
 }
 
-// confirm takes a pong, which also says that the peer has all its channels.
+// confirm handles a pong. A peer sends pongs only while its view is settled, so it has all of its channels.
 func (m *mesh) confirm(p *peer, round uint32) {
 	m.confirmed[p.node] = round
 	if m.apartFrom != 0 && m.view.Load().settled {
@@ -71,7 +72,7 @@ func (m *mesh) confirm(p *peer, round uint32) {
 	}
 }
 
-// spreadDoubt tells all homes, this one too, of the channelSet in the body.
+// spreadDoubt sends the channelSet in k.body to all homes, including this node.
 func (m *mesh) spreadDoubt(k packet) {
 	k.verb = sayDoubt
 	m.doubts = append(m.doubts, k)
@@ -80,7 +81,7 @@ func (m *mesh) spreadDoubt(k packet) {
 	}
 }
 
-// receiveDoubt takes a sayDoubt, and passes it on to the node that its sender has lost.
+// receiveDoubt handles a sayDoubt, and forwards it to the node that the sender has lost.
 func (m *mesh) receiveDoubt(p *peer, k *packet) {
 	if len(k.body) == len(everyChannel) {
 		m.change(m.absencesTold)
@@ -94,11 +95,12 @@ func (m *mesh) receiveDoubt(p *peer, k *packet) {
 	}
 }
 
-// doubt tells the subscribers of the channels in a sayDoubt that are at home here. Its sender has been
-// connected since the round metAt.
+// doubt sends pusher:missed on the channels of a sayDoubt whose home is this node. The sender has been connected
+// since the round metAt.
 //
-// One with an age is about a partition of so long. If its sender has reached this node all that time, it has
-// sent here all events of the channels whose first choice this node is: those that did not move are spared.
+// A sayDoubt with an age is about a partition that lasted so long. If the sender reached this node all that time, it
+// sent here all events of the channels that prefer this node as their home. So those channels are spared, unless they
+// have moved.
 func (m *mesh) doubt(k *packet, metAt uint32) {
 	age := time.Duration(k.age)
 	allHomes := len(m.view.Load().homes) == int(m.others.Load())
@@ -120,7 +122,7 @@ func (m *mesh) doubt(k *packet, metAt uint32) {
 	}
 }
 
-// missed is the event that says that others may be missing before it.
+// missed returns pusher:missed, which says that earlier events may be missing.
 func (c *channel) missed() publication {
 	return publication{origin: fromHub, frame: appendEvent(nil, "pusher:missed", c.name, "{}")}
 }

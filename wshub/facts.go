@@ -7,10 +7,17 @@ import (
 	"time"
 )
 
-// Webhooks say when a fact begins and ends. The home of the channel reports that, and all nodes remember what
-// was reported: so a new home repeats nothing, and knows what has ended with the old one.
+// Webhooks report when a fact begins and ends. The channel's home reports, and all nodes remember what was reported.
+// So a new home repeats nothing, and can end the facts that stopped holding when the old home was lost.
+//
+// After a partition, the two sides remember different facts. They are reconciled in these steps:
+//   - A node that is cut off is muted: it reports no facts. The others do, and note the node in stoodIn (adopt).
+//   - When they meet again, the hello says so. The node that was cut off drops its facts and is muted, if it was
+//     not yet (webhooks.forget). The others send it all of theirs (inform).
+//   - When the view has settled, the node is unmuted, and compares those facts with its channels (audit). Only then
+//     does it report delayed ends again (endDue).
 
-// endAfter is how long the end of a fact is not reported: a page that is loaded again has not left.
+// endAfter delays the report that a fact has ended, so that a page reload does not count as leaving.
 const endAfter = 3 * time.Second
 
 // endingCost limits the ends that wait: one for so many bytes of Config.MaxPendingBytes. Each takes about 700.
@@ -40,7 +47,7 @@ func (f fact) packet(holds bool) *packet {
 func (f fact) home(v *view) *peer  { return v.homeOf(f.app, hashOf(f.app.seed, f.channel)) }
 func (f fact) atHome(v *view) bool { return f.home(v) == nil }
 
-// note takes whether a fact holds now. The caller holds the lock of the channel, at its home.
+// note records whether a fact holds now, and reports a change. The caller is the home, and holds the channel's lock.
 func (w *webhooks) note(c *channel, user string, holds bool) {
 	if c.app.WebhookURL == "" || c.internal() {
 		return
@@ -55,7 +62,7 @@ func (w *webhooks) note(c *channel, user string, holds bool) {
 		delete(w.ending, f)
 	case holds:
 		w.announce(f, true)
-	case !w.reported[f] || w.ending[f] != 0:
+	case !w.reported[f] || w.ending[f] != 0: // nothing to end, or the end already waits
 	case c.public() && w.tooManyEnding():
 		w.announce(f, false)
 	default:
@@ -63,12 +70,12 @@ func (w *webhooks) note(c *channel, user string, holds bool) {
 	}
 }
 
-// tooManyEnding reports whether no more ends should wait. While homes move, all must. The caller holds mu.
+// tooManyEnding reports whether no more ends should wait. While homes move, all ends wait. The caller holds mu.
 func (w *webhooks) tooManyEnding() bool {
 	return int64(len(w.ending)) >= w.hub.cfg.MaxPendingBytes/endingCost && w.settled == w.hub.mesh.view.Load()
 }
 
-// noteAll notes all facts that hold of a channel.
+// noteAll notes all facts that hold for a channel.
 func (w *webhooks) noteAll(c *channel) {
 	w.note(c, "", c.total() > 0)
 	for id := range c.members {
@@ -86,10 +93,11 @@ func (w *webhooks) announce(f fact, holds bool) {
 	}
 }
 
-// unheard reports whether this node may have told a fact to a peer's former connection in vain. The caller holds mu.
+// unheard reports whether this node sent a fact over an earlier connection to p's node, which may have lost it. The
+// caller holds mu.
 func (w *webhooks) unheard(f fact, p *peer) bool { return p.heard != 0 && w.toldIn[f] >= p.heard }
 
-// learn takes what another node has reported.
+// learn records what another node has reported.
 func (w *webhooks) learn(f fact, holds bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -108,7 +116,7 @@ func (w *webhooks) set(f fact, holds bool) {
 	}
 }
 
-// endDue reports the ends that have waited long enough. While homes move, they wait on.
+// endDue reports the ends that have waited long enough. While homes move, they keep waiting.
 func (w *webhooks) endDue(now time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -136,7 +144,7 @@ func (w *webhooks) endAll(facts []fact) {
 	}
 }
 
-// adopt follows a new view, when the channels have. Only mesh.moveChannels calls it.
+// adopt applies a new view, after the channels have applied it. Only mesh.moveChannels calls it.
 func (w *webhooks) adopt(v *view) {
 	if w.hub.cfg.PushWebhook == nil {
 		return
@@ -165,8 +173,9 @@ func (w *webhooks) adopt(v *view) {
 	w.mu.Unlock()
 }
 
-// inform tells a new peer what was reported. A home that is still there tells its own facts, in order with
-// their changes, unless the peer was told to forget. What a former connection has lost is told again.
+// inform sends a new peer the reported facts. If this node stood in for the peer, it sends all of them. Otherwise it
+// leaves out the facts of other connected homes: each home sends its own, in order with their changes. Facts that an
+// earlier connection may have lost are always sent again.
 func (w *webhooks) inform(p *peer) {
 	all := w.stoodInFor(p.node)
 	for _, f := range w.facts() {
@@ -190,8 +199,9 @@ func (w *webhooks) stoodInFor(node string) bool {
 	return w.stoodIn[node]
 }
 
-// forget is for a node that a peer has stood in for. It reports again when it has learned from the peer.
-// Nobody else ends a fact that the peer has not heard of. So that is ended here, unless it turns out to hold.
+// forget drops this node's facts, because p has stood in for it and will send newer ones. The node is muted
+// until the next settled view. No other node can end a fact that p never heard of, so this node schedules that end.
+// The audit cancels it if the fact still holds.
 func (w *webhooks) forget(p *peer) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -205,7 +215,7 @@ func (w *webhooks) forget(p *peer) {
 	w.muted = true
 }
 
-// audit compares what was reported with what is, for the channels that are at home here.
+// audit compares the reported facts with the real state, for the channels whose home is this node.
 func (w *webhooks) audit(v *view) {
 	for _, f := range w.facts() {
 		if f.atHome(v) {

@@ -7,13 +7,13 @@ package wshub
 type following struct {
 	source *peer  // the home; nil: none, or this node
 	ticket uint64 // of the sayFollow that the source was sent; 0: none yet
-	synced bool   // the snapshot with that ticket has come: what came before it was for an earlier copy
-	stale  bool   // the source could not take something, and will be sent sayFollow instead
+	synced bool   // the snapshot with that ticket has arrived; packets before it were for an earlier copy
+	stale  bool   // a sayFollow with the whole state will be sent, so single changes are not
 	moved  bool   // a former source may still count this node as a follower
 	orphan bool   // the former source was lost, so the new one may lack its events
 }
 
-// follow makes a peer the source, or nobody. The former one is not told: it keeps this node's members
+// follow makes a peer the source; nil: no source. It does not tell the former source, which keeps this node's members
 // until it hands the channel over.
 func (c *channel) follow(source *peer) {
 	orphan := c.source != nil && c.source.lostAt.Load() != 0
@@ -34,6 +34,7 @@ func (c *channel) follow(source *peer) {
 	}
 }
 
+// followAgain makes the source's writer send sayFollow when it has time.
 func (c *channel) followAgain() {
 	if !c.stale {
 		c.stale = true
@@ -65,7 +66,7 @@ func (c *channel) ownCount() packet {
 	return packet{verb: sayCount, subscribers: uint64(c.subscribers), recoverable: c.recoverable}
 }
 
-// toHome tells the source of a change, if there is one.
+// toHome sends a change to the source, if the channel has a source.
 func (c *channel) toHome(k packet) {
 	if c.source != nil && !c.stale && !c.source.offer(c.address(&k)) {
 		c.followAgain()
@@ -106,7 +107,7 @@ func (c *channel) fromHome(k *packet) {
 	c.admitWaiting()
 }
 
-// restore brings the copy up to a snapshot. Subscribers get the events that they lack, or are told.
+// restore updates the copy from a snapshot. Subscribers get the events that they lack, or pusher:missed.
 func (c *channel) restore(k *packet) {
 	h := c.app.hub
 	if k.epoch != c.epoch || k.before > c.serial {

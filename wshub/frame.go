@@ -30,19 +30,19 @@ const (
 var (
 	// errMalformed is returned when a client breaks RFC 6455.
 	errMalformed = errors.New("malformed frame")
-	// errOversized is returned for a frame that is larger than is taken.
+	// errOversized is returned for a frame that is larger than the limit.
 	errOversized = errors.New("frame too large")
 )
 
-// frame is one that a client sent, its payload unmasked.
+// frame is a frame from a client, with its payload unmasked.
 type frame struct {
 	op      opcode
 	fin     bool
 	payload []byte
 }
 
-// parseFrame reads the frame that b begins with, and unmasks it in place. size is how many
-// bytes it takes; 0: more must come.
+// parseFrame reads the frame at the start of b, and unmasks it in place. size is the frame's length in bytes, or 0 if
+// the frame is incomplete.
 func parseFrame(b []byte, limit int) (f frame, size int, err error) {
 	if len(b) < 2 {
 		return f, 0, nil
@@ -100,7 +100,7 @@ func appendClose(b []byte, code int, reason string) []byte {
 	return append(b, reason...)
 }
 
-// headerSize is how many bytes the header takes that b begins with, without a mask.
+// headerSize returns the length of the header at the start of b, without a mask.
 func headerSize(b []byte) int {
 	switch b[1] & 127 {
 	case 126:
@@ -124,11 +124,11 @@ func payloadSize(b []byte) uint64 {
 	}
 }
 
-// frameSize is how many bytes the server's frame takes that b begins with.
+// frameSize returns the length of the server's frame at the start of b.
 func frameSize(b []byte) int { return headerSize(b) + int(payloadSize(b)) }
 
-// unfinished is how many bytes behind n the frame of b ends that n lies in; 0 between frames.
-// b begins with a frame.
+// unfinished returns the number of bytes from offset n to the end of the frame that contains n. It is 0 between
+// frames. b begins with a frame.
 func unfinished(b []byte, n int) int {
 	at := 0
 	for at < n {

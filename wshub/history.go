@@ -26,7 +26,7 @@ type pastEvent struct {
 	at     int64 // the hub's time
 }
 
-// size counts its place in a list that may be half empty, too.
+// size includes the event's slot in a slice that may be half empty.
 func (e *pastEvent) size() int { return cap(e.frame) + 96 }
 
 // latest is the highest serial that this node knows. After a partition it can be beyond the home's.
@@ -37,7 +37,7 @@ func (c *channel) nextSerial() uint64 { return max(c.app.hub.serials.now(), c.la
 // numbered reports whether events get serials, and are kept.
 func (c *channel) numbered() bool { return c.recoverable || c.app.hub.clustered() }
 
-// deliver hands the channel's next event to the subscribers on this node. It takes the channel to a position.
+// deliver gives the channel's next event to the subscribers on this node, and moves the channel to the position to.
 func (c *channel) deliver(e publication, to position) {
 	h := c.app.hub
 	switch e.origin {
@@ -58,7 +58,7 @@ func (c *channel) deliver(e publication, to position) {
 	c.trimHistory()
 }
 
-// toSubscribers gives an event to those that have had neither it nor a later one.
+// toSubscribers gives an event to the subscribers that have had neither this event nor a later one.
 func (c *channel) toSubscribers(e pastEvent) {
 	if e.serial <= c.delivered {
 		return
@@ -128,7 +128,7 @@ func (c *channel) historyTooLong() bool {
 		return true
 	}
 
-	// Near the budget of all histories, those above the average give way to the others.
+	// When all histories together are near their budget, only those larger than the average are trimmed.
 	all, budget := h.historyBytes.Load(), h.cfg.MaxPendingBytes
 	return all > budget || all > budget/4*3 && int64(own.size)*h.histories.Load() > all
 }
@@ -154,7 +154,7 @@ func (c *channel) forgetOldest() {
 	}
 }
 
-// packetsAfter is after for another node.
+// packetsAfter returns the result of after as packets, for another node.
 func (c *channel) packetsAfter(serial uint64) (events []packet) {
 	now := c.app.hub.time.Load()
 	for _, e := range c.after(serial) {
@@ -164,7 +164,7 @@ func (c *channel) packetsAfter(serial uint64) (events []packet) {
 	return events
 }
 
-// after returns the events behind a serial, as far as they are kept.
+// after returns the events in the history whose serial is higher than serial.
 func (c *channel) after(serial uint64) []pastEvent {
 	events := c.history.events
 	return events[sort.Search(len(events), func(i int) bool { return events[i].serial > serial }):]

@@ -9,10 +9,11 @@ import (
 
 // A channel at its home. The caller of each method here holds the channel's lock, unless it says otherwise.
 
-// followerGrace is how long the members of a lost node stay: it may come back, or they to another node.
+// followerGrace is how long the members of a lost node stay. The node may come back, or its clients may reconnect to
+// another node.
 const followerGrace = 6 * time.Second
 
-// origin is who has made an event.
+// origin says who published an event.
 type origin uint8
 
 const (
@@ -28,11 +29,11 @@ type publication struct {
 	origin   origin
 	rerouted bool // earlier events of its publisher may still be on their way to another home
 
-	turns  *atomic.Uint32 // see peer.turns; the pointer also tells its publisher from others. nil: it has none
-	sentBy uint32         // that count, when it began to be held
+	turns  *atomic.Uint32 // its node's peer.turns or mesh.turns, so it identifies the node too; may be nil
+	sentBy uint32         // the value of turns when the event was put on hold
 }
 
-// overtaken reports whether later events of a held one's publisher may have gone to another home.
+// overtaken reports whether the publisher of a held event may have sent later events to another home.
 func (e publication) overtaken() bool { return e.turns != nil && e.turns.Load() != e.sentBy }
 
 // follower is another node that has subscribers.
@@ -42,11 +43,11 @@ type follower struct {
 	position         // of the last event that it was sent
 	behind      bool // it gets nothing until it gets a snapshot
 	subscribers int
-	members     map[string]bool // its own
-	rescued     []packet        // its history of a lost home, until this node is the home; its own budget bounds it
+	members     map[string]bool // the users that have sockets on that node
+	rescued     []packet        // its history from a lost home, kept until claim; the follower's budget bounds it
 }
 
-// accept takes an event that was published, here or on another node. It keeps none of its bytes.
+// accept numbers or holds an event that was published here or on another node. It keeps no reference to the frame.
 func (c *channel) accept(e publication) {
 	switch {
 	case !c.home || slices.Contains(c.heldFrom, e.turns):
@@ -94,7 +95,7 @@ func (c *channel) hold(e publication) {
 
 func (h *Hub) heldFull() bool { return h.held.Load() > h.cfg.MaxPendingBytes/2 }
 
-// takeHeld empties the list of held events. If some were dropped or overtaken, the last one says so.
+// takeHeld removes and returns the held events. If some were dropped or overtaken, it appends pusher:missed.
 func (c *channel) takeHeld() []publication {
 	held := c.held
 	for _, e := range held {
@@ -108,7 +109,7 @@ func (c *channel) takeHeld() []publication {
 	return held
 }
 
-// toFollowers sends a packet to those that are not behind. One that cannot take it falls behind.
+// toFollowers sends a packet to the followers that are not behind. A follower whose connection is full falls behind.
 func (c *channel) toFollowers(k *packet) {
 	c.address(k)
 	for _, f := range c.followers {
@@ -129,7 +130,7 @@ func (c *channel) address(k *packet) *packet {
 	return k
 }
 
-// claim makes this node the home.
+// claim makes this node the home. If no former home has handed the channel over, a new epoch begins.
 func (c *channel) claim() {
 	if !c.inherited {
 		c.tellGap(newEpoch())
@@ -144,7 +145,7 @@ func (c *channel) claim() {
 	c.recount()
 	c.app.hub.hooks.noteAll(c)
 
-	// Those who get a new epoch are to have it before its first event.
+	// Followers must learn a new epoch before they get its first event.
 	held := c.takeHeld()
 	for _, f := range c.followers {
 		f.rescued = nil
@@ -203,7 +204,7 @@ func (c *channel) inherit(k *packet) {
 	}
 }
 
-// unite takes the events of a second home, which the channel has had during a partition.
+// unite merges the events of a second home, which the channel had during a partition.
 func (c *channel) unite(k *packet) {
 	c.tellGap(newEpoch())
 	c.merge(k.events)
@@ -215,8 +216,8 @@ func (c *channel) unite(k *packet) {
 	}
 }
 
-// dropStrays ends the wait of what came here for a move that did not happen. Held events are not passed on,
-// for later ones of their publishers may have reached the home before them.
+// dropStrays drops the followers and held events that came here for a move that did not happen. It does not forward
+// the events, because later events of their publishers may have reached the home already.
 func (c *channel) dropStrays(v *view) {
 	home := v.homeOf(c.app, c.hash)
 	if c.home || home == nil || !v.settled {
@@ -227,7 +228,7 @@ func (c *channel) dropStrays(v *view) {
 	c.giveUpHeld(home)
 }
 
-// giveUpHeld drops the held events, and has the home tell that.
+// giveUpHeld drops the held events, and makes the home send pusher:missed.
 func (c *channel) giveUpHeld(home *peer) {
 	if len(c.takeHeld()) > 0 {
 		home.send(c.address(&packet{verb: sayPublish, origin: fromHub, body: c.missed().frame}))
@@ -241,7 +242,7 @@ func (c *channel) dismissFollowers() {
 	}
 }
 
-// fromFollower handles what another node says to the home. This node may only be about to become that.
+// fromFollower handles a packet that another node sent to the home. This node may not be the home yet.
 func (c *channel) fromFollower(p *peer, k *packet) {
 	f := c.follower(p.node)
 	switch {
@@ -272,7 +273,7 @@ func (c *channel) follower(node string) *follower {
 	return nil
 }
 
-// addFollower replaces all that is known of a node by what it says now.
+// addFollower handles a sayFollow. The packet replaces everything that the channel knew about that node.
 func (c *channel) addFollower(p *peer, k *packet) {
 	f := c.follower(p.node)
 	if f == nil {
@@ -309,7 +310,7 @@ func (c *channel) removeFollower(f *follower) {
 	}
 }
 
-// dropLostFollowers removes those whose connection ended a while ago.
+// dropLostFollowers removes the followers whose connection ended at least followerGrace ago.
 func (c *channel) dropLostFollowers(now int64) {
 	for i := len(c.followers) - 1; i >= 0; i-- {
 		if lost := c.followers[i].peer.lostAt.Load(); lost != 0 && now-lost >= int64(followerGrace) {
@@ -344,7 +345,7 @@ func (c *channel) sendSnapshot(f *follower) {
 	c.app.hub.counts.note(c) // it may have missed the last total
 }
 
-// snapshot is the whole channel, less the events that the receiver has.
+// snapshot returns the whole state of the channel, without the events that the receiver already has.
 func (c *channel) snapshot(verb verb, has position) *packet {
 	h := c.app.hub
 	now := h.time.Load()

@@ -47,47 +47,41 @@ const pongWait = 30 * time.Second
 type Config struct {
 	// Apps are the applications, at least one; IDs and keys are unique.
 	Apps []App
-	// Ping is activity_timeout: how long a client may be silent before it pings, in whole
-	// seconds for the client. The hub asks a quarter later, and closes 30 s after Ping. 0:
-	// DefaultPing.
+	// Ping is activity_timeout: how long a client may be silent before it pings. Clients get it in whole seconds.
+	// The hub pings after 1.25 times Ping, and closes the socket 30 s after Ping. 0: DefaultPing.
 	Ping time.Duration
-	// MaxEventBytes is the largest data of an event. 0: DefaultMaxEventBytes.
+	// MaxEventBytes limits the data of an event. 0: DefaultMaxEventBytes.
 	MaxEventBytes int
-	// MaxHTTPEventBytes is the same over HTTP, and of an event that a client sends. 0:
-	// DefaultMaxHTTPEventBytes.
+	// MaxHTTPEventBytes limits the data of an event from the HTTP API or from a client. 0: DefaultMaxHTTPEventBytes.
 	MaxHTTPEventBytes int
-	// MaxPendingBytes is how many bytes may wait to be written; a quarter more is for the last
-	// events of cache channels. Events that no socket was given
-	// yet count once for each shard that they are for, and half of it at most may be for one;
-	// what only sockets that are behind still need is given up when new events need the space,
-	// and those sockets are closed. 0: DefaultMaxPendingBytes.
+	// MaxPendingBytes is how many bytes may wait to be written. An event that waits for fan-out counts once for each
+	// of its shards, and one shard may use half of the limit. When new events need the space, the hub closes the
+	// sockets that are furthest behind. The last events of cache channels get an extra quarter. 0:
+	// DefaultMaxPendingBytes.
 	MaxPendingBytes int64
-	// MaxConnections is how many sockets are taken. 0: as many as the process may have
-	// descriptors, less a reserve.
+	// MaxConnections is how many sockets the hub accepts. 0: the process's limit of descriptors, minus a reserve.
 	MaxConnections int
-	// MaxVisitorConnections, MaxVisitorSubscriptions and MaxVisitorBytes bound the sockets of one
-	// IPv4 address, or of 64 bits of an IPv6 address, together: how many they are, their
-	// subscriptions, and the bytes that are kept for them alone. 0: the defaults. Addresses of
-	// this machine have no such bounds.
+	// MaxVisitorConnections, MaxVisitorSubscriptions and MaxVisitorBytes limit a visitor: all sockets of one IPv4
+	// address or IPv6 /64. They limit the number of sockets, their subscriptions, and the bytes that are kept only
+	// for them. 0: the defaults. Loopback addresses have no such limits.
 	MaxVisitorConnections   int
 	MaxVisitorSubscriptions int
 	MaxVisitorBytes         int64
-	// History is how long the events of a channel are kept for recovery; MaxHistoryEvents and
-	// MaxHistoryBytes bound them for each channel, and MaxPendingBytes once more for all. 0: the defaults.
+	// History is how long a channel keeps its events for recovery. MaxHistoryEvents and MaxHistoryBytes limit each
+	// channel's history. All histories together have a separate budget of MaxPendingBytes. 0: the defaults.
 	History          time.Duration
 	MaxHistoryEvents int
 	MaxHistoryBytes  int
-	// Cluster makes this hub one with those of other nodes, from Join on. nil: it is alone.
+	// Cluster connects this hub to the hubs of other nodes, once Join is called. nil: a single node.
 	Cluster *Cluster
-	// PushWebhook stores a job durably, whose payload some node is to give to PostWebhook. After an error it
-	// is called again with the same key. It is needed when an App has a WebhookURL.
+	// PushWebhook stores a job durably. The node that runs the job must pass its payload to PostWebhook. After an
+	// error, the hub calls PushWebhook again with the same key. It is required if an App has a WebhookURL.
 	PushWebhook func(ctx context.Context, key string, payload []byte) error
-	// TrustedProxies are believed which client they pass on, by X-Forwarded-For.
+	// TrustedProxies are the proxies whose X-Forwarded-For header the hub believes.
 	TrustedProxies []netip.Prefix
-	// TLS makes the listener one of TLS, which takes two goroutines and some 30 KB more for each
-	// socket. nil: none.
+	// TLS makes the listener use TLS. Each socket then needs two goroutines and about 30 KB more. nil: no TLS.
 	TLS *tls.Config
-	// Clock is the time of time-outs; nil: the machine's.
+	// Clock measures time-outs. nil: the system's clock.
 	Clock clock.Clock
 	Log   *slog.Logger // nil: none
 }
@@ -100,15 +94,15 @@ type Hub struct {
 	shards []*shard
 	next   atomic.Uint64 // the shard of the next socket
 
-	time         atomic.Int64 // of Config.Clock since the machine's boot, as of the last tick, in nanoseconds
+	time         atomic.Int64 // "the hub's time": Config.Clock.Boot at the last tick, in nanoseconds
 	queued       atomic.Int64 // bytes in the batches of all shards
-	backlogBytes atomic.Int64 // bytes that sockets which are behind refer to, and what is kept for one alone
+	backlogBytes atomic.Int64 // bytes in backlogs, and other bytes that are kept for a single socket
 	shedding     sync.Mutex   // held by the goroutine that closes sockets when the budget is used up
 	visitors     visitors
 	complained   atomic.Int64 // the hub's time when the log last said that a visitor has too many sockets
 	cache        cache
 	counts       counts
-	channels     atomic.Int64 // that somebody has subscribed to
+	channels     atomic.Int64 // that have subscribers
 	connections  atomic.Int64
 	messages     atomic.Uint64
 	slow         atomic.Uint64
@@ -136,11 +130,11 @@ type Hub struct {
 	timer    clock.Timer           // of tick; nil when closed
 }
 
-// Status are the figures of a hub. Counters are since it was made.
+// Status holds the statistics of a hub. Counters start at New.
 type Status struct {
 	Connections int    // sockets that are connected
-	Channels    int    // channels that somebody has subscribed to
-	Messages    uint64 // events taken, one for each channel
+	Channels    int    // channels that have subscribers
+	Messages    uint64 // events accepted, counted once for each channel
 	Slow        uint64 // sockets closed because their client did not read
 	Pending     int64  // bytes that wait to be written
 
@@ -148,7 +142,7 @@ type Status struct {
 	History      int64  // bytes of events that are kept for recovery
 	Gaps         uint64 // times that a channel's subscribers were told that they may have missed events
 	Drops        uint64 // times that a peer could not take a channel's events, and got them from the history
-	WebhooksLost uint64 // events of webhooks that were given up because the queue took none
+	WebhooksLost uint64 // webhook events that were dropped because the queue did not accept jobs
 }
 
 // New starts a hub without a listener. Close ends it.
@@ -214,11 +208,11 @@ func (c *Config) setDefaults() {
 
 func (h *Hub) addApps() error {
 	if len(h.cfg.Apps) == 0 {
-		return errors.New("a hub has at least one application")
+		return errors.New("a hub needs at least one application")
 	}
 	for _, one := range h.cfg.Apps {
 		if h.apps[one.ID] != nil || h.keys[one.Key] != nil || one.ID == "" || one.Key == "" || one.Secret == "" {
-			return fmt.Errorf("application %q needs an id and a key of its own, and a secret", one.ID)
+			return fmt.Errorf("application %q needs a unique id, a unique key and a secret", one.ID)
 		}
 		one.MaxMembers = cmp.Or(one.MaxMembers, DefaultMaxMembers)
 		one.MaxClientEvents = cmp.Or(one.MaxClientEvents, DefaultMaxClientEvents)
@@ -229,8 +223,8 @@ func (h *Hub) addApps() error {
 	return nil
 }
 
-// descriptors is how many sockets the process has descriptors for: an eighth of them, at most
-// 1,024, is for everything else.
+// descriptors returns how many descriptors sockets may use. An eighth of the process's limit, at most 1,024, is
+// reserved for everything else.
 func descriptors() int {
 	var r unix.Rlimit
 	if err := unix.Getrlimit(unix.RLIMIT_NOFILE, &r); err != nil {
@@ -247,14 +241,14 @@ func newID() uint64 {
 	return binary.LittleEndian.Uint64(b[:])
 }
 
-// greeting tells a client who it is, and how long it may be silent.
+// greeting tells a client its socket id, and how long it may be silent.
 func (h *Hub) greeting(socketID string) []byte {
 	seconds := max(int(h.cfg.Ping/time.Second), 1)
 	return appendEvent(nil, "pusher:connection_established",
 		"", `{"socket_id":"`+socketID+`","activity_timeout":`+strconv.Itoa(seconds)+`}`)
 }
 
-// Status returns the figures of now.
+// Status returns the current statistics.
 func (h *Hub) Status() Status {
 	h.hooks.mu.Lock()
 	defer h.hooks.mu.Unlock()
@@ -287,7 +281,7 @@ func (h *Hub) tick() {
 		}
 	}
 	h.counts.tell()
-	if !paused { // or others may have reported them
+	if !paused { // during a pause, other nodes may have reported these ends
 		h.hooks.endDue(time.Duration(now))
 	}
 
@@ -298,9 +292,9 @@ func (h *Hub) tick() {
 	}
 }
 
-// Drain stops accepting sockets and closes the open ones, so that their clients go elsewhere. It
-// spreads that over up to five seconds, or until ctx ends. Events are accepted until Close. The
-// other nodes get its channels, and the queue its last webhooks.
+// Drain stops accepting sockets and closes the open ones, so that their clients go to other nodes. It spreads the
+// closes over up to five seconds, or until ctx ends. It also hands the channels over to the other nodes, and pushes
+// the last webhooks. The hub accepts events until Close.
 func (h *Hub) Drain(ctx context.Context) {
 	h.stopListening()
 
@@ -312,7 +306,7 @@ func (h *Hub) Drain(ctx context.Context) {
 		c.close(closeReconnect, "the server leaves: reconnect")
 	}
 
-	await(meetWithin, func() bool { return h.mesh.view.Load().settled }) // from then on others report
+	await(meetWithin, func() bool { return h.mesh.view.Load().settled }) // then other nodes report webhooks
 	h.hooks.flush()
 }
 
@@ -321,8 +315,8 @@ const (
 	drainOver = 5 * time.Second
 )
 
-// drainPause is how long a drain waits before it closes socket i of n: at least five are
-// closed each step, a hundred a second.
+// drainPause is how long Drain waits before it closes socket i of n. Each step closes at least five sockets, which is
+// a hundred a second.
 func drainPause(i, n int) time.Duration {
 	group := max(5, (n+int(drainOver/drainStep)-1)/int(drainOver/drainStep))
 	if i > 0 && i%group == 0 {
@@ -346,12 +340,12 @@ func (h *Hub) stopListening() {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
-	_ = h.server.ShutdownWithContext(ctx) // the rest ends by its time limits
-	_ = ln.Close()                        // Serve may not have come to it
+	_ = h.server.ShutdownWithContext(ctx) // the remaining connections time out
+	_ = ln.Close()                        // Serve may not have passed it to the server yet
 }
 
-// Close ends the hub: it closes what Drain has not, gives clients a second to take it, and
-// cuts off who is left. It is idempotent.
+// Close stops the hub. It closes the sockets that Drain has not closed, gives their clients a second to answer, and
+// then cuts off the rest. It is idempotent.
 func (h *Hub) Close() {
 	h.stopListening()
 	if h.closed.Swap(true) {
@@ -379,10 +373,10 @@ func (h *Hub) Close() {
 
 	h.mu.Lock()
 	if h.handed != nil {
-		_ = h.handed.Close() // whoever waits there is told by that
+		_ = h.handed.Close() // this also fails the connections that wait there
 	}
 	for c := range h.bridges {
-		_ = c.Close() // a client may not take what is copied to it
+		_ = c.Close() // the copy may be blocked on a client that does not read
 	}
 	h.timer.Stop()
 	h.timer = nil
@@ -395,7 +389,7 @@ func (h *Hub) Close() {
 	h.running.Wait()
 }
 
-// await waits until done reports true, or for d.
+// await polls done for at most d, and reports whether it became true.
 func await(d time.Duration, done func() bool) bool {
 	for end := time.Now().Add(d); !done(); time.Sleep(2 * time.Millisecond) {
 		if time.Now().After(end) {

@@ -14,16 +14,16 @@ import (
 	"pogod/internal/wake"
 )
 
-// Cluster is how a hub reaches those of the other nodes.
+// Cluster is how a hub reaches the hubs of the other nodes.
 type Cluster struct {
 	// Node is the id of this node.
 	Node string
-	// Others returns the names of the other nodes by their ids, also of those that are down.
+	// Others returns the names of the other nodes by their ids, including nodes that are down.
 	Others func() map[string]string
-	// Dial connects to a node, which gives its end to ServePeer. It returns within seconds. Close of the
-	// connection must not wait.
+	// Dial connects to a node, which passes its end of the connection to ServePeer. Dial returns within seconds. The
+	// connection's Close must not block.
 	Dial func(node string) (net.Conn, error)
-	// KnowsLeader reports whether this node knows a leader of the cluster. It must not wait.
+	// KnowsLeader reports whether this node knows a leader of the cluster. It must not block.
 	KnowsLeader func() bool
 }
 
@@ -31,50 +31,54 @@ const (
 	// roundEvery is how often peers are pinged. Time among peers is counted in such rounds.
 	roundEvery  = 500 * time.Millisecond
 	redialAfter = 200 * time.Millisecond
-	// meetWithin is how long a node waits for its peers when it comes and when it leaves.
+	// meetWithin is how long a node waits for its peers when it joins and when it leaves.
 	meetWithin = time.Second
 )
 
-// mesh is the hub's connections to the other hubs. A hub alone has one without peers.
+// mesh holds the hub's connections to the other hubs. A single node has a mesh without peers.
 type mesh struct {
 	Cluster
 	hub       *Hub
 	process   uint64               // see hello.Process
 	view      atomic.Pointer[view] // replaced under mu
-	published *traffic             // by this node; nil: it is alone
+	published *traffic             // by this node; nil on a single node
 	turns     atomic.Uint32        // as peer.turns, for this node's own events
 	others    atomic.Int32         // len(Others()) in the last round
 	maxPause  time.Duration        // see wasSilent
 	tickets   atomic.Uint64
 	pingedAt  atomic.Pointer[time.Time]
-	pingedIn  atomic.Uint32 // round, for those who cannot take mu
-	questions sync.Map      // of chan []byte by ticket: those that wait for their answer
+	pingedIn  atomic.Uint32 // a copy of round, for callers that cannot take mu
+	questions sync.Map      // ticket to chan []byte: the questions that wait for an answer
 
 	wake    chan struct{} // holds one signal: there is a new view
 	life    context.Context
 	end     context.CancelFunc // called under mu
 	running sync.WaitGroup
 
-	// mu guards the rest. Who publishes holds it for reading. It comes before every other lock.
-	mu        sync.RWMutex
-	peers     map[string]*peer    // by node
-	dialing   map[string]bool     // nodes that a goroutine keeps connected
-	confirmed map[string]uint32   // of each node that was a peer and has not said bye: the round of its last pong
-	absent    map[string]*absence // by node
-	died      bool                // a node may have taken events with it, and the channels were not told yet
-	doubts    []packet            // for moveChannels
-	status    status              // as the peers have it
-	settled   *view               // the last that was, since Join; nil: none yet
-	serving   bool                // between Join and Drain
-	done      bool                // see status.Done
-	led       bool                // KnowsLeader() in the last round
+	// mu guards the rest. Publishers hold it for reading. It is taken before every other lock.
+	mu      sync.RWMutex
+	peers   map[string]*peer    // by node
+	dialing map[string]bool     // nodes that a goroutine keeps connected
+	absent  map[string]*absence // by node
+	died    bool                // a node may have died with unsent events, and the channels were not told yet
+	doubts  []packet            // sayDoubt packets that moveChannels has yet to apply to this node's channels
+	status  status              // the last one sent to the peers
+	settled *view               // the last settled view since Join; nil: none yet
+	serving bool                // between Join and Drain
+	done    bool                // see status.Done
+	led     bool                // KnowsLeader() in the last round
 
-	round        uint32
+	// The keys are the known hubs: every node that was a peer, until it says bye or is removed from the cluster.
+	// The value is the round of the node's last pong, or 1 before its first. The node has received everything
+	// that this node sent it before that round.
+	confirmed map[string]uint32
+
+	round        uint32 // the current round
 	completeAt   uint32 // the last round in which this node had all peers that others have
-	ineligibleAt uint32 // the last in which it took no channels
-	settledAt    uint32 // the last in which the view was settled by agreement
-	aloneFrom    uint32 // the first in which it may go on without any peer
-	apartFrom    uint32 // the first whose events the other side of a partition may lack; 0: that was told
+	ineligibleAt uint32 // the last round in which this node took no channels
+	settledAt    uint32 // the last round in which the view was settled by agreement
+	aloneFrom    uint32 // the first round in which this node may go on without any peer
+	apartFrom    uint32 // the first round whose events the other side of a partition may lack; 0: none to tell
 }
 
 func newMesh(h *Hub) *mesh {
@@ -95,12 +99,12 @@ func (h *Hub) clustered() bool { return h.cfg.Cluster != nil }
 
 func (m *mesh) lacksPeer() bool { return len(m.view.Load().peers) < int(m.others.Load()) }
 
-// Join connects a hub with Config.Cluster to the others and takes its share of the channels. It waits a
-// second at most for those that are down. Call it once, before sockets are served and events published.
+// Join connects a hub with Config.Cluster to the other hubs, and takes its share of the channels. It waits at most a
+// second for nodes that are down. Call it once, before you serve sockets or publish events.
 func (h *Hub) Join() {
 	m := h.mesh
 	m.running.Go(m.moveChannels) // ended by close
-	m.running.Go(m.countRounds)  // as well
+	m.running.Go(m.countRounds)  // ended by close
 
 	await(meetWithin, func() bool {
 		v := m.view.Load()
@@ -109,7 +113,7 @@ func (h *Hub) Join() {
 	m.change(func() { m.serving = true })
 }
 
-// change calls f under the lock, and makes the view that follows from it.
+// change calls f under mu, and then updates the view.
 func (m *mesh) change(f func()) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -144,15 +148,16 @@ func (m *mesh) ping() {
 	m.view.Load().broadcast(&packet{verb: sayPing, reached: m.hub.serials.now(), round: uint64(m.round)})
 }
 
-// wasSilent reports whether this node was paused for so long that its peers have given it up. What they sent before
-// is not read then: their later events have gone to other homes, and have lower serials than these would get.
+// wasSilent reports whether this node was paused for so long that its peers count it as lost. The node must then drop
+// their unread packets. Their later events have gone to other homes, so the unread events would get higher serials
+// than events that were published after them.
 func (m *mesh) wasSilent() bool {
 	at := m.pingedAt.Load()
 	return at != nil && time.Since(*at) > m.maxPause
 }
 
-// track dials nodes that have joined the cluster and forgets those that were removed. Of two nodes the
-// one with the smaller id dials. The caller holds mu.
+// track dials nodes that have joined the cluster, and forgets nodes that were removed. Of two nodes, the one with the
+// smaller id dials. The caller holds mu.
 func (m *mesh) track(others map[string]string) {
 	for node := range others {
 		if m.Node < node && !m.dialing[node] {
@@ -185,7 +190,7 @@ func (m *mesh) keepConnected(node string) {
 	}
 }
 
-// ServePeer speaks with the hub of another node until the connection ends, and closes it.
+// ServePeer serves a connection to the hub of another node until the connection ends, and then closes it.
 func (h *Hub) ServePeer(node string, conn net.Conn) {
 	m, p := h.mesh, newPeer(h, node, conn)
 	var writer sync.WaitGroup
@@ -193,7 +198,7 @@ func (h *Hub) ServePeer(node string, conn net.Conn) {
 	defer writer.Wait()
 	defer p.close()
 
-	// A hub that has said bye greets nobody: it would count as lost.
+	// A hub that has said bye must not greet a peer again: the peer would then count it as lost.
 	r := bufio.NewReaderSize(p, writePart)
 	if m.closed() || !m.greet(p, r) || !m.attach(p) {
 		return
@@ -210,17 +215,18 @@ func (h *Hub) ServePeer(node string, conn net.Conn) {
 
 	m.change(func() { m.detach(p) })
 	if !errors.Is(err, errBye) && !h.closed.Load() {
-		h.cfg.Log.Warn("websocket: the hub of another node was lost", "node", node, "reason", err)
+		h.cfg.Log.Warn("websocket: lost the connection to the hub of another node", "node", node, "reason", err)
 	}
 }
 
 // hello is the first packet each way.
 type hello struct {
-	Process uint64              // a random id, which is another at each start of the node
+	Process uint64              // a random id that changes at each start of the node
 	Apps    map[string]*appMark // by id
 	StoodIn bool                // the sender has reported facts while the receiver was lost, so its facts are newer
 }
 
+// greet exchanges hellos, and reports whether that worked.
 func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
 	own := hello{m.process, m.hub.appMarks(), m.hub.hooks.stoodInFor(p.node)}
 	body, _ := json.Marshal(own) // of strings
@@ -237,13 +243,14 @@ func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
 	p.heard = m.confirmed[p.node]
 	m.mu.RUnlock()
 
+	// The peer's facts replace this node's. If each has stood in for the other, the smaller id wins.
 	if theirs.StoodIn && (!own.StoodIn || p.node < m.Node) {
 		m.hub.hooks.forget(p)
 	}
 	return true
 }
 
-// attach makes a peer count, and counts its reader as running; false: the mesh is closed.
+// attach adds a peer to the mesh, and counts its reader in m.running. It returns false if the mesh is closed.
 func (m *mesh) attach(p *peer) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -259,14 +266,15 @@ func (m *mesh) attach(p *peer) bool {
 	m.endAbsence(p.node, p.process)
 	m.running.Add(1)
 
-	// The channels that it has kept meanwhile did not get what was published here.
+	// The peer may have kept channels while the two were apart. They did not get what was published here.
 	m.confirmed[p.node] = m.unconfirmed(p.node)
 	p.send(&packet{verb: sayDoubt, body: m.published.since(m.confirmed[p.node])})
 	m.update()
 	return true
 }
 
-// detach is the end of a peer. The caller holds mu.
+// detach removes a peer and closes its connection. Unless the peer said bye, the channels that this node has
+// published to through it since its last pong are in doubt. The caller holds mu.
 func (m *mesh) detach(p *peer) {
 	if m.peers[p.node] != p {
 		return
@@ -296,13 +304,13 @@ func (m *mesh) receive(p *peer, k *packet) error {
 		return errSilent
 	}
 	if p.lostAt.Load() != 0 {
-		return io.EOF // a newer connection speaks for the node
+		return io.EOF // the peer was detached, and a newer connection may have replaced it
 	}
 	m.hub.serials.advance(max(k.reached, k.serial))
 
 	switch k.verb {
 	case sayPing:
-		if m.view.Load().settled {
+		if m.view.Load().settled { // only then has every event from the peer found its home
 			p.send(&packet{verb: sayPong, round: k.round})
 		}
 	case sayPong:
@@ -342,16 +350,16 @@ func (a *app) receive(p *peer, k *packet) {
 	c := a.lock(k.channel)
 	defer c.unlock()
 	switch {
-	case h.mesh.wasSilent() || p.lostAt.Load() != 0: // while this packet waited, later ones may have passed it
-	case k.verb < saySnapshot:
+	case h.mesh.wasSilent() || p.lostAt.Load() != 0: // drop it: later packets may have overtaken it
+	case k.verb < saySnapshot: // the verbs that go to a home
 		c.fromFollower(p, k)
 	case p == c.source:
 		c.fromHome(k)
 	}
 }
 
-// lost returns the known hubs that neither this one nor a peer reaches, and whether this one is cut off: they are
-// the majority, or it is outnumbered.
+// lost returns the known hubs that neither this node nor a peer reaches. cutOff is true if they are more than half of
+// all known hubs, this one included, or if view.outnumbered is set.
 func (m *mesh) lost() (nodes map[string]bool, cutOff bool) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
@@ -369,7 +377,7 @@ func (m *mesh) lost() (nodes map[string]bool, cutOff bool) {
 	return nodes, 2*len(nodes) > len(m.confirmed)+1 || m.view.Load().outnumbered
 }
 
-// retire has the others take this node's channels. Its sockets go on getting their events.
+// retire makes the other nodes take this node's channels. Its sockets still get their events.
 func (m *mesh) retire() {
 	if m.hub.clustered() {
 		m.change(func() { m.serving = false })
@@ -378,11 +386,11 @@ func (m *mesh) retire() {
 
 func (m *mesh) closed() bool { return m.life.Err() != nil }
 
-// close says bye when all is handed over, and ends the connections.
+// close says bye if all channels are handed over in time, and closes the connections.
 func (m *mesh) close() {
 	settled := await(meetWithin, func() bool { return m.view.Load().settled })
 	m.mu.Lock()
-	m.tellAbsences(0) // this node may be the only one that knows of them
+	m.tellAbsences(0) // this node may be the only one that knows about the absent nodes
 	m.end()
 	v := m.view.Load()
 	m.mu.Unlock()

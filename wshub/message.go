@@ -32,13 +32,13 @@ func unquote(value json.RawMessage) []byte {
 	return []byte(text)
 }
 
-// appendEvent appends the frame of an event: {"event","channel","data"}, the data as a
-// string. Without a channel it has none.
+// appendEvent appends the frame of an event: {"event","channel","data"}, with the data as a string. An empty channel
+// is left out.
 func appendEvent[S ~string | ~[]byte](b []byte, event, channel, data S) []byte {
 	return appendEventOf(b, event, channel, data, "")
 }
 
-// appendEventOf is appendEvent with the user_id of who sent the event, if it has one.
+// appendEventOf is appendEvent with the sender's user_id, unless user is empty.
 func appendEventOf[S ~string | ~[]byte](b []byte, event, channel, data S, user string) []byte {
 	at := len(b)
 	b = append(b, make([]byte, maxHeader)...) // the length is known when all is written
@@ -60,8 +60,7 @@ func appendEventOf[S ~string | ~[]byte](b []byte, event, channel, data S, user s
 	return append(b[:at+len(head)], payload...)
 }
 
-// errorFrame is a pusher:error. Clients know the codes that end a connection; others
-// are null.
+// errorFrame returns a pusher:error. Code 0 is sent as null, for errors that have no code in Pusher's protocol.
 func errorFrame(code int, message string) []byte {
 	number := "null"
 	if code != 0 {

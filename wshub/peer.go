@@ -13,32 +13,37 @@ import (
 )
 
 const (
-	// silenceLimit is how long a peer may send no byte, or take none, before it counts as lost.
+	// silenceLimit is how long a peer may send nothing, or read nothing, before it counts as lost.
 	silenceLimit = 3 * time.Second
-	// writePart is how many bytes are written under one deadline, and about how many of snapshots are
-	// made for one write.
+	// writePart is how many bytes are written under one deadline. It is also about how many bytes of snapshots the
+	// writer makes for one write.
 	writePart = 64 << 10
-	// overdraft is how many bytes beyond its limit may wait for a peer, of what cannot be dropped.
+	// overdraft is how many bytes may wait for a peer beyond its limit, for packets that cannot be dropped.
 	overdraft = 64 << 20
 )
 
-// peer is one connection to the hub of another node. A node that connects again is another peer.
+// peer is one connection to the hub of another node. A node that reconnects becomes a new peer.
+//
+// When the connection is full, a channel does not queue its updates. It notes in owed that it owes the peer its whole
+// state, and the writer fetches that later (channel.catchUp). This works in both directions: a home owes a snapshot
+// to a follower that is behind, and a follower owes a sayFollow to its home.
 type peer struct {
 	hub     *Hub
 	node    string
 	seed    uint64 // the hash of node
 	process uint64 // see hello.Process
-	heard   uint32 // the node's earlier connections have brought it all from before this round; 0: it had none
+	heard   uint32 // earlier connections delivered everything sent before this round; 0: there were none
 	apps    map[string]*appMark
 	conn    net.Conn
 	sent    traffic       // what was published to it
-	turns   atomic.Uint32 // how often it may have turned from this node to another home; its loss counts too
+	turns   atomic.Uint32 // rises when the peer may start publishing to another home instead, or is lost
 	lostAt  atomic.Int64  // the hub's time; 0: it is connected
 
-	status  status // the last that it sent; mesh.mu guards it
-	saidBye bool   // as well
-	isNew   bool   // as well: this node had not met it, or it had said bye
-	metAt   uint32 // as well: the round in which it was attached
+	// mesh.mu guards this group.
+	status  status // the last one that it sent
+	saidBye bool
+	isNew   bool   // it was not a known hub: this node had not met it, or it had said bye
+	metAt   uint32 // the round in which it was attached
 
 	mu      sync.Mutex // guards the rest
 	changed sync.Cond
@@ -63,7 +68,7 @@ func (p *peer) full() bool {
 	return len(p.out) >= p.limit()
 }
 
-// offer sends a packet, unless too much waits already. It never waits.
+// offer sends a packet unless the connection is full, and reports whether it did. It never blocks.
 func (p *peer) offer(k *packet) bool {
 	if p.full() {
 		return false
@@ -72,7 +77,8 @@ func (p *peer) offer(k *packet) bool {
 	return true
 }
 
-// send sends a packet that cannot be dropped, or ends the connection. It never waits.
+// send sends a packet that cannot be dropped. If even the overdraft is used up, it closes the connection. It never
+// blocks.
 func (p *peer) send(k *packet) {
 	p.mu.Lock()
 	hopeless := len(p.out) > p.limit()+overdraft
@@ -103,7 +109,7 @@ func (p *peer) clogged() bool {
 	return int64(p.owed.Len()) >= p.hub.cfg.MaxPendingBytes/channelCost
 }
 
-// owe has the writer call c.catchUp when it has time.
+// owe makes the writer call c.catchUp when it has time.
 func (p *peer) owe(c *channel) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -133,12 +139,12 @@ func (p *peer) close() {
 	_ = p.conn.Close() // which ends reader and writer
 }
 
-// write writes until the connection ends. While it does, the next packets gather.
+// write writes until the connection ends. During one write, the next packets gather in p.out.
 func (p *peer) write() {
 	var b []byte
 	for {
 		if cap(b) > 16*writePart {
-			b = nil // a burst is not paid for for ever
+			b = nil // do not keep the large buffer of a burst
 		}
 		var more bool
 		if b, more = p.take(b[:0]); !more {
@@ -155,7 +161,7 @@ func (p *peer) write() {
 	}
 }
 
-// take waits for something to write, and leaves spare in its place.
+// take waits for bytes to write and returns them, with the packets of some owed channels. spare becomes p.out.
 func (p *peer) take(spare []byte) (b []byte, more bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -199,7 +205,8 @@ func readPacket(r *bufio.Reader, k *packet) error {
 	return nil
 }
 
-// readBytes returns n bytes, good until the next read. It takes memory as they come, not as n promises.
+// readBytes returns n bytes, which are valid until the next read. It allocates as bytes arrive, so a wrong n cannot
+// exhaust the memory.
 func readBytes(r *bufio.Reader, n int) ([]byte, error) {
 	if n <= r.Size() {
 		b, err := r.Peek(n)

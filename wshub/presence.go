@@ -9,9 +9,9 @@ import (
 )
 
 const (
-	// DefaultMaxMembers is how many users a presence channel has at most, unless its App says so.
+	// DefaultMaxMembers is how many users a presence channel has at most, unless its App sets a limit.
 	DefaultMaxMembers = 1000
-	// maxMember bounds what is said of one user, in bytes.
+	// maxMember limits the channel_data of one user, in bytes.
 	maxMember = 8 << 10
 	// maxUser is the longest id of a user, in bytes.
 	maxUser = 128
@@ -20,7 +20,7 @@ const (
 // member is a user on a presence channel. It is present while any of the last three fields says so.
 type member struct {
 	id      string
-	info    json.RawMessage // nil: nothing is said of it
+	info    json.RawMessage // user_info; nil: none
 	sockets int32           // on this node
 	nodes   int16           // at the home: the followers that have it
 	listed  bool            // at a follower: the home has it
@@ -31,7 +31,7 @@ func (m *member) present() bool { return m.here() || m.nodes > 0 || m.listed }
 
 func (m *member) size() int { return len(m.id) + len(m.info) }
 
-// list notes that the home has the member. Each tab may say something else of a user: what the home says counts.
+// list notes that the home has the member. Each tab may send a different user_info, and the home's version wins.
 func (m *member) list(info []byte) {
 	m.listed = true
 	if !bytes.Equal(m.info, info) {
@@ -108,7 +108,7 @@ func (c *channel) memberFrame(m *member) []byte {
 	return appendEvent(nil, "pusher_internal:member_added", c.name, string(data)+"}")
 }
 
-// addSockets counts a user's sockets on this node, and tells the home of the first and the last.
+// addSockets adds n to a user's sockets on this node. It tells the home when the first opens and the last closes.
 func (c *channel) addSockets(id string, info []byte, n int32) *member {
 	return c.changeMember(id, info, func(m *member) {
 		was := m.here()
@@ -120,7 +120,7 @@ func (c *channel) addSockets(id string, info []byte, n int32) *member {
 	})
 }
 
-// setListed takes the home's list of members.
+// setListed applies the home's list of members.
 func (c *channel) setListed(list []packet) {
 	ids := make(map[string]bool, len(list))
 	for _, k := range list {
@@ -132,7 +132,7 @@ func (c *channel) setListed(list []packet) {
 	}
 }
 
-// setMembersOf takes a follower's list of its own members.
+// setMembersOf applies a follower's list of its own members.
 func (c *channel) setMembersOf(f *follower, list []packet) {
 	gone := maps.Clone(f.members)
 	for _, k := range list {
@@ -159,7 +159,8 @@ func (c *channel) setMemberOf(f *follower, id string, info []byte, present bool)
 	}
 }
 
-// digest is the same at a follower and at the home if they agree on who is there, and who is the follower's.
+// digest hashes the members. A follower and its home get the same result if they agree on who is a member, and on
+// which members have sockets on the follower.
 func (c *channel) digest(ofFollower func(*member) bool) (sum uint64) {
 	for id, m := range c.members {
 		if ofFollower(m) {

@@ -22,19 +22,19 @@ var (
 	ErrNotJSON = errors.New("data is not JSON")
 	// ErrClosed is returned when the hub has closed.
 	ErrClosed = errors.New("hub closed")
-	// ErrHubFull is returned when the shards together have no space for the event, or the connection to its home.
+	// ErrHubFull is returned when the hub's budget, or the connection to the event's home, has no space for it.
 	ErrHubFull = errors.New("hub queue full")
-	// ErrShardFull is returned when a shard has none.
+	// ErrShardFull is returned when one shard has no space for the event.
 	ErrShardFull = errors.New("shard queue full")
 )
 
 // Message is one event for the subscribers of channels. Publish keeps none of its bytes.
 type Message struct {
 	App      []byte   // an App's ID
-	Channels [][]byte // any name within the limit is taken
+	Channels [][]byte // any name within the limit is accepted
 	Event    []byte
 	Data     []byte // JSON; clients get it as a string
-	Except   []byte // a socket id: that socket does not get it; anything else excepts nobody
+	Except   []byte // the id of a socket that does not get the event; any other text is ignored
 }
 
 // Has reports whether an application has the id.
@@ -60,10 +60,10 @@ type target struct {
 
 	channel *channel
 	on      uint64 // the shards that it was reserved for
-	entered bool   // the channel is to be left
+	entered bool   // publish holds a reference to the channel, and must call leave
 }
 
-// scratch is memory of one Publish.
+// scratch holds the reusable buffers of one Publish.
 type scratch struct {
 	posts   []post
 	frames  []byte
@@ -72,7 +72,7 @@ type scratch struct {
 
 var scratches = sync.Pool{New: func() any { return new(scratch) }}
 
-// release forgets all that refers to what a publisher gave.
+// release drops all references to the publisher's bytes, and returns s to the pool unless it is large.
 func (s *scratch) release() {
 	if cap(s.frames) > maxBatch {
 		return
@@ -159,7 +159,7 @@ func (h *Hub) send(a *app, t *target) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	h.count(t.on, -len(t.frame)) // toShards counts what the shards really get
-	if c.kept || t.entered {     // or its last subscriber has left since addTarget
+	if c.kept || t.entered {     // otherwise its last subscriber has left since addTarget
 		c.accept(publication{
 			frame: t.frame, except: t.except, origin: t.origin, rerouted: rerouted, turns: &h.mesh.turns,
 		})
@@ -222,7 +222,7 @@ func (h *Hub) reserve(targets []target) error {
 		return h.reserveQueued(targets)
 	}
 
-	// Publishers that find a connection free at the same moment must not end it together.
+	// Many publishers may find a connection free at once. Together they must not exceed its overdraft.
 	err := ErrHubFull
 	if h.outgoing.Add(remote) <= overdraft/2 {
 		err = h.reserveQueued(targets)
@@ -266,8 +266,8 @@ func (h *Hub) reserveQueued(targets []target) error {
 	return nil
 }
 
-// awaitShards holds the reader of a peer back while too much is queued. Fan-out waits for no socket, so this
-// ends; meanwhile the peer drops or refuses.
+// awaitShards pauses the reader of a peer while too much is queued. The pause is short, because fan-out waits for no
+// socket. Meanwhile the peer drops or refuses events.
 func (h *Hub) awaitShards() {
 	h.shed()
 	if free := func() bool { return h.queued.Load() <= h.cfg.MaxPendingBytes }; !free() {

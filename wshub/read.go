@@ -20,7 +20,7 @@ const (
 // reports the socket again.
 func (c *conn) receive(buf []byte) {
 	n := copy(buf, c.in)
-	m, err := unix.Read(c.fd, buf[n:]) // the reader alone closes fd, and this is the reader
+	m, err := unix.Read(c.fd, buf[n:]) // only the reader closes fd, and this is the reader
 	if err == unix.EINTR || err == unix.EAGAIN {
 		return
 	}
@@ -53,7 +53,7 @@ func (c *conn) consume(b []byte) {
 // keep keeps the beginning of a frame, and counts what is kept of messages that have not ended.
 func (c *conn) keep(b []byte) {
 	if cap(c.in) > 2*len(b) {
-		c.in = nil // only its length counts, and most sockets say nothing for long
+		c.in = nil // the budget counts only its length, and most sockets are idle for long
 	}
 	c.in = append(c.in[:0], b...)
 
@@ -162,7 +162,7 @@ func (c *conn) message(text []byte) {
 	}
 }
 
-// clip shortens what a client sent.
+// clip shortens a client's text for use in an error message.
 func clip(s string) string {
 	if len(s) > 64 {
 		s = s[:64] + "..."
@@ -220,8 +220,8 @@ func (c *conn) subscribe(d requestData) {
 	}
 }
 
-// member is who the client is on a presence channel: as the signed data says, or without them
-// the user who has signed in.
+// member returns the client's identity on a presence channel. It comes from the signed data or, if there is none,
+// from the signed-in user.
 func (c *conn) member(data string) (*member, error) {
 	if data == "" && c.user != nil {
 		return &member{id: c.user.id, info: c.user.info}, nil

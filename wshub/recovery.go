@@ -7,7 +7,7 @@ import (
 	"strconv"
 )
 
-// What a client gets that comes back. The caller of each method here holds the channel's lock.
+// What a client gets when it reconnects. The caller of each method here holds the channel's lock.
 
 // recoverData is "recover" in a pusher:subscribe. It is empty the first time.
 type recoverData struct {
@@ -17,12 +17,13 @@ type recoverData struct {
 	SocketID string `json:"socket_id"`
 }
 
-// recovery is what a client asks for that wants to miss nothing.
+// recovery is a client's request for the events that it missed. A first subscription has neither flag set. A client
+// that returns without a valid pass gets nothing from the history, and is told that it has not recovered.
 type recovery struct {
-	returns  bool   // it had subscribed before
-	allowed  bool   // its pass covers its position
+	returns  bool   // the client sent an epoch, so the answer must say whether it has recovered
+	allowed  bool   // its pass is signed and covers its position, so it may read the history
 	position        // of its last event
-	socket   uint64 // its id then: what was not for that socket is not for this one
+	socket   uint64 // its former socket: events that excluded that socket exclude this one too
 }
 
 // pass lets a client recover the events after a serial. It is signed, so no client recovers events from before it was
@@ -36,7 +37,7 @@ func (c *channel) epochField() string { return fmt.Sprintf(`,"epoch":"%x"`, c.ep
 
 func (c *channel) newRecovery(d *recoverData) *recovery {
 	var admitted uint64
-	_, _ = fmt.Sscanf(d.Pass, "%d.", &admitted) // or the signature is wrong
+	_, _ = fmt.Sscanf(d.Pass, "%d.", &admitted) // if this fails, so does the signature check
 
 	r := &recovery{returns: d.Epoch != "", position: position{serial: d.Serial}}
 	r.allowed = hmac.Equal([]byte(d.Pass), []byte(c.pass(admitted))) && d.Serial >= admitted
@@ -45,16 +46,17 @@ func (c *channel) newRecovery(d *recoverData) *recovery {
 	return r
 }
 
-// maxLead is how far, in serials, a client from a quicker node is believed to be ahead of this one: ten seconds.
+// maxLead is how far a client's serial may be ahead of this node's clock: ten seconds. The client may come from a
+// node whose clock is faster.
 const maxLead = 10e6
 
-// fromAhead reports whether a client may come from the other side of a partition, whose clock is ahead. Going on
-// here, it would either miss this side's events or get the other side's again.
+// fromAhead reports whether a client may come from the other side of a partition, whose clock is ahead. If it
+// continued here, it would either miss this side's events or get the other side's events twice.
 func (c *channel) fromAhead(r *recovery) bool {
 	return r != nil && r.allowed && r.epoch != c.epoch && r.serial >= c.nextSerial() && c.app.hub.mesh.lacksPeer()
 }
 
-// resume returns the serial after which a client goes on, and whether it then misses nothing.
+// resume returns the serial after which a client continues, and whether it then misses nothing.
 func (c *channel) resume(r *recovery) (serial uint64, recovered bool) {
 	if r == nil || !r.allowed {
 		return c.latest(), false
@@ -64,16 +66,16 @@ func (c *channel) resume(r *recovery) (serial uint64, recovered bool) {
 	switch next := c.nextSerial(); {
 	case r.epoch == c.epoch && r.serial >= c.history.floor && r.serial < next+maxLead:
 		return r.serial, true
-	case r.serial >= next: // from a clock that no node has any more: it would hide the events to come
+	case r.serial >= next: // no node has that clock any more, and the serial would hide future events
 		return next - 1, false
-	case len(c.after(r.serial)) == 0: // so that the same gap is not told at its next return
+	case len(c.after(r.serial)) == 0: // skip the gap, so that the client's next return does not report it again
 		return max(r.serial, c.history.floor), false
 	default:
 		return r.serial, false
 	}
 }
 
-// replay is the answer to a subscription with recovery: the greeting with its position, and the events since.
+// replay returns the answer to a subscription with recovery: the greeting with a position, and the later events.
 func (c *channel) replay(r *recovery, from uint64, recovered bool) (frames []byte) {
 	fields := fmt.Sprintf(`%s,"serial":%d,"pass":"%s"`, c.epochField(), from, c.pass(from))
 	switch {
@@ -81,7 +83,7 @@ func (c *channel) replay(r *recovery, from uint64, recovered bool) (frames []byt
 		frames = withFields(c.greeting(), fields)
 	case recovered:
 		frames = withFields(c.greeting(), fields+`,"recovered":true`)
-	default: // the new position comes with the word of the gap, so that no client has one without the other
+	default: // pusher:missed carries the new position, so that no client gets one without the other
 		frames = append(withFields(c.greeting(), `,"recovered":false`), withFields(c.missed().frame, fields)...)
 	}
 
@@ -101,7 +103,8 @@ func (c *channel) replay(r *recovery, from uint64, recovered bool) (frames []byt
 	return frames
 }
 
-// skipped stands for an event that leaves a client out, and moves its position on. It needs no lock.
+// skipped returns the frame that replaces an event which excludes a client. It advances the client's position. It
+// needs no lock.
 func (c *channel) skipped(serial uint64) []byte {
 	return withSerial(appendEvent(nil, "pusher_internal:skipped", c.name, "{}"), serial)
 }

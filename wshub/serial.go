@@ -13,8 +13,8 @@ type position struct {
 
 func newEpoch() uint64 { return newID() | 1 }
 
-// serialClock gives serials: microseconds since 1970, by the node whose clock is furthest ahead. It never goes
-// back, whatever happens to the system's clock.
+// serialClock gives serials: microseconds since 1970, according to the node whose clock is furthest ahead. It never
+// goes back, even if the system's clock does.
 type serialClock struct {
 	start   time.Time
 	atStart atomic.Uint64

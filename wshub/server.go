@@ -21,9 +21,9 @@ import (
 )
 
 const (
-	// handshakeLimit bounds the request that opens a socket, and each write before it is one.
+	// handshakeLimit bounds the request that opens a socket, and each write of the handshake.
 	handshakeLimit = 10 * time.Second
-	// refusalLimit is how long a client that is refused has to take the reason.
+	// refusalLimit is how long a refused client has to read the reason.
 	refusalLimit = 2 * time.Second
 	// maxRequest bounds the header of that request, in bytes: it may hold cookies.
 	maxRequest = 16 << 10
@@ -32,7 +32,7 @@ const (
 
 var upgrader = websocket.FastHTTPUpgrader{
 	ReadBufferSize: 256, WriteBufferSize: 256, // only a refusal uses them
-	CheckOrigin: func(*fasthttp.RequestCtx) bool { return true }, // that of the app, see refusal
+	CheckOrigin: func(*fasthttp.RequestCtx) bool { return true }, // Hub.refusal checks the origin
 }
 
 func (h *Hub) newServer() *fasthttp.Server {
@@ -80,8 +80,8 @@ func (h *Hub) up(ctx *fasthttp.RequestCtx) {
 	}
 }
 
-// open makes a socket of a request, unless a code says why not. A client that is refused is told
-// so over the socket: a browser hides the answer to a failed handshake from the page.
+// open upgrades a request to a socket. If code is not 0, it refuses the client with that code. The refusal goes over
+// the socket, because a browser hides the answer to a failed handshake from the page.
 func (h *Hub) open(ctx *fasthttp.RequestCtx, a *app, code int, reason string) {
 	from := h.client(ctx)
 	err := upgrader.Upgrade(ctx, func(ws *websocket.Conn) {
@@ -148,13 +148,13 @@ func (h *Hub) admit(a *app, from netip.Addr) (v *visitor, code int, reason strin
 	return v, 0, ""
 }
 
-// complain says once a minute that an address has too many sockets: it may be a proxy's.
+// complain logs, at most once a minute, that an address has too many sockets. The address may be a proxy.
 func (h *Hub) complain(from netip.Addr) {
 	now, last := h.time.Load(), h.complained.Load()
 	if last != 0 && now-last < int64(time.Minute) || !h.complained.CompareAndSwap(last, now) {
 		return
 	}
-	h.cfg.Log.Warn("websocket: an address has as many sockets as one may have, and is refused more: "+
+	h.cfg.Log.Warn("websocket: an address has reached its limit of sockets, and new ones are refused: "+
 		"if it is a proxy, name it in [web] trusted_proxies",
 		"address", from, "max_visitor_connections", h.cfg.MaxVisitorConnections)
 }
@@ -164,7 +164,7 @@ func (h *Hub) dismiss(a *app) {
 	h.connections.Add(-1)
 }
 
-// refuse tells why and closes. It is on a goroutine of the handshake, for refusalLimit at most.
+// refuse sends the reason and closes the socket. It blocks the handshake's goroutine for at most refusalLimit.
 func refuse(ws *websocket.Conn, code int, reason string) {
 	defer func() { _ = ws.Close() }() // the client was told
 	_ = ws.SetWriteDeadline(time.Now().Add(refusalLimit))
@@ -184,8 +184,8 @@ func refuse(ws *websocket.Conn, code int, reason string) {
 	}
 }
 
-// take gives the socket to a shard: its descriptor, and what the client has sent already. A code
-// says why not.
+// take gives a shard the socket's descriptor, and the bytes that the client has sent already. It returns a close code
+// if a limit is reached.
 func (h *Hub) take(a *app, ws *websocket.Conn, from netip.Addr) (code int, reason string) {
 	v, code, reason := h.admit(a, from)
 	if code != 0 {
@@ -197,7 +197,7 @@ func (h *Hub) take(a *app, ws *websocket.Conn, from netip.Addr) (code int, reaso
 		_ = ws.Close() // detach may have done it
 		h.visitors.leave(v)
 		h.dismiss(a)
-		h.cfg.Log.Warn("websocket: a socket was lost as it opened", "error", err)
+		h.cfg.Log.Warn("websocket: a new socket failed right after its handshake", "error", err)
 		return 0, ""
 	}
 
@@ -208,16 +208,16 @@ func (h *Hub) take(a *app, ws *websocket.Conn, from netip.Addr) (code int, reaso
 	return 0, ""
 }
 
-// detach takes the descriptor out of the hands of fasthttp and of Go's poller, which would
-// be woken by every message too, and closes what is left. After an error the caller closes nc.
+// detach takes the descriptor away from fasthttp and from Go's poller, which every message would wake too. It closes
+// their copy. After an error, the caller closes nc.
 func (h *Hub) detach(nc net.Conn) (fd int, leftover []byte, err error) {
 	wrapper, ok := nc.(interface{ UnsafeConn() net.Conn })
 	if !ok {
 		return 0, nil, errors.New("fasthttp gave a connection that cannot be unwrapped")
 	}
 
-	// Past its deadline a connection gives what was read from it already, and no more. So the
-	// wrapper is not needed any longer, nor its buffer.
+	// After its deadline, a connection returns only the bytes that it has buffered. Once they are read, the wrapper
+	// and its buffer are no longer needed.
 	outer := wrapper.UnsafeConn()
 	if err := nc.SetReadDeadline(time.Unix(1, 0)); err != nil {
 		return 0, nil, err
@@ -243,7 +243,7 @@ func (h *Hub) detach(nc net.Conn) (fd int, leftover []byte, err error) {
 	return fd, leftover, errors.Join(err, inner)
 }
 
-// Serve takes sockets from ln until Drain or Close, which close it.
+// Serve accepts sockets from ln until Drain or Close, which close it.
 func (h *Hub) Serve(ln net.Listener) error {
 	h.mu.Lock()
 	if h.leaving.Load() {

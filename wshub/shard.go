@@ -55,7 +55,7 @@ type batch struct {
 // exception says which subscribers do not get a frame. The zero value leaves nobody out.
 type exception struct {
 	socket uint64
-	serial uint64 // those that were this far when they subscribed
+	serial uint64 // subscribers whose position was at least this when they subscribed
 }
 
 func (e exception) covers(sub *subscription) bool {
@@ -91,11 +91,11 @@ func newShard(h *Hub, index int) (*shard, error) {
 
 // ---- sockets ----
 
-// add takes a socket and greets it; leftover is what its client has sent already. It closes
-// it when the hub has closed or the client has gone.
+// add greets a new socket and registers it. leftover is what its client has sent already. If the hub has closed or
+// the client has gone, add closes the socket.
 func (s *shard) add(c *conn, leftover []byte) {
 	c.write(s.hub.greeting(c.socketID()))
-	c.consume(leftover) // the reader does not know the socket yet: this is its reader
+	c.consume(leftover) // until register, this goroutine acts as the socket's reader
 	if c.gone || !s.register(c) {
 		s.remove(c)
 	}
@@ -105,7 +105,7 @@ func (s *shard) add(c *conn, leftover []byte) {
 func (s *shard) register(c *conn) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.closed || s.conns[c.id] != nil { // 64 random bits are not drawn twice; if they are, one must go
+	if s.closed || s.conns[c.id] != nil { // two random ids can collide, though it is very unlikely
 		return false
 	}
 
@@ -177,9 +177,9 @@ func (s *shard) remove(c *conn) {
 	c.mu.Lock()
 	c.state = ended
 	c.dropBacklog()
-	// Closing would leave it in epoll for as long as the process that handed it over has it too.
+	// Close alone would leave the socket in epoll while the process that handed it over still has it open.
 	_ = c.epoll(unix.EPOLL_CTL_DEL)
-	_ = unix.Close(c.fd) // there is nothing to be lost in it
+	_ = unix.Close(c.fd) // an error here loses nothing
 	c.mu.Unlock()
 
 	c.text = nil
@@ -215,7 +215,7 @@ func (s *shard) join(sub *subscription) {
 	r.subscribers = append(r.subscribers, sub)
 }
 
-// leave takes it off. The caller holds the channel's lock.
+// leave removes a subscription from the list. The caller holds the channel's lock.
 func (s *shard) leave(sub *subscription) {
 	sub.conn.mu.Lock()
 	sub.left = true // fan-out may be about to write
@@ -319,7 +319,7 @@ func (s *shard) take(subscribers []*subscription) (*batch, []*subscription) {
 // write sends a subscriber its part of the batch.
 func (b *batch) write(sub *subscription) {
 	from := 0
-	for n := b.first; n <= sub.after && from < len(b.frames); n++ { // it has joined since
+	for n := b.first; n <= sub.after && from < len(b.frames); n++ { // skip frames from before it subscribed
 		from += frameSize(b.frames[from:])
 	}
 	for _, k := range b.skips {
@@ -357,7 +357,7 @@ func (b *batch) send(sub *subscription, from, to int) {
 	}
 }
 
-// release gives the batch back, unless an unusual one made it large.
+// release returns the batch to the pool, unless a large event has made its buffer too big.
 func (b *batch) release() {
 	if cap(b.frames) > maxBatch {
 		return

@@ -9,13 +9,13 @@ import (
 type subscription struct {
 	conn     *conn
 	channel  *channel
-	after    uint64 // channel.handed when it was answered: later frames are for it
-	serial   uint64 // where its client was then: only later events are for it
+	after    uint64 // channel.handed when it was answered: it gets only later frames
+	serial   uint64 // its client's position then: it gets only later events
 	at       int    // in the roster's list; the shard's lock guards it
 	left     bool   // conn.mu guards it
 	recovers bool
 	charged  int32   // bytes, for its member
-	member   *member // nil but on a presence channel
+	member   *member // nil except on a presence channel
 }
 
 // subscription returns the socket's subscription to a channel, or nil.
@@ -28,8 +28,9 @@ func (c *conn) subscription(name string) *subscription {
 	return nil
 }
 
-// subscribeTo subscribes to a channel, as the member m of it or nil; again is no error. The client is
-// answered as soon as the home knows of this node. refused says why it cannot be.
+// subscribeTo subscribes the socket to a channel. m is its member on a presence channel, else nil. Subscribing twice
+// is not an error. The client gets its answer as soon as the home knows about this node. If a limit is reached,
+// refused says which.
 func (c *conn) subscribeTo(name string, m *member, from *recoverData) (refused string) {
 	h := c.shard.hub
 	ch := c.app.lock(name)
@@ -81,8 +82,8 @@ func (c *conn) subscribeTo(name string, m *member, from *recoverData) (refused s
 	return ""
 }
 
-// admit answers a subscription, which counts from the next frame on; false: it has to wait. The caller holds
-// the channel's lock, so no event overtakes the answer, and none is missed that is published after it.
+// admit answers a subscription, which gets all frames from now on. It returns false if the subscription must wait for
+// the home. The caller holds the channel's lock, so no event overtakes the answer, and no later event is missed.
 func (c *channel) admit(sub *subscription, r *recovery) bool {
 	if c.epoch == 0 {
 		return false
@@ -106,7 +107,7 @@ func (c *channel) admit(sub *subscription, r *recovery) bool {
 	return true
 }
 
-// tellSkipped tells a client that recovers of an event that left it out.
+// tellSkipped tells a client that uses recovery the serial of an event that excluded it.
 func (s *subscription) tellSkipped(serial uint64) {
 	s.conn.mu.Lock()
 	left := s.left
@@ -123,7 +124,7 @@ func (c *channel) admitWaiting() {
 	}
 }
 
-// greeting says that a subscription is made. The caller holds the channel's lock.
+// greeting returns the frames that confirm a subscription. The caller holds the channel's lock.
 func (c *channel) greeting() (frames []byte) {
 	const succeeded = "pusher_internal:subscription_succeeded"
 	switch {
@@ -147,7 +148,7 @@ func (c *conn) unsubscribe(name string) {
 	}
 }
 
-// end takes a subscription back. The socket's reader calls it, once.
+// end removes a subscription. The socket's reader calls it, once.
 func (s *subscription) end() {
 	ch := s.channel
 	ch.mu.Lock()

@@ -6,7 +6,7 @@ import (
 	"fmt"
 )
 
-// maxWatched is how many users one may watch.
+// maxWatched is the largest number of users on a watchlist.
 const maxWatched = 100
 
 // user is who has signed in on a socket.
@@ -15,7 +15,7 @@ type user struct {
 	info json.RawMessage
 }
 
-// signIn takes the pusher:signin of a client. An error ends the connection.
+// signIn handles the pusher:signin of a client. An error ends the connection.
 func (c *conn) signIn(d requestData) error {
 	if !c.app.signed(d.Auth, c.socketID()+"::user::"+d.UserData) {
 		return errors.New("the signature is not that of this socket and this user")
@@ -53,7 +53,7 @@ func (c *conn) signIn(d requestData) error {
 	return nil
 }
 
-// signOut is for a socket that leaves.
+// signOut undoes signIn when a socket closes.
 func (c *conn) signOut() {
 	if u := c.user; u != nil {
 		c.charge(-len(u.info))

@@ -8,15 +8,15 @@ import (
 	"pogod/internal/wake"
 )
 
-// Who is the home of which channel, and how homes move: see "Several nodes" in DESIGN.md.
+// Which node is the home of a channel, and how homes move: see "Several nodes" in DESIGN.md.
 
 // These count rounds of pings: see roundEvery.
 const (
 	// lackRounds is how long a node may lack a peer that others have, before it gives up its channels.
 	lackRounds = 6
-	// aloneRounds is how long a node waits that has lost its last peer: it may only have been paused.
+	// aloneRounds is how long a node waits after it has lost its last peer. The node may only have been paused.
 	aloneRounds = 4
-	// settleRounds is how long a node waits for its peers to agree, before it goes on without that.
+	// settleRounds is how long a node waits for its peers to agree, before it goes on with its own view.
 	settleRounds = 16
 )
 
@@ -28,26 +28,26 @@ type view struct {
 	seed  uint64   // the hash of this node's id
 	nodes []string // the ids of all that take channels, sorted
 
-	// This node reaches fewer than half of the nodes and knows no leader. So the others may have hubs that it has
-	// never met; with a leader, they are taken for nodes without one.
+	// This node reaches fewer than half of the nodes and knows no leader. So the other nodes may have hubs that it
+	// has never met. With a leader, it assumes that they have none.
 	outnumbered bool
 
-	// judge sets these two anyway when the peers take too long.
+	// If the peers take too long, judge forces agreed and settled to true.
 	agreed  bool  // all peers have the same nodes, so none publishes to a former home any more
 	settled bool  // and all have handed over: a channel that is not at its home is nowhere
-	former  *view // the last settled one, as long as no other homes were agreed on since; else nil
+	former  *view // the last settled view, while its homes still serve: see formerAfter
 }
 
 // status is what a node tells its peers whenever it changes.
 type status struct {
 	Eligible bool     // it takes channels
 	Peers    []string // the nodes that it is connected to
-	Homes    []string // those that take channels in its view, sorted; nil: it has told nothing yet
+	Homes    []string // those that take channels in its view, sorted; nil: no status yet
 	Done     bool     // it has handed over and follows as that view says
 }
 
-// homeOf returns the home of the channel with this hash; nil: this node. The node with the highest score
-// wins, so one that comes or goes moves no channels but its own.
+// homeOf returns the home of the channel with this hash; nil means this node. The node with the highest score wins.
+// So when a node joins or leaves, only its own channels move.
 func (v *view) homeOf(a *app, hash uint64) (home *peer) {
 	var best uint64
 	if v.self {
@@ -89,8 +89,8 @@ func mix(x uint64) uint64 {
 	return x ^ x>>31
 }
 
-// update makes the view of what is known now, and tells the peers. The caller holds mu, so nothing is
-// published meanwhile: a peer gets the status between the last event of one view and the first of the next.
+// update builds a new view and sends the peers this node's status. The caller holds mu, so nothing is published
+// meanwhile. A peer therefore gets the status between the last event of one view and the first of the next.
 func (m *mesh) update() {
 	own := status{Eligible: m.eligible(), Peers: slices.Sorted(maps.Keys(m.peers))}
 	old, v := m.view.Load(), m.newView(own)
@@ -131,7 +131,8 @@ func (m *mesh) update() {
 	}
 }
 
-// formerAfter returns the field former for a view that replaces old.
+// formerAfter returns v.former for a view v that replaces old. That is the last settled view, whose homes serve
+// during a move. It is nil when v is settled, or when the nodes have agreed on other homes.
 func (v *view) formerAfter(old *view) *view {
 	former := old.former
 	if old.settled {
@@ -143,7 +144,7 @@ func (v *view) formerAfter(old *view) *view {
 	return former
 }
 
-// rerouted reports whether an event goes to another home than by the last settled view. The caller holds mu.
+// rerouted reports whether an event's home differs from its home in the last settled view. The caller holds mu.
 func (m *mesh) rerouted(a *app, t *target) bool {
 	if m.settled == nil || m.view.Load().settled {
 		return false
@@ -155,8 +156,8 @@ func (m *mesh) rerouted(a *app, t *target) bool {
 	return former.node != t.home.node
 }
 
-// eligible reports whether this node takes channels. It does when it reaches all that its peers reach, so
-// where two nodes cannot talk, the third one is the home of all channels.
+// eligible reports whether this node takes channels. It must reach every node that its peers reach. So if two nodes
+// cannot reach each other, the third is the home of all channels.
 func (m *mesh) eligible() bool {
 	if len(m.bridged()) == 0 {
 		m.completeAt = m.round
@@ -164,7 +165,7 @@ func (m *mesh) eligible() bool {
 	return m.serving && m.round-m.completeAt < lackRounds
 }
 
-// bridged returns the nodes that only this one's peers reach.
+// bridged returns the nodes that a peer is connected to, but this node is not.
 func (m *mesh) bridged() (nodes []string) {
 	for _, p := range m.peers {
 		for _, node := range p.status.Peers {
@@ -186,7 +187,7 @@ func (m *mesh) newView(own status) *view {
 			v.homes = append(v.homes, p)
 		}
 	}
-	if !v.self && len(v.homes) == 0 { // somebody has to
+	if !v.self && len(v.homes) == 0 { // no node is eligible, but channels need homes: use all nodes
 		v.self, v.homes = true, v.peers
 	}
 
@@ -223,7 +224,7 @@ func (m *mesh) judge(v *view) {
 	}
 }
 
-// moveChannels brings all channels in line with each new view, until the mesh is closed.
+// moveChannels applies each new view to all channels, until the mesh is closed.
 func (m *mesh) moveChannels() {
 	var logged []string
 	for wake.Wait(m.life, m.wake) {

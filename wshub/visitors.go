@@ -12,19 +12,19 @@ type visitor struct {
 	address       netip.Prefix
 	sockets       int // visitors.mu guards it
 	subscriptions atomic.Int64
-	bytes         atomic.Int64 // kept for its sockets alone
+	bytes         atomic.Int64 // kept only for its sockets
 }
 
 // visitors holds every visitor that has a socket.
 type visitors struct {
-	limit int // sockets of one
+	limit int // sockets per visitor
 	here  visitor
 	mu    sync.Mutex
 	by    map[netip.Prefix]*visitor
 }
 
-// enter counts one more socket; nil: it has as many as it may. This machine's own address has no
-// limits: it is a proxy that is not named as one, or a test.
+// enter counts one more socket for an address. It returns nil if the visitor has reached its limit. A loopback
+// address has no limits, because it is an unlisted proxy or a test.
 func (v *visitors) enter(a netip.Addr) *visitor {
 	if !a.IsValid() || a.IsLoopback() {
 		return &v.here
@@ -61,7 +61,7 @@ func (v *visitors) leave(one *visitor) {
 	}
 }
 
-// subscribes counts n more subscriptions, unless it has too many then.
+// subscribes adds n subscriptions. It returns false, and adds none, if that would exceed limit.
 func (v *visitor) subscribes(n, limit int) bool {
 	if v.subscriptions.Add(int64(n)) > int64(limit) && n > 0 && !v.unlimited {
 		v.subscriptions.Add(int64(-n))
@@ -70,5 +70,5 @@ func (v *visitor) subscribes(n, limit int) bool {
 	return true
 }
 
-// over reports whether too much is kept for it.
+// over reports whether more than limit bytes are kept for the visitor.
 func (v *visitor) over(limit int64) bool { return !v.unlimited && v.bytes.Load() > limit }

@@ -54,7 +54,7 @@ type webhook struct {
 	size   int
 }
 
-// hookJob is the payload of a job. It has neither URL nor secret, so that a job which waits follows a change.
+// hookJob is the payload of a job. It has neither URL nor secret, so a waiting job uses the current configuration.
 type hookJob struct {
 	App  string          `json:"app"`
 	Body json.RawMessage `json:"body"`
@@ -65,11 +65,11 @@ type webhooks struct {
 	hub      *Hub
 	wake     chan struct{} // holds one signal: there is something to push
 	stop     context.CancelFunc
-	informed []*peer // adopt's
+	informed []*peer // the peers that inform has run for; only adopt uses it
 
 	mu       sync.Mutex        // guards the rest; it comes after a channel's lock and before a peer's
 	unpushed []*webhook        // oldest first
-	open     map[*app]*webhook // those among them that take more events
+	open     map[*app]*webhook // the unpushed webhooks that still accept events
 	size     int               // of all that are not in the queue yet; beyond a quarter of the budget events are lost
 	lost     uint64
 
@@ -77,8 +77,8 @@ type webhooks struct {
 	toldIn   map[fact]uint32        // of those that this node has reported: the round in which it told its peers
 	ending   map[fact]time.Duration // when to report it, by Clock.Boot
 	settled  *view                  // the last one that was audited
-	muted    bool
-	stoodIn  map[string]bool // the lost nodes for which this one has reported
+	muted    bool                   // this node reports no facts: see facts.go
+	stoodIn  map[string]bool        // the nodes that were lost while this one went on reporting
 }
 
 func startWebhooks(h *Hub) *webhooks {
@@ -98,7 +98,7 @@ func (a *App) reports(event string) bool {
 	return a.WebhookURL != "" && slices.Contains(a.WebhookEvents, event)
 }
 
-// report adds an event to the application's next webhook, if it wants such.
+// report adds an event to the application's next webhook, if the application asks for such events.
 func (w *webhooks) report(a *app, e hookEvent) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -155,7 +155,7 @@ func (w *webhooks) push(ctx context.Context, hook *webhook) {
 			break
 		}
 		if tries%60 == 0 {
-			w.hub.cfg.Log.Warn("websocket: the queue takes no webhooks; they wait in memory", "error", err)
+			w.hub.cfg.Log.Warn("websocket: cannot push webhooks to the queue; they wait in memory", "error", err)
 		}
 		if !wake.Wait(ctx, time.After(time.Second)) {
 			return
@@ -167,7 +167,7 @@ func (w *webhooks) push(ctx context.Context, hook *webhook) {
 	w.size -= hook.size
 }
 
-// flush waits a moment for all webhooks to be in the queue. The last hub to leave reports that all has ended.
+// flush waits up to two seconds until all webhooks are in the queue. The last hub to leave first ends all facts.
 func (w *webhooks) flush() {
 	_, cutOff := w.hub.mesh.lost() // then the others may still have members
 	w.mu.Lock()
@@ -184,14 +184,14 @@ func (w *webhooks) flush() {
 	})
 }
 
-// hookClient follows no redirect: the body would be lost, and the answer look like success.
+// hookClient follows no redirects. A redirect would drop the body, and the answer would look like success.
 var hookClient = &http.Client{
 	Timeout:       hookTimeout,
 	CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 }
 
-// PostWebhook sends what Config.PushWebhook was given, on this node or another, signed as Pusher does.
-// It returns an error unless the receiver answers 2xx.
+// PostWebhook posts a payload that Config.PushWebhook got on any node, with Pusher's signature. It returns an error
+// unless the receiver answers 2xx.
 func (h *Hub) PostWebhook(ctx context.Context, payload []byte) error {
 	var job hookJob
 	if err := json.Unmarshal(payload, &job); err != nil {
@@ -211,7 +211,7 @@ func (h *Hub) PostWebhook(ctx context.Context, payload []byte) error {
 	req.Header.Set("X-Pusher-Signature", a.mac(string(job.Body)))
 
 	res, err := hookClient.Do(req)
-	if err != nil { // which is wrapped in the URL, and that may have a token in it
+	if err != nil { // unwrap it: its text has the URL, which may contain a token
 		return fmt.Errorf("%s does not answer: %w", req.URL.Host, errors.Unwrap(err))
 	}
 	defer func() { _ = res.Body.Close() }()

@@ -14,16 +14,16 @@ import (
 type verb uint64
 
 const (
-	// Of the two nodes.
+	// About the two nodes.
 	sayHello    verb = iota + 1 // reached, body: a hello
 	sayPing                     // reached, round
 	sayPong                     // round: what was published before it has found its home
 	sayStatus                   // body: a status
 	sayDoubt                    // body: a channelSet that may have missed events; node: pass it on; age: see doubt
-	sayBye                      // the sender has handed all over
+	sayBye                      // the sender has handed all channels over
 	sayQuestion                 // ticket, app, body: a question
 	sayAnswer                   // ticket, body: a census
-	sayReported                 // app, channel, user, present: a webhook has said so
+	sayReported                 // app, channel, user, present: a fact that a webhook has reported
 
 	// To the home of a channel.
 	sayPublish  // origin, except, rerouted, body: a frame
@@ -39,16 +39,16 @@ const (
 	sayEvent    // position, before, origin, except, body: a frame
 	sayMember   // user, present, body: a member came to the cluster or left it
 	sayTotal    // subscribers
-	sayAgain    // the follower is to send sayFollow again
+	sayAgain    // the follower must send sayFollow again
 )
 
-// packet has the fields of all verbs. The bytes of one that was read are good until the next is.
+// packet has the fields of all verbs. The bytes of a received packet are valid until the next read.
 type packet struct {
 	verb         verb
 	app, channel string
 	position
 	before      uint64 // the packet has all events after this serial
-	reached     uint64 // the receiver is to give only higher serials
+	reached     uint64 // the receiver must give only higher serials
 	origin      origin
 	except      uint64
 	ticket      uint64 // ties an answer to its request

@@ -6,8 +6,8 @@
 export default function recovery(pusher) {
   const positions = new Map(); // by channel
 
-  // pusher-js drops the fields that it does not know, so they are read from its socket.
-  // bind_global comes before the page's handlers, which may throw.
+  // pusher-js drops fields that it does not know, so read them from its socket.
+  // A bind_global handler runs before the page's handlers, which may throw.
   const listen = () => pusher.connection.connection?.transport.bind_global((type, message) => {
     if (type !== 'message') return;
     const { channel, epoch, serial, pass } = JSON.parse(message.data);
@@ -27,7 +27,7 @@ export default function recovery(pusher) {
     return send(event, { ...data, recover: positions.get(data.channel) });
   };
 
-  // Who leaves a channel does not want what happens there until he comes back.
+  // A page that unsubscribes does not want the events from then until it subscribes again.
   const unsubscribe = pusher.unsubscribe.bind(pusher);
   pusher.unsubscribe = (channel) => {
     if (!pusher.channel(channel)?.subscriptionPending) positions.delete(channel);

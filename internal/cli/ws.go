@@ -23,9 +23,9 @@ func (p *program) ws() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "ws",
 		Short: "Show the channels of the WebSocket hub, and publish to them",
-		Long: `These commands ask the WebSocket hub of a running node as a Pusher SDK does: over
-HTTP at [websocket] listen, signed with the secret of a [[websocket.app]]. So they
-need the configuration of the node, with its secrets. It answers for the whole cluster.`,
+		Long: `These commands call the WebSocket hub of a running node, as a Pusher SDK does. They send
+HTTP requests to [websocket] listen, signed with the secret of a [[websocket.app]]. So
+they need the node's configuration and secrets. The node answers for the whole cluster.`,
 		Example: `  pogod ws channels
   pogod ws top
   pogod ws publish orders created '{"id":7}'`,
@@ -45,7 +45,7 @@ type hubClient struct {
 	unanswered []string // nodes whose sockets are missing in the answers so far
 }
 
-// askingHub makes cmd a command that asks the hub.
+// askingHub adds the flags that select the hub and the app to cmd, and makes cmd run f with a client for them.
 func (p *program) askingHub(cmd *cobra.Command, f func(context.Context, *hubClient, []string) error) *cobra.Command {
 	q := &hubClient{program: p}
 	cmd.ValidArgsFunction = cobra.NoFileCompletions
@@ -80,11 +80,11 @@ func (q *hubClient) find(cmd *cobra.Command) error {
 	}
 	i := slices.IndexFunc(w.Apps, func(a config.WebsocketApp) bool { return q.id == "" || a.ID == q.id })
 	if i < 0 {
-		return usage("%s has no [[websocket.app]] with the id %q: --app-id takes an id such as %q",
+		return usage("%s has no [[websocket.app]] with the id %q: use an id such as %q",
 			origin(c), q.id, w.Apps[0].ID)
 	}
 	if _, port, _ := net.SplitHostPort(w.Listen); port == "0" {
-		return usage("[websocket] listen = %q takes any free port: give it one to ask the hub", w.Listen)
+		return usage("[websocket] listen = %q picks any free port: set a fixed port to use this command", w.Listen)
 	}
 
 	q.app = wshub.App(w.Apps[i])
@@ -101,8 +101,8 @@ func (q *hubClient) ask(ctx context.Context, c call, query url.Values, into any)
 	defer cancel()
 	r, err := request(ctx, q.at, c.with(query.Encode()))
 	if err != nil && c.method == http.MethodPost && !dialFailed(err) {
-		return fmt.Errorf("the hub at %s was asked and did not answer (%s): it may have published the event, "+
-			"or publish it yet", q.at, clean(cause(err).Error()))
+		return fmt.Errorf("the hub at %s got the request but did not answer (%s): it may have published the event, "+
+			"or may still do so", q.at, clean(cause(err).Error()))
 	}
 	if err != nil {
 		return noNode(`no hub answers at %s (%s): `+
@@ -121,7 +121,7 @@ func (q *hubClient) ask(ctx context.Context, c call, query url.Values, into any)
 
 	var nodes struct{ Unanswered []string }
 	if err := cmp.Or(json.Unmarshal(answer, into), json.Unmarshal(answer, &nodes)); err != nil {
-		return fmt.Errorf("what answers at %s is no hub of pogod: %w", q.at, err)
+		return fmt.Errorf("the server at %s is not a pogod hub: %w", q.at, err)
 	}
 	q.unanswered = append(q.unanswered, nodes.Unanswered...)
 	return nil
@@ -167,7 +167,7 @@ func (q *hubClient) channels(ctx context.Context) ([]hubChannel, error) {
 // hubChannels prints channels for people.
 func hubChannels(w io.Writer, list []hubChannel, p paint) {
 	if len(list) == 0 {
-		p.line(w, dim, "nobody has subscribed to a channel")
+		p.line(w, dim, "no channel has subscribers")
 		return
 	}
 	var rows [][]cell
@@ -185,9 +185,9 @@ func (p *program) wsChannels() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "channels",
-		Short: "List the channels that somebody has subscribed to",
-		Long: `channels lists the channels of an application that have subscribers: how many sockets,
-and on presence channels how many users.`,
+		Short: "List the channels that have subscribers",
+		Long: `channels lists the channels of an application that have subscribers. It shows the number
+of sockets, and for presence channels also the number of users.`,
 		Example: `  pogod ws channels
   pogod ws channels --config /etc/pogod/pogod.toml --app-id shop --json`,
 	}
@@ -215,7 +215,7 @@ func (p *program) wsTop() *cobra.Command {
 		Use:   "top",
 		Short: "Watch the channels with the most subscribers",
 		Long: `top shows how many sockets the application has and the 20 channels with the most
-subscribers, and looks again each second until it is interrupted.`,
+subscribers, and refreshes every second until you interrupt it.`,
 		Example: `  pogod ws top
   pogod ws top --app-id shop`,
 	}
@@ -245,14 +245,14 @@ func (p *program) wsPublish() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "publish CHANNEL EVENT DATA",
 		Short: "Publish an event to a channel",
-		Long: `publish publishes an event to all subscribers of a channel. The data are any text;
-clients read JSON as what it says.`,
+		Long: `publish publishes an event to all subscribers of a channel. DATA can be any text.
+If it is JSON, clients decode it.`,
 		Example: `  pogod ws publish orders created '{"id":7}'
   pogod ws publish private-user-3 notice '"Back in five minutes"'`,
 	}
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		if len(args) != 3 || args[0] == "" || args[1] == "" {
-			return usage(`%s takes a channel, an event and its data: "%[1]s --help" has examples`, cmd.CommandPath())
+			return usage(`%s needs a channel, an event and its data: "%[1]s --help" has examples`, cmd.CommandPath())
 		}
 		return nil
 	}

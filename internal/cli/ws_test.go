@@ -86,8 +86,8 @@ func TestWS(t *testing.T) {
 		{0, "published to 0 subscribers\n", []string{"publish", "nobody", "e", ""}},
 		{1, "answers 400", []string{"publish", "no name", "e", ""}},
 		{1, "answers 401: auth_signature", []string{"channels", "--app-id", "b"}},
-		{2, `with the id "c": --app-id takes an id such as "a"`, []string{"top", "--app-id", "c"}},
-		{2, "takes a channel, an event and its data", []string{"publish", "x"}},
+		{2, `with the id "c": use an id such as "a"`, []string{"top", "--app-id", "c"}},
+		{2, "needs a channel, an event and its data", []string{"publish", "x"}},
 	} {
 		code, out, errs := run(Deps{}, append(append([]string{"ws"}, x.args...), "--config", file)...)
 		if code != x.code || !strings.Contains(out+errs, x.out) {
@@ -109,7 +109,7 @@ func TestWSSecrets(t *testing.T) {
 
 	const worker = "\n[[worker]]\nenv = { DB = '${NOT_SET_EITHER}' }\n"
 	for line, want := range map[string]string{
-		"secret_file = '" + secret + "'":    "nobody has subscribed",
+		"secret_file = '" + secret + "'":    "no channel has subscribers",
 		"secret_file = 'nowhere'":           "must be a file that can be read",
 		"secret_file = '${NOT_SET}/secret'": "the environment has no variable NOT_SET:",
 		"secret = '${NOT_SET}'":             "the environment has no variable NOT_SET:",

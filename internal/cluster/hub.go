@@ -6,16 +6,17 @@ import (
 	"pogod/internal/cluster/identity"
 )
 
-// The WebSocket hubs have connections of their own over the cluster's port, so that no event is in the way of
-// a push. This package only makes them.
+// The WebSocket hubs have their own connections over the cluster's port, so that events never delay a push. This
+// package only sets up the connections.
 
-// ServeHub passes the connections of other nodes' hubs to serve, which closes them. It is to be called once.
+// ServeHub passes the connections of other nodes' hubs to serve, which closes them. Call it only once.
 func (c *Cluster) ServeHub(serve func(node string, conn net.Conn)) {
 	c.hub = serve
 	close(c.hasHub)
 }
 
-// passToHub waits a while for a hub that is starting. On a node without one, that slows the other side's attempts.
+// passToHub gives a connection to the hub, and waits a while if the hub is still starting. On a node without a hub,
+// the wait slows down the other node's retries.
 func (c *Cluster) passToHub(k *conn) {
 	if !c.pause(silence, c.hasHub) {
 		_ = k.Close()
@@ -33,8 +34,8 @@ func (c *Cluster) DialHub(node string) (net.Conn, error) {
 	return k.forHub(), nil
 }
 
-// forHub makes Close drop what was not sent yet. Otherwise the kernel could deliver an event after later ones, which
-// have gone another way.
+// forHub makes Close drop unsent bytes. Otherwise the kernel could deliver an event after later events that took
+// another route.
 func (k *conn) forHub() *conn {
 	if tcp, ok := k.NetConn().(*net.TCPConn); ok {
 		_ = tcp.SetLinger(0) // it fails only for a closed connection

@@ -46,7 +46,7 @@ func (n *node) startHub() error {
 	n.sockets = ln.Addr()
 	go func() { // ended by drainHub, or by Close
 		if err := n.hub.Serve(ln); err != nil {
-			n.log.Error("the WebSocket hub takes no more sockets", "error", err)
+			n.log.Error("the WebSocket hub has stopped accepting sockets", "error", err)
 		}
 	}()
 
@@ -94,7 +94,7 @@ func (n *node) hubConfig() (wshub.Config, error) {
 	return cfg, nil
 }
 
-// pushWebhook pushes a job that is tried for three days, and is kept among the failed ones after that.
+// pushWebhook pushes a job that is retried for three days, and then kept as a failed job.
 func (n *node) pushWebhook(ctx context.Context, key string, payload []byte) error {
 	_, err := n.queue.PushWith(ctx, config.WebhookQueue, payload, queue.PushOptions{Options: command.Options{
 		IdempotencyKey: key, MaxAttempts: command.Some(0), Expires: 72 * time.Hour, Timeout: 30 * time.Second,
@@ -115,7 +115,8 @@ func (n *node) webhookWorkers() []workers.Worker {
 	return []workers.Worker{{Name: "hub/webhooks", Queues: []string{config.WebhookQueue}, Program: post}}
 }
 
-// hubOnWeb is how the HTTP process reaches the hub, beside the node's own socket; nil: it does not.
+// hubOnWeb says how the HTTP process reaches the hub: by a unix socket next to the node's own. It returns nil if the
+// hub is not served at the pages' port.
 func (n *node) hubOnWeb() *link.HubSpec {
 	if n.hub == nil || !n.cfg.Websocket.OnWeb || !n.build.hasPHP() {
 		return nil
@@ -137,7 +138,7 @@ func (n *node) drainHub(ctx context.Context) (wait func()) {
 	return draining.Wait
 }
 
-// noteApps says how the apps of other nodes differ from this one's; "": they do not.
+// noteApps describes how the apps of other nodes differ from this node's. It returns "" if they are the same.
 func (n *node) noteApps() string {
 	if n.hub == nil {
 		return ""
@@ -146,12 +147,12 @@ func (n *node) noteApps() string {
 	if len(differences) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("other nodes have other WebSocket apps than this one (%s): events or webhooks may be lost, "+
-		"and clients refused. Give all nodes the same [[websocket.app]], and restart those that you change",
+	return fmt.Sprintf("this node's WebSocket apps differ from other nodes' (%s): events or webhooks may be lost, "+
+		"and clients refused. Give all nodes the same [[websocket.app]], and restart the nodes that you change",
 		strings.Join(differences[:min(len(differences), maxNamed)], "; "))
 }
 
-// statusHub is the hub in /status.
+// statusHub returns the hub's part of /status.
 func (n *node) statusHub() *admin.Hub {
 	if n.hub == nil {
 		return nil
