@@ -32,7 +32,7 @@ func (m *mesh) tellAbsences(grace time.Duration) {
 	due := m.died
 	for node, a := range m.absent {
 		overdue := m.hub.time.Load()-a.since >= int64(grace)
-		due = due || overdue && !a.told && !slices.Contains(m.bridged(), node)
+		due = due || overdue && !a.told && !slices.Contains(m.indirectPeers(), node)
 	}
 
 	if due && m.view.Load().settled {

@@ -47,14 +47,14 @@ type conn struct {
 	since    int64    // the hub's time when closing began, or else when the kernel last took bytes
 
 	// Only the reader uses the rest.
-	in       []byte // the beginning of a frame
-	text     []byte // the frames so far of a fragmented message
-	charged  int    // bytes of both
-	inside   bool   // a fragmented message has begun
-	gone     bool
-	sent     int32 // events in the second that began at window
-	window   int64
-	channels []*subscription
+	in         []byte // the beginning of a frame
+	text       []byte // the frames so far of a fragmented message
+	charged    int    // bytes of both
+	fragmented bool   // a fragmented message has begun
+	gone       bool
+	sent       int32 // events in the second that began at window
+	window     int64
+	channels   []*subscription
 }
 
 // socketID is the id as clients know it.

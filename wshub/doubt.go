@@ -42,7 +42,7 @@ func (s channelSet) has(hash uint64) bool {
 // The caller of the next five methods holds mu.
 
 // unconfirmed returns the first round whose events the node has not confirmed with a pong.
-func (m *mesh) unconfirmed(node string) uint32 { return max(m.confirmed[node], 1) }
+func (m *mesh) unconfirmed(node string) uint32 { return max(m.lastPong[node], 1) }
 
 // setStatus records a peer's status. Its first status shows whether both nodes were serving while they were apart.
 func (m *mesh) setStatus(p *peer, s status) {
@@ -50,7 +50,7 @@ func (m *mesh) setStatus(p *peer, s status) {
 		m.noteApart(p.node)
 		m.died = m.died || p.isNew // neither knows which nodes have died on the other side
 	}
-	if turnsFrom(m.Node, p.status.Homes, s.Homes) {
+	if mayLoseChannels(m.Node, p.status.Homes, s.Homes) {
 		p.turns.Add(1)
 	}
 	p.status = s
@@ -64,7 +64,7 @@ func (m *mesh) noteApart(node string) {
 
 // confirm handles a pong. A peer sends pongs only while its view is settled, so it has all of its channels.
 func (m *mesh) confirm(p *peer, round uint32) {
-	m.confirmed[p.node] = round
+	m.lastPong[p.node] = round
 	if m.apartFrom != 0 && m.view.Load().settled {
 		apart := time.Duration(m.round-m.apartFrom+1) * roundEvery
 		m.spreadDoubt(packet{body: m.published.since(m.apartFrom), age: uint64(apart)})

@@ -13,7 +13,7 @@ import (
 // After a partition, the two sides remember different facts. They are reconciled in these steps:
 //   - A node that is cut off is muted: it reports no facts. The others do, and note the node in stoodIn (adopt).
 //   - When they meet again, the hello says so. The node that was cut off drops its facts and is muted, if it was
-//     not yet (webhooks.forget). The others send it all of theirs (inform).
+//     not yet (webhooks.forgetFacts). The others send it all of theirs (inform).
 //   - When the view has settled, the node is unmuted, and compares those facts with its channels (audit). Only then
 //     does it report delayed ends again (endDue).
 
@@ -79,7 +79,7 @@ func (w *webhooks) note(c *channel, user string, holds bool) {
 
 // tooManyEnding reports whether no more ends should wait. While homes move, all ends wait. The caller holds mu.
 func (w *webhooks) tooManyEnding() bool {
-	return int64(len(w.ending)) >= w.hub.cfg.MaxPendingBytes/endingCost && w.settled == w.hub.mesh.view.Load()
+	return int64(len(w.ending)) >= w.hub.cfg.MaxPendingBytes/endingCost && w.audited == w.hub.mesh.view.Load()
 }
 
 // noteAll notes all facts that hold for a channel.
@@ -132,13 +132,13 @@ func (w *webhooks) endDue(now time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	v := w.hub.mesh.view.Load()
-	if v != w.settled || w.muted {
+	if v != w.audited || w.muted {
 		return
 	}
 
 	var due []fact
 	for f, at := range w.ending {
-		if !f.atHome(v) && w.reported[f] { // no home knows of the others: see forget
+		if !f.atHome(v) && w.reported[f] { // no home knows of the others: see forgetFacts
 			delete(w.ending, f)
 		} else if at <= now {
 			due = append(due, f)
@@ -180,7 +180,7 @@ func (w *webhooks) adopt(v *view) {
 
 	w.audit(v)
 	w.mu.Lock()
-	w.settled = v
+	w.audited = v
 	w.mu.Unlock()
 }
 
@@ -192,7 +192,7 @@ func (w *webhooks) inform(p *peer) {
 	for _, f := range w.facts() {
 		p.awaitSpace()
 		w.mu.Lock()
-		home := f.home(w.settled)
+		home := f.home(w.audited)
 		if w.reported[f] && (all || home == nil || home.lostAt.Load() != 0 || w.unheard(f, p)) {
 			p.send(f.packet(true))
 		}
@@ -215,10 +215,10 @@ func (w *webhooks) stoodInFor(node string) bool {
 	return w.stoodIn[node]
 }
 
-// forget drops this node's facts, because p has stood in for it and will send newer ones. The node is muted
+// forgetFacts drops this node's facts, because p has stood in for it and will send newer ones. The node is muted
 // until the next settled view. No other node can end a fact that p never heard of, so this node schedules that end.
 // The audit cancels it if the fact still holds.
-func (w *webhooks) forget(p *peer) {
+func (w *webhooks) forgetFacts(p *peer) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for f := range w.reported {

@@ -5,12 +5,12 @@ package wshub
 
 // following is what a copy knows of its home.
 type following struct {
-	source *peer  // the home; nil: none, or this node
-	ticket uint64 // of the sayFollow that the source was sent; 0: none yet
-	synced bool   // the snapshot with that ticket has arrived; packets before it were for an earlier copy
-	stale  bool   // a sayFollow with the whole state will be sent, so single changes are not
-	moved  bool   // a former source may still count this node as a follower
-	orphan bool   // the former source was lost, so the new one may lack its events
+	source     *peer  // the home; nil: none, or this node
+	ticket     uint64 // of the sayFollow that the source was sent; 0: none yet
+	synced     bool   // the snapshot with that ticket has arrived; packets before it were for an earlier copy
+	owesFollow bool   // a sayFollow with the whole state will be sent, so single changes are not
+	moved      bool   // a former source may still count this node as a follower
+	orphan     bool   // the former source was lost, so the new one may lack its events
 }
 
 // follow makes a peer the source; nil: no source. It does not tell the former source, which keeps this node's members
@@ -36,8 +36,8 @@ func (c *channel) follow(source *peer) {
 
 // followAgain makes the source's writer send sayFollow when it has time.
 func (c *channel) followAgain() {
-	if !c.stale {
-		c.stale = true
+	if !c.owesFollow {
+		c.owesFollow = true
 		c.source.owe(c)
 	}
 }
@@ -59,7 +59,7 @@ func (c *channel) sendFollow() {
 	}
 
 	c.source.send(c.address(&k))
-	c.stale = false
+	c.owesFollow = false
 }
 
 func (c *channel) ownCount() packet {
@@ -68,7 +68,7 @@ func (c *channel) ownCount() packet {
 
 // toHome sends a change to the source, if the channel has a source.
 func (c *channel) toHome(k packet) {
-	if c.source != nil && !c.stale && !c.source.offer(c.address(&k)) {
+	if c.source != nil && !c.owesFollow && !c.source.offer(c.address(&k)) {
 		c.followAgain()
 	}
 }

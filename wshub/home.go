@@ -29,12 +29,12 @@ type publication struct {
 	origin   origin
 	rerouted bool // earlier events of its publisher may still be on their way to another home
 
-	turns  *atomic.Uint32 // its node's peer.turns or mesh.turns, so it identifies the node too; may be nil
-	sentBy uint32         // the value of turns when the event was put on hold
+	turns       *atomic.Uint32 // its node's peer.turns or mesh.turns, so it identifies the node too; may be nil
+	turnsAtHold uint32         // the value of turns when the event was put on hold
 }
 
 // overtaken reports whether the publisher of a held event may have sent later events to another home.
-func (e publication) overtaken() bool { return e.turns != nil && e.turns.Load() != e.sentBy }
+func (e publication) overtaken() bool { return e.turns != nil && e.turns.Load() != e.turnsAtHold }
 
 // follower is another node that has subscribers.
 type follower struct {
@@ -86,7 +86,7 @@ func (c *channel) hold(e publication) {
 	}
 
 	if e.turns != nil {
-		e.sentBy = e.turns.Load()
+		e.turnsAtHold = e.turns.Load()
 	}
 	e.frame = bytes.Clone(e.frame)
 	c.held = append(c.held, e)
@@ -190,7 +190,7 @@ func (c *channel) move(v *view) {
 	c.dropStrays(v)
 	c.review()
 
-	if c.stale { // the writer would say it after status.Done, when the new home has dropped this node's members
+	if c.owesFollow { // the writer would say it after status.Done, when the new home has dropped this node's members
 		c.sendFollow()
 	}
 }
@@ -317,7 +317,7 @@ func (c *channel) removeFollower(f *follower) {
 	c.setMembersOf(f, nil)
 	c.recount()
 
-	if owesFollow := c.source == f.peer && c.stale; !owesFollow {
+	if owesFollow := c.source == f.peer && c.owesFollow; !owesFollow {
 		f.peer.oweNothing(c)
 	}
 }
@@ -340,7 +340,7 @@ func (c *channel) catchUp(p *peer) {
 			c.sendSnapshot(f, p.pay)
 		}
 	}
-	if c.source == p && c.stale {
+	if c.source == p && c.owesFollow {
 		c.sendFollow()
 	}
 }

@@ -57,22 +57,22 @@ type mesh struct {
 	running sync.WaitGroup
 
 	// mu guards the rest. Publishers hold it for reading. It is taken before every other lock.
-	mu      sync.RWMutex
-	peers   map[string]*peer    // by node
-	dialing map[string]bool     // nodes that a goroutine keeps connected
-	absent  map[string]*absence // by node
-	died    bool                // a node may have died with unsent events, and the channels were not told yet
-	doubts  []packet            // sayDoubt packets that moveChannels has yet to apply to this node's channels
-	status  status              // the last one sent to the peers
-	settled *view               // the last settled view since Join; nil: none yet
-	serving bool                // between Join and Drain
-	done    bool                // see status.Done
-	led     bool                // KnowsLeader() in the last round
+	mu          sync.RWMutex
+	peers       map[string]*peer    // by node
+	dialing     map[string]bool     // nodes that a goroutine keeps connected
+	absent      map[string]*absence // by node
+	died        bool                // a node may have died with unsent events, and the channels were not told yet
+	doubts      []packet            // sayDoubt packets that moveChannels has yet to apply to this node's channels
+	status      status              // the last one sent to the peers
+	lastSettled *view               // the last settled view since Join; nil: none yet
+	serving     bool                // between Join and Drain
+	done        bool                // see status.Done
+	hasLeader   bool                // KnowsLeader() in the last round
 
 	// The keys are the known hubs: every node that was a peer, until it says bye or is removed from the cluster.
 	// The value is the round of the node's last pong, or 1 before its first. The node has received everything
 	// that this node sent it before that round.
-	confirmed map[string]uint32
+	lastPong map[string]uint32
 
 	round        uint32 // the current round
 	completeAt   uint32 // the last round in which this node had all peers that others have
@@ -86,7 +86,7 @@ func newMesh(h *Hub) *mesh {
 	m := &mesh{
 		hub: h, process: newID() | 1, maxPause: silenceLimit, round: 1, wake: make(chan struct{}, 1),
 		peers: map[string]*peer{}, dialing: map[string]bool{},
-		confirmed: map[string]uint32{}, absent: map[string]*absence{},
+		lastPong: map[string]uint32{}, absent: map[string]*absence{},
 	}
 	m.life, m.end = context.WithCancel(context.Background())
 	m.view.Store(&view{self: true, agreed: true, settled: true})
@@ -127,7 +127,7 @@ func (m *mesh) countRounds() {
 		others := m.Others()
 		m.others.Store(int32(len(others)))
 		m.change(func() {
-			m.led = m.KnowsLeader()
+			m.hasLeader = m.KnowsLeader()
 			m.ping()
 			m.track(others)
 			m.tellAbsences(absentFor)
@@ -167,11 +167,11 @@ func (m *mesh) track(others map[string]string) {
 		}
 	}
 
-	for node := range m.confirmed {
+	for node := range m.lastPong {
 		if _, member := others[node]; member {
 			continue
 		}
-		delete(m.confirmed, node)
+		delete(m.lastPong, node)
 		m.endAbsence(node, 0)
 		if p := m.peers[node]; p != nil {
 			p.close()
@@ -241,12 +241,12 @@ func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
 	p.process, p.apps = theirs.Process, theirs.Apps
 	m.hub.serials.advance(k.reached)
 	m.mu.RLock()
-	p.heard = m.confirmed[p.node]
+	p.heard = m.lastPong[p.node]
 	m.mu.RUnlock()
 
 	// The peer's facts replace this node's. If each has stood in for the other, the smaller id wins.
 	if theirs.StoodIn && (!own.StoodIn || p.node < m.Node) {
-		m.hub.hooks.forget(p)
+		m.hub.hooks.forgetFacts(p)
 	}
 	return true
 }
@@ -263,13 +263,13 @@ func (m *mesh) attach(p *peer) bool {
 		m.detach(former)
 	}
 	m.peers[p.node], p.metAt = p, m.round
-	p.isNew = m.confirmed[p.node] == 0
+	p.isNew = m.lastPong[p.node] == 0
 	m.endAbsence(p.node, p.process)
 	m.running.Add(1)
 
 	// The peer may have kept channels while the two were apart. They did not get what was published here.
-	m.confirmed[p.node] = m.unconfirmed(p.node)
-	p.send(&packet{verb: sayDoubt, body: m.published.since(m.confirmed[p.node])})
+	m.lastPong[p.node] = m.unconfirmed(p.node)
+	p.send(&packet{verb: sayDoubt, body: m.published.since(m.lastPong[p.node])})
 	m.update()
 	return true
 }
@@ -286,7 +286,7 @@ func (m *mesh) detach(p *peer) {
 	p.lostAt.Store(max(m.hub.time.Load(), 1))
 
 	if p.saidBye {
-		delete(m.confirmed, p.node)
+		delete(m.lastPong, p.node)
 		return
 	}
 	m.absent[p.node] = &absence{process: p.process, since: m.hub.time.Load()}
@@ -365,7 +365,7 @@ func (m *mesh) lost() (nodes map[string]bool, cutOff bool) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
 	nodes = map[string]bool{}
-	for node := range m.confirmed {
+	for node := range m.lastPong {
 		nodes[node] = true
 	}
 
@@ -375,7 +375,7 @@ func (m *mesh) lost() (nodes map[string]bool, cutOff bool) {
 			delete(nodes, node)
 		}
 	}
-	return nodes, 2*len(nodes) > len(m.confirmed)+1 || m.view.Load().outnumbered
+	return nodes, 2*len(nodes) > len(m.lastPong)+1 || m.view.Load().outnumbered
 }
 
 // retire makes the other nodes take this node's channels. Its sockets still get their events.

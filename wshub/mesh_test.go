@@ -551,7 +551,7 @@ func TestHealthySideIsSpared(t *testing.T) {
 		return func() (ok bool) { m.change(func() { ok = f() }); return ok }
 	}
 	eventually(t, "all have been together for a while",
-		holds(func() bool { return m.confirmed["2"] > m.ineligibleAt+8 }))
+		holds(func() bool { return m.lastPong["2"] > m.ineligibleAt+8 }))
 
 	l.cut(2, 0, 1)
 	l.settle(0, 1)

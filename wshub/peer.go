@@ -211,7 +211,7 @@ func readPacket(r *bufio.Reader, k *packet) error {
 	if b, err = readBytes(r, int(binary.BigEndian.Uint32(b))); err != nil {
 		return err
 	}
-	if k.decode(b) != nil || !k.sound() {
+	if k.decode(b) != nil || !k.valid() {
 		return errPacket
 	}
 	return nil

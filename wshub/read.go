@@ -97,11 +97,11 @@ func (c *conn) frame(f frame) {
 	case opBinary:
 		c.close(closeBinary, "messages are text")
 	case opText, opContinue:
-		if (f.op == opContinue) != c.inside {
+		if (f.op == opContinue) != c.fragmented {
 			c.fail(errMalformed)
 			return
 		}
-		if !c.inside && f.fin {
+		if !c.fragmented && f.fin {
 			c.message(f.payload)
 			return
 		}
@@ -111,7 +111,7 @@ func (c *conn) frame(f frame) {
 			return
 		}
 		c.text = append(c.text, f.payload...)
-		if c.inside = !f.fin; f.fin {
+		if c.fragmented = !f.fin; f.fin {
 			text := c.text
 			c.text = nil
 			c.message(text)

@@ -20,10 +20,10 @@ type recoverData struct {
 // recovery is a client's request for the events that it missed. A first subscription has neither flag set. A client
 // that returns without a valid pass gets nothing from the history, and is told that it has not recovered.
 type recovery struct {
-	returns  bool   // the client sent an epoch, so the answer must say whether it has recovered
-	allowed  bool   // its pass is signed and covers its position, so it may read the history
-	position        // of its last event
-	socket   uint64 // its former socket: events that excluded that socket exclude this one too
+	returning bool   // the client sent an epoch, so the answer must say whether it has recovered
+	validPass bool   // its pass is signed and covers its position, so it may read the history
+	position         // of its last event
+	socket    uint64 // its former socket: events that excluded that socket exclude this one too
 }
 
 // pass lets a client recover the events after a serial. It is signed, so no client recovers events from before it was
@@ -39,8 +39,8 @@ func (c *channel) newRecovery(d *recoverData) *recovery {
 	var admitted uint64
 	_, _ = fmt.Sscanf(d.Pass, "%d.", &admitted) // if this fails, so does the signature check
 
-	r := &recovery{returns: d.Epoch != "", position: position{serial: d.Serial}}
-	r.allowed = hmac.Equal([]byte(d.Pass), []byte(c.pass(admitted))) && d.Serial >= admitted
+	r := &recovery{returning: d.Epoch != "", position: position{serial: d.Serial}}
+	r.validPass = hmac.Equal([]byte(d.Pass), []byte(c.pass(admitted))) && d.Serial >= admitted
 	r.epoch, _ = strconv.ParseUint(d.Epoch, 16, 64)
 	r.socket, _ = parseSocketID([]byte(d.SocketID))
 	return r
@@ -53,12 +53,12 @@ const maxLead = 10e6
 // fromAhead reports whether a client may come from the other side of a partition, whose clock is ahead. If it
 // continued here, it would either miss this side's events or get the other side's events twice.
 func (c *channel) fromAhead(r *recovery) bool {
-	return r != nil && r.allowed && r.epoch != c.epoch && r.serial >= c.nextSerial() && c.app.hub.mesh.lacksPeer()
+	return r != nil && r.validPass && r.epoch != c.epoch && r.serial >= c.nextSerial() && c.app.hub.mesh.lacksPeer()
 }
 
 // resume returns the serial after which a client continues, and whether it then misses nothing.
 func (c *channel) resume(r *recovery) (serial uint64, recovered bool) {
-	if r == nil || !r.allowed {
+	if r == nil || !r.validPass {
 		return c.latest(), false
 	}
 
@@ -79,7 +79,7 @@ func (c *channel) resume(r *recovery) (serial uint64, recovered bool) {
 func (c *channel) replay(r *recovery, from uint64, recovered bool) (frames []byte) {
 	fields := fmt.Sprintf(`%s,"serial":%d,"pass":"%s"`, c.epochField(), from, c.pass(from))
 	switch {
-	case !r.returns:
+	case !r.returning:
 		frames = withFields(c.greeting(), fields)
 	case recovered:
 		frames = withFields(c.greeting(), fields+`,"recovered":true`)

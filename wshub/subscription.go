@@ -99,7 +99,7 @@ func (c *channel) admit(sub *subscription, r *recovery) bool {
 		socket.write(h.cache.appendLast(c.greeting(), c))
 	case ahead:
 		socket.close(closeOverfull, "the clock of this node is behind that of your last one: come back later")
-	case r.allowed && (h.freeBytes() < 0 || socket.visitor.over(h.cfg.MaxVisitorBytes)):
+	case r.validPass && (h.freeBytes() < 0 || socket.visitor.over(h.cfg.MaxVisitorBytes)):
 		socket.close(closeOverfull, "no room for missed events: come back later")
 	default:
 		socket.write(c.replay(r, from, recovered))

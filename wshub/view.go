@@ -61,8 +61,8 @@ func (v *view) homeOf(a *app, hash uint64) (home *peer) {
 	return home
 }
 
-// turnsFrom reports whether a node may lose channels: a home was added, or the node is no longer one.
-func turnsFrom(node string, before, after []string) bool {
+// mayLoseChannels reports whether a node may lose channels: a home was added, or the node is no longer one.
+func mayLoseChannels(node string, before, after []string) bool {
 	isNew := func(home string) bool { return !slices.Contains(before, home) }
 	return slices.ContainsFunc(after, isNew) || slices.Contains(before, node) && !slices.Contains(after, node)
 }
@@ -95,7 +95,7 @@ func (m *mesh) update() {
 	own := status{Eligible: m.eligible(), Peers: slices.Sorted(maps.Keys(m.peers))}
 	old, v := m.view.Load(), m.newView(own)
 	if m.serving && m.status.Eligible && !own.Eligible {
-		for _, node := range m.bridged() {
+		for _, node := range m.indirectPeers() {
 			m.noteApart(node)
 		}
 	}
@@ -104,7 +104,7 @@ func (m *mesh) update() {
 		m.ineligibleAt = m.round
 	}
 
-	if turnsFrom(m.Node, old.nodes, v.nodes) {
+	if mayLoseChannels(m.Node, old.nodes, v.nodes) {
 		m.turns.Add(1)
 	}
 	moved := !slices.Equal(v.nodes, old.nodes) || !slices.Equal(v.peers, old.peers)
@@ -112,8 +112,8 @@ func (m *mesh) update() {
 		m.done = false
 	}
 	m.judge(v)
-	if v.settled && (m.serving || m.settled != nil) {
-		m.settled = v
+	if v.settled && (m.serving || m.lastSettled != nil) {
+		m.lastSettled = v
 	}
 	if v.settled {
 		m.doubted.Store(false)
@@ -149,10 +149,10 @@ func (v *view) formerAfter(old *view) *view {
 
 // rerouted reports whether an event's home differs from its home in the last settled view. The caller holds mu.
 func (m *mesh) rerouted(a *app, t *target) bool {
-	if m.settled == nil || m.view.Load().settled {
+	if m.lastSettled == nil || m.view.Load().settled {
 		return false
 	}
-	former := m.settled.homeOf(a, t.hash)
+	former := m.lastSettled.homeOf(a, t.hash)
 	if former == nil || t.home == nil {
 		return former != t.home
 	}
@@ -162,14 +162,14 @@ func (m *mesh) rerouted(a *app, t *target) bool {
 // eligible reports whether this node takes channels. It must reach every node that its peers reach. So if two nodes
 // cannot reach each other, the third is the home of all channels.
 func (m *mesh) eligible() bool {
-	if len(m.bridged()) == 0 {
+	if len(m.indirectPeers()) == 0 {
 		m.completeAt = m.round
 	}
 	return m.serving && m.round-m.completeAt < lackRounds
 }
 
-// bridged returns the nodes that a peer is connected to, but this node is not.
-func (m *mesh) bridged() (nodes []string) {
+// indirectPeers returns the nodes that a peer is connected to, but this node is not.
+func (m *mesh) indirectPeers() (nodes []string) {
 	for _, p := range m.peers {
 		for _, node := range p.status.Peers {
 			if node != m.Node && m.peers[node] == nil {
@@ -182,7 +182,7 @@ func (m *mesh) bridged() (nodes []string) {
 
 func (m *mesh) newView(own status) *view {
 	v := &view{self: own.Eligible, seed: hashOf(0, m.Node)}
-	v.outnumbered = !m.led && 2*(len(own.Peers)+1) < int(m.others.Load())+1
+	v.outnumbered = !m.hasLeader && 2*(len(own.Peers)+1) < int(m.others.Load())+1
 	for _, node := range own.Peers {
 		p := m.peers[node]
 		v.peers = append(v.peers, p)

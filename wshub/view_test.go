@@ -20,7 +20,7 @@ func TestTurnsFrom(t *testing.T) {
 		{"a b", "a b c", true},
 		{"a b", "a c", true},
 	} {
-		if got := turnsFrom("a", strings.Fields(c.before), strings.Fields(c.after)); got != c.want {
+		if got := mayLoseChannels("a", strings.Fields(c.before), strings.Fields(c.after)); got != c.want {
 			t.Errorf("from %q to %q: %v", c.before, c.after, got)
 		}
 	}

@@ -77,7 +77,7 @@ type webhooks struct {
 	toldIn   map[fact]uint32        // of those that this node has reported: the round in which it told its peers
 	ending   map[fact]time.Duration // when to report it, by Clock.Boot
 	ended    []toldEnd              // the last ends that this node has reported, oldest first
-	settled  *view                  // the last one that was audited
+	audited  *view                  // the last one that was audited
 	muted    bool                   // this node reports no facts: see facts.go
 	stoodIn  map[string]bool        // the nodes that were lost while this one went on reporting
 }
@@ -85,7 +85,7 @@ type webhooks struct {
 func startWebhooks(h *Hub) *webhooks {
 	ctx, stop := context.WithCancel(context.Background())
 	w := &webhooks{
-		hub: h, wake: make(chan struct{}, 1), stop: stop, settled: h.mesh.view.Load(),
+		hub: h, wake: make(chan struct{}, 1), stop: stop, audited: h.mesh.view.Load(),
 		open: map[*app]*webhook{}, reported: map[fact]bool{}, ending: map[fact]time.Duration{},
 		toldIn: map[fact]uint32{}, stoodIn: map[string]bool{},
 	}

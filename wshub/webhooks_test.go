@@ -38,7 +38,7 @@ func (l hooked) reports(after time.Duration, want ...string) {
 		return !slices.ContainsFunc(l.hub[:], func(h *Hub) bool {
 			h.hooks.mu.Lock()
 			defer h.hooks.mu.Unlock()
-			return h.hooks.size > 0 || h.hooks.settled != h.mesh.view.Load()
+			return h.hooks.size > 0 || h.hooks.audited != h.mesh.view.Load()
 		})
 	}
 	eventually(l.t, "the hubs are idle", idle)

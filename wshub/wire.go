@@ -144,8 +144,8 @@ func decodeList(b []byte) (list []packet, err error) {
 	return list, err
 }
 
-// sound reports whether the frames and sets in a packet are whole: the rest of the hub relies on it.
-func (p *packet) sound() bool {
+// valid reports whether the frames and sets in a packet are whole: the rest of the hub relies on it.
+func (p *packet) valid() bool {
 	for i := range p.events {
 		if !wholeFrame(p.events[i].body) {
 			return false
