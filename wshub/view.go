@@ -94,14 +94,8 @@ func mix(x uint64) uint64 {
 func (m *mesh) update() {
 	own := status{Eligible: m.eligible(), Peers: slices.Sorted(maps.Keys(m.peers))}
 	old, v := m.view.Load(), m.newView(own)
-	if m.serving && m.status.Eligible && !own.Eligible {
-		for _, node := range m.indirectPeers() {
-			m.noteApart(node)
-		}
-	}
-
 	if !own.Eligible {
-		m.ineligibleAt = m.round
+		m.noteIneligible()
 	}
 
 	if mayLoseChannels(m.Node, old.nodes, v.nodes) {
@@ -111,6 +105,7 @@ func (m *mesh) update() {
 	if moved {
 		m.done = false
 	}
+
 	m.judge(v)
 	if v.settled && (m.serving || m.lastSettled != nil) {
 		m.lastSettled = v
@@ -127,10 +122,22 @@ func (m *mesh) update() {
 		v.broadcast(&packet{verb: sayStatus, body: body})
 	}
 
+	// Storing a view makes moveChannels visit every channel, so an equal one is dropped.
 	judged := v.agreed != old.agreed || v.settled != old.settled || v.outnumbered != old.outnumbered
 	if moved || judged || len(m.doubts) > 0 {
 		m.view.Store(v)
 		wake.Signal(m.wake)
+	}
+}
+
+// noteIneligible notes that this node takes no channels in this round. If it has just given them up because it
+// lacks peers, their clients may lack its events.
+func (m *mesh) noteIneligible() {
+	m.ineligibleAt = m.round
+	if m.serving && m.status.Eligible {
+		for _, node := range m.indirectPeers() {
+			m.noteApart(node)
+		}
 	}
 }
 
