@@ -125,7 +125,7 @@ func TestE2ENotesOfANodeThatServes(t *testing.T) {
 		{"/readyz", "worker broken does nothing"},
 		{"/status", "worker broken does nothing"},
 		{"/metrics", `worker_stalled{worker="broken"} 1`},
-		{"/readyz", "the certificate of [websocket] tls ends"},
+		{"/readyz", "the certificate of [websocket] tls expires"},
 	} {
 		eventually(t, c[0]+" says "+c[1], func() bool {
 			body, _ := s.get(t.Context(), c[0]) // it is asked again
