@@ -179,10 +179,10 @@ func TestWebhooksOfTheOnlyHub(t *testing.T) {
 	eventually(t, "it reports", func() bool { return len(l.events) > 0 })
 }
 
-// Ada comes when her node's connections are dead already, but not given up yet. She leaves during the partition.
-func TestMemberThatNoPeerHasHeardOfIsRemoved(t *testing.T) {
-	t.Parallel()
-	l := newHooked(t)
+// visitUnheard has Ada come to node 2 when its connections are dead already, but not given up yet. She leaves during
+// the partition.
+func (l hooked) visitUnheard() {
+	l.t.Helper()
 	room, ada := l.at(2, "presence-"), l.client(2)
 	l.jam[2].Store(true)
 	ada.enter(room, `{"user_id":"ada"}`)
@@ -192,6 +192,12 @@ func TestMemberThatNoPeerHasHeardOfIsRemoved(t *testing.T) {
 
 	ada.Close()
 	l.await(2, room, func(c *channel) bool { return !c.inUse() })
+}
+
+func TestMemberThatNoPeerHasHeardOfIsRemoved(t *testing.T) {
+	t.Parallel()
+	l := newHooked(t)
+	l.visitUnheard()
 	l.reports(10 * time.Second)
 	l.heal()
 	l.reports(10*time.Second, "member_removed ada", "channel_vacated")
@@ -281,15 +287,7 @@ func TestHeirLearnsAnEndThatALostConnectionCarried(t *testing.T) {
 func TestUnheardMemberIsRemovedWhileHalfHealed(t *testing.T) {
 	t.Parallel()
 	l := newHooked(t)
-	room, ada := l.at(2, "presence-"), l.client(2)
-	l.jam[2].Store(true)
-	ada.enter(room, `{"user_id":"ada"}`)
-	l.isolate()
-	l.jam[2].Store(false)
-	l.reports(0, "channel_occupied", "member_added ada")
-
-	ada.Close()
-	l.await(2, room, func(c *channel) bool { return !c.inUse() })
+	l.visitUnheard()
 	l.mend(1, 2)
 	eventually(t, "node 1 has all channels", func() bool {
 		v := l.hub[2].mesh.view.Load()
