@@ -77,7 +77,15 @@ func (d *faultyDisk) unmount() {
 	d.t.Helper()
 	d.heal()
 	done := make(chan error, 1)
-	go func() { done <- d.server.Unmount() }() // ended with the last mount namespace that has the disk
+	go func() { // ended with the last mount namespace that has the disk
+		// On a busy machine, the disk can count as in use for longer than go-fuse tries. Each call waits a little.
+		err := d.server.Unmount()
+		for end := time.Now().Add(unmountWithin * 3 / 4); err != nil && time.Now().Before(end); {
+			err = d.server.Unmount()
+		}
+		done <- err
+	}()
+
 	select {
 	case err := <-done:
 		if err != nil {
