@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"golang.org/x/sys/unix"
 
@@ -120,6 +121,13 @@ func TestPushesAreRefusedBelowTheFloorOfFreeSpace(t *testing.T) {
 			return fmt.Sprintf("node %d does not see it", i)
 		})
 	}
+
+	// Leaders hand over until they have heard that all disks are low. A push that meets a hand-over may be in a
+	// log already, so it cannot be refused.
+	eventually(t, "one node stays the leader", func() bool {
+		term := c.term()
+		return pause(t.Context(), 2*time.Second) && c.term() == term
+	})
 	for _, i := range []int{leader, other} {
 		a := c.nodes[i].caller(link.RoleTool, "test").push(queueNow, "too much")
 		for _, want := range []string{"not accepted", "/data has ", "MiB free", "min_free_bytes is 32.0 MiB"} {
