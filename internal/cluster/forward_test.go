@@ -342,6 +342,7 @@ func TestClose(t *testing.T) {
 	release := a.leader.keep(t)
 	outcome := b.submit("batch")
 	a.wants("submit batch []")
+	eventually(t, "the batch is waited for", func() bool { return a.leader.waits.Load() == 1 })
 	if err := b.Close(); err != nil {
 		t.Error(err)
 	}
