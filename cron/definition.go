@@ -118,6 +118,16 @@ func Decode(encoded string) (d Definition, err error) {
 	return d, nil
 }
 
+// Within returns what Encode returned, without the settings and options that a feature level lacks.
+func Within(encoded string, f *command.Features) string {
+	d, err := Decode(string(tagged.Only([]byte(encoded), f.ScheduleSettings.Has)))
+	if err != nil {
+		return encoded // Check refuses it
+	}
+	d.Options = string(tagged.Only([]byte(d.Options), f.Options.Has))
+	return d.Encode()
+}
+
 // Check checks that every node can apply these definitions and compute their slots. encoded is keyed by id.
 func Check(encoded map[string]string) error {
 	named := make(map[string]string, len(encoded))

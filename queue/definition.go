@@ -128,6 +128,23 @@ func CheckDefinitions(p []byte, hash string) error {
 	return nil
 }
 
+// Within returns a copy of d without the settings that a feature level lacks. The schedules stay as they are.
+func (d Definitions) Within(f *command.Features) Definitions {
+	// What was just encoded can be decoded.
+	encoded, _ := d.Encode()
+	d, _ = DecodeDefinitions(tagged.Only(encoded, f.Definitions.Has))
+	within := func(def Definition) Definition {
+		def, _ = decodeDefinition(tagged.Only(def.encode(), f.QueueSettings.Has))
+		return def
+	}
+
+	d.Default = within(d.Default)
+	for name, def := range d.Queues {
+		d.Queues[name] = within(def)
+	}
+	return d
+}
+
 // encodeNamed writes a map as a list of names and values, sorted by name.
 func encodeNamed[V any](all map[string]V, encode func(V) []byte) (list []byte) {
 	for _, name := range sortedKeys(all) {

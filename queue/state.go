@@ -9,6 +9,7 @@ import (
 	"slices"
 	"sync/atomic"
 
+	"pogod/internal/command"
 	"pogod/internal/tagged"
 	"pogod/storage"
 )
@@ -21,6 +22,9 @@ type Env struct {
 	Live    func(session uint64) bool
 	Node    func(session uint64) string // the node of a live session
 	Budget  int                         // bytes of jobs that this entry may still move, from EntryBudget
+
+	// Features are those of the cluster's level at this command. They say which rules apply.
+	Features *command.Features
 
 	// Ended is called when a schedule's job ends as Acked, Failed or Stopped. startedAt is the
 	// start of the attempt that ended it, or 0 if no attempt did.

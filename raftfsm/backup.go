@@ -21,10 +21,12 @@ import (
 //
 // Numbers are little-endian. The copy is the data file and its own CRC32C.
 const (
-	backupMagic   = "pogod backup"
-	backupVersion = 1
-	backupHead    = len(backupMagic) + 4 + 4
+	backupMagic = "pogod backup"
+	backupHead  = len(backupMagic) + 4 + 4
 )
+
+// BackupVersion is the format of a backup's header.
+const BackupVersion = 1
 
 var (
 	// ErrNoBackup is returned for data that does not start with a backup header.
@@ -43,7 +45,7 @@ type BackupHeader struct {
 	Cluster string    `json:"cluster,omitempty"` // the cluster's id; "" for a single node
 	Node    string    `json:"node"`              // id of the node that made it
 	Version string    `json:"version"`           // of the pogod that made it
-	Format  int       `json:"format"`            // of the data file: storage.FormatVersion
+	Format  int       `json:"format"`            // as the data file names it, see storage.FormatVersion
 	Size    int64     `json:"size"`              // of the copy that follows, in bytes
 
 	begin int64 // bytes before the copy
@@ -60,9 +62,13 @@ func (g *Group) Backup(about BackupHeader) (r io.ReadCloser, size int64, err err
 
 	h := about
 	h.Index, h.Term, h.TakenAt = meta.Index, meta.Term, g.cfg.Clock.Now().UTC().Truncate(time.Second)
-	h.Node, h.Format, h.Size = g.cfg.Dir.NodeID(), storage.FormatVersion, c.Size()
+	h.Node, h.Size = g.cfg.Dir.NodeID(), c.Size()
+	unread := c.View(func(tx *storage.Tx) (err error) {
+		h.Format, err = tx.Format()
+		return err
+	})
 	head, err := h.encode()
-	if err != nil {
+	if err := errors.Join(unread, err); err != nil {
 		return nil, 0, errors.Join(err, c.Close())
 	}
 
@@ -91,7 +97,7 @@ func (h *BackupHeader) encode() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := binary.LittleEndian.AppendUint32([]byte(backupMagic), backupVersion)
+	b := binary.LittleEndian.AppendUint32([]byte(backupMagic), BackupVersion)
 	b = append(binary.LittleEndian.AppendUint32(b, uint32(len(doc))), doc...)
 	return binary.LittleEndian.AppendUint32(b, crc32.Checksum(b, castagnoli)), nil
 }
@@ -110,9 +116,9 @@ func readBackupHeader(r io.Reader) (h BackupHeader, raw []byte, err error) {
 	if err := whole(backupHead); err != nil || !bytes.HasPrefix(raw, []byte(backupMagic)) {
 		return h, nil, ErrNoBackup
 	}
-	if v := binary.LittleEndian.Uint32(raw[len(backupMagic):]); v > backupVersion {
+	if v := binary.LittleEndian.Uint32(raw[len(backupMagic):]); v > BackupVersion {
 		return h, nil, fmt.Errorf("%w (backup version %d; this pogod reads up to %d)",
-			ErrNewerBackup, v, backupVersion)
+			ErrNewerBackup, v, BackupVersion)
 	}
 
 	n := binary.LittleEndian.Uint32(raw[backupHead-4:])

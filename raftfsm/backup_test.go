@@ -96,7 +96,7 @@ func TestDamagedBackupsAreRefused(t *testing.T) {
 		}
 	}
 	end := bytes.IndexByte(b, '}') + 1
-	head := bytes.Replace(b[:end], []byte(`"format":1`), []byte(`"format":2`), 1)
+	head := bytes.Replace(b[:end], []byte(`"format":1`), []byte(`"format":3`), 1)
 	head = binary.LittleEndian.AppendUint32(head, crc32.Checksum(head, crc32.MakeTable(crc32.Castagnoli)))
 	if err := verifyBackup(append(head, b[end+4:]...)); !errors.Is(err, raftfsm.ErrNewerBackup) {
 		t.Errorf("a newer format of the data file: %v", err)

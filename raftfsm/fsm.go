@@ -288,7 +288,7 @@ func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 		return f.cron.Apply(f.cronEnv(), c)
 	}
 
-	if seededCommand(c.Op) {
+	if seededCommand(&f.env, c) {
 		return command.Result{Code: command.Accepted}, nil
 	}
 	return f.queue.Apply(&f.env, c)

@@ -131,7 +131,7 @@ func (m *monkey) act(kind, a, b, c byte) {
 	batch := command.AppendBatch(nil, command.Batch{
 		Session: session, Number: m.numbers[session], Watermark: uint64(a), Commands: m.encoded(&cmd),
 	})
-	if _, _, err := command.CheckBatch(batch); err != nil {
+	if _, err := command.CheckBatch(batch); err != nil {
 		m.t.Fatalf("%+v: %v", cmd, err)
 	}
 	o := m.apply(command.Entry{Time: int64(m.index), Batch: batch})

@@ -17,7 +17,7 @@ func TestANewerLevelStopsTheNode(t *testing.T) {
 	if err := errors.Join(n.leader.Raise(1), n.leader.Raise(0)); err != nil || n.group.FSM.Level() != 1 {
 		t.Errorf("%d %v", n.group.FSM.Level(), err)
 	}
-	const newer = "the cluster has feature level 9, and this version knows up to 1; start the newer pogod again"
+	const newer = "the cluster has feature level 9, and this version knows up to 2; start the newer pogod again"
 	raise, err := (&command.Command{Op: command.SetLevel, Number: 9}).Append(nil) // as a newer leader would
 	if err != nil {
 		t.Fatal(err)

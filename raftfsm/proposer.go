@@ -77,7 +77,7 @@ type ProposerConfig struct {
 	Submitter   Submitter
 	Clock       clock.Clock
 	Log         *slog.Logger
-	Level       func() uint64 // of the cluster; commands above it are refused; nil: no limit
+	Features    func() *command.Features // of the cluster; other commands are refused; nil: no limit
 
 	// InFlight is how many batches travel at once: 1 (also for 0) or 2. On one node two are slower: each holds fewer
 	// commands, and the disk syncs them in turn.
@@ -217,7 +217,7 @@ func (p *Proposer) Propose(ctx context.Context, c *command.Command) (command.Res
 	if err != nil {
 		return command.Result{}, err
 	}
-	if p.cfg.Level != nil && c.Op.Level() > p.cfg.Level() {
+	if p.cfg.Features != nil && !p.cfg.Features().Allow(enc) {
 		return command.Result{}, command.ErrHeldBack
 	}
 

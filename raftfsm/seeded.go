@@ -15,6 +15,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/queue"
 )
 
 // Seeded bugs, for the positive controls of cluster_test: a durability test that cannot fail proves
@@ -74,18 +75,32 @@ func seededTime(stamp int64, c clock.Clock) int64 {
 	return c.Now().UnixMilli()
 }
 
-// seededCommand reports whether a command is the one that only newer builds know.
-func seededCommand(op command.Op) bool { return op == command.Probe }
+// seededCommand does what only newer builds know, see command.Probe, and reports whether nothing is left to do.
+func seededCommand(env *queue.Env, c *command.Command) (done bool) {
+	if c.Op == command.Push && c.Reason != "" {
+		c.Payload = []byte(c.Reason)
+	}
+	if c.Op == command.Push && env.Features.Follows(command.SkippedNumbers) {
+		*env.Counter++
+	}
+	return c.Op == command.Probe
+}
 
-// StartProbe proposes the command that only newer builds know, once a second until ctx ends, and logs the result.
+// StartProbe proposes the command and the field that only newer builds know, once a second until both are
+// accepted or ctx ends, and logs the results.
 func (p *Proposer) StartProbe(ctx context.Context, wg *sync.WaitGroup) {
-	if command.MaxLevel() < command.Probe.Level() || command.Probe.Level() == 1 {
+	if !command.At(command.MaxLevel()).Follows(command.SkippedNumbers) {
 		return
 	}
 	wg.Go(func() {
-		for clock.Sleep(p.cfg.Clock, time.Second, ctx.Done()) {
+		for done := false; !done && clock.Sleep(p.cfg.Clock, time.Second, ctx.Done()); {
 			_, err := p.Propose(ctx, &command.Command{Op: command.Probe})
 			p.cfg.Log.Info("probed with a command of a newer level", "done", err == nil, "error", err)
+			done = err == nil
+
+			r, err := p.Propose(ctx, &command.Command{Op: command.Push, Queue: "probed", Reason: "from a newer field"})
+			p.cfg.Log.Info("probed with a field of a newer level", "done", r.Code == command.Accepted, "error", err)
+			done = done && err == nil
 		}
 	})
 }

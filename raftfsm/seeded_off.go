@@ -11,6 +11,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/queue"
 )
 
 // The seeded bugs of seeded.go are not in this build: these functions compile away.
@@ -32,7 +33,7 @@ func safeCommitIndex(committed, last uint64) uint64 { return min(committed, last
 func seededTime(stamp int64, _ clock.Clock) int64 { return stamp }
 
 // seededCommand reports that there is no such command.
-func seededCommand(command.Op) bool { return false }
+func seededCommand(*queue.Env, *command.Command) bool { return false }
 
 // StartProbe does nothing: only builds for tests have a newer command to try.
 func (p *Proposer) StartProbe(context.Context, *sync.WaitGroup) {}

@@ -113,7 +113,10 @@ func (f *FSM) load() error {
 	}
 	f.committed.Store(f.applied.index)
 	f.lastIndex.Store(f.applied.index)
-	f.env = queue.Env{Counter: &f.counter, Live: f.sessions.live, Node: f.sessions.node, Ended: f.runEnded}
+	f.env = queue.Env{
+		Counter: &f.counter, Live: f.sessions.live, Node: f.sessions.node, Ended: f.runEnded,
+		Features: f.Features(),
+	}
 	return nil
 }
 

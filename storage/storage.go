@@ -25,9 +25,6 @@ import (
 	bolterrors "go.etcd.io/bbolt/errors"
 )
 
-// FormatVersion of the data file. A file with a greater one is refused.
-const FormatVersion = 1
-
 // mmapSize is address space, not memory. bbolt cannot grow its map while a read transaction is
 // open, so the map is so large that it never needs to grow.
 const mmapSize = 64 << 30
@@ -43,11 +40,7 @@ var (
 	ErrLocked = errors.New("storage: the data file is in use by another process")
 )
 
-var (
-	formatBucket = []byte("format")
-	versionKey   = []byte("version")
-	castagnoli   = crc32.MakeTable(crc32.Castagnoli)
-)
+var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 // Store is an open data file.
 type Store struct {
@@ -90,37 +83,6 @@ func Open(path string) (*Store, error) {
 		return nil, fmt.Errorf("open %s: %w", path, err)
 	}
 	return s, nil
-}
-
-// checkFormat reads the format version, or writes it into a new file.
-func checkFormat(db *bolt.DB) error {
-	var stored []byte
-	if err := db.View(func(tx *bolt.Tx) error {
-		if b := tx.Bucket(formatBucket); b != nil {
-			stored = append(stored, b.Get(versionKey)...)
-		}
-		return nil
-	}); err != nil {
-		return err
-	}
-	if stored == nil {
-		return db.Update(func(tx *bolt.Tx) error {
-			b, err := tx.CreateBucketIfNotExists(formatBucket)
-			if err != nil {
-				return err
-			}
-			return b.Put(versionKey, binary.BigEndian.AppendUint32(nil, FormatVersion))
-		})
-	}
-
-	if len(stored) != 4 {
-		return fmt.Errorf("%w: the format version has %d bytes", ErrCorrupt, len(stored))
-	}
-	if v := binary.BigEndian.Uint32(stored); v > FormatVersion {
-		return fmt.Errorf("%w: format %d, this pogod reads up to %d; "+
-			"run the pogod that wrote it, or name another data directory", ErrNewerFormat, v, FormatVersion)
-	}
-	return nil
 }
 
 // Tx returns the open write transaction, and begins one if there is none.

@@ -99,6 +99,7 @@ func (l *lan) start(i int) *Hub {
 	cfg.Cluster = &Cluster{
 		Node: fmt.Sprint(i), Others: func() map[string]string { return others },
 		Dial: func(node string) (net.Conn, error) { return l.dial(i, node) }, KnowsLeader: l.led.Load,
+		Features: allFeatures,
 	}
 
 	l.mu.Lock()

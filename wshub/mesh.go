@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"pogod/internal/command"
 	"pogod/internal/wake"
 )
 
@@ -25,6 +26,8 @@ type Cluster struct {
 	Dial func(node string) (net.Conn, error)
 	// KnowsLeader reports whether this node knows a leader of the cluster. It must not block.
 	KnowsLeader func() bool
+	// Features returns those of the cluster's feature level. Other packets and fields are not sent. It must not block.
+	Features func() *command.Features
 }
 
 const (

@@ -418,7 +418,7 @@ func FuzzPeer(f *testing.F) {
 		all = (&packet{
 			verb: verb, position: position{1, uint64(verb)}, user: "u", present: true, body: frame,
 			events: []packet{{body: frame}}, members: []packet{{user: "v"}},
-		}).appendTo(all)
+		}).appendTo(all, allFeatures())
 	}
 	f.Add(all)
 	h, _ := newHub(f, Config{})

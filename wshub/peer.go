@@ -84,7 +84,7 @@ func (p *peer) send(k *packet) {
 	p.mu.Lock()
 	hopeless := len(p.out) > p.limit()+overdraft
 	if !hopeless && !p.closed {
-		p.out = k.appendTo(p.out)
+		p.out = k.appendTo(p.out, p.hub.mesh.Features())
 	}
 	p.mu.Unlock()
 
@@ -126,7 +126,7 @@ func (p *peer) pay(k *packet) {
 	defer p.mu.Unlock()
 	if !p.closed {
 		before := len(p.out)
-		p.out = k.appendTo(p.out)
+		p.out = k.appendTo(p.out, p.hub.mesh.Features())
 		p.paid += len(p.out) - before
 	}
 }

@@ -4,11 +4,12 @@ import (
 	"encoding/binary"
 	"errors"
 
+	"pogod/internal/command"
 	"pogod/internal/tagged"
 )
 
 // What hubs say to each other. A packet is four bytes of length, big-endian, and then tagged fields.
-// The version of all this is part of the name of the connection's protocol.
+// New verbs and fields belong to a feature level, and are held back until the cluster has it.
 
 // verb is what a packet says.
 type verb uint64
@@ -69,15 +70,24 @@ var errPacket = errors.New("malformed packet")
 
 const lengthBytes = 4
 
-func (p *packet) appendTo(b []byte) []byte {
+// appendTo appends what the hubs of a feature level know of the packet: nothing, if they lack its verb.
+func (p *packet) appendTo(b []byte, f *command.Features) []byte {
+	if !f.HubPackets.Has(uint64(p.verb)) {
+		return b
+	}
+
 	at := len(b)
-	b = p.appendFields(append(b, make([]byte, lengthBytes)...))
+	b = p.appendFields(append(b, make([]byte, lengthBytes)...), f.HubFields)
 	binary.BigEndian.PutUint32(b[at:], uint32(len(b)-at-lengthBytes))
 	return b
 }
 
+// allFields are the tags that appendFields writes.
+var allFields = command.At(command.MaxLevel()).HubFields
+
 // appendFields runs for each event and follower, and tagged.Fields would take twice as long.
-func (p *packet) appendFields(b []byte) []byte {
+func (p *packet) appendFields(b []byte, known command.Set) []byte {
+	at := len(b)
 	b = tagged.Uint(b, 1, uint64(p.verb))
 	b = tagged.Bytes(b, 2, p.app)
 	b = tagged.Bytes(b, 3, p.channel)
@@ -94,17 +104,22 @@ func (p *packet) appendFields(b []byte) []byte {
 	b = tagged.Bool(b, 14, p.present)
 	b = tagged.Bytes(b, 15, p.user)
 	b = tagged.Bytes(b, 16, p.body)
-	b = tagged.Bytes(b, 17, encodeList(p.events))
-	b = tagged.Bytes(b, 18, encodeList(p.members))
+	b = tagged.Bytes(b, 17, encodeList(p.events, known))
+	b = tagged.Bytes(b, 18, encodeList(p.members, known))
 	b = tagged.Bytes(b, 19, p.node)
 	b = tagged.Uint(b, 20, p.before)
 	b = tagged.Uint(b, 21, p.reached)
-	return tagged.Bool(b, 22, p.rerouted)
+	b = tagged.Bool(b, 22, p.rerouted)
+
+	if known != allFields {
+		return append(b[:at], tagged.Only(b[at:], known.Has)...)
+	}
+	return b
 }
 
-func encodeList(list []packet) (b []byte) {
+func encodeList(list []packet, known command.Set) (b []byte) {
 	for i := range list {
-		b = tagged.Item(b, list[i].appendFields(nil))
+		b = tagged.Item(b, list[i].appendFields(nil, known))
 	}
 	return b
 }

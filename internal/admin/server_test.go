@@ -161,7 +161,7 @@ var some = func(_ context.Context, o StatusOptions) (*Status, error) {
 			Streams: []Stream{{Node: "c", Sending: true, Bytes: 5, Total: 9}},
 			Scrub:   Scrub{Runs: 2, Bytes: 77, LastEndAt: &at},
 		},
-		Build: Build{Version: "0.1.0", Go: "go1.26.0", PHP: true, Revision: "abc"},
+		Build: Build{Version: "0.1.0", Go: "go1.26.0", PHP: true, Revision: "abc", Formats: Formats{2, 1, 1, 2}},
 	}
 	if o.Hash {
 		st.Storage.StateHash, st.Storage.StateHashIndex = "abcd", 9

@@ -7,7 +7,10 @@ import (
 	"strings"
 	"time"
 
+	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/raftfsm"
+	"pogod/storage"
 )
 
 // Status is the document at /status. Times are RFC 3339, absent ones null; lists
@@ -278,12 +281,25 @@ type Build struct {
 	Go       string `json:"go"`       // version of Go, such as "go1.26.0"
 	PHP      bool   `json:"php"`      // whether it can run PHP
 	Revision string `json:"revision"` // of the source, with "-dirty" when it was changed; "" when unknown
+
+	Formats Formats `json:"formats"`
+}
+
+// Formats are the newest that this pogod knows. It opens all earlier ones.
+type Formats struct {
+	Data         int    `json:"data"` // of the data directory
+	Log          int    `json:"log"`  // of the log's entries
+	Backup       int    `json:"backup"`
+	FeatureLevel uint64 `json:"feature_level"`
 }
 
 // ReadBuild returns how the running binary was made. The caller supplies the version, and whether
 // it has PHP.
 func ReadBuild(version string, php bool) Build {
-	b := Build{Version: version, Go: runtime.Version(), PHP: php}
+	b := Build{Version: version, Go: runtime.Version(), PHP: php, Formats: Formats{
+		Data: storage.FormatVersion, Log: command.EntryVersion, Backup: raftfsm.BackupVersion,
+		FeatureLevel: command.MaxLevel(),
+	}}
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return b

@@ -67,5 +67,7 @@ func versionText(b versions, platform string, asJSON bool) (string, error) {
 	if b.Revision != "" {
 		revision = ", revision " + b.Revision
 	}
-	return fmt.Sprintf("pogod %s (%s, %s%s), %s", b.Version, b.Go, platform, revision, php), nil
+	f := b.Formats
+	return fmt.Sprintf("pogod %s (%s, %s%s), %s\ndata format %d, log format %d, backup format %d, feature level %d",
+		b.Version, b.Go, platform, revision, php, f.Data, f.Log, f.Backup, f.FeatureLevel), nil
 }

@@ -17,7 +17,6 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/cluster/identity"
-	"pogod/internal/command"
 	"pogod/internal/datadir"
 	"pogod/internal/stranger"
 	"pogod/internal/wake"
@@ -62,6 +61,7 @@ type Config struct {
 	Name      string           // what people call this node
 	Seeds     []string         // more addresses to look for members at
 	Dir       *datadir.Dir     // counts the node's openings, and stores the members' addresses
+	HoldLevel uint64           // the cluster's feature level must not rise above it; 0: no limit
 	Clock     clock.Clock
 	Log       *slog.Logger
 }
@@ -243,7 +243,7 @@ func (c *Cluster) run(k *conn, dialed bool) (up bool, err error) {
 	}
 
 	r := bufio.NewReaderSize(paced{k}, 64<<10)
-	h, err := greet(k, r, hello{c.services.Applied(), command.MaxLevel(), c.table.all()}, dialed)
+	h, err := greet(k, r, hello{c.services.Applied(), c.ownLevel(), c.table.all()}, dialed)
 	if err != nil {
 		return false, c.logMalformed(k, err)
 	}
@@ -259,7 +259,7 @@ func (c *Cluster) run(k *conn, dialed bool) (up bool, err error) {
 		return false, errOutdated
 	}
 
-	pc := newPeerConn(k)
+	pc := newPeerConn(k, c.features)
 	pc.level, pc.dialed = h.level, dialed
 	if !c.attach(pc) {
 		return false, errSecond

@@ -51,6 +51,7 @@
 //	class     0 no error, 1 surely not done, 2 session refused, 3 other, 4 that node cannot join,
 //	          5 time was not set back, 6 the leader has no disk space for pushes, 7 declined, 8 batch refused
 //
+// A frame above the cluster's feature level is not sent (command.Features).
 // A request with an unknown op comes from a newer node, and is declined. Any other malformed frame
 // closes the connection, with a line in the log. So do two seconds of silence in either direction.
 package cluster

@@ -8,6 +8,17 @@ import (
 	"pogod/internal/command"
 )
 
+// ownLevel is the feature level that this node agrees to. Config.HoldLevel cannot take back a level that was reached.
+func (c *Cluster) ownLevel() uint64 {
+	if hold := c.cfg.HoldLevel; hold > 0 {
+		return min(max(hold, c.services.Level()), command.MaxLevel())
+	}
+	return command.MaxLevel()
+}
+
+// features returns what the cluster may use now.
+func (c *Cluster) features() *command.Features { return command.At(c.services.Level()) }
+
 // checkLevel returns an error if a node with that feature level cannot be a member. Such a node
 // would stop at the first command that it does not know.
 func (c *Cluster) checkLevel(level uint64) error {
@@ -21,7 +32,7 @@ func (c *Cluster) checkLevel(level uint64) error {
 // raise lifts the cluster's feature level to the highest that all members know, voters or not. It does nothing while a
 // member is not connected.
 func (c *Cluster) raise(servers []raft.Server) {
-	all := command.MaxLevel()
+	all := c.ownLevel()
 	c.mu.Lock()
 	for _, s := range servers {
 		if id := string(s.ID); id != c.cfg.Identity.Node {

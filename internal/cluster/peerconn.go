@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"pogod/internal/command"
 	"pogod/internal/wake"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
@@ -37,6 +38,8 @@ var (
 // peerConn is one connection between two nodes, dialed or accepted. Both sides may ask, and
 // both answer; nodes ask on the connections that they have dialed, except in Overtake.
 type peerConn struct {
+	features func() *command.Features // of the cluster
+
 	k     *conn
 	node  string        // the other side
 	wake  chan struct{} // holds one signal: frames wait
@@ -71,16 +74,25 @@ type request struct {
 	err   error
 }
 
-func newPeerConn(k *conn) *peerConn {
+func newPeerConn(k *conn, features func() *command.Features) *peerConn {
 	return &peerConn{
-		k: k, node: k.node,
+		k: k, node: k.node, features: features,
 		wake: make(chan struct{}, 1), quit: make(chan struct{}), slots: make(chan struct{}, maxRequests),
 		pending: map[uint64]*request{},
 	}
 }
 
-// post queues a frame without an answer; it is dropped when the connection has ended.
+// heldBack reports whether a frame is above the cluster's feature level.
+func (pc *peerConn) heldBack(frame []byte) bool {
+	return !pc.features().PeerFrames.Has(uint64(frame[4]))
+}
+
+// post queues a frame without an answer; it is dropped when the connection has ended, or if it is held back.
 func (pc *peerConn) post(b []byte, id uint64) {
+	if pc.heldBack(b) {
+		return
+	}
+
 	seal(b, id)
 	pc.mu.Lock()
 	full := len(pc.queue) >= maxQueue
@@ -116,6 +128,8 @@ func (pc *peerConn) await(r *request, b []byte) *request {
 	switch {
 	case pc.ended:
 		r.err = fmt.Errorf("%w: the connection to node %s is down", raftfsm.ErrNotSent, pc.node)
+	case pc.heldBack(b):
+		r.err = fmt.Errorf("%w: %w", ErrDeclined, command.ErrHeldBack)
 	case len(pc.pending) >= maxRequests:
 		r.err = fmt.Errorf("%w: %d requests to node %s wait already", raftfsm.ErrNotSent, maxRequests, pc.node)
 	case len(b)-4 > maxFrame:

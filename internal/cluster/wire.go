@@ -19,8 +19,8 @@ import (
 	"pogod/raftfsm/leader"
 )
 
-// version is the version of the peer protocol, and the first byte of a hello. Any change of an
-// encoding needs a new version, because readers are strict.
+// version is the version of the peer protocol, and the first byte of a hello. Nodes with different
+// versions cannot talk, so it stays: readers are strict, and a changed encoding comes as a new op, in a feature level.
 const version = 5
 
 const (

@@ -56,36 +56,33 @@ func SealBatch(p []byte) {
 	binary.LittleEndian.PutUint32(p, crc32.Checksum(p[sumSize:], castagnoli))
 }
 
-// CheckBatch decodes a batch and checks every command. level is the highest feature level among them. The leader
-// proposes only checked batches, because a bad one would stop every node, again at each start. It fails with ErrDamaged
-// when the bytes changed after SealBatch, and with ErrMalformed, ErrUnknown or ErrTooLarge when they were never good. A
-// good batch without options costs no allocation.
-func CheckBatch(p []byte) (b Batch, level uint64, err error) {
+// CheckBatch decodes a batch and checks every command. The leader proposes only checked batches, because a bad one
+// would stop every node, again at each start. It fails with ErrDamaged when the bytes changed after SealBatch, and with
+// ErrMalformed, ErrUnknown or ErrTooLarge when they were never good. A good batch without options costs no allocation.
+func CheckBatch(p []byte) (b Batch, err error) {
 	if len(p) > maxBatch {
-		return b, 0, fmt.Errorf("%w: a batch of %d bytes", ErrTooLarge, len(p))
+		return b, fmt.Errorf("%w: a batch of %d bytes", ErrTooLarge, len(p))
 	}
 	if len(p) >= sumSize {
 		if got, want := crc32.Checksum(p[sumSize:], castagnoli), binary.LittleEndian.Uint32(p); got != want {
-			return b, 0, fmt.Errorf("%w: the CRC of a batch is %08x, not %08x", ErrDamaged, got, want)
+			return b, fmt.Errorf("%w: the CRC of a batch is %08x, not %08x", ErrDamaged, got, want)
 		}
 	}
 
 	if b, err = DecodeBatch(p); err != nil {
-		return b, 0, err
+		return b, err
 	}
 
-	level = founding
 	for rest := b.Commands; len(rest) > 0; {
 		var op Op
 		if op, rest, err = read(rest, nil); err != nil {
-			return b, 0, err
+			return b, err
 		}
 		if op < Push {
-			return b, 0, fmt.Errorf("%w: only the leader may propose command %d", ErrMalformed, op)
+			return b, fmt.Errorf("%w: only the leader may propose command %d", ErrMalformed, op)
 		}
-		level = max(level, op.Level())
 	}
-	return b, level, nil
+	return b, nil
 }
 
 // DecodeBatch reads what AppendBatch wrote. It does not verify the checksum, because a log entry

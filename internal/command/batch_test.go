@@ -20,14 +20,14 @@ func ofNode(t testing.TB) (b []byte) {
 func TestCheckBatchRefusesEveryFlippedBit(t *testing.T) {
 	t.Parallel()
 	good := AppendBatch(nil, Batch{Session: 300, Number: 2, Watermark: 1, Commands: ofNode(t)})
-	if b, level, err := CheckBatch(good); err != nil || level != 1 || b.Session != 300 || b.Number != 2 {
-		t.Fatalf("%+v, level %d, %v", b, level, err)
+	if b, err := CheckBatch(good); err != nil || !At(1).Allow(b.Commands) || b.Session != 300 || b.Number != 2 {
+		t.Fatalf("%+v, %v", b, err)
 	}
 	for i := range good {
 		for bit := range 8 {
 			p := bytes.Clone(good)
 			p[i] ^= 1 << bit
-			if _, _, err := CheckBatch(p); !errors.Is(err, ErrDamaged) {
+			if _, err := CheckBatch(p); !errors.Is(err, ErrDamaged) {
 				t.Errorf("bit %d of byte %d changed: %v", bit, i, err)
 			}
 		}
@@ -48,12 +48,12 @@ func TestCheckBatchRefusesWhatNodesWouldStopAt(t *testing.T) {
 		"more than the log takes":   {make([]byte, maxBatch), ErrTooLarge},
 		"a cause that is not known": {[]byte{byte(Release), 2, tagCause << 1, byte(lastCause) + 1}, ErrMalformed},
 	} {
-		_, _, err := CheckBatch(AppendBatch(nil, Batch{Session: 1, Number: 1, Commands: c.commands}))
+		_, err := CheckBatch(AppendBatch(nil, Batch{Session: 1, Number: 1, Commands: c.commands}))
 		if !errors.Is(err, c.want) || errors.Is(err, ErrDamaged) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if _, _, err := CheckBatch(nil); !errors.Is(err, ErrMalformed) {
+	if _, err := CheckBatch(nil); !errors.Is(err, ErrMalformed) {
 		t.Error("nothing:", err)
 	}
 }
@@ -62,7 +62,7 @@ func TestCheckBatchRefusesWhatNodesWouldStopAt(t *testing.T) {
 func TestTheLargestBatch(t *testing.T) {
 	t.Parallel()
 	c := Command{Op: Push, Payload: make([]byte, MaxCommand-5)}
-	if _, _, err := CheckBatch(AppendBatch(nil,
+	if _, err := CheckBatch(AppendBatch(nil,
 		Batch{Session: 1 << 63, Number: 1 << 63, Watermark: 1 << 62, Commands: encode(t, &c)})); err != nil {
 		t.Error(err)
 	}
@@ -77,7 +77,7 @@ func TestCheckBatchAllocatesNothing(t *testing.T) {
 	}
 	p := AppendBatch(nil, Batch{Session: 300, Number: 2, Watermark: 1, Commands: plain})
 	if n := testing.AllocsPerRun(100, func() {
-		if _, _, err := CheckBatch(p); err != nil {
+		if _, err := CheckBatch(p); err != nil {
 			t.Fatal(err)
 		}
 	}); n > 0 {
@@ -94,7 +94,7 @@ func BenchmarkCheckBatch(b *testing.B) {
 	b.SetBytes(int64(len(p)))
 	b.ReportAllocs()
 	for b.Loop() {
-		if _, _, err := CheckBatch(p); err != nil {
+		if _, err := CheckBatch(p); err != nil {
 			b.Fatal(err)
 		}
 	}

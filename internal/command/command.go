@@ -172,55 +172,58 @@ const (
 	tagText        = 29
 )
 
-// known has a row for each command.
-var known = [256]struct {
-	name   string // for people; "": there is no such command
-	fields uint64 // the tags that it may carry, one bit each
-}{
-	OpenSession:  {"open a session", bits(tagNode, tagNumber)},
-	EndSession:   {"end a session", bits(tagSession)},
-	Define:       {"define the queues", bits(tagHash, tagDefinitions)},
-	Tick:         {"tick", bits(tagTime)},
-	Reserve:      {"reserve", bits(tagQueue, tagSession, tagWorker, tagCount)},
-	SetTime:      {"set the time", bits(tagTime)},
-	SetLevel:     {"raise the feature level", bits(tagNumber)},
-	Push:         {"push", bits(tagQueue, tagPayload, tagDelay, tagOptions)},
-	PushMany:     {"push many", bits(tagQueue, tagDelay, tagOptions, tagItems)},
-	Touch:        {"touch", bits(tagQueue, tagMillis, tagSeq, tagLease, tagDelay)},
-	Ack:          {"ack", bits(tagQueue, tagMillis, tagSeq, tagLease, tagOutput)},
-	Release:      {"release", bits(tagQueue, tagMillis, tagSeq, tagLease, tagDelay, tagReason, tagCause, tagOutput)},
-	Fail:         {"fail", bits(tagQueue, tagMillis, tagSeq, tagLease, tagReason, tagOutput)},
-	RetryFailed:  {"retry", bits(tagQueue, tagMillis, tagSeq)},
-	ForgetFailed: {"forget", bits(tagQueue, tagMillis, tagSeq)},
-	PurgeFailed:  {"forget all failed", bits(tagQueue)},
-	Count:        {"count", bits(tagQueue, tagTooLarge, tagShutdown, tagBackend)},
-	Pause:        {"pause", bits(tagQueue)},
-	Resume:       {"resume", bits(tagQueue)},
-	Clear:        {"clear", bits(tagQueue, tagFrom)},
-	Delete:       {"delete", bits(tagQueue, tagMillis, tagSeq)},
-	RetryAll:     {"retry all", bits(tagQueue, tagReason, tagDelay, tagFrom, tagTo, tagTag, tagText)},
-	DeleteMany:   {"delete many", bits(tagQueue, tagItems, tagStates)},
-	RemoveQueue:  {"remove the queue", bits(tagQueue)},
+// names of the commands, for people.
+var names = map[Op]string{
+	OpenSession:  "open a session",
+	EndSession:   "end a session",
+	Define:       "define the queues",
+	Tick:         "tick",
+	Reserve:      "reserve",
+	SetTime:      "set the time",
+	SetLevel:     "raise the feature level",
+	Push:         "push",
+	PushMany:     "push many",
+	Touch:        "touch",
+	Ack:          "ack",
+	Release:      "release",
+	Fail:         "fail",
+	RetryFailed:  "retry",
+	ForgetFailed: "forget",
+	PurgeFailed:  "forget all failed",
+	Count:        "count",
+	Pause:        "pause",
+	Resume:       "resume",
+	Clear:        "clear",
+	Delete:       "delete",
+	RetryAll:     "retry all",
+	DeleteMany:   "delete many",
+	RemoveQueue:  "remove the queue",
 
-	Fire:           {"fire a schedule", bits(tagNumber, tagFrom, tagTo)},
-	Skip:           {"skip a slot", bits(tagNumber, tagFrom, tagTo, tagCount, tagReason)},
-	PauseSchedule:  {"pause a schedule", bits(tagNumber)},
-	ResumeSchedule: {"resume a schedule", bits(tagNumber)},
-	RunSchedule:    {"run a schedule", bits(tagQueue, tagNumber, tagFrom)},
+	Fire:           "fire a schedule",
+	Skip:           "skip a slot",
+	PauseSchedule:  "pause a schedule",
+	ResumeSchedule: "resume a schedule",
+	RunSchedule:    "run a schedule",
 }
+
+type knownOp struct {
+	name   string // "": there is no such command
+	fields Set    // the tags that it may carry
+}
+
+// known has a row for each command of any level.
+var known = func() (rows [256]knownOp) {
+	for op, fields := range At(MaxLevel()).Commands {
+		rows[op].name, rows[op].fields = cmp.Or(names[op], fmt.Sprint("command ", op)), fields
+	}
+	return rows
+}()
 
 // NamesQueue reports whether the command has the field Queue.
-func (o Op) NamesQueue() bool { return known[o].fields&(1<<tagQueue) != 0 }
+func (o Op) NamesQueue() bool { return known[o].fields.Has(tagQueue) }
 
-func bits(tags ...uint) (m uint64) {
-	for _, t := range tags {
-		m |= 1 << t
-	}
-	return m
-}
-
-// tagsOf returns the tags of fields that were just encoded: one bit a tag.
-func tagsOf(fields []byte) (m uint64) {
+// tagsOf returns the tags of well-formed fields.
+func tagsOf(fields []byte) (m Set) {
 	r := tagged.Read(fields)
 	for tag := range r.Tags() {
 		m |= 1 << tag

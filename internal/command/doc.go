@@ -52,5 +52,6 @@
 //	RunSchedule     queue, number, from    one more job of a schedule, for that slot; 0: for now
 //
 // Numbers of commands and of fields are append-only. A node that finds an unknown command or field
-// in the log stops, because it must not guess. So the leader accepts none.
+// in the log stops, because it must not guess. So the leader accepts none, and none above the
+// cluster's feature level (see Features).
 package command

@@ -76,7 +76,7 @@ func FuzzCheckBatch(f *testing.F) {
 			return
 		}
 		SealBatch(p)
-		checked, _, err := CheckBatch(p)
+		checked, err := CheckBatch(p)
 		b, want := DecodeBatch(p)
 		for rest := b.Commands; len(rest) > 0 && want == nil; {
 			var c Command

@@ -295,7 +295,7 @@ var fieldsOf = func() map[Op]uint64 {
 	all := map[Op]uint64{}
 	for op, row := range known {
 		if row.name != "" || row.fields != 0 {
-			all[Op(op)] = row.fields
+			all[Op(op)] = uint64(row.fields)
 		}
 	}
 	return all

@@ -3,35 +3,169 @@ package command
 import (
 	"errors"
 	"fmt"
+	"maps"
+
+	"pogod/internal/tagged"
 )
 
-// A feature level says which commands a version of pogod knows. An unknown command stops a node, so a command above
-// level 1 is proposed only when the cluster has reached its level. SetLevel raises the cluster's level once all members
-// know the new one.
+// A node stops at what it does not know, and replicas that follow different rules come to differ. So everything that
+// nodes must agree on belongs to a feature level, and is used only once the cluster has reached that level. SetLevel
+// raises it when all members know the new one.
 
-// founding is the level of the commands of the first version.
-const founding = 1
+// levels is the one table that says what each level adds; the first row is level 1. The row of a released level never
+// changes. What no row has is never proposed and never sent.
+//
+// A field keeps its values: a new value, other than a Cause, comes as a new field.
+var levels = []Features{
+	{
+		Commands: map[Op]Set{
+			OpenSession: bits(tagNode, tagNumber),
+			EndSession:  bits(tagSession),
+			Define:      bits(tagHash, tagDefinitions),
+			Tick:        bits(tagTime),
+			Reserve:     bits(tagQueue, tagSession, tagWorker, tagCount),
+			SetTime:     bits(tagTime),
+			SetLevel:    bits(tagNumber),
 
-// levels of the commands that came later. Append-only.
-var levels = map[Op]uint64{}
+			Push:     bits(tagQueue, tagPayload, tagDelay, tagOptions),
+			PushMany: bits(tagQueue, tagDelay, tagOptions, tagItems),
+			Touch:    bits(tagQueue, tagMillis, tagSeq, tagLease, tagDelay),
+			Ack:      bits(tagQueue, tagMillis, tagSeq, tagLease, tagOutput),
+			Release:  bits(tagQueue, tagMillis, tagSeq, tagLease, tagDelay, tagReason, tagCause, tagOutput),
+			Fail:     bits(tagQueue, tagMillis, tagSeq, tagLease, tagReason, tagOutput),
 
-// MaxLevel is the feature level of this version: the greatest of its commands.
-func MaxLevel() uint64 {
-	level := uint64(founding)
-	for _, l := range levels {
-		level = max(level, l)
-	}
-	return level
+			RetryFailed:  bits(tagQueue, tagMillis, tagSeq),
+			ForgetFailed: bits(tagQueue, tagMillis, tagSeq),
+			PurgeFailed:  bits(tagQueue),
+			Count:        bits(tagQueue, tagTooLarge, tagShutdown, tagBackend),
+			Pause:        bits(tagQueue),
+			Resume:       bits(tagQueue),
+			Clear:        bits(tagQueue, tagFrom),
+			Delete:       bits(tagQueue, tagMillis, tagSeq),
+			RetryAll:     bits(tagQueue, tagReason, tagDelay, tagFrom, tagTo, tagTag, tagText),
+			DeleteMany:   bits(tagQueue, tagItems, tagStates),
+			RemoveQueue:  bits(tagQueue),
+
+			Fire:           bits(tagNumber, tagFrom, tagTo),
+			Skip:           bits(tagNumber, tagFrom, tagTo, tagCount, tagReason),
+			PauseSchedule:  bits(tagNumber),
+			ResumeSchedule: bits(tagNumber),
+			RunSchedule:    bits(tagQueue, tagNumber, tagFrom),
+		},
+		Causes:           span(0, 6),
+		Options:          span(1, 10),
+		Definitions:      span(1, 4),
+		QueueSettings:    span(1, 12),
+		ScheduleSettings: span(1, 13),
+		PeerFrames:       span(1, 6) | span(16, 26),
+		HubPackets:       span(1, 21),
+		HubFields:        span(1, 22),
+	},
+	{
+		Rules: bits(FormatMarked),
+	},
 }
 
-// Level is the feature level that a cluster must have for the command.
-func (o Op) Level() uint64 { return max(levels[o], founding) }
+// Rule is a change of what a state machine does with the same command. Numbers are append-only.
+type Rule uint
+
+// The rules. A state machine asks Features.Follows, and keeps the former behaviour for lower levels.
+const (
+	// FormatMarked: the data file says that it has format 2, so that no earlier pogod opens it.
+	FormatMarked Rule = 1
+)
+
+// Features is what a feature level has.
+type Features struct {
+	Commands map[Op]Set // with the tags of their fields
+	Causes   Set        // of a release
+	Options  Set        // the tags of Options
+	Rules    Set
+
+	Definitions      Set // the tags of queue.Definitions
+	QueueSettings    Set // the tags of queue.Definition
+	ScheduleSettings Set // the tags of cron.Definition
+
+	PeerFrames Set // the ops of internal/cluster
+	HubPackets Set // the verbs of wshub
+	HubFields  Set // the tags of its packets
+}
+
+// Set holds numbers below 64, one bit each.
+type Set uint64
+
+// Has reports whether n is in the set.
+func (s Set) Has(n uint64) bool { return s>>n&1 != 0 }
+
+func bits[T ~uint | ~int](numbers ...T) (s Set) {
+	for _, n := range numbers {
+		s |= 1 << n
+	}
+	return s
+}
+
+func span(first, last uint) Set { return 1<<(last+1) - 1<<first }
+
+// upTo has, for each level from 1 on, its own features and those of all lower levels.
+var upTo = accumulate(append(levels, seededLevels()...))
+
+func accumulate(rows []Features) (all []*Features) {
+	sum := Features{Commands: map[Op]Set{}}
+	for _, row := range rows {
+		sum.Commands = maps.Clone(sum.Commands)
+		for op, fields := range row.Commands {
+			sum.Commands[op] |= fields
+		}
+
+		sum.Causes |= row.Causes
+		sum.Options |= row.Options
+		sum.Rules |= row.Rules
+		sum.Definitions |= row.Definitions
+		sum.QueueSettings |= row.QueueSettings
+		sum.ScheduleSettings |= row.ScheduleSettings
+		sum.PeerFrames |= row.PeerFrames
+		sum.HubPackets |= row.HubPackets
+		sum.HubFields |= row.HubFields
+		all = append(all, new(sum))
+	}
+	return all
+}
+
+// MaxLevel is the feature level of this version.
+func MaxLevel() uint64 { return uint64(len(upTo)) }
+
+// At returns what a cluster at that level may use. Do not change it.
+func At(level uint64) *Features { return upTo[min(max(level, 1), MaxLevel())-1] }
+
+// Follows reports whether a rule applies.
+func (f *Features) Follows(r Rule) bool { return f.Rules.Has(uint64(r)) }
+
+// Allow reports whether well-formed encoded commands use nothing but these features. It does not look into
+// definitions; leader.Leader does.
+func (f *Features) Allow(commands []byte) bool {
+	for len(commands) > 0 {
+		may, ok := f.Commands[Op(commands[0])]
+		fields, rest, err := cut(commands[1:])
+		if !ok || err != nil {
+			return false
+		}
+
+		r := tagged.Read(fields)
+		for tag := range r.Tags() {
+			if !may.Has(tag) || tag == tagCause && !f.Causes.Has(r.Uint()) ||
+				tag == tagOptions && tagsOf(r.Bytes())&^f.Options != 0 {
+				return false
+			}
+		}
+		commands = rest
+	}
+	return true
+}
 
 var (
-	// ErrHeldBack is returned by a proposer for a command that is not yet known to all
-	// members. Nothing was proposed.
-	ErrHeldBack = errors.New("not accepted: not all nodes of the cluster support this yet; " +
-		"run the same pogod on all of them")
+	// ErrHeldBack is the ErrNotAccepted of something that not all members know yet.
+	ErrHeldBack = fmt.Errorf("%w: not all nodes of the cluster support this yet; "+
+		"run the same pogod on all of them", ErrNotAccepted)
 	// ErrNewerLevel is returned for data that a later version of pogod has written.
 	ErrNewerLevel = errors.New("a newer pogod has used this data")
 )

@@ -28,7 +28,7 @@ func TestBadOptionsNeverReachTheLog(t *testing.T) {
 
 		fields := tagged.Bytes(tagged.Bytes(nil, tagOptions, c.Options), tagItems, c.Items)
 		batch := AppendBatch(nil, Batch{Commands: tagged.Item([]byte{byte(PushMany)}, fields)})
-		if _, _, err := CheckBatch(batch); err == nil {
+		if _, err := CheckBatch(batch); err == nil {
 			t.Errorf("%s: the leader takes it", name)
 		}
 	}

@@ -4,13 +4,19 @@ package command
 
 import "os"
 
-// Probe is a command of level 2 that does nothing, for tests of mixed versions. A build with the
-// tag "seeded" knows it if POGOD_SEEDED_LEVEL is 2, and otherwise acts as an older version.
-const Probe Op = 255
+// What a later version might add, for tests of mixed versions. A build with the tag "seeded" has it, as one more
+// level, if POGOD_SEEDED_LEVEL is "next". Otherwise that build acts as today's version.
+const (
+	// Probe is a command that does nothing.
+	Probe Op = 255
+	// SkippedNumbers is a rule: each push takes one more number from the counter.
+	SkippedNumbers Rule = 63
+)
 
-func init() {
-	if os.Getenv("POGOD_SEEDED_LEVEL") == "2" {
-		levels[Probe] = 2
-		known[Probe].name = "probe"
+// seededLevels has the command, the rule, and one more field on Push: Reason, which the job gets as its payload.
+func seededLevels() []Features {
+	if os.Getenv("POGOD_SEEDED_LEVEL") != "next" {
+		return nil
 	}
+	return []Features{{Commands: map[Op]Set{Probe: 0, Push: bits(tagReason)}, Rules: bits(SkippedNumbers)}}
 }

@@ -75,6 +75,7 @@ type Node struct {
 	ShutdownTimeout time.Duration
 	PushTimeout     time.Duration
 	MinFreeBytes    int64
+	FeatureLevel    int // 0: no limit
 }
 
 // PHP is the section [php].

@@ -40,6 +40,8 @@ func (n *Node) keys() []key {
 			"How long a push waits for its commit."),
 		row("min_free_bytes", integer(&n.MinFreeBytes, 256<<20, anyCount), Live,
 			"While the leader has less free space in data_dir, pushes answer 5. 0 turns this off."),
+		row("feature_level", integer(&n.FeatureLevel, 0, upToMillion), Restart,
+			"Keeps the cluster's feature level from rising above this, so that an upgrade can be undone. 0: no limit."),
 		planned("id"),
 	}
 }

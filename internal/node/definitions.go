@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"pogod/internal/admin"
+	"pogod/internal/command"
 	"pogod/internal/config"
 	"pogod/internal/datadir"
 	"pogod/internal/wake"
@@ -59,7 +60,7 @@ func (n *node) saveProposed(d queue.Definitions) {
 func (n *node) proposeChanges(
 	ctx context.Context, cfg *config.Config, whole bool,
 ) (undo func(context.Context) error, err error) {
-	former, after := definitions(n.current.Load()), definitions(cfg)
+	former, after := n.definitions(n.current.Load()), n.definitions(cfg)
 	n.leader.SetOwn(after.Encode())
 	if !whole && n.proposed != nil && n.proposed.Equal(after) {
 		return func(context.Context) error { n.leader.SetOwn(former.Encode()); return nil }, nil
@@ -118,17 +119,22 @@ const (
 	askWithin = 5 * time.Second
 )
 
-// proposeAtStart proposes what has changed in the file while the node was down, until that succeeds or life ends.
-func (n *node) proposeAtStart(life context.Context) {
+// proposeAtEachLevel proposes what has changed in the file while the node was down, until that succeeds or life ends.
+// It does so again when the feature level has risen, for the settings that were held back.
+func (n *node) proposeAtEachLevel(life context.Context) {
 	ticks := time.Tick(askEvery)
-	for !n.proposedAtStart(life) {
-		if !wake.Wait(life, ticks) {
+	var done uint64 // the level at which it has succeeded
+	for {
+		if level := n.group.FSM.Level(); level > done && n.proposedOwn(life) {
+			done = level
+		}
+		if done == command.MaxLevel() || !wake.Wait(life, ticks) {
 			return
 		}
 	}
 }
 
-func (n *node) proposedAtStart(life context.Context) bool {
+func (n *node) proposedOwn(life context.Context) bool {
 	ctx, cancel := context.WithTimeout(life, askWithin)
 	defer cancel()
 	n.reconfiguring.Lock()
@@ -138,13 +144,13 @@ func (n *node) proposedAtStart(life context.Context) bool {
 		n.log.Debug("this node's queue settings are not applied yet", "error", err)
 		return false
 	}
-	n.saveProposed(definitions(cfg))
+	n.saveProposed(n.definitions(cfg))
 	return true
 }
 
 // definitionsDoc says whose definitions of the queues are in force.
 func (n *node) definitionsDoc() admin.Definitions {
-	own := definitions(n.current.Load())
+	own := n.definitions(n.current.Load())
 	_, hash := own.Encode()
 	return admin.Definitions{Hash: n.group.FSM.DefinitionsHash(), Own: hash, Differ: n.leader.Differs()}
 }
@@ -159,7 +165,7 @@ func (n *node) noteDiffers() string {
 	}
 
 	now, _ := n.group.FSM.Definitions()
-	names := differingTables(now, definitions(n.current.Load()))
+	names := differingTables(now, n.definitions(n.current.Load()))
 	if len(names) == 0 {
 		return "" // the definitions have just changed
 	}

@@ -9,7 +9,6 @@ import (
 
 	"pogod/internal/admin"
 	"pogod/internal/certificate"
-	"pogod/internal/command"
 	"pogod/internal/config"
 	"pogod/raftfsm/disk"
 )
@@ -27,16 +26,12 @@ func (n *node) Notes() []string {
 		all = append(all, noteEnds(c, time.Now()))
 	}
 
-	all = append(all, n.noteDiffers(), n.noteApps())
+	all = append(all, n.noteDiffers(), n.noteApps(), n.noteLevel())
 	if n.cluster != nil {
 		if expires, err := n.cluster.Certificate(); err != nil {
 			all = append(all, fmt.Sprintf("the certificate of this node, which expires at %s, "+
 				"cannot be loaded from its files or renewed: %v", expires.UTC().Format(time.RFC3339), err))
 		}
-	}
-	if level := n.group.FSM.Level(); level < command.MaxLevel() {
-		all = append(all, fmt.Sprintf("this node's pogod knows feature level %d, but the cluster stays at %d "+
-			"until all members are up and know it: newer features stay off", command.MaxLevel(), level))
 	}
 
 	clock := n.Clock()

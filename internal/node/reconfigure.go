@@ -51,7 +51,7 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 	var replaced []string // these can change in the cluster although the file has not
 	if allQueues {
 		inForce, _ := n.group.FSM.Definitions()
-		replaced = differingTables(inForce, definitions(next))
+		replaced = differingTables(inForce, n.definitions(next))
 	}
 	undo, err := n.proposeChanges(ctx, next, allQueues)
 	if err != nil {
@@ -78,7 +78,7 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 	n.space.SetFloor(next.Node.MinFreeBytes)
 	n.admin.tcp.SetAccess(known)
 	n.current.Store(next)
-	n.saveProposed(definitions(next))
+	n.saveProposed(n.definitions(next))
 	n.needRestart.Store(&restart)
 	wake.Signal(n.rewatch)
 

@@ -18,7 +18,6 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/cluster"
 	"pogod/internal/cluster/identity"
-	"pogod/internal/command"
 	"pogod/internal/config"
 	"pogod/internal/datadir"
 	"pogod/internal/link"
@@ -217,7 +216,7 @@ func (n *node) start(ctx context.Context) (err error) {
 	}
 
 	// All are ended by life.
-	n.background.Go(func() { n.proposeAtStart(life) })
+	n.background.Go(func() { n.proposeAtEachLevel(life) })
 	n.background.Go(func() { n.report(life) })
 	n.proposer.StartProbe(life, &n.background)
 	n.background.Go(func() { n.reloads(life) })
@@ -273,7 +272,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 
 	n.watchSpace()
 	n.clocks = clocks.New(clocks.Config{Clock: clock.System(), Node: n.dir.NodeID(), Voters: n.voters, Log: n.log})
-	definitions := definitions(n.cfg)
+	definitions := n.definitions(n.cfg)
 	encoded, hash := definitions.Encode()
 	n.leader = leader.New(leader.Config{
 		Raft: n.group.Raft, State: n.group.FSM, Clock: clock.System(), Clocks: n.clocks,
@@ -287,7 +286,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 	}
 
 	n.proposer = raftfsm.NewProposer(raftfsm.ProposerConfig{
-		Node: n.dir.NodeID(), NextOpening: n.dir.NextOpening, Submitter: n.toLeader, Level: n.group.FSM.Level,
+		Node: n.dir.NodeID(), NextOpening: n.dir.NextOpening, Submitter: n.toLeader, Features: n.group.FSM.Features,
 		Clock: clock.System(), Gather: gatherFor, SessionTTL: ttl, Timeout: n.cfg.Node.PushTimeout, Log: n.log,
 	})
 	n.queue = queue.NewClient(n.proposer, n.group.FSM)
@@ -307,8 +306,8 @@ func (n *node) lead(ctx context.Context) error {
 		stop()
 	}()
 	err := n.leader.WaitReady(ctx)
-	if err == nil && n.group.FSM.Level() < command.MaxLevel() {
-		err = n.leader.Raise(command.MaxLevel())
+	if err == nil && n.group.FSM.Level() < n.agreedLevel() {
+		err = n.leader.Raise(n.agreedLevel())
 	}
 	if err != nil {
 		return fmt.Errorf("the node did not become the leader of its group: %w", errors.Join(err, n.group.Err()))

@@ -81,6 +81,7 @@ func (n *node) hubConfig() (wshub.Config, error) {
 	if n.cluster != nil {
 		cfg.Cluster = &wshub.Cluster{
 			Node: n.dir.NodeID(), Others: n.cluster.Others, Dial: n.cluster.DialHub, KnowsLeader: n.knowsLeader,
+			Features: n.group.FSM.Features,
 		}
 	}
 

@@ -16,6 +16,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"slices"
 )
 
 // ErrMalformed is returned when bytes are not ascending tagged fields.
@@ -141,4 +142,25 @@ func (r *Reader) fail() {
 		r.err = ErrMalformed
 	}
 	r.b = nil
+}
+
+// Only returns the well-formed fields p without those whose tags keep refuses. If it refuses none, that is p itself.
+func Only(p []byte, keep func(tag uint64) bool) []byte {
+	var kept []byte
+	dropped := false
+	r, rest := Read(p), p
+	for tag := range r.Tags() {
+		switch field := rest[:len(rest)-len(r.b)]; {
+		case keep(tag) && dropped:
+			kept = append(kept, field...)
+		case !keep(tag) && !dropped:
+			kept, dropped = slices.Clone(p[:len(p)-len(rest)]), true
+		}
+		rest = r.b
+	}
+
+	if !dropped {
+		return p
+	}
+	return kept
 }

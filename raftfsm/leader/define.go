@@ -48,7 +48,7 @@ func (l *Leader) define(definitions []byte, hash string) error {
 	if l.cfg.State.DefinitionsHash() == hash {
 		return nil
 	}
-	if err := check(definitions, hash); err != nil {
+	if err := check(definitions, hash, l.cfg.State.Features()); err != nil {
 		return err // they would stop every node
 	}
 	_, err := l.command(&command.Command{Op: command.Define, Definitions: definitions, Hash: hash})
@@ -56,12 +56,18 @@ func (l *Leader) define(definitions []byte, hash string) error {
 }
 
 // check verifies that every node can apply the definitions of the queues and the schedules.
-func check(definitions []byte, hash string) error {
+func check(definitions []byte, hash string, f *command.Features) error {
 	d, err := queue.DecodeDefinitions(definitions)
 	if err != nil {
 		return err
 	}
-	return cmp.Or(queue.CheckDefinitions(definitions, hash), cron.Check(d.Schedules))
+	if err := cmp.Or(queue.CheckDefinitions(definitions, hash), cron.Check(d.Schedules)); err != nil {
+		return err
+	}
+	if !raftfsm.DefinitionsWithin(d, f).Equal(d) {
+		return command.ErrHeldBack
+	}
+	return nil
 }
 
 // defineOwn proposes this node's definitions if there are none yet. Later each node proposes only what has changed in

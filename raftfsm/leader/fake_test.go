@@ -127,7 +127,7 @@ type fakeState struct {
 	hash     string
 	sessions map[uint64]string
 	applied  uint64
-	level    uint64
+	features *command.Features
 	slots    []cron.Due // that are due
 	watch    chan struct{}
 }
@@ -183,10 +183,10 @@ func (s *fakeState) Applied() uint64 {
 	return s.applied
 }
 
-func (s *fakeState) Level() uint64 {
+func (s *fakeState) Features() *command.Features {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.level
+	return s.features
 }
 
 func (s *fakeState) Watch() <-chan struct{} { return s.watch }

@@ -41,7 +41,7 @@ type State interface {
 	DefinitionsHash() string // of the definitions in force; "" before there are any
 	Watch() <-chan struct{}
 	Sessions() map[uint64]string // the node of each live session
-	Level() uint64               // the cluster's feature level
+	Features() *command.Features // of the cluster's feature level
 	Applied() uint64             // the last entry that was applied
 	NextSlot() int64             // when a schedule is due, or cron.Never; takes no lock
 	DueSlots(now int64, limit int) []cron.Due
@@ -177,7 +177,7 @@ func (l *Leader) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raft
 // check makes sure that every node can apply a batch, and returns its session. A bad batch in the log would stop every
 // node, and again at each start.
 func (l *Leader) check(batch []byte) (session uint64, err error) {
-	b, level, err := command.CheckBatch(batch)
+	b, err := command.CheckBatch(batch)
 	switch {
 	case errors.Is(err, command.ErrDamaged): // its node has an intact copy
 		l.cfg.Log.Warn("a batch was damaged on its way to the leader; its node sends it again", "error", err)
@@ -185,9 +185,8 @@ func (l *Leader) check(batch []byte) (session uint64, err error) {
 	case err != nil:
 		l.cfg.Log.Error("a batch was refused", "session", b.Session, "number", b.Number, "error", err)
 		return 0, fmt.Errorf("%w: %w", raftfsm.ErrBatchRefused, err)
-	case level > l.cfg.State.Level(): // its node may have seen the new level before this node
-		return 0, fmt.Errorf("%w: a command needs feature level %d, but the leader sees the cluster at level %d",
-			raftfsm.ErrNotSent, level, l.cfg.State.Level())
+	case !l.cfg.State.Features().Allow(b.Commands): // its node may have seen the new level before this node
+		return 0, fmt.Errorf("%w: a command needs a feature level that the leader has not reached", raftfsm.ErrNotSent)
 	}
 	return b.Session, nil
 }
@@ -273,6 +272,12 @@ func (l *Leader) giveToRaft(batch []byte, x extra) (wait func() (*raftfsm.Outcom
 	if l.closed {
 		err = errClosed
 	}
+	var stamp int64
+	var commands []byte
+	if err == nil {
+		stamp, commands = l.stamp(x.commands)
+		err = l.checkOwn(commands)
+	}
 	if err != nil {
 		return func() (*raftfsm.Outcome, error) {
 			l.answered(0, x, nil)
@@ -280,7 +285,6 @@ func (l *Leader) giveToRaft(batch []byte, x extra) (wait func() (*raftfsm.Outcom
 		}
 	}
 
-	stamp, commands := l.stamp(x.commands)
 	entry := command.AppendEntry(make([]byte, 0, 48+len(batch)+len(commands)),
 		command.Entry{Time: stamp, Batch: batch, Commands: commands})
 	x.commands = nil // may be used for the next entry

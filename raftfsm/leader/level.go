@@ -1,6 +1,11 @@
 package leader
 
-import "pogod/internal/command"
+import (
+	"fmt"
+
+	"pogod/internal/command"
+	"pogod/raftfsm"
+)
 
 // Raise raises the cluster's feature level, if this node leads, and returns when that is applied.
 // All members must know the level. A lower level changes nothing.
@@ -10,4 +15,12 @@ func (l *Leader) Raise(level uint64) error {
 	}
 	_, err := l.command(&command.Command{Op: command.SetLevel, Number: level})
 	return err
+}
+
+// checkOwn keeps the leader's own commands out of the log if a member might not know them.
+func (l *Leader) checkOwn(commands []byte) error {
+	if !l.cfg.State.Features().Allow(commands) {
+		return fmt.Errorf("%w: %w", raftfsm.ErrNotSent, command.ErrHeldBack)
+	}
+	return nil
 }

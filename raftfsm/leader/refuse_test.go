@@ -36,11 +36,11 @@ func TestBatchesThatNodesWouldStopAtAreRefused(t *testing.T) {
 		b.quiet(name)
 	}
 	// Its node has seen the level raised, and this one not yet.
-	b.state.set(func() { b.state.level = 0 })
+	b.state.set(func() { b.state.features = &command.Features{} })
 	if _, err := b.Submit(good, nil)(); !errors.Is(err, raftfsm.ErrNotSent) {
 		t.Error("a level that is not reached:", err)
 	}
-	b.state.set(func() { b.state.level = 1 })
+	b.state.set(func() { b.state.features = command.At(1) })
 	b.Submit(good, nil)
 	if e := b.entry(); e.batch != string(good) {
 		t.Errorf("%+v", e)

@@ -74,7 +74,8 @@ func newBenchTTL(t *testing.T, ttl time.Duration) *bench {
 			verifies: make(chan *future, 100),
 		},
 		state: &fakeState{
-			ready: map[string]uint64{}, due: math.MaxInt64, level: 1, hash: own.hash, watch: make(chan struct{}, 1),
+			ready: map[string]uint64{}, due: math.MaxInt64, hash: own.hash, watch: make(chan struct{}, 1),
+			features: command.At(1),
 			sessions: map[uint64]string{7: "own", 8: "a", 9: "b"},
 		},
 		clock: &spyClock{Spy: clock.NewSpy(time.UnixMilli(begin))},
