@@ -347,7 +347,7 @@ func (c *counts) check(n *node) {
 // compare compares the counters at the end with what the load knows.
 func (r *report) compare(queues map[string]queueStatus) {
 	for name, q := range queues {
-		if name == queueUnique || name == queueRanked || name == scheduled { // the record knows nothing of these
+		if name == queueUnique || name == queueRanked || name == scheduled || name == queueProbed { // not in the record
 			continue
 		}
 		k := r.queue(name)

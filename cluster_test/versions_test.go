@@ -14,6 +14,9 @@ import (
 // rule, and asks each second for one more command and one more field on Push. Without it the same is the older one.
 const newerEnv = "POGOD_SEEDED_LEVEL=next"
 
+// queueProbed gets the jobs that such a node pushes by itself. The record of the load lacks them.
+const queueProbed = "probed"
+
 // level returns the feature level of the cluster, as a node sees it.
 func (n *node) level() int {
 	n.t.Helper()
@@ -45,7 +48,7 @@ func (n *node) onProbes(verb string, args ...string) string {
 	n.t.Helper()
 	var out []byte
 	if err := n.within(func() (err error) {
-		out, err = n.command(append([]string{"queue", verb, "probed"}, args...)...).CombinedOutput()
+		out, err = n.command(append([]string{"queue", verb, queueProbed}, args...)...).CombinedOutput()
 		return err
 	}); err != nil {
 		n.t.Fatalf("%v: %s", err, out)
@@ -72,7 +75,7 @@ func TestVersionsSideBySide(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
 	bin := build(t, "seeded")
-	c := newCluster(t, bin, func(n *node) { n.settings = "[queue]\nauto_create = true\n" })
+	c := newCluster(t, bin, func(n *node) { n.settings = "[queue." + queueProbed + "]\n" })
 	for _, n := range c.nodes {
 		eventually(t, "the level is today's", func() bool { return n.level() == 2 })
 	}
@@ -128,7 +131,6 @@ func TestVersionsSideBySide(t *testing.T) {
 		t.Errorf("no job was made from the newer field: %s", jobs)
 	}
 	c.nodes[0].onProbes("clear", "--yes")
-	c.nodes[0].onProbes("remove") // the load knows nothing of it
 	c.unharmed(l)
 	if first, second := c.nodes[0].pushProbe(), c.nodes[0].pushProbe(); second != first+2 {
 		t.Errorf("the changed rule does not apply: jobs %d and %d", first, second)

@@ -161,10 +161,6 @@ func (g *Group) open(ctx context.Context) error {
 	return damage
 }
 
-// verifiedAtStart is the size up to which a data file is fully verified at each start. The scrubber
-// verifies larger files.
-const verifiedAtStart = 64 << 20
-
 // openState opens the data file, if it belongs to marker and log.
 func (g *Group) openState() error {
 	path := g.cfg.Dir.File(stateFile)
@@ -188,7 +184,7 @@ func (g *Group) openState() error {
 		if _, err := f.fits(); err != nil {
 			return err
 		}
-	} else if st.Size() <= verifiedAtStart {
+	} else if st.Size() <= storage.VerifiedWhole { // the scrubber verifies larger files
 		if err := storage.VerifyFile(path); err != nil {
 			return err
 		}

@@ -31,10 +31,11 @@ func Vacant(dir string) error {
 }
 
 // RestoreBackup fills a vacant data directory from a backup of size bytes, for a new node or the first of a new
-// cluster. Jobs that were running are ready again. read reports the progress. It fails as VerifyBackup does, and then
-// leaves the directory vacant.
+// cluster. Jobs that were running are ready again. read reports the progress. prepare may replace the data file at
+// path, to migrate it. It fails as VerifyBackup does, and then leaves the directory vacant.
 func RestoreBackup(
 	dir *datadir.Dir, c clock.Clock, f io.ReaderAt, size int64, read func(done, total int64),
+	prepare func(path string) error,
 ) (BackupHeader, error) {
 	if err := Vacant(dir.Path); err != nil {
 		return BackupHeader{}, err
@@ -48,7 +49,12 @@ func RestoreBackup(
 	return h, backupDamaged(s.begin(dir.NodeID(), func(w io.Writer) error {
 		_, err := io.Copy(io.MultiWriter(w, m), io.NewSectionReader(f, h.begin, size-h.begin))
 		return err
-	}, func(path string) ([]byte, error) { return rebase(path, c) }))
+	}, func(path string) ([]byte, error) {
+		if err := prepare(path); err != nil {
+			return nil, err
+		}
+		return rebase(path, c)
+	}))
 }
 
 // begin starts a group of one from the data file that write produces, and replaces whatever was there. The file is
@@ -105,13 +111,18 @@ func openFile(path string, c clock.Clock) (*FSM, error) {
 // skipped up to the file's index, and lost. The counter and cluster time continue, so that no id is used twice.
 // Sessions end, and their jobs are ready again.
 func rebase(path string, c clock.Clock) (epoch []byte, err error) {
+	return changeFile(path, c, (*FSM).rebase)
+}
+
+// changeFile opens a closed data file, commits what change does with mu held, and returns the file's epoch.
+func changeFile(path string, c clock.Clock, change func(f *FSM) error) (epoch []byte, err error) {
 	err = storage.Guard(func() error {
 		f, err := openFile(path, c)
 		if err != nil {
 			return err
 		}
 		f.mu.Lock()
-		err = f.rebase()
+		err = change(f)
 		epoch = f.epoch
 		f.mu.Unlock()
 		return errors.Join(err, f.Close())

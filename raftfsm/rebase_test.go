@@ -22,7 +22,8 @@ func restoreTo(t *testing.T, path string, b []byte) error {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = raftfsm.RestoreBackup(dir, clock.System(), bytes.NewReader(b), int64(len(b)), func(int64, int64) {})
+	_, err = raftfsm.RestoreBackup(dir, clock.System(), bytes.NewReader(b), int64(len(b)), func(int64, int64) {},
+		func(string) error { return nil })
 	if err := dir.Close(); err != nil {
 		t.Fatal(err)
 	}

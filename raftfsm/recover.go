@@ -147,12 +147,18 @@ func (r *Recovery) replay(path, logPath string, dir *datadir.Dir, m *marker, c c
 	if h.configurationIndex == 0 && m != nil {
 		h.configuration = m.Meta.Configuration
 	}
-	for _, s := range h.configuration.Servers {
-		if string(s.ID) != dir.NodeID() {
-			r.Members = append(r.Members, string(s.ID))
+	r.Members = others(h.configuration, dir.NodeID())
+	return err
+}
+
+// others returns the ids of all members but one.
+func others(c raft.Configuration, own string) (ids []string) {
+	for _, s := range c.Servers {
+		if string(s.ID) != own {
+			ids = append(ids, string(s.ID))
 		}
 	}
-	return err
+	return ids
 }
 
 // fromLog is replay for a log that could be opened. lost says why part of the log cannot be used.

@@ -46,7 +46,7 @@ type Read struct {
 type Node struct {
 	ID        string    `json:"id"`         // stable; not an address
 	Name      string    `json:"name"`       // what people call it, [node] name
-	Role      string    `json:"role"`       // "leader", "follower", "candidate", "rebuilding" or "waiting"
+	Role      string    `json:"role"`       // "leader", "follower", "candidate", "migrating", "rebuilding" or "waiting"
 	Mode      string    `json:"mode"`       // "development" or "production"
 	Version   string    `json:"version"`    // of pogod
 	StartedAt time.Time `json:"started_at"` // of this process

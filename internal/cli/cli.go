@@ -168,7 +168,7 @@ development mode, with its data in ./.pogod.`,
 	})
 
 	return group(root, p.serve(), p.status(), p.queue(), p.cron(), p.ws(), p.cluster(), p.backup(), p.restore(),
-		p.compact(), p.config(), p.admin(), p.php(), p.doctor(), p.version(), p.webHost())
+		p.compact(), p.migrate(), p.config(), p.admin(), p.php(), p.doctor(), p.version(), p.webHost())
 }
 
 // group makes cmd a command that only has these subcommands. It checks its arguments itself, so that

@@ -1,13 +1,13 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"pogod/internal/clock"
 	"pogod/internal/cluster/identity"
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
@@ -67,7 +67,9 @@ and cluster.replaced.`,
   pogod cluster recover --yes --config /etc/pogod/pogod.toml`,
 	}
 
-	locally(l, cmd, func([]string) (*recovery, error) { return l.recover(dry || !yes, leave) }, l.recovered)
+	locally(l, cmd, func([]string) (*recovery, error) {
+		return l.recover(cmd.Context(), dry || !yes, leave)
+	}, l.recovered)
 	cmd.PostRunE = func(*cobra.Command, []string) error {
 		if !dry && !yes {
 			return errors.New("nothing was changed: if this is what you want, run it again with --yes")
@@ -84,7 +86,7 @@ and cluster.replaced.`,
 // errDry stops a dry run before it changes anything.
 var errDry = errors.New("nothing was changed")
 
-func (l *offline) recover(dry, leave bool) (*recovery, error) {
+func (l *offline) recover(ctx context.Context, dry, leave bool) (*recovery, error) {
 	dir, err := l.openExisting("there is no node to recover")
 	if err != nil {
 		return nil, err
@@ -124,11 +126,7 @@ func (l *offline) recover(dry, leave bool) (*recovery, error) {
 		return nil
 	}
 
-	var r raftfsm.Recovery
-	err = l.measured("copy", func(m *meter) error {
-		r, err = raftfsm.Recover(dir, clock.System(), proceed, m.set)
-		return err
-	})
+	r, err := l.recoverData(ctx, dir, proceed)
 	switch {
 	case errors.Is(err, errDry):
 	case errors.Is(err, raftfsm.ErrNotRecoverable):

@@ -13,6 +13,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/cluster/identity"
 	"pogod/internal/datadir"
+	"pogod/internal/migrate"
 	"pogod/raftfsm"
 )
 
@@ -21,6 +22,8 @@ type restored struct {
 	backupDoc
 	DataDir string `json:"data_dir"` // absolute path
 	DryRun  bool   `json:"dry_run"`  // nothing was written
+
+	Migrated bool `json:"migrated"` // the backup has the first format
 }
 
 func (p *program) restore() *cobra.Command {
@@ -30,7 +33,9 @@ func (p *program) restore() *cobra.Command {
 		Use:   "restore FILE",
 		Short: "Make a new node from a backup",
 		Long: `restore makes a new node from a file that "pogod backup" saved. The node's data
-directory must be empty. The whole backup is checked before anything is written.
+directory must be empty. The whole backup is checked before anything is written. A backup
+of an earlier format is migrated. --dry-run restores into a temporary folder, so it needs
+as much space, and fails where the real run would.
 
 Delayed jobs keep their due time. Jobs that were running during the backup are ready
 again, and lose no attempt. Jobs that were acked after the backup run again.
@@ -90,14 +95,38 @@ func (l *offline) restoreFrom(ctx context.Context, path string, dry bool) (doc *
 		return nil, fmt.Errorf("%s: %w; nothing was changed", path, err)
 	}
 
-	if dry || ctx.Err() != nil {
-		return doc, ctx.Err()
+	switch {
+	case ctx.Err() != nil:
+		return nil, ctx.Err()
+	case dry:
+		return doc, l.tryRestore(ctx, doc, f)
 	}
-	return doc, l.restoreInto(doc.DataDir, f, doc.Bytes)
+	return doc, withRestorable(doc.DataDir, func(dir *datadir.Dir) error { return l.restoreInto(ctx, dir, doc, f) })
 }
 
-// restoreInto writes a verified backup into an empty data directory.
-func (l *offline) restoreInto(path string, backup *os.File, size int64) error {
+// tryRestore restores into a temporary folder, as near to the data directory as there is one, and removes it.
+func (l *offline) tryRestore(ctx context.Context, doc *restored, backup *os.File) error {
+	if _, err := os.Stat(filepath.Join(doc.DataDir, "node.json")); err == nil { // as datadir names it
+		if err := withRestorable(doc.DataDir, func(*datadir.Dir) error { return nil }); err != nil {
+			return err
+		}
+	}
+
+	near := doc.DataDir
+	for _, err := os.Stat(near); errors.Is(err, os.ErrNotExist); _, err = os.Stat(near) {
+		near = filepath.Dir(near)
+	}
+	tmp, err := os.MkdirTemp(near, ".pogod-dry-run-")
+	if err != nil {
+		return fmt.Errorf("the data directory cannot be written: %w", err)
+	}
+
+	err = withRestorable(tmp, func(dir *datadir.Dir) error { return l.restoreInto(ctx, dir, doc, backup) })
+	return errors.Join(err, os.RemoveAll(tmp))
+}
+
+// withRestorable locks a data directory, and calls use if a backup may be restored there.
+func withRestorable(path string, use func(dir *datadir.Dir) error) error {
 	dir, err := datadir.Open(path)
 	if err != nil {
 		return err
@@ -114,9 +143,18 @@ func (l *offline) restoreInto(path string, backup *os.File, size int64) error {
 				"restore on the first node of a new cluster, or name another directory with --data", id.Cluster)
 		}
 	}
+	return use(dir)
+}
 
-	err = l.measured("restore", func(m *meter) error {
-		_, err := raftfsm.RestoreBackup(dir, clock.System(), backup, size, m.set)
+// restoreInto writes a verified backup into an empty data directory.
+func (l *offline) restoreInto(ctx context.Context, dir *datadir.Dir, doc *restored, backup *os.File) error {
+	err := l.measured("restore", func(m *meter) error {
+		_, err := raftfsm.RestoreBackup(dir, clock.System(), backup, doc.Bytes, m.set, func(path string) (err error) {
+			doc.Migrated, err = migrate.File(ctx, path, func(done, total int64) {
+				m.set(doc.Bytes/max(total, 1)*done, doc.Bytes)
+			})
+			return err
+		})
 		return err
 	})
 	if err != nil {
@@ -129,6 +167,9 @@ func (l *offline) restoreInto(path string, backup *os.File, size int64) error {
 func (l *offline) restored(doc *restored) error {
 	is := fmt.Sprintf("entry %d of node %s, saved %s by pogod %s",
 		doc.Index, clean(doc.Node), doc.TakenAt.Format(time.RFC3339), clean(doc.Version))
+	if doc.Migrated {
+		is += ", in the first format"
+	}
 	if doc.DryRun {
 		return l.printf("%s is intact: %s\n%s is empty: it can be restored there\n", doc.File, is, doc.DataDir)
 	}

@@ -61,6 +61,7 @@ type Config struct {
 	Name      string           // what people call this node
 	Seeds     []string         // more addresses to look for members at
 	Dir       *datadir.Dir     // counts the node's openings, and stores the members' addresses
+	Standing  func() []byte    // the answer to Standings; may be nil
 	HoldLevel uint64           // the cluster's feature level must not rise above it; 0: no limit
 	Clock     clock.Clock
 	Log       *slog.Logger

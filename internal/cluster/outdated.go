@@ -14,6 +14,10 @@ import (
 // disk that is older than this has a lower number than the peers know.
 const reopenEvery = time.Minute
 
+// maxOpening is above every opening number. A pogod of the first format sends no number, and the first 8 bytes of its
+// request, read as one, are greater: the last of them is part of a field's name or type.
+const maxOpening = 1 << 56
+
 var errOutdated = errors.New("the data directory of this node is an old copy")
 
 // reopen takes new numbers from the first connection on. It takes the first at once: a copy made before
@@ -82,6 +86,10 @@ func (c *Cluster) hearOpening(k *conn) error {
 	own := identity.Peer{ID: c.cfg.Identity.Node, Address: c.cfg.Advertise, Name: c.cfg.Name}
 	if err := binary.Read(k, binary.LittleEndian, &own.Version); err != nil {
 		return err
+	}
+
+	if own.Version >= maxOpening && own.Version != removed {
+		return identity.ErrFirstFormat
 	}
 
 	// The peer table checks whether that opening is later than this node's own, and then makes watchOutdated stop the

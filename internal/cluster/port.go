@@ -109,7 +109,9 @@ func (c *Cluster) receive(k *conn, guest *stranger.Guest) {
 	}
 	if err != nil {
 		_ = k.Close()
-		c.refused(k, err)
+		if !errors.Is(err, identity.ErrProbed) {
+			c.refused(k, err)
+		}
 		return
 	}
 	if proto != identity.ProtoPeer && c.table.isRemoved(k.node) { // on ProtoPeer, the hello reports the removal
@@ -134,6 +136,8 @@ func (c *Cluster) receive(k *conn, guest *stranger.Guest) {
 		}
 	case identity.ProtoState:
 		c.sendState(k)
+	case identity.ProtoMigration:
+		c.sendStanding(k)
 	case identity.ProtoHub:
 		c.passToHub(k)
 	case identity.ProtoJoin:

@@ -18,14 +18,8 @@ var errNoState = errors.New("no member has sent its data file")
 // Fetch implements raftfsm.Peers. It asks one member after the other for its data file until take accepts one, and
 // otherwise returns all their errors. It works before Serve.
 func (c *Cluster) Fetch(ctx context.Context, take func(node string, r io.Reader) error) error {
-	own := c.cfg.Identity.Node
-	asked := slices.DeleteFunc(c.table.present(), func(p identity.Peer) bool { return p.ID == own })
-	for _, address := range c.cfg.Seeds {
-		asked = append(asked, identity.Peer{Address: address})
-	}
-
 	err := errNoState
-	for _, p := range asked {
+	for _, p := range c.othersAndSeeds() {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
@@ -40,8 +34,30 @@ func (c *Cluster) Fetch(ctx context.Context, take func(node string, r io.Reader)
 	return err
 }
 
+// othersAndSeeds returns the known nodes but this one, and then the addresses of [cluster] join.
+func (c *Cluster) othersAndSeeds() []identity.Peer {
+	own := c.cfg.Identity.Node
+	all := slices.DeleteFunc(c.table.present(), func(p identity.Peer) bool { return p.ID == own })
+	for _, address := range c.cfg.Seeds {
+		all = append(all, identity.Peer{Address: address})
+	}
+	return all
+}
+
 func (c *Cluster) fetchFrom(ctx context.Context, p identity.Peer, take func(node string, r io.Reader) error) error {
-	k, err := c.dial(p.Address, p.ID, identity.ProtoState, dialFor)
+	probe, cancel := context.WithTimeout(ctx, dialFor)
+	defer cancel()
+	if err := identity.CheckFormat(probe, p.Address); err != nil {
+		return err
+	}
+	return c.readFrom(ctx, p, identity.ProtoState, take)
+}
+
+// readFrom lets take read what another node writes on a connection of that protocol.
+func (c *Cluster) readFrom(
+	ctx context.Context, p identity.Peer, proto string, take func(node string, r io.Reader) error,
+) error {
+	k, err := c.dial(p.Address, p.ID, proto, dialFor)
 	if err != nil {
 		return err
 	}

@@ -37,7 +37,8 @@ func (n *node) openCluster(group *raftfsm.Config) error {
 	n.tokens = identity.NewTokens(id, time.Now)
 	n.cluster, err = cluster.Open(cluster.Config{
 		Identity: id, Tokens: n.tokens, Listener: ln, Advertise: n.cfg.Cluster.Advertise, Name: n.name(),
-		Seeds: n.cfg.Cluster.Join, Dir: n.dir, HoldLevel: n.agreedLevel(), Clock: clock.System(), Log: n.log,
+		Seeds: n.cfg.Cluster.Join, Dir: n.dir, Standing: n.migration.encoded, HoldLevel: n.agreedLevel(),
+		Clock: clock.System(), Log: n.log,
 	})
 	if err != nil {
 		return err

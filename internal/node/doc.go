@@ -3,6 +3,7 @@
 //
 //	serve.go        Serve and the start: what is opened in which order, and who gets whom
 //	clustered.go    the additional parts of a cluster member
+//	migration.go    what it does with data of the first format; level.go: the feature level
 //	stop.go         how it shuts down; departure.go: how it leaves the cluster
 //	restart.go      what it does when its disk fails; rebuilding.go: what it shows meanwhile
 //	phphosts.go     which PHP hosts it starts; dispatch.go, websocket.go: pools, the hub

@@ -74,6 +74,7 @@ type node struct {
 	cancel     context.CancelFunc // ends life, and with it the calls in progress
 	leaving    atomic.Bool
 	departure  departure
+	migration  migration
 	background sync.WaitGroup // goroutines that end with life
 
 	reread        func() (*config.Config, error) // reads the configuration again
@@ -160,7 +161,7 @@ func (n *node) startFailed(ctx context.Context, err error) error {
 	}
 
 	if errors.Is(err, context.Canceled) && ctx.Err() != nil {
-		return nil // stopped while it waited for another node's data file
+		return nil // stopped while it waited for another node, or migrated
 	}
 	if os.Getenv(restartedEnv) != "" && raftfsm.Refused(err) {
 		return n.retryStart(ctx, err)
@@ -262,6 +263,11 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 			return err
 		}
 	}
+
+	if err := n.migrate(ctx); err != nil {
+		return err
+	}
+	group.Joins = group.Joins || n.cluster != nil && n.migration.standing.Load() != nil // even the founder waits
 
 	group.Rebuilding = n.showRebuilding
 	n.group, err = raftfsm.Open(ctx, group)

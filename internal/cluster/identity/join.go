@@ -137,6 +137,9 @@ func Join(ctx context.Context, dir *datadir.Dir, addr, token, advertise string) 
 
 	ctx, cancel := context.WithTimeout(ctx, joinTime)
 	defer cancel()
+	if err := CheckFormat(ctx, addr); err != nil { // it would admit this node, and perhaps remove a member for it
+		return nil, nil, fmt.Errorf("the node at %s was not asked, and nothing has changed: %w", addr, err)
+	}
 	conn, err := new(net.Dialer).DialContext(ctx, "tcp", addr)
 	if err != nil {
 		return nil, nil, err

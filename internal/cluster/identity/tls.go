@@ -14,6 +14,8 @@ const (
 	ProtoState = "pogod-state/1" // a member's data file, for a node whose own file cannot be used
 	ProtoHub   = "pogod-hub/2"   // between the WebSocket hubs of members
 	ProtoJoin  = "pogod-join/1"  // a node that joins, which has no certificate yet
+
+	ProtoMigration = "pogod-migration/1" // how far the log of a member with data of the first format goes
 )
 
 // ServerTLS is the configuration for connections that this node accepts. A client must ask for
@@ -21,7 +23,7 @@ const (
 // with ErrForeign.
 func (i *Identity) ServerTLS() *tls.Config {
 	byProto := map[string]*tls.Config{}
-	for _, proto := range []string{ProtoRaft, ProtoPeer, ProtoState, ProtoHub, ProtoJoin} {
+	for _, proto := range []string{ProtoRaft, ProtoPeer, ProtoState, ProtoHub, ProtoJoin, ProtoMigration} {
 		c := config(proto)
 		c.GetCertificate = func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return new(i.certificate()), nil }
 		if proto != ProtoJoin {
@@ -48,6 +50,9 @@ func (i *Identity) ServerTLS() *tls.Config {
 			}
 			if c := byProto[h.SupportedProtos[0]]; c != nil {
 				return c, nil
+			}
+			if h.SupportedProtos[0] == protoFirstPeer {
+				return nil, refuseFirstFormat(h)
 			}
 			return byProto[ProtoPeer], nil // which refuses an unknown protocol with the proper alert
 		},
