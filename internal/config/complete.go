@@ -23,7 +23,8 @@ func (d *decoder) complete() error {
 func (d *decoder) completeSockets() error {
 	c := d.cfg
 	c.Node.Socket = cmp.Or(c.Node.Socket, filepath.Join(c.Node.DataDir, "pogod.sock"))
-	c.Admin.Socket = cmp.Or(c.Admin.Socket, strings.TrimSuffix(c.Node.Socket, ".sock")+"-admin.sock")
+	c.Admin.Socket = cmp.Or(c.Admin.Socket,
+		c.Node.SocketBeside(strings.TrimSuffix(c.Node.Socket, ".sock")+"-admin.sock", 'A'))
 
 	return cmp.Or(
 		d.blame(checkSocket("[node] socket", c.Node.Socket), "[node] socket", "[node] data_dir"),

@@ -60,7 +60,7 @@ type Config struct {
 
 	// Inert lists the sections and keys of the file that are not built yet, such as `pogod.toml:12:
 	// [queue] rate is not built yet and has no effect`. Each is listed once, in the order of the
-	// file. After them come environment variables that name a key but have no effect.
+	// file. Before them come former keys that have no effect, and after them such environment variables.
 	Inert []string
 }
 

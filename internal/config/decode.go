@@ -29,6 +29,7 @@ func (d *decoder) document() error {
 	if err := d.expand(root); err != nil {
 		return err
 	}
+	d.former(root)
 
 	for _, e := range root.entries {
 		if err := d.section(e); err != nil {

@@ -34,13 +34,14 @@ func (d *decoder) misspelt() error {
 
 	for _, name := range slices.Sorted(slices.Values(d.options.Names)) {
 		value, _ := d.options.Env(name)
-		if !strings.HasPrefix(name, "POGOD_") || value == "" || good[name] || slices.Contains(notKeys, name) {
+		present := presentVariable(name)
+		if !strings.HasPrefix(name, "POGOD_") || value == "" || good[present] || slices.Contains(notKeys, name) {
 			continue
 		}
 
-		if key, ok := fileOnly[name]; ok {
+		if key, ok := fileOnly[present]; ok {
 			d.ignored(name, key+" can only be set in the file")
-		} else if all := withSection[name]; len(all) > 0 {
+		} else if all := withSection[present]; len(all) > 0 {
 			slices.Sort(all)
 			d.ignored(name, "did you mean "+strings.Join(all, " or ")+"?")
 		} else if similar := similarVariable(name, good); similar != "" {

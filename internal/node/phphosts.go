@@ -41,7 +41,7 @@ func (n *node) openWeb() (err error) {
 }
 
 // pagesSocket is the path of the socket for pages, next to the node's own socket.
-func pagesSocket(cfg *config.Config) string { return cfg.Node.Socket + ".w" }
+func pagesSocket(cfg *config.Config) string { return cfg.Node.SocketBeside(cfg.Node.Socket+".w", 'W') }
 
 // close closes the node's own handles. Nothing can be lost in them.
 func (l *listeners) close() {

@@ -121,7 +121,7 @@ func (n *node) hubOnWeb() *link.HubSpec {
 	if n.hub == nil || !n.cfg.Websocket.OnWeb || !n.build.hasPHP() {
 		return nil
 	}
-	spec := &link.HubSpec{Socket: n.cfg.Node.Socket + ".h"}
+	spec := &link.HubSpec{Socket: n.cfg.Node.SocketBeside(n.cfg.Node.Socket+".h", 'H')}
 	for _, a := range n.cfg.Websocket.Apps {
 		spec.Apps = append(spec.Apps, a.ID)
 	}
