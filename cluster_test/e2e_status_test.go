@@ -97,7 +97,7 @@ func testStatusShape(t *testing.T, s *site) {
 			"dropped_full", "dropped_payload_too_large", "dropped_shutdown", "backend_errors", "max_payload_bytes",
 			"oldest_pending_at",
 			"paused", "deleted", "purged", "retried", "trimmed", "completed", "expired",
-			"duplicates", "idempotency_keys",
+			"duplicates", "idempotency_keys", "suspects",
 		}
 		if len(doc.Queues) != 1 || len(doc.Queues[0]) != len(want) {
 			t.Fatalf("%d keys are wanted: %s", len(want), text)

@@ -35,6 +35,8 @@ type Status struct {
 	Expired                uint64     `json:"expired"`                   // of failed_total, those that expired
 	Duplicates             uint64     `json:"duplicates"`                // pushes whose key an earlier job had
 	IdempotencyKeys        uint64     `json:"idempotency_keys"`          // that are kept
+
+	formerStatus
 }
 
 // Status converts the statistics of a queue to their JSON form.

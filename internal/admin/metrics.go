@@ -50,7 +50,7 @@ func encode(to io.Writer, node *collector) error {
 		return err
 	}
 
-	for _, f := range all {
+	for _, f := range append(all, underFormerNames(all)...) {
 		if _, err := expfmt.MetricFamilyToText(to, f); err != nil {
 			return err
 		}
@@ -225,6 +225,7 @@ func (c *collector) Collect(to chan<- prometheus.Metric) {
 	out.schedules(st.Schedules)
 	out.php(st)
 	out.storage(&st.Storage)
+	out.former(st)
 
 	if st.Hub != nil {
 		out.put(hubConnections, float64(st.Hub.Connections))

@@ -131,6 +131,7 @@ func readRetry(body []byte) (f queue.Filter, err error) {
 			if f.Age, err = readBefore(raw); err != nil {
 				return f, err
 			}
+		case isFormerNoFilter(key, raw):
 		case text == nil:
 			return f, fmt.Errorf("unknown member %q: %s", key, form)
 		case json.Unmarshal(raw, text) != nil || *text == "":

@@ -75,7 +75,7 @@ func (s *Server) serviceRoutes() []route {
 		{"POST", aQueue + "/pause", changeTimeout, s.pause},
 		{"POST", aQueue + "/resume", changeTimeout, s.resume},
 
-		{"GET", aQueue + "/jobs", changeTimeout, s.jobs},
+		{"GET", aQueue + "/jobs", changeTimeout, s.orSuspects(s.jobs)},
 		{"POST", aQueue + "/jobs", changeTimeout, s.push},
 		{"DELETE", aQueue + "/jobs", changeTimeout, s.clear},
 		{"GET", aQueue + "/jobs/count", changeTimeout, s.count},
@@ -170,7 +170,7 @@ func (s *Server) run(c *call, r route) error {
 	c.ctx, cancel = context.WithTimeout(s.ctx, r.timeout)
 	defer cancel()
 
-	doc, err := r.handler(c)
+	doc, err := withoutPretty(r.handler, c)
 	if err != nil || doc == nil {
 		return err
 	}

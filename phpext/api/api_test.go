@@ -185,7 +185,8 @@ const reference = `{"queue":"q","ready":true,"pending":1,"delayed":2,"reserved":
 	`"acked":13,"released":14,"failed_total":15,` +
 	`"dropped_full":16,"dropped_payload_too_large":17,"dropped_shutdown":18,` +
 	`"backend_errors":19,"max_payload_bytes":1024,"oldest_pending_at":"2025-11-22T22:57:52.123Z","paused":true,` +
-	`"deleted":20,"purged":21,"retried":22,"trimmed":23,"completed":0,"expired":0,"duplicates":0,"idempotency_keys":0}`
+	`"deleted":20,"purged":21,"retried":22,"trimmed":23,"completed":0,"expired":0,"duplicates":0,"idempotency_keys":0,` +
+	`"suspects":0}`
 
 func TestStatus(t *testing.T) {
 	t.Parallel()
