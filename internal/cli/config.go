@@ -133,7 +133,7 @@ PASSWORD or API_KEY, values that came from a ${VARIABLE}, and URLs with a passwo
 				return p.print(struct {
 					File     string           `json:"file"`
 					Settings []config.Setting `json:"settings"`
-				}{c.File, settings})
+				}{c.File, config.WithFormerKeys(settings)})
 			}
 			return p.printf("%s", settingsText(origin(c), settings))
 		},

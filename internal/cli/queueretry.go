@@ -42,6 +42,7 @@ again later.`,
 	cmd.Flags().BoolVar(&all, "all", false, "retry all failed jobs of the queue; give no ID")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: only count the jobs, and retry none")
 	which.flags(cmd)
+	cmd.Flags().Lookup("error").Value = retryErrorFlag{&which.reason}
 	for _, flag := range []string{"tag", "text", "error", "before"} {
 		cmd.Flags().Lookup(flag).Usage = "with --all: " + cmd.Flags().Lookup(flag).Usage
 	}

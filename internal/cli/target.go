@@ -102,6 +102,10 @@ func (e *endpoint) url(cmd *cobra.Command) (*target, error) {
 
 // configured returns how to ask the node of the configuration that the flags name.
 func (e *endpoint) configured(cmd *cobra.Command) (*target, error) {
+	if t := e.atDefaultAddress(cmd); t != nil {
+		return t, nil
+	}
+
 	c, err := loadPart(meant(e.of))
 	if errors.Is(err, fs.ErrPermission) {
 		return nil, fmt.Errorf(`%w: run this as the node's user, for example with "sudo -u pogod pogod ..."`, err)

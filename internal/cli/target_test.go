@@ -33,6 +33,7 @@ func onSocket(t *testing.T, name string) (dir, socket string) {
 // configuration of the working directory.
 func TestWhichNodeIsAsked(t *testing.T) { // not parallel: it changes the environment
 	home, socket := onSocket(t, "pogod-admin.sock")
+	t.Setenv("POGOD_ADMIN_LISTEN", "127.0.0.1:0") // a node of this machine is not to answer
 	other := t.TempDir()
 	file := filepath.Join(other, "pogod.toml")
 	if err := os.WriteFile(file, fmt.Appendf(nil, "[admin]\nsocket = %q\n", socket), 0o600); err != nil {
