@@ -205,6 +205,10 @@ linters:
         linters: [forbidigo]
       - path: _test\.go$
         linters: [forbidigo]
+      # Tests of every layer use internal/pinned, which imports nothing of ours.
+      - path: _test\.go$
+        linters: [depguard]
+        text: pogod/internal/pinned
       # A test that cannot close or remove a file says so where it matters.
       - path: _test\.go$
         linters: [errcheck]

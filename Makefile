@@ -98,6 +98,10 @@ test-cluster: build ## three nodes under faults (SEED=1 FOR=600 KILLS=20 ROLLS=2
 	POGOD_SEED=$(SEED) POGOD_ROLLS=$(ROLLS) \
 		$(GO) test ./cluster_test -run 'TestClusterRollingRestart' -count=1 -timeout 60m -v
 
+.PHONY: pin
+pin: ## add new names and stored fields to the lists in testdata/; never removes a line
+	UPDATE_GOLDEN=1 $(GO_PHP) test -count=1 -run Pinned $$(find . -name pinned_test.go -printf '%h\n')
+
 .PHONY: fuzz
 fuzz: ## every fuzz target for 30 s each (FUZZTIME=30s)
 	scripts/fuzz.sh $(FUZZTIME)

@@ -1,0 +1,110 @@
+<?php
+
+// Prints what the Composer packages below a directory declare for others, one name a line. It reads tokens and loads
+// nothing, so it needs no Laravel.
+
+declare(strict_types=1);
+
+/** Takes the tokens before the first that is one of $ends, outside brackets. That one stays. */
+function takeUntil(array &$tokens, array $ends): array
+{
+    for ($taken = [], $depth = 0; $tokens && ($depth > 0 || !$tokens[0]->is($ends));) {
+        $taken[] = $token = array_shift($tokens);
+        $depth += (int) $token->is(['(', '[', '{', '${', '#[']) - (int) $token->is([')', ']', '}']);
+    }
+
+    return $taken;
+}
+
+/** Returns the text of the tokens of a kind. */
+function texts(array $tokens, int|string|array $kind): array
+{
+    return array_column(array_filter($tokens, fn (PhpToken $token) => $token->is($kind)), 'text');
+}
+
+/** Lists a method once for each number of arguments that it takes, and the public properties that it promotes. */
+function method(string $class, array $tokens): Generator
+{
+    $head = takeUntil($tokens, ['(']);
+    $name = $class . (texts($head, T_STATIC) ? '::' : '->') . end($head)->text;
+    $public = !texts($head, [T_PRIVATE, T_PROTECTED]);
+
+    $given = [];
+    while (array_shift($tokens)->text !== ')' && $parameter = takeUntil($tokens, [',', ')'])) {
+        if ($public && texts($parameter, ['=', T_ELLIPSIS])) {
+            yield "$name(" . implode(', ', $given) . ')';
+        }
+        $given[] = $variable = texts($parameter, T_VARIABLE)[0];
+        if (texts($parameter, [T_PUBLIC, T_READONLY]) && !texts($parameter, [T_PRIVATE, T_PROTECTED])) {
+            yield "$class->$variable";
+        }
+    }
+
+    if ($public) {
+        yield "$name(" . implode(', ', $given) . ')';
+    }
+}
+
+/** Lists a member of a class, given its tokens without the body of a method. */
+function member(string $class, array $tokens): Generator
+{
+    if (texts($tokens, T_FUNCTION)) {
+        yield from method($class, $tokens);
+
+        return;
+    }
+
+    $head = takeUntil($tokens, ['=']);
+    $name = end($head)->text;
+    if ($name === '$signature') { // of an artisan command
+        $command = strtok(trim($tokens[1]->text, '\'"'), " \n");
+        yield "artisan $command";
+        preg_match_all('/\{\s*([\w|-]+=?)/', $tokens[1]->text, $options);
+        yield from array_map(fn (string $option) => "artisan $command $option", $options[1]);
+    } elseif ($head[0]->is(T_USE)) {
+        yield from array_map(fn (string $trait) => "$class is $trait", texts($head, T_STRING));
+    } elseif (!texts($head, [T_PRIVATE, T_PROTECTED])) {
+        yield $class . (texts($head, [T_CONST, T_CASE, T_STATIC]) ? '::' : '->') . $name;
+    }
+}
+
+/** Lists the class of a file, what it extends, implements and uses, and its public members. */
+function declared(string $source): Generator
+{
+    // A piece of a string may look like a bracket.
+    $counts = fn (PhpToken $token) => !$token->isIgnorable() && !$token->is(T_ENCAPSED_AND_WHITESPACE);
+    $tokens = array_values(array_filter(PhpToken::tokenize($source), $counts));
+
+    takeUntil($tokens, [T_NAMESPACE]);
+    $namespace = $tokens[1]->text;
+    takeUntil($tokens, [T_CLASS, T_INTERFACE, T_TRAIT, T_ENUM]);
+    $names = texts(takeUntil($tokens, ['{']), [T_STRING, T_NAME_QUALIFIED, T_NAME_FULLY_QUALIFIED]);
+
+    yield $class = $namespace . '\\' . array_shift($names);
+    yield from array_map(fn (string $parent) => "$class is $parent", $names);
+
+    while (array_shift($tokens) && $member = takeUntil($tokens, [';', '{', '}'])) {
+        yield from member($class, $member);
+        if ($tokens[0]->is('{')) {
+            array_shift($tokens);
+            takeUntil($tokens, ['}']);
+        }
+    }
+}
+
+foreach (glob("$argv[1]/{,*/}composer.json", GLOB_BRACE) as $manifest) {
+    $package = json_decode(file_get_contents($manifest), true, flags: JSON_THROW_ON_ERROR);
+    echo "composer {$package['name']}\n";
+    foreach ($package['extra']['laravel']['providers'] ?? [] as $provider) {
+        echo "provider $provider\n";
+    }
+
+    foreach ($package['autoload']['psr-4'] as $folder) {
+        $files = new RecursiveIteratorIterator(new RecursiveDirectoryIterator(dirname($manifest) . "/$folder"));
+        foreach (new RegexIterator($files, '/\.php$/') as $path => $_) {
+            foreach (declared(file_get_contents($path)) as $name) {
+                echo "$name\n";
+            }
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package main
+
+import (
+	"go/constant"
+	"go/types"
+	"io/fs"
+	"os"
+	"path"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"pogod/internal/command"
+	"pogod/internal/pinned"
+)
+
+// constants are those whose values are stored, or sent to another process. A pattern matches the whole name of a
+// constant, or the name of its type after a colon.
+var constants = map[string]string{
+	"cron":                      `:CatchUp|:Overlap|:Outcome|Slot`,
+	"internal/cluster":          `:op|:class|\w+File`,
+	"internal/cluster/identity": `Proto\w+|\w+File|folder|unfinished|tokenPrefix`,
+	"internal/command":          `:Op|:Cause|:Code|tag[A-Z]\w*|RunQueues`,
+	"internal/datadir":          `:reason|\w+File`,
+	"internal/link":             `:Op|:Role|:Outcome|BadArgument|TaskBit`,
+	"internal/node":             `\w+File`,
+	"phpext/relay":              `:Op|noBody|bodyHere|bodyInFile`,
+	"queue":                     `:JobState|:Outcome|DefaultPriority`,
+	"raftfsm":                   `:Status|\w+Files?|logDir|replacedLog|backupMagic`,
+	"wshub":                     `:verb|:origin|buckets`,
+}
+
+// codes are the constants that programs see, in the same form.
+var codes = map[string]string{
+	"internal/cli":    `Exit\w+`,
+	"internal/config": `DefaultFile|fileSuffix`,
+	"phpext/api":      `:int32`,
+	"wshub":           `close[A-Z]\w*|errTooOften`,
+}
+
+// versions may rise.
+var versions = map[string]string{
+	"internal/cluster":          `version`,
+	"internal/cluster/identity": `joinVersion`,
+	"internal/command":          `EntryVersion`,
+	"internal/link":             `Version`,
+	"raftfsm":                   `backupVersion`,
+	"storage":                   `FormatVersion`,
+}
+
+func TestPinnedConstants(t *testing.T) {
+	t.Parallel()
+	exactly := func(name string, value constant.Value) []string { return []string{name + " = " + value.ExactString()} }
+	pinned.Formats.Check(t, "constant", selected(t, constants, exactly))
+	pinned.Offered.Check(t, "code", selected(t, codes, exactly))
+
+	level := atLeast("command.MaxLevel()", constant.MakeUint64(command.MaxLevel()))
+	pinned.Formats.Check(t, "version", append(selected(t, versions, atLeast), level...))
+}
+
+// atLeast lists a version with all before it. So raising it adds a line, and lowering it removes one.
+func atLeast(name string, version constant.Value) (lines []string) {
+	for n, _ := constant.Int64Val(version); n > 0; n-- {
+		lines = append(lines, name+" >= "+strconv.FormatInt(n, 10))
+	}
+	return lines
+}
+
+// selected returns the lines for the constants that the patterns match, by directory.
+func selected(t *testing.T, patterns map[string]string, list func(string, constant.Value) []string) (lines []string) {
+	for _, p := range checkedPackages(t) {
+		wanted := regexp.MustCompile("^(" + patterns[p.dir] + ")$").MatchString
+		for _, name := range p.types.Scope().Names() {
+			c, ok := p.types.Scope().Lookup(name).(*types.Const)
+			if !ok || name == "lastCause" || name == "closeLimit" { // the end of a list that grows, and a time-out
+				continue
+			}
+			if wanted(name) || wanted(":"+types.TypeString(c.Type(), types.RelativeTo(p.types))) {
+				lines = append(lines, list(p.types.Name()+"."+name, c.Val())...)
+			}
+		}
+	}
+	return lines
+}
+
+// spelled are the names that no table has, so they are found in the source, outside comments. A line has the
+// directory and the groups of the pattern.
+var spelled = []struct {
+	list                 pinned.List
+	kind, files, pattern string
+}{
+	{
+		pinned.Offered, "variable", `\.(go|c|php)$`,
+		`["'](POGOD?_[A-Z_]+|APP_BASE_PATH)[="']|(?:[gG]etenv|LookupEnv|\benv)\(["'](\w+)|"(REVERB_APP_)"`,
+	},
+	{pinned.Offered, "inner-key", `^internal/config/`, `\{name: "(\w+)", field:`},
+	{pinned.Offered, "former", `/former\w*\.go$`, `\w += "(\w+)"|"([a-z]+)": +"`},
+	{pinned.Offered, "laravel-key", `^php/laravel/src/`, `\$config\['(\w+)'\]|setDefaults\('([\w.]+)'`},
+	{pinned.Offered, "laravel-driver", `^php/laravel/src/`, `(?:addConnector|broadcasters->extend)\('(\w+)'`},
+	{pinned.Offered, "hub-path", `^wshub/`, `"(/[a-z]+/?)"`},
+	{pinned.Offered, "hub-event", `^wshub/`, `"(pusher(?:_internal)?:\w+)"`},
+	{
+		pinned.Offered, "parameter", `^(internal/admin|wshub)/`,
+		`(?:\.query\(|\.readBool\(|readOnce\(c, |(?:QueryArgs\(\)|query)\.(?:Peek|Has)\()"(\w+)"`,
+	},
+	// Members of JSON that is written or read without a struct: as text, or as the keys of a map.
+	{
+		pinned.Offered, "json-member",
+		`^(internal/admin|phpext/api|phpext/ext|wshub)/|^queue/options\.go|^internal/cli/(doctor|phpreload)\.go`,
+		`(?m)(?:^\s*|[{,] ?)\\?"(\w+)\\?":|\w\["(\w+)"\] = |equals_literal\(name, "(\w+)"`,
+	},
+
+	{pinned.Formats, "stored-name", `^(storage|queue|cron|raftfsm)/`, `(\w+) +(=) \[\]byte\(("[\w-]+")\)`},
+	{pinned.Formats, "file", `^internal/(datadir|config)/`, `filepath\.Join\((?:path|c\.Node\.DataDir), ("[\w.]+")\)`},
+	{pinned.Formats, "c-constant", `^phpext/ext/(link\.h|dispatch\.c)$`, `\b([A-Z_]{4,}) (=) (-?\d+)[, ]`},
+}
+
+func TestPinnedSpellings(t *testing.T) {
+	t.Parallel()
+	files := sources(t)
+	for _, s := range spelled {
+		wanted, pattern := regexp.MustCompile(s.files), regexp.MustCompile(s.pattern)
+		var lines []string
+		for name, text := range files {
+			if !wanted.MatchString(name) {
+				continue
+			}
+			for _, groups := range pattern.FindAllStringSubmatch(text, -1) {
+				if strings.Contains(groups[0], `"pogod_`) { // a metric: those are taken from a scrape
+					continue
+				}
+				groups[0] = path.Dir(name)
+				lines = append(lines, strings.Join(strings.Fields(strings.Join(groups, " ")), " "))
+			}
+		}
+		s.list.Check(t, s.kind, lines)
+	}
+}
+
+// sources returns the product's source files by their paths, without comments.
+func sources(t *testing.T) map[string]string {
+	source := regexp.MustCompile(`\.(go|c|h|php)$`)
+	notProduct := regexp.MustCompile(`^(\..|bin$|docs$|examples$|cluster_test$|internal/pinned$)|` +
+		`_test\.go$|seeded|testdata|/(tests|vendor|webbench)$`)
+	comment := regexp.MustCompile(`(^|\s)// .*|/\*[ *](?s:.*?)\*/`)
+
+	files := map[string]string{}
+	err := fs.WalkDir(os.DirFS("."), ".", func(name string, d fs.DirEntry, err error) error {
+		switch skip := notProduct.MatchString(name); {
+		case err == nil && skip && d.IsDir():
+			return fs.SkipDir
+		case err != nil || skip || !source.MatchString(name):
+			return err
+		}
+		text, err := os.ReadFile(name)
+		files[name] = comment.ReplaceAllString(string(text), "")
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return files
+}

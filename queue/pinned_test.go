@@ -1,0 +1,113 @@
+package queue
+
+import (
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/internal/pinned"
+	"pogod/storage"
+)
+
+// wholeJob is a job with what it points to.
+type wholeJob struct {
+	job     Job
+	options command.Options
+	queue   uint32
+}
+
+func (w *wholeJob) encode() []byte {
+	j := w.job
+	j.options, j.queue, j.stored = &w.options, &queueState{id: w.queue}, true
+	return j.encode()
+}
+
+func decodeWholeJob(b []byte) (*wholeJob, error) {
+	j, queue, err := decodeJob(b)
+	if err != nil {
+		return nil, err
+	}
+	return &wholeJob{*j, *j.Options(), uint32(queue)}, nil
+}
+
+func TestPinnedRecords(t *testing.T) {
+	t.Parallel()
+	pinned.Record(t, "job", (*wholeJob).encode, decodeWholeJob)
+	pinned.Record(t, "queue", (*queueState).encode, decodeQueueState)
+
+	pinned.Record(t, "queue-settings", (*State).encodeSettings, func(b []byte) (*State, error) {
+		s := &State{}
+		queues, err := s.decodeSettings(b)
+		s.queues.all = make([]*queueState, queues)
+		return s, err
+	})
+
+	encode := func(d *Definitions) []byte {
+		b, _ := d.Encode()
+		return b
+	}
+	pinned.Record(t, "definitions", encode, func(b []byte) (*Definitions, error) {
+		d, err := DecodeDefinitions(b)
+		return &d, err
+	})
+}
+
+func TestPinnedClaim(t *testing.T) {
+	t.Parallel()
+	store, err := storage.Open(filepath.Join(t.TempDir(), "state.db"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer store.Close()
+	tx, err := store.Tx()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	q := &queueState{id: 1}
+	pinned.Record(t, "claim", (*claim).encode, func(b []byte) (*claim, error) {
+		if err := q.put(tx, uniqueKeys, []byte("key"), b); err != nil {
+			return nil, err
+		}
+		c, err := q.readClaim(tx, uniqueKeys, "key")
+		return &c, err
+	})
+}
+
+// Where a job is found: the buckets of a queue, and the layout of their keys.
+func TestPinnedPlaces(t *testing.T) {
+	t.Parallel()
+	var buckets []string
+	for name, b := range map[string]bucket{
+		"tags": tagIndex, "expiry": expiryIndex, "unique keys": uniqueKeys, "idempotency keys": idempotencyKeys,
+		"ends of idempotency keys": idempotencyEnds,
+	} {
+		buckets = append(buckets, fmt.Sprintf("%q has %s", bucketNames[b], name))
+	}
+	for _, name := range bucketNames {
+		buckets = append(buckets, fmt.Sprintf("%q", name))
+	}
+
+	j := &Job{ID: command.JobID{Millis: 1, Seq: 2}, options: &command.Options{Expires: 3 * time.Millisecond}}
+	keys := []string{fmt.Sprintf("expiry [%x]", j.expiryKey()), fmt.Sprintf("number [%x]", seqKey(2))}
+	for _, state := range recordStates {
+		in := bucketsOf[state]
+		buckets = append(buckets, fmt.Sprintf("%q has %s jobs", bucketNames[in.jobs], state),
+			fmt.Sprintf("%q has places of %s jobs", bucketNames[in.places], state))
+		keys = append(keys, fmt.Sprintf("%s job [%x]", state, recordKey(state, j.rank(), 1, 2)),
+			fmt.Sprintf("tag of %s job [%x]", state, tagPrefix("x", state)))
+	}
+
+	pinned.Formats.Check(t, "queue-bucket", buckets)
+	pinned.Formats.Check(t, "queue-key", keys)
+}
+
+func TestPinnedWords(t *testing.T) {
+	t.Parallel()
+	pinned.Offered.Check(t, "job-state", stateNames[:])
+	pinned.Offered.Check(t, "attempt-outcome", slices.Collect(maps.Values(outcomeNames)))
+}
