@@ -1,0 +1,57 @@
+package cluster_test
+
+import (
+	"errors"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// The commits that were released.
+const (
+	firstRelease  = "a1fcf60"
+	secondRelease = "187a82e"
+)
+
+// noHistory is the exit status of scripts/release.sh where the checkout lacks the commit.
+const noHistory = 3
+
+// released returns the directory with the programs of a released commit: pogod and, in a
+// build with PHP, pogod-host and pogo.so, if the commit has them. Its sources are in the
+// directory above. A node runs that pogod from its next start if it is the node's bin.
+//
+// The test is skipped where the checkout does not have the commit.
+func released(t *testing.T, commit string) string {
+	t.Helper()
+	args := []string{commit}
+	if withPHP {
+		args = append(args, "--php")
+	}
+
+	var said strings.Builder
+	cmd := exec.CommandContext(t.Context(), "../scripts/release.sh", args...)
+	cmd.Stderr = &said
+	out, err := cmd.Output()
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == noHistory {
+		t.Skipf("%s needs the release %s: %s", t.Name(), commit, said.String())
+	}
+	if err != nil {
+		t.Fatalf("build the release %s: %v\n%s", commit, err, said.String())
+	}
+	return strings.TrimSpace(string(out))
+}
+
+// TestReleasesAreBuiltFromHistory asks each released pogod which one it is.
+func TestReleasesAreBuiltFromHistory(t *testing.T) {
+	t.Parallel()
+	for _, commit := range []string{firstRelease, secondRelease} {
+		t.Run(commit, func(t *testing.T) {
+			pogod := filepath.Join(released(t, commit), "pogod")
+			out, err := exec.CommandContext(t.Context(), pogod, "version").CombinedOutput()
+			if err != nil || !strings.Contains(string(out), commit) {
+				t.Errorf("%s version: %v\n%s", pogod, err, out)
+			}
+		})
+	}
+}
