@@ -14,6 +14,9 @@ import (
 // hubAddr is that of each node's hub, in its own network.
 const hubAddr = "127.0.0.1:8081"
 
+// hubApp configures the app "shop".
+const hubApp = "[[websocket.app]]\nid = \"shop\"\nkey = \"app-key\"\nsecret = \"app secret\"\n"
+
 // newHubs makes a cluster with the app "shop", which has these settings too.
 func newHubs(t *testing.T, app string) *cluster {
 	t.Helper()
@@ -21,7 +24,7 @@ func newHubs(t *testing.T, app string) *cluster {
 	names := []string{"ant", "bee", "cat"}
 	c := newCluster(t, build(t, ""), func(n *node) {
 		n.settings, names = fmt.Sprintf("name = %q\n", names[0]), names[1:]
-		n.php = "[[websocket.app]]\nid = \"shop\"\nkey = \"app-key\"\nsecret = \"app secret\"\n" + app
+		n.php = hubApp + app
 	})
 	c.hubsMeet()
 	return c

@@ -39,6 +39,7 @@ type hubLoad struct {
 	serials map[hubEvent]uint64 // as the first client got them
 	since   map[hubEvent]sighting
 	wrong   []string
+	refused []int32 // the codes of the events that were not taken
 
 	recovered, notRecovered int
 	replayed                int // events that a node was known to hold for a client that came back, and that it got
@@ -149,6 +150,8 @@ func (l *hubLoad) publish(ctx context.Context, node int) {
 				String(fmt.Sprint("presence-", channel)).String("e").String(fmt.Sprintf("[%d,%d]", node, n)))
 			if err == nil && code == 0 {
 				l.locked(func() { l.taken[channel] = append(l.taken[channel], e) })
+			} else if err == nil {
+				l.locked(func() { l.refused = append(l.refused, code) })
 			}
 		}
 		conn.Close()

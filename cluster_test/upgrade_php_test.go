@@ -1,0 +1,24 @@
+//go:build php
+
+package cluster_test
+
+import "testing"
+
+// TestRollingUpgradePHP is TestRollingUpgrade with PHP workers. Each node runs the host of its
+// own version.
+func TestRollingUpgradePHP(t *testing.T) {
+	t.Parallel()
+	var records []string
+	u := newUpgrade(t, phpBin(t), func(n *node) { records = append(records, n.runPHP()) })
+	u.startLoads(loadSpec{Consumers: 60, PHP: 50, Plain: true})
+	u.roll()
+
+	handled := 0
+	u.judge(func(h *history) (err error) {
+		handled, err = readPHP(h, records...)
+		return err
+	})
+	if t.Logf("deliveries to PHP: %d", handled); handled == 0 {
+		t.Error("PHP has handled nothing")
+	}
+}
