@@ -24,6 +24,7 @@ var constants = map[string]string{
 	"internal/command":          `:Op|:Cause|:Code|tag[A-Z]\w*|RunQueues`,
 	"internal/datadir":          `:reason|\w+File`,
 	"internal/link":             `:Op|:Role|:Outcome|BadArgument|TaskBit`,
+	"internal/migrate":          `\w+File|Kept|building|verified|leaving`,
 	"internal/node":             `\w+File`,
 	"phpext/relay":              `:Op|noBody|bodyHere|bodyInFile`,
 	"queue":                     `:JobState|:Outcome|DefaultPriority`,
@@ -45,7 +46,7 @@ var versions = map[string]string{
 	"internal/cluster/identity": `joinVersion`,
 	"internal/command":          `EntryVersion`,
 	"internal/link":             `Version`,
-	"raftfsm":                   `backupVersion`,
+	"raftfsm":                   `BackupVersion`,
 	"storage":                   `FormatVersion`,
 }
 

@@ -115,8 +115,9 @@ func TestHelp(t *testing.T) {
 		"config_show": {"help", "config", "show"},
 		"config_docs": {"config", "docs", "--help"}, "admin": {"admin"}, "admin_token": {"admin", "token", "-h"},
 		"config_reload": {"config", "reload", "-h"}, "doctor": {"doctor", "-h"}, "backup": {"backup", "-h"},
-		"restore": {"restore", "-h"}, "compact": {"compact", "-h"}, "cluster_recover": {"cluster", "recover", "-h"},
-		"cluster_moved": {"cluster", "moved", "-h"}, "ws": {"ws"}, "ws_channels": {"ws", "channels", "-h"},
+		"restore": {"restore", "-h"}, "compact": {"compact", "-h"}, "migrate": {"migrate", "-h"},
+		"cluster_recover": {"cluster", "recover", "-h"},
+		"cluster_moved":   {"cluster", "moved", "-h"}, "ws": {"ws"}, "ws_channels": {"ws", "channels", "-h"},
 		"ws_publish": {"ws", "publish", "-h"}, "ws_top": {"ws", "top", "-h"},
 	} {
 		code, out, errs := run(Deps{}, args...)

@@ -26,6 +26,9 @@ func (d *decoder) misspelt() error {
 			if env, bare := t.variable(k), "POGOD_"+strings.ToUpper(k.name); env != "" {
 				good[env] = true
 				withSection[bare] = append(withSection[bare], env)
+				if t.header == "[node]" { // its variables have no section
+					withSection["POGOD_NODE_"+strings.ToUpper(k.name)] = []string{env}
+				}
 			} else {
 				fileOnly[t.variableName(k)] = t.header + " " + k.name
 			}

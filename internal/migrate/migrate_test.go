@@ -1,0 +1,115 @@
+package migrate
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"pogod/raftfsm"
+)
+
+// files returns the digests of the files below a directory, without its lock.
+func files(t *testing.T, dir string) map[string][sha256.Size]byte {
+	t.Helper()
+	all := map[string][sha256.Size]byte{}
+	must(t, fs.WalkDir(os.DirFS(dir), ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() || name == "lock" {
+			return err
+		}
+		b, err := os.ReadFile(filepath.Join(dir, name))
+		all[name] = sha256.Sum256(b)
+		return err
+	}))
+	return all
+}
+
+func TestARunThatStopsChangesNothing(t *testing.T) {
+	t.Parallel()
+	path := randomLog(t, 1, 40)
+	before := files(t, path)
+	interrupted, cancel := context.WithCancel(t.Context())
+	cancel()
+
+	errDry := errors.New("a dry run")
+	for want, ctx := range map[error]context.Context{errDry: t.Context(), context.Canceled: interrupted} {
+		dir, m, err := open(t, path)
+		must(t, err)
+		_, err = m.Run(ctx, Options{Progress: noProgress, Proceed: func(Result) error { return errDry }})
+		if must(t, m.Close(), dir.Close()); !errors.Is(err, want) || !maps.Equal(files(t, path), before) {
+			t.Errorf("%v; now there are %v", err, slices.Collect(maps.Keys(files(t, path))))
+		}
+	}
+}
+
+// An operator goes back by copying the old files, and upgrades again later.
+func TestASecondMigrationKeepsTheFilesOfTheFirst(t *testing.T) {
+	t.Parallel()
+	path := randomLog(t, 2, 40)
+	old := files(t, filepath.Join(path, logName))
+	run(t, path)
+	want := records(t, path)
+
+	dir, m, err := open(t, path)
+	if must(t, err, dir.Close()); m != nil {
+		t.Fatal("migrated data is migrated again")
+	}
+
+	for _, name := range raftfsm.Files(path) {
+		must(t, os.RemoveAll(filepath.Join(path, name)))
+	}
+	must(t, os.CopyFS(path, os.DirFS(filepath.Join(path, Kept))))
+	run(t, path)
+	sameRecords(t, want, records(t, path))
+	for _, kept := range []string{Kept, Kept + ".1"} {
+		if !maps.Equal(files(t, filepath.Join(path, kept, logName)), old) {
+			t.Errorf("%s does not have the old log", kept)
+		}
+	}
+}
+
+func TestChoose(t *testing.T) {
+	t.Parallel()
+	at := func(node string, term, index uint64) Standing {
+		return Standing{Node: node, Term: term, Index: index, Intact: true}
+	}
+	migrated, damaged := at("a", 3, 10), at("a", 3, 10)
+	migrated.Migrated, damaged.Intact = true, false
+
+	for name, c := range map[string]struct {
+		own    Standing
+		others []Standing
+		chosen string
+		silent []string
+		err    error
+	}{
+		"the longest log":        {own: at("b", 3, 11), others: []Standing{at("a", 3, 10), at("c", 3, 9)}, chosen: "b"},
+		"a later term":           {own: at("b", 4, 5), others: []Standing{at("a", 3, 10), at("c", 3, 9)}, chosen: "b"},
+		"an earlier term":        {own: at("b", 2, 50), others: []Standing{at("a", 3, 10), at("c", 2, 9)}},
+		"a tie, won":             {own: at("a", 3, 10), others: []Standing{at("b", 3, 10), at("c", 3, 10)}, chosen: "a"},
+		"a tie, lost":            {own: at("b", 3, 10), others: []Standing{at("a", 3, 10), at("c", 3, 10)}},
+		"a tie with damage":      {own: at("b", 3, 10), others: []Standing{damaged, at("c", 3, 10)}, chosen: "b"},
+		"a voter is silent":      {own: at("b", 3, 11), others: []Standing{at("a", 3, 10)}, silent: []string{"c"}},
+		"without a vote":         {own: at("w", 3, 11), others: []Standing{at("a", 3, 10), at("b", 1, 1), at("c", 1, 1)}},
+		"late":                   {own: at("b", 3, 10), others: []Standing{migrated}, chosen: "a"},
+		"late, and with more":    {own: at("b", 4, 2), others: []Standing{migrated}, err: ErrNewer},
+		"late, and without vote": {own: at("w", 3, 9), others: []Standing{migrated}, chosen: "a"},
+	} {
+		others := map[string]Standing{}
+		for _, o := range c.others {
+			others[o.Node] = o
+		}
+		chosen, silent, err := Choose(c.own, []string{"a", "b", "c"}, others)
+		if chosen == nil {
+			chosen = &Standing{}
+		}
+		if chosen.Node != c.chosen || !slices.Equal(silent, c.silent) || !errors.Is(err, c.err) {
+			t.Errorf("%s: %+v, silent %v, %v", name, chosen, silent, err)
+		}
+	}
+}
