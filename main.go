@@ -9,23 +9,33 @@ import (
 
 	"pogod/internal/cli"
 	"pogod/internal/config"
-	"pogod/internal/link"
 	"pogod/internal/node"
+	"pogod/internal/programs"
 )
 
 // version is set by the build: git describe.
 var version = "dev"
 
 func main() {
-	host := link.HostProgram()
-	os.Exit(cli.Execute(cli.Deps{
+	programs.RestoreName()
+	own, held := programs.Inherited()
+	if !held {
+		own = installed()
+	}
+
+	deps := cli.Deps{
 		Version: version,
 		Serve: func(ctx context.Context, c *config.Config, again func() (*config.Config, error)) error {
-			php, _ := commandLine() // a node also works without it
-			return node.Serve(ctx, node.Build{Version: version, PHPHost: host, PHPBinary: php.Name}, c, again)
+			if !held {
+				if err := own.Hold(); err != nil {
+					return err
+				}
+			}
+			return node.Serve(ctx, node.Build{Version: version, PHPHost: own.Host.Path, Programs: own}, c, again)
 		},
 		WebHost: webHost,
-		HasPHP:  host != "",
+		HasPHP:  own.Host.Path != "",
 		PHP:     commandLine,
-	}, os.Args[1:]))
+	}
+	os.Exit(cli.Execute(withGivenPHP(deps, os.Args[1:])))
 }

@@ -6,10 +6,33 @@ import (
 	"path/filepath"
 
 	"pogod/internal/cli"
+	"pogod/internal/link"
+	"pogod/internal/programs"
 )
 
 // phpBinary is set by the build. It is the php command of the PHP that pogod-host is linked with.
 var phpBinary string
+
+// installed finds the programs that belong to this pogod.
+func installed() programs.Set {
+	found := programs.Set{Host: programs.File{Path: link.HostProgram()}}
+	if php, err := commandLine(); err == nil { // a node also works without it
+		found.PHP.Path, found.Extension.Path, found.Launcher = php.Binary, php.Extension, php.Name
+	}
+	return found
+}
+
+// withGivenPHP turns the call of a node's launcher into "pogod php" with the files that it names. It leaves any other
+// command as it is.
+func withGivenPHP(deps cli.Deps, args []string) (cli.Deps, []string) {
+	if len(args) < 4 || args[0] != programs.PHPWith {
+		return deps, args
+	}
+
+	given := cli.CommandLine{Binary: args[1], Extension: args[2], Name: args[3]}
+	deps.HasPHP, deps.PHP = true, func() (cli.CommandLine, error) { return given, nil }
+	return deps, append([]string{"php"}, args[4:]...)
+}
 
 // commandLine finds php and pogo.so. A release has both in lib/ beside the binary; a
 // build in a checkout has pogo.so beside the binary, and php where it was built.

@@ -31,6 +31,9 @@ type HostsConfig struct {
 	Web     []string // the HTTP process: its program and arguments
 	Fork    bool     // hosts are forked from parents, where that works
 	Sets    []Set
+	// Locate returns the path by which Program or Web's is started, which may have been replaced on the disk. nil: its
+	// own.
+	Locate func(program string) string
 	// Named returns the job that runs or recently ran under a lease. It labels the output that a
 	// host sends.
 	Named func(lease uint64) (Named, bool)
@@ -90,6 +93,7 @@ func NewHosts(cfg HostsConfig) *Hosts {
 // Start starts the hosts, which connect to the node's link. Call it once, before Stop.
 func (h *Hosts) Start() {
 	h.starter = newStarter()
+	h.starter.locate = h.cfg.Locate
 	h.mu.Lock()
 	h.current = h.newGenerationLocked(h.cfg.Sets)
 	h.places = slices.Clone(h.current.places)

@@ -19,6 +19,7 @@ import (
 // the thread that started it exits. It also reaps the orphans that the node inherits.
 type starter struct {
 	orders chan func()
+	locate func(program string) string // see HostsConfig.Locate
 }
 
 // reapEvery is how often the starter looks for zombies.
@@ -55,6 +56,9 @@ func (s *starter) close() { close(s.orders) }
 // environment, and its output goes to output.
 func (s *starter) start(command, env []string, output *os.File, files []*os.File) (*os.Process, error) {
 	cmd := exec.Command(command[0], command[1:]...)
+	if s.locate != nil {
+		cmd.Path = s.locate(cmd.Path) // ps still shows command
+	}
 	cmd.Env = append(environment(), env...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true}
 	cmd.Stdout, cmd.Stderr, cmd.ExtraFiles = output, output, files

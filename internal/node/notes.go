@@ -26,7 +26,7 @@ func (n *node) Notes() []string {
 		all = append(all, noteEnds(c, time.Now()))
 	}
 
-	all = append(all, n.noteDiffers(), n.noteApps(), n.noteLevel())
+	all = append(all, n.noteDiffers(), n.noteApps(), n.noteLevel(), n.noteReplaced())
 	if n.cluster != nil {
 		if expires, err := n.cluster.Certificate(); err != nil {
 			all = append(all, fmt.Sprintf("the certificate of this node, which expires at %s, "+
@@ -91,7 +91,7 @@ func (n *node) logOnce(w *watch, of, text, over string, log func(string, ...any)
 	}
 }
 
-// logConditions logs changes in the notes on definitions, apps, time and disk.
+// logConditions logs changes in the notes on definitions, apps, time, disk and programs.
 func (n *node) logConditions(w *watch) {
 	differs := n.noteDiffers()
 	if differs != "" && differs != w.logged["queues"] {
@@ -105,6 +105,7 @@ func (n *node) logConditions(w *watch) {
 	n.logOnce(w, "space", n.lowNote(), "there is space for pushes again", n.log.Warn,
 		"free", disk.Size(n.space.Standing().Free))
 	n.logOnce(w, "syncs", n.slowNote(), "the disk is no longer slow", n.log.Warn)
+	n.logOnce(w, "programs", n.noteReplaced(), "the programs on the disk are those that run again", n.log.Warn)
 }
 
 // logLasting logs lasting problems: a long election, a stalled worker, a certificate that expires soon.

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"syscall"
 	"time"
 
 	"pogod/internal/admin"
@@ -125,15 +124,12 @@ func (n *node) abandon() {
 	awaitHub()
 }
 
-// reexec replaces the process with a new one that has the same process id. That closes all files
+// reexec replaces the process with a new one that has the same process id and programs. That closes all files
 // and listeners, and the new process opens them again. It returns only on failure.
 func (n *node) reexec() error {
-	self, err := os.Executable()
+	err := os.Setenv(restartedEnv, "1")
 	if err == nil {
-		err = os.Setenv(restartedEnv, "1")
-	}
-	if err == nil {
-		err = syscall.Exec(self, os.Args, append(os.Environ(), n.manager.Environment()...))
+		err = n.build.Programs.Restart(append(os.Environ(), n.manager.Environment()...))
 	}
 	return fmt.Errorf("pogod could not restart itself: %w", err)
 }

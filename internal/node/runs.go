@@ -44,12 +44,12 @@ func (n *node) program(cfg *config.Config, s *config.Schedule) *workers.Program 
 
 	// With a trap the shell waits for its program, so the program has time to clean up.
 	line := `trap "exit 143" TERM; ` + s.Command
-	switch {
+	switch php := n.php.Command; {
 	case s.Script != "":
-		p.Args = []string{n.self, "php", s.Script}
+		p.Args = []string{php[0], php[1], s.Script}
 	case n.build.hasPHP():
-		const ownPHP = `_pogod=$1; shift; php() { "$_pogod" php "$@"; }; `
-		p.Args = []string{"/bin/sh", "-c", ownPHP + line, "sh", n.self}
+		const ownPHP = `_php0=$1 _php1=$2; shift 2; php() { "$_php0" "$_php1" "$@"; }; `
+		p.Args = []string{"/bin/sh", "-c", ownPHP + line, "sh", php[0], php[1]}
 	default:
 		p.Args = []string{"/bin/sh", "-c", line}
 	}
@@ -60,8 +60,8 @@ func (n *node) program(cfg *config.Config, s *config.Schedule) *workers.Program 
 // need the queue functions too.
 func (n *node) runEnv(cfg *config.Config, s *config.Schedule) map[string]string {
 	env := map[string]string{"APP_BASE_PATH": cfg.PHP.App, "POGO_SCHEDULE": s.Name, "POGOD_SOCKET": cfg.Node.Socket}
-	if n.build.PHPBinary != "" {
-		env["PHP_BINARY"] = n.build.PHPBinary
+	if n.php.Binary != "" {
+		env["PHP_BINARY"] = n.php.Binary
 	}
 	maps.Copy(env, s.Env)
 	return env

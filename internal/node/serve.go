@@ -21,6 +21,7 @@ import (
 	"pogod/internal/config"
 	"pogod/internal/datadir"
 	"pogod/internal/link"
+	"pogod/internal/programs"
 	"pogod/internal/systemd"
 	"pogod/internal/wake"
 	"pogod/phpext/api"
@@ -36,7 +37,6 @@ import (
 // node is a running pogod: its parts, from the bottom up.
 type node struct {
 	build   Build
-	self    string         // the path of this program
 	cfg     *config.Config // as at the start; keys that a reload can change are read from current
 	current atomic.Pointer[config.Config]
 	log     *slog.Logger
@@ -65,6 +65,7 @@ type node struct {
 	hub       *wshub.Hub // nil without a [[websocket.app]]
 	sockets   net.Addr   // where the hub listens
 	web       listeners
+	php       programs.CommandLine // for the runs of schedules
 
 	unwritable atomic.Pointer[string]   // why the last write to the failed disk did not work
 	stalled    atomic.Pointer[[]string] // workers that do nothing
@@ -94,9 +95,9 @@ const reportEvery = time.Second
 
 // Build describes the binary.
 type Build struct {
-	Version   string // of pogod, as "0.1.0"
-	PHPHost   string // the program that runs PHP; "": this node runs none
-	PHPBinary string // the php command line with the extension; "": there is none
+	Version  string       // of pogod, as "0.1.0"
+	PHPHost  string       // the program that runs PHP; "": this node runs none
+	Programs programs.Set // held since the start
 }
 
 // hasPHP says whether this node runs PHP.
@@ -323,6 +324,8 @@ func (n *node) lead(ctx context.Context) error {
 
 // startPHP starts the link, the pools, and the PHP hosts if this node runs PHP.
 func (n *node) startPHP(life context.Context) (err error) {
+	n.prepareCommandLine()
+
 	var all []workers.Set
 	if n.build.hasPHP() {
 		if err := n.openWeb(); err != nil {
@@ -336,12 +339,9 @@ func (n *node) startPHP(life context.Context) (err error) {
 		}
 	}
 
-	if n.self, err = os.Executable(); err != nil {
-		return err
-	}
 	n.hosts = workers.NewHosts(workers.HostsConfig{
-		Program: n.build.PHPHost, Web: []string{n.self, "web-host"}, Fork: n.cfg.PHP.Fork, Sets: all,
-		Clock: clock.System(), Log: n.log,
+		Program: n.build.PHPHost, Web: []string{n.build.Programs.Pogod.Path, "web-host"},
+		Locate: n.build.Programs.Locate, Fork: n.cfg.PHP.Fork, Sets: all, Clock: clock.System(), Log: n.log,
 		Named:   func(lease uint64) (workers.Named, bool) { return n.runners.Named(lease) },
 		Printed: n.queue.Printed,
 		Leave: func(pid int) {

@@ -296,8 +296,8 @@ static void refuse_another_php(void) {
   unsigned (*version)(void) = (unsigned (*)(void))dlsym(RTLD_DEFAULT, "php_version_id"); /* since 8.3 */
   unsigned found = version ? version() / 100 : 802;
   if (found != PHP_VERSION_ID / 100) {
-    fprintf(stderr, "pogod-host was built for PHP %d.%d and finds PHP %u.%u%s: run make build\n", PHP_MAJOR_VERSION,
-            PHP_MINOR_VERSION, found / 100, found % 100, version ? "" : " or older");
+    fprintf(stderr, "pogod-host was built for PHP %d.%d and finds PHP %u.%u%s: run make build, and restart pogod\n",
+            PHP_MAJOR_VERSION, PHP_MINOR_VERSION, found / 100, found % 100, version ? "" : " or older");
     _exit(1);
   }
 }
@@ -307,6 +307,7 @@ __attribute__((constructor)) static void before_go(void) {
   if (!role) {
     return;
   }
+  prctl(PR_SET_NAME, program_invocation_short_name); /* started by a descriptor, it would be named by its number */
   refuse_another_php();
 
   bool parent = !strcmp(role, "parent");

@@ -1,0 +1,273 @@
+//go:build php
+
+package cluster_test
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+)
+
+var programFiles = []string{"pogod", "pogod-host", "pogo.so", "pogod-php"}
+
+// install renames copies of the programs in from over those in dir, as package managers do.
+func install(t *testing.T, from, dir string) {
+	t.Helper()
+	for _, name := range programFiles {
+		installFile(t, filepath.Join(dir, name), readFile(t, filepath.Join(from, name)))
+	}
+}
+
+func installFile(t *testing.T, path string, content []byte) {
+	t.Helper()
+	syscall.ForkLock.RLock() // a child of another test that held the file open would keep it from being started
+	defer syscall.ForkLock.RUnlock()
+	err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path+".new", content, 0o700),
+		os.Rename(path+".new", path))
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func installBroken(t *testing.T, dir string) {
+	t.Helper()
+	for _, name := range programFiles {
+		installFile(t, filepath.Join(dir, name), []byte("#!/bin/sh\nexit 9\n"))
+	}
+}
+
+// installation is a site whose programs are copies in dir. It is started through current, a link to dir.
+type installation struct {
+	*site
+	dir, current string
+}
+
+// newInstallation makes one with a worker, a pool, and a schedule of each kind that runs PHP.
+func newInstallation(t *testing.T, from string) *installation {
+	t.Helper()
+	script, runs := inApp(t, "cli/nested.php"), inApp(t, "workers/nested.php")
+	s := newSite(t, inApp(t, ""), worker(t, "jobs", "plan.php", 1)+pool(t, "default", 1, "")+
+		schedule("script", byHand+fmt.Sprintf("script = %q", script))+
+		schedule("command", byHand+fmt.Sprintf(`command = 'php "%s"'`, script))+
+		schedule("worker", byHand+fmt.Sprintf("worker = %q", runs)))
+	s.rewrite(t, "[web]\n", "[web]\nprocesses = 1\n")
+	s.rewrite(t, "[php]\n", "[php]\nwatch = false\n")
+
+	in := &installation{site: s, dir: filepath.Join(s.home, "it's 1"), current: filepath.Join(s.home, "current")}
+	install(t, from, in.dir)
+	if err := os.Symlink(in.dir, in.current); err != nil {
+		t.Fatal(err)
+	}
+	s.bin = filepath.Join(in.current, "pogod")
+	return in
+}
+
+// serve starts the node. Commands are then given with a pogod that stays.
+func (in *installation) serve(t *testing.T) {
+	t.Helper()
+	in.site.serve(t)
+	in.bin = pogod(t)
+}
+
+// works requires a page, a task, a job, and a run of each schedule.
+func (in *installation) works(t *testing.T) {
+	t.Helper()
+	in.evals(t, `return pogo_await(pogo_dispatch('Echo', [7]), 60);`, "[7]")
+	in.await(t, "jobs", in.push(t, "jobs", always(step{"ack"})), "ack", 1)
+	for name, want := range map[string]string{"script": "111", "command": "111", "worker": "11"} {
+		if r := in.runNow(t, name); r.Outcome != "ok" || r.Output != want {
+			t.Errorf("schedule %s: %s, want the output %s", name, r, want)
+		}
+	}
+}
+
+// renews calls f, and waits until the hosts with these process ids have been replaced.
+func (in *installation) renews(t *testing.T, old []int, f func()) {
+	t.Helper()
+	f()
+	eventually(t, "the hosts are replaced", func() bool {
+		d := in.document(t)
+		return d.settled() && !slices.ContainsFunc(d.allPIDs(), func(pid int) bool { return slices.Contains(old, pid) })
+	})
+	in.client.CloseIdleConnections()
+}
+
+// survives has every process but the node started anew, in each way, and requires that all works afterwards.
+func (in *installation) survives(t *testing.T) {
+	t.Helper()
+	kill := func(pids []int) {
+		for _, pid := range pids {
+			if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	phpHosts := func() []int {
+		d := in.document(t)
+		return slices.DeleteFunc(d.allPIDs(), func(pid int) bool { return slices.Contains(d.host(t, "web").pids(), pid) })
+	}
+
+	in.works(t)
+	all := in.document(t).allPIDs()
+	in.renews(t, all, func() { kill(all) })
+	in.works(t)
+
+	if parents := in.parents(t); len(parents) > 0 {
+		in.renews(t, phpHosts(), func() { kill(parents) })
+		in.works(t)
+	}
+
+	in.renews(t, phpHosts(), func() { in.run("php", "reload") })
+	in.works(t)
+
+	in.rewrite(t, `"64M"`, `"65M"`)
+	in.renews(t, phpHosts(), func() { in.run("config", "reload") })
+	in.works(t)
+	in.evals(t, `return ini_get('memory_limit');`, `"65M"`)
+}
+
+// programsRun names the programs of the node and its processes, by their files.
+func (in *installation) programsRun(t *testing.T) map[uint64]string {
+	t.Helper()
+	all := map[uint64]string{}
+	for _, pid := range slices.Concat(in.document(t).allPIDs(), in.parents(t), []int{in.cmd.Process.Pid}) {
+		file, err := os.Stat(fmt.Sprintf("/proc/%d/exe", pid))
+		if err != nil {
+			t.Fatal(err)
+		}
+		name := strings.TrimSpace(string(readFile(t, fmt.Sprintf("/proc/%d/comm", pid))))
+		first, _, _ := strings.Cut(string(readFile(t, fmt.Sprintf("/proc/%d/cmdline", pid))), "\x00")
+		if name != filepath.Base(first) || !slices.Contains(programFiles, name) {
+			t.Errorf("ps shows process %d as %q and %q", pid, name, first)
+		}
+		all[file.Sys().(*syscall.Stat_t).Ino] = name
+
+		open, _ := filepath.Glob(fmt.Sprintf("/proc/%d/fd/*", pid)) // the pattern is valid
+		for _, fd := range open {
+			if to, _ := os.Readlink(fd); pid != in.cmd.Process.Pid && strings.HasPrefix(to, in.dir) {
+				t.Errorf("%s has inherited a descriptor of %s", name, to)
+			}
+		}
+	}
+	return all
+}
+
+const restartAdvice = "Restart it to use the new version"
+
+// TestE2EReplacedPrograms takes the programs away from under a node, which goes on with those that it started with.
+func TestE2EReplacedPrograms(t *testing.T) {
+	t.Parallel()
+	remove := func(t *testing.T, in *installation) {
+		if err := os.RemoveAll(in.dir); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for name, c := range map[string]struct {
+		keys    string // of [php]
+		replace func(*testing.T, *installation)
+	}{
+		"broken":           {"", func(t *testing.T, in *installation) { installBroken(t, in.dir) }},
+		"removed":          {"", remove},
+		"removed, no fork": {"fork = false\n", remove},
+		"another version": {"", func(t *testing.T, in *installation) {
+			installFile(t, filepath.Join(in.dir, "pogod"), readFile(t, filepath.Join(released(t, firstRelease), "pogod")))
+		}},
+		"another release": {"", func(t *testing.T, in *installation) {
+			next := filepath.Join(in.home, "2")
+			installBroken(t, next)
+			if err := errors.Join(os.Remove(in.current), os.Symlink(next, in.current)); err != nil {
+				t.Fatal(err)
+			}
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			in := newInstallation(t, filepath.Dir(pogod(t)))
+			in.rewrite(t, "[php]\n", "[php]\n"+c.keys)
+			in.serve(t)
+			before := in.programsRun(t)
+			if status, err := in.get(t.Context(), "/status"); err != nil || strings.Contains(string(status), restartAdvice) {
+				t.Errorf("before anything was replaced: %v %s", err, status)
+			}
+
+			c.replace(t, in)
+			in.survives(t)
+
+			if after := in.programsRun(t); !maps.Equal(after, before) {
+				t.Errorf("the programs are %v, and were %v", after, before)
+			}
+			eventually(t, "the log advises a restart", func() bool { return strings.Contains(in.log(t), restartAdvice) })
+			if _, out, _ := ran(t, in.command("doctor")); !strings.Contains(strings.Join(strings.Fields(out), " "),
+				restartAdvice) {
+				t.Errorf("the doctor does not advise a restart:\n%s", out)
+			}
+		})
+	}
+}
+
+// TestE2ERestartKeepsThePrograms has a node whose programs are gone restart itself after its disk has failed.
+func TestE2ERestartKeepsThePrograms(t *testing.T) {
+	t.Parallel()
+	d := newFaultyDisk(t)
+	in := newInstallation(t, filepath.Dir(pogod(t)))
+	in.rewrite(t, in.node.dir, d.data())
+	for range 2 { // of the pages and of the admin endpoint
+		in.rewrite(t, "127.0.0.1:0", freeAddress(t))
+	}
+	in.serve(t)
+	before, hosts := in.programsRun(t), in.document(t).allPIDs()
+	if err := os.RemoveAll(in.dir); err != nil {
+		t.Fatal(err)
+	}
+
+	d.strike(diskFault{files: "data/log/", sync: syscall.EIO})
+	eventually(t, "a push is refused", func() bool { return in.call(t, "pogo_queue_push", "default", "x").code(t) == 5 })
+	d.heal()
+	in.serving()
+	in.renews(t, hosts, func() {})
+
+	in.works(t)
+	if after := in.programsRun(t); !maps.Equal(after, before) {
+		t.Errorf("the programs are %v, and were %v", after, before)
+	}
+}
+
+// TestE2ELauncherOutlivesItsNode starts PHP as a process does that a run has left behind.
+func TestE2ELauncherOutlivesItsNode(t *testing.T) {
+	t.Parallel()
+	s := startSite(t, "")
+	s.stop()
+
+	s.bin = filepath.Join(s.dir, "pogod-php")
+	cmd := s.command("-r", `echo pogo_queue('x');`, "--")
+	if code, out, errs := ran(t, cmd); code != 0 || out != "2" {
+		t.Errorf("%d %q %s", code, out, errs)
+	}
+}
+
+// TestE2EReleasedNodeRunsTheseHosts installs today's programs under a released node, which starts whatever is on the
+// disk.
+func TestE2EReleasedNodeRunsTheseHosts(t *testing.T) {
+	t.Parallel()
+	in := newInstallation(t, released(t, secondRelease))
+	in.serve(t)
+	before := in.programsRun(t)
+
+	install(t, filepath.Dir(pogod(t)), in.dir)
+	in.survives(t)
+
+	after := in.programsRun(t)
+	maps.DeleteFunc(after, func(file uint64, _ string) bool { return before[file] == "pogod" })
+	if names := slices.Sorted(maps.Values(after)); !slices.Equal(names, []string{"pogod", "pogod-host"}) {
+		t.Errorf("beside the node run %v", names)
+	}
+	if log := in.log(t); strings.Contains(log, "link: ") {
+		t.Errorf("the node did not understand something:\n%s", log)
+	}
+}
