@@ -87,10 +87,9 @@ func (in *installation) works(t *testing.T) {
 	}
 }
 
-// renews calls f, and waits until the hosts with these process ids have been replaced.
-func (in *installation) renews(t *testing.T, old []int, f func()) {
+// awaitOthers waits until the hosts with these process ids have been replaced.
+func (in *installation) awaitOthers(t *testing.T, old []int) {
 	t.Helper()
-	f()
 	eventually(t, "the hosts are replaced", func() bool {
 		d := in.document(t)
 		return d.settled() && !slices.ContainsFunc(d.allPIDs(), func(pid int) bool { return slices.Contains(old, pid) })
@@ -110,24 +109,32 @@ func (in *installation) survives(t *testing.T) {
 	}
 	phpHosts := func() []int {
 		d := in.document(t)
-		return slices.DeleteFunc(d.allPIDs(), func(pid int) bool { return slices.Contains(d.host(t, "web").pids(), pid) })
+		web := d.host(t, "web").pids()
+		return slices.DeleteFunc(d.allPIDs(), func(pid int) bool { return slices.Contains(web, pid) })
 	}
 
 	in.works(t)
-	all := in.document(t).allPIDs()
-	in.renews(t, all, func() { kill(all) })
+	old := in.document(t).allPIDs()
+	kill(old)
+	in.awaitOthers(t, old)
 	in.works(t)
 
 	if parents := in.parents(t); len(parents) > 0 {
-		in.renews(t, phpHosts(), func() { kill(parents) })
+		old = phpHosts()
+		kill(parents)
+		in.awaitOthers(t, old)
 		in.works(t)
 	}
 
-	in.renews(t, phpHosts(), func() { in.run("php", "reload") })
+	old = phpHosts()
+	in.run("php", "reload")
+	in.awaitOthers(t, old)
 	in.works(t)
 
 	in.rewrite(t, `"64M"`, `"65M"`)
-	in.renews(t, phpHosts(), func() { in.run("config", "reload") })
+	old = phpHosts()
+	in.run("config", "reload")
+	in.awaitOthers(t, old)
 	in.works(t)
 	in.evals(t, `return ini_get('memory_limit');`, `"65M"`)
 }
@@ -176,7 +183,8 @@ func TestE2EReplacedPrograms(t *testing.T) {
 		"removed":          {"", remove},
 		"removed, no fork": {"fork = false\n", remove},
 		"another version": {"", func(t *testing.T, in *installation) {
-			installFile(t, filepath.Join(in.dir, "pogod"), readFile(t, filepath.Join(released(t, firstRelease), "pogod")))
+			first := readFile(t, filepath.Join(released(t, firstRelease), "pogod"))
+			installFile(t, filepath.Join(in.dir, "pogod"), first)
 		}},
 		"another release": {"", func(t *testing.T, in *installation) {
 			next := filepath.Join(in.home, "2")
@@ -192,7 +200,8 @@ func TestE2EReplacedPrograms(t *testing.T) {
 			in.rewrite(t, "[php]\n", "[php]\n"+c.keys)
 			in.serve(t)
 			before := in.programsRun(t)
-			if status, err := in.get(t.Context(), "/status"); err != nil || strings.Contains(string(status), restartAdvice) {
+			status, err := in.get(t.Context(), "/status")
+			if err != nil || strings.Contains(string(status), restartAdvice) {
 				t.Errorf("before anything was replaced: %v %s", err, status)
 			}
 
@@ -202,9 +211,9 @@ func TestE2EReplacedPrograms(t *testing.T) {
 			if after := in.programsRun(t); !maps.Equal(after, before) {
 				t.Errorf("the programs are %v, and were %v", after, before)
 			}
-			eventually(t, "the log advises a restart", func() bool { return strings.Contains(in.log(t), restartAdvice) })
-			if _, out, _ := ran(t, in.command("doctor")); !strings.Contains(strings.Join(strings.Fields(out), " "),
-				restartAdvice) {
+			eventually(t, "the log says so", func() bool { return strings.Contains(in.log(t), restartAdvice) })
+			_, out, _ := ran(t, in.command("doctor"))
+			if !strings.Contains(strings.Join(strings.Fields(out), " "), restartAdvice) {
 				t.Errorf("the doctor does not advise a restart:\n%s", out)
 			}
 		})
@@ -227,10 +236,10 @@ func TestE2ERestartKeepsThePrograms(t *testing.T) {
 	}
 
 	d.strike(diskFault{files: "data/log/", sync: syscall.EIO})
-	eventually(t, "a push is refused", func() bool { return in.call(t, "pogo_queue_push", "default", "x").code(t) == 5 })
+	eventually(t, "a push is refused", func() bool { return in.call(t, "pogo_queue", "x").code(t) == 5 })
 	d.heal()
 	in.serving()
-	in.renews(t, hosts, func() {})
+	in.awaitOthers(t, hosts)
 
 	in.works(t)
 	if after := in.programsRun(t); !maps.Equal(after, before) {

@@ -27,7 +27,7 @@ func AppendGreeting(b []byte, pools []PoolSize) []byte {
 	for _, p := range pools {
 		f = f.String(p.Name).Int(int64(p.Processes))
 	}
-	return Builder{b}.Bytes(f.b).b
+	return Builder{b}.Bytes(f.b).Bytes(callsField()).b
 }
 
 // AppendResult appends one result to the body of Await's answer.

@@ -107,5 +107,34 @@
 // task's number and how it ended; task 0 means none.
 //
 // The body of Hello's answer also consists of fields. The first holds the node's pools, with two
-// fields for each: name and processes. More may follow; a client reads those that it knows.
+// fields for each: name and processes. The second holds the calls that the node serves, with two
+// bytes for each: the operation, and the most fields that the node reads. More may follow; a client
+// reads those that it knows.
+//
+// # Versions
+//
+// A pogo.so stays loaded in php-fpm while its node is upgraded, or goes back. So any released
+// extension must work with any later node, and the other way round as far as that node can:
+//
+//   - Version and the fields of Hello never change. Released nodes refuse anything else.
+//   - An operation keeps its number, its fields, their meaning, and the form of its answer. Only JSON
+//     in an answer may get new keys, and the greeting new fields at its end. What needs another
+//     answer is a new operation.
+//   - A new field goes at the end, and is optional. The node reads it if Fields.More says so, and
+//     otherwise does what it did before. The extension sends it only if the script uses the feature.
+//   - Each new operation and field goes into Calls, and so into the greeting. The extension does not
+//     send a call that the greeting lacks, or one with more fields. The script gets a warning that
+//     the node is older, and the result for "no node is reachable"; the connection stays, with the
+//     jobs that it holds. A node whose greeting has no list serves first_calls of link.c.
+//   - A node never ignores what it does not know, because a push would silently lose an option. It
+//     answers BadArgument to an unknown option, and closes the connection for an unknown operation
+//     or field.
+//
+// A node also serves the extension of version 1, see fromFirstVersion.
+//
+// A node starts its hosts from the programs that it started with, so both ends of a control
+// connection have one version. But the first nodes of version 2 start whatever is on the disk. So a
+// host must work without any new field of HostSpec, and may send a new frame or field only if its
+// HostSpec asks for it. The same holds for the messages of a parent, and between the HTTP process and
+// the hosts of pages.
 package link

@@ -7,7 +7,7 @@ import (
 	"io"
 )
 
-// Version of the protocol, sent in Hello. A node refuses any other version.
+// Version of the protocol, sent in Hello. It stays as it is: see "Versions" in doc.go.
 const Version = 2
 
 // MaxFrame bounds the length that a frame or an answer announces, in bytes:

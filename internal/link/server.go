@@ -50,6 +50,8 @@ type Conn struct {
 	// State belongs to the Handler.
 	State any
 
+	version int64 // of its Hello
+
 	nc  *net.UnixConn
 	wmu sync.Mutex // guards out and writes to nc
 	out []byte
@@ -241,6 +243,9 @@ func (s *Server) serve(nc *net.UnixConn) {
 		if buf = body; cap(buf) > 1<<20 {
 			buf = nil // body keeps it for this frame only
 		}
+		if c.version == firstVersion {
+			body = fromFirstVersion(op, body)
+		}
 		if err := s.h.Serve(c, op, NewFields(body)); err != nil {
 			s.log.Warn("link: closed a connection", "pid", c.Peer.PID, "op", op, "error", err)
 			return
@@ -274,7 +279,7 @@ func (s *Server) admit(c *Conn, r *bufio.Reader) error {
 	switch {
 	case op != Hello || f.Done() != nil:
 		err = fmt.Errorf("%w: a connection must begin with Hello", ErrFrame)
-	case version != Version:
+	case version != Version && (version != firstVersion || role == RoleHost):
 		err = fmt.Errorf("process %d speaks version %d of the link and this node %d: "+
 			"use the pogo.so that was built with this pogod", cred.Pid, version, Version)
 	case role < RolePHP || role > RoleHost:
@@ -285,7 +290,7 @@ func (s *Server) admit(c *Conn, r *bufio.Reader) error {
 		return err
 	}
 
-	c.Peer = Peer{Role: role, Name: name, PID: int(cred.Pid)}
+	c.Peer, c.version = Peer{Role: role, Name: name, PID: int(cred.Pid)}, version
 	return nil
 }
 

@@ -22,6 +22,6 @@ func (n *node) noteReplaced() string {
 	if len(paths) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("programs were replaced or removed on the disk (%s): the node keeps those that it started with. "+
-		"Restart it to use the new version", strings.Join(paths, ", "))
+	return fmt.Sprintf("programs were replaced or removed on the disk (%s): "+
+		"the node keeps those that it started with. Restart it to use the new version", strings.Join(paths, ", "))
 }

@@ -138,25 +138,9 @@ static enum outcome judge(zval *envelope) {
 
 /* ---- the fields of an answer ---- */
 
-/* Takes the first of the fields in rest. False: there is none. */
-static bool take(pogo_field *rest, pogo_field *field) {
-  uint32_t len;
-  if (rest->len < sizeof len) {
-    return false;
-  }
-  memcpy(&len, rest->p, sizeof len);
-  if (rest->len - sizeof len < len) {
-    return false;
-  }
-
-  *field = pogo_bytes(rest->p + sizeof len, len);
-  *rest = pogo_bytes(field->p + len, rest->len - sizeof len - len);
-  return true;
-}
-
 static bool take_int(pogo_field *rest, int64_t *number) {
   pogo_field field;
-  if (!take(rest, &field) || field.len != sizeof *number) {
+  if (!pogo_take(rest, &field) || field.len != sizeof *number) {
     return false;
   }
   memcpy(number, field.p, sizeof *number);
@@ -174,8 +158,8 @@ static int64_t find_pool(pogo_field wanted) {
   }
 
   pogo_field greeting = pogo_bytes(l->greeting, l->greeting_len), pools = {0}, name;
-  take(&greeting, &pools); /* an empty greeting has none */
-  for (int64_t size; take(&pools, &name) && take_int(&pools, &size);) {
+  pogo_take(&greeting, &pools); /* an empty greeting has none */
+  for (int64_t size; pogo_take(&pools, &name) && take_int(&pools, &size);) {
     if (name.len == wanted.len && !memcmp(name.p, wanted.p, name.len)) {
       return size;
     }
@@ -293,7 +277,7 @@ ZEND_FUNCTION(pogo_spawn) { ZEND_FN(pogo_dispatch)(INTERNAL_FUNCTION_PARAM_PASST
 static void keep_results(const pogo_answer *a) {
   pogo_field rest = pogo_bytes(a->body, a->len), result;
   int64_t handle, outcome;
-  while (take_int(&rest, &handle) && take_int(&rest, &outcome) && take(&rest, &result)) {
+  while (take_int(&rest, &handle) && take_int(&rest, &outcome) && pogo_take(&rest, &result)) {
     pending *p = zend_hash_index_find_ptr(handles(), (zend_ulong)handle);
     if (p && !p->outcome) {
       p->outcome = outcome;

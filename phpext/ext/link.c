@@ -34,6 +34,21 @@ size_t pogo_request_len(const pogo_request *r) {
   return len;
 }
 
+bool pogo_take(pogo_field *rest, pogo_field *field) {
+  uint32_t len;
+  if (rest->len < sizeof len) {
+    return false;
+  }
+  memcpy(&len, rest->p, sizeof len);
+  if (rest->len - sizeof len < len) {
+    return false;
+  }
+
+  *field = pogo_bytes(rest->p + sizeof len, len);
+  *rest = pogo_bytes(field->p + len, rest->len - sizeof len - len);
+  return true;
+}
+
 /* Notes why the call is not answered, and returns false. It closes the connection, because a late
  * answer would be mistaken for the answer to the next call. */
 ZEND_ATTRIBUTE_FORMAT(printf, 2, 3) static bool fail(pogo_link *l, const char *format, ...) {
@@ -269,6 +284,30 @@ void pogo_socket_path(char *path, size_t cap) {
   if (access(path, F_OK)) path[0] = 0;
 }
 
+/* What a node serves whose greeting has no list of calls. Such nodes are released, so never add to this. */
+static const uint8_t first_calls[][2] = {
+    {POGO_PUSH, 3},      {POGO_ACK, 2},        {POGO_RELEASE, 3},      {POGO_FAIL, 3},
+    {POGO_STATUS, 1},    {POGO_FAILED, 2},     {POGO_RETRY_FAILED, 2}, {POGO_FORGET_FAILED, 2},
+    {POGO_NEXT, 1},      {POGO_ENDED, 4},      {POGO_PURGE_FAILED, 1}, {POGO_RESERVE, 2},
+    {POGO_DISPATCH, 3},  {POGO_AWAIT, 2},      {POGO_ABANDON, 0},      {POGO_NEXT_TASK, 4},
+    {POGO_PUBLISH, 4},   {POGO_TASK_ENDED, 5}, {POGO_BROADCAST, 4},    {POGO_PUBLISH_WITH, 5},
+    {POGO_PUSH_WITH, 3}, {POGO_PUSH_MANY, 3},  {POGO_TOUCH, 3},        {POGO_LIST, 4},
+    {POGO_DELETE, 2},    {POGO_CLEAR, 1},      {POGO_PAUSE, 1},        {POGO_RESUME, 1},
+};
+
+/* Notes which calls the node serves: the second field of its greeting. */
+static void learn_calls(pogo_link *l, pogo_field greeting) {
+  pogo_field pools, calls;
+  if (!pogo_take(&greeting, &pools) || !pogo_take(&greeting, &calls)) {
+    calls = pogo_bytes((const char *)first_calls, sizeof first_calls);
+  }
+
+  memset(l->serves, 0, sizeof l->serves);
+  for (size_t i = 0; i + 1 < calls.len; i += 2) {
+    l->serves[(uint8_t)calls.p[i]] = (uint8_t)(calls.p[i + 1] + 1);
+  }
+}
+
 static bool greet(pogo_link *l, enum pogo_wait how, int64_t until) {
   const zend_string *name = l->role == POGO_ROLE_WORKER ? POGO_G(worker).name : NULL;
   pogo_request r = POGO_REQUEST(POGO_HELLO, pogo_int(POGO_PROTOCOL), pogo_int(l->role), pogo_text(name));
@@ -282,6 +321,7 @@ static bool greet(pogo_link *l, enum pogo_wait how, int64_t until) {
     return fail(l, "the node refused: %.*s", (int)MIN(a.len, 250), a.body);
   }
 
+  learn_calls(l, pogo_bytes(a.body, a.len));
   free(l->greeting);
   l->greeting_len = 0;
   if ((l->greeting = malloc(a.len))) {
@@ -348,6 +388,21 @@ static void begin_call(pogo_link *l) {
   pogo_link_trim(l);
 }
 
+/* Whether the node would close the connection for this request. It warns then, because many functions return only a
+ * code. */
+static bool too_new(pogo_link *l, const pogo_request *r) {
+  static const char why[] = "the node is older than this pogo extension, and does not know this call or one of its "
+                            "arguments: upgrade pogod, and restart it";
+  if (r->n < l->serves[r->op]) {
+    return false;
+  }
+
+  php_error_docref(NULL, E_WARNING, "%s", why); /* first, because an error handler may use the link */
+  snprintf(l->error, sizeof l->error, "%s", why);
+  l->stopped = true; /* asking again does not help */
+  return true;
+}
+
 pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_answer *a) {
   return pogo_call_until(l, r, how, how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0, a);
 }
@@ -358,7 +413,7 @@ pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_a
 pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, int64_t until, pogo_answer *a) {
   begin_call(l);
   for (bool fresh = !usable(l);; fresh = true) {
-    if (fresh && !open_link(l, how, until)) {
+    if ((fresh && !open_link(l, how, until)) || too_new(l, r)) {
       return POGO_UNSENT;
     }
     if (pogo_request_len(r) > POGO_MAX_FRAME) {
@@ -380,7 +435,7 @@ pogo_outcome pogo_call_on(pogo_link *l, uint64_t serial, pogo_request *r, int64_
     return POGO_UNSENT;
   }
 
-  if (!send_all(l, r, POGO_WAIT_HANDLERS, until)) {
+  if (too_new(l, r) || !send_all(l, r, POGO_WAIT_HANDLERS, until)) {
     return POGO_UNSENT;
   }
   return receive(l, POGO_WAIT_HANDLERS, until, a) ? POGO_ANSWERED : POGO_LOST;
@@ -393,5 +448,5 @@ bool pogo_connect(pogo_link *l, enum pogo_wait how) {
 
 bool pogo_send(pogo_link *l, pogo_request *r, enum pogo_wait how) {
   begin_call(l);
-  return send_all(l, r, how, how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0);
+  return !too_new(l, r) && send_all(l, r, how, how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0);
 }

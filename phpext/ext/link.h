@@ -79,10 +79,11 @@ typedef struct {
   bool borrowed;   /* used by a signal handler, while a call waits on the thread's own link */
   char *greeting;  /* the node's answer to Hello: see the Go package internal/link */
   size_t greeting_len;
+  uint8_t serves[256]; /* by op: 1 + the most fields that the node reads; 0: it does not know the op */
   char *in;        /* answers; grows, and is freed once it is over 1 MiB */
   size_t cap;
   bool holds;      /* the node has given it deliveries by pogo_queue_reserve */
-  bool stopped;    /* the last call was ended by a time-out or a signal handler */
+  bool stopped;    /* the last call was ended by a time-out or a signal handler, or is too new for the node */
   char error[320]; /* why the last call was not answered */
 } pogo_link;
 
@@ -119,6 +120,9 @@ typedef struct {
   size_t len;
 } pogo_answer;
 
+/* Takes the first of the fields in rest. False: there is none. */
+bool pogo_take(pogo_field *rest, pogo_field *field);
+
 /* The bytes of its frame after the length: the op and all fields. */
 size_t pogo_request_len(const pogo_request *r);
 
@@ -133,7 +137,7 @@ pogo_outcome pogo_call_on(pogo_link *l, uint64_t serial, pogo_request *r, int64_
 /* Opens the connection if it is not open. False: the link's error says why. */
 bool pogo_connect(pogo_link *l, enum pogo_wait how);
 /* Sends a request that has no answer over the open connection. False: likewise, and
- * the connection is closed. */
+ * the connection is closed, unless the request is too new for the node. */
 bool pogo_send(pogo_link *l, pogo_request *r, enum pogo_wait how);
 
 void pogo_link_init(pogo_link *l);

@@ -1,0 +1,44 @@
+package link
+
+import (
+	"maps"
+	"slices"
+)
+
+// Calls has the operations that this node serves to PHP and to tools, with the most fields that it reads of each. Its
+// greeting carries them, and the extension sends nothing beyond them.
+var Calls = map[Op]uint8{
+	Push: 3, Ack: 2, Release: 3, Fail: 3, Status: 1,
+	Failed: 2, RetryFailed: 2, ForgetFailed: 2, PurgeFailed: 1,
+	Next: 1, Ended: 4, Reserve: 2,
+	Dispatch: 3, Await: 2, Abandon: 0, NextTask: 4, TaskEnded: 5,
+	Publish: 4, Broadcast: 4, PublishWith: 5,
+	PushWith: 3, PushMany: 3, Touch: 3, List: 4, Delete: 2, Clear: 1, Pause: 1, Resume: 1,
+}
+
+// callsField encodes Calls for the greeting.
+func callsField() (b []byte) {
+	for _, op := range slices.Sorted(maps.Keys(Calls)) {
+		b = append(b, byte(op), Calls[op])
+	}
+	return b
+}
+
+// firstVersion differs from Version in one field of four calls, and in the control connection.
+const firstVersion = 1
+
+// fromFirstVersion turns the fields of a call into today's, in place. Workers sent the number of their thread after
+// their name. Malformed fields stay as they are, for the handler to refuse.
+func fromFirstVersion(op Op, body []byte) []byte {
+	if op != Next && op != Ended && op != NextTask && op != TaskEnded {
+		return body
+	}
+
+	f := NewFields(body)
+	f.Bytes()
+	from := len(body) - len(f.b)
+	if f.Int(); f.bad {
+		return body
+	}
+	return slices.Delete(body, from, len(body)-len(f.b))
+}
