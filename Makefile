@@ -102,6 +102,13 @@ test-cluster: build ## three nodes under faults (SEED=1 FOR=600 KILLS=20 ROLLS=2
 pin: ## add new names and stored fields to the lists in testdata/; never removes a line
 	UPDATE_GOLDEN=1 $(GO_PHP) test -count=1 -run Pinned $$(find . -name pinned_test.go -printf '%h\n')
 
+.PHONY: fixtures
+fixtures: ## save data of a released commit, which every later one must open (RELEASE=commit; needs root)
+	test -n "$(RELEASE)" || { echo "Name the commit: make fixtures RELEASE=COMMIT" >&2; exit 2; }
+	scripts/release.sh $(RELEASE) >/dev/null
+	POGOD_FIXTURES=$(RELEASE) $(GO) test ./cluster_test -run '^TestMakeFixtures$$' -count=1 -v
+	$(GO) test ./cluster_test -run '^TestFixturesOpen$$' -count=1
+
 .PHONY: fuzz
 fuzz: ## every fuzz target for 30 s each (FUZZTIME=30s)
 	scripts/fuzz.sh $(FUZZTIME)
