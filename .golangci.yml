@@ -38,6 +38,7 @@ linters:
             - "${config-path}/internal/forwarded/**"
             - "${config-path}/internal/handover/**"
             - "${config-path}/internal/phpwatch/**"
+            - "${config-path}/internal/programs/**"
             - "${config-path}/internal/stranger/**"
             - "${config-path}/internal/systemd/**"
             - "${config-path}/internal/tagged/**"
@@ -119,6 +120,7 @@ linters:
             - { pkg: pogod/workers, desc: "L3 packages do not import each other" }
             - { pkg: pogod/internal/cluster, desc: "L3 packages do not import each other" }
             - { pkg: pogod/internal/admin, desc: "L3 packages do not import each other" }
+            - { pkg: pogod/internal/migrate, desc: "L3 packages do not import each other" }
             - { pkg: pogod/internal/cli, desc: "L3 is below internal/cli" }
             - { pkg: pogod/phpext, desc: "L3 is below phpext" }
           allow:
@@ -142,6 +144,10 @@ linters:
           deny: *not-in-l3
           allow:
             - pogod/internal/admin
+        l3-migrate:
+          list-mode: lax
+          files: ["${config-path}/internal/migrate/**"]
+          deny: *not-in-l3
         l4-node:
           list-mode: lax
           files: ["${config-path}/internal/**", "${config-path}/phpext/**", "!${config-path}/internal/node/**"]

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -80,7 +81,13 @@ func (in *installation) works(t *testing.T) {
 	t.Helper()
 	in.evals(t, `return pogo_await(pogo_dispatch('Echo', [7]), 60);`, "[7]")
 	in.await(t, "jobs", in.push(t, "jobs", always(step{"ack"})), "ack", 1)
-	for name, want := range map[string]string{"script": "111", "command": "111", "worker": "11"} {
+
+	// A worker's child runs the installed programs, which other users can start too.
+	ofWorker := "1"
+	if exec.CommandContext(t.Context(), filepath.Join(in.dir, "pogod-php"), "-r", "").Run() == nil {
+		ofWorker = "11"
+	}
+	for name, want := range map[string]string{"script": "111", "command": "111", "worker": ofWorker} {
 		if r := in.runNow(t, name); r.Outcome != "ok" || r.Output != want {
 			t.Errorf("schedule %s: %s, want the output %s", name, r, want)
 		}

@@ -12,7 +12,7 @@ import (
 // firstCluster is three nodes of the first release, which have accepted a job. current is today's pogod.
 func firstCluster(t *testing.T) (c *cluster, current string) {
 	t.Helper()
-	c = newCluster(t, filepath.Join(released(t, firstRelease), "pogod"), nil)
+	c = newCluster(t, filepath.Join(released(t, firstRelease), "pogod"), (*node).askOverTCP)
 	c.nodes[0].run("queue", "push", queueNow, "first")
 	return c, build(t, "")
 }
@@ -145,7 +145,12 @@ func TestMembersThatWentBackToTheFirstFormat(t *testing.T) {
 	a.run("cluster", "recover", "--yes")
 	a.up()
 	a.hasPayloads("first", "second")
+	stays.kill()
+	if err := os.RemoveAll(stays.dir); err != nil {
+		t.Fatal(err)
+	}
 	rejoin(t, stays, a)
+	stays.up()
 	stays.hasPayloads("first", "second")
 }
 
@@ -169,7 +174,7 @@ func TestANodeOfTheFirstFormatCannotJoin(t *testing.T) {
 func TestANodeOfTheFirstFormatThatLostItsLog(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
-	n := newNode(t, filepath.Join(released(t, firstRelease), "pogod"), "")
+	n := newReleasedNode(t, firstRelease, filepath.Join(released(t, firstRelease), "pogod"))
 	n.up()
 	n.run("queue", "push", queueNow, "first")
 	n.stop()

@@ -30,16 +30,24 @@ func newReleasedNode(t *testing.T, commit, bin string) *releasedNode {
 	}
 
 	n.admin = freeAddress(t)
+	n.askOverTCP()
+	return n
+}
+
+// askOverTCP is for the first release, which has no admin socket. Later ones are asked over theirs.
+func (n *node) askOverTCP() {
 	n.http = &http.Client{Transport: &http.Transport{DisableKeepAlives: true, DialContext: func(
 		ctx context.Context, network, address string,
 	) (c net.Conn, err error) {
+		if c, err = new(net.Dialer).DialContext(ctx, "unix", n.own()); err == nil {
+			return c, nil
+		}
 		err = n.within(func() (err error) {
 			c, err = new(net.Dialer).DialContext(ctx, network, address)
 			return err
 		})
 		return c, err
 	}}}
-	return n
 }
 
 // releasedLink is a connection to the link of a released node. link.Client speaks only today's version.

@@ -1,6 +1,7 @@
 package wshub
 
 import (
+	"encoding/binary"
 	"os"
 	"reflect"
 	"regexp"
@@ -12,7 +13,10 @@ import (
 
 func TestPinnedPacket(t *testing.T) {
 	t.Parallel()
-	encode := func(p *packet) []byte { return p.appendTo(nil) }
+	encode := func(p *packet) []byte { // appendTo would hold back a packet without a verb
+		fields := p.appendFields(nil, allFields)
+		return append(binary.BigEndian.AppendUint32(nil, uint32(len(fields))), fields...)
+	}
 	pinned.Record(t, "hub-packet", encode, func(b []byte) (*packet, error) {
 		p := &packet{}
 		return p, p.decode(b[lengthBytes:])

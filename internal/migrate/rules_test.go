@@ -30,6 +30,7 @@ func TestTheRulesAreThoseOfTheRelease(t *testing.T) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			applied, replayed := randomLog(t, seed, 400), t.TempDir()
 			serve(t, filepath.Join(strings.TrimSpace(string(out)), "pogod"), applied)
+			must(t, os.Remove(filepath.Join(applied, "pogod.sock")))
 			must(t, os.CopyFS(replayed, os.DirFS(applied)), os.Remove(filepath.Join(replayed, "state.db")))
 
 			if r := run(t, applied); r.FromLog != 0 {

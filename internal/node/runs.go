@@ -44,7 +44,7 @@ func (n *node) program(cfg *config.Config, s *config.Schedule) *workers.Program 
 
 	// With a trap the shell waits for its program, so the program has time to clean up.
 	line := `trap "exit 143" TERM; ` + s.Command
-	switch php := n.php.Command; {
+	switch php := n.php; {
 	case s.Script != "":
 		p.Args = []string{php[0], php[1], s.Script}
 	case n.build.hasPHP():
@@ -60,8 +60,8 @@ func (n *node) program(cfg *config.Config, s *config.Schedule) *workers.Program 
 // need the queue functions too.
 func (n *node) runEnv(cfg *config.Config, s *config.Schedule) map[string]string {
 	env := map[string]string{"APP_BASE_PATH": cfg.PHP.App, "POGO_SCHEDULE": s.Name, "POGOD_SOCKET": cfg.Node.Socket}
-	if n.php.Binary != "" {
-		env["PHP_BINARY"] = n.php.Binary
+	if launcher := n.build.Programs.Launcher; launcher != "" {
+		env["PHP_BINARY"] = launcher
 	}
 	maps.Copy(env, s.Env)
 	return env

@@ -65,7 +65,7 @@ type node struct {
 	hub       *wshub.Hub // nil without a [[websocket.app]]
 	sockets   net.Addr   // where the hub listens
 	web       listeners
-	php       programs.CommandLine // for the runs of schedules
+	php       [2]string // what runs "pogod php" for schedules
 
 	unwritable atomic.Pointer[string]   // why the last write to the failed disk did not work
 	stalled    atomic.Pointer[[]string] // workers that do nothing

@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"os"
 	"strings"
-
-	"golang.org/x/sys/unix"
 )
 
 // PHPWith is the first argument of pogod in the launcher. Then come the php command, the extension, the value of
@@ -20,45 +18,32 @@ const PHPWith = "php-with"
 // The script outlives the node, whose process id may then belong to another process. So it first checks that the
 // process holds this very script. That also fails where Linux hides the node's descriptors, as it does if pogod has
 // file capabilities. The installed programs are used then.
+//
+// The script is PHP_BINARY only once pogod was replaced, because other users cannot enter the data directory.
 const launcherScript = `#!/bin/sh
 # Written at each start of the node: "pogod php", with the programs that it started with.
 [ %[1]s -ef "$0" ] || exec %[2]s php "$@"
 php=%[3]s
 [ "$php" -ef %[4]s ] || php=%[4]s
-name=$0
-[ -x "$name" ] || name=%[5]s
+name=%[5]s
+[ %[2]s -ef %[6]s ] || [ ! -x "$0" ] || name=$0
 exec %[6]s ` + PHPWith + ` "$php" %[7]s "$name" "$@"
 `
 
-// CommandLine is how the children of a node run PHP.
-type CommandLine struct {
-	Command [2]string // what "pogod php" does: a program and its first argument
-	Binary  string    // the same as one program, for PHP_BINARY; "": there is none
-}
-
-// Installed returns the command line that uses whatever is on the disk.
-func (s *Set) Installed() CommandLine {
-	return CommandLine{Command: [2]string{s.Pogod.Path, "php"}, Binary: s.Launcher}
-}
-
-// WriteLauncher writes a script to path, and returns the command line that uses the held files through it. After an
-// error, and without pogo.so, it returns the installed one.
-func (s *Set) WriteLauncher(path string) (CommandLine, error) {
+// WriteLauncher writes a script to path, and returns a program and its first argument that do through it what
+// "pogod php" does, with the held files. After an error, and without pogo.so, they use whatever is on the disk.
+func (s *Set) WriteLauncher(path string) ([2]string, error) {
+	installed := [2]string{s.Pogod.Path, "php"}
 	if s.Host.FD == 0 || s.Extension.FD == 0 {
-		return s.Installed(), nil
+		return installed, nil
 	}
 
 	fresh := path + ".new" // a shell may still read the last one
 	if err := errors.Join(s.writeScript(fresh), os.Rename(fresh, path)); err != nil {
 		_ = os.Remove(path) // it may be empty
-		return s.Installed(), err
+		return installed, err
 	}
-
-	c := CommandLine{Command: [2]string{"/bin/sh", path}, Binary: path}
-	if unix.Access(path, unix.X_OK) != nil { // its file system is mounted with noexec
-		c.Binary = s.Launcher
-	}
-	return c, nil
+	return [2]string{"/bin/sh", path}, nil
 }
 
 func (s *Set) writeScript(path string) error {
