@@ -61,7 +61,7 @@ func TestBackupAndRestore(t *testing.T) {
 
 	doc, first, during := old.backupUnderLoad(leads, follower, file, jobs)
 	if st, err := os.Stat(file); err != nil || st.Mode() != 0o600 ||
-		doc.Index == 0 || doc.Cluster == "" || doc.Format != 1 {
+		doc.Index == 0 || doc.Cluster == "" || doc.Format != 2 {
 		t.Fatalf("%+v %v", doc, err)
 	}
 	for _, n := range old.nodes {

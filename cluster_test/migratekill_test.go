@@ -21,7 +21,7 @@ const (
 // again and again, each time at a later point. Then the node must have every job.
 func TestAMigrationThatIsKilledFinishes(t *testing.T) {
 	notTwice(t)
-	t.Parallel()
+	// Not parallel: each run ends a thread, and Linux kills the nodes that another test has started from it.
 	old := newReleasedNode(t, firstRelease, filepath.Join(released(t, firstRelease), "pogod"))
 	old.serveWith("")
 	old.serving()
@@ -38,7 +38,10 @@ func TestAMigrationThatIsKilledFinishes(t *testing.T) {
 	}
 
 	// Each run came to a later change, so the one before it had not finished. Nor had the last one.
-	if made, said := n.runUntil(noChange, "migrate"); len(made) == 0 {
+	if said := n.run("migrate", "--dry-run"); !strings.Contains(said, "would migrate") {
+		t.Errorf("a dry run does not see what is left: %s", said)
+	}
+	if made, said := n.runUntil(noChange, "migrate"); len(made) == 0 || !strings.Contains(said, "format-1") {
 		t.Errorf("the last kill came after the migration: %s", said)
 	}
 	if made, said := n.runUntil(noChange, "migrate"); len(made) > 0 || !strings.Contains(said, "nothing to do") {

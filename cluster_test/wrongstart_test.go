@@ -264,7 +264,7 @@ func testDataOfANewerVersion(t *testing.T, bin string) {
 
 	before := contents(t, n.dir, "/lock")
 	wantError(t, turnedAway(t, n.command("serve")), fmt.Sprintf("open %s/state.db: storage: "+
-		"the data file was written by a newer pogod: format 1000, this pogod reads up to 1; "+
+		"the data file was written by a newer pogod: format 1000, this pogod reads up to 2; "+
 		"run the pogod that wrote it, or name another data directory", n.dir))
 	unchanged(t, before, contents(t, n.dir, "/lock"))
 }

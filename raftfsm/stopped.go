@@ -44,10 +44,12 @@ type Stopped struct {
 	// File returns the path of the verified data file, or "" if there is none.
 	File func() (string, error)
 
-	dir    *datadir.Dir
-	marker *marker   // nil: none
-	log    *logStore // nil: there is none, or it is closed
-	found  found     // without the data file
+	dir               *datadir.Dir
+	damage            error     // of the marker
+	salvage, replaced bool      // see Salvage; the log is one that a recovery has moved aside
+	marker            *marker   // nil: none
+	log               *logStore // nil: there is none, or it is closed
+	found             found     // without the data file
 
 	end     position // of all that the node has
 	members raft.Configuration
@@ -59,7 +61,7 @@ type Stopped struct {
 func OpenStopped(dir *datadir.Dir) *Stopped {
 	s := &Stopped{dir: dir}
 	snaps, damage := openSnapshotStore(dir.Path, nil)
-	s.File = sync.OnceValues(func() (string, error) { return s.verifyFile(damage) })
+	s.damage, s.File = damage, sync.OnceValues(s.verifyFile)
 	if damage == nil && snaps.marker() != nil {
 		s.marker = snaps.marker()
 		meta := &s.marker.Meta
@@ -67,31 +69,46 @@ func OpenStopped(dir *datadir.Dir) *Stopped {
 	}
 
 	s.found.marker = s.marker
-	s.Lost = s.openLog()
-	if s.found.last > s.end.index && (s.found.term == 0 || s.found.term == s.end.term) { // see fits
-		s.Entries(func(l *raft.Log) bool {
-			if l.Index > s.end.index {
-				s.end = position{l.Index, l.Term}
-			}
-			if l.Type == raft.LogConfiguration && l.Index > s.confIdx {
-				s.members, s.confIdx = raft.DecodeConfiguration(l.Data), l.Index
-			}
+	s.Lost = s.openLog(logDir)
+	if s.found.term == 0 || s.found.term == s.end.term { // see fits
+		s.Entries(s.end.index+1, func(l *raft.Log) bool {
+			s.reach(l)
 			return true
 		})
 	}
 	return s
 }
 
-func (s *Stopped) openLog() error {
+// reach notes that the node has an entry.
+func (s *Stopped) reach(l *raft.Log) {
+	if l.Index > s.end.index {
+		s.end = position{l.Index, l.Term}
+	}
+	if l.Type == raft.LogConfiguration && l.Index > s.confIdx {
+		s.members, s.confIdx = raft.DecodeConfiguration(l.Data), l.Index
+	}
+}
+
+// Salvage accepts what Recover does, and a start does not: a marker that is damaged or missing, and a log that an
+// interrupted recovery has moved aside. Call it before File.
+func (s *Stopped) Salvage() {
+	s.salvage, s.Lost, s.damage = true, cmp.Or(s.Lost, s.damage), nil
+	if errors.Is(s.Lost, os.ErrNotExist) && s.log == nil {
+		s.replaced = true
+		_ = s.openLog(replacedLog) // Lost already says that something may be missing
+	}
+}
+
+func (s *Stopped) openLog(name string) error {
 	known := s.dir.LogID()
-	if _, err := os.Stat(s.dir.File(logDir)); errors.Is(err, os.ErrNotExist) {
+	if _, err := os.Stat(s.dir.File(name)); errors.Is(err, os.ErrNotExist) {
 		if known == "" {
 			return nil // the node has not started since it was restored
 		}
 		return fmt.Errorf("%w: %w", ErrLogLost, err)
 	}
 
-	log, err := openLog(s.dir.File(logDir), cmp.Or(logBytes(), defaultLogBytes), hclog.NewNullLogger())
+	log, err := openLog(s.dir.File(name), cmp.Or(logBytes(), defaultLogBytes), hclog.NewNullLogger())
 	if err != nil {
 		return err
 	}
@@ -109,9 +126,9 @@ func (s *Stopped) openLog() error {
 	return log.check(0)
 }
 
-func (s *Stopped) verifyFile(damage error) (string, error) {
-	if damage != nil {
-		return "", damage
+func (s *Stopped) verifyFile() (string, error) {
+	if s.damage != nil {
+		return "", s.damage
 	}
 	path := DataFile(s.dir.Path)
 	if why, err := os.ReadFile(s.dir.File(damagedFile)); err == nil && path == s.dir.File(stateFile) {
@@ -150,9 +167,9 @@ func (s *Stopped) Voters() (ids []string) {
 	return ids
 }
 
-// Entries calls f with the entries of the log, until it returns false or one cannot be read.
-func (s *Stopped) Entries(f func(l *raft.Log) (more bool)) {
-	for i := s.found.first; s.log != nil && i > 0 && i <= s.found.last; i++ {
+// Entries calls f with the entries of the log from an index on, until it returns false or one cannot be read.
+func (s *Stopped) Entries(from uint64, f func(l *raft.Log) (more bool)) {
+	for i := max(from, s.found.first, 1); s.log != nil && i <= s.found.last; i++ {
 		var l raft.Log
 		if s.log.GetLog(i, &l) != nil || !f(&l) {
 			return
@@ -168,15 +185,21 @@ func (s *Stopped) Replay(store *storage.Store, apply func(l *raft.Log) error) (r
 	}
 	f := s.found
 	f.file, f.epoch = h.position, h.epoch
+	if s.salvage && f.marker == nil && f.first > 1 { // the log must only continue the file
+		s.Lost = cmp.Or(s.Lost, errors.New("the snapshot marker is missing"))
+		f.marker = &marker{Epoch: h.epoch, FSMIndex: h.index, Meta: raft.SnapshotMeta{Index: h.index, Term: h.term}}
+		f.term = s.log.termOf(h.index)
+	}
 	cut, unfit := f.fits()
+	cut = cut || s.replaced && h.index == 0 // the recovery has put that log into the file already
 	if errors.Is(unfit, ErrFileDamaged) {
 		return r, unfit
 	}
 	r.LogLost = cmp.Or(s.Lost, unfit)
 
 	if !cut && unfit == nil {
-		s.Entries(func(l *raft.Log) bool {
-			if l.Index > h.index && l.Type == raft.LogCommand {
+		s.Entries(h.index+1, func(l *raft.Log) bool {
+			if s.reach(l); l.Type == raft.LogCommand {
 				if err = apply(l); err != nil {
 					err = fmt.Errorf("apply entry %d: %w", l.Index, err)
 				}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -20,6 +22,7 @@ type migrated struct {
 	DataDir string   `json:"data_dir"` // absolute path
 	DryRun  bool     `json:"dry_run"`  // nothing was changed
 	Needed  bool     `json:"needed"`   // the directory had the first format; otherwise the rest is empty
+	Resumed bool     `json:"resumed"`  // an interrupted migration had only files left to move; no figures are known
 	Index   uint64   `json:"index"`    // of the last entry of its log
 	Term    uint64   `json:"term"`     // of that entry
 	Queues  int      `json:"queues"`
@@ -60,13 +63,23 @@ If a voter is lost for good, remove it with the earlier pogod first. Or run
 }
 
 func (l *offline) migrateData(ctx context.Context, dry bool) (*migrated, error) {
-	dir, err := l.openExisting("there is no node to migrate")
+	if _, err := os.Stat(filepath.Join(l.cfg.Node.DataDir, "node.json")); err != nil { // Open would make one
+		return nil, fmt.Errorf("there is no node to migrate: %w: name its data directory with --data", err)
+	}
+	dir, err := datadir.Open(l.cfg.Node.DataDir)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = dir.Close() }() // the lock ends with the process at the latest
 
 	doc := &migrated{Node: dir.NodeID(), DataDir: dir.Path, DryRun: dry, Members: []string{}}
+	if doc.Resumed = migrate.Unfinished(dir.Path); doc.Resumed {
+		if doc.Needed = true; dry {
+			return doc, nil
+		}
+		doc.Kept = dir.File(migrate.Kept)
+	}
+
 	m, err := migrate.Open(dir)
 	if m == nil {
 		return doc, err
@@ -87,6 +100,8 @@ func (l *offline) migrateData(ctx context.Context, dry bool) (*migrated, error) 
 	switch {
 	case errors.Is(err, raftfsm.ErrLogLost), errors.Is(err, raftfsm.ErrLogDamaged):
 		return nil, fmt.Errorf(`%w; "pogod cluster recover" keeps the remaining data`, err)
+	case errors.Is(err, context.Canceled):
+		return nil, errors.New("interrupted: nothing was changed, so run it again")
 	case err == nil:
 		doc.Kept = dir.File(migrate.Kept)
 	case !errors.Is(err, errDry):
@@ -122,17 +137,29 @@ func (m *meter) showMigration(l *line) {
 	}
 }
 
+// errUnfinished keeps other commands from a directory whose files are being exchanged.
+var errUnfinished = errors.New(`nothing was changed: a migration of the data directory was interrupted; ` +
+	`"pogod migrate" finishes it`)
+
 // recoverData is raftfsm.Recover for data of any format.
 func (l *offline) recoverData(
 	ctx context.Context, dir *datadir.Dir, proceed func(raftfsm.Recovery) error,
 ) (r raftfsm.Recovery, err error) {
+	if migrate.Unfinished(dir.Path) {
+		return r, errUnfinished
+	}
 	m, err := migrate.Open(dir)
 	if err != nil {
 		return r, err
 	}
 	if m == nil {
 		err = l.measured("copy", func(m *meter) error {
-			r, err = raftfsm.Recover(dir, clock.System(), proceed, m.set)
+			r, err = raftfsm.Recover(dir, clock.System(), func(r raftfsm.Recovery) error {
+				if err := hasMigratedData(dir, r); err != nil {
+					return err
+				}
+				return proceed(r)
+			}, m.set)
 			return err
 		})
 		return r, err
@@ -145,6 +172,17 @@ func (l *offline) recoverData(
 	return result.Recovery, err
 }
 
+// hasMigratedData refuses to recover a member that still waits for the data file of the one that was migrated.
+func hasMigratedData(dir *datadir.Dir, r raftfsm.Recovery) error {
+	chosen, err := migrate.Chosen(dir)
+	if err != nil || chosen == nil || r.Index > 0 {
+		return err
+	}
+	return fmt.Errorf("nothing was changed: this node has no jobs, because it still waits for the data file of "+
+		"node %s. If that node is lost, put back the files of %s as docs/upgrading.md says, and then recover",
+		chosen.Node, dir.File(migrate.Kept))
+}
+
 func (l *offline) migrated(doc *migrated) error {
 	if !doc.Needed {
 		return l.printf("%s has no data of the first format: there is nothing to do\n", doc.DataDir)
@@ -152,6 +190,9 @@ func (l *offline) migrated(doc *migrated) error {
 
 	what := fmt.Sprintf("%d jobs in %d queues of node %s, up to entry %d of term %d",
 		doc.Jobs, doc.Queues, doc.Node, doc.Index, doc.Term)
+	if doc.Resumed {
+		what = "node " + doc.Node + ", whose interrupted migration had only files left to move"
+	}
 	switch {
 	case !doc.DryRun:
 		return l.printf("migrated %s; start it with \"%s\"\nthe old files are in %s: "+

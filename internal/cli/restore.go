@@ -81,6 +81,9 @@ func (l *offline) restoreFrom(ctx context.Context, path string, dry bool) (doc *
 	}
 	doc.Bytes = st.Size()
 
+	if migrate.Unfinished(doc.DataDir) {
+		return nil, errUnfinished
+	}
 	if err := raftfsm.Vacant(doc.DataDir); errors.Is(err, raftfsm.ErrHasData) {
 		return nil, fmt.Errorf("%w; a backup is restored into an empty data directory: "+
 			"name another one with --data, and keep %s", err, doc.DataDir)

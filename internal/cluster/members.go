@@ -260,10 +260,6 @@ func (c *Cluster) admit(ctx context.Context, p identity.Peer) ([]identity.Peer, 
 	if err := c.checkLevel(max(p.Level, 1)); err != nil {
 		return nil, fmt.Errorf("%w: %w", errBarred, err)
 	}
-	if p.Level <= 1 {
-		return nil, fmt.Errorf("%w: its pogod may have the first data format, which a request does not tell: "+
-			"join with the newer pogod", errBarred)
-	}
 	p.Level = 0
 	before := slices.DeleteFunc(c.table.present(), func(o identity.Peer) bool { return o.ID == p.ID })
 

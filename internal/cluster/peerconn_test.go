@@ -65,7 +65,8 @@ func TestRequestsAreBounded(t *testing.T) {
 		t.Error("one more than may wait:", err)
 	}
 	l = idle(a)
-	if _, err := l.request(make([]byte, maxFrame+headSize)).wait(t.Context()); !errors.Is(err, raftfsm.ErrNotSent) {
+	long := append(newFrame(opSubmit, 0), make([]byte, maxFrame)...)
+	if _, err := l.request(long).wait(t.Context()); !errors.Is(err, raftfsm.ErrNotSent) {
 		t.Error("a frame that is too long:", err)
 	}
 	for range maxQueue {

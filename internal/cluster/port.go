@@ -165,6 +165,10 @@ func (c *Cluster) refused(k *conn, err error) {
 var errCrowded = fmt.Errorf("%d other nodes want to join at once, and this one was the slowest to send its token",
 	joins)
 
+// errMayBeFirst refuses a node of level 1.
+var errMayBeFirst = fmt.Errorf("%w: its pogod may have the first data format, which a request does not tell: "+
+	"join with the newer pogod", errBarred)
+
 // join answers a node that wants to become a member.
 func (c *Cluster) join(k *conn) {
 	defer func() { _ = k.Close() }()
@@ -179,6 +183,9 @@ func (c *Cluster) join(k *conn) {
 		func(ctx context.Context, p identity.Peer) ([]identity.Peer, error) {
 			if known = guest.Leave(); !known {
 				return nil, errCrowded
+			}
+			if p.Level <= 1 && c.services.Level() <= 1 { // at a higher level, admit says why
+				return nil, errMayBeFirst
 			}
 			return c.admit(ctx, p)
 		})

@@ -91,7 +91,9 @@ var ErrNewer = errors.New("this node may have jobs that the migrated cluster lac
 func Choose(own Standing, voters []string, others map[string]Standing) (chosen *Standing, silent []string, err error) {
 	for _, o := range others {
 		switch {
-		case o.Migrated && compareLogs(own, o) > 0:
+		case o.Migrated && o.Node == own.Node && own.Intact && compareLogs(own, o) == 0:
+			return &own, nil, nil // it went back, perhaps before any other had its file
+		case o.Migrated && own.Intact && compareLogs(own, o) > 0:
 			return nil, nil, fmt.Errorf("%w: its log ends at entry %d of term %d, and node %s was migrated at "+
 				"entry %d of term %d. Did the earlier pogod run again since? Keep this directory: "+
 				"`pogod cluster recover` makes a cluster of its own from it",
@@ -102,18 +104,30 @@ func Choose(own Standing, voters []string, others map[string]Standing) (chosen *
 	}
 
 	// The others wait until the chosen one says that it is migrated, so that each decides only about itself.
-	wins := slices.Contains(voters, own.Node)
+	var all []Standing
 	for _, id := range voters {
-		if o, answered := others[id]; answered {
-			wins = wins && own.before(o)
-		} else if id != own.Node {
+		switch o, answered := others[id]; {
+		case id == own.Node:
+			all = append(all, own)
+		case answered:
+			all = append(all, o)
+		default:
 			silent = append(silent, id)
 		}
 	}
-	if wins && len(silent) == 0 {
+	if len(silent) > 0 || len(all) == 0 {
+		return nil, silent, nil
+	}
+
+	// Any majority has all that was accepted.
+	intact := slices.DeleteFunc(slices.Clone(all), func(o Standing) bool { return !o.Intact })
+	if len(intact) > len(all)/2 {
+		all = intact
+	}
+	if slices.Contains(all, own) && !slices.ContainsFunc(all, func(o Standing) bool { return o.before(own) }) {
 		return &own, nil, nil
 	}
-	return nil, silent, nil
+	return nil, nil, nil
 }
 
 // Follow replaces the old files with those of a member that has nothing yet, and will get the data file of the

@@ -74,7 +74,7 @@ func formatOfDirectory(dir *datadir.Dir) format {
 	stopped := raftfsm.OpenStopped(dir)
 	defer func() { _ = stopped.Close() }() // only read
 	found := either
-	stopped.Entries(func(l *raft.Log) (more bool) {
+	stopped.Entries(1, func(l *raft.Log) (more bool) {
 		if e, err := command.DecodeEntry(l.Data); l.Type == raft.LogCommand && err == nil && len(e.Batch) > 0 {
 			found = later
 			if _, err := command.CheckBatch(e.Batch); errors.Is(err, command.ErrDamaged) {

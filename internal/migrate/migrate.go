@@ -1,6 +1,7 @@
 package migrate
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -58,6 +59,9 @@ type Options struct {
 // Run migrates the data. The old files stay in Kept. After an error they are in their place, unless the next Open
 // has only to move files.
 func (m *Migration) Run(ctx context.Context, o Options) (r Result, err error) {
+	if o.Alone {
+		m.stopped.Salvage()
+	}
 	err = m.replace(func(work string) error {
 		if r, err = m.build(ctx, work, o); err != nil {
 			return err
@@ -103,7 +107,7 @@ func (m *Migration) build(ctx context.Context, work string, o Options) (r Result
 	if err == nil {
 		err = m.stopped.Continue(work, clock.System(), o.Alone)
 	}
-	return r, errors.Join(err, ctx.Err())
+	return r, cmp.Or(err, ctx.Err())
 }
 
 // withState calls use with the state of a data file of the first format. The file stays as it is.

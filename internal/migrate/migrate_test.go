@@ -94,6 +94,8 @@ func TestChoose(t *testing.T) {
 		"a tie, won":             {own: at("a", 3, 10), others: []Standing{at("b", 3, 10), at("c", 3, 10)}, chosen: "a"},
 		"a tie, lost":            {own: at("b", 3, 10), others: []Standing{at("a", 3, 10), at("c", 3, 10)}},
 		"a tie with damage":      {own: at("b", 3, 10), others: []Standing{damaged, at("c", 3, 10)}, chosen: "b"},
+		"damage with more":       {own: at("b", 3, 9), others: []Standing{damaged, at("c", 3, 8)}, chosen: "b"},
+		"late, damaged":          {own: Standing{Node: "b", Term: 3, Index: 11}, others: []Standing{migrated}, chosen: "a"},
 		"a voter is silent":      {own: at("b", 3, 11), others: []Standing{at("a", 3, 10)}, silent: []string{"c"}},
 		"without a vote":         {own: at("w", 3, 11), others: []Standing{at("a", 3, 10), at("b", 1, 1), at("c", 1, 1)}},
 		"late":                   {own: at("b", 3, 10), others: []Standing{migrated}, chosen: "a"},

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"syscall"
 
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
@@ -35,9 +36,23 @@ func move(from, to string) error {
 	return errors.Join(datadir.SyncDir(filepath.Dir(to)), datadir.SyncDir(filepath.Dir(from)))
 }
 
+// ownedByThisUser keeps root from making files that the node's user cannot open.
+func ownedByThisUser(path string) error {
+	var st syscall.Stat_t
+	if syscall.Stat(path, &st) == nil && os.Geteuid() == 0 && st.Uid != 0 {
+		return fmt.Errorf("nothing was changed: %s belongs to user %d, who could not open what root makes; "+
+			"run this as the node's user", path, st.Uid)
+	}
+	return nil
+}
+
 // replace lets build make new files in a folder, and then puts them in the place of the old ones.
 func (m *Migration) replace(build func(work string) error) error {
 	dir, work := m.dir, m.dir.File(building)
+	if err := ownedByThisUser(raftfsm.DataFile(dir.Path)); err != nil {
+		return err
+	}
+
 	err := os.Mkdir(work, 0o700)
 	if err == nil {
 		err = build(work)
@@ -51,6 +66,11 @@ func (m *Migration) replace(build func(work string) error) error {
 		err = move(dir.File(logName), filepath.Join(dir.File(leaving), logName)) // this decides
 	}
 	return errors.Join(err, resume(dir))
+}
+
+// Unfinished reports whether a migration was interrupted after its decisive step, so that Open would move files.
+func Unfinished(path string) bool {
+	return exists(filepath.Join(path, leaving, logName)) || exists(filepath.Join(path, verified))
 }
 
 // resume finishes a migration that is past its decisive step, and drops one that is not. It may be killed too.

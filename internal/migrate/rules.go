@@ -75,7 +75,11 @@ func (s *state) apply(c *operation) {
 		}
 		s.now = c.time
 	case opDefine:
-		s.define(c.definitions)
+		// The second release, tried on this data, may have added its own before it stopped at the first batch.
+		trial := &state{byName: map[string]*queue{}}
+		if trial.define(c.definitions); trial.err == nil {
+			s.define(c.definitions)
+		}
 	case opTick:
 		s.tick()
 

@@ -148,6 +148,9 @@ func accept(t *testing.T, config *tls.Config, handle func(*tls.Conn) error) (add
 				defer conn.Close()
 				c := tls.Server(conn, config)
 				err := c.HandshakeContext(t.Context())
+				if errors.Is(err, ErrProbed) { // as at a member's port
+					return
+				}
 				if err == nil {
 					err = handle(c)
 				}

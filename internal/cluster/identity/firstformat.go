@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net"
 	"strings"
+	"time"
 )
 
 // A pogod of the first format has the same protocols for raft and for joining, and cannot work with a later one. Only
@@ -23,6 +24,9 @@ var (
 // probeName is the server's name in a probe. Members ask for a node's name, or for none.
 const probeName = "probe.pogod.invalid"
 
+// probeTime is as long as a member allows for a handshake.
+const probeTime = 5 * time.Second
+
 // refuseFirstFormat returns why a client that asks for protoFirstPeer is refused.
 func refuseFirstFormat(h *tls.ClientHelloInfo) error {
 	if h.ServerName == probeName {
@@ -34,6 +38,8 @@ func refuseFirstFormat(h *tls.ClientHelloInfo) error {
 // CheckFormat fails with ErrFirstFormat if such a node listens at addr. It sends nothing but a handshake, and leaves
 // other failures to the connection that follows.
 func CheckFormat(ctx context.Context, addr string) error {
+	ctx, cancel := context.WithTimeout(ctx, probeTime)
+	defer cancel()
 	c := config(protoFirstPeer)
 	c.ServerName, c.InsecureSkipVerify = probeName, true // the answer can only cause a refusal
 	c.VerifyConnection = func(s tls.ConnectionState) error {
