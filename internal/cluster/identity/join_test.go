@@ -171,8 +171,8 @@ func TestJoinAtNoClusterPort(t *testing.T) {
 	a := found(t)
 	token, _ := NewTokens(a, time.Now).Issue()
 	l := listen(t)
-	go func() { // ends with its one connection
-		if conn, err := l.Accept(); err == nil {
+	go func() { // ends with the listener
+		for conn, err := l.Accept(); err == nil; conn, err = l.Accept() {
 			_, _ = io.WriteString(conn, "HTTP/1.1 400 Bad Request\r\n\r\n")
 			conn.Close()
 		}
