@@ -151,6 +151,8 @@ func TestMembersThatWentBackToTheFirstFormat(t *testing.T) {
 	}
 	rejoin(t, stays, a)
 	stays.up()
+	entry := a.applied()
+	eventually(t, "it has the data file", func() bool { return stays.applied() >= entry })
 	stays.hasPayloads("first", "second")
 }
 
