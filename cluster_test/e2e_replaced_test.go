@@ -82,8 +82,8 @@ func (in *installation) works(t *testing.T) {
 	in.evals(t, `return pogo_await(pogo_dispatch('Echo', [7]), 60);`, "[7]")
 	in.await(t, "jobs", in.push(t, "jobs", always(step{"ack"})), "ack", 1)
 
-	// A worker's child runs the installed programs, which other users can start too.
-	ofWorker := "1"
+	// A worker's child runs the installed programs, which other users can start too. Only the child prints.
+	ofWorker := ""
 	if exec.CommandContext(t.Context(), filepath.Join(in.dir, "pogod-php"), "-r", "").Run() == nil {
 		ofWorker = "11"
 	}
