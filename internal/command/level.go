@@ -62,7 +62,8 @@ var levels = []Features{
 		HubFields:        span(1, 22),
 	},
 	{
-		Rules: bits(FormatMarked),
+		Rules:         bits(FormatMarked, NeedOnlyCreates, QueuesBounded, ReplacementTakesKey, FairTicks, SlotsNotAhead),
+		QueueSettings: span(13, 13),
 	},
 }
 
@@ -73,6 +74,16 @@ type Rule uint
 const (
 	// FormatMarked: the data file says that it has format 2, so that no earlier pogod opens it.
 	FormatMarked Rule = 1
+	// NeedOnlyCreates: a queue that a file only needs is created if it is missing, and never changed or removed.
+	NeedOnlyCreates Rule = 2
+	// QueuesBounded: no queue is created beyond the limit of queues.
+	QueuesBounded Rule = 3
+	// ReplacementTakesKey: a run that replaces another one takes over its unique key.
+	ReplacementTakesKey Rule = 4
+	// FairTicks: the queues share a Tick's allowance.
+	FairTicks Rule = 5
+	// SlotsNotAhead: a slot that was planned before cluster time was set back does not park its schedule.
+	SlotsNotAhead Rule = 6
 )
 
 // Features is what a feature level has.
