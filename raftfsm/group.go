@@ -266,7 +266,7 @@ func (g *Group) start() (err error) {
 		const soon = 50 * time.Millisecond
 		c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout, c.CommitTimeout = soon, soon, soon, soon
 	} else if m, ok := transport.(memberTransport); ok {
-		h := newHeartbeats(streamed{m, g.streams}, g.log.term.Load)
+		h := newHeartbeats(streamed{m, g.streams}, g.log.term.Load, g.snaps)
 		defer func() {
 			if err != nil {
 				h.stop()

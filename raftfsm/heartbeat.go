@@ -20,6 +20,7 @@ import (
 type heartbeats struct {
 	memberTransport
 	term     func() uint64 // this node's current term
+	snaps    *snapshotStore
 	rpcs     chan raft.RPC // read by raft's main goroutine
 	answered chan raft.RPC // holds one: another, 50 ms later, would tell raft nothing new
 	closed   chan struct{}
@@ -27,9 +28,9 @@ type heartbeats struct {
 }
 
 // newHeartbeats wraps t. The caller must call Close or stop.
-func newHeartbeats(t memberTransport, term func() uint64) *heartbeats {
+func newHeartbeats(t memberTransport, term func() uint64, snaps *snapshotStore) *heartbeats {
 	h := &heartbeats{
-		memberTransport: t, term: term, rpcs: make(chan raft.RPC), answered: make(chan raft.RPC, 1),
+		memberTransport: t, term: term, snaps: snaps, rpcs: make(chan raft.RPC), answered: make(chan raft.RPC, 1),
 		closed: make(chan struct{}),
 	}
 	go h.forward() // ended by Close
@@ -68,7 +69,7 @@ func (h *heartbeats) forward() {
 	for {
 		select {
 		case rpc := <-h.memberTransport.Consumer():
-			h.give(h.installing(rpc))
+			h.give(h.appending(h.installing(rpc)))
 		case rpc := <-h.answered:
 			h.give(rpc)
 		case <-h.closed:
