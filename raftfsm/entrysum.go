@@ -41,7 +41,14 @@ func sealed(logs []*raft.Log) []*raft.Log {
 // or applied.
 func (s *logStore) GetLog(index uint64, l *raft.Log) error {
 	err := s.read(index, l)
-	if errors.Is(err, ErrLogDamaged) {
+	if !errors.Is(err, ErrLogDamaged) {
+		return err
+	}
+
+	// raft-wal may close a segment under a read when the log is cut. Only a read without a cut proves damage.
+	s.cutting.Lock()
+	defer s.cutting.Unlock()
+	if err = s.read(index, l); errors.Is(err, ErrLogDamaged) {
 		s.fail(err)
 	}
 	return err

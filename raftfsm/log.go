@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"sync"
 	"sync/atomic"
 	"syscall"
 
@@ -45,6 +46,8 @@ type logStore struct {
 	// snapshotEnd returns the entry after which an empty log must begin. It is set before raft
 	// runs. If it is nil, the log may begin anywhere.
 	snapshotEnd func() uint64
+
+	cutting sync.Mutex // held during a cut, across its fsync; only a read that has failed waits for it
 
 	// Only raft's main goroutine uses these.
 	cut      bool   // the end was truncated, and the new entries come next
@@ -198,8 +201,8 @@ func (s *logStore) DeleteRange(first, last uint64) error {
 	begin, end, err := s.indexes()
 	// raft deletes the beginning of the log, or all of it, when a snapshot covers the deleted
 	// entries. It deletes the end when a leader has different entries there; it has then already
-	// compared the entry before them.
-	conflict := first > begin && last == end
+	// compared the entry before them. That may be the whole log, too.
+	conflict := last == end && (first > begin || s.snapshotEnd != nil && last > s.snapshotEnd())
 	if err == nil && conflict && s.giveUp != nil {
 		if err := s.giveUp(first); err != nil {
 			s.fail(err)
@@ -210,7 +213,9 @@ func (s *logStore) DeleteRange(first, last uint64) error {
 	if last == end { // a snapshot leaves the end in place
 		s.cut = true
 	}
+	s.cutting.Lock()
 	err = s.write("cut the log", func() error { return s.WAL.DeleteRange(first, last) })
+	s.cutting.Unlock()
 	if err == nil {
 		noteCut(first, last)
 	}
