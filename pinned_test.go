@@ -21,7 +21,7 @@ var constants = map[string]string{
 	"cron":                      `:CatchUp|:Overlap|:Outcome|Slot`,
 	"internal/cluster":          `:op|:class|\w+File`,
 	"internal/cluster/identity": `Proto\w+|\w+File|folder|unfinished|tokenPrefix`,
-	"internal/command":          `:Op|:Cause|:Code|tag[A-Z]\w*|RunQueues`,
+	"internal/command":          `:Op|:Cause|:Lag|:Code|tag[A-Z]\w*|RunQueues`,
 	"internal/datadir":          `:reason|\w+File`,
 	"internal/link":             `:Op|:Role|:Outcome|BadArgument|TaskBit`,
 	"internal/migrate":          `\w+File|Kept|building|verified|leaving`,

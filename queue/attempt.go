@@ -27,7 +27,7 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 
 	holder, node := s.holder(c.Session), env.Node(c.Session)
 	for _, r := range first {
-		if r.tooLate(env.Now) {
+		if q.tooLate(r.Job, env.Now) {
 			err = errors.Join(err, s.failExpired(env, q, r.Job))
 			continue
 		}
@@ -49,7 +49,7 @@ func (q *queueState) takeReady(env *Env, n uint64) (first []record, usable uint6
 
 	err = q.scan(env.Tx, IsReady, nil, func(r record) bool {
 		a.take(r.Job)
-		if first = append(first, r); !r.tooLate(env.Now) {
+		if first = append(first, r); !q.tooLate(r.Job, env.Now) {
 			usable++
 		}
 		return wantsMore()
@@ -65,7 +65,9 @@ func (q *queueState) takeReady(env *Env, n uint64) (first []record, usable uint6
 	return first, usable, q.removeFirst(env.Tx, first)
 }
 
-func (r record) tooLate(now int64) bool { return r.expired(now) && !seeded("expired-delivered") }
+func (q *queueState) tooLate(j *Job, now int64) bool {
+	return q.expired(j, now) && !seeded("expired-delivered")
+}
 
 // lease begins an attempt.
 func (s *State) lease(env *Env, j *Job) {

@@ -79,6 +79,8 @@ type Job struct {
 	holder        *holder // only for a reserved job
 	before, after *Job    // its neighbours in holder
 	order         uint64  // its place in line before it was reserved
+	delayedAt     uint64  // the counter when its delay began, if cluster time lagged then
+	postponed     int64   // milliseconds by which leaps have moved its stored expiry
 }
 
 var noOptions command.Options
@@ -99,12 +101,10 @@ func (j *Job) rank() byte {
 // ExpiresAt returns the time from which no attempt begins, in unix milliseconds. 0 means never.
 func (j *Job) ExpiresAt() int64 {
 	if after := j.Options().Expires; after > 0 {
-		return j.ID.Millis + after.Milliseconds()
+		return j.ID.Millis + after.Milliseconds() + j.postponed
 	}
 	return 0
 }
-
-func (j *Job) expired(now int64) bool { return j.ExpiresAt() != 0 && j.ExpiresAt() <= now }
 
 // FirstID returns the id of the first job of its chain of retries.
 func (j *Job) FirstID() command.JobID { return cmp.Or(j.Origin, j.ID) }
@@ -173,6 +173,8 @@ const (
 	jobNotice        = 23
 	jobOmitted       = 24
 	jobSchedule      = 25
+	jobDelayedAt     = 26
+	jobPostponed     = 27
 )
 
 // encode returns the stored form, with space for the seal. The payload is copied.
@@ -213,7 +215,9 @@ func (j *Job) encode() []byte {
 	b = tagged.Bool(b, jobStopping, j.Stopping)
 	b = tagged.Bool(b, jobNotice, j.notice)
 	b = tagged.Uint(b, jobOmitted, j.Omitted)
-	return tagged.Bytes(b, jobSchedule, j.Schedule)
+	b = tagged.Bytes(b, jobSchedule, j.Schedule)
+	b = tagged.Uint(b, jobDelayedAt, j.delayedAt)
+	return tagged.Uint(b, jobPostponed, uint64(j.postponed))
 }
 
 // spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
@@ -283,6 +287,10 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.Omitted = r.Uint()
 		case jobSchedule:
 			j.Schedule = string(r.Bytes())
+		case jobDelayedAt:
+			j.delayedAt = r.Uint()
+		case jobPostponed:
+			j.postponed = int64(r.Uint())
 		default:
 			r.Unknown(tag)
 		}

@@ -58,7 +58,7 @@ func (q *queueState) readClaim(tx *storage.Tx, in bucket, key string) (c claim, 
 // uniqueClaim returns which job has a unique key now.
 func (q *queueState) uniqueClaim(env *Env, key string) (claim, error) {
 	c, err := q.readClaim(env.Tx, uniqueKeys, key)
-	if c.until != 0 && c.until <= env.Now {
+	if c.until != 0 && c.until+q.set.lags.since(c.job.Seq) <= env.Now {
 		return claim{}, err
 	}
 	return c, err
@@ -92,15 +92,20 @@ func (q *queueState) freeUnique(tx *storage.Tx, j *Job) error {
 
 // rememberPush keeps the answer to a push under its idempotency key.
 func (q *queueState) rememberPush(env *Env, key string, answer command.Result) error {
-	// At the next whole second, so that the keys of a busy queue share their Ticks.
-	end := (env.Now+keepIdempotencyKey.Milliseconds())/1000*1000 + 1000
-	q.wake(&q.nextKeyEnd, end)
 	q.gauges.IdempotencyKeys++
 
 	env.Tx.Scattered(1)
 	return errors.Join(
 		q.put(env.Tx, idempotencyKeys, []byte(key), claim{job: answer.Job, count: answer.Count}.encode()),
-		q.put(env.Tx, idempotencyEnds, append(seqKey(uint64(end)), key...), nil))
+		q.keepKey(env, key, env.Now+keepIdempotencyKey.Milliseconds()))
+}
+
+// keepKey has a Tick look at an idempotency key after a time.
+func (q *queueState) keepKey(env *Env, key string, until int64) error {
+	// At the next whole second, so that the keys of a busy queue share their Ticks.
+	end := until/1000*1000 + 1000
+	q.wake(&q.nextKeyEnd, end)
+	return q.put(env.Tx, idempotencyEnds, append(seqKey(uint64(end)), key...), nil)
 }
 
 // forgetPushes deletes the idempotency keys that have expired.
@@ -117,9 +122,24 @@ func (q *queueState) forgetPushes(env *Env, a *allowance) (err error) {
 
 	env.Tx.Scattered(len(ended))
 	for _, k := range ended {
-		err = errors.Join(err, q.delete(env.Tx, idempotencyKeys, k[8:]), q.delete(env.Tx, idempotencyEnds, k))
-		q.gauges.IdempotencyKeys--
-		q.dirty = true
+		err = errors.Join(err, q.forgetPush(env, string(k[8:])), q.delete(env.Tx, idempotencyEnds, k))
 	}
 	return err
+}
+
+// forgetPush deletes an idempotency key whose stored end has come, unless a leap has moved that end.
+func (q *queueState) forgetPush(env *Env, key string) error {
+	if lags := &q.set.lags; len(lags.leaps) > 0 {
+		c, err := q.readClaim(env.Tx, idempotencyKeys, key)
+		if err != nil {
+			return err
+		}
+		if until := c.job.Millis + keepIdempotencyKey.Milliseconds() + lags.since(c.job.Seq); until > env.Now {
+			return q.keepKey(env, key, until)
+		}
+	}
+
+	q.gauges.IdempotencyKeys--
+	q.dirty = true
+	return q.delete(env.Tx, idempotencyKeys, []byte(key))
 }

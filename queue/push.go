@@ -132,7 +132,13 @@ func (q *queueState) leave(env *Env, j *Job) error {
 }
 
 func (q *queueState) delay(env *Env, j *Job, millis uint64) error {
-	due := env.Now + int64(min(millis, math.MaxInt64/2))
+	if q.set.lags.from > 0 {
+		j.delayedAt = env.next()
+	}
+	return q.delayUntil(env, j, env.Now+int64(min(millis, math.MaxInt64/2)))
+}
+
+func (q *queueState) delayUntil(env *Env, j *Job, due int64) error {
 	q.wake(&q.nextDue, due)
 	return q.insert(env.Tx, j, IsDelayed, uint64(due))
 }

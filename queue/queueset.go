@@ -15,6 +15,7 @@ type queueSet struct {
 	last   uint32  // the highest number assigned; numbers are never reused
 	first  int64   // no queue is due before; a lower bound while stale
 	stale  bool
+	lags   lags // they move what is due
 }
 
 func newQueueSet() queueSet { return queueSet{byName: map[string]*queueState{}, first: math.MaxInt64} }

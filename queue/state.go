@@ -290,24 +290,28 @@ func (s *State) flushReserved(tx *storage.Tx) error {
 	return nil
 }
 
-// settingsFields has the tags of the settings, given the encoded defaults and the number of queues. Append-only.
-func (s *State) settingsFields(defaults *[]byte, queues *uint64) tagged.Fields {
-	return tagged.Fields{1: defaults, 2: &s.autoCreate, 3: &s.defHash, 5: &s.moved, 6: &s.queues.last, 7: queues}
+// settingsFields has the tags of the settings, given the encoded defaults and leaps, and the number of queues.
+// Append-only.
+func (s *State) settingsFields(defaults, leaps *[]byte, queues *uint64) tagged.Fields {
+	return tagged.Fields{
+		1: defaults, 2: &s.autoCreate, 3: &s.defHash, 5: &s.moved, 6: &s.queues.last, 7: queues,
+		8: &s.queues.lags.from, 9: &s.queues.lags.term, 10: leaps,
+	}
 }
 
 func (s *State) encodeSettings() []byte {
-	defaults, queues := s.defaults.encode(), uint64(len(s.queues.all))
-	return s.settingsFields(&defaults, &queues).Append(nil)
+	defaults, leaps, queues := s.defaults.encode(), s.queues.lags.encodeLeaps(), uint64(len(s.queues.all))
+	return s.settingsFields(&defaults, &leaps, &queues).Append(nil)
 }
 
 // decodeSettings reads the settings, and returns how many queues belong to them.
 func (s *State) decodeSettings(p []byte) (queues uint64, err error) {
-	var defaults []byte
-	if err := s.settingsFields(&defaults, &queues).Decode(p); err != nil {
+	var defaults, leaps []byte
+	if err := s.settingsFields(&defaults, &leaps, &queues).Decode(p); err != nil {
 		return 0, err
 	}
 	s.defaults, err = decodeDefinition(defaults)
-	return queues, err
+	return queues, errors.Join(err, s.queues.lags.decodeLeaps(leaps))
 }
 
 // fields has the tags of a stored queue, given its encoded definition. Append-only: statistics from 16 on.

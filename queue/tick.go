@@ -150,7 +150,7 @@ func (q *queueState) promote(env *Env, a *allowance) (err error) {
 	})
 
 	for _, r := range due {
-		err = errors.Join(err, q.remove(env.Tx, r), q.insert(env.Tx, r.Job, IsReady, env.next()))
+		err = errors.Join(err, q.remove(env.Tx, r), q.endDelay(env, r.Job))
 	}
 	return err
 }
@@ -177,7 +177,11 @@ func (s *State) expire(env *Env, q *queueState, a *allowance) (err error) {
 	})
 
 	for _, r := range expired {
-		err = errors.Join(err, q.remove(env.Tx, r), s.failExpired(env, q, r.Job))
+		if q.expired(r.Job, env.Now) {
+			err = errors.Join(err, q.remove(env.Tx, r), s.failExpired(env, q, r.Job))
+		} else {
+			err = errors.Join(err, q.postpone(env, r))
+		}
 	}
 	return err
 }

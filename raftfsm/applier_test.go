@@ -34,9 +34,11 @@ func newApplier(t *testing.T, path string) *applier {
 	return &applier{t, f, applied, 5000}
 }
 
-func (a *applier) apply(e command.Entry) *raftfsm.Outcome {
+func (a *applier) apply(e command.Entry) *raftfsm.Outcome { return a.applyIn(1, e) }
+
+func (a *applier) applyIn(term uint64, e command.Entry) *raftfsm.Outcome {
 	a.index++
-	l := &raft.Log{Index: a.index, Term: 1, Type: raft.LogCommand, Data: command.AppendEntry(nil, e)}
+	l := &raft.Log{Index: a.index, Term: term, Type: raft.LogCommand, Data: command.AppendEntry(nil, e)}
 	return a.fsm.ApplyBatch([]*raft.Log{l})[0].(*raftfsm.Outcome)
 }
 

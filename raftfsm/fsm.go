@@ -198,8 +198,12 @@ func (f *FSM) applyCommands(tx *storage.Tx, l *raft.Log, o *Outcome) error {
 		return err
 	}
 
+	before := f.now
 	f.now = max(f.now, seededTime(e.Time, f.clock))
 	f.env.Tx, f.env.Now, f.env.Budget = tx, f.now, queue.EntryBudget
+	f.queue.BeginEntry(&f.env, e.Lag, l.Term, f.now-before)
+	defer f.queue.EndEntry(e.Lag)
+
 	if len(e.Batch) > 0 {
 		if err := f.applyNodeBatch(e.Batch, o); err != nil {
 			return err
@@ -276,6 +280,7 @@ func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 	case command.SetTime:
 		by := c.Time - f.now
 		f.queue.MoveLeases(by)
+		f.queue.Leap(&f.env, by)
 		f.now, f.env.Now = c.Time, c.Time
 		if by < 0 {
 			f.cron.SetBack(f.cronEnv())

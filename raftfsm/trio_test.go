@@ -80,6 +80,9 @@ func newTrioWith(t *testing.T, logBytes int64, prepare func(i int, m *member)) *
 	if err := first.leader.WaitReady(t.Context()); err != nil {
 		t.Fatal(err)
 	}
+	if err := first.leader.Raise(command.MaxLevel()); err != nil {
+		t.Fatal(err)
+	}
 	for _, m := range c.members[1:] {
 		id := raft.ServerID(m.dir.NodeID())
 		if err := first.group.Raft.AddVoter(id, raft.ServerAddress(id), 0, 0).Error(); err != nil {
@@ -138,8 +141,8 @@ func (m *member) shut() {
 func (m *member) back() {
 	m.trio.separate(m)
 	_, m.transport = raft.NewInmemTransport(raft.ServerAddress(m.dir.NodeID()))
-	m.trio.connect(m)
 	m.open(true)
+	m.trio.connect(m)
 }
 
 // Fetch implements raftfsm.Peers: it asks the others in turn.

@@ -8,7 +8,7 @@
 // that a later version adds does not change the bytes of entries that do not use it.
 //
 //	entry     version (1) | CRC32C of the rest (4, little-endian) | head | batch | commands of the leader
-//	head      uvarint length | fields: 1 time
+//	head      uvarint length | fields: 1 time, 2 lag
 //	batch     uvarint length (0: none) | CRC32C of the rest (4, little-endian) | head | commands of one session
 //	  head    uvarint length | fields: 1 session, 2 number, 3 watermark
 //	command   op (1) | uvarint length | fields

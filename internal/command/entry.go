@@ -13,9 +13,21 @@ const EntryVersion = 1
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
+// Lag says whether the time of an entry may be behind the true time. It needs the rule LagsNoted. Numbers are
+// append-only.
+type Lag uint8
+
+// The lags.
+const (
+	NoLag   Lag = 0
+	MayLag  Lag = 1 // the clocks of a majority are not known to agree
+	EndsLag Lag = 2 // it is behind, until the SetTime at the end of the entry
+)
+
 // Entry is one log entry.
 type Entry struct {
 	Time     int64  // cluster time, unix milliseconds, stamped by the leader
+	Lag      Lag    // of Time
 	Batch    []byte // AppendBatch, or empty
 	Commands []byte // the leader's own, encoded one after the other
 }
@@ -24,8 +36,8 @@ type Entry struct {
 func AppendEntry(buf []byte, e Entry) []byte {
 	start := len(buf)
 	buf = append(buf, EntryVersion, 0, 0, 0, 0)
-	var head [1 + binary.MaxVarintLen64]byte
-	buf = tagged.Item(buf, tagged.Uint(head[:0], 1, uint64(e.Time)))
+	var head [3 + binary.MaxVarintLen64]byte
+	buf = tagged.Item(buf, tagged.Uint(tagged.Uint(head[:0], 1, uint64(e.Time)), 2, uint64(e.Lag)))
 	buf = tagged.Item(buf, e.Batch)
 	buf = append(buf, e.Commands...)
 	binary.LittleEndian.PutUint32(buf[start+1:], crc32.Checksum(buf[start+5:], castagnoli))
@@ -63,10 +75,14 @@ func readEntry(p []byte) (e Entry, err error) {
 	}
 	r := tagged.Read(head)
 	for tag := range r.Tags() {
-		if tag != 1 {
+		switch {
+		case tag == 1:
+			e.Time = int64(r.Uint())
+		case tag == 2 && r.Uint() <= uint64(EndsLag):
+			e.Lag = Lag(r.Uint())
+		default:
 			return e, fmt.Errorf("%w: field %d of an entry", ErrUnknown, tag)
 		}
-		e.Time = int64(r.Uint())
 	}
 	if r.Err() != nil || e.Time < 0 {
 		return e, fmt.Errorf("%w: the head of an entry", ErrMalformed)

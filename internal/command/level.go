@@ -62,7 +62,8 @@ var levels = []Features{
 		HubFields:        span(1, 22),
 	},
 	{
-		Rules:         bits(FormatMarked, NeedOnlyCreates, QueuesBounded, ReplacementTakesKey, FairTicks, SlotsNotAhead),
+		Rules: bits(FormatMarked, NeedOnlyCreates, QueuesBounded, ReplacementTakesKey, FairTicks, SlotsNotAhead,
+			LagsNoted),
 		QueueSettings: span(13, 13),
 	},
 }
@@ -84,6 +85,8 @@ const (
 	FairTicks Rule = 5
 	// SlotsNotAhead: a slot that was planned before cluster time was set back does not park its schedule.
 	SlotsNotAhead Rule = 6
+	// LagsNoted: entries have a Lag, and what was set to be due during a lag moves when time leaps.
+	LagsNoted Rule = 7
 )
 
 // Features is what a feature level has.

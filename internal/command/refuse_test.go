@@ -216,7 +216,8 @@ func TestHeadsRefuse(t *testing.T) {
 		head []byte
 		want error
 	}{
-		"field 2":         {head(tagged.Uint(nil, 2, 1)), ErrUnknown},
+		"field 3":         {head(tagged.Uint(nil, 3, 1)), ErrUnknown},
+		"a later lag":     {head(tagged.Uint(nil, 2, 3)), ErrUnknown},
 		"bytes":           {head(tagged.Bytes(nil, 1, "x")), ErrMalformed},
 		"a negative time": {head(tagged.Uint(nil, 1, 1<<63)), ErrMalformed},
 		"no batch":        {head(nil), ErrMalformed},

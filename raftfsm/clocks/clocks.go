@@ -35,6 +35,9 @@ const (
 
 	// drift: two clocks are assumed to drift apart by at most one part in this many.
 	drift = 5000
+
+	// agreeWithin is how far from the median a clock may be, and still confirm it.
+	agreeWithin = time.Second
 )
 
 // Config of Clocks.
@@ -60,6 +63,10 @@ type bounds struct {
 	low, high int64
 	known     bool          // a majority's clocks are fresh
 	until     time.Duration // Mono at which the bounds must be computed again
+
+	others   []sample // the fresh clocks of the other voters
+	votes    bool     // this node is a voter
+	majority int
 }
 
 // node is what is known of a node's clock.
@@ -89,16 +96,32 @@ func New(cfg Config) *Clocks {
 
 // Median returns the median of the voters' clocks in unix milliseconds; of two middle clocks it
 // takes the earlier. known is true only if the clocks of a majority, including this node, were
-// measured recently. now and mono are this node's clocks, read together. It takes a lock only when
-// measurements have expired.
-func (c *Clocks) Median(now time.Time, mono time.Duration) (millis int64, known bool) {
+// measured recently, and agreed only if a majority's clocks show the median. now and mono are this
+// node's clocks, read together. It takes a lock only when measurements have expired.
+func (c *Clocks) Median(now time.Time, mono time.Duration) (millis int64, known, agreed bool) {
 	b := c.bounds.Load()
 	if mono >= b.until {
 		c.mu.Lock()
 		b = c.renew(mono)
 		c.mu.Unlock()
 	}
-	return b.median(now, mono) / 1000, b.known
+	median := b.median(now, mono)
+	return median / 1000, b.known, b.confirm(median, now, mono)
+}
+
+// confirm reports whether the clocks of a majority show the median.
+func (b *bounds) confirm(median int64, now time.Time, mono time.Duration) bool {
+	near := func(clock, err int64) bool { return max(clock-median, median-clock) <= err+agreeWithin.Microseconds() }
+	n := 0
+	if b.votes && near(now.UnixMicro(), 0) {
+		n++
+	}
+	for _, s := range b.others {
+		if near(s.offset+mono.Microseconds(), s.err) {
+			n++
+		}
+	}
+	return n >= b.majority
 }
 
 // median in microseconds.
@@ -172,12 +195,12 @@ func (n *node) best(mono time.Duration) (best sample, ok bool) {
 // renew computes the current bounds and publishes them. mu is held.
 func (c *Clocks) renew(mono time.Duration) *bounds {
 	voters := c.cfg.Voters()
-	b := &bounds{low: -beyond, high: beyond, until: never}
+	b := &bounds{low: -beyond, high: beyond, until: never, majority: len(voters)/2 + 1}
 	var low, high []int64
 	own := 0
 	for _, id := range voters {
 		if id == c.cfg.Node {
-			own = 1
+			own, b.votes = 1, true
 			continue
 		}
 		n := c.nodes[id]
@@ -186,6 +209,7 @@ func (c *Clocks) renew(mono time.Duration) *bounds {
 			b.until = min(b.until, mono+time.Second) // the voters may change without a new measurement
 			continue
 		}
+		b.others = append(b.others, s)
 		low, high = append(low, s.offset-s.err), append(high, s.offset+s.err)
 		for _, s := range n.samples {
 			if mono-s.at < fresh {
@@ -197,7 +221,7 @@ func (c *Clocks) renew(mono time.Duration) *bounds {
 	slices.Sort(low)
 	slices.Sort(high)
 	all := len(low) + own
-	b.known = all > len(voters)/2
+	b.known = all >= b.majority
 	if k := (all - 1) / 2; all > 0 {
 		// The k-th of all clocks is this node's own, clamped between the (k-1)-th and the k-th of the others.
 		if i := k - own; i >= 0 {

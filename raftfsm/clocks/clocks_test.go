@@ -53,7 +53,7 @@ func (b *bench) truth() time.Time { return begin.Add(b.clock.Mono()) }
 
 // median is how far the median is ahead of the true time.
 func (b *bench) median() (ahead time.Duration, known bool) {
-	ms, known := b.Median(b.clock.Now(), b.clock.Mono())
+	ms, known, _ := b.Median(b.clock.Now(), b.clock.Mono())
 	return time.Duration(ms-b.truth().UnixMilli()) * time.Millisecond, known
 }
 
@@ -105,7 +105,7 @@ func TestASingleVotersMedianIsItsOwnClock(t *testing.T) {
 	b := newBench("own")
 	for _, step := range []time.Duration{0, 10 * time.Minute, year, -2 * year} {
 		b.clock.Step(step)
-		if ms, known := b.Median(b.clock.Now(), b.clock.Mono()); !known || ms != b.clock.Now().UnixMilli() {
+		if ms, known, _ := b.Median(b.clock.Now(), b.clock.Mono()); !known || ms != b.clock.Now().UnixMilli() {
 			t.Errorf("after a step of %s: %d, %v", step, ms-b.clock.Now().UnixMilli(), known)
 		}
 	}
@@ -328,7 +328,7 @@ func TestClocksAreReadWhileTheyAreMeasured(t *testing.T) {
 	wg.Go(func() { // ended by its loop
 		for range 2000 {
 			now, mono := clock.System().Now(), clock.System().Mono()
-			if ms, known := c.Median(now, mono); known && math.Abs(float64(ms-now.UnixMilli())) > 60_000 {
+			if ms, known, _ := c.Median(now, mono); known && math.Abs(float64(ms-now.UnixMilli())) > 60_000 {
 				t.Error(ms, now.UnixMilli())
 			}
 			c.Report()

@@ -78,6 +78,7 @@ func (f *future) resolve(out any, err error) {
 type entry struct {
 	*future
 	time     int64
+	lag      command.Lag
 	batch    string
 	commands []command.Command
 }
@@ -87,7 +88,7 @@ func (r *fakeRaft) Apply(p []byte, _ time.Duration) raft.ApplyFuture {
 	if err != nil {
 		panic(err)
 	}
-	x := &entry{future: newFuture(), time: e.Time, batch: string(e.Batch)}
+	x := &entry{future: newFuture(), time: e.Time, lag: e.Lag, batch: string(e.Batch)}
 	for rest := e.Commands; len(rest) > 0; {
 		var c command.Command
 		if rest, err = c.Decode(rest); err != nil {

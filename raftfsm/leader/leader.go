@@ -272,11 +272,10 @@ func (l *Leader) giveToRaft(batch []byte, x extra) (wait func() (*raftfsm.Outcom
 	if l.closed {
 		err = errClosed
 	}
-	var stamp int64
-	var commands []byte
+	var e command.Entry
 	if err == nil {
-		stamp, commands = l.stamp(x.commands)
-		err = l.checkOwn(commands)
+		e = l.stamp(x.commands)
+		err = l.checkOwn(e.Commands)
 	}
 	if err != nil {
 		return func() (*raftfsm.Outcome, error) {
@@ -285,8 +284,8 @@ func (l *Leader) giveToRaft(batch []byte, x extra) (wait func() (*raftfsm.Outcom
 		}
 	}
 
-	entry := command.AppendEntry(make([]byte, 0, 48+len(batch)+len(commands)),
-		command.Entry{Time: stamp, Batch: batch, Commands: commands})
+	e.Batch = batch
+	entry := command.AppendEntry(make([]byte, 0, 48+len(batch)+len(e.Commands)), e)
 	x.commands = nil // may be used for the next entry
 	l.given++
 	number := l.given

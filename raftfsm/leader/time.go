@@ -13,9 +13,10 @@ import (
 // Clocks is *clocks.Clocks: what is known of the voters' clocks.
 type Clocks interface {
 	// Median returns the median of the voters' clocks in unix milliseconds; of two middle clocks it
-	// takes the earlier. known is false while the clocks of a majority are unknown. now and mono
-	// are this node's clocks, read together. It is called for each entry, and takes no lock.
-	Median(now time.Time, mono time.Duration) (millis int64, known bool)
+	// takes the earlier. known is false while the clocks of a majority are unknown, and agreed unless
+	// they show the median. now and mono are this node's clocks, read together. It is called for each
+	// entry, and takes no lock.
+	Median(now time.Time, mono time.Duration) (millis int64, known, agreed bool)
 }
 
 // stamps is this leader's cluster time. The zero value starts from the time in the state.
@@ -25,6 +26,7 @@ type stamps struct {
 	last  int64         // unix milliseconds
 	at    time.Duration // Mono at which the time was last
 	leap  int64         // milliseconds by which last has leapt, and that no entry has announced yet
+	sure  bool          // the clocks of a majority agreed at last; otherwise it may lag
 
 	found   int64         // cluster time when it began
 	begunAt time.Duration // Mono
@@ -50,7 +52,7 @@ func (l *Leader) begin() error {
 	if s.begun {
 		return nil
 	}
-	_, known, mono := l.median()
+	_, known, _, mono := l.median()
 	if !known {
 		if !s.waits {
 			s.waits, s.since = true, mono
@@ -71,20 +73,20 @@ func (l *Leader) begin() error {
 const leapFrom = time.Second
 
 // median of the voters' clocks, now.
-func (l *Leader) median() (millis int64, known bool, mono time.Duration) {
+func (l *Leader) median() (millis int64, known, agreed bool, mono time.Duration) {
 	now, mono := l.cfg.Clock.Now(), l.cfg.Clock.Mono()
 	if l.cfg.Clocks == nil {
-		return now.UnixMilli(), true, mono
+		return now.UnixMilli(), true, true, mono
 	}
-	millis, known = l.cfg.Clocks.Median(now, mono)
-	return millis, known, mono
+	millis, known, agreed = l.cfg.Clocks.Median(now, mono)
+	return millis, known, agreed, mono
 }
 
 // time returns cluster time: the median of the voters' clocks, except that it never goes back.
 // While the median is unknown or behind the last stamp, time runs at half speed until the clocks
 // have caught up. begin must have succeeded. mu is held.
 func (l *Leader) time() int64 {
-	median, known, mono := l.median()
+	median, known, agreed, mono := l.median()
 	s := &l.stamps
 	if passed := mono - s.at; known && median >= s.last {
 		if leap := median - s.last - passed.Milliseconds(); !s.first && leap > leapFrom.Milliseconds() {
@@ -96,24 +98,37 @@ func (l *Leader) time() int64 {
 		s.last += step.Milliseconds()
 		s.at += 2 * step
 	}
-	s.first = false
+	s.first, s.sure = false, agreed
 	return s.last
 }
 
-// stamp returns the time of an entry and its commands. After a leap the entry keeps the old time and ends with a
+// stamp returns an entry with its time and commands. After a leap the entry keeps the old time and ends with a
 // SetTime, which moves all leases, also those that the entry makes. mu is held.
-func (l *Leader) stamp(commands []byte) (millis int64, all []byte) {
-	millis = l.time()
+func (l *Leader) stamp(commands []byte) command.Entry {
+	now := l.time()
+	e := command.Entry{Time: now, Commands: commands, Lag: l.lag()}
 	leap := l.stamps.leap
 	if leap == 0 {
-		return millis, commands
+		return e
 	}
 	l.stamps.leap = 0
-	enc, err := (&command.Command{Op: command.SetTime, Time: millis}).Append(commands)
+	enc, err := (&command.Command{Op: command.SetTime, Time: now}).Append(commands)
 	if err != nil {
-		return millis, commands // cannot happen: the command is small
+		return e // cannot happen: the command is small
 	}
-	return millis - leap, enc
+	e.Time, e.Commands = now-leap, enc
+	return e
+}
+
+// lag says whether the time of the next entry may be behind. mu is held.
+func (l *Leader) lag() command.Lag {
+	switch s := &l.stamps; {
+	case s.sure && s.leap == 0, !l.cfg.State.Features().Follows(command.LagsNoted):
+		return command.NoLag
+	case s.sure:
+		return command.EndsLag
+	}
+	return command.MayLag
 }
 
 // resetFrom is how far cluster time must be ahead of the clocks before it can be set back. The
@@ -161,7 +176,7 @@ func (l *Leader) proposeReset() (r Reset, wait func() (*raftfsm.Outcome, error),
 	}
 
 	from := l.time()
-	to, known, mono := l.median()
+	to, known, _, mono := l.median()
 	r = Reset{Back: time.Duration(from-to) * time.Millisecond, To: time.UnixMilli(to)}
 	switch {
 	case !known:
