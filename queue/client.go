@@ -82,10 +82,11 @@ type Client struct {
 // running is an attempt on this node.
 type running struct {
 	delivery *Delivery
-	settled  command.Op // 0: not yet
-	settling int        // calls in progress
-	before   func()     // called before a settling call is proposed; nil: nothing
-	printed  tail       // what it printed last
+	settled  command.Op       // 0: not yet
+	asked    *command.Command // its handler's last ack, release or fail; nil: there was none
+	settling int              // calls in progress
+	before   func()           // called before a settling call is proposed; nil: nothing
+	printed  tail             // what it printed last
 }
 
 // NewClient returns a client over p and r.
@@ -138,6 +139,7 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 		if cmd.Op != command.Ack || q.keepsCompleted {
 			cmd.Output = a.printed.text()
 		}
+		a.asked = cmd
 	}
 	c.mu.Unlock()
 
@@ -167,13 +169,20 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 		return ErrUnknownQueue
 	case r.Code != command.Accepted:
 		return ErrNotHeld
-	case a.delivery == nil || c.OnFail == nil:
-	case cmd.Op == command.Fail:
-		c.OnFail(a.delivery, cmd.Reason)
-	case cmd.Op == command.Release && a.delivery.Last:
-		c.OnFail(a.delivery, reasonMaxAttempts)
 	}
+	c.reportFailure(a.delivery, cmd)
 	return nil
+}
+
+// reportFailure calls OnFail if a handler's accepted command has failed its job. d is nil for an attempt elsewhere.
+func (c *Client) reportFailure(d *Delivery, cmd *command.Command) {
+	switch {
+	case d == nil || c.OnFail == nil:
+	case cmd.Op == command.Fail:
+		c.OnFail(d, cmd.Reason)
+	case cmd.Op == command.Release && d.Last:
+		c.OnFail(d, reasonMaxAttempts)
+	}
 }
 
 // Touch lets an attempt run for the duration run from now on. 0 means its whole time-out again. It
@@ -208,40 +217,6 @@ func (c *Client) Settling(lease uint64) bool {
 	defer c.mu.Unlock()
 	a := c.attempts[lease]
 	return a != nil && (a.settled != 0 || a.settling > 0)
-}
-
-// End notes that the attempt has ended, and releases the job if it was not settled. released
-// reports whether it did. Errors are those of Proposer. A lease that was lost meanwhile is not an
-// error.
-func (c *Client) End(ctx context.Context, d *Delivery, cause command.Cause, reason string) (released bool, err error) {
-	c.mu.Lock()
-	a := c.attempts[d.Lease]
-	delete(c.attempts, d.Lease)
-	settled := a != nil && a.settled != 0
-	output := ""
-	if a != nil && !settled && cause != command.Unstarted {
-		output = a.printed.text()
-	}
-	c.mu.Unlock()
-
-	if settled {
-		return false, nil
-	}
-	return c.giveBack(ctx, d, cause, reason, output)
-}
-
-// GiveBack releases a delivery that never started.
-func (c *Client) GiveBack(ctx context.Context, d *Delivery) error {
-	_, err := c.giveBack(ctx, d, command.Unstarted, "", "")
-	return err
-}
-
-func (c *Client) giveBack(ctx context.Context, d *Delivery, cause command.Cause, reason, output string) (bool, error) {
-	r, err := c.proposer.Propose(ctx, &command.Command{
-		Op: command.Release, Queue: d.Queue, Job: d.Job, Lease: d.Lease, Cause: cause,
-		Reason: CutReason(reason), Output: output, Moves: len(d.Payload),
-	})
-	return err == nil && r.Code == command.Accepted, err
 }
 
 // RetryFailed turns a failed job into a new job, and returns the new id. Errors: ErrUnknownQueue,

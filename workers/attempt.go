@@ -166,8 +166,7 @@ func (rs *Runners) setFree(r *runner) {
 	rs.signal()
 }
 
-// settleTimeout bounds how long the node tries to propose the end of an attempt.
-// If that fails, the lease's deadline frees the job.
+// settleTimeout bounds one try to propose the end of an attempt. If that fails, the node owes it (owed.go).
 const settleTimeout = 10 * time.Second
 
 // finish ends an attempt. It frees the runner, and releases the job unless the handler settled it.
@@ -202,7 +201,7 @@ func (rs *Runners) finish(a *attempt, cause command.Cause, reason string) (relea
 	released, err := rs.cfg.Attempts.End(ctx, &a.delivery, cause, reason)
 	switch {
 	case err != nil:
-		rs.jobLog(&a.delivery).Warn("could not release a job; its lease will expire", "error", err)
+		rs.owe(&debt{delivery: &a.delivery, cause: cause, reason: reason}, err)
 	case released:
 		rs.logRelease(&a.delivery, cause, reason)
 	}
@@ -225,7 +224,7 @@ func (rs *Runners) giveBack(d queue.Delivery) {
 		ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
 		defer cancel()
 		if err := rs.cfg.Attempts.GiveBack(ctx, &d); err != nil {
-			rs.jobLog(&d).Warn("could not give a job back; its lease will expire", "error", err)
+			rs.owe(&debt{delivery: &d, cause: command.Unstarted}, err)
 		}
 	})
 }

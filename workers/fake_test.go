@@ -64,6 +64,8 @@ type fakeState struct {
 	mu       sync.Mutex
 	changed  chan struct{} // closed and made anew at every change
 	slow     bool          // what is given back is not applied
+	outage   bool          // End and GiveBack fail
+	refused  int           // how often they did
 	session  uint64
 	applied  uint64
 	lease    uint64
@@ -226,6 +228,9 @@ func (s *fakeState) Settling(lease uint64) bool {
 func (s *fakeState) End(
 	_ context.Context, d *queue.Delivery, cause command.Cause, reason string,
 ) (released bool, err error) {
+	if err := s.owe(func(ctx context.Context) (bool, error) { return s.End(ctx, d, cause, reason) }); err != nil {
+		return false, err
+	}
 	s.apply(func() {
 		delete(s.running, d.Lease)
 		if released = !s.settled[d.Lease]; released {
@@ -239,7 +244,22 @@ func (s *fakeState) End(
 	return released, nil
 }
 
+// owe fails during an outage.
+func (s *fakeState) owe(again func(context.Context) (bool, error)) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if !s.outage {
+		return nil
+	}
+	s.refused++
+	s.tell()
+	return &queue.OwedError{Err: command.ErrNotTaken, Again: again}
+}
+
 func (s *fakeState) GiveBack(_ context.Context, d *queue.Delivery) error {
+	if err := s.owe(func(ctx context.Context) (bool, error) { return true, s.GiveBack(ctx, d) }); err != nil {
+		return err
+	}
 	s.apply(func() {
 		s.gaveBack = append(s.gaveBack, *d)
 		if !s.slow {

@@ -65,6 +65,7 @@ func (rs *Runners) execute(ctx context.Context, program *Program, a *attempt) (c
 	bounded, cancel := context.WithTimeout(context.Background(), settleTimeout)
 	defer cancel()
 	if err := rs.cfg.Ack(bounded, a.delivery.Queue, a.delivery.ID()); err != nil {
+		// If the ack was proposed, the node owes it, and does not release the job.
 		return command.Interrupted, "it ended well, but the cluster could not be told: " + err.Error()
 	}
 	return command.Unsettled, "" // nothing is left to release

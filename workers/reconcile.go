@@ -44,6 +44,7 @@ func (rs *Runners) run() {
 type plan struct {
 	start   []*attempt       // to be delivered to their runners
 	lost    []*attempt       // to be interrupted: their leases are gone
+	unheard []*attempt       // to be ended: taken with pogo_queue_reserve, and the call that settles them has failed
 	deleted []*attempt       // to be interrupted: their jobs were deleted
 	late    []queue.Delivery // to be given back: they cannot start in time
 	again   time.Duration    // when to look again; 0: only when something happens
@@ -62,7 +63,7 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	rs.mu.Lock()
 	rs.view = view{session, applied, standing == raftfsm.Fresh}
 	todo := rs.matchLocked(reserved, now)
-	todo.lost = rs.dropLostLocked(reserved, standing)
+	rs.dropLostLocked(&todo, reserved, standing)
 	credits := rs.creditsLocked(now)
 	rs.mu.Unlock()
 
@@ -118,27 +119,31 @@ func (rs *Runners) notePendingLocked(d *queue.Delivery, now time.Time) time.Dura
 	return maxRunnerWait - now.Sub(rs.pending[d.Lease].since)
 }
 
-// dropLostLocked forgets the leases that the state no longer has, and returns the attempts that still run
-// under one. While the session is overdue, every lease counts as lost. mu is held.
-func (rs *Runners) dropLostLocked(reserved []queue.Delivery, standing raftfsm.Standing) (lost []*attempt) {
+// dropLostLocked forgets the leases that the state no longer has, and adds to todo the attempts that must
+// end. While the session is overdue, every lease counts as lost. mu is held.
+func (rs *Runners) dropLostLocked(todo *plan, reserved []queue.Delivery, standing raftfsm.Standing) {
 	held := make(map[uint64]bool, len(reserved))
 	for i := range reserved {
 		held[reserved[i].Lease] = true
 	}
 	maps.DeleteFunc(rs.handled, func(lease uint64, _ struct{}) bool { return !held[lease] })
 	maps.DeleteFunc(rs.pending, func(lease uint64, _ pending) bool { return !held[lease] })
+	maps.DeleteFunc(rs.owed, func(lease uint64, _ *debt) bool { return !held[lease] })
 
 	for lease, a := range rs.attempts {
 		switch {
-		case a.interrupted != nil, held[lease] && standing != raftfsm.Overdue: // already interrupted, or still ours
+		case a.interrupted != nil:
+		case rs.unheard(a):
+			a.interrupted = &interruption{command.Interrupted, "the cluster did not answer its script"}
+			todo.unheard = append(todo.unheard, a)
+		case held[lease] && standing != raftfsm.Overdue: // still ours
 		case !rs.cfg.Attempts.Settling(lease):
 			a.interrupted = &interruption{command.Interrupted, "its lease was lost"}
-			lost = append(lost, a)
+			todo.lost = append(todo.lost, a)
 		case !held[lease] && a.runner.reserver != nil: // settled, and taken with pogo_queue_reserve
 			rs.dropSettledLocked(a) // no Next will end it
 		}
 	}
-	return lost
 }
 
 func (rs *Runners) carryOut(todo *plan) {
@@ -153,6 +158,9 @@ func (rs *Runners) carryOut(todo *plan) {
 		} else {
 			rs.interrupt(a)
 		}
+	}
+	for _, a := range todo.unheard {
+		rs.later(func() { rs.finish(a, command.Interrupted, "") })
 	}
 	for _, a := range todo.deleted {
 		rs.jobLog(&a.delivery).Info("a job was deleted while it ran, and is interrupted")

@@ -44,7 +44,8 @@ type Attempts interface {
 	Begin(d *queue.Delivery, settling func())
 	// Settling reports whether the handler has settled, or is settling, the delivery.
 	Settling(lease uint64) bool
-	// End notes that the attempt ended, and releases the job if it was not settled.
+	// End notes that the attempt ended, and releases the job if it was not settled. Its errors, and those of
+	// GiveBack, are a *queue.OwedError.
 	End(ctx context.Context, d *queue.Delivery, cause command.Cause, reason string) (released bool, err error)
 	// GiveBack releases a delivery that never started.
 	GiveBack(ctx context.Context, d *queue.Delivery) error
@@ -108,6 +109,7 @@ type Runners struct {
 	runners  map[*link.Conn]*runner
 	attempts map[uint64]*attempt     // by lease: running
 	handled  map[uint64]struct{}     // leases that were started or given back, until the state no longer has them
+	owed     map[uint64]*debt        // by lease: ends that are not committed yet (owed.go)
 	pending  map[uint64]pending      // leases that have no runner yet
 	view     view                    // when credits were counted last
 	ends     map[string]WorkerStatus // by worker: restarts and the last error; Status adds the rest
@@ -120,22 +122,24 @@ type Runners struct {
 	draining  bool
 	idle      chan struct{} // non-nil while Drain waits for the last attempt
 
-	wake chan struct{} // holds one signal: a runner came free, an attempt ended
-	quit chan struct{}
-	wg   sync.WaitGroup
+	wake  chan struct{} // holds one signal: a runner came free, an attempt ended
+	owing chan struct{} // holds one signal: there is a new debt
+	quit  chan struct{}
+	wg    sync.WaitGroup
 }
 
 // NewRunners starts to serve runners. Close stops it.
 func NewRunners(cfg Config) *Runners {
 	rs := &Runners{
 		cfg: cfg, runners: map[*link.Conn]*runner{}, reservers: map[*link.Conn]*reserver{},
-		attempts: map[uint64]*attempt{},
-		handled:  map[uint64]struct{}{}, pending: map[uint64]pending{}, programs: map[string]int{},
+		attempts: map[uint64]*attempt{}, owed: map[uint64]*debt{},
+		handled: map[uint64]struct{}{}, pending: map[uint64]pending{}, programs: map[string]int{},
 		ends: map[string]WorkerStatus{}, leaving: map[int]struct{}{},
-		wake: make(chan struct{}, 1), quit: make(chan struct{}),
+		wake: make(chan struct{}, 1), owing: make(chan struct{}, 1), quit: make(chan struct{}),
 	}
 	rs.set.Store(&settings{cfg.Workers, cfg.KillGrace})
-	rs.wg.Go(rs.run) // ended by Close
+	rs.wg.Go(rs.run)   // ended by Close
+	rs.wg.Go(rs.repay) // ended by Close
 	return rs
 }
 

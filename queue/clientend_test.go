@@ -1,0 +1,72 @@
+package queue_test
+
+import (
+	"errors"
+	"testing"
+
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+// payAfterOutage tries what is owed once more in vain, and then with a quorum.
+func (n *fakeNode) payAfterOutage(t *testing.T, err error) (released bool) {
+	t.Helper()
+	for _, n.err = range []error{command.ErrNotTaken, nil} {
+		owed, ok := errors.AsType[*queue.OwedError](err)
+		if !ok {
+			t.Fatalf("nothing is owed: %v", err)
+		}
+		released, err = owed.Again(t.Context())
+	}
+	want(t, "with a quorum", err, nil)
+	return released
+}
+
+// The handler's call got no quorum. The job ends as the handler asked, not as one that was left unsettled.
+func TestEndSettlesAsTheHandlerAsked(t *testing.T) {
+	t.Parallel()
+	for verb, reason := range map[string]string{"ack": "", "release": "max attempts exceeded", "fail": "reason"} {
+		c, n, session := fakeClient(t, queue.Definition{MaxAttempts: 1})
+		reported := ""
+		c.OnFail = func(_ *queue.Delivery, why string) { reported += why }
+		d := n.deliver(session)
+		c.Begin(d, nil)
+		n.err = command.ErrNotTaken
+		want(t, verb, settleVerbs(t, c)[verb]("q", d.ID()), n.err)
+
+		_, err := c.End(t.Context(), d, command.Unsettled, "not settled")
+		if n.payAfterOutage(t, err) {
+			t.Errorf("%s: the node released it", verb)
+		}
+		failed, err := c.Failed(t.Context(), "q", 1)
+		want(t, "the failed jobs", err, nil)
+		got := ""
+		if len(failed) > 0 {
+			got = failed[0].Reason
+		}
+		if st := n.stats("q"); got != reason || reported != reason || st.Counters.Acked+st.Counters.FailedTotal != 1 {
+			t.Errorf("%s: failed with %q, reported %q: %+v", verb, got, reported, st)
+		}
+	}
+}
+
+func TestOwedReleaseKeepsItsReasonAndOutput(t *testing.T) {
+	t.Parallel()
+	c, n, session := fakeClient(t, queue.Definition{MaxAttempts: 1})
+	d := n.deliver(session)
+	n.err = command.ErrNotTaken
+	n.payAfterOutage(t, c.GiveBack(t.Context(), d))
+
+	d = &n.machine.reserve("q", session, 1)[0]
+	c.Begin(d, nil)
+	c.Printed(d.Lease, "trace")
+	n.err = command.ErrOutcomeUnknown
+	_, err := c.End(t.Context(), d, command.Broke, "it threw")
+	if !n.payAfterOutage(t, err) {
+		t.Error("it was not released")
+	}
+	jobs, err := c.Failed(t.Context(), "q", 1)
+	if err != nil || len(jobs) != 1 || jobs[0].Reason != "it threw" || jobs[0].Output != "trace" {
+		t.Error(jobs, err)
+	}
+}
