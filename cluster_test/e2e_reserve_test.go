@@ -28,6 +28,7 @@ func TestE2EReserve(t *testing.T) {
 		"a fork":                   testReserveFork,
 		"signal handlers":          testReserveSignals,
 		"a time-out":               testReserveTimeOut,
+		"too much is held":         testReserveTooMuch,
 		"wrong arguments":          testReserveWrong,
 		"a time limit in the wait": testReserveTimeLimit,
 	} {
@@ -280,6 +281,22 @@ func testReserveTimeOut(t *testing.T, s *site) {
 	}
 	if f := s.failedList(t, "brief"); len(f) != 1 || f[0].Reason != "timed out after 300ms" {
 		t.Errorf("%+v", f)
+	}
+}
+
+// testReserveTooMuch holds jobs until the limit of a connection: the script gets null, and one warning.
+func testReserveTooMuch(t *testing.T, s *site) {
+	_, lines := s.script(t, `
+		set_error_handler(function ($_, $text) { echo $text, "\n"; });
+		for ($i = 0; $i < 33; $i++) pogo_queue_push('hoard', str_repeat('x', 1 << 20));
+		for ($i = 0; $i < 32; $i++) $job = json_decode(pogo_queue_reserve(['hoard'], 30));
+		echo pogo_queue_reserve(['hoard'], 3600), pogo_queue_reserve(['hoard']), "\n";
+		pogo_queue_ack('hoard', $job->id);
+		echo json_decode(pogo_queue_reserve(['hoard'], 30))->queue, "\n";`)
+	for _, want := range []string{"this script holds 32 unsettled jobs with 32 MiB", "nullnull", "hoard"} {
+		if got := lines(); !strings.Contains(got, want) {
+			t.Fatalf("%q, want %q", got, want)
+		}
 	}
 }
 

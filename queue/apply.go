@@ -39,6 +39,10 @@ func (s *State) afterCommand(env *Env) (err error) {
 }
 
 func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
+	if (c.Op == command.Push || c.Op == command.PushMany) && s.pushExceeds(env, c.Queue) {
+		return tooManyQueues, nil
+	}
+
 	switch c.Op {
 	case command.Push:
 		return s.push(env, c, c.Payload)
@@ -49,7 +53,7 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	case command.Tick:
 		return s.tick(env, c.Time)
 	case command.Define:
-		return s.define(c)
+		return s.define(env, c)
 	}
 
 	// All other commands are for a queue that exists.
@@ -118,11 +122,14 @@ func (s *State) addQueue(name string) *queueState {
 }
 
 // define applies the definitions of all queues. A queue that is no longer declared keeps its jobs,
-// but accepts no pushes.
-func (s *State) define(c *command.Command) (command.Result, error) {
+// but accepts no pushes. Definitions that would exceed MaxQueues change nothing.
+func (s *State) define(env *Env, c *command.Command) (command.Result, error) {
 	d, err := DecodeDefinitions(c.Definitions)
 	if err != nil {
 		return command.Result{}, err
+	}
+	if s.exceeds(env, s.missing(&d)) {
+		return tooManyQueues, nil
 	}
 
 	sameDefault := s.autoCreate == d.AutoCreate && string(s.defaults.encode()) == string(d.Default.encode())

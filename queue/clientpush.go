@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"fmt"
@@ -46,7 +47,7 @@ var ErrTooMany = fmt.Errorf("one call pushes at most %d jobs, with %d MiB and %d
 
 // Push adds a job, to be ready after delay (whole milliseconds, 0 for at once), and
 // returns its id. It fails with ErrShuttingDown, ErrPayloadTooLarge,
-// ErrPayloadNotUTF8, ErrUnknownQueue, ErrFull, or an error of Proposer; checked in
+// ErrPayloadNotUTF8, ErrUnknownQueue, ErrTooManyQueues, ErrFull, or an error of Proposer; checked in
 // that order.
 func (c *Client) Push(ctx context.Context, queue string, payload []byte, delay time.Duration) (command.JobID, error) {
 	pushed, err := c.PushWith(ctx, queue, payload, PushOptions{Delay: delay})
@@ -135,7 +136,7 @@ func (c *Client) push(ctx context.Context, cmd *command.Command, o *PushOptions)
 	case r.Code == command.TooLarge:
 		return Pushed{}, ErrPayloadTooLarge
 	}
-	return Pushed{}, ErrUnknownQueue
+	return Pushed{}, cmp.Or(Refusal(r), ErrUnknownQueue)
 }
 
 // maxQuoted is the largest payload as a JSON string, in bytes. A message on the link has room for

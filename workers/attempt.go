@@ -40,6 +40,7 @@ type attempt struct {
 	stuck       clock.Timer   // after an interrupt: kills its process if it has not ended
 	settled     time.Time     // when its handler began to settle it; zero: not yet
 	interrupted *interruption // nil until the node decides to interrupt it
+	counted     bool          // against the limits of held jobs (held.go)
 }
 
 // interruption says why the node interrupts an attempt.
@@ -100,6 +101,7 @@ func (rs *Runners) begin(r *runner, d queue.Delivery) *attempt {
 	rs.handled[d.Lease] = struct{}{}
 	if r.reserver != nil {
 		r.reserver.took(a)
+		rs.countHeld(a)
 	}
 	rs.cfg.Attempts.Begin(&a.delivery, func() { rs.settling(a) })
 	return a
@@ -212,6 +214,7 @@ func (rs *Runners) finish(a *attempt, cause command.Cause, reason string) (relea
 // dropAttempt forgets an attempt, and tells Drain when it was the last. mu is held.
 func (rs *Runners) dropAttempt(a *attempt) {
 	delete(rs.attempts, a.delivery.Lease)
+	rs.uncountHeld(a)
 	if len(rs.attempts) == 0 && rs.idle != nil {
 		close(rs.idle)
 		rs.idle = nil

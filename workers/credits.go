@@ -29,6 +29,7 @@ const quickReturn = 20 * time.Millisecond
 func (rs *Runners) settling(a *attempt) {
 	rs.mu.Lock()
 	a.settled = rs.cfg.Clock.Now()
+	rs.uncountHeld(a)
 	r := a.runner
 	r.almostFree = r.running == a && r.quick && a.interrupted == nil && !rs.leavesLocked(r) && rs.view.fresh
 	if !a.runner.almostFree {

@@ -22,11 +22,13 @@ import (
 
 // reserver is a connection that has asked for a delivery.
 type reserver struct {
-	waiting *runner // of the call that waits; nil: none does
-	queues  []string
-	noWait  bool // that call has a wait of 0: it takes only a job that is ready now
-	timer   clock.Timer
-	held    map[uint64]*attempt // by lease
+	waiting    *runner // of the call that waits; nil: none does
+	queues     []string
+	noWait     bool // that call has a wait of 0: it takes only a job that is ready now
+	timer      clock.Timer
+	held       map[uint64]*attempt // by lease
+	holding    holding             // those that count against the limits (held.go)
+	quietUntil time.Duration       // its script gets no warning before, by Clock.Mono
 	// Deliveries that were settled. queue.Client remembers them until the next call, so a repeated
 	// ack, release or fail gets the same answer as the first.
 	settled []queue.Delivery
@@ -48,7 +50,7 @@ var nothing = []byte("null")
 // Reserve is a connection's call for one delivery, from the first of the queues that has a job. The
 // answer is 1 and the delivery's message, or 1 and "null" if no job came within wait. A draining
 // node answers 0 and "null". The connection holds the delivery until it is settled, or until
-// Closed, Next or the job's time-out frees it.
+// Closed, Next or the job's time-out frees it. If it holds too much, the answer is 5, now and then with a warning.
 func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration) error {
 	noWait := wait <= 0
 	empty := noWait && !rs.anyReady(queues)
@@ -65,6 +67,11 @@ func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration) er
 	settled := res.settled
 	res.settled = nil
 
+	if r := rs.refusalLocked(res); r != nil {
+		rs.mu.Unlock()
+		rs.forget(settled)
+		return rs.refuse(c, queues, r)
+	}
 	if rs.draining || empty {
 		code := int32(1)
 		if rs.draining {

@@ -118,9 +118,11 @@ type Runners struct {
 	nextName int                     // where recent is written next
 	leaving  map[int]struct{}        // process ids of hosts that get no new jobs
 	// Connections that have asked for a delivery (reserve.go).
-	reservers map[*link.Conn]*reserver
-	draining  bool
-	idle      chan struct{} // non-nil while Drain waits for the last attempt
+	reservers  map[*link.Conn]*reserver
+	holding    holding       // what they hold together (held.go)
+	quietUntil time.Duration // no refusal is logged before, by Clock.Mono
+	draining   bool
+	idle       chan struct{} // non-nil while Drain waits for the last attempt
 
 	wake  chan struct{} // holds one signal: a runner came free, an attempt ended
 	owing chan struct{} // holds one signal: there is a new debt

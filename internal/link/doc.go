@@ -64,7 +64,8 @@
 //	NextTask      pool, task, outcome, result              1 and a task, or 0: leave the loop
 //	TaskEnded     pool, task, outcome, result, status      1
 //	Reserve       queues (one a line), wait  1 and a message, "null" for none; 0 and "null": the
-//	                                         node is draining; 6 and an error message; wait in ms
+//	                                         node is draining; 6 and an error message; 5 and a warning,
+//	                                         or nothing: too many jobs are held; wait in ms
 //	Publish       app, channel, event, data  a code of the WebSocket functions
 //	Broadcast     app, channels, event, data           likewise; channels are a JSON list
 //	PublishWith   app, channels, event, data, except   likewise; except is a socket id, "" for none

@@ -227,7 +227,7 @@ func code(err error) command.Code {
 		return command.TooLarge
 	case errors.Is(err, queue.ErrShuttingDown):
 		return command.ShuttingDown
-	case errors.Is(err, queue.ErrUnknownQueue):
+	case errors.Is(err, queue.ErrUnknownQueue), errors.Is(err, queue.ErrTooManyQueues):
 		return command.UnknownQueue
 	}
 	return command.Failure

@@ -32,6 +32,7 @@ var outcomes = []struct {
 	{command.ErrClosed, 5},
 	{errors.New("anything else"), 5},
 	{queue.ErrUnknownQueue, 6},
+	{queue.ErrTooManyQueues, 6},
 }
 
 func request(op link.Op, name string) link.Builder { return link.Request(nil, op).String(name) }

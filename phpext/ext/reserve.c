@@ -7,6 +7,7 @@
 
 #define MAX_WAIT 86400.0 /* seconds */
 #define SLACK_MS 3000    /* how late the node may answer: even without a wait it may take a second */
+#define REFUSED_MS 50    /* the pause of a refused call that has a wait, so that its loop does not spin */
 
 /* Writes the names one per line. False: an exception. */
 static bool take_names(smart_str *names, HashTable *queues) {
@@ -33,6 +34,20 @@ static bool take_names(smart_str *names, HashTable *queues) {
   return true;
 }
 
+/* The script holds too many jobs. The node sends a warning only now and then. */
+static void refused(zval *return_value, pogo_link *l, const pogo_answer *a, int64_t wait) {
+  if (a->len) {
+    php_error_docref(NULL, E_WARNING, "%.*s", (int)MIN(a->len, 500), a->body);
+  }
+  if (wait > 0 && !EG(exception)) {
+    (void)pogo_pause(l, (int)MIN(wait, REFUSED_MS), POGO_WAIT_HANDLERS);
+  }
+  if (EG(exception)) {
+    RETURN_THROWS();
+  }
+  RETURN_STRING("null");
+}
+
 /* Asks until there is an answer or the time is over, because a node that is down or shutting down
  * may come back in time. A host does not wait for a node that is shutting down. */
 static void reserve(zval *return_value, const zend_string *names, int64_t wait) {
@@ -54,6 +69,10 @@ static void reserve(zval *return_value, const zend_string *names, int64_t wait) 
     if (o == POGO_ANSWERED && a.code == POGO_CODE_UNKNOWN) {
       zend_argument_value_error(1, "%.*s", (int)MIN(a.len, 500), a.body);
       RETURN_THROWS();
+    }
+    if (o == POGO_ANSWERED && a.code == POGO_CODE_BACKEND) {
+      refused(return_value, l, &a, left);
+      return;
     }
 
 #ifdef POGO_STATIC

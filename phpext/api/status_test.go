@@ -1,0 +1,26 @@
+package api
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+	"time"
+
+	"pogod/internal/link"
+	"pogod/queue"
+)
+
+// A new field of the status must leave room for the most queues, each with the longest name and a million in every
+// figure. JSON doubles a quote, and no valid character takes more.
+func TestStatusOfTheMostQueuesFitsAnAnswer(t *testing.T) {
+	t.Parallel()
+	st := queue.Stats{Name: strings.Repeat(`"`, queue.MaxQueueName), OldestPending: time.UnixMilli(1763849472123)}
+	one, err := json.Marshal(st.Status(false))
+	if err != nil {
+		t.Fatal(err)
+	}
+	each := len(strings.ReplaceAll(string(one), ":0", ":1000000")) + len(",")
+	if size := queue.MaxQueues*each + len(`{"ready":false,"queues":[]}`); size+4 > link.MaxFrame {
+		t.Errorf("%d bytes for each queue, %d in all", each, size)
+	}
+}
