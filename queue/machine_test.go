@@ -29,6 +29,7 @@ type machine struct {
 	state   *queue.State
 	now     int64
 	room    int // of each entry
+	level   uint64
 	counter uint64
 	live    map[uint64]bool
 	buf     []byte
@@ -37,6 +38,7 @@ type machine struct {
 func newMachine(t tester, path string) *machine {
 	t.Helper()
 	m := &machine{t: t, path: path, state: queue.NewState(), room: queue.EntryBudget, live: map[uint64]bool{}}
+	m.level = command.MaxLevel()
 	m.open()
 	return m
 }
@@ -70,7 +72,10 @@ func (m *machine) tx() *storage.Tx {
 
 func (m *machine) env() *queue.Env {
 	m.t.Helper()
-	return &queue.Env{Tx: m.tx(), Now: m.now, Counter: &m.counter, Live: m.isLive, Node: nodeOf, Budget: m.room}
+	return &queue.Env{
+		Tx: m.tx(), Now: m.now, Counter: &m.counter, Live: m.isLive, Node: nodeOf, Budget: m.room,
+		Features: command.At(m.level),
+	}
 }
 
 func nodeOf(session uint64) string { return strconv.FormatUint(session, 10) }

@@ -86,6 +86,7 @@ const (
 )
 
 type modelQueue struct {
+	number         uint64
 	name           string
 	limits         modelLimits
 	declared, auto bool
@@ -99,7 +100,9 @@ type modelQueue struct {
 }
 
 type model struct {
-	room     int // bytes of jobs that an entry may move
+	level    uint64
+	made     uint64 // queues, ever
+	room     int    // bytes of jobs that an entry may move
 	now      int64
 	last     uint64 // the greatest id or lease that was seen
 	turn     int
@@ -152,7 +155,8 @@ func (m *model) queue(name string) *modelQueue {
 }
 
 func (m *model) add(name string) *modelQueue {
-	q := &modelQueue{name: name}
+	m.made++
+	q := &modelQueue{name: name, number: m.made}
 	m.queues = append(m.queues, q)
 	return q
 }
@@ -446,27 +450,7 @@ func (m *model) tick(inherited int64) command.Result {
 		m.release(j, command.TimedOut, 0, modelTimeoutReason(j.deadline-j.reservedAt-5000))
 	}
 	answer := command.Result{Code: command.Accepted}
-	for _, q := range slices.Clone(m.queues) {
-		m.expireAll(q, r)
-		for _, j := range m.in(q, isDelayed) {
-			if j.due <= m.now && r.take(j) {
-				m.ready(j)
-			}
-		}
-		for _, j := range slices.Backward(m.in(q, isFailed)) { // the oldest first
-			if m.keeps(j) || !r.take(j) {
-				break
-			}
-			m.drop(j)
-			q.counters[trimmed]++
-			answer.Next++
-		}
-		m.trimCompleted(q, r)
-		m.forgetPushes(q, r)
-		if q.auto && q.checkIdle <= m.now && r.take(&modelJob{}) && m.looks(q) {
-			answer.To++
-		}
-	}
+	m.takeTurns(r, &answer)
 	answer.Count, m.cutShort = uint64(r.moved), r.spent()
 	return answer
 }

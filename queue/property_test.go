@@ -42,6 +42,8 @@ func TestStateAgreesWithModel(t *testing.T) {
 		p.m.room = rapid.SampledFrom([]int{queue.EntryBudget, 60}).Draw(rt, "room")
 		p.model.room = p.m.room
 		p.model.now = p.m.now
+		p.m.level = rapid.Uint64Range(1, 2).Draw(rt, "level")
+		p.model.level = p.m.level
 		defer func() {
 			_ = p.m.store.Close()
 			remove(path)

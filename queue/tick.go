@@ -29,28 +29,24 @@ func (s *State) tick(env *Env, inherited int64) (command.Result, error) {
 
 	var needless []*queueState
 	trimmed := uint64(0)
-	for slot, due := range s.queues.due {
-		if a.spent() {
-			break
-		}
-		if due > env.Now {
-			continue
-		}
-		q := s.queues.all[slot]
+	err := a.share(s.queues.dueBy(env.Now), func(q *queueState, a *allowance) (done bool, err error) {
 		before := q.counters.Trimmed
-		err := errors.Join(
+		err = errors.Join(
 			s.expire(env, q, a), q.promote(env, a), q.trim(env, a), q.trimCompleted(a), q.forgetPushes(env, a))
-		if err != nil {
-			return command.Result{}, err
-		}
 		trimmed += q.counters.Trimmed - before
-		if q.idleCheckDue() <= env.Now && !a.spent() {
+
+		done = !a.spent()
+		if done && q.idleCheckDue() <= env.Now {
 			a.moved++ // it is rewritten, or removed
 			if q.checkIdle(env) {
 				needless = append(needless, q)
 			}
 		}
 		q.updateDue()
+		return done, err
+	})
+	if err != nil {
+		return command.Result{}, err
 	}
 
 	r := command.Result{Code: command.Accepted, Count: uint64(a.moved), Next: trimmed, To: uint64(len(needless))}
