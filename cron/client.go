@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"pogod/internal/command"
@@ -61,6 +62,8 @@ type Status struct {
 	LastEnded    Run
 	Failed       uint64    // runs
 	FailingSince time.Time // zero: no run has failed since the last successful one
+
+	Uncomputable string // why this node cannot compute the slots; "": it can
 }
 
 // Delay is how long after each slot its job is due: a fixed fraction of the schedule's jitter.
@@ -79,7 +82,7 @@ func (x *schedule) status() Status {
 		Fired: x.fired, Missed: x.missed, Skipped: x.skipped,
 		LastEnded: x.lastEnded, Failed: x.failed, FailingSince: moment(x.failingSince),
 		Last: moment(x.last.slot), FiredAt: moment(x.last.at), Job: x.last.job,
-		LastMissed: moment(x.lastMissed.slot), MissedReason: x.lastMissed.reason,
+		LastMissed: moment(x.lastMissed.slot), MissedReason: x.lastMissed.reason, Uncomputable: x.uncomputable,
 	}
 	if x.ahead && !x.paused && x.slot != Never {
 		st.Next = moment(x.slot)
@@ -108,10 +111,11 @@ func (s *State) All() []Status {
 type Client struct {
 	proposer Proposer
 	reader   Reader
+	found    atomic.Pointer[[]Uncomputable] // by the last Survey
 }
 
 // NewClient returns a client.
-func NewClient(p Proposer, r Reader) *Client { return &Client{p, r} }
+func NewClient(p Proposer, r Reader) *Client { return &Client{proposer: p, reader: r} }
 
 // All returns all schedules, by name. It shows what this node's own calls have done.
 func (c *Client) All(ctx context.Context) (all []Status, err error) {

@@ -2,6 +2,7 @@ package cron
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"hash/crc32"
 	"maps"
@@ -62,11 +63,18 @@ const MaxPayload = 64 << 10
 // MaxName is the longest name of a schedule, in bytes.
 const MaxName = 128
 
+// errZone is returned for a time zone that this node lacks. Other nodes may have it.
+var errZone = errors.New("this node does not know the time zone")
+
 // rule returns when the schedule is due.
 func (d *Definition) rule(id string) (*slots.Rule, error) {
-	return slots.Parse(slots.Spec{
+	r, err := slots.Parse(slots.Spec{
 		Name: id, Cron: d.Cron, Every: d.Every, At: d.At, Timezone: d.Timezone, Exclude: strings.Fields(d.Exclude),
 	})
+	if errors.As(err, new(slots.ZoneError)) {
+		return nil, fmt.Errorf("%w %q", errZone, d.Timezone)
+	}
+	return r, err
 }
 
 // delay is how long after its slot a job is due, in milliseconds.
@@ -125,10 +133,18 @@ func Within(encoded string, f *command.Features) string {
 		return encoded // Check refuses it
 	}
 	d.Options = string(tagged.Only([]byte(d.Options), f.Options.Has))
+
+	if d.Overlap == OverlapReplace && !f.Follows(command.ReplacementTakesKey) { // the key would block the replacement
+		if o, err := command.DecodeOptions([]byte(d.Options)); err == nil && o.UniqueKey != "" {
+			o.UniqueKey, o.UniqueFor = "", 0
+			d.Options = string(o.Encode())
+		}
+	}
 	return d.Encode()
 }
 
-// Check checks that every node can apply these definitions and compute their slots. encoded is keyed by id.
+// Check checks that every node can apply these definitions and parse their times. encoded is keyed by id. Any time zone
+// passes: the node whose file names it knows it, and a leader that does not must still accept other changes.
 func Check(encoded map[string]string) error {
 	named := make(map[string]string, len(encoded))
 	for _, id := range slices.Sorted(maps.Keys(encoded)) {
@@ -156,6 +172,9 @@ func (d *Definition) check(id string) error {
 	if _, err := command.DecodeOptions([]byte(d.Options)); err != nil {
 		return err
 	}
-	_, err := d.rule(id)
+
+	inUTC := *d
+	inUTC.Timezone = ""
+	_, err := inUTC.rule(id)
 	return err
 }

@@ -5,7 +5,7 @@ type line []*schedule
 
 func (x *schedule) due() int64 {
 	switch {
-	case x.paused || x.slot == Never:
+	case x.paused || x.slot == Never || x.uncomputable != "":
 		return Never
 	case !x.ahead:
 		return x.slot

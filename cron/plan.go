@@ -33,7 +33,7 @@ type Planner struct {
 }
 
 // Plan returns the commands for the schedules that State.Due named at that time. If no job can be pushed now, full says
-// why.
+// why. A schedule that this node cannot compute gets no command.
 func (p *Planner) Plan(due []Due, now int64, full string) (steps []Step) {
 	fires, bytes := 0, 0
 	for i := range due {
@@ -58,8 +58,8 @@ func (p *Planner) Plan(due []Due, now int64, full string) (steps []Step) {
 // planOne goes from slot to slot, up to now.
 func (p *Planner) planOne(d *Due, now int64, full string, most int) (steps []Step) {
 	rule, err := p.rule(d)
-	if err != nil { // no leader accepts such a definition
-		return []Step{skip(d.Number, d.Slot, Never, 1, err.Error())}
+	if err != nil {
+		return nil // another leader may be able to
 	}
 	now -= d.Definition.delay(d.ID)
 	slot := d.Slot

@@ -62,7 +62,7 @@ func (p pushes) Push(_ string, _ *cron.Definition, payload []byte) (command.Resu
 }
 
 func (pushes) Progress(string, command.JobID) (waits, runs bool, err error) { return false, false, nil }
-func (pushes) Delete(string, command.JobID) error                           { return nil }
+func (pushes) MakeWay(*cron.Definition, command.JobID) error                { return nil }
 func (pushes) DropRuns(string) error                                        { return nil }
 
 func (w *world) define(all map[string]cron.Definition) {

@@ -32,8 +32,8 @@ type Queues interface {
 	Push(id string, d *Definition, payload []byte) (command.Result, error)
 	// Progress says whether a job waits or runs.
 	Progress(queue string, job command.JobID) (waits, runs bool, err error)
-	// Delete deletes a job, or asks it to stop.
-	Delete(queue string, job command.JobID) error
+	// MakeWay deletes a job, or asks it to stop, so that the next Push of that definition replaces it.
+	MakeWay(d *Definition, job command.JobID) error
 	// DropRuns removes a queue with its jobs, if it is a queue of runs.
 	DropRuns(queue string) error
 }
@@ -72,6 +72,10 @@ type schedule struct {
 	lastEnded    Run
 	failed       uint64 // runs
 	failingSince int64  // the end of the first run that failed since the last successful one; 0: none did
+
+	// What this node knows of its times. It is not stored, and no command depends on it.
+	surveyed     bool
+	uncomputable string // why this node cannot compute the slots; "": it can, or has not tried
 
 	place int // in line
 	dirty bool
@@ -185,7 +189,7 @@ func (s *State) ids() []string { return slices.Sorted(maps.Keys(s.byID)) }
 func (s *State) number(env *Env, x *schedule) {
 	delete(s.byNumber, x.number)
 	*env.Counter++
-	x.number = *env.Counter
+	x.number, x.surveyed, x.uncomputable = *env.Counter, false, ""
 	s.byNumber[x.number] = x
 }
 
@@ -289,7 +293,7 @@ func (x *schedule) pushSlot(env *Env, late int64) (command.Result, error) {
 	case err != nil || !waits && !runs:
 	case x.def.Overlap == OverlapReplace:
 		if runs || !x.def.takesTurn(x.last.at-x.def.delay(x.id)-x.last.slot) {
-			err = env.Queues.Delete(x.def.Queue, x.last.job)
+			err = env.Queues.MakeWay(&x.def, x.last.job)
 		}
 	case x.def.Overlap == OverlapSkip || waits:
 		return command.Result{Code: command.Accepted, Duplicate: true, Job: x.last.job}, nil
@@ -353,7 +357,8 @@ type Due struct {
 	taken spans // those after Slot
 }
 
-// Due returns schedules that are due by a time, the longest due first; limit bounds how many.
+// Due returns schedules that are due by a time, the longest due first; limit bounds how many. Like Next, it
+// leaves out those that this node cannot compute.
 func (s *State) Due(now int64, limit int) (all []Due) {
 	var look func(place int)
 	look = func(place int) { // children in the heap are not due before their parent

@@ -70,6 +70,32 @@ func (s *State) Progress(env *Env, queue string, id command.JobID) (waits, runs 
 	return r.Job != nil, s.running(q, id) != nil, err
 }
 
+// MakeWay deletes the job of a schedule, or asks it to stop, for a new job with these encoded options. A job that is
+// stopping gives up its unique key at once. If a third job holds the new job's key, the old job stays: nothing would
+// replace it. The queue must exist.
+func (s *State) MakeWay(env *Env, queue string, id command.JobID, options []byte) error {
+	if env.Features.Follows(command.ReplacementTakesKey) {
+		o, err := command.DecodeOptions(options)
+		if err != nil {
+			return err
+		}
+		q := s.queues.byName[queue]
+		holder, err := q.uniqueClaim(env, o.UniqueKey)
+		if err != nil || holder.exists() && holder.job != id {
+			return err
+		}
+
+		if j := s.running(q, id); j != nil {
+			if err := q.freeUnique(env.Tx, j); err != nil {
+				return err
+			}
+		}
+	}
+
+	_, err := s.Apply(env, &command.Command{Op: command.Delete, Queue: queue, Job: id})
+	return err
+}
+
 // DropRuns removes a queue of runs with all its jobs. Running jobs lose their leases. Any other
 // queue stays.
 func (s *State) DropRuns(env *Env, queue string) error {

@@ -22,10 +22,16 @@ type runner struct {
 
 func newRunner(t *testing.T, d cron.Definition) *runner {
 	t.Helper()
+	return newRunnerAt(t, command.MaxLevel(), d)
+}
+
+func newRunnerAt(t *testing.T, level uint64, d cron.Definition) *runner {
+	t.Helper()
 	path := filepath.Join(t.TempDir(), "data")
 	r := &runner{applier: newApplier(t, path), path: path}
 	t.Cleanup(func() { _ = r.fsm.Close() })
 
+	r.leader(command.Command{Op: command.SetLevel, Number: level})
 	r.session = r.leader(command.Command{Op: command.OpenSession, Node: "n", Number: 1}).Session
 	d.Every, d.Queue, d.Payload, d.Window = time.Minute, runsOfA, cron.Slot, time.Hour
 	r.define(map[string]string{"a": d.Encode()})
@@ -144,5 +150,56 @@ func TestReplaceSparesARunThatIsCaughtUpWith(t *testing.T) {
 			t.Fatalf("%q runs, want %s", got, want)
 		}
 		r.end(command.Ack)
+	}
+}
+
+func replacing(o command.Options) cron.Definition {
+	return cron.Definition{Overlap: cron.OverlapReplace, Options: string(o.Encode())}
+}
+
+// runNow is a manual run.
+func (r *runner) runNow() command.Result {
+	number := r.fsm.DueSlots(cron.Never, 1)[0].Number
+	return r.leader(command.Command{Op: command.RunSchedule, Number: number, Queue: runsOfA})
+}
+
+// Slot 2 replaces a job that runs, and slot 3 one that waits.
+func TestAReplacementTakesTheUniqueKey(t *testing.T) {
+	t.Parallel()
+	for level, want := range map[uint64]string{
+		1: "[1 1! 1!], then []; 2 skipped; the key is held: false",
+		2: "[1 1! 1!], then [3]; 0 skipped; the key is held: true",
+	} {
+		r := newRunnerAt(t, level, replacing(command.Options{UniqueKey: "k"}))
+		before := []string{r.minute(1), r.minute(2), r.minute(3)}
+		r.end(command.Release)
+		got := fmt.Sprintf("%v, then [%s]; %d skipped; the key is held: %t",
+			before, r.minute(3), r.status().Skipped, r.runNow().Duplicate)
+		if got != want {
+			t.Errorf("level %d: %s, want %s", level, got, want)
+		}
+	}
+}
+
+func TestARunIsNotStoppedForASlotThatIsSkipped(t *testing.T) {
+	t.Parallel()
+	r := newRunner(t, replacing(command.Options{UniqueKey: "k", UniqueFor: 45 * time.Second}))
+	r.minute(1)
+	r.time += 50_000
+	if r.runNow().Duplicate {
+		t.Fatal("the key outlasts unique_for")
+	}
+	if running := r.minute(2); running != "1" || r.status().Skipped != 1 {
+		t.Errorf("[%s] runs, and %d slots are skipped", running, r.status().Skipped)
+	}
+}
+
+func TestTheKeyOfAReplacementIsHeldBack(t *testing.T) {
+	t.Parallel()
+	keyed := replacing(command.Options{UniqueKey: "k", UniqueFor: time.Hour, Timeout: time.Minute})
+	for level, want := range map[uint64]cron.Definition{1: replacing(command.Options{Timeout: time.Minute}), 2: keyed} {
+		if got := cron.Within(keyed.Encode(), command.At(level)); got != want.Encode() {
+			t.Errorf("level %d: %q, want %q", level, got, want.Encode())
+		}
 	}
 }

@@ -38,9 +38,8 @@ func (s scheduleQueues) Progress(name string, job command.JobID) (waits, runs bo
 	return s.f.queue.Progress(&s.f.env, name, job)
 }
 
-func (s scheduleQueues) Delete(name string, job command.JobID) error {
-	_, err := s.f.queue.Apply(&s.f.env, &command.Command{Op: command.Delete, Queue: name, Job: job})
-	return err
+func (s scheduleQueues) MakeWay(d *cron.Definition, job command.JobID) error {
+	return s.f.queue.MakeWay(&s.f.env, d.Queue, job, []byte(d.Options))
 }
 
 func (s scheduleQueues) DropRuns(name string) error { return s.f.queue.DropRuns(&s.f.env, name) }

@@ -114,8 +114,16 @@ func parseZone(name string) (*time.Location, error) {
 		zones.Store(name, zone)
 		return zone, nil
 	}
-	hint := didYouMean(likelyZone(name))
-	return nil, fmt.Errorf(`must be the name of a time zone, such as "Europe/Lisbon" or "UTC", not %q%s`, name, hint)
+	return nil, ZoneError(name)
+}
+
+// ZoneError is the name of a time zone that this machine does not know.
+type ZoneError string
+
+// Error is slow, because it tries hundreds of similar names.
+func (e ZoneError) Error() string {
+	hint := didYouMean(likelyZone(string(e)))
+	return fmt.Sprintf(`must be the name of a time zone, such as "Europe/Lisbon" or "UTC", not %q%s`, string(e), hint)
 }
 
 func parseEvery(d time.Duration) (*Rule, error) {

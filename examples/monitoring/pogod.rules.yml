@@ -97,6 +97,13 @@ groups:
         annotations:
           summary: "The clock of {{ $labels.member }} is {{ $value | humanizeDuration }} off"
           next: "pogod cluster clock"
+      - alert: PogodScheduleUncomputable
+        expr: pogod_schedules_uncomputable > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "A schedule does not fire while the node at {{ $labels.instance }} leads"
+          next: "pogod doctor"
       - alert: PogodQueuesDiffer
         expr: pogod_definitions_differ == 1
         for: 1h

@@ -31,6 +31,7 @@ tests:
         values: '100000000x2000'
       - { series: 'pogod_clock_offset_seconds{job="pogod", instance="node1:8082", member="b"}', values: '-3x2000' }
       - { series: 'pogod_definitions_differ{job="pogod", instance="node1:8082"}', values: '1x2000' }
+      - { series: 'pogod_schedules_uncomputable{job="pogod", instance="node1:8082"}', values: '1x2000' }
     promql_expr_test:
       - expr: ALERTS{alertname="PogodDown", alertstate="firing"}
         eval_time: 3h
@@ -104,6 +105,12 @@ tests:
         eval_time: 3h
         exp_samples:
           - labels: 'ALERTS{alertname="PogodClockOff", alertstate="firing", severity="warning", member="b"}'
+            value: 1
+      - expr: ALERTS{alertname="PogodScheduleUncomputable", alertstate="firing"}
+        eval_time: 3h
+        exp_samples:
+          - labels: 'ALERTS{alertname="PogodScheduleUncomputable", alertstate="firing", severity="warning",
+              job="pogod", instance="node1:8082"}'
             value: 1
       - expr: ALERTS{alertname="PogodQueuesDiffer", alertstate="firing"}
         eval_time: 3h

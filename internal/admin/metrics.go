@@ -153,6 +153,8 @@ var (
 	scheduleTook    = gauge("cluster_schedule_duration_seconds", "How long the last run took, if any.", "schedule")
 	scheduleFailing = gauge("cluster_schedule_failing_since_timestamp_seconds",
 		"When the first run failed after the last successful one; absent if none has.", "schedule")
+	schedulesUncomputable = gauge("schedules_uncomputable",
+		"Schedules whose slots this node cannot compute. They do not fire while it leads.")
 
 	workerProcesses = gauge("worker_processes", "Processes of the worker on this node, by state.",
 		"worker", "state")
@@ -361,6 +363,7 @@ func (s sink) queues(all []Queue) {
 }
 
 func (s sink) schedules(all []Schedule) {
+	uncomputable := 0.0
 	for _, x := range all {
 		s.put(scheduleFired, float64(x.Fired), x.Name)
 		s.put(scheduleMissed, float64(x.Missed), x.Name)
@@ -376,7 +379,9 @@ func (s sink) schedules(all []Schedule) {
 			s.put(scheduleTook, float64(x.LastRun.DurationMS)/1000, x.Name)
 		}
 		s.moment(scheduleFailing, x.FailingSince, time.Second, x.Name)
+		uncomputable += flag(x.Uncomputable != "")
 	}
+	s.put(schedulesUncomputable, uncomputable)
 }
 
 func (s sink) pool(p Pool) {

@@ -62,6 +62,8 @@ type Schedule struct {
 	Failed       uint64     `json:"failed"`        // runs
 	FailingSince *time.Time `json:"failing_since"` // null: no run has failed since the last success
 	LastRun      *Run       `json:"last_run"`      // the last finished run; null: none
+
+	Uncomputable string `json:"uncomputable"` // why this node cannot compute its slots; "": it can
 }
 
 // Run is one job of a schedule. Everybody who may see /status may see it.

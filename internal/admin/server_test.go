@@ -130,7 +130,8 @@ var some = func(_ context.Context, o StatusOptions) (*Status, error) {
 		Schedules: []Schedule{
 			{
 				Name: "report", Cron: "0 9 * * *", Timezone: "Europe/Lisbon", Queue: "mail", NextAt: &at,
-				Refused: "queue mail is full", Fired: 5, Missed: 2, LastSlot: &at, LastFiredAt: &at, LastJob: "1-2",
+				Uncomputable: "no zone",
+				Refused:      "queue mail is full", Fired: 5, Missed: 2, LastSlot: &at, LastFiredAt: &at, LastJob: "1-2",
 				LateMS: 1500, LastMissed: &at, MissedReason: "late",
 			},
 			{

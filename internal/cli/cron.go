@@ -71,6 +71,9 @@ func schedules(w io.Writer, list []admin.Schedule, now time.Time, p paint) {
 		if s.Refused != "" {
 			p.line(w, red, "%s is due and cannot be fired: %s", clean(s.Name), clean(s.Refused))
 		}
+		if s.Uncomputable != "" {
+			p.line(w, red, "%s does not fire while this node leads: %s", clean(s.Name), clean(s.Uncomputable))
+		}
 		if s.FailingSince != nil {
 			const failing = `%s has been failing for %s: "pogod cron history %[1]s" says why`
 			p.line(w, red, failing, clean(s.Name), age(now, s.FailingSince))

@@ -153,7 +153,7 @@ func (s *Schedule) misfit(t *value) (key, why string) {
 		return "overlap", `"queue" needs a script, a worker or a command: for a pushed job, use "skip"`
 	case s.UniqueFor > 0 && s.UniqueKey == "":
 		return "unique_for", "needs a unique_key"
-	case s.UniqueKey != "" && (s.Overlap == OverlapQueue || s.Overlap == OverlapReplace):
+	case s.UniqueKey != "" && s.Overlap == OverlapQueue:
 		return "unique_key", "would block the job that overlap allows: remove one"
 	}
 	return "", ""

@@ -27,6 +27,7 @@ func (n *node) Notes() []string {
 	}
 
 	all = append(all, n.noteDiffers(), n.noteApps(), n.noteLevel(), n.noteReplaced())
+	all = append(all, noteUncomputable(n.cron.Uncomputable()))
 	if n.cluster != nil {
 		if expires, err := n.cluster.Certificate(); err != nil {
 			all = append(all, fmt.Sprintf("the certificate of this node, which expires at %s, "+
@@ -77,6 +78,7 @@ type watch struct {
 	certified  time.Time            // when certificates were last checked
 	expired    map[string]uint64    // how many jobs had expired, by queue; nil before the first check
 	counted    time.Time            // when expired jobs were last counted
+	resurveyed time.Time            // when the schedules that cannot be computed were last tried
 }
 
 // logOnce logs text when the note on a subject appears. When text becomes "", it logs the message over.
@@ -91,13 +93,14 @@ func (n *node) logOnce(w *watch, of, text, over string, log func(string, ...any)
 	}
 }
 
-// logConditions logs changes in the notes on definitions, apps, time, disk and programs.
+// logConditions logs changes in the notes on definitions, schedules, apps, time, disk and programs.
 func (n *node) logConditions(w *watch) {
 	differs := n.noteDiffers()
 	if differs != "" && differs != w.logged["queues"] {
 		delete(w.logged, "queues") // other queues differ now: say so again
 	}
 	n.logOnce(w, "queues", differs, "the queues match this node's configuration again", n.log.Warn)
+	n.logSchedules(w, time.Now())
 	n.logOnce(w, "apps", n.noteApps(), "the connected nodes have the same WebSocket apps again", n.log.Warn)
 
 	n.logOnce(w, "time", aheadNote(n.Clock()), "cluster time is no longer ahead of the clocks by more than an hour",

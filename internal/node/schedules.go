@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"time"
 
@@ -83,7 +84,7 @@ func scheduleDoc(s cron.Status) admin.Schedule {
 		LastSlot: timeOrNil(s.Last), LastFiredAt: timeOrNil(s.FiredAt),
 		LastMissed: timeOrNil(s.LastMissed), MissedReason: s.MissedReason,
 		ID: s.ID, JitterMS: s.Delay().Milliseconds(), Skipped: s.Skipped,
-		Failed: s.Failed, FailingSince: timeOrNil(s.FailingSince),
+		Failed: s.Failed, FailingSince: timeOrNil(s.FailingSince), Uncomputable: s.Uncomputable,
 	}
 
 	if s.LastEnded.Outcome != cron.Open {
@@ -96,6 +97,40 @@ func scheduleDoc(s cron.Status) admin.Schedule {
 		doc.LastJob, doc.LateMS = s.Job.String(), s.Late().Milliseconds()
 	}
 	return doc
+}
+
+// resurveyEvery is how often the node tries again the schedules that it cannot compute.
+const resurveyEvery = 10 * time.Second
+
+// logSchedules looks for schedules that this node cannot compute, and logs when they change.
+func (n *node) logSchedules(w *watch, now time.Time) {
+	survey := n.cron.Survey
+	if now.Sub(w.resurveyed) >= resurveyEvery {
+		survey, w.resurveyed = n.cron.Resurvey, now
+	}
+	if survey() != nil {
+		return // the state cannot be read now
+	}
+
+	note := noteUncomputable(n.cron.Uncomputable())
+	if note != "" && note != w.logged["schedules"] {
+		delete(w.logged, "schedules") // they are others now: say so again
+	}
+	n.logOnce(w, "schedules", note, "this node can compute all schedules again", n.log.Error)
+}
+
+// noteUncomputable names the first schedule that this node cannot compute. It returns "" if there is none.
+func noteUncomputable(all []cron.Uncomputable) string {
+	if len(all) == 0 {
+		return ""
+	}
+	more := ""
+	if len(all) > 1 {
+		more = fmt.Sprintf(`. The same goes for %d more, which "pogod cron ls" names`, len(all)-1)
+	}
+	return fmt.Sprintf(`schedule %q does not fire while this node leads: %s%s. `+
+		`Give this node the same tzdata and pogod as the others; until then, "pogod cluster transfer" lets another lead`,
+		all[0].Name, all[0].Why, more)
 }
 
 // NextSlots implements admin.Schedules.

@@ -129,23 +129,35 @@ type fakeState struct {
 	sessions map[uint64]string
 	applied  uint64
 	features *command.Features
-	slots    []cron.Due // that are due
+	slots    []cron.Due  // that are due
+	cron     *cron.State // if set, it replaces slots
 	watch    chan struct{}
 }
 
 func (s *fakeState) NextSlot() int64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.cron != nil {
+		return s.cron.Next()
+	}
 	if len(s.slots) == 0 {
 		return cron.Never
 	}
 	return s.slots[0].Slot
 }
 
-func (s *fakeState) DueSlots(int64, int) []cron.Due {
+func (s *fakeState) DueSlots(now int64, limit int) []cron.Due {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.cron != nil {
+		return s.cron.Due(now, limit)
+	}
 	return s.slots
+}
+
+func (s *fakeState) Schedules(f func(*cron.State, int64)) error {
+	s.set(func() { f(s.cron, s.now) })
+	return nil
 }
 
 func (s *fakeState) Ready(queue string) uint64 {

@@ -45,6 +45,7 @@ type State interface {
 	Applied() uint64             // the last entry that was applied
 	NextSlot() int64             // when a schedule is due, or cron.Never; takes no lock
 	DueSlots(now int64, limit int) []cron.Due
+	Schedules(f func(s *cron.State, now int64)) error
 }
 
 // Config of a Leader.

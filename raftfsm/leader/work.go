@@ -38,7 +38,7 @@ func (l *Leader) work() time.Duration {
 		wait = time.Duration(left) * time.Millisecond
 	}
 
-	commands, pushes, added := appendSlots(commands, slots)
+	commands, pushes, added := appendSlots(commands, l.stillValid(slots))
 	x := l.assign(commands, pushes)
 	x.skip = ticks + added
 	if len(x.commands) == 0 {
