@@ -186,7 +186,7 @@ func (h *holds) due() {
 }
 
 func (h *holds) queues() {
-	for i := range 20_000 {
+	for i := range 19_600 { // those below must fit too
 		h.batch("push", push(fmt.Sprint("queue-", i), 256, 0))
 	}
 	h.forget()
@@ -195,7 +195,7 @@ func (h *holds) queues() {
 	}
 	h.time++
 	h.ticks()
-	if all, err := queue.NewClient(nil, looks{h}).Seen(""); err != nil || len(all) < 20_000 {
+	if all, err := queue.NewClient(nil, looks{h}).Seen(""); err != nil || len(all) < 19_600 {
 		h.b.Fatal(len(all), err)
 	}
 }

@@ -9,7 +9,7 @@ import (
 // define applies the definitions of the queues and the schedules.
 func (f *FSM) define(c *command.Command) (command.Result, error) {
 	r, err := f.queue.Apply(&f.env, c)
-	if err != nil {
+	if err != nil || r.Code != command.Accepted {
 		return r, err
 	}
 	d, err := queue.DecodeDefinitions(c.Definitions)

@@ -79,11 +79,11 @@ func (s steady) queues() {
 		_, err := s.queue.Push(s.b.Context(), fmt.Sprint("queue-", i), make([]byte, 256), 0)
 		return err
 	}
-	s.each(20_000, create)
+	s.each(19_900, create) // those below must fit too
 	s.beside(func() {
 		for i := range 10 {
 			_, err := s.queue.Seen("")
-			s.check(errors.Join(err, create(20_000+i)))
+			s.check(errors.Join(err, create(19_900+i)))
 		}
 		s.define(1)
 	})

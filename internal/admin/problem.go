@@ -73,6 +73,8 @@ func refused(subject string, err error) error {
 		status = fasthttp.StatusNotFound
 	case isAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, cron.ErrChanged, cron.ErrRefused):
 		status = fasthttp.StatusConflict
+	case errors.Is(err, queue.ErrTooManyQueues):
+		status = fasthttp.StatusInsufficientStorage
 	case isAny(err, queue.ErrFull): // not 409, because it is temporary
 		status = fasthttp.StatusInsufficientStorage
 		advice = ": try again when jobs are done, or raise its max_messages or max_bytes"

@@ -51,8 +51,8 @@ func (l *Leader) define(definitions []byte, hash string) error {
 	if err := check(definitions, hash, l.cfg.State.Features()); err != nil {
 		return err // they would stop every node
 	}
-	_, err := l.command(&command.Command{Op: command.Define, Definitions: definitions, Hash: hash})
-	return err
+	r, err := l.command(&command.Command{Op: command.Define, Definitions: definitions, Hash: hash})
+	return cmp.Or(err, queue.Refusal(r))
 }
 
 // check verifies that every node can apply the definitions of the queues and the schedules.
@@ -79,7 +79,14 @@ func (l *Leader) defineOwn() error {
 	l.mu.Lock()
 	definitions, hash := l.cfg.Definitions, l.cfg.Hash
 	l.mu.Unlock()
-	return l.define(definitions, hash)
+
+	err := l.define(definitions, hash)
+	if errors.Is(err, queue.ErrTooManyQueues) && l.cfg.State.DefinitionsHash() != "" {
+		// The node must run, or nobody could remove a queue.
+		l.cfg.Log.Error("the configuration's queues and schedules are refused; the former ones stay", "error", err)
+		return nil
+	}
+	return err
 }
 
 // Differs reports whether the current definitions differ from this node's configuration. It returns
