@@ -62,8 +62,7 @@ var levels = []Features{
 		HubFields:        span(1, 22),
 	},
 	{
-		Rules: bits(FormatMarked, NeedOnlyCreates, QueuesBounded, ReplacementTakesKey, FairTicks, SlotsNotAhead,
-			LagsNoted),
+		Rules:         bits(FormatMarked, NeedOnlyCreates, QueuesBounded, ReplacementTakesKey, FairTicks, LagsNoted),
 		QueueSettings: span(13, 13),
 	},
 }
@@ -83,10 +82,8 @@ const (
 	ReplacementTakesKey Rule = 4
 	// FairTicks: the queues share a Tick's allowance.
 	FairTicks Rule = 5
-	// SlotsNotAhead: a slot that was planned before cluster time was set back does not park its schedule.
-	SlotsNotAhead Rule = 6
 	// LagsNoted: entries have a Lag, and what was set to be due during a lag moves when time leaps.
-	LagsNoted Rule = 7
+	LagsNoted Rule = 6
 )
 
 // Features is what a feature level has.

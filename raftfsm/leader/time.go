@@ -190,6 +190,8 @@ func (l *Leader) proposeReset() (r Reset, wait func() (*raftfsm.Outcome, error),
 	if err != nil {
 		return r, nil, err
 	}
+	// A leap that no entry has announced is dropped: its SetTime would come last, and set time ahead again.
+	l.stamps.last, l.stamps.leap = l.stamps.last-l.stamps.leap, 0
 	wait = l.giveToRaft(nil, extra{commands: enc})
 	// Later entries are stamped from the new time. Otherwise they would set it ahead again.
 	l.stamps = stamps{begun: true, last: to, at: mono}

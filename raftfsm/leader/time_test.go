@@ -369,3 +369,17 @@ func TestEntriesSayWhenTheirTimeMayLag(t *testing.T) {
 		}
 	}
 }
+
+// The clock was a year ahead for a while, and no entry was made meanwhile.
+func TestALeapThatNoEntryHasAnnouncedDoesNotUndoAReset(t *testing.T) {
+	t.Parallel()
+	b := leading(t)
+	b.settle()
+	b.clock.Step(year)
+	b.settle()
+	b.clock.Step(-year)
+	go func() { _, _ = b.ResetTime(context.Background()) }() // ended by the entry's outcome
+	if from, to, ok := leap(b.entry()); !ok || from != 0 || to != 0 {
+		t.Errorf("time is set from %s to %s", from, to)
+	}
+}
