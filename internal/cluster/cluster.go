@@ -193,7 +193,7 @@ func (c *Cluster) Serve(s Services) {
 }
 
 // Close stops everything. It waits for the entries that other nodes have asked for, until they are
-// applied or raft is shut down.
+// applied or raft is shut down. Requests that arrive meanwhile are refused.
 func (c *Cluster) Close() error {
 	var err error
 	c.closing.Do(func() {
@@ -213,11 +213,22 @@ func (c *Cluster) Close() error {
 
 // spawn starts a goroutine that Close stops and waits for. It does nothing once Close has begun.
 func (c *Cluster) spawn(f func()) {
+	if c.enter() {
+		go func() {
+			defer c.wg.Done()
+			f()
+		}()
+	}
+}
+
+// enter makes Close wait until the caller has called wg.Done. It returns false once Close has begun.
+func (c *Cluster) enter() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if !c.closed {
-		c.wg.Go(f)
+		c.wg.Add(1)
 	}
+	return !c.closed
 }
 
 // pause waits for d, a signal on early, or Close.
@@ -260,7 +271,7 @@ func (c *Cluster) run(k *conn, dialed bool) (up bool, err error) {
 		return false, errOutdated
 	}
 
-	pc := newPeerConn(k, c.features)
+	pc := newPeerConn(k)
 	pc.level, pc.dialed = h.level, dialed
 	if !c.attach(pc) {
 		return false, errSecond

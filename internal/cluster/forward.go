@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"net"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -252,9 +253,7 @@ func (c *Cluster) handle(pc *peerConn, f frame) error {
 		pc.answered(f)
 		return nil
 	default:
-		if work := c.beginRequest(pc, f, &body); body.done() == nil {
-			return c.answer(pc, f.id, work)
-		}
+		return c.answer(pc, f)
 	}
 	return body.done()
 }
@@ -332,21 +331,34 @@ func outcome(o *raftfsm.Outcome, err error) (answer, error) {
 	return answer{outcome: *o}, nil
 }
 
-// answer finishes a request on its own goroutine. It blocks the reader while too many requests are running.
-func (c *Cluster) answer(pc *peerConn, id uint64, work func() (answer, error)) error {
+// answer begins a request, and finishes it on its own goroutine. It blocks the reader while too many requests are
+// running. A request that has begun must finish, so it begins only when it has a slot and Close will wait for it.
+func (c *Cluster) answer(pc *peerConn, f frame) error {
 	select {
 	case pc.slots <- struct{}{}:
 	case <-pc.quit:
-		c.spawn(func() { _, _ = work() }) // work that has begun must finish, though nobody reads the answer
 		return errLost
 	}
-	c.spawn(func() { // ended by the entry's outcome: applied, or raft shut down
+	if !c.enter() {
+		return net.ErrClosed
+	}
+
+	body := fields{b: f.body}
+	work := c.beginRequest(pc, f, &body)
+	if err := body.done(); err != nil {
+		c.wg.Done()
+		return err // it ends the connection, and so its slots
+	}
+
+	id := f.id // the goroutine does not keep the frame's body
+	go func() { // ended by the entry's outcome: applied, or raft shut down
+		defer c.wg.Done()
 		a, err := work()
 		if err != nil {
 			a = failure(err)
 		}
 		pc.post(appendAnswer(newFrame(opAnswer, 256), a), id)
 		<-pc.slots
-	})
+	}()
 	return nil
 }

@@ -74,9 +74,9 @@ type request struct {
 	err   error
 }
 
-func newPeerConn(k *conn, features func() *command.Features) *peerConn {
+func newPeerConn(k *conn) *peerConn {
 	return &peerConn{
-		k: k, node: k.node, features: features,
+		k: k, node: k.node, features: k.c.features,
 		wake: make(chan struct{}, 1), quit: make(chan struct{}), slots: make(chan struct{}, maxRequests),
 		pending: map[uint64]*request{},
 	}

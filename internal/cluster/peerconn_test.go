@@ -19,7 +19,7 @@ import (
 
 // idle is a connection that nobody writes.
 func idle(n *node) *peerConn {
-	return newPeerConn(&conn{Conn: tls.Client(new(net.TCPConn), nil), node: other, c: n.Cluster}, n.features)
+	return newPeerConn(&conn{Conn: tls.Client(new(net.TCPConn), nil), node: other, c: n.Cluster})
 }
 
 func TestRequestsThatAreLost(t *testing.T) {
