@@ -266,7 +266,8 @@ func (g *Group) start() (err error) {
 		const soon = 50 * time.Millisecond
 		c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout, c.CommitTimeout = soon, soon, soon, soon
 	} else if m, ok := transport.(memberTransport); ok {
-		h := newHeartbeats(streamed{m, g.streams}, g.log.term.Load, g.snaps)
+		members := func() []raft.Server { return membersOf(running.Load()) }
+		h := newHeartbeats(streamed{m, g.streams}, g.log.term.Load, members, g.snaps)
 		defer func() {
 			if err != nil {
 				h.stop()

@@ -19,7 +19,8 @@ import (
 // it as contact then. A heartbeat of any other term waits for raft, like an append.
 type heartbeats struct {
 	memberTransport
-	term     func() uint64 // this node's current term
+	term     func() uint64        // this node's current term
+	members  func() []raft.Server // this node's latest configuration
 	snaps    *snapshotStore
 	rpcs     chan raft.RPC // read by raft's main goroutine
 	answered chan raft.RPC // holds one: another, 50 ms later, would tell raft nothing new
@@ -28,10 +29,12 @@ type heartbeats struct {
 }
 
 // newHeartbeats wraps t. The caller must call Close or stop.
-func newHeartbeats(t memberTransport, term func() uint64, snaps *snapshotStore) *heartbeats {
+func newHeartbeats(
+	t memberTransport, term func() uint64, members func() []raft.Server, snaps *snapshotStore,
+) *heartbeats {
 	h := &heartbeats{
-		memberTransport: t, term: term, snaps: snaps, rpcs: make(chan raft.RPC), answered: make(chan raft.RPC, 1),
-		closed: make(chan struct{}),
+		memberTransport: t, term: term, members: members, snaps: snaps, rpcs: make(chan raft.RPC),
+		answered: make(chan raft.RPC, 1), closed: make(chan struct{}),
 	}
 	go h.forward() // ended by Close
 	return h
@@ -69,7 +72,7 @@ func (h *heartbeats) forward() {
 	for {
 		select {
 		case rpc := <-h.memberTransport.Consumer():
-			h.give(h.appending(h.installing(rpc)))
+			h.give(h.appending(h.installing(h.voting(rpc))))
 		case rpc := <-h.answered:
 			h.give(rpc)
 		case <-h.closed:

@@ -97,7 +97,7 @@ func newPlain(t testing.TB, id raft.ServerID) *plain {
 			t.Error(err)
 		}
 	})
-	m.beats = newHeartbeats(m.net, m.store.term.Load, &snapshotStore{})
+	m.beats = newHeartbeats(m.net, m.store.term.Load, func() []raft.Server { return nil }, &snapshotStore{})
 	m.a = newAnnouncer(m.beats, func(term uint64) bool { return term == m.store.term.Load() }, clock.System())
 	return m
 }

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/hashicorp/raft"
+
 	"pogod/internal/cluster/identity"
 )
 
@@ -81,5 +83,32 @@ func TestARemovalThatWouldStopTheClusterIsDeclined(t *testing.T) {
 	if err := a.Remove(t.Context(), Removal{Check: true}); !errors.Is(err, ErrDeclined) ||
 		!strings.Contains(err.Error(), "the last node") {
 		t.Error(err)
+	}
+}
+
+// Raft takes a vote request of a node that it does not know, so the port must keep a removed one out.
+func TestAnOpenConnectionOfRaftEndsWithTheRemoval(t *testing.T) {
+	t.Parallel()
+	a := found(t)
+	b := newNode(t).join(a)
+	ask := func() error {
+		return b.transport.RequestVote(raft.ServerID(a.id), raft.ServerAddress(a.id),
+			&raft.RequestVoteRequest{}, &raft.RequestVoteResponse{})
+	}
+	go func() { // ended by the end of the test
+		for {
+			select {
+			case rpc := <-a.transport.Consumer():
+				rpc.Respond(&raft.RequestVoteResponse{}, nil)
+			case <-t.Context().Done():
+				return
+			}
+		}
+	}()
+
+	eventually(t, "a member is answered", func() bool { return ask() == nil })
+	a.table.remove(b.id)
+	if ask() == nil {
+		t.Error("a removed node is answered")
 	}
 }

@@ -154,7 +154,7 @@ func (a nodeAddr) String() string { return string(a) }
 //
 // The end of an answer is exactly the end of the RPC. A Read returns bytes of at most one TLS
 // record, and the other side starts each RPC with a new record, so no byte of the next RPC has been
-// read.
+// read. A node that was removed can start no further RPC.
 type raftConn struct {
 	*conn
 	inside atomic.Bool
@@ -171,6 +171,9 @@ func (k *raftConn) Read(p []byte) (int, error) {
 	}
 
 	n, err := k.conn.Read(p)
+	if !inside && k.c.table.isRemoved(k.node) { // since it connected
+		return 0, io.EOF
+	}
 	if n > 0 {
 		k.inside.Store(true)
 	} else if err != nil && !inside {
