@@ -21,21 +21,3 @@ func TestARequestIsRefusedOnceCloseHasBegun(t *testing.T) {
 		t.Error("the leader was called:", <-a.leader.called)
 	}
 }
-
-// A batch that finds no room before its connection ends is not submitted.
-func TestABatchWithoutRoomIsNotSubmitted(t *testing.T) {
-	t.Parallel()
-	a := found(t)
-	pc := idle(a)
-	for range maxRequests {
-		pc.slots <- struct{}{}
-	}
-	pc.end()
-
-	if err := a.handle(pc, frame{op: opSubmit, id: 1, body: appendSubmit(nil, submit{batch: []byte("b")})}); err == nil {
-		t.Error("it is not refused")
-	}
-	if len(a.leader.called) > 0 {
-		t.Error("the leader was called:", <-a.leader.called)
-	}
-}

@@ -106,9 +106,7 @@ type Cluster struct {
 	services    Services      // set before serving is closed
 	observed    chan raft.Observation
 	connected   chan struct{}   // holds one signal: the connection to the leader is up
-	met         chan struct{}   // closed by the first connection
-	outdated    chan struct{}   // closed when this node must not take part: see outdated.go
-	whyOutdated chan error      // holds the reason after that
+	whyOutdated chan error      // holds the reason why this node must not take part: see outdated.go
 	joining     *stranger.Crowd // the nodes that want to join
 	sending     chan struct{}   // the data files that are being sent
 
@@ -138,7 +136,7 @@ func Open(cfg Config) (*Cluster, error) {
 		return nil, fmt.Errorf("[cluster] advertise: %w", err)
 	}
 	var err error
-	if own.Version, err = cfg.Dir.NextOpening(); err != nil {
+	if own.Version, err = cfg.Dir.Announce(); err != nil {
 		return nil, err
 	}
 
@@ -146,8 +144,8 @@ func Open(cfg Config) (*Cluster, error) {
 		cfg: cfg, table: newPeerTable(own), serving: make(chan struct{}), hasHub: make(chan struct{}),
 		observed: make(chan raft.Observation, observations), connected: make(chan struct{}, 1),
 		joining: stranger.NewCrowd(joins), sending: make(chan struct{}, sends),
-		met: make(chan struct{}), outdated: make(chan struct{}), whyOutdated: make(chan error, 1),
-		conns: map[net.Conn]struct{}{}, peerConns: map[*peerConn]struct{}{}, peers: map[string]*peer{},
+		whyOutdated: make(chan error, 1),
+		conns:       map[net.Conn]struct{}{}, peerConns: map[*peerConn]struct{}{}, peers: map[string]*peer{},
 	}
 	known, err := readPeers(cfg.Dir)
 	if err != nil {
@@ -213,11 +211,10 @@ func (c *Cluster) Close() error {
 
 // spawn starts a goroutine that Close stops and waits for. It does nothing once Close has begun.
 func (c *Cluster) spawn(f func()) {
-	if c.enter() {
-		go func() {
-			defer c.wg.Done()
-			f()
-		}()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !c.closed {
+		c.wg.Go(f)
 	}
 }
 
@@ -263,11 +260,11 @@ func (c *Cluster) run(k *conn, dialed bool) (up bool, err error) {
 		return false, fmt.Errorf("node %s is refused: %w", k.node, err)
 	}
 
-	c.table.learn(h.table...)
+	c.table.hear(h.table...)
 	if c.table.isRemoved(k.node) || c.table.isRemoved(c.cfg.Identity.Node) {
 		return false, errRemoved // this node's hello has told the peer
 	}
-	if c.isOutdated() {
+	if c.table.isOutdated() {
 		return false, errOutdated
 	}
 

@@ -242,7 +242,7 @@ func (c *Cluster) handle(pc *peerConn, f frame) error {
 		}
 	case opPeers:
 		if peers := body.peers(); body.done() == nil {
-			c.table.learn(peers...)
+			c.table.hear(peers...)
 		}
 	case opOffer:
 		if cr := body.credits(); body.done() == nil {
@@ -332,33 +332,32 @@ func outcome(o *raftfsm.Outcome, err error) (answer, error) {
 }
 
 // answer begins a request, and finishes it on its own goroutine. It blocks the reader while too many requests are
-// running. A request that has begun must finish, so it begins only when it has a slot and Close will wait for it.
+// running. A request that has begun must finish, so it begins only if Close will wait for it.
 func (c *Cluster) answer(pc *peerConn, f frame) error {
-	select {
-	case pc.slots <- struct{}{}:
-	case <-pc.quit:
-		return errLost
-	}
 	if !c.enter() {
 		return net.ErrClosed
 	}
+	defer c.wg.Done() // until then Close waits, so goroutines may be added
 
-	body := fields{b: f.body}
+	id, body := f.id, fields{b: f.body}
 	work := c.beginRequest(pc, f, &body)
 	if err := body.done(); err != nil {
-		c.wg.Done()
-		return err // it ends the connection, and so its slots
+		return err
 	}
 
-	id := f.id // the goroutine does not keep the frame's body
-	go func() { // ended by the entry's outcome: applied, or raft shut down
-		defer c.wg.Done()
+	select {
+	case pc.slots <- struct{}{}:
+	case <-pc.quit:
+		c.wg.Go(func() { _, _ = work() }) // it must finish, though nobody reads the answer
+		return errLost
+	}
+	c.wg.Go(func() { // ended by the entry's outcome: applied, or raft shut down
 		a, err := work()
 		if err != nil {
 			a = failure(err)
 		}
 		pc.post(appendAnswer(newFrame(opAnswer, 256), a), id)
 		<-pc.slots
-	}()
+	})
 	return nil
 }

@@ -161,10 +161,6 @@ func (c *Cluster) attach(pc *peerConn) bool {
 	}
 
 	c.peerConns[pc] = struct{}{}
-	if !wake.Closed(c.met) {
-		close(c.met)
-	}
-
 	if pc.dialed {
 		p.conn, p.loggedDown = pc, false
 		close(p.up)

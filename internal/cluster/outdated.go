@@ -20,16 +20,14 @@ const maxOpening = 1 << 56
 
 var errOutdated = errors.New("the data directory of this node is an old copy")
 
-// reopen takes new numbers from the first connection on. It takes the first at once: a copy made before
-// this start would begin with the same number as this start.
+// reopen takes a new number whenever a peer has accepted the present one, at most once in reopenEvery. It takes the
+// first at once: a copy made before this start would begin with the same number as this start.
 func (c *Cluster) reopen() {
-	wake.Wait(c.ctx, c.met)
-	for c.ctx.Err() == nil {
-		number, err := c.cfg.Dir.NextOpening()
-		switch {
-		case err != nil:
+	for wake.Wait(c.ctx, c.table.accepted) && c.ctx.Err() == nil && !c.table.isOutdated() {
+		if number, err := c.cfg.Dir.AnnounceNext(); err != nil {
 			c.cfg.Log.Debug("no new opening number", "error", err)
-		case !c.isOutdated(): // an old copy must not announce a number above the one that the peers know
+			wake.Signal(c.table.accepted) // the present one stays accepted
+		} else {
 			c.table.reopened(number)
 		}
 		c.pause(reopenEvery, nil)
@@ -48,7 +46,6 @@ func (c *Cluster) watchOutdated() {
 	}
 
 	c.mu.Lock()
-	close(c.outdated)
 	for nc := range c.conns {
 		_ = nc.Close()
 	}
@@ -60,8 +57,6 @@ func (c *Cluster) watchOutdated() {
 	}
 	c.whyOutdated <- c.cfg.Dir.Refused()
 }
-
-func (c *Cluster) isOutdated() bool { return wake.Closed(c.outdated) }
 
 // Outdated returns a channel that gets the reason why this node must stop, when its peers reveal
 // that its data directory is an old copy.
@@ -92,10 +87,8 @@ func (c *Cluster) hearOpening(k *conn) error {
 		return identity.ErrFirstFormat
 	}
 
-	// The peer table checks whether that opening is later than this node's own, and then makes watchOutdated stop the
-	// node. isOutdated stays false until watchOutdated has run.
-	c.table.learn(own)
-	if c.isOutdated() || own.Version > c.table.version(own.ID) {
+	c.table.hear(own) // if that opening is later than this node's own, watchOutdated stops the node
+	if c.table.isOutdated() {
 		return errOutdated
 	}
 	return nil

@@ -18,19 +18,21 @@ import (
 // peerTable holds the address that each node last gave for itself. Nodes send each other the whole table whenever it
 // changes, so all tables become equal.
 type peerTable struct {
-	self    string
-	changed chan struct{} // holds one signal: something was learned
-	gone    chan struct{} // closed when this node was removed
-	older   chan uint64   // holds one value: an opening of this node that peers know and that is later than its own
+	self     string
+	changed  chan struct{} // holds one signal: something was learned
+	gone     chan struct{} // closed when this node was removed
+	older    chan uint64   // holds one value: an opening of this node that peers know and that is later than its own
+	accepted chan struct{} // holds one signal: a peer knows this node's present opening, and no later one
 
-	mu    sync.Mutex // guards peers
-	peers map[string]identity.Peer
+	mu       sync.Mutex // guards the rest
+	outdated bool       // a peer knows a later opening of this node
+	peers    map[string]identity.Peer
 }
 
 func newPeerTable(own identity.Peer) *peerTable {
 	return &peerTable{
 		self: own.ID, changed: make(chan struct{}, 1), gone: make(chan struct{}), older: make(chan uint64, 1),
-		peers: map[string]identity.Peer{own.ID: own},
+		accepted: make(chan struct{}, 1), peers: map[string]identity.Peer{own.ID: own},
 	}
 }
 
@@ -50,11 +52,9 @@ func (t *peerTable) learn(peers ...identity.Peer) {
 			}
 			close(t.gone)
 		case p.ID == t.self:
-			if p.Version > known.Version {
-				select {
-				case t.older <- p.Version:
-				default: // already reported
-				}
+			if p.Version > known.Version && !t.outdated {
+				t.outdated = true
+				t.older <- p.Version
 			}
 			continue
 		case ok && p.Version <= known.Version, !ok && !t.fitsLocked(p):
@@ -64,6 +64,25 @@ func (t *peerTable) learn(peers ...identity.Peer) {
 		t.peers[p.ID] = p
 		wake.Signal(t.changed)
 	}
+}
+
+// hear is learn for what a peer has sent. A peer that repeats this node's present opening has accepted it.
+func (t *peerTable) hear(peers ...identity.Peer) {
+	t.learn(peers...)
+
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	present := func(p identity.Peer) bool { return p.ID == t.self && p.Version == t.peers[t.self].Version }
+	if !t.outdated && slices.ContainsFunc(peers, present) {
+		wake.Signal(t.accepted)
+	}
+}
+
+// isOutdated reports whether a peer has ever named a later opening of this node than its own.
+func (t *peerTable) isOutdated() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.outdated
 }
 
 // fitsLocked reports whether one more node fits. A full table forgets a removed node to take a member. mu is held.
@@ -83,11 +102,17 @@ func (t *peerTable) fitsLocked(p identity.Peer) bool {
 	return false
 }
 
-// reopened gives this node's own entry the number of a new opening.
+// reopened gives this node's own entry the number of a new opening, which no peer has accepted yet. An old copy
+// keeps its number, so that it never announces the one that the peers know.
 func (t *peerTable) reopened(number uint64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if own := t.peers[t.self]; own.Version < number { // otherwise it was removed
+	select {
+	case <-t.accepted:
+	default:
+	}
+
+	if own := t.peers[t.self]; !t.outdated && own.Version < number { // a removed node has a greater one
 		own.Version = number
 		t.peers[t.self] = own
 		wake.Signal(t.changed)

@@ -41,11 +41,12 @@ type Dir struct {
 
 // identity is the content of node.json.
 type identity struct {
-	ID       string `json:"id"`                // the node's id: random and permanent
-	Openings uint64 `json:"openings"`          // the number that NextOpening returned last
-	Log      string `json:"log,omitempty"`     // id of the log that is here; "" before the first start
-	Refused  reason `json:"refused,omitempty"` // why the directory must not be used in its cluster; "": it may be used
-	File     file   `json:"file"`              // node.json itself, when it was written
+	ID        string `json:"id"`                // the node's id: random and permanent
+	Openings  uint64 `json:"openings"`          // the greatest number so far, of a session or announced
+	Announced uint64 `json:"announced"`         // the opening that peers compare; never 0
+	Log       string `json:"log,omitempty"`     // id of the log that is here; "" before the first start
+	Refused   reason `json:"refused,omitempty"` // why the directory must not be used in its cluster; "": it may be used
+	File      file   `json:"file"`              // node.json itself, when it was written
 }
 
 // Open creates the directory with mode 0700 if it is missing, and locks it until Close. It reads
@@ -114,6 +115,9 @@ func read(path string) (id identity, err error) {
 	if err := json.Unmarshal(b, &id); err != nil || id.ID == "" {
 		return id, fmt.Errorf("%s is damaged: %s", path, unnamed)
 	}
+	if id.Announced == 0 { // an earlier pogod wrote the file, and may have announced any number so far
+		id.Announced = max(id.Openings, 1)
+	}
 	if id.Refused == "" && identify(f).another(id.File) {
 		id.Refused = copied
 	}
@@ -147,7 +151,9 @@ func (d *Dir) File(name string) string { return filepath.Join(d.Path, name) }
 func (d *Dir) NodeID() string { return d.id.Load().ID }
 
 // Renew gives the directory a new identity, with a new node id.
-func (d *Dir) Renew() error { return d.change(func(id *identity) { *id = identity{ID: NewID()} }) }
+func (d *Dir) Renew() error {
+	return d.change(func(id *identity) { *id = identity{ID: NewID(), Announced: 1} })
+}
 
 // NewID returns 16 random hexadecimal digits.
 func NewID() string {
@@ -157,14 +163,35 @@ func NewID() string {
 }
 
 // NextOpening returns a number that is greater than any it returned before, in this process or an
-// earlier one. A node takes one when it opens its cluster port, each minute after that, and for
-// each session. So an older copy of a directory has a lower number.
+// earlier one. A node takes one for each session. It does not change what the node announces.
 func (d *Dir) NextOpening() (next uint64, err error) {
 	err = d.change(func(id *identity) {
 		id.Openings++
 		next = id.Openings
 	})
 	return next, err
+}
+
+// Announce returns the opening that the node tells its peers. An older copy of a directory has a
+// lower one. It rewrites node.json first: the last process may have died before the number was durable.
+func (d *Dir) Announce() (uint64, error) { return d.announce(0) }
+
+// AnnounceNext raises that opening, and returns it. Call it only after a peer has accepted the
+// present one. Otherwise an older copy could reach the number that the peers know.
+func (d *Dir) AnnounceNext() (uint64, error) { return d.announce(1) }
+
+func (d *Dir) announce(step uint64) (opening uint64, err error) {
+	err = d.change(func(id *identity) {
+		opening = id.Announced + step
+		id.raise(opening)
+	})
+	return opening, err
+}
+
+// raise lifts the announced opening. Openings follows, because an earlier pogod announces that.
+func (id *identity) raise(opening uint64) {
+	id.Announced = max(id.Announced, opening)
+	id.Openings = max(id.Openings, id.Announced)
 }
 
 // LogID returns what SetLogID was given, "" before that.

@@ -110,7 +110,10 @@ func (d *Dir) Accept() error {
 // RefuseOlder blocks the use of the directory in its cluster until Accept, because the node is
 // known to have reached that opening.
 func (d *Dir) RefuseOlder(opening uint64) error {
-	return d.change(func(id *identity) { id.Refused, id.Openings = seen, max(id.Openings, opening) })
+	return d.change(func(id *identity) {
+		id.Refused = seen
+		id.raise(opening)
+	})
 }
 
 // RefuseOvertaken blocks the use of the directory in its cluster until Accept, because the other
