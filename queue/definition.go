@@ -29,7 +29,21 @@ type Definition struct {
 	MaxCompleted       uint64          // completed jobs that are kept, the newest; 0: none
 	MaxIdempotencyKeys uint64          // how many are kept at a time
 	FailedTo           string          // the queue that gets a notice of each job that fails; "": none
+	Origin             Origin          // no setting: it decides which file may change the others
 }
+
+// Origin says why a configuration file has a queue.
+type Origin uint8
+
+// OriginTag is the tag of Definition.Origin.
+const OriginTag = 13
+
+// The origins. Numbers are stored.
+const (
+	Unmarked  Origin = 0 // not known: feature level 1 stores no origin
+	FromTable Origin = 1 // a table [queue.NAME] declares it
+	FromNeed  Origin = 2 // it has no table, but a worker, a schedule or another part of the file needs it
+)
 
 // Definitions holds the settings of all queues and schedules, as the log replicates them.
 type Definitions struct {
@@ -68,6 +82,8 @@ func (d *Definition) fields() tagged.Fields {
 		10: &d.MaxCompleted,
 		11: &d.MaxIdempotencyKeys,
 		12: &d.FailedTo,
+
+		OriginTag: (*uint8)(&d.Origin),
 	}
 }
 

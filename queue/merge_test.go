@@ -84,7 +84,7 @@ func TestChangeOfEachValue(t *testing.T) {
 	for i := range reflect.TypeFor[Definition]().NumField() {
 		var after Definition
 		switch f := reflect.ValueOf(&after).Elem().Field(i); f.Kind() {
-		case reflect.Uint64:
+		case reflect.Uint64, reflect.Uint8:
 			f.SetUint(7)
 		case reflect.Int64:
 			f.SetInt(7)
@@ -135,5 +135,46 @@ func TestChangeOfSchedules(t *testing.T) {
 	}
 	if d := now.ScheduleDifferences(file); !slices.Equal(d, []string{"a", "b"}) {
 		t.Errorf("%q", d)
+	}
+}
+
+// A need creates a missing queue, and never changes a declared one or removes any.
+func TestChangeOfNeeds(t *testing.T) {
+	t.Parallel()
+	q := func(o Origin, attempts uint64) map[string]Definition {
+		return map[string]Definition{"mail": {Origin: o, MaxAttempts: attempts}}
+	}
+	need, table, old := q(FromNeed, 3), q(FromTable, 9), q(Unmarked, 9)
+	for name, c := range map[string]struct{ now, before, after, want map[string]Definition }{
+		"a new need creates":                   {nil, nil, need, need},
+		"an old need creates":                  {nil, need, need, need},
+		"a new need leaves a table":            {table, nil, need, table},
+		"a new need leaves an unmarked table":  {old, nil, need, old},
+		"a new need leaves another need":       {need, nil, q(FromNeed, 5), need},
+		"its end leaves a table":               {table, need, nil, table},
+		"its end leaves an unmarked table":     {old, need, nil, old},
+		"its end leaves another need":          {need, need, nil, need},
+		"new defaults leave a table":           {table, need, q(FromNeed, 5), table},
+		"new defaults leave an unmarked table": {old, need, q(FromNeed, 5), old},
+		"new defaults reach a need":            {need, need, q(FromNeed, 5), q(FromNeed, 5)},
+		"new defaults reach an unmarked need":  {q(Unmarked, 3), need, q(FromNeed, 5), q(FromNeed, 5)},
+		"a table replaces a need":              {q(FromNeed, 5), need, table, table},
+		"a table marks its queue":              {old, table, table, table},
+		"a table marks what a need has marked": {need, q(FromTable, 3), q(FromTable, 3), q(FromTable, 3)},
+		"a table goes, and a need stays":       {table, table, need, need},
+		"an old table does not come back":      {need, table, table, need},
+		"its end leaves a need":                {need, table, nil, need},
+	} {
+		of := func(queues map[string]Definition) Definitions {
+			return Definitions{Default: Definition{MaxAttempts: 3}, Queues: queues}
+		}
+		if got := of(c.now).Change(of(c.before), of(c.after)); !got.Equal(of(c.want)) {
+			t.Errorf("%s: %+v", name, got.Queues)
+		}
+	}
+
+	now, file := Definitions{Queues: need}, Definitions{Queues: table}
+	if got := now.Change(now.New(file), file); !got.Equal(file) {
+		t.Errorf("the table of a node that joins: %+v", got.Queues)
 	}
 }

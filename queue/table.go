@@ -11,6 +11,7 @@ import (
 type Table struct {
 	queues   sync.Map // by name: *tableEntry
 	settings atomic.Pointer[tableSettings]
+	defined  atomic.Uint64
 }
 
 // tableSettings are the settings for queues that a push would create.
@@ -76,6 +77,9 @@ func (t *Table) Number(name string) (id uint32, ok bool) {
 	return 0, false
 }
 
+// Defined returns a number that rises by one with each Define. Only numbers of the same Table can be compared.
+func (t *Table) Defined() uint64 { return t.defined.Load() }
+
 // Names lists the queues by name.
 func (t *Table) Names() (names []string) {
 	t.queues.Range(func(name, _ any) bool {
@@ -111,5 +115,6 @@ func (s *State) publish(q *queueState) {
 }
 
 func (s *State) publishSettings() {
+	s.filling.defined.Add(1)
 	s.filling.settings.Store(&tableSettings{s.autoCreate, s.defaults.MaxPayloadBytes})
 }

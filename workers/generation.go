@@ -2,8 +2,6 @@ package workers
 
 import (
 	"cmp"
-	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"path/filepath"
@@ -14,12 +12,6 @@ import (
 
 	"pogod/internal/link"
 )
-
-// ErrReload is returned when a new generation did not take over. The old one keeps running.
-var ErrReload = errors.New("the PHP hosts were not reloaded")
-
-// superseded is the failure of a generation that a later reload has replaced.
-const superseded = "a later reload replaced it"
 
 // Timings of hosts.
 const (
@@ -45,6 +37,10 @@ type generation struct {
 	parents map[string]*parent
 	places  []*place
 	failure string // why it did not take over
+
+	// Once all its hosts were ready, only its owner or a shutdown abandons it. What exits is restarted.
+	prepared bool
+	lost     map[*parent]bool // parents that have exited since, and whether they had started PHP
 }
 
 // place is a position in a generation. One host runs there at a time. Hosts.mu guards it.
@@ -64,8 +60,8 @@ type place struct {
 
 // newGenerationLocked resolves the paths of sets, and makes their places and parents. The HTTP process keeps its
 // place as long as its specification is the same. mu is held.
-func (h *Hosts) newGenerationLocked(sets []Set) *generation {
-	g := &generation{parents: map[string]*parent{}}
+func (h *Hosts) newGenerationLocked(sets []Set, fork bool) *generation {
+	g := &generation{parents: map[string]*parent{}, lost: map[*parent]bool{}}
 	h.generations++
 	for _, s := range sets {
 		if s.Spec.Web == nil {
@@ -85,7 +81,7 @@ func (h *Hosts) newGenerationLocked(sets []Set) *generation {
 				continue
 			}
 		} else if g.parents[s.Parent] == nil {
-			g.parents[s.Parent] = newParent(h, s.Parent, s.Ini)
+			g.parents[s.Parent] = newParent(h, s.Parent, s.Ini, fork)
 		}
 		for range s.Size {
 			g.places = append(g.places, &place{set: s, parent: g.parents[s.Parent], pause: firstPause})
@@ -134,23 +130,8 @@ func (h *Hosts) dueLocked(now time.Time) (due []*host, wait time.Duration) {
 	return due, wait
 }
 
-// takeOverLocked lets the standby generation take over if all its hosts are ready. It returns the
-// hosts that must begin, and the hosts that they replace. mu is held.
-func (h *Hosts) takeOverLocked() (begin, retire []*host) {
-	notReady := func(p *place) bool { return p.host == nil || !p.host.ready }
-	if g := h.next; g != nil && !slices.ContainsFunc(g.places, notReady) {
-		for _, p := range slices.Clone(h.places) {
-			if !slices.Contains(g.places, p) {
-				retire = append(retire, h.closeLocked(p)...)
-			}
-		}
-		for _, p := range g.places {
-			p.serves = true
-		}
-		h.current.end()
-		h.current, h.next = g, nil
-	}
-
+// beginLocked returns the ready hosts that must begin, and the hosts that they replace. mu is held.
+func (h *Hosts) beginLocked() (begin, retire []*host) {
 	for _, p := range h.places {
 		x := p.host
 		if x == nil || !x.ready || !p.serves || x.begun || x.leaving {
@@ -256,7 +237,7 @@ func (h *Hosts) lostLocked(x *host) {
 		}
 	}
 
-	if g := h.next; g != nil && !x.exit.Well && slices.Contains(g.places, p) && !p.serves {
+	if g := h.next; g != nil && !g.prepared && !x.exit.Well && slices.Contains(g.places, p) && !p.serves {
 		h.failLocked(g, fmt.Sprintf("the new PHP host %s exited before it was ready (%s)", name, x.exit.How))
 	}
 	h.announceLocked()
@@ -273,18 +254,20 @@ func (h *Hosts) orphaned(lost *parent, ran bool) {
 
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.next != nil && h.next.parents[lost.name] == lost {
-		h.failLocked(h.next, "the parent of the new PHP hosts has exited") // none of them could be restarted
+	if g := h.next; g != nil && g.parents[lost.name] == lost {
+		if g.lost[lost] = ran; !g.prepared {
+			h.failLocked(g, "the parent of the new PHP hosts has exited") // none of them could be restarted
+		}
 		return
 	}
 	if h.stopping || h.current.parents[lost.name] != lost {
 		return
 	}
-	if ran { // otherwise the reload may be the fix
+	if ran && h.next != nil && !h.next.prepared { // otherwise the reload may be the fix
 		h.failLocked(h.next, "the parent of the old PHP hosts has exited meanwhile")
 	}
 
-	next := newParent(h, lost.name, lost.ini)
+	next := newParent(h, lost.name, lost.ini, lost.forks)
 	next.pause = renewPause
 	if !ran {
 		next.pause = min(max(2*lost.pause, renewPause), longestPause)
@@ -313,76 +296,6 @@ func (h *Hosts) orphaned(lost *parent, ran bool) {
 	}
 	h.current = g
 	h.announceLocked()
-}
-
-// Reload starts a new generation beside the old one, with the current code and settings, and waits
-// until it has taken over. The old one then finishes its work. Errors wrap ErrReload, and mean that
-// nothing has changed.
-func (h *Hosts) Reload(ctx context.Context) error {
-	h.mu.Lock()
-	sets, fork := h.cfg.Sets, h.cfg.Fork
-	h.mu.Unlock()
-	return h.Configure(ctx, sets, fork)
-}
-
-// Configure is Reload with other sets. The HTTP process is replaced if its own specification
-// has changed.
-func (h *Hosts) Configure(ctx context.Context, sets []Set, fork bool) error {
-	h.mu.Lock()
-	if h.stopping {
-		h.mu.Unlock()
-		return fmt.Errorf("%w: the node is shutting down", ErrReload)
-	}
-	h.failLocked(h.next, superseded)
-
-	before := h.cfg.Fork
-	h.cfg.Fork = fork
-	g := h.newGenerationLocked(sets)
-	h.next = g
-	for _, p := range g.places {
-		if !slices.Contains(h.places, p) {
-			h.places = append(h.places, p)
-		}
-	}
-
-	begin, retire := h.takeOverLocked() // it may have no hosts of its own
-	h.announceLocked()
-	h.mu.Unlock()
-	h.replace(retire, begin)
-
-	tookOver := func() bool { return h.next != g && h.servedLocked(g) }
-	inTime := h.waitUntil(ctx, func() bool { return g.failure != "" || tookOver() })
-
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	if !inTime {
-		h.failLocked(g, "its hosts were not ready in time: "+ctx.Err().Error()) // unless it has taken over
-	}
-	if g.failure != superseded {
-		h.reloadError = g.failure
-	}
-	if g.failure != "" {
-		h.cfg.Fork = before
-		return fmt.Errorf("%w: %s", ErrReload, g.failure)
-	}
-	h.cfg.Sets = sets
-	return nil
-}
-
-// ReloadError says why the last finished reload failed. It returns "" if that reload succeeded.
-func (h *Hosts) ReloadError() string {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	return h.reloadError
-}
-
-// servedLocked reports whether the HTTP process sends requests to this generation or a later one. A
-// reload waits for that, because its caller may request a page next. mu is held.
-func (h *Hosts) servedLocked(g *generation) bool {
-	_, number := g.site()
-	return !slices.ContainsFunc(h.places, func(p *place) bool {
-		return p.set.Spec.Web != nil && p.host != nil && p.host.begun && !p.host.leaving && p.host.serves < number
-	})
 }
 
 // resolved returns a copy of a host's specification with all symlinks followed. So a changed

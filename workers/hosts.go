@@ -49,8 +49,8 @@ type HostsConfig struct {
 // replaces all of them in a reload, and stops them at shutdown.
 //
 // Hosts that were started together form a generation. Each has a place in it, which stays while
-// processes come and go. A new generation stands by until all its hosts are ready. Then all of them
-// take over, or none.
+// processes come and go. A new generation stands by until all its hosts are ready, and its owner lets
+// it take over. All of them do, or none.
 type Hosts struct {
 	cfg     HostsConfig
 	starter *starter
@@ -95,7 +95,7 @@ func (h *Hosts) Start() {
 	h.starter = newStarter()
 	h.starter.locate = h.cfg.Locate
 	h.mu.Lock()
-	h.current = h.newGenerationLocked(h.cfg.Sets)
+	h.current = h.newGenerationLocked(h.cfg.Sets, h.cfg.Fork)
 	h.places = slices.Clone(h.current.places)
 	for _, p := range h.places {
 		p.serves = true // there is no older generation to wait for
@@ -201,7 +201,7 @@ func (h *Hosts) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 	return fmt.Errorf("%w: operation %d on a control connection", link.ErrFrame, op)
 }
 
-// isReady handles a host's Ready. When the last host of a new generation is ready, the generation takes over.
+// isReady handles a host's Ready.
 func (h *Hosts) isReady(c *link.Conn, version string) error {
 	x := h.started(c.Peer.PID)
 	if x == nil {
@@ -216,7 +216,7 @@ func (h *Hosts) isReady(c *link.Conn, version string) error {
 		op = link.Drain
 	}
 
-	begin, retire := h.takeOverLocked()
+	begin, retire := h.beginLocked()
 	h.announceLocked()
 	h.mu.Unlock()
 

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -34,17 +35,19 @@ type parent struct {
 	// of a generation.
 	pause time.Duration
 
-	mu       sync.Mutex // held while it starts, and while it forks
-	process  *os.Process
-	control  *net.UnixConn
-	plain    string // why it cannot fork; "" if it can, or has not started yet
-	failed   error  // it did not start, or has exited
-	finished bool   // the node no longer needs it
+	starting atomic.Pointer[os.Process] // its process, until that has started PHP
+	finished atomic.Bool                // the node no longer needs it
+
+	mu      sync.Mutex // held while it starts, and while it forks
+	process *os.Process
+	control *net.UnixConn
+	plain   string // why it cannot fork; "" if it can, or has not started yet
+	failed  error  // it did not start, or has exited
 }
 
-// newParent makes a parent. Hosts.mu is held.
-func newParent(h *Hosts, name string, ini map[string]string) *parent {
-	return &parent{hosts: h, name: name, ini: ini, forks: h.cfg.Fork, answers: parentWithin}
+// newParent makes a parent.
+func newParent(h *Hosts, name string, ini map[string]string, forks bool) *parent {
+	return &parent{hosts: h, name: name, ini: ini, forks: forks, answers: parentWithin}
 }
 
 // fork starts a host. The node becomes its real parent, and waits for it to exit.
@@ -101,6 +104,9 @@ func (p *parent) startLocked() error {
 
 	if err := p.launchLocked(); err != nil {
 		p.failed = fmt.Errorf("start the parent of %s: %w", p.name, err)
+		if p.finished.Load() {
+			return p.failed
+		}
 		p.hosts.cfg.Log.Error("PHP did not start, and is restarted after a pause", "parent", p.name, "error", err)
 		go p.hosts.orphaned(p, false) // ended by itself
 		return p.failed
@@ -145,8 +151,12 @@ func (p *parent) launchLocked() error {
 	}
 	_ = theirs.Close() // so that we notice when the process exits
 
+	if p.starting.Store(process); p.finished.Load() {
+		_ = process.Kill() // end came too early to do it
+	}
 	_ = p.control.SetDeadline(time.Now().Add(parentWithin))
 	kind, text, err := p.receive()
+	p.starting.Store(nil)
 	if err != nil || kind != "ready" {
 		_ = process.Kill()
 		state, _ := process.Wait()
@@ -167,10 +177,9 @@ func (p *parent) launchLocked() error {
 func (p *parent) watch(process *os.Process) {
 	state, _ := process.Wait()
 	p.mu.Lock()
-	finished := p.finished
 	p.failed = fmt.Errorf("the parent of %s has exited (%s)", p.name, exitReason(state, ""))
 	p.mu.Unlock()
-	if !finished {
+	if !p.finished.Load() {
 		p.hosts.cfg.Log.Error(
 			"a parent of PHP hosts has exited: its hosts finish their work, and are replaced",
 			"parent", p.name, "by", exitReason(state, ""))
@@ -180,10 +189,14 @@ func (p *parent) watch(process *os.Process) {
 
 // end lets the process exit. Its hosts keep running.
 func (p *parent) end() {
+	p.finished.Store(true)
+	if process := p.starting.Load(); process != nil {
+		_ = process.Kill() // PHP may hang in its start, and has no hosts yet
+	}
+
 	go func() { // ends by itself; the lock may be held for a fork right now
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		p.finished = true
 		if p.failed == nil {
 			p.failed = fmt.Errorf("the parent of %s is no longer needed", p.name)
 		}

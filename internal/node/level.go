@@ -15,9 +15,21 @@ func (n *node) agreedLevel() uint64 {
 	return min(cmp.Or(uint64(n.cfg.Node.FeatureLevel), command.MaxLevel()), command.MaxLevel())
 }
 
-// definitions returns those of a configuration, without the settings that the feature level holds back.
+// definitions returns those of a configuration, without the settings that the feature level holds back. The queues have
+// their origins at every level.
 func (n *node) definitions(cfg *config.Config) queue.Definitions {
-	return raftfsm.DefinitionsWithin(definitions(cfg), n.group.FSM.Features())
+	f := *n.group.FSM.Features()
+	f.QueueSettings |= 1 << queue.OriginTag
+	return raftfsm.DefinitionsWithin(definitions(cfg), &f)
+}
+
+// replicated returns d as the log may carry it. A single node has one file, so its log needs no origins.
+func (n *node) replicated(d queue.Definitions) queue.Definitions {
+	f := *n.group.FSM.Features()
+	if n.cluster == nil {
+		f.QueueSettings &^= 1 << queue.OriginTag
+	}
+	return d.Within(&f)
 }
 
 // noteLevel says why newer features are off. It returns "" if none are.

@@ -24,9 +24,6 @@ type listeners struct {
 
 // openWeb opens the listeners of pages.
 func (n *node) openWeb() (err error) {
-	if err = webCertificate(n.cfg); err != nil {
-		return err
-	}
 	if n.web.web, err = bind(n.cfg.Web.Listen, "[web] listen"); err != nil {
 		return err
 	}
@@ -173,7 +170,7 @@ func (n *node) Reload(ctx context.Context) error {
 	if !n.build.hasPHP() {
 		return admin.ErrNoPHP
 	}
-	if err := n.hosts.Reload(ctx); err != nil {
+	if err := n.turns.run(ctx, n.hosts.Reload); err != nil {
 		n.log.Error("reload", "error", err)
 		return err
 	}
@@ -201,12 +198,30 @@ func (n *node) reloadForOthers(ctx context.Context) error {
 func (n *node) reloads(life context.Context) {
 	changed, stop := n.watchFiles(life)
 	defer func() { stop() }()
+
+	// One reload may run and one may wait, to replace it if it hangs. Further reasons stay in their channels.
+	begun, ended := 0, make(chan struct{}, 2)
+	begin := func(reload func()) {
+		begun++
+		n.background.Go(func() { // ended by life
+			reload()
+			ended <- struct{}{}
+		})
+	}
+
 	for {
+		hangups, files := n.hangups, changed
+		if begun == cap(ended) {
+			hangups, files = nil, nil
+		}
+
 		select {
-		case <-n.hangups:
-			n.reloadOnHangup(life)
-		case file := <-changed:
-			n.reloadOnChange(life, file)
+		case <-hangups:
+			begin(func() { n.reloadOnHangup(life) })
+		case file := <-files:
+			begin(func() { n.reloadOnChange(life, file) })
+		case <-ended:
+			begun--
 		case <-n.rewatch:
 			stop()
 			changed, stop = n.watchFiles(life)

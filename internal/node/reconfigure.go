@@ -3,7 +3,6 @@ package node
 import (
 	"context"
 	"crypto/tls"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,14 +10,17 @@ import (
 	"pogod/internal/admin"
 	"pogod/internal/config"
 	"pogod/internal/wake"
+	"pogod/queue"
 	"pogod/workers"
 )
 
 // Reconfigure implements admin.Service.
 func (n *node) Reconfigure(ctx context.Context, allQueues bool) (admin.Reconfigured, error) {
-	n.reconfiguring.Lock()
-	defer n.reconfiguring.Unlock()
-	done, err := n.reconfigure(ctx, allQueues)
+	var done admin.Reconfigured
+	err := n.turns.run(ctx, func(ctx context.Context) (err error) {
+		done, err = n.reconfigure(ctx, allQueues)
+		return err
+	})
 	if err != nil {
 		n.log.Error("the configuration was not reloaded, the old one stays in effect", "error", firstLine(err))
 		return done, err
@@ -31,8 +33,8 @@ func (n *node) Reconfigure(ctx context.Context, allQueues bool) (admin.Reconfigu
 	return done, nil
 }
 
-// reconfigure reads the configuration again and switches to it. The steps that can fail come first, and are undone if
-// one does. reconfiguring is held.
+// reconfigure reads the configuration again and switches to it. It makes all ready, then commits the definitions, then
+// takes over: a commit may delete jobs, so nothing after it may refuse the reload. The caller has the turn.
 func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reconfigured, err error) {
 	read, err := n.reread()
 	if err != nil {
@@ -49,41 +51,33 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 	}
 
 	var replaced []string // these can change in the cluster although the file has not
+	file := n.definitions(next)
 	if allQueues {
 		inForce, _ := n.group.FSM.Definitions()
-		replaced = differingTables(inForce, n.definitions(next))
-	}
-	undo, err := n.proposeChanges(ctx, next, allQueues)
-	if err != nil {
-		return done, fmt.Errorf("%w: the queues could not be defined: %w", admin.ErrConfig, err)
+		replaced = differingTables(inForce, file)
 	}
 
 	// While old and new hosts run side by side, the pools of both must exist.
 	n.setPools(both(n.workersOf(before), n.workersOf(next), workerName),
 		both(n.taskPoolsOf(before), n.taskPoolsOf(next), taskPoolName), before)
-	if n.build.hasPHP() {
-		if err := n.hosts.Configure(ctx, n.sets(next), next.PHP.Fork); err != nil {
-			n.setPools(n.workersOf(before), n.taskPoolsOf(before), before)
-			if stays := undo(ctx); stays != nil {
-				err = errors.Join(err, fmt.Errorf("the queues keep the new settings: %w", stays))
-			}
-			return done, fmt.Errorf("%w: %w", admin.ErrConfig, err)
-		}
+	if err := n.switchHosts(ctx, next, file, allQueues); err != nil {
+		n.setPools(n.workersOf(before), n.taskPoolsOf(before), before)
+		return done, fmt.Errorf("%w: %w", admin.ErrConfig, err)
 	}
 
-	// Nothing can fail from here on.
 	n.setPools(n.workersOf(next), n.taskPoolsOf(next), next)
 	n.logging.set(next.Node.LogLevel, next.Node.LogFormat)
 	n.proposer.SetTimeout(next.Node.PushTimeout)
 	n.space.SetFloor(next.Node.MinFreeBytes)
 	n.admin.tcp.SetAccess(known)
 	n.current.Store(next)
-	n.saveProposed(n.definitions(next))
 	n.needRestart.Store(&restart)
 	wake.Signal(n.rewatch)
 
 	done.Restart, done.Notes = restart, slices.Clone(read.Inert)
-	if differs := n.noteDiffers(); differs != "" {
+	if n.proposals.unsure != nil {
+		done.Notes = append(done.Notes, noteUnsure)
+	} else if differs := n.noteDiffers(); differs != "" {
 		done.Notes = append(done.Notes, differs)
 	}
 	for _, c := range config.Changes(before, next) {
@@ -95,6 +89,29 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 		}
 	}
 	return done, nil
+}
+
+// switchHosts starts the hosts of next, commits its definitions, and lets the hosts take over.
+func (n *node) switchHosts(ctx context.Context, next *config.Config, file queue.Definitions, whole bool) error {
+	if !n.build.hasPHP() {
+		return n.commit(ctx, file, whole)
+	}
+
+	starting, started := context.WithCancel(ctx)
+	early := n.offerEarly(starting, file, whole)
+	standby, err := n.hosts.Prepare(ctx, n.sets(next), next.PHP.Fork)
+	started()
+	early.close()
+	if err != nil {
+		return err
+	}
+
+	if err := n.commit(ctx, file, whole); err != nil {
+		standby.Abandon()
+		return err
+	}
+	_ = standby.TakeOver(ctx) // it fails only in a shutdown, and the next start reads the same file
+	return nil
 }
 
 // setPools configures the workers and the pools.

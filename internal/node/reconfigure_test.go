@@ -253,7 +253,7 @@ func TestLateHangupHasItsWholeTime(t *testing.T) {
 		n := &node{
 			log: slog.New(slog.DiscardHandler), manager: &systemd.Notifier{}, hangups: make(chan os.Signal, 1),
 			leader: &leader.Leader{}, toLeader: spy, reread: func() (*config.Config, error) { return cfg, nil },
-			group: &raftfsm.Group{FSM: &raftfsm.FSM{}},
+			group: &raftfsm.Group{FSM: &raftfsm.FSM{}}, runners: &workers.Runners{}, tasks: &workers.Dispatch{},
 		}
 		n.current.Store(cfg)
 		n.background.Go(func() { n.reloads(t.Context()) })

@@ -78,12 +78,14 @@ type node struct {
 	migration  migration
 	background sync.WaitGroup // goroutines that end with life
 
-	reread        func() (*config.Config, error) // reads the configuration again
-	reconfiguring sync.Mutex                     // held while the node switches to another configuration
-	proposed      *queue.Definitions             // see proposedFile; nil: none yet. Guarded by reconfiguring
-	needRestart   atomic.Pointer[[]string]       // changed keys that take effect at the next start; nil: none
-	hangups       chan os.Signal                 // SIGHUP; holds one
-	rewatch       chan struct{}                  // holds one signal: which files are watched may have changed
+	reread      func() (*config.Config, error) // reads the configuration again
+	turns       turns                          // one reload at a time
+	proposals   proposals                      // guarded by the turn
+	early       atomic.Pointer[earlyQueues]    // nil unless the hosts of a new configuration are starting
+	compared    atomic.Pointer[comparison]     // the last one; nil: none yet
+	needRestart atomic.Pointer[[]string]       // changed keys that take effect at the next start; nil: none
+	hangups     chan os.Signal                 // SIGHUP; holds one
+	rewatch     chan struct{}                  // holds one signal: which files are watched may have changed
 }
 
 // gatherFor is the longest time that a batch waits for the callers of the previous batch to call
@@ -194,6 +196,9 @@ func (n *node) start(ctx context.Context) (err error) {
 	if err := n.addressesFree(); err != nil {
 		return err
 	}
+	if err := n.certificatesLoad(); err != nil {
+		return err
+	}
 	access, err := n.readAccess()
 	if err != nil {
 		return err
@@ -209,42 +214,16 @@ func (n *node) start(ctx context.Context) (err error) {
 		return err
 	}
 
-	if n.proposed, err = loadProposed(n.dir); err != nil {
-		n.log.Warn("could not read this node's saved queue settings: "+
-			"it only adds the queues that the cluster does not have", "error", err)
-	}
+	n.loadProposals()
 	if err := n.serveAdmin(access, n, served{n, n.queue}, n.clusterView()); err != nil {
 		return err
 	}
 
 	// All are ended by life.
-	n.background.Go(func() { n.proposeAtEachLevel(life) })
+	n.background.Go(func() { n.keepProposing(life) })
 	n.background.Go(func() { n.report(life) })
 	n.proposer.StartProbe(life, &n.background)
 	n.background.Go(func() { n.reloads(life) })
-	return nil
-}
-
-// addressesFree checks that no address is in use, before anything is stored. A node in a restart
-// loop must not write to its log each time. The addresses are bound later, when their servers are
-// ready.
-func (n *node) addressesFree() error {
-	type address struct{ addr, key string }
-	keys := []address{{n.cfg.Admin.Listen, "[admin] listen"}}
-	if n.build.hasPHP() {
-		keys = append(keys, address{n.cfg.Web.Listen, "[web] listen"})
-	}
-	if len(n.cfg.Websocket.Apps) > 0 {
-		keys = append(keys, address{n.cfg.Websocket.Listen, socketsKey})
-	}
-
-	for _, k := range keys {
-		ln, err := bind(k.addr, k.key)
-		if err != nil {
-			return err
-		}
-		_ = ln.Close() // nobody connected
-	}
 	return nil
 }
 
@@ -277,9 +256,13 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 		return err
 	}
 
+	if err := n.socketsOpen(); err != nil {
+		return err
+	}
+
 	n.watchSpace()
 	n.clocks = clocks.New(clocks.Config{Clock: clock.System(), Node: n.dir.NodeID(), Voters: n.voters, Log: n.log})
-	definitions := n.definitions(n.cfg)
+	definitions := n.replicated(n.definitions(n.cfg))
 	encoded, hash := definitions.Encode()
 	n.leader = leader.New(leader.Config{
 		Raft: n.group.Raft, State: n.group.FSM, Clock: clock.System(), Clocks: n.clocks,
@@ -371,7 +354,7 @@ func (n *node) startPHP(life context.Context) (err error) {
 	if n.hub != nil {
 		handler.ServeHub(n.hub)
 	}
-	if n.link, err = link.Listen(n.cfg.Node.Socket, handler, n.log); err != nil {
+	if n.link, err = link.Listen(n.cfg.Node.Socket, earlyCalls{handler, &n.early}, n.log); err != nil {
 		return err
 	}
 	n.hosts.Start()

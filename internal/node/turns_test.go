@@ -1,0 +1,39 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"pogod/workers"
+)
+
+func TestOneReloadAtATime(t *testing.T) {
+	t.Parallel()
+	for takes, want := range map[time.Duration]error{time.Second: nil, time.Minute: workers.ErrSuperseded} {
+		synctest.Test(t, func(t *testing.T) {
+			var all turns
+			began, first := time.Now(), make(chan error, 1)
+			go func() { // ended by its time, or by the second
+				first <- all.run(t.Context(), func(ctx context.Context) error {
+					select {
+					case <-time.After(takes):
+					case <-ctx.Done():
+					}
+					return context.Cause(ctx)
+				})
+			}()
+			synctest.Wait()
+
+			err := all.run(t.Context(), func(ctx context.Context) error { return ctx.Err() })
+			if waited := time.Since(began); err != nil || waited != min(takes, turnLasts) {
+				t.Errorf("behind one of %s, the second ran after %s: %v", takes, waited, err)
+			}
+			if err := <-first; !errors.Is(err, want) {
+				t.Errorf("one of %s: %v", takes, err)
+			}
+		})
+	}
+}

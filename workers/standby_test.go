@@ -1,0 +1,74 @@
+package workers
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+)
+
+func (b *hostBench) prepare(fork bool) *Standby {
+	b.t.Helper()
+	s, err := b.hosts.Prepare(b.t.Context(), b.hosts.cfg.Sets, fork)
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	return s
+}
+
+func TestPreparedHostsWaitForTheirOwner(t *testing.T) {
+	t.Parallel()
+	b := newHostBench(t, "")
+	old := b.ready(0)
+	s := b.prepare(false)
+	b.states(hostReady, hostReady)
+	s.Abandon()
+	if now := b.states(hostReady); now[0] != old {
+		t.Errorf("%v, was %d", now, old)
+	}
+}
+
+// Its owner may have committed what cannot be taken back.
+func TestPreparedHostsTakeOverWhateverExits(t *testing.T) {
+	t.Parallel()
+	b := newHostBench(t, "")
+	old := b.ready(0)
+	s := b.prepare(true)
+	first := slices.DeleteFunc(b.states(hostReady, hostReady), func(pid int) bool { return pid == old })[0]
+	b.hosts.Interrupt(first, dieOfKill)
+	b.await("it is restarted", func(s HostStatus) bool { return s.Restarts == 1 && s.Ready == 2 })
+
+	p := s.g.parents["jobs"]
+	p.mu.Lock()
+	pid := p.process.Pid
+	p.mu.Unlock()
+	if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
+		t.Fatal(err)
+	}
+	b.log.await(t, "a parent of PHP hosts has exited")
+
+	if err := s.TakeOver(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	orphan := b.ready(old)
+	b.clock.await(t, renewPause)
+	b.clock.Advance(renewPause)
+	b.ready(orphan)
+}
+
+func TestSupersededReloadIsNoFailure(t *testing.T) {
+	t.Parallel()
+	g := newGate(t)
+	b := newHostBench(t, "", g.hold)
+	g.arrived()()
+	b.ready(0)
+	ctx, cancel := context.WithCancelCause(t.Context())
+	answer := b.reload(ctx)
+	g.arrived()
+	cancel(ErrSuperseded)
+	if err := getError(t, answer); err == nil || !strings.Contains(err.Error(), superseded) ||
+		b.hosts.ReloadError() != "" {
+		t.Error(err, b.hosts.ReloadError())
+	}
+}
