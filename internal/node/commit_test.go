@@ -61,7 +61,7 @@ func unstarted(cfg *config.Config) *node {
 
 func (f *founder) write() *config.Config {
 	return configuration(f.t, f.home, "[admin]\nlisten = '127.0.0.1:0'\n[cluster]\nlisten = '127.0.0.1:0'\n"+
-		"advertise = '127.0.0.1:1'\n[node]\ndata_dir = 'data'\n"+f.nodeKeys+"\n"+f.tables)
+		"[node]\ndata_dir = 'data'\n"+f.nodeKeys+"\n"+f.tables)
 }
 
 func (f *founder) up() {
