@@ -2,6 +2,8 @@ package workers
 
 import (
 	"context"
+	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"syscall"
@@ -70,5 +72,29 @@ func TestSupersededReloadIsNoFailure(t *testing.T) {
 	if err := getError(t, answer); err == nil || !strings.Contains(err.Error(), superseded) ||
 		b.hosts.ReloadError() != "" {
 		t.Error(err, b.hosts.ReloadError())
+	}
+}
+
+func TestStopDoesNotWaitForAParentThatHangs(t *testing.T) {
+	t.Parallel()
+	// A shell writes it: a file that this process has open for writing while it forks cannot be run.
+	hanging := filepath.Join(t.TempDir(), "php")
+	const writes = `printf '#!/bin/sh\necho PHP hangs\nexec sleep 60\n' >"$0" && chmod +x "$0"`
+	if err := exec.Command("/bin/sh", "-c", writes, hanging).Run(); err != nil {
+		t.Fatal(err)
+	}
+	b := newHostBench(t, "", forked, func(c *HostsConfig) { c.Program, c.Sets[0].Size = hanging, 0 })
+	set := b.hosts.cfg.Sets[0]
+	set.Size = 1
+	answer := make(chan error, 1)
+	go func() { // ended by Drain
+		err := b.hosts.Configure(t.Context(), []Set{set}, true)
+		<-b.hosts.over
+		answer <- err
+	}()
+	b.log.await(t, "PHP hangs")
+	b.hosts.Drain()
+	if err := getError(t, answer); err == nil || !strings.Contains(err.Error(), "shutting down") {
+		t.Error(err)
 	}
 }
