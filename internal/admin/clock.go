@@ -48,7 +48,7 @@ type ClockReset struct {
 type Definitions struct {
 	Hash   string `json:"hash"`   // in effect in the cluster; "" before there is one
 	Own    string `json:"own"`    // of this node's configuration
-	Differ bool   `json:"differ"` // the two are different
+	Differ bool   `json:"differ"` // they differ in more than queues that a file only needs
 }
 
 func (s *Server) clock(*call) (any, error) {

@@ -62,7 +62,7 @@ var levels = []Features{
 		HubFields:        span(1, 22),
 	},
 	{
-		Rules:         bits(FormatMarked, NeedOnlyCreates, QueuesBounded, ReplacementTakesKey, FairTicks, LagsNoted),
+		Rules:         bits(FormatMarked, QueuesBounded, ReplacementTakesKey, FairTicks, LagsNoted),
 		QueueSettings: span(13, 13),
 	},
 }
@@ -74,16 +74,14 @@ type Rule uint
 const (
 	// FormatMarked: the data file says that it has format 2, so that no earlier pogod opens it.
 	FormatMarked Rule = 1
-	// NeedOnlyCreates: a queue that a file only needs is created if it is missing, and never changed or removed.
-	NeedOnlyCreates Rule = 2
 	// QueuesBounded: no queue is created beyond the limit of queues.
-	QueuesBounded Rule = 3
+	QueuesBounded Rule = 2
 	// ReplacementTakesKey: a run that replaces another one takes over its unique key.
-	ReplacementTakesKey Rule = 4
+	ReplacementTakesKey Rule = 3
 	// FairTicks: the queues share a Tick's allowance.
-	FairTicks Rule = 5
+	FairTicks Rule = 4
 	// LagsNoted: entries have a Lag, and what was set to be due during a lag moves when time leaps.
-	LagsNoted Rule = 6
+	LagsNoted Rule = 5
 )
 
 // Features is what a feature level has.
