@@ -12,8 +12,9 @@ import (
 //
 // After a partition, the two sides remember different facts. They are reconciled in these steps:
 //   - A node that is cut off is muted: it reports no facts. The others do, and note the node in stoodIn (adopt).
-//   - When they meet again, the hello says so. The node that was cut off drops its facts and is muted, if it was
-//     not yet (webhooks.forgetFacts). The others send it all of theirs (inform).
+//   - When they meet again, they exchange their facts (inform), and the later report of each wins (stamps.go).
+//   - Where stamps cannot decide (overrules), the hello says so. The node that was cut off then first drops its facts
+//     and is muted, if it was not yet (forgetFacts).
 //   - When the view has settled, the node is unmuted, and compares those facts with its channels (audit). Only then
 //     does it report delayed ends again (endDue).
 
@@ -30,9 +31,10 @@ type fact struct {
 	channel, user string
 }
 
-// toldEnd is the end of a fact, and the round in which this node told its peers.
+// toldEnd is the end of a fact, and the round in which this node told its peers, or was told.
 type toldEnd struct {
 	fact
+	stamp stamp
 	round uint32
 }
 
@@ -47,8 +49,8 @@ func (f fact) event(holds bool) hookEvent {
 	return hookEvent{Name: ends, Channel: f.channel, User: f.user}
 }
 
-func (f fact) packet(holds bool) *packet {
-	return &packet{verb: sayReported, app: f.app.ID, channel: f.channel, user: f.user, present: holds}
+func (f fact) packet(holds bool, s stamp) *packet {
+	return &packet{verb: sayReported, app: f.app.ID, channel: f.channel, user: f.user, present: holds, stamp: s}
 }
 
 func (f fact) home(v *view) *peer  { return v.homeOf(f.app, hashOf(f.app.seed, f.channel)) }
@@ -92,15 +94,11 @@ func (w *webhooks) noteAll(c *channel) {
 
 // announce reports that a fact begins or ends. The caller holds mu.
 func (w *webhooks) announce(f fact, holds bool) {
-	w.set(f, holds)
-	w.enqueue(f.app, f.event(holds))
-	w.hub.mesh.view.Load().broadcast(f.packet(holds))
-
-	if round := w.hub.mesh.pingedIn.Load(); holds {
-		w.toldIn[f] = round
-	} else if w.hub.clustered() {
-		w.ended = append(w.ended, toldEnd{f, round})
-		w.ended = w.ended[max(0, len(w.ended)-int(w.hub.cfg.MaxPendingBytes/endingCost)):]
+	s := w.enqueue(f.app, f.event(holds), w.latest[f])
+	w.set(f, holds, report{s, true})
+	w.hub.mesh.view.Load().broadcast(f.packet(holds, s))
+	if holds {
+		w.toldIn[f] = w.hub.mesh.pingedIn.Load()
 	}
 }
 
@@ -108,23 +106,21 @@ func (w *webhooks) announce(f fact, holds bool) {
 // caller holds mu.
 func (w *webhooks) unheard(f fact, p *peer) bool { return p.heard != 0 && w.toldIn[f] >= p.heard }
 
-// learn records what another node has reported.
-func (w *webhooks) learn(f fact, holds bool) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if f.app.WebhookURL != "" {
-		w.set(f, holds)
+// set records the latest report of a fact. The caller holds mu.
+func (w *webhooks) set(f fact, holds bool, r report) {
+	w.drop(f)
+	if holds {
+		w.reported[f], w.latest[f] = true, r
+	} else if r.stamp != 0 && w.hub.clustered() {
+		w.rememberEnd(f, r)
 	}
 }
 
-func (w *webhooks) set(f fact, holds bool) {
+func (w *webhooks) drop(f fact) {
+	delete(w.reported, f)
+	delete(w.latest, f)
 	delete(w.ending, f)
 	delete(w.toldIn, f)
-	if holds {
-		w.reported[f] = true
-	} else {
-		delete(w.reported, f)
-	}
 }
 
 // endDue reports the ends that have waited long enough. While homes move, they keep waiting.
@@ -160,8 +156,11 @@ func (w *webhooks) adopt(v *view) {
 	if w.hub.cfg.PushWebhook == nil {
 		return
 	}
+
+	// The last reports of a lost peer may have reached only this node.
+	passOn := slices.ContainsFunc(w.informed, func(p *peer) bool { return !slices.Contains(v.peers, p) }) && w.stamped()
 	for _, p := range v.peers {
-		if !slices.Contains(w.informed, p) {
+		if passOn || !slices.Contains(w.informed, p) {
 			w.inform(p)
 		}
 	}
@@ -184,17 +183,30 @@ func (w *webhooks) adopt(v *view) {
 	w.mu.Unlock()
 }
 
-// inform sends a new peer the reported facts. If this node stood in for the peer, it sends all of them. Otherwise it
-// leaves out the facts of other connected homes: each home sends its own, in order with their changes. Facts that an
-// earlier connection may have lost are always sent again.
+// inform sends a peer the reported facts.
 func (w *webhooks) inform(p *peer) {
+	if w.stamped() {
+		w.sendLatest(p)
+	} else {
+		w.sendUnstamped(p)
+	}
+
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	delete(w.stoodIn, p.node)
+}
+
+// sendUnstamped informs a peer that believes whatever it hears last. If this node stood in for it, it sends all facts.
+// Otherwise it leaves out the facts of other connected homes: each home sends its own, in order with their changes.
+// Facts that an earlier connection may have lost are always sent again.
+func (w *webhooks) sendUnstamped(p *peer) {
 	all := w.stoodInFor(p.node)
 	for _, f := range w.facts() {
 		p.awaitSpace()
 		w.mu.Lock()
 		home := f.home(w.audited)
 		if w.reported[f] && (all || home == nil || home.lostAt.Load() != 0 || w.unheard(f, p)) {
-			p.send(f.packet(true))
+			p.send(f.packet(true, 0))
 		}
 		w.mu.Unlock()
 	}
@@ -203,16 +215,23 @@ func (w *webhooks) inform(p *peer) {
 	defer w.mu.Unlock()
 	for _, end := range w.ended {
 		if p.heard != 0 && end.round >= p.heard && !w.reported[end.fact] {
-			p.send(end.packet(false))
+			p.send(end.packet(false, 0))
 		}
 	}
-	delete(w.stoodIn, p.node)
 }
 
 func (w *webhooks) stoodInFor(node string) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.stoodIn[node]
+}
+
+// overrules reports whether this node's facts must replace those of a node that has heard all before this round. That
+// is so if it stood in for the node, and stamps cannot tell the node which of its facts have ended meanwhile.
+func (w *webhooks) overrules(node string, heard uint32) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.stoodIn[node] && (!w.stamped() || w.forgot.round >= max(heard, 1))
 }
 
 // forgetFacts drops this node's facts, because p has stood in for it and will send newer ones. The node is muted
@@ -223,12 +242,15 @@ func (w *webhooks) forgetFacts(p *peer) {
 	defer w.mu.Unlock()
 	for f := range w.reported {
 		unheard := w.unheard(f, p)
-		w.set(f, false)
+		w.drop(f)
 		if unheard {
 			w.ending[f] = w.hub.cfg.Clock.Boot() + endAfter
 		}
 	}
-	w.ended = nil // they may have begun again meanwhile
+	if !w.stamped() { // the ends may have begun again meanwhile
+		w.ended = nil
+		clear(w.latest)
+	}
 	w.muted = true
 }
 
@@ -236,9 +258,7 @@ func (w *webhooks) forgetFacts(p *peer) {
 func (w *webhooks) audit(v *view) {
 	for _, f := range w.facts() {
 		if f.atHome(v) {
-			c := f.app.lock(f.channel)
-			w.note(c, f.user, c.members[f.user] != nil || f.user == "" && c.total() > 0)
-			c.unlock()
+			w.check(f)
 		}
 	}
 
@@ -249,6 +269,13 @@ func (w *webhooks) audit(v *view) {
 		}
 		c.mu.Unlock()
 	}
+}
+
+// check compares one fact with the real state. The caller is its home.
+func (w *webhooks) check(f fact) {
+	c := f.app.lock(f.channel)
+	defer c.unlock()
+	w.note(c, f.user, c.members[f.user] != nil || f.user == "" && c.total() > 0)
 }
 
 func (w *webhooks) facts() []fact {

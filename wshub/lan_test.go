@@ -1,6 +1,7 @@
 package wshub
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net"
@@ -12,6 +13,7 @@ import (
 	"time"
 
 	"pogod/internal/clock"
+	"pogod/internal/command"
 )
 
 // lan is three hubs in this process, and the connections between them. Their time stands still until pass.
@@ -22,6 +24,7 @@ type lan struct {
 	addr  [3]string
 	jam   [3]atomic.Bool // what this node writes waits, until its connection is closed
 	led   atomic.Bool    // the nodes know a leader
+	level atomic.Uint64  // the cluster's feature level; 0: the highest
 
 	stalls [3][3]stall // by writer and reader
 
@@ -78,7 +81,7 @@ func (*wire) SetWriteDeadline(time.Time) error { return nil }
 
 func newLAN(t *testing.T, cfg Config) *lan {
 	l := &lan{t: t, cfg: cfg, clock: clock.NewFake(time.Now()), isCut: map[[2]int]bool{}, conns: map[[2]int]*wire{}}
-	l.cfg.Clock, l.cfg.Ping = l.clock, time.Hour
+	l.cfg.Clock, l.cfg.Ping = cmp.Or[clock.Clock](cfg.Clock, l.clock), time.Hour
 	for i := range l.hub {
 		l.start(i)
 	}
@@ -99,7 +102,7 @@ func (l *lan) start(i int) *Hub {
 	cfg.Cluster = &Cluster{
 		Node: fmt.Sprint(i), Others: func() map[string]string { return others },
 		Dial: func(node string) (net.Conn, error) { return l.dial(i, node) }, KnowsLeader: l.led.Load,
-		Features: allFeatures,
+		Features: func() *command.Features { return command.At(cmp.Or(l.level.Load(), command.MaxLevel())) },
 	}
 
 	l.mu.Lock()

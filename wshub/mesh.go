@@ -227,12 +227,15 @@ func (h *Hub) ServePeer(node string, conn net.Conn) {
 type hello struct {
 	Process uint64              // a random id that changes at each start of the node
 	Apps    map[string]*appMark // by id
-	StoodIn bool                // the sender has reported facts while the receiver was lost, so its facts are newer
+	StoodIn bool                // the sender's facts replace those of the receiver: see webhooks.overrules
 }
 
 // greet exchanges hellos, and reports whether that worked.
 func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
-	own := hello{m.process, m.hub.appMarks(), m.hub.hooks.stoodInFor(p.node)}
+	m.mu.RLock()
+	heard := m.lastPong[p.node]
+	m.mu.RUnlock()
+	own := hello{m.process, m.hub.appMarks(), m.hub.hooks.overrules(p.node, heard)}
 	body, _ := json.Marshal(own) // of strings
 	p.send(&packet{verb: sayHello, reached: m.hub.serials.now(), body: body})
 
@@ -346,7 +349,7 @@ func (m *mesh) receive(p *peer, k *packet) error {
 func (a *app) receive(p *peer, k *packet) {
 	h := a.hub
 	if k.verb == sayReported {
-		h.hooks.learn(fact{a, k.channel, k.user}, k.present)
+		h.hooks.learn(fact{a, k.channel, k.user}, k.present, k.stamp)
 		return
 	}
 	h.awaitShards()

@@ -32,6 +32,8 @@ const (
 	// hookGather is how long events gather for one webhook, and hookBytes about how many bytes it has at most.
 	hookGather = 100 * time.Millisecond
 	hookBytes  = 64 << 10
+	// hookSpan is how much later than its time_ms an event may join a webhook that still waits for the queue.
+	hookSpan = time.Second
 	// hookTimeout is how long a receiver has for its answer.
 	hookTimeout = 10 * time.Second
 )
@@ -74,9 +76,11 @@ type webhooks struct {
 	lost     uint64
 
 	reported map[fact]bool
+	latest   map[fact]report        // of those in reported and in ended
 	toldIn   map[fact]uint32        // of those that this node has reported: the round in which it told its peers
 	ending   map[fact]time.Duration // when to report it, by Clock.Boot
-	ended    []toldEnd              // the last ends that this node has reported, oldest first
+	ended    []toldEnd              // the last ends that were reported, oldest first
+	forgot   toldEnd                // the last one that was dropped from ended
 	audited  *view                  // the last one that was audited
 	muted    bool                   // this node reports no facts: see facts.go
 	stoodIn  map[string]bool        // the nodes that were lost while this one went on reporting
@@ -87,7 +91,7 @@ func startWebhooks(h *Hub) *webhooks {
 	w := &webhooks{
 		hub: h, wake: make(chan struct{}, 1), stop: stop, audited: h.mesh.view.Load(),
 		open: map[*app]*webhook{}, reported: map[fact]bool{}, ending: map[fact]time.Duration{},
-		toldIn: map[fact]uint32{}, stoodIn: map[string]bool{},
+		latest: map[fact]report{}, toldIn: map[fact]uint32{}, stoodIn: map[string]bool{},
 	}
 	if h.cfg.PushWebhook != nil {
 		h.running.Go(func() { w.pushAll(ctx) }) // ended by stop
@@ -103,30 +107,40 @@ func (a *App) reports(event string) bool {
 func (w *webhooks) report(a *app, e hookEvent) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.enqueue(a, e)
+	w.enqueue(a, e, report{})
 }
 
-// enqueue is report. The caller holds mu.
-func (w *webhooks) enqueue(a *app, e hookEvent) {
+// enqueue is report for an event that the receiver must sort after an earlier report, whatever the clocks say. It
+// returns the event's stamp. The caller holds mu.
+func (w *webhooks) enqueue(a *app, e hookEvent, earlier report) stamp {
+	now := w.hub.cfg.Clock.Now().UnixMilli()
+	at := max(now, earlier.millis()+1)
 	if !a.reports(e.Name) {
-		return
+		return stampAt(at, 0)
 	}
 	if int64(w.size) > w.hub.cfg.MaxPendingBytes/4 {
 		w.lost++
-		return
+		return stampAt(at, 0)
 	}
 
 	hook := w.open[a]
-	if hook == nil || hook.size >= hookBytes {
-		hook = &webhook{app: a}
+	if hook == nil || !hook.accepts(now) || !earlier.precedes(hook) {
+		hook = &webhook{Time: at, app: a}
 		w.open[a], w.unpushed = hook, append(w.unpushed, hook)
 	}
 
+	s := hook.nextStamp()
 	text, _ := json.Marshal(e) // of strings and a number
-	hook.Time, hook.Events = w.hub.cfg.Clock.Now().UnixMilli(), append(hook.Events, text)
+	hook.Events = append(hook.Events, text)
 	hook.size += len(text)
 	w.size += len(text)
 	wake.Signal(w.wake)
+	return s
+}
+
+// accepts reports whether the webhook has room, and about the time of an event that happens now.
+func (h *webhook) accepts(now int64) bool {
+	return h.size < hookBytes && h.Time <= now && now-h.Time < hookSpan.Milliseconds()
 }
 
 func (w *webhooks) pushAll(ctx context.Context) {

@@ -16,10 +16,15 @@ type hooked struct {
 	events chan string
 }
 
-func newHooked(t *testing.T) hooked {
-	app, events := testApp, make(chan string, 1000)
+func hookedApp() App {
+	app := testApp
 	app.WebhookURL = "http://127.0.0.1:1"
 	app.WebhookEvents = []string{hookOccupied, hookVacated, hookMemberAdded, hookMemberRemoved}
+	return app
+}
+
+func newHooked(t *testing.T) hooked {
+	events := make(chan string, 1000)
 	push := func(_ context.Context, _ string, payload []byte) error {
 		var job struct{ Body struct{ Events []hookEvent } }
 		err := json.Unmarshal(payload, &job)
@@ -28,7 +33,19 @@ func newHooked(t *testing.T) hooked {
 		}
 		return err
 	}
-	return hooked{newLAN(t, Config{Apps: []App{app}, PushWebhook: push}), events}
+	return hooked{newLAN(t, Config{Apps: []App{hookedApp()}, PushWebhook: push}), events}
+}
+
+// atEachLevel runs a test without stamps, as beside a hub of feature level 1, and with them.
+func atEachLevel(t *testing.T, test func(hooked)) {
+	for _, level := range []uint64{1, 2} {
+		t.Run(fmt.Sprint("level=", level), func(t *testing.T) {
+			t.Parallel()
+			l := newHooked(t)
+			l.level.Store(level)
+			test(l)
+		})
+	}
 }
 
 // reports expects these events and no others, when so much time has passed.
@@ -103,15 +120,16 @@ func (l hooked) visited(node int) {
 
 func TestWebhooksOfAPausedHome(t *testing.T) {
 	t.Parallel()
-	l := newHooked(t)
-	l.visited(2)
-	l.hub[2].mesh.change(func() { // which holds it up
-		l.cut(2, 0, 1)
-		l.settle(0, 1)
-		l.reports(10*time.Second, "member_removed ada", "channel_vacated")
+	atEachLevel(t, func(l hooked) {
+		l.visited(2)
+		l.hub[2].mesh.change(func() { // which holds it up
+			l.cut(2, 0, 1)
+			l.settle(0, 1)
+			l.reports(10*time.Second, "member_removed ada", "channel_vacated")
+		})
+		l.heal()
+		l.reports(10*time.Second, "channel_occupied", "member_added ada")
 	})
-	l.heal()
-	l.reports(10*time.Second, "channel_occupied", "member_added ada")
 }
 
 func TestWebhooksAfterTwoNodesDied(t *testing.T) {
@@ -196,11 +214,12 @@ func (l hooked) visitUnheard() {
 
 func TestMemberThatNoPeerHasHeardOfIsRemoved(t *testing.T) {
 	t.Parallel()
-	l := newHooked(t)
-	l.visitUnheard()
-	l.reports(10 * time.Second)
-	l.heal()
-	l.reports(10*time.Second, "member_removed ada", "channel_vacated")
+	atEachLevel(t, func(l hooked) {
+		l.visitUnheard()
+		l.reports(10 * time.Second)
+		l.heal()
+		l.reports(10*time.Second, "member_removed ada", "channel_vacated")
+	})
 }
 
 // Node 2 does not hear that Ada has come, for only node 1 reaches both. Later it is her channel's heir.
@@ -260,27 +279,28 @@ func TestMadeUpChannelsKeepBoundedFacts(t *testing.T) {
 // Node 2 does not hear that Ada has left. Later it is her channel's heir, and she comes back.
 func TestHeirLearnsAnEndThatALostConnectionCarried(t *testing.T) {
 	t.Parallel()
-	l := newHooked(t)
-	room, ada := l.atOr(0, 2, "presence-"), l.client(0)
-	l.client(1).enter(room, `{"user_id":"bob"}`)
-	ada.enter(room, `{"user_id":"ada"}`)
-	l.reports(0, "channel_occupied", "member_added bob", "member_added ada")
-	l.api(0).expect(200, `"connections":2`, "GET", "/apps/shop/connections", "") // all have heard it
+	atEachLevel(t, func(l hooked) {
+		room, ada := l.atOr(0, 2, "presence-"), l.client(0)
+		l.client(1).enter(room, `{"user_id":"bob"}`)
+		ada.enter(room, `{"user_id":"ada"}`)
+		l.reports(0, "channel_occupied", "member_added bob", "member_added ada")
+		l.api(0).expect(200, `"connections":2`, "GET", "/apps/shop/connections", "") // all have heard it
 
-	ada.Close()
-	l.await(0, room, func(c *channel) bool { return c.members["ada"] == nil })
-	l.stalls[0][2].begin()
-	l.reports(endAfter, "member_removed ada")
-	l.cut(0, 2)
-	l.stalls[0][2].end()
-	l.settle(1)
-	l.heal()
-	l.reports(0)
+		ada.Close()
+		l.await(0, room, func(c *channel) bool { return c.members["ada"] == nil })
+		l.stalls[0][2].begin()
+		l.reports(endAfter, "member_removed ada")
+		l.cut(0, 2)
+		l.stalls[0][2].end()
+		l.settle(1)
+		l.heal()
+		l.reports(0)
 
-	l.cut(0, 1, 2)
-	l.settle(1, 2)
-	l.client(1).enter(room, `{"user_id":"ada"}`)
-	l.reports(10*time.Second, "member_added ada")
+		l.cut(0, 1, 2)
+		l.settle(1, 2)
+		l.client(1).enter(room, `{"user_id":"ada"}`)
+		l.reports(10*time.Second, "member_added ada")
+	})
 }
 
 // No peer has heard of Ada. When her node is back it reaches only node 1, which is then the home of all channels.

@@ -24,7 +24,7 @@ const (
 	sayBye                      // the sender has handed all channels over
 	sayQuestion                 // ticket, app, body: a question
 	sayAnswer                   // ticket, body: a census
-	sayReported                 // app, channel, user, present: a fact that a webhook has reported
+	sayReported                 // app, channel, user, present, stamp: a fact that a webhook has reported
 
 	// To the home of a channel.
 	sayPublish  // origin, except, rerouted, body: a frame
@@ -57,6 +57,7 @@ type packet struct {
 	digest      uint64
 	subscribers uint64
 	age         uint64 // in nanoseconds
+	stamp       stamp
 	recoverable bool
 	present     bool
 	rerouted    bool
@@ -68,7 +69,10 @@ type packet struct {
 
 var errPacket = errors.New("malformed packet")
 
-const lengthBytes = 4
+const (
+	lengthBytes = 4
+	tagStamp    = 23
+)
 
 // appendTo appends what the hubs of a feature level know of the packet: nothing, if they lack its verb.
 func (p *packet) appendTo(b []byte, f *command.Features) []byte {
@@ -110,6 +114,7 @@ func (p *packet) appendFields(b []byte, known command.Set) []byte {
 	b = tagged.Uint(b, 20, p.before)
 	b = tagged.Uint(b, 21, p.reached)
 	b = tagged.Bool(b, 22, p.rerouted)
+	b = tagged.Uint(b, tagStamp, uint64(p.stamp))
 
 	if known != allFields {
 		return append(b[:at], tagged.Only(b[at:], known.Has)...)
@@ -145,7 +150,7 @@ func (p *packet) decodeFields(b []byte) (events, members []byte, err error) {
 		6: (*uint8)(&p.origin), 7: &p.except, 8: &p.ticket, 9: &p.round, 10: &p.digest,
 		11: &p.subscribers, 12: &p.age, 13: &p.recoverable, 14: &p.present, 15: &p.user,
 		16: &p.body, 17: &events, 18: &members, 19: &p.node, 20: &p.before,
-		21: &p.reached, 22: &p.rerouted,
+		21: &p.reached, 22: &p.rerouted, tagStamp: (*uint64)(&p.stamp),
 	}.Decode(b)
 	return events, members, err
 }

@@ -64,6 +64,7 @@ var levels = []Features{
 	{
 		Rules:         bits(FormatMarked, QueuesBounded, ReplacementTakesKey, FairTicks, LagsNoted),
 		QueueSettings: span(13, 13),
+		HubFields:     span(23, 23),
 	},
 }
 
