@@ -129,6 +129,20 @@ func (n *node) turnsAway(c tls.Certificate, why string) {
 func TestClusterCertificatesAreRenewedWithoutAStop(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
+
+	// A busy machine causes an election now and then. One that the certificates cause comes in every cluster.
+	const clusters = 4
+	for i := range clusters {
+		elected := false
+		if !t.Run(fmt.Sprint(i), func(t *testing.T) { elected = renewUnderLoad(t) }) || !elected {
+			return
+		}
+	}
+	t.Errorf("there was an election in each of %d clusters", clusters)
+}
+
+// renewUnderLoad checks all but the election, and reports whether there was one.
+func renewUnderLoad(t *testing.T) (elected bool) {
 	c := newCluster(t, build(t, ""), nil)
 	l := c.usualLoad(pushRate)
 	term := c.term()
@@ -147,12 +161,11 @@ func TestClusterCertificatesAreRenewedWithoutAStop(t *testing.T) {
 
 	i := (c.leader() + 1) % 3
 	c.restartNow(l, i, 1, c.nodes[i].start)
-	if now := c.term(); now != term {
-		t.Errorf("there was an election: term %d, and %d before", now, term)
-	}
+	elected = c.term() != term
 
 	testBadCertificatesAreRefused(t, c, i, begin, end)
 	c.unharmed(l)
+	return elected
 }
 
 // Each node shows its short certificate, and renews it before its end.

@@ -67,16 +67,35 @@ func (n *node) lets(o *node, token ...string) {
 // run runs a command of pogod to its end and returns what it says.
 func (n *node) run(args ...string) string {
 	n.t.Helper()
-	cmd := n.command(args...)
-	var out []byte
-	err := n.within(func() (err error) {
-		out, err = cmd.CombinedOutput()
-		return err
-	})
+	out, err := n.try(args...)
 	if err != nil {
 		n.t.Fatalf("pogod %v: %v\n%s", args, err, out)
 	}
-	return string(out)
+	return out
+}
+
+// insist is run for a command that may be repeated. It tries again when the node says so, as during an election.
+func (n *node) insist(args ...string) {
+	n.t.Helper()
+	var out string
+	var err error
+	until(n.t, func() bool {
+		out, err = n.try(args...)
+		return err == nil || !strings.Contains(out, "answers 503")
+	}, func() string { return fmt.Sprintf("pogod %v: %s", args, out) })
+	if err != nil {
+		n.t.Fatalf("pogod %v: %v\n%s", args, err, out)
+	}
+}
+
+// try runs a command of pogod that may fail, and returns what it says.
+func (n *node) try(args ...string) (string, error) {
+	var out []byte
+	err := n.within(func() (err error) {
+		out, err = n.command(args...).CombinedOutput()
+		return err
+	})
+	return string(out), err
 }
 
 // refused runs a command of pogod that must fail and returns what it says.

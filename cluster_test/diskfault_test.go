@@ -306,14 +306,20 @@ func TestAFullDiskStopsTheNodeUntilThereIsRoom(t *testing.T) {
 		if err := l.tell(fmt.Sprint("fault ", number, " ", faultDisk, " ", i)); err != nil {
 			t.Fatal(err)
 		}
-		disks[i].fill(0)
-		if text := n.failed(); !strings.Contains(text, "no space left on device") {
-			t.Errorf("it says %q", text)
-		}
-		until(t, func() bool { // it has tried
+
+		var failure string
+		until(t, func() bool {
+			disks[i].fill(0) // also what the node has freed meanwhile, by cutting its log
 			doc, err := n.document(t.Context(), "")
-			return err == nil && strings.Contains(doc.Storage.Failure, "the last attempt to write to it")
-		}, func() string { return "it does not try to write" })
+			if err == nil {
+				failure = doc.Storage.Failure
+			}
+			return strings.Contains(failure, "the last attempt to write to it")
+		}, func() string { return fmt.Sprintf("it does not fail and try to write, but says %q", failure) })
+		if cause, _, _ := strings.Cut(failure, "the last"); !strings.Contains(cause, "no space left on device") {
+			t.Errorf("it says %q", failure)
+		}
+
 		disks[i].empty()
 		n.serving()
 		if doc, err := n.document(t.Context(), ""); err != nil || doc.Node.PID != pid {

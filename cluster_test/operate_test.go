@@ -13,7 +13,13 @@ import (
 // figures asks a node for a queue, with all that any node has answered.
 func (n *node) figures(queue string) queueStatus {
 	n.t.Helper()
-	status, body := n.ask("GET", "/status?consistent=1", "")
+	var status int
+	var body string
+	until(n.t, func() bool { // there is no consistent status during an election, or while the node catches up
+		status, body = n.ask("GET", "/status?consistent=1", "")
+		return status != 503
+	}, func() string { return body })
+
 	var doc struct{ Queues []queueStatus }
 	if err := json.Unmarshal([]byte(body), &doc); err != nil || status != 200 {
 		n.t.Fatal(status, body, err)

@@ -49,7 +49,7 @@ func (c *cluster) finishSchedules(begin time.Time) (found []violation) {
 		return !slices.ContainsFunc(n.schedules(t), func(s scheduleDoc) bool { return s.LastSlot.Before(end) })
 	})
 	for i := range schedules {
-		n.run("cron", "pause", fmt.Sprint("s", i))
+		n.insist("cron", "pause", fmt.Sprint("s", i))
 	}
 
 	slots, late := n.firedSlots(t)
@@ -72,7 +72,7 @@ func (c *cluster) finishSchedules(begin time.Time) (found []violation) {
 	}
 	t.Logf("%d jobs of schedules; lateness: median %s, p99 %s, most %s",
 		len(late), late[len(late)/2], late[len(late)*99/100], late[len(late)-1])
-	n.run("queue", "clear", scheduled, "--yes")
+	n.insist("queue", "clear", scheduled, "--yes")
 	return found
 }
 

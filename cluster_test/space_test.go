@@ -48,7 +48,8 @@ func newSmallDisk(t *testing.T) *smallDisk {
 // data is a directory on the disk.
 func (d *smallDisk) data() string { return filepath.Join(d.path, "data") }
 
-// fill leaves so much room.
+// fill takes room until no more than leave is free. It takes it in steps: a request that fails because a node was
+// quicker gives back all that it had got.
 func (d *smallDisk) fill(leave int64) {
 	d.t.Helper()
 	f, err := os.OpenFile(filepath.Join(d.path, "filler"), os.O_CREATE|os.O_WRONLY, 0o600)
@@ -56,15 +57,21 @@ func (d *smallDisk) fill(leave int64) {
 		d.t.Fatal(err)
 	}
 	defer f.Close()
-	until(d.t, func() bool {
-		var st unix.Statfs_t
-		if err = unix.Statfs(d.path, &st); err == nil {
-			err = unix.Fallocate(int(f.Fd()), 0, 0, int64(st.Bavail)*st.Bsize-leave)
+
+	for {
+		var disk unix.Statfs_t
+		var filler unix.Stat_t
+		if err := errors.Join(unix.Statfs(d.path, &disk), unix.Fstat(int(f.Fd()), &filler)); err != nil {
+			d.t.Fatal(err)
 		}
-		return !errors.Is(err, unix.ENOSPC) // the node took some of it meanwhile
-	}, func() string { return err.Error() })
-	if err != nil {
-		d.t.Fatal(err)
+		step := min(int64(disk.Bavail)*disk.Bsize-leave, 256<<10)
+		if step <= 0 {
+			return
+		}
+		err := unix.Fallocate(int(f.Fd()), 0, filler.Size, step)
+		if err != nil && !errors.Is(err, unix.ENOSPC) && !errors.Is(err, unix.EINTR) {
+			d.t.Fatal(err)
+		}
 	}
 }
 
@@ -185,9 +192,8 @@ func TestALeaderWithLittleRoomHandsOver(t *testing.T) {
 	before := c.nodes[former].enqueued()
 	until(t, func() bool { return c.nodes[former].enqueued() > before+pushRate },
 		func() string { return "pushes stop" })
-	if now := c.leader(); now == former {
-		t.Error("the node with little room leads again")
-	}
+	until(t, func() bool { return c.leader() != former }, // it may win an election, and must then hand over again
+		func() string { return "the node with little room leads again, and stays the leader" })
 	disks[former].empty()
 	r, err := c.judge(l, nil)
 	r.consistent(t, err)

@@ -111,11 +111,24 @@ func (c *cluster) emptyVoter() string {
 func (c *cluster) lagging() (n *node, goOn func()) {
 	c.t.Helper()
 	n = c.nodes[(c.leader()+1)%3]
-	at := n.applied()
+	id := n.id()
 	if err := n.freeze(); err != nil {
 		c.t.Fatal(err)
 	}
-	c.outgrow(at)
+
+	// Until the others give its connections up, they send it entries, which it finds when it goes on.
+	var sent uint64
+	for _, other := range c.nodes {
+		if other == n {
+			continue
+		}
+		eventually(c.t, "the paused node counts as down", func() bool {
+			doc, err := other.document(c.t.Context(), "")
+			return err == nil && slices.ContainsFunc(doc.Raft.Members, func(m member) bool { return m.ID == id && !m.Up })
+		})
+		sent = max(sent, other.lastEntry())
+	}
+	c.outgrow(sent)
 	return n, n.goOn
 }
 
@@ -186,11 +199,7 @@ func (s *cutOff) run(name string, strike func(sender, receiver *node)) {
 		}
 		c.whole()
 		for i, n := range c.nodes {
-			doc, err := n.document(t.Context(), "?consistent=1")
-			if err != nil {
-				t.Fatalf("%s: node %d does not tell its state: %v", name, i, err)
-			}
-			if q := doc.queue(queuePHP); q.Pending != s.accepted {
+			if q := n.figures(queuePHP); q.Pending != s.accepted {
 				t.Errorf("%s: node %d has %+v, and %d were accepted", name, i, q, s.accepted)
 			}
 		}

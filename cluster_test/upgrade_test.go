@@ -154,10 +154,14 @@ func (u *upgrade) String() string {
 // lead makes a node the leader.
 func (c *cluster) lead(i int) {
 	c.t.Helper()
-	if leader := c.leader(); leader != i {
-		c.nodes[leader].run("cluster", "transfer", c.nodes[i].id())
-	}
-	eventually(c.t, fmt.Sprint("node ", i, " leads"), func() bool { return c.leads() == i })
+	var said string
+	until(c.t, func() bool { // an election can fail a transfer, or undo it
+		leader := c.leader()
+		if leader != i {
+			said, _ = c.nodes[leader].try("cluster", "transfer", c.nodes[i].id())
+		}
+		return leader == i
+	}, func() string { return fmt.Sprintf("node %d does not lead; the last transfer said: %s", i, said) })
 }
 
 // judge ends the loads and checks what each has seen. extra is as for cluster.judge.

@@ -50,17 +50,17 @@ func TestDataFilesCrossVersions(t *testing.T) {
 	restored.firesAgain(t)
 }
 
-// sendFile stops a member until only the data file of that leader can bring it back.
+// sendFile stops a member until only the data file of another can bring it back.
 func (c *cluster) sendFile(from, to int) {
 	t, sender, receiver := c.t, c.nodes[from], c.nodes[to]
 	t.Helper()
-	c.lead(from)
 	receiver.stop()
+	sender.figures(queuePHP) // and so it has all that the receiver has
 
 	// A release has no setting for a short log. The jobs are deleted as they come, so the file stays small.
 	lacks, ballast := sender.lastEntry()+1, strings.Repeat("x", 1<<20)
 	k := sender.caller(link.RoleTool, "test")
-	for pushed := 0; sender.firstEntry() <= lacks; sender.done("clear", queuePHP, "--yes") {
+	for pushed := 0; sender.firstEntry() <= lacks; sender.insist("queue", "clear", queuePHP, "--yes") {
 		for range 8 {
 			k.mustPush(queuePHP, ballast)
 		}
@@ -69,15 +69,16 @@ func (c *cluster) sendFile(from, to int) {
 		}
 	}
 
+	// Without the third member, only the sender can win an election.
+	third := c.nodes[3-from-to]
+	third.stop()
 	receiver.start()
-	c.whole()
 	eventually(t, fmt.Sprint("node ", to, " is sent the data file"), func() bool {
 		doc, err := receiver.document(t.Context(), "")
 		return err == nil && doc.Storage.Received > 0
 	})
-	if leader := c.leader(); leader != from {
-		t.Fatalf("node %d leads, so the file may not be that of node %d", leader, from)
-	}
+	third.start()
+	c.whole()
 	c.same()
 }
 

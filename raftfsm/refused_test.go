@@ -112,15 +112,13 @@ func TestWhatNodesWouldStopAtGetsIntoNoLog(t *testing.T) {
 			Session: from.proposer.Session(), Number: 1 << 40, Commands: pushOf(t, "a flipped payload"),
 		})
 		flip[len(flip)-1] ^= 1
-		if _, err := from.Submit(flip, nil)(); !errors.Is(err, command.ErrDamaged) ||
-			!errors.Is(err, raftfsm.ErrNotSent) {
+		if err := from.refusal(flip); !errors.Is(err, command.ErrDamaged) || !errors.Is(err, raftfsm.ErrNotSent) {
 			t.Errorf("%s, a flipped bit: %v", name, err)
 		}
 		bad := poisoned(t, command.AppendBatch(nil, command.Batch{
 			Session: from.proposer.Session(), Number: 1 << 40, Commands: pushOf(t, string(poison)),
 		}))
-		if _, err := from.Submit(bad, nil)(); !errors.Is(err, raftfsm.ErrBatchRefused) ||
-			!errors.Is(err, command.ErrUnknown) {
+		if err := from.refusal(bad); !errors.Is(err, raftfsm.ErrBatchRefused) || !errors.Is(err, command.ErrUnknown) {
 			t.Errorf("%s, an unknown command: %v", name, err)
 		}
 
@@ -149,22 +147,43 @@ func TestWhatNodesWouldStopAtGetsIntoNoLog(t *testing.T) {
 	}
 	c.equal()
 	for i, m := range c.members {
-		segments, err := filepath.Glob(m.dir.File("log/*.wal"))
-		if err != nil || len(segments) == 0 {
-			t.Fatal(segments, err)
+		log := m.logFiles(t)
+		if !bytes.Contains(log, []byte("before")) || !bytes.Contains(log, []byte("after")) {
+			t.Errorf("member %d lacks entries of the test in its log", i)
 		}
-		for _, path := range segments {
-			text, err := os.ReadFile(path)
-			if err != nil || !bytes.Contains(text, []byte("before")) {
-				t.Errorf("member %d: %s has no entry of the test, %v", i, path, err)
-			}
-			for _, never := range []string{"a flipped payloa", string(poison)} {
-				if bytes.Contains(text, []byte(never)) {
-					t.Errorf("member %d has %q in its log", i, never)
-				}
+		for _, never := range []string{"a flipped payloa", string(poison)} {
+			if bytes.Contains(log, []byte(never)) {
+				t.Errorf("member %d has %q in its log", i, never)
 			}
 		}
 	}
+}
+
+// refusal returns what a leader answers to a batch. Unlike Submit it waits out an election, and loses no answer.
+func (m *member) refusal(batch []byte) error {
+	l := m.reach()
+	for ; l == nil; l = m.reach() {
+		m.trio.leading()
+	}
+	_, err := l.Submit(batch, nil)()
+	return err
+}
+
+// logFiles returns all segments of a member's log. A new leader that replaces entries makes it begin another one.
+func (m *member) logFiles(t *testing.T) (all []byte) {
+	t.Helper()
+	segments, err := filepath.Glob(m.dir.File("log/*.wal"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, path := range segments {
+		text, err := os.ReadFile(path)
+		if err != nil && !errors.Is(err, os.ErrNotExist) { // it had only entries that were replaced
+			t.Fatal(err)
+		}
+		all = append(all, bytes.TrimRight(text, "\x00")...)
+	}
+	return all
 }
 
 func pushOf(t *testing.T, payload string) []byte {
