@@ -223,15 +223,16 @@ func (w *webhooks) sendUnstamped(p *peer) {
 func (w *webhooks) stoodInFor(node string) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return w.stoodIn[node]
+	return w.stoodIn[node] != 0
 }
 
-// overrules reports whether this node's facts must replace those of a node that has heard all before this round. That
-// is so if it stood in for the node, and stamps cannot tell the node which of its facts have ended meanwhile.
-func (w *webhooks) overrules(node string, heard uint32) bool {
+// overrules reports whether this node's facts must replace those of another node. That is so if it stood in for the
+// node, and stamps cannot tell the node which of its facts have ended meanwhile.
+func (w *webhooks) overrules(node string) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return w.stoodIn[node] && (!w.stamped() || w.forgot.round >= max(heard, 1))
+	heard, stoodIn := w.stoodIn[node]
+	return stoodIn && (!w.stamped() || w.forgot.round >= heard)
 }
 
 // forgetFacts drops this node's facts, because p has stood in for it and will send newer ones. The node is muted

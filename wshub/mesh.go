@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"maps"
 	"net"
 	"sync"
 	"sync/atomic"
@@ -232,10 +233,7 @@ type hello struct {
 
 // greet exchanges hellos, and reports whether that worked.
 func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
-	m.mu.RLock()
-	heard := m.lastPong[p.node]
-	m.mu.RUnlock()
-	own := hello{m.process, m.hub.appMarks(), m.hub.hooks.overrules(p.node, heard)}
+	own := hello{m.process, m.hub.appMarks(), m.hub.hooks.overrules(p.node)}
 	body, _ := json.Marshal(own) // of strings
 	p.send(&packet{verb: sayHello, reached: m.hub.serials.now(), body: body})
 
@@ -365,16 +363,12 @@ func (a *app) receive(p *peer, k *packet) {
 	}
 }
 
-// lost returns the known hubs that neither this node nor a peer reaches. cutOff is true if they are more than half of
-// all known hubs, this one included, or if view.outnumbered is set.
-func (m *mesh) lost() (nodes map[string]bool, cutOff bool) {
+// lost returns the known hubs that neither this node nor a peer reaches, each with its lastPong. cutOff is true if they
+// are more than half of all known hubs, this one included, or if view.outnumbered is set.
+func (m *mesh) lost() (nodes map[string]uint32, cutOff bool) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-	nodes = map[string]bool{}
-	for node := range m.lastPong {
-		nodes[node] = true
-	}
-
+	nodes = maps.Clone(m.lastPong)
 	for _, p := range m.peers {
 		delete(nodes, p.node)
 		for _, node := range p.status.Peers {

@@ -83,7 +83,7 @@ type webhooks struct {
 	forgot   toldEnd                // the last one that was dropped from ended
 	audited  *view                  // the last one that was audited
 	muted    bool                   // this node reports no facts: see facts.go
-	stoodIn  map[string]bool        // the nodes that were lost while this one went on reporting
+	stoodIn  map[string]uint32      // the nodes that were lost while this one went on reporting: their lastPong
 }
 
 func startWebhooks(h *Hub) *webhooks {
@@ -91,7 +91,7 @@ func startWebhooks(h *Hub) *webhooks {
 	w := &webhooks{
 		hub: h, wake: make(chan struct{}, 1), stop: stop, audited: h.mesh.view.Load(),
 		open: map[*app]*webhook{}, reported: map[fact]bool{}, ending: map[fact]time.Duration{},
-		latest: map[fact]report{}, toldIn: map[fact]uint32{}, stoodIn: map[string]bool{},
+		latest: map[fact]report{}, toldIn: map[fact]uint32{}, stoodIn: map[string]uint32{},
 	}
 	if h.cfg.PushWebhook != nil {
 		h.running.Go(func() { w.pushAll(ctx) }) // ended by stop
