@@ -129,6 +129,7 @@ func (c *cluster) lagging() (n *node, goOn func()) {
 		sent = max(sent, other.lastEntry())
 	}
 	c.outgrow(sent)
+	c.outgrow(c.nodes[c.leader()].lastEntry()) // until now, the leader could read entries that wait for a connection
 	return n, n.goOn
 }
 
