@@ -299,19 +299,28 @@ func (c *trio) follower(not ...*member) *member {
 // equal waits until all have applied the same and compares their states.
 func (c *trio) equal() {
 	c.t.Helper()
-	l := c.leading()
-	if err := l.group.Raft.Barrier(0).Error(); err != nil {
-		c.t.Fatal(err)
-	}
+	c.barrier()
 	for _, m := range c.members {
 		_ = m.proposer.Close(c.t.Context()) // keep-alives would go on changing the state
 	}
-	if err := l.group.Raft.Barrier(0).Error(); err != nil {
-		c.t.Fatal(err)
-	}
+	l := c.barrier()
 
 	for !c.compared(l) { // schedules go on firing
 		c.t.Log("an entry came between the looks at the states")
+	}
+}
+
+// barrier returns a leader that has applied all that was committed, also if an election comes between.
+func (c *trio) barrier() *member {
+	c.t.Helper()
+	for {
+		l := c.leading()
+		switch err := l.group.Raft.Barrier(0).Error(); {
+		case err == nil:
+			return l
+		case !errors.Is(err, raft.ErrNotLeader) && !errors.Is(err, raft.ErrLeadershipLost):
+			c.t.Fatal(err)
+		}
 	}
 }
 
