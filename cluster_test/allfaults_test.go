@@ -7,12 +7,13 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
 )
 
-// allStrikeKinds are those of strikeKinds, and what happens to disks, data and clocks.
+// allStrikeKinds are those of strikeKinds, and what happens to disks, data, clocks, single calls and files.
 var allStrikeKinds = append(slices.Clone(strikeKinds),
 	strikeKind{faultWipe, 2, 0, 3 * time.Second},
 	strikeKind{faultFlip, 2, 0, 3 * time.Second},
@@ -22,28 +23,66 @@ var allStrikeKinds = append(slices.Clone(strikeKinds),
 	strikeKind{faultStop, 5, 100 * time.Millisecond, 2 * time.Second},
 	strikeKind{faultSlow, 4, time.Second, 12 * time.Second},
 	strikeKind{faultReads, 3, time.Second, 12 * time.Second},
+	strikeKind{faultLoss, 5, 2 * time.Second, 12 * time.Second},
+	strikeKind{faultStream, 2, 6 * time.Second, 6 * time.Second}, // as long as it needs: about that
+	strikeKind{faultOutage, 1, 19 * time.Second, 24 * time.Second},
+	strikeKind{faultReload, 5, 0, 0},
 )
 
+// strikeKindsOf returns the kinds that POGOD_FAULTS names: "all", or some, with commas between them.
+func strikeKindsOf(t *testing.T, names string) (kinds []strikeKind) {
+	t.Helper()
+	if names == "all" {
+		return allStrikeKinds
+	}
+	for name := range strings.SplitSeq(names, ",") {
+		i := slices.IndexFunc(allStrikeKinds, func(k strikeKind) bool { return k.kind == name })
+		if i < 0 {
+			t.Fatalf("POGOD_FAULTS: there is no fault %q", name)
+		}
+		kinds = append(kinds, allStrikeKinds[i])
+	}
+	return kinds
+}
+
 // lonely reports whether nothing else may be wrong beside a fault: what a node has lost it
-// must get from the two others.
-func lonely(kind string) bool { return kind == faultWipe || kind == faultFlip }
+// must get from the two others. Streams and outages bring their own faults.
+func lonely(kind string) bool {
+	return slices.Contains([]string{faultWipe, faultFlip, faultStream, faultOutage}, kind)
+}
 
 // newFrail makes a cluster that can be struck by all kinds of faults: each node is on a disk
 // that can fail, has a clock that can be set, a log that is short and can be slow to read, and
-// writes down what it holds and applies. config is more of the nodes' files, and env of their environment.
-func newFrail(t *testing.T, config string, env ...string) (c *cluster, disks []*faultyDisk) {
+// writes down what it holds and applies. prepare is that of newCluster, and env more of the nodes' environment.
+func newFrail(t *testing.T, prepare func(*node), env ...string) (c *cluster, disks []*faultyDisk) {
 	t.Helper()
 	c = newCluster(t, build(t, "seeded"), func(n *node) {
 		n.declareOptionQueues()
-		n.php += config
+		if prepare != nil {
+			prepare(n)
+		}
 		disks = append(disks, n.onFaultyDisk())
 		n.env = []string{
 			skewEnv + "=" + n.skewFile(), slowReadsEnv + "=" + n.slowReadsFile(), ledgerEnv + "=" + n.ledgerFile(),
-			"POGOD_SEEDED_LOG_BYTES=4194304",
+			lossesEnv + "=" + n.lossesFile(), "POGOD_SEEDED_LOG_BYTES=4194304",
 		}
 		n.env = append(n.env, env...)
 	})
 	return c, disks
+}
+
+// newBesieged is newFrail with the schedules and queues that streams, outages and reloads need.
+func newBesieged(t *testing.T, env ...string) (c *cluster, disks []*faultyDisk) {
+	t.Helper()
+	var nodes []*node
+	return newFrail(t, func(n *node) {
+		nodes = append(nodes, n)
+		n.php += eachSecond() + "\n[queue." + queueBallast + "]\nmax_failed = 1\n" +
+			schedule(runsOften, "every = '1s'\noverlap = 'replace'\ntags = ['t']\ncommand = 'sleep 0.8'") +
+			schedule(runsInOutage, fmt.Sprintf("%soverlap = 'allow'\ntimeout = '1m'\n"+
+				"command = 'while test -e %s; do sleep 0.5; done'", byHand, nodes[0].outageFile())) +
+			fileOf(len(nodes)-1, 0)
+	}, env...)
 }
 
 // slowReadsEnv names the file that says how slow the log of a node is to be read that was built
@@ -68,6 +107,9 @@ func (s *siege) strikeMore(ctx context.Context, o *ongoing) error {
 		n.skew([]time.Duration{
 			10 * time.Minute, -10 * time.Minute, 365 * 24 * time.Hour, -365 * 24 * time.Hour,
 		}[o.pick%4])
+		return nil
+	case faultLoss:
+		s.loseCalls(ctx, o)
 		return nil
 	case faultSlow:
 		s.disks[o.node].strike(slowSyncs(o.pick))
@@ -106,6 +148,11 @@ func (s *siege) overMore(ctx context.Context, o *ongoing) bool {
 	switch {
 	case o.kind == faultClock && o.starting:
 		return len(s.ongoing) == 1 && s.c.right(ctx) // all nodes answer then
+	case o.kind == faultLoss:
+		for _, each := range s.c.nodes {
+			each.lose(o.number)
+		}
+		return true
 	case !o.starting:
 		switch {
 		case o.kind == faultClock:

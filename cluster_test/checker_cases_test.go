@@ -461,6 +461,7 @@ func TestRecordRoundTrip(t *testing.T) {
 	t.Parallel()
 	for _, what := range []string{
 		evDial, evPush, evPushed, evGot, evLeft, evSettle, evSettled, evLost, evDark, evCut, evFault, evHeal,
+		evReserved,
 	} {
 		e := event{what: what}
 		for i, f := range e.fields() {

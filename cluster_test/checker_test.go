@@ -26,6 +26,7 @@ type report struct {
 
 	// Of a cluster.
 	faults    map[string]int // by kind
+	losses    map[string]int // single calls between nodes, by kind and part
 	atKills   int            // pushes that were outstanding on the nodes that were killed
 	elections uint64
 	gap       time.Duration // between two accepted pushes, the longest
@@ -73,6 +74,8 @@ func (h *history) check(failed []failedJob) *report {
 	for _, id := range slices.Sorted(maps.Keys(h.jobs)) {
 		h.checkJob(h.jobs[id], r)
 	}
+	h.checkAccepts()
+	h.checkReserved()
 	for _, e := range h.faults {
 		if e.what == evFault {
 			r.faults[e.fault]++
@@ -458,6 +461,10 @@ func (r *report) rows() (rows [][2]string) {
 		}
 		row("faults", n)
 		parts(r.faults)
+		if len(r.losses) > 0 {
+			row("calls between nodes that were cut off")
+			parts(r.losses)
+		}
 		row("pushes under way at the kills", r.atKills)
 		row("elections", r.elections)
 		row("longest time without an accepted push", r.gap.Round(time.Millisecond))

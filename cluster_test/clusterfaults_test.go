@@ -1,9 +1,11 @@
 package cluster_test
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"slices"
 	"testing"
 	"time"
 )
@@ -15,8 +17,8 @@ const pushRate = 300
 // over them, as each seed has them. Whatever happened, no job may be lost, none invented
 // or pushed twice, none repeated without a fault that justifies it, and in the end all
 // nodes have the same state. With POGOD_FAULTS=all, and in the second run, disks fail and are
-// full, data is wiped and flipped, and clocks are set, too. POGOD_CLUSTER_SECONDS says how long each run takes, and
-// POGOD_SEED asks for one run with that seed.
+// full, data is wiped and flipped, clocks are set, calls are lost and files are reloaded, too. POGOD_FAULTS can also
+// name kinds of faults. POGOD_CLUSTER_SECONDS says how long each run takes, and POGOD_SEED asks for one run with that seed.
 func TestClusterFaults(t *testing.T) {
 	notTwice(t)
 	t.Parallel()
@@ -31,9 +33,10 @@ func TestClusterFaults(t *testing.T) {
 			draw := rand.New(rand.NewPCG(seed, 1))
 			var r *report
 			var err error
-			if os.Getenv("POGOD_FAULTS") == "all" || len(seeds) > 1 && seed == seeds[1] {
-				c, disks := newFrail(t, eachSecond(), bugEnv+"="+os.Getenv(bugEnv)) // to see that a bug is found
-				r, err = c.besiege(seed, newStrikes(draw, total, allStrikeKinds), pushRate, disks...)
+			if names := os.Getenv("POGOD_FAULTS"); names != "" || len(seeds) > 1 && seed == seeds[1] {
+				plan := newStrikes(draw, total, strikeKindsOf(t, cmp.Or(names, "all")))
+				c, disks := newBesieged(t, bugEnv+"="+os.Getenv(bugEnv)) // to see that a bug is found
+				r, err = c.besiege(seed, plan, pushRate, disks...)
 			} else {
 				c := newCluster(t, build(t, ""), (*node).declareOptionQueues)
 				r, err = c.besiege(seed, newStrikes(draw, total, strikeKinds), pushRate)
@@ -50,26 +53,35 @@ func TestClusterFaults(t *testing.T) {
 // are those of the nodes, for faults of disks.
 func (c *cluster) besiege(seed uint64, plan []strike, rate int, disks ...*faultyDisk) (*report, error) {
 	c.t.Helper()
-	l := c.startLoad(loadSpec{
+	s := &siege{c: c, disks: disks}
+	if disks != nil { // newBesieged has made it
+		s.compare, s.reloads = compare(c.nodes), c.startReloads()
+	}
+	s.l = c.startLoad(loadSpec{
 		Seed: seed, Producers: producers, Consumers: consumers, Late: lates, Long: 3,
-		Outstanding: outstanding, Rate: rate,
+		Outstanding: outstanding, Rate: rate, Options: true,
 	})
 	options := c.startOptionLoad(seed)
 	term, begin := c.term(), time.Now()
-	s := &siege{c: c, l: l, disks: disks}
-	if disks != nil { // newFrail has made it
-		s.compare = compare(c.nodes)
-	}
 	if err := s.run(c.t.Context(), plan); err != nil {
 		c.t.Fatal(err)
 	}
 
 	c.whole()
 	found := options.finish()
-	if len(c.nodes[0].schedules(c.t)) > 0 {
-		found = append(found, c.finishSchedules(begin)...)
+	if s.reloads != nil {
+		c.nodes[c.leader()].run("cron", "pause", runsOften)
+		found = slices.Concat(found, s.reloads.finish(), c.finishSchedules(begin))
 	}
-	r, err := c.judge(l, nil)
+	if line, err := s.l.ask("stop", nil); err != nil || line != "stopped" {
+		c.t.Fatal(line, err)
+	}
+	if err := s.awaitFree(c.t.Context()); err != nil {
+		c.t.Fatal(err)
+	}
+
+	r, err := c.judge(s.l, nil)
+	r.losses = c.lostCalls()
 	r.violations = append(r.violations, found...)
 	r.elections = c.term() - term
 	if err := s.differ(); err != nil {

@@ -85,7 +85,7 @@ func succession(r *rand.Rand, first strike, n int, total time.Duration) (stops [
 }
 
 // beside reports whether a fault is one that others are to meet: it takes nothing away.
-func beside(kind string) bool { return kind == faultSlow || kind == faultReads }
+func beside(kind string) bool { return kind == faultSlow || kind == faultReads || kind == faultLoss }
 
 // ongoing is a fault that lasts.
 type ongoing struct {
@@ -105,6 +105,7 @@ type siege struct {
 	l       *loader
 	disks   []*faultyDisk // of the nodes; nil: they cannot fail
 	compare *comparison   // of the nodes while they run; nil: they were not built for that
+	reloads *reloads      // of the nodes' files; nil: they were not made for that
 	ongoing []*ongoing
 	number  int
 	struck  int       // the node that the last fault has struck
@@ -201,6 +202,7 @@ func (s *siege) begin(ctx context.Context, p strike) error {
 	} else if p.kind == faultWipe {
 		p.kind = faultKill
 	}
+	p.leader = p.leader && p.kind != faultStream
 
 	free := []int{}
 	for i := range s.c.nodes {
@@ -243,20 +245,51 @@ func (s *siege) begin(ctx context.Context, p strike) error {
 		return err
 	}
 
-	s.ongoing = append(s.ongoing, o)
 	s.struck, s.since = o.node, time.Now()
+	if steps := s.steps(p.kind); steps != nil {
+		return errors.Join(steps(ctx, o), s.heal(o.number))
+	}
+	s.ongoing = append(s.ongoing, o)
 	switch p.kind {
 	case faultKill:
 		return s.c.killed(s.l, o.node, o.number)
 	case faultPause, faultStop:
 		return s.c.nodes[o.node].freeze()
-	case faultWipe, faultFlip, faultDisk, faultFull, faultClock, faultSlow, faultReads:
+	case faultWipe, faultFlip, faultDisk, faultFull, faultClock, faultSlow, faultReads, faultLoss:
 		return s.strikeMore(ctx, o)
 	}
 	for _, w := range o.ways {
 		s.c.lan.cut(w)
 	}
 	return nil
+}
+
+// steps returns what does a fault of that kind from its beginning to its end; nil: it lasts while others begin.
+func (s *siege) steps(kind string) func(context.Context, *ongoing) error {
+	return map[string]func(context.Context, *ongoing) error{
+		faultStream: s.stream, faultOutage: s.outage, faultReload: s.reload,
+	}[kind]
+}
+
+// note has the load note a fault that is a step of another, and returns its number.
+func (s *siege) note(kind, where string) (int, error) {
+	s.number++
+	s.c.t.Logf("fault %d: %s %s", s.number, kind, where)
+	return s.number, s.l.tell(fmt.Sprint("fault ", s.number, " ", kind, " ", where))
+}
+
+// kill is a step that kills a node.
+func (s *siege) kill(node int) (int, error) {
+	number, err := s.note(faultKill, fmt.Sprint(node))
+	return number, errors.Join(err, s.c.killed(s.l, node, number))
+}
+
+// heal has the load note that faults are over.
+func (s *siege) heal(numbers ...int) (err error) {
+	for _, number := range numbers {
+		err = errors.Join(err, s.l.tell(fmt.Sprint("heal ", number)))
+	}
+	return err
 }
 
 // chooseWays sets the directions that a partition cuts. Other faults cut none.
@@ -286,7 +319,7 @@ func (s *siege) over(ctx context.Context, o *ongoing) (bool, error) {
 	n := s.c.nodes[o.node]
 	switch {
 	case slices.Contains([]string{
-		faultWipe, faultFlip, faultDisk, faultFull, faultClock, faultSlow, faultReads,
+		faultWipe, faultFlip, faultDisk, faultFull, faultClock, faultSlow, faultReads, faultLoss,
 	}, o.kind):
 		if !s.overMore(ctx, o) {
 			if time.Since(o.until) > 2*readyWithin && len(s.ongoing) == 1 {
@@ -325,7 +358,7 @@ func (s *siege) over(ctx context.Context, o *ongoing) (bool, error) {
 	for _, w := range o.ways {
 		s.c.lan.heal(w)
 	}
-	return true, s.l.tell(fmt.Sprint("heal ", o.number))
+	return true, s.heal(o.number)
 }
 
 // TestStrikes shows that a seed fixes the plan, that no fault outlasts it, and that all

@@ -9,11 +9,14 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
+
+	"pogod/internal/command"
 )
 
 // TestMain runs the tests, or the load when this process was started as one.
@@ -347,7 +350,9 @@ func (c *counts) check(n *node) {
 // compare compares the counters at the end with what the load knows.
 func (r *report) compare(queues map[string]queueStatus) {
 	for name, q := range queues {
-		if name == queueUnique || name == queueRanked || name == scheduled || name == queueProbed { // not in the record
+		if strings.HasPrefix(name, command.RunQueues) || slices.Contains([]string{ // not in the record
+			queueUnique, queueRanked, scheduled, queueProbed, queueBallast, queueGuarded,
+		}, name) {
 			continue
 		}
 		k := r.queue(name)

@@ -32,12 +32,18 @@ const (
 	expiredRan   kind = "expired job ran"      // handed out after its time
 	slotTwice    kind = "slot fired twice"     // a schedule pushed two jobs for it
 	slotLost     kind = "slot not fired"       // or none
+
+	stalled        kind = "majority accepts nothing"       // two healthy nodes that hear each other, for too long
+	stranded       kind = "reserved without an attempt"    // for too long, in a whole cluster
+	refusedChanged kind = "changed by a refused reload"    // failed jobs or a schedule
+	needChanged    kind = "declared queue changed by need" // of a file that does not declare it
 )
 
 // kinds in the order of the report.
 var kinds = []kind{
 	lostJob, inventedJob, pushedTwice, repeated, heldTwice, stale, early, refused, failedWrong, attemptsKind, dropped,
 	protocol, statusKind, hashKind, uniqueTwice, uniqueStuck, overtaken, expiredRan, slotTwice, slotLost,
+	stalled, stranded, refusedChanged, needChanged,
 }
 
 // violation is one thing that should not have happened.
@@ -74,6 +80,7 @@ type history struct {
 	jobs       map[string]*jobHistory // by id
 	conns      map[int]*connSeen
 	cuts       []event
+	reserved   []event
 	violations []violation
 }
 
@@ -202,6 +209,8 @@ func (h *history) add(e event) {
 	case evCut:
 		h.dark = false
 		h.cuts = append(h.cuts, e)
+	case evReserved:
+		h.reserved = append(h.reserved, e)
 	case evFault, evHeal:
 		h.faults = append(h.faults, e)
 	}

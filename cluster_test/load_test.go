@@ -28,6 +28,7 @@ type loadSpec struct {
 	PHP         int  // share of the pushes, in a hundred, that PHP handles
 	Long        int  // share of the others whose handlers take seconds
 	Plain       bool // neither planTight nor planLate
+	Options     bool // one push in four has options
 	Outstanding int  // calls that must be outstanding before "loaded" is answered
 	Rate        int  // pushes a second, all producers together; 0: as fast as it goes
 }
@@ -52,6 +53,7 @@ const (
 //	killed n r    node n is dead: "cut calls pushes", when all that was outstanding there ended
 //	fault i k w   fault i, of kind k, is about to strike w: "fault"
 //	heal i        it is over: "heal"
+//	reserved ...  a queue, a job and its attempt: it is still reserved: "reserved"
 //	stop          no more pushes: "stopped", when the last was answered
 //	finish        the consumers end, the record is closed: "finished"
 type load struct {
@@ -172,6 +174,11 @@ func (l *load) obey(stop, finish func(), producers, consumers *sync.WaitGroup) e
 		case evFault, evHeal:
 			e := event{what: command}
 			_, _ = fmt.Sscan(argument, &e.round, &e.fault, &e.where)
+			l.rec.wait(l.rec.answer(e))
+			fmt.Println(command)
+		case evReserved:
+			e := event{what: command}
+			_, _ = fmt.Sscan(argument, &e.queue, &e.job, &e.attempts)
 			l.rec.wait(l.rec.answer(e))
 			fmt.Println(command)
 		case "stop":
@@ -365,8 +372,7 @@ func (l *load) push(c *client, r *rand.Rand, answers *ahead) bool {
 		p = newPushOf(r, n, planAck, large)
 	}
 	l.rec.add(event{what: evPush, conn: c.conn, n: n, queue: p.queue, plan: p.plan, delay: p.delay.Milliseconds()})
-	code, body, ok := l.call(c, evPush,
-		link.Request(nil, link.Push).String(p.queue).String(p.payload).Int(int64(p.delay/time.Second)))
+	code, body, ok := l.call(c, evPush, p.request(l.spec.Options && n%4 == 0))
 	job := "-"
 	var answer struct{ ID, Message string }
 	if ok && json.Unmarshal(body, &answer) == nil && code == 1 {

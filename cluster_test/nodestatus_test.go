@@ -20,6 +20,8 @@ type queueStatus struct {
 	Deleted, Purged, Retried, Trimmed int
 	ReservedTotal                     int `json:"reserved_total"`
 	DroppedFull                       int `json:"dropped_full"`
+	MaxPayloadBytes                   int `json:"max_payload_bytes"`
+	Ready                             bool
 }
 
 // waiting is how many jobs are not at their end.
@@ -63,8 +65,9 @@ type statusDoc struct {
 		Hash      string `json:"state_hash"`
 		HashIndex uint64 `json:"state_hash_index"`
 	}
-	Notes  []string
-	Queues []queueStatus
+	Notes     []string
+	Queues    []queueStatus
+	Schedules []scheduleDoc
 }
 
 // member of a cluster, as a node sees it.

@@ -25,6 +25,10 @@ const (
 	faultStop   = "stop"   // as pause, for a moment, of the node that leads
 	faultSlow   = "slow"   // syncs of its disk take long
 	faultReads  = "reads"  // reads of its log take long
+	faultLoss   = "loss"   // all nodes lose single calls
+	faultStream = "stream" // it needs the data file while another node is down; over when all are ready again
+	faultOutage = "outage" // it has no quorum for long, by faults that are recorded too
+	faultReload = "reload" // its file changes
 )
 
 // parseWays is the reverse of formatWays; nil for what names a node.
@@ -176,7 +180,7 @@ func silentNodes(active []event, nodes int) []bool {
 		}
 		var node int
 		if n, _ := fmt.Sscan(e.where, &node); n == 1 && slices.Contains([]string{
-			faultKill, faultPause, faultStop, faultDisk, faultFull, faultWipe, faultFlip,
+			faultKill, faultPause, faultStop, faultDisk, faultFull, faultWipe, faultFlip, faultStream,
 		}, e.fault) {
 			down[node] = true
 		}

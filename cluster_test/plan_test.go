@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"pogod/internal/link"
 )
 
 // The queues of the load, see queueRules.
@@ -93,6 +95,18 @@ type pushed struct {
 	queue   string
 	delay   time.Duration // whole seconds
 	payload string
+}
+
+// request is the call that makes the push. Its options change nothing that the checker looks at: the
+// job's key is its own.
+func (p pushed) request(options bool) link.Builder {
+	seconds := int64(p.delay / time.Second)
+	if !options {
+		return link.Request(nil, link.Push).String(p.queue).String(p.payload).Int(seconds)
+	}
+	key := []string{"unique_key", "idempotency_key"}[p.n/4%2]
+	return link.Request(nil, link.PushWith).String(p.queue).String(p.payload).String(
+		fmt.Sprintf(`{"delay":%d,"priority":%d,"tags":[%q],%q:"%d"}`, seconds, p.n%9, p.plan, key, p.n))
 }
 
 // One push in so many has a payload larger than a batch of the proposer: mostly, and in

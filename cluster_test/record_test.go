@@ -60,6 +60,8 @@ const (
 	evCut     = "cut"     // the node was killed, all that was outstanding has ended
 	evFault   = "fault"   // a fault is about to begin
 	evHeal    = "heal"    // it is over
+
+	evReserved = "reserved" // a whole cluster has had this reservation for freeWithin
 )
 
 // fields returns pointers to the fields of the event's line, in order.
@@ -89,6 +91,8 @@ func (e *event) fields() []any {
 		return []any{&e.at, &e.round, &e.fault, &e.where}
 	case evHeal:
 		return []any{&e.at, &e.round}
+	case evReserved:
+		return []any{&e.at, &e.queue, &e.job, &e.attempts}
 	}
 	return nil
 }

@@ -46,7 +46,8 @@ func TestSchedulesWhileLeadersAreKilled(t *testing.T) {
 func (c *cluster) finishSchedules(begin time.Time) (found []violation) {
 	t, n, end := c.t, c.nodes[c.leader()], time.Now()
 	eventually(t, "the schedules catch up", func() bool {
-		return !slices.ContainsFunc(n.schedules(t), func(s scheduleDoc) bool { return s.LastSlot.Before(end) })
+		return !slices.ContainsFunc(n.schedules(t),
+			func(s scheduleDoc) bool { return s.Queue == scheduled && s.LastSlot.Before(end) })
 	})
 	for i := range schedules {
 		n.insist("cron", "pause", fmt.Sprint("s", i))
@@ -268,6 +269,8 @@ func TestCronCommands(t *testing.T) {
 
 type scheduleDoc struct {
 	Name     string
+	Queue    string
+	Paused   bool
 	Fired    uint64
 	LastSlot time.Time `json:"last_slot"`
 }

@@ -119,7 +119,7 @@ const calmRate = 50
 // siege makes a cluster that this can happen to, and its load.
 func (h trouble) siege(t *testing.T, env ...string) *siege {
 	t.Helper()
-	c, disks := newFrail(t, "", append(env, h.env...)...)
+	c, disks := newFrail(t, nil, append(env, h.env...)...)
 	l := c.usualLoad(calmRate)
 	return &siege{c: c, l: l, disks: disks, compare: compare(c.nodes)}
 }

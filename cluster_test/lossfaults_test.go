@@ -1,0 +1,154 @@
+package cluster_test
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"pogod/internal/admin"
+	"pogod/internal/link"
+)
+
+// lossesEnv names the file that says which calls a node is to lose that was built with the tag
+// seeded; see internal/cluster/seeded_loss.go.
+const lossesEnv = "POGOD_SEEDED_LOSSES"
+
+func (n *node) lossesFile() string { return filepath.Join(n.home, "losses") }
+
+// lose has the node lose each of these once, and no others. number is that of the fault.
+func (n *node) lose(number int, losses ...string) {
+	n.t.Helper()
+	n.replaceFile(n.lossesFile(), fmt.Sprintf("%d\n%s\n", number, strings.Join(losses, "\n")))
+}
+
+// replaceFile writes a file that the running node may read at any time.
+func (n *node) replaceFile(path, text string) {
+	n.t.Helper()
+	writeFile(n.t, path+".new", []byte(text))
+	if err := os.Rename(path+".new", path); err != nil {
+		n.t.Fatal(err)
+	}
+}
+
+// lostCalls counts what the nodes have lost, by call and part.
+func (c *cluster) lostCalls() map[string]int {
+	count := map[string]int{}
+	for _, n := range c.nodes {
+		b, _ := os.ReadFile(n.lossesFile() + ".done") // without it, nothing was lost
+		for line := range strings.Lines(string(b)) {
+			count[strings.TrimSpace(line)]++
+		}
+	}
+	return count
+}
+
+// The calls between nodes: those that come all the time, and those that need an occasion.
+var (
+	steadyCalls = []string{"append", "heartbeat", "submit", "offer", "ping"}
+	rareCalls   = []string{
+		"vote", "pre-vote", "timeout-now", "file", "append-after-file", "peers", "open-session", "end-session",
+		"read-index", "define", "transfer",
+	}
+)
+
+// loseCalls has each node lose the request or the answer of one steady call, and of the next call of each
+// rare kind. It gives an occasion for some of these. The faults that begin meanwhile give more.
+func (s *siege) loseCalls(ctx context.Context, o *ongoing) {
+	r := rand.New(rand.NewPCG(uint64(o.pick), 0))
+	for _, n := range s.c.nodes {
+		var losses []string
+		for _, call := range append([]string{steadyCalls[r.IntN(len(steadyCalls))]}, rareCalls...) {
+			losses = append(losses, call+[]string{" request", " answer"}[r.IntN(2)])
+		}
+		n.lose(o.number, losses...)
+	}
+
+	n := s.c.nodes[o.node]
+	ask, cancel := context.WithTimeout(ctx, healedFor)
+	defer cancel()
+	pause(ask, 2*lookPause)                 // the nodes read their files
+	_, _ = n.document(ask, "?consistent=1") // it may fail
+	for range r.IntN(3) {                   // the first may get lost on its way to the leader
+		n.change(ask, admin.TransferPath)
+	}
+}
+
+// change posts to the admin endpoint, and returns the status; 0: there was no answer.
+func (n *node) change(ctx context.Context, path string) int {
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+n.admin+path, nil)
+	if err != nil {
+		n.t.Fatal(err)
+	}
+	req.Header.Set("Content-Type", "application/json")
+	res, err := n.http.Do(req)
+	if err != nil {
+		return 0
+	}
+	defer res.Body.Close()
+	return res.StatusCode
+}
+
+// aroundStream is what is lost before the first append after a stream.
+var aroundStream = []string{"", "file request", "file answer", "vote answer", "pre-vote answer"}
+
+// stream leaves two nodes up, of which one needs the data file. The answer to the first append after the file
+// is lost. The third node stays down until the two serve, or for so long that the checker must notice.
+func (s *siege) stream(ctx context.Context, o *ongoing) error {
+	c, behind := s.c, o.node
+	away, err := s.kill(behind)
+	if err != nil {
+		return err
+	}
+	c.outgrowWithBallast(ctx)
+
+	sender := c.leader()
+	third := 3 - behind - sender
+	gone, err := s.kill(third)
+	if err != nil {
+		return err
+	}
+	pause(ctx, time.Second) // the sender steps down, and its data file gets all that is committed
+	c.nodes[sender].lose(o.number, "append-after-file answer", aroundStream[o.pick%len(aroundStream)])
+	c.nodes[behind].start()
+	if err := s.heal(away); err != nil {
+		return err
+	}
+
+	wait, cancel := context.WithTimeout(ctx, acceptedWithin+pushTimeout+2*time.Second)
+	defer cancel()
+	for pause(wait, lookPause) {
+		if _, err := c.nodes[behind].get(wait, "/readyz"); err == nil {
+			break
+		}
+	}
+
+	c.nodes[sender].lose(o.number)
+	c.nodes[third].start()
+	c.whole()
+	return s.heal(gone)
+}
+
+// outgrowWithin bounds the wait for a shorter log. It is kept for up to 30 s for a member that got the data file.
+const outgrowWithin = 15 * time.Second
+
+// outgrowWithBallast pushes large jobs that expire at once, until the leader's log has lost all that it holds now.
+func (c *cluster) outgrowWithBallast(ctx context.Context) {
+	n := c.nodes[c.leader()]
+	last, k := n.lastEntry(), n.caller(link.RolePHP, "")
+	defer k.c.Close()
+	ballast := strings.Repeat("x", 512<<10)
+
+	ctx, cancel := context.WithTimeout(ctx, outgrowWithin)
+	defer cancel()
+	for ctx.Err() == nil {
+		if doc, err := n.document(ctx, ""); err == nil && doc.Storage.LogFirst > last+1 {
+			return
+		}
+		k.call(link.Request(nil, link.PushWith).String(queueBallast).String(ballast).String(expiresAtOnce))
+	}
+}
