@@ -88,7 +88,7 @@ test-crash: build ## the long kill test: 50 rounds of SIGKILL (POGOD_CRASH_ROUND
 	POGOD_CRASH_ROUNDS=$${POGOD_CRASH_ROUNDS:-50} $(GO_PHP) test ./cluster_test -run Crash -count=1 -timeout 60m -v
 
 # Ten minutes of faults, then the leader is killed and each node restarted 20 times. FAULTS=all adds faults of disks,
-# data and clocks. Records stay in _artifacts.
+# data and clocks, lost calls, outages and reloads. Records stay in _artifacts.
 .PHONY: test-cluster
 test-cluster: build ## three nodes under faults (SEED=1 FOR=600 KILLS=20 ROLLS=20; FAULTS=all for more; needs root)
 	POGOD_SEED=$(SEED) POGOD_FAULTS=$(FAULTS) POGOD_CLUSTER_SECONDS=$(FOR) \

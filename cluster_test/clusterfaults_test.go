@@ -68,13 +68,13 @@ func (c *cluster) besiege(seed uint64, plan []strike, rate int, disks ...*faulty
 	}
 
 	c.whole()
+	if line, err := s.l.ask("stop", nil); err != nil || line != "stopped" {
+		c.t.Fatal(line, err)
+	}
 	found := options.finish()
 	if s.reloads != nil {
 		c.nodes[c.leader()].run("cron", "pause", runsOften)
 		found = slices.Concat(found, s.reloads.finish(), c.finishSchedules(begin))
-	}
-	if line, err := s.l.ask("stop", nil); err != nil || line != "stopped" {
-		c.t.Fatal(line, err)
 	}
 	if err := s.awaitFree(c.t.Context()); err != nil {
 		c.t.Fatal(err)

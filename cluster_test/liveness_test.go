@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"os"
 	"slices"
+	"strings"
 	"time"
 
 	"pogod/internal/admin"
@@ -107,6 +108,9 @@ func (n *node) reservations(ctx context.Context) (all []reservation, term uint64
 
 	for _, name := range names {
 		body, err := n.get(ctx, admin.QueuesPath+"/"+url.PathEscape(name)+"/jobs?state=reserved&limit=1000")
+		if err != nil && strings.Contains(err.Error(), "404 Not Found") { // a queue of runs begins with its first
+			continue
+		}
 		var page struct {
 			Jobs []struct {
 				ID       string

@@ -2,6 +2,7 @@ package cluster_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"path/filepath"
@@ -79,6 +80,9 @@ func (n *node) reloadState(ctx context.Context) (is reloadState, err error) {
 	if err != nil {
 		return is, err
 	}
+	if !doc.Read.Consistent || !doc.queue(queueGuarded).Ready {
+		return is, errors.New("the node is not ready, so none of its queues is")
+	}
 	is.failed = doc.queue(queueGuarded).Failed
 	is.paused = slices.ContainsFunc(doc.Schedules, func(s scheduleDoc) bool { return s.Name == keptPaused && s.Paused })
 	if q := doc.queue(queueDeclared); q.Ready {
@@ -122,11 +126,19 @@ func (r *reloads) look(ctx context.Context, n *node) bool {
 	return err == nil
 }
 
-// reloadFor is how long the reloads of one fault are waited for. One that takes longer goes on, with an unknown outcome.
+// reloadFor is how long reloads are waited for while other faults last, which may leave no quorum. One that takes
+// longer goes on, with an unknown outcome.
 const reloadFor = 3 * time.Second
 
 // reload strikes a node, and then needyNode too if no other fault lasts.
 func (s *siege) reload(ctx context.Context, o *ongoing) error {
+	within := readyWithin
+	if len(s.ongoing) > 0 {
+		within = reloadFor
+	}
+	ctx, cancel := context.WithTimeout(ctx, within)
+	defer cancel()
+
 	s.reloads.strike(ctx, o.node, o.pick)
 	if o.node != needyNode && len(s.ongoing) == 0 {
 		s.reloads.strike(ctx, needyNode, o.pick)
@@ -136,8 +148,6 @@ func (s *siege) reload(ctx context.Context, o *ongoing) error {
 
 // strike reloads a node with a file that must be refused, and then with a new one that is right.
 func (r *reloads) strike(ctx context.Context, node, pick int) {
-	ctx, cancel := context.WithTimeout(ctx, reloadFor)
-	defer cancel()
 	n := r.c.nodes[node]
 	if !r.look(ctx, n) { // one that lags may restart itself, and would start with the wrong file
 		return
