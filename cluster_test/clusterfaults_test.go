@@ -73,7 +73,7 @@ func (c *cluster) besiege(seed uint64, plan []strike, rate int, disks ...*faulty
 	}
 	found := options.finish()
 	if s.reloads != nil {
-		c.nodes[c.leader()].run("cron", "pause", runsOften)
+		c.nodes[0].run("cron", "pause", runsOften)
 		found = slices.Concat(found, s.reloads.finish(), c.finishSchedules(begin))
 	}
 	if err := s.awaitFree(c.t.Context()); err != nil {

@@ -128,13 +128,13 @@ func (n *node) reservations(ctx context.Context) (all []reservation, term uint64
 }
 
 // awaitFree waits until the reservations that a whole cluster has now are over. Those that outlast freeWithin go
-// into the record. Time counts only while a leader answers, and anew after each election, as that of a session does.
+// into the record. Time counts only while there is a leader, and anew after each election, as a session's does.
 func (s *siege) awaitFree(ctx context.Context) error {
 	var left []reservation
 	var term uint64
 	var waited time.Duration
 	for last := time.Now(); waited < freeWithin; pause(ctx, 5*lookPause) {
-		now, in, err := s.c.nodes[s.c.leader()].reservations(ctx)
+		now, in, err := s.c.nodes[0].reservations(ctx)
 		switch {
 		case err != nil && time.Since(last) > readyWithin:
 			return fmt.Errorf("the reserved jobs are not listed: %w", err)
@@ -168,7 +168,7 @@ func (s *siege) outage(ctx context.Context, o *ongoing) error {
 	c := s.c
 	writeFile(c.t, c.nodes[0].outageFile(), nil)
 	for range 2 * len(c.nodes) {
-		c.nodes[c.leader()].change(ctx, admin.SchedulesPath+"/"+runsInOutage+"/run")
+		c.nodes[o.node].change(ctx, admin.SchedulesPath+"/"+runsInOutage+"/run")
 	}
 	if err := s.l.tell("burst"); err != nil {
 		return err

@@ -104,9 +104,9 @@ func (s *siege) stream(ctx context.Context, o *ongoing) error {
 	if err != nil {
 		return err
 	}
-	c.outgrowWithBallast(ctx)
+	c.nodes[s.elected()].outgrow(ctx)
 
-	sender := c.leader()
+	sender := s.elected()
 	third := 3 - behind - sender
 	gone, err := s.kill(third)
 	if err != nil {
@@ -133,12 +133,23 @@ func (s *siege) stream(ctx context.Context, o *ongoing) error {
 	return s.heal(gone)
 }
 
+// elected waits for a leader. It reads the ledgers, because a busy node is slow to answer.
+func (s *siege) elected() (leader int) {
+	eventually(s.c.t, "a node leads", func() bool {
+		if err := s.differ(); err != nil {
+			s.c.t.Fatal(err)
+		}
+		leader = s.leader()
+		return leader >= 0
+	})
+	return leader
+}
+
 // outgrowWithin bounds the wait for a shorter log. It is kept for up to 30 s for a member that got the data file.
 const outgrowWithin = 15 * time.Second
 
-// outgrowWithBallast pushes large jobs that expire at once, until the leader's log has lost all that it holds now.
-func (c *cluster) outgrowWithBallast(ctx context.Context) {
-	n := c.nodes[c.leader()]
+// outgrow pushes large jobs that expire at once, until the node's log has lost all that it holds now.
+func (n *node) outgrow(ctx context.Context) {
 	last, k := n.lastEntry(), n.caller(link.RolePHP, "")
 	defer k.c.Close()
 	ballast := strings.Repeat("x", 512<<10)

@@ -104,7 +104,7 @@ type reloads struct {
 // startReloads gives a cluster of newBesieged something that a reload could destroy.
 func (c *cluster) startReloads() *reloads {
 	r := &reloads{c: c, picks: make([]int, len(c.nodes)), was: reloadState{guardedJobs, true, 777}}
-	n := c.nodes[c.leader()]
+	n := c.nodes[0]
 	n.run("cron", "pause", keptPaused)
 	k := n.caller(link.RolePHP, "")
 	for range guardedJobs {
@@ -182,7 +182,7 @@ func (r *reloads) strike(ctx context.Context, node, pick int) {
 // finish looks once more when the faults are over.
 func (r *reloads) finish() []violation {
 	t := r.c.t
-	eventually(t, "the state is shown", func() bool { return r.look(t.Context(), r.c.nodes[r.c.leader()]) })
+	eventually(t, "the state is shown", func() bool { return r.look(t.Context(), r.c.nodes[0]) })
 	t.Logf("reloads: %d taken, %d refused, %d with an unknown outcome", r.taken, r.refused, r.unknown)
 	return r.found
 }
