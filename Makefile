@@ -92,7 +92,7 @@ test-crash: build ## the long kill test: 50 rounds of SIGKILL (POGOD_CRASH_ROUND
 .PHONY: test-cluster
 test-cluster: build ## three nodes under faults (SEED=1 FOR=600 KILLS=20 ROLLS=20; FAULTS=all for more; needs root)
 	POGOD_SEED=$(SEED) POGOD_FAULTS=$(FAULTS) POGOD_CLUSTER_SECONDS=$(FOR) \
-		$(GO) test ./cluster_test -run 'TestClusterFaults' -count=1 -timeout 60m -v -artifacts
+		$(GO) test ./cluster_test -run 'TestClusterFaults' -count=1 -timeout 120m -v -artifacts
 	POGOD_SEED=$(SEED) POGOD_CRASH_ROUNDS=$(KILLS) \
 		$(GO_PHP) test ./cluster_test -run 'TestClusterKillLeader' -count=1 -timeout 60m -v
 	POGOD_SEED=$(SEED) POGOD_ROLLS=$(ROLLS) \

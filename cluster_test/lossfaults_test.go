@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -56,13 +57,14 @@ var (
 	}
 )
 
-// loseCalls has each node lose the request or the answer of one steady call, and of the next call of each
-// rare kind. It gives an occasion for some of these. The faults that begin meanwhile give more.
+// loseCalls has each node lose the request or the answer of the next call of each rare kind, and of some
+// steady kinds. It gives an occasion for some rare ones. The faults that begin meanwhile give more.
 func (s *siege) loseCalls(ctx context.Context, o *ongoing) {
 	r := rand.New(rand.NewPCG(uint64(o.pick), 0))
 	for _, n := range s.c.nodes {
 		var losses []string
-		for _, call := range append([]string{steadyCalls[r.IntN(len(steadyCalls))]}, rareCalls...) {
+		steady := slices.DeleteFunc(slices.Clone(steadyCalls), func(string) bool { return r.IntN(2) == 0 })
+		for _, call := range append(steady, rareCalls...) {
 			losses = append(losses, call+[]string{" request", " answer"}[r.IntN(2)])
 		}
 		n.lose(o.number, losses...)
@@ -113,24 +115,33 @@ func (s *siege) stream(ctx context.Context, o *ongoing) error {
 		return err
 	}
 	pause(ctx, time.Second) // the sender steps down, and its data file gets all that is committed
-	c.nodes[sender].lose(o.number, "append-after-file answer", aroundStream[o.pick%len(aroundStream)])
+	const last = "append-after-file answer"
+	before := c.lostCalls()[last]
+	c.nodes[sender].lose(o.number, last, aroundStream[o.pick%len(aroundStream)])
 	c.nodes[behind].start()
+
+	// The transfer takes as long as the file is large, so the node counts as down until then.
+	c.nodes[behind].readyOr(ctx, readyWithin, func() bool { return c.lostCalls()[last] > before })
 	if err := s.heal(away); err != nil {
 		return err
 	}
-
-	wait, cancel := context.WithTimeout(ctx, acceptedWithin+pushTimeout+2*time.Second)
-	defer cancel()
-	for pause(wait, lookPause) {
-		if _, err := c.nodes[behind].get(wait, "/readyz"); err == nil {
-			break
-		}
-	}
+	c.nodes[behind].readyOr(ctx, acceptedWithin+pushTimeout+2*time.Second, func() bool { return false })
 
 	c.nodes[sender].lose(o.number)
 	c.nodes[third].start()
 	c.whole()
 	return s.heal(gone)
+}
+
+// readyOr waits until the node is ready or done is true, but no longer than most.
+func (n *node) readyOr(ctx context.Context, most time.Duration, done func() bool) {
+	ctx, cancel := context.WithTimeout(ctx, most)
+	defer cancel()
+	for !done() && pause(ctx, lookPause) {
+		if _, err := n.get(ctx, "/readyz"); err == nil {
+			return
+		}
+	}
 }
 
 // elected waits for a leader. It reads the ledgers, because a busy node is slow to answer.
@@ -152,7 +163,7 @@ const outgrowWithin = 15 * time.Second
 func (n *node) outgrow(ctx context.Context) {
 	last, k := n.lastEntry(), n.caller(link.RolePHP, "")
 	defer k.c.Close()
-	ballast := strings.Repeat("x", 512<<10)
+	ballast := strings.Repeat("x", 1000<<10)
 
 	ctx, cancel := context.WithTimeout(ctx, outgrowWithin)
 	defer cancel()

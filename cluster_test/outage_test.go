@@ -140,7 +140,7 @@ func (h *history) acceptedAt() (at []int64) {
 func (h *history) longestGaps() (gap, quorate time.Duration, beside []string) {
 	at := h.acceptedAt()
 	none := during(h.faults, h.at, func(active []event) bool {
-		// Two nodes can talk while one of them gets the data file.
+		// The steps of a stream are faults of their own.
 		active = slices.DeleteFunc(slices.Clone(active), func(e event) bool { return e.fault == faultStream })
 		return !slices.Contains(silentNodes(active, h.nodes), false)
 	})
