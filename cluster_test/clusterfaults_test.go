@@ -18,7 +18,8 @@ const pushRate = 300
 // or pushed twice, none repeated without a fault that justifies it, and in the end all
 // nodes have the same state. With POGOD_FAULTS=all, and in the second run, disks fail and are
 // full, data is wiped and flipped, clocks are set, calls are lost and files are reloaded, too. POGOD_FAULTS can also
-// name kinds of faults. POGOD_CLUSTER_SECONDS says how long each run takes, and POGOD_SEED asks for one run with that seed.
+// name kinds of faults. POGOD_CLUSTER_SECONDS says how long each run takes, and POGOD_SEED asks for one run with
+// that seed.
 func TestClusterFaults(t *testing.T) {
 	notTwice(t)
 	t.Parallel()

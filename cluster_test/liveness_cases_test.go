@@ -15,7 +15,8 @@ func TestCheckerOfLiveness(t *testing.T) {
 		fails    = "push 15000000 1 2 now ack 0\npushed 25000000 1 2 -2 -\n"
 		left     = begin + "left 310 9 10-1 2\n"
 		reserved = "reserved 16000000 now 10-1 1\n"
-		again    = "got 17000000 8 1 now 10-1 5 2 850\nsettle 17000010 8 ack 10-1 5 0\nsettled 17000020 8 ack 10-1 5 1\n"
+		again    = "got 17000000 8 1 now 10-1 5 2 850\n" +
+			"settle 17000010 8 ack 10-1 5 0\nsettled 17000020 8 ack 10-1 5 1\n"
 	)
 	for _, c := range []struct {
 		name, record string
