@@ -27,6 +27,9 @@ func (s *snapshotStore) afterSnapshot(a *raft.AppendEntriesRequest) *raft.Append
 
 	after := *a
 	after.PrevLogEntry, after.PrevLogTerm, after.Entries = 0, 0, rest // raft checks no previous entry 0
+
+	// raft would commit up to the end of its own log, where entries of an earlier leader may be.
+	after.LeaderCommitIndex = min(a.LeaderCommitIndex, a.PrevLogEntry+uint64(len(a.Entries)))
 	return &after
 }
 

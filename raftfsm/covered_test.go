@@ -87,4 +87,15 @@ func TestAppendsAroundTheEndOfAReceivedFile(t *testing.T) {
 	if st, err := to.LogStats(); st.First != end+1 || st.Last != end+2 || err != nil {
 		t.Errorf("after a file up to %d the log has entries %d to %d; %v", end, st.First, st.Last, err)
 	}
+
+	// The next leader may have other entries after the file. This append has compared none of them.
+	within := &raft.AppendEntriesRequest{
+		RPCHeader: head, Term: term + 1, PrevLogEntry: end - 1, PrevLogTerm: old, LeaderCommitIndex: end + 2,
+		Entries: []*raft.Log{{Index: end, Term: old, Data: entryOf(0)}},
+	}
+	var resp raft.AppendEntriesResponse
+	err = l.AppendEntries(raft.ServerID(id), id, within, &resp)
+	if committed := to.Raft.CommitIndex(); err != nil || !resp.Success || committed > end {
+		t.Errorf("an append up to entry %d has committed entry %d: %v, %v", end, committed, resp.Success, err)
+	}
 }
