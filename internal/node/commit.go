@@ -161,7 +161,7 @@ func (n *node) keepProposing(life context.Context) {
 	ticks := time.Tick(askEvery)
 	var done uint64 // the level at which it has succeeded
 	for {
-		_, err := n.turns.try(life, func(ctx context.Context) error {
+		err := n.turns.try(life, func(ctx context.Context) error {
 			level := n.group.FSM.Level()
 			if level == done && n.proposals.unsure == nil {
 				return nil

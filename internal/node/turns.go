@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"pogod/internal/wake"
@@ -16,6 +17,8 @@ const turnLasts = 3 * time.Second
 
 // turns lets one reload run at a time, of whatever kind. The zero value is ready for use.
 type turns struct {
+	waiting atomic.Int32 // calls of run that have not ended
+
 	mu     sync.Mutex
 	holder *turn // nil: none
 }
@@ -28,8 +31,11 @@ type turn struct {
 
 // run calls f when no other runs. A later call may end f's context, with the cause workers.ErrSuperseded.
 func (t *turns) run(ctx context.Context, f func(context.Context) error) error {
+	t.waiting.Add(1)
+	defer t.waiting.Add(-1)
+
 	for {
-		other, err := t.try(ctx, f)
+		other, err := t.take(ctx, f)
 		if other == nil {
 			return err
 		}
@@ -43,8 +49,16 @@ func (t *turns) run(ctx context.Context, f func(context.Context) error) error {
 	}
 }
 
-// try is run without the wait: if another has the turn, it returns that and does not call f.
-func (t *turns) try(ctx context.Context, f func(context.Context) error) (other *turn, err error) {
+// try is run without the wait: it does not call f if another has the turn, or waits for it.
+func (t *turns) try(ctx context.Context, f func(context.Context) error) (err error) {
+	if t.waiting.Load() == 0 {
+		_, err = t.take(ctx, f)
+	}
+	return err
+}
+
+// take calls f if the turn is free. Otherwise it returns who has it.
+func (t *turns) take(ctx context.Context, f func(context.Context) error) (other *turn, err error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	mine := &turn{time.Now(), cancel, make(chan struct{})}

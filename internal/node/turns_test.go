@@ -37,3 +37,30 @@ func TestOneReloadAtATime(t *testing.T) {
 		})
 	}
 }
+
+// keepProposing tries again at once if its last try took long, as it does while the node catches up.
+func TestAReloadThatWaitsComesBeforeTheNextTry(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		var all turns
+		began, ran := time.Now(), make(chan struct{})
+		hangs := func(ctx context.Context) error {
+			select {
+			case <-ctx.Done():
+			case <-ran:
+			}
+			return nil
+		}
+		go func() { // ended by the reload
+			for range 10 {
+				_ = all.try(t.Context(), hangs)
+			}
+		}()
+		synctest.Wait()
+
+		err := all.run(t.Context(), func(context.Context) error { close(ran); return nil })
+		if waited := time.Since(began); err != nil || waited != turnLasts {
+			t.Errorf("it ran after %s: %v", waited, err)
+		}
+	})
+}
