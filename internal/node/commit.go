@@ -88,6 +88,10 @@ func (n *node) merged(now, file queue.Definitions, whole bool) queue.Definitions
 			delete(now.Queues, name) // the file creates it properly
 		}
 	}
+	// p.early may be forgotten, and nothing else would give such a queue its limits back.
+	maps.DeleteFunc(now.Queues, func(name string, q queue.Definition) bool {
+		return q.MaxCompleted == keepAll && file.Queues[name].Origin == queue.FromNeed
+	})
 
 	if p.last == nil {
 		return now.Change(now.New(file), file)

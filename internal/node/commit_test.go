@@ -262,3 +262,25 @@ func TestStartThatFailsDefinesNothing(t *testing.T) {
 		t.Errorf("the definitions are %s, and were %s: %v", after, before, err)
 	}
 }
+
+// A reload brings a removed queue back for a script that starts, and is refused. The node forgets that in a restart.
+func TestNeedGivesAnEarlyQueueItsLimitsBack(t *testing.T) {
+	t.Parallel()
+	const need = "[[schedule]]\nname = 's'\nat = '2077-07-07 07:07'\nqueue = 'mail'\n"
+	f := newFounder(t, "", table("mail", 1))
+	f.reload("")
+	file := f.definitions(configuration(t, t.TempDir(), need))
+	_ = f.turns.run(t.Context(), func(ctx context.Context) error {
+		early := f.offerEarly(ctx, file, false)
+		defer early.close()
+		early.create("mail")
+		return nil
+	})
+
+	f.down()
+	f.tables = need
+	f.up()
+	if now, _ := f.group.FSM.Definitions(); !now.Queues["mail"].Same(file.Queues["mail"]) {
+		t.Errorf("%+v", now.Queues["mail"])
+	}
+}

@@ -15,6 +15,9 @@ import (
 // The hosts of a new configuration start before its definitions are committed, and their scripts may already use a new
 // queue. Such a queue is created early, by the first call that names it. It stays if the reload is refused.
 
+// keepAll is max_completed of a removed queue that was created early. No file may have that value.
+const keepAll = math.MaxInt32
+
 // earlyQueues creates the new queues of a file while its hosts start. It acts for the holder of the turn.
 type earlyQueues struct {
 	n    *node
@@ -47,7 +50,7 @@ func (n *node) offerEarly(ctx context.Context, file queue.Definitions, whole boo
 func (n *node) noteEarly(name string, q queue.Definition) queue.Definition {
 	q.Origin = queue.FromNeed
 	if _, removed := n.group.FSM.Queues().Number(name); removed { // it may have kept jobs, and must lose none
-		q.MaxFailed, q.RetainFailed, q.MaxCompleted = 0, 0, math.MaxInt32
+		q.MaxFailed, q.RetainFailed, q.MaxCompleted = 0, 0, keepAll
 	}
 	if n.proposals.early == nil {
 		n.proposals.early = map[string]queue.Definition{}
