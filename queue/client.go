@@ -76,6 +76,7 @@ type Client struct {
 
 	mu       sync.Mutex          // guards the rest; held for map operations only
 	attempts map[uint64]*running // by lease: attempts that run on this node
+	unheard  []*running          // ended ones, oldest first; see rememberUnheard
 	refused  map[string]refusals // by queue, until Report
 }
 
@@ -87,6 +88,8 @@ type running struct {
 	settling int              // calls in progress
 	before   func()           // called before a settling call is proposed; nil: nothing
 	printed  tail             // what it printed last
+
+	repeating sync.Mutex // held while the node proposes asked, see settleFor
 }
 
 // NewClient returns a client over p and r.
@@ -126,13 +129,13 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 	cmd.Job, cmd.Lease = id, lease
 
 	c.mu.Lock()
-	a := c.attempts[lease]
+	a := c.attempt(lease)
 	if a == nil || a.delivery.Queue != cmd.Queue || a.delivery.Job != id {
 		a = &running{} // the attempt runs on another node, has ended, or the id is wrong
 	}
-	settled := a.settled
-	if cmd.Op != command.Ack && a.delivery != nil {
-		cmd.Moves = len(a.delivery.Payload)
+	settled, d, before := a.settled, a.delivery, a.before
+	if cmd.Op != command.Ack && d != nil {
+		cmd.Moves = len(d.Payload)
 	}
 	if settled == 0 {
 		a.settling++
@@ -149,8 +152,8 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 		}
 		return ErrNotHeld
 	}
-	if a.before != nil {
-		a.before()
+	if before != nil {
+		before()
 	}
 
 	r, err := c.proposer.Propose(ctx, cmd)
@@ -167,10 +170,11 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 		return err
 	case r.Code == command.UnknownQueue:
 		return ErrUnknownQueue
-	case r.Code != command.Accepted:
+	case r.Code == command.Accepted:
+		c.reportFailure(d, cmd)
+	case !c.settledFor(a, cmd.Op):
 		return ErrNotHeld
 	}
-	c.reportFailure(a.delivery, cmd)
 	return nil
 }
 

@@ -1,7 +1,9 @@
 package queue
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	"pogod/internal/command"
 )
@@ -21,26 +23,28 @@ func (e *OwedError) Unwrap() error { return e.Err }
 // reports whether it did. If the handler tried and got no answer, End proposes the handler's last call instead.
 // Every error is an *OwedError. A lease that was lost meanwhile is not an error.
 func (c *Client) End(ctx context.Context, d *Delivery, cause command.Cause, reason string) (released bool, err error) {
-	var a running
 	c.mu.Lock()
-	if known := c.attempts[d.Lease]; known != nil {
-		a = *known
-	}
+	a := cmp.Or(c.attempts[d.Lease], &running{})
 	delete(c.attempts, d.Lease)
+	settled, asked, output := a.settled != 0, a.asked != nil, ""
+	switch {
+	case settled:
+	case asked:
+		c.rememberUnheard(a)
+	case cause != command.Unstarted:
+		output = a.printed.text()
+	}
 	c.mu.Unlock()
 
 	switch {
-	case a.settled != 0:
+	case settled:
 		return false, nil
-	case a.asked != nil:
-		return c.settleFor(ctx, d, a.asked)
+	case asked:
+		return c.settleFor(ctx, d, a)
 	}
 
 	cmd := releaseOf(d, cause)
-	cmd.Reason = CutReason(reason)
-	if cause != command.Unstarted {
-		cmd.Output = a.printed.text()
-	}
+	cmd.Reason, cmd.Output = CutReason(reason), output
 	return c.release(ctx, cmd)
 }
 
@@ -65,14 +69,58 @@ func (c *Client) release(ctx context.Context, cmd *command.Command) (released bo
 	return r.Code == command.Accepted, nil
 }
 
-// settleFor proposes what a handler has asked for. That is not the node's release, so released is false.
-func (c *Client) settleFor(ctx context.Context, d *Delivery, cmd *command.Command) (released bool, err error) {
+// maxUnheard is how many attempts are remembered that ended while their ack, release or fail had no answer.
+const maxUnheard = 1000
+
+// rememberUnheard keeps such an attempt, without its payload. Its script may repeat the call, and must hear that it has
+// worked, even if the node was quicker. mu is held.
+func (c *Client) rememberUnheard(a *running) {
+	d := *a.delivery
+	d.Payload = nil
+	a.delivery, a.before = &d, nil
+	if c.unheard = append(c.unheard, a); len(c.unheard) > maxUnheard {
+		c.unheard = slices.Delete(c.unheard, 0, 1)
+	}
+}
+
+// attempt returns the attempt under a lease, if it runs on this node or is remembered; otherwise nil. mu is held.
+func (c *Client) attempt(lease uint64) *running {
+	if a := c.attempts[lease]; a != nil {
+		return a
+	}
+	if i := slices.IndexFunc(c.unheard, func(a *running) bool { return a.delivery.Lease == lease }); i >= 0 {
+		return c.unheard[i]
+	}
+	return nil
+}
+
+// settleFor proposes what a handler has asked for last. That is not the node's release, so released is false.
+func (c *Client) settleFor(ctx context.Context, d *Delivery, a *running) (released bool, err error) {
+	a.repeating.Lock()
+	defer a.repeating.Unlock()
+	c.mu.Lock()
+	cmd := a.asked
+	c.mu.Unlock()
+
 	r, err := c.proposer.Propose(ctx, cmd)
 	if err != nil {
-		return false, &OwedError{err, func(ctx context.Context) (bool, error) { return c.settleFor(ctx, d, cmd) }}
+		return false, &OwedError{err, func(ctx context.Context) (bool, error) { return c.settleFor(ctx, d, a) }}
 	}
 	if r.Code == command.Accepted {
+		c.mu.Lock()
+		a.settled = cmd.Op
+		c.mu.Unlock()
 		c.reportFailure(d, cmd)
 	}
 	return false, nil
+}
+
+// settledFor reports whether the node has settled an attempt in that way for its handler. It waits for the answer to a
+// call that is on its way.
+func (c *Client) settledFor(a *running, op command.Op) bool {
+	a.repeating.Lock()
+	defer a.repeating.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return a.settled == op
 }

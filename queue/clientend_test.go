@@ -70,3 +70,18 @@ func TestOwedReleaseKeepsItsReasonAndOutput(t *testing.T) {
 		t.Error(jobs, err)
 	}
 }
+
+// A script that took the job with pogo_queue_reserve goes on, and repeats its call after the node has.
+func TestARepeatAfterTheNodesIsAnsweredAsIt(t *testing.T) {
+	t.Parallel()
+	c, n, session := fakeClient(t, queue.Definition{})
+	d := n.deliver(session)
+	c.Begin(d, nil)
+	n.err = command.ErrNotTaken
+	want(t, "without a quorum", c.Ack(t.Context(), "q", d.ID()), n.err)
+	_, err := c.End(t.Context(), d, command.Interrupted, "")
+	n.payAfterOutage(t, err)
+
+	want(t, "the same call", c.Ack(t.Context(), "q", d.ID()), nil)
+	want(t, "another call", c.Release(t.Context(), "q", d.ID(), 0), queue.ErrNotHeld)
+}
