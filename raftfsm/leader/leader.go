@@ -288,6 +288,7 @@ func (l *Leader) giveToRaft(batch []byte, x extra) (wait func() (*raftfsm.Outcom
 	e.Batch = batch
 	entry := command.AppendEntry(make([]byte, 0, 48+len(batch)+len(e.Commands)), e)
 	x.commands = nil // may be used for the next entry
+	leap := l.stamps.last - e.Time
 	l.given++
 	number := l.given
 	l.wg.Add(1)
@@ -297,6 +298,9 @@ func (l *Leader) giveToRaft(batch []byte, x extra) (wait func() (*raftfsm.Outcom
 		defer l.wg.Done()
 		outcome, err := answer(future)
 		l.stuck.note(err)
+		if leap > 0 && errors.Is(err, raftfsm.ErrNotSent) {
+			l.announceAgain(leap)
+		}
 		l.answered(number, x, outcome)
 		return outcome, err
 	}

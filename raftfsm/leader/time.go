@@ -120,6 +120,13 @@ func (l *Leader) stamp(commands []byte) command.Entry {
 	return e
 }
 
+// announceAgain leaves a leap to the next entry, because raft has refused the one that had it.
+func (l *Leader) announceAgain(leap int64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.stamps.leap += leap
+}
+
 // lag says whether the time of the next entry may be behind. mu is held.
 func (l *Leader) lag() command.Lag {
 	switch s := &l.stamps; {

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/hashicorp/raft"
+
 	"pogod/internal/command"
 	"pogod/raftfsm"
 	"pogod/raftfsm/clocks"
@@ -380,6 +382,20 @@ func TestALeapThatNoEntryHasAnnouncedDoesNotUndoAReset(t *testing.T) {
 	b.clock.Step(-year)
 	go func() { _, _ = b.ResetTime(context.Background()) }() // ended by the entry's outcome
 	if from, to, ok := leap(b.entry()); !ok || from != 0 || to != 0 {
+		t.Errorf("time is set from %s to %s", from, to)
+	}
+}
+
+func TestALeapThatRaftRefusesIsAnnouncedAgain(t *testing.T) {
+	t.Parallel()
+	b := leading(t)
+	b.settle()
+	b.clock.Step(year)
+	b.push("x", 0).resolve(nil, raft.ErrLeadershipTransferInProgress)
+	if _, err := b.wait(); !errors.Is(err, raftfsm.ErrNotSent) {
+		t.Fatal(err)
+	}
+	if from, to, ok := leap(b.push("x", 0)); !ok || from != 0 || to != year {
 		t.Errorf("time is set from %s to %s", from, to)
 	}
 }
