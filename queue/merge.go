@@ -181,14 +181,16 @@ func (d Definitions) Equal(other Definitions) bool {
 }
 
 // Against returns d as it is compared with a file: a queue that the file only needs may have any settings, and one that
-// only other files need does not count.
+// only other files need does not count. Once origins are stored, nor does a bare one that no file has claimed.
 func (d Definitions) Against(file Definitions) Definitions {
+	marked := slices.ContainsFunc(slices.Collect(maps.Values(d.Queues)),
+		func(q Definition) bool { return q.Origin != Unmarked })
 	queues := make(map[string]Definition, len(d.Queues))
 	for name, q := range d.Queues {
 		switch own, has := file.Queues[name]; {
 		case own.Origin == FromNeed:
 			queues[name] = own
-		case has || q.Origin != FromNeed:
+		case has || !marked || !d.bare(q):
 			queues[name] = q
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"sync"
 	"time"
@@ -34,6 +35,11 @@ var (
 	errLost          = errors.New("the connection was lost before the answer came")
 	errLeaderChanged = errors.New("the leader changed before the answer came")
 )
+
+// Unanswered reports whether a request has failed without an answer, so that it may still be on its way.
+func Unanswered(err error) bool {
+	return errors.Is(err, errLost) || errors.Is(err, errLeaderChanged) || errors.Is(err, net.ErrClosed)
+}
 
 // peerConn is one connection between two nodes, dialed or accepted. Both sides may ask, and
 // both answer; nodes ask on the connections that they have dialed, except in Overtake.

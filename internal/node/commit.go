@@ -7,7 +7,9 @@ import (
 	"maps"
 	"time"
 
+	"pogod/internal/cluster"
 	"pogod/internal/command"
+	"pogod/internal/config"
 	"pogod/internal/wake"
 	"pogod/queue"
 	"pogod/raftfsm"
@@ -96,7 +98,16 @@ func (n *node) merged(now, file queue.Definitions, whole bool) queue.Definitions
 	if p.last == nil {
 		return now.Change(now.New(file), file)
 	}
-	return now.Change(*p.last, file)
+	next := now.Change(*p.last, file)
+	for name, q := range next.Queues { // those that only other files need follow [queue] too
+		if _, named := file.Queues[name]; !named && q.Origin == queue.FromNeed && q.Same(now.Default) &&
+			name != config.WebhookQueue { // that need has a limit of its own
+			q = next.Default
+			q.Origin = queue.FromNeed
+			next.Queues[name] = q
+		}
+	}
+	return next
 }
 
 // completeUnsure repeats a change whose outcome was unknown, as far as that undoes no later one.
@@ -151,7 +162,10 @@ func (n *node) redefine(
 			return nil, nil
 		case behind != nil:
 			return c, err
-		case n.group.FSM.Queues() == c.table && c.table.Defined() == c.defined:
+		case n.group.FSM.Queues() != c.table || c.table.Defined() != c.defined:
+		case cluster.Unanswered(err): // it may still arrive
+			return c, err
+		default:
 			return nil, err
 		}
 		// Another node's change has come first, or only the answer was lost.

@@ -155,9 +155,10 @@ func TestNeedsLeaveDeclaredQueuesAlone(t *testing.T) {
 				t.Errorf("it differs for a need: %q", notes)
 			}
 			f.has("with a need", "mail=9")
-			if c := f.compare(); c != f.compare() {
-				t.Error("it compares again although nothing has changed")
-			}
+			f.until("it keeps its comparison", func() bool { // the node compares at the same time
+				c := f.compare()
+				return c == f.compare()
+			})
 
 			f.reload("[queue]\nmax_attempts = 5\n" + need)
 			f.has("with other defaults", "mail=9")
@@ -185,6 +186,7 @@ func TestNeedsLeaveDeclaredQueuesAlone(t *testing.T) {
 type cutOff struct {
 	cluster.Leader
 	arrives    bool
+	reads      bool // it is there for reads all the time
 	lost, back atomic.Bool
 }
 
@@ -200,7 +202,7 @@ func (c *cutOff) Redefine(ctx context.Context, definitions []byte, hash, base st
 }
 
 func (c *cutOff) ReadIndex(ctx context.Context) (uint64, error) {
-	if c.lost.Load() && !c.back.Load() {
+	if c.lost.Load() && !c.back.Load() && !c.reads {
 		return 0, net.ErrClosed
 	}
 	return c.Leader.ReadIndex(ctx)
@@ -283,4 +285,38 @@ func TestNeedGivesAnEarlyQueueItsLimitsBack(t *testing.T) {
 	if now, _ := f.group.FSM.Definitions(); !now.Queues["mail"].Same(file.Queues["mail"]) {
 		t.Errorf("%+v", now.Queues["mail"])
 	}
+}
+
+func TestQueuesThatOnlyOtherFilesNeed(t *testing.T) {
+	t.Parallel()
+	const need = "[[schedule]]\nname = 's'\nat = '2077-07-07 07:07'\nqueue = 'mail'\n"
+	t.Run("follow the defaults", func(t *testing.T) {
+		t.Parallel()
+		f := newFounder(t, "", "")
+		f.another("", need)
+		f.reload("[queue]\nmax_attempts = 5\n")
+		f.has("with other defaults", "mail=5")
+	})
+
+	t.Run("are no difference after an upgrade", func(t *testing.T) {
+		t.Parallel()
+		f := newFounder(t, "feature_level = 1", need)
+		f.down()
+		f.nodeKeys, f.tables = "", ""
+		f.up()
+		f.until("nothing differs", func() bool { return !f.definitionsDoc().Differ })
+	})
+}
+
+// The leader answers again at once, and has not seen the change yet.
+func TestChangeThatMayStillArriveIsNotRefused(t *testing.T) {
+	t.Parallel()
+	f := newFounder(t, "", table("a", 1))
+	cut := &cutOff{Leader: f.toLeader, reads: true}
+	_ = f.turns.run(t.Context(), func(context.Context) error { f.toLeader = cut; return nil })
+	if notes := f.reload(table("a", 2)); !slices.Contains(notes, noteUnsure) {
+		t.Errorf("%q", notes)
+	}
+	cut.back.Store(true)
+	f.until("the node completes it", func() bool { return f.attempts() == "a=2" })
 }
