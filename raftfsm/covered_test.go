@@ -1,9 +1,6 @@
 package raftfsm
 
 import (
-	"bytes"
-	"encoding/binary"
-	"encoding/json"
 	"log/slog"
 	"testing"
 
@@ -17,18 +14,7 @@ import (
 func TestAppendsAroundTheEndOfAReceivedFile(t *testing.T) {
 	t.Parallel()
 	n := newLAN(t, 0, 0)
-	from := n.commit(0)
-	for range 3 {
-		from = n.commit(0)
-	}
-	var state bytes.Buffer
-	if err := from.group.SendState("", &state); err != nil {
-		t.Fatal(err)
-	}
-	var h stateHeader
-	if err := json.Unmarshal(state.Next(int(binary.LittleEndian.Uint32(state.Next(4)))), &h); err != nil {
-		t.Fatal(err)
-	}
+	h, state := n.dataFile()
 
 	dir, err := datadir.Open(t.TempDir())
 	if err != nil {
@@ -36,9 +22,10 @@ func TestAppendsAroundTheEndOfAReceivedFile(t *testing.T) {
 	}
 	defer func() { _ = dir.Close() }()
 	id := raft.ServerAddress(dir.NodeID())
+	wire := n.wire(id)
+	defer wire.hangUp()
 	to, err := Open(t.Context(), Config{
-		Dir: dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler), Transport: n.wire(id).transport(),
-		Joins: true,
+		Dir: dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler), Transport: wire.transport(), Joins: true,
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -56,7 +43,7 @@ func TestAppendsAroundTheEndOfAReceivedFile(t *testing.T) {
 		RPCHeader: head, SnapshotVersion: h.Meta.Version, Term: term, LastLogIndex: end, LastLogTerm: old,
 		Size: h.Meta.Size, Configuration: raft.EncodeConfiguration(h.Meta.Configuration),
 		ConfigurationIndex: h.Meta.ConfigurationIndex,
-	}, &installed, &state); err != nil || !installed.Success {
+	}, &installed, state); err != nil || !installed.Success {
 		t.Fatal(installed, err)
 	}
 

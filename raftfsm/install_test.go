@@ -11,23 +11,30 @@ import (
 	"github.com/hashicorp/raft"
 )
 
+// dataFile commits some entries, and returns the leader's data file.
+func (n *lan) dataFile() (h stateHeader, state *bytes.Buffer) {
+	n.t.Helper()
+	from := n.commit(0)
+	for range 8 {
+		from = n.commit(0)
+	}
+	state = &bytes.Buffer{}
+	if err := from.group.SendState("", state); err != nil {
+		n.t.Fatal(err)
+	}
+	if err := json.Unmarshal(state.Next(int(binary.LittleEndian.Uint32(state.Next(4)))), &h); err != nil {
+		n.t.Fatal(err)
+	}
+	return h, state
+}
+
 // A leader whose log was cut sends its data file to a member whose log goes on behind it: an
 // append that was on its way came first. Others may count on what follows.
 func TestAFileThatTheLogGoesBeyondChangesNothing(t *testing.T) {
 	t.Parallel()
 	n := newLAN(t, 0, 0)
-	from := n.commit(0)
-	for range 8 {
-		from = n.commit(0)
-	}
-	var state bytes.Buffer
-	if err := from.group.SendState("", &state); err != nil {
-		t.Fatal(err)
-	}
-	var h stateHeader
-	if err := json.Unmarshal(state.Next(int(binary.LittleEndian.Uint32(state.Next(4)))), &h); err != nil {
-		t.Fatal(err)
-	}
+	h, state := n.dataFile()
+	var from *host
 	for range 12 {
 		from = n.commit(0)
 	}
@@ -54,7 +61,7 @@ func TestAFileThatTheLogGoesBeyondChangesNothing(t *testing.T) {
 		RPCHeader: head, SnapshotVersion: h.Meta.Version, Term: term, LastLogIndex: h.Meta.Index,
 		LastLogTerm: h.Meta.Term, Size: h.Meta.Size,
 		Configuration: raft.EncodeConfiguration(h.Meta.Configuration), ConfigurationIndex: h.Meta.ConfigurationIndex,
-	}, &resp, &state); err != nil || !resp.Success || resp.Term != term {
+	}, &resp, state); err != nil || !resp.Success || resp.Term != term {
 		t.Errorf("the file is answered with %+v, %v: its sender would send it again", resp, err)
 	}
 	if after, err := to.group.LogStats(); after.First != before.First || after.Last != before.Last || err != nil {
