@@ -31,6 +31,8 @@ const (
 	signedFor = 600 * time.Second
 	// maxUnsigned is how much of a body is read before the signature is checked, in bytes.
 	maxUnsigned = 4 << 10
+	// maxDiscarded is how much of a signed body is read beyond its limit, in bytes.
+	maxDiscarded = 16 << 20
 )
 
 // refusal is an answer other than 200.
@@ -197,6 +199,8 @@ func (h *Hub) body(ctx *fasthttp.RequestCtx) ([]byte, error) {
 		return nil, invalid("the body could not be read: %v", err)
 	}
 	if len(b) > limit {
+		// A close with unread bytes resets the connection, and the client may then miss the answer.
+		_, _ = io.CopyN(io.Discard, stream, maxDiscarded)
 		return nil, refused(fasthttp.StatusRequestEntityTooLarge, "the body has more than %d bytes", limit)
 	}
 

@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/url"
 	"slices"
@@ -156,6 +157,24 @@ func TestAPI(t *testing.T) {
 	api.expect(400, "", "POST", batch, `{"batch":[{"name":"e","channel":"x","data":"1"},{"name":"e","data":"1"}]}`)
 	api.expect(400, "", "POST", batch, `{"batch":[{}`+strings.Repeat(",{}", 10)+`]}`)
 	a.expect("nothing", a.ask(`{"event":"pusher:ping"}`), event{Event: "pusher:pong", Data: "{}"})
+}
+
+// An SDK sends its whole request before it reads the answer.
+func TestABodyThatIsTooLargeIsToldSo(t *testing.T) {
+	t.Parallel()
+	_, api := newCaller(t, Config{MaxHTTPEventBytes: 5000})
+	conn, err := net.Dial("tcp", api.addr)
+	must(t, err)
+	defer conn.Close()
+
+	const path = "/apps/shop/events"
+	body := strings.Repeat("x", 12<<20) // more than the sockets hold
+	_, err = fmt.Fprintf(conn, "POST %s?%s HTTP/1.1\r\nHost: h\r\nContent-Length: %d\r\n\r\n%s",
+		path, api.query("POST", path, body), len(body), body)
+	must(t, err)
+	if answer, err := io.ReadAll(conn); !strings.HasPrefix(string(answer), "HTTP/1.1 413") || err != nil {
+		t.Errorf("%q, %v", answer, err)
+	}
 }
 
 func TestAPIRefusals(t *testing.T) {
