@@ -241,8 +241,7 @@ func TestHeirLearnsWhatALostConnectionCarried(t *testing.T) {
 
 	l.cut(0, 1, 2)
 	l.settle(1, 2)
-	// The wait before an end is for members on their way to the heir, and the test's clock jumps over it.
-	l.await(2, room, func(c *channel) bool { return c.home && c.members["bob"] != nil })
+	l.settle(0) // until it knows that it is cut off, it would report that Bob has left
 	l.reports(20*time.Second, "member_removed ada")
 }
 
