@@ -344,6 +344,10 @@ func TestCompact(t *testing.T) {
 	for range 40 {
 		k.mustPush(queuePHP, strings.Repeat("x", 500_000))
 	}
+	eventually(t, "the jobs are in the file", func() bool { // one that is cleared before its commit never gets there
+		st, err := os.Stat(filepath.Join(n.dir, "state.db"))
+		return err == nil && st.Size() >= 20_000_000
+	})
 	n.done("clear", queuePHP, "--yes")
 	k.mustPush(queueNow, "stays")
 	n.refusedCommand("belongs to the running pogod", "compact")
