@@ -29,6 +29,7 @@ type publication struct {
 	origin   origin
 	rerouted bool // earlier events of its publisher may still be on their way to another home
 
+	from        *peer          // the connection that brought it; nil: it was published here
 	turns       *atomic.Uint32 // its node's peer.turns or mesh.turns, so it identifies the node too; may be nil
 	turnsAtHold uint32         // the value of turns when the event was put on hold
 }
@@ -67,6 +68,12 @@ func (c *channel) number(e publication) {
 		to.epoch = newEpoch()
 	} else if c.numbered() {
 		to.serial = c.nextSerial()
+	}
+
+	// A pause may begin at any moment. So only a check after the serial was taken shows that it is not too late.
+	if e.from != nil && e.from.gone() {
+		c.number(c.missed())
+		return
 	}
 
 	c.deliver(e, to)
@@ -259,7 +266,9 @@ func (c *channel) fromFollower(p *peer, k *packet) {
 	f := c.follower(p.node)
 	switch {
 	case k.verb == sayPublish:
-		c.accept(publication{frame: k.body, except: k.except, origin: k.origin, rerouted: k.rerouted, turns: &p.turns})
+		c.accept(publication{
+			frame: k.body, except: k.except, origin: k.origin, rerouted: k.rerouted, from: p, turns: &p.turns,
+		})
 	case k.verb == sayHandOver:
 		c.inherit(k)
 	case k.verb == sayFollow:

@@ -141,6 +141,7 @@ func (m *mesh) countRounds() {
 
 // ping begins a round. The caller holds mu.
 func (m *mesh) ping() {
+	now := time.Now() // before the check, or a pause that follows it would go unnoticed
 	if m.wasSilent() {
 		for _, p := range m.peers {
 			m.detach(p)
@@ -149,7 +150,7 @@ func (m *mesh) ping() {
 
 	m.round++
 	m.pingedIn.Store(m.round)
-	m.pingedAt.Store(new(time.Now()))
+	m.pingedAt.Store(&now)
 	m.view.Load().broadcast(&packet{verb: sayPing, reached: m.hub.serials.now(), round: uint64(m.round)})
 }
 
@@ -355,7 +356,7 @@ func (a *app) receive(p *peer, k *packet) {
 	c := a.lock(k.channel)
 	defer c.unlock()
 	switch {
-	case h.mesh.wasSilent() || p.lostAt.Load() != 0: // drop it: later packets may have overtaken it
+	case p.gone(): // drop it
 	case k.verb < saySnapshot: // the verbs that go to a home
 		c.fromFollower(p, k)
 	case p == c.source:

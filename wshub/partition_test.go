@@ -209,6 +209,25 @@ func TestPausedHomeDropsWhatItHolds(t *testing.T) {
 	c.getsNoMore()
 }
 
+// A home that wakes up may go on with its channels before it has dropped its peers.
+func TestPausedHomeNumbersNothingThatItHasHeld(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	name, m := l.at(1, "a"), l.hub[1].mesh
+	c := l.client(1, name)
+
+	m.change(func() {
+		l.inspect(1, name, func(ch *channel) bool {
+			ch.heldFrom = append(ch.heldFrom, &m.peers["0"].turns)
+			ch.fromFollower(m.peers["0"], &packet{verb: sayPublish, body: appendEvent(nil, "e", name, `"old"`)})
+			return true
+		})
+		m.pingedAt.Store(new(time.Now().Add(-2 * m.maxPause)))
+		l.hub[1].apps["shop"].find([]byte(name)).move(m.view.Load())
+	})
+	c.gets(name, "missed")
+}
+
 // A node that starts during a partition has only its own clock. It sends a client away that is ahead of it.
 func TestClientFromASideWhoseClockIsAhead(t *testing.T) {
 	t.Parallel()

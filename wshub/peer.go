@@ -60,6 +60,10 @@ func newPeer(h *Hub, node string, conn net.Conn) *peer {
 	return p
 }
 
+// gone reports whether the peer may have gone on without this node, so that later packets may have overtaken its own.
+// The order of the checks matters: mesh.ping detaches the peers before it ends the silence.
+func (p *peer) gone() bool { return p.hub.mesh.wasSilent() || p.lostAt.Load() != 0 }
+
 // limit is how many bytes may wait before events are dropped and publishing is refused.
 func (p *peer) limit() int { return int(p.hub.cfg.MaxPendingBytes / 8) }
 
