@@ -114,7 +114,7 @@ fuzz: ## every fuzz target for 30 s each (FUZZTIME=30s)
 	scripts/fuzz.sh $(FUZZTIME)
 
 .PHONY: lint
-lint: ## check Go code, with and without PHP, and shell scripts
+lint: ## check Go code, with and without PHP, PHP code and shell scripts
 	scripts/lint.sh
 
 .PHONY: fmt

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks shell scripts and Go code: that as it is built without PHP, and as it is built with it.
+# Checks shell scripts, PHP and Go code: that as it is built without PHP, and as it is built with it.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cd "$here/.."
@@ -10,6 +10,7 @@ cd "$here/.."
 
 command -v shellcheck >/dev/null || need "lint" shellcheck
 shellcheck --external-sources --source-path=SCRIPTDIR/.. scripts/*.sh .ci/run
+"$here/lint-php.sh"
 
 golangci_lint=$("$here/tool.sh" golangci-lint)
 status=0
