@@ -21,6 +21,7 @@ final class PogodServiceProvider extends ServiceProvider
     {
         $this->registerQueue();
         $this->registerBroadcaster();
+        SqliteTransactions::register($this->app['events']);
     }
 
     public function boot(): void
