@@ -45,12 +45,42 @@ final class InstallTest extends TestCase
         $this->project->write('.env', 'BROADCAST_CONNECTION=ably');
         $this->install();
 
-        $this->assertSame("BROADCAST_CONNECTION=ably\nQUEUE_CONNECTION=pogod\n", $this->project->read('.env'));
+        $this->assertSame(
+            "BROADCAST_CONNECTION=ably\nQUEUE_CONNECTION=pogod\nDB_TRANSACTION_MODE=IMMEDIATE\n",
+            $this->project->read('.env'),
+        );
+    }
+
+    public function testChangesOnlyTheValuesInEnv(): void
+    {
+        $lines = [
+            '# QUEUE_CONNECTION=redis' => null,
+            'export QUEUE_CONNECTION="sync" # for now' => 'export QUEUE_CONNECTION=pogod # for now',
+            "NOTE=\"say \\\"\r\nQUEUE_CONNECTION=sync\r\n\"" => null,
+            'OLD_QUEUE_CONNECTION=sync' => null,
+            "  QUEUE_CONNECTION = 'sync'" => '  QUEUE_CONNECTION = pogod',
+            '"BROADCAST_CONNECTION"=log' => '"BROADCAST_CONNECTION"=pogod',
+            'REVERB_APP_ID= # none' => 'REVERB_APP_ID=laravel # none',
+            'export REVERB_APP_KEY="key"' => null,
+            "REVERB_APP_SECRET='a \$1'" => null,
+        ];
+        $this->project->write('.env', implode("\r\n", array_keys($lines)));
+        $this->project->write('.gitignore', "/.pogod\r\n\r\n/vendor");
+        $expected = collect($lines)->map(fn ($new, $old) => $new ?? $old)->implode("\r\n");
+
+        foreach (['once', 'twice'] as $run) {
+            $this->install();
+
+            $this->assertSame("$expected\r\nDB_TRANSACTION_MODE=IMMEDIATE\r\n", $this->project->read('.env'), $run);
+            $this->assertSame("/.pogod\r\n\r\n/vendor\r\n/storage/*.key\r\n", $this->project->read('.gitignore'), $run);
+        }
+        $this->assertSame('a $1', $this->project->read('storage/pogod-laravel.key'));
     }
 
     public function testTakesOverHorizonAndReverb(): void
     {
         $this->project->write('.env', "QUEUE_CONNECTION=redis\nBROADCAST_DRIVER=reverb\n");
+        $this->project->replace('config/database.php', "'driver' => 'sqlite'", "'driver' => 'mysql'");
         $this->project->replace('config/broadcasting.php', 'BROADCAST_CONNECTION', 'BROADCAST_DRIVER');
         $this->project->write('config/horizon.php', '<?php return ' . var_export([
             'defaults' => ['mail' => ['queue' => ['mail', 'default'], 'balance' => 'auto', 'timeout' => 300]],

@@ -8,6 +8,7 @@ use Illuminate\Console\Command;
 use Illuminate\Support\Facades\File;
 use Illuminate\Support\Str;
 use InvalidArgumentException;
+use Pogod\Laravel\SqliteTransactions;
 
 final class InstallCommand extends Command
 {
@@ -15,6 +16,7 @@ final class InstallCommand extends Command
         {--horizon : Make the workers from config/horizon.php}
         {--horizon-env=production : The environment of that file to take}
         {--reverb : Take over the applications of Reverb}
+        {--octane : Serve the pages with the worker of Octane}
         {--force : Replace files that are there}';
 
     protected $description = 'Set this application up for pogod';
@@ -31,7 +33,11 @@ final class InstallCommand extends Command
         try {
             $this->planQueue($plan);
             $this->planBroadcasting($plan);
+            $this->planPages($plan);
+            $this->planSqlite($plan);
             $files = $this->filesOf($plan);
+            $env = $this->envOf($plan);
+            $ignored = $this->ignoring('/.pogod', '/storage/*.key');
         } catch (InvalidArgumentException $e) {
             $this->components->error("{$e->getMessage()} Nothing was changed.");
 
@@ -42,9 +48,15 @@ final class InstallCommand extends Command
             File::replace(base_path($name), $content, isset($plan->secrets[$name]) ? 0o640 : 0o644);
             $this->components->twoColumnDetail($name, 'written');
         }
-        $this->updateEnv($plan->env);
-        $this->ignore('/.pogod', '/storage/*.key');
+        $env->save();
+        $ignored->save();
+        foreach (array_keys($plan->env) as $name) {
+            $this->components->twoColumnDetail($this->laravel->environmentFile() . ": $name", 'set');
+        }
 
+        foreach ($plan->notes as $note) {
+            $this->components->info($note);
+        }
         $this->components->info('Left to do:');
         $this->components->bulletList([
             ...$plan->todo,
@@ -103,6 +115,40 @@ final class InstallCommand extends Command
         $plan->todo[] = "Give Echo the host and port of pogod's pages, and build the assets again.";
     }
 
+    private function planPages(Plan $plan): void
+    {
+        if ($this->option('octane')) {
+            Octane::takeOver($plan);
+        } elseif (Octane::isInstalled()) {
+            if (Octane::isChosen() || $this->agrees('Octane is installed. Serve the pages with its worker?')) {
+                Octane::takeOver($plan);
+            } else {
+                $plan->todo[] = 'Each page boots the application anew. To use Octane, add --octane --force.';
+            }
+        }
+    }
+
+    /** Without a terminal the answer is no: Symfony would wait for it on any open input. */
+    private function agrees(string $question): bool
+    {
+        return defined('STDIN') && stream_isatty(STDIN) && stream_isatty(STDOUT) && $this->confirm($question);
+    }
+
+    private function planSqlite(Plan $plan): void
+    {
+        $used = [
+            config('database.default'),
+            config('queue.batching.database'),
+            config('cache.stores.' . config('cache.default') . '.connection'),
+        ];
+
+        if (array_intersect(SqliteTransactions::deferred(), $used)) {
+            $plan->env[SqliteTransactions::VARIABLE] = SqliteTransactions::MODE;
+            $plan->notes[] = SqliteTransactions::VARIABLE . " lets SQLite's transactions wait for each other. "
+                . 'Without it, workers fail with "database is locked". Set it on your servers too.';
+        }
+    }
+
     /** @return array<string, string> contents by name */
     private function filesOf(Plan $plan): array
     {
@@ -125,35 +171,23 @@ final class InstallCommand extends Command
         return $files;
     }
 
-    private function updateEnv(array $values): void
+    private function envOf(Plan $plan): Lines
     {
-        $path = $this->laravel->environmentFilePath();
-        $text = $this->linesOf($path);
-
-        foreach ($values as $name => $value) {
-            $text = preg_replace("/^$name=[^\r\n]*/m", "$name=$value", $text, count: $replaced);
-            $text .= $replaced ? '' : "$name=$value\n";
-            $this->components->twoColumnDetail(basename($path) . ": $name", 'set');
+        $env = new Lines($this->laravel->environmentFilePath());
+        foreach ($plan->env as $name => $value) {
+            $env->set($name, $value);
         }
 
-        File::put($path, $text);
+        return $env;
     }
 
-    private function ignore(string ...$patterns): void
+    private function ignoring(string ...$patterns): Lines
     {
-        $path = base_path('.gitignore');
-        $text = $this->linesOf($path);
-
-        foreach (array_diff($patterns, preg_split('/\R/', $text)) as $pattern) {
-            $text .= "$pattern\n";
+        $ignored = new Lines(base_path('.gitignore'));
+        foreach ($patterns as $pattern) {
+            $ignored->add($pattern);
         }
 
-        File::put($path, $text);
-    }
-
-    /** The text of a file that may be missing, ready for another line. */
-    private function linesOf(string $path): string
-    {
-        return File::exists($path) ? Str::finish(File::get($path), "\n") : '';
+        return $ignored;
     }
 }

@@ -20,6 +20,9 @@ final class Plan
     /** @var array<string, string> secrets, by the file in which pogod reads each */
     public array $secrets = [];
 
+    /** @var list<string> the reasons for changes that nobody asked for */
+    public array $notes = [];
+
     /** @var list<string> what is left for a person to do */
     public array $todo = [];
 
@@ -42,6 +45,12 @@ final class Plan
             'queues' => array_values(array_unique(['failures', ...$queues])),
             'memory_limit' => -1, // as on the command line; hosts have the 128M of pages
         ] + $keys);
+    }
+
+    /** @param array<string, string> $env */
+    public function setWebWorker(string $script, array $env): void
+    {
+        $this->addTable('[web]', ['worker' => $script, 'env' => $env]);
     }
 
     public function addQueue(string $name, array $keys): void
