@@ -5,7 +5,6 @@ declare(strict_types=1);
 namespace Pogod\Laravel;
 
 use Illuminate\Broadcasting\BroadcastManager;
-use Illuminate\Console\Events\CommandFinished;
 use Illuminate\Queue\Events\QueuePaused;
 use Illuminate\Queue\Events\QueueResumed;
 use Illuminate\Queue\QueueManager;
@@ -28,12 +27,15 @@ final class PogodServiceProvider extends ServiceProvider
     {
         $this->commands(InstallCommand::class);
         $this->forwardPauses();
-        $this->warnOfRestart();
     }
 
     private function registerQueue(): void
     {
-        $this->setDefaults('queue.connections.pogod', ['driver' => 'pogod', 'queue' => 'default']);
+        $this->setDefaults('queue.connections.pogod', [
+            'driver' => 'pogod',
+            'queue' => 'default',
+            'restore_config' => env('QUEUE_RESTORE_CONFIG'),
+        ]);
 
         $this->callAfterResolving('queue', function (QueueManager $queues) {
             $queues->addConnector('pogod', fn () => new Connector());
@@ -82,16 +84,6 @@ final class PogodServiceProvider extends ServiceProvider
         $this->app['events']->listen(QueueResumed::class, function (QueueResumed $event) {
             if (Connector::drives($event->connection)) {
                 $this->app['queue']->connection($event->connection)->resume($event->queue);
-            }
-        });
-    }
-
-    /** A deployment that counts on queue:restart would leave the old code running. */
-    private function warnOfRestart(): void
-    {
-        $this->app['events']->listen(CommandFinished::class, function (CommandFinished $event) {
-            if ($event->command === 'queue:restart' && Connector::drives(config('queue.default'))) {
-                $event->output->writeln("  This restarts only queue:work. For pogod's workers: pogod php reload");
             }
         });
     }

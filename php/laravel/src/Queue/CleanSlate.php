@@ -5,38 +5,37 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Closure;
+use Illuminate\Auth\SessionGuard;
 use Illuminate\Foundation\Application;
-use Illuminate\Support\Once;
-use Illuminate\Support\Str;
 use LogicException;
 
 /**
- * Takes back what a job has changed in the application, so that the next one finds it as it was booted.
+ * Ends a job as queue:work does, and besides rolls back its open transactions and forgets its user.
+ *
+ * All else stays. A package that switches tenants keeps one half of its state in config() and the other in objects.
+ * If only one half is taken back, it does not switch again, and the next job works on another tenant's data.
  *
  * @internal
  */
 final class CleanSlate
 {
-    private readonly array $config;
+    /** @var array<string, mixed>|null the configuration at boot, if QUEUE_RESTORE_CONFIG asks to restore it */
+    private readonly ?array $config;
 
     /** @param Closure|null $resetScope what queue:work resets: scoped instances, facades, the context of the log */
     public function __construct(private readonly Application $app, private readonly ?Closure $resetScope)
     {
-        $this->config = $app['config']->all();
+        // The worker's own env goes first. After config:cache, only the configuration knows what .env says.
+        $restores = env('QUEUE_RESTORE_CONFIG') ?? config('queue.connections.pogod.restore_config');
+
+        $this->config = filter_var($restores, FILTER_VALIDATE_BOOL) ? $app['config']->all() : null;
     }
 
     public function restoreAfter(PogodJob $job): void
     {
         $this->rollBackTransactions($job);
+        $this->forgetUser();
         $this->restoreConfig();
-
-        if ($this->app->resolved('auth')) {
-            $this->app['auth']->forgetGuards();
-        }
-        if (class_exists(Once::class)) {
-            Once::flush();
-        }
-        Str::flushCache();
 
         $this->resetScope?->__invoke();
     }
@@ -49,15 +48,30 @@ final class CleanSlate
                 $connection->rollBack(0);
                 report(new LogicException("{$job->resolveName()} left a transaction open on [$name]: rolled back."));
             }
-            $connection->flushQueryLog();
-            $connection->forgetRecordModificationState();
+        }
+    }
+
+    /** The guards themselves stay where they can, for singletons hold them and providers have set them up. */
+    private function forgetUser(): void
+    {
+        if (!$this->app->resolved('auth')) {
+            return;
+        }
+
+        $auth = $this->app['auth'];
+        foreach ((fn () => $this->guards ?? [])->call($auth) as $guard) {
+            method_exists($guard, 'forgetUser') ? $guard->forgetUser() : $auth->forgetGuards();
+
+            if ($guard instanceof SessionGuard) {
+                $guard->getSession()->remove($guard->getName()); // or it would find the user again
+            }
         }
     }
 
     private function restoreConfig(): void
     {
         $now = $this->app['config']->all();
-        if ($now === $this->config) {
+        if ($this->config === null || $now === $this->config) {
             return;
         }
 
