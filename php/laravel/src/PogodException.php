@@ -17,6 +17,12 @@ final class PogodException extends RuntimeException
     public const FAILED = 5;
     public const UNKNOWN_QUEUE = 6;
 
+    /** False if the call has certainly changed nothing. A node that is short of disk space also answers FAILED. */
+    public function mayHaveTakenPlace(): bool
+    {
+        return $this->getCode() === self::FAILED && !str_contains($this->getMessage(), '[node] min_free_bytes');
+    }
+
     public static function unlessExtensionIsLoaded(): void
     {
         if (!function_exists('pogo_queue_push_with')) {

@@ -10,6 +10,7 @@ use Illuminate\Queue\Failed\CountableFailedJobProvider;
 use Illuminate\Queue\Failed\FailedJobProviderInterface;
 use Illuminate\Queue\Failed\PrunableFailedJobProvider;
 use Illuminate\Support\Carbon;
+use Throwable;
 
 /**
  * pogod's failed jobs, for queue:failed, retry, retry-batch, forget, flush and prune-failed.
@@ -37,25 +38,20 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
         return Connector::drives($connection) ? null : $this->others->log($connection, $queue, $payload, $exception);
     }
 
+    /** For a job of which pogod could not keep a record. */
+    public function logWithOthers(PogodJob $job, Throwable $e): void
+    {
+        $this->others->log($job->getConnectionName(), $job->getQueue(), $job->getRawBody(), $e);
+    }
+
     public function ids($queue = null): array
     {
-        $ids = [];
-        foreach ($this->jobs($queue) as $job) {
-            $ids[] = $job['id'];
-        }
-
-        return [...$ids, ...$this->others->ids($queue)];
+        return [...$this->newestFirst($queue, fn (array $job) => $job['id']), ...$this->others->ids($queue)];
     }
 
     public function all(): array
     {
-        $records = [];
-        foreach ($this->jobs() as $job) {
-            $records[] = $this->record($job);
-        }
-        usort($records, fn ($a, $b) => $b->failed_at <=> $a->failed_at);
-
-        return [...$records, ...$this->others->all()];
+        return [...$this->newestFirst(null, $this->record(...)), ...$this->others->all()];
     }
 
     public function find($id): ?object
@@ -83,7 +79,7 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
 
     public function flush($hours = null): void
     {
-        $this->removeAll(before: $hours ? Carbon::now()->subHours((int) $hours) : null);
+        $this->removeAll(before: $hours ? Carbon::now()->subSeconds((int) ($hours * 3600)) : null);
         $this->others->flush($hours);
     }
 
@@ -115,6 +111,22 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
                 }
             }
         }
+    }
+
+    /**
+     * @template T
+     * @param callable(array<string, mixed>): T $pick what to keep of a job
+     * @return list<T>
+     */
+    private function newestFirst(?string $queue, callable $pick): array
+    {
+        $picked = [];
+        foreach ($this->jobs($queue) as $job) {
+            $picked[] = [(int) Carbon::parse($job['ended_at'])->format('Uv'), $pick($job)];
+        }
+        usort($picked, fn (array $a, array $b) => $b[0] <=> $a[0]);
+
+        return array_column($picked, 1);
     }
 
     private function search(string $id): ?array
@@ -157,12 +169,15 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
     /** queue:failed counts on the order of the fields. */
     private function record(array $job): object
     {
+        $payload = LateFailure::unmarked($job['payload']);
+        $name = json_decode($payload, true)['displayName'] ?? null;
+
         return (object) [
             'id' => $job['id'],
             'connection' => $this->connection,
             'queue' => $job['queue'],
-            'payload' => $job['payload'],
-            'exception' => $job['reason'],
+            'payload' => $payload,
+            'exception' => Reason::toText($job['reason'], is_string($name) ? $name : 'The job'),
             'failed_at' => date('Y-m-d H:i:s', strtotime($job['ended_at'])),
         ];
     }

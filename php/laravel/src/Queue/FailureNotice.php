@@ -47,7 +47,7 @@ final class FailureNotice
             'id' => null, // the node has settled it
             'job' => $notice['id'],
             'queue' => $notice['queue'],
-            'payload' => $notice['payload'] ?? $this->largePayload($notice),
+            'payload' => LateFailure::unmarked($notice['payload'] ?? $this->largePayload($notice)),
             'attempts' => $notice['attempts'],
         ]);
 

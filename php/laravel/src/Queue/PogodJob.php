@@ -7,7 +7,9 @@ namespace Pogod\Laravel\Queue;
 use Illuminate\Container\Container;
 use Illuminate\Contracts\Queue\Job as JobContract;
 use Illuminate\Queue\Jobs\Job;
+use Illuminate\Queue\ManuallyFailedException;
 use Pogod\Laravel\PogodException;
+use Throwable;
 
 /** One delivery of a job. It is settled once: acked, released or failed. */
 final class PogodJob extends Job implements JobContract
@@ -19,6 +21,12 @@ final class PogodJob extends Job implements JobContract
     private ?string $lease;
 
     private bool $failing = false;
+
+    /** True from the job's start until it returns. It stays so if the job throws. */
+    private bool $running = false;
+
+    /** True if the job was released or deleted, and has no record of a failure. */
+    private bool $leftEarly = false;
 
     private array $decoded;
 
@@ -59,32 +67,50 @@ final class PogodJob extends Job implements JobContract
         return $this->lease !== null && pogo_queue_touch($this->queue, $this->lease, $seconds) === Node::ACCEPTED;
     }
 
+    public function fire(): void
+    {
+        $this->running = true;
+        parent::fire();
+        $this->running = false;
+    }
+
     public function delete(): void
     {
         parent::delete();
 
         if (!$this->hasFailed()) {
-            $this->settle(pogo_queue_ack(...));
+            $this->leave(pogo_queue_ack(...));
         } elseif (!$this->failing) {
             $this->settle(pogo_queue_fail(...), Reason::of(null));
         }
     }
 
+    /** A job that was deleted, failed or released before comes again too, as with Laravel's own drivers. */
     public function release($delay = 0): void
     {
         $seconds = max(0, $this->secondsUntil($delay));
-        if ($this->isDeleted() && !$this->isReleased() && !$this->hasFailed()) { // it comes again, as with Redis
-            Node::expect("release job {$this->getJobId()}", $this->pushCopy($this->attempts(), $seconds));
-        }
-
+        $isGone = $this->isDeletedOrReleased();
         parent::release($delay);
-        $this->settle(pogo_queue_release(...), $seconds);
+
+        if ($isGone) {
+            Node::expect("release job {$this->getJobId()}", $this->pushCopy($this->attempts(), $seconds));
+        } else {
+            $this->leave(pogo_queue_release(...), $seconds);
+        }
     }
 
     /** The node is told last. So if PHP ends before failed() has returned, the job or its notice comes again. */
     public function fail($e = null): void
     {
-        $tellNode = fn () => $this->settle(pogo_queue_fail(...), Reason::of($e));
+        $cause = $e ?? new ManuallyFailedException();
+
+        // A job that is done, or that a listener has deleted before its start, has not failed: nobody is to retry it.
+        if ($this->leftEarly && ($this->running || !$this->isDeleted())) {
+            $this->leftEarly = false;
+            rescue(fn () => $this->recordLate($cause));
+        }
+
+        $tellNode = fn () => $this->settle(pogo_queue_fail(...), Reason::of($cause));
         if ($this->keepsComingBack()) {
             $tellNode();
         }
@@ -135,6 +161,28 @@ final class PogodJob extends Job implements JobContract
         $copy = json_encode(['attempts' => $attempts] + $this->payload(), JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR);
 
         return pogo_queue_push_with($this->queue, $copy, ['delay' => $delay] + Options::of($copy));
+    }
+
+    /** If the queue is full, or the node is gone, the record goes where those of other connections are. */
+    private function recordLate(Throwable $e): void
+    {
+        $failer = $this->container->make('queue.failer');
+
+        try {
+            LateFailure::record($this, Reason::of($e));
+        } catch (PogodException $refusal) {
+            report($refusal);
+            if ($failer instanceof FailedJobs) {
+                $failer->logWithOthers($this, $e);
+            }
+        }
+    }
+
+    /** Settles a job that may yet throw or call fail(). */
+    private function leave(callable $call, mixed ...$arguments): void
+    {
+        $this->leftEarly = $this->leftEarly || $this->lease !== null;
+        $this->settle($call, ...$arguments);
     }
 
     /** True for a job that is delivered again and again only to be failed: its failed() may be what ends PHP. */

@@ -5,12 +5,11 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use BackedEnum;
-use Illuminate\Bus\UniqueLock;
 use Illuminate\Contracts\Queue\ClearableQueue;
 use Illuminate\Contracts\Queue\Queue as QueueContract;
-use Illuminate\Contracts\Queue\ShouldBeUnique;
 use Illuminate\Queue\Queue;
 use Pogod\Laravel\PogodException;
+use Throwable;
 use UnitEnum;
 
 /** The queue connection. A push that returns is on disk; any other throws a PogodException. */
@@ -22,10 +21,11 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     /** Seconds that queue:work gets after a job's time-out to fail the job, before the node takes it back. */
     private const TIME_TO_FAIL = 10;
 
+    /** How often pop() asks again after another worker was quicker. */
+    private const LOST_RACES = 20;
+
     public function __construct(private readonly string $default, bool $afterCommit)
     {
-        PogodException::unlessExtensionIsLoaded();
-
         $this->dispatchAfterCommit = $afterCommit;
     }
 
@@ -36,10 +36,18 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
     public function later($delay, $job, $data = '', $queue = null)
     {
-        $payload = $this->createPayload($job, $this->getQueue($queue), $data, $delay);
-        $push = fn () => $this->pushOrUnlock($job, $payload, $queue, ['delay' => $this->delayInSeconds($delay)]);
+        $lock = new DispatchLock($this->container, $job);
 
-        return $this->enqueueUsing($job, $payload, $queue, $delay, $push);
+        try {
+            $payload = $this->createPayload($job, $this->getQueue($queue), $data, $delay);
+            $push = fn () => $this->pushRaw($payload, $queue, ['delay' => $this->delayInSeconds($delay)]);
+
+            return $this->enqueueUsing($job, $payload, $queue, $delay, fn () => DispatchLock::handOver([$lock], $push));
+        } catch (Throwable $e) {
+            $lock->free();
+
+            throw $e;
+        }
     }
 
     /**
@@ -49,7 +57,7 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
      */
     public function pushRaw($payload, $queue = null, array $options = []): string
     {
-        $queue = $this->getQueue($queue);
+        $queue = $this->reach($queue);
         $answer = pogo_queue_push_with($queue, $payload, $options + Options::of($payload));
 
         return Node::expect("push to [$queue]", $answer)['id'];
@@ -57,19 +65,19 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
     public function pop($queue = null): ?PogodJob
     {
-        $queue = $this->getQueue($queue);
+        $queue = $this->reach($queue);
 
-        while ($delivery = json_decode(pogo_queue_reserve([$queue]), true)) {
-            $job = $this->jobOf($delivery);
-            if ($job?->timeout() > 0) {
-                $job->touch(Options::seconds($job->timeout()) + self::TIME_TO_FAIL);
-            }
-            if ($job) {
+        // Null must mean that the queue is empty: queue:work then sleeps, stops or turns to a less urgent queue.
+        for ($race = 0; $race <= self::LOST_RACES; $race++) {
+            if ($job = $this->reserve($queue)) {
                 return $job;
             }
-        }
 
-        Node::status($queue); // throws without a node, which would look like an empty queue
+            $status = Node::status($queue)[0]; // throws without a node, which would look like an empty queue
+            if ($status['pending'] === 0 || $status['paused']) {
+                break;
+            }
+        }
 
         return null;
     }
@@ -81,6 +89,13 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
      */
     public function jobOf(array $delivery): ?PogodJob
     {
+        if ($reason = LateFailure::reasonOf($delivery)) {
+            pogo_queue_fail($delivery['queue'], $delivery['id'], $reason);
+
+            return null;
+        }
+
+        $delivery['payload'] = LateFailure::unmarked($delivery['payload']);
         $payload = json_decode($delivery['payload'], true);
 
         if (FailureNotice::is($payload)) {
@@ -113,13 +128,13 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     /** Stops the queue's deliveries on all nodes. It still takes pushes. */
     public function pause($queue = null): void
     {
-        $queue = $this->getQueue($queue);
+        $queue = $this->reach($queue);
         Node::expect("pause [$queue]", pogo_queue_pause($queue));
     }
 
     public function resume($queue = null): void
     {
-        $queue = $this->getQueue($queue);
+        $queue = $this->reach($queue);
         Node::expect("resume [$queue]", pogo_queue_resume($queue));
     }
 
@@ -142,18 +157,27 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         return parent::createObjectPayload($job, $queue) + ($hasTags ? ['tags' => $job->tags()] : []);
     }
 
-    /** dispatch() has locked a unique job. A lock without its job would silently drop all later ones. */
-    private function pushOrUnlock($job, string $payload, $queue, array $options): string
+    /** The name of a queue that is to be called. The extension is not asked for earlier: a push has a lock to free. */
+    private function reach(mixed $queue): string
     {
-        try {
-            return $this->pushRaw($payload, $queue, $options);
-        } catch (PogodException $e) {
-            if ($job instanceof ShouldBeUnique && $e->getCode() !== PogodException::FAILED) {
-                $this->container->make(UniqueLock::class)->release($job);
-            }
+        PogodException::unlessExtensionIsLoaded();
 
-            throw $e;
+        return $this->getQueue($queue);
+    }
+
+    private function reserve(string $queue): ?PogodJob
+    {
+        while ($delivery = json_decode(pogo_queue_reserve([$queue]), true)) {
+            $job = $this->jobOf($delivery);
+            if ($job?->timeout() > 0) {
+                $job->touch(Options::seconds($job->timeout()) + self::TIME_TO_FAIL);
+            }
+            if ($job) {
+                return $job;
+            }
         }
+
+        return null;
     }
 
     private function delayInSeconds($delay): int

@@ -7,6 +7,8 @@ namespace Pogod\Laravel\Queue;
 use Generator;
 use Illuminate\Queue\Attributes\Delay;
 use Illuminate\Support\Collection;
+use Pogod\Laravel\PogodException;
+use Throwable;
 
 /** The part of PogodQueue that pushes many jobs in one commit. Batches use it. */
 trait PushesInBulk
@@ -18,16 +20,24 @@ trait PushesInBulk
 
     public function bulk($jobs, $data = '', $queue = null): void
     {
-        $queue = $this->getQueue($queue);
+        $jobs = Collection::wrap($jobs)->values();
+        $locks = $jobs->map(fn ($job) => new DispatchLock($this->container, $job));
         $hasDatabase = $this->container->bound('db.transactions');
 
-        [$afterCommit, $now] = Collection::wrap($jobs)
-            ->map(fn ($job) => $this->preparePush($job, $data, $queue))
-            ->partition(fn (array $push) => $hasDatabase && $this->shouldDispatchAfterCommit($push['job']));
+        try {
+            $queue = $this->getQueue($queue);
+            [$afterCommit, $now] = $jobs
+                ->map(fn ($job, int $i) => ['lock' => $locks[$i]] + $this->preparePush($job, $data, $queue))
+                ->partition(fn (array $push) => $hasDatabase && $this->shouldDispatchAfterCommit($push['job']));
 
-        $this->pushAll($queue, $now);
-        if ($afterCommit->isNotEmpty()) {
-            $this->container['db.transactions']->addCallback(fn () => $this->pushAll($queue, $afterCommit));
+            $this->pushAll($queue, $now);
+            if ($afterCommit->isNotEmpty()) {
+                $this->container['db.transactions']->addCallback(fn () => $this->pushAll($queue, $afterCommit));
+            }
+        } catch (Throwable $e) {
+            $locks->each(fn (DispatchLock $lock) => $lock->free());
+
+            throw $e;
         }
     }
 
@@ -81,9 +91,14 @@ trait PushesInBulk
             $this->container->call($this->raiseJobQueueingEvent(...), $push);
         }
 
-        $answer = pogo_queue_push_many($queue, array_column($pushes, 'payload'), $options);
+        $ids = DispatchLock::handOver(array_column($pushes, 'lock'), function () use ($queue, $pushes, $options) {
+            PogodException::unlessExtensionIsLoaded();
+            $answer = pogo_queue_push_many($queue, array_column($pushes, 'payload'), $options);
 
-        foreach (Node::expect("push to [$queue]", $answer)['ids'] as $i => $id) {
+            return Node::expect("push to [$queue]", $answer)['ids'];
+        });
+
+        foreach ($ids as $i => $id) {
             $this->container->call($this->raiseJobQueuedEvent(...), ['jobId' => $id] + $pushes[$i]);
         }
     }

@@ -18,16 +18,19 @@ final class Reason
     /** Marks a failure for which failed() has been called. */
     private const PREFIX = 'Laravel: ';
 
+    /** What pogod keeps of a reason. */
+    private const MOST_BYTES = 8 << 10;
+
     public static function of(?Throwable $e): string
     {
-        $text = $e ? self::headline($e) . "\n" . $e->getTraceAsString() : 'the job was marked as failed';
+        $text = $e ? ExceptionText::of($e, self::MOST_BYTES - strlen(self::PREFIX)) : 'the job was marked as failed';
 
-        return mb_strcut(mb_scrub(self::PREFIX . $text, 'UTF-8'), 0, 8 << 10);
+        return self::PREFIX . $text;
     }
 
     public static function headline(Throwable $e): string
     {
-        return get_debug_type($e) . ": {$e->getMessage()} in {$e->getFile()}:{$e->getLine()}";
+        return ExceptionText::headline($e);
     }
 
     public static function isLaravels(string $reason): bool
@@ -35,14 +38,31 @@ final class Reason
         return str_starts_with($reason, self::PREFIX);
     }
 
+    /** The column `exception` of a failed job: it begins with the class that failed() has got. */
+    public static function toText(string $reason, string $jobName): string
+    {
+        if (self::isLaravels($reason)) {
+            return substr($reason, strlen(self::PREFIX));
+        }
+
+        $e = self::exception($reason, $jobName);
+
+        return $e::class . ": {$e->getMessage()}";
+    }
+
     /** What failed() gets for an attempt that the node has ended. The classes are those of queue:work. */
     public static function toException(string $reason, PogodJob $job): MaxAttemptsExceededException
     {
-        $e = str_starts_with($reason, 'timed out')
-            ? new TimeoutExceededException("{$job->resolveName()} has $reason.")
-            : new MaxAttemptsExceededException("{$job->resolveName()} did not finish: $reason");
+        $e = self::exception($reason, (string) $job->resolveName());
         $e->job = $job;
 
         return $e;
+    }
+
+    private static function exception(string $reason, string $jobName): MaxAttemptsExceededException
+    {
+        return str_starts_with($reason, 'timed out')
+            ? new TimeoutExceededException("$jobName has $reason.")
+            : new MaxAttemptsExceededException("$jobName did not finish: $reason");
     }
 }

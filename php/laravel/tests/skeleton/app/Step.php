@@ -22,7 +22,7 @@ class Step implements ShouldQueue
     use Queueable;
 
     /**
-     * @param string $plan       one word for each attempt; the last one repeats
+     * @param string $plan       one word for each attempt; the last one repeats; a+b does both
      * @param mixed  $properties Laravel's, such as tries: 5; labels for tags(); inFailed, a word for failed()
      */
     public function __construct(public string $name, public string $plan = 'succeed', mixed ...$properties)
@@ -43,12 +43,12 @@ class Step implements ShouldQueue
         $action = $plan[$this->attempts() - 1] ?? end($plan);
 
         Ledger::add($this->name, $action);
-        $this->perform($action);
+        array_map($this->perform(...), explode('+', $action));
     }
 
-    public function failed(Throwable $e): void
+    public function failed(?Throwable $e): void
     {
-        Ledger::add($this->name, class_basename($e));
+        Ledger::add($this->name, class_basename($e ?? 'nothing'));
         $this->perform($this->inFailed ?? 'succeed');
     }
 
@@ -59,6 +59,8 @@ class Step implements ShouldQueue
             'throw' => throw new RuntimeException("$this->name broke \xff"),
             'abandon' => [DB::beginTransaction(), $this->perform('throw')],
             'release' => $this->release(),
+            'postpone' => $this->release(3600),
+            'delete' => $this->delete(),
             'fail' => $this->fail('given up'),
             'grow' => str_repeat($action, 33 << 20),
             'hang' => sleep(3600),

@@ -1,0 +1,89 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Queue;
+
+use Closure;
+use Illuminate\Bus\DebounceLock;
+use Illuminate\Bus\UniqueLock;
+use Illuminate\Contracts\Container\Container;
+use Illuminate\Contracts\Queue\ShouldBeUnique;
+use Illuminate\Events\CallQueuedListener;
+use Pogod\Laravel\PogodException;
+
+/**
+ * The lock that Laravel takes for a unique or debounced job before it pushes the job. A lock without its job would
+ * silently drop other jobs, so it is freed unless the push may have stored something.
+ *
+ * @internal
+ */
+final class DispatchLock
+{
+    private bool $pending = true;
+
+    public function __construct(private readonly Container $container, private readonly mixed $job)
+    {
+    }
+
+    /** Laravel drops a push that waits for a commit: at a rollback, and when an earlier callback throws. */
+    public function __destruct()
+    {
+        $this->free();
+    }
+
+    /**
+     * Makes a push, and leaves the locks to its jobs if they may have been stored.
+     *
+     * @template T
+     * @param list<self> $locks
+     * @param Closure(): T $push
+     * @return T
+     */
+    public static function handOver(array $locks, Closure $push): mixed
+    {
+        $stored = false;
+        try {
+            $result = $push();
+            $stored = true;
+
+            return $result;
+        } catch (PogodException $e) {
+            $stored = $e->mayHaveTakenPlace();
+
+            throw $e;
+        } finally {
+            foreach ($locks as $lock) {
+                $stored ? $lock->pending = false : $lock->free();
+            }
+        }
+    }
+
+    /** Does nothing once the lock is the job's. An error of the cache is reported: it must not hide the push's. */
+    public function free(): void
+    {
+        if (!$this->pending) {
+            return;
+        }
+        $this->pending = false;
+
+        if ($this->holdsUniqueLock()) {
+            rescue(fn () => $this->container->make(UniqueLock::class)->release($this->job));
+        }
+
+        $owner = is_object($this->job) ? $this->job->debounceOwner ?? '' : '';
+        if ($owner !== '' && class_exists(DebounceLock::class)) {
+            rescue(fn () => $this->container->make(DebounceLock::class)->release($this->job, $owner));
+        }
+    }
+
+    /** Chains, batches and Queue::push() take no lock. Where Laravel notes the owner, another job's lock is spared. */
+    private function holdsUniqueLock(): bool
+    {
+        $job = $this->job;
+        $unique = $job instanceof ShouldBeUnique
+            || ($job instanceof CallQueuedListener && !empty($job->shouldBeUnique));
+
+        return $unique && !(property_exists($job, 'uniqueLockOwner') && empty($job->uniqueLockOwner));
+    }
+}

@@ -1,0 +1,68 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Queue;
+
+/**
+ * Records the failure of a job that has released or deleted itself, and so has no delivery left to fail.
+ *
+ * A copy of the job carries the reason to the head of its queue. The worker that gets it fails it without running it.
+ *
+ * @internal
+ */
+final class LateFailure
+{
+    private const KEY = 'pogodFailure';
+
+    /** @throws \Pogod\Laravel\PogodException if the queue does not take the copy */
+    public static function record(PogodJob $job, string $reason): void
+    {
+        $copy = self::mark($reason) . substr(ltrim($job->getRawBody()), 1);
+        $answer = pogo_queue_push_with($job->getQueue(), $copy, ['priority' => 9] + Options::of($copy));
+
+        Node::expect("record the failure of job {$job->getJobId()}", $answer);
+    }
+
+    /**
+     * The reason to fail a delivery with. Null for any other job, and for a copy that `pogod queue retry` has sent.
+     *
+     * @param array{job: string, queue: string, payload: string} $delivery
+     */
+    public static function reasonOf(array $delivery): ?string
+    {
+        $reason = self::reasonIn($delivery['payload']);
+        if ($reason === null) {
+            return null;
+        }
+
+        foreach (Node::jobs($delivery['queue'], 'reserved') as $job) {
+            if ($job['id'] === $delivery['job'] && $job['original_id'] !== $job['id']) {
+                return null;
+            }
+        }
+
+        return $reason;
+    }
+
+    /** The payload as the job had it. */
+    public static function unmarked(string $payload): string
+    {
+        $reason = self::reasonIn($payload);
+
+        return $reason === null ? $payload : '{' . substr($payload, strlen(self::mark($reason)));
+    }
+
+    private static function reasonIn(string $payload): ?string
+    {
+        $reason = str_starts_with($payload, '{"' . self::KEY . '":') ? json_decode($payload, true)[self::KEY] ?? 0 : 0;
+
+        return is_string($reason) ? $reason : null;
+    }
+
+    /** The beginning of a JSON object. The rest of the payload follows byte for byte. */
+    private static function mark(string $reason): string
+    {
+        return '{"' . self::KEY . '":' . json_encode($reason, JSON_THROW_ON_ERROR) . ',';
+    }
+}

@@ -1,0 +1,135 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests;
+
+use App\Step;
+use App\UniqueListener;
+use App\UniqueShipped;
+use App\UniqueStep;
+use Illuminate\Bus\UniqueLock;
+use Illuminate\Queue\Events\JobQueued;
+use Illuminate\Queue\Events\JobQueueing;
+use Illuminate\Support\Facades\DB;
+use Illuminate\Support\Facades\Event;
+use Illuminate\Support\Facades\Queue;
+use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Queue\DispatchLock;
+use Pogod\Laravel\Tests\Support\TestCase;
+use RuntimeException;
+
+/** A unique job keeps its lock exactly if its push may have stored it. */
+final class UniqueLockTest extends TestCase
+{
+    public function testPushThatStoresNothingFreesTheLock(): void
+    {
+        $this->serve(workers: 0);
+        $large = str_repeat('x', 1 << 20);
+        $pushes = [
+            'too large' => fn () => dispatch(new UniqueStep($large)),
+            'not UTF-8' => fn () => dispatch(new UniqueStep("\xff")),
+            'not serializable' => fn () => dispatch(new UniqueStep('job', callback: fn () => 1)),
+            'delay out of range' => fn () => dispatch(new UniqueStep('job'))->delay(now()->addYears(11)),
+            'head of a chain' => fn () => dispatch(new UniqueStep('job'))->chain([new Step($large)]),
+            'bulk' => fn () => Queue::bulk([$this->locked(), new Step($large)]),
+            'later commit of a bulk' => fn () => Queue::bulk([new Step($large, delay: 5), $this->locked()]),
+            'payload of a bulk' => fn () => Queue::bulk([new Step("\xff"), $this->locked()]),
+            'after commit' => fn () => DB::transaction(function () use ($large) {
+                dispatch(new UniqueStep($large))->afterCommit();
+            }),
+            'behind a refused push' => fn () => DB::transaction(function () use ($large) {
+                dispatch(new Step($large))->afterCommit();
+                dispatch(new UniqueStep('job'))->afterCommit();
+            }),
+            'rolled back' => fn () => DB::transaction(function () {
+                dispatch(new UniqueStep('job'))->afterCommit();
+
+                throw new RuntimeException();
+            }),
+            'a listener throws' => function () {
+                Event::listen(JobQueueing::class, fn () => throw new RuntimeException());
+                dispatch(new UniqueStep('job'));
+            },
+        ];
+
+        foreach ($pushes as $way => $push) {
+            $this->thrownBy($push);
+            $this->assertSame([0, false], [Queue::size(), $this->isLocked()], $way);
+        }
+    }
+
+    public function testPushThatMayHaveStoredKeepsTheLock(): void
+    {
+        $this->serve(workers: 0);
+
+        DB::transaction(function () {
+            dispatch(new UniqueStep('job'))->afterCommit();
+            $this->assertTrue($this->isLocked());
+        });
+        $this->assertTrue($this->isLocked());
+        Queue::pop()->fire();
+
+        Event::listen(JobQueued::class, fn () => throw new RuntimeException());
+        foreach ([fn () => dispatch(new UniqueStep('job')), fn () => Queue::bulk([$this->locked()])] as $push) {
+            $this->thrownBy($push);
+            $this->assertTrue($this->isLocked());
+            Queue::pop()->fire();
+        }
+
+        $unknown = fn () => throw new PogodException('the outcome is unknown', PogodException::FAILED);
+        $this->thrownBy(fn () => DispatchLock::handOver([new DispatchLock(app(), $this->locked())], $unknown));
+        $this->assertTrue($this->isLocked());
+    }
+
+    public function testWithoutExtensionOrNode(): void
+    {
+        $this->serve(workers: 0);
+        $this->project->write('push.php', '<?php require "vendor/autoload.php";
+            (require "bootstrap/app.php")->make(Illuminate\Contracts\Console\Kernel::class)->bootstrap();
+            try { dispatch(new App\UniqueStep("job")); } catch (Throwable $e) { echo $e->getMessage(); }');
+        $this->assertStringContainsString('cannot talk', $this->project->run(readlink('/proc/self/exe') . ' push.php'));
+        $this->assertFalse($this->isLocked());
+
+        // Each would be dropped without a word at the second time, if it had kept its lock.
+        $this->server->kill();
+        $this->thrownBy(fn () => Queue::size()); // the link is known to be lost
+        Event::listen('ordered', UniqueListener::class);
+        $pushes = [
+            fn () => dispatch(new UniqueStep('job')),
+            fn () => event(new UniqueShipped()),
+            fn () => event('ordered'),
+        ];
+        foreach ([...$pushes, ...$pushes] as $push) {
+            $this->assertSame(PogodException::UNAVAILABLE, $this->thrownBy($push)->getCode());
+        }
+    }
+
+    public function testNodeThatIsShortOfSpace(): void
+    {
+        $this->serve(workers: 0);
+        $this->project->replace('pogod.toml', "[queue]\n", "[node]\nmin_free_bytes = 1000000000000000\n[queue]\n");
+        $this->server->run('pogod config reload');
+        $this->project->await('pushes are refused', fn () => !json_decode(pogo_queue_push('other', '{}'))->ok);
+
+        $this->assertSame(PogodException::FAILED, $this->thrownBy(fn () => dispatch(new UniqueStep('job')))->getCode());
+        $this->assertFalse($this->isLocked());
+    }
+
+    private function locked(): UniqueStep
+    {
+        $this->assertTrue(app(UniqueLock::class)->acquire($job = new UniqueStep('job')));
+
+        return $job;
+    }
+
+    private function isLocked(): bool
+    {
+        $isFree = app(UniqueLock::class)->acquire($job = new UniqueStep('probe'));
+        if ($isFree) {
+            app(UniqueLock::class)->release($job);
+        }
+
+        return !$isFree;
+    }
+}
