@@ -30,6 +30,7 @@ final class FailedJobsTest extends TestCase
         $this->artisan("queue:forget $b");
         $this->artisan('queue:prune-failed');
         $this->artisan('queue:flush --hours=1');
+        $this->artisan('queue:flush --hours=0.9');
         $this->assertCount(1, $this->jobs('failed'));
         $this->assertSame(1, app('queue.failer')->prune(now()->addHour()));
 
@@ -45,6 +46,19 @@ final class FailedJobsTest extends TestCase
         $this->artisan('queue:retry all');
 
         $this->assertSame([120, []], [Queue::size(), $this->jobs('failed')]);
+    }
+
+    public function testListsTheNewestFirstAcrossQueues(): void
+    {
+        $ids = [];
+        foreach (['a', 'b', 'a'] as $queue) {
+            array_unshift($ids, Queue::pushOn($queue, new Step('job')));
+            Queue::pop($queue)->fail(new RuntimeException());
+            usleep(2000); // the times have milliseconds
+        }
+
+        $this->assertSame($ids, app('queue.failer')->ids());
+        $this->assertSame($ids, array_column(app('queue.failer')->all(), 'id'));
     }
 
     public function testRetriesBatch(): void
@@ -83,7 +97,7 @@ final class FailedJobsTest extends TestCase
     {
         pogo_queue_push('default', 'plain text');
         $this->assertNull(Queue::pop());
-        Queue::pop('failures')->fire();
+        $this->assertNull(Queue::pop('failures'));
         $this->artisan('queue:retry all');
         app('queue.failer')->flush();
 

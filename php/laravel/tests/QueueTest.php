@@ -10,11 +10,14 @@ use App\UniqueStep;
 use Illuminate\Queue\Events\JobProcessing;
 use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Jobs\InspectedJob;
+use Illuminate\Queue\WorkerOptions;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\PogodException;
+use Pogod\Laravel\Queue\FailureNotice;
 use Pogod\Laravel\Tests\Support\TestCase;
+use RuntimeException;
 
 /** The contract of a queue connection, on a node without workers. */
 final class QueueTest extends TestCase
@@ -176,9 +179,31 @@ final class QueueTest extends TestCase
         Queue::before(fn (JobProcessing $event) => Ledger::add('job', $event->job->payload()['tenant']));
         Queue::push(new Step('job'));
         pogo_queue_fail('default', json_decode(pogo_queue_reserve(['default']))->id, 'crashed');
-        Queue::pop('failures')->fire();
+        app('queue.worker')->runNextJob('pogod', 'failures', new WorkerOptions());
 
         $this->assertSame(['acme', 'MaxAttemptsExceededException'], Ledger::of('job'));
+        $this->assertSame(0, Queue::totalSize());
+    }
+
+    public function testNoticeOutlastsAPauseAndAListenerThatThrows(): void
+    {
+        Queue::before(fn () => throw new RuntimeException());
+        Queue::push(new Step('job', tries: 5));
+        pogo_queue_fail('default', json_decode(pogo_queue_reserve(['default']))->id, 'timed out after 1s');
+        $this->assertTrue(Queue::pop('failures')->postpone(0));
+        app('queue.worker')->runNextJob('pogod', 'failures', new WorkerOptions());
+
+        $this->assertSame([['TimeoutExceededException'], 0], [Ledger::of('job'), Queue::totalSize()]);
+    }
+
+    public function testNoticeThatIsStoredAsAJobCallsFailed(): void
+    {
+        Queue::push(new Step('job'));
+        $notice = ['id' => '1-1', 'queue' => 'default', 'attempts' => 1, 'reason' => 'crashed'];
+        Queue::push(FailureNotice::class . '@handle', $notice + ['payload' => Queue::pop()->getRawBody()], 'failures');
+        Queue::pop('failures')->fire();
+
+        $this->assertSame([['MaxAttemptsExceededException'], 0], [Ledger::of('job'), Queue::size('failures')]);
     }
 
     public function testPagesPushUnderPhpFpm(): void

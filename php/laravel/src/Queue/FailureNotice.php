@@ -5,15 +5,12 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Queue\Events\JobProcessing;
-use Illuminate\Support\Str;
 use RuntimeException;
-use Throwable;
 
 /**
- * Calls failed() for a job that the node has failed by itself, as after its last crash.
+ * Tells of a job that the node has failed by itself, as after its last crash, and whose failed() is still to be called.
  *
- * The node pushes a notice to the queue that failed_to names, in the commit that fails the job. Here that notice
- * becomes a Laravel job, so any worker can do it.
+ * The node pushes a notice to the queue that failed_to names, in the commit that fails the job.
  *
  * @internal
  */
@@ -24,47 +21,34 @@ final class FailureNotice
         return isset($payload['id'], $payload['queue'], $payload['reason'], $payload['failed_at']);
     }
 
-    /** The node also sends notices of the jobs that Laravel has failed. */
-    public static function isNews(array $notice): bool
+    /** The job that a notice tells of. Null if Laravel has called its failed() already, or it is not Laravel's. */
+    public static function jobOf(PogodJob $carrier, array $notice): ?NoticedJob
     {
-        return !Reason::isLaravels($notice['reason']);
+        if (Reason::isLaravels($notice['reason'])) {
+            return null;
+        }
+
+        $payload = LateFailure::unmarked($notice['payload'] ?? self::largePayload($notice));
+        if (!is_string(json_decode($payload, true)['job'] ?? null)) {
+            return null;
+        }
+
+        return new NoticedJob($carrier, ['payload' => $payload] + $notice);
     }
 
-    public static function asJob(array $notice): string
-    {
-        return json_encode([
-            'uuid' => (string) Str::uuid(),
-            'displayName' => self::class,
-            'job' => self::class . '@handle',
-            'maxTries' => 3,
-            'data' => $notice + ['commandName' => self::class], // which listeners expect of every job
-        ], JSON_THROW_ON_ERROR);
-    }
-
+    /** Does a stored job whose payload names this method, and has the notice as its data. */
     public function handle(PogodJob $carrier, array $notice): void
     {
-        $job = new PogodJob($carrier->getContainer(), $carrier->getConnectionName(), [
-            'id' => null, // the node has settled it
-            'job' => $notice['id'],
-            'queue' => $notice['queue'],
-            'payload' => LateFailure::unmarked($notice['payload'] ?? $this->largePayload($notice)),
-            'attempts' => $notice['attempts'],
-        ]);
-
-        try {
-            if (is_string(json_decode($job->getRawBody(), true)['job'] ?? null)) {
-                rescue(fn () => event(new JobProcessing($job->getConnectionName(), $job))); // its Context and tenant
-                $job->fail(Reason::toException($notice['reason'], $job));
-            }
-        } catch (Throwable $e) {
-            report($e); // not tried again, nor kept for queue:retry: the job's batch would count it twice
+        if ($job = self::jobOf($carrier, $notice)) {
+            rescue(fn () => event(new JobProcessing($job->getConnectionName(), $job))); // its Context and tenant
+            rescue($job->fail(...));
         }
 
         $carrier->delete();
     }
 
     /** A notice leaves out a payload of over 2 MiB. */
-    private function largePayload(array $notice): string
+    private static function largePayload(array $notice): string
     {
         foreach (Node::jobs($notice['queue'], 'failed') as $job) {
             if ($job['id'] === $notice['id']) {
@@ -72,6 +56,8 @@ final class FailureNotice
             }
         }
 
-        throw new RuntimeException("Job {$notice['id']} was removed before its failed() could be called.");
+        report(new RuntimeException("Job {$notice['id']} was removed before its failed() could be called."));
+
+        return '';
     }
 }

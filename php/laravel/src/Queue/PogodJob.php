@@ -12,7 +12,7 @@ use Pogod\Laravel\PogodException;
 use Throwable;
 
 /** One delivery of a job. It is settled once: acked, released or failed. */
-final class PogodJob extends Job implements JobContract
+class PogodJob extends Job implements JobContract
 {
     /** How many more deliveries a job gets for a failed() that did not come back. */
     private const CALLS_OF_FAILED = 10;

@@ -97,21 +97,18 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
         $delivery['payload'] = LateFailure::unmarked($delivery['payload']);
         $payload = json_decode($delivery['payload'], true);
+        $job = new PogodJob($this->container, $this->connectionName, $delivery);
 
         if (FailureNotice::is($payload)) {
-            if (!FailureNotice::isNews($payload)) {
-                pogo_queue_ack($delivery['queue'], $delivery['id']);
-
-                return null;
-            }
-            $delivery['payload'] = FailureNotice::asJob($payload);
-        } elseif (!is_string($payload['job'] ?? null)) {
+            return tap(FailureNotice::jobOf($job, $payload), fn (?PogodJob $noticed) => $noticed ?? $job->delete());
+        }
+        if (!is_string($payload['job'] ?? null)) {
             pogo_queue_fail($delivery['queue'], $delivery['id'], 'the payload is not a Laravel job');
 
             return null;
         }
 
-        return new PogodJob($this->container, $this->connectionName, $delivery);
+        return $job;
     }
 
     /** Deletes the jobs that wait, and counts them. Those that run go on. */
