@@ -12,6 +12,7 @@ use Illuminate\Support\ServiceProvider;
 use Pogod\Laravel\Install\InstallCommand;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\FailedJobs;
+use Pogod\Laravel\Queue\Pauses;
 
 /** Adds the queue connection and the broadcaster "pogod". Nothing changes until the application chooses them. */
 final class PogodServiceProvider extends ServiceProvider
@@ -26,7 +27,8 @@ final class PogodServiceProvider extends ServiceProvider
     public function boot(): void
     {
         $this->commands(InstallCommand::class);
-        $this->forwardPauses();
+        $this->app['events']->listen(QueuePaused::class, [Pauses::class, 'paused']);
+        $this->app['events']->listen(QueueResumed::class, [Pauses::class, 'resumed']);
     }
 
     private function registerQueue(): void
@@ -70,21 +72,5 @@ final class PogodServiceProvider extends ServiceProvider
     private function setDefaults(string $key, array $defaults): void
     {
         config([$key => config($key, []) + $defaults]);
-    }
-
-    /** Makes queue:pause and queue:resume pogod's own. A pause that ends by itself is left to the workers. */
-    private function forwardPauses(): void
-    {
-        $this->app['events']->listen(QueuePaused::class, function (QueuePaused $event) {
-            if (Connector::drives($event->connection) && $event->ttl === null) {
-                $this->app['queue']->connection($event->connection)->pause($event->queue);
-            }
-        });
-
-        $this->app['events']->listen(QueueResumed::class, function (QueueResumed $event) {
-            if (Connector::drives($event->connection)) {
-                $this->app['queue']->connection($event->connection)->resume($event->queue);
-            }
-        });
     }
 }

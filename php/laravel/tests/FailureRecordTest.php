@@ -72,6 +72,16 @@ final class FailureRecordTest extends TestCase
         $this->assertSame(['delete+throw'], Ledger::of('delete+throw'));
     }
 
+    public function testReleasedJobThatFailsTwiceHasOneRecord(): void
+    {
+        $this->serve(workers: 0);
+        Queue::push(new Step('job', 'release+throw', tries: 1));
+        $this->artisan('queue:work --stop-when-empty --sleep=0');
+
+        $this->assertSame(['release+throw', 'RuntimeException', 'MaxAttemptsExceededException'], Ledger::of('job'));
+        $this->assertStringStartsWith('RuntimeException', collect(app('queue.failer')->all())->sole()->exception);
+    }
+
     public function testLateRecordCanBeRetriedBothWays(): void
     {
         $this->serve(workers: 0);

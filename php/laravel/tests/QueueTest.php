@@ -10,12 +10,14 @@ use App\UniqueStep;
 use Illuminate\Queue\Events\JobProcessing;
 use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Jobs\InspectedJob;
+use Illuminate\Queue\QueueManager;
 use Illuminate\Queue\WorkerOptions;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\FailureNotice;
+use Pogod\Laravel\Queue\Node;
 use Pogod\Laravel\Tests\Support\TestCase;
 use RuntimeException;
 
@@ -87,6 +89,32 @@ final class QueueTest extends TestCase
 
         Queue::connection()->resume();
         $this->assertNotNull(Queue::pop());
+    }
+
+    public function testLaravelPausesAQueueBeforeItsFirstJob(): void
+    {
+        method_exists(QueueManager::class, 'pauseFor') || $this->markTestSkipped('This Laravel pauses no queues.');
+
+        Queue::resume('pogod', 'new');
+        Queue::pause('pogod', 'new');
+        Queue::pushOn('new', new Step('job'));
+        $this->artisan('queue:work --queue=new --once --sleep=0');
+
+        $this->assertSame([[], 1], [Ledger::of('job'), Queue::size('new')]);
+    }
+
+    public function testPauseWithAnEndReplacesOnlyLaravelsOwn(): void
+    {
+        method_exists(QueueManager::class, 'pauseFor') || $this->markTestSkipped('This Laravel pauses no queues.');
+        Queue::push(new Step('job'));
+
+        Queue::pause('pogod', 'default');
+        Queue::pauseFor('pogod', 'default', 1);
+        $this->assertFalse(Node::status('default')[0]['paused']);
+
+        $this->server->run('pogod queue pause default');
+        Queue::pauseFor('pogod', 'default', 1);
+        $this->assertTrue(Node::status('default')[0]['paused']);
     }
 
     public function testEveryRefusalThrows(): void

@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use Illuminate\Support\Facades\Cache;
+
 /**
  * Records the failure of a job that has released or deleted itself, and so has no delivery left to fail.
  *
@@ -15,6 +17,9 @@ final class LateFailure
 {
     private const KEY = 'pogodFailure';
 
+    /** Seconds for which a released job's next failure looks for the record of this one. */
+    private const REMEMBER_FOR = 7 * 24 * 3600;
+
     /** @throws \Pogod\Laravel\PogodException if the queue does not take the copy */
     public static function record(PogodJob $job, string $reason): void
     {
@@ -22,6 +27,29 @@ final class LateFailure
         $answer = pogo_queue_push_with($job->getQueue(), $copy, ['priority' => 9] + Options::of($copy));
 
         Node::expect("record the failure of job {$job->getJobId()}", $answer);
+
+        if ($job->isReleased()) {
+            Cache::put(self::KEY . ":{$job->uuid()}", true, self::REMEMBER_FOR);
+        }
+    }
+
+    /**
+     * A job that was released before it failed comes again, and mostly fails again. Laravel's table takes a UUID once,
+     * so queue:retry runs the job once. The cache spares other failures the search.
+     */
+    public static function isRecorded(PogodJob $job): bool
+    {
+        if ($job->attempts() === 1 || $job->uuid() === null || !Cache::has(self::KEY . ":{$job->uuid()}")) {
+            return false;
+        }
+
+        foreach (Node::jobs($job->getQueue(), 'failed') as $record) {
+            if ((json_decode($record['payload'], true)['uuid'] ?? null) === $job->uuid()) {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /**

@@ -103,14 +103,17 @@ class PogodJob extends Job implements JobContract
     public function fail($e = null): void
     {
         $cause = $e ?? new ManuallyFailedException();
+        $isRecorded = rescue(fn () => LateFailure::isRecorded($this), false, report: false);
 
         // A job that is done, or that a listener has deleted before its start, has not failed: nobody is to retry it.
-        if ($this->leftEarly && ($this->running || !$this->isDeleted())) {
+        if ($this->leftEarly && !$isRecorded && ($this->running || !$this->isDeleted())) {
             $this->leftEarly = false;
             rescue(fn () => $this->recordLate($cause));
         }
 
-        $tellNode = fn () => $this->settle(pogo_queue_fail(...), Reason::of($cause));
+        $tellNode = fn () => $isRecorded
+            ? $this->settle(pogo_queue_ack(...))
+            : $this->settle(pogo_queue_fail(...), Reason::of($cause));
         if ($this->keepsComingBack()) {
             $tellNode();
         }
