@@ -169,15 +169,15 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
     /** queue:failed counts on the order of the fields. */
     private function record(array $job): object
     {
-        $payload = LateFailure::unmarked($job['payload']);
-        $name = json_decode($payload, true)['displayName'] ?? null;
+        $laravelJob = new PogodJob(app(), $this->connection, ['id' => null, 'job' => $job['id']] + $job);
+        $hasName = is_string($laravelJob->payload()['job'] ?? null); // a notice has none
 
         return (object) [
             'id' => $job['id'],
             'connection' => $this->connection,
             'queue' => $job['queue'],
-            'payload' => $payload,
-            'exception' => Reason::toText($job['reason'], is_string($name) ? $name : 'The job'),
+            'payload' => LateFailure::unmarked($job['payload']),
+            'exception' => $hasName ? Reason::toText($job['reason'], $laravelJob) : $job['reason'],
             'failed_at' => date('Y-m-d H:i:s', strtotime($job['ended_at'])),
         ];
     }

@@ -20,8 +20,9 @@ final class NoticedJob extends PogodJob
     /** @param array{id: string, queue: string, payload: string, attempts: int, reason: string} $notice */
     public function __construct(private readonly PogodJob $carrier, array $notice)
     {
-        // It has no lease, for the node has settled it.
-        $delivery = ['id' => null, 'job' => $notice['id']] + $notice;
+        // queue:work fails a job in the attempt that times out, and after a crash in the next one.
+        $attempts = $notice['attempts'] + (Reason::isTimeOut($notice['reason']) ? 0 : 1);
+        $delivery = ['id' => null, 'job' => $notice['id'], 'attempts' => $attempts] + $notice; // no lease is left
         parent::__construct($carrier->getContainer(), $carrier->getConnectionName(), $delivery);
 
         $this->cause = Reason::toException($notice['reason'], $this);

@@ -52,12 +52,17 @@ trait PushesInBulk
         return compact('job', 'queue', 'payload', 'delay', 'options');
     }
 
-    /** A commit has one set of options. Workers make up for those that it leaves out, but for these two. */
+    /**
+     * A commit has one set of options. Workers make up for those that it leaves out, but for the delay and the
+     * time-out. Jobs of one delay keep their order.
+     */
     private function pushAll(string $queue, Collection $pushes): void
     {
-        $times = fn (array $push) => $push['options']['delay'] . '/' . ($push['options']['timeout'] ?? '');
+        $timeout = fn (array $push) => $push['options']['timeout'] ?? null;
+        $sameTimeout = fn (array $push, int $i, Collection $run) => $timeout($push) === $timeout($run->first());
+        $groups = $pushes->groupBy('options.delay')->flatMap(fn (Collection $all) => $all->chunkWhile($sameTimeout));
 
-        foreach ($pushes->groupBy($times) as $group) {
+        foreach ($groups as $group) {
             $options = Options::shared($group->pluck('options')->all());
             foreach ($this->splitIntoCommits($group, count($options['tags'])) as $commit) {
                 $this->commit($queue, $commit, $options);

@@ -38,31 +38,28 @@ final class Reason
         return str_starts_with($reason, self::PREFIX);
     }
 
-    /** The column `exception` of a failed job: it begins with the class that failed() has got. */
-    public static function toText(string $reason, string $jobName): string
+    public static function isTimeOut(string $reason): bool
+    {
+        return str_starts_with($reason, 'timed out');
+    }
+
+    /** The column `exception` of a failed job. If the node has failed it, the node's reason is the second line. */
+    public static function toText(string $reason, PogodJob $job): string
     {
         if (self::isLaravels($reason)) {
             return substr($reason, strlen(self::PREFIX));
         }
 
-        $e = self::exception($reason, $jobName);
+        $e = self::toException($reason, $job);
 
-        return $e::class . ": {$e->getMessage()}";
+        return $e::class . ": {$e->getMessage()}\npogod: $reason";
     }
 
-    /** What failed() gets for an attempt that the node has ended. The classes are those of queue:work. */
+    /** What failed() gets for an attempt that the node has ended: the exception of queue:work. */
     public static function toException(string $reason, PogodJob $job): MaxAttemptsExceededException
     {
-        $e = self::exception($reason, (string) $job->resolveName());
-        $e->job = $job;
-
-        return $e;
-    }
-
-    private static function exception(string $reason, string $jobName): MaxAttemptsExceededException
-    {
-        return str_starts_with($reason, 'timed out')
-            ? new TimeoutExceededException("$jobName has $reason.")
-            : new MaxAttemptsExceededException("$jobName did not finish: $reason");
+        return self::isTimeOut($reason)
+            ? TimeoutExceededException::forJob($job)
+            : MaxAttemptsExceededException::forJob($job);
     }
 }
