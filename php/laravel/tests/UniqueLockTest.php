@@ -4,10 +4,13 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests;
 
+use App\DebouncedStep;
+use App\Ledger;
 use App\Step;
 use App\UniqueListener;
 use App\UniqueShipped;
 use App\UniqueStep;
+use Illuminate\Bus\DebounceLock;
 use Illuminate\Bus\UniqueLock;
 use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Events\JobQueueing;
@@ -80,6 +83,18 @@ final class UniqueLockTest extends TestCase
         $unknown = fn () => throw new PogodException('the outcome is unknown', PogodException::FAILED);
         $this->thrownBy(fn () => DispatchLock::handOver([new DispatchLock(app(), $this->locked())], $unknown));
         $this->assertTrue($this->isLocked());
+    }
+
+    public function testRefusedJobSupersedesNoDebouncedOne(): void
+    {
+        class_exists(DebounceLock::class) || $this->markTestSkipped('This Laravel debounces no jobs.');
+        $this->serve(workers: 0);
+
+        dispatch(new DebouncedStep('first'))->delay(0);
+        $this->thrownBy(fn () => dispatch(new DebouncedStep(str_repeat('x', 1 << 20))));
+        Queue::pop()->fire();
+
+        $this->assertSame(['succeed'], Ledger::of('first'));
     }
 
     public function testWithoutExtensionOrNode(): void
