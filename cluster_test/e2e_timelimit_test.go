@@ -16,7 +16,7 @@ func TestE2EChildrenEndAtTheTimeLimitOfPHP(t *testing.T) {
 	job := s.push(t, "q", always(
 		step{"call", "exec", "setsid sleep 600 >/dev/null 2>&1 & echo $!"},
 		step{"call", "set_time_limit", 1},
-		step{"call", "sleep", 600},
+		step{"spin"},
 	))
 	child, err := strconv.Atoi(strings.Trim(s.await(t, "q", job, "call", 1).code(), `"`))
 	if err != nil {

@@ -152,7 +152,7 @@ func (h *host) receive(node *link.Client) {
 		}
 
 		var number int64
-		if op == link.Interrupt || op == link.Synced {
+		if op == link.Interrupt || op == link.TimeOut || op == link.Synced {
 			number = f.Int()
 		}
 		switch err = f.Done(); {
@@ -161,6 +161,10 @@ func (h *host) receive(node *link.Client) {
 			begin()
 		case op == link.Interrupt:
 			h.interrupt(uint64(number))
+		case op == link.TimeOut:
+			h.timeOut(uint64(number))
+		case op == link.Stopping:
+			ext.Stopping()
 		case op == link.Synced:
 			h.out.synced(number)
 		case op == link.Drain, op == link.Retire, op == link.Hurry:

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/dunglas/frankenphp"
 
+	"pogod/internal/children"
 	"pogod/internal/link"
 	"pogod/phpext/ext"
 )
@@ -59,6 +61,15 @@ func (h *host) job(ctx context.Context) error {
 		return ErrNodeGone
 	case <-ctx.Done():
 		return ctx.Err()
+	}
+}
+
+// timeOut is interrupt for an attempt whose time is over.
+func (h *host) timeOut(lease uint64) {
+	h.interrupting.Lock()
+	defer h.interrupting.Unlock()
+	if ext.TimeOut(lease) {
+		children.Kill(os.Getpid(), lease)
 	}
 }
 

@@ -93,7 +93,7 @@ func pogoSO(t testing.TB) string {
 		args = append(args, strings.Fields(phpConfig(t, "--includes")+" "+os.Getenv("POGOD_SO_CFLAGS"))...)
 		args = append(args, "-o", filepath.Join(built.dir, "pogo.so"))
 		for _, f := range []string{
-			"pogo.c", "link.c", "functions.c", "reserve.c", "websocket.c", "worker.c", "dispatch.c",
+			"pogo.c", "link.c", "loop.c", "functions.c", "reserve.c", "websocket.c", "worker.c", "dispatch.c",
 		} {
 			args = append(args, filepath.Join("ext", f))
 		}

@@ -19,11 +19,12 @@ import (
 type runner struct {
 	conn       *link.Conn
 	worker     string
-	waiting    bool     // in Next
-	running    *attempt // nil between attempts
-	jobs       int      // attempts that it began
-	quick      bool     // its last handler came back to Next right after it had settled
-	almostFree bool     // it is quick and its handler is settling, so it counts as free
+	waiting    bool       // in Next or Wait
+	limit      *waitLimit // of its last call; nil: that was Next
+	running    *attempt   // nil between attempts
+	jobs       int        // attempts that it began
+	quick      bool       // its last handler came back to Next right after it had settled
+	almostFree bool       // it is quick and its handler is settling, so it counts as free
 	// Set if this runner stands for a call of pogo_queue_reserve, or for the delivery that the call got.
 	reserver *reserver
 
@@ -160,7 +161,9 @@ func (rs *Runners) setFree(r *runner) {
 	rs.mu.Lock()
 	_, connected := rs.runners[r.conn]
 	leave := connected && rs.leavesLocked(r)
-	r.waiting = connected && !leave
+	if r.waiting = connected && !leave; r.waiting {
+		rs.limitLocked(r)
+	}
 	rs.mu.Unlock()
 	if leave {
 		_ = r.conn.Answer(0, nil) // a runner that is gone needs no answer

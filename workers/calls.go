@@ -14,7 +14,10 @@ import (
 
 // Next is a runner's call for its next job, and ends its previous attempt. It is answered when
 // there is a job, or with 0 when the script must leave its loop.
-func (rs *Runners) Next(c *link.Conn, worker string) error {
+func (rs *Runners) Next(c *link.Conn, worker string) error { return rs.ask(c, worker, nil, 0) }
+
+// ask serves Next and Wait. limit is nil for Next.
+func (rs *Runners) ask(c *link.Conn, worker string, limit *waitLimit, unstarted uint64) error {
 	script, known := rs.script(worker)
 	rs.mu.Lock()
 	r := rs.runners[c]
@@ -29,11 +32,19 @@ func (rs *Runners) Next(c *link.Conn, worker string) error {
 		r = &runner{conn: c, worker: worker}
 		rs.runners[c] = r
 	}
+	r.limit.stop()
+	r.limit = limit
 	last := r.running
+	declined := last != nil && last.delivery.Lease == unstarted
+	if declined {
+		r.jobs--
+	}
 	rs.mu.Unlock()
 
 	rs.releaseHeld(c, "the attempt that reserved it has ended")
-	if last != nil {
+	if declined {
+		rs.finish(last, command.Unstarted, "")
+	} else if last != nil {
 		rs.finish(last, command.Unsettled, "the handler in "+script+" ended without ack, release or fail")
 	}
 
@@ -103,6 +114,7 @@ func (rs *Runners) Closed(c *link.Conn) {
 		return
 	}
 	delete(rs.runners, c)
+	r.limit.stop()
 	r.waiting = false
 	a := r.running
 	interrupted := a != nil && a.interrupted != nil

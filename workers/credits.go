@@ -62,7 +62,7 @@ func (rs *Runners) countFreeLocked(worker *Worker, now time.Time) int {
 	free := rs.freePrograms(worker)
 	for _, r := range rs.runners {
 		almostFree := r.almostFree && now.Sub(r.running.settled) < quickReturn
-		if r.worker == worker.Name && (r.waiting || almostFree) && !rs.leavesLocked(r) {
+		if r.worker == worker.Name && (r.wantsJob() || almostFree) && !rs.leavesLocked(r) {
 			free++
 		}
 	}

@@ -283,6 +283,8 @@ func (s *fakeState) Interrupt(pid int, lease uint64) {
 	s.change(func() { s.interrupts = append(s.interrupts, interrupt{pid, lease}) })
 }
 
+func (s *fakeState) TimeOut(pid int, lease uint64) { s.Interrupt(pid, lease) }
+
 func (s *fakeState) Ready(queue string) uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -70,6 +70,9 @@ func (h *Hosts) newGenerationLocked(sets []Set, fork bool) *generation {
 		if s.Spec.Pages != nil {
 			s.Spec.Pages.Generation = h.generations // it is a copy
 		}
+		if s.Spec.Job != nil {
+			s.revision = &revision{}
+		}
 		g.sets = append(g.sets, s)
 	}
 

@@ -23,6 +23,8 @@ type Set struct {
 	Parent   string            // which parent they are forked from; "" for the HTTP process
 	Ini      map[string]string // overrides php.ini; set in the parent, so the same for all its sets
 	Listener *os.File          // handed to each host; nil for none
+
+	revision *revision // of a worker's set in a generation; otherwise nil
 }
 
 // HostsConfig configures Hosts.
@@ -57,6 +59,7 @@ type Hosts struct {
 	wg      sync.WaitGroup
 	wake    chan struct{} // holds one signal: keep must look again
 	over    chan struct{} // closed when everything has ended
+	revised chan struct{} // holds one signal: a set is outdated
 
 	mu          sync.Mutex  // guards what follows, and the fields of generation, place and host
 	generations uint64      // how many were created
@@ -87,6 +90,7 @@ func NewHosts(cfg HostsConfig) *Hosts {
 	return &Hosts{
 		cfg: cfg, wake: make(chan struct{}, 1), over: make(chan struct{}), byPID: map[int]*host{},
 		records: map[string]record{}, changed: make(chan struct{}), current: &generation{},
+		revised: make(chan struct{}, 1),
 	}
 }
 
@@ -277,7 +281,11 @@ func (h *Hosts) dismiss(op link.Op, hosts []*host) {
 	for _, x := range hosts {
 		h.mu.Lock()
 		c, pid := x.control, x.pid
+		tell := x.hearsOf(op)
 		h.mu.Unlock()
+		if c != nil && tell {
+			_ = c.Send(link.Request(nil, link.Stopping)) // as below
+		}
 		if c != nil {
 			_ = c.Send(link.Request(nil, op)) // fails only if the host has exited
 		}
@@ -331,7 +339,12 @@ func (h *Hosts) refusalLocked() (why string) {
 }
 
 // Interrupt stops an attempt in the host with that process id, if it still runs there.
-func (h *Hosts) Interrupt(pid int, lease uint64) {
+func (h *Hosts) Interrupt(pid int, lease uint64) { h.stopAttempt(link.Interrupt, pid, lease) }
+
+// TimeOut implements Processes.
+func (h *Hosts) TimeOut(pid int, lease uint64) { h.stopAttempt(link.TimeOut, pid, lease) }
+
+func (h *Hosts) stopAttempt(op link.Op, pid int, lease uint64) {
 	h.mu.Lock()
 	var c *link.Conn
 	if x := h.byPID[pid]; x != nil {
@@ -339,7 +352,7 @@ func (h *Hosts) Interrupt(pid int, lease uint64) {
 	}
 	h.mu.Unlock()
 	if c != nil {
-		_ = c.Send(link.Request(nil, link.Interrupt).Int(int64(lease))) // a host that has exited runs nothing
+		_ = c.Send(link.Request(nil, op).Int(int64(lease))) // a host that has exited runs nothing
 	}
 }
 

@@ -64,7 +64,12 @@ func (rs *Runners) interrupt(a *attempt) {
 		return
 	}
 
-	rs.cfg.Processes.Interrupt(a.runner.conn.Peer.PID, a.delivery.Lease)
+	if pid := a.runner.conn.Peer.PID; a.interrupted.cause == command.TimedOut {
+		rs.cfg.Processes.TimeOut(pid, a.delivery.Lease)
+	} else {
+		rs.cfg.Processes.Interrupt(pid, a.delivery.Lease)
+	}
+
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	if a.runner.running != a {

@@ -52,10 +52,11 @@ type plan struct {
 
 // reconcile compares the jobs that are reserved for this node's session with the attempts that run. It starts,
 // interrupts or gives back jobs until both agree, and tells the leader how many runners are free. It also answers
-// "no job" to calls of pogo_queue_reserve with a wait of 0. It returns buf for reuse, and when to run again.
+// "no job" to calls with a wait of 0. It returns buf for reuse, and when to run again.
 func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Duration) {
 	session := rs.cfg.Session.Session()
 	jobless := rs.callsWithoutJobs() // first, so that a job reserved meanwhile is not overlooked
+	idle := rs.waitsWithoutJobs()
 	reserved, applied := rs.cfg.Reservations.Reserved(buf, session)
 	standing := rs.cfg.Session.Standing(applied)
 	now := rs.cfg.Clock.Now()
@@ -73,6 +74,9 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	rs.carryOut(&todo)
 	for _, r := range jobless {
 		rs.answerNothing(r)
+	}
+	for _, limit := range idle {
+		rs.endWait(limit)
 	}
 	return reserved, todo.again
 }
@@ -179,7 +183,7 @@ func (rs *Runners) free() map[string][]*runner {
 		return all
 	}
 	for _, r := range rs.runners {
-		if r.waiting && !rs.leavesLocked(r) {
+		if r.wantsJob() && !rs.leavesLocked(r) {
 			all[r.worker] = append(all[r.worker], r)
 		}
 	}

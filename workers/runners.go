@@ -60,6 +60,8 @@ type Offers interface {
 type Processes interface {
 	// Interrupt stops an attempt in the host with that process id.
 	Interrupt(pid int, lease uint64)
+	// TimeOut is Interrupt for an attempt whose time is over: its script may handle that first.
+	TimeOut(pid int, lease uint64)
 	// Ended waits a moment for the process to exit, and says how it exited. ok is false if it still
 	// runs or is not a host.
 	Ended(pid int) (e Exit, ok bool)

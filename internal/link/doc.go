@@ -57,6 +57,9 @@
 //	Delete        queue, job id              code
 //	Clear         queue                      code and JSON; so are Pause and Resume
 //	Next          worker                     1 and a delivery, or 0: leave the loop
+//	Wait          worker, wait, take, lease   as Next, or 1 and nothing after wait, in ms; take 0: no
+//	                                         job may come; lease: a delivery that was not started, or 0
+//	Revision      revision                   1, or 0: the caller's host has outdated code
 //	Ended         worker, lease, status, message   1
 //	Dispatch      handle, pool, message      none: Await reports any error
 //	Await         handle, microseconds       1 and results, or 5 and an error message
@@ -74,6 +77,8 @@
 //
 //	Begin                                    work may come
 //	Interrupt     lease                      stop that attempt, if it still runs
+//	TimeOut       lease                      the same, but the script's handler runs first
+//	Stopping                                 tell the script's handler that it is to end
 //	Drain                                    accept no new work, exit when idle: no host takes over
 //	Retire                                   the same, but another host takes over: its clients
 //	                                         have more time to notice

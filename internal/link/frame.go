@@ -30,8 +30,10 @@ const (
 	ForgetFailed Op = 8
 	PurgeFailed  Op = 9
 
-	Next  Op = 16
-	Ended Op = 17
+	Next     Op = 16
+	Ended    Op = 17
+	Wait     Op = 18
+	Revision Op = 19
 
 	Dispatch  Op = 64
 	Await     Op = 65
@@ -44,6 +46,8 @@ const (
 	Retire    Op = 34
 	Hurry     Op = 35
 	Begin     Op = 36
+	Stopping  Op = 37
+	TimeOut   Op = 38
 	Ready     Op = 48
 	Output    Op = 49
 

@@ -5,12 +5,15 @@ import (
 	"maps"
 	"net"
 	"os"
+	"strconv"
+	"strings"
 	"time"
 
 	"pogod/internal/admin"
 	"pogod/internal/config"
 	"pogod/internal/link"
 	"pogod/internal/phpwatch"
+	"pogod/internal/wake"
 	"pogod/workers"
 )
 
@@ -94,7 +97,10 @@ func (n *node) sets(cfg *config.Config) []workers.Set {
 	}
 
 	for _, w := range cfg.Workers {
-		add("worker/"+w.Name, w.Processes, workerSpec(w.Host))
+		spec := workerSpec(w.Host)
+		spec.Env = map[string]string{"POGO_QUEUES": strings.Join(w.Queues, ","), "POGO_MAX_JOBS": strconv.Itoa(w.MaxJobs)}
+		maps.Copy(spec.Env, w.Env)
+		add("worker/"+w.Name, w.Processes, spec)
 	}
 	for _, s := range cfg.Schedules {
 		if s.Worker != "" {
@@ -196,6 +202,9 @@ func (n *node) reloadForOthers(ctx context.Context) error {
 // reloads reads the configuration again on SIGHUP, and reloads the hosts when a PHP file of
 // the application changes, until life ends.
 func (n *node) reloads(life context.Context) {
+	if n.hosts != nil {
+		n.background.Go(func() { n.reloadOutdated(life) }) // ended by life
+	}
 	changed, stop := n.watchFiles(life)
 	defer func() { stop() }()
 
@@ -229,6 +238,43 @@ func (n *node) reloads(life context.Context) {
 			return
 		}
 	}
+}
+
+// The pause after a reload that scripts have asked for. It doubles while those fail.
+const (
+	firstRevisionPause   = 500 * time.Millisecond
+	longestRevisionPause = 30 * time.Second
+)
+
+// reloadOutdated reloads the hosts whenever their scripts have seen a new revision, until life ends.
+func (n *node) reloadOutdated(life context.Context) {
+	for wake.Wait(life, n.hosts.Revised()) {
+		for pause := firstRevisionPause; n.hosts.Outdated(); {
+			ctx, cancel := context.WithTimeout(life, reloadWithin)
+			err := n.turns.try(ctx, n.reloadIfOutdated) // a reload that runs already may bring the new code
+			cancel()
+
+			if err == nil {
+				pause = firstRevisionPause
+			} else {
+				pause = min(2*pause, longestRevisionPause)
+				n.log.Error("workers wait for new code, and the reload has failed", "error", err, "pause", pause)
+			}
+			select {
+			case <-time.After(pause):
+			case <-life.Done():
+				return
+			}
+		}
+	}
+}
+
+func (n *node) reloadIfOutdated(ctx context.Context) error {
+	if !n.hosts.Outdated() {
+		return nil
+	}
+	n.log.Info("a worker has seen a new revision of the application: starting new PHP hosts")
+	return n.hosts.Reload(ctx)
 }
 
 func (n *node) reloadOnChange(life context.Context, file string) {

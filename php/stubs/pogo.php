@@ -264,6 +264,48 @@ function pogo_websocket_publish_with(
 ): int {}
 
 /**
+ * In a worker's script: ends the last attempt, and waits for a job without starting it.
+ * frankenphp_handle_request starts that job.
+ *
+ * @param float $seconds 0 takes only a job that is ready now
+ *
+ * @return string JSON: the job's message; null: none has come; false: the script is to end
+ *
+ * @throws ValueError       for a wait below 0 or over a day
+ * @throws RuntimeException outside a worker's script
+ */
+function pogo_worker_wait(float $seconds): string {}
+
+/**
+ * In a worker's script: ends the last attempt, gives back a job that was not started, and takes none for a while.
+ *
+ * @return bool false: the script is to end
+ *
+ * @throws ValueError       for a wait below 0 or over a day
+ * @throws RuntimeException outside a worker's script
+ */
+function pogo_worker_sleep(float $seconds): bool {}
+
+/**
+ * In a worker's script: says which revision of the application it sees. A new one makes the node reload PHP.
+ *
+ * @return bool false: this process has outdated code, and will be told to end
+ *
+ * @throws ValueError       for more than 256 bytes
+ * @throws RuntimeException outside a worker's script
+ */
+function pogo_worker_revision(string $revision): bool {}
+
+/**
+ * In a worker's script: sets what is called, also in the middle of a job, at a stop or a time-out.
+ *
+ * @param callable('stop'|'timeout'): mixed $handler after 'timeout' the script ends, unless it returns true
+ *
+ * @throws RuntimeException outside a worker's script
+ */
+function pogo_worker_on_signal(callable $handler): void {}
+
+/**
  * In a worker's or a pool's script: waits for the next job and gives its JSON message to the callable.
  *
  * @param callable(string): mixed $callback

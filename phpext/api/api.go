@@ -49,13 +49,17 @@ type Queue interface {
 // Runners hands jobs to the processes that ask for them. *workers.Runners implements it.
 type Runners interface {
 	Next(c *link.Conn, worker string) error
+	Wait(c *link.Conn, worker string, wait time.Duration, take bool, unstarted uint64) error
 	Reserve(c *link.Conn, queues []string, wait time.Duration) error
 	Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error
 	Closed(c *link.Conn)
 }
 
-// Hosts handles the frames of control connections.
+// Hosts stands for the PHP hosts. *workers.Hosts implements it.
 type Hosts interface {
+	// Revision notes which revision of the application a process sees. False: its code is outdated.
+	Revision(pid int, revision string) (current bool)
+	// Serve handles the frames of control connections.
 	Serve(c *link.Conn, op link.Op, f *link.Fields) error
 }
 
@@ -104,6 +108,10 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 
 	case link.Next:
 		return s.next(c, f)
+	case link.Wait:
+		return s.wait(c, f)
+	case link.Revision:
+		return s.revision(c, f)
 	case link.Reserve:
 		return s.reserve(c, f)
 	case link.Ack, link.Release, link.Fail, link.Touch:

@@ -115,6 +115,13 @@ func (f *fakeRunners) Next(c *link.Conn, worker string) error {
 	return c.Answer(0, nil)
 }
 
+func (f *fakeRunners) Wait(c *link.Conn, worker string, wait time.Duration, take bool, unstarted uint64) error {
+	f.note("wait %s %s %t %d", worker, wait, take, unstarted)
+	return c.Answer(1, nil)
+}
+
+func (f *fakeRunners) Revision(_ int, revision string) bool { return revision != "new" }
+
 func (f *fakeRunners) Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error {
 	f.note("ended %s %d %d %s", worker, lease, status, text)
 	return c.Answer(1, nil)

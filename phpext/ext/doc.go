@@ -5,6 +5,7 @@
 //	functions.c  the functions of section Queue
 //	dispatch.c   the functions of section Dispatch, the results of a pool's processes
 //	websocket.c  the functions of section WebSocket
+//	loop.c       pogo_worker_wait and the other functions for the loop of a framework
 //	reserve.c    pogo_queue_reserve
 //	worker.c     frankenphp_handle_request, attempts, the end of a script
 //	interrupt.c  how an attempt is interrupted, and never the wrong one; the time limit

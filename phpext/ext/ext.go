@@ -8,6 +8,8 @@ package ext
 // #include <stdlib.h>
 // #include "host.h"
 // bool pogo_attempt_kill(uint64_t lease);
+// bool pogo_attempt_time_out(uint64_t lease);
+// void pogo_script_stopping(void);
 // void pogo_script_kill(void);
 // bool pogo_attempt_acked(void);
 // uint64_t pogo_attempt_lease(void);
@@ -117,6 +119,12 @@ func EndReason() string { return C.GoString(C.pogo_end_reason()) }
 
 // Interrupt stops the attempt with that lease, if it runs or is about to start.
 func Interrupt(lease uint64) (ran bool) { return bool(C.pogo_attempt_kill(C.uint64_t(lease))) }
+
+// TimeOut is Interrupt, but the handler of pogo_worker_on_signal runs first, if the script has one.
+func TimeOut(lease uint64) (ran bool) { return bool(C.pogo_attempt_time_out(C.uint64_t(lease))) }
+
+// Stopping tells that handler that the script is to end.
+func Stopping() { C.pogo_script_stopping() }
 
 // Lease returns the lease of the attempt that runs, 0 for none.
 func Lease() uint64 { return uint64(C.pogo_attempt_lease()) }

@@ -84,7 +84,7 @@ zend_long pogo_time_limit_now(void) { return time_limit; }
 static ZEND_INI_MH(on_time_limit) {
   time_limit = ZEND_STRTOL(ZSTR_VAL(new_value), NULL, 10);
   if (stage & (ZEND_INI_STAGE_ACTIVATE | ZEND_INI_STAGE_RUNTIME | ZEND_INI_STAGE_HTACCESS)) {
-    pogo_time_limit(time_limit);
+    pogo_script_limit(time_limit);
   }
   return SUCCESS;
 }

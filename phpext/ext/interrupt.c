@@ -1,8 +1,8 @@
 //go:build php
 
 /* Two things stop a script early in a PHP host: an interrupt from the node, which names an attempt,
- * and the time limit. The limit is wall time and is enforced here, because PHP's own timer counts
- * processor time and may send its signal to any of Go's threads.
+ * and the time limit. The limit is enforced here, because PHP's own timer may send its signal to any
+ * of Go's threads. It is wall time, but for a worker's script processor time, as on the command line.
  *
  * An interrupt must stop the attempt that it names, and never another one, nor the wait for the
  * next job. Three things ensure that:
@@ -33,6 +33,9 @@
 /* FrankenPHP's own kill signal; it installs a handler that does nothing. */
 #define KILL_SIGNAL (SIGRTMIN + 3)
 
+/* Wakes a script for its handler. It ends a sleep, but other system calls go on, as with pcntl_signal. */
+#define STOP_SIGNAL (SIGRTMIN + 4)
+
 #define FIRST_NUDGE_MS 5
 #define LAST_NUDGE_MS 60000 /* each signal restarts PHP's wait for a socket, which must be able to end */
 
@@ -52,6 +55,10 @@ static struct {
   bool acked;         /* the running attempt was acked */
   bool by_limit;      /* the last interrupt came from the time limit */
 
+  bool listens;       /* the script has a handler */
+  unsigned signals;   /* that it has not heard of yet */
+
+  int64_t budget;     /* the thread's processor time at which the limit is reached; 0: it is wall time */
   int64_t deadline;   /* of the time limit; 0: none */
   zend_long seconds;  /* that limit */
   int64_t nudge;      /* when an interrupt that was not noticed is repeated; 0: there is none */
@@ -73,10 +80,25 @@ static int64_t sooner(int64_t a, int64_t b) { return !a || (b && b < a) ? b : a;
 
 static void interrupt(int64_t now);
 
+/* How long the thread that runs scripts has computed, in milliseconds. */
+static int64_t processor_ms(void) {
+  clockid_t clock;
+  struct timespec t;
+  if (pthread_getcpuclockid(s.thread, &clock) || clock_gettime(clock, &t)) {
+    return 0;
+  }
+  return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
+}
+
 static void *watch(void *unused) {
   pthread_mutex_lock(&s.mu);
   for (;;) {
     int64_t now = pogo_now_ms();
+    if (s.deadline && now >= s.deadline && s.budget) {
+      int64_t left = s.budget - processor_ms();
+      if (left > 0) s.deadline = now + MAX(left, 10);
+    }
+
     if (s.deadline && now >= s.deadline) {
       s.deadline = 0;
       *s.limit_shown = s.seconds;
@@ -125,16 +147,21 @@ static void look_at(int64_t at) {
   pthread_sigmask(SIG_SETMASK, &before, NULL);
 }
 
-/* Interrupts the script. The order of the stores is FrankenPHP's: a thread that sees vm_interrupt
- * also sees timed_out. mu is held. */
-static void interrupt(int64_t now) {
-  s.by_limit = false;
-  zend_atomic_bool_store_ex(s.timed_out, true);
+/* Makes PHP look at its flags, and wakes it until it has. mu is held. */
+static void insist(int64_t now) {
   zend_atomic_bool_store_ex(s.vm_interrupt, true);
   wake();
   s.pause = FIRST_NUDGE_MS;
   s.nudge = now + s.pause;
   look_at(s.nudge);
+}
+
+/* Interrupts the script. The order of the stores is FrankenPHP's: a thread that sees vm_interrupt
+ * also sees timed_out. mu is held. */
+static void interrupt(int64_t now) {
+  s.by_limit = false;
+  zend_atomic_bool_store_ex(s.timed_out, true);
+  insist(now);
 }
 
 static void (*previous_error)(int, zend_string *, const uint32_t, zend_string *);
@@ -167,14 +194,68 @@ void pogo_interrupt_rinit(void) {
 
 /* ---- the time limit ---- */
 
-void pogo_time_limit(int64_t seconds) {
+static void limit(int64_t seconds, int64_t budget) {
   pthread_mutex_lock(&s.mu);
   s.seconds = seconds;
+  s.budget = budget;
   s.deadline = seconds > 0 ? pogo_now_ms() + seconds * 1000 : 0;
   if (s.deadline) {
     look_at(s.deadline);
   }
   pthread_mutex_unlock(&s.mu);
+}
+
+void pogo_time_limit(int64_t seconds) { limit(seconds, 0); }
+
+void pogo_processor_limit(int64_t seconds) { limit(seconds, seconds > 0 ? processor_ms() + seconds * 1000 : 0); }
+
+/* ---- signals for the script's handler ---- */
+
+static void only_wake(int number) {}
+
+void pogo_signals_listen(bool yes) {
+  if (yes) {
+    sigaction(STOP_SIGNAL, &(struct sigaction){.sa_handler = only_wake, .sa_flags = SA_RESTART | SA_ONSTACK}, NULL);
+  }
+  pthread_mutex_lock(&s.mu);
+  s.listens = yes;
+  pthread_mutex_unlock(&s.mu);
+}
+
+unsigned pogo_signals_take(void) {
+  pthread_mutex_lock(&s.mu);
+  unsigned signals = s.signals;
+  s.signals = 0;
+  pthread_mutex_unlock(&s.mu);
+  return signals;
+}
+
+bool pogo_timeout_waits(void) {
+  pthread_mutex_lock(&s.mu);
+  bool yes = s.signals & POGO_SIGNAL_TIMEOUT;
+  pthread_mutex_unlock(&s.mu);
+  return yes;
+}
+
+void pogo_script_stopping(void) {
+  pthread_mutex_lock(&s.mu);
+  if (s.listens) {
+    s.signals |= POGO_SIGNAL_STOP;
+    zend_atomic_bool_store_ex(s.vm_interrupt, true);
+    pthread_kill(s.thread, STOP_SIGNAL);
+  }
+  pthread_mutex_unlock(&s.mu);
+}
+
+bool pogo_attempt_time_out(uint64_t lease) {
+  pthread_mutex_lock(&s.mu);
+  bool handled = s.listens && lease && s.lease == lease;
+  if (handled) {
+    s.signals |= POGO_SIGNAL_TIMEOUT;
+    insist(pogo_now_ms());
+  }
+  pthread_mutex_unlock(&s.mu);
+  return handled || pogo_attempt_kill(lease);
 }
 
 /* ---- attempts ---- */
@@ -200,6 +281,7 @@ void pogo_attempt_end(void) {
   /* Takes back an interrupt that was not acted upon. vm_interrupt stays, because other code may
    * have set it, and by itself it does nothing. */
   s.nudge = 0;
+  s.signals &= ~(unsigned)POGO_SIGNAL_TIMEOUT;
   zend_atomic_bool_store_ex(s.timed_out, false);
   pthread_mutex_unlock(&s.mu);
 }

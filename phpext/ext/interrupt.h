@@ -6,6 +6,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* What the handler of pogo_worker_on_signal hears of; they are bits. */
+enum pogo_signal { POGO_SIGNAL_STOP = 1, POGO_SIGNAL_TIMEOUT = 2 };
+
 #ifdef POGO_STATIC
 /* PHP's thread calls these. */
 void pogo_interrupt_minit(void);
@@ -14,9 +17,15 @@ void pogo_attempt_begin(uint64_t lease);   /* an attempt starts */
 void pogo_attempt_end(void);               /* it has ended: no interrupt from here on */
 void pogo_attempt_ack(void);               /* its handler has acked it */
 void pogo_time_limit(int64_t seconds);     /* from now on; 0: none */
+void pogo_processor_limit(int64_t seconds); /* the same, but only this thread's processor time counts */
+void pogo_signals_listen(bool yes);        /* whether the script has a handler */
+unsigned pogo_signals_take(void);          /* those that have come since the last call */
+bool pogo_timeout_waits(void);             /* a time-out has come, and the handler has not run yet */
 
 /* The host calls these from any thread. */
 bool pogo_attempt_kill(uint64_t lease);    /* false: that attempt does not run */
+bool pogo_attempt_time_out(uint64_t lease); /* the same, but the handler runs first */
+void pogo_script_stopping(void);           /* only tells the handler */
 void pogo_script_kill(void);               /* whatever runs */
 bool pogo_attempt_acked(void);             /* whether the running attempt was acked */
 uint64_t pogo_attempt_lease(void);         /* of the attempt that runs, or 0 */
@@ -34,6 +43,9 @@ static inline void pogo_time_limit(int64_t seconds) {
     zend_unset_timeout();
   }
 }
+static inline void pogo_processor_limit(int64_t seconds) { pogo_time_limit(seconds); }
+static inline void pogo_signals_listen(bool yes) { (void)yes; }
+static inline bool pogo_timeout_waits(void) { return false; }
 #endif
 
 #endif

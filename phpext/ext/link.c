@@ -101,7 +101,8 @@ static bool stopped(pogo_link *l, enum pogo_wait how) {
   if (how == POGO_WAIT_DEAF) {
     return false;
   }
-  if (zend_atomic_bool_load_ex(&EG(timed_out))) {
+  if (zend_atomic_bool_load_ex(&EG(timed_out)) ||
+      (zend_atomic_bool_load_ex(&EG(vm_interrupt)) && pogo_timeout_waits())) {
     l->stopped = true;
     return true;
   }

@@ -40,6 +40,13 @@ typedef struct {
     int64_t outcome;
     zend_string *result;
   } last;
+  struct {           /* the delivery that the node has given and that is not started yet */
+    uint64_t lease;  /* 0: none */
+    zend_string *message;
+    int64_t since;   /* a time of pogo_now_ms */
+  } offer;
+  bool told_to_end;  /* by the node; there is no more work */
+  zval on_signal;    /* the handler of pogo_worker_on_signal; undefined: none */
   zend_long limit;   /* max_execution_time as it was at the first entry; -1 before it */
 
   zend_string *thrown;             /* the exception that escaped, or else the last one thrown; NULL: none */
@@ -70,7 +77,14 @@ void pogo_request_end(void);
 /* worker.c */
 /* Undoes a set_time_limit() of the last job or request. */
 void pogo_restore_time_limit(zend_long seconds);
+/* Starts the time limit that a script has set. */
+void pogo_script_limit(zend_long seconds);
 void pogo_forget_last_error(void);
+/* Makes a script on the command line the worker that the environment names. False: an exception. */
+bool pogo_worker_enter(void);
+/* Ends the last attempt, and waits for an offer, or with take false only for the time. An earlier offer
+ * is given back. Afterwards there is an offer, told_to_end, an exception, or none of them. */
+void pogo_worker_await(pogo_worker *w, int64_t milliseconds, bool take);
 void pogo_worker_minit(void);
 void pogo_worker_mshutdown(void);
 /* frankenphp_handle_request in a worker script. */
@@ -82,6 +96,9 @@ void pogo_worker_begin(zend_string *name, bool pool);
 static inline bool pogo_in_worker(void) {
   return POGO_G(worker).active && POGO_G(worker).pid == getpid();
 }
+
+/* loop.c */
+void pogo_loop_minit(void);
 
 /* dispatch.c */
 /* Appends v as JSON without loss: floats stay floats, to the last digit. Returns NULL, or an error

@@ -3,6 +3,8 @@
 #define STRING(name) ZEND_ARG_TYPE_INFO(0, name, IS_STRING, 0)
 #define ARRAY(name) ZEND_ARG_TYPE_INFO(0, name, IS_ARRAY, 0)
 #define INT(name) ZEND_ARG_TYPE_INFO(0, name, IS_LONG, 0)
+#define FLOAT(name) ZEND_ARG_TYPE_INFO(0, name, IS_DOUBLE, 0)
+#define CALLABLE(name) ZEND_ARG_TYPE_INFO(0, name, IS_CALLABLE, 0)
 #define OPTIONAL(type, name, value) ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, name, type, 0, value)
 #define NULLABLE(type, name) ZEND_ARG_TYPE_INFO_WITH_DEFAULT_VALUE(0, name, type, 1, "null")
 
@@ -35,6 +37,12 @@ FUNCTION(pogo_queue_delete, IS_LONG, 2, STRING(queue) STRING(jobId))
 FUNCTION(pogo_queue_clear, IS_STRING, 1, STRING(queue))
 FUNCTION(pogo_queue_pause, IS_STRING, 1, STRING(queue))
 FUNCTION(pogo_queue_resume, IS_STRING, 1, STRING(queue))
+
+/* The loop of a worker script: loop.c */
+FUNCTION(pogo_worker_wait, IS_STRING, 1, FLOAT(seconds))
+FUNCTION(pogo_worker_sleep, _IS_BOOL, 1, FLOAT(seconds))
+FUNCTION(pogo_worker_revision, _IS_BOOL, 1, STRING(revision))
+FUNCTION(pogo_worker_on_signal, IS_VOID, 1, CALLABLE(handler))
 
 /* WebSocket: websocket.c */
 FUNCTION(pogo_websocket_publish, IS_LONG, 4, STRING(appId) STRING(channel) STRING(event) STRING(data))

@@ -150,6 +150,15 @@ void pogo_restore_time_limit(zend_long seconds) {
   zend_string_release(name);
 }
 
+void pogo_script_limit(zend_long seconds) {
+  pogo_worker *w = &POGO_G(worker);
+  if (w->active && !w->pool) {
+    pogo_processor_limit(seconds);
+  } else {
+    pogo_time_limit(seconds);
+  }
+}
+
 /* Ends the previous attempt, if any. Its output is flushed first, and none of its state is left for
  * the next. False: an output callback threw. */
 static bool end_attempt(pogo_worker *w) {
@@ -182,15 +191,13 @@ static bool end_attempt(pogo_worker *w) {
   return true;
 }
 
-/* Asks for the next delivery until there is an answer; a node that has gone is
+/* Repeats a request for work until there is an answer; a node that has gone is
  * given some time to come back. */
-static bool ask(pogo_worker *w, pogo_answer *a) {
+static bool ask(pogo_worker *w, pogo_request *r, pogo_answer *a) {
   pogo_link *l = &POGO_G(link);
   int waited = 0, delay = 50;
   for (;;) {
-    pogo_request r = w->pool ? pogo_task_request(w, POGO_NEXT_TASK, ZSTR_EMPTY_ALLOC())
-                             : POGO_REQUEST(POGO_NEXT, pogo_text(w->name));
-    if (pogo_call(l, &r, POGO_WAIT_WORK, a) == POGO_ANSWERED) {
+    if (pogo_call(l, r, POGO_WAIT_WORK, a) == POGO_ANSWERED) {
       pogo_task_forget(w);
       w->last.number = 0;
       return true;
@@ -203,35 +210,69 @@ static bool ask(pogo_worker *w, pogo_answer *a) {
   }
 }
 
-static bool leave(pogo_worker *w) {
-  w->leaving = true;
+static void tell_to_end(pogo_worker *w) {
+  w->told_to_end = true;
 #ifdef POGO_STATIC
   pogo_time_limit(LEAVE_SECONDS);
 #endif
-  return false;
 }
 
-/* Waits for a delivery. False: the script must leave its loop, or an exception. */
-static bool next(pogo_worker *w, zval *message) {
+/* Sends Next, NextTask or Wait, and keeps what the node answers. */
+static void ask_for_offer(pogo_worker *w, pogo_request *r) {
   pogo_answer a;
   pogo_pass_gate();
-  if (w->signalled || !ask(w, &a)) {
-    return EG(exception) ? false : leave(w);
+  if (w->told_to_end || w->signalled || !ask(w, r, &a)) {
+    if (!EG(exception)) tell_to_end(w);
+    return;
   }
 
-  if (a.code != 1 || a.len < sizeof w->lease) {
+  if (a.code == 1 && a.len >= sizeof w->offer.lease) {
+    memcpy(&w->offer.lease, a.body, sizeof w->offer.lease);
+    w->offer.message = zend_string_init(a.body + sizeof w->offer.lease, a.len - sizeof w->offer.lease, false);
+    w->offer.since = pogo_now_ms();
+  } else if (a.code != 1 || r->op != POGO_WAIT) {
     if (a.code != 0) {
       php_error_docref(NULL, E_WARNING, "the node gave %s \"%s\" no job: code %d %.500s",
                        w->pool ? "pool" : "worker", ZSTR_VAL(w->name), a.code, a.body);
     }
-    return leave(w);
+    tell_to_end(w);
+  }
+}
+
+/* Builds a Wait, which gives back the offer if there is one. */
+static pogo_request wait_request(pogo_worker *w, int64_t milliseconds, bool take) {
+  pogo_field unstarted = pogo_int((int64_t)w->offer.lease);
+  w->offer.lease = 0;
+  forget(&w->offer.message);
+  return POGO_REQUEST(POGO_WAIT, pogo_text(w->name), pogo_int(milliseconds), pogo_int(take), unstarted);
+}
+
+void pogo_worker_await(pogo_worker *w, int64_t milliseconds, bool take) {
+  if (end_attempt(w)) {
+    pogo_request r = wait_request(w, milliseconds, take);
+    ask_for_offer(w, &r);
+  }
+}
+
+/* Starts the offer, and waits for one if there is none. False: the script must leave its loop, or an
+ * exception. */
+static bool next(pogo_worker *w, zval *message) {
+  if (!w->offer.lease) {
+    pogo_request r = w->pool ? pogo_task_request(w, POGO_NEXT_TASK, ZSTR_EMPTY_ALLOC())
+                             : POGO_REQUEST(POGO_NEXT, pogo_text(w->name));
+    ask_for_offer(w, &r);
+  }
+  if (!w->offer.lease) {
+    w->leaving = w->told_to_end;
+    return false;
   }
 
-  memcpy(&w->lease, a.body, sizeof w->lease);
-  ZVAL_STRINGL(message, a.body + sizeof w->lease, a.len - sizeof w->lease);
+  w->lease = w->offer.lease;
+  ZVAL_STR(message, w->offer.message);
+  memset(&w->offer, 0, sizeof w->offer);
   /* Before begin: starting a timer clears the flag that an interrupt sets. */
   if (w->limit > 0) {
-    pogo_time_limit(w->limit);
+    pogo_script_limit(w->limit);
   }
   pogo_attempt_begin(w->lease);
   if (zend_atomic_bool_load_ex(&EG(timed_out))) {
@@ -333,24 +374,39 @@ ZEND_NAMED_FUNCTION(pogo_worker_handle_request) {
   RETURN_TRUE;
 }
 
-/* On the command line: the worker that the environment names. */
-static ZEND_NAMED_FUNCTION(handle_request_on_command_line) {
+bool pogo_worker_enter(void) {
+  bool command_line = !strcmp(sapi_module.name, "cli");
   if (!POGO_G(worker).active) {
     const char *name = getenv("POGO_WORKER");
     bool pool = !name || !*name;
     if (pool) {
       name = getenv("POGO_POOL");
     }
+    if (!command_line) {
+      zend_throw_exception_ex(spl_ce_RuntimeException, 0, "%s() is for the script of a worker, not for a page",
+                              get_active_function_name());
+      return false;
+    }
     if (!name || !*name) {
-      zend_throw_exception(spl_ce_RuntimeException, "frankenphp_handle_request() needs a worker on the command line: "
-                           "set POGO_WORKER to the name of a worker, or POGO_POOL to the name of a pool", 0);
-      RETURN_THROWS();
+      zend_throw_exception_ex(spl_ce_RuntimeException, 0, "%s() needs a worker on the command line: "
+                              "set POGO_WORKER to the name of a worker, or POGO_POOL to the name of a pool",
+                              get_active_function_name());
+      return false;
     }
     pogo_worker_begin(zend_string_init(name, strlen(name), 0), pool);
   }
 
-  watch_stop_signal(SIGTERM);
-  watch_stop_signal(SIGINT);
+  if (command_line) {
+    watch_stop_signal(SIGTERM);
+    watch_stop_signal(SIGINT);
+  }
+  return true;
+}
+
+static ZEND_NAMED_FUNCTION(handle_request_on_command_line) {
+  if (!pogo_worker_enter()) {
+    RETURN_THROWS();
+  }
   pogo_worker_handle_request(INTERNAL_FUNCTION_PARAM_PASSTHRU);
 }
 
@@ -374,6 +430,7 @@ void pogo_worker_minit(void) {
 
   previous_throw_hook = zend_throw_exception_hook;
   zend_throw_exception_hook = on_throw;
+  pogo_loop_minit();
 }
 
 void pogo_worker_mshutdown(void) {
@@ -397,8 +454,14 @@ static void report_end(pogo_worker *w) {
   zend_string *reason = one_line(why(w));
   pogo_keep_end_reason(ZSTR_VAL(reason));
 
-  pogo_field status = pogo_int(EG(exit_status));
   pogo_request r;
+  pogo_answer a;
+  if (w->offer.lease) {
+    r = wait_request(w, 0, false);
+    (void)pogo_call(&POGO_G(link), &r, POGO_WAIT_DEAF, &a); /* as below */
+  }
+
+  pogo_field status = pogo_int(EG(exit_status));
   if (w->pool) {
     if (w->lease) w->last.number = w->lease;
     r = pogo_task_request(w, POGO_TASK_ENDED, reason);
@@ -407,7 +470,6 @@ static void report_end(pogo_worker *w) {
     r = POGO_REQUEST(POGO_ENDED, pogo_text(w->name), pogo_int((int64_t)w->lease), status, pogo_text(reason));
   }
 
-  pogo_answer a;
   (void)pogo_call(&POGO_G(link), &r, POGO_WAIT_DEAF, &a); /* if the node is gone, so is the attempt */
   zend_string_release(reason);
 }
@@ -426,6 +488,9 @@ void pogo_worker_rshutdown(void) {
   }
 
   pogo_link_close(&POGO_G(link)); /* its Hello named this worker */
+  pogo_signals_listen(false);
+  zval_ptr_dtor(&w->on_signal);
+  forget(&w->offer.message);
   forget(&w->thrown);
   pogo_task_forget(w);
   zend_string_release(w->name);

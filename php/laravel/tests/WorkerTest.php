@@ -5,7 +5,10 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests;
 
 use App\Ledger;
+use App\Patient;
+use App\Probe;
 use App\Step;
+use Illuminate\Contracts\Queue\Interruptible;
 use Illuminate\Queue\QueueManager;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
@@ -15,15 +18,124 @@ use Pogod\Laravel\Tests\Support\TestCase;
 /** What only the worker scripts do. */
 final class WorkerTest extends TestCase
 {
-    public function testApplicationStaysBootedAndClean(): void
+    private const SHORT_SLEEP = ['TRIES = "1"' => 'TRIES = "1", QUEUE_SLEEP = "0.05"'];
+    private const LONG_SLEEP = ['TRIES = "1"' => 'TRIES = "1", QUEUE_SLEEP = "3600"'];
+    private const FIXED_OPCACHE = [
+        "[queue]\n" => "[php.ini]\n'opcache.validate_timestamps' = '0'\n'opcache.file_update_protection' = '0'\n"
+            . "[queue]\n",
+    ];
+
+    public function testLoopRaisesItsEventsAndJobEndsTheSleep(): void
     {
-        $this->serve(workers: 1);
-        Queue::bulk([new Step('first', 'litter'), new Step('second', 'litter')]);
+        $this->serve(workers: 1, tomlChanges: self::LONG_SLEEP);
+        $inAllVersions = ['Looping', 'JobPopping', 'JobPopped', 'JobProcessing', 'JobProcessed', 'WorkerStopping'];
+        $events = fn () => implode(' ', array_intersect(Ledger::of('events'), $inAllVersions));
+
+        dispatch(new Probe('listen'));
+        $this->project->await('the worker is idle', fn () => str_contains($events(), 'JobPopping'));
+        dispatch(new Step('job'));
+        $this->awaitEmptyQueues();
+        $this->server->run('pogod php reload');
+        $this->project->await('the worker has stopped', fn () => str_contains($events(), 'WorkerStopping'));
+
+        $this->assertMatchesRegularExpression(
+            '/^JobProcessed( Looping JobPopping)+ JobPopped JobProcessing JobProcessed'
+            . '( Looping JobPopping)* WorkerStopping$/',
+            $events(),
+        );
+        $this->assertSame(['pogod failures,default'], array_unique(Ledger::of('looping')));
+    }
+
+    public function testListenerOfLoopingHoldsJobsInTheirQueue(): void
+    {
+        $this->serve(workers: 1, tomlChanges: self::SHORT_SLEEP);
+        dispatch(new Probe('hold'));
+        $this->project->await('the worker loops', fn () => count(Ledger::of('held')) > 2);
+
+        $id = Queue::push(new Step('job', tries: 1));
+        $rounds = count(Ledger::of('held'));
+        $this->project->await('it loops on', fn () => count(Ledger::of('held')) > $rounds + 2);
+        $this->assertSame([$id], array_column($this->jobs('ready'), 'id'));
+
+        Ledger::add('gate', 'open');
+        $this->awaitEmptyQueues();
+        $this->assertSame(['succeed'], Ledger::of('job'));
+    }
+
+    public function testRestartBringsNewCodeWithOneReloadAndLetsJobsEnd(): void
+    {
+        $this->serve(workers: 3, tomlChanges: self::LONG_SLEEP + self::FIXED_OPCACHE);
+        dispatch(new Probe('edition'));
+        dispatch(new Step('running', 'wait', tries: 1));
+        $this->project->await('both have begun', fn () => Ledger::of('edition') && Ledger::of('running'));
+
+        $this->project->replace('app/Probe.php', 'first edition', 'second edition');
+        $this->artisan('queue:restart');
+        Queue::bulk([new Probe('edition'), new Probe('edition')]);
+        $this->project->await('the next have run', fn () => count(Ledger::of('edition')) === 3);
+        Ledger::add('gate', 'open');
         $this->awaitEmptyQueues();
 
-        $this->assertSame(['["Shop","en",0,{}]', '["Shop","en",0,{}]'], Ledger::of('found'));
-        $this->assertCount(1, array_unique(Ledger::of('booted')));
-        $this->assertStringContainsString('left a transaction open', $this->project->read('storage/logs/laravel.log'));
+        $this->assertSame(['first edition', 'second edition', 'second edition'], Ledger::of('edition'));
+        $this->assertSame([['wait'], []], [Ledger::of('running'), $this->jobs('failed')]);
+        $this->assertSame(1, substr_count($this->project->read('storage/logs/processes.log'), 'a new revision'));
+    }
+
+    public function testRestartIsNotMissedByWorkerThatDiesFirst(): void
+    {
+        $this->serve(workers: 1, tomlChanges: self::FIXED_OPCACHE);
+        Queue::bulk([new Probe('edition'), new Step('running', 'wait')]);
+        $this->project->await('the job runs', fn () => Ledger::of('running'));
+
+        $this->project->replace('app/Probe.php', 'first edition', 'second edition');
+        $this->artisan('queue:restart');
+        $this->server->run('pogod queue delete default ' . $this->jobs('reserved')[0]['id']);
+        dispatch(new Probe('edition'));
+        $this->awaitEmptyQueues();
+
+        $this->assertSame(['first edition', 'second edition'], Ledger::of('edition'));
+    }
+
+    public function testInterruptibleJobHearsOfReloadButNotOfRestart(): void
+    {
+        interface_exists(Interruptible::class) || $this->markTestSkipped('This Laravel interrupts no jobs.');
+        $this->serve(workers: 2);
+        dispatch(new Patient());
+        $this->project->await('the job runs', fn () => Ledger::of('patient'));
+        $this->server->run('pogod php reload');
+        $this->awaitEmptyQueues();
+
+        dispatch(new Patient());
+        $this->project->await('the next runs', fn () => count(Ledger::of('patient')) === 3);
+        $this->artisan('queue:restart');
+        dispatch(new Step('after'));
+        $this->project->await('a new worker runs', fn () => Ledger::of('after'));
+        Ledger::add('gate', 'open');
+        $this->awaitEmptyQueues();
+
+        $this->assertSame(['15'], Ledger::of('signals'));
+        $this->assertSame(['began', 'ended', 'began', 'ended'], Ledger::of('patient'));
+    }
+
+    public function testTimeoutFailsTheJobInItsOwnProcess(): void
+    {
+        $this->serve(workers: 1);
+        dispatch(new Probe('listen'));
+        dispatch(new Step('job', 'hang', tries: 1, timeout: 2));
+        $this->project->await('the worker stops', fn () => in_array('WorkerStopping', Ledger::of('events'), true));
+
+        $this->assertSame(['JobFailed', 'JobTimedOut', 'WorkerStopping'], array_slice(Ledger::of('events'), -3));
+        $this->assertSame('TimeoutExceededException', last(Ledger::of('job')));
+    }
+
+    public function testDumpWritesText(): void
+    {
+        $this->serve(workers: 1);
+        dispatch(new Probe('dump'));
+
+        $log = fn () => $this->project->read('storage/logs/processes.log');
+        $this->project->await('the dump is logged', fn () => str_contains($log(), 'apples'));
+        $this->assertStringNotContainsString('sf-dump', $log());
     }
 
     public function testFailureIsNotRolledBackWithTheJobsTransaction(): void
@@ -100,31 +212,33 @@ final class WorkerTest extends TestCase
 
     public function testDeploymentInMaintenanceModeUsesUpNoTry(): void
     {
-        $this->serve(workers: 1);
+        $this->serve(workers: 1, tomlChanges: self::SHORT_SLEEP);
         $this->artisan('down');
-        dispatch(new Step('job', tries: 1));
-        $this->project->await('the job is postponed', fn () => $this->jobs('completed'));
+        $id = Queue::push(new Step('job', tries: 1));
 
         $this->artisan('config:cache');
-        $this->assertStringContainsString('pogod php reload', $this->artisan('queue:restart'));
+        $this->artisan('queue:restart');
         $this->server->run('pogod php reload');
         $this->assertSame([], Ledger::of('job'));
 
         $this->artisan('up');
         $this->awaitEmptyQueues();
         $this->assertSame(['succeed'], Ledger::of('job'));
+        $this->assertSame([$id], array_column($this->jobs('completed'), 'id'));
     }
 
-    public function testMaintenanceModeUsesUpNoTryInFullQueue(): void
+    public function testJobThatWakesWorkerInMaintenanceModeGoesBack(): void
     {
-        $this->serve(workers: 1, tomlChanges: ['[[schedule]]' => "[queue.default]\nmax_messages = 1\n[[schedule]]"]);
-        $this->artisan('down');
-        dispatch(new Step('job'));
-        $this->project->await('its copy is refused', fn () => Node::status('default')[0]['dropped_full']);
+        $this->serve(workers: 1, tomlChanges: self::LONG_SLEEP);
+        dispatch(new Probe('listen'));
+        $this->project->await('the worker is idle', fn () => in_array('JobPopping', Ledger::of('events'), true));
 
-        $this->artisan('up');
-        $this->awaitEmptyQueues();
-        $this->assertSame(['succeed'], Ledger::of('job'));
+        $this->artisan('down');
+        $id = Queue::push(new Step('job', tries: 1));
+        $wasOffered = fn () => Node::status('default')[0]['reserved_total'] > 1;
+        $ready = $this->project->await('the job is back', fn () => $wasOffered() ? $this->jobs('ready') : null);
+
+        $this->assertSame([$id, 0, []], [$ready[0]['id'], $ready[0]['attempts'], Ledger::of('job')]);
     }
 
     public function testLaravelsPauses(): void

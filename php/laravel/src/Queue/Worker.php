@@ -4,30 +4,46 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use Illuminate\Contracts\Queue\Interruptible;
 use Illuminate\Foundation\Application;
 use Illuminate\Queue\Events\JobExceptionOccurred;
 use Illuminate\Queue\Events\JobFailed;
+use Illuminate\Queue\Events\JobTimedOut;
+use Illuminate\Queue\Events\WorkerInterrupted;
 use Illuminate\Queue\Worker as LaravelWorker;
 use Illuminate\Queue\WorkerOptions;
+use Illuminate\Queue\WorkerStopReason;
 use Pogod\Laravel\Console;
+use RuntimeException;
 use Throwable;
 
 /**
- * The script of a [[worker]]. Jobs go through Laravel's own worker, with its events, tries and back-off. Only the
- * loop is another: pogod brings the jobs, keeps the time, and starts and ends the process.
+ * The script of a [[worker]]. It runs the loop of queue:work itself, with its events, tries and back-off. pogod brings
+ * the jobs, ends the sleep when one comes, keeps the time, and starts and ends the process.
  */
 final class Worker extends LaravelWorker
 {
-    /** Seconds after which a job that may not run now is looked at again. */
-    private const POSTPONE_FOR = 3;
+    /** PHP has the constant only with pcntl. */
+    private const SIGTERM = 15;
 
     private readonly string $connection;
+
+    /** The worker's queues, as --queue names them. */
+    private readonly string $queue;
+
     private readonly WorkerOptions $options;
     private readonly CleanSlate $slate;
+    private readonly Deliveries $deliveries;
+    private readonly RestartSignal $restart;
+    private string $lastRestart;
+    private ?PogodJob $running = null;
 
     /** Boots the application, and does jobs until pogod tells the script to end. */
     public static function run(string $basePath): void
     {
+        if (extension_loaded('pogo') && !function_exists('pogo_worker_wait')) {
+            throw new RuntimeException('The package pogod/laravel is newer than pogod: upgrade pogod, and restart it.');
+        }
         $app = Console::boot($basePath);
 
         (new self($app, $app['queue.worker']))->work();
@@ -35,74 +51,148 @@ final class Worker extends LaravelWorker
 
     private function __construct(private readonly Application $app, LaravelWorker $stock)
     {
-        parent::__construct($stock->manager, $stock->events, $stock->exceptions, $stock->isDownForMaintenance);
-        $this->setCache($app['cache.store']);
+        parent::__construct(
+            $stock->manager,
+            $stock->events,
+            $stock->exceptions,
+            $stock->isDownForMaintenance,
+            $stock->resetScope,
+        );
 
         $this->connection = Connector::drives(config('queue.default')) ? config('queue.default') : 'pogod';
-        $this->slate = new CleanSlate($app, $stock->resetScope);
+        $connection = $this->manager->connection($this->connection);
+        $this->queue = $_SERVER['POGO_QUEUES'] ?? $connection->getQueue(null);
         $this->options = new WorkerOptions(
             backoff: env('QUEUE_BACKOFF', 0),
             memory: (int) env('QUEUE_MEMORY', 128),
+            sleep: min(max((float) env('QUEUE_SLEEP', 3), 0.01), 3600),
             maxTries: (int) env('QUEUE_TRIES', 1),
             force: (bool) env('QUEUE_FORCE', false),
+            maxJobs: (int) ($_SERVER['POGO_MAX_JOBS'] ?? 0),
         );
+        $this->setName($this->options->name)->setCache($app['cache.store']);
+
+        $this->slate = new CleanSlate($app, null);
+        $this->deliveries = new Deliveries($connection, explode(',', $this->queue));
+        $this->restart = new RestartSignal(fn () => parent::getTimestampOfLastQueueRestart());
     }
 
     private function work(): void
     {
         $this->recordErrors();
-        if (method_exists($this, 'raiseWorkerStartingEvent')) {
-            $this->raiseWorkerStartingEvent($this->connection, '', $this->options);
-        }
+        pogo_worker_on_signal(fn (string $signal) => $signal === 'timeout' ? $this->timeOut() : $this->hearOfStop());
 
-        while (frankenphp_handle_request($this->handle(...)) && !$this->needsFreshStart()) {
+        // In a reload the first call returns when the new workers take over.
+        if (pogo_worker_sleep(0)) {
+            $this->lastRestart = $this->restart->check();
+            if (!$this->restart->outdated) {
+                $this->daemon($this->connection, $this->queue, $this->options);
+            }
         }
-
-        $this->stop(self::EXIT_SUCCESS, $this->options);
         $this->app->terminate();
+
+        // Another script would have the same old code.
+        while ($this->restart->outdated && pogo_worker_sleep(60)) {
+        }
     }
 
-    private function handle(string $message): void
+    /** A listener of Looping that throws pauses the worker, which would otherwise be started again without end. */
+    protected function daemonShouldRun(WorkerOptions $options, $connectionName, $queue): bool
     {
-        $job = $this->manager->connection($this->connection)->jobOf(json_decode($message, true));
-        if ($job === null || !$this->admit($job)) {
-            return;
-        }
+        $this->deliveries->beginRound();
 
-        $this->raiseAfterJobPopEvent($this->connection, $job);
-        $this->runJob($job, $this->connection, $this->options);
+        return rescue(fn () => parent::daemonShouldRun($options, $connectionName, $queue), false);
+    }
+
+    protected function getNextJob($connection, $queue)
+    {
+        return parent::getNextJob($this->deliveries, $queue);
+    }
+
+    protected function runJob($job, $connectionName, WorkerOptions $options): void
+    {
+        $this->running = $job;
+        parent::runJob($job, $connectionName, $options);
+        $this->running = null;
+
         $this->slate->restoreAfter($job);
     }
 
-    /**
-     * queue:work asks before it takes a job. Here the job is taken already, so one that may not run is put back.
-     * While its queue refuses that, it is held: a release would use up a try.
-     */
-    private function admit(PogodJob $job): bool
+    public function sleep($seconds): void
     {
-        while (!rescue(fn () => $this->mayRun($job->getQueue()), false)) {
-            $postponed = $job->postpone(self::POSTPONE_FOR);
-            $this->sleep(0.25); // or the whole queue would go round at full speed
+        $this->deliveries->sleep((float) $seconds);
 
-            if ($postponed || !$job->touch(0)) {
-                return false;
-            }
+        if ($this->deliveries->ended && !$this->shouldQuit && !$this->queueShouldRestart($this->lastRestart)) {
+            $this->quit();
+        }
+    }
+
+    protected function getTimestampOfLastQueueRestart(): string
+    {
+        return $this->lastRestart;
+    }
+
+    protected function queueShouldRestart($lastRestart): bool
+    {
+        return $this->restart->check() !== $lastRestart || $this->restart->outdated;
+    }
+
+    /** The signals of a PHP host are pogod's, and come by pogo_worker_on_signal(). */
+    protected function supportsAsyncSignals(): bool
+    {
+        return false;
+    }
+
+    private function hearOfStop(): void
+    {
+        if (!$this->deliveries->ended) { // otherwise the loop has heard first
+            $this->quit();
+        }
+    }
+
+    /** What queue:work does at SIGTERM. */
+    private function quit(): void
+    {
+        $this->shouldQuit = true;
+
+        if (class_exists(WorkerInterrupted::class)) {
+            event(new WorkerInterrupted(self::SIGTERM, $this->connection, $this->queue, $this->options));
+        }
+        if (interface_exists(Interruptible::class)) {
+            $this->notifyJobOfSignal(self::SIGTERM);
+        }
+    }
+
+    /** What queue:work does at SIGALRM. True: the job has ended already, and the script goes on. */
+    private function timeOut(): bool
+    {
+        if (!$job = $this->running) {
+            return true;
         }
 
-        return true;
+        rescue(fn () => $this->slate->rollBackTransactions($job));
+        rescue(function () use ($job): void {
+            [$connection, $e] = [$this->connection, $this->timeoutExceededException($job)];
+            $this->markJobAsFailedIfWillExceedMaxAttempts($connection, $job, (int) $this->options->maxTries, $e);
+            $this->countTimeout($job, $job->attempts(), $e);
+            $this->markJobAsFailedIfItShouldFailOnTimeout($connection, $job, $e);
+            event(new JobTimedOut($connection, $job, $this->timeoutForJob($job, $this->options)));
+        });
+
+        $reason = defined(WorkerStopReason::class . '::TimedOut') ? WorkerStopReason::TimedOut : null;
+        $status = self::$timedOutExitCode ?? self::EXIT_ERROR;
+        $this->stop($status, $this->options, $reason, $this->connection, $this->queue);
+
+        return false;
     }
 
-    /** Not in maintenance mode, not against a listener of Queue::looping(), and not during Queue::pauseFor(). */
-    private function mayRun(string $queue): bool
+    /** Counts the time-out of an attempt towards $maxExceptions, once. */
+    private function countTimeout(PogodJob $job, int $attempt, Throwable $e): void
     {
-        $paused = (self::$pausable ?? false) && $this->manager->isPaused($this->connection, $queue);
-
-        return !$paused && $this->daemonShouldRun($this->options, $this->connection, $queue);
-    }
-
-    private function needsFreshStart(): bool
-    {
-        return $this->shouldQuit || ($this->lostConnection ?? false) || $this->memoryExceeded($this->options->memory);
+        $counted = "pogod:timeout:{$job->getJobId()}:$attempt";
+        if ($job->maxExceptions() !== null && $this->cache->add($counted, 1, 24 * 3600)) {
+            $this->markJobAsFailedIfWillExceedMaxExceptions($this->connection, $job, $e);
+        }
     }
 
     private function recordErrors(): void
@@ -126,13 +216,13 @@ final class Worker extends LaravelWorker
         parent::handleJobException($connectionName, $job, $options, $e);
     }
 
-    /** A time-out ends the script. So $failOnTimeout and $maxExceptions take effect at the next delivery. */
+    /** For a job that was stuck at its time-out, $failOnTimeout and $maxExceptions take effect at the next delivery. */
     protected function markJobAsFailedIfAlreadyExceedsMaxAttempts($connectionName, $job, $maxTries): void
     {
         $previous = $job->shouldFailOnTimeout() || $job->maxExceptions() ? $job->previousAttempt() : null;
         if ($previous && $previous['outcome'] === 'timed_out') {
             $e = Reason::toException($previous['reason'], $job);
-            $this->markJobAsFailedIfWillExceedMaxExceptions($connectionName, $job, $e);
+            $this->countTimeout($job, $job->attempts() - 1, $e);
             $this->markJobAsFailedIfItShouldFailOnTimeout($connectionName, $job, $e);
             throw_if($job->hasFailed(), $e);
         }

@@ -1,0 +1,94 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Queue;
+
+/**
+ * Stands for the connection in the loop of a worker script. The node chooses the next job and offers it. Until the
+ * job is started it can go back, and keeps its id, its place and its tries.
+ *
+ * @internal
+ */
+final class Deliveries
+{
+    /** Seconds after which a job of a paused queue is looked at again. */
+    private const POSTPONE_FOR = 3;
+
+    /** The node has told the script to end. */
+    public bool $ended = false;
+
+    /** Whether this round of the loop has asked for a job. */
+    private bool $asked = false;
+
+    private ?PogodJob $offer = null;
+
+    /** @param list<string> $queues the names that the loop will ask for */
+    public function __construct(private readonly PogodQueue $connection, private readonly array $queues)
+    {
+    }
+
+    public function getConnectionName(): string
+    {
+        return $this->connection->getConnectionName();
+    }
+
+    /** Laravel asks for one queue after the other, and leaves out those that are paused. */
+    public function pop(string $queue): ?PogodJob
+    {
+        if (!$this->asked) {
+            $this->asked = true;
+            $this->offer = $this->ask();
+        }
+
+        $from = $this->offer?->getQueue();
+        $wanted = $from === $queue || !in_array($from, $this->queues, true);
+
+        return $wanted ? $this->start() : null;
+    }
+
+    /** Sleeps after a round without a job. If the round has asked for one, the next job ends the sleep. */
+    public function sleep(float $seconds): void
+    {
+        if ($this->offer !== null) {
+            $this->makeWay();
+        }
+
+        $goOn = $this->asked ? pogo_worker_wait($seconds) !== 'false' : pogo_worker_sleep($seconds);
+        $this->ended = !$goOn;
+    }
+
+    public function beginRound(): void
+    {
+        $this->asked = false;
+        $this->offer = null;
+    }
+
+    private function ask(): ?PogodJob
+    {
+        while ($delivery = json_decode(pogo_worker_wait(0), true)) {
+            if ($job = $this->connection->jobOf($delivery)) {
+                return $job;
+            }
+            frankenphp_handle_request(static fn () => null); // it is settled already
+        }
+
+        return null;
+    }
+
+    private function start(): ?PogodJob
+    {
+        [$job, $this->offer] = [$this->offer, null];
+
+        return $job && frankenphp_handle_request(static fn () => null) ? $job : null;
+    }
+
+    /** Given back, a job of a paused queue would be offered again and again, before those of the other queues. */
+    private function makeWay(): void
+    {
+        [$job, $this->offer] = [$this->offer, null];
+        $this->asked = (bool) rescue(fn () => $job?->postpone(self::POSTPONE_FOR));
+
+        pogo_worker_sleep(0.25); // or the whole queue would go round at full speed
+    }
+}

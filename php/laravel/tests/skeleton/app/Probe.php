@@ -1,0 +1,53 @@
+<?php
+
+declare(strict_types=1);
+
+namespace App;
+
+use Illuminate\Contracts\Queue\ShouldQueue;
+use Illuminate\Queue\Events\Looping;
+use Illuminate\Support\Facades\Event;
+
+/** A job that calls one of its methods, to show what its worker does. */
+final class Probe implements ShouldQueue
+{
+    public function __construct(public string $method)
+    {
+    }
+
+    public function handle(): void
+    {
+        $this->{$this->method}();
+    }
+
+    /** Notes the queue's events from now on, each with the queues that it names. */
+    private function listen(): void
+    {
+        Event::listen('Illuminate\Queue\Events\*', function (string $name, array $event): void {
+            Ledger::add('events', class_basename($name));
+            if ($event[0] instanceof Looping) {
+                Ledger::add('looping', "{$event[0]->connectionName} {$event[0]->queue}");
+            }
+        });
+    }
+
+    /** Lets the worker take no job until the ledger has a gate. */
+    private function hold(): void
+    {
+        Event::listen(function (Looping $event): ?bool {
+            Ledger::add('held', 'looping');
+
+            return Ledger::of('gate') ? null : false;
+        });
+    }
+
+    private function edition(): void
+    {
+        Ledger::add('edition', 'first edition');
+    }
+
+    private function dump(): void
+    {
+        dump(['apples' => 3]);
+    }
+}

@@ -1,0 +1,42 @@
+package api
+
+import (
+	"fmt"
+	"time"
+
+	"pogod/internal/link"
+)
+
+// The limits of a worker's loop. Beyond them the extension throws ValueError and sends nothing.
+const (
+	maxLoopWait = 24 * time.Hour
+	maxRevision = 256 // bytes
+)
+
+// wait answers pogo_worker_wait and pogo_worker_sleep.
+func (s *Server) wait(c *link.Conn, f *link.Fields) error {
+	worker, ms, take, unstarted := f.String(), f.Int(), f.Int(), f.Int()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	if ms < 0 || ms > maxLoopWait.Milliseconds() {
+		return fmt.Errorf("%w: a wait below 0 or over a day", link.ErrFrame)
+	}
+	return s.runners.Wait(c, worker, time.Duration(ms)*time.Millisecond, take != 0, uint64(unstarted))
+}
+
+// revision answers pogo_worker_revision.
+func (s *Server) revision(c *link.Conn, f *link.Fields) error {
+	revision := f.String()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	if len(revision) > maxRevision {
+		return fmt.Errorf("%w: a revision of %d bytes", link.ErrFrame, len(revision))
+	}
+
+	if s.hosts.Revision(c.Peer.PID, revision) {
+		return c.Answer(1, nil)
+	}
+	return c.Answer(0, nil)
+}

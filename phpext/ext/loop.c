@@ -1,0 +1,194 @@
+//go:build php
+
+/* For a worker script that has work of its own between jobs, as a framework's loop has: it waits
+ * for a limited time, sees a job before it starts it, and hears of its end and of a time-out. */
+#include "pogo.h"
+
+#include "host.h"
+
+#include <Zend/zend_fibers.h>
+#include <sys/resource.h>
+
+#define MAX_WAIT 86400.0 /* seconds */
+#define MAX_REVISION 256 /* bytes */
+#define OFFER_MS 250     /* an older offer is exchanged for a new one, because its time-out runs already */
+
+/* The worker of this script. NULL: an exception. */
+static pogo_worker *queue_worker(void) {
+  if (!pogo_worker_enter()) {
+    return NULL;
+  }
+  if (POGO_G(worker).pool) {
+    zend_throw_exception_ex(spl_ce_RuntimeException, 0, "%s() is for the script of a worker, not of a pool",
+                            get_active_function_name());
+    return NULL;
+  }
+  return &POGO_G(worker);
+}
+
+/* ---- waiting ---- */
+
+/* The worker, for a function whose argument is a wait. NULL: an exception. */
+static pogo_worker *waiting_worker(double seconds) {
+  if (!(seconds >= 0 && seconds <= MAX_WAIT)) {
+    zend_argument_value_error(1, "must be between 0 and %d seconds (a day)", (int)MAX_WAIT);
+    return NULL;
+  }
+  pogo_worker *w = queue_worker();
+#ifdef POGO_STATIC
+  if (w) pogo_look_at_opcache();
+#endif
+  return w;
+}
+
+/* A wait too short for the wire is still a wait. */
+static int64_t milliseconds(double seconds) { return seconds > 0 ? (int64_t)MAX(seconds * 1000, 1) : 0; }
+
+ZEND_FUNCTION(pogo_worker_wait) {
+  double seconds;
+  ZEND_PARSE_PARAMETERS_START(1, 1)
+    Z_PARAM_DOUBLE(seconds)
+  ZEND_PARSE_PARAMETERS_END();
+
+  pogo_worker *w = waiting_worker(seconds);
+  if (w && (!w->offer.lease || pogo_now_ms() - w->offer.since > OFFER_MS)) {
+    pogo_worker_await(w, milliseconds(seconds), true);
+  }
+  if (EG(exception)) {
+    RETURN_THROWS();
+  }
+
+  if (w->offer.lease) {
+    RETURN_STR_COPY(w->offer.message);
+  }
+  RETURN_STRING(w->told_to_end ? "false" : "null");
+}
+
+ZEND_FUNCTION(pogo_worker_sleep) {
+  double seconds;
+  ZEND_PARSE_PARAMETERS_START(1, 1)
+    Z_PARAM_DOUBLE(seconds)
+  ZEND_PARSE_PARAMETERS_END();
+
+  pogo_worker *w = waiting_worker(seconds);
+  if (w) {
+    pogo_worker_await(w, milliseconds(seconds), false);
+  }
+  if (EG(exception)) {
+    RETURN_THROWS();
+  }
+  RETURN_BOOL(!w->told_to_end);
+}
+
+/* ---- new code ---- */
+
+ZEND_FUNCTION(pogo_worker_revision) {
+  zend_string *revision;
+  ZEND_PARSE_PARAMETERS_START(1, 1)
+    Z_PARAM_STR(revision)
+  ZEND_PARSE_PARAMETERS_END();
+
+  if (ZSTR_LEN(revision) > MAX_REVISION) {
+    zend_argument_value_error(1, "must have at most %d bytes", MAX_REVISION);
+    RETURN_THROWS();
+  }
+  if (!queue_worker()) {
+    RETURN_THROWS();
+  }
+
+  pogo_answer a;
+  pogo_pass_gate(); /* by then the node knows this process, and its generation serves */
+  pogo_request r = POGO_REQUEST(POGO_REVISION, pogo_text(revision));
+  RETURN_BOOL(pogo_call(&POGO_G(link), &r, POGO_WAIT_PLAIN, &a) != POGO_ANSWERED || a.code == 1);
+}
+
+/* ---- signals ---- */
+
+ZEND_FUNCTION(pogo_worker_on_signal) {
+  zend_fcall_info fci;
+  zend_fcall_info_cache fcc;
+  ZEND_PARSE_PARAMETERS_START(1, 1)
+    Z_PARAM_FUNC(fci, fcc)
+  ZEND_PARSE_PARAMETERS_END();
+  zend_release_fcall_info_cache(&fcc);
+
+  pogo_worker *w = queue_worker();
+  if (!w) {
+    RETURN_THROWS();
+  }
+
+  zval previous;
+  ZVAL_COPY_VALUE(&previous, &w->on_signal);
+  ZVAL_COPY(&w->on_signal, &fci.function_name);
+  zval_ptr_dtor(&previous);
+  pogo_signals_listen(true);
+}
+
+#ifdef POGO_STATIC
+/* Calls the handler, and reports whether it returned true. */
+static bool tell(pogo_worker *w, const char *signal) {
+  zval handler, argument, result;
+  ZVAL_COPY(&handler, &w->on_signal); /* it may replace itself */
+  ZVAL_STRING(&argument, signal);
+  ZVAL_UNDEF(&result);
+
+  zend_fiber_switch_block();
+  call_user_function(NULL, NULL, &handler, &result, 1, &argument);
+  zend_fiber_switch_unblock();
+
+  bool yes = Z_TYPE(result) == IS_TRUE;
+  zval_ptr_dtor(&result);
+  zval_ptr_dtor(&argument);
+  zval_ptr_dtor(&handler);
+  return yes;
+}
+
+/* Ends the script after its handler, as an interrupt does: no catch, finally or destructor runs. */
+static void time_out(pogo_worker *w) {
+  /* The host is killing the attempt's child processes. Those of the handler get another mark. */
+  setrlimit(RLIMIT_LOCKS, &(struct rlimit){(uint64_t)getpid() << 32, RLIM_INFINITY});
+  if (tell(w, "timeout")) {
+    return;
+  }
+
+  if (EG(exception)) {
+    zend_exception_error(EG(exception), E_WARNING);
+  }
+  EG(exit_status) = 1;
+  zend_objects_store_mark_destructed(&EG(objects_store));
+  zend_bailout();
+}
+
+static void (*previous_interrupt)(zend_execute_data *);
+
+/* PHP calls it between two operations. */
+static void on_interrupt(zend_execute_data *frame) {
+  if (previous_interrupt) {
+    previous_interrupt(frame);
+  }
+
+  pogo_worker *w = &POGO_G(worker);
+  if (Z_ISUNDEF(w->on_signal)) {
+    return;
+  }
+  if (EG(exception)) { /* no function can be called now */
+    zend_atomic_bool_store_ex(&EG(vm_interrupt), true);
+    return;
+  }
+
+  unsigned signals = pogo_signals_take();
+  if (signals & POGO_SIGNAL_TIMEOUT) {
+    time_out(w);
+  }
+  if (signals & POGO_SIGNAL_STOP) {
+    (void)tell(w, "stop");
+  }
+}
+
+void pogo_loop_minit(void) {
+  previous_interrupt = zend_interrupt_function;
+  zend_interrupt_function = on_interrupt;
+}
+#else /* on the command line a script has pcntl */
+void pogo_loop_minit(void) {}
+#endif
