@@ -291,6 +291,8 @@ func (s *fakeState) Ready(queue string) uint64 {
 	return s.ready[queue]
 }
 
+func (s *fakeState) Paused(queue string) bool { return queue == "paused" }
+
 func (s *fakeState) Kill(pid int, _ string) bool {
 	s.change(func() { s.killed = append(s.killed, pid) })
 	return !s.foreign

@@ -92,7 +92,9 @@ func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration) er
 }
 
 func (rs *Runners) anyReady(queues []string) bool {
-	return slices.ContainsFunc(queues, func(q string) bool { return rs.cfg.Reservations.Ready(q) > 0 })
+	return slices.ContainsFunc(queues, func(q string) bool {
+		return rs.cfg.Reservations.Ready(q) > 0 && !rs.cfg.Reservations.Paused(q)
+	})
 }
 
 // answerNothing ends a call that got no job. A job that arrives for it later is given back.

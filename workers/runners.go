@@ -25,6 +25,8 @@ type Reservations interface {
 	Watch() <-chan struct{}
 	// Ready returns how many jobs of a queue wait.
 	Ready(queue string) uint64
+	// Paused reports whether nothing is reserved from a queue.
+	Paused(queue string) bool
 }
 
 // Session describes this node's session. *raftfsm.Proposer implements it.

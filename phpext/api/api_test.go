@@ -300,7 +300,15 @@ func TestRunnersAndHostsGetTheirFrames(t *testing.T) {
 	if code, _ := b.call(request(link.Ended, "mail").Int(-1).Int(255).String("boom")); code != 1 {
 		t.Error(code)
 	}
-	want := []string{"next mail", "ended mail 18446744073709551615 255 boom"}
+	if code, _ := b.call(request(link.Wait, "mail").Int(1500).Int(1).Int(7)); code != 1 {
+		t.Error(code)
+	}
+	for revision, want := range map[string]int{"old": 1, "new": 0} {
+		if code, _ := b.call(request(link.Revision, revision)); int(code) != want {
+			t.Error(revision, code)
+		}
+	}
+	want := []string{"next mail", "ended mail 18446744073709551615 255 boom", "wait mail 1.5s true 7"}
 	if !slices.Equal(b.runners.calls, want) {
 		t.Error(b.runners.calls)
 	}

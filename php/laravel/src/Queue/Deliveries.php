@@ -18,6 +18,9 @@ final class Deliveries
     /** The node has told the script to end. */
     public bool $ended = false;
 
+    /** The job that was started, until the worker has done it. */
+    public ?PogodJob $running = null;
+
     /** Whether this round of the loop has asked for a job. */
     private bool $asked = false;
 
@@ -50,6 +53,7 @@ final class Deliveries
     /** Sleeps after a round without a job. If the round has asked for one, the next job ends the sleep. */
     public function sleep(float $seconds): void
     {
+        $this->running = null; // if a listener of JobPopped has thrown
         if ($this->offer !== null) {
             $this->makeWay();
         }
@@ -78,9 +82,14 @@ final class Deliveries
 
     private function start(): ?PogodJob
     {
-        [$job, $this->offer] = [$this->offer, null];
+        if ($this->offer === null) {
+            return null;
+        }
 
-        return $job && frankenphp_handle_request(static fn () => null) ? $job : null;
+        [$this->running, $this->offer] = [$this->offer, null];
+        frankenphp_handle_request(static fn () => null); // the attempt lasts until the next wait
+
+        return $this->running;
     }
 
     /** Given back, a job of a paused queue would be offered again and again, before those of the other queues. */

@@ -36,7 +36,6 @@ final class Worker extends LaravelWorker
     private readonly Deliveries $deliveries;
     private readonly RestartSignal $restart;
     private string $lastRestart;
-    private ?PogodJob $running = null;
 
     /** Boots the application, and does jobs until pogod tells the script to end. */
     public static function run(string $basePath): void
@@ -111,9 +110,8 @@ final class Worker extends LaravelWorker
 
     protected function runJob($job, $connectionName, WorkerOptions $options): void
     {
-        $this->running = $job;
         parent::runJob($job, $connectionName, $options);
-        $this->running = null;
+        $this->deliveries->running = null;
 
         $this->slate->restoreAfter($job);
     }
@@ -166,7 +164,7 @@ final class Worker extends LaravelWorker
     /** What queue:work does at SIGALRM. True: the job has ended already, and the script goes on. */
     private function timeOut(): bool
     {
-        if (!$job = $this->running) {
+        if (!$job = $this->deliveries->running) {
             return true;
         }
 
