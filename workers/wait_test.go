@@ -20,8 +20,9 @@ func (k *caller) wait(d time.Duration, take int64) <-chan answer {
 func TestWaitIsACreditUntilItsTimeIsOver(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
-	asleep, waiting := b.runner("mail").wait(time.Hour+time.Second, 0), b.runner("mail").wait(3*time.Second, 1)
-	b.clock.await(t, time.Hour+time.Second)
+	asleep := b.runner("mail").wait(time.Minute, 0)
+	b.clock.await(t, time.Minute)
+	waiting := b.runner("mail").wait(3*time.Second, 1)
 	b.clock.await(t, 3*time.Second)
 	b.state.await(t, "one credit", func() bool { return b.state.free("mail") == 1 })
 

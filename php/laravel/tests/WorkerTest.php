@@ -128,6 +128,16 @@ final class WorkerTest extends TestCase
         $this->assertSame('TimeoutExceededException', last(Ledger::of('job')));
     }
 
+    public function testJobKnowsItsCommandAndCanEndItsWorker(): void
+    {
+        $this->serve(workers: 1);
+        Queue::bulk([new Probe('quit'), new Probe('quit')]);
+        $this->awaitEmptyQueues();
+
+        $this->assertSame(['queue:work', 'queue:work'], Ledger::of('command'));
+        $this->assertCount(2, array_unique(Ledger::of('booted')));
+    }
+
     public function testDumpWritesText(): void
     {
         $this->serve(workers: 1);

@@ -43,6 +43,8 @@ final class Worker extends LaravelWorker
         if (extension_loaded('pogo') && !function_exists('pogo_worker_wait')) {
             throw new RuntimeException('The package pogod/laravel is newer than pogod: upgrade pogod, and restart it.');
         }
+
+        [$_SERVER['argv'], $_SERVER['argc']] = [['artisan', 'queue:work'], 2]; // packages look there for the command
         $app = Console::boot($basePath);
 
         (new self($app, $app['queue.worker']))->work();
@@ -57,6 +59,12 @@ final class Worker extends LaravelWorker
             $stock->isDownForMaintenance,
             $stock->resetScope,
         );
+        // Jobs and packages reach the worker through the container, which has Laravel's.
+        foreach (['shouldQuit', 'paused', 'currentJob'] as $name) {
+            if (property_exists($stock, $name)) {
+                $this->$name = &$stock->$name;
+            }
+        }
 
         $this->connection = Connector::drives(config('queue.default')) ? config('queue.default') : 'pogod';
         $connection = $this->manager->connection($this->connection);
@@ -228,13 +236,13 @@ final class Worker extends LaravelWorker
         parent::markJobAsFailedIfAlreadyExceedsMaxAttempts($connectionName, $job, $maxTries);
     }
 
-    /** Says what ended the last attempt, where Laravel could only say "attempted too many times". */
+    /** A job that was stuck at the time-out of its last try could not be failed then. */
     protected function maxAttemptsExceededException($job)
     {
         $previous = $job->previousAttempt();
 
-        return $previous && $previous['outcome'] !== 'released'
-            ? Reason::toException($previous['reason'] ?: $previous['outcome'], $job)
+        return $previous && $previous['outcome'] === 'timed_out'
+            ? Reason::toException($previous['reason'], $job)
             : parent::maxAttemptsExceededException($job);
     }
 }

@@ -46,6 +46,13 @@ final class Probe implements ShouldQueue
         Ledger::add('edition', 'first edition');
     }
 
+    private function quit(): void
+    {
+        Ledger::add('command', $_SERVER['argv'][1]);
+        Ledger::add('booted', $GLOBALS['boot'] ??= uniqid());
+        app('queue.worker')->shouldQuit = true;
+    }
+
     private function dump(): void
     {
         dump(['apples' => 3]);
