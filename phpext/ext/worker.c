@@ -339,7 +339,8 @@ ZEND_NAMED_FUNCTION(pogo_worker_handle_request) {
   }
 
   zval message, result;
-  if (!end_attempt(w) || !next(w, &message)) {
+  bool between = w->offer.lease || end_attempt(w); /* the wait for an offer has ended the attempt */
+  if (!between || !next(w, &message)) {
     zend_release_fcall_info_cache(&fcc);
     if (EG(exception)) {
       RETURN_THROWS();
