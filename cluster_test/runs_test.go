@@ -20,6 +20,7 @@ type runDoc struct {
 	Slot, Job, Outcome, Node, Reason, Output string
 	Attempts                                 int
 	ExitCode                                 json.RawMessage `json:"exit_code"`
+	CutOff                                   string          `json:"cut_off"`
 }
 
 func (r runDoc) String() string {
@@ -163,5 +164,30 @@ func TestARunWhoseNodeIsKilled(t *testing.T) {
 	want := fmt.Sprintf("ok 0 after 2: the node that ran it was lost | node %d\n", 3-first)
 	if got := idle.endOf(t, "a", job).String(); got != want {
 		t.Errorf("%q, want %q", got, want)
+	}
+}
+
+func TestARunAtMostOnce(t *testing.T) {
+	notTwice(t)
+	t.Parallel()
+	n := newNode(t, build(t, ""), "")
+	n.php = fmt.Sprintf("[php]\napp = %q\n", n.home) +
+		schedule("a", byHand+"at_most_once = true\ncommand = 'test -e lock || flock lock sleep 600'")
+	n.up()
+
+	begun, waiting := n.run("cron", "run", "a"), n.run("cron", "run", "a")
+	eventually(t, "the first one runs", func() bool { return locked(filepath.Join(n.home, "lock")) })
+	n.kill()
+	n.up()
+
+	const why = "the node that ran it was lost"
+	if got := n.endOf(t, "a", begun); got.String() != "failed null after 1: "+why+" | " || got.CutOff != why {
+		t.Errorf("the run that had begun: %q, cut off by %q", got, got.CutOff)
+	}
+	if got := n.endOf(t, "a", waiting); got.Outcome != "ok" || got.CutOff != "" {
+		t.Errorf("the run that had not begun: %q, cut off by %q", got, got.CutOff)
+	}
+	if got := n.run("cron", "history", "a"); !strings.Contains(got, "cut off: "+why) {
+		t.Errorf("the history says %s", got)
 	}
 }

@@ -188,6 +188,9 @@ func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, rea
 	q.counters.Released++
 	if cause == command.Interrupted {
 		j.Interruptions++
+		if j.Options().AtMostOnce {
+			return s.fail(env, q, j, cmp.Or(reason, reasonNodeLost))
+		}
 		return q.insert(env.Tx, j, IsReady, j.order)
 	}
 	if why := j.charge(cause, reason); why != "" {

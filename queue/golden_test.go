@@ -24,7 +24,7 @@ var update = flag.Bool("update", false, "write what the scripts of testdata answ
 //	define [auto] [QUEUE:KEY=VALUE,...]...   attempts, crashes, failed, retain=1h, messages, bytes, payload,
 //	                                         timeout, backoff=1s+5s
 //	open                                     a session; end SESSION
-//	push QUEUE PAYLOAD [delay=5s]
+//	push QUEUE PAYLOAD [delay=5s] [at_most_once=1]
 //	reserve QUEUE SESSION N
 //	ack|fail|release QUEUE DELIVERY [delay=5s] [cause=unsettled] [reason=it_threw] [output=half_way]
 //	retry|forget QUEUE ID, purge QUEUE
@@ -163,6 +163,8 @@ func (s *script) command(verb, name string, words []string) {
 			c.Job, _ = command.ParseJobID(w)
 		case key == "delay":
 			c.Delay = uint64(s.duration(value).Milliseconds())
+		case key == "at_most_once":
+			c.Options = (&command.Options{AtMostOnce: true}).Encode()
 		case key == "reason":
 			c.Reason = strings.ReplaceAll(value, "_", " ")
 		case key == "output":

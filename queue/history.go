@@ -1,6 +1,9 @@
 package queue
 
 import (
+	"cmp"
+	"slices"
+
 	"pogod/internal/command"
 	"pogod/internal/tagged"
 )
@@ -61,6 +64,16 @@ func (j *Job) endAttempt(now int64, outcome Outcome, reason string) {
 		Number: j.Attempts, StartedAt: j.ReservedAt, EndedAt: now, Node: j.Node, Worker: j.Worker,
 		Outcome: outcome, Reason: firstBytes(reason, keptText), Output: lastBytes(j.Output, keptText),
 	})
+}
+
+// CutOff returns the reason of the latest attempt that was ended from outside or by a crash, "" if none was.
+func (j *Job) CutOff() string {
+	for _, a := range slices.Backward(j.History) {
+		if a.Outcome == Interrupted || a.Outcome == TimedOut || a.Outcome == Crashed {
+			return cmp.Or(a.Reason, a.Outcome.String())
+		}
+	}
+	return ""
 }
 
 func encodeHistory(history []Attempt) (list []byte) {

@@ -34,6 +34,7 @@ type JobStatus struct {
 	Timeout     float64    `json:"timeout,omitempty"` // seconds
 	UniqueKey   string     `json:"unique_key,omitempty"`
 	UniqueFor   float64    `json:"unique_for,omitempty"` // seconds
+	AtMostOnce  bool       `json:"at_most_once,omitempty"`
 
 	Reason  string          `json:"reason"` // why it failed, or why an attempt last went wrong
 	Output  string          `json:"output"` // the end of what its last attempt printed
@@ -64,7 +65,7 @@ func (j *Job) Status(queue string) JobStatus {
 
 		Priority: j.Priority(), Tags: append([]string{}, o.Tags...), ExpiresAt: moment(j.ExpiresAt()),
 		MaxAttempts: number(o.MaxAttempts), MaxCrashes: number(o.MaxCrashes), Timeout: o.Timeout.Seconds(),
-		UniqueKey: o.UniqueKey, UniqueFor: o.UniqueFor.Seconds(),
+		UniqueKey: o.UniqueKey, UniqueFor: o.UniqueFor.Seconds(), AtMostOnce: o.AtMostOnce,
 	}
 
 	for _, wait := range o.Backoff {

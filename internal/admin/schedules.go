@@ -84,6 +84,7 @@ type RunDetail struct {
 	ExitCode *int   `json:"exit_code"` // null: it did not exit, or is a job of a worker's queue
 	Reason   string `json:"reason"`    // why the last failed attempt failed
 	Output   string `json:"output"`    // the end of what its last attempt printed
+	CutOff   string `json:"cut_off"`   // the stop, lost node, crash or time-out that ended an attempt; "": none did
 }
 
 // ScheduleHistory is the answer to GET .../history.

@@ -69,5 +69,14 @@ func lastWords(r *admin.RunDetail) string {
 	if r.ExitCode != nil || r.Reason == "" {
 		return line
 	}
-	return strings.TrimSuffix(r.Reason+": "+line, ": ")
+
+	reason := r.Reason
+	switch r.CutOff {
+	case "":
+	case reason:
+		reason = "cut off: " + reason
+	default:
+		reason = "cut off: " + r.CutOff + ", then " + reason
+	}
+	return strings.TrimSuffix(reason+": "+line, ": ")
 }

@@ -32,6 +32,7 @@ type Options struct {
 	UniqueFor      time.Duration   // the key is free this long after the push, whatever the job does
 	IdempotencyKey string          // a second push with it gets the answer of the first
 	Tags           []string
+	AtMostOnce     bool // an attempt that has begun is the last, however it ends
 }
 
 // Optional is a number that may be absent, for fields where 0 is a valid value. Its zero value means absent.
@@ -64,7 +65,8 @@ func (o *Options) Encode() []byte {
 	b = tagged.Bytes(b, 7, o.UniqueKey)
 	b = tagged.Uint(b, 8, uint64(o.UniqueFor.Milliseconds()))
 	b = tagged.Bytes(b, 9, o.IdempotencyKey)
-	return tagged.Bytes(b, 10, tags)
+	b = tagged.Bytes(b, 10, tags)
+	return tagged.Bool(b, 11, o.AtMostOnce)
 }
 
 // DecodeOptions reads what Encode returned. It fails with ErrUnknown, or with ErrMalformed, also
@@ -95,6 +97,8 @@ func DecodeOptions(p []byte) (*Options, error) {
 			o.IdempotencyKey = string(r.Bytes())
 		case 10:
 			tags = r.Bytes()
+		case 11:
+			o.AtMostOnce = r.Uint() == 1
 		default:
 			return nil, fmt.Errorf("%w: option %d", ErrUnknown, tag)
 		}

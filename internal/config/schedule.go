@@ -44,6 +44,7 @@ type Schedule struct {
 	Backoff                       []time.Duration
 	UniqueKey                     string
 	Tags                          []string
+	AtMostOnce                    bool
 }
 
 // Runs reports whether the schedule runs something itself.
@@ -151,6 +152,10 @@ func (s *Schedule) misfit(t *value) (key, why string) {
 		return ofRuns[0], "needs a script, a worker or a command: for a pushed job, set it in [[worker]]"
 	case !s.Runs() && s.Overlap == OverlapQueue:
 		return "overlap", `"queue" needs a script, a worker or a command: for a pushed job, use "skip"`
+	case s.AtMostOnce && s.Retries > 0:
+		return "retries", "must be 0 with at_most_once, which allows one attempt"
+	case s.AtMostOnce && s.MaxCrashes != notSet && s.MaxCrashes != 1:
+		return "max_crashes", "must be 1 with at_most_once, which allows one attempt"
 	case s.UniqueFor > 0 && s.UniqueKey == "":
 		return "unique_for", "needs a unique_key"
 	case s.UniqueKey != "" && s.Overlap == OverlapQueue:

@@ -18,3 +18,21 @@ func TestOverlapWithAUniqueKey(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestAtMostOnceAllowsNoSecondAttempt(t *testing.T) {
+	t.Parallel()
+	const text = "[[schedule]]\nname = 'a'\nevery = '1m'\nat_most_once = true\n"
+	for _, keys := range []string{"command = 'true'", "queue = 'q'", "command = 'true'\nretries = 0\nmax_crashes = 1"} {
+		if s := parsed(t, text+keys, nil).Schedules[0]; !s.AtMostOnce {
+			t.Errorf("%+v", s)
+		}
+	}
+
+	for _, keys := range []string{"command = 'true'\nretries = 1", "max_crashes = 0", "max_crashes = 2"} {
+		_, err := build(Options{File: "pogod.toml", Dir: "/srv/app", Env: vars{}.lookup},
+			&document{name: "pogod.toml", data: []byte(text + keys)})
+		if err == nil || !strings.Contains(err.Error(), "with at_most_once") {
+			t.Errorf("%s: %v", keys, err)
+		}
+	}
+}

@@ -97,6 +97,7 @@ var samples = map[string]string{
 	"[[schedule]] timeout": `"7s"`, "[[schedule]] retries": `7`, "[[schedule]] backoff": `["7s"]`,
 	"[[schedule]] max_crashes": `7`, "[[schedule]] expires": `"7s"`, "[[schedule]] priority": `7`,
 	"[[schedule]] unique_key": `"k"`, "[[schedule]] unique_for": `"7s"`, "[[schedule]] tags": `["t"]`,
+	"[[schedule]] at_most_once": `true`,
 }
 
 // Every key that counts without a restart is in what a reload gives to the running node, and

@@ -98,7 +98,7 @@ func runDoc(r cron.Run) admin.Run {
 
 // runDetail adds the details from the run's job. in is the job's queue.
 func runDetail(r cron.Run, j *queue.Job, in string) admin.RunDetail {
-	doc := admin.RunDetail{Run: runDoc(r), Attempts: j.Attempts, Reason: j.Reason, Output: j.Output}
+	doc := admin.RunDetail{Run: runDoc(r), Attempts: j.Attempts, Reason: j.Reason, Output: j.Output, CutOff: j.CutOff()}
 	if n := len(j.History); n > 0 {
 		doc.Node = j.History[n-1].Node
 	}

@@ -46,7 +46,7 @@ func schedules(cfg *config.Config) map[string]string {
 func jobOptions(s *config.Schedule) *command.Options {
 	o := &command.Options{
 		Timeout: s.Timeout, Backoff: s.Backoff, Expires: s.Expires,
-		UniqueKey: s.UniqueKey, UniqueFor: s.UniqueFor, Tags: s.Tags,
+		UniqueKey: s.UniqueKey, UniqueFor: s.UniqueFor, Tags: s.Tags, AtMostOnce: s.AtMostOnce,
 	}
 	if s.Backoff != nil && len(s.Backoff) == 0 { // no wait, as for a queue
 		o.Backoff = []time.Duration{0}
