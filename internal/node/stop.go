@@ -8,6 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"pogod/internal/children"
 	"pogod/internal/config"
 	"pogod/internal/datadir"
 )
@@ -43,6 +44,7 @@ func (n *node) drainWork(ctx context.Context) {
 		n.hosts.Stop(ctx)
 	}
 	n.web.close() // by now every waiting page has got a PHP host
+	n.awaitCleaners(ctx)
 
 	awaitHub() // its last webhooks are pushes
 	if n.queue != nil {
@@ -53,6 +55,44 @@ func (n *node) drainWork(ctx context.Context) {
 		n.link.Shutdown(answered)
 		cancel()
 	}
+}
+
+// cleanedWithin is how long cleaners may take after the processes that they wait for were killed.
+const cleanedWithin = 10 * time.Second
+
+// awaitCleaners waits for the processes that attempts have left with a cleaner, and kills them when ctx ends. Left
+// alone, both would be killed by the service manager or with the container, and nothing would be cleaned up.
+func (n *node) awaitCleaners(ctx context.Context) {
+	if n.hosts == nil || len(children.Cleaned()) == 0 {
+		return
+	}
+	n.log.Info("waiting for the background processes of runs")
+	if cleanersEnd(ctx) {
+		return
+	}
+
+	n.log.Warn("background processes of runs have outlasted shutdown_timeout, and are killed")
+	for attempt := range children.Cleaned() {
+		children.Kill(attempt.Host, attempt.Lease)
+	}
+	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanedWithin)
+	defer cancel()
+	if !cleanersEnd(last) {
+		n.log.Warn("a process that cleans up after a run has not ended", "within", cleanedWithin)
+	}
+}
+
+// cleanersEnd waits until there is no cleaner. It returns false if ctx ends first.
+func cleanersEnd(ctx context.Context) bool {
+	ticks := time.Tick(50 * time.Millisecond)
+	for len(children.Cleaned()) > 0 {
+		select {
+		case <-ticks:
+		case <-ctx.Done():
+			return false
+		}
+	}
+	return true
 }
 
 // endSession closes everything that proposes commands, and then the node's session.

@@ -4,8 +4,11 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel;
 
-use Illuminate\Console\Events\ScheduledTaskStarting;
 use Illuminate\Contracts\Console\Kernel;
+use Pogod\Laravel\Queue\Node;
+use Pogod\Laravel\Schedule\Tasks;
+use Pogod\Laravel\Schedule\Watch;
+use Pogod\Laravel\Schedule\WatchedMutex;
 use RuntimeException;
 use Symfony\Component\Console\Input\ArrayInput;
 use Symfony\Component\Console\Output\StreamOutput;
@@ -21,11 +24,23 @@ final class Scheduler
      */
     public static function run(string $basePath): void
     {
+        $_SERVER['argv'] = ['artisan', 'schedule:run']; // packages look there for the command that runs
+        $_SERVER['argc'] = 2;
+
+        if (getenv(Watch::CLEANER)) {
+            Console::boot($basePath);
+            WatchedMutex::releaseAbandoned();
+
+            return;
+        }
+
         frankenphp_handle_request(static function () use ($basePath): void {
+            self::exitIfRepeated();
             self::awaitSlot();
 
             $app = Console::boot($basePath);
-            $app['events']->listen(ScheduledTaskStarting::class, self::leaveSignalsAlone(...));
+            $app['events']->subscribe(new Tasks());
+            WatchedMutex::releaseAbandoned();
 
             $kernel = $app->make(Kernel::class);
             $input = new ArrayInput(['command' => 'schedule:run']);
@@ -38,20 +53,35 @@ final class Scheduler
         });
     }
 
+    /**
+     * Makes each run one "at most once", whatever pogod.toml says, and at any feature level: a run that was cut off
+     * may have done any of its tasks. A delivery that has certainly not begun is not counted as an attempt.
+     */
+    private static function exitIfRepeated(): void
+    {
+        $runs = array_filter(
+            iterator_to_array(Node::jobs($_SERVER['POGO_WORKER'], 'reserved'), false),
+            static fn (array $run): bool => $run['payload'] === $_SERVER['POGO_SCHEDULED_AT'],
+        );
+        if ($runs === []) {
+            throw new RuntimeException('The run was taken from this node before it began.');
+        }
+
+        foreach ($runs as $run) {
+            if ($first = $run['history'][0] ?? null) {
+                $what = $first['outcome'] === 'error' ? 'failed' : 'cut off';
+                echo ltrim("{$first['output']}\n"), "$what, and not repeated: {$first['reason']}\n";
+                exit(1);
+            }
+        }
+    }
+
     /** Laravel reads this machine's clock. While that is behind the cluster's, it shows the minute before. */
     private static function awaitSlot(): void
     {
         $early = strtotime($_SERVER['POGO_SCHEDULED_AT']) - microtime(true);
         if ($early > 0) {
             usleep((int) ceil(min($early, 60) * 1e6));
-        }
-    }
-
-    /** The signals of a PHP host are pogod's. */
-    private static function leaveSignalsAlone(ScheduledTaskStarting $event): void
-    {
-        if (isset($event->task->releaseOnTerminationSignals)) {
-            $event->task->releaseOnTerminationSignals = false;
         }
     }
 }

@@ -11,6 +11,12 @@ final class ConsoleKernel extends Kernel
 {
     protected function schedule(Schedule $schedule): void
     {
+        if (is_file(base_path('tasks.php'))) { // a test's own
+            require base_path('tasks.php');
+
+            return;
+        }
+
         $definedAt = hrtime(true);
 
         $schedule->call(fn () => Ledger::add('task', PHP_SAPI . " $definedAt"))->name('task')->withoutOverlapping();
