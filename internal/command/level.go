@@ -65,6 +65,7 @@ var levels = []Features{
 		Rules:         bits(FormatMarked, QueuesBounded, ReplacementTakesKey, FairTicks, LagsNoted),
 		Options:       span(11, 11),
 		QueueSettings: span(13, 13),
+		PeerFrames:    span(27, 27),
 		HubFields:     span(23, 23),
 	},
 }
