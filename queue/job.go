@@ -114,8 +114,13 @@ func byLease(a, b *Job) int { return cmp.Compare(a.Lease, b.Lease) }
 
 // The following methods are for reserved jobs. The job's own options override its queue's settings.
 
-func (j *Job) maxAttempts() uint64 { return j.limit(j.Options().MaxAttempts, j.queue.def.MaxAttempts) }
-func (j *Job) maxCrashes() uint64  { return j.limit(j.Options().MaxCrashes, j.queue.def.MaxCrashes) }
+func (j *Job) maxAttempts() uint64 {
+	return j.limit(j.Options().MaxAttempts, j.queue.def.MaxAttempts)
+}
+
+func (j *Job) maxCrashes() uint64 {
+	return j.limit(j.Options().MaxCrashes, j.queue.def.MaxCrashes)
+}
 
 func (j *Job) limit(own command.Optional, ofQueue uint64) uint64 {
 	if j.Options().AtMostOnce {
