@@ -22,8 +22,8 @@ func installed() programs.Set {
 	return found
 }
 
-// withGivenPHP turns the call of a node's launcher into "pogod php" with the files that it names. It leaves any other
-// command as it is.
+// withGivenPHP turns the call of a node's launcher into that of pogod-php, with the files that it names. It leaves any
+// other command as it is.
 func withGivenPHP(deps cli.Deps, args []string) (cli.Deps, []string) {
 	if len(args) < 4 || args[0] != programs.PHPWith {
 		return deps, args
@@ -31,7 +31,7 @@ func withGivenPHP(deps cli.Deps, args []string) (cli.Deps, []string) {
 
 	given := cli.CommandLine{Binary: args[1], Extension: args[2], Name: args[3]}
 	deps.HasPHP, deps.PHP = true, func() (cli.CommandLine, error) { return given, nil }
-	return deps, append([]string{"php"}, args[4:]...)
+	return deps, append([]string{programs.PHPPlain}, args[4:]...)
 }
 
 // commandLine finds php and pogo.so. A release has both in lib/ beside the binary; a

@@ -84,7 +84,7 @@ func (in *installation) works(t *testing.T) {
 
 	// A worker's child runs the installed programs, which other users can start too. Only the child prints.
 	ofWorker := ""
-	if exec.CommandContext(t.Context(), filepath.Join(in.dir, "pogod-php"), "-r", "").Run() == nil {
+	if exec.CommandContext(t.Context(), filepath.Join(in.current, "pogod-php"), "-r", "").Run() == nil {
 		ofWorker = "11"
 	}
 	for name, want := range map[string]string{"script": "111", "command": "111", "worker": ofWorker} {
@@ -260,7 +260,7 @@ func TestE2ELauncherOutlivesItsNode(t *testing.T) {
 	s := startSite(t, "")
 	s.stop()
 
-	s.bin = filepath.Join(s.dir, "pogod-php")
+	s.bin = filepath.Join(s.dir, "pogod-bin", "php")
 	cmd := s.command("-r", `echo pogo_queue('x');`, "--")
 	if code, out, errs := ran(t, cmd); code != 0 || out != "2" {
 		t.Errorf("%d %q %s", code, out, errs)

@@ -1,6 +1,7 @@
 package workers
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
@@ -54,7 +55,7 @@ func newParent(h *Hosts, name string, ini map[string]string, forks bool) *parent
 func (p *parent) fork(spec []byte, output *os.File, files []*os.File) (*os.Process, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if err := p.startLocked(); err != nil {
+	if err := p.startLocked(spec); err != nil {
 		return nil, err
 	}
 
@@ -91,8 +92,8 @@ func (p *parent) receive() (kind, text string, err error) {
 	return kind, text, nil
 }
 
-// startLocked starts the process, unless it runs. mu is held.
-func (p *parent) startLocked() error {
+// startLocked starts the process, unless it runs. spec is that of its first host. mu is held.
+func (p *parent) startLocked(spec []byte) error {
 	switch {
 	case p.failed != nil:
 		return p.failed
@@ -102,7 +103,7 @@ func (p *parent) startLocked() error {
 		return nil
 	}
 
-	if err := p.launchLocked(); err != nil {
+	if err := p.launchLocked(spec); err != nil {
 		p.failed = fmt.Errorf("start the parent of %s: %w", p.name, err)
 		if p.finished.Load() {
 			return p.failed
@@ -118,7 +119,7 @@ func (p *parent) startLocked() error {
 	return nil
 }
 
-func (p *parent) launchLocked() error {
+func (p *parent) launchLocked(spec []byte) error {
 	pair, err := unix.Socketpair(unix.AF_UNIX, unix.SOCK_SEQPACKET|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
 		return err
@@ -143,7 +144,10 @@ func (p *parent) launchLocked() error {
 		p.hosts.copyOutput("parent of "+p.name, said, r)
 	}()
 
-	env := link.StartPHP("parent", p.ini)
+	// A host keeps its parent's first environment in /proc. A php whose own was cleared finds the socket there.
+	var first link.HostSpec
+	_ = json.Unmarshal(spec, &first) // the host reports a specification that is not valid
+	env := append(link.StartPHP("parent", p.ini), "POGOD_SOCKET="+first.Socket)
 	process, err := p.hosts.starter.start([]string{p.hosts.cfg.Program}, env, w, []*os.File{theirs})
 	_ = w.Close()
 	if err != nil {

@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/config"
+	"pogod/internal/programs"
 )
 
 // Exit codes of Execute.
@@ -111,7 +112,9 @@ func Execute(d Deps, args []string) int {
 func (p *program) execute(ctx context.Context, args []string) int {
 	root := p.root()
 	var err error
-	if o, rest, ok := phpArgs(args); ok && !ownPHP(root, rest) {
+	if len(args) > 0 && args[0] == programs.PHPPlain {
+		err = p.becomePlainPHP(args[1:])
+	} else if o, rest, ok := phpArgs(args); ok && !ownPHP(root, rest) {
 		err = p.becomePHP(o, rest)
 	} else {
 		root.SetArgs(args)

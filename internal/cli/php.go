@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/config"
+	"pogod/internal/programs"
 )
 
 // CommandLine is the php command, and the files that connect it to this pogod.
@@ -86,25 +87,61 @@ const socketEnv = "POGOD_SOCKET"
 
 // becomePHP replaces this process by php. It returns only when that fails.
 func (p *program) becomePHP(o config.Options, args []string) error {
+	if _, err := p.PHP(); err != nil { // this matters more than a fault in the configuration
+		return err
+	}
+	if os.Getenv(socketEnv) != "" && o.File == "" && o.Data == "" {
+		return p.execPHP(args, nil)
+	}
+
+	c, err := loadPart(orDefault(o))
+	if err != nil {
+		return err
+	}
+	return p.execPHP(args, nodeEnv(c))
+}
+
+// becomePlainPHP is becomePHP for a caller that takes it for the php command. That caller may have cleared the
+// environment, or be a user who cannot read the configuration. PHP starts in any case.
+func (p *program) becomePlainPHP(args []string) error {
+	if os.Getenv(socketEnv) != "" {
+		return p.execPHP(args, nil)
+	}
+	if socket := programs.AncestorsVariable(socketEnv); socket != "" {
+		return p.execPHP(args, []string{socketEnv + "=" + socket})
+	}
+	if c, err := loadPart(orDefault(config.Options{})); err == nil {
+		return p.execPHP(args, nodeEnv(c))
+	}
+	return p.execPHP(args, nil) // a call of the extension says that no node is known
+}
+
+// nodeEnv returns the variables that connect PHP, and the php that it finds in PATH, to the node of a configuration.
+func nodeEnv(c *config.Config) []string {
+	env := []string{socketEnv + "=" + c.Node.Socket}
+	if _, err := os.Stat(c.Node.Socket); err != nil {
+		return env // the launcher of a node that has stopped may name programs that are gone
+	}
+	if path, err := (programs.Bin{Data: c.Node.DataDir, App: c.PHP.App}).FirstIn(os.Getenv("PATH")); err == nil {
+		env = append(env, "PATH="+path)
+	}
+	return env
+}
+
+// execPHP replaces this process by php. set overrides variables of the environment.
+func (p *program) execPHP(args, set []string) error {
 	php, err := p.PHP()
 	if err != nil {
 		return err
 	}
 
-	socket := os.Getenv(socketEnv)
-	if socket == "" || o.File != "" || o.Data != "" {
-		c, err := loadPart(orDefault(o))
-		if err != nil {
-			return err
-		}
-		socket = c.Node.Socket
-	}
-
 	name := cmp.Or(php.Name, php.Binary)
-	env := slices.DeleteFunc(os.Environ(), func(kv string) bool {
-		return strings.HasPrefix(kv, socketEnv+"=") || strings.HasPrefix(kv, "PHP_BINARY=")
-	})
-	env = append(env, socketEnv+"="+socket, "PHP_BINARY="+name)
+	env := os.Environ()
+	for _, variable := range append(set, "PHP_BINARY="+name) {
+		key, _, _ := strings.Cut(variable, "=")
+		env = slices.DeleteFunc(env, func(kv string) bool { return strings.HasPrefix(kv, key+"=") })
+		env = append(env, variable)
+	}
 
 	argv := append([]string{name, "-d", "extension=" + php.Extension}, args...)
 	if err := p.exec(php.Binary, argv, env); err != nil {

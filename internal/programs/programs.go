@@ -54,6 +54,11 @@ func (s *Set) Hold() (err error) {
 		s.StartedAs = path
 	}
 
+	// Through the same links, PHP_BINARY still exists when they lead to a new release and the old one is removed.
+	if linked := filepath.Join(filepath.Dir(s.StartedAs), filepath.Base(s.Launcher)); s.launches(linked) {
+		s.Launcher = linked
+	}
+
 	files := []*File{&s.Host, &s.Extension}
 	if filepath.Dir(s.PHP.Path) == filepath.Join(filepath.Dir(s.Pogod.Path), "lib") {
 		files = append(files, &s.PHP)
@@ -67,6 +72,12 @@ func (s *Set) Hold() (err error) {
 		}
 	}
 	return nil
+}
+
+// launches reports whether path is the launcher, and has this pogod beside it.
+func (s *Set) launches(path string) bool {
+	resolved, err := filepath.EvalSymlinks(path)
+	return err == nil && resolved == s.Launcher && s.Pogod.isAt(filepath.Join(filepath.Dir(path), "pogod"))
 }
 
 func hold(path string) (int, error) {

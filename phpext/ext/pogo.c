@@ -3,6 +3,7 @@
 /* The module: its settings, its life, its section of phpinfo(). */
 #include "pogo.h"
 
+#include <Zend/zend_constants.h>
 #include <ext/standard/info.h>
 #include <sys/un.h>
 
@@ -35,10 +36,22 @@ static PHP_GSHUTDOWN_FUNCTION(pogo) {
   pogo_link_free(&pogo_globals->link);
 }
 
+#ifdef POGO_STATIC
+/* A host is no php command, so PHP leaves the constant PHP_BINARY empty. The node names one in the variable. */
+static void name_php_binary(void) {
+  const char *path = getenv("PHP_BINARY");
+  zend_constant *c = zend_hash_str_find_ptr(EG(zend_constants), ZEND_STRL("PHP_BINARY"));
+  if (path && c) {
+    ZVAL_INTERNED_STR(&c->value, zend_string_init_interned(path, strlen(path), 1));
+  }
+}
+#endif
+
 static PHP_MINIT_FUNCTION(pogo) {
   REGISTER_INI_ENTRIES();
   pogo_worker_minit();
 #ifdef POGO_STATIC
+  name_php_binary();
   pogo_host_minit();
   pogo_web_minit();
 #endif
