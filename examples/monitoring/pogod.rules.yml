@@ -39,6 +39,13 @@ groups:
         annotations:
           summary: "Worker {{ $labels.worker }} at {{ $labels.instance }} does nothing"
           next: "pogod php status"
+      - alert: PogodQueueUnserved
+        expr: max by (queue) (pogod_cluster_queue_unserved) == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "No worker takes the jobs of {{ $labels.queue }}"
+          next: "pogod doctor"
       - alert: PogodQueueWaits
         expr: time() - max by (queue) (pogod_cluster_queue_oldest_pending_timestamp_seconds) > 900
           unless on (queue) max by (queue) (pogod_cluster_queue_paused) == 1

@@ -9,6 +9,7 @@ tests:
       - { series: 'pogod_raft_is_leader{job="pogod", instance="node1:8082"}', values: '0x2000' }
       - { series: 'pogod_member_up{job="pogod", instance="node1:8082", member="b"}', values: '0x2000' }
       - { series: 'pogod_worker_stalled{job="pogod", instance="node1:8082", worker="mail"}', values: '1x2000' }
+      - { series: 'pogod_cluster_queue_unserved{job="pogod", instance="node1:8082", queue="mail"}', values: '1x2000' }
       - series: 'pogod_cluster_queue_oldest_pending_timestamp_seconds{job="pogod", instance="node1:8082", queue="mail"}'
         values: '0x2000'
       - series:
@@ -60,6 +61,11 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="PogodWorkerStalled", alertstate="firing", severity="critical",
               job="pogod", instance="node1:8082", worker="mail"}'
+            value: 1
+      - expr: ALERTS{alertname="PogodQueueUnserved", alertstate="firing"}
+        eval_time: 3h
+        exp_samples:
+          - labels: 'ALERTS{alertname="PogodQueueUnserved", alertstate="firing", severity="critical", queue="mail"}'
             value: 1
       - expr: ALERTS{alertname="PogodQueueWaits", alertstate="firing"}
         eval_time: 3h

@@ -136,6 +136,8 @@ var (
 	queueRetried    = counter("cluster_queue_retried", "Failed jobs that were retried.", "queue")
 	queueErrors     = counter("cluster_queue_backend_errors",
 		"Calls that answered 5 because of a problem of the node.", "queue")
+	queueUnserved = gauge("cluster_queue_unserved",
+		"1 while the queue has ready jobs that no worker takes; absent otherwise. At most 1,000 series.", "queue")
 	queuesOmitted = gauge("cluster_queues_omitted",
 		"Queues that have no series here. Only the first 1,000 by name have series.")
 
@@ -224,6 +226,9 @@ func (c *collector) Collect(to chan<- prometheus.Metric) {
 	out.node(st)
 	out.cluster(st)
 	out.queues(st.Queues)
+	for _, name := range st.Unserved[:min(len(st.Unserved), maxQueueSeries)] {
+		out.put(queueUnserved, 1, name)
+	}
 	out.schedules(st.Schedules)
 	out.php(st)
 	out.storage(&st.Storage)

@@ -22,6 +22,7 @@ type Status struct {
 	Raft      Raft        `json:"raft"`
 	Clock     Clock       `json:"clock"`
 	Queues    []Queue     `json:"queues"`      // sorted by name
+	Unserved  []string    `json:"unserved"`    // the queues with ready jobs that no worker takes, sorted
 	Defined   Definitions `json:"definitions"` // of the queues
 	Workers   []Worker    `json:"workers"`     // in the order of the configuration
 	Times     []JobTimes  `json:"times"`       // of the jobs that ran on this node, sorted by worker
@@ -326,6 +327,7 @@ func (s Status) MarshalJSON() ([]byte, error) {
 	p.Raft.Members = list(p.Raft.Members)
 	p.Clock.Nodes = list(p.Clock.Nodes)
 	p.Queues = list(p.Queues)
+	p.Unserved = list(p.Unserved)
 	p.Times = list(p.Times)
 	p.Pools = list(p.Pools)
 	p.Schedules = list(p.Schedules)

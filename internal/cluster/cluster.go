@@ -89,6 +89,8 @@ type Services struct {
 	LowSpace func() bool
 	// Reload starts new PHP hosts, and returns when they have taken over.
 	Reload func(ctx context.Context) error
+	// Unwanted returns those of the queues from which this node takes no jobs. known is false while it starts.
+	Unwanted func(queues []string) (unwanted []string, known bool)
 }
 
 // Cluster is this node's port to the others. It implements raftfsm.Submitter.

@@ -295,6 +295,8 @@ func (c *Cluster) beginRequest(pc *peerConn, f frame, body *fields) func() (answ
 		return func() (answer, error) { return answer{}, c.admitHere(p) }
 	case opReload:
 		return func() (answer, error) { return answer{}, c.services.Reload(c.ctx) }
+	case opUnwanted:
+		return c.beginUnwanted(body)
 	case opTransfer:
 		node := string(body.bytes())
 		return func() (answer, error) { return answer{}, c.transferHere(node) }

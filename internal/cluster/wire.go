@@ -53,6 +53,7 @@ const (
 	opRemove      op = 24
 	opAdmitWorker op = 25 // as opAdmit
 	opReload      op = 26
+	opUnwanted    op = 27
 )
 
 // errMalformed is returned when bytes are not what this file writes.

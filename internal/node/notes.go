@@ -22,6 +22,7 @@ func (n *node) Notes() []string {
 	if stalled := n.stalled.Load(); stalled != nil {
 		all = append(all, mapped(*stalled, noteStalled)...)
 	}
+	all = append(all, noteUnserved(n.unserved.list()))
 	for _, c := range n.certificates() {
 		all = append(all, noteEnds(c, time.Now()))
 	}

@@ -57,6 +57,7 @@ type node struct {
 	queue     *queue.Client
 	cron      *cron.Client
 	runners   *workers.Runners
+	demand    *workers.Demand
 	times     *timed
 	tasks     *workers.Dispatch
 	hosts     *workers.Hosts
@@ -70,6 +71,7 @@ type node struct {
 	unwritable atomic.Pointer[string]   // why the last write to the failed disk did not work
 	stalled    atomic.Pointer[[]string] // workers that do nothing
 	validUntil sync.Map                 // by file, the time.Time at which its last valid certificate expires
+	unserved   unserved
 
 	life       context.Context
 	cancel     context.CancelFunc // ends life, and with it the calls in progress
@@ -222,6 +224,7 @@ func (n *node) start(ctx context.Context) (err error) {
 	// All are ended by life.
 	n.background.Go(func() { n.keepProposing(life) })
 	n.background.Go(func() { n.report(life) })
+	n.background.Go(func() { n.watchUnserved(life) })
 	n.proposer.StartProbe(life, &n.background)
 	n.background.Go(func() { n.reloads(life) })
 	return nil
@@ -348,7 +351,8 @@ func (n *node) startPHP(life context.Context) (err error) {
 		Clock: clock.System(), Log: n.log,
 	})
 
-	handler := api.New(life, n.queue, n.runners, n.tasks, n.hosts, func() bool { return n.Ready() == nil })
+	n.demand = workers.NewDemand(n.runners)
+	handler := api.New(life, n.queue, n.demand, n.tasks, n.hosts, func() bool { return n.Ready() == nil })
 	handler.QueueOrder = func() []string { return n.current.Load().Queue.Order }
 	n.queue.OnFail = n.runners.LogFailure
 	if n.hub != nil {

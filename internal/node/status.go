@@ -42,7 +42,7 @@ func (n *node) Status(ctx context.Context, o admin.StatusOptions) (*admin.Status
 	if err != nil {
 		return nil, err
 	}
-	doc.Queues = n.queueStatuses(all)
+	doc.Queues, doc.Unserved = n.queueStatuses(all), n.unserved.list()
 
 	if doc.Schedules, err = n.statusSchedules(); err != nil {
 		return nil, err

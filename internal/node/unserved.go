@@ -1,0 +1,176 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"pogod/internal/wake"
+	"pogod/raftfsm"
+	"pogod/workers"
+)
+
+// A queue is unserved if it has ready jobs, and no node takes jobs from it. Each node finds that out by itself, beside
+// the commit path: it reads the table of queues, and asks the other members only about those that it does not serve.
+// Whenever it cannot know, it keeps its last opinion.
+
+const (
+	// unservedAfter is longer than the pause between two calls of a script that polls: 3 s for queue:work.
+	unservedAfter = 5 * time.Second
+	// memberBackWithin is how long a member that cannot be reached may still be the one that takes the jobs.
+	memberBackWithin = time.Minute
+	// askMembersWithin bounds the questions of one check.
+	askMembersWithin = 10 * time.Second
+)
+
+// unserved is what the node knows about unserved queues.
+type unserved struct {
+	demand atomic.Pointer[workers.Demand] // nil until it knows enough to answer other members
+	names  atomic.Pointer[[]string]       // sorted; nil: none
+}
+
+func (u *unserved) list() []string {
+	if names := u.names.Load(); names != nil {
+		return *names
+	}
+	return nil
+}
+
+// unwanted implements cluster.Services.Unwanted.
+func (u *unserved) unwanted(queues []string) (_ []string, known bool) {
+	if d := u.demand.Load(); d != nil {
+		return d.Unwanted(queues), true
+	}
+	return nil, false
+}
+
+// watchUnserved looks for unserved queues until life ends.
+func (n *node) watchUnserved(life context.Context) {
+	var since suspects
+	for ticks := time.Tick(reportEvery); wake.Wait(life, ticks); {
+		n.demand.Refresh()
+		if n.leaving.Load() || n.proposer.Standing(n.group.FSM.Applied()) != raftfsm.Fresh {
+			continue
+		}
+		if n.unserved.demand.Load() == nil && n.expectFormerTakers() != nil {
+			continue
+		}
+
+		queues, certain := n.unwantedByAll(life, n.demand.Unwanted(n.group.FSM.Queues().Waiting()))
+		if !certain {
+			before := n.unserved.list()
+			queues = slices.DeleteFunc(queues, func(name string) bool { return !hasSorted(before, name) })
+		}
+		n.tellUnserved(since.lasting(queues, time.Now()))
+	}
+}
+
+// expectFormerTakers gives the scripts that took jobs before the node started time to come back. Only the counters
+// remember them.
+func (n *node) expectFormerTakers() error {
+	all, err := n.queue.Seen("")
+	if err != nil {
+		return err
+	}
+
+	var delivered []string
+	for _, q := range all {
+		if q.Counters.ReservedTotal > 0 {
+			delivered = append(delivered, q.Name)
+		}
+	}
+	n.demand.Expect(n.demand.Unwanted(delivered))
+	n.unserved.demand.Store(n.demand)
+	return nil
+}
+
+// unwantedByAll returns those of the queues that no other member wants. certain is false if a member has not answered.
+func (n *node) unwantedByAll(life context.Context, queues []string) (_ []string, certain bool) {
+	if n.cluster == nil || len(queues) == 0 {
+		return queues, true
+	}
+	ctx, cancel := context.WithTimeout(life, askMembersWithin)
+	defer cancel()
+
+	certain = true
+	for _, m := range n.cluster.Members() {
+		gone := !m.Up && min(time.Since(m.LastHeard), time.Since(n.started)) >= memberBackWithin
+		if m.Self || gone || len(queues) == 0 {
+			continue
+		}
+		if rest, err := n.cluster.Unwanted(ctx, m.ID, queues); err == nil {
+			queues = rest
+		} else {
+			certain = false
+		}
+	}
+	return queues, certain
+}
+
+// suspects says since when each queue was found unserved at every check.
+type suspects map[string]time.Time
+
+// lasting notes the queues of one check, and returns those that have been suspects for unservedAfter, sorted.
+func (s *suspects) lasting(queues []string, now time.Time) (names []string) {
+	before := *s
+	*s = make(suspects, len(queues))
+	for _, name := range queues {
+		since, known := before[name]
+		if !known {
+			since = now
+		}
+		if (*s)[name] = since; now.Sub(since) >= unservedAfter {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// tellUnserved publishes the unserved queues, and logs those that are new and those that are gone.
+func (n *node) tellUnserved(names []string) {
+	before := n.unserved.list()
+	n.unserved.names.Store(&names)
+
+	if fresh := withoutSorted(names, before); len(fresh) > 0 {
+		n.log.Warn(noteUnserved(fresh))
+	}
+	if over := withoutSorted(before, names); len(over) > 0 {
+		n.log.Info("jobs no longer wait without a worker", "queues", someNames(over))
+	}
+}
+
+func someNames(names []string) string {
+	if len(names) > maxNamed {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:maxNamed], ", "), len(names)-maxNamed)
+	}
+	return strings.Join(names, ", ")
+}
+
+func hasSorted(names []string, name string) bool {
+	_, found := slices.BinarySearch(names, name)
+	return found
+}
+
+func withoutSorted(names, others []string) []string {
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return hasSorted(others, name) })
+}
+
+// noteUnserved says which queues are unserved, and what to do. It returns "" if there are none.
+func noteUnserved(names []string) string {
+	if len(names) == 0 {
+		return ""
+	}
+
+	what := "queue "
+	if len(names) > 1 {
+		what = "queues "
+	}
+	quoted := mapped(names[:min(len(names), maxNamed)], func(name string) string { return fmt.Sprintf("%q", name) })
+	return fmt.Sprintf(`no worker takes the jobs of %s%s. In pogod.toml, add queues = [%s] to a [[worker]], `+
+		`or extend its list, and run "pogod config reload". If its processes run outside pogod, start them. `+
+		`If the jobs are meant to wait, use "pogod queue pause"`, what, someNames(names), strings.Join(quoted, ", "))
+}
