@@ -117,7 +117,7 @@ var some = func(_ context.Context, o StatusOptions) (*Status, error) {
 		Clock: Clock{Time: &at, Median: &at, AheadMS: 1500, Nodes: []NodeClock{
 			{Node: "n1", Self: true, Voter: true, OffsetMS: &offset, AgeMS: new(int64)}, {Node: "n2"},
 		}},
-		Defined: Definitions{Hash: "ab", Own: "cd", Differ: true},
+		Defined:  Definitions{Hash: "ab", Own: "cd", Differ: true},
 		Unserved: []string{"default"},
 		Queues: []Queue{
 			{Queue: "mail", Ready: true, Pending: 1, MaxPayloadBytes: 1 << 20, OldestPendingAt: &at},
