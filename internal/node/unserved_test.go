@@ -42,7 +42,9 @@ func TestManyUnservedQueuesAreOneLineOfTheLog(t *testing.T) {
 		n.tellUnserved(now)
 	}
 	lines := strings.Split(strings.TrimSpace(log.String()), "\n")
-	want := []string{"q00005 and 19994 more. In", "of queue q00000. In", `no longer wait without a worker" queues="q00001,`}
+	want := []string{
+		"q00005 and 19994 more. In", "of queue q00000. In", `no longer wait without a worker" queues="q00001,`,
+	}
 	if !slices.EqualFunc(lines, want, strings.Contains) {
 		t.Error(log.String())
 	}
