@@ -103,7 +103,7 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
     {
         foreach (collect(Node::status($queue))->where('failed', '>', 0)->pluck('queue') as $name) {
             foreach (Node::jobs($name, 'failed', $cursor) as $page => $job) {
-                $payload = json_decode($job['payload'], true);
+                $payload = json_decode(LateFailure::unmarked($job['payload']), true);
                 if (isset($payload['job']) || FailureNotice::is($payload)) {
                     $this->places[$job['id']] = [$name, $page];
 
@@ -169,14 +169,16 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
     /** queue:failed counts on the order of the fields. */
     private function record(array $job): object
     {
-        $laravelJob = new PogodJob(app(), $this->connection, ['id' => null, 'job' => $job['id']] + $job);
+        $payload = LateFailure::unmarked($job['payload']);
+        $delivery = ['id' => null, 'job' => $job['id']] + $job;
+        $laravelJob = new PogodJob(app(), $this->connection, compact('payload') + $delivery);
         $hasName = is_string($laravelJob->payload()['job'] ?? null); // a notice has none
 
         return (object) [
             'id' => $job['id'],
             'connection' => $this->connection,
             'queue' => $job['queue'],
-            'payload' => LateFailure::unmarked($job['payload']),
+            'payload' => $payload,
             'exception' => $hasName ? Reason::toText($job['reason'], $laravelJob) : $job['reason'],
             'failed_at' => date('Y-m-d H:i:s', strtotime($job['ended_at'])),
         ];

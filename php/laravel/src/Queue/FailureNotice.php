@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Illuminate\Queue\Events\JobProcessing;
+use Illuminate\Support\Str;
 use RuntimeException;
 
 /**
@@ -21,10 +22,16 @@ final class FailureNotice
         return isset($payload['id'], $payload['queue'], $payload['reason'], $payload['failed_at']);
     }
 
+    /** The node also sends notices of the jobs that Laravel has failed. */
+    public static function isNews(array $notice): bool
+    {
+        return !Reason::isLaravels($notice['reason']);
+    }
+
     /** The job that a notice tells of. Null if Laravel has called its failed() already, or it is not Laravel's. */
     public static function jobOf(PogodJob $carrier, array $notice): ?NoticedJob
     {
-        if (Reason::isLaravels($notice['reason'])) {
+        if (!self::isNews($notice)) {
             return null;
         }
 
@@ -36,7 +43,19 @@ final class FailureNotice
         return new NoticedJob($carrier, ['payload' => $payload] + $notice);
     }
 
-    /** Does a stored job whose payload names this method, and has the notice as its data. */
+    /** The payload of a job that calls handle(). */
+    public static function asJob(array $notice): string
+    {
+        return json_encode([
+            'uuid' => (string) Str::uuid(),
+            'displayName' => self::class,
+            'job' => self::class . '@handle',
+            'maxTries' => 3,
+            'data' => $notice + ['commandName' => self::class], // which listeners expect of every job
+        ], JSON_THROW_ON_ERROR);
+    }
+
+    /** Does a stored job whose payload is that of asJob(). */
     public function handle(PogodJob $carrier, array $notice): void
     {
         if ($job = self::jobOf($carrier, $notice)) {

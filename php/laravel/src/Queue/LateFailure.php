@@ -17,14 +17,18 @@ final class LateFailure
 {
     private const KEY = 'pogodFailure';
 
+    /** Ends the copy, and hides what to run from a worker whose package does not know such copies. */
+    private const END = ',"job":null}';
+
     /** Seconds for which a released job's next failure looks for the record of this one. */
     private const REMEMBER_FOR = 7 * 24 * 3600;
 
     /** @throws \Pogod\Laravel\PogodException if the queue does not take the copy */
     public static function record(PogodJob $job, string $reason): void
     {
-        $copy = self::mark($reason) . substr(ltrim($job->getRawBody()), 1);
-        $answer = pogo_queue_push_with($job->getQueue(), $copy, ['priority' => 9] + Options::of($copy));
+        $payload = trim($job->getRawBody());
+        $copy = self::mark($reason) . substr($payload, 1, -1) . self::END;
+        $answer = pogo_queue_push_with($job->getQueue(), $copy, ['priority' => 9] + Options::of($payload));
 
         Node::expect("record the failure of job {$job->getJobId()}", $answer);
 
@@ -77,8 +81,11 @@ final class LateFailure
     public static function unmarked(string $payload): string
     {
         $reason = self::reasonIn($payload);
+        if ($reason === null) {
+            return $payload;
+        }
 
-        return $reason === null ? $payload : '{' . substr($payload, strlen(self::mark($reason)));
+        return '{' . substr($payload, strlen(self::mark($reason)), -strlen(self::END)) . '}';
     }
 
     private static function reasonIn(string $payload): ?string
