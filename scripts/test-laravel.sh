@@ -6,6 +6,7 @@
 #   scripts/test-laravel.sh bench 5                 five rounds; needs redis-server and php-redis
 #
 # PUSHER_SDK may name the src/ directory of pusher/pusher-php-server, which Debian does not have.
+# OCTANE may name the directory of laravel/octane, which it does not have either.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/progress.sh
