@@ -1,0 +1,50 @@
+<?php
+
+declare(strict_types=1);
+
+namespace App\Compare;
+
+/**
+ * What must differ between queue:work and pogod. Each value is the first cell of a row in docs/laravel.md.
+ *
+ * In the patterns, "-" marks a line that only queue:work's record has, "+" one that only pogod's has, and * any text.
+ */
+enum Difference: string
+{
+    case Php = 'PHP';
+    case Transaction = 'a transaction that a job leaves open';
+    case User = 'the user that a job has logged in';
+    case WaitAfterCrash = 'the wait after a crash or a time-out';
+    case MaxCrashes = 'a job with `retryUntil()` or without `$tries` that keeps crashing';
+    case EndInFailed = 'PHP ends during `failed()`';
+    case RecordAfterDelete = 'a job fails after `delete()`, or by `markAsFailed()`';
+    case BulkEvents = '`JobQueueing` and `JobQueued` in `bulk()` and batches';
+    case LockAfterRollback = 'a rollback drops a unique `afterCommit` job';
+
+    /** @return list<string> the lines that a scenario with this difference must have */
+    public function always(): array
+    {
+        return match ($this) {
+            self::Php => ['- PHP: cli, can fork', '+ PHP: frankenphp, cannot fork'],
+            self::Transaction => ['- next job sees transactions: 1', '+ log error: * left a transaction open *'],
+            self::User => ['- next job sees user: 7'],
+            self::WaitAfterCrash => ['- ran a#2', '+ a job waits 10 minutes'],
+            self::MaxCrashes => ['- ran a#4', '+ failed() a MaxAttemptsExceededException(*', '+ failed record a *'],
+            self::EndInFailed => ['+ failed() a MaxAttemptsExceededException(*', '+ failed record a *'],
+            self::RecordAfterDelete => ['+ failed record a *'],
+            self::BulkEvents => ['+ JobQueueing *', '+ JobQueued *'],
+            self::LockAfterRollback => ['- lock: *laravel_unique_job*'],
+        };
+    }
+
+    /** @return list<string> the lines that may come with those: the events of an attempt that only one side makes */
+    public function sometimes(): array
+    {
+        return match ($this) {
+            self::WaitAfterCrash => ['- Job* a#2*', '- Looping', '- JobPopping'],
+            self::MaxCrashes => ['- Job* a#4*', '+ Job* a#*', '+ log error: a *'],
+            self::EndInFailed => ['+ Job* a#2*', '+ log error: a *', '+ Looping', '+ JobPopping'],
+            default => [],
+        };
+    }
+}
