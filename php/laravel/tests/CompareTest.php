@@ -97,6 +97,7 @@ final class CompareTest extends TestCase
         $project = self::application();
         $project->replace('pogod.toml', '"default"]', substr(json_encode(self::QUEUES), 1));
         $project->replace('pogod.toml', 'processes = 4', 'processes = 1');
+        $project->replace('pogod.toml', "[queue]\n", "[php]\nkill_grace = \"4s\"\n\n[queue]\n");
 
         return self::start($project, 'env QUEUE_SLEEP=0.02 pogod serve');
     }

@@ -15,9 +15,11 @@ enum Difference: string
     case Transaction = 'a transaction that a job leaves open';
     case User = 'the user that a job has logged in';
     case WaitAfterCrash = 'the wait after a crash or a time-out';
+    case Stuck = 'a job is stuck in one call at its time-out';
     case MaxCrashes = 'a job with `retryUntil()` or without `$tries` that keeps crashing';
     case EndInFailed = 'PHP ends during `failed()`';
     case RecordAfterDelete = 'a job fails after `delete()`, or by `markAsFailed()`';
+    case Limits = 'a payload over `max_payload_bytes`, or a queue with a space or `/` in its name';
     case BulkEvents = '`JobQueueing` and `JobQueued` in `bulk()` and batches';
     case LockAfterRollback = 'a rollback drops a unique `afterCommit` job';
 
@@ -29,9 +31,11 @@ enum Difference: string
             self::Transaction => ['- next job sees transactions: 1', '+ log error: * left a transaction open *'],
             self::User => ['- next job sees user: 7'],
             self::WaitAfterCrash => ['- ran a#2', '+ a job waits 10 minutes'],
+            self::Stuck => ['- JobTimedOut a#1', '- WorkerStopping 1*'],
             self::MaxCrashes => ['- ran a#4', '+ failed() a MaxAttemptsExceededException(*', '+ failed record a *'],
             self::EndInFailed => ['+ failed() a MaxAttemptsExceededException(*', '+ failed record a *'],
             self::RecordAfterDelete => ['+ failed record a *'],
+            self::Limits => ['- JobQueued a', '- stored: 1', '+ refused'],
             self::BulkEvents => ['+ JobQueueing *', '+ JobQueued *'],
             self::LockAfterRollback => ['- lock: *laravel_unique_job*'],
         };
@@ -42,7 +46,7 @@ enum Difference: string
     {
         return match ($this) {
             self::WaitAfterCrash => ['- Job* a#2*', '- Looping', '- JobPopping'],
-            self::MaxCrashes => ['- Job* a#4*', '+ Job* a#*', '+ log error: a *'],
+            self::MaxCrashes => ['- Job* a#4*', '+ Job* a#4*', '+ log error: a *'],
             self::EndInFailed => ['+ Job* a#2*', '+ log error: a *', '+ Looping', '+ JobPopping'],
             default => [],
         };

@@ -10,7 +10,7 @@ use Closure;
 final class Scenario
 {
     /**
-     * @param Closure $play pushes jobs while the worker waits. The worker does them at each `yield`, or else at the end.
+     * @param Closure $play pushes jobs while the worker waits. It does them at each `yield`, or else at the end.
      *     A closure for a job must be the first on its line: Laravel finds its code by the line.
      * @param list<string> $shows lines that both records have in this order, with * for any text
      * @param list<Difference> $differs what may differ between the records, and must

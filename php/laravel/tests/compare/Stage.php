@@ -151,12 +151,13 @@ final class Stage
             Record::value('lock', $key);
         }
 
-        // Of the exception's text: each class and message, without the files and traces, which name the worker.
+        // Of the exception's text: each class and message. Left out are the files and traces, which name the worker,
+        // and the cause that a node writes in place of a trace.
         $failed = collect(app('queue.failer')->all())->map(function (object $job) {
-            preg_match_all('~(?:\A|\n\nNext )(.*?)(?: in (?:/|laravel-serializable)|\z)~s', $job->exception, $heads);
+            preg_match_all('~(?:\A|\n\nNext )(.*?)(?: in /| in laravel-serial|\npogod: |\z)~s', $job->exception, $all);
             $name = json_decode($job->payload)->displayName;
 
-            return "failed record $name on $job->queue: " . implode(', then ', $heads[1]);
+            return "failed record $name on $job->queue: " . implode(', then ', $all[1]);
         });
         $failed->sort()->each(fn (string $line) => Record::add($line));
     }

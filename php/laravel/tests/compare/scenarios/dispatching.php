@@ -13,6 +13,7 @@ use Illuminate\Support\Facades\Artisan;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
+use Pogod\Laravel\PogodException;
 use RuntimeException;
 use Throwable;
 
@@ -24,6 +25,14 @@ $rollBackUnique = function () {
     dispatch(new Unique('a'))->afterCommit();
     DB::rollBack();
     dispatch(new Task('b'));
+};
+$pushAndClear = fn (string $queue, int $bytes) => function () use ($queue, $bytes) {
+    try {
+        Queue::push(new Task('a', with: str_repeat('x', $bytes)), queue: $queue);
+        Record::value('stored', Queue::clear($queue));
+    } catch (PogodException) {
+        Record::add('refused');
+    }
 };
 
 return [
@@ -176,6 +185,16 @@ return [
             Record::value('failed jobs', app('queue.failer')->count());
         },
         ['JobFailed a#1 *', 'failed jobs: 0'],
+    ),
+    'a space in the name of a queue' => new Scenario(
+        $pushAndClear('night shift', 0),
+        ['JobQueueing a'],
+        differs: [Difference::Limits],
+    ),
+    'a payload of 2 MiB' => new Scenario(
+        $pushAndClear('default', 2 << 20),
+        ['JobQueueing a'],
+        differs: [Difference::Limits],
     ),
     'size and clear' => new Scenario(
         function () {

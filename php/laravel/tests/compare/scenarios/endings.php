@@ -195,6 +195,20 @@ return [
         fn () => dispatch(new Task('a', 'throw, hang', tries: 5, maxExceptions: 2, timeout: Task::TIMEOUT)),
         ['ran a#2', 'failed() a TimeoutExceededException(*', 'failed record a *'],
     ),
+    'stuck at a time-out' => new Scenario(
+        function () {
+            dispatch(new Task('a', function (Task $job) {
+                // queue:work would wait for ever, so there the call returns soon after the time-out.
+                $sockets = stream_socket_pair(STREAM_PF_UNIX, STREAM_SOCK_STREAM, 0);
+                stream_set_timeout($sockets[0], config('queue.default') === 'pogod' ? 600 : Task::TIMEOUT + 1);
+                if ($job->attempts() === 1) {
+                    fread($sockets[0], 1);
+                }
+            }, tries: 2, timeout: Task::TIMEOUT));
+        },
+        ['ran a#1', 'boot', 'JobProcessed a#2 deleted'],
+        differs: [Difference::Stuck],
+    ),
     'the service is killed' => new Scenario(
         fn () => dispatch(new Task('a', 'kill hang, work', tries: 2)),
         ['ran a#1', 'boot', 'JobProcessed a#2 deleted'],

@@ -118,7 +118,11 @@ return [
     ),
     'PHP_SAPI and pcntl_fork' => new Scenario(
         $before(new Task('b'), function () {
-            Record::value('PHP', PHP_SAPI . (function_exists('pcntl_fork') ? ', can fork' : ', cannot fork'));
+            $child = function_exists('pcntl_fork') ? @pcntl_fork() : -1;
+            if ($child === 0) {
+                posix_kill(getmypid(), 9);
+            }
+            Record::value('PHP', PHP_SAPI . ($child > 0 ? ', can fork' : ', cannot fork'));
         }),
         ['ran b#1'],
         differs: [Difference::Php],
