@@ -20,6 +20,7 @@ enum Difference: string
     case EndInFailed = 'PHP ends during `failed()`';
     case RecordAfterDelete = 'a job fails after `delete()`, or by `markAsFailed()`';
     case Limits = 'a payload over `max_payload_bytes`, or a queue with a space or `/` in its name';
+    case TimedPause = '`Queue::pauseFor()` and `queue:pause --all`';
     case BulkEvents = '`JobQueueing` and `JobQueued` in `bulk()` and batches';
     case LockAfterRollback = 'a rollback drops a unique `afterCommit` job';
 
@@ -36,6 +37,7 @@ enum Difference: string
             self::EndInFailed => ['+ failed() a MaxAttemptsExceededException(*', '+ failed record a *'],
             self::RecordAfterDelete => ['+ failed record a *'],
             self::Limits => ['- JobQueued a', '- stored: 1', '+ refused'],
+            self::TimedPause => ['- same id: true', '+ same id: false'],
             self::BulkEvents => ['+ JobQueueing *', '+ JobQueued *'],
             self::LockAfterRollback => ['- lock: *laravel_unique_job*'],
         };

@@ -11,6 +11,8 @@ use Illuminate\Contracts\Queue\Job;
 use Illuminate\Database\Events\ConnectionEstablished;
 use Illuminate\Database\Events\TransactionBeginning;
 use Illuminate\Log\Events\MessageLogged;
+use Illuminate\Queue\Events\Looping;
+use Illuminate\Queue\Events\WorkerStarting;
 use Illuminate\Queue\Events\WorkerStopping;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\RateLimiter;
@@ -19,6 +21,9 @@ use Illuminate\Support\ServiceProvider;
 /** The application of the comparison. It is the same on both sides, but for QUEUE_CONNECTION. */
 final class Provider extends ServiceProvider
 {
+    /** @var resource|null a file that the worker keeps locked until it ends */
+    private static mixed $turn = null;
+
     public function register(): void
     {
         $sqlite = fn (string $name) => ['driver' => 'sqlite', 'database' => storage_path("$name.sqlite")];
@@ -55,14 +60,24 @@ final class Provider extends ServiceProvider
     public function boot(): void
     {
         $this->prepareSqlite();
+        $this->recordBoot();
         $this->recordEvents();
 
         Tenancy\Staying::listen();
         Tenancy\Returning::listen();
         Event::listen('order.shipped', Jobs\Listener::class);
         RateLimiter::for('hourly', fn () => Limit::perHour(1));
+    }
 
-        Record::add('boot');
+    /** In a reload the new worker starts beside the old one. Here it waits, so that their lines do not mix. */
+    private function recordBoot(): void
+    {
+        Event::listen([WorkerStarting::class, Looping::class], function () {
+            if (self::$turn === null) {
+                flock(self::$turn = fopen(storage_path('turn'), 'ce'), LOCK_EX);
+                Record::add('boot');
+            }
+        });
     }
 
     private function prepareSqlite(): void

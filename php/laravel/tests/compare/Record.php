@@ -33,7 +33,7 @@ final class Record
 
         // How often a worker looks for a job in vain depends on time, so rounds that follow each other count as one.
         $text = str_replace("WorkerIdle\0", '', implode("\0", [...$lines, '']));
-        $text = preg_replace('/(Looping\x00JobPopping\x00)\1+/', '$1', $text);
+        $text = preg_replace('/(Looping\x00JobPopping\x00)\1*(WorkerQueue\w+\x00)?\1*/', '$1$2', $text);
 
         return explode("\0", str_replace(base_path(), '', $text), -1);
     }

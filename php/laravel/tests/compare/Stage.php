@@ -6,7 +6,6 @@ namespace App\Compare;
 
 use App\Compare\Jobs\Gate;
 use Generator;
-use Illuminate\Support\Arr;
 use Illuminate\Support\Facades\Artisan;
 use Illuminate\Support\Facades\DB;
 use Pogod\Laravel\PogodException;
@@ -64,7 +63,7 @@ final class Stage
     {
         $this->await("a job has printed $text", function () use ($text, &$output) {
             $jobs = self::isPogod() ? iterator_to_array(Node::jobs('default', 'completed'), false) : [];
-            $output = file_get_contents(storage_path('logs/supervised.log')) . implode(Arr::flatten($jobs));
+            $output = file_get_contents(storage_path('logs/supervised.log')) . implode(array_column($jobs, 'output'));
 
             return str_contains($output, $text);
         });

@@ -92,6 +92,7 @@ class Task implements ShouldQueue
                 'hang' => sleep(600),
                 'spin' => self::spin(600),
                 'resume' => app('queue')->resume(config('queue.default'), 'high'),
+                'compare-id' => Record::value('same id', $this->job->getJobId() == cache('id')),
                 'stop' => self::signalService(15),
                 'kill' => self::signalService(9),
             };

@@ -146,6 +146,18 @@ return [
         ['WorkerQueuePaused', 'ran c#1', 'WorkerQueueResumed', 'ran urgent#1'],
         needs: WorkerQueuePaused::class,
     ),
+    'a queue that is paused for a time' => new Scenario(
+        function () {
+            dispatch(new Task('a', function () {
+                Queue::pauseFor(config('queue.default'), 'high', 600);
+                cache()->put('id', Queue::pushOn('high', new Task('urgent', 'compare-id')), 600);
+                dispatch(new Task('b', 'resume'));
+            }));
+        },
+        ['WorkerQueuePaused', 'ran b#1', 'WorkerQueueResumed', 'ran urgent#1'],
+        differs: [Difference::TimedPause],
+        needs: WorkerQueuePaused::class,
+    ),
     'defer()' => new Scenario(
         $before(new Task('b'), function () {
             app(DeferredCallbackCollection::class)[] = new DeferredCallback(fn () => Record::add('deferred'));
