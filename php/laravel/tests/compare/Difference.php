@@ -20,7 +20,7 @@ enum Difference: string
     case EndInFailed = 'PHP ends during `failed()`';
     case RecordAfterDelete = 'a job fails after `delete()`, or by `markAsFailed()`';
     case Limits = 'a payload over `max_payload_bytes`, or a queue with a space or `/` in its name';
-    case TimedPause = '`Queue::pauseFor()` and `queue:pause --all`';
+    case TimedPause = '`Queue::pauseFor()` for one of several queues';
     case BulkEvents = '`JobQueueing` and `JobQueued` in `bulk()` and batches';
     case LockAfterRollback = 'a rollback drops a unique `afterCommit` job';
 
