@@ -63,6 +63,7 @@ type place struct {
 func (h *Hosts) newGenerationLocked(sets []Set, fork bool) *generation {
 	g := &generation{parents: map[string]*parent{}, lost: map[*parent]bool{}}
 	h.generations++
+	asked := new(bool)
 	for _, s := range sets {
 		if s.Spec.Web == nil {
 			s.Spec = resolved(s.Spec)
@@ -71,7 +72,7 @@ func (h *Hosts) newGenerationLocked(sets []Set, fork bool) *generation {
 			s.Spec.Pages.Generation = h.generations // it is a copy
 		}
 		if s.Spec.Job != nil {
-			s.revision = &revision{}
+			s.revision = &revision{asked: asked}
 		}
 		g.sets = append(g.sets, s)
 	}

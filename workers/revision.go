@@ -17,6 +17,7 @@ type revision struct {
 	first    string
 	known    bool
 	outdated bool
+	asked    *bool // shared by the sets of a generation: one of them is outdated
 }
 
 // Revision notes the revision that a process sees, and reports whether its code is still current. A process that is
@@ -34,6 +35,7 @@ func (h *Hosts) Revision(pid int, seen string) (current bool) {
 		r.first, r.known = seen, true
 	}
 	if r.outdated = r.outdated || seen != r.first; r.outdated {
+		*r.asked = true
 		wake.Signal(h.revised)
 	}
 	return !r.outdated
@@ -51,9 +53,9 @@ func (h *Hosts) Outdated() bool {
 	})
 }
 
-// hearsOf reports whether the host's script is told at once that op dismisses it. A script that has asked for its
-// reload is not: its running job is to end undisturbed. Hosts.mu is held.
+// hearsOf reports whether the host's script is told at once that op dismisses it. In a reload that a script has
+// asked for, none is: running jobs are to end undisturbed. Hosts.mu is held.
 func (x *host) hearsOf(op link.Op) bool {
 	r := x.place.set.revision
-	return r != nil && (op == link.Drain || op == link.Retire && !r.outdated)
+	return r != nil && (op == link.Drain || op == link.Retire && !*r.asked)
 }

@@ -54,7 +54,9 @@ final class RestartSignal
 
     private function tell(): void
     {
-        if ($this->seen !== null && $this->seen !== $this->told) {
+        // A time that vanishes only ends the script: a job may have left the cache with a tenant's prefix.
+        $vanished = $this->seen === '' && $this->told !== null;
+        if ($this->seen !== null && $this->seen !== $this->told && !$vanished) {
             $this->told = $this->seen;
             $this->outdated = !pogo_worker_revision($this->seen);
         }
