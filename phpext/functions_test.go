@@ -46,6 +46,10 @@ pogo_queue_delete(string $queue, string $jobId): int
 pogo_queue_clear(string $queue): string
 pogo_queue_pause(string $queue): string
 pogo_queue_resume(string $queue): string
+pogo_worker_wait(float $seconds): string
+pogo_worker_sleep(float $seconds): bool
+pogo_worker_revision(string $revision): bool
+pogo_worker_on_signal(callable $handler): void
 pogo_websocket_publish(string $appId, string $channel, string $event, string $data): int
 pogo_websocket_broadcast_multi(string $appId, string $channels, string $event, string $data): int
 pogo_websocket_publish_with(string $appId, array $channels, string $event, string $data, array $options): int

@@ -77,7 +77,7 @@ func endedEarly(script string) error {
 	if why := ext.EndReason(); why != "" {
 		return fmt.Errorf("the script %s ended before it asked for a job: %s", script, why)
 	}
-	return fmt.Errorf("the script %s ended before it asked for a job", script)
+	return fmt.Errorf("the script %s ended before it asked for a job; the log has what it printed", script)
 }
 
 // overdue returns a channel that is closed when the script was told to leave, and then had nothing

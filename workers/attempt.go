@@ -41,6 +41,9 @@ type attempt struct {
 	stuck       clock.Timer   // after an interrupt: kills its process if it has not ended
 	settled     time.Time     // when its handler began to settle it; zero: not yet
 	interrupted *interruption // nil until the node decides to interrupt it
+	offered     bool          // its script has not accepted it, so it has certainly not begun (wait.go)
+	withdraw    clock.Timer   // takes an offer back
+	withdrawn   bool          // the offer can no longer be accepted
 	counted     bool          // against the limits of held jobs (held.go)
 }
 
@@ -97,6 +100,7 @@ func (rs *Runners) begin(r *runner, d queue.Delivery) *attempt {
 	a := &attempt{delivery: d, runner: r}
 	r.waiting, r.running = false, a
 	r.jobs++
+	rs.offerLocked(a)
 	rs.attempts[d.Lease] = a
 	delete(rs.pending, d.Lease)
 	rs.handled[d.Lease] = struct{}{}
@@ -121,6 +125,9 @@ func (rs *Runners) deliver(a *attempt) {
 		// The message will never fit, so the attempt counts. If the job were given back,
 		// it would be delivered again at once, without end.
 		rs.jobLog(&a.delivery).Error("a job cannot be delivered", "error", err)
+		rs.mu.Lock()
+		a.offered = false
+		rs.mu.Unlock()
 		rs.later(func() {
 			rs.finish(a, command.Broke, err.Error())
 			if a.runner.reserver != nil {
@@ -190,13 +197,16 @@ func (rs *Runners) finish(a *attempt, cause command.Cause, reason string) (relea
 	if a.runner.reserver != nil {
 		delete(a.runner.reserver.held, a.delivery.Lease)
 	}
-	for _, timer := range []clock.Timer{a.timer, a.stuck} {
+	for _, timer := range []clock.Timer{a.timer, a.stuck, a.withdraw} {
 		if timer != nil {
 			timer.Stop()
 		}
 	}
 
-	if a.interrupted != nil && cause != command.Unstarted {
+	if a.offered || cause == command.Unstarted {
+		cause, reason = command.Unstarted, ""
+		a.runner.jobs--
+	} else if a.interrupted != nil {
 		cause, reason = a.interrupted.cause, a.interrupted.reason
 	}
 	rs.mu.Unlock()

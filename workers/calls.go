@@ -35,14 +35,10 @@ func (rs *Runners) ask(c *link.Conn, worker string, limit *waitLimit, unstarted 
 	r.limit.stop()
 	r.limit = limit
 	last := r.running
-	declined := last != nil && last.delivery.Lease == unstarted
-	if declined {
-		r.jobs--
-	}
 	rs.mu.Unlock()
 
 	rs.releaseHeld(c, "the attempt that reserved it has ended")
-	if declined {
+	if last != nil && last.delivery.Lease == unstarted {
 		rs.finish(last, command.Unstarted, "")
 	} else if last != nil {
 		rs.finish(last, command.Unsettled, "the handler in "+script+" ended without ack, release or fail")

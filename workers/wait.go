@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"pogod/internal/clock"
+	"pogod/internal/command"
 	"pogod/internal/link"
 )
 
@@ -21,6 +22,46 @@ type waitLimit struct {
 // unstarted is the lease of the runner's last delivery if the script gives that back, and otherwise 0.
 func (rs *Runners) Wait(c *link.Conn, worker string, wait time.Duration, take bool, unstarted uint64) error {
 	return rs.ask(c, worker, &waitLimit{wait: wait, take: take}, unstarted)
+}
+
+// offerLasts is how long a script may take to accept an offer. It is much shorter than the shortest lease.
+const offerLasts = time.Second
+
+// offerLocked makes an offer of an attempt that ends a runner's wait. The script has work of its own to do first, and
+// if it hangs or dies in that, the job must not pay for it. mu is held.
+func (rs *Runners) offerLocked(a *attempt) {
+	if l := a.runner.limit; l != nil && l.wait > 0 {
+		a.offered = true
+		a.withdraw = rs.cfg.Clock.AfterFunc(offerLasts, func() { rs.withdraw(a) })
+	}
+}
+
+// withdraw gives the job of an offer back, unless its script has accepted it.
+func (rs *Runners) withdraw(a *attempt) {
+	rs.mu.Lock()
+	open := a.offered
+	a.withdrawn = open
+	rs.mu.Unlock()
+
+	if open {
+		rs.finish(a, command.Unstarted, "")
+	}
+}
+
+// Accept is a runner's call before it starts an offer. The answer is 1 if it may, and otherwise 0.
+func (rs *Runners) Accept(c *link.Conn, lease uint64) error {
+	rs.mu.Lock()
+	a := rs.attempts[lease]
+	may := a != nil && a.runner.conn == c && !a.withdrawn && a.interrupted == nil
+	if may {
+		a.offered = false
+	}
+	rs.mu.Unlock()
+
+	if may {
+		return c.Answer(1, nil)
+	}
+	return c.Answer(0, nil)
 }
 
 // wantsJob reports whether the runner waits for a job. Runners.mu is held.

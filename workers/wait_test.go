@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"pogod/internal/command"
 	"pogod/internal/link"
 )
 
@@ -46,4 +47,38 @@ func TestWaitOfZeroDoesNotWaitForAPausedQueue(t *testing.T) {
 	if a := get(t, b.runner("mail").wait(0, 1)); a.code != 1 || a.msg != "" {
 		t.Errorf("%+v", a)
 	}
+}
+
+func TestOfferCostsNoAttemptUntilItIsAccepted(t *testing.T) {
+	t.Parallel()
+	offer := func() (*bench, *caller, uint64) {
+		b := newBench(t)
+		k := b.runner("mail")
+		waiting := k.wait(time.Minute, 1)
+		b.state.await(t, "a credit", func() bool { return b.state.free("mail") == 1 })
+		d := b.state.reserve(job("mail", "q", "x"))
+		get(t, waiting)
+		return b, k, d.Lease
+	}
+	accept := func(k *caller, lease uint64, want int32) {
+		t.Helper()
+		if code, _, err := k.c.Call(link.Request(nil, link.Accept).Int(int64(lease))); code != want || err != nil {
+			t.Errorf("Accept answered %d %v, want %d", code, err, want)
+		}
+	}
+
+	b, k, lease := offer()
+	b.clock.Advance(offerLasts)
+	b.onlyEnd(lease, command.Unstarted, "")
+	accept(k, lease, 0)
+
+	b, k, lease = offer()
+	k.c.Close()
+	b.onlyEnd(lease, command.Unstarted, "")
+
+	b, k, lease = offer()
+	accept(k, lease, 1)
+	b.clock.Advance(offerLasts)
+	k.ended(lease, "a fatal error")
+	b.onlyEnd(lease, command.Broke, "a fatal error")
 }

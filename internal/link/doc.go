@@ -59,6 +59,7 @@
 //	Next          worker                     1 and a delivery, or 0: leave the loop
 //	Wait          worker, wait, take, lease   as Next, or 1 and nothing after wait, in ms; take 0: no
 //	                                         job may come; lease: a delivery that was not started, or 0
+//	Accept        lease                      1, or 0: the node has taken back what a Wait above 0 brought
 //	Revision      revision                   1, or 0: the caller's host has outdated code
 //	Ended         worker, lease, status, message   1
 //	Dispatch      handle, pool, message      none: Await reports any error

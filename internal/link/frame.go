@@ -34,6 +34,7 @@ const (
 	Ended    Op = 17
 	Wait     Op = 18
 	Revision Op = 19
+	Accept   Op = 20
 
 	Dispatch  Op = 64
 	Await     Op = 65

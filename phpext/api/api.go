@@ -50,6 +50,7 @@ type Queue interface {
 type Runners interface {
 	Next(c *link.Conn, worker string) error
 	Wait(c *link.Conn, worker string, wait time.Duration, take bool, unstarted uint64) error
+	Accept(c *link.Conn, lease uint64) error
 	Reserve(c *link.Conn, queues []string, wait time.Duration) error
 	Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error
 	Closed(c *link.Conn)
@@ -110,6 +111,8 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.next(c, f)
 	case link.Wait:
 		return s.wait(c, f)
+	case link.Accept:
+		return s.acceptOffer(c, f)
 	case link.Revision:
 		return s.revision(c, f)
 	case link.Reserve:

@@ -120,6 +120,8 @@ func (f *fakeRunners) Wait(c *link.Conn, worker string, wait time.Duration, take
 	return c.Answer(1, nil)
 }
 
+func (f *fakeRunners) Accept(c *link.Conn, _ uint64) error { return c.Answer(1, nil) }
+
 func (f *fakeRunners) Revision(_ int, revision string) bool { return revision != "new" }
 
 func (f *fakeRunners) Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error {

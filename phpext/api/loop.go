@@ -25,6 +25,15 @@ func (s *Server) wait(c *link.Conn, f *link.Fields) error {
 	return s.runners.Wait(c, worker, time.Duration(ms)*time.Millisecond, take != 0, uint64(unstarted))
 }
 
+// acceptOffer answers a script that is about to start an offer.
+func (s *Server) acceptOffer(c *link.Conn, f *link.Fields) error {
+	lease := f.Int()
+	if err := f.Done(); err != nil {
+		return err
+	}
+	return s.runners.Accept(c, uint64(lease))
+}
+
 // revision answers pogo_worker_revision.
 func (s *Server) revision(c *link.Conn, f *link.Fields) error {
 	revision := f.String()

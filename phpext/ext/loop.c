@@ -51,7 +51,11 @@ ZEND_FUNCTION(pogo_worker_wait) {
   ZEND_PARSE_PARAMETERS_END();
 
   pogo_worker *w = waiting_worker(seconds);
-  if (w && (!w->offer.lease || pogo_now_ms() - w->offer.since > OFFER_MS)) {
+  bool stale = w && pogo_now_ms() - w->offer.since > OFFER_MS;
+  if (w && !stale) {
+    pogo_worker_accept(w);
+  }
+  if (w && (!w->offer.lease || stale)) {
     pogo_worker_await(w, milliseconds(seconds), true);
   }
   if (EG(exception)) {

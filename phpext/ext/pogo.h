@@ -44,6 +44,7 @@ typedef struct {
     uint64_t lease;  /* 0: none */
     zend_string *message;
     int64_t since;   /* a time of pogo_now_ms */
+    bool open;       /* the node may take it back, until it is accepted */
   } offer;
   bool told_to_end;  /* by the node; there is no more work */
   zval on_signal;    /* the handler of pogo_worker_on_signal; undefined: none */
@@ -85,6 +86,8 @@ bool pogo_worker_enter(void);
 /* Ends the last attempt, and waits for an offer, or with take false only for the time. An earlier offer
  * is given back. Afterwards there is an offer, told_to_end, an exception, or none of them. */
 void pogo_worker_await(pogo_worker *w, int64_t milliseconds, bool take);
+/* Makes an open offer the script's own, or forgets it if the node has taken it back. */
+void pogo_worker_accept(pogo_worker *w);
 void pogo_worker_minit(void);
 void pogo_worker_mshutdown(void);
 /* frankenphp_handle_request in a worker script. */

@@ -251,12 +251,28 @@ void pogo_worker_await(pogo_worker *w, int64_t milliseconds, bool take) {
   if (end_attempt(w)) {
     pogo_request r = wait_request(w, milliseconds, take);
     ask_for_offer(w, &r);
+    w->offer.open = w->offer.lease && milliseconds > 0;
+  }
+}
+
+void pogo_worker_accept(pogo_worker *w) {
+  if (!w->offer.lease || !w->offer.open) {
+    return;
+  }
+
+  pogo_answer a;
+  pogo_request r = POGO_REQUEST(POGO_ACCEPT, pogo_int((int64_t)w->offer.lease));
+  w->offer.open = false;
+  if (pogo_call(&POGO_G(link), &r, POGO_WAIT_DEAF, &a) != POGO_ANSWERED || a.code != 1) {
+    w->offer.lease = 0;
+    forget(&w->offer.message);
   }
 }
 
 /* Starts the offer, and waits for one if there is none. False: the script must leave its loop, or an
  * exception. */
 static bool next(pogo_worker *w, zval *message) {
+  pogo_worker_accept(w);
   if (!w->offer.lease) {
     pogo_request r = w->pool ? pogo_task_request(w, POGO_NEXT_TASK, ZSTR_EMPTY_ALLOC())
                              : POGO_REQUEST(POGO_NEXT, pogo_text(w->name));
