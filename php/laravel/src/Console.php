@@ -16,11 +16,19 @@ use Symfony\Component\VarDumper\VarDumper;
 /** @internal */
 final class Console
 {
+    /** Packages look at the arguments for the command that runs. */
+    public static function actAs(string $command): void
+    {
+        $GLOBALS['argv'] = $_SERVER['argv'] = ['artisan', $command];
+        $GLOBALS['argc'] = $_SERVER['argc'] = 2;
+    }
+
     /** Boots the application in a PHP host as artisan would. */
     public static function boot(string $basePath): Application
     {
         // Laravel takes any PHP but the command line for a web server: no commands, and errors as HTML.
         $_SERVER['APP_RUNNING_IN_CONSOLE'] = 'true';
+        defined('LARAVEL_START') || define('LARAVEL_START', microtime(true));
 
         $app = require "$basePath/bootstrap/app.php";
         $app->afterBootstrapping(RegisterProviders::class, self::dumpAsText(...));

@@ -13,6 +13,7 @@ use Pogod\Laravel\Install\InstallCommand;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\FailedJobs;
 use Pogod\Laravel\Queue\Pauses;
+use Pogod\Laravel\Queue\Settings;
 
 /** Adds the queue connection and the broadcaster "pogod". Nothing changes until the application chooses them. */
 final class PogodServiceProvider extends ServiceProvider
@@ -36,7 +37,7 @@ final class PogodServiceProvider extends ServiceProvider
         $this->setDefaults('queue.connections.pogod', [
             'driver' => 'pogod',
             'queue' => 'default',
-            'restore_config' => env('QUEUE_RESTORE_CONFIG'),
+            'worker' => Settings::given(),
         ]);
 
         $this->callAfterResolving('queue', function (QueueManager $queues) {

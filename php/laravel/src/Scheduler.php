@@ -24,8 +24,7 @@ final class Scheduler
      */
     public static function run(string $basePath): void
     {
-        $_SERVER['argv'] = ['artisan', 'schedule:run']; // packages look there for the command that runs
-        $_SERVER['argc'] = 2;
+        Console::actAs('schedule:run');
 
         if (getenv(Watch::CLEANER)) {
             Console::boot($basePath);

@@ -51,7 +51,7 @@ final class CompareTest extends TestCase
     public function testSameResult(Scenario $scenario): void
     {
         if (!$scenario->canRun()) {
-            $this->markTestSkipped($scenario->needs ? "Laravel lacks $scenario->needs." : 'It is for older Laravels.');
+            $this->markTestSkipped("Laravel lacks $scenario->needs.");
         }
 
         self::$sides = self::$sides ?: ['queue:work' => self::startQueueWork(), 'pogod' => self::startPogod()];

@@ -11,9 +11,11 @@ use App\UniqueListener;
 use App\UniqueShipped;
 use App\UniqueStep;
 use Illuminate\Bus\DebounceLock;
+use Illuminate\Bus\Queueable;
 use Illuminate\Bus\UniqueLock;
 use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Events\JobQueueing;
+use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
@@ -41,6 +43,12 @@ final class UniqueLockTest extends TestCase
             'after commit' => fn () => DB::transaction(function () use ($large) {
                 dispatch(new UniqueStep($large))->afterCommit();
             }),
+            'a listener throws' => function () {
+                Event::listen(JobQueueing::class, fn () => throw new RuntimeException());
+                dispatch(new UniqueStep('job'));
+            },
+        ];
+        $dropped = [
             'behind a refused push' => fn () => DB::transaction(function () use ($large) {
                 dispatch(new Step($large))->afterCommit();
                 dispatch(new UniqueStep('job'))->afterCommit();
@@ -50,16 +58,28 @@ final class UniqueLockTest extends TestCase
 
                 throw new RuntimeException();
             }),
-            'a listener throws' => function () {
-                Event::listen(JobQueueing::class, fn () => throw new RuntimeException());
-                dispatch(new UniqueStep('job'));
-            },
         ];
+        if (property_exists(Queueable::class, 'uniqueLockOwner')) {
+            $pushes = $dropped + $pushes;
+        }
 
         foreach ($pushes as $way => $push) {
             $this->thrownBy($push);
             $this->assertSame([0, false], [Queue::size(), $this->isLocked()], $way);
         }
+    }
+
+    public function testRollbackSparesTheLockOfAnotherJob(): void
+    {
+        $this->serve(workers: 0);
+        dispatch(new UniqueStep('job'));
+
+        DB::beginTransaction();
+        Bus::chain([(new UniqueStep('job'))->afterCommit()])->dispatch(); // takes no lock
+        DB::rollBack();
+        gc_collect_cycles();
+
+        $this->assertTrue($this->isLocked());
     }
 
     public function testPushThatMayHaveStoredKeepsTheLock(): void

@@ -81,6 +81,51 @@ final class WorkerTest extends TestCase
         $this->assertSame(1, substr_count($this->project->read('storage/logs/processes.log'), 'a new revision'));
     }
 
+    public function testRestartDisturbsNoJobOfAnotherWorker(): void
+    {
+        $other = "[[worker]]\nname = 'long'\nscript = 'queue-worker.php'\nqueues = ['long']\nprocesses = 1\n";
+        $this->serve(workers: 1, tomlChanges: self::SHORT_SLEEP + ["[queue]\n" => "{$other}[queue]\n"]);
+        Queue::pushOn('long', new Probe('select'));
+        dispatch(new Step('before'));
+        $this->project->await('both have begun', fn () => Ledger::of('select') && Ledger::of('before'));
+
+        $this->artisan('queue:restart');
+        Queue::pushOn('long', new Step('after'));
+        $this->project->await('a new worker runs', fn () => Ledger::of('after'));
+        Ledger::add('gate', 'open');
+
+        $this->project->await('the job has ended', fn () => count(Ledger::of('select')) === 2);
+        $this->assertSame(['began', 'undisturbed'], Ledger::of('select'));
+    }
+
+    public function testJobThatLeavesTheCacheWithATenantReloadsNothing(): void
+    {
+        $this->serve(workers: 1, tomlChanges: self::SHORT_SLEEP);
+        $reloads = fn () => substr_count($this->project->read('storage/logs/processes.log'), 'a new revision');
+        dispatch(new Step('before'));
+        $this->awaitEmptyQueues();
+        $this->artisan('queue:restart');
+        $this->project->await('the node reloads', $reloads);
+
+        Queue::bulk(array_fill(0, 3, new Probe('switchCache')));
+        $this->awaitEmptyQueues();
+        $this->assertSame([3, 1], [count(Ledger::of('switched')), $reloads()]);
+    }
+
+    public function testWorkerThatDiesBetweenJobsUsesUpNoTry(): void
+    {
+        $this->serve(workers: 1, tomlChanges: self::LONG_SLEEP);
+        dispatch(new Probe('hang'));
+        $this->project->await('the worker is idle', fn () => Ledger::of('looping'));
+        Ledger::add('outage', 'now');
+        dispatch(new Step('job', tries: 1));
+
+        $this->project->await('the worker hangs', fn () => Ledger::of('hanging') || Ledger::of('job'));
+        array_map(fn (string $pid) => posix_kill((int) $pid, 9), Ledger::of('hanging'));
+        $this->awaitEmptyQueues();
+        $this->assertSame([['succeed'], []], [Ledger::of('job'), $this->jobs('failed')]);
+    }
+
     public function testRestartIsNotMissedByWorkerThatDiesFirst(): void
     {
         $this->serve(workers: 1, tomlChanges: self::FIXED_OPCACHE);

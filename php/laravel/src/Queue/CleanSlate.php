@@ -25,10 +25,8 @@ final class CleanSlate
     /** @param Closure|null $resetScope what queue:work resets: scoped instances, facades, the context of the log */
     public function __construct(private readonly Application $app, private readonly ?Closure $resetScope)
     {
-        // The worker's own env goes first. After config:cache, only the configuration knows what .env says.
-        $restores = env('QUEUE_RESTORE_CONFIG') ?? config('queue.connections.pogod.restore_config');
-
-        $this->config = filter_var($restores, FILTER_VALIDATE_BOOL) ? $app['config']->all() : null;
+        $restores = filter_var(Settings::get('restore_config'), FILTER_VALIDATE_BOOL);
+        $this->config = $restores ? $app['config']->all() : null;
     }
 
     public function restoreAfter(PogodJob $job): void

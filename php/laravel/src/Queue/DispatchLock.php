@@ -26,10 +26,15 @@ final class DispatchLock
     {
     }
 
-    /** Laravel drops a push that waits for a commit: at a rollback, and when an earlier callback throws. */
+    /**
+     * Laravel drops a push that waits for a commit: at a rollback, and when an earlier callback throws. Unless it has
+     * noted the lock's owner, the lock may be that of another job, and stays.
+     */
     public function __destruct()
     {
-        $this->free();
+        if (!empty($this->job->uniqueLockOwner) || !empty($this->job->debounceOwner)) {
+            $this->free();
+        }
     }
 
     /**

@@ -33,17 +33,17 @@ final class LateFailure
         Node::expect("record the failure of job {$job->getJobId()}", $answer);
 
         if ($job->isReleased()) {
-            Cache::put(self::KEY . ":{$job->uuid()}", true, self::REMEMBER_FOR);
+            Cache::getStore()->put(self::KEY . ":{$job->uuid()}", true, self::REMEMBER_FOR);
         }
     }
 
     /**
      * A job that was released before it failed comes again, and mostly fails again. Laravel's table takes a UUID once,
-     * so queue:retry runs the job once. The cache spares other failures the search.
+     * so queue:retry runs the job once. The cache spares other failures the search; its store raises no events.
      */
     public static function isRecorded(PogodJob $job): bool
     {
-        if ($job->attempts() === 1 || $job->uuid() === null || !Cache::has(self::KEY . ":{$job->uuid()}")) {
+        if ($job->attempts() === 1 || $job->uuid() === null || !Cache::getStore()->get(self::KEY . ":{$job->uuid()}")) {
             return false;
         }
 

@@ -28,8 +28,7 @@ final class Pauses
 
         // A pause with an end replaces Laravel's endless one, but not that of `pogod queue pause`.
         if ($event->ttl === null) {
-            Cache::store()->forever($this->key($event), true);
-            $this->unlessUnknown(fn () => Queue::connection($event->connection)->pause($event->queue));
+            $this->pause($event);
         } elseif (Cache::store()->has($this->key($event))) {
             $this->resumed($event);
         }
@@ -41,6 +40,22 @@ final class Pauses
             $this->unlessUnknown(fn () => Queue::connection($event->connection)->resume($event->queue));
             Cache::store()->forget($this->key($event));
         }
+    }
+
+    /** A command that fails must not leave the queue half paused, by Laravel's mark alone. */
+    private function pause(QueuePaused $event): void
+    {
+        try {
+            $this->unlessUnknown(fn () => Queue::connection($event->connection)->pause($event->queue));
+        } catch (PogodException $e) {
+            if (!Cache::store()->has($this->key($event))) {
+                Cache::store()->forget("illuminate:queue:paused:$event->connection:$event->queue");
+            }
+
+            throw $e;
+        }
+
+        Cache::store()->forever($this->key($event), true);
     }
 
     private function key(QueuePaused|QueueResumed $event): string

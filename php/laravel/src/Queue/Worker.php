@@ -44,7 +44,7 @@ final class Worker extends LaravelWorker
             throw new RuntimeException('The package pogod/laravel is newer than pogod: upgrade pogod, and restart it.');
         }
 
-        [$_SERVER['argv'], $_SERVER['argc']] = [['artisan', 'queue:work'], 2]; // packages look there for the command
+        Console::actAs('queue:work');
         $app = Console::boot($basePath);
 
         (new self($app, $app['queue.worker']))->work();
@@ -70,11 +70,11 @@ final class Worker extends LaravelWorker
         $connection = $this->manager->connection($this->connection);
         $this->queue = $_SERVER['POGO_QUEUES'] ?? $connection->getQueue(null);
         $this->options = new WorkerOptions(
-            backoff: env('QUEUE_BACKOFF', 0),
-            memory: (int) env('QUEUE_MEMORY', 128),
-            sleep: min(max((float) env('QUEUE_SLEEP', 3), 0.01), 3600),
-            maxTries: (int) env('QUEUE_TRIES', 1),
-            force: (bool) env('QUEUE_FORCE', false),
+            backoff: Settings::get('backoff') ?? 0,
+            memory: (int) (Settings::get('memory') ?? 128),
+            sleep: min(max((float) (Settings::get('sleep') ?? 3), 0.01), 3600),
+            maxTries: (int) (Settings::get('tries') ?? 1),
+            force: (bool) Settings::get('force'),
             maxJobs: (int) ($_SERVER['POGO_MAX_JOBS'] ?? 0),
         );
         $this->setName($this->options->name)->setCache($app['cache.store']);
@@ -86,16 +86,20 @@ final class Worker extends LaravelWorker
 
     private function work(): void
     {
+        $command = new CommandEvents($this->app, $this->connection, $this->queue);
+        $command->starting();
         $this->recordErrors();
+        $status = self::EXIT_SUCCESS;
         pogo_worker_on_signal(fn (string $signal) => $signal === 'timeout' ? $this->timeOut() : $this->hearOfStop());
 
         // In a reload the first call returns when the new workers take over.
         if (pogo_worker_sleep(0)) {
             $this->lastRestart = $this->restart->check();
             if (!$this->restart->outdated) {
-                $this->daemon($this->connection, $this->queue, $this->options);
+                $status = $this->daemon($this->connection, $this->queue, $this->options);
             }
         }
+        $command->finished((int) $status);
         $this->app->terminate();
 
         // Another script would have the same old code.

@@ -15,6 +15,7 @@ enum Difference: string
     case Transaction = 'a transaction that a job leaves open';
     case User = 'the user that a job has logged in';
     case WaitAfterCrash = 'the wait after a crash or a time-out';
+    case Children = 'the processes that a job has started, at its time-out';
     case Stuck = 'a job is stuck in one call at its time-out';
     case MaxCrashes = 'a job with `retryUntil()` or without `$tries` that keeps crashing';
     case EndInFailed = 'PHP ends during `failed()`';
@@ -22,7 +23,6 @@ enum Difference: string
     case Limits = 'a payload over `max_payload_bytes`, or a queue with a space or `/` in its name';
     case TimedPause = '`Queue::pauseFor()` for one of several queues';
     case BulkEvents = '`JobQueueing` and `JobQueued` in `bulk()` and batches';
-    case LockAfterRollback = 'a rollback drops a unique `afterCommit` job';
 
     /** @return list<string> the lines that a scenario with this difference must have */
     public function always(): array
@@ -32,6 +32,7 @@ enum Difference: string
             self::Transaction => ['- next job sees transactions: 1', '+ log error: * left a transaction open *'],
             self::User => ['- next job sees user: 7'],
             self::WaitAfterCrash => ['- ran a#2', '+ a job waits 10 minutes'],
+            self::Children => ['- child: runs', '+ child: has ended'],
             self::Stuck => ['- JobTimedOut a#1', '- WorkerStopping 1*'],
             self::MaxCrashes => ['- ran a#4', '+ failed() a MaxAttemptsExceededException(*', '+ failed record a *'],
             self::EndInFailed => ['+ failed() a MaxAttemptsExceededException(*', '+ failed record a *'],
@@ -39,7 +40,6 @@ enum Difference: string
             self::Limits => ['- JobQueued a', '- stored: 1', '+ refused'],
             self::TimedPause => ['- same id: true', '+ same id: false'],
             self::BulkEvents => ['+ JobQueueing *', '+ JobQueued *'],
-            self::LockAfterRollback => ['- lock: *laravel_unique_job*'],
         };
     }
 

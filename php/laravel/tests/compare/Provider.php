@@ -6,6 +6,7 @@ namespace App\Compare;
 
 use App\Compare\Jobs\Gate;
 use ArrayObject;
+use Illuminate\Console\Events\CommandStarting;
 use Illuminate\Cache\RateLimiting\Limit;
 use Illuminate\Contracts\Queue\Job;
 use Illuminate\Database\Events\ConnectionEstablished;
@@ -59,6 +60,11 @@ final class Provider extends ServiceProvider
 
     public function boot(): void
     {
+        $this->app['events']->listen(function (CommandStarting $event) {
+            $once = $event->input->hasParameterOption('--once');
+            $this->app->instance('the command', [$event->command, $event->input->getFirstArgument(), $once]);
+        });
+
         $this->prepareSqlite();
         $this->recordBoot();
         $this->recordEvents();

@@ -15,14 +15,12 @@ final class Scenario
      * @param list<string> $shows lines that both records have in this order, with * for any text
      * @param list<Difference> $differs what may differ between the records, and must
      * @param string|null $needs a class, an interface or a "Class::method" that older Laravels lack
-     * @param string|null $lacks the same, for a scenario that is only for those
      */
     public function __construct(
         public readonly Closure $play,
         public readonly array $shows,
         public readonly array $differs = [],
         public readonly ?string $needs = null,
-        public readonly ?string $lacks = null,
     ) {
     }
 
@@ -41,7 +39,7 @@ final class Scenario
 
     public function canRun(): bool
     {
-        return (!$this->needs || self::exists($this->needs)) && (!$this->lacks || !self::exists($this->lacks));
+        return !$this->needs || self::exists($this->needs);
     }
 
     private static function exists(string $name): bool

@@ -19,7 +19,6 @@ use Throwable;
 
 use function Illuminate\Events\queueable;
 
-$freesLock = 'Illuminate\Queue\Queue::registerRollbackCallbacksForJobsThatDispatchAfterCommit';
 $rollBackUnique = function () {
     DB::beginTransaction();
     dispatch(new Unique('a'))->afterCommit();
@@ -161,13 +160,7 @@ return [
         },
         ['ran after 2#1', 'row: of attempt 2'],
     ),
-    'a rollback drops a unique job, before Laravel frees the lock itself' => new Scenario(
-        $rollBackUnique,
-        ['ran b#1'],
-        differs: [Difference::LockAfterRollback],
-        lacks: $freesLock,
-    ),
-    'a rollback drops a unique job' => new Scenario($rollBackUnique, ['ran b#1'], needs: $freesLock),
+    'a rollback drops a unique job' => new Scenario($rollBackUnique, ['ran b#1']),
     'queue:retry counts anew' => new Scenario(
         function () {
             dispatch(new Task('a', 'throw', tries: 2))->onQueue('high');

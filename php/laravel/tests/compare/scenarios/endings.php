@@ -195,6 +195,21 @@ return [
         fn () => dispatch(new Task('a', 'throw, hang', tries: 5, maxExceptions: 2, timeout: Task::TIMEOUT)),
         ['ran a#2', 'failed() a TimeoutExceededException(*', 'failed record a *'],
     ),
+    'a child process at a time-out' => new Scenario(
+        function () {
+            dispatch(new Task('a', function (Task $job) {
+                if ($job->attempts() === 1) {
+                    cache()->put('child', (int) exec('sleep 120 >/dev/null 2>&1 & echo $!'), 600);
+                    sleep(600);
+                }
+
+                $runs = @file_get_contents('/proc/' . cache('child') . '/cmdline') && posix_kill(cache('child'), 9);
+                Record::value('child', $runs ? 'runs' : 'has ended');
+            }, tries: 2, timeout: Task::TIMEOUT));
+        },
+        ['ran a#1', 'boot', 'JobProcessed a#2 deleted'],
+        differs: [Difference::Children],
+    ),
     'stuck at a time-out' => new Scenario(
         function () {
             dispatch(new Task('a', function (Task $job) {

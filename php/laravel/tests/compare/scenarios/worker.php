@@ -158,6 +158,14 @@ return [
         differs: [Difference::TimedPause],
         needs: WorkerQueuePaused::class,
     ),
+    'what artisan tells of the command' => new Scenario(
+        function () {
+            dispatch(new Task('a', function () {
+                Record::value('command', [app('the command'), $GLOBALS['argv'][1], defined('LARAVEL_START')]);
+            }));
+        },
+        ['command: [["queue:work","queue:work",false],"queue:work",true]'],
+    ),
     'defer()' => new Scenario(
         $before(new Task('b'), function () {
             app(DeferredCallbackCollection::class)[] = new DeferredCallback(fn () => Record::add('deferred'));

@@ -41,6 +41,40 @@ final class Probe implements ShouldQueue
         });
     }
 
+    /** Makes the worker hang once between two jobs, as soon as the ledger has an outage, until it has a gate. */
+    private function hang(): void
+    {
+        Event::listen(function (Looping $event): void {
+            Ledger::add('looping', 'once more');
+            if (Ledger::of('outage') && !Ledger::of('hanging')) {
+                Ledger::add('hanging', (string) getmypid());
+                while (!Ledger::of('gate')) {
+                    usleep(20_000);
+                }
+            }
+        });
+    }
+
+    /** Waits for the gate in a call that a signal ends. */
+    private function select(): void
+    {
+        Ledger::add('select', 'began');
+        $pair = stream_socket_pair(STREAM_PF_UNIX, STREAM_SOCK_STREAM, 0);
+        do {
+            [$read, $none] = [[$pair[0]], null];
+            $quiet = @stream_select($read, $none, $none, 0, 200_000) === 0;
+        } while ($quiet && !Ledger::of('gate'));
+
+        Ledger::add('select', $quiet ? 'undisturbed' : 'interrupted');
+    }
+
+    /** Leaves the cache with a tenant. */
+    private function switchCache(): void
+    {
+        (fn () => $this->directory = storage_path('cache/tenant'))->call(app('cache.store')->getStore());
+        Ledger::add('switched', 'cache');
+    }
+
     private function edition(): void
     {
         Ledger::add('edition', 'first edition');

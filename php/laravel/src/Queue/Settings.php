@@ -1,0 +1,32 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Queue;
+
+/**
+ * The variables that stand for the options of queue:work.
+ *
+ * @internal
+ */
+final class Settings
+{
+    /** @return array<string, mixed> what the environment says, for the configuration: config:cache hides .env */
+    public static function given(): array
+    {
+        return [
+            'backoff' => env('QUEUE_BACKOFF'),
+            'force' => env('QUEUE_FORCE'),
+            'memory' => env('QUEUE_MEMORY'),
+            'restore_config' => env('QUEUE_RESTORE_CONFIG'),
+            'sleep' => env('QUEUE_SLEEP'),
+            'tries' => env('QUEUE_TRIES'),
+        ];
+    }
+
+    /** The worker's own env goes first. */
+    public static function get(string $name): mixed
+    {
+        return self::given()[$name] ?? config("queue.connections.pogod.worker.$name");
+    }
+}
