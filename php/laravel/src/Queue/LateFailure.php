@@ -17,6 +17,8 @@ final class LateFailure
 {
     private const KEY = 'pogodFailure';
 
+    private const PRIORITY = 9;
+
     /** Ends the copy, and hides what to run from a worker whose package does not know such copies. */
     private const END = ',"job":null}';
 
@@ -28,7 +30,7 @@ final class LateFailure
     {
         $payload = trim($job->getRawBody());
         $copy = self::mark($reason) . substr($payload, 1, -1) . self::END;
-        $answer = pogo_queue_push_with($job->getQueue(), $copy, ['priority' => 9] + Options::of($payload));
+        $answer = pogo_queue_push_with($job->getQueue(), $copy, ['priority' => self::PRIORITY] + Options::of($payload));
 
         Node::expect("record the failure of job {$job->getJobId()}", $answer);
 
@@ -47,9 +49,18 @@ final class LateFailure
             return false;
         }
 
-        foreach (Node::jobs($job->getQueue(), 'failed') as $record) {
-            if ((json_decode($record['payload'], true)['uuid'] ?? null) === $job->uuid()) {
-                return true;
+        // The copy may still be on its way. It passes the states in this order, and waits at the head of the queue.
+        foreach (['ready', 'reserved', 'failed'] as $state) {
+            foreach (Node::jobs($job->getQueue(), $state) as $other) {
+                if ($state === 'ready' && $other['priority'] < self::PRIORITY) {
+                    break;
+                }
+
+                $isRecord = $state === 'failed' || self::reasonIn($other['payload']) !== null;
+                $uuid = $isRecord ? json_decode($other['payload'], true)['uuid'] ?? null : null;
+                if ($uuid === $job->uuid() && $other['id'] !== $job->getJobId()) {
+                    return true;
+                }
             }
         }
 

@@ -179,7 +179,8 @@ final class Stage
         DB::connection('queue')->unprepared('
             create table jobs (id integer primary key autoincrement, queue, payload, attempts integer,
                 reserved_at integer, available_at integer, created_at integer);
-            create table failed_jobs (id integer primary key, uuid, connection, queue, payload, exception, failed_at);
+            create table failed_jobs (id integer primary key, uuid unique on conflict ignore, connection, queue,
+                payload, exception, failed_at);
             create table cache (key primary key, value, expiration integer);
             create table cache_locks (key primary key, owner, expiration integer)');
     }
