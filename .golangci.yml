@@ -42,12 +42,14 @@ linters:
             - "${config-path}/internal/stranger/**"
             - "${config-path}/internal/systemd/**"
             - "${config-path}/internal/tagged/**"
+            - "${config-path}/internal/typed/**"
             - "${config-path}/internal/wake/**"
             - "${config-path}/cron/slots/**"
           deny:
-            - { pkg: pogod, desc: "an L0 package imports none of ours but cron/slots, which checks what a configuration says of schedules" }
+            - { pkg: pogod, desc: "an L0 package imports none of ours but cron/slots and internal/typed, which read what a configuration says" }
           allow:
             - pogod/cron/slots
+            - pogod/internal/typed
         l0-codecs:
           list-mode: lax
           files: ["${config-path}/internal/command/**", "${config-path}/internal/link/**"]
@@ -95,6 +97,7 @@ linters:
             - pogod/internal/config
             - pogod/internal/link
             - pogod/internal/tagged
+            - pogod/internal/typed
         l2-raftfsm:
           list-mode: lax
           files: ["${config-path}/raftfsm/**"]
