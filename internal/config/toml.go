@@ -9,6 +9,8 @@ import (
 
 	"github.com/pelletier/go-toml/v2"
 	"github.com/pelletier/go-toml/v2/unstable"
+
+	"pogod/internal/textfile"
 )
 
 // kind is the type of a TOML value, as it is called in messages.
@@ -87,7 +89,12 @@ func (v *value) split(match func(*entry) bool) (rest *value, matched []*entry) {
 // toml.Unmarshal does not. Unmarshal still runs first, because it checks the grammar and refuses
 // duplicate definitions.
 func parse(doc *document) (*value, error) {
-	doc.data = bytes.TrimPrefix(doc.data, []byte("\xEF\xBB\xBF"))
+	text, err := textfile.Decode(doc.data)
+	if err != nil {
+		return nil, doc.fault(span{}, "the file %v", err)
+	}
+	doc.data = text
+
 	var all map[string]any
 	if err := toml.Unmarshal(doc.data, &all); err != nil {
 		return nil, syntaxError(doc, err)
