@@ -37,18 +37,22 @@ linters:
             - "${config-path}/internal/datadir/**"
             - "${config-path}/internal/forwarded/**"
             - "${config-path}/internal/handover/**"
+            - "${config-path}/internal/phpini/**"
             - "${config-path}/internal/phpwatch/**"
             - "${config-path}/internal/programs/**"
             - "${config-path}/internal/stranger/**"
             - "${config-path}/internal/systemd/**"
             - "${config-path}/internal/tagged/**"
+            - "${config-path}/internal/textfile/**"
             - "${config-path}/internal/typed/**"
             - "${config-path}/internal/wake/**"
             - "${config-path}/cron/slots/**"
           deny:
-            - { pkg: pogod, desc: "an L0 package imports none of ours but cron/slots and internal/typed, which read what a configuration says" }
+            - { pkg: pogod, desc: "an L0 package imports none of ours but those that read what a configuration says" }
           allow:
             - pogod/cron/slots
+            - pogod/internal/phpini
+            - pogod/internal/textfile
             - pogod/internal/typed
         l0-codecs:
           list-mode: lax
@@ -56,6 +60,7 @@ linters:
           deny:
             - { pkg: pogod, desc: "an L0 package imports none of ours but internal/tagged" }
           allow:
+            - pogod/internal/phpini
             - pogod/internal/tagged
         l0-certificate:
           list-mode: lax
@@ -64,6 +69,7 @@ linters:
             - { pkg: pogod, desc: "an L0 package imports none of ours" }
           allow:
             - pogod/internal/certificate/certtest
+            - pogod/internal/textfile
         l0-storage:
           list-mode: lax
           files: ["${config-path}/storage/**"]

@@ -14,6 +14,8 @@ import (
 	"time"
 	"unicode"
 	"unicode/utf8"
+
+	"pogod/internal/phpini"
 )
 
 // The checks of single values. Their errors begin with a verb, so that the name of the key can come
@@ -225,15 +227,8 @@ func checkMemoryLimit(s string) error {
 	return fmt.Errorf(`must be PHP's memory_limit, such as "256M", or "-1" for no limit, not %q`, s)
 }
 
-func checkIni(name, text string) error {
-	switch {
-	case name == "" || !isWord(name, "=;"):
-		return fmt.Errorf("must have names of php.ini settings, not %q", name)
-	case strings.ContainsAny(text, "\x00\r\n"):
-		return fmt.Errorf("must have values of one line, but the value of %q has more", name)
-	}
-	return nil
-}
+// checkIni checks one of PHP's settings.
+var checkIni = phpini.Check
 
 func checkEnv(name, text string) error {
 	switch {
