@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os/exec"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -46,7 +47,8 @@ func (p *program) examine(cmd *cobra.Command, o config.Options) []doctor.Finding
 		if err != nil {
 			return nil, err
 		}
-		return ask(ctx, node, reading(path))
+		path, query, _ := strings.Cut(path, "?")
+		return ask(ctx, node, reading(path).with(query))
 	}
 	if p.HasPHP {
 		opts.PHP = p.runPHP
