@@ -69,7 +69,7 @@ func TestNewToken(t *testing.T) {
 		{"own page", post(asJSON+"Origin: http://localhost:8082\r\n", ""), 200, token},
 		{"own page v6", post(asJSON+"Origin: https://[::1]\r\n", ""), 200, token},
 		{"worker", toPath(TokensPath+"?worker=1", asJSON), 200, "pogod1_worker"},
-		{"worker or not", toPath(TokensPath+"?worker=yes", asJSON), 400, "worker must be 1 or 0"},
+		{"worker or not", toPath(TokensPath+"?worker=maybe", asJSON), 400, "worker must be 1 or 0"},
 		{"pretty", strings.Replace(post(asJSON, ""), TokensPath, TokensPath+"?pretty", 1), 200, "{\n  \"token\": "},
 
 		{"page of elsewhere", post(asJSON+"Origin: https://evil.example\r\n", ""), 403, "pages of other sites"},
@@ -166,7 +166,7 @@ func TestTransferAndLeave(t *testing.T) {
 		{TransferPath + "?node=a", `{"leader":"leads-a"}`, 200},
 		{LeavePath, `{"left":""}`, 200},
 		{LeavePath + "?node=a&force=1", `{"left":"a"}`, 200},
-		{LeavePath + "?force=yes", "force must be 1 or 0", 400},
+		{LeavePath + "?force=maybe", "force must be 1 or 0", 400},
 	} {
 		if r, body := send(t, s, toPath(c.path, asJSON)); r.StatusCode != c.code || !strings.Contains(body, c.want) {
 			t.Error(c.path, r.StatusCode, body)

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"pogod/internal/typed"
 	"pogod/queue"
 )
 
@@ -34,8 +35,11 @@ func readOnce[T any](c *call, name, allowed string, to *T, parse func(string) (T
 }
 
 func (c *call) readBool(name string, to *bool) error {
-	parse := func(text string) (value, ok bool) { return text == "1", text == "1" || text == "0" }
-	if err := readOnce(c, name, "1 or 0", to, parse); err != nil {
+	parse := func(text string) (value, ok bool) {
+		value, err := typed.Bool(text)
+		return value, err == nil
+	}
+	if err := readOnce(c, name, "1 or 0 (or true or false)", to, parse); err != nil {
 		return badRequest("%v: as in ?%s=1", err, name)
 	}
 	return nil
@@ -54,7 +58,8 @@ func (c *call) readLimit(to *uint64) error {
 }
 
 func (c *call) readState(to *queue.JobState) error {
-	return readOnce(c, "state", "ready, delayed, reserved, failed or completed", to, queue.ParseJobState)
+	parse := func(text string) (queue.JobState, bool) { return queue.ParseJobState(strings.ToLower(text)) }
+	return readOnce(c, "state", "ready, delayed, reserved, failed or completed", to, parse)
 }
 
 const aCursor = "the next_cursor of a page, which is null on the last page"
@@ -64,14 +69,31 @@ func textOf(f *queue.Filter, name string) *string {
 	return map[string]*string{"tag": &f.Tag, "text": &f.Text, "error": &f.Reason}[name]
 }
 
-// readBefore reads "before".
-func readBefore(text []byte) (time.Duration, error) {
-	seconds, err := strconv.ParseFloat(string(text), 64)
-	if err != nil || !(seconds >= 0 && seconds <= maxDelay) {
-		return 0, fmt.Errorf("before must be a number of seconds from 0 to %d (ten years): the minimum age of jobs",
-			maxDelay)
+// readBefore reads "before", the minimum age of jobs: seconds, a duration, or a past time, by default in UTC.
+func readBefore(text string) (time.Duration, error) {
+	const form = "before must be a number of seconds from 0 to %d (ten years), a duration such as 7d, or a past time"
+
+	seconds, err := strconv.ParseFloat(text, 64)
+	if err != nil {
+		age, err := ageOf(text)
+		if err != nil {
+			return 0, fmt.Errorf(form+": if not seconds, it %w", maxDelay, err)
+		}
+		seconds = age.Seconds()
+	}
+
+	if !(seconds >= 0 && seconds <= maxDelay) {
+		return 0, fmt.Errorf(form+": the minimum age of jobs", maxDelay)
 	}
 	return time.Duration(math.Round(seconds*1000)) * time.Millisecond, nil
+}
+
+func ageOf(text string) (time.Duration, error) {
+	if !typed.LooksLikeTime(text) {
+		return typed.Duration(text)
+	}
+	at, err := typed.Time(text)
+	return time.Since(at.In(time.UTC)), err
 }
 
 // readFilter reads a filter for jobs. The query may also have the parameters in others. A misspelt or empty
@@ -88,7 +110,7 @@ func (c *call) readFilter(f *queue.Filter, others ...string) error {
 		case len(value) == 0 || len(args.PeekMulti(name)) > 1:
 			err = fmt.Errorf("%s must not be empty, and must be given only once", name)
 		case name == "before":
-			f.Age, err = readBefore(value)
+			f.Age, err = readBefore(string(value))
 		default:
 			*textOf(f, name) = string(value)
 		}
@@ -128,7 +150,9 @@ func readRetry(body []byte) (f queue.Filter, err error) {
 	for key, raw := range parts {
 		switch text := textOf(&f, key); {
 		case key == "before":
-			if f.Age, err = readBefore(raw); err != nil {
+			var quoted string
+			_ = json.Unmarshal(raw, &quoted) // a number leaves it empty
+			if f.Age, err = readBefore(cmp.Or(quoted, string(raw))); err != nil {
 				return f, err
 			}
 		case isFormerNoFilter(key, raw):

@@ -371,7 +371,7 @@ func TestQueues(t *testing.T) {
 		},
 		{"retry wrong", request("POST", failedPath+"/retry", asJSON, `{"error":5}`), 400, "error must be a string", ""},
 		{
-			"retry wrong age", request("POST", failedPath+"/retry", asJSON, `{"before":"1h"}`), 400,
+			"retry wrong age", request("POST", failedPath+"/retry", asJSON, `{"before":"1M"}`), 400,
 			"before must be a number of seconds", "",
 		},
 		{

@@ -191,7 +191,7 @@ func TestPaths(t *testing.T) {
 			"hash", get("/status?hash=1&consistent=1"), "application/json",
 			`"state_hash":"abcd","state_hash_index":9}`, 200,
 		},
-		{"consistent?", get("/status?consistent=yes"), "application/problem+json", "consistent must be 1 or 0", 400},
+		{"consistent?", get("/status?consistent=maybe"), "application/problem+json", "consistent must be 1 or 0", 400},
 		{"consistent bare", get("/status?consistent"), "application/problem+json", "consistent must be 1 or 0", 400},
 		{
 			"consistent twice", get("/status?consistent=1&consistent=0"), "application/problem+json",

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"strings"
+
 	"github.com/spf13/cobra"
 
 	"pogod/internal/admin"
@@ -63,7 +65,7 @@ the header "Authorization: Bearer TOKEN".`,
 			return nil
 		},
 		RunE: func(_ *cobra.Command, args []string) error {
-			r, err := admin.ParseRole(role)
+			r, err := admin.ParseRole(strings.ToLower(role))
 			if err != nil {
 				return usage("--role: %v", err)
 			}

@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -17,6 +18,7 @@ import (
 
 	"pogod/internal/config"
 	"pogod/internal/programs"
+	"pogod/internal/typed"
 )
 
 // Exit codes of Execute.
@@ -166,12 +168,12 @@ development mode, with its data in ./.pogod.`,
 
 	root.SetOut(p.Stdout)
 	root.SetErr(p.Stderr)
-	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
-		return usage(`%v: "%s --help" lists the flags`, err, cmd.CommandPath())
-	})
+	root.SetFlagErrorFunc(flagError)
 
-	return group(root, p.serve(), p.status(), p.queue(), p.cron(), p.ws(), p.cluster(), p.backup(), p.restore(),
+	group(root, p.serve(), p.status(), p.queue(), p.cron(), p.ws(), p.cluster(), p.backup(), p.restore(),
 		p.compact(), p.migrate(), p.config(), p.admin(), p.php(), p.doctor(), p.version(), p.webHost())
+	readAsTyped(root)
+	return root
 }
 
 // group makes cmd a command that only has these subcommands. It checks its arguments itself, so that
@@ -185,19 +187,34 @@ func group(cmd *cobra.Command, subcommands ...*cobra.Command) *cobra.Command {
 	}
 
 	cmd.ValidArgsFunction = cobra.NoFileCompletions
-	cmd.SuggestionsMinimumDistance = 2
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		if len(args) == 0 {
 			return nil
 		}
 		_, path, _ := strings.Cut(cmd.CommandPath()+" ", " ") // without the program's name
-		if similar := cmd.SuggestionsFor(args[0]); len(similar) > 0 {
-			return usage("there is no command %q: did you mean %q?", path+args[0], path+similar[0])
+		if similar := similarCommand(cmd, args[0]); similar != "" {
+			return usage("there is no command %q: did you mean %q?", path+args[0], path+similar)
 		}
 		return usage(`there is no command %q: "%s --help" lists them`, path+args[0], cmd.CommandPath())
 	}
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
 	return cmd
+}
+
+// similarCommand returns the subcommand that an unknown word probably means, or "".
+func similarCommand(cmd *cobra.Command, word string) string {
+	var names []string
+	for _, sub := range cmd.Commands() {
+		if sub.IsAvailableCommand() {
+			names = append(names, sub.Name())
+		}
+	}
+
+	synonym := map[string]string{"list": "ls", "unpause": "resume", "rm": "delete"}[word]
+	if slices.Contains(names, synonym) {
+		return synonym
+	}
+	return typed.Nearest(word, names)
 }
 
 // noArgs refuses positional arguments.

@@ -411,7 +411,7 @@ func TestQueuePush(t *testing.T) {
 			"", 1, "",
 			"delay must be a number of seconds from 0 to 315360000 (ten years)\n", "",
 		},
-		{[]string{"mail", "a", "--delay", "5"}, "", 2, "", "\"pogod queue push --help\" lists the flags\n", ""},
+		{[]string{"mail", "a", "--delay", "5"}, "", 2, "", "add ms, s, m, h, d or w\n", ""},
 		{[]string{"", "a"}, "", 2, "", "a queue must not be empty\n", ""},
 		{[]string{"mail"}, "", 2, "", `pogod queue push takes a queue and a payload, ` +
 			`as in "pogod queue push QUEUE PAYLOAD": "pogod queue push --help" has examples` + "\n", ""},

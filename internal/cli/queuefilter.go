@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net/url"
 	"strconv"
 	"strings"
@@ -11,13 +12,14 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/admin"
+	"pogod/internal/typed"
 )
 
 // jobFilter says which jobs of a queue a command means; zero: all.
 type jobFilter struct {
 	state             onceFlag // only some commands have this flag
 	tag, text, reason onceFlag
-	before            time.Duration
+	before            beforeFlag
 }
 
 // onceFlag is a flag that must not be empty or repeated. Otherwise an empty variable in a script would
@@ -29,35 +31,65 @@ func (o *onceFlag) Type() string   { return "string" }
 
 func (o *onceFlag) Set(text string) error {
 	if text == "" || *o != "" && *o != onceFlag(text) {
-		return errors.New("it must not be empty, and must be given only once")
+		return errors.New("must not be empty, and must be given only once")
 	}
 	*o = onceFlag(text)
 	return nil
+}
+
+// beforeFlag is an age, or else an instant. A time without a zone is in that of this machine.
+type beforeFlag struct {
+	age time.Duration
+	at  time.Time
+}
+
+func (b *beforeFlag) Type() string { return "time" }
+
+// String returns the parameter for the node, or "" for no filter. An instant is sent as such, so that the time
+// that the user takes to confirm does not move it.
+func (b *beforeFlag) String() string {
+	switch {
+	case !b.at.IsZero():
+		return b.at.UTC().Format(time.RFC3339Nano)
+	case b.age > 0:
+		return strconv.FormatFloat(b.age.Seconds(), 'f', 3, 64)
+	}
+	return ""
+}
+
+func (b *beforeFlag) Set(text string) error {
+	if !typed.LooksLikeTime(text) {
+		age, err := typed.Duration(text)
+		if *b = (beforeFlag{age: age}); age < 0 {
+			return errors.New("must not be negative")
+		}
+		return err
+	}
+
+	at, err := typed.Time(text)
+	if *b = (beforeFlag{at: at.In(time.Local)}); err == nil && (b.at.After(time.Now()) || b.at.Unix() <= 0) {
+		return fmt.Errorf("must be in the last ten years, not %q", text)
+	}
+	return err
 }
 
 func (c *jobFilter) flags(cmd *cobra.Command) {
 	cmd.Flags().Var(&c.tag, "tag", "only jobs with this `tag`")
 	cmd.Flags().Var(&c.text, "text", "only jobs whose payload contains this exact `text`")
 	cmd.Flags().Var(&c.reason, "error", "only jobs whose reason contains this exact `text`")
-	cmd.Flags().DurationVar(&c.before, "before", 0,
-		"only jobs that ended (else were pushed) this `time` ago or more")
+	cmd.Flags().Var(&c.before, "before", "only jobs that ended (else were pushed) by this `time`: an age or a date")
 }
 
 func (c *jobFilter) stateFlag(cmd *cobra.Command) {
 	states := []string{"ready", "delayed", "reserved", "failed", "completed"}
-	cmd.Flags().Var(&c.state, "state", "`which` jobs: "+strings.Join(states, ", "))
+	cmd.Flags().Var(typedFlag{&c.state, lowerCase}, "state", "`which` jobs: "+strings.Join(states, ", "))
 	completeFlag(cmd, "state", states...)
 }
 
 // choosing makes cmd a command about the jobs of a queue that its flags choose.
 func (p *program) choosing(cmd *cobra.Command, which *jobFilter, f action) *cobra.Command {
 	which.flags(cmd)
-	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		if which.before < 0 {
-			return usage("--before must not be negative")
-		}
-		return f(ctx, q, args)
-	})
+	return p.asking(cmd, []string{queueArg}, f)
 }
 
 // query returns the filter as the parameters of a request.
@@ -68,8 +100,8 @@ func (c *jobFilter) query() url.Values {
 			q.Set(name, string(value))
 		}
 	}
-	if c.before > 0 {
-		q.Set("before", strconv.FormatFloat(c.before.Seconds(), 'f', 3, 64))
+	if before := c.before.String(); before != "" {
+		q.Set("before", before)
 	}
 	return q
 }

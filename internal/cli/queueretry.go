@@ -49,8 +49,6 @@ again later.`,
 
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		switch chosen := which != (jobFilter{}) || cmd.Flags().Changed("before") || dry; {
-		case which.before < 0:
-			return usage("--before must not be negative")
 		case all:
 			return takes("retry QUEUE --all", queueArg)(cmd, args)
 		case chosen:
@@ -65,10 +63,18 @@ again later.`,
 func (q *question) retryAll(ctx context.Context, name string, which jobFilter) (err error) {
 	c := onQueue(posting, name, "failed", "retry")
 	c.progress = q.countdown(ctx, name, "failed jobs left", which.among)
-	c.body, err = json.Marshal(admin.Retry{
-		Tag: string(which.tag), Text: string(which.text), Error: string(which.reason), Before: which.before.Seconds(),
-	})
-	if err != nil {
+
+	body := struct {
+		admin.Retry
+		Before any `json:"before,omitempty"` // seconds, or a time
+	}{Retry: admin.Retry{Tag: string(which.tag), Text: string(which.text), Error: string(which.reason)}}
+	if !which.before.at.IsZero() {
+		body.Before = which.before.String()
+	} else if which.before.age > 0 {
+		body.Before = which.before.age.Seconds()
+	}
+
+	if c.body, err = json.Marshal(body); err != nil {
 		return err
 	}
 	return q.removed(ctx, c, "failed job", "retried")

@@ -23,11 +23,14 @@ import (
 
 // rule says which values a key allows: in words for the documentation, and as a check.
 type rule[T any] struct {
-	words string
-	check func(T) error
+	words   string
+	check   func(T) error
+	choices []T // if it allows only these
 }
 
-func must[T any](words string, check func(T) error) rule[T] { return rule[T]{words, check} }
+func must[T any](words string, check func(T) error) rule[T] {
+	return rule[T]{words: words, check: check}
+}
 
 var (
 	aName         = must("1 to 128 bytes without space or /", CheckName)
@@ -168,7 +171,7 @@ func oneOf(words ...string) rule[string] {
 	last := len(words) - 1
 	choice := `"` + strings.Join(words[:last], `", "`) + `" or "` + words[last] + `"`
 
-	return must(choice, func(s string) error {
+	return rule[string]{words: choice, choices: words, check: func(s string) error {
 		if slices.Contains(words, s) {
 			return nil
 		}
@@ -177,7 +180,7 @@ func oneOf(words ...string) rule[string] {
 			err = fmt.Errorf("%w: did you mean %q?", err, w)
 		}
 		return err
-	})
+	}}
 }
 
 func checkPath(path string) error {
@@ -186,8 +189,8 @@ func checkPath(path string) error {
 		return errors.New("must not be empty")
 	case strings.ContainsRune(path, 0):
 		return errors.New("must have no NUL character")
-	case path == "~" || strings.HasPrefix(path, "~/"):
-		return fmt.Errorf("must be a plain path, not %q: write the full path of the home directory", path)
+	case forShell.MatchString(path):
+		return notExpanded(path, forShell.FindString(path), true)
 	}
 	return nil
 }
@@ -215,16 +218,6 @@ func checkAccessLog(to string) error {
 			`must be "off", "log" for the node's log, or the path of a file, such as "log/access.jsonl", not %q`, to)
 	}
 	return nil
-}
-
-// memoryLimit is PHP's shorthand for bytes.
-var memoryLimit = regexp.MustCompile(`^(-1|[0-9]{1,15}[KMGkmg]?)$`)
-
-func checkMemoryLimit(s string) error {
-	if memoryLimit.MatchString(s) {
-		return nil
-	}
-	return fmt.Errorf(`must be PHP's memory_limit, such as "256M", or "-1" for no limit, not %q`, s)
 }
 
 // checkIni checks one of PHP's settings.

@@ -97,7 +97,7 @@ func TestBadValues(t *testing.T) {
 		`pool = [{ max_wait = "0s" }]`,
 		`pool = [{ name = "" }]`,
 		`pool = [{}, {}]`,
-		`pool = [{ memory_limit = "1T" }]`,
+		`pool = [{ memory_limit = "1X" }]`,
 		`pool = [{ ini.post_max_size = "1M" }]`,
 	} {
 		_, err := build(Options{File: "f", Dir: "/srv", Env: vars{}.lookup}, &document{name: "f", data: []byte(text)})

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 )
 
@@ -71,22 +70,9 @@ func (d *decoder) flag(header, key, name, text string) error {
 
 // decodeText decodes a value that does not come from the file.
 func (d *decoder) decodeText(k key, from, text string) error {
-	v := &value{kind: kindString, text: text}
-	switch k.typ {
-	case typeInteger:
-		if _, err := strconv.ParseInt(text, 10, 64); err != nil {
-			return invalid("%s must be an integer, not %q", from, text)
-		}
-		v.kind = kindInteger
-	case typeBoolean:
-		if text != "true" && text != "false" {
-			return invalid("%s must be true or false, not %q", from, text)
-		}
-		v.kind = kindBool
-	}
-
 	// Errors point at no line, and paths are relative to the working directory.
-	return k.decode(&decoder{base: d.options.Dir}, from, v)
+	v := &value{kind: kindString, text: text, expanded: true}
+	return k.decode(&decoder{options: d.options, base: d.options.Dir}, from, v)
 }
 
 // expand replaces ${NAME} in every string of a value by the environment's variable,

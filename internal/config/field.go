@@ -1,13 +1,15 @@
 package config
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"reflect"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
+
+	"pogod/internal/typed"
 )
 
 // field connects a key with its place in a Config. The functions of this file make one for each type of value.
@@ -113,20 +115,25 @@ func (d *decoder) refuse(key string, v *value, err error) error {
 
 func text(to *string, initial string, r rule[string]) field {
 	return newField(to, initial, "string", r.words, func(d *decoder, key string, v *value) error {
-		*to = v.text
-		return d.refuse(key, v, r.check(v.text))
+		*to = typed.Word(v.text, r.choices...)
+		return d.refuse(key, v, r.check(*to))
 	}).only(kindString, "a string in quotes")
 }
 
 // path is a text that is made absolute, unless it is one of the keywords.
 func path(to *string, initial string, r rule[string], keywords ...string) field {
 	return newField(to, initial, "string", r.words, func(d *decoder, key string, v *value) error {
-		err := text(to, initial, r).decode(d, key, v)
-		if !slices.Contains(keywords, *to) {
-			*to = resolve(d.base, *to)
+		if *to = typed.Word(v.text, keywords...); slices.Contains(keywords, *to) {
+			return nil
 		}
+		if err := d.checkExpanded(v); err != nil {
+			return d.refuse(key, v, err)
+		}
+
+		err := text(to, initial, r).decode(d, key, v)
+		*to = resolve(d.base, *to)
 		return err
-	})
+	}).only(kindString, "a string in quotes")
 }
 
 // secret is a text that is never shown, and may be given as KEY_file, the path of a file that holds it. Its rule
@@ -156,38 +163,68 @@ func texts(to *[]string, initial []string, example string, check func([]string) 
 	}).only(kindArray, "a list, such as "+example)
 }
 
+// integer and boolean take a string only if it comes from a variable or a flag, which have nothing else.
 func integer[N int | int64](to *N, initial N, r rule[int64]) field {
 	return newField(to, initial, typeInteger, r.words, func(d *decoder, key string, v *value) error {
-		n, err := strconv.ParseInt(strings.ReplaceAll(v.text, "_", ""), 0, 64)
-		if v.kind != kindInteger || err != nil {
+		if v.kind != kindInteger && !v.expanded {
 			return d.wrong(key, v, "an integer without quotes")
 		}
+		n, err := typed.Integer(v.text)
 		*to = N(n)
-		return d.refuse(key, v, r.check(n))
-	})
+		return d.refuse(key, v, cmp.Or(err, r.check(n)))
+	}).ifKnown()
 }
 
 func boolean(to *bool, initial bool) field {
-	return newField(to, initial, typeBoolean, "", func(d *decoder, key string, v *value) error {
-		*to = v.text == "true"
-		return nil
-	}).only(kindBool, "true or false without quotes")
+	return newField(to, initial, typeBoolean, "", func(d *decoder, key string, v *value) (err error) {
+		if v.kind != kindBool && !v.expanded {
+			return d.wrong(key, v, "true or false without quotes")
+		}
+		*to, err = typed.Bool(v.text)
+		return d.refuse(key, v, err)
+	}).ifKnown()
+}
+
+// sized lets an integer be written as a size, such as "10 MiB".
+func (f field) sized() field {
+	decode := f.decode
+	f.decode = func(d *decoder, key string, v *value) error {
+		if v.kind != kindString {
+			return decode(d, key, v)
+		}
+		n, err := typed.Size(v.text)
+		if err != nil {
+			return d.refuse(key, v, err)
+		}
+		return decode(d, key, &value{kind: kindInteger, text: strconv.FormatInt(n, 10), at: v.at})
+	}
+	return f.ifKnown()
+}
+
+// ifKnown keeps the default in place of a value with a variable that Options.Unset has let pass.
+func (f field) ifKnown() field {
+	decode := f.decode
+	f.decode = func(d *decoder, key string, v *value) error {
+		if v.unset != nil {
+			return nil
+		}
+		return decode(d, key, v)
+	}
+	return f
 }
 
 func duration(to *time.Duration, initial time.Duration, r rule[time.Duration]) field {
 	return newField(to, initial, "duration", r.words, func(d *decoder, key string, v *value) (err error) {
-		if v.kind == kindInteger || v.kind == kindFloat {
-			return d.doc.fault(v.at, `%s must be a duration in quotes: write the unit, such as "%ss"`, key, v.text)
-		}
-		if v.kind != kindString {
+		switch {
+		case v.kind == kindString, v.kind == kindInteger && v.text == "0":
+		case v.kind == kindInteger, v.kind == kindFloat:
+			return d.doc.fault(v.at, "%s must be a duration in quotes, with its unit: ms, s, m, h, d or w", key)
+		default:
 			return d.wrong(key, v, `a duration in quotes, such as "90s"`)
 		}
 
-		if *to, err = time.ParseDuration(v.text); err != nil {
-			return d.doc.fault(v.at,
-				`%s must be a duration like "90s", "1h30m" or "168h", not %q: units are ms, s, m and h`, key, v.text)
-		}
-		return d.refuse(key, v, r.check(*to))
+		*to, err = typed.Duration(v.text)
+		return d.refuse(key, v, cmp.Or(err, r.check(*to)))
 	})
 }
 
@@ -213,13 +250,13 @@ func waits(to *[]time.Duration, initial ...time.Duration) field {
 
 func memory(to *string) field {
 	const bounds = `bytes, such as "256M", or -1 for no limit`
-	return newField(to, "", "string or integer", bounds, func(d *decoder, key string, v *value) error {
+	return newField(to, "", "string or integer", bounds, func(d *decoder, key string, v *value) (err error) {
 		if v.kind != kindString && v.kind != kindInteger {
 			return d.wrong(key, v, `PHP's memory_limit, such as "256M"`)
 		}
-		*to = strings.ReplaceAll(v.text, "_", "")
-		return d.refuse(key, v, checkMemoryLimit(*to))
-	})
+		*to, err = memoryLimit(v.plainText())
+		return d.refuse(key, v, err)
+	}).ifKnown()
 }
 
 func environment(to *map[string]string) field {
@@ -257,7 +294,7 @@ func (d *decoder) ini(key, prefix string, v *value, to map[string]string, check 
 		case kindBool:
 			s = map[bool]string{true: "1", false: "0"}[s == "true"]
 		case kindInteger:
-			s = strings.ReplaceAll(s, "_", "")
+			s = e.val.plainText()
 		case kindString, kindFloat:
 		default:
 			return d.wrong(key+"."+name, e.val, "a string, a number or a boolean")
@@ -268,6 +305,10 @@ func (d *decoder) ini(key, prefix string, v *value, to map[string]string, check 
 		}
 		if err := check(name, s); err != nil {
 			return d.doc.fault(e.at, "%s %v", key, err)
+		}
+		s, err := iniSize(name, s)
+		if err != nil {
+			return d.refuse(key+"."+name, e.val, err)
 		}
 		to[name] = s
 	}

@@ -158,9 +158,10 @@ func TestEnvironment(t *testing.T) {
 	for name, want := range map[string]string{
 		"POGOD_WEB_PROCESSES=two": `the environment's POGOD_WEB_PROCESSES must be an integer, not "two"`,
 		"POGOD_WEB_PROCESSES=0":   "the environment's POGOD_WEB_PROCESSES must be 1 to 1024, not 0",
-		"POGOD_PHP_WATCH=yes":     `the environment's POGOD_PHP_WATCH must be true or false, not "yes"`,
-		"POGOD_PUSH_TIMEOUT=5": `the environment's POGOD_PUSH_TIMEOUT must be a duration like "90s", ` +
-			`"1h30m" or "168h", not "5": units are ms, s, m and h`,
+		"POGOD_PHP_WATCH=2": `the environment's POGOD_PHP_WATCH must be true or false ` +
+			`(or 1 or 0, yes or no, on or off), not "2"`,
+		"POGOD_PUSH_TIMEOUT=5": `the environment's POGOD_PUSH_TIMEOUT must be a duration, such as "90s", ` +
+			`"1h 30m" or "7d", not "5": a number has no unit: add ms, s, m, h, d or w`,
 		"POGOD_QUEUE_MAX_PAYLOAD_BYTES=": "",
 	} {
 		k, v, _ := strings.Cut(name, "=")

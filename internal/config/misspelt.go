@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"pogod/internal/typed"
 )
 
 // notKeys are variables that other parts of pogod read.
@@ -48,7 +50,7 @@ func (d *decoder) misspelt() error {
 			slices.Sort(all)
 			d.ignored(name, "did you mean "+strings.Join(all, " or ")+"?")
 		} else if similar := similarVariable(name, good); similar != "" {
-			return invalid("the environment's %s is not a known variable: did you mean %s?", name, similar)
+			return invalid("the environment's %s is not a known variable: %s", name, variableHint(name, similar))
 		}
 	}
 	return nil
@@ -64,11 +66,37 @@ func similarVariable(name string, good map[string]bool) string {
 		least = 3
 	}
 	for _, c := range slices.Sorted(maps.Keys(good)) {
-		if n := distance(name, c); n < least {
+		if n := typed.Distance(name, c); n < least {
 			least, best = n, c
 		}
 	}
 	return best
+}
+
+// variableHint suggests the similar variable, unless that means something else.
+func variableHint(name, similar string) string {
+	meant := map[string]string{"POGOD_WEB_WORKERS": "POGOD_WEB_PROCESSES", "POGOD_NODE": "POGOD_NAME"}[name]
+	switch {
+	case meant != "":
+		return "did you mean " + meant + "?"
+	case typed.Nearest(name, []string{similar}) != "":
+		return "did you mean " + similar + "?"
+	}
+	return `"pogod config keys" lists them`
+}
+
+// elsewhere maps the words of other servers to ours, where the spelling would suggest another key or none.
+var elsewhere = map[string]string{
+	"workers": "processes", "numprocs": "processes", "tries": "max_attempts", "timeout": "visibility_timeout",
+	"certificate": "cert",
+}
+
+// nearest returns the candidate that an unknown word probably means, or "".
+func nearest(word string, candidates []string) string {
+	if ours := elsewhere[strings.ToLower(word)]; slices.Contains(candidates, ours) {
+		return ours
+	}
+	return typed.Nearest(word, candidates)
 }
 
 func (d *decoder) ignored(name, why string) {

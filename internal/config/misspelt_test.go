@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"pogod/internal/typed"
 )
 
 func TestMisspeltVariables(t *testing.T) {
@@ -95,7 +97,7 @@ func TestVariablesAreApart(t *testing.T) {
 	}
 	for i, a := range all {
 		for _, b := range all[:i] {
-			if distance(a, b) < 2 && strings.HasPrefix(a, "POGOD_") {
+			if typed.Distance(a, b) < 2 && strings.HasPrefix(a, "POGOD_") {
 				t.Errorf("%s and %s", a, b)
 			}
 		}

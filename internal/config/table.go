@@ -42,7 +42,11 @@ type key struct {
 	meaning string
 }
 
+// row makes a key. An integer whose name ends in _bytes may be written as a size.
 func row(name string, f field, effect Effect, meaning string) key {
+	if f.typ == typeInteger && strings.HasSuffix(name, "_bytes") {
+		f = f.sized()
+	}
 	return key{name, f, effect, meaning}
 }
 

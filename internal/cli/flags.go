@@ -1,0 +1,83 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"pogod/internal/typed"
+)
+
+// typedFlag is a flag whose text is rewritten into the one form that its value reads. Errors begin with a verb.
+type typedFlag struct {
+	pflag.Value
+	rewrite func(string) (string, error)
+}
+
+func (f typedFlag) Set(text string) error {
+	text, err := f.rewrite(text)
+	if err != nil {
+		return err
+	}
+	return f.Value.Set(text)
+}
+
+// rewriters has the rewriting for each of pflag's types that package typed reads.
+var rewriters = map[string]func(string) (string, error){
+	"bool":          printed(typed.Bool),
+	"int":           printed(typed.Integer),
+	"duration":      printed(typed.Duration),
+	"durationSlice": durationList,
+}
+
+// readAsTyped makes the flags of a command and its subcommands take the forms that the configuration takes.
+func readAsTyped(cmd *cobra.Command) {
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		rewrite, ok := rewriters[f.Value.Type()]
+		if !ok {
+			return
+		}
+		f.Value = typedFlag{f.Value, rewrite}
+		if f.DefValue == "0s" || f.DefValue == "[]" { // pflag hides these in the help only for its own types
+			f.DefValue = ""
+		}
+	})
+
+	for _, sub := range cmd.Commands() {
+		readAsTyped(sub)
+	}
+}
+
+func printed[T any](read func(string) (T, error)) func(string) (string, error) {
+	return func(text string) (string, error) {
+		value, err := read(text)
+		return fmt.Sprint(value), err
+	}
+}
+
+func durationList(text string) (_ string, err error) {
+	list := strings.Split(text, ",")
+	for i := range list {
+		if list[i], err = printed(typed.Duration)(list[i]); err != nil {
+			return "", fmt.Errorf("is a list with commas, and each entry %w", err)
+		}
+	}
+	return strings.Join(list, ","), nil
+}
+
+func lowerCase(text string) (string, error) { return strings.ToLower(text), nil }
+
+// flagError words an error of pflag for the user.
+func flagError(cmd *cobra.Command, err error) error {
+	wrong, ok := errors.AsType[*pflag.InvalidValueError](err)
+	switch {
+	case !ok:
+		return usage(`%v: "%s --help" lists the flags`, err, cmd.CommandPath())
+	case wrong.GetFlag().Name == "help": // cobra adds it later than readAsTyped runs
+		return usage("--help takes no value")
+	}
+	return usage("--%s %v", wrong.GetFlag().Name, wrong.Unwrap())
+}
