@@ -112,10 +112,10 @@ func TestWrongConfiguration(t *testing.T) {
 				"quotes, not a string\n  2 | processes = \"4\"\n    |             ^^^\n",
 		},
 		"bad duration": {
-			file: "[node]\npush_timeout = \"10 s\"\n",
-			want: "pogod.toml:2:16: [node] push_timeout must be a duration like \"90s\", \"1h30m\" or \"168h\", " +
-				"not \"10 s\": units are ms, s, m and h\n  2 | push_timeout = \"10 s\"\n" +
-				"    |                ^^^^^^\n",
+			file: "[node]\npush_timeout = \"10 M\"\n",
+			want: "pogod.toml:2:16: [node] push_timeout must be a duration, such as \"90s\", \"1h 30m\" or \"7d\", " +
+				"not \"10 M\": M could be minutes or months: write min for minutes, and months as days\n" +
+				"  2 | push_timeout = \"10 M\"\n    |                ^^^^^^\n",
 		},
 		"no TOML": {
 			file: "[node]\nmode = production\n",

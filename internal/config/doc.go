@@ -13,11 +13,13 @@
 // # Strict
 //
 // An unknown key, a value of the wrong type and a bad value are refused. The error shows the file,
-// the line, a caret and the most similar valid key:
+// the line, a caret and the key that was probably meant:
 //
 //	pogod.toml:7:1: unknown key "process" in [web]: did you mean "processes"?
 //	  7 | process = 4
 //	    | ^^^^^^^
+//
+// Package typed reads durations, sizes, numbers, booleans and words, in every form with one meaning.
 //
 // A section or key for a feature that is not built yet is accepted, and listed in Config.Inert.
 //
