@@ -40,7 +40,7 @@ func parseProxy(s string) (netip.Prefix, error) {
 	switch {
 	case err != nil && strings.Contains(s, "*"):
 		return p, fmt.Errorf(form+"if only the proxy can reach this node, name the network that it comes from", s)
-	case err != nil && strings.Trim(s, "0123456789./") == "":
+	case err != nil && s != "" && strings.Trim(s, "0123456789./") == "":
 		return p, fmt.Errorf(form+"an address has four numbers up to 255 without leading zeros, "+
 			"and a network adds /0 to /32", s)
 	case err != nil:

@@ -75,7 +75,8 @@ func TestInteger(t *testing.T) {
 func TestBool(t *testing.T) {
 	t.Parallel()
 	reads(t, Bool, map[string]bool{
-		"1": true, "True": true, "yes": true, "ON": true, "T": true, "0": false, "FALSE": false, "No": false, "off ": false,
+		"1": true, "True": true, "yes": true, "ON": true, "T": true,
+		"0": false, "FALSE": false, "No": false, "off ": false,
 	}, map[string]string{"": "true or false", "2": "true or false", "maybe": "true or false"})
 }
 
