@@ -138,15 +138,23 @@ func (a *app) route(path string) (do func(apiRequest) (answer, error), method, s
 	return nil, "", ""
 }
 
-// requestMAC is the signature of a request. It covers the query's parameters without their escapes.
-func (a *App) requestMAC(method, path string, query *fasthttp.Args) string {
+// byKey is the order of the parameters in a signature. The values of a list stay in their order.
+func byKey(a, b string) int {
+	a, _, _ = strings.Cut(a, "=")
+	b, _, _ = strings.Cut(b, "=")
+	return strings.Compare(a, b)
+}
+
+// requestMAC is the signature of a request. It covers the query's parameters without their escapes, each as
+// "key=value", in the given order.
+func (a *App) requestMAC(method, path string, query *fasthttp.Args, order func(a, b string) int) string {
 	var signed []string
 	for k, v := range query.All() {
 		if string(k) != "auth_signature" {
 			signed = append(signed, strings.ToLower(string(k))+"="+string(v))
 		}
 	}
-	slices.Sort(signed)
+	slices.SortStableFunc(signed, order)
 	return a.mac(method + "\n" + path + "\n" + strings.Join(signed, "&"))
 }
 
@@ -166,7 +174,7 @@ func (a *App) SignRequest(method, path string, query url.Values, body []byte, no
 
 	var args fasthttp.Args
 	args.Parse(query.Encode())
-	query.Set("auth_signature", a.requestMAC(method, path, &args))
+	query.Set("auth_signature", a.requestMAC(method, path, &args, byKey))
 }
 
 // checkSignature checks a request's key, signature and time. Hub.body checks the body's hash.
@@ -178,7 +186,11 @@ func (a *app) checkSignature(ctx *fasthttp.RequestCtx, path string, now time.Tim
 	if string(query.Peek("auth_version")) != "1.0" {
 		return unauthorized("auth_version must be 1.0")
 	}
-	if !hmac.Equal(query.Peek("auth_signature"), []byte(a.requestMAC(string(ctx.Method()), path, query))) {
+
+	signed := func(order func(a, b string) int) bool {
+		return hmac.Equal(query.Peek("auth_signature"), []byte(a.requestMAC(string(ctx.Method()), path, query, order)))
+	}
+	if !signed(byKey) && !signed(strings.Compare) { // a signer may also sort whole pairs
 		return unauthorized("auth_signature is not that of this request with the application's secret")
 	}
 
@@ -210,125 +222,6 @@ func (h *Hub) body(ctx *fasthttp.RequestCtx) ([]byte, error) {
 	return b, nil
 }
 
-// apiEvent is an event as it is posted, alone or in a batch.
-type apiEvent struct {
-	Name     string          `json:"name"`
-	Data     json.RawMessage `json:"data"` // a string, which usually contains JSON
-	Channel  string          `json:"channel"`
-	Channels []string        `json:"channels"`
-	SocketID string          `json:"socket_id"`
-	Info     string          `json:"info"`
-}
-
-// posts checks an event and appends one post for each of its channels.
-func (e *apiEvent) posts(h *Hub, to []post) ([]post, error) {
-	if e.Channel != "" {
-		e.Channels = append(e.Channels, e.Channel)
-	}
-
-	if e.Name == "" || longer([]byte(e.Name), MaxEvent) {
-		return nil, invalid("an event has a name of 1 to %d characters", MaxEvent)
-	}
-	if len(e.Channels) == 0 || len(e.Channels) > maxPosts {
-		return nil, invalid("an event has 1 to %d channels", maxPosts)
-	}
-	for _, c := range e.Channels {
-		if kindOf(c) == nameless {
-			return nil, invalid("%q is no name of a channel", clip(c))
-		}
-	}
-
-	if len(e.Data) == 0 {
-		return nil, invalid("an event has data")
-	}
-	data := unquote(e.Data)
-	if len(data) > h.cfg.MaxHTTPEventBytes {
-		return nil, refused(fasthttp.StatusRequestEntityTooLarge, "the data of an event have at most %d bytes",
-			h.cfg.MaxHTTPEventBytes)
-	}
-
-	except, ok := parseSocketID([]byte(e.SocketID))
-	if !ok && e.SocketID != "" {
-		return nil, invalid("%q is no socket_id", clip(e.SocketID))
-	}
-
-	for _, c := range e.Channels {
-		to = append(to, post{channel: []byte(c), event: []byte(e.Name), data: data, except: except})
-	}
-	return to, nil
-}
-
-// publish publishes all events or none.
-func (a *app) publish(events []apiEvent) error {
-	s := scratches.Get().(*scratch)
-	defer s.release()
-	for i := range events {
-		var err error
-		if s.posts, err = events[i].posts(a.hub, s.posts); err != nil {
-			return err
-		}
-	}
-	if err := a.hub.publish(a, s); err != nil {
-		return refused(fasthttp.StatusServiceUnavailable, "the event was not taken: %v: try again", err)
-	}
-	return nil
-}
-
-func (a *app) postEvent(r apiRequest) (answer, error) {
-	var e apiEvent
-	if err := json.Unmarshal(r.body, &e); err != nil {
-		return nil, invalid("the body is no event: %v", err)
-	}
-	if err := a.publish([]apiEvent{e}); err != nil {
-		return nil, err
-	}
-	if e.Info == "" {
-		return answer{}, nil
-	}
-
-	if e.Channel != "" {
-		e.Channels = append(e.Channels, e.Channel)
-	}
-	all := a.ask(questionFor(e.Info, e.Channels...))
-	channels := answer{}
-	for _, name := range e.Channels {
-		channels[name] = all.info(name, e.Info)
-	}
-	return all.answer(answer{"channels": channels}), nil
-}
-
-func (a *app) postBatch(r apiRequest) (answer, error) {
-	var b struct{ Batch []apiEvent }
-	if err := json.Unmarshal(r.body, &b); err != nil {
-		return nil, invalid("the body is no batch: %v", err)
-	}
-	if len(b.Batch) == 0 || len(b.Batch) > maxEvents {
-		return nil, invalid("a batch has 1 to %d events", maxEvents)
-	}
-	if err := a.publish(b.Batch); err != nil {
-		return nil, err
-	}
-
-	var names, attributes []string
-	for _, e := range b.Batch {
-		if e.Info != "" {
-			names, attributes = append(names, e.Channel), append(attributes, e.Info)
-		}
-	}
-	if names == nil {
-		return answer{}, nil
-	}
-
-	all := a.ask(questionFor(strings.Join(attributes, ","), names...))
-	infos := make([]answer, len(b.Batch))
-	for i, e := range b.Batch {
-		if infos[i] = (answer{}); e.Info != "" {
-			infos[i] = all.info(e.Channel, e.Info)
-		}
-	}
-	return all.answer(answer{"batch": infos}), nil
-}
-
 func (a *app) postTerminate(r apiRequest) (answer, error) {
 	all := a.ask(question{Terminate: r.subject})
 	return all.answer(answer{}), nil
@@ -344,8 +237,10 @@ func (c *census) answer(body answer) answer {
 	return body
 }
 
-// asks reports whether a list of attributes contains one: user_count, subscription_count or cache.
-func asks(attributes, one string) bool { return slices.Contains(strings.Split(attributes, ","), one) }
+// asks reports whether a list of attributes contains one: occupied, user_count, subscription_count or cache.
+func asks(attributes, one string) bool {
+	return slices.ContainsFunc(strings.Split(attributes, ","), func(s string) bool { return strings.TrimSpace(s) == one })
+}
 
 func questionFor(attributes string, channels ...string) question {
 	return question{Channels: channels, Users: asks(attributes, "user_count"), Cache: asks(attributes, "cache")}
@@ -354,15 +249,18 @@ func questionFor(attributes string, channels ...string) question {
 // info returns the requested attributes of a channel.
 func (c *census) info(name, attributes string) answer {
 	one := c.Channels[name]
-	info := answer{"occupied": one.Subscribers > 0}
+	info := answer{}
+	if asks(attributes, "occupied") {
+		info["occupied"] = one.Subscribers > 0
+	}
 	if asks(attributes, "user_count") && kindOf(name)&presence != 0 {
 		info["user_count"] = len(one.Users)
 	}
 	if asks(attributes, "subscription_count") {
 		info["subscription_count"] = one.Subscribers
 	}
-	if asks(attributes, "cache") && one.Cache != nil {
-		info["cache"] = one.Cache
+	if asks(attributes, "cache") && kindOf(name)&cached != 0 {
+		info["cache"] = one.Cache // null if it is empty
 	}
 	return info
 }
@@ -377,7 +275,7 @@ func (a *app) getChannel(r apiRequest) (answer, error) {
 	}
 
 	all := a.ask(questionFor(attributes, name))
-	return all.answer(all.info(name, attributes)), nil
+	return all.answer(all.info(name, "occupied,"+attributes)), nil
 }
 
 func (a *app) getChannels(r apiRequest) (answer, error) {
@@ -394,7 +292,6 @@ func (a *app) getChannels(r apiRequest) (answer, error) {
 	for name, one := range all.Channels {
 		if one.Subscribers > 0 {
 			channels[name] = all.info(name, attributes)
-			delete(channels[name], "occupied") // as all of them are
 		}
 	}
 	return all.answer(answer{"channels": channels}), nil

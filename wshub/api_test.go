@@ -107,7 +107,7 @@ func TestAPI(t *testing.T) {
 	b.next()
 	api.expect(200, "{}", "POST", events, `{"name":"e","channels":["x","y"],"data":{"a":1},"socket_id":"`+a.id+`"}`)
 	b.expect("not to a", b.next(), event{"e", "x", `{"a":1}`})
-	api.expect(200, `{"channels":{"presence-x":{"occupied":true,"subscription_count":1,"user_count":1}}}`,
+	api.expect(200, `{"channels":{"presence-x":{"subscription_count":1,"user_count":1}}}`,
 		"POST", events,
 		`{"name":"e","channels":["presence-x"],"data":"2","info":"user_count,subscription_count"}`)
 	a.expect("with info", a.next(), event{"e", "presence-x", "2"})

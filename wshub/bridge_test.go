@@ -65,7 +65,7 @@ func TestServeConn(t *testing.T) {
 		early := upgrade + string(masked(0x81, subscribe("a", "")))
 		for _, read := range []int{10, len(upgrade), len(early)} {
 			c := talk(early, read, "subscription_succeeded")
-			talk(upgrade, 4, `\"code\":4100`) // of the address that ServeConn was given
+			talk(upgrade, 4, `"code":4100`) // of the address that ServeConn was given
 			must(t, c.Close())
 			eventually(t, "it is gone", func() bool { return h.Status().Connections == 0 })
 		}

@@ -15,10 +15,11 @@ type cache struct {
 	hub   *Hub
 	limit int // bytes; the oldest go first
 
-	mu    sync.Mutex // guards the rest
-	by    map[cacheKey]*list.Element
-	order list.List // of *lastEvent, the oldest first
-	size  int
+	mu     sync.Mutex // guards the rest
+	by     map[cacheKey]*list.Element
+	order  list.List // of *lastEvent, the oldest first
+	size   int
+	misses map[cacheKey]int64 // the hub's time when a webhook said that the channel is empty: see misses.go
 }
 
 type cacheKey struct {
@@ -58,6 +59,7 @@ func (c *cache) set(ch *channel, frame []byte, at int64) {
 		return
 	}
 
+	delete(c.misses, l.cacheKey)
 	c.by[l.cacheKey] = c.order.PushBack(l)
 	c.size += l.size()
 	for c.size > c.limit {
@@ -103,6 +105,6 @@ func (c *cache) appendLast(b []byte, ch *channel) []byte {
 	if l := c.last(ch); l != nil {
 		return append(b, l.frame...)
 	}
-	c.hub.hooks.report(ch.app, hookEvent{Name: hookCacheMiss, Channel: ch.name})
+	ch.noteMiss()
 	return appendEvent(b, "pusher:cache_miss", ch.name, "{}")
 }

@@ -126,13 +126,13 @@ func TestClientEvents(t *testing.T) {
 	told(a, say("x", `1`), "private")
 	told(a, say("private-encrypted-x", `1`), "private")
 	told(a, say("private-y", `1`), "subscribed")
-	told(a, say("private-x", `"`+strings.Repeat("x", 100)+`"`), "too large")
+	told(a, say("private-x", `"`+strings.Repeat("x", 101)+`"`), "too large")
 	a.enter("presence-x", `{"user_id":"ada"}`)
 	b.enter("presence-x", `{"user_id":"bob"}`)
 	a.next() // bob
 	b.send(say("presence-x", `"hello"`))
 	_, text, err := a.ReadMessage()
-	if want := `{"event":"client-typing","channel":"presence-x","data":"\"hello\"","user_id":"bob"}`; string(text) !=
+	if want := `{"event":"client-typing","channel":"presence-x","data":"hello","user_id":"bob"}`; string(text) !=
 		want || err != nil {
 		t.Errorf("%s %v, want %s", text, err, want)
 	}

@@ -9,6 +9,10 @@ const DefaultMaxClientEvents = 10
 func (c *conn) clientEvent(r request) {
 	h := c.shard.hub
 	sub := c.subscription(r.Channel)
+	data := []byte("null")
+	if len(r.Data) > 0 {
+		data = unquote(r.Data) // the SDKs for Java and Android encode it themselves
+	}
 
 	switch {
 	case c.app.MaxClientEvents < 0:
@@ -19,12 +23,12 @@ func (c *conn) clientEvent(r request) {
 		c.sendError(0, "client events are for private and presence channels without encryption")
 	case longer([]byte(r.Event), MaxEvent):
 		c.sendError(0, "the name of an event has at most 200 characters")
-	case len(r.Data) > h.cfg.MaxHTTPEventBytes:
+	case len(data) > h.cfg.MaxHTTPEventBytes:
 		c.sendError(0, "the data of the event are too large")
 	case !c.mayTalk():
 		c.sendError(errTooOften, "too many client events in a second")
 	default:
-		if err := h.pass(sub, r); err != nil {
+		if err := h.pass(sub, r, data); err != nil {
 			c.sendError(0, "the event was not passed on: "+err.Error())
 		}
 	}
@@ -40,11 +44,8 @@ func (c *conn) mayTalk() bool {
 	return int(c.sent) <= c.app.MaxClientEvents
 }
 
-func (h *Hub) pass(sub *subscription, r request) error {
-	p := post{channel: []byte(r.Channel), event: []byte(r.Event), data: r.Data, except: sub.conn.id, origin: fromClient}
-	if len(p.data) == 0 {
-		p.data = []byte("null")
-	}
+func (h *Hub) pass(sub *subscription, r request, data []byte) error {
+	p := post{channel: []byte(r.Channel), event: []byte(r.Event), data: data, except: sub.conn.id, origin: fromClient}
 	if sub.member != nil {
 		p.user = sub.member.id
 	}
@@ -59,7 +60,7 @@ func (h *Hub) pass(sub *subscription, r request) error {
 
 	if a.reports(hookClientEvent) {
 		h.hooks.report(a, hookEvent{
-			Name: hookClientEvent, Channel: r.Channel, Event: r.Event, Data: string(p.data),
+			Name: hookClientEvent, Channel: r.Channel, Event: r.Event, Data: new(string(data)),
 			SocketID: sub.conn.socketID(), User: p.user,
 		})
 	}

@@ -7,6 +7,7 @@ const (
 	closeMalformed  = 1002
 	closeNotUTF8    = 1007
 	closeOversized  = 1009
+	firstPusherCode = 4000
 	closeNoApp      = 4001
 	closeDisabled   = 4003
 	closeBinary     = 4003 // Pusher uses this code for both
@@ -20,4 +21,5 @@ const (
 	closeReconnect  = 4200
 	closePongMissed = 4201
 	errTooOften     = 4301 // too many client events; the socket stays open
+	errWatchlist    = 4302 // too many users on a watchlist; the socket stays open
 )

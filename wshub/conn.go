@@ -35,6 +35,7 @@ type conn struct {
 	shard   *shard
 	app     *app
 	visitor *visitor
+	legacy  bool // it speaks protocol 5, which gets pusher:error before a close
 
 	seen atomic.Int64 // the hub's time when the client last sent something
 
@@ -54,6 +55,7 @@ type conn struct {
 	gone       bool
 	sent       int32 // events in the second that began at window
 	window     int64
+	subscribed pace
 	channels   []*subscription
 }
 
@@ -63,7 +65,7 @@ func (c *conn) socketID() string {
 	return string(strconv.AppendUint(append(b, '.'), c.id&0xffffffff, 10))
 }
 
-// parseSocketID is the reverse of socketID; ok is false if b is not a socket id.
+// parseSocketID is the reverse of socketID; it returns 0 and false if b is not a socket id.
 func parseSocketID(b []byte) (id uint64, ok bool) {
 	before, after, found := bytes.Cut(b, []byte("."))
 	if !found {
@@ -71,7 +73,10 @@ func parseSocketID(b []byte) (id uint64, ok bool) {
 	}
 	high, err1 := strconv.ParseUint(string(before), 10, 32)
 	low, err2 := strconv.ParseUint(string(after), 10, 32)
-	return high<<32 | low, err1 == nil && err2 == nil
+	if err1 != nil || err2 != nil {
+		return 0, false
+	}
+	return high<<32 | low, true
 }
 
 // write sends whole frames, and keeps what the kernel does not take. A socket that is too far
@@ -143,7 +148,26 @@ func (c *conn) closeLocked(code int, reason string) {
 	if c.state != open {
 		return
 	}
-	c.send(appendClose(nil, code, reason))
+
+	var frames []byte
+	if c.legacy && code >= firstPusherCode {
+		frames = errorFrame(code, reason)
+	}
+	c.sendClose(appendClose(frames, code, reason))
+}
+
+// closeWith is close for a caller that makes the last frames itself. They end with a close frame.
+func (c *conn) closeWith(frames []byte) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.state == open {
+		c.sendClose(frames)
+	}
+}
+
+// sendClose sends the last frames of an open socket. The caller holds mu.
+func (c *conn) sendClose(frames []byte) {
+	c.send(frames)
 	c.since = c.shard.hub.time.Load()
 	c.state = max(c.state, closing)
 }
@@ -184,8 +208,10 @@ func (c *conn) checkTimeouts(now int64, ping, pong time.Duration) {
 		}
 	case time.Duration(now-seen) > ping:
 		c.pingedAt = now
-		c.send(pingFrame)
+		c.send(pingFrames)
 	}
 }
 
-var pingFrame = appendEvent(nil, "pusher:ping", "", "{}")
+// pingFrames asks in both ways, and either answer will do. The SDKs for Java and Android answer only the ping frame,
+// and a client with its own WebSocket code may answer only the event.
+var pingFrames = appendEvent(appendFrame(nil, opPing, nil), "pusher:ping", "", "{}")

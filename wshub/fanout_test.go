@@ -339,6 +339,9 @@ func TestActivity(t *testing.T) {
 	spy := clock.NewSpy(time.Unix(1_700_000_000, 0))
 	h, addr := newHub(t, Config{Clock: spy, Ping: 40 * time.Second})
 	silent, lively := connect(t, addr), connect(t, addr)
+	for _, c := range []*client{silent, lively} {
+		c.SetPingHandler(func(string) error { return nil }) // they answer no ping frame
+	}
 	advance := func(seconds int) {
 		for range seconds {
 			spy.Advance(time.Second)

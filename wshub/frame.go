@@ -3,6 +3,8 @@ package wshub
 import (
 	"encoding/binary"
 	"errors"
+	"math"
+	"unicode/utf8"
 )
 
 // The frames of RFC 6455, as far as a server needs them. Extensions are not offered.
@@ -32,6 +34,8 @@ var (
 	errMalformed = errors.New("malformed frame")
 	// errOversized is returned for a frame that is larger than the limit.
 	errOversized = errors.New("frame too large")
+	// errNotUTF8 is returned for a message, or the reason of a close, that is not UTF-8.
+	errNotUTF8 = errors.New("text is not UTF-8")
 )
 
 // frame is a frame from a client, with its payload unmasked.
@@ -58,7 +62,7 @@ func parseFrame(b []byte, limit int) (f frame, size int, err error) {
 		return f, 0, nil
 	}
 	n := payloadSize(b)
-	if f.op.control() && (n > maxControl || !f.fin) {
+	if n > math.MaxInt64 || f.op.control() && (n > maxControl || !f.fin) {
 		return f, 0, errMalformed
 	}
 	if n > uint64(limit) {
@@ -75,6 +79,26 @@ func parseFrame(b []byte, limit int) (f frame, size int, err error) {
 		f.payload[i] ^= mask[i&3]
 	}
 	return f, size, nil
+}
+
+// parseClose returns the code in the payload of a close frame, or closeNormal if it has none.
+func parseClose(payload []byte) (code int, err error) {
+	switch len(payload) {
+	case 0:
+		return closeNormal, nil
+	case 1:
+		return 0, errMalformed
+	}
+
+	// The other codes are reserved, or never sent: RFC 6455, section 7.4, and IANA's registry.
+	code = int(binary.BigEndian.Uint16(payload))
+	if known := 1000 <= code && code <= 1003 || 1007 <= code && code <= 1014 || 3000 <= code && code <= 4999; !known {
+		return 0, errMalformed
+	}
+	if !utf8.Valid(payload[2:]) {
+		return 0, errNotUTF8
+	}
+	return code, nil
 }
 
 // appendHeader appends the header of a server's frame of n bytes.

@@ -271,6 +271,8 @@ func (c *channel) fromFollower(p *peer, k *packet) {
 		})
 	case k.verb == sayHandOver:
 		c.inherit(k)
+	case k.verb == sayMiss:
+		c.reportMiss()
 	case k.verb == sayFollow:
 		c.addFollower(p, k)
 	case k.verb == sayDigest && (f == nil || k.digest != c.digest(func(m *member) bool { return f.members[m.id] })):

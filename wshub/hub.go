@@ -152,7 +152,9 @@ func New(cfg Config) (*Hub, error) {
 	h.visitors = visitors{
 		limit: cfg.MaxVisitorConnections, here: visitor{unlimited: true}, by: map[netip.Prefix]*visitor{},
 	}
-	h.cache = cache{hub: h, limit: int(cfg.MaxPendingBytes / 4), by: map[cacheKey]*list.Element{}}
+	h.cache = cache{
+		hub: h, limit: int(cfg.MaxPendingBytes / 4), by: map[cacheKey]*list.Element{}, misses: map[cacheKey]int64{},
+	}
 	if err := h.addApps(); err != nil {
 		return nil, err
 	}
@@ -281,6 +283,7 @@ func (h *Hub) tick() {
 		}
 	}
 	h.counts.tell()
+	h.cache.forgetMisses(now)
 	if !paused { // during a pause, other nodes may have reported these ends
 		h.hooks.endDue(time.Duration(now))
 	}

@@ -66,6 +66,23 @@ type event struct {
 	Event, Channel, Data string
 }
 
+// decode insists on the protocol's types: the data of pusher:error is an object, and all other data a string.
+func (e *event) decode(text []byte) error {
+	var f struct {
+		Event, Channel string
+		Data           json.RawMessage
+	}
+	if err := json.Unmarshal(text, &f); err != nil {
+		return err
+	}
+
+	*e = event{f.Event, f.Channel, string(f.Data)}
+	if f.Event == "pusher:error" {
+		return json.Unmarshal(f.Data, new(struct{}))
+	}
+	return json.Unmarshal(f.Data, &e.Data)
+}
+
 // dial opens a socket and takes nothing from it yet.
 func dial(t testing.TB, addr, path string, header http.Header) *client {
 	t.Helper()
@@ -101,7 +118,7 @@ func (c *client) next() event {
 		c.t.Fatal(err)
 	}
 	var e event
-	if err := json.Unmarshal(text, &e); err != nil || kind != websocket.TextMessage {
+	if err := e.decode(text); err != nil || kind != websocket.TextMessage {
 		c.t.Fatalf("%d %s: %v", kind, text, err)
 	}
 	return e
@@ -388,7 +405,12 @@ func TestBrokenClients(t *testing.T) {
 		"a ping that is long":      {masked(0x89, strings.Repeat("x", 126)), 1002},
 		"not UTF-8":                {masked(0x81, "\xff"), 1007},
 		"a frame too large":        {[]byte{0x81, 0xff, 0, 0, 0, 0, 0, 1, 0, 1}, 1009},
-		"a length without end":     {[]byte{0x81, 0xff, 255, 255, 255, 255, 255, 255, 255, 255}, 1009},
+		"a length without end":     {[]byte{0x81, 0xff, 127, 255, 255, 255, 255, 255, 255, 255}, 1009},
+		"a length of 64 bits":      {[]byte{0x81, 0xff, 128, 0, 0, 0, 0, 0, 0, 0}, 1002},
+		"binary in a message":      {append(masked(0x01, "x"), masked(0x82, "x")...), 1002},
+		"half a close code":        {masked(0x88, "\x03"), 1002},
+		"a close in pieces":        {masked(0x08, ""), 1002},
+		"a reason not UTF-8":       {masked(0x88, "\x03\xe8\xff"), 1007},
 		"pieces too large": {slices.Concat(masked(0x01, strings.Repeat("x", 60000)),
 			masked(0x00, strings.Repeat("x", 5000)),
 			masked(0x80, strings.Repeat("x", 1000))), 1009},

@@ -357,7 +357,7 @@ func (a *app) receive(p *peer, k *packet) {
 	defer c.unlock()
 	switch {
 	case p.gone(): // drop it
-	case k.verb < saySnapshot: // the verbs that go to a home
+	case k.verb < saySnapshot || k.verb == sayMiss: // the verbs that go to a home
 		c.fromFollower(p, k)
 	case p == c.source:
 		c.fromHome(k)

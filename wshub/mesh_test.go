@@ -414,7 +414,7 @@ func TestBroadcastsAtOnceEndNoConnection(t *testing.T) {
 func FuzzPeer(f *testing.F) {
 	frame := appendEvent(nil, "e", "presence-cache-a", "1")
 	var all []byte
-	for verb := sayPublish; verb <= sayAgain; verb++ {
+	for verb := sayPublish; verb <= sayMiss; verb++ {
 		all = (&packet{
 			verb: verb, position: position{1, uint64(verb)}, user: "u", present: true, body: frame,
 			events: []packet{{body: frame}}, members: []packet{{user: "v"}},
@@ -440,11 +440,11 @@ func FuzzPeer(f *testing.F) {
 
 func TestChurnOnAFullConnection(t *testing.T) {
 	t.Parallel()
-	l := newLAN(t, Config{MaxPendingBytes: 1 << 20})
+	l := newLAN(t, Config{MaxPendingBytes: 256 << 10})
 	name, c := l.at(1, "a"), l.client(0)
 	l.jam[0].Store(true)
 	defer l.jam[0].Store(false)
-	for range 10_000 {
+	for range paceBurst * maxChannels {
 		c.send(subscribe(name, ""))
 		c.send(`{"event":"pusher:unsubscribe","data":{"channel":"` + name + `"}}`)
 	}
@@ -455,7 +455,7 @@ func TestChurnOnAFullConnection(t *testing.T) {
 	p := l.hub[0].mesh.view.Load().peers[0]
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.owed.Len() > 2048 {
+	if p.owed.Len() > 512 {
 		t.Errorf("%d dead channels are kept", p.owed.Len())
 	}
 }

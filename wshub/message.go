@@ -61,13 +61,15 @@ func appendEventOf[S ~string | ~[]byte](b []byte, event, channel, data S, user s
 }
 
 // errorFrame returns a pusher:error. Code 0 is sent as null, for errors that have no code in Pusher's protocol.
+// Unlike all other data, this is an object and not a string: the Swift SDK reads nothing else.
 func errorFrame(code int, message string) []byte {
 	number := "null"
 	if code != 0 {
 		number = strconv.Itoa(code)
 	}
-	data := `{"code":` + number + `,"message":` + string(appendString(nil, message)) + `}`
-	return appendEvent(nil, "pusher:error", "", data)
+	text := appendString([]byte(`{"event":`), "pusher:error")
+	text = appendString(append(text, `,"data":{"code":`+number+`,"message":`...), message)
+	return appendFrame(nil, opText, append(text, "}}"...))
 }
 
 const hexDigits = "0123456789abcdef"

@@ -52,14 +52,23 @@ func newMember(data string) (*member, error) {
 		return nil, errors.New("channel_data must be a JSON object with a user_id")
 	}
 
-	if len(d.ID) == 0 || !bytes.ContainsAny(d.ID[:1], `"-0123456789`) {
-		return nil, errors.New("channel_data must have a user_id, a string or a number")
-	}
-	id := string(unquote(d.ID))
-	if id == "" || len(id) > maxUser {
-		return nil, errors.New("a user_id has 1 to 128 bytes")
+	id, err := userID(d.ID)
+	if err != nil {
+		return nil, err
 	}
 	return &member{id: id, info: d.Info}, nil
+}
+
+// userID reads the id of a user from a JSON string or number.
+func userID(value json.RawMessage) (string, error) {
+	if len(value) == 0 || !bytes.ContainsAny(value[:1], `"-0123456789`) {
+		return "", errors.New("there must be a user_id, a string or a number")
+	}
+	id := string(unquote(value))
+	if id == "" || len(id) > maxUser {
+		return "", errors.New("a user_id has 1 to 128 bytes")
+	}
+	return id, nil
 }
 
 // changeMember is the only way to change a member. If the member joins or leaves as a result, all

@@ -73,10 +73,23 @@ func (c *conn) keep(b []byte) {
 
 func (c *conn) fail(err error) {
 	code := closeMalformed
-	if errors.Is(err, errOversized) {
+	switch {
+	case errors.Is(err, errOversized):
 		code = closeOversized
+	case errors.Is(err, errNotUTF8):
+		code = closeNotUTF8
 	}
 	c.close(code, err.Error())
+}
+
+// answerClose answers the client's close frame with the same code, unless that frame is the answer to the hub's.
+func (c *conn) answerClose(payload []byte) {
+	if code, err := parseClose(payload); err != nil {
+		c.fail(err)
+	} else {
+		c.closeWith(appendClose(nil, code, ""))
+	}
+	c.gone = true
 }
 
 func (c *conn) frame(f frame) {
@@ -92,13 +105,14 @@ func (c *conn) frame(f frame) {
 		c.write(appendFrame(nil, opPong, f.payload))
 	case opPong:
 	case opClose:
-		c.close(closeNormal, "") // an answer, unless the client answers ours
-		c.gone = true
-	case opBinary:
-		c.close(closeBinary, "messages are text")
-	case opText, opContinue:
+		c.answerClose(f.payload)
+	case opText, opBinary, opContinue:
 		if (f.op == opContinue) != c.fragmented {
 			c.fail(errMalformed)
+			return
+		}
+		if f.op == opBinary {
+			c.close(closeBinary, "messages are text")
 			return
 		}
 		if !c.fragmented && f.fin {
@@ -125,7 +139,7 @@ var pongFrame = appendEvent(nil, "pusher:pong", "", "{}")
 // stays open.
 func (c *conn) message(text []byte) {
 	if !utf8.Valid(text) {
-		c.close(closeNotUTF8, "messages are UTF-8")
+		c.fail(errNotUTF8)
 		return
 	}
 	var r request
@@ -149,8 +163,7 @@ func (c *conn) message(text []byte) {
 			c.unsubscribe(d.Channel)
 		default:
 			if err := c.signIn(d); err != nil {
-				c.sendError(closeForbidden, err.Error())
-				c.close(closeForbidden, err.Error())
+				c.closeWith(appendClose(errorFrame(closeForbidden, err.Error()), closeForbidden, err.Error()))
 			}
 		}
 	default:
@@ -184,6 +197,12 @@ func (c *conn) refuse(channel, kind string, status int, message string) {
 }
 
 func (c *conn) subscribe(d requestData) {
+	if !c.maySubscribe() {
+		c.refuse(d.Channel, "LimitReached", 429,
+			"too many subscriptions in a short time, on this socket or on those of its address: try again later")
+		return
+	}
+
 	k := kindOf(d.Channel)
 	if k == nameless {
 		c.refuse(d.Channel, "ChannelError", 400,

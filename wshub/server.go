@@ -83,10 +83,10 @@ func (h *Hub) up(ctx *fasthttp.RequestCtx) {
 // open upgrades a request to a socket. If code is not 0, it refuses the client with that code. The refusal goes over
 // the socket, because a browser hides the answer to a failed handshake from the page.
 func (h *Hub) open(ctx *fasthttp.RequestCtx, a *app, code int, reason string) {
-	from := h.client(ctx)
+	from, legacy := h.client(ctx), ctx.QueryArgs().GetUintOrZero("protocol") < 6
 	err := upgrader.Upgrade(ctx, func(ws *websocket.Conn) {
 		if code == 0 {
-			code, reason = h.take(a, ws, from)
+			code, reason = h.take(&conn{app: a, legacy: legacy}, ws, from)
 		}
 		if code != 0 {
 			refuse(ws, code, reason)
@@ -186,8 +186,8 @@ func refuse(ws *websocket.Conn, code int, reason string) {
 
 // take gives a shard the socket's descriptor, and the bytes that the client has sent already. It returns a close code
 // if a limit is reached.
-func (h *Hub) take(a *app, ws *websocket.Conn, from netip.Addr) (code int, reason string) {
-	v, code, reason := h.admit(a, from)
+func (h *Hub) take(c *conn, ws *websocket.Conn, from netip.Addr) (code int, reason string) {
+	v, code, reason := h.admit(c.app, from)
 	if code != 0 {
 		return code, reason
 	}
@@ -196,13 +196,13 @@ func (h *Hub) take(a *app, ws *websocket.Conn, from netip.Addr) (code int, reaso
 	if err != nil {
 		_ = ws.Close() // detach may have done it
 		h.visitors.leave(v)
-		h.dismiss(a)
+		h.dismiss(c.app)
 		h.cfg.Log.Warn("websocket: a new socket failed right after its handshake", "error", err)
 		return 0, ""
 	}
 
 	s := h.shards[h.next.Add(1)%uint64(len(h.shards))]
-	c := &conn{id: newID(), shard: s, app: a, visitor: v, fd: fd}
+	c.id, c.shard, c.visitor, c.fd = newID(), s, v, fd
 	c.seen.Store(h.time.Load())
 	s.add(c, leftover)
 	return 0, ""

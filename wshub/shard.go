@@ -234,6 +234,17 @@ func (s *shard) leave(sub *subscription) {
 	}
 }
 
+// subscribers returns the shard's subscribers of a channel. The caller holds the channel's lock, and may be any
+// goroutine. The list is valid while it does.
+func (s *shard) subscribers(ch *channel) []*subscription {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if r := s.rosters[ch]; r != nil {
+		return r.subscribers
+	}
+	return nil
+}
+
 // ---- fan-out ----
 
 // put adds the frame of an event to the channel's batch; its bytes are counted as queued

@@ -4,10 +4,17 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
+	"strings"
 )
 
-// maxWatched is the largest number of users on a watchlist.
-const maxWatched = 100
+const (
+	// maxWatched is how many users of a watchlist are watched.
+	maxWatched = 100
+	// maxUserInfo limits the user_info of a user who signs in, in bytes.
+	maxUserInfo = 21 << 10
+)
 
 // user is who has signed in on a socket.
 type user struct {
@@ -22,16 +29,15 @@ func (c *conn) signIn(d requestData) error {
 	}
 
 	var data struct {
-		ID      string          `json:"id"`
-		Info    json.RawMessage `json:"user_info"`
-		Watched []string        `json:"watchlist"`
+		ID      string            `json:"id"`
+		Info    json.RawMessage   `json:"user_info"`
+		Watched []json.RawMessage `json:"watchlist"`
 	}
-	if len(d.UserData) > maxMember+maxWatched*maxUser ||
-		json.Unmarshal([]byte(d.UserData), &data) != nil || data.ID == "" || len(data.ID) > maxUser {
-		return errors.New("user_data must be a JSON object with an id of 1 to 128 bytes")
+	if json.Unmarshal([]byte(d.UserData), &data) != nil || data.ID == "" || len(data.ID) > maxUser {
+		return errors.New("user_data must be a JSON object: its id is a string of 1 to 128 bytes, its watchlist a list")
 	}
-	if len(data.Watched) > maxWatched {
-		return errors.New("a watchlist has at most 100 users")
+	if len(data.Info) > maxUserInfo {
+		return errors.New("user_info may have 21 KiB")
 	}
 	if c.user != nil && c.user.id != data.ID {
 		return errors.New("another user has signed in on this socket")
@@ -70,10 +76,20 @@ func (a *app) addSignedIn(id string, sockets int32) {
 	c.addSockets(id, nil, sockets)
 }
 
-// watch subscribes to the presence of users, as far as the socket's limits allow.
-func (c *conn) watch(ids []string) {
+// watch subscribes to the presence of the first users of a watchlist, as far as the socket's limits allow.
+func (c *conn) watch(list []json.RawMessage) {
+	var ids []string
+	for _, value := range list[:min(len(list), maxWatched)] {
+		if id, err := userID(value); err == nil {
+			ids = append(ids, id)
+		}
+	}
+	if len(list) > maxWatched {
+		c.sendError(errWatchlist, "only the first 100 users of the watchlist are accepted: "+strings.Join(ids, ", "))
+	}
+
 	for _, id := range ids {
-		if id != "" && len(id) <= maxUser && c.subscription(watchPrefix+id) == nil {
+		if c.subscription(watchPrefix+id) == nil {
 			c.subscribeTo(watchPrefix+id, nil, nil)
 		}
 	}
@@ -88,13 +104,43 @@ func watchlist(m *member) []byte {
 	return appendEvent(nil, "pusher_internal:watchlist_events", "", data)
 }
 
-// terminate closes the sockets on which the user has signed in.
+// terminate closes the sockets on which the user has signed in, or is a member of a presence channel.
 func (h *Hub) terminate(a *app, id string) {
+	var sockets []*conn
 	for _, c := range h.allConns() {
 		c.mu.Lock()
 		if c.app == a && c.user != nil && c.user.id == id {
-			c.closeLocked(closeForbidden, "the application has ended this connection")
+			sockets = append(sockets, c)
 		}
 		c.mu.Unlock()
 	}
+	for _, ch := range a.appendChannels(nil) {
+		if ch.kind&presence != 0 {
+			sockets = append(sockets, ch.socketsOf(id)...)
+		}
+	}
+
+	for _, c := range sockets {
+		c.close(closeForbidden, "the application has ended this connection")
+	}
+}
+
+// socketsOf returns a member's sockets on this node, with those that still wait for the home's answer.
+func (c *channel) socketsOf(id string) (sockets []*conn) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if m := c.members[id]; m == nil || !m.here() {
+		return nil
+	}
+
+	all := slices.Collect(maps.Keys(c.waiting))
+	for _, s := range c.app.hub.shards {
+		all = append(all, s.subscribers(c)...)
+	}
+	for _, sub := range all {
+		if sub.member.id == id {
+			sockets = append(sockets, sub.conn)
+		}
+	}
+	return sockets
 }

@@ -12,6 +12,7 @@ type visitor struct {
 	address       netip.Prefix
 	sockets       int // visitors.mu guards it
 	subscriptions atomic.Int64
+	subscribed    pace
 	bytes         atomic.Int64 // kept only for its sockets
 }
 

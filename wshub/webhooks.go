@@ -39,13 +39,13 @@ const (
 )
 
 type hookEvent struct {
-	Name     string `json:"name"`
-	Channel  string `json:"channel"`
-	User     string `json:"user_id,omitempty"`
-	Event    string `json:"event,omitempty"`
-	Data     string `json:"data,omitempty"`
-	SocketID string `json:"socket_id,omitempty"`
-	Count    int    `json:"subscription_count,omitempty"`
+	Name     string  `json:"name"`
+	Channel  string  `json:"channel"`
+	User     string  `json:"user_id,omitempty"`
+	Event    string  `json:"event,omitempty"`
+	Data     *string `json:"data,omitempty"`
+	SocketID string  `json:"socket_id,omitempty"`
+	Count    int     `json:"subscription_count,omitempty"`
 }
 
 // webhook is the body of a request.

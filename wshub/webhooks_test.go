@@ -23,7 +23,9 @@ func hookedApp() App {
 	return app
 }
 
-func newHooked(t *testing.T) hooked {
+func newHooked(t *testing.T) hooked { return newHookedFor(t, hookedApp()) }
+
+func newHookedFor(t *testing.T, app App) hooked {
 	events := make(chan string, 1000)
 	push := func(_ context.Context, _ string, payload []byte) error {
 		var job struct{ Body struct{ Events []hookEvent } }
@@ -33,7 +35,7 @@ func newHooked(t *testing.T) hooked {
 		}
 		return err
 	}
-	return hooked{newLAN(t, Config{Apps: []App{hookedApp()}, PushWebhook: push}), events}
+	return hooked{newLAN(t, Config{Apps: []App{app}, PushWebhook: push}), events}
 }
 
 // atEachLevel runs a test without stamps, as beside a hub of feature level 1, and with them.

@@ -41,6 +41,9 @@ const (
 	sayMember   // user, present, body: a member came to the cluster or left it
 	sayTotal    // subscribers
 	sayAgain    // the follower must send sayFollow again
+
+	// To the home of a channel, from feature level 2 on.
+	sayMiss // a subscriber has found the cache empty
 )
 
 // packet has the fields of all verbs. The bytes of a received packet are valid until the next read.

@@ -66,6 +66,7 @@ var levels = []Features{
 		Options:       span(11, 11),
 		QueueSettings: span(13, 13),
 		PeerFrames:    span(27, 27),
+		HubPackets:    span(22, 22),
 		HubFields:     span(23, 23),
 	},
 }

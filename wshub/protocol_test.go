@@ -1,0 +1,280 @@
+package wshub
+
+import (
+	"context"
+	"encoding/binary"
+	"encoding/json"
+	"fmt"
+	"net/netip"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/fasthttp/websocket"
+
+	"pogod/internal/clock"
+)
+
+// quiet checks that nothing waits for the client.
+func (c *client) quiet() {
+	c.t.Helper()
+	c.expect("nothing else", c.ask(`{"event":"pusher:ping"}`), event{Event: "pusher:pong", Data: "{}"})
+}
+
+func TestDataOfClientEventsIsEncodedOnce(t *testing.T) {
+	t.Parallel()
+	hooks := make(chan string, 10)
+	app := hookedApp()
+	app.WebhookEvents = []string{hookClientEvent}
+	_, addr := newHub(t, Config{Apps: []App{app}, PushWebhook: func(_ context.Context, _ string, job []byte) error {
+		hooks <- string(job)
+		return nil
+	}})
+	a, b := connect(t, addr), connect(t, addr)
+	for _, c := range []*client{a, b} {
+		c.ask(subscribe("private-x", app.sign(c.id+":private-x")))
+	}
+
+	for sent, want := range map[string]string{`{"a":1}`: `{"a":1}`, `"{\"a\":1}"`: `{"a":1}`, `""`: ``} {
+		a.send(`{"event":"client-x","channel":"private-x","data":` + sent + `}`)
+		b.expect(sent, b.next(), event{"client-x", "private-x", want})
+		eventually(t, "a webhook", func() bool { return len(hooks) > 0 })
+		if hook := <-hooks; !strings.Contains(hook, `"data":`+quote(want)) {
+			t.Errorf("%s: %s", sent, hook)
+		}
+	}
+}
+
+func TestAnswerToAPingFrameKeepsASocket(t *testing.T) {
+	t.Parallel()
+	spy := clock.NewSpy(time.Unix(1_700_000_000, 0))
+	h, addr := newHub(t, Config{Clock: spy, Ping: 8 * time.Second})
+	c := connect(t, addr)
+	eventually(t, "it is registered", func() bool { return len(h.allConns()) == 1 })
+	socket := h.allConns()[0]
+
+	for range 4 { // for longer than the time-out
+		for range 11 {
+			spy.Advance(time.Second)
+		}
+		c.next() // it answers the frame that comes before this event, and never the event
+		eventually(t, "the pong is there", func() bool { return socket.seen.Load() == h.time.Load() })
+	}
+	c.quiet()
+}
+
+func TestCloseCodesOfAClient(t *testing.T) {
+	t.Parallel()
+	_, addr := newHub(t, Config{})
+	valid := []int{1000, 1001, 1003, 1007, 1011, 1013, 3000, 4999}
+	for _, code := range append([]int{0, 999, 1004, 1005, 1006, 1015, 1016, 2999, 5000, 65535}, valid...) {
+		c := connect(t, addr)
+		_, err := c.NetConn().Write(masked(0x88, string(binary.BigEndian.AppendUint16(nil, uint16(code)))+"adiós"))
+		must(t, err)
+
+		want := 1002
+		if slices.Contains(valid, code) {
+			want = code
+		}
+		if got := c.closed(); got != want {
+			t.Errorf("%d is answered with %d, want %d", code, got, want)
+		}
+	}
+}
+
+func TestProtocol5GetsAnErrorBeforeAClose(t *testing.T) {
+	t.Parallel()
+	_, addr := newHub(t, Config{})
+	for protocol, want := range map[int]int{5: 1, 6: 0, 7: 0} {
+		c := dial(t, addr, fmt.Sprint("/app/key?protocol=", protocol), nil)
+		c.next()
+		must(t, c.WriteMessage(websocket.BinaryMessage, nil))
+
+		for range want {
+			c.expect("the reason", c.next(),
+				event{Event: "pusher:error", Data: `{"code":4003,"message":"messages are text"}`})
+		}
+		if _, text, err := c.ReadMessage(); !websocket.IsCloseError(err, 4003) {
+			t.Errorf("protocol %d: %s %v", protocol, text, err)
+		}
+	}
+}
+
+func TestALongWatchlistIsCut(t *testing.T) {
+	t.Parallel()
+	_, addr := newHub(t, Config{})
+	for _, length := range []int{100, 101, 5000} {
+		ids := make([]int, length)
+		for i := range ids {
+			ids[i] = length*1000 + i
+		}
+		data, _ := json.Marshal(map[string]any{"id": "ada", "watchlist": ids})
+		ada := connect(t, addr)
+		if e := ada.signIn(string(data)); e.Event != "pusher:signin_success" {
+			t.Fatalf("%d: %.100v", length, e)
+		}
+		if length > 100 {
+			e := ada.next()
+			if !strings.HasPrefix(e.Data, `{"code":4302,`) || !strings.HasSuffix(e.Data, fmt.Sprint(ids[99], `"}`)) {
+				t.Errorf("%d: %+v", length, e)
+			}
+		}
+		ada.quiet()
+
+		for _, id := range []int{ids[0] + 100, ids[99]} {
+			other := connect(t, addr)
+			other.signIn(fmt.Sprintf(`{"id":"%d"}`, id))
+			other.quiet()
+		}
+		if e := ada.next(); !strings.Contains(e.Data, fmt.Sprintf(`"online","user_ids":["%d"]`, ids[99])) {
+			t.Errorf("%d: %+v", length, e)
+		}
+	}
+}
+
+func TestTerminateEndsMembersOnAllNodes(t *testing.T) {
+	t.Parallel()
+	l := newLAN(t, Config{})
+	var tabs []*client
+	for node, data := range []string{`{"user_id":7}`, `{"user_id":"7"}`, `{"user_id":7}`} {
+		tabs = append(tabs, l.client(node))
+		tabs[node].enter(l.at(node/2, "presence-"), data)
+	}
+	room, other := l.at(0, "presence-"), l.client(1)
+	other.enter(room, `{"user_id":70}`)
+
+	l.api(0).expect(200, "{}", "POST", "/apps/shop/users/7/terminate_connections", "{}")
+	for node, c := range tabs {
+		if code := c.closed(); code != 4009 {
+			t.Errorf("node %d: %d", node, code)
+		}
+	}
+	other.expect("who stays", other.next(), event{"pusher_internal:member_removed", room, `{"user_id":"7"}`})
+}
+
+func TestCacheMissIsReportedOnce(t *testing.T) {
+	t.Parallel()
+	for level, once := range map[uint64][]string{
+		1: {hookCacheMiss, hookCacheMiss, hookCacheMiss}, // by each node
+		2: {hookCacheMiss},
+	} {
+		t.Run(fmt.Sprint("level=", level), func(t *testing.T) {
+			t.Parallel()
+			app := hookedApp()
+			app.WebhookEvents = []string{hookCacheMiss}
+			l := newHookedFor(t, app)
+			l.level.Store(level)
+			name := l.at(0, "cache-")
+			crowd := func() {
+				for i := range 9 {
+					c := l.client(i%3, name)
+					c.expect("each client hears of it", c.next(), event{"pusher:cache_miss", name, "{}"})
+					c.Close()
+				}
+				l.api(0).expect(200, "connections", "GET", "/apps/shop/connections", "") // the home has heard all
+			}
+
+			crowd()
+			l.reports(missAgainAfter-time.Second, once...)
+			crowd()
+			l.reports(time.Second)
+			crowd()
+			l.reports(0, once...)
+		})
+	}
+}
+
+func TestMissesAreBoundedAndEndWithAnEvent(t *testing.T) {
+	t.Parallel()
+	h, _ := newHub(t, Config{Clock: clock.NewFake(time.Now()), MaxPendingBytes: 4 * endingCost})
+	news := func(name string) bool {
+		return h.cache.firstMiss(&channel{app: h.apps["shop"], name: name, kind: kindOf(name)})
+	}
+
+	for _, name := range []string{"cache-a", "cache-b", "cache-c", "private-cache-a"} {
+		if first, again := news(name), news(name); !first || again != (name == "cache-c") {
+			t.Errorf("%s: %v, then %v", name, first, again)
+		}
+	}
+	must(t, publish(h, "cache-a", "1"))
+	if !news("cache-a") {
+		t.Error("a miss after an event is not news")
+	}
+}
+
+func TestRateOfSubscriptions(t *testing.T) {
+	t.Parallel()
+	spy := clock.NewSpy(time.Unix(1_700_000_000, 0))
+	h, addr := newHub(t, Config{Clock: spy, MaxVisitorSubscriptions: 2000})
+	c := connect(t, addr)
+	for range paceBurst { // all that a socket may hold, at once
+		var frames []byte
+		for i := range maxChannels {
+			frames = append(frames, masked(0x81, subscribe(fmt.Sprint("c", i), ""))...)
+		}
+		_, err := c.NetConn().Write(frames)
+		must(t, err)
+		for i := range maxChannels {
+			c.expect("within the burst", c.next(), succeeded(fmt.Sprint("c", i)))
+		}
+	}
+
+	if e := c.ask(subscribe("c0", "")); e.Event != "pusher:subscription_error" || !strings.Contains(e.Data, "429") {
+		t.Errorf("%+v", e)
+	}
+	connect(t, addr).join("c0")
+	spy.Advance(time.Second)
+	c.join(slices.Repeat([]string{"c0"}, 100)...)
+
+	// More sockets give a visitor no more.
+	v, allowed := h.visitors.enter(netip.MustParseAddr("192.0.2.1")), 0
+	for range 10_000 {
+		if (&conn{shard: h.shards[0], visitor: v}).maySubscribe() {
+			allowed++
+		}
+	}
+	if allowed != 8000 {
+		t.Errorf("a visitor may subscribe %d times at once", allowed)
+	}
+}
+
+func TestParametersAndInfo(t *testing.T) {
+	t.Parallel()
+	_, api := newCaller(t, Config{})
+	c := connect(t, api.addr)
+	c.join("x")
+	const events = "/apps/shop/events"
+	posted := func(want, body string, query ...string) {
+		t.Helper()
+		api.expect(200, want, "POST", events, body, query...)
+		c.expect(body, c.next(), event{"e", "x", `"1" & 2`})
+	}
+
+	const body = `{"name":"e","data":"\"1\" & 2",`
+	posted(`{"channels":{"x":{"subscription_count":1}}}`, "",
+		"name=e", "channel=x", `data="1" & 2`, "info=subscription_count")
+	posted(`{}`, body+`"channel":"x"}`, "name=other")
+	posted(`{}`, body+`"channel":"x","channels":["x","x"]}`)
+	posted(`{}`, body+`"channel":"x","socket_id":"12345678901.1"}`)
+	posted(`{"channels":{"x":{}}}`, body+`"channel":"x","info":"user_count"}`)
+	posted(`{"x":{"occupied":true,"subscription_count":1}}`, body+`"channel":"x","info":"occupied, subscription_count"}`)
+	api.expect(200, "{}", "POST", events, "", "name=e", "channel=x", "data=excluded", "socket_id="+c.id)
+	api.expect(400, "name", "POST", events, "")
+
+	// The values of a list are signed in their order, or sorted.
+	auth := fmt.Sprint("auth_key=key&auth_timestamp=", api.now.Unix(), "&auth_version=1.0&")
+	const list = "channels[]=y&channels[]=x&data=3&name=e"
+	for _, signed := range []string{list, "channels[]=x&channels[]=y&data=3&name=e"} {
+		signature := testApp.mac("POST\n" + events + "\n" + auth + signed)
+		if status, text := api.send("POST", events, auth+list+"&auth_signature="+signature, ""); status != 200 {
+			t.Fatal(status, text)
+		}
+		c.gets("x", "3")
+	}
+
+	api.expect(200, `{"batch":[{"subscription_count":1},{}]}`, "POST", "/apps/shop/batch_events",
+		`{"batch":[{"name":"e","channels":["x"],"data":"4","info":"subscription_count"},`+body+`"channel":"y"}]}`)
+	api.expect(200, `{"cache":null,"occupied":false}`, "GET", "/apps/shop/channels/cache-x", "", "info=cache")
+	api.expect(200, `{"occupied":true}`, "GET", "/apps/shop/channels/x", "", "info=cache")
+}

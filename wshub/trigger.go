@@ -1,0 +1,162 @@
+package wshub
+
+import (
+	"cmp"
+	"encoding/json"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/valyala/fasthttp"
+)
+
+// The calls of the HTTP API that publish events.
+
+// apiEvent is an event as it is posted, alone or in a batch.
+type apiEvent struct {
+	Name     string          `json:"name"`
+	Data     json.RawMessage `json:"data"` // a string, which usually contains JSON
+	Channel  string          `json:"channel"`
+	Channels []string        `json:"channels"`
+	SocketID string          `json:"socket_id"`
+	Info     string          `json:"info"`
+}
+
+// eventIn reads the parameters of an event from a query.
+func eventIn(query *fasthttp.Args) (e apiEvent) {
+	for key, value := range query.All() {
+		switch strings.ToLower(string(key)) {
+		case "name":
+			e.Name = string(value)
+		case "data":
+			e.Data = appendString(nil, value)
+		case "channel":
+			e.Channel = string(value)
+		case "channels[]":
+			e.Channels = append(e.Channels, string(value))
+		case "socket_id":
+			e.SocketID = string(value)
+		case "info":
+			e.Info = string(value)
+		}
+	}
+	return e
+}
+
+// anySocketID matches the id of a socket at any Pusher server. A page may still be connected to another one.
+var anySocketID = regexp.MustCompile(`^\d+\.\d+$`)
+
+// posts checks an event and appends one post for each of its channels. It leaves all of them in Channels.
+func (e *apiEvent) posts(h *Hub, to []post) ([]post, error) {
+	if e.Channel != "" {
+		e.Channels = append(e.Channels, e.Channel)
+	}
+
+	if e.Name == "" || longer([]byte(e.Name), MaxEvent) {
+		return nil, invalid("an event has a name of 1 to %d characters", MaxEvent)
+	}
+	if len(e.Channels) == 0 || len(e.Channels) > maxPosts {
+		return nil, invalid("an event has 1 to %d channels", maxPosts)
+	}
+	for _, c := range e.Channels {
+		if kindOf(c) == nameless {
+			return nil, invalid("%q is no name of a channel", clip(c))
+		}
+	}
+
+	if len(e.Data) == 0 {
+		return nil, invalid("an event has data")
+	}
+	data := unquote(e.Data)
+	if len(data) > h.cfg.MaxHTTPEventBytes {
+		return nil, refused(fasthttp.StatusRequestEntityTooLarge, "the data of an event have at most %d bytes",
+			h.cfg.MaxHTTPEventBytes)
+	}
+
+	except, ok := parseSocketID([]byte(e.SocketID))
+	if !ok && e.SocketID != "" && !anySocketID.MatchString(e.SocketID) {
+		return nil, invalid("%q is no socket_id", clip(e.SocketID))
+	}
+
+	for i, c := range e.Channels {
+		if !slices.Contains(e.Channels[:i], c) {
+			to = append(to, post{channel: []byte(c), event: []byte(e.Name), data: data, except: except})
+		}
+	}
+	return to, nil
+}
+
+// channel is the channel that the info of a checked event in a batch is about.
+func (e *apiEvent) channel() string { return cmp.Or(e.Channel, e.Channels[0]) }
+
+// publish publishes all events or none.
+func (a *app) publish(events []apiEvent) error {
+	s := scratches.Get().(*scratch)
+	defer s.release()
+	for i := range events {
+		var err error
+		if s.posts, err = events[i].posts(a.hub, s.posts); err != nil {
+			return err
+		}
+	}
+	if err := a.hub.publish(a, s); err != nil {
+		return refused(fasthttp.StatusServiceUnavailable, "the event was not taken: %v: try again", err)
+	}
+	return nil
+}
+
+func (a *app) postEvent(r apiRequest) (answer, error) {
+	events := []apiEvent{eventIn(r.query)}
+	e := &events[0]
+	if len(r.body) > 0 { // its parameters replace those of the query
+		if err := json.Unmarshal(r.body, e); err != nil {
+			return nil, invalid("the body is no event: %v", err)
+		}
+	}
+
+	if err := a.publish(events); err != nil {
+		return nil, err
+	}
+	if e.Info == "" {
+		return answer{}, nil
+	}
+
+	all := a.ask(questionFor(e.Info, e.Channels...))
+	channels := answer{}
+	for _, name := range e.Channels {
+		channels[name] = all.info(name, e.Info)
+	}
+	return all.answer(answer{"channels": channels}), nil
+}
+
+func (a *app) postBatch(r apiRequest) (answer, error) {
+	var b struct{ Batch []apiEvent }
+	if err := json.Unmarshal(r.body, &b); err != nil {
+		return nil, invalid("the body is no batch: %v", err)
+	}
+	if len(b.Batch) == 0 || len(b.Batch) > maxEvents {
+		return nil, invalid("a batch has 1 to %d events", maxEvents)
+	}
+	if err := a.publish(b.Batch); err != nil {
+		return nil, err
+	}
+
+	var names, attributes []string
+	for _, e := range b.Batch {
+		if e.Info != "" {
+			names, attributes = append(names, e.channel()), append(attributes, e.Info)
+		}
+	}
+	if names == nil {
+		return answer{}, nil
+	}
+
+	all := a.ask(questionFor(strings.Join(attributes, ","), names...))
+	infos := make([]answer, len(b.Batch))
+	for i, e := range b.Batch {
+		if infos[i] = (answer{}); e.Info != "" {
+			infos[i] = all.info(e.channel(), e.Info)
+		}
+	}
+	return all.answer(answer{"batch": infos}), nil
+}
