@@ -214,6 +214,14 @@ webhook_events = ["member_added", "member_removed", "client_event", "subscriptio
 	p.connected()
 	p.subscribe("open")
 	eventually(t, "a webhook is refused", refused.Load)
+	eventually(t, "doctor tells of it", func() bool {
+		var found []byte
+		_ = c.nodes[0].within(func() (err error) { // where the receiver is; other findings may make it exit with 1
+			found, err = c.nodes[0].command("doctor", "--json").Output()
+			return err
+		})
+		return strings.Contains(string(found), "pogod-webhooks: 127.0.0.1:9000 answers 502 Bad Gateway")
+	})
 	p.do("unsubscribe open")
 	p.do("disconnect")
 	for _, n := range c.nodes {

@@ -41,7 +41,7 @@ type Options struct {
 	// PHP runs the php command line of this build, connected as "pogod php" is, and returns
 	// what it printed, errors after output. nil without PHP.
 	PHP func(ctx context.Context, args ...string) (out string, err error)
-	// Get asks the admin endpoint of a node with that configuration for a path.
+	// Get asks the admin endpoint of a node with that configuration for a path, which may have a query.
 	Get func(ctx context.Context, of config.Admin, path string) ([]byte, error)
 }
 
@@ -64,6 +64,7 @@ func Examine(ctx context.Context, o Options) []Finding {
 		p.ports()
 		if answers { // a node that gives no status might never answer on its sockets either
 			p.sockets(ctx)
+			p.receivers(ctx) // which may be the node's own pages
 		}
 		p.php(ctx)
 		p.parent(ctx)

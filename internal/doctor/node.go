@@ -50,6 +50,7 @@ func (p *patient) running(ctx context.Context) bool {
 
 	p.warnings(check, &st)
 	p.queues(ctx, st.Queues, time.Now())
+	p.webhooks(ctx, st.Queues)
 	for _, w := range st.Workers {
 		p.failing("worker "+w.Name, w.Waiting+w.Running, w.Processes, w.LastError)
 	}
