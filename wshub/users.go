@@ -22,6 +22,16 @@ type user struct {
 	info json.RawMessage
 }
 
+// watchedID is an entry of a watchlist. It is empty if no user can have it as an id.
+type watchedID string
+
+// UnmarshalJSON also takes a number, since that is what a database gives.
+func (w *watchedID) UnmarshalJSON(value []byte) error {
+	id, _ := userID(value) // one bad entry does not fail the sign-in
+	*w = watchedID(id)
+	return nil
+}
+
 // signIn handles the pusher:signin of a client. An error ends the connection.
 func (c *conn) signIn(d requestData) error {
 	if !c.app.signed(d.Auth, c.socketID()+"::user::"+d.UserData) {
@@ -29,9 +39,9 @@ func (c *conn) signIn(d requestData) error {
 	}
 
 	var data struct {
-		ID      string            `json:"id"`
-		Info    json.RawMessage   `json:"user_info"`
-		Watched []json.RawMessage `json:"watchlist"`
+		ID      string          `json:"id"`
+		Info    json.RawMessage `json:"user_info"`
+		Watched []watchedID     `json:"watchlist"`
 	}
 	if json.Unmarshal([]byte(d.UserData), &data) != nil || data.ID == "" || len(data.ID) > maxUser {
 		return errors.New("user_data must be a JSON object: its id is a string of 1 to 128 bytes, its watchlist a list")
@@ -77,11 +87,11 @@ func (a *app) addSignedIn(id string, sockets int32) {
 }
 
 // watch subscribes to the presence of the first users of a watchlist, as far as the socket's limits allow.
-func (c *conn) watch(list []json.RawMessage) {
+func (c *conn) watch(list []watchedID) {
 	var ids []string
-	for _, value := range list[:min(len(list), maxWatched)] {
-		if id, err := userID(value); err == nil {
-			ids = append(ids, id)
+	for _, id := range list[:min(len(list), maxWatched)] {
+		if id != "" {
+			ids = append(ids, string(id))
 		}
 	}
 	if len(list) > maxWatched {
