@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"pogod/internal/typed"
 )
 
 // Websocket is the section [websocket]. It has an effect with at least one App.
@@ -67,7 +69,16 @@ var webhookEvents = []string{
 }
 
 func checkWebhookEvents(names []string) error {
-	return eachOnce("event", names, oneOf(webhookEvents...).check)
+	return eachOnce("event", spelledEvents(names), oneOf(webhookEvents...).check)
+}
+
+// spelledEvents returns the names of events in the letter case that the hub knows.
+func spelledEvents(names []string) []string {
+	spelled := slices.Clone(names)
+	for i, name := range names {
+		spelled[i] = typed.Word(name, webhookEvents...)
+	}
+	return spelled
 }
 
 func checkWebhookURL(text string) error {
@@ -119,6 +130,7 @@ func (d *decoder) app(v *value) error {
 	if err := d.table(listEntry(appTable, len(d.cfg.Websocket.Apps), a.keys()), v); err != nil {
 		return err
 	}
+	a.WebhookEvents = spelledEvents(a.WebhookEvents)
 
 	if a.ID == "" || a.Key == "" || a.Secret == "" {
 		return d.doc.fault(v.at, `%s must have an "id", a "key" and a "secret"`, appTable)

@@ -49,7 +49,7 @@ max_members = 2
 max_client_events = 0
 subscription_count = true
 webhook_url = "https://example.org/h"
-webhook_events = ["cache_miss"]
+webhook_events = ["Cache_Miss"]
 `
 	usual := []string{"channel_occupied", "channel_vacated", "member_added", "member_removed"}
 	want := Websocket{
