@@ -3,8 +3,6 @@ package certificate
 
 import (
 	"crypto/tls"
-	"crypto/x509"
-	"encoding/pem"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -65,7 +63,7 @@ func (c *Certificate) loadLocked() (changed bool, err error) {
 		return changed, err
 	}
 
-	pair, err := tls.LoadX509KeyPair(c.cert, c.key)
+	pair, err := Pair(c.cert, c.key)
 	if err != nil {
 		return true, fmt.Errorf("%s and %s: %w", c.cert, c.key, err)
 	}
@@ -75,23 +73,6 @@ func (c *Certificate) loadLocked() (changed bool, err error) {
 
 	c.loaded = &pair
 	return true, nil
-}
-
-// End returns when the first certificate in a PEM file expires.
-func End(file string) (time.Time, error) {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return time.Time{}, err
-	}
-	block, _ := pem.Decode(text)
-	if block == nil {
-		return time.Time{}, fmt.Errorf("there is no certificate in %s", file)
-	}
-	cert, err := x509.ParseCertificate(block.Bytes)
-	if err != nil {
-		return time.Time{}, fmt.Errorf("%s: %w", file, err)
-	}
-	return cert.NotAfter, nil
 }
 
 // same reports whether a file is unchanged. nil means that it does not exist.

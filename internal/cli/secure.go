@@ -1,13 +1,10 @@
 package cli
 
 import (
-	"bytes"
 	"crypto/tls"
-	"crypto/x509"
-	"encoding/pem"
 	"errors"
 	"fmt"
-	"io"
+	"io/fs"
 	"net"
 	"net/netip"
 	"net/url"
@@ -16,10 +13,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/internal/certificate"
 	"pogod/internal/config"
+	"pogod/internal/textfile"
 )
 
-// maxToken is the most bytes that are read from a token file.
+// maxToken is the largest token file, in bytes.
 const maxToken = 4 << 10
 
 // bearer returns the token from the flags or the environment, or "" if there is none.
@@ -41,12 +40,7 @@ func (e *endpoint) bearer(cmd *cobra.Command) (string, error) {
 }
 
 func tokenOf(file, from string) (string, error) {
-	f, err := os.Open(file)
-	if err != nil {
-		return "", usage("%s: %v", from, err)
-	}
-	defer func() { _ = f.Close() }() // it was only read
-	text, err := io.ReadAll(io.LimitReader(f, maxToken))
+	text, err := textfile.Read(file, maxToken)
 	if err != nil {
 		return "", usage("%s: %v", from, err)
 	}
@@ -55,7 +49,7 @@ func tokenOf(file, from string) (string, error) {
 
 // token checks that a text can be a token, and never shows it.
 func token(text, from string) (string, error) {
-	text = strings.TrimSpace(text)
+	text = strings.TrimSpace(strings.TrimPrefix(text, textfile.Mark)) // "$(cat FILE)" keeps the mark
 	if text == "" || strings.ContainsFunc(text, func(r rune) bool { return r <= ' ' || r > '~' }) {
 		return "", usage(`%s has no token: a token is one word, as "pogod admin token" prints it`, from)
 	}
@@ -72,13 +66,9 @@ func (e *endpoint) authority(cmd *cobra.Command) (*tls.Config, error) {
 		return nil, nil
 	}
 
-	pem, err := os.ReadFile(file)
+	pool, err := certificate.Authorities(file)
 	if err != nil {
 		return nil, usage("%s: %v", from, err)
-	}
-	pool := x509.NewCertPool()
-	if !pool.AppendCertsFromPEM(pem) {
-		return nil, usage("%s: there is no certificate in %s: it must be PEM, with BEGIN CERTIFICATE", from, file)
 	}
 	return &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: pool}, nil
 }
@@ -118,21 +108,20 @@ func (e *endpoint) local(cmd *cobra.Command, a config.Admin) (*target, error) {
 
 // pinned trusts exactly the first certificate of a file, whatever its names and dates.
 func pinned(file string) (*tls.Config, error) {
-	text, err := os.ReadFile(file)
-	if err != nil {
+	cert, err := certificate.First(file)
+	if _, unreadable := errors.AsType[*fs.PathError](err); unreadable {
 		return nil, fmt.Errorf("[admin] tls: %w: the certificate is needed to recognize the node; "+
 			"or give the address with --admin and the authority with --admin-ca", err)
 	}
-	block, _ := pem.Decode(text)
-	if block == nil {
-		return nil, fmt.Errorf("[admin] tls: there is no certificate in %s", file)
+	if err != nil {
+		return nil, fmt.Errorf("[admin] tls: %w", err)
 	}
 
 	return &tls.Config{
 		MinVersion:         tls.VersionTLS12,
 		InsecureSkipVerify: true, // VerifyConnection is stricter
 		VerifyConnection: func(s tls.ConnectionState) error {
-			if len(s.PeerCertificates) > 0 && bytes.Equal(s.PeerCertificates[0].Raw, block.Bytes) {
+			if len(s.PeerCertificates) > 0 && s.PeerCertificates[0].Equal(cert) {
 				return nil
 			}
 			return &tls.CertificateVerificationError{

@@ -3,10 +3,13 @@ package config
 import (
 	"errors"
 	"fmt"
-	"io"
+	"io/fs"
 	"os"
 	"regexp"
 	"strings"
+	"unicode/utf8"
+
+	"pogod/internal/textfile"
 )
 
 const (
@@ -39,15 +42,9 @@ func (d *decoder) secret(name string, t *value, e *entry, base string) (*entry, 
 	return &entry{base, e.at, v}, nil
 }
 
-// readSecret returns the contents of a file, without the final newline.
+// readSecret returns the text of a file, without the spaces and blank lines around it.
 func readSecret(path string) (string, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return "", fmt.Errorf("must be a file that can be read, but: %w", err)
-	}
-	defer func() { _ = f.Close() }() // it was only read
-
-	info, err := f.Stat()
+	info, err := os.Stat(path)
 	switch {
 	case err != nil:
 		return "", fmt.Errorf("must be a file that can be read, but: %w", err)
@@ -58,15 +55,17 @@ func readSecret(path string) (string, error) {
 			"run chmod o= %[1]s", path, info.Mode().Perm())
 	}
 
-	b, err := io.ReadAll(io.LimitReader(f, maxSecretFile+1))
-	switch {
-	case err != nil:
+	b, err := textfile.Read(path, maxSecretFile)
+	if _, unreadable := errors.AsType[*fs.PathError](err); unreadable {
 		return "", fmt.Errorf("must be a file that can be read, but: %w", err)
-	case len(b) > maxSecretFile:
-		return "", fmt.Errorf("must be a file with a secret, but %s is larger than 64 KiB: name another", path)
+	} else if err != nil {
+		return "", fmt.Errorf("must be a file with a secret, but %w", err)
 	}
 
-	text := strings.TrimSuffix(strings.TrimSuffix(string(b), "\n"), "\r")
+	text := strings.Trim(string(b), " \t\n")
+	if !utf8.Valid(b) { // random bytes, of which any may look like a space
+		text = strings.TrimSuffix(strings.TrimSuffix(string(b), "\n"), "\r")
+	}
 	if text == "" {
 		return "", errors.New("must be a file with a secret, but " + path + " is empty")
 	}

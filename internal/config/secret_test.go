@@ -56,7 +56,7 @@ func TestSecretFile(t *testing.T) {
 		`secret_file = "plain"`:                              "s3cret",
 		`secret_file = "line"`:                               "s3cret",
 		`secret_file = "crlf"`:                               "s3cret",
-		`secret_file = "two"`:                                "a\n",
+		`secret_file = "two"`:                                "a",
 		`secret_file = "group"`:                              "s3cret",
 		`secret_file = "${CREDENTIALS_DIRECTORY}/line"`:      "s3cret",
 		`secret_file = "` + filepath.Join(dir, "line") + `"`: "s3cret",
@@ -75,8 +75,8 @@ func TestSecretFile(t *testing.T) {
 			"but DIR/write has mode 0602: run chmod o= DIR/write",
 		`secret_file = "empty"`: "must be a file with a secret, but DIR/empty is empty",
 		`secret_file = "huge"`: "must be a file with a secret, " +
-			"but DIR/huge is larger than 64 KiB: name another",
-		`secret_file = "nowhere"`: "must be a file that can be read, but: open DIR/nowhere: " +
+			"but DIR/huge is larger than 64 KiB: name another file",
+		`secret_file = "nowhere"`: "must be a file that can be read, but: stat DIR/nowhere: " +
 			"no such file or directory",
 		`secret_file = "."`: "must be a file, but DIR is not: name another",
 		`secret_file = ""`:  "must not be empty",

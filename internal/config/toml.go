@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -139,11 +140,47 @@ func syntaxError(doc *document, err error) error {
 	from += column - 1
 
 	why := strings.TrimPrefix(de.Error(), "toml: ")
-	if strings.Contains(why, "expected newline") || strings.Contains(why, "at start of value") ||
+	if advice := adviceAt(doc.data, from); advice != "" && !strings.Contains(why, "already") {
+		why = advice
+	} else if strings.Contains(why, "expected newline") || strings.Contains(why, "at start of value") ||
 		strings.Contains(why, "expected keyword") {
 		why += ": put text in quotes"
 	}
 	return doc.fault(span{from, from + 1}, "this is not TOML: %s", why)
+}
+
+// mistypes are values that people write without quotes, and what to tell them.
+var mistypes = []struct {
+	form   *regexp.Regexp
+	advice string
+}{
+	{regexp.MustCompile(`^[-+]?0\d+$`), "a leading zero could mean octal: write the decimal number without it, " +
+		"or an octal one as in 0o640"},
+	{regexp.MustCompile(`^(\d+(\.\d+)? ?(?i:[a-df-zµ][a-z]*) ?)+$`), "a number with a unit needs quotes"},
+	{regexp.MustCompile(`^(?i:true|false|yes|no|on|off)$`), "a boolean is true or false, in small letters, " +
+		"and text needs quotes"},
+	{regexp.MustCompile(`^[“”„‘’]`), `these quotes are typographic: use " or '`},
+}
+
+// adviceAt explains the mistyped value at an offset of a document, or returns "". It never shows
+// the value, which may be a secret.
+func adviceAt(data []byte, at int) string {
+	at = min(at, len(data))
+	from := bytes.LastIndexAny(data[:at], "=,[\n\"'")
+	if from < 0 || !bytes.ContainsAny(data[from:from+1], "=,[") {
+		return ""
+	}
+	value := data[from+1:]
+	if end := bytes.IndexAny(value, ",]}#\n"); end >= 0 {
+		value = value[:end]
+	}
+
+	for _, m := range mistypes {
+		if m.form.Match(bytes.TrimSpace(value)) {
+			return m.advice
+		}
+	}
+	return ""
 }
 
 // errShape is returned when a dotted key passes through a value that is not a table. Unmarshal has

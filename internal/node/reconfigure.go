@@ -2,12 +2,12 @@ package node
 
 import (
 	"context"
-	"crypto/tls"
 	"fmt"
 	"slices"
 	"strings"
 
 	"pogod/internal/admin"
+	"pogod/internal/certificate"
 	"pogod/internal/config"
 	"pogod/internal/wake"
 	"pogod/queue"
@@ -143,7 +143,7 @@ func webCertificate(cfg *config.Config) error {
 	if t == (config.TLS{}) {
 		return nil
 	}
-	if _, err := tls.LoadX509KeyPair(t.Cert, t.Key); err != nil { // each web host loads it
+	if _, err := certificate.Pair(t.Cert, t.Key); err != nil { // each web host loads it
 		return fmt.Errorf("[web] tls: cannot load a certificate and its key from %s and %s: %w", t.Cert, t.Key, err)
 	}
 	return nil

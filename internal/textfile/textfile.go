@@ -79,7 +79,7 @@ func fromUTF16(data []byte, order binary.ByteOrder) ([]byte, error) {
 	}
 
 	text := []byte(string(utf16.Decode(units)))
-	if len(data)%2 != 0 || bytes.ContainsRune(text, utf8.RuneError) {
+	if len(data)%2 != 0 || bytes.ContainsAny(text, "\x00\uFFFD") {
 		return nil, ErrEncoding
 	}
 	return text, nil
