@@ -327,8 +327,8 @@ func testReserveWrong(t *testing.T, s *site) {
 			"ValueError: pogo_queue_reserve(): Argument #2 ($wait) must be between 0 and 86400 seconds (a day)",
 		},
 		{
-			[]any{[]string{"a b"}}, "ValueError: pogo_queue_reserve(): Argument #1 ($queues) must name queues that " +
-				"are declared: \"a b\": the queue is not declared: add it to [queue] or turn auto_create on",
+			[]any{[]string{"a b"}}, "ValueError: pogo_queue_reserve(): Argument #1 ($queues) must name queues: " +
+				`"a b": the queue's name is invalid: it must have no '/', no space and no control character, but is "a b"`,
 		},
 	} {
 		if got := s.call(t, "pogo_queue_reserve", c.args...); got.Error != c.want || got.Result != nil {

@@ -241,7 +241,7 @@ func testQueueRefusals(t *testing.T, n *node) {
 		{"POST", "tight/jobs", quote(strings.Repeat("x", 2001)), 413, "over the queue's max_payload_bytes"},
 		{"POST", "now/jobs", quote(strings.Repeat("x", 1<<20)), 200, `"queue":"now"`},
 		{"POST", "nowhere/jobs", quote("a"), 404, "queue nowhere: the queue is not declared"},
-		{"POST", "a%2Fb/jobs", quote("a"), 404, "queue a/b: the queue is not declared"},
+		{"POST", "a%2Fb/jobs", quote("a"), 404, "queue a/b: the queue's name is invalid"},
 		{"GET", "nowhere", "", 404, "is not declared"},
 		{"GET", "nowhere/failed", "", 404, "is not declared"},
 		{"DELETE", "nowhere/failed", "", 404, "is not declared"},

@@ -50,7 +50,7 @@ var (
 	ErrShuttingDown = errors.New("the queue is shutting down on this node")
 	// ErrPayloadNotUTF8 is returned for a payload that is not UTF-8. Code 5.
 	ErrPayloadNotUTF8 = errors.New("payload is not UTF-8: base64-encode it")
-	// ErrUnknownQueue is returned for a queue that is not declared. Code 6.
+	// ErrUnknownQueue is returned for a queue that is not declared, and wrapped for an invalid name. Code 6.
 	ErrUnknownQueue = errors.New("the queue is not declared: add it to [queue] or turn auto_create on")
 	// ErrNotHeld is returned when a delivery's lease is not the job's current lease. The job was
 	// settled, went to another worker after its time-out, or never existed. Code 5.
@@ -120,7 +120,7 @@ func (c *Client) Fail(ctx context.Context, queue, delivery, reason string) error
 func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Command) error {
 	q := c.reader.Queues().find(cmd.Queue)
 	if q == nil {
-		return ErrUnknownQueue
+		return Unknown(cmd.Queue)
 	}
 	id, lease, ok := ParseDeliveryID(delivery)
 	if !ok {

@@ -113,7 +113,7 @@ func (c *Client) checkPush(queue string, payloads ...[]byte) (blamed int, err er
 	// This node may lag, for example when it has just joined. So a queue that is not declared here may
 	// exist, or have another limit. The state machine decides.
 	if !declared && !ValidName(queue) {
-		return -1, ErrUnknownQueue
+		return -1, Unknown(queue)
 	}
 	return -1, nil
 }
@@ -136,7 +136,7 @@ func (c *Client) push(ctx context.Context, cmd *command.Command, o *PushOptions)
 	case r.Code == command.TooLarge:
 		return Pushed{}, ErrPayloadTooLarge
 	}
-	return Pushed{}, cmp.Or(Refusal(r), ErrUnknownQueue)
+	return Pushed{}, cmp.Or(Refusal(r), Unknown(cmd.Queue))
 }
 
 // maxQuoted is the largest payload as a JSON string, in bytes. A message on the link has room for

@@ -112,7 +112,7 @@ func (c *Client) Job(ctx context.Context, queue, id string) (j *Job, err error) 
 	err = c.reader.Inspect(func(s *State, tx *storage.Tx) error {
 		q := s.queues.byName[queue]
 		if q == nil {
-			return ErrUnknownQueue
+			return Unknown(queue)
 		}
 		r, err := s.lookUp(tx, q, wanted)
 		if r.Job == nil {
@@ -141,7 +141,7 @@ func (c *Client) each(ctx context.Context, queue string, which Selection, after 
 	}
 	id, known := c.reader.Queues().Number(queue)
 	if !known {
-		return ErrUnknownQueue
+		return Unknown(queue)
 	}
 
 	var late error

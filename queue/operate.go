@@ -35,7 +35,7 @@ func (c *Client) Resume(ctx context.Context, queue string) error {
 func (c *Client) operate(ctx context.Context, cmd *command.Command) (command.Result, error) {
 	r, err := c.proposer.Propose(ctx, cmd)
 	if err == nil && r.Code == command.UnknownQueue {
-		err = ErrUnknownQueue
+		err = Unknown(cmd.Queue)
 	}
 	return r, err
 }
@@ -71,7 +71,7 @@ func (c *Client) PurgeFailed(ctx context.Context, queue string) (n uint64, err e
 func (c *Client) Clear(ctx context.Context, queue string) (n uint64, err error) {
 	before, err := c.Seen(queue)
 	if err != nil || queue == "" {
-		return 0, cmp.Or(err, ErrUnknownQueue)
+		return 0, cmp.Or(err, Unknown(queue))
 	}
 
 	cmd := command.Command{Op: command.Clear, Queue: queue}

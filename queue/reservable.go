@@ -18,7 +18,7 @@ func (c *Client) Reservable(ctx context.Context, queues []string) error {
 			continue
 		}
 		if _, open := table.Declared(name); !open {
-			return fmt.Errorf("%q: %w", name, ErrUnknownQueue)
+			return fmt.Errorf("%.130q: %w", name, Unknown(name))
 		}
 	}
 	return nil

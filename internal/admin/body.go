@@ -7,6 +7,8 @@ import (
 	"sync"
 
 	"github.com/valyala/fasthttp"
+
+	"pogod/internal/textfile"
 )
 
 // maxBodies bounds the total size of the long bodies (over maxBody each) that the node holds at
@@ -72,6 +74,7 @@ func (s *Server) readBody(c *call) (err error) {
 	if length > limit {
 		return tooLong
 	}
+	c.body = bytes.TrimPrefix(c.body, []byte(textfile.Mark)) // of a file that curl sends; RFC 8259, 8.1
 	return unreadable(err)
 }
 

@@ -17,6 +17,10 @@ import (
 // A longer body is refused unread, and its connection is closed.
 const MaxPush = 16<<20 + maxBody
 
+// maxValues bounds the keys and values in the body of a push, at any depth. Decoded, each takes many times
+// its bytes. A push with all options, and its lists at their limits, has far fewer.
+const maxValues = 10_000
+
 // maxDelay is the largest age in a filter: ten years, like the longest delay of a push.
 const maxDelay = 10 * 365 * 24 * 3600 // seconds
 
@@ -33,6 +37,10 @@ func (s *Server) push(c *call) (any, error) {
 func readJob(body []byte) (payload []byte, o queue.PushOptions, err error) {
 	if !utf8.Valid(body) { // the decoder would replace the invalid bytes
 		return nil, o, queue.ErrPayloadNotUTF8
+	}
+	if hasMoreValues(body, maxValues) {
+		return nil, o, fmt.Errorf("the body has more than %d keys and values, which no push needs: "+
+			"send the job's data as one string in payload", maxValues)
 	}
 	var parts map[string]json.RawMessage
 	if json.Unmarshal(body, &parts) != nil || parts == nil {
@@ -63,6 +71,23 @@ func readJob(body []byte) (payload []byte, o queue.PushOptions, err error) {
 		return nil, o, errors.New("payload is required, and must be a string: encode other values as JSON first")
 	}
 	return []byte(text), o, nil
+}
+
+// hasMoreValues reports whether JSON has more than limit keys and values inside it. It counts the signs
+// that come before them, and allocates nothing.
+func hasMoreValues(text []byte, limit int) bool {
+	quoted := false
+	for i := 0; i < len(text) && limit >= 0; i++ {
+		switch c := text[i]; {
+		case c == '"':
+			quoted = !quoted
+		case quoted && c == '\\':
+			i++ // what is escaped
+		case !quoted && (c == '{' || c == '[' || c == ',' || c == ':'):
+			limit--
+		}
+	}
+	return limit < 0
 }
 
 // hasLoneSurrogate reports whether valid JSON has an escape for only half of a surrogate pair. The

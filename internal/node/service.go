@@ -30,7 +30,7 @@ func (n *node) Queue(ctx context.Context, name string) (queue.Status, error) {
 	}
 	st := all[0]
 	if g := st.Gauges; !st.Declared && g.Ready+g.Delayed+g.Reserved+g.Failed == 0 {
-		return queue.Status{}, queue.ErrUnknownQueue
+		return queue.Status{}, queue.Unknown(name)
 	}
 	return st.Status(n.Ready() == nil), nil
 }

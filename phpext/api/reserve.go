@@ -43,6 +43,8 @@ func (s *Server) reserve(c *link.Conn, f *link.Fields) error {
 	switch err := s.queue.Reservable(s.ctx, queues); {
 	case err == nil:
 		return s.runners.Reserve(c, queues, wait)
+	case errors.Is(err, queue.ErrInvalidName):
+		return c.Answer(int32(command.UnknownQueue), []byte("must name queues: "+err.Error()))
 	case errors.Is(err, queue.ErrUnknownQueue):
 		return c.Answer(int32(command.UnknownQueue), []byte("must name queues that are declared: "+err.Error()))
 	default:
