@@ -19,6 +19,7 @@ import (
 
 	"pogod/internal/children"
 	"pogod/internal/link"
+	"pogod/internal/phpini"
 	"pogod/phpext/ext"
 )
 
@@ -116,11 +117,7 @@ func (h *host) script(w *link.WorkerSpec) error {
 	}
 
 	env["POGO_ENV"] = strings.Join(names, "\n")
-	settings := make([]string, 0, len(w.Ini))
-	for _, name := range slices.Sorted(maps.Keys(w.Ini)) {
-		settings = append(settings, name+"="+w.Ini[name])
-	}
-	env["POGO_INI"] = strings.Join(settings, "\n")
+	env["POGO_INI"] = phpini.Text(w.Ini)
 
 	dir, base := filepath.Split(filepath.Clean(w.Script))
 	defer out.Flush()

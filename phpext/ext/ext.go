@@ -25,7 +25,7 @@ import (
 
 // JobRequest is the ContentLength of a request that is a worker script. Its environment has
 // POGO_WORKER (the worker's name) or POGO_POOL (the pool's), and POGO_ENV: the names, one per line,
-// of variables that getenv() shows too. It may have POGO_INI: settings, one name=value per line,
+// of variables that getenv() shows too. It may have POGO_INI: settings, in the syntax of php.ini,
 // for this request.
 const JobRequest = C.POGO_JOB_REQUEST
 

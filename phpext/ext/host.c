@@ -8,6 +8,7 @@
 #include "host.h"
 
 #include <Zend/zend_constants.h>
+#include <Zend/zend_ini_scanner.h>
 #include <php_main.h>
 #include <php_network.h>
 #include <errno.h>
@@ -232,28 +233,31 @@ static void set_ini(const char *name, const char *value) {
   zend_string_release(n);
 }
 
-/* Sets what POGO_INI lists, one name=value per line, until the request ends. */
-static void take_ini(void) {
-  zend_string *list = server_string("POGO_INI");
-  if (!list) {
+static void take_setting(zval *name, zval *value, zval *offset, int kind, void *unused) {
+  if (!value) {
     return;
   }
 
-  for (const char *p = ZSTR_VAL(list), *end = p + ZSTR_LEN(list); p < end;) {
-    const char *stop = memchr(p, '\n', (size_t)(end - p));
-    if (!stop) stop = end;
-    const char *is = memchr(p, '=', (size_t)(stop - p));
-    if (is) {
-      zend_string *name = zend_string_init(p, (size_t)(is - p), 0);
-      size_t n = (size_t)(stop - is - 1);
-      if (zend_alter_ini_entry_chars(name, is + 1, n, ZEND_INI_USER, ZEND_INI_STAGE_ACTIVATE) != SUCCESS) {
-        zend_error(E_WARNING, "the worker's setting %s cannot be %.*s: it does not exist, cannot change while PHP "
-                              "runs, or refuses the value", ZSTR_VAL(name), (int)MIN(n, 200), is + 1);
-      }
-      zend_string_release(name);
-    }
-    p = stop + 1;
+  zend_string *text = zval_get_string(value);
+  if (kind != ZEND_INI_PARSER_ENTRY ||
+      zend_alter_ini_entry(Z_STR_P(name), text, ZEND_INI_USER, ZEND_INI_STAGE_ACTIVATE) != SUCCESS) {
+    zend_error(E_WARNING, "the worker's setting %s cannot be %.200s: it does not exist, cannot change while PHP "
+                          "runs, or refuses the value", Z_STRVAL_P(name), ZSTR_VAL(text));
   }
+  zend_string_release(text);
+}
+
+/* Sets what POGO_INI has, in the syntax of php.ini, until the request ends. */
+static void take_ini(void) {
+  zend_string *list = server_string("POGO_INI");
+  if (!list || !ZSTR_LEN(list)) {
+    return;
+  }
+
+  char *padded = ecalloc(1, ZSTR_LEN(list) + ZEND_MMAP_AHEAD); /* PHP's scanner reads ahead */
+  memcpy(padded, ZSTR_VAL(list), ZSTR_LEN(list));
+  zend_parse_ini_string(padded, false, ZEND_INI_SCANNER_NORMAL, take_setting, NULL);
+  efree(padded);
 }
 
 void pogo_host_rinit(void) {
