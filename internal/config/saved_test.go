@@ -49,7 +49,7 @@ func TestValuesWithoutQuotes(t *testing.T) {
 		"010": "leading zero could mean octal", "[1, 07]": "leading zero could mean octal",
 		"7d # a week": "unit needs quotes", "1h 30m": "unit needs quotes", "{ a = 10 MB }": "unit needs quotes",
 		"True": "true or false, in small letters", "off": "true or false, in small letters",
-		"“a”": "typographic", "production": "put text in quotes",
+		"“a”": "typographic", "production": "put text in quotes", "\u00A01": "no-break space",
 	} {
 		_, err := parse(&document{name: "f", data: []byte("key = " + value + "\n")})
 		if err == nil || !strings.Contains(err.Error(), want) {

@@ -166,6 +166,10 @@ var mistypes = []struct {
 // the value, which may be a secret.
 func adviceAt(data []byte, at int) string {
 	at = min(at, len(data))
+	if bytes.HasPrefix(data[at:], []byte("\u00A0")) { // it comes with text that is copied from a web page
+		return "this is a no-break space: write an ordinary one"
+	}
+
 	from := bytes.LastIndexAny(data[:at], "=,[\n\"'")
 	if from < 0 || !bytes.ContainsAny(data[from:from+1], "=,[") {
 		return ""
