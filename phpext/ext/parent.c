@@ -106,8 +106,14 @@ static size_t early_write(const char *s, size_t n) { return fwrite(s, 1, n, stde
 static void early_flush(void *context) {}
 static int early_headers(sapi_headers_struct *headers) { return SAPI_HEADER_SENT_SUCCESSFULLY; }
 
-/* What FrankenPHP finds in a host where it would start PHP. */
-static int already_started(sapi_module_struct *module) { return SUCCESS; }
+/* PHP keeps post_max_size, default_charset, default_mimetype and the readers of forms here. */
+static sapi_globals_struct globals_at_start;
+
+/* What FrankenPHP finds in a host where it would start PHP. Its sapi_startup has just cleared the globals. */
+static int already_started(sapi_module_struct *module) {
+  sapi_globals = globals_at_start;
+  return SUCCESS;
+}
 
 #ifdef ZEND_CHECK_STACK_LIMIT
 /* Scripts run on a different thread from the one that started PHP. */
@@ -155,6 +161,7 @@ static bool start_php(void) {
 #ifdef ZEND_CHECK_STACK_LIMIT
   module->activate = on_activate;
 #endif
+  globals_at_start = sapi_globals;
   module->startup = already_started;
   return true;
 }
