@@ -125,7 +125,11 @@ func (d *decoder) unknownKey(t table, e *entry) error {
 		}
 	}
 
-	advice := cmp.Or(belongsIn(e.key, known), hint(e.key, known, "the keys are"))
+	// A schedule has common words, such as "timeout" and "command", that mean something else in another table.
+	advice := belongsIn(e.key, known)
+	if advice == "" || advice == "it belongs in "+scheduleTable {
+		advice = hint(e.key, known, "the keys are")
+	}
 	return d.doc.fault(e.at, "unknown key %q in %s: %s", e.key, t.header, advice)
 }
 

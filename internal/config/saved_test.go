@@ -57,3 +57,12 @@ func TestValuesWithoutQuotes(t *testing.T) {
 		}
 	}
 }
+
+func TestKeyOfAScheduleElsewhere(t *testing.T) {
+	t.Parallel()
+	_, err := build(Options{File: "f", Dir: "/srv", Env: vars{}.lookup},
+		&document{name: "f", data: []byte("[[worker]]\ncommand = 'x'\n")})
+	if err == nil || !strings.Contains(err.Error(), "the keys are") {
+		t.Error(err)
+	}
+}
