@@ -14,7 +14,7 @@ type days struct{ layout, first, last string }
 const eachYear = "01-02"
 
 // maxExcluded is how many excluded days in a row are skipped. After that, the rule has no next slot.
-const maxExcluded = searchYears * 366
+const maxExcluded = 9 * 366
 
 func (r *Rule) exclude(list []string) error {
 	if len(list) == 0 {
@@ -23,7 +23,7 @@ func (r *Rule) exclude(list []string) error {
 	for _, text := range list {
 		d, ok := parseDays(text)
 		if !ok {
-			return fmt.Errorf(`must list days, such as "2026-12-24", "12-25" or "2026-08-01..2026-08-15", not %q`, text)
+			return errDays(text)
 		}
 		r.excluded = append(r.excluded, d)
 	}
@@ -32,6 +32,11 @@ func (r *Rule) exclude(list []string) error {
 		return errors.New("must leave a day on which the schedule is due")
 	}
 	return nil
+}
+
+func errDays(text string) error {
+	return fmt.Errorf(`must list days of the calendar, with the month before the day, `+
+		`such as "2026-12-24", "12-25" or "2026-08-01..2026-08-15", not %q`, text)
 }
 
 func parseDays(text string) (d days, ok bool) {

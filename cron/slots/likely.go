@@ -2,8 +2,8 @@ package slots
 
 import (
 	"fmt"
+	"slices"
 	"strings"
-	"time"
 )
 
 // Suggestions for misspelt values.
@@ -15,45 +15,34 @@ func didYouMean(likely string) string {
 	return fmt.Sprintf(": did you mean %q?", likely)
 }
 
-// likelyZone guesses the correct name of a zone: "america/new york" is America/New_York.
+// likelyZone guesses the zone of a city, or corrects one letter of a name. It guesses no number, no other continent and
+// nothing for an abbreviation, where one letter is half the world: AEST and EST.
 func likelyZone(name string) string {
-	words := strings.FieldsFunc(name, func(r rune) bool { return r == ' ' || r == '_' })
-	for i, word := range words {
-		parts := strings.Split(word, "/")
-		for k, p := range parts {
-			if p != "" {
-				parts[k] = strings.ToUpper(p[:1]) + strings.ToLower(p[1:])
-			}
-		}
-		words[i] = strings.Join(parts, "/")
+	if strings.ContainsAny(name, "0123456789") {
+		return ""
 	}
 
-	written := strings.Join(words, "_")
-	guesses := []string{written, strings.ToUpper(name)}
-	for _, area := range []string{"Europe", "America", "Asia", "Africa", "Australia", "Pacific", "Atlantic"} {
-		guesses = append(guesses, area+"/"+written[strings.LastIndex(written, "/")+1:])
-	}
-	for _, likely := range append(guesses, slips(written)...) {
-		if _, err := time.LoadLocation(likely); err == nil && likely != "" && likely != "Local" && likely != name {
-			return likely
+	name = strings.Join(strings.Fields(name), "_")
+	var guesses []string
+	if !strings.Contains(name, "/") {
+		for _, area := range []string{"Europe", "America", "Asia", "Africa", "Australia", "Pacific", "Atlantic"} {
+			guesses = append(guesses, letterCases(area+"/"+name)...)
 		}
+	} else if cases := letterCases(name); len(cases) > 0 {
+		guesses = slips(cases[0])
 	}
-	return ""
+
+	guesses = slices.DeleteFunc(guesses, func(guess string) bool { return !isZone(guess) })
+	if guesses = slices.Compact(guesses); len(guesses) != 1 {
+		return ""
+	}
+	return guesses[0]
 }
 
-// likelyCron corrects a word such as "@daily", or the number of fields. It guesses no number.
-func likelyCron(text string) string {
-	var guesses []string
-	switch fields := strings.Fields(text); {
-	case len(fields) == 1:
-		word := "@" + strings.ToLower(strings.TrimPrefix(fields[0], "@"))
-		guesses = append([]string{word}, slips(word)...)
-	case len(fields) > 1:
-		guesses = []string{strings.Join(append(fields, "*", "*", "*")[:5], " ")}
-	}
-
-	for _, likely := range guesses {
-		if _, err := parser.ParseWithHashKey(likely, "any"); err == nil {
+// likelyWord corrects one letter of a word such as "@daily".
+func likelyWord(word string) string {
+	for _, likely := range slips(word) {
+		if slices.Contains(words, likely) {
 			return likely
 		}
 	}

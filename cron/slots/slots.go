@@ -9,15 +9,15 @@
 // An expression for every hour (its hours are *) describes a pace rather than a time, and follows
 // the clock. So a job that runs every quarter of an hour also runs in the repeated hour, and a
 // skipped hour is not caught up. An interval (every) ignores wall clocks.
+//
+// Read takes what people type, and Parse what nodes store. cron/DESIGN.md says why they are two.
 package slots
 
 import (
 	"errors"
 	"fmt"
 	"strings"
-	"sync"
 	"time"
-	_ "time/tzdata" // the zones, where the machine has none
 
 	"github.com/netresearch/go-cron"
 )
@@ -54,16 +54,23 @@ type Rule struct {
 // parser accepts crontab's syntax, and L, W, # and H. As in crontab, if both day fields are
 // restricted, a day must match only one of them.
 var parser = cron.MustNewParser(cron.SecondOptional | cron.Minute | cron.Hour | cron.Dom | cron.Month | cron.Dow |
-	cron.Descriptor | cron.Hash | cron.Extended | cron.DowOrDom | cron.StepWildcard).WithMaxSearchYears(searchYears)
+	cron.Descriptor | cron.Hash | cron.Extended | cron.DowOrDom | cron.StepWildcard).WithMaxSearchYears(longestGap)
 
-// searchYears is how far ahead a time is looked for: 29 February may be eight years away.
-const searchYears = 9
+// longestGap is how many years ahead a time is looked for: a February with five Sundays may be forty years away.
+const longestGap = 41
+
+// An expression must be due in these years. They are fixed, so that all nodes accept the same expressions.
+const firstYear, lastYear = 2026, 2035
 
 const everyHour = 1<<24 - 1
 
-var errAlone = errors.New("must be used alone: set only one of cron, every and at")
+var (
+	errAlone   = errors.New("must be used alone: set only one of cron, every and at")
+	errTooLong = fmt.Errorf("must be at most %d bytes: use ranges and steps", cron.MaxSpecLength)
+)
 
-// Parse returns the rule of a Spec, or an *Error.
+// Parse returns the rule of a Spec that Read of any version has returned, or an *Error. What it accepts, and as which
+// times, must stay as it is: nodes have stored it, and must agree on it.
 func Parse(s Spec) (*Rule, error) {
 	zone, err := parseZone(s.Timezone)
 	if err != nil {
@@ -101,31 +108,6 @@ func parseTimes(s Spec) (r *Rule, key string, err error) {
 	return r, "cron", err
 }
 
-// zones caches each loaded *time.Location by name, because thousands of schedules share a few.
-var zones sync.Map
-
-func parseZone(name string) (*time.Location, error) {
-	if zone, ok := zones.Load(name); ok {
-		return zone.(*time.Location), nil
-	}
-
-	zone, err := time.LoadLocation(name) // UTC for ""
-	if err == nil && name != "Local" {
-		zones.Store(name, zone)
-		return zone, nil
-	}
-	return nil, ZoneError(name)
-}
-
-// ZoneError is the name of a time zone that this machine does not know.
-type ZoneError string
-
-// Error is slow, because it tries hundreds of similar names.
-func (e ZoneError) Error() string {
-	hint := didYouMean(likelyZone(string(e)))
-	return fmt.Sprintf(`must be the name of a time zone, such as "Europe/Lisbon" or "UTC", not %q%s`, string(e), hint)
-}
-
 func parseEvery(d time.Duration) (*Rule, error) {
 	if d < time.Second || d%time.Second != 0 {
 		return nil, fmt.Errorf(`must be whole seconds, such as "90s" or "15m", not %s`, d)
@@ -138,24 +120,24 @@ var layouts = []string{"2006-01-02 15:04", "2006-01-02 15:04:05", "2006-01-02T15
 
 func parseAt(text string) (*Rule, error) {
 	for _, layout := range layouts {
-		at, err := time.Parse(layout, text)
-		if err != nil {
-			continue
+		if at, err := time.Parse(layout, text); err == nil {
+			return once(at), nil
 		}
-		return &Rule{wall: func(after time.Time) time.Time {
-			if at.After(after) {
-				return at
-			}
-			return time.Time{}
-		}}, nil
 	}
 	return nil, fmt.Errorf(`must be a day and a time, such as "2026-12-31 23:59", not %q: timezone sets the zone`, text)
 }
 
+// once is the rule for one local time, written as if it were UTC.
+func once(at time.Time) *Rule {
+	return &Rule{wall: func(after time.Time) time.Time {
+		if at.After(after) {
+			return at
+		}
+		return time.Time{}
+	}}
+}
+
 func parseCron(text, name string) (*Rule, error) {
-	if strings.Contains(text, "TZ=") {
-		return nil, errors.New(`must have no time zone: write it as timezone = "Europe/Lisbon"`)
-	}
 	if every, ok := strings.CutPrefix(text, "@every "); ok {
 		d, err := time.ParseDuration(strings.TrimSpace(every))
 		if err != nil {
@@ -164,21 +146,23 @@ func parseCron(text, name string) (*Rule, error) {
 		return parseEvery(d)
 	}
 
-	parsed, err := parser.ParseWithHashKey(text, name)
-	if err != nil {
-		const form = `minute, hour, day of the month, month and day of the week, such as "0 9 * * MON-FRI", or "@daily"`
-		return nil, fmt.Errorf("must be %s, not %q: %w%s", form, text, err, didYouMean(likelyCron(text)))
+	if len(text) > cron.MaxSpecLength {
+		return nil, errTooLong
 	}
+
+	parsed, _ := parser.ParseWithHashKey(text, name) // Read names the cause, in our words
 	spec, ok := parsed.(*cron.SpecSchedule)
-	if !ok {
-		return nil, fmt.Errorf(`must be five fields or one of @hourly, @daily, @weekly, @monthly, `+
-			`@yearly and "@every 15m", not %q`, text)
+	if !ok || strings.Contains(text, "TZ=") {
+		return nil, fmt.Errorf("must be an expression that this version of pogod can read, not %q", text)
 	}
 
 	spec.Location = time.UTC
-	if spec.Next(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)).IsZero() {
+	switch first := spec.Next(time.Date(firstYear, 1, 1, 0, 0, 0, 0, time.UTC)); {
+	case first.IsZero():
 		return nil, fmt.Errorf("must match some day, but %q matches none: "+
 			"check its day of the month and its month", text)
+	case first.Year() > lastYear:
+		return nil, fmt.Errorf("must match some day up to %d, but %q matches none before %d", lastYear, text, first.Year())
 	}
 	return &Rule{wall: spec.Next, pace: spec.Hour&everyHour == everyHour}, nil
 }

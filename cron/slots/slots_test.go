@@ -288,20 +288,20 @@ func TestWrongOnesAreRefused(t *testing.T) {
 	}{
 		{slots.Spec{}, "cron", "must be set, such as"},
 		{slots.Spec{Cron: "@daily", Every: time.Hour}, "every", "only one of cron, every and at"},
-		{slots.Spec{Cron: "0 9 * *"}, "cron", `as "0 9 * * MON-FRI"`},
-		{slots.Spec{Cron: "61 * * * *"}, "cron", "above maximum"},
+		{slots.Spec{Cron: "0 9 * *"}, "cron", "it has 4 fields"},
+		{slots.Spec{Cron: "61 * * * *"}, "cron", "must be 0 to 59"},
 		{slots.Spec{Cron: "0 0 30 2 *"}, "cron", "must match some day"},
 		{slots.Spec{Cron: "@triggered"}, "cron", "one of @hourly"},
 		{slots.Spec{Cron: "TZ=Europe/Rome 0 9 * * *"}, "cron", "timezone ="},
-		{slots.Spec{Cron: "@every soon"}, "cron", "@every 15m"},
+		{slots.Spec{Cron: "@every soon"}, "cron", "must be a duration"},
 		{slots.Spec{Every: time.Millisecond}, "every", "whole seconds"},
 		{slots.Spec{At: "tomorrow"}, "at", "2026-12-31 23:59"},
-		{slots.Spec{Cron: "@daily", Timezone: "europe/lisbon"}, "timezone", `did you mean "Europe/Lisbon"?`},
-		{slots.Spec{Cron: "@daily", Timezone: "America/New York"}, "timezone", `did you mean "America/New_York"?`},
+		{slots.Spec{Cron: "@daily", Timezone: "lisbon"}, "timezone", `did you mean "Europe/Lisbon"?`},
+		{slots.Spec{Cron: "@daily", Timezone: "New York"}, "timezone", `did you mean "America/New_York"?`},
 		{slots.Spec{Cron: "@daily", Timezone: "Local"}, "timezone", "must be the name of a time zone"},
 		{slots.Spec{Cron: "@daily", Timezone: "Mars/Base"}, "timezone", `not "Mars/Base"`},
 	} {
-		_, err := slots.Parse(c.spec)
+		_, err := slots.Read(c.spec)
 		var wrong *slots.Error
 		if !errors.As(err, &wrong) || wrong.Key != c.key || !strings.Contains(err.Error(), c.text) {
 			t.Errorf("%+v: %v, want %s ... %s", c.spec, err, c.key, c.text)
