@@ -35,7 +35,7 @@ type Spec struct {
 // Error says which key of a Spec is wrong.
 type Error struct {
 	Key string // cron, every, at, timezone or exclude
-	Err error  // begins with a verb: "must be ..."
+	Err error  // begins with a verb: "must be ...", "cannot be ..."
 }
 
 func (e *Error) Error() string { return e.Key + " " + e.Err.Error() }
