@@ -17,7 +17,7 @@ type Schedule struct {
 	Name string
 	ID   string // identifies it in the cluster
 
-	// When, as in slots.Spec.
+	// When, as slots.Read returns them.
 	Cron     string
 	Every    time.Duration
 	At       string
@@ -166,6 +166,7 @@ func (s *Schedule) misfit(t *value) (key, why string) {
 
 // schedule decodes one [[schedule]].
 func (d *decoder) schedule(v *value) error {
+	datesAsText(v)
 	s := appendNew(&d.cfg.Schedules)
 	if err := d.table(listEntry(scheduleTable, len(d.cfg.Schedules), s.keys()), v); err != nil {
 		return err
@@ -185,11 +186,27 @@ func (d *decoder) schedule(v *value) error {
 		return d.doc.fault(v.spanOf(key), "[[schedule]] %s %s", key, why)
 	}
 
-	_, err := slots.Parse(slots.Spec{
+	times, err := slots.Read(slots.Spec{
 		Name: s.ID, Cron: s.Cron, Every: s.Every, At: s.At, Timezone: s.Timezone, Exclude: s.Exclude,
 	})
 	if wrong, ok := errors.AsType[*slots.Error](err); ok {
 		return d.doc.fault(v.spanOf(wrong.Key), "[[schedule]] %v", wrong)
 	}
+	s.Cron, s.At, s.Timezone, s.Exclude = times.Cron, times.At, times.Timezone, times.Exclude
 	return d.refuse(scheduleTable, v, err)
+}
+
+// datesAsText lets at and exclude have TOML's own dates, which have no quotes.
+func datesAsText(schedule *value) {
+	for _, key := range []string{"at", "exclude"} {
+		e := schedule.entry(key)
+		if e == nil {
+			continue
+		}
+		for _, v := range append([]*value{e.val}, e.val.items...) {
+			if v.kind == kindTime {
+				v.kind = kindString
+			}
+		}
+	}
 }

@@ -36,3 +36,16 @@ func TestAtMostOnceAllowsNoSecondAttempt(t *testing.T) {
 		}
 	}
 }
+
+func TestTimesAreKeptInTheirStoredSpelling(t *testing.T) {
+	t.Parallel()
+	const head = "[[schedule]]\nname = 'a'\ntimezone = 'europe/paris'\n"
+	s := parsed(t, head+"cron = '0 8, 20 * * friday'\nexclude = [2026-12-24, '08-01 .. 08-15']", nil).Schedules[0]
+	if s.Cron != "0 8,20 * * FRI" || s.Timezone != "Europe/Paris" ||
+		strings.Join(s.Exclude, " ") != "2026-12-24 08-01..08-15" {
+		t.Errorf("%+v", s)
+	}
+	if s := parsed(t, head+"at = 2026-12-31T22:59:00Z", nil).Schedules[0]; s.At != "2026-12-31 23:59" {
+		t.Errorf("%+v", s)
+	}
+}
