@@ -95,13 +95,13 @@ func readWord(fields []string) (string, error) {
 		fiveFields, strings.Join(words, ", "), didYouMean(likelyWord(word)))
 }
 
-// join puts together what a space has split inside a field: "8, 20", "MON - FRI", "*/ 5". A comma before a bare
+// join puts together what a space has split inside a field: "8, 20", "MON - FRI", "*/ 5". A comma beside a bare
 // wildcard is only one too many, and "-1" is no part of a range.
 func join(fields []string) (joined []string) {
 	for _, f := range fields {
 		if n := len(joined) - 1; n >= 0 {
 			unfinished := strings.ContainsAny(joined[n][len(joined[n])-1:], ",-/") && !isAll(f)
-			if unfinished || f == "-" || f[0] == ',' || f[0] == '/' && !isPath(f) {
+			if unfinished || f == "-" || f[0] == ',' && !isAll(joined[n]) || f[0] == '/' && !isPath(f) {
 				joined[n] += f
 				continue
 			}

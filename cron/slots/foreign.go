@@ -39,12 +39,14 @@ func awsCall(text string) error {
 
 // foreign returns an error for fields that are Quartz's or AWS's.
 func foreign(fields []string) error {
-	switch n := len(fields); {
-	case n == 6 && (fields[2] == "?" || fields[4] == "?"):
+	n := len(fields)
+	isYear := yearForm.MatchString(fields[n-1])
+	switch {
+	case n == 6 && (fields[2] == "?" || fields[4] == "?") && (isYear || fields[5][0] == '*'):
 		return withYear("AWS", fields)
 	case n == 7 && (fields[3] == "?" || fields[5] == "?"):
 		return withYear("Quartz", fields)
-	case (n == 6 || n == 7) && yearForm.MatchString(fields[n-1]):
+	case (n == 6 || n == 7) && isYear:
 		return errors.New("there is no field for the year: " + useAt)
 	case n == 6 && fields[3] == "?":
 		return twoWeekdays(fields)

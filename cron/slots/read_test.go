@@ -33,6 +33,7 @@ func TestTheStoredSpellingIsKept(t *testing.T) {
 		"0  9 * * mon-fri ", "*/20 * * * * *", "0 12 * * * *", "30 0 12 * * 1-5", "0 0 12 * * ?", "0 0 12 ? * MON",
 		"0 0 12 ? * 0", "0 0 12 ? * */2", "0 12 ? * 2", "0/15 * * * *", "0 8,20, * * *", "0 22-2 * * *", "0 0 * * */7",
 		"0 0 L-3,lw,15w * *", "0 0 * * fri#l", "H(0-29)/10 H * * *", "00 09 * * *", "@every 90s", "@midnight",
+		"0 0 12 * ? MON", "0 0 * ,2 * *",
 	} {
 		if got, err := slots.Read(slots.Spec{Name: "a", Cron: text}); err != nil || got.Cron != text {
 			t.Errorf("%q is %q, %v", text, got.Cron, err)

@@ -2,10 +2,13 @@ package admin
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
+	"pogod/cron/slots"
 	"pogod/internal/command"
+	"pogod/internal/typed"
 )
 
 // Schedules is what the endpoint needs from the schedules. Its methods are called from many
@@ -145,10 +148,9 @@ func (s *Server) history(c *call) (any, error) {
 }
 
 func (s *Server) backfill(c *call) (any, error) {
-	from, badFrom := time.Parse(time.RFC3339, c.query("from"))
-	to, badTo := time.Parse(time.RFC3339, c.query("to"))
-	if badFrom != nil || badTo != nil || to.Before(from) || to.After(time.Now()) {
-		return nil, badRequest("from and to must be past times, the earlier first, such as 2026-12-24T09:00:00Z")
+	from, to, err := s.backfillRange(c)
+	if err != nil {
+		return nil, err
 	}
 
 	jobs, err := s.service.Backfill(c.ctx, c.name, from, to)
@@ -157,6 +159,54 @@ func (s *Server) backfill(c *call) (any, error) {
 		ids[i] = job.String()
 	}
 	return Backfilled{c.name, ids}, refused(c.subject, err)
+}
+
+// backfillRange reads from and to. A time without a zone is in the schedule's, and to includes all of a day.
+func (s *Server) backfillRange(c *call) (from, to time.Time, err error) {
+	first, err := typed.Time(c.query("from"))
+	if err != nil {
+		return from, to, badRequest("from %v", err)
+	}
+	last, err := typed.Time(c.query("to"))
+	if err != nil {
+		return from, to, badRequest("to %v", err)
+	}
+
+	from, to = first.Time, last.Time
+	zone := time.UTC
+	if !first.HasZone || !last.HasZone {
+		if zone, err = s.scheduleZone(c); err != nil {
+			return from, to, err
+		}
+	}
+	if !first.HasZone {
+		from = slots.Instant(from, zone)
+	}
+	if !last.HasZone {
+		to = slots.Instant(to, zone)
+	}
+
+	now := time.Now()
+	if !last.HasClock && !to.After(now) {
+		if to = slots.Instant(last.Time.AddDate(0, 0, 1), zone).Add(-time.Second); to.After(now) {
+			to = now
+		}
+	}
+	if to.Before(from) || to.After(now) {
+		return from, to, badRequest("from and to must be past times, the earlier first, such as 2026-12-24T09:00:00Z")
+	}
+	return from, to, nil
+}
+
+// scheduleZone is UTC for a schedule that does not exist, or whose zone this node lacks. Backfill refuses both.
+func (s *Server) scheduleZone(c *call) (*time.Location, error) {
+	all, err := s.service.Schedules(c.ctx)
+	if i := slices.IndexFunc(all, func(x Schedule) bool { return x.Name == c.name }); i >= 0 {
+		if zone, err := time.LoadLocation(all[i].Timezone); err == nil {
+			return zone, nil
+		}
+	}
+	return time.UTC, refused(c.subject, err)
 }
 
 func (s *Server) runSchedule(c *call) (any, error) {

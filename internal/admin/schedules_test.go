@@ -31,7 +31,7 @@ func (s *scheduled) did(what, name string) error {
 }
 
 func (s *scheduled) Schedules(context.Context) ([]Schedule, error) {
-	return []Schedule{{Name: "a/b", Fired: 3}}, s.err
+	return []Schedule{{Name: "a/b", Fired: 3, Timezone: "America/Santiago"}}, s.err
 }
 
 func (s *scheduled) NextSlots(_ context.Context, name string, n int) ([]time.Time, error) {
@@ -64,7 +64,8 @@ func TestSchedules(t *testing.T) {
 		return "POST " + path +
 			" HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 0\r\n\r\n"
 	}
-	backfill := SchedulePath("a/b", "backfill") + "?from=2020-01-01T00:00:00Z&to="
+	from := SchedulePath("a/b", "backfill") + "?from="
+	backfill := from + "2020-01-01T00:00:00Z&to="
 	for _, c := range []struct {
 		request string
 		err     error
@@ -91,6 +92,11 @@ func TestSchedules(t *testing.T) {
 		{get(SchedulePath("a/b", "history")), nil, 200, `{"schedule":"a/b","runs":[]}`, "history a/b"},
 		{post(backfill + "2020-01-02T00:00:00Z"), nil, 200, `"ids":["8-9"]`, "backfill 24h0m0s a/b"},
 		{post(backfill + "2020-01-02T00:00:00Z"), cron.ErrRange, 400, "at most 1000", "backfill 24h0m0s a/b"},
+		{post(backfill + "2020-01-01"), nil, 200, `"ids"`, "backfill 26h59m59s a/b"}, // 3 hours behind UTC
+		{post(backfill + "2020-01-01T09:00"), nil, 200, `"ids"`, "backfill 12h0m0s a/b"},
+		{post(from + "2020-09-06&to=2020-09-06"), nil, 200, `"ids"`, "backfill 22h59m59s a/b"}, // it has no midnight
+		{post(backfill + "01/02/2020"), nil, 400, "to must be a day or a time", ""},
+		{post(backfill + "2999-01-01"), nil, 400, "must be past times", ""},
 		{post(backfill + "2019-01-01T00:00:00Z"), nil, 400, "the earlier first", ""},
 		{post(backfill + "2999-01-01T00:00:00Z"), nil, 400, "must be past times", ""},
 		{get("/api/v1/schedules/a"), nil, 404, "nothing at this path", ""},

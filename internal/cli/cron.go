@@ -186,8 +186,10 @@ func (p *program) cronBackfill() *cobra.Command {
 		Short: "Push a job for each past slot of a range, and print their ids",
 		Long: `backfill pushes a job for each slot from --from to --to, both included, the oldest
 first. It does not check whether a slot already had a job. A range can have at most 1000
-slots.`,
-		Example: `  pogod cron backfill report --from 2026-03-01T00:00:00Z --to 2026-03-08T00:00:00Z`,
+slots. A day or a time without a zone is in the schedule's time zone, and a day counts
+as a whole.`,
+		Example: `  pogod cron backfill report --from 2026-03-01 --to 2026-03-08
+  pogod cron backfill report --from 2026-03-01T00:00:00Z --to 2026-03-01T12:00:00Z`,
 	}
 
 	cmd.Flags().StringVar(&from, "from", "", "the `time` at which the range begins, such as 2026-03-01T00:00:00Z")
