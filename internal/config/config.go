@@ -101,6 +101,11 @@ type Web struct {
 	FinishTimeout  time.Duration
 	Env            map[string]string
 	TLS            TLS
+
+	Compress        bool
+	IndexHTML       bool
+	AccelRedirect   map[string]string // directories, by prefixes that begin and end with a slash
+	MaxVisitorBytes int64
 }
 
 // TLS names a certificate: both files, or none.

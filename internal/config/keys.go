@@ -57,7 +57,7 @@ func (p *PHP) keys() []key {
 		row("fork", boolean(&p.Fork, true), NewPHP,
 			"Fork PHP processes from one that has started PHP. They then share its opcache and APCu."),
 		row("watch", boolean(&p.Watch, true), Live, "In development mode, reload PHP when a PHP file changes."),
-		row("ini", ini(&p.Ini, `"opcache.enable" = true`, checkIni).within("values of one line"), NewPHP,
+		row("ini", ini(&p.Ini, `"opcache.enable" = true`, checkIni), NewPHP,
 			"Settings that override php.ini."),
 	}
 }
@@ -86,6 +86,14 @@ func (w *Web) keys() []key {
 		row("trusted_proxies", texts(&w.TrustedProxies, nil, `["10.0.0.0/8", "192.0.2.7"]`, checkProxies).
 			within("addresses and networks, each once"), NewPHP,
 			"The proxies whose X-Forwarded-* headers are trusted."),
+		row("compress", boolean(&w.Compress, true), NewPHP,
+			"Compress pages and files of text with zstd or gzip, for clients that accept it."),
+		row("index_html", boolean(&w.IndexHTML, true), NewPHP,
+			"Serve the index.html of a directory that has no index script."),
+		row("accel_redirect", directories(&w.AccelRedirect), NewPHP,
+			"The directories from which a page may send a file with X-Accel-Redirect."),
+		row("max_visitor_bytes", integer(&w.MaxVisitorBytes, 2<<30, between(1, 8<<30)), NewPHP,
+			"How much disk space the request bodies and the unread answers of one address may take."),
 	}
 }
 

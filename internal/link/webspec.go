@@ -21,6 +21,15 @@ type WebSpec struct {
 	// Cert and Key are absolute paths of PEM files; if both are "", pages are served without TLS.
 	Cert string `json:"cert,omitempty"`
 	Key  string `json:"key,omitempty"`
+	// Compress says that answers are compressed for clients that accept it.
+	Compress bool `json:"compress,omitempty"`
+	// IndexHTML says that a directory without an index script is answered with its index.html.
+	IndexHTML bool `json:"index_html,omitempty"`
+	// AccelRedirect has the absolute paths of the directories that X-Accel-Redirect may name, by prefixes that
+	// begin and end with a slash. If it is empty, the header is passed on.
+	AccelRedirect map[string]string `json:"accel_redirect,omitempty"`
+	// MaxVisitorBytes is how much of Temp one address may take; 0: a quarter of what all may take.
+	MaxVisitorBytes int64 `json:"max_visitor_bytes,omitempty"`
 	// Hub gets the sockets and the calls of its HTTP API; nil: the application gets everything.
 	Hub *HubSpec `json:"hub,omitempty"`
 }

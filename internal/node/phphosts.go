@@ -72,6 +72,8 @@ func (n *node) sets(cfg *config.Config) []workers.Set {
 		Root: cfg.Web.Root, Index: cfg.Web.Index, Worker: cfg.Web.Worker, Pages: pagesSocket(cfg),
 		AccessLog:      accessLog(cfg.Web),
 		TrustedProxies: cfg.Web.Proxies(), Cert: cfg.Web.TLS.Cert, Key: cfg.Web.TLS.Key, Hub: n.hubOnWeb(),
+		Compress: cfg.Web.Compress, IndexHTML: cfg.Web.IndexHTML, AccelRedirect: cfg.Web.AccelRedirect,
+		MaxVisitorBytes: cfg.Web.MaxVisitorBytes,
 	}
 	pages.Pages = &link.PagesSpec{
 		Root: cfg.Web.Root, Index: cfg.Web.Index, Worker: cfg.Web.Worker,
