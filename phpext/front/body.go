@@ -12,8 +12,8 @@ import (
 // bodyMemory is how much of a request's body is kept in memory, in bytes.
 const bodyMemory = 64 << 10
 
-// errTooLarge is returned for a body that is larger than the whole quota.
-var errTooLarge = errors.New("front: the body is larger than the total space for bodies")
+// errTooLarge is returned for a body that is larger than all that its client may take.
+var errTooLarge = errors.New("front: the body is larger than the space for bodies")
 
 // body is the complete body of a request.
 type body struct {
@@ -25,7 +25,7 @@ type body struct {
 	kept   int // bytes of its file quota
 }
 
-// receive reads the body of r. It fails with the client's read error, errTooLarge or errFull.
+// receive reads the body of r. It fails with the client's read error, errTooLarge, errShare or errFull.
 func (s *store) receive(w http.ResponseWriter, r *http.Request) (b *body, err error) {
 	b = &body{store: s}
 	if r.ContentLength == 0 || r.Body == http.NoBody {
@@ -33,6 +33,11 @@ func (s *store) receive(w http.ResponseWriter, r *http.Request) (b *body, err er
 	}
 	if r.ContentLength > s.files.most {
 		return nil, errTooLarge
+	}
+	if r.ContentLength > bodyMemory { // refuse it before it is sent; space is taken only by bytes that have come
+		if err := s.files.room(r.ContentLength); err != nil {
+			return nil, err
+		}
 	}
 
 	server := http.NewResponseController(w)
@@ -53,7 +58,7 @@ func (s *store) receive(w http.ResponseWriter, r *http.Request) (b *body, err er
 	if !whole && err == nil {
 		err = b.spill(from)
 	}
-	if r.ProtoMajor == 1 && errors.Is(err, errFull) {
+	if r.ProtoMajor == 1 && (errors.Is(err, errFull) || errors.Is(err, errShare) || errors.Is(err, errTooLarge)) {
 		_ = server.SetReadDeadline(time.Now().Add(s.patience)) // the rest of the body is not read
 	}
 
@@ -102,8 +107,11 @@ func (b *body) spill(from io.Reader) (err error) {
 
 // Write implements io.Writer: it adds to the file, within the quota.
 func (b *body) Write(p []byte) (int, error) {
-	if !b.store.files.take(len(p)) {
-		return 0, errFull
+	if err := b.store.files.claim(len(p)); err != nil {
+		if errors.Is(err, errShare) && int64(b.kept+len(p)) > b.store.files.most {
+			err = errTooLarge // it would not help to try again
+		}
+		return 0, err
 	}
 	b.kept += len(p)
 	if n, err := b.file.Write(p); err != nil {

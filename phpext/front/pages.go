@@ -12,6 +12,7 @@ import (
 
 	"pogod/internal/link"
 	"pogod/phpext/relay"
+	"pogod/phpext/web"
 )
 
 // clientGone is the status in the access log for a request whose client did not wait.
@@ -22,7 +23,11 @@ type Pages struct {
 	log      *slog.Logger
 	pool     *pool
 	store    *store
+	visitors visitors
 	requests atomic.Uint64
+
+	accel        *web.Accel // nil: X-Accel-Redirect is passed on
+	visitorBytes int64      // as link.WebSpec.MaxVisitorBytes
 }
 
 // NewPages passes requests to the PHP processes that accept connections on the unix socket at
@@ -47,36 +52,49 @@ func (p *Pages) figures() link.PageFigures {
 
 // Run implements web.Runner: it hands the whole request to a process that is free.
 func (p *Pages) Run(w http.ResponseWriter, r *http.Request, script, pathInfo string) {
-	b, err := p.store.receive(w, r)
+	if redirect := p.run(w, r, script, pathInfo); redirect != nil {
+		p.accel.Send(w, r, redirect)
+	}
+}
+
+// run answers a request. If the script names a file instead, it returns the script's headers, and keeps nothing.
+func (p *Pages) run(w http.ResponseWriter, r *http.Request, script, pathInfo string) (redirect http.Header) {
+	v := p.enter(r)
+	defer p.leave(v)
+	b, err := v.receive(w, r)
 	if err != nil {
 		p.refuse(w, r, err)
-		return
+		return nil
 	}
 	defer b.close()
 
-	page := &relay.Page{Request: r, Script: script, PathInfo: pathInfo, Body: b.bytes, File: b.file, Size: b.size}
-	c, x, err := p.ask(r.Context(), page)
+	page := &relay.Page{
+		Request: p.forScript(r), Script: script, PathInfo: pathInfo, Body: b.bytes, File: b.file, Size: b.size,
+	}
+	c, x, err := p.ask(r.Context(), page, &v.store)
 	if err != nil {
 		p.refuse(w, r, err)
-		return
+		return nil
 	}
 	defer x.body.close()
 
 	p.requests.Add(1)
-	if !p.answer(w, r, x) {
+	redirect, done := p.answer(w, r, x)
+	if !done {
 		c.abort(x)
 	}
+	return redirect
 }
 
 // ask gives the request to a process. If the process exits before it has the whole request, nothing
 // has run, and another process gets it.
-func (p *Pages) ask(ctx context.Context, page *relay.Page) (*process, *exchange, error) {
+func (p *Pages) ask(ctx context.Context, page *relay.Page, space *store) (*process, *exchange, error) {
 	for {
 		c, err := p.pool.take(ctx)
 		if err != nil {
 			return nil, nil, err
 		}
-		x := newExchange(p.store)
+		x := newExchange(space)
 		err = c.send(page, x)
 		if err == nil {
 			return c, x, nil
@@ -101,6 +119,11 @@ func (p *Pages) refuse(w http.ResponseWriter, r *http.Request, err error) {
 		http.Error(w, "503 the application does not start; the server's log says why", http.StatusServiceUnavailable)
 	case errors.Is(err, errTooLarge):
 		http.Error(w, "413 the request is too large", http.StatusRequestEntityTooLarge)
+	case errors.Is(err, errShare):
+		p.log.Warn("a request was refused: its address has too many bodies in progress; "+
+			"see [web] max_visitor_bytes and trusted_proxies", "client", clientOf(r), "path", r.URL.Path)
+		h.Set("Retry-After", "10")
+		http.Error(w, "429 this address sends too much at once", http.StatusTooManyRequests)
 	case errors.Is(err, errFull):
 		p.log.Warn("a request was refused: there is no space for its body", "path", r.URL.Path, "error", err)
 		h.Set("Retry-After", "10")
@@ -117,8 +140,9 @@ func (p *Pages) refuse(w http.ResponseWriter, r *http.Request, err error) {
 	}
 }
 
-// answer passes the answer on. It returns false when the client has gone before its end.
-func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) bool {
+// answer passes the answer on, or returns its headers if they name a file to send. done is false if nobody waits for
+// the rest of it.
+func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) (redirect http.Header, done bool) {
 	server := http.NewResponseController(w)
 	body := announced{to: w}
 	for began := false; ; {
@@ -128,7 +152,7 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) bool
 			if !began {
 				w.WriteHeader(clientGone)
 			}
-			return false
+			return nil, false
 		}
 
 		hints, head, now := x.next()
@@ -138,9 +162,12 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) bool
 		if head == nil {
 			if now == lost {
 				http.Error(w, "502 the page has crashed", http.StatusBadGateway)
-				return true
+				return nil, true
 			}
 			continue
+		}
+		if p.accel != nil && head.Header.Get(web.AccelRedirect) != "" {
+			return head.Header, now == whole
 		}
 
 		part, err := x.body.take()
@@ -160,18 +187,18 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) bool
 
 		switch {
 		case errors.Is(err, http.ErrBodyNotAllowed), errors.Is(err, http.ErrContentLength):
-			return true // the client has all that the head allows
+			return nil, true // the client has all that the head allows
 		case err != nil:
 			p.log.Debug("an answer did not reach its client", "path", r.URL.Path, "error", err)
-			return false
+			return nil, false
 		case now == whole:
-			return true
+			return nil, true
 		case len(x.changed) > 0: // there is more already
 			continue
 		}
 
 		if server.Flush() != nil {
-			return false
+			return nil, false
 		}
 		if now == lost {
 			panic(http.ErrAbortHandler) // aborts the connection, or the HTTP/2 stream, so that the client notices

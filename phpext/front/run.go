@@ -56,6 +56,7 @@ func Run(ctx context.Context, spec link.HostSpec, ln net.Listener, log *slog.Log
 	defer node.Close()
 
 	pages := NewPages(spec.Web.Pages, spec.Web.Temp, log)
+	pages.accel, pages.visitorBytes = web.NewAccel(spec.Web.AccelRedirect, log), spec.Web.MaxVisitorBytes
 	c := newControl(node, log, newSite(spec.Web, pages))
 	life, end := context.WithCancelCause(ctx)
 	defer end(nil)
@@ -115,7 +116,7 @@ func (c *control) serve(life context.Context, ln net.Listener, cert *certificate
 	defer reporting.Wait()
 	defer close(quiet)
 
-	handler, end := c.logged(pages.store.paced(c.hub.before(c.site)), c.site.spec.AccessLog)
+	handler, end := c.logged(pages.store.paced(c.hub.before(c.site.handler())), c.site.spec.AccessLog)
 	defer end()
 	if trusted := c.site.spec.TrustedProxies; len(trusted) > 0 {
 		handler = web.NewProxies(handler, trusted)

@@ -24,11 +24,20 @@ func newSite(spec *link.WebSpec, pages *Pages) *site {
 // move switches to another document root, and to PHP processes of that generation or a newer one.
 func (s *site) move(root string, generation uint64) {
 	s.pages.pool.since(generation)
+	h := web.New(root, s.spec.Index, s.pages, s.pages.log)
 	if s.spec.Worker != "" {
-		s.now.Store(web.NewWorker(root, s.spec.Index, s.pages))
-	} else {
-		s.now.Store(web.New(root, s.spec.Index, s.pages, s.pages.log))
+		h = web.NewWorker(root, s.spec.Index, s.pages)
 	}
+	h.IndexHTML = s.spec.IndexHTML
+	s.now.Store(h)
+}
+
+// handler returns the site, with compression if that is on.
+func (s *site) handler() http.Handler {
+	if !s.spec.Compress {
+		return s
+	}
+	return web.Compress(s, s.pages.admitEncoder)
 }
 
 // ServeHTTP implements http.Handler.

@@ -20,6 +20,9 @@ const (
 	maxFiles  = 8 << 30
 )
 
+// maxEncoders is how many answers may be compressed while their clients read them. Each takes about a megabyte.
+const maxEncoders = 256
+
 // store holds request bodies and unsent answers. Each gets some memory first, and then an unnamed
 // file. The file disappears when it is closed or the process exits.
 type store struct {
@@ -27,6 +30,7 @@ type store struct {
 	memory   quota
 	files    quota
 	open     quota         // files, by their number
+	encoders quota         // of answers that are compressed as they are sent
 	patience time.Duration // with a client that moves nothing
 }
 
@@ -42,8 +46,18 @@ func newStore(dir string) *store {
 	}
 	s := &store{dir: dir, patience: patience}
 	s.memory.most, s.files.most = maxMemory, maxFiles
-	s.open.most = maxDescriptors() / 2
+	s.open.most, s.encoders.most = maxDescriptors()/2, maxEncoders
 	return s
+}
+
+// shareOf makes s a share of whole. files is its limit in bytes; 0 means the same part as of everything else.
+func (s *store) shareOf(whole *store, files int64) {
+	s.dir, s.patience = whole.dir, whole.patience
+	s.memory.shareOf(&whole.memory)
+	s.files.shareOf(&whole.files)
+	s.open.shareOf(&whole.open)
+	s.encoders.shareOf(&whole.encoders)
+	s.files.most = cmp.Or(files, s.files.most)
 }
 
 // maxDescriptors is how many files and sockets this process may have open.
@@ -53,30 +67,61 @@ func maxDescriptors() int64 {
 	return int64(min(limit.Cur, 1<<30))
 }
 
-// quota is a number of bytes that may be taken.
+// quota is a number of bytes, or of things, that may be taken.
 type quota struct {
 	most  int64
 	taken atomic.Int64
+	whole *quota // what is taken counts there too; nil: this is no share
 }
 
+func (r *quota) shareOf(whole *quota) { r.most, r.whole = whole.most/shares, whole }
+
 // take takes n bytes, or none.
-func (r *quota) take(n int) bool {
-	if r.taken.Add(int64(n)) <= r.most {
-		return true
+func (r *quota) take(n int) bool { return r.claim(n) == nil }
+
+// claim takes n bytes, or fails with errShare or errFull.
+func (r *quota) claim(n int) (err error) {
+	switch over := r.taken.Add(int64(n)) > r.most; {
+	case over && r.whole != nil:
+		err = errShare
+	case over:
+		err = errFull
+	case r.whole != nil:
+		err = r.whole.claim(n)
 	}
-	r.give(int64(n))
-	return false
+
+	if err != nil {
+		r.taken.Add(int64(-n))
+	}
+	return err
+}
+
+// room fails as claim would now, but takes nothing.
+func (r *quota) room(n int64) error {
+	switch over := r.taken.Load()+n > r.most; {
+	case over && r.whole != nil:
+		return errShare
+	case over:
+		return errFull
+	case r.whole != nil:
+		return r.whole.room(n)
+	}
+	return nil
 }
 
 // force takes n bytes in any case.
-func (r *quota) force(n int) { r.taken.Add(int64(n)) }
+func (r *quota) force(n int) { r.give(int64(-n)) }
 
-func (r *quota) give(n int64) { r.taken.Add(-n) }
+func (r *quota) give(n int64) {
+	for ; r != nil; r = r.whole {
+		r.taken.Add(-n)
+	}
+}
 
 // file makes a file, unless too many are open. drop closes it.
 func (s *store) file() (*os.File, error) {
-	if !s.open.take(1) {
-		return nil, fmt.Errorf("%w: %d files are open", errFull, s.open.most)
+	if err := s.open.claim(1); err != nil {
+		return nil, fmt.Errorf("%w: too many files are open", err)
 	}
 
 	f, err := s.nameless()

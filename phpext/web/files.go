@@ -84,13 +84,7 @@ func (h *Handler) file(w http.ResponseWriter, r *http.Request, name string) {
 
 	f, fi, err := h.open(name)
 	if err != nil {
-		code := http.StatusInternalServerError
-		if errors.Is(err, fs.ErrNotExist) {
-			code = http.StatusNotFound
-		} else if errors.Is(err, fs.ErrPermission) {
-			code = http.StatusForbidden
-		}
-		http.Error(w, http.StatusText(code), code)
+		failFile(w, err)
 		return
 	}
 	defer func() { _ = f.Close() }()
@@ -117,19 +111,38 @@ func (h *Handler) file(w http.ResponseWriter, r *http.Request, name string) {
 			encoding = ""
 		}
 	}
+	serveFile(w, r, name, f, fi, encoding)
+}
 
+// failFile answers a request for a file that could not be opened.
+func failFile(w http.ResponseWriter, err error) {
+	code := http.StatusInternalServerError
+	if errors.Is(err, fs.ErrNotExist) {
+		code = http.StatusNotFound
+	} else if errors.Is(err, fs.ErrPermission) {
+		code = http.StatusForbidden
+	}
+	http.Error(w, http.StatusText(code), code)
+}
+
+// serveFile answers with an open file, or with what the ranges and conditions of r ask for.
+func serveFile(w http.ResponseWriter, r *http.Request, name string, f *os.File, fi fs.FileInfo, encoding string) {
 	changed := fi.ModTime()
 	if changed.Unix() <= 1 { // the build erased the time, so it means nothing
 		changed = time.Time{}
 	} else {
-		header.Set("Etag", etag(fi, encoding))
+		w.Header().Set("Etag", etag(fi, encoding))
 	}
 	http.ServeContent(w, r, name, changed, f)
 }
 
 // open opens a regular file.
 func (h *Handler) open(name string) (*os.File, fs.FileInfo, error) {
-	f, err := os.Open(h.path(name))
+	return onlyRegular(os.Open(h.path(name)))
+}
+
+// onlyRegular takes the results of opening a file, and fails with fs.ErrNotExist unless it is a regular one.
+func onlyRegular(f *os.File, err error) (*os.File, fs.FileInfo, error) {
 	if err != nil {
 		return nil, nil, err
 	}

@@ -21,6 +21,9 @@ type Runner interface {
 
 // Handler serves an application's public root.
 type Handler struct {
+	// IndexHTML makes a directory without an index script name its index.html. Set it before the first request.
+	IndexHTML bool
+
 	root   string
 	index  string
 	worker bool
@@ -58,7 +61,7 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 
-	switch kind, script, info := h.find(p); kind {
+	switch kind, script, info := h.find(p, r.Method); kind {
 	case isFile:
 		h.file(w, r, script)
 	case isScript:
@@ -99,12 +102,12 @@ const (
 	isNothing kind = iota
 	isFile
 	isScript
-	isDirectory // with an index.php, and named without the slash at its end
+	isDirectory // with an index, and named without the slash at its end
 )
 
 // find resolves a request's path to a file or a script under the root, and what
 // follows the script.
-func (h *Handler) find(p string) (k kind, name, info string) {
+func (h *Handler) find(p, method string) (k kind, name, info string) {
 	name = path.Clean("/" + p)
 	end := 0
 	for part := range strings.SplitSeq(name[1:], "/") { // from the left: /app.php/img/a.png goes to app.php
@@ -129,13 +132,30 @@ func (h *Handler) find(p string) (k kind, name, info string) {
 		return isFile, name, ""
 	}
 
-	if script := name + "/index.php"; name != "/" && !h.worker && h.isScript(script) {
-		if slash {
-			return isScript, script, ""
-		}
+	k, index := h.indexOf(name, method)
+	if k != isNothing && !slash && name != "/" {
 		return isDirectory, name, ""
 	}
-	return isNothing, "", ""
+	return k, index, ""
+}
+
+// indexOf returns the script or the file that answers for a directory, if that is not the application's index script.
+func (h *Handler) indexOf(dir, method string) (k kind, name string) {
+	if dir == "/" && h.isScript(h.index) {
+		return isNothing, ""
+	}
+	script, page := path.Join(dir, "index.php"), path.Join(dir, "index.html")
+	if dir != "/" && !h.worker && h.isScript(script) {
+		return isScript, script
+	}
+
+	// A file can only be read, so other methods are for the application. An index.php comes first also where
+	// it is not run.
+	reads := method == http.MethodGet || method == http.MethodHead
+	if h.IndexHTML && reads && h.shown(page) && !h.regular(script) {
+		return isFile, page
+	}
+	return isNothing, ""
 }
 
 // pathInfo returns what follows script in the path p. If p names the script only after cleaning, it

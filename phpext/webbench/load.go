@@ -26,9 +26,13 @@ type result struct {
 }
 
 // load requests a page for a while over keep-alive connections, one request at a time on each, and
-// prints a result. Every answer must have the same size as the first.
-func load(addr, path string, connections int, lasting time.Duration) error {
-	request := []byte("GET " + path + " HTTP/1.1\r\nHost: " + addr + "\r\nUser-Agent: load\r\nAccept: */*\r\n\r\n")
+// prints a result. Every answer must have the same size as the first, unless an encoding is accepted.
+func load(addr, path, encoding string, connections int, lasting time.Duration) error {
+	head := "GET " + path + " HTTP/1.1\r\nHost: " + addr + "\r\nUser-Agent: load\r\nAccept: */*\r\n"
+	if encoding != "" {
+		head += "Accept-Encoding: " + encoding + "\r\n"
+	}
+	request := []byte(head + "\r\n")
 	took := make([][]time.Duration, connections)
 	sizes, errs := make([]int, connections), make([]error, connections)
 
@@ -43,7 +47,7 @@ func load(addr, path string, connections int, lasting time.Duration) error {
 	if err := cmp.Or(errs...); err != nil {
 		return err
 	}
-	if least, most := slices.Min(sizes), slices.Max(sizes); least != most {
+	if least, most := slices.Min(sizes), slices.Max(sizes); least != most && encoding == "" {
 		return fmt.Errorf("answers of %d and %d bytes", least, most)
 	}
 
@@ -70,7 +74,8 @@ func one(addr string, request []byte, until time.Time) (took []time.Duration, si
 		if err := res.Read(in); err != nil {
 			return nil, 0, err
 		}
-		if n := len(res.Body()); res.StatusCode() != fasthttp.StatusOK || size != 0 && n != size || n == 0 {
+		fixed := size != 0 && len(res.Header.ContentEncoding()) == 0 // a compressed size depends on the flushes
+		if n := len(res.Body()); res.StatusCode() != fasthttp.StatusOK || fixed && n != size || n == 0 {
 			return nil, 0, fmt.Errorf("status %d, %d bytes, before %d: %.200s", res.StatusCode(), n, size, res.Body())
 		}
 

@@ -39,6 +39,7 @@ func run() error {
 		lasting     = flag.Duration("for", 4*time.Second, "how long each server is loaded in a round")
 		processes   = flag.Int("processes", 4, "PHP processes")
 		connections = flag.Int("connections", 16, "keep-alive connections")
+		encoding    = flag.String("encoding", "", `Accept-Encoding, such as "gzip"; without it nothing is compressed`)
 		addr        = flag.String("addr", "", "the server's address, for -as")
 		path        = flag.String("path", "", "the path to request, for -as load")
 	)
@@ -52,14 +53,17 @@ func run() error {
 	case "bare":
 		return serve(root, *addr)
 	case "load":
-		return load(*addr, *path, *connections, *lasting)
+		return load(*addr, *path, *encoding, *connections, *lasting)
 	}
-	b := bench{pogod: *pogod, app: root, processes: *processes, connections: *connections, lasting: *lasting}
+	b := bench{
+		pogod: *pogod, app: root, encoding: *encoding,
+		processes: *processes, connections: *connections, lasting: *lasting,
+	}
 	return b.compare(strings.Split(*servers, ","), strings.Split(*pages, ","), *rounds)
 }
 
 type bench struct {
-	pogod, app             string
+	pogod, app, encoding   string
 	processes, connections int
 	lasting                time.Duration
 
@@ -115,7 +119,7 @@ func spread(v []float64, digits int) string {
 
 // ask loads a server, from a process of its own.
 func (b *bench) ask(addr, path string) (r result, err error) {
-	cmd := exec.Command(os.Args[0], "-as", "load", "-addr", addr, "-path", path,
+	cmd := exec.Command(os.Args[0], "-as", "load", "-addr", addr, "-path", path, "-encoding", b.encoding,
 		"-connections", strconv.Itoa(b.connections), "-for", b.lasting.String())
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()

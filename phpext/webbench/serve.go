@@ -135,6 +135,7 @@ worker_processes auto;
 events {}
 http {
 	access_log off;
+	gzip on;
 	keepalive_requests 1000000000;
 	upstream php { server unix:%[2]s; }
 	server {

@@ -1,0 +1,34 @@
+package front
+
+import (
+	"maps"
+	"net/http"
+	"strings"
+)
+
+// forScript returns r with the headers that a script gets. It does not change r.
+func (p *Pages) forScript(r *http.Request) *http.Request {
+	same := p.accel == nil
+	for name := range r.Header {
+		same = same && isPlain(name)
+	}
+	if same {
+		return r
+	}
+
+	r = r.WithContext(r.Context()) // a copy
+	r.Header = maps.Clone(r.Header)
+	maps.DeleteFunc(r.Header, func(name string, _ []string) bool { return !isPlain(name) })
+	if p.accel != nil {
+		p.accel.Offer(r.Header)
+	}
+	return r
+}
+
+// isPlain reports whether the name of a header has only letters, digits and "-". In $_SERVER other characters
+// become "_", so X.Remote.User would replace the X-Remote-User of a proxy.
+func isPlain(name string) bool {
+	return !strings.ContainsFunc(name, func(c rune) bool {
+		return (c < 'a' || c > 'z') && (c < 'A' || c > 'Z') && (c < '0' || c > '9') && c != '-'
+	})
+}
