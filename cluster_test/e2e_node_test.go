@@ -174,17 +174,19 @@ var pageTests = []sharedTest{
 
 func testPages(t *testing.T, s *site) {
 	for path, want := range map[string]string{
-		"/static.txt":          "a static file\n",
-		"/":                    `{"page":"\/"}`,
-		"/index.php":           `{"page":"\/index.php"}`,
-		"/any/other/path":      `{"page":"\/any\/other\/path"}`,
-		"/.hidden":             `{"page":"\/.hidden"}`,
-		"/%2ehidden":           `{"page":"\/%2ehidden"}`,
-		"/x/../.hidden":        `{"page":"\/x\/..\/.hidden"}`,
-		"/../workers/plan.php": `{"page":"\/..\/workers\/plan.php"}`,
+		"/static.txt":     "a static file\n",
+		"/":               `{"page":"\/"}`,
+		"/index.php":      `{"page":"\/index.php"}`,
+		"/any/other/path": `{"page":"\/any\/other\/path"}`,
+		"/.hidden":        `{"page":"\/.hidden"}`,
+		"/%2ehidden":      `{"page":"\/%2ehidden"}`,
+		"/x/../.hidden":   `{"page":"\/x\/..\/.hidden"}`,
 	} {
 		if code, body := s.page(t, path); code != 200 || body != want {
 			t.Errorf("%s answered %d %q, want %q", path, code, body, want)
 		}
+	}
+	if code, body := s.page(t, "/../workers/plan.php"); code != 400 {
+		t.Errorf("a path above the root answered %d %q", code, body)
 	}
 }

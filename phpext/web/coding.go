@@ -29,11 +29,12 @@ type coding struct {
 var codings = []*coding{
 	{name: "zstd", idle: sync.Pool{New: func() any {
 		e, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithWindowSize(128<<10),
-			zstd.WithEncoderConcurrency(1), zstd.WithLowerEncoderMem(true))
+			zstd.WithEncoderConcurrency(1), zstd.WithLowerEncoderMem(true),
+			zstd.WithAllLitEntropyCompression(true)) // without it, text in which nothing repeats stays as large
 		return e
 	}}},
 	{name: "gzip", idle: sync.Pool{New: func() any {
-		e, _ := gzip.NewWriterLevel(nil, 4)
+		e, _ := gzip.NewWriterLevel(nil, 5)
 		return e
 	}}},
 }

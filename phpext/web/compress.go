@@ -101,13 +101,13 @@ func (c *compressor) negotiate() *coding {
 	if n, err := strconv.ParseUint(h.Get("Content-Length"), 10, 63); err == nil {
 		c.length = int64(n)
 	}
-	if c.length >= 0 && c.length < leastCompressed || !compressible(c.status, h) {
+	partial := c.status == http.StatusPartialContent || h["Content-Range"] != nil
+	if c.length >= 0 && c.length < leastCompressed && !partial || !compressible(c.status, h) {
 		return nil
 	}
 
 	vary(h)
-	if r.Method == http.MethodHead || c.status == http.StatusPartialContent || h["Content-Range"] != nil ||
-		lists(r.Header["Cache-Control"], "no-transform") {
+	if r.Method == http.MethodHead || partial || lists(r.Header["Cache-Control"], "no-transform") {
 		return nil
 	}
 	return preferred(r.Header["Accept-Encoding"])

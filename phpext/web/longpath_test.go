@@ -17,7 +17,7 @@ func TestLongPathOfScripts(t *testing.T) { // alone, for it counts allocations: 
 	}
 
 	rest := strings.Repeat("/a.php", 5000)
-	if k, script, info := h.find("/admin/tool.php" + rest, "GET"); k != isScript ||
+	if k, script, info := h.find("/admin/tool.php"+rest, "GET"); k != isScript ||
 		script != "/admin/tool.php" || info != rest {
 		t.Errorf("a script before a long path: %d %q", k, script)
 	}

@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"os"
 	"path"
+	"path/filepath"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -56,8 +57,12 @@ func NewWorker(root, index string, php Runner) *Handler {
 // script is never served.
 func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	p := r.URL.Path
-	if strings.ContainsRune(p, 0) {
+	if strings.ContainsRune(p, 0) || climbs(p) {
 		http.Error(w, "400 bad path", http.StatusBadRequest)
+		return
+	}
+	if r.Method == http.MethodTrace || r.Method == http.MethodConnect {
+		http.Error(w, "405 this method is not served", http.StatusMethodNotAllowed)
 		return
 	}
 
@@ -76,6 +81,11 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		}
 		h.php.Run(w, r, h.index, "")
 	}
+}
+
+// climbs reports whether the ".." of a path lead above the root.
+func climbs(p string) bool {
+	return strings.Contains(p, "..") && !filepath.IsLocal("./"+p)
 }
 
 // hasIndex reports whether there is an index script, and logs what to do when there is none.
@@ -106,9 +116,10 @@ const (
 )
 
 // find resolves a request's path to a file or a script under the root, and what
-// follows the script.
+// follows the script. As in nginx, ".", ".." and doubled slashes are resolved in both.
 func (h *Handler) find(p, method string) (k kind, name, info string) {
 	name = path.Clean("/" + p)
+	slash := strings.HasSuffix(p, "/") || strings.HasSuffix(p, "/.") || strings.HasSuffix(p, "/..")
 	end := 0
 	for part := range strings.SplitSeq(name[1:], "/") { // from the left: /app.php/img/a.png goes to app.php
 		end += len("/") + len(part)
@@ -116,10 +127,12 @@ func (h *Handler) find(p, method string) (k kind, name, info string) {
 			return isNothing, "", ""
 		}
 		if strings.HasSuffix(part, ".php") {
-			// What follows is the script's own, as the client sent it.
 			script := name[:end]
 			if h.isScript(script) {
-				return isScript, script, pathInfo(p, script)
+				if info = name[end:]; slash {
+					info += "/"
+				}
+				return isScript, script, info
 			}
 			if _, err := os.Stat(h.path(script)); err != nil { // nothing below it exists either
 				return isNothing, "", ""
@@ -127,7 +140,6 @@ func (h *Handler) find(p, method string) (k kind, name, info string) {
 		}
 	}
 
-	slash := strings.HasSuffix(p, "/")
 	if !slash && !isSource(name) && h.shown(name) {
 		return isFile, name, ""
 	}
@@ -156,15 +168,6 @@ func (h *Handler) indexOf(dir, method string) (k kind, name string) {
 		return isFile, page
 	}
 	return isNothing, ""
-}
-
-// pathInfo returns what follows script in the path p. If p names the script only after cleaning, it
-// returns the cleaned rest.
-func pathInfo(p, script string) string {
-	if rest, ok := strings.CutPrefix(p, script); ok {
-		return rest
-	}
-	return strings.TrimPrefix(path.Clean("/"+p), script)
 }
 
 // isScript reports whether name is run when a path names it.

@@ -84,6 +84,10 @@ func TestServe(t *testing.T) {
 	}{
 		{"GET", "/", 200, index},
 		{"GET", "/posts/1", 200, index},
+		{"TRACE", "/posts/1", 405, "405 this method is not served\n"},
+		{"GET", "/a/%2e%2e/%2e%2e/b", 400, "400 bad path\n"},
+		{"GET", "/a/../..b", 200, index},
+		{"GET", "/index.php/a/%2e%2e/b//c/%2e", 200, "/index.php|/b/c/"},
 		{"POST", "/posts", 200, index},
 		{"GET", "/app.css", 200, "css"},
 		{"HEAD", "/app.css", 200, ""},
@@ -131,7 +135,7 @@ func TestServe(t *testing.T) {
 		{"GET", "/jquery-3.7.1", 200, "js"},
 		{"GET", "/../secret.txt", 200, index},
 		{"GET", "/admin/../../secret.txt", 200, index},
-		{"GET", "/%2e%2e/secret.txt", 200, index},
+		{"GET", "/%2e%2e/secret.txt", 400, "400 bad path\n"},
 		{"GET", "/app.css%00.php", 400, "400 bad path\n"},
 	} {
 		if code, body := served(t, h, tc.method, tc.path); code != tc.code || body != tc.body {
@@ -255,7 +259,7 @@ func TestRawPaths(t *testing.T) {
 		r.URL.Path = p
 		w := httptest.NewRecorder()
 		h.ServeHTTP(w, r)
-		if w.Body.String() != "/index.php|" {
+		if p == "" && w.Body.String() != "/index.php|" || p != "" && w.Code != http.StatusBadRequest {
 			t.Errorf("%q: %q", p, w.Body)
 		}
 	}
