@@ -98,16 +98,17 @@ func (c *compressor) negotiate() *coding {
 		return nil
 	}
 
+	if !compressible(c.status, h) {
+		return nil
+	}
+	vary(h) // also if it is tiny: whether the length of a flushed page is known here is a matter of timing
+
 	if n, err := strconv.ParseUint(h.Get("Content-Length"), 10, 63); err == nil {
 		c.length = int64(n)
 	}
+	tiny := c.length >= 0 && c.length < leastCompressed
 	partial := c.status == http.StatusPartialContent || h["Content-Range"] != nil
-	if c.length >= 0 && c.length < leastCompressed && !partial || !compressible(c.status, h) {
-		return nil
-	}
-
-	vary(h)
-	if r.Method == http.MethodHead || partial || lists(r.Header["Cache-Control"], "no-transform") {
+	if tiny || partial || r.Method == http.MethodHead || lists(r.Header["Cache-Control"], "no-transform") {
 		return nil
 	}
 	return preferred(r.Header["Accept-Encoding"])

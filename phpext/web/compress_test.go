@@ -114,6 +114,7 @@ func TestWhatIsCompressed(t *testing.T) {
 		{name: "JSON", header: "Content-Type: application/problem+json", want: "gzip", varies: true},
 		{name: "its own Vary", header: "Vary: Cookie, accept-encoding", want: "gzip", varies: true},
 		{name: "tiny", size: 100, varies: true},
+		{name: "tiny by its head", size: 1, header: "Content-Length: " + strconv.Itoa(len(table(1))), varies: true},
 		{name: "HEAD", method: "HEAD", varies: true},
 		{name: "a range", status: 206, varies: true},
 		{name: "304", status: 304, varies: true},

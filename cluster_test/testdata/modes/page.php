@@ -105,6 +105,8 @@ function page(): void
             echo strrev($inner);
             break;
         case '/flushed':
+            // Otherwise it is compressed or not, as its end reaches the front after the flush or with it.
+            header('Cache-Control: no-transform');
             header('X-Before: 1');
             echo 'one ';
             flush();
