@@ -216,11 +216,13 @@ func hint(w http.ResponseWriter, h relay.Answer) {
 	maps.Copy(header, before)
 }
 
-// put sends the head of an answer. The server's own Connection header overrides the script's.
+// put sends the head of an answer. The server's own Connection header overrides the script's, and
+// the script cannot know how long the connection is kept.
 func put(w http.ResponseWriter, head *relay.Answer) {
 	h := w.Header()
 	closing := h["Connection"]
 	maps.Copy(h, head.Header)
+	delete(h, "Keep-Alive")
 	if closing != nil {
 		h["Connection"] = closing
 	}

@@ -100,7 +100,8 @@ func TestAnswerHead(t *testing.T) {
 				_ = res.Body.Close()
 				h := res.Header
 				if res.StatusCode != status || h.Get("X-Accel-Redirect") != "/inside/file" ||
-					h.Get("X-Sendfile") != "/srv/file" || len(h["Set-Cookie"]) != 2 || h["Link"] != nil {
+					h.Get("X-Sendfile") != "/srv/file" || len(h["Set-Cookie"]) != 2 || h["Link"] != nil ||
+					h["Keep-Alive"] != nil {
 					t.Error(res.Status, h)
 				}
 			}

@@ -47,8 +47,14 @@ func TestVisitorsShare(t *testing.T) {
 			address string
 			want    error
 		}{
-			{"192.0.2.1", nil}, {"192.0.2.1", errShare}, {"::ffff:192.0.2.1", errShare}, {"192.0.2.2", nil},
-			{"2001:db8::1", nil}, {"2001:db8::2:1", errShare}, {"2001:db8:0:1::1", nil}, {"192.0.2.3", errFull},
+			{"192.0.2.1", nil},
+			{"192.0.2.1", errShare},
+			{"::ffff:192.0.2.1", errShare},
+			{"192.0.2.2", nil},
+			{"2001:db8::1", nil},
+			{"2001:db8::2:1", errShare},
+			{"2001:db8:0:1::1", nil},
+			{"192.0.2.3", errFull},
 		} {
 			if err := send(step.address); !errors.Is(err, step.want) {
 				t.Errorf("%s, %s: %v", name, step.address, err)

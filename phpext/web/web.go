@@ -6,7 +6,6 @@ import (
 	"net/url"
 	"os"
 	"path"
-	"path/filepath"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -56,17 +55,12 @@ func NewWorker(root, index string, php Runner) *Handler {
 // with a part that begins with a dot names nothing, except for /.well-known/. The source of a
 // script is never served.
 func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	p := r.URL.Path
-	if strings.ContainsRune(p, 0) || climbs(p) {
-		http.Error(w, "400 bad path", http.StatusBadRequest)
-		return
-	}
-	if r.Method == http.MethodTrace || r.Method == http.MethodConnect {
-		http.Error(w, "405 this method is not served", http.StatusMethodNotAllowed)
+	if status, text := refusal(r); status != 0 {
+		http.Error(w, text, status)
 		return
 	}
 
-	switch kind, script, info := h.find(p, r.Method); kind {
+	switch kind, script, info := h.find(r.URL.Path, r.Method); kind {
 	case isFile:
 		h.file(w, r, script)
 	case isScript:
@@ -81,11 +75,6 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		}
 		h.php.Run(w, r, h.index, "")
 	}
-}
-
-// climbs reports whether the ".." of a path lead above the root.
-func climbs(p string) bool {
-	return strings.Contains(p, "..") && !filepath.IsLocal("./"+p)
 }
 
 // hasIndex reports whether there is an index script, and logs what to do when there is none.

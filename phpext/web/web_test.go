@@ -84,6 +84,8 @@ func TestServe(t *testing.T) {
 	}{
 		{"GET", "/", 200, index},
 		{"GET", "/posts/1", 200, index},
+		{"get", "/posts/1", 400, "400 bad method\n"},
+		{"VERSION-CONTROL", "/posts/1", 200, index},
 		{"TRACE", "/posts/1", 405, "405 this method is not served\n"},
 		{"GET", "/a/%2e%2e/%2e%2e/b", 400, "400 bad path\n"},
 		{"GET", "/a/../..b", 200, index},
