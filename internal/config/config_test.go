@@ -109,6 +109,7 @@ func TestWithoutFile(t *testing.T) {
 		Web: Web{
 			Listen: "127.0.0.1:8080", Root: dir + "/public", Index: "index.php", Processes: processes,
 			AccessLog: AccessLog, FinishTimeout: 30 * time.Second, Env: map[string]string{},
+			Compress: true, IndexHTML: true, AccelRedirect: map[string]string{}, MaxVisitorBytes: 2 << 30,
 		},
 		Queue:   Queues{AutoCreate: true, Defaults: every, Declared: []Queue{def}},
 		Admin:   Admin{Listen: "127.0.0.1:8082", Socket: dir + "/.pogod/pogod-admin.sock"},
@@ -293,7 +294,8 @@ ini = { precision = 5 }
 			Worker: "/srv/app/current/bin/worker.php", Processes: 1, AccessLog: "/srv/app/log/access",
 			TrustedProxies: []string{"10.0.0.0/8", "192.0.2.7", "fd00::/8"},
 			TLS:            TLS{"/srv/app/tls/web.crt", "/etc/web.key"}, FinishTimeout: 30 * time.Second,
-			Env: map[string]string{},
+			Env:      map[string]string{},
+			Compress: true, IndexHTML: true, AccelRedirect: map[string]string{}, MaxVisitorBytes: 2 << 30,
 		},
 		Queue: Queues{
 			AutoCreate: true, Defaults: def, Declared: []Queue{named("default"), size, named("imports"), mail},
