@@ -6,13 +6,11 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"maps"
 	"net"
 	"net/http"
 	"net/url"
 	"os"
 	"path"
-	"path/filepath"
 	"strings"
 	"time"
 
@@ -30,8 +28,8 @@ const overdueGrace = 5 * time.Second
 type pages struct {
 	root   string
 	index  string
-	worker *webWorker             // nil: each request runs the script that it names
-	env    frankenphp.PreparedEnv // of the worker's requests for index; never written to
+	worker *webWorker // nil: each request runs the script that it names
+	usual  usualVariables
 	ends   *ext.PageEnds
 	log    *slog.Logger
 
@@ -51,7 +49,7 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 		return err
 	}
 	p := &pages{root: spec.Root, index: path.Clean("/" + spec.Index), ends: ends, log: h.log}
-	p.env, p.messages = p.named(p.index, ""), slog.New(pageMessages)
+	p.messages = slog.New(pageMessages)
 
 	h.gate.Open() // a page worker asks FrankenPHP for work, not the node
 	var options []frankenphp.Option
@@ -116,7 +114,7 @@ func (p *pages) overdue(ended <-chan struct{}) {
 // ServePage implements relay.Handler: it answers the request with a script, or with the worker
 // as if it were that script.
 func (p *pages) ServePage(w http.ResponseWriter, r *http.Request, script, pathInfo string) (ended <-chan struct{}) {
-	opts, err := p.options(script, pathInfo)
+	opts, err := p.options(script)
 	if err != nil { // a name with bytes over 127 that has .php elsewhere than only at its end
 		http.Error(w, "404 not found", http.StatusNotFound)
 		return nil
@@ -129,6 +127,7 @@ func (p *pages) ServePage(w http.ResponseWriter, r *http.Request, script, pathIn
 	fr, err := frankenphp.NewRequestWithContext(&run, append(opts,
 		frankenphp.WithRequestResolvedDocumentRoot(p.root),
 		frankenphp.WithOriginalRequest(r),
+		frankenphp.WithRequestPreparedEnv(p.variables(r, script, pathInfo)),
 		frankenphp.WithRequestLogger(p.messages),
 	)...)
 	if err == nil {
@@ -156,14 +155,10 @@ var pageMessages = slog.NewJSONHandler(os.Stderr, nil)
 var noServer = []string{}
 
 // options are those of a request for FrankenPHP that depend on the script.
-func (p *pages) options(script, pathInfo string) ([]frankenphp.RequestOption, error) {
+func (p *pages) options(script string) ([]frankenphp.RequestOption, error) {
 	opts := make([]frankenphp.RequestOption, 0, 6)
 	if p.worker != nil {
-		env := p.env
-		if script != p.index || pathInfo != "" {
-			env = p.named(script, pathInfo)
-		}
-		return append(opts, frankenphp.WithWorkerName(webWorkerName), frankenphp.WithRequestPreparedEnv(env)), nil
+		return append(opts, frankenphp.WithWorkerName(webWorkerName)), nil
 	}
 
 	split := ".php"
@@ -173,34 +168,3 @@ func (p *pages) options(script, pathInfo string) ([]frankenphp.RequestOption, er
 	opt, err := frankenphp.WithRequestSplitPath([]string{split})
 	return append(opts, opt), err
 }
-
-// named returns the $_SERVER entries that name the script in classic mode. In worker mode
-// FrankenPHP would name the worker's file, or nothing.
-func (p *pages) named(script, pathInfo string) frankenphp.PreparedEnv {
-	env := map[string]string{
-		"SCRIPT_NAME": script, "SCRIPT_FILENAME": filepath.Join(p.root, script),
-		"DOCUMENT_URI": script, "PHP_SELF": script + pathInfo,
-	}
-	if pathInfo != "" {
-		env["PATH_INFO"], env["PATH_TRANSLATED"] = pathInfo, filepath.Join(p.root, filepath.Clean("/"+pathInfo))
-		if strings.HasSuffix(pathInfo, "/") && len(pathInfo) > 1 {
-			env["PATH_TRANSLATED"] += "/"
-		}
-	}
-	return frankenphp.PrepareEnv(env)
-}
-
-// passed returns the headers that a page gets. It drops names with an underscore, because Foo_Bar would get
-// the same variable as Foo-Bar. It drops Proxy, which HTTP clients would use as their proxy.
-func passed(h http.Header) http.Header {
-	for name := range h {
-		if !passes(name) {
-			kept := maps.Clone(h)
-			maps.DeleteFunc(kept, func(name string, _ []string) bool { return !passes(name) })
-			return kept
-		}
-	}
-	return h
-}
-
-func passes(name string) bool { return !strings.ContainsRune(name, '_') && name != "Proxy" }

@@ -136,8 +136,7 @@ static ZEND_NAMED_FUNCTION(finish_request_in_host) {
   RETURN_FALSE;
 }
 
-/* Gives a function another handler, and keeps the old one in previous unless that is NULL. */
-static void replace(const char *name, zif_handler handler, zif_handler *previous) {
+void pogo_replace(const char *name, zif_handler handler, zif_handler *previous) {
   zend_internal_function *f = zend_hash_str_find_ptr(CG(function_table), name, strlen(name));
   if (f && f->type == ZEND_INTERNAL_FUNCTION && f->handler != handler) {
     if (previous) *previous = f->handler;
@@ -298,11 +297,11 @@ void pogo_host_rshutdown(void) {
 }
 
 void pogo_host_minit(void) {
-  replace("frankenphp_handle_request", handle_request_in_host, &frankenphp_handler);
-  replace("frankenphp_finish_request", finish_request_in_host, &frankenphp_finish);
-  replace("fastcgi_finish_request", finish_request_in_host, &frankenphp_finish); /* an alias: the same handler */
-  replace("pcntl_signal", no_signal_handlers, NULL);
-  replace("pcntl_fork", no_fork, NULL);
+  pogo_replace("frankenphp_handle_request", handle_request_in_host, &frankenphp_handler);
+  pogo_replace("frankenphp_finish_request", finish_request_in_host, &frankenphp_finish);
+  pogo_replace("fastcgi_finish_request", finish_request_in_host, &frankenphp_finish); /* an alias: the same handler */
+  pogo_replace("pcntl_signal", no_signal_handlers, NULL);
+  pogo_replace("pcntl_fork", no_fork, NULL);
 
   take_time_limit();
   pogo_interrupt_minit();

@@ -71,6 +71,7 @@ static PHP_RINIT_FUNCTION(pogo) {
   POGO_G(worker) = (pogo_worker){0};
   POGO_G(tasks) = (pogo_tasks){0};
 #ifdef POGO_STATIC
+  pogo_web_rinit();
   pogo_host_rinit();
 #endif
   return SUCCESS;

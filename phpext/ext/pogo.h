@@ -123,17 +123,33 @@ const char *pogo_host_socket(void);
 void pogo_host_minit(void);
 void pogo_host_rinit(void);
 void pogo_host_rshutdown(void);
+/* Gives a function another handler, and keeps the old one in previous unless that is NULL. */
+void pogo_replace(const char *name, zif_handler handler, zif_handler *previous);
 void pogo_pass_gate(void);
 void pogo_keep_end_reason(const char *text);
 
 /* web.c: pages */
 void pogo_web_minit(void);
-/* Makes module fill $_SERVER as web servers do. It does nothing if module does not fill $_SERVER yet. */
-void pogo_web_variables(sapi_module_struct *module);
+void pogo_web_rinit(void);
+/* Whether this thread is inside the request of a page. */
+bool pogo_in_page(void);
 void pogo_web_mshutdown(void);
 void pogo_web_rshutdown(void);
 /* frankenphp_handle_request in a thread of pages, with FrankenPHP's own. */
 void pogo_web_handle_request(zif_handler frankenphp, INTERNAL_FUNCTION_PARAMETERS);
+
+/* variables.c: what a page reads of its request and its environment */
+void pogo_variables_minit(void);
+void pogo_variables_rinit(void);
+/* At the end of each request, also of a worker's. */
+void pogo_variables_end(void);
+void pogo_variables_mshutdown(void);
+/* Makes module fill $_SERVER as web servers do. It does nothing if module does not fill $_SERVER yet. */
+void pogo_web_variables(sapi_module_struct *module);
+
+/* status.c: the status of a page's answer */
+void pogo_status_minit(void);
+void pogo_status_rinit(void);
 
 /* echo.c: the answer of a page begins, and ends. */
 void pogo_echo_begin(void);

@@ -8,7 +8,6 @@
 
 #include "host.h"
 
-#include <Zend/zend_observer.h>
 #include <errno.h>
 #include <unistd.h>
 
@@ -39,10 +38,39 @@ static void page_ends(void) {
   }
 }
 
-/* ---- the beginning and the end of a request ---- */
-
 extern __thread bool is_worker_thread; /* FrankenPHP's, v1.12.4 */
 
+bool pogo_in_page(void) { return is_worker_thread ? POGO_G(serving) : __atomic_load_n(&page_runs, __ATOMIC_SEQ_CST); }
+
+/* ---- warnings about a request's input ---- */
+
+/* PHP warns of a form that is too large, or has too many fields or files, while it reads the request.
+ * In classic mode no script runs by then. A worker's error handler is set aside for that time: if
+ * it threw, the request would never reach the application. */
+static bool reads_input;
+static zval error_handler;
+
+static void input_begins(void) {
+  reads_input = true;
+  ZVAL_COPY_VALUE(&error_handler, &EG(user_error_handler));
+  ZVAL_UNDEF(&EG(user_error_handler));
+  PG(during_request_startup) = true; /* display_startup_errors applies */
+}
+
+static void input_ends(void) {
+  if (!reads_input) {
+    return;
+  }
+
+  reads_input = false;
+  PG(during_request_startup) = false;
+  zval_ptr_dtor(&EG(user_error_handler));
+  ZVAL_COPY_VALUE(&EG(user_error_handler), &error_handler);
+}
+
+/* ---- the beginning and the end of a request ---- */
+
+static bool has_filter; /* this PHP has the filter module */
 static int (*previous_deactivate)(void);
 static zend_result (*previous_filter_startup)(INIT_FUNC_ARGS);
 
@@ -56,7 +84,8 @@ static zend_module_entry *module(const char *name) {
  * superglobals belong to the request. */
 static zend_result on_filter_startup(INIT_FUNC_ARGS) {
   zend_result result = previous_filter_startup ? previous_filter_startup(INIT_FUNC_ARGS_PASSTHRU) : SUCCESS;
-  if (is_worker_thread ? POGO_G(serving) : __atomic_load_n(&page_runs, __ATOMIC_SEQ_CST)) {
+  input_ends();
+  if (pogo_in_page()) {
     pogo_echo_begin();
   }
   if (POGO_G(serving)) {
@@ -77,42 +106,11 @@ static int on_deactivate(void) {
   if (zlib && zlib->request_shutdown_func) {
     zlib->request_shutdown_func(zlib->type, zlib->module_number);
   }
+  pogo_variables_end();
   pogo_request_end();
   int result = previous_deactivate ? previous_deactivate() : SUCCESS;
   page_ends();
   return result;
-}
-
-/* ---- $_SERVER ---- */
-
-static void (*previous_variables)(zval *);
-
-/* FrankenPHP sets HTTPS = "" for a request without TLS. Other servers leave it out, and many pages
- * use isset($_SERVER['HTTPS']) to decide whether their links begin with https. */
-static void on_variables(zval *server) {
-  previous_variables(server);
-  zval *https = zend_hash_str_find(Z_ARRVAL_P(server), ZEND_STRL("HTTPS"));
-  if (https && Z_TYPE_P(https) == IS_STRING && !Z_STRLEN_P(https)) {
-    zend_hash_str_del(Z_ARRVAL_P(server), ZEND_STRL("HTTPS"));
-  }
-}
-
-void pogo_web_variables(sapi_module_struct *module) {
-  if (module->register_server_variables && module->register_server_variables != on_variables) {
-    previous_variables = module->register_server_variables;
-    module->register_server_variables = on_variables;
-  }
-}
-
-/* ---- the status of a fatal error ---- */
-
-/* PHP says 500 only when it displays no errors, and 200 otherwise. */
-static void on_error(int type, zend_string *file, uint32_t line, zend_string *message) {
-  bool fatal = type & (E_ERROR | E_PARSE | E_CORE_ERROR | E_COMPILE_ERROR);
-  bool in_page = SG(sapi_started) && !POGO_G(worker).active;
-  if (fatal && in_page && !SG(headers_sent) && SG(sapi_headers).http_response_code == 200) {
-    sapi_header_op(SAPI_HEADER_SET_STATUS, (void *)(zend_intptr_t)500);
-  }
 }
 
 /* ---- one request of a worker ---- */
@@ -124,7 +122,9 @@ void pogo_web_handle_request(zif_handler frankenphp, INTERNAL_FUNCTION_PARAMETER
 
   pogo_time_limit(0); /* on_filter_startup begins it */
   POGO_G(serving) = true;
+  if (has_filter) input_begins(); /* on_filter_startup ends it */
   frankenphp(INTERNAL_FUNCTION_PARAM_PASSTHRU);
+  input_ends();
   POGO_G(serving) = false;
 
   pogo_restore_time_limit(limit);
@@ -138,24 +138,31 @@ void pogo_web_handle_request(zif_handler frankenphp, INTERNAL_FUNCTION_PARAMETER
 
 void pogo_web_minit(void) {
   zend_module_entry *filter = module("filter");
+  has_filter = filter != NULL;
   if (filter && filter->request_startup_func != on_filter_startup) {
     previous_filter_startup = filter->request_startup_func;
     filter->request_startup_func = on_filter_startup;
   }
   previous_deactivate = sapi_module.deactivate;
   sapi_module.deactivate = on_deactivate;
-  pogo_web_variables(&sapi_module);
-  zend_observer_error_register(on_error);
+  pogo_variables_minit();
+  pogo_status_minit();
 }
 
-void pogo_web_rshutdown(void) { POGO_G(serving) = false; }
+void pogo_web_rinit(void) {
+  pogo_variables_rinit();
+  pogo_status_rinit();
+}
+
+void pogo_web_rshutdown(void) {
+  input_ends();
+  POGO_G(serving) = false;
+}
 
 void pogo_web_mshutdown(void) {
   if (sapi_module.deactivate == on_deactivate) {
     sapi_module.deactivate = previous_deactivate;
   }
-  if (sapi_module.register_server_variables == on_variables) {
-    sapi_module.register_server_variables = previous_variables;
-  }
+  pogo_variables_mshutdown();
 }
 #endif

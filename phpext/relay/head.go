@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/url"
 	"os"
@@ -16,7 +17,8 @@ import (
 
 // Page is a request on its way to a PHP process.
 type Page struct {
-	// Request is what the client asked. Its body is not read: Body or File have it.
+	// Request is what the client asked. Its body is not read: Body or File have it. Of its context,
+	// only the IP address in http.LocalAddrContextKey is passed on.
 	Request *http.Request
 	// Script is the path, under the public root, of the script that must answer, and PathInfo what
 	// followed it in the request's path.
@@ -26,6 +28,8 @@ type Page struct {
 	Body []byte
 	File *os.File
 	Size int64
+
+	local string // of a Page that was read: the bytes of the IP address that the client connected to
 }
 
 // Where a body is.
@@ -64,6 +68,12 @@ func AppendPage(b []byte, p *Page) ([]byte, error) {
 	} {
 		b = tagged.Item(b, s)
 	}
+
+	var local net.IP
+	if addr, ok := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr); ok {
+		local = addr.IP
+	}
+	b = append(binary.AppendUvarint(b, uint64(len(local))), local...)
 
 	b = append(b, byte(r.ProtoMajor), byte(r.ProtoMinor))
 	if r.TLS == nil {
@@ -162,6 +172,7 @@ func (r *Reader) page(frame []byte) (*Page, error) {
 	p := &Page{Script: f.string(), PathInfo: f.string()}
 	q := &http.Request{Method: f.string(), Host: f.string(), RemoteAddr: f.string(), RequestURI: f.string()}
 	q.URL = &url.URL{Path: f.string(), RawPath: f.string(), RawQuery: f.string()}
+	p.local = f.string()
 
 	major, minor := f.byte(), f.byte()
 	q.ProtoMajor, q.ProtoMinor, q.Proto = int(major), int(minor), protocols[[2]byte{major, minor}]

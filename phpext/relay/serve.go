@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"strings"
 	"time"
 
 	"pogod/internal/wake"
@@ -15,7 +16,8 @@ import (
 // Handler runs the scripts of a PHP process, one at a time.
 type Handler interface {
 	// ServePage answers r with the script, a path under the public root that begins with a slash;
-	// pathInfo is what followed it in the request's path. r.Context ends when the client has gone.
+	// pathInfo is what followed it in the request's path. r.Context ends when the client has gone,
+	// and has the server's IP address, without a port, in http.LocalAddrContextKey.
 	// It returns when the answer is complete, and the client then gets it.
 	//
 	// The script may keep running. Then ended is closed when the process is free for another
@@ -87,6 +89,10 @@ type session struct {
 	announced bool          // the front knows that the process wants to leave
 	requests  chan *running // holds one; closed when the front has no more
 	out       []byte        // reused by each answer
+
+	// Only read uses these. Most requests arrive at the same address as the one before.
+	local   string
+	atLocal context.Context
 }
 
 // running is a request that came.
@@ -122,7 +128,7 @@ func (s *session) readFrames() error {
 			if err != nil {
 				return err
 			}
-			ctx, cancel := context.WithCancel(context.Background())
+			ctx, cancel := context.WithCancel(s.arrivedAt(p.local))
 			p.Request = p.Request.WithContext(ctx)
 			number, gone = number+1, cancel
 			s.requests <- &running{p, gone} // a front sends the next after Free: there is room
@@ -135,6 +141,18 @@ func (s *session) readFrames() error {
 			return fmt.Errorf("%w: operation %d from a front", ErrFrame, op)
 		}
 	}
+}
+
+// arrivedAt returns a context that names the server's own address, as net/http does.
+func (s *session) arrivedAt(ip string) context.Context {
+	if ip == "" {
+		return context.Background()
+	}
+	if ip != s.local {
+		s.local = strings.Clone(ip) // ip shares its memory with the whole request
+		s.atLocal = context.WithValue(context.Background(), http.LocalAddrContextKey, &net.TCPAddr{IP: net.IP(ip)})
+	}
+	return s.atLocal
 }
 
 // serve answers the front's requests until it has no more.

@@ -1,0 +1,89 @@
+//go:build php
+
+package phpext
+
+import (
+	"maps"
+	"net"
+	"net/http"
+	"path/filepath"
+	"strings"
+
+	"github.com/dunglas/frankenphp"
+)
+
+// usualVariables are the variables of the last ordinary request. Most requests have the same.
+type usualVariables struct {
+	local *net.TCPAddr           // where it arrived
+	env   frankenphp.PreparedEnv // never written to
+}
+
+// variables returns the entries of $_SERVER that FrankenPHP leaves out, or fills differently from
+// nginx. Those that never change are added by ext/variables.c.
+func (p *pages) variables(r *http.Request, script, pathInfo string) frankenphp.PreparedEnv {
+	local, _ := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr)
+	uri := requestURI(r)
+	ordinary := pathInfo == "" && (p.worker == nil || script == p.index) && uri == r.URL.RequestURI()
+	if ordinary && p.usual.env != nil && p.usual.local == local {
+		return p.usual.env
+	}
+
+	env := map[string]string{"SERVER_ADDR": ""}
+	if local != nil {
+		env["SERVER_ADDR"] = local.IP.String()
+	}
+	if p.worker != nil {
+		p.nameScript(env, script, pathInfo)
+	}
+	if ordinary {
+		p.usual = usualVariables{local, frankenphp.PrepareEnv(env)}
+		return p.usual.env
+	}
+
+	env["REQUEST_URI"], env["DOCUMENT_URI"] = uri, script+pathInfo
+	return frankenphp.PrepareEnv(env)
+}
+
+// requestURI returns the path and the query as the client wrote them. Go would escape some bytes.
+func requestURI(r *http.Request) string {
+	if strings.HasPrefix(r.RequestURI, "/") {
+		return r.RequestURI
+	}
+	return r.URL.RequestURI() // the client wrote a whole URL
+}
+
+// nameScript adds the entries that name the script in classic mode. In worker mode FrankenPHP would
+// name the worker's file, or nothing.
+func (p *pages) nameScript(env map[string]string, script, pathInfo string) {
+	env["SCRIPT_NAME"], env["SCRIPT_FILENAME"] = script, filepath.Join(p.root, script)
+	env["DOCUMENT_URI"], env["PHP_SELF"] = script, script+pathInfo
+	if pathInfo == "" {
+		return
+	}
+
+	env["PATH_INFO"], env["PATH_TRANSLATED"] = pathInfo, filepath.Join(p.root, filepath.Clean("/"+pathInfo))
+	if strings.HasSuffix(pathInfo, "/") && len(pathInfo) > 1 {
+		env["PATH_TRANSLATED"] += "/"
+	}
+}
+
+// passed returns the headers that a page gets. It drops names with an underscore, because Foo_Bar would get
+// the same variable as Foo-Bar. It drops Proxy, which HTTP clients would use as their proxy. It joins
+// several Cookie headers with semicolons, where FrankenPHP would use commas.
+func passed(h http.Header) http.Header {
+	if cookies := h["Cookie"]; len(cookies) > 1 {
+		h = maps.Clone(h)
+		h["Cookie"] = []string{strings.Join(cookies, "; ")}
+	}
+
+	for name := range h {
+		if !passes(name) {
+			kept := maps.Clone(h)
+			maps.DeleteFunc(kept, func(name string, _ []string) bool { return !passes(name) })
+			return kept
+		}
+	}
+	return h
+}
+
+func passes(name string) bool { return !strings.ContainsRune(name, '_') && name != "Proxy" }
