@@ -123,7 +123,8 @@ func (p *pages) ServePage(w http.ResponseWriter, r *http.Request, script, pathIn
 	run := *r
 	run.URL = &url.URL{Path: script + pathInfo, RawQuery: r.URL.RawQuery}
 	run.Header = passed(r.Header)
-	w.Header()["Server"] = noServer // else FrankenPHP names itself
+	w.Header()["Server"] = noValue       // else FrankenPHP names itself
+	w.Header()["Content-Type"] = noValue // else Go guesses one for a page that sends none
 	fr, err := frankenphp.NewRequestWithContext(&run, append(opts,
 		frankenphp.WithRequestResolvedDocumentRoot(p.root),
 		frankenphp.WithOriginalRequest(r),
@@ -151,8 +152,8 @@ func (p *pages) ServePage(w http.ResponseWriter, r *http.Request, script, pathIn
 // pageMessages passes what PHP logs for pages (warnings, error_log) to the node's log, with its level.
 var pageMessages = slog.NewJSONHandler(os.Stderr, nil)
 
-// noServer is the Server header of an answer: there is none.
-var noServer = []string{}
+// noValue keeps a header out of an answer, unless the page sets it.
+var noValue = []string{}
 
 // options are those of a request for FrankenPHP that depend on the script.
 func (p *pages) options(script string) ([]frankenphp.RequestOption, error) {

@@ -40,7 +40,7 @@ func (p *pages) variables(r *http.Request, script, pathInfo string) frankenphp.P
 		return p.usual.env
 	}
 
-	env["REQUEST_URI"], env["DOCUMENT_URI"] = uri, script+pathInfo
+	env["REQUEST_URI"] = uri
 	return frankenphp.PrepareEnv(env)
 }
 

@@ -35,10 +35,10 @@ static int parse(const char *text) {
 
 /* The text that names the status, or NULL if only the response code does. php-fpm ignores a status
  * line while the code is 200. */
-static const char *status_text(const char *status_header) {
+static const char *status_text(void) {
   const char *line = SG(sapi_headers).http_status_line;
   const char *rest = line && SG(sapi_headers).http_response_code != 200 ? strchr(line, ' ') : NULL;
-  return rest ? rest : status_header;
+  return rest ? rest : find(ZEND_STRL("Status:"));
 }
 
 /* Hands the head to FrankenPHP, which takes the status from PHP's globals. The script sees no change. */
@@ -54,12 +54,23 @@ static int send_head(int status, sapi_headers_struct *headers) {
   return result;
 }
 
-/* Status is meant for the server: no client gets it. */
-static int send_without_status(int status, const sapi_headers_struct *headers) {
+/* No client gets Status, which is meant for the server, or an empty Content-Type, which asks for none. */
+static bool is_withheld(const sapi_header_struct *header) {
+  const char *type = value_of(header, ZEND_STRL("Content-Type:"));
+  return type ? !*type : value_of(header, ZEND_STRL("Status:")) != NULL;
+}
+
+static int send_for_client(int status, sapi_headers_struct *headers) {
+  zend_llist_element *withheld = headers->headers.head;
+  while (withheld && !is_withheld((sapi_header_struct *)withheld->data)) withheld = withheld->next;
+  if (!withheld) {
+    return send_head(status, headers);
+  }
+
   sapi_headers_struct rest = {0};
   zend_llist_init(&rest.headers, sizeof(sapi_header_struct), NULL, false);
   for (zend_llist_element *e = headers->headers.head; e; e = e->next) {
-    if (!value_of((sapi_header_struct *)e->data, ZEND_STRL("Status:"))) {
+    if (!is_withheld((sapi_header_struct *)e->data)) {
       zend_llist_add_element(&rest.headers, e->data);
     }
   }
@@ -88,14 +99,14 @@ static int on_send_headers(sapi_headers_struct *headers) {
 
   int status = SG(sapi_headers).http_response_code;
   bool hints = status >= 100 && status < 200; /* headers_send(103): the answer comes later */
-  const char *header = find(ZEND_STRL("Status:")), *text = hints ? NULL : status_text(header);
+  const char *text = hints ? NULL : status_text();
   if (text) {
     status = parse(text);
     if (status == INVALID) return refuse(text);
   } else if (status == 200 && find(ZEND_STRL("Location:"))) {
     status = 302;
   }
-  return header ? send_without_status(status, headers) : send_head(status, headers);
+  return send_for_client(status, headers);
 }
 
 /* After a fatal error, PHP says 500 only when it displays no errors, and 200 otherwise. */

@@ -31,7 +31,7 @@ typedef struct {
 } constant;
 
 static constant software, redirect_status, role, remote_user;
-static zend_string *https;
+static zend_string *https, *http_host;
 static void (*go_variables)(zval *);
 
 static constant new_constant(const char *name, const char *value) {
@@ -40,19 +40,19 @@ static constant new_constant(const char *name, const char *value) {
   return c;
 }
 
-/* FrankenPHP sets HTTPS = "" for a request without TLS. nginx leaves it out, so that the environment
- * shows through, and many pages use isset($_SERVER['HTTPS']) to decide how their links begin. */
-static void drop_empty_https(HashTable *server) {
-  zval *said = zend_hash_find(server, https);
+/* FrankenPHP sets a variable to "" where nginx leaves it out, and so lets the environment show through.
+ * Many pages use isset($_SERVER['HTTPS']) to decide how their links begin. */
+static void drop_if_empty(HashTable *server, zend_string *name) {
+  zval *said = zend_hash_find(server, name);
   if (!said || Z_TYPE_P(said) != IS_STRING || Z_STRLEN_P(said)) {
     return;
   }
 
-  zval *inherited = zend_hash_find(main_thread_env, https);
+  zval *inherited = zend_hash_find(main_thread_env, name);
   if (inherited) {
-    zend_hash_update(server, https, inherited);
+    zend_hash_update(server, name, inherited);
   } else {
-    zend_hash_del(server, https);
+    zend_hash_del(server, name);
   }
 }
 
@@ -60,8 +60,9 @@ static void on_variables(zval *array) {
   go_variables(array);
 
   HashTable *server = Z_ARRVAL_P(array);
-  drop_empty_https(server);
+  drop_if_empty(server, https);
   if (pogo_in_page()) {
+    drop_if_empty(server, http_host);
     zend_hash_update(server, software.name, &software.value);
     zend_hash_add(server, redirect_status.name, &redirect_status.value);
     zend_hash_add(server, role.name, &role.value);
@@ -234,6 +235,7 @@ void pogo_variables_minit(void) {
   role = new_constant("FCGI_ROLE", "RESPONDER");
   remote_user = new_constant("REMOTE_USER", "");
   https = zend_string_init_interned(ZEND_STRL("HTTPS"), true);
+  http_host = zend_string_init_interned(ZEND_STRL("HTTP_HOST"), true);
   pogo_web_variables(&sapi_module);
 
   php_getenv_handler = standard_handler("getenv");
