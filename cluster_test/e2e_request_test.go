@@ -80,6 +80,11 @@ func checkVariables(t *testing.T, s *site) {
 		t.Errorf("HTTP_HOST of a request without Host:\n%s", got)
 	}
 
+	got := s.raw(t, "GET /?do=variable&name=SERVER_NAME#fragment HTTP/1.0\r\nHost: SHOP.example:81\r\n\r\n")
+	if !strings.HasSuffix(got, sent("shop.example")) {
+		t.Errorf("SERVER_NAME of a Host with capitals, asked for before a fragment:\n%s", got)
+	}
+
 	wantBody(t, s, "GET /?do=headers&name=Host", `"shop.example"`)
 	wantBody(t, s, "GET /?do=headers&name=Content-Type", `""`)
 	wantBody(t, s, "GET /?do=headers&name=Content-Type\nContent-Type: mine", `"mine"`)

@@ -121,7 +121,8 @@ func (p *pages) ServePage(w http.ResponseWriter, r *http.Request, script, pathIn
 	}
 
 	run := *r
-	run.URL = &url.URL{Path: script + pathInfo, RawQuery: r.URL.RawQuery}
+	query, _, _ := strings.Cut(r.URL.RawQuery, "#") // a fragment is no part of the query
+	run.URL = &url.URL{Path: script + pathInfo, RawQuery: query}
 	run.Header = passed(r.Header)
 	w.Header()["Server"] = noValue       // else FrankenPHP names itself
 	w.Header()["Content-Type"] = noValue // else Go guesses one for a page that sends none

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"net"
 	"net/http"
+	"net/url"
 	"path/filepath"
 	"strings"
 
@@ -22,8 +23,8 @@ type usualVariables struct {
 // nginx. Those that never change are added by ext/variables.c.
 func (p *pages) variables(r *http.Request, script, pathInfo string) frankenphp.PreparedEnv {
 	local, _ := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr)
-	uri := requestURI(r)
-	ordinary := pathInfo == "" && (p.worker == nil || script == p.index) && uri == r.URL.RequestURI()
+	uri, host := requestURI(r), strings.ToLower(r.Host)
+	ordinary := pathInfo == "" && (p.worker == nil || script == p.index) && uri == r.URL.RequestURI() && host == r.Host
 	if ordinary && p.usual.env != nil && p.usual.local == local {
 		return p.usual.env
 	}
@@ -41,6 +42,9 @@ func (p *pages) variables(r *http.Request, script, pathInfo string) frankenphp.P
 	}
 
 	env["REQUEST_URI"] = uri
+	if host != r.Host {
+		env["SERVER_NAME"] = (&url.URL{Host: host}).Hostname()
+	}
 	return frankenphp.PrepareEnv(env)
 }
 

@@ -12,6 +12,8 @@
 //	host.c       what is different inside a PHP host
 //	parent.c     PHP is started before Go, and hosts are forked from there
 //	web.c        pages
+//	variables.c  what a page reads of its request and its environment
+//	status.c     the status of a page's answer
 //	echo.c       buffers the short pieces of a page
 //	apcu.c       a host that is killed keeps no lock of APCu
 //	opcache.c    opcache is emptied although scripts run forever
