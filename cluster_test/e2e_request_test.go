@@ -85,6 +85,7 @@ func checkVariables(t *testing.T, s *site) {
 		t.Errorf("SERVER_NAME of a Host with capitals, asked for before a fragment:\n%s", got)
 	}
 
+	wantBody(t, s, "GET /?do=names\nX-B: 1\nX-A: 1", "Connection Content-Length Content-Type Host X-A X-B")
 	wantBody(t, s, "GET /?do=headers&name=Host", `"shop.example"`)
 	wantBody(t, s, "GET /?do=headers&name=Content-Type", `""`)
 	wantBody(t, s, "GET /?do=headers&name=Content-Type\nContent-Type: mine", `"mine"`)
@@ -142,7 +143,7 @@ func checkLargeInput(t *testing.T, s *site) {
 		{fields, strings.Repeat("a[]=1&", 20), "1 fields, 0 files, PHP Request Startup: Input variables exceeded 10"},
 		{fields, "a=" + strings.Repeat("x", 2000), "0 fields, 0 files, PHP Request Startup: POST Content-Length"},
 		{fields, "a[b][c][d]=1", "Input variable nesting level exceeded 2"},
-		{"multipart/form-data; boundary=b", file + file + "--b--\r\n", "1 files, Maximum number of allowable file"},
+		{"multipart/form-data; boundary=b", file + file + "--b--\r\n", "Maximum number of allowable file uploads"},
 		{"multipart/form-data", "text", "Missing boundary"},
 		{fields, "a=1", "1 fields, 0 files, no warning"},
 	} {

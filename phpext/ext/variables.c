@@ -217,13 +217,26 @@ static void add_header(zval *headers, const char *name, const char *variable) {
   }
 }
 
-/* Go keeps Host apart from the headers. php-fpm lists the other two even when they are empty. */
+/* A name of digits is a number in PHP's arrays. Those come first. */
+static int by_name(Bucket *a, Bucket *b) {
+  if (a->key && b->key) {
+    return strcmp(ZSTR_VAL(a->key), ZSTR_VAL(b->key));
+  }
+  if (a->key || b->key) {
+    return a->key ? 1 : -1;
+  }
+  return (a->h > b->h) - (a->h < b->h);
+}
+
+/* Go keeps Host apart from the headers, and gives them in another order at each call. php-fpm lists
+ * Content-Length and Content-Type even when they are empty. */
 static ZEND_NAMED_FUNCTION(request_headers_in_host) {
   go_request_headers(INTERNAL_FUNCTION_PARAM_PASSTHRU);
   if (Z_TYPE_P(return_value) == IS_ARRAY) {
     add_header(return_value, "Host", "HTTP_HOST");
     add_header(return_value, "Content-Length", "CONTENT_LENGTH");
     add_header(return_value, "Content-Type", "CONTENT_TYPE");
+    zend_hash_sort(Z_ARRVAL_P(return_value), by_name, false);
   }
 }
 

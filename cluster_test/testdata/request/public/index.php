@@ -70,6 +70,7 @@ function page(): void
         'variable' => showVariable($_GET['name']),
         'env' => print(json_encode([$_ENV['SHOP'] ?? null, $_ENV['REQUEST_METHOD'] ?? null])),
         'headers' => print(json_encode(getallheaders()[$_GET['name']] ?? null)),
+        'names' => print(implode(' ', array_keys(getallheaders()))),
         'status' => setStatus(),
         'input' => showInput(),
     };
