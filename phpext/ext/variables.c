@@ -180,7 +180,7 @@ static void fill_filter(zend_execute_data *call) {
   zend_string *name;
   zval *value;
   ZEND_HASH_FOREACH_STR_KEY_VAL(variables, name, value) {
-    if (name && (is_sent(ZSTR_VAL(name), ZSTR_LEN(name), value) || zend_string_equals_literal(name, "PHP_SELF"))) {
+    if (name && (is_sent(ZSTR_VAL(name), ZSTR_LEN(name), value) || !strcmp(ZSTR_VAL(name), "PHP_SELF"))) {
       char *text = Z_STRVAL_P(value);
       size_t len = Z_STRLEN_P(value);
       sapi_module.input_filter(PARSE_SERVER, ZSTR_VAL(name), &text, len, &len);
