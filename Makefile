@@ -75,6 +75,10 @@ test-php: build ## the tests with PHP
 test-laravel: build ## the Laravel package, with Debian 13's Laravel; not a part of make test (LARAVEL_SUITE=sid)
 	scripts/test-laravel.sh
 
+.PHONY: test-pages
+test-pages: build ## the same requests to nginx with php-fpm and to pogod in both modes; not a part of make test
+	root=$$(scripts/fpm.sh); $(GO_PHP) test -count=1 -timeout 10m ./cluster_test -run '^TestFPM' -fpm "$$root"
+
 .PHONY: test-race
 test-race: ## the packages without C under the race detector
 	CGO_ENABLED=1 $(GO) test -race -timeout 30m $$($(GO) list ./... | grep -E '$(RACE)')
