@@ -43,6 +43,8 @@ type pageCase struct {
 	// an nginx, pogod's answer must have want.
 	old string
 
+	errorPage bool // the server answers with an error of its own, although a script ran
+
 	differs *difference
 	ours    string // if it differs: the part that pogod's answer has in place of want
 }
@@ -105,7 +107,7 @@ func (s pageServer) try(t *testing.T, app string, c pageCase) string {
 
 	a := s.answer(t, app, cmp.Or(c.request, ask("GET /", "")), c.php)
 	if c.differs != ownWords {
-		a.dropOwnWords()
+		a.dropOwnWords(c.errorPage)
 	}
 	_, port, _ := net.SplitHostPort(s.address)
 	return strings.NewReplacer(app, "APP", `"`+port+`"`, `"PORT"`).Replace(a.String())
@@ -181,15 +183,21 @@ func readPageAnswer(in *bufio.Reader, method string) (*pageAnswer, error) {
 }
 
 // dropOwnWords removes what the difference ownWords covers.
-func (a *pageAnswer) dropOwnWords() {
+func (a *pageAnswer) dropOwnWords(errorPage bool) {
 	a.status = fmt.Sprint(a.code)
 	if strings.HasPrefix(a.header.Get("Server"), "nginx/") {
 		a.header.Del("Server")
 	}
-	if a.header.Get("Last-Modified") != "" && a.header.Get("Etag") != "" {
+	if (!a.ran || a.header.Get("Last-Modified") != "") && a.header.Get("Etag") != "" {
 		a.header.Set("Etag", "(of the file)")
 	}
-	if !a.ran && a.code >= http.StatusMultipleChoices && a.code != http.StatusNotModified {
+	switch a.code { // RFC 9110 leaves these to the server
+	case http.StatusNotModified:
+		a.header.Del("Last-Modified")
+	case http.StatusPartialContent:
+		a.header.Del("Accept-Ranges")
+	}
+	if errorPage || !a.ran && a.code >= http.StatusMultipleChoices && a.code != http.StatusNotModified {
 		a.header = http.Header{"Location": a.header["Location"]}
 		a.body = nil
 	}

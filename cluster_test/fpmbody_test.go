@@ -107,8 +107,13 @@ var inputCases = []pageCase{
 		php: "show(str_contains(error_get_last()['message'] ?? '', 'Input variables exceeded 20'));", want: "[true]",
 	},
 	{
+		name: "too many fields for a strict handler", request: postForm(strings.Repeat("a[]=1&", 30)),
+		before: "set_error_handler(fn ($level, $text) => throw new ErrorException($text));",
+		php:    "restore_error_handler(); echo 'handled';", want: "handled",
+	},
+	{
 		name: "too large a form", request: postForm("a=" + strings.Repeat("a", 300_000)),
-		php: "show($_POST, $_SERVER['CONTENT_LENGTH']);", want: `[[],"300002"]`,
+		php: "show(count($_POST), ini_get('post_max_size'));", want: `[0,"256K"]`,
 	},
 }
 

@@ -34,6 +34,10 @@ var (
 	ownWords = &difference{
 		what: "Error pages, reason phrases, `Server`, a file's `ETag`", fpm: "nginx's or the script's", pogod: "its own",
 	}
+	moreVariables  = &difference{what: "`PATH_TRANSLATED`", fpm: "not set", pogod: "set"}
+	ownCompression = &difference{
+		what: "A range of a file that could be compressed", fpm: "the whole file, compressed", pogod: "the range",
+	}
 	longHeads = &difference{what: "A request header over 8 KB", fpm: "400", pogod: "is accepted"}
 	oneScript = &difference{
 		what: "Worker mode: other scripts than `index`", fpm: "run", pogod: "the worker answers", workerOnly: true,
@@ -45,7 +49,8 @@ var (
 
 // pageDifferences are all that stay, in the order of the document.
 var pageDifferences = []*difference{
-	unbuffered, realTime, userINI, indexAnswers, namedServer, ownName, ownWords, longHeads, oneScript, scriptStays,
+	unbuffered, realTime, userINI, indexAnswers, namedServer, ownName, moreVariables, ownWords,
+	ownCompression, longHeads, oneScript, scriptStays,
 }
 
 // in reports whether there is a difference in that mode.

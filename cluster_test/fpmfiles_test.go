@@ -36,6 +36,14 @@ var fileCases = []pageCase{
 		want: "200 by server",
 	},
 	{
+		name: "headers of 304", request: ask("GET /file.txt\nIf-None-Match: *", ""), want: "Last-Modified",
+		differs: ownWords, ours: "304 Not Modified",
+	},
+	{
+		name: "headers of 206", request: ask("GET /file.txt\nRange: bytes=2-4", ""), want: "by server\nContent-Range",
+		differs: ownWords, ours: "Accept-Ranges: bytes",
+	},
+	{
 		name: "own headers", request: ask("GET /file.txt", ""), want: "Server: nginx", differs: ownWords,
 		ours: "200 OK by server",
 	},
@@ -98,10 +106,13 @@ var fileCases = []pageCase{
 		name: "redirect of a HEAD", request: ask("HEAD /", ""),
 		php: "header('X-Accel-Redirect: /protected/report.txt');", want: "Last-Modified: Thu, 02 Jan 2020",
 	},
-	{name: "redirect to a missing file", php: "header('X-Accel-Redirect: /protected/none.txt');", want: "404 by PHP"},
+	{
+		name: "redirect to a missing file", php: "header('X-Accel-Redirect: /protected/none.txt');",
+		want: "404 by PHP", errorPage: true,
+	},
 	{
 		name: "redirect out of its directory", php: "header('X-Accel-Redirect: /protected/../page.php');",
-		want: "404 by PHP",
+		want: "404 by PHP", errorPage: true,
 	},
 	{name: "private file by its path", request: ask("GET /private/report.txt", ""), want: "200 by PHP"},
 }
@@ -167,6 +178,6 @@ var compressionCases = []pageCase{
 	},
 	{
 		name: "range of a long file", request: ask("GET /long.txt\nAccept-Encoding: gzip\nRange: bytes=0-5", ""),
-		want: "bytes 0-5/66000",
+		want: "200 by server\nContent-Encoding: gzip", differs: ownCompression, ours: "bytes 0-5/66000",
 	},
 }

@@ -19,7 +19,7 @@ var variableCases = []pageCase{
 	},
 	{name: "addresses", php: "server('REMOTE_ADDR', 'SERVER_ADDR');", want: `["127.0.0.1","127.0.0.1"]`},
 	{name: "client port", php: "show($_SERVER['REMOTE_PORT'] > 0);", want: "[true]"},
-	{name: "server port", php: "server('SERVER_PORT');", want: `["PORT"]`},
+	{name: "server port", php: "server('SERVER_PORT');", want: `["PORT"]`, differs: namedServer, ours: `["80"]`},
 	{name: "server name", php: "server('SERVER_NAME', 'HTTP_HOST');", want: `["shop.example","shop.example"]`},
 	{
 		name: "host with a port", request: "GET / HTTP/1.0\r\nHost: shop.example:81\r\n\r\n",
@@ -118,7 +118,7 @@ var variableCases = []pageCase{
 		name: "a child sees no request", request: ask("GET /\nX-A: 1", ""),
 		php: "show(shell_exec('echo $HTTP_X_A,$SHOP_NAME'));", want: `[",größer\n"]`,
 	},
-	{name: "working directory", php: "show(getcwd());", want: `["APP/public"]`},
+	{name: "working directory", php: "show(getcwd());", want: `["APP/public"]`, differs: scriptStays, ours: `["APP"]`},
 }
 
 // headerCases are the fields of a request: RFC 9110, 5 and 11, and RFC 3875, 4.1.18.
@@ -243,7 +243,7 @@ var pathCases = []pageCase{
 	},
 	{
 		name: "translated path", request: ask("GET /index.php/a", ""), php: "server('PATH_TRANSLATED');",
-		want: `["APP/public/a"]`,
+		want: "[null]", differs: moreVariables, ours: `["APP/public/a"]`,
 	},
 	{name: "encoded script", request: ask("GET /%69ndex.php/a", ""), php: showPath, want: `["/index.php","/a",`},
 	{name: "two slashes first", request: ask("GET //a//b", ""), php: showPath, want: `"//a//b"`},

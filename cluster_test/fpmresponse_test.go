@@ -21,7 +21,7 @@ var responseCases = []pageCase{
 	{name: "Status and a status line", php: "header('HTTP/1.1 403 No'); header('Status: 404');", want: " by PHP"},
 	{name: "Status twice", php: "header('Status: 404'); header('Status: 410', false);", want: "404 by PHP"},
 	{name: "Status removed", php: "header('Status: 404'); header_remove('Status');", want: "200 by PHP"},
-	{name: "Status that is no code", php: "header('Status: none');", want: "502 by PHP"},
+	{name: "Status that is no code", php: "header('Status: none');", want: "502 by PHP", errorPage: true},
 	{name: "Status and Location", php: "header('Status: 301'); header('Location: /a');", want: "301 by PHP"},
 	{name: "Status 200 and Location", php: "header('Status: 200'); header('Location: /a');", want: "200 by PHP"},
 	{name: "Location", php: "header('Location: /a?b');", want: "302 by PHP"},
