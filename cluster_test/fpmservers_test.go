@@ -91,7 +91,7 @@ func startPogodPages(t *testing.T, app, mode string) pageServer {
 	for _, setting := range pageSettings[1:] { // a site has the first
 		ini = append(ini, fmt.Sprintf("%s = %q", setting[0], setting[1]))
 	}
-	keys := "processes = 1\n"
+	keys := "processes = 1\naccel_redirect = { \"/protected/\" = \"private\" }\n"
 	if mode == workerMode {
 		keys += "worker = \"worker.php\"\n"
 	}
