@@ -94,6 +94,11 @@ var inputCases = []pageCase{
 		php:     "server('CONTENT_LENGTH');", want: `["3"]`,
 	},
 	{
+		name:    "coding of a chunked body",
+		request: ask("POST /\nTransfer-Encoding: chunked", "") + "2\r\nab\r\n1;x=y\r\nc\r\n0\r\n\r\n",
+		php:     "server('HTTP_TRANSFER_ENCODING');", want: `["chunked"]`, differs: fewerHeaders, ours: "[null]",
+	},
+	{
 		name: "bad chunk", request: ask("POST /\nTransfer-Encoding: chunked", "") + "x\r\n", php: showBody,
 		want: "400 by server",
 	},

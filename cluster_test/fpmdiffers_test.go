@@ -17,59 +17,59 @@ type difference struct {
 
 // pageDifferences are all that stay, in the order of the document.
 var pageDifferences = []*difference{
-unbuffered, realTime, userINI, indexAnswers, namedServer, ownName, moreVariables,
-fewerHeaders, longHeads, ownWords, namedDirectories, passedOn, ownCompression, oneScript,
-scriptStays,
+	unbuffered, realTime, userINI, indexAnswers, namedServer, ownName, moreVariables,
+	fewerHeaders, longHeads, ownWords, namedDirectories, passedOn, ownCompression, oneScript,
+	scriptStays,
 }
 
 var (
-unbuffered = &difference{
-what: "A header after output", fpm: "works for the first 4096 bytes", pogod: `"headers already sent"`,
-}
-realTime = &difference{
-what: "Time limits", fpm: "count CPU time", pogod: "count real time",
-}
-userINI = &difference{
-what: "`.user.ini`", fpm: "is read", pogod: "is not read; use `[php] ini`",
-}
-indexAnswers = &difference{
-what: "A path that pogod does not serve", fpm: "403, 404, 405 or a backup file", pogod: "`index` answers",
-}
-namedServer = &difference{
-what: "`SERVER_NAME`, `SERVER_PORT`", fpm: "the server's", pogod: "those of the request's `Host`",
-}
-ownName = &difference{
-what: "`PHP_SAPI`, `SERVER_SOFTWARE`, `FCGI_ROLE`", fpm: "name php-fpm and nginx", pogod: "do not",
-}
-moreVariables = &difference{
-what: "Other variables of CGI and TLS", fpm: "not set", pogod: "set, often to `\"\"`",
-}
-fewerHeaders = &difference{
-what: "The headers `Proxy`, `Transfer-Encoding`", fpm: "reach the page", pogod: "do not",
-}
-longHeads = &difference{
-what: "A request header over 8 KB", fpm: "400", pogod: "is accepted",
-}
-ownWords = &difference{
-what: "Error pages, reason phrases, `Server`, headers of files", fpm: "nginx's", pogod: "pogod's",
-}
-namedDirectories = &difference{
-what: "`X-Accel-Redirect`", fpm: "to any location", pogod: "only to `[web] accel_redirect`",
-}
-passedOn = &difference{
-what: "Other `X-Accel-` headers", fpm: "are removed", pogod: "are passed on, for a proxy",
-}
-ownCompression = &difference{
-what: "A range of a file, with gzip accepted", fpm: "the whole file, compressed", pogod: "the range",
-}
-oneScript = &difference{
-what: "Worker mode: scripts other than `index`", fpm: "run", pogod: "the worker answers",
-workerOnly: true,
-}
-scriptStays = &difference{
-what: "Worker mode: the state of the script", fpm: "ends with the request", pogod: "stays",
-workerOnly: true,
-}
+	unbuffered = &difference{
+		what: "A header after output", fpm: "works for the first 4096 bytes", pogod: `"headers already sent"`,
+	}
+	realTime = &difference{
+		what: "Time limits", fpm: "count CPU time", pogod: "count real time",
+	}
+	userINI = &difference{
+		what: "`.user.ini`", fpm: "is read", pogod: "is not read; use `[php] ini`",
+	}
+	indexAnswers = &difference{
+		what: "A path that pogod does not serve", fpm: "403, 404, 405 or a backup file", pogod: "`index` answers",
+	}
+	namedServer = &difference{
+		what: "`SERVER_NAME`, `SERVER_PORT`", fpm: "the server's", pogod: "those of the request's `Host`",
+	}
+	ownName = &difference{
+		what: "`PHP_SAPI`, `SERVER_SOFTWARE`, `FCGI_ROLE`", fpm: "name php-fpm and nginx", pogod: "do not",
+	}
+	moreVariables = &difference{
+		what: "Other variables of CGI and TLS", fpm: "not set", pogod: "set, often to `\"\"`",
+	}
+	fewerHeaders = &difference{
+		what: "The headers `Proxy`, `Transfer-Encoding`", fpm: "reach the page", pogod: "do not",
+	}
+	longHeads = &difference{
+		what: "A request header over 8 KB", fpm: "400", pogod: "is accepted",
+	}
+	ownWords = &difference{
+		what: "Error pages, reason phrases, `Server`, headers of files", fpm: "nginx's", pogod: "pogod's",
+	}
+	namedDirectories = &difference{
+		what: "`X-Accel-Redirect`", fpm: "to any location", pogod: "only to `[web] accel_redirect`",
+	}
+	passedOn = &difference{
+		what: "Other `X-Accel-` headers", fpm: "are removed", pogod: "are passed on, for a proxy",
+	}
+	ownCompression = &difference{
+		what: "A range of a file, with gzip accepted", fpm: "the whole file, compressed", pogod: "the range",
+	}
+	oneScript = &difference{
+		what: "Worker mode: scripts other than `index`", fpm: "run", pogod: "the worker answers",
+		workerOnly: true,
+	}
+	scriptStays = &difference{
+		what: "Worker mode: the state of the script", fpm: "ends with the request", pogod: "stays",
+		workerOnly: true,
+	}
 )
 
 // in reports whether there is a difference in that mode.

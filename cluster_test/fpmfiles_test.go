@@ -57,6 +57,10 @@ var fileCases = []pageCase{
 		name: "index.html without the slash", request: ask("GET /manual?a", ""),
 		want: "301 by server\nLocation: /manual/?a",
 	},
+	{
+		name: "POST to an index.html", request: ask("POST /manual/", "a"), want: "405 by server",
+		differs: indexAnswers, ours: "200 by PHP",
+	},
 	{name: "index.php before index.html", request: ask("GET /both/", ""), want: "200 by PHP"},
 	{name: "well-known file", request: ask("GET /.well-known/own.txt", ""), want: "well known"},
 	{
@@ -113,6 +117,10 @@ var fileCases = []pageCase{
 	{
 		name: "redirect out of its directory", php: "header('X-Accel-Redirect: /protected/../page.php');",
 		want: "404 by PHP", errorPage: true,
+	},
+	{
+		name: "redirect to another place", php: "header('X-Accel-Redirect: /file.txt');", want: "200 by PHP",
+		differs: namedDirectories, ours: "404 by PHP",
 	},
 	{name: "private file by its path", request: ask("GET /private/report.txt", ""), want: "200 by PHP"},
 }

@@ -8,7 +8,7 @@ import "strings"
 const (
 	showHeaders = "show(prefixed('HTTP_X', $_SERVER), prefixed('X', getallheaders()));"
 	showPath    = "server('SCRIPT_NAME', 'PATH_INFO', 'PHP_SELF', 'DOCUMENT_URI', 'REQUEST_URI', 'SCRIPT_FILENAME');"
-	showUser    = "server('PHP_AUTH_USER', 'PHP_AUTH_PW', 'PHP_AUTH_DIGEST', 'AUTH_TYPE', 'HTTP_AUTHORIZATION');"
+	showUser    = "server('PHP_AUTH_USER', 'PHP_AUTH_PW', 'PHP_AUTH_DIGEST', 'HTTP_AUTHORIZATION');"
 )
 
 // variableCases are the variables of RFC 3875, 4.1, and the ways to read them.
@@ -59,13 +59,20 @@ var variableCases = []pageCase{
 		want: "[true,true]",
 	},
 	{name: "no arguments", request: ask("GET /?a+b", ""), php: "server('argv', 'argc');", want: "[null,null]"},
-	{name: "names of the client", php: "show(array_keys(prefixed('REMOTE', $_SERVER)));", want: `"REMOTE_ADDR"`},
+	{
+		name: "names of the client", php: "show(array_keys(prefixed('REMOTE', $_SERVER)));",
+		want: `"REMOTE_ADDR","REMOTE_PORT"`, differs: moreVariables,
+		ours: `"REMOTE_ADDR","REMOTE_HOST","REMOTE_IDENT","REMOTE_PORT"`,
+	},
 	{name: "names of the server", php: "show(array_keys(prefixed('SERVER_', $_SERVER)));", want: `"SERVER_SOFTWARE"`},
 	{
 		name: "names of the script", php: "show(prefixed('SCRIPT_', $_SERVER), prefixed('PATH_', $_SERVER));",
 		want: `"SCRIPT_NAME"`,
 	},
-	{name: "no TLS", php: "show(prefixed('SSL_P', $_SERVER), prefixed('SSL_CIPHER', $_SERVER));", want: "[[],[]]"},
+	{
+		name: "no TLS and no user", php: "server('SSL_PROTOCOL', 'SSL_CIPHER', 'AUTH_TYPE');",
+		want: "[null,null,null]", differs: moreVariables, ours: `["","",""]`,
+	},
 	{
 		name: "software",
 		php:  "show(PHP_SAPI, strtok($_SERVER['SERVER_SOFTWARE'], '/'), $_SERVER['FCGI_ROLE'] ?? null);",
@@ -86,7 +93,8 @@ var variableCases = []pageCase{
 	},
 	{
 		name: "filter_input of the environment",
-		php:  "show(filter_input(INPUT_SERVER, 'SHOP_NAME'), filter_input(INPUT_ENV, 'SHOP_NAME'));", want: "[",
+		php:  "show(filter_input(INPUT_SERVER, 'SHOP_NAME'), filter_input(INPUT_ENV, 'SHOP_NAME'));",
+		want: "[null,null]",
 	},
 	{
 		name: "filter_input of query and cookie", request: ask("GET /?a=1\nCookie: b=2", ""),
@@ -168,6 +176,10 @@ var headerCases = []pageCase{
 	{
 		name: "Proxy header", request: ask("GET /\nProxy: a", ""),
 		php: "show(($_SERVER['HTTP_PROXY'] ?? '') === 'a', getenv('HTTP_PROXY') === 'a');", want: "[false,false]",
+	},
+	{
+		name: "Proxy in getallheaders", request: ask("GET /\nProxy: a", ""),
+		php: "show(getallheaders()['Proxy'] ?? null);", want: `["a"]`, differs: fewerHeaders, ours: "[null]",
 	},
 	{
 		name:    "forwarded by a stranger",
@@ -258,6 +270,10 @@ var pathCases = []pageCase{
 		php: "server('REQUEST_URI', 'QUERY_STRING');", want: `["/a?b","b"]`,
 	},
 	{name: "path above the root", request: ask("GET /../a", ""), php: showPath, want: "400 by server"},
+	{
+		name: "encoded path above the root", request: ask("GET /a/%2e%2e/%2e%2e/b", ""), php: showPath,
+		want: "400 by server",
+	},
 	{name: "NUL in a path", request: ask("GET /a%00b", ""), php: showPath, want: "400 by server"},
 	{name: "bad escape in a path", request: ask("GET /a%zz", ""), php: showPath, want: "400 by server"},
 	{

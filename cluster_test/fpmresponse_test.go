@@ -18,7 +18,7 @@ var responseCases = []pageCase{
 	{name: "Status without a reason", php: "header('Status: 403');", want: "403 by PHP"},
 	{name: "Status in lower case", php: "header('status:404');", want: "404 by PHP"},
 	{name: "Status and a code", php: "header('Status: 404'); http_response_code(500);", want: "404 by PHP"},
-	{name: "Status and a status line", php: "header('HTTP/1.1 403 No'); header('Status: 404');", want: " by PHP"},
+	{name: "Status and a status line", php: "header('HTTP/1.1 403 No'); header('Status: 404');", want: "403 by PHP"},
 	{name: "Status twice", php: "header('Status: 404'); header('Status: 410', false);", want: "404 by PHP"},
 	{name: "Status removed", php: "header('Status: 404'); header_remove('Status');", want: "200 by PHP"},
 	{name: "Status that is no code", php: "header('Status: none');", want: "502 by PHP", errorPage: true},
@@ -62,7 +62,7 @@ var responseCases = []pageCase{
 	{name: "caching headers", php: "header('Cache-Control: no-store'); header('Expires: 0');", want: "Expires: 0"},
 	{
 		name: "headers for nginx", php: "header('X-Accel-Buffering: no'); header('X-Accel-Expires: 0'); echo 'a';",
-		want: "UTF-8\n\na",
+		want: "UTF-8\n\na", differs: passedOn, ours: "X-Accel-Buffering: no\nX-Accel-Expires: 0",
 	},
 	{name: "X-Sendfile", php: "header('X-Sendfile: /a');", want: "X-Sendfile: /a"},
 	{name: "header callback", php: "header_register_callback(fn () => header('X-A: 1')); echo 'a';", want: "X-A: 1"},

@@ -91,7 +91,7 @@ func startPogodPages(t *testing.T, app, mode string) pageServer {
 	for _, setting := range pageSettings[1:] { // a site has the first
 		ini = append(ini, fmt.Sprintf("%s = %q", setting[0], setting[1]))
 	}
-	keys := "processes = 1\naccel_redirect = { \"/protected/\" = \"private\" }\n"
+	keys := fmt.Sprintf("processes = 1\naccel_redirect = { \"/protected/\" = %q }\n", filepath.Join(app, "private"))
 	if mode == workerMode {
 		keys += "worker = \"worker.php\"\n"
 	}
