@@ -6,7 +6,7 @@ import "strings"
 
 // Code that many cases run.
 const (
-	showHeaders = "show(prefixed('HTTP_X', $_SERVER), prefixed('X', getallheaders()));"
+	showHeaders = "show(prefixed('HTTP_Y', $_SERVER), prefixed('Y', getallheaders()));"
 	showPath    = "server('SCRIPT_NAME', 'PATH_INFO', 'PHP_SELF', 'DOCUMENT_URI', 'REQUEST_URI', 'SCRIPT_FILENAME');"
 	showUser    = "server('PHP_AUTH_USER', 'PHP_AUTH_PW', 'PHP_AUTH_DIGEST', 'HTTP_AUTHORIZATION');"
 )
@@ -88,8 +88,8 @@ var variableCases = []pageCase{
 		want: `["/?a",true]`,
 	},
 	{
-		name: "filter_input_array of the server", request: ask("GET /\nX-A: 1", ""),
-		php: "show(prefixed('HTTP_X', filter_input_array(INPUT_SERVER) ?? []));", want: `{"HTTP_X_A":"1"}`,
+		name: "filter_input_array of the server", request: ask("GET /\nY-A: 1", ""),
+		php: "show(prefixed('HTTP_Y', filter_input_array(INPUT_SERVER) ?? []));", want: `{"HTTP_Y_A":"1"}`,
 	},
 	{
 		name: "filter_input of the environment",
@@ -111,8 +111,8 @@ var variableCases = []pageCase{
 		want: `["127.0.0.1","a","1",false]`,
 	},
 	{
-		name: "getenv of all", request: ask("GET /\nX-A: 1", ""),
-		php: "show(prefixed('HTTP_X', getenv()), getenv()['SHOP_NAME']);", want: `[{"HTTP_X_A":"1"},"größer"]`,
+		name: "getenv of all", request: ask("GET /\nY-A: 1", ""),
+		php: "show(prefixed('HTTP_Y', getenv()), getenv()['SHOP_NAME']);", want: `[{"HTTP_Y_A":"1"},"größer"]`,
 	},
 	{
 		name: "getenv of the process alone", php: "show(getenv('REQUEST_METHOD', true), getenv('SHOP_NAME', true));",
@@ -138,25 +138,25 @@ var headerCases = []pageCase{
 	{name: "getallheaders without a body", php: "show(sorted(getallheaders()));", want: `"Host":"shop.example"`},
 	{name: "apache_request_headers", php: "show(apache_request_headers() === getallheaders());", want: "[true]"},
 	{
-		name: "letter case of a name", request: ask("GET /\nx-lOWER-2b: A", ""), php: showHeaders,
-		want: `{"X-Lower-2b":"A"}`,
+		name: "letter case of a name", request: ask("GET /\ny-lOWER-2b: A", ""), php: showHeaders,
+		want: `{"Y-Lower-2b":"A"}`,
 	},
 	{
-		name: "underscore in a name", request: ask("GET /\nX-User: a\nX_User: b", ""), php: showHeaders,
-		want: `{"HTTP_X_USER":"a"}`,
+		name: "underscore in a name", request: ask("GET /\nY-User: a\nY_User: b", ""), php: showHeaders,
+		want: `{"HTTP_Y_USER":"a"}`,
 	},
 	{
-		name: "dot in a name", request: ask("GET /\nX-User: a\nX.User: b", ""), php: showHeaders,
-		want: `{"HTTP_X_USER":"a"}`,
+		name: "dot in a name", request: ask("GET /\nY-User: a\nY.User: b", ""), php: showHeaders,
+		want: `{"HTTP_Y_USER":"a"}`,
 	},
 	{
-		name: "other signs in names", request: ask("GET /\nX~A: 1\nX!B: 2\nX*C: 3\nX+D: 4", ""), php: showHeaders,
+		name: "other signs in names", request: ask("GET /\nY~A: 1\nY!B: 2\nY*C: 3\nY+D: 4", ""), php: showHeaders,
 		want: "[[],[]]",
 	},
-	{name: "space in a name", request: ask("GET /\nX A: 1", ""), php: showHeaders, want: "400 by server"},
-	{name: "empty value", request: ask("GET /\nX-A:", ""), php: showHeaders, want: `{"HTTP_X_A":""}`},
-	{name: "spaces around a value", request: ask("GET /\nX-A:   a  b  ", ""), php: showHeaders, want: `"a  b"`},
-	{name: "UTF-8 in a value", request: ask("GET /\nX-A: größer", ""), php: showHeaders, want: `"größer"`},
+	{name: "space in a name", request: ask("GET /\nY A: 1", ""), php: showHeaders, want: "400 by server"},
+	{name: "empty value", request: ask("GET /\nY-A:", ""), php: showHeaders, want: `{"HTTP_Y_A":""}`},
+	{name: "spaces around a value", request: ask("GET /\nY-A:   a  b  ", ""), php: showHeaders, want: `"a  b"`},
+	{name: "UTF-8 in a value", request: ask("GET /\nY-A: größer", ""), php: showHeaders, want: `"größer"`},
 	{
 		name: "long value", request: ask("GET /\nX-A: "+strings.Repeat("a", 7000), ""),
 		php: "show(strlen($_SERVER['HTTP_X_A']));", want: "[7000]",
@@ -191,7 +191,7 @@ var headerCases = []pageCase{
 	{name: "two lengths", request: ask("POST /\nContent-Length: 2", "a"), want: "400 by server"},
 	{name: "length that is no number", request: ask("POST /\nContent-Length: x", ""), want: "400 by server"},
 	{name: "unknown transfer coding", request: ask("POST /\nTransfer-Encoding: odd", ""), want: "501 by server"},
-	{name: "lines without CR", request: "GET / HTTP/1.0\nX-A: 1\n\n", php: showHeaders, want: `{"HTTP_X_A":"1"}`},
+	{name: "lines without CR", request: "GET / HTTP/1.0\nY-A: 1\n\n", php: showHeaders, want: `{"HTTP_Y_A":"1"}`},
 	{
 		name: "basic authentication", request: ask("GET /\nAuthorization: Basic YWRhOmE6Yg==", ""), php: showUser,
 		want: `["ada","a:b",`,

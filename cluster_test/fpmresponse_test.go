@@ -103,8 +103,10 @@ var responseCases = []pageCase{
 		want: "done",
 	},
 	{
-		name: "time limit", php: "set_time_limit(1); usleep(1500000); usleep(1000); echo 'waited';", want: "waited",
-		differs: realTime, ours: "500 by PHP",
+		name: "time limit",
+		php: "set_time_limit(1); $steps = PHP_SAPI === 'fpm-fcgi' ? 12 : 200; " + // a late end is no failure
+			"while ($steps--) usleep(100000); echo 'waited';",
+		want: "waited", differs: realTime, ours: "500 by PHP",
 	},
 	{
 		name: ".user.ini", request: ask("GET /tuned/", ""), php: "show(ini_get('precision'));", want: `["5"]`,
