@@ -169,7 +169,7 @@ var uploadCases = []pageCase{
 	},
 	{
 		name: "move_uploaded_file", request: postParts(filePart("f", "a", "1")),
-		php:  "$to = tempnam(sys_get_temp_dir(), ''); show(move_uploaded_file($_FILES['f']['tmp_name'], $to), unlink($to));",
+		php:  "$to = __DIR__ . '/moved'; show(move_uploaded_file($_FILES['f']['tmp_name'], $to), unlink($to));",
 		want: "[true,true]",
 	},
 }

@@ -18,8 +18,8 @@ type difference struct {
 // pageDifferences are all that stay, in the order of the document.
 var pageDifferences = []*difference{
 	unbuffered, realTime, userINI, indexAnswers, namedServer, ownName, moreVariables,
-	fewerHeaders, longHeads, ownWords, namedDirectories, passedOn, ownCompression, oneScript,
-	scriptStays,
+	fewerHeaders, headerOrder, pragma, oddRequests, ownWords, namedDirectories, passedOn, ownCompression,
+	oneScript, scriptStays,
 }
 
 var (
@@ -47,8 +47,14 @@ var (
 	fewerHeaders = &difference{
 		what: "The headers `Proxy`, `Transfer-Encoding`", fpm: "reach the page", pogod: "do not",
 	}
-	longHeads = &difference{
-		what: "A request header over 8 KB", fpm: "400", pogod: "is accepted",
+	headerOrder = &difference{
+		what: "The order of a request's headers", fpm: "follows the request", pogod: "is not kept",
+	}
+	pragma = &difference{
+		what: "`Pragma: no-cache` in a request", fpm: "arrives alone", pogod: "adds `Cache-Control: no-cache`",
+	}
+	oddRequests = &difference{
+		what: "Some unusual requests", fpm: "400", pogod: "are accepted",
 	}
 	ownWords = &difference{
 		what: "Error pages, reason phrases, `Server`, headers of files", fpm: "nginx's", pogod: "pogod's",

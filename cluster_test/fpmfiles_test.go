@@ -90,9 +90,17 @@ var fileCases = []pageCase{
 		want: "Content-Disposition: attachment",
 	},
 	{
-		name: "redirect with a cookie",
-		php:  "header('X-Accel-Redirect: /protected/report.txt'); setcookie('a', '1'); header('Cache-Control: private');",
+		name: "redirect with a cookie", php: "header('X-Accel-Redirect: /protected/report.txt'); setcookie('a', '1');",
 		want: "Set-Cookie: a=1",
+	},
+	{
+		name: "redirect with caching",
+		php:  "header('X-Accel-Redirect: /protected/report.txt'); header('Cache-Control: private');",
+		want: "Cache-Control: private",
+	},
+	{
+		name: "redirect with another header",
+		php:  "header('X-Accel-Redirect: /protected/report.txt'); header('X-A: 1');", want: "a private report",
 	},
 	{
 		name: "redirect to an encoded name", php: "header('X-Accel-Redirect: /protected/two%20words.txt?a');",

@@ -34,6 +34,10 @@ var variableCases = []pageCase{
 		want: `["shop.example"]`, differs: namedServer, ours: `["other.example"]`,
 	},
 	{
+		name: "host in upper case", request: "GET / HTTP/1.0\r\nHost: SHOP.example\r\n\r\n",
+		php: "server('SERVER_NAME', 'HTTP_HOST');", want: `["shop.example","SHOP.example"]`,
+	},
+	{
 		name: "no host", request: "GET / HTTP/1.0\r\n\r\n", php: "server('SERVER_PROTOCOL', 'HTTP_HOST');",
 		want: `["HTTP/1.0",null]`,
 	},
@@ -136,7 +140,14 @@ var headerCases = []pageCase{
 		php: "show(sorted(getallheaders()));", want: `"Content-Length":"4"`,
 	},
 	{name: "getallheaders without a body", php: "show(sorted(getallheaders()));", want: `"Host":"shop.example"`},
-	{name: "apache_request_headers", php: "show(apache_request_headers() === getallheaders());", want: "[true]"},
+	{name: "apache_request_headers", php: "show(sorted(apache_request_headers()));", want: `"Host":"shop.example"`},
+	{
+		name:    "order of headers",
+		request: ask("GET /\nY-"+strings.Join(strings.Split("QWERTYUIOPASDFGHJKLZ", ""), ": 1\nY-")+": 1", ""),
+		php: "$names = implode(preg_filter('/^Y-/', '', array_keys(getallheaders()))); " +
+			"show(in_array('QWERTYUIOPASDFGHJKLZ', [$names, strrev($names)]));",
+		want: "[true]", differs: headerOrder, ours: "[false]",
+	},
 	{
 		name: "letter case of a name", request: ask("GET /\ny-lOWER-2b: A", ""), php: showHeaders,
 		want: `{"Y-Lower-2b":"A"}`,
@@ -163,7 +174,7 @@ var headerCases = []pageCase{
 	},
 	{
 		name: "very long value", request: ask("GET /\nX-A: "+strings.Repeat("a", 9000), ""),
-		php: "show(strlen($_SERVER['HTTP_X_A']));", want: "400 by server", differs: longHeads, ours: "[9000]",
+		php: "show(strlen($_SERVER['HTTP_X_A']));", want: "400 by server", differs: oddRequests, ours: "[9000]",
 	},
 	{
 		name: "repeated header", request: ask("GET /\nX-A: 1\nX-A: 2", ""), php: "server('HTTP_X_A');",
@@ -187,6 +198,20 @@ var headerCases = []pageCase{
 		php:     "server('REMOTE_ADDR', 'HTTPS', 'HTTP_X_FORWARDED_FOR');", want: `["127.0.0.1",null,"192.0.2.1"]`,
 	},
 	{name: "HTTP 1.1 without a host", request: "GET / HTTP/1.1\r\nConnection: close\r\n\r\n", want: "400 by server"},
+	{name: "host with a slash", request: "GET / HTTP/1.0\r\nHost: a/b\r\n\r\n", want: "400 by server"},
+	{
+		name: "two authorizations", request: ask("GET /\nAuthorization: a\nAuthorization: b", ""),
+		php: "server('HTTP_AUTHORIZATION');", want: "400 by server",
+	},
+	{
+		name: "length and chunks", request: ask("POST /\nTransfer-Encoding: chunked", "0\r\n\r\n"),
+		want: "400 by server", differs: oddRequests, ours: "200 by PHP",
+	},
+	{
+		name: "Pragma", request: ask("GET /\nPragma: no-cache", ""),
+		php: "server('HTTP_PRAGMA', 'HTTP_CACHE_CONTROL');", want: `["no-cache",null]`, differs: pragma,
+		ours: `["no-cache","no-cache"]`,
+	},
 	{name: "two hosts", request: ask("GET /\nHost: other.example", ""), want: "400 by server"},
 	{name: "two lengths", request: ask("POST /\nContent-Length: 2", "a"), want: "400 by server"},
 	{name: "length that is no number", request: ask("POST /\nContent-Length: x", ""), want: "400 by server"},
@@ -304,5 +329,17 @@ var pathCases = []pageCase{
 	{name: "DELETE", request: ask("DELETE /a", ""), php: "server('REQUEST_METHOD');", want: `["DELETE"]`},
 	{name: "OPTIONS", request: ask("OPTIONS /a", ""), php: "server('REQUEST_METHOD');", want: `["OPTIONS"]`},
 	{name: "PROPFIND", request: ask("PROPFIND /a", ""), php: "server('REQUEST_METHOD');", want: `["PROPFIND"]`},
+	{
+		name: "fragment in the target", request: ask("GET /a?b#c", ""), php: "server('REQUEST_URI', 'QUERY_STRING');",
+		want: `"b"]`,
+	},
+	{
+		name: "OPTIONS of the server", request: ask("OPTIONS *", ""), php: showPath, want: "400 by server",
+		differs: oddRequests, ours: "200 by server",
+	},
+	{
+		name: "method in lower case", request: ask("get /a", ""), php: "server('REQUEST_METHOD');",
+		want: "400 by server",
+	},
 	{name: "TRACE", request: ask("TRACE /a", ""), php: "server('REQUEST_METHOD');", want: "405 by server"},
 }

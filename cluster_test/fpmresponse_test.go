@@ -108,6 +108,35 @@ var responseCases = []pageCase{
 			"while ($steps--) usleep(100000); echo 'waited';",
 		want: "waited", differs: realTime, ours: "500 by PHP",
 	},
+	{name: "own length too short", php: "header('Content-Length: 1'); echo 'ab';", want: "200 by PHP"},
+	{name: "own Transfer-Encoding", php: "header('Transfer-Encoding: chunked'); echo 'ab';", want: "\n\nab"},
+	{
+		name: "own Connection", php: "header('Connection: keep-alive'); header('Keep-Alive: timeout=5'); echo 'ab';",
+		want: "\n\nab",
+	},
+	{name: "all headers removed", php: "header('X-A: 1'); header_remove(); echo 'ab';", want: "UTF-8\n\nab"},
+	{name: "type removed", php: "header_remove('Content-Type'); echo '<p>';", want: "<p>"},
+	{
+		name: "another charset",
+		php:  "ini_set('default_charset', 'ISO-8859-1'); echo 'a'; @ob_flush(); ini_restore('default_charset');",
+		want: "charset=ISO-8859-1",
+	},
+	{name: "headers_list", php: "header('X-A: 1'); show(headers_list());", want: `[["X-A: 1"]]`},
+	{name: "205", php: "http_response_code(205);", want: "205 by PHP"},
+	{
+		name: "session cookie", php: "session_save_path(__DIR__); session_id('b'); session_start();",
+		want: "Set-Cookie: PHPSESSID=b",
+	},
+	{name: "finish twice", php: "echo 'a'; fastcgi_finish_request(); fastcgi_finish_request();", want: "\n\na"},
+	{
+		name: "output for HTTP 1.0", request: "GET / HTTP/1.0\r\n\r\n",
+		php: "echo 'a'; @ob_flush(); flush(); echo 'b';", want: "\n\nab",
+	},
+	{
+		name: "php://output", php: "file_put_contents('php://output', 'a'); file_put_contents('php://stdout', 'b');",
+		want: "\n\na",
+	},
+	{name: "no standard streams", php: "show(defined('STDIN'), connection_status());", want: "[false,0]"},
 	{
 		name: ".user.ini", request: ask("GET /tuned/", ""), php: "show(ini_get('precision'));", want: `["5"]`,
 		differs: userINI, ours: `["14"]`,
@@ -168,6 +197,12 @@ var stateCases = []pageCase{
 	{
 		name: "status and headers", before: "http_response_code(418); header('Status: 410'); header('X-A: 1');",
 		php: "show(http_response_code(), headers_list());", want: "[200,[]]",
+	},
+	{name: "output buffers", before: "ob_start(fn () => 'left');", php: "echo 'own';", want: "own"},
+	{
+		name: "memory_limit", before: "ini_set('memory_limit', '99M');",
+		php: "show(ini_get('memory_limit')); ini_restore('memory_limit');", want: `["64M"]`, differs: scriptStays,
+		ours: `["99M"]`,
 	},
 	{name: "last error", before: "echo $none;", php: "show(error_get_last());", want: "[null]"},
 	{
