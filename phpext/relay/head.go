@@ -42,13 +42,23 @@ const (
 // protocols are those that a request may have; others are written by their numbers.
 var protocols = map[[2]byte]string{{1, 0}: "HTTP/1.0", {1, 1}: "HTTP/1.1", {2, 0}: "HTTP/2.0"}
 
-func appendHeader(b []byte, h http.Header) []byte {
-	values := 0
+// localHeader carries the bytes of the IP address that the client connected to. No client can send that name, and a PHP
+// host that does not know it drops it for its underscore. So a front and a host may be of different versions.
+const localHeader = ":local_address"
+
+// appendHeader appends h, and local as localHeader unless it is empty.
+func appendHeader(b []byte, h http.Header, local net.IP) []byte {
+	extra := min(len(local), 1)
+	values := extra
 	for _, v := range h {
 		values += len(v)
 	}
-	b = binary.AppendUvarint(b, uint64(len(h)))
+	b = binary.AppendUvarint(b, uint64(len(h)+extra))
 	b = binary.AppendUvarint(b, uint64(values))
+
+	if extra > 0 {
+		b = tagged.Item(append(tagged.Item(b, localHeader), 1), []byte(local))
+	}
 	for name, all := range h {
 		b = tagged.Item(b, name)
 		b = binary.AppendUvarint(b, uint64(len(all)))
@@ -69,12 +79,6 @@ func AppendPage(b []byte, p *Page) ([]byte, error) {
 		b = tagged.Item(b, s)
 	}
 
-	var local net.IP
-	if addr, ok := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr); ok {
-		local = addr.IP
-	}
-	b = append(binary.AppendUvarint(b, uint64(len(local))), local...)
-
 	b = append(b, byte(r.ProtoMajor), byte(r.ProtoMinor))
 	if r.TLS == nil {
 		b = append(b, 0)
@@ -84,7 +88,11 @@ func AppendPage(b []byte, p *Page) ([]byte, error) {
 		b = binary.AppendUvarint(b, uint64(r.TLS.CipherSuite))
 	}
 
-	b = appendHeader(b, r.Header)
+	var local net.IP
+	if addr, ok := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr); ok {
+		local = addr.IP
+	}
+	b = appendHeader(b, r.Header, local)
 	b = binary.AppendUvarint(b, uint64(p.Size))
 	switch {
 	case p.File != nil:
@@ -172,7 +180,6 @@ func (r *Reader) page(frame []byte) (*Page, error) {
 	p := &Page{Script: f.string(), PathInfo: f.string()}
 	q := &http.Request{Method: f.string(), Host: f.string(), RemoteAddr: f.string(), RequestURI: f.string()}
 	q.URL = &url.URL{Path: f.string(), RawPath: f.string(), RawQuery: f.string()}
-	p.local = f.string()
 
 	major, minor := f.byte(), f.byte()
 	q.ProtoMajor, q.ProtoMinor, q.Proto = int(major), int(minor), protocols[[2]byte{major, minor}]
@@ -184,6 +191,10 @@ func (r *Reader) page(frame []byte) (*Page, error) {
 	}
 
 	q.Header = f.header()
+	if local := q.Header[localHeader]; len(local) > 0 {
+		p.local = local[0]
+		delete(q.Header, localHeader)
+	}
 	p.Request, p.Size = q, int64(f.int())
 	place := f.byte()
 	if f.bad {
@@ -219,7 +230,7 @@ type Answer struct {
 
 func appendAnswer(b []byte, op Op, a Answer) ([]byte, error) {
 	b, at := begin(b, op)
-	b = appendHeader(binary.AppendUvarint(b, uint64(a.Status)), a.Header)
+	b = appendHeader(binary.AppendUvarint(b, uint64(a.Status)), a.Header, nil)
 	if len(b)-at-4 > MaxFrame {
 		return b[:at], fmt.Errorf("%w: the head of an answer has %d bytes", ErrFrame, len(b)-at)
 	}
