@@ -191,7 +191,7 @@ func (p *Pages) answer(w http.ResponseWriter, r *http.Request, x *exchange) (red
 		case err != nil:
 			p.log.Debug("an answer did not reach its client", "path", r.URL.Path, "error", err)
 			return nil, false
-		case now == whole:
+		case now == whole, body.left == 0: // the script may go on, but a compressed answer ends only with its handler
 			return nil, true
 		case len(x.changed) > 0: // there is more already
 			continue

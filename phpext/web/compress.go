@@ -168,7 +168,11 @@ func (c *compressor) FlushError() error {
 
 // stream begins to send an answer whose end has not come.
 func (c *compressor) stream() error {
-	release, ok := c.admit(c.request)
+	var release func()
+	ok := c.length < 0 || c.request.ProtoAtLeast(1, 1) // without chunks, only the length shows that an answer was cut
+	if ok {
+		release, ok = c.admit(c.request)
+	}
 	if !ok {
 		c.stage = plain
 		return c.sendHeld(c.ResponseWriter)

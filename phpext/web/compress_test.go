@@ -229,6 +229,24 @@ func TestEndOfCompressed(t *testing.T) {
 	}
 }
 
+// HTTP/1.0 has no chunks, so only the length tells a proxy that an answer was cut.
+func TestLengthIsKeptForHTTP10(t *testing.T) {
+	t.Parallel()
+	page := table(2 * mostAtOnce)
+	h := Compress(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Content-Type", "text/html")
+		w.Header().Set("Content-Length", strconv.Itoa(len(page)))
+		_, _ = io.WriteString(w, page)
+	}), func(*http.Request) (func(), bool) { return func() {}, true })
+
+	r, w := httptest.NewRequest("GET", "/", nil), httptest.NewRecorder()
+	r.ProtoMinor = 0
+	r.Header.Set("Accept-Encoding", "gzip")
+	if h.ServeHTTP(w, r); w.Header().Get("Content-Length") != strconv.Itoa(w.Body.Len()) {
+		t.Error(w.Header(), w.Body.Len())
+	}
+}
+
 func TestCompressedFile(t *testing.T) {
 	t.Parallel()
 	root, page := t.TempDir(), table(60_000)
