@@ -434,7 +434,7 @@ func sendHints(w http.ResponseWriter, status int) {
 	w.Header().Set("Link", "</a.css>; rel=preload")
 	w.WriteHeader(http.StatusEarlyHints)
 	w.Header().Del("Link")
-	w.Header().Set("X-Accel-Redirect", "/inside/file")
+	w.Header().Set("X-Accel-Redirect", "/inside/file.txt")
 	w.Header().Set("Keep-Alive", "timeout=5")
 	w.Header().Set("X-Sendfile", "/srv/file")
 	w.Header()["Set-Cookie"] = []string{"a=1", "b=2"}

@@ -37,7 +37,7 @@ func TestOnlyPlainHeaderNames(t *testing.T) {
 func TestAccelRedirect(t *testing.T) {
 	t.Parallel()
 	dir, text := t.TempDir(), strings.Repeat("a line of the file\n", 20_000)
-	noError(t, os.WriteFile(dir+"/file", []byte(text), 0o600))
+	noError(t, os.WriteFile(dir+"/file.txt", []byte(text), 0o600))
 	r := startFront(t, startFleet(t, 1), func(w *link.WebSpec) {
 		w.AccelRedirect, w.Compress = map[string]string{"/inside/": dir}, true
 	})

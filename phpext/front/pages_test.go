@@ -99,7 +99,7 @@ func TestAnswerHead(t *testing.T) {
 				}
 				_ = res.Body.Close()
 				h := res.Header
-				if res.StatusCode != status || h.Get("X-Accel-Redirect") != "/inside/file" ||
+				if res.StatusCode != status || h.Get("X-Accel-Redirect") != "/inside/file.txt" ||
 					h.Get("X-Sendfile") != "/srv/file" || len(h["Set-Cookie"]) != 2 || h["Link"] != nil ||
 					h["Keep-Alive"] != nil {
 					t.Error(res.Status, h)

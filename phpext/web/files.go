@@ -3,7 +3,6 @@ package web
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"mime"
 	"net/http"
@@ -100,7 +99,6 @@ func (h *Handler) file(w http.ResponseWriter, r *http.Request, name string) {
 	if encoding != "" {
 		if c, ci, err := h.open(name + suffix); err == nil { // else it is served as it is
 			defer func() { _ = c.Close() }()
-			header.Set("Content-Type", contentType(name, f)) // the type of the uncompressed file
 			header.Set("Content-Encoding", encoding)
 			// ServeContent omits the length for encoded content. Without a range or conditions that
 			// may fail, it answers with the whole file, or with 304, from which it removes the
@@ -127,6 +125,9 @@ func failFile(w http.ResponseWriter, err error) {
 
 // serveFile answers with an open file, or with what the ranges and conditions of r ask for.
 func serveFile(w http.ResponseWriter, r *http.Request, name string, f *os.File, fi fs.FileInfo, encoding string) {
+	if w.Header().Get("Content-Type") == "" {
+		w.Header().Set("Content-Type", contentType(name))
+	}
 	changed := fi.ModTime()
 	if changed.Unix() <= 1 { // the build erased the time, so it means nothing
 		changed = time.Time{}
@@ -165,14 +166,12 @@ func etag(fi fs.FileInfo, encoding string) string {
 	return fmt.Sprintf(`"%x-%x%s"`, fi.ModTime().UnixNano(), fi.Size(), encoding)
 }
 
-// contentType is the type that ServeContent would give f. It may read from f.
-func contentType(name string, f io.Reader) string {
+// contentType is the type of a file. As in nginx, its content does not count, or an upload could become a page.
+func contentType(name string) string {
 	if t := mime.TypeByExtension(path.Ext(name)); t != "" {
 		return t
 	}
-	var begin [512]byte
-	n, _ := io.ReadFull(f, begin[:]) // what is there
-	return http.DetectContentType(begin[:n])
+	return "application/octet-stream"
 }
 
 // encoding chooses a compressed sibling of the file for the client, or "". negotiated reports

@@ -147,7 +147,7 @@ func TestCompressedSiblings(t *testing.T) {
 		"public/secret.css.gz":   "->../.env",
 		".env":                   "KEY=1",
 	})
-	const js, vary, html = "text/javascript; charset=utf-8", "Accept-Encoding", "text/html; charset=utf-8"
+	const js, vary, unknown = "text/javascript; charset=utf-8", "Accept-Encoding", "application/octet-stream"
 	for _, tc := range []struct {
 		path, accept, body, encoding, kind, vary string
 	}{
@@ -166,8 +166,8 @@ func TestCompressedSiblings(t *testing.T) {
 		{"/build/app.js", "br;q=NaN, gzip;q=7", "the script itself", "", js, vary},
 		{"/build/app.js", "brr, gzippy", "the script itself", "", js, vary},
 		{"/build/app.js.br", "br", "brotli", "", "", ""},
-		{"/notes", "gzip", "\x1f\x8bgz", "gzip", html, vary},
-		{"/notes", "br", "<html>no ending</html>", "", html, vary},
+		{"/notes", "gzip", "\x1f\x8bgz", "gzip", unknown, vary},
+		{"/notes", "br", "<html>no ending</html>", "", unknown, vary},
 		{"/alone.css", "gzip, br", "alone", "", "text/css; charset=utf-8", ""},
 		{"/only.css", "gzip", noAnswerOfPHP, "", "", ""},
 		{"/dir.css", "gzip", "dir", "", "text/css; charset=utf-8", ""},
