@@ -129,6 +129,11 @@ var responseCases = []pageCase{
 	},
 	{name: "finish twice", php: "echo 'a'; fastcgi_finish_request(); fastcgi_finish_request();", want: "\n\na"},
 	{
+		name: "flushes under a strict error handler", want: "\n\nabc",
+		php: "set_error_handler(fn () => print 'notice'); echo 'a'; ob_flush(); flush(); echo 'b'; ob_end_flush(); " +
+			"restore_error_handler(); echo 'c';",
+	},
+	{
 		name: "output for HTTP 1.0", request: "GET / HTTP/1.0\r\n\r\n",
 		php: "echo 'a'; @ob_flush(); flush(); echo 'b';", want: "\n\nab",
 	},
