@@ -149,5 +149,11 @@ func surplus(fields []string) string {
 	if _, notWeekday := weekday.read(fields[5]); badTimes != nil || notWeekday == nil || !isPath(fields[5]) {
 		return ""
 	}
+	switch {
+	case strings.HasPrefix(fields[5], "#"):
+		return "; a comment belongs after the closing quote"
+	case fields[5] == "root" || fields[5] == "www-data":
+		return fmt.Sprintf("; leave out the user %q, and put the command in the key command", fields[5])
+	}
 	return fmt.Sprintf("; if %q begins a command, that belongs in the key command", fields[5])
 }

@@ -40,8 +40,8 @@ func Read(s Spec) (Spec, error) {
 func readAt(text string, zone *time.Location) (string, error) {
 	m, err := typed.Time(text)
 	switch {
-	case err != nil:
-		return "", err
+	case err != nil: // a day alone is no example for this key
+		return "", errors.New(strings.Replace(err.Error(), `a day or a time, such as "2026-12-31",`, "a time, such as", 1))
 	case !m.HasClock:
 		return "", fmt.Errorf(`must have a time of day: the start of that day is "%s 00:00"`, m.Time.Format(time.DateOnly))
 	case m.Time.Nanosecond() != 0:

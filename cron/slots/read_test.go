@@ -86,6 +86,8 @@ func TestARefusalNamesTheCause(t *testing.T) {
 		"0 3 * *":                  "needs five: minute, hour, day of the month, month and day of the week",
 		"0 3 * * * /bin/backup":    `if "/bin/backup" begins a command, that belongs in the key command`,
 		"0 3 * * * php artisan x":  `if "php" begins a command, that belongs in the key command`,
+		"0 3 * * * root /bin/x":    `leave out the user "root", and put the command in the key command`,
+		"0 3 * * * # nightly":      "a comment belongs after the closing quote",
 		"0 30 24 * * *":            "the first is the second, and the hour must be 0 to 23, not 24",
 		"*/90 * * * *":             "starts again after 59: for a fixed interval, use the key every",
 		"*/0 * * * *":              "the step of the minute must be 1 or more",

@@ -6,12 +6,13 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"pogod/internal/typed"
 )
 
 // PHP reads only the last letter of a size as its unit, so that "128MB" is 128 bytes to it. This file rewrites
-// sizes into PHP's form.
+// sizes and durations into PHP's form.
 
 // leastMemory is PHP's first allocation. PHP ignores a memory_limit below it.
 const leastMemory = 2 << 20
@@ -23,6 +24,13 @@ var (
 		"opcache.jit_buffer_size", "apc.shm_size",
 	}
 
+	// secondSettings are the settings of php.ini that are seconds. PHP reads "5m" as 5.
+	secondSettings = []string{
+		"max_execution_time", "max_input_time", "default_socket_timeout", "session.gc_maxlifetime",
+		"session.cookie_lifetime", "realpath_cache_ttl", "opcache.revalidate_freq",
+	}
+
+	withTimeUnit  = regexp.MustCompile(`^\s*\d[\d.,]*\s*[A-WYZa-wyz]`) // not hexadecimal
 	inPHPForm     = regexp.MustCompile(`^(0|[1-9]\d*)[KMGkmg]?$`)
 	numberAndWord = regexp.MustCompile(`^\s*\d[\d.,]*\s*[A-Za-z]*\s*$`) // not a constant, an expression or hexadecimal
 )
@@ -63,9 +71,20 @@ func memoryLimit(text string) (string, error) {
 	return "", fmt.Errorf(least, strconv.Quote(text))
 }
 
-// iniSize returns the value of a setting of php.ini. It changes only a size that PHP would misread.
+// phpSeconds returns a duration as PHP reads it.
+func phpSeconds(text string) (string, error) {
+	d, err := typed.Duration(text)
+	if err == nil && d%time.Second != 0 {
+		err = fmt.Errorf("must be whole seconds, not %q", text)
+	}
+	return strconv.FormatInt(int64(d/time.Second), 10), err
+}
+
+// iniSize returns the value of a setting of php.ini. It changes only a size or a duration that PHP would misread.
 func iniSize(name, text string) (_ string, err error) {
 	switch {
+	case slices.Contains(secondSettings, name) && withTimeUnit.MatchString(text):
+		return phpSeconds(text)
 	case !numberAndWord.MatchString(text):
 	case name == "memory_limit":
 		return memoryLimit(text)

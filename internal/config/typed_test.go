@@ -48,6 +48,8 @@ func TestTypedInTheFile(t *testing.T) {
 		`php.memory_limit = "0128M"`:                          "leading zero",
 		`pool = [{ ini = { memory_limit = 512 } }]`:           `for megabytes, write "512M"`,
 		`php.ini = { post_max_size = "20MB", other = "2MB" }`: `{ other = "2MB", post_max_size = "20M" }`,
+		`php.ini = { max_execution_time = "1h 5m" }`:          `{ max_execution_time = "3900" }`,
+		`php.ini = { max_input_time = "1500ms" }`:             "must be whole seconds",
 		`php.ini = { precision = 0o17 }`:                      `{ precision = "15" }`,
 
 		`node.data_dir = "$HOME/pogod"`:       "or ${HOME} for the variable",
