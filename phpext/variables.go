@@ -24,7 +24,7 @@ type usualVariables struct {
 func (p *pages) variables(r *http.Request, script, pathInfo string) frankenphp.PreparedEnv {
 	local, _ := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr)
 	uri, host := requestURI(r), strings.ToLower(r.Host)
-	ordinary := pathInfo == "" && (p.worker == nil || script == p.index) && uri == r.URL.RequestURI() && host == r.Host
+	ordinary := pathInfo == "" && (p.worker == nil || script == p.index) && host == r.Host && isAsGoWritesIt(uri, r.URL)
 	if ordinary && p.usual.env != nil && p.usual.local == local {
 		return p.usual.env
 	}
@@ -54,6 +54,12 @@ func requestURI(r *http.Request) string {
 		return r.RequestURI
 	}
 	return r.URL.RequestURI() // the client wrote a whole URL
+}
+
+// isAsGoWritesIt reports whether uri equals u.RequestURI(), without building that.
+func isAsGoWritesIt(uri string, u *url.URL) bool {
+	path, query, asks := strings.Cut(uri, "?")
+	return path == u.EscapedPath() && query == u.RawQuery && asks == (query != "")
 }
 
 // nameScript adds the entries that name the script in classic mode. In worker mode FrankenPHP would

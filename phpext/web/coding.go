@@ -41,10 +41,6 @@ var codings = []*coding{
 
 // preferred returns the coding that a client wants most by its Accept-Encoding, or nil for none.
 func preferred(accepts []string) (best *coding) {
-	if len(accepts) == 0 {
-		return nil
-	}
-
 	most := 0.0
 	for _, c := range codings {
 		if q := quality(accepts, c.name); q > most {
@@ -101,15 +97,23 @@ var fixedBy = []string{"Content-Encoding", "Content-Digest", "Repr-Digest", "Dig
 // compressible reports whether an answer with this head may be compressed, and gains by it.
 func compressible(status int, h http.Header) bool {
 	if status < http.StatusOK || status == http.StatusNoContent || status == http.StatusResetContent ||
-		slices.ContainsFunc(fixedBy, func(name string) bool { return h.Get(name) != "" }) ||
+		slices.ContainsFunc(fixedBy, func(name string) bool { return first(h[name]) != "" }) ||
 		lists(h["Cache-Control"], "no-transform") {
 		return false
 	}
 
-	kind, _, _ := strings.Cut(h.Get("Content-Type"), ";")
+	kind, _, _ := strings.Cut(first(h["Content-Type"]), ";")
 	kind = strings.ToLower(strings.TrimSpace(kind))
 	if strings.HasPrefix(kind, "text/") {
 		return kind != "text/event-stream"
 	}
 	return strings.HasSuffix(kind, "+json") || strings.HasSuffix(kind, "+xml") || slices.Contains(looseTypes, kind)
+}
+
+// first is http.Header.Get for the lines of a header. It spares each answer the work of normalising a constant name.
+func first(lines []string) string {
+	if len(lines) == 0 {
+		return ""
+	}
+	return lines[0]
 }

@@ -103,7 +103,11 @@ func (c *compressor) negotiate() *coding {
 	}
 	vary(h) // also if it is tiny: whether the length of a flushed page is known here is a matter of timing
 
-	if n, err := strconv.ParseUint(h.Get("Content-Length"), 10, 63); err == nil {
+	accepts := r.Header["Accept-Encoding"]
+	if len(accepts) == 0 {
+		return nil
+	}
+	if n, err := strconv.ParseUint(first(h["Content-Length"]), 10, 63); err == nil {
 		c.length = int64(n)
 	}
 	tiny := c.length >= 0 && c.length < leastCompressed
@@ -111,7 +115,7 @@ func (c *compressor) negotiate() *coding {
 	if tiny || partial || r.Method == http.MethodHead || lists(r.Header["Cache-Control"], "no-transform") {
 		return nil
 	}
-	return preferred(r.Header["Accept-Encoding"])
+	return preferred(accepts)
 }
 
 // Write implements io.Writer.
@@ -239,9 +243,14 @@ func weaken(h http.Header) {
 	}
 }
 
+// onlyByEncoding is shared by all answers, and never written to.
+var onlyByEncoding = []string{"Accept-Encoding"}
+
 // vary tells caches that the answer depends on Accept-Encoding.
 func vary(h http.Header) {
-	if said := h["Vary"]; !lists(said, "Accept-Encoding") && !lists(said, "*") {
+	if said := h["Vary"]; said == nil {
+		h["Vary"] = onlyByEncoding
+	} else if !lists(said, "Accept-Encoding") && !lists(said, "*") {
 		h["Vary"] = append(slices.Clip(said), "Accept-Encoding")
 	}
 }
