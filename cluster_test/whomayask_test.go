@@ -34,7 +34,7 @@ func TestWhoMayAskANode(t *testing.T) {
 	n.bin = filepath.Join(n.home, "pogod")
 	n.php = "\n[queue.mail]\n"
 	for _, step := range []error{
-		os.WriteFile(n.bin, program, 0o600), os.Chmod(n.bin, 0o755), os.Chmod(n.home, 0o755),
+		writeProgram(n.bin, program), os.Chmod(n.home, 0o755),
 		os.Chown(n.home, int(nobody.Uid), int(nobody.Gid)),
 	} {
 		if step != nil {

@@ -289,7 +289,7 @@ func testDataDirNotWritable(t *testing.T, bin string) {
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(dir) }) // what is left in the temporary directory harms nobody
 	program := readFile(t, bin)
-	err = errors.Join(os.WriteFile(dir+"/program", program, 0o700), os.Chmod(dir+"/program", 0o755),
+	err = errors.Join(writeProgram(dir+"/program", program),
 		os.Mkdir(dir+"/data", 0o755), os.Chmod(dir+"/data", 0o555), os.Chmod(dir, 0o555))
 	if err != nil {
 		t.Fatal(err)
