@@ -289,15 +289,19 @@ func checkSocket(key, path string) error {
 
 // checkAdminSocket checks what depends on other values.
 func checkAdminSocket(c *Config) error {
-	switch {
-	case c.Admin.Socket == c.Node.Socket:
+	if c.Admin.Socket == c.Node.Socket {
 		return errors.New("must differ from [node] socket, to which PHP connects")
-	case c.Admin.Group != "" && filepath.Dir(c.Admin.Socket) == c.Node.DataDir:
-		return fmt.Errorf(`is %s, where the group %s cannot reach it, because only the node may enter data_dir: `+
-			`put it into a directory that the group can enter, such as "/run/pogod/admin.sock"`,
-			c.Admin.Socket, c.Admin.Group)
 	}
-	return nil
+	return checkReach(c, c.Admin.Socket, c.Admin.Group, "admin.sock")
+}
+
+// checkReach refuses a socket for a group in data_dir. example is a name for it in another directory.
+func checkReach(c *Config, socket, group, example string) error {
+	if group == "" || filepath.Dir(socket) != c.Node.DataDir {
+		return nil
+	}
+	return fmt.Errorf(`is %s, where the group %s cannot reach it, because only the node may enter data_dir: `+
+		`put it into a directory that the group can enter, such as "/run/pogod/%s"`, socket, group, example)
 }
 
 func checkGroup(name string) error {

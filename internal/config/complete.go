@@ -29,6 +29,7 @@ func (d *decoder) completeSockets() error {
 	return cmp.Or(
 		d.blame(checkSocket("[node] socket", c.Node.Socket), "[node] socket", "[node] data_dir"),
 		d.blame(checkSocket("[admin] socket", c.Admin.Socket), "[admin] socket", "[node] socket"),
+		d.blame(checkReach(c, c.Node.Socket, c.Node.Group, "pogod.sock"), "[node] socket", "[node] group"),
 		d.blame(checkAdminSocket(c), "[admin] socket", "[admin] group"),
 	)
 }

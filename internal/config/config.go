@@ -69,6 +69,7 @@ type Node struct {
 	Name            string // "": the host name
 	DataDir         string
 	Socket          string
+	Group           string // whose members may use Socket; "": none
 	Mode            string
 	LogLevel        string
 	LogFormat       string

@@ -54,6 +54,7 @@ func TestOver(t *testing.T) {
 		"[node] name":                           "[node]\nname = \"n7\"\nsocket = \"s\"\n",
 		"[node] data_dir":                       "[node]\ndata_dir = \"elsewhere\"\nsocket = \"s\"\n",
 		"[node] socket":                         "[node]\nsocket = \"elsewhere\"\n",
+		"[node] group":                          "[node]\ngroup = \"adm\"\nsocket = \"s\"\n",
 		"[web] listen":                          "[web]\nlisten = \"127.0.0.1:7\"\n",
 		"[admin] listen":                        "[admin]\nlisten = \"127.0.0.1:7\"\n",
 		"[admin] socket":                        "[admin]\nsocket = \"elsewhere\"\n",

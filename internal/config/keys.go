@@ -28,6 +28,8 @@ func (n *Node) keys() []key {
 		row("data_dir", path(&n.DataDir, ".pogod", aPath), Restart, "Where the node stores everything."),
 		row("socket", path(&n.Socket, "", aSocket).byDefault(`"pogod.sock" in data_dir`), Restart,
 			"The unix socket that PHP connects to."),
+		row("group", text(&n.Group, "", must("a group that the node's user is in", checkGroup)), Restart,
+			"Its members may call the PHP functions at socket, which must be in a directory that they can enter."),
 		row("mode", text(&n.Mode, ModeProduction, oneOf(ModeDevelopment, ModeProduction)).
 			byDefault(`"production", without a file "development"`), Live,
 			"Chooses some of the other defaults, and whether changed code is reloaded."),

@@ -128,7 +128,8 @@ func TestEnvironment(t *testing.T) {
 		o := Options{File: "conf/f", Dir: "/srv", Env: vars{k.Env: value, "POGOD_SOCKET": "/elsewhere"}.lookup}
 		d, err := decode(o, &document{
 			name: "conf/f",
-			data: []byte("[queue]\nmax_attempts = 9\nmax_crashes = 9\n[queue.mail]\n[admin]\nsocket = \"/run/p/a\"\n"),
+			data: []byte("[queue]\nmax_attempts = 9\nmax_crashes = 9\n[queue.mail]\n[admin]\nsocket = \"/run/p/a\"\n" +
+				"[node]\nsocket = \"/run/p/s\"\n"),
 		})
 		if err != nil {
 			t.Errorf("%s=%s: %v", k.Env, value, err)

@@ -90,6 +90,7 @@ func (c *Conn) Close() { _ = c.nc.Close() }
 
 // Server accepts connections on a node's unix socket.
 type Server struct {
+	cfg Config
 	h   Handler
 	log *slog.Logger
 	ln  *net.UnixListener
@@ -100,14 +101,24 @@ type Server struct {
 	wg     sync.WaitGroup // the accept loop and one goroutine per connection
 }
 
-// Listen makes the socket at path with mode 0600 (an old one there is replaced:
-// the caller holds the lock of the data directory) and serves it until Close.
+// Config describes a node's socket.
+type Config struct {
+	Path  string
+	Group int // the id of the group whose members may connect too, or Nobody
+}
+
+// Listen serves a socket at path to this process's user alone. See Config.Listen.
 func Listen(path string, h Handler, log *slog.Logger) (*Server, error) {
-	ln, err := Open(path, Nobody)
+	return Config{Path: path, Group: Nobody}.Listen(h, log)
+}
+
+// Listen makes the socket, as Open does, and serves it until Close.
+func (cfg Config) Listen(h Handler, log *slog.Logger) (*Server, error) {
+	ln, err := Open(cfg.Path, cfg.Group)
 	if err != nil {
 		return nil, fmt.Errorf("[node] socket: %w", err)
 	}
-	s := &Server{h: h, log: log, ln: ln, conns: map[*Conn]struct{}{}}
+	s := &Server{cfg: cfg, h: h, log: log, ln: ln, conns: map[*Conn]struct{}{}}
 	s.wg.Go(s.accept) // ended by Close, which closes the listener
 	return s, nil
 }
@@ -263,7 +274,9 @@ func (s *Server) admit(c *Conn, r *bufio.Reader) error {
 	if err != nil {
 		return err
 	}
-	if uid := os.Getuid(); int(cred.Uid) != uid && cred.Uid != 0 {
+	uid := os.Getuid()
+	guest := int(cred.Uid) != uid && cred.Uid != 0
+	if guest && s.cfg.Group == Nobody {
 		return fmt.Errorf("process %d runs as user %d, the node as %d", cred.Pid, cred.Uid, uid)
 	}
 
@@ -284,6 +297,8 @@ func (s *Server) admit(c *Conn, r *bufio.Reader) error {
 			"use the pogo.so that was built with this pogod", cred.Pid, version, Version)
 	case role < RolePHP || role > RoleHost:
 		err = fmt.Errorf("%w: role %d", ErrFrame, role)
+	case guest && role == RoleHost:
+		err = fmt.Errorf("process %d runs as user %d, and only the node's user may be a host", cred.Pid, cred.Uid)
 	}
 	if err != nil {
 		_ = c.Answer(5, []byte(err.Error()))

@@ -5,8 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"os/user"
-	"strconv"
 
 	"pogod/internal/admin"
 	"pogod/internal/certificate"
@@ -32,17 +30,8 @@ func (n *node) readAccess() (a adminAccess, err error) {
 		}
 	}
 
-	a.group = link.Nobody
-	if name := n.cfg.Admin.Group; name != "" {
-		known, err := user.LookupGroup(name)
-		if err == nil {
-			a.group, err = strconv.Atoi(known.Gid)
-		}
-		if err != nil {
-			return a, fmt.Errorf("[admin] group = %q: %w", name, err)
-		}
-	}
-	return a, nil
+	a.group, err = groupID("[admin] group", n.cfg.Admin.Group)
+	return a, err
 }
 
 // access says who may send requests to [admin] listen.

@@ -50,12 +50,15 @@ func (n *node) certificatesLoad() error {
 
 // socketsOpen checks that the node can create its unix sockets.
 func (n *node) socketsOpen() error {
-	for _, s := range [][2]string{{n.cfg.Node.Socket, "[node] socket"}, {n.cfg.Admin.Socket, "[admin] socket"}} {
-		ln, err := link.Open(s[0], link.Nobody)
+	for _, s := range []struct {
+		key, path string
+		group     int
+	}{{"[node] socket", n.cfg.Node.Socket, n.appGroup}, {"[admin] socket", n.cfg.Admin.Socket, link.Nobody}} {
+		ln, err := link.Open(s.path, s.group)
 		if err != nil {
-			return fmt.Errorf("%s: %w", s[1], err)
+			return fmt.Errorf("%s: %w", s.key, err)
 		}
-		_, _ = ln.Close(), os.Remove(s[0]) // it is created again when its server is ready
+		_, _ = ln.Close(), os.Remove(s.path) // it is created again when its server is ready
 	}
 	return nil
 }

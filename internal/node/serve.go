@@ -62,6 +62,7 @@ type node struct {
 	tasks     *workers.Dispatch
 	hosts     *workers.Hosts
 	link      *link.Server
+	appGroup  int // the id of [node] group, or link.Nobody
 	admin     *endpoint
 	hub       *wshub.Hub // nil without a [[websocket.app]]
 	sockets   net.Addr   // where the hub listens
@@ -203,6 +204,9 @@ func (n *node) start(ctx context.Context) (err error) {
 	}
 	access, err := n.readAccess()
 	if err != nil {
+		return err
+	}
+	if n.appGroup, err = n.readAppGroup(); err != nil {
 		return err
 	}
 	if err := n.startGroup(ctx); err != nil {
@@ -358,7 +362,8 @@ func (n *node) startPHP(life context.Context) (err error) {
 	if n.hub != nil {
 		handler.ServeHub(n.hub)
 	}
-	if n.link, err = link.Listen(n.cfg.Node.Socket, earlyCalls{handler, &n.early}, n.log); err != nil {
+	socket := link.Config{Path: n.cfg.Node.Socket, Group: n.appGroup}
+	if n.link, err = socket.Listen(earlyCalls{handler, &n.early}, n.log); err != nil {
 		return err
 	}
 	n.hosts.Start()
