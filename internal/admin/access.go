@@ -7,10 +7,9 @@ import (
 	"encoding/base64"
 	"encoding/hex"
 	"errors"
-	"fmt"
+	"log/slog"
 	"mime"
 	"net/url"
-	"slices"
 	"strings"
 	"time"
 
@@ -18,29 +17,6 @@ import (
 
 	"pogod/internal/stranger"
 )
-
-// Role says what a client may do. Each role includes the roles before it.
-type Role int
-
-// The roles. No token has the zero role, which sees only health, status and metrics.
-const (
-	RoleRead    Role = iota + 1 // read everything, including payloads
-	RoleOperate                 // change queues, reload PHP
-	RoleAdmin                   // change the members of the cluster
-)
-
-var roleNames = []string{RoleRead: "read", RoleOperate: "operate", RoleAdmin: "admin"}
-
-// String returns the role's name.
-func (r Role) String() string { return roleNames[r] }
-
-// ParseRole reads what String returned.
-func ParseRole(name string) (Role, error) {
-	if r := Role(slices.Index(roleNames, name)); r >= RoleRead {
-		return r, nil
-	}
-	return 0, fmt.Errorf("a role is read, operate or admin, not %q", name)
-}
 
 // Bearer is the holder of a token. The token itself is not stored.
 type Bearer struct {
@@ -78,7 +54,7 @@ func NewBearer(name, role, hash string) (Bearer, error) {
 }
 
 // Access says who may use a server that listens on TCP. On a unix socket the file's mode decides
-// who may connect, and they may do everything.
+// who may connect.
 type Access struct {
 	// Bearers are the holders of tokens. If there are any, every path except /healthz and /readyz
 	// requires a token.
@@ -96,6 +72,8 @@ func (s *Server) SetAccess(a Access) { s.access.Store(&a) }
 func (s *Server) bearer(h *fasthttp.RequestHeader) (who Bearer, given, ok bool) {
 	access := s.access.Load()
 	switch {
+	case s.ln == nil:
+		return Bearer{Name: "the socket", Role: RoleApp}, false, true
 	case s.socket:
 		return Bearer{Name: "the socket", Role: RoleAdmin}, false, true
 	case len(access.Bearers) == 0 && access.Open && s.loopback:
@@ -143,34 +121,6 @@ func (s *Server) authenticate(c *call) error {
 	return fail(fasthttp.StatusUnauthorized, "this token is not known here: it must be listed in [admin] tokens")
 }
 
-// authorize refuses a call whose sender lacks the role for it. path is that of its route.
-func authorize(c *call, path string) error {
-	switch role := neededRole(c.http, path); {
-	case c.who.Role >= role:
-		return nil
-	case c.who.Role == 0:
-		return fail(fasthttp.StatusForbidden,
-			"without a token this address shows only /healthz, /readyz, /status and /metrics: "+
-				`use the node's socket, as pogod's commands do on its machine, `+
-				`or a token from "pogod admin token"`)
-	default:
-		return fail(fasthttp.StatusForbidden, "the token %s has the role %s, but this request needs %s",
-			c.who.Name, c.who.Role, role)
-	}
-}
-
-func neededRole(ctx *fasthttp.RequestCtx, path string) Role {
-	switch {
-	case path == "/metrics" || path == "/status" && !ctx.QueryArgs().Has("hash"): // a hash reads the whole state
-		return 0
-	case ctx.IsGet() || ctx.IsHead():
-		return RoleRead
-	case strings.HasPrefix(path, "/api/v1/cluster/"):
-		return RoleAdmin
-	}
-	return RoleOperate
-}
-
 // checkCrossSite keeps the pages of other sites from changing anything. A browser sends such a page's Origin.
 // It also sends this Content-Type only after a preflight request, which is never granted.
 func checkCrossSite(h *fasthttp.RequestHeader) error {
@@ -186,15 +136,20 @@ func checkCrossSite(h *fasthttp.RequestHeader) error {
 	return nil
 }
 
-// audit logs a request for a change, and its outcome.
-func (s *Server) audit(ctx *fasthttp.RequestCtx, who Bearer) {
-	if ctx.IsGet() || ctx.IsHead() {
+// audit logs a request for a change, and its outcome. What an application does all day is only for debugging.
+func (s *Server) audit(c *call) {
+	ctx, level := c.http, slog.LevelInfo
+	if c.who.Role == RoleApp && c.route.isRoutine() {
+		level = slog.LevelDebug
+	}
+	if ctx.IsGet() || ctx.IsHead() || !s.log.Enabled(s.ctx, level) {
 		return
 	}
-	from := ctx.RemoteAddr().String()
+
+	who, from := c.who.Name, ctx.RemoteAddr().String()
 	if s.socket {
-		who.Name, from = peer(connOf(ctx)), "the socket"
+		who, from = peer(ctx.Conn()), "the socket"
 	}
-	s.log.Info("asked for a change", "who", who.Name, "from", from, "method", string(ctx.Method()),
+	s.log.Log(s.ctx, level, "asked for a change", "who", who, "from", from, "method", string(ctx.Method()),
 		"path", string(ctx.URI().PathOriginal()), "status", ctx.Response.StatusCode())
 }

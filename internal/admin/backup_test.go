@@ -61,7 +61,7 @@ func TestBackup(t *testing.T) {
 			t.Error(code, body)
 		}
 	}
-	if code, body := ask(serve(t, src.fake), asJSON); code != 404 {
+	if code, body := ask(serve(t, src.fake), asJSON); code != 503 {
 		t.Error(code, body)
 	}
 	token, hash := NewToken()

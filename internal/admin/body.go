@@ -11,6 +11,10 @@ import (
 	"pogod/internal/textfile"
 )
 
+// maxLongBody bounds the body of a push or an event. It has room for the largest call on the link in base64.
+// A longer body is refused unread, and its connection is closed.
+const maxLongBody = 24 << 20
+
 // maxBodies bounds the total size of the long bodies (over maxBody each) that the node holds at
 // once, across all connections.
 const maxBodies = 64 << 20
@@ -46,7 +50,7 @@ func (s *Server) readBody(c *call) (err error) {
 		return nil
 	}
 
-	limit := s.bodyLimit(&c.http.Request.Header)
+	limit := s.bodyLimit(c)
 	tooLong := fail(fasthttp.StatusRequestEntityTooLarge, "the request's body is over %d bytes", limit)
 	size, chunked := length, length < 0
 	if chunked {
@@ -78,18 +82,17 @@ func (s *Server) readBody(c *call) (err error) {
 	return unreadable(err)
 }
 
-// bodyLimit returns how long the body of a request may be. Only a push may be long, and only if its headers
-// give no reason to refuse it.
-func (s *Server) bodyLimit(h *fasthttp.RequestHeader) int {
-	path, _, _ := bytes.Cut(h.RequestURI(), []byte("?"))
-	push := h.IsPost() && bytes.HasSuffix(path, []byte("/jobs")) && s.service != nil
-	if !push || s.loopback && !local(string(h.Host())) || checkCrossSite(h) != nil {
+// bodyLimit returns how long the body of a request may be. Only pushes and events may be long, and only if their
+// headers give no reason to refuse them.
+func (s *Server) bodyLimit(c *call) int {
+	h := &c.http.Request.Header
+	if !c.route.isRoutine() || s.loopback && !local(string(h.Host())) || checkCrossSite(h) != nil {
 		return maxBody
 	}
-	if who, _, ok := s.bearer(h); !ok || who.Role < RoleOperate {
+	if who, _, ok := s.bearer(h); !ok || !c.route.roles.has(who.Role) {
 		return maxBody
 	}
-	return MaxPush
+	return maxLongBody
 }
 
 // checkNoBody checks the body of a change that expects none.

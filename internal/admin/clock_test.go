@@ -35,7 +35,7 @@ func TestClock(t *testing.T) {
 	if r, body := send(t, s, strings.Replace(post(asJSON, ""), TokensPath, ClockPath, 1)); r.StatusCode != 405 {
 		t.Error(r.StatusCode, body)
 	}
-	if r, body := send(t, serve(t, &fake{status: some}), get(ClockPath)); r.StatusCode != 404 {
+	if r, body := send(t, serve(t, &fake{status: some}), get(ClockPath)); r.StatusCode != 503 {
 		t.Error(r.StatusCode, body)
 	}
 }

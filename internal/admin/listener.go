@@ -96,12 +96,17 @@ func (l *listener) keep(c net.Conn) (kept net.Conn, full string, err error) {
 // refuse answers a connection before its request has come. The answer is too short to block.
 func (l *listener) refuse(c net.Conn, why string) {
 	if !l.muted {
-		body := (&problem{status: fasthttp.StatusServiceUnavailable, detail: why}).document()
-		_ = c.SetWriteDeadline(time.Now().Add(time.Second)) // an error shows in the write
-		_, _ = fmt.Fprintf(c, "HTTP/1.1 503 Service Unavailable\r\nContent-Type: %s\r\nRetry-After: 1\r\n"+
-			"Connection: close\r\nContent-Length: %d\r\n\r\n%s", problemType, len(body), body)
+		writeRefusal(c, why)
 	}
 	_ = c.Close() // it is not needed
+}
+
+// writeRefusal answers 503 without reading a request.
+func writeRefusal(c net.Conn, why string) {
+	body := (&problem{status: fasthttp.StatusServiceUnavailable, detail: why}).document()
+	_ = c.SetWriteDeadline(time.Now().Add(time.Second)) // an error shows in the write
+	_, _ = fmt.Fprintf(c, "HTTP/1.1 503 Service Unavailable\r\nContent-Type: %s\r\nRetry-After: 1\r\n"+
+		"Connection: close\r\nContent-Length: %d\r\n\r\n%s", problemType, len(body), body)
 }
 
 // Close ends Accept, and leaves the connections open. Later calls do nothing.

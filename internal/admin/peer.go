@@ -4,24 +4,22 @@ import (
 	"net"
 	"os/user"
 	"strconv"
+	"syscall"
 
-	"golang.org/x/sys/unix"
+	"pogod/internal/link"
 )
 
 // peer asks the kernel for the user at the other end of a connection to the unix socket.
-func peer(c *conn) string {
-	u, ok := c.Conn.(*net.UnixConn)
+func peer(c net.Conn) string {
+	if tracked, ok := c.(*conn); ok {
+		c = tracked.Conn
+	}
+	socket, ok := c.(syscall.Conn)
 	if !ok {
 		return "unknown"
 	}
-
-	raw, err := u.SyscallConn()
+	cred, err := link.Credentials(socket)
 	if err != nil {
-		return "unknown"
-	}
-	var cred *unix.Ucred
-	read := func(fd uintptr) { cred, err = unix.GetsockoptUcred(int(fd), unix.SOL_SOCKET, unix.SO_PEERCRED) }
-	if raw.Control(read) != nil || err != nil {
 		return "unknown"
 	}
 

@@ -12,6 +12,7 @@ import (
 
 	"pogod/cron"
 	"pogod/internal/command"
+	"pogod/internal/link"
 	"pogod/queue"
 )
 
@@ -22,6 +23,7 @@ type problem struct {
 	status     int
 	detail     string
 	retryAfter int            // seconds; 0: no Retry-After
+	partial    bool           // a part of the change was made
 	more       map[string]any // members beyond type, title, status and detail
 }
 
@@ -64,11 +66,19 @@ func conflictIf(err error, targets ...error) error {
 
 // refused gives an error of a queue or a schedule its status. It returns nil for nil.
 func refused(subject string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return refusal(subject, err)
+}
+
+func refusal(subject string, err error) *problem {
+	if _, is := errors.AsType[queue.OptionError](err); is {
+		return badArgument(err)
+	}
+
 	status, advice := fasthttp.StatusServiceUnavailable, ""
 	switch {
-	case err == nil:
-		return nil
-
 	case isAny(err, queue.ErrUnknownQueue, queue.ErrUnknownJob, queue.ErrNoJob, cron.ErrUnknown):
 		status = fasthttp.StatusNotFound
 	case isAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, cron.ErrChanged, cron.ErrRefused):
@@ -78,7 +88,7 @@ func refused(subject string, err error) error {
 	case isAny(err, queue.ErrFull): // not 409, because it is temporary
 		status = fasthttp.StatusInsufficientStorage
 		advice = ": try again when jobs are done, or raise its max_messages or max_bytes"
-	case isAny(err, queue.ErrPayloadTooLarge, command.ErrTooLarge):
+	case isAny(err, queue.ErrPayloadTooLarge, queue.ErrTooMany, command.ErrTooLarge):
 		status = fasthttp.StatusRequestEntityTooLarge
 	case isAny(err, queue.ErrPayloadNotUTF8, cron.ErrRange):
 		status = fasthttp.StatusBadRequest
@@ -89,7 +99,49 @@ func refused(subject string, err error) error {
 	case isAny(err, command.ErrNotAccepted):
 		advice = ": nothing was changed; try again, or try another node"
 	}
-	return fail(status, "%s: %v%s", subject, err, advice)
+
+	p := &problem{status: status, detail: fmt.Sprintf("%s: %v%s", subject, err, advice)}
+	p.withCode(int(queue.Code(err)), err)
+	if e, is := errors.AsType[*queue.PayloadError](err); is {
+		p.more["index"] = e.Index
+	}
+	return p
+}
+
+// withCode adds the result code and the message that a PHP function has for err.
+func (p *problem) withCode(code int, err error) *problem {
+	p.more = map[string]any{"code": code, "message": err.Error()}
+	return p
+}
+
+// badArgument is a bad request for which a PHP function throws ValueError, unless it has a code for it.
+func badArgument(err error) *problem {
+	code := link.BadArgument
+	if errors.Is(err, queue.ErrPayloadNotUTF8) {
+		code = int(queue.Code(err))
+	}
+	return (&problem{status: fasthttp.StatusBadRequest, detail: err.Error()}).withCode(code, err)
+}
+
+// withOutcome adds to the error of an application's change what has become of that change.
+func (c *call) withOutcome(err error) error {
+	p, ok := errors.AsType[*problem](err)
+	if !ok || c.route == nil || c.route.method == "GET" || !c.route.roles.has(RoleApp) {
+		return err
+	}
+
+	outcome := "nothing"
+	switch {
+	case p.status == fasthttp.StatusGatewayTimeout || p.status == fasthttp.StatusInternalServerError:
+		outcome = "unknown"
+	case p.partial:
+		outcome = "partial"
+	}
+
+	told := *p
+	told.more = map[string]any{"outcome": outcome}
+	maps.Copy(told.more, p.more)
+	return &told
 }
 
 // unreadable gives an error in reading a request its status. It returns nil for nil.

@@ -2,9 +2,11 @@ package admin
 
 import (
 	"bytes"
+	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"unicode"
 	"unicode/utf16"
@@ -13,8 +15,7 @@ import (
 	"pogod/queue"
 )
 
-// MaxPush bounds the body of a push: the longest payload as a JSON string, and its options.
-// A longer body is refused unread, and its connection is closed.
+// MaxPush is room for the longest payload as a JSON string, and common options.
 const MaxPush = 16<<20 + maxBody
 
 // maxValues bounds the keys and values in the body of a push, at any depth. Decoded, each takes many times
@@ -24,53 +25,131 @@ const maxValues = 10_000
 // maxDelay is the largest age in a filter: ten years, like the longest delay of a push.
 const maxDelay = 10 * 365 * 24 * 3600 // seconds
 
+// PushedMany is the answer to a push of several jobs.
+type PushedMany struct {
+	Queue     string   `json:"queue"`
+	IDs       []string `json:"ids"`                 // in the order of the payloads
+	Duplicate bool     `json:"duplicate,omitempty"` // nothing was pushed: those jobs had the key already
+}
+
 func (s *Server) push(c *call) (any, error) {
 	payload, options, err := readJob(c.body)
 	if err != nil {
-		return nil, badRequest("%v", err)
+		return nil, badArgument(err)
 	}
 	pushed, err := s.service.PushWith(c.ctx, c.name, payload, options)
 	return Pushed{c.name, pushed.ID.String(), pushed.Duplicate}, refused(c.subject, err)
 }
 
+func (s *Server) pushMany(c *call) (any, error) {
+	payloads, options, err := readJobs(c.body)
+	if errors.Is(err, errManyValues) {
+		return nil, refused(c.subject, queue.ErrTooMany)
+	}
+	if err != nil {
+		return nil, badArgument(err)
+	}
+	pushed, err := s.service.PushMany(c.ctx, c.name, payloads, options)
+	return PushedMany{c.name, pushed.IDs(), pushed.Duplicate}, refused(c.subject, err)
+}
+
 // readJob reads the body of a push.
-func readJob(body []byte) (payload []byte, o queue.PushOptions, err error) {
+func readJob(body []byte) ([]byte, queue.PushOptions, error) {
+	p, err := readPush(body, "payload", `"..."`)
+	if err != nil {
+		return nil, p.options, err
+	}
+
+	var text *string
+	if json.Unmarshal(p.data, &text) != nil || text == nil {
+		return nil, p.options, errors.New("payload is required, and must be a string: encode other values as JSON first")
+	}
+	payload, err := decoded("payload", *text, p.base64)
+	return payload, p.options, err
+}
+
+// readJobs reads the body of a push of several jobs.
+func readJobs(body []byte) ([][]byte, queue.PushOptions, error) {
+	p, err := readPush(body, "payloads", `["..."]`)
+	if err != nil {
+		return nil, p.options, err
+	}
+
+	var texts []*string
+	if json.Unmarshal(p.data, &texts) != nil || texts == nil || slices.Contains(texts, nil) {
+		return nil, p.options, errors.New("payloads is required, and must be a list of strings")
+	}
+	payloads := make([][]byte, len(texts))
+	for i, text := range texts {
+		if payloads[i], err = decoded("payload "+strconv.Itoa(i), *text, p.base64); err != nil {
+			return nil, p.options, err
+		}
+	}
+	return payloads, p.options, nil
+}
+
+// pushBody is what the bodies of both pushes have in common.
+type pushBody struct {
+	data    json.RawMessage // the payload or the payloads
+	base64  bool
+	options queue.PushOptions
+}
+
+var errManyValues = fmt.Errorf("the body has more than %d keys and values, which no push needs: "+
+	"send the job's data as one string in payload", maxValues)
+
+// readPush reads a body whose data is in the member key. example shows that member's form, for an error.
+func readPush(body []byte, key, example string) (p pushBody, err error) {
 	if !utf8.Valid(body) { // the decoder would replace the invalid bytes
-		return nil, o, queue.ErrPayloadNotUTF8
+		return p, queue.ErrPayloadNotUTF8
 	}
 	if hasMoreValues(body, maxValues) {
-		return nil, o, fmt.Errorf("the body has more than %d keys and values, which no push needs: "+
-			"send the job's data as one string in payload", maxValues)
+		return p, errManyValues
 	}
 	var parts map[string]json.RawMessage
 	if json.Unmarshal(body, &parts) != nil || parts == nil {
-		return nil, o, errors.New(`the body must be an object {"payload":"...","delay":seconds}, with any options`)
+		return p, fmt.Errorf(`the body must be an object {%q:%s,"delay":seconds}, with any options`, key, example)
 	}
 
 	options, bytesLeft := map[string]any{}, queue.MaxOptions
 	for name, raw := range parts {
 		if hasLoneSurrogate(raw) {
-			return nil, o, fmt.Errorf(`%.40s has half of a surrogate pair, such as a lone \ud800, which is not valid`,
-				name)
+			return p, loneSurrogate(name)
 		}
-		if name == "payload" {
-			continue
-		}
-		var value any
-		if bytesLeft -= len(raw); bytesLeft >= 0 {
-			_ = json.Unmarshal(raw, &value) // a value that stays nil is refused below, with its expected type
-		}
-		options[name] = value
-	}
-	if o, err = queue.ParseOptions(options); err != nil {
-		return nil, o, err
-	}
 
-	text, raw := "", parts["payload"]
-	if len(raw) == 0 || raw[0] != '"' || json.Unmarshal(raw, &text) != nil {
-		return nil, o, errors.New("payload is required, and must be a string: encode other values as JSON first")
+		switch name {
+		case key:
+			p.data = raw
+		case "base64":
+			if json.Unmarshal(raw, &p.base64) != nil {
+				return p, errors.New("base64 must be true or false")
+			}
+		default:
+			var value any
+			if bytesLeft -= len(raw); bytesLeft >= 0 {
+				_ = json.Unmarshal(raw, &value) // a value that stays nil is refused below, with its expected type
+			}
+			options[name] = value
+		}
 	}
-	return []byte(text), o, nil
+	p.options, err = queue.ParseOptions(options)
+	return p, err
+}
+
+func loneSurrogate(name string) error {
+	return fmt.Errorf(`%.40s has half of a surrogate pair, such as a lone \ud800, which is not valid`, name)
+}
+
+// decoded returns the bytes of a text that may be in base64.
+func decoded(name, text string, inBase64 bool) ([]byte, error) {
+	if !inBase64 {
+		return []byte(text), nil
+	}
+	b, err := base64.StdEncoding.DecodeString(text)
+	if err != nil {
+		return nil, fmt.Errorf("%s is not base64: %w", name, err)
+	}
+	return b, nil
 }
 
 // hasMoreValues reports whether JSON has more than limit keys and values inside it. It counts the signs

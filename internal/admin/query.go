@@ -28,7 +28,7 @@ func readOnce[T any](c *call, name, allowed string, to *T, parse func(string) (T
 
 	value, ok := parse(string(values[0]))
 	if !ok || len(values) > 1 {
-		return badRequest("%s must be %s, and be given only once", name, allowed)
+		return badArgument(fmt.Errorf("%s must be %s, and be given only once", name, allowed))
 	}
 	*to = value
 	return nil

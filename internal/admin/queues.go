@@ -50,6 +50,7 @@ const QueuesPath = "/api/v1/queues" // GET
 // QueuePath returns the path of a queue (GET, DELETE) and of what is below it:
 //
 //	QueuePath(name, "jobs")                GET, POST, DELETE
+//	QueuePath(name, "jobs", "batch")       POST
 //	QueuePath(name, "jobs", "count")       GET
 //	QueuePath(name, "jobs", id)            GET, DELETE
 //	QueuePath(name, "pause")               POST
@@ -82,7 +83,8 @@ const changeTimeout = 2 * time.Minute
 
 // QueueList is the answer of QueuesPath.
 type QueueList struct {
-	Queues []Queue `json:"queues"` // sorted by name
+	Queues []Queue `json:"queues"` // sorted by name, unless the request asks for another order
+	Ready  bool    `json:"ready"`  // the node is
 }
 
 // FailedJob is a job that has failed, as in pogo_queue_failed.
@@ -134,8 +136,22 @@ type Removed struct {
 }
 
 func (s *Server) queueList(c *call) (any, error) {
-	all, err := s.service.Queues(c.ctx)
-	return QueueList{list(all)}, refused("the queues", err)
+	var order, name string
+	anyName := func(text string) (string, bool) { return text, true }
+	anOrder := func(text string) (string, bool) { return text, text == "name" || text == "configured" }
+	err := cmp.Or(readOnce(c, "order", "name or configured", &order, anOrder),
+		readOnce(c, "queue", "the name of a queue", &name, anyName))
+	if err != nil {
+		return nil, err
+	}
+
+	var all []Queue
+	if order == "configured" || name != "" {
+		all, err = s.service.QueuesAsConfigured(c.ctx, name)
+	} else {
+		all, err = s.service.Queues(c.ctx)
+	}
+	return QueueList{list(all), s.src.Ready() == nil}, refused("the queues", err)
 }
 
 func (s *Server) queue(c *call) (any, error) {
@@ -226,9 +242,12 @@ func (s *Server) purge(c *call) (any, error) {
 
 // removed answers a change that needs many commands. An error says how far it got.
 func (c *call) removed(n uint64, what string, err error) (any, error) {
-	subject := c.subject
-	if n > 0 {
-		subject += fmt.Sprintf(", after %d %s", n, what)
+	doc := Removed{Queue: c.name, Count: n}
+	if err == nil || n == 0 {
+		return doc, refused(c.subject, err)
 	}
-	return Removed{Queue: c.name, Count: n}, refused(subject, err)
+
+	p := refusal(fmt.Sprintf("%s, after %d %s", c.subject, n, what), err)
+	p.partial, p.more["count"] = true, n
+	return nil, p
 }

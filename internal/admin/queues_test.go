@@ -266,8 +266,8 @@ func TestQueues(t *testing.T) {
 			`push mail "16777216 bytes" 0s`,
 		},
 		{
-			"push too much", request("POST", jobs, asJSON+"Content-Length: "+strconv.Itoa(MaxPush+1)+"\r\n", "") + "{",
-			413, "over 16781312 bytes", "",
+			"push too much", request("POST", jobs, asJSON+"Content-Length: "+strconv.Itoa(maxLongBody+1)+"\r\n", "") + "{",
+			413, "over 25165824 bytes", "",
 		},
 		{
 			"push much as a form", request("POST", jobs, "Content-Type: text/plain\r\n",
@@ -529,7 +529,7 @@ func TestQueuesFail(t *testing.T) {
 	}
 
 	// A Source without queues.
-	if r, body := send(t, serve(t, &fake{}), get(QueuesPath)); r.StatusCode != 404 {
+	if r, body := send(t, serve(t, &fake{}), get(QueuesPath)); r.StatusCode != 503 {
 		t.Error(r.StatusCode, body)
 	}
 }

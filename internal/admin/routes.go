@@ -14,6 +14,7 @@ import (
 type route struct {
 	method  string // GET includes HEAD
 	path    string
+	roles   roles         // who may use it
 	timeout time.Duration // of call.ctx
 	handler handler
 }
@@ -28,7 +29,10 @@ type call struct {
 	ctx  context.Context
 	who  Bearer
 
-	name    string // {queue} or {schedule} of the path
+	path  string // of the routes that match; "": none does
+	route *route // the one of them with the request's method; nil: there is none
+
+	name    string // {queue}, {schedule} or {app} of the path
 	id      string // {job} of the path
 	subject string // both as errors name them, such as "queue mail, job 1-2"
 
@@ -39,79 +43,95 @@ type call struct {
 const (
 	aQueue    = QueuesPath + "/{queue}"
 	aSchedule = SchedulesPath + "/{schedule}"
+	anApp     = "/api/v1/apps/{app}"
 )
 
-// withBody are the changes that read a body. All others refuse one.
-var withBody = []string{"POST " + aQueue + "/jobs", "POST " + aQueue + "/failed/retry"}
+// routine are the changes that an application makes all day. Their bodies may be long.
+var routine = []string{aQueue + "/jobs", aQueue + "/jobs/batch", anApp + "/events"}
+
+// isRoutine is false for nil.
+func (r *route) isRoutine() bool {
+	return r != nil && r.method == "POST" && slices.Contains(routine, r.path)
+}
+
+// readsBody says whether a change has a body. All others refuse one.
+func (r *route) readsBody() bool { return r.isRoutine() || r.path == aQueue+"/failed/retry" }
 
 // nodeRoutes are those of every node, also of one that does not serve yet.
 func (s *Server) nodeRoutes() []route {
 	return []route{
-		{"GET", "/healthz", statusTimeout, s.healthz},
-		{"GET", "/readyz", statusTimeout, s.readyz},
-		{"GET", "/status", statusTimeout, s.status},
-		{"GET", "/metrics", statusTimeout, s.metrics},
+		{"GET", "/healthz", everybody, statusTimeout, s.healthz},
+		{"GET", "/readyz", everybody, statusTimeout, s.readyz},
+		{"GET", "/status", onlookers, statusTimeout, s.status},
+		{"GET", "/metrics", onlookers, statusTimeout, s.metrics},
 
-		{"GET", MembersPath, statusTimeout, s.inCluster(s.members)},
-		{"POST", TokensPath, statusTimeout, s.inCluster(s.newToken)},
-		{"POST", TransferPath, transferTimeout, s.inCluster(s.transfer)},
-		{"POST", LeavePath, leaveTimeout, s.inCluster(s.leave)},
+		{"GET", MembersPath, readers, statusTimeout, s.inCluster(s.members)},
+		{"POST", TokensPath, admins, statusTimeout, s.inCluster(s.newToken)},
+		{"POST", TransferPath, admins, transferTimeout, s.inCluster(s.transfer)},
+		{"POST", LeavePath, admins, leaveTimeout, s.inCluster(s.leave)},
 
-		{"POST", ReloadPath, reloadTimeout, s.reload},
-		{"POST", ConfigReloadPath, reloadTimeout, s.reconfigure},
+		{"POST", ReloadPath, operators, reloadTimeout, s.reload},
+		{"POST", ConfigReloadPath, operators, reloadTimeout, s.reconfigure},
 	}
 }
 
 // serviceRoutes need a Service. The first path that matches wins, so fixed words come before {job}.
 func (s *Server) serviceRoutes() []route {
 	return []route{
-		{"GET", ClockPath, statusTimeout, s.clock},
-		{"POST", ClockResetPath, changeTimeout, s.resetClock},
-		{"POST", BackupPath, changeTimeout, s.backup},
+		{"GET", ClockPath, readers, statusTimeout, s.clock},
+		{"POST", ClockResetPath, admins, changeTimeout, s.resetClock},
+		{"POST", BackupPath, admins, changeTimeout, s.backup},
 
-		{"GET", QueuesPath, statusTimeout, s.queueList},
-		{"GET", aQueue, statusTimeout, s.queue},
-		{"DELETE", aQueue, changeTimeout, s.removeQueue},
-		{"POST", aQueue + "/pause", changeTimeout, s.pause},
-		{"POST", aQueue + "/resume", changeTimeout, s.resume},
+		{"GET", QueuesPath, readers | app, statusTimeout, s.queueList},
+		{"GET", aQueue, readers | app, statusTimeout, s.queue},
+		{"DELETE", aQueue, operators, changeTimeout, s.removeQueue},
+		{"POST", aQueue + "/pause", operators | app, changeTimeout, s.pause},
+		{"POST", aQueue + "/resume", operators | app, changeTimeout, s.resume},
 
-		{"GET", aQueue + "/jobs", changeTimeout, s.orSuspects(s.jobs)},
-		{"POST", aQueue + "/jobs", changeTimeout, s.push},
-		{"DELETE", aQueue + "/jobs", changeTimeout, s.clear},
-		{"GET", aQueue + "/jobs/count", changeTimeout, s.count},
-		{"GET", aQueue + "/jobs/{job}", statusTimeout, s.job},
-		{"DELETE", aQueue + "/jobs/{job}", changeTimeout, s.deleteJob},
+		{"GET", aQueue + "/jobs", readers | app, changeTimeout, s.orSuspects(s.jobs)},
+		{"POST", aQueue + "/jobs", operators | app, changeTimeout, s.push},
+		{"DELETE", aQueue + "/jobs", operators | app, changeTimeout, s.clear},
+		{"POST", aQueue + "/jobs/batch", operators | app, changeTimeout, s.pushMany},
+		{"GET", aQueue + "/jobs/count", readers, changeTimeout, s.count},
+		{"GET", aQueue + "/jobs/{job}", readers, statusTimeout, s.job},
+		{"DELETE", aQueue + "/jobs/{job}", operators | app, changeTimeout, s.deleteJob},
 
-		{"GET", aQueue + "/failed", statusTimeout, s.failed},
-		{"DELETE", aQueue + "/failed", changeTimeout, s.purge},
-		{"GET", aQueue + "/failed/reasons", statusTimeout, s.reasons},
-		{"POST", aQueue + "/failed/retry", changeTimeout, s.retryAll},
-		{"DELETE", aQueue + "/failed/{job}", changeTimeout, s.forget},
-		{"POST", aQueue + "/failed/{job}/retry", changeTimeout, s.retry},
+		{"GET", aQueue + "/failed", readers | app, statusTimeout, s.failed},
+		{"DELETE", aQueue + "/failed", operators | app, changeTimeout, s.purge},
+		{"GET", aQueue + "/failed/reasons", readers, statusTimeout, s.reasons},
+		{"POST", aQueue + "/failed/retry", operators, changeTimeout, s.retryAll},
+		{"DELETE", aQueue + "/failed/{job}", operators | app, changeTimeout, s.forget},
+		{"POST", aQueue + "/failed/{job}/retry", operators | app, changeTimeout, s.retry},
 
-		{"GET", SchedulesPath, statusTimeout, s.scheduleList},
-		{"GET", aSchedule + "/next", statusTimeout, s.nextSlots},
-		{"GET", aSchedule + "/history", statusTimeout, s.history},
-		{"POST", aSchedule + "/run", changeTimeout, s.runSchedule},
-		{"POST", aSchedule + "/backfill", changeTimeout, s.backfill},
-		{"POST", aSchedule + "/pause", changeTimeout, s.pauseSchedule},
-		{"POST", aSchedule + "/resume", changeTimeout, s.resumeSchedule},
+		{"POST", anApp + "/events", operators | app, changeTimeout, s.publish},
+
+		{"GET", SchedulesPath, readers, statusTimeout, s.scheduleList},
+		{"GET", aSchedule + "/next", readers, statusTimeout, s.nextSlots},
+		{"GET", aSchedule + "/history", readers, statusTimeout, s.history},
+		{"POST", aSchedule + "/run", operators, changeTimeout, s.runSchedule},
+		{"POST", aSchedule + "/backfill", operators, changeTimeout, s.backfill},
+		{"POST", aSchedule + "/pause", operators, changeTimeout, s.pauseSchedule},
+		{"POST", aSchedule + "/resume", operators, changeTimeout, s.resumeSchedule},
 	}
 }
 
-// findPath returns the path of the first route that matches a call, or "".
-func (s *Server) findPath(c *call) string {
-	for _, r := range s.routes {
-		if c.match(r.path) {
-			return r.path
+// find sets the path and the route of a call.
+func (s *Server) find(c *call) {
+	for i := range s.routes {
+		r := &s.routes[i]
+		if c.path == "" && c.match(r.path) {
+			c.path = r.path
+		}
+		if r.path == c.path && (r.method == string(c.http.Method()) || r.method == "GET" && c.http.IsHead()) {
+			c.route = r
+			return
 		}
 	}
-	return ""
 }
 
 // match reports whether the call is for a route's path. If so, it has set name, id and subject.
 func (c *call) match(path string) bool {
-	if !strings.HasPrefix(path, QueuesPath) && !strings.HasPrefix(path, SchedulesPath) {
+	if !strings.HasPrefix(path, QueuesPath) && !strings.HasPrefix(path, SchedulesPath) && !strings.HasPrefix(path, anApp) {
 		return path == string(c.http.Path())
 	}
 
@@ -137,28 +157,27 @@ func (c *call) match(path string) bool {
 	return true
 }
 
-// dispatch runs the route that has this path and the call's method.
-func (s *Server) dispatch(c *call, path string) error {
-	var methods []string
-	for _, r := range s.routes {
-		if r.path != path {
-			continue
-		}
-		if r.method == string(c.http.Method()) || r.method == "GET" && c.http.IsHead() {
-			return s.run(c, r)
-		}
-		methods = append(methods, r.method)
+// dispatch runs the call's route, or says which methods its path has.
+func (s *Server) dispatch(c *call) error {
+	if c.route != nil {
+		return s.run(c, c.route)
 	}
 
+	var methods []string
+	for _, r := range s.routes {
+		if r.path == c.path {
+			methods = append(methods, r.method)
+		}
+	}
 	allow := strings.Replace(strings.Join(methods, ", "), "GET", "GET, HEAD", 1)
 	c.http.Response.Header.Set("Allow", allow)
 	return fail(fasthttp.StatusMethodNotAllowed, "this path allows only %s", allow)
 }
 
-func (s *Server) run(c *call, r route) error {
+func (s *Server) run(c *call, r *route) error {
 	if r.method != "GET" {
 		err := checkCrossSite(&c.http.Request.Header)
-		if err == nil && !slices.Contains(withBody, r.method+" "+r.path) {
+		if err == nil && !r.readsBody() {
 			err = checkNoBody(c.body)
 		}
 		if err != nil {

@@ -39,6 +39,7 @@ type Source interface {
 type Service interface {
 	Queues
 	Schedules
+	Application
 
 	// Notes describes what is wrong although the node is ready.
 	Notes() []string
@@ -87,7 +88,7 @@ const (
 
 // Server serves the endpoint on one listener.
 type Server struct {
-	ln       *listener
+	ln       *listener // nil: it serves the connections that the node's socket hands over
 	src      Source
 	service  Service // nil: the node does not serve yet
 	cluster  Cluster // nil: there is none
@@ -113,15 +114,23 @@ type Server struct {
 // New makes a server, which owns the listener from here on. service is nil for a node that does
 // not serve yet, cl for one that is not in a cluster.
 func New(ln net.Listener, src Source, service Service, cl Cluster, log *slog.Logger) *Server {
-	s := &Server{ln: newListener(ln), src: src, service: service, cluster: cl, log: log}
-	s.loopback = onLoopback(ln.Addr())
+	s := newServer(src, service, cl, log)
+	s.ln, s.loopback = newListener(ln), onLoopback(ln.Addr())
 	_, s.socket = ln.Addr().(*net.UnixAddr)
 	s.ctx, s.cancel = context.WithCancel(context.Background())
+	return s
+}
+
+func newServer(src Source, service Service, cl Cluster, log *slog.Logger) *Server {
+	s := &Server{src: src, service: service, cluster: cl, log: log}
 	s.SetAccess(Access{})
 
 	s.routes = s.nodeRoutes()
-	if service != nil {
-		s.routes = append(s.routes, s.serviceRoutes()...)
+	for _, r := range s.serviceRoutes() {
+		if service == nil {
+			r.handler = s.notServing
+		}
+		s.routes = append(s.routes, r)
 	}
 
 	s.http = &fasthttp.Server{
@@ -192,33 +201,32 @@ func (s *Server) Shutdown(ctx context.Context) error {
 
 // handle answers one request.
 func (s *Server) handle(ctx *fasthttp.RequestCtx) {
+	c := &call{http: ctx}
 	defer func() {
 		if p := recover(); p != nil { // fasthttp would let it end the node
 			s.log.Error("a request to the admin endpoint panicked",
 				"path", string(ctx.Path()), "panic", p, "stack", string(debug.Stack()))
 			ctx.Response.Reset()
 			writeProblem(ctx,
-				fail(fasthttp.StatusInternalServerError, "this is a bug in pogod: its log has the details"))
+				c.withOutcome(fail(fasthttp.StatusInternalServerError, "this is a bug in pogod: its log has the details")))
 		}
 	}()
-
-	c := &call{http: ctx}
 	defer func() { s.budget.release(c.reserved) }()
 	private(ctx)
 
-	path := s.findPath(c)
-	if err := s.answer(c, path); err != nil {
-		writeProblem(ctx, err)
+	s.find(c)
+	if err := s.answer(c); err != nil {
+		writeProblem(ctx, c.withOutcome(err))
 	}
-	if authenticated := c.who != (Bearer{}); authenticated && path != "" {
-		s.audit(ctx, c.who)
+	if authenticated := c.who != (Bearer{}); authenticated && c.path != "" {
+		s.audit(c)
 	}
 }
 
-// answer checks a call and runs its route. path is that of the route, "" if there is none.
-func (s *Server) answer(c *call, path string) error {
+// answer checks a call and runs its route.
+func (s *Server) answer(c *call) error {
 	header := &c.http.Request.Header
-	if who, _, _ := s.bearer(header); who.Role > 0 {
+	if who, _, _ := s.bearer(header); who.Role > 0 && s.ln != nil {
 		connOf(c.http).trust() // before the body, which may take long
 	}
 
@@ -231,29 +239,34 @@ func (s *Server) answer(c *call, path string) error {
 			"127.0.0.1 and [::1]: ask with one of these as Host")
 	}
 
-	if path == "/healthz" || path == "/readyz" {
-		return s.dispatch(c, path)
+	if c.path == "/healthz" || c.path == "/readyz" {
+		return s.dispatch(c)
 	}
 
 	// Without a token nobody learns which paths exist.
 	if err := s.authenticate(c); err != nil {
 		return err
 	}
-	if path == "" {
+	if c.path == "" {
 		return fail(fasthttp.StatusNotFound,
 			"there is nothing at this path: ask for /healthz, /readyz, /status, /metrics, %s, %s or %s",
 			QueuesPath, SchedulesPath, MembersPath)
 	}
-	if err := authorize(c, path); err != nil {
+	if err := s.authorize(c); err != nil {
 		return err
 	}
-	return s.dispatch(c, path)
+	return s.dispatch(c)
 }
 
 // private tells proxies not to cache an answer, and browsers not to guess its type.
 func private(ctx *fasthttp.RequestCtx) {
 	ctx.Response.Header.Set("Cache-Control", "no-store")
 	ctx.Response.Header.Set("X-Content-Type-Options", "nosniff")
+}
+
+// notServing stands in for the handlers that need a Service.
+func (s *Server) notServing(*call) (any, error) {
+	return nil, notNow(1, "the node does not serve yet (%v): try again, or try another node", s.src.Ready())
 }
 
 func (s *Server) healthz(c *call) (any, error) {

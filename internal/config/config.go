@@ -193,7 +193,7 @@ type Admin struct {
 type AdminToken struct {
 	// Name identifies the token in the log. It is unique, and passes CheckName.
 	Name string
-	// Role is "read", "operate" or "admin". Each includes the roles before it.
+	// Role is "app", "read", "operate" or "admin".
 	Role string
 	// Hash is "sha256:" and the 64 hexadecimal digits of the token's hash.
 	Hash string

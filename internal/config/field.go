@@ -342,7 +342,7 @@ func adminTokens(to *[]AdminToken) field {
 			var t AdminToken
 			keys := []key{
 				{name: "name", field: text(&t.Name, "", aName)},
-				{name: "role", field: text(&t.Role, "", oneOf("read", "operate", "admin"))},
+				{name: "role", field: text(&t.Role, "", oneOf("app", "read", "operate", "admin"))},
 				{name: "hash", field: text(&t.Hash, "", must("a hash", checkHash))},
 			}
 			if err := d.table(table{header: name, keys: keys}, item); err != nil {

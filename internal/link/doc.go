@@ -38,6 +38,13 @@
 // the control connection of a PHP host: both sides send frames that have no answer, and the host
 // exits when it closes.
 //
+// # Other users, and HTTP
+//
+// With Config.Group, other users may connect. These guests may call every PHP function, but RoleHost is refused to
+// them, and with it every frame of a control connection. guests.go has their limits.
+//
+// A connection that begins with an HTTP request goes to Config.HTTP, under the same limits.
+//
 // # Operations
 //
 //	Hello         version, role, name        1, or a code and an error message

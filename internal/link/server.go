@@ -42,6 +42,8 @@ type Peer struct {
 	Role Role
 	Name string // the worker's, the host's or the tool's
 	PID  int    // of the process that connected, from the kernel
+	// Guest is set for another user than the node's and root: a member of Config.Group. See guests.go.
+	Guest bool
 }
 
 // Conn is one accepted connection.
@@ -66,7 +68,7 @@ func (c *Conn) Answer(code int32, body []byte) error {
 	c.wmu.Lock()
 	defer c.wmu.Unlock()
 	c.out = appendAnswer(c.out[:0], code, body)
-	_, err := c.nc.Write(c.out)
+	err := c.write(c.out)
 	if cap(c.out) > 1<<20 {
 		c.out = nil // do not keep the buffer of one large answer
 	}
@@ -95,16 +97,20 @@ type Server struct {
 	log *slog.Logger
 	ln  *net.UnixListener
 
-	mu     sync.Mutex // guards conns and closed
-	conns  map[*Conn]struct{}
-	closed bool
-	wg     sync.WaitGroup // the accept loop and one goroutine per connection
+	owner  int // the id of the node's user
+	guests *guests
+
+	mu    sync.Mutex // guards conns and end
+	conns map[*Conn]struct{}
+	end   func(*net.UnixConn) error // what stop does to each connection; nil until then
+	wg    sync.WaitGroup            // the accept loop and one goroutine per connection
 }
 
 // Config describes a node's socket.
 type Config struct {
 	Path  string
-	Group int // the id of the group whose members may connect too, or Nobody
+	Group int  // the id of the group whose members may connect too, or Nobody
+	HTTP  HTTP // serves the connections that begin with an HTTP request; nil: they are refused
 }
 
 // Listen serves a socket at path to this process's user alone. See Config.Listen.
@@ -114,11 +120,18 @@ func Listen(path string, h Handler, log *slog.Logger) (*Server, error) {
 
 // Listen makes the socket, as Open does, and serves it until Close.
 func (cfg Config) Listen(h Handler, log *slog.Logger) (*Server, error) {
+	return cfg.listen(h, log, os.Getuid(), guestLimit())
+}
+
+func (cfg Config) listen(h Handler, log *slog.Logger, owner, mostGuests int) (*Server, error) {
 	ln, err := Open(cfg.Path, cfg.Group)
 	if err != nil {
 		return nil, fmt.Errorf("[node] socket: %w", err)
 	}
-	s := &Server{cfg: cfg, h: h, log: log, ln: ln, conns: map[*Conn]struct{}{}}
+
+	s := &Server{
+		cfg: cfg, h: h, log: log, ln: ln, owner: owner, guests: newGuests(mostGuests), conns: map[*Conn]struct{}{},
+	}
 	s.wg.Go(s.accept) // ended by Close, which closes the listener
 	return s, nil
 }
@@ -138,13 +151,14 @@ func Open(path string, group int) (*net.UnixListener, error) {
 		return nil, fmt.Errorf("replace the old socket: %w", err)
 	}
 
-	// Use a temporary name until the mode is right, so that no other user can connect in between.
+	// Use a temporary name until the group is right, so that no member is refused in between.
 	tmp := filepath.Join(filepath.Dir(path), fmt.Sprintf(".s%d", os.Getpid()))
 	_ = os.Remove(tmp)
-	ln, err := net.ListenUnix("unix", &net.UnixAddr{Name: tmp, Net: "unix"})
+	opened, err := (&net.ListenConfig{Control: ownerOnly}).Listen(context.Background(), "unix", tmp)
 	if err != nil {
 		return nil, fmt.Errorf("listen on %s: %w", path, err)
 	}
+	ln := opened.(*net.UnixListener)
 	ln.SetUnlinkOnClose(false)
 
 	if err := errors.Join(allow(tmp, group), os.Rename(tmp, path)); err != nil {
@@ -153,6 +167,13 @@ func Open(path string, group int) (*net.UnixListener, error) {
 		return nil, fmt.Errorf("listen on %s: %w", path, err)
 	}
 	return ln, nil
+}
+
+// ownerOnly sets the mode that a socket's file is created with. Whatever the umask, no other user can connect early.
+func ownerOnly(_, _ string, socket syscall.RawConn) error {
+	var failed error
+	err := socket.Control(func(fd uintptr) { failed = unix.Fchmod(int(fd), 0o600) })
+	return errors.Join(err, failed)
 }
 
 // allow lets the file's owner connect to a socket, and the group.
@@ -191,11 +212,15 @@ func (s *Server) Close() {
 // stop calls end for each connection, and accepts no new ones.
 func (s *Server) stop(end func(*net.UnixConn) error) {
 	s.mu.Lock()
-	s.closed = true
+	s.end = end
 	for c := range s.conns {
 		_ = end(c.nc) // a peer that is gone needs nothing
 	}
 	s.mu.Unlock()
+
+	for _, nc := range backlog(s.ln) { // an HTTP client sends its call without waiting to be accepted
+		s.begin(nc)
+	}
 	_ = s.ln.Close()
 }
 
@@ -210,77 +235,119 @@ func (s *Server) accept() {
 			time.Sleep(10 * time.Millisecond) // out of descriptors: leave the others time to close theirs
 			continue
 		}
-		s.wg.Go(func() { s.serve(nc) }) // ended by the peer, or by Close
+		s.begin(nc)
 	}
 }
 
-func (s *Server) serve(nc *net.UnixConn) {
-	defer func() { _ = nc.Close() }()
-	c := &Conn{nc: nc}
-	r := bufio.NewReaderSize(nc, 32<<10)
-	if err := s.admit(c, r); err != nil {
+// begin asks the kernel who has connected, and starts the connection's goroutine.
+func (s *Server) begin(nc *net.UnixConn) {
+	cred, err := Credentials(nc)
+	if err != nil {
 		s.log.Warn("link: refused a connection", "error", err)
+		_ = nc.Close()
+		return
+	}
+	c := &Conn{nc: nc, Peer: Peer{PID: int(cred.Pid), Guest: int(cred.Uid) != s.owner && cred.Uid != 0}}
+
+	leave, refusal := s.enter(c, cred)
+	if leave == nil {
+		_ = nc.Close()
 		return
 	}
 
 	s.mu.Lock()
-	if s.closed {
-		s.mu.Unlock()
-		return
-	}
+	defer s.mu.Unlock()
 	s.conns[c] = struct{}{}
-	s.mu.Unlock()
-	defer func() {
+	if s.end != nil {
+		_ = s.end(nc) // as in stop
+	}
+	s.wg.Go(func() { // ended by the peer, or by Close
+		s.serve(c, refusal)
+
 		s.mu.Lock()
 		delete(s.conns, c)
 		s.mu.Unlock()
-		s.h.Closed(c)
-	}()
+		leave()
+		_ = nc.Close()
+	})
+}
 
-	// Greet only now: the peer then sends its call, and Shutdown must know the connection.
+// helloWithin is how long a new connection may stay silent.
+const helloWithin = 10 * time.Second
+
+// serve serves a connection in the protocol that it begins with. With a refusal, it only answers that.
+func (s *Server) serve(c *Conn, refusal error) {
+	r := bufio.NewReaderSize(c.nc, 32<<10)
+	_ = c.nc.SetReadDeadline(time.Now().Add(helloWithin))
+	if _, err := r.Peek(4); err != nil { // it only looked whether the node runs, or stayed silent
+		return
+	}
+	if s.cfg.HTTP != nil && beginsHTTP(r) {
+		s.serveHTTP(c, r, refusal)
+		return
+	}
+
+	if err := s.admit(c, r, refusal); err != nil {
+		if refusal == nil { // enter has logged that
+			s.warn(c, "link: refused a connection", "error", err)
+		}
+		return
+	}
+
+	s.mu.Lock()
+	stopped := s.end != nil
+	s.mu.Unlock()
+	if !stopped {
+		s.serveFrames(c, r)
+	}
+}
+
+// serveFrames greets a connection, and serves its calls.
+func (s *Server) serveFrames(c *Conn, r *bufio.Reader) {
+	defer s.h.Closed(c)
+
 	if err := s.greet(c); err != nil {
 		return // the peer has gone
 	}
 
 	var buf []byte
-	for {
-		op, body, err := readFrame(r, buf)
-		if err != nil {
-			if errors.Is(err, ErrFrame) || errors.Is(err, ErrTooLong) {
-				s.log.Warn("link: closed a connection", "pid", c.Peer.PID, "error", err)
-			}
-			return
-		}
-		if buf = body; cap(buf) > 1<<20 {
-			buf = nil // body keeps it for this frame only
-		}
-		if c.version == firstVersion {
-			body = fromFirstVersion(op, body)
-		}
-		if err := s.h.Serve(c, op, NewFields(body)); err != nil {
-			s.log.Warn("link: closed a connection", "pid", c.Peer.PID, "op", op, "error", err)
-			return
+	for ok := true; ok; {
+		if c.Peer.Guest && isLong(r) {
+			ok = s.serveLong(c, r)
+		} else {
+			buf, ok = s.serveFrame(c, r, buf)
 		}
 	}
 }
 
-// admit checks the peer's user and reads Hello.
-func (s *Server) admit(c *Conn, r *bufio.Reader) error {
-	var cred *unix.Ucred
-	err := WithDescriptor(c.nc, func(fd int) (err error) {
-		cred, err = unix.GetsockoptUcred(fd, unix.SOL_SOCKET, unix.SO_PEERCRED)
-		return err
-	})
+// serveFrame reads and serves one frame. It returns the buffer for the next one, and false to end the connection.
+func (s *Server) serveFrame(c *Conn, r *bufio.Reader, buf []byte) (next []byte, ok bool) {
+	op, body, err := readFrame(r, buf)
 	if err != nil {
-		return err
+		if errors.Is(err, ErrFrame) || errors.Is(err, ErrTooLong) {
+			s.warn(c, "link: closed a connection", "error", err)
+		}
+		return nil, false
 	}
-	uid := os.Getuid()
-	guest := int(cred.Uid) != uid && cred.Uid != 0
-	if guest && s.cfg.Group == Nobody {
-		return fmt.Errorf("process %d runs as user %d, the node as %d", cred.Pid, cred.Uid, uid)
+	if cap(body) <= 1<<20 { // a larger one is for this frame only
+		next = body
 	}
 
-	_ = c.nc.SetReadDeadline(time.Now().Add(10 * time.Second))
+	if c.version == firstVersion {
+		body = fromFirstVersion(op, body)
+	}
+	if err := s.h.Serve(c, op, NewFields(body)); err != nil {
+		s.warn(c, "link: closed a connection", "op", op, "error", err)
+		return nil, false
+	}
+	return next, true
+}
+
+// admit reads Hello. It answers with refusal, if there is one.
+func (s *Server) admit(c *Conn, r *bufio.Reader, refusal error) error {
+	if c.Peer.Guest && isLong(r) {
+		return ErrTooLong
+	}
 	op, body, err := readFrame(r, nil)
 	if err != nil {
 		return err
@@ -290,22 +357,24 @@ func (s *Server) admit(c *Conn, r *bufio.Reader) error {
 	f := NewFields(body)
 	version, role, name := f.Int(), Role(f.Int()), f.String()
 	switch {
+	case refusal != nil:
+		err = refusal
 	case op != Hello || f.Done() != nil:
 		err = fmt.Errorf("%w: a connection must begin with Hello", ErrFrame)
 	case version != Version && (version != firstVersion || role == RoleHost):
 		err = fmt.Errorf("process %d speaks version %d of the link and this node %d: "+
-			"use the pogo.so that was built with this pogod", cred.Pid, version, Version)
+			"use the pogo.so that was built with this pogod", c.Peer.PID, version, Version)
 	case role < RolePHP || role > RoleHost:
 		err = fmt.Errorf("%w: role %d", ErrFrame, role)
-	case guest && role == RoleHost:
-		err = fmt.Errorf("process %d runs as user %d, and only the node's user may be a host", cred.Pid, cred.Uid)
+	case c.Peer.Guest && role == RoleHost:
+		err = errors.New("only the processes of the node's user may be hosts")
 	}
 	if err != nil {
 		_ = c.Answer(5, []byte(err.Error()))
 		return err
 	}
 
-	c.Peer, c.version = Peer{Role: role, Name: name, PID: int(cred.Pid)}, version
+	c.Peer.Role, c.Peer.Name, c.version = role, name, version
 	return nil
 }
 
@@ -328,4 +397,13 @@ func WithDescriptor(socket syscall.Conn, f func(fd int) error) error {
 	var failed error
 	err = raw.Control(func(fd uintptr) { failed = f(int(fd)) })
 	return errors.Join(err, failed)
+}
+
+// Credentials asks the kernel for the process at the other end of a unix socket.
+func Credentials(socket syscall.Conn) (cred *unix.Ucred, err error) {
+	err = WithDescriptor(socket, func(fd int) (err error) {
+		cred, err = unix.GetsockoptUcred(fd, unix.SOL_SOCKET, unix.SO_PEERCRED)
+		return err
+	})
+	return cred, err
 }

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"pogod/cron"
+	"pogod/internal/admin"
 	"pogod/internal/clock"
 	"pogod/internal/cluster"
 	"pogod/internal/cluster/identity"
@@ -362,7 +363,9 @@ func (n *node) startPHP(life context.Context) (err error) {
 	if n.hub != nil {
 		handler.ServeHub(n.hub)
 	}
-	socket := link.Config{Path: n.cfg.Node.Socket, Group: n.appGroup}
+	socket := link.Config{
+		Path: n.cfg.Node.Socket, Group: n.appGroup, HTTP: admin.NewAppSocket(life, n, served{n, n.queue}, n.log),
+	}
 	if n.link, err = socket.Listen(earlyCalls{handler, &n.early}, n.log); err != nil {
 		return err
 	}

@@ -4,8 +4,11 @@ import (
 	"context"
 	"io"
 
+	"pogod/internal/admin"
+	"pogod/phpext/api"
 	"pogod/queue"
 	"pogod/raftfsm"
+	"pogod/wshub"
 )
 
 // Queues implements admin.Queues.
@@ -15,6 +18,28 @@ func (n *node) Queues(ctx context.Context) ([]queue.Status, error) {
 		return nil, err
 	}
 	return n.queueStatuses(all), nil
+}
+
+// QueuesAsConfigured implements admin.Application.
+func (n *node) QueuesAsConfigured(ctx context.Context, name string) ([]queue.Status, error) {
+	all, err := n.queue.Stats(ctx, name)
+	if err != nil {
+		return nil, err
+	}
+	queue.SortAs(all, n.current.Load().Queue.Order)
+	return n.queueStatuses(all), nil
+}
+
+// Publish implements admin.Application.
+func (n *node) Publish(e admin.Event) (code int, err error) {
+	err = wshub.ErrNoApp
+	if n.hub != nil {
+		err = n.hub.Publish(wshub.Message{
+			App: []byte(e.App), Channels: mapped(e.Channels, func(name string) []byte { return []byte(name) }),
+			Event: []byte(e.Name), Data: e.Data, Except: []byte(e.Except),
+		})
+	}
+	return int(api.PublishCode(err)), err
 }
 
 func (n *node) queueStatuses(all []queue.Stats) []queue.Status {

@@ -12,7 +12,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"pogod/internal/command"
@@ -99,6 +98,10 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.hosts.Serve(c, op, f)
 	}
 
+	if c.Peer.Guest && namesOwnWorker(op, *f) {
+		return errors.New("only the node's own processes may run its schedules and webhooks")
+	}
+
 	switch op {
 	case link.Push:
 		return s.push(c, f)
@@ -141,6 +144,11 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.task(c, op, f)
 	}
 	return fmt.Errorf("%w: operation %d", link.ErrFrame, op)
+}
+
+// namesOwnWorker reports whether a call is for a worker that the node has made itself. No [[worker]] has a slash.
+func namesOwnWorker(op link.Op, f link.Fields) bool {
+	return (op == link.Next || op == link.Wait || op == link.Ended) && bytes.ContainsRune(f.Bytes(), '/')
 }
 
 func (s *Server) push(c *link.Conn, f *link.Fields) error {
@@ -223,25 +231,7 @@ func (s *Server) settle(c *link.Conn, op link.Op, f *link.Fields) (err error) {
 	default:
 		err = s.queue.Fail(s.ctx, name, delivery, reason)
 	}
-	return c.Answer(int32(code(err)), nil)
-}
-
-// code maps an error of the queue to its result code.
-func code(err error) command.Code {
-	switch {
-	case err == nil:
-		return command.Accepted
-	case errors.Is(err, queue.ErrFull):
-		return command.Full
-	case errors.Is(err, queue.ErrPayloadTooLarge), errors.Is(err, queue.ErrTooMany),
-		errors.Is(err, command.ErrTooLarge):
-		return command.TooLarge
-	case errors.Is(err, queue.ErrShuttingDown):
-		return command.ShuttingDown
-	case errors.Is(err, queue.ErrUnknownQueue), errors.Is(err, queue.ErrTooManyQueues):
-		return command.UnknownQueue
-	}
-	return command.Failure
+	return c.Answer(int32(queue.Code(err)), nil)
 }
 
 // refusal is the JSON of every call that did not succeed.
@@ -260,7 +250,7 @@ func (s *Server) refuseAs(c *link.Conn, r refusal, err error) error {
 	if _, is := errors.AsType[queue.OptionError](err); is {
 		return c.Answer(link.BadArgument, []byte(err.Error()))
 	}
-	r.Code, r.Message = int32(code(err)), err.Error()
+	r.Code, r.Message = int32(queue.Code(err)), err.Error()
 	return s.answerOr(c, r.Code, r, refusal{})
 }
 
@@ -315,7 +305,9 @@ func (s *Server) status(c *link.Conn, f *link.Fields) error {
 	if err != nil {
 		all, ready = nil, false // as when no node is reachable: status has one shape
 	}
-	s.sortAsConfigured(all)
+	if s.QueueOrder != nil {
+		queue.SortAs(all, s.QueueOrder())
+	}
 
 	doc := struct {
 		Ready  bool           `json:"ready"`
@@ -325,20 +317,6 @@ func (s *Server) status(c *link.Conn, f *link.Fields) error {
 		doc.Queues = append(doc.Queues, all[i].Status(ready))
 	}
 	return s.accept(c, doc)
-}
-
-// sortAsConfigured sorts queues by QueueOrder: applications treat the first as their main queue.
-func (s *Server) sortAsConfigured(all []queue.Stats) {
-	if s.QueueOrder == nil || len(all) < 2 {
-		return
-	}
-
-	order := s.QueueOrder()
-	rank := map[string]int{"default": -len(order) - 1} // first, unless the order has it
-	for i, name := range order {
-		rank[name] = i - len(order) // below the 0 of all others
-	}
-	slices.SortStableFunc(all, func(a, b queue.Stats) int { return rank[a.Name] - rank[b.Name] })
 }
 
 // failedJob is one entry of pogo_queue_failed.

@@ -129,7 +129,7 @@ func (s *Server) delete(c *link.Conn, f *link.Fields) error {
 		return err
 	}
 	_, err := s.queue.Delete(s.ctx, name, id)
-	return c.Answer(int32(code(err)), nil)
+	return c.Answer(int32(queue.Code(err)), nil)
 }
 
 // onQueue answers the functions that take nothing but a queue.

@@ -44,7 +44,8 @@ func (s *Server) revision(c *link.Conn, f *link.Fields) error {
 		return fmt.Errorf("%w: a revision of %d bytes", link.ErrFrame, len(revision))
 	}
 
-	if s.hosts.Revision(c.Peer.PID, revision) {
+	// A guest is no host, and must cause no reload, even if a host has got the id of its process.
+	if c.Peer.Guest || s.hosts.Revision(c.Peer.PID, revision) {
 		return c.Answer(1, nil)
 	}
 	return c.Answer(0, nil)

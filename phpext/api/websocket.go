@@ -54,7 +54,7 @@ func (s *Server) published(m wshub.Message, op link.Op, to []byte) int32 {
 
 	if op == link.Publish {
 		m.Channels = [][]byte{to}
-		return publishCode(s.hub.Publish(m))
+		return PublishCode(s.hub.Publish(m))
 	}
 
 	var list []*string // null is not a valid name
@@ -64,10 +64,11 @@ func (s *Server) published(m wshub.Message, op link.Op, to []byte) int32 {
 	for _, name := range list {
 		m.Channels = append(m.Channels, []byte(*name))
 	}
-	return publishCode(s.hub.Publish(m))
+	return PublishCode(s.hub.Publish(m))
 }
 
-func publishCode(err error) int32 {
+// PublishCode maps an error of Hub.Publish to the result code that PHP gets.
+func PublishCode(err error) int32 {
 	switch {
 	case err == nil:
 		return published

@@ -1,0 +1,31 @@
+package admin
+
+import (
+	"context"
+	"log/slog"
+	"net"
+
+	"github.com/valyala/fasthttp"
+)
+
+// AppSocket serves HTTP on the node's socket, where everybody has RoleApp. It implements link.HTTP: the link accepts
+// the connections, limits them and ends them.
+type AppSocket struct{ s *Server }
+
+// NewAppSocket returns an AppSocket. When ctx ends, requests in progress end too.
+func NewAppSocket(ctx context.Context, src Source, service Service, log *slog.Logger) AppSocket {
+	s := newServer(src, service, nil, log)
+	s.ctx, s.socket, s.loopback = ctx, true, true
+	s.http.Concurrency = fasthttp.DefaultConcurrency
+	return AppSocket{s}
+}
+
+// ServeConn answers the requests of a connection.
+func (a AppSocket) ServeConn(c net.Conn) {
+	if err := a.s.http.ServeConn(c); err != nil {
+		a.s.log.Debug("HTTP on the node's socket", "error", err)
+	}
+}
+
+// Refuse answers 503.
+func (AppSocket) Refuse(c net.Conn, why string) { writeRefusal(c, why) }

@@ -1,0 +1,116 @@
+package link
+
+import (
+	"bufio"
+	"encoding/binary"
+	"fmt"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// A guest is a process of another user than the node's and root. It may call the PHP functions, but cannot be a host.
+// These limits are for all guests together. The node's own processes never count, so guests cannot crowd them out.
+const (
+	maxGuests     = 1024             // connections, and no more than a quarter of the limit of open files
+	maxRefused    = 64               // further connections, which are told why; beyond them they are only closed
+	longFrame     = 1 << 20          // bytes
+	maxLongFrames = 8                // in memory at once; others wait
+	longWithin    = 30 * time.Second // for the bytes of a long frame
+	takenWithin   = 5 * time.Second  // for an answer, whose writer may have other processes to serve
+	warnEvery     = 10 * time.Second // at most one line in the log
+)
+
+// guests counts what guests use. Each channel holds one value for each use.
+type guests struct {
+	served, refused, long chan struct{}
+
+	warned atomic.Pointer[time.Time] // nil: never
+}
+
+func newGuests(most int) *guests {
+	return &guests{
+		served: make(chan struct{}, most), refused: make(chan struct{}, maxRefused),
+		long: make(chan struct{}, maxLongFrames),
+	}
+}
+
+func guestLimit() int {
+	var files unix.Rlimit
+	if unix.Getrlimit(unix.RLIMIT_NOFILE, &files) != nil {
+		return maxGuests
+	}
+	return int(min(maxGuests, files.Cur/4))
+}
+
+// enter counts a new connection, until leave is called. With a refusal, the peer must be told that and no more. If
+// leave is nil, there is no room even for that.
+func (s *Server) enter(c *Conn, cred *unix.Ucred) (leave func(), refusal error) {
+	switch {
+	case !c.Peer.Guest:
+		return func() {}, nil
+	case s.cfg.Group == Nobody:
+		refusal = fmt.Errorf("process %d runs as user %d, the node as %d: set [node] group", cred.Pid, cred.Uid, s.owner)
+	case take(s.guests.served):
+		return func() { <-s.guests.served }, nil
+	default:
+		refusal = fmt.Errorf("the members of [node] group have %d connections open: close some, and try again",
+			cap(s.guests.served))
+	}
+
+	s.warn(c, "link: refused a connection", "error", refusal)
+	if take(s.guests.refused) {
+		leave = func() { <-s.guests.refused }
+	}
+	return leave, refusal
+}
+
+func take(places chan struct{}) bool {
+	select {
+	case places <- struct{}{}:
+		return true
+	default:
+		return false
+	}
+}
+
+// isLong waits for the length of the next frame. An error shows again when the frame is read.
+func isLong(r *bufio.Reader) bool {
+	head, err := r.Peek(4)
+	return err == nil && binary.LittleEndian.Uint32(head) > longFrame
+}
+
+// serveLong is serveFrame for a long frame of a guest.
+func (s *Server) serveLong(c *Conn, r *bufio.Reader) bool {
+	s.guests.long <- struct{}{} // each holder has a time limit
+	defer func() { <-s.guests.long }()
+
+	_ = c.nc.SetReadDeadline(time.Now().Add(longWithin))
+	_, ok := s.serveFrame(c, r, nil)
+	_ = c.nc.SetReadDeadline(time.Time{})
+	return ok
+}
+
+// write writes an answer. A guest that does not take it loses its connection.
+func (c *Conn) write(b []byte) error {
+	if c.Peer.Guest {
+		_ = c.nc.SetWriteDeadline(time.Now().Add(takenWithin))
+	}
+	_, err := c.nc.Write(b)
+	if err != nil && c.Peer.Guest {
+		c.Close()
+	}
+	return err
+}
+
+// warn logs what went wrong with a connection. Guests cannot fill the log that way.
+func (s *Server) warn(c *Conn, msg string, args ...any) {
+	if c.Peer.Guest {
+		now, last := time.Now(), s.guests.warned.Load()
+		if last != nil && now.Sub(*last) < warnEvery || !s.guests.warned.CompareAndSwap(last, &now) {
+			return
+		}
+	}
+	s.log.Warn(msg, append([]any{"pid", c.Peer.PID}, args...)...)
+}
