@@ -1,0 +1,2065 @@
+openapi: 3.1.0
+info:
+  title: pogod
+  version: '1'
+  description: |
+    The HTTP API of a pogod node. It is served in three places:
+
+    - `[admin] socket`, where everybody has the role admin.
+    - `[node] socket`, where everybody has the role app.
+    - `[admin] listen`, where a token gives the role. `pogod admin token` makes one.
+
+    `x-roles` lists the roles that may use an operation. `none` is a client without a token, while no
+    token is configured; `/healthz` and `/readyz` never need one. The role app may send no filter: only
+    `state`, `limit`, `cursor`, `queue` and `order` with GET, and `pretty`.
+
+    POST and DELETE need `Content-Type: application/json`, also without a body. On loopback and on the
+    sockets, `Host` must be localhost or a loopback address. HEAD works like GET. A body may have 4 KiB,
+    and that of a push or an event 24 MiB. Later versions may add members to any answer.
+servers:
+  - {url: 'http://127.0.0.1:8082'}
+security:
+  - {token: []}
+  - {}
+tags:
+  - {name: node}
+  - {name: queues}
+  - {name: events}
+  - {name: schedules}
+  - {name: cluster}
+paths:
+  /healthz:
+    get:
+      operationId: health
+      summary: Check that the process lives
+      tags: [node]
+      x-roles: [none, app, read, operate, admin]
+      security: []
+      responses:
+        '200':
+          description: The answer.
+          content:
+            text/plain: {}
+        default: {$ref: '#/components/responses/Problem'}
+  /readyz:
+    get:
+      operationId: readiness
+      summary: Check that the node serves
+      tags: [node]
+      x-roles: [none, app, read, operate, admin]
+      security: []
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Ready'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /status:
+    get:
+      operationId: getStatus
+      summary: Get the whole status
+      tags: [node]
+      x-roles: [none, read, operate, admin]
+      parameters:
+        - name: consistent
+          in: query
+          description: Include every change that any node has confirmed.
+          schema: {type: boolean, default: false}
+        - name: hash
+          in: query
+          description: Add the hash of the replicated state. It needs the role read.
+          schema: {type: boolean, default: false}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Status'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /metrics:
+    get:
+      operationId: getMetrics
+      summary: Get the metrics for Prometheus
+      tags: [node]
+      x-roles: [none, read, operate, admin]
+      responses:
+        '200':
+          description: The answer.
+          content:
+            text/plain: {}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues:
+    get:
+      operationId: listQueues
+      summary: List the queues
+      tags: [queues]
+      x-roles: [app, read, operate, admin]
+      parameters:
+        - name: order
+          in: query
+          description: configured is the order of pogo_queue_status.
+          schema: {type: string, enum: [name, configured], default: name}
+        - name: queue
+          in: query
+          description: Only this queue. An unknown one has zeros.
+          schema: {type: string}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/QueueList'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+    get:
+      operationId: getQueue
+      summary: Get one queue
+      tags: [queues]
+      x-roles: [app, read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Queue'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: removeQueue
+      summary: Remove an empty queue that no configuration declares
+      tags: [queues]
+      x-roles: [operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Gone'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/pause:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+    post:
+      operationId: pauseQueue
+      summary: Stop delivering jobs
+      tags: [queues]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Paused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/resume:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+    post:
+      operationId: resumeQueue
+      summary: Deliver jobs again
+      tags: [queues]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Paused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/jobs:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+    get:
+      operationId: listJobs
+      summary: Get a page of the jobs in one state
+      tags: [queues]
+      x-roles: [app, read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/state'}
+        - {$ref: '#/components/parameters/limit'}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/text'}
+        - {$ref: '#/components/parameters/error'}
+        - {$ref: '#/components/parameters/before'}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JobPage'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: pushJob
+      summary: Push a job
+      tags: [queues]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Push'}
+            example: {payload: '{"to":"ada@example.org"}', delay: 1.5, tags: [welcome]}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Pushed'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteJobs
+      summary: Delete all waiting jobs, or those that match
+      tags: [queues]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/state'}
+        - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/text'}
+        - {$ref: '#/components/parameters/error'}
+        - {$ref: '#/components/parameters/before'}
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Removed'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/jobs/batch:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+    post:
+      operationId: pushJobs
+      summary: Push several jobs in one commit, all or none
+      tags: [queues]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PushMany'}
+            example: {payloads: [a, b], priority: 5}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PushedMany'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/jobs/count:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+    get:
+      operationId: countJobs
+      summary: Count what a deletion would delete
+      tags: [queues]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/state'}
+        - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/text'}
+        - {$ref: '#/components/parameters/error'}
+        - {$ref: '#/components/parameters/before'}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Removed'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/jobs/{job}:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/job'}
+    get:
+      operationId: getJob
+      summary: Get one job in any state
+      tags: [queues]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Job'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteJob
+      summary: Delete a job, or ask a running one to stop
+      tags: [queues]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Removed'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/failed:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+    get:
+      operationId: listFailed
+      summary: Get a page of failed jobs, the newest first
+      tags: [queues]
+      x-roles: [app, read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/limit'}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/text'}
+        - {$ref: '#/components/parameters/error'}
+        - {$ref: '#/components/parameters/before'}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FailedPage'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: purgeFailed
+      summary: Delete all failed jobs, or those that match
+      tags: [queues]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/text'}
+        - {$ref: '#/components/parameters/error'}
+        - {$ref: '#/components/parameters/before'}
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Removed'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/failed/reasons:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+    get:
+      operationId: listReasons
+      summary: Count failed jobs by their reasons
+      tags: [queues]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/text'}
+        - {$ref: '#/components/parameters/error'}
+        - {$ref: '#/components/parameters/before'}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FailedReasons'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/failed/retry:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+    post:
+      operationId: retryAllFailed
+      summary: Retry all failed jobs, or those that match
+      tags: [queues]
+      x-roles: [operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Retry'}
+            example: {error: timed out, before: 3600}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Removed'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/failed/{job}:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/job'}
+    delete:
+      operationId: forgetFailed
+      summary: Delete one failed job
+      tags: [queues]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Removed'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/failed/{job}/retry:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/job'}
+    post:
+      operationId: retryFailed
+      summary: Retry one failed job as a new job
+      tags: [queues]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Pushed'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/apps/{app}/events:
+    parameters:
+      - {$ref: '#/components/parameters/app'}
+    post:
+      operationId: publishEvent
+      summary: Publish an event to all its channels, or to none
+      tags: [events]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Event'}
+            example: {channels: [orders], event: shipped, data: '{"id":7}'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Published'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/schedules:
+    get:
+      operationId: listSchedules
+      summary: List the schedules
+      tags: [schedules]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ScheduleList'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/schedules/{schedule}/next:
+    parameters:
+      - {$ref: '#/components/parameters/schedule'}
+    get:
+      operationId: listNextSlots
+      summary: List the next slots
+      tags: [schedules]
+      x-roles: [read, operate, admin]
+      parameters:
+        - name: limit
+          in: query
+          description: How many slots.
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 10}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NextSlots'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/schedules/{schedule}/history:
+    parameters:
+      - {$ref: '#/components/parameters/schedule'}
+    get:
+      operationId: listRuns
+      summary: List the last runs, the newest first
+      tags: [schedules]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ScheduleHistory'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/schedules/{schedule}/run:
+    parameters:
+      - {$ref: '#/components/parameters/schedule'}
+    post:
+      operationId: runSchedule
+      summary: Push the job of a schedule now
+      tags: [schedules]
+      x-roles: [operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ScheduleRun'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/schedules/{schedule}/backfill:
+    parameters:
+      - {$ref: '#/components/parameters/schedule'}
+    post:
+      operationId: backfillSchedule
+      summary: Push a job for each slot in a past range
+      tags: [schedules]
+      x-roles: [operate, admin]
+      parameters:
+        - name: from
+          in: query
+          description: A time or a date. Without a zone it is in the schedule's.
+          schema: {type: string}
+          required: true
+          example: '2025-01-01T00:00:00Z'
+        - name: to
+          in: query
+          description: Likewise. A date includes all of its day.
+          schema: {type: string}
+          required: true
+          example: '2025-01-02T00:00:00Z'
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Backfilled'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/schedules/{schedule}/pause:
+    parameters:
+      - {$ref: '#/components/parameters/schedule'}
+    post:
+      operationId: pauseSchedule
+      summary: Stop pushing jobs
+      tags: [schedules]
+      x-roles: [operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SchedulePaused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/schedules/{schedule}/resume:
+    parameters:
+      - {$ref: '#/components/parameters/schedule'}
+    post:
+      operationId: resumeSchedule
+      summary: Push jobs again
+      tags: [schedules]
+      x-roles: [operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SchedulePaused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/cluster/members:
+    get:
+      operationId: listMembers
+      summary: List the members
+      tags: [cluster]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Members'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/cluster/tokens:
+    post:
+      operationId: createJoinToken
+      summary: Make a token that lets one node join
+      tags: [cluster]
+      x-roles: [admin]
+      parameters:
+        - name: worker
+          in: query
+          description: The node never votes.
+          schema: {type: boolean, default: false}
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Token'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/cluster/transfer:
+    post:
+      operationId: transferLeadership
+      summary: Make another member the leader
+      tags: [cluster]
+      x-roles: [admin]
+      parameters:
+        - name: node
+          in: query
+          description: Its id. By default the best follower.
+          schema: {type: string}
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Transferred'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/cluster/leave:
+    post:
+      operationId: leaveCluster
+      summary: Remove this node, or a dead one
+      tags: [cluster]
+      x-roles: [admin]
+      parameters:
+        - name: node
+          in: query
+          description: The id of a dead member. By default the node that answers, which then exits.
+          schema: {type: string}
+        - name: force
+          in: query
+          description: Accept the risks that a refusal names.
+          schema: {type: boolean, default: false}
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Left'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/cluster/clock:
+    get:
+      operationId: getClock
+      summary: Get cluster time and the nodes' clocks
+      tags: [cluster]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Clock'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/cluster/clock/reset:
+    post:
+      operationId: resetClock
+      summary: Set cluster time back to the clocks
+      tags: [cluster]
+      x-roles: [admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ClockReset'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/cluster/backup:
+    post:
+      operationId: createBackup
+      summary: Stream a backup
+      tags: [cluster]
+      x-roles: [admin]
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/octet-stream: {}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/php/reload:
+    post:
+      operationId: reloadPHP
+      summary: Replace the PHP hosts
+      tags: [node]
+      x-roles: [operate, admin]
+      parameters:
+        - name: node
+          in: query
+          description: The id of another member.
+          schema: {type: string}
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Reloaded'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/config/reload:
+    post:
+      operationId: reloadConfig
+      summary: Read the configuration again
+      tags: [node]
+      x-roles: [operate, admin]
+      parameters:
+        - name: queues
+          in: query
+          description: This node's file defines all queues of the cluster.
+          schema: {type: boolean, default: false}
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Reconfigured'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+components:
+  securitySchemes:
+    token: {type: http, scheme: bearer}
+  parameters:
+    queue:
+      name: queue
+      in: path
+      required: true
+      description: The name of a queue. Percent-encode it, and write the dots of . and .. as %2E.
+      schema: {type: string}
+    job:
+      name: job
+      in: path
+      required: true
+      description: The id of a job, such as 1763849472123-57.
+      schema: {type: string}
+    schedule:
+      name: schedule
+      in: path
+      required: true
+      description: The name of a schedule.
+      schema: {type: string}
+    app:
+      name: app
+      in: path
+      required: true
+      description: The id of a [[websocket.app]].
+      schema: {type: string}
+    pretty:
+      name: pretty
+      in: query
+      description: Indents the answer, whatever its value.
+      schema: {type: string}
+    limit:
+      name: limit
+      in: query
+      description: The most jobs on a page. It has fewer if they exceed 8 MiB.
+      schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+    cursor:
+      name: cursor
+      in: query
+      description: The next_cursor of the previous page.
+      schema: {type: string}
+    state:
+      name: state
+      in: query
+      description: By default a page has ready jobs, and a deletion or count takes ready and delayed ones.
+      schema: {type: string, enum: [ready, delayed, reserved, failed, completed]}
+    tag:
+      name: tag
+      in: query
+      description: Only jobs with this tag.
+      schema: {type: string, minLength: 1}
+    text:
+      name: text
+      in: query
+      description: Only jobs whose payload contains this.
+      schema: {type: string, minLength: 1}
+    error:
+      name: error
+      in: query
+      description: Only jobs whose reason contains this.
+      schema: {type: string, minLength: 1}
+    before:
+      name: before
+      in: query
+      description: 'Only jobs older than this: seconds, a duration such as 7d, or a past time.'
+      schema: {type: string, minLength: 1}
+  requestBodies:
+    Empty:
+      required: false
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Empty'}
+          example: {}
+  responses:
+    BadRequest:
+      description: A parameter or the body is invalid.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    NotFound:
+      description: There is no such queue, job, schedule or app.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    Conflict:
+      description: This is not possible in the present state. detail says why.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    TooLarge:
+      description: The body, a payload or the data is too large.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    Unprocessable:
+      description: The configuration is invalid, or PHP did not start with it. The old one stays.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    Unavailable:
+      description: Not now. Try again, or try another node.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    OutcomeUnknown:
+      description: The change may be done, may happen later, or may never happen.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    Full:
+      description: The queue is full, or there are too many queues.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    Unauthorized:
+      description: A token is needed, or this one is not known.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    Forbidden:
+      description: The role does not allow this, or Host or Origin is not this machine.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    Problem:
+      description: Any other error.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+  schemas:
+    Attempt:
+      type: object
+      required: [attempt, started_at, ended_at, node, worker, outcome, reason, output]
+      properties:
+        attempt: {type: integer}
+        started_at: {type: string, format: date-time}
+        ended_at: {type: string, format: date-time}
+        node: {type: string}
+        worker: {type: string}
+        outcome: {type: string}
+        reason: {type: string}
+        output: {type: string}
+    Backfilled:
+      type: object
+      required: [schedule, ids]
+      properties:
+        schedule: {type: string}
+        ids:
+          type: array
+          items: {type: string}
+          description: of the jobs, in the order of their slots
+    Build:
+      type: object
+      required: [version, go, php, revision, formats]
+      properties:
+        version: {type: string, description: of pogod}
+        go: {type: string, description: 'version of Go, such as "go1.26.0"'}
+        php: {type: boolean, description: whether it can run PHP}
+        revision:
+          type: string
+          description: of the source, with "-dirty" when it was changed; "" when unknown
+        formats: {$ref: '#/components/schemas/Formats'}
+    Certificate:
+      type: object
+      required: [of, expires_at]
+      properties:
+        of: {type: string, description: '"[web] tls" or "[admin] tls"'}
+        expires_at: {type: string, format: date-time, description: of the one in the file}
+        former_until:
+          type: string
+          format: date-time
+          description: set if the certificate in the file has expired and the node still uses the previous one.
+            It is when the previous one expires.
+    Clock:
+      type: object
+      required: [time, median, ahead_ms, nodes]
+      properties:
+        time:
+          type: [string, 'null']
+          format: date-time
+          description: 'cluster time; null: there is none yet'
+        median:
+          type: [string, 'null']
+          format: date-time
+          description: 'of the voters'' clocks; null: no majority was measured recently'
+        ahead_ms: {type: integer, description: how far time is ahead of the median}
+        nodes:
+          type: array
+          items: {$ref: '#/components/schemas/NodeClock'}
+          description: sorted by id
+    ClockReset:
+      type: object
+      required: [back_ms, time]
+      properties:
+        back_ms: {type: integer, description: how far cluster time was set back}
+        time: {type: string, format: date-time, description: cluster time now}
+    Definitions:
+      type: object
+      required: [hash, own, differ]
+      properties:
+        hash: {type: string, description: in effect in the cluster; "" before there is one}
+        own: {type: string, description: of this node's configuration}
+        differ:
+          type: boolean
+          description: they differ in more than queues that a file only needs
+    Empty:
+      type: object
+      maxProperties: 0
+      description: No options. The body may be left out, but not its Content-Type.
+    Event:
+      type: object
+      additionalProperties: false
+      required: [channels, event, data]
+      properties:
+        channels:
+          type: array
+          maxItems: 100000
+          items: {type: string, maxLength: 256}
+        event: {type: string, maxLength: 200}
+        data: {type: string, description: 'JSON, of at most [websocket] max_event_bytes.'}
+        except: {type: string, description: The id of a socket that does not get it.}
+        base64: {type: boolean, default: false, description: The data is in base64.}
+    FailedJob:
+      type: object
+      required: [id, queue, original_id, payload, reason, failed_at, attempts, output]
+      properties:
+        id: {type: string}
+        queue: {type: string}
+        original_id: {type: string, description: the first of its chain of retries}
+        payload: {type: string}
+        reason: {type: string}
+        failed_at: {type: string, format: date-time}
+        attempts: {type: integer}
+        output: {type: string, description: the end of its last attempt's output}
+    FailedPage:
+      type: object
+      required: [queue, failed, next_cursor]
+      properties:
+        queue: {type: string}
+        failed:
+          type: array
+          items: {$ref: '#/components/schemas/FailedJob'}
+        next_cursor: {type: [string, 'null'], description: 'of the next page; null: there is none'}
+    FailedReason:
+      type: object
+      required: [reason, count, oldest_at, newest_at, newest_id]
+      properties:
+        reason:
+          type: string
+          description: 'the first line of the newest; "": all remaining jobs'
+        count: {type: integer}
+        oldest_at: {type: string, format: date-time}
+        newest_at: {type: string, format: date-time}
+        newest_id: {type: string}
+    FailedReasons:
+      type: object
+      required: [queue, reasons]
+      properties:
+        queue: {type: string}
+        reasons:
+          type: array
+          items: {$ref: '#/components/schemas/FailedReason'}
+          description: the most frequent first
+    Formats:
+      type: object
+      required: [data, log, backup, feature_level]
+      properties:
+        data: {type: integer, description: of the data directory}
+        log: {type: integer, description: of the log's entries}
+        backup: {type: integer}
+        feature_level: {type: integer}
+    Gone:
+      type: object
+      required: [queue, removed]
+      properties:
+        queue: {type: string}
+        removed: {type: boolean}
+    Host:
+      type: object
+      required: [name, processes, ready, started_at, restarts, last_exit, running]
+      properties:
+        name:
+          type: string
+          description: '"worker/NAME", "pool/NAME", "pages", or "web", the HTTP server'
+        processes:
+          type: integer
+          description: 'as configured; 0: the remaining ones are finishing their work'
+        ready: {type: integer, description: processes that are ready for work}
+        started_at:
+          type: [string, 'null']
+          format: date-time
+          description: of the oldest of these; null while there is none
+        restarts:
+          type: integer
+          description: 'since the node started: crashes, and failed starts'
+        last_exit: {type: string, description: how the last of these ended; "" if none has}
+        running:
+          type: array
+          items: {$ref: '#/components/schemas/Process'}
+          description: while they are replaced there are more than processes
+        pid: {type: integer, deprecated: true}
+        state: {type: string, deprecated: true}
+    Hub:
+      type: object
+      required: [listen, connections, channels, messages, slow_closed, pending_bytes, peers, history_bytes, gaps,
+        drops, webhooks_lost]
+      properties:
+        listen: {type: string, description: 'host:port'}
+        connections: {type: integer, description: sockets}
+        channels: {type: integer, description: with a subscriber}
+        messages: {type: integer, description: 'events published here, one for each channel'}
+        slow_closed: {type: integer, description: sockets closed because their client did not read}
+        pending_bytes: {type: integer, description: that wait to be written to sockets}
+        peers: {type: integer, description: hubs of other nodes that are connected}
+        history_bytes: {type: integer, description: of events kept for clients that were away}
+        gaps: {type: integer, description: 'times that a channel was sent pusher:missed'}
+        drops:
+          type: integer
+          description: times that another node could not accept a channel's events at once
+        webhooks_lost:
+          type: integer
+          description: events dropped because the queue did not accept them
+    Job:
+      type: object
+      required: [id, queue, state, payload, pushed_at, attempts, due_at, reserved_at, worker, reserved_by, stopping,
+        ended_at, original_id, payload_bytes, priority, tags, reason, output, history]
+      properties:
+        id: {type: string}
+        queue: {type: string}
+        state: {type: string}
+        payload: {type: string}
+        pushed_at: {type: string, format: date-time}
+        attempts: {type: integer, description: 'so far, including a running one'}
+        due_at: {type: [string, 'null'], format: date-time}
+        reserved_at: {type: [string, 'null'], format: date-time}
+        worker: {type: string, description: that runs it}
+        reserved_by: {type: string, description: the id of that worker's node}
+        stopping: {type: boolean, description: 'it runs, and was asked to stop'}
+        ended_at:
+          type: [string, 'null']
+          format: date-time
+          description: when it failed or was completed
+        original_id: {type: string, description: the first of its chain of retries}
+        payload_bytes: {type: integer, description: a completed job may have kept fewer}
+        priority: {type: integer}
+        tags:
+          type: array
+          items: {type: string}
+        expires_at: {type: [string, 'null'], format: date-time}
+        max_attempts: {type: [integer, 'null']}
+        max_crashes: {type: [integer, 'null']}
+        backoff:
+          type: array
+          items: {type: number}
+          description: seconds
+        timeout: {type: number, description: seconds}
+        unique_key: {type: string}
+        unique_for: {type: number, description: seconds}
+        at_most_once: {type: boolean}
+        reason: {type: string, description: 'why it failed, or why an attempt last went wrong'}
+        output: {type: string, description: the end of what its last attempt printed}
+        history:
+          type: array
+          items: {$ref: '#/components/schemas/Attempt'}
+    JobPage:
+      type: object
+      required: [queue, state, jobs, next_cursor]
+      properties:
+        queue: {type: string}
+        state: {type: string}
+        jobs:
+          type: array
+          items: {$ref: '#/components/schemas/Job'}
+        next_cursor: {type: [string, 'null'], description: 'of the next page; null: there is none'}
+    JobTimes:
+      type: object
+      required: [worker, wait, run]
+      properties:
+        worker: {type: string}
+        wait:
+          $ref: '#/components/schemas/Times'
+          description: from the push to the first attempt, the job's delay included
+        run: {$ref: '#/components/schemas/Times', description: of every attempt}
+    Left:
+      type: object
+      required: [left]
+      properties:
+        left:
+          type: string
+          description: the id that was asked for; "" for the node that answers
+    Member:
+      type: object
+      required: [id, name, address, voter, worker, leader, self, up, last_heard_at, applied_index, lag, round_trip_ms]
+      properties:
+        id: {type: string}
+        name: {type: string, description: what people call it; "" when it is not known}
+        address:
+          type: string
+          description: host:port of its cluster port; "" on a node without one
+        voter: {type: boolean}
+        worker: {type: boolean, description: 'it joined as one, and never votes'}
+        leader: {type: boolean}
+        self: {type: boolean, description: it is the node that answers}
+        up:
+          type: boolean
+          description: the connection to it is up, or it is the node that answers
+        last_heard_at:
+          type: [string, 'null']
+          format: date-time
+          description: 'null: never, or the node that answers'
+        applied_index: {type: integer, description: last index that it has reported as applied}
+        lag:
+          type: integer
+          description: entries behind the commit index, as far as this node knows
+        round_trip_ms:
+          type: number
+          description: 'of the connection, in milliseconds; 0: not measured'
+    Members:
+      type: object
+      required: [members]
+      properties:
+        members:
+          type: array
+          items: {$ref: '#/components/schemas/Member'}
+          description: sorted by id
+    NextSlots:
+      type: object
+      required: [schedule, next]
+      properties:
+        schedule: {type: string}
+        next:
+          type: array
+          items: {type: string, format: date-time}
+          description: in the schedule's zone; fewer than asked for when there are no more
+    Node:
+      type: object
+      required: [id, name, role, mode, version, started_at, pid, data_dir, restart_for, certificate_expires_at,
+        certificates]
+      properties:
+        id: {type: string, description: stable; not an address}
+        name: {type: string, description: 'what people call it, [node] name'}
+        role:
+          type: string
+          description: '"leader", "follower", "candidate", "migrating", "rebuilding" or "waiting"'
+        mode: {type: string, description: '"development" or "production"'}
+        version: {type: string, description: of pogod}
+        started_at: {type: string, format: date-time, description: of this process}
+        pid: {type: integer}
+        data_dir: {type: string, description: absolute path}
+        restart_for:
+          type: array
+          items: {type: string}
+          description: lists the keys, such as "[web] listen", that the last reload found changed but that take
+            effect only at the next start.
+        certificate_expires_at:
+          type: [string, 'null']
+          format: date-time
+          description: 'when the node''s cluster certificate expires, unless it is renewed first. null: a single
+            node.'
+        certificates:
+          type: array
+          items: {$ref: '#/components/schemas/Certificate'}
+          description: those that an operator renews.
+    NodeClock:
+      type: object
+      required: [node, self, voter, offset_ms, error_ms, age_ms]
+      properties:
+        node: {type: string}
+        self: {type: boolean, description: it is the node that answers}
+        voter: {type: boolean, description: only the clocks of voters count}
+        offset_ms:
+          type: [number, 'null']
+          description: 'from the median, above 0: ahead; null: not known'
+        error_ms:
+          type: number
+          description: the largest error of offset_ms, in either direction
+        age_ms:
+          type: [integer, 'null']
+          description: 'since it was measured; null: no recent measurement'
+    PHP:
+      type: object
+      required: [hosts, version]
+      properties:
+        hosts:
+          type: array
+          items: {$ref: '#/components/schemas/Host'}
+        version:
+          type: string
+          description: '"8.4.16"; "" in a node built without PHP, or before a host is up'
+        reload_error: {type: string, description: 'why the last reload has failed, with what PHP said'}
+    Paused:
+      type: object
+      required: [queue, paused]
+      properties:
+        queue: {type: string}
+        paused: {type: boolean}
+    Pool:
+      type: object
+      required: [name, script, processes, waiting, running, queued, done, failed, timed_out, cancelled, wait_ms,
+        run_ms, restarts, last_error, last_error_at]
+      properties:
+        name: {type: string}
+        script:
+          type: string
+          description: absolute path; "" when its processes come from outside
+        processes: {type: integer, description: as configured}
+        waiting: {type: integer, description: processes that wait for a task}
+        running: {type: integer, description: tasks that run}
+        queued: {type: integer, description: tasks that wait for a process}
+        done: {type: integer, description: tasks whose envelope says ok}
+        failed:
+          type: integer
+          description: the envelope is not ok, the worker failed, or the pool was full
+        timed_out: {type: integer, description: 'past the caller''s time-out, or max_wait'}
+        cancelled: {type: integer, description: not awaited when their script ended}
+        wait_ms: {type: number, description: 'for a process, on average, in milliseconds'}
+        run_ms: {type: number, description: 'in a process, on average, in milliseconds'}
+        restarts: {type: integer, description: of its script}
+        last_error: {type: string, description: why the script last ended; "" if it never failed}
+        last_error_at:
+          type: [string, 'null']
+          format: date-time
+          description: null if it never failed
+        threads: {type: integer, deprecated: true}
+        host: {type: string, deprecated: true}
+    Problem:
+      type: object
+      description: An error, as in RFC 9457.
+      required: [type, title, status, detail]
+      properties:
+        type: {const: 'about:blank'}
+        title: {type: string}
+        status: {type: integer}
+        detail: {type: string, description: 'What happened, and what to do.'}
+        code:
+          type: integer
+          description: The result code of the PHP function; -1 for an invalid argument. Absent if the request was
+            refused before that.
+        message: {type: string, description: The message of the PHP function.}
+        outcome:
+          type: string
+          enum: [nothing, unknown, partial]
+          description: 'What has become of a change that the role app may ask for. unknown: it may be done, now
+            or later. partial: count jobs were deleted.'
+        count: {type: integer, description: How many jobs were changed before the error.}
+        index: {type: integer, description: 'The payload that was refused, from 0.'}
+        ready: {const: false, description: Only from /readyz.}
+        reason: {type: string, description: Only from /readyz.}
+    Process:
+      type: object
+      required: [pid, state]
+      properties:
+        pid: {type: integer, description: 0 before there is one}
+        state: {type: string, description: '"starting", "ready" or "draining"'}
+    Published:
+      type: object
+      required: [app, channels]
+      properties:
+        app: {type: string}
+        channels: {type: integer, description: how many were named}
+    Push:
+      type: object
+      allOf:
+        - {$ref: '#/components/schemas/PushOptions'}
+      unevaluatedProperties: false
+      required: [payload]
+      properties:
+        payload: {type: string, description: UTF-8. It is delivered as it is.}
+        base64: {type: boolean, default: false, description: The payload is in base64.}
+    PushMany:
+      type: object
+      allOf:
+        - {$ref: '#/components/schemas/PushOptions'}
+      unevaluatedProperties: false
+      required: [payloads]
+      properties:
+        payloads:
+          type: array
+          maxItems: 1000
+          items: {type: string}
+          description: At most 15 MiB together.
+        base64: {type: boolean, default: false, description: The payloads are in base64.}
+    PushOptions:
+      type: object
+      description: Times are seconds. What is left out comes from the queue.
+      properties:
+        delay:
+          type: number
+          minimum: 0
+          maximum: 315360000
+          description: Until the job is ready.
+        priority:
+          type: integer
+          minimum: 0
+          maximum: 9
+          description: Higher ones are delivered first.
+        max_attempts:
+          type: integer
+          minimum: 0
+          maximum: 1000000
+          description: Attempts until the job has failed.
+        max_crashes:
+          type: integer
+          minimum: 0
+          maximum: 1000000
+          description: Crashes until the job has failed.
+        backoff:
+          description: The wait before each further attempt.
+          oneOf:
+            - {type: number, minimum: 0, maximum: 315360000}
+            - type: array
+              maxItems: 100
+              items: {type: number, minimum: 0, maximum: 315360000}
+        timeout:
+          type: number
+          minimum: 0.001
+          maximum: 315360000
+          description: Of one attempt.
+        expires:
+          type: number
+          minimum: 0.001
+          maximum: 315360000
+          description: From the push. It must be longer than delay.
+        unique_key:
+          type: string
+          minLength: 1
+          maxLength: 256
+          description: Nothing is pushed while another job has this key. Not for several jobs.
+        unique_for:
+          type: number
+          minimum: 0.001
+          maximum: 315360000
+          description: How long unique_key holds.
+        idempotency_key:
+          type: string
+          minLength: 1
+          maxLength: 256
+          description: A push that is repeated with this key pushes nothing, and gets the first answer's ids.
+        tags:
+          type: array
+          maxItems: 16
+          items: {type: string, minLength: 1, maxLength: 128}
+    Pushed:
+      type: object
+      required: [queue, id]
+      properties:
+        queue: {type: string}
+        id: {type: string, description: of the new job}
+        duplicate: {type: boolean, description: 'nothing was pushed: that job had the key already'}
+    PushedMany:
+      type: object
+      required: [queue, ids]
+      properties:
+        queue: {type: string}
+        ids:
+          type: array
+          items: {type: string}
+          description: in the order of the payloads
+        duplicate:
+          type: boolean
+          description: 'nothing was pushed: those jobs had the key already'
+    Queue:
+      type: object
+      required: [queue, ready, pending, delayed, reserved, failed, enqueued, reserved_total, acked, released, failed_total,
+        dropped_full, dropped_payload_too_large, dropped_shutdown, backend_errors, max_payload_bytes, oldest_pending_at,
+        paused, deleted, purged, retried, trimmed, completed, expired, duplicates, idempotency_keys]
+      properties:
+        queue: {type: string}
+        ready: {type: boolean, description: the node is ready and the queue declared}
+        pending: {type: integer, description: ready jobs}
+        delayed: {type: integer, description: jobs that are not due yet}
+        reserved: {type: integer, description: jobs in an attempt}
+        failed: {type: integer}
+        enqueued: {type: integer, description: jobs accepted}
+        reserved_total: {type: integer, description: deliveries}
+        acked: {type: integer}
+        released: {type: integer}
+        failed_total: {type: integer}
+        dropped_full: {type: integer, description: pushes answered 0}
+        dropped_payload_too_large: {type: integer, description: pushes answered 3}
+        dropped_shutdown: {type: integer, description: pushes answered 4}
+        backend_errors: {type: integer, description: calls answered 5 because of the node}
+        max_payload_bytes: {type: integer, description: 'bytes; 0: no limit of the queue''s own'}
+        oldest_pending_at:
+          type: [string, 'null']
+          format: date-time
+          description: 'null: none is ready'
+        paused: {type: boolean, description: no job is delivered; pushes are accepted}
+        deleted: {type: integer, description: jobs deleted while they waited or ran}
+        purged: {type: integer, description: failed jobs deleted}
+        retried: {type: integer, description: failed jobs that were enqueued again}
+        trimmed: {type: integer, description: deleted for max_failed or retain_failed}
+        completed: {type: integer, description: jobs that are kept after they ran}
+        expired: {type: integer, description: 'of failed_total, those that expired'}
+        duplicates: {type: integer, description: pushes whose key an earlier job had}
+        idempotency_keys: {type: integer, description: that are kept}
+        suspects: {type: integer, deprecated: true}
+    QueueList:
+      type: object
+      required: [queues, ready]
+      properties:
+        queues:
+          type: array
+          items: {$ref: '#/components/schemas/Queue'}
+          description: sorted by name, unless the request asks for another order
+        ready: {type: boolean, description: whether the node is ready}
+    Raft:
+      type: object
+      required: [state, leader, term, commit_index, applied_index, committed_index, members, feature_level, known_level]
+      properties:
+        state:
+          type: string
+          description: '"Leader", "Follower", "Candidate" or "Shutdown"'
+        leader: {type: string, description: the leader's id; "" when none is known}
+        term: {type: integer}
+        commit_index: {type: integer, description: last index on a quorum}
+        applied_index:
+          type: integer
+          description: last index applied, perhaps in an open transaction
+        committed_index: {type: integer, description: 'last index that the data file holds, fsynced'}
+        members:
+          type: array
+          items: {$ref: '#/components/schemas/Member'}
+          description: sorted by id
+        feature_level:
+          type: integer
+          description: 'of the cluster: newer commands wait until all members know them'
+        known_level: {type: integer, description: of this node's pogod}
+    Read:
+      type: object
+      required: [node, consistent, applied_index, age_ms]
+      properties:
+        node: {type: string, description: id of the node whose state it is}
+        consistent:
+          type: boolean
+          description: it has every change that any node confirmed before the request
+        applied_index: {type: integer, description: last index of the log that it has}
+        age_ms:
+          type: [integer, 'null']
+          description: 'milliseconds since a leader confirmed it; null: none has yet'
+    Ready:
+      type: object
+      required: [ready]
+      properties:
+        ready: {const: true}
+        notes:
+          type: array
+          items: {type: string}
+          description: what is wrong although the node serves
+    Reconfigured:
+      type: object
+      required: [applied, restart, notes]
+      properties:
+        applied:
+          type: array
+          items: {type: string}
+          description: changed keys and tables now in effect, such as "[web] processes"
+        restart:
+          type: array
+          items: {type: string}
+          description: changed keys that take effect at the node's next start
+        notes:
+          type: array
+          items: {type: string}
+          description: what has no effect, or none on this node
+    Reloaded:
+      type: object
+      required: [reloaded]
+      properties:
+        reloaded: {type: boolean, description: 'true'}
+    Removed:
+      type: object
+      required: [queue, count]
+      properties:
+        queue: {type: string}
+        count: {type: integer, description: 'jobs that were removed, or would be'}
+        stopping: {type: boolean, description: 'the one job runs, and was asked to stop'}
+    Retry:
+      type: object
+      additionalProperties: false
+      description: A filter. An empty one matches all failed jobs.
+      properties:
+        tag: {type: string, minLength: 1}
+        text: {type: string, minLength: 1, description: A part of the payload.}
+        error: {type: string, description: A part of the reason.}
+        before: {type: [number, string], description: As the parameter before.}
+    Run:
+      type: object
+      required: [slot, job, outcome, started_at, ended_at, duration_ms]
+      properties:
+        slot:
+          type: [string, 'null']
+          format: date-time
+          description: 'null: the history does not have the job'
+        job: {type: string}
+        outcome: {type: string, description: 'waiting, running, ok, failed, stopped or deleted'}
+        started_at:
+          type: [string, 'null']
+          format: date-time
+          description: of its last attempt
+        ended_at: {type: [string, 'null'], format: date-time}
+        duration_ms: {type: integer}
+    RunDetail:
+      type: object
+      required: [slot, job, outcome, started_at, ended_at, duration_ms, node, attempts, exit_code, reason, output,
+        cut_off]
+      properties:
+        slot:
+          type: [string, 'null']
+          format: date-time
+          description: 'null: the history does not have the job'
+        job: {type: string}
+        outcome: {type: string, description: 'waiting, running, ok, failed, stopped or deleted'}
+        started_at:
+          type: [string, 'null']
+          format: date-time
+          description: of its last attempt
+        ended_at: {type: [string, 'null'], format: date-time}
+        duration_ms: {type: integer}
+        node: {type: string, description: its id}
+        attempts: {type: integer}
+        exit_code:
+          type: [integer, 'null']
+          description: 'null: it did not exit, or is a job of a worker''s queue'
+        reason: {type: string, description: why the last failed attempt failed}
+        output: {type: string, description: the end of what its last attempt printed}
+        cut_off:
+          type: string
+          description: 'the stop, lost node, crash or time-out that ended an attempt; "": none did'
+    Schedule:
+      type: object
+      required: [name, cron, every, at, timezone, queue, paused, next_at, refused, fired, missed, last_slot, last_fired_at,
+        last_job, late_ms, last_missed_at, missed_reason, id, jitter_ms, skipped, failed, failing_since, last_run,
+        uncomputable]
+      properties:
+        name: {type: string}
+        cron: {type: string, description: 'only one of cron, every and at is set'}
+        every: {type: string, description: such as "15m0s"}
+        at: {type: string}
+        timezone: {type: string}
+        queue: {type: string, description: that its jobs are pushed to}
+        paused: {type: boolean}
+        next_at:
+          type: [string, 'null']
+          format: date-time
+          description: 'the next slot; null: there is none, or it is paused'
+        refused:
+          type: string
+          description: 'why the job of next_at was not pushed; "": it was not tried'
+        fired: {type: integer, description: slots whose job was pushed}
+        missed: {type: integer, description: slots that had none}
+        last_slot:
+          type: [string, 'null']
+          format: date-time
+          description: 'whose job was pushed last; null: none was'
+        last_fired_at: {type: [string, 'null'], format: date-time, description: when it was}
+        last_job: {type: string, description: 'its id; "": none was'}
+        late_ms: {type: integer, description: 'how long after the slot, in milliseconds'}
+        last_missed_at:
+          type: [string, 'null']
+          format: date-time
+          description: 'the slot, or the first of several; null: none was'
+        missed_reason: {type: string}
+        id: {type: string}
+        jitter_ms: {type: integer, description: how long after each slot its job is due}
+        skipped: {type: integer, description: 'slots without a job, for overlap or a unique key'}
+        failed: {type: integer, description: runs}
+        failing_since:
+          type: [string, 'null']
+          format: date-time
+          description: 'null: no run has failed since the last success'
+        last_run:
+          oneOf:
+            - {$ref: '#/components/schemas/Run'}
+            - {type: 'null'}
+          description: 'the last finished run; null: none'
+        uncomputable:
+          type: string
+          description: 'why this node cannot compute its slots; "": it can'
+    ScheduleHistory:
+      type: object
+      required: [schedule, runs]
+      properties:
+        schedule: {type: string}
+        runs:
+          type: array
+          items: {$ref: '#/components/schemas/RunDetail'}
+          description: the newest first
+    ScheduleList:
+      type: object
+      required: [schedules]
+      properties:
+        schedules:
+          type: array
+          items: {$ref: '#/components/schemas/Schedule'}
+          description: sorted by name
+    SchedulePaused:
+      type: object
+      required: [schedule, paused]
+      properties:
+        schedule: {type: string}
+        paused: {type: boolean}
+    ScheduleRun:
+      type: object
+      required: [schedule, id]
+      properties:
+        schedule: {type: string}
+        id: {type: string, description: of the job that was pushed}
+    Scrub:
+      type: object
+      required: [running, runs, bytes, last_end_at]
+      properties:
+        running: {type: boolean}
+        runs: {type: integer, description: completed since the node started}
+        bytes: {type: integer, description: 'read, since the node started'}
+        last_end_at:
+          type: [string, 'null']
+          format: date-time
+          description: 'null: no run has completed'
+    Status:
+      type: object
+      required: [read, node, notes, raft, clock, queues, unserved, definitions, workers, times, pools, schedules,
+        hub, web, php, storage, build]
+      properties:
+        read: {$ref: '#/components/schemas/Read'}
+        node: {$ref: '#/components/schemas/Node'}
+        notes:
+          type: array
+          items: {type: string}
+          description: 'for people: what is wrong with a node that still serves'
+        raft: {$ref: '#/components/schemas/Raft'}
+        clock: {$ref: '#/components/schemas/Clock'}
+        queues:
+          type: array
+          items: {$ref: '#/components/schemas/Queue'}
+          description: sorted by name
+        unserved:
+          type: array
+          items: {type: string}
+          description: the queues with ready jobs that no worker takes, sorted
+        definitions: {$ref: '#/components/schemas/Definitions', description: of the queues}
+        workers:
+          type: array
+          items: {$ref: '#/components/schemas/Worker'}
+          description: in the order of the configuration
+        times:
+          type: array
+          items: {$ref: '#/components/schemas/JobTimes'}
+          description: of the jobs that ran on this node, sorted by worker
+        pools:
+          type: array
+          items: {$ref: '#/components/schemas/Pool'}
+          description: in the order of the configuration
+        schedules:
+          type: array
+          items: {$ref: '#/components/schemas/Schedule'}
+          description: sorted by name
+        hub:
+          oneOf:
+            - {$ref: '#/components/schemas/Hub'}
+            - {type: 'null'}
+          description: 'null: no [[websocket.app]] is configured'
+        web: {$ref: '#/components/schemas/Web'}
+        php: {$ref: '#/components/schemas/PHP'}
+        storage: {$ref: '#/components/schemas/Storage'}
+        build: {$ref: '#/components/schemas/Build'}
+    Storage:
+      type: object
+      required: [file_bytes, free_bytes_in_file, log_first_index, log_last_index, log_bytes, snapshot_index, disk_free_bytes,
+        min_free_bytes, low_space, syncs, streams, streams_sent, streams_received, scrub]
+      properties:
+        file_bytes: {type: integer, description: size of the data file}
+        free_bytes_in_file: {type: integer, description: 'of these, pages that are free for reuse'}
+        log_first_index: {type: integer, description: '0: the log is empty'}
+        log_last_index: {type: integer}
+        log_bytes: {type: integer, description: size of the log's files}
+        snapshot_index: {type: integer, description: '0: there is none'}
+        disk_free_bytes:
+          type: integer
+          description: free for this user in data_dir, at most a second ago
+        min_free_bytes: {type: integer, description: '[node] min_free_bytes; 0: no minimum'}
+        low_space:
+          type: boolean
+          description: 'less than that is free: as leader it refuses pushes'
+        syncs: {$ref: '#/components/schemas/Syncs'}
+        failure:
+          type: string
+          description: 'the disk''s error: the node waits until it can write again'
+        damage: {type: string, description: why the node is fetching another node's data file}
+        streams:
+          type: array
+          items: {$ref: '#/components/schemas/Stream'}
+          description: data files that are being sent or received
+        streams_sent: {type: integer, description: completed since the node started}
+        streams_received: {type: integer}
+        scrub: {$ref: '#/components/schemas/Scrub'}
+        state_hash: {type: string, description: 'SHA-256 of the replicated state, hexadecimal'}
+        state_hash_index: {type: integer, description: last index that is in it}
+    Stream:
+      type: object
+      required: [node, sending, bytes, total, since]
+      properties:
+        node: {type: string, description: the other one; "" when it is not known}
+        sending: {type: boolean, description: else this node receives it}
+        bytes: {type: integer, description: so far}
+        total: {type: integer, description: '0: not known yet'}
+        since: {type: string, format: date-time}
+    Syncs:
+      type: object
+      required: [slow, recent, median_ms, longest_ms, count, total_seconds, buckets]
+      properties:
+        slow:
+          type: boolean
+          description: the median reached 100 ms, and is not yet below 50
+        recent:
+          type: integer
+          description: how many of the last 16 syncs were in the last 30 s
+        median_ms: {type: number, description: 'the median of those, in milliseconds'}
+        longest_ms: {type: number, description: the longest of those}
+        count: {type: integer, description: since the node started}
+        total_seconds: {type: number, description: that all of them took}
+        buckets:
+          type: array
+          items: {$ref: '#/components/schemas/TimeBucket'}
+          description: a cumulative histogram of all of them
+    TimeBucket:
+      type: object
+      required: [seconds, count]
+      properties:
+        seconds: {type: number}
+        count: {type: integer}
+    Times:
+      type: object
+      required: [count, total_seconds, buckets]
+      properties:
+        count: {type: integer}
+        total_seconds: {type: number}
+        buckets:
+          type: array
+          items: {$ref: '#/components/schemas/TimeBucket'}
+    Token:
+      type: object
+      required: [token, expires_at]
+      properties:
+        token: {type: string, description: 'lets one node join, once'}
+        expires_at: {type: string, format: date-time}
+    Transferred:
+      type: object
+      required: [leader]
+      properties:
+        leader: {type: string, description: the id of the node that leads now}
+    Web:
+      type: object
+      required: [mode, script, processes, ready, busy, waiting, requests, restarts, crashes, failed_starts, last_error,
+        last_error_at]
+      properties:
+        mode:
+          type: string
+          description: '"classic" or "worker"; "" in a node built without PHP'
+        script: {type: string, description: absolute path of the worker; "" in classic mode}
+        processes: {type: integer, description: as configured}
+        ready:
+          type: integer
+          description: 'processes that can answer: their worker, if any, has started'
+        busy: {type: integer, description: processes that answer a request}
+        waiting: {type: integer, description: requests that wait for a process}
+        requests: {type: integer, description: that PHP answers or has answered}
+        restarts: {type: integer, description: 'of the worker, which ended by itself or by exit'}
+        crashes:
+          type: integer
+          description: exits of the worker by a fatal error, or with a status
+        failed_starts: {type: integer, description: exits of the worker before it asked for a request}
+        last_error: {type: string, description: why it did not start; "" if it always did}
+        last_error_at:
+          type: [string, 'null']
+          format: date-time
+          description: null if it always did
+        threads: {type: integer, deprecated: true}
+    Worker:
+      type: object
+      required: [name, script, queues, processes, waiting, running, restarts, last_error, last_error_at, stalled]
+      properties:
+        name: {type: string}
+        script: {type: string, description: absolute path}
+        queues:
+          type: array
+          items: {type: string}
+          description: the most urgent first
+        processes: {type: integer, description: as configured}
+        waiting: {type: integer, description: processes that wait for a job}
+        running: {type: integer, description: processes in an attempt}
+        restarts: {type: integer, description: 'of its script, since the node started'}
+        last_error: {type: string, description: why the script last ended; "" if it never failed}
+        last_error_at:
+          type: [string, 'null']
+          format: date-time
+          description: null if it never failed
+        stalled: {type: boolean, description: its script has not asked for a job for 10 s}
+        threads: {type: integer, deprecated: true}
+        host: {type: string, deprecated: true}

@@ -1,0 +1,115 @@
+package admin
+
+import (
+	"context"
+	"io"
+	"log/slog"
+	"net"
+	"strings"
+	"testing"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/internal/pinned"
+	"pogod/queue"
+	"pogod/raftfsm/leader"
+)
+
+// complete is a node that answers every route. Its documents have a value in every field, or in none.
+type complete struct {
+	*queued
+	joinable
+	full bool
+}
+
+func sample[T any](c *complete) (v T) {
+	if c.full {
+		pinned.Fill(&v)
+	}
+	return v
+}
+
+func (c *complete) Notes() []string { return sample[[]string](c) }
+func (c *complete) Clock() Clock    { return sample[Clock](c) }
+
+func (c *complete) Status(context.Context, StatusOptions) (*Status, error) {
+	return new(sample[Status](c)), nil
+}
+
+func (c *complete) Backup() (io.ReadCloser, int64, error) {
+	return io.NopCloser(strings.NewReader("x")), 1, nil
+}
+
+func (c *complete) Job(context.Context, string, string) (*queue.Job, error) {
+	return new(sample[queue.Job](c)), c.err
+}
+
+func (c *complete) PushMany(_ context.Context, _ string, all [][]byte, _ queue.PushOptions) (queue.Pushed, error) {
+	return queue.Pushed{Count: len(all), Duplicate: c.full}, c.did("push many")
+}
+
+func (c *complete) QueuesAsConfigured(context.Context, string) ([]Queue, error) {
+	return sample[[]Queue](c), c.err
+}
+
+func (c *complete) Reconfigure(context.Context, bool) (Reconfigured, error) {
+	return sample[Reconfigured](c), c.did("reconfigure")
+}
+
+func (c *complete) NextSlots(context.Context, string, int) ([]time.Time, error) {
+	return sample[[]time.Time](c), c.err
+}
+
+func (c *complete) Backfill(context.Context, string, time.Time, time.Time) ([]command.JobID, error) {
+	return sample[[]command.JobID](c), c.did("backfill")
+}
+
+func (c *complete) RunSchedule(context.Context, string) (command.JobID, error) {
+	return command.JobID{}, c.did("run")
+}
+
+func (c *complete) History(context.Context, string) ([]RunDetail, error) {
+	return sample[[]RunDetail](c), c.err
+}
+
+func (c *complete) ResetClock(context.Context) (leader.Reset, error) {
+	return leader.Reset{}, c.did("reset")
+}
+
+func (c *complete) Publish(Event) (int, error)                { return 8, c.did("publish") }
+func (c *complete) Reload(context.Context) error              { return c.did("reload") }
+func (c *complete) Members(context.Context) ([]Member, error) { return sample[[]Member](c), nil }
+func (c *complete) Schedules(context.Context) ([]Schedule, error) {
+	return sample[[]Schedule](c), c.err
+}
+func (c *complete) PauseSchedule(context.Context, string) error  { return c.did("pause schedule") }
+func (c *complete) ResumeSchedule(context.Context, string) error { return c.did("resume schedule") }
+
+func newComplete(full bool, err error) *complete {
+	return &complete{queued: &queued{fake: &fake{}, err: err}, full: full}
+}
+
+// serveComplete serves c to a bearer of each role, and returns the headers of a request by role. The zero role has no
+// token.
+func serveComplete(t *testing.T, c *complete, log io.Writer) (*Server, map[Role]string) {
+	t.Helper()
+	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := New(ln, c, c, c, slog.New(slog.NewTextHandler(log, nil)))
+
+	var access Access
+	headers := map[Role]string{0: asJSON}
+	for _, name := range roleNames[1:] {
+		token, hash := NewToken()
+		b, err := NewBearer(name, name, hash)
+		if err != nil {
+			t.Fatal(err)
+		}
+		access.Bearers, headers[b.Role] = append(access.Bearers, b), asJSON+"Authorization: Bearer "+token+"\r\n"
+	}
+	s.SetAccess(access)
+	start(t, s)
+	return s, headers
+}
