@@ -28,7 +28,8 @@
 //	                               another member
 //	POST /api/v1/config/reload     a Reconfigured; 422 when the configuration is wrong
 //
-//	GET    /api/v1/queues                           {"queues":[...]}, each as in the status
+//	GET    /api/v1/queues                           {"queues":[...]}, each as in the status;
+//	                                                ?order=configured and ?queue= as pogo_queue_status
 //	GET    /api/v1/queues/{queue}                   one of them
 //	DELETE /api/v1/queues/{queue}                   removes one without jobs that no configuration
 //	                                                declares; {"queue":"...","removed":true}
@@ -37,6 +38,7 @@
 //	                                                ?tag=, ?text=, ?error= and ?before= filter
 //	POST   /api/v1/queues/{queue}/jobs              {"payload":"...","delay":seconds} is pushed, with the
 //	                                                options that PHP has; {"queue":"...","id":"..."}
+//	POST   /api/v1/queues/{queue}/jobs/batch        {"payloads":["..."]} in one commit; a PushedMany
 //	DELETE /api/v1/queues/{queue}/jobs              deletes all waiting jobs, or those that match, as
 //	                                                for a page; {"queue":"...","count":3}
 //	GET    /api/v1/queues/{queue}/jobs/count        counts what DELETE would delete; same answer
@@ -56,6 +58,8 @@
 //	                                                a Retry; {"queue":"...","count":3}
 //	POST   /api/v1/queues/{queue}/failed/{id}/retry retries one as a new job; {"queue":"...","id":"..."}
 //	DELETE /api/v1/queues/{queue}/failed/{id}       deletes one; {"queue":"...","count":1}
+//
+//	POST   /api/v1/apps/{app}/events                {"channels":["..."],"event":"...","data":"..."}; Published
 //
 //	GET    /api/v1/schedules                        {"schedules":[...]}, each a Schedule
 //	GET    /api/v1/schedules/{schedule}/next        {"schedule":"...","next":[...]}; ?limit= 1 to
@@ -78,17 +82,19 @@
 // /api/v1/php/ on one without PHP.
 //
 // The package declares what it needs of the node: Source, Service and Cluster. routes.go has
-// a row for each method and path.
+// a row for each method and path, with its roles. docs/reference/openapi.yaml describes each of them.
 //
 // # Who may ask
 //
-// On a unix socket the file's mode decides who can connect, and they may do everything. Over TCP
-// every path except health and readiness requires a token with a role (access.go): "read" to read,
-// "operate" to change something, and "admin" for a POST below /api/v1/cluster/. If no token is
+// On a unix socket the file's mode decides who can connect. On the admin socket they may do
+// everything, and on the node's socket (AppSocket) they have the role "app". Over TCP
+// every path except health and readiness requires a token with a role (roles.go): "app" for what the
+// PHP functions do, "read" to read, "operate" for both and to change something, and "admin" for a
+// POST below /api/v1/cluster/. If no token is
 // configured, everybody sees health, status and metrics. With Access.Open, clients on the same
 // machine may then do everything. After ten wrong tokens within a minute from one address, the
 // answers to further wrong ones are delayed. A right token never waits. Every request for a change
-// is logged.
+// is logged; the pushes and events of "app" only for debugging.
 //
 // Any web page can make a browser send a request to loopback. By rebinding its name to 127.0.0.1,
 // it could also read the answer. So a listener on loopback answers 403 to every request whose Host
@@ -100,7 +106,7 @@
 //
 // Reading a request may take 10 s, writing an answer 10 s, a Status 5 s, and a reload or change 2
 // min. A connection may be idle for 60 s. Headers may have 8 KiB, a body 4 KiB, the body of a push
-// 16 MiB plus 4 KiB, and all long bodies together 64 MiB. There may be 256 connections, 128 of them
+// or an event 24 MiB, and all long bodies together 64 MiB. There may be 256 connections, 128 of them
 // from one address. Beyond these limits a request is refused or its connection is closed; nothing
 // waits in a queue. A request with both Content-Length and Transfer-Encoding is refused.
 //

@@ -10,7 +10,9 @@ import (
 )
 
 // notKeys are variables that other parts of pogod read.
-var notKeys = []string{"POGOD_SOCKET", "POGOD_URL", "POGOD_ADMIN", "POGOD_ADMIN_CA", "POGOD_TOKEN", "POGOD_TOKEN_FILE"}
+var notKeys = []string{
+	"POGOD_SOCKET", "POGOD_URL", "POGOD_ADMIN", "POGOD_ADMIN_CA", "POGOD_TOKEN", "POGOD_TOKEN_FILE",
+}
 
 // misspelt refuses an environment variable whose name is almost that of a key, because it was meant
 // to change something. It adds a note for one that names a key without a variable. It ignores all

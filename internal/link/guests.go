@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"encoding/binary"
 	"fmt"
+	"os"
 	"sync/atomic"
 	"time"
 
@@ -24,13 +25,18 @@ const (
 
 // guests counts what guests use. Each channel holds one value for each use.
 type guests struct {
+	is func(*unix.Ucred) bool
+
 	served, refused, long chan struct{}
 
 	warned atomic.Pointer[time.Time] // nil: never
 }
 
 func newGuests(most int) *guests {
+	owner := os.Getuid()
 	return &guests{
+		is: func(cred *unix.Ucred) bool { return int(cred.Uid) != owner && cred.Uid != 0 },
+
 		served: make(chan struct{}, most), refused: make(chan struct{}, maxRefused),
 		long: make(chan struct{}, maxLongFrames),
 	}
@@ -51,7 +57,8 @@ func (s *Server) enter(c *Conn, cred *unix.Ucred) (leave func(), refusal error) 
 	case !c.Peer.Guest:
 		return func() {}, nil
 	case s.cfg.Group == Nobody:
-		refusal = fmt.Errorf("process %d runs as user %d, the node as %d: set [node] group", cred.Pid, cred.Uid, s.owner)
+		refusal = fmt.Errorf("process %d runs as user %d, the node as %d: set [node] group",
+			cred.Pid, cred.Uid, os.Getuid())
 	case take(s.guests.served):
 		return func() { <-s.guests.served }, nil
 	default:

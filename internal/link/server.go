@@ -97,7 +97,6 @@ type Server struct {
 	log *slog.Logger
 	ln  *net.UnixListener
 
-	owner  int // the id of the node's user
 	guests *guests
 
 	mu    sync.Mutex // guards conns and end
@@ -120,18 +119,16 @@ func Listen(path string, h Handler, log *slog.Logger) (*Server, error) {
 
 // Listen makes the socket, as Open does, and serves it until Close.
 func (cfg Config) Listen(h Handler, log *slog.Logger) (*Server, error) {
-	return cfg.listen(h, log, os.Getuid(), guestLimit())
+	return cfg.listen(h, log, newGuests(guestLimit()))
 }
 
-func (cfg Config) listen(h Handler, log *slog.Logger, owner, mostGuests int) (*Server, error) {
+func (cfg Config) listen(h Handler, log *slog.Logger, g *guests) (*Server, error) {
 	ln, err := Open(cfg.Path, cfg.Group)
 	if err != nil {
 		return nil, fmt.Errorf("[node] socket: %w", err)
 	}
 
-	s := &Server{
-		cfg: cfg, h: h, log: log, ln: ln, owner: owner, guests: newGuests(mostGuests), conns: map[*Conn]struct{}{},
-	}
+	s := &Server{cfg: cfg, h: h, log: log, ln: ln, guests: g, conns: map[*Conn]struct{}{}}
 	s.wg.Go(s.accept) // ended by Close, which closes the listener
 	return s, nil
 }
@@ -247,7 +244,7 @@ func (s *Server) begin(nc *net.UnixConn) {
 		_ = nc.Close()
 		return
 	}
-	c := &Conn{nc: nc, Peer: Peer{PID: int(cred.Pid), Guest: int(cred.Uid) != s.owner && cred.Uid != 0}}
+	c := &Conn{nc: nc, Peer: Peer{PID: int(cred.Pid), Guest: s.guests.is(cred)}}
 
 	leave, refusal := s.enter(c, cred)
 	if leave == nil {

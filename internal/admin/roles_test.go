@@ -1,0 +1,116 @@
+package admin
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+// The role app has a route for each PHP function, and no other.
+func TestRoutesOfApp(t *testing.T) {
+	t.Parallel()
+	want := []string{
+		"GET /healthz", "GET /readyz",
+		"GET /queues", "GET /queues/{queue}", "POST /queues/{queue}/pause", "POST /queues/{queue}/resume",
+		"GET /queues/{queue}/jobs", "POST /queues/{queue}/jobs", "DELETE /queues/{queue}/jobs",
+		"POST /queues/{queue}/jobs/batch", "DELETE /queues/{queue}/jobs/{job}",
+		"GET /queues/{queue}/failed", "DELETE /queues/{queue}/failed", "DELETE /queues/{queue}/failed/{job}",
+		"POST /queues/{queue}/failed/{job}/retry", "POST /apps/{app}/events",
+	}
+	var s Server
+	var got []string
+	for _, r := range slices.Concat(s.nodeRoutes(), s.serviceRoutes()) {
+		if r.roles.has(RoleApp) {
+			got = append(got, r.method+" "+strings.TrimPrefix(r.path, "/api/v1"))
+		}
+		if !r.roles.has(RoleAdmin) || (r.roles.has(RoleApp) || r.roles.has(RoleRead)) && !r.roles.has(RoleOperate) {
+			t.Errorf("%s %s: a role lacks what a lower one has", r.method, r.path)
+		}
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("%q", got)
+	}
+}
+
+func TestAppHasNoFilters(t *testing.T) {
+	t.Parallel()
+	node := newComplete(false, nil)
+	s, headers := serveComplete(t, node, io.Discard)
+	for line, want := range map[string]int{
+		"GET jobs?state=failed&limit=1&pretty": 200, "GET jobs?text=a": 403, "GET failed?tag=a": 403,
+		"DELETE jobs?pretty": 200, "DELETE jobs?state=completed": 403, "DELETE failed?before=1": 403,
+	} {
+		node.calls = nil
+		method, path, _ := strings.Cut(line, " ")
+		r, body := send(t, s, request(method, QueuePath("mail")+"/"+path, headers[RoleApp], ""))
+		if r.StatusCode != want || want != 200 && node.calls != nil {
+			t.Error(line, r.StatusCode, body, node.calls)
+		}
+	}
+}
+
+func TestRoutineOfAppIsNotLogged(t *testing.T) {
+	t.Parallel()
+	log := &journal{}
+	s, headers := serveComplete(t, newComplete(false, nil), log)
+	for path, body := range map[string]string{
+		QueuePath("mail", "jobs"):          `{"payload":""}`,
+		QueuePath("mail", "jobs", "batch"): `{"payloads":[]}`,
+		"/api/v1/apps/shop/events":         `{"channels":[],"event":"","data":"1"}`,
+	} {
+		send(t, s, request("POST", path, headers[RoleApp], body))
+	}
+	if log.String() != "" {
+		t.Error(log)
+	}
+
+	send(t, s, request("DELETE", QueuePath("mail", "jobs"), headers[RoleApp], ""))
+	send(t, s, request("POST", QueuePath("mail", "jobs"), headers[RoleOperate], `{"payload":""}`))
+	if !strings.Contains(log.String(), "who=app") || !strings.Contains(log.String(), "who=operate") {
+		t.Error(log)
+	}
+}
+
+func TestProblemsSayTheOutcome(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		err          error
+		method, want string
+	}{
+		{queue.ErrFull, "POST", "507 0 nothing 0"},
+		{queue.ErrShuttingDown, "POST", "503 4 nothing 0"},
+		{command.ErrNotTaken, "POST", "503 5 nothing 0"},
+		{command.ErrOutcomeUnknown, "POST", "504 5 unknown 0"},
+		{command.ErrNotTaken, "DELETE", "503 5 partial 5"},
+		{command.ErrOutcomeUnknown, "DELETE", "504 5 unknown 5"},
+	} {
+		s, headers := serveComplete(t, newComplete(false, c.err), io.Discard)
+		body := map[string]string{"POST": `{"payload":""}`}[c.method]
+		_, body = send(t, s, request(c.method, QueuePath("mail", "jobs"), headers[RoleApp], body))
+
+		var p struct {
+			Status, Code, Count int
+			Outcome, Message    string
+		}
+		err := json.Unmarshal([]byte(body), &p)
+		got := fmt.Sprintf("%d %d %s %d", p.Status, p.Code, p.Outcome, p.Count)
+		if err != nil || got != c.want || p.Message != c.err.Error() {
+			t.Errorf("%s with %v: %s", c.method, c.err, body)
+		}
+	}
+}
+
+func TestNodeThatDoesNotServeHasDoneNothing(t *testing.T) {
+	t.Parallel()
+	s := serve(t, &fake{ready: io.EOF})
+	r, body := send(t, s, request("POST", QueuePath("mail", "jobs"), asJSON, `{"payload":""}`))
+	if r.StatusCode != 503 || !strings.Contains(body, `"outcome":"nothing"`) || !strings.Contains(body, "(EOF)") {
+		t.Error(r.StatusCode, body)
+	}
+}
