@@ -70,17 +70,20 @@ func (s *Server) publish(c *call) (any, error) {
 	return nil, p.withCode(code, err)
 }
 
+// eventBody is an Event as it is sent. nil marks a missing value.
+type eventBody struct {
+	Channels []*string `json:"channels"`
+	Event    *string   `json:"event"`
+	Data     *string   `json:"data"`
+	Except   string    `json:"except"`
+	Base64   bool      `json:"base64"`
+}
+
 // readEvent reads the body of an event.
 func readEvent(body []byte) (e Event, err error) {
 	const form = `the body must be an object {"channels":["..."],"event":"...","data":"JSON in a string"} in UTF-8, ` +
 		`and may have "except" and "base64"`
-	var doc struct {
-		Channels []*string `json:"channels"`
-		Event    *string   `json:"event"`
-		Data     *string   `json:"data"`
-		Except   string    `json:"except"`
-		Base64   bool      `json:"base64"`
-	}
+	var doc eventBody
 	tooMany := fmt.Errorf("an event may have at most %d channels: use several requests", maxChannels)
 	if hasMoreValues(body, maxChannels+10) { // five members
 		return e, tooMany

@@ -26,7 +26,7 @@ func (n *node) QueuesAsConfigured(ctx context.Context, name string) ([]queue.Sta
 	if err != nil {
 		return nil, err
 	}
-	queue.SortAs(all, n.current.Load().Queue.Order)
+	api.SortAs(all, n.current.Load().Queue.Order)
 	return n.queueStatuses(all), nil
 }
 

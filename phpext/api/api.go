@@ -12,6 +12,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"pogod/internal/command"
@@ -306,7 +307,7 @@ func (s *Server) status(c *link.Conn, f *link.Fields) error {
 		all, ready = nil, false // as when no node is reachable: status has one shape
 	}
 	if s.QueueOrder != nil {
-		queue.SortAs(all, s.QueueOrder())
+		SortAs(all, s.QueueOrder())
 	}
 
 	doc := struct {
@@ -317,6 +318,19 @@ func (s *Server) status(c *link.Conn, f *link.Fields) error {
 		doc.Queues = append(doc.Queues, all[i].Status(ready))
 	}
 	return s.accept(c, doc)
+}
+
+// SortAs puts the queues that order names first: applications treat the first as their main queue.
+func SortAs(all []queue.Stats, order []string) {
+	if len(all) < 2 {
+		return
+	}
+
+	rank := map[string]int{"default": -len(order) - 1} // first, unless the order has it
+	for i, name := range order {
+		rank[name] = i - len(order) // below the 0 of all others
+	}
+	slices.SortStableFunc(all, func(a, b queue.Stats) int { return rank[a.Name] - rank[b.Name] })
 }
 
 // failedJob is one entry of pogo_queue_failed.
