@@ -100,8 +100,8 @@ func refusal(subject string, err error) *problem {
 		advice = ": nothing was changed; try again, or try another node"
 	}
 
-	p := &problem{status: status, detail: fmt.Sprintf("%s: %v%s", subject, err, advice)}
-	p.withCode(int(queue.Code(err)), err)
+	detail := fmt.Sprintf("%s: %v%s", subject, err, advice)
+	p := (&problem{status: status, detail: detail}).withCode(int(queue.Code(err)), err)
 	if e, is := errors.AsType[*queue.PayloadError](err); is {
 		p.more["index"] = e.Index
 	}

@@ -34,7 +34,7 @@ secret = "s"
 // appNode starts a node, and returns a function that sends it a request such as "GET /queues" on its socket.
 func appNode(t *testing.T) (*node, func(line, body string) (status int, doc map[string]any)) {
 	t.Helper()
-	dir, err := os.MkdirTemp("", "p") //nolint:usetesting // a short path, for the socket
+	dir, err := os.MkdirTemp("", "p") // a short path, for the socket
 	if err != nil {
 		t.Fatal(err)
 	}
