@@ -103,7 +103,8 @@ func (l *listener) refuse(c net.Conn, why string) {
 
 // writeRefusal answers 503 without reading a request.
 func writeRefusal(c net.Conn, why string) {
-	body := (&problem{status: fasthttp.StatusServiceUnavailable, detail: why}).document()
+	more := map[string]any{"outcome": "nothing"}
+	body := (&problem{status: fasthttp.StatusServiceUnavailable, detail: why, more: more}).document()
 	_ = c.SetWriteDeadline(time.Now().Add(time.Second)) // an error shows in the write
 	_, _ = fmt.Fprintf(c, "HTTP/1.1 503 Service Unavailable\r\nContent-Type: %s\r\nRetry-After: 1\r\n"+
 		"Connection: close\r\nContent-Length: %d\r\n\r\n%s", problemType, len(body), body)
