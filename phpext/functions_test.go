@@ -100,10 +100,13 @@ func TestNoNode(t *testing.T) {
 		"nothing there": {
 			filepath.Join(dir, `no"such`), "no node is reachable at " + dir + `/no\"such: No such file or directory`,
 		},
-		"nothing named": {"", "no node is reachable: neither pogo.socket nor POGOD_SOCKET names its socket"},
+		"nothing named": {
+			"", "no node is reachable at " + machineSocket(t) + ": No such file or directory: " +
+				"start the machine's node, or name another in pogo.socket or POGOD_SOCKET",
+		},
 		"a path that is long": {
 			"/" + strings.Repeat("x", 200),
-			"no node is reachable: neither pogo.socket nor POGOD_SOCKET names its socket",
+			"no node is reachable: the path of its socket has more than 107 bytes",
 		},
 		"a file, not a socket": {"/dev/null", "no node is reachable at /dev/null: Connection refused"},
 	} {

@@ -91,9 +91,11 @@ func pogoSO(t testing.TB) string {
 		}
 		args := []string{"-shared", "-fPIC", "-g", "-O2", "-Wall", "-Wextra", "-Wno-unused-parameter", "-Werror"}
 		args = append(args, strings.Fields(phpConfig(t, "--includes")+" "+os.Getenv("POGOD_SO_CFLAGS"))...)
+		args = append(args, fmt.Sprintf("-DPOGO_MACHINE_SOCKET=%q", filepath.Join(built.dir, "machine.sock")))
 		args = append(args, "-o", filepath.Join(built.dir, "pogo.so"))
 		for _, f := range []string{
-			"pogo.c", "link.c", "loop.c", "functions.c", "reserve.c", "websocket.c", "worker.c", "dispatch.c",
+			"pogo.c", "link.c", "load.c", "locate.c", "loop.c", "functions.c", "reserve.c", "websocket.c", "worker.c",
+			"dispatch.c",
 		} {
 			args = append(args, filepath.Join("ext", f))
 		}
@@ -106,6 +108,9 @@ func pogoSO(t testing.TB) string {
 	}
 	return filepath.Join(built.dir, "pogo.so")
 }
+
+// machineSocket is where that pogo.so looks for the machine's node.
+func machineSocket(t testing.TB) string { return filepath.Join(filepath.Dir(pogoSO(t)), "machine.sock") }
 
 // php returns the php command line with pogo.so, connected to socket ("" for none).
 func php(t testing.TB, socket string, args ...string) *exec.Cmd {

@@ -30,8 +30,8 @@ int pogo_use_socket(const char *path) {
   return 1;
 }
 
-/* Runs when PHP starts. A php.ini that also names pogo.so comes later and gets a warning that the
- * module is already loaded. */
+/* Runs when PHP starts. A php.ini that also names pogo.so comes later, and that copy
+ * steps aside: see load.c. */
 static int register_pogo(void) {
   if (previous_register && previous_register() != SUCCESS) {
     return FAILURE;

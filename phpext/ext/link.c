@@ -266,25 +266,6 @@ void pogo_link_trim(pogo_link *l) {
   }
 }
 
-void pogo_socket_path(char *path, size_t cap) {
-  const char *p = pogo_host_socket();
-  if (!p || !*p) p = INI_STR("pogo.socket");
-  if (!p || !*p) p = getenv("POGOD_SOCKET");
-  path[0] = 0;
-  if (p && *p) {
-    if (strlen(p) < cap) strcpy(path, p);
-    return;
-  }
-
-  static const char fallback[] = "/.pogod/pogod.sock";
-  char dir[MAXPATHLEN];
-  if (!VCWD_GETCWD(dir, sizeof dir) || strlen(dir) + sizeof fallback > cap) {
-    return;
-  }
-  strcat(strcpy(path, dir), fallback);
-  if (access(path, F_OK)) path[0] = 0;
-}
-
 /* What a node serves whose greeting has no list of calls. Such nodes are released, so never add to this. */
 static const uint8_t first_calls[][2] = {
     {POGO_PUSH, 3},      {POGO_ACK, 2},        {POGO_RELEASE, 3},      {POGO_FAIL, 3},
@@ -334,9 +315,10 @@ static bool greet(pogo_link *l, enum pogo_wait how, int64_t until) {
 
 static bool open_link(pogo_link *l, enum pogo_wait how, int64_t until) {
   struct sockaddr_un to = {.sun_family = AF_UNIX};
-  pogo_socket_path(to.sun_path, sizeof to.sun_path);
-  if (!*to.sun_path) {
-    return fail(l, "no node is reachable: neither pogo.socket nor POGOD_SOCKET names its socket");
+  pogo_socket_path(l->path, sizeof l->path);
+  l->inherited = false;
+  if (strlcpy(to.sun_path, l->path, sizeof to.sun_path) >= sizeof to.sun_path) {
+    return fail(l, "no node is reachable: the path of its socket has more than %zu bytes", sizeof to.sun_path - 1);
   }
 
   l->fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -356,9 +338,23 @@ static bool open_link(pogo_link *l, enum pogo_wait how, int64_t until) {
     failed = connect(l->fd, (struct sockaddr *)&to, sizeof to);
   } while (failed && errno == EINTR && !stopped(l, how));
   if (failed || fcntl(l->fd, F_SETFL, O_NONBLOCK) < 0) {
-    return fail(l, "no node is reachable at %s: %s", to.sun_path, strerror(errno));
+    int error = errno;
+    char advice[256];
+    pogo_socket_advice(l->path, error, advice, sizeof advice);
+    return fail(l, "no node is reachable at %s: %s%s", l->path, strerror(error), advice);
   }
   return greet(l, how, until);
+}
+
+/* Whether the connection leads to this request's node. One process of php-fpm may serve several projects. */
+static bool same_node(pogo_link *l) {
+  if (!l->inherited) {
+    return true;
+  }
+  char path[sizeof l->path];
+  pogo_socket_path(path, sizeof path);
+  l->inherited = false;
+  return !strcmp(path, l->path);
 }
 
 /* Whether the connection that we have can carry a call: ours, not a parent's, of
@@ -367,7 +363,7 @@ static bool usable(pogo_link *l) {
   if (l->fd < 0) {
     return false;
   }
-  if (l->pid == getpid() && l->role == (pogo_in_worker() ? POGO_ROLE_WORKER : POGO_ROLE_PHP)) {
+  if (l->pid == getpid() && l->role == (pogo_in_worker() ? POGO_ROLE_WORKER : POGO_ROLE_PHP) && same_node(l)) {
     char c;
     ssize_t n;
     do {

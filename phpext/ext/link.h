@@ -79,6 +79,8 @@ typedef struct {
   pid_t pid;       /* the process that opened fd; in a forked child fd is the parent's */
   int64_t role;    /* as sent in Hello */
   uint64_t serial; /* of the connection; unique in this process */
+  char path[128];  /* of the socket; longer than a valid one, so that a cut path is invalid */
+  bool inherited;  /* from an earlier request, and not used by this one yet */
   bool borrowed;   /* used by a signal handler, while a call waits on the thread's own link */
   char *greeting;  /* the node's answer to Hello: see the Go package internal/link */
   size_t greeting_len;
@@ -87,7 +89,7 @@ typedef struct {
   size_t cap;
   bool holds;      /* the node has given it deliveries by pogo_queue_reserve */
   bool stopped;    /* the last call was ended by a time-out or a signal handler, or is too new for the node */
-  char error[320]; /* why the last call was not answered */
+  char error[480]; /* why the last call was not answered */
 } pogo_link;
 
 /* A field of a frame. It points at the caller's bytes: nothing is copied before it is written to
@@ -149,8 +151,6 @@ void pogo_link_close(pogo_link *l);
 void pogo_link_free(pogo_link *l);
 /* Frees a buffer that one large answer made large. */
 void pogo_link_trim(pogo_link *l);
-/* Writes the path of the node's socket, or "" when none is known. */
-void pogo_socket_path(char *path, size_t cap);
 
 /* The monotonic clock, in milliseconds. */
 int64_t pogo_now_ms(void);

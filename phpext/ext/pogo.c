@@ -5,7 +5,6 @@
 
 #include <Zend/zend_constants.h>
 #include <ext/standard/info.h>
-#include <sys/un.h>
 
 ZEND_DECLARE_MODULE_GLOBALS(pogo)
 
@@ -22,7 +21,7 @@ static const zend_function_entry pogo_functions[] = {
 };
 
 PHP_INI_BEGIN()
-  /* Path of the node's socket; empty: POGOD_SOCKET, then .pogod/pogod.sock under the working directory. */
+  /* Path of the node's socket; empty: see locate.c. */
   PHP_INI_ENTRY("pogo.socket", "", PHP_INI_SYSTEM, NULL)
 PHP_INI_END()
 
@@ -70,6 +69,8 @@ static PHP_MSHUTDOWN_FUNCTION(pogo) {
 static PHP_RINIT_FUNCTION(pogo) {
   POGO_G(worker) = (pogo_worker){0};
   POGO_G(tasks) = (pogo_tasks){0};
+  POGO_G(project_socket)[0] = 0;
+  POGO_G(link).inherited = true;
 #ifdef POGO_STATIC
   pogo_web_rinit();
   pogo_host_rinit();
@@ -97,7 +98,7 @@ static PHP_RSHUTDOWN_FUNCTION(pogo) {
 }
 
 static PHP_MINFO_FUNCTION(pogo) {
-  char path[sizeof((struct sockaddr_un *)0)->sun_path];
+  char path[MAXPATHLEN];
   const pogo_link *l = &POGO_G(link);
   const pogo_worker *w = &POGO_G(worker);
   pogo_socket_path(path, sizeof path);
@@ -105,7 +106,7 @@ static PHP_MINFO_FUNCTION(pogo) {
   php_info_print_table_start();
   php_info_print_table_row(2, "pogo", "enabled");
   php_info_print_table_row(2, "version", POGO_VERSION);
-  php_info_print_table_row(2, "socket", *path ? path : "none is known");
+  php_info_print_table_row(2, "socket", path);
   bool is_open = l->fd >= 0 && l->pid == getpid();
   php_info_print_table_row(2, "link", is_open ? "open" : *l->error ? l->error : "not opened yet");
   if (w->active) {
@@ -131,7 +132,3 @@ zend_module_entry pogo_module_entry = {
   NULL,
   STANDARD_MODULE_PROPERTIES_EX,
 };
-
-#ifndef POGO_STATIC
-ZEND_GET_MODULE(pogo)
-#endif

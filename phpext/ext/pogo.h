@@ -65,6 +65,7 @@ ZEND_BEGIN_MODULE_GLOBALS(pogo)
   pogo_worker worker;
   pogo_tasks tasks;
   bool serving; /* a page worker is inside a request, including its start-up */
+  char project_socket[MAXPATHLEN + 16]; /* in the last directory .pogod that this request found; "": none */
 ZEND_END_MODULE_GLOBALS(pogo)
 
 ZEND_EXTERN_MODULE_GLOBALS(pogo)
@@ -74,6 +75,12 @@ extern zend_module_entry pogo_module_entry;
 
 /* pogo.c: releases the tasks and jobs that a request holds on the node. It may be called again. */
 void pogo_request_end(void);
+
+/* locate.c */
+/* Writes the path of the node's socket, cut to cap. */
+void pogo_socket_path(char *path, size_t cap);
+/* Writes what to do about an errno of connect(): "", or a text that begins with ": ". */
+void pogo_socket_advice(const char *socket, int error, char *advice, size_t cap);
 
 /* worker.c */
 /* Undoes a set_time_limit() of the last job or request. */

@@ -1,0 +1,109 @@
+//go:build php
+
+/* Which node a PHP talks to. The first of these counts:
+ *
+ *   1. in a PHP host, its node
+ *   2. the setting pogo.socket
+ *   3. the variable POGOD_SOCKET
+ *   4. the nearest directory .pogod, from the working directory upwards, then from the script upwards
+ *   5. the machine's node
+ *
+ * A directory .pogod counts even if its node is stopped, so that the jobs of a project in
+ * development never go to the machine's node. */
+#include "pogo.h"
+
+#include <errno.h>
+#include <grp.h>
+#include <pwd.h>
+#include <stdio.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#ifndef POGO_MACHINE_SOCKET
+#define POGO_MACHINE_SOCKET "/run/pogod/pogod.sock"
+#endif
+
+/* Removes the last part of an absolute path; the root is "". False: it was the root. */
+static bool go_up(char *path) {
+  char *slash = strrchr(path, '/');
+  if (slash) *slash = 0;
+  return slash != NULL;
+}
+
+/* Looks for a directory .pogod in dir, and keeps the path of its socket for this request. */
+static bool project_in(const char *dir) {
+  char data[MAXPATHLEN];
+  struct stat st;
+  if (snprintf(data, sizeof data, "%s/.pogod", dir) >= (int)sizeof data || stat(data, &st) || !S_ISDIR(st.st_mode)) {
+    return false;
+  }
+  snprintf(POGO_G(project_socket), sizeof POGO_G(project_socket), "%s/pogod.sock", data);
+  return true;
+}
+
+/* Looks in the directories above path, which it overwrites. It skips those that everyone may write
+ * to: any user could collect the jobs of others with a /tmp/.pogod. */
+static bool project_above(char *path) {
+  struct stat st;
+  while (go_up(path)) {
+    if (!stat(*path ? path : "/", &st) && !(st.st_mode & S_IWOTH) && project_in(path)) {
+      return true;
+    }
+  }
+  return false;
+}
+
+/* Returns the socket of the project, or "". A script that leaves its project by chdir() keeps it. */
+static const char *project_socket(void) {
+  char path[MAXPATHLEN];
+  const char *script = SG(request_info).path_translated;
+  bool found = VCWD_GETCWD(path, sizeof path) && (project_in(path) || project_above(path));
+  if (!found && script && *script == '/' && strlcpy(path, script, sizeof path) < sizeof path) {
+    project_above(path);
+  }
+  return POGO_G(project_socket);
+}
+
+void pogo_socket_path(char *path, size_t cap) {
+  char *of_request = NULL; /* a fastcgi_param */
+  const char *p = pogo_host_socket();
+  if (!p || !*p) p = INI_STR("pogo.socket");
+  if (!p || !*p) p = of_request = sapi_getenv(ZEND_STRL("POGOD_SOCKET"));
+  if (!p || !*p) p = getenv("POGOD_SOCKET");
+  if (!p || !*p) p = project_socket();
+  if (!*p) p = POGO_MACHINE_SOCKET;
+
+  strlcpy(path, p, cap);
+  if (of_request) efree(of_request);
+}
+
+/* Says how this user gets access to a socket. The group is that of the socket, or of the directory
+ * that hides it. */
+static void advise_access(const char *socket, char *advice, size_t cap) {
+  char path[MAXPATHLEN], user_room[4096], group_room[16384];
+  struct stat st = {0};
+  strlcpy(path, socket, sizeof path);
+  while (stat(path, &st) && go_up(path)) {}
+
+  struct passwd user_entry, *user = NULL;
+  struct group group_entry, *group = NULL;
+  getpwuid_r(geteuid(), &user_entry, user_room, sizeof user_room, &user);
+  getgrgid_r(st.st_gid, &group_entry, group_room, sizeof group_room, &group);
+  if (!user || !group || !(st.st_mode & (S_ISDIR(st.st_mode) ? S_IXGRP : S_IWGRP))) {
+    snprintf(advice, cap, ": run PHP as the node's user, or set [node] group and join that group");
+    return;
+  }
+  snprintf(advice, cap, ": add %s to the group %s (\"sudo usermod -aG %s %s\"), then log in again or restart php-fpm",
+           user->pw_name, group->gr_name, group->gr_name, user->pw_name);
+}
+
+void pogo_socket_advice(const char *socket, int error, char *advice, size_t cap) {
+  *advice = 0;
+  if (error == EACCES) {
+    advise_access(socket, advice, cap);
+  } else if (!strcmp(socket, POGO_G(project_socket))) {
+    snprintf(advice, cap, ": start this project's node with \"pogod serve\", or name another in POGOD_SOCKET");
+  } else if (!strcmp(socket, POGO_MACHINE_SOCKET)) {
+    snprintf(advice, cap, ": start the machine's node, or name another in pogo.socket or POGOD_SOCKET");
+  }
+}
