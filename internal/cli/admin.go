@@ -14,7 +14,8 @@ func (p *program) admin() *cobra.Command {
 		Use:   "admin",
 		Short: "Make tokens for the admin endpoint",
 		Long: `Commands on the node's machine use its unix socket, [admin] socket, and need no token.
-The node's user and the members of [admin] group may use that socket.
+The node's user and the members of [admin] group may use that socket. For the members of
+[node] group, commands use [node] socket instead, with the role "app".
 
 At [admin] listen, a node without tokens shows its health, status and metrics. A node
 with tokens requires one for every path except /healthz and /readyz. If other machines
@@ -45,12 +46,14 @@ identifies the token in the node's log. The lines hold only a hash, so the token
 be shown again. The command stores nothing and contacts no node. A node accepts the
 token once it has loaded the lines.
 
-There are three roles. "read" sees everything, including the payloads of jobs. "operate"
-also changes queues and reloads PHP. "admin" also changes the members of the cluster.
+There are four roles. "app" does what the PHP functions do: it pushes, broadcasts and
+manages jobs. "read" sees everything, including the payloads of jobs. "operate" includes
+both, and also reloads PHP. "admin" also changes the members of the cluster.
 
 Commands read the token from --token-file, POGOD_TOKEN or --token. Other programs send
 the header "Authorization: Bearer TOKEN".`,
 		Example: `  pogod admin token prometheus
+  pogod admin token shop --role app
   pogod admin token ada --role admin
   pogod admin token deploy --role operate --json | jq -r .token > /etc/pogod/deploy.token`,
 		ValidArgsFunction: cobra.NoFileCompletions,
@@ -89,8 +92,8 @@ hash = %s
 		},
 	}
 
-	cmd.Flags().StringVar(&role, "role", admin.RoleRead.String(), "`role` of the token: read, operate or admin")
+	cmd.Flags().StringVar(&role, "role", admin.RoleRead.String(), "`role` of the token: app, read, operate or admin")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document with name, role, token and hash")
-	completeFlag(cmd, "role", "read", "operate", "admin")
+	completeFlag(cmd, "role", "app", "read", "operate", "admin")
 	return cmd
 }

@@ -160,7 +160,8 @@ func (p *program) root() *cobra.Command {
 		Long: `pogod runs a PHP application and its jobs. It replaces a queue server, a worker
 supervisor and a web server. Without a configuration file it runs as a single node in
 development mode, with its data in ./.pogod.`,
-		Example: `  pogod serve            serve the application in this directory
+		Example: `  pogod init             prepare this directory
+  pogod serve            serve the application in this directory
   pogod status --watch   see its queues and workers at work`,
 		SilenceUsage:  true,
 		SilenceErrors: true,
@@ -170,7 +171,7 @@ development mode, with its data in ./.pogod.`,
 	root.SetErr(p.Stderr)
 	root.SetFlagErrorFunc(flagError)
 
-	group(root, p.serve(), p.status(), p.queue(), p.cron(), p.ws(), p.cluster(), p.backup(), p.restore(),
+	group(root, p.init(), p.serve(), p.status(), p.queue(), p.cron(), p.ws(), p.cluster(), p.backup(), p.restore(),
 		p.compact(), p.migrate(), p.config(), p.admin(), p.php(), p.doctor(), p.version(), p.webHost())
 	readAsTyped(root)
 	return root

@@ -30,6 +30,7 @@ import (
 var update = flag.Bool("update", false, "write what the tests see into testdata")
 
 func TestMain(m *testing.M) {
+	machineFile, machineSocket = "/nonexistent/pogod.toml", "/nonexistent/pogod.sock"
 	goleak.VerifyTestMain(m,
 		// fasthttp keeps one ticking clock for the whole process, for the Date header.
 		goleak.IgnoreAnyFunction("github.com/valyala/fasthttp.updateServerDate.func1"),
@@ -104,7 +105,7 @@ func TestHelp(t *testing.T) {
 	t.Parallel()
 	for name, args := range map[string][]string{
 		"root": {"--help"}, "bare": {}, "serve": {"serve", "--help"}, "status": {"status", "-h"},
-		"version": {"help", "version"},
+		"version": {"help", "version"}, "init": {"init", "-h"},
 		"cluster": {"cluster", "--help"}, "bare cluster": {"cluster"}, "cluster_init": {"cluster", "init", "--help"},
 		"cluster_token": {"help", "cluster", "token"},
 		"cluster_join":  {"cluster", "join", "-h"}, "php": {"help", "php"},

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"net"
 	"net/http"
 	"net/url"
@@ -119,10 +120,8 @@ func ask(ctx context.Context, base *target, c call) ([]byte, error) {
 
 	changes := c.method != http.MethodGet
 	r, err := request(ctx, base, c)
-	if dialFailed(err) && base.isPublic(c) {
-		if body, err := ask(ctx, base.public, c); err == nil {
-			return body, nil
-		}
+	if dialFailed(err) {
+		return askOtherwise(ctx, base, c, err)
 	}
 	if err != nil {
 		return nil, unanswered(base, changes, err)
@@ -139,12 +138,26 @@ func ask(ctx context.Context, base *target, c call) ([]byte, error) {
 	return nil, refused(base, r, body)
 }
 
+// askOtherwise tries the other ways to a node, after a connection has failed with cause.
+func askOtherwise(ctx context.Context, base *target, c call, cause error) (body []byte, err error) {
+	err = unanswered(base, false, cause)
+	if base.app != nil && errors.Is(cause, fs.ErrPermission) && groupOf(base.app.socket) != "" {
+		body, err = ask(ctx, base.app, c)
+	}
+	if err != nil && base.isPublic(c) {
+		if body, err := ask(ctx, base.public, c); err == nil {
+			return body, nil
+		}
+	}
+	return body, err
+}
+
 // refused is the error for a failed or unexpected answer.
 func refused(base *target, r *http.Response, body []byte) error {
 	var problem struct{ Detail string }
 	if json.Unmarshal(body, &problem) == nil && problem.Detail != "" {
 		err := fmt.Errorf("the node at %s answers %d: %s", base, r.StatusCode, clean(problem.Detail))
-		return &refusal{err, r.StatusCode}
+		return &refusal{beyondApp(base, r.StatusCode, err), r.StatusCode}
 	}
 	return fmt.Errorf("the server at %s (%s) is not pogod's admin endpoint: give its address with --admin",
 		base, clean(r.Status))

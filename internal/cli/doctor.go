@@ -4,7 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
+	"os"
 	"os/exec"
+	"os/user"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -25,11 +28,21 @@ on the data directory, doctor checks that too. Each line is ok, a warning or a p
 and says what to do. doctor changes nothing. It exits with 1 if it finds a problem, and
 otherwise with 0.
 
-Run it as the user that the node runs as.`,
+Outside a node's directory it checks this machine's node, if /etc/pogod/pogod.toml
+exists. Run it as the user that the node runs as.`,
 		Example: `  pogod doctor
   sudo -u pogod pogod doctor --config /etc/pogod/pogod.toml
   pogod doctor --json | jq '.findings[] | select(.level != "ok")'`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			if o.App == "" {
+				o = meant(o)
+			}
+			if o.File == machineFile && isForeign(o) {
+				return p.diagnosis([]doctor.Finding{{
+					Check: "user", Level: doctor.Warning, Advice: `run "sudo -u pogod pogod doctor"`,
+					Text: "nothing was checked: the node of " + machineFile + " belongs to another user",
+				}}, asJSON)
+			}
 			return p.diagnosis(p.examine(cmd, orDefault(o)), asJSON)
 		},
 	}
@@ -38,6 +51,18 @@ Run it as the user that the node runs as.`,
 	appFlag(cmd, &o)
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document")
 	return cmd
+}
+
+// isForeign reports whether a node's files are closed to this user, who would find false problems.
+func isForeign(o config.Options) bool {
+	c, err := loadPart(o)
+	if err == nil {
+		_, err = os.ReadDir(c.Node.DataDir)
+		if me, _ := user.Current(); me != nil && me.Username == ownerOf(c.Node.DataDir) {
+			return false
+		}
+	}
+	return errors.Is(err, fs.ErrPermission)
 }
 
 func (p *program) examine(cmd *cobra.Command, o config.Options) []doctor.Finding {

@@ -11,9 +11,6 @@ import (
 )
 
 func TestDefaultAddress(t *testing.T) { // not parallel: it changes the environment
-	if _, err := os.Stat(machineFile); err == nil {
-		t.Skip(machineFile, "names a node")
-	}
 	address, _ := withFailed(t, 0, 0)
 	t.Setenv("POGOD_ADMIN_LISTEN", strings.TrimPrefix(address, "http://"))
 	t.Setenv(adminEnv, "")

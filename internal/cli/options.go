@@ -104,9 +104,14 @@ func asFlag(name, value string) string {
 	if value == "" {
 		return ""
 	}
+	return " --" + name + " " + shellWord(value)
+}
+
+// shellWord quotes a value for a shell, if it needs that.
+func shellWord(value string) string {
 	const safe = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./:+,@%"
 	if strings.Trim(value, safe) != "" {
 		value = "'" + strings.ReplaceAll(value, "'", `'\''`) + "'"
 	}
-	return " --" + name + " " + value
+	return value
 }

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -39,7 +41,8 @@ PHP processes that a script starts with it are connected too.
 "reload" and "status" are commands of pogod, not scripts. See below.
 
 Put the flags --config and --data before "php". Without them, POGOD_SOCKET names the
-node. If it is not set, pogod.toml in the working directory or the defaults do.`,
+node, or else pogod.toml in the working directory. If neither does, PHP uses the nearest
+directory .pogod, and without one this machine's node, /run/pogod/pogod.sock.`,
 		Example: `  pogod php artisan migrate
   pogod php -r 'echo pogo_queue_status();'
   pogod --config /etc/pogod/pogod.toml php bin/console messenger:stats`,
@@ -94,11 +97,32 @@ func (p *program) becomePHP(o config.Options, args []string) error {
 		return p.execPHP(args, nil)
 	}
 
-	c, err := loadPart(orDefault(o))
+	env, err := configuredEnv(o)
 	if err != nil {
 		return err
 	}
-	return p.execPHP(args, nodeEnv(c))
+	return p.execPHP(args, env)
+}
+
+// configuredEnv returns nodeEnv for the configuration that the flags name. It returns nothing where
+// that names no node, or cannot be read by this user. The extension then finds the node, as in any php.
+func configuredEnv(flags config.Options) ([]string, error) {
+	c, err := loadPart(orDefault(flags))
+	unnamed, forbidden := flags.File == "" && flags.Data == "", errors.Is(err, fs.ErrPermission)
+	switch {
+	case forbidden && flags.File == machineFile:
+		return []string{socketEnv + "=" + machineSocket}, nil
+	case forbidden && unnamed:
+		return nil, nil
+	case err != nil:
+		return nil, err
+	}
+
+	here, _ := filepath.Abs(".pogod") // the configuration has found the working directory
+	if unnamed && c.Node.Socket == filepath.Join(here, "pogod.sock") && !exists(here) {
+		return nil, nil
+	}
+	return nodeEnv(c), nil
 }
 
 // becomePlainPHP is becomePHP for a caller that takes it for the php command. That caller may have cleared the
@@ -110,10 +134,8 @@ func (p *program) becomePlainPHP(args []string) error {
 	if socket := programs.AncestorsVariable(socketEnv); socket != "" {
 		return p.execPHP(args, []string{socketEnv + "=" + socket})
 	}
-	if c, err := loadPart(orDefault(config.Options{})); err == nil {
-		return p.execPHP(args, nodeEnv(c))
-	}
-	return p.execPHP(args, nil) // a call of the extension says that no node is known
+	env, _ := configuredEnv(config.Options{}) // after an error, the extension looks for the node
+	return p.execPHP(args, env)
 }
 
 // nodeEnv returns the variables that connect PHP, and the php that it finds in PATH, to the node of a configuration.

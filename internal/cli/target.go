@@ -32,10 +32,6 @@ const (
 	exampleAdmin = "http://127.0.0.1:8082"
 )
 
-// machineFile is the configuration of the machine's node. Commands use it if they run outside a
-// node's directory.
-const machineFile = "/etc/pogod/pogod.toml"
-
 // endpoint holds the flags that say which node to ask, and with which token.
 type endpoint struct {
 	admin, ca, token, tokenFile string
@@ -47,6 +43,8 @@ type target struct {
 	*url.URL
 	socket string      // the node's unix socket; "": URL says where
 	public *target     // the TCP address that shows the status to everyone; nil: none
+	app    *target     // [node] socket, for a user who may not use this one; nil: none
+	isApp  bool        // this is [node] socket
 	token  string      // "": none
 	tls    *tls.Config // nil: the system's defaults
 }
@@ -106,14 +104,23 @@ func (e *endpoint) configured(cmd *cobra.Command) (*target, error) {
 		return t, nil
 	}
 
-	c, err := loadPart(meant(e.of))
+	o := meant(e.of)
+	c, err := loadPart(o)
+	if errors.Is(err, fs.ErrPermission) && o.File == machineFile && exists(machineSocket) {
+		return asApp(machineSocket), nil
+	}
 	if errors.Is(err, fs.ErrPermission) {
 		return nil, fmt.Errorf(`%w: run this as the node's user, for example with "sudo -u pogod pogod ..."`, err)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return e.node(cmd, c.Admin)
+
+	t, err := e.node(cmd, c.Admin)
+	if err == nil && t.socket != "" {
+		t.app = asApp(c.Node.Socket)
+	}
+	return t, err
 }
 
 // node returns the target for a node on this machine: its socket, or its TCP address if there is a
@@ -139,18 +146,19 @@ func (e *endpoint) node(cmd *cobra.Command, a config.Admin) (*target, error) {
 // first. Next is machineFile, unless a flag, a variable or a data directory here points to another
 // node. A working directory that this user cannot read, as after "sudo -u", counts as empty.
 func meant(o config.Options) config.Options {
-	there := func(path string) bool {
-		_, err := os.Stat(path)
-		return err == nil
-	}
 	switch {
 	case o.File != "":
-	case there(config.DefaultFile):
+	case exists(config.DefaultFile):
 		o.File = config.DefaultFile
-	case o.Data == "" && os.Getenv("POGOD_DATA_DIR") == "" && !there(".pogod") && there(machineFile):
+	case o.Data == "" && os.Getenv("POGOD_DATA_DIR") == "" && !exists(".pogod") && exists(machineFile):
 		o.File = machineFile
 	}
 	return o
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
 }
 
 func overSocket(path string) *target {
@@ -179,11 +187,18 @@ func (t *target) isPublic(c call) bool {
 // unconnected is the error for a failed connection to the socket.
 func unconnected(socket string, err error) error {
 	which := "say with --config or --data which node you mean"
+	if exists(machineFile) && filepath.Base(filepath.Dir(socket)) == ".pogod" {
+		which += " (this machine's: --config " + machineFile + ")"
+	}
+
 	switch {
 	case errors.Is(err, fs.ErrPermission):
 		owner, me := cmp.Or(ownerOf(socket), "its owner"), "this user"
 		if u, err := user.Current(); err == nil {
 			me = u.Username
+		}
+		if err := notInGroup(socket, me, err); err != nil {
+			return err
 		}
 		return fmt.Errorf(`%s may not use the node's socket %s: run this as %s, with "sudo -u %[3]s pogod ...", `+
 			`or give a group access with [admin] group and socket; or %s`, me, socket, owner, which)

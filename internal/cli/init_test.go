@@ -1,0 +1,55 @@
+package cli
+
+import (
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestInitOfADirectory(t *testing.T) { // not parallel: it changes the environment
+	taken, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer taken.Close()
+	t.Setenv("POGOD_WEB_LISTEN", taken.Addr().String())
+	t.Setenv("POGOD_ADMIN_LISTEN", "127.0.0.1:0")
+	t.Setenv("POGOD_WEBSOCKET_LISTEN", "127.0.0.1:0")
+	t.Chdir(t.TempDir())
+
+	says := func(want string, args ...string) {
+		t.Helper()
+		if code, out, errs := run(Deps{}, append([]string{"init"}, args...)...); !strings.Contains(out+errs, want) {
+			t.Errorf("%q: %d %s%s\nwant %q", args, code, out, errs, want)
+		}
+	}
+	says("takes one directory", "a", "b")
+	says("not a directory", os.DevNull)
+	says("create  pogod.toml\nThis was a dry run", "my shop", "--dry-run")
+	if exists("my shop") {
+		t.Error("a dry run has made the directory")
+	}
+
+	says("my shop'\n  pogod serve ", "my shop")
+	text, err := os.ReadFile("my shop/pogod.toml")
+	if s := string(text); !strings.Contains(s, `listen = "127.0.0.1:`) || strings.Contains(s, taken.Addr().String()) {
+		t.Errorf("%s %v", s, err)
+	}
+	says("my shop'\n  POGOD_WEB_LISTEN=127.0.0.1:", "my shop")
+
+	for _, dir := range []string{"artisan", "bootstrap/app.php"} {
+		if err := os.MkdirAll(dir, 0o700); err != nil {
+			t.Fatal(err)
+		}
+	}
+	says("composer require pogod/pogod:@dev\n  pogod php artisan pogod:install\n")
+	if err := os.MkdirAll("vendor/pogod/pogod", 0o700); err != nil {
+		t.Fatal(err)
+	}
+	says("Next:\n  pogod php artisan pogod:install\n")
+
+	onMachine(t, filepath.Join(t.TempDir(), "pogod.toml"), "")
+	says("To have this machine's node serve it")
+}
