@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"os/user"
+	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -74,6 +75,9 @@ func (p *program) examine(cmd *cobra.Command, o config.Options) []doctor.Finding
 		}
 		path, query, _ := strings.Cut(path, "?")
 		return ask(ctx, node, reading(path).with(query))
+	}
+	if o.File == machineFile {
+		opts.RuntimeDir = filepath.Dir(machineSocket)
 	}
 	if p.HasPHP {
 		opts.PHP = p.runPHP

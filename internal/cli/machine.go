@@ -29,12 +29,13 @@ func asApp(socket string) *target {
 	return t
 }
 
-// beyondApp adds advice to a refusal of something that the role app may not do.
+// beyondApp replaces the refusal of a call that the role app may not make, which advises other clients.
 func beyondApp(t *target, status int, err error) error {
 	if !t.isApp || status != http.StatusForbidden {
 		return err
 	}
-	return fmt.Errorf(`%w: run this as the node's user, with "sudo -u %s pogod ..."`, err, ownerOf(t.socket))
+	return fmt.Errorf(`the members of [node] group have the role app, which may not do this: `+
+		`run it as the node's user, with "sudo -u %s pogod ..."`, ownerOf(t.socket))
 }
 
 // notInGroup returns the error for a user who must join a socket's group, or nil if that would not help.

@@ -96,3 +96,20 @@ func TestPHPWithoutADataDirectory(t *testing.T) {
 		t.Errorf("%+v %s", b, errs)
 	}
 }
+
+func TestDoctorWithAStoppedService(t *testing.T) {
+	dir, _ := onSocket(t, "other")
+	t.Chdir(dir)
+	gone := filepath.Join(dir, "run", "pogod.sock")
+	onMachine(t, filepath.Join(dir, "machine.toml"),
+		fmt.Sprintf("[node]\nsocket = %q\n[admin]\nlisten = \"127.0.0.1:0\"\n", gone))
+
+	const alarm = "socket must be a directory"
+	if _, out, errs := run(Deps{}, "doctor"); !strings.Contains(out, alarm) {
+		t.Error("in a directory that nothing makes:", out, errs)
+	}
+	machineSocket = gone
+	if _, out, errs := run(Deps{}, "doctor"); strings.Contains(out, alarm) {
+		t.Error("in the service's directory:", out, errs)
+	}
+}

@@ -166,7 +166,7 @@ func TestAdminToken(t *testing.T) {
 
 	for args, want := range map[string]string{
 		"token": "takes a name", "token a b": "takes a name",
-		"token a --role root": `--role: a role is read, operate or admin, not "root"`,
+		"token a --role root": `--role: a role is app, read, operate or admin, not "root"`,
 		"tokens":              `did you mean "admin token"?`,
 	} {
 		code, out, errs := run(Deps{}, append([]string{"admin"}, strings.Fields(args)...)...)

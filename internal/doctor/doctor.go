@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io/fs"
 	"regexp"
+	"slices"
 	"strings"
 
 	"pogod/internal/config"
@@ -38,6 +39,8 @@ type Options struct {
 	Config  config.Options
 	Version string // of this program
 	HasPHP  bool   // whether it was built with PHP
+	// RuntimeDir is a directory that exists only while the node runs, because systemd makes it. "": none.
+	RuntimeDir string
 	// PHP runs the php command line of this build, connected as "pogod php" is, and returns
 	// what it printed, errors after output. nil without PHP.
 	PHP func(ctx context.Context, args ...string) (out string, err error)
@@ -107,14 +110,14 @@ func (p *patient) configuration() bool {
 	for _, inert := range c.Inert {
 		p.warn(check, "remove it, or keep it for a version that supports it", "%s", inert)
 	}
-	if err == nil {
-		p.ok(check, "%s: %s mode", cmp.Or(c.File, "no file, all defaults"), c.Node.Mode)
-		return true
-	}
 
 	all := []error{err}
 	if joined, ok := err.(interface{ Unwrap() []error }); ok {
 		all = joined.Unwrap()
+	}
+	all = slices.DeleteFunc(all, func(e error) bool { return e == nil || p.madeAtStart(e) })
+	if len(all) == 0 {
+		p.ok(check, "%s: %s mode", cmp.Or(c.File, "no file, all defaults"), c.Node.Mode)
 	}
 	for _, e := range all {
 		if p.HasPHP || !forPHP(e) {
@@ -122,6 +125,13 @@ func (p *patient) configuration() bool {
 		}
 	}
 	return true
+}
+
+// madeAtStart reports whether an error is only that the service's directory for sockets is missing.
+func (p *patient) madeAtStart(err error) bool {
+	e, ok := errors.AsType[*config.Error](err)
+	return ok && p.RuntimeDir != "" &&
+		strings.Contains(e.Message, "socket must be a directory, but there is no "+p.RuntimeDir+":")
 }
 
 // forPHP reports whether an error matters only to a node with PHP.

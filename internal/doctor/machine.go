@@ -32,11 +32,17 @@ func (p *patient) machine() {
 		p.warn("threads", "set LimitNPROC= in the unit, or raise \"ulimit -u\" before the start",
 			"this user may have %d processes and threads", processes.Cur)
 	}
-	if os.Geteuid() == 0 {
+	if os.Geteuid() == 0 && !p.hasOwnUser() {
 		p.warn("user", "run the node as a separate user: set User= in the unit",
 			"this is root: a node started like this runs all PHP code as root")
 	}
 	p.clock(time.Now())
+}
+
+// hasOwnUser reports whether the data directory belongs to a user other than root, as whom the node runs.
+func (p *patient) hasOwnUser() bool {
+	var st unix.Stat_t
+	return p.cfg != nil && unix.Stat(p.cfg.Node.DataDir, &st) == nil && st.Uid != 0
 }
 
 func (p *patient) clock(now time.Time) {
