@@ -3,7 +3,8 @@
 #
 #   scripts/composer-archives.sh VERSION DIR
 #
-# Composer opens every archive in such a directory, so give them one of their own. Each of the two works alone.
+# Composer opens every archive in such a directory, so give them one of their own. Each of the two works alone:
+# pogod/pogod has all the PHP, as from git.
 set -euo pipefail
 
 if [ $# -ne 2 ] || [[ ! $1 =~ ^[0-9A-Za-z][0-9A-Za-z.+~-]*$ ]]; then
@@ -35,10 +36,11 @@ pack() {
 	printf '%s\n' "$file"
 }
 
-mkdir "$work/pogod" "$work/laravel"
-cp -r php/{src,stubs} "$work/pogod/"
-pack pogod php
+mkdir -p "$work/pogod/php/laravel" "$work/laravel"
+cp -r php/{src,stubs} "$work/pogod/php/"
+cp -r php/laravel/{src,stubs} "$work/pogod/php/laravel/"
+pack pogod .
 
 cp -r php/laravel/{src,stubs} "$work/laravel/"
-cp -r php/src "$work/laravel/client" # where Pogod\Laravel\Clients looks for it
+cp -r php/src "$work/laravel/client" # where Pogod\Laravel\WithoutExtension looks for it
 pack laravel php/laravel
