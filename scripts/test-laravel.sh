@@ -14,11 +14,12 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/apt.sh
 . scripts/apt.sh
 
-need "the tests" curl ca-certificates
+need "the tests" curl ca-certificates git openssl
 DISTRIBUTION=$(scripts/laravel.sh "${LARAVEL_SUITE:-trixie}")
 SCRATCH=$(mktemp -d)
 trap 'rm -rf "$SCRATCH"' EXIT
 export DISTRIBUTION SCRATCH POGOD_SOCKET=$SCRATCH/pogod.sock PATH=$PWD/php/laravel/tests/bin:$PWD/bin:$PATH
+unset POGOD_URL POGOD_TOKEN POGOD_TOKEN_FILE POGOD_ADMIN_CA
 
 php=(pogod php -d "include_path=$DISTRIBUTION/share/php")
 if [ "${1:-}" = bench ]; then

@@ -12,10 +12,12 @@ use Illuminate\Support\Arr;
 use SensitiveParameter;
 use Symfony\Component\HttpKernel\Exception\AccessDeniedHttpException;
 
-/** Publishes to pogod's hub without HTTP, and signs subscriptions as the Pusher protocol asks. */
+/** Publishes to pogod's hub, and signs subscriptions as the Pusher protocol asks. */
 final class PogodBroadcaster extends Broadcaster
 {
     use UsePusherChannelConventions;
+
+    private const UNREACHABLE = 6;
 
     /** By the code of pogo_websocket_publish_with. */
     private const REFUSALS = [
@@ -23,7 +25,7 @@ final class PogodBroadcaster extends Broadcaster
         2 => 'the name of a channel is too long',
         3 => 'its name is too long',
         4 => 'its data is over [websocket] max_event_bytes',
-        6 => 'no node is reachable',
+        self::UNREACHABLE => 'no node is reachable',
         8 => 'too many events wait for sockets',
         9 => 'too many events wait for sockets',
     ];
@@ -37,8 +39,6 @@ final class PogodBroadcaster extends Broadcaster
 
     public function broadcast(array $channels, $event, array $payload = []): void
     {
-        PogodException::unlessExtensionIsLoaded();
-
         $channels = array_values($this->formatChannels($channels));
         if (preg_grep('/^private-encrypted-/', $channels)) {
             throw new BroadcastException('The broadcaster "pogod" does not encrypt. Use "reverb" or "pusher".');
@@ -46,9 +46,12 @@ final class PogodBroadcaster extends Broadcaster
 
         $options = array_filter(['except' => Arr::pull($payload, 'socket')]);
         $data = json_encode($payload, JSON_THROW_ON_ERROR);
-        $code = pogo_websocket_publish_with($this->appId, $channels, $event, $data, $options);
+        $client = WithoutExtension::client();
+        $code = $client?->publish($this->appId, $channels, $event, $data, $options)
+            ?? pogo_websocket_publish_with($this->appId, $channels, $event, $data, $options);
         if ($code !== 0) {
-            $why = self::REFUSALS[$code] ?? "code $code";
+            $why = $code === self::UNREACHABLE ? $client?->lastError() : null;
+            $why ??= self::REFUSALS[$code] ?? "code $code";
 
             throw new BroadcastException("pogod did not publish $event: $why.", $code);
         }

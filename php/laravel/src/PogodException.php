@@ -23,11 +23,13 @@ final class PogodException extends RuntimeException
         return $this->getCode() === self::FAILED && !str_contains($this->getMessage(), '[node] min_free_bytes');
     }
 
+    /** Jobs are taken only through the extension. */
     public static function unlessExtensionIsLoaded(): void
     {
         if (!function_exists('pogo_queue_push_with')) {
             throw new self(
-                'This PHP cannot talk to pogod. Run `pogod php artisan ...`, or load pogo.so in php.ini.',
+                'This PHP cannot take jobs from pogod, because it has no pogo.so. Leave them to the workers of '
+                    . '`pogod serve`, or run `pogod php artisan queue:work` on the machine of a node.',
                 self::UNAVAILABLE,
             );
         }

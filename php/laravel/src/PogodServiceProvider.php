@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel;
 
 use Illuminate\Broadcasting\BroadcastManager;
+use Illuminate\Console\Events\CommandStarting;
 use Illuminate\Queue\Events\QueuePaused;
 use Illuminate\Queue\Events\QueueResumed;
 use Illuminate\Queue\QueueManager;
@@ -20,6 +21,7 @@ final class PogodServiceProvider extends ServiceProvider
 {
     public function register(): void
     {
+        $this->setDefaults('services.pogod', WithoutExtension::settings());
         $this->registerQueue();
         $this->registerBroadcaster();
         SqliteTransactions::register($this->app['events']);
@@ -30,6 +32,16 @@ final class PogodServiceProvider extends ServiceProvider
         $this->commands(InstallCommand::class);
         $this->app['events']->listen(QueuePaused::class, [Pauses::class, 'paused']);
         $this->app['events']->listen(QueueResumed::class, [Pauses::class, 'resumed']);
+        $this->app['events']->listen(CommandStarting::class, $this->checkWorker(...));
+    }
+
+    /** queue:work would only log what pop() throws, and try again for ever. */
+    private function checkWorker(CommandStarting $event): void
+    {
+        $works = in_array($event->command, ['queue:work', 'queue:listen']) && $event->input->hasArgument('connection');
+        if ($works && Connector::drives($event->input->getArgument('connection') ?: config('queue.default'))) {
+            PogodException::unlessExtensionIsLoaded();
+        }
     }
 
     private function registerQueue(): void

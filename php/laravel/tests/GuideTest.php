@@ -4,7 +4,9 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests;
 
+use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\Project;
+use Pogod\Laravel\Tests\Support\Repository;
 use Pogod\Laravel\Tests\Support\Server;
 use Pogod\Laravel\Tests\Support\TestCase;
 
@@ -17,11 +19,13 @@ final class GuideTest extends TestCase
     /** @var array<string, Server> by prompt */
     private array $nodes;
 
+    private Repository $repository;
     private string $token = '';
 
     public function testGuide(): void
     {
         $this->project = new Project();
+        $this->repository = new Repository();
         foreach (['node1', 'node2', 'node3'] as $name) {
             $this->nodes[$name] = new Server($this->project, ".$name");
         }
@@ -49,11 +53,12 @@ final class GuideTest extends TestCase
 
         $node = $this->nodes[$prompt ?? 'node1'];
         $command = strtr($command, [
-            '/path/to/pogod' => escapeshellarg(dirname(__DIR__, 3)),
+            'URL' => escapeshellarg($this->repository->url()),
             '127.0.0.1' => $node->host,
             'node1' => $this->nodes['node1']->host,
             'TOKEN' => $this->token,
         ]);
+        $command = preg_replace('/^php /', PlainPhp::command() . ' ', $command);
 
         match (true) {
             str_starts_with($command, 'cd ') => $this->project->dir .= '/' . substr($command, 3),

@@ -21,6 +21,7 @@ use Illuminate\Support\Facades\Event;
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\DispatchLock;
+use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\TestCase;
 use RuntimeException;
 
@@ -123,7 +124,8 @@ final class UniqueLockTest extends TestCase
         $this->project->write('push.php', '<?php require "vendor/autoload.php";
             (require "bootstrap/app.php")->make(Illuminate\Contracts\Console\Kernel::class)->bootstrap();
             try { dispatch(new App\UniqueStep("job")); } catch (Throwable $e) { echo $e->getMessage(); }');
-        $this->assertStringContainsString('cannot talk', $this->project->run(readlink('/proc/self/exe') . ' push.php'));
+        $said = $this->project->run(PlainPhp::command() . ' push.php', ['POGOD_SOCKET' => 'gone.sock']);
+        $this->assertStringContainsString('nothing was done', $said);
         $this->assertFalse($this->isLocked());
 
         // Each would be dropped without a word at the second time, if it had kept its lock.

@@ -62,7 +62,7 @@ final class InstallCommand extends Command
             ...$plan->todo,
             'Take schedule:run out of the crontab, or tasks run twice.',
             'In deployments, replace queue:restart and horizon:terminate by `pogod php reload`.',
-            'Start it all with `pogod serve`, and run commands as `pogod php artisan`.',
+            'Start it all with `pogod serve`.',
         ]);
 
         return self::SUCCESS;

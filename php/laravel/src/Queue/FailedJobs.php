@@ -10,6 +10,7 @@ use Illuminate\Queue\Failed\CountableFailedJobProvider;
 use Illuminate\Queue\Failed\FailedJobProviderInterface;
 use Illuminate\Queue\Failed\PrunableFailedJobProvider;
 use Illuminate\Support\Carbon;
+use Pogod\Laravel\WithoutExtension;
 use Throwable;
 
 /**
@@ -161,7 +162,8 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
     private function remove(array $job): bool
     {
         unset($this->places[$job['id']]);
-        $answer = pogo_queue_forget_failed($job['queue'], $job['id']);
+        $answer = WithoutExtension::client()?->forgetFailed($job['queue'], $job['id'])
+            ?? pogo_queue_forget_failed($job['queue'], $job['id']);
 
         return Node::expect("forget job {$job['id']}", $answer)['count'] > 0;
     }

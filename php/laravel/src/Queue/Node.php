@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Queue;
 
 use Generator;
 use Pogod\Laravel\PogodException;
+use Pogod\Laravel\WithoutExtension;
 
 /**
  * Reads what the pogo_queue functions answer. Every refusal becomes an exception.
@@ -30,17 +31,24 @@ final class Node
     /** @return list<array> the figures of one queue, or of all */
     public static function status(?string $queue = null): array
     {
-        PogodException::unlessExtensionIsLoaded();
+        $client = WithoutExtension::client();
+        $queues = json_decode($client?->status($queue) ?? pogo_queue_status($queue), true)['queues'];
 
-        return json_decode(pogo_queue_status($queue), true)['queues']
-            ?: throw new PogodException('No pogod node answers. Does `pogod serve` run?', PogodException::UNAVAILABLE);
+        return $queues ?: throw new PogodException(
+            $client?->lastError()
+                ? "pogod could not tell of its queues: {$client->lastError()}"
+                : 'No pogod node answers. Does `pogod serve` run?',
+            PogodException::UNAVAILABLE,
+        );
     }
 
     /** @return Generator<string, array> the jobs of a state, each under the cursor of its page */
     public static function jobs(string $queue, string $state, string $cursor = ''): Generator
     {
         do {
-            $page = self::expect("list the $state jobs of [$queue]", pogo_queue_list($queue, $state, 50, $cursor));
+            $answer = WithoutExtension::client()?->list($queue, $state, 50, $cursor)
+                ?? pogo_queue_list($queue, $state, 50, $cursor);
+            $page = self::expect("list the $state jobs of [$queue]", $answer);
             foreach ($page['jobs'] as $job) {
                 yield $cursor => $job;
             }

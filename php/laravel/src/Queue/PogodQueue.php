@@ -9,6 +9,7 @@ use Illuminate\Contracts\Queue\ClearableQueue;
 use Illuminate\Contracts\Queue\Queue as QueueContract;
 use Illuminate\Queue\Queue;
 use Pogod\Laravel\PogodException;
+use Pogod\Laravel\WithoutExtension;
 use Throwable;
 use UnitEnum;
 
@@ -57,15 +58,18 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
      */
     public function pushRaw($payload, $queue = null, array $options = []): string
     {
-        $queue = $this->reach($queue);
-        $answer = pogo_queue_push_with($queue, $payload, $options + Options::of($payload));
+        $queue = $this->getQueue($queue);
+        $options += Options::of($payload);
+        $answer = WithoutExtension::client()?->push($queue, $payload, $options)
+            ?? pogo_queue_push_with($queue, $payload, $options);
 
         return Node::expect("push to [$queue]", $answer)['id'];
     }
 
     public function pop($queue = null): ?PogodJob
     {
-        $queue = $this->reach($queue);
+        PogodException::unlessExtensionIsLoaded();
+        $queue = $this->getQueue($queue);
 
         // Null must mean that the queue is empty: queue:work then sleeps, stops or turns to a less urgent queue.
         for ($race = 0; $race <= self::LOST_RACES; $race++) {
@@ -118,21 +122,22 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
             return 0; // also a queue that no push has made yet
         }
         $queue = $this->getQueue($queue);
+        $answer = WithoutExtension::client()?->clear($queue) ?? pogo_queue_clear($queue);
 
-        return Node::expect("clear [$queue]", pogo_queue_clear($queue))['count'];
+        return Node::expect("clear [$queue]", $answer)['count'];
     }
 
     /** Stops the queue's deliveries on all nodes. It still takes pushes. */
     public function pause($queue = null): void
     {
-        $queue = $this->reach($queue);
-        Node::expect("pause [$queue]", pogo_queue_pause($queue));
+        $queue = $this->getQueue($queue);
+        Node::expect("pause [$queue]", WithoutExtension::client()?->pause($queue) ?? pogo_queue_pause($queue));
     }
 
     public function resume($queue = null): void
     {
-        $queue = $this->reach($queue);
-        Node::expect("resume [$queue]", pogo_queue_resume($queue));
+        $queue = $this->getQueue($queue);
+        Node::expect("resume [$queue]", WithoutExtension::client()?->resume($queue) ?? pogo_queue_resume($queue));
     }
 
     public function getQueue($queue): string
@@ -152,14 +157,6 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         $hasTags = method_exists($job, 'tags') && is_callable([$job, 'tags']);
 
         return parent::createObjectPayload($job, $queue) + ($hasTags ? ['tags' => $job->tags()] : []);
-    }
-
-    /** The name of a queue that is to be called. The extension is not asked for earlier: a push has a lock to free. */
-    private function reach(mixed $queue): string
-    {
-        PogodException::unlessExtensionIsLoaded();
-
-        return $this->getQueue($queue);
     }
 
     private function reserve(string $queue): ?PogodJob

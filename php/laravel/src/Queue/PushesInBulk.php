@@ -7,7 +7,7 @@ namespace Pogod\Laravel\Queue;
 use Generator;
 use Illuminate\Queue\Attributes\Delay;
 use Illuminate\Support\Collection;
-use Pogod\Laravel\PogodException;
+use Pogod\Laravel\WithoutExtension;
 use Throwable;
 
 /** The part of PogodQueue that pushes many jobs in one commit. Batches use it. */
@@ -97,8 +97,9 @@ trait PushesInBulk
         }
 
         $ids = DispatchLock::handOver(array_column($pushes, 'lock'), function () use ($queue, $pushes, $options) {
-            PogodException::unlessExtensionIsLoaded();
-            $answer = pogo_queue_push_many($queue, array_column($pushes, 'payload'), $options);
+            $payloads = array_column($pushes, 'payload');
+            $answer = WithoutExtension::client()?->pushMany($queue, $payloads, $options)
+                ?? pogo_queue_push_many($queue, $payloads, $options);
 
             return Node::expect("push to [$queue]", $answer)['ids'];
         });

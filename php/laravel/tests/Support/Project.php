@@ -24,13 +24,22 @@ final class Project
         mkdir($this->dir = getenv('SCRATCH') . '/' . uniqid());
     }
 
-    /** The skeleton after `composer require`. */
-    public static function withPackage(): self
+    public static function skeleton(): self
     {
         static $template;
         $template ??= tap(new self(), function (self $project) {
             $project->run('composer create-project laravel/laravel shop');
             $project->dir .= '/shop';
+        });
+
+        return $template->copy();
+    }
+
+    /** The skeleton after `composer require`. */
+    public static function withPackage(): self
+    {
+        static $template;
+        $template ??= tap(self::skeleton(), function (self $project) {
             $project->run('composer config repositories.pogod path ' . escapeshellarg(dirname(__DIR__, 2)));
             $project->run('composer require pogod/laravel:@dev');
 

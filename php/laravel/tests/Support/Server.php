@@ -30,8 +30,15 @@ final class Server
 
     public function start(string $command = 'pogod serve'): self
     {
-        $this->process = $this->project->start("env $command", $this->env);
+        $this->startWithoutWaiting($command);
         $this->project->await('the node is ready', fn () => @file_get_contents("http://$this->host:8082/readyz"));
+
+        return $this;
+    }
+
+    public function startWithoutWaiting(string $command = 'pogod serve'): self
+    {
+        $this->process = $this->project->start("env $command", $this->env);
 
         return $this;
     }

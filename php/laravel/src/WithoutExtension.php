@@ -1,0 +1,79 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel;
+
+use Pogod\Client;
+
+/**
+ * How a PHP without pogo.so reaches pogod.
+ *
+ * Composer installs this package alone from its path, so it cannot require pogod/pogod, which has the client. With the
+ * extension it needs no client, and calls the native functions.
+ *
+ * @internal
+ */
+final class WithoutExtension
+{
+    /** Where the client is if Composer does not know it: in this package's archive, or beside it in a checkout. */
+    private const SOURCES = ['/client', '/../src'];
+
+    /** @return array<string, string|null> what the environment says, for the configuration: config:cache hides .env */
+    public static function settings(): array
+    {
+        return [
+            'url' => env('POGOD_URL'),
+            'token' => env('POGOD_TOKEN'),
+            'token_file' => env('POGOD_TOKEN_FILE'),
+            'authority' => env('POGOD_ADMIN_CA'),
+        ];
+    }
+
+    /** Null if the extension is loaded. */
+    public static function client(): ?Client
+    {
+        if (extension_loaded('pogo')) {
+            return null;
+        }
+        self::loadClient();
+        $config = config('services.pogod');
+
+        return new Client(
+            $config['url'] ?? null,
+            $config['token'] ?? null,
+            self::path($config['token_file'] ?? null),
+            self::path($config['authority'] ?? null),
+            base_path(),
+            (float) ($config['timeout'] ?? 30),
+        );
+    }
+
+    private static function loadClient(): void
+    {
+        if (class_exists(Client::class)) {
+            return;
+        }
+
+        $source = collect(self::SOURCES)
+            ->map(fn (string $place) => dirname(__DIR__) . $place)
+            ->first(fn (string $directory) => is_file("$directory/Client.php"));
+        $source ?? throw new PogodException(
+            'This PHP cannot talk to pogod. Require pogod/pogod, or run `pogod php artisan ...`, or load pogo.so.',
+            PogodException::UNAVAILABLE,
+        );
+
+        spl_autoload_register(function (string $class) use ($source): void {
+            $file = $source . strtr(substr($class, strlen('Pogod')), '\\', '/') . '.php';
+            if (str_starts_with($class, 'Pogod\\') && is_file($file)) {
+                require $file;
+            }
+        });
+    }
+
+    /** Pages and commands have different working directories. */
+    private static function path(?string $file): ?string
+    {
+        return !$file || preg_match('~^([a-z]:)?[/\\\\]~i', $file) ? $file : base_path($file);
+    }
+}

@@ -1,0 +1,122 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests;
+
+use PHPUnit\Framework\Attributes\TestWith;
+use Pogod\Laravel\Tests\Support\PlainPhp;
+use Pogod\Laravel\Tests\Support\Project;
+use Pogod\Laravel\Tests\Support\Repository;
+use Pogod\Laravel\Tests\Support\Server;
+use Pogod\Laravel\Tests\Support\TestCase;
+
+/** The ways in which an application gets the package. */
+final class ComposerTest extends TestCase
+{
+    /** It needs no entry in /etc/passwd. */
+    private const DEPLOY_USER = 61001;
+
+    /** Every Debian has it. */
+    private const GROUP = 'www-data';
+
+    public function testDeployUserWithPackageFromGit(): void
+    {
+        posix_geteuid() === 0 || $this->markTestSkipped('Only root can act as another user.');
+        $repository = new Repository();
+        $this->require('pogod/pogod', [['type' => 'vcs', 'url' => $repository->url()]]);
+        $repository->delete();
+
+        $dir = $this->project->dir;
+        $this->project->run(PlainPhp::command() . ' artisan pogod:install');
+        $node = "[node]\nsocket = 'node.sock'\ngroup = '" . self::GROUP . "'\n";
+        $this->project->replace('pogod.toml', "[queue]\n", "{$node}[queue]\n");
+        $this->project->replace('pogod.toml', 'cron = "* * * * *"', 'at = "2099-01-01 00:00"');
+        $this->project->replace('pogod.toml', 'processes = 4', 'processes = 1');
+        $this->project->replace('app/ConsoleKernel.php', "'scheduled command'", "'pushed', 'throw'");
+        $this->shareWithOthers();
+        $this->server = (new Server($this->project))->start();
+
+        $env = ['POGOD_SOCKET' => "$dir/node.sock", 'DISTRIBUTION' => "$dir/distribution"];
+        $as = fn (string $groups, string $php, string $command) => $this->project->run(
+            sprintf('setpriv --reuid %1$d --regid %1$d ', self::DEPLOY_USER) . "$groups $php artisan $command || :",
+            $env,
+        );
+        $member = '--groups ' . self::GROUP;
+
+        foreach ([PlainPhp::command() . " -d extension=$dir/pogo.so", PlainPhp::command()] as $before => $php) {
+            $this->assertStringContainsString('Permission denied', $as('--clear-groups', $php, 'shop:push'));
+            $this->assertSame('', $as($member, $php, 'shop:push'));
+
+            $failed = fn () => substr_count($as($member, $php, 'queue:failed'), 'App\Step');
+            $this->project->await('the job is listed as failed', fn () => $failed() === $before + 1);
+        }
+    }
+
+    public function testArchiveOfRepositoryHasOnlyPhp(): void
+    {
+        $files = explode("\n", trim((new Repository())->files->run('git archive HEAD | tar -t')));
+
+        $this->assertContains('php/src/Client.php', $files);
+        $this->assertContains('php/laravel/stubs/pogod.toml', $files);
+        $this->assertSame(['LICENSE', 'composer.json'], array_values(preg_grep('~^(?!php/)|tests~', $files)));
+    }
+
+    #[TestWith(['1.2.0', 'pogod/laravel'])]
+    #[TestWith(['0.0.0~git7+abc', 'pogod/pogod'])]
+    public function testArchives(string $version, string $packages): void
+    {
+        $archives = new Project();
+        $archives->run(escapeshellarg(dirname(__DIR__, 3) . '/scripts/composer-archives.sh') . " '$version' .");
+        $this->require($packages, [['type' => 'artifact', 'url' => $archives->dir]]);
+        $archives->run('rm *');
+
+        $this->assertStringContainsString('accepted', $this->pushWith(PlainPhp::command()));
+    }
+
+    #[TestWith([['php/laravel'], 'cannot talk'])]
+    #[TestWith([['php/laravel', 'php'], 'accepted'])]
+    public function testCopiedPaths(array $paths, string $withoutExtension): void
+    {
+        $repository = fn (string $path) =>
+            ['type' => 'path', 'url' => dirname(__DIR__, 3) . "/$path", 'options' => ['symlink' => false]];
+        $packages = count($paths) > 1 ? 'pogod/laravel pogod/pogod' : 'pogod/laravel';
+        $this->require($packages, array_map($repository, $paths));
+
+        $this->assertStringContainsString('accepted', $this->pushWith('pogod php'));
+        $this->assertStringContainsString($withoutExtension, $this->pushWith(PlainPhp::command()));
+    }
+
+    private function require(string $packages, array $repositories): void
+    {
+        $this->project = Project::skeleton();
+        $composer = json_decode($this->project->read('composer.json'), true);
+        $composer['repositories'] = [['packagist.org' => false], ...$repositories];
+        $this->project->write('composer.json', json_encode($composer));
+
+        $this->project->run('composer require --classmap-authoritative ' . preg_replace('/\S+/', '$0:@dev', $packages));
+    }
+
+    /** @return string what the command has printed, and "accepted" if the node has one more job */
+    private function pushWith(string $php): string
+    {
+        if (!isset($this->server)) {
+            $this->project->write('pogod.toml', '');
+            $this->server = (new Server($this->project))->start()->connect();
+        }
+        pogo_queue_clear('default');
+        $said = $this->server->run("QUEUE_CONNECTION=pogod $php artisan shop:push || :");
+
+        return $said . (count($this->jobs('ready')) === 1 ? 'accepted' : '');
+    }
+
+    /** Laravel and the extension may be in a home that only root can enter. */
+    private function shareWithOthers(): void
+    {
+        $this->project->run('mkdir distribution && cp -a "$DISTRIBUTION/share" distribution/ && cp '
+            . escapeshellarg(dirname(__DIR__, 3) . '/bin/pogo.so') . ' . && grep -rlZF "$DISTRIBUTION" distribution '
+            . '| xargs -0 sed -i "s|$DISTRIBUTION|$PWD/distribution|g" && touch storage/logs/laravel.log '
+            . '&& chmod a+x "$SCRATCH" && chmod -R a+rX . "$SCRATCH/plain" && chmod -R a+w storage bootstrap/cache '
+            . '&& chmod 600 storage/*.key');
+    }
+}

@@ -1,0 +1,29 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests\Support;
+
+/** A git repository with what Composer needs of this checkout, committed or not. */
+final class Repository
+{
+    public readonly Project $files;
+
+    public function __construct()
+    {
+        $this->files = new Project();
+        $root = escapeshellarg(dirname(__DIR__, 4));
+        $this->files->run("cp -r $root/composer.json $root/.gitattributes $root/LICENSE $root/Makefile $root/php . "
+            . '&& git init -qb main && git add . && git -c user.name=t -c user.email=t@localhost commit -qm pogod');
+    }
+
+    public function url(): string
+    {
+        return "file://{$this->files->dir}/.git";
+    }
+
+    public function delete(): void
+    {
+        $this->files->run('rm -rf "$PWD"');
+    }
+}

@@ -1,0 +1,150 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod;
+
+use Pogod\Http\Api;
+use Pogod\Http\Events;
+use Pogod\Http\Queues;
+use SensitiveParameter;
+use ValueError;
+
+/**
+ * All that a script can ask of pogod without being a worker, from any PHP.
+ *
+ * Each method stands for a native function, and answers and throws as that does (stubs/pogo.php). Where pogo.so is
+ * loaded, it calls the function. Elsewhere it makes one HTTP request, and never repeats it: code 2 says that nothing
+ * was done, and code 5 that the outcome may be unknown.
+ */
+final class Client
+{
+    private readonly ?Api $api;
+    private readonly ?Queues $queues;
+    private readonly ?Events $events;
+
+    /**
+     * The arguments count only without the extension. For one that is null or empty, its variable is read.
+     *
+     * @param string|null $url       POGOD_URL: the node's [admin] listen, or a proxy. Without it, the node's socket.
+     * @param string|null $token     POGOD_TOKEN: for the URL, with the role app
+     * @param string|null $tokenFile POGOD_TOKEN_FILE: has the token, and is read at each call
+     * @param string|null $authority POGOD_ADMIN_CA: a PEM file of the certificates to trust, in place of the system's
+     * @param string|null $directory where the search for .pogod begins, in place of the working directory
+     * @param float       $timeout   seconds for a call; clear() and purgeFailed() wait at least 130
+     */
+    public function __construct(
+        ?string $url = null,
+        #[SensitiveParameter] ?string $token = null,
+        ?string $tokenFile = null,
+        ?string $authority = null,
+        ?string $directory = null,
+        float $timeout = 30.0,
+    ) {
+        if (!($timeout > 0 && $timeout <= 86400)) {
+            throw new ValueError('the timeout must be above 0 seconds, and at most a day');
+        }
+
+        $this->api = extension_loaded('pogo') ? null : new Api(
+            self::setting($url, 'POGOD_URL'),
+            $tokenFile && !$token ? null : self::setting($token, 'POGOD_TOKEN'),
+            self::setting($tokenFile, 'POGOD_TOKEN_FILE'),
+            self::setting($authority, 'POGOD_ADMIN_CA'),
+            $directory,
+            $timeout,
+        );
+        $this->queues = $this->api ? new Queues($this->api) : null;
+        $this->events = $this->api ? new Events($this->api) : null;
+    }
+
+    /** Why the last call over HTTP failed, or null. status(), delete() and publish() have no message of their own. */
+    public function lastError(): ?string
+    {
+        return $this->api?->error;
+    }
+
+    /** @param array<string, mixed> $options */
+    public function push(string $queue, string $payload, array $options = []): string
+    {
+        return $this->queues?->push($queue, $payload, $options) ?? \pogo_queue_push_with($queue, $payload, $options);
+    }
+
+    /**
+     * @param string[]             $payloads
+     * @param array<string, mixed> $options
+     */
+    public function pushMany(string $queue, array $payloads, array $options = []): string
+    {
+        return $this->queues?->pushMany($queue, $payloads, $options)
+            ?? \pogo_queue_push_many($queue, $payloads, $options);
+    }
+
+    public function status(?string $queue = null): string
+    {
+        return $this->queues?->status($queue) ?? \pogo_queue_status($queue);
+    }
+
+    public function list(string $queue, string $state, int $limit = 100, string $cursor = ''): string
+    {
+        return $this->queues?->list($queue, $state, $limit, $cursor)
+            ?? \pogo_queue_list($queue, $state, $limit, $cursor);
+    }
+
+    public function failed(string $queue, int $limit = 100): string
+    {
+        return $this->queues?->failed($queue, $limit) ?? \pogo_queue_failed($queue, $limit);
+    }
+
+    public function retryFailed(string $queue, string $failedId): string
+    {
+        return $this->queues?->retryFailed($queue, $failedId) ?? \pogo_queue_retry_failed($queue, $failedId);
+    }
+
+    public function forgetFailed(string $queue, string $failedId): string
+    {
+        return $this->queues?->forgetFailed($queue, $failedId) ?? \pogo_queue_forget_failed($queue, $failedId);
+    }
+
+    public function purgeFailed(string $queue): string
+    {
+        return $this->queues?->empty($queue, 'failed') ?? \pogo_queue_purge_failed($queue);
+    }
+
+    public function delete(string $queue, string $jobId): int
+    {
+        return $this->queues?->delete($queue, $jobId) ?? \pogo_queue_delete($queue, $jobId);
+    }
+
+    public function clear(string $queue): string
+    {
+        return $this->queues?->empty($queue, 'jobs') ?? \pogo_queue_clear($queue);
+    }
+
+    public function pause(string $queue): string
+    {
+        return $this->queues?->switch($queue, 'pause') ?? \pogo_queue_pause($queue);
+    }
+
+    public function resume(string $queue): string
+    {
+        return $this->queues?->switch($queue, 'resume') ?? \pogo_queue_resume($queue);
+    }
+
+    /**
+     * @param string[]               $channels
+     * @param array{except?: string} $options
+     *
+     * @return int a code of pogo_websocket_publish_with, where 0 means done
+     */
+    public function publish(string $appId, array $channels, string $event, string $data, array $options = []): int
+    {
+        return $this->events?->publish($appId, $channels, $event, $data, $options)
+            ?? \pogo_websocket_publish_with($appId, $channels, $event, $data, $options);
+    }
+
+    /** Some readers of .env fill only the arrays. */
+    private static function setting(#[SensitiveParameter] ?string $given, string $variable): ?string
+    {
+        return trim($given ?: (string) ($_ENV[$variable] ?? $_SERVER[$variable] ?? getenv($variable))) ?: null;
+    }
+}

@@ -1,0 +1,110 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Http;
+
+use SensitiveParameter;
+use SensitiveParameterValue;
+use ValueError;
+
+/**
+ * Makes requests to a node's HTTP API, each once, and tells what has become of them.
+ *
+ * @internal
+ */
+final class Api
+{
+    /** Why the last request failed; null if it did not. */
+    public ?string $error = null;
+
+    private readonly SensitiveParameterValue $token;
+
+    /** Pogod\Client describes the parameters. They are checked at each request, so that a mistake is a refusal. */
+    public function __construct(
+        private readonly ?string $url,
+        #[SensitiveParameter] ?string $token,
+        private readonly ?string $tokenFile,
+        private readonly ?string $authority,
+        private readonly ?string $directory,
+        private readonly float $timeout,
+    ) {
+        $this->token = new SensitiveParameterValue($token);
+    }
+
+    /**
+     * @param string $path     what follows /api/v1/
+     * @param string $expected a member that the answer must have: any web server can say 200
+     * @param int    $atLeast  seconds to wait, if that is longer than the time-out
+     *
+     * @throws Refused|Unsent|Lost|ValueError
+     */
+    public function request(string $method, string $path, string $expected, string $body = '', int $atLeast = 0): array
+    {
+        $this->error = null;
+        try {
+            $address = $this->url === null
+                ? Address::ofSocket(Socket::find($this->directory))
+                : Address::ofUrl($this->url);
+            $request = "$method $address->prefix/api/v1/$path HTTP/1.1\r\n"
+                . "Host: $address->host\r\nConnection: close\r\nAccept-Encoding: identity\r\n{$this->authorization()}"
+                . "Content-Type: application/json\r\nContent-Length: " . strlen($body) . "\r\n\r\n$body";
+            $seconds = max($this->timeout, $atLeast);
+
+            [$status, $text] = Connection::exchange($address, $request, $this->authority, $seconds);
+            $answer = (array) json_decode($text, true);
+
+            return $status === 200 && isset($answer[$expected]) ? $answer : self::refuse($address, $status, $answer);
+        } catch (Refused | Unsent | Lost $e) {
+            $this->error = $e->getMessage() . match ($e::class) {
+                Unsent::class => ': nothing was done',
+                Lost::class => ': the outcome is unknown',
+                Refused::class => '',
+            };
+
+            throw $e;
+        }
+    }
+
+    /** Makes a part of a path. A proxy would take "." and ".." for steps between directories. */
+    public static function segment(string $name): string
+    {
+        return str_replace('.', '%2E', rawurlencode($name));
+    }
+
+    private function authorization(): string
+    {
+        $token = $this->token->getValue();
+        if ($this->url === null || ($token ?? $this->tokenFile) === null) {
+            return '';
+        }
+
+        $token ??= @is_file($this->tokenFile) && is_readable($this->tokenFile)
+            ? file_get_contents($this->tokenFile, length: 4096)
+            : throw new Unsent("POGOD_TOKEN_FILE names $this->tokenFile, which cannot be read");
+
+        // An editor may have put a byte order mark and a line break around it.
+        return preg_match('/^(?:\xEF\xBB\xBF)?\s*([!-~]+)\s*$/D', (string) $token, $word)
+            ? "Authorization: Bearer $word[1]\r\n"
+            : throw new Unsent('the token must be one word, as `pogod admin token` prints it');
+    }
+
+    /** @param array $answer the node's problem document, or whatever another server has said */
+    private static function refuse(Address $address, int $status, array $answer): never
+    {
+        $outcome = $answer['outcome'] ?? null;
+        $detail = is_string($answer['detail'] ?? null) ? $answer['detail'] : null;
+
+        if ($detail !== null && is_int($answer['code'] ?? null) && is_string($answer['message'] ?? null)) {
+            throw $answer['code'] < 0
+                ? new ValueError($answer['message'])
+                : new Refused($answer['message'], $answer['code'], $status, (int) ($answer['index'] ?? 0));
+        }
+
+        // A proxy also says 502, 503 or 504 if it has passed the request on, and got no answer.
+        $nothing = $outcome === null ? $status >= 300 && $status < 500 : $outcome === 'nothing';
+        $message = "$address->name answered $status" . ($detail === null ? ', but not as a node does' : " ($detail)");
+
+        throw $nothing ? new Unsent($message, $status) : new Lost($message);
+    }
+}

@@ -1,0 +1,252 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Http;
+
+use Closure;
+use JsonException;
+use TypeError;
+use ValueError;
+
+/**
+ * The pogo_queue functions over HTTP. Pogod\Client describes them.
+ *
+ * @internal
+ */
+final class Queues
+{
+    private const ACCEPTED = 1;
+    private const UNAVAILABLE = 2;
+    private const TOO_LARGE = 3;
+    private const FAILED = 5;
+    private const UNKNOWN_QUEUE = 6;
+
+    private const LONGEST_NAME = 128;
+
+    /** Of all payloads of a push, as for the native functions. In base64 they still fit a request. */
+    private const MOST_BYTES = 17 << 20;
+
+    /** The node takes up to two minutes to empty a queue. */
+    private const SECONDS_TO_EMPTY = 130;
+
+    private const JSON = JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR;
+
+    public function __construct(private readonly Api $api)
+    {
+    }
+
+    public function push(string $queue, string $payload, array $options): string
+    {
+        return $this->answer(function () use ($queue, $payload, $options): array {
+            $body = self::body($options, [$payload], fn (array $encoded) => ['payload' => $encoded[0]]);
+
+            return self::only($this->api->request('POST', self::path($queue, 'jobs'), 'id', $body), 'id', 'duplicate');
+        });
+    }
+
+    public function pushMany(string $queue, array $payloads, array $options): string
+    {
+        foreach ($payloads as $payload) {
+            is_string($payload) || throw new TypeError('payloads must be strings, not ' . get_debug_type($payload));
+        }
+
+        return $this->answer(function () use ($queue, $payloads, $options): array {
+            $body = self::body($options, array_values($payloads), fn (array $encoded) => ['payloads' => $encoded]);
+            try {
+                $pushed = $this->api->request('POST', self::path($queue, 'jobs/batch'), 'ids', $body);
+            } catch (Refused $e) {
+                $step = "push.$e->index";
+
+                return ['ok' => false, 'code' => $e->getCode(), 'step' => $step, 'message' => $e->getMessage()];
+            }
+
+            return self::only($pushed, 'ids', 'duplicate');
+        });
+    }
+
+    public function status(?string $queue): string
+    {
+        $query = self::query(['order' => 'configured', 'queue' => $queue]);
+        try {
+            $status = $this->api->request('GET', "queues?$query", 'queues');
+        } catch (Refused | Unsent | Lost) {
+            $status = ['queues' => []];
+        }
+
+        return json_encode(['ready' => $status['ready'] ?? false, 'queues' => $status['queues']], self::JSON);
+    }
+
+    public function list(string $queue, string $state, int $limit, string $cursor): string
+    {
+        if (!in_array($state, ['ready', 'delayed', 'reserved', 'failed', 'completed'], true)) {
+            throw new ValueError('state must be ready, delayed, reserved, failed or completed');
+        }
+        $query = self::query(['state' => $state, 'limit' => self::clamp($limit), 'cursor' => substr($cursor, 0, 256)]);
+
+        return $this->answer(function () use ($queue, $query): array {
+            $page = $this->api->request('GET', self::path($queue, "jobs?$query"), 'jobs');
+
+            return self::only($page, 'queue', 'state', 'jobs') + ['cursor' => $page['next_cursor'] ?? ''];
+        });
+    }
+
+    public function failed(string $queue, int $limit): string
+    {
+        return $this->answer(function () use ($queue, $limit): array {
+            $page = $this->api->request('GET', self::path($queue, 'failed?limit=' . self::clamp($limit)), 'failed');
+            foreach ($page['failed'] as $i => $job) {
+                $page['failed'][$i]['failed_at'] = date_create($job['failed_at'])->format('Y-m-d\TH:i:s.vp');
+            }
+
+            return self::only($page, 'queue', 'failed');
+        }, ['failed' => []]);
+    }
+
+    public function retryFailed(string $queue, string $id): string
+    {
+        return $this->answer(function () use ($queue, $id): array {
+            $path = self::path($queue, 'failed/' . self::id($id) . '/retry');
+
+            return self::only($this->api->request('POST', $path, 'id'), 'id');
+        });
+    }
+
+    public function forgetFailed(string $queue, string $id): string
+    {
+        return $this->answer(function () use ($queue, $id): array {
+            $path = self::path($queue, 'failed/' . self::id($id));
+            try {
+                return self::only($this->api->request('DELETE', $path, 'count'), 'count');
+            } catch (Refused $e) {
+                $e->status === 404 && $e->getCode() === self::FAILED || throw $e;
+                $this->api->error = null;
+
+                return ['count' => 0];
+            }
+        });
+    }
+
+    public function delete(string $queue, string $id): int
+    {
+        if ($queue === '' || $id === '') {
+            $this->api->error = 'the queue and the id must not be empty';
+
+            return self::FAILED;
+        }
+        $call = fn () => $this->api->request('DELETE', self::path($queue, 'jobs/' . self::id($id)), 'count');
+
+        return json_decode($this->answer($call))->code;
+    }
+
+    /** @param 'jobs'|'failed' $which */
+    public function empty(string $queue, string $which): string
+    {
+        return $this->answer(function () use ($queue, $which): array {
+            $done = $this->api->request('DELETE', self::path($queue, $which), 'count', atLeast: self::SECONDS_TO_EMPTY);
+
+            return self::only($done, 'count');
+        });
+    }
+
+    /** @param 'pause'|'resume' $action */
+    public function switch(string $queue, string $action): string
+    {
+        return $this->answer(function () use ($queue, $action): array {
+            $this->api->request('POST', self::path($queue, $action), 'paused');
+
+            return ['count' => 1];
+        });
+    }
+
+    /**
+     * @param Closure(): array $call    returns the members of the answer
+     * @param array            $ifNotOk more members of a refusal
+     */
+    private function answer(Closure $call, array $ifNotOk = []): string
+    {
+        $this->api->error = null;
+        try {
+            $answer = array_replace(['ok' => true], $call()) + ['code' => self::ACCEPTED];
+        } catch (Refused | Unsent | Lost $e) {
+            $code = match ($e::class) {
+                Refused::class => $e->getCode(),
+                Unsent::class => $e->getCode() === 413 ? self::TOO_LARGE : self::UNAVAILABLE,
+                Lost::class => self::FAILED,
+            };
+            $answer = ['ok' => false, 'code' => $code, 'message' => $this->api->error ??= $e->getMessage()] + $ifNotOk;
+        }
+
+        return json_encode($answer, self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);
+    }
+
+    /**
+     * The node checks the options and the payloads. In base64 it also gets those that are not UTF-8.
+     *
+     * @param list<string>                 $payloads
+     * @param Closure(list<string>): array $place    makes the member of the body that has them
+     */
+    private static function body(array $options, array $payloads, Closure $place): string
+    {
+        if ($options && array_is_list($options)) {
+            throw new ValueError("options must have names, as in ['delay' => 5]");
+        }
+        $options = array_filter($options, fn (mixed $value) => $value !== null);
+        foreach (self::only($options, 'payload', 'payloads', 'base64') as $name => $value) {
+            throw new ValueError("there is no option \"$name\"");
+        }
+
+        $bytes = array_sum(array_map(strlen(...), $payloads));
+        if ($bytes > self::MOST_BYTES) {
+            $limit = self::MOST_BYTES;
+
+            throw new Unsent("the request has $bytes bytes and the limit is $limit: the payload is too large", 413);
+        }
+
+        try {
+            $members = $options + $place(array_map(base64_encode(...), $payloads)) + ['base64' => true];
+
+            return json_encode($members, self::JSON);
+        } catch (JsonException $e) {
+            throw new ValueError("options cannot be sent: {$e->getMessage()}");
+        }
+    }
+
+    /** Refuses names that a path cannot carry: a proxy may read %2F as a slash. The node checks the others. */
+    private static function path(string $queue, string $rest): string
+    {
+        $rule = match (true) {
+            $queue === '' => 'must not be empty',
+            strlen($queue) > self::LONGEST_NAME =>
+                sprintf('must be at most %d bytes, not %d', self::LONGEST_NAME, strlen($queue)),
+            str_contains($queue, '/') => "must have no '/', no space and no control character, but is "
+                . json_encode($queue, self::JSON | JSON_INVALID_UTF8_SUBSTITUTE),
+            default => null,
+        };
+
+        return $rule === null
+            ? 'queues/' . Api::segment($queue) . "/$rest"
+            : throw new Refused("the queue's name is invalid: it $rule", self::UNKNOWN_QUEUE);
+    }
+
+    /** Anything but an id could name another route. No job has the id 0-0. */
+    private static function id(string $id): string
+    {
+        return preg_match('/^\d{1,20}-\d{1,20}$/D', $id) ? $id : '0-0';
+    }
+
+    private static function query(array $values): string
+    {
+        return http_build_query(array_diff($values, ['']), '', '&', PHP_QUERY_RFC3986);
+    }
+
+    private static function clamp(int $limit): int
+    {
+        return min(max($limit, 1), 1000);
+    }
+
+    private static function only(array $members, string ...$names): array
+    {
+        return array_intersect_key($members, array_flip($names));
+    }
+}
