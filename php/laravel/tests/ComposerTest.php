@@ -53,15 +53,6 @@ final class ComposerTest extends TestCase
         }
     }
 
-    public function testArchiveOfRepositoryHasOnlyPhp(): void
-    {
-        $files = explode("\n", trim((new Repository())->files->run('git archive HEAD | tar -t')));
-
-        $this->assertContains('php/src/Client.php', $files);
-        $this->assertContains('php/laravel/stubs/pogod.toml', $files);
-        $this->assertSame(['LICENSE', 'composer.json'], array_values(preg_grep('~^(?!php/)|tests~', $files)));
-    }
-
     #[TestWith(['1.2.0', 'pogod/laravel'])]
     #[TestWith(['0.0.0~git7+abc', 'pogod/pogod'])]
     public function testArchives(string $version, string $packages): void

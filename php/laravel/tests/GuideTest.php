@@ -27,7 +27,7 @@ final class GuideTest extends TestCase
         $this->project = new Project();
         $this->repository = new Repository();
         foreach (['node1', 'node2', 'node3'] as $name) {
-            $this->nodes[$name] = new Server($this->project, ".$name");
+            $this->nodes[$name] = new Server($this->project, $name === 'node1' ? '.pogod' : ".$name");
         }
 
         $guide = file_get_contents(dirname(__DIR__, 3) . '/docs/laravel.md');

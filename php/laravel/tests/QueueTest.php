@@ -18,6 +18,7 @@ use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\Queue\FailureNotice;
 use Pogod\Laravel\Queue\Node;
+use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\TestCase;
 use RuntimeException;
 
@@ -139,9 +140,9 @@ final class QueueTest extends TestCase
 
     public function testSaysWhenTheExtensionIsMissing(): void
     {
-        $e = $this->thrownBy(fn () => $this->project->run(readlink('/proc/self/exe') . ' artisan shop:push'));
+        $e = $this->thrownBy(fn () => $this->project->run(PlainPhp::command() . ' artisan queue:work --once'));
 
-        $this->assertStringContainsString('Run `pogod php artisan', $e->getMessage());
+        $this->assertStringContainsString('it has no pogo.so', $e->getMessage());
     }
 
     public function testAckThatIsRefusedIsReported(): void

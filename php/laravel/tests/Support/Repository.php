@@ -13,7 +13,7 @@ final class Repository
     {
         $this->files = new Project();
         $root = escapeshellarg(dirname(__DIR__, 4));
-        $this->files->run("cp -r $root/composer.json $root/.gitattributes $root/LICENSE $root/Makefile $root/php . "
+        $this->files->run("cp -r $root/composer.json $root/LICENSE $root/php . "
             . '&& git init -qb main && git add . && git -c user.name=t -c user.email=t@localhost commit -qm pogod');
     }
 
