@@ -6,7 +6,9 @@ SHELL       := /bin/bash
 .SILENT:
 .DEFAULT_GOAL := help
 
-VERSION     := $(shell git describe --always --dirty 2>/dev/null || echo dev)
+VERSION     := $(shell scripts/version.sh)
+PREFIX      ?= /usr/local
+DESTDIR     ?=
 APP         ?= examples/hello
 FUZZTIME    ?= 30s
 BENCH       ?= .
@@ -41,6 +43,14 @@ cluster: build ## three nodes on loopback, each with the example application; da
 .PHONY: build
 build: ## bin/pogod, the PHP host beside it, and what the php command line loads
 	scripts/build.sh $(VERSION)
+
+.PHONY: install
+install: ## build, and install for this machine (PREFIX=/usr/local, DESTDIR=)
+	scripts/install.sh install "$(VERSION)" "$(PREFIX)" "$(DESTDIR)"
+
+.PHONY: uninstall
+uninstall: ## remove what make install has put there; configuration and data stay
+	scripts/install.sh uninstall "$(VERSION)" "$(PREFIX)" "$(DESTDIR)"
 
 .PHONY: clean
 clean: ## remove what was built here (the cache outside the checkout stays)

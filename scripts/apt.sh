@@ -33,9 +33,17 @@ update_lists() {
 	as_root apt-get update --quiet || true
 }
 
-# ask_for_root has sudo ask for its password now, and not in the middle of something.
+# ask_for_root has sudo ask for its password now, and not in the middle of something. It fails for a user who cannot
+# become root.
 ask_for_root() {
-	[ "$(id -u)" -eq 0 ] || ! command -v sudo >/dev/null || sudo -v
+	[ "$(id -u)" -ne 0 ] || return 0
+	command -v sudo >/dev/null && { sudo -n true 2>/dev/null || sudo -v; }
+}
+
+# root_to_install PURPOSE PKG... ends the script, with the command for root, if this user cannot install packages.
+root_to_install() {
+	ask_for_root || die "$1 needs packages that only root can install. As root:
+  apt-get update && apt-get install --no-install-recommends ${*:2}"
 }
 
 # need PURPOSE PKG... installs what is missing of the packages.
@@ -47,12 +55,9 @@ need() {
 		die "$purpose needs these packages, and this machine has no apt to install them: $*"
 	mapfile -t packages < <(missing "$@")
 	[ ${#packages[@]} -gt 0 ] || return 0
-	if [ "$(id -u)" -ne 0 ] && ! command -v sudo >/dev/null; then
-		die "$purpose needs packages that only root can install. As root: apt-get install ${packages[*]}"
-	fi
 
+	root_to_install "$purpose" "${packages[@]}"
 	say "Installing ${packages[*]}"
-	ask_for_root
 	begin "packages for $purpose" install_packages "${packages[@]}"
 	finish
 }
@@ -65,11 +70,13 @@ install_packages() {
 	as_root "${install[@]}" || { update_lists && as_root "${install[@]}"; }
 }
 
-# need_certificates installs those of the authorities, without which no Go module can be downloaded.
+# lacks_certificates succeeds where those of the authorities are to be installed: no Go module can be downloaded.
+lacks_certificates() {
+	command -v dpkg-query >/dev/null && [ ! -e /etc/ssl/certs/ca-certificates.crt ]
+}
+
 need_certificates() {
-	if command -v dpkg-query >/dev/null && [ ! -e /etc/ssl/certs/ca-certificates.crt ]; then
-		need "downloads" ca-certificates
-	fi
+	! lacks_certificates || need "downloads" ca-certificates
 }
 
 # archives prints "URI SUITE" for each repository in the machine's own sources, whatever format they are written in:

@@ -24,11 +24,15 @@ link() {
 		-ldflags "-X main.version=$version -X main.phpBinary=$php" -o "$1" "$2"
 }
 
-need_certificates
 missing=$("$here/php-config.sh" --missing)
+missing=${missing//$'\n'/ }
+if lacks_certificates; then
+	root_to_install "the build" "ca-certificates $missing"
+	need_certificates
+fi
 if [ -n "$missing" ]; then
-	say "Installing ${missing//$'\n'/ }"
-	ask_for_root
+	root_to_install "the build" "$missing"
+	say "Installing $missing"
 	begin "packages for PHP" "$here/php-config.sh"
 fi
 if [ ! -e bin/pogod ]; then # later there is little to compile

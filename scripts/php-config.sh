@@ -16,12 +16,12 @@ here=$(dirname "${BASH_SOURCE[0]}")
 least=80200 # FrankenPHP's
 
 # packages_of VERSION names the distribution's packages. php-common has iconv, fileinfo, sockets, posix, exif and
-# the like.
+# the like. Without a version, the names stand for the distribution's default PHP.
 packages_of() {
 	printf "php$1-%s\n" cli dev bcmath curl gd intl mbstring mysql pgsql sqlite3 xml zip
 	printf 'libphp%s-embed\n' "$1"
 	# It is a part of PHP itself from 8.5 on.
-	[ "${1#8.}" -ge 5 ] || printf 'php%s-opcache\n' "$1"
+	[ -z "$1" ] || [ "${1#8.}" -ge 5 ] || printf 'php%s-opcache\n' "$1"
 }
 
 # default_version prints the PHP that php-cli stands for in the distribution, 8.2 for example.
@@ -30,12 +30,13 @@ default_version() {
 }
 
 # packaged_version prints the PHP whose embed library is installed, since the linker takes that; else the default one.
+# It prints nothing where apt has no lists yet, and this user cannot fetch them.
 packaged_version() {
 	local version
 	version=$(readlink /usr/lib/libphp.so | sed -nE 's/^libphp([0-9]+\.[0-9]+)\.so$/\1/p' || true)
 	[ -n "$version" ] || version=$(default_version)
 	if [ -z "$version" ]; then
-		ask_for_root
+		ask_for_root || return 0
 		begin "lists of packages" update_lists
 		finish
 		version=$(default_version)

@@ -1,0 +1,40 @@
+#!/usr/bin/env bash
+# Fills an empty directory with the files of an installation, from what is built in bin/. It needs no compiler.
+#
+#   scripts/layout.sh DIRECTORY PREFIX      PREFIX is where the files will be used
+#
+# The programs find each other wherever they are. Only the unit, pogod.toml and pogo.ini name PREFIX.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+umask 022
+
+out=$1 prefix=$2
+
+# put PATH writes its input there.
+put() {
+	mkdir -p "$(dirname "$out/$1")"
+	cat >"$out/$1"
+}
+
+# with_prefix FILE prints a file that is written for /usr/local.
+with_prefix() {
+	local text
+	text=$(<"$1")
+	printf '%s\n' "${text//\/usr\/local/"$prefix"}"
+}
+
+install -d "$out/bin" "$out/lib/pogod"
+install bin/{pogod,pogod-host,pogod-php} "$out/lib/pogod"
+install -m 644 bin/pogo.so "$out/lib/pogod"
+ln -s ../lib/pogod/pogod "$out/bin/pogod"
+
+with_prefix examples/systemd/pogod.service | put lib/systemd/system/pogod.service
+with_prefix packaging/pogod.toml | put share/pogod/pogod.toml
+with_prefix packaging/pogo.ini | put share/pogod/pogo.ini
+cp -R --no-preserve=mode packaging/welcome "$out/share/pogod"
+
+zsh=site-functions
+[[ $prefix != /usr || ! -e /etc/debian_version ]] || zsh=vendor-completions
+bin/pogod completion bash | put share/bash-completion/completions/pogod
+bin/pogod completion zsh | put "share/zsh/$zsh/_pogod"
+bin/pogod completion fish | put share/fish/vendor_completions.d/pogod.fish
