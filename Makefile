@@ -52,9 +52,13 @@ install: ## build, and install for this machine (PREFIX=/usr/local, DESTDIR=)
 uninstall: ## remove what make install has put there; configuration and data stay
 	scripts/install.sh uninstall "$(VERSION)" "$(PREFIX)" "$(DESTDIR)"
 
+.PHONY: dist
+dist: build ## a Debian package for this distribution, a tarball, Composer's archives and checksums, in dist/
+	scripts/dist.sh "$(VERSION)" dist
+
 .PHONY: clean
 clean: ## remove what was built here (the cache outside the checkout stays)
-	rm -rf bin
+	rm -rf bin dist
 
 ##@ Check
 
@@ -65,6 +69,18 @@ test: ## install what is needed, build, and run every test; shows the seconds of
 .PHONY: test-bare
 test-bare: ## from git clone to a page on a bare system (SUITE=bookworm, trixie; TEST=yes: make test too; needs root)
 	scripts/bare.sh $(SUITE) $(if $(TEST),test)
+
+.PHONY: test-dist
+test-dist: build ## a page, a worker and a schedule from the files of make dist and make install (needs root)
+	scripts/test-dist.sh "$(VERSION)"
+
+.PHONY: test-package
+test-package: ## the package on a bare system with systemd (SUITE=bookworm, trixie; DEB=file: not built; needs root)
+	scripts/test-package.sh $(SUITE) $(DEB)
+
+.PHONY: test-image
+test-image: ## build the container image with buildah, and run an application in it (needs root)
+	scripts/test-image.sh
 
 .PHONY: setup-tests
 setup-tests:

@@ -4,6 +4,7 @@
 #   pogod        the node, without C
 #   pogod-host   the program beside it that has PHP in it
 #   pogo.so      the extension for the php command line, and pogod-php, which has it loaded
+#   share/       the man pages, and the licences of what is linked
 #
 #   scripts/build.sh VERSION
 #
@@ -22,6 +23,14 @@ version=$1
 link() {
 	"$here/env.sh" "${@:3}" go build -buildvcs=false \
 		-ldflags "-X main.version=$version -X main.phpBinary=$php" -o "$1" "$2"
+}
+
+# documents makes what an installation needs Go for, so that root can install without it.
+documents() {
+	rm -rf bin/share
+	mkdir -p bin/share/man
+	"$here/env.sh" go run -buildvcs=false ./packaging/manual bin/share/man
+	"$here/licenses.sh" >bin/share/third-party-licenses
 }
 
 missing=$("$here/php-config.sh" --missing)
@@ -46,6 +55,7 @@ php=$("$("$here/php-config.sh")" --php-binary)
 begin "bin/pogod" link bin/pogod .
 begin "bin/pogod-host" link bin/pogod-host ./phpext/pogod-host --php
 begin "bin/pogo.so" "$here/pogo-so.sh"
+begin "bin/share" documents
 finish
 install scripts/pogod-php.sh bin/pogod-php
 say "Built in $SECONDS s"

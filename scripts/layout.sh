@@ -32,9 +32,19 @@ with_prefix examples/systemd/pogod.service | put lib/systemd/system/pogod.servic
 with_prefix packaging/pogod.toml | put share/pogod/pogod.toml
 with_prefix packaging/pogo.ini | put share/pogod/pogo.ini
 cp -R --no-preserve=mode packaging/welcome "$out/share/pogod"
+version=$(bin/pogod version | awk 'NR == 1 { print $2 }')
+scripts/composer-archives.sh "$version" "$out/share/pogod/composer" >/dev/null
 
 zsh=site-functions
 [[ $prefix != /usr || ! -e /etc/debian_version ]] || zsh=vendor-completions
 bin/pogod completion bash | put share/bash-completion/completions/pogod
 bin/pogod completion zsh | put "share/zsh/$zsh/_pogod"
 bin/pogod completion fish | put share/fish/vendor_completions.d/pogod.fish
+
+install -D -m 644 -t "$out/share/man/man1" bin/share/man/*
+gzip -9 --no-name "$out"/share/man/man1/*
+{
+	cat LICENSE
+	printf '\nThe programs contain code of other projects. Their licences are in third-party-licenses.gz.\n'
+} | put share/doc/pogod/copyright
+gzip -9 --no-name <bin/share/third-party-licenses | put share/doc/pogod/third-party-licenses.gz

@@ -9,7 +9,8 @@ cd "$here/.."
 . scripts/apt.sh
 
 command -v shellcheck >/dev/null || need "lint" shellcheck
-shellcheck --external-sources --source-path=SCRIPTDIR/.. scripts/*.sh .ci/run
+shellcheck --external-sources --source-path=SCRIPTDIR/.. scripts/*.sh .ci/run packaging/deb/{postinst,prerm,postrm} \
+	packaging/testdata/*.sh packaging/container/pogod-health
 "$here/lint-php.sh"
 
 golangci_lint=$("$here/tool.sh" golangci-lint)

@@ -1,0 +1,36 @@
+# The Debian package. scripts/dist.sh sets the variables, and runs nfpm in a directory with usr/ and the scripts.
+name: pogod
+version: ${DEB_VERSION}
+version_schema: none
+arch: ${ARCH}
+maintainer: ${MAINTAINER}
+section: httpd
+priority: optional
+description: |-
+  server for PHP applications, with a durable job queue
+  pogod serves the pages of a PHP application, keeps its job queue, runs its
+  workers and scheduled jobs, and holds the WebSockets of browsers. It runs as
+  one node, or as a cluster of three.
+
+depends:
+  # Before phpapi, for which apt could otherwise choose Apache's module.
+  - libphp${PHP}-embed
+  - php${PHP}-cli
+  - phpapi-${PHP_API}
+  - php-common
+  - libc6 (>= ${LIBC})
+  - adduser
+# What Laravel and Symfony cannot start without.
+recommends:
+  - php${PHP}-mbstring
+  - php${PHP}-xml
+
+contents:
+  - { src: usr, dst: /usr, type: tree }
+  - { src: usr/share/pogod/pogod.toml, dst: /etc/pogod/pogod.toml, type: config }
+  - { src: usr/share/pogod/pogo.ini, dst: "/etc/php/${PHP}/mods-available/pogo.ini", type: config, expand: true }
+
+scripts:
+  postinstall: postinst
+  preremove: prerm
+  postremove: postrm

@@ -1,0 +1,117 @@
+#!/usr/bin/env bash
+# Makes the package, and runs an application from its files and from those of make install. Nothing is installed:
+#
+#   scripts/test-dist.sh VERSION
+#
+# The node runs as nobody, in namespaces with an empty checkout, an empty /run and a network of their own.
+set -euo pipefail
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+cd "$here/.."
+# shellcheck source=scripts/progress.sh
+. "$here/progress.sh"
+# shellcheck source=scripts/apt.sh
+. "$here/apt.sh"
+# shellcheck source=packaging/testdata/shop.sh
+. packaging/testdata/shop.sh
+
+as_nobody=(setpriv --reuid nobody --regid nogroup --clear-groups env -i PATH=/usr/bin:/bin)
+
+# serve WORK PREFIX is the first process of the namespaces, so all in them ends with it.
+serve() {
+	local work=$1 prefix=$2 node answer
+	local config=/run/pogod/pogod.toml
+	cd /
+	mount -t tmpfs tmpfs "${here%/*}"
+	mount -t tmpfs -o mode=755 tmpfs /run
+	ip link set lo up
+	install -d -o nobody -g nogroup /run/pogod /run/marks
+
+	sed -e 's,/var/lib/pogod,/run/pogod/data,' -e 's/^group = .*/group = "nogroup"/' \
+		"$prefix/share/pogod/pogod.toml" >"$config"
+	configure_shop "$config" "$work/shop" /run/marks
+	"${as_nobody[@]}" "$prefix/bin/pogod" serve --config "$config" &
+	node=$!
+	wait_for "the node" php -n -r 'exit(readfile("http://127.0.0.1:8082/readyz") === false ? 1 : 0);'
+	main_job
+
+	answer=$("${as_nobody[@]}" php -n -d "extension=$prefix/lib/pogod/pogo.so" -r 'echo pogo_queue_push("default", "plain");')
+	[[ $answer == *'"ok":true'* ]] || fail "plain php has not pushed: $answer"
+	wait_for "the job of plain php" acked plain
+
+	kill -TERM "$node"
+	wait "$node" || fail "the node has not stopped cleanly"
+}
+
+run_from() { # PREFIX
+	as_root unshare --mount --net --pid --fork --kill-child --mount-proc "$here/test-dist.sh" --serve "$work" "$1"
+}
+
+files() { (cd "$1" && find . ! -type d | sed s/vendor-completions/site-functions/ | sort); }
+
+check_files() {
+	local usr=$work/deb/usr file
+	(cd "$work/dist" && sha256sum --check --quiet SHA256SUMS)
+	for file in man/man1/pogod-queue-push.1.gz bash-completion/completions/pogod zsh/vendor-completions/_pogod \
+		fish/vendor_completions.d/pogod.fish doc/pogod/copyright; do
+		[ -s "$usr/share/$file" ] || fail "the package lacks $file"
+	done
+	zgrep -q '^======== github.com/dunglas/frankenphp@' "$usr/share/doc/pogod/third-party-licenses.gz" ||
+		fail "the package lacks the licence of FrankenPHP"
+	grep -q '^ExecStart=/usr/bin/pogod ' "$usr/lib/systemd/system/pogod.service" || fail "the unit starts another program"
+	dpkg-deb --info "$work"/dist/*.deb conffiles | grep -x /etc/pogod/pogod.toml >/dev/null ||
+		fail "an upgrade would replace the configuration"
+
+	diff <(files "$usr" | grep -v -e lintian -e changelog) <(files "$work/tar") || fail "the tarball has other files"
+	diff <(files "$work/tar") <(files "$work/prefix") || fail "make install has other files"
+}
+
+# check_versions follows a repository from its first commit to a release, and beyond.
+check_versions() {
+	local repo=$work/repo last=0 step next time=1800000000
+	install -D -t "$repo/scripts" scripts/version.sh
+	touch -d "@$time" "$repo/go.mod"
+	cd "$repo"
+	unset "${!GIT_@}"
+	export GIT_CONFIG_GLOBAL=/dev/null
+	git() { command git -c user.name=test -c user.email=test@example.org "$@"; }
+	commit() { git add . && GIT_COMMITTER_DATE="$((time += 60)) +0000" git commit --quiet --allow-empty -m change; }
+
+	for step in true "git init --quiet && commit" commit "git tag v0.9.0 && git tag nightly" commit \
+		"git tag v0.10.0-rc1" commit "git tag -a -m release v0.10.0" "echo >>go.mod" commit; do
+		eval "$step"
+		next=$(scripts/version.sh)
+		dpkg --compare-versions "${next//-/\~}" gt "${last//-/\~}" || fail "after $step, $next follows $last"
+		[[ $step != *" v0.10.0" || $next == 0.10.0 ]] || fail "the tag v0.10.0 gives $next"
+		last=$next
+	done
+}
+
+if [ "$1" = --serve ]; then
+	serve "${@:2}"
+	exit
+fi
+
+need "the test of the package" util-linux mount iproute2
+ask_for_root || die "this test needs root, for its namespaces"
+work=$(mktemp -d -p /var/tmp)
+trap 'rm -rf "$work"' EXIT
+chmod 755 "$work"
+cp -R packaging/testdata/shop "$work"
+chmod -R a+rX "$work/shop"
+
+"$here/dist.sh" "$1" "$work/dist"
+"$here/install.sh" install "$1" "$work/prefix"
+dpkg-deb --extract "$work"/dist/*.deb "$work/deb"
+mkdir "$work/tar"
+tar --extract --file "$work"/dist/*.tar.gz --directory "$work/tar" --strip-components 1
+check_files
+
+( # steps have a trap of their own
+	begin "versions" check_versions
+	begin "the main job from the package" run_from "$work/deb/usr"
+	begin "the main job from make install" run_from "$work/prefix"
+	finish
+)
+
+"$here/install.sh" uninstall "$1" "$work/prefix"
+[ -z "$(files "$work/prefix")" ] || fail "make uninstall has left $(files "$work/prefix")"
