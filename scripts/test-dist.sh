@@ -31,10 +31,12 @@ serve() {
 	configure_shop "$config" "$work/shop" /run/marks
 	"${as_nobody[@]}" "$prefix/bin/pogod" serve --config "$config" &
 	node=$!
-	wait_for "the node" php -n -r 'exit(readfile("http://127.0.0.1:8082/readyz") === false ? 1 : 0);'
+	wait_for "the node" "${as_nobody[@]}" "$prefix/bin/pogod" queue push --config "$config" default first
+	wait_for "the pages" get '/?job=second'
 	main_job
 
-	answer=$("${as_nobody[@]}" php -n -d "extension=$prefix/lib/pogod/pogo.so" -r 'echo pogo_queue_push("default", "plain");')
+	answer=$("${as_nobody[@]}" php -n -d "extension=$prefix/lib/pogod/pogo.so" \
+		-r 'echo pogo_queue_push("default", "plain");')
 	[[ $answer == *'"ok":true'* ]] || fail "plain php has not pushed: $answer"
 	wait_for "the job of plain php" acked plain
 
@@ -57,7 +59,8 @@ check_files() {
 	done
 	zgrep -q '^======== github.com/dunglas/frankenphp@' "$usr/share/doc/pogod/third-party-licenses.gz" ||
 		fail "the package lacks the licence of FrankenPHP"
-	grep -q '^ExecStart=/usr/bin/pogod ' "$usr/lib/systemd/system/pogod.service" || fail "the unit starts another program"
+	grep -q '^ExecStart=/usr/bin/pogod ' "$usr/lib/systemd/system/pogod.service" ||
+		fail "the unit starts another program"
 	dpkg-deb --info "$work"/dist/*.deb conffiles | grep -x /etc/pogod/pogod.toml >/dev/null ||
 		fail "an upgrade would replace the configuration"
 
@@ -66,6 +69,7 @@ check_files() {
 }
 
 # check_versions follows a repository from its first commit to a release, and beyond.
+# shellcheck disable=SC2317 # eval calls the functions
 check_versions() {
 	local repo=$work/repo last=0 step next time=1800000000
 	install -D -t "$repo/scripts" scripts/version.sh

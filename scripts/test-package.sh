@@ -24,7 +24,7 @@ inside() { # SUITE [FILE]
 
 	if [ -z "$deb" ]; then
 		cp -a "$root/." "$top/builder"
-		(root=$top/builder && build_package)
+		root=$top/builder build_package
 		deb=$(echo "$top"/builder/root/pogod/dist/*.deb)
 	fi
 	cp -R "$here/../packaging/testdata" "$root/srv/test"

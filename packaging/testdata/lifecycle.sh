@@ -13,7 +13,7 @@ apt() { DEBIAN_FRONTEND=noninteractive apt-get --yes "$@" >>/srv/apt.log 2>&1 </
 unit() { systemctl show --value --property "$1" pogod; }
 logged() { journalctl --unit pogod | grep "$1" >/dev/null; }
 is_stopping() { [ "$(unit ActiveState)" = deactivating ]; }
-push_as() { runuser -u "$1" -- php -r 'echo pogo_queue_push("default", $argv[1]);' "$2" 2>&1 || true; }
+push_as() { runuser -u "$1" -- php -r "echo pogo_queue_push('default', '$2');" 2>&1 || true; }
 
 show_logs() {
 	tail -n 30 /srv/apt.log
@@ -65,7 +65,7 @@ other_users() {
 	passed "plain php pushes for a member of the group, and for nobody else"
 
 	apt install php-fpm
-	/usr/sbin/php-fpm* -m | grep -x pogo >/dev/null || fail "a php-fpm that is installed later lacks pogo.so"
+	"php-fpm$(phpquery -V)" -m | grep -x pogo >/dev/null || fail "a php-fpm that is installed later lacks pogo.so"
 	passed "php-fpm has pogo.so"
 }
 

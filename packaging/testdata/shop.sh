@@ -17,7 +17,7 @@ wait_for() {
 
 # get PATH prints the answer of the node's pages.
 get() {
-	php -n -r 'exit(readfile($argv[1]) === false ? 1 : 0);' "http://127.0.0.1:8080$1"
+	php -n -r "exit(readfile('http://127.0.0.1:8080$1') === false ? 1 : 0);"
 }
 
 # configure_shop FILE APP MARKS changes the default configuration as a user would.
