@@ -182,7 +182,7 @@ in_processes() { nsenter --target "$first" --pid --mount --root --wd "$@"; }
 launch() {
 	local command=("$@")
 	[ $# -gt 0 ] || mapfile -t command < <(jq -r '.Cmd[]' <<<"$config")
-	buildah run --user 0 --cap-add SYS_ADMIN "${mounts[@]}" "$container" -- \
+	buildah run --user 0 --cap-add CAP_SYS_ADMIN "${mounts[@]}" "$container" -- \
 		unshare --pid --fork --mount-proc --setuid "${user%:*}" --setgid "${user#*:}" \
 		"${entrypoint[@]}" "${command[@]}" </dev/null >>"$work/log" 2>&1 &
 	running=$!
