@@ -95,6 +95,7 @@ check_work() {
 	expect "plain php pushes" push_by_php 0
 	expect "a worker acks that too" eventually queue_has '.acked == 2'
 	expect "the schedule of the application's pogod.toml fires" eventually schedule_has_run
+	expect "the node has logged no warning" test -z "$(grep WARN "$work/log")"
 	expect "the data is in the volume" test -s "$work/volume/data/node.json"
 }
 
@@ -121,13 +122,14 @@ check_stop() {
 	eventually queue_has '.reserved == 1'
 	expect "SIGTERM ends the container with 0" stop
 
+	# Without the scripts no job runs, so the figures are those that the stop has left.
 	replace_container
-	mv "$work/app/queue-worker.php" "$work/"
-	launch
-	expect "with a worker that cannot start, the health check fails" eventually unhealthy '"ready":false'
+	mv "$work"/app/{queue-worker,worker}.php "$work/"
+	launch env POGOD_WEB_WORKER=worker.php pogod serve
+	expect "while pages cannot be served, the health check fails" eventually unhealthy '"ready":false'
 	expect "the running job has finished, and the waiting one is kept" queue_has '.acked == 3 and .delayed == 1'
-	mv "$work/queue-worker.php" "$work/app/"
-	expect "the health check passes once the worker starts" eventually inside "${health[@]}"
+	mv "$work"/{queue-worker,worker}.php "$work/app/"
+	expect "the health check passes once they can" eventually inside "${health[@]}"
 	stop
 }
 
@@ -156,7 +158,7 @@ check_push_from_outside() {
 # engine, a new volume is a copy of the image's directory.
 new_container() {
 	user=$1
-	container=$(buildah from --pull-never pogod)
+	replace_container
 	rm -rf "$work/app" "$work/volume"
 	cp -a "$(buildah mount "$container")$volume" "$work/volume"
 	cp -r examples/hello "$work/app"
@@ -165,10 +167,12 @@ new_container() {
 	mounts=(--volume "$work/app:/app" --volume "$work/volume:$volume")
 }
 
-# replace_container makes a new container with the same volume.
+# replace_container makes a new container, and leaves the volume as it is. Buildah would mount a volume of its own over
+# ours, so the container's is removed.
 replace_container() {
-	buildah rm "$container" >/dev/null
+	buildah rm --all >/dev/null
 	container=$(buildah from --pull-never pogod)
+	buildah config --volume "$volume-" "$container"
 }
 
 # inside runs a command in the container, like docker exec.
@@ -228,9 +232,9 @@ queue_has() { status | jq -e ".queues[] | select(.queue == \"default\") | $1" >/
 
 schedule_has_run() { inside pogod cron history count | grep 'jobs were done'; }
 
-# eventually repeats a command until it succeeds, for two minutes at most.
+# eventually repeats a command until it succeeds, for 90 seconds at most.
 eventually() {
-	local end=$((SECONDS + 120))
+	local end=$((SECONDS + 90))
 	until "$@"; do
 		[ "$SECONDS" -lt "$end" ] || return 1
 		sleep 0.2
@@ -246,7 +250,7 @@ expect() { # WHAT COMMAND...
 }
 
 fail() {
-	[ ! -e "$work/log" ] || tail -n 30 "$work/log" >&2
+	[ ! -e "$work/log" ] || tail -n 15 "$work/log" >&2
 	die "not true: $1"
 }
 
