@@ -53,5 +53,6 @@ EXPOSE 8080
 HEALTHCHECK --interval=10s --timeout=5s --start-period=5m CMD ["pogod-health"]
 
 # tini reaps orphans, and passes signals to the node alone, which lets its PHP processes finish.
-ENTRYPOINT ["tini", "--"]
+# With -s it also reaps where it is not process 1, as under "docker run --init".
+ENTRYPOINT ["tini", "-s", "--"]
 CMD ["pogod", "serve"]

@@ -1,7 +1,7 @@
 # Runs examples/hello at http://localhost:8080:
 #
 #   docker compose up
-#   APP=~/shop docker compose up      another application
+#   APP=~/shop docker compose -p shop up      another application, with a volume of its own
 #
 # To keep this file in your application, set context to pogod's git URL, and mount "." at /app. See docs/container.md.
 services:
