@@ -13,7 +13,7 @@ import (
 	"pogod/internal/programs"
 )
 
-// version is set by the build: git describe.
+// version is set by the build: scripts/version.sh.
 var version = "dev"
 
 func main() {
