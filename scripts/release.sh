@@ -24,10 +24,7 @@ link() {
 build() {
 	rm -rf "$1"
 	mkdir -p "$1/bin"
-	# git archive would leave out all but the PHP packages, as .gitattributes tells it.
-	GIT_INDEX_FILE=$1/.index git read-tree "$commit"
-	GIT_INDEX_FILE=$1/.index git checkout-index --all --prefix="$1/"
-	rm "$1/.index"
+	git archive "$commit" | tar -x -C "$1"
 	cd "$1"
 
 	begin "pogod of $version" link pogod .
