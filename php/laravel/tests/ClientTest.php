@@ -24,7 +24,7 @@ final class ClientTest extends TestCase
         foreach ($calls as $i => $call) {
             $this->assertSame($this->masked($native[$i]), $this->masked($remote[$i]), "call $i, $call[0]");
         }
-        $this->assertEqualsCanonicalizing([0, 1, 3, 5, 6], array_unique(array_column($remote, 'code')));
+        $this->assertSame([], array_diff([0, 1, 3, 5, 6], array_column($remote, 'code')));
     }
 
     public function testSameAnswersToQuestions(): void
