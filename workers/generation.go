@@ -207,7 +207,7 @@ func (h *Hosts) lostLocked(x *host) {
 	p, now := x.place, h.cfg.Clock.Now()
 	name := p.set.Spec.Name
 	attrs := []any{"host", name, "pid", x.pid, "by", x.exit.How}
-	p.host, p.tried, p.failed = nil, true, !x.ready
+	p.host, p.tried, p.failed = nil, true, !x.ready && !x.unborn
 
 	rec := h.records[name]
 	stuck := x.ready && x.why != "" // also one that has been replaced

@@ -375,6 +375,26 @@ func TestTwoParentsDieInARow(t *testing.T) {
 	}
 }
 
+// A fork that comes between a parent's death and the news of it must not make pages answer 503.
+func TestForkOfALostParentIsNoFailedStart(t *testing.T) {
+	t.Parallel()
+	b := newHostBench(t, "", forked)
+	old := b.ready(0)
+	b.hosts.mu.Lock()
+	at := b.hosts.current.places[0]
+	b.hosts.mu.Unlock()
+	at.parent.finished.Store(true) // the news never comes
+	b.end(at.parent)
+
+	b.hosts.Interrupt(old, dieOfKill)
+	b.log.await(t, "exited before it was ready")
+	b.hosts.mu.Lock()
+	defer b.hosts.mu.Unlock()
+	if at.failed {
+		t.Error("the application counts as one that does not start")
+	}
+}
+
 // A parent that does not answer is replaced: its late answer would name another host's process.
 func TestParentThatHangs(t *testing.T) {
 	t.Parallel()

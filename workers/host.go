@@ -40,6 +40,7 @@ type host struct {
 	leaving    bool          // it gets no new work, and exits when it is idle
 	drained    bool          // it is leaving, and no host replaces it
 	killed     bool          // by the node
+	unborn     bool          // its parent was lost before it could fork
 	why        string        // why the node killed it
 	down       string        // of the HTTP process: the last Down that it was sent, which is why it refuses requests
 	generation uint64        // of the HTTP process: the last generation that it was sent
@@ -85,6 +86,7 @@ func (h *Hosts) live(x *host) {
 
 	h.mu.Lock()
 	x.exit = x.ending(state, err)
+	_, x.unborn = errors.AsType[parentLost](err)
 	close(x.over)
 	h.lostLocked(x)
 	var leaving []*host

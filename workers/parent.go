@@ -20,6 +20,10 @@ import (
 // errPlain is returned by fork when hosts are not forked, and each starts PHP itself.
 var errPlain = errors.New("hosts are not forked")
 
+// parentLost is the error of a fork whose parent has worked before, and is gone. Another will take its place, so
+// this does not mean that the application cannot start.
+type parentLost struct{ error }
+
 // parentWithin is how long a parent may take to start PHP, and to fork a host.
 const parentWithin = 30 * time.Second
 
@@ -44,6 +48,7 @@ type parent struct {
 	control *net.UnixConn
 	plain   string // why it cannot fork; "" if it can, or has not started yet
 	failed  error  // it did not start, or has exited
+	proven  bool   // it has forked a host
 }
 
 // newParent makes a parent.
@@ -56,7 +61,7 @@ func (p *parent) fork(spec []byte, output *os.File, files []*os.File) (*os.Proce
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if err := p.startLocked(spec); err != nil {
-		return nil, err
+		return nil, p.lostLocked(err)
 	}
 
 	fds := []int{int(output.Fd())}
@@ -66,19 +71,28 @@ func (p *parent) fork(spec []byte, output *os.File, files []*os.File) (*os.Proce
 	_ = p.control.SetDeadline(time.Now().Add(p.answers))
 	_, _, err := p.control.WriteMsgUnix(spec, unix.UnixRights(fds...), nil)
 	if err != nil {
-		return nil, fmt.Errorf("the parent of %s: %w", p.name, err)
+		return nil, p.lostLocked(fmt.Errorf("the parent of %s: %w", p.name, err))
 	}
 
 	kind, text, err := p.receive()
 	if err != nil {
 		_ = p.process.Kill() // a late answer would be mistaken for the answer to the next request
-		return nil, err
+		return nil, p.lostLocked(err)
 	}
 	pid := 0
 	if _, err := fmt.Sscan(text, &pid); kind != "pid" || err != nil {
 		return nil, fmt.Errorf("the parent of %s: %s", p.name, text)
 	}
+	p.proven = true
 	return os.FindProcess(pid)
+}
+
+// lostLocked marks the error of a parent that does not answer. mu is held.
+func (p *parent) lostLocked(err error) error {
+	if p.proven {
+		return parentLost{err}
+	}
+	return err
 }
 
 // receive reads a message from the parent, and splits it into the first word and the rest.
