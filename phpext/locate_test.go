@@ -25,7 +25,9 @@ func TestAStoppedProjectNeverUsesTheMachinesNode(t *testing.T) {
 	mustDo(t, os.Symlink(n.path, machineSocket(t)),
 		os.MkdirAll(at("a/.pogod"), 0o700), os.MkdirAll(at("a/public/sub"), 0o700), os.Mkdir(at("b"), 0o700),
 		os.WriteFile(at("a/public/index.php"), []byte("<?php "+ask), 0o600),
-		os.MkdirAll(at("all/.pogod"), 0o700), os.Mkdir(at("all/c"), 0o700), os.Chmod(at("all"), 0o777))
+		os.MkdirAll(at("all/.pogod"), 0o700), os.Mkdir(at("all/c"), 0o700),
+		os.Chmod(at("all"), 0o777|os.ModeSticky),
+		os.MkdirAll(at("w/.pogod"), 0o700), os.Mkdir(at("w/public"), 0o700), os.Chmod(at("w"), 0o777))
 	t.Cleanup(func() { mustDo(t, os.Remove(machineSocket(t))) })
 
 	const machine = "q"
@@ -40,7 +42,9 @@ func TestAStoppedProjectNeverUsesTheMachinesNode(t *testing.T) {
 		{"below the project", "a/public/sub", stopped, []string{"-r", ask}},
 		{"a script of the project", "b", stopped, []string{"../a/public/index.php"}},
 		{"after leaving the project", "a", stopped, []string{"-r", `pogo_queue_status(); chdir('../b');` + ask}},
-		{"below a directory of everyone", "all/c", machine, []string{"-r", ask}},
+		{"below a project that all may write to", "w/public", strings.Replace(stopped, at("a"), at("w"), 1),
+			[]string{"-r", ask}},
+		{"below a directory such as /tmp", "all/c", machine, []string{"-r", ask}},
 	} {
 		cmd := php(t, "", c.args...)
 		cmd.Dir = at(c.dir)

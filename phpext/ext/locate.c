@@ -41,12 +41,14 @@ static bool project_in(const char *dir) {
   return true;
 }
 
-/* Looks in the directories above path, which it overwrites. It skips those that everyone may write
- * to: any user could collect the jobs of others with a /tmp/.pogod. */
+/* Looks in the directories above path, which it overwrites. It skips those that users share, which
+ * are sticky and writable by all: any user could collect the jobs of others with a /tmp/.pogod.
+ * Mode 777 alone is common for projects, and whoever can write there can replace the scripts too. */
 static bool project_above(char *path) {
+  const mode_t shared = S_ISVTX | S_IWOTH;
   struct stat st;
   while (go_up(path)) {
-    if (!stat(*path ? path : "/", &st) && !(st.st_mode & S_IWOTH) && project_in(path)) {
+    if (!stat(*path ? path : "/", &st) && (st.st_mode & shared) != shared && project_in(path)) {
       return true;
     }
   }

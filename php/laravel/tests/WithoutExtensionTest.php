@@ -138,7 +138,12 @@ final class WithoutExtensionTest extends TestCase
         $this->assertSame('a a ', $find('find(); putenv("POGOD_SOCKET=b"); find();', '-d pogo.socket=a'));
         $this->assertSame('b ', $find('putenv("POGOD_SOCKET=b"); find();'));
 
+        $this->assertSame("$own$own$own", $find('chdir("public"); find("."); find(""); find("gone");'));
+
         chmod($dir, 0o777);
+        $this->assertSame($own, $find('chdir("public"); find();'));
+
+        chmod($dir, 0o1777); // as /tmp
         $this->assertSame("$own/run/pogod/pogod.sock ", $find('find(getcwd()); find(getcwd() . "/public");'));
     }
 

@@ -13,6 +13,9 @@ final class Socket
 {
     private const OF_MACHINE = '/run/pogod/pogod.sock';
 
+    /** The mode of a directory such as /tmp: sticky, and writable by all. */
+    private const SHARED = 0o1002;
+
     /** What the last search from the working directory found. It counts if a script then leaves its application. */
     private static ?string $found = null;
 
@@ -24,6 +27,9 @@ final class Socket
             return $named;
         }
 
+        if ($directory !== null && !str_starts_with($directory, '/')) {
+            $directory = getcwd() . "/$directory";
+        }
         $data = $directory === null ? self::ofScript() : self::nearest($directory, $directory);
 
         // The directory decides, not its socket: the jobs of a node that has stopped must not go to the machine's.
@@ -44,7 +50,7 @@ final class Socket
         clearstatcache();
         for ($below = ''; $directory !== $below; [$below, $directory] = [$directory, dirname($directory)]) {
             $data = rtrim($directory, '/') . '/.pogod';
-            if (@is_dir($data) && ($directory === $own || !(fileperms($directory) & 0o002))) {
+            if (@is_dir($data) && ($directory === $own || (fileperms($directory) & self::SHARED) !== self::SHARED)) {
                 return $data;
             }
         }
