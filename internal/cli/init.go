@@ -141,10 +141,7 @@ func laravelSteps(plan *scaffold.Plan) (steps []string) {
 	switch archives := composerArchives(); {
 	case plan.Has("vendor/pogod/pogod") || plan.Has("vendor/pogod/laravel"):
 	case archives != "":
-		steps = []string{
-			"composer config repositories.pogod artifact " + shellWord(archives),
-			"composer require pogod/pogod:@dev",
-		}
+		steps = archiveSteps(archives)
 	default:
 		steps = []string{
 			"composer config repositories.pogod vcs URL   # URL is pogod's git address",
@@ -156,6 +153,16 @@ func laravelSteps(plan *scaffold.Plan) (steps []string) {
 		steps = append(steps, "pogod php artisan pogod:install")
 	}
 	return steps
+}
+
+// archiveSteps takes the package from a copy in the application. composer.lock names the archive's
+// file, which the installation loses at its next upgrade, and other machines never had.
+func archiveSteps(archives string) []string {
+	return []string{
+		"cp -r " + shellWord(archives) + "/. pogod-packages   # commit it with the application",
+		"composer config repositories.pogod artifact pogod-packages",
+		"composer require pogod/pogod:@dev   # needs PHP's zip extension: php-zip",
+	}
 }
 
 // composerArchives returns the directory in which an installation has the PHP packages, or "".

@@ -53,3 +53,12 @@ func TestInitOfADirectory(t *testing.T) { // not parallel: it changes the enviro
 	onMachine(t, filepath.Join(t.TempDir(), "pogod.toml"), "")
 	says("To have this machine's node serve it")
 }
+
+func TestComposerGetsACopyOfTheArchives(t *testing.T) {
+	steps := strings.Join(archiveSteps("/usr/share/pogod/composer"), "\n")
+	for _, want := range []string{"cp -r /usr/share/pogod/composer/. pogod-packages ", "artifact pogod-packages\n"} {
+		if !strings.Contains(steps, want) {
+			t.Errorf("%s\nwant %q", steps, want)
+		}
+	}
+}

@@ -20,10 +20,11 @@ depends:
   - php-common
   - libc6 (>= ${LIBC})
   - adduser
-# What Laravel and Symfony cannot start without.
+# What Laravel and Symfony cannot start without, and what Composer needs for a directory of archives.
 recommends:
   - php${PHP}-mbstring
   - php${PHP}-xml
+  - php${PHP}-zip
 
 contents:
   - { src: usr, dst: /usr, type: tree }
