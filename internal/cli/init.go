@@ -91,7 +91,7 @@ func (p *program) prepare(given string, dryRun bool) error {
 	for _, note := range plan.Notes {
 		fmt.Fprintf(p.Stdout, "\n%s\n", note)
 	}
-	return p.printf("\nNext:\n  %s\n%s", strings.Join(next, "\n  "), machineAdvice(dir))
+	return p.printf("\nNext:\n  %s\n%s", strings.Join(next, "\n  "), machineAdvice(plan))
 }
 
 // configurationIn returns what "pogod serve" would run with in dir.
@@ -174,16 +174,22 @@ func composerArchives() string {
 	return ""
 }
 
-// machineAdvice says how the machine's node can serve dir, if there is such a node.
-func machineAdvice(dir string) string {
-	if !exists(machineFile) || filepath.Dir(machineFile) == dir {
+// machineAdvice says how the machine's node can serve the application, if there is such a node.
+func machineAdvice(plan *scaffold.Plan) string {
+	if !exists(machineFile) || filepath.Dir(machineFile) == plan.Dir {
 		return ""
+	}
+
+	take := "take [web] root, the queues, the workers and the schedules from the pogod.toml here"
+	if plan.Kind == scaffold.Laravel {
+		take = `take all tables from the pogod.toml here, and make the path in secret_file absolute
+  let that user write: sudo chgrp -R pogod storage bootstrap/cache && sudo chmod -R g+w storage bootstrap/cache`
 	}
 	return fmt.Sprintf(`
 To have this machine's node serve it instead, edit %s:
   set [php] app = %s, which the user pogod must be able to read
-  take [web] root, the queues, the workers and the schedules from the pogod.toml here
-  then run: sudo pogod config check %[1]s && sudo systemctl restart pogod
-While the application has a directory .pogod, your own php pushes there, not to that node.
-`, machineFile, config.TOML(dir))
+  %s
+  then run: sudo -u pogod pogod config check %[1]s && sudo systemctl restart pogod
+Your own php pushes to that node once you are in the group pogod, and the application has no directory .pogod.
+`, machineFile, config.TOML(plan.Dir), take)
 }

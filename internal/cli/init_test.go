@@ -52,6 +52,8 @@ func TestInitOfADirectory(t *testing.T) { // not parallel: it changes the enviro
 
 	onMachine(t, filepath.Join(t.TempDir(), "pogod.toml"), "")
 	says("To have this machine's node serve it")
+	says("make the path in secret_file absolute\n  let that user write: sudo chgrp -R pogod storage")
+	says("take [web] root", "my shop")
 }
 
 func TestComposerGetsACopyOfTheArchives(t *testing.T) {
