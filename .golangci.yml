@@ -33,15 +33,15 @@ linters:
           files:
             - "${config-path}/internal/children/**"
             - "${config-path}/internal/clock/**"
-            - "${config-path}/internal/config/**"
+            - "${config-path}/server/config/**"
             - "${config-path}/internal/datadir/**"
             - "${config-path}/internal/forwarded/**"
             - "${config-path}/internal/handover/**"
             - "${config-path}/internal/phpini/**"
-            - "${config-path}/internal/phpwatch/**"
-            - "${config-path}/internal/programs/**"
-            - "${config-path}/internal/stranger/**"
-            - "${config-path}/internal/systemd/**"
+            - "${config-path}/server/phpwatch/**"
+            - "${config-path}/server/programs/**"
+            - "${config-path}/server/stranger/**"
+            - "${config-path}/server/systemd/**"
             - "${config-path}/internal/tagged/**"
             - "${config-path}/internal/textfile/**"
             - "${config-path}/internal/typed/**"
@@ -87,7 +87,7 @@ linters:
             - pogod/storage
             - pogod/internal/clock
             - pogod/internal/command
-            - pogod/internal/config
+            - pogod/server/config
             - pogod/internal/link
             - pogod/internal/tagged
         l1-cron:
@@ -100,7 +100,7 @@ linters:
             - pogod/storage
             - pogod/internal/clock
             - pogod/internal/command
-            - pogod/internal/config
+            - pogod/server/config
             - pogod/internal/link
             - pogod/internal/tagged
             - pogod/internal/typed
@@ -116,7 +116,7 @@ linters:
             - pogod/storage
             - pogod/internal/clock
             - pogod/internal/command
-            - pogod/internal/config
+            - pogod/server/config
             - pogod/internal/datadir
             - pogod/internal/link
             - pogod/internal/tagged
@@ -127,10 +127,10 @@ linters:
           deny: &not-in-l3
             - { pkg: pogod/wshub, desc: "L3 packages do not import each other" }
             - { pkg: pogod/workers, desc: "L3 packages do not import each other" }
-            - { pkg: pogod/internal/cluster, desc: "L3 packages do not import each other" }
-            - { pkg: pogod/internal/admin, desc: "L3 packages do not import each other" }
-            - { pkg: pogod/internal/migrate, desc: "L3 packages do not import each other" }
-            - { pkg: pogod/internal/cli, desc: "L3 is below internal/cli" }
+            - { pkg: pogod/server/cluster, desc: "L3 packages do not import each other" }
+            - { pkg: pogod/server/admin, desc: "L3 packages do not import each other" }
+            - { pkg: pogod/server/migrate, desc: "L3 packages do not import each other" }
+            - { pkg: pogod/server/cli, desc: "L3 is below server/cli" }
             - { pkg: pogod/phpext, desc: "L3 is below phpext" }
           allow:
             - pogod/workers
@@ -142,31 +142,31 @@ linters:
             - pogod/wshub
         l3-cluster:
           list-mode: lax
-          files: ["${config-path}/internal/cluster/**"]
+          files: ["${config-path}/server/cluster/**"]
           deny: *not-in-l3
           allow:
-            - pogod/internal/cluster
-            - pogod/internal/cluster/identity
+            - pogod/server/cluster
+            - pogod/server/cluster/identity
         l3-admin:
           list-mode: lax
-          files: ["${config-path}/internal/admin/**"]
+          files: ["${config-path}/server/admin/**"]
           deny: *not-in-l3
           allow:
-            - pogod/internal/admin
+            - pogod/server/admin
         l3-migrate:
           list-mode: lax
-          files: ["${config-path}/internal/migrate/**"]
+          files: ["${config-path}/server/migrate/**"]
           deny: *not-in-l3
         l4-node:
           list-mode: lax
-          files: ["${config-path}/internal/**", "${config-path}/phpext/**", "!${config-path}/internal/node/**"]
+          files: ["${config-path}/internal/**", "${config-path}/phpext/**", "!${config-path}/server/node/**"]
           deny:
-            - { pkg: pogod/internal/node, desc: "main alone starts a node" }
+            - { pkg: pogod/server/node, desc: "main alone starts a node" }
         l4-node-own:
           list-mode: lax
-          files: ["${config-path}/internal/node/**"]
+          files: ["${config-path}/server/node/**"]
           deny:
-            - { pkg: pogod/internal/cli, desc: "main joins the commands and the node" }
+            - { pkg: pogod/server/cli, desc: "main joins the commands and the node" }
             - { pkg: pogod/phpext, desc: "PHP runs in the PHP hosts; phpext/api, without the tag, says what its functions mean" }
           allow:
             - pogod/phpext/api
@@ -174,12 +174,12 @@ linters:
           list-mode: lax
           files: ["${config-path}/phpext/**"]
           deny:
-            - { pkg: pogod/internal/cli, desc: "main wires phpext and internal/cli; they do not import each other" }
+            - { pkg: pogod/server/cli, desc: "main wires phpext and server/cli; they do not import each other" }
         l4-cli:
           list-mode: lax
-          files: ["${config-path}/internal/cli/**"]
+          files: ["${config-path}/server/cli/**"]
           deny:
-            - { pkg: pogod/phpext, desc: "main wires phpext and internal/cli; they do not import each other" }
+            - { pkg: pogod/phpext, desc: "main wires phpext and server/cli; they do not import each other" }
     errcheck:
       exclude-functions:
         - fmt.Fprint

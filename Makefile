@@ -20,7 +20,7 @@ ROLLS       ?= 20
 SUITE       ?= bookworm
 TEST        ?=
 # The packages without C, in which the race detector sees everything.
-RACE        := /(storage|queue|cron|raftfsm|workers|wshub|internal)(/|$$)
+RACE        := /(storage|queue|cron|raftfsm|workers|wshub|internal|server)(/|$$)
 
 GO          := scripts/env.sh go
 GO_PHP      := scripts/env.sh --php go
@@ -174,5 +174,5 @@ bench-laravel: build ## Laravel's jobs beside redis-server with php-redis, which
 
 .PHONY: bench-web
 bench-web: build ## pages in both modes beside nginx with php-fpm, which must be installed, interleaved (ROUNDS=5)
-	$(GO_PHP) build -o bin/webbench ./phpext/webbench
+	$(GO_PHP) build -o bin/webbench ./bench/web
 	bin/webbench -rounds $(ROUNDS) 2>/dev/null

@@ -1,5 +1,5 @@
 // pogod is one server for a PHP application: it serves the pages, keeps a durable job queue and
-// runs the workers. This file connects the commands (internal/cli) and the node (internal/node).
+// runs the workers. This file connects the commands (server/cli) and the node (server/node).
 // PHP itself runs in a separate program, pogod-host (phpext/pogod-host). See docs/architecture.md.
 package main
 
@@ -7,20 +7,24 @@ import (
 	"context"
 	"os"
 
-	"pogod/internal/cli"
-	"pogod/internal/config"
-	"pogod/internal/node"
-	"pogod/internal/programs"
+	"pogod/server/cli"
+	"pogod/server/config"
+	"pogod/server/front"
+	"pogod/server/node"
+	"pogod/server/programs"
 )
 
 // version is set by the build: scripts/version.sh.
 var version = "dev"
 
+// phpBinary is set by the build. It is the php command of the PHP that pogod-host is linked with.
+var phpBinary string
+
 func main() {
 	programs.RestoreName()
 	own, held := programs.Inherited()
 	if !held {
-		own = installed()
+		own = cli.Installed(phpBinary)
 	}
 
 	deps := cli.Deps{
@@ -33,9 +37,9 @@ func main() {
 			}
 			return node.Serve(ctx, node.Build{Version: version, PHPHost: own.Host.Path, Programs: own}, c, again)
 		},
-		WebHost: webHost,
+		WebHost: front.Command,
 		HasPHP:  own.Host.Path != "",
-		PHP:     commandLine,
+		PHP:     func() (cli.CommandLine, error) { return cli.FindCommandLine(phpBinary) },
 	}
-	os.Exit(cli.Execute(withGivenPHP(deps, os.Args[1:])))
+	os.Exit(cli.Execute(cli.WithGivenPHP(deps, os.Args[1:])))
 }

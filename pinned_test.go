@@ -18,36 +18,36 @@ import (
 // constants are those whose values are stored, or sent to another process. A pattern matches the whole name of a
 // constant, or the name of its type after a colon.
 var constants = map[string]string{
-	"cron":                      `:CatchUp|:Overlap|:Outcome|Slot`,
-	"internal/cluster":          `:op|:class|\w+File`,
-	"internal/cluster/identity": `Proto\w+|\w+File|folder|unfinished|tokenPrefix`,
-	"internal/command":          `:Op|:Cause|:Lag|:Code|tag[A-Z]\w*|RunQueues`,
-	"internal/datadir":          `:reason|\w+File`,
-	"internal/link":             `:Op|:Role|:Outcome|BadArgument|TaskBit`,
-	"internal/migrate":          `\w+File|Kept|building|verified|leaving`,
-	"internal/node":             `\w+File`,
-	"phpext/relay":              `:Op|noBody|bodyHere|bodyInFile`,
-	"queue":                     `:JobState|:Outcome|DefaultPriority`,
-	"raftfsm":                   `:Status|\w+Files?|logDir|replacedLog|backupMagic`,
-	"wshub":                     `:verb|:origin|buckets`,
+	"cron":                    `:CatchUp|:Overlap|:Outcome|Slot`,
+	"server/cluster":          `:op|:class|\w+File`,
+	"server/cluster/identity": `Proto\w+|\w+File|folder|unfinished|tokenPrefix`,
+	"internal/command":        `:Op|:Cause|:Lag|:Code|tag[A-Z]\w*|RunQueues`,
+	"internal/datadir":        `:reason|\w+File`,
+	"internal/link":           `:Op|:Role|:Outcome|BadArgument|TaskBit`,
+	"server/migrate":          `\w+File|Kept|building|verified|leaving`,
+	"server/node":             `\w+File`,
+	"phpext/relay":            `:Op|noBody|bodyHere|bodyInFile`,
+	"queue":                   `:JobState|:Outcome|DefaultPriority`,
+	"raftfsm":                 `:Status|\w+Files?|logDir|replacedLog|backupMagic`,
+	"wshub":                   `:verb|:origin|buckets`,
 }
 
 // codes are the constants that programs see, in the same form.
 var codes = map[string]string{
-	"internal/cli":    `Exit\w+`,
-	"internal/config": `DefaultFile|fileSuffix`,
-	"phpext/api":      `:int32`,
-	"wshub":           `close[A-Z]\w*|errTooOften`,
+	"server/cli":    `Exit\w+`,
+	"server/config": `DefaultFile|fileSuffix`,
+	"phpext/api":    `:int32`,
+	"wshub":         `close[A-Z]\w*|errTooOften`,
 }
 
 // versions may rise.
 var versions = map[string]string{
-	"internal/cluster":          `version`,
-	"internal/cluster/identity": `joinVersion`,
-	"internal/command":          `EntryVersion`,
-	"internal/link":             `Version`,
-	"raftfsm":                   `BackupVersion`,
-	"storage":                   `FormatVersion`,
+	"server/cluster":          `version`,
+	"server/cluster/identity": `joinVersion`,
+	"internal/command":        `EntryVersion`,
+	"internal/link":           `Version`,
+	"raftfsm":                 `BackupVersion`,
+	"storage":                 `FormatVersion`,
 }
 
 func TestPinnedConstants(t *testing.T) {
@@ -95,25 +95,25 @@ var spelled = []struct {
 		pinned.Offered, "variable", `\.(go|c|php)$`,
 		`["'](POGOD?_[A-Z_]+|APP_BASE_PATH)[="']|(?:[gG]etenv|LookupEnv|\benv)\(["'](\w+)|"(REVERB_APP_)"`,
 	},
-	{pinned.Offered, "inner-key", `^internal/config/`, `\{name: "(\w+)", field:`},
+	{pinned.Offered, "inner-key", `^server/config/`, `\{name: "(\w+)", field:`},
 	{pinned.Offered, "former", `/former\w*\.go$`, `\w += "(\w+)"|"([a-z]+)": +"`},
 	{pinned.Offered, "laravel-key", `^php/laravel/src/`, `\$config\['(\w+)'\]|setDefaults\('([\w.]+)'`},
 	{pinned.Offered, "laravel-driver", `^php/laravel/src/`, `(?:addConnector|broadcasters->extend)\('(\w+)'`},
 	{pinned.Offered, "hub-path", `^wshub/`, `"(/[a-z]+/?)"`},
 	{pinned.Offered, "hub-event", `^wshub/`, `"(pusher(?:_internal)?:\w+)"`},
 	{
-		pinned.Offered, "parameter", `^(internal/admin|wshub)/`,
+		pinned.Offered, "parameter", `^(server/admin|wshub)/`,
 		`(?:\.query\(|\.readBool\(|readOnce\(c, |(?:QueryArgs\(\)|query)\.(?:Peek|Has)\()"(\w+)"`,
 	},
 	// Members of JSON that is written or read without a struct: as text, or as the keys of a map.
 	{
 		pinned.Offered, "json-member",
-		`^(internal/admin|phpext/api|phpext/ext|wshub)/|^queue/options\.go|^internal/cli/(doctor|phpreload)\.go`,
+		`^(server/admin|phpext/api|phpext/ext|wshub)/|^queue/options\.go|^server/cli/(doctor|phpreload)\.go`,
 		`(?m)(?:^\s*|[{,] ?)\\?"(\w+)\\?":|\w\["(\w+)"\] = |equals_literal\(name, "(\w+)"`,
 	},
 
 	{pinned.Formats, "stored-name", `^(storage|queue|cron|raftfsm)/`, `(\w+) +(=) \[\]byte\(("[\w-]+")\)`},
-	{pinned.Formats, "file", `^internal/(datadir|config)/`, `filepath\.Join\((?:path|c\.Node\.DataDir), ("[\w.]+")\)`},
+	{pinned.Formats, "file", `^(internal/datadir|server/config)/`, `filepath\.Join\((?:path|c\.Node\.DataDir), ("[\w.]+")\)`},
 	{pinned.Formats, "c-constant", `^phpext/ext/(link\.h|dispatch\.c)$`, `\b([A-Z_]{4,}) (=) (-?\d+)[, ]`},
 }
 
@@ -142,8 +142,8 @@ func TestPinnedSpellings(t *testing.T) {
 // sources returns the product's source files by their paths, without comments.
 func sources(t *testing.T) map[string]string {
 	source := regexp.MustCompile(`\.(go|c|h|php)$`)
-	notProduct := regexp.MustCompile(`^(\..|bin$|docs$|examples$|cluster_test$|internal/pinned$)|` +
-		`_test\.go$|seeded|testdata|/(tests|vendor|webbench)$`)
+	notProduct := regexp.MustCompile(`^(\..|bin$|bench$|docs$|examples$|cluster_test$|internal/pinned$)|` +
+		`_test\.go$|seeded|testdata|/(tests|vendor)$`)
 	comment := regexp.MustCompile(`(^|\s)// .*|/\*[ *](?s:.*?)\*/`)
 
 	files := map[string]string{}

@@ -18,7 +18,7 @@ import (
 	"testing"
 	"time"
 
-	"pogod/internal/admin"
+	"pogod/server/admin"
 )
 
 // benchSite is a node with the pages and the worker of testdata/bench.

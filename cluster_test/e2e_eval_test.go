@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"pogod/internal/admin"
+	"pogod/server/admin"
 )
 
 // pool is the configuration of one.

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"time"
 
-	"pogod/internal/admin"
 	"pogod/internal/command"
+	"pogod/server/admin"
 )
 
 // The bounds of liveness. They are wide: a majority may first need an election and the data file, on a busy machine.

@@ -11,12 +11,12 @@ import (
 	"strings"
 	"time"
 
-	"pogod/internal/admin"
 	"pogod/internal/link"
+	"pogod/server/admin"
 )
 
 // lossesEnv names the file that says which calls a node is to lose that was built with the tag
-// seeded; see internal/cluster/seeded_loss.go.
+// seeded; see server/cluster/seeded_loss.go.
 const lossesEnv = "POGOD_SEEDED_LOSSES"
 
 func (n *node) lossesFile() string { return filepath.Join(n.home, "losses") }

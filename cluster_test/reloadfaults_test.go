@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"pogod/internal/admin"
 	"pogod/internal/link"
+	"pogod/server/admin"
 )
 
 // The queues and schedules that outages, streams and reloads work with.
@@ -45,7 +45,7 @@ func fileOf(node, pick int) string {
 	}[pick%3]
 }
 
-// refusedFile is a file whose hosts do not start; see internal/node/seeded.go. It would trim failed jobs, or
+// refusedFile is a file whose hosts do not start; see server/node/seeded.go. It would trim failed jobs, or
 // remove a schedule, or both.
 func refusedFile(text string, pick int) string {
 	if pick%3 != 0 {

@@ -42,8 +42,10 @@ func TestAStoppedProjectNeverUsesTheMachinesNode(t *testing.T) {
 		{"below the project", "a/public/sub", stopped, []string{"-r", ask}},
 		{"a script of the project", "b", stopped, []string{"../a/public/index.php"}},
 		{"after leaving the project", "a", stopped, []string{"-r", `pogo_queue_status(); chdir('../b');` + ask}},
-		{"below a project that all may write to", "w/public", strings.Replace(stopped, at("a"), at("w"), 1),
-			[]string{"-r", ask}},
+		{
+			"below a project that all may write to", "w/public", strings.Replace(stopped, at("a"), at("w"), 1),
+			[]string{"-r", ask},
+		},
 		{"below a directory such as /tmp", "all/c", machine, []string{"-r", ask}},
 	} {
 		cmd := php(t, "", c.args...)

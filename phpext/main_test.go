@@ -110,7 +110,9 @@ func pogoSO(t testing.TB) string {
 }
 
 // machineSocket is where that pogo.so looks for the machine's node.
-func machineSocket(t testing.TB) string { return filepath.Join(filepath.Dir(pogoSO(t)), "machine.sock") }
+func machineSocket(t testing.TB) string {
+	return filepath.Join(filepath.Dir(pogoSO(t)), "machine.sock")
+}
 
 // php returns the php command line with pogo.so, connected to socket ("" for none).
 func php(t testing.TB, socket string, args ...string) *exec.Cmd {

@@ -3,7 +3,7 @@ package queue
 import (
 	"errors"
 
-	"pogod/internal/config"
+	"pogod/internal/typed"
 )
 
 // ErrInvalidName is returned for a name that no queue can have. It comes with ErrUnknownQueue, whose code it shares.
@@ -12,7 +12,7 @@ var ErrInvalidName = errors.New("the queue's name is invalid")
 // Unknown returns the error for a name that no queue has. It matches ErrUnknownQueue. If no queue
 // could have that name, the error says why, and does not advise declaring it.
 func Unknown(name string) error {
-	if why := config.CheckName(name); why != nil {
+	if why := typed.CheckName(name); why != nil {
 		return nameError{why}
 	}
 	return ErrUnknownQueue

@@ -17,7 +17,7 @@ import (
 	"pogod/internal/wake"
 )
 
-// Submitter takes a node's batches to the leader: directly (raftfsm/leader), or over the network (internal/cluster).
+// Submitter takes a node's batches to the leader: directly (raftfsm/leader), or over the network (server/cluster).
 type Submitter interface {
 	// Submit sends a batch, in the order of the calls, and returns a function that waits for the
 	// outcome. pushes lists the queues that the batch pushes to and how many jobs become ready, so

@@ -31,7 +31,7 @@ import (
 //	early-commit          an append has a commit index beyond its last entry
 //	plain-heartbeat       raft itself handles heartbeats, beside its main goroutine
 //
-// internal/cluster has early-promotion; queue has no-fencing, unique-freed-early, starving-priority and
+// server/cluster has early-promotion; queue has no-fencing, unique-freed-early, starving-priority and
 // expired-delivered.
 var seededBug = os.Getenv("POGOD_SEEDED_BUG")
 

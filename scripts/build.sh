@@ -47,7 +47,7 @@ fi
 if [ ! -e bin/pogod ]; then # later there is little to compile
 	begin "Go" "$here/go.sh"
 	await "Go"
-	begin "compile" "$here/env.sh" go build ./internal/... ./phpext/web
+	begin "compile" "$here/env.sh" go build ./server/...
 fi
 finish
 

@@ -15,7 +15,7 @@ cd "$here/.."
 # is_built succeeds if no source has changed since the last build, whose last file is pogod-php.
 is_built() {
 	[ -e bin/pogod-php ] && [ -d bin/share ] && [ -z "$(find . -name '.?*' -prune -o -type f -newer bin/pogod-php \
-		\( -name '*.go' -o -name '*.[ch]' -o -name go.mod -o -path './internal/*' \) -print -quit)" ]
+		\( -name '*.go' -o -name '*.[ch]' -o -name go.mod -o -path './server/*' \) -print -quit)" ]
 }
 
 # build leaves no file of root in the checkout of another user, as after "sudo make install".

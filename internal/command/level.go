@@ -99,7 +99,7 @@ type Features struct {
 	QueueSettings    Set // the tags of queue.Definition
 	ScheduleSettings Set // the tags of cron.Definition
 
-	PeerFrames Set // the ops of internal/cluster
+	PeerFrames Set // the ops of server/cluster
 	HubPackets Set // the verbs of wshub
 	HubFields  Set // the tags of its packets
 }

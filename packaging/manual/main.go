@@ -6,7 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"pogod/internal/cli"
+	"pogod/server/cli"
 )
 
 func main() {

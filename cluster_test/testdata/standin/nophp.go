@@ -15,7 +15,7 @@ import (
 	"os"
 	"strings"
 
-	"pogod/internal/cli"
+	"pogod/server/cli"
 	"pogod/internal/link"
 )
 

@@ -1,0 +1,100 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/admin"
+)
+
+func (p *program) clusterClock() *cobra.Command {
+	var reset bool
+	cmd := &cobra.Command{
+		Use:   "clock",
+		Short: "Show cluster time and the nodes' clocks, or reset cluster time",
+		Long: `clock shows cluster time, which decides when jobs are due, and the clock of each node.
+Cluster time is the median of the voters' clocks, so one wrong clock does not matter. It
+never goes back. It can get ahead of the clocks if the clock of a single node, or most
+clocks of a cluster, were wrong for a while. It then runs at half speed until the clocks
+have caught up.
+
+--reset sets cluster time back to the clocks at once. Running jobs keep the time that
+they have left. Delayed jobs keep their due time: a job that was delayed while cluster
+time was a year ahead waits for a year.`,
+		Example: `  pogod cluster clock
+  pogod cluster clock --json | jq '.nodes[] | {node, offset_ms}'
+  pogod cluster clock --reset`,
+	}
+
+	cmd.Flags().BoolVar(&reset, "reset", false,
+		"set cluster time back to the clocks, if it is ahead of them")
+
+	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+		if reset {
+			c := posting(admin.ClockResetPath).expecting("time", anyValue)
+			return show(ctx, q, c, func(r *admin.ClockReset) error {
+				back := time.Duration(r.BackMS) * time.Millisecond
+				return p.printf("cluster time was set back by %s, to %s\n", back, instant(&r.Time))
+			})
+		}
+		return show(ctx, q, reading(admin.ClockPath), func(c *admin.Clock) error {
+			showClock(p.Stdout, c, p.colours())
+			return nil
+		})
+	})
+}
+
+// instant prints a time to the millisecond.
+func instant(t *time.Time) string {
+	if t == nil {
+		return "not known"
+	}
+	return t.UTC().Format("2006-01-02 15:04:05.000 UTC")
+}
+
+func showClock(w io.Writer, c *admin.Clock, p paint) {
+	label := labels(w, p, 6)
+	at := instant(c.Time)
+	if ahead := time.Duration(c.AheadMS) * time.Millisecond; ahead >= admin.ClockOff {
+		at += p.the(yellow, fmt.Sprintf("  %s ahead of the clocks: it runs at half speed until they have caught up",
+			ahead))
+	}
+	label("time", at)
+
+	median := instant(c.Median) + ", of the voters' clocks"
+	if c.Median == nil {
+		median = p.the(yellow, "not known: no recent measurement of a majority of the voters' clocks")
+	}
+	label("median", median)
+	fmt.Fprintln(w)
+
+	var rows [][]cell
+	for _, n := range c.Nodes {
+		vote, offset, err, measured := plain("voter"), cell{"-", dim}, plain("not recently"), plain("not lately")
+		if !n.Voter {
+			vote = cell{"does not count", dim}
+		}
+		if n.OffsetMS != nil {
+			d := millis(*n.OffsetMS)
+			offset = plain(fmt.Sprintf("%+.3f s", d.Seconds()))
+			if d.Abs()-millis(n.ErrorMS) > admin.ClockOff {
+				offset.style = red
+			}
+			err = plain(fmt.Sprintf("%.3f s", millis(n.ErrorMS).Seconds()))
+		}
+		switch {
+		case n.Self:
+			err, measured = plain("-"), plain("this node")
+		case n.AgeMS != nil:
+			measured = plain(fmt.Sprintf("%.1f s ago", (time.Duration(*n.AgeMS) * time.Millisecond).Seconds()))
+		}
+		rows = append(rows, []cell{plain(n.Node), vote, offset, err, measured})
+	}
+	table(w, p, []string{"NODE", "CLOCK", ">OFF BY", ">PRECISE TO", "MEASURED"}, rows)
+}
+
+func millis(ms float64) time.Duration { return time.Duration(ms * float64(time.Millisecond)) }

@@ -1,0 +1,60 @@
+package cli
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/admin"
+)
+
+// leaveWait is longer than the node waits for its jobs.
+const leaveWait = 31 * time.Minute
+
+func (p *program) clusterLeave() *cobra.Command {
+	var force, yes bool
+	cmd := &cobra.Command{
+		Use:   "leave [NODE]",
+		Short: "Remove this node, or a dead one, from the cluster",
+		Long: `leave removes the node that you ask from its cluster. The node hands over leadership,
+gives its jobs [node] shutdown_timeout to finish, and returns the rest to their queues.
+Then it is removed, and exits. Its data directory is kept, but "pogod serve" refuses it.
+To make it a new node, run "pogod cluster join" with a new token.
+
+With NODE, the id of a dead node, leave removes that node instead. If the node comes
+back, it learns that it was removed, and exits.
+
+leave is refused if fewer than a majority of the remaining voters would be up. Without
+--force it is also refused if NODE is up (ask that node itself), or if the cluster could
+not survive another failure afterwards. --force may cost running jobs their attempt, or
+the cluster its majority. On a terminal, leave asks for confirmation.`,
+		Example: `  pogod cluster leave
+  pogod cluster leave 5bfe60e1a2c34d7f
+  pogod cluster leave --yes --json`,
+	}
+
+	p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
+		node := strings.Join(args, "")
+		what := "permanently remove the node at " + q.node.String() + " from the cluster, and stop it?"
+		done := "this node has left the cluster"
+		if node != "" {
+			what = "permanently remove node " + clean(node) + " from the cluster?"
+			done = "node " + clean(node) + " was removed from the cluster"
+		}
+
+		if !yes && q.screen(q.Stderr) {
+			if err := q.confirm(ctx, what, "nothing was changed"); err != nil {
+				return err
+			}
+		}
+		c := posting(admin.LeavePath).with(ofNode(args)).withFlag("force", force).within(leaveWait)
+		return q.change(ctx, c, done)
+	})
+
+	cmd.Args = oneNode
+	cmd.Flags().BoolVar(&force, "force", false, "even if the node is up, or no other node could fail afterwards")
+	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
+	return cmd
+}

@@ -1,0 +1,48 @@
+package cli
+
+import (
+	"context"
+	"net/url"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/admin"
+)
+
+// transferWait is longer than the node waits for a transfer.
+const transferWait = 15 * time.Second
+
+func (p *program) clusterTransfer() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "transfer [NODE]",
+		Short: "Make another node the leader",
+		Long: `transfer hands leadership to the node with the id NODE, and prints the id of the new
+leader. Without NODE it chooses the follower that has most of the log. You can ask any
+node. No call fails because of a transfer: calls in progress go to the new leader.`,
+		Example: `  pogod cluster transfer
+  pogod cluster transfer 5bfe60e1a2c34d7f
+  pogod cluster transfer --json | jq -r .leader`,
+	}
+
+	p.asking(cmd, nil, func(ctx context.Context, q *question, args []string) error {
+		c := posting(admin.TransferPath).with(ofNode(args)).within(transferWait).expecting("leader", anyValue)
+		return show(ctx, q, c, func(t *admin.Transferred) error {
+			return p.printf("%s\n", clean(t.Leader))
+		})
+	})
+
+	cmd.Args = oneNode
+	return cmd
+}
+
+// ofNode returns the query that names the node in args, if there is one.
+func ofNode(args []string) string { return url.Values{"node": args}.Encode() }
+
+// oneNode accepts the id of one node, or no argument.
+func oneNode(cmd *cobra.Command, args []string) error {
+	if len(args) > 1 || len(args) == 1 && args[0] == "" {
+		return usage(`%s takes the id of one node at most: "pogod cluster members" lists them`, cmd.CommandPath())
+	}
+	return nil
+}

@@ -1,0 +1,224 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/config"
+)
+
+func (p *program) config() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "config",
+		Short: "Check, show or reload a configuration, or list its keys",
+		Long: `These commands read a configuration as "pogod serve" would. Environment variables
+override the file, and flags override both. Only reload needs a running node. The other
+commands change nothing.`,
+		Example: `  pogod config check && pogod serve
+  pogod config show      every value, and where it comes from
+  pogod config docs      every key, with its type, default and bounds`,
+	}
+
+	return group(cmd, p.configCheck(), p.configShow(), p.configDocs(), p.configReload())
+}
+
+// configFlags adds the flags of a command whose configuration file may also be given as an
+// argument.
+func configFlags(cmd *cobra.Command, o *config.Options) {
+	dataFlags(cmd, o)
+	appFlag(cmd, o)
+	insecureFlag(cmd, o)
+
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		switch {
+		case len(args) > 1:
+			return usage(`%s takes one file, but got %q: "%[1]s --help" lists its flags`,
+				cmd.CommandPath(), strings.Join(args, " "))
+		case len(args) == 1 && o.File != "":
+			return usage("the file is named twice, %q and --config %q: name it once", args[0], o.File)
+		}
+		return nil
+	}
+	cmd.ValidArgsFunction = cobra.FixedCompletions([]string{"toml"}, cobra.ShellCompDirectiveFilterFileExt)
+}
+
+// named is orDefault with a file that may be an argument.
+func named(o config.Options, args []string) config.Options {
+	if len(args) == 1 {
+		o.File = args[0]
+	}
+	return orDefault(o)
+}
+
+// noSuchFile adds advice to the error for a missing file.
+func noSuchFile(err error) error {
+	if errors.Is(err, fs.ErrNotExist) && !errors.Is(err, config.ErrInvalid) {
+		return fmt.Errorf("%w: name a file that exists, or leave it out to read none", err)
+	}
+	return err
+}
+
+func (p *program) configCheck() *cobra.Command {
+	var o config.Options
+	cmd := &cobra.Command{
+		Use:   "check [FILE]",
+		Short: "Check whether a node would start with a configuration",
+		Long: `check reads the configuration: FILE, or pogod.toml in the working directory, or only the
+defaults. It then checks that these exist on this machine: the application, the document
+root, and the scripts of workers and pools that have processes here. It also checks that
+the data directory is writable or can be created.
+
+If all is well, it prints one line and exits with 0. Otherwise it says what is wrong,
+with file and line, and exits with 1. It opens no port, so you can run it while the node
+is running.`,
+		Example: `  pogod config check
+  pogod config check /etc/pogod/pogod.toml
+  POGOD_WEB_LISTEN=:80 pogod config check --app /srv/shop/current`,
+		RunE: func(_ *cobra.Command, args []string) error {
+			c, err := config.Check(named(o, args))
+			if c != nil {
+				p.warn(c.Inert...)
+			}
+			if err != nil {
+				return noSuchFile(err)
+			}
+
+			return p.printf("%s is good: %s mode, %s, %s, %s\n", origin(c), c.Node.Mode,
+				counted(len(c.Queue.Declared), "queue"), counted(len(c.Workers), "worker"),
+				counted(len(c.Pools), "pool"))
+		},
+	}
+
+	configFlags(cmd, &o)
+	return cmd
+}
+
+// origin names what a configuration was read from.
+func origin(c *config.Config) string { return cmp.Or(c.File, "the configuration without a file") }
+
+func counted[N int | uint64](n N, what string) string {
+	if n != 1 {
+		what += "s"
+	}
+	return fmt.Sprintf("%d %s", n, what)
+}
+
+func (p *program) configShow() *cobra.Command {
+	var o config.Options
+	var asJSON bool
+	cmd := &cobra.Command{
+		Use:   "show [FILE]",
+		Short: "Show every value of a configuration, and where it comes from",
+		Long: `show prints the configuration that a node would run with, as TOML. A comment after each
+value says where it comes from: "default", a file and line, an environment variable, or
+a flag. Paths are absolute.
+
+In env and ini, secrets are shown as (redacted). These are the values of names such as
+PASSWORD or API_KEY, values that came from a ${VARIABLE}, and URLs with a password.`,
+		Example: `  pogod config show
+  pogod config show /etc/pogod/pogod.toml
+  pogod config show --json | jq '.settings[] | select(.from != "default")'`,
+		RunE: func(_ *cobra.Command, args []string) error {
+			c, settings, err := config.Explain(named(o, args))
+			if err != nil {
+				return noSuchFile(err)
+			}
+
+			if asJSON {
+				return p.print(struct {
+					File     string           `json:"file"`
+					Settings []config.Setting `json:"settings"`
+				}{c.File, config.WithFormerKeys(settings)})
+			}
+			return p.printf("%s", settingsText(origin(c), settings))
+		},
+	}
+
+	configFlags(cmd, &o)
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document; durations are strings")
+	return cmd
+}
+
+// sourceColumn is where the sources begin, if the value is not longer.
+const sourceColumn = 40
+
+// settingsText writes settings as TOML, with comments.
+func settingsText(origin string, settings []config.Setting) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "# %s\n", origin)
+
+	table, entry := "", 0
+	for _, s := range settings {
+		if s.Table != table || s.Entry != entry {
+			table, entry = s.Table, s.Entry
+			fmt.Fprintf(&b, "\n%s\n", config.TableHeader(table))
+		}
+
+		line := s.Key + " = " + config.TOML(s.Value)
+		if s.Value == "" {
+			line = "# " + s.Key + " is not set"
+		}
+		fmt.Fprintf(&b, "%-*s # %s\n", sourceColumn, line, cmp.Or(s.Where, config.FromDefault))
+	}
+	return b.String()
+}
+
+func (p *program) configDocs() *cobra.Command {
+	var asJSON bool
+	cmd := &cobra.Command{
+		Use:   "docs",
+		Short: "List every key of the configuration",
+		Long: `docs lists every key of the configuration file, with its meaning, type, default and
+bounds, and the environment variable that overrides it. A change takes effect at
+"pogod config reload", unless the line says that it needs a restart.
+
+All keys of [queue] except auto_create are also allowed in a table [queue.NAME]. A
+duration is written as "90s", "1h30m" or "500ms".`,
+		Example: `  pogod config docs
+  pogod config docs --json | jq -r '.[] | select(.env != "") | .env'`,
+		RunE: func(*cobra.Command, []string) error {
+			if asJSON {
+				return p.print(config.Keys())
+			}
+			return p.printf("%s", keysText(config.Keys()))
+		},
+	}
+
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON document, a list of keys")
+	return cmd
+}
+
+func keysText(keys []config.Key) string {
+	var b strings.Builder
+	table := ""
+	for _, k := range keys {
+		if k.Table != table {
+			if table != "" {
+				b.WriteByte('\n')
+			}
+			table = k.Table
+			fmt.Fprintln(&b, table)
+		}
+
+		fmt.Fprintf(&b, "  %-18s %s\n", k.Name, k.Meaning)
+		fmt.Fprintf(&b, "  %-18s %s", "", k.Type)
+		if k.Bounds != "" {
+			fmt.Fprintf(&b, ", %s", k.Bounds)
+		}
+		fmt.Fprintf(&b, "; default: %s", k.Default)
+		if k.Env != "" {
+			fmt.Fprintf(&b, "; $%s", k.Env)
+		}
+		if k.Effect == config.Restart {
+			b.WriteString("; a change needs a restart")
+		}
+		b.WriteByte('\n')
+	}
+
+	return b.String()
+}

@@ -1,0 +1,56 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/admin"
+)
+
+func (p *program) configReload() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "reload",
+		Short: "Make a running node read its configuration again",
+		Long: `reload makes the node read its configuration file again. The environment and the flags
+stay as they were at its start. If the new configuration is invalid, the node keeps the
+old one and the command exits with 1.
+
+Otherwise it prints which changes were applied, and which need a restart. The node's
+status lists the latter until you restart it. A reload always starts new PHP hosts, as
+"pogod php reload" does. Running requests and jobs finish in the old hosts. Sending
+SIGHUP to the node does the same.
+
+In a cluster, reload affects only the node that you ask, except for the queues, which
+all nodes share. For queues it applies only what has changed in this node's file since
+the node last read it. Settings from other nodes' files stay. With --queues, this node's
+file defines all queues, and queues that it does not list are no longer declared.`,
+		Example: `  pogod config check && pogod config reload
+  pogod config reload --config /etc/pogod/pogod.toml
+  pogod config reload --json | jq -e '.restart == []'`,
+	}
+
+	var queues bool
+	cmd.Flags().BoolVar(&queues, "queues", false, "define all queues of the cluster from this node's file")
+
+	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+		c := posting(admin.ConfigReloadPath).withFlag("queues", queues).expecting("applied", anyValue)
+		return show(ctx, q, c, func(r *admin.Reconfigured) error {
+			for _, note := range r.Notes {
+				p.warn(clean(note))
+			}
+			if len(r.Applied)+len(r.Restart) == 0 {
+				return p.printf("nothing has changed; the PHP hosts were reloaded\n")
+			}
+
+			for _, key := range r.Applied {
+				fmt.Fprintln(p.Stdout, "applied      ", clean(key))
+			}
+			for _, key := range r.Restart {
+				fmt.Fprintln(p.Stdout, p.colours().the(yellow, "needs restart"), clean(key))
+			}
+			return nil
+		})
+	})
+}

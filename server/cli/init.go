@@ -1,0 +1,195 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/config"
+	"pogod/server/scaffold"
+)
+
+func (p *program) init() *cobra.Command {
+	var dryRun bool
+	cmd := &cobra.Command{
+		Use:   "init [DIR]",
+		Short: "Prepare a directory for pogod, and say the next command",
+		Long: `init looks at DIR, or the working directory, writes what is missing, and says the next
+command. It never replaces a file, so you can run it again.
+
+An empty directory gets pogod.toml, a page that pushes a job, and a worker that runs it.
+A Symfony or plain PHP application keeps its pages, and gets pogod.toml and a worker.
+Laravel's files come from "artisan pogod:install", and init lists the steps to it. In
+each case .gitignore gets a line for the data directory, .pogod. A directory that has a
+pogod.toml gets only that line.
+
+If a default port is in use, as by this machine's node, init chooses a free one.`,
+		Example: `  pogod init && pogod serve
+  pogod init ~/shop --dry-run`,
+		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) > 1 || len(args) == 1 && args[0] == "" {
+				return usage(`%s takes one directory, but got %q: "%[1]s --help" has examples`, cmd.CommandPath(), args)
+			}
+			return nil
+		},
+		RunE: func(_ *cobra.Command, args []string) error {
+			return p.prepare(append(args, ".")[0], dryRun)
+		},
+	}
+
+	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "say what would be written, and change nothing")
+	return cmd
+}
+
+func (p *program) prepare(given string, dryRun bool) error {
+	dir, err := filepath.Abs(given)
+	if err != nil {
+		return err
+	}
+
+	c, err := configurationIn(dir)
+	if err != nil {
+		return err
+	}
+	ports := freePorts(c)
+	plan, err := scaffold.Look(dir, scaffold.Listen{Web: ports.web, Admin: ports.admin})
+	if err != nil {
+		return err
+	}
+	next := nextSteps(plan, c, ports)
+
+	fmt.Fprintf(p.Stdout, "%s is %s.\n", clean(dir), plan.Kind)
+	for _, change := range plan.Changes {
+		if !dryRun {
+			if err := change.Write(dir); err != nil {
+				return fmt.Errorf(`%w: fix that, and run "pogod init" again`, err)
+			}
+		}
+		fmt.Fprintf(p.Stdout, "  %-7s %s\n", verbOf(change), clean(change.Path))
+	}
+
+	switch {
+	case len(plan.Changes) == 0:
+		fmt.Fprintln(p.Stdout, "There is nothing to write.")
+	case dryRun:
+		fmt.Fprintln(p.Stdout, "This was a dry run: nothing was written.")
+		next = []string{"pogod init"}
+		if given != "." {
+			next[0] += " " + shellWord(dir)
+		}
+	}
+	if given != "." && (!dryRun || len(plan.Changes) == 0) {
+		next = append([]string{"cd " + shellWord(dir)}, next...)
+	}
+
+	for _, note := range plan.Notes {
+		fmt.Fprintf(p.Stdout, "\n%s\n", note)
+	}
+	return p.printf("\nNext:\n  %s\n%s", strings.Join(next, "\n  "), machineAdvice(plan))
+}
+
+// configurationIn returns what "pogod serve" would run with in dir.
+func configurationIn(dir string) (*config.Config, error) {
+	o := config.Options{Dir: dir}
+	if file := filepath.Join(dir, config.DefaultFile); exists(file) {
+		o.File = file
+	}
+	return loadPart(o)
+}
+
+func verbOf(c scaffold.Change) string {
+	switch {
+	case c.Append:
+		return "add to"
+	case c.Link != "":
+		return "link"
+	}
+	return "create"
+}
+
+// nextSteps returns the commands that lead to a running node, once the plan is written.
+func nextSteps(plan *scaffold.Plan, c *config.Config, free ports) (steps []string) {
+	if answers(c.Admin.Socket) {
+		return []string{"pogod status   # its node is running"}
+	}
+
+	if plan.Kind != scaffold.Plain && plan.Has("composer.json") && !plan.Has("vendor/autoload.php") {
+		steps = append(steps, "composer install")
+	}
+	if plan.Kind == scaffold.Laravel {
+		steps = append(steps, laravelSteps(plan)...)
+	}
+
+	// A new pogod.toml has the free ports in it.
+	serve := "pogod serve"
+	if plan.Kind == scaffold.Laravel || plan.Has(config.DefaultFile) {
+		serve = free.variables() + serve
+	}
+	if _, port, _ := net.SplitHostPort(c.Web.Listen); port != "0" && c.Web.TLS == (config.TLS{}) {
+		serve += "   # then open http://" + cmp.Or(free.web, c.Web.Listen)
+	}
+	return append(steps, serve)
+}
+
+func laravelSteps(plan *scaffold.Plan) (steps []string) {
+	switch archives := composerArchives(); {
+	case plan.Has("vendor/pogod/pogod") || plan.Has("vendor/pogod/laravel"):
+	case archives != "":
+		steps = archiveSteps(archives)
+	default:
+		steps = []string{
+			"composer config repositories.pogod vcs URL   # URL is pogod's git address",
+			"composer require pogod/pogod:@dev",
+		}
+	}
+
+	if !plan.Has(config.DefaultFile) {
+		steps = append(steps, "pogod php artisan pogod:install")
+	}
+	return steps
+}
+
+// archiveSteps takes the package from a copy in the application. composer.lock names the archive's
+// file, which the installation loses at its next upgrade, and other machines never had.
+func archiveSteps(archives string) []string {
+	return []string{
+		"cp -r " + shellWord(archives) + "/. pogod-packages   # commit it with the application",
+		"composer config repositories.pogod artifact pogod-packages",
+		"composer require pogod/pogod:@dev   # needs PHP's zip extension: php-zip",
+	}
+}
+
+// composerArchives returns the directory in which an installation has the PHP packages, or "".
+func composerArchives() string {
+	self, err := os.Executable() // PREFIX/lib/pogod/pogod
+	if dir := filepath.Join(self, "../../../share/pogod/composer"); err == nil && exists(dir) {
+		return dir
+	}
+	return ""
+}
+
+// machineAdvice says how the machine's node can serve the application, if there is such a node.
+func machineAdvice(plan *scaffold.Plan) string {
+	if !exists(machineFile) || filepath.Dir(machineFile) == plan.Dir {
+		return ""
+	}
+
+	take := "take [web] root, the queues, the workers and the schedules from the pogod.toml here"
+	if plan.Kind == scaffold.Laravel {
+		take = `take all tables from the pogod.toml here, and make the path in secret_file absolute
+  let that user write: sudo chgrp -R pogod storage bootstrap/cache && sudo chmod -R g+w storage bootstrap/cache`
+	}
+	return fmt.Sprintf(`
+To have this machine's node serve it instead, edit %s:
+  set [php] app = %s, which the user pogod must be able to read
+  %s
+  then run: sudo -u pogod pogod config check %[1]s && sudo systemctl restart pogod
+Your own php pushes to that node once you are in the group pogod, and the application has no directory .pogod.
+`, machineFile, config.TOML(plan.Dir), take)
+}

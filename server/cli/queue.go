@@ -1,0 +1,135 @@
+package cli
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/admin"
+)
+
+func (p *program) queue() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "queue",
+		Short: "Show and manage the queues and jobs of a running node",
+		Long: `These commands ask the admin endpoint of a running node. In a cluster you can ask any
+node. A change applies to the whole cluster. A command shows that node's state, which
+includes every change that the node has confirmed.`,
+		Example: `  pogod queue ls
+  pogod queue push mail '{"to":"ada@example.org"}'
+  pogod queue failed mail
+  pogod queue retry mail --all`,
+	}
+
+	return group(cmd, p.queueLs(), p.queueShow(), p.queuePeek(), p.queueFailed(), p.queueReasons(),
+		p.queuePush(), p.queueRetry(), p.queuePause(), p.queueResume(), p.queueDrain(),
+		p.queueForget(), p.queuePurge(), p.queueClear(), p.queueDelete(), p.queueRemove())
+}
+
+func (p *program) queueLs() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "ls",
+		Short: "List the queues",
+		Long: `ls lists the queues that are declared or hold a job. It shows how many jobs are ready,
+delayed, reserved by a worker, failed and acked, and how long the oldest ready job has
+waited.`,
+		Example: `  pogod queue ls
+  pogod queue ls --json | jq -r '.queues[] | select(.failed > 0) | .queue'`,
+	}
+
+	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+		return show(ctx, q, reading(admin.QueuesPath).expecting("queues", anyValue), func(doc *admin.QueueList) error {
+			queues(q.Stdout, doc.Queues, q.now(), q.colours())
+			return nil
+		})
+	})
+}
+
+func (p *program) queuePause() *cobra.Command {
+	return p.pausing(&cobra.Command{
+		Use:   "pause QUEUE",
+		Short: "Stop delivering the jobs of a queue",
+		Long: `pause stops the delivery of a queue's jobs, on all nodes, until you resume it. Running
+jobs continue, pushes are accepted, and delayed jobs become ready. The pause survives
+restarts.`,
+		Example: `  pogod queue pause mail`,
+	}, "paused")
+}
+
+func (p *program) queueResume() *cobra.Command {
+	return p.pausing(&cobra.Command{
+		Use:     "resume QUEUE",
+		Short:   "Deliver the jobs of a paused queue again",
+		Long:    `resume ends a pause. A queue that is not paused stays as it is.`,
+		Example: `  pogod queue resume mail`,
+	}, "resumed")
+}
+
+// pausing completes pause or resume. The command's name is also the end of its path.
+func (p *program) pausing(cmd *cobra.Command, done string) *cobra.Command {
+	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+		return q.change(ctx, onQueue(posting, args[0], cmd.Name()), clean(args[0])+" is "+done)
+	})
+}
+
+func (p *program) queueForget() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:     "forget QUEUE ID",
+		Short:   "Delete a failed job",
+		Long:    `forget permanently deletes one failed job.`,
+		Example: `  pogod queue forget mail 1763849472123-57`,
+	}
+
+	return p.asking(cmd, []string{queueArg, jobArg}, func(ctx context.Context, q *question, args []string) error {
+		return q.removed(ctx, onQueue(deleting, args[0], "failed", args[1]), "failed job", "deleted")
+	})
+}
+
+func (p *program) queueDelete() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "delete QUEUE ID",
+		Short: "Delete a job, or stop a running one",
+		Long: `delete permanently deletes one ready, delayed or failed job. A running job is asked to
+stop: PHP is interrupted as at a time-out, and the job is not tried again.`,
+		Example: `  pogod queue delete mail 1763849472123-57`,
+	}
+
+	return p.asking(cmd, []string{queueArg, anyJobArg}, func(ctx context.Context, q *question, args []string) error {
+		return q.removed(ctx, onQueue(deleting, args[0], "jobs", args[1]), "job", "deleted")
+	})
+}
+
+func (p *program) queueRemove() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "remove QUEUE",
+		Short: "Remove an unused queue",
+		Long: `remove removes a queue that has no jobs, with its statistics, completed jobs and
+idempotency keys. The queue must be one that a push created, or one that is no longer in
+the configuration. A queue that a push created is created again by the next push. It is
+also removed automatically after it has been empty for a day.`,
+		Example: `  pogod queue remove sms
+  pogod queue clear sms --yes && pogod queue purge sms --yes && pogod queue remove sms`,
+	}
+
+	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+		return q.change(ctx, onQueue(deleting, args[0]), clean(args[0])+" is removed")
+	})
+}
+
+// fetchQueue returns a queue as the node sees it.
+func (q *question) fetchQueue(ctx context.Context, name string) (*admin.Queue, error) {
+	return fetch[*admin.Queue](ctx, q.node, onQueue(reading, name))
+}
+
+// removed makes a call whose answer is a number of jobs, and prints that.
+func (q *question) removed(ctx context.Context, c call, kind, what string) error {
+	return show(ctx, q, c, func(r *admin.Removed) error {
+		if r.Stopping {
+			what = "asked to stop"
+		}
+		return q.printf("%s\n", jobs(r.Count, kind, what))
+	})
+}
+
+// jobs writes a count, such as "3 failed jobs deleted".
+func jobs(n uint64, kind, what string) string { return counted(n, kind) + " " + what }

@@ -1,0 +1,99 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/wake"
+	"pogod/server/admin"
+)
+
+func (p *program) queueDrain() *cobra.Command {
+	var timeout time.Duration
+	cmd := &cobra.Command{
+		Use:   "drain QUEUE",
+		Short: "Wait until a queue is empty",
+		Long: `drain waits until a queue has no ready, delayed or reserved job in the whole cluster.
+Failed jobs do not count. It changes nothing, so first stop whatever pushes to the
+queue. With --timeout it fails if the queue is not empty in time. It also fails for a
+paused queue that has jobs, which would never become empty.`,
+		Example: `  pogod queue drain mail
+  pogod queue drain mail --timeout 10m && pogod queue pause mail`,
+	}
+
+	p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+		if timeout < 0 {
+			return usage("--timeout must not be negative")
+		}
+		return q.drain(ctx, args[0], timeout)
+	})
+
+	cmd.Flags().DurationVar(&timeout, "timeout", 0, "the longest `time` to wait, such as 90s or 10m; 0: no limit")
+	cmd.Flags().Lookup("json").Usage = "print the queue at the end, as show does"
+	return cmd
+}
+
+// drain waits until a queue is empty. After its first answer, the node may go down and come back.
+func (q *question) drain(ctx context.Context, name string, timeout time.Duration) error {
+	ticks, stop := q.tick()
+	defer stop()
+	begin, line := q.now(), q.newLine()
+	defer line.end()
+
+	var last *admin.Queue
+	for {
+		doc, err := q.waiting(ctx, name)
+		refused, answered := errors.AsType[*refusal](err)
+		switch {
+		case ctx.Err() != nil:
+			return errors.New("interrupted: the queue is not empty")
+		case err != nil && (last == nil || answered && refused.status < http.StatusInternalServerError):
+			return err
+		case err != nil:
+			line.write("%v", err)
+		case left(doc) == 0:
+			line.end()
+			return q.report(doc, "%s is empty: %d acked, %d failed so far\n",
+				clean(doc.Queue), doc.Acked, doc.FailedTotal)
+		case doc.Paused:
+			return fmt.Errorf(`queue %s is paused and will not become empty: "pogod queue resume %[1]s" `+
+				`delivers its %d jobs, "pogod queue clear %[1]s" deletes those that wait`, clean(name), left(doc))
+		default:
+			last = doc
+			line.write("%s: %d ready, %d delayed, %d reserved, after %s",
+				clean(name), doc.Pending, doc.Delayed, doc.Reserved, q.now().Sub(begin).Round(time.Second))
+		}
+
+		if timeout > 0 && q.now().Sub(begin) >= timeout {
+			return fmt.Errorf("queue %s is not empty after %s: %d ready, %d delayed, %d reserved",
+				clean(name), timeout, last.Pending, last.Delayed, last.Reserved)
+		}
+		wake.Wait(ctx, ticks) // the next round sees an interrupt
+	}
+}
+
+func left(d *admin.Queue) uint64 { return d.Pending + d.Delayed + d.Reserved }
+
+// waiting returns a queue. If this node sees it empty, a consistent read confirms that.
+func (q *question) waiting(ctx context.Context, name string) (*admin.Queue, error) {
+	doc, err := q.fetchQueue(ctx, name)
+	if err != nil || left(doc) > 0 {
+		return doc, err
+	}
+
+	all, err := fetch[admin.Status](ctx, q.node, reading("/status").with("consistent=1"))
+	if err != nil {
+		return nil, err
+	}
+	for i := range all.Queues {
+		if all.Queues[i].Queue == name {
+			return &all.Queues[i], nil
+		}
+	}
+	return doc, nil // no longer declared, and empty
+}

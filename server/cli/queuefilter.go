@@ -1,0 +1,159 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/internal/typed"
+	"pogod/server/admin"
+)
+
+// jobFilter says which jobs of a queue a command means; zero: all.
+type jobFilter struct {
+	state             onceFlag // only some commands have this flag
+	tag, text, reason onceFlag
+	before            beforeFlag
+}
+
+// onceFlag is a flag that must not be empty or repeated. Otherwise an empty variable in a script would
+// select all jobs.
+type onceFlag string
+
+func (o *onceFlag) String() string { return string(*o) }
+func (o *onceFlag) Type() string   { return "string" }
+
+func (o *onceFlag) Set(text string) error {
+	if text == "" || *o != "" && *o != onceFlag(text) {
+		return errors.New("must not be empty, and must be given only once")
+	}
+	*o = onceFlag(text)
+	return nil
+}
+
+// beforeFlag is an age, or else an instant. A time without a zone is in that of this machine.
+type beforeFlag struct {
+	age time.Duration
+	at  time.Time
+}
+
+func (b *beforeFlag) Type() string { return "time" }
+
+// String returns the parameter for the node, or "" for no filter. An instant is sent as such, so that the time
+// that the user takes to confirm does not move it.
+func (b *beforeFlag) String() string {
+	switch {
+	case !b.at.IsZero():
+		return b.at.UTC().Format(time.RFC3339Nano)
+	case b.age > 0:
+		return strconv.FormatFloat(b.age.Seconds(), 'f', 3, 64)
+	}
+	return ""
+}
+
+func (b *beforeFlag) Set(text string) error {
+	if !typed.LooksLikeTime(text) {
+		age, err := typed.Duration(text)
+		if *b = (beforeFlag{age: age}); age < 0 {
+			return errors.New("must not be negative")
+		}
+		return err
+	}
+
+	at, err := typed.Time(text)
+	if *b = (beforeFlag{at: at.In(time.Local)}); err == nil && (b.at.After(time.Now()) || b.at.Unix() <= 0) {
+		return fmt.Errorf("must be in the last ten years, not %q", text)
+	}
+	return err
+}
+
+func (c *jobFilter) flags(cmd *cobra.Command) {
+	cmd.Flags().Var(&c.tag, "tag", "only jobs with this `tag`")
+	cmd.Flags().Var(&c.text, "text", "only jobs whose payload contains this exact `text`")
+	cmd.Flags().Var(&c.reason, "error", "only jobs whose reason contains this exact `text`")
+	cmd.Flags().Var(&c.before, "before", "only jobs that ended (else were pushed) by this `time`: an age or a date")
+}
+
+func (c *jobFilter) stateFlag(cmd *cobra.Command) {
+	states := []string{"ready", "delayed", "reserved", "failed", "completed"}
+	cmd.Flags().Var(typedFlag{&c.state, lowerCase}, "state", "`which` jobs: "+strings.Join(states, ", "))
+	completeFlag(cmd, "state", states...)
+}
+
+// choosing makes cmd a command about the jobs of a queue that its flags choose.
+func (p *program) choosing(cmd *cobra.Command, which *jobFilter, f action) *cobra.Command {
+	which.flags(cmd)
+	return p.asking(cmd, []string{queueArg}, f)
+}
+
+// query returns the filter as the parameters of a request.
+func (c *jobFilter) query() url.Values {
+	q := url.Values{}
+	for name, value := range map[string]onceFlag{"state": c.state, "tag": c.tag, "text": c.text, "error": c.reason} {
+		if value != "" {
+			q.Set(name, string(value))
+		}
+	}
+	if before := c.before.String(); before != "" {
+		q.Set("before", before)
+	}
+	return q
+}
+
+// kind is what the chosen jobs are called.
+func (c *jobFilter) kind() string { return strings.TrimSpace(clean(string(c.state)) + " job") }
+
+// among is how many jobs of a queue there are to choose from.
+func (c *jobFilter) among(q *admin.Queue) uint64 {
+	return map[onceFlag]uint64{
+		"": q.Pending + q.Delayed, "ready": q.Pending, "delayed": q.Delayed,
+		"reserved": q.Reserved, "failed": q.Failed, "completed": q.Completed,
+	}[c.state]
+}
+
+// countChosen counts the jobs of a queue that match a filter. Without a state, it counts waiting jobs.
+func (q *question) countChosen(ctx context.Context, name string, which jobFilter) (uint64, error) {
+	c := onQueue(reading, name, "jobs", "count").with(which.query().Encode()).within(changeTimeout)
+	doc, err := fetch[admin.Removed](ctx, q.node, c)
+	return doc.Count, err
+}
+
+// dryRunOn prints how many jobs a command would change, and changes none.
+func (q *question) dryRunOn(ctx context.Context, name string, which jobFilter, what string) error {
+	n, err := q.countChosen(ctx, name, which)
+	if err != nil {
+		return err
+	}
+	return q.dryRun(name, n, jobs(n, which.kind(), "would be "+what))
+}
+
+func (q *question) dryRun(name string, n uint64, text string) error {
+	doc := struct {
+		admin.Removed
+		DryRun bool `json:"dry_run"`
+	}{admin.Removed{Queue: name, Count: n}, true}
+	return q.report(doc, "%s\n", text)
+}
+
+// paging makes cmd a command that prints one page of a queue's list, "jobs" or "failed".
+func paging[T any](p *program, cmd *cobra.Command, which *jobFilter, list string, view printer[T]) *cobra.Command {
+	limit := cmd.Flags().Int("limit", 100, "the most `jobs` to list, 1 to 1000")
+	cursor := cmd.Flags().String("cursor", "", "where to continue, as printed below the previous page")
+
+	return p.choosing(cmd, which, func(ctx context.Context, q *question, args []string) error {
+		query := which.query()
+		query.Set("limit", strconv.Itoa(*limit))
+		if cmd.Flags().Changed("cursor") {
+			query.Set("cursor", *cursor)
+		}
+
+		// It may take long: a filter can make the node read all jobs.
+		return render(ctx, q, onQueue(reading, args[0], list).with(query.Encode()).within(changeTimeout), view)
+	})
+}

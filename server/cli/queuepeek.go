@@ -1,0 +1,73 @@
+package cli
+
+import (
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/queue"
+	"pogod/server/admin"
+)
+
+func (p *program) queuePeek() *cobra.Command {
+	var which jobFilter
+	cmd := &cobra.Command{
+		Use:   "peek QUEUE",
+		Short: "List the ready jobs of a queue, or those of another state",
+		Long: `peek lists the jobs that wait for a worker, in the order of delivery. It does not
+reserve them. Payloads are cut to one line. --json shows them in full.
+
+--state lists other jobs: delayed (the next due first), reserved (the oldest first),
+failed or completed (the newest first).
+
+Each page says how to get the next one. Pages are smaller when jobs are large.`,
+		Example: `  pogod queue peek mail
+  pogod queue peek mail --state delayed
+  pogod queue peek mail --state completed --tag user:7
+  pogod queue peek mail --limit 1 --json | jq -r '.jobs[0].payload'`,
+	}
+
+	which.stateFlag(cmd)
+	return paging(p, cmd, &which, "jobs", listedJobs)
+}
+
+// listedJobs prints a page for people. It leaves out columns that no job needs.
+func listedJobs(w io.Writer, page *admin.JobPage, now time.Time, p paint) {
+	if len(page.Jobs) == 0 {
+		p.line(w, dim, "no %s job", clean(page.State))
+		return
+	}
+
+	type job = admin.ListedJob
+	var header []string
+	rows := make([][]cell, len(page.Jobs))
+	column := func(name string, of func(j *job) cell) {
+		header = append(header, name)
+		for i := range rows {
+			rows[i] = append(rows[i], of(&page.Jobs[i]))
+		}
+	}
+
+	column("JOB", func(j *job) cell { return plain(j.ID) })
+	column(">PUSHED", func(j *job) cell { return plain(age(now, &j.PushedAt) + " ago") })
+	if page.State != "ready" {
+		name := strings.ToUpper(strings.Replace(clean(page.State), "delayed", "due", 1))
+		column(">"+name, func(j *job) cell { return plain(dash(stateTime(j, now))) })
+	}
+	column(">ATTEMPTS", func(j *job) cell { return count(j.Attempts, yellow) })
+	if slices.ContainsFunc(page.Jobs, func(j job) bool { return j.Priority != queue.DefaultPriority }) {
+		column(">PRIORITY", func(j *job) cell { return count(j.Priority, "") })
+	}
+	if slices.ContainsFunc(page.Jobs, func(j job) bool { return len(j.Tags) > 0 }) {
+		column("TAGS", func(j *job) cell { return excerpt(strings.Join(j.Tags, ","), 40) })
+	}
+	column("PAYLOAD", func(j *job) cell { return excerpt(j.Payload, 80) })
+
+	table(w, p, header, rows)
+	if page.NextCursor != nil {
+		p.line(w, dim, "there are more: add --cursor %s", clean(*page.NextCursor))
+	}
+}

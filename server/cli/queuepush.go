@@ -1,0 +1,139 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/spf13/cobra"
+
+	"pogod/queue"
+	"pogod/server/admin"
+)
+
+func (p *program) queuePush() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "push QUEUE PAYLOAD",
+		Short: "Push a job, and print its id",
+		Long: `push adds a job, and prints its id once the job is durable. In a cluster that means that
+a majority of the nodes have it. The payload must be UTF-8. If PAYLOAD is -, all of
+standard input is pushed unchanged, including a final newline. Put -- before a payload
+that begins with a dash.
+
+If the node answers 504, or does not answer, the job may have been accepted. Check the
+queue before you push it again, or use --idempotency-key. If another job has the key,
+nothing is pushed, and push prints the id of that job.`,
+		Example: `  pogod queue push mail '{"to":"ada@example.org"}'
+  pogod queue push mail --delay 5m '{"to":"ada@example.org"}'
+  pogod queue push reports --priority 9 --unique-key daily --tag shop:7 '{}'
+  printf %s "$payload" | pogod queue push mail -`,
+	}
+
+	var options optionFlags
+	options.add(cmd)
+	return p.asking(cmd, []string{queueArg, payloadArg}, func(ctx context.Context, q *question, args []string) error {
+		if options.delay < 0 {
+			return usage("--delay must not be negative")
+		}
+
+		payload := []byte(args[1])
+		if args[1] == "-" {
+			var err error
+			payload, err = q.input(ctx, func(r io.Reader) ([]byte, error) {
+				return io.ReadAll(io.LimitReader(r, admin.MaxPush+1))
+			})
+			if err != nil {
+				return err
+			}
+		}
+
+		sent, err := pushBody(payload, options.given(cmd))
+		if err != nil {
+			return err
+		}
+		c := onQueue(posting, args[0], "jobs")
+		c.body = sent
+		return q.newJob(ctx, c)
+	})
+}
+
+// optionFlags are the options of a push. The node checks them.
+type optionFlags struct {
+	delay, timeout, expires, uniqueFor time.Duration
+	priority, maxAttempts, maxCrashes  int
+	uniqueKey, idempotencyKey          string
+	backoff                            []time.Duration
+	tags                               []string
+}
+
+func (o *optionFlags) add(cmd *cobra.Command) {
+	f := cmd.Flags()
+	f.DurationVar(&o.delay, "delay", 0, "`time` until the job is ready, such as 500ms or 1h30m")
+	f.IntVar(&o.priority, "priority", queue.DefaultPriority, "a `number` from 0 to 9; higher runs first")
+	f.IntVar(&o.maxAttempts, "max-attempts", 0, "the `number` of attempts; overrides the queue's; 0: unlimited")
+	f.IntVar(&o.maxCrashes, "max-crashes", 0, "the `number` of crashes; overrides the queue's; 0: unlimited")
+	f.DurationSliceVar(&o.backoff, "backoff", nil, "`times` between attempts, such as 1s,1m; overrides the queue's")
+	f.DurationVar(&o.timeout, "timeout", 0, "the `time` limit of each attempt; overrides the queue's")
+	f.DurationVar(&o.expires, "expires", 0, "the job fails if it still waits after this `time`")
+	f.StringVar(&o.uniqueKey, "unique-key", "", "push nothing while a job with this `key` waits or runs")
+	f.DurationVar(&o.uniqueFor, "unique-for", 0, "the longest `time` that the job holds its unique key")
+	f.StringVar(&o.idempotencyKey, "idempotency-key", "", "push nothing if a push used this `key` in the last day")
+	f.StringArrayVar(&o.tags, "tag", nil, "a `tag` to find the job by; may be repeated")
+}
+
+// given returns the options that were set on the command line, in the form that the node expects.
+func (o *optionFlags) given(cmd *cobra.Command) map[string]any {
+	var backoff []float64
+	for _, wait := range o.backoff {
+		backoff = append(backoff, wait.Seconds())
+	}
+	all := map[string]any{
+		"delay": o.delay.Seconds(), "timeout": o.timeout.Seconds(), "expires": o.expires.Seconds(),
+		"priority": o.priority, "max_attempts": o.maxAttempts, "max_crashes": o.maxCrashes, "backoff": backoff,
+		"unique_key": o.uniqueKey, "unique_for": o.uniqueFor.Seconds(), "idempotency_key": o.idempotencyKey,
+	}
+
+	maps.DeleteFunc(all, func(name string, _ any) bool {
+		return !cmd.Flags().Changed(strings.ReplaceAll(name, "_", "-"))
+	})
+	if len(o.tags) > 0 {
+		all["tags"] = o.tags
+	}
+	return all
+}
+
+// newJob makes a push or a retry, and prints the id of the job.
+func (q *question) newJob(ctx context.Context, c call) error {
+	return show(ctx, q, c.expecting("id", anyValue), func(job *admin.Pushed) error {
+		if job.Duplicate {
+			fmt.Fprintln(q.Stderr, "nothing was pushed: this job has the key already")
+		}
+		return q.printf("%s\n", clean(job.ID))
+	})
+}
+
+// pushBody adds the payload to the options of a push, and encodes them.
+func pushBody(payload []byte, body map[string]any) ([]byte, error) {
+	if !utf8.Valid(payload) { // the encoder would replace the invalid bytes
+		return nil, errors.New("the payload is not UTF-8: encode it, with base64 for example")
+	}
+
+	var b bytes.Buffer
+	e := json.NewEncoder(&b)
+	e.SetEscapeHTML(false) // escapes could make the body too long
+	body["payload"] = string(payload)
+	if err := e.Encode(body); err != nil {
+		return nil, err
+	}
+	if b.Len() > admin.MaxPush {
+		return nil, errors.New("the payload is over 16 MiB as a JSON string: no queue accepts it")
+	}
+	return b.Bytes(), nil
+}

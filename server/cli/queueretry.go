@@ -1,0 +1,81 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/admin"
+)
+
+func (p *program) queueRetry() *cobra.Command {
+	var all, dry bool
+	var which jobFilter
+	cmd := &cobra.Command{
+		Use:   "retry QUEUE ID",
+		Short: "Retry failed jobs as new jobs",
+		Long: `retry replaces a failed job with a new job, and prints the new id. The new job is ready
+at once, and has all its attempts again. A job stays failed while another job has its
+unique key.
+
+--all retries all jobs that have failed so far, the oldest first, and prints how many.
+Jobs that fail again meanwhile are not retried twice. --tag, --text, --error and
+--before filter the jobs. If the queue becomes full, retry stops, and you can run it
+again later.`,
+		Example: `  pogod queue retry mail 1763849472123-57
+  pogod queue retry mail --all
+  pogod queue retry mail --all --error 'timed out' --before 1h --dry-run`,
+	}
+
+	p.asking(cmd, []string{queueArg, jobArg}, func(ctx context.Context, q *question, args []string) error {
+		which.state = "failed"
+		switch {
+		case all && dry:
+			return q.dryRunOn(ctx, args[0], which, "retried")
+		case all:
+			return q.retryAll(ctx, args[0], which)
+		}
+		return q.newJob(ctx, onQueue(posting, args[0], "failed", args[1], "retry"))
+	})
+
+	cmd.Flags().BoolVar(&all, "all", false, "retry all failed jobs of the queue; give no ID")
+	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: only count the jobs, and retry none")
+	which.flags(cmd)
+	cmd.Flags().Lookup("error").Value = retryErrorFlag{&which.reason}
+	for _, flag := range []string{"tag", "text", "error", "before"} {
+		cmd.Flags().Lookup(flag).Usage = "with --all: " + cmd.Flags().Lookup(flag).Usage
+	}
+
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		switch chosen := which != (jobFilter{}) || cmd.Flags().Changed("before") || dry; {
+		case all:
+			return takes("retry QUEUE --all", queueArg)(cmd, args)
+		case chosen:
+			return usage("--tag, --text, --error, --before and --dry-run need --all: add it, and give no ID")
+		}
+		return takes(cmd.Use, queueArg, jobArg)(cmd, args)
+	}
+	return cmd
+}
+
+// retryAll retries failed jobs of a queue, all in one request.
+func (q *question) retryAll(ctx context.Context, name string, which jobFilter) (err error) {
+	c := onQueue(posting, name, "failed", "retry")
+	c.progress = q.countdown(ctx, name, "failed jobs left", which.among)
+
+	body := struct {
+		admin.Retry
+		Before any `json:"before,omitempty"` // seconds, or a time
+	}{Retry: admin.Retry{Tag: string(which.tag), Text: string(which.text), Error: string(which.reason)}}
+	if !which.before.at.IsZero() {
+		body.Before = which.before.String()
+	} else if which.before.age > 0 {
+		body.Before = which.before.age.Seconds()
+	}
+
+	if c.body, err = json.Marshal(body); err != nil {
+		return err
+	}
+	return q.removed(ctx, c, "failed job", "retried")
+}

@@ -1,0 +1,186 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/raftfsm/disk"
+	"pogod/server/admin"
+)
+
+func (p *program) queueShow() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "show QUEUE [JOB]",
+		Short: "Show a queue with its statistics, or a job with its history",
+		Long: `show prints what is in a queue now, and what has happened to its jobs since the queue
+was created. "pogod queue ls" lists the names of the queues.
+
+With the id of a job, it prints that job's state, options and payload, and its last ten
+attempts. A completed job can be shown while it is among the newest max_completed.`,
+		Example: `  pogod queue show mail
+  pogod queue show mail --json | jq .pending
+  pogod queue show mail 1763849472123-57`,
+	}
+
+	p.asking(cmd, []string{queueArg, anyJobArg}, func(ctx context.Context, q *question, args []string) error {
+		if len(args) == 2 {
+			return q.showJob(ctx, args[0], args[1])
+		}
+		return render(ctx, q, onQueue(reading, args[0]), oneQueue)
+	})
+
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if len(args) > 1 {
+			return takes(cmd.Use, queueArg, anyJobArg)(cmd, args)
+		}
+		return takes(cmd.Use, queueArg)(cmd, args)
+	}
+	return cmd
+}
+
+// oneQueue prints a queue for people.
+func oneQueue(w io.Writer, q *admin.Queue, now time.Time, p paint) {
+	label := labels(w, p, 8)
+	name := p.the(bold, clean(q.Queue))
+	if !q.Ready {
+		name += p.the(yellow, " (not ready)")
+	}
+	if q.Paused {
+		name += p.the(yellow, " (paused: no job is delivered)")
+	}
+	label("queue", name)
+
+	ready := fmt.Sprintf("%d ready", q.Pending)
+	if q.OldestPendingAt != nil {
+		ready += fmt.Sprintf(" (the next one since %s)", age(now, q.OldestPendingAt))
+	}
+	failed := fmt.Sprintf("%d failed", q.Failed)
+	if q.Failed > 0 {
+		failed = p.the(red, failed)
+	}
+	label("now", fmt.Sprintf("%s, %d delayed, %d reserved, %s", ready, q.Delayed, q.Reserved, failed))
+
+	label("so far", fmt.Sprintf("%d pushed, %d delivered, %d acked, %d released, %d failed",
+		q.Enqueued, q.ReservedTotal, q.Acked, q.Released, q.FailedTotal))
+	if q.Completed+q.IdempotencyKeys > 0 {
+		label("kept", fmt.Sprintf("%d completed, %d idempotency keys", q.Completed, q.IdempotencyKeys))
+	}
+	if q.Expired+q.Duplicates > 0 {
+		label("not run", fmt.Sprintf("%d expired, %d duplicates", q.Expired, q.Duplicates))
+	}
+	if q.Trimmed > 0 {
+		label("trimmed", jobs(q.Trimmed, "failed job", "deleted because of the queue's max_failed or retain_failed"))
+	}
+	if q.Deleted+q.Purged+q.Retried > 0 {
+		label("operated", fmt.Sprintf("%d deleted or stopped, %d failed ones deleted, %d retried",
+			q.Deleted, q.Purged, q.Retried))
+	}
+	label("refused", fmt.Sprintf("%d full, %d too large, %d while shutting down, %d for problems of the node",
+		q.DroppedFull, q.DroppedPayloadTooLarge, q.DroppedShutdown, q.BackendErrors))
+
+	limit := "no limit of its own"
+	if q.MaxPayloadBytes > 0 {
+		limit = "at most " + disk.Size(int64(q.MaxPayloadBytes))
+	}
+	label("payload", limit)
+}
+
+func (q *question) showJob(ctx context.Context, name, id string) error {
+	return show(ctx, q, onQueue(reading, name, "jobs", id).expecting("id", id), func(job *admin.ListedJob) error {
+		named := q.nodeNames(ctx)
+		job.ReservedBy = named(job.ReservedBy)
+		for i, a := range job.History {
+			job.History[i].Node = named(a.Node)
+		}
+
+		oneJob(q.Stdout, job, q.now(), q.colours())
+		return nil
+	})
+}
+
+// oneJob prints a job for people.
+func oneJob(w io.Writer, j *admin.ListedJob, now time.Time, p paint) {
+	label := func(name, text string) { // nothing for an empty text
+		for line := range strings.Lines(text) {
+			labels(w, p, 8)(name, clean(strings.TrimSuffix(line, "\n")))
+			name = ""
+		}
+	}
+
+	label("job", j.ID+" of queue "+j.Queue)
+	if j.OriginalID != j.ID {
+		label("retry of", j.OriginalID)
+	}
+	label("state", strings.TrimSuffix(j.State+", "+stateTime(j, now), ", "))
+	label("node", j.ReservedBy)
+	label("pushed", fmt.Sprintf("%s ago, at %s", age(now, &j.PushedAt), j.PushedAt.Format(time.RFC3339)))
+	label("options", optionsOf(j))
+	label("tags", strings.Join(j.Tags, ", "))
+	shown := cut(j.Payload, 2000)
+	if label("payload", shown); uint64(len(shown)) != j.PayloadBytes {
+		label("", "("+disk.Size(int64(j.PayloadBytes))+" in all)")
+	}
+	label("reason", j.Reason)
+	label("output", j.Output)
+
+	var rows [][]cell
+	for _, a := range j.History {
+		rows = append(rows, []cell{
+			count(a.Attempt, ""), plain(age(now, &a.StartedAt) + " ago"), plain(a.EndedAt.Sub(a.StartedAt).String()),
+			plain(a.Node), plain(a.Worker), plain(a.Outcome), excerpt(a.Reason, 50), excerpt(lastLine(a.Output), 40),
+		})
+	}
+	if len(rows) > 0 {
+		fmt.Fprintln(w)
+		table(w, p, []string{">ATTEMPT", ">STARTED", ">TOOK", "NODE", "WORKER", "OUTCOME", "REASON", "LAST LINE"}, rows)
+	}
+}
+
+// stateTime describes when a job entered its state, or when it is due. It returns "" for a ready job.
+func stateTime(j *admin.ListedJob, now time.Time) string {
+	switch {
+	case j.DueAt != nil:
+		return "in " + age(*j.DueAt, &now)
+	case j.ReservedAt != nil && j.Stopping:
+		return age(now, j.ReservedAt) + " ago, asked to stop"
+	case j.ReservedAt != nil:
+		return age(now, j.ReservedAt) + " ago, by " + clean(j.Worker)
+	case j.EndedAt != nil && len(j.History) > 0 && j.History[len(j.History)-1].Outcome == "stopped":
+		return "stopped " + age(now, j.EndedAt) + " ago"
+	case j.EndedAt != nil:
+		return age(now, j.EndedAt) + " ago"
+	}
+	return ""
+}
+
+func optionsOf(j *admin.ListedJob) string {
+	text := fmt.Sprint("priority ", j.Priority)
+	if j.MaxAttempts != nil {
+		text += fmt.Sprint(", max_attempts ", *j.MaxAttempts)
+	}
+	if j.MaxCrashes != nil {
+		text += fmt.Sprint(", max_crashes ", *j.MaxCrashes)
+	}
+	if len(j.Backoff) > 0 {
+		text += fmt.Sprintf(", backoff %v s", j.Backoff)
+	}
+	if j.Timeout > 0 {
+		text += fmt.Sprintf(", timeout %v s", j.Timeout)
+	}
+	if j.ExpiresAt != nil {
+		text += ", expires at " + j.ExpiresAt.Format(time.RFC3339)
+	}
+
+	if j.UniqueKey != "" {
+		text += fmt.Sprintf(", unique_key %q", j.UniqueKey)
+	}
+	if j.UniqueFor > 0 {
+		text += fmt.Sprintf(" for %v s", j.UniqueFor)
+	}
+	return text
+}

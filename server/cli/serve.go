@@ -1,0 +1,75 @@
+package cli
+
+import (
+	"errors"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/config"
+)
+
+func (p *program) serve() *cobra.Command {
+	var o config.Options
+	cmd := &cobra.Command{
+		Use:   "serve",
+		Short: "Serve the application, its queue and its workers",
+		Long: `serve runs the node: the queue, the PHP application and its workers. It serves pages on
+[web] listen (default 127.0.0.1:8080), and its status on [admin] listen (default
+127.0.0.1:8082). If there is a [[websocket.app]], it accepts WebSockets on [web] listen
+and on [websocket] listen (default 127.0.0.1:8081). In a cluster (see "pogod cluster"),
+the other nodes reach it on [cluster] listen (default 127.0.0.1:8083).
+
+On SIGTERM or SIGINT it gives running jobs [node] shutdown_timeout to finish, and exits.
+On SIGHUP it reads its configuration again and starts new PHP hosts, as
+"pogod config reload" does.
+
+The configuration is the file named by --config, or pogod.toml in the working directory
+if it exists. Without a file, pogod runs as a single node in development mode. It then
+runs the application's queue-worker.php, if there is one, for the queue "default".
+Environment variables such as POGOD_DATA_DIR and POGOD_WEB_LISTEN override the file, and
+flags override both. "pogod config docs" lists the variables.`,
+		Example: `  pogod serve
+  pogod serve --app ~/shop --data /tmp/shop-data
+  pogod serve --config /etc/pogod/pogod.toml`,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			o := orDefault(o)
+			c, err := load(o)
+			if err != nil {
+				return err
+			}
+			p.warn(c.Inert...)
+
+			if p.Serve == nil {
+				return errors.New("this binary has no server in it: build pogod from its main package")
+			}
+			ctx, stop := interruptible(cmd.Context())
+			defer stop()
+			return p.Serve(ctx, c, func() (*config.Config, error) {
+				if !p.HasPHP { // it needs no application
+					return config.Load(o)
+				}
+				return config.Check(o)
+			})
+		},
+	}
+
+	dataFlags(cmd, &o)
+	appFlag(cmd, &o)
+	insecureFlag(cmd, &o)
+	return cmd
+}
+
+// webHost is the command that the node starts as its HTTP server.
+func (p *program) webHost() *cobra.Command {
+	return &cobra.Command{
+		Use:    "web-host",
+		Short:  "The web server for pages; the node starts it",
+		Hidden: true,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if p.WebHost == nil {
+				return errors.New("this binary has no server")
+			}
+			return p.WebHost(cmd.Context())
+		},
+	}
+}

@@ -1,0 +1,190 @@
+package cluster
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+
+	"pogod/internal/datadir"
+	"pogod/internal/wake"
+	"pogod/server/cluster/identity"
+)
+
+// peerTable holds the address that each node last gave for itself. Nodes send each other the whole table whenever it
+// changes, so all tables become equal.
+type peerTable struct {
+	self     string
+	changed  chan struct{} // holds one signal: something was learned
+	gone     chan struct{} // closed when this node was removed
+	older    chan uint64   // holds one value: an opening of this node that peers know and that is later than its own
+	accepted chan struct{} // holds one signal: a peer knows this node's present opening, and no later one
+
+	mu       sync.Mutex // guards the rest
+	outdated bool       // a peer knows a later opening of this node
+	peers    map[string]identity.Peer
+}
+
+func newPeerTable(own identity.Peer) *peerTable {
+	return &peerTable{
+		self: own.ID, changed: make(chan struct{}, 1), gone: make(chan struct{}), older: make(chan uint64, 1),
+		accepted: make(chan struct{}, 1), peers: map[string]identity.Peer{own.ID: own},
+	}
+}
+
+// learn stores the entries that are newer than the known ones. Nobody has a newer entry for this node itself, unless
+// its directory was restored from an older copy.
+func (t *peerTable) learn(peers ...identity.Peer) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+
+	for _, p := range peers {
+		known, ok := t.peers[p.ID]
+		switch {
+		case p.ID == t.self && p.Version == removed:
+			// A node can only learn this from others.
+			if known.Version == removed {
+				continue
+			}
+			close(t.gone)
+		case p.ID == t.self:
+			if p.Version > known.Version && !t.outdated {
+				t.outdated = true
+				t.older <- p.Version
+			}
+			continue
+		case ok && p.Version <= known.Version, !ok && !t.fitsLocked(p):
+			continue
+		}
+
+		t.peers[p.ID] = p
+		wake.Signal(t.changed)
+	}
+}
+
+// hear is learn for what a peer has sent. A peer that repeats this node's present opening has accepted it.
+func (t *peerTable) hear(peers ...identity.Peer) {
+	t.learn(peers...)
+
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	present := func(p identity.Peer) bool { return p.ID == t.self && p.Version == t.peers[t.self].Version }
+	if !t.outdated && slices.ContainsFunc(peers, present) {
+		wake.Signal(t.accepted)
+	}
+}
+
+// isOutdated reports whether a peer has ever named a later opening of this node than its own.
+func (t *peerTable) isOutdated() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.outdated
+}
+
+// fitsLocked reports whether one more node fits. A full table forgets a removed node to take a member. mu is held.
+func (t *peerTable) fitsLocked(p identity.Peer) bool {
+	if len(t.peers) < maxPeers {
+		return true
+	}
+	if p.Version == removed {
+		return false
+	}
+	for id, o := range t.peers {
+		if o.Version == removed && id != t.self {
+			delete(t.peers, id)
+			return true
+		}
+	}
+	return false
+}
+
+// reopened gives this node's own entry the number of a new opening, which no peer has accepted yet. An old copy
+// keeps its number, so that it never announces the one that the peers know.
+func (t *peerTable) reopened(number uint64) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	select {
+	case <-t.accepted:
+	default:
+	}
+
+	if own := t.peers[t.self]; !t.outdated && own.Version < number { // a removed node has a greater one
+		own.Version = number
+		t.peers[t.self] = own
+		wake.Signal(t.changed)
+	}
+}
+
+// get returns the entry of a node, or a zero one.
+func (t *peerTable) get(id string) identity.Peer {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.peers[id]
+}
+
+func (t *peerTable) version(id string) uint64 { return t.get(id).Version }
+func (t *peerTable) address(id string) string { return t.get(id).Address }
+func (t *peerTable) name(id string) string    { return t.get(id).Name }
+func (t *peerTable) isRemoved(id string) bool { return t.get(id).Version == removed }
+
+// remove notes that a node was removed permanently.
+func (t *peerTable) remove(id string) {
+	t.learn(identity.Peer{ID: id, Address: t.address(id), Version: removed})
+}
+
+// all returns the nodes that are known, sorted by id.
+func (t *peerTable) all() []identity.Peer {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return slices.SortedFunc(maps.Values(t.peers), func(x, y identity.Peer) int { return strings.Compare(x.ID, y.ID) })
+}
+
+// present returns the known nodes that were not removed.
+func (t *peerTable) present() []identity.Peer {
+	return slices.DeleteFunc(t.all(), func(p identity.Peer) bool { return p.Version == removed })
+}
+
+// peersFile is where a data directory keeps the peer table.
+const peersFile = "cluster/peers.json"
+
+type peersDoc struct {
+	Peers []identity.Peer `json:"peers"`
+}
+
+// WritePeers stores the members' addresses in a data directory, for the next Open.
+func WritePeers(dir *datadir.Dir, peers []identity.Peer) error {
+	b, err := json.MarshalIndent(peersDoc{peers}, "", "  ")
+	if err == nil {
+		err = datadir.WriteFile(dir.File(peersFile), append(b, '\n'))
+	}
+	if err != nil {
+		return fmt.Errorf("write the members' addresses: %w", err)
+	}
+	return nil
+}
+
+// readPeers reads what WritePeers wrote. It returns nil if there is no file.
+func readPeers(dir *datadir.Dir) ([]identity.Peer, error) {
+	b, err := os.ReadFile(dir.File(peersFile))
+	if errors.Is(err, os.ErrNotExist) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	var doc peersDoc
+	if err := json.Unmarshal(b, &doc); err != nil {
+		return nil, err
+	}
+	for _, p := range doc.Peers {
+		if err := checkPeer(p); err != nil {
+			return nil, err
+		}
+	}
+	return doc.Peers, nil
+}

@@ -1,0 +1,229 @@
+package cluster
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"net"
+	"time"
+
+	"pogod/server/cluster/identity"
+	"pogod/server/stranger"
+)
+
+const (
+	handshakeFor = 5 * time.Second // an accepted connection's TLS handshake
+	handshakes   = 256             // at once
+	joins        = 16              // at once, until their tokens are verified
+	dialFor      = 2 * time.Second // TCP and TLS. After a partition heals, a new SYN is sent within a second
+	refusedEvery = 10 * time.Second
+	refreshEvery = 3 * time.Second // how often the files of the node's certificate are checked
+)
+
+// conn is a connection of the port, accepted or dialed, whose handshake is complete.
+type conn struct {
+	*tls.Conn
+	node string // the other side's id, from its certificate; "" for a node that joins
+	c    *Cluster
+}
+
+// Close ends the connection without TLS's closing alert, which would wait for a peer that does not read.
+func (k *conn) Close() error { return k.c.drop(k.NetConn()) }
+
+// keep registers an open connection for Close. If Close has begun, it closes the connection and returns false.
+func (c *Cluster) keep(nc net.Conn) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.closed {
+		_ = nc.Close()
+		return false
+	}
+	c.conns[nc] = struct{}{}
+	return true
+}
+
+func (c *Cluster) drop(nc net.Conn) error {
+	c.mu.Lock()
+	delete(c.conns, nc)
+	c.mu.Unlock()
+	return nc.Close()
+}
+
+// dial connects to the node with that id, or to any member if id is "".
+func (c *Cluster) dial(address, id, proto string, timeout time.Duration) (*conn, error) {
+	ctx, cancel := context.WithTimeout(c.ctx, timeout)
+	defer cancel()
+	nc, err := new(net.Dialer).DialContext(ctx, "tcp", address)
+	if err != nil {
+		return nil, err
+	}
+	if !c.keep(nc) {
+		return nil, net.ErrClosed
+	}
+
+	k := &conn{Conn: tls.Client(nc, c.cfg.Identity.ClientTLS(id, proto)), c: c}
+	if err = k.HandshakeContext(ctx); err == nil {
+		k.node, err = c.cfg.Identity.Peer(k.ConnectionState())
+	}
+	if err != nil {
+		_ = k.Close()
+		return nil, err
+	}
+	return k, nil
+}
+
+// accept takes connections until Close.
+func (c *Cluster) accept() {
+	config := c.cfg.Identity.ServerTLS()
+	shaking := stranger.NewCrowd(handshakes)
+	for {
+		nc, err := c.cfg.Listener.Accept()
+		if err != nil {
+			if errors.Is(err, net.ErrClosed) {
+				return
+			}
+			c.cfg.Log.Warn("the cluster port cannot accept", "error", err)
+			c.pause(100*time.Millisecond, nil) // out of descriptors: others may be closed meanwhile
+			continue
+		}
+
+		if !c.keep(nc) {
+			return
+		}
+		k, guest := &conn{Conn: tls.Server(nc, config), c: c}, shaking.Enter(nc)
+		c.spawn(func() { c.receive(k, guest) }) // ended by the peer, by newer connections, or by Close
+	}
+}
+
+// receive does the handshake and passes the connection to the handler of its protocol.
+func (c *Cluster) receive(k *conn, guest *stranger.Guest) {
+	ctx, cancel := context.WithTimeout(c.ctx, handshakeFor)
+	err := k.HandshakeContext(ctx)
+	cancel()
+	guest.Leave()
+
+	proto := k.ConnectionState().NegotiatedProtocol
+	if err == nil && proto != identity.ProtoJoin {
+		k.node, err = c.cfg.Identity.Peer(k.ConnectionState())
+	}
+	if err != nil {
+		_ = k.Close()
+		if !errors.Is(err, identity.ErrProbed) {
+			c.refused(k, err)
+		}
+		return
+	}
+	if proto != identity.ProtoPeer && c.table.isRemoved(k.node) { // on ProtoPeer, the hello reports the removal
+		_ = k.Close()
+		return
+	}
+
+	switch proto {
+	case identity.ProtoRaft:
+		if c.table.address(k.node) == "" {
+			c.cfg.Log.Debug("raft connection of a node that is not known", "node", k.node, "from", k.RemoteAddr())
+		}
+		if err := c.exchangeOpenings(k, false); err != nil {
+			_ = k.Close()
+			c.cfg.Log.Debug("a raft connection was refused", "node", k.node, "from", k.RemoteAddr(), "reason", err)
+			return
+		}
+		c.stream.give(k)
+	case identity.ProtoPeer:
+		if _, err := c.run(k, false); err != nil && c.ctx.Err() == nil {
+			c.cfg.Log.Debug("a connection from a node ended", "node", k.node, "reason", err)
+		}
+	case identity.ProtoState:
+		c.sendState(k)
+	case identity.ProtoMigration:
+		c.sendStanding(k)
+	case identity.ProtoHub:
+		c.passToHub(k)
+	case identity.ProtoJoin:
+		c.join(k)
+	default:
+		_ = k.Close()
+	}
+}
+
+// refused logs a refused connection, at most once in refusedEvery: a client with a wrong address keeps trying.
+func (c *Cluster) refused(k *conn, err error) {
+	now := c.cfg.Clock.Now()
+	c.mu.Lock()
+	quiet := !c.lastRefused.IsZero() && now.Sub(c.lastRefused) < refusedEvery
+	if !quiet {
+		c.lastRefused = now
+	}
+	c.mu.Unlock()
+	if !quiet && c.ctx.Err() == nil {
+		c.cfg.Log.Warn("the cluster port refused a connection", "from", k.RemoteAddr(), "error", err)
+	}
+}
+
+// errCrowded is why the connection of a joining node was closed.
+var errCrowded = fmt.Errorf("%d other nodes want to join at once, and this one was the slowest to send its token",
+	joins)
+
+// errMayBeFirst refuses a node of level 1.
+var errMayBeFirst = fmt.Errorf("%w: its pogod may have the first data format, which a request does not tell: "+
+	"join with the newer pogod", errBarred)
+
+// join answers a node that wants to become a member.
+func (c *Cluster) join(k *conn) {
+	defer func() { _ = k.Close() }()
+	guest := c.joining.Enter(k.NetConn())
+	if !c.pause(silence, c.serving) {
+		guest.Leave()
+		return
+	}
+
+	known := false
+	err := c.cfg.Identity.Admit(c.ctx, k.Conn, c.cfg.Tokens,
+		func(ctx context.Context, p identity.Peer) ([]identity.Peer, error) {
+			if known = guest.Leave(); !known {
+				return nil, errCrowded
+			}
+			if p.Level <= 1 && c.services.Level() <= 1 { // at a higher level, admit says why
+				return nil, errMayBeFirst
+			}
+			return c.admit(ctx, p)
+		})
+
+	switch {
+	case err == nil:
+	case known || guest.Leave():
+		c.cfg.Log.Warn("a node could not join", "from", k.RemoteAddr(), "error", err)
+	default:
+		c.refused(k, errCrowded)
+	}
+}
+
+// refresh renews the node's certificate when it is due, and loads changes of its files, until Close.
+func (c *Cluster) refresh() {
+	for c.ctx.Err() == nil {
+		did, err := c.cfg.Identity.Refresh(c.cfg.Dir)
+		c.mu.Lock()
+		former := c.unrenewed
+		c.unrenewed = err
+		c.mu.Unlock()
+
+		expires := c.cfg.Identity.Expires()
+		switch {
+		case err == nil && did != "":
+			c.cfg.Log.Info("the certificate of this node was "+did, "expires", expires)
+		case err != nil && (former == nil || former.Error() != err.Error()):
+			c.cfg.Log.Error("the certificate of this node cannot be loaded from its files or renewed: "+
+				"the previous certificate stays in use", "expires", expires, "error", err)
+		}
+		c.pause(refreshEvery, nil)
+	}
+}
+
+// Certificate returns when this node's certificate expires. err says why it could not be loaded
+// from its files or renewed, and is nil if all is well.
+func (c *Cluster) Certificate() (expires time.Time, err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.cfg.Identity.Expires(), c.unrenewed
+}

@@ -1,0 +1,91 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"pogod/server/cluster/identity"
+)
+
+// sends is how many data files are sent at once. A further request is refused, and its sender asks another node.
+const sends = 2
+
+var errNoState = errors.New("no member has sent its data file")
+
+// Fetch implements raftfsm.Peers. It asks one member after the other for its data file until take accepts one, and
+// otherwise returns all their errors. It works before Serve.
+func (c *Cluster) Fetch(ctx context.Context, take func(node string, r io.Reader) error) error {
+	err := errNoState
+	for _, p := range c.othersAndSeeds() {
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		one := c.fetchFrom(ctx, p, take)
+		if one == nil {
+			return nil
+		}
+		if !errors.Is(one, errSelf) {
+			err = fmt.Errorf("%w; at %s: %w", err, p.Address, one)
+		}
+	}
+	return err
+}
+
+// othersAndSeeds returns the known nodes but this one, and then the addresses of [cluster] join.
+func (c *Cluster) othersAndSeeds() []identity.Peer {
+	own := c.cfg.Identity.Node
+	all := slices.DeleteFunc(c.table.present(), func(p identity.Peer) bool { return p.ID == own })
+	for _, address := range c.cfg.Seeds {
+		all = append(all, identity.Peer{Address: address})
+	}
+	return all
+}
+
+func (c *Cluster) fetchFrom(ctx context.Context, p identity.Peer, take func(node string, r io.Reader) error) error {
+	probe, cancel := context.WithTimeout(ctx, dialFor)
+	defer cancel()
+	if err := identity.CheckFormat(probe, p.Address); err != nil {
+		return err
+	}
+	return c.readFrom(ctx, p, identity.ProtoState, take)
+}
+
+// readFrom lets take read what another node writes on a connection of that protocol.
+func (c *Cluster) readFrom(
+	ctx context.Context, p identity.Peer, proto string, take func(node string, r io.Reader) error,
+) error {
+	k, err := c.dial(p.Address, p.ID, proto, dialFor)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = k.Close() }()
+	if k.node == c.cfg.Identity.Node {
+		return errSelf
+	}
+	defer context.AfterFunc(ctx, func() { _ = k.Close() })()
+	return take(k.node, paced{k})
+}
+
+// sendState sends the data file to a member that has asked for it.
+func (c *Cluster) sendState(k *conn) {
+	defer func() { _ = k.Close() }()
+	if !c.pause(silence, c.serving) || c.services.SendState == nil {
+		return
+	}
+
+	select {
+	case c.sending <- struct{}{}:
+		defer func() { <-c.sending }()
+	default:
+		return
+	}
+
+	if err := c.services.SendState(k.node, paced{k}); err != nil && c.ctx.Err() == nil {
+		c.cfg.Log.Warn("the data file was not sent", "node", k.node, "error", err)
+		return
+	}
+	_ = k.CloseWrite() // the other side reads the remaining bytes, and then EOF
+}

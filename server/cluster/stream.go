@@ -1,0 +1,192 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"pogod/raftfsm"
+	"pogod/server/cluster/identity"
+)
+
+const (
+	raftPool = 3 // idle connections that raft keeps to a node
+
+	// raftTimeout is the longest time for one RPC, counted from when the other side last received
+	// part of it (sliding.go). Installing a snapshot may take this long for each raftScale bytes.
+	// It is also how long an accepted connection may be silent in the middle of an RPC.
+	raftTimeout = 5 * time.Second
+	raftScale   = 4 << 20
+
+	// raftHold is how long Dial waits for the peer connection to a node that did not answer. After
+	// several quick failures, raft would not retry for up to ten seconds, and a restarted node
+	// would be without its leader for that long.
+	raftHold = time.Second
+)
+
+// transport is raft's network transport. It repeats a vote request on a new connection if a pooled
+// connection is dead. Otherwise an election would miss a voter that has restarted, and would have
+// to start again.
+type transport struct{ *raft.NetworkTransport }
+
+func newTransport(s *stream, log *slog.Logger) transport {
+	logger := raftfsm.LibraryLog(log, "raft transport", slog.LevelDebug) // logDown already reports missing nodes
+	t := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
+		Logger: logger, Stream: s, MaxPool: raftPool, Timeout: raftTimeout, MsgpackUseNewTimeFormat: true,
+	})
+	t.TimeoutScale = raftScale
+	return transport{t}
+}
+
+// RequestVote implements raft.Transport.
+func (t transport) RequestVote(
+	id raft.ServerID, to raft.ServerAddress, req *raft.RequestVoteRequest, resp *raft.RequestVoteResponse,
+) error {
+	return again(func() error { return t.NetworkTransport.RequestVote(id, to, req, resp) })
+}
+
+// RequestPreVote implements raft.WithPreVote.
+func (t transport) RequestPreVote(
+	id raft.ServerID, to raft.ServerAddress, req *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse,
+) error {
+	return again(func() error { return t.NetworkTransport.RequestPreVote(id, to, req, resp) })
+}
+
+// again repeats a call that failed quickly on a connection, until all pooled connections are used
+// up. It does not repeat a call that failed to dial.
+func again(call func() error) (err error) {
+	for range raftPool + 1 {
+		begun := time.Now()
+		err = call()
+		if _, dialing := errors.AsType[*dialError](err); err == nil || dialing || time.Since(begun) > time.Second {
+			return err
+		}
+	}
+	return err
+}
+
+// dialError is an error of dialing a node.
+type dialError struct{ err error }
+
+func (e *dialError) Error() string { return e.err.Error() }
+func (e *dialError) Unwrap() error { return e.err }
+
+// stream implements raft.StreamLayer over the port. Addresses are those of raftAddress.
+type stream struct {
+	c      *Cluster
+	conns  chan *conn // unbuffered: raft takes each at once
+	closed chan struct{}
+	once   sync.Once
+}
+
+// Dial implements raft.StreamLayer.
+func (s *stream) Dial(to raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
+	id := nodeAt(to)
+	if s.c.table.address(id) == "" {
+		return nil, &dialError{fmt.Errorf("the address of node %s is not known", id)}
+	}
+
+	k, err := s.dial(id, min(timeout, dialFor))
+	if err != nil && s.c.awaitConn(id, raftHold) {
+		k, err = s.dial(id, min(timeout, dialFor))
+	}
+	if err != nil {
+		return nil, &dialError{err}
+	}
+	return &slidingConn{conn: k}, nil
+}
+
+func (s *stream) dial(id string, timeout time.Duration) (*conn, error) {
+	k, err := s.c.dial(s.c.table.address(id), id, identity.ProtoRaft, timeout)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.c.exchangeOpenings(k, true); err != nil {
+		_ = k.Close()
+		return nil, err
+	}
+	return k, nil
+}
+
+// give hands an accepted connection to raft, or closes it.
+func (s *stream) give(k *conn) {
+	select {
+	case s.conns <- k:
+	case <-s.closed:
+		_ = k.Close()
+	}
+}
+
+// Accept implements net.Listener.
+func (s *stream) Accept() (net.Conn, error) {
+	select {
+	case k := <-s.conns:
+		return &raftConn{conn: k}, nil
+	case <-s.closed:
+		return nil, net.ErrClosed
+	}
+}
+
+// Close implements net.Listener: raft accepts no more connections.
+func (s *stream) Close() error {
+	s.once.Do(func() { close(s.closed) })
+	return nil
+}
+
+// Addr implements net.Listener: the node's id.
+func (s *stream) Addr() net.Addr { return nodeAddr(s.c.cfg.Identity.Node) }
+
+type nodeAddr string
+
+func (nodeAddr) Network() string  { return "pogod" }
+func (a nodeAddr) String() string { return string(a) }
+
+// raftConn is a connection that raft accepted. The other side must not fall silent during an RPC,
+// from its first byte until its answer, because that would block raft's only thread. It may be
+// silent between RPCs: raft keeps connections for the next vote.
+//
+// The end of an answer is exactly the end of the RPC. A Read returns bytes of at most one TLS
+// record, and the other side starts each RPC with a new record, so no byte of the next RPC has been
+// read. A node that was removed can start no further RPC.
+type raftConn struct {
+	*conn
+	inside atomic.Bool
+}
+
+func (k *raftConn) Read(p []byte) (int, error) {
+	inside := k.inside.Load()
+	var deadline time.Time
+	if inside {
+		deadline = time.Now().Add(raftTimeout)
+	}
+	if err := k.SetReadDeadline(deadline); err != nil {
+		return 0, io.EOF // this side has closed it
+	}
+
+	n, err := k.conn.Read(p)
+	if !inside && k.c.table.isRemoved(k.node) { // since it connected
+		return 0, io.EOF
+	}
+	if n > 0 {
+		k.inside.Store(true)
+	} else if err != nil && !inside {
+		err = io.EOF // a node that went away is no error, and raft would log one
+	}
+	return n, err
+}
+
+func (k *raftConn) Write(p []byte) (int, error) {
+	if err := k.SetWriteDeadline(time.Now().Add(raftTimeout)); err != nil {
+		return 0, err
+	}
+	n, err := k.conn.Write(p)
+	k.inside.Store(false)
+	return n, err
+}

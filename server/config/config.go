@@ -1,0 +1,334 @@
+package config
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"time"
+)
+
+// DefaultFile is the configuration file that the server uses when none is named
+// and the working directory has one.
+const DefaultFile = "pogod.toml"
+
+// Values of Node.Mode.
+const (
+	ModeDevelopment = "development" // the default without a file
+	ModeProduction  = "production"  // the default with a file
+)
+
+// Values of Web.AccessLog that are not paths.
+const (
+	AccessOff = "off"
+	AccessLog = "log"
+)
+
+// Bounds of values.
+const (
+	// MaxPayloadBytes is the largest [queue] max_payload_bytes, in bytes: a
+	// payload and its options fit into one command of the log, 16 MiB.
+	MaxPayloadBytes = 15 << 20
+	// MaxSocketPath is the longest path of a unix socket on Linux, in bytes.
+	MaxSocketPath = 107
+	// MaxProcesses is the largest number of processes for pages, or for one worker.
+	MaxProcesses = 1024
+)
+
+// Config is a checked configuration. All paths in it are absolute. The meaning, the default and the bounds of each
+// value are in its row in keys.go.
+type Config struct {
+	// File is the path of the file that was read; "" means none was.
+	File string
+
+	Node      Node
+	PHP       PHP
+	Web       Web
+	Queue     Queues
+	Workers   []Worker   // [[worker]], in the order of the file; empty: no worker runs
+	Pools     []Pool     // [[pool]], in the order of the file; empty: nothing can be dispatched
+	Schedules []Schedule // [[schedule]], in the order of the file
+	Websocket Websocket
+	Admin     Admin
+	Cluster   Cluster
+
+	// Inert lists the sections and keys of the file that are not built yet, such as `pogod.toml:12:
+	// [queue] rate is not built yet and has no effect`. Each is listed once, in the order of the
+	// file. Before them come former keys that have no effect, and after them such environment variables.
+	Inert []string
+}
+
+// Node is the section [node].
+type Node struct {
+	Name            string // "": the host name
+	DataDir         string
+	Socket          string
+	Group           string // whose members may use Socket; "": none
+	Mode            string
+	LogLevel        string
+	LogFormat       string
+	ShutdownTimeout time.Duration
+	PushTimeout     time.Duration
+	MinFreeBytes    int64
+	FeatureLevel    int // 0: no limit
+}
+
+// PHP is the section [php].
+type PHP struct {
+	App          string
+	Ini          map[string]string // booleans are "1" and "0"
+	MemoryLimit  string            // "": as in php.ini
+	ExtensionDir string            // "": PHP's own
+	KillGrace    time.Duration
+	Fork         bool
+	Watch        bool
+}
+
+// Web is the section [web].
+type Web struct {
+	Listen         string
+	Root           string
+	Index          string // relative to Root
+	Worker         string // "": classic mode, which runs Index for each request
+	Processes      int
+	AccessLog      string // AccessOff, AccessLog or a path
+	TrustedProxies []string
+	FinishTimeout  time.Duration
+	Env            map[string]string
+	TLS            TLS
+
+	Compress        bool
+	IndexHTML       bool
+	AccelRedirect   map[string]string // directories, by prefixes that begin and end with a slash
+	MaxVisitorBytes int64
+}
+
+// TLS names a certificate: both files, or none.
+type TLS struct {
+	// Cert is a PEM file with the certificate and its intermediate certificates.
+	Cert string
+	// Key is a PEM file with the certificate's private key.
+	Key string
+}
+
+// Queues is the section [queue].
+type Queues struct {
+	AutoCreate bool
+	// Defaults are the settings that a queue has unless it overrides them. Its Name is "".
+	Defaults Queue
+	// Declared are all queues, sorted by name: those with a table of their own,
+	// those that a worker or a schedule names, and "default".
+	Declared []Queue
+	// Order names the queues that have a table of their own, in the order of the file.
+	Order []string
+}
+
+// Lookup returns the declared queue of this name.
+func (q *Queues) Lookup(name string) (Queue, bool) {
+	for _, d := range q.Declared {
+		if d.Name == name {
+			return d, true
+		}
+	}
+	return Queue{}, false
+}
+
+// Queue is the settings of one queue: a table [queue.NAME].
+type Queue struct {
+	Name               string
+	MaxPayloadBytes    int
+	VisibilityTimeout  time.Duration
+	MaxAttempts        int
+	MaxCrashes         int
+	Backoff            []time.Duration
+	MaxFailed          int64
+	RetainFailed       time.Duration
+	FailedTo           string
+	MaxCompleted       int64
+	MaxIdempotencyKeys int64
+	MaxMessages        int64
+	MaxBytes           int64
+}
+
+// Host is what a Worker and a Pool share: a script, and the PHP processes that run it.
+type Host struct {
+	Name        string
+	Script      string // need not exist yet
+	Processes   int
+	Env         map[string]string
+	MemoryLimit string // "": as in [php]
+	Ini         map[string]string
+}
+
+// Worker is one [[worker]]: a PHP script that handles jobs.
+type Worker struct {
+	Host
+	Queues  []string
+	MaxJobs int
+}
+
+// Pool is one [[pool]]: a PHP script that serves pogo_dispatch.
+type Pool struct {
+	Host
+	MaxWait time.Duration
+}
+
+// Admin is the section [admin].
+type Admin struct {
+	Listen   string
+	Socket   string
+	Group    string
+	TLS      TLS
+	Tokens   []AdminToken
+	Insecure bool // Options.Insecure; it has no key
+}
+
+// AdminToken describes a token of the admin endpoint. The token itself is not stored.
+type AdminToken struct {
+	// Name identifies the token in the log. It is unique, and passes typed.CheckName.
+	Name string
+	// Role is "app", "read", "operate" or "admin".
+	Role string
+	// Hash is "sha256:" and the 64 hexadecimal digits of the token's hash.
+	Hash string
+}
+
+// Cluster is the section [cluster]. It has an effect on a node whose data
+// directory belongs to a cluster.
+type Cluster struct {
+	Listen    string
+	Advertise string // if it is Listen, port 0 means the port that was picked
+	Join      []string
+}
+
+// Options says what Load reads.
+type Options struct {
+	// File is the configuration file; "" means none.
+	File string
+	// Data overrides [node] data_dir; "" does not.
+	Data string
+	// App overrides [php] app; "" does not.
+	App string
+	// Advertise overrides [cluster] advertise; "" does not.
+	Advertise string
+	// Env looks up an environment variable; nil means os.LookupEnv. An empty POGOD_ variable counts
+	// as absent.
+	Env func(name string) (value string, ok bool)
+	// Names lists the environment variables to check for misspellings. nil means those of
+	// os.Environ, or none if Env is set.
+	Names []string
+	// Unset leaves ${NAME} as it is if the variable is not set. It is for commands that need only
+	// an address or a directory, and lack the secrets in the node's environment. Secret files are
+	// not read, and variables are not checked for misspellings.
+	Unset bool
+	// Secrets leaves the secrets of apps out of Unset, for a command that signs with them.
+	Secrets bool
+	// Insecure lets [admin] listen be any address without TLS and a token.
+	Insecure bool
+	// Dir is the base of relative paths in the options and the environment. "" means the working
+	// directory.
+	Dir string
+}
+
+// Load reads the configuration, applies the environment and the flags, and checks the result. A bad
+// value gives an *Error, which matches ErrInvalid. A file that cannot be read gives another error,
+// which matches fs.ErrNotExist if the file is missing.
+func Load(o Options) (*Config, error) {
+	d, err := load(o)
+	if err != nil {
+		return nil, err
+	}
+	return d.cfg, nil
+}
+
+func load(o Options) (*decoder, error) {
+	if o.Env == nil {
+		o.Env = os.LookupEnv
+		if o.Names == nil {
+			for _, kv := range os.Environ() {
+				name, _, _ := strings.Cut(kv, "=")
+				o.Names = append(o.Names, name)
+			}
+		}
+	}
+
+	dir, err := absolute(o.Dir)
+	if err != nil {
+		return nil, fmt.Errorf("the working directory is not known: %w", err)
+	}
+	o.Dir = dir
+
+	if o.File == "" {
+		return decode(o, nil)
+	}
+	data, err := read(resolve(o.Dir, o.File))
+	if err != nil {
+		return nil, fmt.Errorf("the configuration cannot be read: %w", err)
+	}
+	return decode(o, &document{name: o.File, data: data})
+}
+
+// maxFile is the largest file that is read, in bytes.
+const maxFile = 1 << 20
+
+func read(path string) ([]byte, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = f.Close() }() // it was only read
+	data, err := io.ReadAll(io.LimitReader(f, maxFile+1))
+	if err == nil && len(data) > maxFile {
+		err = fmt.Errorf("%s is larger than 1 MiB: it is not a configuration file", path)
+	}
+	return data, err
+}
+
+// decode makes a Config of a file's bytes, or of no file, and remembers where each value came from.
+func decode(o Options, doc *document) (*decoder, error) {
+	c := &Config{}
+	c.setDefaults()
+	d := &decoder{
+		options: o, doc: doc, base: o.Dir, cfg: c,
+		fixed: byTitle(c.tables()), sources: map[place]source{}, noted: map[string]bool{}, names: map[[2]string]bool{},
+	}
+
+	if doc == nil {
+		c.Node.Mode, c.Queue.AutoCreate = ModeDevelopment, true
+	} else {
+		c.File = resolve(o.Dir, o.File)
+		d.base = filepath.Dir(c.File)
+		if err := d.document(); err != nil {
+			return nil, err
+		}
+	}
+
+	for _, step := range []func() error{d.override, d.complete, d.misspelt} {
+		if err := step(); err != nil {
+			return nil, err
+		}
+	}
+	return d, nil
+}
+
+// resolve makes a path absolute without following symbolic links.
+func resolve(dir, path string) string {
+	if filepath.IsAbs(path) {
+		return filepath.Clean(path)
+	}
+	return filepath.Join(dir, path)
+}
+
+// absolute is filepath.Abs, but also works for a user who cannot read the working directory, as
+// after "sudo -u" in another user's home.
+func absolute(dir string) (string, error) {
+	if abs, err := filepath.Abs(dir); !errors.Is(err, fs.ErrPermission) {
+		return abs, err
+	}
+	here, err := syscall.Getwd()
+	return filepath.Join(here, dir), err
+}

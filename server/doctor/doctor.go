@@ -1,0 +1,143 @@
+// Package doctor checks a configuration, the machine and the node that runs here, if any. It says
+// what is wrong and what to do. It changes nothing: the file that it writes to measure the disk has
+// no name, and it releases each port that it tries at once.
+package doctor
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"regexp"
+	"slices"
+	"strings"
+
+	"pogod/server/config"
+)
+
+// Level is how bad a finding is.
+type Level string
+
+// Values of Level.
+const (
+	OK      Level = "ok"
+	Warning Level = "warning" // it works, and could be better
+	Problem Level = "problem" // something does not work, or will not
+)
+
+// Finding is what one check has found.
+type Finding struct {
+	Check  string `json:"check"` // such as "data directory"
+	Level  Level  `json:"level"`
+	Text   string `json:"text"`   // one line
+	Advice string `json:"advice"` // what to do; "" for OK
+}
+
+// Options says what to check.
+type Options struct {
+	Config  config.Options
+	Version string // of this program
+	HasPHP  bool   // whether it was built with PHP
+	// RuntimeDir is a directory that exists only while the node runs, because systemd makes it. "": none.
+	RuntimeDir string
+	// PHP runs the php command line of this build, connected as "pogod php" is, and returns
+	// what it printed, errors after output. nil without PHP.
+	PHP func(ctx context.Context, args ...string) (out string, err error)
+	// Get asks the admin endpoint of a node with that configuration for a path, which may have a query.
+	Get func(ctx context.Context, of config.Admin, path string) ([]byte, error)
+}
+
+// patient is one examination.
+type patient struct {
+	Options
+	cfg  *config.Config
+	node int // process id of the node that runs on the data directory; 0: none does
+	all  []Finding
+}
+
+// Examine makes all checks, the most basic first.
+func Examine(ctx context.Context, o Options) []Finding {
+	p := &patient{Options: o}
+	if p.configuration() {
+		p.node = holder(p.cfg.Node.DataDir)
+		p.dataDirectory()
+		p.disk()
+		answers := p.running(ctx)
+		p.ports()
+		if answers { // a node that gives no status might never answer on its sockets either
+			p.sockets(ctx)
+			p.receivers(ctx) // which may be the node's own pages
+		}
+		p.php(ctx)
+		p.parent(ctx)
+	}
+	p.machine()
+	return p.all
+}
+
+func (p *patient) ok(check, format string, args ...any) {
+	p.all = append(p.all, Finding{check, OK, line(fmt.Sprintf(format, args...)), ""})
+}
+
+func (p *patient) warn(check, advice, format string, args ...any) {
+	p.all = append(p.all, Finding{check, Warning, line(fmt.Sprintf(format, args...)), advice})
+}
+
+func (p *patient) problem(check, advice, format string, args ...any) {
+	p.all = append(p.all, Finding{check, Problem, line(fmt.Sprintf(format, args...)), advice})
+}
+
+// line is the first line of a text.
+func line(text string) string {
+	first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
+	return first
+}
+
+// configuration reads the configuration, and reports whether the other checks can use it.
+func (p *patient) configuration() bool {
+	const check = "configuration"
+	c, err := config.Check(p.Config)
+	if p.cfg = c; c == nil {
+		advice := "fix it; \"pogod config docs\" lists every key"
+		if errors.Is(err, fs.ErrNotExist) {
+			advice = "name a file that exists with --config, or leave it out to run without one"
+		}
+		p.problem(check, advice, "%v", err)
+		return false
+	}
+
+	for _, inert := range c.Inert {
+		p.warn(check, "remove it, or keep it for a version that supports it", "%s", inert)
+	}
+
+	all := []error{err}
+	if joined, ok := err.(interface{ Unwrap() []error }); ok {
+		all = joined.Unwrap()
+	}
+	all = slices.DeleteFunc(all, func(e error) bool { return e == nil || p.madeAtStart(e) })
+	if len(all) == 0 {
+		p.ok(check, "%s: %s mode", cmp.Or(c.File, "no file, all defaults"), c.Node.Mode)
+	}
+	for _, e := range all {
+		if p.HasPHP || !forPHP(e) {
+			p.problem(check, "do what the line says: \"pogod config check\" shows the place", "%v", e)
+		}
+	}
+	return true
+}
+
+// madeAtStart reports whether an error is only that the service's directory for sockets is missing.
+func (p *patient) madeAtStart(err error) bool {
+	e, ok := errors.AsType[*config.Error](err)
+	return ok && p.RuntimeDir != "" &&
+		strings.Contains(e.Message, "socket must be a directory, but there is no "+p.RuntimeDir+":")
+}
+
+// forPHP reports whether an error matters only to a node with PHP.
+func forPHP(err error) bool {
+	e, ok := errors.AsType[*config.Error](err)
+	return ok && phpKeys.MatchString(e.Message)
+}
+
+var phpKeys = regexp.MustCompile(`^(\[web] root|\[\[(worker|pool)]] script) `)

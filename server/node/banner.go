@@ -1,0 +1,61 @@
+package node
+
+import (
+	"fmt"
+	"io"
+	"log/slog"
+
+	"pogod/server/config"
+)
+
+// place is a line of the banner.
+type place struct{ what, where string }
+
+// places says where everything is.
+func (n *node) places() []place {
+	pages := "none: there is no pogod-host beside this pogod"
+	if n.web.web != nil {
+		pages = scheme("http", n.cfg.Web.TLS) + n.web.web.Addr().String()
+		if n.cfg.Web.Worker != "" {
+			pages += " (worker mode)"
+		}
+	}
+	all := []place{{"pages", pages}}
+	if n.hub != nil {
+		all = append(all, place{"sockets", scheme("ws", n.cfg.Websocket.TLS) + n.sockets.String()})
+	}
+
+	status := scheme("http", n.cfg.Admin.TLS) + n.admin.tcp.Addr().String() + "/status"
+	all = append(all, place{"status", status}, place{"data", n.dir.Path})
+	if n.cluster != nil {
+		all = append(all, place{"cluster", fmt.Sprintf("node %s at %s", n.dir.NodeID(), n.cfg.Cluster.Advertise)})
+	}
+	return all
+}
+
+func scheme(plain string, t config.TLS) string {
+	if t != (config.TLS{}) {
+		return plain + "s://"
+	}
+	return plain + "://"
+}
+
+// banner prints where everything is. It uses JSON if the log does.
+func banner(w io.Writer, b Build, c config.Node, all []place) {
+	if c.LogFormat == "json" {
+		attrs := []any{"version", b.Version, "mode", c.Mode}
+		for _, p := range all {
+			attrs = append(attrs, p.what, p.where)
+		}
+		slog.New(slog.NewJSONHandler(w, nil)).Info("serving", attrs...)
+		return
+	}
+	fmt.Fprintf(w, "pogod %s, %s mode\n", b.Version, c.Mode)
+	for _, p := range all {
+		if p.what == "status" {
+			p.where += ", or pogod status"
+		}
+		fmt.Fprintf(w, "  %-8s %s\n", p.what, p.where)
+	}
+	fmt.Fprintln(w, "  stop it with Ctrl-C")
+}

@@ -1,0 +1,64 @@
+package node
+
+import (
+	"fmt"
+	"os"
+
+	"pogod/internal/certificate"
+	"pogod/internal/link"
+	"pogod/server/config"
+)
+
+// A single node commits the definitions of its file as soon as it leads, and that may delete jobs. So what commonly
+// makes a start fail is tried before.
+
+// addressesFree checks that no address is in use, before anything is stored. A node in a restart
+// loop must not write to its log each time. The addresses are bound later, when their servers are
+// ready.
+func (n *node) addressesFree() error {
+	type address struct{ addr, key string }
+	keys := []address{{n.cfg.Admin.Listen, "[admin] listen"}}
+	if n.build.hasPHP() {
+		keys = append(keys, address{n.cfg.Web.Listen, "[web] listen"})
+	}
+	if len(n.cfg.Websocket.Apps) > 0 {
+		keys = append(keys, address{n.cfg.Websocket.Listen, socketsKey})
+	}
+
+	for _, k := range keys {
+		ln, err := bind(k.addr, k.key)
+		if err != nil {
+			return err
+		}
+		_ = ln.Close() // nobody connected
+	}
+	return nil
+}
+
+// certificatesLoad checks the certificates of the pages and of the hub.
+func (n *node) certificatesLoad() error {
+	if w := n.cfg.Websocket; len(w.Apps) > 0 && w.TLS != (config.TLS{}) {
+		if _, err := certificate.Load("the WebSocket hub", w.TLS.Cert, w.TLS.Key, n.log); err != nil {
+			return fmt.Errorf("[websocket] tls: %w", err)
+		}
+	}
+	if !n.build.hasPHP() {
+		return nil
+	}
+	return webCertificate(n.cfg)
+}
+
+// socketsOpen checks that the node can create its unix sockets.
+func (n *node) socketsOpen() error {
+	for _, s := range []struct {
+		key, path string
+		group     int
+	}{{"[node] socket", n.cfg.Node.Socket, n.appGroup}, {"[admin] socket", n.cfg.Admin.Socket, link.Nobody}} {
+		ln, err := link.Open(s.path, s.group)
+		if err != nil {
+			return fmt.Errorf("%s: %w", s.key, err)
+		}
+		_, _ = ln.Close(), os.Remove(s.path) // it is created again when its server is ready
+	}
+	return nil
+}

@@ -1,0 +1,271 @@
+package node
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/raftfsm"
+	"pogod/raftfsm/leader"
+	"pogod/server/cluster"
+	"pogod/server/config"
+	"pogod/server/systemd"
+	"pogod/workers"
+)
+
+// configuration reads a text as a file of dir.
+func configuration(t *testing.T, dir, text string) *config.Config {
+	t.Helper()
+	path := filepath.Join(dir, "pogod.toml")
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	c, err := config.Load(config.Options{File: path, Env: func(string) (string, bool) { return "", false }})
+	if err != nil {
+		t.Fatalf("%v\n%s", err, text)
+	}
+	return c
+}
+
+// derived is all that a node makes of a configuration and can make anew while it runs.
+func derived(t *testing.T, c *config.Config) string {
+	t.Helper()
+	n := &node{build: Build{PHPHost: "pogod-host"}}
+	all, err := json.Marshal(struct {
+		Sets        []workers.Set
+		Fork        bool
+		Pools       []workers.Worker
+		Tasks       []workers.TaskPool
+		Definitions queue.Definitions
+		Grace       time.Duration
+		Watch       bool
+		Node        config.Node
+		Tokens      []config.AdminToken
+	}{
+		n.sets(c), c.PHP.Fork, n.workersOf(c), n.taskPoolsOf(c), definitions(c), c.PHP.KillGrace, c.PHP.Watch,
+		c.Node, c.Admin.Tokens,
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(all)
+}
+
+// samples has a value for each key that is not its default.
+var samples = map[string]string{
+	"[node] mode": `"development"`, "[node] log_level": `"warn"`, "[node] log_format": `"json"`,
+	"[node] shutdown_timeout": `"7s"`, "[node] push_timeout": `"7s"`, "[node] min_free_bytes": `7`,
+	"[php] app": `"sub"`, "[php] memory_limit": `"77M"`, "[php] extension_dir": `"e"`, "[php] kill_grace": `"7s"`,
+	"[php] watch": `false`, "[php] fork": `false`, "[php] ini": `{ precision = 7 }`,
+	"[web] worker": `"w.php"`, "[web] root": `"pub"`, "[web] index": `"i.php"`, "[web] processes": `77`,
+	"[web] access_log": `"log"`, "[web] finish_timeout": `"7s"`, "[web] env": `{ A = "7" }`,
+	"[web] compress": `false`, "[web] index_html": `false`, "[web] max_visitor_bytes": `7`,
+	"[web] accel_redirect":  `{ "/a/" = "files" }`,
+	"[web] trusted_proxies": `["10.0.0.0/8"]`,
+	"[web] tls":             `{ cert = "c", key = "k" }`,
+	"[queue] auto_create":   `true`,
+	"[queue] max_attempts":  `7`, "[queue] max_crashes": `7`, "[queue] max_messages": `7`,
+	"[queue] max_failed":    `7`,
+	"[queue] retain_failed": `"7h"`, "[queue] max_bytes": `7`, "[queue] max_payload_bytes": `7`,
+	"[queue] failed_to": `"q"`, "[queue] max_completed": `7`, "[queue] max_idempotency_keys": `7`,
+	"[queue] visibility_timeout": `"7s"`, "[queue] backoff": `["7s"]`,
+	"[[worker]] name": `"w"`, "[[worker]] script": `"w.php"`, "[[worker]] queues": `["q"]`,
+	"[[worker]] processes": `7`, "[[worker]] env": `{ A = "7" }`,
+	"[[worker]] max_jobs": `7`, "[[worker]] memory_limit": `"77M"`, "[[worker]] ini": `{ precision = 7 }`,
+	"[[pool]] name": `"p"`, "[[pool]] script": `"p.php"`, "[[pool]] processes": `7`, "[[pool]] max_wait": `"7s"`,
+	"[[pool]] env":          `{ A = "7" }`,
+	"[admin] tokens":        `[{ name = "a", role = "read", hash = "sha256:` + strings.Repeat("7", 64) + `" }]`,
+	"[[pool]] memory_limit": `"77M"`, "[[pool]] ini": `{ precision = 7 }`,
+	"[[schedule]] name": `"s"`, "[[schedule]] cron": `"@hourly"`, "[[schedule]] every": `"7s"`,
+	"[[schedule]] at": `"2077-07-07 07:07"`, "[[schedule]] timezone": `"Europe/Lisbon"`,
+	"[[schedule]] queue": `"q"`, "[[schedule]] payload": `"7"`, "[[schedule]] catch_up": `"all"`,
+	"[[schedule]] catch_up_window": `"7s"`,
+	"[[schedule]] id":              `"i"`, "[[schedule]] exclude": `["07-07"]`, "[[schedule]] jitter": `"7s"`,
+	"[[schedule]] script": `"s.php"`, "[[schedule]] worker": `"w.php"`, "[[schedule]] command": `"true"`,
+	"[[schedule]] processes": `7`, "[[schedule]] env": `{ A = "7" }`, "[[schedule]] overlap": `"skip"`,
+	"[[schedule]] timeout": `"7s"`, "[[schedule]] retries": `7`, "[[schedule]] backoff": `["7s"]`,
+	"[[schedule]] max_crashes": `7`, "[[schedule]] expires": `"7s"`, "[[schedule]] priority": `7`,
+	"[[schedule]] unique_key": `"k"`, "[[schedule]] unique_for": `"7s"`, "[[schedule]] tags": `["t"]`,
+	"[[schedule]] at_most_once": `true`,
+}
+
+// Every key that counts without a restart is in what a reload gives to the running node, and
+// none that needs one is.
+func TestKeysReachWhatTheyChange(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	needs := map[string]string{ // another key beside it
+		"[[schedule]] processes": "command = 'true'\n", "[[schedule]] env": "command = 'true'\n",
+		"[[schedule]] unique_for": "unique_key = 'k'\n",
+	}
+	tables := []string{"[node]", "[php]", "[web]", "[queue]", "[[worker]]", "[[pool]]", "[[schedule]]", "[admin]"}
+	text := func(key, beside string) string {
+		var b strings.Builder
+		for _, table := range tables {
+			b.WriteString(table + "\n")
+			if name, ok := strings.CutPrefix(key, table+" "); ok {
+				b.WriteString(name + " = " + samples[key] + "\n")
+			}
+			if table == "[[schedule]]" { // which must have a name, and say when
+				b.WriteString(beside)
+				if key != table+" name" {
+					b.WriteString("name = \"a\"\n")
+				}
+				if !slices.Contains([]string{table + " cron", table + " every", table + " at"}, key) {
+					b.WriteString("cron = \"@daily\"\n")
+				}
+			}
+		}
+		return b.String()
+	}
+	for _, k := range config.Keys() {
+		key := k.Table + " " + k.Name
+		if k.Effect == config.Restart {
+			continue
+		}
+		if _, ok := samples[key]; !ok {
+			t.Errorf("%s counts at a reload, and has no sample here", key)
+			continue
+		}
+		base := derived(t, configuration(t, dir, text("", needs[key])))
+		if derived(t, configuration(t, dir, text(key, needs[key]))) == base {
+			t.Errorf("%s changes nothing", key)
+		}
+	}
+}
+
+func TestLoggingIsSwitched(t *testing.T) {
+	t.Parallel()
+	var b bytes.Buffer
+	log, l := newLogger(&b, "warn", "text")
+	child := log.With("who", "child").WithGroup("g")
+	child.Info("unseen")
+	l.set("debug", "json")
+	child.Debug("seen", "n", 1)
+	l.set("info", "text")
+	child.Debug("unseen")
+	child.Info("text")
+	lines := strings.Split(strings.TrimSpace(b.String()), "\n")
+	var record map[string]any
+	if len(lines) != 2 || json.Unmarshal([]byte(lines[0]), &record) != nil ||
+		record["msg"] != "seen" || record["who"] != "child" ||
+		fmt.Sprint(record["g"]) != "map[n:1]" || !strings.Contains(lines[1], "level=INFO msg=text who=child") {
+		t.Error(b.String())
+	}
+}
+
+// startNode starts a node in this process, whose log the test shuts down.
+func startNode(t *testing.T, dir, text string) (n *node, rewrite func(text string)) {
+	t.Helper()
+	return startLogging(t, dir, text, slog.DiscardHandler)
+}
+
+// startLogging is startNode with a handler for what the node logs.
+func startLogging(t *testing.T, dir, text string, to slog.Handler) (n *node, rewrite func(text string)) {
+	t.Helper()
+	head := fmt.Sprintf("[admin]\nlisten = \"127.0.0.1:0\"\n[node]\nsocket = %q\n", filepath.Join(dir, "s"))
+	cfg := configuration(t, dir, head+text)
+	n = &node{
+		cfg: cfg, log: slog.New(to), logging: &logging{}, manager: &systemd.Notifier{},
+		started: time.Now(),
+		hangups: make(chan os.Signal, 1), rewatch: make(chan struct{}, 1),
+		reread: func() (*config.Config, error) { return config.Load(config.Options{File: cfg.File}) },
+	}
+	n.current.Store(cfg)
+	if err := n.start(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { // without a log nothing can be closed well, see serve
+		n.cancel()
+		n.background.Wait()
+		n.link.Close()
+		n.runners.Close()
+		n.tasks.Close()
+		if err := errors.Join(n.admin.Shutdown(context.Background()), n.dir.Close()); err != nil {
+			t.Error(err)
+		}
+	})
+	return n, func(text string) {
+		t.Helper()
+		if err := os.WriteFile(cfg.File, []byte(head+text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// short makes a directory whose path leaves room for a socket's.
+func short(t *testing.T) string {
+	t.Helper()
+	dir, err := os.MkdirTemp("", "p")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = os.RemoveAll(dir) })
+	return dir
+}
+
+// The push time-out of the new configuration is that of a push which finds no leader.
+func TestReconfiguredPushTimeout(t *testing.T) {
+	t.Parallel()
+	n, rewrite := startNode(t, short(t), "push_timeout = \"10m\"\n")
+	rewrite("push_timeout = \"100ms\"\n")
+	done, err := n.Reconfigure(t.Context(), false)
+	if err != nil || fmt.Sprint(done.Applied) != "[[node] push_timeout]" {
+		t.Fatal(done, err)
+	}
+	if err := n.group.Raft.Shutdown().Error(); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := n.queue.Push(t.Context(), "default", []byte("x"), 0); !errors.Is(err, command.ErrNotAccepted) &&
+		!errors.Is(err, command.ErrOutcomeUnknown) {
+		t.Error(err)
+	}
+}
+
+// deadlineSpy is a leader that notes how much time a request has, and refuses it.
+type deadlineSpy struct {
+	cluster.Leader
+	left chan time.Duration
+}
+
+func (s deadlineSpy) ReadIndex(ctx context.Context) (uint64, error) {
+	deadline, _ := ctx.Deadline()
+	s.left <- time.Until(deadline)
+	return 0, errors.New("refused")
+}
+
+// The time for a reload counts from the signal, however long the node has waited for one.
+func TestLateHangupHasItsWholeTime(t *testing.T) {
+	t.Parallel()
+	cfg := configuration(t, t.TempDir(), "")
+	synctest.Test(t, func(t *testing.T) {
+		spy := deadlineSpy{left: make(chan time.Duration, 1)}
+		n := &node{
+			log: slog.New(slog.DiscardHandler), manager: &systemd.Notifier{}, hangups: make(chan os.Signal, 1),
+			leader: &leader.Leader{}, toLeader: spy, reread: func() (*config.Config, error) { return cfg, nil },
+			group: &raftfsm.Group{FSM: &raftfsm.FSM{}}, runners: &workers.Runners{}, tasks: &workers.Dispatch{},
+		}
+		n.current.Store(cfg)
+		n.background.Go(func() { n.reloads(t.Context()) })
+		t.Cleanup(n.background.Wait)
+
+		time.Sleep(time.Hour) // of synctest's clock
+		n.hangups <- syscall.SIGHUP
+		if left := <-spy.left; left != reloadWithin {
+			t.Errorf("the reload has %s, not %s", left, reloadWithin)
+		}
+	})
+}

@@ -1,0 +1,25 @@
+package node
+
+import (
+	"os/exec"
+	"syscall"
+	"testing"
+
+	"pogod/server/config"
+)
+
+// The group of a run is killed once its shell has ended and its output is closed. So a shell that
+// SIGTERM kills leaves a program whose output goes to a file no time to clean up.
+func TestTheShellOfARunOutlivesSIGTERM(t *testing.T) {
+	t.Parallel()
+	s := config.Schedule{Command: `sh -c 'trap "echo clean" TERM; kill 0'; echo further`}
+	for _, n := range []*node{{}, {build: Build{PHPHost: "host"}}} {
+		args := n.program(&config.Config{}, &s).Args
+		cmd := exec.Command(args[0], args[1:]...)
+		cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+
+		if out, err := cmd.Output(); string(out) != "clean\n" || cmd.ProcessState.ExitCode() != 143 {
+			t.Errorf("it says %q, and ends with %v", out, err)
+		}
+	}
+}

@@ -1,0 +1,456 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"os"
+	"os/signal"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"syscall"
+	"time"
+
+	"pogod/cron"
+	"pogod/internal/clock"
+	"pogod/internal/datadir"
+	"pogod/internal/link"
+	"pogod/internal/wake"
+	"pogod/phpext/api"
+	"pogod/queue"
+	"pogod/raftfsm"
+	"pogod/raftfsm/clocks"
+	"pogod/raftfsm/disk"
+	"pogod/raftfsm/leader"
+	"pogod/server/admin"
+	"pogod/server/cluster"
+	"pogod/server/cluster/identity"
+	"pogod/server/config"
+	"pogod/server/programs"
+	"pogod/server/systemd"
+	"pogod/workers"
+	"pogod/wshub"
+)
+
+// node is a running pogod: its parts, from the bottom up.
+type node struct {
+	build   Build
+	cfg     *config.Config // as at the start; keys that a reload can change are read from current
+	current atomic.Pointer[config.Config]
+	log     *slog.Logger
+	logging *logging
+	manager *systemd.Notifier
+	started time.Time
+
+	dir       *datadir.Dir
+	cluster   *cluster.Cluster // nil on a single node
+	clusterID string           // "" on a single node
+	tokens    *identity.Tokens // of cluster
+	space     *disk.Space
+	group     *raftfsm.Group
+	clocks    *clocks.Clocks
+	leader    *leader.Leader
+	toLeader  cluster.Leader // leader on a single node; otherwise cluster, which forwards
+	proposer  *raftfsm.Proposer
+	queue     *queue.Client
+	cron      *cron.Client
+	runners   *workers.Runners
+	demand    *workers.Demand
+	times     *timed
+	tasks     *workers.Dispatch
+	hosts     *workers.Hosts
+	link      *link.Server
+	appGroup  int // the id of [node] group, or link.Nobody
+	admin     *endpoint
+	hub       *wshub.Hub // nil without a [[websocket.app]]
+	sockets   net.Addr   // where the hub listens
+	web       listeners
+	php       [2]string // what runs "pogod php" for schedules
+
+	unwritable atomic.Pointer[string]   // why the last write to the failed disk did not work
+	stalled    atomic.Pointer[[]string] // workers that do nothing
+	validUntil sync.Map                 // by file, the time.Time at which its last valid certificate expires
+	unserved   unserved
+
+	life       context.Context
+	cancel     context.CancelFunc // ends life, and with it the calls in progress
+	leaving    atomic.Bool
+	departure  departure
+	migration  migration
+	background sync.WaitGroup // goroutines that end with life
+
+	reread      func() (*config.Config, error) // reads the configuration again
+	turns       turns                          // one reload at a time
+	proposals   proposals                      // guarded by the turn
+	early       atomic.Pointer[earlyQueues]    // nil unless the hosts of a new configuration are starting
+	compared    atomic.Pointer[comparison]     // the last one; nil: none yet
+	needRestart atomic.Pointer[[]string]       // changed keys that take effect at the next start; nil: none
+	hangups     chan os.Signal                 // SIGHUP; holds one
+	rewatch     chan struct{}                  // holds one signal: which files are watched may have changed
+}
+
+// gatherFor is the longest time that a batch waits for the callers of the previous batch to call
+// again. It applies on a disk that syncs slowly.
+const gatherFor = time.Millisecond
+
+// reportEvery is how often the node proposes its counts of calls that were refused before they reached the log.
+const reportEvery = time.Second
+
+// Build describes the binary.
+type Build struct {
+	Version  string       // of pogod, as "0.1.0"
+	PHPHost  string       // the program that runs PHP; "": this node runs none
+	Programs programs.Set // held since the start
+}
+
+// hasPHP says whether this node runs PHP.
+func (b *Build) hasPHP() bool { return b.PHPHost != "" }
+
+// Serve runs a node until ctx ends, or until it cannot continue. reread reads its configuration
+// again.
+func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (*config.Config, error)) error {
+	log, logging := newLogger(os.Stderr, cfg.Node.LogLevel, cfg.Node.LogFormat)
+	n := &node{
+		build: build, cfg: cfg, log: log, logging: logging, started: time.Now(), reread: reread, manager: systemd.New(),
+		departure: newDeparture(), hangups: make(chan os.Signal, 1), rewatch: make(chan struct{}, 1),
+	}
+	n.current.Store(cfg)
+	signal.Notify(n.hangups, syscall.SIGHUP) // a signal during the start is handled afterwards
+	defer signal.Stop(n.hangups)
+
+	if err := n.start(ctx); err != nil {
+		return n.startFailed(ctx, err)
+	}
+	n.noteEnd(nil)
+	banner(os.Stdout, n.build, n.cfg.Node, n.places())
+	n.supervised(n.life)
+
+	var removed <-chan struct{} // by other members
+	var outdated <-chan error   // the peers show that the data directory is an old copy
+	if n.cluster != nil {
+		removed, outdated = n.cluster.Removed(), n.cluster.Outdated()
+	}
+
+	var gone error
+	select {
+	case <-ctx.Done():
+	case <-n.departure.asked:
+	case <-removed:
+		gone = errors.Join(fmt.Errorf("%w: it was removed by another node", identity.ErrLeft), identity.MarkLeft(n.dir))
+	case gone = <-outdated:
+	case <-n.group.Failed():
+		if err := n.group.Err(); errors.Is(err, raftfsm.ErrDisk) || errors.Is(err, raftfsm.ErrRestart) {
+			return n.restart(ctx)
+		}
+		n.noteEnd(n.group.Err())
+		// Nothing can be closed cleanly. The process exits, and its hosts exit with it.
+		n.notified(n.manager.Status("the node cannot continue: " + n.group.Err().Error()))
+		return fmt.Errorf("the node cannot continue: %w", n.group.Err())
+	}
+	if gone != nil {
+		n.noteEnd(gone)
+	}
+
+	n.shutDown()
+	return gone
+}
+
+// startFailed cleans up after a start that failed, and returns the result of Serve.
+func (n *node) startFailed(ctx context.Context, err error) error {
+	if ctx.Err() == nil {
+		n.noteEnd(err)
+	}
+	if n.group == nil || n.group.Err() == nil {
+		n.stop(context.Background())
+	}
+
+	if errors.Is(err, context.Canceled) && ctx.Err() != nil {
+		return nil // stopped while it waited for another node, or migrated
+	}
+	if os.Getenv(restartedEnv) != "" && raftfsm.Refused(err) {
+		return n.retryStart(ctx, err)
+	}
+	return err
+}
+
+// shutDown stops the node. Running work has shutdown_timeout to end, or until a second signal.
+func (n *node) shutDown() {
+	within := n.current.Load().Node.ShutdownTimeout
+	limited, cancel := context.WithTimeout(context.Background(), within)
+	defer cancel()
+	leave, stop := signal.NotifyContext(limited, os.Interrupt, syscall.SIGTERM)
+	defer stop()
+
+	n.log.Info("shutting down: waiting for running jobs and requests", "within", within)
+	n.notified(n.manager.Stopping("shutting down: waiting for running jobs and requests",
+		within+refusedFor+interruptedFor+waitFurther))
+	n.stop(leave)
+}
+
+// start opens the parts from the bottom up.
+func (n *node) start(ctx context.Context) (err error) {
+	life, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	n.life, n.cancel = life, cancel
+	if n.dir, err = datadir.Open(n.cfg.Node.DataDir); err != nil {
+		return err
+	}
+	if err := n.addressesFree(); err != nil {
+		return err
+	}
+	if err := n.certificatesLoad(); err != nil {
+		return err
+	}
+	access, err := n.readAccess()
+	if err != nil {
+		return err
+	}
+	if n.appGroup, err = n.readAppGroup(); err != nil {
+		return err
+	}
+	if err := n.startGroup(ctx); err != nil {
+		return err
+	}
+
+	if err := n.startHub(); err != nil {
+		return err
+	}
+	if err := n.startPHP(life); err != nil {
+		return err
+	}
+
+	n.loadProposals()
+	if err := n.serveAdmin(access, n, served{n, n.queue}, n.clusterView()); err != nil {
+		return err
+	}
+
+	// All are ended by life.
+	n.background.Go(func() { n.keepProposing(life) })
+	n.background.Go(func() { n.report(life) })
+	n.background.Go(func() { n.watchUnserved(life) })
+	n.proposer.StartProbe(life, &n.background)
+	n.background.Go(func() { n.reloads(life) })
+	return nil
+}
+
+// startGroup starts replication, for a single node or for a member of a cluster.
+func (n *node) startGroup(ctx context.Context) (err error) {
+	group := raftfsm.Config{Dir: n.dir, Clock: clock.System(), Log: n.log}
+	var ttl time.Duration // of sessions; the session of a single node never expires
+	if identity.Exists(n.dir) {
+		ttl = sessionTTL
+		if err := n.openCluster(&group); err != nil {
+			return err
+		}
+	} else if n.dir.Refused() != nil {
+		n.log.Info("the data directory is a copy: it lacks what the node accepted after the copy was made",
+			"data", n.dir.Path)
+		if err := n.dir.Accept(); err != nil { // no other node depends on the lost data
+			return err
+		}
+	}
+
+	if err := n.migrate(ctx); err != nil {
+		return err
+	}
+	group.Joins = group.Joins || n.cluster != nil && n.migration.standing.Load() != nil // even the founder waits
+
+	group.Rebuilding = n.showRebuilding
+	n.group, err = raftfsm.Open(ctx, group)
+	n.rebuilt(context.WithoutCancel(ctx))
+	if err != nil {
+		return err
+	}
+
+	if err := n.socketsOpen(); err != nil {
+		return err
+	}
+
+	n.watchSpace()
+	n.clocks = clocks.New(clocks.Config{Clock: clock.System(), Node: n.dir.NodeID(), Voters: n.voters, Log: n.log})
+	definitions := n.replicated(n.definitions(n.cfg))
+	encoded, hash := definitions.Encode()
+	n.leader = leader.New(leader.Config{
+		Raft: n.group.Raft, State: n.group.FSM, Clock: clock.System(), Clocks: n.clocks,
+		Definitions: encoded, Hash: hash,
+		Node: n.dir.NodeID(), SessionTTL: ttl, CheckSpace: n.space.CheckSpace, Stuck: n.group.AskRestart, Log: n.log,
+	})
+	if n.toLeader = n.leader; n.cluster != nil {
+		n.toLeader = n.cluster
+	} else if err := n.lead(ctx); err != nil {
+		return err
+	}
+
+	n.proposer = raftfsm.NewProposer(raftfsm.ProposerConfig{
+		Node: n.dir.NodeID(), NextOpening: n.dir.NextOpening, Submitter: n.toLeader, Features: n.group.FSM.Features,
+		Clock: clock.System(), Gather: gatherFor, SessionTTL: ttl, Timeout: n.cfg.Node.PushTimeout, Log: n.log,
+	})
+	n.queue = queue.NewClient(n.proposer, n.group.FSM)
+	n.cron = cron.NewClient(n.proposer, n.group.FSM)
+	if n.cluster != nil {
+		n.serveCluster()
+	}
+	return nil
+}
+
+// lead waits until a single node is its own leader.
+func (n *node) lead(ctx context.Context) error {
+	ctx, stop := context.WithTimeout(ctx, 30*time.Second)
+	defer stop()
+	go func() { // ended by the return, or by the failure
+		wake.Wait(ctx, n.group.Failed())
+		stop()
+	}()
+	err := n.leader.WaitReady(ctx)
+	if err == nil && n.group.FSM.Level() < n.agreedLevel() {
+		err = n.leader.Raise(n.agreedLevel())
+	}
+	if err != nil {
+		return fmt.Errorf("the node did not become the leader of its group: %w", errors.Join(err, n.group.Err()))
+	}
+	return nil
+}
+
+// startPHP starts the link, the pools, and the PHP hosts if this node runs PHP.
+func (n *node) startPHP(life context.Context) (err error) {
+	n.prepareCommandLine()
+
+	var all []workers.Set
+	if n.build.hasPHP() {
+		if err := n.openWeb(); err != nil {
+			return err
+		}
+		all = n.sets(n.cfg)
+		for _, err := range []error{n.cfg.MissingPages(), n.cfg.IdleScript()} {
+			if err != nil {
+				n.log.Warn(err.Error())
+			}
+		}
+	}
+
+	n.hosts = workers.NewHosts(workers.HostsConfig{
+		Program: n.build.PHPHost, Web: []string{n.build.Programs.Pogod.Path, "web-host"},
+		Locate: n.build.Programs.Locate, Fork: n.cfg.PHP.Fork, Sets: all, Clock: clock.System(), Log: n.log,
+		Named:   func(lease uint64) (workers.Named, bool) { return n.runners.Named(lease) },
+		Printed: n.queue.Printed,
+		Leave: func(pid int) {
+			n.runners.Leave(pid)
+			n.tasks.Retire(pid)
+		},
+		Left: func(pid int) {
+			n.runners.Left(pid)
+			n.tasks.Left(pid)
+		},
+	})
+
+	n.times = newTimed(n.queue)
+	n.runners = workers.NewRunners(workers.Config{
+		Workers: n.workersOf(n.cfg), Reservations: n.group.FSM, Session: n.proposer, Attempts: n.times,
+		Offers: n.toLeader, Processes: n.hosts,
+		Ack: n.queue.Ack, Output: n.hosts.Output, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
+	})
+	n.tasks = workers.NewDispatch(workers.DispatchConfig{
+		Pools: n.taskPoolsOf(n.cfg), Processes: n.hosts, KillGrace: n.cfg.PHP.KillGrace,
+		Clock: clock.System(), Log: n.log,
+	})
+
+	n.demand = workers.NewDemand(n.runners)
+	handler := api.New(life, n.queue, n.demand, n.tasks, n.hosts, func() bool { return n.Ready() == nil })
+	handler.QueueOrder = func() []string { return n.current.Load().Queue.Order }
+	n.queue.OnFail = n.runners.LogFailure
+	if n.hub != nil {
+		handler.ServeHub(n.hub)
+	}
+	socket := link.Config{
+		Path: n.cfg.Node.Socket, Group: n.appGroup, HTTP: admin.NewAppSocket(life, n, served{n, n.queue}, n.log),
+	}
+	if n.link, err = socket.Listen(earlyCalls{handler, &n.early}, n.log); err != nil {
+		return err
+	}
+	n.hosts.Start()
+	return nil
+}
+
+// bindFor is how long bind retries an address that is in use. The PHP hosts of a killed node need a
+// moment to exit.
+const bindFor = 2 * time.Second
+
+// bind listens on addr. key is its configuration key, for the error.
+func bind(addr, key string) (*net.TCPListener, error) {
+	var lc net.ListenConfig
+	lc.SetMultipathTCP(false) // MPTCP allows no filter, and the last web host needs one (server/web/lastcall.go)
+	for begin := time.Now(); ; time.Sleep(50 * time.Millisecond) {
+		ln, err := lc.Listen(context.Background(), "tcp", addr)
+		if err == nil {
+			return ln.(*net.TCPListener), nil
+		}
+		if !errors.Is(err, syscall.EADDRINUSE) || time.Since(begin) > bindFor {
+			return nil, fmt.Errorf("%s = %q: %w; stop what uses it, or choose another address", key, addr, err)
+		}
+	}
+}
+
+// workersOf returns the workers of a configuration, with those of schedules and webhooks.
+func (n *node) workersOf(cfg *config.Config) []workers.Worker {
+	all := mapped(cfg.Workers, func(w config.Worker) workers.Worker {
+		return workers.Worker{Name: w.Name, Script: n.ownScript(w.Host), Queues: w.Queues, MaxJobs: w.MaxJobs}
+	})
+	return slices.Concat(all, n.runWorkers(cfg), n.webhookWorkers())
+}
+
+// ownScript is the script of a worker or a pool if this node starts it, and "" otherwise.
+func (n *node) ownScript(h config.Host) string {
+	if n.build.hasPHP() && h.Processes > 0 {
+		return h.Script
+	}
+	return ""
+}
+
+// report logs the node's problems, and replicates the counters of calls that were refused before they reached raft.
+func (n *node) report(life context.Context) {
+	ticks := time.Tick(reportEvery)
+
+	seen := watch{logged: map[string]string{}}
+	n.logExpired(&seen, time.Now())
+	for wake.Wait(life, ticks) {
+		n.logExpired(&seen, time.Now())
+		n.logConditions(&seen)
+		n.logLasting(&seen, time.Now())
+		if err := n.queue.Report(life); err != nil && life.Err() == nil {
+			n.log.Debug("counters were not reported", "error", err)
+		}
+	}
+}
+
+// Ready says why the node does not serve, nil when it does.
+func (n *node) Ready() error {
+	switch {
+	case n.leaving.Load():
+		return errors.New("the node is shutting down")
+	case n.failure() != nil:
+		return n.failure()
+	case n.cluster == nil && !n.leader.Leading():
+		return errors.New("the node is not the leader of its group")
+	case n.cluster != nil && !n.knowsLeader():
+		return errors.New(leaderless(n.members()))
+	case n.proposer.Session() == 0:
+		return errors.New("the node has no session yet")
+	case n.proposer.Standing(n.group.FSM.Applied()) != raftfsm.Fresh:
+		return errors.New("the node has not heard from the leader recently, or lags behind it")
+	}
+
+	if missing := n.hosts.NotReady(); missing != "" {
+		return errors.New(missing)
+	}
+	return nil
+}
+
+// A job that outlives shutdown_timeout has its pushes refused for refusedFor. Then it is
+// interrupted, and its host has interruptedFor to exit.
+const (
+	refusedFor     = 5 * time.Second
+	interruptedFor = 2 * time.Second
+	answeredWithin = 5 * time.Second // for calls that were accepted before the node began to refuse
+)

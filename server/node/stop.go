@@ -1,0 +1,200 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"os"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"pogod/internal/children"
+	"pogod/internal/datadir"
+	"pogod/server/config"
+)
+
+// stop shuts the node down in order. It accepts no new work, waits for running work until ctx ends, releases
+// the remaining jobs, and closes the parts from the top down. The node may be only half started.
+func (n *node) stop(ctx context.Context) {
+	n.leaving.Store(true)
+	n.handOver()
+	n.drainWork(ctx)
+	n.endSession(ctx)
+
+	n.handOver() // it may have been elected meanwhile
+	n.depart()
+	n.closeGroup(ctx)
+}
+
+// drainWork lets jobs, tasks and pages end, and stops PHP. The hub drains meanwhile.
+func (n *node) drainWork(ctx context.Context) {
+	if n.hosts != nil {
+		n.hosts.Drain()
+		if n.cfg.Node.Mode == config.ModeDevelopment {
+			n.hosts.Hurry() // a developer is waiting, and their browser keeps idle connections open
+		}
+	}
+	awaitHub := n.drainHub(ctx)
+
+	if n.hosts != nil { // runners and tasks are created together with hosts
+		if !n.runners.Drain(ctx) {
+			n.interruptLate(ctx)
+		}
+		n.drainTasks(ctx)
+		n.hosts.Stop(ctx)
+	}
+	n.web.close() // by now every waiting page has got a PHP host
+	n.awaitCleaners(ctx)
+
+	awaitHub() // its last webhooks are pushes
+	if n.queue != nil {
+		n.queue.Drain()
+	}
+	if n.link != nil { // answer the pushes that were already accepted
+		answered, cancel := context.WithTimeout(context.WithoutCancel(ctx), answeredWithin)
+		n.link.Shutdown(answered)
+		cancel()
+	}
+}
+
+// cleanedWithin is how long cleaners may take after the processes that they wait for were killed.
+const cleanedWithin = 10 * time.Second
+
+// awaitCleaners waits for the processes that attempts have left with a cleaner, and kills them when ctx ends. Left
+// alone, both would be killed by the service manager or with the container, and nothing would be cleaned up.
+func (n *node) awaitCleaners(ctx context.Context) {
+	if n.hosts == nil || len(children.Cleaned()) == 0 {
+		return
+	}
+	n.log.Info("waiting for the background processes of runs")
+	if cleanersEnd(ctx) {
+		return
+	}
+
+	n.log.Warn("background processes of runs have outlasted shutdown_timeout, and are killed")
+	for attempt := range children.Cleaned() {
+		children.Kill(attempt.Host, attempt.Lease)
+	}
+	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanedWithin)
+	defer cancel()
+	if !cleanersEnd(last) {
+		n.log.Warn("a process that cleans up after a run has not ended", "within", cleanedWithin)
+	}
+}
+
+// cleanersEnd waits until there is no cleaner. It returns false if ctx ends first.
+func cleanersEnd(ctx context.Context) bool {
+	ticks := time.Tick(50 * time.Millisecond)
+	for len(children.Cleaned()) > 0 {
+		select {
+		case <-ticks:
+		case <-ctx.Done():
+			return false
+		}
+	}
+	return true
+}
+
+// endSession closes everything that proposes commands, and then the node's session.
+func (n *node) endSession(ctx context.Context) {
+	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
+	defer cancel()
+	n.cancel()
+	n.background.Wait()
+	if n.queue != nil && n.group.Err() == nil {
+		n.warnIf(n.queue.Report(last), "counters were not reported")
+	}
+
+	if n.link != nil {
+		n.link.Close()
+	}
+	if n.hub != nil {
+		n.hub.Close()
+	}
+	if n.runners != nil {
+		n.runners.Close()
+		n.tasks.Close()
+	}
+
+	if n.proposer != nil {
+		n.warnIf(n.proposer.Close(last), "the session was not ended")
+	}
+}
+
+// closeGroup closes the admin endpoint, raft and what lies below it.
+func (n *node) closeGroup(ctx context.Context) {
+	if n.leader != nil {
+		n.leader.Close()
+	}
+	if n.admin != nil {
+		answered, cancel := context.WithTimeout(context.WithoutCancel(ctx), answeredWithin)
+		defer cancel()
+		n.warnIf(n.admin.Shutdown(answered), "the admin endpoint did not close")
+	}
+
+	if n.group != nil {
+		if err := n.group.Close(); err != nil {
+			n.log.Error("the data file was not closed cleanly; the log has the missing changes", "error", err)
+		}
+	}
+	if n.cluster != nil {
+		n.warnIf(n.cluster.Close(), "the cluster port did not close")
+	}
+	if n.dir != nil {
+		_ = n.dir.Close() // the lock ends with the process at the latest
+	}
+}
+
+func (n *node) warnIf(err error, msg string) {
+	if err != nil {
+		n.log.Warn(msg, "error", err)
+	}
+}
+
+// handOver transfers leadership to another member, if this node leads.
+func (n *node) handOver() {
+	if n.cluster == nil || n.group == nil || n.leader == nil || n.group.Raft.State() != raft.Leader {
+		return
+	}
+	if err := n.group.Raft.LeadershipTransfer().Error(); err != nil {
+		n.log.Info("leadership was not handed over", "reason", err)
+	}
+}
+
+// interruptLate ends jobs that outlive shutdown_timeout: their pushes answer 4 for a while,
+// then they are interrupted and released.
+func (n *node) interruptLate(ctx context.Context) {
+	n.queue.Drain()
+	grace := refusedFor
+	if errors.Is(ctx.Err(), context.Canceled) {
+		grace = 0 // a second signal skips the wait
+	}
+	wait, cancel := context.WithTimeout(context.WithoutCancel(ctx), grace)
+	defer cancel()
+	if !n.runners.Drain(wait) {
+		n.runners.InterruptAll()
+	}
+	n.tasks.CancelAll()
+
+	end, cancel := context.WithTimeout(context.WithoutCancel(ctx), interruptedFor)
+	defer cancel()
+	n.hosts.Stop(end)
+}
+
+// noteEnd saves in the data directory why the node did not start or could not continue, for "pogod
+// doctor". nil means that the node serves.
+func (n *node) noteEnd(why error) {
+	if n.dir == nil { // another process may hold the directory
+		return
+	}
+	path := n.dir.File(datadir.EndFile)
+	var err error
+	if why == nil {
+		err = os.Remove(path)
+	} else {
+		err = datadir.WriteFile(path, []byte(time.Now().UTC().Format(time.RFC3339)+"\n"+why.Error()+"\n"))
+	}
+	if err != nil && !errors.Is(err, os.ErrNotExist) {
+		n.log.Debug("could not save why the node stopped", "error", err)
+	}
+}

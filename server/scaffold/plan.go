@@ -1,0 +1,182 @@
+// Package scaffold works out what a directory lacks to be served by pogod, and writes it. It only
+// adds: new files and links, and a line at the end of .gitignore.
+package scaffold
+
+import (
+	"bytes"
+	_ "embed"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+
+	"pogod/server/config"
+)
+
+// Kind is the kind of application in a directory, in words for people.
+type Kind string
+
+// Values of Kind.
+const (
+	Empty   Kind = "a new application"
+	Plain   Kind = "a PHP application"
+	Laravel Kind = "a Laravel application"
+	Symfony Kind = "a Symfony application"
+)
+
+const (
+	workerScript = "queue-worker.php"
+	ignoreFile   = ".gitignore"
+)
+
+var (
+	//go:embed files/index.php
+	firstPage string
+	//go:embed files/queue-worker.php
+	firstWorker string
+	//go:embed files/front.php
+	frontPage string
+)
+
+// Listen holds the addresses for a new configuration. "" leaves the default.
+type Listen struct{ Web, Admin string }
+
+// Change is one addition to the directory.
+type Change struct {
+	Path   string // relative to the directory
+	Text   string
+	Link   string // not "": Path becomes a symbolic link to this
+	Append bool   // Text goes to the end of an existing file
+}
+
+// Plan is what a directory lacks.
+type Plan struct {
+	Dir     string
+	Kind    Kind
+	Changes []Change // the configuration is last, so that an interrupted run can be repeated
+	Notes   []string // what the user must know about them
+}
+
+// Look makes the plan for a directory, which need not exist. It changes nothing.
+func Look(dir string, listen Listen) (*Plan, error) {
+	if _, err := os.ReadDir(dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("%w: name a directory that you can read, or a new one", err)
+	}
+
+	p := &Plan{Dir: dir}
+	p.Kind = p.kind()
+	if err := p.ignoreData(); err != nil {
+		return nil, err
+	}
+
+	// Laravel's package writes the rest, from the application's settings.
+	if p.Kind == Laravel || p.Has(config.DefaultFile) {
+		return p, nil
+	}
+
+	site := p.site()
+	p.create(workerScript, firstWorker)
+	p.create(config.DefaultFile, configuration(site, listen))
+	if p.Kind == Symfony {
+		p.Notes = append(p.Notes, "There is no Symfony bundle yet, and no transport for Messenger. Pages run as they "+
+			"are. Push with pogo_queue_push(), and handle the jobs in "+workerScript+".")
+	}
+	return p, nil
+}
+
+// Has reports whether the directory has something at that path. A dangling link counts.
+func (p *Plan) Has(path string) bool {
+	_, err := os.Lstat(filepath.Join(p.Dir, path))
+	return err == nil
+}
+
+func (p *Plan) kind() Kind {
+	switch {
+	case p.Has("artisan") && p.Has("bootstrap/app.php"):
+		return Laravel
+	case p.Has("bin/console") && (p.Has("config/bundles.php") || p.Has("app/AppKernel.php")):
+		return Symfony
+	}
+
+	entries, _ := os.ReadDir(p.Dir) // Look has checked it
+	for _, e := range entries {
+		if e.Name()[0] != '.' {
+			return Plain
+		}
+	}
+	return Empty
+}
+
+// create plans a file, unless it exists.
+func (p *Plan) create(path, text string) {
+	if !p.Has(path) {
+		p.Changes = append(p.Changes, Change{Path: path, Text: text})
+	}
+}
+
+// ignoresData matches a line of .gitignore that decides about .pogod.
+var ignoresData = regexp.MustCompile(`(?m)^\x{FEFF}?!?(/|\*\*/)?\.pogod(/|\*|/\*\*?)? *\r?$`)
+
+// ignoreData keeps the data directory out of git.
+func (p *Plan) ignoreData() error {
+	const line = "/.pogod"
+	path := filepath.Join(p.Dir, ignoreFile)
+	info, err := os.Lstat(path)
+	if err != nil {
+		p.create(ignoreFile, line+"\n")
+		return nil
+	}
+	if !info.Mode().IsRegular() {
+		p.Notes = append(p.Notes, ignoreFile+" is not a plain file, and stays as it is. Keep .pogod out of git.")
+		return nil
+	}
+
+	old, err := os.ReadFile(path)
+	if err != nil || ignoresData.Match(old) {
+		return err
+	}
+
+	end := "\n"
+	if bytes.Contains(old, []byte("\r\n")) {
+		end = "\r\n"
+	}
+	text := line + end
+	if len(old) > 0 && !bytes.HasSuffix(old, []byte("\n")) {
+		text = end + text
+	}
+	p.Changes = append(p.Changes, Change{Path: ignoreFile, Text: text, Append: true})
+	return nil
+}
+
+// configuration returns the text of pogod.toml.
+func configuration(s site, listen Listen) string {
+	text := `# "pogod config docs" lists every key.
+
+[node]
+mode = "development" # shows errors, and reloads changed code; use "production" on a server
+
+[web]
+root = ` + config.TOML(s.root) + "\n"
+	if s.index != indexScript {
+		text += "index = " + config.TOML(s.index) + "\n"
+	}
+
+	const taken = " # the default port was in use\n"
+	if listen.Web != "" {
+		text += "listen = " + config.TOML(listen.Web) + taken
+	}
+	if listen.Admin != "" {
+		text += "\n[admin]\nlisten = " + config.TOML(listen.Admin) + taken
+	}
+
+	return text + `
+[queue]
+auto_create = true
+
+[[worker]]
+script = "` + workerScript + `"
+queues = ["default"]
+`
+}
