@@ -1,0 +1,110 @@
+package docs
+
+import (
+	"io/fs"
+	"os"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+var repository = os.DirFS("..")
+
+// documents returns the text of every Markdown file, by its path in the repository.
+func documents(t *testing.T) map[string]string {
+	foreign := regexp.MustCompile(`^(\..+|_artifacts|bin|dist|node_modules|vendor)$`)
+	all := map[string]string{}
+	err := fs.WalkDir(repository, ".", func(name string, d fs.DirEntry, err error) error {
+		switch {
+		case err == nil && d.IsDir() && foreign.MatchString(d.Name()):
+			return fs.SkipDir
+		case err != nil || path.Ext(name) != ".md":
+			return err
+		}
+		text, err := fs.ReadFile(repository, name)
+		all[name] = string(text)
+		return err
+	})
+	if err != nil || all["README.md"] == "" {
+		t.Fatalf("%d documents, %v", len(all), err)
+	}
+	return all
+}
+
+// prose returns a document without its blocks of code.
+func prose(text string) string {
+	return regexp.MustCompile("(?ms)^ *```.*?^ *```").ReplaceAllString(text, "")
+}
+
+// anchors returns the names that a git host gives to the headings of a document.
+func anchors(text string) (names []string) {
+	dropped, seen := regexp.MustCompile(`[^\pL\pN _-]`), map[string]int{}
+	for _, heading := range regexp.MustCompile(`(?m)^#+ (.*)$`).FindAllStringSubmatch(prose(text), -1) {
+		name := strings.ReplaceAll(dropped.ReplaceAllString(strings.ToLower(heading[1]), ""), " ", "-")
+		if seen[name]++; seen[name] > 1 {
+			name += "-" + strconv.Itoa(seen[name]-1)
+		}
+		names = append(names, name)
+	}
+	return names
+}
+
+func TestLinksLeadSomewhere(t *testing.T) {
+	all := documents(t)
+	link, code := regexp.MustCompile(`\]\(([^)\s]+)\)`), regexp.MustCompile("`[^`\n]*`")
+	for name, text := range all {
+		for _, m := range link.FindAllStringSubmatch(code.ReplaceAllString(prose(text), "code"), -1) {
+			if strings.Contains(m[1], "://") {
+				continue
+			}
+
+			file, anchor, _ := strings.Cut(m[1], "#")
+			target := name
+			if file != "" {
+				target = path.Join(path.Dir(name), file)
+			}
+			if _, err := fs.Stat(repository, target); err != nil {
+				t.Errorf("%s: %s leads to no file", name, m[1])
+			} else if anchor != "" && !slices.Contains(anchors(all[target]), anchor) {
+				t.Errorf("%s: %s leads to no heading", name, m[1])
+			}
+		}
+	}
+}
+
+// A path in backquotes that begins with one of the source folders must exist.
+func TestNamedFilesExist(t *testing.T) {
+	named := regexp.MustCompile("`((?:bench|cluster_test|cron|internal|packaging|phpext|queue|raftfsm|scripts|" +
+		"server|storage|workers|wshub)/[a-z0-9_./-]*)`")
+	for name, text := range documents(t) {
+		for _, m := range named.FindAllStringSubmatch(prose(text), -1) {
+			if _, err := fs.Stat(repository, path.Clean(m[1])); err != nil {
+				t.Errorf("%s names %s, which does not exist", name, m[1])
+			}
+		}
+	}
+}
+
+func TestTheManualIsShort(t *testing.T) {
+	sum := 0
+	for name, text := range documents(t) {
+		if path.Dir(name) == "docs/reference" {
+			if !strings.Contains(strings.ToLower(text[:min(len(text), 300)]), "generated") {
+				t.Errorf("%s does not begin by saying what it is generated from", name)
+			}
+			continue
+		}
+
+		words := len(strings.Fields(text))
+		sum += words
+		if name == "README.md" && words >= 700 || path.Base(name) != "DESIGN.md" && words > 2000 {
+			t.Errorf("%s has %d words: the README stays under 700, and a guide has at most 2,000", name, words)
+		}
+	}
+	if sum >= 36_000 {
+		t.Errorf("without the reference the documents have %d words, and must stay under 36,000", sum)
+	}
+}
