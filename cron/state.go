@@ -186,6 +186,7 @@ func (s *State) Definitions() map[string]string {
 func (s *State) ids() []string { return slices.Sorted(maps.Keys(s.byID)) }
 
 // number gives a schedule a new number, which voids the commands proposed for its old times.
+// A change of queue, payload or catch_up keeps the number: commands do not carry those.
 func (s *State) number(env *Env, x *schedule) {
 	delete(s.byNumber, x.number)
 	*env.Counter++

@@ -6,7 +6,31 @@ import (
 	"pogod/storage"
 )
 
-// bucket is one of the buckets that each queue has. DESIGN.md lists their keys and values.
+// bucket is one of the buckets that each queue has, under jobs/<the queue's number>/. Sizes in
+// bytes are in brackets.
+//
+//	bucket                     key                                   value
+//	ready                      9 - priority (1), order (8), seq (8)  job
+//	delayed                    due time (8), seq (8)                 job
+//	places                     seq (8)                               order or due time (8), if that is not seq
+//	failed, completed          order (8), seq (8)                    job
+//	failed-ids, completed-ids  seq (8)                               order (8)
+//	tags                       length, tag, state (1), job's key     nothing
+//	expiry                     expiry (8), seq (8)                   time of the push (8)
+//	unique                     the key                               job id, end of unique_for
+//	idempotency                the key                               first job id, count
+//	idempotency-ends           end (8), the key                      nothing
+//
+// All queues share these, at the top of the file:
+//
+//	reserved                   seq (8)                               job, with its queue
+//	queues                     number (4)                            name, definition, gauges, counters
+//	queue-settings             "settings"                            see settingsFields
+//
+// Times are unix milliseconds. Numbers in keys are big-endian, so that a cursor walks them in
+// order. seq is the job's number, from the state's counter. order is another value of that counter,
+// and gives the job's place; for a new job it equals seq. A job's options are one field of its
+// record, and later options are further fields within that one.
 type bucket uint8
 
 const (

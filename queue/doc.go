@@ -20,5 +20,5 @@
 //
 // State has no clock, no randomness, no goroutine and no logging. The time, the counter and the
 // transaction come with each command (Env), so every replica that applies the same log has the same
-// state. DESIGN.md explains the layout.
+// state. DESIGN.md gives the reasons, and buckets.go the layout.
 package queue

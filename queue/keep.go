@@ -29,7 +29,8 @@ func (q *queueState) trimDue() int64 {
 }
 
 // trim deletes failed jobs, oldest first, that exceed max_failed or are older than retain_failed.
-// It stops at the first job that stays.
+// It stops at the first job that stays. After time was set back, later jobs may have earlier times,
+// and only the order of failing is the same for all.
 func (q *queueState) trim(env *Env, a *allowance) error {
 	if q.trimDue() > env.Now {
 		return nil
@@ -83,6 +84,8 @@ func (q *queueState) idleCheckDue() int64 {
 }
 
 // checkIdle reports whether the queue is idle and can be removed. A paused queue stays.
+// It compares a counter with that of the last check, so pushes and acks write nothing extra. The
+// time of the next check is stored, because it is state and not just a lower bound.
 func (q *queueState) checkIdle(env *Env) (needless bool) {
 	empty := q.jobs() == 0 && !q.paused
 	if empty && q.idle && q.gauges.IdempotencyKeys == 0 && q.seen == q.counters.Enqueued {

@@ -55,7 +55,8 @@ func (q *queueState) readClaim(tx *storage.Tx, in bucket, key string) (c claim, 
 	return c, r.Err()
 }
 
-// uniqueClaim returns which job has a unique key now.
+// uniqueClaim returns which job has a unique key now. unique_for needs no Tick: the next push finds
+// the claim too old, and overwrites it.
 func (q *queueState) uniqueClaim(env *Env, key string) (claim, error) {
 	c, err := q.readClaim(env.Tx, uniqueKeys, key)
 	if c.until != 0 && c.until+q.set.lags.since(c.job.Seq) <= env.Now {

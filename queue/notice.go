@@ -16,6 +16,9 @@ type notice struct {
 //
 // max_payload_bytes does not apply, because a notice is longer than the payload that it holds. A notice is
 // dropped if its queue is full or accepts no pushes. The failed job itself is kept anyway.
+//
+// Notices do not count against the entry's budget. An entry that fails many jobs writes twice as much
+// with them, and seven times as much for payloads of control characters.
 func (s *State) pushNotices(env *Env) error {
 	notices := s.notices
 	s.notices = nil

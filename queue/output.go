@@ -2,7 +2,9 @@ package queue
 
 import "strings"
 
-// MaxOutput is how many bytes from the end of an attempt's output are kept with its job.
+// MaxOutput is how many bytes from the end of an attempt's output are kept with its job. They travel
+// in the command that ends the attempt; an Ack carries them only if completed jobs are kept. A job
+// keeps only its last attempt's output, even if that is empty.
 const MaxOutput = 8 << 10
 
 // tail keeps the last MaxOutput bytes that were written to it. The zero value is empty

@@ -19,7 +19,8 @@ func (s *State) pushMany(env *Env, c *command.Command) (command.Result, error) {
 	return s.push(env, c, payloads...)
 }
 
-// push creates one job for each payload, or no job at all.
+// push creates one job for each payload, or no job at all. The jobs get consecutive numbers, so the
+// first id and a count are the whole answer, and all that an idempotency key must store.
 func (s *State) push(env *Env, c *command.Command, payloads ...[]byte) (command.Result, error) {
 	q := s.open(c.Queue, env.Now)
 	if q == nil {

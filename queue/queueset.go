@@ -20,7 +20,8 @@ type queueSet struct {
 
 func newQueueSet() queueSet { return queueSet{byName: map[string]*queueState{}, first: math.MaxInt64} }
 
-// add adds a queue. Its number must be higher than all others.
+// add adds a queue. Its number must be higher than all others. Numbers are never reused, so a
+// reader with the number of a removed queue finds nothing.
 func (r *queueSet) add(q *queueState) {
 	q.set, q.slot = r, len(r.all)
 	r.last = max(r.last, q.id)

@@ -111,6 +111,7 @@ type queueState struct {
 	idle        bool   // it was empty at the last check
 	seen        uint64 // how many jobs had been enqueued by then
 
+	// Without heads, a cursor would walk over the emptied pages of the open transaction.
 	heads [jobStates][]byte // by state: no key is below
 
 	tx      *storage.Tx // of the buckets below

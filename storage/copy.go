@@ -122,7 +122,8 @@ func Receive(path string) (*Incoming, error) {
 	return &Incoming{f: Steady{File: f}}, nil
 }
 
-// Write appends the next bytes. The file also contains the checksum until Finish.
+// Write appends the next bytes. The file also contains the checksum until Finish. Pieces of about
+// 32 KiB are best: much larger ones do not stay in the processor's cache, and are slower.
 func (i *Incoming) Write(p []byte) (int, error) {
 	if n := headSize - len(i.head); n > 0 {
 		i.head = append(i.head, p[:min(n, len(p))]...)

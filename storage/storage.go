@@ -401,6 +401,8 @@ func (c *Cursor) move(step func(*bolt.Cursor) (key, sealed []byte)) (key, value 
 // SealSize is the size of the checksum that is added to a value, in bytes.
 const SealSize = 4
 
+// seal appends the CRC32C of key and value, little-endian. With the key in it, the sum also reveals a
+// value that is stored under the wrong key.
 func seal(key, value []byte) []byte {
 	sum := crc32.Update(crc32.Checksum(key, castagnoli), castagnoli, value)
 	return binary.LittleEndian.AppendUint32(value, sum)

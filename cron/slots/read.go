@@ -10,7 +10,8 @@ import (
 )
 
 // Read takes a Spec as a person has typed it, and returns it in the spelling that Parse reads, or an *Error. Only that
-// spelling is replicated, so nodes of all versions compute the same slots.
+// spelling is replicated, so nodes of all versions compute the same slots. A text that is in that spelling already
+// stays byte for byte, so one file gives the same definitions in all versions.
 func Read(s Spec) (Spec, error) {
 	s.Timezone = readZone(s.Timezone)
 	zone, err := parseZone(s.Timezone)

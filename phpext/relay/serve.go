@@ -40,7 +40,8 @@ type Config struct {
 
 // Serve answers requests of the fronts that connect to ln, which other processes may serve too, one
 // request at a time. Call it only when a script can run, because a process that accepts counts as
-// free.
+// free. In worker mode, that is once the script has asked for a request. If the script ends between
+// two requests, the Handler closes ended when the restarted script has asked.
 //
 // When leave is closed it finishes the request that runs, and one that was on its way, and returns
 // nil. It closes ln only in this process. Any other return is the error of ln.

@@ -115,7 +115,7 @@ type Cluster struct {
 	hub    func(node string, conn net.Conn)
 	hasHub chan struct{} // closed when hub is set
 
-	mu          sync.Mutex // guards the rest
+	mu          sync.Mutex // guards the rest; never held during network or file I/O, or while logging
 	closed      bool
 	conns       map[net.Conn]struct{}
 	peerConns   map[*peerConn]struct{} // all that are up, dialed or accepted

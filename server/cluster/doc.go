@@ -55,4 +55,20 @@
 // A frame above the cluster's feature level is not sent (command.Features).
 // A request with an unknown op comes from a newer node, and is declined. Any other malformed frame
 // closes the connection, with a line in the log. So do two seconds of silence in either direction.
+//
+// # Fetching a data file
+//
+// A node whose data file is unusable asks the members for theirs, before raft and the peer
+// connections start (Cluster.Fetch). The other side writes the output of Services.SendState and
+// closes. Two seconds of silence end a transfer.
+//
+// # Nodes of the first format
+//
+// Such a node has the same protocols for raft and for joining. Three checks keep it from doing harm:
+//
+//   - Before a node joins or fetches a data file, it offers that release's peer protocol, and stops
+//     if that is accepted. The old member would admit it, and remove the one at its address.
+//   - A request to join with level 1 is refused, because it may come from that release.
+//   - Its first bytes to raft would look like a huge opening number, and mark a sound directory as
+//     an old copy. So numbers from maxOpening on are refused.
 package cluster

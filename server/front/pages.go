@@ -51,6 +51,8 @@ func (p *Pages) figures() link.PageFigures {
 }
 
 // Run implements web.Runner: it hands the whole request to a process that is free.
+// If the process dies before its answer has begun, the client gets 502. Later, its connection or
+// its HTTP/2 stream ends.
 func (p *Pages) Run(w http.ResponseWriter, r *http.Request, script, pathInfo string) {
 	if redirect := p.run(w, r, script, pathInfo); redirect != nil {
 		p.accel.Send(w, r, redirect)

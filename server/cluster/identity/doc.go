@@ -35,7 +35,8 @@
 //
 // A connection uses TLS 1.3, and names exactly one ALPN protocol. ProtoRaft, ProtoPeer, ProtoState
 // and ProtoHub are for members. ProtoJoin needs no client certificate, and can only be used to
-// join. Sessions are never resumed, so every connection is fully verified.
+// join. Sessions are never resumed, so every connection is fully verified. That happens only when
+// it is made, so expiry breaks no connection, and renewal needs no new one.
 //
 // # Joining
 //

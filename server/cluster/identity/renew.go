@@ -63,6 +63,7 @@ func (i *Identity) Refresh(dir *datadir.Dir) (did string, err error) {
 // renew replaces a certificate that this CA signed, even an expired one, and writes the new one to
 // the node's file in the folder. The key stays the same. So only one file changes, atomically; and
 // anyone who could read the node's key could read the CA's key too.
+// Renewal needs no other node, so no request can fail just when the certificate has expired.
 func (a *authority) renew(path string, leaf *x509.Certificate, key crypto.Signer) (*x509.Certificate, error) {
 	node, cluster, ok := parseName(leaf)
 	if !ok || cluster != a.cluster || leaf.CheckSignatureFrom(a.cert) != nil || !isOf(key, leaf.PublicKey) {
