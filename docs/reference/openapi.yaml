@@ -16,6 +16,21 @@ info:
     POST and DELETE need `Content-Type: application/json`, also without a body. On loopback and on the
     sockets, `Host` must be localhost or a loopback address. HEAD works like GET. A body may have 4 KiB,
     and that of a push or an event 24 MiB. Later versions may add members to any answer.
+    `?pretty` indents a JSON answer. The `Origin` of a change, if it has one, must be this machine.
+
+    A read shows the state of the node that answers, with every change that this node has confirmed.
+    Changes through other nodes may appear a moment later.
+
+    At `[admin] listen`, TLS is 1.2 or later. At most 256 connections without a valid token stay open,
+    and they cannot block those with one: another closes the oldest from the address that has the most.
+    After ten wrong tokens in a minute from one address (or IPv6 /64), more wrong ones are answered a
+    second late and not logged. A valid token never waits. The log has an info line for each request
+    for a change, with who asked, and never a token. Pushes and events of the role app are debug lines.
+
+    At `[node] socket`, other users than the node's and root may have 1,024 connections together, or a
+    quarter of the limit of open files if that is less. Eight of their native calls over 1 MiB are
+    served at a time, and a connection that does not take its answer within 5 s is closed. A node that
+    does not serve yet has no such socket.
 servers:
   - {url: 'http://127.0.0.1:8082'}
 security:
@@ -45,6 +60,8 @@ paths:
     get:
       operationId: readiness
       summary: Check that the node serves
+      description: It answers 503 while the node shuts down, knows no leader, lags behind it, has a failed
+        disk, or its PHP is not up.
       tags: [node]
       x-roles: [none, app, read, operate, admin]
       security: []
@@ -62,6 +79,7 @@ paths:
     get:
       operationId: getStatus
       summary: Get the whole status
+      description: Without a role, last_error and reload_error only say that there is an error.
       tags: [node]
       x-roles: [none, read, operate, admin]
       parameters:
@@ -832,6 +850,8 @@ paths:
     post:
       operationId: leaveCluster
       summary: Remove this node, or a dead one
+      description: It always refuses to remove the last voter, or a voter without which no majority of the
+        remaining ones is up.
       tags: [cluster]
       x-roles: [admin]
       parameters:
@@ -841,7 +861,8 @@ paths:
           schema: {type: string}
         - name: force
           in: query
-          description: Accept the risks that a refusal names.
+          description: Also remove a member that is up. Also let a voter remove itself while another is down,
+            although one more failure would then stop the cluster.
           schema: {type: boolean, default: false}
         - {$ref: '#/components/parameters/pretty'}
       requestBody: {$ref: '#/components/requestBodies/Empty'}
@@ -899,6 +920,7 @@ paths:
     post:
       operationId: createBackup
       summary: Stream a backup
+      description: If you save it yourself, check its length against Content-Length.
       tags: [cluster]
       x-roles: [admin]
       requestBody: {$ref: '#/components/requestBodies/Empty'}
@@ -915,6 +937,8 @@ paths:
     post:
       operationId: reloadPHP
       summary: Replace the PHP hosts
+      description: It answers when the new hosts have taken over. If one does not start, it answers 503, and
+        the old ones keep running.
       tags: [node]
       x-roles: [operate, admin]
       parameters:
@@ -939,6 +963,7 @@ paths:
     post:
       operationId: reloadConfig
       summary: Read the configuration again
+      description: If the configuration is invalid, or a new PHP host does not start, it answers 422.
       tags: [node]
       x-roles: [operate, admin]
       parameters:
@@ -1002,7 +1027,7 @@ components:
     cursor:
       name: cursor
       in: query
-      description: The next_cursor of the previous page.
+      description: The next_cursor of the previous page. Jobs that change meanwhile do not shift the pages.
       schema: {type: string}
     state:
       name: state
@@ -1038,7 +1063,8 @@ components:
           example: {}
   responses:
     BadRequest:
-      description: A parameter or the body is invalid.
+      description: A parameter or the body is invalid, a payload is not UTF-8, or a push has more than 10,000
+        keys and values beside its payload.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1063,7 +1089,10 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
     Unavailable:
-      description: Not now. Try again, or try another node.
+      description: Not now. Try again, or try another node. The node does not serve yet or shuts down, no leader
+        took the change within push_timeout, the leader is low on space, or new PHP hosts did not start. Or the
+        endpoint is busy, with 64 MiB of pushes, 256 connections or 128 from one address (see Retry-After).
+        Nothing was changed, unless a purge, clear or retry of many jobs says how far it got.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -1088,7 +1117,8 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
     Problem:
-      description: Any other error.
+      description: Any other error, such as 405 for a wrong method (see Allow), 408 for a request that is not
+        complete within 10 s, 415 for a change that is not JSON, and 431 for headers over 8 KiB.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}

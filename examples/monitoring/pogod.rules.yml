@@ -1,6 +1,6 @@
 # Prometheus alerts for pogod. Each says what is wrong, and "next" names the first command to run.
-# Scrape every node, with job_name: pogod. docs/operations.md lists the metrics, and pogod.test.yml
-# fires each rule.
+# Scrape every node, with job_name: pogod. docs/reference/metrics.md lists the metrics, and
+# pogod.test.yml fires each rule.
 groups:
   - name: pogod
     rules:

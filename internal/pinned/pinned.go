@@ -4,6 +4,8 @@
 //
 // A line is a kind, a space and a name. One test owns all lines of a kind, and derives them from the code. Such tests
 // are in files named pinned_test.go, and have Pinned in their names: that is how "make pin" finds them.
+//
+// Reference compares the generated pages of docs/reference with the code in the same way.
 package pinned
 
 import (

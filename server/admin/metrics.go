@@ -70,25 +70,31 @@ type metric struct {
 	kind prometheus.ValueType
 }
 
-// family is a metric as docs/operations.md lists it.
+// family is a metric as docs/reference/metrics.md lists it.
 type family struct {
-	name, help string
-	labels     []string
+	kind, name, help string
+	labels           []string
 }
 
 var families []family
 
+func describe(kind, name, help string, labels []string) *prometheus.Desc {
+	families = append(families, family{kind, "pogod_" + name, help, labels})
+	return prometheus.NewDesc("pogod_"+name, help, labels, nil)
+}
+
 func gauge(name, help string, labels ...string) metric {
-	families = append(families, family{"pogod_" + name, help, labels})
-	return metric{prometheus.NewDesc("pogod_"+name, help, labels, nil), prometheus.GaugeValue}
+	return metric{describe("gauge", name, help, labels), prometheus.GaugeValue}
 }
 
 func counter(name, help string, labels ...string) metric {
-	return metric{gauge(name+"_total", help, labels...).desc, prometheus.CounterValue}
+	return metric{describe("counter", name+"_total", help, labels), prometheus.CounterValue}
 }
 
 // histogram describes a family that sink.times fills.
-func histogram(name, help string, labels ...string) metric { return gauge(name, help, labels...) }
+func histogram(name, help string, labels ...string) metric {
+	return metric{describe("histogram", name, help, labels), prometheus.GaugeValue}
+}
 
 var (
 	buildInfo = gauge("build_info", "The build of this binary; always 1.", "version", "go", "php", "revision")

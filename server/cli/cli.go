@@ -159,7 +159,17 @@ func (p *program) root() *cobra.Command {
 		Short: "A server for PHP applications, with a durable job queue",
 		Long: `pogod runs a PHP application and its jobs. It replaces a queue server, a worker
 supervisor and a web server. Without a configuration file it runs as a single node in
-development mode, with its data in ./.pogod.`,
+development mode, with its data in ./.pogod.
+
+A command finds its node by the same --config and --data as "pogod serve". Without them,
+and with no pogod.toml or .pogod in the working directory, it uses /etc/pogod/pogod.toml.
+--admin names a node by its address or socket instead. The token is the first of --token,
+--token-file, POGOD_TOKEN and POGOD_TOKEN_FILE. With a token and --config, a command asks
+at that file's [admin] listen, and accepts only the certificate that the file names.
+
+An error is one line on standard error. The exit code is 0 when done, 1 when the node
+refuses or does not answer a change, 2 for a wrong command line, and 3 when no node is
+reachable. Output has colours only on a terminal, and never with NO_COLOR.`,
 		Example: `  pogod init             prepare this directory
   pogod serve            serve the application in this directory
   pogod status --watch   see its queues and workers at work`,

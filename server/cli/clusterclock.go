@@ -24,7 +24,15 @@ have caught up.
 
 --reset sets cluster time back to the clocks at once. Running jobs keep the time that
 they have left. Delayed jobs keep their due time: a job that was delayed while cluster
-time was a year ahead waits for a year.`,
+time was a year ahead waits for a year.
+
+When the clocks jump ahead, so does cluster time, and delayed jobs are due sooner. Leases
+move with it. So do delays, expiries and keys that began while no majority of the clocks
+agreed within a second; due_at and expires_at show that once their old time has come.
+
+Of two voters, the earlier clock counts. Time also runs at half speed if the clocks of a
+majority were not measured for a minute. After all nodes have started, the leader and
+pushes wait up to two seconds for these clocks.`,
 		Example: `  pogod cluster clock
   pogod cluster clock --json | jq '.nodes[] | {node, offset_ms}'
   pogod cluster clock --reset`,

@@ -24,7 +24,12 @@ authority, the cluster's id and this node's certificate to data_dir/cluster. It 
 the data directory, so the node must be stopped. The node keeps its jobs.
 
 The directory data_dir/cluster holds the keys of the cluster. Anyone who can read it can
-pretend to be any of its nodes. Protect it like a password.`,
+pretend to be any of its nodes. Protect it like a password.
+
+A node's certificate is valid for three years, and the node renews it when one is left.
+To replace it yourself, write node.pem and node-key.pem there: issued for this node, signed
+by ca.pem, with an ECDSA, RSA or Ed25519 key. The node loads them within seconds. If they
+are unusable, it keeps the old pair and says why.`,
 		Example: `  pogod cluster init
   pogod cluster init --config /etc/pogod/pogod.toml
   pogod cluster init --data /srv/pogod --json`,

@@ -21,15 +21,21 @@ func (p *program) clusterLeave() *cobra.Command {
 		Long: `leave removes the node that you ask from its cluster. The node hands over leadership,
 gives its jobs [node] shutdown_timeout to finish, and returns the rest to their queues.
 Then it is removed, and exits. Its data directory is kept, but "pogod serve" refuses it.
-To make it a new node, run "pogod cluster join" with a new token.
+To make it a new node, run "pogod cluster join" with a new token. That moves the old
+data to the subdirectory left-ID.
 
 With NODE, the id of a dead node, leave removes that node instead. If the node comes
 back, it learns that it was removed, and exits.
 
-leave is refused if fewer than a majority of the remaining voters would be up. Without
---force it is also refused if NODE is up (ask that node itself), or if the cluster could
-not survive another failure afterwards. --force may cost running jobs their attempt, or
-the cluster its majority. On a terminal, leave asks for confirmation.`,
+leave is always refused for the last voter, and for any voter unless a majority of the
+remaining ones is up. Without --force it is also refused in two cases:
+
+- NODE is up. Ask that node itself, or its running jobs lose their attempt.
+- A voter removes itself while another is down, and one more failure would then stop the
+  cluster. Remove the dead voter first.
+
+One of three voters that are all up may leave without --force, although the other two
+then cannot survive a failure. On a terminal, leave asks for confirmation.`,
 		Example: `  pogod cluster leave
   pogod cluster leave 5bfe60e1a2c34d7f
   pogod cluster leave --yes --json`,
@@ -54,7 +60,7 @@ the cluster its majority. On a terminal, leave asks for confirmation.`,
 	})
 
 	cmd.Args = oneNode
-	cmd.Flags().BoolVar(&force, "force", false, "even if the node is up, or no other node could fail afterwards")
+	cmd.Flags().BoolVar(&force, "force", false, "even if NODE is up, or a dead voter leaves no failure to spare")
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
 	return cmd
 }

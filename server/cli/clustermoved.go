@@ -33,7 +33,20 @@ directory and join the node again with a new one, using "pogod cluster token" an
 "pogod cluster join". The others then send it all jobs.
 
 moved works on the data directory, so the node must be stopped. Never start the node
-again from the directory that this one was copied from.`,
+again from the directory that this one was copied from.
+
+A node notices a copy by the inode and birth time of node.json, and a disk that was rolled
+back by a number that the members exchange. It cannot notice:
+
+- a copy on a file system without birth times, unless the numbers differ. "pogod doctor"
+  warns of such file systems;
+- that everything except node.json was put back;
+- a rollback to less than a minute before the node stopped, with no start in between;
+- a rollback, if it first meets only members that have not heard of it since. So after a
+  rollback, start the members that ran last before the others;
+- a rollback after which an earlier release was started several times;
+- that the others continued without its jobs, once their logs (64 MiB) no longer reach
+  back that far. Their data file then replaces its own.`,
 		Example: `  pogod cluster moved
   pogod cluster moved --config /etc/pogod/pogod.toml`,
 	}

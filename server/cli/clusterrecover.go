@@ -58,7 +58,9 @@ data, and join them again with new directories: run "pogod cluster token", then
 
 A log entry that this pogod cannot apply stops the node at every start. If other nodes
 still work, join this one again. If a newer pogod wrote the entry, start that version.
-Otherwise use --leave-out to skip the entry. --dry-run shows what it held.
+Otherwise use --leave-out to skip the entry. --dry-run shows what it held. That is lost,
+but if no node could apply it, no caller was told that it was accepted. Later entries are
+kept, but jobs that were finished in them may run again.
 
 recover works on the data directory, so the node must be stopped. It needs space for a
 copy of the data file. The old log and the old cluster keys are kept, in log.replaced

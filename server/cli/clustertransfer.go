@@ -19,7 +19,10 @@ func (p *program) clusterTransfer() *cobra.Command {
 		Short: "Make another node the leader",
 		Long: `transfer hands leadership to the node with the id NODE, and prints the id of the new
 leader. Without NODE it chooses the follower that has most of the log. You can ask any
-node. No call fails because of a transfer: calls in progress go to the new leader.`,
+node. No call fails because of a transfer: calls in progress go to the new leader.
+
+It refuses a node that has no vote, is down or lags. A node that failed to take over is
+asked again once it has applied a newer entry.`,
 		Example: `  pogod cluster transfer
   pogod cluster transfer 5bfe60e1a2c34d7f
   pogod cluster transfer --json | jq -r .leader`,

@@ -119,7 +119,8 @@ value says where it comes from: "default", a file and line, an environment varia
 a flag. Paths are absolute.
 
 In env and ini, secrets are shown as (redacted). These are the values of names such as
-PASSWORD or API_KEY, values that came from a ${VARIABLE}, and URLs with a password.`,
+PASSWORD or API_KEY, values that came from a ${VARIABLE}, and URLs with a password. A name
+counts if it contains pass, pwd, secret, token, key, credential, auth, dsn, salt or private.`,
 		Example: `  pogod config show
   pogod config show /etc/pogod/pogod.toml
   pogod config show --json | jq '.settings[] | select(.from != "default")'`,

@@ -25,7 +25,19 @@ SIGHUP to the node does the same.
 In a cluster, reload affects only the node that you ask, except for the queues, which
 all nodes share. For queues it applies only what has changed in this node's file since
 the node last read it. Settings from other nodes' files stay. With --queues, this node's
-file defines all queues, and queues that it does not list are no longer declared.`,
+file defines all queues, and queues that it does not list are no longer declared.
+
+A file needs a queue if a worker, a schedule, failed_to or a webhook names it, and always
+needs "default". In a cluster a need creates a missing queue, which follows [queue]. It
+never changes a queue that another file declares, and its end removes no queue.
+
+A queue that PHP uses while the new hosts start is created at once, and stays even if the
+reload fails. If it was removed earlier, it keeps all its failed and completed jobs until
+a file that names it loads.
+
+A change of queues or schedules is refused without a majority. If the majority is lost
+just as the change is sent, the new hosts take over, a note says so, and the node completes
+the change later. It never undoes later reloads for that: in doubt it reports what differs.`,
 		Example: `  pogod config check && pogod config reload
   pogod config reload --config /etc/pogod/pogod.toml
   pogod config reload --json | jq -e '.restart == []'`,

@@ -21,7 +21,11 @@ func (p *program) queueShow() *cobra.Command {
 was created. "pogod queue ls" lists the names of the queues.
 
 With the id of a job, it prints that job's state, options and payload, and its last ten
-attempts. A completed job can be shown while it is among the newest max_completed.`,
+attempts. A completed job can be shown while it is among the newest max_completed.
+
+The counters of --json add up: enqueued = pending + delayed + reserved + acked +
+failed_total + deleted, and failed_total = failed + purged + retried + trimmed. In a queue
+that is older than the last three, they cover only the time since the upgrade.`,
 		Example: `  pogod queue show mail
   pogod queue show mail --json | jq .pending
   pogod queue show mail 1763849472123-57`,

@@ -34,8 +34,8 @@ func (p *program) restore() *cobra.Command {
 		Short: "Make a new node from a backup",
 		Long: `restore makes a new node from a file that "pogod backup" saved. The node's data
 directory must be empty. The whole backup is checked before anything is written. A backup
-of an earlier format is migrated. --dry-run restores into a temporary folder, so it needs
-as much space, and fails where the real run would.
+of an earlier format is migrated, and one of a newer pogod is refused. --dry-run restores
+into a temporary folder, so it needs as much space, and fails where the real run would.
 
 Delayed jobs keep their due time. Jobs that were running during the backup are ready
 again, and lose no attempt. Jobs that were acked after the backup run again.

@@ -31,7 +31,7 @@
 // # One row for each key
 //
 // keys.go has a row for each key. Defaults, decoding, variables, reloads, "pogod config"
-// and the list in docs/configuration.md follow from it. complete.go has the defaults
+// and docs/reference/configuration.md follow from it. complete.go has the defaults
 // and checks that involve several keys.
 //
 // # Paths

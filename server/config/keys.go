@@ -55,7 +55,8 @@ func (p *PHP) keys() []key {
 		row("extension_dir", path(&p.ExtensionDir, "", aDirectory).byDefault("PHP's own"), NewPHP,
 			"Where PHP looks for the extensions that php.ini names."),
 		row("kill_grace", duration(&p.KillGrace, 30*time.Second, lasting(0, time.Hour)), Live,
-			"How long an interrupted job may be stuck in C code before its process is killed. It gets at least 2s."),
+			"How long an interrupted job may be stuck in C code before its process is killed. "+
+				"Less than 2s counts as 2s."),
 		row("fork", boolean(&p.Fork, true), NewPHP,
 			"Fork PHP processes from one that has started PHP. They then share its opcache and APCu."),
 		row("watch", boolean(&p.Watch, true), Live, "In development mode, reload PHP when a PHP file changes."),

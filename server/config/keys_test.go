@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -40,68 +39,6 @@ func TestKeys(t *testing.T) {
 			}
 		}
 	}
-}
-
-// docs/configuration.md has the table of keys between two marks, and its example every
-// key but those of which the text says more.
-func TestDocumentation(t *testing.T) {
-	t.Parallel()
-	const file = "../../docs/configuration.md"
-	const begin, end = "<!-- keys: written by the tests of server/config -->\n", "<!-- end of keys -->\n"
-	data, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	head, rest, ok := strings.Cut(string(data), begin)
-	got, tail, closed := strings.Cut(rest, end)
-	if !ok || !closed {
-		t.Fatalf("%s has no place for the keys", file)
-	}
-	var b strings.Builder
-	table := ""
-	for _, k := range Keys() {
-		if k.Table != table {
-			table = k.Table
-			fmt.Fprintf(&b, "\n### %s\n\n", table)
-		}
-		what := k.Type
-		if k.Bounds != "" {
-			what += ", " + k.Bounds
-		}
-		needs := map[Effect]string{Live: "a reload", NewPHP: "a reload (new PHP processes)", Restart: "a restart"}
-		b.WriteString(wrapped("-", fmt.Sprintf("`%s`: %s", k.Name, k.Meaning)))
-		b.WriteString(wrapped(" ",
-			fmt.Sprintf("Type: %s. Default: %s. A change needs %s.", what, k.Default, needs[k.Effect])))
-	}
-	b.WriteByte('\n')
-	want := b.String()
-	if *update {
-		if err := os.WriteFile(file, []byte(head+begin+want+end+tail), 0o644); err != nil {
-			t.Fatal(err)
-		}
-		return
-	}
-	if got != want {
-		t.Errorf("the keys in %s lag behind: write them with go test ./server/config -run TestDocumentation -update",
-			file)
-	}
-	_, example, _ := strings.Cut(head, "```toml\n")
-	for _, k := range Keys() {
-		if !strings.Contains(example, k.Name+" = ") {
-			t.Errorf("the example of %s has no %s of %s", file, k.Name, k.Table)
-		}
-	}
-}
-
-// wrapped continues a line of a Markdown list with a text, in lines of at most 100 columns.
-func wrapped(line, text string) (lines string) {
-	for word := range strings.FieldsSeq(strings.ReplaceAll(text, "*", `\*`)) {
-		if len(line)+1+len(word) > 100 {
-			lines, line = lines+line+"\n", " "
-		}
-		line += " " + word
-	}
-	return lines + line + "\n"
 }
 
 // Every variable that Keys names goes over the file, and is checked.
