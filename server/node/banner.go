@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"os"
+
+	"golang.org/x/sys/unix"
 
 	"pogod/server/config"
 )
@@ -40,8 +43,8 @@ func scheme(plain string, t config.TLS) string {
 	return plain + "://"
 }
 
-// banner prints where everything is. It uses JSON if the log does.
-func banner(w io.Writer, b Build, c config.Node, all []place) {
+// banner prints where everything is, and then a hint for people. It uses JSON if the log does.
+func banner(w io.Writer, b Build, c config.Node, all []place, hint string) {
 	if c.LogFormat == "json" {
 		attrs := []any{"version", b.Version, "mode", c.Mode}
 		for _, p := range all {
@@ -57,5 +60,15 @@ func banner(w io.Writer, b Build, c config.Node, all []place) {
 		}
 		fmt.Fprintf(w, "  %-8s %s\n", p.what, p.where)
 	}
-	fmt.Fprintln(w, "  stop it with Ctrl-C")
+	fmt.Fprint(w, hint)
+}
+
+const ctrlC = "  stop it with Ctrl-C\n"
+
+// stopHint is empty unless out is a terminal: a reader of systemd's journal cannot press Ctrl-C.
+func stopHint(out *os.File) string {
+	if _, err := unix.IoctlGetWinsize(int(out.Fd()), unix.TIOCGWINSZ); err != nil {
+		return ""
+	}
+	return ctrlC
 }

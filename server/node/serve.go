@@ -125,7 +125,7 @@ func Serve(ctx context.Context, build Build, cfg *config.Config, reread func() (
 		return n.startFailed(ctx, err)
 	}
 	n.noteEnd(nil)
-	banner(os.Stdout, n.build, n.cfg.Node, n.places())
+	banner(os.Stdout, n.build, n.cfg.Node, n.places(), stopHint(os.Stdout))
 	n.supervised(n.life)
 
 	var removed <-chan struct{} // by other members
