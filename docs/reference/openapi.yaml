@@ -9,9 +9,9 @@ info:
     - `[node] socket`, where everybody has the role app.
     - `[admin] listen`, where a token gives the role. `pogod admin token` makes one.
 
-    `x-roles` lists the roles that may use an operation. `none` is a client without a token, while no
-    token is configured; `/healthz` and `/readyz` never need one. The role app may send no filter: only
-    `state`, `limit`, `cursor`, `queue` and `order` with GET, and `pretty`.
+    Each operation lists the roles that may use it (`x-roles`). `none` is a client without a token, while
+    no token is configured; `/healthz` and `/readyz` never need one. The role app may send no filter:
+    only `state`, `limit`, `cursor`, `queue` and `order` with GET, and `pretty`.
 
     POST and DELETE need `Content-Type: application/json`, also without a body. On loopback and on the
     sockets, `Host` must be localhost or a loopback address. HEAD works like GET. A body may have 4 KiB,
@@ -1052,7 +1052,7 @@ components:
     before:
       name: before
       in: query
-      description: 'Only jobs older than this: seconds, a duration such as 7d, or a past time.'
+      description: 'Only jobs older than this: seconds, a duration such as 7d, or a past time, by default in UTC.'
       schema: {type: string, minLength: 1}
   requestBodies:
     Empty:

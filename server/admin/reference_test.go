@@ -95,7 +95,8 @@ func (p *apiPage) route(o operation, item object) {
 }
 
 func errorStatuses(answers object) []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(answers)), func(s string) bool { return s == "200" || s == "default" })
+	statuses := slices.Sorted(maps.Keys(answers))
+	return slices.DeleteFunc(statuses, func(s string) bool { return s == "200" || s == "default" })
 }
 
 // errors writes the meaning of each status that an operation names.

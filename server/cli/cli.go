@@ -163,9 +163,10 @@ development mode, with its data in ./.pogod.
 
 A command finds its node by the same --config and --data as "pogod serve". Without them,
 and with no pogod.toml or .pogod in the working directory, it uses /etc/pogod/pogod.toml.
---admin names a node by its address or socket instead. The token is the first of --token,
---token-file, POGOD_TOKEN and POGOD_TOKEN_FILE. With a token and --config, a command asks
-at that file's [admin] listen, and accepts only the certificate that the file names.
+--admin names a node by its address or socket instead. The token comes from --token or
+--token-file, or else from POGOD_TOKEN, or else from POGOD_TOKEN_FILE. With a token and
+--config, a command asks at that file's [admin] listen, and accepts only the certificate
+that the file names.
 
 An error is one line on standard error. The exit code is 0 when done, 1 when the node
 refuses or does not answer a change, 2 for a wrong command line, and 3 when no node is

@@ -14,7 +14,10 @@ func (p *program) queue() *cobra.Command {
 		Short: "Show and manage the queues and jobs of a running node",
 		Long: `These commands ask the admin endpoint of a running node. In a cluster you can ask any
 node. A change applies to the whole cluster. A command shows that node's state, which
-includes every change that the node has confirmed.`,
+includes every change that the node has confirmed.
+
+The filter --before takes an age, such as 7d, or a past local time, such as
+'2026-03-01 14:30'.`,
 		Example: `  pogod queue ls
   pogod queue push mail '{"to":"ada@example.org"}'
   pogod queue failed mail

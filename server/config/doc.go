@@ -31,8 +31,8 @@
 // # One row for each key
 //
 // keys.go has a row for each key. Defaults, decoding, variables, reloads, "pogod config"
-// and docs/reference/configuration.md follow from it. complete.go has the defaults
-// and checks that involve several keys.
+// and docs/reference/configuration.md follow from it; details.go has further sentences for that page.
+// complete.go has the defaults and checks that involve several keys.
 //
 // # Paths
 //

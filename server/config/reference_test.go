@@ -3,6 +3,7 @@ package config
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -32,10 +33,19 @@ func TestReferenceOfKeys(t *testing.T) {
 		if k.Env != "" {
 			facts += " Variable: `" + k.Env + "`."
 		}
-		b.WriteString(wrapped("-", fmt.Sprintf("`%s`: %s", k.Name, k.Meaning)))
+		b.WriteString(wrapped("-", fmt.Sprintf("`%s`: %s %s", k.Name, k.Meaning, k.Details)))
 		b.WriteString(wrapped(" ", facts))
 	}
-	pinned.Reference(t, "configuration.md", "the rows of `server/config/keys.go`", b.String())
+	pinned.Reference(t, "configuration.md", "the rows of `server/config/keys.go` and `details.go`", b.String())
+}
+
+func TestDetailsBelongToKeys(t *testing.T) {
+	t.Parallel()
+	for name := range details {
+		if !slices.ContainsFunc(Keys(), func(k Key) bool { return k.Table+" "+k.Name == name }) {
+			t.Errorf("details.go names %s, which is no key", name)
+		}
+	}
 }
 
 // wrapped continues a line of a Markdown list with a text, in lines of at most 100 columns.
