@@ -42,8 +42,8 @@ the node lags behind the others, so does its backup.
 The backup is checked while it arrives, and again when it is complete. Only then does it
 get the name FILE. If FILE is -, the backup goes to standard output.
 
-The file holds the payloads of all jobs, so protect it like them. It does not hold the
-keys of the cluster or the configuration. If you use a token, it needs the role admin.
+The file holds the payloads of all jobs, so its mode is 0600. It does not hold the keys
+of the cluster or the configuration. If you use a token, it needs the role admin.
 
 While a backup runs, the node reuses no freed pages, so its data file grows by what is
 written meanwhile. Two backups can run at once over the socket, and two at [admin] listen.`,

@@ -30,7 +30,9 @@ and says what to do. doctor changes nothing. It exits with 1 if it finds a probl
 otherwise with 0.
 
 Outside a node's directory it checks this machine's node, if /etc/pogod/pogod.toml
-exists. Run it as the user that the node runs as.`,
+exists. Run it as the user that the node runs as.
+
+--json prints {"findings":[{"check","level","text","advice"}],"problems":0}.`,
 		Example: `  pogod doctor
   sudo -u pogod pogod doctor --config /etc/pogod/pogod.toml
   pogod doctor --json | jq '.findings[] | select(.level != "ok")'`,

@@ -40,7 +40,7 @@ func (p *program) migrate() *cobra.Command {
 		Long: `migrate converts a data directory of the first format. "pogod serve" does the same by
 itself, so you need this command only to check or to convert beforehand. It needs space
 for a second data file and log. The old files are kept in the folder format-1. If it is
-interrupted, run it again.
+interrupted, run it again. Run it as the node's user.
 
 Stop a cluster of the first format as a whole, and start "pogod serve" on all members.
 They wait for each other. The one with the newest log is migrated, and the others

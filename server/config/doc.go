@@ -31,7 +31,7 @@
 // # One row for each key
 //
 // keys.go has a row for each key. Defaults, decoding, variables, reloads, "pogod config"
-// and docs/reference/configuration.md follow from it; details.go has further sentences for that page.
+// and docs/reference/configuration.md follow from it; details_test.go continues some rows for that page.
 // complete.go has the defaults and checks that involve several keys.
 //
 // # Paths

@@ -33,17 +33,17 @@ func TestReferenceOfKeys(t *testing.T) {
 		if k.Env != "" {
 			facts += " Variable: `" + k.Env + "`."
 		}
-		b.WriteString(wrapped("-", fmt.Sprintf("`%s`: %s %s", k.Name, k.Meaning, k.Details)))
+		b.WriteString(wrapped("-", fmt.Sprintf("`%s`: %s %s", k.Name, k.Meaning, details[k.Table+" "+k.Name])))
 		b.WriteString(wrapped(" ", facts))
 	}
-	pinned.Reference(t, "configuration.md", "the rows of `server/config/keys.go` and `details.go`", b.String())
+	pinned.Reference(t, "configuration.md", "the rows of `server/config/keys.go` and `details_test.go`", b.String())
 }
 
 func TestDetailsBelongToKeys(t *testing.T) {
 	t.Parallel()
 	for name := range details {
 		if !slices.ContainsFunc(Keys(), func(k Key) bool { return k.Table+" "+k.Name == name }) {
-			t.Errorf("details.go names %s, which is no key", name)
+			t.Errorf("details names %s, which is no key", name)
 		}
 	}
 }

@@ -15,7 +15,6 @@ type Key struct {
 	Bounds  string `json:"bounds"`  // "" if the type is the only bound
 	Env     string `json:"env"`     // the variable that overrides the file; "" when there is none
 	Meaning string `json:"meaning"` // one line
-	Details string `json:"-"`       // further sentences, for the reference; most keys have none
 	Effect  Effect `json:"effect"`  // when a change takes effect in a running node
 }
 
@@ -28,8 +27,7 @@ func Keys() (all []Key) {
 				value = "none"
 			}
 			all = append(all, Key{
-				t.header, k.name, k.typ, cmp.Or(k.defaultText, value), k.bounds, t.variable(k), k.meaning,
-				details[t.header+" "+k.name], k.effect,
+				t.header, k.name, k.typ, cmp.Or(k.defaultText, value), k.bounds, t.variable(k), k.meaning, k.effect,
 			})
 		}
 	}
