@@ -193,8 +193,11 @@ func typeOf(schema object) string {
 	}
 
 	for _, bound := range [][2]string{
-		{"minimum", ", from %v"}, {"maximum", " to %v"}, {"maxLength", ", at most %v bytes"},
-		{"maxItems", ", at most %v"}, {"default", ", default %v"},
+		{"minimum", ", from %v"},
+		{"maximum", " to %v"},
+		{"maxLength", ", at most %v bytes"},
+		{"maxItems", ", at most %v"},
+		{"default", ", default %v"},
 	} {
 		if value, ok := schema[bound[0]]; ok {
 			text += fmt.Sprintf(bound[1], value)
