@@ -16,6 +16,16 @@ use ValueError;
  * Each method stands for a native function, and answers and throws as that does (stubs/pogo.php). Where pogo.so is
  * loaded, it calls the function. Elsewhere it makes one HTTP request, and never repeats it: code 2 says that nothing
  * was done, and code 5 that the outcome may be unknown.
+ *
+ * | Over HTTP | Code | The message ends |
+ * |---|---|---|
+ * | no connection, a bad certificate or setting, or the request was not sent whole | 2 | `nothing was done` |
+ * | the token is refused, the node is too busy to read, or a proxy answers 3xx or 4xx | 2 | `nothing was done` |
+ * | a proxy finds the request too large | 3 | `nothing was done` |
+ * | the answer is late, cut off or not a node's, such as a proxy's 502, 503 or 504 | 5 | `the outcome is unknown` |
+ *
+ * publish() returns 6 in these cases, or 4 for an event that is too large. The client follows no redirect, and ignores
+ * `HTTP_PROXY`.
  */
 final class Client
 {
@@ -63,13 +73,19 @@ final class Client
         return $this->api?->error;
     }
 
-    /** @param array<string, mixed> $options */
+    /**
+     * Stands for `pogo_queue_push_with`.
+     *
+     * @param array<string, mixed> $options
+     */
     public function push(string $queue, string $payload, array $options = []): string
     {
         return $this->queues?->push($queue, $payload, $options) ?? \pogo_queue_push_with($queue, $payload, $options);
     }
 
     /**
+     * Stands for `pogo_queue_push_many`.
+     *
      * @param string[]             $payloads
      * @param array<string, mixed> $options
      */
@@ -79,58 +95,70 @@ final class Client
             ?? \pogo_queue_push_many($queue, $payloads, $options);
     }
 
+    /** Stands for `pogo_queue_status`. */
     public function status(?string $queue = null): string
     {
         return $this->queues?->status($queue) ?? \pogo_queue_status($queue);
     }
 
+    /** Stands for `pogo_queue_list`. */
     public function list(string $queue, string $state, int $limit = 100, string $cursor = ''): string
     {
         return $this->queues?->list($queue, $state, $limit, $cursor)
             ?? \pogo_queue_list($queue, $state, $limit, $cursor);
     }
 
+    /** Stands for `pogo_queue_failed`. */
     public function failed(string $queue, int $limit = 100): string
     {
         return $this->queues?->failed($queue, $limit) ?? \pogo_queue_failed($queue, $limit);
     }
 
+    /** Stands for `pogo_queue_retry_failed`. */
     public function retryFailed(string $queue, string $failedId): string
     {
         return $this->queues?->retryFailed($queue, $failedId) ?? \pogo_queue_retry_failed($queue, $failedId);
     }
 
+    /** Stands for `pogo_queue_forget_failed`. */
     public function forgetFailed(string $queue, string $failedId): string
     {
         return $this->queues?->forgetFailed($queue, $failedId) ?? \pogo_queue_forget_failed($queue, $failedId);
     }
 
+    /** Stands for `pogo_queue_purge_failed`. */
     public function purgeFailed(string $queue): string
     {
         return $this->queues?->empty($queue, 'failed') ?? \pogo_queue_purge_failed($queue);
     }
 
+    /** Stands for `pogo_queue_delete`. */
     public function delete(string $queue, string $jobId): int
     {
         return $this->queues?->delete($queue, $jobId) ?? \pogo_queue_delete($queue, $jobId);
     }
 
+    /** Stands for `pogo_queue_clear`. */
     public function clear(string $queue): string
     {
         return $this->queues?->empty($queue, 'jobs') ?? \pogo_queue_clear($queue);
     }
 
+    /** Stands for `pogo_queue_pause`. */
     public function pause(string $queue): string
     {
         return $this->queues?->switch($queue, 'pause') ?? \pogo_queue_pause($queue);
     }
 
+    /** Stands for `pogo_queue_resume`. */
     public function resume(string $queue): string
     {
         return $this->queues?->switch($queue, 'resume') ?? \pogo_queue_resume($queue);
     }
 
     /**
+     * Stands for `pogo_websocket_publish_with`.
+     *
      * @param string[]               $channels
      * @param array{except?: string} $options
      *

@@ -1,139 +1,248 @@
 <?php
 
 /**
- * The functions of the pogo extension, for editors and static analysis. This file is never loaded at run time.
+ * The functions of the pogo extension. They are the same in a page, in a worker and on the command line. Editors and
+ * static analysis read their declarations (PHPStan's `scanFiles`, Psalm's `<stubs>`), which are never loaded at run
+ * time.
  *
- * Codes of the queue: 0 queue full, 1 accepted, 2 no node is reachable, 3 payload too large, 4 the node shuts down
- * (pushes only), 5 failed, 6 queue unknown.
+ * The queue's functions return a code, or JSON with `"ok"`, `"code"` and, on failure, `"message"`. A script sees its
+ * own writes.
  *
- * Codes of the WebSocket functions: 0 published, 1 no such application, 2 channel too long, 3 event too long,
- * 4 data too large, 5 data is not JSON, 6 no node is reachable or it leaves, 7 the list of channels is no JSON list
- * of strings, 8 the hub's queue is full, 9 a shard's queue is full.
+ * | Code | Meaning | When |
+ * |---|---|---|
+ * | 0 | queue full | the ready, delayed and reserved jobs would exceed `max_messages` or `max_bytes` |
+ * | 1 | accepted | the change is committed and synced to disk |
+ * | 2 | unavailable | no node is reachable; nothing was sent |
+ * | 3 | payload too large | over the queue's `max_payload_bytes`, or 16 MiB once quoted as JSON |
+ * | 4 | shutting down | the node has drained; only pushes get this |
+ * | 5 | failed | see below |
+ * | 6 | queue unknown | the name is invalid; or it is not declared, and `auto_create` is off or 20,000 queues exist |
+ *
+ * Code 5 means one of these:
+ *
+ * - The lease was lost, or the id is unknown.
+ * - An ack, release or fail had an empty queue name or id.
+ * - The payload is not UTF-8.
+ * - A push found less free disk space than `[node] min_free_bytes`.
+ * - The outcome is unknown.
+ *
+ * A call that an older node does not know is not sent. It raises the warning "the node is older than this pogo
+ * extension", and returns what it would return without a node.
  */
 
 /**
  * Pushes a job. It is durable once the answer is there.
  *
- * @param string $payload      UTF-8, of at most the queue's max_payload_bytes
+ * @param string $payload      UTF-8, which may contain NUL, of at most the queue's `max_payload_bytes`. Encode anything
+ *     else, for example with base64.
  * @param int    $delaySeconds 0 to ten years
  *
- * @return string JSON: {"ok":true,"id":"1763849472123-57","code":1}, or {"ok":false,"code":0|2|3|4|5|6,"message":"..."}
+ * @return string JSON: `{"ok":true,"id":"1763849472123-57","code":1}`, or
+ *     `{"ok":false,"code":0|2|3|4|5|6,"message":"..."}`
  *
  * @throws ValueError for a delay out of bounds
  */
 function pogo_queue_push(string $queue, string $payload, int $delaySeconds = 0): string {}
 
 /**
- * Ends a delivery well: its job is done.
+ * Settles a delivery: its job is done.
  *
- * @param string $deliveryId the delivery's id, not the job's
+ * Ack, release and fail all settle a delivery. Repeating the same call during the same attempt returns 1 again, but a
+ * different call returns 5. A stale delivery or a bare job id returns 5, and changes nothing.
  *
- * @return int 1, 2, or 5: a lost lease, an unknown id, or settled otherwise already
+ * A call that got no quorum returns 5, but is not forgotten. When the attempt ends, the node repeats the handler's last
+ * such call, and does not treat the job as unsettled. For a job from `pogo_queue_reserve` it does so while the script
+ * goes on. If the script repeats the call too, it gets 1 once either has worked; the node remembers the last 1,000 such
+ * jobs. If the job has lost its lease by then, it runs again.
+ *
+ * @param string $deliveryId the delivery's id, `<job id>:<lease>`
+ *
+ * @return int 1, 2, or 5: a lost lease, an unknown id, settled otherwise already, or no quorum
  */
 function pogo_queue_ack(string $queue, string $deliveryId): int {}
 
 /**
- * Puts a delivery's job back; after max_attempts it becomes failed instead.
+ * Settles a delivery: its job goes back to the queue.
  *
- * @param int $delaySeconds 0 to ten years
+ * A job that has used `max_attempts` fails instead, with the reason `max attempts exceeded`. The call still returns 1.
  *
- * @return int 1, 2 or 5, as pogo_queue_ack
+ * @param int $delaySeconds 0 to ten years; the queue's back-off does not apply
+ *
+ * @return int 1, 2 or 5, as `pogo_queue_ack`
  *
  * @throws ValueError for a delay out of bounds
  */
 function pogo_queue_release(string $queue, string $deliveryId, int $delaySeconds = 0): int {}
 
 /**
- * Makes a delivery's job a failed one.
+ * Settles a delivery: its job has failed.
  *
  * @param string $reason up to 8 KiB of it are kept
  *
- * @return int 1, 2 or 5, as pogo_queue_ack
+ * @return int 1, 2 or 5, as `pogo_queue_ack`
  */
 function pogo_queue_fail(string $queue, string $deliveryId, string $reason = ''): int {}
 
 /**
- * Depths and counters of a queue, or of all.
+ * Returns the depths and counters of a queue, or of all. Counters survive restarts.
+ *
+ * | Fields | Meaning |
+ * |---|---|
+ * | `queue`, `max_payload_bytes` | its name, and its limit for a payload |
+ * | `ready` | the node is ready, and the queue is declared |
+ * | `paused` | it accepts pushes but delivers nothing |
+ * | `pending` | jobs that are ready now |
+ * | `delayed`, `reserved`, `failed`, `completed` | jobs in each of these states now |
+ * | `oldest_pending_at` | the earliest push time of the next job of each priority, or null |
+ * | `enqueued`, `reserved_total` | accepted jobs, and deliveries |
+ * | `acked`, `released`, `failed_total` | acks, releases and failures |
+ * | `expired` | jobs that failed because they expired |
+ * | `deleted` | jobs that were deleted while they waited or ran |
+ * | `purged`, `retried` | failed jobs that were deleted, or retried as new jobs |
+ * | `trimmed` | failed jobs that the queue dropped |
+ * | `dropped_full`, `dropped_payload_too_large`, `dropped_shutdown` | refused pushes, by reason |
+ * | `backend_errors` | calls that answered 5 because of the node |
+ * | `duplicates` | pushes whose key matched an earlier job |
+ * | `idempotency_keys` | keys that are kept now |
+ *
+ * An unknown queue gets an entry with `"ready":false` and zeros. Queues come in the order of the `[queue.NAME]` tables,
+ * then the others by name. `default` is first if it has no table.
  *
  * @param string|null $queue null or '' for all
  *
- * @return string JSON: {"ready":true,"queues":[{"queue":"mail","pending":0,"delayed":0,"reserved":0,"failed":0,...}]}
+ * @return string JSON: `{"ready":true,"queues":[{"queue":"mail","pending":0,"delayed":0,"reserved":0,...}]}`
  */
 function pogo_queue_status(?string $queue = null): string {}
 
 /**
- * Pushes to the queue "default".
+ * Pushes to the queue `default`.
  *
  * @return int a code, 0 to 6
  */
 function pogo_queue(string $data): int {}
 
 /**
- * Lists failed jobs, the newest first.
+ * Lists failed jobs, the newest first. `output` is what the last attempt printed.
  *
- * @param int $limit is taken between 1 and 1000
+ * @param int $limit is clamped to between 1 and 1000. The list ends early if its payloads and output exceed 8 MiB.
  *
- * @return string JSON: {"ok":true,"queue":"mail","failed":[{"id":"...","queue":"mail","original_id":"...",
- *     "payload":"...","reason":"...","failed_at":0,"attempts":3,"output":"..."}],"code":1},
- *     or {"ok":false,"code":2|5|6,"message":"...","failed":[]}
+ * @return string JSON: `{"ok":true,"queue":"mail","failed":[{"id":"...","queue":"mail","original_id":"...",
+ *     "payload":"...","reason":"...","failed_at":"...","attempts":3,"output":"..."}],"code":1}`,
+ *     or `{"ok":false,"code":2|5|6,"message":"...","failed":[]}`
  */
 function pogo_queue_failed(string $queue, int $limit = 100): string {}
 
 /**
- * Makes a fresh job of a failed one.
+ * Makes a new job of a failed one.
  *
- * @return string JSON: {"ok":true,"id":"...","code":1}, or {"ok":false,"code":0|2|5|6,"message":"..."}
+ * The job keeps its options, and its times and attempts start again. Its `original_id` names the first job in a chain
+ * of retries. While another job has its unique key, it stays failed.
+ *
+ * @return string JSON: `{"ok":true,"id":"...","code":1}`, or `{"ok":false,"code":0|2|5|6,"message":"..."}`
  */
 function pogo_queue_retry_failed(string $queue, string $failedId): string {}
 
 /**
  * Removes one failed job.
  *
- * @return string JSON: {"ok":true,"count":1,"code":1}, or {"ok":false,"code":2|5|6,"message":"..."}
+ * @return string JSON: `{"ok":true,"count":1,"code":1}`, or `{"ok":false,"code":2|5|6,"message":"..."}`
  */
 function pogo_queue_forget_failed(string $queue, string $failedId): string {}
 
 /**
  * Removes all failed jobs of a queue.
  *
- * @return string JSON: {"ok":true,"count":0,"code":1}, or {"ok":false,"code":2|5|6,"message":"..."}
+ * @return string JSON: `{"ok":true,"count":0,"code":1}`, or `{"ok":false,"code":2|5|6,"message":"..."}`
  */
 function pogo_queue_purge_failed(string $queue): string {}
 
 /**
- * Takes the next job of the first of the queues that has one. It belongs to this connection until it is settled.
+ * Takes the next job of the first of the queues that has one. It works wherever PHP runs.
+ *
+ * **A delivery belongs to the connection that got it.** Unless it is settled, it goes back as soon as the process, page
+ * or job that reserved it ends, and loses no attempt. The same happens if the link to the node is lost, as in a
+ * restart. A `POGO_WORKER` script loses earlier reservations when it first calls `frankenphp_handle_request`.
+ *
+ * A forked child has its own connection, and holds nothing. But until it calls pogod itself, it keeps its parent's
+ * connection open. If the parent dies then, its jobs wait for their time-out.
+ *
+ * **The queue's time-out applies**, but nothing interrupts the script. The job goes to others up to 5 seconds after the
+ * time-out, and settling it then returns 5.
+ *
+ * - Without a wait, the call takes what is ready now, including what its script has pushed. That takes as long as a
+ *   push. If nothing is ready it returns `null` at once, and it also does if another worker gets the job first.
+ * - During the wait, `pcntl_signal` handlers run if `pcntl_async_signals(true)` is set, and then the wait continues. A
+ *   PHP time limit ends it.
+ * - If there is no node, the call retries until `$wait` is over. On the command line it also does so while the node
+ *   shuts down. In a page it returns `null` then.
+ * - If the node does not answer, the call returns `null` 3 seconds after `$wait`. It closes the link, so the script's
+ *   deliveries go back.
+ *
+ * Every node keeps all reserved jobs in memory, so unsettled deliveries have limits:
+ *
+ * | Held | Jobs | Payloads |
+ * |---|---|---|
+ * | by one connection | 5,000 | 32 MiB |
+ * | by all connections of a node | 20,000 | 256 MiB |
+ *
+ * At a limit the call returns `null` even if jobs are ready, after 50 ms at most. It raises an `E_WARNING` that names
+ * the limit, at most once a minute for each connection, and the node logs it as often. A connection's last job may take
+ * it over a limit, and one that holds nothing is never refused. A job counts until it is settled or goes back, even if
+ * it was deleted meanwhile.
  *
  * @param list<string> $queues 1 to 64 queues, the most urgent first
  * @param float        $wait   seconds, 0 to a day
  *
- * @return string JSON: {"id":"1763849472123-57:58","queue":"mail","payload":"...","attempts":1,
- *     "job":"1763849472123-57"}, or null
+ * @return string JSON: `{"id":"1763849472123-57:58","queue":"mail","payload":"...","attempts":1,
+ *     "job":"1763849472123-57"}`, or `null`
  *
- * @throws ValueError for no queue, too many, one that is not declared, or a wait out of bounds
+ * @throws ValueError for no queue, too many, an empty name, one that is not declared while `auto_create` is off, or a
+ *     wait out of bounds
  * @throws TypeError  for a name that is no string
  */
 function pogo_queue_reserve(array $queues, float $wait = 0.0): string {}
 
 /**
- * Pushes a job with options. Times are seconds; an option that is null is not given.
+ * Pushes a job with options. Times are seconds, and may have fractions. An option that is null is not given.
+ *
+ * | Option | Value | Default |
+ * |---|---|---|
+ * | `delay` | 0 to ten years | ready at once |
+ * | `priority` | 0 to 9, larger first | 4 |
+ * | `max_attempts` | 0 is unlimited | the queue's |
+ * | `max_crashes` | 0 is unlimited | the queue's |
+ * | `backoff` | a time, or a list of up to 100; the last one repeats | the queue's |
+ * | `timeout` | for each attempt | the queue's `visibility_timeout` |
+ * | `expires` | counts from the push, so it must be longer than `delay` | never |
+ * | `unique_key` | a string of up to 256 bytes | |
+ * | `unique_for` | counts from the push | until the job has ended |
+ * | `idempotency_key` | a string of up to 256 bytes | |
+ * | `tags` | a list of up to 16 strings of up to 128 bytes | |
+ *
+ * A push that is refused does not use up its key. The node checks the options, so without a node the answer is code 2.
  *
  * @param array{delay?: ?float, priority?: ?int<0, 9>, max_attempts?: ?int, max_crashes?: ?int,
  *     backoff?: float|list<float>|null, timeout?: ?float, expires?: ?float, unique_key?: ?string,
  *     unique_for?: ?float, idempotency_key?: ?string, tags?: ?list<string>} $options
  *
- * @return string JSON as of pogo_queue_push, with "duplicate":true when an earlier job has the key
+ * @return string JSON as of `pogo_queue_push`, with `"duplicate":true` and the earlier job's id when that has the key
  *
- * @throws ValueError for an option that is unknown or out of bounds
+ * @throws ValueError for an option that is unknown or out of bounds; nothing is pushed
  */
 function pogo_queue_push_with(string $queue, string $payload, array $options): string {}
 
 /**
- * Pushes up to 1,000 jobs in one commit: all, or none.
+ * Pushes jobs in one commit: all, or none.
+ *
+ * One call takes up to 1,000 payloads, with 15 MiB and 4,000 tags together; more gives code 3. `step` names the refused
+ * payload, counted from 0. If the node refused the whole call, it names the first. If the node did not answer, there is
+ * no `step`.
  *
  * @param array<string>        $payloads
- * @param array<string, mixed> $options  as of pogo_queue_push_with, without unique_key
+ * @param array<string, mixed> $options  for all jobs, as of `pogo_queue_push_with`. An idempotency key stands for the
+ *     whole call, and a unique key is not allowed.
  *
- * @return string JSON: {"ok":true,"ids":["..."],"code":1}, or {"ok":false,"code":3,"step":"push.7","message":"..."}
+ * @return string JSON: `{"ok":true,"ids":["..."],"code":1}`, or `{"ok":false,"code":3,"step":"push.7","message":"..."}`
  *
  * @throws ValueError for an option that is unknown or out of bounds
  * @throws TypeError  for a payload that is no string
@@ -141,7 +250,10 @@ function pogo_queue_push_with(string $queue, string $payload, array $options): s
 function pogo_queue_push_many(string $queue, array $payloads, array $options = []): string {}
 
 /**
- * Lets this attempt run for so many seconds from now on; 0: for its whole time-out again.
+ * Lets this attempt run for so many seconds from now on. It never takes time away. Each touch is a commit, as a push
+ * is.
+ *
+ * @param int $seconds 0 gives it its whole time-out again
  *
  * @return int 1; 5 when the delivery is not held or the job was asked to stop; 2 or 6
  *
@@ -150,11 +262,27 @@ function pogo_queue_push_many(string $queue, array $payloads, array $options = [
 function pogo_queue_touch(string $queue, string $deliveryId, int $seconds = 0): int {}
 
 /**
- * Lists the jobs of a state, page by page.
+ * Lists the jobs of a state, page by page, each with its last ten attempts.
+ *
+ * The order is: `ready`, the next first; `delayed`, the first due first; `reserved`, the oldest first; `failed` and
+ * `completed`, the newest first. Each attempt keeps 1 KiB of reason and of output, and the last one 8 KiB.
+ *
+ * ```json
+ * {"ok":true,"queue":"mail","state":"completed","cursor":"","code":1,"jobs":[{
+ *   "id":"1763849472123-57","original_id":"1763849472123-57","queue":"mail","state":"completed",
+ *   "payload":"{}","payload_bytes":2,"priority":4,"tags":[],"attempts":1,"reason":"","output":"",
+ *   "pushed_at":"2025-11-22T22:11:12.123Z","due_at":null,"ended_at":"2025-11-22T22:11:12.158Z",
+ *   "reserved_at":null,"reserved_by":"","worker":"","stopping":false,
+ *   "history":[{"attempt":1,"node":"35a4e79e394b70a3","worker":"default","outcome":"acked",
+ *     "started_at":"2025-11-22T22:11:12.123Z","ended_at":"2025-11-22T22:11:12.158Z",
+ *     "reason":"","output":""}]}]}
+ * ```
  *
  * @param 'ready'|'delayed'|'reserved'|'failed'|'completed' $state
+ * @param int    $limit  up to 1,000; a page has fewer jobs when they are large
+ * @param string $cursor that of the previous page; the last page has an empty one
  *
- * @return string JSON: {"ok":true,"queue":"mail","state":"ready","jobs":[...],"cursor":"","code":1}
+ * @return string JSON, as above
  *
  * @throws ValueError for another state, or a cursor that no page has given
  */
@@ -170,72 +298,112 @@ function pogo_queue_delete(string $queue, string $jobId): int {}
 /**
  * Deletes all jobs that wait, ready or delayed.
  *
- * @return string JSON: {"ok":true,"count":3,"code":1}, or {"ok":false,"code":2|5|6,"message":"..."}
+ * @return string JSON: `{"ok":true,"count":3,"code":1}`, or `{"ok":false,"code":2|5|6,"message":"..."}`
  */
 function pogo_queue_clear(string $queue): string {}
 
 /**
  * Hands out no more jobs of the queue, on any node.
  *
- * @return string JSON: {"ok":true,"count":1,"code":1}, or {"ok":false,"code":2|5|6,"message":"..."}
+ * @return string JSON: `{"ok":true,"count":1,"code":1}`, or `{"ok":false,"code":2|5|6,"message":"..."}`
  */
 function pogo_queue_pause(string $queue): string {}
 
 /**
  * Ends a pause.
  *
- * @return string JSON: {"ok":true,"count":1,"code":1}, or {"ok":false,"code":2|5|6,"message":"..."}
+ * @return string JSON: `{"ok":true,"count":1,"code":1}`, or `{"ok":false,"code":2|5|6,"message":"..."}`
  */
 function pogo_queue_resume(string $queue): string {}
 
 /**
- * Gives a job to a pool of threads of this node, and returns at once. It is cancelled if nobody awaits it.
+ * Gives a task to a pool of PHP processes on this node, and returns at once.
+ *
+ * The task is kept in memory. It is cancelled if the request, job or task that dispatched it ends without awaiting it.
+ * A handle belongs to the process and request that created it, so a forked child has none of its parent's. A signal
+ * handler that interrupts a wait for the node cannot dispatch or await.
+ *
+ * Arguments and results travel as JSON, up to 2,048 levels deep and 17 MiB. Floats and 64-bit integers keep every
+ * digit. For more than 512 levels, the pool's script must pass a depth to its own `json_decode`.
  *
  * @param string               $class what the pool's script makes and runs
- * @param array<string, mixed> $args  go to it as JSON
+ * @param array<string, mixed> $args  the script gets `{"class":"App\\Job","args":{...}}`
+ * @param string               $pool  '' means `default`
  *
- * @return int a handle for pogo_await
+ * @return int a handle for `pogo_await`
  *
  * @throws RuntimeException for an empty class, arguments that are no JSON or too large, an unknown pool, no node,
- *     or too many handles
+ *     or 65,536 handles that the script has not awaited
  */
 function pogo_dispatch(string $class, array $args = [], string $pool = 'default'): int {}
 
 /**
- * Waits for the result of a dispatched job. It consumes the handle.
+ * Waits for the result of a task. Handles can be awaited in any order.
  *
- * @param float $timeout seconds, after which the job is cancelled
+ * It uses up the handle whatever the outcome, unless the time-out is negative. At the time-out the task is cancelled: a
+ * waiting one is removed, and a running one is interrupted like an attempt. In a pool's process on the command line, it
+ * runs to its end.
  *
- * @return mixed the result; objects are arrays
+ * It throws if:
  *
- * @throws RuntimeException for an unknown handle, the time-out, or a job that went wrong
+ * - the handle is unknown or was already awaited;
+ * - the time-out is negative, or has passed;
+ * - the envelope is invalid, or is not ok. In the second case its `error` is the message;
+ * - the closure threw, called `exit` or hit a fatal error, or its PHP host was lost. The message says which, and gives
+ *   an exception's class, message, file and line;
+ * - no process was free within the pool's `max_wait`, as when a task dispatches into its own full pool;
+ * - the pool has 65,536 tasks or 256 MiB waiting;
+ * - the script has over 256 MiB of results that it has not awaited;
+ * - the node is shutting down. Tasks that were already dispatched have `shutdown_timeout` to finish.
+ *
+ * @param float $timeout seconds; 0 returns the result if it is ready, and otherwise cancels the task
+ *
+ * @return mixed the result; objects come back as associative arrays
+ *
+ * @throws RuntimeException in the cases above
  */
 function pogo_await(int $handle, float $timeout = 5.0): mixed {}
 
 /**
- * The threads of a pool.
+ * Returns the `processes` of a pool.
  *
  * @throws RuntimeException for an unknown pool, or no node
  */
 function pogo_pool_size(string $pool = 'default'): int {}
 
 /**
- * Another name of pogo_dispatch.
+ * Another name of `pogo_dispatch`.
  *
  * @param array<string, mixed> $args
  *
- * @throws RuntimeException as pogo_dispatch
+ * @throws RuntimeException as `pogo_dispatch`
  */
 function pogo_spawn(string $class, array $args = [], string $pool = 'default'): int {}
 
 /**
- * Publishes an event to the sockets of this node that have subscribed to a channel.
+ * Publishes an event to a channel's subscribers, on all nodes.
  *
- * @param string $channel at most 256 characters
- * @param string $event   at most 200 characters
- * @param string $data    JSON, at most [websocket] max_event_bytes; clients get it as a string
+ * | Code | When |
+ * |---|---|
+ * | 6 | no node is reachable; or the link was lost, and some sockets may have the event |
+ * | 1 | no `[[websocket.app]]` has this id |
+ * | 7 | `pogo_websocket_broadcast_multi`: the channels are not a JSON list of strings |
+ * | 2 | a channel name has over 256 characters |
+ * | 3 | the event name has over 200 characters |
+ * | 4 | the data exceeds `[websocket] max_event_bytes` |
+ * | 5 | the data is not JSON, or not UTF-8 |
+ * | 6 | the node is stopping, and has closed its hub |
+ * | 8 | the backlog of all sockets would exceed `max_pending_bytes`, or the connection to the channel's home is full |
+ * | 9 | the backlog of one shard (a share of the sockets) would exceed half of `max_pending_bytes` |
+ * | 0 | done: the channel's home has the event, or it is on its way there |
  *
- * @return int a code of the WebSocket functions
+ * The codes are checked in this order. With a code other than 0, no channel gets anything, unless the link was lost.
+ *
+ * @param string $appId   the app's id, not its key
+ * @param string $channel any name; if nobody can subscribe to it, the event reaches nobody, and the code is 0
+ * @param string $data    JSON; clients get it as a string
+ *
+ * @return int a code of the table
  */
 function pogo_websocket_publish(string $appId, string $channel, string $event, string $data): int {}
 
@@ -244,7 +412,7 @@ function pogo_websocket_publish(string $appId, string $channel, string $event, s
  *
  * @param string $channels a JSON list of channel names
  *
- * @return int a code of the WebSocket functions
+ * @return int a code of `pogo_websocket_publish`
  */
 function pogo_websocket_broadcast_multi(string $appId, string $channels, string $event, string $data): int {}
 
@@ -252,9 +420,10 @@ function pogo_websocket_broadcast_multi(string $appId, string $channels, string 
  * Publishes an event to several channels, or, with a code other than 0, to none.
  *
  * @param list<string>           $channels
- * @param array{except?: string} $options  except: the id of a socket that does not get it
+ * @param array{except?: string} $options  `except` is the id of a socket that does not get it; an unknown id
+ *     excludes nobody
  *
- * @return int a code of the WebSocket functions
+ * @return int a code of `pogo_websocket_publish`
  *
  * @throws ValueError for an unknown option
  * @throws TypeError  for a channel or a socket id that is no string
@@ -265,11 +434,17 @@ function pogo_websocket_publish_with(
 
 /**
  * In a worker's script: ends the last attempt, and waits for a job without starting it.
- * frankenphp_handle_request starts that job.
+ *
+ * The job is only offered. `frankenphp_handle_request` starts it, without waiting. If the script sleeps or ends
+ * instead, the job goes back with its id and its attempts. Its time-out runs from the offer, so another
+ * `pogo_worker_wait` exchanges an offer that is older than 250 ms.
+ *
+ * After a wait above 0, the job also goes back if the script dies, or makes neither call within a second.
+ * `frankenphp_handle_request` then waits for another job.
  *
  * @param float $seconds 0 takes only a job that is ready now
  *
- * @return string JSON: the job's message; null: none has come; false: the script is to end
+ * @return string JSON: the job's message; `null`: none has come; `false`: the script is to end
  *
  * @throws ValueError       for a wait below 0 or over a day
  * @throws RuntimeException outside a worker's script
@@ -279,7 +454,7 @@ function pogo_worker_wait(float $seconds): string {}
 /**
  * In a worker's script: ends the last attempt, gives back a job that was not started, and takes none for a while.
  *
- * @return bool false: the script is to end
+ * @return bool false, at once, if the script is to end
  *
  * @throws ValueError       for a wait below 0 or over a day
  * @throws RuntimeException outside a worker's script
@@ -289,7 +464,13 @@ function pogo_worker_sleep(float $seconds): bool {}
 /**
  * In a worker's script: says which revision of the application it sees. A new one makes the node reload PHP.
  *
- * @return bool false: this process has outdated code, and will be told to end
+ * Pass a string that changes with each deployment: first what the script saw at boot, then whatever it sees later. The
+ * first string that a worker reports after a reload stands for its code. From the first other string on, the function
+ * returns false in all of that worker's processes, and the node reloads once. If the reload fails, the node logs why
+ * and tries again, after pauses of up to 30 seconds.
+ *
+ * @return bool false: this process has outdated code, and should call `pogo_worker_sleep` until it is told to end. On
+ *     the command line it is always true.
  *
  * @throws ValueError       for more than 256 bytes
  * @throws RuntimeException outside a worker's script
@@ -297,21 +478,67 @@ function pogo_worker_sleep(float $seconds): bool {}
 function pogo_worker_revision(string $revision): bool {}
 
 /**
- * In a worker's script: sets what is called, also in the middle of a job, at a stop or a time-out.
+ * In a worker's script: sets what is called at a stop or a time-out. It takes the place of `pcntl_signal` in a PHP
+ * host.
  *
- * @param callable('stop'|'timeout'): mixed $handler after 'timeout' the script ends, unless it returns true
+ * The handler runs between two operations of PHP, also in the middle of a job. A `sleep` ends early for it. A job that
+ * is stuck in one call hears nothing, and neither does a worker on the command line.
+ *
+ * | Its argument | When | Afterwards |
+ * |---|---|---|
+ * | `'stop'` | the node stops or reloads, but not for this worker's `pogo_worker_revision` | the job goes on |
+ * | `'timeout'` | the attempt's time is over | the script ends, without `finally` blocks or destructors |
+ *
+ * After `'timeout'` the handler has 5 seconds to settle the job, and `kill_grace` to return. If it returns true, the
+ * script goes on, and must end the attempt within `kill_grace`.
+ *
+ * @param callable('stop'|'timeout'): mixed $handler
  *
  * @throws RuntimeException outside a worker's script
  */
 function pogo_worker_on_signal(callable $handler): void {}
 
 /**
- * In a worker's or a pool's script: waits for the next job and gives its JSON message to the callable.
+ * Waits for the next job, task or request, and calls the callable for it.
+ *
+ * **In a queue's worker** the callable gets the JSON of a delivery, as `pogo_queue_reserve` returns it, and must settle
+ * it. Its return value is ignored. The attempt ends at the next call of this function, or with the script. Without a
+ * quorum, the node keeps trying to release an unsettled job, however long that takes.
+ *
+ * - `STDIN`, `STDOUT` and `STDERR` are defined.
+ * - `$_SERVER` has `FRANKENPHP_WORKER`, `APP_BASE_PATH` and the worker's `env`. It also has
+ *   `APP_RUNNING_IN_CONSOLE=true` and `APP_RUNTIME_MODE=web=0`, which tell Laravel and Symfony that this is not a page.
+ *   In a PHP host it has `POGO_QUEUES`, the worker's queues with commas between them, and `POGO_MAX_JOBS`.
+ * - `set_time_limit` counts processor time, and is undone after the job. It does not change the job's time-out.
+ * - `fastcgi_finish_request` does nothing and returns false. In a PHP host, so does `pcntl_signal`.
+ * - The job keeps what was printed before it was settled, or before the attempt ended. The host waits up to a second
+ *   for the node to receive that. Text in PHP's output buffers is not printed yet, and later output goes only to the
+ *   log. Nothing is kept if the node lost the attempt, if the attempt still ran when its timed-out job was freed, or if
+ *   the worker runs on the command line.
+ *
+ * **In a pool** the callable gets `{"class":"...","args":{...}}`. It returns `['ok' => true, 'result' => ...]` or
+ * `['ok' => false, 'error' => '...']`, as an array or as JSON.
+ *
+ * **In the worker mode of pages** the callable gets no argument. During a request, `$_SERVER` looks as if `[web] index`
+ * ran, which need not exist. Before the first, it has `FRANKENPHP_WORKER` and `APP_BASE_PATH`.
+ *
+ * - Between two requests PHP resets superglobals, headers, status, output buffers, the session, temporary files,
+ *   `set_time_limit`, `ignore_user_abort` and the last error. Jobs that the request has reserved are released, and its
+ *   handles of `pogo_dispatch` end.
+ * - Static and global variables, `$_ENV`, `ini_set`, `putenv`, `umask`, the locale, the time zone, open files and the
+ *   working directory stay until the script ends. That directory is at first the script's own. Handlers from
+ *   `set_exception_handler` and `register_shutdown_function` run only when the script ends.
+ * - A form over one of PHP's limits, such as `max_input_vars`, reaches the callable as in classic mode. PHP's warning
+ *   goes to the log and to `error_get_last()`, not to the script's error handler.
+ *
+ * **When it has returned false**, another call ends the script like `exit(0)`. In a PHP host, a queue's worker that
+ * neither exits nor calls it again is stopped after 5 seconds. On the command line, a script's handler for SIGTERM or
+ * SIGINT also makes it return false: at once if it is waiting, or else after the job.
  *
  * @param callable(string): mixed $callback
  *
- * @return bool false: the script is to end
+ * @return bool false: the script is to end, for a stop, a reload or `max_jobs`
  *
- * @throws RuntimeException on the command line without POGO_WORKER or POGO_POOL
+ * @throws RuntimeException on the command line without `POGO_WORKER` or `POGO_POOL`
  */
 function frankenphp_handle_request(callable $callback): bool {}
