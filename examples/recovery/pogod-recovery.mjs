@@ -3,6 +3,18 @@
 //   import recovery from './pogod-recovery.mjs';
 //   recovery(pusher); // or Echo.connector.pusher; before it subscribes
 //   pusher.subscribe('orders').bind('pusher:missed', loadOrdersAgain);
+//
+// The protocol, for a client of your own:
+//
+// 1. Add "recover":{} to the data of pusher:subscribe.
+// 2. Remember the last epoch, serial and pass of the channel. They are fields of the frame, like event
+//    and data. A frame may have only some of them. Serials rise, but not in steps of one.
+// 3. The next time send "recover":{"epoch":"...","serial":7,"pass":"...","socket_id":"..."}, with the id
+//    of the old socket. The answer has "recovered":true or false, and the events follow it.
+//
+// The pass is signed, so clients cannot recover events from before they first subscribed. The exception
+// is a client that subscribes during a network partition: it may get earlier events of the other side.
+// Members and counts are not replayed: the answer has the current ones.
 export default function recovery(pusher) {
   const positions = new Map(); // by channel
 

@@ -12,6 +12,9 @@ use Pogod\Client;
  * Composer installs this package alone from its path, so it cannot require pogod/pogod, which has the client. With the
  * extension it needs no client, and calls the native functions.
  *
+ * services.pogod has the client's url, token, token_file, authority and timeout, and config:cache keeps them. Files
+ * are relative to the application.
+ *
  * @internal
  */
 final class WithoutExtension

@@ -11,6 +11,9 @@ use Throwable;
  * Passes the time of the last queue:restart on to the node, which reloads PHP when it changes. To end the script
  * would not be enough: the next one has the same opcache.
  *
+ * A worker sees the signal before its next job, or within QUEUE_SLEEP. Clearing the cache after such a restart causes
+ * one more reload.
+ *
  * @internal
  */
 final class RestartSignal

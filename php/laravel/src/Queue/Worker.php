@@ -20,6 +20,9 @@ use Throwable;
 /**
  * The script of a [[worker]]. It runs the loop of queue:work itself, with its events, tries and back-off. pogod brings
  * the jobs, ends the sleep when one comes, keeps the time, and starts and ends the process.
+ *
+ * In maintenance mode, and while a listener of Looping returns false or throws, jobs stay in their queue. SIGUSR2 is
+ * ignored. Laravel's events name 60 seconds for a job without $timeout, but the queue's visibility_timeout counts.
  */
 final class Worker extends LaravelWorker
 {
