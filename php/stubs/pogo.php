@@ -28,6 +28,7 @@
  *
  * A call that an older node does not know is not sent. It raises the warning "the node is older than this pogo
  * extension", and returns what it would return without a node.
+ * Only a node that speaks version 1 of the link refuses a newer extension altogether.
  */
 
 /**
