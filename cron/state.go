@@ -274,10 +274,8 @@ func (s *State) fire(env *Env, x *schedule, c *command.Command) (command.Result,
 		x.last = firing{x.slot, env.Now, r.Job}
 	}
 
-	if passes(x.fired) {
-		x.take()
-		x.goOn(int64(c.To))
-	}
+	x.take()
+	x.goOn(int64(c.To))
 	return r, nil
 }
 

@@ -27,12 +27,9 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 
 	holder, node := s.holder(c.Session), env.Node(c.Session)
 	for _, r := range first {
-		if q.tooLate(r.Job, env.Now) {
+		if q.expired(r.Job, env.Now) {
 			err = errors.Join(err, s.failExpired(env, q, r.Job))
 			continue
-		}
-		if seeded("unique-freed-early") {
-			err = errors.Join(err, q.freeUnique(env.Tx, r.Job))
 		}
 		r.queue, r.order, r.Session, r.Node, r.Worker = q, r.place(), c.Session, node, c.Worker
 		s.lease(env, r.Job)
@@ -49,7 +46,7 @@ func (q *queueState) takeReady(env *Env, n uint64) (first []record, usable uint6
 
 	err = q.scan(env.Tx, IsReady, nil, func(r record) bool {
 		a.take(r.Job)
-		if first = append(first, r); !q.tooLate(r.Job, env.Now) {
+		if first = append(first, r); !q.expired(r.Job, env.Now) {
 			usable++
 		}
 		return wantsMore()
@@ -63,10 +60,6 @@ func (q *queueState) takeReady(env *Env, n uint64) (first []record, usable uint6
 			ErrInconsistent, q.name, q.gauges.Ready, len(first))
 	}
 	return first, usable, q.removeFirst(env.Tx, first)
-}
-
-func (q *queueState) tooLate(j *Job, now int64) bool {
-	return q.expired(j, now) && !seeded("expired-delivered")
 }
 
 // lease begins an attempt.
@@ -96,7 +89,7 @@ func (s *State) running(q *queueState, id command.JobID) *Job {
 // lease, or if the lease's session has ended.
 func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	j := s.running(q, c.Job)
-	if j == nil || j.Lease != c.Lease && !seeded("no-fencing") || !env.Live(j.Session) {
+	if j == nil || j.Lease != c.Lease || !env.Live(j.Session) {
 		return failure(command.Failure)
 	}
 	if c.Op == command.Touch {

@@ -92,9 +92,6 @@ func (j *Job) Options() *command.Options { return cmp.Or(j.options, &noOptions) 
 func (j *Job) Priority() uint64 { return j.Options().Priority.Or(DefaultPriority) }
 
 func (j *Job) rank() byte {
-	if seeded("starving-priority") && j.Priority() == command.MaxPriority {
-		return ranks - 1
-	}
 	return byte(command.MaxPriority - j.Priority())
 }
 

@@ -153,9 +153,6 @@ func (q *queueState) promote(env *Env, a *allowance) (err error) {
 
 // expire fails the waiting jobs of a queue that have expired.
 func (s *State) expire(env *Env, q *queueState, a *allowance) (err error) {
-	if seeded("expired-delivered") {
-		q.nextExpiry = math.MaxInt64
-	}
 	if q.nextExpiry > env.Now {
 		return nil
 	}

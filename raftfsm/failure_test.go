@@ -7,6 +7,7 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+	"github.com/hashicorp/raft-wal/fs"
 	"github.com/hashicorp/raft-wal/types"
 	"golang.org/x/sys/unix"
 )
@@ -17,7 +18,7 @@ type testDisk struct {
 	sync atomic.Pointer[func() error] // before each one; its error is the sync's. nil: nothing
 }
 
-func newTestDisk() *testDisk { return &testDisk{VFS: walFiles()} }
+func newTestDisk() *testDisk { return &testDisk{VFS: fs.New()} }
 
 // syncs sets what is done before each sync from now on.
 func (d *testDisk) syncs(f func() error) { d.sync.Store(&f) }

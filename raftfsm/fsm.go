@@ -162,7 +162,6 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	if err != nil {
 		return err
 	}
-	before := f.now
 	if f.commitTimer == nil {
 		f.commitTimer = f.clock.AfterFunc(commitDelay, f.flush)
 	}
@@ -182,9 +181,6 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	}
 
 	f.applied = position{l.Index, l.Term}
-	if err := f.noteApplied(l, before); err != nil { // it does something only in builds for fault tests
-		return err
-	}
 	if f.cmds+f.inspected >= commitCommands || f.store.Written()+f.queue.Unwritten() >= commitBytes {
 		return f.commit()
 	}
@@ -199,7 +195,7 @@ func (f *FSM) applyCommands(tx *storage.Tx, l *raft.Log, o *Outcome) error {
 	}
 
 	before := f.now
-	f.now = max(f.now, seededTime(e.Time, f.clock))
+	f.now = max(f.now, e.Time)
 	f.env.Tx, f.env.Now, f.env.Budget = tx, f.now, queue.EntryBudget
 	f.queue.BeginEntry(&f.env, e.Lag, l.Term, f.now-before)
 	defer f.queue.EndEntry(e.Lag)
@@ -226,7 +222,7 @@ func (f *FSM) applyNodeBatch(p []byte, o *Outcome) error {
 		o.Status = Ended
 	case b.Number > s.last+1:
 		o.Status, o.Last = Gap, s.last
-	case b.Number <= s.last && dedupes(b.Number):
+	case b.Number <= s.last:
 		var ok bool
 		if o.Results, ok = s.stored(b.Number); !ok {
 			o.Status = Forgotten
@@ -293,9 +289,6 @@ func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 		return f.cron.Apply(f.cronEnv(), c)
 	}
 
-	if seededCommand(&f.env, c) {
-		return command.Result{Code: command.Accepted}, nil
-	}
 	return f.queue.Apply(&f.env, c)
 }
 

@@ -18,6 +18,7 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+	"github.com/hashicorp/raft-wal/fs"
 	"github.com/hashicorp/raft-wal/types"
 
 	"pogod/internal/clock"
@@ -131,12 +132,12 @@ func (g *Group) advise(err error) error {
 }
 
 func (g *Group) open(ctx context.Context) error {
-	limit := cmp.Or(g.cfg.LogBytes, logBytes(), defaultLogBytes)
+	limit := cmp.Or(g.cfg.LogBytes, defaultLogBytes)
 	var damage, err error
 	if g.snaps, damage = openSnapshotStore(g.cfg.Dir.Path, g.streams); g.snaps == nil {
 		return damage
 	}
-	files, logger := cmp.Or(g.cfg.logDisk, walFiles()), LibraryLog(g.cfg.Log, "log", slog.LevelError)
+	files, logger := cmp.Or[types.VFS](g.cfg.logDisk, fs.New()), LibraryLog(g.cfg.Log, "log", slog.LevelError)
 	if g.log, err = openLogOn(files, g.cfg.Dir.File(logDir), limit, logger); err != nil {
 		return err
 	}
@@ -304,11 +305,10 @@ func (g *Group) start() (err error) {
 	}
 
 	g.log.raft = true
-	if g.Raft, err = raft.NewRaft(c, g.FSM, slowReads(newRecent(g.log)), g.log, g.snaps, transport); err != nil {
+	if g.Raft, err = raft.NewRaft(c, g.FSM, newRecent(g.log), g.log, g.snaps, transport); err != nil {
 		return fmt.Errorf("start raft: %w", err)
 	}
 	running.Store(g.Raft)
-	noteLeader(g.Raft)
 	return nil
 }
 

@@ -44,11 +44,7 @@ func newHeartbeats(
 func (h *heartbeats) Consumer() <-chan raft.RPC { return h.rpcs }
 
 // SetHeartbeatHandler implements raft.Transport. raft's own handler is not used.
-func (h *heartbeats) SetHeartbeatHandler(plain func(raft.RPC)) {
-	if seeded("plain-heartbeat") {
-		h.memberTransport.SetHeartbeatHandler(plain)
-		return
-	}
+func (h *heartbeats) SetHeartbeatHandler(func(raft.RPC)) {
 	h.memberTransport.SetHeartbeatHandler(h.handle)
 }
 

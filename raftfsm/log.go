@@ -15,6 +15,7 @@ import (
 	wal "github.com/hashicorp/raft-wal"
 	"github.com/hashicorp/raft-wal/metadb"
 	"github.com/hashicorp/raft-wal/segment"
+	"github.com/hashicorp/raft-wal/fs"
 	"github.com/hashicorp/raft-wal/types"
 
 	"pogod/internal/clock"
@@ -77,7 +78,7 @@ const defaultLogBytes = 64 << 20
 var endKey = []byte("pogod-log-end")
 
 func openLog(dir string, limit int64, logger hclog.Logger) (*logStore, error) {
-	return openLogOn(walFiles(), dir, limit, logger)
+	return openLogOn(fs.New(), dir, limit, logger)
 }
 
 // openLogOn is openLog on a given file system, which tests can replace.
@@ -148,7 +149,6 @@ func (s *logStore) StoreLogs(logs []*raft.Log) error {
 	}
 
 	s.cut = false
-	noteHeld(logs...)
 	s.entries.Add(int64(len(logs)))
 	if s.bytes.Add(int64(size)) > s.limit {
 		wake.Signal(s.full)
@@ -216,9 +216,6 @@ func (s *logStore) DeleteRange(first, last uint64) error {
 	s.cutting.Lock()
 	err = s.write("cut the log", func() error { return s.WAL.DeleteRange(first, last) })
 	s.cutting.Unlock()
-	if err == nil {
-		noteCut(first, last)
-	}
 	return err
 }
 
@@ -296,7 +293,6 @@ func (s *logStore) check(after uint64) error {
 		return fmt.Errorf("%w: it begins at entry %d, after its end at %d", ErrLogDamaged, first, last)
 	}
 
-	noteOpened()
 	var l raft.Log
 	for i := first; i <= last && last > 0; i++ {
 		err := s.GetLog(i, &l)
@@ -306,7 +302,6 @@ func (s *logStore) check(after uint64) error {
 		if err != nil {
 			return err
 		}
-		noteHeld(&l)
 		if i > after {
 			s.entries.Add(1)
 			s.bytes.Add(int64(len(l.Data)))

@@ -7,6 +7,7 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+	"github.com/hashicorp/raft-wal/fs"
 	"github.com/hashicorp/raft-wal/types"
 )
 
@@ -60,7 +61,7 @@ func (f interruptedFile) ReadAt(p []byte, off int64) (int, error) {
 // A leader reads an old entry for a member that lags, while a snapshot cuts it off and closes its segment.
 func TestAReadThatMeetsACutIsNoDamage(t *testing.T) {
 	t.Parallel()
-	disk := &interrupted{VFS: walFiles()}
+	disk := &interrupted{VFS: fs.New()}
 	s, err := openLogOn(disk, t.TempDir(), 4096, hclog.NewNullLogger())
 	if err != nil {
 		t.Fatal(err)

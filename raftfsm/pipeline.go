@@ -66,7 +66,7 @@ func (a *announcer) prepare(args *raft.AppendEntriesRequest, applied uint64) err
 			break
 		}
 	}
-	if index := safeCommitIndex(max(args.LeaderCommitIndex, applied), lastOf(args)); index != args.LeaderCommitIndex {
+	if index := min(max(args.LeaderCommitIndex, applied), lastOf(args)); index != args.LeaderCommitIndex {
 		args.LeaderCommitIndex = index
 	}
 

@@ -231,9 +231,6 @@ func (p *Proposer) Propose(ctx context.Context, c *command.Command) (command.Res
 	if err := p.enqueue(k); err != nil {
 		return command.Result{}, err
 	}
-	if r, early := answerEarly(c); early {
-		return r, nil
-	}
 
 	late := make(chan struct{})
 	timer := p.cfg.Clock.AfterFunc(time.Duration(p.timeout.Load()), func() { close(late) })

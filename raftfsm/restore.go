@@ -90,7 +90,7 @@ func (f *FSM) Restore(rc io.ReadCloser) error {
 		rc = w.WrappedReadCloser()
 	}
 	r, ok := rc.(*receivedFile)
-	if !ok || seeded("restore-skipped") {
+	if !ok {
 		return nil // raft closes it
 	}
 

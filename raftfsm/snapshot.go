@@ -170,7 +170,7 @@ func (s *snapshotStore) copy() (*storage.Copy, *raft.SnapshotMeta, error) {
 		return nil, nil, errors.Join(errNotYet, c.Close())
 	}
 
-	if h.index > m.FSMIndex && !seeded("snapshot-race") {
+	if h.index > m.FSMIndex {
 		meta.Index, meta.Term = h.index, h.term
 		if h.configurationIndex > meta.ConfigurationIndex {
 			meta.Configuration, meta.ConfigurationIndex = h.configuration, h.configurationIndex

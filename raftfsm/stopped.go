@@ -108,7 +108,7 @@ func (s *Stopped) openLog(name string) error {
 		return fmt.Errorf("%w: %w", ErrLogLost, err)
 	}
 
-	log, err := openLog(s.dir.File(name), cmp.Or(logBytes(), defaultLogBytes), hclog.NewNullLogger())
+	log, err := openLog(s.dir.File(name), defaultLogBytes, hclog.NewNullLogger())
 	if err != nil {
 		return err
 	}
@@ -263,7 +263,7 @@ func (s *Stopped) Continue(to string, c clock.Clock, alone bool) error {
 // EmptyLog makes a log without entries in the directory to. It has the id and the term of the node's log, so that
 // either of the two belongs to the node.
 func (s *Stopped) EmptyLog(to string) error {
-	log, err := openLog(filepath.Join(to, logDir), cmp.Or(logBytes(), defaultLogBytes), hclog.NewNullLogger())
+	log, err := openLog(filepath.Join(to, logDir), defaultLogBytes, hclog.NewNullLogger())
 	if err != nil {
 		return err
 	}

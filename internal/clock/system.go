@@ -1,5 +1,3 @@
-//go:build !seeded
-
 package clock
 
 // System returns the machine's clock.

@@ -120,7 +120,7 @@ func bits[T ~uint | ~int](numbers ...T) (s Set) {
 func span(first, last uint) Set { return 1<<(last+1) - 1<<first }
 
 // upTo has, for each level from 1 on, its own features and those of all lower levels.
-var upTo = accumulate(append(levels, seededLevels()...))
+var upTo = accumulate(levels)
 
 func accumulate(rows []Features) (all []*Features) {
 	sum := Features{Commands: map[Op]Set{}}

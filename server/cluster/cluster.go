@@ -167,7 +167,7 @@ func Open(cfg Config) (*Cluster, error) {
 }
 
 // Transport connects raft to the other members. Its addresses are those of raftAddress.
-func (c *Cluster) Transport() raft.Transport { return lossy(c.transport) }
+func (c *Cluster) Transport() raft.Transport { return c.transport }
 
 // Serve starts peer connections and forwarding. Call it only once.
 func (c *Cluster) Serve(s Services) {

@@ -367,11 +367,7 @@ func (c *Cluster) promote() {
 // upToDate reports whether the node is up and has applied nearly as much as this one.
 // Cluster.mu is held.
 func (p *peer) upToDate(applied uint64, now time.Time) bool {
-	return promotesEarly || p.conn != nil && now.Sub(p.heard) <= heardWithin && p.applied+lagWithin >= applied
-}
-
-func (c *Cluster) reaches(applied uint64) bool {
-	return promotesEarly || c.services.Reaches(applied)
+	return p.conn != nil && now.Sub(p.heard) <= heardWithin && p.applied+lagWithin >= applied
 }
 
 // checkMembers does the leader's periodic work on the members. It promotes one that had caught up at two checks in a
@@ -394,7 +390,7 @@ func (c *Cluster) checkMembers() {
 		if p := c.peers[string(s.ID)]; p != nil {
 			before := p.caughtUp
 			wantsVote := s.Suffrage != raft.Voter && !isWorker(s)
-			p.caughtUp = leads && wantsVote && p.upToDate(own, now) && c.reaches(p.applied)
+			p.caughtUp = leads && wantsVote && p.upToDate(own, now) && c.services.Reaches(p.applied)
 			if before && p.caughtUp {
 				ready = append(ready, p.id)
 			}

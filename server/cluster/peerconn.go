@@ -95,7 +95,7 @@ func (pc *peerConn) heldBack(frame []byte) bool {
 
 // post queues a frame without an answer; it is dropped when the connection has ended, or if it is held back.
 func (pc *peerConn) post(b []byte, id uint64) {
-	if pc.heldBack(b) || loseAnswer(pc, id) {
+	if pc.heldBack(b) {
 		return
 	}
 
@@ -263,9 +263,6 @@ func (pc *peerConn) write() {
 func (pc *peerConn) read(r *bufio.Reader, handle func(pc *peerConn, f frame) error) error {
 	for {
 		f, err := readFrame(r)
-		if err == nil {
-			err = loseRequest(pc, f)
-		}
 		if err == nil {
 			err = handle(pc, f)
 		}

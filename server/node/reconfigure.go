@@ -93,9 +93,6 @@ func (n *node) reconfigure(ctx context.Context, allQueues bool) (done admin.Reco
 
 // switchHosts starts the hosts of next, commits its definitions, and lets the hosts take over.
 func (n *node) switchHosts(ctx context.Context, next *config.Config, file queue.Definitions, whole bool) error {
-	if err := seededHosts(next); err != nil {
-		return err
-	}
 	if !n.build.hasPHP() {
 		return n.commit(ctx, file, whole)
 	}

@@ -230,7 +230,6 @@ func (n *node) start(ctx context.Context) (err error) {
 	n.background.Go(func() { n.keepProposing(life) })
 	n.background.Go(func() { n.report(life) })
 	n.background.Go(func() { n.watchUnserved(life) })
-	n.proposer.StartProbe(life, &n.background)
 	n.background.Go(func() { n.reloads(life) })
 	return nil
 }

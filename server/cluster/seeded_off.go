@@ -1,6 +1,0 @@
-//go:build !seeded
-
-package cluster
-
-// promotesEarly is a bug that is not in this build.
-const promotesEarly = false
