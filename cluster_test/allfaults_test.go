@@ -86,7 +86,7 @@ func newBesieged(t *testing.T, env ...string) (c *cluster, disks []*faultyDisk) 
 }
 
 // slowReadsEnv names the file that says how slow the log of a node is to be read that was built
-// with the tag seeded; see raftfsm/seeded_slow.go.
+// with the patches; see package controls.
 const slowReadsEnv = "POGOD_SEEDED_SLOW_READS"
 
 func (n *node) slowReadsFile() string { return filepath.Join(n.home, "slow-reads") }

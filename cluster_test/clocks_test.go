@@ -15,7 +15,7 @@ import (
 )
 
 // skewEnv names the file that says how wrong the clock of a node is that was built with the
-// tag seeded; see internal/clock.
+// patches; see package controls.
 const skewEnv = "POGOD_SEEDED_CLOCK"
 
 func (n *node) skewFile() string { return filepath.Join(n.home, "skew") }

@@ -2,8 +2,8 @@ package cluster_test
 
 import "testing"
 
-// bugEnv names the bug of a node that was built with the tag seeded; see
-// raftfsm/seeded.go.
+// bugEnv names the bug of a node that was built with the patches; see
+// package controls.
 const (
 	bugEnv                = "POGOD_SEEDED_BUG"
 	bugAnswerBeforeCommit = "answer-before-commit"

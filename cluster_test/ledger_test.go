@@ -11,13 +11,13 @@ import (
 	"testing"
 )
 
-// ledgerEnv names the file in which a node that was built with the tag seeded writes down what
-// its log holds and what its state machine was given; see raftfsm/seeded_ledger.go.
+// ledgerEnv names the file in which a node that was built with the patches writes down what
+// its log holds and what its state machine was given; see package controls.
 const ledgerEnv = "POGOD_SEEDED_LEDGER"
 
 func (n *node) ledgerFile() string { return filepath.Join(n.home, "ledger") }
 
-// The kinds of a ledger's lines, as in raftfsm/seeded_ledger.go.
+// The kinds of a ledger's lines, as in package controls.
 const (
 	ledgerOpened  = 'o'
 	ledgerHeld    = 'h'

@@ -15,8 +15,8 @@ import (
 	"pogod/server/admin"
 )
 
-// lossesEnv names the file that says which calls a node is to lose that was built with the tag
-// seeded; see server/cluster/seeded_loss.go.
+// lossesEnv names the file that says which calls a node is to lose that was built with the patches;
+// see package controls.
 const lossesEnv = "POGOD_SEEDED_LOSSES"
 
 func (n *node) lossesFile() string { return filepath.Join(n.home, "losses") }

@@ -17,6 +17,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"pogod/cluster_test/controls"
 )
 
 // Bounds of waits. They are generous: what is waited for is signalled, or asked for
@@ -28,19 +30,19 @@ const (
 	pollPause   = 5 * time.Millisecond
 )
 
-// builds are the binaries that this process has built, by build tags.
+// builds are the binaries that this process has built, by variant.
 var builds struct {
 	mu   sync.Mutex // held while one is built
 	dir  string
 	path map[string]string
 }
 
-// build returns the path of a node without PHP, built with tags.
-func build(t *testing.T, tags string) string {
+// build returns the path of a node without PHP. The variant "seeded" has the patches of package controls; "" has none.
+func build(t *testing.T, variant string) string {
 	t.Helper()
 	builds.mu.Lock()
 	defer builds.mu.Unlock()
-	if path := builds.path[tags]; path != "" {
+	if path := builds.path[variant]; path != "" {
 		return path
 	}
 	if builds.dir == "" {
@@ -50,14 +52,22 @@ func build(t *testing.T, tags string) string {
 		}
 		builds.dir, builds.path = dir, map[string]string{}
 	}
-	path := filepath.Join(builds.dir, "pogod"+tags)
+	path := filepath.Join(builds.dir, "pogod"+variant)
+	if variant == "seeded" {
+		if err := controls.Build(t.Context(), path); err != nil {
+			t.Fatal(err)
+		}
+		builds.path[variant] = path
+		return path
+	}
+
 	// what make build has compiled is used
-	cmd := exec.CommandContext(t.Context(), "go", "build", "-tags", "netgo,osusergo,"+tags, "-o", path, "pogod")
+	cmd := exec.CommandContext(t.Context(), "go", "build", "-tags", "netgo,osusergo", "-o", path, "pogod")
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("build the node: %v\n%s", err, out)
 	}
-	builds.path[tags] = path
+	builds.path[variant] = path
 	return path
 }
 

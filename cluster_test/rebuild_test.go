@@ -15,7 +15,7 @@ import (
 	"pogod/internal/link"
 )
 
-// shortLog makes the log of nodes that were built with the tag seeded short, so that a
+// shortLog makes the log of nodes that were built with the patches short, so that a
 // member soon lags behind it.
 const shortLog = "POGOD_SEEDED_LOG_BYTES=262144"
 

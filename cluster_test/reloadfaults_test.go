@@ -45,7 +45,7 @@ func fileOf(node, pick int) string {
 	}[pick%3]
 }
 
-// refusedFile is a file whose hosts do not start; see server/node/seeded.go. It would trim failed jobs, or
+// refusedFile is a file whose hosts do not start; see package controls. It would trim failed jobs, or
 // remove a schedule, or both.
 func refusedFile(text string, pick int) string {
 	if pick%3 != 0 {

@@ -10,7 +10,7 @@ import (
 	"pogod/internal/command"
 )
 
-// newerEnv makes of a node that was built with the tag seeded one of a later version: it has a changed
+// newerEnv makes of a node that was built with the patches one of a later version: it has a changed
 // rule, and asks each second for one more command and one more field on Push. Without it the same is the older one.
 const newerEnv = "POGOD_SEEDED_LEVEL=next"
 
