@@ -62,6 +62,16 @@ need() {
 	finish
 }
 
+# offered PKG succeeds if apt has the package. It fetches the machine's lists only if they do not have it.
+offered() {
+	command -v apt-cache >/dev/null || return 1
+	has_candidate "$1" || { ask_for_root && update_lists >/dev/null && has_candidate "$1"; }
+}
+
+has_candidate() {
+	[[ $(LC_ALL=C apt-cache policy "$1") =~ Candidate:\ [0-9] ]]
+}
+
 # install_packages PKG... fetches the machine's package lists only when apt does not know a package or cannot
 # download it.
 install_packages() {

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Checks PHP with PHP_CodeSniffer, by the rules in tools/phpcs. Files that are older than this check are exempt.
+# Checks new PHP files with PHP_CodeSniffer, by the rules in tools/phpcs, and new PHP source with PHPStan, by
+# tools/phpstan.neon. The files of the commit last_exempt are exempt, also when they have been moved.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/progress.sh
@@ -7,10 +8,28 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/apt.sh
 . scripts/apt.sh
 
-last_exempt=53ef83c
+last_exempt=187a82e
 
-command -v phpcs >/dev/null || need "lint" php-codesniffer
-{
-	git diff -z --name-only --find-renames --diff-filter=A "$last_exempt" -- '*.php'
-	git ls-files -z --others --exclude-standard -- '*.php'
-} | xargs -0 phpcs -s --standard=tools/phpcs/Pogod
+# new_files PATTERN... prints the files that are not exempt, one on a line.
+new_files() {
+	git -c core.quotePath=false diff --name-only --find-renames -l0 --diff-filter=A "$last_exempt" -- "$@" &&
+		git -c core.quotePath=false ls-files --others --exclude-standard -- "$@"
+}
+
+if ! command -v phpcs >/dev/null && offered php-codesniffer; then
+	need "lint" php-codesniffer
+fi
+if command -v phpcs >/dev/null; then
+	new_files '*.php' | xargs -r -d '\n' phpcs -s --standard=tools/phpcs/Pogod
+else
+	say "PHP_CodeSniffer is skipped: phpcs is not installed, and this system has no package of it."
+fi
+
+if command -v phpstan >/dev/null; then
+	POGOD_LARAVEL=$(scripts/laravel.sh)
+	export POGOD_LARAVEL
+	new_files 'php/src/*.php' 'php/laravel/src/*.php' |
+		xargs -r -d '\n' phpstan analyse --no-progress --memory-limit=1G --configuration=tools/phpstan.neon
+else
+	say "PHPStan is skipped: phpstan is not installed, and Debian has no package of it."
+fi

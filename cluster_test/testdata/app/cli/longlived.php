@@ -1,4 +1,5 @@
 <?php
+
 // A process that outlives nodes, as one of php-fpm does. For each line of its input it calls the released functions
 // that it has, and prints one line: "ok" and how many it called, or what was wrong.
 declare(strict_types=1);

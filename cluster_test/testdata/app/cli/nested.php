@@ -1,4 +1,5 @@
 <?php
+
 // Prints the code of a push, and starts itself again by PHP_BINARY, down to the depth 2.
 declare(strict_types=1);
 

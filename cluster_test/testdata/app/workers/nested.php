@@ -1,4 +1,5 @@
 <?php
+
 // The worker of a schedule that starts PHP for each run, as Laravel's does.
 declare(strict_types=1);
 
