@@ -13,173 +13,69 @@ linters:
     - errorlint
     - forbidigo
     - govet
+    - ineffassign
     - nolintlint
     - revive
     - staticcheck
+    - unused
     - usetesting
   settings:
-    # The layers of docs/architecture.md: imports point downward, and never sideways within L1 or L3. The rules of L0
-    # to L2 refuse all of the module but what they list, so a new package finds its place here before it is imported.
+    # The floors of docs/architecture.md, from the ground up. Each imports itself and those below it, in its tests too.
     depguard:
       rules:
-        frankenphp:
+        internal:
           list-mode: lax
-          files: ["**/*.go", "!${config-path}/phpext/**"]
-          deny:
-            - { pkg: github.com/dunglas/frankenphp, desc: "PHP is in phpext alone" }
-        # L0. internal/tagged, the encoding of fields, is below the codecs; internal/datadir is the locked directory.
-        l0-leaves:
-          list-mode: lax
-          files:
-            - "${config-path}/internal/children/**"
-            - "${config-path}/internal/clock/**"
-            - "${config-path}/server/config/**"
-            - "${config-path}/internal/datadir/**"
-            - "${config-path}/internal/forwarded/**"
-            - "${config-path}/internal/handover/**"
-            - "${config-path}/internal/phpini/**"
-            - "${config-path}/server/phpwatch/**"
-            - "${config-path}/server/programs/**"
-            - "${config-path}/server/stranger/**"
-            - "${config-path}/server/systemd/**"
-            - "${config-path}/internal/tagged/**"
-            - "${config-path}/internal/textfile/**"
-            - "${config-path}/internal/typed/**"
-            - "${config-path}/internal/wake/**"
-            - "${config-path}/cron/slots/**"
-          deny:
-            - { pkg: pogod, desc: "an L0 package imports none of ours but those that read what a configuration says" }
-          allow:
-            - pogod/cron/slots
-            - pogod/internal/phpini
-            - pogod/internal/textfile
-            - pogod/internal/typed
-        l0-codecs:
-          list-mode: lax
-          files: ["${config-path}/internal/command/**", "${config-path}/internal/link/**"]
-          deny:
-            - { pkg: pogod, desc: "an L0 package imports none of ours but internal/tagged" }
-          allow:
-            - pogod/internal/phpini
-            - pogod/internal/tagged
-        l0-certificate:
-          list-mode: lax
-          files: ["${config-path}/internal/certificate/**"]
-          deny:
-            - { pkg: pogod, desc: "an L0 package imports none of ours" }
-          allow:
-            - pogod/internal/certificate/certtest
-            - pogod/internal/textfile
-        l0-storage:
+          files: ["${config-path}/internal/**"]
+          deny: &upward [{ pkg: pogod, desc: "imports point down, see docs/architecture.md" }]
+          allow: [pogod/internal]
+        storage:
           list-mode: lax
           files: ["${config-path}/storage/**"]
-          deny:
-            - { pkg: pogod, desc: "storage imports none of ours but internal/clock" }
-          allow:
-            - pogod/internal/clock
-        l1-queue:
+          deny: *upward
+          allow: [pogod/storage, pogod/internal]
+        queue:
           list-mode: lax
           files: ["${config-path}/queue/**"]
-          deny:
-            - { pkg: pogod, desc: "queue (L1) imports L0 alone" }
-          allow:
-            - pogod/queue
-            - pogod/storage
-            - pogod/internal/clock
-            - pogod/internal/command
-            - pogod/server/config
-            - pogod/internal/link
-            - pogod/internal/tagged
-        l1-cron:
+          deny: *upward
+          allow: [pogod/queue, pogod/storage, pogod/internal]
+        cron:
           list-mode: lax
           files: ["${config-path}/cron/**"]
-          deny:
-            - { pkg: pogod, desc: "cron (L1) imports L0 alone" }
-          allow:
-            - pogod/cron
-            - pogod/storage
-            - pogod/internal/clock
-            - pogod/internal/command
-            - pogod/server/config
-            - pogod/internal/link
-            - pogod/internal/tagged
-            - pogod/internal/typed
-        l2-raftfsm:
-          list-mode: lax
-          files: ["${config-path}/raftfsm/**"]
-          deny:
-            - { pkg: pogod, desc: "raftfsm (L2) imports L0 and L1 alone" }
-          allow:
-            - pogod/raftfsm
-            - pogod/queue
-            - pogod/cron
-            - pogod/storage
-            - pogod/internal/clock
-            - pogod/internal/command
-            - pogod/server/config
-            - pogod/internal/datadir
-            - pogod/internal/link
-            - pogod/internal/tagged
-            - pogod/internal/wake
-        l3-workers:
-          list-mode: lax
-          files: ["${config-path}/workers/**"]
-          deny: &not-in-l3
-            - { pkg: pogod/wshub, desc: "L3 packages do not import each other" }
-            - { pkg: pogod/workers, desc: "L3 packages do not import each other" }
-            - { pkg: pogod/server/cluster, desc: "L3 packages do not import each other" }
-            - { pkg: pogod/server/admin, desc: "L3 packages do not import each other" }
-            - { pkg: pogod/server/migrate, desc: "L3 packages do not import each other" }
-            - { pkg: pogod/server/cli, desc: "L3 is below server/cli" }
-            - { pkg: pogod/phpext, desc: "L3 is below phpext" }
-          allow:
-            - pogod/workers
-        l3-wshub:
+          deny: *upward
+          allow: [pogod/cron, pogod/storage, pogod/internal]
+        wshub:
           list-mode: lax
           files: ["${config-path}/wshub/**"]
-          deny: *not-in-l3
-          allow:
-            - pogod/wshub
-        l3-cluster:
+          deny: *upward
+          allow: [pogod/wshub, pogod/queue, pogod/cron, pogod/storage, pogod/internal]
+        raftfsm:
           list-mode: lax
-          files: ["${config-path}/server/cluster/**"]
-          deny: *not-in-l3
-          allow:
-            - pogod/server/cluster
-            - pogod/server/cluster/identity
-        l3-admin:
+          files: ["${config-path}/raftfsm/**"]
+          deny: *upward
+          allow: [pogod/raftfsm, pogod/wshub, pogod/queue, pogod/cron, pogod/storage, pogod/internal]
+        workers:
           list-mode: lax
-          files: ["${config-path}/server/admin/**"]
-          deny: *not-in-l3
-          allow:
-            - pogod/server/admin
-        l3-migrate:
-          list-mode: lax
-          files: ["${config-path}/server/migrate/**"]
-          deny: *not-in-l3
-        l4-node:
-          list-mode: lax
-          files: ["${config-path}/internal/**", "${config-path}/phpext/**", "!${config-path}/server/node/**"]
-          deny:
-            - { pkg: pogod/server/node, desc: "main alone starts a node" }
-        l4-node-own:
-          list-mode: lax
-          files: ["${config-path}/server/node/**"]
-          deny:
-            - { pkg: pogod/server/cli, desc: "main joins the commands and the node" }
-            - { pkg: pogod/phpext, desc: "PHP runs in the PHP hosts; phpext/api, without the tag, says what its functions mean" }
-          allow:
-            - pogod/phpext/api
-        l4-phpext:
+          files: ["${config-path}/workers/**"]
+          deny: *upward
+          allow: [pogod/workers, pogod/raftfsm, pogod/wshub, pogod/queue, pogod/cron, pogod/storage, pogod/internal]
+        phpext:
           list-mode: lax
           files: ["${config-path}/phpext/**"]
-          deny:
-            - { pkg: pogod/server/cli, desc: "main wires phpext and server/cli; they do not import each other" }
-        l4-cli:
+          deny: *upward
+          allow: [pogod/phpext, pogod/workers, pogod/raftfsm, pogod/wshub, pogod/queue, pogod/cron, pogod/storage, pogod/internal]
+        server:
           list-mode: lax
-          files: ["${config-path}/server/cli/**"]
-          deny:
-            - { pkg: pogod/phpext, desc: "main wires phpext and server/cli; they do not import each other" }
+          files: ["${config-path}/server/**"]
+          deny: [{ pkg: pogod/phpext, desc: "PHP runs in the PHP hosts, not in the node" }]
+          allow: [pogod/phpext/api, pogod/phpext/relay]
+        node:
+          list-mode: lax
+          files: ["${config-path}/*/**", "!${config-path}/server/node/**"]
+          deny: [{ pkg: pogod/server/node, desc: "only main starts a node" }]
+        frankenphp:
+          list-mode: lax
+          files: ["**/*.go", "!${config-path}/phpext/**", "!${config-path}/bench/web/**"] # which measures it alone too
+          deny: [{ pkg: github.com/dunglas/frankenphp, desc: "PHP is in phpext alone" }]
     errcheck:
       exclude-functions:
         - fmt.Fprint
@@ -220,12 +116,8 @@ linters:
         linters: [forbidigo]
       - path: _test\.go$
         linters: [forbidigo]
-      # Tests of every layer use internal/pinned, which imports nothing of ours.
-      - path: _test\.go$
-        linters: [depguard]
-        text: pogod/internal/pinned
       # A test that cannot close or remove a file says so where it matters.
-      - path: _test\.go$
+      - path: _test\.go$|^cluster_test/
         linters: [errcheck]
         text: (Close|Remove|RemoveAll)` is not checked
 
