@@ -19,11 +19,11 @@ KILLS       ?= 20
 ROLLS       ?= 20
 SUITE       ?= bookworm
 TEST        ?=
-# The packages without C, in which the race detector sees everything.
-RACE        := /(storage|queue|cron|raftfsm|workers|wshub|internal|server)(/|$$)
 
 GO          := scripts/env.sh go
 GO_PHP      := scripts/env.sh --php go
+# The packages that need no C and start no nodes.
+UNITS        = $$($(GO) list ./... | grep -Ev '/(cluster_test|phpext/ext)(/|$$)')
 
 .PHONY: help
 help: ## list the targets
@@ -62,6 +62,16 @@ clean: ## remove what was built here (the cache outside the checkout stays)
 
 ##@ Check
 
+.PHONY: check
+check: ## before a commit: lint, and the tests that start no nodes; under three minutes once all is compiled
+	scripts/stages.sh lint test-quick
+
+# Go's cache of results is used here, so only the packages that a change touches are tested again.
+.PHONY: test-quick
+test-quick:
+	$(GO) test -short $(UNITS)
+	$(GO) test -count=1 ./cluster_test/controls ./cluster_test/harness
+
 .PHONY: test
 test: ## install what is needed, build, and run every test; shows the seconds of each stage
 	scripts/stages.sh build setup-tests test-go test-php
@@ -87,15 +97,18 @@ setup-tests:
 	scripts/system.sh
 
 # Tests start programs that Go's cache of results knows nothing of, so nothing is taken from it. Those of clusters
-# mostly wait, so several run beside each other.
+# mostly wait, so several run beside each other. cluster_test/faults and cluster_test/node take turns. The longer starts
+# first, and the other last, so that it does not keep a package from running while it waits.
 
 .PHONY: test-go
 test-go: ## the tests without PHP and without C
-	$(GO) test -count=1 -parallel 4 -timeout 20m ./...
+	$(GO) test -count=1 -parallel 4 -timeout 20m ./cluster_test/faults \
+		$$($(GO) list ./... | grep -Ev '/cluster_test/(faults|node)$$') ./cluster_test/node
 
 .PHONY: test-php
 test-php: build ## the tests with PHP
-	$(GO_PHP) test -count=1 -parallel 3 -timeout 30m ./phpext/... ./cluster_test
+	$(GO_PHP) test -count=1 -parallel 3 -timeout 30m \
+		./cluster_test/node ./phpext/... ./cluster_test/phphost ./cluster_test/faults
 
 .PHONY: test-laravel
 test-laravel: build ## the Laravel package, with Debian 13's Laravel; not a part of make test (LARAVEL_SUITE=sid)
@@ -103,11 +116,11 @@ test-laravel: build ## the Laravel package, with Debian 13's Laravel; not a part
 
 .PHONY: test-pages
 test-pages: build ## the same requests to nginx with php-fpm and to pogod in both modes; not a part of make test
-	root=$$(scripts/fpm.sh); $(GO_PHP) test -count=1 -timeout 10m ./cluster_test -run '^TestFPM' -fpm "$$root"
+	root=$$(scripts/fpm.sh); $(GO_PHP) test -count=1 -timeout 10m ./cluster_test/node -run '^TestFPM' -fpm "$$root"
 
 .PHONY: test-race
 test-race: ## the packages without C under the race detector
-	CGO_ENABLED=1 $(GO) test -race -timeout 30m $$($(GO) list ./... | grep -E '$(RACE)')
+	CGO_ENABLED=1 $(GO) test -race -timeout 30m $(UNITS)
 
 .PHONY: test-asan
 test-asan: ## the tests of the C extension under AddressSanitizer
@@ -115,29 +128,35 @@ test-asan: ## the tests of the C extension under AddressSanitizer
 
 .PHONY: test-crash
 test-crash: build ## the long kill test: 50 rounds of SIGKILL (POGOD_CRASH_ROUNDS=n)
-	POGOD_CRASH_ROUNDS=$${POGOD_CRASH_ROUNDS:-50} $(GO_PHP) test ./cluster_test -run Crash -count=1 -timeout 60m -v
+	POGOD_CRASH_ROUNDS=$${POGOD_CRASH_ROUNDS:-50} $(GO_PHP) test ./cluster_test/faults ./cluster_test/node \
+		-run Crash -count=1 -timeout 60m -v
 
 # Ten minutes of faults, then the leader is killed and each node restarted 20 times. FAULTS=all adds faults of disks,
 # data and clocks, lost calls, outages and reloads. Records stay in _artifacts.
 .PHONY: test-cluster
 test-cluster: build ## three nodes under faults (SEED=1 FOR=600 KILLS=20 ROLLS=20; FAULTS=all for more; needs root)
 	POGOD_SEED=$(SEED) POGOD_FAULTS=$(FAULTS) POGOD_CLUSTER_SECONDS=$(FOR) \
-		$(GO) test ./cluster_test -run 'TestClusterFaults' -count=1 -timeout 120m -v -artifacts
+		$(GO) test ./cluster_test/faults -run 'TestClusterFaults' -count=1 -timeout 120m -v -artifacts
 	POGOD_SEED=$(SEED) POGOD_CRASH_ROUNDS=$(KILLS) \
-		$(GO_PHP) test ./cluster_test -run 'TestClusterKillLeader' -count=1 -timeout 60m -v
+		$(GO_PHP) test ./cluster_test/faults -run 'TestClusterKillLeader' -count=1 -timeout 60m -v
 	POGOD_SEED=$(SEED) POGOD_ROLLS=$(ROLLS) \
-		$(GO) test ./cluster_test -run 'TestClusterRollingRestart' -count=1 -timeout 60m -v
+		$(GO) test ./cluster_test/faults -run 'TestClusterRollingRestart' -count=1 -timeout 60m -v
 
 .PHONY: pin
 pin: ## add new names and stored fields to the lists in testdata/; never removes a line
 	UPDATE_GOLDEN=1 $(GO_PHP) test -count=1 -run Pinned $$(find . -name pinned_test.go -printf '%h\n')
 
+.PHONY: docs
+docs: ## write the generated pages of docs/reference anew
+	UPDATE_GOLDEN=1 $(GO_PHP) test -count=1 -run '^TestReference' \
+		$$(grep -rl --include='*_test.go' '^func TestReference' . | xargs -n1 dirname | sort -u)
+
 .PHONY: fixtures
 fixtures: ## save data of a released commit, which every later one must open (RELEASE=commit; needs root)
 	test -n "$(RELEASE)" || { echo "Name the commit: make fixtures RELEASE=COMMIT" >&2; exit 2; }
 	scripts/release.sh $(RELEASE) >/dev/null
-	POGOD_FIXTURES=$(RELEASE) $(GO) test ./cluster_test -run '^TestMakeFixtures$$' -count=1 -v
-	$(GO) test ./cluster_test -run '^TestFixturesOpen$$' -count=1
+	POGOD_FIXTURES=$(RELEASE) $(GO) test ./cluster_test/faults -run '^TestMakeFixtures$$' -count=1 -v
+	$(GO) test ./cluster_test/faults -run '^TestFixturesOpen$$' -count=1
 
 .PHONY: fuzz
 fuzz: ## every fuzz target for 30 s each (FUZZTIME=30s)
@@ -163,14 +182,19 @@ bench: ## run benchmarks six times and summarize them (BENCH=regexp); keeps bin/
 
 .PHONY: bench-php
 bench-php: build ## pushes, job cycles, dispatches and events from PHP, beside the disk, interleaved (ROUNDS=5)
-	$(GO_PHP) test -c -o bin/bench.test ./cluster_test
-	cd cluster_test && POGOD_BIN=$(CURDIR)/bin/pogod ../scripts/rounds.sh $(ROUNDS) ../bin/bench.test \
-		| tee ../bin/bench-php-$(VERSION).txt
+	$(GO_PHP) test -c -o bin/bench.test ./cluster_test/node
+	cd cluster_test/node && POGOD_BIN=$(CURDIR)/bin/pogod ../../scripts/rounds.sh $(ROUNDS) ../../bin/bench.test \
+		| tee ../../bin/bench-php-$(VERSION).txt
 	"$$(scripts/tool.sh benchstat)" bin/bench-php-$(VERSION).txt
 
 .PHONY: bench-laravel
 bench-laravel: build ## Laravel's jobs beside redis-server with php-redis, which are to be installed (ROUNDS=5)
 	scripts/test-laravel.sh bench $(ROUNDS)
+
+# It is a module of its own, which ./... does not reach.
+.PHONY: vet-peers
+vet-peers: ## see that the comparison with NATS and centrifuge, bench/peers, still compiles
+	$(GO) -C bench/peers vet ./...
 
 .PHONY: bench-web
 bench-web: build ## pages in both modes beside nginx with php-fpm, which must be installed, interleaved (ROUNDS=5)

@@ -23,7 +23,8 @@ settings=(
 )
 
 status=0
-scripts/env.sh --php go test -overlay "$tmp/overlay.json" -exec "env ${settings[*]}" -short ./phpext "$@" || status=$?
+scripts/env.sh --php go test -overlay "$tmp/overlay.json" -exec "env ${settings[*]}" -short ./phpext ./cluster_test/phphost \
+	"$@" || status=$?
 if cat "$tmp"/report.* 2>/dev/null; then # also of processes whose end no test looks at
 	status=1
 fi
