@@ -111,13 +111,13 @@ func (s *lossy) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raftf
 	}
 }
 
-func TestABatchLostInTheMiddleOfTwo(t *testing.T) {
+func TestBatchesAndAnswersThatAreLost(t *testing.T) {
 	t.Parallel()
 	n := start(t, t.TempDir())
 	defer n.stop(t)
 	p := raftfsm.NewProposer(raftfsm.ProposerConfig{
 		Node: "another", NextOpening: func() (uint64, error) { return 1, nil }, Submitter: &lossy{Submitter: n.leader},
-		Clock: clock.System(), InFlight: 2, Timeout: 20 * time.Second, Log: slog.New(slog.DiscardHandler),
+		Clock: clock.System(), Timeout: 20 * time.Second, Log: slog.New(slog.DiscardHandler),
 	})
 	defer func() { _ = p.Close(t.Context()) }()
 	m := &member{queue: queue.NewClient(p, n.group.FSM)}

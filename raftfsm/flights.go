@@ -1,7 +1,6 @@
 package raftfsm
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -39,7 +38,6 @@ func (p *Proposer) run() {
 		}
 
 		if p.session == 0 {
-			p.requeue()
 			p.mu.Unlock()
 			p.openSession()
 			continue
@@ -51,21 +49,21 @@ func (p *Proposer) run() {
 			continue
 		}
 
-		f, watermark := p.take()
+		f := p.take()
 		p.mu.Unlock()
-		wait := p.submit(f, watermark)
+		wait := p.submit(f)
 		p.wg.Add(1)
 		go p.awaitOutcome(f, wait) // ended by the batch's outcome, or by Close
 	}
 }
 
-// canGoOn reports whether run can start a batch or open a session. A new session waits until all batches of the old one
-// have an outcome. mu is held.
+// canGoOn reports whether run can start a batch or open a session. Both wait until the last batch has an outcome. mu
+// is held.
 func (p *Proposer) canGoOn() bool {
-	if p.session == 0 {
-		return len(p.flying) == 0
+	if p.flying != nil {
+		return false
 	}
-	return !p.blocked && (len(p.waiting) > 0 || p.keepAliveDue && !p.closing) && len(p.flying) < max(p.cfg.InFlight, 1)
+	return p.session == 0 || !p.blocked && (len(p.waiting) > 0 || p.keepAliveDue && !p.closing)
 }
 
 // gather waits until the callers that were just answered call again, or Gather has passed. mu is
@@ -102,17 +100,6 @@ func (p *Proposer) set(flag *bool, to bool) {
 	*flag = to
 	p.mu.Unlock()
 	p.cond.Broadcast()
-}
-
-// requeue moves the calls that the last session did not apply to the front, in their old order. mu is held.
-func (p *Proposer) requeue() {
-	slices.SortFunc(p.ended, func(a, b *flight) int { return cmp.Compare(a.number, b.number) })
-	var calls []*call
-	for _, f := range p.ended {
-		calls = append(calls, f.calls...)
-	}
-	p.ended = nil
-	p.waiting = append(calls, p.waiting...)
 }
 
 // openSession tries once to open a session, and pauses after a failure. An opening that may have
@@ -156,7 +143,7 @@ func (p *Proposer) pause() {
 }
 
 // take makes a batch of the waiting calls. mu is held.
-func (p *Proposer) take() (f *flight, watermark uint64) {
+func (p *Proposer) take() *flight {
 	n, size := 0, 0
 	for records := 0; n < len(p.waiting) && n < batchCommands && records < batchRecords; {
 		records += p.waiting[n].records
@@ -170,15 +157,15 @@ func (p *Proposer) take() (f *flight, watermark uint64) {
 	}
 
 	p.number++
-	f = &flight{number: p.number, session: p.session, calls: slices.Clone(p.waiting[:n]), started: p.cfg.Clock.Now()}
+	f := &flight{number: p.number, session: p.session, calls: slices.Clone(p.waiting[:n]), started: p.cfg.Clock.Now()}
 	p.waiting = slices.Delete(p.waiting, 0, n)
-	p.flying = append(p.flying, f)
+	p.flying = f
 	p.keepAliveDue = false
-	return f, p.flying[0].number - 1
+	return f
 }
 
 // submit encodes a batch and sends it. It encodes the calls again each time, so that a damaged copy is not sent twice.
-func (p *Proposer) submit(f *flight, watermark uint64) func() (*Outcome, error) {
+func (p *Proposer) submit(f *flight) func() (*Outcome, error) {
 	calls := f.calls
 	if f.refused != nil {
 		calls = nil
@@ -189,7 +176,7 @@ func (p *Proposer) submit(f *flight, watermark uint64) func() (*Outcome, error) 
 	}
 
 	b := command.BeginBatch(make([]byte, 0, size), command.Batch{
-		Session: f.session, Number: f.number, Watermark: watermark,
+		Session: f.session, Number: f.number, Watermark: f.number - 1, // all earlier ones are answered
 	})
 	var pushes []QueueCount
 	for _, k := range calls {
@@ -221,13 +208,13 @@ func (p *Proposer) awaitOutcome(f *flight, wait func() (*Outcome, error)) {
 
 		p.pause()
 		p.mu.Lock()
-		quit, watermark := p.quit, p.flying[0].number-1
+		quit := p.quit
 		p.mu.Unlock()
 		if quit {
 			p.finish(f, nil, command.ErrOutcomeUnknown)
 			return
 		}
-		wait = p.submit(f, watermark)
+		wait = p.submit(f)
 	}
 }
 
@@ -242,7 +229,7 @@ func (p *Proposer) conclude(f *flight, o *Outcome, err error) bool {
 
 	switch o.Status {
 	case Applied:
-		p.noteAnswered(o.Index)
+		p.lastIndex.Store(max(p.lastIndex.Load(), o.Index)) // before a caller gets the outcome
 		if p.standing.confirmed(f.sent, o.Index) && p.cfg.SessionTTL > 0 {
 			wake.Signal(p.confirmed)
 		}
@@ -255,7 +242,7 @@ func (p *Proposer) conclude(f *flight, o *Outcome, err error) bool {
 		p.sessionEnded(f)
 	case Forgotten:
 		p.finish(f, nil, command.ErrOutcomeUnknown)
-	default: // Gap: an earlier batch has to arrive first
+	default: // Gap: nothing was applied
 		return false
 	}
 	return true
@@ -267,10 +254,7 @@ func (p *Proposer) sendFailed(f *flight, err error) (takenBack bool) {
 	case errors.Is(err, ErrNotSent):
 		return !f.ambiguous && p.takeBack(f)
 	case errors.Is(err, ErrNoSpace):
-		if !f.ambiguous && p.withoutPushes(f, err) {
-			return true
-		}
-		f.ambiguous = true // a later batch has its number, so this one must be applied
+		return !f.ambiguous && p.withoutPushes(f, err)
 	case errors.Is(err, ErrBatchRefused):
 		f.refused = err
 	default:
@@ -280,18 +264,8 @@ func (p *Proposer) sendFailed(f *flight, err error) (takenBack bool) {
 	return false
 }
 
-// noteAnswered raises lastIndex to an entry whose outcome a caller is about to get.
-func (p *Proposer) noteAnswered(index uint64) {
-	for {
-		last := p.lastIndex.Load()
-		if index <= last || p.lastIndex.CompareAndSwap(last, index) {
-			return
-		}
-	}
-}
-
 // takeBack undoes the numbering of a batch that is in no log: its calls wait again, and
-// can be withdrawn. It reports false when a later batch is numbered already.
+// can be withdrawn. It reports false when the proposer has stopped.
 func (p *Proposer) takeBack(f *flight) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -305,13 +279,13 @@ func (p *Proposer) takeBack(f *flight) bool {
 	return true
 }
 
-// undo takes back the number of a batch that is in no log, and queues the given calls again. It fails if a later batch
-// has a number. mu is held.
+// undo takes back the number of a batch that is in no log, and queues the given calls again. It fails if the proposer
+// has stopped. mu is held.
 func (p *Proposer) undo(f *flight, calls []*call) bool {
-	if p.quit || p.session != f.session || p.flying[len(p.flying)-1] != f {
+	if p.quit {
 		return false
 	}
-	p.remove(f)
+	p.flying = nil
 	p.number--
 	p.waiting = append(slices.Clone(calls), p.waiting...)
 	p.keepAliveDue = len(f.calls) == 0
@@ -345,7 +319,7 @@ func (p *Proposer) splitRefused(f *flight) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	defer p.cond.Broadcast()
-	p.remove(f)
+	p.flying = nil
 	if len(f.calls) > 1 && !p.quit {
 		for _, k := range f.calls {
 			k.alone = true
@@ -386,14 +360,9 @@ func (p *Proposer) finish(f *flight, results []command.Result, err error) {
 	}
 
 	p.mu.Lock()
-	p.remove(f)
+	p.flying = nil
 	p.mu.Unlock()
 	p.cond.Broadcast()
-}
-
-// remove takes a batch out of flying. mu is held.
-func (p *Proposer) remove(f *flight) {
-	p.flying = slices.DeleteFunc(p.flying, func(other *flight) bool { return other == f })
 }
 
 // sessionEnded lets run open a new session. A batch that was certainly not applied moves to that session. The outcome
@@ -409,8 +378,8 @@ func (p *Proposer) sessionEnded(f *flight) {
 	p.session = 0
 	quit := p.quit
 	if !f.ambiguous && !quit {
-		p.remove(f)
-		p.ended = append(p.ended, f)
+		p.flying = nil
+		p.waiting = append(slices.Clone(f.calls), p.waiting...)
 	}
 	p.mu.Unlock()
 

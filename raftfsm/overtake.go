@@ -2,7 +2,6 @@ package raftfsm
 
 import (
 	"context"
-	"slices"
 
 	"pogod/internal/command"
 	"pogod/internal/wake"
@@ -24,7 +23,7 @@ func (p *Proposer) overtake(ctx context.Context) {
 	second, ok := p.cfg.Submitter.(Overtaker)
 	sent := p.cfg.Clock.Boot()
 	p.mu.Lock()
-	session, large := p.session, slices.ContainsFunc(p.flying, (*flight).large)
+	session, large := p.session, p.flying != nil && p.flying.large()
 	p.mu.Unlock()
 	if !ok || !large || session == 0 {
 		return

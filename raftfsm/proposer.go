@@ -79,24 +79,20 @@ type ProposerConfig struct {
 	Log         *slog.Logger
 	Features    func() *command.Features // of the cluster; other commands are refused; nil: no limit
 
-	// InFlight is how many batches travel at once: 1 (also for 0) or 2. On one node two are slower: each holds fewer
-	// commands, and the disk syncs them in turn.
-	InFlight   int
 	Gather     time.Duration // the longest wait for more calls, see leastGather; 0: none
 	SessionTTL time.Duration // the leader ends a session that is silent this long; 0: never (a single node)
 	Timeout    time.Duration // after which a call is withdrawn, or its outcome is unknown: push_timeout
 }
 
 // Proposer gathers the node's commands into numbered batches, and sends each until it has an outcome.
-// After an error it sends the same batch again.
+// After an error it sends the same batch again. One batch travels at a time, while the next one fills.
 type Proposer struct {
 	cfg ProposerConfig
 
 	mu           sync.Mutex    // guards what follows
 	cond         *sync.Cond    // of mu: waiting, flying, session or closing changed
 	waiting      []*call       // not yet numbered; withdrawn ones are removed
-	flying       []*flight     // numbered, oldest first; all of one session
-	ended        []*flight     // certainly not applied when their session ended; kept for the next
+	flying       *flight       // the one batch that has a number and no outcome; nil: none
 	session      uint64        // 0: none
 	number       uint64        // of the last batch
 	target       int           // calls that the next batch waits for, see gather
@@ -181,7 +177,7 @@ func (p *Proposer) keepAlive(every time.Duration, t clock.Timer, tick <-chan str
 // Nudge gets the session confirmed soon, for example so that a new leader hears from this node.
 func (p *Proposer) Nudge() {
 	p.mu.Lock()
-	p.keepAliveDue = p.session != 0 && len(p.flying) == 0 && p.cfg.SessionTTL > 0
+	p.keepAliveDue = p.session != 0 && p.flying == nil && p.cfg.SessionTTL > 0
 	p.mu.Unlock()
 	p.cond.Broadcast()
 }
@@ -308,13 +304,12 @@ func (p *Proposer) Close(ctx context.Context) error {
 	p.closing = true
 	stop := context.AfterFunc(ctx, func() { p.set(&p.quit, true) })
 	defer stop()
-	for !p.quit && p.session != 0 && len(p.waiting)+len(p.flying) > 0 {
+	for !p.quit && p.session != 0 && (len(p.waiting) > 0 || p.flying != nil) {
 		p.cond.Wait()
 	}
 
 	session := p.session
 	p.quit = true
-	p.requeue()
 	for _, k := range p.waiting {
 		k.err = command.ErrClosed
 		close(k.done)

@@ -198,10 +198,10 @@ func newProposerBench(t *testing.T) *proposerBench {
 	return b
 }
 
-// prepare returns a bench whose first openings are refused. Two batches may travel.
+// prepare returns a bench whose first openings are refused.
 func prepare(t *testing.T, refuse int) *proposerBench {
 	t.Helper()
-	return prepareWith(t, refuse, raftfsm.ProposerConfig{InFlight: 2})
+	return prepareWith(t, refuse, raftfsm.ProposerConfig{})
 }
 
 func prepareWith(t *testing.T, refuse int, cfg raftfsm.ProposerConfig, refusals ...error) *proposerBench {
@@ -258,13 +258,11 @@ func (b *proposerBench) batch() *sent {
 	}
 }
 
-// fill starts batches 1 and 2, of the queues a and b, so that what follows waits.
-func (b *proposerBench) fill() (first, second *sent, a1, a2 <-chan proposed) {
+// fill starts batch 1, of the queue a, so that what follows waits.
+func (b *proposerBench) fill() (first *sent, a1 <-chan proposed) {
 	b.t.Helper()
 	a1 = b.propose("a", 0)
-	first = b.batch()
-	a2 = b.propose("b", 0)
-	return first, b.batch(), a1, a2
+	return b.batch(), a1
 }
 
 // paused waits for n pauses and ends them.

@@ -14,12 +14,12 @@ import (
 	"pogod/raftfsm"
 )
 
-func TestBatchesAreBoundedAndAtMostTwoTravel(t *testing.T) {
+func TestBatchesAreBoundedAndOneTravels(t *testing.T) {
 	t.Parallel()
 	b := newProposerBench(t)
-	first, second, a1, a2 := b.fill()
-	if first.Session != 1 || first.Number != 1 || first.Watermark != 0 || second.Number != 2 || second.Watermark != 0 {
-		t.Errorf("%+v %+v", first.Batch, second.Batch)
+	first, a1 := b.fill()
+	if first.Session != 1 || first.Number != 1 || first.Watermark != 0 {
+		t.Errorf("%+v", first.Batch)
 	}
 	var all []<-chan proposed
 	for range 513 {
@@ -28,40 +28,24 @@ func TestBatchesAreBoundedAndAtMostTwoTravel(t *testing.T) {
 	half := 256<<10 - 1000
 	all = append(all, b.propose("d", half), b.propose("d", half), b.propose("e", half))
 	all = append(all, b.propose("large", 600<<10), b.propose("f", 0))
-	select {
-	case x := <-b.submitter.batches:
-		t.Fatal("a third batch travels:", x.names())
-	default:
-	}
-	second.applied()
-	b.want(a2, nil)
-	third := b.batch()
-	if len(third.commands) != 512 || third.Number != 3 || third.Watermark != 0 {
-		t.Errorf("%d commands, number %d, watermark %d: the first is not answered",
-			len(third.commands), third.Number, third.Watermark)
-	}
-	if len(third.pushes) != 1 || third.pushes[0] != (raftfsm.QueueCount{Queue: "c", Count: 512}) {
-		t.Error(third.pushes)
-	}
+	b.nothing("the first is not answered")
 	first.applied()
 	b.want(a1, nil)
-	fourth := b.batch()
-	if fourth.names() != "cdd" || fourth.Watermark != 2 {
-		t.Error(fourth.names(), fourth.Watermark)
+	second := b.batch()
+	if len(second.commands) != 512 || second.Number != 2 || second.Watermark != 1 {
+		t.Errorf("%d commands, number %d, watermark %d", len(second.commands), second.Number, second.Watermark)
 	}
-	third.applied()
-	if x := b.batch(); x.names() != "e" || x.Watermark != 3 {
-		t.Error(x.names(), x.Watermark)
-	} else {
+	if len(second.pushes) != 1 || second.pushes[0] != (raftfsm.QueueCount{Queue: "c", Count: 512}) {
+		t.Error(second.pushes)
+	}
+	second.applied()
+	for i, want := range []string{"cdd", "e", "large", "f"} {
+		x := b.batch()
+		if x.names() != want || x.Watermark != uint64(i+2) {
+			t.Error(x.names(), x.Watermark)
+		}
 		x.applied()
 	}
-	if x := b.batch(); x.names() != "large" || x.Watermark != 3 {
-		t.Error(x.names(), x.Watermark)
-	} else {
-		x.applied()
-	}
-	fourth.applied()
-	b.batch().applied()
 	for i, c := range all {
 		if got := b.want(c, nil); i < 512 && got.result.Count != uint64(i) {
 			t.Fatalf("call %d got the result of command %d", i, got.result.Count)
@@ -133,84 +117,50 @@ func TestPushesThatTheLeaderHasNoRoomFor(t *testing.T) {
 func TestErrorsAndGapsMeanTheSameNumberAgain(t *testing.T) {
 	t.Parallel()
 	b := newProposerBench(t)
-	first, second, a1, a2 := b.fill()
-	first.answer(nil, errFake)
-	second.status(raftfsm.Gap)
-	b.paused(2)
-	seen := map[uint64]*sent{}
-	for range 2 {
-		x := b.batch()
-		seen[x.Number] = x
+	first, a1 := b.fill()
+	a2 := b.propose("b", 0)
+	for _, a := range []answer{
+		{nil, errFake}, {&raftfsm.Outcome{Status: raftfsm.Gap}, nil}, {&raftfsm.Outcome{Err: errFake}, nil},
+	} {
+		first.answer(a.outcome, a.err)
+		b.paused(1)
+		if first = b.batch(); first.names() != "a" || first.Number != 1 || first.Watermark != 0 {
+			t.Fatalf("after %+v: %q %+v", a, first.names(), first.Batch)
+		}
 	}
-	if seen[1].names() != "a" || seen[2].names() != "b" || seen[1].Watermark != 0 || seen[2].Watermark != 0 {
-		t.Fatalf("%+v", seen)
-	}
-	seen[1].answer(&raftfsm.Outcome{Err: errFake}, nil)
-	seen[2].applied()
-	b.want(a2, nil)
-	b.paused(1)
-	again := b.batch()
-	if again.Number != 1 || again.Watermark != 0 {
-		t.Errorf("%+v", again.Batch)
-	}
-	again.applied()
+	first.applied()
 	b.want(a1, nil)
+	b.batch().applied()
+	b.want(a2, nil)
 }
 
 func TestEndedSession(t *testing.T) {
 	t.Parallel()
-	for name, order := range map[string][2]int{"first the first": {0, 1}, "first the second": {1, 0}} {
-		b := newProposerBench(t)
-		first, second, a1, a2 := b.fill()
-		a3 := b.propose("c", 0)
-		flying := []*sent{first, second}
-		flying[order[0]].status(raftfsm.Ended)
-		select {
-		case <-b.Confirmed():
-			t.Error("a session was opened with a batch of the last one on its way")
-		case x := <-b.submitter.batches:
-			t.Error("a batch before the last session's have landed", x.names())
-		case <-signalled(b):
-		}
-		flying[order[1]].status(raftfsm.Ended)
-		<-b.Confirmed()
-		x := b.batch()
-		if x.Session != 2 || x.Number != 1 || x.Watermark != 0 || x.names() != "abc" {
-			t.Errorf("%s: session %d, number %d, watermark %d, %s", name, x.Session, x.Number, x.Watermark, x.names())
-		}
-		x.applied()
-		b.want(a1, nil)
-		b.want(a2, nil)
-		b.want(a3, nil)
+	b := newProposerBench(t)
+	first, a1 := b.fill()
+	a2, a3 := b.propose("b", 0), b.propose("c", 0)
+	first.status(raftfsm.Ended)
+	<-b.Confirmed()
+	x := b.batch()
+	if x.Session != 2 || x.Number != 1 || x.Watermark != 0 || x.names() != "abc" {
+		t.Errorf("session %d, number %d, watermark %d, %s", x.Session, x.Number, x.Watermark, x.names())
 	}
-}
-
-// signalled is closed when the end of the session was noticed.
-func signalled(b *proposerBench) <-chan struct{} {
-	c := make(chan struct{})
-	go func() { // ended by the proposer
-		defer close(c)
-		for b.Session() != 0 {
-			select {
-			case <-b.t.Context().Done():
-				return
-			default:
-			}
-		}
-	}()
-	return c
+	x.applied()
+	b.want(a1, nil)
+	b.want(a2, nil)
+	b.want(a3, nil)
 }
 
 func TestEndedSessionOfAnAmbiguousBatch(t *testing.T) {
 	t.Parallel()
 	b := newProposerBench(t)
-	first, second, a1, a2 := b.fill()
+	first, a1 := b.fill()
+	a2 := b.propose("b", 0)
 	first.answer(nil, errFake)
 	b.paused(1)
 	again := b.batch()
 	again.status(raftfsm.Ended)
 	b.want(a1, command.ErrOutcomeUnknown)
-	second.status(raftfsm.Ended)
 	x := b.batch()
 	if x.Session != 2 || x.names() != "b" {
 		t.Error(x.Session, x.names())
@@ -219,14 +169,15 @@ func TestEndedSessionOfAnAmbiguousBatch(t *testing.T) {
 	b.want(a2, nil)
 }
 
-// The other batch of an ended session may have been applied before the end.
-func TestEndedSessionWhoseOtherBatchWasApplied(t *testing.T) {
+// What was applied before the session ended is not sent again.
+func TestEndedSessionWhoseEarlierBatchWasApplied(t *testing.T) {
 	t.Parallel()
 	b := newProposerBench(t)
-	first, second, a1, a2 := b.fill()
-	second.status(raftfsm.Ended)
+	first, a1 := b.fill()
+	a2 := b.propose("b", 0)
 	first.applied()
 	b.want(a1, nil)
+	b.batch().status(raftfsm.Ended)
 	x := b.batch()
 	if x.Session != 2 || x.Number != 1 || x.names() != "b" {
 		t.Error(x.Session, x.Number, x.names())
@@ -280,15 +231,14 @@ func TestSetTimeout(t *testing.T) {
 func TestTimeOutBeforeNumberingWithdraws(t *testing.T) {
 	t.Parallel()
 	b := newProposerBench(t)
-	first, second, a1, a2 := b.fill()
+	first, a1 := b.fill()
 	b.clock.Advance(timeout / 2)
 	a3 := b.propose("c", 0)
 	b.clock.Advance(timeout / 2)
 	b.want(a1, command.ErrOutcomeUnknown)
-	b.want(a2, command.ErrOutcomeUnknown)
 	b.clock.Advance(timeout / 2)
 	b.want(a3, command.ErrNotAccepted)
-	// The sent ones are seen through, though nobody waits.
+	// The sent one is seen through, though nobody waits.
 	first.answer(nil, errFake)
 	b.paused(1)
 	again := b.batch()
@@ -296,10 +246,9 @@ func TestTimeOutBeforeNumberingWithdraws(t *testing.T) {
 		t.Error(again.Number, again.names())
 	}
 	again.applied()
-	second.applied()
 	a4 := b.propose("d", 0)
 	x := b.batch()
-	if x.names() != "d" || x.Number != 3 {
+	if x.names() != "d" || x.Number != 2 {
 		t.Errorf("the withdrawn command was sent: %s", x.names())
 	}
 	x.applied()

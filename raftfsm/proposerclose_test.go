@@ -12,17 +12,16 @@ import (
 func TestCloseWaitsForWhatIsUnderWay(t *testing.T) {
 	t.Parallel()
 	b := newProposerBench(t)
-	first, second, a1, a2 := b.fill()
-	a3 := b.propose("c", 0)
+	first, a1 := b.fill()
+	a2 := b.propose("c", 0)
 	closed := make(chan error, 1)
 	go func() { closed <- b.Close(context.Background()) }() // ended by the answers
 	first.applied()
-	second.applied()
 	b.batch().applied()
 	if err := <-closed; err != nil {
 		t.Error(err)
 	}
-	for _, c := range []<-chan proposed{a1, a2, a3} {
+	for _, c := range []<-chan proposed{a1, a2} {
 		b.want(c, nil)
 	}
 	if _, err := b.Propose(t.Context(), &command.Command{Op: command.Push, Queue: "q"}); !errors.Is(err,
@@ -47,41 +46,38 @@ func TestCloseAnswersEverything(t *testing.T) {
 		"sent and applied":      {func(x *sent) { x.applied() }, nil, true},
 	} {
 		b := newProposerBench(t)
-		first, second, a1, a2 := b.fill()
-		a3 := b.propose("c", 0)
+		first, a1 := b.fill()
+		a2 := b.propose("c", 0)
 		over, cancel := context.WithCancel(t.Context())
 		cancel()
 		closed := make(chan error, 1)
 		go func() { closed <- b.Close(over) }() // ended by the answers
-		b.want(a3, command.ErrClosed)
+		b.want(a2, command.ErrClosed)
 		c.last(first)
-		second.applied()
 		if err := <-closed; !errors.Is(err, context.Canceled) {
 			t.Error(name, err)
 		}
 		b.want(a1, c.first)
-		b.want(a2, nil)
 		if len(b.submitter.ended) != 0 {
 			t.Error(name, "sessions ended:", b.submitter.ended)
 		}
 	}
 }
 
-// One batch's session has ended, and the other's outcome never comes in time.
+// The batch's session has ended, and no new one is opened in time.
 func TestCloseAnswersWhatWaitsForANewSession(t *testing.T) {
 	t.Parallel()
 	b := newProposerBench(t)
-	first, second, a1, a2 := b.fill()
-	second.status(raftfsm.Ended)
-	<-signalled(b)
-	closed := make(chan error, 1)
-	go func() { closed <- b.Close(context.Background()) }() // ended by the answers
-	b.want(a2, command.ErrClosed)
-	first.answer(nil, errFake)
-	if err := <-closed; err != nil {
+	first, a1 := b.fill()
+	b.submitter.mu.Lock()
+	b.submitter.refuse = []error{errFake}
+	b.submitter.mu.Unlock()
+	first.status(raftfsm.Ended)
+	b.clock.await(t, pause, 1)
+	if err := b.Close(context.Background()); err != nil {
 		t.Error(err)
 	}
-	b.want(a1, command.ErrOutcomeUnknown)
+	b.want(a1, command.ErrClosed)
 }
 
 func TestCloseWithoutSession(t *testing.T) {
