@@ -69,8 +69,7 @@ func (s *logStore) read(index uint64, l *raft.Log) (err error) {
 
 	sum := l.Extensions
 	l.Extensions = nil
-	// An earlier version stored entries without a checksum.
-	if l.Index != index || len(sum) > 0 && string(sum) != string(entrySum(l)) {
+	if l.Index != index || string(sum) != string(entrySum(l)) {
 		return fmt.Errorf("%w: entry %d does not match its CRC32C", ErrLogDamaged, index)
 	}
 	return nil

@@ -132,6 +132,19 @@ func TestAnEntryThatChangedInMemoryIsNotWritten(t *testing.T) {
 	}
 }
 
+// A damaged length of the sum must not turn the check off.
+func TestAnEntryWithoutASumIsDamaged(t *testing.T) {
+	t.Parallel()
+	s := logIn(t, t.TempDir())
+	defer func() { _ = s.close() }() // it has failed
+	if err := s.WAL.StoreLog(&raft.Log{Index: 1, Term: 1, Type: raft.LogNoop}); err != nil {
+		t.Fatal(err)
+	}
+	if err := s.GetLog(1, new(raft.Log)); !errors.Is(err, ErrLogDamaged) {
+		t.Error(err)
+	}
+}
+
 // A leader may have entries cut off, but none that was applied. What a snapshot holds goes.
 func TestTheLogKeepsWhatWasApplied(t *testing.T) {
 	t.Parallel()

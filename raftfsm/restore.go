@@ -83,8 +83,8 @@ func (f *FSM) copy() (c *storage.Copy, err error) {
 // receivedFile is a file that waits for Restore.
 type receivedFile struct{ *os.File }
 
-// Restore makes the received file the data file and loads it. Watchers are woken as after any entry. A stream of this
-// node's own file, which raft.RecoverCluster opens, changes nothing.
+// Restore makes the received file the data file and loads it. Watchers are woken as after any entry. Any other
+// stream is of this node's own file, and changes nothing.
 func (f *FSM) Restore(rc io.ReadCloser) error {
 	if w, ok := rc.(raft.ReadCloserWrapper); ok {
 		rc = w.WrappedReadCloser()

@@ -169,7 +169,7 @@ func TestNoSnapshotWhileAStreamRuns(t *testing.T) {
 	held("when its receiver has not come back", false)
 	b.fsm.holdSnapshots = nil
 	if _, err := b.fsm.Snapshot(); err != nil {
-		t.Error("as raft.RecoverCluster needs it:", err)
+		t.Error("when nothing holds snapshots back:", err)
 	}
 }
 
@@ -290,7 +290,7 @@ func TestTheOldFileIsClosedWithoutWaitingForItsReaders(t *testing.T) {
 	}
 }
 
-// raft.RecoverCluster restores a node from its own stream: that is what it has.
+// A node already has what its own stream holds.
 func TestRestoreOfOnesOwnStreamChangesNothing(t *testing.T) {
 	t.Parallel()
 	b := newAlone(t, t.TempDir())

@@ -315,7 +315,9 @@ func (v *verifier) bucket(id uint64, e element, path [][]byte, depth int) error 
 		return fmt.Errorf("%w: the bucket %x in page %d is damaged", ErrCorrupt, e.key, id)
 	}
 	root, sum := u64(e.value, 0), u64(e.value, 8)
-	if sum != 0 && sum != nameSum(e.key) { // 0: an earlier version made it
+	// Only buckets that Tx.Bucket made have a sum: not the format's, and not those in a file of raft-wal.
+	bare := sum == 0 && (!v.values || len(path) == 0 && bytes.Equal(e.key, formatBucket))
+	if !bare && sum != nameSum(e.key) {
 		return fmt.Errorf("%w: the name of the bucket %x in page %d does not match its CRC32C", ErrCorrupt, e.key, id)
 	}
 

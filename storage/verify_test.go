@@ -222,7 +222,7 @@ func TestGuard(t *testing.T) {
 	_ = Guard(func() error { panic("mine") })
 }
 
-// A name of a bucket has a sum, too; what earlier versions made has none.
+// A name of a bucket has a sum, too.
 func TestNamesOfBuckets(t *testing.T) {
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "f")
@@ -238,7 +238,7 @@ func TestNamesOfBuckets(t *testing.T) {
 		}
 	}
 	set(0)
-	if err := VerifyFile(path); err != nil {
+	if err := VerifyFile(path); !errors.Is(err, ErrCorrupt) {
 		t.Error("one without a sum:", err)
 	}
 	set(nameSum([]byte("larga")))
