@@ -14,6 +14,7 @@ import (
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 func TestALeaderDeposedAndElectedAgainWithBatchesOfBothTermsInFlight(t *testing.T) {
@@ -86,14 +87,14 @@ func TestReadsOfOnesOwnWritesOnAFollower(t *testing.T) {
 
 // lossy loses every third batch on its way, and every third answer.
 type lossy struct {
-	raftfsm.Submitter
+	proposer.Submitter
 	mu sync.Mutex // guards n
 	n  int
 }
 
 var errLost = errors.New("lost on the way")
 
-func (s *lossy) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raftfsm.Outcome, error) {
+func (s *lossy) Submit(batch []byte, pushes []proposer.QueueCount) func() (*raftfsm.Outcome, error) {
 	s.mu.Lock()
 	s.n++
 	n := s.n
@@ -115,7 +116,7 @@ func TestBatchesAndAnswersThatAreLost(t *testing.T) {
 	t.Parallel()
 	n := start(t, t.TempDir())
 	defer n.stop(t)
-	p := raftfsm.NewProposer(raftfsm.ProposerConfig{
+	p := proposer.New(proposer.Config{
 		Node: "another", NextOpening: func() (uint64, error) { return 1, nil }, Submitter: &lossy{Submitter: n.leader},
 		Clock: clock.System(), Timeout: 20 * time.Second, Log: slog.New(slog.DiscardHandler),
 	})

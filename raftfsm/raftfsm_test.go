@@ -19,6 +19,7 @@ import (
 	"pogod/queue"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
 	"pogod/storage"
 )
 
@@ -29,7 +30,7 @@ type node struct {
 	dir      *datadir.Dir
 	group    *raftfsm.Group
 	leader   *leader.Leader
-	proposer *raftfsm.Proposer
+	proposer *proposer.Proposer
 	queue    *queue.Client
 }
 
@@ -74,7 +75,7 @@ func startWithClock(t testing.TB, path string, c clock.Clock) (*node, error) {
 	if err := n.leader.WaitReady(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	n.proposer = raftfsm.NewProposer(raftfsm.ProposerConfig{
+	n.proposer = proposer.New(proposer.Config{
 		Node: n.dir.NodeID(), NextOpening: n.dir.NextOpening, Submitter: n.leader, Clock: clock.System(),
 		Gather: time.Millisecond, Timeout: 10 * time.Second, Log: log,
 	})

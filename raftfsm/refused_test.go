@@ -3,79 +3,13 @@ package raftfsm_test
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"pogod/internal/command"
-	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
-
-// errRefused is what a leader answers to a batch that no node could apply.
-var errRefused = fmt.Errorf("%w: command 200", raftfsm.ErrBatchRefused)
-
-// An empty batch takes the number of one that was refused, and each of its calls is sent alone:
-// the one to blame is answered, the others are accepted.
-func TestTheCallThatTheLeaderRefusesIsFound(t *testing.T) {
-	t.Parallel()
-	b := prepareWith(t, 0, raftfsm.ProposerConfig{})
-	<-b.Confirmed()
-	first := b.propose("a", 0)
-	x := b.batch()
-	good, bad, behind := b.propose("good", 0), b.propose("bad", 0), b.propose("behind", 0)
-	x.applied()
-	b.want(first, nil)
-	x = b.batch()
-	if x.names() != "goodbadbehind" {
-		t.Fatal(x.names())
-	}
-	x.answer(nil, errRefused)
-	b.paused(1)
-	if x = b.batch(); len(x.commands)+len(x.pushes) > 0 || x.Number != 2 {
-		t.Fatalf("%q %+v, want an empty batch 2", x.names(), x.Batch)
-	}
-	x.applied()
-
-	if x = b.batch(); x.names() != "good" || x.Number != 3 {
-		t.Fatalf("%q %+v", x.names(), x.Batch)
-	}
-	x.applied()
-	b.want(good, nil)
-	b.batch().answer(nil, errRefused)
-	b.paused(1)
-	b.batch().applied()
-	if got := b.want(bad, command.ErrNotAccepted); !errors.Is(got.err, raftfsm.ErrBatchRefused) ||
-		!strings.Contains(got.err.Error(), "command 200") {
-		t.Error(got.err)
-	}
-	if x = b.batch(); x.names() != "behind" || x.Number != 5 {
-		t.Fatalf("%q %+v", x.names(), x.Batch)
-	}
-	x.applied()
-	b.want(behind, nil)
-}
-
-// A leader of before may have taken what the one of now refuses: the answer is what became of it.
-func TestARefusedBatchThatIsInTheLogAlready(t *testing.T) {
-	t.Parallel()
-	b := prepareWith(t, 0, raftfsm.ProposerConfig{})
-	<-b.Confirmed()
-	call := b.propose("a", 0)
-	b.batch().answer(nil, errFake)
-	b.paused(1)
-	b.batch().answer(nil, errRefused)
-	b.paused(1)
-	x := b.batch()
-	if len(x.commands) > 0 || x.Number != 1 {
-		t.Fatalf("%q %+v", x.names(), x.Batch)
-	}
-	x.answer(&raftfsm.Outcome{Results: []command.Result{{Code: command.Accepted, Count: 7}}}, nil)
-	if got := b.want(call, nil); got.result.Count != 7 {
-		t.Errorf("%+v", got)
-	}
-}
 
 // poisoned makes of each push whose payload begins so a command that nobody knows.
 var poison = []byte("a poisoned payload")
@@ -112,13 +46,13 @@ func TestWhatNodesWouldStopAtGetsIntoNoLog(t *testing.T) {
 			Session: from.proposer.Session(), Number: 1 << 40, Commands: pushOf(t, "a flipped payload"),
 		})
 		flip[len(flip)-1] ^= 1
-		if err := from.refusal(flip); !errors.Is(err, command.ErrDamaged) || !errors.Is(err, raftfsm.ErrNotSent) {
+		if err := from.refusal(flip); !errors.Is(err, command.ErrDamaged) || !errors.Is(err, proposer.ErrNotSent) {
 			t.Errorf("%s, a flipped bit: %v", name, err)
 		}
 		bad := poisoned(t, command.AppendBatch(nil, command.Batch{
 			Session: from.proposer.Session(), Number: 1 << 40, Commands: pushOf(t, string(poison)),
 		}))
-		if err := from.refusal(bad); !errors.Is(err, raftfsm.ErrBatchRefused) || !errors.Is(err, command.ErrUnknown) {
+		if err := from.refusal(bad); !errors.Is(err, proposer.ErrBatchRefused) || !errors.Is(err, command.ErrUnknown) {
 			t.Errorf("%s, an unknown command: %v", name, err)
 		}
 

@@ -21,6 +21,12 @@ import (
 	"pogod/raftfsm"
 	"pogod/raftfsm/clocks"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
+)
+
+const (
+	ttl      = 6 * time.Second
+	patience = 20 * time.Second // bounds a wait for a signal in a test that fails
 )
 
 // trio is three members of a group in one process: real raft, logs and files, over
@@ -42,7 +48,7 @@ type member struct {
 	clocks    *clocks.Clocks // nil: its own clock is all
 	group     *raftfsm.Group
 	leader    *leader.Leader
-	proposer  *raftfsm.Proposer
+	proposer  *proposer.Proposer
 	queue     *queue.Client
 	sent      atomic.Uint64                             // batches
 	way       atomic.Pointer[func(batch []byte) []byte] // what becomes of them on their way; nil: nothing
@@ -118,7 +124,7 @@ func (m *member) open(joins bool) {
 		Raft: m.group.Raft, State: m.group.FSM, Clock: m.clock, Clocks: all, Definitions: encoded, Hash: hash, Log: log,
 		Node: m.dir.NodeID(), SessionTTL: ttl,
 	})
-	m.proposer = raftfsm.NewProposer(raftfsm.ProposerConfig{
+	m.proposer = proposer.New(proposer.Config{
 		Node: m.dir.NodeID(), NextOpening: m.dir.NextOpening, Submitter: m, Clock: m.clock, Gather: time.Millisecond,
 		SessionTTL: ttl, Timeout: 20 * time.Second, Log: log,
 	})
@@ -250,10 +256,10 @@ func (m *member) reach() *leader.Leader {
 
 // Submit, OpenSession and EndSession are a link to whoever leads.
 
-func (m *member) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raftfsm.Outcome, error) {
+func (m *member) Submit(batch []byte, pushes []proposer.QueueCount) func() (*raftfsm.Outcome, error) {
 	l := m.reach()
 	if l == nil {
-		return func() (*raftfsm.Outcome, error) { return nil, raftfsm.ErrNotSent }
+		return func() (*raftfsm.Outcome, error) { return nil, proposer.ErrNotSent }
 	}
 	if way := m.way.Load(); way != nil {
 		batch = (*way)(batch)
@@ -272,14 +278,14 @@ func (m *member) OpenSession(node string, number uint64) (uint64, error) {
 	if l := m.reach(); l != nil {
 		return l.OpenSession(node, number)
 	}
-	return 0, raftfsm.ErrNotSent
+	return 0, proposer.ErrNotSent
 }
 
 func (m *member) EndSession(session uint64) error {
 	if l := m.reach(); l != nil {
 		return l.EndSession(session)
 	}
-	return raftfsm.ErrNotSent
+	return proposer.ErrNotSent
 }
 
 // follower returns a member other than those.

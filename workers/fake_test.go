@@ -13,8 +13,8 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/queue"
-	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
 )
 
 func TestMain(m *testing.M) {
@@ -59,7 +59,7 @@ type interrupt struct {
 // fakeState stands for everything below Runners: the reservations of session 7, the
 // attempts' settlement, the leader and the hosts.
 type fakeState struct {
-	standing raftfsm.Standing
+	standing proposer.Standing
 	needs    uint64 // what is seen is fresh from this entry on
 	mu       sync.Mutex
 	changed  chan struct{} // closed and made anew at every change
@@ -203,14 +203,14 @@ func (s *fakeState) Session() uint64 {
 
 func (s *fakeState) Confirmed() <-chan struct{} { return s.opened }
 
-func (s *fakeState) Standing(applied uint64) raftfsm.Standing {
+func (s *fakeState) Standing(applied uint64) proposer.Standing {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
 	case s.session == 0:
-		return raftfsm.Overdue
+		return proposer.Overdue
 	case applied < s.needs:
-		return raftfsm.Stale
+		return proposer.Stale
 	}
 	return s.standing
 }

@@ -7,7 +7,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
-	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 // until polls for what gives no signal.
@@ -44,7 +44,7 @@ func TestEveryEndIsOwedThroughAnOutage(t *testing.T) {
 		end   func(b *bench, k *caller, lease uint64)
 	}{
 		"interrupted": {command.Interrupted, func(b *bench, k *caller, lease uint64) {
-			b.state.change(func() { b.state.standing = raftfsm.Overdue })
+			b.state.change(func() { b.state.standing = proposer.Overdue })
 			b.reconciled()
 			k.ended(lease, "interrupted")
 		}},

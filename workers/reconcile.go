@@ -7,7 +7,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
-	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 // maxRunnerWait is how long a reserved job may wait for its runner before it is given back. That
@@ -62,7 +62,7 @@ func (rs *Runners) reconcile(buf []queue.Delivery) ([]queue.Delivery, time.Durat
 	now := rs.cfg.Clock.Now()
 
 	rs.mu.Lock()
-	rs.view = view{session, applied, standing == raftfsm.Fresh}
+	rs.view = view{session, applied, standing == proposer.Fresh}
 	todo := rs.matchLocked(reserved, now)
 	rs.dropLostLocked(&todo, reserved, standing)
 	credits := rs.creditsLocked(now)
@@ -125,7 +125,7 @@ func (rs *Runners) notePendingLocked(d *queue.Delivery, now time.Time) time.Dura
 
 // dropLostLocked forgets the leases that the state no longer has, and adds to todo the attempts that must
 // end. While the session is overdue, every lease counts as lost. mu is held.
-func (rs *Runners) dropLostLocked(todo *plan, reserved []queue.Delivery, standing raftfsm.Standing) {
+func (rs *Runners) dropLostLocked(todo *plan, reserved []queue.Delivery, standing proposer.Standing) {
 	held := make(map[uint64]bool, len(reserved))
 	for i := range reserved {
 		held[reserved[i].Lease] = true
@@ -140,7 +140,7 @@ func (rs *Runners) dropLostLocked(todo *plan, reserved []queue.Delivery, standin
 		case rs.unheard(a):
 			a.interrupted = &interruption{command.Interrupted, "the cluster did not answer its script"}
 			todo.unheard = append(todo.unheard, a)
-		case held[lease] && standing != raftfsm.Overdue: // still ours
+		case held[lease] && standing != proposer.Overdue: // still ours
 		case !rs.cfg.Attempts.Settling(lease):
 			a.interrupted = &interruption{command.Interrupted, "its lease was lost"}
 			todo.lost = append(todo.lost, a)

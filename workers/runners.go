@@ -12,8 +12,8 @@ import (
 	"pogod/internal/link"
 	"pogod/internal/wake"
 	"pogod/queue"
-	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
 )
 
 // Reservations shows which jobs the state machine holds for this node.
@@ -29,14 +29,14 @@ type Reservations interface {
 	Paused(queue string) bool
 }
 
-// Session describes this node's session. *raftfsm.Proposer implements it.
+// Session describes this node's session. *proposer.Proposer implements it.
 type Session interface {
 	// Session returns the current session, 0 while there is none.
 	Session() uint64
 	// Confirmed gets a signal when a session was opened, ended, confirmed or became overdue.
 	Confirmed() <-chan struct{}
 	// Standing says what may be done with a state that has applied up to that index.
-	Standing(applied uint64) raftfsm.Standing
+	Standing(applied uint64) proposer.Standing
 }
 
 // Attempts tracks running attempts, and releases the jobs that a handler left unsettled. *queue.Client implements it.

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"pogod/internal/command"
-	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 // laterShare keeps the later queues of a worker from starving. In every laterShare-th entry that reserves for workers
@@ -47,7 +47,7 @@ type grant struct {
 func (t *supply) left() int { return t.pushed + t.ready }
 
 // assign appends Reserves to commands, for the jobs that are ready and those that the entry itself pushes. mu is held.
-func (l *Leader) assign(commands []byte, pushes []raftfsm.QueueCount) extra {
+func (l *Leader) assign(commands []byte, pushes []proposer.QueueCount) extra {
 	x := extra{commands: commands}
 	if !l.unbroken() {
 		return x
@@ -88,7 +88,7 @@ func (l *Leader) assign(commands []byte, pushes []raftfsm.QueueCount) extra {
 func (p *worker) capacity() int { return min(p.free-p.spent, command.MaxRecords) }
 
 // findCandidates begins an assignment: it finds the workers with free processes, and counts their jobs. mu is held.
-func (l *Leader) findCandidates(pushes []raftfsm.QueueCount) {
+func (l *Leader) findCandidates(pushes []proposer.QueueCount) {
 	soft := l.soft
 	t := &soft.assignment
 	t.round++

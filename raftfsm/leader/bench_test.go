@@ -13,6 +13,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 // instantRaft leads and applies each entry at once: every Reserve gets much.
@@ -101,7 +102,7 @@ func BenchmarkSubmit(b *testing.B) {
 		b.Run(fmt.Sprintf("nodes=%d", nodes), func(b *testing.B) {
 			l := benchLeader(b, nodes, 0)
 			batch := command.AppendBatch(nil, command.Batch{Session: 1, Number: 1, Commands: tenPushes(b)})
-			pushed := []raftfsm.QueueCount{{Queue: "default", Count: 10}}
+			pushed := []proposer.QueueCount{{Queue: "default", Count: 10}}
 			queues := []string{"high", "default", "low"}
 			b.ReportAllocs()
 			var at uint64

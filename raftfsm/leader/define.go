@@ -10,6 +10,7 @@ import (
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 // SetOwn stores the definitions of this node's reloaded configuration, with their hash. Only Redefine, on the leader,
@@ -24,7 +25,7 @@ func (l *Leader) SetOwn(definitions []byte, hash string) {
 var errBase = errors.New("the queue definitions have changed meanwhile: base the change on the current ones")
 
 // Redefine replaces the definitions whose hash is base, and waits until that is applied. It refuses if the current
-// definitions have another hash, so that two nodes do not undo each other's changes. After raftfsm.ErrNotSent, ask
+// definitions have another hash, so that two nodes do not undo each other's changes. After proposer.ErrNotSent, ask
 // another leader.
 func (l *Leader) Redefine(ctx context.Context, definitions []byte, hash, base string) error {
 	select {
@@ -35,7 +36,7 @@ func (l *Leader) Redefine(ctx context.Context, definitions []byte, hash, base st
 	}
 
 	if !l.Leading() {
-		return fmt.Errorf("%w: node %s, which was asked, is not the leader", raftfsm.ErrNotSent, l.cfg.Node)
+		return fmt.Errorf("%w: node %s, which was asked, is not the leader", proposer.ErrNotSent, l.cfg.Node)
 	}
 	if l.cfg.State.DefinitionsHash() != base {
 		return errBase

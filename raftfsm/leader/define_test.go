@@ -8,7 +8,7 @@ import (
 	"pogod/cron"
 	"pogod/internal/command"
 	"pogod/queue"
-	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 func TestDefinitionsAreProposedOnlyWhenTheyDiffer(t *testing.T) {
@@ -84,7 +84,7 @@ func TestAChangeOfWhatIsNotInForceIsRefused(t *testing.T) {
 	}
 	b.quiet("it was made of what is not in force")
 	b.depose()
-	if err := b.Redefine(t.Context(), third.encoded, third.hash, others.hash); !errors.Is(err, raftfsm.ErrNotSent) {
+	if err := b.Redefine(t.Context(), third.encoded, third.hash, others.hash); !errors.Is(err, proposer.ErrNotSent) {
 		t.Error(err)
 	}
 }
@@ -112,7 +112,7 @@ func TestDefinitionsThatNodesWouldStopAtAreRefused(t *testing.T) {
 		"of a later version":        {[]byte{20 << 1, 1}, others.hash},
 	} {
 		if err := b.Redefine(t.Context(), c.encoded, c.hash, b.state.DefinitionsHash()); err == nil ||
-			errors.Is(err, raftfsm.ErrNotSent) {
+			errors.Is(err, proposer.ErrNotSent) {
 			t.Errorf("%s: %v", name, err)
 		}
 		b.quiet(name)

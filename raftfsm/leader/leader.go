@@ -22,6 +22,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/wake"
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 // Raft is the part of *raft.Raft that a leader needs.
@@ -81,7 +82,7 @@ type Credits struct {
 // applyTimeout bounds how long an entry waits for raft to accept it.
 const applyTimeout = 5 * time.Second
 
-// Leader implements raftfsm.Submitter on the node that leads.
+// Leader implements proposer.Submitter on the node that leads.
 type Leader struct {
 	cfg   Config
 	stuck stuckTransfer
@@ -138,7 +139,7 @@ func (l *Leader) Close() {
 }
 
 // errClosed is returned for requests after Close.
-var errClosed = fmt.Errorf("%w: the node is shutting down", raftfsm.ErrNotSent)
+var errClosed = fmt.Errorf("%w: the node is shutting down", proposer.ErrNotSent)
 
 // Leading reports whether the node leads now.
 func (l *Leader) Leading() bool {
@@ -154,14 +155,14 @@ func (l *Leader) unbroken() bool { return l.leading && l.term == l.cfg.Raft.Curr
 // signal wakes run.
 func (l *Leader) signal() { wake.Signal(l.wake) }
 
-// Submit implements raftfsm.Submitter. An error that wraps raftfsm.ErrNotSent, raftfsm.ErrNoSpace
-// or raftfsm.ErrBatchRefused means that the batch is in no log. The caller must call the returned
+// Submit implements proposer.Submitter. An error that wraps proposer.ErrNotSent, proposer.ErrNoSpace
+// or proposer.ErrBatchRefused means that the batch is in no log. The caller must call the returned
 // function exactly once.
-func (l *Leader) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raftfsm.Outcome, error) {
+func (l *Leader) Submit(batch []byte, pushes []proposer.QueueCount) func() (*raftfsm.Outcome, error) {
 	session, err := l.check(batch)
 	if err == nil && len(pushes) > 0 && l.cfg.CheckSpace != nil {
 		if full := l.cfg.CheckSpace(); full != nil {
-			err = fmt.Errorf("%w: %w", raftfsm.ErrNoSpace, full)
+			err = fmt.Errorf("%w: %w", proposer.ErrNoSpace, full)
 		}
 	}
 	if err != nil {
@@ -182,24 +183,24 @@ func (l *Leader) check(batch []byte) (session uint64, err error) {
 	switch {
 	case errors.Is(err, command.ErrDamaged): // its node has an intact copy
 		l.cfg.Log.Warn("a batch was damaged on its way to the leader; its node sends it again", "error", err)
-		return 0, fmt.Errorf("%w: %w", raftfsm.ErrNotSent, err)
+		return 0, fmt.Errorf("%w: %w", proposer.ErrNotSent, err)
 	case err != nil:
 		l.cfg.Log.Error("a batch was refused", "session", b.Session, "number", b.Number, "error", err)
-		return 0, fmt.Errorf("%w: %w", raftfsm.ErrBatchRefused, err)
+		return 0, fmt.Errorf("%w: %w", proposer.ErrBatchRefused, err)
 	case !l.cfg.State.Features().Allow(b.Commands): // its node may have seen the new level before this node
-		return 0, fmt.Errorf("%w: a command needs a feature level that the leader has not reached", raftfsm.ErrNotSent)
+		return 0, fmt.Errorf("%w: a command needs a feature level that the leader has not reached", proposer.ErrNotSent)
 	}
 	return b.Session, nil
 }
 
-// OpenSession implements raftfsm.Submitter.
+// OpenSession implements proposer.Submitter.
 func (l *Leader) OpenSession(node string, number uint64) (uint64, error) {
 	r, err := l.command(&command.Command{Op: command.OpenSession, Node: node, Number: number})
 	switch {
 	case err != nil:
 		return 0, err
 	case r.Code != command.Accepted:
-		return 0, raftfsm.ErrSessionRefused
+		return 0, proposer.ErrSessionRefused
 	}
 	l.prune() // its earlier session has ended
 	l.mu.Lock()
@@ -208,7 +209,7 @@ func (l *Leader) OpenSession(node string, number uint64) (uint64, error) {
 	return r.Session, nil
 }
 
-// EndSession implements raftfsm.Submitter.
+// EndSession implements proposer.Submitter.
 func (l *Leader) EndSession(session uint64) error {
 	_, err := l.command(&command.Command{Op: command.EndSession, Session: session})
 	if err == nil {
@@ -218,7 +219,7 @@ func (l *Leader) EndSession(session uint64) error {
 }
 
 // ReadIndex returns an index for consistent reads: a node that has applied it shows everything that
-// was answered before the call. After an error that wraps raftfsm.ErrNotSent, ask another leader.
+// was answered before the call. After an error that wraps proposer.ErrNotSent, ask another leader.
 func (l *Leader) ReadIndex(ctx context.Context) (uint64, error) {
 	done := make(chan error, 1)
 	go func() { // ended by raft's answers; raft steps down if the followers do not respond
@@ -238,7 +239,7 @@ func (l *Leader) ReadIndex(ctx context.Context) (uint64, error) {
 			return l.cfg.State.Applied(), nil
 		case errors.Is(err, raft.ErrNotLeader), errors.Is(err, raft.ErrLeadershipLost):
 			return 0, fmt.Errorf("%w: node %s, which was asked, is not the leader: %w",
-				raftfsm.ErrNotSent, l.cfg.Node, err)
+				proposer.ErrNotSent, l.cfg.Node, err)
 		}
 		return 0, unsent(err)
 	}
@@ -298,7 +299,7 @@ func (l *Leader) giveToRaft(batch []byte, x extra) (wait func() (*raftfsm.Outcom
 		defer l.wg.Done()
 		outcome, err := answer(future)
 		l.stuck.note(err)
-		if leap > 0 && errors.Is(err, raftfsm.ErrNotSent) {
+		if leap > 0 && errors.Is(err, proposer.ErrNotSent) {
 			l.announceAgain(leap)
 		}
 		l.answered(number, x, outcome)
@@ -321,7 +322,7 @@ func answer(future raft.ApplyFuture) (*raftfsm.Outcome, error) {
 func unsent(err error) error {
 	if errors.Is(err, raft.ErrNotLeader) || errors.Is(err, raft.ErrEnqueueTimeout) ||
 		errors.Is(err, raft.ErrLeadershipTransferInProgress) {
-		return fmt.Errorf("%w: %w", raftfsm.ErrNotSent, err)
+		return fmt.Errorf("%w: %w", proposer.ErrNotSent, err)
 	}
 	return err
 }

@@ -10,10 +10,11 @@ import (
 
 	"pogod/internal/command"
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
-func pushes(queue string, n int) []raftfsm.QueueCount {
-	return []raftfsm.QueueCount{{Queue: queue, Count: n}}
+func pushes(queue string, n int) []proposer.QueueCount {
+	return []proposer.QueueCount{{Queue: queue, Count: n}}
 }
 
 func want(t *testing.T, e *entry, reserves map[string]uint64) {
@@ -374,7 +375,7 @@ func TestSessions(t *testing.T) {
 	if o := open(command.Result{Code: command.Accepted, Session: 9}, nil); o.id != 9 || o.err != nil {
 		t.Error(o)
 	}
-	if o := open(command.Result{Code: command.Failure}, nil); !errors.Is(o.err, raftfsm.ErrSessionRefused) {
+	if o := open(command.Result{Code: command.Failure}, nil); !errors.Is(o.err, proposer.ErrSessionRefused) {
 		t.Error(o)
 	}
 	if o := open(command.Result{}, errFake); !errors.Is(o.err, errFake) {
@@ -420,7 +421,7 @@ func TestCloseWaitsForEntriesAndGivesNoMore(t *testing.T) {
 		shut = b.closed
 		b.mu.Unlock()
 	}
-	if _, err := b.Leader.Submit(batchOf(), nil)(); !errors.Is(err, raftfsm.ErrNotSent) {
+	if _, err := b.Leader.Submit(batchOf(), nil)(); !errors.Is(err, proposer.ErrNotSent) {
 		t.Error(err)
 	}
 	select {
@@ -440,8 +441,8 @@ func TestNoRoomForPushes(t *testing.T) {
 	b := leading(t)
 	full := errors.New("3 MiB")
 	b.cfg.CheckSpace = func() error { return full } // before anything is submitted
-	if _, err := b.Submit(nil, pushes("q", 0))(); !errors.Is(err, raftfsm.ErrNoSpace) ||
-		!errors.Is(err, full) || errors.Is(err, raftfsm.ErrNotSent) {
+	if _, err := b.Submit(nil, pushes("q", 0))(); !errors.Is(err, proposer.ErrNoSpace) ||
+		!errors.Is(err, full) || errors.Is(err, proposer.ErrNotSent) {
 		t.Error(err)
 	}
 	settles := batchOf(command.Command{Op: command.Ack, Queue: "q"})

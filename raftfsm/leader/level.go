@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"pogod/internal/command"
-	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 // Raise raises the cluster's feature level, if this node leads, and returns when that is applied.
@@ -20,7 +20,7 @@ func (l *Leader) Raise(level uint64) error {
 // checkOwn keeps the leader's own commands out of the log if a member might not know them.
 func (l *Leader) checkOwn(commands []byte) error {
 	if !l.cfg.State.Features().Allow(commands) {
-		return fmt.Errorf("%w: %w", raftfsm.ErrNotSent, command.ErrHeldBack)
+		return fmt.Errorf("%w: %w", proposer.ErrNotSent, command.ErrHeldBack)
 	}
 	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 func TestALevelHoldsBackTheLeadersOwnCommands(t *testing.T) {
@@ -20,7 +21,7 @@ func TestALevelHoldsBackTheLeadersOwnCommands(t *testing.T) {
 	older.Commands[command.EndSession] = 0
 	b.state.set(func() { b.state.features = &older })
 
-	if err := b.EndSession(8); !errors.Is(err, command.ErrHeldBack) || !errors.Is(err, raftfsm.ErrNotSent) {
+	if err := b.EndSession(8); !errors.Is(err, command.ErrHeldBack) || !errors.Is(err, proposer.ErrNotSent) {
 		t.Error(err)
 	}
 	b.quiet("a field that the level lacks")

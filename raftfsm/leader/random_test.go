@@ -13,6 +13,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 // seatOf names a worker of a session.
@@ -45,7 +46,7 @@ type flying struct {
 // batch is what a node's batch does.
 type batch struct {
 	session  uint64
-	push     raftfsm.QueueCount
+	push     proposer.QueueCount
 	finished seatOf
 }
 
@@ -239,7 +240,7 @@ func (w *world) commit(err error) {
 }
 
 func (w *world) submit(b batch) {
-	var pushes []raftfsm.QueueCount
+	var pushes []proposer.QueueCount
 	if b.push.Count > 0 {
 		pushes = append(pushes, b.push)
 	}
@@ -362,7 +363,7 @@ func TestReservesNeverExceedCreditsAndNoThreadIsForgotten(outer *testing.T) {
 		w.another(false)
 		t.Repeat(map[string]func(*rapid.T){
 			"push": func(t *rapid.T) {
-				q := raftfsm.QueueCount{
+				q := proposer.QueueCount{
 					Queue: rapid.SampledFrom(worldQueues).Draw(t, "queue"), Count: rapid.IntRange(1, 6).Draw(t, "jobs"),
 				}
 				w.submit(batch{session: w.node().session, push: q})

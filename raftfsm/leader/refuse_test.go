@@ -8,6 +8,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 // A batch that a node would stop at is given to no log. Only what can become good is to be sent
@@ -30,14 +31,14 @@ func TestBatchesThatNodesWouldStopAtAreRefused(t *testing.T) {
 		"nothing":                 {[]byte{}, false},
 	} {
 		_, err := b.Submit(c.batch, pushes("q", 1))()
-		if errors.Is(err, raftfsm.ErrNotSent) != c.again || errors.Is(err, raftfsm.ErrBatchRefused) == c.again {
+		if errors.Is(err, proposer.ErrNotSent) != c.again || errors.Is(err, proposer.ErrBatchRefused) == c.again {
 			t.Errorf("%s: %v", name, err)
 		}
 		b.quiet(name)
 	}
 	// Its node has seen the level raised, and this one not yet.
 	b.state.set(func() { b.state.features = &command.Features{} })
-	if _, err := b.Submit(good, nil)(); !errors.Is(err, raftfsm.ErrNotSent) {
+	if _, err := b.Submit(good, nil)(); !errors.Is(err, proposer.ErrNotSent) {
 		t.Error("a level that is not reached:", err)
 	}
 	b.state.set(func() { b.state.features = command.At(1) })

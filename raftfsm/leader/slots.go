@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"pogod/cron"
-	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 // noSpacePause is the pause between two checks of due schedules while the disk has no space for
@@ -72,7 +72,7 @@ func (l *Leader) stillValid(plan slotPlan) []cron.Step {
 
 // appendSlots appends commands for schedules. It returns the queue of each job that they push, so that a free process
 // gets the job in the same entry.
-func appendSlots(commands []byte, steps []cron.Step) (all []byte, pushes []raftfsm.QueueCount, added int) {
+func appendSlots(commands []byte, steps []cron.Step) (all []byte, pushes []proposer.QueueCount, added int) {
 	for i := range steps {
 		enc, err := steps[i].Command.Append(commands)
 		if err != nil {
@@ -82,7 +82,7 @@ func appendSlots(commands []byte, steps []cron.Step) (all []byte, pushes []raftf
 		added++
 
 		if queue := steps[i].Queue; queue != "" {
-			pushes = append(pushes, raftfsm.QueueCount{Queue: queue, Count: 1})
+			pushes = append(pushes, proposer.QueueCount{Queue: queue, Count: 1})
 		}
 	}
 	return commands, pushes, added

@@ -9,7 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/clock"
-	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 // Raft that refuses entries for a handover is given up after a while, in which nothing else was
@@ -19,7 +19,7 @@ func TestARaftThatRefusesAllEntriesIsGivenUp(t *testing.T) {
 	c := clock.NewFake(time.UnixMilli(begin))
 	var given error
 	b := stuckTransfer{clock: c, give: func(why error) { given = why }}
-	refused := fmt.Errorf("%w: %w", raftfsm.ErrNotSent, raft.ErrLeadershipTransferInProgress)
+	refused := fmt.Errorf("%w: %w", proposer.ErrNotSent, raft.ErrLeadershipTransferInProgress)
 	refuse := func(times int, every time.Duration) {
 		for range times {
 			b.note(refused)
@@ -51,7 +51,7 @@ func TestRefusedEntriesAreNoted(t *testing.T) {
 	for range stuckFor/time.Second + 1 {
 		wait := b.Submit(nil, nil)
 		(<-b.raft.entries).resolve(nil, raft.ErrLeadershipTransferInProgress)
-		if _, err := wait(); !errors.Is(err, raftfsm.ErrNotSent) {
+		if _, err := wait(); !errors.Is(err, proposer.ErrNotSent) {
 			t.Error(err)
 		}
 		b.clock.Advance(time.Second)

@@ -12,6 +12,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 func TestCreditsAreKeptPerSession(t *testing.T) {
@@ -247,7 +248,7 @@ func TestErrorsOfEntriesThatRaftDidNotAppend(t *testing.T) {
 		errFake:                              false,
 	} {
 		check := func(what string, got error) {
-			if !errors.Is(got, err) || errors.Is(got, raftfsm.ErrNotSent) != unsent {
+			if !errors.Is(got, err) || errors.Is(got, proposer.ErrNotSent) != unsent {
 				t.Errorf("%s: raft answered %q, the caller got %q", what, err, got)
 			}
 		}
@@ -266,7 +267,7 @@ func TestErrorsOfEntriesThatRaftDidNotAppend(t *testing.T) {
 	}
 	// The state machine has stopped: the entry is in the log.
 	b.push("q", 1).resolve(&raftfsm.Outcome{Err: errFake}, nil)
-	if _, err := b.wait(); errors.Is(err, raftfsm.ErrNotSent) {
+	if _, err := b.wait(); errors.Is(err, proposer.ErrNotSent) {
 		t.Error(err)
 	}
 }
@@ -322,14 +323,14 @@ func TestReadIndexOfANodeThatDoesNotLeadSaysSo(t *testing.T) {
 		got := b.read(t.Context())
 		b.verify().resolve(nil, err)
 		r := <-got
-		if !errors.Is(r.err, raftfsm.ErrNotSent) || !errors.Is(r.err, err) ||
+		if !errors.Is(r.err, proposer.ErrNotSent) || !errors.Is(r.err, err) ||
 			!strings.Contains(fmt.Sprint(r.err), "node own, which was asked, is not the leader") {
 			t.Error(r.err)
 		}
 		got = b.read(t.Context())
 		b.verify().resolve(nil, nil)
 		b.barrier().resolve(nil, err)
-		if r = <-got; !errors.Is(r.err, raftfsm.ErrNotSent) {
+		if r = <-got; !errors.Is(r.err, proposer.ErrNotSent) {
 			t.Error(r.err)
 		}
 	}

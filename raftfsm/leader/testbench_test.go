@@ -12,6 +12,7 @@ import (
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 // begin is when the fake clock begins, unix milliseconds.
@@ -92,7 +93,7 @@ func newBenchTTL(t *testing.T, ttl time.Duration) *bench {
 
 // Submit keeps what is to be waited for, for a test that does not care: Close waits too. nil
 // is any batch.
-func (b *bench) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raftfsm.Outcome, error) {
+func (b *bench) Submit(batch []byte, pushes []proposer.QueueCount) func() (*raftfsm.Outcome, error) {
 	if batch == nil {
 		batch = batchOf(command.Command{Op: command.Push, Queue: "any"})
 	}

@@ -8,6 +8,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 // Clocks is *clocks.Clocks: what is known of the voters' clocks.
@@ -43,7 +44,7 @@ const (
 	clocksPause  = 20 * time.Millisecond
 )
 
-var errNoClocks = fmt.Errorf("%w: the clocks of a majority of the voters are not known yet", raftfsm.ErrNotSent)
+var errNoClocks = fmt.Errorf("%w: the clocks of a majority of the voters are not known yet", proposer.ErrNotSent)
 
 // begin starts from the time in the state, once the clocks are known or clocksWithin has passed. Until then it fails
 // with errNoClocks. mu is held.
@@ -153,7 +154,7 @@ type Reset struct {
 
 // ResetTime sets cluster time back to the median of the voters' clocks, if it is ahead, and returns
 // by how much. Leases move with it. Anything that is due at a given time stays due at that time.
-// After an error that wraps raftfsm.ErrNotSent, ask another leader.
+// After an error that wraps proposer.ErrNotSent, ask another leader.
 func (l *Leader) ResetTime(context.Context) (Reset, error) {
 	r, wait, err := l.proposeReset()
 	if err != nil {
@@ -176,7 +177,7 @@ func (l *Leader) proposeReset() (r Reset, wait func() (*raftfsm.Outcome, error),
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if !l.unbroken() {
-		return r, nil, fmt.Errorf("%w: node %s, which was asked, is not the leader", raftfsm.ErrNotSent, l.cfg.Node)
+		return r, nil, fmt.Errorf("%w: node %s, which was asked, is not the leader", proposer.ErrNotSent, l.cfg.Node)
 	}
 	if err := l.begin(); err != nil {
 		return r, nil, err

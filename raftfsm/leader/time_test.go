@@ -13,6 +13,7 @@ import (
 	"pogod/internal/command"
 	"pogod/raftfsm"
 	"pogod/raftfsm/clocks"
+	"pogod/raftfsm/proposer"
 )
 
 const year = 365 * 24 * time.Hour
@@ -162,10 +163,10 @@ func TestANewLeaderWaitsForTheClocksOfAMajority(t *testing.T) {
 		for range 3 {
 			b.barrier().resolve(nil, nil)
 			b.clock.await(t, clocksPause)
-			if _, err := b.Submit(nil, pushes("q", 1))(); !errors.Is(err, raftfsm.ErrNotSent) || b.Leading() {
+			if _, err := b.Submit(nil, pushes("q", 1))(); !errors.Is(err, proposer.ErrNotSent) || b.Leading() {
 				t.Error(err)
 			}
-			if _, err := b.OpenSession("a", 1); !errors.Is(err, raftfsm.ErrNotSent) {
+			if _, err := b.OpenSession("a", 1); !errors.Is(err, proposer.ErrNotSent) {
 				t.Error(err)
 			}
 			b.quiet("it knows no clock")
@@ -309,7 +310,7 @@ func TestTimeIsNotSetBack(t *testing.T) {
 			e.resolve(nil, errFake)
 		}
 	}
-	refused(newBench(t), raftfsm.ErrNotSent)
+	refused(newBench(t), proposer.ErrNotSent)
 	refused(leading(t), ErrNotReset) // it is right
 	ahead := func(d time.Duration) *bench {
 		b := newBench(t)
@@ -392,7 +393,7 @@ func TestALeapThatRaftRefusesIsAnnouncedAgain(t *testing.T) {
 	b.settle()
 	b.clock.Step(year)
 	b.push("x", 0).resolve(nil, raft.ErrLeadershipTransferInProgress)
-	if _, err := b.wait(); !errors.Is(err, raftfsm.ErrNotSent) {
+	if _, err := b.wait(); !errors.Is(err, proposer.ErrNotSent) {
 		t.Fatal(err)
 	}
 	if from, to, ok := leap(b.push("x", 0)); !ok || from != 0 || to != year {

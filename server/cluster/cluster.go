@@ -18,8 +18,8 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/datadir"
 	"pogod/internal/wake"
-	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
 	"pogod/server/cluster/identity"
 	"pogod/server/stranger"
 )
@@ -27,7 +27,7 @@ import (
 // Leader is what any node can ask of the leader. A *leader.Leader does the work, and returns errors while its node does
 // not lead. A *Cluster forwards to the node that does.
 type Leader interface {
-	raftfsm.Submitter
+	proposer.Submitter
 	// Offer records a node's credits.
 	Offer(c leader.Credits)
 	// ReadIndex returns the index of an entry that covers everything answered before the call.
@@ -93,7 +93,7 @@ type Services struct {
 	Unwanted func(queues []string) (unwanted []string, known bool)
 }
 
-// Cluster is this node's port to the others. It implements raftfsm.Submitter.
+// Cluster is this node's port to the others. It implements proposer.Submitter.
 type Cluster struct {
 	cfg       Config
 	table     *peerTable

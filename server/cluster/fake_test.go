@@ -17,6 +17,7 @@ import (
 	"pogod/internal/command"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -265,7 +266,7 @@ func (l *fakeLeader) keep(t testing.TB) (release func()) {
 	return release
 }
 
-func (l *fakeLeader) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raftfsm.Outcome, error) {
+func (l *fakeLeader) Submit(batch []byte, pushes []proposer.QueueCount) func() (*raftfsm.Outcome, error) {
 	text := string(batch)
 	if len(text) > 64 {
 		text = fmt.Sprintf("%d bytes", len(text))

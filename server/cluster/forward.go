@@ -11,11 +11,12 @@ import (
 
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
 )
 
 var (
-	_ raftfsm.Submitter = (*Cluster)(nil)
-	_ raftfsm.Overtaker = (*Cluster)(nil)
+	_ proposer.Submitter = (*Cluster)(nil)
+	_ proposer.Overtaker = (*Cluster)(nil)
 )
 
 // watchLeader notes each change of the leader.
@@ -73,7 +74,7 @@ func (c *Cluster) setLeader(id string) {
 	c.services.LeaderChanged()
 }
 
-// route finds the leader: this node itself, or the peer behind pc. It fails with raftfsm.ErrNotSent.
+// route finds the leader: this node itself, or the peer behind pc. It fails with proposer.ErrNotSent.
 func (c *Cluster) route() (local bool, pc *peerConn, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -83,14 +84,14 @@ func (c *Cluster) route() (local bool, pc *peerConn, err error) {
 func (c *Cluster) routeLocked() (local bool, pc *peerConn, err error) {
 	switch c.leader {
 	case "":
-		return false, nil, fmt.Errorf("%w: no leader is known", raftfsm.ErrNotSent)
+		return false, nil, fmt.Errorf("%w: no leader is known", proposer.ErrNotSent)
 	case c.cfg.Identity.Node:
 		return true, nil, nil
 	}
 	if p := c.peers[c.leader]; p != nil && p.conn != nil {
 		return false, p.conn, nil
 	}
-	return false, nil, fmt.Errorf("%w: the connection to node %s, which leads, is down", raftfsm.ErrNotSent, c.leader)
+	return false, nil, fmt.Errorf("%w: the connection to node %s, which leads, is down", proposer.ErrNotSent, c.leader)
 }
 
 // leads reports whether this node leads, as raft last reported it.
@@ -118,8 +119,8 @@ func (c *Cluster) ask(pc *peerConn, frame []byte) *request {
 	return r
 }
 
-// Submit implements raftfsm.Submitter. It does not wait for the network.
-func (c *Cluster) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raftfsm.Outcome, error) {
+// Submit implements proposer.Submitter. It does not wait for the network.
+func (c *Cluster) Submit(batch []byte, pushes []proposer.QueueCount) func() (*raftfsm.Outcome, error) {
 	c.mu.Lock()
 	local, pc, err := c.routeLocked()
 	var credits *leader.Credits
@@ -142,7 +143,7 @@ func (c *Cluster) Submit(batch []byte, pushes []raftfsm.QueueCount) func() (*raf
 	return func() (*raftfsm.Outcome, error) { return r.outcome(context.Background()) }
 }
 
-// Overtake implements raftfsm.Overtaker. It uses the connection that the leader has dialed, which carries no other
+// Overtake implements proposer.Overtaker. It uses the connection that the leader has dialed, which carries no other
 // batches. It fails while this node's own connection is down, because a node that cannot settle jobs must lose its
 // session.
 func (c *Cluster) Overtake(ctx context.Context, batch []byte) (*raftfsm.Outcome, error) {
@@ -151,7 +152,7 @@ func (c *Cluster) Overtake(ctx context.Context, batch []byte) (*raftfsm.Outcome,
 		other = c.connFrom(own.node)
 	}
 	if other == nil {
-		return nil, fmt.Errorf("%w: there is no second connection to a leader", raftfsm.ErrNotSent)
+		return nil, fmt.Errorf("%w: there is no second connection to a leader", proposer.ErrNotSent)
 	}
 
 	return other.request(appendSubmit(newFrame(opSubmit, 64), submit{batch: batch})).outcome(ctx)
@@ -166,14 +167,14 @@ func (r *request) outcome(ctx context.Context) (*raftfsm.Outcome, error) {
 	return &a.outcome, nil
 }
 
-// OpenSession implements raftfsm.Submitter. node is not sent: the leader reads it from the certificate.
+// OpenSession implements proposer.Submitter. node is not sent: the leader reads it from the certificate.
 func (c *Cluster) OpenSession(node string, number uint64) (uint64, error) {
 	a, err := c.onLeader(context.Background(), appendUint(newFrame(opOpenSession, 16), number),
 		func() (answer, error) { return valueAnswer(c.services.Leader.OpenSession(node, number)) })
 	return a.value, err
 }
 
-// EndSession implements raftfsm.Submitter.
+// EndSession implements proposer.Submitter.
 func (c *Cluster) EndSession(session uint64) error {
 	_, err := c.onLeader(context.Background(), appendUint(newFrame(opEndSession, 16), session),
 		func() (answer, error) { return answer{}, c.services.Leader.EndSession(session) })

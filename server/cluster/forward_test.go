@@ -14,12 +14,13 @@ import (
 	"pogod/internal/command"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
 )
 
 var errFake = errors.New("the disk is full")
 
 // submit submits a batch and returns where its error comes.
-func (n *node) submit(batch string, pushes ...raftfsm.QueueCount) <-chan error {
+func (n *node) submit(batch string, pushes ...proposer.QueueCount) <-chan error {
 	wait := n.Submit([]byte(batch), pushes)
 	done := make(chan error, 1)
 	go func() { // ended by the outcome
@@ -40,7 +41,7 @@ func (n *node) submits(batch string) {
 func TestFollowerAsksTheLeader(t *testing.T) {
 	t.Parallel()
 	a, b, _ := three(t)
-	o, err := b.Submit([]byte("batch"), []raftfsm.QueueCount{{Queue: "mail", Count: 2}})()
+	o, err := b.Submit([]byte("batch"), []proposer.QueueCount{{Queue: "mail", Count: 2}})()
 	want := &raftfsm.Outcome{Index: 1, Status: raftfsm.Gap, Last: 5, Results: []command.Result{
 		{Code: command.Accepted, Job: command.JobID{Millis: 5, Seq: 1}}, {Code: command.Failure},
 	}}
@@ -129,16 +130,16 @@ func TestErrorsKeepTheirClass(t *testing.T) {
 		err              error
 		notSent, refused bool
 	}{
-		{fmt.Errorf("%w: this node does not lead", raftfsm.ErrNotSent), true, false},
-		{fmt.Errorf("%w: by 7", raftfsm.ErrSessionRefused), false, true},
+		{fmt.Errorf("%w: this node does not lead", proposer.ErrNotSent), true, false},
+		{fmt.Errorf("%w: by 7", proposer.ErrSessionRefused), false, true},
 		{errFake, false, false},
 	} {
 		a.leader.fail(c.err)
 		_, open := b.OpenSession(b.id, 1)
 		_, read := b.ReadIndex(t.Context())
 		for _, err := range []error{<-b.submit("batch"), open, b.EndSession(7), read} {
-			if errors.Is(err, raftfsm.ErrNotSent) != c.notSent ||
-				errors.Is(err, raftfsm.ErrSessionRefused) != c.refused ||
+			if errors.Is(err, proposer.ErrNotSent) != c.notSent ||
+				errors.Is(err, proposer.ErrSessionRefused) != c.refused ||
 				!strings.Contains(err.Error(), c.err.Error()) || !strings.Contains(err.Error(), a.id) {
 				t.Errorf("%v came as %v", c.err, err)
 			}
@@ -154,7 +155,7 @@ func TestNobodyToAskIsNotSent(t *testing.T) {
 		_, open := b.OpenSession(b.id, 1)
 		_, read := b.ReadIndex(t.Context())
 		for _, err := range []error{<-b.submit("batch"), open, b.EndSession(7), read} {
-			if !errors.Is(err, raftfsm.ErrNotSent) {
+			if !errors.Is(err, proposer.ErrNotSent) {
 				t.Errorf("%s: %v", when, err)
 			}
 		}
@@ -177,7 +178,7 @@ func TestLinkCutLeavesTheOutcomeOpen(t *testing.T) {
 	outcome := b.submit("batch")
 	a.wants("submit batch []") // it is there
 	a.way.cut(a.listens)
-	if err := get(t, outcome, "the outcome"); err == nil || errors.Is(err, raftfsm.ErrNotSent) {
+	if err := get(t, outcome, "the outcome"); err == nil || errors.Is(err, proposer.ErrNotSent) {
 		t.Error(err)
 	}
 	b.journal.await(t, 2, "peer connected", a.id) // and the leader is asked again
@@ -216,7 +217,7 @@ func TestLeaderChangeLeavesTheOutcomeOpen(t *testing.T) {
 		t.Error(err)
 	}
 	b.lead(c.id)
-	if err := get(t, outcome, "the outcome"); err == nil || errors.Is(err, raftfsm.ErrNotSent) {
+	if err := get(t, outcome, "the outcome"); err == nil || errors.Is(err, proposer.ErrNotSent) {
 		t.Error(err)
 	}
 	get(t, b.changed, "the change")
@@ -284,7 +285,7 @@ func TestCreditsThatABatchFollows(t *testing.T) {
 	b.Offer(follows(5))
 	b.lead("")
 	get(t, b.changed, "the change")
-	if err := <-b.submit("z"); !errors.Is(err, raftfsm.ErrNotSent) {
+	if err := <-b.submit("z"); !errors.Is(err, proposer.ErrNotSent) {
 		t.Error(err)
 	}
 	b.lead(a.id) // the batch is sent again, with the credits
@@ -322,14 +323,14 @@ func TestSilentPeerIsGivenUp(t *testing.T) {
 	a.wants("submit batch []")
 	begun := time.Now()
 	a.way.stall(true)
-	if err := get(t, outcome, "the outcome"); err == nil || errors.Is(err, raftfsm.ErrNotSent) {
+	if err := get(t, outcome, "the outcome"); err == nil || errors.Is(err, proposer.ErrNotSent) {
 		t.Error(err)
 	}
 	if took := time.Since(begun); took < silence/2 {
 		t.Error("given up after", took)
 	}
 	b.journal.await(t, 1, "peer disconnected", a.id, "nothing heard for 2s")
-	if err := <-b.submit("while it is down"); !errors.Is(err, raftfsm.ErrNotSent) {
+	if err := <-b.submit("while it is down"); !errors.Is(err, proposer.ErrNotSent) {
 		t.Error(err)
 	}
 	a.way.stall(false)
@@ -349,7 +350,7 @@ func TestClose(t *testing.T) {
 	if err := get(t, outcome, "the outcome"); err == nil {
 		t.Error("no error")
 	}
-	if err := <-b.submit("after"); !errors.Is(err, raftfsm.ErrNotSent) {
+	if err := <-b.submit("after"); !errors.Is(err, proposer.ErrNotSent) {
 		t.Error(err)
 	}
 	if err := b.Close(); err != nil {

@@ -11,7 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/wake"
-	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 	"pogod/server/cluster/identity"
 )
 
@@ -293,7 +293,7 @@ func (c *Cluster) admitOnce(ctx context.Context, p identity.Peer) error {
 // admitHere adds a node to the group that this one leads, as a member without a vote.
 func (c *Cluster) admitHere(p identity.Peer) error {
 	if !c.leads() {
-		return fmt.Errorf("%w: this node does not lead", raftfsm.ErrNotSent)
+		return fmt.Errorf("%w: this node does not lead", proposer.ErrNotSent)
 	}
 	f := c.services.Raft.GetConfiguration()
 	if err := f.Error(); err != nil {

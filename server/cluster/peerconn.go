@@ -12,8 +12,8 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/wake"
-	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
 )
 
 const (
@@ -133,13 +133,13 @@ func (pc *peerConn) await(r *request, b []byte) *request {
 
 	switch {
 	case pc.ended:
-		r.err = fmt.Errorf("%w: the connection to node %s is down", raftfsm.ErrNotSent, pc.node)
+		r.err = fmt.Errorf("%w: the connection to node %s is down", proposer.ErrNotSent, pc.node)
 	case pc.heldBack(b):
 		r.err = fmt.Errorf("%w: %w", ErrDeclined, command.ErrHeldBack)
 	case len(pc.pending) >= maxRequests:
-		r.err = fmt.Errorf("%w: %d requests to node %s wait already", raftfsm.ErrNotSent, maxRequests, pc.node)
+		r.err = fmt.Errorf("%w: %d requests to node %s wait already", proposer.ErrNotSent, maxRequests, pc.node)
 	case len(b)-4 > maxFrame:
-		r.err = fmt.Errorf("%w: a frame of %d bytes", raftfsm.ErrNotSent, len(b))
+		r.err = fmt.Errorf("%w: a frame of %d bytes", proposer.ErrNotSent, len(b))
 	default:
 		pc.lastID++
 		r.id = pc.lastID
@@ -186,7 +186,7 @@ func (pc *peerConn) answered(f frame) {
 }
 
 // failPending fails the requests that wait for the leader, or all requests if the connection has ended. A request whose
-// writing has not begun fails with raftfsm.ErrNotSent, and will never be written.
+// writing has not begun fails with proposer.ErrNotSent, and will never be written.
 func (pc *peerConn) failPending(reason error) {
 	pc.mu.Lock()
 	defer pc.mu.Unlock()
@@ -196,7 +196,7 @@ func (pc *peerConn) failPending(reason error) {
 		}
 		r.err = fmt.Errorf("node %s: %w", pc.node, reason)
 		if !r.begun {
-			r.err = fmt.Errorf("%w: %w", raftfsm.ErrNotSent, r.err)
+			r.err = fmt.Errorf("%w: %w", proposer.ErrNotSent, r.err)
 		}
 		delete(pc.pending, id)
 		close(r.done)

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
 	"pogod/server/cluster/identity"
 )
 
@@ -31,10 +31,10 @@ func TestRequestsThatAreLost(t *testing.T) {
 		t.Fatal("the first is not on its way, or the second is")
 	}
 	l.failPending(errLeaderChanged)
-	if _, err := begun.wait(t.Context()); !errors.Is(err, errLeaderChanged) || errors.Is(err, raftfsm.ErrNotSent) {
+	if _, err := begun.wait(t.Context()); !errors.Is(err, errLeaderChanged) || errors.Is(err, proposer.ErrNotSent) {
 		t.Error("on its way:", err)
 	}
-	if _, err := queued.wait(t.Context()); !errors.Is(err, errLeaderChanged) || !errors.Is(err, raftfsm.ErrNotSent) {
+	if _, err := queued.wait(t.Context()); !errors.Is(err, errLeaderChanged) || !errors.Is(err, proposer.ErrNotSent) {
 		t.Error("not on its way:", err)
 	}
 	if l.next() != nil {
@@ -42,10 +42,10 @@ func TestRequestsThatAreLost(t *testing.T) {
 	}
 	last := l.request(newFrame(opReadIndex, 0))
 	l.end()
-	if _, err := last.wait(t.Context()); !errors.Is(err, errLost) || !errors.Is(err, raftfsm.ErrNotSent) {
+	if _, err := last.wait(t.Context()); !errors.Is(err, errLost) || !errors.Is(err, proposer.ErrNotSent) {
 		t.Error("when the connection ended:", err)
 	}
-	if _, err := l.request(newFrame(opReadIndex, 0)).wait(t.Context()); !errors.Is(err, raftfsm.ErrNotSent) {
+	if _, err := l.request(newFrame(opReadIndex, 0)).wait(t.Context()); !errors.Is(err, proposer.ErrNotSent) {
 		t.Error("after that:", err)
 	}
 	l.end()
@@ -61,12 +61,12 @@ func TestRequestsAreBounded(t *testing.T) {
 			t.Fatal(r.err)
 		}
 	}
-	if _, err := l.request(newFrame(opReadIndex, 0)).wait(t.Context()); !errors.Is(err, raftfsm.ErrNotSent) {
+	if _, err := l.request(newFrame(opReadIndex, 0)).wait(t.Context()); !errors.Is(err, proposer.ErrNotSent) {
 		t.Error("one more than may wait:", err)
 	}
 	l = idle(a)
 	long := append(newFrame(opSubmit, 0), make([]byte, maxFrame)...)
-	if _, err := l.request(long).wait(t.Context()); !errors.Is(err, raftfsm.ErrNotSent) {
+	if _, err := l.request(long).wait(t.Context()); !errors.Is(err, proposer.ErrNotSent) {
 		t.Error("a frame that is too long:", err)
 	}
 	for range maxQueue {
@@ -344,10 +344,10 @@ func TestPeerThatDoesNotReadIsGivenUp(t *testing.T) {
 	a.lead(b.id)
 	get(t, a.changed, "who leads")
 	half, behind := a.submit(strings.Repeat("x", 17<<20)), a.submit("y")
-	if err := get(t, half, "an outcome"); err == nil || errors.Is(err, raftfsm.ErrNotSent) {
+	if err := get(t, half, "an outcome"); err == nil || errors.Is(err, proposer.ErrNotSent) {
 		t.Error("the one that was written in part:", err)
 	}
-	if err := get(t, behind, "an outcome"); !errors.Is(err, raftfsm.ErrNotSent) {
+	if err := get(t, behind, "an outcome"); !errors.Is(err, proposer.ErrNotSent) {
 		t.Error("the one behind it:", err)
 	}
 	close(stop)

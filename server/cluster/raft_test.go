@@ -18,6 +18,7 @@ import (
 	"pogod/internal/datadir"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
 	"pogod/server/cluster/identity"
 )
 
@@ -50,7 +51,7 @@ type applier struct{ r *raft.Raft }
 
 func (applier) ResetTime(context.Context) (leader.Reset, error)        { return leader.Reset{}, nil }
 func (applier) Redefine(context.Context, []byte, string, string) error { return nil }
-func (a applier) Submit(batch []byte, _ []raftfsm.QueueCount) func() (*raftfsm.Outcome, error) {
+func (a applier) Submit(batch []byte, _ []proposer.QueueCount) func() (*raftfsm.Outcome, error) {
 	f := a.r.Apply(batch, time.Second)
 	return func() (*raftfsm.Outcome, error) {
 		if err := f.Error(); err != nil {

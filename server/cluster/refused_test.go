@@ -12,6 +12,7 @@ import (
 	"pogod/queue"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
 )
 
 // withLog gives a node a real log, state machine and leader.
@@ -59,12 +60,12 @@ func TestBatchesThatNodesWouldStopAtComeOverALink(t *testing.T) {
 	flipped := command.AppendBatch(nil, command.Batch{Session: 1, Number: 1, Commands: push})
 	flipped[len(flipped)-1] ^= 1
 	last := group.Raft.LastIndex()
-	if _, err := b.Submit(flipped, nil)(); !errors.Is(err, raftfsm.ErrNotSent) ||
+	if _, err := b.Submit(flipped, nil)(); !errors.Is(err, proposer.ErrNotSent) ||
 		!strings.Contains(err.Error(), command.ErrDamaged.Error()) {
 		t.Error("a flipped bit:", err)
 	}
 	unknown := command.AppendBatch(nil, command.Batch{Session: 1, Number: 1, Commands: append(push, 200, 0)})
-	if _, err := b.Submit(unknown, nil)(); !errors.Is(err, raftfsm.ErrBatchRefused) ||
+	if _, err := b.Submit(unknown, nil)(); !errors.Is(err, proposer.ErrBatchRefused) ||
 		!strings.Contains(err.Error(), "command 200") {
 		t.Error("an unknown command:", err)
 	}
@@ -72,7 +73,7 @@ func TestBatchesThatNodesWouldStopAtComeOverALink(t *testing.T) {
 		t.Errorf("the log went on from %d to %d", last, now)
 	}
 
-	p := raftfsm.NewProposer(raftfsm.ProposerConfig{
+	p := proposer.New(proposer.Config{
 		Node: b.id, NextOpening: b.dir.NextOpening, Submitter: b, Clock: clock.System(), Timeout: patience,
 		Log: slog.New(slog.DiscardHandler),
 	})

@@ -11,12 +11,13 @@ import (
 	"pogod/queue"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
 	"pogod/server/cluster/identity"
 )
 
 // runWhole serves a node with a real log, state machine and leader, and returns its proposer
 // when that has a session. The session lives as long as in a node.
-func (n *node) runWhole() *raftfsm.Proposer {
+func (n *node) runWhole() *proposer.Proposer {
 	n.t.Helper()
 	const ttl = 6 * time.Second
 	n.listen()
@@ -33,7 +34,7 @@ func (n *node) runWhole() *raftfsm.Proposer {
 		Raft: g.Raft, State: g.FSM, Clock: n.clock, Node: n.id, SessionTTL: ttl,
 		Definitions: encoded, Hash: hash, Log: log,
 	})
-	p := raftfsm.NewProposer(raftfsm.ProposerConfig{
+	p := proposer.New(proposer.Config{
 		Node: n.id, NextOpening: n.dir.NextOpening, Submitter: n.Cluster, Clock: n.clock, SessionTTL: ttl,
 		Timeout: 40 * time.Second, Log: log,
 	})
@@ -81,7 +82,7 @@ func TestALargePushOverASlowLineKeepsItsSession(t *testing.T) {
 		case <-p.Confirmed():
 		case <-pushing.Done():
 		}
-		overdue = overdue || p.Standing(math.MaxUint64) == raftfsm.Overdue
+		overdue = overdue || p.Standing(math.MaxUint64) == proposer.Overdue
 	}
 
 	if err != nil || r.Code != command.Accepted {

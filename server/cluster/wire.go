@@ -16,6 +16,7 @@ import (
 	"pogod/internal/tagged"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
 	"pogod/server/cluster/identity"
 )
 
@@ -281,7 +282,7 @@ func (f *fields) define() define { return define{f.bytes(), string(f.bytes()), s
 // submit is a batch, and the credits that come with it.
 type submit struct {
 	batch   []byte // aliases the frame
-	pushes  []raftfsm.QueueCount
+	pushes  []proposer.QueueCount
 	credits *leader.Credits // nil: none
 }
 
@@ -299,7 +300,7 @@ func appendSubmit(b []byte, s submit) []byte {
 
 func (f *fields) submit() (s submit) {
 	f.list(maxList, func() {
-		s.pushes = append(s.pushes, raftfsm.QueueCount{Queue: string(f.bytes()), Count: int(f.uint(math.MaxInt32))})
+		s.pushes = append(s.pushes, proposer.QueueCount{Queue: string(f.bytes()), Count: int(f.uint(math.MaxInt32))})
 	})
 	s.batch = f.bytes()
 	if len(f.b) > 0 {
@@ -337,21 +338,21 @@ type class uint64
 
 const (
 	classNone     class = 0
-	classNotSent  class = 1 // raftfsm.ErrNotSent
-	classRefused  class = 2 // raftfsm.ErrSessionRefused
+	classNotSent  class = 1 // proposer.ErrNotSent
+	classRefused  class = 2 // proposer.ErrSessionRefused
 	classOther    class = 3 // the outcome is unknown
 	classBarred   class = 4 // errBarred
 	classKept     class = 5 // leader.ErrNotReset
-	classNoSpace  class = 6 // raftfsm.ErrNoSpace
+	classNoSpace  class = 6 // proposer.ErrNoSpace
 	classDeclined class = 7 // ErrDeclined
-	classBatch    class = 8 // raftfsm.ErrBatchRefused
+	classBatch    class = 8 // proposer.ErrBatchRefused
 )
 
 // sentinels of the classes that have one.
 var sentinels = map[class]error{
-	classNotSent: raftfsm.ErrNotSent, classRefused: raftfsm.ErrSessionRefused, classBarred: errBarred,
-	classKept: leader.ErrNotReset, classNoSpace: raftfsm.ErrNoSpace, classDeclined: ErrDeclined,
-	classBatch: raftfsm.ErrBatchRefused,
+	classNotSent: proposer.ErrNotSent, classRefused: proposer.ErrSessionRefused, classBarred: errBarred,
+	classKept: leader.ErrNotReset, classNoSpace: proposer.ErrNoSpace, classDeclined: ErrDeclined,
+	classBatch: proposer.ErrBatchRefused,
 }
 
 // answer is the answer to a request: an error, or the result of its op.

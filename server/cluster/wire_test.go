@@ -17,6 +17,7 @@ import (
 	"pogod/internal/command"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
 	"pogod/server/cluster/identity"
 )
 
@@ -71,7 +72,7 @@ func bodies() []body {
 		codec("answer", someAnswer, appendAnswer, (*fields).answer),
 		codec("answer empty", answer{}, appendAnswer, (*fields).answer),
 		codec("submit", submit{
-			[]byte("batch"), []raftfsm.QueueCount{{Queue: "mail", Count: 2}, {Queue: "", Count: 300}}, &someCredits,
+			[]byte("batch"), []proposer.QueueCount{{Queue: "mail", Count: 2}, {Queue: "", Count: 300}}, &someCredits,
 		}, appendSubmit, (*fields).submit),
 		codec("submit without credits", submit{[]byte("batch"), nil, nil}, appendSubmit, (*fields).submit),
 		codec("number", uint64(300), appendUint, func(f *fields) uint64 { return f.uint(math.MaxUint64) }),
@@ -205,9 +206,9 @@ func TestFrames(t *testing.T) {
 func TestErrorsOnTheWire(t *testing.T) {
 	t.Parallel()
 	for err, want := range map[error]class{
-		raftfsm.ErrNotSent:                    classNotSent,
-		raftfsm.ErrSessionRefused:             classRefused,
-		raftfsm.ErrBatchRefused:               classBatch,
+		proposer.ErrNotSent:                   classNotSent,
+		proposer.ErrSessionRefused:            classRefused,
+		proposer.ErrBatchRefused:              classBatch,
 		fmt.Errorf("%w: not now", errBarred):  classBarred,
 		io.EOF:                                classOther,
 		errors.New(strings.Repeat("é", 5000)): classOther,
@@ -222,7 +223,7 @@ func TestErrorsOnTheWire(t *testing.T) {
 	if err := (answer{}).err("n"); err != nil {
 		t.Error(err)
 	}
-	if err := (answer{class: 99}).err("n"); err == nil || errors.Is(err, raftfsm.ErrNotSent) {
+	if err := (answer{class: 99}).err("n"); err == nil || errors.Is(err, proposer.ErrNotSent) {
 		t.Error("an error of a later version:", err)
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/wake"
 	"pogod/queue"
-	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 	"pogod/server/cluster"
 	"pogod/server/config"
 	"pogod/workers"
@@ -153,7 +153,7 @@ func (n *node) redefine(
 		}
 
 		err := n.toLeader.Redefine(sending, encoded, hash, base)
-		if errors.Is(err, raftfsm.ErrNotSent) || errors.Is(err, command.ErrNotAccepted) {
+		if errors.Is(err, proposer.ErrNotSent) || errors.Is(err, command.ErrNotAccepted) {
 			return nil, err
 		}
 		behind := n.catchUp(sending)

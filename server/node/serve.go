@@ -25,6 +25,7 @@ import (
 	"pogod/raftfsm/clocks"
 	"pogod/raftfsm/disk"
 	"pogod/raftfsm/leader"
+	"pogod/raftfsm/proposer"
 	"pogod/server/admin"
 	"pogod/server/cluster"
 	"pogod/server/cluster/identity"
@@ -54,7 +55,7 @@ type node struct {
 	clocks    *clocks.Clocks
 	leader    *leader.Leader
 	toLeader  cluster.Leader // leader on a single node; otherwise cluster, which forwards
-	proposer  *raftfsm.Proposer
+	proposer  *proposer.Proposer
 	queue     *queue.Client
 	cron      *cron.Client
 	runners   *workers.Runners
@@ -282,7 +283,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 		return err
 	}
 
-	n.proposer = raftfsm.NewProposer(raftfsm.ProposerConfig{
+	n.proposer = proposer.New(proposer.Config{
 		Node: n.dir.NodeID(), NextOpening: n.dir.NextOpening, Submitter: n.toLeader, Features: n.group.FSM.Features,
 		Clock: clock.System(), Gather: gatherFor, SessionTTL: ttl, Timeout: n.cfg.Node.PushTimeout, Log: n.log,
 	})
@@ -436,7 +437,7 @@ func (n *node) Ready() error {
 		return errors.New(leaderless(n.members()))
 	case n.proposer.Session() == 0:
 		return errors.New("the node has no session yet")
-	case n.proposer.Standing(n.group.FSM.Applied()) != raftfsm.Fresh:
+	case n.proposer.Standing(n.group.FSM.Applied()) != proposer.Fresh:
 		return errors.New("the node has not heard from the leader recently, or lags behind it")
 	}
 

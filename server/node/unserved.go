@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"pogod/internal/wake"
-	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 	"pogod/workers"
 )
 
@@ -52,7 +52,7 @@ func (n *node) watchUnserved(life context.Context) {
 	var since suspects
 	for ticks := time.Tick(reportEvery); wake.Wait(life, ticks); {
 		n.demand.Refresh()
-		if n.leaving.Load() || n.proposer.Standing(n.group.FSM.Applied()) != raftfsm.Fresh {
+		if n.leaving.Load() || n.proposer.Standing(n.group.FSM.Applied()) != proposer.Fresh {
 			continue
 		}
 		if n.unserved.demand.Load() == nil && n.expectFormerTakers() != nil {

@@ -1,4 +1,4 @@
-package raftfsm_test
+package proposer_test
 
 import (
 	"context"
@@ -12,6 +12,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 func TestBatchesAreBoundedAndOneTravels(t *testing.T) {
@@ -35,7 +36,7 @@ func TestBatchesAreBoundedAndOneTravels(t *testing.T) {
 	if len(second.commands) != 512 || second.Number != 2 || second.Watermark != 1 {
 		t.Errorf("%d commands, number %d, watermark %d", len(second.commands), second.Number, second.Watermark)
 	}
-	if len(second.pushes) != 1 || second.pushes[0] != (raftfsm.QueueCount{Queue: "c", Count: 512}) {
+	if len(second.pushes) != 1 || second.pushes[0] != (proposer.QueueCount{Queue: "c", Count: 512}) {
 		t.Error(second.pushes)
 	}
 	second.applied()
@@ -72,7 +73,7 @@ func TestPushesThatAreDelayedMakeNothingReady(t *testing.T) {
 // goes on. A batch that may be in a log already does not name its pushes.
 func TestPushesThatTheLeaderHasNoRoomFor(t *testing.T) {
 	t.Parallel()
-	b := prepareWith(t, 0, raftfsm.ProposerConfig{})
+	b := prepareWith(t, 0, proposer.Config{})
 	<-b.Confirmed()
 	first := b.propose("a", 0)
 	x := b.batch()
@@ -89,7 +90,7 @@ func TestPushesThatTheLeaderHasNoRoomFor(t *testing.T) {
 	if x.names() != "sb" && x.names() != "bs" || len(x.pushes) != 1 {
 		t.Fatal(x.names(), x.pushes)
 	}
-	x.answer(nil, fmt.Errorf("%w: 3 MiB", raftfsm.ErrNoSpace))
+	x.answer(nil, fmt.Errorf("%w: 3 MiB", proposer.ErrNoSpace))
 	if got := b.want(refused, command.ErrNotAccepted); !strings.Contains(got.err.Error(), "3 MiB") {
 		t.Error(got.err)
 	}
@@ -100,7 +101,7 @@ func TestPushesThatTheLeaderHasNoRoomFor(t *testing.T) {
 	b.want(settled, nil)
 	// For a moment nobody asks again.
 	if _, err := b.Propose(t.Context(), &command.Command{Op: command.Push, Queue: "c"}); !errors.Is(err,
-		raftfsm.ErrNoSpace) {
+		proposer.ErrNoSpace) {
 		t.Error(err)
 	}
 	b.clock.Advance(time.Second)
@@ -296,7 +297,7 @@ func TestSessionIsOpenedAgainAndAgain(t *testing.T) {
 
 func TestARefusedOpeningIsFollowedByANewerOne(t *testing.T) {
 	t.Parallel()
-	b := prepareWith(t, 0, raftfsm.ProposerConfig{}, raftfsm.ErrSessionRefused, errFake, raftfsm.ErrSessionRefused)
+	b := prepareWith(t, 0, proposer.Config{}, proposer.ErrSessionRefused, errFake, proposer.ErrSessionRefused)
 	for range 3 {
 		b.paused(1)
 	}
@@ -310,10 +311,10 @@ func TestARefusedOpeningIsFollowedByANewerOne(t *testing.T) {
 // with those that came later.
 func TestABatchThatWasNotSentIsWithdrawnWhenItsTimeIsOver(t *testing.T) {
 	t.Parallel()
-	b := prepareWith(t, 0, raftfsm.ProposerConfig{})
+	b := prepareWith(t, 0, proposer.Config{})
 	<-b.Confirmed()
 	a1 := b.propose("a", 0)
-	b.batch().answer(nil, fmt.Errorf("the link is down: %w", raftfsm.ErrNotSent))
+	b.batch().answer(nil, fmt.Errorf("the link is down: %w", proposer.ErrNotSent))
 	b.clock.await(t, pause, 1)
 	a2 := b.propose("b", 0)
 	b.clock.Advance(pause)
@@ -322,7 +323,7 @@ func TestABatchThatWasNotSentIsWithdrawnWhenItsTimeIsOver(t *testing.T) {
 		t.Error(x.names(), x.Number)
 	}
 	b.clock.Advance(timeout - pause - time.Millisecond)
-	x.answer(nil, raftfsm.ErrNotSent)
+	x.answer(nil, proposer.ErrNotSent)
 	b.clock.await(t, pause, 1)
 	b.clock.Advance(time.Millisecond)
 	b.want(a1, command.ErrNotAccepted)
@@ -337,7 +338,7 @@ func TestABatchThatWasNotSentIsWithdrawnWhenItsTimeIsOver(t *testing.T) {
 	x.answer(nil, errFake)
 	b.paused(1)
 	x = b.batch()
-	x.answer(nil, raftfsm.ErrNotSent)
+	x.answer(nil, proposer.ErrNotSent)
 	a4 := b.propose("d", 0)
 	b.paused(1)
 	if x = b.batch(); x.names() != "c" || x.Number != 1 {

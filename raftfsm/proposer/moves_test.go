@@ -1,4 +1,4 @@
-package raftfsm
+package proposer
 
 import (
 	"context"
@@ -20,7 +20,7 @@ func (g *gatherer) Propose(_ context.Context, c *command.Command) (command.Resul
 // A release has a few bytes, and writes its whole job again.
 func TestReleasesOfLargeJobsTakeSeveralBatches(t *testing.T) {
 	t.Parallel()
-	g := &gatherer{Proposer{cfg: ProposerConfig{Clock: clock.System()}}}
+	g := &gatherer{Proposer{cfg: Config{Clock: clock.System()}}}
 	client, large := queue.NewClient(g, nil), &queue.Delivery{Queue: "q", Payload: make([]byte, 1<<20)}
 	for range 100 {
 		if err := client.GiveBack(t.Context(), large); err != nil {

@@ -1,10 +1,10 @@
-package raftfsm_test
+package proposer_test
 
 import (
 	"testing"
 	"time"
 
-	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 const gather = 60 * time.Microsecond
@@ -24,7 +24,7 @@ func (b *proposerBench) nothing(why string) {
 // and not again soon when nobody came.
 func TestABatchWaitsForTheCallersThatWereJustAnswered(t *testing.T) {
 	t.Parallel()
-	b := prepareWith(t, 0, raftfsm.ProposerConfig{Gather: gather})
+	b := prepareWith(t, 0, proposer.Config{Gather: gather})
 	<-b.Confirmed()
 	one := b.propose("1", 0)
 	x := b.batch() // nobody was answered yet
@@ -61,7 +61,7 @@ func TestABatchWaitsForTheCallersThatWereJustAnswered(t *testing.T) {
 // A caller alone never waits: its next call is the one that was to be waited for.
 func TestALoneCallerIsNotKeptWaiting(t *testing.T) {
 	t.Parallel()
-	b := prepareWith(t, 0, raftfsm.ProposerConfig{Gather: gather})
+	b := prepareWith(t, 0, proposer.Config{Gather: gather})
 	<-b.Confirmed()
 	for range 3 {
 		c := b.propose("1", 0)

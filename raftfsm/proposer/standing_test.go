@@ -1,4 +1,4 @@
-package raftfsm_test
+package proposer_test
 
 import (
 	"math"
@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 const ttl = 6 * time.Second
@@ -14,7 +15,7 @@ const ttl = 6 * time.Second
 // withSession returns a proposer whose session is to be confirmed, just opened.
 func withSession(t *testing.T) *proposerBench {
 	t.Helper()
-	b := prepareWith(t, 0, raftfsm.ProposerConfig{SessionTTL: ttl})
+	b := prepareWith(t, 0, proposer.Config{SessionTTL: ttl})
 	<-b.Confirmed()
 	return b
 }
@@ -27,7 +28,7 @@ func (b *proposerBench) tick(d time.Duration) {
 	}
 }
 
-func (b *proposerBench) wantStanding(applied uint64, want raftfsm.Standing) {
+func (b *proposerBench) wantStanding(applied uint64, want proposer.Standing) {
 	b.t.Helper()
 	if got := b.Standing(applied); got != want {
 		b.t.Errorf("standing %d at entry %d, want %d", got, applied, want)
@@ -59,11 +60,11 @@ func silentSessionIsKeptAlive(t *testing.T) {
 	}
 	// Without a leader it goes on asking, and is confirmed as soon as there is one.
 	silence()
-	b.batch().answer(nil, raftfsm.ErrNotSent)
+	b.batch().answer(nil, proposer.ErrNotSent)
 	b.paused(1)
 	b.batch().appliedAs(20)
 	<-b.Confirmed()
-	b.wantStanding(20, raftfsm.Fresh)
+	b.wantStanding(20, proposer.Fresh)
 	synctest.Wait()
 	b.Nudge()
 	b.batch().applied()
@@ -75,11 +76,11 @@ func TestAConfirmationCountsFromWhenItWasSent(t *testing.T) {
 	a := b.propose("a", 0)
 	x := b.batch()
 	b.tick(ttl/2 - time.Millisecond)
-	b.wantStanding(0, raftfsm.Fresh) // of the opening
+	b.wantStanding(0, proposer.Fresh) // of the opening
 	x.appliedAs(7)
 	b.want(a, nil)
 	b.tick(time.Millisecond)
-	b.wantStanding(7, raftfsm.Stale)
+	b.wantStanding(7, proposer.Stale)
 }
 
 func TestANodeThatLagsInApplyStartsNothing(t *testing.T) {
@@ -89,20 +90,20 @@ func TestANodeThatLagsInApplyStartsNothing(t *testing.T) {
 	for range len(b.submitter.batches) { // keep-alives
 		b.batch().appliedAs(5)
 	}
-	for b.Standing(5) != raftfsm.Fresh { // it was answered
+	for b.Standing(5) != proposer.Fresh { // it was answered
 		<-b.Confirmed()
 	}
 	b.tick(ttl/2 - 500*time.Millisecond)
-	b.wantStanding(4, raftfsm.Stale) // the opening is too old, and 5 is not applied
+	b.wantStanding(4, proposer.Stale) // the opening is too old, and 5 is not applied
 }
 
 func TestASessionThatIsNotConfirmedIsOverdue(t *testing.T) {
 	t.Parallel()
 	b := withSession(t)
 	b.tick(ttl - time.Millisecond)
-	b.wantStanding(math.MaxUint64, raftfsm.Stale)
+	b.wantStanding(math.MaxUint64, proposer.Stale)
 	b.tick(time.Millisecond)
-	b.wantStanding(math.MaxUint64, raftfsm.Overdue)
+	b.wantStanding(math.MaxUint64, proposer.Overdue)
 	b.tick(ttl / 12) // to the next look: the last may have been a little before
 	select {
 	case <-b.Confirmed(): // told
@@ -116,15 +117,15 @@ func TestAfterAStallTheSessionIsConfirmedOnceMore(t *testing.T) {
 	t.Parallel()
 	b := withSession(t)
 	b.clock.Stall(time.Minute)
-	b.wantStanding(math.MaxUint64, raftfsm.Stale)
+	b.wantStanding(math.MaxUint64, proposer.Stale)
 	b.batch().appliedAs(9)
-	for b.Standing(9) != raftfsm.Fresh {
+	for b.Standing(9) != proposer.Fresh {
 		<-b.Confirmed()
 	}
 	b.clock.Stall(time.Minute)
-	b.wantStanding(math.MaxUint64, raftfsm.Stale)
+	b.wantStanding(math.MaxUint64, proposer.Stale)
 	b.tick(ttl / 2)
-	b.wantStanding(math.MaxUint64, raftfsm.Overdue)
+	b.wantStanding(math.MaxUint64, proposer.Overdue)
 }
 
 func TestAnEndedSessionIsOverdueUntilTheNextIsOpened(t *testing.T) {
@@ -136,19 +137,19 @@ func TestAnEndedSessionIsOverdueUntilTheNextIsOpened(t *testing.T) {
 	b.clock.Advance(ttl / 6)
 	b.batch().status(raftfsm.Ended)
 	b.clock.await(t, pause, 1)
-	b.wantStanding(math.MaxUint64, raftfsm.Overdue)
+	b.wantStanding(math.MaxUint64, proposer.Overdue)
 	b.clock.Advance(pause)
 	for b.Session() == 0 {
 		<-b.Confirmed()
 	}
-	b.wantStanding(math.MaxUint64, raftfsm.Fresh)
+	b.wantStanding(math.MaxUint64, proposer.Fresh)
 }
 
 func TestTheOnlyVoterNeedsNoConfirmation(t *testing.T) {
 	t.Parallel()
 	b := newProposerBench(t)
 	b.clock.Advance(time.Hour)
-	b.wantStanding(0, raftfsm.Fresh)
+	b.wantStanding(0, proposer.Fresh)
 	if n := len(b.submitter.batches); n != 0 {
 		t.Error(n, "batches")
 	}

@@ -1,4 +1,4 @@
-package raftfsm_test
+package proposer_test
 
 import (
 	"context"
@@ -12,6 +12,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 // patience bounds a wait for a signal in a test that fails.
@@ -54,7 +55,7 @@ func (x *sent) fail() {
 type sent struct {
 	command.Batch
 	commands []command.Command
-	pushes   []raftfsm.QueueCount
+	pushes   []proposer.QueueCount
 	outcome  chan answer
 }
 
@@ -63,7 +64,7 @@ type answer struct {
 	err     error
 }
 
-func (s *fakeSubmitter) Submit(p []byte, pushes []raftfsm.QueueCount) func() (*raftfsm.Outcome, error) {
+func (s *fakeSubmitter) Submit(p []byte, pushes []proposer.QueueCount) func() (*raftfsm.Outcome, error) {
 	b, err := command.DecodeBatch(p)
 	if err != nil {
 		panic(err)
@@ -185,7 +186,7 @@ const (
 )
 
 type proposerBench struct {
-	*raftfsm.Proposer
+	*proposer.Proposer
 	t         *testing.T
 	submitter *fakeSubmitter
 	clock     *spyClock
@@ -201,10 +202,10 @@ func newProposerBench(t *testing.T) *proposerBench {
 // prepare returns a bench whose first openings are refused.
 func prepare(t *testing.T, refuse int) *proposerBench {
 	t.Helper()
-	return prepareWith(t, refuse, raftfsm.ProposerConfig{})
+	return prepareWith(t, refuse, proposer.Config{})
 }
 
-func prepareWith(t *testing.T, refuse int, cfg raftfsm.ProposerConfig, refusals ...error) *proposerBench {
+func prepareWith(t *testing.T, refuse int, cfg proposer.Config, refusals ...error) *proposerBench {
 	t.Helper()
 	b := &proposerBench{
 		t: t, submitter: &fakeSubmitter{
@@ -215,7 +216,7 @@ func prepareWith(t *testing.T, refuse int, cfg raftfsm.ProposerConfig, refusals 
 	var number uint64
 	cfg.Node, cfg.NextOpening = "n", func() (uint64, error) { number++; return number, nil }
 	cfg.Submitter, cfg.Clock, cfg.Timeout, cfg.Log = b.submitter, b.clock, timeout, slog.New(slog.DiscardHandler)
-	b.Proposer = raftfsm.NewProposer(cfg)
+	b.Proposer = proposer.New(cfg)
 	t.Cleanup(func() {
 		b.submitter.shutdown()
 		over, cancel := context.WithCancel(context.Background())

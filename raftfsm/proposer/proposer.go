@@ -1,4 +1,8 @@
-package raftfsm
+// Package proposer sends a node's commands to the leader in numbered batches, so that a command is applied only once,
+// however often it is sent. It keeps the node's session open, and knows how recently that was confirmed (Standing).
+//
+// ../DESIGN.md gives the reasons.
+package proposer
 
 import (
 	"cmp"
@@ -15,6 +19,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/wake"
+	"pogod/raftfsm"
 )
 
 // Submitter takes a node's batches to the leader: directly (raftfsm/leader), or over the network (server/cluster).
@@ -23,7 +28,7 @@ type Submitter interface {
 	// outcome. pushes lists the queues that the batch pushes to and how many jobs become ready, so
 	// that the leader can reserve them in the same entry. pushes is nil for a batch that may
 	// already be in a log: such a batch is never refused because of its pushes.
-	Submit(batch []byte, pushes []QueueCount) (wait func() (*Outcome, error))
+	Submit(batch []byte, pushes []QueueCount) (wait func() (*raftfsm.Outcome, error))
 	// OpenSession opens a session for this node; number as in command.OpenSession. It
 	// fails while there is no leader.
 	OpenSession(node string, number uint64) (session uint64, err error)
@@ -70,8 +75,8 @@ const (
 	gatherAgain = 16
 )
 
-// ProposerConfig configures a Proposer.
-type ProposerConfig struct {
+// Config configures a Proposer.
+type Config struct {
 	Node        string                 // the node's id
 	NextOpening func() (uint64, error) // a persisted number that grows with every call
 	Submitter   Submitter
@@ -87,7 +92,7 @@ type ProposerConfig struct {
 // Proposer gathers the node's commands into numbered batches, and sends each until it has an outcome.
 // After an error it sends the same batch again. One batch travels at a time, while the next one fills.
 type Proposer struct {
-	cfg ProposerConfig
+	cfg Config
 
 	mu           sync.Mutex    // guards what follows
 	cond         *sync.Cond    // of mu: waiting, flying, session or closing changed
@@ -108,7 +113,7 @@ type Proposer struct {
 
 	opening uint64 // only run uses it: an opening whose outcome is unknown; 0: none
 
-	timeout   atomic.Int64 // nanoseconds; ProposerConfig.Timeout, or the last SetTimeout
+	timeout   atomic.Int64 // nanoseconds; Config.Timeout, or the last SetTimeout
 	standing  standing
 	lastIndex atomic.Uint64 // see LastIndex
 	confirmed chan struct{} // see Confirmed
@@ -129,8 +134,8 @@ type call struct {
 	done    chan struct{}
 }
 
-// NewProposer starts a proposer. Close stops it.
-func NewProposer(cfg ProposerConfig) *Proposer {
+// New starts a proposer. Close stops it.
+func New(cfg Config) *Proposer {
 	p := &Proposer{cfg: cfg, failed: make(chan struct{}), done: make(chan struct{}), confirmed: make(chan struct{}, 1)}
 	p.cond = sync.NewCond(&p.mu)
 	p.SetTimeout(cfg.Timeout)
@@ -204,7 +209,7 @@ func (p *Proposer) Session() uint64 {
 // It holds one signal.
 func (p *Proposer) Confirmed() <-chan struct{} { return p.confirmed }
 
-// SetTimeout replaces ProposerConfig.Timeout for later calls.
+// SetTimeout replaces Config.Timeout for later calls.
 func (p *Proposer) SetTimeout(d time.Duration) { p.timeout.Store(int64(d)) }
 
 // Propose implements queue.Proposer.

@@ -1,4 +1,4 @@
-package raftfsm
+package proposer
 
 import (
 	"errors"
@@ -9,6 +9,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/wake"
+	"pogod/raftfsm"
 )
 
 // How batches are gathered, sent and answered.
@@ -165,7 +166,7 @@ func (p *Proposer) take() *flight {
 }
 
 // submit encodes a batch and sends it. It encodes the calls again each time, so that a damaged copy is not sent twice.
-func (p *Proposer) submit(f *flight) func() (*Outcome, error) {
+func (p *Proposer) submit(f *flight) func() (*raftfsm.Outcome, error) {
 	calls := f.calls
 	if f.refused != nil {
 		calls = nil
@@ -198,7 +199,7 @@ func (p *Proposer) submit(f *flight) func() (*Outcome, error) {
 
 // awaitOutcome waits for a batch's outcome and sends it again, with the same number, until it
 // has one.
-func (p *Proposer) awaitOutcome(f *flight, wait func() (*Outcome, error)) {
+func (p *Proposer) awaitOutcome(f *flight, wait func() (*raftfsm.Outcome, error)) {
 	defer p.wg.Done()
 	for {
 		o, err := wait()
@@ -219,7 +220,7 @@ func (p *Proposer) awaitOutcome(f *flight, wait func() (*Outcome, error)) {
 }
 
 // conclude acts on the outcome of one send. It returns false if the batch must be sent again.
-func (p *Proposer) conclude(f *flight, o *Outcome, err error) bool {
+func (p *Proposer) conclude(f *flight, o *raftfsm.Outcome, err error) bool {
 	if err == nil {
 		err = o.Err
 	}
@@ -228,7 +229,7 @@ func (p *Proposer) conclude(f *flight, o *Outcome, err error) bool {
 	}
 
 	switch o.Status {
-	case Applied:
+	case raftfsm.Applied:
 		p.lastIndex.Store(max(p.lastIndex.Load(), o.Index)) // before a caller gets the outcome
 		if p.standing.confirmed(f.sent, o.Index) && p.cfg.SessionTTL > 0 {
 			wake.Signal(p.confirmed)
@@ -238,9 +239,9 @@ func (p *Proposer) conclude(f *flight, o *Outcome, err error) bool {
 		} else {
 			p.finish(f, o.Results, nil)
 		}
-	case Ended:
+	case raftfsm.Ended:
 		p.sessionEnded(f)
-	case Forgotten:
+	case raftfsm.Forgotten:
 		p.finish(f, nil, command.ErrOutcomeUnknown)
 	default: // Gap: nothing was applied
 		return false

@@ -1,10 +1,11 @@
-package raftfsm
+package proposer
 
 import (
 	"context"
 
 	"pogod/internal/command"
 	"pogod/internal/wake"
+	"pogod/raftfsm"
 )
 
 // Overtaker is a Submitter with a second connection to the leader. On a slow network a large batch may travel for
@@ -12,7 +13,7 @@ import (
 type Overtaker interface {
 	// Overtake sends a batch to the leader, ahead of the batches given to Submit, and waits for its
 	// outcome.
-	Overtake(ctx context.Context, batch []byte) (*Outcome, error)
+	Overtake(ctx context.Context, batch []byte) (*raftfsm.Outcome, error)
 }
 
 // large reports whether the batch is one command that was too large to share a batch.
@@ -35,7 +36,7 @@ func (p *Proposer) overtake(ctx context.Context) {
 
 		// Number 0 is below all batches: it changes nothing, and is Forgotten while the session lives.
 		o, err := second.Overtake(ctx, command.AppendBatch(nil, command.Batch{Session: session}))
-		if err != nil || o.Status != Forgotten {
+		if err != nil || o.Status != raftfsm.Forgotten {
 			return
 		}
 

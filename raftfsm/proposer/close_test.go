@@ -1,4 +1,4 @@
-package raftfsm_test
+package proposer_test
 
 import (
 	"context"
@@ -7,6 +7,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
 )
 
 func TestCloseWaitsForWhatIsUnderWay(t *testing.T) {
@@ -94,7 +95,7 @@ func TestCloseWithoutSession(t *testing.T) {
 
 func TestFailAnswersEverythingAtOnce(t *testing.T) {
 	t.Parallel()
-	b := prepareWith(t, 0, raftfsm.ProposerConfig{})
+	b := prepareWith(t, 0, proposer.Config{})
 	<-b.Confirmed()
 	sent := b.propose("a", 0)
 	x := b.batch()
