@@ -32,11 +32,3 @@ func (s *snapshotStore) afterSnapshot(a *raft.AppendEntriesRequest) *raft.Append
 	after.LeaderCommitIndex = min(a.LeaderCommitIndex, a.PrevLogEntry+uint64(len(a.Entries)))
 	return &after
 }
-
-// appending has an append begin after the snapshot, if that is necessary.
-func (h *heartbeats) appending(rpc raft.RPC) raft.RPC {
-	if a, ok := rpc.Command.(*raft.AppendEntriesRequest); ok {
-		rpc.Command = h.snaps.afterSnapshot(a)
-	}
-	return rpc
-}

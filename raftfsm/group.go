@@ -25,6 +25,7 @@ import (
 	"pogod/internal/datadir"
 	"pogod/internal/wake"
 	"pogod/raftfsm/disk"
+	"pogod/raftfsm/transport"
 	"pogod/storage"
 )
 
@@ -258,27 +259,29 @@ func (g *Group) start() (err error) {
 	}()
 
 	c := g.raftConfig()
-	id, transport := c.LocalID, g.cfg.Transport
+	id, peers := c.LocalID, g.cfg.Transport
 	var running atomic.Pointer[raft.Raft]
 
-	if transport == nil {
-		_, transport = raft.NewInmemTransport(raft.ServerAddress(id))
+	if peers == nil {
+		_, peers = raft.NewInmemTransport(raft.ServerAddress(id))
 		// There is nobody to wait for.
 		const soon = 50 * time.Millisecond
 		c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout, c.CommitTimeout = soon, soon, soon, soon
-	} else if m, ok := transport.(memberTransport); ok {
-		members := func() []raft.Server { return membersOf(running.Load()) }
-		h := newHeartbeats(streamed{m, g.streams}, g.log.term.Load, members, g.snaps)
+	} else if m, ok := peers.(transport.Member); ok {
+		t := transport.Wrap(streamed{m, g.streams}, transport.Config{
+			Clock: g.cfg.Clock, Term: g.log.term.Load, AfterSnapshot: g.snaps.afterSnapshot,
+			Members: func() []raft.Server { return membersOf(running.Load()) },
+			Leads: func(term uint64) bool {
+				r := running.Load() // nil: it has only just started
+				return g.log.term.Load() == term && (r == nil || r.State() == raft.Leader)
+			},
+		})
 		defer func() {
 			if err != nil {
-				h.stop()
+				t.Stop()
 			}
 		}()
-		a := newAnnouncer(h, func(term uint64) bool {
-			r := running.Load() // nil: it has only just started
-			return g.log.term.Load() == term && (r == nil || r.State() == raft.Leader)
-		}, g.cfg.Clock)
-		transport, g.FSM.announce = a, a.applied
+		peers, g.FSM.announce = t, t.Applied
 	}
 
 	term, err := g.log.GetUint64(currentTerm)
@@ -298,18 +301,26 @@ func (g *Group) start() (err error) {
 	case exists:
 		err = g.finishBootstrap(one, term)
 	default:
-		err = raft.BootstrapCluster(c, g.log, g.log, g.snaps, transport, one)
+		err = raft.BootstrapCluster(c, g.log, g.log, g.snaps, peers, one)
 	}
 	if err != nil {
 		return fmt.Errorf("begin a new group: %w", err)
 	}
 
 	g.log.raft = true
-	if g.Raft, err = raft.NewRaft(c, g.FSM, newRecent(g.log), g.log, g.snaps, transport); err != nil {
+	if g.Raft, err = raft.NewRaft(c, g.FSM, newRecent(g.log), g.log, g.snaps, peers); err != nil {
 		return fmt.Errorf("start raft: %w", err)
 	}
 	running.Store(g.Raft)
 	return nil
+}
+
+// membersOf returns raft's latest configuration, without waiting. It is empty while raft has not started.
+func membersOf(r *raft.Raft) []raft.Server {
+	if r == nil {
+		return nil
+	}
+	return r.GetConfiguration().Configuration().Servers
 }
 
 // finishBootstrap completes a first start that was killed. raft writes term 1 and then the group's configuration as

@@ -10,9 +10,6 @@ import (
 // ErrRestart stops a node whose disk works but whose raft cannot go on. A new process continues from the disk.
 var ErrRestart = errors.New("this node restarts")
 
-// errHere refuses a data file that has nothing new for this node.
-var errHere = errors.New("raftfsm: this node already has everything in the data file")
-
 // After installing a data file raft empties the log, even entries after the file's end, and still believes that the
 // log ends where it did. So a file is installed only over a log that ends before it. Otherwise:
 //
@@ -65,24 +62,4 @@ func (s *snapshotStore) beginAnew(meta *raft.SnapshotMeta) error {
 		"up to entry %d, replaces them", ErrRestart, last, meta.Index)
 	s.log.fail(err)
 	return err
-}
-
-// installing wraps a request to install a data file, so that errHere is answered as a success.
-func (h *heartbeats) installing(rpc raft.RPC) raft.RPC {
-	if _, ok := rpc.Command.(*raft.InstallSnapshotRequest); !ok {
-		return rpc
-	}
-	to, from := rpc.RespChan, make(chan raft.RPCResponse, 1)
-	rpc.RespChan = from
-	go func() { // ended by raft's answer, or by Close
-		select {
-		case r := <-from:
-			if resp, ok := r.Response.(*raft.InstallSnapshotResponse); ok && errors.Is(r.Error, errHere) {
-				resp.Success, r.Error = true, nil
-			}
-			to <- r // it is buffered
-		case <-h.closed:
-		}
-	}()
-	return rpc
 }

@@ -19,6 +19,9 @@ import (
 	"pogod/internal/datadir"
 )
 
+// patience is how long tests wait for what must come.
+const patience = 20 * time.Second
+
 // lan is three groups over TCP, on disks that can fail. raft's transport in memory has
 // neither its heartbeats nor its pipelines, which is where disks and leaders meet.
 type lan struct {

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/datadir"
+	"pogod/raftfsm/transport"
 	"pogod/storage"
 )
 
@@ -253,7 +254,7 @@ func (k *sink) ID() string { return k.m.Meta.ID }
 func (k *sink) Write(p []byte) (int, error) {
 	if k.in == nil {
 		if k.store.has(&k.m.Meta) {
-			return 0, errHere
+			return 0, transport.ErrHere
 		}
 		if err := k.store.giveUp(&k.m.Meta); err != nil {
 			return 0, err

@@ -18,6 +18,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/raftfsm/disk"
+	"pogod/raftfsm/transport"
 	"pogod/storage"
 )
 
@@ -291,7 +292,7 @@ func (i *incoming) drop(err error) error {
 
 // streamed is a transport that tells streams which member receives a file, and which has caught up.
 type streamed struct {
-	memberTransport
+	transport.Member
 	streams *streams
 }
 
@@ -302,7 +303,7 @@ func (t streamed) InstallSnapshot(
 ) error {
 	o, ok := data.(*outgoing)
 	if !ok {
-		return t.memberTransport.InstallSnapshot(id, to, args, resp, data)
+		return t.Member.InstallSnapshot(id, to, args, resp, data)
 	}
 	if t.streams.waits(string(id)) {
 		t.streams.forget(o.t)
@@ -310,7 +311,7 @@ func (t streamed) InstallSnapshot(
 	}
 
 	t.streams.to(o.t, string(id))
-	err := t.memberTransport.InstallSnapshot(id, to, args, resp, data)
+	err := t.Member.InstallSnapshot(id, to, args, resp, data)
 	if _, lost := errors.AsType[*net.OpError](err); !lost { // a member that restarts gets it as soon as it is back
 		t.streams.took(string(id), err == nil && resp.Success)
 	}
@@ -320,7 +321,7 @@ func (t streamed) InstallSnapshot(
 // AppendEntriesPipeline implements raft.Transport. raft opens a pipeline when the member has caught
 // up.
 func (t streamed) AppendEntriesPipeline(id raft.ServerID, to raft.ServerAddress) (raft.AppendPipeline, error) {
-	p, err := t.memberTransport.AppendEntriesPipeline(id, to)
+	p, err := t.Member.AppendEntriesPipeline(id, to)
 	if err == nil {
 		t.streams.follows(string(id))
 	}

@@ -13,12 +13,13 @@ import (
 	"golang.org/x/sys/unix"
 
 	"pogod/internal/clock"
+	"pogod/raftfsm/transport"
 	"pogod/storage"
 )
 
 // refusing is a transport to a member that takes no data file, or takes each.
 type refusing struct {
-	memberTransport
+	transport.Member
 	sent int
 	err  error
 }

@@ -1,4 +1,4 @@
-package raftfsm
+package transport
 
 import (
 	"slices"
@@ -61,12 +61,4 @@ func (h *heartbeats) wouldVote(voter []byte, req *raft.RequestVoteRequest) bool 
 	case <-h.closed:
 		return false
 	}
-}
-
-// membersOf returns raft's latest configuration, without waiting. It is empty while raft has not started.
-func membersOf(r *raft.Raft) []raft.Server {
-	if r == nil {
-		return nil
-	}
-	return r.GetConfiguration().Configuration().Servers
 }

@@ -1,4 +1,4 @@
-package raftfsm
+package transport
 
 import (
 	"bytes"
@@ -15,6 +15,18 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/wake"
+)
+
+// The timing of a raftfsm.Group.
+const (
+	electionTimeout = 500 * time.Millisecond
+	commitTimeout   = 50 * time.Millisecond
+)
+
+// raft's keys.
+var (
+	currentTerm  = []byte("CurrentTerm")
+	lastVoteTerm = []byte("LastVoteTerm")
 )
 
 // plain is a member of a group with raft and our transport, over TCP, and nothing else.
@@ -97,7 +109,10 @@ func newPlain(t testing.TB, id raft.ServerID) *plain {
 			t.Error(err)
 		}
 	})
-	m.beats = newHeartbeats(m.net, m.store.term.Load, func() []raft.Server { return nil }, &snapshotStore{})
+	m.beats = newHeartbeats(m.net, Config{
+		Term: m.store.term.Load, Members: func() []raft.Server { return nil },
+		AfterSnapshot: func(a *raft.AppendEntriesRequest) *raft.AppendEntriesRequest { return a },
+	})
 	m.a = newAnnouncer(m.beats, func(term uint64) bool { return term == m.store.term.Load() }, clock.System())
 	return m
 }
@@ -178,14 +193,14 @@ func (m *plain) until(entry string) []string {
 // behind is a transport whose reads of the log take long for one follower: its entries
 // come to the pipeline when release is closed.
 type behind struct {
-	memberTransport
+	Member
 	follower raft.ServerID
 	begun    chan struct{} // gets a signal when an empty append was sent
 	release  chan struct{}
 }
 
 func (t *behind) AppendEntriesPipeline(id raft.ServerID, to raft.ServerAddress) (raft.AppendPipeline, error) {
-	p, err := t.memberTransport.AppendEntriesPipeline(id, to)
+	p, err := t.Member.AppendEntriesPipeline(id, to)
 	if err != nil || id != t.follower {
 		return p, err
 	}

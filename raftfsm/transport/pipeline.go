@@ -1,4 +1,4 @@
-package raftfsm
+package transport
 
 import (
 	"errors"
@@ -22,7 +22,7 @@ import (
 //
 // Every append, raft's own too, goes through prepare.
 type announcer struct {
-	memberTransport
+	Member
 	clock clock.Clock
 	leads func(term uint64) bool // whether this node is the leader of that term
 
@@ -30,15 +30,8 @@ type announcer struct {
 	pipelines map[*pipeline]struct{}
 }
 
-// memberTransport is what raft needs from a transport between members.
-type memberTransport interface {
-	raft.Transport
-	raft.WithPreVote
-	raft.WithClose
-}
-
-func newAnnouncer(t memberTransport, leads func(term uint64) bool, c clock.Clock) *announcer {
-	return &announcer{memberTransport: t, clock: c, leads: leads, pipelines: map[*pipeline]struct{}{}}
+func newAnnouncer(t Member, leads func(term uint64) bool, c clock.Clock) *announcer {
+	return &announcer{Member: t, clock: c, leads: leads, pipelines: map[*pipeline]struct{}{}}
 }
 
 // errDeposed is returned for an append of a node that does not lead.
@@ -85,7 +78,7 @@ func (a *announcer) AppendEntries(
 	if err := a.prepare(args, 0); err != nil {
 		return err
 	}
-	return a.memberTransport.AppendEntries(id, target, args, resp)
+	return a.Member.AppendEntries(id, target, args, resp)
 }
 
 // lastOf returns the index of an append's last entry, or of the previous entry if the append is empty.
@@ -98,7 +91,7 @@ func lastOf(args *raft.AppendEntriesRequest) uint64 {
 
 // AppendEntriesPipeline implements raft.Transport.
 func (a *announcer) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAddress) (raft.AppendPipeline, error) {
-	inner, err := a.memberTransport.AppendEntriesPipeline(id, target)
+	inner, err := a.Member.AppendEntriesPipeline(id, target)
 	if err != nil {
 		return nil, err
 	}

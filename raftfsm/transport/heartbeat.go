@@ -1,4 +1,4 @@
-package raftfsm
+package transport
 
 import (
 	"sync"
@@ -18,10 +18,12 @@ import (
 // Here a heartbeat of the node's current term is answered at once. raft sees it later, and counts
 // it as contact then. A heartbeat of any other term waits for raft, like an append.
 type heartbeats struct {
-	memberTransport
-	term     func() uint64        // this node's current term
-	members  func() []raft.Server // this node's latest configuration
-	snaps    *snapshotStore
+	Member
+	term    func() uint64        // this node's current term
+	members func() []raft.Server // this node's latest configuration
+
+	afterSnapshot func(*raft.AppendEntriesRequest) *raft.AppendEntriesRequest
+
 	rpcs     chan raft.RPC // read by raft's main goroutine
 	answered chan raft.RPC // holds one: another, 50 ms later, would tell raft nothing new
 	closed   chan struct{}
@@ -29,11 +31,9 @@ type heartbeats struct {
 }
 
 // newHeartbeats wraps t. The caller must call Close or stop.
-func newHeartbeats(
-	t memberTransport, term func() uint64, members func() []raft.Server, snaps *snapshotStore,
-) *heartbeats {
+func newHeartbeats(t Member, cfg Config) *heartbeats {
 	h := &heartbeats{
-		memberTransport: t, term: term, members: members, snaps: snaps, rpcs: make(chan raft.RPC),
+		Member: t, term: cfg.Term, members: cfg.Members, afterSnapshot: cfg.AfterSnapshot, rpcs: make(chan raft.RPC),
 		answered: make(chan raft.RPC, 1), closed: make(chan struct{}),
 	}
 	go h.forward() // ended by Close
@@ -45,7 +45,7 @@ func (h *heartbeats) Consumer() <-chan raft.RPC { return h.rpcs }
 
 // SetHeartbeatHandler implements raft.Transport. raft's own handler is not used.
 func (h *heartbeats) SetHeartbeatHandler(func(raft.RPC)) {
-	h.memberTransport.SetHeartbeatHandler(h.handle)
+	h.Member.SetHeartbeatHandler(h.handle)
 }
 
 func (h *heartbeats) handle(rpc raft.RPC) {
@@ -67,7 +67,7 @@ func (h *heartbeats) handle(rpc raft.RPC) {
 func (h *heartbeats) forward() {
 	for {
 		select {
-		case rpc := <-h.memberTransport.Consumer():
+		case rpc := <-h.Member.Consumer():
 			h.give(h.appending(h.installing(h.voting(rpc))))
 		case rpc := <-h.answered:
 			h.give(rpc)
@@ -91,5 +91,5 @@ func (h *heartbeats) stop() { h.once.Do(func() { close(h.closed) }) }
 // Close implements raft.WithClose.
 func (h *heartbeats) Close() error {
 	h.stop()
-	return h.memberTransport.Close()
+	return h.Member.Close()
 }

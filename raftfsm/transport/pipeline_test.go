@@ -1,4 +1,4 @@
-package raftfsm
+package transport
 
 import (
 	"errors"
@@ -16,7 +16,7 @@ const patience = 20 * time.Second
 
 // fakeTransport has one pipeline, which shows what is sent.
 type fakeTransport struct {
-	memberTransport
+	Member
 	sent    chan raft.AppendEntriesRequest
 	answers chan raft.AppendFuture
 }

@@ -1,0 +1,48 @@
+// Package transport stands between raft and the connections to the other members. It corrects what raft sends and
+// receives, where hashicorp/raft alone would be unsafe or stuck, and tells followers of a commit without delay.
+//
+// announcer wraps what is sent, and heartbeats what is received. ../DESIGN.md lists the workarounds.
+package transport
+
+import (
+	"github.com/hashicorp/raft"
+
+	"pogod/internal/clock"
+)
+
+// Member is what raft needs from a transport between members. Every wrapper embeds it, because raft silently skips
+// pre-votes if its transport lacks them.
+type Member interface {
+	raft.Transport
+	raft.WithPreVote
+	raft.WithClose
+}
+
+// Config is what a Transport knows of its node. No function may wait for raft's main goroutine.
+type Config struct {
+	Clock   clock.Clock
+	Term    func() uint64          // this node's current term
+	Leads   func(term uint64) bool // whether this node is the leader of that term
+	Members func() []raft.Server   // this node's latest configuration
+
+	// AfterSnapshot returns an append without the part that only this node's snapshot holds.
+	AfterSnapshot func(*raft.AppendEntriesRequest) *raft.AppendEntriesRequest
+}
+
+// Transport is the Member that raft gets.
+type Transport struct {
+	*announcer
+	beats *heartbeats
+}
+
+// Wrap wraps inner. The caller must call Close, as raft does when it shuts down, or Stop.
+func Wrap(inner Member, cfg Config) *Transport {
+	beats := newHeartbeats(inner, cfg)
+	return &Transport{newAnnouncer(beats, cfg.Leads, cfg.Clock), beats}
+}
+
+// Applied announces that an entry is committed and applied here. urgent means that followers wait for it.
+func (t *Transport) Applied(index uint64, urgent bool) { t.applied(index, urgent) }
+
+// Stop ends the goroutine of Wrap, and leaves the wrapped transport open.
+func (t *Transport) Stop() { t.beats.stop() }
