@@ -11,9 +11,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/clock"
+	"pogod/raftfsm/wal"
 	"pogod/storage"
 )
 
@@ -145,4 +147,14 @@ func (b *alone) files() string {
 		names = append(names, e.Name())
 	}
 	return strings.Join(names, " ")
+}
+
+// logIn opens the log in dir. The caller closes it.
+func logIn(t *testing.T, dir string) *wal.Log {
+	t.Helper()
+	s, err := wal.Open(dir, wal.DefaultBytes, hclog.NewNullLogger())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
 }

@@ -37,6 +37,8 @@ var (
 	ErrBackupDamaged = errors.New("the backup is damaged or incomplete")
 )
 
+var castagnoli = crc32.MakeTable(crc32.Castagnoli)
+
 // BackupHeader describes a backup. It is at the start of the file.
 type BackupHeader struct {
 	Index   uint64    `json:"index"`             // the last log entry that the backup holds

@@ -15,6 +15,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/wake"
 	"pogod/queue"
+	"pogod/raftfsm/disk"
 	"pogod/storage"
 )
 
@@ -54,7 +55,7 @@ var ErrStopped = errors.New("the state machine has stopped")
 // implements raft.BatchingFSM.
 type FSM struct {
 	clock clock.Clock
-	disk  onDisk
+	disk  disk.Pending
 
 	// mu guards the fields below, and writes to store. It is held across the commit's fsync, when nothing can be
 	// applied anyway.

@@ -26,6 +26,7 @@ import (
 	"pogod/internal/wake"
 	"pogod/raftfsm/disk"
 	"pogod/raftfsm/transport"
+	"pogod/raftfsm/wal"
 	"pogod/storage"
 )
 
@@ -70,7 +71,7 @@ type Group struct {
 	Raft *raft.Raft
 
 	cfg     Config
-	log     *logStore
+	log     *wal.Log
 	snaps   *snapshotStore
 	streams *streams
 	scrub   scrub
@@ -96,7 +97,7 @@ func Open(ctx context.Context, cfg Config) (*Group, error) {
 		err = g.resync()
 	}
 	if err == nil {
-		err = g.log.opened()
+		err = g.log.Opened()
 	}
 	if err == nil {
 		err = g.start()
@@ -133,21 +134,21 @@ func (g *Group) advise(err error) error {
 }
 
 func (g *Group) open(ctx context.Context) error {
-	limit := cmp.Or(g.cfg.LogBytes, defaultLogBytes)
+	limit := cmp.Or(g.cfg.LogBytes, wal.DefaultBytes)
 	var damage, err error
 	if g.snaps, damage = openSnapshotStore(g.cfg.Dir.Path, g.streams); g.snaps == nil {
 		return damage
 	}
 	files, logger := cmp.Or[types.VFS](g.cfg.logDisk, fs.New()), LibraryLog(g.cfg.Log, "log", slog.LevelError)
-	if g.log, err = openLogOn(files, g.cfg.Dir.File(logDir), limit, logger); err != nil {
+	if g.log, err = wal.OpenOn(files, g.cfg.Dir.File(logDir), limit, logger); err != nil {
 		return err
 	}
 
 	after := g.snaps.end()
-	if err := errors.Join(g.log.belongs(g.cfg.Dir), g.snaps.swap()); err != nil {
+	if err := errors.Join(g.log.Belongs(g.cfg.Dir), g.snaps.swap()); err != nil {
 		return err
 	}
-	if err := g.log.check(after); err != nil {
+	if err := g.log.Check(after); err != nil {
 		return err
 	}
 
@@ -176,9 +177,9 @@ func (g *Group) openState() error {
 
 	f := found{marker: g.snaps.marker(), fresh: err != nil}
 	if f.marker != nil {
-		f.term = g.log.termOf(f.marker.Meta.Index)
+		f.term = g.log.TermOf(f.marker.Meta.Index)
 	}
-	if f.first, f.last, err = g.log.indexes(); err != nil {
+	if f.first, f.last, err = g.log.Indexes(); err != nil {
 		return fmt.Errorf("read the log: %w", err)
 	}
 	if f.fresh {
@@ -209,7 +210,7 @@ func (g *Group) openState() error {
 		}
 	}
 
-	g.snaps.fsm, g.snaps.log, g.log.snapshotEnd = g.FSM, g.log, g.snaps.end
+	g.snaps.fsm, g.snaps.log, g.log.SnapshotEnd = g.FSM, g.log, g.snaps.end
 	g.FSM.holdSnapshots, g.FSM.lastSnapshot, g.FSM.damaged = g.streams.holding, g.snaps.marker, g.noteDamage
 	return nil
 }
@@ -269,11 +270,11 @@ func (g *Group) start() (err error) {
 		c.HeartbeatTimeout, c.ElectionTimeout, c.LeaderLeaseTimeout, c.CommitTimeout = soon, soon, soon, soon
 	} else if m, ok := peers.(transport.Member); ok {
 		t := transport.Wrap(streamed{m, g.streams}, transport.Config{
-			Clock: g.cfg.Clock, Term: g.log.term.Load, AfterSnapshot: g.snaps.afterSnapshot,
+			Clock: g.cfg.Clock, Term: g.log.Term, AfterSnapshot: g.snaps.afterSnapshot,
 			Members: func() []raft.Server { return membersOf(running.Load()) },
 			Leads: func(term uint64) bool {
 				r := running.Load() // nil: it has only just started
-				return g.log.term.Load() == term && (r == nil || r.State() == raft.Leader)
+				return g.log.Term() == term && (r == nil || r.State() == raft.Leader)
 			},
 		})
 		defer func() {
@@ -284,12 +285,11 @@ func (g *Group) start() (err error) {
 		peers, g.FSM.announce = t, t.Applied
 	}
 
-	term, err := g.log.GetUint64(currentTerm)
+	term, err := g.log.LoadTerm()
 	if err != nil {
 		return err
 	}
-	g.log.term.Store(term)
-	g.log.giveUp = g.giveUp
+	g.log.GiveUp = g.giveUp
 
 	exists, err := raft.HasExistingState(g.log, g.log, g.snaps)
 	if err != nil {
@@ -307,8 +307,8 @@ func (g *Group) start() (err error) {
 		return fmt.Errorf("begin a new group: %w", err)
 	}
 
-	g.log.raft = true
-	if g.Raft, err = raft.NewRaft(c, g.FSM, newRecent(g.log), g.log, g.snaps, peers); err != nil {
+	g.log.RaftStarts()
+	if g.Raft, err = raft.NewRaft(c, g.FSM, wal.NewRecent(g.log), g.log, g.snaps, peers); err != nil {
 		return fmt.Errorf("start raft: %w", err)
 	}
 	running.Store(g.Raft)
@@ -326,7 +326,7 @@ func membersOf(r *raft.Raft) []raft.Server {
 // finishBootstrap completes a first start that was killed. raft writes term 1 and then the group's configuration as
 // entry 1, and without that entry the node would never lead. An empty log with a later term has been lost.
 func (g *Group) finishBootstrap(one raft.Configuration, term uint64) error {
-	_, last, err := g.log.indexes()
+	_, last, err := g.log.Indexes()
 	if err != nil || last > 0 || g.snaps.marker() != nil {
 		return err
 	}
@@ -345,7 +345,7 @@ func (g *Group) snapshotLoop() {
 		select {
 		case <-g.quit:
 			return
-		case <-g.log.full:
+		case <-g.log.Full():
 		}
 		err := g.Snapshot()
 		if err == nil || errors.Is(err, raft.ErrRaftShutdown) {
@@ -355,7 +355,7 @@ func (g *Group) snapshotLoop() {
 			g.cfg.Log.Warn("snapshot failed, so the log keeps growing", "error", err)
 		}
 		if clock.Sleep(g.cfg.Clock, snapshotPause, g.quit) { // without a pause the next entry would ask at once
-			wake.Signal(g.log.full)
+			wake.Signal(g.log.Full())
 		}
 	}
 }
@@ -368,9 +368,9 @@ const snapshotPause = time.Second
 // log as it is.
 func (g *Group) Snapshot() error {
 	c := g.Raft.ReloadableConfig()
-	c.TrailingLogs = g.log.trailing(g.log.limit)
+	c.TrailingLogs = g.log.Trailing(g.log.Limit())
 	if g.cfg.Transport == nil {
-		c.TrailingLogs = g.log.trailing(g.log.limit / 4)
+		c.TrailingLogs = g.log.Trailing(g.log.Limit() / 4)
 	}
 	if err := g.Raft.ReloadConfig(c); err != nil {
 		return err
@@ -378,7 +378,7 @@ func (g *Group) Snapshot() error {
 	if err := g.Raft.Snapshot().Error(); err != nil {
 		return err
 	}
-	g.log.snapshotTaken()
+	g.log.SnapshotTaken()
 	return nil
 }
 
@@ -387,7 +387,7 @@ func (g *Group) Snapshot() error {
 func (g *Group) Streams() (running []Stream, sent, received uint64) { return g.streams.all() }
 
 // Syncs returns how long the syncs of the log take.
-func (g *Group) Syncs() disk.SyncStanding { return g.log.syncs.Standing() }
+func (g *Group) Syncs() disk.SyncStanding { return g.log.Syncs() }
 
 // Failed returns a channel that is closed when the node must stop, because its log or its state
 // machine has failed. Err says why.
@@ -396,7 +396,7 @@ func (g *Group) Failed() <-chan struct{} {
 	go func() { // ended by the failure, or by Close
 		select {
 		case <-g.FSM.Failed():
-		case <-g.log.life.Done():
+		case <-g.log.Failed():
 		case <-g.quit:
 			return
 		}
@@ -407,11 +407,11 @@ func (g *Group) Failed() <-chan struct{} {
 
 // Err returns why the node must stop, or nil. Do not close a failed group: raft may wait forever
 // for a failed disk. The process exits instead, and the next start continues from the log.
-func (g *Group) Err() error { return errors.Join(g.FSM.Err(), g.log.firstErr()) }
+func (g *Group) Err() error { return errors.Join(g.FSM.Err(), g.log.Err()) }
 
 // Reaches reports whether the log has all entries after applied, so that a member can catch up from it.
 func (g *Group) Reaches(applied uint64) bool {
-	first, _, err := g.log.indexes()
+	first, _, err := g.log.Indexes()
 	return err == nil && applied+1 >= first
 }
 
@@ -424,7 +424,7 @@ type LogStats struct {
 
 // LogStats returns the current size of the log.
 func (g *Group) LogStats() (LogStats, error) {
-	first, last, err := g.log.indexes()
+	first, last, err := g.log.Indexes()
 	st := LogStats{First: first, Last: last, SnapshotIndex: g.snaps.end()}
 	files, err2 := filepath.Glob(filepath.Join(g.cfg.Dir.File(logDir), "*"))
 	for _, f := range files {
@@ -448,7 +448,7 @@ func (g *Group) closeFiles() error {
 		err = g.FSM.Close()
 	}
 	if g.log != nil {
-		err = errors.Join(err, g.log.close())
+		err = errors.Join(err, g.log.Close())
 	}
 	return err
 }

@@ -13,7 +13,7 @@ func TestADiskThatHangs(t *testing.T) {
 	t.Parallel()
 	for what, hang := range map[string]func(h *host, over <-chan struct{}){
 		"log": func(h *host, over <-chan struct{}) {
-			h.disk.syncs(func() error { <-over; return nil })
+			h.disk.Syncs(func() error { <-over; return nil })
 			_ = h.group.Raft.Apply(entryOf(0), time.Second) // nobody waits for it
 		},
 		"state.db": func(h *host, over <-chan struct{}) { // as a commit does
@@ -21,7 +21,7 @@ func TestADiskThatHangs(t *testing.T) {
 			go func() { // ended by over
 				h.group.FSM.mu.Lock()
 				defer h.group.FSM.mu.Unlock()
-				_ = h.group.FSM.disk.do(func() error { close(begun); <-over; return nil }) // never fails
+				_ = h.group.FSM.disk.Do(func() error { close(begun); <-over; return nil }) // never fails
 			}()
 			<-begun
 		},
@@ -50,38 +50,5 @@ func TestADiskThatHangs(t *testing.T) {
 			old.anew()
 			n.until("it has applied all", func() bool { return old.group.FSM.Applied() >= now.group.FSM.Applied() })
 		})
-	}
-}
-
-// Looks are counted, not time, and only those in which nothing came back.
-func TestWhatIsAHangingDisk(t *testing.T) {
-	t.Parallel()
-	var d onDisk
-	looks := func(n int) (hangs bool) {
-		for range n {
-			hangs = d.hangs()
-		}
-		return hangs
-	}
-	if looks(100) {
-		t.Error("nothing was given to the disk")
-	}
-	for range 20 { // slow, but alive
-		d.given.Add(2)
-		if looks(hangsAfter) {
-			t.Error("it has hung for less than it may")
-		}
-		d.back.Add(1)
-		if looks(hangsAfter) {
-			t.Error("one came back")
-		}
-		d.back.Add(1)
-		if looks(1) {
-			t.Error("all came back")
-		}
-	}
-	d.given.Add(1)
-	if !looks(hangsAfter + 1) {
-		t.Error("it hangs")
 	}
 }

@@ -1,14 +1,10 @@
 package raftfsm
 
 import (
-	"errors"
 	"fmt"
 
 	"github.com/hashicorp/raft"
 )
-
-// ErrRestart stops a node whose disk works but whose raft cannot go on. A new process continues from the disk.
-var ErrRestart = errors.New("this node restarts")
 
 // After installing a data file raft empties the log, even entries after the file's end, and still believes that the
 // log ends where it did. So a file is installed only over a log that ends before it. Otherwise:
@@ -31,18 +27,18 @@ func (s *snapshotStore) has(meta *raft.SnapshotMeta) bool {
 	if meta.Index <= s.end() {
 		return true
 	}
-	return s.log != nil && s.log.termOf(meta.Index) == meta.Term
+	return s.log != nil && s.log.TermOf(meta.Index) == meta.Term
 }
 
-// giveUp is logStore.giveUp for the entries that a snapshot would replace.
+// giveUp is wal.Log.GiveUp for the entries that a snapshot would replace.
 func (s *snapshotStore) giveUp(meta *raft.SnapshotMeta) error {
-	if s.log == nil || s.log.giveUp == nil {
+	if s.log == nil || s.log.GiveUp == nil {
 		return nil
 	}
-	_, last, err := s.log.indexes()
+	_, last, err := s.log.Indexes()
 	if err == nil && last >= meta.Index { // the log has a different entry there
-		if err = s.log.giveUp(meta.Index); err != nil {
-			s.log.fail(err)
+		if err = s.log.GiveUp(meta.Index); err != nil {
+			s.log.Fail(err)
 		}
 	}
 	return err
@@ -54,12 +50,12 @@ func (s *snapshotStore) beginAnew(meta *raft.SnapshotMeta) error {
 	if s.log == nil {
 		return nil
 	}
-	_, last, err := s.log.indexes()
+	_, last, err := s.log.Indexes()
 	if err != nil || last < meta.Index {
 		return err
 	}
 	err = fmt.Errorf("%w: its log has entries up to %d that no majority stored, and the data file of another node, "+
 		"up to entry %d, replaces them", ErrRestart, last, meta.Index)
-	s.log.fail(err)
+	s.log.Fail(err)
 	return err
 }

@@ -135,7 +135,7 @@ func TestAFileThatLacksWhatWasAppliedIsRefused(t *testing.T) {
 	from.snapped(2, 1)
 	meta, p := from.stream()
 	to.snaps.log = logIn(t, t.TempDir())
-	defer func() { _ = to.snaps.log.close() }() // nothing is noted in it any more
+	defer func() { _ = to.snaps.log.Close() }() // nothing is noted in it any more
 	for i := uint64(1); i <= 4; i++ {
 		if err := to.snaps.log.StoreLog(&raft.Log{Index: i, Term: 5, Type: raft.LogNoop}); err != nil {
 			t.Fatal(err)
@@ -143,7 +143,7 @@ func TestAFileThatLacksWhatWasAppliedIsRefused(t *testing.T) {
 	}
 
 	lost := errors.New("it was applied")
-	to.snaps.log.giveUp = func(first uint64) error {
+	to.snaps.log.GiveUp = func(first uint64) error {
 		if first != meta.Index {
 			t.Error("asked for entry", first)
 		}
@@ -153,8 +153,8 @@ func TestAFileThatLacksWhatWasAppliedIsRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := k.Write(p); !errors.Is(err, lost) || !errors.Is(to.snaps.log.firstErr(), lost) {
-		t.Error(err, to.snaps.log.firstErr())
+	if _, err := k.Write(p); !errors.Is(err, lost) || !errors.Is(to.snaps.log.Err(), lost) {
+		t.Error(err, to.snaps.log.Err())
 	}
 	if err := k.Cancel(); err != nil || to.snaps.marker() != nil {
 		t.Error(err, to.snaps.marker())

@@ -17,6 +17,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/datadir"
+	"pogod/raftfsm/wal/waltest"
 )
 
 // patience is how long tests wait for what must come.
@@ -39,7 +40,7 @@ type host struct {
 	lan   *lan
 	id    raft.ServerAddress
 	dir   *datadir.Dir
-	disk  *testDisk // of the log
+	disk  *waltest.Disk // of the log
 	wire  *wire
 	group *Group
 
@@ -80,7 +81,7 @@ func newLAN(t *testing.T, logBytes int64, diskLook time.Duration) *lan {
 func (h *host) open(joins bool) {
 	t := h.lan.t
 	t.Helper()
-	h.disk, h.wire, h.halted = newTestDisk(), h.lan.wire(h.id), false
+	h.disk, h.wire, h.halted = waltest.NewDisk(), h.lan.wire(h.id), false
 	var err error
 	h.group, err = Open(t.Context(), Config{
 		Dir: h.dir, Clock: clock.System(), Log: slog.New(slog.DiscardHandler),

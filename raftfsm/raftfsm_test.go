@@ -20,6 +20,7 @@ import (
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
+	"pogod/raftfsm/wal"
 	"pogod/storage"
 )
 
@@ -418,7 +419,7 @@ func TestOversizedIsRefusedAndTheLogStaysReadable(t *testing.T) {
 		t.Errorf("%+v", n.stats(t))
 	}
 	// Past the proposer's check: the log itself refuses, and raft steps down.
-	if err := n.group.Raft.Apply(make([]byte, raftfsm.MaxEntry+1), 0).Error(); err == nil {
+	if err := n.group.Raft.Apply(make([]byte, wal.MaxEntry+1), 0).Error(); err == nil {
 		t.Error("an entry over the limit was written")
 	}
 	ctx, cancel := context.WithCancel(t.Context())

@@ -129,7 +129,7 @@ func (g *Group) fetch(node string, r io.Reader) error {
 // reaches checks that this node can continue from another node's data file. The file must end after this node's log, or
 // at an entry that the log has with the same term. Later entries of the log stay, because other nodes may rely on them.
 func (g *Group) reaches(meta *raft.SnapshotMeta) error {
-	first, last, err := g.log.indexes()
+	first, last, err := g.log.Indexes()
 	if err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/datadir"
+	"pogod/raftfsm/wal"
 	"pogod/storage"
 )
 
@@ -131,10 +132,10 @@ func (r *Recovery) replay(path, logPath string, dir *datadir.Dir, m *marker, c c
 		return err
 	}
 
-	log, lost := openLog(logPath, defaultLogBytes, hclog.NewNullLogger())
+	log, lost := wal.Open(logPath, wal.DefaultBytes, hclog.NewNullLogger())
 	if lost == nil {
 		lost, err = r.fromLog(f, log, dir.LogID(), m)
-		_ = log.close() // a copy
+		_ = log.Close() // a copy
 	}
 	r.LogLost = lost
 	r.Index, r.Term = f.applied.index, f.applied.term
@@ -163,16 +164,16 @@ func others(c raft.Configuration, own string) (ids []string) {
 
 // fromLog is replay for a log that could be opened. lost says why part of the log cannot be used.
 // err is set if the state machine refused an entry.
-func (r *Recovery) fromLog(f *FSM, log *logStore, id string, m *marker) (lost, err error) {
-	got, err := log.Get(idKey)
+func (r *Recovery) fromLog(f *FSM, log *wal.Log, id string, m *marker) (lost, err error) {
+	got, err := log.ID()
 	if err != nil {
 		return err, nil //nolint:nilerr // it is why the log is lost
 	}
 	if string(got) != id {
 		return fmt.Errorf("%w: it is not the log that this node had before", ErrLogLost), nil
 	}
-	first, last, err := log.indexes()
-	end, err2 := log.GetUint64(endKey)
+	first, last, err := log.Indexes()
+	end, err2 := log.ClosedAt()
 	if err := errors.Join(err, err2); err != nil {
 		return err, nil //nolint:nilerr // likewise
 	}

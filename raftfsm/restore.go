@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"pogod/raftfsm/wal"
 	"pogod/storage"
 )
 
@@ -98,7 +99,7 @@ func (f *FSM) Restore(rc io.ReadCloser) error {
 	if f.err == nil {
 		err := f.swap(r.Name())
 		if Refused(err) { // the marker names the file, so the next start finishes the swap
-			err = diskFailed(err)
+			err = wal.DiskFailed(err)
 		}
 		f.stopOnError(err)
 	}

@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"io"
-	"os"
-	"path/filepath"
 	"testing"
 	"time"
 
@@ -301,16 +299,6 @@ func TestRestoreOfOnesOwnStreamChangesNothing(t *testing.T) {
 	}
 }
 
-// raft treats the log otherwise after an install when it is not told this.
-func TestTheLogIsMonotonic(t *testing.T) {
-	t.Parallel()
-	s := logIn(t, t.TempDir())
-	defer func() { _ = s.close() }()
-	if m, ok := any(newRecent(s)).(raft.MonotonicLogStore); !ok || !m.IsMonotonic() {
-		t.Error("raft does not know it")
-	}
-}
-
 // What fits together, and what is refused as what: the log is another matter than the file.
 func TestWhatAStartFinds(t *testing.T) {
 	t.Parallel()
@@ -386,7 +374,7 @@ func TestTheFileThatIsFetchedReachesTheLog(t *testing.T) {
 	t.Parallel()
 	g := &Group{snaps: &snapshotStore{cur: &marker{Meta: raft.SnapshotMeta{Index: 12}}}}
 	g.log = logIn(t, t.TempDir())
-	defer func() { _ = g.log.close() }()
+	defer func() { _ = g.log.Close() }()
 	for i := uint64(10); i <= 20; i++ {
 		if err := g.log.StoreLog(&raft.Log{Index: i, Term: 1 + i/16, Type: raft.LogNoop}); err != nil {
 			t.Fatal(err)
@@ -411,89 +399,5 @@ func TestTheFileThatIsFetchedReachesTheLog(t *testing.T) {
 			err != nil && !errors.Is(err, errNotYet) {
 			t.Errorf("entry %d of term %d: %v", c.index, c.term, err)
 		}
-	}
-}
-
-// raft-wal takes a damaged last entry for a write that was cut off, and forgets it. It was
-// not: a log that was closed well ends where it did.
-func TestTheEndOfTheLogIsNotForgotten(t *testing.T) {
-	t.Parallel()
-	dir := t.TempDir()
-	reopen := func() (*logStore, error) {
-		t.Helper()
-		s := logIn(t, dir)
-		if err := s.check(0); err != nil {
-			return s, err
-		}
-		return s, s.opened()
-	}
-	s, err := reopen()
-	for i := uint64(1); i <= 5 && err == nil; i++ {
-		err = s.StoreLog(&raft.Log{
-			Index: i, Term: 1, Type: raft.LogNoop, Data: bytes.Repeat([]byte{'a' + byte(i)}, 50),
-		})
-	}
-	if err = errors.Join(err, s.close()); err != nil {
-		t.Fatal(err)
-	}
-	segments, err := filepath.Glob(filepath.Join(dir, "*.wal"))
-	if err != nil || len(segments) != 1 {
-		t.Fatal(segments, err)
-	}
-	b, err := os.ReadFile(segments[0])
-	if err != nil {
-		t.Fatal(err)
-	}
-	b[bytes.Index(b, []byte("ffffff"))] ^= 1
-	if err := os.WriteFile(segments[0], b, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	for range 2 { // a second start finds it, too
-		s, err := reopen()
-		if _, last, _ := s.indexes(); last != 4 || !errors.Is(err, ErrLogDamaged) {
-			t.Errorf("it ends at %d: %v", last, err)
-		}
-		if err := s.close(); err != nil {
-			t.Fatal(err)
-		}
-	}
-}
-
-// Whom a node has voted for is not forgotten by a flipped bit.
-func TestTermAndVoteHaveASum(t *testing.T) {
-	t.Parallel()
-	s := logIn(t, t.TempDir())
-	defer func() { _ = s.close() }()
-	if err := errors.Join(s.SetUint64(currentTerm, 77), s.SetUint64(lastVoteTerm, 76),
-		s.Set(lastVoteCand, []byte("0123456789abcdef"))); err != nil {
-		t.Fatal(err)
-	}
-	if n, err := s.GetUint64(currentTerm); n != 77 || err != nil {
-		t.Error(n, err)
-	}
-	if n, err := s.GetUint64(lastVoteTerm); n != 76 || err != nil {
-		t.Error(n, err)
-	}
-	if b, err := s.Get(lastVoteCand); string(b) != "0123456789abcdef" || err != nil {
-		t.Error(string(b), err)
-	}
-	if n, err := s.GetUint64([]byte("none")); n != 0 || err != nil {
-		t.Error(n, err)
-	}
-	for _, key := range [][]byte{currentTerm, lastVoteCand} {
-		b, err := s.WAL.Get(key)
-		if err != nil {
-			t.Fatal(err)
-		}
-		b[2] ^= 4
-		if err := s.WAL.Set(key, b); err != nil {
-			t.Fatal(err)
-		}
-		if _, err := s.Get(key); !errors.Is(err, ErrLogDamaged) {
-			t.Errorf("%s: %v", key, err)
-		}
-	}
-	if err := s.check(0); !errors.Is(err, ErrLogDamaged) {
-		t.Error("a start:", err)
 	}
 }

@@ -93,7 +93,7 @@ func (g *Group) Scrub(rate int) error {
 }
 
 func (g *Group) scrubLog(read storage.Progress) error {
-	first, last, err := g.log.indexes()
+	first, last, err := g.log.Indexes()
 	var l raft.Log
 	for i := first; err == nil && i <= last && last > 0; i++ {
 		if err = g.log.GetLog(i, &l); err == nil || errors.Is(err, raft.ErrLogNotFound) { // it may be deleted by now

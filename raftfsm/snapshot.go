@@ -14,6 +14,7 @@ import (
 
 	"pogod/internal/datadir"
 	"pogod/raftfsm/transport"
+	"pogod/raftfsm/wal"
 	"pogod/storage"
 )
 
@@ -40,8 +41,8 @@ type marker struct {
 // snapshotStore implements raft.SnapshotStore with one marker, and the data file behind it.
 type snapshotStore struct {
 	dir     string
-	fsm     *FSM      // set before raft runs
-	log     *logStore // likewise; nil: there is none
+	fsm     *FSM     // set before raft runs
+	log     *wal.Log // likewise; nil: there is none
 	streams *streams
 
 	mu  sync.Mutex // guards cur; held across the marker's fsync, only by raft's snapshot and main goroutines

@@ -13,6 +13,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/datadir"
+	"pogod/raftfsm/wal"
 	"pogod/storage"
 )
 
@@ -45,11 +46,11 @@ type Stopped struct {
 	File func() (string, error)
 
 	dir               *datadir.Dir
-	damage            error     // of the marker
-	salvage, replaced bool      // see Salvage; the log is one that a recovery has moved aside
-	marker            *marker   // nil: none
-	log               *logStore // nil: there is none, or it is closed
-	found             found     // without the data file
+	damage            error    // of the marker
+	salvage, replaced bool     // see Salvage; the log is one that a recovery has moved aside
+	marker            *marker  // nil: none
+	log               *wal.Log // nil: there is none, or it is closed
+	found             found    // without the data file
 
 	end     position // of all that the node has
 	members raft.Configuration
@@ -108,22 +109,22 @@ func (s *Stopped) openLog(name string) error {
 		return fmt.Errorf("%w: %w", ErrLogLost, err)
 	}
 
-	log, err := openLog(s.dir.File(name), defaultLogBytes, hclog.NewNullLogger())
+	log, err := wal.Open(s.dir.File(name), wal.DefaultBytes, hclog.NewNullLogger())
 	if err != nil {
 		return err
 	}
-	if id, err := log.Get(idKey); err != nil || known != "" && string(id) != known {
-		_ = log.close() // nothing was written
+	if id, err := log.ID(); err != nil || known != "" && string(id) != known {
+		_ = log.Close() // nothing was written
 		return cmp.Or(err, fmt.Errorf("%w: it is not the log that this node had before", ErrLogLost))
 	}
 
 	s.log = log
-	s.term, _ = log.GetUint64(currentTerm)         // check reports an error
-	s.found.first, s.found.last, _ = log.indexes() // likewise
+	s.term, _ = log.LoadTerm()                     // Check reports an error
+	s.found.first, s.found.last, _ = log.Indexes() // likewise
 	if s.marker != nil {
-		s.found.term = log.termOf(s.marker.Meta.Index)
+		s.found.term = log.TermOf(s.marker.Meta.Index)
 	}
-	return log.check(0)
+	return log.Check(0)
 }
 
 func (s *Stopped) verifyFile() (string, error) {
@@ -151,7 +152,7 @@ func (s *Stopped) Close() error {
 	if s.log = nil; log == nil {
 		return nil
 	}
-	return log.close()
+	return log.Close()
 }
 
 // End returns the last entry that the node has.
@@ -188,7 +189,7 @@ func (s *Stopped) Replay(store *storage.Store, apply func(l *raft.Log) error) (r
 	if s.salvage && f.marker == nil && f.first > 1 { // the log must only continue the file
 		s.Lost = cmp.Or(s.Lost, errors.New("the snapshot marker is missing"))
 		f.marker = &marker{Epoch: h.epoch, FSMIndex: h.index, Meta: raft.SnapshotMeta{Index: h.index, Term: h.term}}
-		f.term = s.log.termOf(h.index)
+		f.term = s.log.TermOf(h.index)
 	}
 	cut, unfit := f.fits()
 	cut = cut || s.replaced && h.index == 0 // the recovery has put that log into the file already
@@ -263,13 +264,13 @@ func (s *Stopped) Continue(to string, c clock.Clock, alone bool) error {
 // EmptyLog makes a log without entries in the directory to. It has the id and the term of the node's log, so that
 // either of the two belongs to the node.
 func (s *Stopped) EmptyLog(to string) error {
-	log, err := openLog(filepath.Join(to, logDir), defaultLogBytes, hclog.NewNullLogger())
+	log, err := wal.Open(filepath.Join(to, logDir), wal.DefaultBytes, hclog.NewNullLogger())
 	if err != nil {
 		return err
 	}
-	err = log.put(currentTerm, number(max(s.term, s.end.term)))
+	err = log.SetTerm(max(s.term, s.end.term))
 	if id := s.dir.LogID(); id != "" {
-		err = errors.Join(err, log.put(idKey, []byte(id)))
+		err = errors.Join(err, log.SetID(id))
 	}
-	return errors.Join(err, log.close(), datadir.SyncDir(filepath.Join(to, logDir)))
+	return errors.Join(err, log.Close(), datadir.SyncDir(filepath.Join(to, logDir)))
 }

@@ -9,6 +9,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/raftfsm/wal"
 	"pogod/storage"
 )
 
@@ -154,8 +155,8 @@ func (f *FSM) write() error {
 	if err := errors.Join(f.sessions.flush(tx), f.queue.Flush(tx), f.cron.Flush(tx)); err != nil {
 		return err
 	}
-	if err := f.disk.do(f.store.Commit); err != nil {
-		return diskFailed(fmt.Errorf("%s: %w", f.store.Path(), err))
+	if err := f.disk.Do(f.store.Commit); err != nil {
+		return wal.DiskFailed(fmt.Errorf("%s: %w", f.store.Path(), err))
 	}
 	f.cmds, f.inspected = 0, 0
 	f.committed.Store(f.applied.index)

@@ -1,3 +1,3 @@
-// Package disk tracks the disk of a node's data directory: how much space is left for pushes, and
-// how long syncs take.
+// Package disk tracks the disk of a node's data directory: how much space is left for pushes, how
+// long syncs take, and whether it hangs.
 package disk

@@ -13,7 +13,7 @@ import (
 // of that name, one of the later queues is served first.
 const laterShare = 8
 
-// maxReserves is how many bytes of Reserves an entry may have. The log accepts raftfsm.MaxEntry,
+// maxReserves is how many bytes of Reserves an entry may have. The log accepts wal.MaxEntry,
 // and a batch may fill all but 1 MiB of that.
 const maxReserves = 512 << 10
 

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"pogod/internal/command"
-	"pogod/raftfsm"
 	"pogod/raftfsm/proposer"
+	"pogod/raftfsm/wal"
 )
 
 // A batch that a node would stop at is given to no log. Only what can become good is to be sent
@@ -71,7 +71,7 @@ func TestReservesAreBounded(t *testing.T) {
 			}
 			size += len(enc)
 		}
-		if size > raftfsm.MaxEntry-command.MaxCommand-10_000 {
+		if size > wal.MaxEntry-command.MaxCommand-10_000 {
 			t.Fatalf("%d bytes", size)
 		}
 		reserved += len(e.commands)

@@ -1,4 +1,4 @@
-package raftfsm
+package wal
 
 import (
 	"encoding/binary"
@@ -9,9 +9,9 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// ErrLogDamaged is returned when the log on this node's disk is not what was written: an
+// ErrDamaged is returned when the log on this node's disk is not what was written: an
 // entry does not match its CRC32C, its end is missing, or it is another node's.
-var ErrLogDamaged = errors.New("the log is damaged")
+var ErrDamaged = errors.New("the log is damaged")
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
@@ -39,38 +39,38 @@ func sealed(logs []*raft.Log) []*raft.Log {
 
 // GetLog reads an entry and checks it. A damaged entry stops the node: it must not be sent to peers
 // or applied.
-func (s *logStore) GetLog(index uint64, l *raft.Log) error {
+func (s *Log) GetLog(index uint64, l *raft.Log) error {
 	err := s.read(index, l)
-	if !errors.Is(err, ErrLogDamaged) {
+	if !errors.Is(err, ErrDamaged) {
 		return err
 	}
 
 	// raft-wal may close a segment under a read when the log is cut. Only a read without a cut proves damage.
 	s.cutting.Lock()
 	defer s.cutting.Unlock()
-	if err = s.read(index, l); errors.Is(err, ErrLogDamaged) {
+	if err = s.read(index, l); errors.Is(err, ErrDamaged) {
 		s.fail(err)
 	}
 	return err
 }
 
-func (s *logStore) read(index uint64, l *raft.Log) (err error) {
+func (s *Log) read(index uint64, l *raft.Log) (err error) {
 	defer func() { // raft-wal panics on some impossible lengths
 		if p := recover(); p != nil {
-			err = fmt.Errorf("%w: entry %d cannot be read: %v", ErrLogDamaged, index, p)
+			err = fmt.Errorf("%w: entry %d cannot be read: %v", ErrDamaged, index, p)
 		}
 	}()
 	if err := s.WAL.GetLog(index, l); err != nil {
 		if errors.Is(err, raft.ErrLogNotFound) {
 			return err
 		}
-		return fmt.Errorf("%w: entry %d cannot be read: %w", ErrLogDamaged, index, err)
+		return fmt.Errorf("%w: entry %d cannot be read: %w", ErrDamaged, index, err)
 	}
 
 	sum := l.Extensions
 	l.Extensions = nil
 	if l.Index != index || string(sum) != string(entrySum(l)) {
-		return fmt.Errorf("%w: entry %d does not match its CRC32C", ErrLogDamaged, index)
+		return fmt.Errorf("%w: entry %d does not match its CRC32C", ErrDamaged, index)
 	}
 	return nil
 }

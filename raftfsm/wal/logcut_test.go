@@ -1,4 +1,4 @@
-package raftfsm
+package wal
 
 import (
 	"errors"
@@ -11,7 +11,7 @@ import (
 	"github.com/hashicorp/raft-wal/types"
 )
 
-func storeUpTo(t *testing.T, s *logStore, first, last uint64) {
+func storeUpTo(t *testing.T, s *Log, first, last uint64) {
 	t.Helper()
 	for i := first; i <= last; i++ {
 		if err := s.StoreLog(&raft.Log{Index: i, Term: 1, Type: raft.LogNoop, Data: make([]byte, 5000)}); err != nil {
@@ -27,11 +27,11 @@ func TestTheLogKeepsWhatWasAppliedFromItsFirstEntryOn(t *testing.T) {
 	for snapshot, want := range map[uint64]error{10: applied, 20: nil} {
 		s := logIn(t, t.TempDir())
 		storeUpTo(t, s, 11, 13)
-		s.snapshotEnd, s.giveUp = func() uint64 { return snapshot }, func(uint64) error { return applied }
-		if err := s.DeleteRange(11, 13); !errors.Is(err, want) || !errors.Is(s.firstErr(), want) {
-			t.Errorf("with a snapshot at %d: %v, %v", snapshot, err, s.firstErr())
+		s.SnapshotEnd, s.GiveUp = func() uint64 { return snapshot }, func(uint64) error { return applied }
+		if err := s.DeleteRange(11, 13); !errors.Is(err, want) || !errors.Is(s.Err(), want) {
+			t.Errorf("with a snapshot at %d: %v, %v", snapshot, err, s.Err())
 		}
-		_ = s.close() // it may have failed
+		_ = s.Close() // it may have failed
 	}
 }
 
@@ -62,11 +62,11 @@ func (f interruptedFile) ReadAt(p []byte, off int64) (int, error) {
 func TestAReadThatMeetsACutIsNoDamage(t *testing.T) {
 	t.Parallel()
 	disk := &interrupted{VFS: fs.New()}
-	s, err := openLogOn(disk, t.TempDir(), 4096, hclog.NewNullLogger())
+	s, err := OpenOn(disk, t.TempDir(), 4096, hclog.NewNullLogger())
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _ = s.close() }()
+	defer func() { _ = s.Close() }()
 	storeUpTo(t, s, 1, 3)
 
 	disk.before.Store(new(func() {
@@ -75,7 +75,7 @@ func TestAReadThatMeetsACutIsNoDamage(t *testing.T) {
 			t.Error(err)
 		}
 	}))
-	if err := s.GetLog(1, new(raft.Log)); !errors.Is(err, raft.ErrLogNotFound) || s.firstErr() != nil {
-		t.Error(err, s.firstErr())
+	if err := s.GetLog(1, new(raft.Log)); !errors.Is(err, raft.ErrLogNotFound) || s.Err() != nil {
+		t.Error(err, s.Err())
 	}
 }

@@ -1,4 +1,4 @@
-package raftfsm
+package wal
 
 import (
 	"bytes"
@@ -14,9 +14,9 @@ import (
 )
 
 // logIn opens the log in dir. The caller closes it.
-func logIn(t *testing.T, dir string) *logStore {
+func logIn(t *testing.T, dir string) *Log {
 	t.Helper()
-	s, err := openLog(dir, defaultLogBytes, hclog.NewNullLogger())
+	s, err := Open(dir, DefaultBytes, hclog.NewNullLogger())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -28,13 +28,13 @@ func TestTheLogHasNoHoleBehindTheSnapshot(t *testing.T) {
 	t.Parallel()
 	for first, want := range map[uint64]error{8: nil, 10: nil, 11: nil, 12: ErrRestart} {
 		s := logIn(t, t.TempDir())
-		s.snapshotEnd = func() uint64 { return 10 }
+		s.SnapshotEnd = func() uint64 { return 10 }
 		if err := s.StoreLogs([]*raft.Log{
 			{Index: first, Term: 1, Type: raft.LogNoop}, {Index: first + 1, Term: 1, Type: raft.LogNoop},
-		}); !errors.Is(err, want) || !errors.Is(s.firstErr(), want) {
-			t.Errorf("from entry %d: %v, %v", first, err, s.firstErr())
+		}); !errors.Is(err, want) || !errors.Is(s.Err(), want) {
+			t.Errorf("from entry %d: %v, %v", first, err, s.Err())
 		}
-		if err := s.close(); err != nil {
+		if err := s.Close(); err != nil {
 			t.Error(err)
 		}
 	}
@@ -44,7 +44,7 @@ func TestTheLogHasNoHoleBehindTheSnapshot(t *testing.T) {
 func TestALogThatWasCutForARefusedEntryIsOpenedAnew(t *testing.T) {
 	t.Parallel()
 	s := logIn(t, t.TempDir())
-	defer func() { _ = s.close() }() // nothing is noted in it any more
+	defer func() { _ = s.Close() }() // nothing is noted in it any more
 	append3 := func(first uint64, of raft.LogType) error {
 		return s.StoreLogs([]*raft.Log{
 			{Index: first, Term: 1, Type: raft.LogNoop},
@@ -56,14 +56,14 @@ func TestALogThatWasCutForARefusedEntryIsOpenedAnew(t *testing.T) {
 		append3(3, raft.LogNoop)); err != nil {
 		t.Fatal(err)
 	}
-	if err := append3(6, raft.LogCommand); err == nil || s.firstErr() != nil { // without a command in it
-		t.Fatal(err, s.firstErr())
+	if err := append3(6, raft.LogCommand); err == nil || s.Err() != nil { // without a command in it
+		t.Fatal(err, s.Err())
 	}
 	if err := s.DeleteRange(4, 5); err != nil {
 		t.Fatal(err)
 	}
-	if err := append3(4, raft.LogCommand); err == nil || !errors.Is(s.firstErr(), ErrRestart) {
-		t.Error(err, s.firstErr())
+	if err := append3(4, raft.LogCommand); err == nil || !errors.Is(s.Err(), ErrRestart) {
+		t.Error(err, s.Err())
 	}
 }
 
@@ -86,16 +86,16 @@ func TestALogThatWasCutIsReadAfterARestart(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := s.close(); err != nil {
+	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
 	s = logIn(t, dir)
 	defer func() {
-		if err := s.close(); err != nil {
+		if err := s.Close(); err != nil {
 			t.Error(err)
 		}
 	}()
-	if first, last, err := s.indexes(); err != nil || first != 1 || last != 9 {
+	if first, last, err := s.Indexes(); err != nil || first != 1 || last != 9 {
 		t.Fatal(first, last, err)
 	}
 	var l raft.Log
@@ -114,7 +114,7 @@ func TestAnEntryThatChangedInMemoryIsNotWritten(t *testing.T) {
 	t.Parallel()
 	s := logIn(t, t.TempDir())
 	defer func() {
-		if err := s.close(); err != nil {
+		if err := s.Close(); err != nil {
 			t.Error(err)
 		}
 	}()
@@ -124,7 +124,7 @@ func TestAnEntryThatChangedInMemoryIsNotWritten(t *testing.T) {
 	if err := s.StoreLogs([]*raft.Log{good, bad}); !errors.Is(err, command.ErrMalformed) || errors.Is(err, ErrDisk) {
 		t.Error(err)
 	}
-	if _, last, err := s.indexes(); last != 0 || err != nil {
+	if _, last, err := s.Indexes(); last != 0 || err != nil {
 		t.Error("it was written", last, err)
 	}
 	if err := s.StoreLog(good); err != nil {
@@ -136,11 +136,11 @@ func TestAnEntryThatChangedInMemoryIsNotWritten(t *testing.T) {
 func TestAnEntryWithoutASumIsDamaged(t *testing.T) {
 	t.Parallel()
 	s := logIn(t, t.TempDir())
-	defer func() { _ = s.close() }() // it has failed
+	defer func() { _ = s.Close() }() // it has failed
 	if err := s.WAL.StoreLog(&raft.Log{Index: 1, Term: 1, Type: raft.LogNoop}); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.GetLog(1, new(raft.Log)); !errors.Is(err, ErrLogDamaged) {
+	if err := s.GetLog(1, new(raft.Log)); !errors.Is(err, ErrDamaged) {
 		t.Error(err)
 	}
 }
@@ -149,26 +149,26 @@ func TestAnEntryWithoutASumIsDamaged(t *testing.T) {
 func TestTheLogKeepsWhatWasApplied(t *testing.T) {
 	t.Parallel()
 	s := logIn(t, t.TempDir())
-	defer func() { _ = s.close() }() // it has failed
+	defer func() { _ = s.Close() }() // it has failed
 	for i := range uint64(10) {
 		if err := s.StoreLog(&raft.Log{Index: i + 1, Term: 1, Type: raft.LogNoop}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	refused := errors.New("applied")
-	s.giveUp = func(first uint64) error {
+	s.GiveUp = func(first uint64) error {
 		if first > 7 {
 			return nil
 		}
 		return refused
 	}
-	if err := errors.Join(s.DeleteRange(8, 10), s.DeleteRange(1, 2), s.firstErr()); err != nil {
+	if err := errors.Join(s.DeleteRange(8, 10), s.DeleteRange(1, 2), s.Err()); err != nil {
 		t.Error(err)
 	}
-	if err := s.DeleteRange(7, 7); !errors.Is(err, refused) || !errors.Is(s.firstErr(), refused) {
-		t.Error("an entry that was applied was cut off:", err, s.firstErr())
+	if err := s.DeleteRange(7, 7); !errors.Is(err, refused) || !errors.Is(s.Err(), refused) {
+		t.Error("an entry that was applied was cut off:", err, s.Err())
 	}
-	if first, last, err := s.indexes(); first != 3 || last != 7 || err != nil {
+	if first, last, err := s.Indexes(); first != 3 || last != 7 || err != nil {
 		t.Error(first, last, err)
 	}
 }
@@ -178,11 +178,11 @@ func TestAnEntryThatChangedInMemoryIsReadFromTheLog(t *testing.T) {
 	t.Parallel()
 	s := logIn(t, t.TempDir())
 	defer func() {
-		if err := s.close(); err != nil {
+		if err := s.Close(); err != nil {
 			t.Error(err)
 		}
 	}()
-	r := newRecent(s)
+	r := NewRecent(s)
 	l := &raft.Log{Index: 1, Term: 1, Data: command.AppendEntry(nil, command.Entry{Time: 1})}
 	if err := r.StoreLog(l); err != nil {
 		t.Fatal(err)
@@ -198,8 +198,8 @@ func TestAnEntryThatChangedInMemoryIsReadFromTheLog(t *testing.T) {
 func TestRecentEntriesAreBoundedInBytes(t *testing.T) {
 	t.Parallel()
 	s := logIn(t, t.TempDir())
-	defer func() { _ = s.close() }()
-	r := newRecent(s)
+	defer func() { _ = s.Close() }()
+	r := NewRecent(s)
 	store := func(index uint64, size int) {
 		t.Helper()
 		l := &raft.Log{Index: index, Term: 1, Type: raft.LogNoop, Data: bytes.Repeat([]byte{byte(index)}, size)}
@@ -237,7 +237,7 @@ func TestALogThatBeginsAfterItsEndIsDamaged(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	s := logIn(t, dir)
-	if err := errors.Join(s.StoreLog(&raft.Log{Index: 1, Term: 1, Type: raft.LogNoop}), s.close()); err != nil {
+	if err := errors.Join(s.StoreLog(&raft.Log{Index: 1, Term: 1, Type: raft.LogNoop}), s.Close()); err != nil {
 		t.Fatal(err)
 	}
 
@@ -248,10 +248,65 @@ func TestALogThatBeginsAfterItsEndIsDamaged(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	if s, err = openLog(dir, defaultLogBytes, hclog.NewNullLogger()); err == nil {
-		err = errors.Join(s.check(0), s.close())
+	if s, err = Open(dir, DefaultBytes, hclog.NewNullLogger()); err == nil {
+		err = errors.Join(s.Check(0), s.Close())
 	}
-	if !errors.Is(err, ErrLogDamaged) {
+	if !errors.Is(err, ErrDamaged) {
 		t.Error(err)
+	}
+}
+
+// raft treats the log otherwise after an install when it is not told this.
+func TestTheLogIsMonotonic(t *testing.T) {
+	t.Parallel()
+	s := logIn(t, t.TempDir())
+	defer func() { _ = s.Close() }()
+	if m, ok := any(NewRecent(s)).(raft.MonotonicLogStore); !ok || !m.IsMonotonic() {
+		t.Error("raft does not know it")
+	}
+}
+
+// raft-wal takes a damaged last entry for a write that was cut off, and forgets it. It was
+// not: a log that was closed well ends where it did.
+func TestTheEndOfTheLogIsNotForgotten(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	reopen := func() (*Log, error) {
+		t.Helper()
+		s := logIn(t, dir)
+		if err := s.Check(0); err != nil {
+			return s, err
+		}
+		return s, s.Opened()
+	}
+	s, err := reopen()
+	for i := uint64(1); i <= 5 && err == nil; i++ {
+		err = s.StoreLog(&raft.Log{
+			Index: i, Term: 1, Type: raft.LogNoop, Data: bytes.Repeat([]byte{'a' + byte(i)}, 50),
+		})
+	}
+	if err = errors.Join(err, s.Close()); err != nil {
+		t.Fatal(err)
+	}
+	segments, err := filepath.Glob(filepath.Join(dir, "*.wal"))
+	if err != nil || len(segments) != 1 {
+		t.Fatal(segments, err)
+	}
+	b, err := os.ReadFile(segments[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	b[bytes.Index(b, []byte("ffffff"))] ^= 1
+	if err := os.WriteFile(segments[0], b, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for range 2 { // a second start finds it, too
+		s, err := reopen()
+		if _, last, _ := s.Indexes(); last != 4 || !errors.Is(err, ErrDamaged) {
+			t.Errorf("it ends at %d: %v", last, err)
+		}
+		if err := s.Close(); err != nil {
+			t.Fatal(err)
+		}
 	}
 }

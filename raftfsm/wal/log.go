@@ -1,4 +1,8 @@
-package raftfsm
+// Package wal is raft's log on disk, with the node's term and vote. It adds to raft-wal what that lacks: checksums, an
+// identity, a record of where the log ended, and no write after a failure.
+//
+// ../DESIGN.md lists the workarounds.
+package wal
 
 import (
 	"context"
@@ -12,10 +16,10 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
-	wal "github.com/hashicorp/raft-wal"
+	raftwal "github.com/hashicorp/raft-wal"
+	"github.com/hashicorp/raft-wal/fs"
 	"github.com/hashicorp/raft-wal/metadb"
 	"github.com/hashicorp/raft-wal/segment"
-	"github.com/hashicorp/raft-wal/fs"
 	"github.com/hashicorp/raft-wal/types"
 
 	"pogod/internal/clock"
@@ -33,20 +37,21 @@ const MaxEntry = command.MaxCommand + 1<<20
 // ErrEntryTooLarge is returned for an entry over MaxEntry. Nothing was written.
 var ErrEntryTooLarge = errors.New("raftfsm: log entry too large")
 
-// logStore is raft's log and its stable store (term and vote). It uses raft-wal, with one fsync per
+// Log is raft's log and its stable store (term and vote). It uses raft-wal, with one fsync per
 // commit. After the first failure, this process writes nothing more.
-type logStore struct {
-	*wal.WAL // its IsMonotonic tells raft that the log has no holes
+type Log struct {
+	*raftwal.WAL // its IsMonotonic tells raft that the log has no holes
 
 	meta  *metadb.BoltMetaDB // ours to close: WAL.Close leaves it locked
 	syncs *disk.Syncs
-	disk  onDisk
 	term  atomic.Uint64 // raft's current term
 
-	giveUp func(first uint64) error // fails if the entries from first on must be kept; may be nil
-	// snapshotEnd returns the entry after which an empty log must begin. It is set before raft
+	Pending disk.Pending // its writes
+
+	GiveUp func(first uint64) error // fails if the entries from first on must be kept; may be nil
+	// SnapshotEnd returns the entry after which an empty log must begin. It is set before raft
 	// runs. If it is nil, the log may begin anywhere.
-	snapshotEnd func() uint64
+	SnapshotEnd func() uint64
 
 	cutting sync.Mutex // held during a cut, across its fsync; only a read that has failed waits for it
 
@@ -55,8 +60,8 @@ type logStore struct {
 	raft     bool   // raft runs, and must not see an error from writing term or vote
 	voteTerm uint64 // term of a vote whose candidate raft writes next; 0: none
 
-	checked bool         // check found nothing wrong, and the log is open
-	closed  bool         // check found that the last process had closed it
+	checked bool         // Check found nothing wrong, and the log is open
+	closed  bool         // Check found that the last process had closed it
 	limit   int64        // bytes after which the next snapshot is due
 	bytes   atomic.Int64 // appended since the last snapshot
 	entries atomic.Int64
@@ -67,45 +72,47 @@ type logStore struct {
 	fail   context.CancelCauseFunc
 }
 
-// defaultLogBytes is how much the log may grow before the next snapshot. The same amount is kept
+// DefaultBytes is how much the log may grow before the next snapshot. The same amount is kept
 // before a snapshot, so that a member that was away can catch up from the log if it lacks no more
 // than that. A single node keeps a quarter of it.
-const defaultLogBytes = 64 << 20
+const DefaultBytes = 64 << 20
 
 // endKey is the stable store's key for the log's last index at close. The value is 0 while the log
 // is open. It is needed because raft-wal mistakes a damaged end for an interrupted write, and drops
 // it.
 var endKey = []byte("pogod-log-end")
 
-func openLog(dir string, limit int64, logger hclog.Logger) (*logStore, error) {
-	return openLogOn(fs.New(), dir, limit, logger)
+// Open opens or creates the log in dir. limit is the size of a segment, and how much the log may grow before Full asks
+// for a snapshot. It fails with ErrDamaged.
+func Open(dir string, limit int64, logger hclog.Logger) (*Log, error) {
+	return OpenOn(fs.New(), dir, limit, logger)
 }
 
-// openLogOn is openLog on a given file system, which tests can replace.
-func openLogOn(on types.VFS, dir string, limit int64, logger hclog.Logger) (*logStore, error) {
+// OpenOn is Open on a given file system, which tests can replace.
+func OpenOn(on types.VFS, dir string, limit int64, logger hclog.Logger) (*Log, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("make the log's directory: %w", err)
 	}
 	if err := storage.VerifyPages(filepath.Join(dir, metadb.FileName)); err != nil && !errors.Is(err, os.ErrNotExist) {
-		return nil, fmt.Errorf("%w: term, vote and segments: %w", ErrLogDamaged, err)
+		return nil, fmt.Errorf("%w: term, vote and segments: %w", ErrDamaged, err)
 	}
 	if err := os.Remove(filepath.Join(dir, rewritten)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, err
 	}
 
-	s := &logStore{
+	s := &Log{
 		meta: &metadb.BoltMetaDB{}, syncs: disk.NewSyncs(clock.System()), limit: limit, full: make(chan struct{}, 1),
 	}
 	s.life, s.fail = context.WithCancelCause(context.Background())
-	files := logFiles{on, func(err error) { s.fail(diskFailed(fmt.Errorf("write the log: %w", err))) }, s.syncs}
+	files := logFiles{on, func(err error) { s.fail(DiskFailed(fmt.Errorf("write the log: %w", err))) }, s.syncs}
 	var err error
 	filer := segment.NewFiler(dir, files)
-	s.WAL, err = openWAL(func() (*wal.WAL, error) {
+	s.WAL, err = openWAL(func() (*raftwal.WAL, error) {
 		if err := finishRotation(dir, s.meta, filer, limit); err != nil {
 			return nil, err
 		}
-		return wal.Open(dir, wal.WithMetaStore(s.meta), wal.WithLogger(logger), wal.WithSegmentFiler(filer),
-			wal.WithSegmentSize(int(limit))) // a truncated entry stays on disk until its segment is deleted
+		return raftwal.Open(dir, raftwal.WithMetaStore(s.meta), raftwal.WithLogger(logger), raftwal.WithSegmentFiler(filer),
+			raftwal.WithSegmentSize(int(limit))) // a truncated entry stays on disk until its segment is deleted
 	})
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open the log in %s: %w", dir, err), s.meta.Close())
@@ -114,25 +121,25 @@ func openLogOn(on types.VFS, dir string, limit int64, logger hclog.Logger) (*log
 }
 
 // openWAL opens raft-wal, which panics on some kinds of damage.
-func openWAL(open func() (*wal.WAL, error)) (w *wal.WAL, err error) {
+func openWAL(open func() (*raftwal.WAL, error)) (w *raftwal.WAL, err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = fmt.Errorf("%w: %v", ErrLogDamaged, p)
+			err = fmt.Errorf("%w: %v", ErrDamaged, p)
 		}
 	}()
 	w, err = open()
 	if _, refused := errors.AsType[syscall.Errno](err); err != nil && (!refused || errors.Is(err, os.ErrNotExist)) {
-		return nil, fmt.Errorf("%w: %w", ErrLogDamaged, err)
+		return nil, fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
 	return w, err
 }
 
 // StoreLog implements raft.LogStore.
-func (s *logStore) StoreLog(l *raft.Log) error { return s.StoreLogs([]*raft.Log{l}) }
+func (s *Log) StoreLog(l *raft.Log) error { return s.StoreLogs([]*raft.Log{l}) }
 
 // StoreLogs appends entries and waits for fsync. It writes none of them if one is over MaxEntry or was damaged in
 // memory: such an entry would stop every node. raft then steps down, or has the leader send it again.
-func (s *logStore) StoreLogs(logs []*raft.Log) error {
+func (s *Log) StoreLogs(logs []*raft.Log) error {
 	size, err := sizeOf(logs)
 	if err != nil {
 		if s.cut { // raft notes where the log ends only after the append
@@ -174,21 +181,21 @@ func sizeOf(logs []*raft.Log) (size int, err error) {
 
 // follows refuses entries that would leave a gap after the snapshot, which means that raft is wrong
 // about what it has. raft-wal itself accepts any index into an empty log.
-func (s *logStore) follows(logs []*raft.Log) error {
-	if s.snapshotEnd == nil || len(logs) == 0 {
+func (s *Log) follows(logs []*raft.Log) error {
+	if s.SnapshotEnd == nil || len(logs) == 0 {
 		return nil
 	}
-	_, last, err := s.indexes()
-	if end := s.snapshotEnd(); err == nil && last == 0 && logs[0].Index > end+1 {
+	_, last, err := s.Indexes()
+	if end := s.SnapshotEnd(); err == nil && last == 0 && logs[0].Index > end+1 {
 		s.fail(fmt.Errorf("%w: raft tried to append entry %d to an empty log after a snapshot at %d",
 			ErrRestart, logs[0].Index, end))
-		return s.firstErr()
+		return s.Err()
 	}
 	return err
 }
 
-// termOf returns the term of an entry, 0 when it is not there.
-func (s *logStore) termOf(index uint64) uint64 {
+// TermOf returns the term of an entry, 0 when it is not there.
+func (s *Log) TermOf(index uint64) uint64 {
 	var l raft.Log
 	if err := s.GetLog(index, &l); err != nil {
 		return 0
@@ -197,14 +204,14 @@ func (s *logStore) termOf(index uint64) uint64 {
 }
 
 // DeleteRange implements raft.LogStore.
-func (s *logStore) DeleteRange(first, last uint64) error {
-	begin, end, err := s.indexes()
+func (s *Log) DeleteRange(first, last uint64) error {
+	begin, end, err := s.Indexes()
 	// raft deletes the beginning of the log, or all of it, when a snapshot covers the deleted
 	// entries. It deletes the end when a leader has different entries there; it has then already
 	// compared the entry before them. That may be the whole log, too.
-	conflict := last == end && (first > begin || s.snapshotEnd != nil && last > s.snapshotEnd())
-	if err == nil && conflict && s.giveUp != nil {
-		if err := s.giveUp(first); err != nil {
+	conflict := last == end && (first > begin || s.SnapshotEnd != nil && last > s.SnapshotEnd())
+	if err == nil && conflict && s.GiveUp != nil {
+		if err := s.GiveUp(first); err != nil {
 			s.fail(err)
 			return err
 		}
@@ -221,21 +228,21 @@ func (s *logStore) DeleteRange(first, last uint64) error {
 
 // write changes the log, unless something has failed before. raft-wal would continue after a failure, but raft may then
 // be wrong about its log, and what it reads may not be on the disk.
-func (s *logStore) write(what string, change func() error) error {
-	return s.disk.do(func() error {
+func (s *Log) write(what string, change func() error) error {
+	return s.Pending.Do(func() error {
 		if err := s.refuses(); err != nil {
 			return err
 		}
 		if err := change(); err != nil {
-			s.fail(diskFailed(fmt.Errorf("%s: %w", what, err)))
+			s.fail(DiskFailed(fmt.Errorf("%s: %w", what, err)))
 		}
-		return s.refuses() // if watchDisk has declared the disk failed meanwhile, the write does not count
+		return s.refuses() // if the disk was declared failed meanwhile, the write does not count
 	})
 }
 
 // refuses returns why writes are refused, or nil while they are allowed.
-func (s *logStore) refuses() error {
-	if err := s.firstErr(); err != nil || !s.halted.Load() {
+func (s *Log) refuses() error {
+	if err := s.Err(); err != nil || !s.halted.Load() {
 		return err
 	}
 	return errHalted
@@ -244,9 +251,15 @@ func (s *logStore) refuses() error {
 // idKey is the stable store's key of the log's id.
 var idKey = []byte("pogod-log-id")
 
-// belongs checks, by an id shared with node.json, that this is the log that the node had before. With another log the
+// ID returns the log's id; it is empty until Belongs or SetID has stored one.
+func (s *Log) ID() ([]byte, error) { return s.Get(idKey) }
+
+// SetID stores the log's id.
+func (s *Log) SetID(id string) error { return s.put(idKey, []byte(id)) }
+
+// Belongs checks, by an id shared with node.json, that this is the log that the node had before. With another log the
 // node would have forgotten its votes and the entries that it acknowledged.
-func (s *logStore) belongs(dir *datadir.Dir) error {
+func (s *Log) Belongs(dir *datadir.Dir) error {
 	id, err := s.Get(idKey)
 	if err != nil {
 		return err
@@ -256,7 +269,7 @@ func (s *logStore) belongs(dir *datadir.Dir) error {
 	switch {
 	case known != "" && string(id) != known:
 		return fmt.Errorf("%w: it is not the log that node %s had before: "+
-			"that log was removed or replaced", ErrLogDamaged, dir.NodeID())
+			"that log was removed or replaced", ErrDamaged, dir.NodeID())
 	case known != "":
 		return nil
 	case len(id) == 0:
@@ -268,10 +281,10 @@ func (s *logStore) belongs(dir *datadir.Dir) error {
 	return dir.SetLogID(string(id))
 }
 
-// check reads the whole log, term and vote, and checks that the log ends where it was closed. It counts the bytes after
+// Check reads the whole log, term and vote, and checks that the log ends where it was closed. It counts the bytes after
 // the snapshot at after, so that a node that restarts often still takes snapshots.
-func (s *logStore) check(after uint64) error {
-	first, last, err := s.indexes()
+func (s *Log) Check(after uint64) error {
+	first, last, err := s.Indexes()
 	if err != nil {
 		return fmt.Errorf("read the log: %w", err)
 	}
@@ -287,17 +300,17 @@ func (s *logStore) check(after uint64) error {
 	}
 	s.closed = end > 0
 	if last < end {
-		return fmt.Errorf("%w: it ends at entry %d, and was closed at %d", ErrLogDamaged, last, end)
+		return fmt.Errorf("%w: it ends at entry %d, and was closed at %d", ErrDamaged, last, end)
 	}
 	if last > 0 && first > last { // wal-meta.db has no checksum for the first index
-		return fmt.Errorf("%w: it begins at entry %d, after its end at %d", ErrLogDamaged, first, last)
+		return fmt.Errorf("%w: it begins at entry %d, after its end at %d", ErrDamaged, first, last)
 	}
 
 	var l raft.Log
 	for i := first; i <= last && last > 0; i++ {
 		err := s.GetLog(i, &l)
 		if errors.Is(err, raft.ErrLogNotFound) { // although wal-meta.db lists it
-			err = fmt.Errorf("%w: entry %d of %d to %d is missing", ErrLogDamaged, i, first, last)
+			err = fmt.Errorf("%w: entry %d of %d to %d is missing", ErrDamaged, i, first, last)
 		}
 		if err != nil {
 			return err
@@ -314,18 +327,32 @@ func (s *logStore) check(after uint64) error {
 	return nil
 }
 
-// opened notes that the log, which check has read, may grow from now on. A start that fails before
+// Opened notes that the log, which Check has read, may grow from now on. A start that fails before
 // this call changes nothing.
-func (s *logStore) opened() error {
+func (s *Log) Opened() error {
 	s.checked = true
 	return s.put(endKey, number(0))
 }
 
-func (s *logStore) firstErr() error { return context.Cause(s.life) }
+// WasClosed reports whether Check found that the last process had closed the log.
+func (s *Log) WasClosed() bool { return s.closed }
 
-// trailing converts bytes to a number of entries, by the mean size of the entries since the last
+// ClosedAt returns the last entry at the time when the log was closed, or 0 if it was not.
+func (s *Log) ClosedAt() (uint64, error) { return s.GetUint64(endKey) }
+
+// Syncs returns how long the syncs take.
+func (s *Log) Syncs() disk.SyncStanding { return s.syncs.Standing() }
+
+// Limit returns the limit that Open was given.
+func (s *Log) Limit() int64 { return s.limit }
+
+// Full holds a signal when the log has grown by its limit since the last snapshot. A receiver that could take no
+// snapshot puts the signal back.
+func (s *Log) Full() chan struct{} { return s.full }
+
+// Trailing converts bytes to a number of entries, by the mean size of the entries since the last
 // snapshot.
-func (s *logStore) trailing(bytes int64) uint64 {
+func (s *Log) Trailing(bytes int64) uint64 {
 	n := s.entries.Load()
 	if n == 0 {
 		return 128
@@ -334,22 +361,24 @@ func (s *logStore) trailing(bytes int64) uint64 {
 	return uint64(min(max(bytes/mean, 16), bytes/256))
 }
 
-func (s *logStore) snapshotTaken() {
+// SnapshotTaken starts the count for the next snapshot.
+func (s *Log) SnapshotTaken() {
 	s.bytes.Store(0)
 	s.entries.Store(0)
 }
 
-func (s *logStore) indexes() (first, last uint64, err error) {
+// Indexes returns the first and the last entry, or zeros for an empty log.
+func (s *Log) Indexes() (first, last uint64, err error) {
 	first, err1 := s.FirstIndex()
 	last, err2 := s.LastIndex()
 	return first, last, errors.Join(err1, err2)
 }
 
-// close closes the log. First it records the last index, if that is known to be correct.
-func (s *logStore) close() error {
+// Close closes the log. First it records the last index, if that is known to be correct.
+func (s *Log) Close() error {
 	var err error
-	if _, last, bad := s.indexes(); s.checked && s.firstErr() == nil && bad == nil {
+	if _, last, bad := s.Indexes(); s.checked && s.Err() == nil && bad == nil {
 		err = s.put(endKey, number(last))
 	}
-	return errors.Join(err, s.Close(), s.meta.Close())
+	return errors.Join(err, s.WAL.Close(), s.meta.Close())
 }

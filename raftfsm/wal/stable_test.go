@@ -1,4 +1,4 @@
-package raftfsm
+package wal
 
 import (
 	"errors"
@@ -13,7 +13,7 @@ func TestAVoteIsWrittenWhole(t *testing.T) {
 	s := logIn(t, dir)
 	voted := func(term uint64, candidate string) {
 		t.Helper()
-		if err := s.close(); err != nil {
+		if err := s.Close(); err != nil {
 			t.Fatal(err)
 		}
 		s = logIn(t, dir)
@@ -40,7 +40,46 @@ func TestAVoteIsWrittenWhole(t *testing.T) {
 		t.Fatal(err)
 	}
 	voted(6, "b")
-	if err := s.close(); err != nil {
+	if err := s.Close(); err != nil {
 		t.Fatal(err)
+	}
+}
+
+// Whom a node has voted for is not forgotten by a flipped bit.
+func TestTermAndVoteHaveASum(t *testing.T) {
+	t.Parallel()
+	s := logIn(t, t.TempDir())
+	defer func() { _ = s.Close() }()
+	if err := errors.Join(s.SetUint64(currentTerm, 77), s.SetUint64(lastVoteTerm, 76),
+		s.Set(lastVoteCand, []byte("0123456789abcdef"))); err != nil {
+		t.Fatal(err)
+	}
+	if n, err := s.GetUint64(currentTerm); n != 77 || err != nil {
+		t.Error(n, err)
+	}
+	if n, err := s.GetUint64(lastVoteTerm); n != 76 || err != nil {
+		t.Error(n, err)
+	}
+	if b, err := s.Get(lastVoteCand); string(b) != "0123456789abcdef" || err != nil {
+		t.Error(string(b), err)
+	}
+	if n, err := s.GetUint64([]byte("none")); n != 0 || err != nil {
+		t.Error(n, err)
+	}
+	for _, key := range [][]byte{currentTerm, lastVoteCand} {
+		b, err := s.WAL.Get(key)
+		if err != nil {
+			t.Fatal(err)
+		}
+		b[2] ^= 4
+		if err := s.WAL.Set(key, b); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := s.Get(key); !errors.Is(err, ErrDamaged) {
+			t.Errorf("%s: %v", key, err)
+		}
+	}
+	if err := s.Check(0); !errors.Is(err, ErrDamaged) {
+		t.Error("a start:", err)
 	}
 }

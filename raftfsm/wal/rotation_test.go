@@ -1,4 +1,4 @@
-package raftfsm
+package wal
 
 import (
 	"bytes"
@@ -23,9 +23,9 @@ func TestKilledBetweenTwoSegments(t *testing.T) {
 			t.Parallel()
 			const segment = 64 << 10
 			dir := t.TempDir()
-			open := func() *logStore {
+			open := func() *Log {
 				t.Helper()
-				s, err := openLog(dir, segment, hclog.NewNullLogger())
+				s, err := Open(dir, segment, hclog.NewNullLogger())
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -45,7 +45,7 @@ func TestKilledBetweenTwoSegments(t *testing.T) {
 
 			// What the log's meta data says before the segment is full is what it says afterwards.
 			s := open()
-			if err := s.close(); err != nil {
+			if err := s.Close(); err != nil {
 				t.Fatal(err)
 			}
 			meta := filepath.Join(dir, metadb.FileName)
@@ -66,7 +66,7 @@ func TestKilledBetweenTwoSegments(t *testing.T) {
 				t.Fatal(err)
 			}
 			last = next - 1
-			if err := s.close(); err != nil {
+			if err := s.Close(); err != nil {
 				t.Fatal(err)
 			}
 			if err := os.WriteFile(meta, before, 0o600); err != nil {
@@ -83,11 +83,11 @@ func TestKilledBetweenTwoSegments(t *testing.T) {
 
 			s = open()
 			defer func() {
-				if err := s.close(); err != nil {
+				if err := s.Close(); err != nil {
 					t.Error(err)
 				}
 			}()
-			if _, got, err := s.indexes(); got != last || err != nil {
+			if _, got, err := s.Indexes(); got != last || err != nil {
 				t.Fatalf("the log ends at %d, not %d: %v", got, last, err)
 			}
 			for i := last + 1; i < last+20; i++ {

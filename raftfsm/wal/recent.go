@@ -1,4 +1,4 @@
-package raftfsm
+package wal
 
 import (
 	"fmt"
@@ -9,28 +9,29 @@ import (
 	"pogod/internal/command"
 )
 
-// The limits of recent, which keeps the entries that followers get next. A single entry may exceed recentBytes.
+// The limits of Recent, which keeps the entries that followers get next. A single entry may exceed recentBytes.
 const (
 	recentEntries = 64
 	recentBytes   = 32 << 20
 )
 
-// recent is raft's log with its last entries cached in memory. raft's own cache bounds only their
+// Recent is raft's log with its last entries cached in memory. raft's own cache bounds only their
 // number, and 64 entries of large jobs take a gigabyte on each node. An entry that was damaged in
 // memory is read from the disk. Otherwise it would be sent again and again, and every follower
 // would refuse it.
-type recent struct {
-	*logStore // also provides IsMonotonic
+type Recent struct {
+	*Log // also provides IsMonotonic
 
 	mu    sync.RWMutex // guards the rest
 	last  []*raft.Log  // consecutive
 	bytes int          // of their data
 }
 
-func newRecent(log *logStore) *recent { return &recent{logStore: log} }
+// NewRecent returns log with an empty cache.
+func NewRecent(log *Log) *Recent { return &Recent{Log: log} }
 
 // GetLog implements raft.LogStore.
-func (r *recent) GetLog(index uint64, l *raft.Log) error {
+func (r *Recent) GetLog(index uint64, l *raft.Log) error {
 	r.mu.RLock()
 	var found *raft.Log
 	if n := len(r.last); n > 0 && index >= r.last[0].Index && index <= r.last[n-1].Index {
@@ -38,19 +39,19 @@ func (r *recent) GetLog(index uint64, l *raft.Log) error {
 	}
 	r.mu.RUnlock()
 	if found == nil || found.Type == raft.LogCommand && command.CheckEntry(found.Data) != nil {
-		return r.logStore.GetLog(index, l)
+		return r.Log.GetLog(index, l)
 	}
 	*l = *found
 	return nil
 }
 
 // StoreLog implements raft.LogStore.
-func (r *recent) StoreLog(l *raft.Log) error { return r.StoreLogs([]*raft.Log{l}) }
+func (r *Recent) StoreLog(l *raft.Log) error { return r.StoreLogs([]*raft.Log{l}) }
 
 // StoreLogs implements raft.LogStore. Its error wraps nothing, because raft returns it for these
 // entries, and nobody knows whether the disk has them.
-func (r *recent) StoreLogs(logs []*raft.Log) error {
-	if err := r.logStore.StoreLogs(logs); err != nil {
+func (r *Recent) StoreLogs(logs []*raft.Log) error {
+	if err := r.Log.StoreLogs(logs); err != nil {
 		return fmt.Errorf("store entries in the log: %v", err) //nolint:errorlint // see above
 	}
 
@@ -73,9 +74,9 @@ func (r *recent) StoreLogs(logs []*raft.Log) error {
 }
 
 // DeleteRange implements raft.LogStore.
-func (r *recent) DeleteRange(first, last uint64) error {
+func (r *Recent) DeleteRange(first, last uint64) error {
 	r.mu.Lock()
 	r.last, r.bytes = nil, 0
 	r.mu.Unlock()
-	return r.logStore.DeleteRange(first, last)
+	return r.Log.DeleteRange(first, last)
 }

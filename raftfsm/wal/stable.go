@@ -1,4 +1,4 @@
-package raftfsm
+package wal
 
 import (
 	"bytes"
@@ -37,7 +37,7 @@ var errHalfVote = errors.New("raftfsm: raft wrote the candidate of a vote before
 
 // Set implements raft.StableStore. raft panics when it cannot write term or vote. Here the failure stops the node, and
 // raft's main goroutine exits, so that nothing acts on the unwritten value.
-func (s *logStore) Set(key, value []byte) error {
+func (s *Log) Set(key, value []byte) error {
 	if bytes.Equal(key, lastVoteCand) {
 		if s.voteTerm == 0 {
 			return errHalfVote
@@ -54,7 +54,7 @@ func (s *logStore) Set(key, value []byte) error {
 }
 
 // SetUint64 implements raft.StableStore.
-func (s *logStore) SetUint64(key []byte, value uint64) error {
+func (s *Log) SetUint64(key []byte, value uint64) error {
 	if bytes.Equal(key, lastVoteTerm) {
 		s.voteTerm = value // the candidate follows
 		return nil
@@ -71,9 +71,25 @@ func (s *logStore) SetUint64(key []byte, value uint64) error {
 	return err
 }
 
+// Term returns raft's current term, without reading the disk. It is known after LoadTerm.
+func (s *Log) Term() uint64 { return s.term.Load() }
+
+// LoadTerm reads the stored term. It fails with ErrDamaged.
+func (s *Log) LoadTerm() (uint64, error) {
+	term, err := s.GetUint64(currentTerm)
+	s.term.Store(term)
+	return term, err
+}
+
+// SetTerm stores the term of a log that raft does not use yet.
+func (s *Log) SetTerm(term uint64) error { return s.put(currentTerm, number(term)) }
+
+// RaftStarts notes that only raft's main goroutine writes term and vote from now on; see Set.
+func (s *Log) RaftStarts() { s.raft = true }
+
 func number(v uint64) []byte { return binary.LittleEndian.AppendUint64(nil, v) }
 
-func (s *logStore) put(key, value []byte) error {
+func (s *Log) put(key, value []byte) error {
 	err := storage.Guard(func() error {
 		return s.WAL.Set(key, binary.LittleEndian.AppendUint32(slices.Clip(value), stableSum(key, value)))
 	})
@@ -88,8 +104,8 @@ func stableSum(key, value []byte) uint32 {
 }
 
 // Get implements raft.StableStore; nil for a key that is not there. It fails with
-// ErrLogDamaged.
-func (s *logStore) Get(key []byte) ([]byte, error) {
+// ErrDamaged.
+func (s *Log) Get(key []byte) ([]byte, error) {
 	wantsTerm := bytes.Equal(key, lastVoteTerm)
 	if !wantsTerm && !bytes.Equal(key, lastVoteCand) {
 		return s.get(key)
@@ -100,7 +116,7 @@ func (s *logStore) Get(key []byte) ([]byte, error) {
 	case err != nil || vote == nil:
 		return nil, err
 	case len(vote) <= 8:
-		return nil, fmt.Errorf("%w: the vote has %d bytes", ErrLogDamaged, len(vote))
+		return nil, fmt.Errorf("%w: the vote has %d bytes", ErrDamaged, len(vote))
 	case wantsTerm:
 		return vote[:8], nil
 	}
@@ -108,13 +124,13 @@ func (s *logStore) Get(key []byte) ([]byte, error) {
 }
 
 // get reads what put has written.
-func (s *logStore) get(key []byte) (value []byte, err error) {
+func (s *Log) get(key []byte) (value []byte, err error) {
 	err = storage.Guard(func() error {
 		value, err = s.WAL.Get(key)
 		return err
 	})
 	if err != nil {
-		return nil, fmt.Errorf("%w: read term or vote: %w", ErrLogDamaged, err)
+		return nil, fmt.Errorf("%w: read term or vote: %w", ErrDamaged, err)
 	}
 	if len(value) == 0 {
 		return nil, nil
@@ -122,20 +138,20 @@ func (s *logStore) get(key []byte) (value []byte, err error) {
 
 	n := len(value) - 4
 	if n < 0 || binary.LittleEndian.Uint32(value[n:]) != stableSum(key, value[:n]) {
-		return nil, fmt.Errorf("%w: %s does not match its CRC32C", ErrLogDamaged, key)
+		return nil, fmt.Errorf("%w: %s does not match its CRC32C", ErrDamaged, key)
 	}
 	return value[:n], nil
 }
 
 // GetUint64 implements raft.StableStore; 0 for a key that is not there. It fails with
-// ErrLogDamaged.
-func (s *logStore) GetUint64(key []byte) (uint64, error) {
+// ErrDamaged.
+func (s *Log) GetUint64(key []byte) (uint64, error) {
 	b, err := s.Get(key)
 	if err != nil || len(b) == 0 {
 		return 0, err
 	}
 	if len(b) != 8 {
-		return 0, fmt.Errorf("%w: %s has %d bytes", ErrLogDamaged, key, len(b))
+		return 0, fmt.Errorf("%w: %s has %d bytes", ErrDamaged, key, len(b))
 	}
 	return binary.LittleEndian.Uint64(b), nil
 }
