@@ -51,7 +51,7 @@ type Outcome struct {
 // Err returns that error.
 var ErrStopped = errors.New("the state machine has stopped")
 
-// FSM is the replicated state: queues, schedules, sessions, the counter, cluster time. It
+// FSM is the replicated state: that of the machines (see machines.go), sessions, the counter, cluster time. It
 // implements raft.BatchingFSM.
 type FSM struct {
 	clock clock.Clock
@@ -61,8 +61,9 @@ type FSM struct {
 	// applied anyway.
 	mu          sync.Mutex
 	store       *storage.Store
-	queue       *queue.State
-	cron        *cron.State
+	machines    opened
+	queue       *queue.State // set by its registration, for reads
+	cron        *cron.State  // likewise
 	sessions    sessions
 	counter     uint64
 	now         int64 // cluster time of the last entry, unix milliseconds
@@ -86,10 +87,11 @@ type FSM struct {
 	failed    chan struct{} // closed with err set
 	halted    chan struct{} // closed by halt
 	halting   sync.Once
-	committed atomic.Uint64 // the index that the file holds durably
-	lastIndex atomic.Uint64 // applied.index, without the lock
-	level     atomic.Uint64 // the cluster's feature level; written under mu
-	env       queue.Env     // reused for every command, under mu
+	committed atomic.Uint64   // the index that the file holds durably
+	lastIndex atomic.Uint64   // applied.index, without the lock
+	level     atomic.Uint64   // the cluster's feature level; written under mu
+	env       queue.Env       // reused for every command, under mu
+	command   command.Command // likewise: a local one would be allocated, because it is passed to hooks
 
 	watchMu  sync.Mutex // guards watchers
 	watchers []chan struct{}
@@ -102,10 +104,8 @@ var _ raft.BatchingFSM = (*FSM)(nil)
 
 // OpenFSM reads the state that store holds, or creates an empty state.
 func OpenFSM(store *storage.Store, c clock.Clock) (*FSM, error) {
-	f := &FSM{
-		clock: c, store: store, queue: queue.NewState(), cron: cron.NewState(), failed: make(chan struct{}),
-		halted: make(chan struct{}),
-	}
+	f := &FSM{clock: c, store: store, failed: make(chan struct{}), halted: make(chan struct{})}
+	f.machines.open(f)
 	if err := storage.Guard(f.load); err != nil {
 		return nil, fmt.Errorf("read the data file: %w", err)
 	}
@@ -182,7 +182,7 @@ func (f *FSM) applyEntry(l *raft.Log, o *Outcome) error {
 	}
 
 	f.applied = position{l.Index, l.Term}
-	if f.cmds+f.inspected >= commitCommands || f.store.Written()+f.queue.Unwritten() >= commitBytes {
+	if f.cmds+f.inspected >= commitCommands || f.store.Written()+f.machines.unwritten() >= commitBytes {
 		return f.commit()
 	}
 	return nil
@@ -198,8 +198,8 @@ func (f *FSM) applyCommands(tx *storage.Tx, l *raft.Log, o *Outcome) error {
 	before := f.now
 	f.now = max(f.now, e.Time)
 	f.env.Tx, f.env.Now, f.env.Budget = tx, f.now, queue.EntryBudget
-	f.queue.BeginEntry(&f.env, e.Lag, l.Term, f.now-before)
-	defer f.queue.EndEntry(e.Lag)
+	f.machines.beginEntry(e.Lag, l.Term, f.now-before)
+	defer f.machines.endEntry(e.Lag)
 
 	if len(e.Batch) > 0 {
 		if err := f.applyNodeBatch(e.Batch, o); err != nil {
@@ -238,18 +238,18 @@ func (f *FSM) applyNodeBatch(p []byte, o *Outcome) error {
 }
 
 func (f *FSM) applyAll(p []byte, results []command.Result) ([]command.Result, error) {
-	var c command.Command
+	c := &f.command
+	defer func() { *c = command.Command{} }() // it would keep the entry in memory
 	for len(p) > 0 {
 		rest, err := c.Decode(p)
 		if err != nil {
 			return nil, err
 		}
-		r, err := f.applyOne(&c)
+		r, err := f.applyOne(c)
 		if err != nil {
 			return nil, err
 		}
 		results = append(results, r)
-		f.handedOut = f.handedOut || c.Op == command.Reserve && r.Count > 0
 		p = rest
 		f.cmds += c.Jobs()
 	}
@@ -264,33 +264,23 @@ func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 		if !ok {
 			return command.Result{Code: command.Failure}, nil
 		}
-		// This has ended the node's earlier session, so its jobs are freed.
-		return command.Result{Code: command.Accepted, Session: id}, f.queue.EndSession(&f.env)
+		// This has ended the node's earlier session, so what that held is freed.
+		return command.Result{Code: command.Accepted, Session: id}, f.machines.endSession()
 	case command.EndSession:
 		if !f.sessions.end(c.Session) {
 			return command.Result{Code: command.Failure}, nil
 		}
-		return command.Result{Code: command.Accepted}, f.queue.EndSession(&f.env)
+		return command.Result{Code: command.Accepted}, f.machines.endSession()
 
 	case command.SetLevel:
 		return command.Result{Code: command.Accepted}, f.setLevel(c.Number)
 	case command.SetTime:
 		by := c.Time - f.now
-		f.queue.MoveLeases(by)
-		f.queue.Leap(&f.env, by)
 		f.now, f.env.Now = c.Time, c.Time
-		if by < 0 {
-			f.cron.SetBack(f.cronEnv())
-		}
+		f.machines.timeSet(by)
 		return command.Result{Code: command.Accepted}, nil
-
-	case command.Define:
-		return f.define(c)
-	case command.Fire, command.Skip, command.PauseSchedule, command.ResumeSchedule, command.RunSchedule:
-		return f.cron.Apply(f.cronEnv(), c)
 	}
-
-	return f.queue.Apply(&f.env, c)
+	return f.machines.apply(c)
 }
 
 // stopOnError keeps the first error and closes failed. It does nothing for nil. mu is held.

@@ -6,7 +6,6 @@ import (
 	"github.com/hashicorp/raft"
 
 	"pogod/internal/command"
-	"pogod/queue"
 )
 
 // LeftOut is an entry that this version cannot apply, and that Recover skips. The leader accepts no such entry, so it
@@ -18,7 +17,7 @@ type LeftOut struct {
 }
 
 // readable checks that the state machine can read a whole entry of commands, and returns its batch.
-func readable(l *raft.Log) (b command.Batch, err error) {
+func (f *FSM) readable(l *raft.Log) (b command.Batch, err error) {
 	e, err := command.DecodeEntry(l.Data)
 	if err != nil {
 		return b, err
@@ -35,11 +34,10 @@ func readable(l *raft.Log) (b command.Batch, err error) {
 			if rest, err = c.Decode(rest); err != nil {
 				return b, err
 			}
-			switch c.Op {
-			case command.Define:
-				_, err = queue.DecodeDefinitions(c.Definitions)
-			case command.SetLevel:
+			if c.Op == command.SetLevel {
 				err = command.CheckLevel(c.Number)
+			} else {
+				err = f.machines.readable(&c)
 			}
 			if err != nil {
 				return b, err
@@ -70,7 +68,7 @@ const stepsLeftOut = 1 << 40
 // apply applies an entry; applied is false when it was left out.
 func (p *passing) apply(l *raft.Log) (applied bool, err error) {
 	if l.Type == raft.LogCommand {
-		b, why := readable(l)
+		b, why := p.fsm.readable(l)
 		if why == nil && len(p.left) > 0 && b.Session != 0 && !p.opened(b.Session) {
 			why = errNoSession // the counter differed when the session was opened, so its id differs too
 		}

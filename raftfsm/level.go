@@ -34,6 +34,9 @@ func (f *FSM) setLevel(level uint64) error {
 			return err
 		}
 	}
+	if err := f.machines.raise(f.env.Tx, level); err != nil {
+		return err
+	}
 	return putNumber(meta, keyLevel, level)
 }
 

@@ -109,12 +109,12 @@ func (f *FSM) Reserved(buf []queue.Delivery, session uint64) (deliveries []queue
 	return deliveries, f.applied.index
 }
 
-// NextTick returns when the next Tick is due (see queue.State.NextDue) and the cluster time, both
+// NextTick returns when the next Tick is due for any state machine, and the cluster time, both
 // in unix milliseconds.
 func (f *FSM) NextTick() (due, now int64) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.queue.NextDue(), f.now
+	return f.machines.due(), f.now
 }
 
 // Definitions returns the current definitions of the queues and schedules, with their hash.

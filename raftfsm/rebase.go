@@ -148,7 +148,7 @@ func (f *FSM) rebase() error {
 	}
 	f.sessions = newSessions()
 	f.env.Tx, f.env.Now, f.env.Live = tx, f.now, f.sessions.live
-	if err := f.queue.EndSessions(&f.env); err != nil {
+	if err := f.machines.endSessions(); err != nil {
 		return err
 	}
 

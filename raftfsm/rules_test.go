@@ -12,8 +12,7 @@ import (
 	"pogod/storage"
 )
 
-// Each rule about snapshots has a test that is named after it; docs/reliability.md lists
-// them.
+// Each rule about snapshots has a test that is named after it.
 
 // The meta of a stream is what its own read transaction holds, whatever the marker says and
 // whatever is applied while it runs.

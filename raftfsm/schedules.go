@@ -6,17 +6,37 @@ import (
 	"pogod/queue"
 )
 
-// define applies the definitions of the queues and the schedules.
-func (f *FSM) define(c *command.Command) (command.Result, error) {
-	r, err := f.queue.Apply(&f.env, c)
-	if err != nil || r.Code != command.Accepted {
-		return r, err
+// schedules registers package cron. It needs no Tick, because the leader plans the slots (leader/slots.go).
+var schedules = machine{
+	level: 1,
+	commands: []command.Op{
+		command.Fire, command.Skip, command.PauseSchedule, command.ResumeSchedule, command.RunSchedule,
+	},
+	pushes: []command.Op{command.RunSchedule},
+	open:   openSchedules,
+}
+
+func openSchedules(f *FSM) hooks {
+	s := cron.NewState()
+	f.cron = s
+
+	return hooks{
+		apply: func(c *command.Command) (command.Result, error) { return s.Apply(f.cronEnv(), c) },
+		load:  s.Load, flush: s.Flush,
+
+		define: func(c *command.Command) (command.Result, error) {
+			d, err := queue.DecodeDefinitions(c.Definitions)
+			if err != nil {
+				return command.Result{}, err
+			}
+			return command.Result{Code: command.Accepted}, s.Define(f.cronEnv(), d.Schedules)
+		},
+		timeSet: func(by int64) {
+			if by < 0 {
+				s.SetBack(f.cronEnv())
+			}
+		},
 	}
-	d, err := queue.DecodeDefinitions(c.Definitions)
-	if err != nil {
-		return r, err
-	}
-	return r, f.cron.Define(f.cronEnv(), d.Schedules)
 }
 
 // cronEnv is the environment of a schedule's command. The schedule's job is pushed in the same entry.

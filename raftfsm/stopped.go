@@ -226,7 +226,7 @@ func Adopt(path string, c clock.Clock, level uint64) error {
 		if f.env.Tx, err = f.store.Tx(); err != nil {
 			return err
 		}
-		return errors.Join(f.setLevel(level), f.queue.Check(f.env.Tx))
+		return errors.Join(f.setLevel(level), f.machines.check(f.env.Tx))
 	})
 	if err != nil {
 		return err

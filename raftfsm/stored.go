@@ -105,7 +105,7 @@ func (f *FSM) load() error {
 	if err := f.sessions.load(tx); err != nil {
 		return err
 	}
-	if err := errors.Join(f.queue.Load(tx, f.sessions.live), f.cron.Load(tx)); err != nil {
+	if err := f.machines.load(tx, f.Level()); err != nil {
 		return err
 	}
 
@@ -152,7 +152,7 @@ func (f *FSM) write() error {
 		return err
 	}
 
-	if err := errors.Join(f.sessions.flush(tx), f.queue.Flush(tx), f.cron.Flush(tx)); err != nil {
+	if err := errors.Join(f.sessions.flush(tx), f.machines.flush(tx)); err != nil {
 		return err
 	}
 	if err := f.disk.Do(f.store.Commit); err != nil {

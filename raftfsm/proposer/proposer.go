@@ -223,7 +223,7 @@ func (p *Proposer) Propose(ctx context.Context, c *command.Command) (command.Res
 	}
 
 	k := &call{enc: enc, records: c.Records(), done: make(chan struct{})}
-	if c.Op == command.Push || c.Op == command.PushMany || c.Op == command.RunSchedule {
+	if raftfsm.Pushes(c.Op) {
 		if k.push = c.Queue; c.Delay == 0 {
 			k.ready = c.Jobs()
 		}

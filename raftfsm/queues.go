@@ -1,0 +1,52 @@
+package raftfsm
+
+import (
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/storage"
+)
+
+// queues registers package queue.
+var queues = machine{
+	level: 1,
+	commands: []command.Op{
+		command.Push, command.PushMany, command.Reserve, command.Touch, command.Ack, command.Release, command.Fail,
+		command.RetryFailed, command.RetryAll, command.ForgetFailed, command.PurgeFailed, command.Clear, command.Delete,
+		command.DeleteMany, command.Count, command.Pause, command.Resume, command.RemoveQueue,
+	},
+	pushes: []command.Op{command.Push, command.PushMany},
+	open:   openQueues,
+}
+
+func openQueues(f *FSM) hooks {
+	s, env := queue.NewState(), &f.env
+	f.queue = s
+	apply := func(c *command.Command) (command.Result, error) {
+		r, err := s.Apply(env, c)
+		f.handedOut = f.handedOut || c.Op == command.Reserve && r.Count > 0
+		return r, err
+	}
+
+	return hooks{
+		apply: apply, tick: apply, define: apply, due: s.NextDue,
+		load:  func(tx *storage.Tx) error { return s.Load(tx, f.sessions.live) },
+		flush: s.Flush, unwritten: s.Unwritten, check: s.Check,
+
+		endSession:  func() error { return s.EndSession(env) },
+		endSessions: func() error { return s.EndSessions(env) },
+
+		timeSet: func(by int64) {
+			s.MoveLeases(by)
+			s.Leap(env, by)
+		},
+		beginEntry: func(lag command.Lag, term uint64, gained int64) { s.BeginEntry(env, lag, term, gained) },
+		endEntry:   s.EndEntry,
+
+		readable: func(c *command.Command) (err error) {
+			if c.Op == command.Define {
+				_, err = queue.DecodeDefinitions(c.Definitions)
+			}
+			return err
+		},
+	}
+}
