@@ -48,6 +48,10 @@ linters:
           files: ["${config-path}/wshub/**"]
           deny: *upward
           allow: [pogod/wshub, pogod/queue, pogod/cron, pogod/storage, pogod/internal]
+        hub:
+          list-mode: lax
+          files: ["${config-path}/wshub/*.go"]
+          deny: [{ pkg: pogod/wshub/mesh, desc: "the hub of one node does not know the mesh" }]
         raftfsm:
           list-mode: lax
           files: ["${config-path}/raftfsm/**"]
