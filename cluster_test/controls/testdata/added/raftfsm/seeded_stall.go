@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/go-metrics"
+
+	"pogod/raftfsm/wal"
 )
 
 // POGOD_SEEDED_STALL is how long raft's main goroutine stalls, at most once a second. It stalls
@@ -36,7 +38,7 @@ func (s *staller) AddSampleWithLabels(key []string, _ float32, _ []metrics.Label
 	if !slices.Equal(key, []string{"raft", "thread", "main", "saturation"}) || !hasWork() {
 		return
 	}
-	ledgerNote(ledgerStalls, 0, 0, 0)
+	wal.LedgerNote(wal.LedgerStalls, 0, 0, 0)
 	for range s.steps {
 		time.Sleep(time.Millisecond)
 	}

@@ -1,4 +1,4 @@
-package raftfsm
+package wal
 
 import (
 	"fmt"
@@ -24,14 +24,14 @@ type slowness struct {
 // one of two followers gets it late.
 var secondRead, _ = time.ParseDuration(os.Getenv("POGOD_SEEDED_SECOND_READ")) // 0 if unset
 
-// slowReads returns raft's log, with reads that take as long as the file says.
-func slowReads(c *recent) raft.LogStore {
+// SlowReads returns raft's log, with reads that take as long as the file says.
+func SlowReads(c *Recent) raft.LogStore {
 	path := os.Getenv(slowFile)
 	if path == "" {
 		return c
 	}
 
-	s := &slowLog{recent: c}
+	s := &slowLog{Recent: c}
 	s.now.Store(&slowness{})
 	go func() { // ended with the process
 		for ; ; time.Sleep(20 * time.Millisecond) {
@@ -48,7 +48,7 @@ func slowReads(c *recent) raft.LogStore {
 }
 
 type slowLog struct {
-	*recent // also provides IsMonotonic
+	*Recent // also provides IsMonotonic
 	now     atomic.Pointer[slowness]
 	first   atomic.Uint64 // the last leader's first entry that was read
 }
@@ -58,7 +58,7 @@ func (s *slowLog) GetLog(index uint64, l *raft.Log) error {
 	if now := s.now.Load(); now.most > 0 && rand.IntN(100) < now.share {
 		time.Sleep(rand.N(now.most))
 	}
-	err := s.recent.GetLog(index, l)
+	err := s.Recent.GetLog(index, l)
 	if err == nil && l.Type == raft.LogNoop && secondRead > 0 && s.first.Swap(index) == index {
 		s.first.Store(0) // the third one is quick
 		time.Sleep(secondRead)

@@ -1,4 +1,4 @@
-package raftfsm
+package proposer
 
 import (
 	"sync/atomic"

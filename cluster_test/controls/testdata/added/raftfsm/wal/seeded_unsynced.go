@@ -1,4 +1,4 @@
-package raftfsm
+package wal
 
 import "github.com/hashicorp/raft-wal/types"
 
