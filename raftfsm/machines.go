@@ -27,7 +27,8 @@ type machine struct {
 	open func(f *FSM) hooks
 }
 
-// handler applies a command. An error stops the node, so a caller's mistake is a result. c is valid only during the call.
+// handler applies a command. An error stops the node, so a caller's mistake is a result. c is valid only during the
+// call.
 type handler func(c *command.Command) (command.Result, error)
 
 // hooks are how the FSM drives a state machine. They run with FSM.mu held. They use no clock and no randomness, but

@@ -62,7 +62,7 @@ func (s *Log) read(index uint64, l *raft.Log) (err error) {
 	}()
 	if err := s.WAL.GetLog(index, l); err != nil {
 		if errors.Is(err, raft.ErrLogNotFound) {
-			return err
+			return err // unwrapped: raft compares with ==
 		}
 		return fmt.Errorf("%w: entry %d cannot be read: %w", ErrDamaged, index, err)
 	}

@@ -111,7 +111,8 @@ func OpenOn(on types.VFS, dir string, limit int64, logger hclog.Logger) (*Log, e
 		if err := finishRotation(dir, s.meta, filer, limit); err != nil {
 			return nil, err
 		}
-		return raftwal.Open(dir, raftwal.WithMetaStore(s.meta), raftwal.WithLogger(logger), raftwal.WithSegmentFiler(filer),
+		return raftwal.Open(dir, raftwal.WithMetaStore(s.meta), raftwal.WithLogger(logger),
+			raftwal.WithSegmentFiler(filer),
 			raftwal.WithSegmentSize(int(limit))) // a truncated entry stays on disk until its segment is deleted
 	})
 	if err != nil {
