@@ -69,9 +69,15 @@ func (h *history) write(dir string) {
 	for i, e := range h.entries {
 		logs = append(logs, &raft.Log{Index: uint64(i + 2), Term: 2, Data: e})
 	}
+	castagnoli := crc32.MakeTable(crc32.Castagnoli)
+	for _, l := range logs { // the release stores each entry with this sum
+		head := binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint64(nil, l.Index), l.Term)
+		sum := crc32.Checksum(slices.Concat(head, []byte{byte(l.Type)}, l.Data), castagnoli)
+		l.Extensions = binary.LittleEndian.AppendUint32(nil, sum)
+	}
 
 	key, term := []byte("CurrentTerm"), binary.LittleEndian.AppendUint64(nil, 2)
-	sum := crc32.Checksum(slices.Concat(key, term), crc32.MakeTable(crc32.Castagnoli))
+	sum := crc32.Checksum(slices.Concat(key, term), castagnoli)
 	path, meta := filepath.Join(dir, logName), &metadb.BoltMetaDB{}
 	must(h.t, os.Mkdir(path, 0o700))
 	w, err := wal.Open(path, wal.WithMetaStore(meta), wal.WithLogger(hclog.NewNullLogger()))
