@@ -1,0 +1,146 @@
+package faults_test
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"testing"
+	"time"
+
+	"pogod/cluster_test/harness"
+)
+
+// pushRate is how many pushes a second the load of a cluster makes.
+const pushRate = 300
+
+// TestClusterFaults puts three nodes under load and brings kills, pauses and partitions
+// over them, as each seed has them. Whatever happened, no job may be lost, none invented
+// or pushed twice, none repeated without a fault that justifies it, and in the end all
+// nodes have the same state. With POGOD_FAULTS=all, and in the second run, disks fail and are
+// full, data is wiped and flipped, clocks are set, calls are lost and files are reloaded, too. POGOD_FAULTS can also
+// name kinds of faults. POGOD_CLUSTER_SECONDS says how long each run takes, and POGOD_SEED asks for one run with
+// that seed.
+func TestClusterFaults(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	seconds := harness.EnvInt(t, "POGOD_CLUSTER_SECONDS", 35)
+	seeds := []uint64{1, 2}
+	if os.Getenv("POGOD_SEED") != "" {
+		seeds = []uint64{harness.NewSeed(t)}
+	}
+	for _, seed := range seeds {
+		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
+			total := time.Duration(seconds) * time.Second
+			draw := rand.New(rand.NewPCG(seed, 1))
+			var r *harness.Report
+			var err error
+			if names := os.Getenv("POGOD_FAULTS"); names != "" || len(seeds) > 1 && seed == seeds[1] {
+				plan := newStrikes(draw, total, strikeKindsOf(t, cmp.Or(names, "all")))
+				c, disks := newBesieged(t, bugEnv+"="+os.Getenv(bugEnv)) // to see that a bug is found
+				r, err = besiege(c, seed, plan, pushRate, disks...)
+			} else {
+				c := harness.NewCluster(t, harness.Build(t, ""), declareOptionQueues)
+				r, err = besiege(c, seed, newStrikes(draw, total, strikeKinds), pushRate)
+			}
+			r.Consistent(t, err)
+			if len(seeds) == 1 {
+				t.Logf("seed %d, %s of faults, %d pushes/s\n\n%s", seed, total, pushRate, r.Markdown())
+			}
+		})
+	}
+}
+
+// besiege brings faults over a cluster under load, lets all be worked off, and judges. disks
+// are those of the nodes, for faults of disks.
+func besiege(
+	c *harness.Cluster, seed uint64, plan []strike, rate int, disks ...*harness.FaultyDisk,
+) (*harness.Report, error) {
+	c.T.Helper()
+	s := &siege{c: c, disks: disks}
+	if disks != nil { // newBesieged has made it
+		s.compare, s.reloads = compare(c.Nodes), startReloads(c)
+	}
+	s.l = c.StartLoad(harness.LoadSpec{
+		Seed: seed, Producers: harness.Producers, Consumers: harness.Consumers, Late: harness.Lates, Long: 3,
+		Outstanding: harness.Outstanding, Rate: rate, Options: true,
+	})
+	options := startOptionLoad(c, seed)
+	term, begin := c.Term(), time.Now()
+	if err := s.run(c.T.Context(), plan); err != nil {
+		c.T.Fatal(err)
+	}
+
+	c.Whole()
+	if line, err := s.l.Ask("stop", nil); err != nil || line != "stopped" {
+		c.T.Fatal(line, err)
+	}
+	found := options.finish()
+	if s.reloads != nil {
+		c.Nodes[0].Run("cron", "pause", harness.RunsOften)
+		found = slices.Concat(found, s.reloads.finish(), finishSchedules(c, begin))
+	}
+	if err := s.awaitFree(c.T.Context()); err != nil {
+		c.T.Fatal(err)
+	}
+
+	r, err := c.Judge(s.l, nil)
+	r.Losses = lostCalls(c)
+	r.Violations = append(r.Violations, found...)
+	r.Elections = c.Term() - term
+	if err := s.differ(); err != nil {
+		c.T.Fatal(err)
+	}
+	if s.compare != nil {
+		if r.Shared = s.compare.shared; r.Shared.Entries == 0 || r.Shared.States == 0 {
+			c.T.Errorf("the nodes were not compared: %+v", r.Shared)
+		}
+	}
+	return r, err
+}
+
+// TestControlDroppedDedupe takes nodes whose sessions apply a batch as often as it comes:
+// what is sent again when the leader dies must show as pushed twice.
+func TestControlDroppedDedupe(t *testing.T) {
+	var plan []strike
+	for i := range 3 {
+		plan = append(plan, strike{
+			at: time.Duration(1+3*i) * time.Second, lasts: 500 * time.Millisecond, kind: harness.FaultKill,
+			leader: true,
+		})
+	}
+	control(t, bugDroppedDedupe, plan, harness.PushedTwice)
+}
+
+// TestControlLeaseCheck takes nodes that settle a job with whatever lease comes.
+func TestControlLeaseCheck(t *testing.T) {
+	control(t, bugNoFencing, []strike{{at: time.Second, lasts: 8 * time.Second, kind: harness.FaultPause}},
+		harness.Stale)
+}
+
+// control requires that a bug is found within some runs.
+func control(t *testing.T, bug string, plan []strike, want harness.Kind) {
+	t.Helper()
+	harness.NotTwice(t)
+	t.Parallel()
+	bin := harness.Build(t, "seeded")
+	for run := range controlRounds {
+		c := harness.NewCluster(t, bin, func(n *harness.Node) {
+			declareOptionQueues(n)
+			n.Env = []string{bugEnv + "=" + bug}
+		})
+		r, err := besiege(c, uint64(run+1), plan, 0)
+		t.Logf("run %d\n%s", run, r)
+		if err != nil {
+			t.Logf("and as may be: %v", err)
+		}
+		if r.Count(want) > 0 {
+			return
+		}
+		for _, n := range c.Nodes {
+			n.Kill()
+		}
+	}
+	t.Errorf("the bug was not found in %d runs: nothing is %q", controlRounds, want)
+}

@@ -1,0 +1,395 @@
+package faults_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"pogod/cluster_test/harness"
+)
+
+// strike is a planned fault.
+type strike struct {
+	at, lasts time.Duration
+	kind      string
+	leader    bool // it strikes the node that leads then, if there is one; else another
+	pick      int  // which of those that may be struck; of a partition, what else is open
+	again     bool // of a kill: once more, while it starts
+	elected   bool // not before another node leads than the last fault has struck
+}
+
+// strikeKind says how often a kind of fault comes, and how long it lasts.
+type strikeKind struct {
+	kind        string
+	share       int
+	least, most time.Duration
+}
+
+var strikeKinds = []strikeKind{
+	{harness.FaultKill, 6, 0, 8 * time.Second},
+	{harness.FaultPause, 6, 200 * time.Millisecond, 12 * time.Second},
+	{harness.FaultAlone, 3, time.Second, 12 * time.Second},
+	{harness.FaultBridge, 2, time.Second, 12 * time.Second},
+	{harness.FaultOneWay, 3, time.Second, 12 * time.Second},
+}
+
+// newStrikes draws faults of these kinds for so long. Mostly there is one at a time; now and then the next
+// begins while one lasts, and with both there may be no quorum.
+func newStrikes(r *rand.Rand, total time.Duration, kinds []strikeKind) (plan []strike) {
+	shares := 0
+	for _, k := range kinds {
+		shares += k.share
+	}
+	at := time.Second
+	for at < total {
+		left := r.IntN(shares)
+		k := kinds[slices.IndexFunc(kinds, func(k strikeKind) bool { left -= k.share; return left < 0 })]
+		long := r.Float64()
+		lasts := min(k.least+time.Duration(float64(k.most-k.least)*long*long), total-at) // most are short
+		plan = append(plan, strike{
+			at: at, lasts: lasts, kind: k.kind, leader: r.IntN(2) == 0 || k.kind == harness.FaultStop,
+			pick:  r.IntN(1 << 30),
+			again: r.IntN(5) == 0,
+		})
+		if n := r.IntN(3); k.kind == harness.FaultStop && n > 0 {
+			plan = append(plan[:len(plan)-1], succession(r, plan[len(plan)-1], n+1, total)...)
+		}
+		next := lasts
+		if r.IntN(6) == 0 || beside(k.kind) && r.IntN(3) > 0 {
+			next = time.Duration(r.Float64() * float64(lasts))
+		} else {
+			next += 300*time.Millisecond + time.Duration(r.IntN(3000))*time.Millisecond
+		}
+		at += next
+	}
+	return plan
+}
+
+// succession makes so many stops of one: of the node that leads, for long enough that another
+// one is elected, then of that one, and so on.
+func succession(r *rand.Rand, first strike, n int, total time.Duration) (stops []strike) {
+	for i := range n {
+		s := first
+		s.elected, s.pick = i > 0, r.IntN(1<<30)
+		s.lasts = 100*time.Millisecond + time.Duration(r.IntN(1900))*time.Millisecond
+		if i == 0 {
+			s.lasts = max(s.lasts, 1500*time.Millisecond)
+		}
+		s.lasts = min(s.lasts, total-s.at)
+		stops = append(stops, s)
+	}
+	return stops
+}
+
+// beside reports whether a fault is one that others are to meet: it takes nothing away.
+func beside(kind string) bool {
+	return kind == harness.FaultSlow || kind == harness.FaultReads || kind == harness.FaultLoss
+}
+
+// ongoing is a fault that lasts.
+type ongoing struct {
+	strike
+	number int
+	node   int // that is killed or paused
+	ways   []harness.Way
+	until  time.Time
+	// it was killed, or its disk failed, or its clock was wrong; it runs again, and not all is as before yet
+	starting bool
+	since    time.Time // of a disk: when the process started that it struck
+}
+
+// siege brings planned faults over a cluster.
+type siege struct {
+	c       *harness.Cluster
+	l       *harness.Loader
+	disks   []*harness.FaultyDisk // of the nodes; nil: they cannot fail
+	compare *comparison           // of the nodes while they run; nil: they were not built for that
+	reloads *reloads              // of the nodes' files; nil: they were not made for that
+	ongoing []*ongoing
+	number  int
+	struck  int       // the node that the last fault has struck
+	since   time.Time // when
+}
+
+// run does what is planned, and returns when every fault is over. It fails at once, with
+// errDiffer, when the nodes' logs or states are not the same.
+func (s *siege) run(ctx context.Context, plan []strike) error {
+	begin := time.Now()
+	for len(plan) > 0 || len(s.ongoing) > 0 {
+		if err := errors.Join(s.c.Exited(), s.differ()); err != nil {
+			return err
+		}
+		var err error
+		s.ongoing = slices.DeleteFunc(s.ongoing, func(o *ongoing) bool {
+			over, e := s.over(ctx, o)
+			if err == nil {
+				err = e
+			}
+			return over
+		})
+		if err == nil && len(plan) > 0 && time.Since(begin) >= plan[0].at && s.room(plan[0]) {
+			err = s.begin(ctx, plan[0])
+			plan = plan[1:]
+		}
+		if err != nil {
+			return err
+		}
+		if !harness.Pause(ctx, 4*harness.PollPause) {
+			return ctx.Err()
+		}
+	}
+	return s.differ()
+}
+
+// differ compares what the nodes have written down so far.
+func (s *siege) differ() error {
+	if s.compare == nil {
+		return nil
+	}
+	err := s.compare.look()
+	if errors.Is(err, errDiffer) {
+		err = fmt.Errorf("after fault %d: %w", s.number, err)
+	}
+	return err
+}
+
+// leader returns the node that leads, -1 for none.
+func (s *siege) leader() int {
+	if s.compare == nil {
+		return s.c.Leads()
+	}
+	if i := s.compare.leader(); i >= 0 && s.c.Nodes[i].Cmd != nil {
+		return i
+	}
+	return -1
+}
+
+// electedWithin is how long a fault waits for the election that it is to strike.
+const electedWithin = 4 * time.Second
+
+// room reports whether a fault may begin beside those that last.
+func (s *siege) room(p strike) bool {
+	if p.elected && time.Since(s.since) < electedWithin {
+		if i := s.leader(); i < 0 || i == s.struck {
+			return false
+		}
+	}
+	heavy := 0
+	for _, o := range s.ongoing {
+		// all are to see that it is right again
+		if lonely(o.kind) || lonely(p.kind) || o.kind == harness.FaultClock && o.starting {
+			return false
+		}
+		if !beside(o.kind) {
+			heavy++
+		}
+	}
+	return heavy < 2
+}
+
+// hinders reports whether a node that has a fault cannot have another one, too.
+func hinders(has, other string) bool {
+	disk := []string{harness.FaultSlow, harness.FaultDisk, harness.FaultFull}
+	return !beside(has) && !beside(other) || has == other || slices.Contains(disk, has) && slices.Contains(disk, other)
+}
+
+// begin lets a fault strike. The load notes it first, so that what it excuses is known.
+func (s *siege) begin(ctx context.Context, p strike) error {
+	leader := s.leader()
+	if p.kind == harness.FaultWipe && leader >= 0 {
+		p.leader = false
+	} else if p.kind == harness.FaultWipe {
+		p.kind = harness.FaultKill
+	}
+	p.leader = p.leader && p.kind != harness.FaultStream
+
+	free := []int{}
+	for i := range s.c.Nodes {
+		if (i == leader) == p.leader || leader < 0 {
+			free = append(free, i)
+		}
+	}
+	for _, o := range s.ongoing {
+		partitions := []string{harness.FaultAlone, harness.FaultBridge, harness.FaultOneWay}
+		if o.ways != nil && slices.Contains(partitions, p.kind) ||
+			o.kind == harness.FaultClock && p.kind == harness.FaultClock {
+			p.kind = harness.FaultPause // one partition at a time, and one wrong clock: with two time is what they say
+		}
+		free = slices.DeleteFunc(free, func(i int) bool {
+			return o.ways == nil && i == o.node && hinders(o.kind, p.kind)
+		})
+	}
+	if len(free) == 0 {
+		return nil // it is down already
+	}
+
+	s.number++
+	o := &ongoing{strike: p, number: s.number, node: free[p.pick%len(free)], until: time.Now().Add(p.lasts)}
+	o.chooseWays()
+	where := fmt.Sprint(o.node)
+	if o.ways != nil {
+		where = harness.FormatWays(o.ways)
+	}
+	s.c.T.Logf("fault %d: %s %s for %s, node %d leads",
+		o.number, p.kind, where, p.lasts.Round(time.Millisecond), leader)
+
+	if err := s.l.Tell("burst"); err != nil {
+		return err
+	}
+	if p.elected {
+		harness.Pause(ctx, time.Duration(p.pick)%harness.BurstFor)
+	} else {
+		harness.Pause(ctx, harness.BurstFor/4+time.Duration(p.pick)%(harness.BurstFor/2))
+	}
+	if err := s.l.Tell(fmt.Sprint("fault ", o.number, " ", p.kind, " ", where)); err != nil {
+		return err
+	}
+
+	s.struck, s.since = o.node, time.Now()
+	if steps := s.steps(p.kind); steps != nil {
+		return errors.Join(steps(ctx, o), s.heal(o.number))
+	}
+	s.ongoing = append(s.ongoing, o)
+	switch p.kind {
+	case harness.FaultKill:
+		return s.c.Killed(s.l, o.node, o.number)
+	case harness.FaultPause, harness.FaultStop:
+		return s.c.Nodes[o.node].Freeze()
+	case harness.FaultWipe, harness.FaultFlip, harness.FaultDisk, harness.FaultFull, harness.FaultClock,
+		harness.FaultSlow, harness.FaultReads, harness.FaultLoss:
+		return s.strikeMore(ctx, o)
+	}
+	for _, w := range o.ways {
+		s.c.LAN.Cut(w)
+	}
+	return nil
+}
+
+// steps returns what does a fault of that kind from its beginning to its end; nil: it lasts while others begin.
+func (s *siege) steps(kind string) func(context.Context, *ongoing) error {
+	return map[string]func(context.Context, *ongoing) error{
+		harness.FaultStream: s.stream, harness.FaultOutage: s.outage, harness.FaultReload: s.reload,
+	}[kind]
+}
+
+// note has the load note a fault that is a step of another, and returns its number.
+func (s *siege) note(kind, where string) (int, error) {
+	s.number++
+	s.c.T.Logf("fault %d: %s %s", s.number, kind, where)
+	return s.number, s.l.Tell(fmt.Sprint("fault ", s.number, " ", kind, " ", where))
+}
+
+// kill is a step that kills a node.
+func (s *siege) kill(node int) (int, error) {
+	number, err := s.note(harness.FaultKill, fmt.Sprint(node))
+	return number, errors.Join(err, s.c.Killed(s.l, node, number))
+}
+
+// heal has the load note that faults are over.
+func (s *siege) heal(numbers ...int) (err error) {
+	for _, number := range numbers {
+		err = errors.Join(err, s.l.Tell(fmt.Sprint("heal ", number)))
+	}
+	return err
+}
+
+// chooseWays sets the directions that a partition cuts. Other faults cut none.
+func (o *ongoing) chooseWays() {
+	x, y, z := o.node, (o.node+1)%3, (o.node+2)%3
+	if o.pick%2 == 0 {
+		y, z = z, y
+	}
+	switch o.kind {
+	case harness.FaultAlone:
+		o.ways = []harness.Way{{From: x, To: y}, {From: y, To: x}, {From: x, To: z}, {From: z, To: x}}
+	case harness.FaultBridge:
+		o.ways = []harness.Way{{From: x, To: y}, {From: y, To: x}}
+	case harness.FaultOneWay:
+		o.ways = []harness.Way{{From: x, To: y}}
+		if o.pick%4 < 2 {
+			o.ways = []harness.Way{{From: y, To: x}}
+		}
+	}
+}
+
+// over ends a fault when it is time, and says whether all is as before.
+func (s *siege) over(ctx context.Context, o *ongoing) (bool, error) {
+	if time.Now().Before(o.until) {
+		return false, nil
+	}
+	n := s.c.Nodes[o.node]
+	switch {
+	case slices.Contains([]string{
+		harness.FaultWipe, harness.FaultFlip, harness.FaultDisk, harness.FaultFull, harness.FaultClock,
+		harness.FaultSlow, harness.FaultReads, harness.FaultLoss,
+	}, o.kind):
+		if !s.overMore(ctx, o) {
+			if time.Since(o.until) > 2*harness.ReadyWithin && len(s.ongoing) == 1 {
+				doc, err := n.Document(ctx, "")
+				_, notReady := n.Get(ctx, "/readyz")
+				return false, fmt.Errorf("node %d, struck by %q, was not as before within %s: %+v: %w",
+					o.node, o.kind, 2*harness.ReadyWithin, doc, errors.Join(err, notReady))
+			}
+			return false, nil
+		}
+	case o.starting:
+		ask, cancel := context.WithTimeout(ctx, harness.HealedFor)
+		defer cancel()
+		if _, err := n.Get(ask, "/readyz"); err != nil {
+			if time.Since(o.until) > harness.ReadyWithin && len(s.ongoing) == 1 {
+				return false, fmt.Errorf("node %d was not ready again within %s: %w", o.node, harness.ReadyWithin, err)
+			}
+			return false, nil
+		}
+	case o.kind == harness.FaultKill:
+		n.Start()
+		if o.again {
+			harness.Pause(ctx, time.Duration(o.pick%300)*time.Millisecond)
+			if err := s.c.Killed(s.l, o.node, 0); err != nil {
+				return false, err
+			}
+			n.Start()
+		}
+		o.starting = true
+		return false, nil
+	case o.kind == harness.FaultPause, o.kind == harness.FaultStop:
+		if err := n.Cmd.Process.Signal(unix.SIGCONT); err != nil {
+			return false, err
+		}
+	}
+	for _, w := range o.ways {
+		s.c.LAN.Heal(w)
+	}
+	return true, s.heal(o.number)
+}
+
+// TestStrikes shows that a seed fixes the plan, that no fault outlasts it, and that all
+// kinds come.
+func TestStrikes(t *testing.T) {
+	t.Parallel()
+	const total = 10 * time.Minute
+	draw := func(seed uint64) []strike { return newStrikes(rand.New(rand.NewPCG(seed, 1)), total, strikeKinds) }
+	plan := draw(1)
+	if !slices.Equal(plan, draw(1)) || slices.Equal(plan, draw(2)) {
+		t.Error("the seed does not fix the plan")
+	}
+	count, both := map[string]int{}, 0
+	for i, s := range plan {
+		count[s.kind]++
+		if s.at+s.lasts > total {
+			t.Errorf("%+v outlasts the plan", s)
+		}
+		if i > 0 && plan[i-1].at+plan[i-1].lasts > s.at {
+			both++
+		}
+	}
+	if len(plan) < 60 || len(count) != 5 || both == 0 || both > len(plan)/3 {
+		t.Errorf("%d faults, %d of them two at once: %v", len(plan), both, count)
+	}
+}

@@ -1,0 +1,246 @@
+package faults_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"pogod/cluster_test/harness"
+	"pogod/internal/link"
+)
+
+// TestFixturesOpen opens what each release has stored. The node must say all that the released
+// node said, and the jobs must run.
+func TestFixturesOpen(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	releases, err := filepath.Glob(filepath.Join(fixturesDir, "[0-9a-f]*"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, commit := range []string{harness.FirstRelease, harness.SecondRelease} {
+		if !slices.Contains(releases, filepath.Join(fixturesDir, commit)) {
+			t.Errorf("the fixtures of %s are missing", commit)
+		}
+	}
+
+	for _, dir := range releases {
+		run := func(name, account string, test func(*opening)) {
+			t.Run(filepath.Base(dir)+"/"+name, func(t *testing.T) {
+				o := &opening{Cluster: harness.Cluster{T: t}, dir: dir, name: name}
+				text := harness.ReadFile(t, filepath.Join(dir, account+".json"))
+				if err := json.Unmarshal(text, &o.account); err != nil {
+					t.Fatal(err)
+				}
+				test(o)
+				o.check()
+			})
+		}
+		run("empty", "empty", (*opening).directory)
+		run("stopped", "stopped", (*opening).directory)
+		run("killed", "killed", (*opening).killedDirectory)
+		run("replayed", "killed", (*opening).killedDirectory)
+		run("backup", "killed", (*opening).backup)
+		run("restored", "killed", (*opening).directory)
+		run("members", "members", (*opening).members)
+	}
+}
+
+// opening is today's nodes on one fixture.
+type opening struct {
+	harness.Cluster
+	account
+	dir, name string
+}
+
+func (o *opening) files(name string) fixtureFiles {
+	return unpack(o.T, filepath.Join(o.dir, name+".tar.gz"))
+}
+
+// newNode adds a node whose clock says that the fixture was made a minute ago. So nothing in the
+// fixture has come due or expired, however old it is. Certificates use the real clock: a member renews an expired one.
+func (o *opening) newNode() *harness.Node {
+	n := harness.NewNode(o.T, harness.Build(o.T, "seeded"), "")
+	n.Env = []string{harness.SkewEnv + "=" + n.SkewFile()}
+	n.Skew(time.Until(o.At.Add(time.Minute)))
+	o.Nodes = append(o.Nodes, n)
+	return n
+}
+
+func (o *opening) directory() {
+	n := o.newNode()
+	o.files(o.name).write(o.T, n.Dir)
+	serveWith(n, o.Config)
+	n.Serving()
+}
+
+func (o *opening) killedDirectory() {
+	o.files(o.name).requireBehind(o.T)
+	o.directory()
+}
+
+func (o *opening) backup() {
+	n := o.newNode()
+	o.files(o.name).write(o.T, n.Home)
+	file := filepath.Join(n.Home, backupName)
+	configureWith(n, o.Config)
+
+	n.Run("restore", file, "--dry-run")
+	if written, _ := os.ReadDir(n.Dir); len(written) > 0 {
+		o.T.Errorf("the dry run has written %v", written)
+	}
+	n.Run("restore", file)
+	serveWith(n, o.Config)
+	n.Serving()
+}
+
+// members starts the three at the addresses that they had, the one that lags first.
+func (o *opening) members() {
+	o.LAN = harness.NewLAN(o.T, 3)
+	for i := range o.LAN.Hosts {
+		files := o.files(fmt.Sprint("member", i+1))
+		if lags := files.holding(lastPayload) == nil; lags != (i == 2) {
+			o.T.Fatalf("only the third member must lag, but for member %d that is %v", i+1, lags)
+		}
+
+		n := o.newNode()
+		n.Enter(o.LAN, i)
+		files.write(o.T, n.Dir)
+		configureWith(n, o.Config)
+		n.Run("cluster", "moved")
+	}
+
+	for _, n := range slices.Backward(o.Nodes) {
+		serveWith(n, o.Config)
+	}
+	o.Whole()
+}
+
+// check compares every node with the account, and then uses the last one.
+func (o *opening) check() {
+	want := o.afterRestart(o.T)
+	for i, n := range o.Nodes {
+		harness.Eventually(o.T, "no job is reserved", func() bool {
+			doc, err := n.Document(o.T.Context(), "?consistent=1")
+			return err == nil && !slices.ContainsFunc(doc.Queues, func(q harness.QueueStatus) bool {
+				return q.Reserved > 0
+			})
+		})
+		for _, difference := range want.differences(n) {
+			o.T.Errorf("node %d: %s", i+1, difference)
+		}
+	}
+	o.equalHashes()
+	if o.T.Failed() {
+		return
+	}
+
+	n := o.Nodes[len(o.Nodes)-1]
+	o.tagsFind(n, want)
+	o.keysRefuse(n)
+	o.deliver(n, want, "ready")
+	o.passDelay()
+
+	// The new job also wakes the leader, whose timers know nothing of the clocks that were set.
+	const payload = "the first job after the upgrade"
+	id := n.Caller(link.RoleTool, "test").MustPush("default", payload).ID
+	due := jobsPath("default", "delayed")
+	want[due] = append(want[due], fields{"id": id, "queue": "default", "payload": payload})
+	o.deliver(n, want, "delayed")
+
+	for _, q := range listed(n, "queues") {
+		if q.number("pending")+q.number("delayed")+q.number("reserved") > 0 {
+			o.T.Errorf("jobs are left: %v", q)
+		}
+	}
+	o.equalHashes()
+}
+
+// passDelay sets the clocks to a time when the delayed jobs are due.
+func (o *opening) passDelay() {
+	due := o.At.Add(storyDelay + time.Second)
+	for _, n := range o.Nodes {
+		n.Skew(time.Until(due.Add(time.Minute)))
+	}
+	harness.Eventually(o.T, "cluster time follows the clocks", func() bool {
+		doc, err := clockOf(o.T.Context(), o.Nodes[o.Leader()])
+		return err == nil && doc.Time.After(due)
+	})
+}
+
+func (o *opening) equalHashes() {
+	if _, differ := o.SameState(); differ != nil {
+		o.T.Error(differ)
+	}
+}
+
+// tagsFind checks that each tag finds the jobs that have it.
+func (o *opening) tagsFind(n *harness.Node, want listings) {
+	tagged := listings{}
+	for path, jobs := range want {
+		for _, job := range jobs {
+			tags, _ := job["tags"].([]any)
+			for _, tag := range tags {
+				path := fmt.Sprint(path, "&tag=", tag)
+				tagged[path] = append(tagged[path], fields{"id": job["id"]})
+			}
+		}
+	}
+
+	for _, difference := range tagged.differences(n) {
+		o.T.Error(difference)
+	}
+}
+
+func (o *opening) keysRefuse(n *harness.Node) {
+	for _, key := range o.Keys {
+		got := api(n, "POST", queuePath(key.Queue)+"/jobs", key.Push)
+		if got["duplicate"] != true || got.text("id") != key.Job {
+			o.T.Errorf("%s is a duplicate of %s, but was answered %v", key.Push, key.Job, got)
+		}
+	}
+}
+
+// deliver takes the jobs that were in a state, and acks them. They must come in the order of their list.
+func (o *opening) deliver(n *harness.Node, want listings, state string) {
+	worker := n.Caller(link.RoleTool, "test")
+	take := func(job fields, attempt int) *harness.Delivery {
+		_, message := worker.Call(reserveFrame(job.text("queue")))
+		d := parseTaken(o.T, message)
+		if d.Job != job.text("id") || d.Payload != job.text("payload") || d.Attempts != attempt {
+			o.T.Fatalf("%+v was delivered, not attempt %d of %v", d, attempt, job)
+		}
+		return d
+	}
+	settle := func(f link.Builder) {
+		if code, _ := worker.Call(f); code != 1 {
+			o.T.Fatalf("settling was answered %d", code)
+		}
+	}
+
+	for _, q := range want["queues"] {
+		name := q.text("queue")
+		if q["paused"] == true {
+			api(n, "POST", queuePath(name)+"/resume", "")
+		}
+
+		for _, job := range want[jobsPath(name, state)] {
+			attempt, last := int(job.number("attempts"))+1, o.LastAttempts[job.text("id")]
+			if last == 0 {
+				settle(ackFrame(take(job, attempt)))
+				continue
+			}
+
+			for ; attempt <= last; attempt++ {
+				settle(releaseFrame(take(job, attempt), 0))
+			}
+			if got := api(n, "GET", queuePath(name)+"/jobs/"+job.text("id"), ""); got.text("state") != "failed" {
+				o.T.Errorf("attempt %d was the last one of %v", last, got)
+			}
+		}
+	}
+}

@@ -1,0 +1,159 @@
+package faults_test
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"testing"
+	"time"
+
+	"pogod/cluster_test/harness"
+	"pogod/internal/command"
+)
+
+// lostNodeReason is why an attempt ends whose node was killed.
+const lostNodeReason = "the node that ran it was lost"
+
+// afterRestart returns the lists that a node must show when it has opened a fixture. They are those
+// of the account, with two changes: a suspect is an ordinary job, and a reserved job was interrupted.
+// Both are ready, in the place that they had in line.
+func (a *account) afterRestart(t *testing.T) listings {
+	t.Helper()
+	want := listings{}
+	for path, items := range a.Lists {
+		want[path] = []fields{}
+		for _, item := range items {
+			known := fields{}
+			maps.Copy(known, a.Unlisted[item.text("id")])
+			maps.Copy(known, item)
+			want[path] = append(want[path], known)
+		}
+	}
+
+	for _, q := range want["queues"] {
+		name := q.text("queue")
+		ready, reserved, suspects := jobsPath(name, "ready"), jobsPath(name, "reserved"), jobsPath(name, "suspect")
+		for _, job := range want[reserved] {
+			interrupt(t, job)
+			q["reserved"], q["pending"] = q.number("reserved")-1, q.number("pending")+1
+			q["released"] = q.number("released") + 1
+		}
+
+		for _, job := range slices.Concat(want[reserved], want[suspects]) {
+			job["state"] = "ready"
+			want[ready] = inLine(want[ready], job)
+			q["oldest_pending_at"] = want[ready][0]["pushed_at"]
+		}
+		want[reserved] = nil
+		delete(want, suspects)
+		replaceTold(q, fields{"suspects": 0.0})
+	}
+	return want
+}
+
+// interrupt ends the attempt of a reserved job. Its number of attempts stays.
+func interrupt(t *testing.T, job fields) {
+	t.Helper()
+	began, err := time.Parse(time.RFC3339, job.text("reserved_at"))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if history, told := job["history"].([]any); told {
+		job["history"] = append(slices.Clone(history), map[string]any{
+			"attempt": job["attempts"], "started_at": job["reserved_at"], "ended_at": laterThan(began),
+			"node": job["reserved_by"], "worker": job["worker"],
+			"outcome": "interrupted", "reason": lostNodeReason, "output": "",
+		})
+	}
+	job["reason"], job["output"] = lostNodeReason, ""
+	replaceTold(job, fields{"reserved_at": nil, "reserved_by": "", "worker": ""})
+}
+
+// replaceTold changes those of the fields that the release has listed.
+func replaceTold(item, changes fields) {
+	for name, value := range changes {
+		if _, told := item[name]; told {
+			item[name] = value
+		}
+	}
+}
+
+// inLine puts a job back among the ready ones. In the story, a job that comes back has never been
+// overtaken, so its place is before all that were pushed later.
+func inLine(line []fields, job fields) []fields {
+	number := jobNumber(job.text("id"))
+	place := slices.IndexFunc(line, func(other fields) bool { return jobNumber(other.text("id")) > number })
+	if place < 0 {
+		place = len(line)
+	}
+	return slices.Insert(line, place, job)
+}
+
+// jobNumber is the part of an id that rises with each push.
+func jobNumber(id string) uint64 {
+	parsed, _ := command.ParseJobID(id)
+	return parsed.Seq
+}
+
+// laterThan stands for a time that is known only to be after this one.
+type laterThan time.Time
+
+func (l laterThan) String() string { return "a time after " + time.Time(l).Format(time.RFC3339Nano) }
+
+// differences asks a node for each of the lists, and returns where it says something else.
+func (l listings) differences(n *harness.Node) (all []string) {
+	for _, path := range slices.Sorted(maps.Keys(l)) {
+		all = append(all, differences(path, l[path], listed(n, path))...)
+	}
+	return all
+}
+
+// differences lists where got is not what is wanted. An object may have more fields than are wanted.
+func differences(path string, want, got any) (all []string) {
+	switch want := want.(type) {
+	case []fields:
+		return listDifferences(path, want, got)
+	case []any:
+		return listDifferences(path, want, got)
+	case fields:
+		if got, ok := got.(fields); ok {
+			return fieldDifferences(path, want, got)
+		}
+	case map[string]any:
+		if got, ok := got.(map[string]any); ok {
+			return fieldDifferences(path, want, got)
+		}
+	case laterThan:
+		if at, err := time.Parse(time.RFC3339, fmt.Sprint(got)); err == nil && at.After(time.Time(want)) {
+			return nil
+		}
+	default:
+		if want == got {
+			return nil
+		}
+	}
+	return []string{fmt.Sprintf("%s is %.200q, not %.200q", path, fmt.Sprint(got), fmt.Sprint(want))}
+}
+
+func listDifferences[T any](path string, want []T, got any) (all []string) {
+	list, ok := got.([]T)
+	if !ok || len(list) != len(want) {
+		return []string{fmt.Sprintf("%s is\n%v\nnot\n%v", path, got, want)}
+	}
+	for i := range want {
+		all = append(all, differences(fmt.Sprintf("%s[%d]", path, i), want[i], list[i])...)
+	}
+	return all
+}
+
+func fieldDifferences(path string, want, got fields) (all []string) {
+	for _, name := range slices.Sorted(maps.Keys(want)) {
+		if value, ok := got[name]; ok {
+			all = append(all, differences(path+"."+name, want[name], value)...)
+		} else {
+			all = append(all, path+" lacks "+name)
+		}
+	}
+	return all
+}

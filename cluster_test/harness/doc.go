@@ -1,0 +1,36 @@
+// Package harness runs nodes as users do, puts them under load from another process, and checks the load's record
+// against the guarantees of the queue. Its paths are relative to a package of tests beside it.
+//
+// A [Node] is one process, and a [Cluster] is three, each in a network of its own ([LAN]). Their unix sockets are
+// files, so a test reaches them from outside. A [FaultyDisk] fails or is slow, and a [Disk] loses its power.
+//
+// Only faults, and handlers that are told to be slow, wait for a fixed time. All else waits for a signal.
+//
+// # The load and its record
+//
+// The load is the test binary, started again so that it outlives every node. Each producer and consumer has its own
+// connection, and makes one call at a time. A job's payload holds its [Plan], and follows from the number of the push,
+// so any change to it is seen. In a cluster a producer moves on if its node is gone, or has certainly taken nothing. A
+// consumer waits for its node.
+//
+// The record has an [Event] for each call, written before it is sent, and one for each answer. Only what is synced is
+// checked. A [Trial] kills one node under this load, round after round.
+//
+// # What the checker allows
+//
+// The kinds of violation are the constants of [Kind]. A job must not be delivered after an accepted ack or fail, while
+// another delivery is held, or beyond max_attempts. Any other repeat needs a reason: a release, an unsettled attempt, a
+// time-out, the death of its node, or a settling call with an unknown outcome. A fault excuses this much:
+//
+//   - If a node was unheard for long enough that its session may have ended, its deliveries may be repeated and their
+//     settling refused. This excuses nothing on the other two nodes, if they can do without it.
+//   - A node that wakes up may still start the job that it was about to start.
+//   - A node whose disk has failed answers 5, and its connections end.
+//   - A wiped node returns as a new one. Its deliveries may be settled until its old session ends.
+//   - In other cases, code 5 for a settling call is excused only if the call took all of push_timeout.
+//   - A slow disk, slow reads and a short stop excuse nothing. But if nothing at all was accepted for push_timeout, a
+//     job may have lost an attempt that the load never saw.
+//
+// "Held twice" is never excused. This package's own tests have a small history for each violation, which must be found,
+// and for each allowed case, which must pass.
+package harness

@@ -1,0 +1,265 @@
+package harness
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"time"
+)
+
+// Kind of a violation.
+type Kind string
+
+// What a history can do wrong.
+const (
+	LostJob      Kind = "lost"                 // accepted, and neither acked nor failed
+	inventedJob  Kind = "invented"             // never pushed, or refused, and yet delivered or failed
+	PushedTwice  Kind = "pushed twice"         // one push, two jobs; or another id than was answered
+	repeated     Kind = "repeated"             // delivered again without a reason
+	heldTwice    Kind = "held twice"           // one delivery, started by two threads
+	Stale        Kind = "settled when stale"   // a lease that was gone settled its job
+	Early        Kind = "early"                // handed out before its time
+	refused      Kind = "refused"              // a settling call answered 5 while its lease was held
+	failedWrong  Kind = "failed without cause" // in the failed list, and should not be
+	attemptsKind Kind = "wrong attempts"       // attempts that do not grow, or differ in the failed list
+	dropped      Kind = "link dropped"         // a living node closed a connection
+	Protocol     Kind = "wrong answer"         // a code that the call cannot have
+	statusKind   Kind = "status disagrees"     // with itself, or with what was answered
+	hashKind     Kind = "states differ"        // of two nodes at the same entry
+	UniqueTwice  Kind = "unique key twice"     // two jobs had it at one time
+	UniqueStuck  Kind = "unique key stuck"     // its job never ran, or it is not free when all have
+	Overtaken    Kind = "priority overtaken"   // a job was handed out while one of a higher priority waited
+	ExpiredRan   Kind = "expired job ran"      // handed out after its time
+	SlotTwice    Kind = "slot fired twice"     // a schedule pushed two jobs for it
+	SlotLost     Kind = "slot not fired"       // or none
+
+	stalled        Kind = "majority accepts nothing"       // two healthy nodes that hear each other, for too long
+	stranded       Kind = "reserved without an attempt"    // for too long, in a whole cluster
+	refusedChanged Kind = "changed by a refused reload"    // failed jobs or a schedule
+	needChanged    Kind = "declared queue changed by need" // of a file that does not declare it
+)
+
+// kinds in the order of the report.
+var kinds = []Kind{
+	LostJob, inventedJob, PushedTwice, repeated, heldTwice, Stale, Early, refused, failedWrong, attemptsKind, dropped,
+	Protocol, statusKind, hashKind, UniqueTwice, UniqueStuck, Overtaken, ExpiredRan, SlotTwice, SlotLost,
+	stalled, stranded, refusedChanged, needChanged,
+}
+
+// Violation is one thing that should not have happened.
+type Violation struct {
+	Kind Kind
+	Text string
+}
+
+// FailedJob is an entry of a queue's failed list.
+type FailedJob struct {
+	ID       string `json:"id"`
+	Queue    string `json:"queue"`
+	Payload  string `json:"payload"`
+	Reason   string `json:"reason"`
+	Attempts int    `json:"attempts"`
+}
+
+// History is all that the load saw. Feed it the record with add, then the failed
+// jobs with check.
+type History struct {
+	rules map[string]Rule
+	dying bool // a node may fail, and close connections, before it is killed
+	dark  bool // from a dark to a cut
+
+	nodes       int           // of a cluster, 0: a single one
+	pushTimeout time.Duration // of a cluster's nodes: a call that takes as long is answered 5
+	Faults      []Event
+	silent      [][]span // by node
+	stuck       int64    // when nothing had been accepted for PushTimeout the last time; 0: never
+
+	seq        int   // of the event, its place in the record
+	At         int64 // the event's
+	Pushes     map[int64]*PushSeen
+	jobs       map[string]*jobHistory // by id
+	conns      map[int]*connSeen
+	cuts       []Event
+	reserved   []Event
+	violations []Violation
+}
+
+// PushSeen is a push, with its answer and the jobs that it made.
+type PushSeen struct {
+	Event    // of the node, too
+	Answered bool
+	EndAt    int64
+	Code     int
+	job      string // of the answer
+	found    []*jobHistory
+}
+
+// jobHistory is the deliveries of one job.
+type jobHistory struct {
+	id         string
+	n          int64
+	queue      string
+	deliveries map[uint64]*attempt // by lease
+	dark       []*attempt          // came in the dark: they may have been taken back, and their leases given again
+	failed     *FailedJob
+}
+
+// attempt is one delivery and what became of it. The seq fields are 0 for what did
+// not happen.
+type attempt struct {
+	Event // of the node, too
+	seq   int
+	left  int // seq
+	lost  int // seq: the connection was lost while it was held
+	calls []*settleCall
+	dark  bool
+}
+
+type settleCall struct {
+	Event // the call
+	seq   int
+	code  int
+	endAt int64 // when the answer came
+	dying bool  // the connection was lost in the same attempt
+}
+
+type connSeen struct {
+	held   *attempt
+	open   *settleCall // under way
+	node   int         // of the dial
+	round  int         // of the dial
+	dialed int64       // when
+	lost   bool
+}
+
+func newHistory(rules map[string]Rule) *History {
+	return &History{
+		rules: rules, Pushes: map[int64]*PushSeen{}, jobs: map[string]*jobHistory{}, conns: map[int]*connSeen{},
+	}
+}
+
+func (h *History) violate(k Kind, format string, args ...any) {
+	h.violations = append(h.violations, Violation{k, fmt.Sprintf(format, args...)})
+}
+
+// read adds a whole record.
+func (h *History) read(r io.Reader) error {
+	return readRecord(r, func(e Event) error { h.Add(e); return nil })
+}
+
+func (h *History) conn(id int) *connSeen {
+	c := h.conns[id]
+	if c == nil {
+		c = &connSeen{}
+		h.conns[id] = c
+	}
+	return c
+}
+
+// Add takes the next event of the record.
+func (h *History) Add(e Event) {
+	h.seq++
+	h.At = e.At
+	c := h.conn(e.Conn)
+	if h.dark && (e.What == evPushed || e.What == EvSettled) && e.Code != codeNotSent {
+		e.Code = codeLost
+	}
+	switch e.What {
+	case evDial:
+		if c.lost && c.node == e.Node && c.round == e.round &&
+			!h.dying && !h.under(e.Node, span{c.dialed, e.At}, FaultLeave, FaultDisk, FaultFull) {
+			h.violate(dropped, "connection %d, while the node lived", e.Conn)
+		}
+		c.lost, c.node, c.round, c.dialed = false, e.Node, e.round, e.At
+	case evPush:
+		e.Node = c.node
+		h.Pushes[e.N] = &PushSeen{Event: e}
+	case evPushed:
+		if p := h.Pushes[e.N]; p != nil {
+			p.Answered, p.EndAt, p.Code, p.job = true, e.At, e.Code, e.Job
+		}
+	case EvGot:
+		e.Node = c.node
+		h.got(c, e)
+	case evLeft:
+		if a := h.attempt(e.Job, e.Lease); a != nil {
+			a.left = h.seq
+		}
+		c.held = nil
+	case EvSettle:
+		c.open = &settleCall{Event: e, seq: h.seq, code: codeLost}
+		if a := h.attempt(e.Job, e.Lease); a != nil {
+			a.calls = append(a.calls, c.open)
+		}
+	case EvSettled:
+		if c.open != nil {
+			c.open.code, c.open.endAt = e.Code, e.At
+			c.open = nil
+		}
+	case evLost:
+		if c.held != nil {
+			c.held.lost = h.seq
+			for _, call := range c.held.calls {
+				call.dying = true
+			}
+			c.held = nil
+		}
+		c.lost = true
+	case evDark:
+		h.dark = true
+	case evCut:
+		h.dark = false
+		h.cuts = append(h.cuts, e)
+	case EvReserved:
+		h.reserved = append(h.reserved, e)
+	case EvFault, evHeal:
+		h.Faults = append(h.Faults, e)
+	}
+}
+
+// leaving reports whether a node was about to end by itself at a time, by SIGTERM or because
+// its disk failed, so that it handed out nothing and refused pushes.
+func (h *History) leaving(node int, at int64) bool {
+	return h.under(node, span{at, at}, FaultLeave, FaultDisk, FaultFull)
+}
+
+// under reports whether a node was under a fault of such a kind at some time of a stretch, or
+// a moment before.
+func (h *History) under(node int, s span, kinds ...string) bool {
+	return slices.ContainsFunc(h.Faults, func(f Event) bool {
+		if f.What != EvFault || f.At > s.to || f.Where != fmt.Sprint(node) || !slices.Contains(kinds, f.fault) {
+			return false
+		}
+		return !slices.ContainsFunc(h.Faults, func(e Event) bool {
+			return e.What == evHeal && e.round == f.round && Micros(s.from-e.At) > startedLate
+		})
+	})
+}
+
+func (h *History) attempt(job string, lease uint64) *attempt {
+	if j := h.jobs[job]; j != nil {
+		return j.deliveries[lease]
+	}
+	return nil
+}
+
+func (h *History) got(c *connSeen, e Event) {
+	j := h.jobs[e.Job]
+	if j == nil {
+		j = &jobHistory{id: e.Job, n: e.N, queue: e.Queue, deliveries: map[uint64]*attempt{}}
+		h.jobs[e.Job] = j
+	}
+	a := &attempt{Event: e, seq: h.seq, dark: h.dark}
+	if old := j.deliveries[e.Lease]; old != nil && old.dark && !h.dark {
+		j.dark = append(j.dark, old)
+	} else if old != nil {
+		h.violate(heldTwice, "job %s: lease %d was delivered to connection %d of node %d and to connection %d "+
+			"of node %d", e.Job, e.Lease, old.Conn, old.Node, e.Conn, e.Node)
+	}
+	if j.n != e.N || j.queue != e.Queue {
+		h.violate(inventedJob, "job %s was push %d of queue %s, and then push %d of queue %s",
+			e.Job, j.n, j.queue, e.N, e.Queue)
+	}
+	j.deliveries[e.Lease] = a
+	c.held = a
+}

@@ -1,0 +1,5 @@
+//go:build php
+
+package harness
+
+const withPHP = true

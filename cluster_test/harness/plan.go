@@ -1,0 +1,210 @@
+package harness
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strconv"
+	"strings"
+	"time"
+
+	"pogod/internal/link"
+)
+
+// The queues of the load, see QueueRules.
+const (
+	QueueNow   = "now"
+	QueueLater = "later"
+	QueueLate  = "late"
+	QueueTight = "tight"
+	QueuePHP   = "php"
+	NoQueue    = "nowhere" // not declared
+)
+
+// The workers that the load is, by the queues that they take jobs from.
+const (
+	WorkerExt  = "ext"
+	workerLate = "ext-late"
+)
+
+// Rule is what a queue is declared with.
+type Rule struct {
+	maxAttempts int
+	timeout     time.Duration // visibility_timeout
+	settings    string        // the rest, as TOML
+}
+
+// QueueRules are the declared queues. tight is full most of the time.
+var QueueRules = map[string]Rule{
+	QueueNow:   {maxAttempts: 3, timeout: time.Minute, settings: `backoff = ["0s"]`},
+	QueueLater: {maxAttempts: 2, timeout: time.Minute, settings: `backoff = ["100ms"]`},
+	QueueLate:  {maxAttempts: 3, timeout: 300 * time.Millisecond, settings: `backoff = ["50ms"]`},
+	QueueTight: {maxAttempts: 3, timeout: time.Minute, settings: "max_messages = 2\nmax_payload_bytes = 2000"},
+	QueuePHP:   {maxAttempts: 3, timeout: time.Minute, settings: `backoff = ["0s"]`},
+}
+
+// Plan is what becomes of a job; its payload says it, so any consumer can follow it.
+type Plan string
+
+// The plans. "First" means attempt 1: what an interruption ends is not done again.
+const (
+	planAck     Plan = "ack"     // acked at once
+	planSlow    Plan = "slow"    // acked after some milliseconds
+	planTwice   Plan = "twice"   // acked twice: the second answer is the first's
+	planDelayed Plan = "delayed" // pushed with a delay, acked
+	planFail    Plan = "fail"    // failed by its handler
+	planRelease Plan = "release" // first released at once, then acked
+	planStale   Plan = "stale"   // first released, then acked with the lease that is gone; then acked
+	planPause   Plan = "pause"   // first released with a delay, then acked
+	planExhaust Plan = "exhaust" // always released: failed by max_attempts
+	planLeave   Plan = "leave"   // first left unsettled, then acked
+	planForget  Plan = "forget"  // always left unsettled: failed by max_attempts
+	planLate    Plan = "late"    // first acked after the lease is lost, then acked
+	planTight   Plan = "tight"   // pushed where there is rarely room
+	planLarge   Plan = "large"   // pushed where it is too large
+	planNowhere Plan = "nowhere" // pushed to a queue that is not declared
+	planLong    Plan = "long"    // acked after some seconds
+	planPHP     Plan = "php"     // acked by a PHP worker
+)
+
+// shares of the plans among the pushes.
+var shares = []struct {
+	plan  Plan
+	share int
+}{
+	{planAck, 50},
+	{planSlow, 8},
+	{planTwice, 2},
+	{planDelayed, 10},
+	{planFail, 4},
+	{planRelease, 8},
+	{planStale, 3},
+	{planPause, 4},
+	{planExhaust, 2},
+	{planLeave, 4},
+	{planForget, 1},
+	{planLate, 1},
+	{planTight, 1},
+	{planLarge, 1},
+	{planNowhere, 1},
+}
+
+// pushed is one push of the load.
+type pushed struct {
+	n       int64
+	plan    Plan
+	queue   string
+	delay   time.Duration // whole seconds
+	payload string
+}
+
+// request is the call that makes the push. Its options change nothing that the checker looks at: the
+// job's key is its own.
+func (p pushed) request(options bool) link.Builder {
+	seconds := int64(p.delay / time.Second)
+	if !options {
+		return link.Request(nil, link.Push).String(p.queue).String(p.payload).Int(seconds)
+	}
+	key := []string{"unique_key", "idempotency_key"}[p.n/4%2]
+	return link.Request(nil, link.PushWith).String(p.queue).String(p.payload).String(
+		fmt.Sprintf(`{"delay":%d,"priority":%d,"tags":[%q],%q:"%d"}`, seconds, p.n%9, p.plan, key, p.n))
+}
+
+// One push in so many has a payload larger than a batch of the proposer: mostly, and in
+// a heavy round, whose log grows fast enough for a snapshot.
+const (
+	largeLight = 500
+	largeHeavy = 8
+)
+
+// newPush draws the n-th push. php and long are the shares in a hundred that PHP handles,
+// and whose handlers take seconds; one in large has a large payload.
+func newPush(r *rand.Rand, n int64, php, long, large int) pushed {
+	if r.IntN(100) < php {
+		return newPushOf(r, n, planPHP, large)
+	}
+	if long > 0 && r.IntN(100) < long {
+		return newPushOf(r, n, planLong, large)
+	}
+	left := r.IntN(100)
+	for _, s := range shares {
+		if left -= s.share; left < 0 {
+			return newPushOf(r, n, s.plan, large)
+		}
+	}
+	return newPushOf(r, n, planAck, large)
+}
+
+// newPushOf draws what is left open by the plan.
+func newPushOf(r *rand.Rand, n int64, of Plan, large int) pushed {
+	p := pushed{n: n, plan: of, queue: QueueNow}
+	units := r.IntN(40)
+	switch {
+	case r.IntN(large) == 0:
+		units = 70_000
+	case r.IntN(100) == 0:
+		units = r.IntN(5000)
+	}
+	switch p.plan {
+	case planDelayed:
+		p.queue, p.delay = QueueLater, time.Duration(1+r.IntN(3))*time.Second
+	case planPause, planForget:
+		p.queue = QueueLater
+	case planLate:
+		p.queue = QueueLate
+	case planTight:
+		p.queue, p.delay, units = QueueTight, time.Second, 1
+	case planLarge:
+		p.queue, units = QueueTight, 3000
+	case planNowhere:
+		p.queue = NoQueue
+	case planPHP:
+		p.queue, units = QueuePHP, 0
+	}
+	p.payload = payload(n, p.plan, units)
+	return p
+}
+
+// payload is n, the plan, and padding that follows from n: what is changed on the way
+// is seen. The padding has bytes that are easily mangled.
+func payload(n int64, p Plan, units int) string {
+	unit := strconv.FormatInt(n, 10) + "é\x00"
+	return fmt.Sprintf("%d-%s-%s", n, p, strings.Repeat(unit, units))
+}
+
+// ParsePayload is the reverse; ok is false for what payload did not make.
+func ParsePayload(s string) (n int64, p Plan, ok bool) {
+	number, rest, ok1 := strings.Cut(s, "-")
+	name, pad, ok2 := strings.Cut(rest, "-")
+	n, err := strconv.ParseInt(number, 10, 64)
+	if !ok1 || !ok2 || err != nil {
+		return -1, "", false
+	}
+	units := len(pad) / len(number+"é\x00")
+	return n, Plan(name), s == payload(n, Plan(name), units)
+}
+
+// failReason is what a handler gives as the reason of job n.
+func failReason(n int64) string { return "the handler of " + strconv.FormatInt(n, 10) + " failed" }
+
+// The queues of optionLoad.
+const (
+	QueueUnique = "unique"
+	QueueRanked = "ranked"
+)
+
+// The queues and schedules that outages, streams and reloads work with.
+const (
+	QueueBallast  = "ballast"  // its jobs only make the log grow
+	QueueGuarded  = "guarded"  // has failed jobs, which a refused file would trim
+	QueueDeclared = "declared" // in all files but that of NeedyNode
+	KeptPaused    = "kept"     // a paused schedule, which a refused file would remove
+	RunsOften     = "often"    // has a run most of the time
+	RunsInOutage  = "outlasts" // its runs last until an outage is over
+
+	NeedyNode     = 2 // its file needs QueueDeclared at times, and never declares it
+	GuardedJobs   = 5
+	ExpiresAtOnce = `{"expires":0.001}`
+)
+
+// QueueProbed gets the jobs that such a node pushes by itself. The record of the load lacks them.
+const QueueProbed = "probed"

@@ -1,0 +1,42 @@
+package harness
+
+import (
+	"errors"
+	"os/exec"
+	"strings"
+	"testing"
+)
+
+// The commits that were released.
+const (
+	FirstRelease  = "a1fcf60"
+	SecondRelease = "187a82e"
+)
+
+// noHistory is the exit status of scripts/release.sh where the checkout lacks the commit.
+const noHistory = 3
+
+// Released returns the directory with the programs of a released commit: pogod and, in a
+// build with PHP, pogod-host and pogo.so, if the commit has them. Its sources are in the
+// directory above. A node runs that pogod from its next start if it is the node's bin.
+//
+// The test is skipped where the checkout does not have the commit.
+func Released(t *testing.T, commit string) string {
+	t.Helper()
+	args := []string{commit}
+	if withPHP {
+		args = append(args, "--php")
+	}
+
+	var said strings.Builder
+	cmd := exec.CommandContext(t.Context(), "../../scripts/release.sh", args...)
+	cmd.Stderr = &said
+	out, err := cmd.Output()
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == noHistory {
+		t.Skipf("%s needs the release %s: %s", t.Name(), commit, said.String())
+	}
+	if err != nil {
+		t.Fatalf("build the release %s: %v\n%s", commit, err, said.String())
+	}
+	return strings.TrimSpace(string(out))
+}

@@ -1,0 +1,40 @@
+//go:build php
+
+package node_test
+
+import (
+	"testing"
+)
+
+func startLoop(t *testing.T) *site {
+	t.Helper()
+	return startSite(t, "[queue]\nmax_attempts = 1\n"+worker(t, "q", "own-loop.php", 1))
+}
+
+func TestE2ELoopOfAFramework(t *testing.T) {
+	t.Parallel()
+	s := startLoop(t)
+	result := func(job, what string) string { return s.await(t, "q", job, what, 1).code() }
+
+	// With max_attempts = 1, the job would fail if an offer counted.
+	for _, way := range []string{"sleep", "exit"} {
+		if got := result(s.push(t, "q", "decline by "+way), "done"); got != "1" {
+			t.Errorf("declined by %s, the job ran as attempt %s", way, got)
+		}
+	}
+
+	if got, want := result(s.push(t, "q", "misuse"), "refused"), `"ValueError ValueError ValueError"`; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+	result(s.push(t, "q", "sleep beyond the time limit"), "done")
+
+	job := s.push(t, "q", "sleep")
+	result(job, "start")
+	if err := s.reload(t); err != nil {
+		t.Fatal(err)
+	}
+	if got := result(job, "signal"); got != `"stop"` {
+		t.Errorf("the handler got %s", got)
+	}
+	result(job, "done")
+}

@@ -1,5 +1,0 @@
-//go:build !php
-
-package cluster_test
-
-const withPHP = false
