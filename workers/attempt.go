@@ -12,6 +12,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
+	"pogod/workers/hosts"
 )
 
 // runner runs one attempt at a time. Usually it is a connection that has called Next, from a PHP
@@ -55,7 +56,7 @@ type interruption struct {
 
 // lostBy returns the cause and reason for an attempt whose process has exited. If the node stopped the
 // process, the attempt does not count against the job.
-func lostBy(e Exit) (command.Cause, string) {
+func lostBy(e hosts.Exit) (command.Cause, string) {
 	reason := "PHP ended by " + e.How
 	if e.Planned {
 		return command.Interrupted, reason
@@ -145,7 +146,7 @@ func (rs *Runners) deliver(a *attempt) {
 		rs.timeOutIn(a, a.delivery.Timeout, a.delivery.Timeout)
 	}
 
-	if len(body) <= inlineAnswer {
+	if len(body) <= link.InlineAnswer {
 		rs.answer(a, body)
 		return
 	}

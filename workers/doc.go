@@ -1,6 +1,5 @@
-// Package workers runs this node's PHP processes and gives them work. It has three parts.
-//
-// Hosts starts the PHP hosts, restarts them when they exit, and replaces them in a reload.
+// Package workers gives jobs to this node's PHP processes, and follows their attempts. Package hosts
+// starts and replaces those processes, and package tasks serves pogo_dispatch.
 //
 // Runners serves each [[worker]], and the schedules. A runner is a PHP process that runs a worker script
 // and asks for jobs, in a host or on the command line. One that waits in Next is a credit: the leader
@@ -8,6 +7,4 @@
 // its own replicated state. Whenever entries were applied or a runner came free, reconcile compares the
 // reservations of the node's session with the attempts that run. It starts what is missing, and
 // interrupts what the state no longer has.
-//
-// Dispatch serves each [[pool]]: it hands tasks from one PHP process to another, on this node and in memory.
 package workers

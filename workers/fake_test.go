@@ -2,7 +2,6 @@ package workers
 
 import (
 	"context"
-	"os"
 	"slices"
 	"sync"
 	"testing"
@@ -15,15 +14,10 @@ import (
 	"pogod/queue"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
+	"pogod/workers/hosts"
 )
 
-func TestMain(m *testing.M) {
-	if played() {
-		os.Exit(0)
-	}
-	_ = os.Setenv("POGOD_TEST_SECRET", "not for PHP")
-	goleak.VerifyTestMain(m)
-}
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // patience bounds a wait for a signal in a test that fails.
 const patience = 20 * time.Second
@@ -82,7 +76,7 @@ type fakeState struct {
 	offers     int
 	credits    leader.Credits
 	interrupts []interrupt
-	how        map[int]Exit           // by pid: how that host ended
+	how        map[int]hosts.Exit     // by pid: how that host ended
 	ready      map[string]uint64      // by queue
 	killed     []int                  // process ids
 	foreign    bool                   // the runners are no host's
@@ -96,7 +90,7 @@ func newFakeState() *fakeState {
 	return &fakeState{
 		changed: make(chan struct{}), session: 7, applied: 10, lease: 100, opened: make(chan struct{}, 1),
 		running: map[uint64]bool{}, before: map[uint64]func(){},
-		settled: map[uint64]bool{}, settling: map[uint64]bool{}, how: map[int]Exit{},
+		settled: map[uint64]bool{}, settling: map[uint64]bool{}, how: map[int]hosts.Exit{},
 		ready: map[string]uint64{},
 	}
 }
@@ -298,7 +292,7 @@ func (s *fakeState) Kill(pid int, _ string) bool {
 	return !s.foreign
 }
 
-func (s *fakeState) Ended(pid int) (Exit, bool) {
+func (s *fakeState) Ended(pid int) (hosts.Exit, bool) {
 	if s.asked != nil {
 		s.asked <- struct{}{}
 	}

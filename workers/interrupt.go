@@ -5,6 +5,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/queue"
+	"pogod/workers/hosts"
 )
 
 // timeOutIn starts the timer of an attempt. It fires after wait, when the attempt has run for limit in total.
@@ -52,10 +53,6 @@ func (rs *Runners) markDeleted(lease uint64) bool {
 	return true
 }
 
-// minGrace is the least time that an interrupted attempt gets to end, whatever kill_grace says: PHP
-// checks for an interrupt only between two operations.
-const minGrace = 2 * time.Second
-
 // interrupt stops an attempt; a.interrupted says why. If it does not end in time, it is inside an operation
 // that PHP cannot interrupt, and its process is killed. That process runs nothing else.
 func (rs *Runners) interrupt(a *attempt) {
@@ -75,7 +72,7 @@ func (rs *Runners) interrupt(a *attempt) {
 	if a.runner.running != a {
 		return
 	}
-	a.stuck = rs.cfg.Clock.AfterFunc(max(rs.set.Load().killGrace, minGrace), func() { rs.kill(a) })
+	a.stuck = rs.cfg.Clock.AfterFunc(max(rs.set.Load().killGrace, hosts.MinGrace), func() { rs.kill(a) })
 }
 
 // kill kills the process of a stuck attempt, if it is a host. Other processes do not belong to the node.

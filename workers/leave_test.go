@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/workers/hosts"
 )
 
 // Runners of a host that is let go get no new jobs and are no credits; what runs there
@@ -126,7 +127,7 @@ func TestGraceIsLongEnoughToComeBack(t *testing.T) {
 	t.Parallel()
 	b := newBench(t)
 	b.runners.Configure(b.runners.workers(), 0)
-	b.stick(minGrace)
+	b.stick(hosts.MinGrace)
 }
 
 // The state frees the job of a stuck attempt some seconds after its time-out. What comes

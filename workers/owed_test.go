@@ -8,6 +8,7 @@ import (
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/raftfsm/proposer"
+	"pogod/workers/hosts"
 )
 
 // until polls for what gives no signal.
@@ -52,7 +53,7 @@ func TestEveryEndIsOwedThroughAnOutage(t *testing.T) {
 		"broke":     {command.Broke, func(_ *bench, k *caller, lease uint64) { k.ended(lease, "it threw") }},
 		"closed":    {command.Interrupted, func(_ *bench, k *caller, _ uint64) { k.c.Close() }},
 		"crashed": {command.Crashed, func(b *bench, k *caller, _ uint64) {
-			b.state.change(func() { b.state.how[os.Getpid()] = Exit{How: "SIGSEGV"} })
+			b.state.change(func() { b.state.how[os.Getpid()] = hosts.Exit{How: "SIGSEGV"} })
 			k.c.Close()
 		}},
 	} {

@@ -12,6 +12,7 @@ import (
 	"syscall"
 
 	"pogod/internal/command"
+	"pogod/workers/hosts"
 )
 
 // Program is what a worker starts for each job: the script or the command of a schedule. Its exit
@@ -84,7 +85,7 @@ func (rs *Runners) call(ctx context.Context, program *Program, a *attempt) error
 	case state == nil:
 		return fmt.Errorf("it could not be started in %s: %w", program.Dir, err)
 	case !state.Success() || ctx.Err() != nil:
-		return errors.New(exitReason(state, ""))
+		return errors.New(hosts.ExitReason(state, ""))
 	}
 	return nil
 }
@@ -132,11 +133,11 @@ func (g *Program) run(ctx context.Context, slot string, output io.Writer) (state
 	group := guard.Process.Pid
 
 	cmd := exec.CommandContext(ctx, g.Args[0], g.Args[1:]...)
-	cmd.Env = slices.Concat(environment(), g.Env, []string{"POGO_SCHEDULED_AT=" + slot})
+	cmd.Env = slices.Concat(hosts.Environment(), g.Env, []string{"POGO_SCHEDULED_AT=" + slot})
 	cmd.Dir, cmd.Stdout, cmd.Stderr = g.Dir, output, output
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pgid: group}
 	cmd.Cancel = func() error { return syscall.Kill(-group, syscall.SIGTERM) }
-	cmd.WaitDelay = minGrace
+	cmd.WaitDelay = hosts.MinGrace
 	err = cmd.Run()
 
 	// These fail only for processes that have exited already.

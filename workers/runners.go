@@ -14,6 +14,7 @@ import (
 	"pogod/queue"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
+	"pogod/workers/hosts"
 )
 
 // Reservations shows which jobs the state machine holds for this node.
@@ -58,7 +59,7 @@ type Offers interface {
 	Offer(c leader.Credits)
 }
 
-// Processes controls the PHP hosts. *Hosts implements it.
+// Processes controls the PHP hosts. *hosts.Hosts implements it.
 type Processes interface {
 	// Interrupt stops an attempt in the host with that process id.
 	Interrupt(pid int, lease uint64)
@@ -66,7 +67,7 @@ type Processes interface {
 	TimeOut(pid int, lease uint64)
 	// Ended waits a moment for the process to exit, and says how it exited. ok is false if it still
 	// runs or is not a host.
-	Ended(pid int) (e Exit, ok bool)
+	Ended(pid int) (e hosts.Exit, ok bool)
 	// Kill kills the process, and reports whether it is a host.
 	Kill(pid int, why string) bool
 	// Starting reports whether the process is a host that is not ready yet. If its script ends, the

@@ -9,6 +9,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/workers/hosts"
 )
 
 func TestWaitingRunnerIsCreditAndGetsItsJob(t *testing.T) {
@@ -35,7 +36,8 @@ func TestWaitingRunnerIsCreditAndGetsItsJob(t *testing.T) {
 		t.Errorf("the other worker's runner got %+v", a)
 	default:
 	}
-	if n, ok := b.runners.Named(d.Lease); n != (Named{"s", d.Job.String(), 1, true}) || !ok {
+	named := hosts.Named{Queue: "s", Job: d.Job.String(), Attempt: 1, Unsettled: true}
+	if n, ok := b.runners.Named(d.Lease); n != named || !ok {
 		t.Error(n, ok)
 	}
 	if _, ok := b.runners.Named(d.Lease + 1); ok {
@@ -102,7 +104,7 @@ func TestScriptThatEndedBetweenAttempts(t *testing.T) {
 // Only a process that ended by itself is charged to its job.
 func TestLostConnectionIsAnInterruptionOrACrash(t *testing.T) {
 	t.Parallel()
-	for how, c := range map[Exit]struct {
+	for how, c := range map[hosts.Exit]struct {
 		cause command.Cause
 		want  string
 	}{
@@ -114,13 +116,13 @@ func TestLostConnectionIsAnInterruptionOrACrash(t *testing.T) {
 		s := b.state
 		k := b.runner("mail")
 		d := b.deliver(k, job("mail", "q", "x"))
-		if how != (Exit{}) {
+		if how != (hosts.Exit{}) {
 			s.change(func() { s.how[os.Getpid()] = how })
 		}
 		k.c.Close()
 		b.onlyEnd(d.Lease, c.cause, c.want)
 		now := s.seen().interrupts
-		if lives := how == (Exit{}); (len(now) == 1) != lives || lives && now[0] != (interrupt{os.Getpid(), d.Lease}) {
+		if lives := how == (hosts.Exit{}); (len(now) == 1) != lives || lives && now[0] != (interrupt{os.Getpid(), d.Lease}) {
 			t.Errorf("%+v: a handler that lives on is to be stopped: %v", how, now)
 		}
 		if st := b.runners.Status()[0]; st.Runners != 0 {

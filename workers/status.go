@@ -1,6 +1,10 @@
 package workers
 
-import "time"
+import (
+	"time"
+
+	"pogod/workers/hosts"
+)
 
 // WorkerStatus is the status of a worker.
 type WorkerStatus struct {
@@ -44,20 +48,11 @@ func (rs *Runners) Status() []WorkerStatus {
 	return all
 }
 
-// Named identifies an attempt in the log.
-type Named struct {
-	Queue   string
-	Job     string
-	Attempt uint64
-	// Unsettled means that a worker script runs the job and has not settled it, so a fatal error becomes its reason.
-	Unsettled bool
-}
-
 // keptNames is how many ended attempts keep their names, for output that arrives late.
 const keptNames = 256
 
 // Named returns which job runs, or recently ran, under a lease.
-func (rs *Runners) Named(lease uint64) (n Named, ok bool) {
+func (rs *Runners) Named(lease uint64) (n hosts.Named, ok bool) {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	if a := rs.attempts[lease]; a != nil {
@@ -70,11 +65,11 @@ func (rs *Runners) Named(lease uint64) (n Named, ok bool) {
 			return old.Named, true
 		}
 	}
-	return Named{}, false
+	return hosts.Named{}, false
 }
 
-func (a *attempt) named() Named {
-	return Named{Queue: a.delivery.Queue, Job: a.delivery.Job.String(), Attempt: a.delivery.Attempts}
+func (a *attempt) named() hosts.Named {
+	return hosts.Named{Queue: a.delivery.Queue, Job: a.delivery.Job.String(), Attempt: a.delivery.Attempts}
 }
 
 // remember keeps the name of an attempt that ends. mu is held.
@@ -85,5 +80,5 @@ func (rs *Runners) remember(a *attempt) {
 
 type endedName struct {
 	lease uint64
-	Named
+	hosts.Named
 }

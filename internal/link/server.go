@@ -59,6 +59,10 @@ type Conn struct {
 	out []byte
 }
 
+// InlineAnswer is the largest answer that needs no goroutine of its own: it fits the socket's buffer,
+// which is empty while the peer waits.
+const InlineAnswer = 64 << 10
+
 // Answer sends an answer. It is safe from any goroutine and returns an error when
 // the peer is gone.
 func (c *Conn) Answer(code int32, body []byte) error {

@@ -56,7 +56,7 @@ type Runners interface {
 	Closed(c *link.Conn)
 }
 
-// Hosts stands for the PHP hosts. *workers.Hosts implements it.
+// Hosts stands for the PHP hosts. *hosts.Hosts implements it.
 type Hosts interface {
 	// Revision notes which revision of the application a process sees. False: its code is outdated.
 	Revision(pid int, revision string) (current bool)

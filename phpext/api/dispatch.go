@@ -6,7 +6,7 @@ import (
 	"pogod/internal/link"
 )
 
-// Tasks hands dispatched tasks to the processes that run them. *workers.Dispatch implements it.
+// Tasks hands dispatched tasks to the processes that run them. *tasks.Dispatch implements it.
 type Tasks interface {
 	Sizes() []link.PoolSize
 	Dispatch(c *link.Conn, handle int64, pool string, message []byte) error

@@ -17,7 +17,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/link"
 	"pogod/queue"
-	"pogod/workers"
+	"pogod/workers/tasks"
 )
 
 func TestMain(m *testing.M) {
@@ -157,8 +157,8 @@ func newBench(t *testing.T, ready bool) *bench {
 		t.Fatal(err)
 	}
 	b.path = filepath.Join(dir, "s")
-	tasks := workers.NewDispatch(workers.DispatchConfig{Clock: clock.System(), Log: slog.New(slog.DiscardHandler)})
-	s := New(context.Background(), b.queue, b.runners, tasks, b.runners, func() bool { return ready })
+	pools := tasks.NewDispatch(tasks.DispatchConfig{Clock: clock.System(), Log: slog.New(slog.DiscardHandler)})
+	s := New(context.Background(), b.queue, b.runners, pools, b.runners, func() bool { return ready })
 	b.server = s
 	server, err := link.Listen(b.path, s, slog.New(slog.DiscardHandler))
 	if err != nil {

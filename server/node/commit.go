@@ -13,7 +13,7 @@ import (
 	"pogod/raftfsm/proposer"
 	"pogod/server/cluster"
 	"pogod/server/config"
-	"pogod/workers"
+	"pogod/workers/hosts"
 )
 
 const (
@@ -48,8 +48,8 @@ func (n *node) commit(ctx context.Context, file queue.Definitions, whole bool) e
 		return nil
 	}
 	n.setOwn(n.definitions(n.current.Load()))
-	if errors.Is(context.Cause(ctx), workers.ErrSuperseded) {
-		err = workers.ErrSuperseded
+	if errors.Is(context.Cause(ctx), hosts.ErrSuperseded) {
+		err = hosts.ErrSuperseded
 	}
 	return fmt.Errorf("the queues could not be defined: %w", err)
 }

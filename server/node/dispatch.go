@@ -7,13 +7,13 @@ import (
 	"pogod/internal/link"
 	"pogod/server/admin"
 	"pogod/server/config"
-	"pogod/workers"
+	"pogod/workers/tasks"
 )
 
 // taskPoolsOf returns the pools of pogo_dispatch in a configuration.
-func (n *node) taskPoolsOf(cfg *config.Config) []workers.TaskPool {
-	return mapped(cfg.Pools, func(p config.Pool) workers.TaskPool {
-		return workers.TaskPool{Name: p.Name, Script: n.ownScript(p.Host), MaxWait: p.MaxWait, Size: p.Processes}
+func (n *node) taskPoolsOf(cfg *config.Config) []tasks.TaskPool {
+	return mapped(cfg.Pools, func(p config.Pool) tasks.TaskPool {
+		return tasks.TaskPool{Name: p.Name, Script: n.ownScript(p.Host), MaxWait: p.MaxWait, Size: p.Processes}
 	})
 }
 
@@ -29,7 +29,7 @@ func (n *node) drainTasks(ctx context.Context) {
 }
 
 // poolDoc is a pool in /status.
-func poolDoc(p workers.TaskPoolStatus) admin.Pool {
+func poolDoc(p tasks.TaskPoolStatus) admin.Pool {
 	return admin.Pool{
 		Name: p.Name, Script: p.Script, Processes: p.Size, Waiting: p.Waiting, Running: p.Running, Queued: p.Queued,
 		Done: p.Done, Failed: p.Failed, TimedOut: p.TimedOut, Cancelled: p.Cancelled,

@@ -14,7 +14,7 @@ import (
 	"pogod/server/admin"
 	"pogod/server/config"
 	"pogod/server/phpwatch"
-	"pogod/workers"
+	"pogod/workers/hosts"
 )
 
 // listeners are the two listeners for pages. Clients connect to web. The HTTP process connects to pages,
@@ -64,7 +64,7 @@ const (
 )
 
 // sets says which PHP hosts a configuration wants.
-func (n *node) sets(cfg *config.Config) []workers.Set {
+func (n *node) sets(cfg *config.Config) []hosts.Set {
 	host := link.HostSpec{Socket: cfg.Node.Socket, App: cfg.PHP.App}
 	web, pages := host, host
 	web.Name, pages.Name = "web", "pages"
@@ -80,7 +80,7 @@ func (n *node) sets(cfg *config.Config) []workers.Set {
 		FinishSeconds: cfg.Web.FinishTimeout.Seconds(), Env: cfg.Web.Env,
 	}
 
-	all := []workers.Set{
+	all := []hosts.Set{
 		{Spec: web, Size: 1, Listener: n.web.files[0]},
 		{
 			Spec: pages, Size: cfg.Web.Processes, Parent: pagesParent, Ini: ini(cfg, pageIni(cfg)),
@@ -95,7 +95,7 @@ func (n *node) sets(cfg *config.Config) []workers.Set {
 		}
 		spec := host
 		spec.Name, spec.Job = name, &w
-		all = append(all, workers.Set{Spec: spec, Size: size, Parent: jobsParent, Ini: jobIni})
+		all = append(all, hosts.Set{Spec: spec, Size: size, Parent: jobsParent, Ini: jobIni})
 	}
 
 	for _, w := range cfg.Workers {

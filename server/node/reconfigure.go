@@ -12,6 +12,7 @@ import (
 	"pogod/server/admin"
 	"pogod/server/config"
 	"pogod/workers"
+	"pogod/workers/tasks"
 )
 
 // Reconfigure implements admin.Service.
@@ -115,13 +116,13 @@ func (n *node) switchHosts(ctx context.Context, next *config.Config, file queue.
 }
 
 // setPools configures the workers and the pools.
-func (n *node) setPools(jobs []workers.Worker, tasks []workers.TaskPool, cfg *config.Config) {
+func (n *node) setPools(jobs []workers.Worker, pools []tasks.TaskPool, cfg *config.Config) {
 	n.runners.Configure(jobs, cfg.PHP.KillGrace)
-	n.tasks.Configure(tasks, cfg.PHP.KillGrace)
+	n.tasks.Configure(pools, cfg.PHP.KillGrace)
 }
 
-func workerName(p workers.Worker) string     { return p.Name }
-func taskPoolName(p workers.TaskPool) string { return p.Name }
+func workerName(p workers.Worker) string   { return p.Name }
+func taskPoolName(p tasks.TaskPool) string { return p.Name }
 
 // both returns the pools in before, and the pools that after adds.
 func both[P any](before, after []P, name func(P) string) []P {

@@ -24,6 +24,8 @@ import (
 	"pogod/server/config"
 	"pogod/server/systemd"
 	"pogod/workers"
+	"pogod/workers/hosts"
+	"pogod/workers/tasks"
 )
 
 // configuration reads a text as a file of dir.
@@ -45,10 +47,10 @@ func derived(t *testing.T, c *config.Config) string {
 	t.Helper()
 	n := &node{build: Build{PHPHost: "pogod-host"}}
 	all, err := json.Marshal(struct {
-		Sets        []workers.Set
+		Sets        []hosts.Set
 		Fork        bool
 		Pools       []workers.Worker
-		Tasks       []workers.TaskPool
+		Tasks       []tasks.TaskPool
 		Definitions queue.Definitions
 		Grace       time.Duration
 		Watch       bool
@@ -256,7 +258,7 @@ func TestLateHangupHasItsWholeTime(t *testing.T) {
 		n := &node{
 			log: slog.New(slog.DiscardHandler), manager: &systemd.Notifier{}, hangups: make(chan os.Signal, 1),
 			leader: &leader.Leader{}, toLeader: spy, reread: func() (*config.Config, error) { return cfg, nil },
-			group: &raftfsm.Group{FSM: &raftfsm.FSM{}}, runners: &workers.Runners{}, tasks: &workers.Dispatch{},
+			group: &raftfsm.Group{FSM: &raftfsm.FSM{}}, runners: &workers.Runners{}, tasks: &tasks.Dispatch{},
 		}
 		n.current.Store(cfg)
 		n.background.Go(func() { n.reloads(t.Context()) })

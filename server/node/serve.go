@@ -33,6 +33,8 @@ import (
 	"pogod/server/programs"
 	"pogod/server/systemd"
 	"pogod/workers"
+	"pogod/workers/hosts"
+	"pogod/workers/tasks"
 	"pogod/wshub"
 )
 
@@ -61,8 +63,8 @@ type node struct {
 	runners   *workers.Runners
 	demand    *workers.Demand
 	times     *timed
-	tasks     *workers.Dispatch
-	hosts     *workers.Hosts
+	tasks     *tasks.Dispatch
+	hosts     *hosts.Hosts
 	link      *link.Server
 	appGroup  int // the id of [node] group, or link.Nobody
 	admin     *endpoint
@@ -317,7 +319,7 @@ func (n *node) lead(ctx context.Context) error {
 func (n *node) startPHP(life context.Context) (err error) {
 	n.prepareCommandLine()
 
-	var all []workers.Set
+	var all []hosts.Set
 	if n.build.hasPHP() {
 		if err := n.openWeb(); err != nil {
 			return err
@@ -330,10 +332,10 @@ func (n *node) startPHP(life context.Context) (err error) {
 		}
 	}
 
-	n.hosts = workers.NewHosts(workers.HostsConfig{
+	n.hosts = hosts.New(hosts.Config{
 		Program: n.build.PHPHost, Web: []string{n.build.Programs.Pogod.Path, "web-host"},
 		Locate: n.build.Programs.Locate, Fork: n.cfg.PHP.Fork, Sets: all, Clock: clock.System(), Log: n.log,
-		Named:   func(lease uint64) (workers.Named, bool) { return n.runners.Named(lease) },
+		Named:   func(lease uint64) (hosts.Named, bool) { return n.runners.Named(lease) },
 		Printed: n.queue.Printed,
 		Leave: func(pid int) {
 			n.runners.Leave(pid)
@@ -351,7 +353,7 @@ func (n *node) startPHP(life context.Context) (err error) {
 		Offers: n.toLeader, Processes: n.hosts,
 		Ack: n.queue.Ack, Output: n.hosts.Output, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
 	})
-	n.tasks = workers.NewDispatch(workers.DispatchConfig{
+	n.tasks = tasks.NewDispatch(tasks.DispatchConfig{
 		Pools: n.taskPoolsOf(n.cfg), Processes: n.hosts, KillGrace: n.cfg.PHP.KillGrace,
 		Clock: clock.System(), Log: n.log,
 	})

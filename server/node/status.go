@@ -12,6 +12,7 @@ import (
 	"pogod/internal/command"
 	"pogod/server/admin"
 	"pogod/workers"
+	"pogod/workers/hosts"
 )
 
 // ownWritesWithin is how long a status waits for this node to apply its own callers' writes. A node that lags must
@@ -182,7 +183,7 @@ func (n *node) statusStorage() (admin.Storage, error) {
 	return doc, nil
 }
 
-func processDoc(h workers.HostLife) admin.Process { return admin.Process(h) }
+func processDoc(h hosts.HostLife) admin.Process { return admin.Process(h) }
 
 func timeOrNil(t time.Time) *time.Time {
 	if t.IsZero() {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"pogod/internal/wake"
-	"pogod/workers"
+	"pogod/workers/hosts"
 )
 
 // turnLasts is how long a reload may keep a later one waiting. Then it is told to give up: its hosts may hang in their
@@ -29,7 +29,7 @@ type turn struct {
 	over   chan struct{}
 }
 
-// run calls f when no other runs. A later call may end f's context, with the cause workers.ErrSuperseded.
+// run calls f when no other runs. A later call may end f's context, with the cause hosts.ErrSuperseded.
 func (t *turns) run(ctx context.Context, f func(context.Context) error) error {
 	t.waiting.Add(1)
 	defer t.waiting.Add(-1)
@@ -40,7 +40,7 @@ func (t *turns) run(ctx context.Context, f func(context.Context) error) error {
 			return err
 		}
 
-		impatient := time.AfterFunc(turnLasts-time.Since(other.began), func() { other.cancel(workers.ErrSuperseded) })
+		impatient := time.AfterFunc(turnLasts-time.Since(other.began), func() { other.cancel(hosts.ErrSuperseded) })
 		free := wake.Wait(ctx, other.over)
 		impatient.Stop()
 		if !free {

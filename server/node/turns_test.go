@@ -7,12 +7,12 @@ import (
 	"testing/synctest"
 	"time"
 
-	"pogod/workers"
+	"pogod/workers/hosts"
 )
 
 func TestOneReloadAtATime(t *testing.T) {
 	t.Parallel()
-	for takes, want := range map[time.Duration]error{time.Second: nil, time.Minute: workers.ErrSuperseded} {
+	for takes, want := range map[time.Duration]error{time.Second: nil, time.Minute: hosts.ErrSuperseded} {
 		synctest.Test(t, func(t *testing.T) {
 			var all turns
 			began, first := time.Now(), make(chan error, 1)

@@ -1,4 +1,4 @@
-package workers
+package hosts
 
 import (
 	"strings"
@@ -11,7 +11,7 @@ import (
 // A page without a time limit, as an event stream is, does not keep its host for ever after a reload.
 func TestRetiredHostOfPagesHasAnEnd(t *testing.T) {
 	t.Parallel()
-	b := newHostBench(t, "stubborn", func(c *HostsConfig) { c.Sets[0].Spec.Pages = &link.PagesSpec{FinishSeconds: 30} })
+	b := newHostBench(t, "stubborn", func(c *Config) { c.Sets[0].Spec.Pages = &link.PagesSpec{FinishSeconds: 30} })
 	old := b.ready(0)
 	if err := b.hosts.Reload(t.Context()); err != nil {
 		t.Fatal(err)

@@ -1,4 +1,4 @@
-package workers
+package hosts
 
 import (
 	"encoding/json"
@@ -183,7 +183,7 @@ func (p *parent) launchLocked(spec []byte) error {
 			p.plain = text
 			return nil
 		}
-		return fmt.Errorf("it exited (%s): %s", exitReason(state, said.banner), said.lastLine)
+		return fmt.Errorf("it exited (%s): %s", ExitReason(state, said.banner), said.lastLine)
 	}
 
 	p.process = process
@@ -195,12 +195,12 @@ func (p *parent) launchLocked(spec []byte) error {
 func (p *parent) watch(process *os.Process) {
 	state, _ := process.Wait()
 	p.mu.Lock()
-	p.failed = fmt.Errorf("the parent of %s has exited (%s)", p.name, exitReason(state, ""))
+	p.failed = fmt.Errorf("the parent of %s has exited (%s)", p.name, ExitReason(state, ""))
 	p.mu.Unlock()
 	if !p.finished.Load() {
 		p.hosts.cfg.Log.Error(
 			"a parent of PHP hosts has exited: its hosts finish their work, and are replaced",
-			"parent", p.name, "by", exitReason(state, ""))
+			"parent", p.name, "by", ExitReason(state, ""))
 		p.hosts.orphaned(p, true)
 	}
 }
@@ -224,7 +224,7 @@ func (p *parent) end() {
 	}()
 }
 
-// environment returns this process's variables, without pogod's own.
-func environment() []string {
+// Environment returns this process's variables, without pogod's own.
+func Environment() []string {
 	return slices.DeleteFunc(os.Environ(), func(kv string) bool { return strings.HasPrefix(kv, "POGOD_") })
 }

@@ -1,4 +1,4 @@
-package workers
+package hosts
 
 import (
 	"context"
@@ -27,8 +27,8 @@ type Set struct {
 	revision *revision // of a worker's set in a generation; otherwise nil
 }
 
-// HostsConfig configures Hosts.
-type HostsConfig struct {
+// Config configures Hosts.
+type Config struct {
 	Program string   // of PHP hosts and their parents
 	Web     []string // the HTTP process: its program and arguments
 	Fork    bool     // hosts are forked from parents, where that works
@@ -54,7 +54,7 @@ type HostsConfig struct {
 // processes come and go. A new generation stands by until all its hosts are ready, and its owner lets
 // it take over. All of them do, or none.
 type Hosts struct {
-	cfg     HostsConfig
+	cfg     Config
 	starter *starter
 	wg      sync.WaitGroup
 	wake    chan struct{} // holds one signal: keep must look again
@@ -85,8 +85,8 @@ type record struct {
 	lastExit string // how the last of them exited
 }
 
-// NewHosts returns the hosts, not yet started.
-func NewHosts(cfg HostsConfig) *Hosts {
+// New returns the hosts, not yet started.
+func New(cfg Config) *Hosts {
 	return &Hosts{
 		cfg: cfg, wake: make(chan struct{}, 1), over: make(chan struct{}), byPID: map[int]*host{},
 		records: map[string]record{}, changed: make(chan struct{}), current: &generation{},
@@ -338,10 +338,14 @@ func (h *Hosts) refusalLocked() (why string) {
 	return why
 }
 
+// MinGrace is the least time that an interrupted attempt or task gets to end, whatever kill_grace says:
+// PHP checks for an interrupt only between two operations.
+const MinGrace = 2 * time.Second
+
 // Interrupt stops an attempt in the host with that process id, if it still runs there.
 func (h *Hosts) Interrupt(pid int, lease uint64) { h.stopAttempt(link.Interrupt, pid, lease) }
 
-// TimeOut implements Processes.
+// TimeOut is Interrupt for an attempt whose time is over: its script may handle that first.
 func (h *Hosts) TimeOut(pid int, lease uint64) { h.stopAttempt(link.TimeOut, pid, lease) }
 
 func (h *Hosts) stopAttempt(op link.Op, pid int, lease uint64) {
@@ -386,7 +390,7 @@ func (h *Hosts) Kill(pid int, why string) bool {
 	return x != nil
 }
 
-// Starting implements Processes.
+// Starting reports whether the process is a host that is not ready yet.
 func (h *Hosts) Starting(pid int) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -1,4 +1,4 @@
-package workers
+package hosts
 
 import (
 	"cmp"
@@ -115,7 +115,7 @@ func (x *host) ending(state *os.ProcessState, err error) *Exit {
 		return &Exit{How: err.Error(), Planned: x.leaving || x.killed}
 	}
 
-	e := &Exit{How: exitReason(state, x.banner), Well: state.Success()}
+	e := &Exit{How: ExitReason(state, x.banner), Well: state.Success()}
 	e.Planned = x.killed || x.leaving && e.Well
 	switch {
 	case x.killed && x.why != "":
@@ -191,9 +191,9 @@ func (h *Hosts) start(x *host, output *os.File) (*os.Process, error) {
 	return process, err
 }
 
-// exitReason says how a process ended. A crash in C code of a Go process is caught by
+// ExitReason says how a process ended. A crash in C code of a Go process is caught by
 // Go's runtime, which prints the signal and exits with 2.
-func exitReason(st *os.ProcessState, banner string) string {
+func ExitReason(st *os.ProcessState, banner string) string {
 	if st == nil {
 		return "an unknown cause"
 	}

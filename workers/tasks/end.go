@@ -1,4 +1,4 @@
-package workers
+package tasks
 
 import (
 	"fmt"
@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"pogod/internal/link"
+	"pogod/workers/hosts"
 )
 
 // endLocked ends a task, if it runs. mu is held.
@@ -115,7 +116,7 @@ func (d *Dispatch) Closed(c *link.Conn) {
 // interrupt stops a task that nobody waits for any more, and kills its process if it is stuck.
 func (d *Dispatch) interrupt(t *task) {
 	d.cfg.Processes.Interrupt(t.runner.conn.Peer.PID, t.number)
-	d.cfg.Clock.AfterFunc(max(time.Duration(d.grace.Load()), minGrace), func() { d.kill(t) }) // it runs once
+	d.cfg.Clock.AfterFunc(max(time.Duration(d.grace.Load()), hosts.MinGrace), func() { d.kill(t) }) // it runs once
 }
 
 // kill kills the process of a task that was interrupted and has not stopped.

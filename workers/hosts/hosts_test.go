@@ -1,4 +1,4 @@
-package workers
+package hosts
 
 import (
 	"bufio"
@@ -97,7 +97,7 @@ func TestEndedOfWhatLives(t *testing.T) {
 
 func TestPausesGrowToTheLongestWhileNothingStarts(t *testing.T) {
 	t.Parallel()
-	b := newHostBench(t, "", func(c *HostsConfig) { c.Program = "/nonexistent" })
+	b := newHostBench(t, "", func(c *Config) { c.Program = "/nonexistent" })
 	for _, pause := range []time.Duration{100, 200, 400, 800, 1600, 3200, 6400, 10_000, 10_000} {
 		b.clock.await(t, pause*time.Millisecond)
 		b.clock.Advance(pause * time.Millisecond)
@@ -268,7 +268,7 @@ func poll(fds []unix.PollFd, wait time.Duration) (int, error) {
 
 func TestForeignFramesAreRefused(t *testing.T) {
 	t.Parallel()
-	h := NewHosts(HostsConfig{Clock: newSpyClock(), Log: nil})
+	h := New(Config{Clock: newSpyClock(), Log: nil})
 	for name, f := range map[string]struct {
 		op     link.Op
 		fields []byte
@@ -350,7 +350,7 @@ type leftHosts struct {
 	left  chan int // process ids, at most as many as a test has processes
 }
 
-func (k *leftHosts) listen(c *HostsConfig) {
+func (k *leftHosts) listen(c *Config) {
 	k.left = make(chan int, 16)
 	c.Leave = func(pid int) {
 		k.mu.Lock()
@@ -374,8 +374,8 @@ func write(t *testing.T, path string) {
 }
 
 // withApp gives the hosts an application.
-func withApp(dir string) func(*HostsConfig) {
-	return func(c *HostsConfig) {
+func withApp(dir string) func(*Config) {
+	return func(c *Config) {
 		for i := range c.Sets {
 			c.Sets[i].Spec.App = dir
 			c.Sets[i].Spec.Job.Script = filepath.Join(dir, "not", "there.php")

@@ -1,4 +1,4 @@
-package workers
+package tasks
 
 import (
 	"container/list"
@@ -11,6 +11,7 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/link"
+	"pogod/workers/hosts"
 )
 
 // TaskPool is one pool of the configuration: a script that serves dispatched tasks, and
@@ -20,6 +21,20 @@ type TaskPool struct {
 	Script  string        // for status
 	Size    int           // processes, as configured; 0: they run outside pogod
 	MaxWait time.Duration // the longest that a task waits for a runner
+}
+
+// Processes controls the PHP hosts. *hosts.Hosts implements it.
+type Processes interface {
+	// Interrupt stops a task in the host with that process id.
+	Interrupt(pid int, number uint64)
+	// Ended waits a moment for the process to exit, and says how it exited. ok is false if it still
+	// runs or is not a host.
+	Ended(pid int) (e hosts.Exit, ok bool)
+	// Kill kills the process, and reports whether it is a host.
+	Kill(pid int, why string) bool
+	// Starting reports whether the process is a host that is not ready yet. If its script ends, the
+	// host exits too, and one log line reports both.
+	Starting(pid int) bool
 }
 
 // DispatchConfig configures Dispatch.
@@ -39,10 +54,6 @@ const (
 	maxQueuedSize = 256 << 20 // bytes of their messages
 	maxKeptSize   = 256 << 20 // bytes of results that one connection has not awaited
 )
-
-// inlineAnswer is the largest answer that needs no goroutine of its own: it fits the socket's buffer,
-// which is empty while the peer waits.
-const inlineAnswer = 64 << 10
 
 // resultHeader is what link.AppendResult adds to a result, in bytes.
 const resultHeader = 28
@@ -295,7 +306,7 @@ func (d *Dispatch) resultsLocked(caller *taskCaller, t *task) {
 		if other.delivered {
 			continue
 		}
-		if size+resultHeader+len(other.result) > inlineAnswer {
+		if size+resultHeader+len(other.result) > link.InlineAnswer {
 			break
 		}
 		take(other)
@@ -384,7 +395,7 @@ func (d *Dispatch) post(r reply) {
 		_ = r.conn.Answer(r.code, r.body)
 	}
 
-	if size <= inlineAnswer {
+	if size <= link.InlineAnswer {
 		write()
 		return
 	}

@@ -1,4 +1,4 @@
-package workers
+package hosts
 
 import (
 	"bytes"
@@ -182,7 +182,7 @@ func beNode() {
 	dir, err := os.MkdirTemp("", "p")
 	check(err)
 	b := &hostBench{}
-	b.hosts = NewHosts(HostsConfig{
+	b.hosts = New(Config{
 		Program: os.Args[0], Sets: []Set{{Spec: link.HostSpec{
 			Name: "jobs", Socket: filepath.Join(dir, "s"),
 			Job: &link.WorkerSpec{Env: map[string]string{"part": "deaf"}},
@@ -220,7 +220,7 @@ func (b *hostBench) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 func (b *hostBench) Closed(*link.Conn) {}
 
 // newHostBench starts one set, "jobs", of one host that plays a part.
-func newHostBench(t *testing.T, part string, change ...func(*HostsConfig)) *hostBench {
+func newHostBench(t *testing.T, part string, change ...func(*Config)) *hostBench {
 	t.Helper()
 	b := &hostBench{t: t, clock: newSpyClock(), log: newSink()}
 	dir, err := os.MkdirTemp("", "p")
@@ -231,7 +231,7 @@ func newHostBench(t *testing.T, part string, change ...func(*HostsConfig)) *host
 		Name: "jobs", Socket: filepath.Join(dir, "s"), Job: &link.WorkerSpec{Env: map[string]string{"part": part}},
 	}
 	log := slog.New(slog.NewTextHandler(b.log, &slog.HandlerOptions{Level: slog.LevelDebug}))
-	cfg := HostsConfig{
+	cfg := Config{
 		Program: os.Args[0], Sets: []Set{{Spec: spec, Size: 1, Parent: "jobs"}}, Clock: b.clock, Log: log,
 		Leave: func(int) {}, Left: func(int) {},
 		Named: func(lease uint64) (Named, bool) {
@@ -242,7 +242,7 @@ func newHostBench(t *testing.T, part string, change ...func(*HostsConfig)) *host
 	for _, f := range change {
 		f(&cfg)
 	}
-	b.hosts = NewHosts(cfg)
+	b.hosts = New(cfg)
 	server, err := link.Listen(spec.Socket, b, log)
 	if err != nil {
 		t.Fatal(err)
@@ -332,7 +332,7 @@ func newGate(t *testing.T) *gate {
 }
 
 // hold makes the hosts of a configuration wait at the gate.
-func (g *gate) hold(c *HostsConfig) { c.Sets[0].Spec.Job.Env["gate"] = g.ln.Addr().String() }
+func (g *gate) hold(c *Config) { c.Sets[0].Spec.Job.Env["gate"] = g.ln.Addr().String() }
 
 // arrived waits for a host, and returns what lets it pass.
 func (g *gate) arrived() (pass func()) {

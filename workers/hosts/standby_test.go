@@ -1,4 +1,4 @@
-package workers
+package hosts
 
 import (
 	"context"
@@ -83,7 +83,7 @@ func TestStopDoesNotWaitForAParentThatHangs(t *testing.T) {
 	if err := exec.Command("/bin/sh", "-c", writes, hanging).Run(); err != nil {
 		t.Fatal(err)
 	}
-	b := newHostBench(t, "", forked, func(c *HostsConfig) { c.Program, c.Sets[0].Size = hanging, 0 })
+	b := newHostBench(t, "", forked, func(c *Config) { c.Program, c.Sets[0].Size = hanging, 0 })
 	set := b.hosts.cfg.Sets[0]
 	set.Size = 1
 	answer := make(chan error, 1)

@@ -1,4 +1,4 @@
-package workers
+package hosts
 
 import (
 	"bytes"
@@ -19,7 +19,7 @@ import (
 // the thread that started it exits. It also reaps the orphans that the node inherits.
 type starter struct {
 	orders chan func()
-	locate func(program string) string // see HostsConfig.Locate
+	locate func(program string) string // see Config.Locate
 }
 
 // reapEvery is how often the starter looks for zombies.
@@ -59,7 +59,7 @@ func (s *starter) start(command, env []string, output *os.File, files []*os.File
 	if s.locate != nil {
 		cmd.Path = s.locate(cmd.Path) // ps still shows command
 	}
-	cmd.Env = append(environment(), env...)
+	cmd.Env = append(Environment(), env...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true}
 	cmd.Stdout, cmd.Stderr, cmd.ExtraFiles = output, output, files
 	started := make(chan error)

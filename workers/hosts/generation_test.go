@@ -1,4 +1,4 @@
-package workers
+package hosts
 
 import (
 	"context"
@@ -33,7 +33,7 @@ func getError(t *testing.T, c <-chan error) error {
 }
 
 // two makes a configuration's set one of two hosts.
-func two(c *HostsConfig) { c.Sets[0].Size = 2 }
+func two(c *Config) { c.Sets[0].Size = 2 }
 
 func TestReloadTakesOverWithAllHostsOrNone(t *testing.T) {
 	t.Parallel()
@@ -224,7 +224,7 @@ func TestConfigureChangesTheSets(t *testing.T) {
 }
 
 // forked has hosts forked from a parent.
-func forked(c *HostsConfig) { c.Fork = true }
+func forked(c *Config) { c.Fork = true }
 
 // parentOf returns the process id of the parent that hosts are forked from.
 func (b *hostBench) parentOf(name string) int {
@@ -426,7 +426,7 @@ func TestPausesGrowWhileNoParentStarts(t *testing.T) {
 	self, err := os.Executable()
 	check(err)
 	check(os.Symlink(self, program))
-	b := newHostBench(t, "", forked, func(c *HostsConfig) { c.Program = program })
+	b := newHostBench(t, "", forked, func(c *Config) { c.Program = program })
 	old := b.ready(0)
 
 	check(os.Remove(program))
@@ -452,7 +452,7 @@ func TestReloadOutlivesAParentThatDoesNotStart(t *testing.T) {
 	t.Parallel()
 	program := filepath.Join(t.TempDir(), "php")
 	g := newGate(t)
-	b := newHostBench(t, "", g.hold, forked, func(c *HostsConfig) { c.Program = program })
+	b := newHostBench(t, "", g.hold, forked, func(c *Config) { c.Program = program })
 	b.clock.await(t, renewPause)
 
 	self, err := os.Executable()
@@ -473,7 +473,7 @@ func TestReloadOutlivesAParentThatDoesNotStart(t *testing.T) {
 func TestReloadMendsHostsThatHangInTheirFirstStart(t *testing.T) {
 	t.Parallel()
 	g := newGate(t)
-	b := newHostBench(t, "", g.hold, func(c *HostsConfig) { c.Sets[0].Size = maxStarting })
+	b := newHostBench(t, "", g.hold, func(c *Config) { c.Sets[0].Size = maxStarting })
 	for range maxStarting {
 		defer g.arrived()()
 	}

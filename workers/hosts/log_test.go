@@ -1,4 +1,4 @@
-package workers
+package hosts
 
 import (
 	"errors"
@@ -12,7 +12,7 @@ import (
 func TestAccessLinesAreLogged(t *testing.T) {
 	t.Parallel()
 	log := newSink()
-	h := NewHosts(HostsConfig{Log: slog.New(slog.NewTextHandler(log, nil))})
+	h := New(Config{Log: slog.New(slog.NewTextHandler(log, nil))})
 	line := `{"time":"2026-01-02T03:04:05.000Z","client":"10.0.0.1","method":"GET","path":"/a?b",` +
 		`"status":404,"bytes":9,"seconds":0.25,"agent":"x y"}` + "\n"
 	if err := h.access(line + strings.ReplaceAll(line, "/a?b", "/c")); err != nil {
@@ -29,7 +29,7 @@ func TestAccessLinesAreLogged(t *testing.T) {
 // What a host has started may still write after the host has said why it ends.
 func TestLastWordsOutlastLaterOutput(t *testing.T) {
 	t.Parallel()
-	h, x := NewHosts(HostsConfig{Log: slog.New(slog.DiscardHandler)}), &host{}
+	h, x := New(Config{Log: slog.New(slog.DiscardHandler)}), &host{}
 	h.copyOutput("w", x, strings.NewReader("booting\n"+lastWords+"no database\na child's line\n"))
 	if x.lastLine != lastWords+"no database" {
 		t.Error(x.lastLine)

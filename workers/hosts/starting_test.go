@@ -1,4 +1,4 @@
-package workers
+package hosts
 
 import (
 	"testing"
@@ -11,7 +11,7 @@ import (
 func TestHostsThatHangAtTheirStartHoldNoOthersUp(t *testing.T) {
 	t.Parallel()
 	var hanging Set
-	b := newHostBench(t, "", func(c *HostsConfig) { hanging = c.Sets[0] })
+	b := newHostBench(t, "", func(c *Config) { hanging = c.Sets[0] })
 	pid := b.ready(0)
 
 	g := newGate(t)

@@ -1,4 +1,4 @@
-package workers
+package tasks
 
 import (
 	"fmt"
@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"pogod/internal/link"
+	"pogod/workers/hosts"
 )
 
 // dispatchBench is Dispatch on a real link.
@@ -62,8 +63,6 @@ func (b *dispatchBench) Interrupt(pid int, number uint64) {
 
 func (b *dispatchBench) Starting(int) bool { return false }
 
-func (b *dispatchBench) TimeOut(pid int, lease uint64) { b.Interrupt(pid, lease) }
-
 func (b *dispatchBench) Kill(pid int, _ string) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -71,11 +70,11 @@ func (b *dispatchBench) Kill(pid int, _ string) bool {
 	return true
 }
 
-func (b *dispatchBench) Ended(pid int) (Exit, bool) {
+func (b *dispatchBench) Ended(pid int) (hosts.Exit, bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	how, ok := b.ends[pid]
-	return Exit{How: how}, ok
+	return hosts.Exit{How: how}, ok
 }
 
 func (b *dispatchBench) interrupts() []taskInterrupt {

@@ -1,0 +1,13 @@
+// Package hosts starts the PHP hosts, restarts them when they exit, and replaces them in a reload. It
+// does the same for the HTTP process. What a host works on is the business of packages workers and tasks.
+//
+//	hosts.go       the sets of hosts, their control connections, and the shutdown
+//	host.go        one process, from its start to its exit
+//	generation.go  hosts that were started together, and when one is started again
+//	standby.go     a reload: a new generation stands by, and takes over
+//	revision.go    a script asks for a reload
+//	parent.go      the process that hosts are forked from
+//	starter.go     the thread that starts processes
+//	log.go         what hosts print
+//	status.go      the status of the sets; pages.go has that of the pages
+package hosts
