@@ -10,9 +10,10 @@
  *
  * This relies on APCu 5.1 treating a failed lock as a cache miss. */
 #ifdef POGO_STATIC
-#include "pogo.h"
+#include "base.h"
 
-#include "host.h"
+#include "apcu.h"
+#include "process.h"
 
 #include <errno.h>
 #include <../include/link.h> /* the C library's; "link.h" is ours */

@@ -3,7 +3,10 @@
 /* The functions of section Dispatch, and the results of the processes that serve a pool. Handles
  * are created here, so a dispatch is one write and no wait. pogo_await reports any error. The node
  * passes arguments and results on unchanged: PHP encodes and decodes the JSON at both ends. */
-#include "pogo.h"
+#include "base.h"
+
+#include "dispatch.h"
+#include "link.h"
 
 #include <ext/json/php_json_parser.h>
 #include <math.h>

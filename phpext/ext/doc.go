@@ -1,23 +1,34 @@
 // Package ext is the C extension "pogo" as a PHP host uses it: linked into the
-// binary. phpize builds the same C files as pogo.so for the php command line.
+// binary. phpize builds the files that config.m4 lists as pogo.so, for the php command line.
 //
-//	link.c       one blocking call over the node's socket: connection, frames, waiting
-//	functions.c  the functions of section Queue
-//	dispatch.c   the functions of section Dispatch, the results of a pool's processes
-//	websocket.c  the functions of section WebSocket
-//	loop.c       pogo_worker_wait and the other functions for the loop of a framework
-//	reserve.c    pogo_queue_reserve
-//	worker.c     frankenphp_handle_request, attempts, the end of a script
-//	interrupt.c  how an attempt is interrupted, and never the wrong one; the time limit
-//	host.c       what is different inside a PHP host
-//	parent.c     PHP is started before Go, and hosts are forked from there
-//	web.c        pages
-//	variables.c  what a page reads of its request and its environment
-//	status.c     the status of a page's answer
-//	echo.c       buffers the short pieces of a page
-//	apcu.c       a host that is killed keeps no lock of APCu
-//	opcache.c    opcache is emptied although scripts run forever
-//	pogo.c       the module; signatures.h has a row for each function
+// The files stand on floors. A file calls, uses the globals of, and includes only files on lower
+// floors. Its header has its name, and stands on its floor. TestFloors in package phpext reads this list.
+//
+//	9  parent.c      PHP is started before Go, and hosts are forked from there
+//	9  load.c        which copy of pogo.so PHP loads
+//	8  pogo.c        the module
+//	7  signatures.h  a row for each function
+//	7  host.c        what is different inside a PHP host
+//	6  web.c         pages
+//	6  loop.c        pogo_worker_wait and the other functions for the loop of a framework
+//	5  worker.c      frankenphp_handle_request, attempts, the end of a script
+//	5  functions.c   the functions of section Queue
+//	5  reserve.c     pogo_queue_reserve, and the end of what a request holds
+//	4  dispatch.c    the functions of section Dispatch, the results of a pool's processes
+//	4  websocket.c   the functions of section WebSocket
+//	3  link.c        one blocking call over the node's socket: connection, frames, waiting
+//	2  locate.c      which node a PHP talks to
+//	2  limit.c       max_execution_time
+//	2  variables.c   what a page reads of its request and its environment
+//	2  apcu.c        a host that is killed keeps no lock of APCu
+//	2  opcache.c     opcache is emptied although scripts run forever
+//	1  interrupt.c   how an attempt is interrupted, and never the wrong one; the timer of the time limit
+//	1  process.c     what a host's process has: its node, its gate, its parent
+//	1  reason.c      why a worker script ended
+//	1  page.c        whether a page runs
+//	1  status.c      the status of a page's answer
+//	1  echo.c        buffers the short pieces of a page
+//	0  base.c        the module's globals, and the clock
 //
 // The C files have the build tag php in their first line, where Go reads it.
 package ext

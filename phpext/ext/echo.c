@@ -4,7 +4,9 @@
  * echoes. So the short pieces of a page are buffered here. Clients cannot notice this: Go itself
  * sends only at a flush, at the end, and when it has much more than this buffer holds. */
 #ifdef POGO_STATIC
-#include "pogo.h"
+#include "base.h"
+
+#include "echo.h"
 
 #include <time.h>
 

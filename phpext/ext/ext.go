@@ -6,13 +6,11 @@ package ext
 // #include <stdbool.h>
 // #include <stdint.h>
 // #include <stdlib.h>
-// #include "host.h"
-// bool pogo_attempt_kill(uint64_t lease);
-// bool pogo_attempt_time_out(uint64_t lease);
-// void pogo_script_stopping(void);
-// void pogo_script_kill(void);
-// bool pogo_attempt_acked(void);
-// uint64_t pogo_attempt_lease(void);
+// #include "interrupt.h"
+// #include "page.h"
+// #include "parent.h"
+// #include "pogo.h"
+// #include "process.h"
 import "C"
 
 import (

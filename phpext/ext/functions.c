@@ -2,7 +2,11 @@
 
 /* The functions of section Queue. They carry arguments to the node and its answer back. The node
  * implements them. This file has only what must work without a node. */
-#include "pogo.h"
+#include "base.h"
+
+#include "dispatch.h"
+#include "interrupt.h"
+#include "link.h"
 
 #define MAX_REASON ((size_t)64 << 10) /* the node keeps 8 KiB of it */
 

@@ -1,101 +1,25 @@
 //go:build php
 
-/* What is different inside a PHP host: the extension is linked in, a request may
- * be a worker script, and some functions of pcntl would take the host down. */
+/* What is different inside a PHP host: a request may be a worker script, and some
+ * functions of pcntl would take the host down. */
 #ifdef POGO_STATIC
-#include "pogo.h"
+#include "base.h"
 
+#include "echo.h"
 #include "host.h"
+#include "interrupt.h"
+#include "limit.h"
+#include "opcache.h"
+#include "page.h"
+#include "process.h"
+#include "web.h"
+#include "worker.h"
 
 #include <Zend/zend_constants.h>
 #include <Zend/zend_ini_scanner.h>
 #include <php_main.h>
 #include <php_network.h>
-#include <errno.h>
-#include <sys/un.h>
 #include <unistd.h>
-
-/* ---- becoming part of PHP ---- */
-
-static char socket_path[sizeof((struct sockaddr_un *)0)->sun_path];
-static int (*previous_register)(void);
-
-const char *pogo_host_socket(void) { return socket_path; }
-
-int pogo_use_socket(const char *path) {
-  if (strlen(path) >= sizeof socket_path) {
-    return 0;
-  }
-  strcpy(socket_path, path);
-  return 1;
-}
-
-/* Runs when PHP starts. A php.ini that also names pogo.so comes later, and that copy
- * steps aside: see load.c. */
-static int register_pogo(void) {
-  if (previous_register && previous_register() != SUCCESS) {
-    return FAILURE;
-  }
-  return zend_register_internal_module(&pogo_module_entry) ? SUCCESS : FAILURE;
-}
-
-void pogo_join_php(void) {
-  if (php_register_internal_extensions_func != register_pogo) {
-    previous_register = php_register_internal_extensions_func;
-    php_register_internal_extensions_func = register_pogo;
-  }
-}
-
-/* ---- the first request for work ---- */
-
-static int gate_asks = -1, gate_begins = -1;
-
-void pogo_use_gate(int asks, int begins) {
-  gate_asks = asks;
-  gate_begins = begins;
-}
-
-/* Tells the host that the script is ready, and waits until the node says Begin: in
- * a reload all new hosts take over together, or none does. */
-void pogo_pass_gate(void) {
-  char word = 0;
-  if (gate_asks < 0) {
-    return;
-  }
-  while (write(gate_asks, &word, 1) < 0 && errno == EINTR) {}
-  while (read(gate_begins, &word, 1) < 0 && errno == EINTR) {}
-  gate_asks = -1;
-}
-
-/* ---- why a script has ended ---- */
-
-static char end_reason[1024];
-
-const char *pogo_end_reason(void) { return end_reason; }
-
-void pogo_keep_end_reason(const char *text) { strlcpy(end_reason, text, sizeof end_reason); }
-
-/* ---- the time limit ---- */
-
-/* max_execution_time as it is now. interrupt.c enforces it; PHP's own timer stays off. */
-static zend_long time_limit;
-
-zend_long pogo_time_limit_now(void) { return time_limit; }
-
-static ZEND_INI_MH(on_time_limit) {
-  time_limit = ZEND_STRTOL(ZSTR_VAL(new_value), NULL, 10);
-  if (stage & (ZEND_INI_STAGE_ACTIVATE | ZEND_INI_STAGE_RUNTIME | ZEND_INI_STAGE_HTACCESS)) {
-    pogo_script_limit(time_limit);
-  }
-  return SUCCESS;
-}
-
-static void take_time_limit(void) {
-  zend_ini_entry *entry = zend_hash_str_find_ptr(EG(ini_directives), ZEND_STRL("max_execution_time"));
-  entry->on_modify = on_time_limit;
-  time_limit = EG(timeout_seconds);
-  EG(timeout_seconds) = 0;
-}
 
 /* ---- functions that are different in a host ---- */
 
@@ -134,14 +58,6 @@ static ZEND_NAMED_FUNCTION(finish_request_in_host) {
   }
   ZEND_PARSE_PARAMETERS_NONE();
   RETURN_FALSE;
-}
-
-void pogo_replace(const char *name, zif_handler handler, zif_handler *previous) {
-  zend_internal_function *f = zend_hash_str_find_ptr(CG(function_table), name, strlen(name));
-  if (f && f->type == ZEND_INTERNAL_FUNCTION && f->handler != handler) {
-    if (previous) *previous = f->handler;
-    f->handler = handler;
-  }
 }
 
 /* ---- STDIN, STDOUT, STDERR of a job ---- */
@@ -262,7 +178,7 @@ static void take_ini(void) {
 void pogo_host_rinit(void) {
   pogo_usual_timers();
   pogo_interrupt_rinit();
-  pogo_time_limit(time_limit);
+  pogo_time_limit(pogo_time_limit_now());
   if (SG(request_info).content_length != POGO_JOB_REQUEST) {
     return;
   }
@@ -303,7 +219,7 @@ void pogo_host_minit(void) {
   pogo_replace("pcntl_signal", no_signal_handlers, NULL);
   pogo_replace("pcntl_fork", no_fork, NULL);
 
-  take_time_limit();
+  pogo_limit_minit();
   pogo_interrupt_minit();
 }
 #endif

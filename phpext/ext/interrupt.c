@@ -23,7 +23,9 @@
  * sleep. So our own thread, the watcher, repeats the signal while a flag is still set. It does not
  * set the flags again, so shutdown functions, which run after an interrupt, are not disturbed. */
 #ifdef POGO_STATIC
-#include "pogo.h"
+#include "base.h"
+
+#include "interrupt.h"
 
 #include <pthread.h>
 #include <signal.h>

@@ -29,13 +29,12 @@ void pogo_script_stopping(void);           /* only tells the handler */
 void pogo_script_kill(void);               /* whatever runs */
 bool pogo_attempt_acked(void);             /* whether the running attempt was acked */
 uint64_t pogo_attempt_lease(void);         /* of the attempt that runs, or 0 */
-/* max_execution_time as it is now. */
-zend_long pogo_time_limit_now(void);
 #else /* on the command line nobody interrupts: the process is the attempt, and PHP keeps its time */
+#include "base.h"
+
 static inline void pogo_attempt_begin(uint64_t lease) { (void)lease; }
 static inline void pogo_attempt_end(void) {}
 static inline void pogo_attempt_ack(void) {}
-static inline zend_long pogo_time_limit_now(void) { return EG(timeout_seconds); }
 static inline void pogo_time_limit(int64_t seconds) {
   if (seconds > 0) {
     zend_set_timeout((zend_long)seconds, 0);

@@ -1,7 +1,11 @@
 //go:build php
 
 /* One blocking call over the node's unix socket; see link.h. */
-#include "pogo.h"
+#include "base.h"
+
+#include "interrupt.h"
+#include "link.h"
+#include "locate.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -61,12 +65,6 @@ ZEND_ATTRIBUTE_FORMAT(printf, 2, 3) static bool fail(pogo_link *l, const char *f
 }
 
 /* ---- waiting ---- */
-
-int64_t pogo_now_ms(void) {
-  struct timespec t;
-  clock_gettime(CLOCK_MONOTONIC, &t);
-  return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
-}
 
 #ifndef POGO_STATIC
 /* Runs the handlers of signals that came (pcntl_async_signals). The connection has a request in

@@ -4,7 +4,7 @@
 #ifndef POGO_LINK_H
 #define POGO_LINK_H
 
-#include <php.h>
+#include "base.h"
 
 #define POGO_PROTOCOL 2
 #define POGO_MAX_FRAME (17u << 20)
@@ -73,25 +73,6 @@ enum pogo_wait {
   POGO_WAIT_WORK = 3,     /* as HANDLERS, and ended by a signal that asks the worker to stop */
 };
 
-/* The connection of one PHP thread. */
-typedef struct {
-  int fd;          /* -1: none */
-  pid_t pid;       /* the process that opened fd; in a forked child fd is the parent's */
-  int64_t role;    /* as sent in Hello */
-  uint64_t serial; /* of the connection; unique in this process */
-  char path[128];  /* of the socket; longer than a valid one, so that a cut path is invalid */
-  bool inherited;  /* from an earlier request, and not used by this one yet */
-  bool borrowed;   /* used by a signal handler, while a call waits on the thread's own link */
-  char *greeting;  /* the node's answer to Hello: see the Go package internal/link */
-  size_t greeting_len;
-  uint8_t serves[256]; /* by op: 1 + the most fields that the node reads; 0: it does not know the op */
-  char *in;        /* answers; grows, and is freed once it is over 1 MiB */
-  size_t cap;
-  bool holds;      /* the node has given it deliveries by pogo_queue_reserve */
-  bool stopped;    /* the last call was ended by a time-out or a signal handler, or is too new for the node */
-  char error[480]; /* why the last call was not answered */
-} pogo_link;
-
 /* A field of a frame. It points at the caller's bytes: nothing is copied before it is written to
  * the socket. */
 typedef struct {
@@ -151,9 +132,6 @@ void pogo_link_close(pogo_link *l);
 void pogo_link_free(pogo_link *l);
 /* Frees a buffer that one large answer made large. */
 void pogo_link_trim(pogo_link *l);
-
-/* The monotonic clock, in milliseconds. */
-int64_t pogo_now_ms(void);
 
 /* Sleeps, unless a PHP time-out comes; runs signal handlers as POGO_WAIT_HANDLERS
  * does. False: stop waiting. */

@@ -4,6 +4,8 @@
  * the process has its own: a PHP host has the extension built in, and "pogod php" names a file with
  * -d. The process's own copy wins, and the other steps aside without a warning. */
 #ifndef POGO_STATIC
+#include "base.h"
+
 #include "pogo.h"
 
 #include <dlfcn.h>

@@ -10,7 +10,10 @@
  *
  * A directory .pogod counts even if its node is stopped, so that the jobs of a project in
  * development never go to the machine's node. */
-#include "pogo.h"
+#include "base.h"
+
+#include "locate.h"
+#include "process.h"
 
 #include <errno.h>
 #include <grp.h>

@@ -2,9 +2,14 @@
 
 /* For a worker script that has work of its own between jobs, as a framework's loop has: it waits
  * for a limited time, sees a job before it starts it, and hears of its end and of a time-out. */
-#include "pogo.h"
+#include "base.h"
 
-#include "host.h"
+#include "interrupt.h"
+#include "link.h"
+#include "loop.h"
+#include "opcache.h"
+#include "process.h"
+#include "worker.h"
 
 #include <Zend/zend_fibers.h>
 #include <sys/resource.h>

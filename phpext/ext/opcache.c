@@ -5,9 +5,10 @@
  * nothing new until then. With scripts that run forever that moment never comes. So they check
  * between two requests or jobs, and kill the parent. The node then replaces it and its hosts. */
 #ifdef POGO_STATIC
-#include "pogo.h"
+#include "base.h"
 
-#include "host.h"
+#include "opcache.h"
+#include "process.h"
 
 #include <time.h>
 

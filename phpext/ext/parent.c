@@ -20,9 +20,13 @@
  * This relies on FrankenPHP v1.12.4: on frankenphp_sapi_module being a writable global, and on the
  * order of the steps in its php_main. */
 #ifdef POGO_STATIC
-#include "pogo.h"
+#include "base.h"
 
-#include "host.h"
+#include "apcu.h"
+#include "parent.h"
+#include "pogo.h"
+#include "process.h"
+#include "variables.h"
 
 #include <dirent.h>
 #include <dlfcn.h>
@@ -35,7 +39,6 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
-#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 #if PHP_VERSION_ID >= 80300
@@ -58,34 +61,6 @@ const char *pogo_given_spec(size_t *len) {
 }
 
 int pogo_given_listener(void) { return given.listener; }
-
-static int parent = -1; /* a pidfd of the parent; -1: there is none */
-
-void pogo_end_parent(const char *why) {
-  if (parent >= 0 && syscall(SYS_pidfd_send_signal, parent, SIGKILL, NULL, 0) == 0) {
-    fprintf(stderr, "%s\n", why);
-  }
-}
-
-/* While a thread goes in and out of Go, the runtime's monitor wakes every 20 us. For a short page
- * that is more often than all other threads together. This timer slack, in nanoseconds, lets it
- * sleep longer. Threads inherit it, so PHP's thread resets it. */
-#define MONITOR_SLACK 500000
-
-static int usual_slack; /* 0: it was left alone */
-
-static void calm_monitor(void) {
-  usual_slack = prctl(PR_GET_TIMERSLACK);
-  prctl(PR_SET_TIMERSLACK, (unsigned long)MONITOR_SLACK);
-}
-
-void pogo_usual_timers(void) {
-  static __thread bool done;
-  if (usual_slack > 0 && !done) {
-    done = true;
-    prctl(PR_SET_TIMERSLACK, (unsigned long)usual_slack);
-  }
-}
 
 #if defined(ZTS) || !defined(__GLIBC__)
 #ifdef ZTS
@@ -279,7 +254,7 @@ static void be_parent(void) {
     _exit(0);
   }
 
-  parent = (int)syscall(SYS_pidfd_open, getpid(), 0); /* available since Linux 5.3 */
+  pogo_note_parent();
   pogo_guard_apcu();
   dprintf(CONTROL, "ready");
 
@@ -336,7 +311,7 @@ __attribute__((constructor)) static void before_go(void) {
 #endif
 
   if (given.listener >= 0) {
-    calm_monitor();
+    pogo_calm_monitor();
   }
   unsetenv("POGOD_PHP");
   unsetenv("POGOD_PHP_INI");

@@ -1,12 +1,21 @@
 //go:build php
 
 /* The module: its settings, its life, its section of phpinfo(). */
+#include "base.h"
+
+#include "dispatch.h"
+#include "host.h"
+#include "link.h"
+#include "locate.h"
+#include "loop.h"
 #include "pogo.h"
+#include "reserve.h"
+#include "web.h"
+#include "worker.h"
 
 #include <Zend/zend_constants.h>
 #include <ext/standard/info.h>
-
-ZEND_DECLARE_MODULE_GLOBALS(pogo)
+#include <php_main.h>
 
 /* Each signature declares a function and describes its arguments, and then enters it in the table. */
 #define FUNCTION(name, result, required, arguments) \
@@ -49,6 +58,7 @@ static void name_php_binary(void) {
 static PHP_MINIT_FUNCTION(pogo) {
   REGISTER_INI_ENTRIES();
   pogo_worker_minit();
+  pogo_loop_minit();
 #ifdef POGO_STATIC
   name_php_binary();
   pogo_host_minit();
@@ -76,14 +86,6 @@ static PHP_RINIT_FUNCTION(pogo) {
   pogo_host_rinit();
 #endif
   return SUCCESS;
-}
-
-void pogo_request_end(void) {
-  pogo_tasks_end();
-  if (POGO_G(link).holds) { /* release the jobs that this request reserved and did not settle */
-    pogo_link_close(&POGO_G(link));
-  }
-  pogo_link_trim(&POGO_G(link));
 }
 
 static PHP_RSHUTDOWN_FUNCTION(pogo) {
@@ -132,3 +134,25 @@ zend_module_entry pogo_module_entry = {
   NULL,
   STANDARD_MODULE_PROPERTIES_EX,
 };
+
+#ifdef POGO_STATIC
+/* ---- becoming part of PHP ---- */
+
+static int (*previous_register)(void);
+
+/* Runs when PHP starts. A php.ini that also names pogo.so comes later, and that copy
+ * steps aside: see load.c. */
+static int register_pogo(void) {
+  if (previous_register && previous_register() != SUCCESS) {
+    return FAILURE;
+  }
+  return zend_register_internal_module(&pogo_module_entry) ? SUCCESS : FAILURE;
+}
+
+void pogo_join_php(void) {
+  if (php_register_internal_extensions_func != register_pogo) {
+    previous_register = php_register_internal_extensions_func;
+    php_register_internal_extensions_func = register_pogo;
+  }
+}
+#endif

@@ -3,7 +3,12 @@
 /* pogo_queue_reserve: a delivery for a script with its own loop. The node holds the job for this
  * connection, and releases it when the connection closes. So the end of a request closes it
  * (pogo.c). */
-#include "pogo.h"
+#include "base.h"
+
+#include "dispatch.h"
+#include "link.h"
+#include "process.h"
+#include "reserve.h"
 
 #define MAX_WAIT 86400.0 /* seconds */
 #define SLACK_MS 3000    /* how late the node may answer: even without a wait it may take a second */
@@ -115,4 +120,12 @@ ZEND_FUNCTION(pogo_queue_reserve) {
     reserve(return_value, names.s, wait > 0 ? (int64_t)MAX(wait * 1000, 1) : 0);
   }
   smart_str_free(&names);
+}
+
+void pogo_request_end(void) {
+  pogo_tasks_end();
+  if (POGO_G(link).holds) { /* release the jobs that this request reserved and did not settle */
+    pogo_link_close(&POGO_G(link));
+  }
+  pogo_link_trim(&POGO_G(link));
 }

@@ -3,7 +3,9 @@
 /* The status of a page's answer. A script can name it in four ways, and they rank as under php-fpm
  * behind nginx (RFC 3875, 6.3): a status line, the header Status, the response code, and Location. */
 #ifdef POGO_STATIC
-#include "pogo.h"
+#include "base.h"
+
+#include "status.h"
 
 #include <Zend/zend_observer.h>
 #include <syslog.h>

@@ -7,9 +7,10 @@
  * writes do not reach, and only when they are called. So a page pays for what it uses. No variable
  * of a request enters the environment of the process, which child processes inherit. */
 #ifdef POGO_STATIC
-#include "pogo.h"
+#include "base.h"
 
-#include "host.h"
+#include "page.h"
+#include "variables.h"
 
 #include <php_variables.h>
 #include <unistd.h>

@@ -4,43 +4,17 @@
  * frankenphp_handle_request begins and ends each of them. This file cleans up what the end of the
  * script would clean up in classic mode. */
 #ifdef POGO_STATIC
-#include "pogo.h"
+#include "base.h"
 
-#include "host.h"
-
-#include <errno.h>
-#include <unistd.h>
-
-/* ---- whether a page runs ---- */
-
-/* A script may keep running after its answer. Its process is free for the next request only when it
- * has ended. */
-static bool page_runs;
-static int page_end = -1; /* gets a byte when the page ends; -1: nobody waits for that */
-
-void pogo_page_begins(void) { __atomic_store_n(&page_runs, true, __ATOMIC_SEQ_CST); }
-
-bool pogo_page_runs(int end) {
-  __atomic_store_n(&page_end, end, __ATOMIC_SEQ_CST);
-  if (__atomic_load_n(&page_runs, __ATOMIC_SEQ_CST)) {
-    return true;
-  }
-  __atomic_store_n(&page_end, -1, __ATOMIC_SEQ_CST);
-  return false;
-}
-
-static void page_ends(void) {
-  __atomic_store_n(&page_runs, false, __ATOMIC_SEQ_CST);
-  int end = __atomic_exchange_n(&page_end, -1, __ATOMIC_SEQ_CST);
-  char word = 0;
-  if (end >= 0) {
-    while (write(end, &word, 1) < 0 && errno == EINTR) {}
-  }
-}
-
-extern __thread bool is_worker_thread; /* FrankenPHP's, v1.12.4 */
-
-bool pogo_in_page(void) { return is_worker_thread ? POGO_G(serving) : __atomic_load_n(&page_runs, __ATOMIC_SEQ_CST); }
+#include "echo.h"
+#include "interrupt.h"
+#include "limit.h"
+#include "page.h"
+#include "reason.h"
+#include "reserve.h"
+#include "status.h"
+#include "variables.h"
+#include "web.h"
 
 /* ---- warnings about a request's input ---- */
 
@@ -109,7 +83,7 @@ static int on_deactivate(void) {
   pogo_variables_end();
   pogo_request_end();
   int result = previous_deactivate ? previous_deactivate() : SUCCESS;
-  page_ends();
+  pogo_page_ends();
   return result;
 }
 

@@ -2,7 +2,9 @@
 
 /* The functions of section WebSocket. They carry an event to the node's hub, and its
  * code back. */
-#include "pogo.h"
+#include "base.h"
+
+#include "link.h"
 
 #define PUBLISH_FAILED 6 /* this section's code for no node, or a lost node */
 

@@ -6,107 +6,20 @@
  * An attempt lasts from the answer to Next until the thread enters
  * frankenphp_handle_request again or its script ends, not until the closure
  * returns: a script may settle afterwards. */
-#include "pogo.h"
+#include "base.h"
 
-#include <ext/standard/html.h>
+#include "dispatch.h"
+#include "interrupt.h"
+#include "limit.h"
+#include "link.h"
+#include "process.h"
+#include "reason.h"
+#include "worker.h"
+
 #include <main/php_output.h>
 
-#define MAX_MESSAGE 8192   /* bytes of Ended's message */
 #define RECONNECT_MS 5000  /* how long a script waits for a node that has gone */
 #define LEAVE_SECONDS 5    /* how long a host lets a script run after telling it to end */
-#define FATAL (E_ERROR | E_CORE_ERROR | E_COMPILE_ERROR | E_USER_ERROR | E_RECOVERABLE_ERROR | E_PARSE)
-
-/* ---- why a script ended ---- */
-
-static void forget(zend_string **s) {
-  if (*s) zend_string_release(*s);
-  *s = NULL;
-}
-
-static const char *string_property(zend_object *e, zend_known_string_id id) {
-  zval rv, *v = zend_read_property_ex(zend_get_exception_base(e), e, ZSTR_KNOWN(id), 1, &rv);
-  return Z_TYPE_P(v) == IS_STRING ? Z_STRVAL_P(v) : "";
-}
-
-/* Keeps the text of an exception: the application's handler may consume it before the script ends. */
-static void keep_thrown(pogo_worker *w, zend_object *e) {
-  zval rv, *line = zend_read_property_ex(zend_get_exception_base(e), e, ZSTR_KNOWN(ZEND_STR_LINE), 1, &rv);
-  forget(&w->thrown);
-  w->thrown = strpprintf(2 * MAX_MESSAGE, "%s: %s in %s:" ZEND_LONG_FMT, ZSTR_VAL(e->ce->name),
-                         string_property(e, ZEND_STR_MESSAGE), string_property(e, ZEND_STR_FILE), zval_get_long(line));
-}
-
-/* Whether the script is over, and PHP runs its exception handler, a shutdown function or a destructor. */
-static bool cleaning_up(void) {
-  zend_execute_data *frame = EG(current_execute_data);
-  while (frame && frame->prev_execute_data) {
-    frame = frame->prev_execute_data;
-  }
-  return frame && frame->func && frame->func->common.function_name;
-}
-
-static void (*previous_throw_hook)(zend_object *);
-
-/* Any exception may be the one that ends the script, except those thrown while that one is handled. */
-static void on_throw(zend_object *e) {
-  if (previous_throw_hook) {
-    previous_throw_hook(e);
-  }
-
-  pogo_worker *w = &POGO_G(worker);
-  if (w->active && e && instanceof_function(e->ce, zend_ce_throwable) && !w->escaped && !cleaning_up()) {
-    keep_thrown(w, e);
-  }
-}
-
-/* Makes a new string one line of valid UTF-8, of at most MAX_MESSAGE bytes. */
-static zend_string *one_line(zend_string *text) {
-  unsigned char *s = (unsigned char *)ZSTR_VAL(text);
-  for (size_t at = 0; at < ZSTR_LEN(text);) {
-    size_t from = at;
-    int status = SUCCESS;
-    php_next_utf8_char(s, ZSTR_LEN(text), &at, &status);
-
-    if (at > MAX_MESSAGE) {
-      ZSTR_LEN(text) = from;
-      s[from] = 0;
-    } else if (status != SUCCESS) {
-      memset(s + from, '?', at - from);
-    } else if (s[from] < ' ') {
-      s[from] = ' ';
-    }
-  }
-  return text;
-}
-
-/* Extracts the outermost exception from PHP's text for an uncaught one. That text lists the causes first,
- * each with its trace. */
-static zend_string *outermost(const char *text) {
-  static const char next[] = "{main}\n\nNext ";
-  for (const char *at; (at = strstr(text, next));) {
-    text = at + strlen(next);
-  }
-  const char *trace = strstr(text, "\nStack trace:");
-  return zend_string_init(text, trace ? (size_t)(trace - text) : strlen(text), false);
-}
-
-/* Why the script ended, as a new string; "" if it ended normally. */
-static zend_string *why(pogo_worker *w) {
-  const char *error = PG(last_error_message) && (PG(last_error_type) & FATAL) ? ZSTR_VAL(PG(last_error_message)) : NULL;
-  bool handled = !error && EG(exit_status) == 255 && !w->exited; /* by the application's exception handler */
-  if (w->thrown && (w->escaped || handled)) {
-    return zend_string_dup(w->thrown, false);
-  }
-
-  if (error && !strncmp(error, ZEND_STRL("Uncaught "))) {
-    return outermost(error + strlen("Uncaught "));
-  }
-  if (error) {
-    const char *file = PG(last_error_file) ? ZSTR_VAL(PG(last_error_file)) : "?";
-    return strpprintf(2 * MAX_MESSAGE, "%s in %s:%d", error, file, PG(last_error_lineno));
-  }
-  return EG(exit_status) || w->exited ? strpprintf(0, "exit(%d)", EG(exit_status)) : ZSTR_EMPTY_ALLOC();
-}
 
 /* ---- signals that ask a worker on the command line to end ---- */
 
@@ -132,33 +45,6 @@ static void watch_stop_signal(int number) {
 
 /* ---- between attempts ---- */
 
-void pogo_forget_last_error(void) {
-  PG(last_error_type) = 0;
-  PG(last_error_lineno) = 0;
-  forget(&PG(last_error_message));
-  forget(&PG(last_error_file));
-}
-
-void pogo_restore_time_limit(zend_long seconds) {
-  if (pogo_time_limit_now() == seconds) {
-    return;
-  }
-  char text[32];
-  int n = snprintf(text, sizeof text, ZEND_LONG_FMT, seconds);
-  zend_string *name = zend_string_init(ZEND_STRL("max_execution_time"), 0);
-  zend_alter_ini_entry_chars(name, text, (size_t)n, ZEND_INI_USER, ZEND_INI_STAGE_RUNTIME);
-  zend_string_release(name);
-}
-
-void pogo_script_limit(zend_long seconds) {
-  pogo_worker *w = &POGO_G(worker);
-  if (w->active && !w->pool) {
-    pogo_processor_limit(seconds);
-  } else {
-    pogo_time_limit(seconds);
-  }
-}
-
 /* Ends the previous attempt, if any. Its output is flushed first, and none of its state is left for
  * the next. False: an output callback threw. */
 static bool end_attempt(pogo_worker *w) {
@@ -180,7 +66,7 @@ static bool end_attempt(pogo_worker *w) {
   w->lease = 0;
 
   w->exited = w->escaped = false;
-  forget(&w->thrown);
+  pogo_forget(&w->thrown);
   pogo_forget_last_error();
   PG(connection_status) = PHP_CONNECTION_NORMAL;
   PG(ignore_user_abort) = 1; /* no user is connected to a job */
@@ -243,7 +129,7 @@ static void ask_for_offer(pogo_worker *w, pogo_request *r) {
 static pogo_request wait_request(pogo_worker *w, int64_t milliseconds, bool take) {
   pogo_field unstarted = pogo_int((int64_t)w->offer.lease);
   w->offer.lease = 0;
-  forget(&w->offer.message);
+  pogo_forget(&w->offer.message);
   return POGO_REQUEST(POGO_WAIT, pogo_text(w->name), pogo_int(milliseconds), pogo_int(take), unstarted);
 }
 
@@ -265,7 +151,7 @@ void pogo_worker_accept(pogo_worker *w) {
   w->offer.open = false;
   if (pogo_call(&POGO_G(link), &r, POGO_WAIT_DEAF, &a) != POGO_ANSWERED || a.code != 1) {
     w->offer.lease = 0;
-    forget(&w->offer.message);
+    pogo_forget(&w->offer.message);
   }
 }
 
@@ -383,8 +269,8 @@ ZEND_NAMED_FUNCTION(pogo_worker_handle_request) {
     w->exited = zend_is_unwind_exit(EG(exception)) || zend_is_graceful_exit(EG(exception));
     w->escaped = !w->exited;
     if (w->escaped) {
-      keep_thrown(w, EG(exception));
-      if (w->pool) pogo_task_broke(w, one_line(why(w))); /* the script may catch it and ask for the next task */
+      pogo_keep_thrown(w, EG(exception));
+      if (w->pool) pogo_task_broke(w, pogo_reason(w)); /* the script may catch it and ask for the next task */
     }
     RETURN_THROWS();
   }
@@ -445,15 +331,11 @@ void pogo_worker_minit(void) {
     defined_here = zend_register_functions(NULL, command_line_functions, NULL, MODULE_PERSISTENT) == SUCCESS;
   }
 
-  previous_throw_hook = zend_throw_exception_hook;
-  zend_throw_exception_hook = on_throw;
-  pogo_loop_minit();
+  pogo_reason_minit();
 }
 
 void pogo_worker_mshutdown(void) {
-  if (zend_throw_exception_hook == on_throw) {
-    zend_throw_exception_hook = previous_throw_hook;
-  }
+  pogo_reason_mshutdown();
 #if PHP_VERSION_ID < 80400
   if (defined_here) { /* their argument information ends with this library; 8.4 unloads it after its functions */
     zend_unregister_functions(command_line_functions, -1, NULL);
@@ -468,7 +350,7 @@ void pogo_worker_begin(zend_string *name, bool pool) {
 
 /* Tells the node why the script has ended. */
 static void report_end(pogo_worker *w) {
-  zend_string *reason = one_line(why(w));
+  zend_string *reason = pogo_reason(w);
   pogo_keep_end_reason(ZSTR_VAL(reason));
 
   pogo_request r;
@@ -507,8 +389,8 @@ void pogo_worker_rshutdown(void) {
   pogo_link_close(&POGO_G(link)); /* its Hello named this worker */
   pogo_signals_listen(false);
   zval_ptr_dtor(&w->on_signal);
-  forget(&w->offer.message);
-  forget(&w->thrown);
+  pogo_forget(&w->offer.message);
+  pogo_forget(&w->thrown);
   pogo_task_forget(w);
   zend_string_release(w->name);
   memset(w, 0, sizeof *w);

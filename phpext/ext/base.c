@@ -1,0 +1,22 @@
+//go:build php
+
+/* The ground floor: the module's globals, and what files of any floor call. */
+#include "base.h"
+
+#include <time.h>
+
+ZEND_DECLARE_MODULE_GLOBALS(pogo)
+
+int64_t pogo_now_ms(void) {
+  struct timespec t;
+  clock_gettime(CLOCK_MONOTONIC, &t);
+  return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
+}
+
+void pogo_replace(const char *name, zif_handler handler, zif_handler *previous) {
+  zend_internal_function *f = zend_hash_str_find_ptr(CG(function_table), name, strlen(name));
+  if (f && f->type == ZEND_INTERNAL_FUNCTION && f->handler != handler) {
+    if (previous) *previous = f->handler;
+    f->handler = handler;
+  }
+}

@@ -1,0 +1,49 @@
+//go:build php
+
+/* max_execution_time: what a script has set, and which time it limits. */
+#include "base.h"
+
+#include "interrupt.h"
+#include "limit.h"
+
+void pogo_restore_time_limit(zend_long seconds) {
+  if (pogo_time_limit_now() == seconds) {
+    return;
+  }
+  char text[32];
+  int n = snprintf(text, sizeof text, ZEND_LONG_FMT, seconds);
+  zend_string *name = zend_string_init(ZEND_STRL("max_execution_time"), 0);
+  zend_alter_ini_entry_chars(name, text, (size_t)n, ZEND_INI_USER, ZEND_INI_STAGE_RUNTIME);
+  zend_string_release(name);
+}
+
+void pogo_script_limit(zend_long seconds) {
+  pogo_worker *w = &POGO_G(worker);
+  if (w->active && !w->pool) {
+    pogo_processor_limit(seconds);
+  } else {
+    pogo_time_limit(seconds);
+  }
+}
+
+#ifdef POGO_STATIC
+/* max_execution_time as it is now. interrupt.c enforces it; PHP's own timer stays off. */
+static zend_long time_limit;
+
+zend_long pogo_time_limit_now(void) { return time_limit; }
+
+static ZEND_INI_MH(on_time_limit) {
+  time_limit = ZEND_STRTOL(ZSTR_VAL(new_value), NULL, 10);
+  if (stage & (ZEND_INI_STAGE_ACTIVATE | ZEND_INI_STAGE_RUNTIME | ZEND_INI_STAGE_HTACCESS)) {
+    pogo_script_limit(time_limit);
+  }
+  return SUCCESS;
+}
+
+void pogo_limit_minit(void) {
+  zend_ini_entry *entry = zend_hash_str_find_ptr(EG(ini_directives), ZEND_STRL("max_execution_time"));
+  entry->on_modify = on_time_limit;
+  time_limit = EG(timeout_seconds);
+  EG(timeout_seconds) = 0;
+}
+#endif

@@ -1,0 +1,20 @@
+/* max_execution_time. */
+#ifndef POGO_LIMIT_H
+#define POGO_LIMIT_H
+
+#include "base.h"
+
+/* Undoes a set_time_limit() of the last job or request. */
+void pogo_restore_time_limit(zend_long seconds);
+/* Starts the time limit that a script has set. */
+void pogo_script_limit(zend_long seconds);
+
+#ifdef POGO_STATIC
+void pogo_limit_minit(void);
+/* max_execution_time as it is now. */
+zend_long pogo_time_limit_now(void);
+#else
+static inline zend_long pogo_time_limit_now(void) { return EG(timeout_seconds); }
+#endif
+
+#endif

@@ -1,0 +1,8 @@
+/* opcache is emptied although scripts run forever. */
+#ifndef POGO_OPCACHE_H
+#define POGO_OPCACHE_H
+
+/* Between two requests or jobs of a script. */
+void pogo_look_at_opcache(void);
+
+#endif

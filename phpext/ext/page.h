@@ -1,0 +1,18 @@
+/* Whether a page runs in a PHP host. */
+#ifndef POGO_PAGE_H
+#define POGO_PAGE_H
+
+#include <stdbool.h>
+
+/* A job's request has this Content-Length. No client can send it: net/http lets
+ * no negative length but -1 through. */
+#define POGO_JOB_REQUEST (-0x706f676fL)
+
+/* Notes that a page begins; reports whether it runs, and if so, `end` gets a byte at its end. */
+void pogo_page_begins(void);
+bool pogo_page_runs(int end);
+void pogo_page_ends(void);
+/* Whether this thread is inside the request of a page. */
+bool pogo_in_page(void);
+
+#endif
