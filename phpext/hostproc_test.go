@@ -66,9 +66,6 @@ func launch(t testing.TB, n *node, spec link.HostSpec, ini map[string]string) *h
 	h := &hostProcess{cmd: exec.Command(os.Args[0]), done: make(chan error, 1)}
 	h.cmd.Env = append(os.Environ(), link.HostSpecEnv+"="+string(b), "PHPRC=/nonexistent", "PHP_INI_SCAN_DIR=")
 	h.cmd.Env = append(h.cmd.Env, link.StartPHP("host", ini)...)
-	if spec.Pages != nil {
-		h.cmd.ExtraFiles = []*os.File{n.pagesFile}
-	}
 	h.cmd.Stderr = os.Stderr
 	h.cmd.Stdout = os.Stderr
 	if err := h.cmd.Start(); err != nil {

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -48,14 +47,7 @@ func beHost(raw string) error {
 		return err
 	}
 	log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
-	var ln net.Listener
-	if spec.Pages != nil {
-		var err error
-		if ln, err = net.FileListener(os.NewFile(3, "pages")); err != nil {
-			return err
-		}
-	}
-	return RunHost(context.Background(), spec, ln, log)
+	return RunHost(context.Background(), spec, nil, log)
 }
 
 // phpConfig answers php-config's question.
@@ -75,6 +67,24 @@ func phpConfig(t testing.TB, question string) string {
 	return strings.TrimSpace(string(out))
 }
 
+// sharedSources returns the names of the C files of pogo.so, as config.m4 lists them.
+func sharedSources(t testing.TB) []string {
+	t.Helper()
+	_, list, _ := strings.Cut(readExt(t, "config.m4"), "PHP_NEW_EXTENSION([pogo], [")
+	list, _, _ = strings.Cut(list, "]")
+	return strings.Fields(list)
+}
+
+// readExt returns a file of the extension.
+func readExt(t testing.TB, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("ext", name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
 // pogo.so, built once from the same files, with every warning an error.
 var built struct {
 	once sync.Once
@@ -84,6 +94,7 @@ var built struct {
 
 func pogoSO(t testing.TB) string {
 	t.Helper()
+	sources := sharedSources(t)
 	built.once.Do(func() {
 		built.dir, built.err = os.MkdirTemp("", "pogo-so")
 		if built.err != nil {
@@ -93,10 +104,7 @@ func pogoSO(t testing.TB) string {
 		args = append(args, strings.Fields(phpConfig(t, "--includes")+" "+os.Getenv("POGOD_SO_CFLAGS"))...)
 		args = append(args, fmt.Sprintf("-DPOGO_MACHINE_SOCKET=%q", filepath.Join(built.dir, "machine.sock")))
 		args = append(args, "-o", filepath.Join(built.dir, "pogo.so"))
-		for _, f := range []string{
-			"pogo.c", "link.c", "load.c", "locate.c", "loop.c", "functions.c", "reserve.c", "websocket.c", "worker.c",
-			"dispatch.c",
-		} {
+		for _, f := range sources {
 			args = append(args, filepath.Join("ext", f))
 		}
 		if out, err := exec.Command("cc", args...).CombinedOutput(); err != nil {

@@ -71,8 +71,6 @@ type node struct {
 	only     int    // the process that gets deliveries; 0: any
 	app      string // of hosts whose specification names none
 
-	pagesFile *os.File // the listener of hosts that run pages; set before they start
-
 	// Hooks: nil for none. intercept answers a frame itself when it returns true;
 	// set it by onFrame.
 	intercept func(c *link.Conn, op link.Op, f *link.Fields) (bool, error)
