@@ -2,7 +2,7 @@
 // its JSON. It serves the node's link, and is the same for every caller: web pages, workers, the
 // php command line and tools.
 //
-// The contract is docs/php-api.md. All calls of one connection are made one after the
+// The contract is docs/reference/php.md. All calls of one connection are made one after the
 // other, on the goroutine of that connection.
 package api
 

@@ -180,7 +180,7 @@ func TestMalformedFramesCloseTheConnection(t *testing.T) {
 	}
 }
 
-// reference is one queue of status with its keys in their order, as in docs/php-api.md.
+// reference is one queue of status with its keys in their order, as in docs/reference/php.md.
 const reference = `{"queue":"q","ready":true,"pending":1,"delayed":2,"reserved":3,"failed":4,` +
 	`"enqueued":11,"reserved_total":12,` +
 	`"acked":13,"released":14,"failed_total":15,` +

@@ -19,7 +19,7 @@ type Hub interface {
 // before the link listens.
 func (s *Server) ServeHub(h Hub) { s.hub = h }
 
-// The codes of the WebSocket functions (docs/php-api.md).
+// The codes of the WebSocket functions (docs/reference/php.md).
 const (
 	published      int32 = 0
 	noHub          int32 = 1

@@ -47,7 +47,7 @@ enum pogo_op {
 
 enum pogo_role { POGO_ROLE_PHP = 1, POGO_ROLE_WORKER = 2 };
 
-/* The result codes that the extension itself gives (php-api.md, section Queue). */
+/* The result codes that the extension itself gives (docs/reference/php.md). */
 enum pogo_code {
   POGO_CODE_BAD_ARGUMENT = -1, /* the node's: it becomes a ValueError */
   POGO_CODE_UNAVAILABLE = 2,
