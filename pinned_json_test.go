@@ -27,7 +27,7 @@ import (
 // ownJSON matches the documents that only pogod reads: its files, and messages between its processes.
 var ownJSON = regexp.MustCompile(
 	`^(cluster|identity|datadir|migrate|programs|raftfsm|link\.\w+(Spec|Figures)|` +
-		`wshub\.(hello|status|question|census|hookJob))\b`)
+		`mesh|wshub\.(Question|Census|hookJob))\b`)
 
 // Each document is listed with the path and the type of each of its fields.
 func TestPinnedJSON(t *testing.T) {

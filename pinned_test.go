@@ -29,7 +29,8 @@ var constants = map[string]string{
 	"phpext/relay":            `:Op|noBody|bodyHere|bodyInFile`,
 	"queue":                   `:JobState|:Outcome|DefaultPriority`,
 	"raftfsm":                 `:Status|\w+Files?|logDir|replacedLog|backupMagic`,
-	"wshub":                   `:verb|:origin|buckets`,
+	"wshub":                   `:Origin`,
+	"wshub/mesh":              `:verb|buckets`,
 }
 
 // codes are the constants that programs see, in the same form.

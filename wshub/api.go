@@ -114,7 +114,7 @@ type apiRequest struct {
 }
 
 // route returns what is at a path below /apps/{id}/.
-func (a *app) route(path string) (do func(apiRequest) (answer, error), method, subject string) {
+func (a *LiveApp) route(path string) (do func(apiRequest) (answer, error), method, subject string) {
 	first, rest, more := strings.Cut(path, "/")
 	switch {
 	case path == "events":
@@ -178,7 +178,7 @@ func (a *App) SignRequest(method, path string, query url.Values, body []byte, no
 }
 
 // checkSignature checks a request's key, signature and time. Hub.body checks the body's hash.
-func (a *app) checkSignature(ctx *fasthttp.RequestCtx, path string, now time.Time) error {
+func (a *LiveApp) checkSignature(ctx *fasthttp.RequestCtx, path string, now time.Time) error {
 	query := ctx.QueryArgs()
 	if string(query.Peek("auth_key")) != a.Key {
 		return unauthorized("auth_key is not the application's key")
@@ -222,17 +222,17 @@ func (h *Hub) body(ctx *fasthttp.RequestCtx) ([]byte, error) {
 	return b, nil
 }
 
-func (a *app) postTerminate(r apiRequest) (answer, error) {
-	all := a.ask(question{Terminate: r.subject})
+func (a *LiveApp) postTerminate(r apiRequest) (answer, error) {
+	all := a.ask(Question{Terminate: r.subject})
 	return all.answer(answer{}), nil
 }
 
 // answer is the body of a response. It names the nodes whose sockets are not counted in it.
 type answer map[string]any
 
-func (c *census) answer(body answer) answer {
-	if len(c.unanswered) > 0 {
-		body["unanswered"] = c.unanswered
+func (c *Census) answer(body answer) answer {
+	if len(c.Unanswered) > 0 {
+		body["unanswered"] = c.Unanswered
 	}
 	return body
 }
@@ -242,12 +242,12 @@ func asks(attributes, one string) bool {
 	return slices.ContainsFunc(strings.Split(attributes, ","), func(s string) bool { return strings.TrimSpace(s) == one })
 }
 
-func questionFor(attributes string, channels ...string) question {
-	return question{Channels: channels, Users: asks(attributes, "user_count"), Cache: asks(attributes, "cache")}
+func questionFor(attributes string, channels ...string) Question {
+	return Question{Channels: channels, Users: asks(attributes, "user_count"), Cache: asks(attributes, "cache")}
 }
 
 // info returns the requested attributes of a channel.
-func (c *census) info(name, attributes string) answer {
+func (c *Census) info(name, attributes string) answer {
 	one := c.Channels[name]
 	info := answer{}
 	if asks(attributes, "occupied") {
@@ -265,7 +265,7 @@ func (c *census) info(name, attributes string) answer {
 	return info
 }
 
-func (a *app) getChannel(r apiRequest) (answer, error) {
+func (a *LiveApp) getChannel(r apiRequest) (answer, error) {
 	name, attributes := r.subject, string(r.query.Peek("info"))
 	if kindOf(name) == nameless {
 		return nil, invalid("%q is no name of a channel", clip(name))
@@ -278,7 +278,7 @@ func (a *app) getChannel(r apiRequest) (answer, error) {
 	return all.answer(all.info(name, "occupied,"+attributes)), nil
 }
 
-func (a *app) getChannels(r apiRequest) (answer, error) {
+func (a *LiveApp) getChannels(r apiRequest) (answer, error) {
 	prefix, attributes := string(r.query.Peek("filter_by_prefix")), string(r.query.Peek("info"))
 	if !strings.HasPrefix(prefix, "presence-") && asks(attributes, "user_count") {
 		return nil, invalid("only presence channels have a user_count: add filter_by_prefix=presence-")
@@ -297,12 +297,12 @@ func (a *app) getChannels(r apiRequest) (answer, error) {
 	return all.answer(answer{"channels": channels}), nil
 }
 
-func (a *app) getUsers(r apiRequest) (answer, error) {
+func (a *LiveApp) getUsers(r apiRequest) (answer, error) {
 	if kindOf(r.subject)&presence == 0 {
 		return nil, invalid("only presence channels have users")
 	}
 
-	all := a.ask(question{Channels: []string{r.subject}, Users: true})
+	all := a.ask(Question{Channels: []string{r.subject}, Users: true})
 	users := []answer{}
 	for _, id := range all.Channels[r.subject].Users {
 		users = append(users, answer{"id": id})
@@ -310,7 +310,7 @@ func (a *app) getUsers(r apiRequest) (answer, error) {
 	return all.answer(answer{"users": users}), nil
 }
 
-func (a *app) getConnections(apiRequest) (answer, error) {
-	all := a.ask(question{})
+func (a *LiveApp) getConnections(apiRequest) (answer, error) {
+	all := a.ask(Question{})
 	return all.answer(answer{"connections": all.Connections}), nil
 }

@@ -131,18 +131,17 @@ func hasPrefix[S ~string | ~[]byte](s S, prefix string) bool {
 // longer reports whether a name has more than limit characters.
 func longer(name []byte, limit int) bool { return len(name) > limit && utf8.RuneCount(name) > limit }
 
-// app is an App and its channels.
-type app struct {
+// LiveApp is an App in a running hub, with its channels.
+type LiveApp struct {
 	App
 	hub         *Hub
-	seed        uint64 // of the hashes of its channels
 	connections atomic.Int64
 	mu          sync.RWMutex        // guards channels, and refs of each
-	channels    map[string]*channel // the channels with refs > 0
+	channels    map[string]*Channel // the channels with refs > 0
 }
 
 // find returns the channel, or nil if it does not exist. It takes no reference.
-func (a *app) find(name []byte) *channel {
+func (a *LiveApp) find(name []byte) *Channel {
 	a.mu.RLock()
 	c := a.channels[string(name)]
 	a.mu.RUnlock()
@@ -150,19 +149,21 @@ func (a *app) find(name []byte) *channel {
 }
 
 // enter returns the channel, and creates it if necessary. It takes a reference, which leave gives back.
-func (a *app) enter(name string) *channel {
+func (a *LiveApp) enter(name string) *Channel {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	c := a.channels[name]
 	if c == nil {
-		c = &channel{app: a, name: name, kind: kindOf(name), hash: hashOf(a.seed, name)}
+		var part Part
+		c, part = a.hub.broker.Open(a, name)
+		c.app, c.name, c.kind, c.part = a, name, kindOf(name), part
 		a.channels[name] = c
 	}
 	c.refs++
 	return c
 }
 
-func (c *channel) leave() {
+func (c *Channel) leave() {
 	c.app.mu.Lock()
 	defer c.app.mu.Unlock()
 	if c.refs--; c.refs == 0 {
@@ -170,27 +171,28 @@ func (c *channel) leave() {
 	}
 }
 
-// lock is enter, and also locks the channel. The caller must call unlock.
-func (a *app) lock(name string) *channel {
+// Acquire returns the channel locked, and creates it if necessary. The caller must call Release.
+func (a *LiveApp) Acquire(name string) *Channel {
 	c := a.enter(name)
 	c.mu.Lock()
 	return c
 }
 
-// unlock reviews the channel after a change, and undoes app.lock.
-func (c *channel) unlock() {
-	c.review()
+// Release reviews the channel after a change, and undoes Acquire.
+func (c *Channel) Release() {
+	c.Review()
 	c.mu.Unlock()
 	c.leave()
 }
 
-func (a *app) appendChannels(list []*channel) []*channel {
+func (a *LiveApp) appendChannels(list []*Channel) []*Channel {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	return slices.AppendSeq(slices.Grow(list, len(a.channels)), maps.Values(a.channels))
 }
 
-func (h *Hub) allChannels() (list []*channel) {
+// AllChannels returns the channels of all applications.
+func (h *Hub) AllChannels() (list []*Channel) {
 	for _, a := range h.apps {
 		list = a.appendChannels(list)
 	}

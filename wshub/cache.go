@@ -23,7 +23,7 @@ type cache struct {
 }
 
 type cacheKey struct {
-	app     *app
+	app     *LiveApp
 	channel string
 }
 
@@ -44,7 +44,7 @@ func (l *lastEvent) is(frame []byte) bool {
 
 // set stores the last frame of a cache channel; nil removes it. at is the hub's time of the event. The caller holds
 // the channel's lock, so the cached frame is the one that subscribers got last.
-func (c *cache) set(ch *channel, frame []byte, at int64) {
+func (c *cache) set(ch *Channel, frame []byte, at int64) {
 	if ch.kind&cached == 0 {
 		return
 	}
@@ -74,7 +74,7 @@ func (c *cache) remove(e *list.Element) {
 }
 
 // last returns the channel's last event, or nil.
-func (c *cache) last(ch *channel) *lastEvent {
+func (c *cache) last(ch *Channel) *lastEvent {
 	if ch.kind&cached == 0 {
 		return nil
 	}
@@ -98,7 +98,7 @@ func (c *cache) ttl(l *lastEvent) time.Duration {
 }
 
 // appendLast appends what a new subscriber gets: the last event, or pusher:cache_miss.
-func (c *cache) appendLast(b []byte, ch *channel) []byte {
+func (c *cache) appendLast(b []byte, ch *Channel) []byte {
 	if ch.kind&cached == 0 {
 		return b
 	}
@@ -108,3 +108,14 @@ func (c *cache) appendLast(b []byte, ch *channel) []byte {
 	ch.noteMiss()
 	return appendEvent(b, "pusher:cache_miss", ch.name, "{}")
 }
+
+// Cached returns the frame of a cache channel's last event, or nil, and the hub's time of that event.
+func (c *Channel) Cached() (frame []byte, at int64) {
+	if l := c.app.hub.cache.last(c); l != nil {
+		return l.frame, l.at
+	}
+	return nil, 0
+}
+
+// SetCached replaces what Cached returns. The caller holds the channel's lock.
+func (c *Channel) SetCached(frame []byte, at int64) { c.app.hub.cache.set(c, frame, at) }

@@ -8,28 +8,28 @@ import (
 )
 
 const (
-	// channelCost is about how many bytes an empty channel takes.
-	channelCost = 512
+	// ChannelCost is about how many bytes an empty channel takes.
+	ChannelCost = 512
 	// sweepEvery is how often the hub checks all channels for things that have expired.
 	sweepEvery = 4 * time.Second
 )
 
-// channel is this node's state of a channel. The node is either the home (home.go) or has a copy (follow.go). The
-// channel's lock is taken before those of shards, sockets and peers. No two channels are locked at once.
-type channel struct {
-	app  *app
+// Channel is this node's state of a channel: its sockets, and what they may ask for. Its lock is taken before those of
+// shards and sockets. No two channels are locked at once.
+type Channel struct {
+	app  *LiveApp
 	name string
 	kind kind
-	hash uint64
+	part Part          // the broker's
 	refs int           // references that keep it in app.channels
 	on   atomic.Uint64 // bit i: shard i has subscribers. Changes under mu
 
 	mu sync.Mutex // guards the rest, and the order in which shards get frames
 
-	// The same on all nodes.
-	position // where the home is
+	// The broker keeps these the same on all nodes.
+	Position // of the last event that was numbered
 	history  history
-	members  map[string]*member // by user id
+	members  map[string]*Member // by user id
 
 	// Of this node's sockets.
 	handed      uint64 // how many frames the shards were given: events, and news of members and counts
@@ -38,34 +38,23 @@ type channel struct {
 	waiting     map[*subscription]*recovery // subscribers that have no answer yet
 	delivered   uint64                      // the serial of the last event that the shards were given
 	furthest    uint64                      // the highest subscription.serial
-	recoverable bool                        // a client has asked for recovery
-	kept        bool                        // the channel holds a reference to itself: see review
+	Recoverable bool                        // a client has asked for recovery
+	kept        bool                        // the channel holds a reference to itself: see Review
 
-	following
-
-	// Of the home, and of a node that may become it.
-	home      bool
-	inherited bool // the former home has handed it over
-	dropped   bool // there were more events than could be held
-	held      []publication
-	heldFrom  []*atomic.Uint32 // the nodes (see publication.turns) whose events are held even at the home
-	followers []*follower
-	keptUntil int64 // the hub's time, while it is kept only for clients that may come back; else 0
-
-	inheritedAt   int64 // the hub's time
+	keptUntil     int64 // the hub's time, while it is kept only for clients that may come back; else 0
 	reportedTotal int   // the number of subscribers that a webhook last reported
 }
 
-// internal reports whether this is one of the hub's own channels, which no client can name.
-func (c *channel) internal() bool { return c.kind == nameless }
+// Internal reports whether this is one of the hub's own channels, which no client can name.
+func (c *Channel) Internal() bool { return c.kind == nameless }
 
-// public reports whether a subscription needs no signature. Anybody can create such channels.
-func (c *channel) public() bool { return c.kind&(private|personal) == 0 }
+// Public reports whether a subscription needs no signature. Anybody can create such channels.
+func (c *Channel) Public() bool { return c.kind&(private|personal) == 0 }
 
-// review must run after every change. It forgets a channel that is no longer needed. Otherwise it makes sure that
-// this node follows the channel's home, or becomes the home. The caller holds mu.
-func (c *channel) review() {
-	if c.inUse() {
+// Review must run after every change. It forgets a channel that is no longer needed. Otherwise it has the broker
+// place the channel. The caller holds mu.
+func (c *Channel) Review() {
+	if c.InUse() {
 		c.keepUntil(0)
 	} else if !c.awaitsReturn() {
 		c.forget()
@@ -75,46 +64,21 @@ func (c *channel) review() {
 		c.kept = true
 		c.app.enter(c.name)
 	}
-	if c.home {
-		return
-	}
-
-	v := c.app.hub.mesh.view.Load()
-	home := v.homeOf(c.app, c.hash)
-
-	// While homes move, the home of the last settled view still serves, even a channel that is new to it. So it
-	// claims the channel for an event that was routed by that view. If the channel moves, the event moves with it.
-	// The publisher used that view if the new one names another home, or if it did not reroute the event.
-	sentByFormer := len(c.held) > 0 && (home != nil || !c.held[0].rerouted)
-	stillHome := sentByFormer && v.former != nil && v.former.homeOf(c.app, c.hash) == nil
-	if stillHome {
-		home = nil // this node
-	}
-
-	if home != c.source {
-		c.follow(home)
-	}
-	if stillHome || home == nil && v.settled {
-		c.claim()
-		c.review() // the channel may have been needed only for its held events
-	}
+	c.part.Place()
 }
 
-func (c *channel) inUse() bool {
-	h := c.app.hub
-	return c.subscribers+c.signedIn+len(c.followers)+len(c.held) > 0 || c.inherited || c.dropped ||
-		c.home && h.clustered() && h.cache.last(c) != nil // the cached event must move with the home
-}
+// InUse reports whether a socket or the broker needs the channel.
+func (c *Channel) InUse() bool { return c.subscribers+c.signedIn > 0 || c.part.Needed() }
 
 // awaitsReturn reports whether a channel without subscribers is kept for clients that may come back.
-func (c *channel) awaitsReturn() bool {
+func (c *Channel) awaitsReturn() bool {
 	h := c.app.hub
-	if !c.home || !c.recoverable {
+	if !c.part.Home() || !c.Recoverable {
 		return false
 	}
 
-	limit := h.cfg.MaxPendingBytes / channelCost
-	if c.public() {
+	limit := h.cfg.MaxPendingBytes / ChannelCost
+	if c.Public() {
 		limit /= 2
 	}
 	if c.keptUntil == 0 && h.deserted.Load() < limit {
@@ -123,7 +87,7 @@ func (c *channel) awaitsReturn() bool {
 	return c.keptUntil != 0 && h.time.Load() <= c.keptUntil
 }
 
-func (c *channel) keepUntil(end int64) {
+func (c *Channel) keepUntil(end int64) {
 	switch {
 	case c.keptUntil == 0 && end != 0:
 		c.app.hub.deserted.Add(1)
@@ -135,39 +99,32 @@ func (c *channel) keepUntil(end int64) {
 
 // forget resets the channel and drops its reference to itself. The reset is needed because another goroutine may have
 // just entered the channel, and will use it again.
-func (c *channel) forget() {
+func (c *Channel) forget() {
 	if !c.kept {
 		return
 	}
-	if !c.home {
-		c.app.hub.cache.set(c, nil, 0) // nobody would keep it up to date
-	}
 
-	c.unfollow()
+	c.part.Forget()
 	c.forgetHistory()
 	c.keepUntil(0)
-	c.position, c.members = position{}, nil
-	c.home, c.recoverable, c.kept = false, false, false
+	c.Position, c.members = Position{}, nil
+	c.Recoverable, c.kept = false, false
 	c.leave()
 }
 
-// sweep drops what has expired, and asks the home to check this node's members.
-func (c *channel) sweep(now int64) {
+// sweep drops what has expired.
+func (c *Channel) sweep(now int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 
 	c.trimHistory()
-	c.dropLostFollowers(now)
-	c.dropStrays(c.app.hub.mesh.view.Load())
-	if c.synced && (c.kind&presence != 0 || c.internal()) {
-		c.toHome(packet{verb: sayDigest, digest: c.digest((*member).here)})
-	}
-	c.review()
+	c.part.Sweep(now)
+	c.Review()
 }
 
 // toShards gives a frame to all shards that have subscribers now, so that every socket sees the same order.
 // The caller holds mu.
-func (c *channel) toShards(frame []byte, but exception) {
+func (c *Channel) toShards(frame []byte, but exception) {
 	h := c.app.hub
 	c.handed++
 	on := c.on.Load()

@@ -45,12 +45,12 @@ func (c *conn) mayTalk() bool {
 }
 
 func (h *Hub) pass(sub *subscription, r request, data []byte) error {
-	p := post{channel: []byte(r.Channel), event: []byte(r.Event), data: data, except: sub.conn.id, origin: fromClient}
+	p := post{channel: []byte(r.Channel), event: []byte(r.Event), data: data, except: sub.conn.id, origin: FromClient}
 	if sub.member != nil {
 		p.user = sub.member.id
 	}
 
-	s := scratches.Get().(*scratch)
+	s := scratches.Get().(*Posts)
 	defer s.release()
 	s.posts = append(s.posts, p)
 	a := sub.channel.app

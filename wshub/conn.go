@@ -33,7 +33,7 @@ const (
 type conn struct {
 	id      uint64 // random: the socket id, one half before the dot and one behind
 	shard   *shard
-	app     *app
+	app     *LiveApp
 	visitor *visitor
 	legacy  bool // it speaks protocol 5, which gets pusher:error before a close
 

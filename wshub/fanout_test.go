@@ -1,6 +1,7 @@
 package wshub
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"net"
@@ -506,12 +507,12 @@ func TestLargeListClosesNobody(t *testing.T) {
 	h, addr := newHub(t, Config{})
 	const room = "presence-a"
 	info := []byte(quote(strings.Repeat("x", 5000)))
-	others := h.apps["shop"].lock(room)
+	others := h.apps["shop"].Acquire(room)
 	others.addSubscribers(1)
 	for i := range DefaultMaxMembers - 1 {
 		others.addSockets(fmt.Sprint(i), info, 1)
 	}
-	others.unlock()
+	others.Release()
 
 	c := narrow(t, h, addr)
 	c.send(signedSubscribe(c.id, room, `{"user_id":"ada"}`))
@@ -563,5 +564,20 @@ func TestUnreadAnswersAreBounded(t *testing.T) {
 		if n := h.Status().Pending; n > DefaultMaxVisitorBytes+2<<20 {
 			t.Fatalf("%d bytes are kept for one socket", n)
 		}
+	}
+}
+
+// On several nodes a frame is made for most channels, whether somebody listens or not.
+func TestHugeBroadcastIsRefusedEarly(t *testing.T) {
+	t.Parallel()
+	h, _ := newHub(t, Config{MaxPendingBytes: 1 << 20})
+	s, data := &Posts{App: h.apps["shop"]}, bytes.Repeat([]byte("x"), 100_000)
+	for i := range 2000 {
+		s.posts = append(s.posts, post{channel: fmt.Append(nil, i), event: []byte("e"), data: data})
+	}
+
+	elsewhere := func([]byte) Route { return Route{Home: "another node"} }
+	if err := s.Address(elsewhere); !errors.Is(err, ErrHubFull) || len(s.frames) > 2*MaxOutgoing {
+		t.Errorf("%v, after %d bytes of frames", err, len(s.frames))
 	}
 }

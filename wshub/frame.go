@@ -163,3 +163,6 @@ func unfinished(b []byte, n int) int {
 
 // payload is what one frame of the server carries.
 func payload(frame []byte) []byte { return frame[headerSize(frame):] }
+
+// WholeFrame reports whether b is exactly one frame of an event.
+func WholeFrame(b []byte) bool { return len(b) > maxHeader && frameSize(b) == len(b) }

@@ -14,86 +14,93 @@ import (
 
 // history holds the last events, also those of former epochs.
 type history struct {
-	events []pastEvent // by serial
+	events []PastEvent // by serial
 	size   int
 	floor  uint64 // it has all events of the channel's epoch after this serial
 }
 
-type pastEvent struct {
-	frame  []byte // with its serial
-	serial uint64
-	except uint64
-	at     int64 // the hub's time
+// PastEvent is an event of the history.
+type PastEvent struct {
+	Frame  []byte // with its serial
+	Serial uint64
+	Except uint64
+	At     int64 // the hub's time
 }
 
 // size includes the event's slot in a slice that may be half empty.
-func (e *pastEvent) size() int { return cap(e.frame) + 96 }
+func (e *PastEvent) size() int { return cap(e.Frame) + 96 }
 
-// latest is the highest serial that this node knows. After a partition it can be beyond the home's.
-func (c *channel) latest() uint64 { return max(c.serial, c.delivered, c.history.floor) }
+// Floor is the serial after which the history has all events of the channel's epoch.
+func (c *Channel) Floor() uint64 { return c.history.floor }
 
-func (c *channel) nextSerial() uint64 { return max(c.app.hub.serials.now(), c.latest()+1) }
+// RaiseFloor notes that the history may lack events up to this serial.
+func (c *Channel) RaiseFloor(serial uint64) { c.history.floor = max(c.history.floor, serial) }
+
+// Latest is the highest serial that this node knows. After a partition it can be beyond the home's.
+func (c *Channel) Latest() uint64 { return max(c.Serial, c.delivered, c.history.floor) }
+
+// NextSerial is the serial that an event would get now.
+func (c *Channel) NextSerial() uint64 { return max(c.app.hub.serials.Now(), c.Latest()+1) }
 
 // numbered reports whether events get serials, and are kept.
-func (c *channel) numbered() bool { return c.recoverable || c.app.hub.clustered() }
+func (c *Channel) numbered() bool { return c.Recoverable || c.app.hub.cfg.Broker != nil }
 
-// deliver gives the channel's next event to the subscribers on this node, and moves the channel to the position to.
-func (c *channel) deliver(e publication, to position) {
+// Deliver gives the channel's next event to the subscribers on this node, and moves the channel to the position to.
+func (c *Channel) Deliver(e Event, to Position) {
 	h := c.app.hub
-	switch e.origin {
-	case fromHub:
-		c.tellGap(to.epoch)
+	switch e.Origin {
+	case FromHub:
+		c.TellGap(to.Epoch)
 		return
-	case fromApp:
-		h.cache.set(c, e.frame, h.time.Load())
-	case fromClient:
+	case FromApp:
+		h.cache.set(c, e.Frame, h.time.Load())
+	case FromClient:
 	}
 
 	if !c.numbered() {
-		c.toShards(e.frame, exception{socket: e.except})
+		c.toShards(e.Frame, exception{socket: e.Except})
 		return
 	}
-	c.serial = to.serial
-	c.add(pastEvent{withSerial(e.frame, to.serial), to.serial, e.except, h.time.Load()})
+	c.Serial = to.Serial
+	c.add(PastEvent{withSerial(e.Frame, to.Serial), to.Serial, e.Except, h.time.Load()})
 	c.trimHistory()
 }
 
 // toSubscribers gives an event to the subscribers that have had neither this event nor a later one.
-func (c *channel) toSubscribers(e pastEvent) {
-	if e.serial <= c.delivered {
+func (c *Channel) toSubscribers(e PastEvent) {
+	if e.Serial <= c.delivered {
 		return
 	}
-	c.delivered = e.serial
+	c.delivered = e.Serial
 
-	but := exception{socket: e.except}
-	if e.except != 0 || e.serial <= c.furthest {
-		but.serial = e.serial
+	but := exception{socket: e.Except}
+	if e.Except != 0 || e.Serial <= c.furthest {
+		but.serial = e.Serial
 	}
-	c.toShards(e.frame, but)
+	c.toShards(e.Frame, but)
 }
 
-// tellGap tells the subscribers that they may have missed events, and in which epoch the channel goes on.
-func (c *channel) tellGap(epoch uint64) {
+// TellGap tells the subscribers that they may have missed events, and in which epoch the channel goes on.
+func (c *Channel) TellGap(epoch uint64) {
 	h := c.app.hub
-	known := c.epoch != 0
-	c.epoch = epoch
+	known := c.Epoch != 0
+	c.Epoch = epoch
 
-	if known && !c.internal() {
+	if known && !c.Internal() {
 		h.cache.set(c, nil, 0)
 		h.gaps.Add(1)
-		c.toShards(withFields(c.missed().frame, c.epochField()), exception{})
+		c.toShards(withFields(c.Missed().Frame, c.epochField()), exception{})
 	}
 }
 
-// merge adds the events of a snapshot that the history lacks.
-func (c *channel) merge(events []packet) {
-	now, had := c.app.hub.time.Load(), c.history.events
-	bySerial := func(a, b pastEvent) int { return cmp.Compare(a.serial, b.serial) }
+// Merge adds copies of the events that the history lacks.
+func (c *Channel) Merge(events []PastEvent) {
+	had := c.history.events
+	bySerial := func(a, b PastEvent) int { return cmp.Compare(a.Serial, b.Serial) }
 
-	for _, k := range events {
-		e := pastEvent{serial: k.serial, except: k.except, at: now - int64(k.age)}
+	for _, e := range events {
 		if _, known := slices.BinarySearchFunc(had, e, bySerial); !known {
-			e.frame = bytes.Clone(k.body)
+			e.Frame = bytes.Clone(e.Frame)
 			c.add(e)
 		}
 	}
@@ -103,7 +110,7 @@ func (c *channel) merge(events []packet) {
 }
 
 // add puts an event into the history, and gives it to the subscribers.
-func (c *channel) add(e pastEvent) {
+func (c *Channel) add(e PastEvent) {
 	h := c.app.hub
 	if len(c.history.events) == 0 {
 		h.histories.Add(1)
@@ -115,15 +122,15 @@ func (c *channel) add(e pastEvent) {
 	c.toSubscribers(e)
 }
 
-func (c *channel) trimHistory() {
+func (c *Channel) trimHistory() {
 	for len(c.history.events) > 0 && c.historyTooLong() {
 		c.forgetOldest()
 	}
 }
 
-func (c *channel) historyTooLong() bool {
+func (c *Channel) historyTooLong() bool {
 	h, own := c.app.hub, &c.history
-	age := time.Duration(h.time.Load() - own.events[0].at)
+	age := time.Duration(h.time.Load() - own.events[0].At)
 	if age > h.cfg.History || len(own.events) > h.cfg.MaxHistoryEvents || own.size > h.cfg.MaxHistoryBytes {
 		return true
 	}
@@ -133,41 +140,31 @@ func (c *channel) historyTooLong() bool {
 	return all > budget || all > budget/4*3 && int64(own.size)*h.histories.Load() > all
 }
 
-func (c *channel) forgetHistory() {
+func (c *Channel) forgetHistory() {
 	for len(c.history.events) > 0 {
 		c.forgetOldest()
 	}
 	c.history.floor, c.delivered, c.furthest = 0, 0, 0
 }
 
-func (c *channel) forgetOldest() {
+func (c *Channel) forgetOldest() {
 	h, own := c.app.hub, &c.history
 	size := own.events[0].size()
 	own.size -= size
-	own.floor = max(own.floor, own.events[0].serial)
+	own.floor = max(own.floor, own.events[0].Serial)
 	h.historyBytes.Add(-int64(size))
 
-	own.events[0], own.events = pastEvent{}, own.events[1:]
+	own.events[0], own.events = PastEvent{}, own.events[1:]
 	if len(own.events) == 0 {
 		own.events = nil
 		h.histories.Add(-1)
 	}
 }
 
-// packetsAfter returns the result of after as packets, for another node.
-func (c *channel) packetsAfter(serial uint64) (events []packet) {
-	now := c.app.hub.time.Load()
-	for _, e := range c.after(serial) {
-		at := position{serial: e.serial}
-		events = append(events, packet{position: at, body: e.frame, except: e.except, age: uint64(now - e.at)})
-	}
-	return events
-}
-
-// after returns the events in the history whose serial is higher than serial.
-func (c *channel) after(serial uint64) []pastEvent {
+// After returns the events in the history whose serial is higher than serial.
+func (c *Channel) After(serial uint64) []PastEvent {
 	events := c.history.events
-	return events[sort.Search(len(events), func(i int) bool { return events[i].serial > serial }):]
+	return events[sort.Search(len(events), func(i int) bool { return events[i].Serial > serial }):]
 }
 
 func withSerial(frame []byte, serial uint64) []byte {
@@ -182,4 +179,9 @@ func withFields[S string | []byte](frame []byte, fields S) []byte {
 	b := appendHeader(make([]byte, 0, maxHeader+size), opText, size)
 	b = append(b, object[:len(object)-1]...)
 	return append(append(b, fields...), '}')
+}
+
+// Missed returns pusher:missed, which says that earlier events may be missing.
+func (c *Channel) Missed() Event {
+	return Event{Origin: FromHub, Frame: appendEvent(nil, "pusher:missed", c.name, "{}")}
 }

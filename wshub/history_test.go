@@ -142,7 +142,7 @@ func TestRecoveryWithAGapGivesTheCachedEventOnce(t *testing.T) {
 
 func TestStrangersCannotEndRecoveryOfPrivateChannels(t *testing.T) {
 	t.Parallel()
-	h, _ := newHub(t, Config{MaxPendingBytes: 10 * channelCost})
+	h, _ := newHub(t, Config{MaxPendingBytes: 10 * ChannelCost})
 	c, _ := pairedConn(t, h)
 	for i := range 20 {
 		c.subscribeTo(fmt.Sprint(i), nil, &recoverData{})
@@ -150,7 +150,7 @@ func TestStrangersCannotEndRecoveryOfPrivateChannels(t *testing.T) {
 	c.subscribeTo("private-a", nil, &recoverData{})
 	c.shard.remove(c)
 
-	if n := len(h.allChannels()); n > 10 || c.app.find([]byte("private-a")) == nil {
+	if n := len(h.AllChannels()); n > 10 || c.app.find([]byte("private-a")) == nil {
 		t.Errorf("%d channels are kept, with or without the private one", n)
 	}
 }

@@ -43,6 +43,9 @@ const (
 // pongWait is how long a client may be silent beyond Config.Ping.
 const pongWait = 30 * time.Second
 
+// PauseLimit is how long the process may stand still before that counts as a pause.
+const PauseLimit = 3 * time.Second
+
 // Config of a hub. New copies it.
 type Config struct {
 	// Apps are the applications, at least one; IDs and keys are unique.
@@ -72,8 +75,8 @@ type Config struct {
 	History          time.Duration
 	MaxHistoryEvents int
 	MaxHistoryBytes  int
-	// Cluster connects this hub to the hubs of other nodes, once Join is called. nil: a single node.
-	Cluster *Cluster
+	// Broker joins this hub to the hubs of other nodes. nil: a single node.
+	Broker Broker
 	// PushWebhook stores a job durably. The node that runs the job must pass its payload to PostWebhook. After an
 	// error, the hub calls PushWebhook again with the same key. It is required if an App has a WebhookURL.
 	PushWebhook func(ctx context.Context, key string, payload []byte) error
@@ -81,6 +84,9 @@ type Config struct {
 	TrustedProxies []netip.Prefix
 	// TLS makes the listener use TLS. Each socket then needs two goroutines and about 30 KB more. nil: no TLS.
 	TLS *tls.Config
+	// PollEvery makes readers sleep so long when no socket is ready, instead of waiting in the kernel. Under
+	// testing/synctest, time passes only then. 0: they wait.
+	PollEvery time.Duration
 	// Clock measures time-outs. nil: the system's clock.
 	Clock clock.Clock
 	Log   *slog.Logger // nil: none
@@ -89,8 +95,8 @@ type Config struct {
 // Hub is a Pusher server. Its methods are safe from any goroutine.
 type Hub struct {
 	cfg    Config
-	apps   map[string]*app // by ID
-	keys   map[string]*app
+	apps   map[string]*LiveApp // by ID
+	keys   map[string]*LiveApp
 	shards []*shard
 	next   atomic.Uint64 // the shard of the next socket
 
@@ -109,15 +115,13 @@ type Hub struct {
 	closed       atomic.Bool
 	leaving      atomic.Bool
 
-	mesh         *mesh
+	broker       Broker
 	hooks        *webhooks
-	serials      *serialClock
-	held         atomic.Int64 // bytes of events that wait for their home to be known
-	outgoing     atomic.Int64 // bytes of events that are reserved for peers, and not given to them yet
+	serials      *SerialClock
 	historyBytes atomic.Int64
 	histories    atomic.Int64 // channels that have a history
 	deserted     atomic.Int64 // channels that are kept only for clients that may come back
-	gaps, drops  atomic.Uint64
+	gaps         atomic.Uint64
 	sweptAt      atomic.Int64 // the hub's time
 
 	server  *fasthttp.Server
@@ -143,12 +147,13 @@ type Status struct {
 	Gaps         uint64 // times that a channel's subscribers were told that they may have missed events
 	Drops        uint64 // times that a peer could not take a channel's events, and got them from the history
 	WebhooksLost uint64 // webhook events that were dropped because the queue did not accept jobs
+	Unpushed     int    // bytes of webhook events that are not in the queue yet
 }
 
 // New starts a hub without a listener. Close ends it.
 func New(cfg Config) (*Hub, error) {
 	cfg.setDefaults()
-	h := &Hub{cfg: cfg, apps: map[string]*app{}, keys: map[string]*app{}, bridges: map[net.Conn]struct{}{}}
+	h := &Hub{cfg: cfg, apps: map[string]*LiveApp{}, keys: map[string]*LiveApp{}, bridges: map[net.Conn]struct{}{}}
 	h.visitors = visitors{
 		limit: cfg.MaxVisitorConnections, here: visitor{unlimited: true}, by: map[netip.Prefix]*visitor{},
 	}
@@ -171,8 +176,9 @@ func New(cfg Config) (*Hub, error) {
 	}
 
 	h.serials = newSerialClock(cfg.Clock.Now())
-	h.mesh = newMesh(h)
 	h.hooks = startWebhooks(h)
+	h.broker = cmp.Or[Broker](cfg.Broker, new(alone))
+	h.broker.Start(h)
 	h.server = h.newServer()
 	for _, s := range h.shards {
 		h.running.Go(s.read)   // ended by Close, which closes poll
@@ -219,7 +225,7 @@ func (h *Hub) addApps() error {
 		one.MaxMembers = cmp.Or(one.MaxMembers, DefaultMaxMembers)
 		one.MaxClientEvents = cmp.Or(one.MaxClientEvents, DefaultMaxClientEvents)
 
-		a := &app{App: one, hub: h, seed: hashOf(0, one.ID), channels: map[string]*channel{}}
+		a := &LiveApp{App: one, hub: h, channels: map[string]*Channel{}}
 		h.apps[one.ID], h.keys[one.Key] = a, a
 	}
 	return nil
@@ -254,11 +260,12 @@ func (h *Hub) greeting(socketID string) []byte {
 func (h *Hub) Status() Status {
 	h.hooks.mu.Lock()
 	defer h.hooks.mu.Unlock()
+	broker := h.broker.Status()
 	return Status{
 		Connections: int(h.connections.Load()), Channels: int(h.channels.Load()), Messages: h.messages.Load(),
-		Slow: h.slow.Load(), Pending: h.queued.Load() + h.backlogBytes.Load() + h.held.Load(),
-		Peers: len(h.mesh.view.Load().peers), History: h.historyBytes.Load(),
-		Gaps: h.gaps.Load(), Drops: h.drops.Load(), WebhooksLost: h.hooks.lost,
+		Slow: h.slow.Load(), Pending: h.queued.Load() + h.backlogBytes.Load() + broker.Pending,
+		Peers: broker.Peers, History: h.historyBytes.Load(),
+		Gaps: h.gaps.Load(), Drops: broker.Drops, WebhooksLost: h.hooks.lost, Unpushed: h.hooks.size,
 	}
 }
 
@@ -268,7 +275,7 @@ func (h *Hub) tickEvery() time.Duration { return min(h.cfg.Ping/8, time.Second) 
 // tick advances the hub's time, does all periodic work, and sets its own timer again.
 func (h *Hub) tick() {
 	now := int64(h.cfg.Clock.Boot())
-	paused := time.Duration(now-h.time.Swap(now)) > silenceLimit
+	paused := time.Duration(now-h.time.Swap(now)) > PauseLimit
 	ping := h.cfg.Ping + h.cfg.Ping/4
 	pong := max(pongWait-h.cfg.Ping/4, pongWait/3)
 	for _, c := range h.allConns() {
@@ -278,14 +285,14 @@ func (h *Hub) tick() {
 
 	if time.Duration(now-h.sweptAt.Load()) >= sweepEvery {
 		h.sweptAt.Store(now)
-		for _, c := range h.allChannels() {
+		for _, c := range h.AllChannels() {
 			c.sweep(now)
 		}
 	}
 	h.counts.tell()
 	h.cache.forgetMisses(now)
 	if !paused { // during a pause, other nodes may have reported these ends
-		h.hooks.endDue(time.Duration(now))
+		h.broker.EndDue(time.Duration(now))
 	}
 
 	h.mu.Lock()
@@ -309,7 +316,7 @@ func (h *Hub) Drain(ctx context.Context) {
 		c.close(closeReconnect, "the server leaves: reconnect")
 	}
 
-	await(meetWithin, func() bool { return h.mesh.view.Load().settled }) // then other nodes report webhooks
+	h.broker.Flush()
 	h.hooks.flush()
 }
 
@@ -332,7 +339,7 @@ func drainPause(i, n int) time.Duration {
 // a second.
 func (h *Hub) stopListening() {
 	h.leaving.Store(true)
-	h.mesh.retire()
+	h.broker.Retire()
 
 	h.mu.Lock()
 	ln := h.listener
@@ -365,13 +372,13 @@ func (h *Hub) Close() {
 		c.close(closeReconnect, "the server leaves: reconnect")
 	}
 
-	if gone := func() bool { return h.connections.Load() == 0 }; !await(time.Second, gone) {
+	if gone := func() bool { return h.connections.Load() == 0 }; !Await(time.Second, gone) {
 		for _, c := range h.allConns() {
 			c.cutOff()
 		}
-		await(time.Minute, gone) // a reader only needs its turn
+		Await(time.Minute, gone) // a reader only needs its turn
 	}
-	h.mesh.close()
+	h.broker.Close()
 	h.hooks.stop()
 
 	h.mu.Lock()
@@ -392,8 +399,8 @@ func (h *Hub) Close() {
 	h.running.Wait()
 }
 
-// await polls done for at most d, and reports whether it became true.
-func await(d time.Duration, done func() bool) bool {
+// Await polls done for at most d, and reports whether it became true.
+func Await(d time.Duration, done func() bool) bool {
 	for end := time.Now().Add(d); !done(); time.Sleep(2 * time.Millisecond) {
 		if time.Now().After(end) {
 			return false

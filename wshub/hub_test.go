@@ -522,3 +522,17 @@ func TestBadApps(t *testing.T) {
 		}
 	}
 }
+
+// gets expects these events of a channel next; "missed" is pusher:missed.
+func (c *client) gets(channel string, data ...string) {
+	c.t.Helper()
+	for _, d := range data {
+		want := event{"e", channel, d}
+		if d == "missed" {
+			want = event{"pusher:missed", channel, "{}"}
+		}
+		if got := c.next(); got != want {
+			c.t.Fatalf("%.100v, want %.100v", got, want)
+		}
+	}
+}

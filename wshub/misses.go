@@ -12,29 +12,25 @@ const missAgainAfter = 10 * time.Second
 
 // noteMiss notes that a subscriber has found the cache empty. The home reports that, for all nodes. A node that cannot
 // tell the home reports it itself. The caller holds the channel's lock.
-func (c *channel) noteMiss() {
-	if !c.app.reports(hookCacheMiss) {
-		return
-	}
-	mayTell := c.source != nil && c.app.hub.mesh.Features().HubPackets.Has(uint64(sayMiss))
-	if !mayTell || !c.source.offer(c.address(&packet{verb: sayMiss})) {
-		c.reportMiss()
+func (c *Channel) noteMiss() {
+	if c.app.reports(hookCacheMiss) && !c.part.TellMiss() {
+		c.ReportMiss()
 	}
 }
 
-// reportMiss reports that the cache is empty, unless the application knows. The caller holds the channel's lock.
-func (c *channel) reportMiss() {
+// ReportMiss reports that the cache is empty, unless the application knows. The caller holds the channel's lock.
+func (c *Channel) ReportMiss() {
 	h := c.app.hub
 	if h.cache.last(c) == nil && h.cache.firstMiss(c) {
 		h.hooks.report(c.app, hookEvent{Name: hookCacheMiss, Channel: c.name})
 	}
 }
 
-// firstMiss remembers a miss, and reports whether it is news. It remembers one for each endingCost bytes of the
+// firstMiss remembers a miss, and reports whether it is news. It remembers one for each EndingCost bytes of the
 // budget; public channels, which anybody can make up, get half of that. Beyond the limit every miss is news.
-func (c *cache) firstMiss(ch *channel) bool {
-	limit := c.hub.cfg.MaxPendingBytes / endingCost
-	if ch.public() {
+func (c *cache) firstMiss(ch *Channel) bool {
+	limit := c.hub.cfg.MaxPendingBytes / EndingCost
+	if ch.Public() {
 		limit /= 2
 	}
 

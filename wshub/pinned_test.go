@@ -1,7 +1,6 @@
 package wshub
 
 import (
-	"encoding/binary"
 	"os"
 	"reflect"
 	"regexp"
@@ -10,18 +9,6 @@ import (
 
 	"pogod/internal/pinned"
 )
-
-func TestPinnedPacket(t *testing.T) {
-	t.Parallel()
-	encode := func(p *packet) []byte { // appendTo would hold back a packet without a verb
-		fields := p.appendFields(nil, allFields)
-		return append(binary.BigEndian.AppendUint32(nil, uint32(len(fields))), fields...)
-	}
-	pinned.Record(t, "hub-packet", encode, func(b []byte) (*packet, error) {
-		p := &packet{}
-		return p, p.decode(b[lengthBytes:])
-	})
-}
 
 // The API has no table of routes. So the router is asked for paths made of the words in its file, and each handler is
 // listed with the shortest paths that reach it.
@@ -46,7 +33,7 @@ func TestPinnedRoutes(t *testing.T) {
 	for _, paths := range [][]string{words, named, nested} {
 		shorter := reached
 		for _, path := range paths {
-			do, method, _ := (&app{}).route(path)
+			do, method, _ := (&LiveApp{}).route(path)
 			if handler := reflect.ValueOf(do).Pointer(); do != nil && !slices.Contains(shorter, handler) {
 				reached = append(reached, handler)
 				routes = append(routes, method+" "+apiPrefix+"{id}/"+path)

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 )
 
 const (
@@ -17,30 +16,41 @@ const (
 	maxUser = 128
 )
 
-// member is a user on a presence channel. It is present while any of the last three fields says so.
-type member struct {
+// Member is a user on a presence channel. It is present while any of the last three fields says so.
+type Member struct {
 	id      string
 	info    json.RawMessage // user_info; nil: none
 	sockets int32           // on this node
-	nodes   int16           // at the home: the followers that have it
-	listed  bool            // at a follower: the home has it
+
+	// The broker's.
+	Nodes  int16 // how many other nodes have said that they have it
+	Listed bool  // the node that numbers the events has it
 }
 
-func (m *member) here() bool    { return m.sockets > 0 }
-func (m *member) present() bool { return m.here() || m.nodes > 0 || m.listed }
+// ID is the user's id.
+func (m *Member) ID() string { return m.id }
 
-func (m *member) size() int { return len(m.id) + len(m.info) }
+// Info is the user_info, or nil.
+func (m *Member) Info() []byte { return m.info }
 
-// list notes that the home has the member. Each tab may send a different user_info, and the home's version wins.
-func (m *member) list(info []byte) {
-	m.listed = true
+// Here reports whether the member has a socket on this node.
+func (m *Member) Here() bool { return m.sockets > 0 }
+
+// Present reports whether it is a member on any node.
+func (m *Member) Present() bool { return m.Here() || m.Nodes > 0 || m.Listed }
+
+func (m *Member) size() int { return len(m.id) + len(m.info) }
+
+// List notes that the home has the member. Each tab may send a different user_info, and the home's version wins.
+func (m *Member) List(info []byte) {
+	m.Listed = true
 	if !bytes.Equal(m.info, info) {
 		m.info = bytes.Clone(info)
 	}
 }
 
 // newMember reads the channel_data of a subscription.
-func newMember(data string) (*member, error) {
+func newMember(data string) (*Member, error) {
 	var d struct {
 		ID   json.RawMessage `json:"user_id"`
 		Info json.RawMessage `json:"user_info"`
@@ -56,7 +66,7 @@ func newMember(data string) (*member, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &member{id: id, info: d.Info}, nil
+	return &Member{id: id, info: d.Info}, nil
 }
 
 // userID reads the id of a user from a JSON string or number.
@@ -71,22 +81,22 @@ func userID(value json.RawMessage) (string, error) {
 	return id, nil
 }
 
-// changeMember is the only way to change a member. If the member joins or leaves as a result, all
+// ChangeMember is the only way to change a member. If the member joins or leaves as a result, all
 // subscribers are told. The caller holds the channel's lock, as for the rest of this file.
-func (c *channel) changeMember(id string, info []byte, change func(*member)) *member {
+func (c *Channel) ChangeMember(id string, info []byte, change func(*Member)) *Member {
 	m, was := c.members[id]
 	if !was {
-		m = &member{id: id, info: bytes.Clone(info)}
+		m = &Member{id: id, info: bytes.Clone(info)}
 	}
 	change(m)
 
 	switch {
-	case m.present() == was:
+	case m.Present() == was:
 		return m
 	case was:
 		delete(c.members, id)
 	case c.members == nil:
-		c.members = map[string]*member{id: m}
+		c.members = map[string]*Member{id: m}
 	default:
 		c.members[id] = m
 	}
@@ -94,21 +104,18 @@ func (c *channel) changeMember(id string, info []byte, change func(*member)) *me
 	if c.on.Load() != 0 {
 		c.toShards(c.memberFrame(m), exception{})
 	}
-	if c.home {
-		c.toFollowers(&packet{verb: sayMember, user: id, body: info, present: m.present()})
-		c.app.hub.hooks.note(c, id, m.present())
-	}
+	c.part.TellMember(m, info)
 	return m
 }
 
 // memberFrame says that a member has come, or has left.
-func (c *channel) memberFrame(m *member) []byte {
-	if c.internal() {
+func (c *Channel) memberFrame(m *Member) []byte {
+	if c.Internal() {
 		return watchlist(m)
 	}
 
 	data := appendString([]byte(`{"user_id":`), m.id)
-	if !m.present() {
+	if !m.Present() {
 		return appendEvent(nil, "pusher_internal:member_removed", c.name, string(data)+"}")
 	}
 	if m.info != nil {
@@ -117,73 +124,20 @@ func (c *channel) memberFrame(m *member) []byte {
 	return appendEvent(nil, "pusher_internal:member_added", c.name, string(data)+"}")
 }
 
-// addSockets adds n to a user's sockets on this node. It tells the home when the first opens and the last closes.
-func (c *channel) addSockets(id string, info []byte, n int32) *member {
-	return c.changeMember(id, info, func(m *member) {
-		was := m.here()
+// addSockets adds n to a user's sockets on this node. It tells the broker when the first opens and the last closes.
+func (c *Channel) addSockets(id string, info []byte, n int32) *Member {
+	return c.ChangeMember(id, info, func(m *Member) {
+		was := m.Here()
 		m.sockets += n
-		if m.here() != was {
-			m.listed = !c.home // only the home knows when it has left all nodes
-			c.toHome(packet{verb: sayOwn, user: id, body: info, present: m.here()})
+		if m.Here() != was {
+			c.part.TellOwnMember(m, info)
 		}
 	})
 }
 
-// setListed applies the home's list of members.
-func (c *channel) setListed(list []packet) {
-	ids := make(map[string]bool, len(list))
-	for _, k := range list {
-		ids[k.user] = true
-		c.changeMember(k.user, k.body, func(m *member) { m.list(k.body) })
-	}
-	for id := range c.members {
-		c.changeMember(id, nil, func(m *member) { m.listed = ids[id] })
-	}
-}
-
-// setMembersOf applies a follower's list of its own members.
-func (c *channel) setMembersOf(f *follower, list []packet) {
-	gone := maps.Clone(f.members)
-	for _, k := range list {
-		delete(gone, k.user)
-		c.setMemberOf(f, k.user, k.body, true)
-	}
-	for id := range gone {
-		c.setMemberOf(f, id, nil, false)
-	}
-}
-
-func (c *channel) setMemberOf(f *follower, id string, info []byte, present bool) {
-	switch {
-	case f.members[id] == present:
-	case present:
-		if f.members == nil {
-			f.members = map[string]bool{}
-		}
-		f.members[id] = true
-		c.changeMember(id, info, func(m *member) { m.nodes++ })
-	default:
-		delete(f.members, id)
-		c.changeMember(id, nil, func(m *member) { m.nodes-- })
-	}
-}
-
-// digest hashes the members. A follower and its home get the same result if they agree on who is a member, and on
-// which members have sockets on the follower.
-func (c *channel) digest(ofFollower func(*member) bool) (sum uint64) {
-	for id, m := range c.members {
-		if ofFollower(m) {
-			sum += hashOf(1, id)
-		} else {
-			sum += hashOf(0, id)
-		}
-	}
-	return sum
-}
-
 // listing returns the members for pusher_internal:subscription_succeeded. It runs under the
 // channel's lock for each new subscriber, so it only copies what is JSON already.
-func (c *channel) listing() []byte {
+func (c *Channel) listing() []byte {
 	b := fmt.Appendf(nil, `{"presence":{"count":%d,"ids":[`, len(c.members))
 	for id := range c.members {
 		b = append(appendString(b, id), ',')

@@ -133,63 +133,11 @@ func TestALongWatchlistIsCut(t *testing.T) {
 	}
 }
 
-func TestTerminateEndsMembersOnAllNodes(t *testing.T) {
-	t.Parallel()
-	l := newLAN(t, Config{})
-	var tabs []*client
-	for node, data := range []string{`{"user_id":7}`, `{"user_id":"7"}`, `{"user_id":7}`} {
-		tabs = append(tabs, l.client(node))
-		tabs[node].enter(l.at(node/2, "presence-"), data)
-	}
-	room, other := l.at(0, "presence-"), l.client(1)
-	other.enter(room, `{"user_id":70}`)
-
-	l.api(0).expect(200, "{}", "POST", "/apps/shop/users/7/terminate_connections", "{}")
-	for node, c := range tabs {
-		if code := c.closed(); code != 4009 {
-			t.Errorf("node %d: %d", node, code)
-		}
-	}
-	other.expect("who stays", other.next(), event{"pusher_internal:member_removed", room, `{"user_id":"7"}`})
-}
-
-func TestCacheMissIsReportedOnce(t *testing.T) {
-	t.Parallel()
-	for level, once := range map[uint64][]string{
-		1: {hookCacheMiss, hookCacheMiss, hookCacheMiss}, // by each node
-		2: {hookCacheMiss},
-	} {
-		t.Run(fmt.Sprint("level=", level), func(t *testing.T) {
-			t.Parallel()
-			app := hookedApp()
-			app.WebhookEvents = []string{hookCacheMiss}
-			l := newHookedFor(t, app)
-			l.level.Store(level)
-			name := l.at(0, "cache-")
-			crowd := func() {
-				for i := range 9 {
-					c := l.client(i%3, name)
-					c.expect("each client hears of it", c.next(), event{"pusher:cache_miss", name, "{}"})
-					c.Close()
-				}
-				l.api(0).expect(200, "connections", "GET", "/apps/shop/connections", "") // the home has heard all
-			}
-
-			crowd()
-			l.reports(missAgainAfter-time.Second, once...)
-			crowd()
-			l.reports(time.Second)
-			crowd()
-			l.reports(0, once...)
-		})
-	}
-}
-
 func TestMissesAreBoundedAndEndWithAnEvent(t *testing.T) {
 	t.Parallel()
-	h, _ := newHub(t, Config{Clock: clock.NewFake(time.Now()), MaxPendingBytes: 4 * endingCost})
+	h, _ := newHub(t, Config{Clock: clock.NewFake(time.Now()), MaxPendingBytes: 4 * EndingCost})
 	news := func(name string) bool {
-		return h.cache.firstMiss(&channel{app: h.apps["shop"], name: name, kind: kindOf(name)})
+		return h.cache.firstMiss(&Channel{app: h.apps["shop"], name: name, kind: kindOf(name)})
 	}
 
 	for _, name := range []string{"cache-a", "cache-b", "cache-c", "private-cache-a"} {

@@ -43,43 +43,74 @@ func (h *Hub) Has(app []byte) bool { return h.apps[string(app)] != nil }
 // maxShards is how many bits channel.on has.
 const maxShards = 64
 
+// MaxOutgoing is how many bytes of frames may be on their way from publishers to other nodes.
+const MaxOutgoing = 32 << 20
+
+// Origin says who published an event.
+type Origin uint8
+
+// The origins.
+const (
+	FromApp    Origin = iota
+	FromClient        // a cache channel does not keep it
+	FromHub           // pusher:missed, which begins a new epoch
+)
+
+// Event is an event on its way to the subscribers of one channel.
+type Event struct {
+	Frame  []byte
+	Except uint64 // a socket that does not get it; 0: none
+	Origin Origin
+}
+
 // post is an event for one channel.
 type post struct {
 	channel, event, data []byte
 	except               uint64 // a socket that does not get it; 0: nobody is left out
 	user                 string // who sent it, on a presence channel; "": the application
-	origin               origin
+	origin               Origin
 }
 
-// target is where a post goes: to a channel here, or to its home on another node.
-type target struct {
-	*post
-	frame []byte
-	hash  uint64
-	home  *peer
+// Route is where the broker sends the events of a channel. The zero value is this node.
+type Route struct {
+	Home any    // the broker's name for another node; nil: this node
+	Hash uint64 // for the broker's own use
 
-	channel *channel
-	on      uint64 // the shards that it was reserved for
-	entered bool   // publish holds a reference to the channel, and must call leave
+	// The broker needs the event even if this node does not have the channel.
+	Always bool
 }
 
-// scratch holds the reusable buffers of one Publish.
-type scratch struct {
-	posts   []post
-	frames  []byte
-	targets []target
+// Target is an event for one channel, and where it goes.
+type Target struct {
+	Event
+	Route
+	Name    []byte   // of the channel
+	Channel *Channel // nil if the event goes to another node
+	Entered bool     // the hub holds a reference to the channel, which may be new
+
+	on uint64 // the shards that it was reserved for
 }
 
-var scratches = sync.Pool{New: func() any { return new(scratch) }}
+// Posts are the events of one Publish. Their buffers are used again.
+type Posts struct {
+	App     *LiveApp
+	Targets []Target // see Address
+
+	posts  []post
+	frames []byte
+}
+
+var scratches = sync.Pool{New: func() any { return new(Posts) }}
 
 // release drops all references to the publisher's bytes, and returns s to the pool unless it is large.
-func (s *scratch) release() {
+func (s *Posts) release() {
 	if cap(s.frames) > maxBatch {
 		return
 	}
 	clear(s.posts)
-	clear(s.targets)
-	s.posts, s.frames, s.targets = s.posts[:0], s.frames[:0], s.targets[:0]
+	clear(s.Targets)
+	s.App = nil
+	s.posts, s.frames, s.Targets = s.posts[:0], s.frames[:0], s.Targets[:0]
 	scratches.Put(s)
 }
 
@@ -107,7 +138,7 @@ func (h *Hub) Publish(m Message) error {
 	}
 
 	except, _ := parseSocketID(m.Except)
-	s := scratches.Get().(*scratch)
+	s := scratches.Get().(*Posts)
 	defer s.release()
 	for _, c := range m.Channels {
 		s.posts = append(s.posts, post{channel: c, event: m.Event, data: m.Data, except: except})
@@ -116,24 +147,12 @@ func (h *Hub) Publish(m Message) error {
 }
 
 // publish publishes all posts of s, or none.
-func (h *Hub) publish(a *app, s *scratch) error {
-	h.mesh.mu.RLock()
-	defer h.mesh.mu.RUnlock()
-	if h.closed.Load() {
-		return ErrClosed
-	}
-
-	err := h.addTargets(a, s)
-	if err == nil {
-		err = h.reserve(s.targets)
-	}
-	for i := range s.targets {
-		t := &s.targets[i]
-		if err == nil {
-			h.send(a, t)
-		}
-		if t.entered {
-			t.channel.leave()
+func (h *Hub) publish(a *LiveApp, s *Posts) error {
+	s.App = a
+	err := h.broker.Publish(s)
+	for i := range s.Targets {
+		if t := &s.Targets[i]; t.Entered {
+			t.Channel.leave()
 		}
 	}
 
@@ -143,35 +162,20 @@ func (h *Hub) publish(a *app, s *scratch) error {
 	return err
 }
 
-func (h *Hub) send(a *app, t *target) {
-	rerouted := h.mesh.rerouted(a, t)
-	if t.home != nil {
-		t.home.sent.note(t.hash, h.mesh.round)
-		t.home.send(&packet{
-			verb: sayPublish, app: a.ID, channel: string(t.post.channel),
-			origin: t.origin, except: t.except, rerouted: rerouted, body: t.frame,
-		})
-		h.outgoing.Add(-int64(len(t.frame)))
-		return
+// Address makes the targets, with their frames. It gives up when they are more than shards and other nodes could ever
+// take.
+func (s *Posts) Address(route func(channel []byte) Route) error {
+	h := s.App.hub
+	if h.closed.Load() {
+		return ErrClosed
 	}
 
-	c := t.channel
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	h.count(t.on, -len(t.frame)) // toShards counts what the shards really get
-	if c.kept || t.entered {     // otherwise its last subscriber has left since addTarget
-		c.accept(publication{
-			frame: t.frame, except: t.except, origin: t.origin, rerouted: rerouted, turns: &h.mesh.turns,
-		})
-		c.review()
-	}
-}
-
-// addTargets makes the frames of all posts. It gives up when they are more than shards and peers could ever take.
-func (h *Hub) addTargets(a *app, s *scratch) error {
 	for i := range s.posts {
-		h.addTarget(a, s, &s.posts[i])
-		if int64(len(s.frames)) > h.cfg.MaxPendingBytes+overdraft/2 {
+		p := &s.posts[i]
+		if kind := kindOf(p.channel); kind != nameless {
+			s.addTarget(p, kind, route(p.channel))
+		}
+		if int64(len(s.frames)) > h.cfg.MaxPendingBytes+MaxOutgoing {
 			return ErrHubFull
 		}
 	}
@@ -179,69 +183,46 @@ func (h *Hub) addTargets(a *app, s *scratch) error {
 }
 
 // addTarget makes a target of a post, unless it is certain that nobody listens and nothing keeps it.
-func (h *Hub) addTarget(a *app, s *scratch, p *post) {
-	kind, v := kindOf(p.channel), h.mesh.view.Load()
-	if kind == nameless {
-		return
-	}
-
-	t := target{post: p}
-	if h.clustered() {
-		t.hash = hashOf(a.seed, p.channel)
-		t.home = v.homeOf(a, t.hash)
-		h.mesh.published.note(t.hash, h.mesh.round)
-	}
-	if t.home == nil {
-		if t.entered = kind&cached != 0 || !v.settled; t.entered {
-			t.channel = a.enter(string(p.channel))
-		} else if t.channel = a.find(p.channel); t.channel == nil {
+func (s *Posts) addTarget(p *post, kind kind, r Route) {
+	t := Target{Event: Event{Except: p.except, Origin: p.origin}, Route: r, Name: p.channel}
+	if t.Home == nil {
+		if t.Entered = kind&cached != 0 || r.Always; t.Entered {
+			t.Channel = s.App.enter(string(p.channel))
+		} else if t.Channel = s.App.find(p.channel); t.Channel == nil {
 			return
 		}
-		t.on = t.channel.on.Load()
+		t.on = t.Channel.on.Load()
 	}
 
 	from := len(s.frames)
 	s.frames = appendEventOf(s.frames, p.event, p.channel, p.data, p.user)
-	t.frame = s.frames[from:] // the bytes stay when s.frames moves
-	s.targets = append(s.targets, t)
+	t.Frame = s.frames[from:] // the bytes stay when s.frames moves
+	s.Targets = append(s.Targets, t)
 }
 
-// reserve counts all frames, as outgoing or as queued, or none.
-func (h *Hub) reserve(targets []target) error {
+// Arrive calls accept under the lock of a target's channel, unless the channel is gone. It must follow Reserve, once
+// for each target on this node.
+func (t *Target) Arrive(accept func()) {
+	c := t.Channel
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.app.hub.count(t.on, -len(t.Frame)) // toShards counts what the shards really get
+	if c.kept || t.Entered {             // otherwise its last subscriber has left since addTarget
+		accept()
+		c.Review()
+	}
+}
+
+// Reserve counts the frames as queued in every shard that they are for, unless the hub or a shard is full.
+func (h *Hub) Reserve(targets []Target) error {
 	if len(targets) == 0 {
 		return nil
 	}
 
-	var remote int64
-	for _, t := range targets {
-		if t.home != nil {
-			remote += int64(len(t.frame))
-		}
-	}
-	if remote == 0 {
-		return h.reserveQueued(targets)
-	}
-
-	// Many publishers may find a connection free at once. Together they must not exceed its overdraft.
-	err := ErrHubFull
-	if h.outgoing.Add(remote) <= overdraft/2 {
-		err = h.reserveQueued(targets)
-	}
-	if err != nil {
-		h.outgoing.Add(-remote)
-	}
-	return err
-}
-
-// reserveQueued counts the frames as queued in every shard that they are for, unless a shard or a home is full.
-func (h *Hub) reserveQueued(targets []target) error {
 	var need [maxShards]int64
 	var total int64
 	for _, t := range targets {
-		if t.home != nil && t.home.full() || t.entered && h.heldFull() {
-			return ErrHubFull
-		}
-		n := int64(len(t.frame))
+		n := int64(len(t.Frame))
 		for on := t.on; on != 0; on &= on - 1 {
 			need[bits.TrailingZeros64(on)] += n
 			total += n
@@ -266,11 +247,11 @@ func (h *Hub) reserveQueued(targets []target) error {
 	return nil
 }
 
-// awaitShards pauses the reader of a peer while too much is queued. The pause is short, because fan-out waits for no
+// AwaitShards pauses the reader of a peer while too much is queued. The pause is short, because fan-out waits for no
 // socket. Meanwhile the peer drops or refuses events.
-func (h *Hub) awaitShards() {
+func (h *Hub) AwaitShards() {
 	h.shed()
 	if free := func() bool { return h.queued.Load() <= h.cfg.MaxPendingBytes }; !free() {
-		await(silenceLimit/2, free)
+		Await(PauseLimit/2, free)
 	}
 }

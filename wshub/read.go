@@ -225,7 +225,7 @@ func (c *conn) subscribe(d requestData) {
 		}
 	}
 
-	var m *member
+	var m *Member
 	if k&presence != 0 {
 		var err error
 		if m, err = c.member(d.ChannelData); err != nil {
@@ -241,9 +241,9 @@ func (c *conn) subscribe(d requestData) {
 
 // member returns the client's identity on a presence channel. It comes from the signed data or, if there is none,
 // from the signed-in user.
-func (c *conn) member(data string) (*member, error) {
+func (c *conn) member(data string) (*Member, error) {
 	if data == "" && c.user != nil {
-		return &member{id: c.user.id, info: c.user.info}, nil
+		return &Member{id: c.user.id, info: c.user.info}, nil
 	}
 	return newMember(data)
 }

@@ -82,7 +82,7 @@ func (h *Hub) up(ctx *fasthttp.RequestCtx) {
 
 // open upgrades a request to a socket. If code is not 0, it refuses the client with that code. The refusal goes over
 // the socket, because a browser hides the answer to a failed handshake from the page.
-func (h *Hub) open(ctx *fasthttp.RequestCtx, a *app, code int, reason string) {
+func (h *Hub) open(ctx *fasthttp.RequestCtx, a *LiveApp, code int, reason string) {
 	from, legacy := h.client(ctx), ctx.QueryArgs().GetUintOrZero("protocol") < 6
 	err := upgrader.Upgrade(ctx, func(ws *websocket.Conn) {
 		if code == 0 {
@@ -108,7 +108,7 @@ func (h *Hub) client(ctx *fasthttp.RequestCtx) netip.Addr {
 }
 
 // refusal says why the request gets no socket; code 0: it gets one, if there is space.
-func (h *Hub) refusal(ctx *fasthttp.RequestCtx, a *app) (code int, reason string) {
+func (h *Hub) refusal(ctx *fasthttp.RequestCtx, a *LiveApp) (code int, reason string) {
 	version := string(ctx.QueryArgs().Peek("protocol"))
 	protocol, err := strconv.Atoi(version)
 	switch {
@@ -131,7 +131,7 @@ func (h *Hub) refusal(ctx *fasthttp.RequestCtx, a *app) (code int, reason string
 }
 
 // admit counts one more socket, unless there is no space for it.
-func (h *Hub) admit(a *app, from netip.Addr) (v *visitor, code int, reason string) {
+func (h *Hub) admit(a *LiveApp, from netip.Addr) (v *visitor, code int, reason string) {
 	if h.connections.Add(1) > int64(h.cfg.MaxConnections) {
 		h.connections.Add(-1)
 		return nil, closeOverfull, "the server has no room for more sockets"
@@ -159,7 +159,7 @@ func (h *Hub) complain(from netip.Addr) {
 		"address", from, "max_visitor_connections", h.cfg.MaxVisitorConnections)
 }
 
-func (h *Hub) dismiss(a *app) {
+func (h *Hub) dismiss(a *LiveApp) {
 	a.connections.Add(-1)
 	h.connections.Add(-1)
 }

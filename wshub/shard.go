@@ -8,6 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"syscall"
+	"time"
 
 	"golang.org/x/sys/unix"
 
@@ -32,7 +33,7 @@ type shard struct {
 
 	mu      sync.Mutex // guards the rest
 	conns   map[uint64]*conn
-	rosters map[*channel]*roster
+	rosters map[*Channel]*roster
 	dirty   []*roster // from first on: those with batches, each once
 	first   int
 	closed  bool
@@ -85,7 +86,7 @@ func newShard(h *Hub, index int) (*shard, error) {
 	}
 	return &shard{
 		hub: h, index: index, kick: make(chan struct{}, 1), stop: make(chan struct{}), poll: poll, raw: raw, epfd: epfd,
-		conns: map[uint64]*conn{}, rosters: map[*channel]*roster{},
+		conns: map[uint64]*conn{}, rosters: map[*Channel]*roster{},
 	}, nil
 }
 
@@ -132,13 +133,16 @@ func (c *conn) epoll(op int) error {
 func (s *shard) read() {
 	events := make([]unix.EpollEvent, 128)
 	buf := make([]byte, 2*maxMessage) // a frame that is too large is known by its header
-	n := 0
+	n, pollEvery := 0, s.hub.cfg.PollEvery
 	wait := func(fd uintptr) bool {
 		n, _ = unix.EpollWait(int(fd), events, 0) // -1 if interrupted: the loop below asks again
-		return n != 0
+		return n != 0 || pollEvery > 0
 	}
 
 	for s.raw.Read(wait) == nil {
+		if n == 0 {
+			time.Sleep(pollEvery)
+		}
 		for _, e := range events[:max(n, 0)] {
 			s.mu.Lock()
 			c := s.conns[uint64(uint32(e.Pad))<<32|uint64(uint32(e.Fd))]
@@ -236,7 +240,7 @@ func (s *shard) leave(sub *subscription) {
 
 // subscribers returns the shard's subscribers of a channel. The caller holds the channel's lock, and may be any
 // goroutine. The list is valid while it does.
-func (s *shard) subscribers(ch *channel) []*subscription {
+func (s *shard) subscribers(ch *Channel) []*subscription {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if r := s.rosters[ch]; r != nil {
@@ -249,7 +253,7 @@ func (s *shard) subscribers(ch *channel) []*subscription {
 
 // put adds the frame of an event to the channel's batch; its bytes are counted as queued
 // already. The caller holds the channel's lock, and the shard has subscribers.
-func (s *shard) put(ch *channel, number uint64, frame []byte, but exception) {
+func (s *shard) put(ch *Channel, number uint64, frame []byte, but exception) {
 	s.mu.Lock()
 	r := s.rosters[ch]
 	if len(r.batches) == 0 {

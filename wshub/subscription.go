@@ -8,14 +8,14 @@ import (
 // subscription is a socket's place among the subscribers of a channel.
 type subscription struct {
 	conn     *conn
-	channel  *channel
+	channel  *Channel
 	after    uint64 // channel.handed when it was answered: it gets only later frames
 	serial   uint64 // its client's position then: it gets only later events
 	at       int    // in the roster's list; the shard's lock guards it
 	left     bool   // conn.mu guards it
 	recovers bool
 	charged  int32   // bytes, for its member
-	member   *member // nil except on a presence channel
+	member   *Member // nil except on a presence channel
 }
 
 // subscription returns the socket's subscription to a channel, or nil.
@@ -31,10 +31,10 @@ func (c *conn) subscription(name string) *subscription {
 // subscribeTo subscribes the socket to a channel. m is its member on a presence channel, else nil. Subscribing twice
 // is not an error. The client gets its answer as soon as the home knows about this node. If a limit is reached,
 // refused says which.
-func (c *conn) subscribeTo(name string, m *member, from *recoverData) (refused string) {
+func (c *conn) subscribeTo(name string, m *Member, from *recoverData) (refused string) {
 	h := c.shard.hub
-	ch := c.app.lock(name)
-	defer ch.unlock()
+	ch := c.app.Acquire(name)
+	defer ch.Release()
 	if sub := c.subscription(name); sub != nil {
 		if _, waits := ch.waiting[sub]; !waits {
 			c.write(ch.greeting())
@@ -42,8 +42,8 @@ func (c *conn) subscribeTo(name string, m *member, from *recoverData) (refused s
 		return ""
 	}
 
-	switch home := h.mesh.view.Load().homeOf(c.app, ch.hash); {
-	case !ch.kept && home != nil && home.clogged():
+	switch {
+	case !ch.kept && ch.part.Clogged():
 		c.close(closeOverfull, "too many subscriptions wait for another node")
 		return ""
 	case m != nil && c.visitor.over(h.cfg.MaxVisitorBytes):
@@ -57,9 +57,9 @@ func (c *conn) subscribeTo(name string, m *member, from *recoverData) (refused s
 	var r *recovery
 	if from != nil {
 		r = ch.newRecovery(from)
-		if !ch.recoverable {
-			ch.recoverable = true
-			ch.toHome(ch.ownCount())
+		if !ch.Recoverable {
+			ch.Recoverable = true
+			ch.part.TellOwnCount()
 		}
 	}
 
@@ -72,7 +72,7 @@ func (c *conn) subscribeTo(name string, m *member, from *recoverData) (refused s
 		c.charge(int(sub.charged))
 	}
 
-	ch.review()
+	ch.Review()
 	if !ch.admit(sub, r) {
 		if ch.waiting == nil {
 			ch.waiting = map[*subscription]*recovery{}
@@ -84,8 +84,8 @@ func (c *conn) subscribeTo(name string, m *member, from *recoverData) (refused s
 
 // admit answers a subscription, which gets all frames from now on. It returns false if the subscription must wait for
 // the home. The caller holds the channel's lock, so no event overtakes the answer, and no later event is missed.
-func (c *channel) admit(sub *subscription, r *recovery) bool {
-	if c.epoch == 0 {
+func (c *Channel) admit(sub *subscription, r *recovery) bool {
+	if c.Epoch == 0 {
 		return false
 	}
 	h, socket := c.app.hub, sub.conn
@@ -117,7 +117,8 @@ func (s *subscription) tellSkipped(serial uint64) {
 	}
 }
 
-func (c *channel) admitWaiting() {
+// AdmitWaiting answers the subscriptions that have waited for the channel to get an epoch.
+func (c *Channel) AdmitWaiting() {
 	maps.DeleteFunc(c.waiting, c.admit)
 	if len(c.waiting) == 0 {
 		c.waiting = nil
@@ -125,10 +126,10 @@ func (c *channel) admitWaiting() {
 }
 
 // greeting returns the frames that confirm a subscription. The caller holds the channel's lock.
-func (c *channel) greeting() (frames []byte) {
+func (c *Channel) greeting() (frames []byte) {
 	const succeeded = "pusher_internal:subscription_succeeded"
 	switch {
-	case c.internal():
+	case c.Internal():
 		for _, m := range c.members {
 			frames = c.memberFrame(m)
 		}
@@ -141,7 +142,7 @@ func (c *channel) greeting() (frames []byte) {
 }
 
 func (c *conn) unsubscribe(name string) {
-	if sub := c.subscription(name); sub != nil && !sub.channel.internal() {
+	if sub := c.subscription(name); sub != nil && !sub.channel.Internal() {
 		i := slices.Index(c.channels, sub)
 		c.channels = slices.Delete(c.channels, i, i+1)
 		sub.end()
@@ -166,5 +167,5 @@ func (s *subscription) end() {
 	}
 	ch.addSubscribers(-1)
 	s.conn.visitor.subscribes(-1, 0)
-	ch.review()
+	ch.Review()
 }

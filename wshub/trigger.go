@@ -90,8 +90,8 @@ func (e *apiEvent) posts(h *Hub, to []post) ([]post, error) {
 func (e *apiEvent) channel() string { return cmp.Or(e.Channel, e.Channels[0]) }
 
 // publish publishes all events or none.
-func (a *app) publish(events []apiEvent) error {
-	s := scratches.Get().(*scratch)
+func (a *LiveApp) publish(events []apiEvent) error {
+	s := scratches.Get().(*Posts)
 	defer s.release()
 	for i := range events {
 		var err error
@@ -105,7 +105,7 @@ func (a *app) publish(events []apiEvent) error {
 	return nil
 }
 
-func (a *app) postEvent(r apiRequest) (answer, error) {
+func (a *LiveApp) postEvent(r apiRequest) (answer, error) {
 	events := []apiEvent{eventIn(r.query)}
 	e := &events[0]
 	if len(r.body) > 0 { // its parameters replace those of the query
@@ -129,7 +129,7 @@ func (a *app) postEvent(r apiRequest) (answer, error) {
 	return all.answer(answer{"channels": channels}), nil
 }
 
-func (a *app) postBatch(r apiRequest) (answer, error) {
+func (a *LiveApp) postBatch(r apiRequest) (answer, error) {
 	var b struct{ Batch []apiEvent }
 	if err := json.Unmarshal(r.body, &b); err != nil {
 		return nil, invalid("the body is no batch: %v", err)

@@ -79,9 +79,9 @@ func (c *conn) signOut() {
 
 // addSignedIn counts the sockets of a user. The user is the only member of an internal channel,
 // which watchers subscribe to.
-func (a *app) addSignedIn(id string, sockets int32) {
-	c := a.lock(watchPrefix + id)
-	defer c.unlock()
+func (a *LiveApp) addSignedIn(id string, sockets int32) {
+	c := a.Acquire(watchPrefix + id)
+	defer c.Release()
 	c.signedIn += int(sockets)
 	c.addSockets(id, nil, sockets)
 }
@@ -105,9 +105,9 @@ func (c *conn) watch(list []watchedID) {
 	}
 }
 
-func watchlist(m *member) []byte {
+func watchlist(m *Member) []byte {
 	name := "offline"
-	if m.present() {
+	if m.Present() {
 		name = "online"
 	}
 	data := fmt.Sprintf(`{"events":[{"name":"%s","user_ids":[%s]}]}`, name, appendString(nil, m.id))
@@ -115,7 +115,7 @@ func watchlist(m *member) []byte {
 }
 
 // terminate closes the sockets on which the user has signed in, or is a member of a presence channel.
-func (h *Hub) terminate(a *app, id string) {
+func (h *Hub) terminate(a *LiveApp, id string) {
 	var sockets []*conn
 	for _, c := range h.allConns() {
 		c.mu.Lock()
@@ -136,10 +136,10 @@ func (h *Hub) terminate(a *app, id string) {
 }
 
 // socketsOf returns a member's sockets on this node, with those that still wait for the home's answer.
-func (c *channel) socketsOf(id string) (sockets []*conn) {
+func (c *Channel) socketsOf(id string) (sockets []*conn) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if m := c.members[id]; m == nil || !m.here() {
+	if m := c.members[id]; m == nil || !m.Here() {
 		return nil
 	}
 

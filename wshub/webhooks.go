@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"net/http"
 	"slices"
 	"sync"
@@ -52,7 +51,7 @@ type hookEvent struct {
 type webhook struct {
 	Time   int64             `json:"time_ms"`
 	Events []json.RawMessage `json:"events"`
-	app    *app
+	app    *LiveApp
 	size   int
 }
 
@@ -64,35 +63,20 @@ type hookJob struct {
 
 // webhooks gathers events and pushes them to the durable queue.
 type webhooks struct {
-	hub      *Hub
-	wake     chan struct{} // holds one signal: there is something to push
-	stop     context.CancelFunc
-	informed []*peer // the peers that inform has run for; only adopt uses it
+	hub  *Hub
+	wake chan struct{} // holds one signal: there is something to push
+	stop context.CancelFunc
 
-	mu       sync.Mutex        // guards the rest; it comes after a channel's lock and before a peer's
-	unpushed []*webhook        // oldest first
-	open     map[*app]*webhook // the unpushed webhooks that still accept events
-	size     int               // of all that are not in the queue yet; beyond a quarter of the budget events are lost
+	mu       sync.Mutex            // guards the rest; no other lock is taken under it
+	unpushed []*webhook            // oldest first
+	open     map[*LiveApp]*webhook // the unpushed webhooks that still accept events
+	size     int                   // of all that are not in the queue yet; beyond a quarter of the budget events are lost
 	lost     uint64
-
-	reported map[fact]bool
-	latest   map[fact]report        // of those in reported and in ended
-	toldIn   map[fact]uint32        // of those that this node has reported: the round in which it told its peers
-	ending   map[fact]time.Duration // when to report it, by Clock.Boot
-	ended    []toldEnd              // the last ends that were reported, oldest first
-	forgot   toldEnd                // the last one that was dropped from ended
-	audited  *view                  // the last one that was audited
-	muted    bool                   // this node reports no facts: see facts.go
-	stoodIn  map[string]uint32      // the nodes that were lost while this one went on reporting: their lastPong
 }
 
 func startWebhooks(h *Hub) *webhooks {
 	ctx, stop := context.WithCancel(context.Background())
-	w := &webhooks{
-		hub: h, wake: make(chan struct{}, 1), stop: stop, audited: h.mesh.view.Load(),
-		open: map[*app]*webhook{}, reported: map[fact]bool{}, ending: map[fact]time.Duration{},
-		latest: map[fact]report{}, toldIn: map[fact]uint32{}, stoodIn: map[string]uint32{},
-	}
+	w := &webhooks{hub: h, wake: make(chan struct{}, 1), stop: stop, open: map[*LiveApp]*webhook{}}
 	if h.cfg.PushWebhook != nil {
 		h.running.Go(func() { w.pushAll(ctx) }) // ended by stop
 	}
@@ -104,15 +88,15 @@ func (a *App) reports(event string) bool {
 }
 
 // report adds an event to the application's next webhook, if the application asks for such events.
-func (w *webhooks) report(a *app, e hookEvent) {
+func (w *webhooks) report(a *LiveApp, e hookEvent) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.enqueue(a, e, report{})
+	w.enqueue(a, e, Report{})
 }
 
 // enqueue is report for an event that the receiver must sort after an earlier report, whatever the clocks say. It
 // returns the event's stamp. The caller holds mu.
-func (w *webhooks) enqueue(a *app, e hookEvent, earlier report) stamp {
+func (w *webhooks) enqueue(a *LiveApp, e hookEvent, earlier Report) Stamp {
 	now := w.hub.cfg.Clock.Now().UnixMilli()
 	at := max(now, earlier.millis()+1)
 	if !a.reports(e.Name) {
@@ -182,17 +166,9 @@ func (w *webhooks) push(ctx context.Context, hook *webhook) {
 	w.size -= hook.size
 }
 
-// flush waits up to two seconds until all webhooks are in the queue. The last hub to leave first ends all facts.
+// flush waits up to two seconds until all webhooks are in the queue.
 func (w *webhooks) flush() {
-	_, cutOff := w.hub.mesh.lost() // then the others may still have members
-	w.mu.Lock()
-	if len(w.hub.mesh.view.Load().peers) == 0 && !cutOff {
-		w.endAll(slices.Collect(maps.Keys(w.reported)))
-		w.muted = true
-	}
-	w.mu.Unlock()
-
-	await(2*time.Second, func() bool {
+	Await(2*time.Second, func() bool {
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		return w.size == 0

@@ -3,18 +3,13 @@ package wshub
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
-)
 
-// hooked is hubs whose webhooks the test gets, as "name user".
-type hooked struct {
-	*lan
-	events chan string
-}
+	"pogod/internal/clock"
+)
 
 func hookedApp() App {
 	app := testApp
@@ -23,298 +18,99 @@ func hookedApp() App {
 	return app
 }
 
-func newHooked(t *testing.T) hooked { return newHookedFor(t, hookedApp()) }
+// A node that is cut off cannot push. What it reported before must not get the time of what it reports afterwards.
+func TestWebhookThatWaitsKeepsItsTime(t *testing.T) {
+	t.Parallel()
+	fake := clock.NewFake(time.Now())
+	h, _ := newHub(t, Config{Clock: fake, Apps: []App{hookedApp()}}) // nothing pushes
+	w, begin := h.hooks, fake.Now().UnixMilli()
+	for range 2 {
+		w.report(h.apps["shop"], hookEvent{Name: hookOccupied, Channel: "a"})
+		fake.Advance(10 * time.Second)
+	}
 
-func newHookedFor(t *testing.T, app App) hooked {
-	events := make(chan string, 1000)
-	push := func(_ context.Context, _ string, payload []byte) error {
+	var times []int64
+	for _, hook := range w.unpushed {
+		times = append(times, hook.Time-begin)
+	}
+	if !slices.Equal(times, []int64{0, 10_000}) {
+		t.Error(times)
+	}
+}
+
+// hooked is a single node whose webhooks the test gets, as "name user".
+type hooked struct {
+	*Hub
+	t      *testing.T
+	addr   string
+	clock  *clock.Fake
+	events chan string
+}
+
+func newHooked(t *testing.T, cfg Config) *hooked {
+	h := &hooked{t: t, clock: clock.NewFake(time.Now()), events: make(chan string, 100)}
+	cfg.Apps, cfg.Clock, cfg.Ping = []App{hookedApp()}, h.clock, time.Hour
+	cfg.PushWebhook = func(_ context.Context, _ string, payload []byte) error {
 		var job struct{ Body struct{ Events []hookEvent } }
 		err := json.Unmarshal(payload, &job)
 		for _, e := range job.Body.Events {
-			events <- strings.TrimSpace(e.Name + " " + e.User)
+			h.events <- strings.TrimSpace(e.Name + " " + e.User)
 		}
 		return err
 	}
-	return hooked{newLAN(t, Config{Apps: []App{app}, PushWebhook: push}), events}
-}
-
-// atEachLevel runs a test without stamps, as beside a hub of feature level 1, and with them.
-func atEachLevel(t *testing.T, test func(hooked)) {
-	for _, level := range []uint64{1, 2} {
-		t.Run(fmt.Sprint("level=", level), func(t *testing.T) {
-			t.Parallel()
-			l := newHooked(t)
-			l.level.Store(level)
-			test(l)
-		})
-	}
+	h.Hub, h.addr = newHub(t, cfg)
+	return h
 }
 
 // reports expects these events and no others, when so much time has passed.
-func (l hooked) reports(after time.Duration, want ...string) {
-	l.t.Helper()
-	idle := func() bool {
-		return !slices.ContainsFunc(l.hub[:], func(h *Hub) bool {
-			h.hooks.mu.Lock()
-			defer h.hooks.mu.Unlock()
-			return h.hooks.size > 0 || h.hooks.audited != h.mesh.view.Load()
-		})
-	}
-	eventually(l.t, "the hubs are idle", idle)
-	l.pass(after)
-	eventually(l.t, strings.Join(want, ", "), func() bool { return len(l.events) >= len(want) && idle() })
+func (h *hooked) reports(after time.Duration, want ...string) {
+	h.t.Helper()
+	h.clock.Advance(after)
+	eventually(h.t, "all is pushed", func() bool { return h.Status().Unpushed == 0 })
 
 	var got []string
-	for len(l.events) > 0 {
-		got = append(got, <-l.events)
+	for len(h.events) > 0 {
+		got = append(got, <-h.events)
 	}
 	if !slices.Equal(got, want) {
-		l.t.Fatalf("%q, want %q", got, want)
+		h.t.Fatalf("%q, want %q", got, want)
 	}
 }
 
-func TestWebhooksWaitForAReturn(t *testing.T) {
+// visit opens a socket, lets it subscribe, and closes it.
+func (h *hooked) visit(subscribe func(*client)) {
+	c := connect(h.t, h.addr)
+	subscribe(c)
+	c.Close()
+	eventually(h.t, "it is away", func() bool { return h.Status().Connections == 0 })
+}
+
+func TestWebhooksOfASingleNode(t *testing.T) {
 	t.Parallel()
-	l := newHooked(t)
-	room := l.at(2, "presence-")
-	visit := func(node int) {
-		c := l.client(node)
-		c.enter(room, `{"user_id":"ada"}`)
-		c.Close()
-		l.await(2, room, func(c *channel) bool { return !c.inUse() })
-	}
+	h := newHooked(t, Config{})
+	enter := func(c *client) { c.enter("presence-a", `{"user_id":"ada"}`) }
 
-	visit(0)
-	l.reports(2*time.Second, "channel_occupied", "member_added ada")
-	visit(1)
-	l.reports(2 * time.Second)
-	l.reports(time.Second, "member_removed ada", "channel_vacated")
-}
+	h.visit(enter)
+	h.reports(2*time.Second, "channel_occupied", "member_added ada")
+	h.visit(enter)
+	h.reports(2 * time.Second)
+	h.reports(time.Second, "member_removed ada", "channel_vacated")
 
-func TestWebhooksOutliveTheirHome(t *testing.T) {
-	t.Parallel()
-	l := newHooked(t)
-	shared, alone := l.at(2, "presence-a"), l.at(2, "b")
-	l.client(0).enter(shared, `{"user_id":"ada"}`)
-	l.reports(0, "channel_occupied", "member_added ada")
-	l.restart(2)
-	l.restart(1)
-	l.reports(10 * time.Second)
-
-	// No other node has a subscriber of this one, and the node that is cut off keeps quiet about Ada.
-	l.client(2, alone)
-	l.reports(0, "channel_occupied")
-	l.api(2).expect(200, `{"connections":2}`, "GET", "/apps/shop/connections", "") // all have heard it
-	l.cut(2, 0, 1)
-	l.settle(0, 1)
-	l.settle(2)
-	l.reports(20*time.Second, "channel_vacated")
-	l.heal()
-	l.reports(20*time.Second, "channel_occupied")
-}
-
-// visited puts a user on a node's own channel, and waits until all nodes have heard of it.
-func (l hooked) visited(node int) {
-	l.client(node).enter(l.at(node, "presence-"), `{"user_id":"ada"}`)
-	l.reports(0, "channel_occupied", "member_added ada")
-	l.api(node).expect(200, `"connections":1`, "GET", "/apps/shop/connections", "")
-}
-
-func TestWebhooksOfAPausedHome(t *testing.T) {
-	t.Parallel()
-	atEachLevel(t, func(l hooked) {
-		l.visited(2)
-		l.hub[2].mesh.change(func() { // which holds it up
-			l.cut(2, 0, 1)
-			l.settle(0, 1)
-			l.reports(10*time.Second, "member_removed ada", "channel_vacated")
-		})
-		l.heal()
-		l.reports(10*time.Second, "channel_occupied", "member_added ada")
-	})
-}
-
-func TestWebhooksAfterTwoNodesDied(t *testing.T) {
-	t.Parallel()
-	l := newHooked(t)
-	l.visited(1)
-	l.cut(0, 1, 2)
-	l.cut(1, 2)
-	for i := range l.hub {
-		l.settle(i)
-	}
-	l.reports(10 * time.Second)
-
-	l.hub[1].Close()
-	l.hub[2].Close()
-	l.start(1).Join()
-	l.start(2).Join()
-	l.heal()
-	l.reports(10*time.Second, "member_removed ada", "channel_vacated")
-}
-
-// A node that is cut off has no peer, but it is not the last one.
-func TestCutOffNodeThatStopsEndsNothing(t *testing.T) {
-	t.Parallel()
-	l := newHooked(t)
-	l.visited(0)
-	l.isolate()
-
-	l.hub[2].Drain(t.Context())
-	l.reports(0)
-}
-
-// Node 2 has met no hub since its start, so it has lost none. Ada's second tab comes and goes there.
-func TestWebhooksOfANodeThatStartedApart(t *testing.T) {
-	t.Parallel()
-	l := newHooked(t)
-	room := l.at(0, "presence-")
-	l.visited(0)
-	l.stop(2)
-	l.cut(2, 0, 1)
-	l.start(2).Join()
-	l.reports(0)
-
-	tab := l.client(2)
-	tab.enter(room, `{"user_id":"ada"}`)
-	tab.Close()
-	l.await(2, room, func(c *channel) bool { return !c.inUse() })
-	l.reports(10 * time.Second)
-	l.heal()
-	l.reports(10 * time.Second)
-}
-
-// The other nodes run and elect a leader, but have no hub.
-func TestWebhooksOfTheOnlyHub(t *testing.T) {
-	t.Parallel()
-	l := newHooked(t)
-	l.stop(2)
-	l.hub[1].Drain(t.Context())
-	l.hub[1].Close()
-	l.hub[0].Close()
-	l.start(0).Join()
-	l.client(0, "a")
-
-	l.led.Store(true)
-	eventually(t, "it reports", func() bool { return len(l.events) > 0 })
-}
-
-// visitUnheard has Ada come to node 2 when its connections are dead already, but not given up yet. She leaves during
-// the partition.
-func (l hooked) visitUnheard() {
-	l.t.Helper()
-	room, ada := l.at(2, "presence-"), l.client(2)
-	l.jam[2].Store(true)
-	ada.enter(room, `{"user_id":"ada"}`)
-	l.isolate()
-	l.jam[2].Store(false)
-	l.reports(0, "channel_occupied", "member_added ada")
-
-	ada.Close()
-	l.await(2, room, func(c *channel) bool { return !c.inUse() })
-}
-
-func TestMemberThatNoPeerHasHeardOfIsRemoved(t *testing.T) {
-	t.Parallel()
-	atEachLevel(t, func(l hooked) {
-		l.visitUnheard()
-		l.reports(10 * time.Second)
-		l.heal()
-		l.reports(10*time.Second, "member_removed ada", "channel_vacated")
-	})
-}
-
-// Node 2 does not hear that Ada has come, for only node 1 reaches both. Later it is her channel's heir.
-func TestHeirLearnsWhatALostConnectionCarried(t *testing.T) {
-	t.Parallel()
-	l := newHooked(t)
-	room := l.atOr(0, 2, "presence-")
-	l.client(1).enter(room, `{"user_id":"bob"}`)
-	l.reports(0, "channel_occupied", "member_added bob")
-
-	ada := l.client(0)
-	l.jam[0].Store(true)
-	ada.enter(room, `{"user_id":"ada"}`)
-	l.cut(0, 2)
-	l.jam[0].Store(false)
-	l.settle(1)
-	l.reports(0, "member_added ada")
-	l.heal()
-
-	l.cut(0, 1, 2)
-	l.settle(1, 2)
-	l.settle(0) // until it knows that it is cut off, it would report that Bob has left
-	l.reports(20*time.Second, "member_removed ada")
+	h.visit(enter)
+	h.reports(0, "channel_occupied", "member_added ada")
+	h.Drain(t.Context()) // no end waits for a return
+	h.reports(0, "member_removed ada", "channel_vacated")
+	h.reports(10 * time.Second)
 }
 
 // Anybody can make up public channels. Only so many of their ends wait; those of signed channels always do.
-func TestMadeUpChannelsKeepBoundedFacts(t *testing.T) {
+func TestSingleNodeKeepsBoundedFacts(t *testing.T) {
 	t.Parallel()
-	const limit = 16
-	l := newHooked(t)
-	l.cfg.MaxPendingBytes = limit * endingCost
-	l.restart(2)
-	l.reports(0)
-	c := l.client(2)
-	leave := func(name string) {
-		c.send(`{"event":"pusher:unsubscribe","data":{"channel":"` + name + `"}}`)
-		l.await(2, name, func(c *channel) bool { return !c.inUse() })
-	}
-	visit := func(i int) {
-		name := l.at(2, fmt.Sprint("made-up-", i, "-"))
-		c.join(name)
-		leave(name)
-	}
-
-	for i := range limit {
-		visit(i)
-	}
-	l.reports(0, slices.Repeat([]string{"channel_occupied"}, limit)...)
-	visit(limit)
-	l.reports(0, "channel_occupied", "channel_vacated")
-
-	room := l.at(2, "presence-")
-	c.enter(room, `{"user_id":"ada"}`)
-	leave(room)
-	l.reports(0, "channel_occupied", "member_added ada")
-}
-
-// Node 2 does not hear that Ada has left. Later it is her channel's heir, and she comes back.
-func TestHeirLearnsAnEndThatALostConnectionCarried(t *testing.T) {
-	t.Parallel()
-	atEachLevel(t, func(l hooked) {
-		room, ada := l.atOr(0, 2, "presence-"), l.client(0)
-		l.client(1).enter(room, `{"user_id":"bob"}`)
-		ada.enter(room, `{"user_id":"ada"}`)
-		l.reports(0, "channel_occupied", "member_added bob", "member_added ada")
-		l.api(0).expect(200, `"connections":2`, "GET", "/apps/shop/connections", "") // all have heard it
-
-		ada.Close()
-		l.await(0, room, func(c *channel) bool { return c.members["ada"] == nil })
-		l.stalls[0][2].begin()
-		l.reports(endAfter, "member_removed ada")
-		l.cut(0, 2)
-		l.stalls[0][2].end()
-		l.settle(1)
-		l.heal()
-		l.reports(0)
-
-		l.cut(0, 1, 2)
-		l.settle(1, 2)
-		l.client(1).enter(room, `{"user_id":"ada"}`)
-		l.reports(10*time.Second, "member_added ada")
-	})
-}
-
-// No peer has heard of Ada. When her node is back it reaches only node 1, which is then the home of all channels.
-func TestUnheardMemberIsRemovedWhileHalfHealed(t *testing.T) {
-	t.Parallel()
-	l := newHooked(t)
-	l.visitUnheard()
-	l.mend(1, 2)
-	eventually(t, "node 1 has all channels", func() bool {
-		v := l.hub[2].mesh.view.Load()
-		return v.settled && !v.self
-	})
-	l.reports(10*time.Second, "member_removed ada", "channel_vacated")
+	h := newHooked(t, Config{MaxPendingBytes: 2 * EndingCost})
+	h.visit(func(c *client) { c.join("a", "b") })
+	h.reports(0, "channel_occupied", "channel_occupied")
+	h.visit(func(c *client) { c.join("c") })
+	h.reports(0, "channel_occupied", "channel_vacated")
+	h.visit(func(c *client) { c.enter("presence-a", `{"user_id":"ada"}`) })
+	h.reports(0, "channel_occupied", "member_added ada")
 }

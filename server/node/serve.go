@@ -36,6 +36,7 @@ import (
 	"pogod/workers/hosts"
 	"pogod/workers/tasks"
 	"pogod/wshub"
+	"pogod/wshub/mesh"
 )
 
 // node is a running pogod: its parts, from the bottom up.
@@ -69,6 +70,7 @@ type node struct {
 	appGroup  int // the id of [node] group, or link.Nobody
 	admin     *endpoint
 	hub       *wshub.Hub // nil without a [[websocket.app]]
+	mesh      *mesh.Mesh // nil without a hub, and on a single node
 	sockets   net.Addr   // where the hub listens
 	web       listeners
 	php       [2]string // what runs "pogod php" for schedules

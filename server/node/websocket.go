@@ -18,6 +18,7 @@ import (
 	"pogod/server/config"
 	"pogod/workers"
 	"pogod/wshub"
+	"pogod/wshub/mesh"
 )
 
 const socketsKey = "[websocket] listen"
@@ -31,12 +32,19 @@ func (n *node) startHub() error {
 	if err != nil {
 		return err
 	}
+	if n.cluster != nil {
+		n.mesh = mesh.New(mesh.Cluster{
+			Node: n.dir.NodeID(), Others: n.cluster.Others, Dial: n.cluster.DialHub, KnowsLeader: n.knowsLeader,
+			Features: n.group.FSM.Features,
+		})
+		cfg.Broker = n.mesh
+	}
 	if n.hub, err = wshub.New(cfg); err != nil {
 		return err
 	}
-	if n.cluster != nil {
-		n.cluster.ServeHub(n.hub.ServePeer)
-		n.hub.Join()
+	if n.mesh != nil {
+		n.cluster.ServeHub(n.mesh.ServePeer)
+		n.mesh.Join()
 	}
 
 	ln, err := bind(n.cfg.Websocket.Listen, socketsKey)
@@ -77,12 +85,6 @@ func (n *node) hubConfig() (wshub.Config, error) {
 
 	if w.HasWebhooks() {
 		cfg.PushWebhook = n.pushWebhook
-	}
-	if n.cluster != nil {
-		cfg.Cluster = &wshub.Cluster{
-			Node: n.dir.NodeID(), Others: n.cluster.Others, Dial: n.cluster.DialHub, KnowsLeader: n.knowsLeader,
-			Features: n.group.FSM.Features,
-		}
 	}
 
 	if w.TLS != (config.TLS{}) {
@@ -141,10 +143,10 @@ func (n *node) drainHub(ctx context.Context) (wait func()) {
 
 // noteApps describes how the apps of other nodes differ from this node's. It returns "" if they are the same.
 func (n *node) noteApps() string {
-	if n.hub == nil {
+	if n.mesh == nil {
 		return ""
 	}
-	differences := n.hub.Differences()
+	differences := n.mesh.Differences()
 	if len(differences) == 0 {
 		return ""
 	}

@@ -1,4 +1,4 @@
-package wshub
+package mesh
 
 import (
 	"bufio"
@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"maps"
+	"math/rand/v2"
 	"net"
 	"sync"
 	"sync/atomic"
@@ -14,6 +15,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/wake"
+	"pogod/wshub"
 )
 
 // Cluster is how a hub reaches the hubs of the other nodes.
@@ -39,13 +41,21 @@ const (
 	meetWithin = time.Second
 )
 
-// mesh holds the hub's connections to the other hubs. A single node has a mesh without peers.
-type mesh struct {
+// Mesh is the wshub.Broker of a node in a cluster. It holds the hub's connections to the other hubs.
+type Mesh struct {
 	Cluster
-	hub       *Hub
+	hub    *wshub.Hub
+	cfg    wshub.Config    // the hub's
+	apps   map[string]*app // by ID
+	ledger *ledger
+
+	held     atomic.Int64  // bytes of events that wait for their home to be known
+	outgoing atomic.Int64  // bytes of events that are reserved for peers, and not given to them yet
+	drops    atomic.Uint64 // see wshub.Status
+
 	process   uint64               // see hello.Process
 	view      atomic.Pointer[view] // replaced under mu
-	published *traffic             // by this node; nil on a single node
+	published *traffic             // by this node
 	turns     atomic.Uint32        // as peer.turns, for this node's own events
 	others    atomic.Int32         // len(Others()) in the last round
 	doubted   atomic.Bool          // a doubt for all homes has come since the view was last settled
@@ -86,32 +96,46 @@ type mesh struct {
 	apartFrom    uint32 // the first round whose events the other side of a partition may lack; 0: none to tell
 }
 
-func newMesh(h *Hub) *mesh {
-	m := &mesh{
-		hub: h, process: newID() | 1, maxPause: silenceLimit, round: 1, wake: make(chan struct{}, 1),
+// New returns the broker for the Config of one hub. Call Join when that hub exists. The hub's Close ends it.
+func New(cluster Cluster) *Mesh {
+	m := &Mesh{
+		Cluster: cluster, published: new(traffic), apps: map[string]*app{},
+		process: rand.Uint64() | 1, maxPause: silenceLimit, round: 1, wake: make(chan struct{}, 1),
 		peers: map[string]*peer{}, dialing: map[string]bool{},
 		lastPong: map[string]uint32{}, absent: map[string]*absence{},
 	}
 	m.life, m.end = context.WithCancel(context.Background())
 	m.view.Store(&view{self: true, agreed: true, settled: true})
-	if h.clustered() {
-		m.Cluster, m.published = *h.cfg.Cluster, new(traffic)
-	}
+	m.ledger = newLedger(m)
 	return m
 }
 
-func (h *Hub) clustered() bool { return h.cfg.Cluster != nil }
+// Start implements wshub.Broker.
+func (m *Mesh) Start(h *wshub.Hub) {
+	m.hub, m.cfg = h, h.Config()
+	for id, a := range h.Apps() {
+		m.apps[id] = &app{LiveApp: a, mesh: m, seed: hashOf(0, id)}
+	}
+}
 
-func (m *mesh) lacksPeer() bool { return len(m.view.Load().peers) < int(m.others.Load()) }
+// Status implements wshub.Broker.
+func (m *Mesh) Status() wshub.Status {
+	return wshub.Status{Peers: len(m.view.Load().peers), Pending: m.held.Load(), Drops: m.drops.Load()}
+}
 
-// Join connects a hub with Config.Cluster to the other hubs, and takes its share of the channels. It waits at most a
+// EndDue implements wshub.Broker.
+func (m *Mesh) EndDue(now time.Duration) { m.ledger.endDue(now) }
+
+// LacksPeer implements wshub.Broker.
+func (m *Mesh) LacksPeer() bool { return len(m.view.Load().peers) < int(m.others.Load()) }
+
+// Join connects the hub to the other hubs, and takes its share of the channels. It waits at most a
 // second for nodes that are down. Call it once, before you serve sockets or publish events.
-func (h *Hub) Join() {
-	m := h.mesh
-	m.running.Go(m.moveChannels) // ended by close
-	m.running.Go(m.countRounds)  // ended by close
+func (m *Mesh) Join() {
+	m.running.Go(m.moveChannels) // ended by Close
+	m.running.Go(m.countRounds)  // ended by Close
 
-	await(meetWithin, func() bool {
+	wshub.Await(meetWithin, func() bool {
 		v := m.view.Load()
 		return len(v.peers) >= len(m.Others()) && v.agreed
 	})
@@ -119,14 +143,14 @@ func (h *Hub) Join() {
 }
 
 // change calls f under mu, and then updates the view.
-func (m *mesh) change(f func()) {
+func (m *Mesh) change(f func()) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	f()
 	m.update()
 }
 
-func (m *mesh) countRounds() {
+func (m *Mesh) countRounds() {
 	for open := true; open; open = wake.Wait(m.life, time.After(roundEvery)) {
 		others := m.Others()
 		m.others.Store(int32(len(others)))
@@ -140,7 +164,7 @@ func (m *mesh) countRounds() {
 }
 
 // ping begins a round. The caller holds mu.
-func (m *mesh) ping() {
+func (m *Mesh) ping() {
 	now := time.Now() // before the check, or a pause that follows it would go unnoticed
 	if m.wasSilent() {
 		for _, p := range m.peers {
@@ -151,24 +175,24 @@ func (m *mesh) ping() {
 	m.round++
 	m.pingedIn.Store(m.round)
 	m.pingedAt.Store(&now)
-	m.view.Load().broadcast(&packet{verb: sayPing, reached: m.hub.serials.now(), round: uint64(m.round)})
+	m.view.Load().broadcast(&packet{verb: sayPing, reached: m.hub.Serials().Now(), round: uint64(m.round)})
 }
 
 // wasSilent reports whether this node was paused for so long that its peers count it as lost. The node must then drop
 // their unread packets. Their later events have gone to other homes, so the unread events would get higher serials
 // than events that were published after them.
-func (m *mesh) wasSilent() bool {
+func (m *Mesh) wasSilent() bool {
 	at := m.pingedAt.Load()
 	return at != nil && time.Since(*at) > m.maxPause
 }
 
 // track dials nodes that have joined the cluster, and forgets nodes that were removed. Of two nodes, the one with the
 // smaller id dials. The caller holds mu.
-func (m *mesh) track(others map[string]string) {
+func (m *Mesh) track(others map[string]string) {
 	for node := range others {
 		if m.Node < node && !m.dialing[node] {
 			m.dialing[node] = true
-			m.running.Go(func() { m.keepConnected(node) }) // ended by close, or by the node's removal
+			m.running.Go(func() { m.keepConnected(node) }) // ended by Close, or by the node's removal
 		}
 	}
 
@@ -184,21 +208,21 @@ func (m *mesh) track(others map[string]string) {
 	}
 }
 
-func (m *mesh) keepConnected(node string) {
+func (m *Mesh) keepConnected(node string) {
 	defer m.change(func() { delete(m.dialing, node) })
 	for open := true; open; open = wake.Wait(m.life, time.After(redialAfter)) {
 		if _, member := m.Others()[node]; !member {
 			return
 		}
 		if conn, err := m.Dial(node); err == nil {
-			m.hub.ServePeer(node, conn)
+			m.ServePeer(node, conn)
 		}
 	}
 }
 
 // ServePeer serves a connection to the hub of another node until the connection ends, and then closes it.
-func (h *Hub) ServePeer(node string, conn net.Conn) {
-	m, p := h.mesh, newPeer(h, node, conn)
+func (m *Mesh) ServePeer(node string, conn net.Conn) {
+	p := newPeer(m, node, conn)
 	var writer sync.WaitGroup
 	writer.Go(p.write) // ended by p.close
 	defer writer.Wait()
@@ -220,8 +244,8 @@ func (h *Hub) ServePeer(node string, conn net.Conn) {
 	}
 
 	m.change(func() { m.detach(p) })
-	if !errors.Is(err, errBye) && !h.closed.Load() {
-		h.cfg.Log.Warn("websocket: lost the connection to the hub of another node", "node", node, "reason", err)
+	if !errors.Is(err, errBye) && !m.hub.Closed() {
+		m.cfg.Log.Warn("websocket: lost the connection to the hub of another node", "node", node, "reason", err)
 	}
 }
 
@@ -229,14 +253,14 @@ func (h *Hub) ServePeer(node string, conn net.Conn) {
 type hello struct {
 	Process uint64              // a random id that changes at each start of the node
 	Apps    map[string]*appMark // by id
-	StoodIn bool                // the sender's facts replace those of the receiver: see webhooks.overrules
+	StoodIn bool                // the sender's facts replace those of the receiver: see ledger.overrules
 }
 
 // greet exchanges hellos, and reports whether that worked.
-func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
-	own := hello{m.process, m.hub.appMarks(), m.hub.hooks.overrules(p.node)}
+func (m *Mesh) greet(p *peer, r *bufio.Reader) bool {
+	own := hello{m.process, m.appMarks(), m.ledger.overrules(p.node)}
 	body, _ := json.Marshal(own) // of strings
-	p.send(&packet{verb: sayHello, reached: m.hub.serials.now(), body: body})
+	p.send(&packet{verb: sayHello, reached: m.hub.Serials().Now(), body: body})
 
 	var k packet
 	var theirs hello
@@ -244,20 +268,20 @@ func (m *mesh) greet(p *peer, r *bufio.Reader) bool {
 		return false
 	}
 	p.process, p.apps = theirs.Process, theirs.Apps
-	m.hub.serials.advance(k.reached)
+	m.hub.Serials().Advance(k.reached)
 	m.mu.RLock()
 	p.heard = m.lastPong[p.node]
 	m.mu.RUnlock()
 
 	// The peer's facts replace this node's. If each has stood in for the other, the smaller id wins.
 	if theirs.StoodIn && (!own.StoodIn || p.node < m.Node) {
-		m.hub.hooks.forgetFacts(p)
+		m.ledger.forgetFacts(p)
 	}
 	return true
 }
 
 // attach adds a peer to the mesh, and counts its reader in m.running. It returns false if the mesh is closed.
-func (m *mesh) attach(p *peer) bool {
+func (m *Mesh) attach(p *peer) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.closed() {
@@ -281,20 +305,20 @@ func (m *mesh) attach(p *peer) bool {
 
 // detach removes a peer and closes its connection. Unless the peer said bye, the channels that this node has
 // published to through it since its last pong are in doubt. The caller holds mu.
-func (m *mesh) detach(p *peer) {
+func (m *Mesh) detach(p *peer) {
 	if m.peers[p.node] != p {
 		return
 	}
 	delete(m.peers, p.node)
 	p.close()
 	p.turns.Add(1)
-	p.lostAt.Store(max(m.hub.time.Load(), 1))
+	p.lostAt.Store(max(m.hub.Time(), 1))
 
 	if p.saidBye {
 		delete(m.lastPong, p.node)
 		return
 	}
-	m.absent[p.node] = &absence{process: p.process, since: m.hub.time.Load()}
+	m.absent[p.node] = &absence{process: p.process, since: m.hub.Time()}
 	m.aloneFrom = m.round + aloneRounds
 	m.spreadDoubt(packet{body: p.sent.since(m.unconfirmed(p.node)), node: p.node})
 }
@@ -305,14 +329,14 @@ var (
 )
 
 // receive handles a packet. An error ends the connection.
-func (m *mesh) receive(p *peer, k *packet) error {
+func (m *Mesh) receive(p *peer, k *packet) error {
 	if m.wasSilent() {
 		return errSilent
 	}
 	if p.lostAt.Load() != 0 {
 		return io.EOF // the peer was detached, and a newer connection may have replaced it
 	}
-	m.hub.serials.advance(max(k.reached, k.serial))
+	m.hub.Serials().Advance(max(k.reached, k.Serial))
 
 	switch k.verb {
 	case sayPing:
@@ -337,7 +361,7 @@ func (m *mesh) receive(p *peer, k *packet) error {
 	case sayAnswer:
 		m.answered(k)
 	default:
-		if a := m.hub.apps[k.app]; a != nil {
+		if a := m.apps[k.app]; a != nil {
 			a.receive(p, k)
 		}
 	}
@@ -346,15 +370,14 @@ func (m *mesh) receive(p *peer, k *packet) error {
 
 // receive handles a packet that is about a channel.
 func (a *app) receive(p *peer, k *packet) {
-	h := a.hub
 	if k.verb == sayReported {
-		h.hooks.learn(fact{a, k.channel, k.user}, k.present, k.stamp)
+		a.mesh.ledger.learn(fact{a, k.channel, k.user}, k.present, k.stamp)
 		return
 	}
-	h.awaitShards()
+	a.mesh.hub.AwaitShards()
 
 	c := a.lock(k.channel)
-	defer c.unlock()
+	defer c.Release()
 	switch {
 	case p.gone(): // drop it
 	case k.verb < saySnapshot || k.verb == sayMiss: // the verbs that go to a home
@@ -366,7 +389,7 @@ func (a *app) receive(p *peer, k *packet) {
 
 // lost returns the known hubs that neither this node nor a peer reaches, each with its lastPong. cutOff is true if they
 // are more than half of all known hubs, this one included, or if view.outnumbered is set.
-func (m *mesh) lost() (nodes map[string]uint32, cutOff bool) {
+func (m *Mesh) lost() (nodes map[string]uint32, cutOff bool) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
 	nodes = maps.Clone(m.lastPong)
@@ -379,18 +402,20 @@ func (m *mesh) lost() (nodes map[string]uint32, cutOff bool) {
 	return nodes, 2*len(nodes) > len(m.lastPong)+1 || m.view.Load().outnumbered
 }
 
-// retire makes the other nodes take this node's channels. Its sockets still get their events.
-func (m *mesh) retire() {
-	if m.hub.clustered() {
-		m.change(func() { m.serving = false })
-	}
+// Retire makes the other nodes take this node's channels. Its sockets still get their events.
+func (m *Mesh) Retire() { m.change(func() { m.serving = false }) }
+
+// Flush implements wshub.Broker.
+func (m *Mesh) Flush() {
+	wshub.Await(meetWithin, func() bool { return m.view.Load().settled }) // then other nodes report webhooks
+	m.ledger.flush()
 }
 
-func (m *mesh) closed() bool { return m.life.Err() != nil }
+func (m *Mesh) closed() bool { return m.life.Err() != nil }
 
-// close says bye if all channels are handed over in time, and closes the connections.
-func (m *mesh) close() {
-	settled := await(meetWithin, func() bool { return m.view.Load().settled })
+// Close says bye if all channels are handed over in time, and closes the connections.
+func (m *Mesh) Close() {
+	settled := wshub.Await(meetWithin, func() bool { return m.view.Load().settled })
 	m.mu.Lock()
 	m.tellAbsences(0) // this node may be the only one that knows about the absent nodes
 	m.end()
@@ -399,7 +424,7 @@ func (m *mesh) close() {
 
 	if settled {
 		v.broadcast(&packet{verb: sayBye}) // which they answer by closing
-		await(meetWithin, func() bool { return len(m.view.Load().peers) == 0 })
+		wshub.Await(meetWithin, func() bool { return len(m.view.Load().peers) == 0 })
 	}
 	for _, p := range v.peers {
 		p.close()

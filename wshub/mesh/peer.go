@@ -1,4 +1,4 @@
-package wshub
+package mesh
 
 import (
 	"bufio"
@@ -10,16 +10,18 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"pogod/wshub"
 )
 
 const (
 	// silenceLimit is how long a peer may send nothing, or read nothing, before it counts as lost.
-	silenceLimit = 3 * time.Second
+	silenceLimit = wshub.PauseLimit
 	// writePart is how many bytes are written under one deadline. It is also about how many bytes of snapshots the
 	// writer makes for one write.
 	writePart = 64 << 10
 	// overdraft is how many bytes may wait for a peer beyond its limit, for packets that cannot be dropped.
-	overdraft = 64 << 20
+	overdraft = 2 * wshub.MaxOutgoing
 )
 
 // peer is one connection to the hub of another node. A node that reconnects becomes a new peer.
@@ -28,7 +30,7 @@ const (
 // state, and the writer fetches that later (channel.catchUp). This works in both directions: a home owes a snapshot
 // to a follower that is behind, and a follower owes a sayFollow to its home.
 type peer struct {
-	hub     *Hub
+	mesh    *Mesh
 	node    string
 	seed    uint64 // the hash of node
 	process uint64 // see hello.Process
@@ -54,18 +56,18 @@ type peer struct {
 	closed  bool
 }
 
-func newPeer(h *Hub, node string, conn net.Conn) *peer {
-	p := &peer{hub: h, node: node, seed: hashOf(0, node), conn: conn, places: map[*channel]*list.Element{}}
+func newPeer(m *Mesh, node string, conn net.Conn) *peer {
+	p := &peer{mesh: m, node: node, seed: hashOf(0, node), conn: conn, places: map[*channel]*list.Element{}}
 	p.changed.L = &p.mu
 	return p
 }
 
 // gone reports whether the peer may have gone on without this node, so that later packets may have overtaken its own.
 // The order of the checks matters: mesh.ping detaches the peers before it ends the silence.
-func (p *peer) gone() bool { return p.hub.mesh.wasSilent() || p.lostAt.Load() != 0 }
+func (p *peer) gone() bool { return p.mesh.wasSilent() || p.lostAt.Load() != 0 }
 
 // limit is how many bytes may wait before events are dropped and publishing is refused.
-func (p *peer) limit() int { return int(p.hub.cfg.MaxPendingBytes / 8) }
+func (p *peer) limit() int { return int(p.mesh.cfg.MaxPendingBytes / 8) }
 
 func (p *peer) full() bool {
 	p.mu.Lock()
@@ -88,7 +90,7 @@ func (p *peer) send(k *packet) {
 	p.mu.Lock()
 	hopeless := len(p.out) > p.limit()+overdraft
 	if !hopeless && !p.closed {
-		p.out = k.appendTo(p.out, p.hub.mesh.Features())
+		p.out = k.appendTo(p.out, p.mesh.Features())
 	}
 	p.mu.Unlock()
 
@@ -111,7 +113,7 @@ func (p *peer) awaitSpace() {
 func (p *peer) clogged() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return int64(p.owed.Len()) >= p.hub.cfg.MaxPendingBytes/channelCost
+	return int64(p.owed.Len()) >= p.mesh.cfg.MaxPendingBytes/wshub.ChannelCost
 }
 
 // owe makes the writer call c.catchUp when it has time.
@@ -130,7 +132,7 @@ func (p *peer) pay(k *packet) {
 	defer p.mu.Unlock()
 	if !p.closed {
 		before := len(p.out)
-		p.out = k.appendTo(p.out, p.hub.mesh.Features())
+		p.out = k.appendTo(p.out, p.mesh.Features())
 		p.paid += len(p.out) - before
 	}
 }

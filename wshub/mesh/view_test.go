@@ -1,10 +1,12 @@
-package wshub
+package mesh
 
 import (
 	"errors"
 	"fmt"
 	"strings"
 	"testing"
+
+	"pogod/wshub"
 )
 
 func TestTurnsFrom(t *testing.T) {
@@ -28,24 +30,24 @@ func TestTurnsFrom(t *testing.T) {
 
 func (l *lan) awaitView(node int, f func(*view) bool) {
 	l.t.Helper()
-	eventually(l.t, fmt.Sprint("a view of node ", node), func() bool { return f(l.hub[node].mesh.view.Load()) })
+	eventually(l.t, fmt.Sprint("a view of node ", node), func() bool { return f(l.mesh[node].view.Load()) })
 }
 
 // Cache channels get their first event between a node's first connection and its taking channels.
 func TestStartKeepsFirstEvents(t *testing.T) {
 	t.Parallel()
-	l := newLAN(t, Config{})
+	l := newLAN(t, wshub.Config{})
 	names := []string{l.at(0, "cache-stays"), l.atOr(2, 0, "cache-moves")}
 	l.stop(2)
 	l.awaitView(0, func(v *view) bool { return v.settled && len(v.peers) == 1 })
 
 	l.inspect(1, "slow", func(*channel) bool { // meanwhile node 1 does not get through its channels
-		h := l.start(2)
+		m := l.start(2)
 		l.awaitView(0, func(v *view) bool { return v.agreed && len(v.peers) == 2 })
 		for _, name := range names {
 			must(t, publish(l.hub[0], name, "1"))
 		}
-		h.Join()
+		m.Join()
 		l.awaitView(0, func(v *view) bool { return len(v.nodes) == 3 })
 		return true
 	})
@@ -69,13 +71,13 @@ func (l *lan) missOne() (string, recoverData) {
 // Node 2 stops, and its heir too before the view is settled.
 func TestHistoryMovesOnWithASecondStop(t *testing.T) {
 	t.Parallel()
-	l := newLAN(t, Config{})
+	l := newLAN(t, wshub.Config{})
 	name, at := l.missOne()
 
 	l.inspect(0, "slow", func(*channel) bool { // meanwhile node 0 does not get through its channels
-		l.hub[2].mesh.retire()
+		l.mesh[2].Retire()
 		l.await(1, name, func(c *channel) bool { return c.inherited })
-		l.hub[1].mesh.retire()
+		l.mesh[1].Retire()
 		return true
 	})
 	l.settle(0)
@@ -88,16 +90,16 @@ func TestHistoryMovesOnWithASecondStop(t *testing.T) {
 // Node 1 stops while an event waits for a channel that moves between the two others.
 func TestHeldEventOutlastsAnotherNodesStop(t *testing.T) {
 	t.Parallel()
-	l := newLAN(t, Config{})
+	l := newLAN(t, wshub.Config{})
 	name := l.atOr(2, 0, "a")
 	c := l.client(0, name)
-	homes := func(n int) func() bool { return func() bool { return len(l.hub[0].mesh.view.Load().nodes) == n } }
+	homes := func(n int) func() bool { return func() bool { return len(l.mesh[0].view.Load().nodes) == n } }
 
 	l.inspect(2, name, func(*channel) bool { // meanwhile it is not handed over
-		l.hub[2].mesh.retire()
+		l.mesh[2].Retire()
 		eventually(t, "node 2 leaves", homes(2))
 		must(t, publish(l.hub[0], name, "1"))
-		l.hub[1].mesh.retire()
+		l.mesh[1].Retire()
 		eventually(t, "node 1 leaves", homes(1))
 		return true
 	})
@@ -107,14 +109,14 @@ func TestHeldEventOutlastsAnotherNodesStop(t *testing.T) {
 // The hand-over is still on its way when the heir begins to leave.
 func TestHandOverMeetsALeavingHeir(t *testing.T) {
 	t.Parallel()
-	l := newLAN(t, Config{})
+	l := newLAN(t, wshub.Config{})
 	name, at := l.missOne()
 
 	l.inspect(0, "slow", func(*channel) bool { // meanwhile no view is settled
 		l.inspect(1, name, func(*channel) bool {
-			l.hub[2].mesh.retire()
+			l.mesh[2].Retire()
 			l.await(2, name, func(c *channel) bool { return !c.home })
-			l.hub[1].mesh.retire()
+			l.mesh[1].Retire()
 			return true
 		})
 		l.await(0, name, func(c *channel) bool { return c.inherited })
@@ -129,15 +131,15 @@ func TestHandOverMeetsALeavingHeir(t *testing.T) {
 // An heir that leaves tells at once what it has held: it may say bye before it sees the channel again.
 func TestLeavingHeirTellsWhatItHeld(t *testing.T) {
 	t.Parallel()
-	l := newLAN(t, Config{})
+	l := newLAN(t, wshub.Config{})
 	name := l.atOr(2, 1, "a")
 	c := l.client(0, name)
 
 	l.inspect(0, "slow", func(*channel) bool { // meanwhile no view is settled
-		l.hub[2].mesh.retire()
+		l.mesh[2].Retire()
 		l.await(1, name, func(c *channel) bool { return c.inherited })
 		must(t, publish(l.hub[1], name, `"lost"`))
-		l.hub[1].mesh.retire()
+		l.mesh[1].Retire()
 		l.await(1, name, func(c *channel) bool { return !c.inherited })
 		if l.inspect(1, name, func(c *channel) bool { return len(c.held) > 0 }) {
 			t.Error("it has handed the channel on, and keeps the event")
@@ -149,13 +151,13 @@ func TestLeavingHeirTellsWhatItHeld(t *testing.T) {
 
 // agreedOnTwo reports whether a node has heard from all that only two take channels.
 func (l *lan) agreedOnTwo(node int) bool {
-	v := l.hub[node].mesh.view.Load()
+	v := l.mesh[node].view.Load()
 	return v.agreed && len(v.nodes) == 2
 }
 
 // doubtAll has a node put all channels in doubt, as when it learns that another has died.
 func (l *lan) doubtAll(node int) {
-	m := l.hub[node].mesh
+	m := l.mesh[node]
 	m.change(func() {
 		m.died = true
 		m.tellAbsences(absentFor)
@@ -165,17 +167,17 @@ func (l *lan) doubtAll(node int) {
 // Node 0 has heard that node 2 has handed over. Its doubt reaches the heir before the channel does.
 func TestDoubtThatOvertakesAHandOver(t *testing.T) {
 	t.Parallel()
-	l := newLAN(t, Config{})
+	l := newLAN(t, wshub.Config{})
 	name := l.atOr(2, 1, "a")
 	c := l.client(0, name)
 
 	l.inspect(2, name, func(*channel) bool { // meanwhile it is not handed over
-		l.hub[2].mesh.retire()
+		l.mesh[2].Retire()
 		eventually(t, "the heir agrees", func() bool { return l.agreedOnTwo(1) })
 		l.stalls[2][1].begin()
 		return true
 	})
-	eventually(t, "node 0 is settled", func() bool { return l.agreedOnTwo(0) && l.hub[0].mesh.view.Load().settled })
+	eventually(t, "node 0 is settled", func() bool { return l.agreedOnTwo(0) && l.mesh[0].view.Load().settled })
 	l.doubtAll(0)
 	must(t, publish(l.hub[0], name, "1"))
 	l.await(1, name, func(c *channel) bool { return len(c.held) > 0 })
@@ -191,8 +193,8 @@ func TestDoubtThatOvertakesAHandOver(t *testing.T) {
 // Node 2 doubts and begins to leave, all while it goes through its channels for an earlier view.
 func TestOwnDoubtComesBeforeAHandOver(t *testing.T) {
 	t.Parallel()
-	l := newLAN(t, Config{})
-	name, m := l.atOr(2, 1, "a"), l.hub[2].mesh
+	l := newLAN(t, wshub.Config{})
+	name, m := l.atOr(2, 1, "a"), l.mesh[2]
 	c := l.client(0, name)
 
 	l.inspect(2, name, func(*channel) bool { // moveChannels stops here
@@ -203,7 +205,7 @@ func TestOwnDoubtComesBeforeAHandOver(t *testing.T) {
 		})
 
 		l.doubtAll(2)
-		m.retire()
+		m.Retire()
 		eventually(t, "all agree", func() bool { return l.agreedOnTwo(2) })
 		return true
 	})
@@ -217,40 +219,42 @@ func TestOwnDoubtComesBeforeAHandOver(t *testing.T) {
 func (l *lan) fill(from, to int) {
 	l.stopWriter(from, to)
 	name, data := l.at(to, "filler"), quote(strings.Repeat("x", 100_000))
-	eventually(l.t, "it is full", func() bool { return errors.Is(publish(l.hub[from], name, data), ErrHubFull) })
+	eventually(l.t, "it is full", func() bool { return errors.Is(publish(l.hub[from], name, data), wshub.ErrHubFull) })
 }
 
 // The connection from Ada's node to the heir is full when her channels move. Bob does not see her leave.
 func TestMoveOverAFullConnection(t *testing.T) {
 	t.Parallel()
-	l := newLAN(t, Config{MaxPendingBytes: 8 << 20})
-	ada, bob := l.client(0), l.client(1)
-	var rooms []string
-	for i := range 30 { // more than is said in one write
-		rooms = append(rooms, l.atOr(2, 1, fmt.Sprint("presence-", i, "-")))
-		ada.enter(rooms[i], `{"user_id":"ada","user_info":"`+strings.Repeat("x", 8000)+`"}`)
-	}
-	for _, room := range rooms {
-		bob.enter(room, `{"user_id":"bob"}`)
-	}
+	bubble(t, func(t *testing.T) {
+		l := newLAN(t, wshub.Config{MaxPendingBytes: 8 << 20})
+		ada, bob := l.client(0), l.client(1)
+		var rooms []string
+		for i := range 30 { // more than is said in one write
+			rooms = append(rooms, l.atOr(2, 1, fmt.Sprint("presence-", i, "-")))
+			ada.enter(rooms[i], `{"user_id":"ada","user_info":"`+strings.Repeat("x", 8000)+`"}`)
+		}
+		for _, room := range rooms {
+			bob.enter(room, `{"user_id":"bob"}`)
+		}
 
-	m, line := l.hub[0].mesh, &l.stalls[0][1]
-	l.fill(0, 1)
-	l.hub[2].mesh.retire()
-	eventually(t, "the homes change", func() bool { return len(m.view.Load().nodes) == 2 })
-	l.pass(sweepEvery) // which has all channels follow the heir
+		m, line := l.mesh[0], &l.stalls[0][1]
+		l.fill(0, 1)
+		l.mesh[2].Retire()
+		eventually(t, "the homes change", func() bool { return len(m.view.Load().nodes) == 2 })
+		l.pass(sweepEvery) // which has all channels follow the heir
 
-	// The line is slow: it stops behind each status.
-	line.while(func() bool { return l.agreedOnTwo(1) })
-	eventually(t, "node 0 is done", func() bool { return m.view.Load().settled })
-	line.while(func() bool { return l.hub[1].mesh.view.Load().settled })
-	for _, room := range rooms {
-		l.await(1, room, func(c *channel) bool { return c.home })
-	}
-	line.end()
+		// The line is slow: it stops behind each status.
+		line.while(func() bool { return l.agreedOnTwo(1) })
+		eventually(t, "node 0 is done", func() bool { return m.view.Load().settled })
+		line.while(func() bool { return l.mesh[1].view.Load().settled })
+		for _, room := range rooms {
+			l.await(1, room, func(c *channel) bool { return c.home })
+		}
+		line.end()
 
-	for _, room := range rooms {
-		must(t, publish(l.hub[1], room, "1"))
-		bob.gets(room, "1")
-	}
+		for _, room := range rooms {
+			must(t, publish(l.hub[1], room, "1"))
+			bob.gets(room, "1")
+		}
+	})
 }

@@ -1,10 +1,12 @@
-package wshub
+package mesh
 
 import (
 	"bytes"
 	"slices"
 	"sync/atomic"
 	"time"
+
+	"pogod/wshub"
 )
 
 // A channel at its home. The caller of each method here holds the channel's lock, unless it says otherwise.
@@ -13,20 +15,9 @@ import (
 // another node.
 const followerGrace = 6 * time.Second
 
-// origin says who published an event.
-type origin uint8
-
-const (
-	fromApp    origin = iota
-	fromClient        // a cache channel does not keep it
-	fromHub           // pusher:missed, which begins a new epoch
-)
-
-// publication is an event on its way to the subscribers of one channel.
+// publication is an event on its way to its serial.
 type publication struct {
-	frame    []byte
-	except   uint64 // a socket that does not get it; 0: none
-	origin   origin
+	wshub.Event
 	rerouted bool // earlier events of its publisher may still be on their way to another home
 
 	from        *peer          // the connection that brought it; nil: it was published here
@@ -39,13 +30,13 @@ func (e publication) overtaken() bool { return e.turns != nil && e.turns.Load() 
 
 // follower is another node that has subscribers.
 type follower struct {
-	peer        *peer
-	ticket      uint64
-	position         // of the last event that it was sent
-	behind      bool // it gets nothing until it gets a snapshot
-	subscribers int
-	members     map[string]bool // the users that have sockets on that node
-	rescued     []packet        // its history from a lost home, kept until claim; the follower's budget bounds it
+	peer           *peer
+	ticket         uint64
+	wshub.Position      // of the last event that it was sent
+	behind         bool // it gets nothing until it gets a snapshot
+	subscribers    int
+	members        map[string]bool // the users that have sockets on that node
+	rescued        []packet        // its history from a lost home, kept until claim; the follower's budget bounds it
 }
 
 // accept numbers or holds an event that was published here or on another node. It keeps no reference to the frame.
@@ -53,7 +44,7 @@ func (c *channel) accept(e publication) {
 	switch {
 	case !c.home || slices.Contains(c.heldFrom, e.turns):
 		c.hold(e)
-	case e.rerouted && !c.app.hub.mesh.view.Load().settled:
+	case e.rerouted && !c.app.mesh.view.Load().settled:
 		c.heldFrom = append(c.heldFrom, e.turns)
 		c.hold(e)
 	default:
@@ -63,11 +54,11 @@ func (c *channel) accept(e publication) {
 
 // number makes an event the channel's next one, on all nodes.
 func (c *channel) number(e publication) {
-	before, to := c.serial, c.position
-	if e.origin == fromHub {
-		to.epoch = newEpoch()
-	} else if c.numbered() {
-		to.serial = c.nextSerial()
+	before, to := c.Serial, c.Position
+	if e.Origin == wshub.FromHub {
+		to.Epoch = wshub.NewEpoch()
+	} else {
+		to.Serial = c.NextSerial()
 	}
 
 	// A pause may begin at any moment. So only a check after the serial was taken shows that it is not too late.
@@ -76,18 +67,18 @@ func (c *channel) number(e publication) {
 		return
 	}
 
-	c.deliver(e, to)
+	c.Deliver(e.Event, to)
 	if len(c.followers) > 0 {
 		c.toFollowers(&packet{
-			verb: sayEvent, position: to, before: before, origin: e.origin, except: e.except, body: e.frame,
+			verb: sayEvent, Position: to, before: before, origin: e.Origin, except: e.Except, body: e.Frame,
 		})
 	}
 }
 
 // hold keeps an event until it is known whether this node is the home, and the only one.
 func (c *channel) hold(e publication) {
-	h := c.app.hub
-	if h.heldFull() {
+	m := c.app.mesh
+	if m.heldFull() {
 		c.dropped = true
 		return
 	}
@@ -95,18 +86,18 @@ func (c *channel) hold(e publication) {
 	if e.turns != nil {
 		e.turnsAtHold = e.turns.Load()
 	}
-	e.frame = bytes.Clone(e.frame)
+	e.Frame = bytes.Clone(e.Frame)
 	c.held = append(c.held, e)
-	h.held.Add(int64(len(e.frame) + channelCost))
+	m.held.Add(int64(len(e.Frame) + wshub.ChannelCost))
 }
 
-func (h *Hub) heldFull() bool { return h.held.Load() > h.cfg.MaxPendingBytes/2 }
+func (m *Mesh) heldFull() bool { return m.held.Load() > m.cfg.MaxPendingBytes/2 }
 
 // takeHeld removes and returns the held events. If some were dropped or overtaken, it appends pusher:missed.
 func (c *channel) takeHeld() []publication {
 	held := c.held
 	for _, e := range held {
-		c.app.hub.held.Add(-int64(len(e.frame) + channelCost))
+		c.app.mesh.held.Add(-int64(len(e.Frame) + wshub.ChannelCost))
 	}
 	held = slices.DeleteFunc(held, publication.overtaken)
 	if c.dropped || len(held) < len(c.held) {
@@ -123,9 +114,9 @@ func (c *channel) toFollowers(k *packet) {
 		switch {
 		case f.behind:
 		case f.peer.offer(k):
-			f.position = c.position
+			f.Position = c.Position
 		default:
-			c.app.hub.drops.Add(1)
+			c.app.mesh.drops.Add(1)
 			f.behind = true
 			f.peer.owe(c)
 		}
@@ -133,24 +124,24 @@ func (c *channel) toFollowers(k *packet) {
 }
 
 func (c *channel) address(k *packet) *packet {
-	k.app, k.channel = c.app.ID, c.name
+	k.app, k.channel = c.app.ID, c.Name()
 	return k
 }
 
 // claim makes this node the home. If no former home has handed the channel over, a new epoch begins.
 func (c *channel) claim() {
 	if !c.inherited {
-		c.tellGap(newEpoch())
+		c.TellGap(wshub.NewEpoch())
 		for _, f := range c.followers {
 			c.merge(f.rescued)
 		}
-		c.serial = c.nextSerial()
+		c.Serial = c.NextSerial()
 	}
 	c.setListed(nil) // the followers have said who is there
 	c.home, c.inherited = true, false
-	c.admitWaiting()
-	c.recount()
-	c.app.hub.hooks.noteAll(c)
+	c.AdmitWaiting()
+	c.Recount()
+	c.app.mesh.ledger.noteAll(c)
 
 	// Followers must learn a new epoch before they get its first event.
 	held := c.takeHeld()
@@ -169,17 +160,17 @@ func (c *channel) claim() {
 
 // move hands the channel over if the view has another home for it. It takes the lock itself.
 func (c *channel) move(v *view) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if v != c.app.hub.mesh.view.Load() {
+	c.Lock()
+	defer c.Unlock()
+	if v != c.app.mesh.view.Load() {
 		return // moveChannels comes again, and first tells the doubts that the newer view has brought
 	}
 
 	if home := v.homeOf(c.app, c.hash); c.home && home != nil && v.agreed {
-		home.send(c.snapshot(sayHandOver, position{}))
+		home.send(c.snapshot(sayHandOver, wshub.Position{}))
 		c.home = false
-		for _, m := range c.members {
-			m.listed = true // until the new home says who is there
+		for _, m := range c.Members() {
+			m.Listed = true // until the new home says who is there
 		}
 		c.dismissFollowers()
 	}
@@ -195,7 +186,7 @@ func (c *channel) move(v *view) {
 		}
 	}
 	c.dropStrays(v)
-	c.review()
+	c.Review()
 
 	if c.owesFollow { // the writer would say it after status.Done, when the new home has dropped this node's members
 		c.sendFollow()
@@ -204,7 +195,7 @@ func (c *channel) move(v *view) {
 
 // inherit takes the channel from its former home, epoch and all, if no event can have passed it by.
 func (c *channel) inherit(k *packet) {
-	m := c.app.hub.mesh
+	m := c.app.mesh
 	v := m.view.Load()
 	switch home := v.homeOf(c.app, c.hash); {
 	case c.home || c.inherited:
@@ -214,8 +205,8 @@ func (c *channel) inherit(k *packet) {
 		home.send(k)
 	case !v.settled && home == nil:
 		c.restore(k)
-		c.inheritedAt = c.app.hub.time.Load()
-		c.inherited, c.recoverable = true, c.recoverable || k.recoverable
+		c.inheritedAt = c.app.mesh.hub.Time()
+		c.inherited, c.Recoverable = true, c.Recoverable || k.recoverable
 	}
 
 	if m.doubted.Load() { // while the channel was on its way, neither home could tell it
@@ -225,9 +216,9 @@ func (c *channel) inherit(k *packet) {
 
 // unite merges the events of a second home, which the channel had during a partition.
 func (c *channel) unite(k *packet) {
-	c.tellGap(newEpoch())
+	c.TellGap(wshub.NewEpoch())
 	c.merge(k.events)
-	c.serial, c.recoverable = c.latest(), c.recoverable || k.recoverable
+	c.Serial, c.Recoverable = c.Latest(), c.Recoverable || k.recoverable
 
 	for _, f := range c.followers {
 		f.behind = true
@@ -250,7 +241,7 @@ func (c *channel) dropStrays(v *view) {
 // giveUpHeld drops the held events, and makes the home send pusher:missed.
 func (c *channel) giveUpHeld(home *peer) {
 	if len(c.takeHeld()) > 0 {
-		home.send(c.address(&packet{verb: sayPublish, origin: fromHub, body: c.missed().frame}))
+		home.send(c.address(&packet{verb: sayPublish, origin: wshub.FromHub, body: c.missed().Frame}))
 	}
 }
 
@@ -267,15 +258,15 @@ func (c *channel) fromFollower(p *peer, k *packet) {
 	switch {
 	case k.verb == sayPublish:
 		c.accept(publication{
-			frame: k.body, except: k.except, origin: k.origin, rerouted: k.rerouted, from: p, turns: &p.turns,
+			Event: k.event(), rerouted: k.rerouted, from: p, turns: &p.turns,
 		})
 	case k.verb == sayHandOver:
 		c.inherit(k)
 	case k.verb == sayMiss:
-		c.reportMiss()
+		c.ReportMiss()
 	case k.verb == sayFollow:
 		c.addFollower(p, k)
-	case k.verb == sayDigest && (f == nil || k.digest != c.digest(func(m *member) bool { return f.members[m.id] })):
+	case k.verb == sayDigest && (f == nil || k.digest != c.digest(func(m *wshub.Member) bool { return f.members[m.ID()] })):
 		p.offer(c.address(&packet{verb: sayAgain}))
 	case f == nil:
 	case k.verb == sayCount:
@@ -313,20 +304,20 @@ func (c *channel) addFollower(p *peer, k *packet) {
 		}
 	}
 
-	f.peer, f.ticket, f.position, f.behind = p, k.ticket, k.position, true
+	f.peer, f.ticket, f.Position, f.behind = p, k.ticket, k.Position, true
 	c.setCount(f, k)
 	c.setMembersOf(f, k.members)
 }
 
 func (c *channel) setCount(f *follower, k *packet) {
-	f.subscribers, c.recoverable = int(k.subscribers), c.recoverable || k.recoverable
-	c.recount()
+	f.subscribers, c.Recoverable = int(k.subscribers), c.Recoverable || k.recoverable
+	c.Recount()
 }
 
 func (c *channel) removeFollower(f *follower) {
 	c.followers = slices.DeleteFunc(c.followers, func(other *follower) bool { return other == f })
 	c.setMembersOf(f, nil)
-	c.recount()
+	c.Recount()
 
 	if owesFollow := c.source == f.peer && c.owesFollow; !owesFollow {
 		f.peer.oweNothing(c)
@@ -344,10 +335,10 @@ func (c *channel) dropLostFollowers(now int64) {
 
 // catchUp sends a peer what the channel owes it. The peer's writer calls it, without the lock.
 func (c *channel) catchUp(p *peer) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
+	c.Lock()
+	defer c.Unlock()
 	if f := c.follower(p.node); c.home && f != nil && f.peer == p && f.behind {
-		if !c.hadAnotherHome(f) || c.app.hub.mesh.view.Load().settled {
+		if !c.hadAnotherHome(f) || c.app.mesh.view.Load().settled {
 			c.sendSnapshot(f, p.pay)
 		}
 	}
@@ -358,34 +349,33 @@ func (c *channel) catchUp(p *peer) {
 
 // hadAnotherHome reports whether a follower may know members whose nodes do not follow this home yet. Its
 // snapshot waits until the view is settled, or they would seem to leave.
-func (c *channel) hadAnotherHome(f *follower) bool { return f.epoch != 0 && f.epoch != c.epoch }
+func (c *channel) hadAnotherHome(f *follower) bool { return f.Epoch != 0 && f.Epoch != c.Epoch }
 
 func (c *channel) sendSnapshot(f *follower, send func(*packet)) {
-	k := c.snapshot(saySnapshot, f.position)
+	k := c.snapshot(saySnapshot, f.Position)
 	k.ticket = f.ticket
 	send(k)
-	f.position, f.behind = c.position, false
-	c.app.hub.counts.note(c) // it may have missed the last total
+	f.Position, f.behind = c.Position, false
+	c.NoteCount() // it may have missed the last total
 }
 
 // snapshot returns the whole state of the channel, without the events that the receiver already has.
-func (c *channel) snapshot(verb verb, has position) *packet {
-	h := c.app.hub
-	now := h.time.Load()
+func (c *channel) snapshot(verb verb, has wshub.Position) *packet {
+	now := c.app.mesh.hub.Time()
 	k := c.address(&packet{
-		verb: verb, position: c.position, before: c.history.floor, reached: c.latest(), recoverable: c.recoverable,
+		verb: verb, Position: c.Position, before: c.Floor(), reached: c.Latest(), recoverable: c.Recoverable,
 	})
 
-	if has.epoch != c.epoch {
-		has.serial = 0
+	if has.Epoch != c.Epoch {
+		has.Serial = 0
 	}
-	k.events = c.packetsAfter(has.serial)
+	k.events = c.packetsAfter(has.Serial)
 
-	for _, m := range c.members {
-		k.members = append(k.members, packet{user: m.id, body: m.info})
+	for _, m := range c.Members() {
+		k.members = append(k.members, packet{user: m.ID(), body: m.Info()})
 	}
-	if last := h.cache.last(c); last != nil {
-		k.body, k.age = last.frame, uint64(now-last.at)
+	if frame, at := c.Cached(); frame != nil {
+		k.body, k.age = frame, uint64(now-at)
 	}
 	return k
 }

@@ -1,10 +1,13 @@
-package wshub
+package mesh
 
 import (
 	"cmp"
 	"maps"
 	"slices"
+	"sync"
 	"time"
+
+	"pogod/wshub"
 )
 
 // Webhooks report when a fact begins and ends. The channel's home reports, and all nodes remember what was reported.
@@ -18,38 +21,44 @@ import (
 //   - When the view has settled, the node is unmuted, and compares those facts with its channels (audit). Only then
 //     does it report delayed ends again (endDue).
 
-// endAfter delays the report that a fact has ended, so that a page reload does not count as leaving.
-const endAfter = 3 * time.Second
-
-// endingCost limits the ends that wait, and those that are remembered: one of each for so many bytes of
-// Config.MaxPendingBytes. Each takes about 700.
-const endingCost = 4 << 10
-
 // fact is that a user is on a channel or, without a user, that the channel is occupied.
 type fact struct {
 	app           *app
 	channel, user string
 }
 
+// ledger is what this node knows of the reports of facts.
+type ledger struct {
+	mesh     *Mesh
+	informed []*peer // the peers that inform has run for; only adopt uses it
+
+	mu       sync.Mutex // guards the rest; it comes after a channel's lock and before a peer's
+	reported map[fact]bool
+	latest   map[fact]wshub.Report  // of those in reported and in ended
+	toldIn   map[fact]uint32        // of those that this node has reported: the round in which it told its peers
+	ending   map[fact]time.Duration // when to report it, by Clock.Boot
+	ended    []toldEnd              // the last ends that were reported, oldest first
+	forgot   toldEnd                // the last one that was dropped from ended
+	audited  *view                  // the last one that was audited
+	muted    bool                   // this node reports no facts: see facts.go
+	stoodIn  map[string]uint32      // the nodes that were lost while this one went on reporting: their lastPong
+}
+
+func newLedger(m *Mesh) *ledger {
+	return &ledger{
+		mesh: m, audited: m.view.Load(), reported: map[fact]bool{}, ending: map[fact]time.Duration{},
+		latest: map[fact]wshub.Report{}, toldIn: map[fact]uint32{}, stoodIn: map[string]uint32{},
+	}
+}
+
 // toldEnd is the end of a fact, and the round in which this node told its peers, or was told.
 type toldEnd struct {
 	fact
-	stamp stamp
+	stamp wshub.Stamp
 	round uint32
 }
 
-func (f fact) event(holds bool) hookEvent {
-	begins, ends := hookMemberAdded, hookMemberRemoved
-	if f.user == "" {
-		begins, ends = hookOccupied, hookVacated
-	}
-	if holds {
-		return hookEvent{Name: begins, Channel: f.channel, User: f.user}
-	}
-	return hookEvent{Name: ends, Channel: f.channel, User: f.user}
-}
-
-func (f fact) packet(holds bool, s stamp) *packet {
+func (f fact) packet(holds bool, s wshub.Stamp) *packet {
 	return &packet{verb: sayReported, app: f.app.ID, channel: f.channel, user: f.user, present: holds, stamp: s}
 }
 
@@ -57,11 +66,11 @@ func (f fact) home(v *view) *peer  { return v.homeOf(f.app, hashOf(f.app.seed, f
 func (f fact) atHome(v *view) bool { return f.home(v) == nil }
 
 // note records whether a fact holds now, and reports a change. The caller is the home, and holds the channel's lock.
-func (w *webhooks) note(c *channel, user string, holds bool) {
-	if c.app.WebhookURL == "" || c.internal() {
+func (w *ledger) note(c *channel, user string, holds bool) {
+	if c.app.WebhookURL == "" || c.Internal() {
 		return
 	}
-	f := fact{c.app, c.name, user}
+	f := fact{c.app, c.Name(), user}
 
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -72,51 +81,51 @@ func (w *webhooks) note(c *channel, user string, holds bool) {
 	case holds:
 		w.announce(f, true)
 	case !w.reported[f] || w.ending[f] != 0: // nothing to end, or the end already waits
-	case c.public() && w.tooManyEnding():
+	case c.Public() && w.tooManyEnding():
 		w.announce(f, false)
 	default:
-		w.ending[f] = w.hub.cfg.Clock.Boot() + endAfter
+		w.ending[f] = w.mesh.cfg.Clock.Boot() + wshub.EndAfter
 	}
 }
 
 // tooManyEnding reports whether no more ends should wait. While homes move, all ends wait. The caller holds mu.
-func (w *webhooks) tooManyEnding() bool {
-	return int64(len(w.ending)) >= w.hub.cfg.MaxPendingBytes/endingCost && w.audited == w.hub.mesh.view.Load()
+func (w *ledger) tooManyEnding() bool {
+	return int64(len(w.ending)) >= w.mesh.cfg.MaxPendingBytes/wshub.EndingCost && w.audited == w.mesh.view.Load()
 }
 
 // noteAll notes all facts that hold for a channel.
-func (w *webhooks) noteAll(c *channel) {
+func (w *ledger) noteAll(c *channel) {
 	w.note(c, "", c.total() > 0)
-	for id := range c.members {
+	for id := range c.Members() {
 		w.note(c, id, true)
 	}
 }
 
 // announce reports that a fact begins or ends. The caller holds mu.
-func (w *webhooks) announce(f fact, holds bool) {
-	s := w.enqueue(f.app, f.event(holds), w.latest[f])
-	w.set(f, holds, report{s, true})
-	w.hub.mesh.view.Load().broadcast(f.packet(holds, s))
+func (w *ledger) announce(f fact, holds bool) {
+	s := f.app.ReportFact(f.channel, f.user, holds, w.latest[f])
+	w.set(f, holds, wshub.Report{Stamp: s, Own: true})
+	w.mesh.view.Load().broadcast(f.packet(holds, s))
 	if holds {
-		w.toldIn[f] = w.hub.mesh.pingedIn.Load()
+		w.toldIn[f] = w.mesh.pingedIn.Load()
 	}
 }
 
 // unheard reports whether this node sent a fact over an earlier connection to p's node, which may have lost it. The
 // caller holds mu.
-func (w *webhooks) unheard(f fact, p *peer) bool { return p.heard != 0 && w.toldIn[f] >= p.heard }
+func (w *ledger) unheard(f fact, p *peer) bool { return p.heard != 0 && w.toldIn[f] >= p.heard }
 
 // set records the latest report of a fact. The caller holds mu.
-func (w *webhooks) set(f fact, holds bool, r report) {
+func (w *ledger) set(f fact, holds bool, r wshub.Report) {
 	w.drop(f)
 	if holds {
 		w.reported[f], w.latest[f] = true, r
-	} else if r.stamp != 0 && w.hub.clustered() {
+	} else if r.Stamp != 0 {
 		w.rememberEnd(f, r)
 	}
 }
 
-func (w *webhooks) drop(f fact) {
+func (w *ledger) drop(f fact) {
 	delete(w.reported, f)
 	delete(w.latest, f)
 	delete(w.ending, f)
@@ -124,10 +133,10 @@ func (w *webhooks) drop(f fact) {
 }
 
 // endDue reports the ends that have waited long enough. While homes move, they keep waiting.
-func (w *webhooks) endDue(now time.Duration) {
+func (w *ledger) endDue(now time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	v := w.hub.mesh.view.Load()
+	v := w.mesh.view.Load()
 	if v != w.audited || w.muted {
 		return
 	}
@@ -144,16 +153,27 @@ func (w *webhooks) endDue(now time.Duration) {
 }
 
 // endAll reports members before their channels. The caller holds mu.
-func (w *webhooks) endAll(facts []fact) {
+func (w *ledger) endAll(facts []fact) {
 	slices.SortFunc(facts, func(a, b fact) int { return cmp.Compare(b.user, a.user) })
 	for _, f := range facts {
 		w.announce(f, false)
 	}
 }
 
+// flush ends all facts if this is the last hub to leave.
+func (w *ledger) flush() {
+	_, cutOff := w.mesh.lost() // then the others may still have members
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if len(w.mesh.view.Load().peers) == 0 && !cutOff {
+		w.endAll(slices.Collect(maps.Keys(w.reported)))
+		w.muted = true
+	}
+}
+
 // adopt applies a new view, after the channels have applied it. Only mesh.moveChannels calls it.
-func (w *webhooks) adopt(v *view) {
-	if w.hub.cfg.PushWebhook == nil {
+func (w *ledger) adopt(v *view) {
+	if w.mesh.cfg.PushWebhook == nil {
 		return
 	}
 
@@ -170,7 +190,7 @@ func (w *webhooks) adopt(v *view) {
 	}
 
 	// A node that is cut off leaves the reports to the others. If they are dead, it catches up when they are back.
-	lost, cutOff := w.hub.mesh.lost()
+	lost, cutOff := w.mesh.lost()
 	w.mu.Lock()
 	if w.muted = cutOff; !cutOff {
 		maps.Copy(w.stoodIn, lost)
@@ -184,7 +204,7 @@ func (w *webhooks) adopt(v *view) {
 }
 
 // inform sends a peer the reported facts.
-func (w *webhooks) inform(p *peer) {
+func (w *ledger) inform(p *peer) {
 	if w.stamped() {
 		w.sendLatest(p)
 	} else {
@@ -199,7 +219,7 @@ func (w *webhooks) inform(p *peer) {
 // sendUnstamped informs a peer that believes whatever it hears last. If this node stood in for it, it sends all facts.
 // Otherwise it leaves out the facts of other connected homes: each home sends its own, in order with their changes.
 // Facts that an earlier connection may have lost are always sent again.
-func (w *webhooks) sendUnstamped(p *peer) {
+func (w *ledger) sendUnstamped(p *peer) {
 	all := w.stoodInFor(p.node)
 	for _, f := range w.facts() {
 		p.awaitSpace()
@@ -220,7 +240,7 @@ func (w *webhooks) sendUnstamped(p *peer) {
 	}
 }
 
-func (w *webhooks) stoodInFor(node string) bool {
+func (w *ledger) stoodInFor(node string) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.stoodIn[node] != 0
@@ -228,7 +248,7 @@ func (w *webhooks) stoodInFor(node string) bool {
 
 // overrules reports whether this node's facts must replace those of another node. That is so if it stood in for the
 // node, and stamps cannot tell the node which of its facts have ended meanwhile.
-func (w *webhooks) overrules(node string) bool {
+func (w *ledger) overrules(node string) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	heard, stoodIn := w.stoodIn[node]
@@ -238,14 +258,14 @@ func (w *webhooks) overrules(node string) bool {
 // forgetFacts drops this node's facts, because p has stood in for it and will send newer ones. The node is muted
 // until the next settled view. No other node can end a fact that p never heard of, so this node schedules that end.
 // The audit cancels it if the fact still holds.
-func (w *webhooks) forgetFacts(p *peer) {
+func (w *ledger) forgetFacts(p *peer) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for f := range w.reported {
 		unheard := w.unheard(f, p)
 		w.drop(f)
 		if unheard {
-			w.ending[f] = w.hub.cfg.Clock.Boot() + endAfter
+			w.ending[f] = w.mesh.cfg.Clock.Boot() + wshub.EndAfter
 		}
 	}
 	if !w.stamped() { // the ends may have begun again meanwhile
@@ -256,30 +276,30 @@ func (w *webhooks) forgetFacts(p *peer) {
 }
 
 // audit compares the reported facts with the real state, for the channels whose home is this node.
-func (w *webhooks) audit(v *view) {
+func (w *ledger) audit(v *view) {
 	for _, f := range w.facts() {
 		if f.atHome(v) {
 			w.check(f)
 		}
 	}
 
-	for _, c := range w.hub.allChannels() {
-		c.mu.Lock()
+	for c := range w.mesh.allChannels() {
+		c.Lock()
 		if c.home {
 			w.noteAll(c)
 		}
-		c.mu.Unlock()
+		c.Unlock()
 	}
 }
 
 // check compares one fact with the real state. The caller is its home.
-func (w *webhooks) check(f fact) {
+func (w *ledger) check(f fact) {
 	c := f.app.lock(f.channel)
-	defer c.unlock()
-	w.note(c, f.user, c.members[f.user] != nil || f.user == "" && c.total() > 0)
+	defer c.Release()
+	w.note(c, f.user, c.Members()[f.user] != nil || f.user == "" && c.total() > 0)
 }
 
-func (w *webhooks) facts() []fact {
+func (w *ledger) facts() []fact {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return slices.Collect(maps.Keys(w.reported))

@@ -1,4 +1,4 @@
-package wshub
+package mesh
 
 import (
 	"cmp"
@@ -16,22 +16,22 @@ type appMark struct {
 	Webhooks bool
 }
 
-func (h *Hub) appMarks() map[string]*appMark {
+func (m *Mesh) appMarks() map[string]*appMark {
 	marks := map[string]*appMark{}
-	for id, a := range h.apps {
-		marks[id] = &appMark{a.Key, a.mac("mark"), a.WebhookURL != ""}
+	for id, a := range m.apps {
+		marks[id] = &appMark{a.Key, a.Mark(), a.WebhookURL != ""}
 	}
 	return marks
 }
 
 // Differences lists how the apps of the connected hubs differ from this hub's, such as `node3 has no app "shop"`.
-func (h *Hub) Differences() (all []string) {
-	peers := h.mesh.view.Load().peers
+func (m *Mesh) Differences() (all []string) {
+	peers := m.view.Load().peers
 	if len(peers) == 0 {
 		return nil
 	}
 
-	names, own := h.mesh.Others(), h.appMarks()
+	names, own := m.Others(), m.appMarks()
 	for _, p := range peers {
 		for _, difference := range p.differences(own) {
 			all = append(all, cmp.Or(names[p.node], p.node)+" "+difference)

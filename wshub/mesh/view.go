@@ -1,4 +1,4 @@
-package wshub
+package mesh
 
 import (
 	"encoding/json"
@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"pogod/internal/wake"
+	"pogod/wshub"
 )
 
 // Which node is the home of a channel, and how homes move: see "Several nodes" in DESIGN.md.
@@ -91,7 +92,7 @@ func mix(x uint64) uint64 {
 
 // update builds a new view and sends the peers this node's status. The caller holds mu, so nothing is published
 // meanwhile. A peer therefore gets the status between the last event of one view and the first of the next.
-func (m *mesh) update() {
+func (m *Mesh) update() {
 	own := status{Eligible: m.eligible(), Peers: slices.Sorted(maps.Keys(m.peers))}
 	old, v := m.view.Load(), m.newView(own)
 	if !own.Eligible {
@@ -132,7 +133,7 @@ func (m *mesh) update() {
 
 // noteIneligible notes that this node takes no channels in this round. If it has just given them up because it
 // lacks peers, their clients may lack its events.
-func (m *mesh) noteIneligible() {
+func (m *Mesh) noteIneligible() {
 	m.ineligibleAt = m.round
 	if m.serving && m.status.Eligible {
 		for _, node := range m.indirectPeers() {
@@ -155,20 +156,20 @@ func (v *view) formerAfter(old *view) *view {
 }
 
 // rerouted reports whether an event's home differs from its home in the last settled view. The caller holds mu.
-func (m *mesh) rerouted(a *app, t *target) bool {
+func (m *Mesh) rerouted(a *app, t *wshub.Target) bool {
 	if m.lastSettled == nil || m.view.Load().settled {
 		return false
 	}
-	former := m.lastSettled.homeOf(a, t.hash)
-	if former == nil || t.home == nil {
-		return former != t.home
+	former, home := m.lastSettled.homeOf(a, t.Hash), homeOf(t)
+	if former == nil || home == nil {
+		return former != home
 	}
-	return former.node != t.home.node
+	return former.node != home.node
 }
 
 // eligible reports whether this node takes channels. It must reach every node that its peers reach. So if two nodes
 // cannot reach each other, the third is the home of all channels.
-func (m *mesh) eligible() bool {
+func (m *Mesh) eligible() bool {
 	if len(m.indirectPeers()) == 0 {
 		m.completeAt = m.round
 	}
@@ -176,7 +177,7 @@ func (m *mesh) eligible() bool {
 }
 
 // indirectPeers returns the nodes that a peer is connected to, but this node is not.
-func (m *mesh) indirectPeers() (nodes []string) {
+func (m *Mesh) indirectPeers() (nodes []string) {
 	for _, p := range m.peers {
 		for _, node := range p.status.Peers {
 			if node != m.Node && m.peers[node] == nil {
@@ -187,7 +188,7 @@ func (m *mesh) indirectPeers() (nodes []string) {
 	return nodes
 }
 
-func (m *mesh) newView(own status) *view {
+func (m *Mesh) newView(own status) *view {
 	v := &view{self: own.Eligible, seed: hashOf(0, m.Node)}
 	v.outnumbered = !m.hasLeader && 2*(len(own.Peers)+1) < int(m.others.Load())+1
 	for _, node := range own.Peers {
@@ -213,7 +214,7 @@ func (m *mesh) newView(own status) *view {
 
 // judge sets agreed and settled in a new view, and forces both after settleRounds. When the nodes really settle
 // after that, it puts all channels in doubt.
-func (m *mesh) judge(v *view) {
+func (m *Mesh) judge(v *view) {
 	v.agreed = len(v.peers) > 0 || m.round >= m.aloneFrom
 	done := m.done
 	for _, p := range v.peers {
@@ -235,7 +236,7 @@ func (m *mesh) judge(v *view) {
 }
 
 // moveChannels applies each new view to all channels, until the mesh is closed.
-func (m *mesh) moveChannels() {
+func (m *Mesh) moveChannels() {
 	var logged []string
 	for wake.Wait(m.life, m.wake) {
 		m.mu.Lock()
@@ -246,16 +247,16 @@ func (m *mesh) moveChannels() {
 			m.doubt(&k, 0)
 		}
 
-		for _, c := range m.hub.allChannels() {
+		for c := range m.allChannels() {
 			if home := v.homeOf(c.app, c.hash); home != nil {
 				home.awaitSpace()
 			}
 			c.move(v)
 		}
-		m.hub.hooks.adopt(v)
+		m.ledger.adopt(v)
 		if v.settled && v.self && !slices.Equal(v.nodes, logged) {
 			logged = v.nodes
-			m.hub.cfg.Log.Info("websocket: the channels have their homes", "nodes", len(v.nodes))
+			m.cfg.Log.Info("websocket: the channels have their homes", "nodes", len(v.nodes))
 		}
 
 		m.change(func() { m.done = m.done || v.agreed && v == m.view.Load() })

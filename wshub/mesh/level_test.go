@@ -1,4 +1,4 @@
-package wshub
+package mesh
 
 import (
 	"strings"

@@ -1,9 +1,11 @@
-package wshub
+package mesh
 
 import (
 	"net"
 	"testing"
 	"time"
+
+	"pogod/wshub"
 )
 
 // kill ends node 2 with an event for each of these channels that it has accepted, and not passed on.
@@ -29,15 +31,17 @@ func TestEventThatDiesWithItsNodeIsTold(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			l := newLAN(t, Config{})
-			a, b := l.at(0, "a"), l.at(1, "b")
-			atHome, elsewhere := l.client(0, a), l.client(0, b)
+			bubble(t, func(t *testing.T) {
+				l := newLAN(t, wshub.Config{})
+				a, b := l.at(0, "a"), l.at(1, "b")
+				atHome, elsewhere := l.client(0, a), l.client(0, b)
 
-			l.kill(a, b)
-			l.settle(0, 1)
-			then(l)
-			atHome.gets(a, "missed")
-			elsewhere.gets(b, "missed")
+				l.kill(a, b)
+				l.settle(0, 1)
+				then(l)
+				atHome.gets(a, "missed")
+				elsewhere.gets(b, "missed")
+			})
 		})
 	}
 }
@@ -45,47 +49,53 @@ func TestEventThatDiesWithItsNodeIsTold(t *testing.T) {
 // Node 2 dies during a rolling restart, and the only node that has seen it is the next to stop.
 func TestLeavingWitnessTellsADeath(t *testing.T) {
 	t.Parallel()
-	l := newLAN(t, Config{})
-	name := l.at(0, "a")
-	l.stop(1)
-	l.kill(name)
-	l.start(1).Join()
-	l.settle(0, 1)
+	bubble(t, func(t *testing.T) {
+		l := newLAN(t, wshub.Config{})
+		name := l.at(0, "a")
+		l.stop(1)
+		l.kill(name)
+		l.start(1).Join()
+		l.settle(0, 1)
 
-	c := l.client(1, name)
-	l.hub[0].Drain(t.Context())
-	l.settle(1)
-	l.hub[0].Close()
-	c.gets(name, "missed")
+		c := l.client(1, name)
+		l.hub[0].Drain(t.Context())
+		l.settle(1)
+		l.hub[0].Close()
+		c.gets(name, "missed")
+	})
 }
 
 // A node's port is open for longer than its hub. A peer that was greeted there would take the end for a death.
 func TestClosedHubGreetsNobody(t *testing.T) {
 	t.Parallel()
-	h := newLAN(t, Config{}).hub[2]
-	h.Close()
+	bubble(t, func(t *testing.T) {
+		m := newLAN(t, wshub.Config{}).mesh[2]
+		m.hub.Close()
 
-	near, far := net.Pipe()
-	defer near.Close()
-	go h.ServePeer("0", far) // ended by either end
-	if _, err := near.Read(make([]byte, 1)); err == nil {
-		t.Error("it says hello")
-	}
+		near, far := net.Pipe()
+		defer near.Close()
+		go m.ServePeer("0", far) // ended by either end
+		if _, err := near.Read(make([]byte, 1)); err == nil {
+			t.Error("it says hello")
+		}
+	})
 }
 
 // Node 2 starts during a partition, so it does not see node 1 publish and end.
 func TestNodeThatStartedApartIsTold(t *testing.T) {
 	t.Parallel()
-	l := newLAN(t, Config{})
-	name := l.at(0, "a")
-	l.stop(2)
-	l.cut(2, 0, 1)
-	l.start(2).Join()
-	c := l.client(2, name)
+	bubble(t, func(t *testing.T) {
+		l := newLAN(t, wshub.Config{})
+		name := l.at(0, "a")
+		l.stop(2)
+		l.cut(2, 0, 1)
+		l.start(2).Join()
+		c := l.client(2, name)
 
-	must(t, publish(l.hub[1], name, `"lost"`))
-	l.hub[1].Close()
-	l.start(1).Join()
-	l.heal()
-	c.gets(name, "missed")
+		must(t, publish(l.hub[1], name, `"lost"`))
+		l.hub[1].Close()
+		l.start(1).Join()
+		l.heal()
+		c.gets(name, "missed")
+	})
 }

@@ -1,4 +1,4 @@
-package wshub
+package mesh
 
 import (
 	"fmt"
@@ -8,6 +8,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"pogod/wshub"
 )
 
 // cutChannels is how many channels a seed uses. Each has one subscriber and one event, so that no
@@ -15,7 +17,7 @@ import (
 const cutChannels = 600
 
 // While connections between nodes are cut and mended at random, no event arrives twice, and none is
-// lost without a pusher:missed after it. A seed takes about 20 s.
+// lost without a pusher:missed after it.
 func TestRandomCuts(t *testing.T) {
 	seeds, _ := strconv.Atoi(os.Getenv("POGOD_CUTS"))
 	if seeds <= 0 {
@@ -25,7 +27,7 @@ func TestRandomCuts(t *testing.T) {
 	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
-			publishThroughCuts(t, rand.New(rand.NewSource(int64(seed))))
+			bubble(t, func(t *testing.T) { publishThroughCuts(t, rand.New(rand.NewSource(int64(seed)))) })
 		})
 	}
 }
@@ -57,7 +59,7 @@ func publishThroughCuts(t *testing.T, r *rand.Rand) {
 		node := r.Intn(3)
 		sentAt[i], routes[i] = time.Now(), l.route(node, name)
 		must(t, publish(l.hub[node], name, "1"))
-		time.Sleep(25 * time.Millisecond) // the mesh's rounds go by real time
+		time.Sleep(25 * time.Millisecond) // for the rounds
 	}
 
 	// No signal says that a duplicate will not come, so leave time for one, around three sweeps.
@@ -69,7 +71,7 @@ func publishThroughCuts(t *testing.T, r *rand.Rand) {
 	deadline := time.Now().Add(patience)
 	for i := range cutChannels {
 		name := fmt.Sprint("c", i)
-		await(time.Until(deadline), func() bool { return got.check(name, sentAt[i]) == nil })
+		wshub.Await(time.Until(deadline), func() bool { return got.check(name, sentAt[i]) == nil })
 		if err := got.check(name, sentAt[i]); err != nil {
 			t.Errorf("%v (%s, subscriber at %d)", err, routes[i], i%3)
 		}
@@ -144,7 +146,7 @@ func (l *lan) cutOrMend(r *rand.Rand) string {
 
 // route describes where a node would send an event of the channel now.
 func (l *lan) route(node int, channel string) string {
-	a, v := l.hub[node].apps["shop"], l.hub[node].mesh.view.Load()
+	a, v := l.mesh[node].apps["shop"], l.mesh[node].view.Load()
 	home := "itself"
 	if p := v.homeOf(a, hashOf(a.seed, channel)); p != nil {
 		home = p.node

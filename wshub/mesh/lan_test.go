@@ -1,4 +1,4 @@
-package wshub
+package mesh
 
 import (
 	"cmp"
@@ -14,14 +14,24 @@ import (
 
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/wshub"
 )
 
-// lan is three hubs in this process, and the connections between them. Their time stands still until pass.
+// What the hub keeps to itself.
+const (
+	sweepEvery     = 4 * time.Second
+	missAgainAfter = 10 * time.Second
+	closeOverfull  = 4100
+	// subscriptionBurst is how often a socket may subscribe at once.
+	subscriptionBurst = 4096
+)
+
+// lan is three hubs in this process, and the connections between them. The hubs' clock stands still until pass.
+// Rounds go by package time.
 type lan struct {
 	t     *testing.T
-	cfg   Config
+	cfg   wshub.Config
 	clock *clock.Fake
-	addr  [3]string
 	jam   [3]atomic.Bool // what this node writes waits, until its connection is closed
 	led   atomic.Bool    // the nodes know a leader
 	level atomic.Uint64  // the cluster's feature level; 0: the highest
@@ -29,7 +39,8 @@ type lan struct {
 	stalls [3][3]stall // by writer and reader
 
 	mu    sync.Mutex // guards the rest
-	hub   [3]*Hub
+	hub   [3]*wshub.Hub
+	mesh  [3]*Mesh
 	isCut map[[2]int]bool
 	conns map[[2]int]*wire
 }
@@ -79,7 +90,7 @@ func (w *wire) Close() error {
 func (*wire) SetReadDeadline(time.Time) error  { return nil }
 func (*wire) SetWriteDeadline(time.Time) error { return nil }
 
-func newLAN(t *testing.T, cfg Config) *lan {
+func newLAN(t *testing.T, cfg wshub.Config) *lan {
 	l := &lan{t: t, cfg: cfg, clock: clock.NewFake(time.Now()), isCut: map[[2]int]bool{}, conns: map[[2]int]*wire{}}
 	l.cfg.Clock, l.cfg.Ping = cmp.Or[clock.Clock](cfg.Clock, l.clock), time.Hour
 	for i := range l.hub {
@@ -87,29 +98,41 @@ func newLAN(t *testing.T, cfg Config) *lan {
 	}
 
 	var joined sync.WaitGroup
-	for _, h := range l.hub {
-		joined.Go(h.Join)
+	for _, m := range l.mesh {
+		joined.Go(m.Join)
 	}
 	joined.Wait()
 	l.settle(0, 1, 2)
 	return l
 }
 
-func (l *lan) start(i int) *Hub {
+func (l *lan) start(i int) *Mesh {
 	others := map[string]string{"0": "ant", "1": "bee", "2": "cat"}
 	delete(others, fmt.Sprint(i))
-	cfg := l.cfg
-	cfg.Cluster = &Cluster{
+	m := New(Cluster{
 		Node: fmt.Sprint(i), Others: func() map[string]string { return others },
 		Dial: func(node string) (net.Conn, error) { return l.dial(i, node) }, KnowsLeader: l.led.Load,
 		Features: func() *command.Features { return command.At(cmp.Or(l.level.Load(), command.MaxLevel())) },
-	}
+	})
+	m.maxPause = time.Hour // a slow machine ends no connection
 
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.hub[i], l.addr[i] = newHub(l.t, cfg)
-	l.hub[i].mesh.maxPause = time.Hour // a slow machine ends no connection
-	return l.hub[i]
+	l.hub[i], l.mesh[i] = newHub(l.t, l.cfg, m), m
+	return m
+}
+
+// newHub starts a hub without a listener: see dialHub.
+func newHub(t testing.TB, cfg wshub.Config, m *Mesh) *wshub.Hub {
+	t.Helper()
+	if cfg.Apps == nil {
+		cfg.Apps = []wshub.App{testApp}
+	}
+	cfg.Broker, cfg.PollEvery = m, pollEvery
+	h, err := wshub.New(cfg)
+	must(t, err)
+	t.Cleanup(h.Close)
+	return h
 }
 
 func (l *lan) dial(from int, node string) (net.Conn, error) {
@@ -117,14 +140,14 @@ func (l *lan) dial(from int, node string) (net.Conn, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	pair := [2]int{from, to}
-	if l.isCut[pair] || l.hub[to].closed.Load() {
+	if l.isCut[pair] || l.hub[to].Closed() {
 		return nil, errors.New("out of reach")
 	}
 
 	near, far := net.Pipe()
 	l.conns[pair] = &wire{near, &l.jam[from], new(atomic.Bool), &l.stalls[from][to]}
 	back := &wire{far, &l.jam[to], l.conns[pair].closed, &l.stalls[to][from]}
-	go l.hub[to].ServePeer(fmt.Sprint(from), back) // ended by either hub
+	go l.mesh[to].ServePeer(fmt.Sprint(from), back) // ended by either hub
 	return l.conns[pair], nil
 }
 
@@ -165,7 +188,7 @@ func (l *lan) settle(nodes ...int) {
 	l.t.Helper()
 	for _, i := range nodes {
 		eventually(l.t, "the homes are settled", func() bool {
-			v := l.hub[i].mesh.view.Load()
+			v := l.mesh[i].view.Load()
 			return v.settled && v.self && len(v.homes) == len(nodes)-1
 		})
 	}
@@ -192,9 +215,9 @@ func (l *lan) pass(d time.Duration) {
 
 // at returns a channel whose home is that node.
 func (l *lan) at(node int, prefix string) string {
-	h := l.hub[node]
+	m := l.mesh[node]
 	for i := 0; ; i++ {
-		if name := fmt.Sprint(prefix, i); (fact{app: h.apps["shop"], channel: name}).atHome(h.mesh.view.Load()) {
+		if name := fmt.Sprint(prefix, i); (fact{app: m.apps["shop"], channel: name}).atHome(m.view.Load()) {
 			return name
 		}
 	}
@@ -202,12 +225,12 @@ func (l *lan) at(node int, prefix string) string {
 
 // atOr returns a channel whose home is that node, and without it the heir.
 func (l *lan) atOr(node, heir int, prefix string) string {
-	h := l.hub[heir]
-	v := *h.mesh.view.Load()
+	m := l.mesh[heir]
+	v := *m.view.Load()
 	v.homes = slices.DeleteFunc(slices.Clone(v.homes), func(p *peer) bool { return p.node == fmt.Sprint(node) })
 
 	for i := 0; ; i++ {
-		if name := l.at(node, fmt.Sprint(prefix, i, "-")); (fact{app: h.apps["shop"], channel: name}).atHome(&v) {
+		if name := l.at(node, fmt.Sprint(prefix, i, "-")); (fact{app: m.apps["shop"], channel: name}).atHome(&v) {
 			return name
 		}
 	}
@@ -215,17 +238,17 @@ func (l *lan) atOr(node, heir int, prefix string) string {
 
 func (l *lan) client(node int, channels ...string) *client {
 	l.t.Helper()
-	c := connect(l.t, l.addr[node])
+	c := connect(l.t, l.hub[node])
 	c.join(channels...)
 	return c
 }
 
-func (l *lan) api(node int) *caller { return &caller{l.t, l.addr[node], testApp, l.clock.Now()} }
+func (l *lan) api(node int) *caller { return &caller{l.t, l.hub[node], l.clock.Now()} }
 
 // inspect calls f with a node's channel locked.
 func (l *lan) inspect(node int, name string, f func(*channel) bool) bool {
-	c := l.hub[node].apps["shop"].lock(name)
-	defer c.unlock()
+	c := l.mesh[node].apps["shop"].lock(name)
+	defer c.Release()
 	return f(c)
 }
 

@@ -1,4 +1,4 @@
-package wshub
+package mesh
 
 import (
 	"cmp"
@@ -42,10 +42,10 @@ func (s channelSet) has(hash uint64) bool {
 // The caller of the next five methods holds mu.
 
 // unconfirmed returns the first round whose events the node has not confirmed with a pong.
-func (m *mesh) unconfirmed(node string) uint32 { return max(m.lastPong[node], 1) }
+func (m *Mesh) unconfirmed(node string) uint32 { return max(m.lastPong[node], 1) }
 
 // setStatus records a peer's status. Its first status shows whether both nodes were serving while they were apart.
-func (m *mesh) setStatus(p *peer, s status) {
+func (m *Mesh) setStatus(p *peer, s status) {
 	if p.status.Homes == nil && s.Eligible && m.serving {
 		m.noteApart(p.node)
 		m.died = m.died || p.isNew // neither knows which nodes have died on the other side
@@ -58,12 +58,12 @@ func (m *mesh) setStatus(p *peer, s status) {
 
 // noteApart records since when this node has published without reaching node. That node's channels may have moved, or
 // may be about to. So confirm tells all homes later, when the view is settled.
-func (m *mesh) noteApart(node string) {
+func (m *Mesh) noteApart(node string) {
 	m.apartFrom = min(cmp.Or(m.apartFrom, m.round), m.unconfirmed(node))
 }
 
 // confirm handles a pong. A peer sends pongs only while its view is settled, so it has all of its channels.
-func (m *mesh) confirm(p *peer, round uint32) {
+func (m *Mesh) confirm(p *peer, round uint32) {
 	m.lastPong[p.node] = round
 	if m.apartFrom != 0 && m.view.Load().settled {
 		apart := time.Duration(m.round-m.apartFrom+1) * roundEvery
@@ -73,7 +73,7 @@ func (m *mesh) confirm(p *peer, round uint32) {
 }
 
 // spreadDoubt sends the channelSet in k.body to all homes, including this node.
-func (m *mesh) spreadDoubt(k packet) {
+func (m *Mesh) spreadDoubt(k packet) {
 	k.verb = sayDoubt
 	m.doubts = append(m.doubts, k)
 	for _, p := range m.peers {
@@ -82,7 +82,7 @@ func (m *mesh) spreadDoubt(k packet) {
 }
 
 // receiveDoubt handles a sayDoubt, and forwards it to the node that the sender has lost.
-func (m *mesh) receiveDoubt(p *peer, k *packet) {
+func (m *Mesh) receiveDoubt(p *peer, k *packet) {
 	if len(k.body) == len(everyChannel) {
 		m.change(m.absencesTold)
 	}
@@ -104,28 +104,23 @@ func (m *mesh) receiveDoubt(p *peer, k *packet) {
 // A sayDoubt with an age is about a partition that lasted so long. If the sender reached this node all that time, it
 // sent here all events of the channels that prefer this node as their home. So those channels are spared, unless they
 // have moved.
-func (m *mesh) doubt(k *packet, metAt uint32) {
+func (m *Mesh) doubt(k *packet, metAt uint32) {
 	age := time.Duration(k.age)
 	allHomes := len(m.view.Load().homes) == int(m.others.Load())
 	m.mu.RLock()
 	sameSide := age > 0 && time.Duration(m.round-max(metAt, m.ineligibleAt))*roundEvery > age
 	m.mu.RUnlock()
-	began := m.hub.time.Load() - int64(age+2*time.Second) // the hub's time is coarse
+	began := m.hub.Time() - int64(age+2*time.Second) // the hub's time is coarse
 
-	for _, c := range m.hub.allChannels() {
+	for c := range m.allChannels() {
 		if !channelSet(k.body).has(c.hash) {
 			continue
 		}
-		c.mu.Lock()
+		c.Lock()
 		stayed := c.home && m.view.Load().homeOf(c.app, c.hash) == nil && c.inheritedAt < began
 		if spared := sameSide && allHomes && stayed; !spared && (c.home || c.inherited) {
 			c.accept(c.missed())
 		}
-		c.mu.Unlock()
+		c.Unlock()
 	}
-}
-
-// missed returns pusher:missed, which says that earlier events may be missing.
-func (c *channel) missed() publication {
-	return publication{origin: fromHub, frame: appendEvent(nil, "pusher:missed", c.name, "{}")}
 }

@@ -1,4 +1,6 @@
-package wshub
+package mesh
+
+import "pogod/wshub"
 
 // A channel on a node that is not its home: a copy, which the home keeps up to date. The caller of each
 // method here holds the channel's lock.
@@ -23,7 +25,7 @@ func (c *channel) follow(source *peer) {
 	}
 
 	if c.inherited { // it moves on before this node has become its home
-		source.send(c.snapshot(sayHandOver, position{}))
+		source.send(c.snapshot(sayHandOver, wshub.Position{}))
 		c.giveUpHeld(source)
 		c.inherited = false
 	}
@@ -45,16 +47,16 @@ func (c *channel) followAgain() {
 // sendFollow tells the source all that this node has of the channel.
 func (c *channel) sendFollow() {
 	if c.ticket == 0 {
-		c.ticket = c.app.hub.mesh.tickets.Add(1)
+		c.ticket = c.app.mesh.tickets.Add(1)
 	}
 	k := c.ownCount()
-	k.verb, k.ticket, k.position, k.reached = sayFollow, c.ticket, c.position, c.latest()
+	k.verb, k.ticket, k.Position, k.reached = sayFollow, c.ticket, c.Position, c.Latest()
 	if c.orphan && !c.synced {
 		k.events = c.packetsAfter(0)
 	}
-	for _, m := range c.members {
-		if m.here() {
-			k.members = append(k.members, packet{user: m.id, body: m.info})
+	for _, m := range c.Members() {
+		if m.Here() {
+			k.members = append(k.members, packet{user: m.ID(), body: m.Info()})
 		}
 	}
 
@@ -63,7 +65,7 @@ func (c *channel) sendFollow() {
 }
 
 func (c *channel) ownCount() packet {
-	return packet{verb: sayCount, subscribers: uint64(c.subscribers), recoverable: c.recoverable}
+	return packet{verb: sayCount, subscribers: uint64(c.Subscribers()), recoverable: c.Recoverable}
 }
 
 // toHome sends a change to the source, if the channel has a source.
@@ -76,7 +78,7 @@ func (c *channel) toHome(k packet) {
 func (c *channel) unfollow() {
 	switch {
 	case c.moved:
-		c.app.hub.mesh.view.Load().broadcast(c.address(&packet{verb: sayUnfollow}))
+		c.app.mesh.view.Load().broadcast(c.address(&packet{verb: sayUnfollow}))
 	case c.ticket != 0:
 		c.source.send(c.address(&packet{verb: sayUnfollow}))
 	}
@@ -92,31 +94,30 @@ func (c *channel) fromHome(k *packet) {
 		c.synced = true
 		c.restore(k)
 	case !c.synced:
-	case k.verb == sayEvent && k.before != c.serial:
+	case k.verb == sayEvent && k.before != c.Serial:
 		c.synced = false
 		c.followAgain()
 	case k.verb == sayEvent:
-		c.deliver(publication{frame: k.body, except: k.except, origin: k.origin}, k.position)
+		c.Deliver(k.event(), k.Position)
 	case k.verb == sayMember && k.present:
-		c.changeMember(k.user, k.body, func(m *member) { m.list(k.body) })
+		c.ChangeMember(k.user, k.body, func(m *wshub.Member) { m.List(k.body) })
 	case k.verb == sayMember:
-		c.changeMember(k.user, nil, func(m *member) { m.listed = false })
+		c.ChangeMember(k.user, nil, func(m *wshub.Member) { m.Listed = false })
 	case k.verb == sayTotal:
-		c.tellTotal(int(k.subscribers))
+		c.TellTotal(int(k.subscribers))
 	}
-	c.admitWaiting()
+	c.AdmitWaiting()
 }
 
 // restore updates the copy from a snapshot. Subscribers get the events that they lack, or pusher:missed.
 func (c *channel) restore(k *packet) {
-	h := c.app.hub
-	if k.epoch != c.epoch || k.before > c.serial {
-		c.tellGap(k.epoch)
-		c.history.floor = max(c.history.floor, k.before)
+	if k.Epoch != c.Epoch || k.before > c.Serial {
+		c.TellGap(k.Epoch)
+		c.RaiseFloor(k.before)
 	}
 	c.merge(k.events)
-	c.serial = k.serial
+	c.Serial = k.Serial
 
 	c.setListed(k.members)
-	h.cache.set(c, k.body, h.time.Load()-int64(k.age))
+	c.SetCached(k.body, c.app.mesh.hub.Time()-int64(k.age))
 }

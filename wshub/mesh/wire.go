@@ -1,4 +1,4 @@
-package wshub
+package mesh
 
 import (
 	"encoding/binary"
@@ -6,6 +6,7 @@ import (
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
+	"pogod/wshub"
 )
 
 // What hubs say to each other. A packet is four bytes of length, big-endian, and then tagged fields.
@@ -50,17 +51,17 @@ const (
 type packet struct {
 	verb         verb
 	app, channel string
-	position
+	wshub.Position
 	before      uint64 // the packet has all events after this serial
 	reached     uint64 // the receiver must give only higher serials
-	origin      origin
+	origin      wshub.Origin
 	except      uint64
 	ticket      uint64 // ties an answer to its request
 	round       uint64
 	digest      uint64
 	subscribers uint64
 	age         uint64 // in nanoseconds
-	stamp       stamp
+	stamp       wshub.Stamp
 	recoverable bool
 	present     bool
 	rerouted    bool
@@ -68,6 +69,10 @@ type packet struct {
 	body        []byte
 	events      []packet // serial, except, age, body: the last events of the history
 	members     []packet // user, body
+}
+
+func (p *packet) event() wshub.Event {
+	return wshub.Event{Frame: p.body, Except: p.except, Origin: p.origin}
 }
 
 var errPacket = errors.New("malformed packet")
@@ -98,8 +103,8 @@ func (p *packet) appendFields(b []byte, known command.Set) []byte {
 	b = tagged.Uint(b, 1, uint64(p.verb))
 	b = tagged.Bytes(b, 2, p.app)
 	b = tagged.Bytes(b, 3, p.channel)
-	b = tagged.Uint(b, 4, p.epoch)
-	b = tagged.Uint(b, 5, p.serial)
+	b = tagged.Uint(b, 4, p.Epoch)
+	b = tagged.Uint(b, 5, p.Serial)
 	b = tagged.Uint(b, 6, uint64(p.origin))
 	b = tagged.Uint(b, 7, p.except)
 	b = tagged.Uint(b, 8, p.ticket)
@@ -149,7 +154,7 @@ func (p *packet) decode(b []byte) error {
 func (p *packet) decodeFields(b []byte) (events, members []byte, err error) {
 	*p = packet{}
 	err = tagged.Fields{
-		1: (*uint64)(&p.verb), 2: &p.app, 3: &p.channel, 4: &p.epoch, 5: &p.serial,
+		1: (*uint64)(&p.verb), 2: &p.app, 3: &p.channel, 4: &p.Epoch, 5: &p.Serial,
 		6: (*uint8)(&p.origin), 7: &p.except, 8: &p.ticket, 9: &p.round, 10: &p.digest,
 		11: &p.subscribers, 12: &p.age, 13: &p.recoverable, 14: &p.present, 15: &p.user,
 		16: &p.body, 17: &events, 18: &members, 19: &p.node, 20: &p.before,
@@ -170,21 +175,19 @@ func decodeList(b []byte) (list []packet, err error) {
 // valid reports whether the frames and sets in a packet are whole: the rest of the hub relies on it.
 func (p *packet) valid() bool {
 	for i := range p.events {
-		if !wholeFrame(p.events[i].body) {
+		if !wshub.WholeFrame(p.events[i].body) {
 			return false
 		}
 	}
 
 	switch p.verb {
 	case sayPublish, sayEvent:
-		return wholeFrame(p.body)
+		return wshub.WholeFrame(p.body)
 	case saySnapshot, sayHandOver:
-		return p.epoch != 0 && (p.body == nil || wholeFrame(p.body))
+		return p.Epoch != 0 && (p.body == nil || wshub.WholeFrame(p.body))
 	case sayDoubt:
 		return len(p.body) == 0 || len(p.body) == buckets/8
 	default:
 		return true
 	}
 }
-
-func wholeFrame(b []byte) bool { return len(b) > maxHeader && frameSize(b) == len(b) }

@@ -1,4 +1,4 @@
-package wshub
+package mesh
 
 import (
 	"cmp"
@@ -16,25 +16,25 @@ import (
 	"time"
 
 	"pogod/internal/clock"
+	"pogod/wshub"
 )
 
 // Users come and go while connections between nodes are stalled, cut and mended at random. When the network has
-// healed, the last report of each channel and member is true, and each change is again reported once. A seed takes
-// about 3 s, most of it waiting.
+// healed, the last report of each channel and member is true, and each change is again reported once.
 func TestWebhooksThroughRandomCuts(t *testing.T) {
 	t.Parallel()
 	seeds, _ := strconv.Atoi(os.Getenv("POGOD_CUTS"))
 	for seed := range max(seeds, 2) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
-			visitThroughCuts(t, rand.New(rand.NewSource(int64(seed))))
+			bubble(t, func(t *testing.T) { visitThroughCuts(t, rand.New(rand.NewSource(int64(seed)))) })
 		})
 	}
 }
 
 func visitThroughCuts(t *testing.T, r *rand.Rand) {
 	const steps, rooms = 80, 30
-	l := newReceiver(t, Config{})
+	l := newReceiver(t, wshub.Config{})
 	var tabs []*tab
 	for node := range l.hub {
 		for _, user := range []string{"ada", fmt.Sprint("only-at-", node)} {
@@ -98,8 +98,8 @@ func (l *lan) stallCutOrMend(r *rand.Rand) string {
 // hurry lets a second and a round pass, and gives the hubs a moment to act on them.
 func (l *lan) hurry() {
 	l.pass(time.Second)
-	for _, h := range l.hub {
-		h.mesh.change(h.mesh.ping)
+	for _, m := range l.mesh {
+		m.change(m.ping)
 	}
 	time.Sleep(25 * time.Millisecond)
 }
@@ -135,7 +135,7 @@ func (t *tab) flush() {
 func (t *tab) visit(room string) {
 	data := `{"user_id":"` + t.user + `"}`
 	t.send(`{"event":"pusher:subscribe","data":{"channel":"` + room + `","auth":"` +
-		testApp.sign(t.id+":"+room+":"+data) + `","channel_data":` + quote(data) + `}}`)
+		sign(t.id+":"+room+":"+data) + `","channel_data":` + quote(data) + `}}`)
 	t.rooms[room] = true
 }
 
@@ -166,7 +166,7 @@ func (c *restless) Now() time.Time {
 	return c.Fake.Now().Add(time.Duration(c.reads.Add(1)) * time.Millisecond)
 }
 
-func newReceiver(t *testing.T, cfg Config) *receiver {
+func newReceiver(t *testing.T, cfg wshub.Config) *receiver {
 	l, fake := &receiver{}, clock.NewFake(time.Now())
 	push := func(_ context.Context, _ string, payload []byte) error {
 		var job struct{ Body receivedHook }
@@ -176,7 +176,7 @@ func newReceiver(t *testing.T, cfg Config) *receiver {
 		l.hooks = append(l.hooks, job.Body)
 		return err
 	}
-	cfg.Apps, cfg.PushWebhook, cfg.Clock = []App{hookedApp()}, push, &restless{Fake: fake}
+	cfg.Apps, cfg.PushWebhook, cfg.Clock = []wshub.App{hookedApp()}, push, &restless{Fake: fake}
 	l.lan = newLAN(t, cfg)
 	l.clock = fake
 	return l
@@ -208,8 +208,10 @@ func (l *receiver) awaitTruth(tabs []*tab) map[fact][]bool {
 		}
 		tab.flush()
 	}
-	for _, h := range l.hub { // an answer shows that the connection is alive, and has delivered all before it
-		eventually(l.t, "all answer", func() bool { return len(h.apps["shop"].ask(question{}).unanswered) == 0 })
+	for _, m := range l.mesh { // an answer shows that the connection is alive, and has delivered all before it
+		eventually(l.t, "all answer", func() bool {
+			return len(m.Ask(m.apps["shop"].LiveApp, wshub.Question{}).Unanswered) == 0
+		})
 	}
 
 	for deadline := time.Now().Add(patience); ; l.hurry() {
@@ -235,8 +237,8 @@ func (l *receiver) awaitTruth(tabs []*tab) map[fact][]bool {
 
 // atRest reports whether all hubs remember just these facts, and have nothing left to report.
 func (l *lan) atRest(truth map[fact]bool) bool {
-	return !slices.ContainsFunc(l.hub[:], func(h *Hub) bool {
-		w, v := h.hooks, h.mesh.view.Load()
+	return !slices.ContainsFunc(l.mesh[:], func(m *Mesh) bool {
+		w, v := m.ledger, m.view.Load()
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		for f := range w.reported {
@@ -244,6 +246,7 @@ func (l *lan) atRest(truth map[fact]bool) bool {
 				return true
 			}
 		}
-		return len(w.reported) != len(truth) || len(w.ending) > 0 || w.size > 0 || w.audited != v || len(v.homes) < 2
+		unpushed := m.hub.Status().Unpushed
+		return len(w.reported) != len(truth) || len(w.ending) > 0 || unpushed > 0 || w.audited != v || len(v.homes) < 2
 	})
 }

@@ -1,4 +1,4 @@
-package wshub
+package mesh
 
 import (
 	"slices"
@@ -19,7 +19,7 @@ type absence struct {
 }
 
 // endAbsence handles a node that is back, or was removed (process 0). If the process differs, the lost one has died.
-func (m *mesh) endAbsence(node string, process uint64) {
+func (m *Mesh) endAbsence(node string, process uint64) {
 	if a := m.absent[node]; a != nil && a.process != process {
 		m.died = true
 	}
@@ -28,10 +28,10 @@ func (m *mesh) endAbsence(node string, process uint64) {
 
 // tellAbsences puts all channels in doubt if a node has died, or has been absent for grace and no peer reaches it. It
 // does nothing until the view is settled.
-func (m *mesh) tellAbsences(grace time.Duration) {
+func (m *Mesh) tellAbsences(grace time.Duration) {
 	due := m.died
 	for node, a := range m.absent {
-		overdue := m.hub.time.Load()-a.since >= int64(grace)
+		overdue := m.hub.Time()-a.since >= int64(grace)
 		due = due || overdue && !a.told && !slices.Contains(m.indirectPeers(), node)
 	}
 
@@ -42,7 +42,7 @@ func (m *mesh) tellAbsences(grace time.Duration) {
 }
 
 // absencesTold notes that this node or a peer has told all channels. Once is enough for clients, which then reload.
-func (m *mesh) absencesTold() {
+func (m *Mesh) absencesTold() {
 	m.died = false
 	for _, a := range m.absent {
 		a.told = true
