@@ -10,6 +10,10 @@ import (
 
 // maxBacklog is how many bytes of events may wait for a socket whose client does not read. Answers do not count:
 // a client that is closed for a long list of members would come back and ask for it again.
+//
+// The kernel also buffers for a client that does not read: about 100 KB on a network, up to 4 MB on loopback
+// (tcp_wmem). TCP_NOTSENT_LOWAT would lower that. But the bytes then wait here and leave the processor's cache, so a
+// long burst costs 1.8 times the processor time for clients that do read.
 const maxBacklog = 4 << 20
 
 // refCost is what a socket's reference to shared frames takes, in a list that may be half empty. With many

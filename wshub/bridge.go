@@ -20,6 +20,11 @@ const acceptPause = 100 * time.Millisecond
 
 // TakeFrom serves the connections that another process hands over at ln (package handover), until Close closes ln. It
 // returns at once. Call it only once, before Close.
+//
+// The HTTP process connects once for each socket and each call of the HTTP API. It passes the descriptor of a socket
+// without TLS, and relays the bytes of the others. This is not its control connection, so a storm of clients that
+// reconnect delays no order of the node. ln stays open during Drain, for calls on connections that the process
+// still has.
 func (h *Hub) TakeFrom(ln *net.UnixListener) {
 	h.mu.Lock()
 	h.handed = ln

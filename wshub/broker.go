@@ -55,7 +55,7 @@ type Order interface {
 
 // Membership is told who comes and goes.
 type Membership interface {
-	// TellOwnCount says that the first subscriber here has come, the last has gone, or the first has asked for recovery.
+	// TellOwnCount says that the first subscriber here has come, the last has gone, or recovery has begun.
 	TellOwnCount()
 	// Recount says that the number of subscribers has changed. It calls Channel.NoteCount, and so the next tick calls
 	// TellCount, which passes the total to Channel.TellTotal and Channel.ReportTotal.

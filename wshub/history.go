@@ -11,6 +11,16 @@ import (
 
 // The last events of a channel, for clients and nodes that were away. The caller of each method here holds
 // the channel's lock.
+//
+// A node keeps five serials for a channel:
+//   - Serial is of the home's last event. A follower sees by it that it lacks one.
+//   - delivered is of the last event that this node's shards got.
+//   - history.floor is where the whole history of the epoch begins.
+//   - Latest is the highest of these three. A new subscriber begins there.
+//   - furthest is the highest that a subscriber came with. A client that has changed sides in a partition can be
+//     ahead of its node, so up to there the shards check each subscriber.
+//
+// Serials are not the numbers of Channel.handed, which count all frames, news of members too.
 
 // history holds the last events, also those of former epochs.
 type history struct {

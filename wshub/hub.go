@@ -273,6 +273,9 @@ func (h *Hub) Status() Status {
 func (h *Hub) tickEvery() time.Duration { return min(h.cfg.Ping/8, time.Second) }
 
 // tick advances the hub's time, does all periodic work, and sets its own timer again.
+//
+// It pings a quarter later than Config.Ping, because pusher-js pings first unless it has events to read. The time for
+// the answer counts from when the kernel took the ping, so a backlog does not count against the client.
 func (h *Hub) tick() {
 	now := int64(h.cfg.Clock.Boot())
 	paused := time.Duration(now-h.time.Swap(now)) > PauseLimit
@@ -305,6 +308,8 @@ func (h *Hub) tick() {
 // Drain stops accepting sockets and closes the open ones, so that their clients go to other nodes. It spreads the
 // closes over up to five seconds, or until ctx ends. It also hands the channels over to the other nodes, and pushes
 // the last webhooks. The hub accepts events until Close.
+//
+// The closes are spread because the clients reconnect at once, and the other nodes must keep up.
 func (h *Hub) Drain(ctx context.Context) {
 	h.stopListening()
 

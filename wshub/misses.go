@@ -6,6 +6,8 @@ import (
 )
 
 // The webhook cache_miss asks the application to fill a channel. It is asked once, however many clients subscribe.
+// A miss is no fact: it has no end, and a second report does no harm. It is remembered apart from the channel, so
+// clients that come and go cause no more reports.
 
 // missAgainAfter is how long the application has to fill a channel, before a new subscriber makes the hub ask again.
 const missAgainAfter = 10 * time.Second

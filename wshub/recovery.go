@@ -52,6 +52,9 @@ const maxLead = 10e6
 
 // fromAhead reports whether a client may come from the other side of a partition, whose clock is ahead. If it
 // continued here, it would either miss this side's events or get the other side's events twice.
+//
+// A node that starts during a partition has only its own clock. It must not take the time from the client: anybody
+// could then change the order of other people's events.
 func (c *Channel) fromAhead(r *recovery) bool {
 	return r != nil && r.validPass && r.Epoch != c.Epoch && r.Serial >= c.NextSerial() && c.app.hub.broker.LacksPeer()
 }

@@ -70,7 +70,7 @@ type webhooks struct {
 	mu       sync.Mutex            // guards the rest; no other lock is taken under it
 	unpushed []*webhook            // oldest first
 	open     map[*LiveApp]*webhook // the unpushed webhooks that still accept events
-	size     int                   // of all that are not in the queue yet; beyond a quarter of the budget events are lost
+	size     int                   // of all that are not in the queue; beyond a quarter of the budget events are lost
 	lost     uint64
 }
 

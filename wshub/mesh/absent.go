@@ -5,8 +5,11 @@ import (
 	"time"
 )
 
-// A node that dies cannot say which channels its last events were for, so all channels are in doubt. The caller of
-// each method here holds mu.
+// A node that dies cannot say which channels its last events were for, so all channels are in doubt. The others
+// tell that when nobody has reached it for absentFor, and when it turns out to have ended: it is back after a new
+// start, or was removed from the cluster. A witness that leaves does not wait.
+//
+// The caller of each method here holds mu.
 
 // absentFor is how long a lost node has to come back and name the channels itself.
 const absentFor = 6 * time.Second

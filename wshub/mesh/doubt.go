@@ -9,6 +9,14 @@ import (
 // An event that is lost on its way to the home has no serial yet, so it leaves no gap. Instead, its node tells the
 // homes which channels it published to at that time. Those channels are "in doubt": their subscribers get
 // pusher:missed.
+//
+// When a connection ends, these are the channels that the node published to over it since the last pong. When one
+// begins, they are all that it published to while the two were apart. Channels may have moved meanwhile, so after a
+// partition the node tells all homes once more, when the view is settled.
+//
+// Such a doubt can overtake a hand-over, since its sender hears status.Done over another connection. It then finds the
+// channel at neither home. So a node that gets one before its own view is settled tells all channels that it inherits
+// until then.
 
 // buckets is the number of groups that channels are hashed into. A doubt affects all channels of a group.
 const buckets = 1 << 16

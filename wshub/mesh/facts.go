@@ -20,6 +20,10 @@ import (
 //     and is muted, if it was not yet (forgetFacts).
 //   - When the view has settled, the node is unmuted, and compares those facts with its channels (audit). Only then
 //     does it report delayed ends again (endDue).
+//
+// A node remembers only so many ends (rememberEnd). If it has forgotten one while it stood in for a node, stamps cannot
+// decide. Feature level 1 has no stamps: there the facts of those who stood in always replace the others, which is
+// right for one cut at a time.
 
 // fact is that a user is on a channel or, without a user, that the channel is occupied.
 type fact struct {

@@ -39,6 +39,8 @@ type follower struct {
 	rescued        []packet        // its history from a lost home, kept until claim; the follower's budget bounds it
 }
 
+func (f *follower) has(m *wshub.Member) bool { return f.members[m.ID()] }
+
 // accept numbers or holds an event that was published here or on another node. It keeps no reference to the frame.
 func (c *channel) accept(e publication) {
 	switch {
@@ -266,7 +268,7 @@ func (c *channel) fromFollower(p *peer, k *packet) {
 		c.ReportMiss()
 	case k.verb == sayFollow:
 		c.addFollower(p, k)
-	case k.verb == sayDigest && (f == nil || k.digest != c.digest(func(m *wshub.Member) bool { return f.members[m.ID()] })):
+	case k.verb == sayDigest && (f == nil || k.digest != c.digest(f.has)):
 		p.offer(c.address(&packet{verb: sayAgain}))
 	case f == nil:
 	case k.verb == sayCount:

@@ -51,7 +51,9 @@ func TestOneOrderOnAllNodes(t *testing.T) {
 			c.Close()
 		}
 		for _, h := range l.hub {
-			eventually(t, "nothing is left", func() bool { return len(h.AllChannels()) == 0 && h.Status().History == 0 })
+			eventually(t, "nothing is left", func() bool {
+				return len(h.AllChannels()) == 0 && h.Status().History == 0
+			})
 		}
 	})
 }
@@ -249,7 +251,8 @@ func TestAllNodesSayTheSameOfAMember(t *testing.T) {
 
 		for node := range l.hub {
 			c := l.client(node)
-			if e := c.ask(signedSubscribe(c.id, room, `{"user_id":"bob"}`)); !strings.Contains(e.Data, `"ada":"first"`) {
+			e := c.ask(signedSubscribe(c.id, room, `{"user_id":"bob"}`))
+			if !strings.Contains(e.Data, `"ada":"first"`) {
 				t.Errorf("on node %d: %s", node, e.Data)
 			}
 			c.Close()

@@ -58,7 +58,7 @@ func TestTheOtherSideIsReplayed(t *testing.T) {
 		l.isolate()
 		for name, s := range sides {
 			for n, from := range []side{s[0], s[1], s[1]} {
-				l.hub[from.node].Serials().Advance(l.hub[2-from.node].Serials().Now() + 1e6) // clocks differ by a little
+				l.hub[from.node].Serials().Advance(l.hub[2-from.node].Serials().Now() + 1e6) // clocks differ a bit
 				l.hub[1].Serials().Advance(l.hub[0].Serials().Now())
 				must(t, publish(l.hub[from.node], name, fmt.Sprint(n)))
 				from.getsBetweenGaps(name, fmt.Sprint(n))
@@ -125,7 +125,9 @@ func TestSerialsFollowTheClockThatIsAhead(t *testing.T) {
 		l := newLAN(t, wshub.Config{})
 		ahead := l.hub[1].Serials().Now() + uint64(time.Hour.Microseconds())
 		l.hub[1].Serials().Advance(ahead)
-		eventually(t, "all follow", func() bool { return min(l.hub[0].Serials().Now(), l.hub[2].Serials().Now()) > ahead })
+		eventually(t, "all follow", func() bool {
+			return min(l.hub[0].Serials().Now(), l.hub[2].Serials().Now()) > ahead
+		})
 	})
 }
 

@@ -9,7 +9,7 @@ import (
 	"pogod/wshub"
 )
 
-// Which node is the home of a channel, and how homes move: see "Several nodes" in DESIGN.md.
+// Which node is the home of a channel, and how homes move: see "Who is the home" in DESIGN.md.
 
 // These count rounds of pings: see roundEvery.
 const (
