@@ -142,7 +142,9 @@ func (s *benchSite) cpu(b *testing.B) (node, php float64) {
 	b.Helper()
 	for _, h := range s.status(b).PHP.Hosts {
 		for _, x := range h.Running {
-			php += seconds(b, x.PID)
+			if x.PID != 0 { // on a busy machine, some are yet to start
+				php += seconds(b, x.PID)
+			}
 		}
 	}
 	return seconds(b, s.pid), php
