@@ -22,8 +22,8 @@ TEST        ?=
 
 GO          := scripts/env.sh go
 GO_PHP      := scripts/env.sh --php go
-# The packages that need no C and start no nodes.
-UNITS        = $$($(GO) list ./... | grep -Ev '/(cluster_test|phpext/ext)(/|$$)')
+# The packages that need no C and start no nodes. The root is left out: its tests only read the sources.
+UNITS        = $$($(GO) list ./... | grep -Ev '^pogod$$|/(cluster_test|phpext/ext)(/|$$)')
 
 .PHONY: help
 help: ## list the targets
@@ -66,10 +66,11 @@ clean: ## remove what was built here (the cache outside the checkout stays)
 check: ## before a commit: lint, and the tests that start no nodes; under three minutes once all is compiled
 	scripts/stages.sh lint test-quick
 
-# Go's cache of results is used here, so only the packages that a change touches are tested again.
+# Go's cache of results is used here, so only the packages that a change touches are tested again. Many tests wait,
+# so more packages run at once than there are cores.
 .PHONY: test-quick
 test-quick:
-	$(GO) test -short $(UNITS)
+	$(GO) test -short -p 4 . $(UNITS)
 	$(GO) test -count=1 ./cluster_test/controls ./cluster_test/harness
 
 .PHONY: test
