@@ -74,6 +74,7 @@ func Pushes(op command.Op) bool {
 type opened struct {
 	all      []hooks // of each of machines
 	running  []hooks // the first of all, up to the cluster's feature level
+	begun    []hooks // those that were running when the present entry began
 	handlers [math.MaxUint8 + 1][]handler
 }
 
@@ -211,16 +212,18 @@ func (o *opened) timeSet(by int64) {
 }
 
 func (o *opened) beginEntry(lag command.Lag, term uint64, gained int64) {
-	for i := range o.running {
-		if begin := o.running[i].beginEntry; begin != nil {
+	o.begun = o.running
+	for i := range o.begun {
+		if begin := o.begun[i].beginEntry; begin != nil {
 			begin(lag, term, gained)
 		}
 	}
 }
 
+// endEntry leaves out a machine that the entry itself has started, because that one got no beginEntry.
 func (o *opened) endEntry(lag command.Lag) {
-	for i := range o.running {
-		if end := o.running[i].endEntry; end != nil {
+	for i := range o.begun {
+		if end := o.begun[i].endEntry; end != nil {
 			end(lag)
 		}
 	}

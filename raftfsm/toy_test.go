@@ -23,10 +23,25 @@ func RegisterLocks(t *testing.T) {
 	before := machines
 	t.Cleanup(func() { machines = before })
 
-	machines = append(slices.Clone(before), machine{level: 2, commands: []command.Op{TakeLock}, open: openLocks})
+	open := func(f *FSM) hooks { return paired(t, openLocks(f)) }
+	machines = append(slices.Clone(before), machine{level: 2, commands: []command.Op{TakeLock}, open: open})
 	machines[0].commands = slices.DeleteFunc(slices.Clone(queues.commands), func(op command.Op) bool {
 		return op == TakeLock
 	})
+}
+
+// paired adds hooks that fail the test unless beginEntry and endEntry take turns.
+func paired(t *testing.T, h hooks) hooks {
+	within := false
+	turn := func(begins bool) {
+		if within == begins {
+			t.Errorf("beginEntry and endEntry do not take turns: the entry had begun: %t", within)
+		}
+		within = begins
+	}
+	h.beginEntry = func(command.Lag, uint64, int64) { turn(true) }
+	h.endEntry = func(command.Lag) { turn(false) }
+	return h
 }
 
 type lock struct{ session, until uint64 }
