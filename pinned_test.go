@@ -29,6 +29,7 @@ var constants = map[string]string{
 	"phpext/relay":            `:Op|noBody|bodyHere|bodyInFile`,
 	"queue":                   `:JobState|:Outcome|DefaultPriority`,
 	"raftfsm":                 `:Status|\w+Files?|logDir|replacedLog|backupMagic`,
+	"raftfsm/wal":             `\w+Files?`,
 	"wshub":                   `:Origin`,
 	"wshub/mesh":              `:verb|buckets`,
 }
