@@ -201,7 +201,7 @@ func (d *Dir) LogID() string { return d.id.Load().Log }
 func (d *Dir) SetLogID(log string) error { return d.change(func(id *identity) { id.Log = log }) }
 
 // Close releases the lock on the directory.
-func (d *Dir) Close() error { return d.lock.Close() }
+func (d *Dir) Close() error { return errors.Join(returnToOwner(d.Path), d.lock.Close()) }
 
 // EndFile is the file in a data directory that says why its node last failed to start or had to
 // stop: a line with the time, and the reason. It does not exist after a successful start.
