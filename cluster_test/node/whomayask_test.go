@@ -44,19 +44,21 @@ func TestWhoMayAskANode(t *testing.T) {
 		}
 	}
 
+	const useSudo = `run this as nobody, with "sudo -u nobody pogod ..."`
 	serveAsNobody(n, "")
-	wantAccess(n, nobody, true)
-	wantAccess(n, root, true)
-	wantAccess(n, games, false)
-	wantAccess(n, inAdm, false)
+	wantAccess(n, nobody, "")
+	wantAccess(n, root, "")
+	wantAccess(n, games, useSudo)
+	wantAccess(n, inAdm, useSudo)
 	testAdminAddressKeepsSecrets(t, n)
 	testCommandsInAPrivateDirectory(t, n)
 	n.Stop()
 
 	serveAsNobody(n, `group = "adm"`)
-	wantAccess(n, nobody, true)
-	wantAccess(n, inAdm, true)
-	wantAccess(n, games, false)
+	wantAccess(n, nobody, "")
+	wantAccess(n, inAdm, "")
+	wantAccess(n, games, `join the group adm, with "sudo usermod -aG adm games", and log in again; `+
+		`or run this with "sudo -u nobody pogod ..."`)
 	n.Stop()
 }
 
@@ -81,8 +83,8 @@ func serveAsNobody(n *harness.Node, adminKeys string) {
 	n.Serving()
 }
 
-// wantAccess checks whether a user may push. Every user may see the status.
-func wantAccess(n *harness.Node, who *syscall.Credential, want bool) {
+// wantAccess checks that a user may push, or else gets that advice. Every user may see the status.
+func wantAccess(n *harness.Node, who *syscall.Credential, advice string) {
 	t := n.T
 	t.Helper()
 	as := func(who *syscall.Credential, args ...string) (out string, code int) {
@@ -93,8 +95,8 @@ func wantAccess(n *harness.Node, who *syscall.Credential, want bool) {
 	}
 
 	out, code := as(who, "queue", "push", "mail", "a secret")
-	if want != (code == 0) || !want && !strings.Contains(out,
-		"games may not use the node's socket "+n.Own()+`: run this as nobody, with "sudo -u nobody pogod ..."`) {
+	want := advice == ""
+	if want != (code == 0) || !want && !strings.Contains(out, "games may not use the node's socket "+n.Own()+": "+advice) {
 		t.Errorf("a push by user %d: %d %s", who.Uid, code, out)
 	}
 	if out, code := as(who, "status"); code != 0 || !strings.Contains(out, "mail") {
