@@ -88,6 +88,9 @@ var noOptions command.Options
 // Options returns what the job was pushed with. Do not change them.
 func (j *Job) Options() *command.Options { return cmp.Or(j.options, &noOptions) }
 
+// Name says what kind of job it is, such as its class. It may be "".
+func (j *Job) Name() string { return j.Options().Name }
+
 // Priority is from 0 to 9, larger first.
 func (j *Job) Priority() uint64 { return j.Options().Priority.Or(DefaultPriority) }
 

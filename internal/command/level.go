@@ -63,7 +63,7 @@ var levels = []Features{
 	},
 	{
 		Rules:         bits(FormatMarked, QueuesBounded, ReplacementTakesKey, FairTicks, LagsNoted),
-		Options:       span(11, 11),
+		Options:       span(11, 12),
 		QueueSettings: span(13, 13),
 		PeerFrames:    span(27, 27),
 		HubPackets:    span(22, 22),

@@ -16,6 +16,7 @@ const (
 	MaxKey      = 256                       // bytes of a unique key or an idempotency key
 	MaxTags     = 16                        // of one job
 	MaxTag      = 128                       // bytes of one
+	MaxName     = 256                       // bytes of a job's name
 	MaxTime     = 10 * 365 * 24 * time.Hour // of each duration
 )
 
@@ -32,7 +33,8 @@ type Options struct {
 	UniqueFor      time.Duration   // the key is free this long after the push, whatever the job does
 	IdempotencyKey string          // a second push with it gets the answer of the first
 	Tags           []string
-	AtMostOnce     bool // an attempt that has begun is the last, however it ends
+	AtMostOnce     bool   // an attempt that has begun is the last, however it ends
+	Name           string // the kind of job, such as its class
 }
 
 // Optional is a number that may be absent, for fields where 0 is a valid value. Its zero value means absent.
@@ -66,7 +68,8 @@ func (o *Options) Encode() []byte {
 	b = tagged.Uint(b, 8, uint64(o.UniqueFor.Milliseconds()))
 	b = tagged.Bytes(b, 9, o.IdempotencyKey)
 	b = tagged.Bytes(b, 10, tags)
-	return tagged.Bool(b, 11, o.AtMostOnce)
+	b = tagged.Bool(b, 11, o.AtMostOnce)
+	return tagged.Bytes(b, 12, o.Name)
 }
 
 // DecodeOptions reads what Encode returned. It fails with ErrUnknown, or with ErrMalformed, also
@@ -99,6 +102,8 @@ func DecodeOptions(p []byte) (*Options, error) {
 			tags = r.Bytes()
 		case 11:
 			o.AtMostOnce = r.Uint() == 1
+		case 12:
+			o.Name = string(r.Bytes())
 		default:
 			return nil, fmt.Errorf("%w: option %d", ErrUnknown, tag)
 		}
@@ -121,7 +126,7 @@ func (o *Options) bounded() bool {
 	return o.Priority.Or(0) <= MaxPriority && o.MaxAttempts.Or(0) <= MaxTries && o.MaxCrashes.Or(0) <= MaxTries &&
 		len(o.Backoff) <= MaxBackoffs && !slices.ContainsFunc(o.Backoff, badTime) &&
 		!badTime(o.Timeout) && !badTime(o.Expires) && !badTime(o.UniqueFor) &&
-		len(o.UniqueKey) <= MaxKey && len(o.IdempotencyKey) <= MaxKey &&
+		len(o.UniqueKey) <= MaxKey && len(o.IdempotencyKey) <= MaxKey && len(o.Name) <= MaxName &&
 		len(o.Tags) <= MaxTags && !slices.ContainsFunc(o.Tags, badTag)
 }
 

@@ -40,6 +40,10 @@ type Service interface {
 	Queues
 	Schedules
 	Application
+	Search
+	Recorded
+	Views
+	Notices
 
 	// Notes describes what is wrong although the node is ready.
 	Notes() []string
@@ -126,7 +130,7 @@ func newServer(src Source, service Service, cl Cluster, log *slog.Logger) *Serve
 	s.SetAccess(Access{})
 
 	s.routes = s.nodeRoutes()
-	for _, r := range s.serviceRoutes() {
+	for _, r := range slices.Concat(s.serviceRoutes(), s.searchRoutes(), s.historyRoutes(), s.viewRoutes(), s.noticeRoutes()) {
 		if service == nil {
 			r.handler = s.notServing
 		}

@@ -79,6 +79,9 @@ type node struct {
 	stalled    atomic.Pointer[[]string] // workers that do nothing
 	validUntil sync.Map                 // by file, the time.Time at which its last valid certificate expires
 	unserved   unserved
+	recording  recording
+	views      views
+	noticing   noticing
 
 	life       context.Context
 	cancel     context.CancelFunc // ends life, and with it the calls in progress
@@ -215,6 +218,7 @@ func (n *node) start(ctx context.Context) (err error) {
 	if n.appGroup, err = n.readAppGroup(); err != nil {
 		return err
 	}
+	n.openHistory()
 	if err := n.startGroup(ctx); err != nil {
 		return err
 	}
@@ -236,6 +240,8 @@ func (n *node) start(ctx context.Context) (err error) {
 	n.background.Go(func() { n.report(life) })
 	n.background.Go(func() { n.watchUnserved(life) })
 	n.background.Go(func() { n.reloads(life) })
+	n.background.Go(func() { n.keepHistory(life) })
+	n.background.Go(func() { n.watchForNotices(life) })
 	return nil
 }
 

@@ -1,0 +1,7 @@
+package node
+
+import "context"
+
+type noticing struct{}
+
+func (n *node) watchForNotices(context.Context) {}
