@@ -150,6 +150,9 @@ func (s *Server) audit(c *call) {
 	if s.socket {
 		who, from = peer(ctx.Conn()), "the socket"
 	}
-	s.log.Log(s.ctx, level, "asked for a change", "who", who, "from", from, "method", string(ctx.Method()),
-		"path", string(ctx.URI().PathOriginal()), "status", ctx.Response.StatusCode())
+	line := []any{
+		"who", who, "from", from, "method", string(ctx.Method()),
+		"path", string(ctx.URI().PathOriginal()), "status", ctx.Response.StatusCode(),
+	}
+	s.log.Log(s.ctx, level, "asked for a change", append(line, c.details...)...)
 }

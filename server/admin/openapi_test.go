@@ -163,7 +163,7 @@ func TestOpenAPIHasTheRoutes(t *testing.T) {
 	t.Parallel()
 	a, s := readOpenAPI(t), &Server{}
 	routes := map[string]route{}
-	for _, r := range slices.Concat(s.nodeRoutes(), s.serviceRoutes()) {
+	for _, r := range s.allRoutes() {
 		routes[r.method+" "+r.path] = r
 	}
 

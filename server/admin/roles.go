@@ -43,6 +43,11 @@ const (
 	everybody       = onlookers | app // needs no token, even if there are tokens
 )
 
+// A route adds these to its roles, where they apply.
+const (
+	withBody roles = 1 << 7 // the change reads c.body, of at most maxBody; all others refuse a body
+)
+
 func (set roles) has(r Role) bool { return set&(1<<r) != 0 }
 
 // least is the lowest role of an operator that a set has.

@@ -25,7 +25,7 @@ func TestRoutesOfApp(t *testing.T) {
 	}
 	var s Server
 	var got []string
-	for _, r := range slices.Concat(s.nodeRoutes(), s.serviceRoutes()) {
+	for _, r := range s.allRoutes() {
 		if r.roles.has(RoleApp) {
 			got = append(got, r.method+" "+strings.TrimPrefix(r.path, "/api/v1"))
 		}

@@ -38,7 +38,12 @@ type call struct {
 
 	body     []byte
 	reserved int // bytes of the budget that body holds
+
+	details []any // for the audit line
 }
+
+// record adds keys and values to the line that logs a change, such as its filter and count. Long text is cut.
+func (c *call) record(keysAndValues ...any) { c.details = append(c.details, keysAndValues...) }
 
 const (
 	aQueue    = QueuesPath + "/{queue}"
@@ -55,7 +60,18 @@ func (r *route) isRoutine() bool {
 }
 
 // readsBody says whether a change has a body. All others refuse one.
-func (r *route) readsBody() bool { return r.isRoutine() || r.path == aQueue+"/failed/retry" }
+func (r *route) readsBody() bool { return r.isRoutine() || r.roles&withBody != 0 }
+
+// allRoutes returns the routes in the order in which they are tried.
+func (s *Server) allRoutes() []route {
+	served := slices.Concat(s.serviceRoutes(), s.searchRoutes(), s.historyRoutes(), s.viewRoutes(), s.noticeRoutes())
+	if s.service == nil {
+		for i := range served {
+			served[i].handler = s.notServing
+		}
+	}
+	return slices.Concat(s.nodeRoutes(), served)
+}
 
 // nodeRoutes are those of every node, also of one that does not serve yet.
 func (s *Server) nodeRoutes() []route {
@@ -99,7 +115,7 @@ func (s *Server) serviceRoutes() []route {
 		{"GET", aQueue + "/failed", readers | app, statusTimeout, s.failed},
 		{"DELETE", aQueue + "/failed", operators | app, changeTimeout, s.purge},
 		{"GET", aQueue + "/failed/reasons", readers, statusTimeout, s.reasons},
-		{"POST", aQueue + "/failed/retry", operators, changeTimeout, s.retryAll},
+		{"POST", aQueue + "/failed/retry", operators | withBody, changeTimeout, s.retryAll},
 		{"DELETE", aQueue + "/failed/{job}", operators | app, changeTimeout, s.forget},
 		{"POST", aQueue + "/failed/{job}/retry", operators | app, changeTimeout, s.retry},
 

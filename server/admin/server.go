@@ -128,14 +128,7 @@ func New(ln net.Listener, src Source, service Service, cl Cluster, log *slog.Log
 func newServer(src Source, service Service, cl Cluster, log *slog.Logger) *Server {
 	s := &Server{src: src, service: service, cluster: cl, log: log}
 	s.SetAccess(Access{})
-
-	s.routes = s.nodeRoutes()
-	for _, r := range slices.Concat(s.serviceRoutes(), s.searchRoutes(), s.historyRoutes(), s.viewRoutes(), s.noticeRoutes()) {
-		if service == nil {
-			r.handler = s.notServing
-		}
-		s.routes = append(s.routes, r)
-	}
+	s.routes = s.allRoutes()
 
 	s.http = &fasthttp.Server{
 		Name:              "pogod",
