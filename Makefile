@@ -28,7 +28,7 @@ UNITS        = $$($(GO) list ./... | grep -Ev '^pogod$$|/(cluster_test|phpext/ex
 .PHONY: help
 help: ## list the targets
 	awk -F ':.*## ' '/^##@ / { printf "\n%s\n", substr($$0, 5) } \
-		/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+		/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 ##@ Use
 
@@ -152,6 +152,10 @@ docs: ## write the generated pages of docs/reference anew
 	UPDATE_GOLDEN=1 $(GO_PHP) test -count=1 -run '^TestReference' \
 		$$(grep -rl --include='*_test.go' '^func TestReference' . | xargs -n1 dirname | sort -u)
 
+.PHONY: dashboard-libs
+dashboard-libs: ## copy the libraries that server/dashboard/package.json pins into the dashboard's files
+	scripts/dashboard.sh libs
+
 .PHONY: fixtures
 fixtures: ## save data of a released commit, which every later one must open (RELEASE=commit; needs root)
 	test -n "$(RELEASE)" || { echo "Name the commit: make fixtures RELEASE=COMMIT" >&2; exit 2; }
@@ -164,7 +168,7 @@ fuzz: ## every fuzz target for 30 s each (FUZZTIME=30s)
 	scripts/fuzz.sh $(FUZZTIME)
 
 .PHONY: lint
-lint: ## check Go code, with and without PHP, PHP code and shell scripts
+lint: ## check Go code, with and without PHP, PHP code, JavaScript and shell scripts
 	scripts/lint.sh
 
 .PHONY: fmt

@@ -2,6 +2,9 @@ module pogod
 
 go 1.26.0
 
+// A package of npm brings Go code along.
+ignore node_modules
+
 require (
 	github.com/anishathalye/porcupine v1.3.1
 	github.com/dunglas/frankenphp v1.12.4

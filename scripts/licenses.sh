@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Prints the licences and notices of all that is linked into pogod and pogod-host: Go, and each module with its C code.
-# It fails for a module without one. PHP is not among them, since its library is loaded from the system.
+# Prints the licences and notices of all that is in pogod and pogod-host: Go, each module with its C code, and the
+# libraries of the dashboard. It fails for a module without one. PHP is not among them, since its library is loaded
+# from the system.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cd "$here/.."
@@ -42,3 +43,5 @@ while IFS='|' read -r module root dir; do
 	done
 	[ -n "${licensed[$module]:-}" ] || die "the module $module has no licence file"
 done <<<"$list"
+
+cat server/dashboard/files/lib/licenses.txt

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks shell scripts, PHP and Go code: that as it is built without PHP, and as it is built with it.
+# Checks shell scripts, PHP, JavaScript and Go. Go is checked as it is built without PHP, and as it is built with it.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cd "$here/.."
@@ -12,6 +12,7 @@ command -v shellcheck >/dev/null || need "lint" shellcheck
 shellcheck --external-sources --source-path=SCRIPTDIR/.. scripts/*.sh .ci/run packaging/deb/{postinst,prerm,postrm} \
 	packaging/testdata/*.sh packaging/container/pogod-health
 "$here/lint-php.sh"
+"$here/dashboard.sh" lint
 
 golangci_lint=$("$here/tool.sh" golangci-lint)
 status=0

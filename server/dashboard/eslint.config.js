@@ -1,0 +1,10 @@
+import js from "@eslint/js";
+import globals from "globals";
+
+export default [
+	{ ignores: ["files/lib/"] },
+	js.configs.recommended,
+	{ files: ["files/**"], languageOptions: { globals: globals.browser } },
+	// The tests run in Node, and hand functions to the browser.
+	{ files: ["browser/**"], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
+];
