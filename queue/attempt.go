@@ -34,6 +34,7 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 		r.queue, r.order, r.Session, r.Node, r.Worker = q, r.place(), c.Session, node, c.Worker
 		s.lease(env, r.Job)
 		holder.add(r.Job)
+		env.reportStarted(r.Job)
 	}
 	return result, err
 }
@@ -109,6 +110,7 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 	case j.Stopping:
 		err = s.stopped(env, j)
 	default:
+		env.reportEnded(j, Failed)
 		j.endAttempt(env.Now, Failed, c.Reason)
 		s.unreserve(j)
 		err = s.fail(env, q, j, c.Reason)
@@ -176,6 +178,7 @@ func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, rea
 		return q.insert(env.Tx, j, IsReady, j.order) // back to its old place
 	}
 
+	env.reportEnded(j, outcomeOf[cause])
 	j.endAttempt(env.Now, outcomeOf[cause], reason)
 	s.unreserve(j)
 	q.counters.Released++
@@ -233,6 +236,7 @@ const keptPayload = 16 << 10
 // is deleted. j must not be used afterwards.
 func (s *State) complete(env *Env, j *Job, outcome Outcome) error {
 	defer j.recycle()
+	env.reportEnded(j, outcome)
 	if j.Schedule != "" {
 		env.Ended(j, outcome, j.ReservedAt)
 	}

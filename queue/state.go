@@ -29,6 +29,8 @@ type Env struct {
 	// Ended is called when a schedule's job ends as Acked, Failed or Stopped. startedAt is the
 	// start of the attempt that ended it, or 0 if no attempt did.
 	Ended func(j *Job, how Outcome, startedAt int64)
+
+	Observer Observer // nil: none
 }
 
 // next advances the counter. A place in a queue or in the list of failed jobs also needs a new

@@ -1,0 +1,68 @@
+package queue
+
+// Observer is told what happens to jobs, except to the runs of schedules. It gets only values and returns nothing, so it
+// cannot change the state. It is called while an entry is applied, and must be quick. name is the job's, or "".
+type Observer interface {
+	// Pushed reports a new job, also one that a retry has made.
+	Pushed(queue, name string)
+	// Started reports a reservation. waited is the time since the push or the last attempt, in milliseconds. If place is
+	// not 0, the job may have been delayed meanwhile: it became ready when the state's counter reached that value.
+	Started(queue, name string, waited int64, place uint64)
+	// Ended reports the end of an attempt that ran for so many milliseconds.
+	Ended(queue, name string, how Outcome, ran int64)
+	// Failed reports that a job has become a failed job, by an attempt or because it expired.
+	Failed(queue, name string)
+}
+
+func (e *Env) observes(q *queueState) bool { return e.Observer != nil && !holdsRuns(q.name) }
+
+func (e *Env) reportPushed(q *queueState, j *Job) {
+	if e.observes(q) {
+		e.Observer.Pushed(q.name, j.Name())
+	}
+}
+
+// reportStarted is for a job that has just been reserved.
+func (e *Env) reportStarted(j *Job) {
+	if !e.observes(j.queue) {
+		return
+	}
+
+	since, place := j.ID.Millis, j.order
+	if n := len(j.History); n > 0 {
+		since = j.History[n-1].EndedAt
+	}
+	if place == j.ID.Seq { // it has the place that its push gave it
+		place = 0
+	}
+	e.Observer.Started(j.queue.name, j.Name(), e.Now-since, place)
+}
+
+// reportEnded is for a job that is still reserved.
+func (e *Env) reportEnded(j *Job, how Outcome) {
+	if e.observes(j.queue) {
+		e.Observer.Ended(j.queue.name, j.Name(), how, e.Now-j.ReservedAt)
+	}
+}
+
+func (e *Env) reportFailed(q *queueState, j *Job) {
+	if e.observes(q) {
+		e.Observer.Failed(q.name, j.Name())
+	}
+}
+
+// Backlog is how many jobs of a queue are ready, also if it is paused.
+type Backlog struct {
+	Queue string
+	Ready uint64
+}
+
+// Backlogs appends the queues that have ready jobs to buf, without the queues of runs.
+func (s *State) Backlogs(buf []Backlog) []Backlog {
+	for _, q := range s.queues.all {
+		if q.gauges.Ready > 0 && !holdsRuns(q.name) {
+			buf = append(buf, Backlog{q.name, q.gauges.Ready})
+		}
+	}
+	return buf
+}
