@@ -69,11 +69,15 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 		return s.retryFailed(env, q, c)
 	case command.RetryAll:
 		return s.retryAll(env, q, c)
+	case command.RetryMany:
+		return s.retryMany(env, q, c)
 	case command.ForgetFailed:
 		return s.deleteIn(env.allow(1), q, c.Job, stateBits(IsFailed))
 	case command.PurgeFailed:
 		return s.purgeFailed(env, q)
 
+	case command.PromoteMany:
+		return q.promoteMany(env, c)
 	case command.Clear:
 		return q.clear(env, c)
 	case command.Delete: // not a completed job: the caller must learn that it is too late to cancel

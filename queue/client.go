@@ -373,7 +373,10 @@ func ParseDeliveryID(s string) (id command.JobID, lease uint64, ok bool) {
 }
 
 // CutReason returns at most MaxReason bytes of reason, as valid UTF-8.
-func CutReason(reason string) string {
+func CutReason(reason string) string { return validPrefix(reason, MaxReason) }
+
+// validPrefix returns at most n bytes of text, as valid UTF-8.
+func validPrefix(text string, n int) string {
 	// Cut twice, because the replacement for an invalid byte is longer than that byte.
-	return firstBytes(strings.ToValidUTF8(firstBytes(reason, MaxReason), "\uFFFD"), MaxReason)
+	return firstBytes(strings.ToValidUTF8(firstBytes(text, n), "\uFFFD"), n)
 }

@@ -56,18 +56,25 @@ func (c *Client) Push(ctx context.Context, queue string, payload []byte, delay t
 
 // PushWith is Push with options.
 func (c *Client) PushWith(ctx context.Context, queue string, payload []byte, o PushOptions) (Pushed, error) {
+	if o.Names != nil {
+		return Pushed{}, OptionError("name must be a string: a list is for a push of several jobs")
+	}
 	if _, err := c.checkPush(queue, payload); err != nil {
 		return Pushed{}, err
 	}
 	return c.push(ctx, &command.Command{Op: command.Push, Queue: queue, Payload: payload}, &o)
 }
 
-// PushMany pushes one job for each payload, all in one commit or none. All have the same options, and an
-// idempotency key applies to the whole call. It fails as Push does, and wraps the error in a PayloadError if
-// one payload caused it. It also fails with ErrTooMany, and with an OptionError for a unique key.
+// PushMany pushes one job for each payload, all in one commit or none. All have the same options but for their
+// names, and an idempotency key applies to the whole call. It fails as Push does, and wraps the error in a PayloadError
+// if one payload caused it. It also fails with ErrTooMany, and with an OptionError for a unique key or too few names.
 func (c *Client) PushMany(ctx context.Context, queue string, payloads [][]byte, o PushOptions) (Pushed, error) {
 	if o.UniqueKey != "" {
 		return Pushed{}, OptionError("unique_key is for one job: push each with its own, or use idempotency_key")
+	}
+	if o.Names != nil && len(o.Names) != len(payloads) && len(payloads) <= command.MaxRecords {
+		return Pushed{}, OptionError(fmt.Sprintf("name has %d names for %d payloads: give one name, or one for each",
+			len(o.Names), len(payloads)))
 	}
 	switch blamed, err := c.checkPush(queue, payloads...); {
 	case blamed >= 0:
@@ -89,7 +96,11 @@ func (c *Client) PushMany(ctx context.Context, queue string, payloads [][]byte, 
 	for _, p := range payloads {
 		items = tagged.Item(items, p)
 	}
-	return c.push(ctx, &command.Command{Op: command.PushMany, Queue: queue, Items: items}, &o)
+	var names []byte
+	for _, name := range o.Names {
+		names = tagged.Item(names, name)
+	}
+	return c.push(ctx, &command.Command{Op: command.PushMany, Queue: queue, Items: items, Names: names}, &o)
 }
 
 // checkPush makes the checks that need no log. blamed is the payload that fails one, or -1.
@@ -119,7 +130,7 @@ func (c *Client) checkPush(queue string, payloads ...[]byte) (blamed int, err er
 }
 
 func (c *Client) push(ctx context.Context, cmd *command.Command, o *PushOptions) (Pushed, error) {
-	cmd.Delay, cmd.Options = uint64(o.Delay.Milliseconds()), o.Encode()
+	cmd.Delay, cmd.Options, cmd.Origin = uint64(o.Delay.Milliseconds()), o.Encode(), o.Origin.Encode()
 	r, err := c.proposer.Propose(ctx, cmd)
 	if err != nil {
 		c.refuse(cmd.Queue, refusals{backend: 1})

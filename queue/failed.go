@@ -14,6 +14,7 @@ func (s *State) fail(env *Env, q *queueState, j *Job, reason string) error {
 	}
 
 	q.counters.FailedTotal++
+	env.reportFailed(q, j)
 	if q.gauges.Failed == 1 {
 		q.failedAt = env.Now
 	}
@@ -59,7 +60,7 @@ func (q *queueState) retry(env *Env, old record) (command.Result, error) {
 
 	q.counters.Retried++
 	j := &Job{Origin: old.FirstID(), Payload: old.Payload, options: old.options, notice: old.notice}
-	j.Schedule = old.Schedule
+	j.Schedule, j.PushedBy = old.Schedule, old.PushedBy
 	err := errors.Join(q.remove(env.Tx, old), q.enter(env, j, 0))
 	return command.Result{Code: command.Accepted, Job: j.ID}, err
 }

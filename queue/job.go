@@ -52,6 +52,7 @@ type Job struct {
 	History []Attempt // the latest finished attempts, oldest first
 
 	Schedule string // the id of the schedule that pushed it; "": none did
+	PushedBy string // its origin, as command.Origin encodes it; "": not known
 
 	Attempts      uint64 // handlers started
 	Interruptions uint64 // attempts that ended through no fault of the handler
@@ -187,6 +188,7 @@ const (
 	jobSchedule      = 25
 	jobDelayedAt     = 26
 	jobPostponed     = 27
+	jobPushedBy      = 28
 )
 
 // encode returns the stored form, with space for the seal. The payload is copied.
@@ -198,7 +200,7 @@ func (j *Job) encode() []byte {
 	history := encodeHistory(j.History)
 
 	size := len(j.Payload) + len(j.Reason) + len(j.Output) + len(j.Worker) + len(j.Node) + len(options) + len(history)
-	b := make([]byte, 0, 64+size+len(j.Schedule)+storage.SealSize)
+	b := make([]byte, 0, 64+size+len(j.Schedule)+len(j.PushedBy)+storage.SealSize)
 	b = tagged.Uint(b, jobMillis, uint64(j.ID.Millis))
 	b = tagged.Uint(b, jobSeq, j.ID.Seq)
 	b = tagged.Bytes(b, jobPayload, j.Payload)
@@ -229,7 +231,8 @@ func (j *Job) encode() []byte {
 	b = tagged.Uint(b, jobOmitted, j.Omitted)
 	b = tagged.Bytes(b, jobSchedule, j.Schedule)
 	b = tagged.Uint(b, jobDelayedAt, j.delayedAt)
-	return tagged.Uint(b, jobPostponed, uint64(j.postponed))
+	b = tagged.Uint(b, jobPostponed, uint64(j.postponed))
+	return tagged.Bytes(b, jobPushedBy, j.PushedBy)
 }
 
 // spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
@@ -303,6 +306,8 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.delayedAt = r.Uint()
 		case jobPostponed:
 			j.postponed = int64(r.Uint())
+		case jobPushedBy:
+			j.PushedBy = string(r.Bytes())
 		default:
 			r.Unknown(tag)
 		}
@@ -318,6 +323,7 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 type Delivery struct {
 	Queue      string
 	Job        command.JobID
+	Name       string // of the job
 	Lease      uint64
 	Worker     string
 	Payload    []byte        // must not be changed

@@ -12,6 +12,7 @@ import (
 type JobStatus struct {
 	ID           string     `json:"id"`
 	Queue        string     `json:"queue"`
+	Name         string     `json:"name"`
 	State        string     `json:"state"`
 	Payload      string     `json:"payload"`
 	PushedAt     time.Time  `json:"pushed_at"`
@@ -24,6 +25,8 @@ type JobStatus struct {
 	EndedAt      *time.Time `json:"ended_at"`      // when it failed or was completed
 	OriginalID   string     `json:"original_id"`   // the first of its chain of retries
 	PayloadBytes uint64     `json:"payload_bytes"` // a completed job may have kept fewer
+
+	Origin *OriginStatus `json:"origin"`
 
 	Priority    uint64     `json:"priority"`
 	Tags        []string   `json:"tags"`
@@ -58,6 +61,7 @@ func (j *Job) Status(queue string) JobStatus {
 	o := j.Options()
 	s := JobStatus{
 		ID: j.ID.String(), OriginalID: j.FirstID().String(), Queue: queue, State: j.State.String(),
+		Name: o.Name, Origin: j.OriginStatus(),
 		Payload: string(j.Payload), PayloadBytes: uint64(len(j.Payload)) + j.Omitted,
 		PushedAt: utc(j.ID.Millis), DueAt: moment(j.DueAt), EndedAt: moment(j.EndedAt),
 		ReservedAt: moment(j.ReservedAt), ReservedBy: j.Node, Worker: j.Worker, Stopping: j.Stopping,
@@ -101,6 +105,7 @@ func (j *Job) quotedSize() int {
 	size := func(texts ...string) int { return keys + quotedSize([]byte(strings.Join(texts, ""))) }
 
 	n := quotedSize(j.Payload) + size(j.Reason, j.Output, j.Worker, j.Options().UniqueKey) + size(j.Options().Tags...)
+	n += size(j.Name(), j.PushedBy)
 	for _, a := range j.History {
 		n += size(a.Reason, a.Output, a.Worker)
 	}

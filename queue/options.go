@@ -12,7 +12,9 @@ import (
 
 // PushOptions holds the options of a push.
 type PushOptions struct {
-	Delay time.Duration // until the jobs are ready
+	Delay  time.Duration  // until the jobs are ready
+	Names  []string       // for PushMany: one for each job, in place of Name; "": it has none
+	Origin command.Origin // set by whoever serves the push, never by ParseOptions
 	command.Options
 }
 
@@ -22,7 +24,7 @@ type OptionError string
 
 func (e OptionError) Error() string { return string(e) }
 
-// MaxOptions limits the JSON of options, in bytes. Valid options are always smaller. Decoded JSON can take 50
+// MaxOptions limits the JSON of options, in bytes. Only a long list of names can reach it. Decoded JSON can take 50
 // times its size.
 const MaxOptions = 64 << 10
 
@@ -47,6 +49,7 @@ func ParseOptions(given map[string]any) (o PushOptions, err error) {
 		"unique_for":      secondsOption(&o.UniqueFor, time.Millisecond),
 		"idempotency_key": textOption(&o.IdempotencyKey, command.MaxKey),
 		"tags":            tagsOption(&o.Tags),
+		"name":            nameOption(&o.Name, &o.Names),
 	}
 
 	for _, name := range sortedKeys(given) {
@@ -95,6 +98,27 @@ func textOption(to *string, longest int) option {
 	return option{must, func(value any) bool {
 		*to, _ = value.(string)
 		return *to != "" && len(*to) <= longest
+	}}
+}
+
+func nameOption(to *string, each *[]string) option {
+	one := textOption(to, command.MaxName)
+	must := func() string { return one.must() + ", or for several jobs a list with one for each" }
+
+	return option{must, func(value any) bool {
+		list, isList := value.([]any)
+		if !isList {
+			return one.read(value)
+		}
+		*each = make([]string, len(list))
+		for i, item := range list {
+			name, ok := item.(string)
+			if !ok || len(name) > command.MaxName {
+				return false
+			}
+			(*each)[i] = name
+		}
+		return true
 	}}
 }
 

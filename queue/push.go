@@ -71,7 +71,7 @@ func (q *queueState) duplicate(of claim) command.Result {
 }
 
 // admit stores the jobs of a push, unless their unique key is taken or they exceed a limit. They
-// get the options and the schedule of base.
+// get the options and the schedule of base, and the names and the origin of c.
 func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][]byte) (command.Result, error) {
 	if o := base.options; o != nil {
 		if holder, err := q.uniqueClaim(env, o.UniqueKey); err != nil || holder.exists() {
@@ -96,12 +96,28 @@ func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][
 	if c.Op == command.PushMany {
 		r.Count = uint64(len(payloads))
 	}
-	for _, p := range payloads {
-		if err := q.enter(env, &Job{Payload: p, Schedule: base.Schedule, options: base.options}, c.Delay); err != nil {
+	named := namedOptions(base, c.Names)
+	for i, p := range payloads {
+		j := &Job{Payload: p, Schedule: base.Schedule, PushedBy: c.Origin, options: base.options}
+		if i < len(named) {
+			j.options = &named[i]
+		}
+		if err := q.enter(env, j, c.Delay); err != nil {
 			return r, err
 		}
 	}
 	return r, nil
+}
+
+// namedOptions returns the options of base once for each name of a list, with that name.
+func namedOptions(base *Job, names []byte) (all []command.Options) {
+	_ = tagged.Each(names, func(name []byte) error { // the list was checked with its command
+		o := *base.Options()
+		o.Name = string(name)
+		all = append(all, o)
+		return nil
+	})
+	return all
 }
 
 // full reports whether adding jobs, with size bytes in total, would exceed the queue's limits.
@@ -115,6 +131,7 @@ func (q *queueState) full(jobs, size int) bool {
 func (q *queueState) enter(env *Env, j *Job, delay uint64) error {
 	j.ID = command.JobID{Millis: env.Now, Seq: env.next()}
 	q.counters.Enqueued++
+	env.reportPushed(q, j)
 	q.gauges.Bytes += uint64(len(j.Payload))
 	if err := q.claimUnique(env.Tx, j); err != nil {
 		return err

@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -19,6 +20,7 @@ func holdsRuns(queue string) bool { return strings.HasPrefix(queue, command.RunQ
 // Scheduled is the job of a schedule.
 type Scheduled struct {
 	Schedule string // its id, for Env.Ended
+	Name     string // of the schedule
 	Queue    string // a queue of runs is made by its first job
 	Serial   bool   // from now on, at most one job of this queue of runs is reserved at a time
 	Payload  []byte
@@ -44,7 +46,14 @@ func (s *State) PushScheduled(env *Env, job Scheduled) (r command.Result, err er
 			return r, err
 		}
 	}
-	if r, err = q.admit(env, &command.Command{Op: command.Push}, &like, [][]byte{job.Payload}); err != nil {
+	push := &command.Command{Op: command.Push}
+	if env.Features.Follows(command.JobsDescribed) {
+		o := *like.Options()
+		o.Name = cmp.Or(o.Name, job.Name)
+		like.options, push.Origin = &o, command.Origin{Kind: command.FromSchedule, Name: job.Name}.Encode()
+	}
+
+	if r, err = q.admit(env, push, &like, [][]byte{job.Payload}); err != nil {
 		return r, err
 	}
 	return r, s.afterCommand(env)

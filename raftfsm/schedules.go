@@ -1,6 +1,8 @@
 package raftfsm
 
 import (
+	"cmp"
+
 	"pogod/cron"
 	"pogod/internal/command"
 	"pogod/queue"
@@ -49,7 +51,7 @@ type scheduleQueues struct{ f *FSM }
 
 func (s scheduleQueues) Push(id string, d *cron.Definition, payload []byte) (command.Result, error) {
 	return s.f.queue.PushScheduled(&s.f.env, queue.Scheduled{
-		Schedule: id, Queue: d.Queue, Serial: d.Overlap != cron.OverlapAllow,
+		Schedule: id, Name: cmp.Or(d.Name, id), Queue: d.Queue, Serial: d.Overlap != cron.OverlapAllow,
 		Payload: payload, Options: []byte(d.Options),
 	})
 }

@@ -50,6 +50,9 @@ const (
 	DeleteMany Op = 34
 
 	RunSchedule Op = 35
+
+	PromoteMany Op = 36
+	RetryMany   Op = 37
 )
 
 // Cause says why a job is released.
@@ -121,10 +124,12 @@ type Command struct {
 	To          uint64 // RetryAll: Result.To of the first command, 0 in that one; Fire, Skip: the next slot
 	Time        int64  // cluster time, unix milliseconds
 	Options     []byte // Options.Encode; aliases the entry when decoded
-	Items       []byte // a tagged list. PushMany: the payloads; DeleteMany: the ids, as text. Aliases the entry, too
+	Items       []byte // a tagged list. PushMany: the payloads; others: ids, as text. Aliases the entry, too
 	States      uint64 // DeleteMany: the states in which a job is deleted, a bit for each queue.JobState
 	Tag         string // RetryAll: a tag that the jobs have
 	Text        string // RetryAll: a part of their payloads
+	Origin      string // Origin.Encode
+	Names       []byte // PushMany: a tagged list with a name for each job, in place of the one in Options
 
 	// Moves is how many bytes of a stored job the command may rewrite. It is used to size the batch, and is not
 	// encoded.
@@ -170,6 +175,8 @@ const (
 	tagStates      = 27
 	tagTag         = 28
 	tagText        = 29
+	tagOrigin      = 30
+	tagNames       = 31
 )
 
 // names of the commands, for people.
@@ -197,6 +204,8 @@ var names = map[Op]string{
 	Delete:       "delete",
 	RetryAll:     "retry all",
 	DeleteMany:   "delete many",
+	PromoteMany:  "run now",
+	RetryMany:    "retry many",
 	RemoveQueue:  "remove the queue",
 
 	Fire:           "fire a schedule",
@@ -235,7 +244,8 @@ func tagsOf(fields []byte) (m Set) {
 // with ErrMalformed for a command that Decode would refuse: in the log, such a command would stop
 // every node. After a failure b is unchanged.
 func (c *Command) Append(b []byte) ([]byte, error) {
-	if err := cmp.Or(checkOptions(c.Options), checkItems(c.Items)); err != nil {
+	err := cmp.Or(checkOptions(c.Options), checkItems(c.Items), checkOrigin(len(c.Origin)), checkNames(c.Names))
+	if err != nil {
 		return b, err
 	}
 
@@ -273,6 +283,8 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Uint(b, tagStates, c.States)
 	b = tagged.Bytes(b, tagTag, c.Tag)
 	b = tagged.Bytes(b, tagText, c.Text)
+	b = tagged.Bytes(b, tagOrigin, c.Origin)
+	b = tagged.Bytes(b, tagNames, c.Names)
 
 	may := &known[c.Op]
 	if may.name == "" || tagsOf(b[at:])&^may.fields != 0 || c.Job.Millis < 0 ||
@@ -335,6 +347,10 @@ func (o Op) admits(tag uint64, r *tagged.Reader) error {
 		return checkOptions(r.Bytes())
 	case tag == tagItems:
 		return checkItems(r.Bytes())
+	case tag == tagOrigin:
+		return checkOrigin(len(r.Bytes()))
+	case tag == tagNames:
+		return checkNames(r.Bytes())
 	case texts&(1<<tag) != 0:
 		r.Bytes() // sets r's error if the field is a number
 	case r.Uint() > greatest[tag]:
@@ -418,6 +434,10 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.Tag = string(r.Bytes())
 	case tagText:
 		c.Text = string(r.Bytes())
+	case tagOrigin:
+		c.Origin = string(r.Bytes())
+	case tagNames:
+		c.Names = r.Bytes()
 	}
 }
 

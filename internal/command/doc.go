@@ -30,8 +30,8 @@
 //	SetLevel        number                 commands up to that feature level may come from here on
 //	Fire            number, from, to       pushes the job of a schedule's slot, if that is still the next one
 //	Skip            number, from, to, count, reason  likewise moves on, without a job; count slots were missed
-//	Push            queue, payload, delay, options
-//	PushMany        queue, items, delay, options  all of the payloads, or none
+//	Push            queue, payload, delay, options, origin
+//	PushMany        queue, items, delay, options, origin, names  all of the payloads, or none
 //	Touch           queue, job, lease, delay  the attempt may run this long from now on; 0: its whole time-out
 //	Ack             queue, job, lease, output
 //	Release         queue, job, lease, delay, reason, cause, output
@@ -46,6 +46,8 @@
 //	Delete          queue, job             a running job is asked to stop
 //	DeleteMany      queue, items, states   deletes the listed jobs that are in one of the states
 //	RetryAll        queue, reason, tag, text, delay, from, to  reads up to 1,000 failed jobs; answers where to resume
+//	RetryMany       queue, items           retries the listed jobs that are failed
+//	PromoteMany     queue, items           makes the listed jobs ready that are delayed
 //	RemoveQueue     queue                  only if it has no jobs and no configuration declares it
 //	PauseSchedule   number                 it has no slots until it is resumed
 //	ResumeSchedule  number

@@ -8,6 +8,7 @@ import (
 	"math"
 	"os"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -27,7 +28,7 @@ var opNames = map[Op]string{
 	RemoveQueue: "RemoveQueue",
 	PushMany:    "PushMany", Touch: "Touch", DeleteMany: "DeleteMany",
 	Fire: "Fire", Skip: "Skip", PauseSchedule: "PauseSchedule", ResumeSchedule: "ResumeSchedule",
-	RunSchedule: "RunSchedule",
+	RunSchedule: "RunSchedule", PromoteMany: "PromoteMany", RetryMany: "RetryMany",
 }
 
 // full holds each command with all its fields set.
@@ -73,6 +74,14 @@ var full = []Command{
 	{Op: PushMany, Queue: "mail", Delay: 1, Items: []byte("\x01a\x00"), Options: []byte{2, 1}},
 	{Op: Touch, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Delay: 5000},
 	{Op: DeleteMany, Queue: "mail", Items: []byte("\x031-2"), States: 3},
+	{Op: PromoteMany, Queue: "mail", Items: []byte("\x031-2")},
+	{Op: RetryMany, Queue: "mail", Items: []byte("\x031-2")},
+}
+
+// described holds the pushes with the fields that they got later.
+var described = []Command{
+	{Op: Push, Origin: Origin{Kind: FromJob, Name: "n", Queue: "mail", Job: JobID{1763849472123, 57}}.Encode()},
+	{Op: PushMany, Origin: Origin{Kind: FromPage, Name: "GET /"}.Encode(), Names: []byte("\x01a\x00")},
 }
 
 var allOptions = Options{
@@ -97,6 +106,9 @@ func encodings(t testing.TB) (names []string, encoded [][]byte) {
 	for _, c := range []Command{full[6], full[7], full[8]} { // as they were before there was output
 		c.Output = ""
 		add(opNames[c.Op]+" without output", encode(t, &c))
+	}
+	for _, c := range described {
+		add(opNames[c.Op]+" described", encode(t, &c))
 	}
 	for cause := Asked; cause <= lastCause; cause++ {
 		add(fmt.Sprintf("Release cause %d", cause), encode(t, &Command{Op: Release, Cause: cause}))
@@ -188,16 +200,13 @@ func spaced(b []byte) string {
 // The golden file has each command that there is, with each field that it may have.
 func TestGoldenCoversEverything(t *testing.T) {
 	t.Parallel()
-	seen := map[Op]bool{}
-	for _, c := range full {
-		seen[c.Op] = true
-		if got := fieldsIn(t, &c); got != fieldsOf[c.Op] {
-			t.Errorf("the full %s has fields %b, may have %b", opNames[c.Op], got, fieldsOf[c.Op])
-		}
+	seen := map[Op]uint64{}
+	for _, c := range slices.Concat(full, described) {
+		seen[c.Op] |= fieldsIn(t, &c)
 	}
-	for op := range fieldsOf {
-		if !seen[op] || opNames[op] == "" {
-			t.Errorf("command %d is not in the golden file", op)
+	for op, may := range fieldsOf {
+		if seen[op] != may || opNames[op] == "" {
+			t.Errorf("command %d has fields %b in the golden file, and may have %b", op, seen[op], may)
 		}
 	}
 }
@@ -225,6 +234,7 @@ func clearField(c *Command, tag uint64) {
 		tagBackend: "Backend",
 		tagOutput:  "Output", tagFrom: "From", tagTo: "To", tagTime: "Time",
 		tagOptions: "Options", tagItems: "Items", tagStates: "States", tagTag: "Tag", tagText: "Text",
+		tagOrigin: "Origin", tagNames: "Names",
 	}
 	switch tag {
 	case tagMillis:
@@ -240,7 +250,7 @@ func clearField(c *Command, tag uint64) {
 
 func TestRoundTrip(t *testing.T) {
 	t.Parallel()
-	for _, want := range full {
+	for _, want := range slices.Concat(full, described) {
 		for _, want := range []Command{want, {Op: want.Op}} {
 			b := append(encode(t, &want), "what follows"...)
 			var got Command

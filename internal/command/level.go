@@ -62,7 +62,13 @@ var levels = []Features{
 		HubFields:        span(1, 22),
 	},
 	{
-		Rules:         bits(FormatMarked, QueuesBounded, ReplacementTakesKey, FairTicks, LagsNoted),
+		Commands: map[Op]Set{
+			Push:        bits(tagOrigin),
+			PushMany:    bits(tagOrigin, tagNames),
+			PromoteMany: bits(tagQueue, tagItems),
+			RetryMany:   bits(tagQueue, tagItems),
+		},
+		Rules:         bits(FormatMarked, QueuesBounded, ReplacementTakesKey, FairTicks, LagsNoted, JobsDescribed),
 		Options:       span(11, 12),
 		QueueSettings: span(13, 13),
 		PeerFrames:    span(27, 27),
@@ -86,6 +92,8 @@ const (
 	FairTicks Rule = 4
 	// LagsNoted: entries have a Lag, and what was set to be due during a lag moves when time leaps.
 	LagsNoted Rule = 5
+	// JobsDescribed: jobs have a name and an origin, also those that a state machine pushes.
+	JobsDescribed Rule = 6
 )
 
 // Features is what a feature level has.

@@ -37,6 +37,9 @@ type Options struct {
 	Name           string // the kind of job, such as its class
 }
 
+// optionName is the tag of Options.Name.
+const optionName = 12
+
 // Optional is a number that may be absent, for fields where 0 is a valid value. Its zero value means absent.
 type Optional uint64
 
@@ -69,7 +72,7 @@ func (o *Options) Encode() []byte {
 	b = tagged.Bytes(b, 9, o.IdempotencyKey)
 	b = tagged.Bytes(b, 10, tags)
 	b = tagged.Bool(b, 11, o.AtMostOnce)
-	return tagged.Bytes(b, 12, o.Name)
+	return tagged.Bytes(b, optionName, o.Name)
 }
 
 // DecodeOptions reads what Encode returned. It fails with ErrUnknown, or with ErrMalformed, also
@@ -102,7 +105,7 @@ func DecodeOptions(p []byte) (*Options, error) {
 			tags = r.Bytes()
 		case 11:
 			o.AtMostOnce = r.Uint() == 1
-		case 12:
+		case optionName:
 			o.Name = string(r.Bytes())
 		default:
 			return nil, fmt.Errorf("%w: option %d", ErrUnknown, tag)

@@ -30,7 +30,7 @@ type Result struct {
 	Session   uint64 // OpenSession: the session's id
 	Count     uint64 // the jobs that the command concerned
 	More      bool   // PurgeFailed, Clear, RetryAll: there was more than one entry may move, call again
-	Next      uint64 // Clear, RetryAll: From for the next call; DeleteMany: how many ids it has processed
+	Next      uint64 // Clear, RetryAll: From for the next call; with a list of ids: how many it has handled
 	To        uint64 // RetryAll: To for the next call
 }
 

@@ -343,6 +343,9 @@ type failedJob struct {
 	FailedAt   string `json:"failed_at"` // RFC 3339
 	Attempts   uint64 `json:"attempts"`
 	Output     string `json:"output"` // the end of its last attempt's output
+
+	Name   string              `json:"name"`
+	Origin *queue.OriginStatus `json:"origin"`
 }
 
 // maxLimit is the greatest limit of pogo_queue_failed and pogo_queue_list.
@@ -372,7 +375,7 @@ func (s *Server) failed(c *link.Conn, f *link.Fields) error {
 		doc.Failed = append(doc.Failed, failedJob{
 			ID: j.ID.String(), Queue: name, OriginalID: j.FirstID().String(), Payload: string(j.Payload),
 			Reason: j.Reason, FailedAt: rfc3339(time.UnixMilli(j.EndedAt)), Attempts: j.Attempts,
-			Output: j.Output,
+			Output: j.Output, Name: j.Name(), Origin: j.OriginStatus(),
 		})
 	}
 	return s.answerOr(c, doc.Code, doc, none)

@@ -214,11 +214,16 @@ func (p *Proposer) SetTimeout(d time.Duration) { p.timeout.Store(int64(d)) }
 
 // Propose implements queue.Proposer.
 func (p *Proposer) Propose(ctx context.Context, c *command.Command) (command.Result, error) {
-	enc, err := c.Append(make([]byte, 0, 96+len(c.Payload)+len(c.Options)+len(c.Items)))
+	var features *command.Features // read once, for the level may rise meanwhile
+	if p.cfg.Features != nil {
+		features = p.cfg.Features()
+		c = c.Within(features)
+	}
+	enc, err := c.Append(make([]byte, 0, 96+len(c.Payload)+len(c.Options)+len(c.Items)+len(c.Origin)+len(c.Names)))
 	if err != nil {
 		return command.Result{}, err
 	}
-	if p.cfg.Features != nil && !p.cfg.Features().Allow(enc) {
+	if features != nil && !features.Allow(enc) {
 		return command.Result{}, command.ErrHeldBack
 	}
 

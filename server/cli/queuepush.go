@@ -68,13 +68,14 @@ nothing is pushed, and push prints the id of that job.`,
 type optionFlags struct {
 	delay, timeout, expires, uniqueFor time.Duration
 	priority, maxAttempts, maxCrashes  int
-	uniqueKey, idempotencyKey          string
+	name, uniqueKey, idempotencyKey    string
 	backoff                            []time.Duration
 	tags                               []string
 }
 
 func (o *optionFlags) add(cmd *cobra.Command) {
 	f := cmd.Flags()
+	f.StringVar(&o.name, "name", "", "the `kind` of job, such as its class; statistics are kept by it")
 	f.DurationVar(&o.delay, "delay", 0, "`time` until the job is ready, such as 500ms or 1h30m")
 	f.IntVar(&o.priority, "priority", queue.DefaultPriority, "a `number` from 0 to 9; higher runs first")
 	f.IntVar(&o.maxAttempts, "max-attempts", 0, "the `number` of attempts; overrides the queue's; 0: unlimited")
@@ -98,6 +99,7 @@ func (o *optionFlags) given(cmd *cobra.Command) map[string]any {
 		"delay": o.delay.Seconds(), "timeout": o.timeout.Seconds(), "expires": o.expires.Seconds(),
 		"priority": o.priority, "max_attempts": o.maxAttempts, "max_crashes": o.maxCrashes, "backoff": backoff,
 		"unique_key": o.uniqueKey, "unique_for": o.uniqueFor.Seconds(), "idempotency_key": o.idempotencyKey,
+		"name": o.name,
 	}
 
 	maps.DeleteFunc(all, func(name string, _ any) bool {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"pogod/queue"
 	"pogod/raftfsm/disk"
 	"pogod/server/admin"
 )
@@ -20,8 +21,8 @@ func (p *program) queueShow() *cobra.Command {
 		Long: `show prints what is in a queue now, and what has happened to its jobs since the queue
 was created. "pogod queue ls" lists the names of the queues.
 
-With the id of a job, it prints that job's state, options and payload, and its last ten
-attempts. A completed job can be shown while it is among the newest max_completed.
+With the id of a job, it prints that job's name, origin, state, options, payload and
+last ten attempts. A completed job can be shown while it is among the newest max_completed.
 
 The counters of --json add up: enqueued = pending + delayed + reserved + acked +
 failed_total + deleted, and failed_total = failed + purged + retried + trimmed. In a queue
@@ -117,6 +118,8 @@ func oneJob(w io.Writer, j *admin.ListedJob, now time.Time, p paint) {
 	}
 
 	label("job", j.ID+" of queue "+j.Queue)
+	label("name", j.Name)
+	label("origin", originOf(j.Origin))
 	if j.OriginalID != j.ID {
 		label("retry of", j.OriginalID)
 	}
@@ -143,6 +146,19 @@ func oneJob(w io.Writer, j *admin.ListedJob, now time.Time, p paint) {
 		fmt.Fprintln(w)
 		table(w, p, []string{">ATTEMPT", ">STARTED", ">TOOK", "NODE", "WORKER", "OUTCOME", "REASON", "LAST LINE"}, rows)
 	}
+}
+
+// originOf describes where a job came from, as in "page POST /orders". It returns "" if that is not known.
+func originOf(o *queue.OriginStatus) string {
+	switch {
+	case o == nil:
+		return ""
+	case o.ID == "":
+		return strings.TrimSpace(o.Kind + " " + o.Name)
+	case o.Name == "":
+		return fmt.Sprintf("job %s of queue %s", o.ID, o.Queue)
+	}
+	return fmt.Sprintf("job %s of queue %s (%s)", o.ID, o.Queue, o.Name)
 }
 
 // stateTime describes when a job entered its state, or when it is due. It returns "" for a ready job.

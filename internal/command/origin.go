@@ -1,0 +1,108 @@
+package command
+
+import (
+	"fmt"
+
+	"pogod/internal/tagged"
+)
+
+// OriginKind says what has pushed a job. Numbers are append-only.
+type OriginKind uint8
+
+// The kinds, with what Origin.Name is for each.
+const (
+	FromPage     OriginKind = 1 // its method and path
+	FromJob      OriginKind = 2 // that job's name, if it has one
+	FromSchedule OriginKind = 3 // its name
+	FromCommand  OriginKind = 4 // the script
+	FromAPI      OriginKind = 5 // the name of the token
+)
+
+var originKinds = [...]string{
+	FromPage: "page", FromJob: "job", FromSchedule: "schedule", FromCommand: "command", FromAPI: "api",
+}
+
+// String returns the name used in JSON, or "" for a kind that this version does not know.
+func (k OriginKind) String() string {
+	if int(k) >= len(originKinds) {
+		return ""
+	}
+	return originKinds[k]
+}
+
+// Origin is where a job came from. It is for people: no rule of a state machine depends on it. So commands and jobs
+// carry it encoded, and it is decoded only to be shown.
+type Origin struct {
+	Kind  OriginKind
+	Name  string // at most MaxName bytes
+	Queue string // FromJob only, like Job
+	Job   JobID
+}
+
+// maxOrigin is the longest encoded origin, in bytes.
+const maxOrigin = 1 << 10
+
+// Encode returns what a command carries and a job keeps. It is empty for the zero Origin.
+func (o Origin) Encode() string {
+	var room [128]byte
+	b := tagged.Uint(room[:0], 1, uint64(o.Kind))
+	b = tagged.Bytes(b, 2, o.Name)
+	b = tagged.Bytes(b, 3, o.Queue)
+	b = tagged.Uint(b, 4, uint64(o.Job.Millis))
+	return string(tagged.Uint(b, 5, o.Job.Seq))
+}
+
+// DecodeOrigin reads what Encode returned. It skips the fields of a later version, so those need no feature level. ok
+// is false if there is no origin, or none of a known kind.
+func DecodeOrigin(encoded string) (o Origin, ok bool) {
+	r := tagged.Read([]byte(encoded))
+	for tag := range r.Tags() {
+		switch tag {
+		case 1:
+			o.Kind = OriginKind(r.Uint())
+		case 2:
+			o.Name = string(r.Bytes())
+		case 3:
+			o.Queue = string(r.Bytes())
+		case 4:
+			o.Job.Millis = int64(r.Uint())
+		case 5:
+			o.Job.Seq = r.Uint()
+		}
+	}
+	return o, r.Err() == nil && o.Kind.String() != ""
+}
+
+func checkOrigin(size int) error {
+	if size > maxOrigin {
+		return fmt.Errorf("%w: an origin of over %d bytes", ErrMalformed, maxOrigin)
+	}
+	return nil
+}
+
+func checkNames(list []byte) error {
+	if len(list) == 0 {
+		return nil
+	}
+	if err := checkItems(list); err != nil {
+		return err
+	}
+	return tagged.Each(list, func(name []byte) error {
+		if len(name) > MaxName {
+			return fmt.Errorf("%w: a name of over %d bytes", ErrMalformed, MaxName)
+		}
+		return nil
+	})
+}
+
+// Within returns c, or a copy without name and origin if the features lack them. They only describe a job, so a push
+// must not be refused for them.
+func (c *Command) Within(f *Features) *Command {
+	if f.Follows(JobsDescribed) || c.Op != Push && c.Op != PushMany {
+		return c
+	}
+	plain := *c
+	plain.Origin, plain.Names = "", nil
+	plain.Options = tagged.Only(c.Options, func(tag uint64) bool { return tag != optionName })
+	return &plain
+}

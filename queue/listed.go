@@ -1,0 +1,60 @@
+package queue
+
+import (
+	"errors"
+
+	"pogod/internal/command"
+	"pogod/internal/tagged"
+)
+
+// Commands that list their jobs by id. In their results, Next is how many ids they have handled: large jobs make them
+// stop early.
+
+// promoteMany makes the listed jobs ready that are delayed. They join the end of the line, as if they had come due.
+func (q *queueState) promoteMany(env *Env, c *command.Command) (command.Result, error) {
+	return q.eachListed(env, c, IsDelayed, func(r record) (command.Result, error) {
+		r.delayedAt = 0
+		err := errors.Join(q.remove(env.Tx, r), q.insert(env.Tx, r.Job, IsReady, env.next()))
+		return command.Result{Code: command.Accepted}, err
+	})
+}
+
+// retryMany retries the listed jobs that are failed. A job whose unique key is taken stays. If the queue is full, it
+// stops and returns Full with the count so far.
+func (s *State) retryMany(env *Env, q *queueState, c *command.Command) (command.Result, error) {
+	s.failedChanged = append(s.failedChanged, q)
+	return q.eachListed(env, c, IsFailed, func(r record) (command.Result, error) { return q.retry(env, r) })
+}
+
+// eachListed calls move for the listed jobs that are in a state, until it answers Full. It counts those that move
+// accepts.
+func (q *queueState) eachListed(
+	env *Env, c *command.Command, state JobState, move func(record) (command.Result, error),
+) (command.Result, error) {
+	all, a := command.Result{Code: command.Accepted}, env.allow(command.MaxRecords)
+	err := tagged.Each(c.Items, func(text []byte) error {
+		if a.spent() || all.Code == command.Full {
+			return nil
+		}
+		id, _ := command.ParseJobID(string(text)) // an invalid id matches no job
+		r, err := q.find(env.Tx, id, state)
+		if err != nil || r.Job == nil {
+			all.Next++
+			return err
+		}
+
+		a.take(r.Job)
+		env.Tx.Scattered(1)
+		one, err := move(r)
+		switch one.Code {
+		case command.Full:
+			all.Code = command.Full
+			return err
+		case command.Accepted:
+			all.Count++
+		}
+		all.Next++
+		return err
+	})
+	return all, err
+}
