@@ -10,6 +10,8 @@ VERSION     := $(shell scripts/version.sh)
 PREFIX      ?= /usr/local
 DESTDIR     ?=
 APP         ?= examples/hello
+PORT        ?= 8080
+DATA        ?=
 FUZZTIME    ?= 30s
 BENCH       ?= .
 ROUNDS      ?= 5
@@ -35,6 +37,10 @@ help: ## list the targets
 .PHONY: run
 run: build ## install what is needed, build, and serve an example application (APP=examples/chat)
 	exec bin/pogod serve --app $(APP) $(if $(wildcard $(APP)/pogod.toml),--config $(APP)/pogod.toml)
+
+.PHONY: demo
+demo: build ## a shop under a light load, to see the dashboard (PORT=8080 and the next two; DATA=directory to keep)
+	exec scripts/demo.sh "$(PORT)" "$(DATA)"
 
 .PHONY: cluster
 cluster: build ## three nodes on loopback, each with the example application; data in .cluster/ (APP=directory)

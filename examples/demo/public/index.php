@@ -1,0 +1,48 @@
+<?php
+
+// The shop's pages. Each pushes its slow work to a queue.
+
+declare(strict_types=1);
+
+use Shop\Chance;
+use Shop\Mail;
+use Shop\Queue;
+
+require __DIR__ . '/../autoload.php';
+
+header('Content-Type: text/plain; charset=utf-8');
+if ($_SERVER['REQUEST_METHOD'] !== 'POST') {
+    exit("This shop has only invented visitors. Watch their jobs at the dashboard's address.\n");
+}
+
+[, $page, $id] = explode('/', (string) parse_url($_SERVER['REQUEST_URI'], PHP_URL_PATH)) + ['', '', ''];
+$customer = Chance::customer();
+$product = Chance::product();
+
+switch ($page) {
+    case 'orders':
+        $items = [$product + ['quantity' => 1], Chance::product() + ['quantity' => 1]];
+        $cents = array_sum(array_column($items, 'cents'));
+        Queue::push('payments', 'ChargeOrder', [
+            'order' => ['id' => (int) $id, 'customer' => $customer, 'items' => $items, 'cents' => $cents],
+            'card' => ['last4' => (string) mt_rand(1000, 9999), 'token' => 'tok_' . bin2hex(random_bytes(10))],
+        ], ['priority' => 7, 'tags' => ['order:' . (int) $id, "customer:{$customer['id']}"]]);
+        break;
+    case 'carts':
+        Queue::mail(new Mail('CartReminder', $customer, ['items' => [$product]]), ['delay' => mt_rand(120, 1800)]);
+        break;
+    case 'register':
+        $account = ['customer' => $customer, 'password' => bin2hex(random_bytes(6))];
+        Queue::push('default', 'CreateAccount', $account, ['tags' => ["customer:{$customer['id']}"]]);
+        break;
+    case 'products':
+        Queue::push('search', 'IndexProduct', ['product' => $product], ['tags' => ["product:{$product['sku']}"]]);
+        break;
+    case 'exports':
+        Queue::push('exports', 'ExportOrders', ['format' => Chance::oneOf(['csv', 'xlsx']), 'until' => date('Y-m-d')]);
+        break;
+    default:
+        http_response_code(404);
+        exit("There is no such page.\n");
+}
+http_response_code(202);

@@ -1,0 +1,20 @@
+<?php
+
+// Runs the jobs of all queues. pogod tries again what throws.
+
+declare(strict_types=1);
+
+require __DIR__ . '/autoload.php';
+
+$handle = static function (string $message): void {
+    $job = json_decode($message, true, 512, JSON_THROW_ON_ERROR);
+    try {
+        Shop\Jobs::handle($job['payload']);
+        pogo_queue_ack($job['queue'], $job['id']);
+    } catch (DomainException $final) {
+        echo $final, "\n";
+        pogo_queue_fail($job['queue'], $job['id'], $final->getMessage());
+    }
+};
+while (frankenphp_handle_request($handle)) {
+}

@@ -1,0 +1,18 @@
+<?php
+
+// Pushes more images than their one process can resize in ten minutes.
+
+declare(strict_types=1);
+
+use Shop\Chance;
+
+require __DIR__ . '/../autoload.php';
+
+$images = 500;
+$import = 'import:' . date('md-Hi');
+for ($i = 1; $i <= $images; $i++) {
+    $sku = Chance::product()['sku'];
+    $image = ['path' => "products/$sku/$i." . (Chance::percent(5) ? 'heic' : 'jpg'), 'widths' => [320, 640, 1280]];
+    Shop\Queue::push('images', 'ResizeImage', $image, ['tags' => [$import, "product:$sku"]]);
+}
+echo "Imported $images images\n";

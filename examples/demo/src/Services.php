@@ -1,0 +1,63 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Shop;
+
+use DomainException;
+use RuntimeException;
+use UnexpectedValueException;
+
+/** Stands in for what a shop calls. Nothing leaves this machine: each takes its time, and sometimes fails. */
+final class Services
+{
+    /** @param array{id: int, name: string, email: string} $to */
+    public static function smtp(array $to): void
+    {
+        Chance::work(220);
+        if ($to['id'] % 29 === 0) {
+            throw new RuntimeException('Expected response code 250 but got 550: mailbox unavailable');
+        }
+        if (Chance::percent(4)) {
+            throw new RuntimeException('Connection to smtp.example.org:587 was closed by the server');
+        }
+    }
+
+    /** @throws DomainException when the card is declined, which no further attempt changes */
+    public static function charge(int $cents): string
+    {
+        Chance::work(480);
+        if (Chance::percent(6)) {
+            throw new DomainException('The card was declined: insufficient funds');
+        }
+        if (Chance::percent(8)) {
+            throw new RuntimeException("The payment gateway answered 503 to a charge of $cents cents");
+        }
+
+        return 'ch_' . bin2hex(random_bytes(8));
+    }
+
+    /** The warehouse is away for two minutes in ten. */
+    public static function post(string $url): void
+    {
+        if (str_contains($url, 'warehouse') && time() % 600 < 120) {
+            Chance::work(900);
+            throw new RuntimeException("cURL error 28: Operation timed out for $url");
+        }
+        Chance::work(140);
+    }
+
+    public static function resize(string $path, int $width): void
+    {
+        Chance::work(intdiv($width, 2));
+        if (str_ends_with($path, '.heic')) {
+            throw new UnexpectedValueException('Unsupported image type image/heic');
+        }
+    }
+
+    public static function exchangeRates(): never
+    {
+        Chance::work(700);
+        throw new RuntimeException('GET https://rates.example.org/v2/latest answered 401: the API key has expired');
+    }
+}
