@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"pogod/internal/clock"
@@ -30,8 +31,9 @@ type runner struct {
 	reserver *reserver
 
 	// Set only for a Program, which has no connection.
-	execute func(*attempt) // runs the program, and ends the attempt
-	stop    func()
+	execute    func(*attempt) // runs the program, and ends the attempt
+	stop       func()
+	programPID atomic.Int64 // 0 until it has started
 }
 
 // attempt is one handler that was started.

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"slices"
+	"sync/atomic"
 	"syscall"
 
 	"pogod/internal/command"
@@ -78,7 +79,7 @@ func (rs *Runners) call(ctx context.Context, program *Program, a *attempt) error
 	}
 
 	output := &lineWriter{to: func(text string) { rs.cfg.Output(a.runner.worker, a.delivery.Lease, text) }}
-	state, err := program.run(ctx, string(a.delivery.Payload), output)
+	state, err := program.run(ctx, string(a.delivery.Payload), output, &a.runner.programPID)
 	output.pass(len(output.rest))
 
 	switch {
@@ -121,7 +122,9 @@ const guardScript = `trap "" HUP TERM; read -r _; kill -KILL 0`
 // run runs the program and waits for it to exit. state is nil if it did not start. When ctx ends,
 // the process group gets SIGTERM, and then SIGKILL before the cluster may give the job to another
 // node. If the program exits by itself, its children keep running.
-func (g *Program) run(ctx context.Context, slot string, output io.Writer) (state *os.ProcessState, err error) {
+func (g *Program) run(
+	ctx context.Context, slot string, output io.Writer, pid *atomic.Int64,
+) (state *os.ProcessState, err error) {
 	guard := exec.Command("/bin/sh", "-c", guardScript)
 	guard.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	if _, err := guard.StdinPipe(); err != nil { // open until Wait
@@ -138,7 +141,10 @@ func (g *Program) run(ctx context.Context, slot string, output io.Writer) (state
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pgid: group}
 	cmd.Cancel = func() error { return syscall.Kill(-group, syscall.SIGTERM) }
 	cmd.WaitDelay = hosts.MinGrace
-	err = cmd.Run()
+	if err = cmd.Start(); err == nil {
+		pid.Store(int64(cmd.Process.Pid))
+		err = cmd.Wait()
+	}
 
 	// These fail only for processes that have exited already.
 	if ctx.Err() != nil {

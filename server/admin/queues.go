@@ -81,12 +81,6 @@ const (
 // changeTimeout bounds a change, which may need many commands. Each command has its own push_timeout.
 const changeTimeout = 2 * time.Minute
 
-// QueueList is the answer of QueuesPath.
-type QueueList struct {
-	Queues []Queue `json:"queues"` // sorted by name, unless the request asks for another order
-	Ready  bool    `json:"ready"`  // the node is
-}
-
 // FailedJob is a job that has failed, as in pogo_queue_failed.
 type FailedJob struct {
 	ID         string    `json:"id"`
@@ -97,6 +91,9 @@ type FailedJob struct {
 	FailedAt   time.Time `json:"failed_at"`
 	Attempts   uint64    `json:"attempts"`
 	Output     string    `json:"output"` // the end of its last attempt's output
+
+	Name   string              `json:"name"`
+	Origin *queue.OriginStatus `json:"origin"`
 }
 
 // FailedPage is a page of failed jobs, the newest first.
@@ -135,25 +132,6 @@ type Removed struct {
 	Stopping bool   `json:"stopping,omitempty"` // the one job runs, and was asked to stop
 }
 
-func (s *Server) queueList(c *call) (any, error) {
-	var order, name string
-	anyName := func(text string) (string, bool) { return text, true }
-	anOrder := func(text string) (string, bool) { return text, text == "name" || text == "configured" }
-	err := cmp.Or(readOnce(c, "order", "name or configured", &order, anOrder),
-		readOnce(c, "queue", "the name of a queue", &name, anyName))
-	if err != nil {
-		return nil, err
-	}
-
-	var all []Queue
-	if order == "configured" || name != "" {
-		all, err = s.service.QueuesAsConfigured(c.ctx, name)
-	} else {
-		all, err = s.service.Queues(c.ctx)
-	}
-	return QueueList{list(all), s.src.Ready() == nil}, refused("the queues", err)
-}
-
 func (s *Server) queue(c *call) (any, error) {
 	q, err := s.service.Queue(c.ctx, c.name)
 	return q, refused(c.subject, err)
@@ -188,6 +166,7 @@ func (s *Server) failed(c *call) (any, error) {
 		page.Failed = append(page.Failed, FailedJob{
 			ID: j.ID.String(), Queue: c.name, OriginalID: j.FirstID().String(), Payload: string(j.Payload),
 			Reason: j.Reason, FailedAt: time.UnixMilli(j.EndedAt).UTC(), Attempts: j.Attempts, Output: j.Output,
+			Name: j.Name(), Origin: j.OriginStatus(),
 		})
 	}
 	if next.Place != 0 {

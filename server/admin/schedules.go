@@ -128,9 +128,17 @@ type SchedulePaused struct {
 // defaultSlots is how many slots an answer has without ?limit=.
 const defaultSlots = 10
 
+// fewSchedules is how many schedules cost so little that each asker gets a list of their own, which is never old.
+const fewSchedules = 30
+
 func (s *Server) scheduleList(c *call) (any, error) {
-	all, err := s.service.Schedules(c.ctx)
-	return ScheduleList{list(all)}, refused("the schedules", err)
+	return s.show(c, view{version: changes.Load(), build: func() (_ any, good time.Duration, _ error) {
+		all, err := s.service.Schedules(c.ctx)
+		if len(all) > fewSchedules {
+			good = freshFor
+		}
+		return ScheduleList{list(all)}, good, refused("the schedules", err)
+	}})
 }
 
 func (s *Server) nextSlots(c *call) (any, error) {

@@ -22,6 +22,8 @@ type scheduled struct {
 
 var _ Schedules = (*scheduled)(nil)
 
+func (*scheduled) Shared() *Shared { return new(Shared) }
+
 func (s *scheduled) did(what, name string) error {
 	s.calls = append(s.calls, what+" "+name)
 	if name != "a/b" && s.err == nil {

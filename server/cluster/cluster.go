@@ -91,6 +91,8 @@ type Services struct {
 	Reload func(ctx context.Context) error
 	// Unwanted returns those of the queues from which this node takes no jobs. known is false while it starts.
 	Unwanted func(queues []string) (unwanted []string, known bool)
+	// Report returns what this node says about itself, in at most MaxReport bytes.
+	Report func() ([]byte, error)
 }
 
 // Cluster is this node's port to the others. It implements proposer.Submitter.

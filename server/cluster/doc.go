@@ -43,6 +43,7 @@
 //	admit worker 25 peer
 //	reload       26                                        the PHP hosts of the node that is asked, whoever leads
 //	unwanted     27 list of at most 64 queues              value has a bit for each that the node takes no jobs from
+//	report       28                                        text is what the node says about itself, as JSON
 //
 //	applied   the index of the last applied entry
 //	wall      the sender's clock, unix microseconds

@@ -298,6 +298,8 @@ func (c *Cluster) beginRequest(pc *peerConn, f frame, body *fields) func() (answ
 		return func() (answer, error) { return answer{}, c.services.Reload(c.ctx) }
 	case opUnwanted:
 		return c.beginUnwanted(body)
+	case opReport:
+		return c.answerReport
 	case opTransfer:
 		node := string(body.bytes())
 		return func() (answer, error) { return answer{}, c.transferHere(node) }

@@ -55,6 +55,7 @@ const (
 	opAdmitWorker op = 25 // as opAdmit
 	opReload      op = 26
 	opUnwanted    op = 27
+	opReport      op = 28
 )
 
 // errMalformed is returned when bytes are not what this file writes.
@@ -358,7 +359,7 @@ var sentinels = map[class]error{
 // answer is the answer to a request: an error, or the result of its op.
 type answer struct {
 	class   class
-	text    string          // of the error
+	text    string          // of the error; without one, a report
 	value   uint64          // a session's id, an index, milliseconds by which time was set back
 	time    int64           // of reset time: the new cluster time, unix milliseconds
 	outcome raftfsm.Outcome // of submit: Index, Status, Last, Results

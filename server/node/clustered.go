@@ -54,7 +54,7 @@ func (n *node) serveCluster() {
 		Level: n.group.FSM.Level, Raise: n.leader.Raise,
 		LeaderChanged: n.proposer.Nudge, SendState: n.group.SendState, Reaches: n.group.Reaches,
 		Measured: n.clocks.Measured, LowSpace: n.space.LowSpace, Reload: n.reloadForOthers,
-		Unwanted: n.unserved.unwanted,
+		Unwanted: n.unserved.unwanted, Report: n.reportForOthers,
 	})
 }
 
