@@ -7,9 +7,6 @@ import (
 	"encoding/base64"
 	"encoding/hex"
 	"errors"
-	"log/slog"
-	"mime"
-	"net/url"
 	"strings"
 	"time"
 
@@ -30,11 +27,15 @@ const hashPrefix = "sha256:"
 
 // NewToken makes a token, and the text of its hash for the configuration.
 func NewToken() (token, hash string) {
-	var b [32]byte
-	_, _ = rand.Read(b[:]) // never fails
-	token = "pogod_" + base64.RawURLEncoding.EncodeToString(b[:])
+	token = newSecret("pogod_")
 	sum := sha256.Sum256([]byte(token))
 	return token, hashPrefix + hex.EncodeToString(sum[:])
+}
+
+func newSecret(prefix string) string {
+	var b [32]byte
+	_, _ = rand.Read(b[:]) // never fails
+	return prefix + base64.RawURLEncoding.EncodeToString(b[:])
 }
 
 // NewBearer makes a Bearer from the values in the configuration.
@@ -56,103 +57,122 @@ func NewBearer(name, role, hash string) (Bearer, error) {
 // Access says who may use a server that listens on TCP. On a unix socket the file's mode decides
 // who may connect.
 type Access struct {
-	// Bearers are the holders of tokens. If there are any, every path except /healthz and /readyz
-	// requires a token.
+	// Bearers are the holders of tokens. If there are any, every path except /healthz, /readyz and those
+	// for signing in requires a token or a session.
 	Bearers []Bearer
 	// Open lets every client do everything, if there are no bearers and only this machine can reach
 	// the listener. Otherwise, without bearers, clients see only health, status and metrics.
 	Open bool
 }
 
-// SetAccess sets who may use the server. It may be called at any time. Until then, Access is zero.
-func (s *Server) SetAccess(a Access) { s.access.Store(&a) }
-
-// bearer returns who sent a request. ok is false if it needs a token and has no valid one;
-// given says whether it has one at all.
-func (s *Server) bearer(h *fasthttp.RequestHeader) (who Bearer, given, ok bool) {
-	access := s.access.Load()
-	switch {
-	case s.ln == nil:
-		return Bearer{Name: "the socket", Role: RoleApp}, false, true
-	case s.socket:
-		return Bearer{Name: "the socket", Role: RoleAdmin}, false, true
-	case len(access.Bearers) == 0 && access.Open && s.loopback:
-		return Bearer{Name: "anyone", Role: RoleAdmin}, false, true
-	case len(access.Bearers) == 0:
-		return Bearer{Name: "anyone"}, false, true
-	}
-
-	scheme, token, _ := strings.Cut(string(h.Peek("Authorization")), " ")
-	if !strings.EqualFold(scheme, "Bearer") {
-		return Bearer{}, false, false
-	}
-
-	sum := sha256.Sum256([]byte(strings.TrimSpace(token)))
-	for _, b := range access.Bearers { // compare all, so that the timing reveals nothing
+// holderOf returns the holder of a token.
+func (a *Access) holderOf(token string) (holder Bearer, known bool) {
+	sum := sha256.Sum256([]byte(token))
+	for _, b := range a.Bearers { // compare all, so that the timing reveals nothing
 		if subtle.ConstantTimeCompare(sum[:], b.Hash[:]) == 1 {
-			who, ok = b, true
+			holder, known = b, true
 		}
 	}
-	return who, true, ok
+	return holder, known
 }
 
-// authenticate sets c.who, or refuses a call without a valid token.
-func (s *Server) authenticate(c *call) error {
-	ctx := c.http
-	who, given, ok := s.bearer(&ctx.Request.Header)
-	if ok {
-		c.who = who
+// SetAccess sets who may use the server. It may be called at any time. Until then, Access is zero. The sessions and
+// links of a token end if it is gone, or has another role.
+func (s *Server) SetAccess(a Access) {
+	s.access.Store(&a)
+	s.sessions.keep(s.holds)
+	s.links.keep(s.holds)
+}
+
+// isOpen says whether every client of a TCP listener may do everything.
+func (s *Server) isOpen() bool {
+	a := s.access.Load()
+	return a.Open && len(a.Bearers) == 0 && s.loopback
+}
+
+// caller is who has made a call, and with which role.
+type caller struct {
+	Bearer
+	session    *grant // nil: the call has none
+	passedOnBy string // the name of the sender who asks for this user; "": the caller is the sender
+}
+
+// anyoneIfOpen is each client of an open server.
+var anyoneIfOpen = Bearer{Name: "anyone", Role: RoleAdmin}
+
+// Why a sender is not known.
+var (
+	errNoToken = fail(fasthttp.StatusUnauthorized,
+		"a token is needed, as Authorization: Bearer TOKEN; commands read it from --token-file or POGOD_TOKEN")
+	errWrongToken   = fail(fasthttp.StatusUnauthorized, "this token is not known here: it must be listed in [admin] tokens")
+	errSessionEnded = fail(fasthttp.StatusUnauthorized, "this session has ended, or is of another node: sign in again")
+)
+
+// sender returns who sent a request, or one of the errors above.
+func (s *Server) sender(h *fasthttp.RequestHeader) (caller, error) {
+	switch {
+	case s.ln == nil:
+		return caller{Bearer: Bearer{Name: "the socket", Role: RoleApp}}, nil
+	case s.socket:
+		return caller{Bearer: Bearer{Name: "the socket", Role: RoleAdmin}}, nil
+	}
+
+	access := s.access.Load()
+	scheme, token, _ := strings.Cut(string(h.Peek("Authorization")), " ")
+	token, given := strings.TrimSpace(token), strings.EqualFold(scheme, "Bearer")
+	if holder, known := access.holderOf(token); given && known {
+		return caller{Bearer: holder}, nil
+	}
+	if given && strings.HasPrefix(token, sessionPrefix) {
+		if g := s.sessions.find(token); s.holds(g) {
+			return g.caller(), nil
+		}
+		return caller{}, errSessionEnded
+	}
+
+	switch {
+	case s.isOpen():
+		return caller{Bearer: anyoneIfOpen}, nil
+	case len(access.Bearers) == 0:
+		return caller{Bearer: Bearer{Name: "anyone"}}, nil
+	case given:
+		return caller{}, errWrongToken
+	}
+	return caller{}, errNoToken
+}
+
+// refuseUnknown refuses a call whose sender is not known, for that reason. It lets those through who come to sign in.
+func (s *Server) refuseUnknown(c *call, reason error) error {
+	answer := &c.http.Response.Header
+	asks := c.path == SessionPath && (c.http.IsGet() || c.http.IsHead())
+	signsIn := c.path == SessionPath && c.http.IsPost()
+
+	switch {
+	case errors.Is(reason, errWrongToken):
+		return s.refuseWrong(c, reason)
+	case signsIn, asks && errors.Is(reason, errNoToken):
 		return nil
+	case errors.Is(reason, errSessionEnded):
+		// Forgotten tabs are no attack. They are neither counted nor held, and give up their connections.
+		answer.SetConnectionClose()
+		answer.Set("WWW-Authenticate", invalidToken)
+	default:
+		answer.Set("WWW-Authenticate", `Bearer realm="pogod"`)
 	}
+	return reason
+}
 
-	if !given {
-		ctx.Response.Header.Set("WWW-Authenticate", `Bearer realm="pogod"`)
-		return fail(fasthttp.StatusUnauthorized, "a token is needed, as Authorization: Bearer TOKEN; "+
-			"commands read it from --token-file or POGOD_TOKEN")
-	}
+const invalidToken = `Bearer realm="pogod", error="invalid_token"`
 
+// refuseWrong returns the error for a wrong token or code. It does so late if its network has sent many.
+func (s *Server) refuseWrong(c *call, err error) error {
+	ctx := c.http
 	if s.failures.Add(stranger.NetworkOf(ctx.RemoteAddr()), time.Now()) {
 		stranger.Hold(connOf(ctx).ctx) // a displaced connection must free its goroutine at once
 	} else {
-		s.log.Warn("a wrong token", "from", ctx.RemoteAddr().String(), "method", string(ctx.Method()),
-			"path", string(ctx.URI().PathOriginal()))
+		s.log.Warn("a wrong token", "from", ctx.RemoteAddr().String(),
+			"method", plainText(string(ctx.Method()), maxName), "path", c.loggedPath())
 	}
-	ctx.Response.Header.Set("WWW-Authenticate", `Bearer realm="pogod", error="invalid_token"`)
-	return fail(fasthttp.StatusUnauthorized, "this token is not known here: it must be listed in [admin] tokens")
-}
-
-// checkCrossSite keeps the pages of other sites from changing anything. A browser sends such a page's Origin.
-// It also sends this Content-Type only after a preflight request, which is never granted.
-func checkCrossSite(h *fasthttp.RequestHeader) error {
-	for _, o := range h.PeekAll("Origin") {
-		if u, err := url.Parse(string(o)); err != nil || !local(u.Host) {
-			return fail(fasthttp.StatusForbidden,
-				"pages of other sites may not do this: send no Origin, or use a page on localhost")
-		}
-	}
-	if kind, _, err := mime.ParseMediaType(string(h.ContentType())); err != nil || kind != "application/json" {
-		return fail(fasthttp.StatusUnsupportedMediaType, "the request must have Content-Type: application/json")
-	}
-	return nil
-}
-
-// audit logs a request for a change, and its outcome. What an application does all day is only for debugging.
-func (s *Server) audit(c *call) {
-	ctx, level := c.http, slog.LevelInfo
-	if c.who.Role == RoleApp && c.route.isRoutine() {
-		level = slog.LevelDebug
-	}
-	if ctx.IsGet() || ctx.IsHead() || !s.log.Enabled(s.ctx, level) {
-		return
-	}
-
-	who, from := c.who.Name, ctx.RemoteAddr().String()
-	if s.socket {
-		who, from = peer(ctx.Conn()), "the socket"
-	}
-	line := []any{
-		"who", who, "from", from, "method", string(ctx.Method()),
-		"path", string(ctx.URI().PathOriginal()), "status", ctx.Response.StatusCode(),
-	}
-	s.log.Log(s.ctx, level, "asked for a change", append(line, c.details...)...)
+	ctx.Response.Header.Set("WWW-Authenticate", invalidToken)
+	return err
 }

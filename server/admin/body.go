@@ -42,15 +42,14 @@ func (b *budget) release(bytes int) {
 	b.used -= bytes
 }
 
-// readBody fills c.body. For a long body it takes c.reserved bytes from the budget, which the caller releases,
-// also after an error.
-func (s *Server) readBody(c *call) (err error) {
+// readBody fills c.body with at most limit bytes. For a long body it takes c.reserved bytes from the budget, which
+// the caller releases, also after an error.
+func (s *Server) readBody(c *call, limit int) (err error) {
 	stream, length := c.http.RequestBodyStream(), c.http.Request.Header.ContentLength()
 	if stream == nil {
 		return nil
 	}
 
-	limit := s.bodyLimit(c)
 	tooLong := fail(fasthttp.StatusRequestEntityTooLarge, "the request's body is over %d bytes", limit)
 	size, chunked := length, length < 0
 	if chunked {
@@ -84,12 +83,9 @@ func (s *Server) readBody(c *call) (err error) {
 
 // bodyLimit returns how long the body of a request may be. Only pushes and events may be long, and only if their
 // headers give no reason to refuse them.
-func (s *Server) bodyLimit(c *call) int {
-	h := &c.http.Request.Header
-	if !c.route.isRoutine() || s.loopback && !local(string(h.Host())) || checkCrossSite(h) != nil {
-		return maxBody
-	}
-	if who, _, ok := s.bearer(h); !ok || !c.route.roles.has(who.Role) {
+func (c *call) bodyLimit(refusal error) int {
+	if refusal != nil || !c.route.isRoutine() || !c.route.roles.has(c.who.Role) ||
+		checkCrossSite(&c.http.Request.Header) != nil {
 		return maxBody
 	}
 	return maxLongBody

@@ -113,7 +113,7 @@ func TestStrangersKeepNobodyOut(t *testing.T) {
 
 			early := dial("")
 			served(early)
-			for range 600 {
+			for range maxStrangers + 100 {
 				dial(sent)
 			}
 

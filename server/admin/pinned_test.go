@@ -2,7 +2,6 @@ package admin
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -16,7 +15,7 @@ func TestPinnedRoutes(t *testing.T) {
 	t.Parallel()
 	var s Server
 	var routes []string
-	for _, r := range slices.Concat(s.nodeRoutes(), s.serviceRoutes()) {
+	for _, r := range s.allRoutes() {
 		routes = append(routes, r.method+" "+r.path)
 	}
 	pinned.Offered.Check(t, "route", routes)

@@ -146,7 +146,7 @@ func TestNonsenseIsAProblem(t *testing.T) {
 		"words": "hello\r\n\r\n", "TLS": "\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03\r\n\r\n",
 		"no version": "GET /\r\n\r\n", "control": "GET /\x01 HTTP/1.1\r\nHost: localhost\r\n\r\n",
 		"HTTP 2":      "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n",
-		"header name": "GET / HTTP/1.1\r\nHost: localhost\r\nA b: c\r\n\r\n",
+		"header name": "GET / HTTP/1.1\r\nHost: localhost\r\nA\x01b: c\r\n\r\n",
 	} {
 		r, body := send(t, s, text)
 		if got := problemOf(t, name, r, body); got/100 != 4 {
@@ -197,7 +197,7 @@ func TestTooManyConnections(t *testing.T) {
 	body, _ := io.ReadAll(r.Body)
 	got := problemOf(t, "one too many", r, string(body))
 	if got != 503 || r.Header.Get("Retry-After") != "1" ||
-		!strings.Contains(string(body), "128 connections from this address are open") {
+		!strings.Contains(string(body), "512 connections from this address are open") {
 		t.Error(got, r.Header, string(body))
 	}
 	if status, body := ask(all[5]); status != 200 { // the others live

@@ -45,10 +45,19 @@ const (
 
 // A route adds these to its roles, where they apply.
 const (
-	withBody roles = 1 << 7 // the change reads c.body, of at most maxBody; all others refuse a body
+	firstHand roles = 1 << 6 // not for a role that an application has passed on
+	withBody  roles = 1 << 7 // the change reads c.body, of at most maxBody; all others refuse a body
 )
 
 func (set roles) has(r Role) bool { return set&(1<<r) != 0 }
+
+// atLeast returns the roles that include RoleRead, or RoleOperate.
+func atLeast(r Role) roles {
+	if r == RoleRead {
+		return readers
+	}
+	return operators
+}
 
 // least is the lowest role of an operator that a set has.
 func (set roles) least() Role {
@@ -69,9 +78,15 @@ var (
 // authorize refuses a call whose sender lacks the role for its route.
 func (s *Server) authorize(c *call) error {
 	allowed := c.allowed()
+	passedOn := c.who.passedOnBy != ""
 	switch {
+	case passedOn && allowed&firstHand != 0:
+		return fail(fasthttp.StatusForbidden, "this request cannot be made through an application: use pogod's commands")
 	case allowed.has(c.who.Role):
 		return nil
+	case passedOn || c.who.session != nil:
+		return fail(fasthttp.StatusForbidden, "you have the role %s, but this request needs %s",
+			c.who.Role, allowed.least())
 	case c.who.Role == 0:
 		return fail(fasthttp.StatusForbidden,
 			"without a token this address shows only /healthz, /readyz, /status and /metrics: "+

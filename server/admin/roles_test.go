@@ -16,7 +16,7 @@ import (
 func TestRoutesOfApp(t *testing.T) {
 	t.Parallel()
 	want := []string{
-		"GET /healthz", "GET /readyz",
+		"GET /healthz", "GET /readyz", "GET /session",
 		"GET /queues", "GET /queues/{queue}", "POST /queues/{queue}/pause", "POST /queues/{queue}/resume",
 		"GET /queues/{queue}/jobs", "POST /queues/{queue}/jobs", "DELETE /queues/{queue}/jobs",
 		"POST /queues/{queue}/jobs/batch", "DELETE /queues/{queue}/jobs/{job}",

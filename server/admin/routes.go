@@ -27,7 +27,7 @@ type handler func(c *call) (any, error)
 type call struct {
 	http *fasthttp.RequestCtx
 	ctx  context.Context
-	who  Bearer
+	who  caller
 
 	path  string // of the routes that match; "": none does
 	route *route // the one of them with the request's method; nil: there is none
@@ -39,11 +39,9 @@ type call struct {
 	body     []byte
 	reserved int // bytes of the budget that body holds
 
-	details []any // for the audit line
+	admitted bool  // who may learn which paths exist; only then is the call logged
+	details  []any // for the audit line
 }
-
-// record adds keys and values to the line that logs a change, such as its filter and count. Long text is cut.
-func (c *call) record(keysAndValues ...any) { c.details = append(c.details, keysAndValues...) }
 
 const (
 	aQueue    = QueuesPath + "/{queue}"
@@ -70,7 +68,7 @@ func (s *Server) allRoutes() []route {
 			served[i].handler = s.notServing
 		}
 	}
-	return slices.Concat(s.nodeRoutes(), served)
+	return slices.Concat(s.nodeRoutes(), s.sessionRoutes(), served)
 }
 
 // nodeRoutes are those of every node, also of one that does not serve yet.
@@ -86,8 +84,8 @@ func (s *Server) nodeRoutes() []route {
 		{"POST", TransferPath, admins, transferTimeout, s.inCluster(s.transfer)},
 		{"POST", LeavePath, admins, leaveTimeout, s.inCluster(s.leave)},
 
-		{"POST", ReloadPath, operators, reloadTimeout, s.reload},
-		{"POST", ConfigReloadPath, operators, reloadTimeout, s.reconfigure},
+		{"POST", ReloadPath, operators | firstHand, reloadTimeout, s.reload},
+		{"POST", ConfigReloadPath, operators | firstHand, reloadTimeout, s.reconfigure},
 	}
 }
 

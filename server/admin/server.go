@@ -10,10 +10,8 @@ import (
 	"io"
 	"log/slog"
 	"net"
-	"net/netip"
 	"runtime/debug"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -84,9 +82,9 @@ const (
 	statusTimeout = 5 * time.Second
 	maxHeader     = 8 << 10
 	maxBody       = 4 << 10
-	maxConns      = 256
-	maxConnsPerIP = 128
-	maxStrangers  = 256
+	maxConns      = 1024
+	maxConnsPerIP = 512                    // 50 browsers behind one proxy open 300
+	maxStrangers  = 512                    // the same browsers, while they load the dashboard's files
 	idleWorker    = 250 * time.Millisecond // fasthttp's goroutine sweeper sleeps this long, even after Shutdown
 )
 
@@ -108,6 +106,11 @@ type Server struct {
 	budget   budget
 	reading  atomic.Int32 // backups in progress
 
+	front    *Server // the one that browsers reach, and that holds the sessions; see SignInAt
+	sessions grants
+	links    grants
+	now      func() time.Time // for their expiry
+
 	ctx    context.Context // of every handler; ends when Shutdown stops waiting
 	cancel context.CancelFunc
 
@@ -126,7 +129,8 @@ func New(ln net.Listener, src Source, service Service, cl Cluster, log *slog.Log
 }
 
 func newServer(src Source, service Service, cl Cluster, log *slog.Logger) *Server {
-	s := &Server{src: src, service: service, cluster: cl, log: log}
+	s := &Server{src: src, service: service, cluster: cl, log: log, now: time.Now}
+	s.front = s
 	s.SetAccess(Access{})
 	s.routes = s.allRoutes()
 
@@ -215,7 +219,7 @@ func (s *Server) handle(ctx *fasthttp.RequestCtx) {
 	if err := s.answer(c); err != nil {
 		writeProblem(ctx, c.withOutcome(err))
 	}
-	if authenticated := c.who != (Bearer{}); authenticated && c.path != "" {
+	if c.admitted && c.who != (caller{}) && c.path != "" {
 		s.audit(c)
 	}
 }
@@ -223,26 +227,39 @@ func (s *Server) handle(ctx *fasthttp.RequestCtx) {
 // answer checks a call and runs its route.
 func (s *Server) answer(c *call) error {
 	header := &c.http.Request.Header
-	if who, _, _ := s.bearer(header); who.Role > 0 && s.ln != nil {
+	sender, unknown := s.sender(header)
+	if sender.Role > 0 && s.ln != nil {
 		connOf(c.http).trust() // before the body, which may take long
 	}
 
-	if err := cmp.Or(s.readBody(c), checkFraming(header)); err != nil {
+	var notPassedOn error
+	c.who, notPassedOn = s.passOn(sender, header)
+	wrongHost := s.checkHost(c, unknown)
+
+	limit := c.bodyLimit(cmp.Or(unknown, notPassedOn, wrongHost))
+	if err := cmp.Or(s.readBody(c, limit), checkFraming(header)); err != nil {
 		c.http.SetConnectionClose() // it is not known where the next request begins
 		return err
 	}
-	if s.loopback && !(local(string(header.Host())) && local(string(c.http.URI().Host()))) {
-		return fail(fasthttp.StatusForbidden, "this endpoint is on loopback and answers only to the hosts localhost, "+
-			"127.0.0.1 and [::1]: ask with one of these as Host")
-	}
 
-	if c.path == "/healthz" || c.path == "/readyz" {
+	switch {
+	case wrongHost != nil:
+		return wrongHost
+	case c.isProbe():
 		return s.dispatch(c)
+	case c.isForPage():
+		return servePage(c.http)
 	}
 
 	// Without a token nobody learns which paths exist.
-	if err := s.authenticate(c); err != nil {
-		return err
+	if unknown != nil {
+		if err := s.refuseUnknown(c, unknown); err != nil {
+			return err
+		}
+	}
+	c.admitted = true
+	if notPassedOn != nil {
+		return notPassedOn
 	}
 	if c.path == "" {
 		return fail(fasthttp.StatusNotFound,
@@ -255,10 +272,14 @@ func (s *Server) answer(c *call) error {
 	return s.dispatch(c)
 }
 
-// private tells proxies not to cache an answer, and browsers not to guess its type.
+func (c *call) isProbe() bool { return c.path == "/healthz" || c.path == "/readyz" }
+
+// private tells proxies not to cache an answer, and browsers not to guess its type, frame it or embed it.
 func private(ctx *fasthttp.RequestCtx) {
 	ctx.Response.Header.Set("Cache-Control", "no-store")
 	ctx.Response.Header.Set("X-Content-Type-Options", "nosniff")
+	ctx.Response.Header.Set("X-Frame-Options", "DENY")
+	ctx.Response.Header.Set("Cross-Origin-Resource-Policy", "same-origin")
 }
 
 // notServing stands in for the handlers that need a Service.
@@ -344,21 +365,6 @@ func write(ctx *fasthttp.RequestCtx, v any) error {
 	}
 	ctx.Success("application/json", body)
 	return nil
-}
-
-// local says whether a Host header names this machine, with any port.
-func local(host string) bool {
-	name := host
-	if h, _, err := net.SplitHostPort(host); err == nil {
-		name = h
-	} else if strings.HasPrefix(host, "[") && strings.HasSuffix(host, "]") {
-		name = host[1 : len(host)-1]
-	}
-	if strings.EqualFold(name, "localhost") {
-		return true
-	}
-	ip, err := netip.ParseAddr(name)
-	return err == nil && ip.IsLoopback() && ip.Zone() == ""
 }
 
 // onLoopback says whether only this machine can reach an address.

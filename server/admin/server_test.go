@@ -201,7 +201,7 @@ func TestPaths(t *testing.T) {
 		{"pretty", get("/status?pretty"), "application/json", "\n  \"node\": {\n    \"id\": \"n1\"", 200},
 		{"unknown", get("/nothing"), "application/problem+json", "ask for /healthz, /readyz, /status, /metrics, " +
 			"/api/v1/queues, /api/v1/schedules or /api/v1/cluster/members", 404},
-		{"root", get("/"), "application/problem+json", `"title":"Not Found"`, 404},
+		{"no asset", get("/assets/1/none.js"), "application/problem+json", `"title":"Not Found"`, 404},
 		{
 			"post", "POST /status HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\n{}",
 			"application/problem+json", `"status":405`, 405,

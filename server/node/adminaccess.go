@@ -79,8 +79,14 @@ func (n *node) serveAdmin(a adminAccess, src admin.Source, service admin.Service
 		return fmt.Errorf("[admin] socket: %w", err)
 	}
 	e.socket = admin.New(own, src, service, cl, n.log)
+	e.socket.SignInAt(e.tcp)
 	go n.runAdmin(e.socket) // likewise
 	return nil
+}
+
+// appSocket returns what answers HTTP on the node's socket, until life ends.
+func (n *node) appSocket(life context.Context) admin.AppSocket {
+	return admin.NewAppSocket(life, n, served{n, n.queue}, n.log)
 }
 
 // runAdmin serves one side of the endpoint.

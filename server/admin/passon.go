@@ -1,0 +1,37 @@
+package admin
+
+import (
+	"net/url"
+
+	"github.com/valyala/fasthttp"
+)
+
+// An application that has checked its user by itself passes on the user's role and name in these headers.
+const (
+	roleHeader = "Pogod-Role" // read or operate
+	userHeader = "Pogod-User" // percent-encoded UTF-8; optional
+)
+
+// passOn returns the user for whom sender asks, or sender if it asks for itself. With an error it returns sender.
+func (s *Server) passOn(sender caller, h *fasthttp.RequestHeader) (caller, error) {
+	if len(h.PeekAll(roleHeader)) == 0 && len(h.PeekAll(userHeader)) == 0 {
+		return sender, nil
+	}
+
+	role, err := ParseRole(string(h.Peek(roleHeader)))
+	if err != nil || role != RoleRead && role != RoleOperate || len(h.PeekAll(roleHeader)) > 1 {
+		return sender, badRequest("%s must be read or operate, and be given only once", roleHeader)
+	}
+	name, err := url.PathUnescape(string(h.Peek(userHeader)))
+	if err != nil || len(h.PeekAll(userHeader)) > 1 {
+		return sender, badRequest("%s must be percent-encoded, and be given only once", userHeader)
+	}
+
+	// The node's socket has the role app, but whoever may use it is the application itself.
+	trusted := s.ln == nil || sender.session == nil && atLeast(role).has(sender.Role)
+	if !trusted {
+		return sender, fail(fasthttp.StatusForbidden, "passing on the role %s needs the node's socket, "+
+			"or a token with at least that role", role)
+	}
+	return caller{Bearer: Bearer{Name: plainText(name, maxName), Role: role}, passedOnBy: sender.Name}, nil
+}
