@@ -71,7 +71,7 @@ var levels = []Features{
 		Rules:         bits(FormatMarked, QueuesBounded, ReplacementTakesKey, FairTicks, LagsNoted, JobsDescribed),
 		Options:       span(11, 12),
 		QueueSettings: span(13, 13),
-		PeerFrames:    span(27, 27),
+		PeerFrames:    span(27, 28),
 		HubPackets:    span(22, 22),
 		HubFields:     span(23, 23),
 	},

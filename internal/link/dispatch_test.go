@@ -5,7 +5,7 @@ import "testing"
 func TestGreeting(t *testing.T) {
 	f := NewFields(AppendGreeting([]byte("before"), []PoolSize{{"default", 4}, {"cpu", 0}})[len("before"):])
 	pools := NewFields(f.Bytes())
-	if calls := f.Bytes(); len(calls) != 2*len(Calls) || Op(calls[0]) != Push || calls[1] != 3 {
+	if calls := f.Bytes(); len(calls) != 2*len(Calls) || Op(calls[0]) != Push || calls[1] != Calls[Push] {
 		t.Errorf("the calls are %v", calls)
 	}
 	if err := f.Done(); err != nil {

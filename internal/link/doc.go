@@ -107,6 +107,9 @@
 //	Access        lines                      requests of pages, an AccessLine each
 //	Pages         figures                    statistics of the page processes: PageFigures
 //
+// The three pushes may end with one more field, the origin: "page METHOD URI" or "command SCRIPT".
+// Unless it is a page, the node prefers the job that the connection works on.
+//
 // The body of Next's answer is the lease (8 bytes) and the JSON string that the
 // worker's closure gets. The lease is new at every reservation, so it names
 // one attempt: an interrupt that comes late finds another lease, or none, and does nothing.
@@ -140,6 +143,8 @@
 //     send a call that the greeting lacks, or one with more fields. The script gets a warning that
 //     the node is older, and the result for "no node is reachable"; the connection stays, with the
 //     jobs that it holds. A node whose greeting has no list serves first_calls of link.c.
+//   - The origin of a push only describes its job. The extension always sends it, except to a node
+//     that does not read it. That gives no warning.
 //   - A node never ignores what it does not know, because a push would silently lose an option. It
 //     answers BadArgument to an unknown option, and closes the connection for an unknown operation
 //     or field.

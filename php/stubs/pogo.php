@@ -128,7 +128,7 @@ function pogo_queue(string $data): int {}
  * @param int $limit is clamped to between 1 and 1000. The list ends early if its payloads and output exceed 8 MiB.
  *
  * @return string JSON: `{"ok":true,"queue":"mail","failed":[{"id":"...","queue":"mail","original_id":"...",
- *     "payload":"...","reason":"...","failed_at":"...","attempts":3,"output":"..."}],"code":1}`,
+ *     "payload":"...","reason":"...","failed_at":"...","attempts":3,"output":"...","name":"","origin":null}],"code":1}`,
  *     or `{"ok":false,"code":2|5|6,"message":"...","failed":[]}`
  */
 function pogo_queue_failed(string $queue, int $limit = 100): string {}
@@ -136,8 +136,8 @@ function pogo_queue_failed(string $queue, int $limit = 100): string {}
 /**
  * Makes a new job of a failed one.
  *
- * The job keeps its options, and its times and attempts start again. Its `original_id` names the first job in a chain
- * of retries. While another job has its unique key, it stays failed.
+ * The job keeps its options and origin, and its times and attempts start again. Its `original_id` names the first job
+ * in a chain of retries. While another job has its unique key, it stays failed.
  *
  * @return string JSON: `{"ok":true,"id":"...","code":1}`, or `{"ok":false,"code":0|2|5|6,"message":"..."}`
  */
@@ -219,12 +219,13 @@ function pogo_queue_reserve(array $queues, float $wait = 0.0): string {}
  * | `unique_for` | counts from the push | until the job has ended |
  * | `idempotency_key` | a string of up to 256 bytes | |
  * | `tags` | a list of up to 16 strings of up to 128 bytes | |
+ * | `name` | the kind of job, such as its class, in up to 256 bytes | |
  *
  * A push that is refused does not use up its key. The node checks the options, so without a node the answer is code 2.
  *
  * @param array{delay?: ?float, priority?: ?int<0, 9>, max_attempts?: ?int, max_crashes?: ?int,
  *     backoff?: float|list<float>|null, timeout?: ?float, expires?: ?float, unique_key?: ?string,
- *     unique_for?: ?float, idempotency_key?: ?string, tags?: ?list<string>} $options
+ *     unique_for?: ?float, idempotency_key?: ?string, tags?: ?list<string>, name?: ?string} $options
  *
  * @return string JSON as of `pogo_queue_push`, with `"duplicate":true` and the earlier job's id when that has the key
  *
@@ -241,7 +242,7 @@ function pogo_queue_push_with(string $queue, string $payload, array $options): s
  *
  * @param array<string>        $payloads
  * @param array<string, mixed> $options  for all jobs, as of `pogo_queue_push_with`. An idempotency key stands for the
- *     whole call, and a unique key is not allowed.
+ *     whole call, and a unique key is not allowed. `name` may be a list with one for each payload, `''` for none.
  *
  * @return string JSON: `{"ok":true,"ids":["..."],"code":1}`, or `{"ok":false,"code":3,"step":"push.7","message":"..."}`
  *
@@ -271,6 +272,7 @@ function pogo_queue_touch(string $queue, string $deliveryId, int $seconds = 0): 
  * ```json
  * {"ok":true,"queue":"mail","state":"completed","cursor":"","code":1,"jobs":[{
  *   "id":"1763849472123-57","original_id":"1763849472123-57","queue":"mail","state":"completed",
+ *   "name":"SendMail","origin":{"kind":"page","name":"POST /orders","queue":"","id":""},
  *   "payload":"{}","payload_bytes":2,"priority":4,"tags":[],"attempts":1,"reason":"","output":"",
  *   "pushed_at":"2025-11-22T22:11:12.123Z","due_at":null,"ended_at":"2025-11-22T22:11:12.158Z",
  *   "reserved_at":null,"reserved_by":"","worker":"","stopping":false,

@@ -22,7 +22,6 @@ import (
 
 // Queue is what the functions need from the queues. *queue.Client implements it.
 type Queue interface {
-	Push(ctx context.Context, queue string, payload []byte, delay time.Duration) (command.JobID, error)
 	Ack(ctx context.Context, queue, delivery string) error
 	Release(ctx context.Context, queue, delivery string, delay time.Duration) error
 	Fail(ctx context.Context, queue, delivery, reason string) error
@@ -54,6 +53,7 @@ type Runners interface {
 	Reserve(c *link.Conn, queues []string, wait time.Duration) error
 	Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error
 	Closed(c *link.Conn)
+	JobOf(c *link.Conn) (job command.Origin, ok bool)
 }
 
 // Hosts stands for the PHP hosts. *hosts.Hosts implements it.
@@ -154,11 +154,27 @@ func namesOwnWorker(op link.Op, f link.Fields) bool {
 
 func (s *Server) push(c *link.Conn, f *link.Fields) error {
 	name, payload, delay := f.String(), f.Bytes(), seconds(f.Int())
+	origin := s.origin(c, f)
 	if err := check(f, delay); err != nil {
 		return err
 	}
-	id, err := s.queue.Push(s.ctx, name, payload, delay)
-	return s.answerJob(c, id, err)
+	pushed, err := s.queue.PushWith(s.ctx, name, payload, queue.PushOptions{Delay: delay, Origin: origin})
+	return s.answerJob(c, pushed.ID, err)
+}
+
+// origin reads the last field of a push, which earlier extensions do not send. Only the node knows the job that a script
+// works on.
+func (s *Server) origin(c *link.Conn, f *link.Fields) (said command.Origin) {
+	if f.More() {
+		said = queue.ParseOrigin(f.String())
+	}
+	if said.Kind == command.FromPage {
+		return said
+	}
+	if job, ok := s.runners.JobOf(c); ok {
+		return job
+	}
+	return said
 }
 
 func (s *Server) next(c *link.Conn, f *link.Fields) error {

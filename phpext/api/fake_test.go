@@ -47,11 +47,13 @@ func (q *fakeQueue) note(format string, args ...any) error {
 	return q.err
 }
 
-func (q *fakeQueue) Push(_ context.Context, name string, payload []byte, delay time.Duration) (command.JobID, error) {
+func (q *fakeQueue) PushWith(
+	_ context.Context, name string, payload []byte, o queue.PushOptions,
+) (queue.Pushed, error) {
 	q.mu.Lock()
 	q.big = append([]byte(nil), payload...)
 	q.mu.Unlock()
-	return q.id, q.note("push %s %d %s", name, len(payload), delay)
+	return queue.Pushed{ID: q.id}, q.note("push %s %d %s", name, len(payload), o.Delay)
 }
 
 func (q *fakeQueue) Ack(_ context.Context, name, delivery string) error {
@@ -128,6 +130,8 @@ func (f *fakeRunners) Ended(c *link.Conn, worker string, lease uint64, status in
 	f.note("ended %s %d %d %s", worker, lease, status, text)
 	return c.Answer(1, nil)
 }
+
+func (f *fakeRunners) JobOf(*link.Conn) (job command.Origin, ok bool) { return job, false }
 
 func (f *fakeRunners) Closed(*link.Conn) { f.closed <- struct{}{} }
 

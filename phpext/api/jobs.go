@@ -40,6 +40,7 @@ type pushedJobs struct {
 
 func (s *Server) pushWith(c *link.Conn, f *link.Fields) error {
 	name, payload, options := f.String(), f.Bytes(), f.Bytes()
+	origin := s.origin(c, f)
 	if err := f.Done(); err != nil {
 		return err
 	}
@@ -48,6 +49,7 @@ func (s *Server) pushWith(c *link.Conn, f *link.Fields) error {
 		return s.refuse(c, err)
 	}
 
+	o.Origin = origin
 	pushed, err := s.queue.PushWith(s.ctx, name, payload, o)
 	if err != nil {
 		return s.refuse(c, err)
@@ -58,6 +60,7 @@ func (s *Server) pushWith(c *link.Conn, f *link.Fields) error {
 
 func (s *Server) pushMany(c *link.Conn, f *link.Fields) error {
 	name, list, options := f.String(), link.NewFields(f.Bytes()), f.Bytes()
+	origin := s.origin(c, f)
 	var payloads [][]byte
 	for list.More() {
 		if p := list.Bytes(); len(payloads) <= command.MaxRecords { // one too many is enough to be refused
@@ -72,6 +75,7 @@ func (s *Server) pushMany(c *link.Conn, f *link.Fields) error {
 		return s.refuse(c, err)
 	}
 
+	o.Origin = origin
 	pushed, err := s.queue.PushMany(s.ctx, name, payloads, o)
 	if err != nil {
 		blamed := 0

@@ -7,6 +7,7 @@
 #include "dispatch.h"
 #include "interrupt.h"
 #include "link.h"
+#include "page.h"
 
 #define MAX_REASON ((size_t)64 << 10) /* the node keeps 8 KiB of it */
 
@@ -89,6 +90,65 @@ static bool bad_delay(zend_long delay) {
   return true;
 }
 
+/* ---- where a job comes from ---- */
+
+/* Room for the origin of a push. The node keeps less, and makes it valid UTF-8. */
+typedef struct {
+  char text[320];
+  size_t len;
+} origin;
+
+static void origin_add(origin *o, const char *p, size_t len) {
+  len = MIN(len, sizeof o->text - o->len);
+  memcpy(o->text + o->len, p, len);
+  o->len += len;
+}
+
+static void describe_page(origin *o, const char *method, const char *uri) {
+  origin_add(o, ZEND_STRL("page "));
+  origin_add(o, method, strlen(method));
+  origin_add(o, ZEND_STRL(" "));
+  if (uri) {
+    origin_add(o, uri, strcspn(uri, "?#"));
+  }
+}
+
+static void describe_script(origin *o, const char *path) {
+  origin_add(o, ZEND_STRL("command "));
+  if (path) {
+    const char *slash = strrchr(path, '/'), *name = slash ? slash + 1 : path;
+    origin_add(o, name, strlen(name));
+  }
+}
+
+/* It does not read $_SERVER, which PHP builds only for scripts that use it. */
+static void describe(origin *o) {
+  const sapi_request_info *request = &SG(request_info);
+#ifdef POGO_STATIC
+  if (request->request_method && pogo_in_page()) {
+    describe_page(o, request->request_method, request->request_uri);
+    return;
+  }
+#else
+  if (request->request_method) {
+    char *asked = sapi_getenv(ZEND_STRL("REQUEST_URI")); /* php-fpm's request_uri is the script */
+    describe_page(o, request->request_method, asked ? asked : request->request_uri);
+    if (asked) efree(asked);
+    return;
+  }
+#endif
+  describe_script(o, request->path_translated);
+}
+
+/* Adds the origin to the request of a push, and returns r. o must live as long as r. */
+static pogo_request *with_origin(pogo_request *r, origin *o) {
+  o->len = 0;
+  describe(o);
+  r->field[r->n++] = pogo_bytes(o->text, o->len);
+  r->last_optional = true;
+  return r;
+}
+
 /* ---- the functions ---- */
 
 ZEND_FUNCTION(pogo_queue_push) {
@@ -104,7 +164,9 @@ ZEND_FUNCTION(pogo_queue_push) {
     RETURN_THROWS();
   }
 
-  call_json(return_value, &POGO_REQUEST(POGO_PUSH, pogo_text(queue), pogo_text(payload), pogo_int(delay)));
+  origin from;
+  pogo_request r = POGO_REQUEST(POGO_PUSH, pogo_text(queue), pogo_text(payload), pogo_int(delay));
+  call_json(return_value, with_origin(&r, &from));
 }
 
 ZEND_FUNCTION(pogo_queue_ack) {
@@ -176,8 +238,9 @@ ZEND_FUNCTION(pogo_queue) {
   ZEND_PARSE_PARAMETERS_END();
 
   pogo_answer a;
+  origin from;
   pogo_request r = POGO_REQUEST(POGO_PUSH, pogo_bytes(ZEND_STRL("default")), pogo_text(data), pogo_int(0));
-  pogo_outcome o = pogo_call(&POGO_G(link), &r, POGO_WAIT_PLAIN, &a);
+  pogo_outcome o = pogo_call(&POGO_G(link), with_origin(&r, &from), POGO_WAIT_PLAIN, &a);
   RETURN_LONG(o == POGO_ANSWERED ? a.code : code_of(o));
 }
 
@@ -224,7 +287,9 @@ static void call_with(zval *return_value, enum pogo_op op, zend_string *queue, z
   smart_str json = {0};
   const char *wrong = options && zend_hash_num_elements(Z_ARRVAL_P(options)) ? pogo_json(&json, options) : NULL;
   if (!wrong) {
-    call_json(return_value, &POGO_REQUEST(op, pogo_text(queue), pogo_text(payload), pogo_text(json.s)));
+    origin from;
+    pogo_request r = POGO_REQUEST(op, pogo_text(queue), pogo_text(payload), pogo_text(json.s));
+    call_json(return_value, with_origin(&r, &from));
   } else if (!EG(exception)) {
     zend_argument_value_error(3, "cannot be sent: %s", wrong);
   }

@@ -384,10 +384,14 @@ static void begin_call(pogo_link *l) {
 }
 
 /* Whether the node would close the connection for this request. It warns then, because many functions return only a
- * code. */
-static bool too_new(pogo_link *l, const pogo_request *r) {
+ * code. An optional field that the node does not read is taken out of the request. */
+static bool too_new(pogo_link *l, pogo_request *r) {
   static const char why[] = "the node is older than this pogo extension, and does not know this call or one of its "
                             "arguments: upgrade pogod, and restart it";
+  if (r->last_optional && r->n == l->serves[r->op]) {
+    r->last_optional = false;
+    r->n--;
+  }
   if (r->n < l->serves[r->op]) {
     return false;
   }

@@ -6,12 +6,14 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net/url"
 	"slices"
 	"strconv"
 	"unicode"
 	"unicode/utf16"
 	"unicode/utf8"
 
+	"pogod/internal/command"
 	"pogod/queue"
 )
 
@@ -37,6 +39,7 @@ func (s *Server) push(c *call) (any, error) {
 	if err != nil {
 		return nil, badArgument(err)
 	}
+	options.Origin = c.origin()
 	pushed, err := s.service.PushWith(c.ctx, c.name, payload, options)
 	return Pushed{c.name, pushed.ID.String(), pushed.Duplicate}, refused(c.subject, err)
 }
@@ -49,8 +52,21 @@ func (s *Server) pushMany(c *call) (any, error) {
 	if err != nil {
 		return nil, badArgument(err)
 	}
+	options.Origin = c.origin()
 	pushed, err := s.service.PushMany(c.ctx, c.name, payloads, options)
 	return PushedMany{c.name, pushed.IDs(), pushed.Duplicate}, refused(c.subject, err)
+}
+
+// OriginHeader is where Pogod\Client names the page or script that pushes, percent-encoded; see queue.ParseOrigin.
+const OriginHeader = "Pogod-Origin"
+
+// origin is what the caller says about itself, or else its token. No push is refused for that header.
+func (c *call) origin() command.Origin {
+	said, _ := url.PathUnescape(string(c.http.Request.Header.Peek(OriginHeader))) // "" if it is malformed
+	if o := queue.ParseOrigin(said); o.Kind != 0 {
+		return o
+	}
+	return queue.TokenOrigin(c.who.Name)
 }
 
 // readJob reads the body of a push.

@@ -48,6 +48,7 @@ final class Api
                 : Address::ofUrl($this->url);
             $request = "$method $address->prefix/api/v1/$path HTTP/1.1\r\n"
                 . "Host: $address->host\r\nConnection: close\r\nAccept-Encoding: identity\r\n{$this->authorization()}"
+                . ($body === '' ? '' : Origin::header())
                 . "Content-Type: application/json\r\nContent-Length: " . strlen($body) . "\r\n\r\n$body";
             $seconds = max($this->timeout, $atLeast);
 
