@@ -83,6 +83,7 @@ type FSM struct {
 	holdSnapshots func() bool                     // reports that no snapshot may be taken now
 	lastSnapshot  func() *marker                  // returns the current snapshot
 	damaged       func(err error)                 // the data file is damaged
+	observing     observing
 
 	failed    chan struct{} // closed with err set
 	halted    chan struct{} // closed by halt
@@ -198,6 +199,9 @@ func (f *FSM) applyCommands(tx *storage.Tx, l *raft.Log, o *Outcome) error {
 	before := f.now
 	f.now = max(f.now, e.Time)
 	f.env.Tx, f.env.Now, f.env.Budget = tx, f.now, queue.EntryBudget
+	if f.beginObserving(l.Index) {
+		defer f.endObserving()
+	}
 	f.machines.beginEntry(e.Lag, l.Term, f.now-before)
 	defer f.machines.endEntry(e.Lag)
 
@@ -278,6 +282,9 @@ func (f *FSM) applyOne(c *command.Command) (command.Result, error) {
 		by := c.Time - f.now
 		f.now, f.env.Now = c.Time, c.Time
 		f.machines.timeSet(by)
+		if f.env.Observer != nil {
+			f.observing.SetTime(f.now, f.counter)
+		}
 		return command.Result{Code: command.Accepted}, nil
 	}
 	return f.machines.apply(c)

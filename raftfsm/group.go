@@ -50,6 +50,8 @@ type Config struct {
 	// LogBytes is how much the log may grow before the next snapshot. The same amount is kept
 	// before a snapshot, for members that were away. 0 means 64 MiB.
 	LogBytes int64
+	// Observer is told what happens to jobs. It may be nil.
+	Observer Observer
 
 	logDisk  types.VFS     // for tests; nil: the log's directory
 	diskLook time.Duration // for tests; 0: the constant diskLook
@@ -212,6 +214,8 @@ func (g *Group) openState() error {
 
 	g.snaps.fsm, g.snaps.log, g.log.SnapshotEnd = g.FSM, g.log, g.snaps.end
 	g.FSM.holdSnapshots, g.FSM.lastSnapshot, g.FSM.damaged = g.streams.holding, g.snaps.marker, g.noteDamage
+	g.FSM.observing = observing{g.cfg.Observer, g.cfg.Dir.LogID()}
+	g.FSM.reportLoaded()
 	return nil
 }
 

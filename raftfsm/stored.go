@@ -118,6 +118,7 @@ func (f *FSM) load() error {
 		Counter: &f.counter, Live: f.sessions.live, Node: f.sessions.node, Ended: f.runEnded,
 		Features: f.Features(),
 	}
+	f.reportLoaded()
 	return nil
 }
 

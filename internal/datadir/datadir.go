@@ -131,10 +131,9 @@ func (d *Dir) change(f func(id *identity)) error {
 	id := *d.id.Load()
 	f(&id)
 
-	err := replace(d.File(nodeFile), func(f *os.File) ([]byte, error) {
+	err := replace(d.File(nodeFile), func(f *os.File) error {
 		id.File = identify(f)
-		b, err := json.Marshal(id)
-		return append(b, '\n'), err
+		return json.NewEncoder(f).Encode(id)
 	})
 	if err != nil {
 		return fmt.Errorf("write the node's identity: %w", err)
@@ -210,22 +209,26 @@ const EndFile = "ended"
 // WriteFile replaces the file at path, with mode 0600. After a crash or a power loss, the file has
 // either all of the old content or all of the new.
 func WriteFile(path string, content []byte) error {
-	return replace(path, func(*os.File) ([]byte, error) { return content, nil })
+	return WriteFrom(path, func(w io.Writer) error {
+		_, err := w.Write(content)
+		return err
+	})
+}
+
+// WriteFrom is WriteFile for content that is too large to be kept in memory.
+func WriteFrom(path string, write func(w io.Writer) error) error {
+	return replace(path, func(f *os.File) error { return write(f) })
 }
 
 // replace is WriteFile for content that depends on the file that it is written to.
-func replace(path string, content func(f *os.File) ([]byte, error)) error {
+func replace(path string, write func(f *os.File) error) error {
 	tmp := path + ".tmp"
 	f, err := os.OpenFile(tmp, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
 	}
-
-	b, err := content(f)
-	if err == nil {
-		_, err = f.Write(b)
-	}
-	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
+	if err = errors.Join(write(f), f.Sync(), f.Close()); err != nil {
+		_ = os.Remove(tmp) // it may be what has filled the disk
 		return err
 	}
 

@@ -26,6 +26,7 @@ func (n *node) Reconfigure(ctx context.Context, allQueues bool) (admin.Reconfigu
 		n.log.Error("the configuration was not reloaded, the old one stays in effect", "error", firstLine(err))
 		return done, err
 	}
+	n.markReload()
 	n.log.Info("the configuration was reloaded",
 		"applied", strings.Join(done.Applied, ", "), "needs_restart", strings.Join(done.Restart, ", "))
 	for _, note := range done.Notes {

@@ -136,6 +136,7 @@ func (n *node) closeGroup(ctx context.Context) {
 		if err := n.group.Close(); err != nil {
 			n.log.Error("the data file was not closed cleanly; the log has the missing changes", "error", err)
 		}
+		n.saveHistory()
 	}
 	if n.cluster != nil {
 		n.warnIf(n.cluster.Close(), "the cluster port did not close")

@@ -1,0 +1,209 @@
+package history
+
+import (
+	"sync"
+
+	"pogod/internal/wake"
+	"pogod/queue"
+)
+
+// What waits for Collect is bounded, because a node that catches up may apply days of entries in a moment.
+const (
+	maxTallies = 8192 // beyond that, events are dated too early
+	maxCells   = 4096 // beyond that, events count as "other"
+	keptCells  = 512  // for reuse
+)
+
+// tally is what happened in one step of the finest range, or in a part of it.
+type tally struct {
+	at      int64  // a time in the step, unix seconds
+	seconds uint64 // that were recorded
+	cells   []*cell
+}
+
+// cell is a series' part of a tally.
+type cell struct {
+	of *series
+	figures
+}
+
+// recorder is the part of History that runs while entries are applied. It implements raftfsm.Observer.
+type recorder struct {
+	crowded chan struct{} // holds one signal: Collect should come early
+
+	// mu guards the rest. It is held from BeginEntry to EndEntry, so an event needs no lock of its own.
+	mu       sync.Mutex
+	log      string // the id of the log that index belongs to
+	index    uint64 // of the last entry that was counted
+	now      int64  // cluster time, unix milliseconds
+	timed    bool   // an entry has set now since the last Collect
+	second   int64  // the last that was counted as recorded
+	timeline timeline
+	places   [kinds]places
+	tallies  []tally // the last is the current one
+	cells    int     // in tallies
+	spare    []*cell
+}
+
+// Loaded says that the state has been read from a data file, which has a log's entries up to index.
+func (r *recorder) Loaded(log string, index uint64) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if log != r.log || index > r.index { // nobody knows when the entries in between were applied
+		r.log, r.index, r.timeline = log, index, r.timeline[:0]
+	}
+}
+
+// BeginEntry reports whether an entry is new. If so, the caller reports its events, and then calls EndEntry.
+func (r *recorder) BeginEntry(index uint64, now int64, counter uint64) bool {
+	r.mu.Lock()
+	if index <= r.index {
+		r.mu.Unlock()
+		return false
+	}
+	r.index = index
+	r.SetTime(now, counter)
+	return true
+}
+
+// SetTime dates the following events of an entry.
+func (r *recorder) SetTime(now int64, counter uint64) {
+	r.now, r.timed = now, true
+	r.timeline.note(counter, now)
+	r.cover(now / 1000)
+}
+
+// EndEntry follows the events of an entry.
+func (r *recorder) EndEntry() { r.mu.Unlock() }
+
+// longestPause is how many seconds may pass without an entry or a Collect, and still count as recorded.
+const longestPause = 5
+
+// cover notes that a second is recorded, and makes the tally of its step the current one.
+func (r *recorder) cover(second int64) {
+	n := len(r.tallies)
+	if n == 0 || r.tallies[n-1].at/finestStep != second/finestStep && n < maxTallies {
+		r.closeTally()
+		r.tallies = append(r.tallies, tally{at: second})
+		if n >= maxTallies/8 || r.cells >= maxCells/4 {
+			wake.Signal(r.crowded)
+		}
+	}
+
+	passed := second - r.second
+	if passed > longestPause || passed < -longestPause {
+		passed = 1
+	}
+	if passed > 0 {
+		r.tallies[len(r.tallies)-1].seconds += uint64(passed)
+		r.second = second
+	}
+}
+
+func (r *recorder) closeTally() {
+	if n := len(r.tallies); n > 0 {
+		for _, c := range r.tallies[n-1].cells {
+			c.of.open = nil
+		}
+	}
+}
+
+// Pushed implements queue.Observer.
+func (r *recorder) Pushed(queue, name string) {
+	q, n := r.figuresOf(queue, name)
+	q.pushed++
+	n.pushed++
+}
+
+// Started implements queue.Observer.
+func (r *recorder) Started(queue, name string, waited int64, place uint64) {
+	if place != 0 {
+		readyAt, known := r.timeline.when(place)
+		if !known {
+			return
+		}
+		waited = min(waited, r.now-readyAt)
+	}
+
+	q, n := r.figuresOf(queue, name)
+	q.wait.add(waited)
+	n.wait.add(waited)
+}
+
+// Ended implements queue.Observer.
+func (r *recorder) Ended(queueName, name string, how queue.Outcome, ran int64) {
+	q, n := r.figuresOf(queueName, name)
+	if how != queue.Interrupted { // its time includes how long the node was gone
+		q.run.add(ran)
+		n.run.add(ran)
+	}
+
+	switch how {
+	case queue.Acked:
+		q.done++
+		n.done++
+	case queue.Failed, queue.Stopped: // Failed counts the first
+	default:
+		q.released++
+		n.released++
+	}
+}
+
+// Failed implements queue.Observer.
+func (r *recorder) Failed(queue, name string) {
+	q, n := r.figuresOf(queue, name)
+	q.failed++
+	n.failed++
+}
+
+// figuresOf returns where an event is counted: for its queue, and for its name.
+func (r *recorder) figuresOf(queue, name string) (q, n *figures) {
+	return r.figuresIn(&r.places[ofQueue], Subject{Queue: queue}), r.figuresIn(&r.places[ofName], nameOf(queue, name))
+}
+
+func (r *recorder) figuresIn(p *places, of Subject) *figures {
+	s := p.find(of)
+	s.score++
+	if s.open == nil && r.cells >= maxCells {
+		s = &p.other
+	}
+	if s.open == nil {
+		r.openCell(s)
+	}
+	return &s.open.figures
+}
+
+func (r *recorder) openCell(s *series) {
+	if n := len(r.spare); n > 0 {
+		s.open, r.spare = r.spare[n-1], r.spare[:n-1]
+	} else {
+		s.open = &cell{}
+	}
+
+	s.open.of = s
+	t := &r.tallies[len(r.tallies)-1]
+	t.cells = append(t.cells, s.open)
+	r.cells++
+}
+
+// take removes the tallies. mu is held.
+func (r *recorder) take() (tallies []tally) {
+	r.closeTally()
+	tallies, r.tallies, r.cells = r.tallies, nil, 0
+	return tallies
+}
+
+// reuse takes back the cells of tallies that nobody needs any more.
+func (r *recorder) reuse(tallies []tally) {
+	var empty []*cell
+	for _, t := range tallies {
+		for _, c := range t.cells[:min(len(t.cells), keptCells-len(empty))] {
+			*c = cell{}
+			empty = append(empty, c)
+		}
+	}
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.spare = append(r.spare, empty[:min(len(empty), keptCells-len(r.spare))]...)
+}
