@@ -26,7 +26,6 @@ import (
 	"pogod/raftfsm/disk"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
-	"pogod/server/admin"
 	"pogod/server/cluster"
 	"pogod/server/cluster/identity"
 	"pogod/server/config"
@@ -82,6 +81,7 @@ type node struct {
 	recording  recording
 	views      views
 	noticing   noticing
+	searching  searching
 
 	life       context.Context
 	cancel     context.CancelFunc // ends life, and with it the calls in progress
@@ -373,9 +373,7 @@ func (n *node) startPHP(life context.Context) (err error) {
 	if n.hub != nil {
 		handler.ServeHub(n.hub)
 	}
-	socket := link.Config{
-		Path: n.cfg.Node.Socket, Group: n.appGroup, HTTP: admin.NewAppSocket(life, n, served{n, n.queue}, n.log),
-	}
+	socket := link.Config{Path: n.cfg.Node.Socket, Group: n.appGroup, HTTP: n.appSocket(life)}
 	if n.link, err = socket.Listen(earlyCalls{handler, &n.early}, n.log); err != nil {
 		return err
 	}
