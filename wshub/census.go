@@ -17,6 +17,10 @@ type Question struct {
 	Users     bool     `json:",omitempty"` // with their members
 	Cache     bool     `json:",omitempty"` // with their last events
 	Terminate string   `json:",omitempty"` // a user whose sockets are to be closed
+
+	// With Prefix, for a Survey.
+	Largest int    `json:",omitempty"` // only so many channels, those with the most subscribers
+	Match   string `json:",omitempty"` // of those whose names in lower case contain this
 }
 
 // Census is the answer of one node, or of all.
@@ -24,6 +28,11 @@ type Census struct {
 	Connections int64                    `json:"Connections"`
 	Channels    map[string]channelCensus `json:"Channels"`
 	Unanswered  []string                 `json:"-"` // names of nodes
+
+	// Only for a question with Largest.
+	Matching int      `json:",omitempty"` // how many channels match on one node
+	Sample   []uint64 `json:",omitempty"` // the lowest hashes of their names
+	spread   bool     // other nodes have channels too
 }
 
 type channelCensus struct {
@@ -43,6 +52,7 @@ func (a *LiveApp) ask(q Question) Census { return a.hub.broker.Ask(a, q) }
 // Add adds the answer of another node.
 func (c *Census) Add(other Census) {
 	c.Connections += other.Connections
+	c.Sample, c.spread = append(c.Sample, other.Sample...), c.spread || len(other.Channels) > 0
 	for name, theirs := range other.Channels {
 		sum := c.Channels[name]
 		sum.Subscribers += theirs.Subscribers
@@ -67,6 +77,10 @@ func (a *LiveApp) OwnCensus(q Question) Census {
 		c.leave()
 	}
 	if q.Prefix == nil {
+		return own
+	}
+	if q.Largest > 0 {
+		a.ownLargest(q, &own)
 		return own
 	}
 

@@ -16,110 +16,92 @@ type Views interface {
 	Situation() (Situation, error)
 	// Nodes returns the members with their reports, sorted by id.
 	Nodes(ctx context.Context) []NodeView
+	// Findings returns what "pogod doctor" finds, as far as a node can check itself often. queues are of QueuesSeen.
+	Findings(ctx context.Context, queues []Queue) []Finding
+	// Upcoming says in which steps from a time on each schedule has a slot to come, sorted by name.
+	Upcoming(ctx context.Context, from time.Time, step time.Duration, steps int) ([]UpcomingSlots, error)
+
+	// Apps and Channels ask the hubs of all nodes. One that has frozen holds them up for two seconds.
+	Apps() AppList
+	// Channels lists the largest of those whose names in lower case contain match. known is false for an unknown app.
+	Channels(app, match string, limit int) (_ ChannelList, known bool)
 }
 
 // The paths of the views. All take GET.
 const (
 	OverviewPath = "/api/v1/overview"
 	NodesPath    = "/api/v1/nodes"
+	DoctorPath   = "/api/v1/doctor"
+	UpcomingPath = SchedulesPath + "/upcoming"
+	AppsPath     = "/api/v1/apps"
 )
 
 func (s *Server) viewRoutes() []route {
 	return []route{
 		{"GET", OverviewPath, readers, statusTimeout, s.overview},
 		{"GET", NodesPath, readers, statusTimeout, s.nodeList},
+		{"GET", DoctorPath, readers, statusTimeout, s.doctor},
+		{"GET", UpcomingPath, readers, statusTimeout, s.upcoming},
+		{"GET", AppsPath, readers, statusTimeout, s.appList},
+		{"GET", anApp + "/channels", readers, statusTimeout, s.channelList},
 	}
 }
 
-// NodeList is the answer of NodesPath.
-type NodeList struct {
-	Nodes []NodeView `json:"nodes"` // sorted by id
+// Findings is the answer of DoctorPath.
+type Findings struct {
+	At       time.Time `json:"at"`
+	Findings []Finding `json:"findings"` // the most basic first
 }
 
-// NodeView is a member, and what it says about itself.
-type NodeView struct {
-	Member
-	ClockOffsetMS *float64 `json:"clock_offset_ms"` // from the median of the voters' clocks; null: not known
-	Error         string   `json:"error"`           // why there is no report
-	Report        *Report  `json:"report"`
+// Finding is what one check of "pogod doctor" has found.
+type Finding struct {
+	Check  string `json:"check"`
+	Level  string `json:"level"` // "ok", "warning" or "problem"
+	Text   string `json:"text"`
+	Advice string `json:"advice"` // what to do; "" for ok
 }
 
-// Report is what a node says about itself. Nodes send it to each other as JSON, so it only ever gains fields.
-type Report struct {
-	Version   string         `json:"version"`
-	StartedAt time.Time      `json:"started_at"`
-	Ready     bool           `json:"ready"`
-	Reason    string         `json:"reason"` // why it is not ready
-	Notes     []string       `json:"notes"`
-	Storage   StorageReport  `json:"storage"`
-	Workers   []WorkerReport `json:"workers"`
-	Processes Processes      `json:"processes"` // of all workers, also those that are not listed
-	Pools     []Pool         `json:"pools"`
-	Web       Web            `json:"web"`
-	Hub       *Hub           `json:"hub"`
-	Cut       bool           `json:"cut"` // there are more workers, processes or pools than a report can hold
-}
-
-// StorageReport is a part of Storage.
-type StorageReport struct {
-	FileBytes     int64   `json:"file_bytes"`
-	LogBytes      int64   `json:"log_bytes"`
-	DiskFreeBytes int64   `json:"disk_free_bytes"`
-	MinFreeBytes  int64   `json:"min_free_bytes"`
-	LowSpace      bool    `json:"low_space"`
-	SyncMedianMS  float64 `json:"sync_median_ms"`
-	Slow          bool    `json:"slow"`
-}
-
-// WorkerReport is a worker with its processes.
-type WorkerReport struct {
-	Worker
-	Kind     string     `json:"kind"`     // "worker", "schedule", "reserve" (pogo_queue_reserve) or "node"
-	Schedule string     `json:"schedule"` // its name, for that kind
-	List     []Activity `json:"list"`     // sorted by pid
-}
-
-// Activity is what one process does now.
-type Activity struct {
-	PID   int         `json:"pid"`   // 0: it has none yet, or the node does the work itself
-	State string      `json:"state"` // "waiting", "running", "starting" or "draining"
-	Job   *RunningJob `json:"job"`
-}
-
-// RunningJob is the job of an attempt.
-type RunningJob struct {
-	Queue   string    `json:"queue"`
-	ID      string    `json:"id"`
-	Name    string    `json:"name"`
-	Attempt uint64    `json:"attempt"` // the first is 1
-	Since   time.Time `json:"since"`
-}
-
-// Processes counts the processes of workers.
-type Processes struct {
-	Total   int `json:"total"`
-	Running int `json:"running"` // those in an attempt
-}
-
-func (s *Server) nodeList(c *call) (any, error) {
-	seen, err := s.seenNodes(c.ctx)
+func (s *Server) doctor(c *call) (any, error) {
+	queues, err := s.seenQueues(c.ctx)
 	if err != nil {
 		return nil, err
 	}
-	return s.show(c, view{version: seen.reading, build: func() (any, time.Duration, error) {
-		return NodeList{seen.all}, freshFor, nil
+	return s.show(c, view{version: queues.reading, build: func() (any, time.Duration, error) {
+		return Findings{time.Now().UTC(), list(s.service.Findings(c.ctx, queues.all))}, freshFor, nil
 	}})
 }
 
-// seenNodes is one round of questions to the members. Nobody changes it.
-type seenNodes struct {
-	reading uint64 // later ones have higher numbers
-	all     []NodeView
+// Upcoming is the answer of UpcomingPath: 24 hours, from the start of this quarter of an hour on.
+type Upcoming struct {
+	From      int64           `json:"from"` // unix seconds
+	Step      int             `json:"step"` // seconds
+	Schedules []UpcomingSlots `json:"schedules"`
 }
 
-func (s *Server) seenNodes(ctx context.Context) (*seenNodes, error) {
-	shared := s.service.Shared()
-	return shared.nodes.Get(ctx, struct{}{}, changes.Load(), func() (*seenNodes, time.Duration, error) {
-		return &seenNodes{shared.readings.Add(1), s.service.Nodes(ctx)}, freshFor, nil
-	})
+// UpcomingSlots says when a schedule has slots.
+type UpcomingSlots struct {
+	Name     string `json:"name"`
+	Count    int    `json:"count"`
+	More     bool   `json:"more"`     // count is a lower bound
+	Quarters string `json:"quarters"` // a character for each step: 1 if it has a slot, else 0
+}
+
+const (
+	quarter        = 15 * time.Minute
+	quartersPerDay = 96
+	// goodPerSlot keeps an answer the longer, the more it has cost. Slots change only with their schedules.
+	goodPerSlot = 400 * time.Microsecond
+)
+
+func (s *Server) upcoming(c *call) (any, error) {
+	return s.show(c, view{version: changes.Load(), build: func() (any, time.Duration, error) {
+		from := time.Now().Truncate(quarter)
+		all, err := s.service.Upcoming(c.ctx, from, quarter, quartersPerDay)
+
+		good := freshFor
+		for _, x := range all {
+			good += time.Duration(x.Count) * goodPerSlot
+		}
+		return Upcoming{from.Unix(), int(quarter.Seconds()), list(all)}, good, refused("the schedules", err)
+	}})
 }

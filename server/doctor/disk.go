@@ -76,12 +76,20 @@ var fileSystems = map[int64]struct{ name, why string }{
 }
 
 func (p *patient) disk() {
+	if dir, ok := p.space(); ok {
+		took, err := syncTime(dir)
+		p.synced("disk", dir, took, err)
+	}
+}
+
+// space checks the file system of the data directory. It returns the directory that it has looked at, if it could.
+func (p *patient) space() (_ string, ok bool) {
 	const check = "disk"
 	dir := existingParent(p.cfg.Node.DataDir)
 	var st unix.Statfs_t
 	if err := unix.Statfs(dir, &st); err != nil {
 		p.warn(check, "check the directory's permissions", "cannot read the free space of %s: %v", dir, err)
-		return
+		return "", false
 	}
 	if kind, ok := fileSystems[int64(st.Type)&0xffffffff]; ok {
 		p.warn(check, "put [node] data_dir on a disk of this machine", "%s is on %s: %s", dir, kind.name, kind.why)
@@ -98,9 +106,7 @@ func (p *patient) disk() {
 	default:
 		p.ok(check, "%s has %s free", dir, disk.Size(free))
 	}
-
-	took, err := syncTime(dir)
-	p.synced(check, dir, took, err)
+	return dir, true
 }
 
 // synced reports what syncTime has found.

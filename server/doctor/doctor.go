@@ -107,9 +107,7 @@ func (p *patient) configuration() bool {
 		return false
 	}
 
-	for _, inert := range c.Inert {
-		p.warn(check, "remove it, or keep it for a version that supports it", "%s", inert)
-	}
+	p.inert()
 
 	all := []error{err}
 	if joined, ok := err.(interface{ Unwrap() []error }); ok {
@@ -125,6 +123,13 @@ func (p *patient) configuration() bool {
 		}
 	}
 	return true
+}
+
+// inert reports the keys that have no effect.
+func (p *patient) inert() {
+	for _, key := range p.cfg.Inert {
+		p.warn("configuration", "remove it, or keep it for a version that supports it", "%s", key)
+	}
 }
 
 // madeAtStart reports whether an error is only that the service's directory for sockets is missing.

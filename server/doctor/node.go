@@ -41,14 +41,22 @@ func (p *patient) running(ctx context.Context) bool {
 		return false
 	}
 
-	if _, err := p.Get(ctx, p.cfg.Admin, "/readyz"); err != nil {
+	_, notReady := p.Get(ctx, p.cfg.Admin, "/readyz")
+	p.standing(ctx, &st, notReady)
+	return true
+}
+
+// standing reports what the status of a running node shows.
+func (p *patient) standing(ctx context.Context, st *admin.Status, notReady error) {
+	const check = "node"
+	if notReady != nil {
 		p.problem(check, "do what the line says; if that does not help, read the node's log",
-			"process %d is not ready: %v", p.node, err)
+			"process %d is not ready: %v", p.node, notReady)
 	} else {
 		p.ok(check, "process %d is ready: node %s, %s, version %s", p.node, st.Node.ID, st.Node.Role, st.Node.Version)
 	}
 
-	p.warnings(check, &st)
+	p.warnings(check, st)
 	p.queues(ctx, st.Queues, time.Now())
 	p.webhooks(ctx, st.Queues)
 	for _, w := range st.Workers {
@@ -57,7 +65,6 @@ func (p *patient) running(ctx context.Context) bool {
 	for _, x := range st.Pools {
 		p.failing("pool "+x.Name, x.Waiting+x.Running, x.Processes, x.LastError)
 	}
-	return true
 }
 
 // failing reports a script that has failed and is short of processes.

@@ -2,10 +2,14 @@ package node
 
 import (
 	"context"
+	"slices"
 	"time"
 
+	"pogod/cron"
 	"pogod/internal/command"
 	"pogod/server/admin"
+	"pogod/server/doctor"
+	"pogod/wshub"
 )
 
 // views is what the node keeps for the dashboard's views.
@@ -44,4 +48,60 @@ func (n *node) Situation() (admin.Situation, error) {
 		Unserved: n.unserved.list(), Schedules: schedules,
 		Names: n.group.FSM.Features().Follows(command.JobsDescribed),
 	}, err
+}
+
+// Findings implements admin.Views.
+func (n *node) Findings(ctx context.Context, queues []admin.Queue) []admin.Finding {
+	st := &admin.Status{
+		Node: n.statusNode(), Notes: n.Notes(), Raft: admin.Raft{Members: n.members()}, Queues: queues,
+		Workers: n.statusWorkers(), Pools: mapped(n.tasks.Status(), poolDoc),
+		PHP:     admin.PHP{ReloadError: n.hosts.ReloadError()},
+		Storage: admin.Storage{Syncs: statusSyncs(n.group.Syncs())},
+	}
+	return mapped(doctor.Self(ctx, n.current.Load(), st, n.Ready()), func(f doctor.Finding) admin.Finding {
+		return admin.Finding{Check: f.Check, Level: string(f.Level), Text: f.Text, Advice: f.Advice}
+	})
+}
+
+// Upcoming implements admin.Views.
+func (n *node) Upcoming(
+	ctx context.Context, from time.Time, step time.Duration, steps int,
+) ([]admin.UpcomingSlots, error) {
+	n.awaitOwnWrites(ctx)
+	all, err := n.cron.Upcoming(cron.Window{From: from, Step: step, Steps: steps})
+	return mapped(all, func(u cron.Upcoming) admin.UpcomingSlots {
+		quarters := mapped(u.Steps, func(has bool) byte {
+			if has {
+				return '1'
+			}
+			return '0'
+		})
+		return admin.UpcomingSlots{Name: u.Name, Count: u.Count, More: u.More, Quarters: string(quarters)}
+	}), err
+}
+
+// Apps implements admin.Views.
+func (n *node) Apps() (doc admin.AppList) {
+	for _, a := range n.cfg.Websocket.Apps {
+		s := n.hub.Apps()[a.ID].Survey("", 0)
+		doc.Apps = append(doc.Apps, admin.AppSize{
+			ID: a.ID, Connections: s.Connections, Channels: s.Total, Estimated: s.Estimated,
+		})
+		doc.Unanswered = append(doc.Unanswered, s.Unanswered...)
+	}
+	slices.Sort(doc.Unanswered)
+	doc.Unanswered = slices.Compact(doc.Unanswered)
+	return doc
+}
+
+// Channels implements admin.Views.
+func (n *node) Channels(app, match string, limit int) (_ admin.ChannelList, known bool) {
+	if n.hub == nil || n.hub.Apps()[app] == nil {
+		return admin.ChannelList{}, false
+	}
+	s := n.hub.Apps()[app].Survey(match, limit)
+	return admin.ChannelList{
+		Channels: mapped(s.Largest, func(c wshub.ChannelSize) admin.Channel { return admin.Channel(c) }),
+		Total:    s.Total, Estimated: s.Estimated, Unanswered: s.Unanswered,
+	}, true
 }
