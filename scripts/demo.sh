@@ -17,6 +17,7 @@ scratch=$(mktemp -d)
 pids=()
 
 # The visitors go first, or they would complain of a shop that has closed.
+# shellcheck disable=SC2317 # the trap calls it
 stop() {
 	local pid
 	trap '' INT TERM HUP

@@ -13,7 +13,7 @@ final class Listener
     private const SECRET = 'a secret of this example';
 
     /** @var resource */
-    private $socket;
+    private mixed $socket;
 
     private string $id;
 
