@@ -6,5 +6,5 @@ export default [
 	js.configs.recommended,
 	{ files: ["files/**"], languageOptions: { globals: globals.browser } },
 	// The tests run in Node, and hand functions to the browser.
-	{ files: ["browser/**"], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
+	{ files: ["browser/**", "test/**"], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
 ];
