@@ -21,6 +21,7 @@ KILLS       ?= 20
 ROLLS       ?= 20
 SUITE       ?= bookworm
 TEST        ?=
+SCREENSHOTS ?=
 
 GO          := scripts/env.sh go
 GO_PHP      := scripts/env.sh --php go
@@ -124,6 +125,12 @@ test-laravel: build ## the Laravel package, with Debian 13's Laravel; not a part
 .PHONY: test-pages
 test-pages: build ## the same requests to nginx with php-fpm and to pogod in both modes; not a part of make test
 	root=$$(scripts/fpm.sh); $(GO_PHP) test -count=1 -timeout 10m ./cluster_test/node -run '^TestFPM' -fpm "$$root"
+
+.PHONY: test-dashboard
+test-dashboard: build setup-tests ## the dashboard in Chromium; not a part of make test (SCREENSHOTS=directory)
+	scripts/dashboard.sh install
+	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m ./cluster_test/node -run '^Test(Browser|Demo)' \
+		-dashboard -screenshots "$(abspath $(SCREENSHOTS))"
 
 .PHONY: test-race
 test-race: ## the packages without C under the race detector

@@ -10,12 +10,12 @@ result=passed
 
 report() {
 	local i total=0
-	printf '\n%-12s %8s\n' stage seconds
+	printf '\n%-14s %8s\n' stage seconds
 	for i in "${!names[@]}"; do
-		printf '%-12s %8d\n' "${names[i]}" "${seconds[i]}"
+		printf '%-14s %8d\n' "${names[i]}" "${seconds[i]}"
 		total=$((total + seconds[i]))
 	done
-	printf '%-12s %8d  %s\n' total "$total" "$result"
+	printf '%-14s %8d  %s\n' total "$total" "$result"
 }
 
 for stage in "$@"; do

@@ -1,0 +1,252 @@
+//go:build php
+
+package node_test
+
+import (
+	"encoding/json"
+	"flag"
+	"fmt"
+	"net/http"
+	"net/url"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+
+	"pogod/cluster_test/harness"
+)
+
+var (
+	withDashboard = flag.Bool("dashboard", false, "test the dashboard in a browser (scripts/dashboard.sh install)")
+	screenshots   = flag.String("screenshots", "", "see each view on every screen, and save it in this `directory`")
+)
+
+const developmentMode = `mode = "development"`
+
+// The overview leads to the failed jobs of one reason, and the keyboard alone retries them.
+func TestBrowserRetriesByKeyboard(t *testing.T) {
+	s := newDashboardSite(t, shopQueues(t), developmentMode)
+	s.serve(t)
+	retryInBrowser(t, s, s.dashboardURL())
+}
+
+// Every view fits every screen, can be read, and shows markup as text.
+func TestBrowserViews(t *testing.T) {
+	queue, schedule, worker, node := markup("queue"), markup("schedule"), markup("worker"), markup("node")
+	name, tag := markup("name"), markup("tag")
+	payload, reason, output := script("payload"), script("reason"), script("output")
+	long := strings.Repeat("Unbroken", 16)
+
+	s := newDashboardSite(t, "[queue]\nmax_attempts = 2\nbackoff = []\nvisibility_timeout = \"1h\"\n[queue."+long+"]\n"+
+		dashboardWorker(t, worker, queue)+withApp+
+		harness.Schedule(schedule, fmt.Sprintf("cron = '0 3 * * *'\nqueue = %q\npayload = %q\ntags = [%q]",
+			queue, asJSON(t, plan{"print": output, "fail": reason}), tag))+
+		harness.Schedule(long, "every = '24h'\nqueue = '"+long+"'"),
+		developmentMode, fmt.Sprintf("name = %q", node))
+	s.serve(t)
+
+	named := plan{"name": name, "tags": []string{tag}}
+	failed := s.pushPlan(t, queue, named, plan{
+		"print": output + long, "throw": reason, markup("key"): payload, "long": long + long, "password": "hidden",
+		"command": fmt.Sprintf(`O:3:"Job":1:{s:4:"text";s:%d:"%s";}`, len(payload), payload),
+	})
+	completed := s.pushPlan(t, queue, named, plan{"print": output})
+	s.pushPlan(t, queue, plan{"name": long, "tags": []string{long}}, plan{"fail": long + long})
+	s.Run("cron", "run", schedule)
+	s.awaitJobs(t, queue, "failed", 3)
+	s.awaitJobs(t, queue, "completed", 1)
+
+	s.pushPlan(t, queue, named, plan{"run_on": true})
+	s.awaitJobs(t, queue, "reserved", 1)
+	s.pushPlan(t, queue, plan{"name": name, "delay": 3600}, plan{})
+	s.pushPlan(t, long, plan{}, plan{"text": payload})
+	s.Run("queue", "pause", long)
+	subscribeToMarkup(t, s, long)
+
+	args := slices.Concat(
+		view("#/", reason),
+		view("#/queues", queue, long),
+		view("#/jobs", name, queue, reason),
+		view("#/jobs?"+query("queue", queue, "state", "failed", "name", name, "tag", tag, "q", payload[:20]), name),
+		view("#/jobs?state=delayed", name),
+		view("#/jobs?"+query("q", markup("nothing"))),
+		view("#/job?"+query("queue", queue, "id", failed), name, queue, tag, markup("key"), payload, reason, output),
+		view("#/job?"+query("queue", queue, "id", completed), output),
+		view("#/names", name, long),
+		view("#/schedules", schedule, long),
+		view("#/schedule?"+query("name", schedule), schedule, queue),
+		view("#/workers", worker, name),
+		view("#/channels", long),
+		view("#/cluster", node),
+		view("#/batches"),
+		view("#/sign-in"),
+	)
+	if *screenshots != "" {
+		args = append(args, "--all", "--screenshots", *screenshots)
+	}
+	inBrowser(t, "views", s.dashboardURL(), args...)
+}
+
+// markup is a name that would leave an attribute, and become an element. Names have no space and no slash.
+func markup(what string) string { return `"'><x-markup>` + what + `&amp;` }
+
+// script is such a text where anything is allowed.
+func script(what string) string { return markup(what) + `</x-markup><img src=x onerror=alert()>` }
+
+// subscribeToMarkup subscribes to a channel, and sees that one with markup in its name cannot reach a view.
+func subscribeToMarkup(t *testing.T, s *site, channel string) {
+	t.Helper()
+	ws := dialHub(t, s)
+	subscribeHub(t, ws, channel)
+
+	if err := ws.WriteJSON(plan{"event": "pusher:subscribe", "data": plan{"channel": markup("channel")}}); err != nil {
+		t.Fatal(err)
+	}
+	if _, text, err := ws.ReadMessage(); err != nil || !strings.Contains(string(text), "error") {
+		t.Fatalf("the hub did not refuse markup in the name of a channel: %s %v", text, err)
+	}
+}
+
+// newDashboardSite makes a site that is not started yet. The test runs beside the others, or not at all.
+func newDashboardSite(t *testing.T, settings string, nodeKeys ...string) *site {
+	t.Helper()
+	needDashboard(t)
+	return dashboardNode(t, settings, nodeKeys...)
+}
+
+func needDashboard(t *testing.T) {
+	t.Helper()
+	if !*withDashboard {
+		t.Skip("make test-dashboard runs it")
+	}
+	t.Parallel()
+}
+
+func dashboardNode(t *testing.T, settings string, nodeKeys ...string) *site {
+	t.Helper()
+	s := newSite(t, inApp(t, ""), settings, nodeKeys...)
+	s.Env = []string{"POGOD_WEB_PROCESSES=1", "POGOD_PHP_WATCH=false"}
+	return s
+}
+
+func dashboardWorker(t *testing.T, name string, queues ...string) string {
+	t.Helper()
+	return fmt.Sprintf("\n[[worker]]\nname = %q\nqueues = %s\nscript = %q\nprocesses = 2\n",
+		name, asJSON(t, queues), inApp(t, "../dashboard/worker.php"))
+}
+
+// shopQueues declares what retryInBrowser needs.
+func shopQueues(t *testing.T) string { return dashboardWorker(t, "shop", "payments", "mail") }
+
+// retryInBrowser fails jobs for two reasons in two queues. The browser must retry those of one reason, and no other.
+func retryInBrowser(t *testing.T, s *site, address string, args ...string) {
+	t.Helper()
+	reason := "The card was declined " + markup("reason")
+	failing := map[string]int{"payments": 3, "mail": 2}
+	retried, left := map[string][]string{}, map[string][]string{}
+	for queue, count := range failing {
+		left[queue] = []string{s.pushPlan(t, queue, plan{}, plan{"fail": "The mailbox is full"})}
+		for range count {
+			retried[queue] = append(retried[queue], s.pushPlan(t, queue, plan{}, plan{"fail": reason}))
+		}
+		s.awaitJobs(t, queue, "failed", count+1)
+		s.Insist("queue", "pause", queue) // or they would fail again
+	}
+
+	inBrowser(t, "retry", address, append(args, "--reason", reason, "--count", "5")...)
+
+	for queue := range failing {
+		for state, want := range map[string][]string{"ready": retried[queue], "failed": left[queue]} {
+			if got := s.firstIDs(t, queue, state); !slices.Equal(got, slices.Sorted(slices.Values(want))) {
+				t.Errorf("%s in %s: %q, want %q", state, queue, got, want)
+			}
+		}
+	}
+}
+
+// inBrowser runs a check of server/dashboard/browser. That bounds its own waits.
+func inBrowser(t *testing.T, check, address string, args ...string) {
+	t.Helper()
+	script := filepath.Join("..", "..", "server", "dashboard", "browser", "run.js")
+	cmd := exec.Command("node", append([]string{script, check, "--url", address}, args...)...)
+	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL} // the browser ends with its pipe
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Errorf("%s at %s: %v\n%s", check, address, err, out)
+	}
+}
+
+// view is the arguments for a view, and the texts that it must show.
+func view(address string, shows ...string) []string {
+	args := []string{"--view", address}
+	for _, text := range shows {
+		args = append(args, "--shows", text)
+	}
+	return args
+}
+
+func query(pairs ...string) string {
+	values := url.Values{}
+	for pair := range slices.Chunk(pairs, 2) {
+		values.Set(pair[0], pair[1])
+	}
+	return values.Encode()
+}
+
+func (s *site) dashboardURL() string { return "http://" + s.Admin + "/" }
+
+// plan is a JSON object: what testdata/dashboard/worker.php is to do, or the options of a push.
+type plan map[string]any
+
+// asJSON leaves markup as it is, as PHP does.
+func asJSON(t *testing.T, value any) string {
+	t.Helper()
+	var text strings.Builder
+	encoder := json.NewEncoder(&text)
+	encoder.SetEscapeHTML(false)
+	if err := encoder.Encode(value); err != nil {
+		t.Fatal(err)
+	}
+	return strings.TrimSpace(text.String())
+}
+
+// pushPlan pushes a job, and returns its id.
+func (s *site) pushPlan(t *testing.T, queue string, options, payload plan) string {
+	t.Helper()
+	options["payload"] = asJSON(t, payload)
+	status, body := s.Ask(http.MethodPost, "/api/v1/queues/"+url.PathEscape(queue)+"/jobs", asJSON(t, options))
+	var pushed struct{ ID string }
+	if err := json.Unmarshal([]byte(body), &pushed); err != nil || pushed.ID == "" {
+		t.Fatalf("a push was answered %d %s", status, body)
+	}
+	return pushed.ID
+}
+
+// firstIDs returns the sorted ids that the jobs of a state had before any retry.
+func (s *site) firstIDs(t *testing.T, queue, state string) []string {
+	t.Helper()
+	status, body := s.Ask(http.MethodGet, "/api/v1/queues/"+url.PathEscape(queue)+"/jobs?state="+state, "")
+	var page struct {
+		Jobs []struct {
+			OriginalID string `json:"original_id"`
+		}
+	}
+	if err := json.Unmarshal([]byte(body), &page); err != nil || status != http.StatusOK {
+		t.Fatalf("the %s jobs of %s: %d %s", state, queue, status, body)
+	}
+
+	var ids []string
+	for _, job := range page.Jobs {
+		ids = append(ids, job.OriginalID)
+	}
+	slices.Sort(ids)
+	return ids
+}
+
+func (s *site) awaitJobs(t *testing.T, queue, state string, count int) {
+	t.Helper()
+	harness.Eventually(t, fmt.Sprintf("%s has %d %s jobs", queue, count, state), func() bool {
+		return len(s.firstIDs(t, queue, state)) >= count
+	})
+}

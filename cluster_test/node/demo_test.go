@@ -1,0 +1,51 @@
+//go:build php
+
+package node_test
+
+import (
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+
+	"pogod/cluster_test/harness"
+)
+
+// The shop of make demo works: its visitors order and listen, jobs push jobs, and its schedules run.
+func TestDemoShop(t *testing.T) {
+	needDashboard(t)
+	app, err := filepath.Abs("../../examples/demo")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := newSite(t, app, "")
+	harness.WriteFile(t, s.config(), harness.ReadFile(t, filepath.Join(app, "pogod.toml")))
+	s.Env = []string{
+		"POGOD_PHP_APP=" + app, "POGOD_ADMIN_SOCKET=" + s.Own(),
+		"POGOD_WEB_LISTEN=127.0.0.1:0", "POGOD_ADMIN_LISTEN=127.0.0.1:0", "POGOD_WEBSOCKET_LISTEN=127.0.0.1:0",
+	}
+	s.serve(t)
+
+	visitors := exec.CommandContext(t.Context(), s.Bin, "php", filepath.Join(app, "visitors.php"),
+		strings.TrimPrefix(s.web, "http://"))
+	visitors.Dir, visitors.Stdout, visitors.Stderr = s.Home, os.Stderr, os.Stderr
+	visitors.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	if err := visitors.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = visitors.Wait() }) // the test's context has ended it
+
+	for _, schedule := range []string{"import-catalogue", "exchange-rates"} {
+		s.Run("cron", "run", schedule)
+	}
+	for _, queue := range []string{"payments", "mail", "default", "images"} {
+		s.awaitJobs(t, queue, "completed", 1)
+	}
+	s.awaitJobs(t, "schedule/exchange-rates", "failed", 1)
+	if _, body := s.Ask(http.MethodGet, "/api/v1/apps/shop/channels", ""); !strings.Contains(body, "presence-support") {
+		t.Errorf("the channels are %s", body)
+	}
+}

@@ -1,0 +1,19 @@
+<?php
+
+// Does what a job's payload says: prints "print", and then fails with "fail", throws "throw", runs on, or is done.
+
+declare(strict_types=1);
+
+$handle = static function (string $message): void {
+    $job = json_decode($message, true, 512, JSON_THROW_ON_ERROR);
+    $plan = json_decode($job['payload'], true, 512, JSON_THROW_ON_ERROR);
+    echo $plan['print'] ?? '';
+    match (true) {
+        isset($plan['fail']) => pogo_queue_fail($job['queue'], $job['id'], $plan['fail']),
+        isset($plan['throw']) => throw new RuntimeException($plan['throw']),
+        isset($plan['run_on']) => sleep(3600),
+        default => pogo_queue_ack($job['queue'], $job['id']),
+    };
+};
+while (frankenphp_handle_request($handle)) {
+}

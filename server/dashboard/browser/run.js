@@ -1,0 +1,105 @@
+// Checks a running dashboard in Chromium. The tests in cluster_test/node start the nodes, and look at them afterwards.
+
+import { readFileSync } from "node:fs";
+import { parseArgs } from "node:util";
+import { foreign, link, roles, signedOut } from "./access.js";
+import { retry } from "./retry.js";
+import { views } from "./views.js";
+import { launch, Visit } from "./visit.js";
+
+const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 'NAME: VALUE']... [--cookie NAME=VALUE]...
+
+  retry       --reason TEXT --count N
+  views       VIEW... [--all] [--screenshots DIRECTORY]
+  signed-out  VIEW... --secret TEXT
+  link        VIEW --link LINK
+  roles       VIEW... --reader-token-file FILE
+  foreign     --origin URL... --route PATH
+
+A VIEW is --view '#/queues' [--shows TEXT]...`;
+
+const checks = { retry, views, "signed-out": signedOut, link, roles, foreign };
+
+function readArguments() {
+	const one = { type: "string" };
+	const many = { type: "string", multiple: true };
+	const { values, positionals, tokens } = parseArgs({
+		allowPositionals: true,
+		tokens: true,
+		options: {
+			url: one,
+			"token-file": one,
+			header: many,
+			cookie: many,
+			reason: one,
+			count: one,
+			view: many,
+			shows: many,
+			all: { type: "boolean" },
+			screenshots: one,
+			secret: one,
+			link: one,
+			"reader-token-file": one,
+			origin: many,
+			route: one,
+		},
+	});
+
+	const views = [];
+	for (const { name, value } of tokens) {
+		if (name === "view") {
+			views.push({ view: value, shows: [] });
+		} else if (name === "shows") {
+			views.at(-1).shows.push(value);
+		}
+	}
+
+	const pairs = (list = []) => list.map((pair) => pair.match(/^([^:=]+)[:=] *(.*)$/).slice(1));
+	const read = (file) => file && readFileSync(file, "utf8").trim();
+	return {
+		...values,
+		check: checks[positionals[0]],
+		views,
+		origins: values.origin,
+		token: read(values["token-file"]),
+		readerToken: read(values["reader-token-file"]),
+		headers: Object.fromEntries(pairs(values.header)),
+		cookies: pairs(values.cookie).map(([name, value]) => ({ name, value })),
+	};
+}
+
+/** Runs a check, and returns the faults of all its visits. */
+async function run(browser, options) {
+	const visits = [];
+	const begin = async () => {
+		visits.push(await Visit.begin(browser, options));
+		return visits.at(-1);
+	};
+
+	const visit = await begin();
+	try {
+		if (options.token) {
+			await visit.signIn(options.token);
+		}
+		await options.check(visit, options, begin);
+	} catch (error) {
+		const text = await visits.at(-1).page.evaluate(() => document.body.innerText).catch(String);
+		visits.at(-1).fault(`${error.stack}\nThe page says:\n${text.slice(0, 2000)}`);
+	}
+	return visits.flatMap(({ faults }) => faults);
+}
+
+const options = readArguments();
+if (!options.check || !options.url || (![retry, foreign].includes(options.check) && options.views.length === 0)) {
+	console.error(usage);
+	process.exit(2);
+}
+
+const browser = await launch();
+try {
+	const faults = await run(browser, options);
+	new Set(faults).forEach((fault) => console.error(fault));
+	process.exitCode = faults.length > 0 ? 1 : 0;
+} finally {
+	await browser.close();
+}
