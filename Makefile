@@ -129,6 +129,7 @@ test-pages: build ## the same requests to nginx with php-fpm and to pogod in bot
 .PHONY: test-dashboard
 test-dashboard: build setup-tests ## the dashboard in Chromium; not a part of make test (SCREENSHOTS=directory)
 	scripts/dashboard.sh install
+	node --test server/dashboard/test/*.test.js
 	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m ./cluster_test/node -run '^Test(Browser|Demo)' \
 		-dashboard -screenshots "$(abspath $(SCREENSHOTS))"
 

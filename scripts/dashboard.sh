@@ -3,7 +3,7 @@
 #
 #   scripts/dashboard.sh install   installs the packages, unless they are there
 #   scripts/dashboard.sh libs      copies the libraries into files/lib, where they are committed
-#   scripts/dashboard.sh lint      checks that files/lib is that copy, then runs ESLint and checks the types
+#   scripts/dashboard.sh lint      checks that files/lib is that copy, then runs ESLint, Prettier and TypeScript
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cd "$here/../server/dashboard"
@@ -33,9 +33,10 @@ copy_libraries() { # DIRECTORY
 	# uPlot's module is not minified. Its script is, and declares one variable.
 	{ without_map uplot/dist/uPlot.iife.min.js && echo 'export default uPlot;'; } >"$1/uplot.js"
 	cp node_modules/uplot/dist/uPlot.min.css "$1/uplot.css"
+	cp node_modules/@fontsource-variable/inter/files/inter-latin-wght-normal.woff2 "$1/inter.woff2"
 
-	for name in htm preact uplot; do
-		printf '======== %s@%s\n\n%s\n\n' "$name" "$(node -p "require('./package.json').dependencies.$name")" \
+	for name in @fontsource-variable/inter htm preact uplot; do
+		printf '======== %s@%s\n\n%s\n\n' "$name" "$(node -p "require('./package.json').dependencies['$name']")" \
 			"$(<"node_modules/$name/LICENSE")"
 	done >"$1/licenses.txt"
 }
@@ -49,6 +50,7 @@ lint() {
 		die "server/dashboard/files/lib differs from the pinned packages. Run: make dashboard-libs"
 
 	node_modules/.bin/eslint --max-warnings 0 . || status=$?
+	node_modules/.bin/prettier --log-level warn --check . || status=$?
 	node_modules/.bin/tsc || status=$?
 	return "$status"
 }

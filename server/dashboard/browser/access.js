@@ -88,7 +88,11 @@ export async function foreign(visit, { origins, route }) {
 
 	for (const origin of origins) {
 		visit.place = `a page at ${origin}`;
-		for (const [mode, type] of [["no-cors", "text/plain"], ["cors", "text/plain"], ["cors", "application/json"]]) {
+		for (const [mode, type] of [
+			["no-cors", "text/plain"],
+			["cors", "text/plain"],
+			["cors", "application/json"],
+		]) {
 			await page.goto(origin);
 			const init = { method: "POST", mode, credentials: "include", headers: { "Content-Type": type }, body: "{}" };
 			await isRefused(`a ${mode} fetch of ${type}`, () =>

@@ -83,7 +83,10 @@ async function run(browser, options) {
 		}
 		await options.check(visit, options, begin);
 	} catch (error) {
-		const text = await visits.at(-1).page.evaluate(() => document.body.innerText).catch(String);
+		const text = await visits
+			.at(-1)
+			.page.evaluate(() => document.body.innerText)
+			.catch(String);
 		visits.at(-1).fault(`${error.stack}\nThe page says:\n${text.slice(0, 2000)}`);
 	}
 	return visits.flatMap(({ faults }) => faults);
