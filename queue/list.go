@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"time"
@@ -16,6 +15,7 @@ import (
 
 // Filter selects the jobs that match all of its fields. The zero Filter matches every job.
 type Filter struct {
+	Name   string        // is the job's name
 	Tag    string        // is one of the job's tags
 	Text   string        // is a part of its payload, as it is written
 	Reason string        // is a part of its reason, as it is written
@@ -23,7 +23,7 @@ type Filter struct {
 }
 
 func (f *Filter) matches(j *Job, now int64) bool {
-	return (f.Tag == "" || slices.Contains(j.Options().Tags, f.Tag)) &&
+	return (f.Name == "" || j.Name() == f.Name) && (f.Tag == "" || slices.Contains(j.Options().Tags, f.Tag)) &&
 		(f.Age == 0 || cmp.Or(j.EndedAt, j.ID.Millis) <= now-f.Age.Milliseconds()) &&
 		strings.Contains(j.Reason, f.Reason) && bytes.Contains(j.Payload, []byte(f.Text))
 }
@@ -180,50 +180,14 @@ func (c *Client) eachReserved(queue uint32, after Position, f func(record) bool)
 	return err
 }
 
-// eachRecord walks the jobs of a state in a view. With a tag, it walks that tag's part of the index.
+// eachRecord walks the jobs of a state in a view.
 func eachRecord(tx *storage.Tx, queue uint32, which Selection, after Position, f func(record) bool) error {
-	jobs, err := bucketsOf[which.State].jobs.open(tx, queue)
-	if err != nil {
-		return err
-	}
-	walked, prefix := jobs, []byte(nil)
-	if which.Tag != "" {
-		prefix = tagPrefix(which.Tag, which.State)
-		if walked, err = tagIndex.open(tx, queue); err != nil {
-			return err
-		}
-	}
-
-	c := walked.Cursor()
-	begin, step := seekAbove, c.Next
-	if which.State.ended() { // the newest first
-		begin, step = seekBelow, c.Prev
-		after = cmp.Or(after, Position{Place: math.MaxUint64})
-	}
-
-	k, v, err := begin(c, slices.Concat(prefix, after.key(which.State)))
-	for ; err == nil && k != nil && bytes.HasPrefix(k, prefix); k, v, err = step() {
-		key := k[len(prefix):]
-		if which.Tag != "" {
-			if v, err = jobs.Get(key); v == nil {
-				return cmp.Or(err, fmt.Errorf("%w: the tag index names a missing job", ErrInconsistent))
-			}
-		}
-		if r, err := readRecord(which.State, key, v); err != nil || !f(r) {
+	w := walker{state: which.State, tag: which.Tag, backwards: which.State.ended()}
+	err := w.open(tx, queue, after)
+	for ; err == nil && w.key != nil; err = w.next() {
+		if r, err := w.record(); err != nil || !f(r) {
 			return err
 		}
 	}
 	return err
-}
-
-func seekAbove(c *storage.Cursor, key []byte) (k, v []byte, err error) { return c.Seek(append(key, 0)) }
-
-func seekBelow(c *storage.Cursor, key []byte) (k, v []byte, err error) {
-	switch k, _, err := c.Seek(key); {
-	case err != nil:
-		return nil, nil, err
-	case k == nil:
-		return c.Last()
-	}
-	return c.Prev()
 }

@@ -26,6 +26,7 @@ type Paused struct {
 
 // Retry is the filter in the body of a retry of many jobs. An empty one matches all.
 type Retry struct {
+	Name   string  `json:"name,omitempty"`   // the job's name
 	Tag    string  `json:"tag,omitempty"`    // one of the job's tags
 	Text   string  `json:"text,omitempty"`   // an exact part of its payload
 	Error  string  `json:"error,omitempty"`  // an exact part of its reason

@@ -1,6 +1,148 @@
 package admin
 
-// Search is a part of Service.
-type Search interface{}
+import (
+	"context"
+	"time"
 
-func (s *Server) searchRoutes() []route { return nil }
+	"pogod/queue"
+)
+
+// Search is the part of Service that works on the jobs of all queues. Its methods are those of queue.Searcher.
+type Search interface {
+	SearchJobs(ctx context.Context, q queue.Query, from *queue.Cursor, limit int) ([]queue.Found, queue.Progress, error)
+	CountJobs(ctx context.Context, q queue.Query, from *queue.Cursor) (uint64, queue.Progress, error)
+	JobReasons(ctx context.Context, queue, name string) (queue.Reasons, error)
+}
+
+// JobsPath is where the jobs of all queues are.
+const JobsPath = "/api/v1/jobs"
+
+func (s *Server) searchRoutes() []route {
+	return []route{
+		{"GET", JobsPath, readers, statusTimeout, s.searchJobs},
+		{"GET", JobsPath + "/count", readers, statusTimeout, s.countJobs},
+		{"GET", JobsPath + "/reasons", readers, statusTimeout, s.jobReasons},
+	}
+}
+
+// SearchProgress says how far one request of a search has come.
+type SearchProgress struct {
+	Scanned    uint64  `json:"scanned"`     // jobs that this request has read
+	Total      uint64  `json:"total"`       // jobs in the queues and states that are searched
+	NextCursor *string `json:"next_cursor"` // where the search goes on; null: it is over
+}
+
+func searchProgress(p queue.Progress) SearchProgress {
+	doc := SearchProgress{Scanned: p.Scanned, Total: p.Total}
+	if p.Next != nil {
+		doc.NextCursor = new(p.Next.String())
+	}
+	return doc
+}
+
+// FoundJobs is the answer of JobsPath. It may have no jobs although more follow.
+type FoundJobs struct {
+	Jobs []FoundJob `json:"jobs"`
+	SearchProgress
+}
+
+// FoundJob is a job in a list. Its members are those of ListedJob.
+type FoundJob struct {
+	ID           string     `json:"id"`
+	Queue        string     `json:"queue"`
+	State        string     `json:"state"`
+	Name         string     `json:"name"`
+	Tags         []string   `json:"tags"`
+	Priority     uint64     `json:"priority"`
+	Payload      string     `json:"payload"` // the first 4 KiB
+	PayloadBytes uint64     `json:"payload_bytes"`
+	PushedAt     time.Time  `json:"pushed_at"`
+	DueAt        *time.Time `json:"due_at"`
+	ReservedAt   *time.Time `json:"reserved_at"`
+	EndedAt      *time.Time `json:"ended_at"`
+	Attempts     uint64     `json:"attempts"`
+	MaxAttempts  uint64     `json:"max_attempts"` // its own, or else its queue's; 0: unlimited
+	Reason       string     `json:"reason"`       // the first line
+	Stopping     bool       `json:"stopping"`
+}
+
+func foundJob(f queue.Found) FoundJob {
+	j := f.Status(f.Queue)
+	return FoundJob{
+		ID: j.ID, Queue: j.Queue, State: j.State, Name: f.Name(), Tags: j.Tags, Priority: j.Priority,
+		Payload: j.Payload, PayloadBytes: j.PayloadBytes,
+		PushedAt: j.PushedAt, DueAt: j.DueAt, ReservedAt: j.ReservedAt, EndedAt: j.EndedAt,
+		Attempts: j.Attempts, MaxAttempts: f.MaxAttempts, Reason: queue.ReasonLine(j.Reason), Stopping: j.Stopping,
+	}
+}
+
+// CountedJobs is the answer of one request of a count.
+type CountedJobs struct {
+	Count uint64 `json:"count"` // of this request alone
+	SearchProgress
+	Until string `json:"until"` // the moment that is counted, for a change of these jobs
+}
+
+// JobReasons is the answer to GET .../jobs/reasons.
+type JobReasons struct {
+	Reasons  []JobReason `json:"reasons"` // the most frequent first
+	Other    uint64      `json:"other"`   // failed jobs in none of them
+	At       time.Time   `json:"at"`
+	Complete bool        `json:"complete"` // false: the next request counts on
+}
+
+// JobReason is a group of failed jobs whose reasons differ only in numbers, ids and quoted values.
+type JobReason struct {
+	Key      string    `json:"key"`    // for the filter "reason"
+	Reason   string    `json:"reason"` // the first line of a recent one
+	Count    uint64    `json:"count"`
+	OldestAt time.Time `json:"oldest_at"`
+	NewestAt time.Time `json:"newest_at"`
+}
+
+// searched names a queue, or all, in an error.
+func searched(name string) string {
+	if name == "" {
+		return "the jobs"
+	}
+	return "queue " + name
+}
+
+func (s *Server) searchJobs(c *call) (any, error) {
+	asked, err := readSearch(c.parameters(), "limit", "cursor")
+	if err != nil {
+		return nil, err
+	}
+
+	jobs, progress, err := s.service.SearchJobs(c.ctx, asked.Query, asked.from, int(asked.limit))
+	doc := FoundJobs{make([]FoundJob, 0, len(jobs)), searchProgress(progress)}
+	for _, j := range jobs {
+		doc.Jobs = append(doc.Jobs, foundJob(j))
+	}
+	return doc, refused(searched(asked.Queue), err)
+}
+
+func (s *Server) countJobs(c *call) (any, error) {
+	asked, err := readSearch(c.parameters(), "cursor")
+	if err != nil {
+		return nil, err
+	}
+
+	n, progress, err := s.service.CountJobs(c.ctx, asked.Query, asked.from)
+	return CountedJobs{n, searchProgress(progress), progress.Until.String()}, refused(searched(asked.Queue), err)
+}
+
+func (s *Server) jobReasons(c *call) (any, error) {
+	given := c.parameters()
+	if err := checkParameters(given, []string{"queue", "name"}); err != nil {
+		return nil, err
+	}
+
+	r, err := s.service.JobReasons(c.ctx, given.Get("queue"), given.Get("name"))
+	doc := JobReasons{make([]JobReason, 0, len(r.Groups)), r.Other, r.At.UTC(), r.Complete}
+	for _, g := range r.Groups {
+		oldest, newest := time.UnixMilli(g.Oldest).UTC(), time.UnixMilli(g.Newest).UTC()
+		doc.Reasons = append(doc.Reasons, JobReason{g.Key, g.Line, g.Count, oldest, newest})
+	}
+	return doc, refused(searched(given.Get("queue")), err)
+}

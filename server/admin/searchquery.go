@@ -1,0 +1,152 @@
+package admin
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"pogod/internal/typed"
+	"pogod/queue"
+)
+
+// searchFilters are the parameters that select jobs.
+var searchFilters = []string{"queue", "state", "id", "name", "unnamed", "tag", "text", "error", "reason", "q"}
+
+// search is what a request for jobs of all queues asks for.
+type search struct {
+	queue.Query
+	from  *queue.Cursor // nil: the beginning
+	until *queue.Mark   // nil: none was given
+	limit uint64
+}
+
+// defaultFound is how many jobs a search returns by default.
+const defaultFound = 50
+
+// readSearch reads filters, and the parameters in others. A misspelt or empty one is refused, as in readFilter.
+func readSearch(given url.Values, others ...string) (s search, err error) {
+	if err := checkParameters(given, slices.Concat(searchFilters, others)); err != nil {
+		return s, err
+	}
+
+	s.Query = queue.Query{
+		Queue: given.Get("queue"), Group: given.Get("reason"),
+		Filter: queue.Filter{
+			Name: given.Get("name"), Tag: given.Get("tag"), Text: given.Get("text"), Reason: given.Get("error"),
+		},
+	}
+	s.limit = defaultFound
+
+	// In this order: q gives way to id, and a cursor must fit the state.
+	for _, p := range []struct {
+		name, allowed string
+		read          func(text string) (ok bool)
+	}{
+		{"state", "ready, delayed, reserved, failed or completed", s.readState},
+		{"id", "the id of a job, such as 1763849472123-57", s.readID},
+		{"q", "more than spaces", s.readWords},
+		{"unnamed", "1 or 0, and not 1 beside name", s.readUnnamed},
+		{"limit", fmt.Sprintf("a number from 1 to %d", maxPage), s.readLimit},
+		{"until", "the until of an answer of " + JobsPath + "/count", s.readUntil},
+		{"cursor", aCursor, s.readCursor},
+	} {
+		if given.Has(p.name) && !p.read(given.Get(p.name)) {
+			return s, badRequest("%s must be %s", p.name, p.allowed)
+		}
+	}
+	return s, nil
+}
+
+func checkParameters(given url.Values, known []string) error {
+	for _, name := range slices.Sorted(maps.Keys(given)) {
+		switch values := given[name]; {
+		case !slices.Contains(known, name):
+			return badRequest("unknown parameter %.40q: the parameters are %s", name, strings.Join(known, ", "))
+		case len(values) > 1 || values[0] == "":
+			return badRequest("%s must not be empty, and must be given only once", name)
+		}
+	}
+	return nil
+}
+
+func (s *search) readState(text string) bool {
+	state, ok := queue.ParseJobState(strings.ToLower(text))
+	s.States = []queue.JobState{state}
+	return ok
+}
+
+func (s *search) readID(text string) (ok bool) {
+	s.ID, ok = queue.ParseTypedID(text)
+	return ok
+}
+
+// earliestID is a time in 2001, in unix milliseconds. It tells an id from words such as 2026-12.
+const earliestID = 1e12
+
+func (s *search) readWords(text string) bool {
+	if id, ok := queue.ParseTypedID(text); ok && id.Millis >= earliestID && s.ID.Seq == 0 {
+		s.ID = id
+		return true
+	}
+	s.Words = strings.TrimSpace(text)
+	return s.Words != ""
+}
+
+func (s *search) readUnnamed(text string) bool {
+	var err error
+	s.Unnamed, err = typed.Bool(text)
+	return err == nil && !(s.Unnamed && s.Name != "")
+}
+
+func (s *search) readLimit(text string) (ok bool) {
+	s.limit, ok = upTo(maxPage)(text)
+	return ok
+}
+
+func (s *search) readUntil(text string) bool {
+	until, ok := queue.ParseMark(text)
+	s.until = &until
+	return ok
+}
+
+func (s *search) readCursor(text string) (ok bool) {
+	s.from, ok = s.ParseCursor(text)
+	return ok
+}
+
+// parameters returns the query of a call.
+func (c *call) parameters() url.Values {
+	all := url.Values{}
+	for name, value := range c.http.QueryArgs().All() {
+		all.Add(string(name), string(value))
+	}
+	return all
+}
+
+// members returns the body of a call, an object of strings, as parameters.
+func (c *call) members() (url.Values, error) {
+	const form = `the body must be an object of strings, such as {"state":"failed","queue":"mail"}`
+	var parts map[string]any
+	if json.Unmarshal(c.body, &parts) != nil || parts == nil {
+		return nil, badRequest(form)
+	}
+
+	all := url.Values{}
+	for name, value := range parts {
+		switch value := value.(type) {
+		case string:
+			all.Set(name, value)
+		default:
+			if flag, is := value.(bool); is && name == "unnamed" {
+				all.Set(name, strconv.FormatBool(flag))
+			} else if value != nil || name != "cursor" { // a loop may begin with the null that ends it
+				return nil, badRequest("%.40q is no string: %s", name, form)
+			}
+		}
+	}
+	return all, nil
+}
