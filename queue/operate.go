@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
+	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/tagged"
 )
@@ -98,9 +100,27 @@ func (c *Client) Clear(ctx context.Context, queue string) (n uint64, err error) 
 // also with an error. Jobs that fail again meanwhile are not retried again. It reads
 // command.MaxRecords at a time. Errors: ErrUnknownQueue, ErrFull, those of Proposer.
 func (c *Client) RetryAll(ctx context.Context, queue string, f Filter) (n uint64, err error) {
+	if f.Name != "" {
+		return c.retryNamed(ctx, queue, f)
+	}
 	cmd := command.Command{Op: command.RetryAll, Queue: queue, Tag: f.Tag, Text: f.Text, Reason: f.Reason}
 	cmd.Delay = uint64(f.Age.Milliseconds())
 	return c.repeat(ctx, cmd)
+}
+
+// retryNamed is RetryAll for a filter with a name, which its command does not have. This node searches, and the log
+// gets the ids.
+func (c *Client) retryNamed(ctx context.Context, queue string, f Filter) (n uint64, err error) {
+	var ids []command.JobID
+	which := Selection{IsFailed, f, clock.System().Now()}
+	err = c.each(ctx, queue, which, Position{}, func(r record) bool { ids = append(ids, r.ID); return true })
+	if err != nil {
+		return 0, err
+	}
+
+	slices.Reverse(ids)
+	n, _, err = c.RetryThese(ctx, queue, ids)
+	return n, err
 }
 
 // repeat proposes a command until nothing is left for it, and returns how many jobs it affected.
@@ -133,10 +153,6 @@ func (c *Client) Delete(ctx context.Context, queue, id string) (running bool, er
 	return r.Running, err
 }
 
-// deletedAtOnce is how many jobs DeleteThose deletes with one command. They may be all over the data
-// file, and pushes wait meanwhile.
-const deletedAtOnce = 250
-
 // DeleteThose deletes the selected jobs as Delete does. It returns how many, also with an error.
 // Only this node searches, and the log gets the ids. A job that has left the selected states by
 // then stays. Errors as with Pause.
@@ -150,10 +166,16 @@ func (c *Client) DeleteThose(ctx context.Context, queue string, which ...Selecti
 			return 0, err
 		}
 	}
+	return c.deleteThese(ctx, queue, states, ids)
+}
 
+// deleteThese deletes the listed jobs that are in one of the states.
+func (c *Client) deleteThese(
+	ctx context.Context, queue string, states uint64, ids []command.JobID,
+) (n uint64, err error) {
 	for len(ids) > 0 {
 		cmd := &command.Command{Op: command.DeleteMany, Queue: queue, States: states}
-		for _, id := range ids[:min(len(ids), deletedAtOnce)] {
+		for _, id := range ids[:min(len(ids), listedAtOnce)] {
 			cmd.Items = tagged.Item(cmd.Items, id.String())
 		}
 		r, err := c.operate(ctx, cmd)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"pogod/internal/command"
 	"pogod/queue"
 )
 
@@ -12,6 +13,12 @@ type Search interface {
 	SearchJobs(ctx context.Context, q queue.Query, from *queue.Cursor, limit int) ([]queue.Found, queue.Progress, error)
 	CountJobs(ctx context.Context, q queue.Query, from *queue.Cursor) (uint64, queue.Progress, error)
 	JobReasons(ctx context.Context, queue, name string) (queue.Reasons, error)
+	ChangeJobs(
+		ctx context.Context, a queue.Action, q queue.Query, from *queue.Cursor,
+	) (queue.Changed, queue.Progress, error)
+
+	// RunNow is that of queue.Client.
+	RunNow(ctx context.Context, queue string, ids []command.JobID) (uint64, error)
 }
 
 // JobsPath is where the jobs of all queues are.
@@ -22,6 +29,11 @@ func (s *Server) searchRoutes() []route {
 		{"GET", JobsPath, readers, statusTimeout, s.searchJobs},
 		{"GET", JobsPath + "/count", readers, statusTimeout, s.countJobs},
 		{"GET", JobsPath + "/reasons", readers, statusTimeout, s.jobReasons},
+
+		{"POST", JobsPath + "/retry", operators | withBody, changeTimeout, s.changeJobs(retryJobs)},
+		{"POST", JobsPath + "/delete", operators | withBody, changeTimeout, s.changeJobs(deleteJobs)},
+		{"POST", JobsPath + "/run", operators | withBody, changeTimeout, s.changeJobs(runJobs)},
+		{"POST", aQueue + "/jobs/{job}/run", operators, changeTimeout, s.runJob},
 	}
 }
 

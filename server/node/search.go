@@ -36,3 +36,10 @@ func (n *node) CountJobs(ctx context.Context, q queue.Query, from *queue.Cursor)
 func (n *node) JobReasons(ctx context.Context, queue, name string) (queue.Reasons, error) {
 	return n.searcher().Reasons(ctx, queue, name)
 }
+
+// ChangeJobs implements admin.Search.
+func (n *node) ChangeJobs(
+	ctx context.Context, a queue.Action, q queue.Query, from *queue.Cursor,
+) (queue.Changed, queue.Progress, error) {
+	return n.searcher().Change(ctx, a, q, from)
+}

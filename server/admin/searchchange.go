@@ -1,0 +1,109 @@
+package admin
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/valyala/fasthttp"
+
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+// ChangedJobs is the answer of one request of a change of many jobs.
+type ChangedJobs struct {
+	Count   uint64 `json:"count"`   // of this request alone
+	Skipped uint64 `json:"skipped"` // they had left their state, or another job has their unique key
+	SearchProgress
+	Until string `json:"until"` // later jobs stay
+}
+
+// jobChange is a change of many jobs.
+type jobChange struct {
+	action queue.Action
+	done   string           // as in "3 jobs were retried"
+	states []queue.JobState // that it applies to; nil: all
+}
+
+var (
+	retryJobs  = jobChange{queue.RetryJobs, "retried", []queue.JobState{queue.IsFailed}}
+	deleteJobs = jobChange{queue.DeleteJobs, "deleted", nil}
+	runJobs    = jobChange{queue.RunJobs, "made ready", []queue.JobState{queue.IsDelayed}}
+)
+
+// changeJobs returns the handler of a change.
+func (s *Server) changeJobs(how jobChange) handler {
+	return func(c *call) (any, error) {
+		asked, err := how.read(c)
+		if err != nil {
+			return nil, err
+		}
+
+		n, progress, err := s.service.ChangeJobs(c.ctx, how.action, asked.Query, asked.from)
+		c.record("count", n.Count, "skipped", n.Skipped)
+		switch {
+		case err == nil:
+			return ChangedJobs{n.Count, n.Skipped, searchProgress(progress), progress.Until.String()}, nil
+		case progress.Until == queue.Mark{}: // it has not come to a change
+			return nil, refused(searched(asked.Queue), err)
+		}
+
+		p := refusal(fmt.Sprintf("after %d jobs were %s", n.Count, how.done), err)
+		p.more["count"], p.more["skipped"], p.more["until"] = n.Count, n.Skipped, progress.Until.String()
+		return nil, p
+	}
+}
+
+// read reads the body of a change, and notes its filter for the log.
+func (how jobChange) read(c *call) (asked search, err error) {
+	if c.http.QueryArgs().Len() > 0 {
+		return asked, badRequest("this request takes its filter in the body, not in the query")
+	}
+	given, err := c.members()
+	if err != nil {
+		return asked, err
+	}
+	if asked, err = readSearch(given, "until", "cursor"); err != nil {
+		return asked, err
+	}
+
+	switch {
+	case len(asked.States) == 0:
+		return asked, badRequest("state is required: say which jobs are to be %s", how.done)
+	case how.states != nil && !slices.Contains(how.states, asked.States[0]):
+		return asked, badRequest("state must be %s: other jobs cannot be %s", how.states[0], how.done)
+	case asked.until == nil:
+	case asked.from == nil:
+		asked.from = &queue.Cursor{State: asked.States[0], Until: *asked.until}
+	case asked.from.Until != *asked.until:
+		return asked, badRequest("cursor must be the next_cursor of this change, with the same until")
+	}
+
+	given.Del("until")
+	given.Del("cursor")
+	c.record("filter", given.Encode())
+	return asked, nil
+}
+
+// runJob makes one delayed job ready. It may be asked for again: a job that is ready already is no error.
+func (s *Server) runJob(c *call) (any, error) {
+	j, err := s.service.Job(c.ctx, c.name, c.id)
+	if err == nil && j.State == queue.IsDelayed {
+		var n uint64
+		if n, err = s.service.RunNow(c.ctx, c.name, []command.JobID{j.ID}); n > 0 {
+			return Pushed{Queue: c.name, ID: c.id}, nil
+		}
+		if err == nil { // it has moved on meanwhile
+			j, err = s.service.Job(c.ctx, c.name, c.id)
+		}
+	}
+
+	switch {
+	case err != nil:
+		return nil, refused(c.subject, err)
+	case j.State != queue.IsReady:
+		return nil, fail(fasthttp.StatusConflict, "%s: it is %s, and only a delayed job can be run early",
+			c.subject, j.State)
+	}
+	return Pushed{Queue: c.name, ID: c.id}, nil
+}
