@@ -1,0 +1,108 @@
+package admin
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+var someProgress = queue.Progress{
+	Scanned: 7, Total: 9, Until: queue.Mark{Counter: 6, Time: 5},
+	Next: &queue.Cursor{State: queue.IsFailed, After: queue.Position{Place: 3, Seq: 4}, Until: queue.Mark{Counter: 6, Time: 5}},
+}
+
+// queryText shows what a handler has made of a request.
+func queryText(q queue.Query, from *queue.Cursor) string {
+	text := fmt.Sprint(q.States)
+	for _, part := range []string{q.Queue, q.Name, q.Tag, q.Text, q.Reason, q.Group, q.Words} {
+		text += "|" + part
+	}
+	return fmt.Sprint(text, " ", q.ID, " ", q.Unnamed, " ", from)
+}
+
+func (q *queued) SearchJobs(
+	_ context.Context, asked queue.Query, from *queue.Cursor, limit int,
+) ([]queue.Found, queue.Progress, error) {
+	j := &queue.Job{Payload: fmt.Append(nil, queryText(asked, from), " ", limit), Reason: "boom\n#0 stack"}
+	return []queue.Found{{Job: j, Queue: "mail", MaxAttempts: 3}}, someProgress, q.err
+}
+
+func (q *queued) CountJobs(context.Context, queue.Query, *queue.Cursor) (uint64, queue.Progress, error) {
+	return 2, someProgress, q.err
+}
+
+func (q *queued) JobReasons(_ context.Context, name, job string) (queue.Reasons, error) {
+	return queue.Reasons{Groups: []queue.Reason{{Key: "k", Line: name + job, Count: 2, Newest: 1000}}}, q.err
+}
+
+func (q *queued) ChangeJobs(
+	_ context.Context, a queue.Action, asked queue.Query, from *queue.Cursor,
+) (queue.Changed, queue.Progress, error) {
+	return queue.Changed{Count: 2, Skipped: 1}, someProgress, q.did("change %d %s", a, queryText(asked, from))
+}
+
+func (q *queued) RunNow(_ context.Context, name string, ids []command.JobID) (uint64, error) {
+	return 1, q.did("run %s %s", name, ids)
+}
+
+func TestSearchRequests(t *testing.T) {
+	t.Parallel()
+	find := func(query string) string { return get(JobsPath + query) }
+	post := func(what, body string) string { return request("POST", JobsPath+what, asJSON, body) }
+	const progress = `"scanned":7,"total":9,"next_cursor":"failed.3-4.5-6"`
+
+	node := &queued{fake: &fake{}}
+	s := serve(t, node)
+	for _, c := range []struct {
+		request    string
+		code       int
+		want, call string // a part of the answer; what was done
+	}{
+		{find(""), 200, `"max_attempts":3,"reason":"boom","stopping":false}],` + progress, ""},
+		{find("?queue=a&name=b&tag=c&text=d&error=e&reason=f&q=+g+h+&state=Failed"), 200, `"[failed]|a|b|c|d|e|f|g h `, ""},
+		{find("?q=+1763849472123-57:60+"), 200, "| 1763849472123-57 false", ""},
+		{find("?id=1-2&unnamed=1&limit=9&cursor=ready.3-4.5-6"), 200, "| 1-2 true ready.3-4.5-6 9", ""},
+		{find("?q=2026-12"), 200, "|2026-12 0-0 ", ""},
+		{find("?q=+"), 400, "q must be more than spaces", ""},
+		{find("?tag="), 400, "tag must not be empty", ""},
+		{find("?tags=a"), 400, `unknown parameter \"tags\"`, ""},
+		{find("?id=0-0"), 400, "id must be", ""},
+		{find("?name=a&unnamed=1"), 400, "unnamed must be", ""},
+		{find("?state=failed&cursor=ready.3-4.5-6"), 400, "cursor must be", ""},
+		{find("/count?q=a"), 200, `{"count":2,` + progress + `,"until":"5-6"}`, ""},
+		{find("/reasons?queue=a&name=b"), 200, `{"reasons":[{"key":"k","reason":"ab","count":2,`, ""},
+		{find("/reasons?tag=a"), 400, "unknown parameter", ""},
+
+		{
+			post("/retry", `{"state":"failed","name":"a","until":"1-2","cursor":null}`), 200,
+			`{"count":2,"skipped":1,` + progress, "change 0 [failed]||a||||| 0-0 false failed.0-0.1-2",
+		},
+		{post("/delete", `{"state":"ready","unnamed":true}`), 200, "", "change 1 [ready]||||||| 0-0 true <nil>"},
+		{post("/run", `{"state":"failed"}`), 400, "state must be delayed", ""},
+		{post("/delete", `{"queue":"mail"}`), 400, "state is required", ""},
+		{post("/delete", `{"state":"ready","queue":null}`), 400, "is no string", ""},
+		{post("/delete", `{"state":"ready","queue":""}`), 400, "queue must not be empty", ""},
+		{post("/delete?queue=mail", `{"state":"ready"}`), 400, "in the body", ""},
+		{post("/delete", `{"state":"ready","until":"1-2","cursor":"ready.3-4.5-6"}`), 400, "the same until", ""},
+		{post("/delete", ""), 400, "must be an object", ""},
+	} {
+		node.calls = nil
+		r, body := send(t, s, c.request)
+		if r.StatusCode != c.code || !strings.Contains(body, c.want) || strings.Join(node.calls, ",") != c.call {
+			t.Errorf("%q: %d %s, done: %q", c.request, r.StatusCode, body, node.calls)
+		}
+	}
+}
+
+func TestChangeOfManyReportsAFullQueue(t *testing.T) {
+	t.Parallel()
+	s := serve(t, &queued{fake: &fake{}, err: queue.ErrFull})
+	r, body := send(t, s, request("POST", JobsPath+"/retry", asJSON, `{"state":"failed"}`))
+	if r.StatusCode != 507 || !strings.Contains(body, `"count":2,`) || !strings.Contains(body, `"until":"5-6"`) {
+		t.Error(r.StatusCode, body)
+	}
+}
