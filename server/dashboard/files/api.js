@@ -67,8 +67,16 @@ export function get(path, signal) {
  * Asks for a change, and leaves it to the caller to call changed.
  * @template T @param {string} method @param {string} path @param {object} [body] @returns {Promise<T>}
  */
-export function send(method, path, body) {
-  return request(method, path, { body: body && JSON.stringify(body) });
+export async function send(method, path, body) {
+  const init = { body: body && JSON.stringify(body) };
+  try {
+    return await request(method, path, init);
+  } catch (thrown) {
+    // Laravel has changed nothing: its session has expired under the open page, and the token with it.
+    if (problemOf(thrown).status !== 419) throw thrown;
+    await loadSession();
+    return request(method, path, init);
+  }
 }
 
 /** Makes everything that polls ask again now. @returns {void} */
@@ -96,7 +104,7 @@ async function request(method, path, init) {
 
   const doc = await response.json().catch(() => undefined);
   if (response.ok && (doc !== undefined || response.status === 204)) return doc;
-  if ([401, 403, 419].includes(response.status) && path !== "session") events.dispatchEvent(new Event("refused"));
+  if ([401, 403].includes(response.status) && path !== "session") events.dispatchEvent(new Event("refused"));
   const detail = doc?.detail ?? doc?.message ?? `The answer (${response.status}) is not one of pogod's.`;
   throw new Problem(response.status, detail, doc?.count);
 }

@@ -55,8 +55,10 @@ function prepare(history) {
   };
 }
 
-/** @param {{history: import("../poll.js").Polled<Api.History>, waiting?: boolean}} props @returns {Drawn} */
-export function Plots({ history, waiting = true }) {
+/** @typedef {{history: import("../poll.js").Polled<Api.History>}} HistoryProps */
+
+/** @param {HistoryProps & {backlog?: boolean}} props a name has no backlog @returns {Drawn} */
+export function CountPlots({ history, backlog = true }) {
   const { data } = history;
   const s = useMemo(() => data && prepare(data), [data]);
   if (!data || !s) return html`<div class="plots absent"><${Missing} of=${history} /></div>`;
@@ -66,25 +68,32 @@ export function Plots({ history, waiting = true }) {
     <//><//>`;
   }
 
-  const all = { times: s.times, marks: data.marks };
-  const counts = { ...all, format: amount, tick: compact };
-  const times = { ...all, format: duration, tick: duration, log: true };
+  const shared = { times: s.times, marks: data.marks, format: amount, tick: compact };
+  const rates = [
+    { label: "In", colour: "faint", values: s.pushed },
+    { label: "Done", colour: "accent", values: s.done, filled: true },
+    { label: "Failed", colour: "bad", values: s.failed },
+  ];
+  const ready = [{ label: "Ready", colour: "accent", values: s.waiting, filled: true }];
   return html`<div class="plots">
-    <${Plot} ...${counts} title="Jobs a minute" lines=${[
-      { label: "In", colour: "faint", values: s.pushed },
-      { label: "Done", colour: "accent", values: s.done, filled: true },
-      { label: "Failed", colour: "bad", values: s.failed },
-    ]} />
-    ${waiting && html`<${Plot} ...${counts} title="Backlog" lines=${[
-      { label: "Ready", colour: "accent", values: s.waiting, filled: true },
-    ]} />`}
-    <${Plot} ...${times} title="Wait time" lines=${[
-      { label: "p95", colour: "faint", values: s.wait_p95 },
-      { label: "p50", colour: "accent", values: s.wait_p50 },
-    ]} />
-    <${Plot} ...${times} title="Run time" lines=${[
-      { label: "p95", colour: "faint", values: s.run_p95 },
-      { label: "p50", colour: "accent", values: s.run_p50 },
-    ]} />
+    <${Plot} ...${shared} title="Jobs a minute" lines=${rates} />
+    ${backlog && html`<${Plot} ...${shared} title="Backlog" lines=${ready} />`}
+  </div>`;
+}
+
+/** @param {HistoryProps} props @returns {Drawn} */
+export function TimePlots({ history: { data } }) {
+  const s = useMemo(() => data && prepare(data), [data]);
+  if (!data?.tracked || !s) return null;
+
+  const shared = { times: s.times, marks: data.marks, format: duration, tick: duration, log: true };
+  /** @param {Api.Series} p50 @param {Api.Series} p95 @returns {import("./plot.js").Line[]} */
+  const lines = (p50, p95) => [
+    { label: "p95", colour: "faint", values: p95 },
+    { label: "p50", colour: "accent", values: p50 },
+  ];
+  return html`<div class="plots">
+    <${Plot} ...${shared} title="Wait time" lines=${lines(s.wait_p50, s.wait_p95)} />
+    <${Plot} ...${shared} title="Run time" lines=${lines(s.run_p50, s.run_p95)} />
   </div>`;
 }

@@ -69,7 +69,7 @@ function* ofCluster({ nodes, ready, reason }) {
 }
 
 /** @param {Api.Overview} overview @param {Api.Notices["open"]} notices @returns {Generator<Finding>} */
-function* ofWork({ unserved, schedules, queues }, notices) {
+function* ofWork({ unserved, schedules, queues, jobs }, notices) {
   for (const name of unserved) {
     yield {
       tone: "warn", href: to("queue", { name }), text: `No worker takes the jobs of ${name}.`,
@@ -91,6 +91,10 @@ function* ofWork({ unserved, schedules, queues }, notices) {
     }
   }
 
+  if (jobs.failed > 0) {
+    const text = `${plural(jobs.failed, "job has", "jobs have")} failed.`;
+    yield { tone: "warn", href: to("jobs", { state: "failed" }), text, advice: "Look at the reasons, then retry or delete." };
+  }
   if (queues.paused_total === 1) {
     const [name] = queues.paused;
     yield { tone: "calm", href: to("queue", { name }), text: `The queue ${name} is paused.`, advice: "Its jobs wait until you resume it." };
@@ -100,12 +104,22 @@ function* ofWork({ unserved, schedules, queues }, notices) {
   }
 }
 
+/** What doctor and the notes say for a terminal, and the findings above with a link. */
+const saidAbove = /^(?:member .* cannot be reached|process \d+ is not ready|no worker )/;
+
 /** @param {string[]} notes @param {Api.Doctor["findings"]} checks @returns {Generator<Finding>} */
 function* ofDoctor(notes, checks) {
-  for (const { level, text, advice } of checks) {
-    if (level !== "ok") yield { tone: level === "problem" ? "bad" : "warn", text: sentence(text), advice: sentence(advice) };
+  for (const { check, level, text, advice } of checks) {
+    // The notes come from the overview, which is fresher.
+    if (level === "ok" || /^queues?\b/.test(check) || saidAbove.test(text) || advice === "do what the line says") continue;
+    const said = check === "node" ? text : `${check}: ${text}`;
+    yield { tone: level === "problem" ? "bad" : "warn", text: sentence(said), advice: sentence(advice) };
   }
-  for (const note of notes) {
-    if (!checks.some(({ text }) => note.includes(text) || text.includes(note))) yield { tone: "warn", text: sentence(note) };
+
+  for (const note of notes.filter((text) => !saidAbove.test(text))) {
+    const [, text = note, advice = ""] = /^(.{12,}?)[:.] (.*)$/s.exec(note) ?? [];
+    if (!checks.some((check) => check.text.startsWith(text) && check.text !== note)) {
+      yield { tone: "warn", text: sentence(text), advice: sentence(advice) };
+    }
   }
 }

@@ -3,7 +3,7 @@ import { to } from "../address.js";
 import { withQuery } from "../api.js";
 import { amount, count, duration, none } from "../format.js";
 import { calmly, usePoll } from "../poll.js";
-import { Plots, RangeChoice, rangeOf, useHistory } from "../parts/history.js";
+import { CountPlots, RangeChoice, rangeOf, TimePlots, useHistory } from "../parts/history.js";
 import { html } from "../parts/html.js";
 import { Card, CountLink, Empty, Figure, Heading, Match, matches, Missing, Name, Note } from "../parts/layout.js";
 import { Reasons, useReasons } from "../parts/reasons.js";
@@ -98,6 +98,7 @@ export function OneName({ params }) {
       <${Figure} label="Run p50" value=${duration(row?.run_p50 ?? null)} note="half are quicker" />
       <${Figure} label="Run p95" value=${duration(row?.run_p95 ?? null)} note="1 in 20 runs longer" />
     </div>
-    <${Plots} history=${history} waiting=${false} />
+    <${CountPlots} history=${history} backlog=${false} />
+    <${TimePlots} history=${history} />
     <${Reasons} polled=${reasons} filter=${filter} />`;
 }

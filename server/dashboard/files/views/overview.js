@@ -1,7 +1,7 @@
 import { to } from "../address.js";
 import { age, amount, count, none } from "../format.js";
 import { often, usePoll } from "../poll.js";
-import { lastMinute, Plots, RangeChoice, rangeOf, useHistory } from "../parts/history.js";
+import { CountPlots, lastMinute, RangeChoice, rangeOf, TimePlots, useHistory } from "../parts/history.js";
 import { html } from "../parts/html.js";
 import { Card, Figure, Heading, Missing } from "../parts/layout.js";
 import { Reasons, useReasons } from "../parts/reasons.js";
@@ -33,7 +33,7 @@ export function Overview({ params, overview }) {
       <${Figure} label="Failed" value=${count(jobs.failed)} tone=${jobs.failed ? "bad" : undefined}
         note="${amount(lastMinute(hour, "failed"))} more a minute" href=${to("jobs", { state: "failed" })} />
     </div>
-    <${Plots} history=${history} />
+    <${CountPlots} history=${history} />
     <div class="halves">
       <${Reasons} polled=${reasons} />
       <${Card} title="Fullest queues" aside=${html`<a href=${to("queues")}>All queues</a>`}>
@@ -41,5 +41,6 @@ export function Overview({ params, overview }) {
         ${queues.data?.total === 0 && html`<${NoQueues} />`}
         ${!!queues.data?.total && html`<${QueueTable} queues=${queues.data.queues} unserved=${overview.unserved} brief />`}
       <//>
-    </div>`;
+    </div>
+    <${TimePlots} history=${history} />`;
 }

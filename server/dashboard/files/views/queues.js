@@ -3,7 +3,7 @@ import { mayOperate, pathOf, withQuery } from "../api.js";
 import { age, amount, count, duration, none } from "../format.js";
 import { often, seldom, usePoll } from "../poll.js";
 import { PauseButton } from "../parts/action.js";
-import { Plots, RangeChoice, rangeOf, useHistory } from "../parts/history.js";
+import { CountPlots, RangeChoice, rangeOf, TimePlots, useHistory } from "../parts/history.js";
 import { html } from "../parts/html.js";
 import { Badge, Card, Choice, CountLink, Empty, Figure, Heading, Match, Missing } from "../parts/layout.js";
 import { Reasons, useReasons } from "../parts/reasons.js";
@@ -115,6 +115,7 @@ export function OneQueue({ params, overview }) {
       <${Figure} label="Failed" ...${jobs("failed")} note="wait for you" tone=${data.failed ? "bad" : undefined} />
       <${Figure} label="Completed" ...${jobs("completed")} note="are kept" />
     </div>
-    <${Plots} history=${history} />
+    <${CountPlots} history=${history} />
+    <${TimePlots} history=${history} />
     <${Reasons} polled=${reasons} filter=${{ queue }} />`;
 }
