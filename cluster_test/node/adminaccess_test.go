@@ -47,7 +47,8 @@ func TestAdminWithTLSAndTokens(t *testing.T) {
 	for _, line := range []string{
 		`msg="asked for a change" who=the-operate from=127.0.0.1:`,
 		"method=POST path=/api/v1/queues/now/pause status=200", "who=the-read",
-		"path=/api/v1/queues/now/pause status=403", "status   https://" + n.Admin + "/status",
+		"path=/api/v1/queues/now/pause status=403", "status    https://" + n.Admin + "/status",
+		"dashboard https://" + n.Admin + "/ ",
 	} {
 		if !strings.Contains(string(said), line) {
 			t.Errorf("no %q in the log", line)

@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
 // How many bytes the log takes of what a client has sent.
@@ -75,7 +76,11 @@ func (c *call) loggedPath() string { return plainText(string(c.http.URI().PathOr
 // plainText cuts text after limit bytes, and replaces what is not UTF-8, ends a line or commands a terminal.
 func plainText(text string, limit int) string {
 	if len(text) > limit {
-		text = strings.ToValidUTF8(text[:limit], "") + "…"
+		end := limit
+		for end > limit-utf8.UTFMax && !utf8.RuneStart(text[end]) {
+			end--
+		}
+		text = text[:end] + "…"
 	}
 	return strings.Map(func(r rune) rune {
 		if unicode.In(r, unicode.Cc, unicode.Zl, unicode.Zp, unicode.Bidi_Control) {

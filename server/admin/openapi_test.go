@@ -205,6 +205,12 @@ func TestOpenAPIRoles(t *testing.T) {
 	tokenless.SetAccess(Access{})
 
 	for _, o := range a.operations() {
+		if o.String() == "POST "+SessionPath { // it needs a real token, and not the example's
+			r, body := send(t, s, request("POST", SessionPath, asJSON, showing("token", tokenIn(headers[RoleRead]))))
+			a.check(o, r, body)
+			continue
+		}
+
 		for role := range Role(len(roleNames)) {
 			at, want := s, 200
 			if role == 0 {

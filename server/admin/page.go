@@ -53,7 +53,7 @@ func servePage(ctx *fasthttp.RequestCtx) error {
 	switch {
 	case bytes.Contains(asked.Peek("If-None-Match"), []byte(file.ETag)):
 		ctx.SetStatusCode(fasthttp.StatusNotModified)
-	case asked.HasAcceptEncoding("gzip"):
+	case file.Gzipped != nil && asked.HasAcceptEncoding("gzip"):
 		answer.SetContentEncoding("gzip")
 		ctx.Response.SetBodyRaw(file.Gzipped)
 	default:

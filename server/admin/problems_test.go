@@ -27,6 +27,7 @@ var apiPaths = map[string]string{
 	QueuesPath + "/mail/failed/retry":     "POST",
 	QueuesPath + "/mail/failed/1-2":       "DELETE",
 	QueuesPath + "/mail/failed/1-2/retry": "POST",
+	LinksPath:                             "POST",
 	MembersPath:                           "GET, HEAD",
 	TokensPath:                            "POST",
 	TransferPath:                          "POST",

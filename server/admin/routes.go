@@ -202,6 +202,7 @@ func (s *Server) run(c *call, r *route) error {
 	var cancel context.CancelFunc
 	c.ctx, cancel = context.WithTimeout(s.ctx, r.timeout)
 	defer cancel()
+	defer c.noteChange()
 
 	doc, err := withoutPretty(r.handler, c)
 	if err != nil || doc == nil {

@@ -222,6 +222,9 @@ func (s *Server) handle(ctx *fasthttp.RequestCtx) {
 	if c.admitted && c.who != (caller{}) && c.path != "" {
 		s.audit(c)
 	}
+	if !s.socket { // there it would only cost time
+		compress(ctx)
+	}
 }
 
 // answer checks a call and runs its route.

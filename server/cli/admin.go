@@ -19,8 +19,8 @@ The node's user and the members of [admin] group may use that socket. For the me
 [node] group, commands use [node] socket instead, with the role "app".
 
 At [admin] listen, a node without tokens shows its health, status and metrics. A node
-with tokens requires one for every path except /healthz and /readyz. If other machines
-can reach the address, the node requires tokens and TLS.`,
+with tokens requires one for everything except /healthz, /readyz and the dashboard's
+sign-in page. If other machines can reach the address, the node requires tokens and TLS.`,
 		Example: `  pogod admin token prometheus
   pogod admin token ada --role admin`,
 	}

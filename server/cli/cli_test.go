@@ -119,7 +119,7 @@ func TestHelp(t *testing.T) {
 		"restore": {"restore", "-h"}, "compact": {"compact", "-h"}, "migrate": {"migrate", "-h"},
 		"cluster_recover": {"cluster", "recover", "-h"},
 		"cluster_moved":   {"cluster", "moved", "-h"}, "ws": {"ws"}, "ws_channels": {"ws", "channels", "-h"},
-		"ws_publish": {"ws", "publish", "-h"}, "ws_top": {"ws", "top", "-h"},
+		"ws_publish": {"ws", "publish", "-h"}, "ws_top": {"ws", "top", "-h"}, "dashboard": {"dashboard", "-h"},
 	} {
 		code, out, errs := run(Deps{}, args...)
 		if code != 0 || errs != "" || !strings.Contains(out, "Examples:\n") || strings.Contains(out, "php-host") {

@@ -2,6 +2,7 @@
 //
 //	pogod serve      runs the node
 //	pogod status     shows what a running node does
+//	pogod dashboard  prints a link that signs in to the dashboard
 //	pogod queue      shows and changes queues and jobs
 //	pogod cron       shows, runs and pauses schedules
 //	pogod ws         asks the WebSocket hub

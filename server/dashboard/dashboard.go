@@ -21,8 +21,8 @@ import (
 )
 
 // Policy is the Content-Security-Policy of every file. It also forbids the DOM's ways to turn text into markup.
-const Policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; " +
-	"base-uri 'none'; form-action 'none'; frame-ancestors 'none'; " +
+const Policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; " +
+	"connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; " +
 	"require-trusted-types-for 'script'; trusted-types 'none'"
 
 // File is the answer for a path. The caller must not change its bytes.
@@ -31,7 +31,7 @@ type File struct {
 	CacheControl string
 	ETag         string
 	Plain        []byte
-	Gzipped      []byte
+	Gzipped      []byte // nil: the format is compressed already
 }
 
 // Find returns the file at a path of a URL.
@@ -56,12 +56,12 @@ const index = "index.html"
 
 // contentTypes does not ask package mime, whose answers depend on the machine.
 var contentTypes = map[string]string{
-	".html": "text/html; charset=utf-8",
-	".js":   "text/javascript; charset=utf-8",
-	".css":  "text/css; charset=utf-8",
-	".txt":  "text/plain; charset=utf-8",
-	".svg":  "image/svg+xml",
-	".png":  "image/png",
+	".html":  "text/html; charset=utf-8",
+	".js":    "text/javascript; charset=utf-8",
+	".css":   "text/css; charset=utf-8",
+	".txt":   "text/plain; charset=utf-8",
+	".svg":   "image/svg+xml",
+	".woff2": "font/woff2",
 }
 
 //go:embed files
@@ -100,12 +100,15 @@ func load(from fs.FS, root string) (*site, error) {
 	s := &site{hash: hex.EncodeToString(sum.Sum(nil)[:8]), files: map[string]File{}}
 	contents[index] = bytes.ReplaceAll(contents[index], []byte("assets/VERSION/"), []byte("assets/"+s.hash+"/"))
 	for name, content := range contents {
-		s.files[name] = File{
+		f := File{
 			ContentType: cmp.Or(contentTypes[path.Ext(name)], "application/octet-stream"),
 			ETag:        `W/"` + s.hash + `"`, // weak, because both encodings have it
 			Plain:       content,
-			Gzipped:     gzipped(content),
 		}
+		if path.Ext(name) != ".woff2" {
+			f.Gzipped = gzipped(content)
+		}
+		s.files[name] = f
 	}
 	return s, nil
 }

@@ -29,7 +29,7 @@ func (n *node) places() []place {
 	}
 
 	status := scheme("http", n.cfg.Admin.TLS) + n.admin.tcp.Addr().String() + "/status"
-	all = append(all, place{"status", status}, place{"data", n.dir.Path})
+	all = append(all, place{"dashboard", n.admin.tcp.DashboardURL()}, place{"status", status}, place{"data", n.dir.Path})
 	if n.cluster != nil {
 		all = append(all, place{"cluster", fmt.Sprintf("node %s at %s", n.dir.NodeID(), n.cfg.Cluster.Advertise)})
 	}
@@ -55,10 +55,13 @@ func banner(w io.Writer, b Build, c config.Node, all []place, hint string) {
 	}
 	fmt.Fprintf(w, "pogod %s, %s mode\n", b.Version, c.Mode)
 	for _, p := range all {
-		if p.what == "status" {
+		switch {
+		case p.what == "status":
 			p.where += ", or pogod status"
+		case p.what == "dashboard" && c.Mode != config.ModeDevelopment:
+			p.where += " (sign in with pogod dashboard)"
 		}
-		fmt.Fprintf(w, "  %-8s %s\n", p.what, p.where)
+		fmt.Fprintf(w, "  %-9s %s\n", p.what, p.where)
 	}
 	fmt.Fprint(w, hint)
 }

@@ -13,12 +13,15 @@ import (
 func TestBanner(t *testing.T) {
 	t.Parallel()
 	all := []place{
-		{"pages", "http://127.0.0.1:8080"}, {"status", "http://127.0.0.1:8082/status"}, {"data", "/srv/data"},
+		{"pages", "http://127.0.0.1:8080"}, {"dashboard", "http://127.0.0.1:8082/"},
+		{"status", "http://127.0.0.1:8082/status"}, {"data", "/srv/data"},
 	}
 	var b bytes.Buffer
 	banner(&b, Build{Version: "1"}, config.Node{Mode: "production", LogFormat: "text"}, all, ctrlC)
-	if want := "pogod 1, production mode\n  pages    http://127.0.0.1:8080\n  status   http://127.0.0.1:8082/status, " +
-		"or pogod status\n  data     /srv/data\n  stop it with Ctrl-C\n"; b.String() != want {
+	if want := "pogod 1, production mode\n  pages     http://127.0.0.1:8080\n" +
+		"  dashboard http://127.0.0.1:8082/ (sign in with pogod dashboard)\n" +
+		"  status    http://127.0.0.1:8082/status, or pogod status\n" +
+		"  data      /srv/data\n  stop it with Ctrl-C\n"; b.String() != want {
 		t.Errorf("%s, not %s", b.String(), want)
 	}
 	b.Reset()

@@ -1,0 +1,146 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/admin"
+)
+
+// dashboardLink is the JSON of dashboard.
+type dashboardLink struct {
+	URL       string     `json:"url"`
+	Role      string     `json:"role"`       // "": nobody needs to sign in
+	ExpiresAt *time.Time `json:"expires_at"` // of the link; null likewise
+}
+
+func (p *program) dashboard() *cobra.Command {
+	var role, base string
+	cmd := &cobra.Command{
+		Use:   "dashboard",
+		Short: "Print a link that signs in to the dashboard",
+		Long: `dashboard prints a link to the dashboard of a running node. The link works once, within 5
+minutes, and only at that node. It signs a browser in for 12 hours, or until the node
+restarts. The node logs the changes made there under your name. In development mode on
+loopback nobody needs to sign in, and the link is the plain address.
+
+On the node's machine the command needs no token. The link has the role "operate", or
+"read" if --role or your token says so. Behind a proxy or a tunnel, --url gives the
+address by which the browser reaches [admin] listen.`,
+		Example: `  pogod dashboard
+  pogod dashboard --role read
+  pogod dashboard --url https://ops.example.com/pogod/
+  pogod dashboard --url localhost:9000   after ssh -L 9000:127.0.0.1:8082`,
+	}
+
+	cmd.Flags().StringVar(&role, "role", "", "`role` of the link: read or operate (default: the highest you have)")
+	cmd.Flags().StringVar(&base, "url", "", "the dashboard's `URL`, as the browser reaches it")
+	completeFlag(cmd, "role", "read", "operate")
+
+	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+		page, err := dashboardURL(base)
+		if err != nil {
+			return err
+		}
+		link, err := newLink(ctx, q.node, strings.ToLower(role))
+		if err != nil {
+			return err
+		}
+
+		// Only the node knows its port and its certificate. But an address that has worked from here is better.
+		switch {
+		case page != "":
+		case q.node.socket == "" && (cmd.Flags().Changed("admin") || os.Getenv(adminEnv) != ""):
+			page = pageAt(*q.node.URL)
+		default:
+			page = clean(link.Dashboard)
+		}
+
+		doc := dashboardLink{URL: page}
+		if !link.Open {
+			doc = dashboardLink{page + "#/sign-in?code=" + url.QueryEscape(link.Code), link.Role, &link.ExpiresAt}
+		}
+		if err := q.report(doc, "%s\n", doc.URL); err != nil || q.asJSON {
+			return err
+		}
+
+		p.explainLink(&link)
+		if base == "" && q.node.socket != "" {
+			p.explainReach(&link)
+		}
+		return nil
+	})
+	cmd.Flags().Lookup("json").Usage = "print a JSON document with url, role and expires_at"
+	return cmd
+}
+
+// dashboardURL reads --url. It returns "" for "".
+func dashboardURL(base string) (string, error) {
+	if base == "" {
+		return "", nil
+	}
+	u, err := adminURL(strings.TrimSpace(base))
+	if err != nil {
+		return "", usage("--url must be a URL, as https://ops.example.com/pogod/, not %q", base)
+	}
+	return pageAt(*u), nil
+}
+
+// pageAt returns the URL of the dashboard at an endpoint. It ends in a slash, because the page's addresses are relative.
+func pageAt(u url.URL) string {
+	u.User, u.RawQuery, u.ForceQuery, u.Fragment = nil, "", false, ""
+	return strings.TrimRight(u.String(), "/") + "/"
+}
+
+// newLink asks a node for a link with a role, or with the highest possible one for "".
+func newLink(ctx context.Context, node *target, role string) (admin.Link, error) {
+	c := posting(admin.LinksPath).within(askTimeout).expecting("code", anyValue)
+	switch role {
+	case "":
+	case "read", "operate":
+		c = c.with("role=" + role)
+	default:
+		return admin.Link{}, usage("--role must be read or operate, not %q", role)
+	}
+
+	link, err := fetch[admin.Link](ctx, node, c)
+	if r, ok := errors.AsType[*refusal](err); ok && r.status == http.StatusNotFound {
+		err = fmt.Errorf("the node at %s has no dashboard: restart it with this version of pogod", node)
+	}
+	return link, err
+}
+
+// explainLink says what a link gives. It writes to standard error, so that a pipe gets only the link.
+func (p *program) explainLink(link *admin.Link) {
+	if link.Open {
+		fmt.Fprintln(p.Stderr, "In development mode everybody on this machine may do everything, without signing in.")
+		return
+	}
+	fmt.Fprintf(p.Stderr, "This link works once, within 5 minutes, and gives the role %s.\n", clean(link.Role))
+}
+
+// explainReach says how a browser on another machine reaches the node.
+func (p *program) explainReach(link *admin.Link) {
+	at, err := netip.ParseAddrPort(link.Listen)
+	switch {
+	case err != nil:
+	case at.Addr().IsLoopback():
+		host, err := os.Hostname()
+		if err != nil {
+			host = "HOST"
+		}
+		fmt.Fprintf(p.Stderr, "The node listens on loopback. On another machine, first run: ssh -N -L %s:%[1]s %s\n",
+			at, clean(host))
+	case at.Addr().IsUnspecified():
+		fmt.Fprintln(p.Stderr, "The node listens on all addresses. If the browser needs another name, give it with --url.")
+	}
+}
