@@ -146,6 +146,9 @@ func (c *Config) declareQueues() {
 	if c.Websocket.HasWebhooks() {
 		names = append(names, WebhookQueue)
 	}
+	if c.Notices.WebhookURL != "" {
+		names = append(names, NoticeQueue)
+	}
 
 	for _, name := range names {
 		if _, ok := c.Queue.Lookup(name); !ok && name != "" {
@@ -153,9 +156,7 @@ func (c *Config) declareQueues() {
 		}
 	}
 	for i, q := range c.Queue.Declared {
-		if q.Name == WebhookQueue {
-			c.Queue.Declared[i].MaxPayloadBytes = max(q.MaxPayloadBytes, webhookBytes)
-		}
+		c.Queue.Declared[i] = q.withOwnLimits()
 	}
 	slices.SortFunc(c.Queue.Declared, func(a, b Queue) int { return strings.Compare(a.Name, b.Name) })
 }

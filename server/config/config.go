@@ -53,6 +53,7 @@ type Config struct {
 	Pools     []Pool     // [[pool]], in the order of the file; empty: nothing can be dispatched
 	Schedules []Schedule // [[schedule]], in the order of the file
 	Websocket Websocket
+	Notices   Notices
 	Admin     Admin
 	Cluster   Cluster
 

@@ -81,6 +81,10 @@ func TestWrong(t *testing.T) {
 	}
 }
 
+var defaultNotices = Notices{
+	Wait: 5 * time.Minute, Failures: 10, FailuresWithin: 5 * time.Minute, OverAfter: 2 * time.Minute,
+}
+
 func TestWithoutFile(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -112,6 +116,7 @@ func TestWithoutFile(t *testing.T) {
 			Compress: true, IndexHTML: true, AccelRedirect: map[string]string{}, MaxVisitorBytes: 2 << 30,
 		},
 		Queue:   Queues{AutoCreate: true, Defaults: every, Declared: []Queue{def}},
+		Notices: defaultNotices,
 		Admin:   Admin{Listen: "127.0.0.1:8082", Socket: dir + "/.pogod/pogod-admin.sock"},
 		Cluster: Cluster{Listen: "127.0.0.1:8083", Advertise: "127.0.0.1:8083"},
 		Websocket: Websocket{
@@ -339,6 +344,7 @@ ini = { precision = 5 }
 			MaxVisitorSubscriptions: 20_000, MaxVisitorBytes: 8 << 20,
 			History: 2 * time.Minute, MaxHistoryEvents: 1000, MaxHistoryBytes: 1 << 20,
 		},
+		Notices: defaultNotices,
 		Admin: Admin{
 			Listen: "0.0.0.0:9000", Socket: "/srv/app/run/p-admin.sock",
 			TLS: TLS{"/srv/app/tls/admin.crt", "/etc/admin.key"}, Tokens: []AdminToken{

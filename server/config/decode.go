@@ -71,7 +71,7 @@ func (d *decoder) section(e *entry) error {
 func (d *decoder) table(t table, v *value) (err error) {
 	for _, e := range v.entries {
 		base, inFile := strings.CutSuffix(e.key, fileSuffix)
-		if t.key(base).secret && d.options.Secrets && e.val.unset != nil {
+		if t.key(base).secret && d.signsWith(t.header) && e.val.unset != nil {
 			return e.val.unset
 		}
 		if t.key(base).secret && inFile {

@@ -47,6 +47,10 @@ var details = map[string]string{
 		"overlap = queue cannot have a key. A key that another job holds refuses pogod cron run, and ends a " +
 		"backfill.",
 
+	"[notices] webhook_url": "Notices wait in the queue pogod-notices. The leader's settings decide, so give all " +
+		"nodes the same.",
+	"[notices] secret": "The header Pogod-Signature is sha256= and the HMAC-SHA256 of the body, in hexadecimal.",
+
 	"[websocket] listen": "pogod ws uses it, and GET /up there answers 200.",
 	"[websocket] tls":    "A socket then needs three file descriptors instead of one.",
 	"[websocket] max_pending_bytes": "At the limit, the clients that are furthest behind are closed first. For " +

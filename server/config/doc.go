@@ -4,8 +4,8 @@
 //	file pogod.toml  <  POGOD_* of the environment  <  --data, --app, --advertise
 //
 // A variable is named after its key: POGOD_KEY for [node], and POGOD_SECTION_KEY for [php], [web],
-// [queue], [websocket], [admin] and [cluster]. Lists and tables have no variable. Nor does [node]
-// socket, because POGOD_SOCKET tells PHP which node to connect to.
+// [queue], [websocket], [notices], [admin] and [cluster]. Lists and tables have no variable. Nor does
+// [node] socket, because POGOD_SOCKET tells PHP which node to connect to.
 //
 // Without a file every default works on a laptop: a single node in development
 // mode, with its data in ./.pogod and everything on loopback.

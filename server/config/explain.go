@@ -83,7 +83,7 @@ func (s *Setting) redact(k key, inFile *value) {
 		return
 	}
 	m, ok := s.Value.(map[string]string)
-	if !ok || s.Key == "tls" { // names of files
+	if !ok || s.Key == "tls" || k.typ == typeWaits { // names of files, and durations
 		return
 	}
 

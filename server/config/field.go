@@ -34,6 +34,8 @@ const (
 	typeBoolean = "boolean"
 )
 
+const typeWaits = "table of durations"
+
 func newField[T any](to *T, initial T, typ, bounds string, decode decodeFunc) field {
 	get, set := func() any { return *to }, func(v any) { *to = v.(T) }
 	return field{typ: typ, bounds: bounds, initial: initial, get: get, set: set, decode: decode}
@@ -86,6 +88,12 @@ func (f field) shown() any {
 			list = append(list, short(d))
 		}
 		return list
+	case map[string]time.Duration:
+		table := map[string]string{}
+		for name, d := range v {
+			table[name] = short(d)
+		}
+		return table
 	case []string:
 		return append([]string{}, v...)
 	case TLS:

@@ -289,6 +289,25 @@ func (a *WebsocketApp) keys() []key {
 	}
 }
 
+func (n *Notices) keys() []key {
+	return []key{
+		row("webhook_url", secretURL(&n.WebhookURL), Live,
+			"Where notices of long waits, failures and schedules are posted. It is treated as a secret."),
+		row("secret", secret(&n.Secret, must("1 to 1024 bytes", checkAppSecret)), Live, "Signs each notice."),
+		row("wait", duration(&n.Wait, 5*time.Minute, aWait), Live,
+			"A job that has been ready for longer than this causes a notice. 0s turns this off."),
+		row("queue_waits", queueWaits(&n.QueueWaits), Live, `Another wait for some queues, as { reports = "1h" }.`),
+		row("failures", integer(&n.Failures, 10, upToMillion), Live,
+			"This many failed jobs of one queue within failures_within cause a notice. 0 turns this off."),
+		row("failures_within", duration(&n.FailuresWithin, 5*time.Minute, lasting(time.Second, time.Hour)), Live,
+			"The time in which failures are counted."),
+		row("over_after", duration(&n.OverAfter, 2*time.Minute, lasting(100*time.Millisecond, 24*time.Hour)), Live,
+			"How long all must be well before a notice says that it is over."),
+		row("dashboard_url", text(&n.DashboardURL, "", must("an http or https URL", checkDashboardURL)), Live,
+			"Where people open the dashboard. Notices link to it."),
+	}
+}
+
 func (a *Admin) keys() []key {
 	return []key{
 		row("listen", text(&a.Listen, "127.0.0.1:8082", aListener), Restart,

@@ -51,6 +51,7 @@ func TestEnvironment(t *testing.T) {
 		"listen":        "127.0.0.1:7", "root": "r", "index": "i.php", "worker": "w.php",
 		"access_log": "env/a", "advertise": "n:7",
 		"name": "n7", "socket": "env/s", "group": "adm", "failed_to": "dead",
+		"webhook_url": "http://127.0.0.1:7", "dashboard_url": "http://127.0.0.1:7", "secret": "s",
 	}
 	n := 0
 	for _, k := range Keys() {
@@ -75,6 +76,9 @@ func TestEnvironment(t *testing.T) {
 		i := slices.IndexFunc(d.settings(), func(s Setting) bool { return s.Table == k.Table && s.Key == k.Name })
 		s := d.settings()[i]
 		got := fmt.Sprint(s.Value)
+		if s.Redacted {
+			got = fmt.Sprint(d.fixed[k.Table].key(k.Name).get())
+		}
 		if s.Where != k.Env || s.From != FromEnvironment ||
 			got != value && got != "/srv/"+value && got != "/srv/conf/"+value {
 			t.Errorf("%s=%s: %+v", k.Env, value, s)

@@ -31,16 +31,21 @@ func (d *decoder) secret(name string, t *value, e *entry, base string) (*entry, 
 		return nil, d.refuse(key, e.val, err)
 	}
 
-	v := &value{kind: kindString, at: e.val.at, text: e.val.text}
-	if !d.options.Unset || d.options.Secrets { // otherwise the secret is not needed
+	v := &value{kind: kindString, at: e.val.at, text: e.val.text, unset: errNotRead}
+	if !d.options.Unset || d.signsWith(name) { // otherwise the secret is not needed
 		text, err := readSecret(resolve(d.base, e.val.text))
 		if err != nil {
 			return nil, d.refuse(key, e.val, err)
 		}
-		v.text = text
+		v.text, v.unset = text, nil
 	}
 	return &entry{base, e.at, v}, nil
 }
+
+var errNotRead = errors.New("the file of the secret was not read")
+
+// signsWith reports whether Options.Secrets asks for the secrets of a table.
+func (d *decoder) signsWith(header string) bool { return d.options.Secrets && header == appTable }
 
 // readSecret returns the text of a file, without the spaces and blank lines around it.
 func readSecret(path string) (string, error) {
@@ -74,7 +79,7 @@ func readSecret(path string) (string, error) {
 
 // secretText finds a quoted value whose key suggests a secret. The closing quote may be missing.
 var secretText = regexp.MustCompile(
-	`(?i)([\w.-]*(?:secret|passw|pwd|token|credential|private|api_?key)[\w.-]*["']?\s*=\s*)` +
+	`(?i)([\w.-]*(?:secret|passw|pwd|token|credential|private|api_?key|hook_?url|hook\b|\burl\b)[\w.-]*["']?\s*=\s*)` +
 		`(\[?\s*"(?:[^"\\]|\\.)*|\[?\s*'[^']*)`)
 
 // masked hides the secrets in a line that an error shows. It keeps the line's length, so that the

@@ -36,7 +36,7 @@ func app(t *testing.T, dir, text string, o Options) (secret string, err error) {
 	}
 
 	for _, s := range d.settings() {
-		if s.Key == "secret" &&
+		if s.Table == appTable && s.Key == "secret" &&
 			(s.Value != Redacted || !s.Redacted || s.From != FromFile || s.Where != "pogod.toml:4") {
 			t.Errorf("%+v", s)
 		}

@@ -100,6 +100,7 @@ func (c *Config) tables() []table {
 		all = append(all, table{appTable, c.Websocket.Apps[i].keys(), i + 1, a.ID, Restart})
 	}
 
+	all = append(all, table{header: "[notices]", keys: c.Notices.keys()})
 	all = append(all, table{header: "[admin]", keys: c.Admin.keys()})
 	return append(all, table{header: "[cluster]", keys: c.Cluster.keys()})
 }

@@ -101,7 +101,7 @@ func (n *node) merged(now, file queue.Definitions, whole bool) queue.Definitions
 	next := now.Change(*p.last, file)
 	for name, q := range next.Queues { // those that only other files need follow [queue] too
 		if _, named := file.Queues[name]; !named && q.Origin == queue.FromNeed && q.Same(now.Default) &&
-			name != config.WebhookQueue { // that need has a limit of its own
+			!config.IsOwnQueue(name) { // that need has limits of its own
 			q = next.Default
 			q.Origin = queue.FromNeed
 			next.Queues[name] = q

@@ -61,8 +61,11 @@ func guessOrigins(earlier *queue.Definitions, file queue.Definitions) {
 			continue
 		}
 		bare := earlier.Default
-		if name == config.WebhookQueue {
+		if config.IsOwnQueue(name) {
 			bare.MaxPayloadBytes = q.MaxPayloadBytes // that need raises it
+		}
+		if name == config.NoticeQueue {
+			bare.MaxCompleted = q.MaxCompleted // likewise
 		}
 
 		q.Origin = queue.FromTable

@@ -56,9 +56,10 @@ func derived(t *testing.T, c *config.Config) string {
 		Watch       bool
 		Node        config.Node
 		Tokens      []config.AdminToken
+		Notices     config.Notices
 	}{
 		n.sets(c), c.PHP.Fork, n.workersOf(c), n.taskPoolsOf(c), definitions(c), c.PHP.KillGrace, c.PHP.Watch,
-		c.Node, c.Admin.Tokens,
+		c.Node, c.Admin.Tokens, c.Notices,
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -102,6 +103,10 @@ var samples = map[string]string{
 	"[[schedule]] max_crashes": `7`, "[[schedule]] expires": `"7s"`, "[[schedule]] priority": `7`,
 	"[[schedule]] unique_key": `"k"`, "[[schedule]] unique_for": `"7s"`, "[[schedule]] tags": `["t"]`,
 	"[[schedule]] at_most_once": `true`,
+
+	"[notices] webhook_url": `"http://127.0.0.1:7"`, "[notices] secret": `"7"`, "[notices] wait": `"7s"`,
+	"[notices] queue_waits": `{ q = "7s" }`, "[notices] failures": `7`, "[notices] failures_within": `"7s"`,
+	"[notices] over_after": `"7s"`, "[notices] dashboard_url": `"http://127.0.0.1:7"`,
 }
 
 // Every key that counts without a restart is in what a reload gives to the running node, and
@@ -113,7 +118,9 @@ func TestKeysReachWhatTheyChange(t *testing.T) {
 		"[[schedule]] processes": "command = 'true'\n", "[[schedule]] env": "command = 'true'\n",
 		"[[schedule]] unique_for": "unique_key = 'k'\n",
 	}
-	tables := []string{"[node]", "[php]", "[web]", "[queue]", "[[worker]]", "[[pool]]", "[[schedule]]", "[admin]"}
+	tables := []string{
+		"[node]", "[php]", "[web]", "[queue]", "[[worker]]", "[[pool]]", "[[schedule]]", "[notices]", "[admin]",
+	}
 	text := func(key, beside string) string {
 		var b strings.Builder
 		for _, table := range tables {

@@ -7,12 +7,11 @@ import (
 	"fmt"
 	"strings"
 	"sync"
-	"time"
 
 	"pogod/internal/certificate"
 	"pogod/internal/clock"
-	"pogod/internal/command"
 	"pogod/internal/link"
+	"pogod/internal/webhook"
 	"pogod/queue"
 	"pogod/server/admin"
 	"pogod/server/config"
@@ -97,19 +96,15 @@ func (n *node) hubConfig() (wshub.Config, error) {
 	return cfg, nil
 }
 
-// pushWebhook pushes a job that is retried for three days, and then kept as a failed job.
 func (n *node) pushWebhook(ctx context.Context, key string, payload []byte) error {
-	_, err := n.queue.PushWith(ctx, config.WebhookQueue, payload, queue.PushOptions{Options: command.Options{
-		IdempotencyKey: key, MaxAttempts: command.Some(0), Expires: 72 * time.Hour, Timeout: 30 * time.Second,
-		Backoff: []time.Duration{time.Second, 2 * time.Second, 10 * time.Second, time.Minute, 5 * time.Minute},
-	}})
+	_, err := n.queue.PushWith(ctx, config.WebhookQueue, payload, queue.PushOptions{Options: webhook.Options(key)})
 	return err
 }
 
 // webhooksAtOnce is how many webhooks one node posts at a time.
 const webhooksAtOnce = 4
 
-// webhookWorkers returns the worker that posts webhooks, if there are any.
+// webhookWorkers returns the worker that posts the hub's webhooks, if there are any.
 func (n *node) webhookWorkers() []workers.Worker {
 	if n.hub == nil || !n.cfg.Websocket.HasWebhooks() {
 		return nil
