@@ -87,9 +87,9 @@ async function run(browser, options) {
 			.at(-1)
 			.page.evaluate(() => document.body.innerText)
 			.catch(String);
-		visits.at(-1).fault(`${error.stack}\nThe page says:\n${text.slice(0, 2000)}`);
+		visits.at(-1).fault(`${error.stack}\nThe page says:\n${text.replace(/\s+/g, " ").slice(0, 2000)}`);
 	}
-	return visits.flatMap(({ faults }) => faults);
+	return visits.flatMap(({ faults }) => [...faults.values()]);
 }
 
 const options = readArguments();
@@ -101,7 +101,7 @@ if (!options.check || !options.url || (![retry, foreign].includes(options.check)
 const browser = await launch();
 try {
 	const faults = await run(browser, options);
-	new Set(faults).forEach((fault) => console.error(fault));
+	faults.forEach((fault) => console.error(fault));
 	process.exitCode = faults.length > 0 ? 1 : 0;
 } finally {
 	await browser.close();

@@ -28,7 +28,7 @@ export function launch() {
 			"--disable-component-update",
 			"--disable-sync",
 			"--no-proxy-server",
-			"--host-resolver-rules=MAP *.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
+			"--host-resolver-rules=MAP *.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.*, EXCLUDE localhost",
 		],
 	});
 }
@@ -44,8 +44,8 @@ export async function eventually(ask) {
 }
 
 export class Visit {
-	/** What went wrong, each with the place where it did. */
-	faults = [];
+	/** What went wrong, each with the first place where it did. */
+	faults = new Map();
 
 	/** Whether the node is expected to answer 401, which Chromium logs as an error. */
 	mayBeRefused = false;
@@ -73,7 +73,9 @@ export class Visit {
 	}
 
 	fault(text) {
-		this.faults.push(`${this.place}: ${text}`);
+		if (!this.faults.has(text)) {
+			this.faults.set(text, `${this.place}: ${text}`);
+		}
 	}
 
 	/** Loads the page anew, so that nothing of the last view is mistaken for this one. */
