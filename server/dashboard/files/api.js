@@ -48,13 +48,9 @@ export function withQuery(path, params) {
   return query ? `${path}?${query}` : path;
 }
 
-/**
- * Joins names to a path. A browser takes "." and ".." for steps however they are escaped, so a queue of that name has
- * no path here.
- * @param {...string} parts @returns {string}
- */
+/** Joins names to a path. @param {...string} parts @returns {string} */
 export function pathOf(...parts) {
-  return parts.map((part) => (/^\.\.?$/.test(part) ? part.replaceAll(".", "%252E") : encodeURIComponent(part))).join("/");
+  return parts.map(encodeURIComponent).join("/");
 }
 
 /** @template T @param {string} path @param {AbortSignal} [signal] @returns {Promise<T>} */
@@ -86,6 +82,9 @@ export function changed() {
 
 /** @template T @param {string} method @param {string} path @param {RequestInit} init @returns {Promise<T>} */
 async function request(method, path, init) {
+  // However they are escaped, a browser takes these for steps, and would ask for another path.
+  if (/\/\.\.?(?:[/?]|$)/.test(path)) throw new Problem(400, 'A browser cannot ask for the names "." and "..".');
+
   const headers = new Headers({ Accept: "application/json" });
   const secret = storedSecret();
   if (secret) headers.set("Authorization", `Bearer ${secret}`);

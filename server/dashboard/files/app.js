@@ -1,10 +1,10 @@
 // Starts the dashboard: finds out who is asking, and draws the view that the address names.
 import { render } from "./lib/preact.js";
-import { useEffect, useLayoutEffect, useRef, useState } from "./lib/hooks.js";
+import { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from "./lib/hooks.js";
 import { go, to, useAddress } from "./address.js";
-import { events, loadSession, mayRead, problemOf, session } from "./api.js";
+import { events, loadSession, mayRead, problemOf } from "./api.js";
 import { followClock, sentence } from "./format.js";
-import { calmly, often, useBusy, usePoll, useSeconds } from "./poll.js";
+import { calmly, often, usePoll, useSeconds } from "./poll.js";
 import { Overlays } from "./parts/action.js";
 import { html } from "./parts/html.js";
 import { Card, Empty, Heading, Missing, Note } from "./parts/layout.js";
@@ -94,9 +94,18 @@ function Shell({ address: { view, params }, onSignOut }) {
           <b>${sentence(problem.message)}</b> What you see may be old. This page keeps trying.
         <//>`}
       </div>
-      ${overview ? html`<${View} key=${key} params=${params} overview=${overview} />` : html`<${Missing} of=${polled} />`}
+      ${overview ? html`<${Guarded} key=${key}><${View} params=${params} overview=${overview} /><//>` : html`<${Missing} of=${polled} />`}
     </main>
     <${Overlays} />`;
+}
+
+/** Keeps a fault of one view from the rest of the page. @param {{children: Drawn}} props @returns {Drawn} */
+function Guarded({ children }) {
+  const [fault] = useErrorBoundary((thrown) => reportError(thrown));
+  if (!fault) return children;
+  return html`<${Note} tone="bad">
+    <b>This view cannot be drawn.</b> If pogod was upgraded, reload the page. Otherwise this is a bug: ${String(fault)}
+  <//>`;
 }
 
 /** A new view begins at its top, for the keyboard too. @param {string} key @returns {{current: HTMLElement | null}} */
@@ -131,9 +140,8 @@ function useSearchKey() {
 
 /** @returns {Drawn} */
 function Unknown() {
-  useBusy(false);
   return html`<${Heading} title="Not found" />
-    <${Card}><${Empty} title="No view has this address">Begin at <a href=${to("")}>the overview</a> of ${session.application?.name ?? "pogod"}.<//><//>`;
+    <${Card}><${Empty} title="No view has this address">Begin at <a href=${to("")}>the overview</a>.<//><//>`;
 }
 
 document.body.replaceChildren();

@@ -39,6 +39,7 @@ export function bytes(n) {
 /** A measured time. @param {number | null} seconds @returns {string} */
 export function duration(seconds) {
   if (seconds === null) return none;
+  if (seconds < 0.001) return "<1 ms";
   if (seconds < 0.9995) return `${amount(Math.round(seconds * 10_000) / 10)} ms`;
   if (seconds < 59.95) return `${amount(Math.round(seconds * 10) / 10)} s`;
   return span(Math.round(seconds));
@@ -98,9 +99,9 @@ export function sentence(text) {
   return /[.!?]$/.test(begun) || !begun ? begun : `${begun}.`;
 }
 
-/** The first line of a reason, without the mark of Laravel's package. @param {string} reason @returns {string} */
+/** The first line of a reason, without the mark of Laravel's package and the folders of its file. @param {string} reason @returns {string} */
 export function headline(reason) {
-  return reason.split("\n", 1)[0].replace(/^Laravel: /, "");
+  return reason.split("\n", 1)[0].replace(/^Laravel: /, "").replace(/ in \/\S*\/(?=[^/\s]+:\d+$)/, " in ");
 }
 
 /** @type {Record<Api.State, string>} */

@@ -54,8 +54,10 @@ class Reader {
         return { kind: "string", text: this.#counted('"', '";') };
       case "E:":
         return { kind: "literal", text: this.#counted('"', '";').replace(":", "::") };
-      case "a:":
-        return { kind: "list", text: "", members: this.#members(depth) };
+      case "a:": {
+        const members = this.#members(depth);
+        return { kind: members.every(([key], i) => key === String(i)) ? "list" : "object", text: "", members };
+      }
       case "O:":
         return { kind: "object", text: this.#counted('"', '":'), members: this.#members(depth) };
       case "C:": {

@@ -8,7 +8,7 @@ import { html } from "./html.js";
  * Columns have fixed widths, so that nothing moves when a number changes.
  * @template Row
  * @typedef {object} Column
- * @property {string} title
+ * @property {Drawn} title
  * @property {(row: Row) => Drawn} cell
  * @property {string} [style] classes: "number" and a width; "medium" and "large" hide it where there is less room
  * @property {string} [order] the value of the parameter order that sorts by it

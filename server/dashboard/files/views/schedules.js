@@ -41,17 +41,22 @@ function ScheduleActions({ schedule: { name, queue, paused }, style }) {
     <${PauseButton} kind="schedules" name=${name} paused=${paused} style=${style} />`;
 }
 
-/** The next 24 hours, with a mark for each quarter that has a run. @param {{upcoming?: Api.Upcoming, name: string, hours?: boolean}} props @returns {Drawn} */
-function Day({ upcoming, name, hours }) {
+/** The next 24 hours, with a mark for each quarter that has a run. @param {{upcoming?: Api.Upcoming, name: string}} props @returns {Drawn} */
+function Day({ upcoming, name }) {
   const slots = upcoming?.schedules.find((s) => s.name === name);
   if (!upcoming || !slots) return null;
 
   const label = `${slots.more ? "At least " : ""}${plural(slots.count, "run")} in the next 24 hours`;
-  const marks = [...slots.quarters].map((has, i) => (has === "1" ? `M${i + 0.15} 0h.7v1h-.7z` : "")).join("");
+  const marks = [...slots.quarters].map((has, i) => (has === "1" ? `M${i} 0h1v1h-1z` : "")).join("");
   return html`<svg class="day" viewBox="0 0 96 1" preserveAspectRatio="none" role="img" aria-label=${label}>
       <title>${label}</title><path d=${marks} />
-    </svg>
-    ${hours && html`<div class="hours">${[0, 24, 48, 72, 96].map((i) => html`<span>${clock(upcoming.from + i * upcoming.step)}</span>`)}</div>`}`;
+    </svg>`;
+}
+
+/** The scale of Day. @param {{upcoming?: Api.Upcoming}} props @returns {Drawn} */
+function Hours({ upcoming }) {
+  const times = upcoming ? [32, 64].map((i) => clock(upcoming.from + i * upcoming.step)) : [];
+  return html`<span class="hours">${["Now", ...times, "+24 h"].map((time) => html`<span>${time}</span>`)}</span>`;
 }
 
 /** @param {ViewProps} props @returns {Drawn} */
@@ -79,8 +84,8 @@ export function Schedules({ params }) {
         <p class="arguments">${rule(s)}</p>`,
     },
     { title: "Last run", style: "w8 small", cell: lastRun },
-    { title: "Next", style: "number w7", cell: (s) => html`<${When} at=${s.next_at} />` },
-    { title: "The next 24 hours", style: "quarter medium", cell: (s) => html`<${Day} upcoming=${upcoming.data} name=${s.name} />` },
+    { title: "Next", style: "number w8", cell: (s) => html`<${When} at=${s.next_at} />` },
+    { title: html`<${Hours} upcoming=${upcoming.data} />`, style: "quarter medium", cell: (s) => html`<${Day} upcoming=${upcoming.data} name=${s.name} />` },
     mayOperate() && { title: "Actions", style: "buttons w11 medium", cell: (s) => html`<${ScheduleActions} schedule=${s} style="small" />` },
   ];
 
@@ -136,7 +141,7 @@ export function OneSchedule({ params: { name = "" } }) {
           ["Missed", s.last_missed_at && `${count(s.missed)}, the last ${relative(s.last_missed_at)}: ${s.missed_reason}`],
         ]} /><//>
         <${Card} title="The next 24 hours">
-          <div class="inside"><${Day} upcoming=${upcoming.data} name=${name} hours /></div>
+          <div class="inside"><${Day} upcoming=${upcoming.data} name=${name} /><${Hours} upcoming=${upcoming.data} /></div>
           <${Facts} rows=${next.data?.next.map((at) => [moment(unix(at)), html`<${When} at=${at} />`]) ?? []} />
           ${next.data?.next.length === 0 && html`<${Empty} title="No further run">${s.paused && "Resume the schedule, and it runs again."}<//>`}
         <//>
