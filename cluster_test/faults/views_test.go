@@ -1,0 +1,80 @@
+package faults_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"pogod/cluster_test/harness"
+	"pogod/server/admin"
+)
+
+// view returns the answer to a GET, which must succeed, also as text.
+func view[T any](n *harness.Node, path string) (doc T, text string) {
+	n.T.Helper()
+	status, text := n.Ask("GET", path, "")
+	if err := json.Unmarshal([]byte(text), &doc); status != 200 || err != nil {
+		n.T.Fatalf("%s: %d %s", path, status, text)
+	}
+	return doc, text
+}
+
+// shows waits until a view has all these parts.
+func shows(n *harness.Node, path string, parts ...string) {
+	n.T.Helper()
+	var text string
+	harness.Until(n.T, func() bool {
+		_, text = view[any](n, path)
+		return !slices.ContainsFunc(parts, func(part string) bool { return !strings.Contains(text, part) })
+	}, func() string { return fmt.Sprintf("%s lacks one of %q: %s", path, parts, text) })
+}
+
+func TestViewsGoOnWhileNodesFail(t *testing.T) {
+	t.Parallel()
+	c := newHubs(t, "[queue.mail]\n"+harness.Schedule("nap", "cron = '@yearly'\ncommand = 'sleep 600'"))
+	ant, bee, cat := c.Nodes[0], c.Nodes[1], c.Nodes[2]
+
+	// One node shows what the processes of the others do.
+	_, answer := ant.Ask("POST", admin.QueuePath("mail", "jobs"), `{"payload":"x","name":"SendMail"}`)
+	var pushed admin.Pushed
+	if err := json.Unmarshal([]byte(answer), &pushed); err != nil || pushed.ID == "" {
+		t.Fatal(answer)
+	}
+	waitsFor(cat, "mail")
+	ant.Run("cron", "run", "nap")
+	shows(bee, admin.NodesPath,
+		fmt.Sprintf(`{"pid":%d,"state":"running","job":{"queue":"mail","id":%q,"name":"SendMail","attempt":1,`,
+			os.Getpid(), pushed.ID),
+		`"kind":"schedule","schedule":"nap","list":[{"pid":`)
+	shows(bee, admin.OverviewPath, `"down":[],"silent":[]`, `"processes":{"total":2,"running":2}`, `"names":true`)
+	shows(bee, admin.AppsPath, `{"apps":[{"id":"shop","connections":0,"channels":0,"estimated":false}],"unanswered":[]}`)
+	shows(bee, admin.UpcomingPath, `"step":900,"schedules":[{"name":"nap",`)
+
+	// A change through the socket ends the views of the port. The status waits until the node has applied it.
+	follower := c.Nodes[(c.Leader()+1)%3]
+	view[any](follower, admin.OverviewPath)
+	follower.Run("queue", "pause", "mail")
+	view[any](follower, "/status?consistent=1")
+	if doc, text := view[admin.Overview](follower, admin.OverviewPath); doc.Queues.PausedTotal != 1 {
+		t.Errorf("after a pause: %s", text)
+	}
+
+	if err := cat.Freeze(); err != nil {
+		t.Fatal(err)
+	}
+	shows(ant, admin.OverviewPath, `"down":["cat"],"silent":[]`)
+	shows(ant, admin.NodesPath, `"error":"it cannot be reached","report":null`)
+	shows(ant, admin.DoctorPath, `"text":"member cat `, `"advice":"start it, or look at the network between them"`)
+	shows(ant, admin.AppsPath+"/shop/channels", `"unanswered":["cat"]`)
+
+	bee.Kill()
+	shows(ant, admin.OverviewPath, `"ready":false,"reason":"no leader is known`, `"leader":""`, `"paused_total":1`)
+	shows(ant, admin.QueuesPath+"?limit=5&match=MAIL", `"queue":"mail"`, `"total":1`)
+	shows(ant, admin.DoctorPath, `"level":"problem","text":"process `)
+	if _, text := view[any](ant, admin.DoctorPath); strings.Contains(text, "app secret") {
+		t.Error(text)
+	}
+}
