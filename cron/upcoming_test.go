@@ -16,7 +16,7 @@ func TestUpcoming(t *testing.T) {
 		"daily":    {Cron: "30 15 * * *", Timezone: "Europe/Paris", Queue: "q"},
 		"minutely": {Every: time.Minute, Queue: "q"},
 		"nowhere":  {Every: time.Minute, Timezone: "America/Newtown", Queue: "q"},
-		"once":     {At: "2026-05-01T12:05:00Z", Queue: "q"},
+		"once":     {At: "2026-05-01 12:05", Queue: "q"},
 		"paused":   {Every: time.Hour, Queue: "q"},
 		"secondly": {Every: time.Second, Queue: "q"},
 	})

@@ -73,6 +73,7 @@ func (u *upgrade) roll() {
 	u.worksUnder(releasedLevel, 1, 0)
 	u.replace(1, u.current)
 	u.worksUnder(releasedLevel, 2, 0)
+	viewsAt(u.Nodes[0], releasedLevel)
 
 	// All have this version, and only a follower's setting holds the level.
 	u.replace(2, u.current, holdLevel)
@@ -85,6 +86,7 @@ func (u *upgrade) roll() {
 
 	u.replace(0, u.current)
 	u.worksUnder(currentLevel, 0)
+	viewsAt(u.Nodes[0], currentLevel)
 }
 
 // replace stops a node under load, and starts that pogod on its data.

@@ -78,3 +78,14 @@ func TestViewsGoOnWhileNodesFail(t *testing.T) {
 		t.Error(text)
 	}
 }
+
+// viewsAt checks the views of a node of this version, in a cluster that may have older ones.
+func viewsAt(n *harness.Node, level int) {
+	if level == releasedLevel {
+		shows(n, admin.NodesPath, `"error":"nodes report to each other only once`, `"error":"","report":{`)
+		shows(n, admin.OverviewPath, `"down":[]`, `"names":false`)
+	} else {
+		shows(n, admin.OverviewPath, `"down":[],"silent":[]`, `"names":true`)
+	}
+	shows(n, admin.AppsPath+"/shop/channels", `"subscribers":`, `"unanswered":[]`)
+}

@@ -45,9 +45,12 @@ type StorageReport struct {
 	Slow          bool    `json:"slow"`
 }
 
+// WorkerFields is Worker without its MarshalJSON, which would hide the other fields of a struct that embeds it.
+type WorkerFields Worker
+
 // WorkerReport is a worker with its processes.
 type WorkerReport struct {
-	Worker
+	WorkerFields
 	Kind     string     `json:"kind"`     // "worker", "schedule", "reserve" (pogo_queue_reserve) or "node"
 	Schedule string     `json:"schedule"` // its name, for that kind
 	List     []Activity `json:"list"`     // sorted by pid
@@ -81,7 +84,7 @@ func (s *Server) nodeList(c *call) (any, error) {
 		return nil, err
 	}
 	return s.show(c, view{version: seen.reading, build: func() (any, time.Duration, error) {
-		return NodeList{seen.all}, freshFor, nil
+		return NodeList{list(seen.all)}, freshFor, nil
 	}})
 }
 

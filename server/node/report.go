@@ -174,7 +174,9 @@ func (n *node) workerReports() []admin.WorkerReport {
 		list := append([]admin.Activity{}, lists[w.Name]...)
 		slices.SortFunc(list, byProcess)
 		w.Queues = append([]string{}, w.Queues...)
-		return admin.WorkerReport{Worker: w, Kind: workerKind(w.Name), Schedule: schedules[w.Name], List: list}
+		return admin.WorkerReport{
+			WorkerFields: admin.WorkerFields(w), Kind: workerKind(w.Name), Schedule: schedules[w.Name], List: list,
+		}
 	})
 }
 
