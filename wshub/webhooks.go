@@ -1,19 +1,16 @@
 package wshub
 
 import (
-	"bytes"
 	"context"
 	"crypto/rand"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
-	"net/http"
 	"slices"
 	"sync"
 	"time"
 
 	"pogod/internal/wake"
+	receiver "pogod/internal/webhook"
 )
 
 // The events of webhooks, as Pusher names them.
@@ -33,8 +30,6 @@ const (
 	hookBytes  = 64 << 10
 	// hookSpan is how much later than its time_ms an event may join a webhook that still waits for the queue.
 	hookSpan = time.Second
-	// hookTimeout is how long a receiver has for its answer.
-	hookTimeout = 10 * time.Second
 )
 
 type hookEvent struct {
@@ -175,12 +170,6 @@ func (w *webhooks) flush() {
 	})
 }
 
-// hookClient follows no redirects. A redirect would drop the body, and the answer would look like success.
-var hookClient = &http.Client{
-	Timeout:       hookTimeout,
-	CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-}
-
 // PostWebhook posts a payload that Config.PushWebhook got on any node, with Pusher's signature. It returns an error
 // unless the receiver answers 2xx.
 func (h *Hub) PostWebhook(ctx context.Context, payload []byte) error {
@@ -193,22 +182,6 @@ func (h *Hub) PostWebhook(ctx context.Context, payload []byte) error {
 		return fmt.Errorf("the application %q has no webhook_url on this node", clip(job.App))
 	}
 
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, a.WebhookURL, bytes.NewReader(job.Body))
-	if err != nil {
-		return err
-	}
-	req.Header.Set("Content-Type", "application/json")
-	req.Header.Set("X-Pusher-Key", a.Key)
-	req.Header.Set("X-Pusher-Signature", a.mac(string(job.Body)))
-
-	res, err := hookClient.Do(req)
-	if err != nil { // unwrap it: its text has the URL, which may contain a token
-		return fmt.Errorf("%s does not answer: %w", req.URL.Host, errors.Unwrap(err))
-	}
-	defer func() { _ = res.Body.Close() }()
-	_, _ = io.CopyN(io.Discard, res.Body, hookBytes) // so that the connection is used again
-	if res.StatusCode/100 != 2 {
-		return fmt.Errorf("%s answers %s", req.URL.Host, res.Status)
-	}
-	return nil
+	header := map[string]string{"X-Pusher-Key": a.Key, "X-Pusher-Signature": a.mac(string(job.Body))}
+	return receiver.Post(ctx, a.WebhookURL, job.Body, header)
 }
