@@ -25,10 +25,14 @@ func TestUpcoming(t *testing.T) {
 			w.apply(command.Command{Op: command.PauseSchedule, Number: due.Number})
 		}
 	}
+	c := cron.NewClient(nil, w)
+	if err := c.Survey(); err != nil {
+		t.Fatal(err)
+	}
 	w.lead()
 	w.pass(1, 10*time.Minute)
 
-	all, err := cron.NewClient(nil, w).Upcoming(cron.Window{From: start.Truncate(time.Hour), Step: time.Hour, Steps: 4})
+	all, err := c.Upcoming(cron.Window{From: start.Truncate(time.Hour), Step: time.Hour, Steps: 4})
 	if err != nil || len(all) != 6 {
 		t.Fatal(all, err)
 	}
