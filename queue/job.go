@@ -335,6 +335,7 @@ type Delivery struct {
 	MaxCrashes uint64 // 0: unlimited
 	Stopping   bool   // somebody has deleted the job: the attempt must stop
 	Last       bool   // the job fails if this attempt is spent
+	Retried    bool   // the job was made from a failed one
 }
 
 // ID returns the delivery's id, "<job id>:<lease>".

@@ -128,8 +128,8 @@ function pogo_queue(string $data): int {}
  * @param int $limit is clamped to between 1 and 1000. The list ends early if its payloads and output exceed 8 MiB.
  *
  * @return string JSON: `{"ok":true,"queue":"mail","failed":[{"id":"...","queue":"mail","original_id":"...",
- *     "payload":"...","reason":"...","failed_at":"...","attempts":3,"output":"...","name":"","origin":null}],"code":1}`,
- *     or `{"ok":false,"code":2|5|6,"message":"...","failed":[]}`
+ *     "payload":"...","reason":"...","failed_at":"...","attempts":3,"output":"...","name":"","origin":null}],
+ *     "code":1}`, or `{"ok":false,"code":2|5|6,"message":"...","failed":[]}`
  */
 function pogo_queue_failed(string $queue, int $limit = 100): string {}
 
@@ -195,7 +195,7 @@ function pogo_queue_purge_failed(string $queue): string {}
  * @param float        $wait   seconds, 0 to a day
  *
  * @return string JSON: `{"id":"1763849472123-57:58","queue":"mail","payload":"...","attempts":1,
- *     "job":"1763849472123-57"}`, or `null`
+ *     "job":"1763849472123-57"}`, or `null`. A job that was made from a failed one also has `"retried":true`.
  *
  * @throws ValueError for no queue, too many, an empty name, one that is not declared while `auto_create` is off, or a
  *     wait out of bounds

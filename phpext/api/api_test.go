@@ -152,7 +152,7 @@ func TestMalformedFramesCloseTheConnection(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, true)
 	full := map[link.Op]link.Builder{
-		link.Push:         request(link.Push, "q").String("p").Int(0),
+		link.Push:         request(link.Push, "q").String("p").Int(0).String("command a"),
 		link.Ack:          request(link.Ack, "q").String("1-2:3"),
 		link.Release:      request(link.Release, "q").String("1-2:3").Int(0),
 		link.Fail:         request(link.Fail, "q").String("1-2:3").String("why"),
@@ -259,9 +259,9 @@ func TestFailedList(t *testing.T) {
 	}
 	want := `{"ok":true,"queue":"mail","failed":[` +
 		`{"id":"5-6","queue":"mail","original_id":"1-2","payload":"<\"\u0000é","reason":"because",` +
-		`"failed_at":"2025-11-22T22:57:52.120Z","attempts":3,"output":"half way\n"},` +
+		`"failed_at":"2025-11-22T22:57:52.120Z","attempts":3,"output":"half way\n","name":"","origin":null},` +
 		`{"id":"3-4","queue":"mail","original_id":"3-4","payload":"","reason":"",` +
-		`"failed_at":"1970-01-01T00:00:00.000Z","attempts":0,"output":""}],"code":1}`
+		`"failed_at":"1970-01-01T00:00:00.000Z","attempts":0,"output":"","name":"","origin":null}],"code":1}`
 	if code, body := b.call(request(link.Failed, "mail").Int(2)); code != 1 || body != want {
 		t.Errorf("%d %s\nwant %s", code, body, want)
 	}

@@ -43,16 +43,8 @@ final class Api
     {
         $this->error = null;
         try {
-            $address = $this->url === null
-                ? Address::ofSocket(Socket::find($this->directory))
-                : Address::ofUrl($this->url);
-            $request = "$method $address->prefix/api/v1/$path HTTP/1.1\r\n"
-                . "Host: $address->host\r\nConnection: close\r\nAccept-Encoding: identity\r\n{$this->authorization()}"
-                . ($body === '' ? '' : Origin::header())
-                . "Content-Type: application/json\r\nContent-Length: " . strlen($body) . "\r\n\r\n$body";
-            $seconds = max($this->timeout, $atLeast);
-
-            [$status, $text] = Connection::exchange($address, $request, $this->authority, $seconds);
+            [$address, $origin] = [$this->address(), $body === '' ? '' : Origin::header()];
+            [$status, $text] = $this->send($address, $method, "/api/v1/$path", $body, $origin, $atLeast);
             $answer = (array) json_decode($text, true);
 
             return $status === 200 && isset($answer[$expected]) ? $answer : self::refuse($address, $status, $answer);
@@ -65,6 +57,37 @@ final class Api
 
             throw $e;
         }
+    }
+
+    /** @throws Unsent */
+    public function address(): Address
+    {
+        return $this->url === null ? Address::ofSocket(Socket::find($this->directory)) : Address::ofUrl($this->url);
+    }
+
+    /**
+     * Makes a request, and returns whatever is answered.
+     *
+     * @param string $target  the path and the query, encoded
+     * @param string $headers more lines of the head, each with its line break
+     *
+     * @return array{int, string, string} status, body and head
+     *
+     * @throws Unsent|Lost
+     */
+    public function send(
+        Address $address,
+        string $method,
+        string $target,
+        string $body = '',
+        string $headers = '',
+        int $atLeast = 0,
+    ): array {
+        $request = "$method $address->prefix$target HTTP/1.1\r\n$headers"
+            . "Host: $address->host\r\nConnection: close\r\nAccept-Encoding: identity\r\n{$this->authorization()}"
+            . "Content-Type: application/json\r\nContent-Length: " . strlen($body) . "\r\n\r\n$body";
+
+        return Connection::exchange($address, $request, $this->authority, max($this->timeout, $atLeast));
     }
 
     /** Makes a part of a path. A proxy would take "." and ".." for steps between directories. */

@@ -39,7 +39,7 @@ final class Connection
      * @param string|null $authority a file of the certificates to trust, in place of the system's
      * @param float       $timeout   seconds for the whole exchange
      *
-     * @return array{int, string} status and body
+     * @return array{int, string, string} status, body and head
      *
      * @throws Unsent|Lost
      */
@@ -110,13 +110,13 @@ final class Connection
     private function receiveRefusal(): array
     {
         try {
-            [$status, $body] = $this->receive();
+            [$status, $body, $head] = $this->receive();
         } catch (Lost) {
             $status = 0;
         }
 
         return $status >= 400 && $status < 500
-            ? [$status, $body]
+            ? [$status, $body, $head]
             : throw new Unsent("{$this->address->name} did not take the whole request");
     }
 
@@ -131,7 +131,7 @@ final class Connection
             preg_match('/^transfer-encoding:\s*chunked\s*$/mi', $head) === 1 => $this->readChunks(),
             preg_match('/^content-length:\s*(\d+)\s*$/mi', $head, $length) === 1 => $this->read((int) $length[1]),
             default => $this->readToEnd(),
-        }];
+        }, $head];
     }
 
     private function readHead(): string
