@@ -61,7 +61,10 @@ func (s *Server) historyTable(table func(*history.History, history.Range, int) j
 }
 
 func (c *call) readRange(to *history.Range) error {
-	return readOnce(c, "range", "hour, day or week", to, history.ParseRange)
+	return readOnce(c, "range", "hour, day or week", to, func(text string) (history.Range, bool) {
+		r, err := history.ParseRange(text)
+		return r, err == nil
+	})
 }
 
 // encoded answers JSON as it is, because write would parse it again. Only write can indent it.

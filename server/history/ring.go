@@ -2,11 +2,14 @@ package history
 
 import (
 	"bytes"
+	"errors"
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"pogod/internal/tagged"
+	"pogod/internal/typed"
 )
 
 // Range is how far an answer looks back.
@@ -33,14 +36,15 @@ var ranges = [...]struct {
 // String returns the name used in a query.
 func (r Range) String() string { return ranges[r].name }
 
-// ParseRange reads what String returned, in any case; ok is false for anything else.
-func ParseRange(text string) (r Range, ok bool) {
-	for i := range ranges {
-		if strings.EqualFold(text, ranges[i].name) {
-			return Range(i), true
+// ParseRange reads what String returned, in any case. It also takes a range's length, such as "24h".
+func ParseRange(text string) (Range, error) {
+	length, _ := typed.Duration(text) // 0 for a name
+	for i, r := range ranges {
+		if strings.EqualFold(text, r.name) || length == time.Duration(r.step*r.steps)*time.Second {
+			return Range(i), nil
 		}
 	}
-	return 0, false
+	return 0, errors.New("must be hour, day or week")
 }
 
 // step is the figures of all series in one step of a range. It never changes, so it is read without a lock.

@@ -1,0 +1,225 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"math"
+	"net/url"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/server/admin"
+	"pogod/server/history"
+)
+
+func (p *program) history() *cobra.Command {
+	var queue, name string
+	cmd := &cobra.Command{
+		Use:   "history",
+		Short: "Plot the jobs of the last hour, day or week",
+		Long: `history plots how many jobs were pushed, done, failed and released, how many waited,
+and how long they waited and ran. It covers the whole cluster, without the runs of
+schedules. A dot means that the node has no record of that time. Only the 200 busiest
+queues and names have a history of their own.`,
+		Example: `  pogod history
+  pogod history --queue mail --range day
+  pogod history --name 'App\Jobs\SendMail' --json | jq '.failed | add'`,
+	}
+	cmd.Flags().StringVar(&queue, "queue", "", "only the jobs of this `queue`")
+	cmd.Flags().StringVar(&name, "name", "", "only the jobs with this `name`, in all queues")
+	within := rangeFlag(cmd)
+
+	p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+		query := url.Values{"range": {within.String()}}
+		switch {
+		case queue != "" && name != "":
+			return usage("give --queue or --name, not both: a name is counted over all queues")
+		case queue != "":
+			query.Set("queue", queue)
+		case name != "":
+			query.Set("name", name)
+		}
+		return render(ctx, q, reading(admin.HistoryPath).with(query.Encode()).expecting("step", anyValue), plots)
+	})
+	return cmd
+}
+
+func (p *program) names() *cobra.Command {
+	var byQueue bool
+	var limit int
+	cmd := &cobra.Command{
+		Use:   "names",
+		Short: "Count the jobs of each name, with their wait and run times",
+		Long: `names lists the kinds of jobs in the cluster, the busiest first. Jobs without a name are
+listed under their queue. WAIT is the time from when a job was ready until it started, so
+a delay does not count. Half of the attempts took at most P50, and 95% at most P95.`,
+		Example: `  pogod names
+  pogod names --queues --range week
+  pogod names --json | jq '.rows[] | select(.failed > 0)'`,
+	}
+	cmd.Flags().BoolVar(&byQueue, "queues", false, "list queues instead of names")
+	cmd.Flags().IntVar(&limit, "limit", 50, "list at most this `number`, and add up the rest")
+	within := rangeFlag(cmd)
+
+	return p.asking(cmd, nil, func(ctx context.Context, q *question, _ []string) error {
+		if limit < 1 {
+			return usage("--limit must be at least 1")
+		}
+		path, heading := admin.HistoryNamesPath, "NAME"
+		if byQueue {
+			path, heading = admin.HistoryQueuesPath, "QUEUE"
+		}
+
+		query := url.Values{"range": {within.String()}, "limit": {strconv.Itoa(min(limit, history.MaxRows))}}
+		return show(ctx, q, reading(path).with(query.Encode()).expecting("total", anyValue), func(t *history.Table) error {
+			busiest(q.Stdout, t, heading, q.colours())
+			return nil
+		})
+	})
+}
+
+// rangeValue is the flag --range.
+type rangeValue struct{ history.Range }
+
+func rangeFlag(cmd *cobra.Command) *rangeValue {
+	r := &rangeValue{}
+	cmd.Flags().Var(r, "range", "how far to look back: hour, day or week")
+	return r
+}
+
+func (*rangeValue) Type() string { return "range" }
+
+func (r *rangeValue) Set(text string) (err error) {
+	r.Range, err = history.ParseRange(text)
+	return err
+}
+
+// plotWidth is the most characters that a plot has.
+const plotWidth = 60
+
+// plots prints a history for people.
+func plots(w io.Writer, doc *history.Plot, _ time.Time, p paint) {
+	if !doc.Tracked {
+		p.line(w, dim, "no history: it has had no job, or is not among the %d busiest", history.MaxRows)
+		return
+	}
+
+	// One character stands for several steps.
+	steps := max((len(doc.Pushed)+plotWidth-1)/plotWidth, 1)
+	var rows [][]cell
+	counts := func(what string, values []*uint64, s style) {
+		all := columns(values, steps, func(a, b uint64) uint64 { return a + b })
+		var sum uint64
+		for _, n := range all {
+			sum += *cmp.Or(n, new(uint64))
+		}
+		rows = append(rows, []cell{plain(what), count(sum, s), plain(bars(all))})
+	}
+	times := func(what string, values []*float64) {
+		all := columns(values, steps, larger)
+		rows = append(rows, []cell{plain(what), seconds(highest(all)), plain(bars(all))})
+	}
+
+	counts("pushed", doc.Pushed, "")
+	counts("done", doc.Done, "")
+	counts("failed", doc.Failed, red)
+	counts("released", doc.Released, yellow)
+	if waiting := columns(doc.Waiting, steps, larger); highest(waiting) != nil {
+		rows = append(rows, []cell{plain("most waiting"), count(*highest(waiting), ""), plain(bars(waiting))})
+	}
+	times("worst wait p95", doc.WaitP95)
+	times("worst run p95", doc.RunP95)
+
+	from := time.Unix(doc.From, 0)
+	each := age(from.Add(time.Duration(doc.Step*int64(steps))*time.Second), &from)
+	table(w, p, []string{"", ">", fmt.Sprintf("since %s, %s a character", from.UTC().Format(time.RFC3339), each)}, rows)
+}
+
+func larger[N uint64 | float64](a, b N) N { return max(a, b) }
+
+// columns joins every n values into one, which is nil if all of them are.
+func columns[N uint64 | float64](values []*N, n int, join func(a, b N) N) (joined []*N) {
+	for part := range slices.Chunk(values, max(n, 1)) {
+		var all *N
+		for _, v := range part {
+			if v != nil {
+				all = new(join(*cmp.Or(all, new(N)), *v))
+			}
+		}
+		joined = append(joined, all)
+	}
+	return joined
+}
+
+// highest is nil if all values are.
+func highest[N uint64 | float64](values []*N) *N {
+	return cmp.Or(columns(values, len(values), larger)...)
+}
+
+// bars draws values as one line. Only 0 gets the lowest bar, and nil gets a dot.
+func bars[N uint64 | float64](values []*N) string {
+	heights, top := []rune("▁▂▃▄▅▆▇█"), highest(values)
+	var line []rune
+	for _, v := range values {
+		switch {
+		case v == nil:
+			line = append(line, '·')
+		case *v <= 0:
+			line = append(line, heights[0])
+		default:
+			line = append(line, heights[int(math.Ceil(float64(*v)/float64(*top)*float64(len(heights)-1)))])
+		}
+	}
+	return string(line)
+}
+
+// seconds is a time with about three digits; "-" for nil.
+func seconds(s *float64) cell {
+	if s == nil {
+		return cell{"-", dim}
+	}
+
+	d := time.Duration(math.Round(*s*1000)) * time.Millisecond
+	switch {
+	case d >= time.Minute:
+		d = d.Round(time.Second)
+	case d >= time.Second:
+		d = d.Round(100 * time.Millisecond)
+	}
+	return plain(d.String())
+}
+
+// busiest prints the rows of a table for people.
+func busiest(w io.Writer, t *history.Table, heading string, p paint) {
+	if len(t.Rows) == 0 && t.Other == nil {
+		p.line(w, dim, "no job in this time")
+		return
+	}
+
+	var rows [][]cell
+	add := func(label cell, r *history.Row) {
+		rows = append(rows, []cell{
+			label, count(r.Pushed, ""), count(r.Done, ""), count(r.Failed, red), count(r.Released, yellow),
+			seconds(r.WaitP50), seconds(r.WaitP95), seconds(r.RunP50), seconds(r.RunP95),
+		})
+	}
+	for _, r := range t.Rows {
+		label := cmp.Or(r.Name, r.Queue)
+		if r.Name == "" && heading == "NAME" {
+			label = "(no name, in " + r.Queue + ")"
+		}
+		add(excerpt(label, 80), &r)
+	}
+	if t.Other != nil {
+		add(cell{"(other)", dim}, t.Other)
+	}
+	add(cell{"(total)", dim}, &t.Total)
+
+	header := []string{heading, ">PUSHED", ">DONE", ">FAILED", ">RELEASED", ">WAIT P50", ">P95", ">RUN P50", ">P95"}
+	table(w, p, header, rows)
+}
