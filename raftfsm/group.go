@@ -215,7 +215,7 @@ func (g *Group) openState() error {
 	g.snaps.fsm, g.snaps.log, g.log.SnapshotEnd = g.FSM, g.log, g.snaps.end
 	g.FSM.holdSnapshots, g.FSM.lastSnapshot, g.FSM.damaged = g.streams.holding, g.snaps.marker, g.noteDamage
 	g.FSM.observing = observing{g.cfg.Observer, g.cfg.Dir.LogID()}
-	g.FSM.reportLoaded()
+	g.FSM.reportLoaded(f.last)
 	return nil
 }
 

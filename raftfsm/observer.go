@@ -7,8 +7,9 @@ type Observer interface {
 	queue.Observer
 
 	// Loaded says that the state was read from a data file: at the start, or because one was received. log identifies
-	// this node's log. Under one id an index always names the same entry, although a start may apply it again.
-	Loaded(log string, applied uint64)
+	// this node's log. Under one id an index always names the same entry. The file has the entries up to applied, and
+	// those up to last may have been applied before.
+	Loaded(log string, applied, last uint64)
 
 	// BeginEntry comes before an entry's commands, with its cluster time and the state's counter. If it returns false,
 	// nothing more is said of the entry.
@@ -25,9 +26,9 @@ type observing struct {
 }
 
 // reportLoaded tells the observer that the state was read. mu is held, or raft does not run yet.
-func (f *FSM) reportLoaded() {
+func (f *FSM) reportLoaded(logEnd uint64) {
 	if o := f.observing; o.Observer != nil {
-		o.Loaded(o.log, f.applied.index)
+		o.Loaded(o.log, f.applied.index, max(f.applied.index, logEnd))
 	}
 }
 

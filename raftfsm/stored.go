@@ -118,7 +118,7 @@ func (f *FSM) load() error {
 		Counter: &f.counter, Live: f.sessions.live, Node: f.sessions.node, Ended: f.runEnded,
 		Features: f.Features(),
 	}
-	f.reportLoaded()
+	f.reportLoaded(0) // a received file ends after the log
 	return nil
 }
 

@@ -46,6 +46,7 @@ type member struct {
 	transport *raft.InmemTransport
 	clock     clock.Clock
 	clocks    *clocks.Clocks // nil: its own clock is all
+	observer  raftfsm.Observer
 	group     *raftfsm.Group
 	leader    *leader.Leader
 	proposer  *proposer.Proposer
@@ -110,6 +111,7 @@ func (m *member) open(joins bool) {
 	var err error
 	m.group, err = raftfsm.Open(t.Context(), raftfsm.Config{
 		Dir: m.dir, Clock: m.clock, Log: log, Transport: m.transport, Joins: joins, LogBytes: m.trio.logBytes, Peers: m,
+		Observer: m.observer,
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -39,8 +39,8 @@ func (n *node) restart(t *testing.T, dir *datadir.Dir, log string, applied uint6
 	if n.History, err = Load(dir, n.clock); err != nil {
 		t.Fatal(err)
 	}
+	n.Loaded(log, applied, max(applied, n.applied))
 	n.applied = applied
-	n.Loaded(log, applied)
 }
 
 func TestNoEntryIsCountedTwice(t *testing.T) {
@@ -73,6 +73,20 @@ func TestNoEntryIsCountedTwice(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestAnOldCopyOfTheLogDoesNotFreezeIt(t *testing.T) {
+	t.Parallel()
+	n, dir := newNode(), openDir(t)
+	n.applied = 1000
+	n.jobs(1, "mail", "")
+	n.save(t, dir)
+
+	n.applied = 5
+	n.restart(t, dir, "log", 5)
+	n.jobs(1, "mail", "")
+	n.Collect()
+	equalJSON(t, tail(n.plot(Query{}).Done, 1), `[2]`)
 }
 
 func TestWhenAJobBecameReadyIsKept(t *testing.T) {

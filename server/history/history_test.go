@@ -27,7 +27,7 @@ type node struct {
 func newNode() *node {
 	c := clock.NewFake(noon)
 	n := &node{History: New(c), clock: c}
-	n.Loaded("log", 0)
+	n.Loaded("log", 0, 0)
 	return n
 }
 

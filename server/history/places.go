@@ -112,7 +112,7 @@ func (p *places) nominate(of Subject) {
 		p.candidates = make([]candidate, candidateSlots)
 	}
 
-	switch c := &p.candidates[maphash.String(p.seed, cmp.Or(of.Name, of.Queue))%candidateSlots]; {
+	switch c := p.slot(of); {
 	case c.Subject == of:
 		c.score++
 	case c.score > 0:
@@ -120,6 +120,10 @@ func (p *places) nominate(of Subject) {
 	default:
 		*c = candidate{of, 1}
 	}
+}
+
+func (p *places) slot(of Subject) *candidate {
+	return &p.candidates[maphash.String(p.seed, cmp.Or(of.Name, of.Queue))%candidateSlots]
 }
 
 // promote gives candidates the places of series that are less than half as busy. That margin keeps equally busy
@@ -145,8 +149,15 @@ func (p *places) fade() {
 	for _, s := range p.series {
 		s.score /= 2
 	}
-	for i := range p.candidates {
-		p.candidates[i].score /= 2
+
+	// Two busy subjects in one slot cancel each other out, so the slots are drawn again.
+	old := slices.Clone(p.candidates)
+	clear(p.candidates)
+	p.seed = maphash.MakeSeed()
+	for _, c := range old {
+		if slot := p.slot(c.Subject); c.score/2 > slot.score {
+			*slot = candidate{c.Subject, c.score / 2}
+		}
 	}
 }
 

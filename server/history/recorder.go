@@ -45,12 +45,15 @@ type recorder struct {
 	spare    []*cell
 }
 
-// Loaded says that the state has been read from a data file, which has a log's entries up to index.
-func (r *recorder) Loaded(log string, index uint64) {
+// Loaded says that the state has been read from a data file, which has a log's entries up to applied. The entries up
+// to last may be applied again.
+func (r *recorder) Loaded(log string, applied, last uint64) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if log != r.log || index > r.index { // nobody knows when the entries in between were applied
-		r.log, r.index, r.timeline = log, index, r.timeline[:0]
+
+	// Otherwise the state does not continue from what was counted. A log that ends too early is an old copy.
+	if continues := log == r.log && applied <= r.index && r.index <= last; !continues {
+		r.log, r.index, r.timeline = log, applied, r.timeline[:0]
 	}
 }
 

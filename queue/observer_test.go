@@ -1,0 +1,70 @@
+package queue_test
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/queue"
+)
+
+// diary is an Observer that writes everything down.
+type diary []string
+
+func (d *diary) note(what ...any)      { *d = append(*d, fmt.Sprint(what)) }
+func (d *diary) Pushed(q, name string) { d.note("pushed", q, name) }
+func (d *diary) Failed(q, name string) { d.note("failed", q, name) }
+
+func (d *diary) Started(_, _ string, waited int64, place uint64) { d.note("waited", waited, place > 0) }
+func (d *diary) Ended(_, _ string, how queue.Outcome, ran int64) { d.note(how, ran) }
+
+func TestObserver(t *testing.T) {
+	t.Parallel()
+	m := newMachine(t, filepath.Join(t.TempDir(), "data"))
+	defer m.close()
+	m.define(&queue.Definitions{Queues: map[string]queue.Definition{"mail": {VisibilityTimeout: time.Minute}}})
+	session := m.openSession()
+
+	// apply applies a command some milliseconds later. It is for the job that is reserved, if there is one.
+	apply := func(after int64, c command.Command, want ...string) {
+		t.Helper()
+		m.now += after
+		c.Queue, c.Session, c.Count = "mail", session, 1
+		for _, d := range m.state.Reserved(nil, session) {
+			c.Job, c.Lease = d.Job, d.Lease
+		}
+
+		var got diary
+		env := m.env()
+		env.Observer = &got
+		if _, err := m.state.Apply(env, &c); err != nil || !slices.Equal(got, want) {
+			t.Fatalf("%v: %q, not %q: %v", c.Op, got, want, err)
+		}
+	}
+	reserve := command.Command{Op: command.Reserve}
+	named := command.Options{Name: "Send", Expires: time.Hour}
+	push := command.Command{Op: command.Push, Options: named.Encode()}
+
+	apply(1, push, "[pushed mail Send]")
+	apply(5, reserve, "[waited 5 false]")
+	apply(7, command.Command{Op: command.Release, Cause: command.Interrupted}, "[interrupted 7]")
+	apply(2, reserve, "[waited 2 false]")
+	apply(9, command.Command{Op: command.Release, Cause: command.Asked, Delay: 1000}, "[released 9]")
+	apply(1000, command.Command{Op: command.Tick})
+	apply(3, reserve, "[waited 1003 true]")
+	apply(4, command.Command{Op: command.Fail}, "[failed 4]", "[failed mail Send]")
+
+	apply(1, command.Command{Op: command.RetryAll}, "[pushed mail Send]")
+	apply(6, reserve, "[waited 6 false]")
+	apply(8, command.Command{Op: command.Ack}, "[acked 8]")
+
+	apply(1, push, "[pushed mail Send]")
+	m.apply(&command.Command{Op: command.Pause, Queue: "mail"})
+	if got := m.state.Backlogs(nil); !slices.Equal(got, []queue.Backlog{{Queue: "mail", Ready: 1}}) {
+		t.Error(got)
+	}
+	apply(time.Hour.Milliseconds(), command.Command{Op: command.Tick}, "[failed mail Send]")
+}
