@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -14,7 +15,7 @@ import (
 // diary is an Observer that writes everything down.
 type diary []string
 
-func (d *diary) note(what ...any)      { *d = append(*d, fmt.Sprint(what)) }
+func (d *diary) note(what ...any)      { *d = append(*d, strings.TrimSpace(fmt.Sprintln(what...))) }
 func (d *diary) Pushed(q, name string) { d.note("pushed", q, name) }
 func (d *diary) Failed(q, name string) { d.note("failed", q, name) }
 
@@ -48,23 +49,23 @@ func TestObserver(t *testing.T) {
 	named := command.Options{Name: "Send", Expires: time.Hour}
 	push := command.Command{Op: command.Push, Options: named.Encode()}
 
-	apply(1, push, "[pushed mail Send]")
-	apply(5, reserve, "[waited 5 false]")
-	apply(7, command.Command{Op: command.Release, Cause: command.Interrupted}, "[interrupted 7]")
-	apply(2, reserve, "[waited 2 false]")
-	apply(9, command.Command{Op: command.Release, Cause: command.Asked, Delay: 1000}, "[released 9]")
+	apply(1, push, "pushed mail Send")
+	apply(5, reserve, "waited 5 false")
+	apply(7, command.Command{Op: command.Release, Cause: command.Interrupted}, "interrupted 7")
+	apply(2, reserve, "waited 2 false")
+	apply(9, command.Command{Op: command.Release, Cause: command.Asked, Delay: 1000}, "released 9")
 	apply(1000, command.Command{Op: command.Tick})
-	apply(3, reserve, "[waited 1003 true]")
-	apply(4, command.Command{Op: command.Fail}, "[failed 4]", "[failed mail Send]")
+	apply(3, reserve, "waited 1003 true")
+	apply(4, command.Command{Op: command.Fail}, "failed 4", "failed mail Send")
 
-	apply(1, command.Command{Op: command.RetryAll}, "[pushed mail Send]")
-	apply(6, reserve, "[waited 6 false]")
-	apply(8, command.Command{Op: command.Ack}, "[acked 8]")
+	apply(1, command.Command{Op: command.RetryAll}, "pushed mail Send")
+	apply(6, reserve, "waited 6 false")
+	apply(8, command.Command{Op: command.Ack}, "acked 8")
 
-	apply(1, push, "[pushed mail Send]")
+	apply(1, push, "pushed mail Send")
 	m.apply(&command.Command{Op: command.Pause, Queue: "mail"})
 	if got := m.state.Backlogs(nil); !slices.Equal(got, []queue.Backlog{{Queue: "mail", Ready: 1}}) {
 		t.Error(got)
 	}
-	apply(time.Hour.Milliseconds(), command.Command{Op: command.Tick}, "[failed mail Send]")
+	apply(time.Hour.Milliseconds(), command.Command{Op: command.Tick}, "failed mail Send")
 }

@@ -26,6 +26,7 @@ func TestHistorySurvives(t *testing.T) {
 	n.Done("push", harness.QueueNow, "late", "--delay", delay.String())
 	worker.Ack(worker.Next())
 	mostWait := time.Since(begin) - delay + 2*time.Millisecond
+	_ = worker.C.Close() // ends the attempt
 	n.Run("config", "reload")
 	n.Stop()
 	older := harness.ReadFile(t, state)
@@ -53,6 +54,9 @@ func TestHistorySurvives(t *testing.T) {
 	n.Kill()
 
 	// A recovered node's indexes begin again.
+	if err := os.RemoveAll(filepath.Join(n.Dir, "log")); err != nil {
+		t.Fatal(err)
+	}
 	n.Run("cluster", "recover", "--yes")
 	n.Up()
 	pushedAre(t, n, 3)
