@@ -405,7 +405,7 @@ func (n *node) workersOf(cfg *config.Config) []workers.Worker {
 	all := mapped(cfg.Workers, func(w config.Worker) workers.Worker {
 		return workers.Worker{Name: w.Name, Script: n.ownScript(w.Host), Queues: w.Queues, MaxJobs: w.MaxJobs}
 	})
-	return slices.Concat(all, n.runWorkers(cfg), n.webhookWorkers())
+	return slices.Concat(all, n.runWorkers(cfg), n.webhookWorkers(), n.noticeWorkers(cfg))
 }
 
 // ownScript is the script of a worker or a pool if this node starts it, and "" otherwise.
