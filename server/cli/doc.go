@@ -4,6 +4,8 @@
 //	pogod status     shows what a running node does
 //	pogod dashboard  prints a link that signs in to the dashboard
 //	pogod queue      shows and changes queues and jobs
+//	pogod history    shows what went in and out in the last hour, day or week
+//	pogod names      shows the figures of each kind of job
 //	pogod cron       shows, runs and pauses schedules
 //	pogod ws         asks the WebSocket hub
 //	pogod cluster    makes a cluster, and changes its members
