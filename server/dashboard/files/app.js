@@ -27,72 +27,76 @@ import { Workers } from "./views/workers.js";
  * @type {Map<string, [(props: ViewProps) => Drawn, string, ...string[]]>}
  */
 const views = new Map([
-  ["", [Overview, ""]],
-  ["queues", [Queues, "queues"]],
-  ["queue", [OneQueue, "queues", "name"]],
-  ["jobs", [Jobs, "jobs"]],
-  ["job", [Job, "jobs", "queue", "id"]],
-  ["names", [Names, "names"]],
-  ["name", [OneName, "names", "name", "queue"]],
-  ["batches", [Batches, "batches"]],
-  ["schedules", [Schedules, "schedules"]],
-  ["schedule", [OneSchedule, "schedules", "name"]],
-  ["workers", [Workers, "workers"]],
-  ["channels", [Channels, "channels"]],
-  ["cluster", [Cluster, "cluster"]],
+	["", [Overview, ""]],
+	["queues", [Queues, "queues"]],
+	["queue", [OneQueue, "queues", "name"]],
+	["jobs", [Jobs, "jobs"]],
+	["job", [Job, "jobs", "queue", "id"]],
+	["names", [Names, "names"]],
+	["name", [OneName, "names", "name", "queue"]],
+	["batches", [Batches, "batches"]],
+	["schedules", [Schedules, "schedules"]],
+	["schedule", [OneSchedule, "schedules", "name"]],
+	["workers", [Workers, "workers"]],
+	["channels", [Channels, "channels"]],
+	["cluster", [Cluster, "cluster"]],
 ]);
 
 /** @returns {Drawn} */
 function App() {
-  const address = useAddress();
-  const [known, setKnown] = useState(/** @type {import("./poll.js").Polled<Api.Session>} */ ({}));
-  const asking = useRef(false);
+	const address = useAddress();
+	const [known, setKnown] = useState(/** @type {import("./poll.js").Polled<Api.Session>} */ ({}));
+	const asking = useRef(false);
 
-  /** @returns {Promise<void>} */
-  async function ask() {
-    if (asking.current) return;
-    asking.current = true;
-    try {
-      setKnown({ data: await loadSession() });
-    } catch (thrown) {
-      const problem = problemOf(thrown);
-      setKnown((old) => ({ data: [401, 403].includes(problem.status) ? undefined : old.data, problem }));
-      setTimeout(ask, calmly);
-    }
-    asking.current = false;
-  }
+	/** @returns {Promise<void>} */
+	async function ask() {
+		if (asking.current) return;
+		asking.current = true;
+		try {
+			setKnown({ data: await loadSession() });
+		} catch (thrown) {
+			const problem = problemOf(thrown);
+			setKnown((old) => ({ data: [401, 403].includes(problem.status) ? undefined : old.data, problem }));
+			setTimeout(ask, calmly);
+		}
+		asking.current = false;
+	}
 
-  useLayoutEffect(() => {
-    ask();
-    events.addEventListener("refused", ask);
-    addEventListener("storage", ask); // another tab has signed in or out
-  }, []);
+	useLayoutEffect(() => {
+		ask();
+		events.addEventListener("refused", ask);
+		addEventListener("storage", ask); // another tab has signed in or out
+	}, []);
 
-  if (!known.data) return html`<main class="alone" aria-busy=${!known.problem}><${Missing} of=${known} /></main>`;
-  if (!mayRead() || address.view === "sign-in") return html`<${SignIn} address=${address} onDone=${ask} />`;
-  return html`<${Shell} address=${address} onSignOut=${ask} />`;
+	if (!known.data) return html`<main class="alone" aria-busy=${!known.problem}><${Missing} of=${known} /></main>`;
+	if (!mayRead() || address.view === "sign-in") return html`<${SignIn} address=${address} onDone=${ask} />`;
+	return html`<${Shell} address=${address} onSignOut=${ask} />`;
 }
 
 /** @param {{address: import("./address.js").Address, onSignOut: () => void}} props @returns {Drawn} */
 function Shell({ address: { view, params }, onSignOut }) {
-  /** @type {import("./poll.js").Polled<Api.Overview>} */
-  const polled = usePoll("overview", often);
-  const { data: overview, problem } = polled;
-  useLayoutEffect(() => overview && followClock(overview.at), [overview]);
-  useSeconds();
-  useSearchKey();
+	/** @type {import("./poll.js").Polled<Api.Overview>} */
+	const polled = usePoll("overview", often);
+	const { data: overview, problem } = polled;
+	useLayoutEffect(() => overview && followClock(overview.at), [overview]);
+	useSeconds();
+	useSearchKey();
 
-  const [View, entry, ...about] = views.get(view) ?? [Unknown, "none"];
-  const key = JSON.stringify([view, about.map((name) => params[name])]);
-  const main = useFocusOnChange(key);
+	const [View, entry, ...about] = views.get(view) ?? [Unknown, "none"];
+	const key = JSON.stringify([view, about.map((name) => params[name])]);
+	const main = useFocusOnChange(key);
 
-  return html`<button class="skip" onClick=${() => main.current?.focus()}>Skip to the content</button>
+	return html`<button class="skip" onClick=${() => main.current?.focus()}>Skip to the content</button>
     <${Navigation} entry=${entry} overview=${overview} away=${!!problem} onSignOut=${onSignOut} />
     <main ref=${main} tabindex="-1">
       <div role="alert">
-        ${overview && problem && html`<${Note} tone="bad">
+        ${
+					overview &&
+					problem &&
+					html`<${Note} tone="bad">
           <b>${sentence(problem.message)}</b> What you see may be old. This page keeps trying.
-        <//>`}
+        <//>`
+				}
       </div>
       ${overview ? html`<${Guarded} key=${key}><${View} params=${params} overview=${overview} /><//>` : html`<${Missing} of=${polled} />`}
     </main>
@@ -101,46 +105,47 @@ function Shell({ address: { view, params }, onSignOut }) {
 
 /** Keeps a fault of one view from the rest of the page. @param {{children: Drawn}} props @returns {Drawn} */
 function Guarded({ children }) {
-  const [fault] = useErrorBoundary((thrown) => reportError(thrown));
-  if (!fault) return children;
-  return html`<${Note} tone="bad">
+	const [fault] = useErrorBoundary((thrown) => reportError(thrown));
+	if (!fault) return children;
+	return html`<${Note} tone="bad">
     <b>This view cannot be drawn.</b> If pogod was upgraded, reload the page. Otherwise this is a bug: ${String(fault)}
   <//>`;
 }
 
 /** A new view begins at its top, for the keyboard too. @param {string} key @returns {{current: HTMLElement | null}} */
 function useFocusOnChange(key) {
-  const main = useRef(/** @type {HTMLElement | null} */ (null));
-  const first = useRef(true);
-  useLayoutEffect(() => {
-    if (!first.current && !main.current?.contains(document.activeElement)) main.current?.focus({ preventScroll: true });
-    if (!first.current) scrollTo(0, 0);
-    first.current = false;
-  }, [key]);
-  return main;
+	const main = useRef(/** @type {HTMLElement | null} */ (null));
+	const first = useRef(true);
+	useLayoutEffect(() => {
+		if (!first.current && !main.current?.contains(document.activeElement)) main.current?.focus({ preventScroll: true });
+		if (!first.current) scrollTo(0, 0);
+		first.current = false;
+	}, [key]);
+	return main;
 }
 
 /** The key / leads to the view's search field, or else to the search for jobs. @returns {void} */
 function useSearchKey() {
-  useEffect(() => {
-    const field = () => /** @type {HTMLElement | null} */ (document.querySelector("main input[type=search]"));
+	useEffect(() => {
+		const field = () => /** @type {HTMLElement | null} */ (document.querySelector("main input[type=search]"));
 
-    /** @param {KeyboardEvent} event @returns {void} */
-    function onKey(event) {
-      if (event.key !== "/" || event.ctrlKey || event.metaKey || document.querySelector("input:focus, dialog[open]")) return;
-      event.preventDefault();
-      if (field()) return field()?.focus();
-      addEventListener("hashchange", () => setTimeout(() => field()?.focus()), { once: true });
-      go(to("jobs"));
-    }
-    addEventListener("keydown", onKey);
-    return () => removeEventListener("keydown", onKey);
-  }, []);
+		/** @param {KeyboardEvent} event @returns {void} */
+		function onKey(event) {
+			if (event.key !== "/" || event.ctrlKey || event.metaKey || document.querySelector("input:focus, dialog[open]"))
+				return;
+			event.preventDefault();
+			if (field()) return field()?.focus();
+			addEventListener("hashchange", () => setTimeout(() => field()?.focus()), { once: true });
+			go(to("jobs"));
+		}
+		addEventListener("keydown", onKey);
+		return () => removeEventListener("keydown", onKey);
+	}, []);
 }
 
 /** @returns {Drawn} */
 function Unknown() {
-  return html`<${Heading} title="Not found" />
+	return html`<${Heading} title="Not found" />
     <${Card}><${Empty} title="No view has this address">Begin at <a href=${to("")}>the overview</a>.<//><//>`;
 }
 

@@ -9,10 +9,13 @@ import { unserialize } from "./unserialize.js";
  */
 
 const secretWords =
-  "passw(?:or)?d|passphrase|(?<![a-z])(?:pass|pwd|otp|pin|cv[cv])(?![a-z])|secret|token|credential|authorization|cookie|" +
-  "signature|(?:api|access|private)[-_ ]?key|card[-_ ]?number";
+	"passw(?:or)?d|passphrase|(?<![a-z])(?:pass|pwd|otp|pin|cv[cv])(?![a-z])|secret|token|credential|authorization|cookie|" +
+	"signature|(?:api|access|private)[-_ ]?key|card[-_ ]?number";
 const secretKey = new RegExp(secretWords, "i");
-const secretInText = new RegExp(`(?:${secretWords})[\\w-]{0,32}\\\\*["']?\\s?[=:;]|\\bBearer (?=\\S{16})|://[^/:@\\s]{0,128}:(?=[^/@\\s]{1,256}@)`, "i");
+const secretInText = new RegExp(
+	`(?:${secretWords})[\\w-]{0,32}\\\\*["']?\\s?[=:;]|\\bBearer (?=\\S{16})|://[^/:@\\s]{0,128}:(?=[^/@\\s]{1,256}@)`,
+	"i",
+);
 
 export const hidden = "••••••";
 
@@ -24,76 +27,80 @@ export const isSecret = (key) => secretKey.test(key);
  * @param {string} text @returns {string}
  */
 export function withoutSecrets(text) {
-  const found = secretInText.exec(text);
-  return found ? text.slice(0, found.index + found[0].length) + hidden : text;
+	const found = secretInText.exec(text);
+	return found ? text.slice(0, found.index + found[0].length) + hidden : text;
 }
 
 /** Reads JSON or PHP's serialized form. Anything else is one string. @param {string} text @returns {Value} */
 export function parse(text) {
-  return fromJSON(text) ?? unserialize(text) ?? { kind: "string", text };
+	return fromJSON(text) ?? unserialize(text) ?? { kind: "string", text };
 }
 
 /** Opens a string that holds one of those forms, as Laravel's command does. @param {Value} value @returns {Value} */
 export function opened(value) {
-  return value.kind === "string" ? parse(value.text) : value;
+	return value.kind === "string" ? parse(value.text) : value;
 }
 
 /** @param {string} text @returns {Value | undefined} */
 function fromJSON(text) {
-  if (!/^\s*[[{]/.test(text)) return undefined;
+	if (!/^\s*[[{]/.test(text)) return undefined;
 
-  /** @param {string} _key @param {any} value @param {{source?: string}} [context] @returns {Value} */
-  function revive(_key, value, context) {
-    if (typeof value === "string") return { kind: "string", text: value };
-    // The source has all digits of a large id.
-    if (typeof value !== "object" || value === null) return { kind: "literal", text: context?.source ?? String(value) };
-    return { kind: Array.isArray(value) ? "list" : "object", text: "", members: Object.entries(value) };
-  }
+	/** @param {string} _key @param {any} value @param {{source?: string}} [context] @returns {Value} */
+	function revive(_key, value, context) {
+		if (typeof value === "string") return { kind: "string", text: value };
+		// The source has all digits of a large id.
+		if (typeof value !== "object" || value === null) return { kind: "literal", text: context?.source ?? String(value) };
+		return { kind: Array.isArray(value) ? "list" : "object", text: "", members: Object.entries(value) };
+	}
 
-  try {
-    return JSON.parse(text, revive);
-  } catch {
-    return undefined;
-  }
+	try {
+		return JSON.parse(text, revive);
+	} catch {
+		return undefined;
+	}
 }
 
 /** @param {Value | undefined} value @param {string} key @returns {Value | undefined} */
 function member(value, key) {
-  return value?.members?.find(([name]) => name === key)?.[1];
+	return value?.members?.find(([name]) => name === key)?.[1];
 }
 
 /** What Laravel's traits put into every job. */
-const plumbing = /^(?:job|connection|queue|delay|afterCommit|middleware|chain\w+|batchId|messageGroup|deduplicator|tries|timeout|backoff)$/;
+const plumbing =
+	/^(?:job|connection|queue|delay|afterCommit|middleware|chain\w+|batchId|messageGroup|deduplicator|tries|timeout|backoff)$/;
 
 /** The arguments of a job in one line. @param {string} payload @returns {string} */
 export function summary(payload) {
-  const whole = parse(payload);
-  if (!whole.members) return withoutSecrets(whole.text.slice(0, 400)).slice(0, 200);
+	const whole = parse(payload);
+	if (!whole.members) return withoutSecrets(whole.text.slice(0, 400)).slice(0, 200);
 
-  const command = member(member(whole, "data"), "command");
-  const members = command ? (opened(command).members ?? []).filter(([key]) => !plumbing.test(key)) : whole.members;
-  return line(members.filter(([, value]) => value.text !== "null"), 0).slice(0, 200);
+	const command = member(member(whole, "data"), "command");
+	const members = command ? (opened(command).members ?? []).filter(([key]) => !plumbing.test(key)) : whole.members;
+	return line(
+		members.filter(([, value]) => value.text !== "null"),
+		0,
+	).slice(0, 200);
 }
 
 /** @param {[string, Value][]} members @param {number} depth @returns {string} */
 function line(members, depth) {
-  const parts = members.slice(0, 8).map(([key, value]) => {
-    if (isSecret(key)) return `${key}: ${hidden}`;
-    return /^\d+$/.test(key) ? brief(opened(value), depth) : `${key}: ${brief(opened(value), depth)}`;
-  });
-  return parts.join(", ") + (members.length > 8 ? ", …" : "");
+	const parts = members.slice(0, 8).map(([key, value]) => {
+		if (isSecret(key)) return `${key}: ${hidden}`;
+		return /^\d+$/.test(key) ? brief(opened(value), depth) : `${key}: ${brief(opened(value), depth)}`;
+	});
+	return parts.join(", ") + (members.length > 8 ? ", …" : "");
 }
 
 /** @param {Value} value @param {number} depth @returns {string} */
 function brief(value, depth) {
-  /** @param {string} name @returns {string} */
-  const last = (name) => name.slice(name.lastIndexOf("\\") + 1);
-  if (!value.members) return withoutSecrets(value.text.slice(0, 400)).slice(0, 80);
+	/** @param {string} name @returns {string} */
+	const last = (name) => name.slice(name.lastIndexOf("\\") + 1);
+	if (!value.members) return withoutSecrets(value.text.slice(0, 400)).slice(0, 80);
 
-  const [model, id] = [member(value, "class"), member(value, "id")];
-  if (value.text.endsWith("\\ModelIdentifier") && model && id) return `${last(model.text)} ${brief(id, depth)}`;
-  if (value.text) return last(value.text);
+	const [model, id] = [member(value, "class"), member(value, "id")];
+	if (value.text.endsWith("\\ModelIdentifier") && model && id) return `${last(model.text)} ${brief(id, depth)}`;
+	if (value.text) return last(value.text);
 
-  const inside = depth < 2 ? line(value.members, depth + 1) : "…";
-  return value.kind === "list" ? `[${inside}]` : `{${inside}}`;
+	const inside = depth < 2 ? line(value.members, depth + 1) : "…";
+	return value.kind === "list" ? `[${inside}]` : `{${inside}}`;
 }

@@ -14,42 +14,42 @@ export const seldom = 15_000;
  * @returns {() => void} stops it
  */
 export function repeat(ask, pause) {
-  let running = new AbortController();
-  let timer = 0;
+	let running = new AbortController();
+	let timer = 0;
 
-  /** @param {boolean} forced @returns {Promise<void>} */
-  async function round(forced) {
-    clearTimeout(timer);
-    running.abort();
-    const { signal } = (running = new AbortController());
-    if (forced || !document.hidden) await ask(signal, forced);
-    if (!signal.aborted) timer = setTimeout(round, pause, false);
-  }
+	/** @param {boolean} forced @returns {Promise<void>} */
+	async function round(forced) {
+		clearTimeout(timer);
+		running.abort();
+		const { signal } = (running = new AbortController());
+		if (forced || !document.hidden) await ask(signal, forced);
+		if (!signal.aborted) timer = setTimeout(round, pause, false);
+	}
 
-  const onChange = () => round(true);
-  const onShow = () => document.hidden || round(false);
-  events.addEventListener("change", onChange);
-  document.addEventListener("visibilitychange", onShow);
-  round(true);
+	const onChange = () => round(true);
+	const onShow = () => document.hidden || round(false);
+	events.addEventListener("change", onChange);
+	document.addEventListener("visibilitychange", onShow);
+	round(true);
 
-  return () => {
-    clearTimeout(timer);
-    running.abort();
-    events.removeEventListener("change", onChange);
-    document.removeEventListener("visibilitychange", onShow);
-  };
+	return () => {
+		clearTimeout(timer);
+		running.abort();
+		events.removeEventListener("change", onChange);
+		document.removeEventListener("visibilitychange", onShow);
+	};
 }
 
 let loading = 0;
 
 /** Marks the view as busy while a part of it waits for its first answer. @param {boolean} waits @returns {void} */
 export function useBusy(waits) {
-  useLayoutEffect(() => {
-    /** @param {number} by */
-    const count = (by) => document.querySelector("main")?.setAttribute("aria-busy", String((loading += by) > 0));
-    count(Number(waits));
-    return () => count(-Number(waits));
-  }, [waits]);
+	useLayoutEffect(() => {
+		/** @param {number} by */
+		const count = (by) => document.querySelector("main")?.setAttribute("aria-busy", String((loading += by) > 0));
+		count(Number(waits));
+		return () => count(-Number(waits));
+	}, [waits]);
 }
 
 /**
@@ -63,32 +63,32 @@ export function useBusy(waits) {
  * @template T @param {string} path "" asks nothing @param {number} pause @returns {Polled<T>}
  */
 export function usePoll(path, pause) {
-  const [state, setState] = useState(/** @type {Polled<T> & {path?: string}} */ ({}));
-  useBusy(path !== "" && state.path !== path);
+	const [state, setState] = useState(/** @type {Polled<T> & {path?: string}} */ ({}));
+	useBusy(path !== "" && state.path !== path);
 
-  useLayoutEffect(() => {
-    if (!path) return undefined;
-    return repeat(async (signal) => {
-      try {
-        const data = await get(path, signal);
-        if (!signal.aborted) setState({ path, data });
-      } catch (thrown) {
-        if (signal.aborted) return;
-        setState((old) => ({ path, data: old.path === path ? old.data : undefined, problem: problemOf(thrown) }));
-      }
-    }, pause);
-  }, [path, pause]);
+	useLayoutEffect(() => {
+		if (!path) return undefined;
+		return repeat(async (signal) => {
+			try {
+				const data = await get(path, signal);
+				if (!signal.aborted) setState({ path, data });
+			} catch (thrown) {
+				if (signal.aborted) return;
+				setState((old) => ({ path, data: old.path === path ? old.data : undefined, problem: problemOf(thrown) }));
+			}
+		}, pause);
+	}, [path, pause]);
 
-  return path ? state : {};
+	return path ? state : {};
 }
 
 /** Draws the component again each second, for ages that it shows. @returns {void} */
 export function useSeconds() {
-  const [, setTick] = useState(0);
-  useLayoutEffect(() => {
-    const timer = setInterval(() => document.hidden || setTick((n) => n + 1), 1000);
-    return () => clearInterval(timer);
-  }, []);
+	const [, setTick] = useState(0);
+	useLayoutEffect(() => {
+		const timer = setInterval(() => document.hidden || setTick((n) => n + 1), 1000);
+		return () => clearInterval(timer);
+	}, []);
 }
 
 /**
@@ -97,6 +97,8 @@ export function useSeconds() {
  * @param {Element | null} element @returns {boolean}
  */
 export function inUse(element) {
-  if (!element) return false;
-  return (matchMedia("(hover: hover)").matches && element.matches(":hover")) || !!element.querySelector(":focus-visible");
+	if (!element) return false;
+	return (
+		(matchMedia("(hover: hover)").matches && element.matches(":hover")) || !!element.querySelector(":focus-visible")
+	);
 }

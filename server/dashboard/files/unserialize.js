@@ -6,115 +6,115 @@ const deepest = 64;
 
 /** @param {string} text @returns {Value | undefined} undefined: it is not that form, or it is cut off */
 export function unserialize(text) {
-  if (!/^(?:[aOCE]:\d+:["{]|s:\d+:")/.test(text)) return undefined;
-  const reader = new Reader(text);
-  try {
-    const value = reader.value(0);
-    return reader.atEnd() ? value : undefined;
-  } catch (thrown) {
-    if (thrown instanceof SyntaxError) return undefined;
-    throw thrown;
-  }
+	if (!/^(?:[aOCE]:\d+:["{]|s:\d+:")/.test(text)) return undefined;
+	const reader = new Reader(text);
+	try {
+		const value = reader.value(0);
+		return reader.atEnd() ? value : undefined;
+	} catch (thrown) {
+		if (thrown instanceof SyntaxError) return undefined;
+		throw thrown;
+	}
 }
 
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
 
 /** PHP counts lengths in bytes. */
 class Reader {
-  #bytes;
-  #at = 0;
+	#bytes;
+	#at = 0;
 
-  /** @param {string} text */
-  constructor(text) {
-    this.#bytes = new TextEncoder().encode(text);
-  }
+	/** @param {string} text */
+	constructor(text) {
+		this.#bytes = new TextEncoder().encode(text);
+	}
 
-  /** @returns {boolean} */
-  atEnd() {
-    return this.#at === this.#bytes.length;
-  }
+	/** @returns {boolean} */
+	atEnd() {
+		return this.#at === this.#bytes.length;
+	}
 
-  /** @param {number} depth @returns {Value} */
-  value(depth) {
-    const type = this.#take(2);
-    if (depth > deepest) throw new SyntaxError("too deep");
+	/** @param {number} depth @returns {Value} */
+	value(depth) {
+		const type = this.#take(2);
+		if (depth > deepest) throw new SyntaxError("too deep");
 
-    switch (type) {
-      case "N;":
-        return { kind: "literal", text: "null" };
-      case "b:":
-        return { kind: "literal", text: String(this.#until(";") === "1") };
-      case "i:":
-      case "d:":
-        return { kind: "literal", text: this.#until(";") };
-      case "r:":
-      case "R:":
-        return { kind: "literal", text: `the same as value ${this.#until(";")}` };
-      case "s:":
-        return { kind: "string", text: this.#counted('"', '";') };
-      case "E:":
-        return { kind: "literal", text: this.#counted('"', '";').replace(":", "::") };
-      case "a:": {
-        const members = this.#members(depth);
-        return { kind: members.every(([key], i) => key === String(i)) ? "list" : "object", text: "", members };
-      }
-      case "O:":
-        return { kind: "object", text: this.#counted('"', '":'), members: this.#members(depth) };
-      case "C:": {
-        const text = this.#counted('"', '":');
-        return { kind: "object", text, members: [["data", { kind: "string", text: this.#counted("{", "}") }]] };
-      }
-    }
-    throw new SyntaxError("an unknown type");
-  }
+		switch (type) {
+			case "N;":
+				return { kind: "literal", text: "null" };
+			case "b:":
+				return { kind: "literal", text: String(this.#until(";") === "1") };
+			case "i:":
+			case "d:":
+				return { kind: "literal", text: this.#until(";") };
+			case "r:":
+			case "R:":
+				return { kind: "literal", text: `the same as value ${this.#until(";")}` };
+			case "s:":
+				return { kind: "string", text: this.#counted('"', '";') };
+			case "E:":
+				return { kind: "literal", text: this.#counted('"', '";').replace(":", "::") };
+			case "a:": {
+				const members = this.#members(depth);
+				return { kind: members.every(([key], i) => key === String(i)) ? "list" : "object", text: "", members };
+			}
+			case "O:":
+				return { kind: "object", text: this.#counted('"', '":'), members: this.#members(depth) };
+			case "C:": {
+				const text = this.#counted('"', '":');
+				return { kind: "object", text, members: [["data", { kind: "string", text: this.#counted("{", "}") }]] };
+			}
+		}
+		throw new SyntaxError("an unknown type");
+	}
 
-  /** @param {number} depth @returns {[string, Value][]} */
-  #members(depth) {
-    const n = this.#length();
-    this.#expect("{");
+	/** @param {number} depth @returns {[string, Value][]} */
+	#members(depth) {
+		const n = this.#length();
+		this.#expect("{");
 
-    /** @type {[string, Value][]} */
-    const members = [];
-    while (members.length < n) {
-      // A private or protected property has its class or a star before its name, between two zero bytes.
-      const key = this.value(depth + 1).text;
-      members.push([key.startsWith("\0") ? key.slice(key.lastIndexOf("\0") + 1) : key, this.value(depth + 1)]);
-    }
-    this.#expect("}");
-    return members;
-  }
+		/** @type {[string, Value][]} */
+		const members = [];
+		while (members.length < n) {
+			// A private or protected property has its class or a star before its name, between two zero bytes.
+			const key = this.value(depth + 1).text;
+			members.push([key.startsWith("\0") ? key.slice(key.lastIndexOf("\0") + 1) : key, this.value(depth + 1)]);
+		}
+		this.#expect("}");
+		return members;
+	}
 
-  /** @param {string} open @param {string} close @returns {string} */
-  #counted(open, close) {
-    const n = this.#length();
-    this.#expect(open);
-    const text = this.#take(n);
-    this.#expect(close);
-    return text;
-  }
+	/** @param {string} open @param {string} close @returns {string} */
+	#counted(open, close) {
+		const n = this.#length();
+		this.#expect(open);
+		const text = this.#take(n);
+		this.#expect(close);
+		return text;
+	}
 
-  /** @returns {number} */
-  #length() {
-    const digits = this.#until(":");
-    if (!/^\d{1,9}$/.test(digits)) throw new SyntaxError("no length");
-    return Number(digits);
-  }
+	/** @returns {number} */
+	#length() {
+		const digits = this.#until(":");
+		if (!/^\d{1,9}$/.test(digits)) throw new SyntaxError("no length");
+		return Number(digits);
+	}
 
-  /** @param {string} end @returns {string} */
-  #until(end) {
-    const text = this.#take(this.#bytes.indexOf(end.charCodeAt(0), this.#at) - this.#at);
-    this.#at++;
-    return text;
-  }
+	/** @param {string} end @returns {string} */
+	#until(end) {
+		const text = this.#take(this.#bytes.indexOf(end.charCodeAt(0), this.#at) - this.#at);
+		this.#at++;
+		return text;
+	}
 
-  /** @param {string} text @returns {void} */
-  #expect(text) {
-    if (this.#take(text.length) !== text) throw new SyntaxError(`no ${text}`);
-  }
+	/** @param {string} text @returns {void} */
+	#expect(text) {
+		if (this.#take(text.length) !== text) throw new SyntaxError(`no ${text}`);
+	}
 
-  /** @param {number} n @returns {string} */
-  #take(n) {
-    if (n < 0 || this.#at + n > this.#bytes.length) throw new SyntaxError("cut off");
-    return decoder.decode(this.#bytes.subarray(this.#at, (this.#at += n)));
-  }
+	/** @param {number} n @returns {string} */
+	#take(n) {
+		if (n < 0 || this.#at + n > this.#bytes.length) throw new SyntaxError("cut off");
+		return decoder.decode(this.#bytes.subarray(this.#at, (this.#at += n)));
+	}
 }

@@ -4,60 +4,60 @@ import { hidden, parse, summary, withoutSecrets } from "../files/payload.js";
 
 /** A tree in few characters. */
 function shape({ kind, text, members }) {
-  if (!members) return kind === "string" ? JSON.stringify(text) : text;
-  return `${text}(${members.map(([key, value]) => `${key}=${shape(value)}`).join(" ")})`;
+	if (!members) return kind === "string" ? JSON.stringify(text) : text;
+	return `${text}(${members.map(([key, value]) => `${key}=${shape(value)}`).join(" ")})`;
 }
 
 const laravel = (command) => JSON.stringify({ uuid: "1", data: { commandName: "App\\Jobs\\Mail", command } });
 const user =
-  'O:45:"Illuminate\\Contracts\\Database\\ModelIdentifier":2:{s:5:"class";s:15:"App\\Models\\User";s:2:"id";i:7;}';
+	'O:45:"Illuminate\\Contracts\\Database\\ModelIdentifier":2:{s:5:"class";s:15:"App\\Models\\User";s:2:"id";i:7;}';
 
 test("PHP's serialized form becomes a tree", () => {
-  const cases = [
-    ['a:3:{i:0;N;i:1;b:1;s:1:"k";d:-0.5;}', "(0=null 1=true k=-0.5)"],
-    ['a:1:{i:0;s:9:"Zoë";}";";}', '(0="Zoë\\";}\\";")'],
-    ['O:3:"Job":2:{s:6:"\0Job\0a";i:1;s:4:"\0*\0b";r:1;}', "Job(a=1 b=the same as value 1)"],
-    ['a:2:{i:0;E:11:"Suit:Hearts";i:1;C:3:"Old":2:{{}}}', '(0=Suit::Hearts 1=Old(data="{}"))'],
-    ["a:1:{i:0;i:9223372036854775807;}", "(0=9223372036854775807)"],
-  ];
-  for (const [text, want] of cases) assert.equal(shape(parse(text)), want);
+	const cases = [
+		['a:3:{i:0;N;i:1;b:1;s:1:"k";d:-0.5;}', "(0=null 1=true k=-0.5)"],
+		['a:1:{i:0;s:9:"Zoë";}";";}', '(0="Zoë\\";}\\";")'],
+		['O:3:"Job":2:{s:6:"\0Job\0a";i:1;s:4:"\0*\0b";r:1;}', "Job(a=1 b=the same as value 1)"],
+		['a:2:{i:0;E:11:"Suit:Hearts";i:1;C:3:"Old":2:{{}}}', '(0=Suit::Hearts 1=Old(data="{}"))'],
+		["a:1:{i:0;i:9223372036854775807;}", "(0=9223372036854775807)"],
+	];
+	for (const [text, want] of cases) assert.equal(shape(parse(text)), want);
 });
 
 test("what is cut off, too deep or neither form stays one text", () => {
-  const whole = `a:1:{s:4:"user";${user}}`;
-  const cut = [...whole].map((_, end) => whole.slice(0, end));
-  const deep = "a:1:{i:0;".repeat(10_000) + "N;" + "}".repeat(10_000);
-  for (const text of [...cut, `${whole} `, deep, "a:999999999:{", 's:99:"a";', '{"a":', "12", "<b>"]) {
-    assert.deepEqual(parse(text), { kind: "string", text });
-  }
+	const whole = `a:1:{s:4:"user";${user}}`;
+	const cut = [...whole].map((_, end) => whole.slice(0, end));
+	const deep = "a:1:{i:0;".repeat(10_000) + "N;" + "}".repeat(10_000);
+	for (const text of [...cut, `${whole} `, deep, "a:999999999:{", 's:99:"a";', '{"a":', "12", "<b>"]) {
+		assert.deepEqual(parse(text), { kind: "string", text });
+	}
 });
 
 test("a key of JSON is only a text", () => {
-  assert.equal(shape(parse('{"__proto__":{"members":1},"kind":[]}')), "(__proto__=(members=1) kind=())");
+	assert.equal(shape(parse('{"__proto__":{"members":1},"kind":[]}')), "(__proto__=(members=1) kind=())");
 });
 
 test("a row shows the arguments of a job", () => {
-  assert.equal(summary('{"to":"ada","cc":null,"items":[1,{"sku":"x"}]}'), "to: ada, items: [1, {sku: x}]");
-  assert.equal(summary(laravel(`O:4:"Mail":2:{s:4:"user";${user}s:5:"queue";s:1:"q";}`)), "user: User 7");
-  assert.equal(summary(laravel("eyJpdiI6ImVuY3J5cHRlZCJ9")), "");
-  assert.equal(summary("plain words"), "plain words");
+	assert.equal(summary('{"to":"ada","cc":null,"items":[1,{"sku":"x"}]}'), "to: ada, items: [1, {sku: x}]");
+	assert.equal(summary(laravel(`O:4:"Mail":2:{s:4:"user";${user}s:5:"queue";s:1:"q";}`)), "user: User 7");
+	assert.equal(summary(laravel("eyJpdiI6ImVuY3J5cHRlZCJ9")), "");
+	assert.equal(summary("plain words"), "plain words");
 });
 
 test("a row shows no secret, however the payload is written or cut", () => {
-  const payloads = [
-    '{"password":"hunter2"}',
-    '{"a":{"apiKey":"hunter2"}}',
-    '{"access_token":{"value":"hunter2"}}',
-    '{"url":"https://example.org/reset?token=hunter2"}',
-    '{"dsn":"mysql://root:hunter2@db/shop"}',
-    JSON.stringify({ inner: '{"secret":"hunter2"}' }),
-    laravel('O:4:"Mail":1:{s:11:"\0*\0password";s:7:"hunter2";}'),
-    "user=ada&pass=hunter2",
-  ];
-  for (const payload of payloads) {
-    for (const text of [payload, payload.slice(0, -1)]) {
-      assert.ok(!summary(text).includes("hunter") && summary(text).includes(hidden), summary(text));
-    }
-  }
-  assert.equal(withoutSecrets("a passenger: shipping to Spain"), "a passenger: shipping to Spain");
+	const payloads = [
+		'{"password":"hunter2"}',
+		'{"a":{"apiKey":"hunter2"}}',
+		'{"access_token":{"value":"hunter2"}}',
+		'{"url":"https://example.org/reset?token=hunter2"}',
+		'{"dsn":"mysql://root:hunter2@db/shop"}',
+		JSON.stringify({ inner: '{"secret":"hunter2"}' }),
+		laravel('O:4:"Mail":1:{s:11:"\0*\0password";s:7:"hunter2";}'),
+		"user=ada&pass=hunter2",
+	];
+	for (const payload of payloads) {
+		for (const text of [payload, payload.slice(0, -1)]) {
+			assert.ok(!summary(text).includes("hunter") && summary(text).includes(hidden), summary(text));
+		}
+	}
+	assert.equal(withoutSecrets("a passenger: shipping to Spain"), "a passenger: shipping to Spain");
 });

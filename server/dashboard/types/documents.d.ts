@@ -1,277 +1,278 @@
 // The members of /api/v1 that the dashboard reads. docs/reference/openapi.yaml has all of them.
 declare namespace Api {
-  type Time = string;
-  type State = "ready" | "delayed" | "reserved" | "failed" | "completed";
-  type Counts = Record<State, number>;
+	type Time = string;
+	type State = "ready" | "delayed" | "reserved" | "failed" | "completed";
+	type Counts = Record<State, number>;
 
-  interface Session {
-    name: string;
-    role: "" | "app" | "read" | "operate" | "admin";
-    session: boolean;
-    tokens: boolean;
-    // Only through Laravel.
-    csrf_token?: string;
-    application?: { name: string; url: string };
-    batches?: boolean;
-  }
+	interface Session {
+		name: string;
+		role: "" | "app" | "read" | "operate" | "admin";
+		session: boolean;
+		tokens: boolean;
+		// Only through Laravel.
+		csrf_token?: string;
+		application?: { name: string; url: string };
+		batches?: boolean;
+	}
 
-  interface Overview {
-    at: Time;
-    node: { id: string; name: string; mode: string; version: string };
-    ready: boolean;
-    reason: string;
-    jobs: Counts;
-    queues: { total: number; paused: string[]; paused_total: number };
-    oldest: { queue: string; since: Time } | null;
-    unserved: string[];
-    notes: string[];
-    nodes: { total: number; down: string[]; leader: string };
-    schedules: { total: number; paused: number; failing: string[]; failing_total: number };
-    processes: { total: number; running: number };
-    names: boolean;
-  }
+	interface Overview {
+		at: Time;
+		node: { id: string; name: string; mode: string; version: string };
+		ready: boolean;
+		reason: string;
+		jobs: Counts;
+		queues: { total: number; paused: string[]; paused_total: number };
+		oldest: { queue: string; since: Time } | null;
+		unserved: string[];
+		notes: string[];
+		nodes: { total: number; down: string[]; leader: string };
+		schedules: { total: number; paused: number; failing: string[]; failing_total: number };
+		processes: { total: number; running: number };
+		names: boolean;
+	}
 
-  interface Doctor {
-    findings: { check: string; level: "ok" | "warning" | "problem"; text: string; advice: string }[];
-  }
+	interface Doctor {
+		findings: { check: string; level: "ok" | "warning" | "problem"; text: string; advice: string }[];
+	}
 
-  interface Notices {
-    open: { kind: string; subject: string; since: Time; text: string }[];
-  }
+	interface Notices {
+		open: { kind: string; subject: string; since: Time; text: string }[];
+	}
 
-  interface Queue {
-    queue: string;
-    pending: number;
-    delayed: number;
-    reserved: number;
-    failed: number;
-    completed: number;
-    paused: boolean;
-    oldest_pending_at: Time | null;
-  }
+	interface Queue {
+		queue: string;
+		pending: number;
+		delayed: number;
+		reserved: number;
+		failed: number;
+		completed: number;
+		paused: boolean;
+		oldest_pending_at: Time | null;
+	}
 
-  interface Queues {
-    queues: Queue[];
-    total: number;
-  }
+	interface Queues {
+		queues: Queue[];
+		total: number;
+	}
 
-  interface Found {
-    id: string;
-    queue: string;
-    state: State;
-    name: string;
-    tags: string[];
-    priority: number;
-    payload: string;
-    payload_bytes: number;
-    pushed_at: Time;
-    due_at: Time | null;
-    reserved_at: Time | null;
-    ended_at: Time | null;
-    attempts: number;
-    max_attempts?: number;
-    reason: string;
-    stopping: boolean;
-  }
+	interface Found {
+		id: string;
+		queue: string;
+		state: State;
+		name: string;
+		tags: string[];
+		priority: number;
+		payload: string;
+		payload_bytes: number;
+		pushed_at: Time;
+		due_at: Time | null;
+		reserved_at: Time | null;
+		ended_at: Time | null;
+		attempts: number;
+		max_attempts?: number;
+		reason: string;
+		stopping: boolean;
+	}
 
-  interface Job extends Found {
-    original_id: string;
-    origin: { kind: string; name: string; queue: string; id: string } | null;
-    worker: string;
-    reserved_by: string;
-    expires_at?: Time;
-    timeout?: number;
-    backoff?: number[];
-    unique_key?: string;
-    at_most_once?: boolean;
-    output: string;
-    history: Attempt[];
-  }
+	interface Job extends Found {
+		original_id: string;
+		origin: { kind: string; name: string; queue: string; id: string } | null;
+		worker: string;
+		reserved_by: string;
+		expires_at?: Time;
+		timeout?: number;
+		backoff?: number[];
+		unique_key?: string;
+		at_most_once?: boolean;
+		output: string;
+		history: Attempt[];
+	}
 
-  interface Attempt {
-    attempt: number;
-    started_at: Time;
-    ended_at: Time;
-    node: string;
-    worker: string;
-    outcome: string;
-    reason: string;
-    output: string;
-  }
+	interface Attempt {
+		attempt: number;
+		started_at: Time;
+		ended_at: Time;
+		node: string;
+		worker: string;
+		outcome: string;
+		reason: string;
+		output: string;
+	}
 
-  /** One slice of a long piece of work. */
-  interface Step {
-    scanned: number;
-    total: number;
-    next_cursor: string | null;
-  }
-  interface Search extends Step {
-    jobs: Found[];
-  }
-  interface Counted extends Step {
-    count: number;
-    skipped?: number;
-    until?: string;
-  }
+	/** One slice of a long piece of work. */
+	interface Step {
+		scanned: number;
+		total: number;
+		next_cursor: string | null;
+	}
+	interface Search extends Step {
+		jobs: Found[];
+	}
+	interface Counted extends Step {
+		count: number;
+		skipped?: number;
+		until?: string;
+	}
 
-  interface Reasons {
-    reasons: { key: string; reason: string; count: number; newest_at: Time }[];
-    complete: boolean;
-  }
+	interface Reasons {
+		reasons: { key: string; reason: string; count: number; newest_at: Time }[];
+		other: number;
+		complete: boolean;
+	}
 
-  type Series = (number | null)[];
-  type Measure = "pushed" | "done" | "failed" | "waiting" | "wait_p50" | "wait_p95" | "run_p50" | "run_p95";
-  interface History extends Record<Measure, Series> {
-    from: number;
-    step: number;
-    marks: { at: number; kind: string }[];
-    tracked: boolean;
-  }
+	type Series = (number | null)[];
+	type Measure = "pushed" | "done" | "failed" | "waiting" | "wait_p50" | "wait_p95" | "run_p50" | "run_p95";
+	interface History extends Record<Measure, Series> {
+		from: number;
+		step: number;
+		marks: { at: number; kind: string }[];
+		tracked: boolean;
+	}
 
-  interface Figures {
-    name: string;
-    queue: string;
-    pushed: number;
-    done: number;
-    failed: number;
-    released: number;
-    wait_p50: number | null;
-    wait_p95: number | null;
-    run_p50: number | null;
-    run_p95: number | null;
-  }
+	interface Figures {
+		name: string;
+		queue: string;
+		pushed: number;
+		done: number;
+		failed: number;
+		released: number;
+		wait_p50: number | null;
+		wait_p95: number | null;
+		run_p50: number | null;
+		run_p95: number | null;
+	}
 
-  interface Rows {
-    seconds: number;
-    total: Figures;
-    other: Figures | null;
-    rows: Figures[];
-  }
+	interface Rows {
+		seconds: number;
+		total: Figures;
+		other: Figures | null;
+		rows: Figures[];
+	}
 
-  interface Run {
-    slot: Time | null;
-    job: string;
-    outcome: string;
-    started_at: Time | null;
-    ended_at: Time | null;
-    duration_ms: number;
-  }
+	interface Run {
+		slot: Time | null;
+		job: string;
+		outcome: string;
+		started_at: Time | null;
+		ended_at: Time | null;
+		duration_ms: number;
+	}
 
-  interface RunDetail extends Run {
-    node: string;
-    attempts: number;
-    exit_code: number | null;
-    reason: string;
-    output: string;
-    cut_off: string;
-  }
+	interface RunDetail extends Run {
+		node: string;
+		attempts: number;
+		reason: string;
+		output: string;
+		cut_off: string;
+	}
 
-  interface Schedule {
-    name: string;
-    cron: string;
-    every: string;
-    at: string;
-    timezone: string;
-    queue: string;
-    paused: boolean;
-    next_at: Time | null;
-    refused: string;
-    uncomputable: string;
-    fired: number;
-    missed: number;
-    skipped: number;
-    failed: number;
-    last_missed_at: Time | null;
-    missed_reason: string;
-    failing_since: Time | null;
-    last_run: Run | null;
-  }
+	interface Schedule {
+		name: string;
+		cron: string;
+		every: string;
+		at: string;
+		timezone: string;
+		queue: string;
+		paused: boolean;
+		next_at: Time | null;
+		refused: string;
+		uncomputable: string;
+		fired: number;
+		missed: number;
+		skipped: number;
+		failed: number;
+		last_missed_at: Time | null;
+		missed_reason: string;
+		failing_since: Time | null;
+		last_run: Run | null;
+	}
 
-  interface Upcoming {
-    from: number;
-    step: number;
-    schedules: { name: string; count: number; more: boolean; quarters: string }[];
-  }
+	interface Upcoming {
+		from: number;
+		step: number;
+		schedules: { name: string; count: number; more: boolean; quarters: string }[];
+	}
 
-  interface Process {
-    pid: number;
-    state: string;
-    job: { queue: string; id: string; name: string; attempt: number; since: Time } | null;
-  }
+	interface Process {
+		pid: number;
+		state: string;
+		job: { queue: string; id: string; name: string; attempt: number; since: Time } | null;
+	}
 
-  interface Worker {
-    name: string;
-    queues: string[];
-    processes: number;
-    running: number;
-    restarts: number;
-    last_error: string;
-    last_error_at: Time | null;
-    stalled: boolean;
-    list: Process[];
-  }
+	interface Worker {
+		name: string;
+		queues: string[];
+		processes: number;
+		running: number;
+		restarts: number;
+		last_error: string;
+		last_error_at: Time | null;
+		stalled: boolean;
+		list: Process[];
+	}
 
-  interface Report {
-    version: string;
-    started_at: Time;
-    ready: boolean;
-    notes: string[];
-    storage: {
-      file_bytes: number;
-      log_bytes: number;
-      disk_free_bytes: number;
-      low_space: boolean;
-      sync_median_ms: number;
-      slow: boolean;
-    };
-    workers: Worker[];
-    pools: { name: string; processes: number; running: number; queued: number; done: number; failed: number }[];
-    web: { mode: string; processes: number; busy: number; waiting: number; requests: number; crashes: number };
-    hub: { connections: number } | null;
-  }
+	interface Report {
+		version: string;
+		started_at: Time;
+		ready: boolean;
+		notes: string[];
+		storage: {
+			file_bytes: number;
+			log_bytes: number;
+			disk_free_bytes: number;
+			low_space: boolean;
+			sync_median_ms: number;
+			slow: boolean;
+		};
+		workers: Worker[];
+		pools: { name: string; processes: number; running: number; queued: number; done: number; failed: number }[];
+		web: { mode: string; processes: number; busy: number; waiting: number; requests: number; crashes: number };
+		hub: { connections: number } | null;
+	}
 
-  interface Member {
-    id: string;
-    name: string;
-  }
+	interface Member {
+		id: string;
+		name: string;
+	}
 
-  interface Node extends Member {
-    address: string;
-    voter: boolean;
-    leader: boolean;
-    self: boolean;
-    up: boolean;
-    last_heard_at: Time | null;
-    lag: number;
-    round_trip_ms: number;
-    clock_offset_ms: number | null;
-    error: string;
-    report: Report | null;
-  }
+	interface Node extends Member {
+		address: string;
+		voter: boolean;
+		leader: boolean;
+		self: boolean;
+		up: boolean;
+		last_heard_at: Time | null;
+		lag: number;
+		round_trip_ms: number;
+		clock_offset_ms: number | null;
+		error: string;
+		report: Report | null;
+	}
 
-  interface App {
-    id: string;
-    connections: number;
-    channels: number;
-  }
+	interface App {
+		id: string;
+		connections: number;
+		channels: number;
+	}
 
-  interface Channels {
-    channels: { name: string; kind: string; subscribers: number; users: number | null }[];
-    total: number;
-  }
+	interface Channels {
+		channels: { name: string; kind: string; subscribers: number; users: number | null }[];
+		unanswered: string[];
+		total: number;
+	}
 
-  interface Batch {
-    id: string;
-    name: string;
-    total: number;
-    pending: number;
-    failed: number;
-    progress: number;
-    created_at: Time;
-    finished_at: Time | null;
-    cancelled_at: Time | null;
-    tag: string;
-  }
+	interface Batch {
+		id: string;
+		name: string;
+		total: number;
+		pending: number;
+		failed: number;
+		progress: number;
+		created_at: Time;
+		finished_at: Time | null;
+		cancelled_at: Time | null;
+		tag: string;
+	}
 }
 
 /** What a component draws, and what may stand inside one. */
@@ -282,6 +283,6 @@ type Params = Record<string, string | number | undefined>;
 
 /** What every view is given. */
 interface ViewProps {
-  params: Record<string, string>;
-  overview: Api.Overview;
+	params: Record<string, string>;
+	overview: Api.Overview;
 }

@@ -16,36 +16,39 @@ let showDialog = () => {};
 
 /** @param {Content} content @returns {void} */
 export function openDialog(content) {
-  showDialog({ content });
+	showDialog({ content });
 }
 
 /** @returns {Drawn} */
 export function Overlays() {
-  const [message, setMessage] = useState(/** @type {Message | undefined} */ (undefined));
-  const [dialog, setDialog] = useState(/** @type {{content: Content} | undefined} */ (undefined));
-  const element = useRef(/** @type {HTMLDialogElement | null} */ (null));
-  [showMessage, showDialog] = [setMessage, setDialog];
+	const [message, setMessage] = useState(/** @type {Message | undefined} */ (undefined));
+	const [dialog, setDialog] = useState(/** @type {{content: Content} | undefined} */ (undefined));
+	const element = useRef(/** @type {HTMLDialogElement | null} */ (null));
+	[showMessage, showDialog] = [setMessage, setDialog];
 
-  useEffect(() => {
-    const timer = message && !message.bad ? setTimeout(setMessage, 8000, undefined) : 0;
-    return () => clearTimeout(timer);
-  }, [message]);
+	useEffect(() => {
+		const timer = message && !message.bad ? setTimeout(setMessage, 8000, undefined) : 0;
+		return () => clearTimeout(timer);
+	}, [message]);
 
-  const close = () => element.current?.close();
-  useLayoutEffect(() => {
-    if (dialog) element.current?.showModal();
-    addEventListener("hashchange", close);
-    return () => removeEventListener("hashchange", close);
-  }, [dialog]);
+	const close = () => element.current?.close();
+	useLayoutEffect(() => {
+		if (dialog) element.current?.showModal();
+		addEventListener("hashchange", close);
+		return () => removeEventListener("hashchange", close);
+	}, [dialog]);
 
-  const onClose = () => element.current?.open || setDialog(undefined);
-  return html`<dialog ref=${element} aria-labelledby="question" onClose=${onClose}>${dialog?.content(close)}</dialog>
+	const onClose = () => element.current?.open || setDialog(undefined);
+	return html`<dialog ref=${element} aria-labelledby="question" onClose=${onClose}>${dialog?.content(close)}</dialog>
     <div class="messages" role="status">
-      ${message && html`<div class="message ${message.bad ? "bad" : ""}">
+      ${
+				message &&
+				html`<div class="message ${message.bad ? "bad" : ""}">
         <${Icon} name=${message.bad ? "bad" : "good"} />
         <span>${message.text} ${message.href && html`<a href=${message.href}>Show the job</a>`}</span>
         <button class="plain" aria-label="Dismiss" onClick=${() => setMessage(undefined)}><${Icon} name="close" /></button>
-      </div>`}
+      </div>`
+			}
     </div>`;
 }
 
@@ -61,39 +64,39 @@ export function Overlays() {
  * @returns {Drawn}
  */
 export function Action({ verb, of, act, ask, style, children }) {
-  const [busy, setBusy] = useState(false);
-  if (!mayOperate()) return null;
+	const [busy, setBusy] = useState(false);
+	if (!mayOperate()) return null;
 
-  /** @returns {Promise<void>} */
-  async function run() {
-    if (busy) return;
-    setBusy(true);
-    try {
-      showMessage(await act());
-    } catch (thrown) {
-      showMessage({ text: sentence(problemOf(thrown).message), bad: true });
-    }
-    setBusy(false);
-    changed();
-  }
+	/** @returns {Promise<void>} */
+	async function run() {
+		if (busy) return;
+		setBusy(true);
+		try {
+			showMessage(await act());
+		} catch (thrown) {
+			showMessage({ text: sentence(problemOf(thrown).message), bad: true });
+		}
+		setBusy(false);
+		changed();
+	}
 
-  /** @type {Content} */
-  const question = (close) => html`<h2 id="question">${ask?.[0]}</h2>
+	/** @type {Content} */
+	const question = (close) => html`<h2 id="question">${ask?.[0]}</h2>
     <p>${ask?.[1]}</p>
     <div class="actions">
       <button onClick=${close}>Keep it</button>
       <button class="danger" onClick=${() => (close(), run())}>${verb}</button>
     </div>`;
 
-  return html`<button class=${style} aria-label=${of && `${verb} ${of}`} title=${children ? verb : undefined}
+	return html`<button class=${style} aria-label=${of && `${verb} ${of}`} title=${children ? verb : undefined}
     aria-disabled=${busy} onClick=${ask ? () => openDialog(question) : run}>${children ?? verb}</button>`;
 }
 
 /** @param {{kind: "queues" | "schedules", name: string, paused: boolean, style?: string}} props @returns {Drawn} */
 export function PauseButton({ kind, name, paused, style }) {
-  const act = async () => {
-    await send("POST", pathOf(kind, name, paused ? "resume" : "pause"));
-    return { text: paused ? `Resumed ${name}.` : `Paused ${name}. What runs now will finish.` };
-  };
-  return html`<${Action} verb=${paused ? "Resume" : "Pause"} of=${name} act=${act} style=${style} />`;
+	const act = async () => {
+		await send("POST", pathOf(kind, name, paused ? "resume" : "pause"));
+		return { text: paused ? `Resumed ${name}.` : `Paused ${name}. What runs now will finish.` };
+	};
+	return html`<${Action} verb=${paused ? "Resume" : "Pause"} of=${name} act=${act} style=${style} />`;
 }

@@ -9,38 +9,42 @@ export const logo = new URL("../icon.svg", import.meta.url).href;
 
 /** @param {{entry: string, overview?: Api.Overview, away: boolean, onSignOut: () => void}} props @returns {Drawn} */
 export function Navigation({ entry, overview, away, onSignOut }) {
-  const list = useRef(/** @type {Element | null} */ (null));
-  useLayoutEffect(() => {
-    // On a telephone the entries scroll sideways.
-    const current = /** @type {HTMLElement | null | undefined} */ (list.current?.querySelector("[aria-current]"));
-    list.current?.scrollTo((current?.offsetLeft ?? 0) - 100, 0);
-  }, [entry]);
+	const list = useRef(/** @type {Element | null} */ (null));
+	useLayoutEffect(() => {
+		// On a telephone the entries scroll sideways.
+		const current = /** @type {HTMLElement | null | undefined} */ (list.current?.querySelector("[aria-current]"));
+		list.current?.scrollTo((current?.offsetLeft ?? 0) - 100, 0);
+	}, [entry]);
 
-  /** @type {[string, string, number?, string?][]} a view, its title, and how many things are wrong there, and how */
-  const entries = [
-    ["", "Overview"],
-    ["queues", "Queues"],
-    ["jobs", "Jobs", overview?.jobs.failed, "failed"],
-    ["names", "Names"],
-    ["batches", "Batches"],
-    ["schedules", "Schedules", overview?.schedules.failing_total, "failing"],
-    ["workers", "Workers"],
-    ["channels", "Channels"],
-    ["cluster", "Cluster", overview?.nodes.down.length, "down"],
-  ];
-  const { application } = session;
+	/** @type {[string, string, number?, string?][]} a view, its title, and how many things are wrong there, and how */
+	const entries = [
+		["", "Overview"],
+		["queues", "Queues"],
+		["jobs", "Jobs", overview?.jobs.failed, "failed"],
+		["names", "Names"],
+		["batches", "Batches"],
+		["schedules", "Schedules", overview?.schedules.failing_total, "failing"],
+		["workers", "Workers"],
+		["channels", "Channels"],
+		["cluster", "Cluster", overview?.nodes.down.length, "down"],
+	];
+	const { application } = session;
 
-  return html`<nav class="navigation" aria-label="Views">
+	return html`<nav class="navigation" aria-label="Views">
     <a class="brand" href=${to("")}>
       <img src=${logo} alt="" width="24" height="24" /><span>${application?.name ?? "pogod"}</span>
     </a>
     <ul ref=${list}>
-      ${entries.filter(([view]) => view !== "batches" || session.batches).map(([view, title, wrong, how]) => html`<li>
+      ${entries
+				.filter(([view]) => view !== "batches" || session.batches)
+				.map(
+					([view, title, wrong, how]) => html`<li>
         <a href=${to(view)} aria-current=${view === entry ? "page" : undefined}>
           <${Icon} name=${view || "overview"} />${title}
           ${!!wrong && html`<span class="wrong">${compact(wrong)}<span class="unseen"> ${how}</span></span>`}
         </a>
-      </li>`)}
+      </li>`,
+				)}
     </ul>
     <div class="about">
       <div class="who">
@@ -59,17 +63,17 @@ const darkSystem = matchMedia("(prefers-color-scheme: dark)");
 
 /** @param {string | null} theme null: as the system has it @returns {void} */
 function applyTheme(theme) {
-  document.documentElement.dataset.theme = theme ?? (darkSystem.matches ? "dark" : "light");
-  dispatchEvent(new Event("theme")); // plots cannot use the style sheet
+	document.documentElement.dataset.theme = theme ?? (darkSystem.matches ? "dark" : "light");
+	dispatchEvent(new Event("theme")); // plots cannot use the style sheet
 }
 
 /** @param {(storage: Storage) => string | null | void} use @returns {string | null} */
 function withStorage(use) {
-  try {
-    return use(localStorage) ?? null;
-  } catch {
-    return null; // the browser lets this page store nothing
-  }
+	try {
+		return use(localStorage) ?? null;
+	} catch {
+		return null; // the browser lets this page store nothing
+	}
 }
 
 const followSystem = () => applyTheme(withStorage((storage) => storage.getItem(themeKey)));
@@ -78,17 +82,17 @@ followSystem();
 
 /** @returns {Drawn} */
 function ThemeButton() {
-  const [, redraw] = useState("");
-  const other = document.documentElement.dataset.theme === "dark" ? "light" : "dark";
+	const [, redraw] = useState("");
+	const other = document.documentElement.dataset.theme === "dark" ? "light" : "dark";
 
-  /** @returns {void} */
-  function onClick() {
-    const asSystem = (other === "dark") === darkSystem.matches;
-    withStorage((storage) => (asSystem ? storage.removeItem(themeKey) : storage.setItem(themeKey, other)));
-    applyTheme(other);
-    redraw(other);
-  }
-  return html`<button class="plain" aria-label="Use ${other} colours" title="Use ${other} colours" onClick=${onClick}>
+	/** @returns {void} */
+	function onClick() {
+		const asSystem = (other === "dark") === darkSystem.matches;
+		withStorage((storage) => (asSystem ? storage.removeItem(themeKey) : storage.setItem(themeKey, other)));
+		applyTheme(other);
+		redraw(other);
+	}
+	return html`<button class="plain" aria-label="Use ${other} colours" title="Use ${other} colours" onClick=${onClick}>
     <${Icon} name="theme" />
   </button>`;
 }

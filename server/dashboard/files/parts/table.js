@@ -20,21 +20,25 @@ import { html } from "./html.js";
  * @returns {Drawn}
  */
 export function Table({ label, columns, rows, id, order }) {
-  const shown = columns.filter((column) => column !== false);
-  const body = useRef(/** @type {Element | null} */ (null));
-  const places = useRef(/** @type {Map<string, number>} */ (new Map()));
+	const shown = columns.filter((column) => column !== false);
+	const body = useRef(/** @type {Element | null} */ (null));
+	const places = useRef(/** @type {Map<string, number>} */ (new Map()));
 
-  /** @param {Row} row @returns {number} */
-  const place = (row) => places.current.get(id(row)) ?? places.current.size;
-  const ordered = inUse(body.current) ? [...rows].sort((a, b) => place(a) - place(b)) : rows;
-  places.current = new Map(ordered.map((row, i) => [id(row), i]));
+	/** @param {Row} row @returns {number} */
+	const place = (row) => places.current.get(id(row)) ?? places.current.size;
+	const ordered = inUse(body.current) ? [...rows].sort((a, b) => place(a) - place(b)) : rows;
+	places.current = new Map(ordered.map((row, i) => [id(row), i]));
 
-  return html`<table aria-label=${label}>
+	return html`<table aria-label=${label}>
     <thead>
       <tr>
-        ${shown.map((c) => html`<th scope="col" class=${c.style} aria-sort=${c.order && c.order === order ? "descending" : undefined}>
+        ${shown.map(
+					(
+						c,
+					) => html`<th scope="col" class=${c.style} aria-sort=${c.order && c.order === order ? "descending" : undefined}>
           ${c.order ? html`<a href=${here({ order: c.order })}>${c.title}</a>` : html`<span>${c.title}</span>`}
-        </th>`)}
+        </th>`,
+				)}
       </tr>
     </thead>
     <tbody ref=${body}>
@@ -48,14 +52,14 @@ export const pageSize = 50;
 
 /** The first row of the page that an address asks for. @param {Record<string, string>} params @returns {number} */
 export function firstRow(params) {
-  return /^\d{1,9}$/.test(params.from ?? "") ? Number(params.from) : 0;
+	return /^\d{1,9}$/.test(params.from ?? "") ? Number(params.from) : 0;
 }
 
 /** @param {{from: number, total: number}} props @returns {Drawn} */
 export function Pages({ from, total }) {
-  if (total <= pageSize && from === 0) return null;
-  const end = Math.min(from + pageSize, total);
-  return html`<footer>
+	if (total <= pageSize && from === 0) return null;
+	const end = Math.min(from + pageSize, total);
+	return html`<footer>
     <span>${count(Math.min(from + 1, end))} to ${count(end)} of ${count(total)}</span>
     <div class="actions">
       ${from > 0 && html`<a class="button" href=${here({ from: Math.max(from - pageSize, 0) || "" })}>Previous</a>`}

@@ -8,22 +8,23 @@ import { Icon } from "../parts/icon.js";
 
 /** @typedef {{tone: "bad" | "warn" | "calm", text: string, advice?: string, href?: string}} Finding */
 
-const shownAtFirst = 4;
+const mostAtFirst = 4;
 
 /** @param {{overview: Api.Overview}} props @returns {Drawn} */
 export function Health({ overview }) {
-  /** @type {import("../poll.js").Polled<Api.Doctor>} */
-  const doctor = usePoll("doctor", seldom);
-  /** @type {import("../poll.js").Polled<Api.Notices>} */
-  const notices = usePoll("notices", calmly);
-  const [all, setAll] = useState(false);
+	/** @type {import("../poll.js").Polled<Api.Doctor>} */
+	const doctor = usePoll("doctor", seldom);
+	/** @type {import("../poll.js").Polled<Api.Notices>} */
+	const notices = usePoll("notices", calmly);
+	const [all, setAll] = useState(false);
 
-  const found = findings(overview, notices.data?.open ?? [], doctor.data?.findings ?? []);
-  const wrong = found.filter(({ tone }) => tone !== "calm");
-  const tone = wrong[0]?.tone ?? "good";
-  const { nodes, queues, processes } = overview;
+	const found = findings(overview, notices.data?.open ?? [], doctor.data?.findings ?? []);
+	const wrong = found.filter(({ tone }) => tone !== "calm");
+	const atFirst = Math.min(Math.max(wrong.length, 2), mostAtFirst);
+	const tone = wrong[0]?.tone ?? "good";
+	const { nodes, queues, processes } = overview;
 
-  return html`<section class="card health" aria-label="Health">
+	return html`<section class="card health" aria-label="Health">
     <header>
       <h2 class=${tone}>
         <${Icon} name=${tone} />${wrong.length ? `${plural(wrong.length, "thing needs", "things need")} attention` : "All is well"}
@@ -32,14 +33,22 @@ export function Health({ overview }) {
         ${plural(nodes.total, "node")} · ${plural(queues.total, "queue")} · ${plural(processes.total, "worker process", "worker processes")}
       </div>
     </header>
-    ${found.length > 0 && html`<ul>
-      ${(all ? found : found.slice(0, shownAtFirst)).map(({ tone, text, advice, href }) => html`<li class=${tone}>
+    ${
+			found.length > 0 &&
+			html`<ul>
+      ${(all ? found : found.slice(0, atFirst)).map(
+				({ tone, text, advice, href }) => html`<li class=${tone}>
         <p>${href ? html`<a href=${href}>${text}</a>` : html`<b>${text}</b>`} <span class="muted">${advice}</span></p>
-      </li>`)}
-    </ul>`}
-    ${found.length > shownAtFirst && html`<footer>
-      <button class="link" onClick=${() => setAll(!all)}>${all ? "Show fewer" : `Show ${found.length - shownAtFirst} more`}</button>
-    </footer>`}
+      </li>`,
+			)}
+    </ul>`
+		}
+    ${
+			found.length > atFirst &&
+			html`<footer>
+      <button class="link" onClick=${() => setAll(!all)}>${all ? "Show fewer" : `Show ${found.length - atFirst} more`}</button>
+    </footer>`
+		}
   </section>`;
 }
 
@@ -50,58 +59,88 @@ export function Health({ overview }) {
  * @returns {Finding[]} the worst first
  */
 function findings(overview, notices, checks) {
-  const all = [...ofCluster(overview), ...ofWork(overview, notices), ...ofDoctor(overview.notes, checks)];
-  const order = ["bad", "warn", "calm"];
-  return all.sort((a, b) => order.indexOf(a.tone) - order.indexOf(b.tone));
+	const all = [...ofCluster(overview), ...ofWork(overview, notices), ...ofDoctor(overview.notes, checks)];
+	const order = ["bad", "warn", "calm"];
+	return all.sort((a, b) => order.indexOf(a.tone) - order.indexOf(b.tone));
 }
 
 /** @param {Api.Overview} overview @returns {Generator<Finding>} */
 function* ofCluster({ nodes, ready, reason }) {
-  const href = to("cluster");
-  if (!nodes.leader) {
-    yield { tone: "bad", href, text: "The cluster has no leader.", advice: "Nothing can change until most of its voters are up." };
-  } else if (!ready) {
-    yield { tone: "bad", href, text: "This node is not ready.", advice: sentence(reason) };
-  }
+	const href = to("cluster");
+	if (!nodes.leader) {
+		yield {
+			tone: "bad",
+			href,
+			text: "The cluster has no leader.",
+			advice: "Nothing can change until most of its voters are up.",
+		};
+	} else if (!ready) {
+		yield { tone: "bad", href, text: "This node is not ready.", advice: sentence(reason) };
+	}
 
-  const advice = nodes.leader ? "The others go on without it. Start it again, or replace it." : "Start it again.";
-  for (const name of nodes.down) yield { tone: "bad", href, text: `Node ${name} is down.`, advice };
+	const advice = nodes.leader ? "The others go on without it. Start it again, or replace it." : "Start it again.";
+	for (const name of nodes.down) yield { tone: "bad", href, text: `Node ${name} is down.`, advice };
 }
 
 /** @param {Api.Overview} overview @param {Api.Notices["open"]} notices @returns {Generator<Finding>} */
 function* ofWork({ unserved, schedules, queues, jobs }, notices) {
-  for (const name of unserved) {
-    yield {
-      tone: "warn", href: to("queue", { name }), text: `No worker takes the jobs of ${name}.`,
-      advice: "Add the queue to a [[worker]], and reload the configuration.",
-    };
-  }
-  for (const name of schedules.failing) {
-    yield { tone: "warn", href: to("schedule", { name }), text: `The schedule ${name} is failing.`, advice: "Its runs show why." };
-  }
+	for (const name of unserved) {
+		yield {
+			tone: "warn",
+			href: to("queue", { name }),
+			text: `No worker takes the jobs of ${name}.`,
+			advice: "Add the queue to a [[worker]], and reload the configuration.",
+		};
+	}
+	for (const name of schedules.failing) {
+		yield {
+			tone: "warn",
+			href: to("schedule", { name }),
+			text: `The schedule ${name} is failing.`,
+			advice: "Its runs show why.",
+		};
+	}
 
-  for (const { kind, subject, text } of notices) {
-    const said = { tone: /** @type {const} */ ("warn"), text: sentence(text) };
-    if (kind === "wait" && !unserved.includes(subject)) {
-      yield { ...said, href: to("queue", { name: subject }), advice: "Give its worker more processes, or look for slow jobs." };
-    } else if (kind === "failures") {
-      yield { ...said, href: to("jobs", { state: "failed", queue: subject }), advice: "Mend the cause, then retry them." };
-    } else if (kind === "schedule_missed") {
-      yield { ...said, href: to("schedule", { name: subject }), advice: "Run it now, if it is still needed." };
-    }
-  }
+	for (const { kind, subject, text } of notices) {
+		const said = { tone: /** @type {const} */ ("warn"), text: sentence(text) };
+		if (kind === "wait" && !unserved.includes(subject)) {
+			yield {
+				...said,
+				href: to("queue", { name: subject }),
+				advice: "Give its worker more processes, or look for slow jobs.",
+			};
+		} else if (kind === "failures") {
+			yield {
+				...said,
+				href: to("jobs", { state: "failed", queue: subject }),
+				advice: "Mend the cause, then retry them.",
+			};
+		} else if (kind === "schedule_missed") {
+			yield { ...said, href: to("schedule", { name: subject }), advice: "Run it now, if it is still needed." };
+		}
+	}
 
-  if (jobs.failed > 0) {
-    const text = `${plural(jobs.failed, "job has", "jobs have")} failed.`;
-    yield { tone: "warn", href: to("jobs", { state: "failed" }), text, advice: "Look at the reasons, then retry or delete." };
-  }
-  if (queues.paused_total === 1) {
-    const [name] = queues.paused;
-    yield { tone: "calm", href: to("queue", { name }), text: `The queue ${name} is paused.`, advice: "Its jobs wait until you resume it." };
-  } else if (queues.paused_total > 1) {
-    const advice = queues.paused.join(", ") + (queues.paused_total > queues.paused.length ? ", …" : ".");
-    yield { tone: "calm", href: to("queues"), text: `${plural(queues.paused_total, "queue")} are paused:`, advice };
-  }
+	if (jobs.failed > 0) {
+		const text = `${plural(jobs.failed, "job has", "jobs have")} failed.`;
+		yield {
+			tone: "warn",
+			href: to("jobs", { state: "failed" }),
+			text,
+			advice: "Look at the reasons, then retry or delete.",
+		};
+	}
+	if (queues.paused_total === 1) {
+		const [name] = queues.paused;
+		yield {
+			tone: "calm",
+			href: to("queue", { name }),
+			text: `The queue ${name} is paused.`,
+			advice: "Its jobs wait until you resume it.",
+		};
+	} else if (queues.paused_total > 1) {
+		const advice = queues.paused.join(", ") + (queues.paused_total > queues.paused.length ? ", …" : ".");
+		yield { tone: "calm", href: to("queues"), text: `${plural(queues.paused_total, "queue")} are paused:`, advice };
+	}
 }
 
 /** What doctor and the notes say for a terminal, and the findings above with a link. */
@@ -109,17 +148,23 @@ const saidAbove = /^(?:member .* cannot be reached|process \d+ is not ready|no w
 
 /** @param {string[]} notes @param {Api.Doctor["findings"]} checks @returns {Generator<Finding>} */
 function* ofDoctor(notes, checks) {
-  for (const { check, level, text, advice } of checks) {
-    // The notes come from the overview, which is fresher.
-    if (level === "ok" || /^queues?\b/.test(check) || saidAbove.test(text) || advice === "do what the line says") continue;
-    const said = check === "node" ? text : `${check}: ${text}`;
-    yield { tone: level === "problem" ? "bad" : "warn", text: sentence(said), advice: sentence(advice) };
-  }
+	for (const { check, level, text, advice } of checks) {
+		// The notes come from the overview, which is fresher.
+		if (level === "ok" || /^queues?\b/.test(check) || saidAbove.test(text) || advice === "do what the line says")
+			continue;
+		if (check === "node") {
+			yield { tone: level === "problem" ? "bad" : "warn", text: sentence(text), advice: sentence(advice) };
+		} else {
+			// A warning about the machine is advice: it lasts, and must not hide what has just gone wrong.
+			const about = `${check[0].toUpperCase()}${check.slice(1)}:`;
+			yield { tone: level === "problem" ? "bad" : "calm", text: about, advice: `${text}. ${sentence(advice)}` };
+		}
+	}
 
-  for (const note of notes.filter((text) => !saidAbove.test(text))) {
-    const [, text = note, advice = ""] = /^(.{12,}?)[:.] (.*)$/s.exec(note) ?? [];
-    if (!checks.some((check) => check.text.startsWith(text) && check.text !== note)) {
-      yield { tone: "warn", text: sentence(text), advice: sentence(advice) };
-    }
-  }
+	for (const note of notes.filter((text) => !saidAbove.test(text))) {
+		const [, text = note, advice = ""] = /^(.{12,}?)[:.] (.*)$/s.exec(note) ?? [];
+		if (!checks.some((check) => check.text.startsWith(text) && check.text !== note)) {
+			yield { tone: "warn", text: sentence(text), advice: sentence(advice) };
+		}
+	}
 }

@@ -16,22 +16,26 @@ const largePayload = 64 << 10;
 
 /** @param {ViewProps} props @returns {Drawn} */
 export function Job({ params: { queue = "", id = "" } }) {
-  const [large, setLarge] = useState(false);
-  /** @type {import("../poll.js").Polled<Api.Job>} */
-  const polled = usePoll(pathOf("queues", queue, "jobs", id), large ? seldom * 4 : often);
-  const nameOf = useNodeNames();
-  const { data: job, problem } = polled;
-  if (job && job.payload.length > largePayload && !large) setLarge(true);
+	const [large, setLarge] = useState(false);
+	/** @type {import("../poll.js").Polled<Api.Job>} */
+	const polled = usePoll(pathOf("queues", queue, "jobs", id), large ? seldom * 4 : often);
+	const nameOf = useNodeNames();
+	const { data: job, problem } = polled;
+	if (job && job.payload.length > largePayload && !large) setLarge(true);
 
-  if (!job || problem?.status === 404) {
-    return html`<${Heading} title="Job ${id}" above=${["Jobs", to("jobs")]} />
-      ${problem?.status === 404 ? html`<${Card}><${Empty} title="This job is no longer here">
+	if (!job || problem?.status === 404) {
+		return html`<${Heading} title="Job ${id}" above=${["Jobs", to("jobs")]} />
+      ${
+				problem?.status === 404
+					? html`<${Card}><${Empty} title="This job is no longer here">
         It was deleted, retried as a new job, or completed and not kept. See <a href=${to("jobs", { queue })}>the other jobs of ${queue}</a>.
-      <//><//>` : html`<${Missing} of=${polled} />`}`;
-  }
+      <//><//>`
+					: html`<${Missing} of=${polled} />`
+			}`;
+	}
 
-  const siblings = to("jobs", { queue, state: job.state });
-  return html`<${Heading} title=${job.name || `Job ${id}`} above=${[`${stateNames[job.state]} in ${queue}`, siblings]}
+	const siblings = to("jobs", { queue, state: job.state });
+	return html`<${Heading} title=${job.name || `Job ${id}`} above=${[`${stateNames[job.state]} in ${queue}`, siblings]}
       badge=${html`<${Badge} tone=${stateTones[job.state]}>${job.stopping ? "Stopping" : stateNames[job.state]}<//>`}>
       <${JobActions} job=${job} onGone=${(/** @type {string | undefined} */ successor) => replace(successor ?? siblings)} />
     <//>
@@ -46,85 +50,94 @@ export function Job({ params: { queue = "", id = "" } }) {
 
 /** @param {{job: Api.Job}} props @returns {Drawn} */
 function Details({ job }) {
-  return html`<${Facts} rows=${[
-    ["Id", html`<code>${job.id}</code>`],
-    ["Retry of", job.original_id !== job.id && html`<code>${job.original_id}</code>`],
-    ["Name", job.name && html`<a href=${to("name", { name: job.name })}><${Name} name=${job.name} /></a>`],
-    ["Queue", html`<a href=${to("queue", { name: job.queue })}>${job.queue}</a>`],
-    ["Tags", job.tags.length > 0 && html`<div class="tags"><${Tags} tags=${job.tags} /></div>`],
-    ["Priority", job.priority],
-    ["Attempts", job.max_attempts ? `${job.attempts} of ${job.max_attempts}` : job.attempts],
-    ["At most once", job.at_most_once && "yes"],
-    ["Time-out", job.timeout && duration(job.timeout)],
-    ["Back-off", job.backoff?.map(duration).join(", ")],
-    ["Expires", job.expires_at && html`<${When} at=${job.expires_at} />`],
-    ["Unique key", job.unique_key],
-  ]} />`;
+	return html`<${Facts} rows=${[
+		["Id", html`<code>${job.id}</code>`],
+		["Retry of", job.original_id !== job.id && html`<code>${job.original_id}</code>`],
+		["Name", job.name && html`<a href=${to("name", { name: job.name })}><${Name} name=${job.name} /></a>`],
+		["Queue", html`<a href=${to("queue", { name: job.queue })}>${job.queue}</a>`],
+		["Tags", job.tags.length > 0 && html`<div class="tags"><${Tags} tags=${job.tags} /></div>`],
+		["Priority", job.priority],
+		["Attempts", job.max_attempts ? `${job.attempts} of ${job.max_attempts}` : job.attempts],
+		["At most once", job.at_most_once && "yes"],
+		["Time-out", job.timeout && duration(job.timeout)],
+		["Back-off", job.backoff?.map(duration).join(", ")],
+		["Expires", job.expires_at && html`<${When} at=${job.expires_at} />`],
+		["Unique key", job.unique_key],
+	]} />`;
 }
 
 /** @param {{job: Api.Job}} props @returns {Drawn} */
 function Payload({ job: { payload, payload_bytes: size } }) {
-  const [raw, setRaw] = useState(false);
-  const value = useMemo(() => parse(payload), [payload]);
-  const kept = useMemo(() => new Blob([payload]).size, [payload]);
+	const [raw, setRaw] = useState(false);
+	const value = useMemo(() => parse(payload), [payload]);
+	const kept = useMemo(() => new Blob([payload]).size, [payload]);
 
-  const aside = html`${kept < size ? `the first ${bytes(kept)} of ${bytes(size)}` : bytes(size)}
+	const aside = html`${kept < size ? `the first ${bytes(kept)} of ${bytes(size)}` : bytes(size)}
     <button class="link" onClick=${() => setRaw(!raw)}>${raw ? "Show as a tree" : "Show as text"}</button>`;
-  return html`<${Card} title="Payload" aside=${aside}>
+	return html`<${Card} title="Payload" aside=${aside}>
     ${raw ? html`<${Text} label="Payload">${payload}<//>` : html`<div class="tree"><${Tree} value=${value} /></div>`}
   <//>`;
 }
 
 /** @param {{origin: Api.Job["origin"]}} props @returns {Drawn} */
 function Origin({ origin }) {
-  if (!origin) return null;
-  const { kind, name } = origin;
-  if (kind === "job") return html`by the job <a href=${toJob(origin)}>${name ? html`<${Name} name=${name} />` : origin.id}</a>`;
-  if (kind === "schedule") return html`by the schedule <a href=${to("schedule", { name })}>${name}</a>`;
-  return html`${kind === "api" ? "through the API, by" : `by the ${kind}`} <code>${name}</code>`;
+	if (!origin) return null;
+	const { kind, name } = origin;
+	if (kind === "job")
+		return html`by the job <a href=${toJob(origin)}>${name ? html`<${Name} name=${name} />` : origin.id}</a>`;
+	if (kind === "schedule") return html`by the schedule <a href=${to("schedule", { name })}>${name}</a>`;
+	return html`${kind === "api" ? "through the API, by" : `by the ${kind}`} <code>${name}</code>`;
 }
 
 /** @type {Map<string, [string, import("../parts/layout.js").Tone]>} */
 const outcomes = new Map([
-  ["acked", ["succeeded", "good"]],
-  ["failed", ["failed", "bad"]],
-  ["error", ["threw an error", "bad"]],
-  ["timed_out", ["timed out", "bad"]],
-  ["crashed", ["crashed its process", "bad"]],
-  ["released", ["was released", "warn"]],
-  ["unsettled", ["ended without an ack", "warn"]],
-  ["interrupted", ["was interrupted", "warn"]],
-  ["stopped", ["was stopped", "warn"]],
+	["acked", ["succeeded", "good"]],
+	["failed", ["failed", "bad"]],
+	["error", ["threw an error", "bad"]],
+	["timed_out", ["timed out", "bad"]],
+	["crashed", ["crashed its process", "bad"]],
+	["released", ["was released", "warn"]],
+	["unsettled", ["ended without an ack", "warn"]],
+	["interrupted", ["was interrupted", "warn"]],
+	["stopped", ["was stopped", "warn"]],
 ]);
 
 /** @param {{job: Api.Job, nameOf: (id: string) => string}} props @returns {Drawn} */
 function TimeLine({ job, nameOf }) {
-  const { history, state } = job;
-  const last = history.at(-1);
-  const dropped = (history[0]?.attempt ?? 1) - 1;
-  // The job has more of its last attempt's texts than its history has.
-  const ownReason = !!last?.reason && job.reason.startsWith(last.reason.slice(0, 200));
+	const { history, state } = job;
+	const last = history.at(-1);
+	const dropped = (history[0]?.attempt ?? 1) - 1;
+	// The job has more of its last attempt's texts than its history has.
+	const ownReason = !!last?.reason && job.reason.startsWith(last.reason.slice(0, 200));
 
-  return html`<ol class="timeline">
+	return html`<ol class="timeline">
     <${Event} title="Pushed" at=${job.pushed_at}><p class="muted"><${Origin} origin=${job.origin} /></p><//>
     ${dropped > 0 && html`<${Event} title="${plural(dropped, "earlier attempt")}, not kept" />`}
-    ${history.map((attempt, i) => html`<${Attempt} key=${i} nameOf=${nameOf} open=${attempt === last}
+    ${history.map(
+			(attempt, i) => html`<${Attempt} key=${i} nameOf=${nameOf} open=${attempt === last}
       after=${history[i - 1]?.ended_at ?? (dropped ? undefined : job.pushed_at)}
-      attempt=${attempt === last ? { ...attempt, reason: ownReason ? job.reason : attempt.reason, output: job.output || attempt.output } : attempt} />`)}
+      attempt=${attempt === last ? { ...attempt, reason: ownReason ? job.reason : attempt.reason, output: job.output || attempt.output } : attempt} />`,
+		)}
     ${state === "ready" && html`<${Event} title="Waits for a free process" tone="accent" />`}
     ${state === "delayed" && html`<${Event} title="Due" at=${job.due_at} tone="accent" />`}
-    ${state === "reserved" && html`<${Event} title="Attempt ${job.attempts} is running" at=${job.reserved_at} tone="accent">
+    ${
+			state === "reserved" &&
+			html`<${Event} title="Attempt ${job.attempts} is running" at=${job.reserved_at} tone="accent">
       <p class="muted">for ${age(job.reserved_at ?? job.pushed_at)}, in ${job.worker} on ${nameOf(job.reserved_by)}</p>
-    <//>`}
-    ${state === "failed" && html`<${Event} title="Given up" at=${job.ended_at} tone="bad">
+    <//>`
+		}
+    ${
+			state === "failed" &&
+			html`<${Event} title="Given up" at=${job.ended_at} tone="bad">
       ${!ownReason && html`<${Reason} text=${job.reason} open />`}
-    <//>`}
+    <//>`
+		}
   </ol>`;
 }
 
 /** @param {{title: string, at?: string | null, tone?: string, children?: Drawn}} props @returns {Drawn} */
 function Event({ title, at, tone = "calm", children }) {
-  return html`<li class="event-${tone}">
+	return html`<li class="event-${tone}">
     <header><h3>${title}</h3>${at && html`<span class="muted">${moment(unix(at))} · <${When} at=${at} /></span>`}</header>
     ${children}
   </li>`;
@@ -132,9 +145,9 @@ function Event({ title, at, tone = "calm", children }) {
 
 /** @param {{attempt: Api.Attempt, after?: string, open: boolean, nameOf: (id: string) => string}} props @returns {Drawn} */
 function Attempt({ attempt: a, after, open, nameOf }) {
-  const [ended, tone] = outcomes.get(a.outcome) ?? [a.outcome, "calm"];
-  const waited = after ? unix(a.started_at) - unix(after) : 0;
-  return html`<${Event} title="Attempt ${a.attempt} ${ended}" at=${a.started_at} tone=${tone}>
+	const [ended, tone] = outcomes.get(a.outcome) ?? [a.outcome, "calm"];
+	const waited = after ? unix(a.started_at) - unix(after) : 0;
+	return html`<${Event} title="Attempt ${a.attempt} ${ended}" at=${a.started_at} tone=${tone}>
     <p class="muted">
       ${waited >= 1 && `began ${span(waited)} later, `}ran ${duration(unix(a.ended_at) - unix(a.started_at))} in ${a.worker} on ${nameOf(a.node)}
     </p>
@@ -145,15 +158,18 @@ function Attempt({ attempt: a, after, open, nameOf }) {
 
 /** A reason's first line, and the stack trace that follows it. @param {{text: string, open?: boolean}} props @returns {Drawn} */
 export function Reason({ text, open }) {
-  const [first, ...rest] = text.replace(/^Laravel: /, "").split("\n");
-  const trace = rest.join("\n").replace(/^Stack trace:\n/, "").trimEnd();
-  return html`${first && html`<p class="why">${first}</p>`}
+	const [first, ...rest] = text.replace(/^Laravel: /, "").split("\n");
+	const trace = rest
+		.join("\n")
+		.replace(/^Stack trace:\n/, "")
+		.trimEnd();
+	return html`${first && html`<p class="why">${first}</p>`}
     ${trace && html`<details open=${open}><summary>Stack trace</summary><${Text} label="Stack trace">${trace}<//></details>`}`;
 }
 
 /** @param {{text: string, open?: boolean}} props @returns {Drawn} */
 export function Output({ text, open }) {
-  // eslint-disable-next-line no-control-regex -- the colours of a terminal
-  const plain = text.replace(/\x1b\[[\d;]*m/g, "").trimEnd();
-  return plain && html`<details open=${open}><summary>Output</summary><${Text} label="Output">${plain}<//></details>`;
+	// eslint-disable-next-line no-control-regex -- the colours of a terminal
+	const plain = text.replace(/\x1b\[[\d;]*m/g, "").trimEnd();
+	return plain && html`<details open=${open}><summary>Output</summary><${Text} label="Output">${plain}<//></details>`;
 }

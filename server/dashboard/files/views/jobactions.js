@@ -14,30 +14,34 @@ export const stateTones = { ready: "calm", delayed: "calm", reserved: "accent", 
  * @returns {Drawn}
  */
 export function JobActions({ job: { id, queue, state, stopping }, inRow, onGone }) {
-  const retry = async () => {
-    /** @type {{queue: string, id: string}} */
-    const made = await send("POST", pathOf("queues", queue, "failed", id, "retry"));
-    onGone?.(toJob(made));
-    return { text: "Retried as a new job.", href: onGone ? undefined : toJob(made) };
-  };
-  const run = async () => {
-    await send("POST", pathOf("queues", queue, "jobs", id, "run"));
-    return { text: "The job is ready, and runs when a process is free." };
-  };
-  const remove = async () => {
-    /** @type {{stopping?: boolean}} */
-    const answer = await send("DELETE", pathOf("queues", queue, state === "failed" ? "failed" : "jobs", id));
-    if (!answer.stopping) onGone?.();
-    return { text: answer.stopping ? "The job was asked to stop." : "Deleted the job." };
-  };
+	const retry = async () => {
+		/** @type {{queue: string, id: string}} */
+		const made = await send("POST", pathOf("queues", queue, "failed", id, "retry"));
+		onGone?.(toJob(made));
+		return { text: "Retried as a new job.", href: onGone ? undefined : toJob(made) };
+	};
+	const run = async () => {
+		await send("POST", pathOf("queues", queue, "jobs", id, "run"));
+		return { text: "The job is ready, and runs when a process is free." };
+	};
+	const remove = async () => {
+		/** @type {{stopping?: boolean}} */
+		const answer = await send("DELETE", pathOf("queues", queue, state === "failed" ? "failed" : "jobs", id));
+		if (!answer.stopping) onGone?.();
+		return { text: answer.stopping ? "The job was asked to stop." : "Deleted the job." };
+	};
 
-  const of = inRow ? `job ${id}` : undefined;
-  const style = inRow ? "small" : "primary";
-  const verb = state === "reserved" ? "Stop" : "Delete";
-  const effect = state === "reserved" ? "It is interrupted, and not tried again." : "This cannot be undone.";
+	const of = inRow ? `job ${id}` : undefined;
+	const style = inRow ? "small" : "primary";
+	const verb = state === "reserved" ? "Stop" : "Delete";
+	const effect = state === "reserved" ? "It is interrupted, and not tried again." : "This cannot be undone.";
 
-  return html`${state === "failed" && html`<${Action} verb="Retry" of=${of} style=${style} act=${retry} />`}
+	return html`${state === "failed" && html`<${Action} verb="Retry" of=${of} style=${style} act=${retry} />`}
     ${state === "delayed" && html`<${Action} verb="Run now" of=${of} style=${style} act=${run} />`}
-    ${state !== "completed" && !stopping && html`<${Action} verb=${verb} of=${of} style=${inRow ? "plain" : ""} act=${remove}
-      ask=${[`${verb} job ${id}?`, effect]}>${inRow ? html`<${Icon} name="delete" />` : undefined}<//>`}`;
+    ${
+			state !== "completed" &&
+			!stopping &&
+			html`<${Action} verb=${verb} of=${of} style=${inRow ? "plain" : ""} act=${remove}
+      ask=${[`${verb} job ${id}?`, effect]}>${inRow ? html`<${Icon} name="delete" />` : undefined}<//>`
+		}`;
 }

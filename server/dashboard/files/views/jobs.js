@@ -21,43 +21,56 @@ const labels = { ...fields, q: "Search", queue: "Queue", reason: "Reason", unnam
 
 /** @param {ViewProps} props @returns {Drawn} */
 export function Jobs({ params, overview }) {
-  const filter = Object.fromEntries(Object.entries(params).filter(([key, value]) => value && (key === "state" || Object.hasOwn(labels, key))));
-  const { queue, state, reason, name, unnamed } = filter;
-  const narrowed = Object.keys(filter).filter((key) => key !== "queue" && key !== "state");
+	const filter = Object.fromEntries(
+		Object.entries(params).filter(([key, value]) => value && (key === "state" || Object.hasOwn(labels, key))),
+	);
+	const { queue, state, reason, name, unnamed } = filter;
+	const narrowed = Object.keys(filter).filter((key) => key !== "queue" && key !== "state");
 
-  /** @type {import("../poll.js").Polled<Api.Queue>} */
-  const { data: ofQueue } = usePoll(queue ? pathOf("queues", queue) : "", often);
-  const counts = queue ? ofQueue?.queue === queue && countsOf(ofQueue) : overview.jobs;
-  const byReason = state === "failed" && narrowed.every((key) => key === "name" || key === "unnamed");
-  const reasons = useReasons(byReason || reason ? { queue, name, unnamed } : undefined);
+	/** @type {import("../poll.js").Polled<Api.Queue>} */
+	const { data: ofQueue } = usePoll(queue ? pathOf("queues", queue) : "", often);
+	const counts = queue ? ofQueue?.queue === queue && countsOf(ofQueue) : overview.jobs;
+	const byReason = state === "failed" && narrowed.every((key) => key === "name" || key === "unnamed");
+	const reasons = useReasons(byReason || reason ? { queue, name, unnamed } : undefined);
 
-  const list = useRef(/** @type {Element | null} */ (null));
-  const results = useSearch(filter, list);
+	const list = useRef(/** @type {Element | null} */ (null));
+	const results = useSearch(filter, list);
 
-  const reasonText = reasons.data?.reasons.find(({ key }) => key === reason)?.reason ?? results.jobs[0]?.reason ?? "";
-  /** @type {Record<string, string>} */
-  const shown = { ...filter, reason: headline(reasonText) || "as chosen", unnamed: "none" };
-  const chips = Object.entries(labels).filter(([key]) => filter[key]).map(([key, label]) => ({ key, label, value: shown[key] }));
-  const described = [
-    ["State", stateNames[/** @type {Api.State} */ (state)]], ["Queue", !queue && "all"], ...chips.map(({ label, value }) => [label, value]),
-  ];
+	const reasonText = reasons.data?.reasons.find(({ key }) => key === reason)?.reason ?? results.jobs[0]?.reason ?? "";
+	/** @type {Record<string, string>} */
+	const shown = { ...filter, reason: headline(reasonText) || "as chosen", unnamed: "none" };
+	const chips = Object.entries(labels)
+		.filter(([key]) => filter[key])
+		.map(([key, label]) => ({ key, label, value: shown[key] }));
+	const described = [
+		["State", stateNames[/** @type {Api.State} */ (state)]],
+		["Queue", !queue && "all"],
+		...chips.map(({ label, value }) => [label, value]),
+	];
 
-  return html`<${Heading} title="Jobs" above=${queue && [queue, to("queue", { name: queue })]}
+	return html`<${Heading} title="Jobs" above=${queue && [queue, to("queue", { name: queue })]}
       badge=${queue && ofQueue && html`<${QueueBadge} queue=${ofQueue} unserved=${overview.unserved} />`}>
       <${BulkButtons} filter=${filter} described=${described} />
     <//>
     <${SearchForm} queue=${queue} />
-    ${chips.length > 0 && html`<div class="chips">
-      ${chips.map(({ key, label, value }) => html`<a class="chip" href=${here({ [key]: "" })} title=${value}>
+    ${
+			chips.length > 0 &&
+			html`<div class="chips">
+      ${chips.map(
+				({ key, label, value }) => html`<a class="chip" href=${here({ [key]: "" })} title=${value}>
         <span class="unseen">Remove the filter </span><span class="muted">${label}</span><bdi>${value}</bdi><${Icon} name="close" />
-      </a>`)}
-    </div>`}
+      </a>`,
+			)}
+    </div>`
+		}
     <nav class="tabs" aria-label="States">
-      <a href=${here({ state: "", reason: "" })} aria-current=${!state}>All</a>
-      ${Object.entries(stateNames).map(([key, title]) => html`<a aria-current=${key === state}
+      <a href=${here({ state: "", reason: "" })} aria-current=${!state}>All <span>${counts && narrowed.length === 0 && count(Object.values(counts).reduce((a, b) => a + b))}</span></a>
+      ${Object.entries(stateNames).map(
+				([key, title]) => html`<a aria-current=${key === state}
         href=${here({ state: key, reason: key === "failed" ? reason : "" })}>
         ${title} <span>${counts && narrowed.length === 0 && count(counts[/** @type {Api.State} */ (key)])}</span>
-      </a>`)}
+      </a>`,
+			)}
     </nav>
     ${byReason && (reasons.data?.reasons.length ?? 0) > 1 && html`<${Reasons} polled=${reasons} filter=${filter} most=${4} />`}
     <div ref=${list}><${Results} results=${results} state=${state} narrowed=${narrowed.length > 0} /></div>`;
@@ -65,21 +78,24 @@ export function Jobs({ params, overview }) {
 
 /** @param {{queue?: string}} props @returns {Drawn} */
 function SearchForm({ queue = "" }) {
-  const [typed, setTyped] = useState(queue);
-  const [choosing, setChoosing] = useState(false);
-  useEffect(() => setTyped(queue), [queue]);
-  /** @type {import("../poll.js").Polled<Api.Queues>} */
-  const offered = usePoll(choosing ? withQuery("queues", { match: typed.trim(), order: "load", limit: 20 }) : "", seldom);
+	const [typed, setTyped] = useState(queue);
+	const [choosing, setChoosing] = useState(false);
+	useEffect(() => setTyped(queue), [queue]);
+	/** @type {import("../poll.js").Polled<Api.Queues>} */
+	const offered = usePoll(
+		choosing ? withQuery("queues", { match: typed.trim(), order: "load", limit: 20 }) : "",
+		seldom,
+	);
 
-  /** @param {SubmitEvent} event @returns {void} */
-  function onSubmit(event) {
-    event.preventDefault();
-    const { field, words } = /** @type {HTMLFormElement} */ (event.target);
-    go(here({ queue: typed.trim(), ...(words.value.trim() && { [field.value]: words.value.trim() }) }));
-    words.value = "";
-  }
+	/** @param {SubmitEvent} event @returns {void} */
+	function onSubmit(event) {
+		event.preventDefault();
+		const { field, words } = /** @type {HTMLFormElement} */ (event.target);
+		go(here({ queue: typed.trim(), ...(words.value.trim() && { [field.value]: words.value.trim() }) }));
+		words.value = "";
+	}
 
-  return html`<form class="search" role="search" onSubmit=${onSubmit}>
+	return html`<form class="search" role="search" onSubmit=${onSubmit}>
     <input type="search" name="words" aria-label="Search jobs" placeholder="Search by id, name, tag, payload or error" />
     <select name="field" aria-label="Where to search">
       ${Object.entries(fields).map(([key, label]) => html`<option value=${key}>${label}</option>`)}
@@ -93,39 +109,68 @@ function SearchForm({ queue = "" }) {
 }
 
 /** What the time in a row is. */
-const timeTitles = new Map([["ready", "Pushed"], ["delayed", "Due"], ["reserved", "Started"], ["failed", "Failed"], ["completed", "Ended"]]);
+const timeTitles = new Map([
+	["ready", "Pushed"],
+	["delayed", "Due"],
+	["reserved", "Started"],
+	["failed", "Failed"],
+	["completed", "Ended"],
+]);
 
 /** @param {{results: ReturnType<typeof useSearch>, state?: string, narrowed: boolean}} props @returns {Drawn} */
 function Results({ results, state = "", narrowed }) {
-  const { jobs, searching, cursor, scanned, total, requests, problem } = results;
+	const { jobs, searching, cursor, scanned, total, requests, problem } = results;
 
-  /** @type {(import("../parts/table.js").Column<Api.Found> | false)[]} */
-  const columns = [
-    { title: "Job", cell: (job) => html`<${About} job=${job} />` },
-    !state && { title: "State", style: "w7 small", cell: (job) => html`<${Badge} tone=${stateTones[job.state]}>${stateNames[job.state]}<//>` },
-    { title: "Queue", style: "w9 medium", cell: (job) => html`<a class="quiet" href=${here({ queue: job.queue })}>${job.queue}</a>` },
-    { title: "Attempts", style: "number w6 medium muted", cell: (job) => `${job.attempts}/${job.max_attempts || "∞"}` },
-    {
-      title: timeTitles.get(state) ?? "When", style: "number w8 muted",
-      cell: (job) => html`<${When} at=${job.ended_at ?? job.reserved_at ?? job.due_at ?? job.pushed_at} />`,
-    },
-    mayOperate() && state !== "completed" && { title: "Actions", style: "buttons w9 small", cell: (job) => html`<${JobActions} job=${job} inRow />` },
-  ];
+	/** @type {(import("../parts/table.js").Column<Api.Found> | false)[]} */
+	const columns = [
+		{ title: "Job", cell: (job) => html`<${About} job=${job} />` },
+		!state && {
+			title: "State",
+			style: "w7 small",
+			cell: (job) => html`<${Badge} tone=${stateTones[job.state]}>${stateNames[job.state]}<//>`,
+		},
+		{
+			title: "Queue",
+			style: "w9 medium",
+			cell: (job) => html`<a class="quiet" href=${here({ queue: job.queue })}>${job.queue}</a>`,
+		},
+		{ title: "Attempts", style: "number w6 medium muted", cell: (job) => `${job.attempts}/${job.max_attempts || "∞"}` },
+		{
+			title: timeTitles.get(state) ?? "When",
+			style: "number w7 muted",
+			cell: (job) => html`<${When} at=${job.ended_at ?? job.reserved_at ?? job.due_at ?? job.pushed_at} />`,
+		},
+		mayOperate() &&
+			state !== "completed" && {
+				title: "Actions",
+				style: "buttons w9 small",
+				cell: (job) => html`<${JobActions} job=${job} inRow />`,
+			},
+	];
 
-  const unfinished = requests > 0 && cursor !== null;
-  const status = narrowed ? `${plural(jobs.length, "job")} found in ${count(scanned)} of ${count(Math.max(total, scanned))}` : `${count(jobs.length)} of ${count(total)}`;
-  return html`<${Card}>
+	const unfinished = requests > 0 && cursor !== null;
+	const status = narrowed
+		? `${plural(jobs.length, "job")} found in ${count(scanned)} of ${count(Math.max(total, scanned))}`
+		: `${count(jobs.length)} of ${count(total)}`;
+	return html`<${Card}>
     ${problem && html`<${Note} tone="bad">${sentence(problem.message)}<//>`}
-    ${narrowed && unfinished && html`<div class="searching" role="status">
+    ${
+			narrowed &&
+			unfinished &&
+			html`<div class="searching" role="status">
       <span>${searching ? "Searching… " : ""}${status}</span>
       <progress aria-label="Searched" value=${Math.min(scanned / (total || 1), 1)}></progress>
       <button class="small" onClick=${searching ? results.stop : results.more}>${searching ? "Stop" : "Search on"}</button>
-    </div>`}
-    ${jobs.length > 0 && html`<${Table} label="Jobs" columns=${columns} rows=${jobs} id=${(/** @type {Api.Found} */ job) => job.id} />
+    </div>`
+		}
+    ${
+			jobs.length > 0 &&
+			html`<${Table} label="Jobs" columns=${columns} rows=${jobs} id=${(/** @type {Api.Found} */ job) => job.id} />
       <footer>
         <span>${unfinished ? status : plural(jobs.length, "job")}</span>
         ${unfinished && html`<button aria-disabled=${searching} onClick=${() => searching || results.more()}>Show more</button>`}
-      </footer>`}
+      </footer>`
+		}
     ${requests === 0 && !problem && html`<div class="loading"></div>`}
     ${jobs.length === 0 && cursor === null && html`<${NoJobs} state=${state} narrowed=${narrowed} />`}
   <//>`;
@@ -133,8 +178,8 @@ function Results({ results, state = "", narrowed }) {
 
 /** @param {{job: Api.Found}} props @returns {Drawn} */
 function About({ job }) {
-  const line = useMemo(() => summary(job.payload), [job.payload]);
-  return html`<div class="with-badge">
+	const line = useMemo(() => summary(job.payload), [job.payload]);
+	return html`<div class="with-badge">
       <a class="row" href=${toJob(job)}>${job.name ? html`<${Name} name=${job.name} />` : job.id}</a>
       ${job.stopping && html`<${Badge} tone="warn">Stopping<//>`}
     </div>
@@ -143,20 +188,23 @@ function About({ job }) {
 }
 
 const whenEmpty = new Map([
-  ["ready", ["No job is waiting", "Each job has found a free process."]],
-  ["delayed", ["No job is delayed", "Jobs that were pushed with a delay, or wait for their next attempt, show here."]],
-  ["reserved", ["No job is running", "This list follows the workers, and fills when they have work."]],
-  ["failed", ["No failed jobs", "A job that has used up its attempts is kept here, until you retry or delete it."]],
-  ["completed", ["No completed jobs", "Each queue keeps its latest ones: max_completed says how many."]],
+	["ready", ["No job is waiting", "Each job has found a free process."]],
+	["delayed", ["No job is delayed", "Jobs that were pushed with a delay, or wait for their next attempt, show here."]],
+	["reserved", ["No job is running", "This list follows the workers, and fills when they have work."]],
+	["failed", ["No failed jobs", "A job that has used up its attempts is kept here, until you retry or delete it."]],
+	["completed", ["No completed jobs", "Each queue keeps its latest ones: max_completed says how many."]],
 ]);
 
 /** @param {{state: string, narrowed: boolean}} props @returns {Drawn} */
 function NoJobs({ state, narrowed }) {
-  if (narrowed) {
-    return html`<${Empty} title="No job matches">
+	if (narrowed) {
+		return html`<${Empty} title="No job matches">
       ${state ? html`Remove a filter, or <a href=${here({ state: "", reason: "" })}>look in all states</a>.` : "Remove a filter. Of completed jobs only the latest are kept."}
     <//>`;
-  }
-  const [title, text] = whenEmpty.get(state) ?? ["No jobs yet", "Push one with pogo_queue_push(), or with pogod queue push."];
-  return html`<${Empty} title=${title}>${text}<//>`;
+	}
+	const [title, text] = whenEmpty.get(state) ?? [
+		"No jobs yet",
+		"Push one with pogo_queue_push(), or with pogod queue push.",
+	];
+	return html`<${Empty} title=${title}>${text}<//>`;
 }

@@ -24,68 +24,91 @@ const useNames = (range) => usePoll(withQuery("history/names", { range }), calml
 const rate = (row, seconds) => (seconds ? amount((row.done * 60) / seconds) : none);
 
 /** @param {Api.Figures} row @returns {string} */
-const failing = ({ done, failed }) => (failed ? `${amount(Math.round((failed * 1000) / (done + failed)) / 10)}%` : none);
+const failing = ({ done, failed }) =>
+	failed ? `${amount(Math.round((failed * 1000) / (done + failed)) / 10)}%` : none;
 
 /** @param {ViewProps} props @returns {Drawn} */
 export function Names({ params, overview }) {
-  const range = rangeOf(params);
-  const polled = useNames(range);
-  const order = orders.find((key) => key === params.order) ?? "done";
-  const from = firstRow(params);
+	const range = rangeOf(params);
+	const polled = useNames(range);
+	const order = orders.find((key) => key === params.order) ?? "done";
+	const from = firstRow(params);
 
-  const { rows = [], other = null, seconds = 0 } = polled.data ?? {};
-  const found = rows.filter((row) => matches(row.name || row.queue, params.match)).sort((a, b) => (b[order] ?? -1) - (a[order] ?? -1));
-  if (other && !params.match) found.push(other);
+	const { rows = [], other = null, seconds = 0 } = polled.data ?? {};
+	const found = rows
+		.filter((row) => matches(row.name || row.queue, params.match))
+		.sort((a, b) => (b[order] ?? -1) - (a[order] ?? -1));
+	if (other && !params.match) found.push(other);
 
-  /** @param {string} title @param {Order} key @param {string} style @returns {import("../parts/table.js").Column<Api.Figures>} */
-  const time = (title, key, style) => ({ title, order: key, style: `number w7 ${style}`, cell: (row) => duration(row[key]) });
-  /** @type {import("../parts/table.js").Column<Api.Figures>[]} */
-  const columns = [
-    {
-      title: "Name",
-      cell: (row) => row === other ? html`<span class="muted">All others</span>` : html`<a class="row"
+	/** @param {string} title @param {Order} key @param {string} style @returns {import("../parts/table.js").Column<Api.Figures>} */
+	const time = (title, key, style) => ({
+		title,
+		order: key,
+		style: `number w7 ${style}`,
+		cell: (row) => duration(row[key]),
+	});
+	/** @type {import("../parts/table.js").Column<Api.Figures>[]} */
+	const columns = [
+		{
+			title: "Name",
+			cell: (row) =>
+				row === other
+					? html`<span class="muted">All others</span>`
+					: html`<a class="row"
         href=${to("name", { name: row.name, queue: row.name ? "" : row.queue, range: params.range })}>
         ${row.name ? html`<${Name} name=${row.name} />` : html`<span class="muted">Unnamed in </span>${row.queue}`}
       </a>`,
-    },
-    { title: "Done", order: "done", style: "number w6", cell: (row) => count(row.done) },
-    { title: "A minute", style: "number w6 large", cell: (row) => rate(row, seconds) },
-    {
-      title: "Failed", order: "failed", style: "number w6",
-      cell: (row) => row === other ? count(row.failed) : html`<${CountLink} n=${row.failed} tone="bad" label="failed"
+		},
+		{ title: "Done", order: "done", style: "number w6", cell: (row) => count(row.done) },
+		{ title: "A minute", style: "number w6 large", cell: (row) => rate(row, seconds) },
+		{
+			title: "Failed",
+			order: "failed",
+			style: "number w6",
+			cell: (row) =>
+				row === other
+					? count(row.failed)
+					: html`<${CountLink} n=${row.failed} tone="bad" label="failed"
         href=${to("jobs", { state: "failed", ...filterOf(row) })} />`,
-    },
-    { title: "Share", style: "number w5 large muted", cell: failing },
-    time("Wait p50", "wait_p50", "large"),
-    time("Wait p95", "wait_p95", "medium"),
-    time("Run p50", "run_p50", "medium"),
-    time("Run p95", "run_p95", "small"),
-  ];
+		},
+		{ title: "Share", style: "number w5 large muted", cell: failing },
+		time("Wait p50", "wait_p50", "large"),
+		time("Wait p95", "wait_p95", "medium"),
+		time("Run p50", "run_p50", "medium"),
+		time("Run p95", "run_p95", "small"),
+	];
 
-  return html`<${Heading} title="Names"><${Match} label="Find a name" value=${params.match} /><${RangeChoice} range=${range} /><//>
+	return html`<${Heading} title="Names"><${Match} label="Find a name" value=${params.match} /><${RangeChoice} range=${range} /><//>
     ${!overview.names && html`<${Note} tone="calm">Jobs get names once all nodes run this version of pogod.<//>`}
     <${Card}>
       ${!polled.data && html`<${Missing} of=${polled} />`}
-      ${polled.data && found.length === 0 && html`<${Empty} title=${params.match ? "No job has had such a name" : `No jobs in the last ${range}`}>
+      ${
+				polled.data &&
+				found.length === 0 &&
+				html`<${Empty} title=${params.match ? "No job has had such a name" : `No jobs in the last ${range}`}>
         Push jobs with the option <code>name</code>, and each kind gets a row here. Laravel's jobs are named after their class.
-      <//>`}
-      ${found.length > 0 && html`<${Table} label="Names" columns=${columns} order=${order} rows=${found.slice(from, from + pageSize)}
+      <//>`
+			}
+      ${
+				found.length > 0 &&
+				html`<${Table} label="Names" columns=${columns} order=${order} rows=${found.slice(from, from + pageSize)}
           id=${(/** @type {Api.Figures} */ row) => `${row.queue} ${row.name}`} />
-        <${Pages} from=${from} total=${found.length} />`}
+        <${Pages} from=${from} total=${found.length} />`
+			}
     <//>`;
 }
 
 /** @param {ViewProps} props @returns {Drawn} */
 export function OneName({ params }) {
-  const { name = "", queue = "" } = params;
-  const filter = filterOf(params);
-  const range = rangeOf(params);
-  const history = useHistory(range, filter);
-  const reasons = useReasons(filter);
-  const { data } = useNames(range);
-  const row = data?.rows.find((r) => r.name === name && (name || r.queue === queue));
+	const { name = "", queue = "" } = params;
+	const filter = filterOf(params);
+	const range = rangeOf(params);
+	const history = useHistory(range, filter);
+	const reasons = useReasons(filter);
+	const { data } = useNames(range);
+	const row = data?.rows.find((r) => r.name === name && (name || r.queue === queue));
 
-  return html`<${Heading} title=${name || `Unnamed in ${queue}`} above=${["Names", to("names", { range: params.range })]}>
+	return html`<${Heading} title=${name || `Unnamed in ${queue}`} above=${["Names", to("names", { range: params.range })]}>
       <a class="button" href=${to("jobs", filter)}>Show its jobs</a><${RangeChoice} range=${range} />
     <//>
     <div class="figures">

@@ -10,18 +10,18 @@ import { NoQueues, QueueTable } from "./queues.js";
 
 /** @param {ViewProps} props @returns {Drawn} */
 export function Overview({ params, overview }) {
-  const range = rangeOf(params);
-  const history = useHistory(range);
-  /** @type {import("../poll.js").Polled<Api.History>} */
-  const extra = usePoll(range === "hour" ? "" : "history?range=hour", often * 5);
-  const hour = history.data?.step === 10 ? history.data : extra.data;
+	const range = rangeOf(params);
+	const history = useHistory(range);
+	/** @type {import("../poll.js").Polled<Api.History>} */
+	const extra = usePoll(range === "hour" ? "" : "history?range=hour", often * 5);
+	const hour = history.data?.step === 10 ? history.data : extra.data;
 
-  /** @type {import("../poll.js").Polled<Api.Queues>} */
-  const queues = usePoll("queues?order=load&limit=6", often * 2);
-  const reasons = useReasons({});
-  const { jobs, oldest, processes } = overview;
+	/** @type {import("../poll.js").Polled<Api.Queues>} */
+	const queues = usePoll("queues?order=load&limit=6", often * 2);
+	const reasons = useReasons({});
+	const { jobs, oldest, processes } = overview;
 
-  return html`<${Heading} title="Overview"><${RangeChoice} range=${range} /><//>
+	return html`<${Heading} title="Overview"><${RangeChoice} range=${range} /><//>
     <${Health} overview=${overview} />
     <div class="figures">
       <${Figure} label="In" value=${amount(lastMinute(hour, "pushed"))} note="jobs a minute" href=${to("names")} />

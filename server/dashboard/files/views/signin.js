@@ -11,42 +11,45 @@ import { logo } from "../parts/navigation.js";
  * @param {{address: import("../address.js").Address, onDone: () => Promise<void>}} props @returns {Drawn}
  */
 export function SignIn({ address: { view, params }, onDone }) {
-  const [state, setState] = useState({ busy: false, refusal: "" });
+	const [state, setState] = useState({ busy: false, refusal: "" });
 
-  /** @param {{token: string} | {code: string}} proof @returns {Promise<void>} */
-  async function submit(proof) {
-    setState({ busy: true, refusal: "" });
-    try {
-      await signIn(proof);
-      await onDone();
-      if (view === "sign-in") replace(to(""));
-    } catch (thrown) {
-      setState({ busy: false, refusal: sentence(problemOf(thrown).message) });
-    }
-  }
+	/** @param {{token: string} | {code: string}} proof @returns {Promise<void>} */
+	async function submit(proof) {
+		setState({ busy: true, refusal: "" });
+		try {
+			await signIn(proof);
+			await onDone();
+			if (view === "sign-in") replace(to(""));
+		} catch (thrown) {
+			setState({ busy: false, refusal: sentence(problemOf(thrown).message) });
+		}
+	}
 
-  useLayoutEffect(() => {
-    if (view !== "sign-in" || !params.code) return;
-    replace(to("sign-in")); // the code does not stay in the browser's history
-    submit({ code: params.code });
-  }, [params.code]);
+	useLayoutEffect(() => {
+		if (view !== "sign-in" || !params.code) return;
+		replace(to("sign-in")); // the code does not stay in the browser's history
+		submit({ code: params.code });
+	}, [params.code]);
 
-  /** @param {SubmitEvent} event @returns {void} */
-  function onSubmit(event) {
-    event.preventDefault();
-    const token = new FormData(/** @type {HTMLFormElement} */ (event.target)).get("token");
-    if (!state.busy) submit({ token: String(token).trim() });
-  }
+	/** @param {SubmitEvent} event @returns {void} */
+	function onSubmit(event) {
+		event.preventDefault();
+		const token = new FormData(/** @type {HTMLFormElement} */ (event.target)).get("token");
+		if (!state.busy) submit({ token: String(token).trim() });
+	}
 
-  return html`<main class="alone" aria-busy=${state.busy}>
+	return html`<main class="alone" aria-busy=${state.busy}>
     <img src=${logo} alt="" width="36" height="36" />
     <${Heading} title="Sign in to pogod" />
     <div role="alert">${state.refusal && html`<${Note} tone="bad">${state.refusal}<//>`}</div>
-    ${session.tokens && html`<form onSubmit=${onSubmit}>
+    ${
+			session.tokens &&
+			html`<form onSubmit=${onSubmit}>
       <label for="token">Token</label>
       <input id="token" name="token" type="password" autocomplete="current-password" placeholder="pogod_…" required autofocus />
       <button class="primary" aria-disabled=${state.busy}>Sign in</button>
-    </form>`}
+    </form>`
+		}
     <p class="muted">
       ${session.tokens ? "Or run " : "Run "}<code>pogod dashboard</code> on the node's machine. It prints a link that works once.
     </p>
