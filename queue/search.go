@@ -167,11 +167,21 @@ func (sl *slice) run(visit visitor) error {
 		return sl.lookUp(visit)
 	}
 
-	states := sl.query.states()
+	states, began, walked := sl.query.states(), sl.clock.Mono(), false
 	for _, state := range states[max(slices.Index(states, sl.at.State), 0):] {
+		if !slices.ContainsFunc(sl.queues, func(q queueInfo) bool { return *q.gauges.of(state) > 0 }) {
+			continue
+		}
 		if state != sl.at.State {
 			sl.at.State, sl.at.After = state, Position{}
 		}
+
+		// Finding its place in thousands of queues takes time, even if it leads to no job.
+		if walked && sl.clock.Mono()-began >= sliceTime {
+			sl.Next = &sl.at
+			return nil
+		}
+		walked = true
 
 		walk := sl.walkStored
 		if state == IsReserved {
@@ -202,10 +212,6 @@ func (sl *slice) step(in *queueInfo, r record, visit visitor) bool {
 
 func (sl *slice) walkStored(visit visitor) error {
 	state := sl.at.State
-	if !slices.ContainsFunc(sl.queues, func(q queueInfo) bool { return *q.gauges.of(state) > 0 }) {
-		return nil // a view would cost a commit
-	}
-
 	return sl.client.reader.View(func(tx *storage.Tx) error {
 		w := walker{state: state, tag: sl.query.Tag, backwards: state.ended() && !sl.oldestFirst}
 		all, err := openLanes(tx, sl.queues, w, sl.at.After)

@@ -3,6 +3,7 @@ package queue_test
 import (
 	"fmt"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -33,6 +34,31 @@ func (n *searchNode) failLikeLaravel(name string, i int) command.JobID {
 	return n.add(name, queue.IsFailed, searchedPayload(i), reason, o)
 }
 
+// processorTime is what the process has used so far.
+func processorTime() time.Duration {
+	var used syscall.Rusage
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &used) // it fails only for a wrong argument
+	return time.Duration(used.Utime.Nano() + used.Stime.Nano())
+}
+
+// measure runs a benchmark that also reports processor time, which a busy machine changes less. before may be nil.
+func measure(b *testing.B, name string, before, f func()) {
+	b.Run(name, func(b *testing.B) {
+		var used time.Duration
+		for b.Loop() {
+			if before != nil {
+				b.StopTimer()
+				before()
+				b.StartTimer()
+			}
+			began := processorTime()
+			f()
+			used += processorTime() - began
+		}
+		b.ReportMetric(used.Seconds()*1000/float64(b.N), "cpu-ms/op")
+	})
+}
+
 // BenchmarkSearch measures the requests of a dashboard with 1,000,000 waiting and 100,000 failed jobs in 2,000 queues.
 func BenchmarkSearch(b *testing.B) {
 	n := newSearchNode(b, queue.Definition{})
@@ -57,19 +83,13 @@ func BenchmarkSearch(b *testing.B) {
 		"all": {}, "ready": inState(queue.IsReady), "id": {ID: last}, "tag": {Filter: queue.Filter{Tag: "order:7"}},
 		"absent": {Words: `App\Jobs\Other`},
 	} {
-		b.Run("first_page="+name, func(b *testing.B) {
-			for b.Loop() {
-				_, _, err := n.Search(b.Context(), q, nil, 50)
-				n.ok(err)
-			}
+		measure(b, "first_page="+name, nil, func() {
+			_, _, err := n.Search(b.Context(), q, nil, 50)
+			n.ok(err)
 		})
 	}
 	for name, words := range map[string]string{"word": "absent", "class": `App\Jobs\Other`} {
-		b.Run("whole_search="+name, func(b *testing.B) {
-			for b.Loop() {
-				n.found(queue.Query{Words: words}, 50)
-			}
-		})
+		measure(b, "whole_search="+name, nil, func() { n.found(queue.Query{Words: words}, 50) })
 	}
 
 	benchmarkReasons(b, n, fresh)
@@ -81,34 +101,25 @@ func benchmarkReasons(b *testing.B, n *searchNode, fresh func() *queue.Searcher)
 		n.ok(err)
 		return r
 	}
-	b.Run("reasons=first_answer", func(b *testing.B) {
-		for b.Loop() {
-			ask(fresh())
-		}
-	})
-	b.Run("reasons=first_count", func(b *testing.B) {
-		for b.Loop() {
-			for s := fresh(); !ask(s).Complete; {
-			}
+	measure(b, "reasons=first_answer", nil, func() { ask(fresh()) })
+	measure(b, "reasons=first_count", nil, func() {
+		for s := fresh(); !ask(s).Complete; {
 		}
 	})
 
 	// One operation is a second in which 100 jobs fail, and 50 dashboards ask.
 	s := queue.NewSearcher(n.client(), n, n.clock)
 	ask(s)
-	b.Run("reasons=second_of_50_dashboards", func(b *testing.B) {
-		for b.Loop() {
-			b.StopTimer()
-			for i := range 100 {
-				n.failLikeLaravel(searchedQueue(i), i)
-			}
-			n.commit()
-			b.StartTimer()
-
-			for range 50 {
-				n.clock.Advance(time.Second / 50)
-				ask(s)
-			}
+	fail := func() {
+		for i := range 100 {
+			n.failLikeLaravel(searchedQueue(i), i)
+		}
+		n.commit()
+	}
+	measure(b, "reasons=second_of_50_dashboards", fail, func() {
+		for range 50 {
+			n.clock.Advance(time.Second / 50)
+			ask(s)
 		}
 	})
 }

@@ -24,8 +24,8 @@ The filter --before takes an age, such as 7d, or a past local time, such as
   pogod queue retry mail --all`,
 	}
 
-	return group(cmd, p.queueLs(), p.queueShow(), p.queuePeek(), p.queueFailed(), p.queueReasons(),
-		p.queuePush(), p.queueRetry(), p.queuePause(), p.queueResume(), p.queueDrain(),
+	return group(cmd, p.queueLs(), p.queueShow(), p.queuePeek(), p.queueFailed(), p.queueReasons(), p.queueSearch(),
+		p.queuePush(), p.queueRetry(), p.queueRun(), p.queuePause(), p.queueResume(), p.queueDrain(),
 		p.queueForget(), p.queuePurge(), p.queueClear(), p.queueDelete(), p.queueRemove())
 }
 

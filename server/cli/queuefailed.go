@@ -36,14 +36,16 @@ func failedJobs(w io.Writer, page *admin.FailedPage, now time.Time, p paint) {
 		return
 	}
 
-	var rows [][]cell
-	for _, j := range page.Failed {
-		rows = append(rows, []cell{
-			plain(j.ID), plain(age(now, &j.FailedAt) + " ago"), count(j.Attempts, ""),
-			excerpt(j.Reason, 60), excerpt(j.Payload, 60),
-		})
-	}
-	table(w, p, []string{"JOB", ">FAILED", ">ATTEMPTS", "REASON", "PAYLOAD"}, rows)
+	type job = admin.FailedJob
+	list := columns[job]{of: page.Failed}
+	list.add("JOB", func(j *job) cell { return plain(j.ID) })
+	list.addText("NAME", nameWidth, func(j *job) string { return j.Name })
+	list.add(">FAILED", func(j *job) cell { return plain(age(now, &j.FailedAt) + " ago") })
+	list.add(">ATTEMPTS", func(j *job) cell { return count(j.Attempts, "") })
+	list.add("REASON", func(j *job) cell { return excerpt(j.Reason, 60) })
+	list.add("PAYLOAD", func(j *job) cell { return excerpt(j.Payload, 60) })
+
+	table(w, p, list.header, list.rows)
 	if page.NextCursor != nil {
 		p.line(w, dim, "there are older ones: add --cursor %s", clean(*page.NextCursor))
 	}

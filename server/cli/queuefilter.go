@@ -17,9 +17,9 @@ import (
 
 // jobFilter says which jobs of a queue a command means; zero: all.
 type jobFilter struct {
-	state             onceFlag // only some commands have this flag
-	tag, text, reason onceFlag
-	before            beforeFlag
+	state                   onceFlag // only some commands have this flag
+	name, tag, text, reason onceFlag
+	before                  beforeFlag
 }
 
 // onceFlag is a flag that must not be empty or repeated. Otherwise an empty variable in a script would
@@ -74,10 +74,22 @@ func (b *beforeFlag) Set(text string) error {
 }
 
 func (c *jobFilter) flags(cmd *cobra.Command) {
+	c.contentFlags(cmd)
+	cmd.Flags().Var(&c.before, "before", "only jobs that ended (else were pushed) by this `time`: an age or a date")
+}
+
+func (c *jobFilter) contentFlags(cmd *cobra.Command) {
+	cmd.Flags().Var(&c.name, "name", "only jobs with this `name`")
 	cmd.Flags().Var(&c.tag, "tag", "only jobs with this `tag`")
 	cmd.Flags().Var(&c.text, "text", "only jobs whose payload contains this exact `text`")
 	cmd.Flags().Var(&c.reason, "error", "only jobs whose reason contains this exact `text`")
-	cmd.Flags().Var(&c.before, "before", "only jobs that ended (else were pushed) by this `time`: an age or a date")
+}
+
+// needAll says in the help of flags that they count only with --all.
+func needAll(cmd *cobra.Command, flags ...string) {
+	for _, flag := range flags {
+		cmd.Flags().Lookup(flag).Usage = "with --all: " + cmd.Flags().Lookup(flag).Usage
+	}
 }
 
 func (c *jobFilter) stateFlag(cmd *cobra.Command) {
@@ -95,7 +107,8 @@ func (p *program) choosing(cmd *cobra.Command, which *jobFilter, f action) *cobr
 // query returns the filter as the parameters of a request.
 func (c *jobFilter) query() url.Values {
 	q := url.Values{}
-	for name, value := range map[string]onceFlag{"state": c.state, "tag": c.tag, "text": c.text, "error": c.reason} {
+	flags := map[string]onceFlag{"state": c.state, "name": c.name, "tag": c.tag, "text": c.text, "error": c.reason}
+	for name, value := range flags {
 		if value != "" {
 			q.Set(name, string(value))
 		}
@@ -141,11 +154,14 @@ func (q *question) dryRun(name string, n uint64, text string) error {
 	return q.report(doc, "%s\n", text)
 }
 
+func pageFlags(cmd *cobra.Command) (limit *int, cursor *string) {
+	return cmd.Flags().Int("limit", 100, "the most `jobs` to list, 1 to 1000"),
+		cmd.Flags().String("cursor", "", "where to continue, as printed below the previous page")
+}
+
 // paging makes cmd a command that prints one page of a queue's list, "jobs" or "failed".
 func paging[T any](p *program, cmd *cobra.Command, which *jobFilter, list string, view printer[T]) *cobra.Command {
-	limit := cmd.Flags().Int("limit", 100, "the most `jobs` to list, 1 to 1000")
-	cursor := cmd.Flags().String("cursor", "", "where to continue, as printed below the previous page")
-
+	limit, cursor := pageFlags(cmd)
 	return p.choosing(cmd, which, func(ctx context.Context, q *question, args []string) error {
 		query := which.query()
 		query.Set("limit", strconv.Itoa(*limit))

@@ -42,31 +42,22 @@ func listedJobs(w io.Writer, page *admin.JobPage, now time.Time, p paint) {
 	}
 
 	type job = admin.ListedJob
-	var header []string
-	rows := make([][]cell, len(page.Jobs))
-	column := func(name string, of func(j *job) cell) {
-		header = append(header, name)
-		for i := range rows {
-			rows[i] = append(rows[i], of(&page.Jobs[i]))
-		}
-	}
-
-	column("JOB", func(j *job) cell { return plain(j.ID) })
-	column(">PUSHED", func(j *job) cell { return plain(age(now, &j.PushedAt) + " ago") })
+	list := columns[job]{of: page.Jobs}
+	list.add("JOB", func(j *job) cell { return plain(j.ID) })
+	list.addText("NAME", nameWidth, func(j *job) string { return j.Name })
+	list.add(">PUSHED", func(j *job) cell { return plain(age(now, &j.PushedAt) + " ago") })
 	if page.State != "ready" {
 		name := strings.ToUpper(strings.Replace(clean(page.State), "delayed", "due", 1))
-		column(">"+name, func(j *job) cell { return plain(dash(stateTime(j, now))) })
+		list.add(">"+name, func(j *job) cell { return plain(dash(stateTime(j, now))) })
 	}
-	column(">ATTEMPTS", func(j *job) cell { return count(j.Attempts, yellow) })
+	list.add(">ATTEMPTS", func(j *job) cell { return count(j.Attempts, yellow) })
 	if slices.ContainsFunc(page.Jobs, func(j job) bool { return j.Priority != queue.DefaultPriority }) {
-		column(">PRIORITY", func(j *job) cell { return count(j.Priority, "") })
+		list.add(">PRIORITY", func(j *job) cell { return count(j.Priority, "") })
 	}
-	if slices.ContainsFunc(page.Jobs, func(j job) bool { return len(j.Tags) > 0 }) {
-		column("TAGS", func(j *job) cell { return excerpt(strings.Join(j.Tags, ","), 40) })
-	}
-	column("PAYLOAD", func(j *job) cell { return excerpt(j.Payload, 80) })
+	list.addText("TAGS", 40, func(j *job) string { return strings.Join(j.Tags, ",") })
+	list.add("PAYLOAD", func(j *job) cell { return excerpt(j.Payload, 80) })
 
-	table(w, p, header, rows)
+	table(w, p, list.header, list.rows)
 	if page.NextCursor != nil {
 		p.line(w, dim, "there are more: add --cursor %s", clean(*page.NextCursor))
 	}

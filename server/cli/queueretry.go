@@ -20,8 +20,8 @@ at once, and has all its attempts again. A job stays failed while another job ha
 unique key.
 
 --all retries all jobs that have failed so far, the oldest first, and prints how many.
-Jobs that fail again meanwhile are not retried twice. --tag, --text, --error and
---before filter the jobs. If the queue becomes full, retry stops, and you can run it
+Jobs that fail again meanwhile are not retried twice. --name, --tag, --text, --error
+and --before filter the jobs. If the queue becomes full, retry stops, and you can run it
 again later.`,
 		Example: `  pogod queue retry mail 1763849472123-57
   pogod queue retry mail --all
@@ -43,16 +43,14 @@ again later.`,
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: only count the jobs, and retry none")
 	which.flags(cmd)
 	cmd.Flags().Lookup("error").Value = retryErrorFlag{&which.reason}
-	for _, flag := range []string{"tag", "text", "error", "before"} {
-		cmd.Flags().Lookup(flag).Usage = "with --all: " + cmd.Flags().Lookup(flag).Usage
-	}
+	needAll(cmd, "name", "tag", "text", "error", "before")
 
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		switch chosen := which != (jobFilter{}) || cmd.Flags().Changed("before") || dry; {
 		case all:
 			return takes("retry QUEUE --all", queueArg)(cmd, args)
 		case chosen:
-			return usage("--tag, --text, --error, --before and --dry-run need --all: add it, and give no ID")
+			return usage("--name, --tag, --text, --error, --before and --dry-run need --all: add it, and give no ID")
 		}
 		return takes(cmd.Use, queueArg, jobArg)(cmd, args)
 	}
@@ -67,7 +65,9 @@ func (q *question) retryAll(ctx context.Context, name string, which jobFilter) (
 	body := struct {
 		admin.Retry
 		Before any `json:"before,omitempty"` // seconds, or a time
-	}{Retry: admin.Retry{Tag: string(which.tag), Text: string(which.text), Error: string(which.reason)}}
+	}{Retry: admin.Retry{
+		Name: string(which.name), Tag: string(which.tag), Text: string(which.text), Error: string(which.reason),
+	}}
 	if !which.before.at.IsZero() {
 		body.Before = which.before.String()
 	} else if which.before.age > 0 {
