@@ -182,6 +182,7 @@ func (n *node) Reload(ctx context.Context) error {
 		n.log.Error("reload", "error", err)
 		return err
 	}
+	n.markReload()
 	n.log.Info("the PHP hosts were reloaded")
 	return nil
 }
@@ -276,7 +277,11 @@ func (n *node) reloadIfOutdated(ctx context.Context) error {
 		return nil
 	}
 	n.log.Info("a worker has seen a new revision of the application: starting new PHP hosts")
-	return n.hosts.Reload(ctx)
+	if err := n.hosts.Reload(ctx); err != nil {
+		return err
+	}
+	n.markReload()
+	return nil
 }
 
 func (n *node) reloadOnChange(life context.Context, file string) {
