@@ -10,18 +10,23 @@ use Illuminate\Queue\Events\QueuePaused;
 use Illuminate\Queue\Events\QueueResumed;
 use Illuminate\Queue\QueueManager;
 use Illuminate\Support\ServiceProvider;
+use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Install\InstallCommand;
 use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\Queue\FailedJobs;
 use Pogod\Laravel\Queue\Pauses;
 use Pogod\Laravel\Queue\Settings;
 
-/** Adds the queue connection and the broadcaster "pogod". Nothing changes until the application chooses them. */
+/**
+ * Adds the queue connection and the broadcaster "pogod", which change nothing until the application chooses them, and
+ * the dashboard.
+ */
 final class PogodServiceProvider extends ServiceProvider
 {
     public function register(): void
     {
         $this->setDefaults('services.pogod', WithoutExtension::settings());
+        $this->setDefaults('services.pogod.dashboard', Routes::DEFAULTS);
         $this->registerQueue();
         $this->registerBroadcaster();
         SqliteTransactions::register($this->app['events']);
@@ -33,6 +38,10 @@ final class PogodServiceProvider extends ServiceProvider
         $this->app['events']->listen(QueuePaused::class, [Pauses::class, 'paused']);
         $this->app['events']->listen(QueueResumed::class, [Pauses::class, 'resumed']);
         $this->app['events']->listen(CommandStarting::class, $this->checkWorker(...));
+
+        if (!$this->app->routesAreCached()) {
+            Routes::register($this->app['router']);
+        }
     }
 
     /** queue:work would only log what pop() throws, and try again for ever. */

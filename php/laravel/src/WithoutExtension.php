@@ -5,12 +5,13 @@ declare(strict_types=1);
 namespace Pogod\Laravel;
 
 use Pogod\Client;
+use Pogod\Http\Api;
 
 /**
  * How a PHP without pogo.so reaches pogod.
  *
  * Composer installs this package alone from its path, so it cannot require pogod/pogod, which has the client. With the
- * extension it needs no client, and calls the native functions.
+ * extension it calls the native functions, and only the dashboard needs HTTP.
  *
  * services.pogod has the client's url, token, token_file, authority and timeout, and config:cache keeps them. Files
  * are relative to the application.
@@ -49,6 +50,23 @@ final class WithoutExtension
             self::path($config['authority'] ?? null),
             base_path(),
             (float) ($config['timeout'] ?? 30),
+        );
+    }
+
+    /** HTTP to the node that a push would reach. The extension knows only the socket. */
+    public static function api(float $timeout): Api
+    {
+        self::loadClient();
+        $config = extension_loaded('pogo') ? [] : array_filter(config('services.pogod')) + self::settings();
+        $setting = fn (string $name): ?string => trim((string) ($config[$name] ?? '')) ?: null;
+
+        return new Api(
+            $setting('url'),
+            $setting('token'),
+            self::path($setting('token_file')),
+            self::path($setting('authority')),
+            base_path(),
+            $timeout,
         );
     }
 

@@ -32,6 +32,17 @@ final class InstallTest extends TestCase
         $this->assertSame($files, $this->project->run('cat .env .gitignore pogod.toml'));
     }
 
+    public function testTellsHowToOpenTheDashboard(): void
+    {
+        $this->assertMatchesRegularExpression('~dashboard is at /pogod .*operatePogod~s', $this->install());
+
+        $define = fn (string $gate) => "<?php Illuminate\Support\Facades\Gate::define('$gate', fn () => true);";
+        $this->project->write('routes/web.php', $define('viewHorizon'));
+        $this->assertStringContainsString('viewHorizon does not open', $this->install());
+        $this->project->write('routes/web.php', $define('viewPogod'));
+        $this->assertStringNotContainsString('Gate::define', $this->install());
+    }
+
     public function testKeepsSecretThatCachedConfigurationHides(): void
     {
         $this->project->run('pogod php artisan config:cache && echo REVERB_APP_SECRET=mine >>.env');

@@ -6,8 +6,11 @@ namespace Pogod\Laravel\Install;
 
 use Illuminate\Console\Command;
 use Illuminate\Support\Facades\File;
+use Illuminate\Support\Facades\Gate;
 use Illuminate\Support\Str;
 use InvalidArgumentException;
+use Pogod\Laravel\Dashboard\Routes;
+use Pogod\Laravel\Dashboard\Visitor;
 use Pogod\Laravel\SqliteTransactions;
 
 final class InstallCommand extends Command
@@ -35,6 +38,7 @@ final class InstallCommand extends Command
             $this->planBroadcasting($plan);
             $this->planPages($plan);
             $this->planSqlite($plan);
+            $this->planDashboard($plan);
             $files = $this->filesOf($plan);
             $env = $this->envOf($plan);
             $ignored = $this->ignoring('/.pogod', '/storage/*.key');
@@ -147,6 +151,26 @@ final class InstallCommand extends Command
             $plan->notes[] = SqliteTransactions::VARIABLE . " lets SQLite's transactions wait for each other. "
                 . 'Without it, workers fail with "database is locked". Set it on your servers too.';
         }
+    }
+
+    private function planDashboard(Plan $plan): void
+    {
+        $config = config('services.pogod.dashboard');
+        if (!$config['enabled']) {
+            return;
+        }
+
+        $plan->notes[] = "The dashboard is at {$config['domain']}/" . Routes::path() . ' of this application.';
+        if (Visitor::hasGate()) {
+            return;
+        }
+
+        $plan->todo[] = Gate::has('viewHorizon')
+            ? 'The gate viewHorizon does not open the dashboard. To let the same people in, add to AppServiceProvider: '
+                . "Gate::define('operatePogod', fn (\$user) => Gate::forUser(\$user)->allows('viewHorizon'));"
+                . ' Move viewHorizon there before you remove Horizon.'
+            : 'Outside the environment local the dashboard is closed. Open it in AppServiceProvider, with viewPogod to '
+                . "look, or: Gate::define('operatePogod', fn (\$user) => \$user->email === 'you@example.com');";
     }
 
     /** @return array<string, string> contents by name */

@@ -30,7 +30,7 @@ final class LateFailure
     {
         $payload = trim($job->getRawBody());
         $copy = self::mark($reason) . substr($payload, 1, -1) . self::END;
-        $answer = pogo_queue_push_with($job->getQueue(), $copy, ['priority' => self::PRIORITY] + Options::of($payload));
+        $answer = Node::push($job->getQueue(), $copy, ['priority' => self::PRIORITY] + Options::of($payload));
 
         Node::expect("record the failure of job {$job->getJobId()}", $answer);
 

@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Queue;
 use Generator;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\WithoutExtension;
+use ValueError;
 
 /**
  * Reads what the pogo_queue functions answer. Every refusal becomes an exception.
@@ -26,6 +27,24 @@ final class Node
         }
 
         return $answer;
+    }
+
+    /** Answers as pogo_queue_push_with. */
+    public static function push(string $queue, string $payload, array $options): string
+    {
+        $client = WithoutExtension::client();
+
+        return self::evenIfOlder($options, fn (array $options) => $client?->push($queue, $payload, $options)
+            ?? pogo_queue_push_with($queue, $payload, $options));
+    }
+
+    /** Answers as pogo_queue_push_many. */
+    public static function pushMany(string $queue, array $payloads, array $options): string
+    {
+        $client = WithoutExtension::client();
+
+        return self::evenIfOlder($options, fn (array $options) => $client?->pushMany($queue, $payloads, $options)
+            ?? pogo_queue_push_many($queue, $payloads, $options));
     }
 
     /** @return list<array> the figures of one queue, or of all */
@@ -54,5 +73,20 @@ final class Node
             }
             $cursor = $page['cursor'];
         } while ($cursor !== '');
+    }
+
+    /** A node that knows no names has pushed nothing. That is not remembered, for the node may be upgraded next. */
+    private static function evenIfOlder(array $options, callable $push): string
+    {
+        try {
+            return $push($options);
+        } catch (ValueError $e) {
+            if (!str_contains($e->getMessage(), 'unknown option "name"')) {
+                throw $e;
+            }
+        }
+        unset($options['name']);
+
+        return $push($options);
     }
 }

@@ -14,6 +14,8 @@ final class Options
     /** Where the node is not told the tries, the worker counts them: the queue's limit must not come first. */
     private const DEFAULTS = ['max_attempts' => 0];
 
+    private const LONGEST_NAME = 256;
+    private const LONGEST_TAG = 128;
     private const MOST_WAITS = 100;
     private const YEAR = 365 * 24 * 3600;
 
@@ -24,7 +26,7 @@ final class Options
             return [];
         }
 
-        $options = ['tags' => self::tags($job)];
+        $options = ['name' => self::name($job), 'tags' => self::tags($job)];
         $tries = empty($job['retryUntil']) ? min((int) ($job['maxTries'] ?? 0), 999_999) : 0;
         if ($tries > 0) {
             $options['max_attempts'] = $tries + 1; // Laravel fails a released job at the delivery after its last try
@@ -56,14 +58,23 @@ final class Options
         return $shared + self::DEFAULTS;
     }
 
-    /** The job's name and its own tags, cut to what pogod takes: no push is to fail for a tag. */
+    private static function name(array $job): ?string
+    {
+        $name = is_scalar($job['displayName'] ?? null) ? (string) $job['displayName'] : '';
+
+        return $name === '' ? null : mb_strcut($name, 0, self::LONGEST_NAME, 'UTF-8');
+    }
+
+    /** The job's name, its batch and its own tags, cut to what pogod takes: no push is to fail for a tag. */
     private static function tags(array $job): array
     {
-        return collect([$job['displayName'] ?? '', ...(array) ($job['tags'] ?? [])])
+        $batch = is_string($job['data']['batchId'] ?? null) ? Tags::ofBatch($job['data']['batchId']) : '';
+
+        return collect([$job['displayName'] ?? '', $batch, ...array_values((array) ($job['tags'] ?? []))])
             ->filter(fn ($tag) => is_scalar($tag) && (string) $tag !== '')
-            ->map(fn ($tag) => mb_strcut((string) $tag, 0, 128))
+            ->map(fn ($tag) => mb_strcut((string) $tag, 0, self::LONGEST_TAG))
             ->uniqueStrict()
-            ->take(16)
+            ->take(Tags::MOST)
             ->values()
             ->all();
     }

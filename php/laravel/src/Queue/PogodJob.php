@@ -30,7 +30,10 @@ class PogodJob extends Job implements JobContract
 
     private array $decoded;
 
-    /** @param array{id: ?string, job: string, queue: string, payload: string, attempts: int} $delivery */
+    /** What retryUntil() has found for a job that the node has retried. */
+    private mixed $deadline = null;
+
+    /** @param array{id: ?string, job: string, queue: string, payload: string, attempts: int, retried?: bool} $delivery */
     public function __construct(Container $container, string $connectionName, private readonly array $delivery)
     {
         $this->container = $container;
@@ -58,7 +61,21 @@ class PogodJob extends Job implements JobContract
     /** Every delivery counts, also one that lost its node: a job with one try never runs twice. */
     public function attempts(): int
     {
-        return $this->delivery['attempts'] + ($this->payload()['attempts'] ?? 0);
+        return $this->delivery['attempts'] + ($this->isRetried() ? 0 : $this->payload()['attempts'] ?? 0);
+    }
+
+    /** The worker asks after JobProcessing, whose listeners may have to restore the tenant of the job's models. */
+    public function retryUntil(): mixed
+    {
+        $until = parent::retryUntil();
+
+        return $until && $this->isRetried() ? $this->deadline ??= Retry::deadline($this) : $until;
+    }
+
+    /** True if the node has made this job of a failed one. queue:retry pushes a new job instead. */
+    public function isRetried(): bool
+    {
+        return $this->delivery['retried'] ?? false;
     }
 
     /** Lets the attempt run for so many seconds from now on. False: the job was cancelled, or is another's. */
@@ -161,9 +178,10 @@ class PogodJob extends Job implements JobContract
 
     private function pushCopy(int $attempts, int $delay): string
     {
-        $copy = json_encode(['attempts' => $attempts] + $this->payload(), JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR);
+        $changes = ['attempts' => $attempts] + ($this->isRetried() ? ['retryUntil' => $this->retryUntil()] : []);
+        $copy = json_encode($changes + $this->payload(), JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR);
 
-        return pogo_queue_push_with($this->queue, $copy, ['delay' => $delay] + Options::of($copy));
+        return Node::push($this->queue, $copy, ['delay' => $delay] + Options::of($copy));
     }
 
     /** If the queue is full, or the node is gone, the record goes where those of other connections are. */

@@ -60,10 +60,8 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     {
         $queue = $this->getQueue($queue);
         $options += Options::of($payload);
-        $answer = WithoutExtension::client()?->push($queue, $payload, $options)
-            ?? pogo_queue_push_with($queue, $payload, $options);
 
-        return Node::expect("push to [$queue]", $answer)['id'];
+        return Node::expect("push to [$queue]", Node::push($queue, $payload, $options))['id'];
     }
 
     public function pop($queue = null): ?PogodJob
@@ -111,6 +109,9 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
 
             return null;
         }
+        if ($job->isRetried() && $job->attempts() === 1) {
+            rescue(fn () => Retry::forgetRecord($job, $this->container->make('queue.failer')));
+        }
 
         return $job;
     }
@@ -154,9 +155,12 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     /** Tags go into the payload, so that a job keeps them through queue:retry. */
     protected function createObjectPayload($job, $queue): array
     {
-        $hasTags = method_exists($job, 'tags') && is_callable([$job, 'tags']);
+        $payload = parent::createObjectPayload($job, $queue);
+        if (is_string($job->batchId ?? null)) {
+            $payload['data']['batchId'] ??= $job->batchId; // a newer Laravel has put it there
+        }
 
-        return parent::createObjectPayload($job, $queue) + ($hasTags ? ['tags' => $job->tags()] : []);
+        return $payload + array_filter(['tags' => Tags::of($job)]);
     }
 
     private function reserve(string $queue): ?PogodJob

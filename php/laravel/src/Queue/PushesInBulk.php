@@ -7,7 +7,6 @@ namespace Pogod\Laravel\Queue;
 use Generator;
 use Illuminate\Queue\Attributes\Delay;
 use Illuminate\Support\Collection;
-use Pogod\Laravel\WithoutExtension;
 use Throwable;
 
 /** The part of PogodQueue that pushes many jobs in one commit. Batches use it. */
@@ -17,6 +16,7 @@ trait PushesInBulk
     private const JOBS_IN_COMMIT = 1000;
     private const TAGS_IN_COMMIT = 4000;
     private const BYTES_IN_COMMIT = 7 << 20;
+    private const NAMES_IN_COMMIT = 48 << 10; // bytes of JSON, if they differ
 
     public function bulk($jobs, $data = '', $queue = null): void
     {
@@ -64,26 +64,29 @@ trait PushesInBulk
 
         foreach ($groups as $group) {
             $options = Options::shared($group->pluck('options')->all());
-            foreach ($this->splitIntoCommits($group, count($options['tags'])) as $commit) {
+            foreach ($this->splitIntoCommits($group, $options) as $commit) {
                 $this->commit($queue, $commit, $options);
             }
         }
     }
 
     /** @return Generator<non-empty-list<array>> */
-    private function splitIntoCommits(Collection $pushes, int $tags): Generator
+    private function splitIntoCommits(Collection $pushes, array $shared): Generator
     {
-        $most = min(self::JOBS_IN_COMMIT, intdiv(self::TAGS_IN_COMMIT, max($tags, 1)));
+        $most = min(self::JOBS_IN_COMMIT, intdiv(self::TAGS_IN_COMMIT, max(count($shared['tags']), 1)));
 
-        [$commit, $bytes] = [[], 0];
+        [$commit, $bytes, $names] = [[], 0, 0];
         foreach ($pushes as $push) {
             $size = strlen($push['payload']);
-            if ($commit && (count($commit) === $most || $bytes + $size > self::BYTES_IN_COMMIT)) {
+            $name = isset($shared['name']) ? 0 : strlen(json_encode($push['options']['name'])) + 1;
+            $isFull = $bytes + $size > self::BYTES_IN_COMMIT || $names + $name > self::NAMES_IN_COMMIT;
+            if ($commit && (count($commit) === $most || $isFull)) {
                 yield $commit;
-                [$commit, $bytes] = [[], 0];
+                [$commit, $bytes, $names] = [[], 0, 0];
             }
             $commit[] = $push;
             $bytes += $size;
+            $names += $name;
         }
 
         yield $commit;
@@ -96,10 +99,9 @@ trait PushesInBulk
             $this->container->call($this->raiseJobQueueingEvent(...), $push);
         }
 
+        $options['name'] ??= array_map(fn (array $push) => $push['options']['name'] ?? '', $pushes);
         $ids = DispatchLock::handOver(array_column($pushes, 'lock'), function () use ($queue, $pushes, $options) {
-            $payloads = array_column($pushes, 'payload');
-            $answer = WithoutExtension::client()?->pushMany($queue, $payloads, $options)
-                ?? pogo_queue_push_many($queue, $payloads, $options);
+            $answer = Node::pushMany($queue, array_column($pushes, 'payload'), $options);
 
             return Node::expect("push to [$queue]", $answer)['ids'];
         });

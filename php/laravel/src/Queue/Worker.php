@@ -29,6 +29,9 @@ final class Worker extends LaravelWorker
     /** PHP has the constant only with pcntl. */
     private const SIGTERM = 15;
 
+    /** pogod keeps the last KiB of an earlier attempt's output. A longer trace would lose its message. */
+    private const TRACE_BYTES = 1000;
+
     private readonly string $connection;
 
     /** The worker's queues, as --queue names them. */
@@ -210,9 +213,10 @@ final class Worker extends LaravelWorker
 
     private function recordErrors(): void
     {
-        // pogod keeps what an attempt prints, so `pogod queue show` tells why it was released.
+        // pogod keeps what an attempt prints, so it tells why the job was released. A failed job has its reason.
         $this->events->listen(function (JobExceptionOccurred $event) {
-            echo Reason::headline($event->exception), "\n";
+            $e = $event->exception;
+            echo $event->job->hasFailed() ? Reason::headline($e) : ExceptionText::of($e, self::TRACE_BYTES), "\n";
         });
 
         $this->events->listen(function (JobFailed $event) {

@@ -1,0 +1,25 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Dashboard;
+
+use Illuminate\Session\NullSessionHandler;
+use SessionHandlerInterface;
+
+/**
+ * Reads sessions, and forgets every change.
+ *
+ * @internal
+ */
+final class ReadOnlySession extends NullSessionHandler
+{
+    public function __construct(private readonly SessionHandlerInterface $handler)
+    {
+    }
+
+    public function read(mixed $sessionId): string
+    {
+        return (string) $this->handler->read($sessionId);
+    }
+}

@@ -1,0 +1,74 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Dashboard;
+
+use Illuminate\Http\Request;
+use Illuminate\Support\Facades\Gate;
+use Illuminate\Support\Str;
+
+/**
+ * Who looks at the dashboard, and what the application's gates allow them.
+ *
+ * @internal
+ */
+final class Visitor
+{
+    public const READ = 'read';
+    public const OPERATE = 'operate';
+
+    public const VIEW_GATE = 'viewPogod';
+    public const OPERATE_GATE = 'operatePogod';
+
+    private const LONGEST_NAME = 128;
+
+    /** @param string $name for the logs */
+    public function __construct(public readonly string $role, public readonly string $name)
+    {
+    }
+
+    /** Ends the request if the visitor has no role. */
+    public static function admit(Request $request): self
+    {
+        $role = self::hasGate() ? self::roleByGates() : self::roleWithoutGate($request);
+        $user = $request->user();
+        $name = $user ? $user->email ?? "user {$user->getAuthIdentifier()}" : "guest at {$request->ip()}";
+
+        return new self($role, mb_strcut(mb_scrub((string) $name, 'UTF-8'), 0, self::LONGEST_NAME, 'UTF-8'));
+    }
+
+    public static function hasGate(): bool
+    {
+        return Gate::has(self::VIEW_GATE) || Gate::has(self::OPERATE_GATE);
+    }
+
+    private static function roleByGates(): string
+    {
+        return match (true) {
+            Gate::allows(self::OPERATE_GATE) => self::OPERATE,
+            Gate::allows(self::VIEW_GATE) => self::READ,
+            default => Problem::raise(403, 'The gate viewPogod does not let you in. Are you signed in?'),
+        };
+    }
+
+    private static function roleWithoutGate(Request $request): string
+    {
+        // The header too: a page can set X-Forwarded-Host, and many applications trust every proxy.
+        $hosts = [$request->getHost(), (string) parse_url("//{$request->headers->get('Host')}", PHP_URL_HOST)];
+
+        return app()->environment('local') && collect($hosts)->every(self::isOwn(...))
+            ? self::OPERATE
+            : Problem::raise(403, 'The dashboard is closed until the application defines the gate viewPogod or '
+                . 'operatePogod. Without one it opens only in the environment local, at localhost or APP_URL.');
+    }
+
+    /** Another site can point its own name at this machine, and its pages then have the dashboard's origin. */
+    private static function isOwn(string $host): bool
+    {
+        $named = [parse_url((string) config('app.url'), PHP_URL_HOST), config('services.pogod.dashboard.domain')];
+
+        return filter_var(trim($host, '[]'), FILTER_VALIDATE_IP) !== false
+            || Str::is(['localhost', '*.localhost', '*.test', ...array_filter($named)], strtolower($host));
+    }
+}

@@ -1,0 +1,14 @@
+<?php
+
+declare(strict_types=1);
+
+namespace App;
+
+use Illuminate\Mail\Mailable;
+
+final class Letter extends Mailable
+{
+    public function __construct(public Customer $customer)
+    {
+    }
+}
