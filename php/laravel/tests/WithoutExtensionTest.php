@@ -53,6 +53,15 @@ final class WithoutExtensionTest extends TestCase
         $this->assertSame(1, Queue::size());
     }
 
+    public function testNodeThatKnowsNoNamesTakesTheJobs(): void
+    {
+        $this->serve(workers: 0);
+        $code = 'dispatch(new App\Step("a")); app("queue")->bulk([new App\Step("b"), new App\Nothing()]);';
+
+        $this->assertSame('', $this->evaluate($code, "POGOD_URL={$this->startProxy()}/older"));
+        $this->assertSame(['', '', ''], array_column($this->jobs('ready'), 'name'));
+    }
+
     public function testUrlWithTokenAndAuthority(): void
     {
         $token = '[[admin.tokens]]' . "\nname = 'shop'\nrole = 'app'\nhash = 'sha256:" . hash('sha256', self::TOKEN);

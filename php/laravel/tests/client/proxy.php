@@ -19,13 +19,15 @@ while ($client = stream_socket_accept($server, -1)) {
     } elseif ($way !== 'deaf') {
         $node = stream_socket_client("unix://$argv[1]");
         $head = preg_replace(["~$prefix~", '/Host: \S+/'], ['', 'Host: localhost'], $head, 1);
-        fwrite($node, "$head\r\n\r\n" . stream_get_contents($client, (int) $length));
+        $sent = stream_get_contents($client, (int) $length);
+        fwrite($node, "$head\r\n\r\n" . ($way === 'older' ? str_replace('"name":', '"nom?":', $sent) : $sent));
         $answer = stream_get_contents($node);
         $body = explode("\r\n\r\n", $answer, 2)[1];
         $chunks = array_map(fn ($chunk) => dechex(strlen($chunk)) . ";x\r\n$chunk\r\n", [...str_split($body, 26), '']);
 
         fwrite($client, match ($way) {
             'whole' => $answer,
+            'older' => str_replace('nom?', 'name', $answer), // a node that does not know that option
             'chunked' => "HTTP/1.1 103 Hints\r\n\r\nHTTP/1.1 200\r\ntransfer-encoding: chunked\r\n\r\n" . join($chunks),
             'endless' => "HTTP/1.0 200 OK\r\n\r\n$body",
             'cut' => substr($answer, 0, -5),
