@@ -26,7 +26,7 @@ func TestHistorySurvives(t *testing.T) {
 	n.Done("push", harness.QueueNow, "late", "--delay", delay.String())
 	worker.Ack(worker.Next())
 	mostWait := time.Since(begin) - delay + 2*time.Millisecond
-	_ = worker.C.Close() // ends the attempt
+	worker.C.Close() // ends the attempt
 	n.Run("config", "reload")
 	n.Stop()
 	older := harness.ReadFile(t, state)
