@@ -84,6 +84,6 @@ func (j *Job) delivery() Delivery {
 		Queue: j.queue.name, Job: j.ID, Lease: j.Lease, Worker: j.Worker, Payload: j.Payload, Name: j.Name(),
 		Attempts: j.Attempts, ReservedAt: j.ReservedAt, Timeout: j.timeout(),
 		Crashes: j.Crashes, MaxCrashes: j.maxCrashes(), Stopping: j.Stopping,
-		Last: j.maxAttempts() > 0 && j.Spent() >= j.maxAttempts(),
+		Last: j.maxAttempts() > 0 && j.Spent() >= j.maxAttempts(), Retried: j.FirstID() != j.ID,
 	}
 }
