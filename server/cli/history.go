@@ -113,7 +113,7 @@ func plots(w io.Writer, doc *history.Plot, _ time.Time, p paint) {
 	steps := max((len(doc.Pushed)+plotWidth-1)/plotWidth, 1)
 	var rows [][]cell
 	counts := func(what string, values []*uint64, s style) {
-		all := columns(values, steps, func(a, b uint64) uint64 { return a + b })
+		all := condense(values, steps, func(a, b uint64) uint64 { return a + b })
 		var sum uint64
 		for _, n := range all {
 			sum += *cmp.Or(n, new(uint64))
@@ -121,7 +121,7 @@ func plots(w io.Writer, doc *history.Plot, _ time.Time, p paint) {
 		rows = append(rows, []cell{plain(what), count(sum, s), plain(bars(all))})
 	}
 	times := func(what string, values []*float64) {
-		all := columns(values, steps, larger)
+		all := condense(values, steps, larger)
 		rows = append(rows, []cell{plain(what), seconds(highest(all)), plain(bars(all))})
 	}
 
@@ -129,7 +129,7 @@ func plots(w io.Writer, doc *history.Plot, _ time.Time, p paint) {
 	counts("done", doc.Done, "")
 	counts("failed", doc.Failed, red)
 	counts("released", doc.Released, yellow)
-	if waiting := columns(doc.Waiting, steps, larger); highest(waiting) != nil {
+	if waiting := condense(doc.Waiting, steps, larger); highest(waiting) != nil {
 		rows = append(rows, []cell{plain("most waiting"), count(*highest(waiting), ""), plain(bars(waiting))})
 	}
 	times("worst wait p95", doc.WaitP95)
@@ -142,8 +142,8 @@ func plots(w io.Writer, doc *history.Plot, _ time.Time, p paint) {
 
 func larger[N uint64 | float64](a, b N) N { return max(a, b) }
 
-// columns joins every n values into one, which is nil if all of them are.
-func columns[N uint64 | float64](values []*N, n int, join func(a, b N) N) (joined []*N) {
+// condense joins every n values into one, which is nil if all of them are.
+func condense[N uint64 | float64](values []*N, n int, join func(a, b N) N) (joined []*N) {
 	for part := range slices.Chunk(values, max(n, 1)) {
 		var all *N
 		for _, v := range part {
@@ -158,7 +158,7 @@ func columns[N uint64 | float64](values []*N, n int, join func(a, b N) N) (joine
 
 // highest is nil if all values are.
 func highest[N uint64 | float64](values []*N) *N {
-	return cmp.Or(columns(values, len(values), larger)...)
+	return cmp.Or(condense(values, len(values), larger)...)
 }
 
 // bars draws values as one line. Only 0 gets the lowest bar, and nil gets a dot.
