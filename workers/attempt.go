@@ -73,6 +73,7 @@ type message struct {
 	Payload  string `json:"payload"`
 	Attempts uint64 `json:"attempts"`
 	Job      string `json:"job"`
+	Retried  bool   `json:"retried,omitempty"`
 }
 
 // encodeDelivery returns the body of Next's answer. It fails with link.ErrTooLong.
@@ -86,7 +87,7 @@ func encodeDelivery(d *queue.Delivery) ([]byte, error) {
 	b.Write(link.AppendDelivery(nil, d.Lease, nil))
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false) // escaping turns one byte into six
-	if err := e.Encode(message{d.ID(), d.Queue, string(d.Payload), d.Attempts, d.Job.String()}); err != nil {
+	if err := e.Encode(message{d.ID(), d.Queue, string(d.Payload), d.Attempts, d.Job.String(), d.Retried}); err != nil {
 		return nil, fmt.Errorf("the message of a job: %w", err)
 	}
 
