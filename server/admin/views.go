@@ -90,7 +90,7 @@ const (
 	quarter        = 15 * time.Minute
 	quartersPerDay = 96
 	// goodPerSlot keeps an answer the longer, the more it has cost. Slots change only with their schedules.
-	goodPerSlot = 400 * time.Microsecond
+	goodPerSlot = time.Millisecond
 )
 
 func (s *Server) upcoming(c *call) (any, error) {

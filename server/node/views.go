@@ -3,17 +3,25 @@ package node
 import (
 	"context"
 	"slices"
+	"sync"
 	"time"
 
 	"pogod/cron"
 	"pogod/internal/command"
+	"pogod/queue"
 	"pogod/server/admin"
 	"pogod/server/doctor"
 	"pogod/wshub"
 )
 
 // views is what the node keeps for the dashboard's views.
-type views struct{ shared admin.Shared }
+type views struct {
+	shared admin.Shared
+
+	mu     sync.Mutex // guards the rest
+	glance queue.Glance
+	queues int // how many there were last time
+}
 
 // Shared implements admin.Views.
 func (n *node) Shared() *admin.Shared { return &n.views.shared }
@@ -34,8 +42,15 @@ func (n *node) awaitOwnWrites(ctx context.Context) {
 // QueuesSeen implements admin.Views.
 func (n *node) QueuesSeen(ctx context.Context) ([]admin.Queue, error) {
 	n.awaitOwnWrites(ctx)
-	all, err := n.queue.Seen("")
-	return n.queueStatuses(all), err
+	ready := n.Ready() == nil
+
+	v := &n.views
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	all := make([]admin.Queue, 0, v.queues)
+	err := n.queue.Glance(&v.glance, func(s *queue.Stats) { all = append(all, s.Status(ready)) })
+	v.queues = len(all)
+	return all, err
 }
 
 // Situation implements admin.Views.
