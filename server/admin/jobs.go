@@ -119,6 +119,9 @@ func (s *Server) retryAll(c *call) (any, error) {
 	if err != nil {
 		return nil, badRequest("%v", err)
 	}
+	if filter != (queue.Filter{}) {
+		c.record("filter", string(c.body))
+	}
 
 	n, err := s.service.RetryAll(c.ctx, c.name, filter)
 	return c.removed(n, "failed jobs were retried", err)

@@ -100,6 +100,10 @@ func ageOf(text string) (time.Duration, error) {
 // filter is refused, because ignoring it would select all jobs, even for a request that deletes them.
 func (c *call) readFilter(f *queue.Filter, others ...string) error {
 	args := c.http.QueryArgs()
+	if args.Len() > 0 {
+		c.record("filter", args.String())
+	}
+
 	for key, value := range args.All() {
 		var err error
 		switch name := string(key); {

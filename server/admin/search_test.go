@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"strings"
@@ -12,7 +13,9 @@ import (
 
 var someProgress = queue.Progress{
 	Scanned: 7, Total: 9, Until: queue.Mark{Counter: 6, Time: 5},
-	Next: &queue.Cursor{State: queue.IsFailed, After: queue.Position{Place: 3, Seq: 4}, Until: queue.Mark{Counter: 6, Time: 5}},
+	Next: &queue.Cursor{
+		State: queue.IsFailed, After: queue.Position{Place: 3, Seq: 4}, Until: queue.Mark{Counter: 6, Time: 5},
+	},
 }
 
 // queryText shows what a handler has made of a request.
@@ -104,5 +107,23 @@ func TestChangeOfManyReportsAFullQueue(t *testing.T) {
 	r, body := send(t, s, request("POST", JobsPath+"/retry", asJSON, `{"state":"failed"}`))
 	if r.StatusCode != 507 || !strings.Contains(body, `"count":2,`) || !strings.Contains(body, `"until":"5-6"`) {
 		t.Error(r.StatusCode, body)
+	}
+}
+
+func TestChangesOfManyLogTheirFilter(t *testing.T) {
+	t.Parallel()
+	var log bytes.Buffer
+	s, headers := serveComplete(t, newComplete(false, nil), &log)
+	as := headers[RoleOperate]
+	send(t, s, request("POST", JobsPath+"/delete", as, `{"state":"failed","queue":"mail","until":"1-2"}`))
+	send(t, s, request("DELETE", QueuePath("mail", "failed")+"?name=Send", as, ""))
+	if err := s.Shutdown(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+
+	for _, want := range []string{`filter="queue=mail&state=failed" count=2 skipped=1`, `filter="name=Send"`} {
+		if !strings.Contains(log.String(), want) {
+			t.Errorf("no %s in\n%s", want, &log)
+		}
 	}
 }

@@ -87,17 +87,13 @@ func (how jobChange) read(c *call) (asked search, err error) {
 
 // runJob makes one delayed job ready. It may be asked for again: a job that is ready already is no error.
 func (s *Server) runJob(c *call) (any, error) {
-	j, err := s.service.Job(c.ctx, c.name, c.id)
-	if err == nil && j.State == queue.IsDelayed {
-		var n uint64
-		if n, err = s.service.RunNow(c.ctx, c.name, []command.JobID{j.ID}); n > 0 {
-			return Pushed{Queue: c.name, ID: c.id}, nil
-		}
-		if err == nil { // it has moved on meanwhile
-			j, err = s.service.Job(c.ctx, c.name, c.id)
-		}
+	id, _ := command.ParseJobID(c.id) // an invalid id matches no job
+	n, err := s.service.RunNow(c.ctx, c.name, []command.JobID{id})
+	if err != nil || n > 0 {
+		return Pushed{Queue: c.name, ID: c.id}, refused(c.subject, err)
 	}
 
+	j, err := s.service.Job(c.ctx, c.name, c.id)
 	switch {
 	case err != nil:
 		return nil, refused(c.subject, err)
