@@ -14,7 +14,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=scripts/apt.sh
 . scripts/apt.sh
 
-need "the tests" curl ca-certificates git openssl
+need "the tests" curl ca-certificates git openssl chromium
 DISTRIBUTION=$(scripts/laravel.sh "${LARAVEL_SUITE:-trixie}")
 SCRATCH=$(mktemp -d)
 trap 'rm -rf "$SCRATCH"' EXIT
