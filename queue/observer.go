@@ -1,12 +1,12 @@
 package queue
 
-// Observer is told what happens to jobs, except to the runs of schedules. It gets only values and returns nothing, so it
-// cannot change the state. It is called while an entry is applied, and must be quick. name is the job's, or "".
+// Observer is told what happens to jobs, except to the runs of schedules. It gets only values and returns nothing, so
+// it cannot change the state. It is called while an entry is applied, and must be quick. name is the job's, or "".
 type Observer interface {
 	// Pushed reports a new job, also one that a retry has made.
 	Pushed(queue, name string)
-	// Started reports a reservation. waited is the time since the push or the last attempt, in milliseconds. If place is
-	// not 0, the job may have been delayed meanwhile: it became ready when the state's counter reached that value.
+	// Started reports a reservation. waited is the time since the push or the last attempt, in milliseconds. If place
+	// is not 0, the job may have been delayed meanwhile: it became ready when the state's counter reached that value.
 	Started(queue, name string, waited int64, place uint64)
 	// Ended reports the end of an attempt that ran for so many milliseconds.
 	Ended(queue, name string, how Outcome, ran int64)

@@ -11,10 +11,10 @@
 //
 // # Time
 //
-// An event is dated by its entry's cluster time, so a node that catches up fills in what it has missed. A step is a hole
-// if the node applied no entry of it and was not in touch with its cluster. Each step knows its own time, and replaces
-// only the one at its place in the ring. So time may leap or go back, and what was recorded before a wrong leap is still
-// there after the reset.
+// An event is dated by its entry's cluster time, so a node that catches up fills in what it has missed. A step is a
+// hole if the node applied no entry of it and was not in touch with its cluster. Each step knows its own time, and
+// replaces only the one at its place in the ring. So time may leap or go back, and what was recorded before a wrong
+// leap is still there after the reset.
 //
 // No entry is counted twice: the file has the last index that was counted, and the id of its log. A restore or a
 // recovery begins a new log, whose indexes start again. A received data file changes the epoch, but not the log.

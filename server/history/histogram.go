@@ -7,7 +7,8 @@ import (
 	"slices"
 )
 
-// buckets is how many a histogram has. They begin at 0, 1, 2, 3, 4, 6, 8, 12, 16, 24… milliseconds. The last has no end.
+// buckets is how many a histogram has. They begin at 0, 1, 2, 3, 4, 6, 8, 12, 16, 24… milliseconds. The last has no
+// end.
 const buckets = 48
 
 // histogram counts times in milliseconds.

@@ -160,8 +160,8 @@ func (h *History) copyPlaces() (placed [kinds]map[Subject]*series, changed bool)
 	return placed, changed
 }
 
-// clusterTime returns the present in unix milliseconds. This node's wall clock may be wrong, so it counts only until the
-// first entry. kept is held.
+// clusterTime returns the present in unix milliseconds. This node's wall clock may be wrong, so it counts only until
+// the first entry. kept is held.
 func (h *History) clusterTime() int64 {
 	if h.lastTime == 0 {
 		return h.clock.Now().UnixMilli()

@@ -54,9 +54,9 @@ type series struct {
 
 // places are the series of one kind.
 //
-// A free place goes to whoever comes first. Later subjects are candidates, which share a fixed number of slots: an event
-// raises the score of its slot if the slot is its subject's, and lowers it otherwise. So unique names cancel each other
-// out, and a subject keeps its slot if it has more events than the rest of that slot together.
+// A free place goes to whoever comes first. Later subjects are candidates, which share a fixed number of slots: an
+// event raises the score of its slot if the slot is its subject's, and lowers it otherwise. So unique names cancel each
+// other out, and a subject keeps its slot if it has more events than the rest of that slot together.
 type places struct {
 	kind    kind
 	series  map[Subject]*series
@@ -64,7 +64,10 @@ type places struct {
 	lastID  uint64
 	changed bool // since Collect has last copied series
 
-	last       *series // that find returned; events come in runs
+	// Every event needs a series, and these two find most of them several times faster than the map.
+	last   *series
+	recent [candidateSlots]*series // by slot
+
 	seed       maphash.Seed
 	candidates []candidate // nil while a place is free
 }
@@ -87,16 +90,22 @@ func (p *places) find(of Subject) *series {
 		return p.last
 	}
 
+	slot := p.slotOf(of)
+	if s := p.recent[slot]; s != nil && s.Subject == of {
+		p.last = s
+		return s
+	}
+
 	s := p.series[of]
 	switch {
 	case s != nil:
 	case len(p.series) < maxPlaces:
 		s = p.add(of, 0)
 	default:
-		p.nominate(of)
+		p.nominate(of, slot)
 		return &p.other
 	}
-	p.last = s
+	p.last, p.recent[slot] = s, s
 	return s
 }
 
@@ -107,12 +116,12 @@ func (p *places) add(of Subject, since int64) *series {
 	return s
 }
 
-func (p *places) nominate(of Subject) {
+func (p *places) nominate(of Subject, slot uint64) {
 	if p.candidates == nil {
 		p.candidates = make([]candidate, candidateSlots)
 	}
 
-	switch c := p.slot(of); {
+	switch c := &p.candidates[slot]; {
 	case c.Subject == of:
 		c.score++
 	case c.score > 0:
@@ -122,8 +131,8 @@ func (p *places) nominate(of Subject) {
 	}
 }
 
-func (p *places) slot(of Subject) *candidate {
-	return &p.candidates[maphash.String(p.seed, cmp.Or(of.Name, of.Queue))%candidateSlots]
+func (p *places) slotOf(of Subject) uint64 {
+	return maphash.String(p.seed, cmp.Or(of.Name, of.Queue)) % candidateSlots
 }
 
 // promote gives candidates the places of series that are less than half as busy. That margin keeps equally busy
@@ -138,8 +147,13 @@ func (p *places) promote(now int64) (replaced bool) {
 		if c := &p.candidates[i]; c.score >= leastToEnter && c.score > 2*idlest[0].score {
 			delete(p.series, idlest[0].Subject)
 			p.add(c.Subject, now).score = c.score
-			*c, idlest, p.last, replaced = candidate{}, idlest[1:], nil, true
+			*c, idlest, replaced = candidate{}, idlest[1:], true
 		}
+	}
+
+	if replaced {
+		p.last = nil
+		clear(p.recent[:])
 	}
 	return replaced
 }
@@ -155,7 +169,7 @@ func (p *places) fade() {
 	clear(p.candidates)
 	p.seed = maphash.MakeSeed()
 	for _, c := range old {
-		if slot := p.slot(c.Subject); c.score/2 > slot.score {
+		if slot := &p.candidates[p.slotOf(c.Subject)]; c.score/2 > slot.score {
 			*slot = candidate{c.Subject, c.score / 2}
 		}
 	}

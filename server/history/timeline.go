@@ -5,12 +5,12 @@ import (
 	"slices"
 )
 
-// A job does not store when its delay ended. But it then got its place in line from the state's counter, so it is enough
-// to remember when the counter had which value.
+// A job does not store when its delay ended. But it then got its place in line from the state's counter, so it is
+// enough to remember when the counter had which value.
 
 const (
 	maxMoments = 4096
-	precision  = 32 // a time is too early by at most this part of its age; fewer than 2,000 moments then cover all times
+	precision  = 32 // a time is too early by at most this part of its age; 2,000 moments then cover all times
 )
 
 // moment says that the values of the counter above this one were given out at that time, up to the next moment's.
