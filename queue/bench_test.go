@@ -25,11 +25,14 @@ func BenchmarkCycles(b *testing.B) {
 	for _, backlog := range backlogs {
 		for _, payload := range []int{100, 1000} {
 			b.Run(fmt.Sprintf("backlog=%d/payload=%d", backlog, payload), func(b *testing.B) {
-				benchmarkCycles(b, backlog, payload, 0)
+				benchmarkCycles(b, backlog, payload, 0, "")
 			})
 		}
 	}
-	b.Run("max_completed=1000/payload=100", func(b *testing.B) { benchmarkCycles(b, 0, 100, 1000) })
+	b.Run("max_completed=1000/payload=100", func(b *testing.B) { benchmarkCycles(b, 0, 100, 1000, "") })
+
+	page := queue.ParseOrigin("page POST /orders/12/confirm").Encode()
+	b.Run("origin=page/payload=100", func(b *testing.B) { benchmarkCycles(b, 0, 100, 0, page) })
 }
 
 const (
@@ -37,7 +40,7 @@ const (
 	benchCommit = 4096
 )
 
-func benchmarkCycles(b *testing.B, backlog, payload int, completed uint64) {
+func benchmarkCycles(b *testing.B, backlog, payload int, completed uint64, origin string) {
 	m := newMachine(b, filepath.Join(b.TempDir(), "data"))
 	defer m.close()
 	m.now = 1_763_849_472_123
@@ -45,7 +48,7 @@ func benchmarkCycles(b *testing.B, backlog, payload int, completed uint64) {
 		"mail": {MaxAttempts: 3, VisibilityTimeout: time.Minute, MaxCompleted: completed},
 	}})
 	session := m.openSession()
-	push := command.Command{Op: command.Push, Queue: "mail", Payload: make([]byte, payload)}
+	push := command.Command{Op: command.Push, Queue: "mail", Payload: make([]byte, payload), Origin: origin}
 	reserve := command.Command{Op: command.Reserve, Queue: "mail", Session: session, Worker: "jobs", Count: benchBatch}
 	ack := command.Command{Op: command.Ack, Queue: "mail"}
 	commands := 0

@@ -46,6 +46,7 @@ type modelJob struct {
 	attempts, interruptions uint64
 	crashes                 uint64 // of its PHP process
 	reason, output          string
+	origin                  string // encoded
 	place                   modelPlace
 	turn                    int   // grows with each job that becomes ready or fails
 	due                     int64 // delayed
@@ -220,6 +221,8 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 		return m.deleteJob(q, c)
 	case command.DeleteMany:
 		return m.deleteMany(q, c)
+	case command.PromoteMany, command.RetryMany:
+		return m.moveListed(q, c, o)
 	case command.RetryAll:
 		return m.retryAll(q, c, o)
 	case command.RemoveQueue:
@@ -556,7 +559,7 @@ func (m *model) fresh(old *modelJob, o observed) *modelJob {
 	m.drop(old)
 	old.queue.counters[retried]++
 	j := m.enter(old.queue, old.payload, o)
-	j.first, j.notice = old.first, old.notice
+	j.first, j.notice, j.origin = old.first, old.notice, old.origin
 	m.give(j, old.options)
 	return j
 }

@@ -139,8 +139,12 @@ func (m *model) admit(q *modelQueue, c *command.Command, options command.Options
 		return command.Result{Code: command.Full}
 	}
 
-	for _, payload := range payloads {
+	names := itemsOf(&command.Command{Items: c.Names})
+	for i, payload := range payloads {
 		j := m.enter(q, payload, o)
+		if j.origin = c.Origin; names != nil {
+			options.Name = names[i]
+		}
 		o.job.Seq++
 		j.first, answer.Job = j.id, cmp.Or(answer.Job, j.id)
 		m.give(j, options)

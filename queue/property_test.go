@@ -89,6 +89,8 @@ func TestStateAgreesWithModel(t *testing.T) {
 			"with3":    p.pushWith,
 			"with4":    p.pushWith,
 			"many":     p.deleteMany,
+			"listed":   p.moveListed,
+			"listed2":  p.moveListed,
 			"again":    p.again,
 		}
 		for range 3 { // rapid's 30 steps are few for a job that fails twice
@@ -510,6 +512,7 @@ func (p *pair) compareReserved(session uint64) {
 			Queue: j.queue.name, Job: j.id, Lease: j.lease, Worker: j.worker, Payload: []byte(j.payload),
 			Attempts: j.attempts, ReservedAt: j.reservedAt, Timeout: timeout,
 			Crashes: j.crashes, MaxCrashes: j.limits().crashes, Stopping: j.stopping,
+			Name: j.options.Name, Retried: j.first != j.id,
 			Last: j.limits().attempts > 0 && j.spent() >= j.limits().attempts,
 		}
 		if string(d.Payload) != j.payload {

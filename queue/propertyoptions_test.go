@@ -26,12 +26,18 @@ func withOptions(c *command.Command, intN func(n int) int) {
 		UniqueFor:      oneOf(intN, 0, 40*ms),
 		IdempotencyKey: oneOf(intN, "", "", "", "i", "j"),
 		Tags:           oneOf(intN, nil, []string{"t"}, []string{"tt", "t"}, []string{"tt"}),
+		Name:           oneOf(intN, "", "n"),
 	}
 	c.Options = o.Encode()
+	c.Origin = oneOf(intN, command.Origin{}, command.Origin{Kind: command.FromPage, Name: "GET /"}).Encode()
 
 	if intN(4) == 3 {
 		c.Op, c.Payload = command.PushMany, nil
+		named := intN(2) == 1
 		for range 1 + intN(3) {
+			if named {
+				c.Names = tagged.Item(c.Names, oneOf(intN, "", "m", "o"))
+			}
 			c.Items = tagged.Item(c.Items, oneOf(intN, "", "x", "a \"longer\" one"))
 		}
 	}
@@ -115,9 +121,9 @@ func (p *pair) compareList(q *modelQueue, place modelPlace, tag string) []*model
 
 func (p *pair) compareJob(j *queue.Job, w *modelJob) {
 	got := fmt.Sprintln(j.ID, j.FirstID(), int(j.State), string(j.Payload), j.Reason, j.Output, j.EndedAt,
-		j.Attempts, j.Spent(), j.Crashes, *j.Options(), j.History, j.Stopping)
+		j.Attempts, j.Spent(), j.Crashes, *j.Options(), j.History, j.Stopping, j.PushedBy)
 	want := fmt.Sprintln(w.id, w.first, w.place, w.payload, w.reason, w.output, w.endedAt,
-		w.attempts, w.spent(), w.crashes, w.options, w.history, w.stopping)
+		w.attempts, w.spent(), w.crashes, w.options, w.history, w.stopping, w.origin)
 	if got != want {
 		p.Fatalf("a job of %s is %swant %s", w.queue.name, got, want)
 	}

@@ -226,7 +226,12 @@ func firstDifference(got, want []byte) string {
 
 // randomOperation makes c one of the commands of an operator.
 func randomOperation(c *command.Command, r *rand.Rand, ids []command.JobID, counter uint64) {
-	switch r.IntN(12) {
+	switch r.IntN(15) {
+	case 12, 13, 14:
+		c.Op = oneOf(r.IntN, command.PromoteMany, command.RetryMany)
+		for _, id := range ids[max(len(ids)-30, 0):] {
+			c.Items = tagged.Item(c.Items, id.String())
+		}
 	case 9, 10, 11:
 		c.Op, c.States = command.DeleteMany, r.Uint64N(32)
 		for _, id := range ids[max(len(ids)-10, 0):] {

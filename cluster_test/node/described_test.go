@@ -1,0 +1,85 @@
+package node_test
+
+import (
+	"encoding/json"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"pogod/cluster_test/harness"
+	"pogod/queue"
+)
+
+// described returns "NAME < ORIGIN" for each job of a state that has the payload.
+func described(n *harness.Node, name, state, payload string) (all []string) {
+	n.T.Helper()
+	var page struct{ Jobs []queue.JobStatus }
+	status, body := n.Ask("GET", "/api/v1/queues/"+name+"/jobs?state="+state, "")
+	if err := json.Unmarshal([]byte(body), &page); err != nil || status != http.StatusOK {
+		n.T.Fatalf("%d %s: %v", status, body, err)
+	}
+
+	for _, j := range page.Jobs {
+		origin := ""
+		if o := j.Origin; o != nil {
+			origin = strings.Join(strings.Fields(o.Kind+" "+o.Name+" "+o.Queue+" "+o.ID), " ")
+		}
+		if j.Payload == payload {
+			all = append(all, j.Name+" < "+origin)
+		}
+	}
+	return all
+}
+
+// A node at level 1 accepts the same pushes as one at level 2, and the release that has only level 1 reads its data.
+func TestNameAndOriginWaitForTheirLevel(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	today := harness.Build(t, "")
+	n := harness.NewNode(t, today, "")
+	n.PHP = harness.Schedule("nightly", harness.ByHand+"queue = 'later'\npayload = 'p'")
+
+	pushAll := func() (id string) {
+		id = n.Done("push", harness.QueueLater, "p", "--name", "One")
+		for _, name := range []string{`"Both"`, `["A",""]`} {
+			body := `{"payloads":["p","p"],"name":` + name + "}"
+			if status, answer := n.Ask("POST", "/api/v1/queues/later/jobs/batch", body); status != http.StatusOK {
+				t.Fatalf("%d %s", status, answer)
+			}
+		}
+		if status, answer := n.Ask("POST", "/api/v1/schedules/nightly/run", ""); status != http.StatusOK {
+			t.Fatalf("%d %s", status, answer)
+		}
+		return id
+	}
+	wantJobs := func(when string, want []string) {
+		t.Helper()
+		if got := described(n, harness.QueueLater, "ready", "p"); !slices.Equal(got, want) {
+			t.Errorf("%s: %q, want %q", when, got, want)
+		}
+	}
+
+	plain := slices.Repeat([]string{" < "}, 6)
+	n.Settings = "feature_level = 1"
+	n.Up()
+	pushAll()
+	wantJobs("at level 1", plain)
+	n.Stop()
+
+	n.Bin, n.Settings = harness.Released(t, harness.SecondRelease)+"/pogod", ""
+	n.Up()
+	wantJobs("on the release", plain)
+	n.Stop()
+
+	n.Bin = today
+	n.Up()
+	id := pushAll()
+	wantJobs("at level 2", append(plain, "One < api the socket", "Both < api anyone", "Both < api anyone",
+		"A < api anyone", " < api anyone", "nightly < schedule nightly"))
+	if out := n.Done("show", harness.QueueLater, id); !strings.Contains(out, " One\n") ||
+		!strings.Contains(out, " api the socket\n") {
+		t.Error(out)
+	}
+	n.Stop()
+}
