@@ -121,23 +121,24 @@ static void describe_script(origin *o, const char *path) {
   }
 }
 
-/* It does not read $_SERVER, which PHP builds only for scripts that use it. */
+static bool in_page(void) {
+#ifdef POGO_STATIC
+  return SG(request_info).request_method && pogo_in_page(); /* a worker's script runs in a request, too */
+#else
+  return SG(request_info).request_method;
+#endif
+}
+
 static void describe(origin *o) {
   const sapi_request_info *request = &SG(request_info);
-#ifdef POGO_STATIC
-  if (request->request_method && pogo_in_page()) {
-    describe_page(o, request->request_method, request->request_uri);
+  if (!in_page()) {
+    describe_script(o, request->path_translated);
     return;
   }
-#else
-  if (request->request_method) {
-    char *asked = sapi_getenv(ZEND_STRL("REQUEST_URI")); /* php-fpm's request_uri is the script */
-    describe_page(o, request->request_method, asked ? asked : request->request_uri);
-    if (asked) efree(asked);
-    return;
-  }
-#endif
-  describe_script(o, request->path_translated);
+
+  char *asked = sapi_getenv(ZEND_STRL("REQUEST_URI")); /* in a host and in php-fpm, request_uri names the script */
+  describe_page(o, request->request_method, asked ? asked : request->request_uri);
+  if (asked) efree(asked);
 }
 
 /* Adds the origin to the request of a push, and returns r. o must live as long as r. */
