@@ -9,6 +9,7 @@ use Illuminate\Database\Eloquent\Model;
 use Illuminate\Events\CallQueuedListener;
 use Illuminate\Mail\SendQueuedMailable;
 use Illuminate\Notifications\SendQueuedNotifications;
+use Illuminate\Support\Arr;
 use Illuminate\Support\Collection;
 use ReflectionClass;
 use Stringable;
@@ -26,7 +27,8 @@ final class Tags
     /** @return array<mixed> Options makes them fit for the node */
     public static function of(object $job): array
     {
-        $own = self::hasTags($job) ? Collection::make($job->tags())->all() : [];
+        $own = self::hasTags($job) ? $job->tags() : [];
+        $own = is_iterable($own) ? Collection::make($own)->all() : Arr::wrap($own);
 
         return $own ?: match (true) {
             $job instanceof CallQueuedListener => self::ofListener($job),
