@@ -68,7 +68,8 @@ func TestSigningInToARealNode(t *testing.T) {
 	byLink := signIn("code", strings.TrimPrefix(link.URL, "http://"+n.Admin+"/#/sign-in?code="))
 	byToken := signIn("token", string(harness.ReadFile(t, tokens["operate"])))
 
-	if _, _, err := n.Reconfigured(t, func(text string) string { return strings.Replace(text, entries, "", 1) }); err != nil {
+	withoutTokens := func(text string) string { return strings.Replace(text, entries, "", 1) }
+	if _, _, err := n.Reconfigured(t, withoutTokens); err != nil {
 		t.Fatal(err)
 	}
 	for session, want := range map[string]int{byLink: 200, byToken: 401} {

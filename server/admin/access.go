@@ -104,7 +104,8 @@ var anyoneIfOpen = Bearer{Name: "anyone", Role: RoleAdmin}
 var (
 	errNoToken = fail(fasthttp.StatusUnauthorized,
 		"a token is needed, as Authorization: Bearer TOKEN; commands read it from --token-file or POGOD_TOKEN")
-	errWrongToken   = fail(fasthttp.StatusUnauthorized, "this token is not known here: it must be listed in [admin] tokens")
+	errWrongToken = fail(fasthttp.StatusUnauthorized,
+		"this token is not known here: it must be listed in [admin] tokens")
 	errSessionEnded = fail(fasthttp.StatusUnauthorized, "this session has ended, or is of another node: sign in again")
 )
 

@@ -43,12 +43,16 @@ func servePage(ctx *fasthttp.RequestCtx) error {
 	}
 
 	answer.Set("Content-Security-Policy", dashboard.Policy)
-	answer.Set("Cross-Origin-Opener-Policy", "same-origin")
 	answer.Set("Referrer-Policy", "same-origin") // with no-referrer, a browser may send "Origin: null"
 	answer.Set("Cache-Control", file.CacheControl)
 	answer.Set("ETag", file.ETag)
 	answer.Set("Vary", "Accept-Encoding")
 	answer.SetContentType(file.ContentType)
+
+	// Where a browser does not trust the origin, it ignores this header and reports an error.
+	if ctx.IsTLS() || local(string(asked.Host())) || len(asked.Peek("Sec-Fetch-Site")) > 0 {
+		answer.Set("Cross-Origin-Opener-Policy", "same-origin")
+	}
 
 	switch {
 	case bytes.Contains(asked.Peek("If-None-Match"), []byte(file.ETag)):

@@ -71,6 +71,9 @@ func TestPageNeedsNoToken(t *testing.T) {
 		}
 	}
 
+	if r, _ := send(t, withTokens, withHost("10.0.0.5", get("/"))); r.Header.Get("Cross-Origin-Opener-Policy") != "" {
+		t.Error("without TLS, another machine gets", r.Header)
+	}
 	for line, want := range map[string]int{
 		"HEAD /": 200, "GET /favicon.ico": 204, "POST /": 405, "GET /assets/1/none.js": 404,
 		"GET /assets/1/../../api/v1/queues": 401,
@@ -186,7 +189,8 @@ func TestDashboardURL(t *testing.T) {
 	} {
 		cert := &tls.Certificate{Leaf: &x509.Certificate{DNSNames: strings.Fields(c.names)}}
 		get := func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return cert, nil }
-		if got := hostFor(netip.MustParseAddr(c.listen), certifiedNames(&tls.Config{GetCertificate: get})); got != c.want {
+		names := certifiedNames(&tls.Config{GetCertificate: get})
+		if got := hostFor(netip.MustParseAddr(c.listen), names); got != c.want {
 			t.Errorf("%+v: %s", c, got)
 		}
 	}

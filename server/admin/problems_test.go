@@ -34,6 +34,7 @@ var apiPaths = map[string]string{
 	JobsPath + "/retry":                   "POST",
 	JobsPath + "/delete":                  "POST",
 	JobsPath + "/run":                     "POST",
+	NoticesPath:                           "GET, HEAD",
 	LinksPath:                             "POST",
 	MembersPath:                           "GET, HEAD",
 	TokensPath:                            "POST",

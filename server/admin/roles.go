@@ -81,7 +81,7 @@ func (s *Server) authorize(c *call) error {
 	passedOn := c.who.passedOnBy != ""
 	switch {
 	case passedOn && allowed&firstHand != 0:
-		return fail(fasthttp.StatusForbidden, "this request cannot be made through an application: use pogod's commands")
+		return fail(fasthttp.StatusForbidden, "this cannot be done through an application: use pogod's commands")
 	case allowed.has(c.who.Role):
 		return nil
 	case passedOn || c.who.session != nil:

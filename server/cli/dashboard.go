@@ -95,7 +95,7 @@ func dashboardURL(base string) (string, error) {
 	return pageAt(*u), nil
 }
 
-// pageAt returns the URL of the dashboard at an endpoint. It ends in a slash, because the page's addresses are relative.
+// pageAt returns the URL of the dashboard at an endpoint. The page's relative addresses need the last slash.
 func pageAt(u url.URL) string {
 	u.User, u.RawQuery, u.ForceQuery, u.Fragment = nil, "", false, ""
 	return strings.TrimRight(u.String(), "/") + "/"
@@ -141,6 +141,7 @@ func (p *program) explainReach(link *admin.Link) {
 		fmt.Fprintf(p.Stderr, "The node listens on loopback. On another machine, first run: ssh -N -L %s:%[1]s %s\n",
 			at, clean(host))
 	case at.Addr().IsUnspecified():
-		fmt.Fprintln(p.Stderr, "The node listens on all addresses. If the browser needs another name, give it with --url.")
+		fmt.Fprintln(p.Stderr,
+			"The node listens on all addresses. If the browser needs another name, give it with --url.")
 	}
 }

@@ -68,7 +68,8 @@ func TestDashboardPrintsALinkThatSignsIn(t *testing.T) {
 
 	var doc dashboardLink
 	_, out, errs = run(Deps{}, "dashboard", "--admin", socket, "--role", "Read", "--json")
-	if err := json.Unmarshal([]byte(out), &doc); err != nil || errs != "" || doc.Role != "read" || doc.ExpiresAt == nil {
+	err = json.Unmarshal([]byte(out), &doc)
+	if err != nil || errs != "" || doc.Role != "read" || doc.ExpiresAt == nil {
 		t.Fatal(err, out, errs)
 	}
 	if s := follow(t, doc.URL); s.Role != "read" {
@@ -108,7 +109,8 @@ func TestDashboardAddresses(t *testing.T) {
 		{older.URL, 1, "", "has no dashboard"},
 	} {
 		code, out, errs := run(Deps{}, strings.Fields("dashboard --admin "+c.args)...)
-		if code != c.code || !strings.HasPrefix(out, c.out) || !strings.Contains(errs, c.errs) || code != 0 && out != "" {
+		if code != c.code || !strings.HasPrefix(out, c.out) || !strings.Contains(errs, c.errs) ||
+			code != 0 && out != "" {
 			t.Errorf("%s: %d %s%s", c.args, code, out, errs)
 		}
 	}

@@ -16,6 +16,7 @@
 //	pogod admin      makes tokens for the admin endpoint
 //	pogod php        runs the php command line, or reloads and shows the PHP hosts
 //	pogod doctor     says what is wrong on this machine
+//	pogod notices    tries the webhook for notices
 //	pogod version    shows the version and build details
 //	pogod web-host   the web server for pages, which the node starts; hidden
 //

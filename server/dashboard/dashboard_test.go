@@ -65,7 +65,8 @@ func TestTheHashChangesWithAnyFile(t *testing.T) {
 	seen := map[string]bool{}
 	for _, file := range [][2]string{{"a.js", "1"}, {"a.js", "2"}, {"b.js", "1"}} {
 		s, err := load(fstest.MapFS{
-			"f/index.html": {Data: []byte("assets/VERSION/a assets/VERSION/b")}, "f/" + file[0]: {Data: []byte(file[1])},
+			"f/index.html": {Data: []byte("assets/VERSION/a assets/VERSION/b")},
+			"f/" + file[0]: {Data: []byte(file[1])},
 		}, "f")
 		if err != nil || seen[s.hash] || strings.Count(string(s.files[index].Plain), s.hash) != 2 {
 			t.Fatal(file, err)

@@ -29,7 +29,8 @@ func (n *node) places() []place {
 	}
 
 	status := scheme("http", n.cfg.Admin.TLS) + n.admin.tcp.Addr().String() + "/status"
-	all = append(all, place{"dashboard", n.admin.tcp.DashboardURL()}, place{"status", status}, place{"data", n.dir.Path})
+	all = append(all, place{"dashboard", n.admin.tcp.DashboardURL()})
+	all = append(all, place{"status", status}, place{"data", n.dir.Path})
 	if n.cluster != nil {
 		all = append(all, place{"cluster", fmt.Sprintf("node %s at %s", n.dir.NodeID(), n.cfg.Cluster.Advertise)})
 	}
