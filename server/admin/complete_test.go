@@ -113,3 +113,7 @@ func serveComplete(t *testing.T, c *complete, log io.Writer) (*Server, map[Role]
 	start(t, s)
 	return s, headers
 }
+
+func (c *complete) OpenNotices() NoticeList {
+	return NoticeList{Open: []Notice{{Kind: "wait", Subject: "mail", Text: "t"}}}
+}
