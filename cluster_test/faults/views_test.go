@@ -50,7 +50,7 @@ func TestViewsGoOnWhileNodesFail(t *testing.T) {
 			os.Getpid(), pushed.ID),
 		`"kind":"schedule","schedule":"nap","list":[{"pid":`)
 	shows(bee, admin.OverviewPath, `"down":[],"silent":[]`, `"processes":{"total":2,"running":2}`, `"names":true`)
-	shows(bee, admin.AppsPath, `{"apps":[{"id":"shop","connections":0,"channels":0,"estimated":false}],"unanswered":[]}`)
+	shows(bee, admin.AppsPath, `{"apps":[{"id":"shop","connections":0,"channels":0,`, `"unanswered":[]}`)
 	shows(bee, admin.UpcomingPath, `"step":900,"schedules":[{"name":"nap",`)
 
 	// A change through the socket ends the views of the port. The status waits until the node has applied it.

@@ -31,7 +31,9 @@ func TestManyDashboards(t *testing.T) {
 		t.Logf("the first %s: %d, %d bytes in %s", path, status, len(body), time.Since(begin))
 	}
 
-	views := [][]string{{queues, admin.DoctorPath}, {queues}, {admin.SchedulesPath, admin.UpcomingPath}, {admin.NodesPath}}
+	views := [][]string{
+		{queues, admin.DoctorPath}, {queues}, {admin.SchedulesPath, admin.UpcomingPath}, {admin.NodesPath},
+	}
 	for _, dashboards := range []int{0, 50} {
 		ctx, cancel := context.WithTimeout(t.Context(), span)
 		before := processorTime(n)

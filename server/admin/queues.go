@@ -221,6 +221,7 @@ func (s *Server) purge(c *call) (any, error) {
 
 // removed answers a change that needs many commands. An error says how far it got.
 func (c *call) removed(n uint64, what string, err error) (any, error) {
+	c.record("count", n)
 	doc := Removed{Queue: c.name, Count: n}
 	if err == nil || n == 0 {
 		return doc, refused(c.subject, err)

@@ -62,7 +62,8 @@ func TestSurveyOfManyChannels(t *testing.T) {
 		if s := app.Survey("", 0); s.Total != 2100 || s.Estimated {
 			t.Errorf("on one node: %+v", s)
 		}
-		if own := app.OwnCensus(wshub.Question{Prefix: new(""), Largest: 5}); len(own.Channels)+len(own.Sample) != 2053 {
+		own := app.OwnCensus(wshub.Question{Prefix: new(""), Largest: 5})
+		if len(own.Channels)+len(own.Sample) != 2053 {
 			t.Errorf("a node tells of %d channels and %d hashes", len(own.Channels), len(own.Sample))
 		}
 
