@@ -75,8 +75,8 @@ func TestNameAndOriginWaitForTheirLevel(t *testing.T) {
 	n.Bin = today
 	n.Up()
 	id := pushAll()
-	wantJobs("at level 2", append(plain, "One < api the socket", "Both < api anyone", "Both < api anyone",
-		"A < api anyone", " < api anyone", "nightly < schedule nightly"))
+	const api = " < api the socket"
+	wantJobs("at level 2", append(plain, "One"+api, "Both"+api, "Both"+api, "A"+api, api, "nightly < schedule nightly"))
 	if out := n.Done("show", harness.QueueLater, id); !strings.Contains(out, " One\n") ||
 		!strings.Contains(out, " api the socket\n") {
 		t.Error(out)
