@@ -233,7 +233,7 @@ func (n *searchNode) changed(a queue.Action, q queue.Query, until queue.Mark, be
 
 		again, p, err := n.Change(context.Background(), a, q, from)
 		n.ok(err)
-		all, from = queue.Changed{Count: all.Count + lost.Count + again.Count, Skipped: all.Skipped + again.Skipped}, p.Next
+		all.Count, all.Skipped, from = all.Count+lost.Count+again.Count, all.Skipped+again.Skipped, p.Next
 	}
 	return all
 }

@@ -12,7 +12,7 @@ import (
 	"pogod/queue"
 )
 
-// The large case of BenchmarkSearch. It takes about 1 GiB on disk.
+// The large case of BenchmarkSearch. It takes 1.4 GiB on disk.
 const (
 	searchedQueues  = 2000
 	searchedWaiting = 1_000_000
@@ -30,7 +30,8 @@ func (n *searchNode) failLikeLaravel(name string, i int) command.JobID {
 	reason := fmt.Sprintf(`%s: No query results for model [App\Models\Order] %d in /app/Jobs/Send.php:31`,
 		[]string{"ModelNotFoundException", "RuntimeException", "TypeError"}[i%3], i) +
 		strings.Repeat("\n#1 /app/vendor/laravel/framework/src/Illuminate/Queue/Worker.php(441): fire()", 12)
-	o := command.Options{Name: `App\Jobs\SendInvoice`, Priority: command.Some(9), Tags: []string{fmt.Sprint("order:", i)}}
+	tags := []string{fmt.Sprint("order:", i)}
+	o := command.Options{Name: `App\Jobs\SendInvoice`, Priority: command.Some(9), Tags: tags}
 	return n.add(name, queue.IsFailed, searchedPayload(i), reason, o)
 }
 

@@ -14,7 +14,7 @@ import (
 )
 
 // Many dashboards ask for the reasons all day, so one tally serves them all. It notes each failed job once, and
-// afterwards reads only the new ones, and the keys of a queue that has lost some. All its work is done by those who ask.
+// afterwards reads only the new ones, and the keys of a queue that has lost some. Those who ask do all its work.
 
 // The limits of the tally.
 const (

@@ -120,10 +120,14 @@ func (all *lanes) next() error {
 	return err
 }
 
-func (all lanes) Len() int           { return len(all) }
-func (all lanes) Less(i, j int) bool { return bytes.Compare(all[i].key, all[j].key) < 0 != all[i].backwards }
-func (all lanes) Swap(i, j int)      { all[i], all[j] = all[j], all[i] }
-func (all *lanes) Push(l any)        { *all = append(*all, l.(*lane)) }
+func (all lanes) Len() int      { return len(all) }
+func (all lanes) Swap(i, j int) { all[i], all[j] = all[j], all[i] }
+func (all *lanes) Push(l any)   { *all = append(*all, l.(*lane)) }
+
+func (all lanes) Less(i, j int) bool {
+	below := bytes.Compare(all[i].key, all[j].key) < 0
+	return below != all[i].backwards
+}
 
 func (all *lanes) Pop() any {
 	last := (*all)[len(*all)-1]
