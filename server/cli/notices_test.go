@@ -22,7 +22,8 @@ func TestNoticesTest(t *testing.T) {
 
 	file := filepath.Join(t.TempDir(), "pogod.toml")
 	for url, want := range map[string]string{
-		receiver.URL + "/hush/good": "has accepted", receiver.URL + "/hush/bad": "answers 404", "": "has no webhook_url",
+		receiver.URL + "/hush/good": "has accepted", receiver.URL + "/hush/bad": "answers 404",
+		"": "has no webhook_url",
 	} {
 		if err := os.WriteFile(file, []byte("[notices]\nwebhook_url = '"+url+"'\n"), 0o600); err != nil {
 			t.Fatal(err)

@@ -39,7 +39,8 @@ func TestWrongNotices(t *testing.T) {
 		`dashboard_url = "http://a.test/#/x"`:  "first page",
 		`dashboard_url = "http://u:p@a.test/"`: "first page",
 	} {
-		_, err := build(Options{Dir: "/srv", Env: vars{}.lookup}, &document{name: "f", data: []byte("[notices]\n" + line)})
+		doc := &document{name: "f", data: []byte("[notices]\n" + line)}
+		_, err := build(Options{Dir: "/srv", Env: vars{}.lookup}, doc)
 		if err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "hush") {
 			t.Errorf("%s: %v", line, err)
 		}

@@ -84,7 +84,9 @@ func (n *node) OpenNotices() admin.NoticeList {
 	list := admin.NoticeList{Configured: n.current.Load().Notices.WebhookURL != "", Open: []admin.Notice{}}
 	if watcher := n.noticing.watcher.Load(); watcher != nil {
 		for _, o := range watcher.Open() {
-			list.Open = append(list.Open, admin.Notice{Kind: string(o.Kind), Subject: o.Subject, Since: o.Since, Text: o.Text})
+			list.Open = append(list.Open, admin.Notice{
+				Kind: string(o.Kind), Subject: o.Subject, Since: o.Since, Text: o.Text,
+			})
 		}
 	}
 	return list

@@ -80,7 +80,8 @@ func (o *outbox) list(ctx context.Context, queues Queues) error {
 	var newest uint64
 	states := []queue.JobState{queue.IsReady, queue.IsDelayed, queue.IsReserved, queue.IsFailed, queue.IsCompleted}
 	for _, state := range states {
-		jobs, _, err := queues.List(ctx, config.NoticeQueue, queue.Selection{State: state}, queue.Position{}, maxWaiting)
+		which := queue.Selection{State: state}
+		jobs, _, err := queues.List(ctx, config.NoticeQueue, which, queue.Position{}, maxWaiting)
 		if err != nil {
 			return err
 		}
