@@ -4,7 +4,14 @@ import globals from "globals";
 export default [
 	{ ignores: ["files/lib/"] },
 	js.configs.recommended,
-	{ files: ["files/**"], languageOptions: { globals: globals.browser } },
+	{
+		files: ["files/**"],
+		languageOptions: { globals: globals.browser },
+		rules: {
+			"max-len": ["error", { code: 120, tabWidth: 4 }],
+			"no-mixed-spaces-and-tabs": "error",
+		},
+	},
 	// The tests run in Node, and hand functions to the browser.
 	{ files: ["browser/**", "test/**"], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
 ];

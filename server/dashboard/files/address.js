@@ -20,7 +20,11 @@ function current() {
 	return { view, params: Object.fromEntries(new URLSearchParams(query)) };
 }
 
-/** The present address with some parameters changed. @param {Params} changes @returns {string} */
+/**
+ * The present address with some parameters changed.
+ * @param {Params} changes
+ * @returns {string}
+ */
 export function here(changes) {
 	const { view, params } = current();
 	return to(view, { ...params, ...changes });
@@ -31,7 +35,11 @@ export function go(address) {
 	location.hash = address;
 }
 
-/** Goes there without a step in the browser's history. @param {string} address @returns {void} */
+/**
+ * Goes there without a step in the browser's history.
+ * @param {string} address
+ * @returns {void}
+ */
 export function replace(address) {
 	location.replace(address);
 }

@@ -48,12 +48,21 @@ export function withQuery(path, params) {
 	return query ? `${path}?${query}` : path;
 }
 
-/** Joins names to a path. @param {...string} parts @returns {string} */
+/**
+ * Joins names to a path.
+ * @param {...string} parts
+ * @returns {string}
+ */
 export function pathOf(...parts) {
 	return parts.map(encodeURIComponent).join("/");
 }
 
-/** @template T @param {string} path @param {AbortSignal} [signal] @returns {Promise<T>} */
+/**
+ * @template T
+ * @param {string} path
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<T>}
+ */
 export function get(path, signal) {
 	const late = AbortSignal.timeout(readWithin);
 	return request("GET", path, { signal: signal ? AbortSignal.any([signal, late]) : late });
@@ -61,7 +70,11 @@ export function get(path, signal) {
 
 /**
  * Asks for a change, and leaves it to the caller to call changed.
- * @template T @param {string} method @param {string} path @param {object} [body] @returns {Promise<T>}
+ * @template T
+ * @param {string} method
+ * @param {string} path
+ * @param {object} [body]
+ * @returns {Promise<T>}
  */
 export async function send(method, path, body) {
 	const init = { body: body && JSON.stringify(body) };
@@ -75,12 +88,21 @@ export async function send(method, path, body) {
 	}
 }
 
-/** Makes everything that polls ask again now. @returns {void} */
+/**
+ * Makes everything that polls ask again now.
+ * @returns {void}
+ */
 export function changed() {
 	events.dispatchEvent(new Event("change"));
 }
 
-/** @template T @param {string} method @param {string} path @param {RequestInit} init @returns {Promise<T>} */
+/**
+ * @template T
+ * @param {string} method
+ * @param {string} path
+ * @param {RequestInit} init
+ * @returns {Promise<T>}
+ */
 async function request(method, path, init) {
 	// However they are escaped, a browser takes these for steps, and would ask for another path.
 	if (/\/\.\.?(?:[/?]|$)/.test(path)) throw new Problem(400, 'A browser cannot ask for the names "." and "..".');
@@ -131,7 +153,10 @@ function storeSecret(secret) {
 	}
 }
 
-/** Asks who we are. A secret that has ended is forgotten. @returns {Promise<Api.Session>} */
+/**
+ * Asks who we are. A secret that has ended is forgotten.
+ * @returns {Promise<Api.Session>}
+ */
 export async function loadSession() {
 	const asked = storedSecret();
 	try {

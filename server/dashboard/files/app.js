@@ -51,6 +51,7 @@ function App() {
 	/** @returns {Promise<void>} */
 	async function ask() {
 		if (asking.current) return;
+
 		asking.current = true;
 		try {
 			setKnown({ data: await loadSession() });
@@ -73,7 +74,10 @@ function App() {
 	return html`<${Shell} address=${address} onSignOut=${ask} />`;
 }
 
-/** @param {{address: import("./address.js").Address, onSignOut: () => void}} props @returns {Drawn} */
+/**
+ * @param {{address: import("./address.js").Address, onSignOut: () => void}} props
+ * @returns {Drawn}
+ */
 function Shell({ address: { view, params }, onSignOut }) {
 	/** @type {import("./poll.js").Polled<Api.Overview>} */
 	const polled = usePoll("overview", often);
@@ -86,58 +90,77 @@ function Shell({ address: { view, params }, onSignOut }) {
 	const key = JSON.stringify([view, about.map((name) => params[name])]);
 	const main = useFocusOnChange(key);
 
+	const content = overview
+		? html`<${Guarded} key=${key}><${View} params=${params} overview=${overview} /><//>`
+		: html`<${Missing} of=${polled} />`;
+
 	return html`<button class="skip" onClick=${() => main.current?.focus()}>Skip to the content</button>
-    <${Navigation} entry=${entry} overview=${overview} away=${!!problem} onSignOut=${onSignOut} />
-    <main ref=${main} tabindex="-1">
-      <div role="alert">
-        ${
-					overview &&
-					problem &&
-					html`<${Note} tone="bad">
-          <b>${sentence(problem.message)}</b> What you see may be old. This page keeps trying.
-        <//>`
-				}
-      </div>
-      ${overview ? html`<${Guarded} key=${key}><${View} params=${params} overview=${overview} /><//>` : html`<${Missing} of=${polled} />`}
-    </main>
-    <${Overlays} />`;
+		<${Navigation} entry=${entry} overview=${overview} away=${!!problem} onSignOut=${onSignOut} />
+		<main ref=${main} tabindex="-1">
+			<div role="alert">
+				${overview && problem && html`<${Note} tone="bad">
+					<b>${sentence(problem.message)}</b> What you see may be old. This page keeps trying.
+				<//>`}
+			</div>
+			${content}
+		</main>
+		<${Overlays} />`;
 }
 
-/** Keeps a fault of one view from the rest of the page. @param {{children: Drawn}} props @returns {Drawn} */
+/**
+ * Keeps a fault of one view from the rest of the page.
+ * @param {{children: Drawn}} props
+ * @returns {Drawn}
+ */
 function Guarded({ children }) {
 	const [fault] = useErrorBoundary((thrown) => reportError(thrown));
 	if (!fault) return children;
+
 	return html`<${Note} tone="bad">
-    <b>This view cannot be drawn.</b> If pogod was upgraded, reload the page. Otherwise this is a bug: ${String(fault)}
-  <//>`;
+		<b>This view cannot be drawn.</b> If pogod was upgraded, reload the page.
+		Otherwise this is a bug: ${String(fault)}
+	<//>`;
 }
 
-/** A new view begins at its top, for the keyboard too. @param {string} key @returns {{current: HTMLElement | null}} */
+/**
+ * A new view begins at its top, for the keyboard too.
+ * @param {string} key
+ * @returns {{current: HTMLElement | null}}
+ */
 function useFocusOnChange(key) {
 	const main = useRef(/** @type {HTMLElement | null} */ (null));
 	const first = useRef(true);
+
 	useLayoutEffect(() => {
-		if (!first.current && !main.current?.contains(document.activeElement)) main.current?.focus({ preventScroll: true });
+		if (!first.current && !main.current?.contains(document.activeElement)) {
+			main.current?.focus({ preventScroll: true });
+		}
 		if (!first.current) scrollTo(0, 0);
 		first.current = false;
 	}, [key]);
+
 	return main;
 }
 
-/** The key / leads to the view's search field, or else to the search for jobs. @returns {void} */
+/**
+ * The key / leads to the view's search field, or else to the search for jobs.
+ * @returns {void}
+ */
 function useSearchKey() {
 	useEffect(() => {
 		const field = () => /** @type {HTMLElement | null} */ (document.querySelector("main input[type=search]"));
 
 		/** @param {KeyboardEvent} event @returns {void} */
 		function onKey(event) {
-			if (event.key !== "/" || event.ctrlKey || event.metaKey || document.querySelector("input:focus, dialog[open]"))
-				return;
+			if (event.key !== "/" || event.ctrlKey || event.metaKey) return;
+			if (document.querySelector("input:focus, dialog[open]")) return;
+
 			event.preventDefault();
 			if (field()) return field()?.focus();
 			addEventListener("hashchange", () => setTimeout(() => field()?.focus()), { once: true });
 			go(to("jobs"));
 		}
+
 		addEventListener("keydown", onKey);
 		return () => removeEventListener("keydown", onKey);
 	}, []);
@@ -146,7 +169,7 @@ function useSearchKey() {
 /** @returns {Drawn} */
 function Unknown() {
 	return html`<${Heading} title="Not found" />
-    <${Card}><${Empty} title="No view has this address">Begin at <a href=${to("")}>the overview</a>.<//><//>`;
+		<${Card}><${Empty} title="No view has this address">Begin at <a href=${to("")}>the overview</a>.<//><//>`;
 }
 
 document.body.replaceChildren();

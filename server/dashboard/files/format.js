@@ -23,7 +23,11 @@ export const none = "–";
 /** @param {number} n @returns {string} */
 export const count = (n) => whole.format(n);
 
-/** At most five characters. @param {number} n @returns {string} */
+/**
+ * At most five characters.
+ * @param {number} n
+ * @returns {string}
+ */
 export const compact = (n) => short.format(n);
 
 /** @param {number | null} n @returns {string} */
@@ -33,7 +37,12 @@ export function amount(n) {
 	return n >= 100 ? count(Math.round(n)) : threeDigits.format(n);
 }
 
-/** @param {number} n @param {string} one @param {string} [many] @returns {string} */
+/**
+ * @param {number} n
+ * @param {string} one
+ * @param {string} [many]
+ * @returns {string}
+ */
 export function plural(n, one, many = `${one}s`) {
 	return `${count(n)} ${n === 1 ? one : many}`;
 }
@@ -44,7 +53,11 @@ export function bytes(n) {
 	return `${amount(n / 1024 ** power)} ${["B", "KiB", "MiB", "GiB", "TiB"][power]}`;
 }
 
-/** A measured time. @param {number | null} seconds @returns {string} */
+/**
+ * A measured time.
+ * @param {number | null} seconds
+ * @returns {string}
+ */
 export function duration(seconds) {
 	if (seconds === null) return none;
 	if (seconds < 0.001) return "<1 ms";
@@ -53,10 +66,20 @@ export function duration(seconds) {
 	return span(Math.round(seconds));
 }
 
-/** A time that goes by, in its two largest units. @param {number} seconds @returns {string} */
+/**
+ * A time that goes by, in its two largest units.
+ * @param {number} seconds
+ * @returns {string}
+ */
 export function span(seconds) {
 	const s = Math.max(Math.floor(seconds), 0);
-	/** @param {number} large @param {string} unit @param {number} small @param {string} rest @returns {string} */
+	/**
+	 * @param {number} large
+	 * @param {string} unit
+	 * @param {number} small
+	 * @param {string} rest
+	 * @returns {string}
+	 */
 	const two = (large, unit, small, rest) => {
 		const left = Math.floor((s % large) / small);
 		return `${Math.floor(s / large)} ${unit}${left && s < 10 * large ? ` ${left} ${rest}` : ""}`;
@@ -70,7 +93,11 @@ export function span(seconds) {
 /** Milliseconds by which the node's clock is ahead of this machine's. */
 let ahead = 0;
 
-/** Ages count by the node's clock. A small difference is only the age of its answer. @param {string} at @returns {void} */
+/**
+ * Ages count by the node's clock. A small difference is only the age of its answer.
+ * @param {string} at
+ * @returns {void}
+ */
 export function followClock(at) {
 	const difference = Date.parse(at) - Date.now();
 	if (Math.abs(difference - ahead) > 3000) ahead = difference;
@@ -93,7 +120,11 @@ export function relative(at) {
 	return `in ${span(past > -60 ? -past : Math.floor(-past / 60) * 60)}`;
 }
 
-/** In the browser's zone, as are the next two. @param {number} seconds @returns {string} */
+/**
+ * In the browser's zone, as are the next two.
+ * @param {number} seconds
+ * @returns {string}
+ */
 export const moment = (seconds) => dayAndTime.format(seconds * 1000);
 
 /** @param {number} seconds @returns {string} */
@@ -102,13 +133,21 @@ export const clock = (seconds) => timeOfDay.format(seconds * 1000);
 /** @param {number} seconds @returns {string} */
 export const day = (seconds) => weekday.format(seconds * 1000);
 
-/** The node's messages begin in lower case and have no full stop. @param {string} text @returns {string} */
+/**
+ * The node's messages begin in lower case and have no full stop.
+ * @param {string} text
+ * @returns {string}
+ */
 export function sentence(text) {
 	const begun = /^(?!pogo)[a-z]+[ ,]/.test(text) ? text[0].toUpperCase() + text.slice(1) : text;
 	return /[.!?]$/.test(begun) || !begun ? begun : `${begun}.`;
 }
 
-/** The first line of a reason, without the mark of Laravel's package and the folders of its file. @param {string} reason @returns {string} */
+/**
+ * The first line of a reason, without the mark of Laravel's package and the folders of its file.
+ * @param {string} reason
+ * @returns {string}
+ */
 export function headline(reason) {
 	return reason
 		.split("\n", 1)[0]

@@ -9,8 +9,8 @@ import { unserialize } from "./unserialize.js";
  */
 
 const secretWords =
-	"passw(?:or)?d|passphrase|(?<![a-z])(?:pass|pwd|otp|pin|cv[cv])(?![a-z])|secret|token|credential|authorization|cookie|" +
-	"signature|(?:api|access|private)[-_ ]?key|card[-_ ]?number";
+	"passw(?:or)?d|passphrase|(?<![a-z])(?:pass|pwd|otp|pin|cv[cv])(?![a-z])|secret|token|credential|authorization|" +
+	"cookie|signature|(?:api|access|private)[-_ ]?key|card[-_ ]?number";
 const secretKey = new RegExp(secretWords, "i");
 const secretInText = new RegExp(
 	`(?:${secretWords})[\\w-]{0,32}\\\\*["']?\\s?[=:;]|\\bBearer (?=\\S{16})|://[^/:@\\s]{0,128}:(?=[^/@\\s]{1,256}@)`,
@@ -24,19 +24,28 @@ export const isSecret = (key) => secretKey.test(key);
 
 /**
  * Cuts a text where a secret seems to begin, as in a URL or in JSON whose end is missing.
- * @param {string} text @returns {string}
+ * @param {string} text
+ * @returns {string}
  */
 export function withoutSecrets(text) {
 	const found = secretInText.exec(text);
 	return found ? text.slice(0, found.index + found[0].length) + hidden : text;
 }
 
-/** Reads JSON or PHP's serialized form. Anything else is one string. @param {string} text @returns {Value} */
+/**
+ * Reads JSON or PHP's serialized form. Anything else is one string.
+ * @param {string} text
+ * @returns {Value}
+ */
 export function parse(text) {
 	return fromJSON(text) ?? unserialize(text) ?? { kind: "string", text };
 }
 
-/** Opens a string that holds one of those forms, as Laravel's command does. @param {Value} value @returns {Value} */
+/**
+ * Opens a string that holds one of those forms, as Laravel's command does.
+ * @param {Value} value
+ * @returns {Value}
+ */
 export function opened(value) {
 	return value.kind === "string" ? parse(value.text) : value;
 }
@@ -45,11 +54,18 @@ export function opened(value) {
 function fromJSON(text) {
 	if (!/^\s*[[{]/.test(text)) return undefined;
 
-	/** @param {string} _key @param {any} value @param {{source?: string}} [context] @returns {Value} */
+	/**
+	 * @param {string} _key
+	 * @param {any} value
+	 * @param {{source?: string}} [context]
+	 * @returns {Value}
+	 */
 	function revive(_key, value, context) {
 		if (typeof value === "string") return { kind: "string", text: value };
 		// The source has all digits of a large id.
-		if (typeof value !== "object" || value === null) return { kind: "literal", text: context?.source ?? String(value) };
+		if (typeof value !== "object" || value === null) {
+			return { kind: "literal", text: context?.source ?? String(value) };
+		}
 		return { kind: Array.isArray(value) ? "list" : "object", text: "", members: Object.entries(value) };
 	}
 
@@ -66,20 +82,24 @@ function member(value, key) {
 }
 
 /** What Laravel's traits put into every job. */
-const plumbing =
-	/^(?:job|connection|queue|delay|afterCommit|middleware|chain\w+|batchId|messageGroup|deduplicator|tries|timeout|backoff)$/;
+const plumbing = new RegExp(
+	"^(?:job|connection|queue|delay|afterCommit|middleware|chain\\w+|batchId|messageGroup|deduplicator|" +
+		"tries|timeout|backoff)$",
+);
 
-/** The arguments of a job in one line. @param {string} payload @returns {string} */
+/**
+ * The arguments of a job in one line.
+ * @param {string} payload
+ * @returns {string}
+ */
 export function summary(payload) {
 	const whole = parse(payload);
 	if (!whole.members) return withoutSecrets(whole.text.slice(0, 400)).slice(0, 200);
 
 	const command = member(member(whole, "data"), "command");
 	const members = command ? (opened(command).members ?? []).filter(([key]) => !plumbing.test(key)) : whole.members;
-	return line(
-		members.filter(([, value]) => value.text !== "null"),
-		0,
-	).slice(0, 200);
+	const given = members.filter(([, value]) => value.text !== "null");
+	return line(given, 0).slice(0, 200);
 }
 
 /** @param {[string, Value][]} members @param {number} depth @returns {string} */

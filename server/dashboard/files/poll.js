@@ -42,7 +42,11 @@ export function repeat(ask, pause) {
 
 let loading = 0;
 
-/** Marks the view as busy while a part of it waits for its first answer. @param {boolean} waits @returns {void} */
+/**
+ * Marks the view as busy while a part of it waits for its first answer.
+ * @param {boolean} waits
+ * @returns {void}
+ */
 export function useBusy(waits) {
 	useLayoutEffect(() => {
 		/** @param {number} by */
@@ -60,7 +64,10 @@ export function useBusy(waits) {
 
 /**
  * While the path changes, the answer for the one before stays, so that the page does not flicker.
- * @template T @param {string} path "" asks nothing @param {number} pause @returns {Polled<T>}
+ * @template T
+ * @param {string} path "" asks nothing
+ * @param {number} pause
+ * @returns {Polled<T>}
  */
 export function usePoll(path, pause) {
 	const [state, setState] = useState(/** @type {Polled<T> & {path?: string}} */ ({}));
@@ -74,7 +81,8 @@ export function usePoll(path, pause) {
 				if (!signal.aborted) setState({ path, data });
 			} catch (thrown) {
 				if (signal.aborted) return;
-				setState((old) => ({ path, data: old.path === path ? old.data : undefined, problem: problemOf(thrown) }));
+				const problem = problemOf(thrown);
+				setState((old) => ({ path, data: old.path === path ? old.data : undefined, problem }));
 			}
 		}, pause);
 	}, [path, pause]);
@@ -82,7 +90,10 @@ export function usePoll(path, pause) {
 	return path ? state : {};
 }
 
-/** Draws the component again each second, for ages that it shows. @returns {void} */
+/**
+ * Draws the component again each second, for ages that it shows.
+ * @returns {void}
+ */
 export function useSeconds() {
 	const [, setTick] = useState(0);
 	useLayoutEffect(() => {
@@ -94,11 +105,12 @@ export function useSeconds() {
 /**
  * Whether the pointer or the keyboard is in an element. A list keeps its order meanwhile, or a button could move to
  * another row just before it is pressed.
- * @param {Element | null} element @returns {boolean}
+ * @param {Element | null} element
+ * @returns {boolean}
  */
 export function inUse(element) {
 	if (!element) return false;
-	return (
-		(matchMedia("(hover: hover)").matches && element.matches(":hover")) || !!element.querySelector(":focus-visible")
-	);
+
+	const pointed = matchMedia("(hover: hover)").matches && element.matches(":hover");
+	return pointed || !!element.querySelector(":focus-visible");
 }

@@ -4,7 +4,10 @@
 
 const deepest = 64;
 
-/** @param {string} text @returns {Value | undefined} undefined: it is not that form, or it is cut off */
+/**
+ * @param {string} text
+ * @returns {Value | undefined} undefined: it is not that form, or it is cut off
+ */
 export function unserialize(text) {
 	if (!/^(?:[aOCE]:\d+:["{]|s:\d+:")/.test(text)) return undefined;
 	const reader = new Reader(text);

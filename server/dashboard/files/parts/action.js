@@ -40,16 +40,15 @@ export function Overlays() {
 
 	const onClose = () => element.current?.open || setDialog(undefined);
 	return html`<dialog ref=${element} aria-labelledby="question" onClose=${onClose}>${dialog?.content(close)}</dialog>
-    <div class="messages" role="status">
-      ${
-				message &&
-				html`<div class="message ${message.bad ? "bad" : ""}">
-        <${Icon} name=${message.bad ? "bad" : "good"} />
-        <span>${message.text} ${message.href && html`<a href=${message.href}>Show the job</a>`}</span>
-        <button class="plain" aria-label="Dismiss" onClick=${() => setMessage(undefined)}><${Icon} name="close" /></button>
-      </div>`
-			}
-    </div>`;
+		<div class="messages" role="status">
+			${message && html`<div class="message ${message.bad ? "bad" : ""}">
+				<${Icon} name=${message.bad ? "bad" : "good"} />
+				<span>${message.text} ${message.href && html`<a href=${message.href}>Show the job</a>`}</span>
+				<button class="plain" aria-label="Dismiss" onClick=${() => setMessage(undefined)}>
+					<${Icon} name="close" />
+				</button>
+			</div>`}
+		</div>`;
 }
 
 /**
@@ -70,33 +69,41 @@ export function Action({ verb, of, act, ask, style, children }) {
 	/** @returns {Promise<void>} */
 	async function run() {
 		if (busy) return;
+
 		setBusy(true);
 		try {
 			showMessage(await act());
 		} catch (thrown) {
 			showMessage({ text: sentence(problemOf(thrown).message), bad: true });
 		}
+
 		setBusy(false);
 		changed();
 	}
 
 	/** @type {Content} */
 	const question = (close) => html`<h2 id="question">${ask?.[0]}</h2>
-    <p>${ask?.[1]}</p>
-    <div class="actions">
-      <button onClick=${close}>Keep it</button>
-      <button class="danger" onClick=${() => (close(), run())}>${verb}</button>
-    </div>`;
+		<p>${ask?.[1]}</p>
+		<div class="actions">
+			<button onClick=${close}>Keep it</button>
+			<button class="danger" onClick=${() => (close(), run())}>${verb}</button>
+		</div>`;
 
 	return html`<button class=${style} aria-label=${of && `${verb} ${of}`} title=${children ? verb : undefined}
-    aria-disabled=${busy} onClick=${ask ? () => openDialog(question) : run}>${children ?? verb}</button>`;
+			aria-disabled=${busy} onClick=${ask ? () => openDialog(question) : run}>
+		${children ?? verb}
+	</button>`;
 }
 
-/** @param {{kind: "queues" | "schedules", name: string, paused: boolean, style?: string}} props @returns {Drawn} */
+/**
+ * @param {{kind: "queues" | "schedules", name: string, paused: boolean, style?: string}} props
+ * @returns {Drawn}
+ */
 export function PauseButton({ kind, name, paused, style }) {
 	const act = async () => {
 		await send("POST", pathOf(kind, name, paused ? "resume" : "pause"));
 		return { text: paused ? `Resumed ${name}.` : `Paused ${name}. What runs now will finish.` };
 	};
+
 	return html`<${Action} verb=${paused ? "Resume" : "Pause"} of=${name} act=${act} style=${style} />`;
 }

@@ -24,12 +24,21 @@ export function RangeChoice({ range }) {
 	return html`<${Choice} label="Time range" options=${ranges} param="range" value=${range} />`;
 }
 
-/** @param {string} range @param {Params} [subject] @returns {import("../poll.js").Polled<Api.History>} */
+/**
+ * @param {string} range
+ * @param {Params} [subject]
+ * @returns {import("../poll.js").Polled<Api.History>}
+ */
 export function useHistory(range, subject) {
 	return usePoll(withQuery("history", { range, ...subject }), range === "hour" ? calmly : seldom);
 }
 
-/** Jobs a minute, in the last minute that is over. @param {Api.History | undefined} hour @param {Api.Measure} of @returns {number | null} */
+/**
+ * Jobs a minute, in the last minute that is over.
+ * @param {Api.History | undefined} hour
+ * @param {Api.Measure} of
+ * @returns {number | null}
+ */
 export function lastMinute(hour, of) {
 	if (!hour) return null;
 	const steps = hour[of].slice(-1 - Math.ceil(60 / hour.step), -1).filter((n) => n !== null);
@@ -49,8 +58,9 @@ function prepare(history) {
 	/** @param {Api.Series | null} series @returns {Api.Series} */
 	const cut = (series) => (series ?? []).slice(first, end);
 	/** @param {Api.Series} series @returns {Api.Series} */
-	const perMinute = (series) =>
-		cut(series.map((n, i) => (n === null ? n : (n * 60) / (i === series.length - 1 ? Math.min(begun, step) : step))));
+	const perMinute = (series) => cut(series.map((n, i) => {
+		return n === null ? n : (n * 60) / (i === series.length - 1 ? Math.min(begun, step) : step);
+	}));
 
 	return {
 		times: cut(pushed).map((_, i) => from + (first + i) * step),
@@ -71,11 +81,14 @@ function prepare(history) {
 export function CountPlots({ history, backlog = true }) {
 	const { data } = history;
 	const s = useMemo(() => data && prepare(data), [data]);
+
 	if (!data || !s) return html`<div class="plots absent"><${Missing} of=${history} /></div>`;
 	if (!data.tracked) {
-		return html`<${Card}><${Empty} title="No history">
-      Nothing has happened here lately, or it is not among the 200 busiest, which have a history of their own.
-    <//><//>`;
+		return html`<${Card}>
+			<${Empty} title="No history">
+				Nothing has happened here lately, or it is not among the 200 busiest, which have a history of their own.
+			<//>
+		<//>`;
 	}
 
 	const shared = { times: s.times, marks: data.marks, format: amount, tick: compact };
@@ -85,10 +98,11 @@ export function CountPlots({ history, backlog = true }) {
 		{ label: "Failed", colour: "bad", values: s.failed },
 	];
 	const ready = [{ label: "Ready", colour: "accent", values: s.waiting, filled: true }];
+
 	return html`<div class="plots">
-    <${Plot} ...${shared} title="Jobs a minute" lines=${rates} />
-    ${backlog && html`<${Plot} ...${shared} title="Backlog" lines=${ready} />`}
-  </div>`;
+		<${Plot} ...${shared} title="Jobs a minute" lines=${rates} />
+		${backlog && html`<${Plot} ...${shared} title="Backlog" lines=${ready} />`}
+	</div>`;
 }
 
 /** @param {HistoryProps} props @returns {Drawn} */
@@ -102,8 +116,9 @@ export function TimePlots({ history: { data } }) {
 		{ label: "p95", colour: "faint", values: p95 },
 		{ label: "p50", colour: "accent", values: p50 },
 	];
+
 	return html`<div class="plots">
-    <${Plot} ...${shared} title="Wait time" lines=${lines(s.wait_p50, s.wait_p95)} />
-    <${Plot} ...${shared} title="Run time" lines=${lines(s.run_p50, s.run_p95)} />
-  </div>`;
+		<${Plot} ...${shared} title="Wait time" lines=${lines(s.wait_p50, s.wait_p95)} />
+		<${Plot} ...${shared} title="Run time" lines=${lines(s.run_p50, s.run_p95)} />
+	</div>`;
 }

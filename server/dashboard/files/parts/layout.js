@@ -19,28 +19,31 @@ export function Heading({ title, above, badge, children }) {
 	}, [title]);
 
 	return html`<header class="heading">
-    <div class="title">
-      ${above && html`<a class="above" href=${above[1]}>${above[0]}</a>`}
-      <div><h1><bdi>${title}</bdi></h1>${badge}</div>
-    </div>
-    <div class="actions">${children}</div>
-  </header>`;
+		<div class="title">
+			${above && html`<a class="above" href=${above[1]}>${above[0]}</a>`}
+			<div><h1><bdi>${title}</bdi></h1>${badge}</div>
+		</div>
+		<div class="actions">${children}</div>
+	</header>`;
 }
 
 /** @param {{title?: Drawn, aside?: Drawn, children: Drawn}} props @returns {Drawn} */
 export function Card({ title, aside, children }) {
 	return html`<section class="card">
-    ${title && html`<header><h2>${title}</h2><div class="aside">${aside}</div></header>`} ${children}
-  </section>`;
+		${title && html`<header><h2>${title}</h2><div class="aside">${aside}</div></header>`} ${children}
+	</section>`;
 }
 
-/** @param {{label: string, value: Drawn, note?: Drawn, href?: string, tone?: Tone}} props @returns {Drawn} */
+/**
+ * @param {{label: string, value: Drawn, note?: Drawn, href?: string, tone?: Tone}} props
+ * @returns {Drawn}
+ */
 export function Figure({ label, value, note, href, tone }) {
 	return html`<${href ? "a" : "div"} class="figure" href=${href}>
-    <span class="label">${label}</span>
-    <span class="value ${tone ?? ""}">${value}</span>
-    <span class="note">${note}</span>
-  <//>`;
+		<span class="label">${label}</span>
+		<span class="value ${tone ?? ""}">${value}</span>
+		<span class="note">${note}</span>
+	<//>`;
 }
 
 /** @param {{tone?: Tone, children: Drawn}} props @returns {Drawn} */
@@ -48,7 +51,10 @@ export function Badge({ tone = "calm", children }) {
 	return html`<span class="badge ${tone}">${children}</span>`;
 }
 
-/** @param {{title: string, children?: Drawn}} props children say what to do next @returns {Drawn} */
+/**
+ * @param {{title: string, children?: Drawn}} props children say what to do next
+ * @returns {Drawn}
+ */
 export function Empty({ title, children }) {
 	return html`<div class="empty"><strong>${title}</strong><p>${children}</p></div>`;
 }
@@ -60,7 +66,8 @@ export function Note({ tone, children }) {
 
 /**
  * What stands in place of a document that has not come.
- * @param {{of: {problem?: Error}}} props @returns {Drawn}
+ * @param {{of: {problem?: Error}}} props
+ * @returns {Drawn}
  */
 export function Missing({ of }) {
 	if (!of.problem) return html`<div class="loading"></div>`;
@@ -72,7 +79,11 @@ export function When({ at }) {
 	return at ? html`<time datetime=${at} title=${moment(unix(at))}>${relative(at)}</time>` : none;
 }
 
-/** A class stands out from its namespace. @param {{name: string}} props @returns {Drawn} */
+/**
+ * A class stands out from its namespace.
+ * @param {{name: string}} props
+ * @returns {Drawn}
+ */
 export function Name({ name }) {
 	const cut = /^[\w\\]+$/.test(name) ? name.lastIndexOf("\\") + 1 : 0;
 	return html`<bdi><span class="namespace">${name.slice(0, cut)}</span>${name.slice(cut)}</bdi>`;
@@ -83,7 +94,11 @@ export function Tags({ tags }) {
 	return tags.map((tag) => html`<a class="tag" href=${to("jobs", { tag })}>${tag}</a>`);
 }
 
-/** A count that leads to what it counts. @param {{n: number, href: string, label: string, tone?: Tone}} props @returns {Drawn} */
+/**
+ * A count that leads to what it counts.
+ * @param {{n: number, href: string, label: string, tone?: Tone}} props
+ * @returns {Drawn}
+ */
 export function CountLink({ n, href, label, tone }) {
 	if (n === 0) return html`<span class="faint">0</span>`;
 	return html`<a class="count ${tone ?? ""}" href=${href} aria-label="${count(n)} ${label}">${count(n)}</a>`;
@@ -100,14 +115,23 @@ export function Text({ label, children }) {
 	return html`<pre tabindex="0" role="group" aria-label=${label}>${children}</pre>`;
 }
 
-/** @param {{label: string, options: [string, string][], param: string, value: string}} props @returns {Drawn} */
+/**
+ * @param {{label: string, options: [string, string][], param: string, value: string}} props
+ * @returns {Drawn}
+ */
 export function Choice({ label, options, param, value }) {
 	return html`<div class="choice" role="group" aria-label=${label}>
-    ${options.map(([key, name]) => html`<a href=${here({ [param]: key, from: "" })} aria-current=${key === value}>${name}</a>`)}
-  </div>`;
+		${options.map(([key, name]) => html`
+			<a href=${here({ [param]: key, from: "" })} aria-current=${key === value}>${name}</a>
+		`)}
+	</div>`;
 }
 
-/** Narrows a list while one types, by the parameter match. @param {{label: string, value?: string}} props @returns {Drawn} */
+/**
+ * Narrows a list while one types, by the parameter match.
+ * @param {{label: string, value?: string}} props
+ * @returns {Drawn}
+ */
 export function Match({ label, value = "" }) {
 	const [typed, setTyped] = useState(value);
 	const timer = useRef(0);
@@ -120,6 +144,7 @@ export function Match({ label, value = "" }) {
 		clearTimeout(timer.current);
 		timer.current = setTimeout(() => replace(here({ match: text.trim(), from: "" })), 150);
 	}
+
 	return html`<input type="search" aria-label=${label} placeholder=${label} value=${typed} onInput=${onInput} />`;
 }
 

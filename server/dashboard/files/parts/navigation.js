@@ -7,7 +7,10 @@ import { Icon } from "./icon.js";
 
 export const logo = new URL("../icon.svg", import.meta.url).href;
 
-/** @param {{entry: string, overview?: Api.Overview, away: boolean, onSignOut: () => void}} props @returns {Drawn} */
+/**
+ * @param {{entry: string, overview?: Api.Overview, away: boolean, onSignOut: () => void}} props
+ * @returns {Drawn}
+ */
 export function Navigation({ entry, overview, away, onSignOut }) {
 	const list = useRef(/** @type {Element | null} */ (null));
 	useLayoutEffect(() => {
@@ -29,33 +32,38 @@ export function Navigation({ entry, overview, away, onSignOut }) {
 		["cluster", "Cluster", overview?.nodes.down.length, "down"],
 	];
 	const { application } = session;
+	const shown = entries.filter(([view]) => view !== "batches" || session.batches);
+	const who = session.name === "anyone" ? overview?.node.mode : session.name;
+	const leave = () => signOut().then(onSignOut, onSignOut);
 
 	return html`<nav class="navigation" aria-label="Views">
-    <a class="brand" href=${to("")}>
-      <img src=${logo} alt="" width="24" height="24" /><span>${application?.name ?? "pogod"}</span>
-    </a>
-    <ul ref=${list}>
-      ${entries
-				.filter(([view]) => view !== "batches" || session.batches)
-				.map(
-					([view, title, wrong, how]) => html`<li>
-        <a href=${to(view)} aria-current=${view === entry ? "page" : undefined}>
-          <${Icon} name=${view || "overview"} />${title}
-          ${!!wrong && html`<span class="wrong">${compact(wrong)}<span class="unseen"> ${how}</span></span>`}
-        </a>
-      </li>`,
-				)}
-    </ul>
-    <div class="about">
-      <div class="who">
-        ${overview && html`<p class="live ${away ? "bad" : "good"}" title="pogod ${overview.node.version}">${overview.node.name}</p>`}
-        <p>${session.name === "anyone" ? overview?.node.mode : session.name}${session.role === "read" && " · read only"}</p>
-        ${application && /^https?:/.test(application.url) && html`<p><a href=${application.url}>To the application</a></p>`}
-      </div>
-      ${session.session && html`<button class="link" onClick=${() => signOut().then(onSignOut, onSignOut)}>Sign out</button>`}
-      <${ThemeButton} />
-    </div>
-  </nav>`;
+		<a class="brand" href=${to("")}>
+			<img src=${logo} alt="" width="24" height="24" />
+			<span>${application?.name ?? "pogod"}</span>
+		</a>
+		<ul ref=${list}>
+			${shown.map(([view, title, wrong, how]) => html`<li>
+				<a href=${to(view)} aria-current=${view === entry ? "page" : undefined}>
+					<${Icon} name=${view || "overview"} />
+					${title}
+					${!!wrong && html`<span class="wrong">${compact(wrong)}<span class="unseen"> ${how}</span></span>`}
+				</a>
+			</li>`)}
+		</ul>
+		<div class="about">
+			<div class="who">
+				${overview && html`<p class="live ${away ? "bad" : "good"}" title="pogod ${overview.node.version}">
+					${overview.node.name}
+				</p>`}
+				<p>${who}${session.role === "read" && " · read only"}</p>
+				${application && /^https?:/.test(application.url) && html`
+					<p><a href=${application.url}>To the application</a></p>
+				`}
+			</div>
+			${session.session && html`<button class="link" onClick=${leave}>Sign out</button>`}
+			<${ThemeButton} />
+		</div>
+	</nav>`;
 }
 
 const themeKey = "pogod theme";
@@ -92,7 +100,8 @@ function ThemeButton() {
 		applyTheme(other);
 		redraw(other);
 	}
+
 	return html`<button class="plain" aria-label="Use ${other} colours" title="Use ${other} colours" onClick=${onClick}>
-    <${Icon} name="theme" />
-  </button>`;
+		<${Icon} name="theme" />
+	</button>`;
 }

@@ -52,6 +52,7 @@ export function Plot(props) {
 		sizes.observe(element);
 		addEventListener("theme", repaint);
 		document.fonts.ready.then(repaint);
+
 		return () => {
 			sizes.disconnect();
 			removeEventListener("theme", repaint);
@@ -60,24 +61,27 @@ export function Plot(props) {
 	}, []);
 
 	useLayoutEffect(() => {
-		const drawn = lines.map(({ values }) =>
-			log ? values.map((v) => (v === null ? v : Math.max(v, decades[0]))) : values,
-		);
+		const drawn = lines.map(({ values }) => {
+			return log ? values.map((v) => (v === null ? v : Math.max(v, decades[0]))) : values;
+		});
 		plot.current?.setData([times, ...drawn]);
 	}, [times]);
 
 	/** @param {Line} line @returns {number | null} */
 	const shown = ({ values }) => (pointed === null ? values.findLast((v) => v !== null) : values[pointed]) ?? null;
+
 	return html`<section class="card plot">
-    <header>
-      <h2>${title}</h2>
-      <div class="aside">${pointed !== null && times[pointed] && moment(times[pointed])}</div>
-    </header>
-    <div class="legend">
-      ${lines.map((line) => html`<span class="key ${line.colour}">${line.label} <b>${format(shown(line))}</b></span>`)}
-    </div>
-    <div class="canvas" ref=${box} role="img" aria-label="${title}, over time"></div>
-  </section>`;
+		<header>
+			<h2>${title}</h2>
+			<div class="aside">${pointed !== null && times[pointed] && moment(times[pointed])}</div>
+		</header>
+		<div class="legend">
+			${lines.map((line) => html`
+				<span class="key ${line.colour}">${line.label} <b>${format(shown(line))}</b></span>
+			`)}
+		</div>
+		<div class="canvas" ref=${box} role="img" aria-label="${title}, over time"></div>
+	</section>`;
 }
 
 /**
@@ -91,10 +95,7 @@ function options(props, point) {
 
 	/** @type {uPlot.Range.Function} */
 	const wholeDecades = (_, least, most) => {
-		const low = Math.min(
-			decades.findLastIndex((d) => d <= (least ?? 0.01)),
-			decades.length - 2,
-		);
+		const low = Math.min(decades.findLastIndex((d) => d <= (least ?? 0.01)), decades.length - 2);
 		const high = decades.find((d, i) => i > low && d >= (most ?? 1)) ?? most;
 		return [decades[Math.max(low, 0)], high];
 	};
@@ -104,7 +105,9 @@ function options(props, point) {
 		padding: [12, 16, 0, 0],
 		cursor: { y: false, drag: { x: false }, sync: { key: "time" }, points: { size: 6 } },
 		scales: {
-			y: log ? { distr: 3, range: wholeDecades } : { range: (_, __, most) => [0, Math.max((most ?? 0) * 1.1, 4)] },
+			y: log
+				? { distr: 3, range: wholeDecades }
+				: { range: (_, __, most) => [0, Math.max((most ?? 0) * 1.1, 4)] },
 		},
 		axes: [
 			{
@@ -143,7 +146,12 @@ function options(props, point) {
 	};
 }
 
-/** A value between two holes has no line, so it gets a dot. @param {uPlot} made @param {number} series @returns {number[]} */
+/**
+ * A value between two holes has no line, so it gets a dot.
+ * @param {uPlot} made
+ * @param {number} series
+ * @returns {number[]}
+ */
 function alone(made, series) {
 	const values = Array.from(made.data[series] ?? []);
 	return values.flatMap((v, i) => (v !== null && (values[i - 1] ?? values[i + 1] ?? null) === null ? [i] : []));
@@ -153,6 +161,7 @@ function alone(made, series) {
 function drawMarks(made, marks) {
 	const { ctx, bbox } = made;
 	const pixel = uPlot.pxRatio;
+
 	ctx.save();
 	ctx.strokeStyle = ctx.fillStyle = colour("muted");
 	ctx.lineWidth = pixel;
@@ -165,6 +174,7 @@ function drawMarks(made, marks) {
 	for (const { at, kind } of marks) {
 		const x = Math.round(made.valToPos(at, "x", true));
 		if (!(x >= bbox.left && x <= bbox.left + bbox.width)) continue;
+
 		ctx.beginPath();
 		ctx.moveTo(x, bbox.top);
 		ctx.lineTo(x, bbox.top + bbox.height);

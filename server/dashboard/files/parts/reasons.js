@@ -8,7 +8,10 @@ import { html } from "./html.js";
 import { Card, Empty, Missing, When } from "./layout.js";
 import { Table } from "./table.js";
 
-/** @param {Params | undefined} of a queue or a name; undefined asks nothing @returns {import("../poll.js").Polled<Api.Reasons>} */
+/**
+ * @param {Params | undefined} of a queue or a name; undefined asks nothing
+ * @returns {import("../poll.js").Polled<Api.Reasons>}
+ */
 export function useReasons(of) {
 	// The node counts only while somebody asks.
 	const [counting, setCounting] = useState(false);
@@ -18,7 +21,10 @@ export function useReasons(of) {
 	return polled;
 }
 
-/** @param {{polled: import("../poll.js").Polled<Api.Reasons>, filter?: Params, most?: number}} props @returns {Drawn} */
+/**
+ * @param {{polled: import("../poll.js").Polled<Api.Reasons>, filter?: Params, most?: number}} props
+ * @returns {Drawn}
+ */
 export function Reasons({ polled, filter, most = 6 }) {
 	const [all, setAll] = useState(false);
 	const { reasons = [], complete = true, other = 0 } = polled.data ?? {};
@@ -28,30 +34,27 @@ export function Reasons({ polled, filter, most = 6 }) {
 		{
 			title: "Reason",
 			cell: ({ key, reason }) => html`<a class="row two-lines" title=${headline(reason)}
-        href=${to("jobs", { state: "failed", ...filter, reason: key })}>${headline(reason) || "No reason was given"}</a>`,
+					href=${to("jobs", { state: "failed", ...filter, reason: key })}>
+				${headline(reason) || "No reason was given"}
+			</a>`,
 		},
 		{ title: "Latest", style: "number w8 medium muted", cell: (r) => html`<${When} at=${r.newest_at} />` },
 		{ title: "Jobs", style: "number w6", cell: (r) => html`<b class="bad">${count(r.count)}</b>` },
 	];
-	const more =
-		reasons.length > most &&
-		html`<button class="link" onClick=${() => setAll(!all)}>
-    ${all ? "Show fewer" : `Show all ${plural(reasons.length, "reason")}`}
-  </button>`;
+
+	const more = reasons.length > most && html`<button class="link" onClick=${() => setAll(!all)}>
+		${all ? "Show fewer" : `Show all ${plural(reasons.length, "reason")}`}
+	</button>`;
 
 	return html`<${Card} title="Failures by reason" aside=${complete ? more : "Still counting…"}>
-    ${!polled.data && html`<${Missing} of=${polled} />`}
-    ${
-			polled.data &&
-			reasons.length === 0 &&
-			complete &&
-			html`<${Empty} title="No failed jobs">A job that has used up its attempts is kept here, until you retry or delete it.<//>`
-		}
-    ${
-			reasons.length > 0 &&
-			html`<${Table} label="Failures by reason" columns=${columns}
-      rows=${all ? reasons : reasons.slice(0, most)} id=${(/** @type {{key: string}} */ r) => r.key} />`
-		}
-    ${other > 0 && html`<footer>And ${plural(other, "job")} with rarer reasons.</footer>`}
-  <//>`;
+		${!polled.data && html`<${Missing} of=${polled} />`}
+		${polled.data && reasons.length === 0 && complete && html`<${Empty} title="No failed jobs">
+			A job that has used up its attempts is kept here, until you retry or delete it.
+		<//>`}
+		${reasons.length > 0 && html`
+			<${Table} label="Failures by reason" columns=${columns} rows=${all ? reasons : reasons.slice(0, most)}
+				id=${(/** @type {{key: string}} */ r) => r.key} />
+		`}
+		${other > 0 && html`<footer>And ${plural(other, "job")} with rarer reasons.</footer>`}
+	<//>`;
 }

@@ -16,7 +16,12 @@ import { html } from "./html.js";
 
 /**
  * @template Row
- * @param {{label: string, columns: (Column<Row> | false)[], rows: Row[], id: (row: Row) => string, order?: string}} props
+ * @param {object} props
+ * @param {string} props.label
+ * @param {(Column<Row> | false)[]} props.columns
+ * @param {Row[]} props.rows
+ * @param {(row: Row) => string} props.id
+ * @param {string} [props.order]
  * @returns {Drawn}
  */
 export function Table({ label, columns, rows, id, order }) {
@@ -29,28 +34,32 @@ export function Table({ label, columns, rows, id, order }) {
 	const ordered = inUse(body.current) ? [...rows].sort((a, b) => place(a) - place(b)) : rows;
 	places.current = new Map(ordered.map((row, i) => [id(row), i]));
 
+	const headings = shown.map((c) => html`
+		<th scope="col" class=${c.style} aria-sort=${c.order && c.order === order ? "descending" : undefined}>
+			${c.order ? html`<a href=${here({ order: c.order })}>${c.title}</a>` : html`<span>${c.title}</span>`}
+		</th>
+	`);
+
 	return html`<table aria-label=${label}>
-    <thead>
-      <tr>
-        ${shown.map(
-					(
-						c,
-					) => html`<th scope="col" class=${c.style} aria-sort=${c.order && c.order === order ? "descending" : undefined}>
-          ${c.order ? html`<a href=${here({ order: c.order })}>${c.title}</a>` : html`<span>${c.title}</span>`}
-        </th>`,
-				)}
-      </tr>
-    </thead>
-    <tbody ref=${body}>
-      ${ordered.map((row) => html`<tr key=${id(row)}>${shown.map((c) => html`<td class=${c.style}>${c.cell(row)}</td>`)}</tr>`)}
-    </tbody>
-  </table>`;
+		<thead>
+			<tr>${headings}</tr>
+		</thead>
+		<tbody ref=${body}>
+			${ordered.map((row) => html`<tr key=${id(row)}>
+				${shown.map((c) => html`<td class=${c.style}>${c.cell(row)}</td>`)}
+			</tr>`)}
+		</tbody>
+	</table>`;
 }
 
 /** Rows of one page. */
 export const pageSize = 50;
 
-/** The first row of the page that an address asks for. @param {Record<string, string>} params @returns {number} */
+/**
+ * The first row of the page that an address asks for.
+ * @param {Record<string, string>} params
+ * @returns {number}
+ */
 export function firstRow(params) {
 	return /^\d{1,9}$/.test(params.from ?? "") ? Number(params.from) : 0;
 }
@@ -58,12 +67,15 @@ export function firstRow(params) {
 /** @param {{from: number, total: number}} props @returns {Drawn} */
 export function Pages({ from, total }) {
 	if (total <= pageSize && from === 0) return null;
+
 	const end = Math.min(from + pageSize, total);
 	return html`<footer>
-    <span>${count(Math.min(from + 1, end))} to ${count(end)} of ${count(total)}</span>
-    <div class="actions">
-      ${from > 0 && html`<a class="button" href=${here({ from: Math.max(from - pageSize, 0) || "" })}>Previous</a>`}
-      ${end < total && html`<a class="button" href=${here({ from: end })}>Next</a>`}
-    </div>
-  </footer>`;
+		<span>${count(Math.min(from + 1, end))} to ${count(end)} of ${count(total)}</span>
+		<div class="actions">
+			${from > 0 && html`
+				<a class="button" href=${here({ from: Math.max(from - pageSize, 0) || "" })}>Previous</a>
+			`}
+			${end < total && html`<a class="button" href=${here({ from: end })}>Next</a>`}
+		</div>
+	</footer>`;
 }

@@ -17,16 +17,17 @@ export function Tree({ value, depth = 0 }) {
 
 	// Small branches begin open.
 	const open = depth < 4 && members.length <= 24;
+	const showMore = () => setShown(shown + 10 * membersAtOnce);
+
 	return html`<ul>
-    ${members.slice(0, shown).map(([name, member]) => html`<${Member} name=${name} value=${member} depth=${depth} open=${open} />`)}
-    ${
-			members.length > shown &&
-			html`<li>
-      <button class="link" onClick=${() => setShown(shown + 10 * membersAtOnce)}>${count(members.length - shown)} more</button>
-    </li>`
-		}
-    ${members.length === 0 && html`<li class="muted">empty</li>`}
-  </ul>`;
+		${members.slice(0, shown).map(([name, member]) => html`
+			<${Member} name=${name} value=${member} depth=${depth} open=${open} />
+		`)}
+		${members.length > shown && html`<li>
+			<button class="link" onClick=${showMore}>${count(members.length - shown)} more</button>
+		</li>`}
+		${members.length === 0 && html`<li class="muted">empty</li>`}
+	</ul>`;
 }
 
 /** @param {{name: string, value: Value, depth: number, open: boolean}} props @returns {Drawn} */
@@ -37,18 +38,23 @@ function Member({ name, value: raw, depth, open: begins }) {
 	const key = html`<bdi class="name">${name}</bdi>`;
 
 	if (isSecret(name) && !revealed && value.text !== "null") {
-		return html`<li>${key} ${hidden} <button class="link" aria-label="Show ${name}" onClick=${() => setRevealed(true)}>Show</button></li>`;
+		const reveal = () => setRevealed(true);
+		return html`<li>
+			${key} ${hidden} <button class="link" aria-label="Show ${name}" onClick=${reveal}>Show</button>
+		</li>`;
 	}
 	if (!value.members) return html`<li>${key} <${Leaf} value=${value} revealed=${revealed} /></li>`;
 
 	const size = plural(value.members.length, value.kind === "list" ? "item" : "key");
 	if (value.members.length === 0) return html`<li>${key} <span class="muted">${value.text || "empty"}</span></li>`;
+
+	const onToggle = (/** @type {{currentTarget: HTMLDetailsElement}} */ e) => setOpen(e.currentTarget.open);
 	return html`<li>
-    <details open=${open} onToggle=${(/** @type {{currentTarget: HTMLDetailsElement}} */ e) => setOpen(e.currentTarget.open)}>
-      <summary>${key} <span class="muted">${value.text || size}</span></summary>
-      ${open && html`<${Tree} value=${value} depth=${depth + 1} />`}
-    </details>
-  </li>`;
+		<details open=${open} onToggle=${onToggle}>
+			<summary>${key} <span class="muted">${value.text || size}</span></summary>
+			${open && html`<${Tree} value=${value} depth=${depth + 1} />`}
+		</details>
+	</li>`;
 }
 
 /** @param {{value: Value, revealed?: boolean}} props @returns {Drawn} */
@@ -56,6 +62,7 @@ function Leaf({ value: { kind, text }, revealed = false }) {
 	const [whole, setWhole] = useState(false);
 	const beginning = text.slice(0, longText);
 	const shown = whole ? text : revealed ? beginning : withoutSecrets(beginning);
+
 	return html`<bdi class=${kind}>${shown || '""'}</bdi>
-    ${shown !== text && html`${" "}<button class="link" onClick=${() => setWhole(true)}>Show all</button>`}`;
+		${shown !== text && html`${" "}<button class="link" onClick=${() => setWhole(true)}>Show all</button>`}`;
 }

@@ -22,11 +22,10 @@ function Cancel({ batch: { id, name, cancelled_at, finished_at } }) {
 		return { text: "Cancelled the batch." };
 	};
 	const ask = [`Cancel the batch ${name || id}?`, "Its jobs are still delivered, and can see that it is cancelled."];
-	return (
-		!cancelled_at &&
-		!finished_at &&
-		html`<${Action} verb="Cancel" of="the batch ${name || id}" style="small" act=${act} ask=${ask} />`
-	);
+
+	return !cancelled_at && !finished_at && html`
+		<${Action} verb="Cancel" of="the batch ${name || id}" style="small" act=${act} ask=${ask} />
+	`;
 }
 
 /** @param {ViewProps} props @returns {Drawn} */
@@ -43,8 +42,9 @@ export function Batches({ params }) {
 		{
 			title: "Batch",
 			cell: (b) => html`<div class="with-badge">
-        <a class="row" href=${to("jobs", { tag: b.tag })}>${b.name || b.id}</a><${Badge} tone=${standing(b)[1]}>${standing(b)[0]}<//>
-      </div>`,
+				<a class="row" href=${to("jobs", { tag: b.tag })}>${b.name || b.id}</a>
+				<${Badge} tone=${standing(b)[1]}>${standing(b)[0]}<//>
+			</div>`,
 		},
 		{
 			title: "Progress",
@@ -55,8 +55,8 @@ export function Batches({ params }) {
 		{
 			title: "Failed",
 			style: "number w5",
-			cell: (b) =>
-				html`<${CountLink} n=${b.failed} tone="bad" label="failed" href=${to("jobs", { state: "failed", tag: b.tag })} />`,
+			cell: (b) => html`<${CountLink} n=${b.failed} tone="bad" label="failed"
+				href=${to("jobs", { state: "failed", tag: b.tag })} />`,
 		},
 		{ title: "Created", style: "number w8 small muted", cell: (b) => html`<${When} at=${b.created_at} />` },
 		mayOperate() && { title: "Actions", style: "buttons w7 small", cell: (b) => html`<${Cancel} batch=${b} />` },
@@ -64,26 +64,30 @@ export function Batches({ params }) {
 
 	if (!session.batches) {
 		return html`<${Heading} title="Batches" />
-      <${Card}><${Empty} title="Batches belong to Laravel">
-        They show at <code>/pogod</code> of an application that has the table <code>job_batches</code>.
-      <//><//>`;
+			<${Card}>
+				<${Empty} title="Batches belong to Laravel">
+					They show at <code>/pogod</code> of an application that has the table <code>job_batches</code>.
+				<//>
+			<//>`;
 	}
+
+	const noBatches = params.match ? "No batch has such a name" : "No batches yet";
 	return html`<${Heading} title="Batches"><${Match} label="Find a batch" value=${params.match} /><//>
-    <${Card}>
-      ${!batches && html`<${Missing} of=${polled} />`}
-      ${
-				batches?.length === 0 &&
-				html`<${Empty} title=${params.match ? "No batch has such a name" : "No batches yet"}>
-        Dispatch one with <code>Bus::batch()</code>, and watch its progress here.
-      <//>`
-			}
-      ${!!batches?.length && html`<${Table} label="Batches" columns=${columns} rows=${batches} id=${(/** @type {Api.Batch} */ b) => b.id} />`}
-      ${
-				(next || params.from) &&
-				html`<footer><span></span><div class="actions">
-        ${params.from && html`<a class="button" href=${here({ from: "" })}>Newest</a>`}
-        ${next && html`<a class="button" href=${here({ from: next })}>Older</a>`}
-      </div></footer>`
-			}
-    <//>`;
+		<${Card}>
+			${!batches && html`<${Missing} of=${polled} />`}
+			${batches?.length === 0 && html`<${Empty} title=${noBatches}>
+				Dispatch one with <code>Bus::batch()</code>, and watch its progress here.
+			<//>`}
+			${!!batches?.length && html`
+				<${Table} label="Batches" columns=${columns} rows=${batches}
+					id=${(/** @type {Api.Batch} */ b) => b.id} />
+			`}
+			${(next || params.from) && html`<footer>
+				<span></span>
+				<div class="actions">
+					${params.from && html`<a class="button" href=${here({ from: "" })}>Newest</a>`}
+					${next && html`<a class="button" href=${here({ from: next })}>Older</a>`}
+				</div>
+			</footer>`}
+		<//>`;
 }

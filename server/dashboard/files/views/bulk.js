@@ -16,6 +16,7 @@ const retry = {
 	done: "Retried",
 	effect: "Each becomes a new job in its queue.",
 };
+
 /** @type {Deed} */
 const run = {
 	path: "jobs/run",
@@ -24,6 +25,7 @@ const run = {
 	done: "Made ready",
 	effect: "Their delay ends now.",
 };
+
 /** @type {Deed} */
 const remove = {
 	path: "jobs/delete",
@@ -33,6 +35,7 @@ const remove = {
 	effect: "This cannot be undone.",
 	danger: true,
 };
+
 /** @type {Deed} */
 const stop = {
 	...remove,
@@ -50,15 +53,20 @@ const deeds = new Map([
 	["reserved", [stop]],
 ]);
 
-/** @param {{filter: Record<string, string>, described: [string, Drawn][]}} props @returns {Drawn} */
+/**
+ * @param {{filter: Record<string, string>, described: [string, Drawn][]}} props
+ * @returns {Drawn}
+ */
 export function BulkButtons({ filter, described }) {
 	if (!mayOperate()) return null;
+
 	return deeds.get(filter.state)?.map((deed) => {
-		const open = () =>
-			openDialog((close) => html`<${Bulk} deed=${deed} filter=${filter} described=${described} close=${close} />`);
+		const open = () => openDialog((close) => html`
+			<${Bulk} deed=${deed} filter=${filter} described=${described} close=${close} />
+		`);
 		return html`<button key=${deed.verb} class=${deed.danger ? "" : "primary"} onClick=${open}>
-      ${deed === run ? "Run all now…" : `${deed.verb} all…`}
-    </button>`;
+			${deed === run ? "Run all now…" : `${deed.verb} all…`}
+		</button>`;
 	});
 }
 
@@ -74,7 +82,10 @@ export function BulkButtons({ filter, described }) {
  * @property {Error} [problem]
  */
 
-/** @param {Params} filter @returns {{progress: Progress, act: (deed: Deed) => Promise<void>, halt: () => void}} */
+/**
+ * @param {Params} filter
+ * @returns {{progress: Progress, act: (deed: Deed) => Promise<void>, halt: () => void}}
+ */
 function useBulk(filter) {
 	const [progress, setProgress] = useState(
 		/** @type {Progress} */ ({ phase: "counting", matched: 0, until: "", share: 0, done: 0, skipped: 0 }),
@@ -108,6 +119,7 @@ function useBulk(filter) {
 		let p = { ...progress, phase: "acting" };
 		/** @type {string | null} */
 		let cursor = "";
+
 		try {
 			while (cursor !== null && !halted.current) {
 				setProgress(p);
@@ -120,6 +132,7 @@ function useBulk(filter) {
 			const problem = problemOf(thrown);
 			p = { ...p, done: p.done + problem.count, problem };
 		}
+
 		setProgress({ ...p, phase: "ended", stopped: cursor !== null });
 		changed();
 	}
@@ -129,10 +142,14 @@ function useBulk(filter) {
 		countAll();
 		return halt;
 	}, []);
+
 	return { progress, act, halt };
 }
 
-/** @param {{deed: Deed, filter: Params, described: [string, Drawn][], close: () => void}} props @returns {Drawn} */
+/**
+ * @param {{deed: Deed, filter: Params, described: [string, Drawn][], close: () => void}} props
+ * @returns {Drawn}
+ */
 function Bulk({ deed, filter, described, close }) {
 	const { progress, act, halt } = useBulk(filter);
 	const { phase, matched, done, skipped, stopped, problem } = progress;
@@ -149,27 +166,28 @@ function Bulk({ deed, filter, described, close }) {
 		acting: `${deed.doing} ${jobs}…`,
 		ended: `${deed.done} ${plural(done, "job")}`,
 	}[phase];
+
+	const orTaken = skipped ? ", or had a unique key that is taken" : "";
+	const leftOut = done < matched ? `The other ${plural(matched - done, "job")} had changed meanwhile${orTaken}.` : "";
 	const text = {
 		counting: `${jobs} so far.`,
 		asking: matched ? `${deed.effect} Jobs that come after this count are left alone.` : "",
 		acting: `${plural(done, "job")} so far. It goes on while this stays open.`,
-		ended: stopped
-			? `It ended before all ${jobs} were done.`
-			: done < matched
-				? `The other ${plural(matched - done, "job")} had changed meanwhile${skipped ? ", or had a unique key that is taken" : ""}.`
-				: "",
+		ended: stopped ? `It ended before all ${jobs} were done.` : leftOut,
 	}[phase];
 
 	return html`<h2 id="question" aria-live="polite">${title}</h2>
-    <${Facts} rows=${described} />
-    <p>${text}</p>
-    ${phase === "counting" && html`<progress aria-label="Counted" value=${progress.share}></progress>`}
-    ${phase === "acting" && html`<progress aria-label=${deed.done} value=${(done + skipped) / matched}></progress>`}
-    ${problem && html`<${Note} tone="bad">${sentence(problem.message)}<//>`}
-    <div class="actions">
-      <button ref=${first} onClick=${phase === "acting" ? halt : close}>
-        ${phase === "acting" ? "Stop here" : asks || phase === "counting" ? "Cancel" : "Close"}
-      </button>
-      ${asks && html`<button class=${deed.danger ? "danger" : "primary"} onClick=${() => act(deed)}>${deed.verb} ${jobs}</button>`}
-    </div>`;
+		<${Facts} rows=${described} />
+		<p>${text}</p>
+		${phase === "counting" && html`<progress aria-label="Counted" value=${progress.share}></progress>`}
+		${phase === "acting" && html`<progress aria-label=${deed.done} value=${(done + skipped) / matched}></progress>`}
+		${problem && html`<${Note} tone="bad">${sentence(problem.message)}<//>`}
+		<div class="actions">
+			<button ref=${first} onClick=${phase === "acting" ? halt : close}>
+				${phase === "acting" ? "Stop here" : asks || phase === "counting" ? "Cancel" : "Close"}
+			</button>
+			${asks && html`<button class=${deed.danger ? "danger" : "primary"} onClick=${() => act(deed)}>
+				${deed.verb} ${jobs}
+			</button>`}
+		</div>`;
 }

@@ -25,6 +25,7 @@ export function Channels({ params }) {
 	const all = usePoll("apps", calmly);
 	const apps = all.data?.apps ?? [];
 	const app = apps.find(({ id }) => id === params.app) ?? apps.at(0);
+
 	/** @type {import("../poll.js").Polled<Api.Channels>} */
 	const polled = usePoll(
 		app ? withQuery(pathOf("apps", app.id, "channels"), { match: params.match, limit: 100 }) : "",
@@ -32,34 +33,38 @@ export function Channels({ params }) {
 	);
 	const { channels, total = 0, unanswered = [] } = polled.data ?? {};
 
+	const noChannels = params.match ? "No channel has such a name" : "No channel has a subscriber";
+	const card = app && html`
+		<${Card} title=${app.id} aside="${plural(app.connections, "connection")} · ${plural(app.channels, "channel")}">
+			${!channels && html`<${Missing} of=${polled} />`}
+			${channels?.length === 0 && html`<${Empty} title=${noChannels}>
+				A channel shows here while a browser is subscribed to it.
+			<//>`}
+			${!!channels?.length && html`
+				<${Table} label="Channels" columns=${columns} rows=${channels}
+					id=${(/** @type {Channel} */ c) => c.name} />
+				${total > channels.length && html`<footer>
+					The largest ${channels.length} of ${count(total)}. Find others by their name.
+				</footer>`}
+			`}
+		<//>
+	`;
+
 	return html`<${Heading} title="Channels">
-      ${app && html`<${Match} label="Find a channel" value=${params.match} />`}
-      ${apps.length > 1 && html`<${Choice} label="App" param="app" value=${app?.id} options=${apps.map(({ id }) => [id, id])} />`}
-    <//>
-    ${!all.data && html`<${Missing} of=${all} />`}
-    ${
-			all.data &&
-			!app &&
-			html`<${Card}><${Empty} title="No WebSocket app">
-      Add a <code>[[websocket.app]]</code> to pogod.toml and restart the node. Browsers can then connect with any Pusher client.
-    <//><//>`
-		}
-    ${unanswered.length > 0 && html`<${Note} tone="warn">The sockets of ${unanswered.join(", ")} are not counted.<//>`}
-    ${
-			app &&
-			html`<${Card} title=${app.id} aside="${plural(app.connections, "connection")} · ${plural(app.channels, "channel")}">
-      ${!channels && html`<${Missing} of=${polled} />`}
-      ${
-				channels?.length === 0 &&
-				html`<${Empty} title=${params.match ? "No channel has such a name" : "No channel has a subscriber"}>
-        A channel shows here while a browser is subscribed to it.
-      <//>`
-			}
-      ${
-				!!channels?.length &&
-				html`<${Table} label="Channels" columns=${columns} rows=${channels} id=${(/** @type {Channel} */ c) => c.name} />
-        ${total > channels.length && html`<footer>The largest ${channels.length} of ${count(total)}. Find others by their name.</footer>`}`
-			}
-    <//>`
-		}`;
+			${app && html`<${Match} label="Find a channel" value=${params.match} />`}
+			${apps.length > 1 && html`
+				<${Choice} label="App" param="app" value=${app?.id} options=${apps.map(({ id }) => [id, id])} />
+			`}
+		<//>
+		${!all.data && html`<${Missing} of=${all} />`}
+		${all.data && !app && html`<${Card}>
+			<${Empty} title="No WebSocket app">
+				Add a <code>[[websocket.app]]</code> to pogod.toml and restart the node.
+				Browsers can then connect with any Pusher client.
+			<//>
+		<//>`}
+		${unanswered.length > 0 && html`<${Note} tone="warn">
+			The sockets of ${unanswered.join(", ")} are not counted.
+		<//>`}
+		${card}`;
 }

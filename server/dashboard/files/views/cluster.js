@@ -20,12 +20,10 @@ export function Cluster() {
 	const nodes = polled.data?.nodes;
 
 	return html`<${Heading} title="Cluster" />
-    ${
-			!nodes
-				? html`<${Missing} of=${polled} />`
-				: html`<${Standing} nodes=${nodes} />
-      <div class="nodes">${nodes.map((node) => html`<${Node} key=${node.id} node=${node} />`)}</div>`
-		}`;
+		${!nodes ? html`<${Missing} of=${polled} />` : html`
+			<${Standing} nodes=${nodes} />
+			<div class="nodes">${nodes.map((node) => html`<${Node} key=${node.id} node=${node} />`)}</div>
+		`}`;
 }
 
 /** @param {{nodes: Api.Node[]}} props @returns {Drawn} */
@@ -35,18 +33,26 @@ function Standing({ nodes }) {
 	const spare = voters.filter((node) => node.up).length - (Math.floor(voters.length / 2) + 1);
 
 	if (nodes.length === 1) {
-		return html`<${Note} tone="calm"><b>One node.</b> With three, any one may fail. <code>pogod cluster init</code> is the first step.<//>`;
+		return html`<${Note} tone="calm">
+			<b>One node.</b> With three, any one may fail. <code>pogod cluster init</code> is the first step.
+		<//>`;
 	}
+
 	const lead = down.length
 		? `${down.join(", ")} ${down.length > 1 ? "are" : "is"} down.`
 		: `All ${nodes.length} nodes are up.`;
 	if (spare < 0 || !nodes.some((node) => node.leader)) {
-		return html`<${Note} tone="bad"><b>${lead}</b> There is no leader, and nothing can change until most voters reach each other.<//>`;
+		return html`<${Note} tone="bad">
+			<b>${lead}</b> There is no leader, and nothing can change until most voters reach each other.
+		<//>`;
 	}
+
 	const margin = spare
 		? `${plural(spare, down.length ? "more voter" : "voter")} may fail.`
 		: "It stops if a further voter fails.";
-	return html`<${Note} tone=${down.length ? "warn" : "good"}><b>${lead}</b> ${down.length > 0 && "The cluster goes on. "}${margin}<//>`;
+	return html`<${Note} tone=${down.length ? "warn" : "good"}>
+		<b>${lead}</b> ${down.length > 0 && "The cluster goes on. "}${margin}
+	<//>`;
 }
 
 /** @param {boolean} bad @param {string} text @returns {Drawn} */
@@ -68,22 +74,24 @@ function Node({ node }) {
 	const badge = html`<${Badge} tone=${!up ? "bad" : node.leader ? "accent" : "calm"}>${up ? role : "Down"}<//>`;
 	const disk = report?.storage;
 
+	const facts = [
+		["Last heard", !up && html`<${When} at=${node.last_heard_at} />`],
+		["Lag", node.lag ? plural(node.lag, "entry", "entries") : "none"],
+		["Clock", up && offset(node.clock_offset_ms)],
+		["Round trip", up && !node.self && duration(node.round_trip_ms / 1000)],
+		["Free disk", disk && marked(disk.low_space, bytes(disk.disk_free_bytes))],
+		["Data and log", disk && `${bytes(disk.file_bytes)} and ${bytes(disk.log_bytes)}`],
+		["A sync takes", disk && marked(disk.slow, disk.sync_median_ms ? duration(disk.sync_median_ms / 1000) : none)],
+		["Sockets", report?.hub && count(report.hub.connections)],
+		["Up for", report && age(report.started_at)],
+		["Version", report?.version],
+		["Address", node.address],
+		["Id", html`<code>${node.id}</code>`],
+	];
+
 	return html`<${Card} title=${html`${titleOf(node)} ${badge}`} aside=${node.self && "shows this page"}>
-    ${report?.notes.map((note) => html`<${Note} tone="warn">${sentence(note)}<//>`)}
-    ${up && node.error && html`<${Note} tone="warn">${sentence(node.error)}<//>`}
-    <${Facts} rows=${[
-			["Last heard", !up && html`<${When} at=${node.last_heard_at} />`],
-			["Lag", node.lag ? plural(node.lag, "entry", "entries") : "none"],
-			["Clock", up && offset(node.clock_offset_ms)],
-			["Round trip", up && !node.self && duration(node.round_trip_ms / 1000)],
-			["Free disk", disk && marked(disk.low_space, bytes(disk.disk_free_bytes))],
-			["Data and log", disk && `${bytes(disk.file_bytes)} and ${bytes(disk.log_bytes)}`],
-			["A sync takes", disk && marked(disk.slow, disk.sync_median_ms ? duration(disk.sync_median_ms / 1000) : none)],
-			["Sockets", report?.hub && count(report.hub.connections)],
-			["Up for", report && age(report.started_at)],
-			["Version", report?.version],
-			["Address", node.address],
-			["Id", html`<code>${node.id}</code>`],
-		]} />
-  <//>`;
+		${report?.notes.map((note) => html`<${Note} tone="warn">${sentence(note)}<//>`)}
+		${up && node.error && html`<${Note} tone="warn">${sentence(node.error)}<//>`}
+		<${Facts} rows=${facts} />
+	<//>`;
 }

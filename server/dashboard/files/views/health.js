@@ -22,34 +22,28 @@ export function Health({ overview }) {
 	const wrong = found.filter(({ tone }) => tone !== "calm");
 	const atFirst = Math.min(Math.max(wrong.length, 2), mostAtFirst);
 	const tone = wrong[0]?.tone ?? "good";
-	const { nodes, queues, processes } = overview;
+
+	const verdict = wrong.length ? `${plural(wrong.length, "thing needs", "things need")} attention` : "All is well";
+	const nodes = plural(overview.nodes.total, "node");
+	const queues = plural(overview.queues.total, "queue");
+	const processes = plural(overview.processes.total, "worker process", "worker processes");
+
+	const items = (all ? found : found.slice(0, atFirst)).map(({ tone, text, advice, href }) => html`<li class=${tone}>
+		<p>${href ? html`<a href=${href}>${text}</a>` : html`<b>${text}</b>`} <span class="muted">${advice}</span></p>
+	</li>`);
 
 	return html`<section class="card health" aria-label="Health">
-    <header>
-      <h2 class=${tone}>
-        <${Icon} name=${tone} />${wrong.length ? `${plural(wrong.length, "thing needs", "things need")} attention` : "All is well"}
-      </h2>
-      <div class="aside">
-        ${plural(nodes.total, "node")} · ${plural(queues.total, "queue")} · ${plural(processes.total, "worker process", "worker processes")}
-      </div>
-    </header>
-    ${
-			found.length > 0 &&
-			html`<ul>
-      ${(all ? found : found.slice(0, atFirst)).map(
-				({ tone, text, advice, href }) => html`<li class=${tone}>
-        <p>${href ? html`<a href=${href}>${text}</a>` : html`<b>${text}</b>`} <span class="muted">${advice}</span></p>
-      </li>`,
-			)}
-    </ul>`
-		}
-    ${
-			found.length > atFirst &&
-			html`<footer>
-      <button class="link" onClick=${() => setAll(!all)}>${all ? "Show fewer" : `Show ${found.length - atFirst} more`}</button>
-    </footer>`
-		}
-  </section>`;
+		<header>
+			<h2 class=${tone}><${Icon} name=${tone} />${verdict}</h2>
+			<div class="aside">${nodes} · ${queues} · ${processes}</div>
+		</header>
+		${found.length > 0 && html`<ul>${items}</ul>`}
+		${found.length > atFirst && html`<footer>
+			<button class="link" onClick=${() => setAll(!all)}>
+				${all ? "Show fewer" : `Show ${found.length - atFirst} more`}
+			</button>
+		</footer>`}
+	</section>`;
 }
 
 /**
@@ -82,7 +76,11 @@ function* ofCluster({ nodes, ready, reason }) {
 	for (const name of nodes.down) yield { tone: "bad", href, text: `Node ${name} is down.`, advice };
 }
 
-/** @param {Api.Overview} overview @param {Api.Notices["open"]} notices @returns {Generator<Finding>} */
+/**
+ * @param {Api.Overview} overview
+ * @param {Api.Notices["open"]} notices
+ * @returns {Generator<Finding>}
+ */
 function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 	for (const name of unserved) {
 		yield {
@@ -92,6 +90,7 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 			advice: "Add the queue to a [[worker]], and reload the configuration.",
 		};
 	}
+
 	for (const name of schedules.failing) {
 		yield {
 			tone: "warn",
@@ -129,6 +128,7 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 			advice: "Look at the reasons, then retry or delete.",
 		};
 	}
+
 	if (queues.paused_total === 1) {
 		const [name] = queues.paused;
 		yield {
@@ -150,8 +150,9 @@ const saidAbove = /^(?:member .* cannot be reached|process \d+ is not ready|no w
 function* ofDoctor(notes, checks) {
 	for (const { check, level, text, advice } of checks) {
 		// The notes come from the overview, which is fresher.
-		if (level === "ok" || /^queues?\b/.test(check) || saidAbove.test(text) || advice === "do what the line says")
-			continue;
+		if (level === "ok" || /^queues?\b/.test(check)) continue;
+		if (saidAbove.test(text) || advice === "do what the line says") continue;
+
 		if (check === "node") {
 			yield { tone: level === "problem" ? "bad" : "warn", text: sentence(text), advice: sentence(advice) };
 		} else {

@@ -24,28 +24,33 @@ export function Job({ params: { queue = "", id = "" } }) {
 	if (job && job.payload.length > largePayload && !large) setLarge(true);
 
 	if (!job || problem?.status === 404) {
+		const gone = html`<${Card}>
+			<${Empty} title="This job is no longer here">
+				It was deleted, retried as a new job, or completed and not kept.
+				See <a href=${to("jobs", { queue })}>the other jobs of ${queue}</a>.
+			<//>
+		<//>`;
 		return html`<${Heading} title="Job ${id}" above=${["Jobs", to("jobs")]} />
-      ${
-				problem?.status === 404
-					? html`<${Card}><${Empty} title="This job is no longer here">
-        It was deleted, retried as a new job, or completed and not kept. See <a href=${to("jobs", { queue })}>the other jobs of ${queue}</a>.
-      <//><//>`
-					: html`<${Missing} of=${polled} />`
-			}`;
+			${problem?.status === 404 ? gone : html`<${Missing} of=${polled} />`}`;
 	}
 
 	const siblings = to("jobs", { queue, state: job.state });
-	return html`<${Heading} title=${job.name || `Job ${id}`} above=${[`${stateNames[job.state]} in ${queue}`, siblings]}
-      badge=${html`<${Badge} tone=${stateTones[job.state]}>${job.stopping ? "Stopping" : stateNames[job.state]}<//>`}>
-      <${JobActions} job=${job} onGone=${(/** @type {string | undefined} */ successor) => replace(successor ?? siblings)} />
-    <//>
-    <div class="job">
-      <${Card} title="Time line"><${TimeLine} job=${job} nameOf=${nameOf} /><//>
-      <div class="stack">
-        <${Card} title="Details"><${Details} job=${job} /><//>
-        <${Payload} job=${job} />
-      </div>
-    </div>`;
+	const above = [`${stateNames[job.state]} in ${queue}`, siblings];
+	const badge = html`<${Badge} tone=${stateTones[job.state]}>
+		${job.stopping ? "Stopping" : stateNames[job.state]}
+	<//>`;
+	const onGone = (/** @type {string | undefined} */ successor) => replace(successor ?? siblings);
+
+	return html`<${Heading} title=${job.name || `Job ${id}`} above=${above} badge=${badge}>
+			<${JobActions} job=${job} onGone=${onGone} />
+		<//>
+		<div class="job">
+			<${Card} title="Time line"><${TimeLine} job=${job} nameOf=${nameOf} /><//>
+			<div class="stack">
+				<${Card} title="Details"><${Details} job=${job} /><//>
+				<${Payload} job=${job} />
+			</div>
+		</div>`;
 }
 
 /** @param {{job: Api.Job}} props @returns {Drawn} */
@@ -73,18 +78,23 @@ function Payload({ job: { payload, payload_bytes: size } }) {
 	const kept = useMemo(() => new Blob([payload]).size, [payload]);
 
 	const aside = html`${kept < size ? `the first ${bytes(kept)} of ${bytes(size)}` : bytes(size)}
-    <button class="link" onClick=${() => setRaw(!raw)}>${raw ? "Show as a tree" : "Show as text"}</button>`;
+		<button class="link" onClick=${() => setRaw(!raw)}>${raw ? "Show as a tree" : "Show as text"}</button>`;
+
 	return html`<${Card} title="Payload" aside=${aside}>
-    ${raw ? html`<${Text} label="Payload">${payload}<//>` : html`<div class="tree"><${Tree} value=${value} /></div>`}
-  <//>`;
+		${raw
+			? html`<${Text} label="Payload">${payload}<//>`
+			: html`<div class="tree"><${Tree} value=${value} /></div>`}
+	<//>`;
 }
 
 /** @param {{origin: Api.Job["origin"]}} props @returns {Drawn} */
 function Origin({ origin }) {
 	if (!origin) return null;
+
 	const { kind, name } = origin;
-	if (kind === "job")
+	if (kind === "job") {
 		return html`by the job <a href=${toJob(origin)}>${name ? html`<${Name} name=${name} />` : origin.id}</a>`;
+	}
 	if (kind === "schedule") return html`by the schedule <a href=${to("schedule", { name })}>${name}</a>`;
 	return html`${kind === "api" ? "through the API, by" : `by the ${kind}`} <code>${name}</code>`;
 }
@@ -110,66 +120,89 @@ function TimeLine({ job, nameOf }) {
 	// The job has more of its last attempt's texts than its history has.
 	const ownReason = !!last?.reason && job.reason.startsWith(last.reason.slice(0, 200));
 
+	const attempts = history.map((attempt, i) => {
+		const after = history[i - 1]?.ended_at ?? (dropped ? undefined : job.pushed_at);
+		const fullest = attempt === last
+			? { ...attempt, reason: ownReason ? job.reason : attempt.reason, output: job.output || attempt.output }
+			: attempt;
+		return html`<${Attempt} key=${i} nameOf=${nameOf} open=${attempt === last} after=${after}
+			attempt=${fullest} />`;
+	});
+
 	return html`<ol class="timeline">
-    <${Event} title="Pushed" at=${job.pushed_at}><p class="muted"><${Origin} origin=${job.origin} /></p><//>
-    ${dropped > 0 && html`<${Event} title="${plural(dropped, "earlier attempt")}, not kept" />`}
-    ${history.map(
-			(attempt, i) => html`<${Attempt} key=${i} nameOf=${nameOf} open=${attempt === last}
-      after=${history[i - 1]?.ended_at ?? (dropped ? undefined : job.pushed_at)}
-      attempt=${attempt === last ? { ...attempt, reason: ownReason ? job.reason : attempt.reason, output: job.output || attempt.output } : attempt} />`,
-		)}
-    ${state === "ready" && html`<${Event} title="Waits for a free process" tone="accent" />`}
-    ${state === "delayed" && html`<${Event} title="Due" at=${job.due_at} tone="accent" />`}
-    ${
-			state === "reserved" &&
-			html`<${Event} title="Attempt ${job.attempts} is running" at=${job.reserved_at} tone="accent">
-      <p class="muted">for ${age(job.reserved_at ?? job.pushed_at)}, in ${job.worker} on ${nameOf(job.reserved_by)}</p>
-    <//>`
-		}
-    ${
-			state === "failed" &&
-			html`<${Event} title="Given up" at=${job.ended_at} tone="bad">
-      ${!ownReason && html`<${Reason} text=${job.reason} open />`}
-    <//>`
-		}
-  </ol>`;
+		<${Event} title="Pushed" at=${job.pushed_at}><p class="muted"><${Origin} origin=${job.origin} /></p><//>
+		${dropped > 0 && html`<${Event} title="${plural(dropped, "earlier attempt")}, not kept" />`}
+		${attempts}
+		${state === "ready" && html`<${Event} title="Waits for a free process" tone="accent" />`}
+		${state === "delayed" && html`<${Event} title="Due" at=${job.due_at} tone="accent" />`}
+		${state === "reserved" && html`
+			<${Event} title="Attempt ${job.attempts} is running" at=${job.reserved_at} tone="accent">
+				<p class="muted">
+					for ${age(job.reserved_at ?? job.pushed_at)}, in ${job.worker} on ${nameOf(job.reserved_by)}
+				</p>
+			<//>
+		`}
+		${state === "failed" && html`<${Event} title="Given up" at=${job.ended_at} tone="bad">
+			${!ownReason && html`<${Reason} text=${job.reason} open />`}
+		<//>`}
+	</ol>`;
 }
 
-/** @param {{title: string, at?: string | null, tone?: string, children?: Drawn}} props @returns {Drawn} */
+/**
+ * @param {{title: string, at?: string | null, tone?: string, children?: Drawn}} props
+ * @returns {Drawn}
+ */
 function Event({ title, at, tone = "calm", children }) {
 	return html`<li class="event-${tone}">
-    <header><h3>${title}</h3>${at && html`<span class="muted">${moment(unix(at))} · <${When} at=${at} /></span>`}</header>
-    ${children}
-  </li>`;
+		<header>
+			<h3>${title}</h3>
+			${at && html`<span class="muted">${moment(unix(at))} · <${When} at=${at} /></span>`}
+		</header>
+		${children}
+	</li>`;
 }
 
-/** @param {{attempt: Api.Attempt, after?: string, open: boolean, nameOf: (id: string) => string}} props @returns {Drawn} */
+/**
+ * @param {{attempt: Api.Attempt, after?: string, open: boolean, nameOf: (id: string) => string}} props
+ * @returns {Drawn}
+ */
 function Attempt({ attempt: a, after, open, nameOf }) {
 	const [ended, tone] = outcomes.get(a.outcome) ?? [a.outcome, "calm"];
 	const waited = after ? unix(a.started_at) - unix(after) : 0;
+	const ran = duration(unix(a.ended_at) - unix(a.started_at));
+
 	return html`<${Event} title="Attempt ${a.attempt} ${ended}" at=${a.started_at} tone=${tone}>
-    <p class="muted">
-      ${waited >= 1 && `began ${span(waited)} later, `}ran ${duration(unix(a.ended_at) - unix(a.started_at))} in ${a.worker} on ${nameOf(a.node)}
-    </p>
-    <${Reason} text=${a.reason} open=${open} />
-    <${Output} text=${a.output} open=${open} />
-  <//>`;
+		<p class="muted">
+			${waited >= 1 && `began ${span(waited)} later, `}ran ${ran} in ${a.worker} on ${nameOf(a.node)}
+		</p>
+		<${Reason} text=${a.reason} open=${open} />
+		<${Output} text=${a.output} open=${open} />
+	<//>`;
 }
 
-/** A reason's first line, and the stack trace that follows it. @param {{text: string, open?: boolean}} props @returns {Drawn} */
+/**
+ * A reason's first line, and the stack trace that follows it.
+ * @param {{text: string, open?: boolean}} props
+ * @returns {Drawn}
+ */
 export function Reason({ text, open }) {
 	const [first, ...rest] = text.replace(/^Laravel: /, "").split("\n");
-	const trace = rest
-		.join("\n")
-		.replace(/^Stack trace:\n/, "")
-		.trimEnd();
+	const trace = rest.join("\n").replace(/^Stack trace:\n/, "").trimEnd();
+
 	return html`${first && html`<p class="why">${first}</p>`}
-    ${trace && html`<details open=${open}><summary>Stack trace</summary><${Text} label="Stack trace">${trace}<//></details>`}`;
+		${trace && html`<details open=${open}>
+			<summary>Stack trace</summary>
+			<${Text} label="Stack trace">${trace}<//>
+		</details>`}`;
 }
 
 /** @param {{text: string, open?: boolean}} props @returns {Drawn} */
 export function Output({ text, open }) {
 	// eslint-disable-next-line no-control-regex -- the colours of a terminal
 	const plain = text.replace(/\x1b\[[\d;]*m/g, "").trimEnd();
-	return plain && html`<details open=${open}><summary>Output</summary><${Text} label="Output">${plain}<//></details>`;
+
+	return plain && html`<details open=${open}>
+		<summary>Output</summary>
+		<${Text} label="Output">${plain}<//>
+	</details>`;
 }

@@ -20,10 +20,12 @@ export function JobActions({ job: { id, queue, state, stopping }, inRow, onGone 
 		onGone?.(toJob(made));
 		return { text: "Retried as a new job.", href: onGone ? undefined : toJob(made) };
 	};
+
 	const run = async () => {
 		await send("POST", pathOf("queues", queue, "jobs", id, "run"));
 		return { text: "The job is ready, and runs when a process is free." };
 	};
+
 	const remove = async () => {
 		/** @type {{stopping?: boolean}} */
 		const answer = await send("DELETE", pathOf("queues", queue, state === "failed" ? "failed" : "jobs", id));
@@ -37,11 +39,11 @@ export function JobActions({ job: { id, queue, state, stopping }, inRow, onGone 
 	const effect = state === "reserved" ? "It is interrupted, and not tried again." : "This cannot be undone.";
 
 	return html`${state === "failed" && html`<${Action} verb="Retry" of=${of} style=${style} act=${retry} />`}
-    ${state === "delayed" && html`<${Action} verb="Run now" of=${of} style=${style} act=${run} />`}
-    ${
-			state !== "completed" &&
-			!stopping &&
-			html`<${Action} verb=${verb} of=${of} style=${inRow ? "plain" : ""} act=${remove}
-      ask=${[`${verb} job ${id}?`, effect]}>${inRow ? html`<${Icon} name="delete" />` : undefined}<//>`
-		}`;
+		${state === "delayed" && html`<${Action} verb="Run now" of=${of} style=${style} act=${run} />`}
+		${state !== "completed" && !stopping && html`
+			<${Action} verb=${verb} of=${of} style=${inRow ? "plain" : ""} act=${remove}
+					ask=${[`${verb} job ${id}?`, effect]}>
+				${inRow ? html`<${Icon} name="delete" />` : undefined}
+			<//>
+		`}`;
 }

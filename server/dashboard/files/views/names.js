@@ -40,24 +40,31 @@ export function Names({ params, overview }) {
 		.sort((a, b) => (b[order] ?? -1) - (a[order] ?? -1));
 	if (other && !params.match) found.push(other);
 
-	/** @param {string} title @param {Order} key @param {string} style @returns {import("../parts/table.js").Column<Api.Figures>} */
+	/**
+	 * @param {string} title
+	 * @param {Order} key
+	 * @param {string} style
+	 * @returns {import("../parts/table.js").Column<Api.Figures>}
+	 */
 	const time = (title, key, style) => ({
 		title,
 		order: key,
 		style: `number w7 ${style}`,
 		cell: (row) => duration(row[key]),
 	});
+
 	/** @type {import("../parts/table.js").Column<Api.Figures>[]} */
 	const columns = [
 		{
 			title: "Name",
-			cell: (row) =>
-				row === other
-					? html`<span class="muted">All others</span>`
-					: html`<a class="row"
-        href=${to("name", { name: row.name, queue: row.name ? "" : row.queue, range: params.range })}>
-        ${row.name ? html`<${Name} name=${row.name} />` : html`<span class="muted">Unnamed in </span>${row.queue}`}
-      </a>`,
+			cell: (row) => row === other
+				? html`<span class="muted">All others</span>`
+				: html`<a class="row"
+						href=${to("name", { name: row.name, queue: row.name ? "" : row.queue, range: params.range })}>
+					${row.name
+						? html`<${Name} name=${row.name} />`
+						: html`<span class="muted">Unnamed in </span>${row.queue}`}
+				</a>`,
 		},
 		{ title: "Done", order: "done", style: "number w6", cell: (row) => count(row.done) },
 		{ title: "A minute", style: "number w6 large", cell: (row) => rate(row, seconds) },
@@ -65,11 +72,10 @@ export function Names({ params, overview }) {
 			title: "Failed",
 			order: "failed",
 			style: "number w6",
-			cell: (row) =>
-				row === other
-					? count(row.failed)
-					: html`<${CountLink} n=${row.failed} tone="bad" label="failed"
-        href=${to("jobs", { state: "failed", ...filterOf(row) })} />`,
+			cell: (row) => row === other
+				? count(row.failed)
+				: html`<${CountLink} n=${row.failed} tone="bad" label="failed"
+					href=${to("jobs", { state: "failed", ...filterOf(row) })} />`,
 		},
 		{ title: "Share", style: "number w5 large muted", cell: failing },
 		time("Wait p50", "wait_p50", "large"),
@@ -78,24 +84,24 @@ export function Names({ params, overview }) {
 		time("Run p95", "run_p95", "small"),
 	];
 
-	return html`<${Heading} title="Names"><${Match} label="Find a name" value=${params.match} /><${RangeChoice} range=${range} /><//>
-    ${!overview.names && html`<${Note} tone="calm">Jobs get names once all nodes run this version of pogod.<//>`}
-    <${Card}>
-      ${!polled.data && html`<${Missing} of=${polled} />`}
-      ${
-				polled.data &&
-				found.length === 0 &&
-				html`<${Empty} title=${params.match ? "No job has had such a name" : `No jobs in the last ${range}`}>
-        Push jobs with the option <code>name</code>, and each kind gets a row here. Laravel's jobs are named after their class.
-      <//>`
-			}
-      ${
-				found.length > 0 &&
-				html`<${Table} label="Names" columns=${columns} order=${order} rows=${found.slice(from, from + pageSize)}
-          id=${(/** @type {Api.Figures} */ row) => `${row.queue} ${row.name}`} />
-        <${Pages} from=${from} total=${found.length} />`
-			}
-    <//>`;
+	const noNames = params.match ? "No job has had such a name" : `No jobs in the last ${range}`;
+	return html`<${Heading} title="Names">
+			<${Match} label="Find a name" value=${params.match} />
+			<${RangeChoice} range=${range} />
+		<//>
+		${!overview.names && html`<${Note} tone="calm">Jobs get names once all nodes run this version of pogod.<//>`}
+		<${Card}>
+			${!polled.data && html`<${Missing} of=${polled} />`}
+			${polled.data && found.length === 0 && html`<${Empty} title=${noNames}>
+				Push jobs with the option <code>name</code>, and each kind gets a row here.
+				Laravel's jobs are named after their class.
+			<//>`}
+			${found.length > 0 && html`
+				<${Table} label="Names" columns=${columns} order=${order} rows=${found.slice(from, from + pageSize)}
+					id=${(/** @type {Api.Figures} */ row) => `${row.queue} ${row.name}`} />
+				<${Pages} from=${from} total=${found.length} />
+			`}
+		<//>`;
 }
 
 /** @param {ViewProps} props @returns {Drawn} */
@@ -108,20 +114,24 @@ export function OneName({ params }) {
 	const { data } = useNames(range);
 	const row = data?.rows.find((r) => r.name === name && (name || r.queue === queue));
 
-	return html`<${Heading} title=${name || `Unnamed in ${queue}`} above=${["Names", to("names", { range: params.range })]}>
-      <a class="button" href=${to("jobs", filter)}>Show its jobs</a><${RangeChoice} range=${range} />
-    <//>
-    <div class="figures">
-      <${Figure} label="Done" value=${row ? count(row.done) : none} note="${row && data ? rate(row, data.seconds) : 0} a minute"
-        href=${to("jobs", { state: "completed", ...filter })} />
-      <${Figure} label="Failed" value=${row ? count(row.failed) : none} note=${row?.failed ? `${failing(row)} of those that ended` : `in the last ${range}`}
-        tone=${row?.failed ? "bad" : undefined} href=${to("jobs", { state: "failed", ...filter })} />
-      <${Figure} label="Wait p50" value=${duration(row?.wait_p50 ?? null)} note="half start sooner" />
-      <${Figure} label="Wait p95" value=${duration(row?.wait_p95 ?? null)} note="1 in 20 waits longer" />
-      <${Figure} label="Run p50" value=${duration(row?.run_p50 ?? null)} note="half are quicker" />
-      <${Figure} label="Run p95" value=${duration(row?.run_p95 ?? null)} note="1 in 20 runs longer" />
-    </div>
-    <${CountPlots} history=${history} backlog=${false} />
-    <${TimePlots} history=${history} />
-    <${Reasons} polled=${reasons} filter=${filter} />`;
+	const above = ["Names", to("names", { range: params.range })];
+	return html`<${Heading} title=${name || `Unnamed in ${queue}`} above=${above}>
+			<a class="button" href=${to("jobs", filter)}>Show its jobs</a>
+			<${RangeChoice} range=${range} />
+		<//>
+		<div class="figures">
+			<${Figure} label="Done" value=${row ? count(row.done) : none}
+				note="${row && data ? rate(row, data.seconds) : 0} a minute"
+				href=${to("jobs", { state: "completed", ...filter })} />
+			<${Figure} label="Failed" value=${row ? count(row.failed) : none}
+				note=${row?.failed ? `${failing(row)} of those that ended` : `in the last ${range}`}
+				tone=${row?.failed ? "bad" : undefined} href=${to("jobs", { state: "failed", ...filter })} />
+			<${Figure} label="Wait p50" value=${duration(row?.wait_p50 ?? null)} note="half start sooner" />
+			<${Figure} label="Wait p95" value=${duration(row?.wait_p95 ?? null)} note="1 in 20 waits longer" />
+			<${Figure} label="Run p50" value=${duration(row?.run_p50 ?? null)} note="half are quicker" />
+			<${Figure} label="Run p95" value=${duration(row?.run_p95 ?? null)} note="1 in 20 runs longer" />
+		</div>
+		<${CountPlots} history=${history} backlog=${false} />
+		<${TimePlots} history=${history} />
+		<${Reasons} polled=${reasons} filter=${filter} />`;
 }

@@ -22,25 +22,32 @@ export function Overview({ params, overview }) {
 	const { jobs, oldest, processes } = overview;
 
 	return html`<${Heading} title="Overview"><${RangeChoice} range=${range} /><//>
-    <${Health} overview=${overview} />
-    <div class="figures">
-      <${Figure} label="In" value=${amount(lastMinute(hour, "pushed"))} note="jobs a minute" href=${to("names")} />
-      <${Figure} label="Done" value=${amount(lastMinute(hour, "done"))} note="jobs a minute" href=${to("jobs", { state: "completed" })} />
-      <${Figure} label="Ready" value=${count(jobs.ready)} note="and ${count(jobs.delayed)} delayed" href=${to("jobs", { state: "ready" })} />
-      <${Figure} label="Oldest wait" value=${oldest ? age(oldest.since) : none} note=${oldest ? `in ${oldest.queue}` : "no job waits"}
-        href=${oldest ? to("queue", { name: oldest.queue }) : to("queues")} />
-      <${Figure} label="Running" value=${count(jobs.reserved)} note="on ${count(processes.total)} processes" href=${to("workers")} />
-      <${Figure} label="Failed" value=${count(jobs.failed)} tone=${jobs.failed ? "bad" : undefined}
-        note="${amount(lastMinute(hour, "failed"))} more a minute" href=${to("jobs", { state: "failed" })} />
-    </div>
-    <${CountPlots} history=${history} />
-    <div class="halves">
-      <${Reasons} polled=${reasons} />
-      <${Card} title="Fullest queues" aside=${html`<a href=${to("queues")}>All queues</a>`}>
-        ${!queues.data && html`<${Missing} of=${queues} />`}
-        ${queues.data?.total === 0 && html`<${NoQueues} />`}
-        ${!!queues.data?.total && html`<${QueueTable} queues=${queues.data.queues} unserved=${overview.unserved} brief />`}
-      <//>
-    </div>
-    <${TimePlots} history=${history} />`;
+		<${Health} overview=${overview} />
+		<div class="figures">
+			<${Figure} label="In" value=${amount(lastMinute(hour, "pushed"))}
+				note="jobs a minute" href=${to("names")} />
+			<${Figure} label="Done" value=${amount(lastMinute(hour, "done"))}
+				note="jobs a minute" href=${to("jobs", { state: "completed" })} />
+			<${Figure} label="Ready" value=${count(jobs.ready)}
+				note="and ${count(jobs.delayed)} delayed" href=${to("jobs", { state: "ready" })} />
+			<${Figure} label="Oldest wait" value=${oldest ? age(oldest.since) : none}
+				note=${oldest ? `in ${oldest.queue}` : "no job waits"}
+				href=${oldest ? to("queue", { name: oldest.queue }) : to("queues")} />
+			<${Figure} label="Running" value=${count(jobs.reserved)}
+				note="on ${count(processes.total)} processes" href=${to("workers")} />
+			<${Figure} label="Failed" value=${count(jobs.failed)} tone=${jobs.failed ? "bad" : undefined}
+				note="${amount(lastMinute(hour, "failed"))} more a minute" href=${to("jobs", { state: "failed" })} />
+		</div>
+		<${CountPlots} history=${history} />
+		<div class="halves">
+			<${Reasons} polled=${reasons} />
+			<${Card} title="Fullest queues" aside=${html`<a href=${to("queues")}>All queues</a>`}>
+				${!queues.data && html`<${Missing} of=${queues} />`}
+				${queues.data?.total === 0 && html`<${NoQueues} />`}
+				${!!queues.data?.total && html`
+					<${QueueTable} queues=${queues.data.queues} unserved=${overview.unserved} brief />
+				`}
+			<//>
+		</div>
+		<${TimePlots} history=${history} />`;
 }

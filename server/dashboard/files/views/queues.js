@@ -18,6 +18,7 @@ export function countsOf({ pending, delayed, reserved, failed, completed }) {
 export function Queues({ params, overview }) {
 	const order = params.order === "name" ? "name" : "load";
 	const from = firstRow(params);
+
 	/** @type {import("../poll.js").Polled<Api.Queues>} */
 	const polled = usePoll(
 		withQuery("queues", { match: params.match, order, limit: pageSize, offset: from || "" }),
@@ -27,29 +28,30 @@ export function Queues({ params, overview }) {
 	const hour = usePoll("history/queues?range=hour", seldom);
 	const { data } = polled;
 
+	const orders = [["load", "Fullest"], ["name", "A to Z"]];
+	const empty = params.match
+		? html`<${Empty} title="No queue has such a name">Try a shorter part of it.<//>`
+		: html`<${NoQueues} />`;
+
 	return html`<${Heading} title="Queues">
-      <${Match} label="Find a queue" value=${params.match} />
-      <${Choice} label="Order" param="order" value=${order} options=${[
-				["load", "Fullest"],
-				["name", "A to Z"],
-			]} />
-    <//>
-    <${Card}>
-      ${!data && html`<${Missing} of=${polled} />`}
-      ${data?.total === 0 && (params.match ? html`<${Empty} title="No queue has such a name">Try a shorter part of it.<//>` : html`<${NoQueues} />`)}
-      ${
-				!!data?.total &&
-				html`<${QueueTable} queues=${data.queues} unserved=${overview.unserved} hour=${hour.data} />
-        <${Pages} from=${from} total=${data.total} />`
-			}
-    <//>`;
+			<${Match} label="Find a queue" value=${params.match} />
+			<${Choice} label="Order" param="order" value=${order} options=${orders} />
+		<//>
+		<${Card}>
+			${!data && html`<${Missing} of=${polled} />`}
+			${data?.total === 0 && empty}
+			${!!data?.total && html`
+				<${QueueTable} queues=${data.queues} unserved=${overview.unserved} hour=${hour.data} />
+				<${Pages} from=${from} total=${data.total} />
+			`}
+		<//>`;
 }
 
 /** @returns {Drawn} */
 export function NoQueues() {
 	return html`<${Empty} title="No queues yet">
-    Add a <code>[[worker]]</code> with its queues to pogod.toml, and push a job with <code>pogo_queue_push()</code>.
-  <//>`;
+		Add a <code>[[worker]]</code> with its queues to pogod.toml, and push a job with <code>pogo_queue_push()</code>.
+	<//>`;
 }
 
 /** @param {{queue: Api.Queue, unserved: string[]}} props @returns {Drawn} */
@@ -58,17 +60,26 @@ export function QueueBadge({ queue, unserved }) {
 	return unserved.includes(queue.queue) && html`<${Badge} tone="bad">No worker<//>`;
 }
 
-/** @param {{queues: Api.Queue[], unserved: string[], hour?: Api.Rows, brief?: boolean}} props @returns {Drawn} */
+/**
+ * @param {{queues: Api.Queue[], unserved: string[], hour?: Api.Rows, brief?: boolean}} props
+ * @returns {Drawn}
+ */
 export function QueueTable({ queues, unserved, hour, brief }) {
 	const figures = new Map(hour?.rows.map((row) => [row.queue, row]));
 
-	/** @param {string} title @param {Api.State} state @param {string} style @returns {import("../parts/table.js").Column<Api.Queue>} */
+	/**
+	 * @param {string} title
+	 * @param {Api.State} state
+	 * @param {string} style
+	 * @returns {import("../parts/table.js").Column<Api.Queue>}
+	 */
 	const jobs = (title, state, style) => ({
 		title,
 		style: `number w6 ${style}`,
 		cell: (q) => html`<${CountLink} n=${countsOf(q)[state]} href=${to("jobs", { queue: q.queue, state })}
-      label="${title.toLowerCase()} in ${q.queue}" tone=${state === "failed" ? "bad" : undefined} />`,
+			label="${title.toLowerCase()} in ${q.queue}" tone=${state === "failed" ? "bad" : undefined} />`,
 	});
+
 	/** @param {Api.Queue} q @returns {string} */
 	const rate = (q) => {
 		const row = figures.get(q.queue);
@@ -80,8 +91,9 @@ export function QueueTable({ queues, unserved, hour, brief }) {
 		{
 			title: "Queue",
 			cell: (q) => html`<div class="with-badge">
-        <a class="row" href=${to("queue", { name: q.queue })}>${q.queue}</a><${QueueBadge} queue=${q} unserved=${unserved} />
-      </div>`,
+				<a class="row" href=${to("queue", { name: q.queue })}>${q.queue}</a>
+				<${QueueBadge} queue=${q} unserved=${unserved} />
+			</div>`,
 		},
 		jobs("Ready", "ready", ""),
 		!brief && jobs("Delayed", "delayed", "medium"),
@@ -98,14 +110,15 @@ export function QueueTable({ queues, unserved, hour, brief }) {
 			style: "number w7 large",
 			cell: (q) => duration(figures.get(q.queue)?.run_p95 ?? null),
 		},
-		!brief &&
-			mayOperate() && {
-				title: "Actions",
-				style: "buttons w7 medium",
-				cell: (q) => html`<${PauseButton} kind="queues" name=${q.queue} paused=${q.paused} style="small" />`,
-			},
+		!brief && mayOperate() && {
+			title: "Actions",
+			style: "buttons w7 medium",
+			cell: (q) => html`<${PauseButton} kind="queues" name=${q.queue} paused=${q.paused} style="small" />`,
+		},
 	];
-	return html`<${Table} label="Queues" columns=${columns} rows=${queues} id=${(/** @type {Api.Queue} */ q) => q.queue} />`;
+
+	return html`<${Table} label="Queues" columns=${columns} rows=${queues}
+		id=${(/** @type {Api.Queue} */ q) => q.queue} />`;
 }
 
 /** @param {ViewProps} props @returns {Drawn} */
@@ -118,24 +131,30 @@ export function OneQueue({ params, overview }) {
 	const reasons = useReasons({ queue });
 	const { data } = polled;
 
-	const heading = html`<${Heading} title=${queue} above=${["Queues", to("queues")]}
-    badge=${data && html`<${QueueBadge} queue=${data} unserved=${overview.unserved} />`}>
-    ${data && html`<${PauseButton} kind="queues" name=${queue} paused=${data.paused} /><${RangeChoice} range=${range} />`}
-  <//>`;
+	const badge = data && html`<${QueueBadge} queue=${data} unserved=${overview.unserved} />`;
+	const heading = html`<${Heading} title=${queue} above=${["Queues", to("queues")]} badge=${badge}>
+		${data && html`
+			<${PauseButton} kind="queues" name=${queue} paused=${data.paused} />
+			<${RangeChoice} range=${range} />
+		`}
+	<//>`;
+
 	if (!data) return html`${heading}<${Missing} of=${polled} />`;
 
 	/** @param {Api.State} state @returns {{value: string, href: string}} */
 	const jobs = (state) => ({ value: count(countsOf(data)[state]), href: to("jobs", { queue, state }) });
 	return html`${heading}
-    <div class="figures">
-      <${Figure} label="Ready" ...${jobs("ready")} note="wait for a process" />
-      <${Figure} label="Oldest wait" value=${data.oldest_pending_at ? age(data.oldest_pending_at) : none} note="of those" />
-      <${Figure} label="Delayed" ...${jobs("delayed")} note="are not due yet" />
-      <${Figure} label="Running" ...${jobs("reserved")} note="now" />
-      <${Figure} label="Failed" ...${jobs("failed")} note="wait for you" tone=${data.failed ? "bad" : undefined} />
-      <${Figure} label="Completed" ...${jobs("completed")} note="are kept" />
-    </div>
-    <${CountPlots} history=${history} />
-    <${TimePlots} history=${history} />
-    <${Reasons} polled=${reasons} filter=${{ queue }} />`;
+		<div class="figures">
+			<${Figure} label="Ready" ...${jobs("ready")} note="wait for a process" />
+			<${Figure} label="Oldest wait" value=${data.oldest_pending_at ? age(data.oldest_pending_at) : none}
+				note="of those" />
+			<${Figure} label="Delayed" ...${jobs("delayed")} note="are not due yet" />
+			<${Figure} label="Running" ...${jobs("reserved")} note="now" />
+			<${Figure} label="Failed" ...${jobs("failed")} note="wait for you"
+				tone=${data.failed ? "bad" : undefined} />
+			<${Figure} label="Completed" ...${jobs("completed")} note="are kept" />
+		</div>
+		<${CountPlots} history=${history} />
+		<${TimePlots} history=${history} />
+		<${Reasons} polled=${reasons} filter=${{ queue }} />`;
 }

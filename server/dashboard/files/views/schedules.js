@@ -41,23 +41,34 @@ function ScheduleActions({ schedule: { name, queue, paused }, style }) {
 		const { id } = await send("POST", pathOf("schedules", name, "run"));
 		return { text: `Pushed the job of ${name}.`, href: toJob({ queue, id }) };
 	};
+
 	return html`<${Action} verb="Run now" of=${name} act=${run} style=${style ?? "primary"} />
-    <${PauseButton} kind="schedules" name=${name} paused=${paused} style=${style} />`;
+		<${PauseButton} kind="schedules" name=${name} paused=${paused} style=${style} />`;
 }
 
-/** The next 24 hours, with a mark for each quarter that has a run. @param {{upcoming?: Api.Upcoming, name: string}} props @returns {Drawn} */
+/**
+ * The next 24 hours, with a mark for each quarter that has a run.
+ * @param {{upcoming?: Api.Upcoming, name: string}} props
+ * @returns {Drawn}
+ */
 function Day({ upcoming, name }) {
 	const slots = upcoming?.schedules.find((s) => s.name === name);
 	if (!upcoming || !slots) return null;
 
 	const label = `${slots.more ? "At least " : ""}${plural(slots.count, "run")} in the next 24 hours`;
 	const marks = [...slots.quarters].map((has, i) => (has === "1" ? `M${i} 0h1v1h-1z` : "")).join("");
+
 	return html`<svg class="day" viewBox="0 0 96 1" preserveAspectRatio="none" role="img" aria-label=${label}>
-      <title>${label}</title><path d=${marks} />
-    </svg>`;
+		<title>${label}</title>
+		<path d=${marks} />
+	</svg>`;
 }
 
-/** The scale of Day. @param {{upcoming?: Api.Upcoming}} props @returns {Drawn} */
+/**
+ * The scale of Day.
+ * @param {{upcoming?: Api.Upcoming}} props
+ * @returns {Drawn}
+ */
 function Hours({ upcoming }) {
 	const times = upcoming ? [32, 64].map((i) => clock(upcoming.from + i * upcoming.step)) : [];
 	return html`<span class="hours">${["Now", ...times, "+24 h"].map((time) => html`<span>${time}</span>`)}</span>`;
@@ -69,6 +80,7 @@ export function Schedules({ params }) {
 	const polled = usePoll("schedules", calmly);
 	/** @type {import("../poll.js").Polled<Api.Upcoming>} */
 	const upcoming = usePoll("schedules/upcoming", seldom * 4);
+
 	const from = firstRow(params);
 	const found = (polled.data?.schedules ?? [])
 		.filter((s) => matches(s.name, params.match))
@@ -77,16 +89,19 @@ export function Schedules({ params }) {
 	/** @param {Api.Schedule} s @returns {Drawn} */
 	const lastRun = ({ last_run: run }) => {
 		const [word, tone] = outcomes.get(run?.outcome ?? "") ?? [none, "faint"];
-		return html`<span class=${tone}>${word}</span>${run && html`<p class="muted"><${When} at=${run.ended_at} /></p>`}`;
+		return html`<span class=${tone}>${word}</span>
+			${run && html`<p class="muted"><${When} at=${run.ended_at} /></p>`}`;
 	};
+
 	/** @type {(import("../parts/table.js").Column<Api.Schedule> | false)[]} */
 	const columns = [
 		{
 			title: "Schedule",
 			cell: (s) => html`<div class="with-badge">
-          <a class="row" href=${to("schedule", { name: s.name })}>${s.name}</a><${ScheduleBadge} schedule=${s} />
-        </div>
-        <p class="arguments">${rule(s)}</p>`,
+					<a class="row" href=${to("schedule", { name: s.name })}>${s.name}</a>
+					<${ScheduleBadge} schedule=${s} />
+				</div>
+				<p class="arguments">${rule(s)}</p>`,
 		},
 		{ title: "Last run", style: "w8 small", cell: lastRun },
 		{ title: "Next", style: "number w8", cell: (s) => html`<${When} at=${s.next_at} />` },
@@ -102,23 +117,19 @@ export function Schedules({ params }) {
 		},
 	];
 
+	const noSchedules = params.match ? "No schedule has such a name" : "No schedules yet";
 	return html`<${Heading} title="Schedules"><${Match} label="Find a schedule" value=${params.match} /><//>
-    <${Card}>
-      ${!polled.data && html`<${Missing} of=${polled} />`}
-      ${
-				polled.data &&
-				found.length === 0 &&
-				html`<${Empty} title=${params.match ? "No schedule has such a name" : "No schedules yet"}>
-        Add a <code>[[schedule]]</code> to pogod.toml, and run <code>pogod config reload</code>.
-      <//>`
-			}
-      ${
-				found.length > 0 &&
-				html`<${Table} label="Schedules" columns=${columns} rows=${found.slice(from, from + pageSize)}
-          id=${(/** @type {Api.Schedule} */ s) => s.name} />
-        <${Pages} from=${from} total=${found.length} />`
-			}
-    <//>`;
+		<${Card}>
+			${!polled.data && html`<${Missing} of=${polled} />`}
+			${polled.data && found.length === 0 && html`<${Empty} title=${noSchedules}>
+				Add a <code>[[schedule]]</code> to pogod.toml, and run <code>pogod config reload</code>.
+			<//>`}
+			${found.length > 0 && html`
+				<${Table} label="Schedules" columns=${columns} rows=${found.slice(from, from + pageSize)}
+					id=${(/** @type {Api.Schedule} */ s) => s.name} />
+				<${Pages} from=${from} total=${found.length} />
+			`}
+		<//>`;
 }
 
 /** @param {ViewProps} props @returns {Drawn} */
@@ -134,48 +145,61 @@ export function OneSchedule({ params: { name = "" } }) {
 	const nameOf = useNodeNames();
 	const s = all.data?.schedules.find((schedule) => schedule.name === name);
 
-	const heading = html`<${Heading} title=${name} above=${["Schedules", to("schedules")]} badge=${s && html`<${ScheduleBadge} schedule=${s} />`}>
-    ${s && html`<${ScheduleActions} schedule=${s} />`}
-  <//>`;
+	const badge = s && html`<${ScheduleBadge} schedule=${s} />`;
+	const heading = html`<${Heading} title=${name} above=${["Schedules", to("schedules")]} badge=${badge}>
+		${s && html`<${ScheduleActions} schedule=${s} />`}
+	<//>`;
 	if (!s) return html`${heading}<${Missing} of=${all.data ? history : all} />`;
 
 	const runs = history.data?.runs;
+	const details = [
+		["Rule", html`<code>${rule(s)}</code>`],
+		["Queue", html`<a href=${to("jobs", { queue: s.queue })}>${s.queue}</a>`],
+		["Fired", count(s.fired)],
+		["Failed", s.failed > 0 && count(s.failed)],
+		["Failing since", s.failing_since && moment(unix(s.failing_since))],
+		["Skipped", s.skipped > 0 && `${count(s.skipped)}, because a run was not over`],
+		[
+			"Missed",
+			s.last_missed_at && `${count(s.missed)}, the last ${relative(s.last_missed_at)}: ${s.missed_reason}`,
+		],
+	];
+	const nextRuns = next.data?.next.map((at) => [moment(unix(at)), html`<${When} at=${at} />`]) ?? [];
+
 	return html`${heading}
-    ${(s.refused || s.uncomputable) && html`<${Note} tone="bad">${sentence(s.refused || s.uncomputable)}<//>`}
-    <div class="job">
-      <${Card} title="Runs">
-        ${!runs && html`<${Missing} of=${history} />`}
-        ${runs?.length === 0 && html`<${Empty} title="It has not run yet">Its runs will show here, each with its output.<//>`}
-        ${
-					!!runs?.length &&
-					html`<ol class="timeline">
-          ${runs.map((run, i) => html`<${Run} key=${run.job} run=${run} queue=${s.queue} nameOf=${nameOf} open=${i === 0} />`)}
-        </ol>`
-				}
-      <//>
-      <div class="stack">
-        <${Card} title="Details"><${Facts} rows=${[
-					["Rule", html`<code>${rule(s)}</code>`],
-					["Queue", html`<a href=${to("jobs", { queue: s.queue })}>${s.queue}</a>`],
-					["Fired", count(s.fired)],
-					["Failed", s.failed > 0 && count(s.failed)],
-					["Failing since", s.failing_since && moment(unix(s.failing_since))],
-					["Skipped", s.skipped > 0 && `${count(s.skipped)}, because a run was not over`],
-					[
-						"Missed",
-						s.last_missed_at && `${count(s.missed)}, the last ${relative(s.last_missed_at)}: ${s.missed_reason}`,
-					],
-				]} /><//>
-        <${Card} title="The next 24 hours">
-          <div class="inside"><${Day} upcoming=${upcoming.data} name=${name} /><${Hours} upcoming=${upcoming.data} /></div>
-          <${Facts} rows=${next.data?.next.map((at) => [moment(unix(at)), html`<${When} at=${at} />`]) ?? []} />
-          ${next.data?.next.length === 0 && html`<${Empty} title="No further run">${s.paused && "Resume the schedule, and it runs again."}<//>`}
-        <//>
-      </div>
-    </div>`;
+		${(s.refused || s.uncomputable) && html`<${Note} tone="bad">${sentence(s.refused || s.uncomputable)}<//>`}
+		<div class="job">
+			<${Card} title="Runs">
+				${!runs && html`<${Missing} of=${history} />`}
+				${runs?.length === 0 && html`<${Empty} title="It has not run yet">
+					Its runs will show here, each with its output.
+				<//>`}
+				${!!runs?.length && html`<ol class="timeline">
+					${runs.map((run, i) => html`
+						<${Run} key=${run.job} run=${run} queue=${s.queue} nameOf=${nameOf} open=${i === 0} />
+					`)}
+				</ol>`}
+			<//>
+			<div class="stack">
+				<${Card} title="Details"><${Facts} rows=${details} /><//>
+				<${Card} title="The next 24 hours">
+					<div class="inside">
+						<${Day} upcoming=${upcoming.data} name=${name} />
+						<${Hours} upcoming=${upcoming.data} />
+					</div>
+					<${Facts} rows=${nextRuns} />
+					${next.data?.next.length === 0 && html`<${Empty} title="No further run">
+						${s.paused && "Resume the schedule, and it runs again."}
+					<//>`}
+				<//>
+			</div>
+		</div>`;
 }
 
-/** @param {{run: Api.RunDetail, queue: string, open: boolean, nameOf: (id: string) => string}} props @returns {Drawn} */
+/**
+ * @param {{run: Api.RunDetail, queue: string, open: boolean, nameOf: (id: string) => string}} props
+ * @returns {Drawn}
+ */
 function Run({ run, queue, open, nameOf }) {
 	const [word, tone] = outcomes.get(run.outcome) ?? [run.outcome, "calm"];
 	const at = run.started_at ?? run.slot;
@@ -186,11 +210,14 @@ function Run({ run, queue, open, nameOf }) {
 	];
 
 	return html`<li class="event-${tone}">
-    <header>
-      <h3><a class="row" href=${toJob({ queue, id: run.job })}>${word}</a> <span class="muted">${facts.filter(Boolean).join(" ")}</span></h3>
-      ${at && html`<span class="muted">${moment(unix(at))}</span>`}
-    </header>
-    ${run.outcome !== "ok" && html`<${Reason} text=${run.reason || run.cut_off} open=${open} />`}
-    <${Output} text=${run.output} open=${open} />
-  </li>`;
+		<header>
+			<h3>
+				<a class="row" href=${toJob({ queue, id: run.job })}>${word}</a>${" "}
+				<span class="muted">${facts.filter(Boolean).join(" ")}</span>
+			</h3>
+			${at && html`<span class="muted">${moment(unix(at))}</span>`}
+		</header>
+		${run.outcome !== "ok" && html`<${Reason} text=${run.reason || run.cut_off} open=${open} />`}
+		<${Output} text=${run.output} open=${open} />
+	</li>`;
 }

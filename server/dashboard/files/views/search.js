@@ -35,7 +35,12 @@ export function useSearch(filter, list) {
 	/** @param {Results} results @returns {void} */
 	const show = (results) => setState((latest.current = results));
 
-	/** Goes on until there are so many jobs. @param {Results} from @param {number} wanted @returns {Promise<void>} */
+	/**
+	 * Goes on until there are so many jobs.
+	 * @param {Results} from
+	 * @param {number} wanted
+	 * @returns {Promise<void>}
+	 */
 	async function search(from, wanted) {
 		running.current.abort();
 		const { signal } = (running.current = new AbortController());
@@ -59,6 +64,7 @@ export function useSearch(filter, list) {
 			} catch (thrown) {
 				r = { ...latest.current, searching: false, problem: problemOf(thrown) };
 			}
+
 			if (signal.aborted) return;
 			show(r);
 		}
@@ -80,6 +86,7 @@ export function useSearch(filter, list) {
 
 	const results = state.of === of ? state : nothing(of);
 	useBusy(results.searching && results.requests === 0);
+
 	return {
 		...results,
 		more() {

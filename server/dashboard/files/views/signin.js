@@ -8,7 +8,8 @@ import { logo } from "../parts/navigation.js";
 
 /**
  * Stands in for every view until one has signed in, so a shared address leads to its view afterwards.
- * @param {{address: import("../address.js").Address, onDone: () => Promise<void>}} props @returns {Drawn}
+ * @param {{address: import("../address.js").Address, onDone: () => Promise<void>}} props
+ * @returns {Drawn}
  */
 export function SignIn({ address: { view, params }, onDone }) {
 	const [state, setState] = useState({ busy: false, refusal: "" });
@@ -39,21 +40,22 @@ export function SignIn({ address: { view, params }, onDone }) {
 	}
 
 	return html`<main class="alone" aria-busy=${state.busy}>
-    <img src=${logo} alt="" width="36" height="36" />
-    <${Heading} title="Sign in to pogod" />
-    <div role="alert">${state.refusal && html`<${Note} tone="bad">${state.refusal}<//>`}</div>
-    ${
-			session.tokens &&
-			html`<form onSubmit=${onSubmit}>
-      <label for="token">Token</label>
-      <input id="token" name="token" type="password" autocomplete="current-password" placeholder="pogod_…" required autofocus />
-      <button class="primary" aria-disabled=${state.busy}>Sign in</button>
-    </form>`
-		}
-    <p class="muted">
-      ${session.tokens ? "Or run " : "Run "}<code>pogod dashboard</code> on the node's machine. It prints a link that works once.
-    </p>
-    ${!session.tokens && html`<p class="muted">For a lasting way in, make a token with <code>pogod admin token</code>.</p>`}
-    ${mayRead() && !state.busy && html`<p><a href=${to("")}>Go on as ${session.name}</a></p>`}
-  </main>`;
+		<img src=${logo} alt="" width="36" height="36" />
+		<${Heading} title="Sign in to pogod" />
+		<div role="alert">${state.refusal && html`<${Note} tone="bad">${state.refusal}<//>`}</div>
+		${session.tokens && html`<form onSubmit=${onSubmit}>
+			<label for="token">Token</label>
+			<input id="token" name="token" type="password" autocomplete="current-password" placeholder="pogod_…"
+				required autofocus />
+			<button class="primary" aria-disabled=${state.busy}>Sign in</button>
+		</form>`}
+		<p class="muted">
+			${session.tokens ? "Or run " : "Run "}<code>pogod dashboard</code> on the node's machine.
+			It prints a link that works once.
+		</p>
+		${!session.tokens && html`<p class="muted">
+			For a lasting way in, make a token with <code>pogod admin token</code>.
+		</p>`}
+		${mayRead() && !state.busy && html`<p><a href=${to("")}>Go on as ${session.name}</a></p>`}
+	</main>`;
 }

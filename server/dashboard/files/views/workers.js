@@ -14,24 +14,34 @@ export function Workers() {
 	const nodes = polled.data?.nodes;
 
 	return html`<${Heading} title="Workers" />
-    ${!nodes && html`<${Missing} of=${polled} />`}
-    ${nodes?.map((node) => html`${nodes.length > 1 && html`<h2 class="part">${titleOf(node)}</h2>`}<${OfNode} key=${node.id} node=${node} />`)}`;
+		${!nodes && html`<${Missing} of=${polled} />`}
+		${nodes?.map((node) => html`
+			${nodes.length > 1 && html`<h2 class="part">${titleOf(node)}</h2>`}
+			<${OfNode} key=${node.id} node=${node} />
+		`)}`;
 }
 
 /** @param {{node: Api.Node}} props @returns {Drawn} */
 function OfNode({ node }) {
 	const { report } = node;
-	if (!report)
-		return html`<${Note} tone=${node.up ? "warn" : "bad"}>${node.up ? sentence(node.error) : `Node ${titleOf(node)} is down.`}<//>`;
-
-	return html`${
-		report.workers.length === 0 &&
-		html`<${Card}><${Empty} title="No workers here">
-      Add a <code>[[worker]]</code> with a script and its queues to pogod.toml, and run <code>pogod config reload</code>.
-    <//><//>`
+	if (!report) {
+		return html`<${Note} tone=${node.up ? "warn" : "bad"}>
+			${node.up ? sentence(node.error) : `Node ${titleOf(node)} is down.`}
+		<//>`;
 	}
-    <div class="workers">${report.workers.map((worker) => html`<${Worker} key=${worker.name} worker=${worker} />`)}</div>
-    <${Others} report=${report} />`;
+
+	return html`
+		${report.workers.length === 0 && html`<${Card}>
+			<${Empty} title="No workers here">
+				Add a <code>[[worker]]</code> with a script and its queues to pogod.toml,
+				and run <code>pogod config reload</code>.
+			<//>
+		<//>`}
+		<div class="workers">
+			${report.workers.map((worker) => html`<${Worker} key=${worker.name} worker=${worker} />`)}
+		</div>
+		<${Others} report=${report} />
+	`;
 }
 
 const stateWords = new Map([
@@ -48,36 +58,45 @@ function Worker({ worker }) {
 		{ title: "Process", style: "w6 muted", cell: ({ pid }) => pid || none },
 		{
 			title: "Job",
-			cell: ({ job, state }) =>
-				!job
-					? html`<span class="muted">${stateWords.get(state) ?? state}</span>`
-					: html`<div class="with-badge">
-        <a class="row" href=${toJob(job)}>${job.name ? html`<${Name} name=${job.name} />` : `${job.id} of ${job.queue}`}</a>
-        ${job.attempt > 1 && html`<${Badge} tone="warn">Attempt ${job.attempt}<//>`}
-      </div>`,
+			cell: ({ job, state }) => !job
+				? html`<span class="muted">${stateWords.get(state) ?? state}</span>`
+				: html`<div class="with-badge">
+					<a class="row" href=${toJob(job)}>
+						${job.name ? html`<${Name} name=${job.name} />` : `${job.id} of ${job.queue}`}
+					</a>
+					${job.attempt > 1 && html`<${Badge} tone="warn">Attempt ${job.attempt}<//>`}
+				</div>`,
 		},
 		{ title: "For", style: "number w6", cell: ({ job }) => job && age(job.since) },
 	];
-	const title = html`${worker.name} ${worker.stalled && html`<${Badge} tone="bad">Stalled<//>`}`;
 
-	return html`<${Card} title=${title} aside="${worker.running} of ${Math.max(worker.processes, worker.list.length)} busy">
-    <div class="tags inside">${worker.queues.slice(0, 12).map((name) => html`<a class="tag" href=${to("queue", { name })}>${name}</a>`)}
-      ${worker.queues.length > 12 && html`<span class="muted">and ${plural(worker.queues.length - 12, "more queue")}</span>`}
-    </div>
-    <${Table} label="Processes of ${worker.name}" columns=${columns} rows=${worker.list}
-      id=${(/** @type {Api.Process} */ p) => String(p.pid || -worker.list.indexOf(p))} />
-    ${
-			worker.last_error &&
-			html`<footer class=${worker.stalled ? "stalled" : "last-error"} title=${worker.last_error}>
-      <p>Last error <${When} at=${worker.last_error_at} />: ${headline(worker.last_error)}</p>
-    </footer>`
-		}
-  <//>`;
+	const title = html`${worker.name} ${worker.stalled && html`<${Badge} tone="bad">Stalled<//>`}`;
+	const processes = Math.max(worker.processes, worker.list.length);
+
+	return html`<${Card} title=${title} aside="${worker.running} of ${processes} busy">
+		<div class="tags inside">
+			${worker.queues.slice(0, 12).map((name) => html`<a class="tag" href=${to("queue", { name })}>${name}</a>`)}
+			${worker.queues.length > 12 && html`
+				<span class="muted">and ${plural(worker.queues.length - 12, "more queue")}</span>
+			`}
+		</div>
+		<${Table} label="Processes of ${worker.name}" columns=${columns} rows=${worker.list}
+			id=${(/** @type {Api.Process} */ p) => String(p.pid || -worker.list.indexOf(p))} />
+		${worker.last_error && html`
+			<footer class=${worker.stalled ? "stalled" : "last-error"} title=${worker.last_error}>
+				<p>Last error <${When} at=${worker.last_error_at} />: ${headline(worker.last_error)}</p>
+			</footer>
+		`}
+	<//>`;
 }
 
 /** @typedef {{name: string, processes: number, running: number, queued: number, done: number, failed: number}} Other */
 
-/** The processes that run no jobs. @param {{report: Api.Report}} props @returns {Drawn} */
+/**
+ * The processes that run no jobs.
+ * @param {{report: Api.Report}} props
+ * @returns {Drawn}
+ */
 function Others({ report: { web, pools } }) {
 	const pages = {
 		name: `Pages, in ${web.mode} mode`,
@@ -97,8 +116,9 @@ function Others({ report: { web, pools } }) {
 		{ title: "Served", style: "number w8 small", cell: (row) => count(row.done) },
 		{ title: "Failed", style: "number w6 small", cell: (row) => count(row.failed) },
 	];
-	return (
-		rows.length > 0 &&
-		html`<${Card}><${Table} label="Pages and pools" columns=${columns} rows=${rows} id=${(/** @type {Other} */ row) => row.name} /><//>`
-	);
+
+	return rows.length > 0 && html`<${Card}>
+		<${Table} label="Pages and pools" columns=${columns} rows=${rows}
+			id=${(/** @type {Other} */ row) => row.name} />
+	<//>`;
 }
