@@ -25,6 +25,7 @@ var constants = map[string]string{
 	"internal/datadir":        `:reason|\w+File`,
 	"internal/link":           `:Op|:Role|:Outcome|BadArgument|TaskBit`,
 	"server/migrate":          `\w+File|Kept|building|verified|leaving`,
+	"server/history":          `:Range|:kind|\w+File|fileMagic|totalID|firstID`,
 	"server/node":             `\w+File`,
 	"phpext/relay":            `:Op|noBody|bodyHere|bodyInFile`,
 	"queue":                   `:JobState|:Outcome|DefaultPriority`,
@@ -50,6 +51,7 @@ var versions = map[string]string{
 	"internal/link":           `Version`,
 	"raftfsm":                 `BackupVersion`,
 	"storage":                 `FormatVersion`,
+	"server/history":          `fileVersion`,
 }
 
 func TestPinnedConstants(t *testing.T) {

@@ -7,21 +7,28 @@ info:
 
     - `[admin] socket`, where everybody has the role admin.
     - `[node] socket`, where everybody has the role app.
-    - `[admin] listen`, where a token gives the role. `pogod admin token` makes one.
+    - `[admin] listen`, where a token or a session gives the role. `pogod admin token` makes a token.
+
+    An application may ask for one of its users, with the headers `Pogod-Role` (read or operate) and
+    `Pogod-User` (percent-encoded UTF-8, cut after 128 bytes). The request then has exactly that role, and
+    cannot reload, sign in or make links. This needs one of the sockets, or a token with at least that role.
 
     Each operation lists the roles that may use it (`x-roles`). `none` is a client without a token, while
-    no token is configured; `/healthz` and `/readyz` never need one. The role app may send no filter:
-    only `state`, `limit`, `cursor`, `queue` and `order` with GET, and `pretty`.
+    no token is configured; `/healthz`, `/readyz`, signing in and the dashboard's files never need one.
+    The role app may send no filter: only `state`, `limit`, `cursor`, `queue` and `order` with GET, and `pretty`.
 
     POST and DELETE need `Content-Type: application/json`, also without a body. On loopback and on the
-    sockets, `Host` must be localhost or a loopback address. HEAD works like GET. A body may have 4 KiB,
+    sockets, `Host` must be localhost or a loopback address. Unless the address is open, a proxy may send
+    its own name for the dashboard and with a token or a session. HEAD works like GET. A body may have 4 KiB,
     and that of a push or an event 24 MiB. Later versions may add members to any answer.
-    `?pretty` indents a JSON answer. The `Origin` of a change, if it has one, must be this machine.
+    `?pretty` indents a JSON answer. At `[admin] listen`, one of 12 KiB or more is compressed if the client
+    accepts gzip. The `Sec-Fetch-Site` of a change must be `same-origin` or `none`. Without that header its
+    `Origin`, if it has one, must be its `Host` or this machine.
 
     A read shows the state of the node that answers, with every change that this node has confirmed.
     Changes through other nodes may appear a moment later.
 
-    At `[admin] listen`, TLS is 1.2 or later. At most 256 connections without a valid token stay open,
+    At `[admin] listen`, TLS is 1.2 or later. At most 512 connections without a valid token stay open,
     and they cannot block those with one: another closes the oldest from the address that has the most.
     After ten wrong tokens in a minute from one address (or IPv6 /64), more wrong ones are answered a
     second late and not logged. A valid token never waits. The log has an info line for each request
@@ -42,6 +49,7 @@ tags:
   - {name: events}
   - {name: schedules}
   - {name: cluster}
+  - {name: session}
 paths:
   /healthz:
     get:
@@ -127,8 +135,20 @@ paths:
       parameters:
         - name: order
           in: query
-          description: configured is the order of pogo_queue_status.
-          schema: {type: string, enum: [name, configured], default: name}
+          description: configured is the order of pogo_queue_status. load puts those with the most jobs first.
+          schema: {type: string, enum: [name, configured, load], default: name}
+        - name: match
+          in: query
+          description: Only those whose names contain this, in any case. At most 256 bytes.
+          schema: {type: string}
+        - name: limit
+          in: query
+          description: The most queues on a page, which may be a second old. Without it the list is whole and current.
+          schema: {type: integer, minimum: 1, maximum: 1000}
+        - name: offset
+          in: query
+          description: How many queues to skip.
+          schema: {type: integer, minimum: 0, default: 0}
         - name: queue
           in: query
           description: Only this queue. An unknown one has zeros.
@@ -245,6 +265,7 @@ paths:
         - {$ref: '#/components/parameters/state'}
         - {$ref: '#/components/parameters/limit'}
         - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/tag'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
@@ -297,6 +318,7 @@ paths:
       x-roles: [app, operate, admin]
       parameters:
         - {$ref: '#/components/parameters/state'}
+        - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/tag'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
@@ -357,6 +379,7 @@ paths:
       x-roles: [read, operate, admin]
       parameters:
         - {$ref: '#/components/parameters/state'}
+        - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/tag'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
@@ -427,6 +450,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/limit'}
         - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/tag'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
@@ -450,6 +474,7 @@ paths:
       tags: [queues]
       x-roles: [app, operate, admin]
       parameters:
+        - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/tag'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
@@ -478,6 +503,7 @@ paths:
       tags: [queues]
       x-roles: [read, operate, admin]
       parameters:
+        - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/tag'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
@@ -986,6 +1012,530 @@ paths:
         '422': {$ref: '#/components/responses/Unprocessable'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/session:
+    get:
+      operationId: whoAmI
+      summary: Show the caller's name and role
+      description: It needs no token. Without one the role is empty, unless the address is open. A wrong token, or a
+        session that has ended, gets 401.
+      tags: [session]
+      x-roles: [none, app, read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Identity'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: signIn
+      summary: Sign in with a token, or with the code of a link
+      description: The session's secret is sent like a token, and gives at most the role operate. It works only at this
+        node. It ends after 12 hours, when the node restarts, or when its token is removed or gets another role. A
+        token has at most 256 sessions, and one more ends the oldest. A token of the role app cannot sign in.
+      tags: [session]
+      x-roles: [none, read, operate, admin]
+      security: []
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SignIn'}
+            example: {token: pogod_example}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Session'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: signOut
+      summary: End the caller's session
+      tags: [session]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SignedOut'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/session/links:
+    post:
+      operationId: createSignInLink
+      summary: Make a link that signs in once
+      description: The link is the dashboard's URL, then `#/sign-in?code=CODE`. It works for 5 minutes, at this node, and
+        its session has the name of its maker. A session cannot make links.
+      tags: [session]
+      x-roles: [read, operate, admin]
+      parameters:
+        - name: role
+          in: query
+          description: At most the caller's role. The default is the highest that the caller may give.
+          schema: {type: string, enum: [read, operate]}
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Link'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/jobs:
+    get:
+      operationId: searchJobs
+      summary: Search the jobs of one queue or all
+      description: Each request reads for about 50 ms. Ask again with next_cursor until it is null, also after an
+        empty page.
+      tags: [queues]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {name: queue, in: query, description: Only this queue., schema: {type: string, minLength: 1}}
+        - {name: state, in: query, description: 'By default failed, reserved, ready, delayed, then completed.', schema:
+            {type: string, enum: [ready, delayed, reserved, failed, completed]}}
+        - {name: id, in: query, description: The id of a job or a delivery., schema: {type: string, minLength: 1}}
+        - {name: name, in: query, description: Only jobs with this name., schema: {type: string, minLength: 1}}
+        - {name: unnamed, in: query, description: Only jobs without a name., schema: {type: boolean}}
+        - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/text'}
+        - {$ref: '#/components/parameters/error'}
+        - {name: reason, in: query, description: A key of /api/v1/jobs/reasons., schema: {type: string, minLength: 1}}
+        - {name: q, in: query, description: 'An id, or a part of the name, a tag, the payload or the reason, in any case.',
+           schema: {type: string, minLength: 1}}
+        - {name: limit, in: query, description: The most jobs on a page., schema:
+            {type: integer, minimum: 1, maximum: 1000, default: 50}}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FoundJobs'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/jobs/count:
+    get:
+      operationId: countAllJobs
+      summary: Count the jobs that a search finds
+      description: Add up the counts until next_cursor is null. With only queue and state, one request is enough.
+      tags: [queues]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {name: queue, in: query, description: Only this queue., schema: {type: string, minLength: 1}}
+        - {name: state, in: query, description: 'By default failed, reserved, ready, delayed, then completed.', schema:
+            {type: string, enum: [ready, delayed, reserved, failed, completed]}}
+        - {name: id, in: query, description: The id of a job or a delivery., schema: {type: string, minLength: 1}}
+        - {name: name, in: query, description: Only jobs with this name., schema: {type: string, minLength: 1}}
+        - {name: unnamed, in: query, description: Only jobs without a name., schema: {type: boolean}}
+        - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/text'}
+        - {$ref: '#/components/parameters/error'}
+        - {name: reason, in: query, description: A key of /api/v1/jobs/reasons., schema: {type: string, minLength: 1}}
+        - {name: q, in: query, description: 'An id, or a part of the name, a tag, the payload or the reason, in any case.',
+           schema: {type: string, minLength: 1}}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CountedJobs'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/jobs/reasons:
+    get:
+      operationId: listAllReasons
+      summary: Count the failed jobs of one queue or all by their reasons
+      description: Reasons that differ only in numbers, ids, mail addresses, quoted values or SQL form one group.
+      tags: [queues]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {name: queue, in: query, description: Only this queue., schema: {type: string, minLength: 1}}
+        - {name: name, in: query, description: Only jobs with this name., schema: {type: string, minLength: 1}}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JobReasons'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/jobs/retry:
+    post:
+      operationId: retryJobs
+      summary: Retry the failed jobs that match, the oldest first
+      tags: [queues]
+      x-roles: [operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/JobChange'}
+            example: {state: failed, queue: mail}
+      responses:
+        '200':
+          description: Up to 500 jobs are done. Ask again with next_cursor until it is null.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChangedJobs'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/jobs/delete:
+    post:
+      operationId: deleteJobs
+      summary: Delete the jobs that match, or ask reserved ones to stop
+      tags: [queues]
+      x-roles: [operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/JobChange'}
+            example: {state: failed, queue: mail}
+      responses:
+        '200':
+          description: Up to 500 jobs are done. Ask again with next_cursor until it is null.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChangedJobs'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/jobs/run:
+    post:
+      operationId: runJobs
+      summary: Make the delayed jobs that match ready
+      tags: [queues]
+      x-roles: [operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/JobChange'}
+            example: {state: delayed, queue: mail}
+      responses:
+        '200':
+          description: Up to 500 jobs are done. Ask again with next_cursor until it is null.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChangedJobs'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/jobs/{job}/run:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+      - {$ref: '#/components/parameters/job'}
+    post:
+      operationId: runJob
+      summary: Make a delayed job ready now
+      tags: [queues]
+      x-roles: [operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: It is ready, or was already.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Pushed'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/history:
+    get:
+      operationId: getHistory
+      summary: Get the history of all jobs, of a queue or of a name
+      description: It covers the cluster, without the runs of schedules, and may be three seconds old.
+      tags: [queues]
+      x-roles: [read, operate, admin]
+      parameters:
+        - name: range
+          in: query
+          description: An hour has 360 steps, a day 144 and a week 168.
+          schema: {type: string, enum: [hour, day, week], default: hour}
+        - name: queue
+          in: query
+          description: Only the jobs of this queue.
+          schema: {type: string}
+        - name: name
+          in: query
+          description: Only the jobs with this name, in all queues. queue is then ignored.
+          schema: {type: string, maxLength: 256}
+        - name: unnamed
+          in: query
+          description: Only the jobs of queue that have no name.
+          schema: {type: boolean}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Plot'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/history/names:
+    get:
+      operationId: getHistoryByName
+      summary: Add up the history for each name
+      description: Jobs without a name have a row for their queue. It may be six seconds old.
+      tags: [queues]
+      x-roles: [read, operate, admin]
+      parameters:
+        - name: range
+          in: query
+          description: An hour has 360 steps, a day 144 and a week 168.
+          schema: {type: string, enum: [hour, day, week], default: hour}
+        - name: limit
+          in: query
+          description: The most rows. There are never more than 200. The rest is added to other.
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 200}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/HistoryTable'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/history/queues:
+    get:
+      operationId: getHistoryByQueue
+      summary: Add up the history for each queue
+      description: It may be six seconds old.
+      tags: [queues]
+      x-roles: [read, operate, admin]
+      parameters:
+        - name: range
+          in: query
+          description: An hour has 360 steps, a day 144 and a week 168.
+          schema: {type: string, enum: [hour, day, week], default: hour}
+        - name: limit
+          in: query
+          description: The most rows. There are never more than 200. The rest is added to other.
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 200}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/HistoryTable'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/overview:
+    get:
+      operationId: getOverview
+      summary: Sum up jobs, queues, schedules and nodes
+      description: About a second old at most. It needs no leader.
+      tags: [node]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Overview'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/nodes:
+    get:
+      operationId: listNodes
+      summary: List the members, with what each process does now
+      description: A member that does not answer within 300 ms has an error in place of its report.
+      tags: [cluster]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NodeList'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/doctor:
+    get:
+      operationId: listFindings
+      summary: Get the findings of pogod doctor for this node
+      description: Only the checks that write, bind, start and ask nothing.
+      tags: [node]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Findings'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/schedules/upcoming:
+    get:
+      operationId: listUpcomingSlots
+      summary: Show when each schedule has slots in the next 24 hours
+      description: The schedules share 50,000 counted slots. The steps are always exact.
+      tags: [schedules]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Upcoming'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/apps:
+    get:
+      operationId: listApps
+      summary: List the WebSocket apps of the cluster
+      description: A second old at most, and one more for each 10,000 channels.
+      tags: [events]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AppList'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/apps/{app}/channels:
+    parameters:
+      - {$ref: '#/components/parameters/app'}
+    get:
+      operationId: listChannels
+      summary: List the largest channels of an app in the cluster
+      description: A channel is listed only if it is among the largest on some node.
+      tags: [events]
+      x-roles: [read, operate, admin]
+      parameters:
+        - name: match
+          in: query
+          description: Only those whose names contain this, in any case. At most 256 bytes.
+          schema: {type: string}
+        - name: limit
+          in: query
+          description: How many channels.
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ChannelList'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/notices:
+    get:
+      operationId: listNotices
+      summary: List the incidents that are open
+      tags: [node]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NoticeList'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
 components:
   securitySchemes:
     token: {type: http, scheme: bearer}
@@ -1034,6 +1584,11 @@ components:
       in: query
       description: By default a page has ready jobs, and a deletion or count takes ready and delayed ones.
       schema: {type: string, enum: [ready, delayed, reserved, failed, completed]}
+    name:
+      name: name
+      in: query
+      description: Only jobs with this name.
+      schema: {type: string, minLength: 1}
     tag:
       name: tag
       in: query
@@ -1091,7 +1646,7 @@ components:
     Unavailable:
       description: Not now. Try again, or try another node. The node does not serve yet or shuts down, no leader
         took the change within push_timeout, the leader is low on space, or new PHP hosts did not start. Or the
-        endpoint is busy, with 64 MiB of pushes, 256 connections or 128 from one address (see Retry-After).
+        endpoint is busy, with 64 MiB of pushes, 1,024 connections or 512 from one address (see Retry-After).
         Nothing was changed, unless a purge, clear or retry of many jobs says how far it got.
       content:
         application/problem+json:
@@ -1217,7 +1772,7 @@ components:
         base64: {type: boolean, default: false, description: The data is in base64.}
     FailedJob:
       type: object
-      required: [id, queue, original_id, payload, reason, failed_at, attempts, output]
+      required: [id, queue, original_id, payload, reason, failed_at, attempts, output, name, origin]
       properties:
         id: {type: string}
         queue: {type: string}
@@ -1227,6 +1782,16 @@ components:
         failed_at: {type: string, format: date-time}
         attempts: {type: integer}
         output: {type: string, description: the end of its last attempt's output}
+        name: {type: string, description: 'the kind of job; "": it has none'}
+        origin:
+          type: [object, 'null']
+          description: 'what has pushed it; null: not known'
+          required: [kind, name, queue, id]
+          properties:
+            kind: {type: string, description: 'page, job, schedule, command or api'}
+            name: {type: string, description: 'method and path, or the name of the job, schedule, script or token'}
+            queue: {type: string, description: 'of the job that pushed it; otherwise ""'}
+            id: {type: string, description: 'of the job that pushed it; otherwise ""'}
     FailedPage:
       type: object
       required: [queue, failed, next_cursor]
@@ -1318,7 +1883,7 @@ components:
     Job:
       type: object
       required: [id, queue, state, payload, pushed_at, attempts, due_at, reserved_at, worker, reserved_by, stopping,
-        ended_at, original_id, payload_bytes, priority, tags, reason, output, history]
+        ended_at, original_id, payload_bytes, priority, tags, reason, output, history, name, origin]
       properties:
         id: {type: string}
         queue: {type: string}
@@ -1337,6 +1902,16 @@ components:
           description: when it failed or was completed
         original_id: {type: string, description: the first of its chain of retries}
         payload_bytes: {type: integer, description: a completed job may have kept fewer}
+        name: {type: string, description: 'the kind of job; "": it has none'}
+        origin:
+          type: [object, 'null']
+          description: 'what has pushed it; null: not known'
+          required: [kind, name, queue, id]
+          properties:
+            kind: {type: string, description: 'page, job, schedule, command or api'}
+            name: {type: string, description: 'method and path, or the name of the job, schedule, script or token'}
+            queue: {type: string, description: 'of the job that pushed it; otherwise ""'}
+            id: {type: string, description: 'of the job that pushed it; otherwise ""'}
         priority: {type: integer}
         tags:
           type: array
@@ -1538,6 +2113,8 @@ components:
           description: 'What has become of a change that the role app may ask for. unknown: it may be done, now
             or later. partial: count jobs were deleted.'
         count: {type: integer, description: How many jobs were changed before the error.}
+        skipped: {type: integer, description: Only from a change below /api/v1/jobs.}
+        until: {type: string, description: 'Likewise: send it when you try again.'}
         index: {type: integer, description: 'The payload that was refused, from 0.'}
         ready: {const: false, description: Only from /readyz.}
         reason: {type: string, description: Only from /readyz.}
@@ -1635,6 +2212,12 @@ components:
           type: array
           maxItems: 16
           items: {type: string, minLength: 1, maxLength: 128}
+        name:
+          type: [string, array]
+          minLength: 1
+          maxLength: 256
+          items: {type: string, maxLength: 256}
+          description: The kind of job, such as its class. For several jobs, it may be a list with one for each.
     Pushed:
       type: object
       required: [queue, id]
@@ -1692,13 +2275,14 @@ components:
         suspects: {type: integer, deprecated: true}
     QueueList:
       type: object
-      required: [queues, ready]
+      required: [queues, ready, total]
       properties:
         queues:
           type: array
           items: {$ref: '#/components/schemas/Queue'}
           description: sorted by name, unless the request asks for another order
         ready: {type: boolean, description: whether the node is ready}
+        total: {type: integer, description: 'of those that match, on all pages'}
     Raft:
       type: object
       required: [state, leader, term, commit_index, applied_index, committed_index, members, feature_level, known_level]
@@ -1775,6 +2359,7 @@ components:
       additionalProperties: false
       description: A filter. An empty one matches all failed jobs.
       properties:
+        name: {type: string, minLength: 1}
         tag: {type: string, minLength: 1}
         text: {type: string, minLength: 1, description: A part of the payload.}
         error: {type: string, description: A part of the reason.}
@@ -2093,3 +2678,501 @@ components:
         stalled: {type: boolean, description: its script has not asked for a job for 10 s}
         threads: {type: integer, deprecated: true}
         host: {type: string, deprecated: true}
+    Identity:
+      type: object
+      required: [name, role, session, tokens]
+      properties:
+        name: {type: string}
+        role: {type: string, enum: ['', app, read, operate, admin], description: empty if the caller must sign in}
+        session: {type: boolean, description: the caller can sign out}
+        tokens: {type: boolean, description: the node has tokens to sign in with; false on the node's socket}
+    SignIn:
+      type: object
+      additionalProperties: false
+      description: Exactly one of the two.
+      properties:
+        token: {type: string, minLength: 1}
+        code: {type: string, minLength: 1, description: The code of a link.}
+    Session:
+      type: object
+      required: [secret, name, role, expires_at]
+      properties:
+        secret: {type: string, description: is sent like a token}
+        name: {type: string}
+        role: {type: string, enum: [read, operate]}
+        expires_at: {type: string, format: date-time}
+    SignedOut:
+      type: object
+      required: [signed_out]
+      properties:
+        signed_out: {type: boolean, description: false if the caller had no session}
+    Link:
+      type: object
+      required: [code, role, expires_at, dashboard, listen, open]
+      properties:
+        code: {type: string, description: 'signs in once, at this node'}
+        role: {type: string, enum: [read, operate]}
+        expires_at: {type: string, format: date-time}
+        dashboard: {type: string, description: 'its URL, if no proxy or tunnel is in between'}
+        listen: {type: string, description: the address that the endpoint is bound to}
+        open: {type: boolean, description: nobody needs to sign in there}
+    ChangedJobs:
+      type: object
+      required: [count, skipped, scanned, total, next_cursor, until]
+      properties:
+        count: {type: integer, description: of this request alone}
+        skipped: {type: integer, description: 'they had left their state, or another job has their unique key'}
+        scanned: {type: integer, description: jobs that this request has read}
+        total: {type: integer, description: jobs in the queues and states that are searched}
+        next_cursor: {type: [string, 'null'], description: 'null: the search is over'}
+        until: {type: string}
+    CountedJobs:
+      type: object
+      required: [count, scanned, total, next_cursor, until]
+      properties:
+        count: {type: integer, description: of this request alone}
+        scanned: {type: integer, description: jobs that this request has read}
+        total: {type: integer, description: jobs in the queues and states that are searched}
+        next_cursor: {type: [string, 'null'], description: 'null: the search is over'}
+        until: {type: string, description: 'the moment that is counted, for a change of these jobs'}
+    FoundJob:
+      type: object
+      required: [id, queue, state, name, tags, priority, payload, payload_bytes, pushed_at, due_at, reserved_at,
+        ended_at, attempts, max_attempts, reason, stopping]
+      properties:
+        id: {type: string}
+        queue: {type: string}
+        state: {type: string}
+        name: {type: string}
+        tags: {type: array, items: {type: string}}
+        priority: {type: integer}
+        payload: {type: string, description: the first 4 KiB}
+        payload_bytes: {type: integer}
+        pushed_at: {type: string, format: date-time}
+        due_at: {type: [string, 'null'], format: date-time}
+        reserved_at: {type: [string, 'null'], format: date-time}
+        ended_at: {type: [string, 'null'], format: date-time}
+        attempts: {type: integer}
+        max_attempts: {type: integer, description: 'its own, or else that of its queue; 0: unlimited'}
+        reason: {type: string, description: 'the first line, up to 512 bytes'}
+        stopping: {type: boolean}
+    FoundJobs:
+      type: object
+      required: [jobs, scanned, total, next_cursor]
+      properties:
+        jobs:
+          type: array
+          items: {$ref: '#/components/schemas/FoundJob'}
+        scanned: {type: integer, description: jobs that this request has read}
+        total: {type: integer, description: jobs in the queues and states that are searched}
+        next_cursor: {type: [string, 'null'], description: 'null: the search is over'}
+    JobChange:
+      type: object
+      additionalProperties: false
+      required: [state]
+      description: The filters of /api/v1/jobs.
+      properties:
+        state: {type: string, enum: [ready, delayed, reserved, failed, completed]}
+        queue: {type: string, minLength: 1}
+        id: {type: string, minLength: 1}
+        name: {type: string, minLength: 1}
+        tag: {type: string, minLength: 1}
+        text: {type: string, minLength: 1}
+        error: {type: string, minLength: 1}
+        reason: {type: string, minLength: 1}
+        q: {type: string, minLength: 1}
+        unnamed: {type: [string, boolean]}
+        until:
+          type: string
+          description: From an answer of /api/v1/jobs/count; by default now. Jobs that entered their state later
+            stay. With it, a request whose answer was lost may be sent again.
+        cursor: {type: [string, 'null'], description: The next_cursor of the previous answer.}
+    JobReason:
+      type: object
+      required: [key, reason, count, oldest_at, newest_at]
+      properties:
+        key: {type: string, description: for the filter reason}
+        reason: {type: string, description: the first line of a recent one}
+        count: {type: integer}
+        oldest_at: {type: string, format: date-time}
+        newest_at: {type: string, format: date-time}
+    JobReasons:
+      type: object
+      required: [reasons, other, at, complete]
+      properties:
+        reasons:
+          type: array
+          items: {$ref: '#/components/schemas/JobReason'}
+          description: the 200 most frequent
+        other: {type: integer, description: failed jobs in none of them}
+        at: {type: string, format: date-time}
+        complete: {type: boolean, description: 'false: the next request counts on'}
+    HistoryRow:
+      type: object
+      required: [name, queue, pushed, done, failed, released, wait_p50, wait_p95, run_p50, run_p95]
+      properties:
+        name: {type: string}
+        queue: {type: string, description: empty for a name}
+        pushed: {type: integer, description: new jobs and retries of failed ones}
+        done: {type: integer, description: acked jobs}
+        failed: {type: integer, description: jobs that failed or expired}
+        released: {type: integer, description: attempts that ended without ack or fail}
+        wait_p50: {type: [number, 'null'], description: the median of the seconds from ready to started}
+        wait_p95: {type: [number, 'null'], description: their 95th percentile}
+        run_p50: {type: [number, 'null'], description: the median of the seconds that an attempt ran}
+        run_p95: {type: [number, 'null'], description: their 95th percentile}
+    HistoryTable:
+      type: object
+      required: [seconds, total, other, rows]
+      properties:
+        seconds: {type: integer, description: of the range that the node has recorded}
+        total: {$ref: '#/components/schemas/HistoryRow'}
+        other:
+          oneOf: [{$ref: '#/components/schemas/HistoryRow'}, {type: 'null'}]
+          description: all that has no row
+        rows:
+          type: array
+          items: {$ref: '#/components/schemas/HistoryRow'}
+          description: the busiest first
+    Mark:
+      type: object
+      required: [at, kind]
+      properties:
+        at: {type: integer, description: unix seconds}
+        kind: {type: string, enum: [start, reload]}
+    Plot:
+      type: object
+      description: Each list has a value for each step, or null if the node has none. The last step is not over yet.
+      required: [from, step, pushed, done, failed, released, waiting, wait_p50, wait_p95, run_p50, run_p95, marks, tracked]
+      properties:
+        from: {type: integer, description: the beginning of the first step in unix seconds}
+        step: {type: integer, description: seconds}
+        pushed:
+          type: array
+          items: {type: [integer, 'null']}
+          description: new jobs and retries of failed ones
+        done:
+          type: array
+          items: {type: [integer, 'null']}
+          description: acked jobs
+        failed:
+          type: array
+          items: {type: [integer, 'null']}
+          description: jobs that failed or expired
+        released:
+          type: array
+          items: {type: [integer, 'null']}
+          description: attempts that ended without ack or fail
+        waiting:
+          type: array
+          items: {type: [integer, 'null']}
+          description: the most ready jobs in a sample; null for a name
+        wait_p50:
+          type: array
+          items: {type: [number, 'null']}
+          description: the median of the seconds from ready to started
+        wait_p95:
+          type: array
+          items: {type: [number, 'null']}
+          description: their 95th percentile
+        run_p50:
+          type: array
+          items: {type: [number, 'null']}
+          description: the median of the seconds that an attempt ran
+        run_p95:
+          type: array
+          items: {type: [number, 'null']}
+          description: their 95th percentile
+        marks:
+          type: array
+          items: {$ref: '#/components/schemas/Mark'}
+          description: of this node
+        tracked: {type: boolean, description: false if the queue or name has had no job or is not among the busiest}
+    Activity:
+      type: object
+      required: [pid, state, job]
+      properties:
+        pid: {type: integer, description: '0: it has none yet, or the node does the work itself'}
+        state: {type: string, description: '"waiting", "running", "starting" or "draining"'}
+        job: {oneOf: [{$ref: '#/components/schemas/RunningJob'}, {type: 'null'}]}
+    AppList:
+      type: object
+      required: [apps, unanswered]
+      properties:
+        apps:
+          type: array
+          items: {$ref: '#/components/schemas/AppSize'}
+          description: 'in the order of the configuration'
+        unanswered:
+          type: array
+          items: {type: string}
+          description: 'nodes whose sockets are not counted'
+    AppSize:
+      type: object
+      required: [id, connections, channels, estimated]
+      properties:
+        id: {type: string}
+        connections: {type: integer}
+        channels: {type: integer, description: 'with a subscriber'}
+        estimated: {type: boolean, description: 'channels may be off by a few percent'}
+    Channel:
+      type: object
+      required: [name, kind, subscribers, users]
+      properties:
+        name: {type: string}
+        kind: {type: string, description: '"public", "private", "presence" or "encrypted"'}
+        subscribers: {type: integer}
+        users: {type: [integer, 'null'], description: 'null unless it is a presence channel'}
+    ChannelList:
+      type: object
+      required: [channels, total, estimated, unanswered]
+      properties:
+        channels:
+          type: array
+          items: {$ref: '#/components/schemas/Channel'}
+          description: 'the largest first'
+        total: {type: integer, description: 'that match'}
+        estimated: {type: boolean, description: 'total may be off by a few percent'}
+        unanswered:
+          type: array
+          items: {type: string}
+          description: 'nodes whose sockets are not counted'
+    Finding:
+      type: object
+      required: [check, level, text, advice]
+      properties:
+        check: {type: string}
+        level: {type: string, description: '"ok", "warning" or "problem"'}
+        text: {type: string}
+        advice: {type: string, description: 'what to do; "" for ok'}
+    Findings:
+      type: object
+      required: [at, findings]
+      properties:
+        at: {type: string, format: date-time}
+        findings:
+          type: array
+          items: {$ref: '#/components/schemas/Finding'}
+          description: 'the most basic first'
+    NodeList:
+      type: object
+      required: [nodes]
+      properties:
+        nodes:
+          type: array
+          items: {$ref: '#/components/schemas/NodeView'}
+          description: 'sorted by id'
+    NodeView:
+      type: object
+      required: [id, name, address, voter, worker, leader, self, up, last_heard_at, applied_index, lag, round_trip_ms,
+        clock_offset_ms, error, report]
+      properties:
+        id: {type: string}
+        name: {type: string, description: 'what people call it; "" when it is not known'}
+        address: {type: string, description: 'host:port of its cluster port; "" on a node without one'}
+        voter: {type: boolean}
+        worker: {type: boolean, description: 'it joined as one, and never votes'}
+        leader: {type: boolean}
+        self: {type: boolean, description: 'it is the node that answers'}
+        up: {type: boolean, description: 'the connection to it is up, or it is the node that answers'}
+        last_heard_at:
+          type: [string, 'null']
+          format: date-time
+          description: 'null: never, or the node that answers'
+        applied_index: {type: integer, description: 'last index that it has reported as applied'}
+        lag: {type: integer, description: 'entries behind the commit index, as far as this node knows'}
+        round_trip_ms: {type: number, description: 'of the connection, in milliseconds; 0: not measured'}
+        clock_offset_ms:
+          type: [number, 'null']
+          description: 'from the median of the voters'' clocks; null: not known'
+        error: {type: string, description: 'why there is no report'}
+        report: {oneOf: [{$ref: '#/components/schemas/Report'}, {type: 'null'}]}
+    OldestWait:
+      type: object
+      required: [queue, since]
+      properties:
+        queue: {type: string}
+        since: {type: string, format: date-time}
+    Overview:
+      type: object
+      required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names]
+      properties:
+        at: {type: string, format: date-time, description: 'when it was made'}
+        node: {$ref: '#/components/schemas/OverviewNode'}
+        ready: {type: boolean}
+        reason: {type: string, description: 'why the node is not ready'}
+        jobs: {$ref: '#/components/schemas/OverviewJobs'}
+        queues: {$ref: '#/components/schemas/OverviewQueues'}
+        oldest:
+          oneOf: [{$ref: '#/components/schemas/OldestWait'}, {type: 'null'}]
+          description: 'of the queues that are not paused; null: no job is ready'
+        unserved:
+          type: array
+          items: {type: string}
+          description: 'the first queues with ready jobs that no worker takes'
+        notes:
+          type: array
+          items: {type: string}
+        nodes: {$ref: '#/components/schemas/OverviewNodes'}
+        schedules: {$ref: '#/components/schemas/OverviewSchedules'}
+        processes: {$ref: '#/components/schemas/Processes', description: 'on the nodes that answer'}
+        names: {type: boolean, description: 'the feature level lets jobs have names'}
+    OverviewJobs:
+      type: object
+      required: [ready, delayed, reserved, failed, completed]
+      properties:
+        ready: {type: integer}
+        delayed: {type: integer}
+        reserved: {type: integer}
+        failed: {type: integer}
+        completed: {type: integer}
+    OverviewNode:
+      type: object
+      required: [id, name, mode, version]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        mode: {type: string}
+        version: {type: string}
+    OverviewNodes:
+      type: object
+      required: [total, down, silent, leader]
+      properties:
+        total: {type: integer}
+        down:
+          type: array
+          items: {type: string}
+        silent:
+          type: array
+          items: {type: string}
+          description: 'they are connected, but gave no report'
+        leader: {type: string, description: '"": none is known'}
+    OverviewQueues:
+      type: object
+      required: [total, paused, paused_total]
+      properties:
+        total: {type: integer}
+        paused:
+          type: array
+          items: {type: string}
+          description: 'the first of them'
+        paused_total: {type: integer}
+    OverviewSchedules:
+      type: object
+      required: [total, paused, failing, failing_total]
+      properties:
+        total: {type: integer}
+        paused: {type: integer}
+        failing:
+          type: array
+          items: {type: string}
+          description: 'the first of those whose last run has failed'
+        failing_total: {type: integer}
+    Processes:
+      type: object
+      required: [total, running]
+      properties:
+        total: {type: integer}
+        running: {type: integer, description: 'those in an attempt'}
+    Report:
+      type: object
+      required: [version, started_at, ready, reason, notes, storage, workers, processes, pools, web, hub, cut]
+      properties:
+        version: {type: string}
+        started_at: {type: string, format: date-time}
+        ready: {type: boolean}
+        reason: {type: string, description: 'why it is not ready'}
+        notes:
+          type: array
+          items: {type: string}
+        storage: {$ref: '#/components/schemas/StorageReport'}
+        workers:
+          type: array
+          items: {$ref: '#/components/schemas/WorkerReport'}
+        processes:
+          $ref: '#/components/schemas/Processes'
+          description: 'of all workers, also those that are not listed'
+        pools:
+          type: array
+          items: {$ref: '#/components/schemas/Pool'}
+        web: {$ref: '#/components/schemas/Web'}
+        hub: {oneOf: [{$ref: '#/components/schemas/Hub'}, {type: 'null'}]}
+        cut: {type: boolean, description: 'there are more workers, processes or pools than a report can hold'}
+    RunningJob:
+      type: object
+      required: [queue, id, name, attempt, since]
+      properties:
+        queue: {type: string}
+        id: {type: string}
+        name: {type: string}
+        attempt: {type: integer, description: 'the first is 1'}
+        since: {type: string, format: date-time}
+    StorageReport:
+      type: object
+      required: [file_bytes, log_bytes, disk_free_bytes, min_free_bytes, low_space, sync_median_ms, slow]
+      properties:
+        file_bytes: {type: integer}
+        log_bytes: {type: integer}
+        disk_free_bytes: {type: integer}
+        min_free_bytes: {type: integer}
+        low_space: {type: boolean}
+        sync_median_ms: {type: number}
+        slow: {type: boolean}
+    Upcoming:
+      type: object
+      required: [from, step, schedules]
+      properties:
+        from: {type: integer, description: 'unix seconds'}
+        step: {type: integer, description: 'seconds'}
+        schedules:
+          type: array
+          items: {$ref: '#/components/schemas/UpcomingSlots'}
+    UpcomingSlots:
+      type: object
+      required: [name, count, more, quarters]
+      properties:
+        name: {type: string}
+        count: {type: integer}
+        more: {type: boolean, description: 'count is a lower bound'}
+        quarters: {type: string, description: 'a character for each step: 1 if it has a slot, else 0'}
+    WorkerReport:
+      type: object
+      required: [name, script, queues, processes, waiting, running, restarts, last_error, last_error_at, stalled,
+        kind, schedule, list]
+      properties:
+        name: {type: string}
+        script: {type: string, description: 'absolute path'}
+        queues:
+          type: array
+          items: {type: string}
+          description: 'the most urgent first'
+        processes: {type: integer, description: 'as configured'}
+        waiting: {type: integer, description: 'processes that wait for a job'}
+        running: {type: integer, description: 'processes in an attempt'}
+        restarts: {type: integer, description: 'of its script, since the node started'}
+        last_error: {type: string, description: 'why the script last ended; "" if it never failed'}
+        last_error_at: {type: [string, 'null'], format: date-time, description: 'null if it never failed'}
+        stalled: {type: boolean, description: 'its script has not asked for a job for 10 s'}
+        kind: {type: string, description: '"worker", "schedule", "reserve" (pogo_queue_reserve) or "node"'}
+        schedule: {type: string, description: 'its name, for that kind'}
+        list:
+          type: array
+          items: {$ref: '#/components/schemas/Activity'}
+          description: 'sorted by pid'
+    NoticeList:
+      type: object
+      required: [configured, open]
+      properties:
+        configured: {type: boolean, description: this node has a webhook for notices}
+        open:
+          type: array
+          items: {$ref: '#/components/schemas/Notice'}
+          description: the oldest first, as of a few seconds ago; also without a webhook
+    Notice:
+      type: object
+      required: [kind, subject, since, text]
+      properties:
+        kind: {type: string, enum: [wait, failures, schedule_failed, schedule_missed]}
+        subject: {type: string, description: 'a queue or a schedule; empty: the summary of those beyond five'}
+        since: {type: string, format: date-time}
+        text: {type: string, description: plain text}
