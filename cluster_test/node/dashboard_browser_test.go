@@ -40,7 +40,8 @@ func TestBrowserViews(t *testing.T) {
 	long := strings.Repeat("Unbroken", 16)
 
 	s := newDashboardSite(t, "[queue]\nmax_attempts = 2\nbackoff = []\nvisibility_timeout = \"1h\"\n[queue."+long+"]\n"+
-		dashboardWorker(t, worker, queue)+withApp+
+		dashboardWorker(t, worker, queue)+
+		withApp+"ping = '1h'\n"+ // the test's socket answers none
 		harness.Schedule(schedule, fmt.Sprintf("cron = '0 3 * * *'\nqueue = %q\npayload = %q\ntags = [%q]",
 			queue, asJSON(t, plan{"print": output, "fail": reason}), tag))+
 		harness.Schedule(long, "every = '24h'\nqueue = '"+long+"'"),
@@ -68,6 +69,7 @@ func TestBrowserViews(t *testing.T) {
 	args := slices.Concat(
 		view("#/", reason),
 		view("#/queues", queue, long),
+		view("#/queue?"+query("name", queue), queue, reason),
 		view("#/jobs", name, queue, reason),
 		view("#/jobs?"+query("queue", queue, "state", "failed", "name", name, "tag", tag, "q", payload[:20]), name),
 		view("#/jobs?state=delayed", name),
@@ -75,6 +77,7 @@ func TestBrowserViews(t *testing.T) {
 		view("#/job?"+query("queue", queue, "id", failed), name, queue, tag, markup("key"), payload, reason, output),
 		view("#/job?"+query("queue", queue, "id", completed), output),
 		view("#/names", name, long),
+		view("#/name?"+query("name", name), name),
 		view("#/schedules", schedule, long),
 		view("#/schedule?"+query("name", schedule), schedule, queue),
 		view("#/workers", worker, name),
