@@ -59,7 +59,7 @@ func (q *queueState) retry(env *Env, old record) (command.Result, error) {
 	}
 
 	q.counters.Retried++
-	j := &Job{Origin: old.FirstID(), Payload: old.Payload, options: old.options, notice: old.notice}
+	j := &Job{First: old.FirstID(), Payload: old.Payload, options: old.options, notice: old.notice}
 	j.Schedule, j.PushedBy = old.Schedule, old.PushedBy
 	err := errors.Join(q.remove(env.Tx, old), q.enter(env, j, 0))
 	return command.Result{Code: command.Accepted, Job: j.ID}, err

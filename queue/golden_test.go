@@ -313,8 +313,8 @@ func (s *script) tellState() {
 		}
 		for _, j := range s.failed(st.Name, 100) {
 			first := ""
-			if j.Origin != (command.JobID{}) {
-				first = " first " + j.Origin.String()
+			if j.First != (command.JobID{}) {
+				first = " first " + j.First.String()
 			}
 			s.say("  failed %s%s attempts %d at %s %q: %s",
 				j.ID, first, j.Attempts, since(j.EndedAt), j.Payload, j.Reason)

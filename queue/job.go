@@ -46,7 +46,7 @@ func (s JobState) ended() bool { return s == IsFailed || s == IsCompleted }
 // Job is one job as it is stored.
 type Job struct {
 	ID      command.JobID
-	Origin  command.JobID // the first of its chain of retries; zero: itself
+	First   command.JobID // the first of its chain of retries; zero: itself
 	Payload []byte
 	Omitted uint64    // bytes at the end of a completed job's payload that were not kept
 	History []Attempt // the latest finished attempts, oldest first
@@ -108,7 +108,7 @@ func (j *Job) ExpiresAt() int64 {
 }
 
 // FirstID returns the id of the first job of its chain of retries.
-func (j *Job) FirstID() command.JobID { return cmp.Or(j.Origin, j.ID) }
+func (j *Job) FirstID() command.JobID { return cmp.Or(j.First, j.ID) }
 
 func bySeq(a, b *Job) int   { return cmp.Compare(a.ID.Seq, b.ID.Seq) }
 func byLease(a, b *Job) int { return cmp.Compare(a.Lease, b.Lease) }
@@ -167,8 +167,8 @@ const (
 	jobAttempts      = 4
 	jobInterruptions = 5
 	jobReason        = 6
-	jobOriginMillis  = 7
-	jobOriginSeq     = 8
+	jobFirstMillis   = 7
+	jobFirstSeq      = 8
 	jobEndedAt       = 9
 	jobLease         = 10
 	jobSession       = 11
@@ -207,8 +207,8 @@ func (j *Job) encode() []byte {
 	b = tagged.Uint(b, jobAttempts, j.Attempts)
 	b = tagged.Uint(b, jobInterruptions, j.Interruptions)
 	b = tagged.Bytes(b, jobReason, j.Reason)
-	b = tagged.Uint(b, jobOriginMillis, uint64(j.Origin.Millis))
-	b = tagged.Uint(b, jobOriginSeq, j.Origin.Seq)
+	b = tagged.Uint(b, jobFirstMillis, uint64(j.First.Millis))
+	b = tagged.Uint(b, jobFirstSeq, j.First.Seq)
 	b = tagged.Uint(b, jobEndedAt, uint64(j.EndedAt))
 
 	b = tagged.Uint(b, jobLease, j.Lease)
@@ -262,10 +262,10 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.Interruptions = r.Uint()
 		case jobReason:
 			j.Reason = string(r.Bytes())
-		case jobOriginMillis:
-			j.Origin.Millis = int64(r.Uint())
-		case jobOriginSeq:
-			j.Origin.Seq = r.Uint()
+		case jobFirstMillis:
+			j.First.Millis = int64(r.Uint())
+		case jobFirstSeq:
+			j.First.Seq = r.Uint()
 		case jobEndedAt:
 			j.EndedAt = int64(r.Uint())
 

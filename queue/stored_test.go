@@ -18,7 +18,7 @@ func FuzzStored(f *testing.F) {
 	id := command.JobID{Millis: 1763849472123, Seq: 57}
 	f.Add((&Job{ID: id, Payload: []byte("payload")}).encode())
 	f.Add((&Job{
-		ID: id, Origin: command.JobID{Millis: 1, Seq: 2}, Payload: []byte("payload"), Attempts: 3,
+		ID: id, First: command.JobID{Millis: 1, Seq: 2}, Payload: []byte("payload"), Attempts: 3,
 		Interruptions: 1, Reason: "it threw",
 		EndedAt: 9, Lease: 58, Session: 4, Worker: "jobs", ReservedAt: 7, Deadline: 8, Output: "half way", queue: q,
 		stored: true, order: 57, Crashes: 2,

@@ -252,7 +252,7 @@ func TestFailedList(t *testing.T) {
 	b := newBench(t, true)
 	b.queue.jobs = []*queue.Job{
 		{
-			ID: command.JobID{Millis: 5, Seq: 6}, Origin: command.JobID{Millis: 1, Seq: 2}, Payload: []byte("<\"\x00é"),
+			ID: command.JobID{Millis: 5, Seq: 6}, First: command.JobID{Millis: 1, Seq: 2}, Payload: []byte("<\"\x00é"),
 			Reason: "because", EndedAt: 1763852272120, Attempts: 3, Output: "half way\n",
 		},
 		{ID: command.JobID{Millis: 3, Seq: 4}},

@@ -54,7 +54,7 @@ func (q *queued) failedPage(name string, f queue.Filter, before uint64, limit in
 			Payload: []byte(fmt.Sprint(name, " ", before, " ", limit, chosenText(f))), Reason: "boom",
 			EndedAt: 1767323045000, Attempts: 3, Output: "o",
 		},
-		{ID: command.JobID{Millis: 3, Seq: 4}, Origin: command.JobID{Millis: 1, Seq: 2}},
+		{ID: command.JobID{Millis: 3, Seq: 4}, First: command.JobID{Millis: 1, Seq: 2}},
 	}, 77, nil
 }
 
