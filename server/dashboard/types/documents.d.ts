@@ -25,7 +25,7 @@ declare namespace Api {
 		oldest: { queue: string; since: Time } | null;
 		unserved: string[];
 		notes: string[];
-		nodes: { total: number; down: string[]; leader: string };
+		nodes: { total: number; down: string[]; silent: string[]; leader: string };
 		schedules: { total: number; paused: number; failing: string[]; failing_total: number };
 		processes: { total: number; running: number };
 		names: boolean;

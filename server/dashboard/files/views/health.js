@@ -74,6 +74,9 @@ function* ofCluster({ nodes, ready, reason }) {
 
 	const advice = nodes.leader ? "The others go on without it. Start it again, or replace it." : "Start it again.";
 	for (const name of nodes.down) yield { tone: "bad", href, text: `Node ${name} is down.`, advice };
+	for (const name of nodes.silent) {
+		yield { tone: "warn", href, text: `Node ${name} does not answer.`, advice: "It may hang, or be overloaded." };
+	}
 }
 
 /**
@@ -100,12 +103,13 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 		};
 	}
 
+	// A notice without a subject stands for many.
 	for (const { kind, subject, text } of notices) {
 		const said = { tone: /** @type {const} */ ("warn"), text: sentence(text) };
 		if (kind === "wait" && !unserved.includes(subject)) {
 			yield {
 				...said,
-				href: to("queue", { name: subject }),
+				href: to(subject ? "queue" : "queues", { name: subject }),
 				advice: "Give its worker more processes, or look for slow jobs.",
 			};
 		} else if (kind === "failures") {
@@ -115,7 +119,8 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 				advice: "Mend the cause, then retry them.",
 			};
 		} else if (kind === "schedule_missed") {
-			yield { ...said, href: to("schedule", { name: subject }), advice: "Run it now, if it is still needed." };
+			const href = to(subject ? "schedule" : "schedules", { name: subject });
+			yield { ...said, href, advice: "Run it now, if it is still needed." };
 		}
 	}
 

@@ -30,17 +30,24 @@ function OfNode({ node }) {
 		<//>`;
 	}
 
+	// Those without processes of their own come and go. They share a card, so that the others stay where they are.
+	const steady = report.workers.filter((worker) => worker.processes > 0);
+	const passing = report.workers.filter((worker) => worker.processes === 0).flatMap((worker) => worker.list);
+
 	return html`
-		${report.workers.length === 0 && html`<${Card}>
+		${steady.length === 0 && html`<${Card}>
 			<${Empty} title="No workers here">
 				Add a <code>[[worker]]</code> with a script and its queues to pogod.toml,
 				and run <code>pogod config reload</code>.
 			<//>
 		<//>`}
 		<div class="workers">
-			${report.workers.map((worker) => html`<${Worker} key=${worker.name} worker=${worker} />`)}
+			${steady.map((worker) => html`<${Worker} key=${worker.name} worker=${worker} />`)}
 		</div>
 		<${Others} report=${report} />
+		${passing.length > 0 && html`<${Card} title="Runs of schedules, and processes from outside">
+			<${Processes} label="Other processes" list=${passing} />
+		<//>`}
 	`;
 }
 
@@ -51,8 +58,8 @@ const stateWords = new Map([
 	["running", "Busy"],
 ]);
 
-/** @param {{worker: Api.Worker}} props @returns {Drawn} */
-function Worker({ worker }) {
+/** @param {{label: string, list: Api.Process[]}} props @returns {Drawn} */
+function Processes({ label, list }) {
 	/** @type {import("../parts/table.js").Column<Api.Process>[]} */
 	const columns = [
 		{ title: "Process", style: "w6 muted", cell: ({ pid }) => pid || none },
@@ -70,6 +77,13 @@ function Worker({ worker }) {
 		{ title: "For", style: "number w6", cell: ({ job }) => job && age(job.since) },
 	];
 
+	/** @param {Api.Process} process @returns {string} one may hold several jobs, or have no pid yet */
+	const id = (process) => `${process.pid} ${list.indexOf(process)}`;
+	return html`<${Table} label=${label} columns=${columns} rows=${list} id=${id} />`;
+}
+
+/** @param {{worker: Api.Worker}} props @returns {Drawn} */
+function Worker({ worker }) {
 	const title = html`${worker.name} ${worker.stalled && html`<${Badge} tone="bad">Stalled<//>`}`;
 	const processes = Math.max(worker.processes, worker.list.length);
 
@@ -80,8 +94,7 @@ function Worker({ worker }) {
 				<span class="muted">and ${plural(worker.queues.length - 12, "more queue")}</span>
 			`}
 		</div>
-		<${Table} label="Processes of ${worker.name}" columns=${columns} rows=${worker.list}
-			id=${(/** @type {Api.Process} */ p) => String(p.pid || -worker.list.indexOf(p))} />
+		<${Processes} label="Processes of ${worker.name}" list=${worker.list} />
 		${worker.last_error && html`
 			<footer class=${worker.stalled ? "stalled" : "last-error"} title=${worker.last_error}>
 				<p>Last error <${When} at=${worker.last_error_at} />: ${headline(worker.last_error)}</p>
