@@ -1,6 +1,76 @@
-// Package admin is the node's endpoint for people and probes, on fasthttp: /healthz, /readyz, /status, /metrics, the
-// API below /api/v1, and at / the dashboard, which is a client of that API. docs/reference/openapi.yaml describes every
-// route.
+// Package admin is the node's endpoint for people and probes, on fasthttp:
+//
+//	GET /healthz   200 "ok" while the process runs
+//	GET /readyz    200 {"ready":true}, or 503 with the reason. "notes" says what is wrong
+//	               with a node that still serves
+//	GET /status    the document Status
+//	               ?consistent=1  includes every change confirmed by any
+//	                              node; 503 when that is not possible
+//	               ?hash=1        with the hash of the replicated state
+//	GET /metrics   the same in Prometheus's text format, and Go's own statistics
+//
+//	GET  /api/v1/cluster/members   {"members":[...]}, each a Member
+//	POST /api/v1/cluster/tokens    {"token":"...","expires_at":"..."}: a token that
+//	                               lets one more node join; ?worker=1: a node that
+//	                               never votes
+//	POST /api/v1/cluster/transfer  {"leader":"..."}, the new leader: ?node=, or else the
+//	                               best follower. 409 when that is not possible
+//	POST /api/v1/cluster/leave     {"left":"..."}: the answering node ("") has left and
+//	                               exits, or the dead node ?node= was removed.
+//	                               409 when the rest could not continue; ?force=1 accepts risks
+//	GET  /api/v1/cluster/clock     a Clock; also on a single node
+//	POST /api/v1/cluster/clock/reset  sets cluster time back to the clocks; a ClockReset,
+//	                               or 409 when it is not ahead of them
+//	POST /api/v1/cluster/backup    a backup of the node's state, as bytes; also on a
+//	                               single node. 503 when two are in progress
+//	POST /api/v1/php/reload        {"reloaded":true} once new PHP hosts have taken over; 503 when
+//	                               one did not start, and the old ones keep running. ?node= names
+//	                               another member
+//	POST /api/v1/config/reload     a Reconfigured; 422 when the configuration is wrong
+//
+//	GET    /api/v1/queues                           {"queues":[...]}, each as in the status;
+//	                                                ?order=configured and ?queue= as pogo_queue_status
+//	GET    /api/v1/queues/{queue}                   one of them
+//	DELETE /api/v1/queues/{queue}                   removes one without jobs that no configuration
+//	                                                declares; {"queue":"...","removed":true}
+//	GET    /api/v1/queues/{queue}/jobs              a JobPage; ?limit= and ?cursor= as below,
+//	                                                ?state= ready, delayed, reserved, failed or completed;
+//	                                                ?tag=, ?text=, ?error= and ?before= filter
+//	POST   /api/v1/queues/{queue}/jobs              {"payload":"...","delay":seconds} is pushed, with the
+//	                                                options that PHP has; {"queue":"...","id":"..."}
+//	POST   /api/v1/queues/{queue}/jobs/batch        {"payloads":["..."]} in one commit; a PushedMany
+//	DELETE /api/v1/queues/{queue}/jobs              deletes all waiting jobs, or those that match, as
+//	                                                for a page; {"queue":"...","count":3}
+//	GET    /api/v1/queues/{queue}/jobs/count        counts what DELETE would delete; same answer
+//	DELETE /api/v1/queues/{queue}/jobs/{id}         deletes one, or asks a running one to stop; same answer
+//	GET    /api/v1/queues/{queue}/jobs/{id}         a ListedJob
+//	POST   /api/v1/queues/{queue}/pause             {"queue":"...","paused":true}
+//	POST   /api/v1/queues/{queue}/resume            {"queue":"...","paused":false}
+//	GET    /api/v1/queues/{queue}/failed            a FailedPage, the newest first
+//	                                                ?limit=   1 to 1000, else 100; fewer when they
+//	                                                          are large
+//	                                                ?cursor=  the next_cursor of the previous page
+//	                                                ?tag=, ?text=, ?error= and ?before= filter
+//	GET    /api/v1/queues/{queue}/failed/reasons    FailedReasons: counts by reason; same filters
+//	DELETE /api/v1/queues/{queue}/failed            deletes all, or those that match the
+//	                                                same filters; {"queue":"...","count":3}
+//	POST   /api/v1/queues/{queue}/failed/retry      retries all as new jobs, or those that match
+//	                                                a Retry; {"queue":"...","count":3}
+//	POST   /api/v1/queues/{queue}/failed/{id}/retry retries one as a new job; {"queue":"...","id":"..."}
+//	DELETE /api/v1/queues/{queue}/failed/{id}       deletes one; {"queue":"...","count":1}
+//
+//	POST   /api/v1/apps/{app}/events                {"channels":["..."],"event":"...","data":"..."}; Published
+//
+//	GET    /api/v1/schedules                        {"schedules":[...]}, each a Schedule
+//	GET    /api/v1/schedules/{schedule}/next        {"schedule":"...","next":[...]}; ?limit= 1 to
+//	                                                1000, else 10
+//	POST   /api/v1/schedules/{schedule}/run         pushes its job now; {"schedule":"...","id":"..."}
+//	GET    /api/v1/schedules/{schedule}/history     {"schedule":"...","runs":[...]}, each a RunDetail
+//	POST   /api/v1/schedules/{schedule}/backfill    ?from=&to=; {"schedule":"...","ids":[...]}
+//	POST   /api/v1/schedules/{schedule}/pause       {"schedule":"...","paused":true}
+//	POST   /api/v1/schedules/{schedule}/resume      {"schedule":"...","paused":false}
+//
+// At / is the dashboard. Its routes for sessions, searches, history and views are in docs/reference/openapi.yaml.
 //
 // For queues and schedules, 404 is an unknown queue, job or schedule. 409 is a job to retry whose
 // unique key is taken, or a queue to remove that has jobs or is declared. 413 is a payload that is

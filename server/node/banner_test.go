@@ -13,8 +13,10 @@ import (
 func TestBanner(t *testing.T) {
 	t.Parallel()
 	all := []place{
-		{"pages", "http://127.0.0.1:8080"}, {"dashboard", "http://127.0.0.1:8082/"},
-		{"status", "http://127.0.0.1:8082/status"}, {"data", "/srv/data"},
+		{"pages", "http://127.0.0.1:8080"},
+		{"dashboard", "http://127.0.0.1:8082/"},
+		{"status", "http://127.0.0.1:8082/status"},
+		{"data", "/srv/data"},
 	}
 	var b bytes.Buffer
 	banner(&b, Build{Version: "1"}, config.Node{Mode: "production", LogFormat: "text"}, all, ctrlC)

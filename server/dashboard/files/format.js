@@ -115,7 +115,7 @@ export const age = (at) => span(now() - unix(at));
 /** @param {string} at @returns {string} */
 export function relative(at) {
 	const past = now() - unix(at);
-	if (Math.abs(past) < 1) return "now";
+	if (Math.abs(past) < 1) return past > 0 ? "just now" : "now";
 	if (past > 0) return `${span(past).split(" ", 2).join(" ")} ago`;
 	return `in ${span(past > -60 ? -past : Math.floor(-past / 60) * 60)}`;
 }

@@ -172,14 +172,17 @@ function drawMarks(made, marks) {
 
 	let labelled = -Infinity;
 	for (const { at, kind } of marks) {
-		const x = Math.round(made.valToPos(at, "x", true));
-		if (!(x >= bbox.left && x <= bbox.left + bbox.width)) continue;
+		// One in the step that is not over yet stands at the end.
+		const x = Math.min(Math.round(made.valToPos(at, "x", true)), bbox.left + bbox.width);
+		if (!(x >= bbox.left)) continue;
 
 		ctx.beginPath();
 		ctx.moveTo(x, bbox.top);
 		ctx.lineTo(x, bbox.top + bbox.height);
 		ctx.stroke();
-		if (x - labelled > 40 * pixel) ctx.fillText(kind, (labelled = x), bbox.top);
+
+		const middle = Math.max(x, bbox.left + 14 * pixel); // clear of the axis
+		if (middle - labelled > 40 * pixel) ctx.fillText(kind, (labelled = middle), bbox.top);
 	}
 	ctx.restore();
 }

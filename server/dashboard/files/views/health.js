@@ -59,7 +59,7 @@ function findings(overview, notices, checks) {
 }
 
 /** @param {Api.Overview} overview @returns {Generator<Finding>} */
-function* ofCluster({ nodes, ready, reason }) {
+function* ofCluster({ nodes, ready, reason, names }) {
 	const href = to("cluster");
 	if (!nodes.leader) {
 		yield {
@@ -74,7 +74,9 @@ function* ofCluster({ nodes, ready, reason }) {
 
 	const advice = nodes.leader ? "The others go on without it. Start it again, or replace it." : "Start it again.";
 	for (const name of nodes.down) yield { tone: "bad", href, text: `Node ${name} is down.`, advice };
-	for (const name of nodes.silent) {
+
+	// Before the feature level has names, no node gives a report.
+	for (const name of names ? nodes.silent : []) {
 		yield { tone: "warn", href, text: `Node ${name} does not answer.`, advice: "It may hang, or be overloaded." };
 	}
 }

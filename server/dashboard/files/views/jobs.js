@@ -131,12 +131,7 @@ function Results({ results, state = "", narrowed }) {
 
 	/** @type {(import("../parts/table.js").Column<Api.Found> | false)[]} */
 	const columns = [
-		{ title: "Job", cell: (job) => html`<${About} job=${job} />` },
-		!state && {
-			title: "State",
-			style: "w7 small",
-			cell: (job) => html`<${Badge} tone=${stateTones[job.state]}>${stateNames[job.state]}<//>`,
-		},
+		{ title: "Job", cell: (job) => html`<${About} job=${job} withState=${!state} />` },
 		{
 			title: "Queue",
 			style: "w9 medium",
@@ -144,7 +139,7 @@ function Results({ results, state = "", narrowed }) {
 		},
 		{
 			title: "Attempts",
-			style: "number w6 medium muted",
+			style: "number w6 large muted",
 			cell: (job) => `${job.attempts}/${job.max_attempts || "∞"}`,
 		},
 		{
@@ -187,12 +182,13 @@ function Results({ results, state = "", narrowed }) {
 	<//>`;
 }
 
-/** @param {{job: Api.Found}} props @returns {Drawn} */
-function About({ job }) {
+/** @param {{job: Api.Found, withState: boolean}} props @returns {Drawn} */
+function About({ job, withState }) {
 	const line = useMemo(() => summary(job.payload), [job.payload]);
 
 	return html`<div class="with-badge">
 			<a class="row" href=${toJob(job)}>${job.name ? html`<${Name} name=${job.name} />` : job.id}</a>
+			${withState && html`<${Badge} tone=${stateTones[job.state]}>${stateNames[job.state]}<//>`}
 			${job.stopping && html`<${Badge} tone="warn">Stopping<//>`}
 		</div>
 		${line && html`<p class="arguments">${line}</p>`}
