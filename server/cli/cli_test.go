@@ -333,6 +333,8 @@ type source struct {
 	s             *admin.Status
 }
 
+func (source) Shared() *admin.Shared { return new(admin.Shared) }
+
 type fakeNode interface {
 	admin.Source
 	admin.Service
