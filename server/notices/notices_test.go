@@ -264,3 +264,55 @@ func BenchmarkCheck(b *testing.B) {
 		})
 	}
 }
+
+// A reset of cluster time leaves times in the future, both in the state and in what a node remembers.
+func TestAfterTimeWasSetBack(t *testing.T) {
+	t.Parallel()
+	const year = 365 * 24 * time.Hour
+	for name, c := range map[string]struct {
+		ahead, after func(w *world)
+	}{
+		"a run of failures ends": {
+			func(w *world) { w.fail("mail", 10); w.hears(minute, "open failures mail") },
+			func(w *world) { w.hears(10*minute, "over failures mail") },
+		},
+		"missed slots end": {
+			func(w *world) {
+				w.schedules = []cron.Status{{ID: "a", Name: "a", LastMissed: w.now, Missed: 1}}
+				w.hears(minute, "open schedule_missed a")
+			},
+			func(w *world) { w.schedules[0].Last = w.now; w.hears(10*minute, "over schedule_missed a") },
+		},
+		"a later miss is news": {
+			func(w *world) {
+				w.schedules = []cron.Status{{ID: "a", Name: "a", LastMissed: w.now, Missed: 1, Last: w.now}}
+				w.hears(5*minute, "open schedule_missed a", "over schedule_missed a")
+			},
+			func(w *world) {
+				w.schedules[0] = cron.Status{ID: "a", Name: "a", LastMissed: w.now, Missed: 2, Last: w.now}
+				w.hears(10*minute, "open schedule_missed a", "over schedule_missed a")
+			},
+		},
+		"a job from the future waits": {
+			func(w *world) { w.push("mail", 0); w.hears(minute) },
+			func(w *world) { w.hears(5 * minute); w.hears(minute, "open wait mail") },
+		},
+		"a queue that was paused waits": {
+			func(w *world) {
+				w.push("mail", 0)
+				w.apply(command.Command{Op: command.Pause, Queue: "mail"})
+				w.hears(minute)
+				w.apply(command.Command{Op: command.Resume, Queue: "mail"})
+			},
+			func(w *world) { w.hears(5 * minute); w.hears(minute, "open wait mail") },
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.now = w.now.Add(year)
+			c.ahead(w)
+			w.now = w.now.Add(-year)
+			c.after(w)
+		})
+	}
+}

@@ -40,11 +40,17 @@ const (
 	maxPlaces = 20_000
 	// missIsNewsFor is how old a missed slot may be and still be told of, if its schedule has gone on since.
 	missIsNewsFor = 24 * time.Hour
+	// leeway is how far ahead of a check a time may be for no other reason than that the check has taken a while.
+	leeway = time.Minute
 )
+
+// ahead reports whether a time is from before cluster time was set back.
+func ahead(t, now time.Time) bool { return t.Sub(now) > leeway }
 
 // memory is what a node remembers of its earlier checks. The zero value has seen none.
 type memory struct {
 	began  time.Time
+	latest time.Time
 	places []sample // of the state's counter, the oldest first
 	queues map[string]*queueMemory
 	missed map[string]uint64 // by the id of a schedule
@@ -59,10 +65,11 @@ type queueMemory struct {
 
 // find notes a sight, and returns its findings, the oldest first.
 func (m *memory) find(s *sight, rules *config.Notices) (found []finding) {
-	first := m.began.IsZero()
+	first := m.began.IsZero() || ahead(m.latest, s.now)
 	if first {
 		*m = memory{began: s.now, queues: map[string]*queueMemory{}}
 	}
+	m.latest = s.now
 	if n := len(m.places); n == 0 || m.places[n-1].value < s.counter {
 		m.places = append(m.places[max(n+1-maxPlaces, 0):], sample{s.now, s.counter})
 	}
@@ -132,7 +139,11 @@ func (m *memory) wait(v *queue.Vitals, q *queueMemory, now time.Time, limit time
 
 	since, perhaps := now, now // it has waited since the first, and may have since the second
 	for _, head := range v.Heads {
-		earliest := later(time.UnixMilli(head.NotBefore), q.pausedAt)
+		notBefore := time.UnixMilli(head.NotBefore)
+		if ahead(notBefore, now) {
+			notBefore = m.began
+		}
+		earliest := later(notBefore, q.pausedAt)
 		latest := earliest
 		if head.Place != 0 {
 			at, known := m.reached(head.Place, now)
@@ -199,7 +210,7 @@ func failing(x *cron.Status) finding {
 // missing finds missed slots. After an outage a schedule often misses some and fires the next in the same entry, so
 // no check sees it behind. again says that it has missed one since the last check.
 func missing(x *cron.Status, now time.Time, again bool) finding {
-	if x.LastMissed.IsZero() {
+	if x.LastMissed.IsZero() || ahead(x.LastMissed, now) {
 		return finding{}
 	}
 	behind := again || x.LastMissed.After(x.Last)

@@ -90,6 +90,9 @@ func (w *Watcher) Check(ctx context.Context, rules *config.Notices, now time.Tim
 // due returns the notices that follow from a ledger and the findings, each with the ledger after it.
 func (w *Watcher) due(told ledger, found []finding, now time.Time, overAfter time.Duration) (due []entry) {
 	l := told
+	if ahead(l.Missed, now) {
+		l.Missed = time.Time{}
+	}
 	for n, next, ok := l.begin(found); ok; n, next, ok = l.begin(found) {
 		due, l = append(due, entry{n, next}), next
 	}
