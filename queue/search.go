@@ -34,10 +34,17 @@ func NewSearcher(c *Client, m Marker, clk clock.Clock) *Searcher {
 // sliceTime is how long one call reads jobs, after it has found its place in each queue.
 const sliceTime = 35 * time.Millisecond
 
+// Among many queues, finding the place would take half of a long search. So calls after the first read for longer.
+const (
+	slicePerQueue = 35 * time.Microsecond
+	longestSlice  = 100 * time.Millisecond
+)
+
 // Progress says how far a call has come.
 type Progress struct {
 	Scanned uint64  // jobs that this call has read
 	Total   uint64  // jobs in the query's queues and states
+	Queues  int     // how many queues have some of them
 	Until   Mark    // when the search began
 	Next    *Cursor // nil: the search is over
 }
@@ -117,8 +124,9 @@ type slice struct {
 	queues      []queueInfo // those with candidates
 	oldestFirst bool        // also among failed and completed jobs
 
-	at  Cursor
-	end time.Duration // on the clock; 0 until a job was read
+	at    Cursor
+	lasts time.Duration
+	end   time.Duration // on the clock; 0 until a job was read
 }
 
 func (s *Searcher) begin(ctx context.Context, q Query, from *Cursor) (*slice, error) {
@@ -129,15 +137,16 @@ func (s *Searcher) begin(ctx context.Context, q Query, from *Cursor) (*slice, er
 		return nil, Unknown(q.Queue)
 	}
 
-	sl := &slice{Searcher: s, query: q, matches: q.matcher()}
+	sl := &slice{Searcher: s, query: q, matches: q.matcher(), lasts: sliceTime}
 	err := s.marker.Marked(func(state *State, now Mark) {
 		sl.at = Cursor{State: q.states()[0], Until: now}
 		sl.chooseQueues(state)
 	})
 	if from != nil {
 		sl.at = *from
+		sl.lasts = min(max(time.Duration(len(sl.queues))*slicePerQueue, sliceTime), longestSlice)
 	}
-	sl.Until = sl.at.Until
+	sl.Until, sl.Queues = sl.at.Until, len(sl.queues)
 	return sl, err
 }
 
@@ -198,7 +207,7 @@ func (sl *slice) run(visit visitor) error {
 func (sl *slice) step(in *queueInfo, r record, visit visitor) bool {
 	now := sl.clock.Mono()
 	if sl.end == 0 {
-		sl.end = now + sliceTime
+		sl.end = now + sl.lasts
 	}
 	if now >= sl.end || sl.matches(r.Job) && !visit(in, r) {
 		sl.Next = &sl.at

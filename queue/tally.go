@@ -25,6 +25,10 @@ const (
 	tallyShare   = 100             // after its first count, it works for one part in so many of the time
 	tallySavings = 2 * time.Second // of that share, which it may save up for a large change
 	viewCost     = time.Millisecond
+
+	// Each count is followed by a grouping of all kinds. With thousands of them, it comes less often.
+	restPerKind = 400 * time.Microsecond
+	longestRest = 5 * time.Second
 )
 
 // Reasons are failed jobs, grouped by their reasons.
@@ -51,7 +55,7 @@ func (r *Reason) add(count uint64, oldest, newest int64) {
 }
 
 // Reasons groups the failed jobs of a queue that have a name. "" stands for all queues, or any name. The count is
-// usually at most a second old, and shows retries and deletions at once.
+// usually at most a second old, or five among thousands of queues, and shows retries and deletions at once.
 func (s *Searcher) Reasons(ctx context.Context, queue, name string) (Reasons, error) {
 	if err := s.client.ownWrites(ctx); err != nil {
 		return Reasons{}, err
@@ -120,7 +124,8 @@ func (s *Searcher) recount() error {
 
 	rested := s.clock.Mono() - t.worked
 	credit := min(t.credit+rested/tallyShare, tallySavings)
-	if t.limited && credit <= 0 || t.complete && now.removed == t.seen.removed && rested < recountEvery {
+	rest := min(max(time.Duration(t.kinds)*restPerKind, recountEvery), longestRest)
+	if t.limited && credit <= 0 || t.complete && now.removed == t.seen.removed && rested < rest {
 		return nil
 	}
 

@@ -120,18 +120,38 @@ func searched(name string) string {
 	return "queue " + name
 }
 
+// A search must find its place in each queue, and a dashboard asks for its first page again and again.
+const (
+	fewQueues   = 100 // up to so many, each asker gets a page of their own, which is never old
+	goodPerCost = 200 // a page is shared so many times as long as it took
+	goodAtMost  = 10 * time.Second
+)
+
 func (s *Server) searchJobs(c *call) (any, error) {
-	asked, err := readSearch(c.parameters(), "limit", "cursor")
+	given := c.parameters()
+	asked, err := readSearch(given, "limit", "cursor")
 	if err != nil {
 		return nil, err
 	}
 
-	jobs, progress, err := s.service.SearchJobs(c.ctx, asked.Query, asked.from, int(asked.limit))
-	doc := FoundJobs{make([]FoundJob, 0, len(jobs)), searchProgress(progress)}
-	for _, j := range jobs {
-		doc.Jobs = append(doc.Jobs, foundJob(j))
+	build := func() (_ any, good time.Duration, _ error) {
+		began := time.Now()
+		jobs, progress, err := s.service.SearchJobs(c.ctx, asked.Query, asked.from, int(asked.limit))
+		doc := FoundJobs{make([]FoundJob, 0, len(jobs)), searchProgress(progress)}
+		for _, j := range jobs {
+			doc.Jobs = append(doc.Jobs, foundJob(j))
+		}
+		if progress.Queues > fewQueues {
+			good = min(max(time.Since(began)*goodPerCost, freshFor), goodAtMost)
+		}
+		return doc, good, refused(searched(asked.Queue), err)
 	}
-	return doc, refused(searched(asked.Queue), err)
+
+	if asked.from != nil || asked.Queue != "" || asked.limit > defaultFound {
+		doc, _, err := build()
+		return doc, err
+	}
+	return s.show(c, view{given.Encode(), changes.Load(), build})
 }
 
 func (s *Server) countJobs(c *call) (any, error) {

@@ -5,7 +5,9 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"pogod/internal/command"
 	"pogod/queue"
@@ -26,6 +28,8 @@ func queryText(q queue.Query, from *queue.Cursor) string {
 	}
 	return fmt.Sprint(text, " ", q.ID, " ", q.Unnamed, " ", from)
 }
+
+func (*queued) Shared() *Shared { return new(Shared) }
 
 func (q *queued) SearchJobs(
 	_ context.Context, asked queue.Query, from *queue.Cursor, limit int,
@@ -124,6 +128,52 @@ func TestChangesOfManyLogTheirFilter(t *testing.T) {
 	for _, want := range []string{`filter="queue=mail&state=failed" count=2 skipped=1`, `filter="name=Send"`} {
 		if !strings.Contains(log.String(), want) {
 			t.Errorf("no %s in\n%s", want, &log)
+		}
+	}
+}
+
+// spread is a node whose jobs are in so many queues.
+type spread struct {
+	*viewed
+	queues   int
+	searches atomic.Int64
+}
+
+func (s *spread) SearchJobs(context.Context, queue.Query, *queue.Cursor, int) ([]queue.Found, queue.Progress, error) {
+	return nil, queue.Progress{Queues: s.queues, Scanned: uint64(s.searches.Add(1))}, nil
+}
+
+// It does not run in parallel, because the changes of other tests would count too.
+func TestFirstPagesOfManyQueuesAreSharedUntilAChange(t *testing.T) {
+	const first = JobsPath + "?state=failed"
+	many := &spread{viewed: newViewed(), queues: fewQueues + 1}
+	few := &spread{viewed: newViewed(), queues: fewQueues}
+	servers := map[*spread]*Server{many: serve(t, many), few: serve(t, few)}
+	searches := func(node *spread, path string, times int) int64 {
+		before := node.searches.Load()
+		for range times {
+			if r, body := send(t, servers[node], get(path)); r.StatusCode != 200 {
+				t.Fatal(path, r.StatusCode, body)
+			}
+		}
+		return node.searches.Load() - before
+	}
+
+	begin := time.Now()
+	if n := searches(many, first, 5); n > 1+int64(time.Since(begin)/freshFor) {
+		t.Errorf("%d searches in %s", n, time.Since(begin))
+	}
+	send(t, servers[many], request("POST", QueuePath("Q01", "pause"), asJSON, ""))
+	if searches(many, first, 1) != 1 || searches(many, JobsPath+"?state=ready", 1) != 1 {
+		t.Error("a page was shared after a change, or with another filter")
+	}
+
+	if searches(few, first, 2) != 2 {
+		t.Error("a page of few queues was shared")
+	}
+	for _, more := range []string{"&limit=51", "&queue=mail", "&cursor=" + someProgress.Next.String()} {
+		if searches(many, first+more, 2) != 2 {
+			t.Errorf("a page with %s was shared", more)
 		}
 	}
 }
