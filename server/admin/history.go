@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"strings"
 
 	"pogod/internal/command"
 	"pogod/internal/typed"
@@ -33,7 +34,9 @@ func (s *Server) historyRoutes() []route {
 }
 
 func (s *Server) historyPlot(c *call) (any, error) {
-	aQueue := func(text string) (string, bool) { return text, text == "" || typed.CheckName(text) == nil }
+	aQueue := func(text string) (string, bool) {
+		return text, text == "" || typed.CheckName(strings.TrimPrefix(text, command.RunQueues)) == nil
+	}
 	aName := func(text string) (string, bool) { return text, len(text) <= command.MaxName }
 
 	var q history.Query

@@ -32,6 +32,7 @@ func TestHistoryParameters(t *testing.T) {
 		"?name=Send&range=Week":             `null,2],"failed"`,
 		"?queue=mail&unnamed=1":             `null,1],"failed"`,
 		"?queue=none":                       `"tracked":false`,
+		"?queue=schedule/nightly":           `"tracked":false`,
 		"?range=24h&pretty":                 `"step": 600,`,
 		"/names?limit=1":                    `"other":{"name":"","queue":"","pushed":0,"done":1,`,
 		"/queues?limit=1000":                `"rows":[{"name":"","queue":"mail","pushed":0,"done":3,`,
