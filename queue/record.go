@@ -82,6 +82,9 @@ func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64
 	if head := &q.heads[state]; string(key) < string(*head) {
 		*head = key
 	}
+	if state == IsFailed {
+		q.lastFailed = place
+	}
 	*q.gauges.of(state)++
 	q.dirty = true
 	q.show()

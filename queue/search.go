@@ -107,9 +107,12 @@ type queueInfo struct {
 	name        string
 	gauges      Gauges
 	maxAttempts uint64
+	lastFailed  uint64
 }
 
-func (q *queueState) info() queueInfo { return queueInfo{q.id, q.name, q.gauges, q.def.MaxAttempts} }
+func (q *queueState) info() queueInfo {
+	return queueInfo{q.id, q.name, q.gauges, q.def.MaxAttempts, q.lastFailed}
+}
 
 // visitor is given a job that matches, and must keep no reference to it. If it returns false, the slice ends before
 // that job.

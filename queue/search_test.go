@@ -351,3 +351,25 @@ func TestRetryAllByName(t *testing.T) {
 		t.Error(count, err, ready)
 	}
 }
+
+// Only the queues in which a job has failed since the start know where their failed jobs end.
+func TestFailedJobsKeepTheirOrderAfterARestart(t *testing.T) {
+	t.Parallel()
+	n := newSearchNode(t, queue.Definition{})
+	fail := func(queues, letters string) (last command.JobID) {
+		for i := range letters {
+			last = n.addFailed(queues[i:i+1], letters[i:i+1], "")
+		}
+		return last
+	}
+	fail("wxyzw", "hgfed")
+	n.restart()
+	n.Searcher = queue.NewSearcher(queue.NewClient(n, n), n, n.clock)
+	n.apply(&command.Command{Op: command.ForgetFailed, Queue: "x", Job: fail("yxyx", "cba-")})
+
+	for _, limit := range []int{1, 2, 50} {
+		if got := n.found(inState(queue.IsFailed), limit); got != "abcdefgh" {
+			t.Errorf("by %d: %q", limit, got)
+		}
+	}
+}

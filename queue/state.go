@@ -116,6 +116,8 @@ type queueState struct {
 	// Without heads, a cursor would walk over the emptied pages of the open transaction.
 	heads [jobStates][]byte // by state: no key is below
 
+	lastFailed uint64 // no failed job has a later place; 0: none has failed since the state was loaded
+
 	tx      *storage.Tx // of the buckets below
 	buckets [len(bucketNames)]*storage.Bucket
 }

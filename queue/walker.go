@@ -86,6 +86,17 @@ func seekBelow(c *storage.Cursor, key []byte) (k, v []byte, err error) {
 type lane struct {
 	walker
 	queue *queueInfo
+	later *storage.Tx // in which it is still to be opened; until then its key is only a bound
+}
+
+// bound is the position that the failed jobs of the lane's queue follow, newest first.
+func (l *lane) bound() Position { return Position{Place: l.queue.lastFailed + 1} }
+
+// canWait reports whether the lane need not be opened before the walk reaches its bound. Failed jobs lie unread for
+// days, so each queue may cost reads from the disk, and a page needs few of them.
+func (l *lane) canWait(after Position) bool {
+	return l.state == IsFailed && l.backwards && l.queue.lastFailed > 0 &&
+		(after == Position{} || l.queue.lastFailed < after.Place)
 }
 
 // lanes walks many queues in one order. It is a heap, whose first lane is at the next job.
@@ -97,8 +108,10 @@ func openLanes(tx *storage.Tx, queues []queueInfo, w walker, after Position) (al
 		if *queues[i].gauges.of(w.state) == 0 {
 			continue
 		}
-		l := &lane{w, &queues[i]}
-		if err := l.open(tx, l.queue.id, after); err != nil {
+		l := &lane{walker: w, queue: &queues[i]}
+		if l.canWait(after) {
+			l.later, l.key = tx, l.bound().key(l.state)
+		} else if err := l.open(tx, l.queue.id, after); err != nil {
 			return nil, err
 		}
 		if l.key != nil {
@@ -106,18 +119,37 @@ func openLanes(tx *storage.Tx, queues []queueInfo, w walker, after Position) (al
 		}
 	}
 	heap.Init(&all)
-	return all, nil
+	err = all.openFirst()
+	return all, err
 }
 
 func (all *lanes) next() error {
-	first := (*all)[0]
-	err := first.next()
-	if first.key == nil {
+	if err := (*all)[0].next(); err != nil {
+		return err
+	}
+	all.firstMoved()
+	return all.openFirst()
+}
+
+// openFirst opens lanes until the first one is at a job.
+func (all *lanes) openFirst() error {
+	for len(*all) > 0 && (*all)[0].later != nil {
+		l := (*all)[0]
+		if err := l.open(l.later, l.queue.id, l.bound()); err != nil {
+			return err
+		}
+		l.later = nil
+		all.firstMoved()
+	}
+	return nil
+}
+
+func (all *lanes) firstMoved() {
+	if (*all)[0].key == nil {
 		heap.Pop(all)
 	} else {
 		heap.Fix(all, 0)
 	}
-	return err
 }
 
 func (all lanes) Len() int      { return len(all) }
