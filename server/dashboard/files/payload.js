@@ -81,6 +81,17 @@ function member(value, key) {
 	return value?.members?.find(([name]) => name === key)?.[1];
 }
 
+/**
+ * The most attempts that a job gets; 0 if nobody here knows of a limit. Laravel counts its tries itself, and gives the
+ * node one more, in which the job is only failed.
+ * @param {{payload: string, attempts: number, max_attempts?: number}} job
+ * @returns {number}
+ */
+export function mostAttempts({ payload, attempts, max_attempts: most = 0 }) {
+	const tries = /^\{"uuid":.{0,1000}?,"maxTries":(\d+),/.exec(payload)?.[1];
+	return most === Number(tries) + 1 && attempts < most ? most - 1 : most;
+}
+
 /** What Laravel's traits put into every job. */
 const plumbing = new RegExp(
 	"^(?:job|connection|queue|delay|afterCommit|middleware|chain\\w+|batchId|messageGroup|deduplicator|" +

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { hidden, parse, summary, withoutSecrets } from "../files/payload.js";
+import { hidden, mostAttempts, parse, summary, withoutSecrets } from "../files/payload.js";
 
 /** A tree in few characters. */
 function shape({ kind, text, members }) {
@@ -60,4 +60,12 @@ test("a row shows no secret, however the payload is written or cut", () => {
 		}
 	}
 	assert.equal(withoutSecrets("a passenger: shipping to Spain"), "a passenger: shipping to Spain");
+});
+
+test("a job of Laravel has as many attempts as tries", () => {
+	const payload = JSON.stringify({ uuid: "1", displayName: "Mail", job: "a@call", maxTries: 2, data: {} });
+	assert.equal(mostAttempts({ payload, attempts: 2, max_attempts: 3 }), 2);
+	assert.equal(mostAttempts({ payload, attempts: 3, max_attempts: 3 }), 3);
+	assert.equal(mostAttempts({ payload, attempts: 1, max_attempts: 0 }), 0);
+	assert.equal(mostAttempts({ payload: '{"maxTries":2,"a":1}', attempts: 1, max_attempts: 3 }), 3);
 });

@@ -3,7 +3,7 @@ import { useMemo, useState } from "../lib/hooks.js";
 import { replace, to, toJob } from "../address.js";
 import { pathOf } from "../api.js";
 import { age, bytes, duration, moment, plural, span, stateNames, unix } from "../format.js";
-import { parse } from "../payload.js";
+import { mostAttempts, parse } from "../payload.js";
 import { often, seldom, usePoll } from "../poll.js";
 import { html } from "../parts/html.js";
 import { Badge, Card, Empty, Facts, Heading, Missing, Name, Tags, Text, When } from "../parts/layout.js";
@@ -62,7 +62,7 @@ function Details({ job }) {
 		["Queue", html`<a href=${to("queue", { name: job.queue })}>${job.queue}</a>`],
 		["Tags", job.tags.length > 0 && html`<div class="tags"><${Tags} tags=${job.tags} /></div>`],
 		["Priority", job.priority],
-		["Attempts", job.max_attempts ? `${job.attempts} of ${job.max_attempts}` : job.attempts],
+		["Attempts", mostAttempts(job) ? `${job.attempts} of ${mostAttempts(job)}` : job.attempts],
 		["At most once", job.at_most_once && "yes"],
 		["Time-out", job.timeout && duration(job.timeout)],
 		["Back-off", job.backoff?.map(duration).join(", ")],

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from "../lib/hooks.js";
 import { go, here, to, toJob } from "../address.js";
 import { mayOperate, pathOf, withQuery } from "../api.js";
 import { count, headline, plural, sentence, stateNames } from "../format.js";
-import { summary } from "../payload.js";
+import { mostAttempts, summary } from "../payload.js";
 import { often, seldom, usePoll } from "../poll.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
@@ -140,7 +140,7 @@ function Results({ results, state = "", narrowed }) {
 		{
 			title: "Attempts",
 			style: "number w6 large muted",
-			cell: (job) => `${job.attempts}/${job.max_attempts || "∞"}`,
+			cell: (job) => (mostAttempts(job) ? `${job.attempts}/${mostAttempts(job)}` : job.attempts),
 		},
 		{
 			title: timeTitles.get(state) ?? "When",
