@@ -2,7 +2,7 @@
 import { useMemo, useState } from "../lib/hooks.js";
 import { replace, to, toJob } from "../address.js";
 import { pathOf } from "../api.js";
-import { age, bytes, duration, moment, plural, span, stateNames, unix } from "../format.js";
+import { age, bytes, duration, moment, plural, span, stateNames, unix, withException } from "../format.js";
 import { mostAttempts, parse } from "../payload.js";
 import { often, seldom, usePoll } from "../poll.js";
 import { html } from "../parts/html.js";
@@ -167,7 +167,9 @@ function Event({ title, at, tone = "calm", children }) {
  * @returns {Drawn}
  */
 function Attempt({ attempt: a, after, open, nameOf }) {
-	const [ended, tone] = outcomes.get(a.outcome) ?? [a.outcome, "calm"];
+	const thrown = a.outcome === "released" ? withException(a.output) : undefined;
+	const { reason, output } = thrown?.reason ? thrown : a;
+	const [ended, tone] = outcomes.get(thrown?.reason ? "error" : a.outcome) ?? [a.outcome, "calm"];
 	const waited = after ? unix(a.started_at) - unix(after) : 0;
 	const ran = duration(unix(a.ended_at) - unix(a.started_at));
 
@@ -175,8 +177,8 @@ function Attempt({ attempt: a, after, open, nameOf }) {
 		<p class="muted">
 			${waited >= 1 && `began ${span(waited)} later, `}ran ${ran} in ${a.worker} on ${nameOf(a.node)}
 		</p>
-		<${Reason} text=${a.reason} open=${open} />
-		<${Output} text=${a.output} open=${open} />
+		<${Reason} text=${reason} open=${open} />
+		<${Output} text=${output} open=${open} />
 	<//>`;
 }
 
