@@ -123,7 +123,7 @@ function Guarded({ children }) {
 }
 
 /**
- * A new view begins at its top, for the keyboard too.
+ * A new view begins at its top, for the keyboard too. One that is returned to begins where it was left.
  * @param {string} key
  * @returns {{current: HTMLElement | null}}
  */
@@ -135,11 +135,36 @@ function useFocusOnChange(key) {
 		if (!first.current && !main.current?.contains(document.activeElement)) {
 			main.current?.focus({ preventScroll: true });
 		}
-		if (!first.current) scrollTo(0, 0);
+		const stop = first.current ? undefined : scrollWhenDrawn(history.state?.top ?? 0);
 		first.current = false;
+		return stop;
 	}, [key]);
 
 	return main;
+}
+
+/**
+ * A view is short until its data has come, so the browser cannot find the place by itself.
+ * @param {number} top
+ * @returns {() => void} gives up
+ */
+function scrollWhenDrawn(top) {
+	const follow = () => {
+		scrollTo(0, top);
+		if (scrollY >= top - 1) observer.disconnect();
+	};
+	const observer = new ResizeObserver(follow);
+	const giveUp = () => observer.disconnect();
+
+	observer.observe(document.body);
+	follow();
+	setTimeout(giveUp, often);
+	return giveUp;
+}
+
+/** @param {MouseEvent} event @returns {void} */
+function rememberPlace({ target }) {
+	if (target instanceof Element && target.closest("a")) history.replaceState({ top: scrollY }, "");
 }
 
 /**
@@ -172,5 +197,6 @@ function Unknown() {
 		<${Card}><${Empty} title="No view has this address">Begin at <a href=${to("")}>the overview</a>.<//><//>`;
 }
 
+addEventListener("click", rememberPlace);
 document.body.replaceChildren();
 render(html`<${App} />`, document.body);
