@@ -90,6 +90,8 @@ function Shell({ address: { view, params }, onSignOut }) {
 	const key = JSON.stringify([view, about.map((name) => params[name])]);
 	const main = useFocusOnChange(key);
 
+	// The overview and the cluster's view say so themselves.
+	const leaderless = overview && !problem && !overview.nodes.leader && view !== "" && view !== "cluster";
 	const content = overview
 		? html`<${Guarded} key=${key}><${View} params=${params} overview=${overview} /><//>`
 		: html`<${Missing} of=${polled} />`;
@@ -100,6 +102,9 @@ function Shell({ address: { view, params }, onSignOut }) {
 			<div role="alert">
 				${overview && problem && html`<${Note} tone="bad">
 					<b>${sentence(problem.message)}</b> What you see may be old. This page keeps trying.
+				<//>`}
+				${leaderless && html`<${Note} tone="bad">
+					<b>The cluster has no leader.</b> Nothing can change, and what you see may be old.
 				<//>`}
 			</div>
 			${content}
