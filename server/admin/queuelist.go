@@ -125,12 +125,18 @@ type seenQueues struct {
 	byLoad  func() []*Queue
 }
 
+// manyQueues is the number beyond which a reading takes milliseconds, and serves twice as long.
+const manyQueues = 1000
+
 func (s *Server) seenQueues(ctx context.Context) (*seenQueues, error) {
 	shared := s.service.Shared()
 	seen, err := shared.queues.Get(ctx, struct{}{}, changes.Load(), func() (*seenQueues, time.Duration, error) {
 		all, err := s.service.QueuesSeen(ctx)
 		seen := &seenQueues{reading: shared.readings.Add(1), all: all, byName: pointers(all)}
 		seen.byLoad = sync.OnceValue(func() []*Queue { return slices.SortedFunc(slices.Values(seen.byName), byLoad) })
+		if len(all) > manyQueues {
+			return seen, 2 * freshFor, err
+		}
 		return seen, freshFor, err
 	})
 	return seen, refused("the queues", err)
