@@ -1180,6 +1180,7 @@ paths:
       parameters:
         - {name: queue, in: query, description: Only this queue., schema: {type: string, minLength: 1}}
         - {name: name, in: query, description: Only jobs with this name., schema: {type: string, minLength: 1}}
+        - {name: unnamed, in: query, description: Only jobs without a name., schema: {type: boolean}}
         - {$ref: '#/components/parameters/pretty'}
       responses:
         '200':

@@ -118,7 +118,7 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 			yield {
 				...said,
 				href: to("jobs", { state: "failed", queue: subject }),
-				advice: "Mend the cause, then retry them.",
+				advice: jobs.failed ? "Mend the cause, then retry them." : "None of them is left.",
 			};
 		} else if (kind === "schedule_missed") {
 			const href = to(subject ? "schedule" : "schedules", { name: subject });

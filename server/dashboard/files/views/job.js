@@ -39,7 +39,11 @@ export function Job({ params: { queue = "", id = "" } }) {
 	const badge = html`<${Badge} tone=${stateTones[job.state]}>
 		${job.stopping ? "Stopping" : stateNames[job.state]}
 	<//>`;
-	const onGone = (/** @type {string | undefined} */ successor) => replace(successor ?? siblings);
+	const shownAt = location.hash;
+	/** @param {string | undefined} successor @returns {void} */
+	const onGone = (successor) => {
+		if (location.hash === shownAt) replace(successor ?? siblings); // the answer may come after one has gone on
+	};
 
 	return html`<${Heading} title=${job.name || `Job ${id}`} above=${above} badge=${badge}>
 			<${JobActions} job=${job} onGone=${onGone} />
