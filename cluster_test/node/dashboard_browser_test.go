@@ -78,6 +78,7 @@ func TestBrowserViews(t *testing.T) {
 		view("#/job?"+query("queue", queue, "id", completed), output),
 		view("#/names", name, long),
 		view("#/name?"+query("name", name), name),
+		view("#/name?"+query("queue", queue), "Unnamed in "+queue),
 		view("#/schedules", schedule, long),
 		view("#/schedule?"+query("name", schedule), schedule, queue),
 		view("#/workers", worker, name),
