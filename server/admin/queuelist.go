@@ -125,8 +125,8 @@ type seenQueues struct {
 	byLoad  func() []*Queue
 }
 
-// manyQueues is the number beyond which a reading takes milliseconds, and serves twice as long.
-const manyQueues = 1000
+// costlyQueues is the number beyond which a reading takes milliseconds, and serves twice as long.
+const costlyQueues = 1000
 
 func (s *Server) seenQueues(ctx context.Context) (*seenQueues, error) {
 	shared := s.service.Shared()
@@ -134,7 +134,7 @@ func (s *Server) seenQueues(ctx context.Context) (*seenQueues, error) {
 		all, err := s.service.QueuesSeen(ctx)
 		seen := &seenQueues{reading: shared.readings.Add(1), all: all, byName: pointers(all)}
 		seen.byLoad = sync.OnceValue(func() []*Queue { return slices.SortedFunc(slices.Values(seen.byName), byLoad) })
-		if len(all) > manyQueues {
+		if len(all) > costlyQueues {
 			return seen, 2 * freshFor, err
 		}
 		return seen, freshFor, err
