@@ -48,7 +48,7 @@ func (s *Searcher) Change(ctx context.Context, a Action, q Query, from *Cursor) 
 		if n == changedAtOnce {
 			return false
 		}
-		if sl.Until.covers(r) {
+		if sl.Until.covers(r, sl.now) {
 			chosen[in.name] = append(chosen[in.name], r.ID)
 			n++
 		}

@@ -71,8 +71,11 @@ func ParseMark(text string) (m Mark, ok bool) {
 	return Mark{id.Seq, id.Millis}, ok
 }
 
-// covers reports whether a job has been in its state since the mark, or longer.
-func (m Mark) covers(r record) bool {
+// leeway is more than the milliseconds that a slice can take.
+const leeway = 5 * 60_000
+
+// covers reports whether a job has been in its state since the mark, or longer. now is when the slice began.
+func (m Mark) covers(r record, now int64) bool {
 	switch {
 	case r.State == IsReserved:
 		return r.Lease <= m.Counter
@@ -83,8 +86,12 @@ func (m Mark) covers(r record) bool {
 	}
 
 	// The place of a delayed job is a time to come, and an interrupted job returns to its old place.
-	n := len(r.History)
-	return r.ID.Seq <= m.Counter && (n == 0 || r.History[n-1].EndedAt <= m.Time)
+	var ended int64
+	if n := len(r.History); n > 0 {
+		ended = r.History[n-1].EndedAt
+	}
+	setBack := ended > now+leeway // cluster time was, after that attempt
+	return r.ID.Seq <= m.Counter && (ended <= m.Time || setBack)
 }
 
 // Cursor is where a search goes on. One position is enough for all queues, because their places come from one counter.

@@ -93,7 +93,7 @@ func (s *Searcher) Count(ctx context.Context, q Query, from *Cursor) (n uint64, 
 	}
 
 	err = sl.run(func(_ *queueInfo, r record) bool {
-		if sl.Until.covers(r) {
+		if sl.Until.covers(r, sl.now) {
 			n++
 		}
 		return true
@@ -127,6 +127,7 @@ type slice struct {
 	queues      []queueInfo // those with candidates
 	oldestFirst bool        // also among failed and completed jobs
 
+	now   int64 // cluster time at its beginning
 	at    Cursor
 	lasts time.Duration
 	end   time.Duration // on the clock; 0 until a job was read
@@ -142,7 +143,7 @@ func (s *Searcher) begin(ctx context.Context, q Query, from *Cursor) (*slice, er
 
 	sl := &slice{Searcher: s, query: q, matches: q.matcher(), lasts: sliceTime}
 	err := s.marker.Marked(func(state *State, now Mark) {
-		sl.at = Cursor{State: q.states()[0], Until: now}
+		sl.at, sl.now = Cursor{State: q.states()[0], Until: now}, now.Time
 		sl.chooseQueues(state)
 	})
 	if from != nil {
