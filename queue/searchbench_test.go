@@ -98,7 +98,7 @@ func BenchmarkSearch(b *testing.B) {
 
 func benchmarkReasons(b *testing.B, n *searchNode, fresh func() *queue.Searcher) {
 	ask := func(s *queue.Searcher) queue.Reasons {
-		r, err := s.Reasons(b.Context(), "", "")
+		r, err := s.Reasons(b.Context(), queue.Query{})
 		n.ok(err)
 		return r
 	}

@@ -54,14 +54,14 @@ func (r *Reason) add(count uint64, oldest, newest int64) {
 	r.Count, r.Oldest, r.Newest = r.Count+count, min(r.Oldest, oldest), max(r.Newest, newest)
 }
 
-// Reasons groups the failed jobs of a queue that have a name. "" stands for all queues, or any name. The count is
+// Reasons groups the failed jobs that match the Queue, Name and Unnamed of a query; it ignores the rest. The count is
 // usually at most a second old, or five among thousands of queues, and shows retries and deletions at once.
-func (s *Searcher) Reasons(ctx context.Context, queue, name string) (Reasons, error) {
+func (s *Searcher) Reasons(ctx context.Context, of Query) (Reasons, error) {
 	if err := s.client.ownWrites(ctx); err != nil {
 		return Reasons{}, err
 	}
-	if _, known := s.client.reader.Queues().Number(queue); queue != "" && !known {
-		return Reasons{}, Unknown(queue)
+	if _, known := s.client.reader.Queues().Number(of.Queue); of.Queue != "" && !known {
+		return Reasons{}, Unknown(of.Queue)
 	}
 
 	t, asked := &s.tally, s.clock.Mono()
@@ -73,7 +73,7 @@ func (s *Searcher) Reasons(ctx context.Context, queue, name string) (Reasons, er
 		}
 	}
 
-	r := t.groups(queue, name)
+	r := t.groups(&of)
 	r.At, r.Complete = t.at, t.complete
 	return r, nil
 }
@@ -342,19 +342,20 @@ func (q *queueTally) addUp() {
 }
 
 // groups adds up the kinds of a queue and a name.
-func (t *tally) groups(queue, name string) (r Reasons) {
-	everything := queue == "" && name == ""
+func (t *tally) groups(of *Query) (r Reasons) {
+	anyName := of.Name == "" && !of.Unnamed
+	everything := of.Queue == "" && anyName
 	if everything && t.all != nil {
 		return *t.all
 	}
 
 	byKey := map[string]*Reason{}
 	for _, q := range t.queues {
-		if q.name != queue && (queue != "" || holdsRuns(q.name)) {
+		if q.name != of.Queue && (of.Queue != "" || holdsRuns(q.name)) {
 			continue
 		}
 		for _, k := range q.kinds {
-			if name == "" || k.name == name {
+			if anyName || k.name == of.Name {
 				k.addTo(byKey)
 			}
 		}

@@ -17,7 +17,7 @@ func (n *searchNode) reasons(name, job string) queue.Reasons {
 	n.t.Helper()
 	for range 1000 {
 		n.clock.Advance(time.Minute)
-		r, err := n.Reasons(context.Background(), name, job)
+		r, err := n.Reasons(context.Background(), queue.Query{Queue: name, Filter: queue.Filter{Name: job}})
 		if n.ok(err); r.Complete {
 			return r
 		}
@@ -65,6 +65,19 @@ func TestReasonsOfPHPAreGrouped(t *testing.T) {
 	}
 }
 
+func TestReasonsOfJobsWithoutAName(t *testing.T) {
+	t.Parallel()
+	n := newSearchNode(t, queue.Definition{})
+	n.add("x", queue.IsFailed, "a", "of a named job", command.Options{Name: "Mail"})
+	n.addFailed("x", "b", "of one without")
+
+	all := n.reasons("", "")
+	r, err := n.Reasons(t.Context(), queue.Query{Unnamed: true})
+	if n.ok(err); len(all.Groups) != 2 || len(r.Groups) != 1 || r.Groups[0].Line != "of one without" {
+		t.Errorf("all: %+v; without a name: %+v", all, r)
+	}
+}
+
 // Jobs fail, and are trimmed, deleted and retried, also while a count goes on.
 func TestReasonsFollowTheFailedJobs(t *testing.T) {
 	t.Parallel()
@@ -82,7 +95,7 @@ func TestReasonsFollowTheFailedJobs(t *testing.T) {
 				n.settleReady(command.Command{Op: command.Ack}, name)
 			}
 			n.tick(n.now)
-			_, err := n.Reasons(t.Context(), "", "")
+			_, err := n.Reasons(t.Context(), queue.Query{})
 			n.ok(err)
 		}
 		if round == 10 {
@@ -121,7 +134,7 @@ func TestReasonsAreSharedButShowADeletionAtOnce(t *testing.T) {
 	n.clock.step = 0
 	check := func(what string, jobs uint64, views int) {
 		t.Helper()
-		r, err := n.Reasons(t.Context(), "", "")
+		r, err := n.Reasons(t.Context(), queue.Query{})
 		if err != nil || r.Groups[0].Count != jobs || n.views != views {
 			t.Errorf("%s: %+v after %d views: %v", what, r, n.views, err)
 		}
@@ -149,7 +162,7 @@ func TestReasonsKeepToTheirShareOfTheTime(t *testing.T) {
 	n.clock.step = 3 * time.Second
 	for range 5 {
 		n.addFailed("x", "job", "boom")
-		if r, err := n.Reasons(t.Context(), "", ""); err != nil || r.Complete || n.views != 1 {
+		if r, err := n.Reasons(t.Context(), queue.Query{}); err != nil || r.Complete || n.views != 1 {
 			t.Fatalf("%+v after %d views: %v", r, n.views, err)
 		}
 	}

@@ -143,7 +143,7 @@ paths:
           schema: {type: string}
         - name: limit
           in: query
-          description: The most queues on a page, which may be a second old. Without it the list is whole and current.
+          description: The most queues on a page, which may be two seconds old. Without it the list is whole and current.
           schema: {type: integer, minimum: 1, maximum: 1000}
         - name: offset
           in: query
@@ -1103,7 +1103,8 @@ paths:
     get:
       operationId: searchJobs
       summary: Search the jobs of one queue or all
-      description: Each request reads for about 50 ms. Ask again with next_cursor until it is null, also after an
+      description: Each request reads for 50 to 100 ms. Over more than 100 queues the first page may be
+        10 s old, but shows what operators have changed through this node. Ask again with next_cursor until it is null, also after an
         empty page.
       tags: [queues]
       x-roles: [read, operate, admin]
@@ -1397,7 +1398,7 @@ paths:
     get:
       operationId: getOverview
       summary: Sum up jobs, queues, schedules and nodes
-      description: About a second old at most. It needs no leader.
+      description: Two seconds old at most. It needs no leader.
       tags: [node]
       x-roles: [read, operate, admin]
       parameters:

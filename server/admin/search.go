@@ -12,7 +12,7 @@ import (
 type Search interface {
 	SearchJobs(ctx context.Context, q queue.Query, from *queue.Cursor, limit int) ([]queue.Found, queue.Progress, error)
 	CountJobs(ctx context.Context, q queue.Query, from *queue.Cursor) (uint64, queue.Progress, error)
-	JobReasons(ctx context.Context, queue, name string) (queue.Reasons, error)
+	JobReasons(ctx context.Context, of queue.Query) (queue.Reasons, error)
 	ChangeJobs(
 		ctx context.Context, a queue.Action, q queue.Query, from *queue.Cursor,
 	) (queue.Changed, queue.Progress, error)
@@ -147,7 +147,8 @@ func (s *Server) searchJobs(c *call) (any, error) {
 		return doc, good, refused(searched(asked.Queue), err)
 	}
 
-	if asked.from != nil || asked.Queue != "" || asked.limit > defaultFound {
+	// Whoever looks for an id may just have pushed that job.
+	if asked.from != nil || asked.ID.Seq != 0 || asked.Queue != "" || asked.limit > defaultFound {
 		doc, _, err := build()
 		return doc, err
 	}
@@ -166,15 +167,19 @@ func (s *Server) countJobs(c *call) (any, error) {
 
 func (s *Server) jobReasons(c *call) (any, error) {
 	given := c.parameters()
-	if err := checkParameters(given, []string{"queue", "name"}); err != nil {
+	if err := checkParameters(given, []string{"queue", "name", "unnamed"}); err != nil {
+		return nil, err
+	}
+	asked, err := readSearch(given)
+	if err != nil {
 		return nil, err
 	}
 
-	r, err := s.service.JobReasons(c.ctx, given.Get("queue"), given.Get("name"))
+	r, err := s.service.JobReasons(c.ctx, asked.Query)
 	doc := JobReasons{make([]JobReason, 0, len(r.Groups)), r.Other, r.At.UTC(), r.Complete}
 	for _, g := range r.Groups {
 		oldest, newest := time.UnixMilli(g.Oldest).UTC(), time.UnixMilli(g.Newest).UTC()
 		doc.Reasons = append(doc.Reasons, JobReason{g.Key, g.Line, g.Count, oldest, newest})
 	}
-	return doc, refused(searched(given.Get("queue")), err)
+	return doc, refused(searched(asked.Queue), err)
 }

@@ -42,8 +42,12 @@ func (q *queued) CountJobs(context.Context, queue.Query, *queue.Cursor) (uint64,
 	return 2, someProgress, q.err
 }
 
-func (q *queued) JobReasons(_ context.Context, name, job string) (queue.Reasons, error) {
-	return queue.Reasons{Groups: []queue.Reason{{Key: "k", Line: name + job, Count: 2, Newest: 1000}}}, q.err
+func (q *queued) JobReasons(_ context.Context, of queue.Query) (queue.Reasons, error) {
+	line := of.Queue + of.Name
+	if of.Unnamed {
+		line += ", unnamed"
+	}
+	return queue.Reasons{Groups: []queue.Reason{{Key: "k", Line: line, Count: 2, Newest: 1000}}}, q.err
 }
 
 func (q *queued) ChangeJobs(
@@ -82,6 +86,7 @@ func TestSearchRequests(t *testing.T) {
 		{find("?state=failed&cursor=ready.3-4.5-6"), 400, "cursor must be", ""},
 		{find("/count?q=a"), 200, `{"count":2,` + progress + `,"until":"5-6"}`, ""},
 		{find("/reasons?queue=a&name=b"), 200, `{"reasons":[{"key":"k","reason":"ab","count":2,`, ""},
+		{find("/reasons?queue=a&unnamed=1"), 200, `"reason":"a, unnamed"`, ""},
 		{find("/reasons?tag=a"), 400, "unknown parameter", ""},
 
 		{

@@ -33,8 +33,8 @@ func (n *node) CountJobs(ctx context.Context, q queue.Query, from *queue.Cursor)
 }
 
 // JobReasons implements admin.Search.
-func (n *node) JobReasons(ctx context.Context, queue, name string) (queue.Reasons, error) {
-	return n.searcher().Reasons(ctx, queue, name)
+func (n *node) JobReasons(ctx context.Context, of queue.Query) (queue.Reasons, error) {
+	return n.searcher().Reasons(ctx, of)
 }
 
 // ChangeJobs implements admin.Search.
