@@ -56,8 +56,8 @@ func (c *Client) Push(ctx context.Context, queue string, payload []byte, delay t
 
 // PushWith is Push with options.
 func (c *Client) PushWith(ctx context.Context, queue string, payload []byte, o PushOptions) (Pushed, error) {
-	if o.Names != nil {
-		return Pushed{}, OptionError("name must be a string: a list is for a push of several jobs")
+	if o.Each != nil {
+		return Pushed{}, OptionError("each is for a push of several jobs: use name and tags")
 	}
 	if _, err := c.checkPush(queue, payload); err != nil {
 		return Pushed{}, err
@@ -65,16 +65,16 @@ func (c *Client) PushWith(ctx context.Context, queue string, payload []byte, o P
 	return c.push(ctx, &command.Command{Op: command.Push, Queue: queue, Payload: payload}, &o)
 }
 
-// PushMany pushes one job for each payload, all in one commit or none. All have the same options but for their
-// names, and an idempotency key applies to the whole call. It fails as Push does, and wraps the error in a PayloadError
-// if one payload caused it. It also fails with ErrTooMany, and with an OptionError for a unique key or too few names.
+// PushMany pushes one job for each payload, all in one commit or none. All have the same options but for o.Each, and
+// an idempotency key applies to the whole call. It fails as Push does, and wraps the error in a PayloadError if one
+// payload caused it. It also fails with ErrTooMany, and with an OptionError for a unique key or an unfit o.Each.
 func (c *Client) PushMany(ctx context.Context, queue string, payloads [][]byte, o PushOptions) (Pushed, error) {
 	if o.UniqueKey != "" {
 		return Pushed{}, OptionError("unique_key is for one job: push each with its own, or use idempotency_key")
 	}
-	if o.Names != nil && len(o.Names) != len(payloads) && len(payloads) <= command.MaxRecords {
-		return Pushed{}, OptionError(fmt.Sprintf("name has %d names for %d payloads: give one name, or one for each",
-			len(o.Names), len(payloads)))
+	each, tags, err := o.encodeEach(len(payloads))
+	if err != nil {
+		return Pushed{}, err
 	}
 	switch blamed, err := c.checkPush(queue, payloads...); {
 	case blamed >= 0:
@@ -87,7 +87,7 @@ func (c *Client) PushMany(ctx context.Context, queue string, payloads [][]byte, 
 	for _, p := range payloads {
 		size += len(p)
 	}
-	if len(payloads) > command.MaxRecords || size > command.MaxPayload || len(payloads)*len(o.Tags) > maxTagged {
+	if len(payloads) > command.MaxRecords || size > command.MaxPayload || tags > maxTagged {
 		c.refuse(queue, refusals{tooLarge: 1})
 		return Pushed{}, ErrTooMany
 	}
@@ -96,11 +96,29 @@ func (c *Client) PushMany(ctx context.Context, queue string, payloads [][]byte, 
 	for _, p := range payloads {
 		items = tagged.Item(items, p)
 	}
-	var names []byte
-	for _, name := range o.Names {
-		names = tagged.Item(names, name)
+	return c.push(ctx, &command.Command{Op: command.PushMany, Queue: queue, Items: items, Each: each}, &o)
+}
+
+// encodeEach returns Command.Each for a push of so many jobs, and how many tags they have together.
+func (o *PushOptions) encodeEach(jobs int) (list []byte, tags int, err error) {
+	if o.Each == nil || jobs > command.MaxRecords { // those are refused anyway
+		return nil, jobs * len(o.Tags), nil
 	}
-	return c.push(ctx, &command.Command{Op: command.PushMany, Queue: queue, Items: items, Names: names}, &o)
+	if len(o.Each) != jobs {
+		return nil, 0, OptionError(fmt.Sprintf("each must have as many entries as there are payloads: %d", jobs))
+	}
+
+	for i := range o.Each {
+		all := o.With(&o.Each[i]).Tags
+		if len(all) > command.MaxTags {
+			return nil, 0, OptionError(fmt.Sprintf(
+				"each gives payload %d over %d tags, together with the shared ones", i, command.MaxTags))
+		}
+		own := o.Each[i]
+		own.Tags = all[len(o.Tags):] // without repeats of the shared ones, which would count as records
+		list, tags = tagged.Item(list, own.Encode()), tags+len(all)
+	}
+	return list, tags, nil
 }
 
 // checkPush makes the checks that need no log. blamed is the payload that fails one, or -1.

@@ -126,8 +126,11 @@ func (m *model) admit(q *modelQueue, c *command.Command, options command.Options
 		payloads = []string{string(c.Payload)}
 	}
 
+	each := modelEach(c, options, len(payloads))
 	large := func(p string) bool { return q.limits.payload > 0 && uint64(len(p)) > q.limits.payload }
 	switch other := m.holder(q, options.UniqueKey); {
+	case each == nil:
+		return command.Result{Code: command.Failure}
 	case other != nil:
 		q.counters[duplicates]++
 		return command.Result{Code: command.Accepted, Duplicate: true, Job: other.id}
@@ -139,20 +142,34 @@ func (m *model) admit(q *modelQueue, c *command.Command, options command.Options
 		return command.Result{Code: command.Full}
 	}
 
-	names := itemsOf(&command.Command{Items: c.Names})
 	for i, payload := range payloads {
 		j := m.enter(q, payload, o)
-		if j.origin = c.Origin; names != nil {
-			options.Name = names[i]
-		}
+		j.origin = c.Origin
 		o.job.Seq++
 		j.first, answer.Job = j.id, cmp.Or(answer.Job, j.id)
-		m.give(j, options)
+		m.give(j, each[i])
 		if c.Delay > 0 {
 			j.place, j.due = isDelayed, m.now+int64(c.Delay)
 		}
 	}
 	return answer
+}
+
+// modelEach returns the options of each job of a push, or nil if they cannot be had.
+func modelEach(c *command.Command, shared command.Options, jobs int) []command.Options {
+	all, items := slices.Repeat([]command.Options{shared}, jobs), itemsOf(&command.Command{Items: c.Each})
+	if items != nil && len(items) != jobs {
+		return nil
+	}
+	for i, item := range items {
+		own, _ := command.DecodeOptions([]byte(item))
+		more := slices.DeleteFunc(own.Tags, func(tag string) bool { return slices.Contains(shared.Tags, tag) })
+		all[i].Name, all[i].Tags = cmp.Or(own.Name, shared.Name), slices.Concat(shared.Tags, more)
+		if len(all[i].Tags) > 16 {
+			return nil
+		}
+	}
+	return all
 }
 
 // give gives a new job its options, and takes their unique key from whoever had it too long.

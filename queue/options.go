@@ -12,9 +12,9 @@ import (
 
 // PushOptions holds the options of a push.
 type PushOptions struct {
-	Delay  time.Duration  // until the jobs are ready
-	Names  []string       // for PushMany: one for each job, in place of Name; "": it has none
-	Origin command.Origin // set by whoever serves the push, never by ParseOptions
+	Delay  time.Duration     // until the jobs are ready
+	Each   []command.Options // for PushMany: the name and the further tags of each job
+	Origin command.Origin    // set by whoever serves the push, never by ParseOptions
 	command.Options
 }
 
@@ -24,9 +24,12 @@ type OptionError string
 
 func (e OptionError) Error() string { return string(e) }
 
-// MaxOptions limits the JSON of options, in bytes. Only a long list of names can reach it. Decoded JSON can take 50
-// times its size.
-const MaxOptions = 64 << 10
+// MaxOptions limits the JSON of options, in bytes. Only the option each can reach it. Decoded JSON can take 50 times
+// its size.
+const MaxOptions = 256 << 10
+
+// ErrLongOptions is the answer to options that exceed MaxOptions.
+const ErrLongOptions = OptionError("options must not be over 256 KiB")
 
 // option is an option that PHP and the admin endpoint accept.
 type option struct {
@@ -49,7 +52,8 @@ func ParseOptions(given map[string]any) (o PushOptions, err error) {
 		"unique_for":      secondsOption(&o.UniqueFor, time.Millisecond),
 		"idempotency_key": textOption(&o.IdempotencyKey, command.MaxKey),
 		"tags":            tagsOption(&o.Tags),
-		"name":            nameOption(&o.Name, &o.Names),
+		"name":            textOption(&o.Name, command.MaxName),
+		"each":            eachOption(&o.Each),
 	}
 
 	for _, name := range sortedKeys(given) {
@@ -101,24 +105,34 @@ func textOption(to *string, longest int) option {
 	}}
 }
 
-func nameOption(to *string, each *[]string) option {
-	one := textOption(to, command.MaxName)
-	must := func() string { return one.must() + ", or for several jobs a list with one for each" }
+func eachOption(to *[]command.Options) option {
+	var own command.Options
+	known := map[string]option{"name": textOption(&own.Name, command.MaxName), "tags": tagsOption(&own.Tags)}
+	must := func() string {
+		return fmt.Sprintf("a list with an entry for each payload, which may have name (%s) and tags (%s)",
+			known["name"].must(), known["tags"].must())
+	}
 
 	return option{must, func(value any) bool {
 		list, isList := value.([]any)
-		if !isList {
-			return one.read(value)
-		}
-		*each = make([]string, len(list))
-		for i, item := range list {
-			name, ok := item.(string)
-			if !ok || len(name) > command.MaxName {
+		*to = make([]command.Options, 0, min(len(list), command.MaxRecords))
+		for _, item := range list {
+			given, ok := item.(map[string]any)
+			if empty, is := item.([]any); !ok && (!is || len(empty) > 0) { // PHP encodes an empty array as a list
 				return false
 			}
-			(*each)[i] = name
+
+			own = command.Options{}
+			for name, value := range given {
+				if option, ok := known[name]; !ok || value != nil && !option.read(value) {
+					return false
+				}
+			}
+			if len(*to) <= command.MaxRecords { // one too many is enough to be refused
+				*to = append(*to, own)
+			}
 		}
-		return true
+		return isList
 	}}
 }
 

@@ -1,6 +1,7 @@
 package queue_test
 
 import (
+	"encoding/json"
 	"errors"
 	"strings"
 	"testing"
@@ -28,24 +29,57 @@ func TestParseOrigin(t *testing.T) {
 	}
 }
 
-func TestABadNamePushesNothing(t *testing.T) {
+func TestABadNameOrEachPushesNothing(t *testing.T) {
 	t.Parallel()
 	c, n, _ := fakeClient(t, queue.Definition{})
-	long := strings.Repeat("n", command.MaxName+1)
-	for _, name := range []any{"", 7.0, long, []any{}, []any{"a"}, []any{"a", nil}, []any{"a", long}} {
-		o, err := queue.ParseOptions(map[string]any{"name": name})
-		many, one := err, err
-		if err == nil {
-			_, many = c.PushMany(t.Context(), "q", [][]byte{nil, nil}, o)
-			_, one = c.PushWith(t.Context(), "q", nil, o)
-		}
-		for _, err := range []error{many, one} {
-			if _, is := errors.AsType[queue.OptionError](err); !is || !strings.HasPrefix(err.Error(), "name ") {
-				t.Errorf("%.20v: %v", name, err)
+	long := `"` + strings.Repeat("n", command.MaxName+1) + `"`
+	sixteen, _ := json.Marshal(strings.Split("abcdefghijklmnop", ""))
+	for option, values := range map[string][]string{
+		"name": {`""`, `7`, long, `["a","b"]`},
+		"each": {
+			`7`, `[]`, `[{}]`, `[{},{},{}]`, `["a","b"]`, `[{},["a"]]`, `[{},{"delay":1}]`, `[{},{"tags":[""]}]`,
+			`[{},{"name":` + long + `}]`, `[{},{"tags":` + string(sixteen) + `}]`,
+		},
+	} {
+		for _, value := range values {
+			o, err := parseOptions(t, `{"tags":["shared"],"`+option+`":`+value+`}`)
+			many, one := err, err
+			if err == nil {
+				_, many = c.PushMany(t.Context(), "q", [][]byte{nil, nil}, o)
+				_, one = c.PushWith(t.Context(), "q", nil, o)
+			}
+			for _, err := range []error{many, one} {
+				if _, is := errors.AsType[queue.OptionError](err); !is || !strings.HasPrefix(err.Error(), option) {
+					t.Errorf("%s %.30s: %v", option, value, err)
+				}
 			}
 		}
 	}
 	if len(n.proposed) > 0 {
 		t.Errorf("%+v", n.proposed)
 	}
+}
+
+func TestOwnTagsCountTowardsTheLimitOfAPush(t *testing.T) {
+	t.Parallel()
+	c, _, _ := fakeClient(t, queue.Definition{})
+	for last, tooMany := range map[string]bool{`"a"`: false, `"e"`: true} {
+		most := strings.Repeat(`{"name":null,"tags":["b","c","d"]},`, 999)
+		o, err := parseOptions(t, `{"tags":["a"],"each":[`+most+`{"tags":["b","c","d",`+last+`]}]}`)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err = c.PushMany(t.Context(), "q", make([][]byte, 1000), o); errors.Is(err, queue.ErrTooMany) != tooMany {
+			t.Errorf("with %s: %v", last, err)
+		}
+	}
+}
+
+func parseOptions(t *testing.T, text string) (queue.PushOptions, error) {
+	t.Helper()
+	var given map[string]any
+	if err := json.Unmarshal([]byte(text), &given); err != nil {
+		t.Fatal(err)
+	}
+	return queue.ParseOptions(given)
 }

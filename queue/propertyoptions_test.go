@@ -3,6 +3,7 @@ package queue_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"pgregory.net/rapid"
@@ -33,10 +34,12 @@ func withOptions(c *command.Command, intN func(n int) int) {
 
 	if intN(4) == 3 {
 		c.Op, c.Payload = command.PushMany, nil
-		named := intN(2) == 1
+		differ := intN(2) == 1
 		for range 1 + intN(3) {
-			if named {
-				c.Names = tagged.Item(c.Names, oneOf(intN, "", "m", "o"))
+			if differ && intN(12) < 11 { // now and then the list is too short
+				tags := oneOf(intN, nil, []string{"t"}, []string{"u", "t"}, strings.Split("abcdefghijklmnop", ""))
+				own := command.Options{Name: oneOf(intN, "", "m", "o"), Tags: tags}
+				c.Each = tagged.Item(c.Each, own.Encode())
 			}
 			c.Items = tagged.Item(c.Items, oneOf(intN, "", "x", "a \"longer\" one"))
 		}

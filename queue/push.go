@@ -71,8 +71,12 @@ func (q *queueState) duplicate(of claim) command.Result {
 }
 
 // admit stores the jobs of a push, unless their unique key is taken or they exceed a limit. They
-// get the options and the schedule of base, and the names and the origin of c.
+// get the options and the schedule of base, and the origin and their own options from c.
 func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][]byte) (command.Result, error) {
+	each, ok := c.OptionsOfEach(base.Options())
+	if !ok {
+		return failure(command.Failure)
+	}
 	if o := base.options; o != nil {
 		if holder, err := q.uniqueClaim(env, o.UniqueKey); err != nil || holder.exists() {
 			return q.duplicate(holder), err
@@ -96,28 +100,16 @@ func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][
 	if c.Op == command.PushMany {
 		r.Count = uint64(len(payloads))
 	}
-	named := namedOptions(base, c.Names)
 	for i, p := range payloads {
 		j := &Job{Payload: p, Schedule: base.Schedule, PushedBy: c.Origin, options: base.options}
-		if i < len(named) {
-			j.options = &named[i]
+		if each != nil {
+			j.options = &each[i]
 		}
 		if err := q.enter(env, j, c.Delay); err != nil {
 			return r, err
 		}
 	}
 	return r, nil
-}
-
-// namedOptions returns the options of base once for each name of a list, with that name.
-func namedOptions(base *Job, names []byte) (all []command.Options) {
-	_ = tagged.Each(names, func(name []byte) error { // the list was checked with its command
-		o := *base.Options()
-		o.Name = string(name)
-		all = append(all, o)
-		return nil
-	})
-	return all
 }
 
 // full reports whether adding jobs, with size bytes in total, would exceed the queue's limits.

@@ -281,7 +281,7 @@ var refusedOptions = map[string]string{
 	"'unique_key' => chr(255)":     "not UTF-8",
 	"'unique_for' => 5":            "unique_for needs a unique_key",
 	"'idempotency_key' => 7":       "idempotency_key must be",
-	"'tags' => range(0, 99999)":    "not be over 64 KiB",
+	"'tags' => range(0, 99999)":    "not be over 256 KiB",
 	"'tags' => 'a'":                "tags must be a list of up to 16",
 	"'tags' => range('a', 'z')":    "tags must be",
 }

@@ -1620,7 +1620,7 @@ components:
           example: {}
   responses:
     BadRequest:
-      description: A parameter or the body is invalid, a payload is not UTF-8, or a push has more than 10,000
+      description: A parameter or the body is invalid, a payload is not UTF-8, or a push has more than 20,000
         keys and values beside its payload.
       content:
         application/problem+json:
@@ -2153,7 +2153,22 @@ components:
           maxItems: 1000
           items: {type: string}
           description: At most 15 MiB together.
+        each:
+          type: array
+          maxItems: 1000
+          items: {$ref: '#/components/schemas/OwnOptions'}
+          description: One for each payload. It is dropped while the feature level is 1. All options may have 256 KiB.
         base64: {type: boolean, default: false, description: The payloads are in base64.}
+    OwnOptions:
+      type: object
+      additionalProperties: false
+      properties:
+        name: {type: string, minLength: 1, maxLength: 256, description: In place of the shared one.}
+        tags:
+          type: array
+          maxItems: 16
+          items: {type: string, minLength: 1, maxLength: 128}
+          description: Added to the shared ones, up to 16 in all.
     PushOptions:
       type: object
       description: Times are seconds. What is left out comes from the queue.
@@ -2215,11 +2230,10 @@ components:
           maxItems: 16
           items: {type: string, minLength: 1, maxLength: 128}
         name:
-          type: [string, array]
+          type: string
           minLength: 1
           maxLength: 256
-          items: {type: string, maxLength: 256}
-          description: The kind of job, such as its class. For several jobs, it may be a list with one for each.
+          description: The kind of job, such as its class.
     Pushed:
       type: object
       required: [queue, id]

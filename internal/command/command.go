@@ -129,7 +129,7 @@ type Command struct {
 	Tag         string // RetryAll: a tag that the jobs have
 	Text        string // RetryAll: a part of their payloads
 	Origin      string // Origin.Encode
-	Names       []byte // PushMany: a tagged list with a name for each job, in place of the one in Options
+	Each        []byte // PushMany: a tagged list with Options.Encode for each job; see OptionsOfEach
 
 	// Moves is how many bytes of a stored job the command may rewrite. It is used to size the batch, and is not
 	// encoded.
@@ -176,7 +176,7 @@ const (
 	tagTag         = 28
 	tagText        = 29
 	tagOrigin      = 30
-	tagNames       = 31
+	tagEach        = 31
 )
 
 // names of the commands, for people.
@@ -244,7 +244,7 @@ func tagsOf(fields []byte) (m Set) {
 // with ErrMalformed for a command that Decode would refuse: in the log, such a command would stop
 // every node. After a failure b is unchanged.
 func (c *Command) Append(b []byte) ([]byte, error) {
-	err := cmp.Or(checkOptions(c.Options), checkItems(c.Items), checkOrigin(len(c.Origin)), checkNames(c.Names))
+	err := cmp.Or(checkOptions(c.Options), checkItems(c.Items), checkOrigin(len(c.Origin)), checkEach(c.Each))
 	if err != nil {
 		return b, err
 	}
@@ -284,7 +284,7 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Bytes(b, tagTag, c.Tag)
 	b = tagged.Bytes(b, tagText, c.Text)
 	b = tagged.Bytes(b, tagOrigin, c.Origin)
-	b = tagged.Bytes(b, tagNames, c.Names)
+	b = tagged.Bytes(b, tagEach, c.Each)
 
 	may := &known[c.Op]
 	if may.name == "" || tagsOf(b[at:])&^may.fields != 0 || c.Job.Millis < 0 ||
@@ -349,8 +349,8 @@ func (o Op) admits(tag uint64, r *tagged.Reader) error {
 		return checkItems(r.Bytes())
 	case tag == tagOrigin:
 		return checkOrigin(len(r.Bytes()))
-	case tag == tagNames:
-		return checkNames(r.Bytes())
+	case tag == tagEach:
+		return checkEach(r.Bytes())
 	case texts&(1<<tag) != 0:
 		r.Bytes() // sets r's error if the field is a number
 	case r.Uint() > greatest[tag]:
@@ -436,8 +436,8 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.Text = string(r.Bytes())
 	case tagOrigin:
 		c.Origin = string(r.Bytes())
-	case tagNames:
-		c.Names = r.Bytes()
+	case tagEach:
+		c.Each = r.Bytes()
 	}
 }
 

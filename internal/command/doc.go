@@ -31,7 +31,7 @@
 //	Fire            number, from, to       pushes the job of a schedule's slot, if that is still the next one
 //	Skip            number, from, to, count, reason  likewise moves on, without a job; count slots were missed
 //	Push            queue, payload, delay, options, origin
-//	PushMany        queue, items, delay, options, origin, names  all of the payloads, or none
+//	PushMany        queue, items, delay, options, origin, each  all of the payloads, or none
 //	Touch           queue, job, lease, delay  the attempt may run this long from now on; 0: its whole time-out
 //	Ack             queue, job, lease, output
 //	Release         queue, job, lease, delay, reason, cause, output

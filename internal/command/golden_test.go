@@ -81,7 +81,7 @@ var full = []Command{
 // described holds the pushes with the fields that they got later.
 var described = []Command{
 	{Op: Push, Origin: Origin{Kind: FromJob, Name: "n", Queue: "mail", Job: JobID{1763849472123, 57}}.Encode()},
-	{Op: PushMany, Origin: Origin{Kind: FromPage, Name: "GET /"}.Encode(), Names: []byte("\x01a\x00")},
+	{Op: PushMany, Origin: Origin{Kind: FromPage, Name: "GET /"}.Encode(), Each: each(Options{Name: "a"}, Options{})},
 }
 
 var allOptions = Options{
@@ -234,7 +234,7 @@ func clearField(c *Command, tag uint64) {
 		tagBackend: "Backend",
 		tagOutput:  "Output", tagFrom: "From", tagTo: "To", tagTime: "Time",
 		tagOptions: "Options", tagItems: "Items", tagStates: "States", tagTag: "Tag", tagText: "Text",
-		tagOrigin: "Origin", tagNames: "Names",
+		tagOrigin: "Origin", tagEach: "Each",
 	}
 	switch tag {
 	case tagMillis:

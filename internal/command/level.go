@@ -64,7 +64,7 @@ var levels = []Features{
 	{
 		Commands: map[Op]Set{
 			Push:        bits(tagOrigin),
-			PushMany:    bits(tagOrigin, tagNames),
+			PushMany:    bits(tagOrigin, tagEach),
 			PromoteMany: bits(tagQueue, tagItems),
 			RetryMany:   bits(tagQueue, tagItems),
 		},

@@ -37,8 +37,11 @@ type Options struct {
 	Name           string // the kind of job, such as its class
 }
 
-// optionName is the tag of Options.Name.
-const optionName = 12
+// The tags of the options that one job among many may have for itself.
+const (
+	optionTags = 10
+	optionName = 12
+)
 
 // Optional is a number that may be absent, for fields where 0 is a valid value. Its zero value means absent.
 type Optional uint64
@@ -70,7 +73,7 @@ func (o *Options) Encode() []byte {
 	b = tagged.Bytes(b, 7, o.UniqueKey)
 	b = tagged.Uint(b, 8, uint64(o.UniqueFor.Milliseconds()))
 	b = tagged.Bytes(b, 9, o.IdempotencyKey)
-	b = tagged.Bytes(b, 10, tags)
+	b = tagged.Bytes(b, optionTags, tags)
 	b = tagged.Bool(b, 11, o.AtMostOnce)
 	return tagged.Bytes(b, optionName, o.Name)
 }
@@ -101,7 +104,7 @@ func DecodeOptions(p []byte) (*Options, error) {
 			o.UniqueFor = time.Duration(r.Uint()) * time.Millisecond
 		case 9:
 			o.IdempotencyKey = string(r.Bytes())
-		case 10:
+		case optionTags:
 			tags = r.Bytes()
 		case 11:
 			o.AtMostOnce = r.Uint() == 1
@@ -143,9 +146,14 @@ func checkOptions(p []byte) error {
 
 // Records estimates the work that a command causes: it counts its jobs, their tags, and each 4 KiB that it moves.
 func (c *Command) Records() int {
-	if len(c.Options) > 0 {
+	if len(c.Options) > 0 || len(c.Each) > 0 {
 		if o, err := DecodeOptions(c.Options); err == nil {
-			return c.Jobs() * (1 + len(o.Tags))
+			own, _ := decodeEach(c.Each) // Append refuses a list that is malformed
+			n := c.Jobs() * (1 + len(o.Tags))
+			for i := range own {
+				n += len(own[i].Tags)
+			}
+			return n
 		}
 	}
 	return c.Jobs() + c.Moves>>12

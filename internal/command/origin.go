@@ -80,29 +80,14 @@ func checkOrigin(size int) error {
 	return nil
 }
 
-func checkNames(list []byte) error {
-	if len(list) == 0 {
-		return nil
-	}
-	if err := checkItems(list); err != nil {
-		return err
-	}
-	return tagged.Each(list, func(name []byte) error {
-		if len(name) > MaxName {
-			return fmt.Errorf("%w: a name of over %d bytes", ErrMalformed, MaxName)
-		}
-		return nil
-	})
-}
-
-// Within returns c, or a copy without name and origin if the features lack them. They only describe a job, so a push
-// must not be refused for them.
+// Within returns c, or a copy without name, origin and Each if the features lack them. They only describe a job, so a
+// push must not be refused for them.
 func (c *Command) Within(f *Features) *Command {
 	if f.Follows(JobsDescribed) || c.Op != Push && c.Op != PushMany {
 		return c
 	}
 	plain := *c
-	plain.Origin, plain.Names = "", nil
+	plain.Origin, plain.Each = "", nil
 	plain.Options = tagged.Only(c.Options, func(tag uint64) bool { return tag != optionName })
 	return &plain
 }

@@ -22,19 +22,23 @@ func TestAnOriginOfALaterVersionIsNoError(t *testing.T) {
 	}
 }
 
-func TestNamesAndOriginsAreBounded(t *testing.T) {
+func TestWhatDescribesAJobIsBounded(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]Command{
 		"a long origin": {Origin: strings.Repeat("o", maxOrigin+1)},
-		"a long name":   {Names: tagged.Item(nil, strings.Repeat("n", MaxName+1))},
-		"a short list":  {Names: []byte("\x05a")},
+		"a long name":   {Each: each(Options{Name: strings.Repeat("n", MaxName+1)})},
+		"many tags":     {Each: each(Options{Tags: strings.Fields(strings.Repeat("t ", MaxTags+1))})},
+		"a unique key":  {Each: each(Options{}, Options{UniqueKey: "k"})},
+		"a long list":   {Each: make([]byte, MaxRecords+1)},
+		"a short list":  {Each: []byte("\x05a")},
+		"a short item":  {Each: []byte("\x02\x19\x05")},
 	} {
 		c.Op = PushMany
 		if _, err := c.Append(nil); !errors.Is(err, ErrMalformed) {
 			t.Errorf("%s: a node makes it: %v", name, err)
 		}
 
-		fields := tagged.Bytes(tagged.Bytes(nil, tagOrigin, c.Origin), tagNames, c.Names)
+		fields := tagged.Bytes(tagged.Bytes(nil, tagOrigin, c.Origin), tagEach, c.Each)
 		batch := AppendBatch(nil, Batch{Commands: tagged.Item([]byte{byte(PushMany)}, fields)})
 		if _, err := CheckBatch(batch); !errors.Is(err, ErrMalformed) {
 			t.Errorf("%s: the leader takes it: %v", name, err)
@@ -42,14 +46,31 @@ func TestNamesAndOriginsAreBounded(t *testing.T) {
 	}
 }
 
+func each(all ...Options) (list []byte) {
+	for _, own := range all {
+		list = tagged.Item(list, own.Encode())
+	}
+	return list
+}
+
+func TestOwnTagsCountAsRecords(t *testing.T) {
+	t.Parallel()
+	c := Command{Op: PushMany, Items: make([]byte, 2), Each: each(Options{Tags: []string{"a", "b"}}, Options{})}
+	alone := c.Records()
+	c.Options = (&Options{Tags: []string{"shared"}}).Encode()
+	if alone != 4 || c.Records() != 6 {
+		t.Errorf("%d, and %d with a shared tag", alone, c.Records())
+	}
+}
+
 // An option that changes what happens to the job must stay, so that the push is held back.
 func TestALowerLevelDropsOnlyWhatDescribesAJob(t *testing.T) {
 	t.Parallel()
 	c := described[1]
-	c.Options = (&Options{Name: "n", AtMostOnce: true}).Encode()
+	c.Options = (&Options{Name: "n", Tags: []string{"t"}, AtMostOnce: true}).Encode()
 	before := c
 
-	want := Command{Op: PushMany, Options: (&Options{AtMostOnce: true}).Encode()}
+	want := Command{Op: PushMany, Options: (&Options{Tags: []string{"t"}, AtMostOnce: true}).Encode()}
 	if got := c.Within(At(1)); !reflect.DeepEqual(*got, want) || !reflect.DeepEqual(*c.Within(At(2)), before) {
 		t.Errorf("at level 1 %+v, at level 2 %+v", got, c.Within(At(2)))
 	}

@@ -18,7 +18,7 @@ func readOptions(text []byte) (queue.PushOptions, error) {
 		return queue.PushOptions{}, nil
 	}
 	if len(text) > queue.MaxOptions {
-		return queue.PushOptions{}, queue.OptionError("options must not be over 64 KiB")
+		return queue.PushOptions{}, queue.ErrLongOptions
 	}
 
 	var given map[string]any

@@ -219,7 +219,7 @@ func (p *Proposer) Propose(ctx context.Context, c *command.Command) (command.Res
 		features = p.cfg.Features()
 		c = c.Within(features)
 	}
-	enc, err := c.Append(make([]byte, 0, 96+len(c.Payload)+len(c.Options)+len(c.Items)+len(c.Origin)+len(c.Names)))
+	enc, err := c.Append(make([]byte, 0, 96+len(c.Payload)+len(c.Options)+len(c.Items)+len(c.Origin)+len(c.Each)))
 	if err != nil {
 		return command.Result{}, err
 	}

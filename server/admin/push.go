@@ -21,8 +21,8 @@ import (
 const MaxPush = 16<<20 + maxBody
 
 // maxValues bounds the keys and values in the body of a push, at any depth. Decoded, each takes many times
-// its bytes. A push with all options, and its lists at their limits, has far fewer.
-const maxValues = 10_000
+// its bytes. A push with all options, and its lists at their limits, has fewer.
+const maxValues = 20_000
 
 // maxDelay is the largest age in a filter: ten years, like the longest delay of a push.
 const maxDelay = 10 * 365 * 24 * 3600 // seconds
@@ -141,10 +141,11 @@ func readPush(body []byte, key, example string) (p pushBody, err error) {
 				return p, errors.New("base64 must be true or false")
 			}
 		default:
-			var value any
-			if bytesLeft -= len(raw); bytesLeft >= 0 {
-				_ = json.Unmarshal(raw, &value) // a value that stays nil is refused below, with its expected type
+			if bytesLeft -= len(raw); bytesLeft < 0 {
+				return p, queue.ErrLongOptions
 			}
+			var value any
+			_ = json.Unmarshal(raw, &value) // a value that stays nil is refused below, with its expected type
 			options[name] = value
 		}
 	}

@@ -17,7 +17,7 @@ func TestPushWithTooManyValues(t *testing.T) {
 		"nesting": `"tags":` + strings.Repeat("[", maxValues) + strings.Repeat("]", maxValues),
 	} {
 		_, _, err := readJob([]byte(`{"payload":"\\",` + options + `}`))
-		if err == nil || !strings.HasPrefix(err.Error(), "the body has more than 10000 keys and values") {
+		if err == nil || !strings.HasPrefix(err.Error(), "the body has more than 20000 keys and values") {
 			t.Errorf("%s: %v", what, err)
 		}
 	}

@@ -10,6 +10,6 @@ function pushAll(string $payload): void
 
     $client = new Pogod\Client();
     $client->push('pushed', $payload, ['name' => 'one']);
-    $client->pushMany('pushed', [$payload, $payload], ['name' => ['first', 'second']]);
+    $client->pushMany('pushed', [$payload, $payload], ['name' => 'second', 'each' => [['name' => 'first'], []]]);
     extension_loaded('pogo') ? pogo_queue_push('pushed', $payload) : $client->push('pushed', $payload);
 }

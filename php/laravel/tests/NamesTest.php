@@ -6,6 +6,7 @@ namespace Pogod\Laravel\Tests;
 
 use App\Customer;
 use App\Greeter;
+use App\Invoice;
 use App\Letter;
 use App\Nothing;
 use App\Step;
@@ -15,6 +16,7 @@ use Illuminate\Database\Eloquent\Collection;
 use Illuminate\Events\CallQueuedListener;
 use Illuminate\Mail\SendQueuedMailable;
 use Illuminate\Notifications\SendQueuedNotifications;
+use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\Tests\Support\TestCase;
 
@@ -56,10 +58,27 @@ final class NamesTest extends TestCase
     {
         $this->serve(workers: 0);
         $long = str_repeat('\\', 256);
-        Queue::bulk([new Step('a'), new Nothing(), ...array_fill(0, 150, "$long@handle"), '@handle']);
+        Queue::bulk([new Step('a'), new Nothing(), ...array_fill(0, 400, "$long@handle"), '@handle']);
 
         $names = array_column($this->jobs('ready'), 'name');
-        $this->assertSame([Step::class, Nothing::class, ...array_fill(0, 150, $long), ''], $names);
+        $this->assertSame([Step::class, Nothing::class, ...array_fill(0, 400, $long), ''], $names);
+    }
+
+    public function testJobOfBatchIsFoundByItsOwnTag(): void
+    {
+        $this->serve(workers: 0);
+        $labels = fn (int $id) => ["App\\Models\\Customer:$id", 'App\Models\Order:' . md5("$id")];
+        $steps = array_map(fn (int $id) => new Step('job', labels: $labels($id)), range(1, 999));
+        $batch = Bus::batch([...$steps, new Invoice(Customer::withId(7))])->dispatch();
+
+        $jobs = $this->jobs('ready');
+        $this->assertSame([...array_fill(0, 999, Step::class), Invoice::class], array_column($jobs, 'name'));
+        $this->assertCount(1, array_unique(array_column($jobs, 'pushed_at')), 'one commit');
+        $this->assertSame(["batch:$batch->id", Step::class, ...$labels(999)], $jobs[998]['tags']);
+
+        $found = $this->server->run("pogod queue peek default --tag 'App\\Customer:7'");
+        $this->assertStringContainsString($jobs[999]['id'], $found);
+        $this->assertStringNotContainsString($jobs[998]['id'], $found);
     }
 
     /** @return array<string, mixed> */

@@ -167,7 +167,8 @@ final class QueueTest extends TestCase
         Queue::bulk(array_slice($jobs, 0, 2), '', 'small');
         $ready = $this->jobs('ready', 'small');
         $this->assertSame(array_column($ready, 'id'), $announced->all());
-        $this->assertEqualsCanonicalizing([Step::class, 'all'], $ready[0]['tags']);
+        $this->assertEqualsCanonicalizing([Step::class, 'a', 'all'], $ready[0]['tags']);
+        $this->assertEqualsCanonicalizing([Step::class, 'all'], $ready[1]['tags']);
     }
 
     public function testBulkSplitsWhatOneCommitCannotHold(): void

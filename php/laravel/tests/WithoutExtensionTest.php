@@ -57,9 +57,14 @@ final class WithoutExtensionTest extends TestCase
     {
         $this->serve(workers: 0);
         $code = 'dispatch(new App\Step("a")); app("queue")->bulk([new App\Step("b"), new App\Nothing()]);';
+        $older = "{$this->startProxy()}/older";
 
-        $this->assertSame('', $this->evaluate($code, "POGOD_URL={$this->startProxy()}/older"));
+        $this->assertSame('', $this->evaluate($code, "POGOD_URL=$older"));
         $this->assertSame(['', '', ''], array_column($this->jobs('ready'), 'name'));
+
+        $code = 'app("queue")->bulk([new App\Step("c", labels: ["own"]), new App\Step("d")]);';
+        $this->assertSame('', $this->evaluate($code, "POGOD_URL=$older"));
+        $this->assertSame(['App\Step'], $this->jobs('ready')[3]['tags']);
     }
 
     public function testUrlWithTokenAndAuthority(): void

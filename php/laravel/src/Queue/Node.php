@@ -75,17 +75,20 @@ final class Node
         } while ($cursor !== '');
     }
 
-    /** A node that knows no names has pushed nothing. That is not remembered, for the node may be upgraded next. */
+    /**
+     * A node that knows neither `name` nor `each` has pushed nothing. It may have refused the options for their size
+     * before it read them. That is not remembered, for the node may be upgraded next.
+     */
     private static function evenIfOlder(array $options, callable $push): string
     {
         try {
             return $push($options);
         } catch (ValueError $e) {
-            if (!str_contains($e->getMessage(), 'unknown option "name"')) {
+            if (!preg_match('/unknown option "(name|each)"|options must not be over/', $e->getMessage())) {
                 throw $e;
             }
         }
-        unset($options['name']);
+        unset($options['name'], $options['each']);
 
         return $push($options);
     }

@@ -58,6 +58,21 @@ final class Options
         return $shared + self::DEFAULTS;
     }
 
+    /**
+     * What a job has besides the shared options, as an entry of the option `each`.
+     *
+     * @return array{name?: string, tags?: list<string>}
+     */
+    public static function own(array $options, array $shared): array
+    {
+        $own = [
+            'name' => isset($shared['name']) ? null : $options['name'],
+            'tags' => array_values(array_diff($options['tags'], $shared['tags'])) ?: null,
+        ];
+
+        return array_filter($own, fn (mixed $value) => $value !== null);
+    }
+
     private static function name(array $job): ?string
     {
         $name = is_scalar($job['displayName'] ?? null) ? (string) $job['displayName'] : '';

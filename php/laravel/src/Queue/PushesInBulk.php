@@ -16,7 +16,8 @@ trait PushesInBulk
     private const JOBS_IN_COMMIT = 1000;
     private const TAGS_IN_COMMIT = 4000;
     private const BYTES_IN_COMMIT = 7 << 20;
-    private const NAMES_IN_COMMIT = 48 << 10; // bytes of JSON, if they differ
+    private const OWN_BYTES_IN_COMMIT = 240 << 10; // of the option `each`, as JSON
+    private const OWN_VALUES_IN_COMMIT = 5500; // with more, an older node's API would not say that it lacks `each`
 
     public function bulk($jobs, $data = '', $queue = null): void
     {
@@ -53,8 +54,8 @@ trait PushesInBulk
     }
 
     /**
-     * A commit has one set of options. Workers make up for those that it leaves out, but for the delay and the
-     * time-out. Jobs of one delay keep their order.
+     * A commit has one set of options, besides names and tags. Workers make up for those that it leaves out, but for
+     * the delay and the time-out. Jobs of one delay keep their order.
      */
     private function pushAll(string $queue, Collection $pushes): void
     {
@@ -73,20 +74,31 @@ trait PushesInBulk
     /** @return Generator<non-empty-list<array>> */
     private function splitIntoCommits(Collection $pushes, array $shared): Generator
     {
-        $most = min(self::JOBS_IN_COMMIT, intdiv(self::TAGS_IN_COMMIT, max(count($shared['tags']), 1)));
+        $empty = [
+            self::JOBS_IN_COMMIT,
+            self::TAGS_IN_COMMIT,
+            self::BYTES_IN_COMMIT,
+            self::OWN_BYTES_IN_COMMIT,
+            self::OWN_VALUES_IN_COMMIT,
+        ];
+        $less = fn (array $room, array $needs) => array_map(fn (int $has, int $need) => $has - $need, $room, $needs);
 
-        [$commit, $bytes, $names] = [[], 0, 0];
+        [$commit, $room] = [[], $empty];
         foreach ($pushes as $push) {
-            $size = strlen($push['payload']);
-            $name = isset($shared['name']) ? 0 : strlen(json_encode($push['options']['name'])) + 1;
-            $isFull = $bytes + $size > self::BYTES_IN_COMMIT || $names + $name > self::NAMES_IN_COMMIT;
-            if ($commit && (count($commit) === $most || $isFull)) {
+            $own = Options::own($push['options'], $shared);
+            $needs = [
+                1,
+                count($push['options']['tags']),
+                strlen($push['payload']),
+                strlen(json_encode($own)) + 1,
+                count($own, COUNT_RECURSIVE),
+            ];
+            if ($commit && min($less($room, $needs)) < 0) {
                 yield $commit;
-                [$commit, $bytes, $names] = [[], 0, 0];
+                [$commit, $room] = [[], $empty];
             }
-            $commit[] = $push;
-            $bytes += $size;
-            $names += $name;
+            $commit[] = $push + ['own' => $own];
+            $room = $less($room, $needs);
         }
 
         yield $commit;
@@ -99,7 +111,8 @@ trait PushesInBulk
             $this->container->call($this->raiseJobQueueingEvent(...), $push);
         }
 
-        $options['name'] ??= array_map(fn (array $push) => $push['options']['name'] ?? '', $pushes);
+        $each = array_column($pushes, 'own');
+        $options += array_filter($each) ? ['each' => $each] : [];
         $ids = DispatchLock::handOver(array_column($pushes, 'lock'), function () use ($queue, $pushes, $options) {
             $answer = Node::pushMany($queue, array_column($pushes, 'payload'), $options);
 

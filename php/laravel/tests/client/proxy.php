@@ -20,14 +20,15 @@ while ($client = stream_socket_accept($server, -1)) {
         $node = stream_socket_client("unix://$argv[1]");
         $head = preg_replace(["~$prefix~", '/Host: \S+/'], ['', 'Host: localhost'], $head, 1);
         $sent = stream_get_contents($client, (int) $length);
-        fwrite($node, "$head\r\n\r\n" . ($way === 'older' ? str_replace('"name":', '"nom?":', $sent) : $sent));
+        $unknown = $way === 'older' ? ['"name":' => '"nom?":', '"each":' => '"chq?":'] : [];
+        fwrite($node, "$head\r\n\r\n" . strtr($sent, $unknown));
         $answer = stream_get_contents($node);
         $body = explode("\r\n\r\n", $answer, 2)[1];
         $chunks = array_map(fn ($chunk) => dechex(strlen($chunk)) . ";x\r\n$chunk\r\n", [...str_split($body, 26), '']);
 
         fwrite($client, match ($way) {
             'whole' => $answer,
-            'older' => str_replace('nom?', 'name', $answer), // a node that does not know that option
+            'older' => strtr($answer, ['nom?' => 'name', 'chq?' => 'each']), // a node that lacks those options
             'chunked' => "HTTP/1.1 103 Hints\r\n\r\nHTTP/1.1 200\r\ntransfer-encoding: chunked\r\n\r\n" . join($chunks),
             'endless' => "HTTP/1.0 200 OK\r\n\r\n$body",
             'cut' => substr($answer, 0, -5),

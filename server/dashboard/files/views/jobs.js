@@ -1,7 +1,7 @@
 // Finds jobs in one queue or in all.
 import { useEffect, useMemo, useRef, useState } from "../lib/hooks.js";
 import { go, here, to, toJob } from "../address.js";
-import { mayOperate, pathOf, problemOf, session, withQuery } from "../api.js";
+import { mayOperate, pathOf, problemOf, withQuery } from "../api.js";
 import { count, headline, plural, sentence, stateNames } from "../format.js";
 import { mostAttempts, summary } from "../payload.js";
 import { often, seldom, usePoll } from "../poll.js";
@@ -76,20 +76,7 @@ export function Jobs({ params, overview }) {
 		${byReason && (reasons.data?.reasons.length ?? 0) > 1 && html`
 			<${Reasons} polled=${reasons} filter=${filter} most=${4} />
 		`}
-		${session.batches && filter.tag && !filter.tag.startsWith("batch:") && html`<${InBatches} tag=${filter.tag} />`}
 		<div ref=${list}><${Results} results=${results} state=${state} narrowed=${narrowed.length > 0} /></div>`;
-}
-
-/**
- * Laravel has all tags of a job in its payload. The quotes keep User:2 from finding User:22.
- * @param {{tag: string}} props
- * @returns {Drawn}
- */
-function InBatches({ tag }) {
-	return html`<p class="muted">
-		The jobs of a batch have only the tags that they all share.
-		To find those too, <a href=${here({ tag: "", text: JSON.stringify(tag) })}>look for this tag in payloads</a>.
-	</p>`;
 }
 
 /** @param {{queue?: string}} props @returns {Drawn} */
