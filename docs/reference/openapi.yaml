@@ -2291,14 +2291,14 @@ components:
         suspects: {type: integer, deprecated: true}
     QueueList:
       type: object
-      required: [queues, ready, total]
+      required: [queues, ready]
       properties:
         queues:
           type: array
           items: {$ref: '#/components/schemas/Queue'}
           description: sorted by name, unless the request asks for another order
         ready: {type: boolean, description: whether the node is ready}
-        total: {type: integer, description: 'of those that match, on all pages'}
+        total: {type: integer, description: 'only with limit, offset or match: of those that match, on all pages'}
     Raft:
       type: object
       required: [state, leader, term, commit_index, applied_index, committed_index, members, feature_level, known_level]

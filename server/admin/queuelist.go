@@ -15,7 +15,9 @@ import (
 type QueueList struct {
 	Queues []Queue `json:"queues"` // sorted by name, unless the request asks for another order
 	Ready  bool    `json:"ready"`  // the node is
-	Total  int     `json:"total"`  // of those that match, on all pages
+
+	// Total counts those that match, on all pages. A whole list has none: it is the document of pogo_queue_status.
+	Total *uint64 `json:"total,omitempty"`
 }
 
 // maxMatch bounds the text that names are searched for, in bytes.
@@ -88,14 +90,19 @@ func (s *Server) sharedQueuePage(c *call, p queuePage) (any, error) {
 // of cuts the page out of all queues, which are in its order.
 func (p queuePage) of(all []*Queue, ready bool) QueueList {
 	doc := QueueList{Queues: []Queue{}, Ready: ready}
+	var total uint64
 	for _, q := range all {
 		if p.match != "" && !strings.Contains(strings.ToLower(q.Queue), p.match) {
 			continue
 		}
-		if at := uint64(doc.Total); at >= p.offset && (p.limit == 0 || at < p.offset+p.limit) {
+		if total >= p.offset && (p.limit == 0 || total < p.offset+p.limit) {
 			doc.Queues = append(doc.Queues, *q)
 		}
-		doc.Total++
+		total++
+	}
+
+	if p.limit > 0 || p.offset > 0 || p.match != "" {
+		doc.Total = &total
 	}
 	return doc
 }

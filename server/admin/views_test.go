@@ -109,7 +109,7 @@ func TestPagesOfQueues(t *testing.T) {
 		for _, q := range doc.Queues {
 			names = append(names, q.Queue)
 		}
-		if got := fmt.Sprint(names, " of ", doc.Total); got != want {
+		if got := fmt.Sprint(names, " of ", *doc.Total); got != want {
 			t.Errorf("%s: %s, want %s", query, got, want)
 		}
 	}

@@ -103,7 +103,7 @@ export function Schedules({ params }) {
 				</div>
 				<p class="arguments">${rule(s)}</p>`,
 		},
-		{ title: "Last run", style: "w8 small", cell: lastRun },
+		{ title: "Last run", style: "w8 large", cell: lastRun },
 		{ title: "Next", style: "number w8", cell: (s) => html`<${When} at=${s.next_at} />` },
 		{
 			title: html`<${Hours} upcoming=${upcoming.data} />`,
