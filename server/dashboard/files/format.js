@@ -2,11 +2,6 @@
 
 const whole = new Intl.NumberFormat("en");
 const short = new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 3 });
-const threeDigits = new Intl.NumberFormat("en", {
-	maximumSignificantDigits: 3,
-	maximumFractionDigits: 2,
-	roundingPriority: "lessPrecision",
-});
 const dayAndTime = new Intl.DateTimeFormat("en-GB", {
 	day: "numeric",
 	month: "short",
@@ -34,7 +29,7 @@ export const compact = (n) => short.format(n);
 export function amount(n) {
 	if (n === null) return none;
 	if (n > 0 && n < 0.01) return "<0.01";
-	return n >= 100 ? count(Math.round(n)) : threeDigits.format(n);
+	return n >= 100 ? count(Math.round(n)) : String(Number(n.toFixed(n >= 10 ? 1 : 2)));
 }
 
 /**
