@@ -166,9 +166,9 @@ docs: ## write the generated pages of docs/reference anew
 	UPDATE_GOLDEN=1 $(GO_PHP) test -count=1 -run '^TestReference' \
 		$$(grep -rl --include='*_test.go' '^func TestReference' . | xargs -n1 dirname | sort -u)
 
-.PHONY: dashboard-libs
-dashboard-libs: ## copy the libraries that server/dashboard/package.json pins into the dashboard's files
-	scripts/dashboard.sh libs
+.PHONY: dashboard
+dashboard: ## bundle server/dashboard/src into the files that pogod embeds (needs npm)
+	scripts/dashboard.sh files
 
 .PHONY: fixtures
 fixtures: ## save data of a released commit, which every later one must open (RELEASE=commit; needs root)

@@ -2,8 +2,8 @@
 # What the dashboard needs from npm, as server/dashboard/package-lock.json pins it. Building pogod needs none of it.
 #
 #   scripts/dashboard.sh install   installs the packages, unless they are there
-#   scripts/dashboard.sh libs      copies the libraries into files/lib, where they are committed
-#   scripts/dashboard.sh lint      checks that files/lib is that copy, then runs ESLint, Prettier and TypeScript
+#   scripts/dashboard.sh files     bundles src/ and its libraries into files/, which is committed
+#   scripts/dashboard.sh lint      checks that files/ is that bundle, then runs ESLint, Prettier and TypeScript
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 cd "$here/../server/dashboard"
@@ -22,17 +22,12 @@ install_pinned() {
 	exec 9>&-
 }
 
-without_map() { sed '/^\/\/# sourceMappingURL=/d' "node_modules/$1"; }
-
-copy_libraries() { # DIRECTORY
+# One script and one style sheet, because each request through an application costs a run of PHP.
+bundle() { # DIRECTORY
 	local name
-	without_map preact/dist/preact.module.js >"$1/preact.js"
-	# A bare name would need an import map, which the content security policy forbids.
-	without_map preact/hooks/dist/hooks.module.js | sed 's|from"preact"|from"./preact.js"|' >"$1/hooks.js"
-	without_map htm/dist/htm.module.js >"$1/htm.js"
-	# uPlot's module is not minified. Its script is, and declares one variable.
-	{ without_map uplot/dist/uPlot.iife.min.js && echo 'export default uPlot;'; } >"$1/uplot.js"
-	cp node_modules/uplot/dist/uPlot.min.css "$1/uplot.css"
+	node_modules/.bin/esbuild src/app.js src/app.css --bundle --minify --format=esm --target=es2022 \
+		--external:inter.woff2 --line-limit=200 --log-level=warning --outdir="$1"
+	cp src/index.html src/icon.svg "$1"
 	cp node_modules/@fontsource-variable/inter/files/inter-latin-wght-normal.woff2 "$1/inter.woff2"
 
 	for name in @fontsource-variable/inter htm preact uplot; do
@@ -45,9 +40,9 @@ lint() {
 	local status=0
 	copy=$(mktemp -d)
 	trap 'rm -rf "$copy"' EXIT
-	copy_libraries "$copy"
-	diff --recursive --brief "$copy" files/lib >&2 ||
-		die "server/dashboard/files/lib differs from the pinned packages. Run: make dashboard-libs"
+	bundle "$copy"
+	diff --recursive --brief "$copy" files >&2 ||
+		die "server/dashboard/files is not made from src/. Run: make dashboard"
 
 	node_modules/.bin/eslint --max-warnings 0 . || status=$?
 	node_modules/.bin/prettier --log-level warn --check . || status=$?
@@ -58,15 +53,15 @@ lint() {
 mkdir -p "$(cache_dir)"
 case "${1:-}" in
 install) install_pinned ;;
-libs)
+files)
 	install_pinned
-	rm -rf files/lib
-	mkdir -p files/lib
-	copy_libraries files/lib
+	rm -rf files
+	mkdir -p files
+	bundle files
 	;;
 lint)
 	install_pinned
 	lint
 	;;
-*) die "usage: scripts/dashboard.sh install | libs | lint" ;;
+*) die "usage: scripts/dashboard.sh install | files | lint" ;;
 esac

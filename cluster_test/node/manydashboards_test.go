@@ -28,17 +28,17 @@ const (
 // polls are the paths that a view asks for, each with its pause. Every view also asks for the overview.
 type polls map[string]time.Duration
 
-// dashboardViews follows server/dashboard/files/views. job is the path of one.
+// dashboardViews follows server/dashboard/src/views. job is the path of one.
 func dashboardViews(job string) map[string]polls {
 	const found = 3 * time.Second
 	return map[string]polls{
 		"overview": {
-			"history?range=hour": calmly, "queues?order=load&limit=6": 2 * often, "jobs/reasons": calmly,
-			"doctor": seldom, "notices": calmly,
+			"history?range=hour": 2 * calmly, "queues?order=load&limit=6": 2 * often, "jobs/reasons": calmly,
+			"doctor": seldom, "notices": seldom,
 		},
 		"queues": {"queues?order=load&limit=50": often, "history/queues?range=hour": seldom},
 		"queue": {
-			"queues/tenant-7": often, "history?range=hour&queue=tenant-7": calmly,
+			"queues/tenant-7": often, "history?range=hour&queue=tenant-7": 2 * calmly,
 			"jobs/reasons?queue=tenant-7": calmly,
 		},
 		"jobs":      {"jobs?limit=50": found},
@@ -202,7 +202,7 @@ func measureDashboards(n watched, load *steadyLoad, views map[string]polls, span
 		load.longestPush()
 		return shareOfCore(n, open, span)
 	}
-	alone := measure()
+	alone := min(measure(), measure()) // the first may have the end of earlier work in it
 	n.T.Logf("the load alone: %.1f%% of a core; the longest push %s", alone, load.longestPush())
 
 	spread := slices.Repeat(slices.Collect(maps.Values(views)), 3)

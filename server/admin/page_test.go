@@ -46,8 +46,8 @@ func TestPageNeedsNoToken(t *testing.T) {
 		"with tokens": withTokens, "not serving": serve(t, &fake{}), "node's socket": serveApp(t, node, io.Discard),
 	} {
 		for path, kind := range map[string]string{
-			"/": "text/html", "/?from=mail": "text/html", "/assets/1/lib/uplot.js": "text/javascript",
-			"/assets/1/lib/uplot.css": "text/css", "/assets/1/lib/licenses.txt": "text/plain",
+			"/": "text/html", "/?from=mail": "text/html", "/assets/1/app.js": "text/javascript",
+			"/assets/1/app.css": "text/css", "/assets/1/licenses.txt": "text/plain",
 		} {
 			r, plain := send(t, s, get(path))
 			for header, want := range map[string]string{
@@ -147,7 +147,7 @@ func TestFiftyDashboardsFromOneAddress(t *testing.T) {
 		conns[i] = c
 	}
 
-	for _, sent := range []string{get("/assets/1/lib/htm.js"), request("GET", SessionPath, session, "")} {
+	for _, sent := range []string{get("/assets/1/app.js"), request("GET", SessionPath, session, "")} {
 		for i, c := range conns {
 			fmt.Fprint(c, sent)
 			if r, body := answerOn(t, c); r.StatusCode != 200 {

@@ -47,12 +47,12 @@ func TestEveryFileHasATypeAndItsGzip(t *testing.T) {
 
 func TestFilesOfAnotherVersionAreNotCached(t *testing.T) {
 	t.Parallel()
-	if f, ok := Find("/assets/0123/lib/uplot.js"); !ok || f.CacheControl != "no-store" {
+	if f, ok := Find("/assets/0123/app.js"); !ok || f.CacheControl != "no-store" {
 		t.Error(ok, f.CacheControl)
 	}
 	for _, path := range []string{
-		"", "/index.html", "/assets/", "/assets/lib/uplot.js", "/assets/1/lib", "/assets/1/index.html",
-		"/assets/1/../dashboard.go", "/other/1/lib/uplot.js",
+		"", "/index.html", "/assets/", "/assets/app.js", "/assets/1/lib", "/assets/1/index.html",
+		"/assets/1/../dashboard.go", "/other/1/app.js",
 	} {
 		if _, ok := Find(path); ok {
 			t.Errorf("%q is found", path)

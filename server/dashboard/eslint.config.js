@@ -2,10 +2,10 @@ import js from "@eslint/js";
 import globals from "globals";
 
 export default [
-	{ ignores: ["files/lib/"] },
+	{ ignores: ["files/"] },
 	js.configs.recommended,
 	{
-		files: ["files/**"],
+		files: ["src/**"],
 		languageOptions: { globals: globals.browser },
 		rules: {
 			"max-len": ["error", { code: 120, tabWidth: 4 }],

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { amount, bytes, duration, sentence, span, withException } from "../files/format.js";
+import { amount, bytes, duration, sentence, span, withException } from "../src/format.js";
 
 test("figures read as people write them", () => {
 	const cases = [

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { hidden, mostAttempts, parse, summary, withoutSecrets } from "../files/payload.js";
+import { hidden, mostAttempts, parse, summary, withoutSecrets } from "../src/payload.js";
 
 /** A tree in few characters. */
 function shape({ kind, text, members }) {

@@ -1,0 +1,186 @@
+// Requests to /api/v1, and the secret of the session.
+
+// The bundle is at assets/VERSION/, under whichever prefix the dashboard is served.
+const root = new URL("../../api/v1/", import.meta.url);
+const secretKey = `pogod ${root.pathname}`;
+
+/** A node that has not answered a read by then counts as away. */
+const readWithin = 10_000;
+
+/** Says "change" after each change that was asked for here, and "refused" when the session may have ended. */
+export const events = new EventTarget();
+
+/** @type {Api.Session} */
+export let session = { name: "", role: "", session: false, tokens: false };
+
+export class Problem extends Error {
+	/**
+	 * @param {number} status 0: there was no answer
+	 * @param {string} detail
+	 * @param {number} [count] of jobs that were changed before it went wrong
+	 */
+	constructor(status, detail, count = 0) {
+		super(detail);
+		this.status = status;
+		this.count = count;
+	}
+}
+
+/** @param {unknown} thrown @returns {Problem} */
+export function problemOf(thrown) {
+	return thrown instanceof Problem ? thrown : new Problem(0, String(thrown));
+}
+
+/** @returns {boolean} */
+export function mayRead() {
+	return session.role === "read" || mayOperate();
+}
+
+/** @returns {boolean} */
+export function mayOperate() {
+	return session.role === "operate" || session.role === "admin";
+}
+
+/** @param {string} path @param {Params} params @returns {string} */
+export function withQuery(path, params) {
+	const given = Object.entries(params).filter(([, value]) => value !== undefined && value !== "");
+	const query = given.map(([key, value]) => `${key}=${encodeURIComponent(String(value))}`).join("&");
+	return query ? `${path}?${query}` : path;
+}
+
+/**
+ * Joins names to a path.
+ * @param {...string} parts
+ * @returns {string}
+ */
+export function pathOf(...parts) {
+	return parts.map(encodeURIComponent).join("/");
+}
+
+/**
+ * @template T
+ * @param {string} path
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<T>}
+ */
+export function get(path, signal) {
+	const late = AbortSignal.timeout(readWithin);
+	return request("GET", path, { signal: signal ? AbortSignal.any([signal, late]) : late });
+}
+
+/**
+ * Asks for a change, and leaves it to the caller to call changed.
+ * @template T
+ * @param {string} method
+ * @param {string} path
+ * @param {object} [body]
+ * @returns {Promise<T>}
+ */
+export async function send(method, path, body) {
+	const init = { body: body && JSON.stringify(body) };
+	try {
+		return await request(method, path, init);
+	} catch (thrown) {
+		// Laravel has changed nothing: its session has expired under the open page, and the token with it.
+		if (problemOf(thrown).status !== 419) throw thrown;
+		await loadSession();
+		return request(method, path, init);
+	}
+}
+
+/**
+ * Makes everything that polls ask again now.
+ * @returns {void}
+ */
+export function changed() {
+	events.dispatchEvent(new Event("change"));
+}
+
+/**
+ * @template T
+ * @param {string} method
+ * @param {string} path
+ * @param {RequestInit} init
+ * @returns {Promise<T>}
+ */
+async function request(method, path, init) {
+	// However they are escaped, a browser takes these for steps, and would ask for another path.
+	if (/\/\.\.?(?:[/?]|$)/.test(path)) throw new Problem(400, 'A browser cannot ask for the names "." and "..".');
+
+	const headers = new Headers({ Accept: "application/json" });
+	const secret = storedSecret();
+	if (secret) headers.set("Authorization", `Bearer ${secret}`);
+	if (method !== "GET") {
+		headers.set("Content-Type", "application/json");
+		if (session.csrf_token) headers.set("X-CSRF-TOKEN", session.csrf_token);
+	}
+
+	let response;
+	try {
+		response = await fetch(new URL(path, root), { ...init, method, headers });
+	} catch {
+		const doubt = method === "GET" ? "" : " The change may have been made: look before you try again.";
+		throw new Problem(0, `The node does not answer.${doubt}`);
+	}
+
+	const doc = await response.json().catch(() => undefined);
+	if (response.ok && (doc !== undefined || response.status === 204)) return doc;
+	if ([401, 403].includes(response.status) && path !== "session") events.dispatchEvent(new Event("refused"));
+	const detail = doc?.detail ?? doc?.message ?? `The answer (${response.status}) is not one of pogod's.`;
+	throw new Problem(response.status, detail, doc?.count);
+}
+
+/** The secret where a browser lets a page store nothing. */
+let unstored = "";
+
+/** @returns {string} */
+function storedSecret() {
+	try {
+		return localStorage.getItem(secretKey) ?? unstored;
+	} catch {
+		return unstored;
+	}
+}
+
+/** @param {string} secret "" forgets it @returns {void} */
+function storeSecret(secret) {
+	unstored = "";
+	try {
+		if (secret) localStorage.setItem(secretKey, secret);
+		else localStorage.removeItem(secretKey);
+	} catch {
+		unstored = secret;
+	}
+}
+
+/**
+ * Asks who we are. A secret that has ended is forgotten.
+ * @returns {Promise<Api.Session>}
+ */
+export async function loadSession() {
+	const asked = storedSecret();
+	try {
+		session = await get("session");
+	} catch (thrown) {
+		if (problemOf(thrown).status !== 401 || !asked) throw thrown;
+		if (storedSecret() === asked) storeSecret(""); // another tab may have signed in meanwhile
+		session = await get("session");
+	}
+	return session;
+}
+
+/** @param {{token: string} | {code: string}} proof @returns {Promise<void>} */
+export async function signIn(proof) {
+	/** @type {{secret: string}} */
+	const opened = await send("POST", "session", proof);
+	storeSecret(opened.secret);
+}
+
+/** @returns {Promise<void>} */
+export async function signOut() {
+	try {
+		await send("DELETE", "session");
+	} finally {
+		storeSecret("");
+	}
+}

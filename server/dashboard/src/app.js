@@ -1,0 +1,207 @@
+// Starts the dashboard: finds out who is asking, and draws the view that the address names.
+import { render } from "preact";
+import { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { go, to, useAddress } from "./address.js";
+import { events, loadSession, mayRead, problemOf } from "./api.js";
+import { followClock, sentence } from "./format.js";
+import { calmly, often, usePoll, useSeconds } from "./poll.js";
+import { Overlays } from "./parts/action.js";
+import { html } from "./parts/html.js";
+import { Card, Empty, Heading, Missing, Note } from "./parts/layout.js";
+import { Navigation } from "./parts/navigation.js";
+import { Batches } from "./views/batches.js";
+import { Channels } from "./views/channels.js";
+import { Cluster } from "./views/cluster.js";
+import { Job } from "./views/job.js";
+import { Jobs } from "./views/jobs.js";
+import { Names, OneName } from "./views/names.js";
+import { Overview } from "./views/overview.js";
+import { OneQueue, Queues } from "./views/queues.js";
+import { OneSchedule, Schedules } from "./views/schedules.js";
+import { SignIn } from "./views/signin.js";
+import { Workers } from "./views/workers.js";
+
+/**
+ * Each view with its entry in the navigation, and the parameters that say what it is about. It starts anew when one
+ * of these changes.
+ * @type {Map<string, [(props: ViewProps) => Drawn, string, ...string[]]>}
+ */
+const views = new Map([
+	["", [Overview, ""]],
+	["queues", [Queues, "queues"]],
+	["queue", [OneQueue, "queues", "name"]],
+	["jobs", [Jobs, "jobs"]],
+	["job", [Job, "jobs", "queue", "id"]],
+	["names", [Names, "names"]],
+	["name", [OneName, "names", "name", "queue"]],
+	["batches", [Batches, "batches"]],
+	["schedules", [Schedules, "schedules"]],
+	["schedule", [OneSchedule, "schedules", "name"]],
+	["workers", [Workers, "workers"]],
+	["channels", [Channels, "channels"]],
+	["cluster", [Cluster, "cluster"]],
+]);
+
+/** @returns {Drawn} */
+function App() {
+	const address = useAddress();
+	const [known, setKnown] = useState(/** @type {import("./poll.js").Polled<Api.Session>} */ ({}));
+	const asking = useRef(false);
+
+	/** @returns {Promise<void>} */
+	async function ask() {
+		if (asking.current) return;
+
+		asking.current = true;
+		try {
+			setKnown({ data: await loadSession() });
+		} catch (thrown) {
+			const problem = problemOf(thrown);
+			setKnown((old) => ({ data: [401, 403].includes(problem.status) ? undefined : old.data, problem }));
+			setTimeout(ask, calmly);
+		}
+		asking.current = false;
+	}
+
+	useLayoutEffect(() => {
+		ask();
+		events.addEventListener("refused", ask);
+		addEventListener("storage", ask); // another tab has signed in or out
+	}, []);
+
+	if (!known.data) return html`<main class="alone" aria-busy=${!known.problem}><${Missing} of=${known} /></main>`;
+	if (!mayRead() || address.view === "sign-in") return html`<${SignIn} address=${address} onDone=${ask} />`;
+	return html`<${Shell} address=${address} onSignOut=${ask} />`;
+}
+
+/**
+ * @param {{address: import("./address.js").Address, onSignOut: () => void}} props
+ * @returns {Drawn}
+ */
+function Shell({ address: { view, params }, onSignOut }) {
+	/** @type {import("./poll.js").Polled<Api.Overview>} */
+	const polled = usePoll("overview", often);
+	const { data: overview, problem } = polled;
+	useLayoutEffect(() => overview && followClock(overview.at), [overview]);
+	useSeconds();
+	useSearchKey();
+
+	const [View, entry, ...about] = views.get(view) ?? [Unknown, "none"];
+	const key = JSON.stringify([view, about.map((name) => params[name])]);
+	const main = useFocusOnChange(key);
+
+	// The overview and the cluster's view say so themselves.
+	const leaderless = overview && !problem && !overview.nodes.leader && view !== "" && view !== "cluster";
+	const content = overview
+		? html`<${Guarded} key=${key}><${View} params=${params} overview=${overview} /><//>`
+		: html`<${Missing} of=${polled} />`;
+
+	return html`<button class="skip" onClick=${() => main.current?.focus()}>Skip to the content</button>
+		<${Navigation} entry=${entry} overview=${overview} away=${!!problem} onSignOut=${onSignOut} />
+		<main ref=${main} tabindex="-1">
+			<div role="alert">
+				${overview && problem && html`<${Note} tone="bad">
+					<b>${sentence(problem.message)}</b> What you see may be old. This page keeps trying.
+				<//>`}
+				${leaderless && html`<${Note} tone="bad">
+					<b>The cluster has no leader.</b> Nothing can change, and what you see may be old.
+				<//>`}
+			</div>
+			${content}
+		</main>
+		<${Overlays} />`;
+}
+
+/**
+ * Keeps a fault of one view from the rest of the page.
+ * @param {{children: Drawn}} props
+ * @returns {Drawn}
+ */
+function Guarded({ children }) {
+	const [fault] = useErrorBoundary((thrown) => reportError(thrown));
+	if (!fault) return children;
+
+	return html`<${Note} tone="bad">
+		<b>This view cannot be drawn.</b> If pogod was upgraded, reload the page.
+		Otherwise this is a bug: ${String(fault)}
+	<//>`;
+}
+
+/**
+ * A new view begins at its top, for the keyboard too. One that is returned to begins where it was left.
+ * @param {string} key
+ * @returns {{current: HTMLElement | null}}
+ */
+function useFocusOnChange(key) {
+	const main = useRef(/** @type {HTMLElement | null} */ (null));
+	const first = useRef(true);
+
+	useLayoutEffect(() => {
+		if (!first.current && !main.current?.contains(document.activeElement)) {
+			main.current?.focus({ preventScroll: true });
+		}
+		const stop = first.current ? undefined : scrollWhenDrawn(history.state?.top ?? 0);
+		first.current = false;
+		return stop;
+	}, [key]);
+
+	return main;
+}
+
+/**
+ * A view is short until its data has come, so the browser cannot find the place by itself.
+ * @param {number} top
+ * @returns {() => void} gives up
+ */
+function scrollWhenDrawn(top) {
+	const follow = () => {
+		scrollTo(0, top);
+		if (scrollY >= top - 1) observer.disconnect();
+	};
+	const observer = new ResizeObserver(follow);
+	const giveUp = () => observer.disconnect();
+
+	observer.observe(document.body);
+	follow();
+	setTimeout(giveUp, often);
+	return giveUp;
+}
+
+/** @param {MouseEvent} event @returns {void} */
+function rememberPlace({ target }) {
+	if (target instanceof Element && target.closest("a")) history.replaceState({ top: scrollY }, "");
+}
+
+/**
+ * The key / leads to the view's search field, or else to the search for jobs.
+ * @returns {void}
+ */
+function useSearchKey() {
+	useEffect(() => {
+		const field = () => /** @type {HTMLElement | null} */ (document.querySelector("main input[type=search]"));
+
+		/** @param {KeyboardEvent} event @returns {void} */
+		function onKey(event) {
+			if (event.key !== "/" || event.ctrlKey || event.metaKey) return;
+			if (document.querySelector("input:focus, dialog[open]")) return;
+
+			event.preventDefault();
+			if (field()) return field()?.focus();
+			addEventListener("hashchange", () => setTimeout(() => field()?.focus()), { once: true });
+			go(to("jobs"));
+		}
+
+		addEventListener("keydown", onKey);
+		return () => removeEventListener("keydown", onKey);
+	}, []);
+}
+
+/** @returns {Drawn} */
+function Unknown() {
+	return html`<${Heading} title="Not found" />
+		<${Card}><${Empty} title="No view has this address">Begin at <a href=${to("")}>the overview</a>.<//><//>`;
+}
+
+addEventListener("click", rememberPlace);
+document.body.replaceChildren();
+render(html`<${App} />`, document.body);

@@ -1,0 +1,107 @@
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { to } from "../address.js";
+import { session, signOut } from "../api.js";
+import { compact } from "../format.js";
+import { html } from "./html.js";
+import { Icon } from "./icon.js";
+
+export const logo = new URL("icon.svg", import.meta.url).href; // beside the bundle
+
+/**
+ * @param {{entry: string, overview?: Api.Overview, away: boolean, onSignOut: () => void}} props
+ * @returns {Drawn}
+ */
+export function Navigation({ entry, overview, away, onSignOut }) {
+	const list = useRef(/** @type {Element | null} */ (null));
+	useLayoutEffect(() => {
+		// On a telephone the entries scroll sideways.
+		const current = /** @type {HTMLElement | null | undefined} */ (list.current?.querySelector("[aria-current]"));
+		list.current?.scrollTo((current?.offsetLeft ?? 0) - 100, 0);
+	}, [entry]);
+
+	/** @type {[string, string, number?, string?][]} a view, its title, and how many things are wrong there, and how */
+	const entries = [
+		["", "Overview"],
+		["queues", "Queues"],
+		["jobs", "Jobs", overview?.jobs.failed, "failed"],
+		["names", "Names"],
+		["batches", "Batches"],
+		["schedules", "Schedules", overview?.schedules.failing_total, "failing"],
+		["workers", "Workers"],
+		["channels", "Channels"],
+		["cluster", "Cluster", overview?.nodes.down.length, "down"],
+	];
+	const { application } = session;
+	const shown = entries.filter(([view]) => view !== "batches" || session.batches);
+	const who = session.name === "anyone" ? overview?.node.mode : session.name;
+	const leave = () => signOut().then(onSignOut, onSignOut);
+
+	return html`<nav class="navigation" aria-label="Views">
+		<a class="brand" href=${to("")}>
+			<img src=${logo} alt="" width="24" height="24" />
+			<span>${application?.name ?? "pogod"}</span>
+		</a>
+		<ul ref=${list}>
+			${shown.map(([view, title, wrong, how]) => html`<li>
+				<a href=${to(view)} aria-current=${view === entry ? "page" : undefined}>
+					<${Icon} name=${view || "overview"} />
+					${title}
+					${!!wrong && html`<span class="wrong">${compact(wrong)}<span class="unseen"> ${how}</span></span>`}
+				</a>
+			</li>`)}
+		</ul>
+		<div class="about">
+			<div class="who">
+				${overview && html`<p class="live ${away ? "bad" : "good"}" title="pogod ${overview.node.version}">
+					${overview.node.name}
+				</p>`}
+				<p>${who}${session.role === "read" && " · read only"}</p>
+				${application && /^https?:/.test(application.url) && html`
+					<p><a href=${application.url}>To the application</a></p>
+				`}
+			</div>
+			${session.session && html`<button class="link" onClick=${leave}>Sign out</button>`}
+			<${ThemeButton} />
+		</div>
+	</nav>`;
+}
+
+const themeKey = "pogod theme";
+const darkSystem = matchMedia("(prefers-color-scheme: dark)");
+
+/** @param {string | null} theme null: as the system has it @returns {void} */
+function applyTheme(theme) {
+	document.documentElement.dataset.theme = theme ?? (darkSystem.matches ? "dark" : "light");
+	dispatchEvent(new Event("theme")); // plots cannot use the style sheet
+}
+
+/** @param {(storage: Storage) => string | null | void} use @returns {string | null} */
+function withStorage(use) {
+	try {
+		return use(localStorage) ?? null;
+	} catch {
+		return null; // the browser lets this page store nothing
+	}
+}
+
+const followSystem = () => applyTheme(withStorage((storage) => storage.getItem(themeKey)));
+darkSystem.addEventListener("change", followSystem);
+followSystem();
+
+/** @returns {Drawn} */
+function ThemeButton() {
+	const [, redraw] = useState("");
+	const other = document.documentElement.dataset.theme === "dark" ? "light" : "dark";
+
+	/** @returns {void} */
+	function onClick() {
+		const asSystem = (other === "dark") === darkSystem.matches;
+		withStorage((storage) => (asSystem ? storage.removeItem(themeKey) : storage.setItem(themeKey, other)));
+		applyTheme(other);
+		redraw(other);
+	}
+
+	return html`<button class="plain" aria-label="Use ${other} colours" title="Use ${other} colours" onClick=${onClick}>
+		<${Icon} name="theme" />
+	</button>`;
+}

@@ -1,0 +1,81 @@
+import { useRef } from "preact/hooks";
+import { here } from "../address.js";
+import { count } from "../format.js";
+import { inUse } from "../poll.js";
+import { html } from "./html.js";
+
+/**
+ * Columns have fixed widths, so that nothing moves when a number changes.
+ * @template Row
+ * @typedef {object} Column
+ * @property {Drawn} title
+ * @property {(row: Row) => Drawn} cell
+ * @property {string} [style] classes: "number" and a width; "medium" and "large" hide it where there is less room
+ * @property {string} [order] the value of the parameter order that sorts by it
+ */
+
+/**
+ * @template Row
+ * @param {object} props
+ * @param {string} props.label
+ * @param {(Column<Row> | false)[]} props.columns
+ * @param {Row[]} props.rows
+ * @param {(row: Row) => string} props.id
+ * @param {string} [props.order]
+ * @returns {Drawn}
+ */
+export function Table({ label, columns, rows, id, order }) {
+	const shown = columns.filter((column) => column !== false);
+	const body = useRef(/** @type {Element | null} */ (null));
+	const places = useRef(/** @type {Map<string, number>} */ (new Map()));
+
+	/** @param {Row} row @returns {number} */
+	const place = (row) => places.current.get(id(row)) ?? places.current.size;
+	const ordered = inUse(body.current) ? [...rows].sort((a, b) => place(a) - place(b)) : rows;
+	places.current = new Map(ordered.map((row, i) => [id(row), i]));
+
+	const headings = shown.map((c) => html`
+		<th scope="col" class=${c.style} aria-sort=${c.order && c.order === order ? "descending" : undefined}>
+			${c.order ? html`<a href=${here({ order: c.order })}>${c.title}</a>` : html`<span>${c.title}</span>`}
+		</th>
+	`);
+
+	return html`<table aria-label=${label}>
+		<thead>
+			<tr>${headings}</tr>
+		</thead>
+		<tbody ref=${body}>
+			${ordered.map((row) => html`<tr key=${id(row)}>
+				${shown.map((c) => html`<td class=${c.style}>${c.cell(row)}</td>`)}
+			</tr>`)}
+		</tbody>
+	</table>`;
+}
+
+/** Rows of one page. */
+export const pageSize = 50;
+
+/**
+ * The first row of the page that an address asks for.
+ * @param {Record<string, string>} params
+ * @returns {number}
+ */
+export function firstRow(params) {
+	return /^\d{1,9}$/.test(params.from ?? "") ? Number(params.from) : 0;
+}
+
+/** @param {{from: number, total: number}} props @returns {Drawn} */
+export function Pages({ from, total }) {
+	if (total <= pageSize && from === 0) return null;
+
+	const end = Math.min(from + pageSize, total);
+	return html`<footer>
+		<span>${count(Math.min(from + 1, end))} to ${count(end)} of ${count(total)}</span>
+		<div class="actions">
+			${from > 0 && html`
+				<a class="button" href=${here({ from: Math.max(from - pageSize, 0) || "" })}>Previous</a>
+			`}
+			${end < total && html`<a class="button" href=${here({ from: end })}>Next</a>`}
+		</div>
+	</footer>`;
+}

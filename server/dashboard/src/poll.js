@@ -1,0 +1,116 @@
+// Keeps documents current by asking again. No request waits for news, so none holds a process of an application.
+import { useLayoutEffect, useState } from "preact/hooks";
+import { events, get, problemOf } from "./api.js";
+
+/** Milliseconds between two questions. */
+export const often = 2000;
+export const calmly = 5000;
+export const seldom = 15_000;
+
+/**
+ * Calls ask now, and again after each pause and each change. It rests while the tab is hidden.
+ * @param {(signal: AbortSignal, forced: boolean) => Promise<void>} ask forced: not just because time has passed
+ * @param {number} pause
+ * @returns {() => void} stops it
+ */
+export function repeat(ask, pause) {
+	let running = new AbortController();
+	let timer = 0;
+
+	/** @param {boolean} forced @returns {Promise<void>} */
+	async function round(forced) {
+		clearTimeout(timer);
+		running.abort();
+		const { signal } = (running = new AbortController());
+		if (forced || !document.hidden) await ask(signal, forced);
+		if (!signal.aborted) timer = setTimeout(round, pause, false);
+	}
+
+	const onChange = () => round(true);
+	const onShow = () => document.hidden || round(false);
+	events.addEventListener("change", onChange);
+	document.addEventListener("visibilitychange", onShow);
+	round(true);
+
+	return () => {
+		clearTimeout(timer);
+		running.abort();
+		events.removeEventListener("change", onChange);
+		document.removeEventListener("visibilitychange", onShow);
+	};
+}
+
+let loading = 0;
+
+/**
+ * Marks the view as busy while a part of it waits for its first answer.
+ * @param {boolean} waits
+ * @returns {void}
+ */
+export function useBusy(waits) {
+	useLayoutEffect(() => {
+		/** @param {number} by */
+		const count = (by) => document.querySelector("main")?.setAttribute("aria-busy", String((loading += by) > 0));
+		count(Number(waits));
+		return () => count(-Number(waits));
+	}, [waits]);
+}
+
+/**
+ * @template T
+ * @typedef {{data?: T, problem?: import("./api.js").Problem}} Polled
+ * data is the last answer, even if a later question had a problem
+ */
+
+/**
+ * While the path changes, the answer for the one before stays, so that the page does not flicker.
+ * @template T
+ * @param {string} path "" asks nothing
+ * @param {number} pause
+ * @returns {Polled<T>}
+ */
+export function usePoll(path, pause) {
+	const [state, setState] = useState(/** @type {Polled<T> & {path?: string}} */ ({}));
+	useBusy(path !== "" && state.path !== path);
+
+	useLayoutEffect(() => {
+		if (!path) return undefined;
+		return repeat(async (signal) => {
+			try {
+				const data = await get(path, signal);
+				if (!signal.aborted) setState({ path, data });
+			} catch (thrown) {
+				if (signal.aborted) return;
+				const problem = problemOf(thrown);
+				setState((old) => ({ path, data: old.path === path ? old.data : undefined, problem }));
+			}
+		}, pause);
+	}, [path, pause]);
+
+	return path ? state : {};
+}
+
+/**
+ * Draws the component again each second, for ages that it shows.
+ * @returns {void}
+ */
+export function useSeconds() {
+	const [, setTick] = useState(0);
+	useLayoutEffect(() => {
+		const timer = setInterval(() => document.hidden || setTick((n) => n + 1), 1000);
+		return () => clearInterval(timer);
+	}, []);
+}
+
+/**
+ * Whether the pointer or the keyboard is in an element. A list keeps its order meanwhile, or a button could move to
+ * another row just before it is pressed.
+ * @param {Element | null} element
+ * @returns {boolean}
+ */
+export function inUse(element) {
+	if (!element) return false;
+
+	const pointed = matchMedia("(hover: hover)").matches && element.matches(":hover");
+	return pointed || !!element.querySelector(":focus-visible");
+}

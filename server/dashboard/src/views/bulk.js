@@ -1,0 +1,193 @@
+// An action on all jobs that match: it counts them, asks, and then shows how far it has got.
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { changed, get, mayOperate, problemOf, send, withQuery } from "../api.js";
+import { plural, sentence } from "../format.js";
+import { openDialog } from "../parts/action.js";
+import { html } from "../parts/html.js";
+import { Facts, Note } from "../parts/layout.js";
+
+/** @typedef {{path: string, verb: string, doing: string, done: string, effect: string, danger?: boolean}} Deed */
+
+/** @type {Deed} */
+const retry = {
+	path: "jobs/retry",
+	verb: "Retry",
+	doing: "Retrying",
+	done: "Retried",
+	effect: "Each becomes a new job in its queue.",
+};
+
+/** @type {Deed} */
+const run = {
+	path: "jobs/run",
+	verb: "Run",
+	doing: "Making ready",
+	done: "Made ready",
+	effect: "Their delay ends now.",
+};
+
+/** @type {Deed} */
+const remove = {
+	path: "jobs/delete",
+	verb: "Delete",
+	doing: "Deleting",
+	done: "Deleted",
+	effect: "This cannot be undone.",
+	danger: true,
+};
+
+/** @type {Deed} */
+const stop = {
+	...remove,
+	verb: "Stop",
+	doing: "Stopping",
+	done: "Stopped",
+	effect: "They are interrupted, and not tried again.",
+};
+
+/** @type {Map<unknown, Deed[]>} */
+const deeds = new Map([
+	["failed", [retry, remove]],
+	["delayed", [run, remove]],
+	["ready", [remove]],
+	["reserved", [stop]],
+]);
+
+/**
+ * @param {{filter: Record<string, string>, described: [string, Drawn][]}} props
+ * @returns {Drawn}
+ */
+export function BulkButtons({ filter, described }) {
+	if (!mayOperate()) return null;
+
+	return deeds.get(filter.state)?.map((deed) => {
+		const open = () => openDialog((close) => html`
+			<${Bulk} deed=${deed} filter=${filter} described=${described} close=${close} />
+		`);
+		return html`<button key=${deed.verb} class=${deed.danger ? "" : "primary"} onClick=${open}>
+			${deed === run ? "Run all now…" : `${deed.verb} all…`}
+		</button>`;
+	});
+}
+
+/**
+ * @typedef {object} Progress
+ * @property {"counting" | "asking" | "acting" | "ended"} phase
+ * @property {number} matched
+ * @property {string} until keeps the action from jobs that came after the count
+ * @property {number} share of the count, from 0 to 1
+ * @property {number} done
+ * @property {number} skipped
+ * @property {boolean} [stopped]
+ * @property {Error} [problem]
+ */
+
+/**
+ * @param {Params} filter
+ * @returns {{progress: Progress, act: (deed: Deed) => Promise<void>, halt: () => void}}
+ */
+function useBulk(filter) {
+	const [progress, setProgress] = useState(
+		/** @type {Progress} */ ({ phase: "counting", matched: 0, until: "", share: 0, done: 0, skipped: 0 }),
+	);
+	const halted = useRef(false);
+
+	/** @returns {Promise<void>} */
+	async function countAll() {
+		let p = progress;
+		try {
+			for (let cursor = /** @type {string | null} */ (""), scanned = 0; cursor !== null && !halted.current;) {
+				/** @type {Api.Counted} */
+				const step = await get(withQuery("jobs/count", { ...filter, cursor }));
+				[cursor, scanned] = [step.next_cursor, scanned + step.scanned];
+				p = {
+					...p,
+					matched: p.matched + step.count,
+					until: p.until || (step.until ?? ""),
+					share: scanned / (step.total || 1),
+				};
+				setProgress({ ...p, phase: cursor === null ? "asking" : "counting" });
+			}
+		} catch (thrown) {
+			setProgress({ ...p, phase: "asking", matched: 0, problem: problemOf(thrown) });
+		}
+	}
+
+	/** @param {Deed} deed @returns {Promise<void>} */
+	async function act(deed) {
+		/** @type {Progress} */
+		let p = { ...progress, phase: "acting" };
+		/** @type {string | null} */
+		let cursor = "";
+
+		try {
+			while (cursor !== null && !halted.current) {
+				setProgress(p);
+				/** @type {Api.Counted} */
+				const step = await send("POST", deed.path, { ...filter, until: p.until, ...(cursor && { cursor }) });
+				cursor = step.next_cursor;
+				p = { ...p, done: p.done + step.count, skipped: p.skipped + (step.skipped ?? 0) };
+			}
+		} catch (thrown) {
+			const problem = problemOf(thrown);
+			p = { ...p, done: p.done + problem.count, problem };
+		}
+
+		setProgress({ ...p, phase: "ended", stopped: cursor !== null });
+		changed();
+	}
+
+	const halt = () => void (halted.current = true);
+	useLayoutEffect(() => {
+		countAll();
+		return halt;
+	}, []);
+
+	return { progress, act, halt };
+}
+
+/**
+ * @param {{deed: Deed, filter: Params, described: [string, Drawn][], close: () => void}} props
+ * @returns {Drawn}
+ */
+function Bulk({ deed, filter, described, close }) {
+	const { progress, act, halt } = useBulk(filter);
+	const { phase, matched, done, skipped, stopped, problem } = progress;
+	const jobs = plural(matched, "job");
+	const asks = phase === "asking" && matched > 0;
+
+	// The first button is always harmless, and takes the focus back when the other one goes.
+	const first = useRef(/** @type {HTMLElement | null} */ (null));
+	useLayoutEffect(() => void (phase === "acting" && first.current?.focus()), [phase]);
+
+	const title = {
+		counting: "Counting…",
+		asking: matched ? `${deed.verb} ${jobs}?` : problem ? "The jobs could not be counted" : "No job matches",
+		acting: `${deed.doing} ${jobs}…`,
+		ended: `${deed.done} ${plural(done, "job")}`,
+	}[phase];
+
+	const orTaken = skipped ? ", or had a unique key that is taken" : "";
+	const leftOut = done < matched ? `The other ${plural(matched - done, "job")} had changed meanwhile${orTaken}.` : "";
+	const text = {
+		counting: `${jobs} so far.`,
+		asking: matched ? `${deed.effect} Jobs that come after this count are left alone.` : "",
+		acting: `${plural(done, "job")} so far. It goes on while this stays open.`,
+		ended: stopped ? `It ended before all ${jobs} were done.` : leftOut,
+	}[phase];
+
+	return html`<h2 id="question" aria-live="polite">${title}</h2>
+		<${Facts} rows=${described} />
+		<p>${text}</p>
+		${phase === "counting" && html`<progress aria-label="Counted" value=${progress.share}></progress>`}
+		${phase === "acting" && html`<progress aria-label=${deed.done} value=${(done + skipped) / matched}></progress>`}
+		${problem && html`<${Note} tone="bad">${sentence(problem.message)}<//>`}
+		<div class="actions">
+			<button ref=${first} onClick=${phase === "acting" ? halt : close}>
+				${phase === "acting" ? "Stop here" : asks || phase === "counting" ? "Cancel" : "Close"}
+			</button>
+			${asks && html`<button class=${deed.danger ? "danger" : "primary"} onClick=${() => act(deed)}>
+				${deed.verb} ${jobs}
+			</button>`}
+		</div>`;
+}

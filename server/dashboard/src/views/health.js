@@ -1,0 +1,178 @@
+// Is anything wrong, and what do I do?
+import { useState } from "preact/hooks";
+import { to } from "../address.js";
+import { plural, sentence } from "../format.js";
+import { seldom, usePoll } from "../poll.js";
+import { html } from "../parts/html.js";
+import { Icon } from "../parts/icon.js";
+
+/** @typedef {{tone: "bad" | "warn" | "calm", text: string, advice?: string, href?: string}} Finding */
+
+const mostAtFirst = 4;
+
+/** @param {{overview: Api.Overview}} props @returns {Drawn} */
+export function Health({ overview }) {
+	/** @type {import("../poll.js").Polled<Api.Doctor>} */
+	const doctor = usePoll("doctor", seldom);
+	/** @type {import("../poll.js").Polled<Api.Notices>} */
+	const notices = usePoll("notices", seldom);
+	const [all, setAll] = useState(false);
+
+	const found = findings(overview, notices.data?.open ?? [], doctor.data?.findings ?? []);
+	const wrong = found.filter(({ tone }) => tone !== "calm");
+	const atFirst = Math.min(Math.max(wrong.length, 2), mostAtFirst);
+	const tone = wrong[0]?.tone ?? "good";
+
+	const verdict = wrong.length ? `${plural(wrong.length, "thing needs", "things need")} attention` : "All is well";
+	const nodes = plural(overview.nodes.total, "node");
+	const queues = plural(overview.queues.total, "queue");
+	const processes = plural(overview.processes.total, "worker process", "worker processes");
+
+	const items = (all ? found : found.slice(0, atFirst)).map(({ tone, text, advice, href }) => html`<li class=${tone}>
+		<p>${href ? html`<a href=${href}>${text}</a>` : html`<b>${text}</b>`} <span class="muted">${advice}</span></p>
+	</li>`);
+
+	return html`<section class="card health" aria-label="Health">
+		<header>
+			<h2 class=${tone}><${Icon} name=${tone} />${verdict}</h2>
+			<div class="aside">${nodes} · ${queues} · ${processes}</div>
+		</header>
+		${found.length > 0 && html`<ul>${items}</ul>`}
+		${found.length > atFirst && html`<footer>
+			<button class="link" onClick=${() => setAll(!all)}>
+				${all ? "Show fewer" : `Show ${found.length - atFirst} more`}
+			</button>
+		</footer>`}
+	</section>`;
+}
+
+/**
+ * @param {Api.Overview} overview
+ * @param {Api.Notices["open"]} notices
+ * @param {Api.Doctor["findings"]} checks
+ * @returns {Finding[]} the worst first
+ */
+function findings(overview, notices, checks) {
+	const all = [...ofCluster(overview), ...ofWork(overview, notices), ...ofDoctor(overview.notes, checks)];
+	const order = ["bad", "warn", "calm"];
+	return all.sort((a, b) => order.indexOf(a.tone) - order.indexOf(b.tone));
+}
+
+/** @param {Api.Overview} overview @returns {Generator<Finding>} */
+function* ofCluster({ nodes, ready, reason, names }) {
+	const href = to("cluster");
+	if (!nodes.leader) {
+		yield {
+			tone: "bad",
+			href,
+			text: "The cluster has no leader.",
+			advice: "Nothing can change until most of its voters are up.",
+		};
+	} else if (!ready) {
+		yield { tone: "bad", href, text: "This node is not ready.", advice: sentence(reason) };
+	}
+
+	const advice = nodes.leader ? "The others go on without it. Start it again, or replace it." : "Start it again.";
+	for (const name of nodes.down) yield { tone: "bad", href, text: `Node ${name} is down.`, advice };
+
+	// Before the feature level has names, no node gives a report.
+	for (const name of names ? nodes.silent : []) {
+		yield { tone: "warn", href, text: `Node ${name} does not answer.`, advice: "It may hang, or be overloaded." };
+	}
+}
+
+/**
+ * @param {Api.Overview} overview
+ * @param {Api.Notices["open"]} notices
+ * @returns {Generator<Finding>}
+ */
+function* ofWork({ unserved, schedules, queues, jobs }, notices) {
+	for (const name of unserved) {
+		yield {
+			tone: "warn",
+			href: to("queue", { name }),
+			text: `No worker takes the jobs of ${name}.`,
+			advice: "Add the queue to a [[worker]], and reload the configuration.",
+		};
+	}
+
+	for (const name of schedules.failing) {
+		yield {
+			tone: "warn",
+			href: to("schedule", { name }),
+			text: `The schedule ${name} is failing.`,
+			advice: "Its runs show why.",
+		};
+	}
+
+	// A notice without a subject stands for many.
+	for (const { kind, subject, text } of notices) {
+		const said = { tone: /** @type {const} */ ("warn"), text: sentence(text) };
+		if (kind === "wait" && !unserved.includes(subject)) {
+			yield {
+				...said,
+				href: to(subject ? "queue" : "queues", { name: subject }),
+				advice: "Give its worker more processes, or look for slow jobs.",
+			};
+		} else if (kind === "failures") {
+			yield {
+				...said,
+				href: to("jobs", { state: "failed", queue: subject }),
+				advice: jobs.failed ? "Mend the cause, then retry them." : "None of them is left.",
+			};
+		} else if (kind === "schedule_missed") {
+			const href = to(subject ? "schedule" : "schedules", { name: subject });
+			yield { ...said, href, advice: "Run it now, if it is still needed." };
+		}
+	}
+
+	if (jobs.failed > 0) {
+		const text = `${plural(jobs.failed, "job has", "jobs have")} failed.`;
+		yield {
+			tone: "warn",
+			href: to("jobs", { state: "failed" }),
+			text,
+			advice: "Look at the reasons, then retry or delete.",
+		};
+	}
+
+	if (queues.paused_total === 1) {
+		const [name] = queues.paused;
+		yield {
+			tone: "calm",
+			href: to("queue", { name }),
+			text: `The queue ${name} is paused.`,
+			advice: "Its jobs wait until you resume it.",
+		};
+	} else if (queues.paused_total > 1) {
+		const advice = queues.paused.join(", ") + (queues.paused_total > queues.paused.length ? ", …" : ".");
+		yield { tone: "calm", href: to("queues"), text: `${plural(queues.paused_total, "queue")} are paused:`, advice };
+	}
+}
+
+/** What doctor and the notes say for a terminal, and the findings above with a link. */
+const saidAbove = /^(?:member .* cannot be reached|process \d+ is not ready|no worker )/;
+
+/** @param {string[]} notes @param {Api.Doctor["findings"]} checks @returns {Generator<Finding>} */
+function* ofDoctor(notes, checks) {
+	for (const { check, level, text, advice } of checks) {
+		// The notes come from the overview, which is fresher.
+		if (level === "ok" || /^queues?\b/.test(check)) continue;
+		if (saidAbove.test(text) || advice === "do what the line says") continue;
+
+		if (check === "node") {
+			yield { tone: level === "problem" ? "bad" : "warn", text: sentence(text), advice: sentence(advice) };
+		} else {
+			// A warning about the machine is advice: it lasts, and must not hide what has just gone wrong.
+			const about = `${check[0].toUpperCase()}${check.slice(1)}:`;
+			yield { tone: level === "problem" ? "bad" : "calm", text: about, advice: `${text}. ${sentence(advice)}` };
+		}
+	}
+
+	for (const note of notes.filter((text) => !saidAbove.test(text))) {
+		const [, text = note, advice = ""] = /^(.{12,}?)[:.] (.*)$/s.exec(note) ?? [];
+		if (!checks.some((check) => check.text.startsWith(text) && check.text !== note)) {
+			yield { tone: "warn", text: sentence(text), advice: sentence(advice) };
+		}
+	}
+}

@@ -1,0 +1,230 @@
+// Finds jobs in one queue or in all.
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { go, here, to, toJob } from "../address.js";
+import { mayOperate, pathOf, problemOf, withQuery } from "../api.js";
+import { count, headline, plural, sentence, stateNames } from "../format.js";
+import { mostAttempts, summary } from "../payload.js";
+import { often, seldom, usePoll } from "../poll.js";
+import { html } from "../parts/html.js";
+import { Icon } from "../parts/icon.js";
+import { Badge, Card, Empty, Heading, Name, Note, When } from "../parts/layout.js";
+import { Reasons, useReasons } from "../parts/reasons.js";
+import { Table } from "../parts/table.js";
+import { BulkButtons } from "./bulk.js";
+import { JobActions, stateTones } from "./jobactions.js";
+import { countsOf, QueueBadge } from "./queues.js";
+import { useSearch } from "./search.js";
+
+/** The parameters that one can type a value for. */
+const fields = { q: "Anywhere", id: "Id", name: "Name", tag: "Tag", text: "Payload", error: "Error" };
+const labels = { ...fields, q: "Search", queue: "Queue", reason: "Reason", unnamed: "Name" };
+
+/** @param {ViewProps} props @returns {Drawn} */
+export function Jobs({ params, overview }) {
+	const filter = Object.fromEntries(
+		Object.entries(params).filter(([key, value]) => value && (key === "state" || Object.hasOwn(labels, key))),
+	);
+	const { queue, state, reason, name, unnamed } = filter;
+	const narrowed = Object.keys(filter).filter((key) => key !== "queue" && key !== "state");
+
+	/** @type {import("../poll.js").Polled<Api.Queue>} */
+	const { data: ofQueue } = usePoll(queue ? pathOf("queues", queue) : "", often);
+	const counts = queue ? ofQueue?.queue === queue && countsOf(ofQueue) : overview.jobs;
+	const byReason = state === "failed" && narrowed.every((key) => key === "name" || key === "unnamed");
+	const reasons = useReasons(byReason || reason ? { queue, name, unnamed } : undefined);
+
+	const list = useRef(/** @type {Element | null} */ (null));
+	const results = useSearch(filter, list);
+
+	const reasonText = reasons.data?.reasons.find(({ key }) => key === reason)?.reason ?? results.jobs[0]?.reason ?? "";
+	/** @type {Record<string, string>} */
+	const shown = { ...filter, reason: headline(reasonText) || "as chosen", unnamed: "none" };
+	const chips = Object.entries(labels)
+		.filter(([key]) => filter[key])
+		.map(([key, label]) => ({ key, label, value: shown[key] }));
+	const described = [
+		["State", stateNames[/** @type {Api.State} */ (state)]],
+		["Queue", !queue && "all"],
+		...chips.map(({ label, value }) => [label, value]),
+	];
+
+	const badge = queue && ofQueue && html`<${QueueBadge} queue=${ofQueue} unserved=${overview.unserved} />`;
+	const tabCounts = narrowed.length === 0 && counts;
+
+	return html`<${Heading} title="Jobs" above=${queue && [queue, to("queue", { name: queue })]} badge=${badge}>
+			<${BulkButtons} filter=${filter} described=${described} />
+		<//>
+		<${SearchForm} queue=${queue} />
+		${chips.length > 0 && html`<div class="chips">
+			${chips.map(({ key, label, value }) => html`<a class="chip" href=${here({ [key]: "" })} title=${value}>
+				<span class="unseen">Remove the filter </span>
+				<span class="muted">${label}</span>
+				<bdi>${value}</bdi>
+				<${Icon} name="close" />
+			</a>`)}
+		</div>`}
+		<nav class="tabs" aria-label="States">
+			<a href=${here({ state: "", reason: "" })} aria-current=${!state}>
+				All <span>${tabCounts && count(Object.values(tabCounts).reduce((a, b) => a + b))}</span>
+			</a>
+			${Object.entries(stateNames).map(([key, title]) => html`
+				<a aria-current=${key === state} href=${here({ state: key, reason: key === "failed" ? reason : "" })}>
+					${title} <span>${tabCounts && count(tabCounts[/** @type {Api.State} */ (key)])}</span>
+				</a>
+			`)}
+		</nav>
+		${byReason && (reasons.data?.reasons.length ?? 0) > 1 && html`
+			<${Reasons} polled=${reasons} filter=${filter} most=${4} />
+		`}
+		<div ref=${list}><${Results} results=${results} state=${state} narrowed=${narrowed.length > 0} /></div>`;
+}
+
+/** @param {{queue?: string}} props @returns {Drawn} */
+function SearchForm({ queue = "" }) {
+	const [typed, setTyped] = useState(queue);
+	const [choosing, setChoosing] = useState(false);
+	useEffect(() => setTyped(queue), [queue]);
+
+	/** @type {import("../poll.js").Polled<Api.Queues>} */
+	const offered = usePoll(
+		choosing ? withQuery("queues", { match: typed.trim(), order: "load", limit: 20 }) : "",
+		seldom,
+	);
+
+	/** @param {SubmitEvent} event @returns {void} */
+	function onSubmit(event) {
+		event.preventDefault();
+		const { field, words } = /** @type {HTMLFormElement} */ (event.target);
+		go(here({ queue: typed.trim(), ...(words.value.trim() && { [field.value]: words.value.trim() }) }));
+		words.value = "";
+	}
+
+	return html`<form class="search" role="search" onSubmit=${onSubmit}>
+		<input type="search" name="words" aria-label="Search jobs"
+			placeholder="Search by id, name, tag, payload or error" />
+		<select name="field" aria-label="Where to search">
+			${Object.entries(fields).map(([key, label]) => html`<option value=${key}>${label}</option>`)}
+		</select>
+		<input list="queues" aria-label="Queue" placeholder="All queues" autocomplete="off" value=${typed}
+			onInput=${(/** @type {{currentTarget: HTMLInputElement}} */ e) => setTyped(e.currentTarget.value)}
+			onFocus=${() => setChoosing(true)} onBlur=${() => setChoosing(false)} />
+		<datalist id="queues">${offered.data?.queues.map((q) => html`<option value=${q.queue}></option>`)}</datalist>
+		<button>Search</button>
+	</form>`;
+}
+
+/** What the time in a row is. */
+const timeTitles = new Map([
+	["ready", "Pushed"],
+	["delayed", "Due"],
+	["reserved", "Started"],
+	["failed", "Failed"],
+	["completed", "Ended"],
+]);
+
+/**
+ * @param {{results: ReturnType<typeof useSearch>, state?: string, narrowed: boolean}} props
+ * @returns {Drawn}
+ */
+function Results({ results, state = "", narrowed }) {
+	const { jobs, searching, cursor, scanned, total, requests, problem } = results;
+
+	/** @type {(import("../parts/table.js").Column<Api.Found> | false)[]} */
+	const columns = [
+		{ title: "Job", cell: (job) => html`<${About} job=${job} withState=${!state} />` },
+		{
+			title: "Queue",
+			style: "w9 medium",
+			cell: (job) => html`<a class="quiet" href=${here({ queue: job.queue })}>${job.queue}</a>`,
+		},
+		{
+			title: "Attempts",
+			style: "number w6 large muted",
+			cell: (job) => (mostAttempts(job) ? `${job.attempts}/${mostAttempts(job)}` : job.attempts),
+		},
+		{
+			title: timeTitles.get(state) ?? "When",
+			style: "number w7 muted",
+			cell: (job) => html`<${When} at=${job.ended_at ?? job.reserved_at ?? job.due_at ?? job.pushed_at} />`,
+		},
+		mayOperate() && state !== "completed" && {
+			title: "Actions",
+			style: "buttons w9 small",
+			cell: (job) => html`<${JobActions} job=${job} inRow />`,
+		},
+	];
+
+	const unfinished = requests > 0 && cursor !== null;
+	const status = narrowed
+		? `${plural(jobs.length, "job")} found in ${count(scanned)} of ${count(Math.max(total, scanned))}`
+		: `${count(jobs.length)} of ${count(total)}`;
+
+	return html`<${Card}>
+		${problem && (problemOf(problem).status === 404
+			? html`<${Empty} title="No queue has this name">
+				Look in <a href=${here({ queue: "" })}>all queues</a>, or see <a href=${to("queues")}>their names</a>.
+			<//>`
+			: html`<${Note} tone="bad">${sentence(problem.message)}<//>`)}
+		${narrowed && unfinished && html`<div class="searching" role="status">
+			<span>${searching ? "Searching… " : ""}${status}</span>
+			<progress aria-label="Searched" value=${Math.min(scanned / (total || 1), 1)}></progress>
+			<button class="small" onClick=${searching ? results.stop : results.more}>
+				${searching ? "Stop" : "Search on"}
+			</button>
+		</div>`}
+		${jobs.length > 0 && html`
+			<${Table} label="Jobs" columns=${columns} rows=${jobs} id=${(/** @type {Api.Found} */ job) => job.id} />
+			<footer>
+				<span>${unfinished ? status : plural(jobs.length, "job")}</span>
+				${unfinished && html`
+					<button aria-disabled=${searching} onClick=${() => searching || results.more()}>Show more</button>
+				`}
+			</footer>
+		`}
+		${requests === 0 && !problem && html`<div class="loading"></div>`}
+		${jobs.length === 0 && cursor === null && html`<${NoJobs} state=${state} narrowed=${narrowed} />`}
+	<//>`;
+}
+
+/** @param {{job: Api.Found, withState: boolean}} props @returns {Drawn} */
+function About({ job, withState }) {
+	const line = useMemo(() => summary(job.payload), [job.payload]);
+
+	return html`<div class="with-badge">
+			<a class="row" href=${toJob(job)}>${job.name ? html`<${Name} name=${job.name} />` : job.id}</a>
+			${withState && html`<${Badge} tone=${stateTones[job.state]}>${stateNames[job.state]}<//>`}
+			${job.stopping && html`<${Badge} tone="warn">Stopping<//>`}
+		</div>
+		${line && html`<p class="arguments">${line}</p>`}
+		${job.reason && job.state !== "completed" && html`
+			<p class="reason ${job.state === "failed" ? "bad" : "muted"}">${headline(job.reason)}</p>
+		`}`;
+}
+
+const whenEmpty = new Map([
+	["ready", ["No job is waiting", "Each job has found a free process."]],
+	[
+		"delayed",
+		["No job is delayed", "Jobs that were pushed with a delay, or wait for their next attempt, show here."],
+	],
+	["reserved", ["No job is running", "This list follows the workers, and fills when they have work."]],
+	["failed", ["No failed jobs", "A job that has used up its attempts is kept here, until you retry or delete it."]],
+	["completed", ["No completed jobs", "Each queue keeps its latest ones: max_completed says how many."]],
+]);
+
+/** @param {{state: string, narrowed: boolean}} props @returns {Drawn} */
+function NoJobs({ state, narrowed }) {
+	if (narrowed) {
+		return html`<${Empty} title="No job matches">
+			${state
+				? html`Remove a filter, or <a href=${here({ state: "", reason: "" })}>look in all states</a>.`
+				: "Remove a filter. Of completed jobs only the latest are kept."}
+		<//>`;
+	}
+
+	const [title, text] = whenEmpty.get(state) ?? [
+		"No jobs yet",
+		"Push one with pogo_queue_push(), or with pogod queue push.",
+	];
+	return html`<${Empty} title=${title}>${text}<//>`;
+}

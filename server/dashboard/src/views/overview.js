@@ -1,0 +1,53 @@
+import { to } from "../address.js";
+import { age, amount, count, none, plural } from "../format.js";
+import { often, usePoll } from "../poll.js";
+import { CountPlots, lastMinute, RangeChoice, rangeOf, TimePlots, useHistory } from "../parts/history.js";
+import { html } from "../parts/html.js";
+import { Card, Figure, Heading, Missing } from "../parts/layout.js";
+import { Reasons, useReasons } from "../parts/reasons.js";
+import { Health } from "./health.js";
+import { NoQueues, QueueTable } from "./queues.js";
+
+/** @param {ViewProps} props @returns {Drawn} */
+export function Overview({ params, overview }) {
+	const range = rangeOf(params);
+	const history = useHistory(range);
+	/** @type {import("../poll.js").Polled<Api.History>} */
+	const extra = usePoll(range === "hour" ? "" : "history?range=hour", often * 5);
+	const hour = history.data?.step === 10 ? history.data : extra.data;
+
+	/** @type {import("../poll.js").Polled<Api.Queues>} */
+	const queues = usePoll("queues?order=load&limit=6", often * 2);
+	const reasons = useReasons({});
+	const { jobs, oldest, processes } = overview;
+
+	return html`<${Heading} title="Overview"><${RangeChoice} range=${range} /><//>
+		<${Health} overview=${overview} />
+		<div class="figures">
+			<${Figure} label="In" value=${amount(lastMinute(hour, "pushed"))}
+				note="jobs a minute" href=${to("names")} />
+			<${Figure} label="Done" value=${amount(lastMinute(hour, "done"))}
+				note="jobs a minute" href=${to("jobs", { state: "completed" })} />
+			<${Figure} label="Ready" value=${count(jobs.ready)}
+				note="and ${count(jobs.delayed)} delayed" href=${to("jobs", { state: "ready" })} />
+			<${Figure} label="Oldest wait" value=${oldest ? age(oldest.since) : none}
+				note=${oldest ? `in ${oldest.queue}` : jobs.ready ? "paused queues do not count" : "no job waits"}
+				href=${oldest ? to("queue", { name: oldest.queue }) : to("queues")} />
+			<${Figure} label="Running" value=${count(jobs.reserved)}
+				note="on ${plural(processes.total, "process", "processes")}" href=${to("workers")} />
+			<${Figure} label="Failed" value=${count(jobs.failed)} tone=${jobs.failed ? "bad" : undefined}
+				note="${amount(lastMinute(hour, "failed"))} more a minute" href=${to("jobs", { state: "failed" })} />
+		</div>
+		<${CountPlots} history=${history} />
+		<div class="halves">
+			<${Reasons} polled=${reasons} />
+			<${Card} title="Fullest queues" aside=${html`<a href=${to("queues")}>All queues</a>`}>
+				${!queues.data && html`<${Missing} of=${queues} />`}
+				${queues.data?.total === 0 && html`<${NoQueues} />`}
+				${!!queues.data?.total && html`
+					<${QueueTable} queues=${queues.data.queues} unserved=${overview.unserved} brief />
+				`}
+			<//>
+		</div>
+		<${TimePlots} history=${history} />`;
+}

@@ -1,0 +1,101 @@
+// A search goes on in short requests, so its first results show at once, and it stops when nobody asks for more.
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { get, problemOf, withQuery } from "../api.js";
+import { inUse, often, repeat, useBusy } from "../poll.js";
+import { pageSize } from "../parts/table.js";
+
+/**
+ * @typedef {object} Results
+ * @property {string} of the filter
+ * @property {Api.Found[]} jobs
+ * @property {number} scanned
+ * @property {number} total
+ * @property {string | null} cursor null: there is no more
+ * @property {number} requests that it took
+ * @property {boolean} searching
+ * @property {Error} [problem]
+ */
+
+/** @param {string} of @returns {Results} */
+const nothing = (of) => ({ of, jobs: [], scanned: 0, total: 0, cursor: "", requests: 0, searching: true });
+
+/**
+ * Results that took one request stay current, except while the list is in use. Others are searched again only after a
+ * change.
+ * @param {Params} filter
+ * @param {{current: Element | null}} list
+ * @returns {Results & {more: () => void, stop: () => void}}
+ */
+export function useSearch(filter, list) {
+	const of = withQuery("jobs", filter);
+	const [state, setState] = useState(nothing(of));
+	const latest = useRef(state);
+	const running = useRef(new AbortController());
+
+	/** @param {Results} results @returns {void} */
+	const show = (results) => setState((latest.current = results));
+
+	/**
+	 * Goes on until there are so many jobs.
+	 * @param {Results} from
+	 * @param {number} wanted
+	 * @returns {Promise<void>}
+	 */
+	async function search(from, wanted) {
+		running.current.abort();
+		const { signal } = (running.current = new AbortController());
+
+		for (let r = from; r.searching;) {
+			try {
+				const limit = Math.min(wanted - r.jobs.length, 4 * pageSize);
+				/** @type {Api.Search} */
+				const step = await get(withQuery("jobs", { ...filter, limit, cursor: r.cursor ?? "" }), signal);
+				const seen = new Set(r.jobs.map((job) => job.id)); // a job may have moved on to a later state
+				const jobs = [...r.jobs, ...step.jobs.filter((job) => !seen.has(job.id))];
+				r = {
+					of,
+					jobs,
+					scanned: r.scanned + step.scanned,
+					total: step.total,
+					cursor: step.next_cursor,
+					requests: r.requests + 1,
+					searching: step.next_cursor !== null && jobs.length < wanted,
+				};
+			} catch (thrown) {
+				r = { ...latest.current, searching: false, problem: problemOf(thrown) };
+			}
+
+			if (signal.aborted) return;
+			show(r);
+		}
+	}
+
+	useLayoutEffect(() => {
+		show(nothing(of));
+		const stop = repeat(async (_, forced) => {
+			const { jobs, requests, searching, cursor, problem } = latest.current;
+			const cheap = requests <= 1 && !searching && (cursor === null || jobs.length >= pageSize || !!problem);
+			if (forced || (cheap && !inUse(list.current))) await search(nothing(of), Math.max(jobs.length, pageSize));
+		}, often * 1.5);
+
+		return () => {
+			stop();
+			running.current.abort();
+		};
+	}, [of]);
+
+	const results = state.of === of ? state : nothing(of);
+	useBusy(results.searching && results.requests === 0);
+
+	return {
+		...results,
+		more() {
+			show({ ...results, searching: true, problem: undefined });
+			search(latest.current, results.jobs.length + pageSize);
+		},
+		stop() {
+			running.current.abort();
+			show({ ...latest.current, searching: false });
+		},
+	};
+}
