@@ -42,8 +42,8 @@ func TestNameAndOriginWaitForTheirLevel(t *testing.T) {
 
 	pushAll := func() (id string) {
 		id = n.Done("push", harness.QueueLater, "p", "--name", "One")
-		for _, name := range []string{`"Both"`, `["A",""]`} {
-			body := `{"payloads":["p","p"],"name":` + name + "}"
+		for _, option := range []string{`"name":"Both"`, `"each":[{"name":"A"},{}]`} {
+			body := `{"payloads":["p","p"],` + option + "}"
 			if status, answer := n.Ask("POST", "/api/v1/queues/later/jobs/batch", body); status != http.StatusOK {
 				t.Fatalf("%d %s", status, answer)
 			}
