@@ -100,7 +100,7 @@ func greets(n *harness.Node, own tls.Certificate) (shown *x509.Certificate, err 
 			return nil
 		},
 	})
-	if err := nc.SetDeadline(time.Now().Add(time.Second)); err != nil {
+	if err := nc.SetDeadline(time.Now().Add(harness.ReadyWithin)); err != nil {
 		n.T.Fatal(err)
 	}
 	if err := c.Handshake(); err != nil {
