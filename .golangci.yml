@@ -43,11 +43,16 @@ linters:
           files: ["${config-path}/cron/**"]
           deny: *upward
           allow: [pogod/cron, pogod/storage, pogod/internal]
+        kv:
+          list-mode: lax
+          files: ["${config-path}/kv/**"]
+          deny: *upward
+          allow: [pogod/kv, pogod/storage, pogod/internal]
         wshub:
           list-mode: lax
           files: ["${config-path}/wshub/**"]
           deny: *upward
-          allow: [pogod/wshub, pogod/queue, pogod/cron, pogod/storage, pogod/internal]
+          allow: [pogod/wshub, pogod/queue, pogod/cron, pogod/kv, pogod/storage, pogod/internal]
         hub:
           list-mode: lax
           files: ["${config-path}/wshub/*.go"]
@@ -56,17 +61,17 @@ linters:
           list-mode: lax
           files: ["${config-path}/raftfsm/**"]
           deny: *upward
-          allow: [pogod/raftfsm, pogod/wshub, pogod/queue, pogod/cron, pogod/storage, pogod/internal]
+          allow: [pogod/raftfsm, pogod/wshub, pogod/queue, pogod/cron, pogod/kv, pogod/storage, pogod/internal]
         workers:
           list-mode: lax
           files: ["${config-path}/workers/**"]
           deny: *upward
-          allow: [pogod/workers, pogod/raftfsm, pogod/wshub, pogod/queue, pogod/cron, pogod/storage, pogod/internal]
+          allow: [pogod/workers, pogod/raftfsm, pogod/wshub, pogod/queue, pogod/cron, pogod/kv, pogod/storage, pogod/internal]
         phpext:
           list-mode: lax
           files: ["${config-path}/phpext/**"]
           deny: *upward
-          allow: [pogod/phpext, pogod/workers, pogod/raftfsm, pogod/wshub, pogod/queue, pogod/cron, pogod/storage, pogod/internal]
+          allow: [pogod/phpext, pogod/workers, pogod/raftfsm, pogod/wshub, pogod/queue, pogod/cron, pogod/kv, pogod/storage, pogod/internal]
         server:
           list-mode: lax
           files: ["${config-path}/server/**"]
@@ -116,7 +121,7 @@ linters:
   exclusions:
     rules:
       # The clock rule is for the packages whose behaviour must not depend on when they run.
-      - path-except: ^(queue|cron|storage|raftfsm)/
+      - path-except: ^(queue|cron|kv|storage|raftfsm)/
         linters: [forbidigo]
       - path: _test\.go$
         linters: [forbidigo]

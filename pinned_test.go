@@ -21,7 +21,7 @@ var constants = map[string]string{
 	"cron":                    `:CatchUp|:Overlap|:Outcome|Slot`,
 	"server/cluster":          `:op|:class|\w+File`,
 	"server/cluster/identity": `Proto\w+|\w+File|folder|unfinished|tokenPrefix`,
-	"internal/command":        `:Op|:Cause|:Lag|:Code|tag[A-Z]\w*|RunQueues`,
+	"internal/command":        `:Op|:Cause|:Lag|:Code|:Flags|tag[A-Z]\w*|RunQueues`,
 	"internal/datadir":        `:reason|\w+File`,
 	"internal/link":           `:Op|:Role|:Outcome|BadArgument|TaskBit`,
 	"server/migrate":          `\w+File|Kept|building|verified|leaving`,

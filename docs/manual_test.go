@@ -77,7 +77,7 @@ func TestLinksLeadSomewhere(t *testing.T) {
 
 // A path in backquotes that begins with one of the source folders must exist.
 func TestNamedFilesExist(t *testing.T) {
-	named := regexp.MustCompile("`((?:bench|cluster_test|cron|internal|packaging|phpext|queue|raftfsm|scripts|" +
+	named := regexp.MustCompile("`((?:bench|cluster_test|cron|internal|kv|packaging|phpext|queue|raftfsm|scripts|" +
 		"server|storage|workers|wshub)/[a-z0-9_./-]*)`")
 	for name, text := range documents(t) {
 		for _, m := range named.FindAllStringSubmatch(prose(text), -1) {

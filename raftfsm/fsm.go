@@ -14,6 +14,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/wake"
+	"pogod/kv"
 	"pogod/queue"
 	"pogod/raftfsm/disk"
 	"pogod/storage"
@@ -64,6 +65,8 @@ type FSM struct {
 	machines    opened
 	queue       *queue.State // set by its registration, for reads
 	cron        *cron.State  // likewise
+	kv          *kv.State    // likewise
+	lockWatcher kv.Watcher   // nil: there is none
 	sessions    sessions
 	counter     uint64
 	now         int64 // cluster time of the last entry, unix milliseconds
@@ -75,8 +78,9 @@ type FSM struct {
 	commitTimer clock.Timer // commits after commitDelay; nil when nothing is open
 	err         error       // the first error that stops the state machine
 
-	handedOut bool           // a job was reserved since the last call of announce
-	closing   sync.WaitGroup // closes the files that Restore replaced
+	batchSession uint64         // whose batch is being applied
+	handedOut    bool           // a job was reserved, or an awaited lock freed, since the last call of announce
+	closing      sync.WaitGroup // closes the files that Restore replaced
 
 	// These are set before raft runs, and may be nil.
 	announce      func(index uint64, urgent bool) // entries were applied; urgent if one has jobs for a node
@@ -233,6 +237,7 @@ func (f *FSM) applyNodeBatch(p []byte, o *Outcome) error {
 			o.Status = Forgotten
 		}
 	default:
+		f.batchSession = b.Session
 		if o.Results, err = f.applyAll(b.Commands, make([]command.Result, 0, 64)); err != nil {
 			return err
 		}

@@ -53,6 +53,16 @@ const (
 
 	PromoteMany Op = 36
 	RetryMany   Op = 37
+
+	Lock        Op = 38
+	Unlock      Op = 39
+	ExtendLock  Op = 40
+	SetValue    Op = 41
+	Increment   Op = 42
+	DeleteValue Op = 43
+	ExtendValue Op = 44
+	ClearValues Op = 45
+	Read        Op = 46
 )
 
 // Cause says why a job is released.
@@ -106,7 +116,7 @@ type Command struct {
 	Job         JobID
 	Lease       uint64
 	Payload     []byte // aliases the entry when decoded
-	Delay       uint64 // milliseconds until the job is ready; it also carries RunFor and MinAge
+	Delay       uint64 // milliseconds until the job is ready; it also carries RunFor, MinAge and times to live
 	Reason      string
 	Cause       Cause
 	Session     uint64
@@ -130,6 +140,8 @@ type Command struct {
 	Text        string // RetryAll: a part of their payloads
 	Origin      string // Origin.Encode
 	Each        []byte // PushMany: a tagged list with Options.Encode for each job; see OptionsOfEach
+	Key         string // the name of a lock, or the key of a value; ClearValues: their prefix
+	Flags       Flags
 
 	// Moves is how many bytes of a stored job the command may rewrite. It is used to size the batch, and is not
 	// encoded.
@@ -177,6 +189,8 @@ const (
 	tagText        = 29
 	tagOrigin      = 30
 	tagEach        = 31
+	tagKey         = 32
+	tagFlags       = 33
 )
 
 // names of the commands, for people.
@@ -213,6 +227,16 @@ var names = map[Op]string{
 	PauseSchedule:  "pause a schedule",
 	ResumeSchedule: "resume a schedule",
 	RunSchedule:    "run a schedule",
+
+	Lock:        "take a lock",
+	Unlock:      "release a lock",
+	ExtendLock:  "refresh a lock",
+	SetValue:    "set a value",
+	Increment:   "increment",
+	DeleteValue: "delete a value",
+	ExtendValue: "extend a value",
+	ClearValues: "clear values",
+	Read:        "read",
 }
 
 type knownOp struct {
@@ -285,10 +309,12 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Bytes(b, tagText, c.Text)
 	b = tagged.Bytes(b, tagOrigin, c.Origin)
 	b = tagged.Bytes(b, tagEach, c.Each)
+	b = tagged.Bytes(b, tagKey, c.Key)
+	b = tagged.Uint(b, tagFlags, uint64(c.Flags))
 
 	may := &known[c.Op]
 	if may.name == "" || tagsOf(b[at:])&^may.fields != 0 || c.Job.Millis < 0 ||
-		c.Time < 0 || c.Delay > math.MaxInt64 || c.Cause > lastCause {
+		c.Time < 0 || c.Delay > math.MaxInt64 || c.Cause > lastCause || c.Flags > allFlags {
 		return b[:start], fmt.Errorf("%w: command %d with a field or a value that it may not have", ErrMalformed, c.Op)
 	}
 	n := len(b) - at
@@ -361,7 +387,7 @@ func (o Op) admits(tag uint64, r *tagged.Reader) error {
 
 // texts are the tags of the fields that are bytes; the others are numbers.
 var texts = bits(tagQueue, tagPayload, tagReason, tagNode, tagWorker, tagHash, tagDefinitions, tagOutput,
-	tagTag, tagText)
+	tagTag, tagText, tagKey)
 
 // greatest is the greatest value of a number, by its tag.
 var greatest = func() (most [64]uint64) {
@@ -369,7 +395,7 @@ var greatest = func() (most [64]uint64) {
 		most[tag] = math.MaxUint64
 	}
 	most[tagMillis], most[tagTime], most[tagDelay] = math.MaxInt64, math.MaxInt64, math.MaxInt64
-	most[tagCause] = uint64(lastCause)
+	most[tagCause], most[tagFlags] = uint64(lastCause), uint64(allFlags)
 	return most
 }()
 
@@ -438,6 +464,10 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.Origin = string(r.Bytes())
 	case tagEach:
 		c.Each = r.Bytes()
+	case tagKey:
+		c.Key = string(r.Bytes())
+	case tagFlags:
+		c.Flags = Flags(r.Uint())
 	}
 }
 

@@ -52,6 +52,15 @@
 //	PauseSchedule   number                 it has no slots until it is resumed
 //	ResumeSchedule  number
 //	RunSchedule     queue, number, from    one more job of a schedule, for that slot; 0: for now
+//	Lock            key, payload, delay, number, origin, flags  payload is the owner, and number a ticket
+//	Unlock          key, payload, number, count, flags  only the holder with that ticket or fence (count), unless 0
+//	ExtendLock      key, payload, delay, flags  a new time to live; 0: for ever
+//	SetValue        key, payload, delay, flags
+//	Increment       key, count, to, delay, flags  count is added, and to is the limit, both in two's complement
+//	DeleteValue     key, payload, flags
+//	ExtendValue     key, payload, delay, flags
+//	ClearValues     key                    deletes values with that prefix; answers whether more is left
+//	Read                                   does nothing: a node that has applied it may read
 //
 // Numbers of commands and of fields are append-only. A node that finds an unknown command or field
 // in the log stops, because it must not guess. So the leader accepts none, and none above the

@@ -29,6 +29,8 @@ var opNames = map[Op]string{
 	PushMany:    "PushMany", Touch: "Touch", DeleteMany: "DeleteMany",
 	Fire: "Fire", Skip: "Skip", PauseSchedule: "PauseSchedule", ResumeSchedule: "ResumeSchedule",
 	RunSchedule: "RunSchedule", PromoteMany: "PromoteMany", RetryMany: "RetryMany",
+	Lock: "Lock", Unlock: "Unlock", ExtendLock: "ExtendLock", SetValue: "SetValue", Increment: "Increment",
+	DeleteValue: "DeleteValue", ExtendValue: "ExtendValue", ClearValues: "ClearValues", Read: "Read",
 }
 
 // full holds each command with all its fields set.
@@ -76,6 +78,18 @@ var full = []Command{
 	{Op: DeleteMany, Queue: "mail", Items: []byte("\x031-2"), States: 3},
 	{Op: PromoteMany, Queue: "mail", Items: []byte("\x031-2")},
 	{Op: RetryMany, Queue: "mail", Items: []byte("\x031-2")},
+	{
+		Op: Lock, Key: "report", Payload: []byte("me"), Delay: 5000, Number: math.MaxUint64, Flags: Tied | Waits,
+		Origin: Origin{Kind: FromPage, Name: "GET /"}.Encode(),
+	},
+	{Op: Unlock, Key: "report", Payload: []byte("me"), Number: 7, Count: 58, Flags: IfEqual},
+	{Op: ExtendLock, Key: "report", Payload: []byte("me"), Delay: 5000, Flags: IfEqual},
+	{Op: SetValue, Key: "k", Payload: []byte("é\x00"), Delay: 5000, Flags: IfAbsent},
+	{Op: Increment, Key: "k", Count: math.MaxUint64, To: 10, Delay: 5000, Flags: Limited},
+	{Op: DeleteValue, Key: "k", Payload: []byte("v"), Flags: IfEqual},
+	{Op: ExtendValue, Key: "k", Payload: []byte("v"), Delay: 5000, Flags: IfEqual},
+	{Op: ClearValues, Key: "app:"},
+	{Op: Read},
 }
 
 // described holds the pushes with the fields that they got later.
@@ -234,7 +248,7 @@ func clearField(c *Command, tag uint64) {
 		tagBackend: "Backend",
 		tagOutput:  "Output", tagFrom: "From", tagTo: "To", tagTime: "Time",
 		tagOptions: "Options", tagItems: "Items", tagStates: "States", tagTag: "Tag", tagText: "Text",
-		tagOrigin: "Origin", tagEach: "Each",
+		tagOrigin: "Origin", tagEach: "Each", tagKey: "Key", tagFlags: "Flags",
 	}
 	switch tag {
 	case tagMillis:

@@ -19,6 +19,7 @@ const (
 	ShuttingDown Code = 4 // never from the state machine
 	Failure      Code = 5 // lost lease, unknown id
 	UnknownQueue Code = 6
+	Unmet        Code = 7 // a lock is held, a key has no value, or another condition does not hold
 )
 
 // Result is what the state machine answers to one command.

@@ -219,7 +219,8 @@ func (p *Proposer) Propose(ctx context.Context, c *command.Command) (command.Res
 		features = p.cfg.Features()
 		c = c.Within(features)
 	}
-	enc, err := c.Append(make([]byte, 0, 96+len(c.Payload)+len(c.Options)+len(c.Items)+len(c.Origin)+len(c.Each)))
+	size := 96 + len(c.Payload) + len(c.Options) + len(c.Items) + len(c.Origin) + len(c.Each) + len(c.Key)
+	enc, err := c.Append(make([]byte, 0, size))
 	if err != nil {
 		return command.Result{}, err
 	}

@@ -19,6 +19,7 @@ import (
 	"pogod/internal/datadir"
 	"pogod/internal/link"
 	"pogod/internal/wake"
+	"pogod/kv"
 	"pogod/phpext/api"
 	"pogod/queue"
 	"pogod/raftfsm"
@@ -60,6 +61,7 @@ type node struct {
 	proposer  *proposer.Proposer
 	queue     *queue.Client
 	cron      *cron.Client
+	kv        *kv.Client
 	runners   *workers.Runners
 	demand    *workers.Demand
 	times     *timed
@@ -238,6 +240,7 @@ func (n *node) start(ctx context.Context) (err error) {
 	// All are ended by life.
 	n.background.Go(func() { n.keepProposing(life) })
 	n.background.Go(func() { n.report(life) })
+	n.background.Go(func() { n.kv.Run(life) })
 	n.background.Go(func() { n.watchUnserved(life) })
 	n.background.Go(func() { n.reloads(life) })
 	n.background.Go(func() { n.keepHistory(life) })
@@ -299,6 +302,10 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 	})
 	n.queue = queue.NewClient(n.proposer, n.group.FSM)
 	n.cron = cron.NewClient(n.proposer, n.group.FSM)
+	n.kv = kv.NewClient(kv.Config{
+		Proposer: n.proposer, Reader: n.group.FSM, Alone: n.cluster == nil, Space: n.space.CheckSpace,
+		Clock: clock.System(), Log: n.log,
+	})
 	if n.cluster != nil {
 		n.serveCluster()
 	}

@@ -117,6 +117,7 @@ func (n *node) endSession(ctx context.Context) {
 	}
 
 	if n.proposer != nil {
+		n.kv.Close(last)
 		n.warnIf(n.proposer.Close(last), "the session was not ended")
 	}
 }

@@ -1,0 +1,151 @@
+package kv
+
+import (
+	"errors"
+	"fmt"
+	"math"
+
+	"pogod/storage"
+)
+
+// A record ends when its time to live does, and a tied lock also when its session does. Each command and each read
+// decides that for itself. Deleting only frees the space, so it may take its time.
+
+// One step of a Tick or a ClearValues deletes this many keys at most, and stops after so many bytes.
+const (
+	stepKeys  = 500
+	stepBytes = 4 << 20
+)
+
+// alive reports whether a record has not ended at a time of the store's clock.
+func (r *record) alive(clock int64, live func(session uint64) bool) bool {
+	return (r.expires == 0 || clock < r.expires) && (r.session == 0 || live(r.session))
+}
+
+// find returns the live record of a key, or nil. It deletes one that has ended.
+func (s *State) find(env *Env, sp *space, key string) (*record, error) {
+	r, err := sp.get(env.Tx, key)
+	if r == nil || r.alive(s.clock(env.Now), env.Live) {
+		return r, err
+	}
+
+	switch {
+	case r.session != 0 && !env.Live(r.session):
+		s.totals.Orphaned++
+	case sp == &s.locks:
+		s.totals.Expired++
+	}
+	return nil, s.remove(env, sp, key, r)
+}
+
+// NextDue returns the cluster time from which a Tick may have something to delete, or math.MaxInt64.
+func (s *State) NextDue() int64 {
+	due := min(s.locks.due, s.values.due)
+	switch {
+	case s.orphans:
+		return 0
+	case due == never:
+		return never
+	}
+	return due + s.shift
+}
+
+// Tick deletes some of the records that have ended.
+func (s *State) Tick(env *Env) (err error) {
+	if s.orphans {
+		err = s.EndSession(env)
+	}
+	return errors.Join(err, s.sweep(env, &s.locks), s.sweep(env, &s.values))
+}
+
+// sweep deletes some of the expired records of a space.
+func (s *State) sweep(env *Env, sp *space) error {
+	clock := s.clock(env.Now)
+	if clock < sp.due {
+		return nil
+	}
+	keys, due, err := sp.expired(env.Tx, clock, stepKeys)
+	if err != nil {
+		return err
+	}
+
+	before := sp.size.Bytes
+	for _, key := range keys {
+		if before-sp.size.Bytes >= stepBytes {
+			return nil // it is still due
+		}
+		if err := s.discard(env, sp, key); err != nil {
+			return err
+		}
+	}
+	sp.due = due
+	return nil
+}
+
+// discard deletes a record that has ended, according to an index.
+func (s *State) discard(env *Env, sp *space, key string) error {
+	before := sp.size.Keys
+	_, err := s.find(env, sp, key)
+	if err == nil && sp.size.Keys == before { // otherwise Ticks would follow each other for ever
+		return fmt.Errorf("%w: an index of the %s does not fit the key %q", storage.ErrCorrupt, sp.records, key)
+	}
+	return err
+}
+
+// expired returns the first keys that have expired by a time of the store's clock, and when the next one after them is
+// due.
+func (sp *space) expired(tx *storage.Tx, clock int64, most int) (keys []string, due int64, err error) {
+	b, err := tx.Bucket(topBucket, sp.expiry)
+	if err != nil {
+		return nil, 0, err
+	}
+
+	cursor := b.Cursor()
+	k, _, err := cursor.First()
+	for ; k != nil && err == nil; k, _, err = cursor.Next() {
+		second, key := splitIndexKey(k)
+		if due := int64(second) * 1000; due > clock || len(keys) == most {
+			return keys, due, nil
+		}
+		keys = append(keys, string(key))
+	}
+	return keys, never, err
+}
+
+// EndSession deletes tied locks of sessions that have ended. It leaves the rest of many to Ticks.
+func (s *State) EndSession(env *Env) error { return s.dropOrphans(env, stepKeys) }
+
+// EndSessions is EndSession without a limit.
+func (s *State) EndSessions(env *Env) error { return s.dropOrphans(env, math.MaxInt) }
+
+func (s *State) dropOrphans(env *Env, most int) error {
+	names, more, err := orphaned(env.Tx, env.Live, most)
+	for i := 0; i < len(names) && err == nil; i++ {
+		err = s.discard(env, &s.locks, names[i])
+	}
+	s.orphans = more
+	return err
+}
+
+// orphaned returns the first locks that are tied to sessions that have ended, and whether there are more.
+func orphaned(tx *storage.Tx, live func(session uint64) bool, most int) (names []string, more bool, err error) {
+	b, err := tx.Bucket(topBucket, tiedBucket)
+	if err != nil {
+		return nil, false, err
+	}
+
+	cursor := b.Cursor()
+	k, _, err := cursor.First()
+	for k != nil && err == nil {
+		switch session, name := splitIndexKey(k); {
+		case live(session):
+			k, _, err = cursor.Seek(indexKey(session+1, ""))
+		case len(names) == most:
+			return names, true, nil
+		default:
+			names = append(names, string(name))
+			k, _, err = cursor.Next()
+		}
+	}
+	return names, false, err
+}

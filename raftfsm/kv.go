@@ -1,0 +1,77 @@
+package raftfsm
+
+import (
+	"pogod/internal/command"
+	"pogod/kv"
+	"pogod/queue"
+	"pogod/storage"
+)
+
+// locksAndValues registers package kv.
+var locksAndValues = machine{
+	level: kv.Level,
+	commands: []command.Op{
+		command.Lock, command.Unlock, command.ExtendLock, command.SetValue, command.Increment, command.DeleteValue,
+		command.ExtendValue, command.ClearValues, command.Read,
+	},
+	open: openKV,
+}
+
+func openKV(f *FSM) hooks {
+	s := kv.NewState()
+	f.kv = s
+
+	return hooks{
+		apply: func(c *command.Command) (command.Result, error) { return s.Apply(f.kvEnv(), c) },
+		load: func(tx *storage.Tx) error {
+			if f.lockWatcher != nil {
+				f.lockWatcher.Loaded()
+			}
+			return s.Load(tx, f.sessions.live)
+		},
+		flush: s.Flush,
+
+		tick: func(*command.Command) (command.Result, error) {
+			return command.Result{Code: command.Accepted}, s.Tick(f.kvEnv())
+		},
+		due:         s.NextDue,
+		endSession:  func() error { return s.EndSession(f.kvEnv()) },
+		endSessions: func() error { return s.EndSessions(f.kvEnv()) },
+
+		timeSet: s.TimeSet, beginEntry: s.BeginEntry,
+	}
+}
+
+// kvEnv is the environment of a command for locks or values.
+func (f *FSM) kvEnv() *kv.Env {
+	return &kv.Env{
+		Tx: f.env.Tx, Now: f.now, Counter: &f.counter, Session: f.batchSession, Live: f.env.Live, Node: f.env.Node,
+		Watcher: f.lockWatcher,
+	}
+}
+
+// ViewKV implements kv.Reader.
+func (f *FSM) ViewKV(g func(v kv.View) error) error {
+	return f.Inspect(func(_ *queue.State, tx *storage.Tx) error {
+		return g(kv.View{State: f.kv, Env: &kv.Env{Tx: tx, Now: f.now, Live: f.env.Live}})
+	})
+}
+
+// WatchLocks implements kv.Reader.
+func (f *FSM) WatchLocks(w kv.Watcher, awaited func(name string) bool) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.lockWatcher = urgentFrees{w, f, awaited}
+}
+
+// urgentFrees has the leader tell its followers at once of an entry that frees a lock for which a call waits.
+type urgentFrees struct {
+	kv.Watcher
+	f       *FSM
+	awaited func(name string) bool
+}
+
+func (u urgentFrees) Freed(name string) {
+	u.f.handedOut = u.f.handedOut || u.awaited(name)
+	u.Watcher.Freed(name)
+}
