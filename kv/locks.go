@@ -29,6 +29,7 @@ type Request struct {
 type Grant struct {
 	Answer
 	claim claim
+	tied  bool
 }
 
 // claim names what one try has taken, if it took anything.
@@ -80,7 +81,7 @@ func (c *Client) try(ctx context.Context, r *Request, flags command.Flags) (Gran
 	if errors.Is(err, command.ErrOutcomeUnknown) {
 		c.owed.add(cl)
 	}
-	return Grant{a, cl}, err
+	return Grant{a, cl, r.Tie != nil}, err
 }
 
 // GiveBack frees, in the background, a lock whose caller could not be told that it has it.

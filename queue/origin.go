@@ -7,25 +7,10 @@ import (
 )
 
 // OriginStatus is where a job came from, in JSON.
-type OriginStatus struct {
-	Kind  string `json:"kind"`  // page, job, schedule, command or api
-	Name  string `json:"name"`  // see command.OriginKind
-	Queue string `json:"queue"` // of the job that pushed it, like ID; otherwise ""
-	ID    string `json:"id"`
-}
+type OriginStatus = command.OriginStatus
 
 // OriginStatus returns where the job came from, or nil if that is not known.
-func (j *Job) OriginStatus() *OriginStatus {
-	o, ok := command.DecodeOrigin(j.PushedBy)
-	if !ok {
-		return nil
-	}
-	s := &OriginStatus{Kind: o.Kind.String(), Name: o.Name, Queue: o.Queue}
-	if o.Kind == command.FromJob {
-		s.ID = o.Job.String()
-	}
-	return s
-}
+func (j *Job) OriginStatus() *OriginStatus { return command.StatusOfOrigin(j.PushedBy) }
 
 // ParseOrigin reads what a caller says about itself: "page METHOD URI" or "command SCRIPT". That may be any bytes of any
 // length. A page loses its query string and fragment, where secrets often are. Anything else is the zero Origin.

@@ -73,6 +73,27 @@ func DecodeOrigin(encoded string) (o Origin, ok bool) {
 	return o, r.Err() == nil && o.Kind.String() != ""
 }
 
+// OriginStatus is an Origin in JSON.
+type OriginStatus struct {
+	Kind  string `json:"kind"`  // page, job, schedule, command or api
+	Name  string `json:"name"`  // see OriginKind
+	Queue string `json:"queue"` // of the job, like ID; otherwise ""
+	ID    string `json:"id"`
+}
+
+// StatusOfOrigin decodes an origin for JSON. It returns nil if there is none.
+func StatusOfOrigin(encoded string) *OriginStatus {
+	o, ok := DecodeOrigin(encoded)
+	if !ok {
+		return nil
+	}
+	s := &OriginStatus{Kind: o.Kind.String(), Name: o.Name, Queue: o.Queue}
+	if o.Kind == FromJob {
+		s.ID = o.Job.String()
+	}
+	return s
+}
+
 func checkOrigin(size int) error {
 	if size > maxOrigin {
 		return fmt.Errorf("%w: an origin of over %d bytes", ErrMalformed, maxOrigin)
