@@ -7,6 +7,7 @@ namespace Pogod;
 use Pogod\Http\Api;
 use Pogod\Http\Events;
 use Pogod\Http\Queues;
+use Pogod\Http\Store;
 use SensitiveParameter;
 use ValueError;
 
@@ -25,23 +26,25 @@ use ValueError;
  * | the answer is late, cut off or not a node's, such as a proxy's 502, 503 or 504 | 5 | `the outcome is unknown` |
  *
  * publish() returns 6 in these cases, or 4 for an event that is too large. The client follows no redirect, and ignores
- * `HTTP_PROXY`.
+ * `HTTP_PROXY`. With a pogo.so that is too old for locks and values, their methods use HTTP.
  */
 final class Client
 {
     private readonly ?Api $api;
     private readonly ?Queues $queues;
     private readonly ?Events $events;
+    private readonly ?Store $store;
 
     /**
-     * The arguments count only without the extension. For one that is null or empty, its variable is read.
+     * The arguments count only for calls over HTTP. For one that is null or empty, its variable is read.
      *
      * @param string|null $url       POGOD_URL: the node's [admin] listen, or a proxy. Without it, the node's socket.
      * @param string|null $token     POGOD_TOKEN: for the URL, with the role app
      * @param string|null $tokenFile POGOD_TOKEN_FILE: has the token, and is read at each call
      * @param string|null $authority POGOD_ADMIN_CA: a PEM file of the certificates to trust, in place of the system's
      * @param string|null $directory where the search for .pogod begins, in place of the working directory
-     * @param float       $timeout   seconds for a call; clear() and purgeFailed() wait at least 130
+     * @param float       $timeout   seconds for a call; clear() and purgeFailed() wait at least 130, kvClear() 120
+     *                               more, and lockAcquire() its `wait` more
      */
     public function __construct(
         ?string $url = null,
@@ -55,7 +58,8 @@ final class Client
             throw new ValueError('the timeout must be above 0 seconds, and at most a day');
         }
 
-        $this->api = extension_loaded('pogo') ? null : new Api(
+        $loaded = extension_loaded('pogo');
+        $this->api = $loaded && function_exists('pogo_lock_acquire') ? null : new Api(
             self::setting($url, 'POGOD_URL'),
             $tokenFile && !$token ? null : self::setting($token, 'POGOD_TOKEN'),
             self::setting($tokenFile, 'POGOD_TOKEN_FILE'),
@@ -63,8 +67,9 @@ final class Client
             $directory,
             $timeout,
         );
-        $this->queues = $this->api ? new Queues($this->api) : null;
-        $this->events = $this->api ? new Events($this->api) : null;
+        $this->queues = $loaded ? null : new Queues($this->api);
+        $this->events = $loaded ? null : new Events($this->api);
+        $this->store = $this->api ? new Store($this->api) : null;
     }
 
     /** Why the last call over HTTP failed, or null. status(), delete() and publish() have no message of their own. */
@@ -168,6 +173,91 @@ final class Client
     {
         return $this->events?->publish($appId, $channels, $event, $data, $options)
             ?? \pogo_websocket_publish_with($appId, $channels, $event, $data, $options);
+    }
+
+    /**
+     * Stands for `pogo_lock_acquire`. Over HTTP no lock is tied, and a wait takes one request for each 20 seconds. If
+     * the answer is lost, the lock may be held.
+     *
+     * @param array{wait?: int|float, tied?: bool} $options
+     */
+    public function lockAcquire(string $name, string $owner, float $seconds = 0.0, array $options = []): string
+    {
+        return $this->store?->acquire($name, $owner, $seconds, $options)
+            ?? \pogo_lock_acquire($name, $owner, $seconds, $options);
+    }
+
+    /** Stands for `pogo_lock_release`. */
+    public function lockRelease(string $name, string $owner): string
+    {
+        return $this->store?->change('locks/release', ['name' => $name, 'owner' => $owner])
+            ?? \pogo_lock_release($name, $owner);
+    }
+
+    /** Stands for `pogo_lock_force_release`. */
+    public function lockForceRelease(string $name): string
+    {
+        return $this->store?->change('locks/force-release', ['name' => $name]) ?? \pogo_lock_force_release($name);
+    }
+
+    /** Stands for `pogo_lock_refresh`. */
+    public function lockRefresh(string $name, string $owner, float $seconds): string
+    {
+        return $this->store?->change('locks/refresh', ['name' => $name, 'owner' => $owner, 'ttl' => $seconds])
+            ?? \pogo_lock_refresh($name, $owner, $seconds);
+    }
+
+    /** Stands for `pogo_lock_get`. */
+    public function lockGet(string $name): string
+    {
+        return $this->store?->read('locks/holder', ['name' => $name]) ?? \pogo_lock_get($name);
+    }
+
+    /** Stands for `pogo_kv_get`. */
+    public function kvGet(string $key): string
+    {
+        return $this->store?->read('kv/value', ['key' => $key]) ?? \pogo_kv_get($key);
+    }
+
+    /** Stands for `pogo_kv_set`. */
+    public function kvSet(string $key, string $value, float $seconds = 0.0): string
+    {
+        return $this->store?->change('kv/set', ['key' => $key, 'value' => $value, 'ttl' => $seconds])
+            ?? \pogo_kv_set($key, $value, $seconds);
+    }
+
+    /** Stands for `pogo_kv_add`. */
+    public function kvAdd(string $key, string $value, float $seconds = 0.0): string
+    {
+        return $this->store?->change('kv/add', ['key' => $key, 'value' => $value, 'ttl' => $seconds])
+            ?? \pogo_kv_add($key, $value, $seconds);
+    }
+
+    /** Stands for `pogo_kv_increment`. */
+    public function kvIncrement(string $key, int $by = 1, float $seconds = 0.0, ?int $limit = null): string
+    {
+        return $this->store?->change('kv/increment', ['key' => $key, 'by' => $by, 'ttl' => $seconds, 'limit' => $limit])
+            ?? \pogo_kv_increment($key, $by, $seconds, $limit);
+    }
+
+    /** Stands for `pogo_kv_delete`. */
+    public function kvDelete(string $key, ?string $expected = null): string
+    {
+        return $this->store?->change('kv/delete', ['key' => $key, 'expected' => $expected])
+            ?? \pogo_kv_delete($key, $expected);
+    }
+
+    /** Stands for `pogo_kv_extend`. */
+    public function kvExtend(string $key, float $seconds, ?string $expected = null): string
+    {
+        return $this->store?->change('kv/extend', ['key' => $key, 'ttl' => $seconds, 'expected' => $expected])
+            ?? \pogo_kv_extend($key, $seconds, $expected);
+    }
+
+    /** Stands for `pogo_kv_clear`. */
+    public function kvClear(string $prefix = ''): string
+    {
+        return $this->store?->clear($prefix) ?? \pogo_kv_clear($prefix);
     }
 
     /** Some readers of .env fill only the arrays. */

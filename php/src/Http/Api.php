@@ -15,6 +15,10 @@ use ValueError;
  */
 final class Api
 {
+    private const UNAVAILABLE = 2;
+    private const TOO_LARGE = 3;
+    private const FAILED = 5;
+
     /** Why the last request failed; null if it did not. */
     public ?string $error = null;
 
@@ -41,22 +45,35 @@ final class Api
      */
     public function request(string $method, string $path, string $expected, string $body = '', int $atLeast = 0): array
     {
-        $this->error = null;
-        try {
-            [$address, $origin] = [$this->address(), $body === '' ? '' : Origin::header()];
-            [$status, $text] = $this->send($address, $method, "/api/v1/$path", $body, $origin, $atLeast);
-            $answer = (array) json_decode($text, true);
+        return $this->ask($method, $path, $expected, $body, $atLeast)[0];
+    }
 
-            return $status === 200 && isset($answer[$expected]) ? $answer : self::refuse($address, $status, $answer);
-        } catch (Refused | Unsent | Lost $e) {
-            $this->error = $e->getMessage() . match ($e::class) {
-                Unsent::class => ': nothing was done',
-                Lost::class => ': the outcome is unknown',
-                Refused::class => '',
-            };
+    /**
+     * As request(), but returns the node's own JSON.
+     *
+     * @param float $longer seconds that the node may take on top of the time-out
+     *
+     * @throws Refused|Unsent|Lost|ValueError
+     */
+    public function document(string $method, string $path, string $expected, string $body, float $longer): string
+    {
+        return $this->ask($method, $path, $expected, $body, $longer > 0 ? (int) ceil($this->timeout + $longer) : 0)[1];
+    }
 
-            throw $e;
-        }
+    /**
+     * Returns what a native function answers for a failure, and keeps its message as the last error.
+     *
+     * @return array{ok: false, code: int, message: string}
+     */
+    public function failure(Refused|Unsent|Lost $e): array
+    {
+        $code = match ($e::class) {
+            Refused::class => $e->getCode(),
+            Unsent::class => $e->getCode() === 413 ? self::TOO_LARGE : self::UNAVAILABLE,
+            Lost::class => self::FAILED,
+        };
+
+        return ['ok' => false, 'code' => $code, 'message' => $this->error ??= $e->getMessage()];
     }
 
     /** @throws Unsent */
@@ -94,6 +111,29 @@ final class Api
     public static function segment(string $name): string
     {
         return str_replace('.', '%2E', rawurlencode($name));
+    }
+
+    /** @return array{array, string} the answer, decoded and as it came */
+    private function ask(string $method, string $path, string $expected, string $body, int $atLeast): array
+    {
+        $this->error = null;
+        try {
+            [$address, $origin] = [$this->address(), $body === '' ? '' : Origin::header()];
+            [$status, $text] = $this->send($address, $method, "/api/v1/$path", $body, $origin, $atLeast);
+            $answer = (array) json_decode($text, true);
+
+            return $status === 200 && isset($answer[$expected])
+                ? [$answer, $text]
+                : self::refuse($address, $status, $answer);
+        } catch (Refused | Unsent | Lost $e) {
+            $this->error = $e->getMessage() . match ($e::class) {
+                Unsent::class => ': nothing was done',
+                Lost::class => ': the outcome is unknown',
+                Refused::class => '',
+            };
+
+            throw $e;
+        }
     }
 
     private function authorization(): string

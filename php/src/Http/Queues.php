@@ -17,8 +17,6 @@ use ValueError;
 final class Queues
 {
     private const ACCEPTED = 1;
-    private const UNAVAILABLE = 2;
-    private const TOO_LARGE = 3;
     private const FAILED = 5;
     private const UNKNOWN_QUEUE = 6;
 
@@ -169,12 +167,7 @@ final class Queues
         try {
             $answer = array_replace(['ok' => true], $call()) + ['code' => self::ACCEPTED];
         } catch (Refused | Unsent | Lost $e) {
-            $code = match ($e::class) {
-                Refused::class => $e->getCode(),
-                Unsent::class => $e->getCode() === 413 ? self::TOO_LARGE : self::UNAVAILABLE,
-                Lost::class => self::FAILED,
-            };
-            $answer = ['ok' => false, 'code' => $code, 'message' => $this->api->error ??= $e->getMessage()] + $ifNotOk;
+            $answer = $this->api->failure($e) + $ifNotOk;
         }
 
         return json_encode($answer, self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);

@@ -1,0 +1,157 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Http;
+
+use ValueError;
+
+/**
+ * The pogo_lock and pogo_kv functions over HTTP. Pogod\Client describes them.
+ *
+ * @internal
+ */
+final class Store
+{
+    private const TOO_LARGE = 3;
+    private const FAILED = 5;
+    private const UNMET = 7;
+
+    private const MOST_SECONDS = 10 * 365 * 86400;
+    private const MOST_WAIT = 86400;
+
+    /** The node lets one request wait no longer. */
+    private const WAIT_OF_REQUEST = 20.0;
+
+    /** The node takes up to two minutes to clear. */
+    private const SECONDS_TO_CLEAR = 120.0;
+
+    /** For each text of a request: the node's word for it, its most bytes, and whether it may be empty. */
+    private const TEXTS = [
+        'name' => ['name', 1 << 10, false],
+        'owner' => ['owner', 256, false],
+        'key' => ['key', 1 << 10, false],
+        'prefix' => ['prefix', 1 << 10, true],
+        'value' => ['value', 1 << 20, true],
+        'expected' => ['value', 1 << 20, true],
+    ];
+
+    private const JSON = JSON_UNESCAPED_SLASHES | JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR;
+
+    public function __construct(private readonly Api $api)
+    {
+    }
+
+    /**
+     * A long wait takes several requests. The next is sent only after the node has said that the lock is held.
+     *
+     * @param array<mixed> $options
+     */
+    public function acquire(string $name, string $owner, float $seconds, array $options): string
+    {
+        $members = ['name' => $name, 'owner' => $owner, 'ttl' => self::ttl($seconds)];
+        $left = self::wait($options);
+        $end = hrtime(true) / 1e9 + $left;
+
+        do {
+            $wait = min($left, self::WAIT_OF_REQUEST);
+            $answer = $this->call('POST', 'locks/acquire', $members + ['wait' => $wait], $wait);
+            $left = min($left - $wait, $end - hrtime(true) / 1e9);
+        } while ($left > 0 && json_decode($answer)->code === self::UNMET);
+
+        return $answer;
+    }
+
+    /** @param array<string, string> $query */
+    public function read(string $path, array $query): string
+    {
+        return $this->call('GET', $path, $query);
+    }
+
+    /** @param array<string, string|int|float|null> $members those that are null are left out */
+    public function change(string $path, array $members): string
+    {
+        if (isset($members['ttl'])) {
+            self::ttl($members['ttl']);
+        }
+
+        return $this->call('POST', $path, array_filter($members, fn (mixed $value): bool => $value !== null));
+    }
+
+    public function clear(string $prefix): string
+    {
+        return $this->call('POST', 'kv/clear', ['prefix' => $prefix], self::SECONDS_TO_CLEAR, 'count');
+    }
+
+    /** @param array<string, string|int|float> $members */
+    private function call(
+        string $method,
+        string $path,
+        array $members,
+        float $longer = 0.0,
+        string $expected = 'clock',
+    ): string {
+        $this->api->error = null;
+        try {
+            self::checkTexts($members);
+            [$query, $body] = $method === 'GET'
+                ? ['?' . http_build_query($members, '', '&', PHP_QUERY_RFC3986), '']
+                : ['', json_encode($members, self::JSON)];
+
+            return $this->api->document($method, $path . $query, $expected, $body, $longer);
+        } catch (Refused | Unsent | Lost $e) {
+            return json_encode($this->api->failure($e), self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);
+        }
+    }
+
+    /**
+     * Refuses as the node would, in its words: a request cannot carry a text that is not UTF-8, or is of any length.
+     *
+     * @param array<string, string|int|float> $members
+     */
+    private static function checkTexts(array $members): void
+    {
+        foreach (array_intersect_key($members, self::TEXTS) as $member => $text) {
+            [$what, $most, $mayBeEmpty] = self::TEXTS[$member];
+            $bytes = strlen($text);
+
+            if ($bytes === 0 && !$mayBeEmpty) {
+                throw new Refused("invalid: the $what is empty", self::FAILED);
+            }
+            if ($bytes > $most) {
+                throw new Refused("too long: the $what has $bytes bytes, and may have $most", self::TOO_LARGE);
+            }
+            if (preg_match('//u', $text) !== 1) {
+                throw new Refused("invalid: the $what is not UTF-8: base64-encode it", self::FAILED);
+            }
+        }
+    }
+
+    private static function ttl(float $seconds): float
+    {
+        return $seconds >= 0 && $seconds <= self::MOST_SECONDS
+            ? $seconds
+            : throw new ValueError('seconds must be from 0 (for ever) to ten years');
+    }
+
+    /**
+     * Checks the options of acquire(). No request belongs to an attempt, so "tied" changes nothing.
+     *
+     * @param array<mixed> $options
+     */
+    private static function wait(array $options): float
+    {
+        foreach ($options as $name => $value) {
+            $mistake = match ($name) {
+                'wait' => (is_int($value) || is_float($value)) && $value >= 0 && $value <= self::MOST_WAIT
+                    ? null
+                    : '"wait" must be seconds, from 0 to a day',
+                'tied' => is_bool($value) ? null : '"tied" must be true or false',
+                default => 'there is an unknown option: "wait" and "tied" are the only ones',
+            };
+            $mistake === null || throw new ValueError($mistake);
+        }
+
+        return (float) ($options['wait'] ?? 0);
+    }
+}
