@@ -27,6 +27,8 @@ GO          := scripts/env.sh go
 GO_PHP      := scripts/env.sh --php go
 # The packages that need no C and start no nodes. The root is left out: its tests only read the sources.
 UNITS        = $$($(GO) list ./... | grep -Ev '^pogod$$|/(cluster_test|phpext/ext)(/|$$)')
+# The long tests that run a released pogod beside this one.
+UPGRADES    := ^Test(RollingUpgrade|DataFilesCrossVersions|SingleNodeUpgrade|E2EExtensionOfAnotherVersion)
 
 .PHONY: help
 help: ## list the targets
@@ -81,7 +83,7 @@ test-quick:
 	$(GO) test -count=1 ./cluster_test/controls ./cluster_test/harness
 
 .PHONY: test
-test: ## install what is needed, build, and run every test; shows the seconds of each stage
+test: ## install what is needed, build, and test the server; shows the seconds of each stage
 	scripts/stages.sh build setup-tests test-go test-php
 
 .PHONY: test-bare
@@ -110,13 +112,18 @@ setup-tests:
 
 .PHONY: test-go
 test-go: ## the tests without PHP and without C
-	$(GO) test -count=1 -parallel 4 -timeout 20m ./cluster_test/faults \
+	$(GO) test -count=1 -parallel 4 -timeout 20m -skip '$(UPGRADES)' ./cluster_test/faults \
 		$$($(GO) list ./... | grep -Ev '/cluster_test/(faults|node)$$') ./cluster_test/node
 
 .PHONY: test-php
 test-php: build ## the tests with PHP
-	$(GO_PHP) test -count=1 -parallel 3 -timeout 30m \
+	$(GO_PHP) test -count=1 -parallel 3 -timeout 30m -skip '$(UPGRADES)' \
 		./cluster_test/node ./phpext/... ./cluster_test/phphost ./cluster_test/faults
+
+.PHONY: test-upgrade
+test-upgrade: build setup-tests ## upgrades from the releases, which it builds; not a part of make test
+	$(GO) test -count=1 -parallel 4 -timeout 20m -run '$(UPGRADES)' ./cluster_test/faults
+	$(GO_PHP) test -count=1 -parallel 3 -timeout 20m -run '$(UPGRADES)' ./cluster_test/faults ./cluster_test/node
 
 .PHONY: test-laravel
 test-laravel: build ## the Laravel package, with Debian 13's Laravel; not a part of make test (LARAVEL_SUITE=sid)

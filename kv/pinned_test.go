@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"fmt"
 	"testing"
 
 	"pogod/internal/pinned"
@@ -15,4 +16,8 @@ func TestPinned(t *testing.T) {
 			s := &State{}
 			return s, s.fields().Decode(b)
 		})
+	pinned.Formats.Check(t, "kv-key", []string{
+		fmt.Sprintf("expiry [%x]", indexKey((&record{expires: 1001}).second(), "x")),
+		fmt.Sprintf("tied [%x]", indexKey((&record{session: 3}).tie(), "x")),
+	})
 }

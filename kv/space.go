@@ -75,8 +75,14 @@ type space struct {
 }
 
 var (
-	topBucket  = []byte("kv")
-	tiedBucket = []byte("locks-tied")
+	topBucket = []byte("kv")
+	stateKey  = []byte("state")
+
+	locksBucket       = []byte("locks")
+	lockExpiryBucket  = []byte("locks-expiry")
+	tiedBucket        = []byte("locks-tied")
+	valuesBucket      = []byte("values")
+	valueExpiryBucket = []byte("values-expiry")
 )
 
 // get returns the record of a key, also an expired one, or nil.

@@ -65,12 +65,10 @@ type State struct {
 func NewState() *State {
 	return &State{
 		capacity: Capacity,
-		locks:    space{records: []byte("locks"), expiry: []byte("locks-expiry"), due: never},
-		values:   space{records: []byte("values"), expiry: []byte("values-expiry"), due: never},
+		locks:    space{records: locksBucket, expiry: lockExpiryBucket, due: never},
+		values:   space{records: valuesBucket, expiry: valueExpiryBucket, due: never},
 	}
 }
-
-var stateKey = []byte("state")
 
 // fields has the tags of what is stored under stateKey. Append-only.
 func (s *State) fields() tagged.Fields {

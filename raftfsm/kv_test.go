@@ -1,0 +1,296 @@
+package raftfsm_test
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"pogod/internal/clock"
+	"pogod/internal/command"
+	"pogod/kv"
+	"pogod/raftfsm"
+	"pogod/raftfsm/proposer"
+)
+
+// deaf is a proposer that can lose the answer to a Lock, and then be cut off.
+type deaf struct {
+	*proposer.Proposer
+	loses, cut atomic.Bool
+}
+
+func (d *deaf) Propose(ctx context.Context, c *command.Command) (command.Result, error) {
+	if d.cut.Load() {
+		return command.Result{}, command.ErrNotTaken
+	}
+	r, err := d.Proposer.Propose(ctx, c)
+	if c.Op == command.Lock && d.loses.Swap(false) {
+		d.cut.Store(true)
+		return command.Result{}, command.ErrOutcomeUnknown
+	}
+	return r, err
+}
+
+func kvClient(t *testing.T, p kv.Proposer, f *raftfsm.FSM, alone bool) *kv.Client {
+	c := kv.NewClient(kv.Config{
+		Proposer: p, Reader: f, Alone: alone, Clock: clock.System(), Log: slog.New(slog.DiscardHandler),
+	})
+	var running sync.WaitGroup
+	running.Go(func() { c.Run(t.Context()) })
+	t.Cleanup(running.Wait)
+	return c
+}
+
+// startKV starts a single node that has locks.
+func startKV(t *testing.T) (*node, *deaf, *kv.Client) {
+	n := start(t, t.TempDir())
+	t.Cleanup(func() { n.stop(t) })
+	if err := n.leader.Raise(kv.Level); err != nil {
+		t.Fatal(err)
+	}
+	d := &deaf{Proposer: n.proposer}
+	return n, d, kvClient(t, d, n.group.FSM, true)
+}
+
+func acquire(t *testing.T, c *kv.Client, r kv.Request) kv.Grant {
+	t.Helper()
+	g, err := c.Acquire(t.Context(), r)
+	if err != nil {
+		t.Fatalf("%+v: %v", r, err)
+	}
+	return g
+}
+
+// untilStats waits for a condition on the figures of a client.
+func untilStats(t *testing.T, c *kv.Client, ok func(kv.Stats) bool) {
+	t.Helper()
+	for end := time.Now().Add(patience); ; time.Sleep(time.Millisecond) {
+		s, err := c.Stats(t.Context())
+		if err == nil && ok(s) {
+			return
+		}
+		if time.Now().After(end) {
+			t.Fatalf("%+v, %v", s, err)
+		}
+	}
+}
+
+func TestLocksAndValuesWaitForTheirLevel(t *testing.T) {
+	t.Parallel()
+	n := start(t, t.TempDir())
+	defer n.stop(t)
+	c, ctx := kvClient(t, n.proposer, n.group.FSM, true), t.Context()
+
+	_, acquired := c.Acquire(ctx, kv.Request{Name: "l", Owner: "me", Wait: time.Hour})
+	_, got := c.Get(ctx, "k")
+	_, hit := c.Increment(ctx, "k", 1, 0, new(int64(0)))
+	_, cleared := c.Clear(ctx, "")
+	for i, err := range []error{acquired, got, hit, cleared} {
+		if !errors.Is(err, kv.ErrLevel) {
+			t.Errorf("call %d: %v", i, err)
+		}
+	}
+}
+
+func TestBadArgumentsForLocksAndValuesWriteNothing(t *testing.T) {
+	t.Parallel()
+	n, _, c := startKV(t)
+	before, ctx, long := n.group.FSM.Applied(), t.Context(), strings.Repeat("x", kv.MaxValue+1)
+	failed := func(_ any, err error) command.Code { return kv.Code(err) }
+
+	for want, codes := range map[command.Code][]command.Code{
+		command.TooLarge: {
+			failed(c.Set(ctx, "k", long, 0)), failed(c.Get(ctx, long[:kv.MaxKey+1])), failed(c.Delete(ctx, "k", &long)),
+			failed(c.Acquire(ctx, kv.Request{Name: "l", Owner: long[:kv.MaxOwner+1]})),
+		},
+		command.Failure: {
+			failed(c.Set(ctx, "", "v", 0)), failed(c.Add(ctx, "k", "\xff", 0)), failed(c.Extend(ctx, "k", -1, nil)),
+			failed(c.Release(ctx, "l", "", nil)), failed(c.Refresh(ctx, "l", "me", kv.MaxTTL+1)),
+			failed(c.Acquire(ctx, kv.Request{Name: "l", Owner: "me", Wait: -1})),
+		},
+	} {
+		for i, got := range codes {
+			if got != want {
+				t.Errorf("call %d answers %d, not %d", i, got, want)
+			}
+		}
+	}
+	if n.group.FSM.Applied() != before {
+		t.Error("something was written")
+	}
+}
+
+func TestWhatWakesAWaiter(t *testing.T) {
+	t.Parallel()
+	for how, free := range map[string]func(context.Context, *kv.Client) (kv.Answer, error){
+		"a release": func(ctx context.Context, c *kv.Client) (kv.Answer, error) { return c.Release(ctx, "l", "a", nil) },
+		"force":     func(ctx context.Context, c *kv.Client) (kv.Answer, error) { return c.ForceRelease(ctx, "l", 0) },
+		"an expiry": func(ctx context.Context, c *kv.Client) (kv.Answer, error) {
+			return c.Refresh(ctx, "l", "a", 20*time.Millisecond)
+		},
+		"the end of the attempt": func(ctx context.Context, c *kv.Client) (kv.Answer, error) {
+			c.Untie(ctx, "attempt")
+			return kv.Answer{}, nil
+		},
+	} {
+		t.Run(how, func(t *testing.T) {
+			t.Parallel()
+			_, _, c := startKV(t)
+			first := acquire(t, c, kv.Request{Name: "l", Owner: "a", Tie: "attempt"})
+			ctx, cancel := context.WithTimeout(t.Context(), patience)
+			defer cancel()
+
+			var waiting sync.WaitGroup
+			defer waiting.Wait()
+			waiting.Go(func() {
+				if g, err := c.Acquire(ctx, kv.Request{Name: "l", Owner: "b", Wait: time.Hour}); err != nil ||
+					g.Fence <= first.Fence {
+					t.Errorf("%+v after %+v: %v", g, first, err)
+				}
+			})
+			untilStats(t, c, func(s kv.Stats) bool { return s.Totals.Contended == 1 })
+			if _, err := free(ctx, c); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+}
+
+func TestAWaiterDoesNotPoll(t *testing.T) {
+	t.Parallel()
+	_, _, c := startKV(t)
+	held := acquire(t, c, kv.Request{Name: "l", Owner: "a"})
+	g, err := c.Acquire(t.Context(), kv.Request{Name: "l", Owner: "a", Wait: 300 * time.Millisecond})
+	s, _ := c.Stats(t.Context())
+	if !errors.Is(err, kv.ErrHeld) || g.Fence != held.Fence || s.Totals.Contended > 2 || s.Waiters != 0 {
+		t.Errorf("%+v, %v, %+v", g, err, s)
+	}
+}
+
+func TestALockOfUnknownOutcomeIsGivenBack(t *testing.T) {
+	t.Parallel()
+	_, d, c := startKV(t)
+	d.loses.Store(true)
+	if _, err := c.Acquire(t.Context(), kv.Request{Name: "l", Owner: "me"}); !errors.Is(err, command.ErrOutcomeUnknown) {
+		t.Fatal(err)
+	}
+	untilStats(t, c, func(s kv.Stats) bool { return s.Locks.Keys == 1 })
+	d.cut.Store(false)
+	untilStats(t, c, func(s kv.Stats) bool { return s.Locks.Keys == 0 })
+}
+
+func TestTheNodeNeverFreesALaterLockOfTheSameOwner(t *testing.T) {
+	t.Parallel()
+	_, _, c := startKV(t)
+	early := acquire(t, c, kv.Request{Name: "l", Owner: "me", Tie: "attempt"})
+	if _, err := c.ForceRelease(t.Context(), "l", early.Fence); err != nil {
+		t.Fatal(err)
+	}
+	late := acquire(t, c, kv.Request{Name: "l", Owner: "me"})
+
+	c.Untie(t.Context(), "attempt")
+	if _, err := c.ForceRelease(t.Context(), "l", early.Fence); !errors.Is(err, kv.ErrNotOwner) {
+		t.Error(err)
+	}
+	if l, err := c.Holder(t.Context(), "l"); err != nil || l.Fence != late.Fence || l.Tied {
+		t.Errorf("%+v, %v", l, err)
+	}
+}
+
+func TestASingleNodeReadsAndRefusesHitsWithoutWriting(t *testing.T) {
+	t.Parallel()
+	n, _, c := startKV(t)
+	ctx, limit := t.Context(), new(int64(2))
+	time.Sleep(25 * time.Millisecond) // the proposer notes no batch that follows its session's opening at once
+	for range 2 {
+		if _, err := c.Increment(ctx, "hits", 1, time.Hour, limit); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	before := n.group.FSM.Applied()
+	a, refused := c.Increment(ctx, "hits", 1, time.Hour, limit)
+	_, absent := c.Get(ctx, "other")
+	if !errors.Is(refused, kv.ErrOverLimit) || a.Count != 2 || a.ExpiresIn() <= 0 || !errors.Is(absent, kv.ErrAbsent) ||
+		n.group.FSM.Applied() != before {
+		t.Errorf("%+v, %v, %v, and %d entries", a, refused, absent, n.group.FSM.Applied()-before)
+	}
+
+	// No entry says that the time has passed.
+	if _, err := c.Extend(ctx, "hits", time.Millisecond, nil); err != nil {
+		t.Fatal(err)
+	}
+	time.Sleep(5 * time.Millisecond)
+	if v, err := c.Get(ctx, "hits"); !errors.Is(err, kv.ErrAbsent) {
+		t.Errorf("after its expiry: %+v, %v", v, err)
+	}
+}
+
+func TestABackupHasValuesAndTheLocksThatAreNotTied(t *testing.T) {
+	t.Parallel()
+	n, _, c := startKV(t)
+	kept := acquire(t, c, kv.Request{Name: "kept", Owner: "me", TTL: time.Hour})
+	tied := acquire(t, c, kv.Request{Name: "tied", Owner: "me", Tie: 1})
+	if _, err := c.Set(t.Context(), "k", "v", 0); err != nil {
+		t.Fatal(err)
+	}
+	_, backup := takeBackup(t, n)
+
+	path := t.TempDir()
+	if err := restoreTo(t, path, backup); err != nil {
+		t.Fatal(err)
+	}
+	restored := start(t, path)
+	defer restored.stop(t)
+	c = kvClient(t, restored.proposer, restored.group.FSM, true)
+
+	l, lost := c.Holder(t.Context(), "kept")
+	v, err := c.Get(t.Context(), "k")
+	again := acquire(t, c, kv.Request{Name: "tied", Owner: "you"})
+	if l.Fence != kept.Fence || l.Expires != kept.Expires || v.Text != "v" || again.Fence <= tied.Fence {
+		t.Errorf("%+v, %v; %+v, %v; %+v", l, lost, v, err, again)
+	}
+}
+
+func TestCallersOfThreeNodesShareALock(t *testing.T) {
+	t.Parallel()
+	c := newTrio(t)
+	lead := c.leading()
+	if err := lead.leader.Raise(kv.Level); err != nil {
+		t.Fatal(err)
+	}
+
+	var callers sync.WaitGroup
+	var inside atomic.Int32
+	var fence atomic.Uint64
+	for _, m := range c.members {
+		if err := m.group.FSM.WaitApplied(t.Context(), lead.group.FSM.Applied()); err != nil {
+			t.Fatal(err)
+		}
+		client := kvClient(t, m.proposer, m.group.FSM, false)
+		for range 3 {
+			callers.Go(func() {
+				for range 10 {
+					g, err := client.Acquire(t.Context(), kv.Request{Name: "l", Owner: "me", Wait: 3 * patience})
+					if err != nil || inside.Add(1) != 1 || fence.Swap(g.Fence) >= g.Fence {
+						t.Errorf("%+v, %v", g, err)
+						return
+					}
+					if l, err := client.Holder(t.Context(), "l"); err != nil || l.Fence != g.Fence {
+						t.Errorf("%+v holds it, not %+v: %v", l, g, err)
+					}
+					inside.Add(-1)
+					if _, err := client.Release(t.Context(), "l", "me", nil); err != nil {
+						t.Error(err)
+					}
+				}
+			})
+		}
+	}
+	callers.Wait()
+	c.equal()
+}
