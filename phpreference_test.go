@@ -35,10 +35,14 @@ func TestReferenceOfPHP(t *testing.T) {
 		return string(text)
 	}
 
-	stubs := read("php/stubs/pogo.php")
-	want := phpReferenceHead + "## Functions\n\n" + phpDocAsMarkdown(phpFileComment.FindStringSubmatch(stubs)[1]) +
-		phpDeclarationsAsMarkdown(stubs)
-	if listed, declared := strings.Count(want, "\n### "), strings.Count(stubs, "\nfunction "); listed != declared {
+	want, declared := phpReferenceHead, 0
+	for _, section := range [][2]string{{"Functions", "pogo"}, {"Functions for locks and values", "pogo-locks"}} {
+		stubs := read("php/stubs/" + section[1] + ".php")
+		want += "## " + section[0] + "\n\n" + phpDocAsMarkdown(phpFileComment.FindStringSubmatch(stubs)[1]) +
+			phpDeclarationsAsMarkdown(stubs)
+		declared += strings.Count(stubs, "\nfunction ")
+	}
+	if listed := strings.Count(want, "\n### "); listed != declared {
 		t.Fatalf("the reference lists %d of the %d functions in the stubs", listed, declared)
 	}
 	for _, class := range []string{"Client", "Worker", "Job"} {

@@ -53,6 +53,19 @@ pogo_worker_on_signal(callable $handler): void
 pogo_websocket_publish(string $appId, string $channel, string $event, string $data): int
 pogo_websocket_broadcast_multi(string $appId, string $channels, string $event, string $data): int
 pogo_websocket_publish_with(string $appId, array $channels, string $event, string $data, array $options): int
+pogo_lock_acquire(string $name, string $owner, float $seconds = 0.0, array $options = array (
+)): string
+pogo_lock_release(string $name, string $owner): string
+pogo_lock_force_release(string $name): string
+pogo_lock_refresh(string $name, string $owner, float $seconds): string
+pogo_lock_get(string $name): string
+pogo_kv_get(string $key): string
+pogo_kv_set(string $key, string $value, float $seconds = 0.0): string
+pogo_kv_add(string $key, string $value, float $seconds = 0.0): string
+pogo_kv_increment(string $key, int $by = 1, float $seconds = 0.0, ?int $limit = NULL): string
+pogo_kv_delete(string $key, ?string $expected = NULL): string
+pogo_kv_extend(string $key, float $seconds, ?string $expected = NULL): string
+pogo_kv_clear(string $prefix = ''): string
 frankenphp_handle_request(callable $callback): bool
 `
 	if got := run(t, php(t, "", "-r", script)); got != want {

@@ -25,13 +25,14 @@ foreach ($functions as $f) {
 // TestStubs compares what php/stubs says of the functions with what the extension says
 // itself.
 func TestStubs(t *testing.T) {
-	stubs, err := filepath.Abs("../php/stubs/pogo.php")
+	stubs, err := filepath.Abs("../php/stubs")
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := run(t, php(t, "", "-r", `$functions = (new ReflectionExtension('pogo'))->getFunctions();`+signatures))
 	got := run(t, exec.Command(phpConfig(t, "--php-binary"), "-n", "-r", // without the extension, whose names it takes
-		`require $argv[1]; $functions = [];
+		`foreach (glob("$argv[1]/*.php") as $file) require $file;
+			$functions = [];
 			foreach (get_defined_functions()['user'] as $f) {
 				$functions[$f] = new ReflectionFunction($f);
 			}`+signatures, stubs))

@@ -48,6 +48,7 @@ type attempt struct {
 	withdraw    clock.Timer   // takes an offer back
 	withdrawn   bool          // the offer can no longer be accepted
 	counted     bool          // against the limits of held jobs (held.go)
+	handling    handling      // unused if it was taken with pogo_queue_reserve: the reserver has one for all
 }
 
 // interruption says why the node interrupts an attempt.
@@ -182,12 +183,20 @@ func (rs *Runners) setFree(r *runner) {
 	rs.signal()
 }
 
-// settleTimeout bounds one try to propose the end of an attempt. If that fails, the node owes it (owed.go).
+// settleTimeout bounds one try to propose the end of an attempt, together with freeing its locks. If that fails, the
+// node owes it (owed.go).
 const settleTimeout = 10 * time.Second
 
 // finish ends an attempt. It frees the runner, and releases the job unless the handler settled it.
 // Only the first call for an attempt has an effect.
 func (rs *Runners) finish(a *attempt, cause command.Cause, reason string) (released bool) {
+	ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
+	defer cancel()
+	return rs.finishWithin(ctx, a, cause, reason)
+}
+
+// finishWithin is finish for a caller that has spent some of settleTimeout already.
+func (rs *Runners) finishWithin(ctx context.Context, a *attempt, cause command.Cause, reason string) (released bool) {
 	rs.mu.Lock()
 	if a.runner.running != a {
 		rs.mu.Unlock()
@@ -213,10 +222,10 @@ func (rs *Runners) finish(a *attempt, cause command.Cause, reason string) (relea
 	} else if a.interrupted != nil {
 		cause, reason = a.interrupted.cause, a.interrupted.reason
 	}
+	ended := a.handling.take()
 	rs.mu.Unlock()
 
-	ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
-	defer cancel()
+	rs.untie(ctx, ended) // first, so that the job's next attempt finds its locks free
 	released, err := rs.cfg.Attempts.End(ctx, &a.delivery, cause, reason)
 	switch {
 	case err != nil:

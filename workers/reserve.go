@@ -32,6 +32,9 @@ type reserver struct {
 	// Deliveries that were settled. queue.Client remembers them until the next call, so a repeated
 	// ack, release or fail gets the same answer as the first.
 	settled []queue.Delivery
+	// Its script works on jobs from a delivery until it asks again while it holds none, whatever becomes of the leases.
+	working  bool
+	handling handling
 }
 
 // reservePrefix begins the worker names under which reservers are offered to the leader. No [[worker]] has a
@@ -52,6 +55,8 @@ var nothing = []byte("null")
 // node answers 0 and "null". The connection holds the delivery until it is settled, or until
 // Closed, Next or the job's time-out frees it. If it holds too much, the answer is 5, now and then with a warning.
 func (rs *Runners) Reserve(c *link.Conn, queues []string, wait time.Duration) error {
+	rs.endWork(c)
+
 	noWait := wait <= 0
 	empty := noWait && !rs.anyReady(queues)
 	if noWait {
@@ -122,6 +127,7 @@ func (res *reserver) endCall(r *runner) bool {
 func (res *reserver) took(a *attempt) {
 	res.endCall(a.runner)
 	res.held[a.delivery.Lease] = a
+	res.working = true
 }
 
 // callsWithoutJobs returns the calls with a wait of 0 whose queues have no ready job. Call it before
@@ -206,11 +212,16 @@ func (rs *Runners) releaseHeld(c *link.Conn, reason string) {
 	delete(rs.reservers, c)
 	waited := res.endCall(res.waiting)
 	held := slices.Collect(maps.Values(res.held))
+	handled := res.handling.take()
 	rs.mu.Unlock()
+
+	ctx, cancel := context.WithTimeout(context.Background(), settleTimeout)
+	defer cancel()
+	rs.untie(ctx, handled) // first, as in finish
 
 	var ended sync.WaitGroup // together, so that they share log entries
 	for _, a := range held {
-		ended.Go(func() { rs.finish(a, command.Interrupted, reason) })
+		ended.Go(func() { rs.finishWithin(ctx, a, command.Interrupted, reason) })
 	}
 	ended.Wait()
 

@@ -98,6 +98,8 @@ type Config struct {
 	// Ack settles the job of a Program that succeeded. Output receives what a Program prints.
 	Ack    func(ctx context.Context, queue, delivery string) error
 	Output func(worker string, lease uint64, text string)
+	// Untie frees the locks that are tied to a context of Handling. It returns when they are free, or when ctx ends.
+	Untie func(ctx context.Context, handling any)
 	// KillGrace is how long after its interrupt an attempt may be stuck before its PHP
 	// host is killed.
 	KillGrace time.Duration

@@ -27,7 +27,7 @@ func plain(settings string) func(*testing.T) string {
 // TestE2E runs one node with PHP for all that does not disturb each other.
 func TestE2E(t *testing.T) {
 	t.Parallel()
-	tests := slices.Concat(codeTests, failedTests, workerTests(), attemptTests(), commandLineTests, pageTests)
+	tests := slices.Concat(codeTests, failedTests, workerTests(), attemptTests(), commandLineTests, pageTests, kvTests)
 	var settings strings.Builder
 	settings.WriteString("[queue]\nbackoff = [\"50ms\", \"100ms\"]\n")
 	for _, c := range tests {
@@ -100,6 +100,18 @@ func testSignatures(t *testing.T, s *site) {
 		"pogo_websocket_broadcast_multi(string $appId, string $channels, string $event, string $data): int",
 		"pogo_websocket_publish_with(string $appId, array $channels, string $event, string $data, array $options): int",
 		"pogo_spawn(string $class, array $args = array (\n), string $pool = 'default'): int",
+		"pogo_lock_acquire(string $name, string $owner, float $seconds = 0.0, array $options = array (\n)): string",
+		"pogo_lock_release(string $name, string $owner): string",
+		"pogo_lock_force_release(string $name): string",
+		"pogo_lock_refresh(string $name, string $owner, float $seconds): string",
+		"pogo_lock_get(string $name): string",
+		"pogo_kv_get(string $key): string",
+		"pogo_kv_set(string $key, string $value, float $seconds = 0.0): string",
+		"pogo_kv_add(string $key, string $value, float $seconds = 0.0): string",
+		"pogo_kv_increment(string $key, int $by = 1, float $seconds = 0.0, ?int $limit = null): string",
+		"pogo_kv_delete(string $key, ?string $expected = null): string",
+		"pogo_kv_extend(string $key, float $seconds, ?string $expected = null): string",
+		"pogo_kv_clear(string $prefix = ''): string",
 	}
 	slices.Sort(got)
 	slices.Sort(want)

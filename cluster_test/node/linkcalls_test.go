@@ -28,7 +28,7 @@ func serves(n *harness.Node, op link.Op, fields uint8) bool {
 	}
 	defer c.Close()
 
-	if op == link.Dispatch || op == link.Abandon { // they have no answer
+	if op == link.Dispatch || op == link.Abandon || op == link.LockAbandon { // they have no answer
 		if err := c.Send(call); err != nil {
 			n.T.Fatal(err)
 		}

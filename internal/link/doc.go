@@ -114,6 +114,27 @@
 // worker's closure gets. The lease is new at every reservation, so it names
 // one attempt: an interrupt that comes late finds another lease, or none, and does nothing.
 //
+// # Locks and values
+//
+// Each answer is a code and JSON. Times are in ms, and a ttl of 0 is for ever. A field in brackets may be left out.
+//
+//	LockAcquire       name, owner, ttl, wait, tied, [origin]
+//	LockAbandon                                no answer
+//	LockRelease       name, owner
+//	LockForceRelease  name
+//	LockRefresh       name, owner, ttl
+//	LockGet           name
+//	KVGet             key
+//	KVSet, KVAdd      key, value, ttl
+//	KVIncrement       key, by, ttl, [limit]
+//	KVDelete          key, [expected]
+//	KVExtend          key, ttl, [expected]
+//	KVClear           prefix
+//
+// LockAbandon is the only frame that a client may send while it waits for an answer. It calls off the connection's
+// last LockAcquire: the node ends the wait, or gives the lock back if it has granted it already. That LockAcquire
+// still gets its one answer, which the client reads and ignores. So the connection stays, with the job that it runs.
+//
 // # Dispatch
 //
 // The client chooses the handles, unique on its connection, so Dispatch needs no answer. Await

@@ -72,7 +72,25 @@ const (
 	Clear    Op = 117
 	Pause    Op = 118
 	Resume   Op = 119
+
+	LockAcquire      Op = 128
+	LockAbandon      Op = 129
+	LockRelease      Op = 130
+	LockForceRelease Op = 131
+	LockRefresh      Op = 132
+	LockGet          Op = 133
+
+	KVGet       Op = 144
+	KVSet       Op = 145
+	KVAdd       Op = 146
+	KVIncrement Op = 147
+	KVDelete    Op = 148
+	KVExtend    Op = 149
+	KVClear     Op = 150
 )
+
+// ForKV reports whether the operation is one of locks and values.
+func (op Op) ForKV() bool { return op >= LockAcquire && op <= KVClear }
 
 // BadArgument is the code of an answer for which PHP throws ValueError. Its body is the message.
 const BadArgument = -1

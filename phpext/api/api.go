@@ -3,7 +3,7 @@
 // php command line and tools.
 //
 // The contract is docs/reference/php.md. All calls of one connection are made one after the
-// other, on the goroutine of that connection.
+// other, on the goroutine of that connection. Only pogo_lock_acquire has its own, see acquire.go.
 package api
 
 import (
@@ -54,6 +54,7 @@ type Runners interface {
 	Ended(c *link.Conn, worker string, lease uint64, status int64, text string) error
 	Closed(c *link.Conn)
 	JobOf(c *link.Conn) (job command.Origin, ok bool)
+	Handling(c *link.Conn) context.Context
 }
 
 // Hosts stands for the PHP hosts. *hosts.Hosts implements it.
@@ -68,6 +69,8 @@ type Hosts interface {
 type Server struct {
 	// QueueOrder names the queues that pogo_queue_status lists first; nil: none. Set it before the link listens.
 	QueueOrder func() []string
+	// KV has the locks and values. Set it before the link listens.
+	KV KV
 
 	//nolint:containedctx // the life of the node, for calls that have no context of their own
 	ctx     context.Context
@@ -86,6 +89,7 @@ func New(ctx context.Context, q Queue, r Runners, t Tasks, h Hosts, ready func()
 
 // Closed implements link.Handler.
 func (s *Server) Closed(c *link.Conn) {
+	s.closeAcquire(c)
 	s.tasks.Closed(c)
 	s.runners.Closed(c)
 }
@@ -143,6 +147,26 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.publish(c, op, f)
 	case link.Dispatch, link.Await, link.Abandon, link.NextTask, link.TaskEnded:
 		return s.task(c, op, f)
+
+	case link.LockAcquire:
+		return s.acquire(c, f)
+	case link.LockAbandon:
+		return s.abandonAcquire(c, f)
+	case link.LockRelease, link.LockForceRelease, link.LockRefresh:
+		return s.changeLock(c, op, f)
+	case link.LockGet:
+		return s.getLock(c, f)
+
+	case link.KVGet:
+		return s.getValue(c, f)
+	case link.KVSet, link.KVAdd:
+		return s.putValue(c, op, f)
+	case link.KVIncrement:
+		return s.increment(c, f)
+	case link.KVDelete, link.KVExtend:
+		return s.changeValue(c, op, f)
+	case link.KVClear:
+		return s.clearValues(c, f)
 	}
 	return fmt.Errorf("%w: operation %d", link.ErrFrame, op)
 }
@@ -162,8 +186,8 @@ func (s *Server) push(c *link.Conn, f *link.Fields) error {
 	return s.answerJob(c, pushed.ID, err)
 }
 
-// origin reads the last field of a push, which earlier extensions do not send. Only the node knows the job that a script
-// works on.
+// origin reads the last field of a push or of an acquire, which earlier extensions do not send. Only the node knows the
+// job that a script works on.
 func (s *Server) origin(c *link.Conn, f *link.Fields) (said command.Origin) {
 	if f.More() {
 		said = queue.ParseOrigin(f.String())

@@ -133,6 +133,8 @@ func (f *fakeRunners) Ended(c *link.Conn, worker string, lease uint64, status in
 
 func (f *fakeRunners) JobOf(*link.Conn) (job command.Origin, ok bool) { return job, false }
 
+func (f *fakeRunners) Handling(*link.Conn) context.Context { return nil }
+
 func (f *fakeRunners) Closed(*link.Conn) { f.closed <- struct{}{} }
 
 func (f *fakeRunners) Serve(_ *link.Conn, op link.Op, _ *link.Fields) error {

@@ -36,6 +36,7 @@ typedef struct {
   char *in;        /* answers; grows, and is freed once it is over 1 MiB */
   size_t cap;
   bool holds;      /* the node has given it deliveries by pogo_queue_reserve */
+  uint8_t undo;    /* of the request whose answer has not been read yet; 0: none */
   bool stopped;    /* the last call was ended by a time-out or a signal handler, or is too new for the node */
   char error[480]; /* why the last call was not answered */
 } pogo_link;

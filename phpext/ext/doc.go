@@ -13,9 +13,12 @@
 //	6  loop.c        pogo_worker_wait and the other functions for the loop of a framework
 //	5  worker.c      frankenphp_handle_request, attempts, the end of a script
 //	5  functions.c   the functions of section Queue
+//	5  locks.c       the functions of section Locks and values
 //	5  reserve.c     pogo_queue_reserve, and the end of what a request holds
 //	4  dispatch.c    the functions of section Dispatch, the results of a pool's processes
 //	4  websocket.c   the functions of section WebSocket
+//	4  answer.c      the node's JSON, or the refusal that the extension gives in its place
+//	4  origin.c      where a job or a lock comes from
 //	3  link.c        one blocking call over the node's socket: connection, frames, waiting
 //	2  locate.c      which node a PHP talks to
 //	2  limit.c       max_execution_time

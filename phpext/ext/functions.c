@@ -4,59 +4,13 @@
  * implements them. This file has only what must work without a node. */
 #include "base.h"
 
+#include "answer.h"
 #include "dispatch.h"
 #include "interrupt.h"
 #include "link.h"
-#include "page.h"
+#include "origin.h"
 
 #define MAX_REASON ((size_t)64 << 10) /* the node keeps 8 KiB of it */
-
-/* ---- answers that the extension gives itself ---- */
-
-static void fail_json(zval *return_value, enum pogo_op op, int code, const char *message) {
-  smart_str s = {0};
-  zval text;
-  smart_str_append_printf(&s, "{\"ok\":false,\"code\":%d,\"message\":", code);
-  ZVAL_STRING(&text, message);
-  php_json_encode(&s, &text, POGO_JSON_TEXT);
-  zval_ptr_dtor(&text);
-  smart_str_appends(&s, op == POGO_FAILED ? ",\"failed\":[]}" : "}");
-  RETVAL_STR(smart_str_extract(&s));
-}
-
-static int code_of(pogo_outcome o) {
-  switch (o) {
-    case POGO_UNSENT: return POGO_CODE_UNAVAILABLE;
-    case POGO_TOO_LONG: return POGO_CODE_TOO_LARGE;
-    default: return POGO_CODE_BACKEND;
-  }
-}
-
-/* Makes the call and returns the node's JSON. */
-static void call_json(zval *return_value, pogo_request *r) {
-  pogo_link *l = &POGO_G(link);
-  pogo_answer a;
-  pogo_outcome o = pogo_call(l, r, POGO_WAIT_PLAIN, &a);
-  char message[sizeof l->error + 64];
-  switch (o) {
-    case POGO_ANSWERED:
-      if (a.code == POGO_CODE_BAD_ARGUMENT) {
-        zend_value_error("%s(): %s", get_active_function_name(), a.body);
-        RETURN_THROWS();
-      }
-      RETURN_STRINGL(a.body, a.len);
-    case POGO_LOST:
-      snprintf(message, sizeof message, "%s: the outcome is unknown", l->error);
-      break;
-    case POGO_TOO_LONG:
-      snprintf(message, sizeof message, "the request has %zu bytes and the limit is %u: the payload is too large",
-               pogo_request_len(r), POGO_MAX_FRAME);
-      break;
-    default:
-      snprintf(message, sizeof message, "%s", l->error);
-  }
-  fail_json(return_value, r->op, code_of(o), message);
-}
 
 /* Makes a call whose first fields are a queue and an id, and returns the node's code. One that does
  * not fit a frame names a delivery that cannot exist. */
@@ -73,7 +27,7 @@ static zend_long call_settle(pogo_request *r) {
 
   pogo_answer a;
   pogo_outcome o = pogo_call(&POGO_G(link), r, POGO_WAIT_PLAIN, &a);
-  return o == POGO_ANSWERED ? a.code : o == POGO_TOO_LONG ? POGO_CODE_BACKEND : code_of(o);
+  return o == POGO_ANSWERED ? a.code : o == POGO_TOO_LONG ? POGO_CODE_BACKEND : pogo_code_of(o);
 }
 
 /* Whether a delivery is the one that this thread's handler got. */
@@ -88,66 +42,6 @@ static bool bad_delay(zend_long delay) {
   }
   zend_argument_value_error(3, "must be between 0 and " ZEND_LONG_FMT " seconds (ten years)", POGO_MAX_DELAY);
   return true;
-}
-
-/* ---- where a job comes from ---- */
-
-/* Room for the origin of a push. The node keeps less, and makes it valid UTF-8. */
-typedef struct {
-  char text[320];
-  size_t len;
-} origin;
-
-static void origin_add(origin *o, const char *p, size_t len) {
-  len = MIN(len, sizeof o->text - o->len);
-  memcpy(o->text + o->len, p, len);
-  o->len += len;
-}
-
-static void describe_page(origin *o, const char *method, const char *uri) {
-  origin_add(o, ZEND_STRL("page "));
-  origin_add(o, method, strlen(method));
-  origin_add(o, ZEND_STRL(" "));
-  if (uri) {
-    origin_add(o, uri, strcspn(uri, "?#"));
-  }
-}
-
-static void describe_script(origin *o, const char *path) {
-  origin_add(o, ZEND_STRL("command "));
-  if (path) {
-    const char *slash = strrchr(path, '/'), *name = slash ? slash + 1 : path;
-    origin_add(o, name, strlen(name));
-  }
-}
-
-static bool in_page(void) {
-#ifdef POGO_STATIC
-  return SG(request_info).request_method && pogo_in_page(); /* a worker's script runs in a request, too */
-#else
-  return SG(request_info).request_method;
-#endif
-}
-
-static void describe(origin *o) {
-  const sapi_request_info *request = &SG(request_info);
-  if (!in_page()) {
-    describe_script(o, request->path_translated);
-    return;
-  }
-
-  char *asked = sapi_getenv(ZEND_STRL("REQUEST_URI")); /* in a host and in php-fpm, request_uri names the script */
-  describe_page(o, request->request_method, asked ? asked : request->request_uri);
-  if (asked) efree(asked);
-}
-
-/* Adds the origin to the request of a push, and returns r. o must live as long as r. */
-static pogo_request *with_origin(pogo_request *r, origin *o) {
-  o->len = 0;
-  describe(o);
-  r->field[r->n++] = pogo_bytes(o->text, o->len);
-  r->last_optional = true;
-  return r;
 }
 
 /* ---- the functions ---- */
@@ -165,9 +59,9 @@ ZEND_FUNCTION(pogo_queue_push) {
     RETURN_THROWS();
   }
 
-  origin from;
+  pogo_origin from;
   pogo_request r = POGO_REQUEST(POGO_PUSH, pogo_text(queue), pogo_text(payload), pogo_int(delay));
-  call_json(return_value, with_origin(&r, &from));
+  pogo_call_json(return_value, pogo_with_origin(&r, &from));
 }
 
 ZEND_FUNCTION(pogo_queue_ack) {
@@ -239,10 +133,10 @@ ZEND_FUNCTION(pogo_queue) {
   ZEND_PARSE_PARAMETERS_END();
 
   pogo_answer a;
-  origin from;
+  pogo_origin from;
   pogo_request r = POGO_REQUEST(POGO_PUSH, pogo_bytes(ZEND_STRL("default")), pogo_text(data), pogo_int(0));
-  pogo_outcome o = pogo_call(&POGO_G(link), with_origin(&r, &from), POGO_WAIT_PLAIN, &a);
-  RETURN_LONG(o == POGO_ANSWERED ? a.code : code_of(o));
+  pogo_outcome o = pogo_call(&POGO_G(link), pogo_with_origin(&r, &from), POGO_WAIT_PLAIN, &a);
+  RETURN_LONG(o == POGO_ANSWERED ? a.code : pogo_code_of(o));
 }
 
 ZEND_FUNCTION(pogo_queue_failed) {
@@ -254,7 +148,7 @@ ZEND_FUNCTION(pogo_queue_failed) {
     Z_PARAM_LONG(limit)
   ZEND_PARSE_PARAMETERS_END();
 
-  call_json(return_value, &POGO_REQUEST(POGO_FAILED, pogo_text(queue), pogo_int(limit)));
+  pogo_call_json(return_value, &POGO_REQUEST(POGO_FAILED, pogo_text(queue), pogo_int(limit)));
 }
 
 static void on_failed(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
@@ -264,7 +158,7 @@ static void on_failed(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
     Z_PARAM_STR(id)
   ZEND_PARSE_PARAMETERS_END();
 
-  call_json(return_value, &POGO_REQUEST(op, pogo_text(queue), pogo_text(id)));
+  pogo_call_json(return_value, &POGO_REQUEST(op, pogo_text(queue), pogo_text(id)));
 }
 
 ZEND_FUNCTION(pogo_queue_retry_failed) { on_failed(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_RETRY_FAILED); }
@@ -275,7 +169,7 @@ static void on_queue(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
   ZEND_PARSE_PARAMETERS_START(1, 1)
     Z_PARAM_STR(queue)
   ZEND_PARSE_PARAMETERS_END();
-  call_json(return_value, &POGO_REQUEST(op, pogo_text(queue)));
+  pogo_call_json(return_value, &POGO_REQUEST(op, pogo_text(queue)));
 }
 
 ZEND_FUNCTION(pogo_queue_purge_failed) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_PURGE_FAILED); }
@@ -288,9 +182,9 @@ static void call_with(zval *return_value, enum pogo_op op, zend_string *queue, z
   smart_str json = {0};
   const char *wrong = options && zend_hash_num_elements(Z_ARRVAL_P(options)) ? pogo_json(&json, options) : NULL;
   if (!wrong) {
-    origin from;
+    pogo_origin from;
     pogo_request r = POGO_REQUEST(op, pogo_text(queue), pogo_text(payload), pogo_text(json.s));
-    call_json(return_value, with_origin(&r, &from));
+    pogo_call_json(return_value, pogo_with_origin(&r, &from));
   } else if (!EG(exception)) {
     zend_argument_value_error(3, "cannot be sent: %s", wrong);
   }
@@ -358,7 +252,7 @@ ZEND_FUNCTION(pogo_queue_list) {
   ZEND_PARSE_PARAMETERS_END();
 
   pogo_request r = POGO_REQUEST(POGO_LIST, pogo_text(queue), pogo_text(state), pogo_int(limit), pogo_text(cursor));
-  call_json(return_value, &r);
+  pogo_call_json(return_value, &r);
 }
 
 ZEND_FUNCTION(pogo_queue_delete) {

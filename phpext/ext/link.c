@@ -113,11 +113,20 @@ static bool stopped(pogo_link *l, enum pogo_wait how) {
   return false;
 }
 
-/* Waits until the socket is ready for `events`. until: a time of pogo_now_ms, 0 forever. */
+/* Sends the frame that calls off the request in progress, if that has one. False: it was not sent. */
+static bool send_undo(pogo_link *l) {
+  const uint8_t frame[] = {1, 0, 0, 0, l->undo};
+  bool ours = l->undo && l->fd >= 0 && l->pid == getpid();
+  l->undo = 0;
+  return ours && send(l->fd, frame, sizeof frame, MSG_NOSIGNAL) == sizeof frame; /* the socket's buffer is empty */
+}
+
+/* Waits until the socket is ready for `events`. until: a time of pogo_now_ms, 0 forever. After false the
+ * connection is closed, unless the request was called off. */
 static bool await(pogo_link *l, short events, enum pogo_wait how, int64_t until) {
   for (;;) {
     if (stopped(l, how)) {
-      return fail(l, "the call was interrupted");
+      return send_undo(l) ? false : fail(l, "the call was interrupted");
     }
 
     int64_t left = until ? until - pogo_now_ms() : POLL_MS;
@@ -242,6 +251,7 @@ void pogo_link_init(pogo_link *l) {
 
 /* In a forked child this closes only the child's copy of the descriptor. */
 void pogo_link_close(pogo_link *l) {
+  (void)send_undo(l); /* the node may have answered already, and cannot know that nobody has read it */
   if (l->fd >= 0) {
     close(l->fd);
     l->fd = -1;
@@ -402,6 +412,20 @@ static bool too_new(pogo_link *l, pogo_request *r) {
   return true;
 }
 
+/* Receives the answer to a request that can be called off. One that was called off is answered too, and
+ * reading that keeps the connection in step. */
+static pogo_outcome receive_or_undo(pogo_link *l, uint8_t undo, enum pogo_wait how, int64_t until, pogo_answer *a) {
+  l->undo = undo;
+  bool wanted = await(l, POLLIN, how, until);
+  bool read = l->fd >= 0 && receive(l, POGO_WAIT_DEAF, pogo_now_ms() + DEAF_MS, a);
+  l->undo = 0;
+
+  if (!read) {
+    return POGO_LOST;
+  }
+  return wanted ? POGO_ANSWERED : POGO_UNDONE;
+}
+
 pogo_outcome pogo_call(pogo_link *l, pogo_request *r, enum pogo_wait how, pogo_answer *a) {
   return pogo_call_until(l, r, how, how == POGO_WAIT_DEAF ? pogo_now_ms() + DEAF_MS : 0, a);
 }
@@ -419,6 +443,9 @@ pogo_outcome pogo_call_until(pogo_link *l, pogo_request *r, enum pogo_wait how, 
       return POGO_TOO_LONG; /* checked after connecting: without a node the answer is 2 */
     }
     if (send_all(l, r, how, until)) {
+      if (r->undo) {
+        return receive_or_undo(l, r->undo, how, until, a);
+      }
       return receive(l, how, until, a) ? POGO_ANSWERED : POGO_LOST;
     }
     if (fresh || l->stopped) {

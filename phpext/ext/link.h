@@ -43,6 +43,19 @@ enum pogo_op {
   POGO_CLEAR = 117,
   POGO_PAUSE = 118,
   POGO_RESUME = 119,
+  POGO_LOCK_ACQUIRE = 128,
+  POGO_LOCK_ABANDON = 129,
+  POGO_LOCK_RELEASE = 130,
+  POGO_LOCK_FORCE_RELEASE = 131,
+  POGO_LOCK_REFRESH = 132,
+  POGO_LOCK_GET = 133,
+  POGO_KV_GET = 144,
+  POGO_KV_SET = 145,
+  POGO_KV_ADD = 146,
+  POGO_KV_INCREMENT = 147,
+  POGO_KV_DELETE = 148,
+  POGO_KV_EXTEND = 149,
+  POGO_KV_CLEAR = 150,
 };
 
 enum pogo_role { POGO_ROLE_PHP = 1, POGO_ROLE_WORKER = 2 };
@@ -57,12 +70,14 @@ enum pogo_code {
 };
 
 /* The outcome of a call. The node executes a frame only when all of it has arrived, so UNSENT and
- * TOO_LONG mean that nothing happened. After LOST the outcome is unknown. */
+ * TOO_LONG mean that nothing happened. After LOST the outcome is unknown. After UNDONE the node takes
+ * back what it did. */
 typedef enum {
   POGO_ANSWERED,
   POGO_UNSENT,
   POGO_LOST,
   POGO_TOO_LONG,
+  POGO_UNDONE,
 } pogo_outcome;
 
 /* How a call waits. A PHP time-out ends every wait except POGO_WAIT_DEAF. */
@@ -95,11 +110,12 @@ typedef struct {
   unsigned n;
   pogo_field field[POGO_MAX_FIELDS];
   bool last_optional; /* the last field is left out for a node that does not read it */
+  uint8_t undo;       /* the operation that calls it off when PHP stops waiting; 0: the connection is closed */
 } pogo_request;
 
 /* A request with these fields. Its address is valid until the end of the block. */
 #define POGO_REQUEST(op, ...) \
-  ((pogo_request){op, sizeof((pogo_field[]){__VA_ARGS__}) / sizeof(pogo_field), {__VA_ARGS__}, false})
+  ((pogo_request){op, sizeof((pogo_field[]){__VA_ARGS__}) / sizeof(pogo_field), {__VA_ARGS__}, false, 0})
 
 typedef struct {
   int32_t code;

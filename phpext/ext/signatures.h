@@ -50,4 +50,20 @@ FUNCTION(pogo_websocket_broadcast_multi, IS_LONG, 4, STRING(appId) STRING(channe
 FUNCTION(pogo_websocket_publish_with, IS_LONG, 5,
          STRING(appId) ARRAY(channels) STRING(event) STRING(data) ARRAY(options))
 
+/* Locks and values: locks.c */
+FUNCTION(pogo_lock_acquire, IS_STRING, 2,
+         STRING(name) STRING(owner) OPTIONAL(IS_DOUBLE, seconds, "0.0") OPTIONAL(IS_ARRAY, options, "[]"))
+FUNCTION(pogo_lock_release, IS_STRING, 2, STRING(name) STRING(owner))
+FUNCTION(pogo_lock_force_release, IS_STRING, 1, STRING(name))
+FUNCTION(pogo_lock_refresh, IS_STRING, 3, STRING(name) STRING(owner) FLOAT(seconds))
+FUNCTION(pogo_lock_get, IS_STRING, 1, STRING(name))
+FUNCTION(pogo_kv_get, IS_STRING, 1, STRING(key))
+FUNCTION(pogo_kv_set, IS_STRING, 2, STRING(key) STRING(value) OPTIONAL(IS_DOUBLE, seconds, "0.0"))
+FUNCTION(pogo_kv_add, IS_STRING, 2, STRING(key) STRING(value) OPTIONAL(IS_DOUBLE, seconds, "0.0"))
+FUNCTION(pogo_kv_increment, IS_STRING, 1,
+         STRING(key) OPTIONAL(IS_LONG, by, "1") OPTIONAL(IS_DOUBLE, seconds, "0.0") NULLABLE(IS_LONG, limit))
+FUNCTION(pogo_kv_delete, IS_STRING, 1, STRING(key) NULLABLE(IS_STRING, expected))
+FUNCTION(pogo_kv_extend, IS_STRING, 2, STRING(key) FLOAT(seconds) NULLABLE(IS_STRING, expected))
+FUNCTION(pogo_kv_clear, IS_STRING, 0, OPTIONAL(IS_STRING, prefix, "''"))
+
 #undef FUNCTION

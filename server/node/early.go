@@ -94,9 +94,9 @@ type earlyCalls struct {
 
 // Serve implements link.Handler.
 func (h earlyCalls) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
-	// The frames of hosts and of their loops name workers, which often have the names of their queues.
+	// The frames of hosts and of their loops name workers, which often have the names of their queues. So may a key.
 	inLoop := op == link.Next || op == link.Wait || op == link.Accept || op == link.Revision || op == link.Ended
-	if e := h.early.Load(); e != nil && c.Peer.Role != link.RoleHost && !inLoop {
+	if e := h.early.Load(); e != nil && c.Peer.Role != link.RoleHost && !inLoop && !op.ForKV() {
 		e.serve(*f)
 	}
 	return h.Server.Serve(c, op, f)

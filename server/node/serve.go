@@ -365,7 +365,7 @@ func (n *node) startPHP(life context.Context) (err error) {
 	n.times = newTimed(n.queue)
 	n.runners = workers.NewRunners(workers.Config{
 		Workers: n.workersOf(n.cfg), Reservations: n.group.FSM, Session: n.proposer, Attempts: n.times,
-		Offers: n.toLeader, Processes: n.hosts,
+		Offers: n.toLeader, Processes: n.hosts, Untie: n.kv.Untie,
 		Ack: n.queue.Ack, Output: n.hosts.Output, KillGrace: n.cfg.PHP.KillGrace, Clock: clock.System(), Log: n.log,
 	})
 	n.tasks = tasks.NewDispatch(tasks.DispatchConfig{
@@ -376,6 +376,7 @@ func (n *node) startPHP(life context.Context) (err error) {
 	n.demand = workers.NewDemand(n.runners)
 	handler := api.New(life, n.queue, n.demand, n.tasks, n.hosts, func() bool { return n.Ready() == nil })
 	handler.QueueOrder = func() []string { return n.current.Load().Queue.Order }
+	handler.KV = n.kv
 	n.queue.OnFail = n.runners.LogFailure
 	if n.hub != nil {
 		handler.ServeHub(n.hub)
