@@ -50,6 +50,9 @@ func (s *State) remove(env *Env, sp *space, key string, r *record) error {
 }
 
 func (s *State) lock(env *Env, c *command.Command, old *record) (command.Result, error) {
+	if !env.Live(env.Session) { // only a node's batch may take a lock
+		return command.Result{Code: command.Failure}, nil
+	}
 	if old != nil {
 		s.totals.Contended, s.dirty = s.totals.Contended+1, true
 		if c.Flags.Has(command.Waits) && env.Watcher != nil {

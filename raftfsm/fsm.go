@@ -78,7 +78,7 @@ type FSM struct {
 	commitTimer clock.Timer // commits after commitDelay; nil when nothing is open
 	err         error       // the first error that stops the state machine
 
-	batchSession uint64         // whose batch is being applied
+	batchSession uint64         // whose batch is being applied; 0: nobody's
 	handedOut    bool           // a job was reserved, or an awaited lock freed, since the last call of announce
 	closing      sync.WaitGroup // closes the files that Restore replaced
 
@@ -238,7 +238,8 @@ func (f *FSM) applyNodeBatch(p []byte, o *Outcome) error {
 		}
 	default:
 		f.batchSession = b.Session
-		if o.Results, err = f.applyAll(b.Commands, make([]command.Result, 0, 64)); err != nil {
+		o.Results, err = f.applyAll(b.Commands, make([]command.Result, 0, 64))
+		if f.batchSession = 0; err != nil {
 			return err
 		}
 		s.done(b, o.Results)
