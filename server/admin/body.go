@@ -2,6 +2,7 @@ package admin
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"io"
 	"sync"
@@ -81,14 +82,14 @@ func (s *Server) readBody(c *call, limit int) (err error) {
 	return unreadable(err)
 }
 
-// bodyLimit returns how long the body of a request may be. Only pushes and events may be long, and only if their
+// bodyLimit returns how long the body of a request may be. Only routine changes may be long, and only if their
 // headers give no reason to refuse them.
 func (c *call) bodyLimit(refusal error) int {
 	if refusal != nil || !c.route.isRoutine() || !c.route.roles.has(c.who.Role) ||
 		checkCrossSite(&c.http.Request.Header) != nil {
 		return maxBody
 	}
-	return maxLongBody
+	return cmp.Or(c.route.storeBodyLimit(), maxLongBody)
 }
 
 // checkNoBody checks the body of a change that expects none.

@@ -70,7 +70,16 @@
 //	POST   /api/v1/schedules/{schedule}/pause       {"schedule":"...","paused":true}
 //	POST   /api/v1/schedules/{schedule}/resume      {"schedule":"...","paused":false}
 //
+//	GET    /api/v1/locks                            a LockPage; ?prefix=, ?cursor= and ?limit=
+//	GET    /api/v1/locks/holder                     ?name=; as pogo_lock_get
+//	POST   /api/v1/locks/acquire                    also release, force-release and refresh; as the PHP functions
+//	GET    /api/v1/kv                               a KVStatus
+//	GET    /api/v1/kv/value                         ?key=; as pogo_kv_get
+//	POST   /api/v1/kv/set                           also add, increment, delete, extend and clear; as the PHP functions
+//
 // At / is the dashboard. Its routes for sessions, searches, history and views are in docs/reference/openapi.yaml.
+//
+// For locks and values, a condition that does not hold (code 7) is an answer with the status 200.
 //
 // For queues and schedules, 404 is an unknown queue, job or schedule. 409 is a job to retry whose
 // unique key is taken, or a queue to remove that has jobs or is declared. 413 is a payload that is
@@ -97,7 +106,7 @@
 // configured, everybody sees health, status and metrics. With Access.Open, clients on the same
 // machine may then do everything. After ten wrong tokens within a minute from one address, the
 // answers to further wrong ones are delayed. A right token never waits. Every request for a change
-// is logged; the pushes and events of "app" only for debugging. An application may ask for one of its
+// is logged; the pushes, events, locks and values of "app" only for debugging. An application may ask for one of its
 // users, with at most the role "operate" (passon.go).
 //
 // Any web page can make a browser send a request to loopback. By rebinding its name to 127.0.0.1,
@@ -113,6 +122,8 @@
 // or an event 24 MiB, and all long bodies together 64 MiB. There may be 1,024 connections, 512 of them
 // from one address. Beyond these limits a request is refused or its connection is closed; nothing
 // waits in a queue. A request with both Content-Length and Transfer-Encoding is refused.
+//
+// A request waits for a lock for at most 20 s, and 256 may do so at once. They stop when the node begins to.
 //
 // Only connections that have proved a role count towards the 1,024. There may be 512 others as well.
 // One more closes the oldest of these from the address that has the most.

@@ -110,6 +110,10 @@ func (c *call) allowed() roles {
 		return everybody
 	case c.path == "/status" && args.Has("hash"): // a hash reads the whole state
 		return readers
+	case c.path == HolderPath:
+		known = []string{"pretty", "name"}
+	case c.path == valuePath:
+		known = []string{"pretty", "key"}
 	case c.route.method == "GET":
 		known = appReads
 	}

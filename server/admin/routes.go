@@ -49,12 +49,13 @@ const (
 	anApp     = "/api/v1/apps/{app}"
 )
 
-// routine are the changes that an application makes all day. Their bodies may be long.
+// routine are the changes that an application makes all day, beside those of locks and values. Their bodies may
+// be long.
 var routine = []string{aQueue + "/jobs", aQueue + "/jobs/batch", anApp + "/events"}
 
 // isRoutine is false for nil.
 func (r *route) isRoutine() bool {
-	return r != nil && r.method == "POST" && slices.Contains(routine, r.path)
+	return r != nil && r.method == "POST" && (slices.Contains(routine, r.path) || r.storeBodyLimit() > 0)
 }
 
 // readsBody says whether a change has a body. All others refuse one.
@@ -62,7 +63,8 @@ func (r *route) readsBody() bool { return r.isRoutine() || r.roles&withBody != 0
 
 // allRoutes returns the routes in the order in which they are tried.
 func (s *Server) allRoutes() []route {
-	served := slices.Concat(s.serviceRoutes(), s.searchRoutes(), s.historyRoutes(), s.viewRoutes(), s.noticeRoutes())
+	served := slices.Concat(s.serviceRoutes(), s.searchRoutes(), s.historyRoutes(), s.viewRoutes(), s.noticeRoutes(),
+		s.storeRoutes())
 	if s.service == nil {
 		for i := range served {
 			served[i].handler = s.notServing

@@ -42,6 +42,7 @@ type Service interface {
 	Recorded
 	Views
 	Notices
+	Locks
 
 	// Notes describes what is wrong although the node is ready.
 	Notes() []string
@@ -105,6 +106,7 @@ type Server struct {
 	failures stranger.Failures // wrong tokens
 	budget   budget
 	reading  atomic.Int32 // backups in progress
+	waiting  atomic.Int32 // requests that may wait for a lock
 
 	front    *Server // the one that browsers reach, and that holds the sessions; see SignInAt
 	sessions grants

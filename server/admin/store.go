@@ -1,0 +1,133 @@
+package admin
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/valyala/fasthttp"
+
+	"pogod/internal/command"
+	"pogod/kv"
+)
+
+// Locks is the part of Service for locks and values. Its methods are called from many goroutines at once.
+type Locks interface {
+	// Store returns the node's locks and values.
+	Store() Store
+	// HeldLocks is kv.Client's Locks. The times to live count from now, which is cluster time.
+	HeldLocks(ctx context.Context, prefix, from string, limit int) (page []kv.Lock, next string, now time.Time, err error)
+	// Leaving reports whether the node has begun to stop. It does not block.
+	Leaving() bool
+}
+
+// Store is what the endpoint needs of kv.Client.
+type Store interface {
+	Acquire(ctx context.Context, r kv.Request) (kv.Grant, error)
+	GiveBack(g kv.Grant)
+	Release(ctx context.Context, name, owner string, tie any) (kv.Answer, error)
+	ForceRelease(ctx context.Context, name string, fence uint64) (kv.Answer, error)
+	Refresh(ctx context.Context, name, owner string, ttl time.Duration) (kv.Answer, error)
+	Holder(ctx context.Context, name string) (kv.Lock, error)
+
+	Get(ctx context.Context, key string) (kv.Value, error)
+	Set(ctx context.Context, key, value string, ttl time.Duration) (kv.Answer, error)
+	Add(ctx context.Context, key, value string, ttl time.Duration) (kv.Answer, error)
+	Increment(ctx context.Context, key string, by int64, ttl time.Duration, limit *int64) (kv.Answer, error)
+	Delete(ctx context.Context, key string, expected *string) (kv.Answer, error)
+	Extend(ctx context.Context, key string, ttl time.Duration, expected *string) (kv.Answer, error)
+	Clear(ctx context.Context, prefix string) (count uint64, err error)
+
+	Stats(ctx context.Context) (kv.Stats, error)
+}
+
+// The paths of locks and values. A name or a key may have any character, so it is never a part of a path.
+const (
+	LocksPath        = "/api/v1/locks"              // GET
+	HolderPath       = LocksPath + "/holder"        // GET
+	ForceReleasePath = LocksPath + "/force-release" // POST
+	KVPath           = "/api/v1/kv"                 // GET
+	valuePath        = KVPath + "/value"
+)
+
+func (s *Server) storeRoutes() []route {
+	return []route{
+		{"GET", LocksPath, readers, statusTimeout, s.lockList},
+		{"GET", HolderPath, readers | app, changeTimeout, s.holder},
+		{"POST", LocksPath + "/acquire", operators | app, changeTimeout, s.acquire},
+		{"POST", LocksPath + "/release", operators | app, changeTimeout, s.release},
+		{"POST", ForceReleasePath, operators | app, changeTimeout, s.forceRelease},
+		{"POST", LocksPath + "/refresh", operators | app, changeTimeout, s.refresh},
+
+		{"GET", KVPath, readers, statusTimeout, s.kvStatus},
+		{"GET", valuePath, operators | app, changeTimeout, s.getValue}, // values may be secret
+		{"POST", KVPath + "/set", operators | app, changeTimeout, s.putValue(Store.Set)},
+		{"POST", KVPath + "/add", operators | app, changeTimeout, s.putValue(Store.Add)},
+		{"POST", KVPath + "/increment", operators | app, changeTimeout, s.increment},
+		{"POST", KVPath + "/delete", operators | app, changeTimeout, s.deleteValue},
+		{"POST", KVPath + "/extend", operators | app, changeTimeout, s.extendValue},
+		{"POST", KVPath + "/clear", operators | app, changeTimeout, s.clearValues},
+	}
+}
+
+// KVStatus is the answer of KVPath.
+type KVStatus struct {
+	Locks    KVSize   `json:"locks"`
+	Values   KVSize   `json:"values"`
+	Capacity KVSize   `json:"capacity"` // of each of the two
+	Waiters  int      `json:"waiters"`  // calls that wait for a lock on this node
+	Totals   KVTotals `json:"totals"`
+}
+
+// KVSize is kv.Size in JSON.
+type KVSize struct {
+	Keys  uint64 `json:"keys"`
+	Bytes uint64 `json:"bytes"`
+}
+
+// KVTotals is kv.Totals in JSON.
+type KVTotals struct {
+	Acquired  uint64 `json:"acquired"`
+	Contended uint64 `json:"contended"`
+	Expired   uint64 `json:"expired"`
+	Orphaned  uint64 `json:"orphaned"`
+	Forced    uint64 `json:"forced"`
+	Full      uint64 `json:"full"`
+}
+
+// KVStatusOf returns stats in JSON.
+func KVStatusOf(s kv.Stats) KVStatus {
+	return KVStatus{KVSize(s.Locks), KVSize(s.Values), KVSize(kv.Capacity), s.Waiters, KVTotals(s.Totals)}
+}
+
+func (s *Server) kvStatus(c *call) (any, error) {
+	stats, err := s.service.Store().Stats(c.ctx)
+	return KVStatusOf(stats), undecided(err)
+}
+
+// undecided gives an error of the store its status. It returns nil for the codes 1 and 7, which have a document.
+func undecided(err error) error {
+	if kv.Decided(err) {
+		return nil
+	}
+	return storeProblem(err)
+}
+
+func storeProblem(err error) *problem {
+	p := &problem{status: fasthttp.StatusServiceUnavailable, detail: err.Error()}
+	switch {
+	case errors.Is(err, kv.ErrTooManyWaiters):
+		p.retryAfter = 1
+	case errors.Is(err, kv.ErrFull):
+		p.status = fasthttp.StatusInsufficientStorage
+	case errors.Is(err, kv.ErrTooLarge):
+		p.status = fasthttp.StatusRequestEntityTooLarge
+	case isAny(err, kv.ErrInvalid, errHungUp):
+		p.status = fasthttp.StatusBadRequest
+	case errors.Is(err, kv.ErrNotInteger):
+		p.status = fasthttp.StatusConflict
+	case errors.Is(err, command.ErrOutcomeUnknown):
+		p.status = fasthttp.StatusGatewayTimeout
+	}
+	return p.withCode(int(kv.Code(err)), err)
+}
