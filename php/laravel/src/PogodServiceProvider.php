@@ -5,11 +5,16 @@ declare(strict_types=1);
 namespace Pogod\Laravel;
 
 use Illuminate\Broadcasting\BroadcastManager;
+use Illuminate\Cache\CacheManager;
+use Illuminate\Cache\RateLimiter;
 use Illuminate\Console\Events\CommandStarting;
+use Illuminate\Console\Scheduling\CacheSchedulingMutex;
 use Illuminate\Queue\Events\QueuePaused;
 use Illuminate\Queue\Events\QueueResumed;
 use Illuminate\Queue\QueueManager;
 use Illuminate\Support\ServiceProvider;
+use Pogod\Laravel\Cache\SchedulingMutex;
+use Pogod\Laravel\Cache\Stores;
 use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Install\InstallCommand;
 use Pogod\Laravel\Queue\Connector;
@@ -18,8 +23,8 @@ use Pogod\Laravel\Queue\Pauses;
 use Pogod\Laravel\Queue\Settings;
 
 /**
- * Adds the queue connection and the broadcaster "pogod", which change nothing until the application chooses them, and
- * the dashboard.
+ * Adds the queue connection, the broadcaster and the cache stores, which change nothing until the application chooses
+ * them, and the dashboard.
  */
 final class PogodServiceProvider extends ServiceProvider
 {
@@ -29,6 +34,7 @@ final class PogodServiceProvider extends ServiceProvider
         $this->setDefaults('services.pogod.dashboard', Routes::DEFAULTS);
         $this->registerQueue();
         $this->registerBroadcaster();
+        $this->registerCache();
         SqliteTransactions::register($this->app['events']);
     }
 
@@ -88,6 +94,21 @@ final class PogodServiceProvider extends ServiceProvider
                 (string) $config['secret'],
             ));
         });
+    }
+
+    private function registerCache(): void
+    {
+        $former = env('POGOD_CACHE_VALUES');
+        $this->setDefaults('cache.stores.' . Stores::ALL, ['driver' => Stores::ALL, 'limiter' => $former]);
+        $this->setDefaults('cache.stores.' . Stores::LOCKS, ['driver' => Stores::LOCKS, 'store' => $former]);
+
+        $this->callAfterResolving('cache', function (CacheManager $cache) {
+            $cache->extend(Stores::ALL, fn ($app, array $config) => Stores::all($cache, $config));
+            $cache->extend(Stores::LOCKS, fn ($app, array $config) => Stores::locks($cache, $config));
+        });
+
+        $this->app->extend(RateLimiter::class, Stores::limiter(...));
+        $this->app->extend(CacheSchedulingMutex::class, SchedulingMutex::replace(...));
     }
 
     /** What config/ says, or config:cache has kept, goes first. */

@@ -37,20 +37,13 @@ final class WithoutExtension
     /** Null if the extension is loaded. */
     public static function client(): ?Client
     {
-        if (extension_loaded('pogo')) {
-            return null;
-        }
-        self::loadClient();
-        $config = config('services.pogod');
+        return extension_loaded('pogo') ? null : self::newClient();
+    }
 
-        return new Client(
-            $config['url'] ?? null,
-            $config['token'] ?? null,
-            self::path($config['token_file'] ?? null),
-            self::path($config['authority'] ?? null),
-            base_path(),
-            (float) ($config['timeout'] ?? 30),
-        );
+    /** Null if PHP has that native function. An older extension may lack it. */
+    public static function clientFor(string $function): ?Client
+    {
+        return function_exists($function) ? null : self::newClient();
     }
 
     /** HTTP to the node that a push would reach. The extension knows only the socket. */
@@ -67,6 +60,21 @@ final class WithoutExtension
             self::path($setting('authority')),
             base_path(),
             $timeout,
+        );
+    }
+
+    private static function newClient(): Client
+    {
+        self::loadClient();
+        $config = config('services.pogod');
+
+        return new Client(
+            $config['url'] ?? null,
+            $config['token'] ?? null,
+            self::path($config['token_file'] ?? null),
+            self::path($config['authority'] ?? null),
+            base_path(),
+            (float) ($config['timeout'] ?? 30),
         );
     }
 

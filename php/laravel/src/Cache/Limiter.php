@@ -1,0 +1,131 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Cache;
+
+use Illuminate\Cache\RateLimiter;
+use Illuminate\Contracts\Cache\Repository;
+use Illuminate\Queue\Middleware\RateLimited;
+use Illuminate\Queue\Middleware\ThrottlesExceptions;
+use WeakMap;
+
+/**
+ * Laravel's rate limiter, parted by who calls it. The job middleware RateLimited and ThrottlesExceptions, and their
+ * subclasses, count in pogod. All other callers count in the store for requests: in pogod a flood would become syncs.
+ *
+ * The middleware take the one RateLimiter from the container, and hash their keys as `throttle` does. So only the call
+ * stack tells them from the others.
+ *
+ * @internal
+ */
+final class Limiter extends RateLimiter
+{
+    /** Others may use these keys too: a callback of ThrottlesExceptions, or a command that ends its pause. */
+    private const EXCEPTIONS = 'laravel_throttles_exceptions:';
+
+    /** @var WeakMap<object, array{?string}> for the first limit of a job that is being checked, the key that refused */
+    private readonly WeakMap $verdicts;
+
+    public function __construct(RateLimiter $stock, Repository $requests, private readonly Counters $jobs)
+    {
+        parent::__construct($requests);
+        $this->limiters = $stock->limiters;
+        $this->verdicts = new WeakMap();
+    }
+
+    /**
+     * RateLimited asks first and hits later, and another node could come between. So its first question takes the
+     * hits of all of the job's limits, and its later calls are answered from that.
+     */
+    public function tooManyAttempts(mixed $key, mixed $maxAttempts): bool
+    {
+        if (!self::isOfJob($key)) {
+            return parent::tooManyAttempts($key, $maxAttempts);
+        }
+
+        $limits = self::limitsOfJob();
+        if ($limits === []) {
+            return $this->jobs->count((string) $key) >= self::most($maxAttempts);
+        }
+        $this->verdicts[$limits[0]] ??= [$this->jobs->take(array_map(self::describe(...), $limits))];
+
+        return $this->verdicts[$limits[0]][0] === $key;
+    }
+
+    public function increment(mixed $key, mixed $decaySeconds = 60, mixed $amount = 1): int
+    {
+        if (!self::isOfJob($key)) {
+            return parent::increment($key, $decaySeconds, $amount);
+        }
+
+        // RateLimited has had its hit, and ignores the sum.
+        return self::limitsOfJob() === []
+            ? $this->jobs->add((string) $key, (int) $amount, $this->secondsUntil($decaySeconds))
+            : 0;
+    }
+
+    public function attempts(mixed $key): mixed
+    {
+        return self::isOfJob($key) ? $this->jobs->count((string) $key) : parent::attempts($key);
+    }
+
+    public function availableIn(mixed $key): mixed
+    {
+        return self::isOfJob($key) ? $this->jobs->secondsLeft((string) $key) : parent::availableIn($key);
+    }
+
+    public function resetAttempts(mixed $key): mixed
+    {
+        return self::isOfJob($key) ? $this->jobs->clear((string) $key) : parent::resetAttempts($key);
+    }
+
+    public function clear(mixed $key): void
+    {
+        self::isOfJob($key) ? $this->jobs->clear((string) $key) : parent::clear($key);
+    }
+
+    private static function isOfJob(mixed $key): bool
+    {
+        $caller = self::caller()['object'] ?? null;
+
+        return $caller instanceof RateLimited
+            || $caller instanceof ThrottlesExceptions
+            || str_starts_with((string) $key, self::EXCEPTIONS);
+    }
+
+    /** @return list<object> the limits that Laravel's own handleJob() goes through, if that is the caller */
+    private static function limitsOfJob(): array
+    {
+        $caller = self::caller();
+        $stock = ($caller['class'] ?? null) === RateLimited::class && $caller['function'] === 'handleJob';
+
+        return $stock ? array_values($caller['args'][2]) : [];
+    }
+
+    /** @return array<string, mixed> the nearest frame of the call stack that is not the limiter's own */
+    private static function caller(): array
+    {
+        foreach (debug_backtrace(DEBUG_BACKTRACE_PROVIDE_OBJECT, 10) as $frame) {
+            if (!is_a($frame['class'] ?? '', RateLimiter::class, true)) {
+                return $frame;
+            }
+        }
+
+        return [];
+    }
+
+    /** @return array{string, int, float} as Counters::take() wants it. Laravel 10 counts in minutes. */
+    private static function describe(object $limit): array
+    {
+        $seconds = $limit->decaySeconds ?? $limit->decayMinutes * 60;
+
+        return [$limit->key, self::most($limit->maxAttempts), (float) $seconds];
+    }
+
+    /** Laravel lets the first hit of a window pass, whatever the limit is. */
+    private static function most(mixed $maxAttempts): int
+    {
+        return $maxAttempts >= PHP_INT_MAX ? PHP_INT_MAX : max(1, (int) ceil((float) $maxAttempts));
+    }
+}

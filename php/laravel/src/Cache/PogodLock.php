@@ -1,0 +1,175 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Cache;
+
+use Closure;
+use Illuminate\Cache\Lock;
+use Illuminate\Contracts\Cache\LockTimeoutException;
+use Illuminate\Support\Sleep;
+use Pogod\Laravel\PogodException;
+
+/** A lock of Cache::lock(). A call that pogod cannot answer throws PogodException. */
+final class PogodLock extends Lock
+{
+    /** The locks of WithoutOverlapping end with their job. Others, such as a unique job's, must outlive a process. */
+    private const TIED = 'laravel-queue-overlap:';
+
+    /** The longest wait of one call, in seconds. */
+    private const MOST_WAIT = 86_400.0;
+
+    /** pogod's name for it. */
+    private readonly string $key;
+
+    /** The owner has had the lock, and may have it still. */
+    private bool $taken = false;
+
+    /** The node frees the lock when this job's handler has ended. */
+    private bool $tied = false;
+
+    /** @internal */
+    public function __construct(Names $names, mixed $name, mixed $seconds, mixed $owner = null)
+    {
+        parent::__construct((string) $name, $seconds, $owner);
+        $this->key = $names->of($name);
+    }
+
+    /** @internal */
+    public static function restore(Names $names, mixed $name, mixed $owner): self
+    {
+        $lock = new self($names, $name, 0, $owner);
+        $lock->taken = true;
+
+        return $lock;
+    }
+
+    public function acquire(): bool
+    {
+        return $this->take(0.0);
+    }
+
+    /** The node wakes the caller when the lock is free, so betweenBlockedAttemptsSleepFor() changes nothing. */
+    public function block(mixed $seconds, mixed $callback = null): mixed
+    {
+        $acquired = self::sleepIsFaked() ? $this->pretendToWait((float) $seconds) : $this->wait((float) $seconds);
+        if (!$acquired) {
+            throw new LockTimeoutException();
+        }
+        if (!is_callable($callback)) {
+            return true;
+        }
+
+        try {
+            return $callback();
+        } finally {
+            $this->release();
+        }
+    }
+
+    public function release(): bool
+    {
+        try {
+            $released = Call::make('release the lock', 'lock_release', $this->key, Names::owner($this->owner))['ok'];
+        } catch (PogodException $e) {
+            // A job that has done its work must not fail for a lock that ends with it anyway.
+            throw_unless($this->tied, $e);
+            report($e);
+            $released = true;
+        }
+        $this->taken = $this->tied = false;
+
+        return $released;
+    }
+
+    public function forceRelease(): void
+    {
+        Call::make('release the lock', 'lock_force_release', $this->key);
+        $this->taken = $this->tied = false;
+    }
+
+    /** Gives the lock a new time to live, by default the one that it was made with. False if it is not the owner's. */
+    public function refresh(mixed $seconds = null): bool
+    {
+        $seconds = Call::seconds($seconds ?? $this->seconds);
+
+        return Call::make('refresh the lock', 'lock_refresh', $this->key, Names::owner($this->owner), $seconds)['ok'];
+    }
+
+    public function isLocked(): bool
+    {
+        return $this->getCurrentOwner() !== null;
+    }
+
+    public function isOwnedByCurrentProcess(): bool
+    {
+        return $this->isOwnedBy($this->owner);
+    }
+
+    public function isOwnedBy(mixed $owner): bool
+    {
+        return $this->getCurrentOwner() === ($owner === null ? null : Names::owner($owner));
+    }
+
+    /** Returns the owner as pogod has it. */
+    protected function getCurrentOwner(): ?string
+    {
+        return Call::make('read the lock', 'lock_get', $this->key)['lock']['owner'] ?? null;
+    }
+
+    private function take(float $wait): bool
+    {
+        $arguments = [$this->key, Names::owner($this->owner), Call::seconds($this->seconds)];
+        $options = ['wait' => $wait, 'tied' => str_starts_with($this->name, self::TIED)];
+
+        try {
+            $answer = Call::make('take the lock', 'lock_acquire', ...[...$arguments, $options]);
+        } catch (PogodException $e) {
+            // If only the answer was lost, nobody else would ever release it.
+            if ($e->mayHaveTakenPlace() && !$this->taken) {
+                rescue($this->release(...), report: false);
+            }
+
+            throw $e;
+        }
+
+        if ($answer['ok']) {
+            [$this->taken, $this->tied] = [true, $answer['tied']];
+        }
+
+        return $answer['ok'];
+    }
+
+    /** Counts real time: a test may have stopped Laravel's clock. */
+    private function wait(float $seconds): bool
+    {
+        $end = hrtime(true) / 1e9 + $seconds;
+        while (!$this->take(max(0.0, min($seconds, self::MOST_WAIT)))) {
+            $seconds = $end - hrtime(true) / 1e9;
+            if ($seconds <= 0) {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    /** Under Sleep::fake() a test expects Laravel's naps, and no real wait. */
+    private function pretendToWait(float $seconds): bool
+    {
+        $nap = max(1, $this->sleepMilliseconds);
+        for ($left = $seconds * 1000; !$this->acquire(); $left -= $nap) {
+            if ($left <= $nap) {
+                return false;
+            }
+            Sleep::usleep($nap * 1000);
+        }
+
+        return true;
+    }
+
+    private static function sleepIsFaked(): bool
+    {
+        return Closure::bind(static fn (): bool => Sleep::$fake ?? false, null, Sleep::class)();
+    }
+}

@@ -1,0 +1,48 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Cache;
+
+use Closure;
+use Illuminate\Support\Str;
+
+/**
+ * The marks of queue:restart and queue:pause, which each worker reads before each job. In a cluster a read costs a
+ * commit, so a process reads each of them once a second at most.
+ *
+ * @internal
+ */
+final class Signals
+{
+    /** What their keys begin with. */
+    public const KEYS = ['illuminate:queue:restart', 'illuminate:queue:paused:', 'illuminate:queues:paused'];
+
+    private const NANOSECONDS = 1_000_000_000;
+
+    /** @var array<string, mixed> */
+    private array $seen = [];
+
+    private int $until = 0;
+
+    public static function include(mixed $key): bool
+    {
+        return Str::startsWith((string) $key, self::KEYS);
+    }
+
+    /** @param Closure(): mixed $read */
+    public function remember(string $name, Closure $read): mixed
+    {
+        if (hrtime(true) >= $this->until) {
+            [$this->seen, $this->until] = [[], hrtime(true) + self::NANOSECONDS];
+        }
+
+        return array_key_exists($name, $this->seen) ? $this->seen[$name] : $this->seen[$name] = $read();
+    }
+
+    /** A process sees its own changes at once. */
+    public function forget(): void
+    {
+        $this->seen = [];
+    }
+}
