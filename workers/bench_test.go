@@ -43,7 +43,7 @@ func (b *bench) start(workers []Worker) {
 	s := b.state
 	b.runners = NewRunners(Config{
 		Workers: workers, Reservations: s, Session: s, Attempts: s, Offers: s, Processes: s,
-		KillGrace: killGrace, Clock: b.clock, Log: log,
+		Untie: s.Untie, KillGrace: killGrace, Clock: b.clock, Log: log,
 	})
 	dir, err := os.MkdirTemp("", "p") // a short path, for the socket
 	if err != nil {

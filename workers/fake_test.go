@@ -73,6 +73,7 @@ type fakeState struct {
 	settling   map[uint64]bool
 	ends       []end
 	gaveBack   []queue.Delivery
+	untied     []untied
 	offers     int
 	credits    leader.Credits
 	interrupts []interrupt

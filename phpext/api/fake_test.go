@@ -100,10 +100,12 @@ func (q *fakeQueue) last() string {
 
 // fakeRunners answers at once and notes what it was told; it is the hosts too.
 type fakeRunners struct {
-	mu     sync.Mutex // guards calls
+	mu     sync.Mutex // guards calls and handling
 	calls  []string
 	closed chan struct{}
 	host   chan link.Op
+
+	handling func() context.Context // nil: no attempt runs
 }
 
 func (f *fakeRunners) note(format string, args ...any) {
@@ -133,7 +135,14 @@ func (f *fakeRunners) Ended(c *link.Conn, worker string, lease uint64, status in
 
 func (f *fakeRunners) JobOf(*link.Conn) (job command.Origin, ok bool) { return job, false }
 
-func (f *fakeRunners) Handling(*link.Conn) context.Context { return nil }
+func (f *fakeRunners) Handling(*link.Conn) context.Context {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.handling == nil {
+		return nil
+	}
+	return f.handling()
+}
 
 func (f *fakeRunners) Closed(*link.Conn) { f.closed <- struct{}{} }
 
@@ -150,6 +159,8 @@ type bench struct {
 	path    string
 	client  *link.Client
 	server  *Server
+	link    *link.Server
+	locks   *fakeLocks
 }
 
 func newBench(t *testing.T, ready bool) *bench {
@@ -165,11 +176,13 @@ func newBench(t *testing.T, ready bool) *bench {
 	b.path = filepath.Join(dir, "s")
 	pools := tasks.NewDispatch(tasks.DispatchConfig{Clock: clock.System(), Log: slog.New(slog.DiscardHandler)})
 	s := New(context.Background(), b.queue, b.runners, pools, b.runners, func() bool { return ready })
-	b.server = s
+	b.server, b.locks = s, newFakeLocks()
+	s.KV = b.locks
 	server, err := link.Listen(b.path, s, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
+	b.link = server
 	t.Cleanup(func() {
 		server.Close()
 		_ = os.RemoveAll(dir)
