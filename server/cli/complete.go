@@ -20,6 +20,7 @@ type listed func(ctx context.Context, t *target, args []string) []string
 // offered says what is offered for each kind of argument.
 var offered = map[string][]listed{
 	queueArg: {queueNames}, scheduleArg: {scheduleNames}, jobArg: {failedIDs}, anyJobArg: {readyIDs, failedIDs},
+	lockArg: {lockNames},
 }
 
 // completes offers the node's names and ids as completions. what names the command's arguments.
@@ -59,6 +60,14 @@ func scheduleNames(ctx context.Context, t *target, _ []string) (names []string) 
 	doc, _ := fetch[admin.ScheduleList](ctx, t, reading(admin.SchedulesPath))
 	for i := range doc.Schedules {
 		names = append(names, doc.Schedules[i].Name)
+	}
+	return names
+}
+
+func lockNames(ctx context.Context, t *target, _ []string) (names []string) {
+	doc, _ := fetch[admin.LockPage](ctx, t, reading(admin.LocksPath).with("limit=1000"))
+	for _, l := range doc.Locks {
+		names = append(names, l.Name)
 	}
 	return names
 }

@@ -7,6 +7,7 @@
 //	pogod history    shows what went in and out in the last hour, day or week
 //	pogod names      shows the figures of each kind of job
 //	pogod cron       shows, runs and pauses schedules
+//	pogod lock       shows and releases locks
 //	pogod ws         asks the WebSocket hub
 //	pogod cluster    makes a cluster, and changes its members
 //	pogod backup     saves the jobs of a running node

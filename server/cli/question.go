@@ -19,6 +19,7 @@ import (
 const (
 	queueArg    = "a queue"
 	scheduleArg = "a schedule"
+	lockArg     = "the name of a lock"
 	jobArg      = "the id of a failed job"
 	anyJobArg   = "the id of a job"
 	payloadArg  = "a payload"
