@@ -14,7 +14,7 @@ use ValueError;
 /**
  * All that a script can ask of pogod without being a worker, from any PHP.
  *
- * Each method stands for a native function, and answers and throws as that does (stubs/pogo.php). Where pogo.so is
+ * Each method stands for a native function, and answers and throws as that does (see stubs/). Where pogo.so is
  * loaded, it calls the function. Elsewhere it makes one HTTP request, and never repeats it: code 2 says that nothing
  * was done, and code 5 that the outcome may be unknown.
  *

@@ -5,10 +5,14 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests;
 
 use Pogod\Client;
+use Pogod\Http\Api;
+use Pogod\Http\Store;
 use Pogod\Laravel\Tests\Support\Browser;
 use Pogod\Laravel\Tests\Support\Calls;
 use Pogod\Laravel\Tests\Support\PlainPhp;
 use Pogod\Laravel\Tests\Support\TestCase;
+use Symfony\Component\Process\Process;
+use ValueError;
 
 /** Pogod\Client over HTTP beside the same class on the native functions. */
 final class ClientTest extends TestCase
@@ -87,6 +91,8 @@ final class ClientTest extends TestCase
         $calls = [
             ['push', 'q', ''], ['pushMany', 'q', ['']], ['failed', 'q'], ['list', 'q', 'ready'], ['clear', 'q'],
             ['status'], ['delete', 'q', '1-1'], ['delete', 'q', ''], ['publish', 'laravel', ['c'], 'e', '1'],
+            ['lockAcquire', 'n', 'o', 1.0, ['wait' => 60]], ['lockGet', 'n'], ['kvIncrement', 'k'], ['kvClear'],
+            ['kvSet', 'k', 'v', -1.0],
         ];
         $withoutMessage = fn (mixed $answer) => is_array($answer) ? ['message' => ''] + $answer : $answer;
 
@@ -96,6 +102,123 @@ final class ClientTest extends TestCase
             array_map($withoutMessage, $remote = PlainPhp::call($calls)),
         );
         $this->assertStringEndsWith('Connection refused: nothing was done', $remote[0]['message']);
+    }
+
+    public function testSameAnswersForLocksAndValues(): void
+    {
+        $this->serve(workers: 0);
+
+        $native = Calls::make(new Client(), $calls = $this->locksAndValues('native'));
+        $remote = PlainPhp::call($this->locksAndValues('remote'));
+
+        foreach ($calls as $i => $call) {
+            $this->assertSame($this->timeless($native[$i]), $this->timeless($remote[$i]), "call $i, $call[0]");
+        }
+        $this->assertSame([], array_diff([1, 3, 5, 7], array_column($remote, 'code')));
+        $this->assertContains(PHP_INT_MAX, array_column($remote, 'count'));
+    }
+
+    /** To the client, such an extension is one that has no functions for locks and values. */
+    public function testOlderExtensionUsesHttpForLocks(): void
+    {
+        $this->serve(workers: 0);
+        $script = <<<'PHP'
+            spl_autoload_register(fn ($class) => require $argv[1] . strtr(substr($class, 5), '\\', '/') . '.php');
+            extension_loaded('pogo') && !function_exists('pogo_lock_acquire') || exit('not as an older extension');
+            $client = new Pogod\Client();
+            echo json_decode($client->lockAcquire('n', 'older'))->code, json_decode($client->push('q', 'p'))->code;
+            PHP;
+        $new = implode(',', preg_grep('/^pogo_(lock|kv)_/', get_extension_funcs('pogo')));
+        $source = __DIR__ . '/../../src';
+
+        $php = new Process([PHP_BINARY, '-d', "disable_functions=$new", '-r', $script, $source], timeout: 180);
+        $this->assertSame('11', $php->mustRun()->getOutput());
+        $this->assertSame('older', json_decode(pogo_lock_get('n'))->lock->owner);
+    }
+
+    public function testSameErrorsForLocksAndValues(): void
+    {
+        $store = new Store(new Api(null, null, null, null, null, 1.0));
+        $acquire = fn (float $seconds, array $options): array => [
+            fn () => pogo_lock_acquire('n', 'o', $seconds, $options),
+            fn () => $store->acquire('n', 'o', $seconds, $options),
+        ];
+        $pairs = [
+            $acquire(NAN, [1]), $acquire(0.0, [1]), $acquire(0.0, ['wait' => '1']), $acquire(0.0, ['tied' => 1]),
+            [fn () => pogo_kv_extend('k', -1.0), fn () => $store->change('kv/extend', ['key' => 'k', 'ttl' => -1.0])],
+        ];
+
+        $message = function (callable $call): string {
+            try {
+                $this->fail($call());
+            } catch (ValueError $e) {
+                return $e->getMessage();
+            }
+        };
+        foreach ($pairs as [$native, $remote]) {
+            $this->assertSame($message($native), $message($remote));
+        }
+    }
+
+    private function locksAndValues(string $prefix): array
+    {
+        [$name, $key, $counter] = ["$prefix a\0/../?&=+%é\u{2028}", "$prefix <k>", "$prefix counter"];
+        $calls = [
+            ['lockGet', $name],
+            ['lockAcquire', $name, 'one', 3600.0, ['tied' => true, 'wait' => null, 'other' => null]],
+            ['lockAcquire', $name, 'one'],
+            ['lockAcquire', $name, 'two', 0.0, ['wait' => 0.01]],
+            ['lockGet', $name],
+            ['lockRefresh', $name, 'two', 1.0],
+            ['lockRefresh', $name, 'one', 0.0],
+            ['lockRelease', $name, 'two'],
+            ['lockRelease', $name, 'one'],
+            ['lockAcquire', $name, 'one', 1e-9],
+            ['lockAcquire', $name, 'two', 0.0, ['wait' => 86400]], // the first has not got it for ever
+            ['lockForceRelease', $name],
+            ['lockForceRelease', $name],
+
+            ['kvGet', $key],
+            ['kvAdd', $key, ''],
+            ['kvAdd', $key, 'second'],
+            ['kvGet', $key],
+            ['kvSet', $key, str_repeat("\0", 1 << 20), 3600.0],
+            ['kvGet', $key],
+            ['kvSet', $key, "\"é\"\\", 315360000.0],
+            ['kvIncrement', $key],
+            ['kvExtend', $key, 0.0, ''],
+            ['kvExtend', $key, 0.0],
+            ['kvDelete', $key, ''],
+            ['kvDelete', $key, "\"é\"\\"],
+            ['kvDelete', $key],
+
+            ['kvIncrement', $counter, 1, 3600.0, 0],
+            ['kvIncrement', $counter, PHP_INT_MAX],
+            ['kvIncrement', $counter],
+            ['kvIncrement', $counter, PHP_INT_MIN, 0.0, -1],
+            ['kvClear', $prefix],
+            ['kvClear'],
+        ];
+        foreach (['', "\xff", "\xed\xa0\x80", str_repeat('x', 1025), str_repeat('x', (1 << 20) + 1)] as $bad) {
+            array_push($calls, ['lockAcquire', $bad, $bad], ['lockRelease', $name, $bad], ['lockGet', $bad]);
+            array_push($calls, ['kvGet', $bad], ['kvSet', $key, $bad], ['kvDelete', $key, $bad], ['kvClear', $bad]);
+        }
+        foreach ([-0.001, NAN, INF, 315360000.5] as $bad) {
+            array_push($calls, ['lockAcquire', '', 'o', $bad], ['kvIncrement', $key, 1, $bad]);
+        }
+        foreach ([[1], ['wait' => -1], ['wait' => 86401], ['wait' => NAN], ['tied' => 'yes'], ['ttl' => 1]] as $bad) {
+            $calls[] = ['lockAcquire', $name, 'o', 0.0, $bad];
+        }
+
+        return $calls;
+    }
+
+    /** Without the times, the fences and the origin, which differ between two runs. A 0 or a null stays. */
+    private function timeless(mixed $answer): string
+    {
+        $varying = '/"(clock|fence|expires_in)":(?!0[,}])[\d.]+|"since":"[^"]+"|"origin":{[^}]+}/';
+
+        return preg_replace($varying, '_', $this->masked($answer));
     }
 
     private function changes(string $queue): array

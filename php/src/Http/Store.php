@@ -49,7 +49,8 @@ final class Store
      */
     public function acquire(string $name, string $owner, float $seconds, array $options): string
     {
-        $members = ['name' => $name, 'owner' => $owner, 'ttl' => self::ttl($seconds)];
+        self::checkSeconds('locks/acquire', $seconds);
+        $members = ['name' => $name, 'owner' => $owner, 'ttl' => $seconds];
         $left = self::wait($options);
         $end = hrtime(true) / 1e9 + $left;
 
@@ -71,9 +72,7 @@ final class Store
     /** @param array<string, string|int|float|null> $members those that are null are left out */
     public function change(string $path, array $members): string
     {
-        if (isset($members['ttl'])) {
-            self::ttl($members['ttl']);
-        }
+        self::checkSeconds($path, $members['ttl'] ?? 0.0);
 
         return $this->call('POST', $path, array_filter($members, fn (mixed $value): bool => $value !== null));
     }
@@ -127,11 +126,13 @@ final class Store
         }
     }
 
-    private static function ttl(float $seconds): float
+    private static function checkSeconds(string $path, float $seconds): void
     {
-        return $seconds >= 0 && $seconds <= self::MOST_SECONDS
-            ? $seconds
-            : throw new ValueError('seconds must be from 0 (for ever) to ten years');
+        if (!($seconds >= 0 && $seconds <= self::MOST_SECONDS)) {
+            $rule = 'must be between 0 (for ever) and ' . self::MOST_SECONDS . ' seconds (ten years)';
+
+            throw self::mistake($path, $path === 'kv/extend' ? 2 : 3, 'seconds', $rule);
+        }
     }
 
     /**
@@ -142,16 +143,25 @@ final class Store
     private static function wait(array $options): float
     {
         foreach ($options as $name => $value) {
-            $mistake = match ($name) {
-                'wait' => (is_int($value) || is_float($value)) && $value >= 0 && $value <= self::MOST_WAIT
+            $rule = match (true) {
+                $value === null => null,
+                $name === 'wait' => (is_int($value) || is_float($value)) && $value >= 0 && $value <= self::MOST_WAIT
                     ? null
-                    : '"wait" must be seconds, from 0 to a day',
-                'tied' => is_bool($value) ? null : '"tied" must be true or false',
-                default => 'there is an unknown option: "wait" and "tied" are the only ones',
+                    : 'must have a "wait" between 0 and ' . self::MOST_WAIT . ' seconds (a day)',
+                $name === 'tied' => is_bool($value) ? null : 'must have true or false as "tied"',
+                default => 'may have only the options "wait" and "tied"',
             };
-            $mistake === null || throw new ValueError($mistake);
+            $rule === null || throw self::mistake('locks/acquire', 4, 'options', $rule);
         }
 
         return (float) ($options['wait'] ?? 0);
+    }
+
+    /** Words an error as the native function of a path does. */
+    private static function mistake(string $path, int $position, string $argument, string $rule): ValueError
+    {
+        $function = 'pogo_' . strtr($path, ['locks/' => 'lock_', 'kv/' => 'kv_']);
+
+        return new ValueError("$function(): Argument #$position (\$$argument) $rule");
     }
 }
