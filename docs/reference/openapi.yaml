@@ -16,11 +16,13 @@ info:
     Each operation lists the roles that may use it (`x-roles`). `none` is a client without a token, while
     no token is configured; `/healthz`, `/readyz`, signing in and the dashboard's files never need one.
     The role app may send no filter: only `state`, `limit`, `cursor`, `queue` and `order` with GET, and `pretty`.
+    It may name a lock or a key.
 
     POST and DELETE need `Content-Type: application/json`, also without a body. On loopback and on the
     sockets, `Host` must be localhost or a loopback address. Unless the address is open, a proxy may send
     its own name for the dashboard and with a token or a session. HEAD works like GET. A body may have 4 KiB,
-    and that of a push or an event 24 MiB. Later versions may add members to any answer.
+    that for a lock 16 KiB, that for a value just over 6 MiB, and that of a push or an event 24 MiB.
+    Later versions may add members to any answer.
     `?pretty` indents a JSON answer. At `[admin] listen`, one of 12 KiB or more is compressed if the client
     accepts gzip. The `Sec-Fetch-Site` of a change must be `same-origin` or `none`. Without that header its
     `Origin`, if it has one, must be its `Host` or this machine.
@@ -28,11 +30,17 @@ info:
     A read shows the state of the node that answers, with every change that this node has confirmed.
     Changes through other nodes may appear a moment later.
 
+    Locks and values need feature level 2, and answer 503 below it. They answer as their PHP functions do:
+    a condition that does not hold, such as a held lock, is the status 200 with `ok` false and the code 7.
+    A name or a key has 1 to 1,024 bytes of UTF-8, an owner 1 to 256, and a value up to 1 MiB. A change takes
+    no parameter but `pretty`.
+
     At `[admin] listen`, TLS is 1.2 or later. At most 512 connections without a valid token stay open,
     and they cannot block those with one: another closes the oldest from the address that has the most.
     After ten wrong tokens in a minute from one address (or IPv6 /64), more wrong ones are answered a
     second late and not logged. A valid token never waits. The log has an info line for each request
-    for a change, with who asked, and never a token. Pushes and events of the role app are debug lines.
+    for a change, with who asked, and never a token. Pushes, events, locks and values of the role app are
+    debug lines.
 
     At `[node] socket`, other users than the node's and root may have 1,024 connections together, or a
     quarter of the limit of open files if that is less. Eight of their native calls over 1 MiB are
@@ -48,6 +56,8 @@ tags:
   - {name: queues}
   - {name: events}
   - {name: schedules}
+  - {name: locks}
+  - {name: values}
   - {name: cluster}
   - {name: session}
 paths:
@@ -1538,6 +1548,402 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/locks:
+    get:
+      operationId: listLocks
+      summary: List the locks that are held
+      tags: [locks]
+      x-roles: [read, operate, admin]
+      parameters:
+        - name: prefix
+          in: query
+          description: Only locks whose names begin with this.
+          schema: {type: string}
+        - name: cursor
+          in: query
+          description: The cursor of the previous page.
+          schema: {type: string}
+        - name: limit
+          in: query
+          description: The most locks on a page.
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LockPage'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/locks/holder:
+    get:
+      operationId: getLock
+      summary: Say who holds a lock
+      description: It sees every change that any node has confirmed. Code 7 says that the lock is free.
+      tags: [locks]
+      x-roles: [app, read, operate, admin]
+      parameters:
+        - name: name
+          in: query
+          required: true
+          example: report
+          description: The name of the lock.
+          schema: {type: string}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LockHeld'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/locks/acquire:
+    post:
+      operationId: acquireLock
+      summary: Take a lock
+      description: Code 7 says that it is held, perhaps by the same owner. One request waits at most 20 s, so
+        ask again to wait longer. While 256 requests wait at this address, a further one that would have to wait
+        gets 503 with code 0. A wait ends with code 4 when the node begins to stop. A client that closes the
+        connection, or over TCP its sending side, gets no lock. After 504 the node gives the lock back.
+      tags: [locks]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LockAcquire'}
+            example: {name: report, owner: a1b2, ttl: 60}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LockAcquired'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/locks/release:
+    post:
+      operationId: releaseLock
+      summary: Release a lock as its owner
+      description: Code 7 says that it is free, or has another owner.
+      tags: [locks]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LockRelease'}
+            example: {name: report, owner: a1b2}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LockChanged'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/locks/force-release:
+    post:
+      operationId: forceReleaseLock
+      summary: Release a lock, whoever holds it
+      description: The holder is not told. Code 7 says that the lock is free, or has another fence.
+      tags: [locks]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LockForceRelease'}
+            example: {name: report, fence: 57}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LockChanged'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/locks/refresh:
+    post:
+      operationId: refreshLock
+      summary: Give a lock a new time to live
+      description: Code 7 says that it is free, or has another owner.
+      tags: [locks]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LockRefresh'}
+            example: {name: report, owner: a1b2, ttl: 60}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LockChanged'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/kv:
+    get:
+      operationId: getKVStatus
+      summary: Get the sizes and totals of locks and values
+      tags: [values]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KVStatus'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/kv/value:
+    get:
+      operationId: getValue
+      summary: Get a value
+      description: It sees every change that any node has confirmed. Code 7 says that the key has no value.
+        Values may be secret, so the role read is not enough.
+      tags: [values]
+      x-roles: [app, operate, admin]
+      parameters:
+        - name: key
+          in: query
+          required: true
+          example: hits
+          description: The key.
+          schema: {type: string}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Value'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/kv/set:
+    post:
+      operationId: setValue
+      summary: Set a value
+      tags: [values]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ValuePut'}
+            example: {key: hits, value: '1', ttl: 60}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ValueChanged'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/kv/add:
+    post:
+      operationId: addValue
+      summary: Set a value if the key has none
+      description: Code 7 says that it has one.
+      tags: [values]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ValuePut'}
+            example: {key: hits, value: '1', ttl: 60}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ValueChanged'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/kv/increment:
+    post:
+      operationId: incrementValue
+      summary: Add to a counter
+      description: A key without a value counts as 0, and only such a key gets the ttl. Code 7 says that the sum
+        would be over the limit. 409 says that the value is no integer, or that the sum does not fit into 64
+        bits.
+      tags: [values]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ValueIncrement'}
+            example: {key: hits, ttl: 60, limit: 100}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ValueCounted'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        '507': {$ref: '#/components/responses/Full'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/kv/delete:
+    post:
+      operationId: deleteValue
+      summary: Delete a value
+      description: Code 7 says that the key has none, or not the expected one.
+      tags: [values]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ValueDelete'}
+            example: {key: hits}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ValueChanged'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/kv/extend:
+    post:
+      operationId: extendValue
+      summary: Give a value a new time to live
+      description: Code 7 says that the key has none, or not the expected one.
+      tags: [values]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ValueExtend'}
+            example: {key: hits, ttl: 60}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ValueChanged'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/kv/clear:
+    post:
+      operationId: clearValues
+      summary: Delete the values whose keys begin with a prefix
+      description: It frees no lock.
+      tags: [values]
+      x-roles: [app, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ValueClear'}
+            example: {prefix: 'shop:'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ValuesCleared'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
 components:
   securitySchemes:
     token: {type: http, scheme: bearer}
@@ -1659,7 +2065,7 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
     Full:
-      description: The queue is full, or there are too many queues.
+      description: The queue is full, there are too many queues, or the locks or the values are at their limit.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -2113,8 +2519,8 @@ components:
           type: string
           enum: [nothing, unknown, partial]
           description: 'What has become of a change that the role app may ask for. unknown: it may be done, now
-            or later. partial: count jobs were deleted.'
-        count: {type: integer, description: How many jobs were changed before the error.}
+            or later. partial: count jobs or values were deleted.'
+        count: {type: integer, description: How many jobs or values were changed before the error.}
         skipped: {type: integer, description: Only from a change below /api/v1/jobs.}
         until: {type: string, description: 'Likewise: send it when you try again.'}
         index: {type: integer, description: 'The payload that was refused, from 0.'}
@@ -2516,7 +2922,7 @@ components:
     Status:
       type: object
       required: [read, node, notes, raft, clock, queues, unserved, definitions, workers, times, pools, schedules,
-        hub, web, php, storage, build]
+        kv, hub, web, php, storage, build]
       properties:
         read: {$ref: '#/components/schemas/Read'}
         node: {$ref: '#/components/schemas/Node'}
@@ -2551,6 +2957,11 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Schedule'}
           description: sorted by name
+        kv:
+          oneOf:
+            - {$ref: '#/components/schemas/KVStatus'}
+            - {type: 'null'}
+          description: locks and values; null below feature level 2
         hub:
           oneOf:
             - {$ref: '#/components/schemas/Hub'}
@@ -3011,7 +3422,8 @@ components:
         since: {type: string, format: date-time}
     Overview:
       type: object
-      required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names]
+      required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names,
+        locks]
       properties:
         at: {type: string, format: date-time, description: 'when it was made'}
         node: {$ref: '#/components/schemas/OverviewNode'}
@@ -3033,6 +3445,7 @@ components:
         schedules: {$ref: '#/components/schemas/OverviewSchedules'}
         processes: {$ref: '#/components/schemas/Processes', description: 'on the nodes that answer'}
         names: {type: boolean, description: 'the feature level lets jobs have names'}
+        locks: {type: boolean, description: 'the feature level has locks and values'}
     OverviewJobs:
       type: object
       required: [ready, delayed, reserved, failed, completed]
@@ -3192,3 +3605,192 @@ components:
         subject: {type: string, description: 'a queue or a schedule; empty: the summary of those beyond five'}
         since: {type: string, format: date-time}
         text: {type: string, description: plain text}
+    KVSize:
+      type: object
+      required: [keys, bytes]
+      properties:
+        keys: {type: integer}
+        bytes: {type: integer}
+    KVStatus:
+      type: object
+      required: [locks, values, capacity, waiters, totals]
+      properties:
+        locks: {$ref: '#/components/schemas/KVSize'}
+        values: {$ref: '#/components/schemas/KVSize'}
+        capacity: {$ref: '#/components/schemas/KVSize', description: 'of each of the two'}
+        waiters: {type: integer, description: 'calls that wait for a lock on this node'}
+        totals: {$ref: '#/components/schemas/KVTotals'}
+    KVTotals:
+      type: object
+      required: [acquired, contended, expired, orphaned, forced, full]
+      properties:
+        acquired: {type: integer, description: 'locks that were taken'}
+        contended: {type: integer, description: 'tries that found their lock held'}
+        expired: {type: integer, description: 'locks whose time to live has ended'}
+        orphaned: {type: integer, description: 'tied locks whose session has ended'}
+        forced: {type: integer, description: 'locks that were released without their owner'}
+        full: {type: integer, description: 'writes that were refused for the capacity'}
+    Lock:
+      type: object
+      required: [name, owner, fence, since, expires_in, node, tied, origin]
+      properties:
+        name: {type: string}
+        owner: {type: string}
+        fence: {type: integer, description: 'each holder has a higher one'}
+        since: {type: string, format: date-time}
+        expires_in: {type: [number, 'null'], description: 'seconds; null: never'}
+        node: {type: string, description: 'id of the node through which it was taken'}
+        tied: {type: boolean, description: 'it is freed when the handler of its job has ended'}
+        origin:
+          type: [object, 'null']
+          description: 'what has taken it; null: not known'
+          required: [kind, name, queue, id]
+          properties:
+            kind: {type: string, description: 'page, job, schedule, command or api'}
+            name: {type: string, description: 'method and path, or the name of the job, schedule, script or token'}
+            queue: {type: string, description: 'of the job that took it; otherwise ""'}
+            id: {type: string, description: 'of the job that took it; otherwise ""'}
+    LockAcquire:
+      type: object
+      additionalProperties: false
+      required: [name, owner]
+      properties:
+        name: {type: string}
+        owner: {type: string}
+        ttl: {type: number, minimum: 0, maximum: 315360000, description: 'Seconds from now; 0: for ever.'}
+        wait: {type: number, minimum: 0, maximum: 86400, description: 'Seconds; more than 20 count as 20.'}
+    LockAcquired:
+      type: object
+      required: [ok, code, expires_in, clock, fence, tied]
+      properties:
+        ok: {type: boolean}
+        code: {type: integer, description: '1: done; 7: the condition does not hold'}
+        message: {type: string, description: 'for code 7'}
+        expires_in: {type: [number, 'null'], description: 'seconds; null: never, or there is nothing'}
+        clock: {type: integer, description: 'when it was decided, in milliseconds of cluster time without its jumps'}
+        fence: {type: integer, description: 'the fencing number of the holder; 0: the lock was free'}
+        tied: {type: boolean, description: 'never over HTTP'}
+    LockChanged:
+      type: object
+      required: [ok, code, expires_in, clock, fence]
+      properties:
+        ok: {type: boolean}
+        code: {type: integer, description: '1: done; 7: the condition does not hold'}
+        message: {type: string, description: 'for code 7'}
+        expires_in: {type: [number, 'null'], description: 'seconds; null: never, or there is nothing'}
+        clock: {type: integer, description: 'when it was decided, in milliseconds of cluster time without its jumps'}
+        fence: {type: integer, description: 'the fencing number of the holder; 0: the lock was free'}
+    LockForceRelease:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string}
+        fence: {type: integer, minimum: 1, description: Only the holder with this fencing number.}
+    LockHeld:
+      type: object
+      required: [ok, code, clock]
+      properties:
+        ok: {type: boolean}
+        code: {type: integer, description: '1: done; 7: the condition does not hold'}
+        message: {type: string, description: 'for code 7'}
+        lock: {$ref: '#/components/schemas/Lock'}
+        clock: {type: integer, description: 'when it was decided, in milliseconds of cluster time without its jumps'}
+    LockPage:
+      type: object
+      required: [locks, cursor, now]
+      properties:
+        locks:
+          type: array
+          items: {$ref: '#/components/schemas/Lock'}
+          description: sorted by name; it may be short or empty although there is a cursor
+        cursor: {type: string, description: 'for the next page; "": this is the last'}
+        now: {type: string, format: date-time, description: cluster time}
+    LockRefresh:
+      type: object
+      additionalProperties: false
+      required: [name, owner, ttl]
+      properties:
+        name: {type: string}
+        owner: {type: string}
+        ttl: {type: number, minimum: 0, maximum: 315360000, description: 'Seconds from now; 0: for ever.'}
+    LockRelease:
+      type: object
+      additionalProperties: false
+      required: [name, owner]
+      properties:
+        name: {type: string}
+        owner: {type: string}
+    Value:
+      type: object
+      required: [ok, code, expires_in, clock]
+      properties:
+        ok: {type: boolean}
+        code: {type: integer, description: '1: done; 7: the condition does not hold'}
+        message: {type: string, description: 'for code 7'}
+        expires_in: {type: [number, 'null'], description: 'seconds; null: never, or there is nothing'}
+        clock: {type: integer, description: 'when it was decided, in milliseconds of cluster time without its jumps'}
+        value: {type: string}
+    ValueChanged:
+      type: object
+      required: [ok, code, expires_in, clock]
+      properties:
+        ok: {type: boolean}
+        code: {type: integer, description: '1: done; 7: the condition does not hold'}
+        message: {type: string, description: 'for code 7'}
+        expires_in: {type: [number, 'null'], description: 'seconds; null: never, or there is nothing'}
+        clock: {type: integer, description: 'when it was decided, in milliseconds of cluster time without its jumps'}
+    ValueClear:
+      type: object
+      additionalProperties: false
+      properties:
+        prefix: {type: string, description: 'Without it, all values.'}
+    ValueCounted:
+      type: object
+      required: [ok, code, expires_in, clock, count]
+      properties:
+        ok: {type: boolean}
+        code: {type: integer, description: '1: done; 7: the condition does not hold'}
+        message: {type: string, description: 'for code 7'}
+        expires_in: {type: [number, 'null'], description: 'seconds; null: never, or there is nothing'}
+        clock: {type: integer, description: 'when it was decided, in milliseconds of cluster time without its jumps'}
+        count: {type: integer, description: 'the value of the counter'}
+    ValueDelete:
+      type: object
+      additionalProperties: false
+      required: [key]
+      properties:
+        key: {type: string}
+        expected: {type: [string, 'null'], description: 'Only if the key has this value.'}
+    ValueExtend:
+      type: object
+      additionalProperties: false
+      required: [key, ttl]
+      properties:
+        key: {type: string}
+        ttl: {type: number, minimum: 0, maximum: 315360000, description: 'Seconds from now; 0: for ever.'}
+        expected: {type: [string, 'null'], description: 'Only if the key has this value.'}
+    ValueIncrement:
+      type: object
+      additionalProperties: false
+      required: [key]
+      properties:
+        key: {type: string}
+        by: {type: integer, default: 1}
+        ttl: {type: number, minimum: 0, maximum: 315360000, description: 'Seconds from now; 0: for ever.'}
+        limit: {type: [integer, 'null'], description: 'The greatest sum.'}
+    ValuePut:
+      type: object
+      additionalProperties: false
+      required: [key, value]
+      properties:
+        key: {type: string}
+        value: {type: string}
+        ttl: {type: number, minimum: 0, maximum: 315360000, description: 'Seconds from now; 0: for ever.'}
+    ValuesCleared:
+      type: object
+      required: [ok, code, count]
+      properties:
+        ok: {type: boolean}
+        code: {type: integer}
+        count: {type: integer}

@@ -19,7 +19,8 @@ import (
 type complete struct {
 	*queued
 	joinable
-	full bool
+	full  bool
+	store noting
 }
 
 func sample[T any](c *complete) (v T) {
@@ -86,7 +87,9 @@ func (c *complete) PauseSchedule(context.Context, string) error  { return c.did(
 func (c *complete) ResumeSchedule(context.Context, string) error { return c.did("resume schedule") }
 
 func newComplete(full bool, err error) *complete {
-	return &complete{queued: &queued{fake: &fake{}, err: err}, full: full}
+	c := &complete{queued: &queued{fake: &fake{}, err: err}, full: full}
+	c.store.c = c
+	return c
 }
 
 // serveComplete serves c to a bearer of each role, and returns the headers of a request by role. The zero role has no

@@ -2,6 +2,7 @@ package admin
 
 import (
 	"cmp"
+	"encoding/base64"
 	"encoding/json"
 	"time"
 
@@ -25,18 +26,28 @@ type ForcedRelease struct {
 const defaultLocks = 100
 
 func (s *Server) lockList(c *call) (any, error) {
-	var prefix, cursor string
+	var prefix, from string
 	limit := uint64(defaultLocks)
-	if err := cmp.Or(c.readText("prefix", &prefix), c.readText("cursor", &cursor), c.readLimit(&limit)); err != nil {
+	err := cmp.Or(c.readText("prefix", &prefix), c.readLimit(&limit),
+		readOnce(c, "cursor", "the cursor of a page", &from, nameOfCursor))
+	if err != nil {
 		return nil, err
 	}
 
-	held, next, now, err := s.service.HeldLocks(c.ctx, prefix, cursor, int(limit))
-	page := LockPage{make([]kv.LockStatus, len(held)), next, now.UTC()}
+	held, next, now, err := s.service.HeldLocks(c.ctx, prefix, from, int(limit))
+	page := LockPage{make([]kv.LockStatus, len(held)), cursors.EncodeToString([]byte(next)), now.UTC()}
 	for i := range held {
 		page.Locks[i] = held[i].Status()
 	}
 	return page, undecided(err)
+}
+
+// cursors encodes the name at which a page begins, so that it passes unchanged through a terminal and a shell.
+var cursors = base64.RawURLEncoding
+
+func nameOfCursor(cursor string) (string, bool) {
+	name, err := cursors.DecodeString(cursor)
+	return string(name), err == nil
 }
 
 func (s *Server) holder(c *call) (any, error) {

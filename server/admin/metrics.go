@@ -236,6 +236,7 @@ func (c *collector) Collect(to chan<- prometheus.Metric) {
 		out.put(queueUnserved, 1, name)
 	}
 	out.schedules(st.Schedules)
+	out.store(st.KV)
 	out.php(st)
 	out.storage(&st.Storage)
 	out.former(st)

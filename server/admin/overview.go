@@ -20,6 +20,7 @@ type Overview struct {
 	Schedules OverviewSchedules `json:"schedules"`
 	Processes Processes         `json:"processes"` // on the nodes that answer
 	Names     bool              `json:"names"`     // the feature level lets jobs have names
+	Locks     bool              `json:"locks"`     // the feature level has locks and values
 }
 
 // OverviewNode is the node that answers.
@@ -74,6 +75,7 @@ type Situation struct {
 	Unserved  []string
 	Schedules []Schedule
 	Names     bool
+	Locks     bool
 }
 
 // mostNamed is how many names a list of the overview has.
@@ -94,6 +96,7 @@ func (s *Server) overview(c *call) (any, error) {
 
 		doc := Overview{
 			At: time.Now().UTC(), Node: here.Node, Ready: true, Notes: list(s.service.Notes()), Names: here.Names,
+			Locks:    here.Locks,
 			Unserved: list(here.Unserved[:min(len(here.Unserved), mostNamed)]),
 		}
 		if why := s.src.Ready(); why != nil {

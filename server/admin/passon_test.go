@@ -51,7 +51,7 @@ func TestWhoReachesEachRoute(t *testing.T) {
 		return path == "/healthz" || path == "/readyz" || path == SessionPath && method != "DELETE"
 	}
 	figures := func(method, path string) bool { return public(method, path) || path == "/status" || path == "/metrics" }
-	reads := func(method, _ string) bool { return method == "GET" }
+	reads := func(method, path string) bool { return method == "GET" && path != valuePath }
 	ofPage := func(method, path string) bool { return reads(method, path) || path == SessionPath }
 	ofOperator := func(method, path string) bool {
 		return reads(method, path) || !strings.HasPrefix(path, "/api/v1/cluster/") && path != LinksPath

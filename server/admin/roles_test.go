@@ -22,6 +22,9 @@ func TestRoutesOfApp(t *testing.T) {
 		"POST /queues/{queue}/jobs/batch", "DELETE /queues/{queue}/jobs/{job}",
 		"GET /queues/{queue}/failed", "DELETE /queues/{queue}/failed", "DELETE /queues/{queue}/failed/{job}",
 		"POST /queues/{queue}/failed/{job}/retry", "POST /apps/{app}/events",
+		"GET /locks/holder", "POST /locks/acquire", "POST /locks/release", "POST /locks/force-release",
+		"POST /locks/refresh", "GET /kv/value", "POST /kv/set", "POST /kv/add", "POST /kv/increment", "POST /kv/delete",
+		"POST /kv/extend", "POST /kv/clear",
 	}
 	var s Server
 	var got []string

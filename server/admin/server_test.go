@@ -149,6 +149,10 @@ var some = func(_ context.Context, o StatusOptions) (*Status, error) {
 			Restarts: 5, Crashes: 6, FailedStarts: 7,
 			LastError: "PHP Parse error", LastErrorAt: &at,
 		},
+		KV: &KVStatus{
+			Locks: KVSize{2, 90}, Values: KVSize{3, 400}, Capacity: KVSize{1000, 1 << 20}, Waiters: 4,
+			Totals: KVTotals{Acquired: 50, Contended: 6, Expired: 7, Orphaned: 8, Forced: 9, Full: 10},
+		},
 		Hub: &Hub{Listen: "127.0.0.1:8081", Connections: 3, Channels: 2, Messages: 9, SlowClosed: 1, Pending: 77},
 		PHP: PHP{
 			Version: "8.4.16", Hosts: []Host{
@@ -350,7 +354,7 @@ func TestDocument(t *testing.T) {
 	empty, err := json.Marshal(Status{})
 	if err != nil ||
 		strings.Contains(strings.NewReplacer(`_at":null`, "", `"age_ms":null`, "", `"time":null,"median":null`,
-			"", `"hub":null`, "").Replace(string(empty)), "null") {
+			"", `"hub":null`, "", `"kv":null`, "").Replace(string(empty)), "null") {
 		t.Errorf("%s %v", empty, err)
 	}
 	if strings.Contains(string(empty), "state_hash") {

@@ -85,7 +85,7 @@ func (s *Server) clearValues(c *call) (any, error) {
 	c.record("prefix", prefix, "count", count)
 	if err != nil {
 		p := storeProblem(err)
-		p.partial = count > 0
+		p.partial, p.more["count"] = count > 0, count
 		return nil, p
 	}
 	return kv.Cleared{Outcome: kv.OutcomeOf(nil), Count: count}, nil

@@ -15,7 +15,8 @@ import (
 
 // Notes lists the problems of a node that still serves. The node shows them in its status, and logs them.
 func (n *node) Notes() []string {
-	all := []string{n.lowNote(), n.slowNote()}
+	locks, values := n.storeNotes()
+	all := []string{n.lowNote(), n.slowNote(), locks, values}
 	if n.hosts.ReloadError() != "" {
 		all = append(all, admin.NoteReload)
 	}
@@ -94,7 +95,7 @@ func (n *node) logOnce(w *watch, of, text, over string, log func(string, ...any)
 	}
 }
 
-// logConditions logs changes in the notes on definitions, schedules, apps, time, disk and programs.
+// logConditions logs changes in the notes on definitions, schedules, apps, time, disk, programs, locks and values.
 func (n *node) logConditions(w *watch) {
 	differs := n.noteDiffers()
 	if differs != "" && differs != w.logged["queues"] {
@@ -110,6 +111,7 @@ func (n *node) logConditions(w *watch) {
 		"free", disk.Size(n.space.Standing().Free))
 	n.logOnce(w, "syncs", n.slowNote(), "the disk is no longer slow", n.log.Warn)
 	n.logOnce(w, "programs", n.noteReplaced(), "the programs on the disk are those that run again", n.log.Warn)
+	n.logStore(w)
 }
 
 // logLasting logs lasting problems: a long election, a stalled worker, a certificate that expires soon.

@@ -28,9 +28,11 @@ func (n *node) Status(ctx context.Context, o admin.StatusOptions) (*admin.Status
 			return nil, err
 		}
 	}
+	store := n.lookAtStore(ctx) // before the notes, which speak of it
 	doc := &admin.Status{
 		Node: n.statusNode(), Read: n.statusRead(o.Consistent), Notes: n.Notes(), Raft: n.statusRaft(),
 		Clock: n.Clock(), Defined: n.definitionsDoc(), Build: admin.ReadBuild(n.build.Version, n.build.hasPHP()),
+		KV: store,
 	}
 
 	soon, cancel := context.WithTimeout(ctx, ownWritesWithin)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"pogod/cron"
@@ -17,6 +18,7 @@ import (
 // views is what the node keeps for the dashboard's views.
 type views struct {
 	shared admin.Shared
+	store  atomic.Pointer[admin.KVStatus] // see lookAtStore
 
 	mu     sync.Mutex // guards the rest
 	glance queue.Glance
@@ -61,7 +63,7 @@ func (n *node) Situation() (admin.Situation, error) {
 			ID: n.dir.NodeID(), Name: n.name(), Mode: n.current.Load().Node.Mode, Version: n.build.Version,
 		},
 		Unserved: n.unserved.list(), Schedules: schedules,
-		Names: n.group.FSM.Features().Follows(command.JobsDescribed),
+		Names: n.group.FSM.Features().Follows(command.JobsDescribed), Locks: n.kv.Available() == nil,
 	}, err
 }
 
