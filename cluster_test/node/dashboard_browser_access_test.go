@@ -42,6 +42,7 @@ func TestBrowserSignsIn(t *testing.T) {
 	s.awaitJobs(t, "payments", "failed", 1)
 	job := view("#/job?"+query("queue", "payments", "id", id), secret)
 	failed := view("#/jobs?state=failed", secret)
+	s.holdLock(t, plan{"name": secret, "owner": "test"})
 
 	inBrowser(t, "signed-out", s.dashboardURL(),
 		slices.Concat(view("#/"), failed, job, view("#/names"), view("#/workers"), []string{"--secret", secret})...)
@@ -56,6 +57,7 @@ func TestBrowserSignsIn(t *testing.T) {
 	inBrowser(t, "roles", s.dashboardURL(), slices.Concat(
 		[]string{"--token-file", tokens["operate"], "--reader-token-file", tokens["read"]},
 		failed, job, view("#/queues", "payments"), view("#/schedules", "nightly"), view("#/schedule?name=nightly"),
+		view("#/locks", secret),
 	)...)
 }
 

@@ -32,6 +32,32 @@ func TestBrowserRetriesByKeyboard(t *testing.T) {
 	retryInBrowser(t, s, s.dashboardURL())
 }
 
+// The keyboard alone releases a lock, but never that of a later holder.
+func TestBrowserReleasesALock(t *testing.T) {
+	s := newDashboardSite(t, "", developmentMode)
+	s.serve(t)
+	const page = 50
+	for i := range page {
+		s.holdLock(t, plan{"name": fmt.Sprint("first page ", i), "owner": "test"})
+	}
+	name := "second page " + script("lock")
+	s.holdLock(t, plan{"name": name, "owner": script("owner")})
+
+	inBrowser(t, "locks", s.dashboardURL(), "--lock", name)
+
+	_, left := s.Ask(http.MethodGet, "/api/v1/locks?limit=100", "")
+	if strings.Count(left, "first page") != page || strings.Contains(left, "second page") {
+		t.Errorf("the locks are %s", left)
+	}
+}
+
+// The view of locks says why there can be none.
+func TestBrowserExplainsALowLevel(t *testing.T) {
+	s := newDashboardSite(t, "", developmentMode, "feature_level = 1")
+	s.serve(t)
+	inBrowser(t, "views", s.dashboardURL(), view("#/locks", "feature level is too low")...)
+}
+
 // Every view fits every screen, can be read, and shows markup as text.
 func TestBrowserViews(t *testing.T) {
 	queue, schedule, worker, node := markup("queue"), markup("schedule"), markup("worker"), markup("node")
@@ -59,12 +85,13 @@ func TestBrowserViews(t *testing.T) {
 	s.awaitJobs(t, queue, "failed", 3)
 	s.awaitJobs(t, queue, "completed", 1)
 
-	s.pushPlan(t, queue, named, plan{"run_on": true})
+	s.pushPlan(t, queue, named, plan{"run_on": true, "lock": "shop:laravel-queue-overlap:" + script("lock")})
 	s.awaitJobs(t, queue, "reserved", 1)
 	s.pushPlan(t, queue, plan{"name": name, "delay": 3600}, plan{})
 	s.pushPlan(t, long, plan{}, plan{"text": payload})
 	s.Run("queue", "pause", long)
 	subscribeToMarkup(t, s, long)
+	s.holdLock(t, plan{"name": long + long, "owner": script("owner") + long, "ttl": 3 * 3600})
 
 	args := slices.Concat(
 		view("#/", reason),
@@ -81,6 +108,9 @@ func TestBrowserViews(t *testing.T) {
 		view("#/name?"+query("queue", queue), "Unnamed in "+queue),
 		view("#/schedules", schedule, long),
 		view("#/schedule?"+query("name", schedule), schedule, queue),
+		view("#/locks", script("lock"), name, node, "Job without overlapping", "never", "ends with attempt",
+			long+long, script("owner"), "in 2 h"),
+		view("#/locks?"+query("prefix", markup("nothing")), "No lock has"),
 		view("#/workers", worker, name),
 		view("#/channels", long),
 		view("#/cluster", node),
@@ -225,6 +255,15 @@ func (s *site) pushPlan(t *testing.T, queue string, options, payload plan) strin
 		t.Fatalf("a push was answered %d %s", status, body)
 	}
 	return pushed.ID
+}
+
+func (s *site) holdLock(t *testing.T, request plan) {
+	t.Helper()
+	status, body := s.Ask(http.MethodPost, "/api/v1/locks/acquire", asJSON(t, request))
+	var answer struct{ OK bool }
+	if err := json.Unmarshal([]byte(body), &answer); err != nil || !answer.OK {
+		t.Fatalf("a lock was answered %d %s", status, body)
+	}
 }
 
 // firstIDs returns the sorted ids that the jobs of a state had before any retry.

@@ -1,6 +1,7 @@
 <?php
 
-// Does what a job's payload says: prints "print", and then fails with "fail", throws "throw", runs on, or is done.
+// Does what a job's payload says: prints "print", takes "lock" for its attempt, and then fails with "fail", throws
+// "throw", runs on, or is done.
 
 declare(strict_types=1);
 
@@ -8,6 +9,9 @@ $handle = static function (string $message): void {
     $job = json_decode($message, true, 512, JSON_THROW_ON_ERROR);
     $plan = json_decode($job['payload'], true, 512, JSON_THROW_ON_ERROR);
     echo $plan['print'] ?? '';
+    if (isset($plan['lock'])) {
+        pogo_lock_acquire($plan['lock'], 'worker', 0, ['tied' => true]);
+    }
     match (true) {
         isset($plan['fail']) => pogo_queue_fail($job['queue'], $job['id'], $plan['fail']),
         isset($plan['throw']) => throw new RuntimeException($plan['throw']),

@@ -27,7 +27,7 @@ export async function retry(visit, { reason, count }) {
 }
 
 /** Presses Tab until one of the controls has the focus, and then Enter. */
-async function choose(page, controls) {
+export async function choose(page, controls) {
 	await controls.first().waitFor();
 	for (let tabs = 0; tabs <= mostTabs; tabs++) {
 		if (await controls.evaluateAll((all) => all.includes(document.activeElement))) {

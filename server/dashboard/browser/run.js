@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { foreign, link, roles, signedOut } from "./access.js";
+import { locks } from "./locks.js";
 import { retry } from "./retry.js";
 import { views } from "./views.js";
 import { launch, Visit } from "./visit.js";
@@ -10,6 +11,7 @@ import { launch, Visit } from "./visit.js";
 const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 'NAME: VALUE']... [--cookie NAME=VALUE]...
 
   retry       --reason TEXT --count N
+  locks       --lock NAME
   views       VIEW... [--all] [--screenshots DIRECTORY]
   signed-out  VIEW... --secret TEXT
   link        VIEW --link LINK
@@ -18,7 +20,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
 
 A VIEW is --view '#/queues' [--shows TEXT]...`;
 
-const checks = { retry, views, "signed-out": signedOut, link, roles, foreign };
+const checks = { retry, locks, views, "signed-out": signedOut, link, roles, foreign };
 
 function readArguments() {
 	const one = { type: "string" };
@@ -33,6 +35,7 @@ function readArguments() {
 			cookie: many,
 			reason: one,
 			count: one,
+			lock: one,
 			view: many,
 			shows: many,
 			all: { type: "boolean" },
@@ -93,7 +96,11 @@ async function run(browser, options) {
 }
 
 const options = readArguments();
-if (!options.check || !options.url || (![retry, foreign].includes(options.check) && options.views.length === 0)) {
+if (
+	!options.check ||
+	!options.url ||
+	(![retry, locks, foreign].includes(options.check) && options.views.length === 0)
+) {
 	console.error(usage);
 	process.exit(2);
 }

@@ -14,6 +14,7 @@ import { Channels } from "./views/channels.js";
 import { Cluster } from "./views/cluster.js";
 import { Job } from "./views/job.js";
 import { Jobs } from "./views/jobs.js";
+import { Locks } from "./views/locks.js";
 import { Names, OneName } from "./views/names.js";
 import { Overview } from "./views/overview.js";
 import { OneQueue, Queues } from "./views/queues.js";
@@ -37,6 +38,7 @@ const views = new Map([
 	["batches", [Batches, "batches"]],
 	["schedules", [Schedules, "schedules"]],
 	["schedule", [OneSchedule, "schedules", "name"]],
+	["locks", [Locks, "locks"]],
 	["workers", [Workers, "workers"]],
 	["channels", [Channels, "channels"]],
 	["cluster", [Cluster, "cluster"]],

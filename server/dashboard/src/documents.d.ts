@@ -29,6 +29,7 @@ declare namespace Api {
 		schedules: { total: number; paused: number; failing: string[]; failing_total: number };
 		processes: { total: number; running: number };
 		names: boolean;
+		locks: boolean;
 	}
 
 	interface Doctor {
@@ -74,9 +75,16 @@ declare namespace Api {
 		stopping: boolean;
 	}
 
+	interface Origin {
+		kind: string;
+		name: string;
+		queue: string;
+		id: string;
+	}
+
 	interface Job extends Found {
 		original_id: string;
-		origin: { kind: string; name: string; queue: string; id: string } | null;
+		origin: Origin | null;
 		worker: string;
 		reserved_by: string;
 		expires_at?: Time;
@@ -191,6 +199,28 @@ declare namespace Api {
 		from: number;
 		step: number;
 		schedules: { name: string; count: number; more: boolean; quarters: string }[];
+	}
+
+	interface Lock {
+		name: string;
+		owner: string;
+		fence: number;
+		since: Time;
+		expires_in: number | null;
+		node: string;
+		tied: boolean;
+		origin: Origin | null;
+	}
+
+	interface Locks {
+		locks: Lock[];
+		cursor: string;
+		now: Time;
+	}
+
+	interface Store extends Record<"locks" | "values" | "capacity", { keys: number; bytes: number }> {
+		waiters: number;
+		totals: { acquired: number; forced: number };
 	}
 
 	interface Process {

@@ -64,6 +64,15 @@ export function bytes(n) {
 }
 
 /**
+ * Rounds down, so that 100% is all of it.
+ * @param {number} share from 0 to 1
+ * @returns {string}
+ */
+export function percent(share) {
+	return share > 0 && share < 0.01 ? "<1%" : `${Math.floor(share * 100 + 1e-9)}%`;
+}
+
+/**
  * A measured time.
  * @param {number | null} seconds
  * @returns {string}

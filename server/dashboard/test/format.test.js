@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { amount, bytes, duration, sentence, span, withException } from "../src/format.js";
+import { amount, bytes, duration, percent, sentence, span, withException } from "../src/format.js";
 
 test("figures read as people write them", () => {
 	const cases = [
@@ -14,6 +14,16 @@ test("figures read as people write them", () => {
 				[0.9999, "1 s"],
 				[59.99, "1 min"],
 				[90, "1 min 30 s"],
+			],
+		],
+		[
+			percent,
+			[
+				[0, "0%"],
+				[0.0001, "<1%"],
+				[0.29, "29%"],
+				[0.999, "99%"],
+				[1, "100%"],
 			],
 		],
 		[

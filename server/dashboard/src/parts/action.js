@@ -57,7 +57,7 @@ export function Overlays() {
  * @param {string} props.verb
  * @param {string} [props.of] what it acts on, where a screen reader could not tell
  * @param {() => Promise<Message>} props.act
- * @param {[string, string]} [props.ask] a question to be answered first, and what follows from a yes
+ * @param {[string, Drawn]} [props.ask] a question to be answered first, and what follows from a yes
  * @param {string} [props.style]
  * @param {Drawn} [props.children] shown in place of the verb
  * @returns {Drawn}

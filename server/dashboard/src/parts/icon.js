@@ -8,6 +8,7 @@ const outlines = {
 	names: "M2.5 2.5h5l6 6-5 5-6-6zM5.5 5.5h.01",
 	batches: "M8 2l6 3-6 3-6-3zM2 8l6 3 6-3M2 11l6 3 6-3",
 	schedules: "M8 2a6 6 0 100 12A6 6 0 008 2zM8 5v3l2 1.5",
+	locks: "M3.5 7h9v6.5h-9zM5.5 7V5a2.5 2.5 0 015 0v2M8 9.75v1",
 	workers: "M4 4h8v8H4zM6.5 1.5V4M9.5 1.5V4M6.5 12v2.5M9.5 12v2.5M1.5 6.5H4M1.5 9.5H4M12 6.5h2.5M12 9.5h2.5",
 	channels:
 		"M8 8h.01M5.5 5.5a3.5 3.5 0 000 5M10.5 5.5a3.5 3.5 0 010 5" +

@@ -128,11 +128,11 @@ export function Choice({ label, options, param, value }) {
 }
 
 /**
- * Narrows a list while one types, by the parameter match.
- * @param {{label: string, value?: string}} props
+ * Narrows a list while one types, by a parameter of the address.
+ * @param {{label: string, param?: string, value?: string}} props
  * @returns {Drawn}
  */
-export function Match({ label, value = "" }) {
+export function Match({ label, param = "match", value = "" }) {
 	const [typed, setTyped] = useState(value);
 	const timer = useRef(0);
 	useEffect(() => setTyped((old) => (old.trim() === value ? old : value)), [value]);
@@ -142,7 +142,7 @@ export function Match({ label, value = "" }) {
 	function onInput({ currentTarget: { value: text } }) {
 		setTyped(text);
 		clearTimeout(timer.current);
-		timer.current = setTimeout(() => replace(here({ match: text.trim(), from: "" })), 150);
+		timer.current = setTimeout(() => replace(here({ [param]: text.trim(), from: "" })), 150);
 	}
 
 	return html`<input type="search" aria-label=${label} placeholder=${label} value=${typed} onInput=${onInput} />`;

@@ -27,6 +27,7 @@ export function Navigation({ entry, overview, away, onSignOut }) {
 		["names", "Names"],
 		["batches", "Batches"],
 		["schedules", "Schedules", overview?.schedules.failing_total, "failing"],
+		["locks", "Locks"],
 		["workers", "Workers"],
 		["channels", "Channels"],
 		["cluster", "Cluster", overview?.nodes.down.length, "down"],
