@@ -176,6 +176,36 @@ final class DashboardTest extends DashboardTestCase
         $this->assertStringContainsString('Upgrade pogod', $ada->read('/pogod'));
     }
 
+    public function testLocksAreListedAndReleasedButValuesStayHidden(): void
+    {
+        $this->serveSite();
+        $this->configure(self::GATES);
+        [$ada, $bob] = [$this->visitor(self::ADA), $this->visitor('bob')];
+        $name = ' <b>é/a+b ';
+        $fence = json_decode(pogo_lock_acquire($name, 'first'))->fence;
+        pogo_lock_acquire('other', 'second');
+        pogo_kv_set('key', 'secret');
+
+        $held = fn () => array_column($bob->get('locks?prefix=' . rawurlencode($name))['locks'], 'fence', 'name');
+        $this->assertSame([$name => $fence], $held());
+        $figures = $bob->get('kv');
+        $this->assertSame([2, 1], [$figures['locks']['keys'], $figures['values']['keys']]);
+
+        $this->assertSame(404, $ada->ask('GET', '/pogod/api/v1/kv/value?key=key'));
+        $others = ['locks/acquire', 'locks/release', 'locks/refresh', 'kv/set', 'kv/add', 'kv/increment', 'kv/delete'];
+        foreach ([...$others, 'kv/extend', 'kv/clear'] as $path) {
+            $this->assertSame(404, $ada->change('POST', $path, '{}'), $path);
+        }
+
+        $release = fn (Visitor $visitor, int $fence) =>
+            $visitor->change('POST', 'locks/force-release', json_encode(['name' => $name, 'fence' => $fence]));
+        $this->assertSame(403, $release($bob, $fence));
+        $this->assertSame([200, 7], [$release($ada, $fence + 1), json_decode($ada->body)->code]);
+        $this->assertSame([$name => $fence], $held());
+        $this->assertSame([200, 1], [$release($ada, $fence), json_decode($ada->body)->code]);
+        $this->assertSame([], $held());
+    }
+
     public function testBatches(): void
     {
         $this->serveSite();

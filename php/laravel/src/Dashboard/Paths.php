@@ -10,7 +10,8 @@ use Illuminate\Support\Str;
 /**
  * Says which requests may go on to the node.
  *
- * Pushing is not among them: a worker unserializes a payload, so whoever may write one can run code.
+ * Pushing is not among them: a worker unserializes a payload, so whoever may write one can run code. Nor are the
+ * values of the store, which may be secret, and which Laravel unserializes too.
  *
  * @internal
  */
@@ -25,12 +26,14 @@ final class Paths
             'queues', 'queues/NAME', 'queues/NAME/jobs', 'queues/NAME/jobs/count', 'queues/NAME/jobs/ID',
             'queues/NAME/failed', 'queues/NAME/failed/reasons',
             'schedules', 'schedules/upcoming', 'schedules/NAME/next', 'schedules/NAME/history',
+            'locks', 'kv',
             'apps', 'apps/NAME/channels',
         ],
         'POST' => [
             'jobs/retry', 'jobs/delete', 'jobs/run',
             'queues/NAME/pause', 'queues/NAME/resume', 'queues/NAME/jobs/ID/run', 'queues/NAME/failed/ID/retry',
             'schedules/NAME/run', 'schedules/NAME/pause', 'schedules/NAME/resume',
+            'locks/force-release',
         ],
         'DELETE' => ['queues/NAME/jobs/ID', 'queues/NAME/failed/ID'],
     ];
