@@ -14,7 +14,7 @@ import (
 	"pogod/cluster_test/harness"
 )
 
-// The shop of make demo works: its visitors order and listen, jobs push jobs, and its schedules run.
+// The shop of make demo works: its visitors order and listen, jobs push jobs, its schedules run, and it holds locks.
 func TestDemoShop(t *testing.T) {
 	needDashboard(t)
 	app, err := filepath.Abs("../../examples/demo")
@@ -47,5 +47,8 @@ func TestDemoShop(t *testing.T) {
 	s.awaitJobs(t, "schedule/exchange-rates", "failed", 1)
 	if _, body := s.Ask(http.MethodGet, "/api/v1/apps/shop/channels", ""); !strings.Contains(body, "presence-support") {
 		t.Errorf("the channels are %s", body)
+	}
+	if _, body := s.Ask(http.MethodGet, "/api/v1/locks?prefix=catalogue", ""); !strings.Contains(body, ":import") {
+		t.Errorf("the locks are %s", body)
 	}
 }

@@ -5,6 +5,7 @@
 declare(strict_types=1);
 
 use Shop\Chance;
+use Shop\Lock;
 use Shop\Mail;
 use Shop\Queue;
 
@@ -29,6 +30,11 @@ switch ($page) {
         ], ['priority' => 7, 'tags' => ['order:' . (int) $id, "customer:{$customer['id']}"]]);
         break;
     case 'carts':
+        // A product in a cart is put aside for a while.
+        if (Lock::take("stock:{$product['sku']}", 15) === null) {
+            http_response_code(409);
+            exit("Somebody else has this product in their cart.\n");
+        }
         Queue::mail(new Mail('CartReminder', $customer, ['items' => [$product]]), ['delay' => mt_rand(120, 1800)]);
         break;
     case 'register':
@@ -36,6 +42,7 @@ switch ($page) {
         Queue::push('default', 'CreateAccount', $account, ['tags' => ["customer:{$customer['id']}"]]);
         break;
     case 'products':
+        pogo_kv_increment("views:{$product['sku']}", 1, 3600);
         Queue::push('search', 'IndexProduct', ['product' => $product], ['tags' => ["product:{$product['sku']}"]]);
         break;
     case 'exports':

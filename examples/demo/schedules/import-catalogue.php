@@ -8,6 +8,11 @@ use Shop\Chance;
 
 require __DIR__ . '/../autoload.php';
 
+// Nobody releases it: it keeps two imports ten minutes apart.
+if (Shop\Lock::take('catalogue:import', 600) === null) {
+    exit("The last import is too recent\n");
+}
+
 $images = 500;
 $import = 'import:' . date('md-Hi');
 for ($i = 1; $i <= $images; $i++) {

@@ -27,6 +27,7 @@ final class Jobs
      */
     private function chargeOrder(array $order, array $card): void
     {
+        Lock::forThisAttempt("order:{$order['id']}:payment");
         printf("Charging %.2f EUR to the card that ends in %s\n", $order['cents'] / 100, $card['last4']);
         $charge = Services::charge($order['cents']);
         echo "Paid: $charge\n";
@@ -69,6 +70,7 @@ final class Jobs
     /** @param list<int> $widths */
     private function resizeImage(string $path, array $widths): void
     {
+        Lock::forThisAttempt("image:$path");
         foreach ($widths as $width) {
             echo "$path: $width px\n";
             Services::resize($path, $width);
@@ -85,6 +87,7 @@ final class Jobs
 
     private function syncStock(string $warehouse, string $slot): void
     {
+        Lock::forThisAttempt("warehouse:$warehouse");
         Chance::work(1200);
         echo "The stock of $warehouse is that of $slot\n";
         $product = Chance::product();
@@ -94,6 +97,7 @@ final class Jobs
     /** Over a year it runs into the time limit of its queue. */
     private function buildSalesReport(int $days): void
     {
+        Lock::forThisAttempt('report:sales');
         foreach (['orders', 'refunds', 'taxes', 'shipping'] as $table) {
             echo "Summing the $table of $days days\n";
             Chance::work(600 + $days * 20);
