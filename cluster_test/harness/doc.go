@@ -33,4 +33,10 @@
 //
 // "Held twice" is never excused. This package's own tests have a small history for each violation, which must be found,
 // and for each allowed case, which must pass.
+//
+// # Locks and counters
+//
+// A [KeyCaller] makes the calls, and [CheckKeys] judges them key by key: with porcupine, and again without its models.
+// Each answer has the store's clock, so expiry is exact and no fault excuses anything. A command whose outcome is
+// unknown may be applied once, at any later time. If it takes a lock, that may be given back at any time.
 package harness

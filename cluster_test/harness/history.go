@@ -37,13 +37,19 @@ const (
 	stranded       Kind = "reserved without an attempt"    // for too long, in a whole cluster
 	refusedChanged Kind = "changed by a refused reload"    // failed jobs or a schedule
 	needChanged    Kind = "declared queue changed by need" // of a file that does not declare it
+
+	NotLinearizable Kind = "not linearizable"          // the calls for a lock or a counter fit no single order
+	TwoHolders      Kind = "two holders"               // of a lock at one time of the store's clock
+	FenceFell       Kind = "fence did not rise"        // from one holder of a lock to the next
+	LockStuck       Kind = "lock not given back"       // by a living node that had answered "outcome unknown"
+	Miscounted      Kind = "increment lost or doubled" // a counter does not end as the sum of its increments
 )
 
 // kinds in the order of the report.
 var kinds = []Kind{
 	LostJob, inventedJob, PushedTwice, repeated, heldTwice, Stale, Early, refused, failedWrong, attemptsKind, dropped,
 	Protocol, statusKind, hashKind, UniqueTwice, UniqueStuck, Overtaken, ExpiredRan, SlotTwice, SlotLost,
-	stalled, stranded, refusedChanged, needChanged,
+	stalled, stranded, refusedChanged, needChanged, NotLinearizable, TwoHolders, FenceFell, LockStuck, Miscounted,
 }
 
 // Violation is one thing that should not have happened.
