@@ -18,7 +18,8 @@ const pushRate = 300
 // TestClusterFaults puts three nodes under load and brings kills, pauses and partitions
 // over them, as each seed has them. Whatever happened, no job may be lost, none invented
 // or pushed twice, none repeated without a fault that justifies it, and in the end all
-// nodes have the same state. With POGOD_FAULTS=all, and in the second run, disks fail and are
+// nodes have the same state. The calls for locks and counters must be linearizable.
+// With POGOD_FAULTS=all, and in the second run, disks fail and are
 // full, data is wiped and flipped, clocks are set, calls are lost and files are reloaded, too. POGOD_FAULTS can also
 // name kinds of faults. POGOD_CLUSTER_SECONDS says how long each run takes, and POGOD_SEED asks for one run with
 // that seed.
@@ -34,16 +35,15 @@ func TestClusterFaults(t *testing.T) {
 		t.Run(fmt.Sprintf("seed=%d", seed), func(t *testing.T) {
 			total := time.Duration(seconds) * time.Second
 			draw := rand.New(rand.NewPCG(seed, 1))
-			var r *harness.Report
-			var err error
+			s, kinds := &siege{}, strikeKinds
 			if names := os.Getenv("POGOD_FAULTS"); names != "" || len(seeds) > 1 && seed == seeds[1] {
-				plan := newStrikes(draw, total, strikeKindsOf(t, cmp.Or(names, "all")))
-				c, disks := newBesieged(t, bugEnv+"="+os.Getenv(bugEnv)) // to see that a bug is found
-				r, err = besiege(c, seed, plan, pushRate, disks...)
+				kinds = strikeKindsOf(t, cmp.Or(names, "all"))
+				s.c, s.disks = newBesieged(t, bugEnv+"="+os.Getenv(bugEnv)) // to see that a bug is found
 			} else {
-				c := harness.NewCluster(t, harness.Build(t, ""), declareOptionQueues)
-				r, err = besiege(c, seed, newStrikes(draw, total, strikeKinds), pushRate)
+				s.c = harness.NewCluster(t, harness.Build(t, ""), declareOptionQueues)
 			}
+			s.keys = startKeyLoad(s.c, seed, total)
+			r, err := s.besiege(seed, newStrikes(draw, total, kinds), pushRate)
 			r.Consistent(t, err)
 			if len(seeds) == 1 {
 				t.Logf("seed %d, %s of faults, %d pushes/s\n\n%s", seed, total, pushRate, r.Markdown())
@@ -52,14 +52,11 @@ func TestClusterFaults(t *testing.T) {
 	}
 }
 
-// besiege brings faults over a cluster under load, lets all be worked off, and judges. disks
-// are those of the nodes, for faults of disks.
-func besiege(
-	c *harness.Cluster, seed uint64, plan []strike, rate int, disks ...*harness.FaultyDisk,
-) (*harness.Report, error) {
+// besiege brings faults over a cluster under load, lets all be worked off, and judges.
+func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, error) {
+	c := s.c
 	c.T.Helper()
-	s := &siege{c: c, disks: disks}
-	if disks != nil { // newBesieged has made it
+	if s.disks != nil { // newBesieged has made it
 		s.compare, s.reloads = compare(c.Nodes), startReloads(c)
 	}
 	s.l = c.StartLoad(harness.LoadSpec{
@@ -77,6 +74,9 @@ func besiege(
 		c.T.Fatal(line, err)
 	}
 	found := options.finish()
+	if s.keys != nil {
+		found = append(found, s.keys.finish()...)
+	}
 	if s.reloads != nil {
 		c.Nodes[0].Run("cron", "pause", harness.RunsOften)
 		found = slices.Concat(found, s.reloads.finish(), finishSchedules(c, begin))
@@ -130,7 +130,7 @@ func control(t *testing.T, bug string, plan []strike, want harness.Kind) {
 			declareOptionQueues(n)
 			n.Env = []string{bugEnv + "=" + bug}
 		})
-		r, err := besiege(c, uint64(run+1), plan, 0)
+		r, err := (&siege{c: c}).besiege(uint64(run+1), plan, 0)
 		t.Logf("run %d\n%s", run, r)
 		if err != nil {
 			t.Logf("and as may be: %v", err)

@@ -21,6 +21,7 @@ const (
 	bugPlainHeartbeat     = "plain-heartbeat"
 	bugEarlyCommit        = "early-commit"
 	bugSlotTwice          = "slot-twice"
+	bugLocalRead          = "local-read"
 )
 
 // controlRounds is how many rounds a bug may take to be seen.

@@ -111,6 +111,7 @@ type siege struct {
 	disks   []*harness.FaultyDisk // of the nodes; nil: they cannot fail
 	compare *comparison           // of the nodes while they run; nil: they were not built for that
 	reloads *reloads              // of the nodes' files; nil: they were not made for that
+	keys    *keyLoad              // nil: there is no load of locks and counters
 	ongoing []*ongoing
 	number  int
 	struck  int       // the node that the last fault has struck
