@@ -36,8 +36,8 @@ func backup(n *harness.Node, file string) (doc saved) {
 }
 
 // TestBackupAndRestore saves a follower under load, and begins a new cluster of three with
-// that: jobs of every state are there, on all nodes, and go on. POGOD_BACKUP_JOBS says how
-// many there are, 2,000 without.
+// that: jobs of every state are there, on all nodes, and go on. So are locks and values.
+// POGOD_BACKUP_JOBS says how many jobs there are, 2,000 without.
 func TestBackupAndRestore(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
@@ -47,6 +47,7 @@ func TestBackupAndRestore(t *testing.T) {
 	leads := old.Leader()
 	lead, follower := old.Nodes[leads], old.Nodes[(leads+1)%3]
 
+	keys := keepKeys(follower)
 	worker := lead.Caller(link.RoleWorker, harness.WorkerExt)
 	lead.Done("push", harness.QueueLater, "to fail")
 	worker.FailNext("to fail", "it broke")
@@ -93,6 +94,7 @@ func TestBackupAndRestore(t *testing.T) {
 		if st, err := n.Document(t.Context(), ""); err != nil || i > 0 && st.Storage.Received == 0 {
 			t.Errorf("node %d joined without a stream: %+v %v", i, st, err)
 		}
+		keys.areOn(n)
 	}
 	testRestoredClusterWorks(t, c, running)
 }
@@ -242,6 +244,7 @@ func TestClusterRecover(t *testing.T) {
 	pushOnAll(c, 300)
 	n, back, ghost := c.Nodes[2], c.Nodes[0], c.Nodes[1]
 	n.Done("push", harness.QueueLater, "delayed", "--delay", "1h")
+	keys := keepKeys(n)
 	before := n.Figures(harness.QueueNow) // and so the node has applied it all
 	refusedCommand(n, "belongs to the running pogod", "cluster", "recover", "--yes")
 
@@ -259,6 +262,7 @@ func TestClusterRecover(t *testing.T) {
 		t.Errorf("%+v, and before %+v", q, before)
 	}
 	n.Caller(link.RoleTool, "test").MustPush(harness.QueueNow, "after")
+	keys.areOn(n)
 
 	// What must not be done: both others on their old data. They go on as the cluster that
 	// was, and cannot reach this one.
@@ -293,6 +297,7 @@ func TestClusterRecover(t *testing.T) {
 		if q := m.Figures(harness.QueueNow); q.Pending != before.Pending+1 {
 			t.Errorf("node %d: %+v", i, q)
 		}
+		keys.areOn(m)
 	}
 	requireSameState(c)
 }

@@ -92,11 +92,12 @@ func requireSameState(c *harness.Cluster) {
 }
 
 // TestFollowerWipedUnderLoad takes a follower's data away while jobs are pushed and worked
-// off. It comes back as a new node, from a stream.
+// off. It comes back as a new node, from a stream, which also brings locks and values.
 func TestFollowerWipedUnderLoad(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
 	c := newShortLog(t)
+	keys := keepKeys(c.Nodes[0])
 	l := c.StartLoad(harness.LoadSpec{
 		Seed: harness.NewSeed(t), Producers: harness.Producers, Consumers: harness.Consumers, Late: harness.Lates,
 		Outstanding: harness.Outstanding, Rate: pushRate,
@@ -124,6 +125,7 @@ func TestFollowerWipedUnderLoad(t *testing.T) {
 		if doc, err := c.Nodes[i].Document(t.Context(), ""); err != nil || doc.Storage.Received == 0 {
 			t.Errorf("it came back without a stream: %+v %v", doc, err)
 		}
+		keys.areOn(c.Nodes[i])
 		if err := l.Tell(fmt.Sprint("heal ", round)); err != nil {
 			t.Fatal(err)
 		}

@@ -22,7 +22,8 @@ const holdLevel = "POGOD_FEATURE_LEVEL=1"
 
 // TestRollingUpgrade replaces three nodes of the last release by this version, one at a time,
 // under the load of jobs, schedules and sockets. One goes back before the level rises. No call
-// may fail and nothing may be lost. Once the level has risen, the release is refused.
+// may fail and nothing may be lost. Locks and values are refused until the level has risen.
+// From then on they work, and the release is refused.
 func TestRollingUpgrade(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
@@ -87,6 +88,12 @@ func (u *upgrade) roll() {
 	u.replace(0, u.current)
 	u.worksUnder(currentLevel, 0)
 	viewsAt(u.Nodes[0], currentLevel)
+
+	keys := keepKeys(u.Nodes[0])
+	for _, n := range u.Nodes {
+		keys.areOn(n)
+		hasNoEarlyKeys(n)
+	}
 }
 
 // replace stops a node under load, and starts that pogod on its data.
@@ -121,6 +128,9 @@ func (u *upgrade) worksUnder(level int, leaders ...int) {
 		for _, n := range u.Nodes {
 			n.Done("push", harness.QueueRanked, "with options", "--priority", "9", "--tag", "t", "--max-attempts", "5")
 			reaches(n, level)
+			if n.Bin == u.current && level == releasedLevel {
+				refusesKeys(n)
+			}
 		}
 
 		hash, differ := u.SameState()

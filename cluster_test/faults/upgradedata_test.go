@@ -117,13 +117,17 @@ func TestSingleNodeUpgrade(t *testing.T) {
 	}
 	replace(n.Stop, current, releasedLevel, holdLevel)
 	stock(n, "held")
+	refusesKeys(n)
 	replace(n.Kill, release, releasedLevel, holdLevel)
 	stock(n, "back")
 	replace(n.Stop, current, currentLevel)
 	stock(n, "risen")
+	keys := keepKeys(n)
 
 	// A level that has risen stays, whatever the setting says.
 	replace(func() { n.Stop(); refusesTheRelease(n, release) }, current, currentLevel, holdLevel)
+	keys.areOn(n)
+	hasNoEarlyKeys(n)
 	if found := finishSchedules((&harness.Cluster{T: t, Nodes: []*harness.Node{n}}), begin); len(found) > 0 {
 		t.Error(found)
 	}

@@ -1,0 +1,100 @@
+package faults_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"time"
+
+	"pogod/cluster_test/harness"
+	"pogod/internal/command"
+	"pogod/kv"
+)
+
+// keptKeys are locks and values that have to outlast what a test does to a cluster.
+type keptKeys struct {
+	reads []*harness.KeyCall // of each, as it was answered at first
+	fence uint64             // the highest so far; its lock is gone, so no record has it
+}
+
+// keptFor is the time to live of those that have one.
+const keptFor = time.Hour
+
+// keepKeys leaves a lock and a value that expire, and two that do not.
+func keepKeys(n *harness.Node) *keptKeys {
+	n.T.Helper()
+	k := &keptKeys{}
+	for _, ttl := range []time.Duration{0, keptFor} {
+		key := fmt.Sprint("kept for ", ttl)
+		n.Decide(harness.KeyCall{
+			Verb: harness.Acquire, Key: key, Owner: "keeper", TTL: ttl.Milliseconds(), Wait: harness.EndWithin,
+		})
+		n.Decide(harness.KeyCall{Verb: harness.Increment, Key: key, By: 42, TTL: ttl.Milliseconds()})
+
+		for _, read := range []harness.Verb{harness.ReadHolder, harness.ReadCount} {
+			c := n.Decide(harness.KeyCall{Verb: read, Key: key})
+			if !c.Done() || (c.Expires == 0) != (ttl == 0) {
+				n.T.Fatal(c)
+			}
+			k.reads = append(k.reads, c)
+		}
+	}
+	k.fenceRises(n)
+	return k
+}
+
+// areOn checks that a node has them as they were, and gives a higher fence.
+func (k *keptKeys) areOn(n *harness.Node) {
+	n.T.Helper()
+	for _, was := range k.reads {
+		is := n.Decide(harness.KeyCall{Verb: was.Verb, Key: was.Key})
+		if !is.Done() || is.Holder != was.Holder || is.Fence != was.Fence || is.Count != was.Count ||
+			is.Expires != was.Expires || is.Clock < was.Clock {
+			n.T.Errorf("it was\n%s, expiry %d\nand is\n%s, expiry %d", was, was.Expires, is, is.Expires)
+		}
+	}
+	k.fenceRises(n)
+}
+
+func (k *keptKeys) fenceRises(n *harness.Node) {
+	n.T.Helper()
+	c := harness.KeyCall{Verb: harness.Acquire, Key: "fenced", Owner: "keeper", Wait: harness.EndWithin}
+	got := n.Decide(c)
+	if !got.Done() || got.Fence <= k.fence {
+		n.T.Errorf("after the fence %d: %s", k.fence, got)
+	}
+	k.fence, c.Verb = got.Fence, harness.Release
+	n.Decide(c)
+}
+
+// refusesKeys checks that a node of this version says why it has no locks and values yet, to PHP and over HTTP.
+func refusesKeys(n *harness.Node) {
+	n.T.Helper()
+	k := &harness.KeyCaller{Socket: n.Socket()}
+	defer k.Close()
+	for _, v := range []harness.Verb{
+		harness.Acquire, harness.Refresh, harness.Release, harness.ReadHolder, harness.Increment, harness.ReadCount,
+	} {
+		c := k.Make(&harness.KeyCall{Verb: v, Key: "early", Owner: "early", By: 1})
+		if c.Code != command.Failure || c.Message != kv.ErrLevel.Error() {
+			n.T.Errorf("before the level has risen: %s", c)
+		}
+	}
+
+	status, body := n.Ask("POST", "/api/v1/kv/set", `{"key":"early","value":"1"}`)
+	var problem struct{ Detail string }
+	if err := json.Unmarshal([]byte(body), &problem); err != nil || status != 503 ||
+		!strings.Contains(problem.Detail, kv.ErrLevel.Error()) {
+		n.T.Errorf("before the level has risen: %d %s", status, body)
+	}
+}
+
+// hasNoEarlyKeys checks that the calls of refusesKeys have changed nothing.
+func hasNoEarlyKeys(n *harness.Node) {
+	n.T.Helper()
+	for _, read := range []harness.Verb{harness.ReadHolder, harness.ReadCount} {
+		if c := n.Decide(harness.KeyCall{Verb: read, Key: "early"}); c.Done() {
+			n.T.Errorf("a call that was refused has taken effect: %s", c)
+		}
+	}
+}
