@@ -26,7 +26,7 @@ func TestLocksOverHTTP(t *testing.T) {
 	testNoLocksBelowTheirLevel(n)
 	n.Stop()
 
-	n.Settings = ""
+	n.Settings = `mode = "development"` // so the port needs no token
 	n.Up()
 	answers(n, "POST locks/acquire", `{"name":"a/b?","owner":"first","ttl":3600}`, 200, `"ok":true`, `"expires_in":3600`)
 	testLockListOfAnIdleNode(n)

@@ -16,7 +16,7 @@ info:
     Each operation lists the roles that may use it (`x-roles`). `none` is a client without a token, while
     no token is configured; `/healthz`, `/readyz`, signing in and the dashboard's files never need one.
     The role app may send no filter: only `state`, `limit`, `cursor`, `queue` and `order` with GET, and `pretty`.
-    It may name a lock or a key.
+    It may name a lock or a key, and list locks by `prefix`.
 
     POST and DELETE need `Content-Type: application/json`, also without a body. On loopback and on the
     sockets, `Host` must be localhost or a loopback address. Unless the address is open, a proxy may send
@@ -1553,7 +1553,7 @@ paths:
       operationId: listLocks
       summary: List the locks that are held
       tags: [locks]
-      x-roles: [read, operate, admin]
+      x-roles: [app, read, operate, admin]
       parameters:
         - name: prefix
           in: query

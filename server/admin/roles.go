@@ -110,6 +110,8 @@ func (c *call) allowed() roles {
 		return everybody
 	case c.path == "/status" && args.Has("hash"): // a hash reads the whole state
 		return readers
+	case c.path == LocksPath:
+		known = []string{"pretty", "prefix", "cursor", "limit"}
 	case c.path == HolderPath:
 		known = []string{"pretty", "name"}
 	case c.path == valuePath:

@@ -12,7 +12,7 @@ import (
 	"pogod/queue"
 )
 
-// The role app has a route for each PHP function, and no other.
+// The role app has a route for each PHP function, the list of locks, and no other.
 func TestRoutesOfApp(t *testing.T) {
 	t.Parallel()
 	want := []string{
@@ -22,7 +22,7 @@ func TestRoutesOfApp(t *testing.T) {
 		"POST /queues/{queue}/jobs/batch", "DELETE /queues/{queue}/jobs/{job}",
 		"GET /queues/{queue}/failed", "DELETE /queues/{queue}/failed", "DELETE /queues/{queue}/failed/{job}",
 		"POST /queues/{queue}/failed/{job}/retry", "POST /apps/{app}/events",
-		"GET /locks/holder", "POST /locks/acquire", "POST /locks/release", "POST /locks/force-release",
+		"GET /locks", "GET /locks/holder", "POST /locks/acquire", "POST /locks/release", "POST /locks/force-release",
 		"POST /locks/refresh", "GET /kv/value", "POST /kv/set", "POST /kv/add", "POST /kv/increment", "POST /kv/delete",
 		"POST /kv/extend", "POST /kv/clear",
 	}

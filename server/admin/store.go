@@ -52,7 +52,7 @@ const (
 
 func (s *Server) storeRoutes() []route {
 	return []route{
-		{"GET", LocksPath, readers, statusTimeout, s.lockList},
+		{"GET", LocksPath, readers | app, statusTimeout, s.lockList}, // app: for Laravel's cache:clear --locks
 		{"GET", HolderPath, readers | app, changeTimeout, s.holder},
 		{"POST", LocksPath + "/acquire", operators | app, changeTimeout, s.acquire},
 		{"POST", LocksPath + "/release", operators | app, changeTimeout, s.release},

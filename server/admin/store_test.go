@@ -220,7 +220,7 @@ func TestLockCursor(t *testing.T) {
 		"AMOpLw": `"cursor":"AMOpLwDDqS8"`,
 		"a+b":    `"detail":"cursor must be`,
 	} {
-		_, body := send(t, s, request("GET", LocksPath+"?cursor="+cursor, headers[RoleRead], ""))
+		_, body := send(t, s, request("GET", LocksPath+"?prefix=a&limit=5&cursor="+cursor, headers[RoleApp], ""))
 		if !strings.Contains(body, want) {
 			t.Errorf("%q: %s", cursor, body)
 		}
