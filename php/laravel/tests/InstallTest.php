@@ -12,6 +12,7 @@ final class InstallTest extends TestCase
     protected function setUp(): void
     {
         $this->project = Project::withPackage();
+        $this->configureCache("'file'");
     }
 
     public function testRunsTwiceAndReplacesNothingUnasked(): void
@@ -133,6 +134,102 @@ final class InstallTest extends TestCase
         $this->assertSame("QUEUE_CONNECTION=pogod\nBROADCAST_DRIVER=pogod\n", $this->project->read('.env'));
         $this->assertMatchesRegularExpression('/balance.*connection redis.*ping_interval.*crontab/s', $said);
         $this->project->run('pogod config check');
+    }
+
+    public function testFirstInstallationGetsLocksOnce(): void
+    {
+        $this->configureCache("env('CACHE_STORE', 'file')");
+        $this->project->write('.env', "CACHE_STORE=redis\n");
+        $this->project->write('.env.example', "CACHE_STORE=redis\n");
+        $this->project->write('config/session.php', "<?php return ['driver' => 'redis'];");
+
+        $this->assertMatchesRegularExpression(
+            '/values stay in redis.*held in redis are not carried over.*used for cached values, and for sessions/s',
+            $this->install(),
+        );
+        $this->assertCache('CACHE_STORE=pogod-locks POGOD_CACHE_VALUES=redis');
+        $this->assertSame("CACHE_STORE=redis\n", $this->project->read('.env.example'));
+
+        $env = $this->project->read('.env');
+        foreach (['', '--cache=locks --force'] as $options) {
+            $this->assertStringNotContainsString('carried over', $this->install($options));
+            $this->assertSame($env, $this->project->read('.env'));
+        }
+    }
+
+    public function testSetsTheVariableThatTheCacheReads(): void
+    {
+        $this->configureCache("/* env('CACHE_STORE') */ env('CACHE_DRIVER', 'file')");
+        $this->project->write('phpunit.xml', '<env name="CACHE_STORE"/><!-- <env name="CACHE_DRIVER"/> -->');
+
+        $said = $this->install();
+
+        $this->assertCache('CACHE_DRIVER=pogod-locks POGOD_CACHE_VALUES=file');
+        $this->assertStringContainsString('Add <env name="CACHE_DRIVER" value="array"/> to phpunit.xml', $said);
+        $this->assertStringNotContainsString('Redis', $said);
+
+        $this->project->write('phpunit.xml', '<env name="CACHE_DRIVER" value="array"/>');
+        $this->assertStringNotContainsString('phpunit.xml', $this->install('--cache=all'));
+    }
+
+    public function testEarlierInstallationKeepsItsStoreUntilItAsks(): void
+    {
+        $this->configureCache("env('CACHE_STORE', 'redis')");
+        $this->assertStringContainsString('used for cached values and locks', $this->install('--cache=keep'));
+
+        // Once it is known by its scripts alone, and once by its queue alone.
+        $this->project->replace('.env', 'QUEUE_CONNECTION=pogod', 'QUEUE_CONNECTION=sync');
+        $this->assertStringContainsString('--cache=locks', $this->install());
+        $this->project->run('rm *-worker.php');
+        $this->install('--force');
+        $this->assertCache('');
+
+        $this->project->write('pogod.toml', '# mine');
+        $this->assertMatchesRegularExpression(
+            '/held in redis are not carried over.*used for the throttling of HTTP/s',
+            $this->install('--cache=all'),
+        );
+        $this->assertCache('CACHE_STORE=pogod POGOD_CACHE_VALUES=redis');
+        $this->assertStringContainsString('stays pogod. Nothing was changed', $this->install('--cache=all'));
+        $this->install('--cache=locks');
+        $this->assertCache('CACHE_STORE=pogod-locks POGOD_CACHE_VALUES=redis');
+        $this->assertSame('# mine', $this->project->read('pogod.toml'));
+    }
+
+    public function testLeavesTheStoreThatItCannotChange(): void
+    {
+        $this->assertStringContainsString("Write 'default' => env('CACHE_STORE', 'file')", $this->install());
+        $this->assertCache('');
+        $this->assertRefused('--cache=locks', 'reads neither');
+        $this->assertRefused('--cache=redis --force', 'takes locks, all or keep');
+
+        $this->configureCache("env('CACHE_STORE', 'redis')");
+        $session = "<?php return ['driver' => 'redis', 'store' => env('CACHE_STORE')];";
+        $this->project->write('config/session.php', $session);
+        $this->assertRefused('--cache=all', 'Sessions would follow');
+
+        $this->project->write('.env', "CACHE_STORE=pogod\nPOGOD_CACHE_VALUES=pogod-locks\n");
+        $this->assertRefused('--cache=locks', 'Set POGOD_CACHE_VALUES');
+    }
+
+    /** @param string $default PHP's expression for the default store */
+    private function configureCache(string $default): void
+    {
+        $stores = "['file' => ['driver' => 'file', 'path' => storage_path('cache')], 'redis' => ['driver' => 'redis']]";
+        $this->project->write('config/cache.php', "<?php return ['default' => $default, 'stores' => $stores];");
+    }
+
+    private function assertCache(string $variables): void
+    {
+        $this->assertSame($variables, implode(' ', preg_grep('/CACHE/', explode("\n", $this->project->read('.env')))));
+    }
+
+    private function assertRefused(string $options, string $reason): void
+    {
+        $env = $this->project->read('.env');
+
+        $this->assertStringContainsString($reason, $this->thrownBy(fn () => $this->install($options))->getMessage());
+        $this->assertSame($env, $this->project->read('.env'));
     }
 
     private function install(string $options = ''): string

@@ -11,6 +11,7 @@ use Illuminate\Support\Str;
 use InvalidArgumentException;
 use Pogod\Laravel\Dashboard\Routes;
 use Pogod\Laravel\Dashboard\Visitor;
+use Pogod\Laravel\Queue\Connector;
 use Pogod\Laravel\SqliteTransactions;
 
 final class InstallCommand extends Command
@@ -20,6 +21,7 @@ final class InstallCommand extends Command
         {--horizon-env=production : The environment of that file to take}
         {--reverb : Take over the applications of Reverb}
         {--octane : Serve the pages with the worker of Octane}
+        {--cache= : What pogod takes over of the cache: locks, all, or keep for nothing}
         {--force : Replace files that are there}';
 
     protected $description = 'Set this application up for pogod';
@@ -32,9 +34,15 @@ final class InstallCommand extends Command
             return self::FAILURE;
         }
 
+        return $this->asksOnlyForCache() ? $this->installCache() : $this->installAll();
+    }
+
+    private function installAll(): int
+    {
         $plan = new Plan();
         try {
             $this->planQueue($plan);
+            $this->planCache($plan);
             $this->planBroadcasting($plan);
             $this->planPages($plan);
             $this->planSqlite($plan);
@@ -43,9 +51,7 @@ final class InstallCommand extends Command
             $env = $this->envOf($plan);
             $ignored = $this->ignoring('/.pogod', '/storage/*.key');
         } catch (InvalidArgumentException $e) {
-            $this->components->error("{$e->getMessage()} Nothing was changed.");
-
-            return self::FAILURE;
+            return $this->refuse($e);
         }
 
         foreach ($files as $name => $content) {
@@ -54,6 +60,66 @@ final class InstallCommand extends Command
         }
         $env->save();
         $ignored->save();
+
+        array_push(
+            $plan->todo,
+            'Take schedule:run out of the crontab, or tasks run twice.',
+            'In deployments, replace queue:restart and horizon:terminate by `pogod php reload`.',
+            'Start it all with `pogod serve`.',
+        );
+        $this->tell($plan);
+
+        return self::SUCCESS;
+    }
+
+    /** Leaves all files but .env alone: by now pogod.toml has the application's own settings. */
+    private function installCache(): int
+    {
+        $plan = new Plan();
+        try {
+            $this->planCache($plan);
+            $env = $this->envOf($plan);
+        } catch (InvalidArgumentException $e) {
+            return $this->refuse($e);
+        }
+
+        if ($plan->env === []) {
+            $plan->notes[] = 'The cache store stays ' . config('cache.default') . '. Nothing was changed.';
+        } else {
+            $env->save();
+            $plan->todo[] = 'Run `pogod php reload` on each node.';
+        }
+        $this->tell($plan);
+
+        return self::SUCCESS;
+    }
+
+    private function asksOnlyForCache(): bool
+    {
+        $others = array_filter(array_map($this->option(...), ['horizon', 'reverb', 'octane', 'force']));
+
+        return $this->option('cache') !== null && $others === [] && $this->wasInstalled();
+    }
+
+    /** Either sign may be missing: .env is not in version control, and queue:work needs no script. */
+    private function wasInstalled(): bool
+    {
+        $isOurs = fn (string $path): bool => File::exists($path) && str_contains(File::get($path), 'Pogod\\Laravel');
+
+        return Connector::drives(config('queue.default'))
+            || $isOurs(base_path('queue-worker.php'))
+            || $isOurs(base_path('scheduler-worker.php'));
+    }
+
+    private function refuse(InvalidArgumentException $e): int
+    {
+        $this->components->error("{$e->getMessage()} Nothing was changed.");
+
+        return self::FAILURE;
+    }
+
+    private function tell(Plan $plan): void
+    {
         foreach (array_keys($plan->env) as $name) {
             $this->components->twoColumnDetail($this->laravel->environmentFile() . ": $name", 'set');
         }
@@ -61,19 +127,15 @@ final class InstallCommand extends Command
         foreach ($plan->notes as $note) {
             $this->components->info($note);
         }
-        $this->components->info('Left to do:');
-        $this->components->bulletList([
-            ...$plan->todo,
-            'Take schedule:run out of the crontab, or tasks run twice.',
-            'In deployments, replace queue:restart and horizon:terminate by `pogod php reload`.',
-            'Start it all with `pogod serve`.',
-        ]);
-
-        return self::SUCCESS;
+        if ($plan->todo !== []) {
+            $this->components->info('Left to do:');
+            $this->components->bulletList($plan->todo);
+        }
     }
 
     private function planQueue(Plan $plan): void
     {
+        $plan->env['QUEUE_CONNECTION'] = 'pogod';
         if ($this->option('horizon')) {
             Horizon::takeOver($plan, $this->option('horizon-env'));
         } else {
@@ -88,9 +150,15 @@ final class InstallCommand extends Command
         if (config("queue.connections.$before.after_commit") && !config('queue.connections.pogod.after_commit')) {
             $plan->todo[] = "Add 'pogod' => ['after_commit' => true] to the connections in config/queue.php.";
         }
-        if (in_array('redis', [config('cache.default'), config('session.driver')], true)) {
-            $plan->todo[] = 'Move the cache and the sessions elsewhere before Redis goes: pogod has neither.';
-        }
+    }
+
+    private function planCache(Plan $plan): void
+    {
+        match (true) {
+            $this->option('cache') !== null => CacheStore::choose($plan, $this->option('cache')),
+            $this->wasInstalled() => CacheStore::leave($plan),
+            default => CacheStore::offer($plan),
+        };
     }
 
     private function planBroadcasting(Plan $plan): void
@@ -143,7 +211,7 @@ final class InstallCommand extends Command
         $used = [
             config('database.default'),
             config('queue.batching.database'),
-            config('cache.stores.' . config('cache.default') . '.connection'),
+            config('cache.stores.' . CacheStore::former() . '.connection'),
         ];
 
         if (array_intersect(SqliteTransactions::deferred(), $used)) {

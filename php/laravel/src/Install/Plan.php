@@ -15,7 +15,7 @@ final class Plan
     public string $toml;
 
     /** @var array<string, string> values for .env */
-    public array $env = ['QUEUE_CONNECTION' => 'pogod'];
+    public array $env = [];
 
     /** @var array<string, string> secrets, by the file in which pogod reads each */
     public array $secrets = [];

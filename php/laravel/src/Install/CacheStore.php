@@ -1,0 +1,209 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Install;
+
+use Illuminate\Support\Facades\File;
+use InvalidArgumentException;
+
+/**
+ * Makes one of pogod's cache stores the default, with the former store behind it.
+ *
+ * @internal
+ */
+final class CacheStore
+{
+    /** By the value of --cache. Each store has the name of its driver. */
+    private const STORES = ['locks' => 'pogod-locks', 'all' => 'pogod'];
+
+    private const VALUES = 'POGOD_CACHE_VALUES';
+
+    /** Laravel 11 renamed the variable, but an upgraded application may have kept its file. */
+    private const VARIABLES = ['CACHE_STORE', 'CACHE_DRIVER'];
+
+    /** The drivers that keep sessions in a cache store: session.store, or else the store of their own name. */
+    private const CACHED_SESSIONS = ['apc', 'dynamodb', 'memcached', 'redis'];
+
+    /** Does what --cache asks for, or throws. */
+    public static function choose(Plan $plan, string $choice): void
+    {
+        if ($choice === 'keep') {
+            self::mentionRedis($plan, self::driver(self::current()));
+
+            return;
+        }
+
+        $store = self::STORES[$choice] ?? throw new InvalidArgumentException('--cache takes locks, all or keep.');
+        if ($store !== self::current()) {
+            self::change($plan, $store);
+        }
+        self::mentionRedis($plan, $store);
+    }
+
+    /** For a first installation, which goes on without the store if it must. */
+    public static function offer(Plan $plan): void
+    {
+        try {
+            self::choose($plan, self::isOurs(self::current()) ? 'keep' : 'locks');
+        } catch (InvalidArgumentException $e) {
+            $plan->todo[] = "Locks are not in pogod. {$e->getMessage()} Then run pogod:install --cache=locks.";
+            self::choose($plan, 'keep');
+        }
+    }
+
+    /** For an application that has pogod already: its locks may be held at this moment. */
+    public static function leave(Plan $plan): void
+    {
+        if (!self::isOurs(self::current())) {
+            $plan->notes[] = 'The cache store stays as it is. To have locks in pogod, run pogod:install --cache=locks.';
+        }
+        self::choose($plan, 'keep');
+    }
+
+    /** The store that the application has apart from pogod's, or '' if there is none. */
+    public static function former(): string
+    {
+        $store = self::current();
+        if (self::isOurs($store)) {
+            $settings = config("cache.stores.$store");
+            $store = (string) ($settings['store'] ?? $settings['limiter'] ?? '');
+        }
+
+        return self::isOurs($store) || self::driver($store) === '' ? '' : $store;
+    }
+
+    /** Leaves the plan untouched if it throws. */
+    private static function change(Plan $plan, string $store): void
+    {
+        $variable = self::variable();
+        $former = self::former();
+        self::checkChange($store, $former, $variable);
+
+        $plan->env[$variable] = $store;
+        $plan->env[self::VALUES] = $former;
+
+        $plan->notes[] = $store === 'pogod'
+            ? "The cache store is now pogod, for locks and values. Throttling of HTTP requests stays in $former."
+            : "The cache store is now pogod-locks: locks are in pogod, and values stay in $former.";
+        $plan->todo[] = "Set $variable and " . self::VALUES . ' on all your servers. Locks then need a running node.';
+        if (!self::isOurs(self::current())) {
+            $plan->todo[] = "Locks held in $former are not carried over. Deploy when no unique job waits, "
+                . 'and no job or task runs that must not overlap.';
+        }
+        if ($store === 'pogod' || self::driver(self::current()) === 'pogod') {
+            $plan->todo[] = 'Cached values are not carried over. Run cache:clear, for old ones may show again.';
+        }
+        self::mentionTests($plan, $variable);
+    }
+
+    private static function checkChange(string $store, string $former, string $variable): void
+    {
+        $cachedSessions = in_array(config('session.driver'), self::CACHED_SESSIONS, true);
+
+        $obstacle = match (true) {
+            self::driver($store) !== $store => "config/cache.php has another store named $store. Rename it.",
+            $former === '' && self::isOurs(self::current())
+                => 'Set ' . self::VALUES . " to a store of config/cache.php that is not pogod's.",
+            $former === '' => "Set $variable to a store of config/cache.php.",
+            !preg_match('/^[\w.-]+$/D', $former) => 'Give the default cache store a name of letters, digits and "-".',
+            $cachedSessions && self::follows('session', 'store', $variable)
+                => "Sessions would follow $variable into pogod. Name their store in config/session.php.",
+            default => null,
+        };
+        if ($obstacle !== null) {
+            throw new InvalidArgumentException($obstacle);
+        }
+    }
+
+    /** The variable that chooses the default store. */
+    private static function variable(): string
+    {
+        // From 11 on, Laravel's own file fills in what the application's leaves out.
+        if ((int) app()->version() >= 11 && !array_key_exists('default', self::read('cache'))) {
+            return self::VARIABLES[0];
+        }
+
+        foreach (self::VARIABLES as $variable) {
+            if (self::follows('cache', 'default', $variable)) {
+                return $variable;
+            }
+        }
+
+        throw new InvalidArgumentException(
+            'config/cache.php reads neither CACHE_STORE nor CACHE_DRIVER. '
+            . "Write 'default' => env('CACHE_STORE', '" . self::current() . "') there.",
+        );
+    }
+
+    /** Tries the file with the variable set. Its text would mislead: it may name both, or one in a comment. */
+    private static function follows(string $file, string $key, string $variable): bool
+    {
+        $before = $_SERVER;
+        $_SERVER[$variable] = $probe = 'the name of no store';
+
+        try {
+            return (self::read($file)[$key] ?? null) === $probe;
+        } finally {
+            $_SERVER = $before;
+        }
+    }
+
+    /** @return array<string, mixed> */
+    private static function read(string $file): array
+    {
+        $path = config_path("$file.php");
+
+        return File::exists($path) ? (array) File::getRequire($path, ['app' => app()]) : [];
+    }
+
+    /** Tests read .env too, unless they have a file of their own. */
+    private static function mentionTests(Plan $plan, string $variable): void
+    {
+        $name = File::exists(base_path('phpunit.xml')) ? 'phpunit.xml' : 'phpunit.xml.dist';
+        if (!File::exists(base_path($name)) || File::exists(app()->environmentFilePath() . '.testing')) {
+            return;
+        }
+
+        $settings = (string) preg_replace('/<!--.*?-->/s', '', File::get(base_path($name)));
+        if (!preg_match("/name\\s*=\\s*[\"']{$variable}[\"']/", $settings)) {
+            $plan->todo[] = "Add <env name=\"$variable\" value=\"array\"/> to $name, or your tests need a node.";
+        }
+    }
+
+    /** @param string $driver of the default store, once the plan is carried out */
+    private static function mentionRedis(Plan $plan, string $driver): void
+    {
+        $uses = [];
+        if (self::driver(self::former()) === 'redis') {
+            $uses[] = match ($driver) {
+                'pogod' => 'the throttling of HTTP requests',
+                'pogod-locks' => 'cached values',
+                default => 'cached values and locks',
+            };
+        }
+        if (config('session.driver') === 'redis') {
+            $uses[] = 'sessions';
+        }
+
+        if ($uses !== []) {
+            $plan->todo[] = 'Redis is still used for ' . implode(', and for ', $uses)
+                . '. Move that elsewhere, such as to the database, before Redis goes.';
+        }
+    }
+
+    private static function current(): string
+    {
+        return (string) config('cache.default');
+    }
+
+    private static function driver(string $store): string
+    {
+        return (string) config("cache.stores.$store.driver");
+    }
+
+    private static function isOurs(string $store): bool
+    {
+        return in_array(self::driver($store), self::STORES, true);
+    }
+}
