@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Runs the tests of php/laravel against bin/pogod, or its benchmark:
+# Runs the tests of php/laravel against bin/pogod, or a benchmark:
 #
 #   scripts/test-laravel.sh --filter FailedJobs     arguments are PHPUnit's
 #   LARAVEL_SUITE=sid scripts/test-laravel.sh       with the Laravel of another Debian suite, see laravel.sh
 #   scripts/test-laravel.sh bench 5                 five rounds; needs redis-server and php-redis
+#   scripts/test-laravel.sh bench-locks 5           needs mariadb-server and php-mysql too
 #
 # PUSHER_SDK may name the src/ directory of pusher/pusher-php-server, which Debian does not have.
 # OCTANE may name the directory of laravel/octane, which it does not have either.
@@ -22,8 +23,8 @@ export DISTRIBUTION SCRATCH POGOD_SOCKET=$SCRATCH/pogod.sock PATH=$PWD/php/larav
 unset POGOD_URL POGOD_TOKEN POGOD_TOKEN_FILE POGOD_ADMIN_CA
 
 php=(pogod php -d "include_path=$DISTRIBUTION/share/php")
-if [ "${1:-}" = bench ]; then
-	"${php[@]}" php/laravel/tests/bench.php "${@:2}"
+if [ "${1:-}" = bench ] || [ "${1:-}" = bench-locks ]; then
+	"${php[@]}" "php/laravel/tests/$1.php" "${@:2}"
 else
 	"${php[@]}" "$DISTRIBUTION/bin/phpunit" --configuration php/laravel/phpunit.xml "$@"
 fi

@@ -6,6 +6,7 @@ declare(strict_types=1);
 
 use App\Nothing;
 use Illuminate\Support\Facades\Queue;
+use Pogod\Laravel\Tests\Support\Disk;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\Server;
 
@@ -69,25 +70,13 @@ function measure(string $way, int $workers): array
     return $result;
 }
 
-/** Microseconds for an append of 4 KiB and its sync. */
-function probeDisk(): float
-{
-    [$file, $began] = [fopen(getenv('SCRATCH') . '/probe', 'w'), hrtime(true)];
-    for ($i = 0; $i < 200; $i++) {
-        fwrite($file, str_repeat('x', 4096));
-        fdatasync($file);
-    }
-
-    return (hrtime(true) - $began) / 200e3;
-}
-
 [$rounds, $workers] = [(int) ($argv[1] ?? 5), (int) ($argv[2] ?? 4)];
 $ways = ['pogod, script', 'pogod, queue:work', 'Redis, always', 'Redis, default'];
 printf("%d workers, Laravel %s, PHP %s\n", $workers, Illuminate\Foundation\Application::VERSION, PHP_VERSION);
 passthru('redis-server --version');
 
 $results = collect(range(1, $rounds))->map(function (int $round) use ($ways, $workers) {
-    printf('round %d, a sync takes %.0f µs:', $round, probeDisk());
+    printf('round %d, a sync takes %.0f µs:', $round, Disk::probe());
     $result = array_combine($ways, array_map(fn ($way) => measure($way, $workers), $ways));
     vprintf(" %.0f %.0f %.0f %.0f jobs/s\n", array_column($result, 'rate'));
 
