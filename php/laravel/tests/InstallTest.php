@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Tests;
 
+use Illuminate\Foundation\Application;
 use Pogod\Laravel\Tests\Support\Project;
 use Pogod\Laravel\Tests\Support\TestCase;
 
@@ -170,6 +171,15 @@ final class InstallTest extends TestCase
 
         $this->project->write('phpunit.xml', '<env name="CACHE_DRIVER" value="array"/>');
         $this->assertStringNotContainsString('phpunit.xml', $this->install('--cache=all'));
+    }
+
+    public function testTakesTheDefaultsOfLaravelWithoutAFile(): void
+    {
+        $this->project->run('rm config/cache.php');
+        $this->install();
+
+        $hasDefaults = (int) Application::VERSION >= 11;
+        $this->assertCache($hasDefaults ? 'CACHE_STORE=pogod-locks POGOD_CACHE_VALUES=database' : '');
     }
 
     public function testEarlierInstallationKeepsItsStoreUntilItAsks(): void

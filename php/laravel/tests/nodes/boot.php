@@ -40,7 +40,13 @@ RateLimiter::for('five', function (): Limit {
 });
 
 Event::listen(fn (JobQueued $event) => Ledger::add('queued', node()));
-Event::listen(fn (JobProcessed $event) => Ledger::add($event->job->isReleased() ? 'refused' : 'ended', node()));
+
+// Any node may settle a killed holder, and at any time, so that is not noted.
+Event::listen(function (JobProcessed $event): void {
+    if ($event->job->getQueue() === node() && $event->job->resolveName() !== Holder::class) {
+        Ledger::add($event->job->isReleased() ? 'refused' : 'ended', node());
+    }
+});
 
 // Stands for a delay that outlasts the last dispatch, however slow the machine is.
 Event::listen(function (JobProcessing $event): void {
