@@ -28,7 +28,7 @@ func TestLocksOverHTTP(t *testing.T) {
 
 	n.Settings = `mode = "development"` // so the port needs no token
 	n.Up()
-	answers(n, "POST locks/acquire", `{"name":"a/b?","owner":"first","ttl":3600}`, 200, `"ok":true`, `"expires_in":3600`)
+	answers(n, "POST locks/acquire", `{"name":"a/b?","owner":"first","ttl":3600}`, 200, `"code":1,"expires_in":3600`)
 	testLockListOfAnIdleNode(n)
 	testWaiterThatHasGone(n)
 	testLockCommands(n)

@@ -106,8 +106,8 @@
 // configured, everybody sees health, status and metrics. With Access.Open, clients on the same
 // machine may then do everything. After ten wrong tokens within a minute from one address, the
 // answers to further wrong ones are delayed. A right token never waits. Every request for a change
-// is logged; the pushes, events, locks and values of "app" only for debugging. An application may ask for one of its
-// users, with at most the role "operate" (passon.go).
+// is logged; the pushes, events, locks and values of "app" only for debugging. An application may
+// ask for one of its users, with at most the role "operate" (passon.go).
 //
 // Any web page can make a browser send a request to loopback. By rebinding its name to 127.0.0.1,
 // it could also read the answer. So a listener on loopback answers 403 if the Host is not localhost or

@@ -50,7 +50,9 @@ func required(m member) member {
 
 // nullable is a member for which null is the same as leaving it out, as for its PHP function.
 func nullable[T any](name, form string, to **T) member {
-	return member{name: name, form: form, read: func(raw json.RawMessage) bool { return json.Unmarshal(raw, to) == nil }}
+	return member{name: name, form: form, read: func(raw json.RawMessage) bool {
+		return json.Unmarshal(raw, to) == nil
+	}}
 }
 
 func notNull[T any](name, form string, to *T) member {

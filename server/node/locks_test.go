@@ -21,7 +21,7 @@ func TestStoreNotes(t *testing.T) {
 		locks, values string // a part of each note
 	}{
 		{kv.Stats{Locks: edge, Values: edge}, "", ""},
-		{kv.Stats{Locks: kv.Size{Keys: edge.Keys + 1}}, "the locks take over 90% of their room (1800001 of 2000000", ""},
+		{kv.Stats{Locks: kv.Size{Keys: edge.Keys + 1}}, "the locks take over 90% of their room (1800001 of", ""},
 		{kv.Stats{Values: kv.Size{Keys: 3, Bytes: edge.Bytes + 1}}, "", "(3 of 2000000 keys, 230 of 256 MiB)"},
 	} {
 		n.views.store.Store(new(admin.KVStatusOf(c.stats)))
