@@ -1,0 +1,127 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Tests;
+
+use App\DebouncedStep;
+use App\Ledger;
+use App\Step;
+use App\UniqueStep;
+use Illuminate\Bus\DebounceLock;
+use Illuminate\Console\Scheduling\Schedule;
+use Illuminate\Queue\Middleware\WithoutOverlapping;
+use Illuminate\Queue\QueueManager;
+use Illuminate\Support\Facades\Cache;
+use Illuminate\Support\Facades\Queue;
+use PHPUnit\Framework\Attributes\DataProvider;
+use Pogod\Laravel\Tests\Support\CacheTestCase;
+
+/** What the queue and the scheduler keep in the default store. */
+final class CacheJobsTest extends CacheTestCase
+{
+    #[DataProvider('stores')]
+    public function testOverlapLockEndsWithAKilledJobAndAUniqueLockDoesNot(string $store): void
+    {
+        $this->serveWith($store, workers: 1);
+        $job = fn () => (new UniqueStep('job', 'crash wait', tries: 2))->through([new WithoutOverlapping('key')]);
+
+        dispatch($job());
+        $this->project->await('the job runs again, or has failed', fn () => count(Ledger::of('job')) === 2);
+        $this->assertSame(['crash', 'wait'], Ledger::of('job'));
+        $this->assertSame(2, $this->figures()['locks']['keys']);
+
+        dispatch($job());
+        Ledger::add('gate', 'open');
+        $this->awaitEmptyQueues();
+        $this->assertSame(['crash', 'wait'], Ledger::of('job'));
+        $this->project->await('both locks are free', fn () => $this->figures()['locks']['keys'] === 0);
+    }
+
+    public function testOtherLocksOutliveTheirJob(): void
+    {
+        $this->serveWith('pogod-locks', workers: 1);
+        $middleware = (new WithoutOverlapping('key'))->withPrefix('own:')->shared()->dontRelease();
+
+        dispatch((new Step('job', 'crash succeed', tries: 2))->through([$middleware]));
+        $this->awaitEmptyQueues();
+        $this->assertSame([['crash'], true], [Ledger::of('job'), Cache::lock('own:key')->isLocked()]);
+    }
+
+    public function testDebounceIsSharedThoughTheNamedStoreIsLocal(): void
+    {
+        if (!class_exists(DebounceLock::class)) {
+            $this->markTestSkipped('Laravel lacks DebounceLock.');
+        }
+        $this->install('pogod-locks');
+        $this->project->replace('.env', 'POGOD_CACHE_VALUES=file', 'POGOD_CACHE_VALUES=array');
+        $this->start(workers: 1);
+
+        dispatch(new Step('first', 'wait'));
+        foreach (['superseded', 'last'] as $name) {
+            dispatch(new DebouncedStep($name))->delay(0);
+        }
+        Ledger::add('gate', 'open');
+        $this->awaitEmptyQueues();
+        $this->assertSame([[], ['succeed']], [Ledger::of('superseded'), Ledger::of('last')]);
+    }
+
+    public function testRestartReachesWorkersThoughTheNamedStoreIsLocal(): void
+    {
+        $this->install('pogod-locks');
+        $this->project->replace('.env', 'POGOD_CACHE_VALUES=file', "POGOD_CACHE_VALUES=array\nQUEUE_SLEEP=0.1");
+        $this->start(workers: 1);
+        $boots = function (): int {
+            dispatch(new Step('job', 'litter'));
+            $this->awaitEmptyQueues();
+
+            return count(array_unique(Ledger::of('booted')));
+        };
+
+        $this->assertSame(1, $boots());
+        $this->artisan('queue:restart');
+        $this->project->await('the worker has booted again', fn () => $boots() > 1);
+    }
+
+    public function testPauseFromBeforeTheSwitchHoldsUntilItIsEnded(): void
+    {
+        if (!method_exists(QueueManager::class, 'pause')) {
+            $this->markTestSkipped('Laravel cannot pause queues.');
+        }
+        $this->serveWith('pogod-locks');
+        $paused = fn () => Queue::isPaused('pogod', 'default');
+        $pauseInFile = fn () => Cache::store('file')->forever('illuminate:queue:paused:pogod:default', true);
+
+        $pauseInFile();
+        $this->assertTrue($paused());
+        Queue::resume('pogod', 'default');
+        $this->assertFalse($paused());
+
+        $this->artisan('queue:pause pogod:default');
+        Cache::store('file')->flush();
+        $this->project->await('this process sees the pause', $paused);
+
+        $pauseInFile();
+        Queue::pauseFor('pogod', 'default', 1);
+        $this->project->await('the pause has ended', fn () => !$paused());
+    }
+
+    #[DataProvider('stores')]
+    public function testMutexesOfTheSchedulerAreLocks(string $store): void
+    {
+        $this->serveWith($store);
+        $time = now();
+        $task = fn (Schedule $schedule) => $schedule->exec('true')->onOneServer()->withoutOverlapping();
+        $mayRun = function (?string $store = null) use ($task, $time): array {
+            $event = $task($schedule = (new Schedule())->useCache($store));
+
+            return [$schedule->serverShouldRun($event, $time), $event->mutex->create($event)];
+        };
+
+        $this->assertSame([true, true], $mayRun());
+        Cache::flush();
+        $this->assertSame([false, false], $mayRun());
+        $this->assertSame([true, true], $mayRun('array'));
+        $this->assertSame(2, $this->figures()['locks']['keys']);
+    }
+}
