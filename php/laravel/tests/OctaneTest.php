@@ -93,6 +93,29 @@ final class OctaneTest extends TestCase
         $this->assertSame('Store1', $this->get('/count'));
     }
 
+    public function testOctaneHasLocksAndLimiters(): void
+    {
+        $this->requireOctane();
+        $this->project->write('routes/web.php', <<<'PHP'
+            <?php
+            use Illuminate\Support\Facades\{Cache, RateLimiter, Route};
+
+            RateLimiter::for('api', fn () => Illuminate\Cache\RateLimiting\Limit::perDay(1));
+            Route::get('/', fn () => json_encode([
+                Cache::lock('name')->get(),
+                (new Illuminate\Queue\Middleware\RateLimited('api'))->dontRelease()->handle(null, fn () => true),
+                RateLimiter::hit('page', 3600),
+            ]));
+            PHP);
+        $this->install('--octane');
+        $this->project->replace('config/cache.php', "'default' => 'file'", "'default' => 'pogod-locks'");
+        $this->project->write('.env', $this->project->read('.env') . "\nPOGOD_CACHE_VALUES=file\n");
+        $this->project->run('pogod php artisan config:cache');
+        $this->server = (new Server($this->project))->start();
+
+        $this->assertSame(['[true,true,1]', '[false,false,2]'], [$this->get('/'), $this->get('/')]);
+    }
+
     private function requireOctane(): void
     {
         $octane = getenv('OCTANE') ?: $this->markTestSkipped('OCTANE is not set.');
