@@ -99,8 +99,8 @@ final class PogodServiceProvider extends ServiceProvider
     private function registerCache(): void
     {
         $former = env('POGOD_CACHE_VALUES');
-        $this->setDefaults('cache.stores.' . Stores::ALL, ['driver' => Stores::ALL, 'limiter' => $former]);
-        $this->setDefaults('cache.stores.' . Stores::LOCKS, ['driver' => Stores::LOCKS, 'store' => $former]);
+        $this->setDefaults('cache.stores.pogod', ['driver' => Stores::ALL, 'limiter' => $former]);
+        $this->setDefaults('cache.stores.pogod-locks', ['driver' => Stores::LOCKS, 'store' => $former]);
 
         $this->callAfterResolving('cache', function (CacheManager $cache) {
             $cache->extend(Stores::ALL, fn ($app, array $config) => Stores::all($cache, $config));
