@@ -8,6 +8,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"pogod/internal/link"
 )
@@ -32,12 +33,13 @@ func TestLockArgumentsThrowWithoutANode(t *testing.T) {
 	}
 }
 
-// lockNode is a node that knows today's calls. serve gets the first connection, after the greeting.
+// lockNode is a node that knows today's calls. serve gets each connection, after the greeting.
 func lockNode(t *testing.T, serve func(c rawConn)) (path string) {
 	t.Helper()
 	n := newNode(t)
 	n.stop()
 	t.Cleanup(rawListener(t, n.path, func(c rawConn) {
+		_ = c.SetDeadline(time.Now().Add(time.Minute)) // a script that sends something else must not hang the test
 		c.readFrame()
 		c.answer(1, string(link.AppendGreeting(nil, nil)))
 		serve(c)
