@@ -24,8 +24,8 @@ func TestLockArgumentsThrowWithoutANode(t *testing.T) {
 				outcome('pogo_kv_increment', 'k', 1, $s), outcome('pogo_kv_extend', 'k', $s), ' ';
 		}
 		$day = 86400;
-		foreach ([['wait' => -1], ['wait' => NAN], ['wait' => 86400.5], ['wait' => '1'], ['tied' => 1], ['ttl' => 1], [1],
-			['wait' => &$day, 'tied' => false], ['wait' => null, 'tied' => null]] as $options) {
+		foreach ([['wait' => -1], ['wait' => NAN], ['wait' => 86400.5], ['wait' => '1'], ['tied' => 1],
+			['ttl' => 1], [1], ['wait' => &$day, 'tied' => false], ['wait' => null, 'tied' => null]] as $options) {
 			echo outcome('pogo_lock_acquire', 'n', 'o', 0, $options);
 		}`))
 	if want := strings.Repeat("VVVVVV ", 4) + "222222 222222 VVVVVVV22"; got != want {

@@ -46,7 +46,7 @@ func BenchmarkPHPLock(b *testing.B) {
 	}
 }
 
-// BenchmarkPHPLockHandOver is the time from a holder's call of release until another process, which waits, has the lock.
+// BenchmarkPHPLockHandOver is the time from a holder's call of release until a waiting process has the lock.
 func BenchmarkPHPLockHandOver(b *testing.B) {
 	s := startBench(b)
 	b.Run("waiters=1", func(b *testing.B) {

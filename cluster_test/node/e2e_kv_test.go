@@ -185,7 +185,8 @@ func testKVLimits(t *testing.T, s *site) {
 		$job = json_decode(pogo_queue_reserve(['kv-limits'], 60));
 		$x = fn (int $n) => str_repeat('x', $n);
 		foreach ([
-			pogo_lock_acquire($x(1024), $x(256)), pogo_kv_set($x(1024), str_repeat("\0", 1 << 20)), pogo_kv_get($x(1024)),
+			pogo_lock_acquire($x(1024), $x(256)), pogo_kv_set($x(1024), str_repeat("\0", 1 << 20)),
+			pogo_kv_get($x(1024)),
 			pogo_lock_acquire($x(1025), 'o'), pogo_lock_acquire('n', $x(257)), pogo_lock_acquire($x(18 << 20), 'o'),
 			pogo_kv_get($x(1025)), pogo_kv_set('k', $x((1 << 20) + 1)), pogo_kv_set('k', $x(18 << 20)),
 			pogo_lock_acquire('', 'o'), pogo_lock_release('n', ''), pogo_kv_get(''), pogo_kv_set('k', "\xff"),

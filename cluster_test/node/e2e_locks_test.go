@@ -211,7 +211,8 @@ func testTiedOutlastsAck(t *testing.T, s *site) {
 
 func testTiedByReserve(t *testing.T, s *site) {
 	code, out, errs := ran(t, s.pogodPHP(t, "-r", `
-		$take = fn ($name) => json_decode(pogo_lock_acquire($name, 'o', 0, ['tied' => true]))->tied ? 'tied ' : 'untied ';
+		$take = fn ($name) => json_decode(pogo_lock_acquire($name, 'o', 0, ['tied' => true]))->tied
+			? 'tied ' : 'untied ';
 		$look = fn ($name) => json_decode(pogo_lock_get($name))->ok ? 'held ' : 'free ';
 		pogo_queue_push('own', 'x');
 		echo $take('before');

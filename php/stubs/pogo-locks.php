@@ -23,6 +23,8 @@
  * null if it never expires or does not exist. `clock` is the cluster's clock in milliseconds, for comparing answers.
  */
 
+declare(strict_types=1);
+
 /**
  * Takes a lock. After any code but 1 the caller does not have it: if the outcome is unknown, the node gives it back.
  *
@@ -49,7 +51,9 @@
  *
  * @throws ValueError for seconds out of bounds, an unknown option, or a wrong value of one
  */
-function pogo_lock_acquire(string $name, string $owner, float $seconds = 0.0, array $options = []): string {}
+function pogo_lock_acquire(string $name, string $owner, float $seconds = 0.0, array $options = []): string
+{
+}
 
 /**
  * Frees a lock of that owner.
@@ -57,14 +61,18 @@ function pogo_lock_acquire(string $name, string $owner, float $seconds = 0.0, ar
  * @return string JSON: `{"ok":true,"code":1,"expires_in":null,"clock":1763849472123,"fence":57}`. Code 7: the lock has
  *     another owner, or it is free and `fence` is 0.
  */
-function pogo_lock_release(string $name, string $owner): string {}
+function pogo_lock_release(string $name, string $owner): string
+{
+}
 
 /**
  * Frees a lock, whoever holds it. Its holder is not told.
  *
  * @return string JSON as from `pogo_lock_release`. Code 7: the lock is free.
  */
-function pogo_lock_force_release(string $name): string {}
+function pogo_lock_force_release(string $name): string
+{
+}
 
 /**
  * Gives a lock of that owner a new time to live, from now on.
@@ -73,7 +81,9 @@ function pogo_lock_force_release(string $name): string {}
  *
  * @throws ValueError for seconds out of bounds
  */
-function pogo_lock_refresh(string $name, string $owner, float $seconds): string {}
+function pogo_lock_refresh(string $name, string $owner, float $seconds): string
+{
+}
 
 /**
  * Says who holds a lock. `origin` is the page, job or command that took it, in the form of a job's origin.
@@ -81,7 +91,9 @@ function pogo_lock_refresh(string $name, string $owner, float $seconds): string 
  * @return string JSON: `{"ok":true,"code":1,"lock":{"name":"report","owner":"...","fence":57,"since":"...",
  *     "expires_in":3.2,"node":"...","tied":false,"origin":{...}},"clock":1763849472123}`. Code 7: the lock is free.
  */
-function pogo_lock_get(string $name): string {}
+function pogo_lock_get(string $name): string
+{
+}
 
 /**
  * Reads a value. It sees every change that any node has answered before.
@@ -89,7 +101,9 @@ function pogo_lock_get(string $name): string {}
  * @return string JSON: `{"ok":true,"code":1,"expires_in":null,"clock":1763849472123,"value":"..."}`. Code 7: the key
  *     has no value.
  */
-function pogo_kv_get(string $key): string {}
+function pogo_kv_get(string $key): string
+{
+}
 
 /**
  * Gives a key a value and a new time to live.
@@ -98,7 +112,9 @@ function pogo_kv_get(string $key): string {}
  *
  * @throws ValueError for seconds out of bounds
  */
-function pogo_kv_set(string $key, string $value, float $seconds = 0.0): string {}
+function pogo_kv_set(string $key, string $value, float $seconds = 0.0): string
+{
+}
 
 /**
  * Gives a key a value only if it has none.
@@ -107,7 +123,9 @@ function pogo_kv_set(string $key, string $value, float $seconds = 0.0): string {
  *
  * @throws ValueError for seconds out of bounds
  */
-function pogo_kv_add(string $key, string $value, float $seconds = 0.0): string {}
+function pogo_kv_add(string $key, string $value, float $seconds = 0.0): string
+{
+}
 
 /**
  * Adds to a counter, which is a value that is a decimal integer of 64 bits. Any other value, or an overflow, gives
@@ -122,7 +140,9 @@ function pogo_kv_add(string $key, string $value, float $seconds = 0.0): string {
  *
  * @throws ValueError for seconds out of bounds
  */
-function pogo_kv_increment(string $key, int $by = 1, float $seconds = 0.0, ?int $limit = null): string {}
+function pogo_kv_increment(string $key, int $by = 1, float $seconds = 0.0, ?int $limit = null): string
+{
+}
 
 /**
  * Deletes a value.
@@ -131,7 +151,9 @@ function pogo_kv_increment(string $key, int $by = 1, float $seconds = 0.0, ?int 
  *
  * @return string JSON as from `pogo_kv_set`. Code 7: the key has no value, or not the expected one.
  */
-function pogo_kv_delete(string $key, ?string $expected = null): string {}
+function pogo_kv_delete(string $key, ?string $expected = null): string
+{
+}
 
 /**
  * Gives a value a new time to live, from now on.
@@ -142,7 +164,9 @@ function pogo_kv_delete(string $key, ?string $expected = null): string {}
  *
  * @throws ValueError for seconds out of bounds
  */
-function pogo_kv_extend(string $key, float $seconds, ?string $expected = null): string {}
+function pogo_kv_extend(string $key, float $seconds, ?string $expected = null): string
+{
+}
 
 /**
  * Deletes the values whose keys begin with a prefix. It frees no lock. Many values take several commits, so after a
@@ -150,4 +174,6 @@ function pogo_kv_extend(string $key, float $seconds, ?string $expected = null): 
  *
  * @return string JSON: `{"ok":true,"code":1,"count":12}`
  */
-function pogo_kv_clear(string $prefix = ''): string {}
+function pogo_kv_clear(string $prefix = ''): string
+{
+}
