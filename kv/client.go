@@ -59,7 +59,10 @@ type Client struct {
 
 // NewClient returns a client. Call Run beside it.
 func NewClient(cfg Config) *Client {
-	c := &Client{cfg: cfg, lines: newLines(cfg.Clock), owed: owed{added: make(chan struct{}, 1)}, ties: map[any]tie{}}
+	c := &Client{
+		cfg: cfg, lines: newLines(cfg.Clock), ties: map[any]tie{},
+		owed: owed{added: make(chan struct{}, 1), tickets: map[string][]uint64{}},
+	}
 	cfg.Reader.WatchLocks(c.lines, c.lines.awaited)
 	return c
 }

@@ -3,6 +3,7 @@ package kv
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -14,110 +15,94 @@ import (
 // The node frees a lock itself when the attempt that it is tied to has ended, or when its caller does not know that it
 // has it. Such an Unlock names a ticket, so it may be repeated, and never frees a later holder's lock.
 
-// tie has the ticket of each lock that an attempt holds, by name.
-type tie map[string]uint64
-
-// keep notes a lock that was taken. It returns false if the caller has gone. Checking that under mu makes sure that no
-// lock is tied to an attempt after its Untie.
-func (c *Client) keep(ctx context.Context, r *Request, cl claim) bool {
-	if r.Tie == nil {
-		return ctx.Err() == nil
-	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if ctx.Err() != nil {
-		return false
-	}
-
-	if c.ties[r.Tie] == nil {
-		c.ties[r.Tie] = tie{}
-	}
-	c.ties[r.Tie][cl.name] = cl.ticket
-	return true
-}
-
-// forget notes that an attempt has released a lock, so that its end costs no commit.
-func (c *Client) forget(attempt any, name string) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	delete(c.ties[attempt], name)
-}
-
-// Untie frees the locks that were taken with that Request.Tie. Cancel a waiting Acquire of the attempt first. It
-// returns when they are free, or after the first failure; the client then keeps trying.
-func (c *Client) Untie(ctx context.Context, attempt any) {
-	c.mu.Lock()
-	held := c.ties[attempt]
-	delete(c.ties, attempt)
-	c.mu.Unlock()
-
-	var claims []claim
-	for name, ticket := range held {
-		claims = append(claims, claim{name, ticket})
-	}
-	c.owed.add(c.unlock(ctx, claims)...)
-}
-
 // unlockedAtOnce is how many claims are proposed together, so that they share log entries.
 const unlockedAtOnce = 256
 
-// unlock frees claims, and returns those that are left after the first failure.
-func (c *Client) unlock(ctx context.Context, claims []claim) (left []claim) {
-	var mu sync.Mutex // guards left
-	for len(claims) > 0 && len(left) == 0 {
+// unlock frees claims. After a failure it returns those that are left, and one of the errors.
+func (c *Client) unlock(ctx context.Context, claims []claim) (left []claim, failure error) {
+	var mu sync.Mutex // guards the results
+	for len(claims) > 0 && failure == nil {
 		var proposed sync.WaitGroup
 		n := min(len(claims), unlockedAtOnce)
 		for _, cl := range claims[:n] {
 			proposed.Go(func() { // ended by the proposer's time-out
 				_, err := c.cfg.Proposer.Propose(ctx, &command.Command{Op: command.Unlock, Key: cl.name, Number: cl.ticket})
-				if err != nil {
-					mu.Lock()
-					defer mu.Unlock()
-					left = append(left, cl)
+				if err == nil {
+					c.owed.remove(cl)
+					return
 				}
+				mu.Lock()
+				defer mu.Unlock()
+				left, failure = append(left, cl), err
 			})
 		}
 		proposed.Wait()
 		claims = claims[n:]
 	}
-	return append(left, claims...)
+	return append(left, claims...), failure
 }
 
-// owed are the claims that the node still has to free.
+// owed are the claims that the node has to free, until that is committed.
 type owed struct {
-	mu     sync.Mutex // guards claims
-	claims []claim
-	added  chan struct{} // holds one signal
+	added chan struct{}  // holds one signal
+	tries sync.WaitGroup // each may add a claim
+
+	mu      sync.Mutex          // guards the rest
+	tickets map[string][]uint64 // by the lock's name; none is empty
+	closed  bool
 }
 
-// maxOwed bounds them: beyond it the node takes no further lock.
+// maxOwed bounds their names: beyond it the node takes no further lock.
 const maxOwed = 100_000
 
 func (o *owed) add(claims ...claim) {
-	if len(claims) == 0 {
-		return
-	}
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	o.claims = append(o.claims, claims...)
-	wake.Signal(o.added)
+	for _, cl := range claims {
+		o.tickets[cl.name] = append(o.tickets[cl.name], cl.ticket)
+		wake.Signal(o.added)
+	}
 }
 
-func (o *owed) take() []claim {
+func (o *owed) remove(cl claim) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	claims := o.claims
-	o.claims = nil
+	if rest := slices.DeleteFunc(o.tickets[cl.name], func(t uint64) bool { return t == cl.ticket }); len(rest) > 0 {
+		o.tickets[cl.name] = rest
+	} else {
+		delete(o.tickets, cl.name)
+	}
+}
+
+// appendOf appends the claims on one lock. mu is held.
+func (o *owed) appendOf(claims []claim, name string) []claim {
+	for _, ticket := range o.tickets[name] {
+		claims = append(claims, claim{name, ticket})
+	}
 	return claims
 }
 
-func (o *owed) room() error {
+func (o *owed) all() (claims []claim) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if len(o.claims) >= maxOwed {
-		return fmt.Errorf("%w: this node has to give back %d locks first", command.ErrNotAccepted, len(o.claims))
+	for name := range o.tickets {
+		claims = o.appendOf(claims, name)
 	}
-	return nil
+	return claims
+}
+
+// beginTry returns the claims on a lock, or why none may be taken now. Without an error, call tries.Done afterwards.
+func (o *owed) beginTry(name string) ([]claim, error) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	switch {
+	case o.closed:
+		return nil, command.ErrClosed
+	case len(o.tickets) >= maxOwed:
+		return nil, fmt.Errorf("%w: this node has to give back %d locks first", command.ErrNotAccepted, len(o.tickets))
+	}
+	o.tries.Add(1)
+	return o.appendOf(nil, name), nil
 }
 
 // retryEvery is the pause after a round of Unlocks has failed.
@@ -126,18 +111,22 @@ const retryEvery = 100 * time.Millisecond
 // Run frees what the node owes, until ctx ends.
 func (c *Client) Run(ctx context.Context) {
 	for wake.Wait(ctx, c.owed.added) {
-		left := c.unlock(ctx, c.owed.take())
-		if c.owed.add(left...); len(left) > 0 {
-			clock.Sleep(c.cfg.Clock, retryEvery, ctx.Done())
+		if _, err := c.unlock(ctx, c.owed.all()); err != nil && clock.Sleep(c.cfg.Clock, retryEvery, ctx.Done()) {
+			wake.Signal(c.owed.added)
 		}
 	}
 }
 
-// Close tries a last time to free what the node owes. Call it after Run and all calls have ended, and before the
-// proposer is closed.
+// Close takes no further lock, waits for the tries in progress, and tries a last time to free what the node owes. Call
+// it after Run has ended, and before the proposer is closed.
 func (c *Client) Close(ctx context.Context) {
-	if left := c.unlock(ctx, c.owed.take()); len(left) > 0 {
+	c.owed.mu.Lock()
+	c.owed.closed = true
+	c.owed.mu.Unlock()
+	c.owed.tries.Wait()
+
+	if left, err := c.unlock(ctx, c.owed.all()); err != nil {
 		c.cfg.Log.Warn("locks may be held that nobody uses, because the node could not give them back; "+
-			"see `pogod lock ls`", "locks", len(left), "first", left[0].name)
+			"see `pogod lock ls`", "locks", len(left), "first", left[0].name, "error", err)
 	}
 }

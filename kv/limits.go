@@ -45,7 +45,7 @@ var (
 	// ErrOverLimit is returned when a counter would pass the caller's limit. Code 7.
 	ErrOverLimit = errors.New("the counter would pass its limit")
 
-	// ErrFull is wrapped when locks or values would pass Capacity. Code 0.
+	// ErrFull is wrapped when locks or values would pass Capacity, or an attempt MaxTied. Code 0.
 	ErrFull = errors.New("the store is full")
 	// ErrTooManyWaiters is wrapped when too many calls wait for locks on this node. Code 0.
 	ErrTooManyWaiters = errors.New("too many calls wait for locks on this node")

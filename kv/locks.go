@@ -42,7 +42,7 @@ type claim struct {
 // ErrTooManyWaiters. Cancel ctx when the caller has gone. After any error the caller has no lock: if the outcome is
 // unknown, the client gives it back.
 func (c *Client) Acquire(ctx context.Context, r Request) (Grant, error) {
-	err := cmp.Or(checkLock(r.Name, r.Owner), checkTTL(r.TTL), c.Available())
+	err := cmp.Or(checkLock(r.Name, r.Owner), checkTTL(r.TTL), c.Available(), c.roomToTie(r.Tie))
 	if r.Wait < 0 || r.Wait > MaxWait {
 		err = fmt.Errorf("%w: the wait must be from 0 to a day", ErrInvalid)
 	}
@@ -62,9 +62,19 @@ func checkLock(name, owner string) error {
 
 // try proposes one Lock.
 func (c *Client) try(ctx context.Context, r *Request, flags command.Flags) (Grant, error) {
-	if err := c.owed.room(); err != nil {
+	earlier, err := c.owed.beginTry(r.Name)
+	if err != nil {
 		return Grant{}, err
 	}
+	defer c.owed.tries.Done()
+
+	// A caller that tries again after an unknown outcome must not find the lock held by its own first try.
+	if _, err := c.unlock(ctx, earlier); errors.Is(err, command.ErrOutcomeUnknown) {
+		return Grant{}, command.ErrNotTaken
+	} else if err != nil {
+		return Grant{}, err
+	}
+
 	cl := claim{r.Name, rand.Uint64() | 1}
 	if r.Tie != nil {
 		flags |= command.Tied

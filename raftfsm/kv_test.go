@@ -183,6 +183,28 @@ func TestALockOfUnknownOutcomeIsGivenBack(t *testing.T) {
 	untilStats(t, c, func(s kv.Stats) bool { return s.Locks.Keys == 0 })
 }
 
+func TestARetryDoesNotMeetItsOwnFirstTry(t *testing.T) {
+	t.Parallel()
+	n, _, _ := startKV(t)
+	d := &deaf{Proposer: n.proposer}
+	c := kv.NewClient(kv.Config{Proposer: d, Reader: n.group.FSM, Clock: clock.System()}) // nothing gives back beside it
+	r := kv.Request{Name: "l", Owner: "me"}
+
+	d.loses.Store(true)
+	_, first := c.Acquire(t.Context(), r)
+	_, second := c.Acquire(t.Context(), r)
+	if !errors.Is(first, command.ErrOutcomeUnknown) || !errors.Is(second, command.ErrNotTaken) {
+		t.Fatal(first, second)
+	}
+	d.cut.Store(false)
+	acquire(t, c, r)
+
+	c.Close(t.Context())
+	if _, err := c.Acquire(t.Context(), kv.Request{Name: "other", Owner: "me"}); !errors.Is(err, command.ErrClosed) {
+		t.Errorf("after Close: %v", err)
+	}
+}
+
 func TestTheNodeNeverFreesALaterLockOfTheSameOwner(t *testing.T) {
 	t.Parallel()
 	_, _, c := startKV(t)

@@ -41,6 +41,11 @@ func (rs *Runners) InterruptAll() {
 			a.interrupted = &interruption{command.Interrupted, "the node was shut down while it ran"}
 		}
 		left = append(left, a)
+
+		// Its handler may be stuck in a call, and run on. The end of the session frees its locks, after the hosts have gone.
+		if h := a.handling.take(); h.ctx != nil {
+			h.end(errHandled)
+		}
 	}
 	rs.mu.Unlock()
 

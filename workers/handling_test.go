@@ -66,11 +66,10 @@ func (b *bench) untiedOnce(handling context.Context, releases int) {
 func TestLocksAreUntiedBeforeTheJobIsReleased(t *testing.T) {
 	t.Parallel()
 	for name, end := range map[string]func(k *caller, lease uint64){
-		"next":     func(k *caller, _ uint64) { k.next() },
-		"wait":     func(k *caller, _ uint64) { k.wait(time.Minute, 1) },
-		"ended":    func(k *caller, lease uint64) { k.ended(lease, "an error") },
-		"closed":   func(k *caller, _ uint64) { k.c.Close() },
-		"shutdown": func(k *caller, _ uint64) { k.b.runners.InterruptAll() },
+		"next":   func(k *caller, _ uint64) { k.next() },
+		"wait":   func(k *caller, _ uint64) { k.wait(time.Minute, 1) },
+		"ended":  func(k *caller, lease uint64) { k.ended(lease, "an error") },
+		"closed": func(k *caller, _ uint64) { k.c.Close() },
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -85,6 +84,20 @@ func TestLocksAreUntiedBeforeTheJobIsReleased(t *testing.T) {
 			b.untiedOnce(handling, 0)
 		})
 	}
+}
+
+func TestAStopLeavesLocksToTheEndOfTheSession(t *testing.T) {
+	t.Parallel()
+	b := newBench(t)
+	b.deliver(b.runner("mail"), job("mail", "q", "x"))
+	handling := b.handling()
+
+	b.runners.InterruptAll()
+	b.state.change(func() {
+		if len(b.state.ends) != 1 || len(b.state.untied) != 0 || handling.Err() == nil {
+			t.Errorf("%d releases, untied: %+v, the handler: %v", len(b.state.ends), b.state.untied, handling.Err())
+		}
+	})
 }
 
 func TestAckUntiesNothing(t *testing.T) {

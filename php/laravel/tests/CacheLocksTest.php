@@ -114,6 +114,7 @@ final class CacheLocksTest extends CacheTestCase
         // What the owner had before the call, it keeps.
         Cache::lock('name', 0, 'owner')->get();
         $this->assertStringEndsWith('the outcome is unknown', $run('Cache::restoreLock("name", "owner")->get();'));
+        $this->assertStringEndsWith('the outcome is unknown', $run('Cache::lock("name", 9, "owner")->get();'));
         $this->assertTrue(Cache::lock('name')->isLocked());
     }
 

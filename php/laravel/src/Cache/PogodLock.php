@@ -22,7 +22,10 @@ final class PogodLock extends Lock
     /** pogod's name for it. */
     private readonly string $key;
 
-    /** The owner has had the lock, and may have it still. */
+    /** The caller has named the owner, so another process may hold the lock under that name. */
+    private readonly bool $ownerIsShared;
+
+    /** This object has had the lock, and may have it still. */
     private bool $taken = false;
 
     /** The node frees the lock when this job's handler has ended. */
@@ -33,15 +36,7 @@ final class PogodLock extends Lock
     {
         parent::__construct((string) $name, $seconds, $owner);
         $this->key = $names->of($name);
-    }
-
-    /** @internal */
-    public static function restore(Names $names, mixed $name, mixed $owner): self
-    {
-        $lock = new self($names, $name, 0, $owner);
-        $lock->taken = true;
-
-        return $lock;
+        $this->ownerIsShared = $owner !== null;
     }
 
     public function acquire(): bool
@@ -126,7 +121,7 @@ final class PogodLock extends Lock
             $answer = Call::make('take the lock', 'lock_acquire', ...[...$arguments, $options]);
         } catch (PogodException $e) {
             // If only the answer was lost, nobody else would ever release it.
-            if ($e->mayHaveTakenPlace() && !$this->taken) {
+            if ($e->mayHaveTakenPlace() && !$this->taken && !$this->ownerIsShared) {
                 rescue($this->release(...), report: false);
             }
 

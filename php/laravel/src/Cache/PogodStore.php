@@ -105,7 +105,7 @@ final class PogodStore extends TaggableStore implements HasPogodLocks
 
     public function restoreLock(mixed $name, mixed $owner): PogodLock
     {
-        return PogodLock::restore($this->names, $name, $owner);
+        return $this->lock($name, 0, $owner);
     }
 
     /** Frees the locks of this prefix. Only HTTP can list them. */
