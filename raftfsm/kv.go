@@ -1,6 +1,8 @@
 package raftfsm
 
 import (
+	"fmt"
+
 	"pogod/internal/command"
 	"pogod/kv"
 	"pogod/queue"
@@ -53,6 +55,9 @@ func (f *FSM) kvEnv() *kv.Env {
 // ViewKV implements kv.Reader.
 func (f *FSM) ViewKV(g func(v kv.View) error) error {
 	return f.Inspect(func(_ *queue.State, tx *storage.Tx) error {
+		if f.err != nil { // after a failed commit, the file lacks entries that count as applied
+			return fmt.Errorf("%w: %w", command.ErrNotAccepted, f.err)
+		}
 		return g(kv.View{State: f.kv, Env: &kv.Env{Tx: tx, Now: f.now, Live: f.env.Live}})
 	})
 }

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
+	"syscall"
+	"testing"
 	"time"
 
 	"pogod/cluster_test/harness"
@@ -96,5 +98,31 @@ func hasNoEarlyKeys(n *harness.Node) {
 		if c := n.Decide(harness.KeyCall{Verb: read, Key: "early"}); c.Done() {
 			n.T.Errorf("a call that was refused has taken effect: %s", c)
 		}
+	}
+}
+
+// TestNoStaleReadAfterAFailedCommit counts on a single node until a commit of its data file fails. The file then lacks
+// increments that the log has, and that were answered. A read may fail, but must not miss them.
+func TestNoStaleReadAfterAFailedCommit(t *testing.T) {
+	harness.NotTwice(t)
+	t.Parallel()
+	n := harness.NewNode(t, harness.Build(t, ""), "")
+	disk := onFaultyDisk(n)
+	n.Up()
+	k := newKeyClient(&harness.Cluster{T: t, Nodes: []*harness.Node{n}}, 0)
+	defer k.Close()
+	count := harness.KeyCall{Verb: harness.Increment, Key: counterName(0), By: 1}
+	read := harness.KeyCall{Verb: harness.ReadCount, Key: counterName(0)}
+
+	k.insist(count)
+	disk.Strike(harness.DiskFault{Files: "data/state.db", Write: syscall.EIO})
+	harness.Eventually(t, "an increment fails", func() bool { return !k.call(count).Done() })
+	hasFailed(n)
+	k.call(read)
+
+	disk.Heal()
+	k.insist(read)
+	if found := harness.CheckKeys(k.calls); len(found) > 0 {
+		t.Error(found)
 	}
 }
