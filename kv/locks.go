@@ -75,7 +75,7 @@ func (c *Client) try(ctx context.Context, r *Request, flags command.Flags) (Gran
 		return Grant{}, err
 	}
 
-	cl := claim{r.Name, rand.Uint64() | 1}
+	cl := claim{r.Name, rand.Uint64() | 1} //nolint:forbidigo // the client chooses it, and the command carries it
 	if r.Tie != nil {
 		flags |= command.Tied
 	}
