@@ -36,7 +36,7 @@ typedef struct {
 static const char *take_option(lock_options *to, const zend_string *name, zval *v) {
   if (name && zend_string_equals_literal(name, "wait")) {
     to->wait = Z_TYPE_P(v) == IS_LONG || Z_TYPE_P(v) == IS_DOUBLE ? zval_get_double(v) : -1;
-    return to->wait >= 0 && to->wait <= MAX_WAIT ? NULL : "must have a \"wait\" between 0 and 86400 seconds (a day)";
+    return to->wait >= 0 && to->wait <= MAX_WAIT ? NULL : "must have a number from 0 to 86400 (a day) as \"wait\"";
   }
   if (name && zend_string_equals_literal(name, "tied")) {
     to->tied = Z_TYPE_P(v) == IS_TRUE;

@@ -20,7 +20,8 @@ func (p *program) lock() *cobra.Command {
 		Use:   "lock",
 		Short: "List and release the locks of a running node",
 		Long: `These commands ask the admin endpoint of a running node. In a cluster you can ask any
-node. An application takes locks with pogo_lock_acquire, or with Laravel's Cache::lock.`,
+node. An application takes locks with pogo_lock_acquire, or with Laravel's Cache::lock.
+Laravel's are named PREFIX/NAME here, with the prefix of its cache.`,
 		Example: `  pogod lock ls
   pogod lock release report`,
 	}

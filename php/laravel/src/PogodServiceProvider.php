@@ -5,7 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel;
 
 use Illuminate\Broadcasting\BroadcastManager;
-use Illuminate\Cache\CacheManager;
+use Illuminate\Cache\Console\PruneStaleTagsCommand;
 use Illuminate\Cache\RateLimiter;
 use Illuminate\Console\Events\CommandStarting;
 use Illuminate\Console\Scheduling\CacheSchedulingMutex;
@@ -102,11 +102,12 @@ final class PogodServiceProvider extends ServiceProvider
         $this->setDefaults('cache.stores.pogod', ['driver' => Stores::ALL, 'limiter' => $former]);
         $this->setDefaults('cache.stores.pogod-locks', ['driver' => Stores::LOCKS, 'store' => $former]);
 
-        $this->callAfterResolving('cache', function (CacheManager $cache) {
-            $cache->extend(Stores::ALL, fn ($app, array $config) => Stores::all($cache, $config));
-            $cache->extend(Stores::LOCKS, fn ($app, array $config) => Stores::locks($cache, $config));
-        });
+        // stancl/tenancy replaces the manager for each tenant, and has a second one for the central application.
+        $this->callAfterResolving('cache', Stores::addDrivers(...));
+        $this->callAfterResolving('globalCache', Stores::addDrivers(...));
+        $this->app->rebinding('cache', static fn ($app, mixed $cache) => Stores::addDrivers($cache));
 
+        $this->app->afterResolving(PruneStaleTagsCommand::class, Stores::pruneValues(...));
         $this->app->extend(RateLimiter::class, Stores::limiter(...));
         $this->app->extend(CacheSchedulingMutex::class, SchedulingMutex::replace(...));
     }

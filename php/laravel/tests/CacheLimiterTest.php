@@ -76,6 +76,18 @@ final class CacheLimiterTest extends CacheTestCase
         $this->assertDirectoryDoesNotExist(storage_path('cache'));
     }
 
+    public function testJobLimitsFollowTheTenantsPrefix(): void
+    {
+        $this->serveWith('pogod');
+        RateLimiter::for('one', fn () => Limit::perHour(1));
+
+        foreach (['a', 'b'] as $tenant) {
+            Cache::getStore()->setPrefix($tenant);
+            $this->assertSame('ran', $this->pass(new RateLimited('one')));
+            $this->assertNotSame('ran', $this->pass(new RateLimited('one')));
+        }
+    }
+
     /** The node writes a few entries of its own meanwhile. */
     public function testHitIsOneEntryAndARefusalIsNone(): void
     {

@@ -5,6 +5,7 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Tests;
 
 use ArrayObject;
+use Illuminate\Cache\CacheManager;
 use Illuminate\Cache\Events\KeyWritten;
 use Illuminate\Cache\RateLimiter;
 use Illuminate\Cache\Repository;
@@ -150,6 +151,20 @@ final class CacheValuesTest extends CacheTestCase
         config(['cache.stores.file.path' => storage_path('tenant')]);
         Cache::forgetDriver();
         $this->assertNull(Cache::get('key'));
+    }
+
+    public function testManagersOfOtherPackagesKnowTheStores(): void
+    {
+        $this->install('pogod-locks');
+        $this->project->boot();
+        Cache::forever('key', 'central');
+
+        app()->bind('globalCache', fn ($app) => new CacheManager($app));
+        app()->extend('cache', fn () => new CacheManager(app()));
+        $this->assertSame(['central', 'central'], [app('cache')->get('key'), app('globalCache')->get('key')]);
+
+        Cache::swap($other = new ArrayObject());
+        $this->assertSame($other, app('cache'));
     }
 
     public function testMistakesInTheNameAreExplained(): void

@@ -147,7 +147,7 @@ final class Store
                 $value === null => null,
                 $name === 'wait' => (is_int($value) || is_float($value)) && $value >= 0 && $value <= self::MOST_WAIT
                     ? null
-                    : 'must have a "wait" between 0 and ' . self::MOST_WAIT . ' seconds (a day)',
+                    : 'must have a number from 0 to ' . self::MOST_WAIT . ' (a day) as "wait"',
                 $name === 'tied' => is_bool($value) ? null : 'must have true or false as "tied"',
                 default => 'may have only the options "wait" and "tied"',
             };

@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Cache;
 
+use Closure;
+
 /**
  * The counters of job limiters. Each is one value in pogod, whose time to live is the rest of its window.
  *
@@ -14,7 +16,8 @@ final class Counters
     /** Seconds that a window must have left for a hit to be given back. In the next window it would be one too many. */
     private const MARGIN = 1.0;
 
-    public function __construct(private readonly Names $names)
+    /** @param Closure(string): string $nameOf pogod's name for a key, with the prefix of the present tenant */
+    public function __construct(private readonly Closure $nameOf)
     {
     }
 
@@ -100,6 +103,6 @@ final class Counters
 
     private function name(string $key): string
     {
-        return $this->names->of("pogod:limit:$key");
+        return ($this->nameOf)("pogod:limit:$key");
     }
 }

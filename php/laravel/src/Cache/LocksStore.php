@@ -165,6 +165,12 @@ class LocksStore implements HasPogodLocks, Store
         return $this->pogod->counters();
     }
 
+    /** @internal */
+    public function values(): Store
+    {
+        return $this->values;
+    }
+
     private function storeOf(mixed $key): Store
     {
         return self::isShared($key) ? $this->pogod : $this->values;

@@ -140,7 +140,7 @@ final class PogodStore extends TaggableStore implements HasPogodLocks
     /** @internal */
     public function counters(): Counters
     {
-        return new Counters($this->names);
+        return new Counters(fn (string $key): string => $this->names->of($key));
     }
 
     /** @return array<string, mixed> */

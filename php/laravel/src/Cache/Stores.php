@@ -7,9 +7,11 @@ namespace Pogod\Laravel\Cache;
 use Illuminate\Cache\CacheManager;
 use Illuminate\Cache\RateLimiter;
 use Illuminate\Cache\Repository;
+use Illuminate\Console\Command;
 use Illuminate\Contracts\Container\Container;
 use Illuminate\Support\Arr;
 use InvalidArgumentException;
+use Mockery\LegacyMockInterface;
 
 /**
  * Makes the cache stores, and the limiter that goes with them, from the configuration. None of that needs a node.
@@ -20,6 +22,24 @@ final class Stores
 {
     public const ALL = 'pogod';
     public const LOCKS = 'pogod-locks';
+
+    /** A test may have put anything in the manager's place. */
+    public static function addDrivers(mixed $cache): void
+    {
+        if ($cache instanceof CacheManager && !$cache instanceof LegacyMockInterface) {
+            $cache->extend(self::ALL, fn ($app, array $config) => Stores::all($cache, $config));
+            $cache->extend(self::LOCKS, fn ($app, array $config) => Stores::locks($cache, $config));
+        }
+    }
+
+    /** Laravel 10 prunes tags only in a store of the class for Redis, so that command gets the store of the values. */
+    public static function pruneValues(Command $command): void
+    {
+        $config = config('cache.stores.' . config('cache.default'));
+        if (($config['driver'] ?? null) === self::LOCKS) {
+            $command->getDefinition()->getArgument('store')->setDefault($config['store'] ?? null);
+        }
+    }
 
     /** @param array<string, mixed> $config */
     public static function all(CacheManager $cache, array $config): Repository
@@ -59,16 +79,16 @@ final class Stores
             return $stock;
         }
 
-        $config = config('cache.stores.' . ($chosen ?: $default));
-        $requests = match ($config['driver'] ?? null) {
-            self::LOCKS => $config['store'],
-            self::ALL => $chosen ?: $config['limiter'] ?? null,
-            default => $chosen,
-        };
-
         $cache = $app->make('cache');
+        $requests = $cache->store($chosen ?: $default);
+        $named = $chosen ? null : config("cache.stores.$default.limiter");
+        if ($requests->getStore() instanceof LocksStore) { // its own instance, which follows a change of the prefix
+            $requests = $cache->repository($requests->getStore()->values());
+        } elseif ($named) {
+            $requests = $cache->store($named);
+        }
 
-        return new Limiter($stock, $cache->store($requests ?: null), $cache->store($jobs)->getStore()->counters());
+        return new Limiter($stock, $requests, $cache->store($jobs)->getStore()->counters());
     }
 
     private static function isOurs(mixed $store): bool
