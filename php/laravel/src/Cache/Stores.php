@@ -81,7 +81,8 @@ final class Stores
 
         $cache = $app->make('cache');
         $requests = $cache->store($chosen ?: $default);
-        $named = $chosen ? null : config("cache.stores.$default.limiter");
+        $config = config("cache.stores.$default");
+        $named = $chosen ? null : $config['limiter'] ?? null;
         if ($requests->getStore() instanceof LocksStore) { // its own instance, which follows a change of the prefix
             $requests = $cache->repository($requests->getStore()->values());
         } elseif ($named) {
