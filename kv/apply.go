@@ -31,22 +31,22 @@ func (s *State) expiry(env *Env, c *command.Command) int64 {
 }
 
 // store puts r in place of old, unless the space would be too large.
-func (s *State) store(env *Env, sp *space, key string, old, r *record) (command.Result, error) {
+func (s *State) store(env *Env, sp *space, old, r *record) (command.Result, error) {
 	s.dirty = true
-	if size := sp.sizeWith(key, old, r); size.Keys > s.capacity.Keys || size.Bytes > s.capacity.Bytes {
+	if size := sp.sizeWith(old, r); size.Keys > s.capacity.Keys || size.Bytes > s.capacity.Bytes {
 		s.totals.Full++
 		return s.result(env, command.Full, nil), nil
 	}
-	return s.result(env, command.Accepted, r), sp.replace(env.Tx, key, old, r)
+	return s.result(env, command.Accepted, r), sp.replace(env.Tx, old, r)
 }
 
 // remove deletes a record.
-func (s *State) remove(env *Env, sp *space, key string, r *record) error {
+func (s *State) remove(env *Env, sp *space, r *record) error {
 	s.dirty = true
 	if sp == &s.locks && env.Watcher != nil {
-		env.Watcher.Freed(key)
+		env.Watcher.Freed(r.key)
 	}
-	return sp.replace(env.Tx, key, r, nil)
+	return sp.replace(env.Tx, r, nil)
 }
 
 func (s *State) lock(env *Env, c *command.Command, old *record) (command.Result, error) {
@@ -62,13 +62,13 @@ func (s *State) lock(env *Env, c *command.Command, old *record) (command.Result,
 	}
 
 	r := &record{
-		value: c.Payload, expires: s.expiry(env, c), fence: *env.Counter + 1, ticket: c.Number,
+		key: c.Key, value: c.Payload, expires: s.expiry(env, c), fence: *env.Counter + 1, ticket: c.Number,
 		since: env.Now, node: env.Node(env.Session), origin: c.Origin,
 	}
 	if c.Flags.Has(command.Tied) {
 		r.session = env.Session
 	}
-	answer, err := s.store(env, &s.locks, c.Key, nil, r)
+	answer, err := s.store(env, &s.locks, nil, r)
 	if answer.Code != command.Accepted {
 		return answer, err
 	}
@@ -85,7 +85,7 @@ func (s *State) set(env *Env, c *command.Command, old *record) (command.Result, 
 	if old != nil && c.Flags.Has(command.IfAbsent) {
 		return s.result(env, command.Unmet, old), nil
 	}
-	return s.store(env, &s.values, c.Key, old, &record{value: c.Payload, expires: s.expiry(env, c)})
+	return s.store(env, &s.values, old, &record{key: c.Key, value: c.Payload, expires: s.expiry(env, c)})
 }
 
 // increment keeps the time to live of a key that exists.
@@ -97,11 +97,11 @@ func (s *State) increment(env *Env, c *command.Command, old *record) (answer com
 	case c.Flags.Has(command.Limited) && after > int64(c.To):
 		answer, after = s.result(env, command.Unmet, old), before
 	default:
-		r := &record{value: strconv.AppendInt(nil, after, 10), expires: s.expiry(env, c)}
+		r := &record{key: c.Key, value: strconv.AppendInt(nil, after, 10), expires: s.expiry(env, c)}
 		if old != nil {
 			r.expires = old.expires
 		}
-		answer, err = s.store(env, &s.values, c.Key, old, r)
+		answer, err = s.store(env, &s.values, old, r)
 	}
 	answer.Count = uint64(after)
 	return answer, err
@@ -134,7 +134,7 @@ func (s *State) delete(env *Env, sp *space, c *command.Command, old *record) (co
 	if sp == &s.locks && !c.Flags.Has(command.IfEqual) && c.Number == 0 {
 		s.totals.Forced++
 	}
-	return s.result(env, command.Accepted, old), s.remove(env, sp, c.Key, old)
+	return s.result(env, command.Accepted, old), s.remove(env, sp, old)
 }
 
 func (s *State) extend(env *Env, sp *space, c *command.Command, old *record) (command.Result, error) {
@@ -148,34 +148,25 @@ func (s *State) extend(env *Env, sp *space, c *command.Command, old *record) (co
 	if sooner && sp == &s.locks && env.Watcher != nil {
 		env.Watcher.Shortened(c.Key)
 	}
-	return s.store(env, sp, c.Key, old, &r)
+	return s.store(env, sp, old, &r)
 }
 
 // clear deletes values whose keys begin with prefix, and says whether there are more. Count is how many were live.
 func (s *State) clear(env *Env, prefix string) (command.Result, error) {
-	b, err := env.Tx.Bucket(topBucket, s.values.records)
-	if err != nil {
-		return command.Result{}, err
-	}
-
-	var keys []string
-	cursor, bytesRead := b.Cursor(), 0
-	k, v, err := cursor.Seek([]byte(prefix))
-	matches := func() bool { return k != nil && bytes.HasPrefix(k, []byte(prefix)) }
-	for ; matches() && len(keys) < stepKeys && bytesRead < stepBytes; k, v, err = cursor.Next() {
-		keys, bytesRead = append(keys, string(k)), bytesRead+len(v)
-		if err != nil {
+	answer, before := command.Result{Code: command.Accepted}, s.values.size.Bytes
+	for i, key := range s.values.keys(prefix, "", stepKeys+1) {
+		if answer.More = i == stepKeys || before-s.values.size.Bytes >= stepBytes; answer.More {
 			break
 		}
-	}
 
-	answer := command.Result{Code: command.Accepted, More: matches()}
-	for i := 0; i < len(keys) && err == nil; i++ {
-		var r *record
-		if r, err = s.find(env, &s.values, keys[i]); r != nil {
+		r, err := s.find(env, &s.values, key)
+		if r != nil {
 			answer.Count++
-			err = s.remove(env, &s.values, keys[i], r)
+			err = s.remove(env, &s.values, r)
+		}
+		if err != nil {
+			return answer, err
 		}
 	}
-	return answer, err
+	return answer, nil
 }

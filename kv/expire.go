@@ -35,7 +35,7 @@ func (s *State) find(env *Env, sp *space, key string) (*record, error) {
 	case sp == &s.locks:
 		s.totals.Expired++
 	}
-	return nil, s.remove(env, sp, key, r)
+	return nil, s.remove(env, sp, r)
 }
 
 // NextDue returns the cluster time from which a Tick may have something to delete, or math.MaxInt64.
@@ -64,22 +64,23 @@ func (s *State) sweep(env *Env, sp *space) error {
 	if clock < sp.due {
 		return nil
 	}
-	keys, due, err := sp.expired(env.Tx, clock, stepKeys)
-	if err != nil {
-		return err
-	}
 
-	before := sp.size.Bytes
-	for _, key := range keys {
-		if before-sp.size.Bytes >= stepBytes {
-			return nil // it is still due
+	var keys []string
+	var bytes uint64
+	sp.due = never
+	err := sp.scan(env.Tx, func(p place, r *record) bool {
+		if due := dueAt(p.second); due > clock || len(keys) == stepKeys || bytes >= stepBytes {
+			sp.due = due
+			return false
 		}
-		if err := s.discard(env, sp, key); err != nil {
-			return err
-		}
+		keys, bytes = append(keys, p.key), bytes+r.size().Bytes
+		return true
+	})
+
+	for i := 0; i < len(keys) && err == nil; i++ {
+		err = s.discard(env, sp, keys[i])
 	}
-	sp.due = due
-	return nil
+	return err
 }
 
 // discard deletes a record that has ended, according to an index.
@@ -87,29 +88,9 @@ func (s *State) discard(env *Env, sp *space, key string) error {
 	before := sp.size.Keys
 	_, err := s.find(env, sp, key)
 	if err == nil && sp.size.Keys == before { // otherwise Ticks would follow each other for ever
-		return fmt.Errorf("%w: an index of the %s does not fit the key %q", storage.ErrCorrupt, sp.records, key)
+		return fmt.Errorf("%w: an index of the %s does not fit the key %q", storage.ErrCorrupt, sp.bucket, key)
 	}
 	return err
-}
-
-// expired returns the first keys that have expired by a time of the store's clock, and when the next one after them is
-// due.
-func (sp *space) expired(tx *storage.Tx, clock int64, most int) (keys []string, due int64, err error) {
-	b, err := tx.Bucket(topBucket, sp.expiry)
-	if err != nil {
-		return nil, 0, err
-	}
-
-	cursor := b.Cursor()
-	k, _, err := cursor.First()
-	for ; k != nil && err == nil; k, _, err = cursor.Next() {
-		second, key := splitIndexKey(k)
-		if due := int64(second) * 1000; due > clock || len(keys) == most {
-			return keys, due, nil
-		}
-		keys = append(keys, string(key))
-	}
-	return keys, never, err
 }
 
 // EndSession deletes tied locks of sessions that have ended. It leaves the rest of many to Ticks.
@@ -137,9 +118,9 @@ func orphaned(tx *storage.Tx, live func(session uint64) bool, most int) (names [
 	cursor := b.Cursor()
 	k, _, err := cursor.First()
 	for k != nil && err == nil {
-		switch session, name := splitIndexKey(k); {
+		switch session, name := splitTiedKey(k); {
 		case live(session):
-			k, _, err = cursor.Seek(indexKey(session+1, ""))
+			k, _, err = cursor.Seek(tiedKey(session+1, ""))
 		case len(names) == most:
 			return names, true, nil
 		default:

@@ -17,7 +17,8 @@ func TestPinned(t *testing.T) {
 			return s, s.fields().Decode(b)
 		})
 	pinned.Formats.Check(t, "kv-key", []string{
-		fmt.Sprintf("expiry [%x]", indexKey((&record{expires: 1001}).second(), "x")),
-		fmt.Sprintf("tied [%x]", indexKey((&record{session: 3}).tie(), "x")),
+		fmt.Sprintf("record [%x]", place{"x", (&record{expires: 1001}).second(), 3}.stored()),
+		fmt.Sprintf("endless record [%x]", place{"x", (&record{}).second(), 3}.stored()),
+		fmt.Sprintf("tied [%x]", tiedKey((&record{session: 3}).tie(), "x")),
 	})
 }

@@ -1,148 +1,194 @@
 package kv
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"math"
+	"strings"
 
-	"pogod/internal/tagged"
+	"github.com/google/btree"
+
 	"pogod/storage"
 )
 
 // never is the due time of a space in which nothing expires.
 const never = math.MaxInt64
 
-// record is a stored lock or value.
-type record struct {
-	value   []byte // of a lock: its owner. It aliases the transaction
-	expires int64  // on the store's clock; 0: never
-
-	// Only locks have the rest.
-	fence   uint64
-	ticket  uint64 // chosen by the node for one call, so that it can give back what that call took
-	session uint64 // that it is tied to; 0: none
-	since   int64  // cluster time
-	node    string
-	origin  string // command.Origin.Encode
+// place is where the data file has the record of a key.
+type place struct {
+	key            string
+	second, serial uint64
 }
 
-// fields has the tags of a stored record. Append-only.
-func (r *record) fields() tagged.Fields {
-	return tagged.Fields{
-		1: &r.value, 2: &r.expires, 3: &r.fence, 4: &r.ticket, 5: &r.session, 6: &r.since, 7: &r.node, 8: &r.origin,
-	}
+func (p place) stored() []byte {
+	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(make([]byte, 0, 16), p.second), p.serial)
 }
 
-func decodeRecord(key, stored []byte) (*record, error) {
-	r := &record{}
-	if err := r.fields().Decode(stored); err != nil {
-		return nil, fmt.Errorf("the record of the key %q: %w", key, err)
-	}
-	return r, nil
-}
-
-// size is what r counts against Capacity. It is zero for nil.
-func (r *record) size(key string) Size {
-	if r == nil {
-		return Size{}
-	}
-	return Size{1, uint64(len(key) + len(r.value) + len(r.node) + len(r.origin))}
-}
-
-// second is where the index of expiries has r. It is 0 if it is not there, and for nil.
-func (r *record) second() uint64 {
-	if r == nil {
-		return 0
-	}
-	return uint64(r.expires+999) / 1000
-}
-
-// tie is where the index of tied locks has r, likewise.
-func (r *record) tie() uint64 {
-	if r == nil {
-		return 0
-	}
-	return r.session
+func placeOf(key string, stored []byte) place {
+	return place{key, binary.BigEndian.Uint64(stored), binary.BigEndian.Uint64(stored[8:])}
 }
 
 // space is the locks, or the values.
 type space struct {
-	records, expiry []byte // names of buckets
+	bucket []byte
+	serial uint64 // of the last place that was given
 
-	size Size  // of all records, also those that have expired and are not deleted yet
-	due  int64 // on the store's clock: nothing can be deleted before. It is not stored, and replicas may differ in it
+	// The rest follows from the records, also from those that have expired and are not deleted yet.
+	places *btree.BTreeG[place]
+	size   Size
+	due    int64  // on the store's clock: nothing can be deleted before. Replicas may differ in it
+	last   uint64 // the second of the last place that was given. Likewise
+}
+
+func newSpace(bucket []byte) space {
+	const degree = 32
+	return space{bucket: bucket, due: never, places: btree.NewG(degree, func(a, b place) bool { return a.key < b.key })}
 }
 
 var (
 	topBucket = []byte("kv")
 	stateKey  = []byte("state")
 
-	locksBucket       = []byte("locks")
-	lockExpiryBucket  = []byte("locks-expiry")
-	tiedBucket        = []byte("locks-tied")
-	valuesBucket      = []byte("values")
-	valueExpiryBucket = []byte("values-expiry")
+	locksBucket  = []byte("locks")
+	tiedBucket   = []byte("locks-tied")
+	valuesBucket = []byte("values")
 )
 
-// get returns the record of a key, also an expired one, or nil.
-func (sp *space) get(tx *storage.Tx, key string) (*record, error) {
-	b, err := tx.Bucket(topBucket, sp.records)
-	if err != nil {
-		return nil, err
-	}
-	stored, err := b.Get([]byte(key))
-	if stored == nil {
-		return nil, err
-	}
-	return decodeRecord([]byte(key), stored)
+// load reads all records into an empty space.
+func (sp *space) load(tx *storage.Tx) error {
+	return sp.scan(tx, func(p place, r *record) bool {
+		sp.add(p)
+		sp.size = sp.sizeWith(nil, r)
+		return true
+	})
 }
 
-// sizeWith returns the size that the space has once r has replaced old.
-func (sp *space) sizeWith(key string, old, r *record) Size {
-	less, more := old.size(key), r.size(key)
-	return Size{sp.size.Keys - less.Keys + more.Keys, sp.size.Bytes - less.Bytes + more.Bytes}
-}
-
-// replace stores r in place of old, and keeps the indexes and the size right. Either may be nil.
-func (sp *space) replace(tx *storage.Tx, key string, old, r *record) error {
-	b, err := tx.Bucket(topBucket, sp.records)
+// scan calls f with the records in the order in which they expire, until it returns false. f must change none.
+func (sp *space) scan(tx *storage.Tx, f func(p place, r *record) bool) error {
+	b, err := tx.Bucket(topBucket, sp.bucket)
 	if err != nil {
 		return err
 	}
 
-	sp.size = sp.sizeWith(key, old, r)
-	tx.Scattered(1)
-	if r == nil {
-		err = b.Delete([]byte(key))
-	} else {
-		err = b.Put([]byte(key), r.fields().Append(make([]byte, 0, r.size("").Bytes+64)))
-	}
-
-	if second := r.second(); second != 0 {
-		sp.due = min(sp.due, int64(second)*1000)
-	}
-	return errors.Join(err,
-		reindex(tx, sp.expiry, key, old.second(), r.second()), reindex(tx, tiedBucket, key, old.tie(), r.tie()))
-}
-
-// reindex moves a key in an index from one number to another. 0 means that the index does not have it.
-func reindex(tx *storage.Tx, index []byte, key string, from, to uint64) error {
-	if from == to {
-		return nil
-	}
-	b, err := tx.Bucket(topBucket, index)
-	if err == nil && from != 0 {
-		err = b.Delete(indexKey(from, key))
-	}
-	if err == nil && to != 0 {
-		err = b.Put(indexKey(to, key), nil)
+	cursor := b.Cursor()
+	k, stored, err := cursor.First()
+	for ; k != nil && err == nil; k, stored, err = cursor.Next() {
+		r, err := decodeRecord(k, stored)
+		if err != nil || !f(placeOf(r.key, k), r) {
+			return err
+		}
 	}
 	return err
 }
 
-func indexKey(number uint64, key string) []byte {
-	return append(binary.BigEndian.AppendUint64(make([]byte, 0, 8+len(key)), number), key...)
+func (sp *space) add(p place) {
+	sp.places.ReplaceOrInsert(p)
+	sp.due = min(sp.due, dueAt(p.second))
 }
 
-func splitIndexKey(k []byte) (number uint64, key []byte) { return binary.BigEndian.Uint64(k), k[8:] }
+// dueAt returns when a second begins, on the store's clock.
+func dueAt(second uint64) int64 {
+	if second == endless {
+		return never
+	}
+	return int64(second) * 1000
+}
+
+// keys returns the first keys that begin with prefix, from the key from on.
+func (sp *space) keys(prefix, from string, most int) (keys []string) {
+	sp.places.AscendGreaterOrEqual(place{key: max(prefix, from)}, func(p place) bool {
+		wanted := len(keys) < most && strings.HasPrefix(p.key, prefix)
+		if wanted {
+			keys = append(keys, p.key)
+		}
+		return wanted
+	})
+	return keys
+}
+
+// get returns the record of a key, also an expired one, or nil.
+func (sp *space) get(tx *storage.Tx, key string) (*record, error) {
+	p, ok := sp.places.Get(place{key: key})
+	if !ok {
+		return nil, nil //nolint:nilnil // nil is a key without a record
+	}
+	b, err := tx.Bucket(topBucket, sp.bucket)
+	if err != nil {
+		return nil, err
+	}
+
+	stored, err := b.Get(p.stored())
+	if stored == nil {
+		return nil, cmp.Or(err, fmt.Errorf("%w: the %s lack the record of %q", storage.ErrCorrupt, sp.bucket, key))
+	}
+	return decodeRecord(p.stored(), stored)
+}
+
+// sizeWith returns the size that the space has once r has replaced old.
+func (sp *space) sizeWith(old, r *record) Size {
+	less, more := old.size(), r.size()
+	return Size{sp.size.Keys - less.Keys + more.Keys, sp.size.Bytes - less.Bytes + more.Bytes}
+}
+
+// replace stores r in place of old, and keeps the indexes and the size right. One of them may be nil.
+func (sp *space) replace(tx *storage.Tx, old, r *record) error {
+	b, err := tx.Bucket(topBucket, sp.bucket)
+	if err != nil {
+		return err
+	}
+	key := cmp.Or(old, r).key
+	sp.size = sp.sizeWith(old, r)
+
+	p, placed := sp.places.Get(place{key: key})
+	if placed {
+		tx.Scattered(1)
+	}
+	if placed && (r == nil || r.second() != p.second) {
+		sp.places.Delete(p)
+		placed, err = false, b.Delete(p.stored())
+	}
+
+	if r != nil && err == nil {
+		if !placed {
+			p = sp.newPlace(tx, r)
+		}
+		err = b.Put(p.stored(), r.fields().Append(make([]byte, 0, r.size().Bytes+64)))
+	}
+	return errors.Join(err, retie(tx, key, old.tie(), r.tie()))
+}
+
+// newPlace returns the place after all others that expire in the same second.
+func (sp *space) newPlace(tx *storage.Tx, r *record) place {
+	sp.serial++
+	p := place{r.key, r.second(), sp.serial}
+	if p.second != sp.last {
+		tx.Scattered(1)
+	}
+	sp.last = p.second
+	sp.add(p)
+	return p
+}
+
+// retie moves a lock in the index of tied ones from one session to another. 0 means that the index does not have it.
+func retie(tx *storage.Tx, name string, from, to uint64) error {
+	if from == to {
+		return nil
+	}
+	tx.Scattered(1)
+	b, err := tx.Bucket(topBucket, tiedBucket)
+	if err == nil && from != 0 {
+		err = b.Delete(tiedKey(from, name))
+	}
+	if err == nil && to != 0 {
+		err = b.Put(tiedKey(to, name), nil)
+	}
+	return err
+}
+
+func tiedKey(session uint64, name string) []byte {
+	return append(binary.BigEndian.AppendUint64(make([]byte, 0, 8+len(name)), session), name...)
+}
+
+func splitTiedKey(k []byte) (session uint64, name []byte) { return binary.BigEndian.Uint64(k), k[8:] }

@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"errors"
 	"fmt"
 
 	"pogod/internal/command"
@@ -46,7 +47,7 @@ type Totals struct {
 	Full      uint64 // writes that were refused for Capacity
 }
 
-// State is the locks and the values. Only their sizes are in memory.
+// State is the locks and the values. Their keys are in memory, and the rest only in the data file.
 type State struct {
 	capacity      Size
 	locks, values space
@@ -63,20 +64,15 @@ type State struct {
 
 // NewState returns an empty state, for Load.
 func NewState() *State {
-	return &State{
-		capacity: Capacity,
-		locks:    space{records: locksBucket, expiry: lockExpiryBucket, due: never},
-		values:   space{records: valuesBucket, expiry: valueExpiryBucket, due: never},
-	}
+	return &State{capacity: Capacity, locks: newSpace(locksBucket), values: newSpace(valuesBucket)}
 }
 
 // fields has the tags of what is stored under stateKey. Append-only.
 func (s *State) fields() tagged.Fields {
 	t := &s.totals
 	return tagged.Fields{
-		1: &s.shift, 2: &s.lagTerm,
-		3: &s.locks.size.Keys, 4: &s.locks.size.Bytes, 5: &s.values.size.Keys, 6: &s.values.size.Bytes,
-		7: &t.Acquired, 8: &t.Contended, 9: &t.Expired, 10: &t.Orphaned, 11: &t.Forced, 12: &t.Full,
+		1: &s.shift, 2: &s.lagTerm, 3: &s.locks.serial, 4: &s.values.serial,
+		5: &t.Acquired, 6: &t.Contended, 7: &t.Expired, 8: &t.Orphaned, 9: &t.Forced, 10: &t.Full,
 	}
 }
 
@@ -98,10 +94,8 @@ func (s *State) Load(tx *storage.Tx, live func(session uint64) bool) error {
 		return fmt.Errorf("the state of locks and values: %w", err)
 	}
 
-	for _, sp := range []*space{&s.locks, &s.values} {
-		if _, sp.due, err = sp.expired(tx, 0, 0); err != nil {
-			return err
-		}
+	if err := errors.Join(s.locks.load(tx), s.values.load(tx)); err != nil {
+		return err
 	}
 	_, s.orphans, err = orphaned(tx, live, 0)
 	return err

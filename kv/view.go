@@ -1,7 +1,6 @@
 package kv
 
 import (
-	"bytes"
 	"cmp"
 	"time"
 
@@ -99,26 +98,21 @@ func (v View) value(key string) (Value, error) {
 // locks returns up to limit held locks whose names begin with prefix, from the name from on. next is the from of the
 // next page, or "". It reads a bounded number of records, so a page may be short although there is a next.
 func (v View) locks(prefix, from string, limit int) (page []Lock, next string, err error) {
-	b, err := v.Env.Tx.Bucket(topBucket, v.State.locks.records)
-	if err != nil {
-		return nil, "", err
-	}
-
-	cursor := b.Cursor()
-	k, stored, err := cursor.Seek([]byte(max(prefix, from)))
-	for read := 0; k != nil && err == nil && bytes.HasPrefix(k, []byte(prefix)); k, stored, err = cursor.Next() {
-		if read++; len(page) == limit || read > 2*command.MaxRecords {
-			return page, string(k), nil
+	mostRead := limit + command.MaxRecords
+	for read, name := range v.State.locks.keys(prefix, from, mostRead+1) {
+		if len(page) == limit || read == mostRead {
+			return page, name, nil
 		}
-		r, err := decodeRecord(k, stored)
+
+		r, err := v.live(&v.State.locks, name)
 		if err != nil {
 			return nil, "", err
 		}
-		if r.alive(v.State.clock(v.Env.Now), v.Env.Live) {
-			page = append(page, v.describe(string(k), r))
+		if r != nil {
+			page = append(page, v.describe(name, r))
 		}
 	}
-	return page, "", err
+	return page, "", nil
 }
 
 func (v View) stats() Stats {

@@ -132,7 +132,8 @@ function measure(array $takers, string $store, bool $shared, float $seconds): ar
 
     $answers = collect($takers)->map(answerOf(...));
     $times = $answers->pluck('times')->collapse()->sort()->values();
-    throw_if(!$shared && $answers->sum('refused') > 0, "$store has refused a lock that was free.");
+    $mayRefuse = $shared || $store === 'mariadb'; // Laravel takes a failed insert for a refusal
+    throw_if(!$mayRefuse && $answers->sum('refused') > 0, "$store has refused a lock that was free.");
 
     return [
         'rate' => $times->count() * 1e9 / ($answers->max('ended') - $from),
