@@ -17,7 +17,8 @@ func (d *decoder) complete() error {
 	c.completeScripts()
 	c.declareQueues()
 
-	return cmp.Or(d.completeSockets(), d.completeWeb(), d.completeAddresses(), d.checkMemoryLimit())
+	return cmp.Or(d.completeSockets(), d.completeWeb(), d.completePageProcesses(), d.completeAddresses(),
+		d.checkMemoryLimit())
 }
 
 func (d *decoder) completeSockets() error {
@@ -128,6 +129,7 @@ func (h *Host) complete(c *Config) {
 		if c.Node.Mode == ModeDevelopment {
 			h.Processes = defaultProcessesDevelopment
 		}
+		h.Processes = defaultWithin(h.Processes, h.MaxProcesses)
 	}
 }
 

@@ -85,6 +85,7 @@ type PHP struct {
 	MemoryLimit  string            // "": as in php.ini
 	ExtensionDir string            // "": PHP's own
 	KillGrace    time.Duration
+	IdleTimeout  time.Duration
 	Fork         bool
 	Watch        bool
 }
@@ -96,6 +97,7 @@ type Web struct {
 	Index          string // relative to Root
 	Worker         string // "": classic mode, which runs Index for each request
 	Processes      int
+	MaxProcesses   int    // 0: not set; see Most
 	AccessLog      string // AccessOff, AccessLog or a path
 	TrustedProxies []string
 	FinishTimeout  time.Duration
@@ -157,12 +159,13 @@ type Queue struct {
 
 // Host is what a Worker and a Pool share: a script, and the PHP processes that run it.
 type Host struct {
-	Name        string
-	Script      string // need not exist yet
-	Processes   int
-	Env         map[string]string
-	MemoryLimit string // "": as in [php]
-	Ini         map[string]string
+	Name         string
+	Script       string // need not exist yet
+	Processes    int
+	MaxProcesses int // 0: not set; see Most
+	Env          map[string]string
+	MemoryLimit  string // "": as in [php]
+	Ini          map[string]string
 }
 
 // Worker is one [[worker]]: a PHP script that handles jobs.

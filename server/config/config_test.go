@@ -109,7 +109,10 @@ func TestWithoutFile(t *testing.T) {
 			LogFormat: "text", ShutdownTimeout: 30 * time.Second, PushTimeout: 10 * time.Second,
 			MinFreeBytes: 256 << 20,
 		},
-		PHP: PHP{App: dir, Ini: map[string]string{}, KillGrace: 30 * time.Second, Fork: true, Watch: true},
+		PHP: PHP{
+			App: dir, Ini: map[string]string{}, KillGrace: 30 * time.Second, IdleTimeout: 30 * time.Second,
+			Fork: true, Watch: true,
+		},
 		Web: Web{
 			Listen: "127.0.0.1:8080", Root: dir + "/public", Index: "index.php", Processes: processes,
 			AccessLog: AccessLog, FinishTimeout: 30 * time.Second, Env: map[string]string{},
@@ -289,7 +292,7 @@ ini = { precision = 5 }
 		},
 		PHP: PHP{
 			App: "/srv/app/current", MemoryLimit: "-1", ExtensionDir: "/srv/app/ext", KillGrace: 90 * time.Second,
-			Fork: true, Ini: map[string]string{
+			IdleTimeout: 30 * time.Second, Fork: true, Ini: map[string]string{
 				"opcache.enable_cli": "1",
 				"opcache.jit.debug":  "0", "date.timezone": "Europe/Berlin", "precision": "14",
 			},

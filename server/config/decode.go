@@ -217,6 +217,9 @@ func (d *decoder) host(t table, v *value, h *Host) error {
 	if err := d.unique(v.spanOf("name"), t.header+" name", h.Name, "a name"); err != nil {
 		return err
 	}
+	if err := checkMaxProcesses(h.Processes, h.MaxProcesses); err != nil {
+		return d.doc.fault(v.spanOf("max_processes"), "%s max_processes %v", t.header, err)
+	}
 	if _, ok := h.Ini["memory_limit"]; ok && h.MemoryLimit != "" {
 		return d.doc.fault(v.spanOf("memory_limit"), "%s memory_limit must not also be in its ini: remove one",
 			t.header)

@@ -57,6 +57,8 @@ func (p *PHP) keys() []key {
 		row("kill_grace", duration(&p.KillGrace, 30*time.Second, lasting(0, time.Hour)), Live,
 			"How long an interrupted job may be stuck in C code before its process is killed. "+
 				"Less than 2s counts as 2s."),
+		row("idle_timeout", duration(&p.IdleTimeout, 30*time.Second, lasting(100*time.Millisecond, 24*time.Hour)), NewPHP,
+			"With max_processes: how long a process must be unneeded before it is retired."),
 		row("fork", boolean(&p.Fork, true), NewPHP,
 			"Fork PHP processes from one that has started PHP. They then share its opcache and APCu."),
 		row("watch", boolean(&p.Watch, true), Live, "In development mode, reload PHP when a PHP file changes."),
@@ -79,6 +81,7 @@ func (w *Web) keys() []key {
 		row("processes", integer(&w.Processes, processes, between(1, MaxProcesses)).
 			byDefault("twice the processors, at least 4"), NewPHP,
 			"The number of PHP processes for pages. Each answers one request at a time."),
+		maxProcessesRow(&w.MaxProcesses, "requests"),
 		row("access_log", path(&w.AccessLog, "", must(`"off", "log" or a path`, checkAccessLog), AccessOff, AccessLog).
 			byDefault(`"off", in development mode "log"`), NewPHP,
 			"Write a line for each request, to the node's log or as JSON to a file."),
@@ -98,6 +101,11 @@ func (w *Web) keys() []key {
 		row("max_visitor_bytes", integer(&w.MaxVisitorBytes, 2<<30, between(1, 8<<30)), NewPHP,
 			"How much disk space the request bodies and the unread answers of one address may take."),
 	}
+}
+
+func maxProcessesRow(to *int, work string) key {
+	return row("max_processes", integer(to, 0, between(1, MaxProcesses)).optional("as processes"), NewPHP,
+		"Processes are added up to this number while "+work+" wait, and retired when they are idle.")
 }
 
 func tlsRow(t *TLS, effect Effect) key {
@@ -146,6 +154,7 @@ func (h *Host) sharedKeys(script, nameMeaning string) []key {
 		row("script", text(&h.Script, script, aScript), NewPHP, "The script that runs the jobs or tasks."),
 		row("processes", integer(&h.Processes, notSet, aProcessCount).byDefault("4, in development mode 2"), NewPHP,
 			"How many processes run the script on this node. With 0 you start them with the php command."),
+		maxProcessesRow(&h.MaxProcesses, "jobs or tasks"),
 		row("env", environment(&h.Env), NewPHP, "Variables added to $_SERVER and getenv()."),
 		row("memory_limit", memory(&h.MemoryLimit).byDefault("as in [php]"), NewPHP, "The script's memory_limit."),
 		row("ini", ini(&h.Ini, `"date.timezone" = "UTC"`, checkWorkerIni), NewPHP,

@@ -13,7 +13,9 @@ import (
 // taskPoolsOf returns the pools of pogo_dispatch in a configuration.
 func (n *node) taskPoolsOf(cfg *config.Config) []tasks.TaskPool {
 	return mapped(cfg.Pools, func(p config.Pool) tasks.TaskPool {
-		return tasks.TaskPool{Name: p.Name, Script: n.ownScript(p.Host), MaxWait: p.MaxWait, Size: p.Processes}
+		return tasks.TaskPool{
+			Name: p.Name, Script: n.ownScript(p.Host), MaxWait: p.MaxWait, Size: p.Processes, Max: p.MaxProcesses,
+		}
 	})
 }
 

@@ -84,29 +84,31 @@ func (n *node) sets(cfg *config.Config) []hosts.Set {
 		{Spec: web, Size: 1, Listener: n.web.files[0]},
 		{
 			Spec: pages, Size: cfg.Web.Processes, Parent: pagesParent, Ini: ini(cfg, pageIni(cfg)),
-			Listener: n.web.files[1],
+			Listener: n.web.files[1], Max: cfg.Web.MaxProcesses, IdleFor: cfg.PHP.IdleTimeout,
 		},
 	}
 
 	jobIni := ini(cfg, map[string]string{"max_execution_time": "0"})
-	add := func(name string, size int, w link.WorkerSpec) {
+	add := func(name string, size, most int, w link.WorkerSpec) {
 		if size == 0 {
 			return // its processes run outside pogod
 		}
 		spec := host
 		spec.Name, spec.Job = name, &w
-		all = append(all, hosts.Set{Spec: spec, Size: size, Parent: jobsParent, Ini: jobIni})
+		all = append(all, hosts.Set{
+			Spec: spec, Size: size, Parent: jobsParent, Ini: jobIni, Max: most, IdleFor: cfg.PHP.IdleTimeout,
+		})
 	}
 
 	for _, w := range cfg.Workers {
 		spec := workerSpec(w.Host)
 		spec.Env = map[string]string{"POGO_QUEUES": strings.Join(w.Queues, ","), "POGO_MAX_JOBS": strconv.Itoa(w.MaxJobs)}
 		maps.Copy(spec.Env, w.Env)
-		add("worker/"+w.Name, w.Processes, spec)
+		add("worker/"+w.Name, w.Processes, w.MaxProcesses, spec)
 	}
 	for _, s := range cfg.Schedules {
 		if s.Worker != "" {
-			add(runQueue(&s), s.Processes, link.WorkerSpec{
+			add(runQueue(&s), s.Processes, 0, link.WorkerSpec{
 				Name: runQueue(&s), Script: s.Worker, Env: n.runEnv(cfg, &s),
 			})
 		}
@@ -114,7 +116,7 @@ func (n *node) sets(cfg *config.Config) []hosts.Set {
 	for _, p := range cfg.Pools {
 		spec := workerSpec(p.Host)
 		spec.Dispatch = true
-		add("pool/"+p.Name, p.Processes, spec)
+		add("pool/"+p.Name, p.Processes, p.MaxProcesses, spec)
 	}
 	return all
 }

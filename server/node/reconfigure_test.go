@@ -86,6 +86,8 @@ var samples = map[string]string{
 	"[queue] failed_to": `"q"`, "[queue] max_completed": `7`, "[queue] max_idempotency_keys": `7`,
 	"[queue] visibility_timeout": `"7s"`, "[queue] backoff": `["7s"]`,
 	"[[worker]] name": `"w"`, "[[worker]] script": `"w.php"`, "[[worker]] queues": `["q"]`,
+	"[web] max_processes": `1000`, "[[worker]] max_processes": `7`, "[[pool]] max_processes": `7`,
+	"[php] idle_timeout":   `"7s"`,
 	"[[worker]] processes": `7`, "[[worker]] env": `{ A = "7" }`,
 	"[[worker]] max_jobs": `7`, "[[worker]] memory_limit": `"77M"`, "[[worker]] ini": `{ precision = 7 }`,
 	"[[pool]] name": `"p"`, "[[pool]] script": `"p.php"`, "[[pool]] processes": `7`, "[[pool]] max_wait": `"7s"`,

@@ -19,10 +19,13 @@ import (
 // process, whose specification has Web, is a set of one that runs no PHP.
 type Set struct {
 	Spec     link.HostSpec     // its paths are resolved, symlinks too, when a generation begins
-	Size     int               // how many hosts
+	Size     int               // how many hosts; with Max, the least
 	Parent   string            // which parent they are forked from; "" for the HTTP process
 	Ini      map[string]string // overrides php.ini; set in the parent, so the same for all its sets
 	Listener *os.File          // handed to each host; nil for none
+
+	Max     int           // if it is above Size, the number of hosts follows the load up to this
+	IdleFor time.Duration // how long a host beyond Size must be unneeded before it is retired
 
 	revision *revision // of a worker's set in a generation; otherwise nil
 }

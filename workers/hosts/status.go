@@ -18,10 +18,23 @@ const (
 	hostDraining = "draining"
 )
 
+// Hold is why a set does not grow although work waits.
+type Hold string
+
+// Values of Hold.
+const (
+	HeldByMemory    Hold = "memory"    // of the machine, or of the node's cgroup
+	HeldByProcessor Hold = "processor" // pages wait for it
+	HeldByFailures  Hold = "failures"  // its hosts exit before they are ready
+)
+
 // HostStatus is the status of the hosts of a set.
 type HostStatus struct {
 	Name      string
-	Size      int        // as configured
+	Size      int        // as configured: the least
+	Max       int        // the most; Size if the number is fixed
+	Wanted    int        // from Size to Max: how many the node keeps running now
+	Held      Hold       // why it does not grow although work waits; "" otherwise
 	Ready     int        // hosts that can get work
 	Hosts     []HostLife // running now; more than Size during a replacement
 	Restarts  uint64     // hosts that exited unexpectedly
@@ -51,7 +64,8 @@ func (h *Hosts) Status() []HostStatus {
 	}
 
 	for _, s := range h.current.sets {
-		entry(s.Spec.Name).Size = s.Size
+		e := entry(s.Spec.Name)
+		e.Size, e.Max, e.Wanted = s.Size, max(s.Size, s.Max), s.Size
 	}
 	for _, x := range h.runningLocked() {
 		s := entry(x.place.set.Spec.Name)

@@ -20,6 +20,7 @@ type TaskPool struct {
 	Name    string
 	Script  string        // for status
 	Size    int           // processes, as configured; 0: they run outside pogod
+	Max     int           // the most processes, if their number follows the load
 	MaxWait time.Duration // the longest that a task waits for a runner
 }
 
@@ -156,13 +157,14 @@ func NewDispatch(cfg DispatchConfig) *Dispatch {
 	return d
 }
 
-// Sizes returns the sizes of the pools, for the greeting on a new connection.
+// Sizes returns the sizes of the pools, for the greeting on a new connection. A pool that follows the load gives its
+// largest: a caller that dispatched only as many tasks as there are processes now would never make it grow.
 func (d *Dispatch) Sizes() []link.PoolSize {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	all := make([]link.PoolSize, 0, len(d.order))
 	for _, p := range d.order {
-		all = append(all, link.PoolSize{Name: p.Name, Processes: p.Size})
+		all = append(all, link.PoolSize{Name: p.Name, Processes: max(p.Size, p.Max)})
 	}
 	return all
 }

@@ -16,6 +16,7 @@ type TaskPoolStatus struct {
 	Name        string
 	Script      string
 	Size        int // processes, as configured
+	Max         int // the most processes; Size if their number is fixed
 	Waiting     int // runners that are free
 	Running     int // runners that run a task
 	Queued      int // tasks that wait for a runner
@@ -38,7 +39,7 @@ func (d *Dispatch) Status() []TaskPoolStatus {
 	for _, p := range d.order {
 		f := &p.figures
 		s := f.TaskPoolStatus
-		s.Name, s.Script, s.Size = p.Name, p.Script, p.Size
+		s.Name, s.Script, s.Size, s.Max = p.Name, p.Script, p.Size, max(p.Size, p.Max)
 		s.Waiting, s.Queued = len(p.free), p.queue.Len()
 		s.Running = int(f.begun - f.ended)
 
