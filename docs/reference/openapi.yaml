@@ -1404,6 +1404,30 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/history/processes:
+    get:
+      operationId: getProcessHistory
+      summary: Get the processes of this node over time
+      description: It has at most 64 workers, pools and pages, sampled each second.
+      tags: [node]
+      x-roles: [read, operate, admin]
+      parameters:
+        - name: range
+          in: query
+          description: An hour has 360 steps, a day 144 and a week 168.
+          schema: {type: string, enum: [hour, day, week], default: hour}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ProcessPlots'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/overview:
     get:
       operationId: getOverview
@@ -2268,6 +2292,9 @@ components:
           description: while they are replaced there are more than processes
         pid: {type: integer, deprecated: true}
         state: {type: string, deprecated: true}
+        max_processes: {type: integer, description: 'it grows to so many under load; processes is the least'}
+        wanted: {type: integer, description: how many the node keeps running now}
+        held_by: {type: string, description: 'why it does not grow although work waits: memory, processor, failures or ""'}
     Hub:
       type: object
       required: [listen, connections, channels, messages, slow_closed, pending_bytes, peers, history_bytes, gaps,
@@ -2501,6 +2528,8 @@ components:
           description: null if it never failed
         threads: {type: integer, deprecated: true}
         host: {type: string, deprecated: true}
+        max_processes: {type: integer, description: 'it grows to so many under load; processes is the least'}
+        current_processes: {type: integer, description: that are ready now}
     Problem:
       type: object
       description: An error, as in RFC 9457.
@@ -3083,6 +3112,8 @@ components:
           format: date-time
           description: null if it always did
         threads: {type: integer, deprecated: true}
+        max_processes: {type: integer, description: 'it grows to so many under load; processes is the least'}
+        current_processes: {type: integer, description: that are ready now}
     Worker:
       type: object
       required: [name, script, queues, processes, waiting, running, restarts, last_error, last_error_at, stalled]
@@ -3105,6 +3136,8 @@ components:
         stalled: {type: boolean, description: its script has not asked for a job for 10 s}
         threads: {type: integer, deprecated: true}
         host: {type: string, deprecated: true}
+        max_processes: {type: integer, description: 'it grows to so many under load; processes is the least'}
+        current_processes: {type: integer, description: that are ready now}
     Identity:
       type: object
       required: [name, role, session, tokens]
@@ -3588,6 +3621,8 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Activity'}
           description: 'sorted by pid'
+        max_processes: {type: integer, description: 'it grows to so many under load; processes is the least'}
+        current_processes: {type: integer, description: that are ready now}
     NoticeList:
       type: object
       required: [configured, open]
@@ -3794,3 +3829,19 @@ components:
         ok: {type: boolean}
         code: {type: integer}
         count: {type: integer}
+    ProcessPlots:
+      type: object
+      required: [from, step, marks, hosts]
+      properties:
+        from: {type: integer, description: 'the beginning of the first step, unix seconds'}
+        step: {type: integer, description: seconds}
+        marks: {type: array, items: {$ref: '#/components/schemas/Mark'}}
+        hosts: {type: array, items: {$ref: '#/components/schemas/ProcessPlot'}, description: sorted by name}
+    ProcessPlot:
+      type: object
+      description: Each list has the most processes in each step, or null for a step without a sample.
+      required: [name, processes, busy]
+      properties:
+        name: {type: string, description: 'pages, pool/NAME or worker/NAME'}
+        processes: {type: array, items: {type: [integer, 'null']}}
+        busy: {type: array, items: {type: [integer, 'null']}}

@@ -17,6 +17,8 @@ const (
 	HistoryPath       = "/api/v1/history"
 	HistoryNamesPath  = HistoryPath + "/names"
 	HistoryQueuesPath = HistoryPath + "/queues"
+
+	HistoryProcessesPath = HistoryPath + "/processes" // of the node that answers
 )
 
 // Recorded is the part of Service that knows the past.
@@ -30,7 +32,16 @@ func (s *Server) historyRoutes() []route {
 		{"GET", HistoryPath, readers, statusTimeout, s.historyPlot},
 		{"GET", HistoryNamesPath, readers, statusTimeout, s.historyTable((*history.History).Names)},
 		{"GET", HistoryQueuesPath, readers, statusTimeout, s.historyTable((*history.History).Queues)},
+		{"GET", HistoryProcessesPath, readers, statusTimeout, s.historyProcesses},
 	}
+}
+
+func (s *Server) historyProcesses(c *call) (any, error) {
+	var r history.Range
+	if err := c.readRange(&r); err != nil {
+		return nil, err
+	}
+	return c.encoded(s.service.JobHistory().Processes(r))
 }
 
 func (s *Server) historyPlot(c *call) (any, error) {

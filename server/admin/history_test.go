@@ -19,6 +19,7 @@ func (c *complete) JobHistory() *history.History {
 		}
 		h.EndEntry()
 		h.Sample(nil)
+		h.SampleProcesses([]history.Usage{{Host: "pages", Processes: 4, Busy: 1}})
 		h.Mark(history.Reload)
 	}
 	return h
@@ -36,6 +37,7 @@ func TestHistoryParameters(t *testing.T) {
 		"?range=24h&pretty":                 `"step": 600,`,
 		"/names?limit=1":                    `"other":{"name":"","queue":"","pushed":0,"done":1,`,
 		"/queues?limit=1000":                `"rows":[{"name":"","queue":"mail","pushed":0,"done":3,`,
+		"/processes?range=day":              `null,4],"busy"`,
 		"?range=month":                      `"detail":"range must be hour, day or week`,
 		"?unnamed=1":                        `"detail":"unnamed selects`,
 		"?queue=a%00b":                      `"detail":"queue must be`,

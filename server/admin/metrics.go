@@ -199,7 +199,11 @@ var (
 	webRequests = counter("web_requests", "Requests that PHP has answered or is answering, without static files.")
 	webRestarts = counter("web_worker_restarts", "Exits of the script that answers pages in worker mode, "+
 		"on this node: normal, by a fatal error, or during its start.", "cause")
-	hostReady    = gauge("php_host_ready_processes", "PHP processes that are ready for work.", "host")
+	hostReady = gauge("php_host_ready_processes", "PHP processes that are ready for work.", "host")
+	hostMin   = gauge("php_host_min_processes", "The least PHP processes: the key processes.", "host")
+	hostMax   = gauge("php_host_max_processes", "The most PHP processes: the key max_processes.", "host")
+	hostHeld  = gauge("php_host_held", "1 while work waits, but no process is added because of memory, "+
+		"processor or failures; absent otherwise.", "host", "by")
 	hostRestarts = counter("php_host_restarts", "Times that a PHP process has crashed, or did not start.", "host")
 
 	dataBytes   = gauge("data_file_bytes", "Size of the data file.")
@@ -322,6 +326,11 @@ func (s sink) php(st *Status) {
 	for _, h := range st.PHP.Hosts {
 		s.put(hostReady, float64(h.Ready), h.Name)
 		s.put(hostRestarts, float64(h.Restarts), h.Name)
+		s.put(hostMin, float64(h.Processes), h.Name)
+		s.put(hostMax, float64(max(h.MaxProcesses, h.Processes)), h.Name)
+		if h.HeldBy != "" {
+			s.put(hostHeld, 1, h.Name, h.HeldBy)
+		}
 	}
 }
 

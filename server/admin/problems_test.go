@@ -34,6 +34,7 @@ var apiPaths = map[string]string{
 	JobsPath + "/retry":                   "POST",
 	JobsPath + "/delete":                  "POST",
 	JobsPath + "/run":                     "POST",
+	HistoryProcessesPath:                  "GET, HEAD",
 	NoticesPath:                           "GET, HEAD",
 	LocksPath:                             "GET, HEAD",
 	HolderPath:                            "GET, HEAD",

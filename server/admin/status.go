@@ -120,6 +120,9 @@ type Worker struct {
 	LastError   string     `json:"last_error"`    // why the script last ended; "" if it never failed
 	LastErrorAt *time.Time `json:"last_error_at"` // null if it never failed
 	Stalled     bool       `json:"stalled"`       // its script has not asked for a job for 10 s
+
+	MaxProcesses     int `json:"max_processes"`     // it grows to so many under load; Processes is the least
+	CurrentProcesses int `json:"current_processes"` // that are ready now
 }
 
 // JobTimes is how long the jobs of one worker waited and ran on this node, since it started.
@@ -159,6 +162,9 @@ type Pool struct {
 	Restarts    int64      `json:"restarts"`      // of its script
 	LastError   string     `json:"last_error"`    // why the script last ended; "" if it never failed
 	LastErrorAt *time.Time `json:"last_error_at"` // null if it never failed
+
+	MaxProcesses     int `json:"max_processes"`     // it grows to so many under load; Processes is the least
+	CurrentProcesses int `json:"current_processes"` // that are ready now
 }
 
 // Hub is this node's WebSocket hub. Counters are since the node started.
@@ -191,6 +197,9 @@ type Web struct {
 	FailedStarts uint64     `json:"failed_starts"` // exits of the worker before it asked for a request
 	LastError    string     `json:"last_error"`    // why it did not start; "" if it always did
 	LastErrorAt  *time.Time `json:"last_error_at"` // null if it always did
+
+	MaxProcesses     int `json:"max_processes"`     // it grows to so many under load; Processes is the least
+	CurrentProcesses int `json:"current_processes"` // that are ready now
 }
 
 // PHP is this node's PHP.
@@ -214,6 +223,10 @@ type Host struct {
 	Restarts  int64      `json:"restarts"`   // since the node started: crashes, and failed starts
 	LastExit  string     `json:"last_exit"`  // how the last of these ended; "" if none has
 	Running   []Process  `json:"running"`    // while they are replaced there are more than Processes
+
+	MaxProcesses int    `json:"max_processes"` // it grows to so many under load; Processes is the least
+	Wanted       int    `json:"wanted"`        // how many the node keeps running now
+	HeldBy       string `json:"held_by"`       // why it does not grow: "memory", "processor", "failures" or ""
 }
 
 // Process is one process of a Host.

@@ -85,6 +85,14 @@ func count[N int | int64 | uint64](n N, s style) cell {
 	return cell{strconv.FormatInt(int64(n), 10), s}
 }
 
+// span is a number of processes, or their range if they follow the load.
+func span(least, most int) cell {
+	if most <= least {
+		return count(least, "")
+	}
+	return plain(fmt.Sprintf("%d-%d", least, most))
+}
+
 // table prints rows in columns. A header that begins with '>' aligns its column to the right.
 func table(w io.Writer, p paint, header []string, rows [][]cell) {
 	head := make([]cell, len(header))
@@ -304,7 +312,8 @@ func workers(w io.Writer, list []admin.Worker, now time.Time, p paint) {
 	for _, k := range list {
 		rows = append(rows, []cell{
 			plain(k.Name), plain(filepath.Base(k.Script)), plain(strings.Join(k.Queues, ",")),
-			count(k.Processes, ""), count(k.Waiting, ""), count(k.Running, green), count(k.Restarts, yellow),
+			span(k.Processes, k.MaxProcesses), count(k.Waiting, ""), count(k.Running, green),
+			count(k.Restarts, yellow),
 		})
 	}
 	table(w, p, []string{"WORKER", "SCRIPT", "QUEUES", ">PROCESSES", ">WAITING", ">RUNNING", ">RESTARTS"}, rows)
@@ -336,7 +345,8 @@ func web(w io.Writer, k *admin.Web, now time.Time, p paint) {
 
 	header := []string{"PAGES", ">PROCESSES", ">READY", ">BUSY", ">WAITING", ">REQUESTS"}
 	row := []cell{
-		mode, count(k.Processes, ""), ready, count(k.Busy, green), count(k.Waiting, yellow), count(k.Requests, ""),
+		mode, span(k.Processes, k.MaxProcesses), ready, count(k.Busy, green), count(k.Waiting, yellow),
+		count(k.Requests, ""),
 	}
 	if k.Script != "" {
 		header = append(header, ">RESTARTS", ">CRASHES", ">FAILED STARTS")
@@ -352,7 +362,7 @@ func pools(w io.Writer, list []admin.Pool, now time.Time, p paint) {
 	for _, k := range list {
 		rows = append(rows, []cell{
 			plain(k.Name), plain(filepath.Base(dash(k.Script))),
-			count(k.Processes, ""), count(k.Running, green), count(k.Queued, yellow),
+			span(k.Processes, k.MaxProcesses), count(k.Running, green), count(k.Queued, yellow),
 			count(k.Done, ""), count(k.Failed, red), count(k.TimedOut, yellow), count(k.Cancelled, ""),
 			plain(fmt.Sprintf("%.1f ms", k.WaitMS)), plain(fmt.Sprintf("%.1f ms", k.RunMS)),
 		})
@@ -390,13 +400,20 @@ func hosts(w io.Writer, s *admin.Status, now time.Time, p paint) {
 		}
 
 		rows = append(rows, []cell{
-			plain(h.Name), count(h.Processes, ""), ready, count(in["starting"], yellow), count(in["draining"], dim),
+			plain(h.Name), span(h.Processes, h.MaxProcesses), ready,
+			count(in["starting"], yellow), count(in["draining"], dim),
 			plain(age(now, h.StartedAt)), count(h.Restarts, yellow), excerpt(h.LastExit, 100),
 		})
 	}
 
 	name := strings.TrimSpace("PHP " + clean(s.PHP.Version))
 	table(w, p, []string{name, ">PROCESSES", ">READY", ">STARTING", ">DRAINING", ">UP", ">RESTARTS", "LAST EXIT"}, rows)
+
+	for _, h := range s.PHP.Hosts {
+		if h.HeldBy != "" {
+			p.line(w, yellow, "%s does not grow because of %s", clean(h.Name), clean(h.HeldBy))
+		}
+	}
 }
 
 // age writes how long ago something was, in two units at most; "-" for never.

@@ -65,6 +65,18 @@ func (p *patient) standing(ctx context.Context, st *admin.Status, notReady error
 	for _, x := range st.Pools {
 		p.failing("pool "+x.Name, x.Waiting+x.Running, x.Processes, x.LastError)
 	}
+	for _, h := range st.PHP.Hosts {
+		if advice := whenHeldBy[h.HeldBy]; advice != "" {
+			p.warn(h.Name, advice, "work waits, but it stays at %d of at most %d processes because of %s",
+				h.Ready, h.MaxProcesses, h.HeldBy)
+		}
+	}
+}
+
+// whenHeldBy has the advice for a host that does not grow. That workers give way to pages needs none.
+var whenHeldBy = map[string]string{
+	"memory":   "give the machine more memory, or add a node",
+	"failures": `"pogod php status" says why its processes do not start`,
 }
 
 // failing reports a script that has failed and is short of processes.

@@ -17,8 +17,10 @@ import (
 
 // The file is read and written one record at a time, so that it is never in memory twice:
 //
-//	file     fileMagic | fileVersion (1 byte) | record of the head | record of each step
+//	file     fileMagic | fileVersion (1 byte) | record of the head | record of each step | record of each host
 //	record   length (4 bytes) | CRC32C of the fields (4 bytes) | tagged fields
+//
+// The head does not count the hosts, so a pogod that knows none still reads the rest.
 const (
 	historyFile = "history"
 	fileMagic   = "pogod history\n"
@@ -105,6 +107,9 @@ func (h *History) Save(dir *datadir.Dir) (size int, err error) {
 		for _, s := range steps {
 			write(s.fields())
 		}
+		for _, s := range h.storedHosts() {
+			write(s.fields())
+		}
 		return w.Flush()
 	})
 	return size, err
@@ -185,7 +190,20 @@ func (h *History) read(r io.Reader) error {
 		}
 		*h.rings[s.in].place(s.number) = s
 	}
-	return h.restore(&top)
+	return errors.Join(h.restore(&top), h.readHosts(bufio.NewReader(r)))
+}
+
+// readHosts reads the rest of the file.
+func (h *History) readHosts(r *bufio.Reader) error {
+	for {
+		if _, err := r.Peek(1); errors.Is(err, io.EOF) {
+			return nil
+		}
+		var s storedHost
+		if err := errors.Join(readRecord(r, s.fields()), h.restoreHost(&s)); err != nil {
+			return err
+		}
+	}
 }
 
 func (h *History) restore(top *head) error {

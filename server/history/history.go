@@ -40,6 +40,7 @@ type History struct {
 	rings    [len(ranges)]ring
 	roster   *roster
 	marks    []Mark
+	hosts    map[string]*hostPeaks
 	lastTime int64         // the last cluster time that an entry had, unix milliseconds; 0: there was none
 	timedAt  time.Duration // when that was, by Boot
 	promoted time.Duration // likewise
@@ -48,7 +49,7 @@ type History struct {
 
 // New returns an empty history.
 func New(c clock.Clock) *History {
-	h := &History{clock: c, roster: &roster{}, promoted: c.Boot(), faded: c.Boot()}
+	h := &History{clock: c, roster: &roster{}, hosts: map[string]*hostPeaks{}, promoted: c.Boot(), faded: c.Boot()}
 	h.crowded, h.answers.all = make(chan struct{}, 1), map[any]*answer{}
 	h.places = [kinds]places{newPlaces(ofQueue), newPlaces(ofName)}
 	for i := range h.rings {

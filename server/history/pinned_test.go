@@ -23,6 +23,7 @@ func TestPinned(t *testing.T) {
 	pinRecord[Mark](t, "history-mark")
 	pinRecord[moment](t, "history-moment")
 	pinRecord[step](t, "history-step")
+	pinRecord[storedHost](t, "history-host")
 
 	// Figures have no tags, so a sample stands for their order and their buckets.
 	f := figures{pushed: 1, done: 2, failed: 3, released: 4, waiting: 5}

@@ -34,7 +34,7 @@ func (n *node) openHistory() {
 	n.warnIf(err, "the history of jobs was not read, and begins anew; no job is affected")
 }
 
-// keepHistory samples the queues each second, and saves the history now and then.
+// keepHistory samples the queues and processes each second, and saves the history now and then.
 func (n *node) keepHistory(life context.Context) {
 	h := n.recording.history
 	h.Collect() // so that the mark gets cluster time
@@ -57,6 +57,7 @@ func (n *node) keepHistory(life context.Context) {
 		} else {
 			h.Collect()
 		}
+		h.SampleProcesses(n.processUsage())
 
 		select {
 		case <-ticks:
@@ -64,6 +65,27 @@ func (n *node) keepHistory(life context.Context) {
 		case <-life.Done():
 		}
 	}
+}
+
+// processUsage returns the processes of the pages, the pools and the workers, under the names of their hosts.
+func (n *node) processUsage() (all []history.Usage) {
+	busy := map[string]int{}
+	if n.build.hasPHP() {
+		busy["pages"] = n.hosts.Pages().Busy
+	}
+	for _, p := range n.tasks.Status() {
+		busy["pool/"+p.Name] = p.Running
+	}
+	for _, w := range n.runners.Status() {
+		busy["worker/"+w.Name] = w.Running
+	}
+
+	for _, h := range n.hosts.Status() {
+		if working, is := busy[h.Name]; is { // a draining process is not ready, but may still work
+			all = append(all, history.Usage{Host: h.Name, Processes: max(h.Ready, working), Busy: working})
+		}
+	}
+	return all
 }
 
 // upToDate reports whether this node sees what happens to jobs. One that is cut off must not record that nothing does.

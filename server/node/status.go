@@ -58,10 +58,7 @@ func (n *node) Status(ctx context.Context, o admin.StatusOptions) (*admin.Status
 	doc.PHP.ReloadError = n.hosts.ReloadError()
 	for _, h := range n.hosts.Status() {
 		doc.PHP.Version = cmp.Or(doc.PHP.Version, h.Version)
-		doc.PHP.Hosts = append(doc.PHP.Hosts, admin.Host{
-			Name: h.Name, Processes: h.Size, Ready: h.Ready, Running: mapped(h.Hosts, processDoc),
-			StartedAt: timeOrNil(h.StartedAt), Restarts: int64(h.Restarts), LastExit: h.LastExit,
-		})
+		doc.PHP.Hosts = append(doc.PHP.Hosts, hostDoc(h))
 	}
 
 	if doc.Storage, err = n.statusStorage(); err != nil || !o.Hash {
@@ -132,13 +129,14 @@ func (n *node) statusWeb() admin.Web {
 		Mode: mode, Script: w.Worker, Processes: w.Processes, Ready: p.Ready, Busy: p.Busy, Waiting: p.Waiting,
 		Requests: p.Requests, Restarts: p.Restarts, Crashes: p.Crashes, FailedStarts: p.Failed,
 		LastError: p.LastError, LastErrorAt: timeOrNil(p.LastErrorAt),
+		MaxProcesses: w.Most(), CurrentProcesses: p.Ready,
 	}
 }
 
 func (n *node) statusWorkers() []admin.Worker {
-	cfg, processes := n.current.Load(), map[string]int{}
+	cfg, processes, most := n.current.Load(), map[string]int{}, map[string]int{}
 	for _, w := range cfg.Workers {
-		processes[w.Name] = w.Processes
+		processes[w.Name], most[w.Name] = w.Processes, w.Most()
 	}
 	for _, s := range cfg.Schedules {
 		if s.Worker != "" {
@@ -153,6 +151,8 @@ func (n *node) statusWorkers() []admin.Worker {
 			Waiting: w.Waiting, Running: w.Running, Restarts: int64(w.Restarts),
 			LastError: w.LastError, LastErrorAt: timeOrNil(w.LastErrorAt),
 			Stalled: stalled != nil && slices.Contains(*stalled, w.Name),
+
+			MaxProcesses: max(most[w.Name], processes[w.Name]), CurrentProcesses: w.Waiting + w.Running,
 		}
 	})
 }
@@ -183,6 +183,14 @@ func (n *node) statusStorage() (admin.Storage, error) {
 	space := n.space.Standing()
 	doc.DiskFreeBytes, doc.MinFreeBytes, doc.LowSpace = space.Free, space.Floor, space.Low
 	return doc, nil
+}
+
+func hostDoc(h hosts.HostStatus) admin.Host {
+	return admin.Host{
+		Name: h.Name, Processes: h.Size, Ready: h.Ready, Running: mapped(h.Hosts, processDoc),
+		StartedAt: timeOrNil(h.StartedAt), Restarts: int64(h.Restarts), LastExit: h.LastExit,
+		MaxProcesses: h.Max, Wanted: h.Wanted, HeldBy: string(h.Held),
+	}
 }
 
 func processDoc(h hosts.HostLife) admin.Process { return admin.Process(h) }

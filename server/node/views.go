@@ -72,7 +72,7 @@ func (n *node) Findings(ctx context.Context, queues []admin.Queue) []admin.Findi
 	st := &admin.Status{
 		Node: n.statusNode(), Notes: n.Notes(), Raft: admin.Raft{Members: n.members()}, Queues: queues,
 		Workers: n.statusWorkers(), Pools: mapped(n.tasks.Status(), poolDoc),
-		PHP:     admin.PHP{ReloadError: n.hosts.ReloadError()},
+		PHP:     admin.PHP{ReloadError: n.hosts.ReloadError(), Hosts: mapped(n.hosts.Status(), hostDoc)},
 		Storage: admin.Storage{Syncs: statusSyncs(n.group.Syncs())},
 	}
 	return mapped(doctor.Self(ctx, n.current.Load(), st, n.Ready()), func(f doctor.Finding) admin.Finding {
