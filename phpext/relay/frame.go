@@ -53,22 +53,24 @@ func AppendEmpty(b []byte, op Op) []byte { return append(b, 1, 0, 0, 0, byte(op)
 // AppendAbort appends an Abort for the request with that number.
 func AppendAbort(b []byte, number uint64) []byte { return appendNumber(b, Abort, number) }
 
-// appendNumber appends a frame that has one integer.
-func appendNumber(b []byte, op Op, n uint64) []byte {
+// appendNumber appends a frame that has only integers.
+func appendNumber(b []byte, op Op, numbers ...uint64) []byte {
 	b, at := begin(b, op)
-	b = binary.AppendUvarint(b, n)
+	for _, n := range numbers {
+		b = binary.AppendUvarint(b, n)
+	}
 	finish(b, at)
 	return b
 }
 
-// Generation reads the bytes of a Hello.
-func Generation(frame []byte) (uint64, error) {
+// ParseHello reads the bytes of a Hello.
+func ParseHello(frame []byte) (generation uint64, pid int, err error) {
 	f := fields{s: string(frame)}
-	n := f.int()
+	generation, pid = f.int(), int(f.int())
 	if f.bad || f.s != "" {
-		return 0, fmt.Errorf("%w: a hello", ErrFrame)
+		return 0, 0, fmt.Errorf("%w: a hello", ErrFrame)
 	}
-	return n, nil
+	return generation, pid, nil
 }
 
 // Bounds of a Reader's buffer, in bytes.

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"os"
 	"strings"
 	"time"
 
@@ -165,7 +166,8 @@ func (s *session) serve() {
 			_ = r.Request.Body.Close() // nobody waits for its answer
 		}
 	}()
-	if _, err := s.conn.Write(AppendEmpty(appendNumber(nil, Hello, s.cfg.Generation), Free)); err != nil {
+	hello := appendNumber(nil, Hello, s.cfg.Generation, uint64(os.Getpid()))
+	if _, err := s.conn.Write(AppendEmpty(hello, Free)); err != nil {
 		return
 	}
 

@@ -1,14 +1,17 @@
 package front
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"pogod/internal/link"
+	"pogod/internal/wake"
 )
 
 const (
@@ -24,6 +27,9 @@ type control struct {
 	site   *site
 	frames chan link.Builder // at most maxFrames; full: the frame is dropped
 
+	loadEvery atomic.Int64  // the time between reports with the load; 0: the node does not need it
+	paced     chan struct{} // holds one signal: loadEvery has changed
+
 	// What the node says. Each channel is closed once.
 	begin  chan struct{} // clients may come
 	retire chan struct{} // accept no new clients, exit when they have gone
@@ -33,7 +39,7 @@ type control struct {
 
 func newControl(node *link.Client, log *slog.Logger, site *site) *control {
 	return &control{
-		node: node, log: log, site: site, frames: make(chan link.Builder, maxFrames),
+		node: node, log: log, site: site, frames: make(chan link.Builder, maxFrames), paced: make(chan struct{}, 1),
 		begin: make(chan struct{}), retire: make(chan struct{}), last: make(chan struct{}), hurry: make(chan struct{}),
 	}
 }
@@ -53,9 +59,9 @@ func (c *control) receive() {
 		if op == link.Down || op == link.Root {
 			text = f.String()
 		}
-		generation := int64(0)
-		if op == link.Root {
-			generation = f.Int()
+		number := int64(0)
+		if op == link.Root || op == link.Pages {
+			number = f.Int()
 		}
 		if err = f.Done(); err == nil {
 			switch op {
@@ -71,8 +77,11 @@ func (c *control) receive() {
 			case link.Down:
 				c.site.pages.pool.down(text)
 			case link.Root:
-				c.site.move(text, uint64(generation))
-				err = c.node.Send(link.Request(nil, link.Root).Int(generation))
+				c.site.move(text, uint64(number))
+				err = c.node.Send(link.Request(nil, link.Root).Int(number))
+			case link.Pages:
+				c.loadEvery.Store(number)
+				wake.Signal(c.paced)
 			default:
 				err = fmt.Errorf("%w: operation %d to the process that speaks HTTP", link.ErrFrame, op)
 			}
@@ -119,16 +128,20 @@ func (c *control) write(stop <-chan struct{}) {
 
 // report sends the page statistics to the node, until stop is closed.
 func (c *control) report(p *Pages, stop <-chan struct{}) {
-	var sent link.PageFigures
+	var sent link.PageLoad
 	for more := true; more; {
 		select {
-		case <-time.After(figuresEvery):
+		case <-time.After(cmp.Or(time.Duration(c.loadEvery.Load()), figuresEvery)):
+		case <-c.paced:
 		case <-stop:
 			more = false
 		}
 
-		now := p.figures()
-		if now == sent {
+		now := link.PageLoad{PageFigures: p.figures()}
+		if c.loadEvery.Load() > 0 {
+			now.Load = p.pool.load()
+		}
+		if now.PageFigures == sent.PageFigures && now.Equal(sent.Load) {
 			continue
 		}
 		text, err := json.Marshal(now)

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"pogod/internal/link"
 	"pogod/internal/wake"
 	"pogod/phpext/relay"
 )
@@ -132,7 +133,7 @@ func (p *pool) connect(ctx context.Context) (*process, error) {
 		err = fmt.Errorf("%w: operation %d instead of a hello", relay.ErrFrame, op)
 	}
 	if err == nil {
-		c.generation, err = relay.Generation(frame)
+		c.generation, c.pid, err = relay.ParseHello(frame)
 	}
 	if err != nil {
 		_ = conn.Close() // likewise
@@ -276,6 +277,27 @@ func (p *pool) withdraw(c *process) bool {
 	}
 	p.idle = slices.Delete(p.idle, i, i+1)
 	return true
+}
+
+// load returns what the processes do. The lists are sorted, so that a load that stays is not reported again.
+func (p *pool) load() link.Load {
+	p.mu.Lock()
+	l := link.Load{Backlog: p.waiting.Len()}
+	for _, c := range p.idle {
+		l.Idle = append(l.Idle, c.pid)
+	}
+	for c := range p.processes {
+		l.Working = append(l.Working, c.pid)
+	}
+	p.mu.Unlock()
+
+	slices.Sort(l.Idle)
+	slices.Sort(l.Working)
+	l.Working = slices.DeleteFunc(l.Working, func(pid int) bool {
+		_, idle := slices.BinarySearch(l.Idle, pid)
+		return idle
+	})
+	return l
 }
 
 // lost forgets a process whose connection has ended.

@@ -17,7 +17,8 @@ type process struct {
 	pool       *pool
 	conn       *net.UnixConn
 	in         *relay.Reader
-	generation uint64                   // of its scripts
+	generation uint64 // of its scripts
+	pid        int
 	since      time.Time                // when it accepted the connection
 	current    atomic.Pointer[exchange] // the request that it answers, or whose script still runs; nil: it is free
 

@@ -121,6 +121,14 @@ func (n *node) sets(cfg *config.Config) []hosts.Set {
 	return all
 }
 
+// loadOf returns the load of a worker or a pool.
+func (n *node) loadOf(w *link.WorkerSpec) link.Load {
+	if w.Dispatch {
+		return n.tasks.Load(w.Name)
+	}
+	return n.runners.Load(w.Name)
+}
+
 // accessLog returns where the HTTP process logs requests.
 func accessLog(w config.Web) string {
 	switch w.AccessLog {

@@ -352,6 +352,7 @@ func (n *node) startPHP(life context.Context) (err error) {
 		Locate: n.build.Programs.Locate, Fork: n.cfg.PHP.Fork, Sets: all, Clock: clock.System(), Log: n.log,
 		Named:   func(lease uint64) (hosts.Named, bool) { return n.runners.Named(lease) },
 		Printed: n.queue.Printed,
+		Load:    n.loadOf,
 		Leave: func(pid int) {
 			n.runners.Leave(pid)
 			n.tasks.Retire(pid)

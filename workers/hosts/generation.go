@@ -59,8 +59,8 @@ type place struct {
 }
 
 // newGenerationLocked resolves the paths of sets, and makes their places and parents. The HTTP process keeps its
-// place as long as its specification is the same. mu is held.
-func (h *Hosts) newGenerationLocked(sets []Set, fork bool) *generation {
+// place as long as its specification is the same. sizes is from firstSizes, or nil. mu is held.
+func (h *Hosts) newGenerationLocked(sets []Set, fork bool, sizes map[string]int) *generation {
 	g := &generation{parents: map[string]*parent{}, lost: map[*parent]bool{}}
 	h.generations++
 	asked := new(bool)
@@ -87,7 +87,7 @@ func (h *Hosts) newGenerationLocked(sets []Set, fork bool) *generation {
 		} else if g.parents[s.Parent] == nil {
 			g.parents[s.Parent] = newParent(h, s.Parent, s.Ini, fork)
 		}
-		for range s.Size {
+		for range s.beginWith(sizes[s.Spec.Name], h.cfg.Clock.Mono()) {
 			g.places = append(g.places, &place{set: s, parent: g.parents[s.Parent], pause: firstPause})
 		}
 	}
@@ -169,17 +169,17 @@ func (g *generation) end() {
 }
 
 // closeLocked starts no more hosts in a place, and returns the one that runs there, unless that is
-// leaving already. mu is held.
+// leaving already. One that left only as surplus is returned again: now its work has a reason to end. mu is held.
 func (h *Hosts) closeLocked(p *place) (leaving []*host) {
 	p.closed = true
 	if p.host == nil {
 		h.places = slices.DeleteFunc(h.places, func(other *place) bool { return other == p })
 		return nil
 	}
-	if p.host.leaving {
+	if p.host.leaving && !p.host.surplus {
 		return nil
 	}
-	p.host.leaving = true
+	p.host.leaving, p.host.surplus = true, false
 	return []*host{p.host}
 }
 

@@ -34,10 +34,13 @@ type host struct {
 	control    *link.Conn       // nil until it said Ready
 	version    string           // of its PHP; "" until then
 	pages      link.PageFigures // its last report
+	load       link.Load        // of the HTTP process: in its last report
+	loadEvery  time.Duration    // of the HTTP process: how often it was told to report that; 0: never
 	ready      bool
 	readyAt    time.Time
 	begun      bool          // it was sent Begin
 	leaving    bool          // it gets no new work, and exits when it is idle
+	surplus    bool          // it is leaving only because its set shrinks
 	drained    bool          // it is leaving, and no host replaces it
 	killed     bool          // by the node
 	unborn     bool          // its parent was lost before it could fork

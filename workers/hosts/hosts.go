@@ -28,6 +28,7 @@ type Set struct {
 	IdleFor time.Duration // how long a host beyond Size must be unneeded before it is retired
 
 	revision *revision // of a worker's set in a generation; otherwise nil
+	scale    *scale    // of a set in a generation that follows its load; otherwise nil
 }
 
 // Config configures Hosts.
@@ -46,8 +47,11 @@ type Config struct {
 	Printed func(lease uint64, text string)
 	// Leave is called with the process id of a host that gets no more work, and Left when it has exited.
 	Leave, Left func(pid int)
-	Clock       clock.Clock
-	Log         *slog.Logger
+	// Load returns the load of a worker or a pool whose set has a Max.
+	Load    func(of *link.WorkerSpec) link.Load
+	Machine Machine // nil: this one
+	Clock   clock.Clock
+	Log     *slog.Logger
 }
 
 // Hosts runs the PHP hosts: processes that each run one script. It restarts them when they exit,
@@ -74,6 +78,7 @@ type Hosts struct {
 	records     map[string]record // by the name of the set
 	served      PageStatus        // the counters of all hosts of pages, and their last error
 	stopping    bool
+	following   bool          // the timer of the next look at the load is set, or that look runs
 	changed     chan struct{} // closed and replaced when a host's state changes
 
 	reloadError string // guarded by mu
@@ -90,6 +95,9 @@ type record struct {
 
 // New returns the hosts, not yet started.
 func New(cfg Config) *Hosts {
+	if cfg.Machine == nil {
+		cfg.Machine = &kernel{root: os.DirFS("/")}
+	}
 	return &Hosts{
 		cfg: cfg, wake: make(chan struct{}, 1), over: make(chan struct{}), byPID: map[int]*host{},
 		records: map[string]record{}, changed: make(chan struct{}), current: &generation{},
@@ -102,11 +110,12 @@ func (h *Hosts) Start() {
 	h.starter = newStarter()
 	h.starter.locate = h.cfg.Locate
 	h.mu.Lock()
-	h.current = h.newGenerationLocked(h.cfg.Sets, h.cfg.Fork)
+	h.current = h.newGenerationLocked(h.cfg.Sets, h.cfg.Fork, nil)
 	h.places = slices.Clone(h.current.places)
 	for _, p := range h.places {
 		p.serves = true // there is no older generation to wait for
 	}
+	h.followLocked()
 	h.mu.Unlock()
 	go h.keep() // ended by Stop
 }
@@ -283,8 +292,8 @@ func (h *Hosts) replace(retire, begin []*host) {
 func (h *Hosts) dismiss(op link.Op, hosts []*host) {
 	for _, x := range hosts {
 		h.mu.Lock()
-		c, pid := x.control, x.pid
-		tell := x.hearsOf(op)
+		c, pid, surplus := x.control, x.pid, x.surplus
+		tell := x.hearsOf(op) && !surplus
 		h.mu.Unlock()
 		if c != nil && tell {
 			_ = c.Send(link.Request(nil, link.Stopping)) // as below
@@ -294,18 +303,21 @@ func (h *Hosts) dismiss(op link.Op, hosts []*host) {
 		}
 		if pid != 0 && op == link.Retire {
 			h.cfg.Leave(pid)
-			h.limitPage(x)
+			if !surplus {
+				h.limitPage(x)
+			}
 		}
 	}
 }
 
 // updateWeb tells the HTTP process whether to refuse requests or let them wait for a PHP host. It
-// also sends the document root of the current generation. mu is not held.
+// also sends the document root of the current generation, and how often that needs the load. mu is not held.
 func (h *Hosts) updateWeb() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	why := h.refusalLocked()
 	root, number := h.current.site()
+	every := h.current.pageLoadEvery()
 
 	for _, p := range h.places {
 		x := p.host
@@ -317,6 +329,10 @@ func (h *Hosts) updateWeb() {
 		if x.generation != number {
 			x.generation = number
 			_ = x.control.Send(link.Request(nil, link.Root).String(root).Int(int64(number)))
+		}
+		if x.loadEvery != every {
+			x.loadEvery = every
+			_ = x.control.Send(link.Request(nil, link.Pages).Int(int64(every)))
 		}
 		if x.down != why {
 			x.down = why

@@ -24,7 +24,7 @@ type PageStatus struct {
 
 // pages receives the statistics of the HTTP process, or of a host that runs pages.
 func (h *Hosts) pages(c *link.Conn, text []byte) error {
-	var f link.PageFigures
+	var f link.PageLoad
 	if err := json.Unmarshal(text, &f); err != nil {
 		return fmt.Errorf("%w: page statistics: %w", link.ErrFrame, err)
 	}
@@ -43,7 +43,7 @@ func (h *Hosts) pages(c *link.Conn, text []byte) error {
 	if f.Error != "" && f.ErrorAt != before.ErrorAt {
 		s.LastError, s.LastErrorAt = f.Error, time.UnixMilli(f.ErrorAt)
 	}
-	x.pages = f
+	x.pages, x.load = f.PageFigures, f.Load
 	return nil
 }
 

@@ -47,6 +47,8 @@ func (h *Hosts) Configure(ctx context.Context, sets []Set, fork bool) error {
 // Prepare starts a new generation beside the old one, and waits until all its hosts are ready. It has its own HTTP
 // process if the specification of that has changed. Errors wrap ErrReload, and mean that nothing has changed.
 func (h *Hosts) Prepare(ctx context.Context, sets []Set, fork bool) (*Standby, error) {
+	sizes := h.firstSizes(sets)
+
 	h.mu.Lock()
 	if h.stopping {
 		h.mu.Unlock()
@@ -54,7 +56,7 @@ func (h *Hosts) Prepare(ctx context.Context, sets []Set, fork bool) (*Standby, e
 	}
 	h.failLocked(h.next, superseded)
 
-	g := h.newGenerationLocked(sets, fork)
+	g := h.newGenerationLocked(sets, fork, sizes)
 	h.next = g
 	for _, p := range g.places {
 		if !slices.Contains(h.places, p) {
@@ -121,6 +123,7 @@ func (s *Standby) TakeOver(ctx context.Context) error {
 	h.current, h.next = g, nil
 	h.cfg.Sets, h.cfg.Fork, h.reloadError = s.sets, s.fork, ""
 	begin, _ := h.beginLocked() // its places replace no others
+	h.followLocked()
 	h.announceLocked()
 	h.mu.Unlock()
 

@@ -66,6 +66,9 @@ func (h *Hosts) Status() []HostStatus {
 	for _, s := range h.current.sets {
 		e := entry(s.Spec.Name)
 		e.Size, e.Max, e.Wanted = s.Size, max(s.Size, s.Max), s.Size
+		if s.scales() {
+			e.Wanted, e.Held = h.current.size(s.Spec.Name), s.heldLocked(h.cfg.Clock.Mono())
+		}
 	}
 	for _, x := range h.runningLocked() {
 		s := entry(x.place.set.Spec.Name)
