@@ -171,7 +171,11 @@ func (h *Hosts) censusLocked(s *Set, load link.Load) census {
 			}
 		}
 	}
-	c.spare = append(c.spare, idle...)
+
+	// No ready host gives way to one that is starting, because that may never become ready.
+	if len(c.spare) == c.starting {
+		c.spare = append(c.spare, idle...)
+	}
 	return c
 }
 

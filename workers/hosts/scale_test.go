@@ -22,14 +22,16 @@ type scaleBench struct {
 func (b *scaleBench) Room([]int) int                    { return int(b.room.Load()) }
 func (b *scaleBench) Crowded([]int, time.Duration) bool { return b.crowded }
 
+func (b *scaleBench) scaled(c *Config) {
+	c.Sets[0].Max, c.Sets[0].IdleFor = 4, 10*lookEvery
+	c.Machine, c.Load = b, func(*link.WorkerSpec) link.Load { return b.load }
+}
+
 func newScaleBench(t *testing.T, app string) *scaleBench {
 	t.Helper()
 	b := &scaleBench{}
 	b.room.Store(100)
-	b.hostBench = newHostBench(t, "", func(c *Config) {
-		c.Sets[0].Max, c.Sets[0].IdleFor, c.Sets[0].Spec.App = 4, 10*lookEvery, app
-		c.Machine, c.Load = b, func(*link.WorkerSpec) link.Load { return b.load }
-	})
+	b.hostBench = newHostBench(t, "", b.scaled, func(c *Config) { c.Sets[0].Spec.App = app })
 	b.load = link.Load{Backlog: 100, Working: []int{b.ready(0)}}
 	return b
 }
@@ -92,10 +94,29 @@ func TestSetOfFailingHostsDoesNotGrow(t *testing.T) {
 	// The place that fails is given up, and the host that works stays.
 	good := b.load.Working[0]
 	b.load = link.Load{Idle: []int{good}}
-	b.looks(int(heldFor/lookEvery), 1, "")
+	for late := time.Now().Add(patience); b.hosts.Status()[0].Wanted > 1 && time.Now().Before(late); {
+		b.await("no host starts", func(s HostStatus) bool { return len(s.Hosts) == 1 })
+		b.clock.Advance(lookEvery)
+	}
 	if now := b.allReady(1); now[0] != good {
 		t.Errorf("%v, was %d", now, good)
 	}
+}
+
+func TestReadyHostDoesNotGiveWayToOneThatStarts(t *testing.T) {
+	t.Parallel()
+	g := newGate(t)
+	b := &scaleBench{}
+	b.room.Store(100)
+	b.hostBench = newHostBench(t, "", g.hold, b.scaled)
+	g.arrived()()
+	good := b.ready(0)
+	b.load = link.Load{Backlog: 1, Working: []int{good}}
+	b.looks(2, 2, "")
+	g.arrived() // and hangs
+
+	b.load = link.Load{Idle: []int{good}}
+	b.looks(20, 2, "")
 }
 
 func TestReloadKeepsTheSizeThatMemoryAllows(t *testing.T) {
