@@ -66,7 +66,7 @@ func TestBrowserViews(t *testing.T) {
 	long := strings.Repeat("Unbroken", 16)
 
 	s := newDashboardSite(t, "[queue]\nmax_attempts = 2\nbackoff = []\nvisibility_timeout = \"1h\"\n[queue."+long+"]\n"+
-		dashboardWorker(t, worker, queue)+
+		dashboardWorker(t, worker, queue)+"max_processes = 5\n"+
 		withApp+"ping = '1h'\n"+ // the test's socket answers none
 		harness.Schedule(schedule, fmt.Sprintf("cron = '0 3 * * *'\nqueue = %q\npayload = %q\ntags = [%q]",
 			queue, asJSON(t, plan{"print": output, "fail": reason}), tag))+
@@ -111,7 +111,7 @@ func TestBrowserViews(t *testing.T) {
 		view("#/locks", script("lock"), name, node, "Job without overlapping", "never", "ends with attempt",
 			long+long, script("owner"), "in 2 h"),
 		view("#/locks?"+query("prefix", markup("nothing")), "No lock has"),
-		view("#/workers", worker, name),
+		view("#/workers", worker, name, "2 to 5 processes", "Least 2", "Most 5"),
 		view("#/channels", long),
 		view("#/cluster", node),
 		view("#/batches"),

@@ -1,6 +1,6 @@
 <?php
 
-// Pushes more images than their one process can resize in ten minutes.
+// Pushes so many images that their worker grows to its most.
 
 declare(strict_types=1);
 

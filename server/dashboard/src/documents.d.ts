@@ -137,6 +137,10 @@ declare namespace Api {
 		tracked: boolean;
 	}
 
+	interface ProcessHistory extends Pick<History, "from" | "step" | "marks"> {
+		hosts: { name: string; processes: Series; busy: Series }[];
+	}
+
 	interface Figures {
 		name: string;
 		queue: string;
@@ -229,10 +233,16 @@ declare namespace Api {
 		job: { queue: string; id: string; name: string; attempt: number; since: Time } | null;
 	}
 
-	interface Worker {
+	/** processes is the least. A node of an older version has 0 for the other two. */
+	interface Sized {
+		processes: number;
+		max_processes: number;
+		current_processes: number;
+	}
+
+	interface Worker extends Sized {
 		name: string;
 		queues: string[];
-		processes: number;
 		running: number;
 		restarts: number;
 		last_error: string;
@@ -255,8 +265,8 @@ declare namespace Api {
 			slow: boolean;
 		};
 		workers: Worker[];
-		pools: { name: string; processes: number; running: number; queued: number; done: number; failed: number }[];
-		web: { mode: string; processes: number; busy: number; waiting: number; requests: number; crashes: number };
+		pools: (Sized & { name: string; running: number; queued: number; done: number; failed: number })[];
+		web: Sized & { mode: string; busy: number; waiting: number; requests: number; crashes: number };
 		hub: { connections: number } | null;
 	}
 

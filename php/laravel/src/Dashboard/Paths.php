@@ -21,7 +21,7 @@ final class Paths
     private const PASSED_ON = [
         'GET' => [
             'session', 'overview', 'nodes', 'doctor', 'notices',
-            'history', 'history/names', 'history/queues',
+            'history', 'history/names', 'history/queues', 'history/processes',
             'jobs', 'jobs/count', 'jobs/reasons',
             'queues', 'queues/NAME', 'queues/NAME/jobs', 'queues/NAME/jobs/count', 'queues/NAME/jobs/ID',
             'queues/NAME/failed', 'queues/NAME/failed/reasons',

@@ -48,12 +48,17 @@ export function lastMinute(hour, of) {
 /** A young node's plot begins at its start, but has at least so many steps. */
 const fewestSteps = 30;
 
+/** @param {Api.Series} series @param {number} end @returns {number} */
+export function firstStep(series, end) {
+	return Math.max(Math.min(series.findIndex((n) => n !== null) - 1, end - fewestSteps), 0);
+}
+
 /** @param {Api.History} history @returns {{times: number[]} & Record<Api.Measure, Api.Series>} */
 function prepare(history) {
 	const { from, step, pushed } = history;
 	const begun = now() - (from + (pushed.length - 1) * step);
 	const end = pushed.length - Number(begun < 30); // so short a part of a step gives a wild rate
-	const first = Math.max(Math.min(pushed.findIndex((n) => n !== null) - 1, end - fewestSteps), 0);
+	const first = firstStep(pushed, end);
 
 	/** @param {Api.Series | null} series @returns {Api.Series} */
 	const cut = (series) => (series ?? []).slice(first, end);

@@ -7,8 +7,9 @@ import { html } from "./html.js";
 /**
  * @typedef {object} Line
  * @property {string} label
- * @property {"accent" | "bad" | "faint"} colour a variable of the style sheet
+ * @property {"accent" | "good" | "warn" | "bad" | "faint"} colour a variable of the style sheet
  * @property {boolean} [filled]
+ * @property {boolean} [dashed]
  * @property {Api.Series} values
  *
  * @typedef {object} PlotProps
@@ -135,6 +136,7 @@ function options(props, point) {
 			...lines.map((line) => ({
 				width: 1.5,
 				stroke: () => colour(line.colour),
+				dash: line.dashed ? [4, 4] : undefined,
 				fill: line.filled ? () => `${colour(line.colour)}1f` : undefined,
 				points: { show: false, size: 3, fill: () => colour(line.colour), filter: alone },
 			})),

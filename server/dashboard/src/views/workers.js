@@ -2,21 +2,26 @@
 import { to, toJob } from "../address.js";
 import { age, count, headline, none, plural, sentence } from "../format.js";
 import { often, usePoll } from "../poll.js";
+import { RangeChoice, rangeOf } from "../parts/history.js";
 import { html } from "../parts/html.js";
 import { Badge, Card, Empty, Heading, Missing, Name, Note, When } from "../parts/layout.js";
 import { Table } from "../parts/table.js";
 import { titleOf } from "./cluster.js";
+import { ProcessPlots, scales, scalingOf } from "./scaling.js";
 
-/** @returns {Drawn} */
-export function Workers() {
+/** @param {ViewProps} props @returns {Drawn} */
+export function Workers({ params }) {
 	/** @type {import("../poll.js").Polled<{nodes: Api.Node[]}>} */
 	const polled = usePoll("nodes", often);
 	const nodes = polled.data?.nodes;
+	const scaling = scalingOf(nodes?.find((node) => node.self)?.report);
+	const range = rangeOf(params);
 
-	return html`<${Heading} title="Workers" />
+	return html`<${Heading} title="Workers">${scaling.length > 0 && html`<${RangeChoice} range=${range} />`}<//>
 		${!nodes && html`<${Missing} of=${polled} />`}
 		${nodes?.map((node) => html`
 			${nodes.length > 1 && html`<h2 class="part">${titleOf(node)}</h2>`}
+			${node.self && scaling.length > 0 && html`<${ProcessPlots} scaling=${scaling} range=${range} />`}
 			<${OfNode} key=${node.id} node=${node} />
 		`)}`;
 }
@@ -86,8 +91,9 @@ function Processes({ label, list }) {
 function Worker({ worker }) {
 	const title = html`${worker.name} ${worker.stalled && html`<${Badge} tone="bad">Stalled<//>`}`;
 	const processes = Math.max(worker.processes, worker.list.length);
+	const bounds = scales(worker) ? ` · ${boundsOf(worker)} processes` : "";
 
-	return html`<${Card} title=${title} aside="${worker.running} of ${processes} busy">
+	return html`<${Card} title=${title} aside="${worker.running} of ${processes} busy${bounds}">
 		<div class="tags inside">
 			${worker.queues.slice(0, 12).map((name) => html`<a class="tag" href=${to("queue", { name })}>${name}</a>`)}
 			${worker.queues.length > 12 && html`
@@ -103,7 +109,13 @@ function Worker({ worker }) {
 	<//>`;
 }
 
-/** @typedef {{name: string, processes: number, running: number, queued: number, done: number, failed: number}} Other */
+/** @param {Api.Sized} sized @returns {string} */
+const boundsOf = (sized) => (scales(sized) ? `${sized.processes} to ${sized.max_processes}` : `${sized.processes}`);
+
+/** @param {Api.Sized} sized @returns {number} */
+const sizeOf = (sized) => (scales(sized) ? sized.current_processes : sized.processes);
+
+/** @typedef {Api.Report["pools"][0]} Other */
 
 /**
  * The processes that run no jobs.
@@ -112,8 +124,8 @@ function Worker({ worker }) {
  */
 function Others({ report: { web, pools } }) {
 	const pages = {
+		...web,
 		name: `Pages, in ${web.mode} mode`,
-		processes: web.processes,
 		running: web.busy,
 		queued: web.waiting,
 		done: web.requests,
@@ -121,10 +133,11 @@ function Others({ report: { web, pools } }) {
 	};
 	const rows = [...(web.mode ? [pages] : []), ...pools.map((pool) => ({ ...pool, name: `Pool ${pool.name}` }))];
 
-	/** @type {import("../parts/table.js").Column<Other>[]} */
+	/** @type {(import("../parts/table.js").Column<Other> | false)[]} */
 	const columns = [
 		{ title: "Pages and pools", cell: (row) => row.name },
-		{ title: "Busy", style: "number w6", cell: (row) => `${row.running} of ${row.processes}` },
+		{ title: "Busy", style: "number w6", cell: (row) => `${row.running} of ${sizeOf(row)}` },
+		rows.some(scales) && { title: "Processes", style: "number w7 small", cell: boundsOf },
 		{ title: "Waiting", style: "number w6", cell: (row) => count(row.queued) },
 		{ title: "Served", style: "number w8 small", cell: (row) => count(row.done) },
 		{ title: "Failed", style: "number w6 small", cell: (row) => count(row.failed) },
