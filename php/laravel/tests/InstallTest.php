@@ -90,6 +90,31 @@ final class InstallTest extends TestCase
         $this->assertSame('a $1', $this->project->read('storage/pogod-laravel.key'));
     }
 
+    public function testTakesOverHorizonsRangeOfProcesses(): void
+    {
+        $range = ['queue' => ['a', 'b'], 'minProcesses' => 3, 'maxProcesses' => 10];
+        $cases = [
+            'auto' => [['balance' => 'auto'] + $range, '6', '10'],
+            'simple' => [['balance' => 'simple'] + $range, '10', ''],
+            'false' => [['balance' => false] + $range, '3', '10'],
+            'unsaid' => [['processes' => '4'], '1', '4'],
+            'tight' => [['balance' => 'auto', 'maxProcesses' => 5] + $range, '5', ''],
+            'off' => [['maxProcesses' => 0] + $range, '0', ''],
+            'bare' => [['balance' => 'auto'], '1', ''],
+        ];
+        $horizon = ['environments' => ['production' => array_map(fn (array $case) => $case[0], $cases)]];
+        $this->project->write('config/horizon.php', '<?php return ' . var_export($horizon, true) . ';');
+
+        $said = $this->install('--horizon');
+
+        preg_match_all('/-1\nprocesses = (\d+)\n(?:max_processes = (\d+))?/', $this->project->read('pogod.toml'), $all);
+        $this->assertSame([array_column($cases, 1), array_column($cases, 2)], [$all[1], $all[2]]);
+        preg_match_all('/worker (\w+) does not balance/', $said, $warned);
+        $this->assertSame(['auto', 'simple', 'tight'], $warned[1]);
+        $this->assertStringNotContainsString('nothing for', $said);
+        $this->project->run('pogod config check');
+    }
+
     public function testTakesOverHorizonAndReverb(): void
     {
         $this->project->write('.env', "QUEUE_CONNECTION=redis\nBROADCAST_DRIVER=reverb\n");
@@ -114,7 +139,8 @@ final class InstallTest extends TestCase
             script = "queue-worker.php"
             queues = ["failures", "mail", "default"]
             memory_limit = -1
-            processes = 10
+            processes = 2
+            max_processes = 10
             max_jobs = 500
             env = { QUEUE_TRIES = "3", QUEUE_BACKOFF = "5,60" }
 
