@@ -39,4 +39,10 @@
 // A [KeyCaller] makes the calls, and [CheckKeys] judges them key by key: with porcupine, and again without its models.
 // Each answer has the store's clock, so expiry is exact and no fault excuses anything. A command whose outcome is
 // unknown may be applied once, at any later time. If it takes a lock, that may be given back at any time.
+//
+// # Limits
+//
+// [CheckLimits] judges what consumers saw, and reads nothing that a limit keeps. Ids and leases are steps of one
+// counter, and an id has the cluster time of its push. So they say what came first and how much time lay between, and
+// no fault excuses anything. A lease counts only for as long as an accepted call proves that it existed.
 package harness

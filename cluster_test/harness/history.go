@@ -43,6 +43,11 @@ const (
 	FenceFell       Kind = "fence did not rise"        // from one holder of a lock to the next
 	LockStuck       Kind = "lock not given back"       // by a living node that had answered "outcome unknown"
 	Miscounted      Kind = "increment lost or doubled" // a counter does not end as the sum of its increments
+
+	TooManyLeases Kind = "more leases than allowed"     // of a queue or a group, at one value of the counter
+	TooFast       Kind = "more deliveries than allowed" // by the rate of a queue or a group
+	OutOfOrder    Kind = "group out of order"           // a job came after a later one of its ordered group
+	AttemptSpent  Kind = "attempt spent by waiting"     // or by postponing
 )
 
 // kinds in the order of the report.
@@ -50,6 +55,7 @@ var kinds = []Kind{
 	LostJob, inventedJob, PushedTwice, repeated, heldTwice, Stale, Early, refused, failedWrong, attemptsKind, dropped,
 	Protocol, statusKind, hashKind, UniqueTwice, UniqueStuck, Overtaken, ExpiredRan, SlotTwice, SlotLost,
 	stalled, stranded, refusedChanged, needChanged, NotLinearizable, TwoHolders, FenceFell, LockStuck, Miscounted,
+	TooManyLeases, TooFast, OutOfOrder, AttemptSpent,
 }
 
 // Violation is one thing that should not have happened.

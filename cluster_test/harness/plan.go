@@ -192,6 +192,13 @@ const (
 	QueueRanked = "ranked"
 )
 
+// The queues of limitLoad.
+const (
+	QueueCapped  = "capped"
+	QueuePaced   = "paced"
+	QueueOrdered = "ordered"
+)
+
 // The queues and schedules that outages, streams and reloads work with.
 const (
 	QueueBallast  = "ballast"  // its jobs only make the log grow
