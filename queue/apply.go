@@ -35,7 +35,10 @@ func (s *State) afterCommand(env *Env) (err error) {
 		err = errors.Join(err, q.loadFailedAt(env.Tx))
 	}
 	s.failedChanged = s.failedChanged[:0]
-	return err
+	if err != nil {
+		return err
+	}
+	return s.queues.fileGroups(env)
 }
 
 func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
@@ -63,7 +66,7 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	}
 
 	switch c.Op {
-	case command.Ack, command.Release, command.Fail, command.Touch:
+	case command.Ack, command.Release, command.Fail, command.Touch, command.Postpone:
 		return s.settle(env, q, c)
 	case command.RetryFailed:
 		return s.retryFailed(env, q, c)
@@ -88,7 +91,9 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 	case command.Count:
 		return q.count(c), nil
 	case command.Pause, command.Resume:
-		return s.pause(q, c), nil
+		return s.pause(env, q, c)
+	case command.SetLimits:
+		return q.setOverride(env, c), nil
 	case command.RemoveQueue:
 		return s.removeQueue(env, q)
 	}
@@ -113,6 +118,7 @@ func (s *State) open(name string, now int64) *queueState {
 	q.def, q.auto, q.declared = s.defaults, true, true
 	q.idleCheckAt, q.idle = now+idleCheckEvery.Milliseconds(), false
 	s.failedChanged = append(s.failedChanged, q)
+	q.relimit(now)
 	s.publish(q)
 	return q
 }
@@ -158,6 +164,7 @@ func (s *State) define(env *Env, c *command.Command) (command.Result, error) {
 		}
 		q.dirty = true
 		s.failedChanged = append(s.failedChanged, q)
+		q.relimit(env.Now)
 		s.publish(q)
 	}
 

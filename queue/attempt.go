@@ -19,7 +19,7 @@ func (s *State) reserve(env *Env, c *command.Command) (command.Result, error) {
 		return result, nil
 	}
 
-	first, usable, err := q.takeReady(env, c.Count)
+	first, usable, err := q.take(env, c.Count)
 	if err != nil {
 		return result, err
 	}
@@ -105,6 +105,8 @@ func (s *State) settle(env *Env, q *queueState, c *command.Command) (command.Res
 	case c.Op == command.Ack: // even if the job was asked to stop: its work is done
 		q.counters.Acked++
 		err = s.complete(env, j, Acked)
+	case c.Op == command.Postpone:
+		err = s.postponeAttempt(env, j, c)
 	case c.Op == command.Release:
 		err = s.release(env, j, c.Cause, c.Delay, c.Reason)
 	case j.Stopping:
@@ -152,6 +154,7 @@ func (s *State) unreserve(j *Job) {
 	}
 	j.Lease, j.Session, j.Node, j.Worker, j.ReservedAt, j.Deadline, j.Stopping = 0, 0, "", "", 0, 0, false
 	j.queue.gauges.Reserved--
+	j.queue.endTurn(j)
 	j.queue.dirty = true
 	j.queue.show()
 	if len(s.reserved) == 0 {
@@ -195,6 +198,9 @@ func (s *State) release(env *Env, j *Job, cause command.Cause, delay uint64, rea
 
 	if cause != command.Asked {
 		delay = j.backoff()
+	}
+	if j.Group() != "" && q.limits.ordered() {
+		return q.putBack(env, j, delay)
 	}
 	if delay > 0 {
 		return q.delay(env, j, delay)

@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"bytes"
 	"encoding/binary"
 
 	"pogod/storage"
@@ -20,6 +21,10 @@ import (
 //	unique                     the key                               job id, end of unique_for
 //	idempotency                the key                               first job id, count
 //	idempotency-ends           end (8), the key                      nothing
+//	group-names                the name                              number (8)
+//	groups                     number (8)                            group
+//	group-jobs                 number (8), a ready job's key         nothing
+//	group-lines                see grouplines.go                     nothing
 //
 // All queues share these, at the top of the file:
 //
@@ -30,7 +35,8 @@ import (
 // Times are unix milliseconds. Numbers in keys are big-endian, so that a cursor walks them in
 // order. seq is the job's number, from the state's counter. order is another value of that counter,
 // and gives the job's place; for a new job it equals seq. A job's options are one field of its
-// record, and later options are further fields within that one.
+// record, and later options are further fields within that one. The key of a ready job with a group
+// has the bit grouped set in its order.
 type bucket uint8
 
 const (
@@ -46,6 +52,10 @@ const (
 	uniqueKeys
 	idempotencyKeys
 	idempotencyEnds
+	groupNames
+	groupRecords
+	groupJobs
+	groupLines
 )
 
 var bucketNames = [...]string{
@@ -53,6 +63,7 @@ var bucketNames = [...]string{
 	waitingPlaces: "places", failedPlaces: "failed-ids", completedPlaces: "completed-ids",
 	tagIndex: "tags", expiryIndex: "expiry",
 	uniqueKeys: "unique", idempotencyKeys: "idempotency", idempotencyEnds: "idempotency-ends",
+	groupNames: "group-names", groupRecords: "groups", groupJobs: "group-jobs", groupLines: "group-lines",
 }
 
 // open returns the bucket of the queue with that number.
@@ -112,4 +123,17 @@ func (q *queueState) walk(tx *storage.Tx, in bucket, from []byte, f func(k, v []
 		}
 	}
 	return err
+}
+
+// first returns the first key at or after from that has a prefix, or nil.
+func (q *queueState) first(tx *storage.Tx, in bucket, prefix, from []byte) ([]byte, error) {
+	b, err := q.bucket(tx, in)
+	if err != nil {
+		return nil, err
+	}
+	k, _, err := b.Cursor().Seek(from)
+	if !bytes.HasPrefix(k, prefix) {
+		return nil, err
+	}
+	return k, err
 }

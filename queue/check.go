@@ -11,7 +11,7 @@ import (
 // faults. It reads everything.
 func (s *State) Check(tx *storage.Tx) error {
 	for _, q := range s.queues.all {
-		c := &census{queue: q, tx: tx, entries: map[indexEntry]string{}}
+		c := &census{queue: q, tx: tx, entries: map[indexEntry]string{}, groups: map[string]*group{}}
 		for _, j := range s.reserved {
 			if j.queue == q {
 				if err := c.count(record{Job: j}); err != nil {
@@ -19,7 +19,7 @@ func (s *State) Check(tx *storage.Tx) error {
 				}
 			}
 		}
-		if err := errors.Join(c.countRecords(), c.compare()); err != nil {
+		if err := errors.Join(c.countRecords(), c.expectGroups(), c.compare()); err != nil {
 			return fmt.Errorf("queue %s: %w", q.name, err)
 		}
 	}
@@ -32,6 +32,7 @@ type census struct {
 	tx      *storage.Tx
 	gauges  Gauges
 	entries map[indexEntry]string // with their values
+	groups  map[string]*group     // by name; only their counts are set
 }
 
 type indexEntry struct {
@@ -79,6 +80,9 @@ func (c *census) count(r record) error {
 		return nil
 	}
 
+	if err := c.countInGroup(r); err != nil {
+		return err
+	}
 	c.gauges.Bytes += uint64(len(r.Payload))
 	if key := r.expiryKey(); key != nil {
 		c.expect(expiryIndex, key, seqKey(uint64(r.ID.Millis)))
@@ -95,7 +99,10 @@ func (c *census) compare() error {
 		return fmt.Errorf("%w: it holds %+v and says %+v", ErrInconsistent, c.gauges, c.queue.gauges)
 	}
 
-	for in := waitingPlaces; in <= idempotencyKeys; in++ {
+	for _, in := range []bucket{
+		waitingPlaces, failedPlaces, completedPlaces, tagIndex, expiryIndex, uniqueKeys, idempotencyKeys,
+		groupNames, groupJobs, groupLines,
+	} {
 		err := c.queue.walk(c.tx, in, nil, func(k, v []byte) (bool, error) {
 			entry := indexEntry{in, string(k)}
 			if want, ok := c.entries[entry]; !ok || want != string(v) {

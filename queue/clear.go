@@ -31,8 +31,8 @@ func (q *queueState) clear(env *Env, c *command.Command) (command.Result, error)
 		bound = *env.Counter
 	}
 
-	for rank := range byte(ranks) {
-		more, err := q.clearFrom(a, IsReady, []byte{rank}, bound)
+	for _, lane := range lanePrefixes {
+		more, err := q.clearFrom(a, IsReady, lane, bound)
 		if err != nil || more {
 			return answer(more, bound), err
 		}

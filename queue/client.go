@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/storage"
 )
@@ -69,6 +70,8 @@ const MaxReason = 8 << 10
 type Client struct {
 	// OnFail is called when a handler's own call has failed its job. It is optional; set it before the first Begin.
 	OnFail func(d *Delivery, reason string)
+	// Now estimates cluster time, in unix milliseconds, for reads that say what jobs wait for. Set it before them.
+	Now func() int64
 
 	proposer Proposer
 	reader   Reader
@@ -94,7 +97,10 @@ type running struct {
 
 // NewClient returns a client over p and r.
 func NewClient(p Proposer, r Reader) *Client {
-	return &Client{proposer: p, reader: r, attempts: map[uint64]*running{}, refused: map[string]refusals{}}
+	return &Client{
+		Now:      func() int64 { return clock.System().Now().UnixMilli() },
+		proposer: p, reader: r, attempts: map[uint64]*running{}, refused: map[string]refusals{},
+	}
 }
 
 // Ack settles a delivery: its job is done. Errors: ErrUnknownQueue,
@@ -116,7 +122,7 @@ func (c *Client) Fail(ctx context.Context, queue, delivery, reason string) error
 	return c.settle(ctx, delivery, &command.Command{Op: command.Fail, Queue: queue, Reason: CutReason(reason)})
 }
 
-// settle proposes an Ack, Release or Fail. A repeated call within one attempt is answered from the first.
+// settle proposes an Ack, Release, Fail or Postpone. A repeated call within one attempt is answered from the first.
 func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Command) error {
 	q := c.reader.Queues().find(cmd.Queue)
 	if q == nil {
@@ -133,7 +139,7 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 	if a == nil || a.delivery.Queue != cmd.Queue || a.delivery.Job != id {
 		a = &running{} // the attempt runs on another node, has ended, or the id is wrong
 	}
-	settled, d, before := a.settled, a.delivery, a.before
+	settled, d, before, earlier := a.settled, a.delivery, a.before, a.asked
 	if cmd.Op != command.Ack && d != nil {
 		cmd.Moves = len(d.Payload)
 	}
@@ -159,12 +165,17 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 	r, err := c.proposer.Propose(ctx, cmd)
 	c.mu.Lock()
 	a.settling--
+	if errors.Is(err, command.ErrHeldBack) && a.asked == cmd { // the node must not repeat it for the handler
+		a.asked = earlier
+	}
 	if err == nil && r.Code == command.Accepted {
 		a.settled = cmd.Op
 	}
 	c.mu.Unlock()
 
 	switch {
+	case errors.Is(err, command.ErrHeldBack):
+		return err
 	case err != nil:
 		c.refuse(cmd.Queue, refusals{backend: 1})
 		return err
@@ -279,7 +290,7 @@ func (c *Client) Seen(name string) (all []Stats, err error) {
 	} else {
 		err = c.reader.Inspect(func(s *State, tx *storage.Tx) error {
 			st, err := s.Stats(tx, name)
-			all = []Stats{st}
+			all = s.withWaits([]Stats{st}, c.Now())
 			return err
 		})
 	}
@@ -302,7 +313,7 @@ func (c *Client) seeAll() (all []Stats, err error) {
 	for names := range slices.Chunk(c.reader.Queues().Names(), seenAtOnce) {
 		err := c.reader.Inspect(func(s *State, tx *storage.Tx) error {
 			some, err := s.StatsOf(tx, names)
-			all = append(all, some...)
+			all = append(all, s.withWaits(some, c.Now())...)
 			return err
 		})
 		if err != nil {

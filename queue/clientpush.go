@@ -57,7 +57,7 @@ func (c *Client) Push(ctx context.Context, queue string, payload []byte, delay t
 // PushWith is Push with options.
 func (c *Client) PushWith(ctx context.Context, queue string, payload []byte, o PushOptions) (Pushed, error) {
 	if o.Each != nil {
-		return Pushed{}, OptionError("each is for a push of several jobs: use name and tags")
+		return Pushed{}, OptionError("each is for a push of several jobs: use name, group and tags")
 	}
 	if _, err := c.checkPush(queue, payload); err != nil {
 		return Pushed{}, err

@@ -29,6 +29,7 @@ type Definition struct {
 	MaxCompleted       uint64          // completed jobs that are kept, the newest; 0: none
 	MaxIdempotencyKeys uint64          // how many are kept at a time
 	FailedTo           string          // the queue that gets a notice of each job that fails; "": none
+	Limits             Limits          // of how fast jobs are handed out
 	Origin             Origin          // no setting: it decides which file may change the others
 }
 
@@ -69,6 +70,7 @@ const graceAfterTimeout = 5 * time.Second
 
 // fields has the tags of a definition. Append-only.
 func (d *Definition) fields() tagged.Fields {
+	l := &d.Limits
 	return tagged.Fields{
 		1:  &d.MaxMessages,
 		2:  &d.MaxBytes,
@@ -84,6 +86,9 @@ func (d *Definition) fields() tagged.Fields {
 		12: &d.FailedTo,
 
 		OriginTag: (*uint8)(&d.Origin),
+
+		14: &l.Concurrency, 15: &l.Rate.Count, 16: &l.Rate.Per, 17: &l.Rate.Burst,
+		18: &l.GroupConcurrency, 19: &l.GroupRate.Count, 20: &l.GroupRate.Per, 21: &l.GroupRate.Burst,
 	}
 }
 

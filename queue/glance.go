@@ -25,7 +25,7 @@ func (c *Client) Glance(g *Glance, each func(*Stats)) error {
 	some := make([]*glanced, 0, seenAtOnce)
 	for names := range slices.Chunk(g.names, seenAtOnce) {
 		err := c.reader.Inspect(func(s *State, tx *storage.Tx) (err error) {
-			some, err = g.read(s, tx, names, some[:0])
+			some, err = g.read(s, tx, names, some[:0], c.Now())
 			return err
 		})
 		if err != nil {
@@ -66,7 +66,7 @@ func (g *Glance) refreshNames(t *Table) {
 }
 
 // read is StatsOf with a memory. Whenever a job enters or leaves a state, a gauge or a counter changes.
-func (g *Glance) read(s *State, tx *storage.Tx, names []string, some []*glanced) ([]*glanced, error) {
+func (g *Glance) read(s *State, tx *storage.Tx, names []string, some []*glanced, now int64) ([]*glanced, error) {
 	for _, name := range names {
 		q, k := s.queues.byName[name], g.known[name]
 		if q == nil || !q.declared && q.jobs() == 0 || holdsRuns(name) {
@@ -80,7 +80,8 @@ func (g *Glance) read(s *State, tx *storage.Tx, names []string, some []*glanced)
 			}
 			k.state, k.stats = q, st
 		}
-		k.stats.Declared, k.stats.Paused, k.stats.MaxPayloadBytes = q.declared, q.paused, q.def.MaxPayloadBytes
+		q.describe(&k.stats)
+		k.stats.WaitsFor = q.waitsFor(now)
 		some = append(some, k)
 	}
 	return some, nil

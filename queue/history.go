@@ -22,11 +22,12 @@ const (
 	Interrupted         // its process or its node was lost, through no fault of the job
 	Crashed             // its process died
 	Stopped             // somebody deleted the job while it ran
+	Postponed           // its handler put the job back, and spent no attempt
 )
 
 var outcomeNames = map[Outcome]string{
 	Acked: "acked", Failed: "failed", Released: "released", Unsettled: "unsettled", Broke: "error",
-	TimedOut: "timed_out", Interrupted: "interrupted", Crashed: "crashed", Stopped: "stopped",
+	TimedOut: "timed_out", Interrupted: "interrupted", Crashed: "crashed", Stopped: "stopped", Postponed: "postponed",
 }
 
 // String returns the name used in JSON.

@@ -26,6 +26,9 @@ func (j *Job) expiryKey() []byte {
 // index adds a job with options to the indexes. key is the job's key in its state.
 func (q *queueState) index(tx *storage.Tx, j *Job, key []byte) error {
 	tx.Scattered(j.indexed())
+	if err := q.joinGroup(tx, j, key); err != nil {
+		return err
+	}
 	for _, tag := range j.options.Tags {
 		if err := q.put(tx, tagIndex, append(tagPrefix(tag, j.State), key...), nil); err != nil {
 			return err
@@ -42,6 +45,9 @@ func (q *queueState) index(tx *storage.Tx, j *Job, key []byte) error {
 // unindex undoes index.
 func (q *queueState) unindex(tx *storage.Tx, j *Job, key []byte) error {
 	tx.Scattered(j.indexed())
+	if err := q.leaveGroup(tx, j, key); err != nil {
+		return err
+	}
 	for _, tag := range j.options.Tags {
 		if err := q.delete(tx, tagIndex, append(tagPrefix(tag, j.State), key...)); err != nil {
 			return err
@@ -62,6 +68,9 @@ func (j *Job) indexed() int {
 		n++
 	}
 	if o.UniqueKey != "" {
+		n++
+	}
+	if o.Group != "" {
 		n++
 	}
 	return n

@@ -61,6 +61,7 @@ type Job struct {
 	Output        string // the end of that attempt's output, if its node reported it
 	EndedAt       int64  // unix milliseconds; failed and completed jobs only
 	DueAt         int64  // unix milliseconds; delayed jobs only
+	WaitsFor      Wait   // ready jobs only; not stored, but set by the reads of Client
 
 	// Only for a reserved job.
 	Lease      uint64 // new at every reservation
@@ -79,7 +80,9 @@ type Job struct {
 	queue         *queueState
 	holder        *holder // only for a reserved job
 	before, after *Job    // its neighbours in holder
+	group         *group  // that counts it, or has until now in this command; not for a job that was only read
 	order         uint64  // its place in line before it was reserved
+	keptPlace     uint64  // the place to which it returns after its delay; 0: it joins the end
 	delayedAt     uint64  // the counter when its delay began, if cluster time lagged then
 	postponed     int64   // milliseconds by which leaps have moved its stored expiry
 }
@@ -91,6 +94,9 @@ func (j *Job) Options() *command.Options { return cmp.Or(j.options, &noOptions) 
 
 // Name says what kind of job it is, such as its class. It may be "".
 func (j *Job) Name() string { return j.Options().Name }
+
+// Group returns the name of its group, or "".
+func (j *Job) Group() string { return j.Options().Group }
 
 // Priority is from 0 to 9, larger first.
 func (j *Job) Priority() uint64 { return j.Options().Priority.Or(DefaultPriority) }
@@ -189,6 +195,7 @@ const (
 	jobDelayedAt     = 26
 	jobPostponed     = 27
 	jobPushedBy      = 28
+	jobKeptPlace     = 29
 )
 
 // encode returns the stored form, with space for the seal. The payload is copied.
@@ -232,7 +239,8 @@ func (j *Job) encode() []byte {
 	b = tagged.Bytes(b, jobSchedule, j.Schedule)
 	b = tagged.Uint(b, jobDelayedAt, j.delayedAt)
 	b = tagged.Uint(b, jobPostponed, uint64(j.postponed))
-	return tagged.Bytes(b, jobPushedBy, j.PushedBy)
+	b = tagged.Bytes(b, jobPushedBy, j.PushedBy)
+	return tagged.Uint(b, jobKeptPlace, j.keptPlace)
 }
 
 // spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
@@ -308,6 +316,8 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.postponed = int64(r.Uint())
 		case jobPushedBy:
 			j.PushedBy = string(r.Bytes())
+		case jobKeptPlace:
+			j.keptPlace = r.Uint()
 		default:
 			r.Unknown(tag)
 		}
@@ -324,6 +334,7 @@ type Delivery struct {
 	Queue      string
 	Job        command.JobID
 	Name       string // of the job
+	Group      string // likewise
 	Lease      uint64
 	Worker     string
 	Payload    []byte        // must not be changed

@@ -13,7 +13,9 @@ type JobStatus struct {
 	ID           string     `json:"id"`
 	Queue        string     `json:"queue"`
 	Name         string     `json:"name"`
+	Group        string     `json:"group"`
 	State        string     `json:"state"`
+	WaitsFor     Wait       `json:"waits_for"` // why a ready job may not start
 	Payload      string     `json:"payload"`
 	PushedAt     time.Time  `json:"pushed_at"`
 	Attempts     uint64     `json:"attempts"` // so far, including a running one
@@ -61,7 +63,7 @@ func (j *Job) Status(queue string) JobStatus {
 	o := j.Options()
 	s := JobStatus{
 		ID: j.ID.String(), OriginalID: j.FirstID().String(), Queue: queue, State: j.State.String(),
-		Name: o.Name, Origin: j.OriginStatus(),
+		Name: o.Name, Group: o.Group, WaitsFor: j.WaitsFor, Origin: j.OriginStatus(),
 		Payload: string(j.Payload), PayloadBytes: uint64(len(j.Payload)) + j.Omitted,
 		PushedAt: utc(j.ID.Millis), DueAt: moment(j.DueAt), EndedAt: moment(j.EndedAt),
 		ReservedAt: moment(j.ReservedAt), ReservedBy: j.Node, Worker: j.Worker, Stopping: j.Stopping,
@@ -105,7 +107,7 @@ func (j *Job) quotedSize() int {
 	size := func(texts ...string) int { return keys + quotedSize([]byte(strings.Join(texts, ""))) }
 
 	n := quotedSize(j.Payload) + size(j.Reason, j.Output, j.Worker, j.Options().UniqueKey) + size(j.Options().Tags...)
-	n += size(j.Name(), j.PushedBy)
+	n += size(j.Name(), j.Group(), j.PushedBy)
 	for _, a := range j.History {
 		n += size(a.Reason, a.Output, a.Worker)
 	}

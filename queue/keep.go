@@ -83,11 +83,11 @@ func (q *queueState) idleCheckDue() int64 {
 	return math.MaxInt64
 }
 
-// checkIdle reports whether the queue is idle and can be removed. A paused queue stays.
+// checkIdle reports whether the queue is idle and can be removed. A paused or held queue stays.
 // It compares a counter with that of the last check, so pushes and acks write nothing extra. The
 // time of the next check is stored, because it is state and not just a lower bound.
 func (q *queueState) checkIdle(env *Env) (needless bool) {
-	empty := q.jobs() == 0 && !q.paused
+	empty := q.jobs() == 0 && !q.paused && q.brakesDue() == math.MaxInt64 && q.groups.count == 0
 	if empty && q.idle && q.gauges.IdempotencyKeys == 0 && q.seen == q.counters.Enqueued {
 		return true
 	}

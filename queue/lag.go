@@ -88,7 +88,7 @@ func (q *queueState) endDelay(env *Env, j *Job) error {
 	j.delayedAt = 0
 	due := j.DueAt + lags.since(began)
 	if due <= env.Now {
-		return q.insert(env.Tx, j, IsReady, env.next())
+		return q.insert(env.Tx, j, IsReady, j.placeAfterDelay(env))
 	}
 
 	if lags.lasts(began) {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"encoding/binary"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,15 +16,17 @@ import (
 
 // Filter selects the jobs that match all of its fields. The zero Filter matches every job.
 type Filter struct {
-	Name   string        // is the job's name
-	Tag    string        // is one of the job's tags
-	Text   string        // is a part of its payload, as it is written
-	Reason string        // is a part of its reason, as it is written
-	Age    time.Duration // the minimum time since it failed or completed; in other states, since its push
+	Name    string        // is the job's name
+	InGroup string        // is the job's group
+	Tag     string        // is one of the job's tags
+	Text    string        // is a part of its payload, as it is written
+	Reason  string        // is a part of its reason, as it is written
+	Age     time.Duration // the minimum time since it failed or completed; in other states, since its push
 }
 
 func (f *Filter) matches(j *Job, now int64) bool {
 	return (f.Name == "" || j.Name() == f.Name) && (f.Tag == "" || slices.Contains(j.Options().Tags, f.Tag)) &&
+		(f.InGroup == "" || j.Group() == f.InGroup) &&
 		(f.Age == 0 || cmp.Or(j.EndedAt, j.ID.Millis) <= now-f.Age.Milliseconds()) &&
 		strings.Contains(j.Reason, f.Reason) && bytes.Contains(j.Payload, []byte(f.Text))
 }
@@ -38,7 +41,7 @@ type Selection struct {
 // Position is where a page of List ended. Zero is both the beginning and the end.
 type Position struct{ Place, Seq uint64 }
 
-// rankShift is the bit position of a ready job's rank in a Position. It is above every value of the counter.
+// rankShift is the bit position of a ready job's rank in a Position. It is above the rest of its key's place.
 const rankShift = 59
 
 // String returns the cursor that clients are given.
@@ -55,7 +58,7 @@ func (r record) position() Position {
 	case IsReserved:
 		return Position{Place: r.Lease}
 	case IsReady:
-		return Position{uint64(r.key[0])<<rankShift | r.place(), r.ID.Seq}
+		return Position{uint64(r.key[0])<<rankShift | binary.BigEndian.Uint64(r.key[1:]), r.ID.Seq}
 	}
 	return Position{r.place(), r.ID.Seq}
 }
@@ -87,7 +90,7 @@ func (c *Client) List(
 		size += r.bytes()
 		return true
 	})
-	return jobs, next, err
+	return jobs, next, cmp.Or(err, c.explain(queue, jobs...))
 }
 
 // Failed is the first page of List of all failed jobs.
@@ -119,7 +122,8 @@ func (c *Client) Job(ctx context.Context, queue, id string) (j *Job, err error) 
 			return cmp.Or(err, ErrNoJob)
 		}
 		j = r.detached()
-		return nil
+		j.WaitsFor, err = q.jobWaitsFor(tx, j, c.Now())
+		return err
 	})
 	return j, err
 }

@@ -10,11 +10,11 @@ import (
 // Commands that list their jobs by id. In their results, Next is how many ids they have handled: large jobs make them
 // stop early.
 
-// promoteMany makes the listed jobs ready that are delayed. They join the end of the line, as if they had come due.
+// promoteMany makes the listed jobs ready that are delayed. They get the places that they would get when due.
 func (q *queueState) promoteMany(env *Env, c *command.Command) (command.Result, error) {
 	return q.eachListed(env, c, IsDelayed, func(r record) (command.Result, error) {
 		r.delayedAt = 0
-		err := errors.Join(q.remove(env.Tx, r), q.insert(env.Tx, r.Job, IsReady, env.next()))
+		err := errors.Join(q.remove(env.Tx, r), q.insert(env.Tx, r.Job, IsReady, r.placeAfterDelay(env)))
 		return command.Result{Code: command.Accepted}, err
 	})
 }

@@ -129,12 +129,22 @@ func (d Definition) change(before, after Definition) Definition {
 		MaxIdempotencyKeys: changed(d.MaxIdempotencyKeys, before.MaxIdempotencyKeys, after.MaxIdempotencyKeys),
 		FailedTo:           changed(d.FailedTo, before.FailedTo, after.FailedTo),
 		Origin:             changed(d.Origin, before.Origin, after.Origin),
+		Limits:             d.Limits.change(before.Limits, after.Limits),
 	}
 
 	if !slices.Equal(before.Backoff, after.Backoff) {
 		next.Backoff = after.Backoff
 	}
 	return next
+}
+
+func (l Limits) change(before, after Limits) Limits {
+	return Limits{
+		Concurrency:      changed(l.Concurrency, before.Concurrency, after.Concurrency),
+		GroupConcurrency: changed(l.GroupConcurrency, before.GroupConcurrency, after.GroupConcurrency),
+		Rate:             changed(l.Rate, before.Rate, after.Rate),
+		GroupRate:        changed(l.GroupRate, before.GroupRate, after.GroupRate),
+	}
 }
 
 // Same reports whether both have the same settings, whatever their origins.

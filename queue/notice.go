@@ -50,7 +50,10 @@ func noticeOf(queue string, j *Job) []byte {
 		}
 		b = appendQuoted(b, tag)
 	}
-	b = append(b, `],"payload":`...)
+	if b = append(b, ']'); j.Group() != "" {
+		b = appendQuoted(append(b, `,"group":`...), j.Group())
+	}
+	b = append(b, `,"payload":`...)
 
 	if len(j.Payload) > maxNoticed {
 		return append(b, "null}"...)

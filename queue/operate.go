@@ -100,7 +100,7 @@ func (c *Client) Clear(ctx context.Context, queue string) (n uint64, err error) 
 // also with an error. Jobs that fail again meanwhile are not retried again. It reads
 // command.MaxRecords at a time. Errors: ErrUnknownQueue, ErrFull, those of Proposer.
 func (c *Client) RetryAll(ctx context.Context, queue string, f Filter) (n uint64, err error) {
-	if f.Name != "" {
+	if f.Name != "" || f.InGroup != "" {
 		return c.retryNamed(ctx, queue, f)
 	}
 	cmd := command.Command{Op: command.RetryAll, Queue: queue, Tag: f.Tag, Text: f.Text, Reason: f.Reason}
@@ -108,8 +108,8 @@ func (c *Client) RetryAll(ctx context.Context, queue string, f Filter) (n uint64
 	return c.repeat(ctx, cmd)
 }
 
-// retryNamed is RetryAll for a filter with a name, which its command does not have. This node searches, and the log
-// gets the ids.
+// retryNamed is RetryAll for a filter with a name or a group, which its command does not have. This node searches,
+// and the log gets the ids.
 func (c *Client) retryNamed(ctx context.Context, queue string, f Filter) (n uint64, err error) {
 	var ids []command.JobID
 	which := Selection{IsFailed, f, clock.System().Now()}

@@ -13,7 +13,7 @@ import (
 // PushOptions holds the options of a push.
 type PushOptions struct {
 	Delay  time.Duration     // until the jobs are ready
-	Each   []command.Options // for PushMany: the name and the further tags of each job
+	Each   []command.Options // for PushMany: the name, the group and the further tags of each job
 	Origin command.Origin    // set by whoever serves the push, never by ParseOptions
 	command.Options
 }
@@ -53,6 +53,7 @@ func ParseOptions(given map[string]any) (o PushOptions, err error) {
 		"idempotency_key": textOption(&o.IdempotencyKey, command.MaxKey),
 		"tags":            tagsOption(&o.Tags),
 		"name":            textOption(&o.Name, command.MaxName),
+		"group":           textOption(&o.Group, command.MaxGroup),
 		"each":            eachOption(&o.Each),
 	}
 
@@ -107,10 +108,13 @@ func textOption(to *string, longest int) option {
 
 func eachOption(to *[]command.Options) option {
 	var own command.Options
-	known := map[string]option{"name": textOption(&own.Name, command.MaxName), "tags": tagsOption(&own.Tags)}
+	known := map[string]option{
+		"name": textOption(&own.Name, command.MaxName), "group": textOption(&own.Group, command.MaxGroup),
+		"tags": tagsOption(&own.Tags),
+	}
 	must := func() string {
-		return fmt.Sprintf("a list with an entry for each payload, which may have name (%s) and tags (%s)",
-			known["name"].must(), known["tags"].must())
+		return fmt.Sprintf("a list with an entry for each payload, which may have name (%s), group (%s) and tags (%s)",
+			known["name"].must(), known["group"].must(), known["tags"].must())
 	}
 
 	return option{must, func(value any) bool {

@@ -16,9 +16,15 @@ type queueSet struct {
 	first  int64   // no queue is due before; a lower bound while stale
 	stale  bool
 	lags   lags // they move what is due
+
+	moved     *int64        // State.moved
+	touched   []*group      // those that the current command has changed
+	relimited []*queueState // those whose limits of groups it has changed
 }
 
-func newQueueSet() queueSet { return queueSet{byName: map[string]*queueState{}, first: math.MaxInt64} }
+func newQueueSet(moved *int64) queueSet {
+	return queueSet{byName: map[string]*queueState{}, first: math.MaxInt64, moved: moved}
+}
 
 // add adds a queue. Its number must be higher than all others. Numbers are never reused, so a
 // reader with the number of a removed queue finds nothing.
@@ -47,7 +53,7 @@ func (q *queueState) due() int64 {
 	if q.gauges.Completed > q.def.MaxCompleted { // max_completed was lowered
 		return 0
 	}
-	return min(q.nextDue, q.nextExpiry, q.nextKeyEnd, q.trimDue(), q.idleCheckDue())
+	return min(q.nextDue, q.nextExpiry, q.nextKeyEnd, q.trimDue(), q.idleCheckDue(), q.brakesDue())
 }
 
 // wake makes sure that a Tick comes by the time at. It lowers one of the queue's bounds.

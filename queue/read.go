@@ -15,6 +15,13 @@ type Stats struct {
 	Counters        Counters
 	MaxPayloadBytes uint64
 	OldestPending   time.Time // earliest push time among the first jobs of each priority; zero: none is ready
+
+	Limits     Limits // in force
+	Configured Limits // without the override
+	Groups     uint64 // that have jobs, a hold, or a rate that has not recovered
+	WaitsFor   Wait   // set by the reads of Client
+
+	PausedUntil, HeldUntil, OverrideUntil int64 // unix milliseconds; 0: there is no such end
 }
 
 // Stats returns the statistics of one queue, or zeros for an unknown queue. tx is the transaction
@@ -44,27 +51,25 @@ func (s *State) StatsOf(tx *storage.Tx, names []string) ([]Stats, error) {
 }
 
 func (q *queueState) stats(tx *storage.Tx) (Stats, error) {
-	st := Stats{
-		Name: q.name, Declared: q.declared, Paused: q.paused, Gauges: q.gauges, Counters: q.counters,
-		MaxPayloadBytes: q.def.MaxPayloadBytes,
-	}
+	st := Stats{Name: q.name, Gauges: q.gauges, Counters: q.counters}
+	q.describe(&st)
 
 	// Check the first job of each priority, so that a starved low priority shows up.
-	for from := []byte{0}; from != nil; {
-		var next []byte
-		err := q.scan(tx, IsReady, from, func(r record) bool {
-			if pushed := time.UnixMilli(r.ID.Millis); st.OldestPending.IsZero() || pushed.Before(st.OldestPending) {
-				st.OldestPending = pushed
-			}
-			next = []byte{r.key[0] + 1}
-			return false
-		})
-		if err != nil {
-			return st, err
+	err := q.firstOfEachLane(tx, func(r record) {
+		if pushed := time.UnixMilli(r.ID.Millis); st.OldestPending.IsZero() || pushed.Before(st.OldestPending) {
+			st.OldestPending = pushed
 		}
-		from = next
-	}
-	return st, nil
+	})
+	return st, err
+}
+
+// describe sets the statistics that can change while no job moves, but for WaitsFor.
+func (q *queueState) describe(st *Stats) {
+	st.Declared, st.Paused, st.MaxPayloadBytes = q.declared, q.paused, q.def.MaxPayloadBytes
+	st.Limits, st.Configured, st.Groups = q.limits, q.def.Limits, q.groups.count
+
+	b, at := &q.brakes, q.set.clusterTime
+	st.PausedUntil, st.HeldUntil, st.OverrideUntil = at(b.pausedUntil), at(b.heldUntil), at(b.overrideUntil)
 }
 
 // DefinitionsHash returns the hash that the last Define carried.
@@ -82,7 +87,7 @@ func (s *State) NextDue() int64 {
 func (j *Job) delivery() Delivery {
 	return Delivery{
 		Queue: j.queue.name, Job: j.ID, Lease: j.Lease, Worker: j.Worker, Payload: j.Payload, Name: j.Name(),
-		Attempts: j.Attempts, ReservedAt: j.ReservedAt, Timeout: j.timeout(),
+		Group: j.Group(), Attempts: j.Attempts, ReservedAt: j.ReservedAt, Timeout: j.timeout(),
 		Crashes: j.Crashes, MaxCrashes: j.maxCrashes(), Stopping: j.Stopping,
 		Last: j.maxAttempts() > 0 && j.Spent() >= j.maxAttempts(), Retried: j.FirstID() != j.ID,
 	}

@@ -56,7 +56,40 @@ func recordKey(state JobState, rank byte, place, seq uint64) []byte {
 	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(k, place), seq)
 }
 
-func (r record) place() uint64 { return binary.BigEndian.Uint64(r.key[len(r.key)-16:]) }
+// grouped is set in the key of a ready job that has a group, above every value of the counter. So each priority has two
+// lanes, and the first job without a group is found however many others wait.
+const grouped = 1 << 58
+
+// lanePrefixes are the first bytes of the keys in each lane of ready jobs, in their order.
+var lanePrefixes = func() (all [][]byte) {
+	for rank := range byte(ranks) {
+		all = append(all, []byte{rank, 0}, []byte{rank, grouped >> 56})
+	}
+	return all
+}()
+
+func (r record) place() uint64 {
+	if len(r.key) > 16 {
+		return binary.BigEndian.Uint64(r.key[1:]) &^ grouped
+	}
+	return binary.BigEndian.Uint64(r.key)
+}
+
+// firstOfEachLane calls f for the first ready job of each lane that has one.
+func (q *queueState) firstOfEachLane(tx *storage.Tx, f func(record)) (err error) {
+	for from := []byte{0}; from != nil && err == nil; {
+		var next []byte
+		err = q.scan(tx, IsReady, from, func(r record) bool {
+			f(r)
+			if next = []byte{r.key[0] + 1}; r.Group() == "" && q.groups.ready > 0 {
+				next = []byte{r.key[0], grouped >> 56}
+			}
+			return false
+		})
+		from = next
+	}
+	return err
+}
 
 // placeKept reports whether the job's place is stored separately. Most jobs keep the place that
 // their push gave them. It equals their own number, so they need no second record.
@@ -78,7 +111,13 @@ func readRecord(state JobState, key, value []byte) (record, error) {
 // insert stores a job in a state.
 func (q *queueState) insert(tx *storage.Tx, j *Job, state JobState, place uint64) error {
 	j.State = state
+	if state != IsDelayed {
+		j.keptPlace = 0
+	}
 	key := recordKey(state, j.rank(), place, j.ID.Seq)
+	if state == IsReady && j.Group() != "" {
+		key[1] |= grouped >> 56
+	}
 	if head := &q.heads[state]; string(key) < string(*head) {
 		*head = key
 	}
@@ -190,8 +229,8 @@ func (q *queueState) find(tx *storage.Tx, id command.JobID, states ...JobState) 
 	return record{}, nil
 }
 
-// keysOf returns the keys that a job may have in a state. An id does not include the priority, so a
-// ready job may have one for each.
+// keysOf returns the keys that a job may have in a state. An id does not include the priority or the group, so a
+// ready job may have one for each lane.
 func (q *queueState) keysOf(tx *storage.Tx, state JobState, seq uint64) (keys [][]byte, err error) {
 	if *q.gauges.of(state) == 0 {
 		return nil, nil
@@ -208,8 +247,10 @@ func (q *queueState) keysOf(tx *storage.Tx, state JobState, seq uint64) (keys []
 	if state != IsReady {
 		return [][]byte{recordKey(state, 0, place, seq)}, nil
 	}
-	for rank := range byte(ranks) {
-		keys = append(keys, recordKey(state, rank, place, seq))
+	for _, lane := range []uint64{0, grouped} {
+		for rank := range byte(ranks) {
+			keys = append(keys, recordKey(state, rank, lane|place, seq))
+		}
 	}
 	return keys, nil
 }

@@ -2,6 +2,7 @@ package queue
 
 import (
 	"cmp"
+	"errors"
 	"strings"
 	"time"
 
@@ -117,5 +118,5 @@ func (s *State) DropRuns(env *Env, queue string) error {
 			s.unreserve(j)
 		}
 	}
-	return s.forget(env, q)
+	return errors.Join(s.queues.fileGroups(env), s.forget(env, q))
 }

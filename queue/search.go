@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -77,7 +78,7 @@ func (s *Searcher) Search(ctx context.Context, q Query, from *Cursor, limit int)
 		jobs = append(jobs, Found{&j, in.name, j.limit(j.Options().MaxAttempts, in.maxAttempts)})
 		return true
 	})
-	return jobs, sl.Progress, err
+	return jobs, sl.Progress, cmp.Or(err, s.client.explainFound(jobs))
 }
 
 // Count returns how many jobs of one slice match. It leaves out those that entered their state after the first slice.

@@ -84,6 +84,7 @@ type Counters struct {
 	Trimmed    uint64 // failed jobs beyond max_failed or retain_failed
 	Expired    uint64 // of FailedTotal, those that expired
 	Duplicates uint64 // pushes that a key answered with an earlier job
+	Postponed  uint64 // deliveries that were put back with no attempt spent
 }
 
 type queueState struct {
@@ -98,7 +99,12 @@ type queueState struct {
 	counters Counters
 	dirty    bool
 
-	readyNow atomic.Uint64 // how many may be reserved, for Table
+	limits Limits // in force: those of def, with the override
+	brakes brakes
+	groups groupSet
+
+	readyNow atomic.Uint64        // how many may be reserved, for Table
+	gateNow  atomic.Pointer[Gate] // likewise; nil while nothing limits the queue
 
 	set  *queueSet // the set that it is in
 	slot int       // its place there
@@ -152,7 +158,7 @@ func NewState() *State {
 }
 
 func (s *State) reset() {
-	s.queues, s.reserved, s.dropped = newQueueSet(), map[uint64]*Job{}, nil
+	s.queues, s.reserved, s.dropped = newQueueSet(&s.moved), map[uint64]*Job{}, nil
 	s.holders, s.unwritten, s.moved, s.failedChanged = map[uint64]*holder{}, 0, 0, nil
 	s.defaults, s.autoCreate, s.defHash, s.settingsDirty = Definition{}, false, "", false
 	s.firstDeadline, s.orphans = math.MaxInt64, false
@@ -195,7 +201,7 @@ func (s *State) loadQueue(tx *storage.Tx, key, value []byte) error {
 	if err != nil {
 		return err
 	}
-	q.id = binary.BigEndian.Uint32(key)
+	q.id, q.limits = binary.BigEndian.Uint32(key), q.brakes.override.over(q.def.Limits)
 	if err := q.loadTimes(tx); err != nil {
 		return err
 	}
@@ -227,7 +233,10 @@ func (s *State) loadReserved(tx *storage.Tx, live func(session uint64) bool) err
 		s.reserved[j.ID.Seq] = j
 		s.firstDeadline = min(s.firstDeadline, j.Deadline)
 		s.orphans = s.orphans || !live(j.Session)
-		return nil
+		if j.Group() != "" {
+			j.group, err = q.openGroup(tx, j.Group())
+		}
+		return err
 	})
 
 	for _, j := range slices.SortedFunc(maps.Values(s.reserved), byLease) {
@@ -319,32 +328,32 @@ func (s *State) decodeSettings(p []byte) (queues uint64, err error) {
 	return queues, errors.Join(err, s.queues.lags.decodeLeaps(leaps))
 }
 
-// fields has the tags of a stored queue, given its encoded definition. Append-only: statistics from 16 on.
-func (q *queueState) fields(def *[]byte) tagged.Fields {
+// fields has the tags of a stored queue, given its encoded parts. Append-only: statistics from 16 on.
+func (q *queueState) fields(def, brakes, groups *[]byte) tagged.Fields {
 	g, c := &q.gauges, &q.counters
 	return tagged.Fields{
 		1: &q.name, 2: def, 3: &q.declared, 4: &q.auto, 5: &q.paused,
-		6: &q.idleCheckAt, 7: &q.idle, 8: &q.seen, 9: &q.serial,
+		6: &q.idleCheckAt, 7: &q.idle, 8: &q.seen, 9: &q.serial, 10: brakes, 11: groups,
 
 		16: &g.Ready, 17: &g.Delayed, 18: &g.Reserved, 19: &g.Failed, 20: &g.Bytes,
 		21: &c.Enqueued, 22: &c.ReservedTotal, 23: &c.Acked, 24: &c.Released, 25: &c.FailedTotal,
 		26: &c.DroppedFull, 27: &c.DroppedPayloadTooLarge, 28: &c.DroppedShutdown, 29: &c.BackendErrors,
 		30: &c.Deleted, 31: &c.Purged, 32: &c.Retried, 33: &c.Trimmed,
-		34: &g.Completed, 35: &g.IdempotencyKeys, 36: &c.Expired, 37: &c.Duplicates,
+		34: &g.Completed, 35: &g.IdempotencyKeys, 36: &c.Expired, 37: &c.Duplicates, 38: &c.Postponed,
 	}
 }
 
 func (q *queueState) encode() []byte {
-	def := q.def.encode()
-	return q.fields(&def).Append(make([]byte, 0, 160))
+	def, brakes, groups := q.def.encode(), q.brakes.encode(), q.groups.fields().Append(nil)
+	return q.fields(&def, &brakes, &groups).Append(make([]byte, 0, 160))
 }
 
 func decodeQueueState(p []byte) (q *queueState, err error) {
 	q = &queueState{}
-	var def []byte
-	if err := q.fields(&def).Decode(p); err != nil {
+	var def, brakes, groups []byte
+	if err := q.fields(&def, &brakes, &groups).Decode(p); err != nil {
 		return nil, fmt.Errorf("a stored queue: %w", err)
 	}
 	q.def, err = decodeDefinition(def)
-	return q, err
+	return q, errors.Join(err, q.brakes.decode(brakes), q.groups.fields().Decode(groups))
 }

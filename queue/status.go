@@ -35,6 +35,15 @@ type Status struct {
 	Expired                uint64     `json:"expired"`                   // of failed_total, those that expired
 	Duplicates             uint64     `json:"duplicates"`                // pushes whose key an earlier job had
 	IdempotencyKeys        uint64     `json:"idempotency_keys"`          // that are kept
+	Postponed              uint64     `json:"postponed"`                 // deliveries that spent no attempt
+
+	WaitsFor         Wait         `json:"waits_for"` // why none of its ready jobs may start
+	Groups           uint64       `json:"groups"`
+	Limits           LimitsStatus `json:"limits"`            // in force
+	ConfiguredLimits LimitsStatus `json:"configured_limits"` // without the override
+	OverrideUntil    *time.Time   `json:"override_until"`
+	PausedUntil      *time.Time   `json:"paused_until"` // null also for a pause without an end
+	HeldUntil        *time.Time   `json:"held_until"`   // a handler has held it back
 
 	formerStatus
 }
@@ -51,6 +60,10 @@ func (st *Stats) Status(nodeReady bool) Status {
 		MaxPayloadBytes: st.MaxPayloadBytes, Paused: st.Paused,
 		Deleted: n.Deleted, Purged: n.Purged, Retried: n.Retried, Trimmed: n.Trimmed,
 		Completed: g.Completed, Expired: n.Expired, Duplicates: n.Duplicates, IdempotencyKeys: g.IdempotencyKeys,
+
+		Postponed: n.Postponed, WaitsFor: st.WaitsFor, Groups: st.Groups,
+		Limits: st.Limits.Status(), ConfiguredLimits: st.Configured.Status(),
+		OverrideUntil: moment(st.OverrideUntil), PausedUntil: moment(st.PausedUntil), HeldUntil: moment(st.HeldUntil),
 	}
 	if !st.OldestPending.IsZero() {
 		s.OldestPendingAt = new(st.OldestPending.UTC())

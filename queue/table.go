@@ -1,6 +1,7 @@
 package queue
 
 import (
+	"math"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -20,14 +21,15 @@ type tableSettings struct {
 	maxPayload uint64
 }
 
-// tableEntry is replaced when a queue changes. Only ready changes in place.
+// tableEntry is replaced when a queue changes. Only ready and gate change in place.
 type tableEntry struct {
 	id             uint32
 	declared       bool
 	paused         bool
 	keepsCompleted bool
 	maxPayload     uint64
-	ready          *atomic.Uint64 // the queue's own
+	ready          *atomic.Uint64        // the queue's own
+	gate           *atomic.Pointer[Gate] // likewise
 }
 
 func newTable() *Table {
@@ -44,12 +46,20 @@ func (t *Table) find(name string) *tableEntry {
 }
 
 // Ready returns how many jobs Reserve could take from the queue, as of the last command
-// that was applied.
+// that was applied. If the queue has a Gate, some of them may have to wait for a time.
 func (t *Table) Ready(name string) uint64 {
 	if q := t.find(name); q != nil {
 		return q.ready.Load()
 	}
 	return 0
+}
+
+// Gate returns what limits the queue, as of the last command that was applied. It is nil if nothing but a pause can.
+func (t *Table) Gate(name string) *Gate {
+	if q := t.find(name); q != nil {
+		return q.gate.Load()
+	}
+	return nil
 }
 
 // Paused reports whether nothing is reserved from the queue.
@@ -95,22 +105,38 @@ func (t *Table) Names() (names []string) {
 func (s *State) Table() *Table { return s.table.Load() }
 
 // show tells the Table how many may be reserved.
-func (q *queueState) show() { q.readyNow.Store(q.mayReserve(q.gauges.Ready)) }
+func (q *queueState) show() {
+	if q.gated() {
+		gate := q.gate()
+		q.readyNow.Store(q.mayReserve(gate.supplyAt(math.MaxInt64)))
+		q.gateNow.Store(gate)
+		return
+	}
 
-// mayReserve returns how many of n jobs may be reserved now.
+	q.readyNow.Store(q.mayReserve(q.gauges.Ready))
+	if q.gateNow.Load() != nil {
+		q.gateNow.Store(nil)
+	}
+}
+
+// mayReserve returns how many of n jobs may be reserved now, if the rate and their groups allow it.
 func (q *queueState) mayReserve(n uint64) uint64 {
 	switch {
 	case q.paused || q.serial && q.gauges.Reserved > 0:
 		return 0
 	case q.serial:
 		return min(n, 1)
+	case q.brakes.heldUntil != 0:
+		return 0
 	}
-	return n
+	return min(n, room(q.limits.Concurrency, q.gauges.Reserved))
 }
 
 // publish puts a queue into the table, after it was made, defined, paused or resumed.
 func (s *State) publish(q *queueState) {
-	entry := &tableEntry{q.id, q.declared, q.paused, q.def.MaxCompleted > 0, q.def.MaxPayloadBytes, &q.readyNow}
+	entry := &tableEntry{
+		q.id, q.declared, q.paused, q.def.MaxCompleted > 0, q.def.MaxPayloadBytes, &q.readyNow, &q.gateNow,
+	}
 	s.filling.queues.Store(q.name, entry)
 }
 

@@ -31,8 +31,10 @@ func (s *State) tick(env *Env, inherited int64) (command.Result, error) {
 	trimmed := uint64(0)
 	err := a.share(s.queues.dueBy(env.Now), func(q *queueState, a *allowance) (done bool, err error) {
 		before := q.counters.Trimmed
+		s.endBrakes(q, env.Now)
 		err = errors.Join(
-			s.expire(env, q, a), q.promote(env, a), q.trim(env, a), q.trimCompleted(a), q.forgetPushes(env, a))
+			s.expire(env, q, a), q.promote(env, a), q.trim(env, a), q.trimCompleted(a), q.forgetPushes(env, a),
+			q.tidyGroups(a))
 		trimmed += q.counters.Trimmed - before
 
 		done = !a.spent()
@@ -55,13 +57,15 @@ func (s *State) tick(env *Env, inherited int64) (command.Result, error) {
 
 // EndSession frees the jobs of a session that ended, as many as one command may move; the
 // next Ticks free the rest.
-func (s *State) EndSession(env *Env) error { return s.freeOrphans(env, env.allow(command.MaxRecords)) }
+func (s *State) EndSession(env *Env) error {
+	return errors.Join(s.freeOrphans(env, env.allow(command.MaxRecords)), s.queues.fileGroups(env))
+}
 
 // EndSessions frees the jobs of all sessions that are not live, with no limit on their number. Use
 // it only on a state that nothing else changes meanwhile.
 func (s *State) EndSessions(env *Env) error {
 	env.Budget = math.MaxInt
-	return s.freeOrphans(env, env.allow(math.MaxInt))
+	return errors.Join(s.freeOrphans(env, env.allow(math.MaxInt)), s.queues.fileGroups(env))
 }
 
 // freeOrphans releases jobs whose session is not live, in the order of their numbers.
@@ -190,5 +194,10 @@ func (s *State) MoveLeases(millis int64) {
 		j.ReservedAt += millis
 		j.Deadline += millis
 		s.firstDeadline = min(s.firstDeadline, j.Deadline)
+	}
+
+	for _, q := range s.queues.all { // steady time stays, so its deadlines are at another cluster time now
+		q.show()
+		q.updateDue()
 	}
 }

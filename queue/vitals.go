@@ -12,10 +12,12 @@ type Vitals struct {
 	Paused      bool
 	Ready       uint64
 	FailedTotal uint64
+	WaitsFor    Wait
 	Heads       []Head // of each priority that has ready jobs; none while the queue is paused
 }
 
-// Head is the first ready job of a priority. A job does not store when it became ready, but its place tells the order.
+// Head is the first ready job of a priority, among those with a group or those without. A job does not store when it
+// became ready, but its place tells the order.
 type Head struct {
 	NotBefore int64  // its push, or the end of its last attempt, in unix milliseconds
 	Place     uint64 // the state's counter when it became ready after a delay or a release; 0: it had neither
@@ -34,7 +36,8 @@ func (c *Client) Vitals() (all []Vitals, err error) {
 				if err != nil {
 					return err
 				}
-				all = append(all, Vitals{name, q.paused, q.gauges.Ready, q.counters.FailedTotal, heads})
+				waits := q.waitsFor(c.Now())
+				all = append(all, Vitals{name, q.paused, q.gauges.Ready, q.counters.FailedTotal, waits, heads})
 			}
 			return nil
 		})
@@ -46,20 +49,18 @@ func (c *Client) Vitals() (all []Vitals, err error) {
 }
 
 func (q *queueState) firstOfEachPriority(tx *storage.Tx) (heads []Head, err error) {
-	for from := []byte{0}; from != nil && err == nil && !q.paused; {
-		var next []byte
-		err = q.scan(tx, IsReady, from, func(r record) bool {
-			head := Head{NotBefore: r.ID.Millis}
-			if n := len(r.History); n > 0 {
-				head.NotBefore = r.History[n-1].EndedAt
-			}
-			if r.placeKept() {
-				head.Place = r.place()
-			}
-			heads, next = append(heads, head), []byte{r.key[0] + 1}
-			return false
-		})
-		from = next
+	if q.paused {
+		return nil, nil
 	}
+	err = q.firstOfEachLane(tx, func(r record) {
+		head := Head{NotBefore: r.ID.Millis}
+		if n := len(r.History); n > 0 {
+			head.NotBefore = r.History[n-1].EndedAt
+		}
+		if r.placeKept() {
+			head.Place = r.place()
+		}
+		heads = append(heads, head)
+	})
 	return heads, err
 }

@@ -94,6 +94,7 @@ type FSM struct {
 	halting   sync.Once
 	committed atomic.Uint64   // the index that the file holds durably
 	lastIndex atomic.Uint64   // applied.index, without the lock
+	clockBase atomic.Int64    // now less the monotonic clock when it was set, milliseconds
 	level     atomic.Uint64   // the cluster's feature level; written under mu
 	env       queue.Env       // reused for every command, under mu
 	command   command.Command // likewise: a local one would be allocated, because it is passed to hooks
@@ -128,6 +129,7 @@ func (f *FSM) Apply(*raft.Log) any { return &Outcome{Err: errBatchFSM} }
 func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 	out := make([]any, len(logs))
 	f.mu.Lock()
+	before := f.now
 	for i, l := range logs {
 		o := &Outcome{Index: l.Index}
 		if f.err == nil {
@@ -137,6 +139,9 @@ func (f *FSM) ApplyBatch(logs []*raft.Log) []any {
 		out[i] = o
 	}
 
+	if f.now != before {
+		f.clockBase.Store(f.now - f.clock.Mono().Milliseconds())
+	}
 	f.lastIndex.Store(f.applied.index)
 	index, urgent := f.applied.index, f.handedOut
 	f.handedOut = false

@@ -29,8 +29,19 @@ func (f *FSM) unreadable() error {
 // Queues lists the queues without waiting for the lock.
 func (f *FSM) Queues() *queue.Table { return f.queue.Table() }
 
-// Ready returns how many jobs of a queue may be reserved, without waiting for the lock.
-func (f *FSM) Ready(name string) uint64 { return f.Queues().Ready(name) }
+// Ready returns how many jobs of a queue may be reserved now, without waiting for the lock.
+func (f *FSM) Ready(name string) uint64 {
+	if gate := f.Gate(name); gate != nil {
+		return gate.Ready(f.Now(), 0)
+	}
+	return f.Queues().Ready(name)
+}
+
+// Gate returns what limits a queue, or nil, without waiting for the lock.
+func (f *FSM) Gate(name string) *queue.Gate { return f.Queues().Gate(name) }
+
+// Now estimates cluster time, in unix milliseconds: that of the last entry, and what has passed since it was applied.
+func (f *FSM) Now() int64 { return f.clockBase.Load() + f.clock.Mono().Milliseconds() }
 
 // Paused reports whether nothing is reserved from a queue, without waiting for the lock.
 func (f *FSM) Paused(name string) bool { return f.Queues().Paused(name) }

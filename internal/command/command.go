@@ -63,6 +63,9 @@ const (
 	ExtendValue Op = 44
 	ClearValues Op = 45
 	Read        Op = 46
+
+	Postpone  Op = 47
+	SetLimits Op = 48
 )
 
 // Cause says why a job is released.
@@ -81,6 +84,16 @@ const (
 
 // lastCause is the greatest cause that this version knows.
 const lastCause = Crashed
+
+// Holds says what a Postpone holds back beside its job.
+type Holds uint8
+
+// What can be held back. Feature levels do not tell these apart, so a further one needs a new field.
+const (
+	HoldsNothing Holds = 0
+	HoldsGroup   Holds = 1
+	HoldsQueue   Holds = 2
+)
 
 // RunQueues is the prefix of the queue in which a schedule's runs wait; the schedule's id follows.
 // No queue that accepts pushes has a slash in its name.
@@ -140,8 +153,9 @@ type Command struct {
 	Text        string // RetryAll: a part of their payloads
 	Origin      string // Origin.Encode
 	Each        []byte // PushMany: a tagged list with Options.Encode for each job; see OptionsOfEach
-	Key         string // the name of a lock, or the key of a value; ClearValues: their prefix
+	Key         string // of a lock or a value; ClearValues: their prefix; Pause, Resume: a group
 	Flags       Flags
+	Holds       Holds
 
 	// Moves is how many bytes of a stored job the command may rewrite. It is used to size the batch, and is not
 	// encoded.
@@ -150,6 +164,9 @@ type Command struct {
 
 // RunFor is how long a Touch lets the attempt run from now on; 0 means its whole time-out.
 func (c *Command) RunFor() time.Duration { return c.delayUpTo(MaxTime) }
+
+// Lasts is how long a Postpone, a Pause or a SetLimits has its effect, in milliseconds.
+func (c *Command) Lasts() int64 { return c.delayUpTo(MaxTime).Milliseconds() }
 
 // MinAge is how long ago a job must have failed for a RetryAll to take it.
 func (c *Command) MinAge() time.Duration { return c.delayUpTo(math.MaxInt64) }
@@ -191,6 +208,7 @@ const (
 	tagEach        = 31
 	tagKey         = 32
 	tagFlags       = 33
+	tagHolds       = 34
 )
 
 // names of the commands, for people.
@@ -221,6 +239,8 @@ var names = map[Op]string{
 	PromoteMany:  "run now",
 	RetryMany:    "retry many",
 	RemoveQueue:  "remove the queue",
+	Postpone:     "postpone",
+	SetLimits:    "override the limits",
 
 	Fire:           "fire a schedule",
 	Skip:           "skip a slot",
@@ -311,10 +331,11 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Bytes(b, tagEach, c.Each)
 	b = tagged.Bytes(b, tagKey, c.Key)
 	b = tagged.Uint(b, tagFlags, uint64(c.Flags))
+	b = tagged.Uint(b, tagHolds, uint64(c.Holds))
 
 	may := &known[c.Op]
 	if may.name == "" || tagsOf(b[at:])&^may.fields != 0 || c.Job.Millis < 0 ||
-		c.Time < 0 || c.Delay > math.MaxInt64 || c.Cause > lastCause || c.Flags > allFlags {
+		c.Time < 0 || c.Delay > math.MaxInt64 || c.Cause > lastCause || c.Flags > allFlags || c.Holds > HoldsQueue {
 		return b[:start], fmt.Errorf("%w: command %d with a field or a value that it may not have", ErrMalformed, c.Op)
 	}
 	n := len(b) - at
@@ -395,7 +416,7 @@ var greatest = func() (most [64]uint64) {
 		most[tag] = math.MaxUint64
 	}
 	most[tagMillis], most[tagTime], most[tagDelay] = math.MaxInt64, math.MaxInt64, math.MaxInt64
-	most[tagCause], most[tagFlags] = uint64(lastCause), uint64(allFlags)
+	most[tagCause], most[tagFlags], most[tagHolds] = uint64(lastCause), uint64(allFlags), uint64(HoldsQueue)
 	return most
 }()
 
@@ -468,6 +489,8 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.Key = string(r.Bytes())
 	case tagFlags:
 		c.Flags = Flags(r.Uint())
+	case tagHolds:
+		c.Holds = Holds(r.Uint())
 	}
 }
 

@@ -40,8 +40,10 @@
 //	ForgetFailed    queue, job
 //	PurgeFailed     queue                  answers whether more is left
 //	Count           queue, three counters  of what never reached the log
-//	Pause           queue                  nothing is reserved from it
-//	Resume          queue
+//	Pause           queue, delay, key      nothing is reserved from it, or from the group key; delay 0: until Resume
+//	Resume          queue, key
+//	Postpone        queue, job, lease, delay, output, holds  back to its place, with no attempt spent
+//	SetLimits       queue, payload, delay  payload is a queue.Override, and delay how long it lasts; 0 ends it
 //	Clear           queue, from            deletes waiting jobs; answers where to resume
 //	Delete          queue, job             a running job is asked to stop
 //	DeleteMany      queue, items, states   deletes the listed jobs that are in one of the states

@@ -8,11 +8,11 @@ import (
 	"pogod/internal/tagged"
 )
 
-// With returns the options of one job among many: o, with the name of own if it has one, and with the tags of both.
-// Those may be more than MaxTags.
+// With returns the options of one job among many: o, with the name and group of own if it has them, and with the tags
+// of both. Those may be more than MaxTags.
 func (o *Options) With(own *Options) Options {
 	both := *o
-	both.Name, both.Tags = cmp.Or(own.Name, o.Name), slices.Clip(o.Tags)
+	both.Name, both.Group, both.Tags = cmp.Or(own.Name, o.Name), cmp.Or(own.Group, o.Group), slices.Clip(o.Tags)
 	for _, tag := range own.Tags {
 		if !slices.Contains(both.Tags, tag) {
 			both.Tags = append(both.Tags, tag)
@@ -58,8 +58,8 @@ func decodeEach(list []byte) (all []Options, err error) {
 		if err != nil {
 			return err
 		}
-		if tagsOf(item)&^bits(optionTags, optionName) != 0 {
-			return fmt.Errorf("%w: one job among many has more than a name and tags", ErrMalformed)
+		if tagsOf(item)&^bits(optionTags, optionName, optionGroup) != 0 {
+			return fmt.Errorf("%w: one job among many has more than a name, a group and tags", ErrMalformed)
 		}
 		all = append(all, *own)
 		return nil

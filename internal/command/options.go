@@ -17,6 +17,7 @@ const (
 	MaxTags     = 16                        // of one job
 	MaxTag      = 128                       // bytes of one
 	MaxName     = 256                       // bytes of a job's name
+	MaxGroup    = 128                       // bytes of a group's name
 	MaxTime     = 10 * 365 * 24 * time.Hour // of each duration
 )
 
@@ -35,12 +36,14 @@ type Options struct {
 	Tags           []string
 	AtMostOnce     bool   // an attempt that has begun is the last, however it ends
 	Name           string // the kind of job, such as its class
+	Group          string // groups take turns, and may have limits
 }
 
 // The tags of the options that one job among many may have for itself.
 const (
-	optionTags = 10
-	optionName = 12
+	optionTags  = 10
+	optionName  = 12
+	optionGroup = 13
 )
 
 // Optional is a number that may be absent, for fields where 0 is a valid value. Its zero value means absent.
@@ -75,7 +78,8 @@ func (o *Options) Encode() []byte {
 	b = tagged.Bytes(b, 9, o.IdempotencyKey)
 	b = tagged.Bytes(b, optionTags, tags)
 	b = tagged.Bool(b, 11, o.AtMostOnce)
-	return tagged.Bytes(b, optionName, o.Name)
+	b = tagged.Bytes(b, optionName, o.Name)
+	return tagged.Bytes(b, optionGroup, o.Group)
 }
 
 // DecodeOptions reads what Encode returned. It fails with ErrUnknown, or with ErrMalformed, also
@@ -110,6 +114,8 @@ func DecodeOptions(p []byte) (*Options, error) {
 			o.AtMostOnce = r.Uint() == 1
 		case optionName:
 			o.Name = string(r.Bytes())
+		case optionGroup:
+			o.Group = string(r.Bytes())
 		default:
 			return nil, fmt.Errorf("%w: option %d", ErrUnknown, tag)
 		}
@@ -133,7 +139,7 @@ func (o *Options) bounded() bool {
 		len(o.Backoff) <= MaxBackoffs && !slices.ContainsFunc(o.Backoff, badTime) &&
 		!badTime(o.Timeout) && !badTime(o.Expires) && !badTime(o.UniqueFor) &&
 		len(o.UniqueKey) <= MaxKey && len(o.IdempotencyKey) <= MaxKey && len(o.Name) <= MaxName &&
-		len(o.Tags) <= MaxTags && !slices.ContainsFunc(o.Tags, badTag)
+		len(o.Group) <= MaxGroup && len(o.Tags) <= MaxTags && !slices.ContainsFunc(o.Tags, badTag)
 }
 
 func checkOptions(p []byte) error {

@@ -101,14 +101,14 @@ func checkOrigin(size int) error {
 	return nil
 }
 
-// Within returns c, or a copy without name, origin and Each if the features lack them. They only describe a job, so a
-// push must not be refused for them.
+// Within returns c, or a copy without name, group, origin and Each if the features lack them. A push must not be refused
+// for them: they only describe a job, and where there are no groups there are no limits of groups either.
 func (c *Command) Within(f *Features) *Command {
 	if f.Follows(JobsDescribed) || c.Op != Push && c.Op != PushMany {
 		return c
 	}
 	plain := *c
 	plain.Origin, plain.Each = "", nil
-	plain.Options = tagged.Only(c.Options, func(tag uint64) bool { return tag != optionName })
+	plain.Options = tagged.Only(c.Options, func(tag uint64) bool { return tag != optionName && tag != optionGroup })
 	return &plain
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"time"
 
 	"pogod/internal/command"
 	"pogod/raftfsm/proposer"
@@ -23,6 +24,7 @@ type assignment struct {
 	candidates []candidate
 	wanted     []*session // for deal: the sessions with free processes for a queue
 	grants     []grant
+	opensIn    time.Duration // when a limit next lets a job go that a free process could take
 }
 
 // candidate is a session's worker with free processes. Those of one session are adjacent. This node's session comes
@@ -46,15 +48,16 @@ type grant struct {
 
 func (t *supply) left() int { return t.pushed + t.ready }
 
-// assign appends Reserves to commands, for the jobs that are ready and those that the entry itself pushes. mu is held.
-func (l *Leader) assign(commands []byte, pushes []proposer.QueueCount) extra {
+// assign appends Reserves to commands, for the jobs that are ready and those that the entry itself pushes. batch is
+// the entry's, or nil. mu is held.
+func (l *Leader) assign(commands, batch []byte, pushes []proposer.QueueCount) extra {
 	x := extra{commands: commands}
-	if !l.unbroken() {
+	if l.soft.assignment.opensIn = time.Hour; !l.unbroken() {
 		return x
 	}
 
 	soft := l.soft
-	l.findCandidates(pushes)
+	l.findCandidates(batch, pushes)
 	soft.dealLater()
 	for queue := soft.next(); queue != nil; queue = soft.next() {
 		soft.deal(queue)
@@ -88,7 +91,7 @@ func (l *Leader) assign(commands []byte, pushes []proposer.QueueCount) extra {
 func (p *worker) capacity() int { return min(p.free-p.spent, command.MaxRecords) }
 
 // findCandidates begins an assignment: it finds the workers with free processes, and counts their jobs. mu is held.
-func (l *Leader) findCandidates(pushes []proposer.QueueCount) {
+func (l *Leader) findCandidates(batch []byte, pushes []proposer.QueueCount) {
 	soft := l.soft
 	t := &soft.assignment
 	t.round++
@@ -113,8 +116,8 @@ func (l *Leader) findCandidates(pushes []proposer.QueueCount) {
 		s := &t.candidates[i]
 		for _, q := range s.queues {
 			if q.round != t.round {
-				q.round, q.pushed = t.round, 0
-				q.ready = max(int(min(l.cfg.State.Ready(q.queue), math.MaxInt32))-q.claimed, 0)
+				q.round = t.round
+				l.count(q, batch)
 			}
 		}
 		if k := len(s.queues); k > 1 && s.turn%laterShare == 0 {
@@ -123,9 +126,29 @@ func (l *Leader) findCandidates(pushes []proposer.QueueCount) {
 	}
 
 	for _, p := range pushes {
-		if q := soft.queues[p.Queue]; q != nil && !l.cfg.State.Paused(p.Queue) {
+		if q := soft.queues[p.Queue]; q != nil && !q.gated && !l.cfg.State.Paused(p.Queue) {
 			q.pushed += p.Count
 		}
+	}
+}
+
+// count finds how many jobs of a queue the entry may reserve, without those that it pushes. mu is held.
+func (l *Leader) count(q *supply, batch []byte) {
+	few := func(n uint64) int { return int(min(n, math.MaxInt32)) }
+	gate := l.cfg.State.Gate(q.queue)
+	if q.pushed, q.gated = 0, gate != nil; gate == nil {
+		q.ready = max(few(l.cfg.State.Ready(q.queue))-q.claimed, 0)
+		return
+	}
+
+	now := l.time()
+	ready := few(gate.Ready(now, 0))
+	q.ready = max(ready-q.claimed, 0)
+	if batch != nil { // an ack frees a place under a limit of concurrency, and its own entry can fill that
+		q.pushed = few(gate.Ready(now, command.Ending(batch, q.queue))) - ready
+	}
+	if t := &l.soft.assignment; ready == 0 && gate.Next()-now < t.opensIn.Milliseconds() {
+		t.opensIn = time.Duration(gate.Next()-now) * time.Millisecond
 	}
 }
 

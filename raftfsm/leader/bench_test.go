@@ -12,6 +12,7 @@ import (
 	"pogod/cron"
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/queue"
 	"pogod/raftfsm"
 	"pogod/raftfsm/proposer"
 )
@@ -51,6 +52,7 @@ type stillState struct {
 }
 
 func (s stillState) Ready(string) uint64          { return s.ready }
+func (stillState) Gate(string) *queue.Gate        { return nil }
 func (stillState) Paused(string) bool             { return false }
 func (stillState) NextTick() (due, now int64)     { return math.MaxInt64, 0 }
 func (stillState) DefinitionsHash() string        { return "" }

@@ -166,6 +166,8 @@ func (s *fakeState) Ready(queue string) uint64 {
 	return s.ready[queue]
 }
 
+func (s *fakeState) Gate(string) *queue.Gate { return nil }
+
 func (s *fakeState) Paused(queue string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -21,6 +21,7 @@ import (
 	"pogod/internal/clock"
 	"pogod/internal/command"
 	"pogod/internal/wake"
+	"pogod/queue"
 	"pogod/raftfsm"
 	"pogod/raftfsm/proposer"
 )
@@ -38,6 +39,7 @@ type Raft interface {
 type State interface {
 	Ready(queue string) uint64 // 0 for a paused queue
 	Paused(queue string) bool
+	Gate(queue string) *queue.Gate // nil: nothing but a pause limits the queue
 	NextTick() (due, now int64)
 	DefinitionsHash() string // of the definitions in force; "" before there are any
 	Watch() <-chan struct{}
@@ -171,7 +173,7 @@ func (l *Leader) Submit(batch []byte, pushes []proposer.QueueCount) func() (*raf
 
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	x := l.assign(l.commands[:0], pushes)
+	x := l.assign(l.commands[:0], batch, pushes)
 	l.hear(session)
 	return l.giveToRaft(batch, x)
 }

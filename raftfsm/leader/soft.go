@@ -48,8 +48,9 @@ type supply struct {
 	queue   string
 	claimed int // ready jobs that Reserves on their way will take
 
-	round  uint64 // the assignment that the next two fields belong to
-	pushed int    // jobs that its entry pushes, not yet assigned
+	round  uint64 // the assignment that the next three fields belong to
+	gated  bool   // the queue has limits, so a job that the entry pushes may have to wait
+	pushed int    // jobs that its entry pushes or lets go, not yet assigned
 	ready  int    // jobs that were ready before, not yet assigned
 }
 

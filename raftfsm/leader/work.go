@@ -39,7 +39,8 @@ func (l *Leader) work() time.Duration {
 	}
 
 	commands, pushes, added := appendSlots(commands, l.stillValid(slots))
-	x := l.assign(commands, pushes)
+	x := l.assign(commands, nil, pushes)
+	wait = min(wait, l.soft.assignment.opensIn)
 	x.skip = ticks + added
 	if len(x.commands) == 0 {
 		return wait

@@ -301,6 +301,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 		Clock: clock.System(), Gather: gatherFor, SessionTTL: ttl, Timeout: n.cfg.Node.PushTimeout, Log: n.log,
 	})
 	n.queue = queue.NewClient(n.proposer, n.group.FSM)
+	n.queue.Now = n.group.FSM.Now
 	n.cron = cron.NewClient(n.proposer, n.group.FSM)
 	n.kv = kv.NewClient(kv.Config{
 		Proposer: n.proposer, Reader: n.group.FSM, Alone: n.cluster == nil, Space: n.space.CheckSpace,

@@ -1,0 +1,23 @@
+package command
+
+import "pogod/internal/tagged"
+
+// Ending counts the commands of a well-formed batch that settle a delivery of a queue.
+func Ending(batch []byte, queue string) (n uint64) {
+	b, err := DecodeBatch(batch)
+	for rest := b.Commands; err == nil && len(rest) > 0; {
+		op := Op(rest[0])
+		var fields []byte
+		if fields, rest, err = cut(rest[1:]); op != Ack && op != Release && op != Fail && op != Postpone {
+			continue
+		}
+
+		r := tagged.Read(fields)
+		for tag := range r.Tags() {
+			if tag == tagQueue && string(r.Bytes()) == queue {
+				n++
+			}
+		}
+	}
+	return n
+}

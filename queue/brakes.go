@@ -1,0 +1,154 @@
+package queue
+
+import (
+	"math"
+
+	"pogod/internal/command"
+	"pogod/internal/tagged"
+)
+
+// brakes are what slows a queue down for a time. Their times are steady, and 0 means none.
+type brakes struct {
+	pausedUntil   int64 // a pause without an end has none
+	heldUntil     int64 // by a handler; apart from the pause, so that it cannot end an operator's
+	overrideUntil int64
+	override      override
+	pace          pace // of Limits.Rate
+}
+
+// fields has the tags of the brakes, given the encoded override. Append-only.
+func (b *brakes) fields(override *[]byte) tagged.Fields {
+	return tagged.Fields{1: &b.pausedUntil, 2: &b.heldUntil, 3: &b.overrideUntil, 4: override, 5: (*int64)(&b.pace)}
+}
+
+func (b *brakes) encode() []byte {
+	if *b == (brakes{}) {
+		return nil
+	}
+	override := b.override.fields().Append(nil)
+	return b.fields(&override).Append(nil)
+}
+
+func (b *brakes) decode(p []byte) error {
+	var override []byte
+	if err := b.fields(&override).Decode(p); err != nil {
+		return err
+	}
+	return b.override.fields().Decode(override)
+}
+
+// steady converts cluster time to steady time, which does not jump when cluster time is set. Rates, holds and pauses
+// run on it, because they say how long, as leases do.
+func (r *queueSet) steady(now int64) int64 { return now - *r.moved }
+
+// clusterTime undoes steady. 0 stays 0.
+func (r *queueSet) clusterTime(steady int64) int64 {
+	if steady == 0 {
+		return 0
+	}
+	return steady + *r.moved
+}
+
+// after returns the steady time at which a command's effect ends, or 0 if it names none.
+func (r *queueSet) after(env *Env, c *command.Command) int64 {
+	if c.Delay == 0 {
+		return 0
+	}
+	return r.steady(env.Now) + c.Lasts()
+}
+
+// pause pauses or resumes a queue, or one of its groups. Reserve takes nothing from a paused queue, and Table reports
+// no ready jobs, so nobody asks. Pushes, due jobs and running attempts continue as usual.
+func (s *State) pause(env *Env, q *queueState, c *command.Command) (command.Result, error) {
+	if c.Key != "" {
+		return q.pauseGroup(env, c)
+	}
+
+	q.paused, q.brakes.pausedUntil = c.Op == command.Pause, q.set.after(env, c)
+	if c.Op == command.Resume {
+		q.brakes.heldUntil = 0
+	}
+	q.brakesChanged()
+	s.publish(q)
+	return command.Result{Code: command.Accepted}, nil
+}
+
+// pauseGroup sets or ends the hold of a group. A hold must have an end, or a group without jobs would stay for ever.
+func (q *queueState) pauseGroup(env *Env, c *command.Command) (command.Result, error) {
+	if len(c.Key) > command.MaxGroup || c.Op == command.Pause && c.Delay == 0 {
+		return failure(command.Failure)
+	}
+	g, err := q.touchGroup(env.Tx, c.Key)
+	if err == nil {
+		g.heldUntil = q.set.after(env, c)
+	}
+	return command.Result{Code: command.Accepted}, err
+}
+
+// setOverride replaces the override of the limits, or ends it.
+func (q *queueState) setOverride(env *Env, c *command.Command) command.Result {
+	var o override
+	if c.Delay > 0 && o.decode(c.Payload) != nil {
+		return command.Result{Code: command.Failure}
+	}
+	q.brakes.override, q.brakes.overrideUntil = o, q.set.after(env, c)
+	q.relimit(env.Now)
+	q.brakesChanged()
+	return command.Result{Code: command.Accepted}
+}
+
+// relimit puts the limits in force, after the definition or the override has changed.
+func (q *queueState) relimit(now int64) {
+	was, is := q.limits, q.brakes.override.over(q.def.Limits)
+	if was == is {
+		return
+	}
+
+	q.limits, q.brakes.pace = is, is.Rate.adopt(q.brakes.pace, q.set.steady(now))
+	if q.groups.count > 0 && (was.GroupConcurrency != is.GroupConcurrency || was.GroupRate != is.GroupRate) {
+		q.groups.unswept = 1
+		q.set.relimited = append(q.set.relimited, q)
+	}
+	q.brakesChanged()
+}
+
+func (q *queueState) brakesChanged() {
+	q.dirty = true
+	q.show()
+	q.updateDue()
+}
+
+// brakesDue returns when a Tick must end a brake or tidy the groups.
+func (q *queueState) brakesDue() int64 {
+	if q.groups.unswept != 0 {
+		return 0
+	}
+	first := int64(math.MaxInt64)
+	for _, at := range [...]int64{q.brakes.pausedUntil, q.brakes.heldUntil, q.brakes.overrideUntil, q.groups.dropAt} {
+		if at != 0 {
+			first = min(first, q.set.clusterTime(at))
+		}
+	}
+	return first
+}
+
+// endBrakes ends the pause, the hold and the override if their time has come.
+func (s *State) endBrakes(q *queueState, now int64) {
+	b, before := &q.brakes, q.brakes
+	over := func(at int64) bool { return at != 0 && at <= q.set.steady(now) }
+	if over(b.pausedUntil) {
+		q.paused, b.pausedUntil = false, 0
+		s.publish(q)
+	}
+	if over(b.heldUntil) {
+		b.heldUntil = 0
+	}
+	if over(b.overrideUntil) {
+		b.override, b.overrideUntil = override{}, 0
+		q.relimit(now)
+	}
+
+	if *b != before {
+		q.brakesChanged()
+	}
+}

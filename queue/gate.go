@@ -1,0 +1,71 @@
+package queue
+
+import "math"
+
+// Gate tells the leader how many jobs the limits of a queue let go, and when the next. So it proposes no Reserve in
+// vain, and waiting needs no Tick. A Gate never changes. Only Reserve itself decides.
+type Gate struct {
+	supply   uint64 // ready jobs that their groups let go
+	behind   uint64 // the others, if the end of a job can free one
+	wakeAt   int64  // the steady time from which there is one more, at least; 0: never
+	closed   bool   // the queue is paused or held
+	reserved uint64
+
+	concurrency uint64
+	rate        Rate
+	pace        pace
+	moved       int64 // see queueSet.steady
+}
+
+// gated reports whether anything but a pause may keep a ready job waiting.
+func (q *queueState) gated() bool {
+	l := &q.limits
+	return l.Concurrency|l.GroupConcurrency|l.Rate.Count|l.GroupRate.Count|q.groups.unswept != 0 ||
+		q.brakes.heldUntil|q.groups.wakeAt != 0
+}
+
+func (q *queueState) gate() *Gate {
+	all := &q.groups
+	// Within a command, the sums may lag behind the gauge.
+	behind := min(all.ready-min(all.offered, all.ready), q.gauges.Ready)
+	g := &Gate{
+		supply: q.gauges.Ready - behind, wakeAt: all.wakeAt, reserved: q.gauges.Reserved,
+		closed:      q.paused || q.brakes.heldUntil != 0 || q.serial && q.gauges.Reserved > 0,
+		concurrency: q.limits.Concurrency, rate: q.limits.Rate, pace: q.brakes.pace, moved: *q.set.moved,
+	}
+	if q.limits.GroupConcurrency > 0 {
+		g.behind = behind
+	}
+	return g
+}
+
+func (g *Gate) supplyAt(steady int64) uint64 {
+	if g.wakeAt != 0 && g.wakeAt <= steady {
+		return g.supply + 1
+	}
+	return g.supply
+}
+
+// Ready returns how many jobs may be reserved at a cluster time, at least. If some attempts are ending first, it
+// guesses that each of them frees a job of its group.
+func (g *Gate) Ready(now int64, ending uint64) uint64 {
+	if g.closed {
+		return 0
+	}
+	now -= g.moved
+	ending = min(ending, g.reserved)
+	return min(
+		g.supplyAt(now)+min(ending, g.behind), room(g.concurrency, g.reserved-ending), g.rate.allows(g.pace, now))
+}
+
+// Next returns the first cluster time at which Ready is above 0, or math.MaxInt64 if that needs a command.
+func (g *Gate) Next() int64 {
+	if g.closed || room(g.concurrency, g.reserved) == 0 || g.supply == 0 && g.wakeAt == 0 {
+		return math.MaxInt64
+	}
+	next, _ := g.rate.times(g.pace)
+	if g.supply == 0 {
+		next = max(next, g.wakeAt)
+	}
+	return next + g.moved
+}

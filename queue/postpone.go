@@ -1,0 +1,54 @@
+package queue
+
+import (
+	"slices"
+
+	"pogod/internal/command"
+)
+
+// postponeAttempt takes a reserved job back as if its attempt had not begun. If its group or queue is held back, the
+// job is ready at once, so that it goes first when the hold ends, however that comes about.
+func (s *State) postponeAttempt(env *Env, j *Job, c *command.Command) error {
+	if j.Stopping {
+		return s.stopped(env, j)
+	}
+
+	// A job may be postponed without end, and must not lose its real attempts from its short history.
+	if n := len(j.History); n > 0 && j.History[n-1].Outcome == Postponed {
+		j.History = slices.Clip(j.History[:n-1]) // readers may share the array
+	}
+	env.reportEnded(j, Postponed)
+	j.endAttempt(env.Now, Postponed, "")
+	s.unreserve(j)
+	j.Attempts--
+
+	q, until := j.queue, j.queue.set.after(env, c)
+	q.counters.Postponed++
+	switch {
+	case c.Holds == command.HoldsQueue:
+		q.brakes.heldUntil = max(q.brakes.heldUntil, until)
+		q.brakesChanged()
+	case c.Holds == command.HoldsGroup && j.group != nil:
+		j.group.heldUntil = max(j.group.heldUntil, until)
+	default:
+		return q.putBack(env, j, uint64(c.Lasts()))
+	}
+	return q.putBack(env, j, 0)
+}
+
+// putBack returns a job that was reserved to its place, at once or after a delay.
+func (q *queueState) putBack(env *Env, j *Job, delay uint64) error {
+	if delay == 0 {
+		return q.insert(env.Tx, j, IsReady, j.order)
+	}
+	j.keptPlace = j.order
+	return q.delay(env, j, delay)
+}
+
+// placeAfterDelay returns the place of a delayed job that becomes ready.
+func (j *Job) placeAfterDelay(env *Env) uint64 {
+	if j.keptPlace != 0 {
+		return j.keptPlace
+	}
+	return env.next()
+}

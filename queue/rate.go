@@ -1,0 +1,168 @@
+package queue
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Rate limits how many jobs are reserved in a time. The zero Rate is no limit.
+type Rate struct {
+	Count uint64
+	Per   time.Duration // whole seconds
+	Burst uint64        // how many may go at once after a rest; 0 is as 1
+}
+
+// Bounds of a Rate.
+const (
+	maxRatePer     = 31 * 24 * time.Hour
+	maxRateASecond = 10_000 // beyond it, rounding to microseconds would cost over 1% of the rate
+)
+
+// ErrRate is wrapped by the errors of ParseRate.
+var ErrRate = errors.New(`a rate is written like "10/s", "100/m", "1000/h", "5000/d", "5/10s" or "100/m burst 20"`)
+
+var (
+	rateSyntax = regexp.MustCompile(`^(\d{1,12})(?:(?:\s*/|\s+per)\s*(\d{0,7})\s*([a-z]+))?(?:[\s,]+burst\s+(\d{1,12}))?$`)
+	rateUnits  = []struct {
+		length time.Duration
+		names  []string
+	}{
+		{24 * time.Hour, []string{"d", "day", "days"}},
+		{time.Hour, []string{"h", "hr", "hour", "hours"}},
+		{time.Minute, []string{"m", "min", "minute", "minutes"}},
+		{time.Second, []string{"s", "sec", "second", "seconds", ""}},
+	}
+)
+
+// ParseRate reads a rate as people write it. A number alone counts per second. "", "0" and "none" are no limit.
+func ParseRate(text string) (r Rate, err error) {
+	text = strings.ToLower(strings.TrimSpace(text))
+	if text == "" || text == "0" || text == "none" {
+		return r, nil
+	}
+	parts := rateSyntax.FindStringSubmatch(text)
+	if parts == nil {
+		return r, ErrRate
+	}
+	number := func(digits string) uint64 {
+		n, err := strconv.ParseUint(digits, 10, 64)
+		if err != nil { // it was left out
+			return 1
+		}
+		return n
+	}
+
+	var unit time.Duration
+	for _, u := range rateUnits {
+		for _, name := range u.names {
+			if name == parts[3] {
+				unit = u.length
+			}
+		}
+	}
+	if unit == 0 {
+		return r, ErrRate
+	}
+	r = Rate{number(parts[1]), time.Duration(min(number(parts[2]), uint64(maxRatePer/unit)+1)) * unit, number(parts[4])}
+	if r.Burst == 1 {
+		r.Burst = 0
+	}
+	if r.Count == 0 || !r.bounded() {
+		return Rate{}, fmt.Errorf("%w: from 1 job in 31 days to %d a second, with a burst of at most its count",
+			ErrRate, maxRateASecond)
+	}
+	return r, nil
+}
+
+func (r Rate) bounded() bool {
+	return r == Rate{} || r.Count > 0 && r.Per >= time.Second && r.Per <= maxRatePer && r.Per%time.Second == 0 &&
+		r.Count <= maxRateASecond*uint64(r.Per/time.Second) && r.Burst <= r.Count
+}
+
+// String returns what ParseRate reads, or "" for no limit.
+func (r Rate) String() string {
+	if r.Count == 0 {
+		return ""
+	}
+	unit := rateUnits[0]
+	for _, unit = range rateUnits {
+		if r.Per%unit.length == 0 {
+			break
+		}
+	}
+
+	text := fmt.Sprintf("%d/%d%s", r.Count, r.Per/unit.length, unit.names[0])
+	if r.Per == unit.length {
+		text = fmt.Sprintf("%d/%s", r.Count, unit.names[0])
+	}
+	if r.Burst > 1 {
+		text += fmt.Sprintf(" burst %d", r.Burst)
+	}
+	return text
+}
+
+// pace is all that GCRA remembers: when the last job would have gone, had all kept their distance. It counts
+// microseconds of steady time. 0 means that none has gone. Unlike the time of the next job, it stays true when the
+// rate changes.
+type pace int64
+
+// steps returns the distance between two jobs, and how much sooner than that a job may go, in microseconds.
+//
+// Without a tolerance, each millisecond that the leader is late would be lost. With one, a window could get a job too
+// many. So the jobs are spread over the period and its tolerance: no period has over Count, and 0.97 of it can be used.
+func (r Rate) steps() (interval, tolerance int64) {
+	per, count := r.Per.Microseconds(), int64(r.Count)
+	slack := per * 3 / 100
+	interval = max((per+slack+count-1)/count, 1)
+	return interval, slack + int64(max(r.Burst, 1)-1)*interval
+}
+
+// The following methods take and return steady time, in milliseconds.
+
+// allows returns how many jobs may go now.
+func (r Rate) allows(p pace, now int64) uint64 {
+	if r.Count == 0 {
+		return math.MaxUint64
+	}
+	interval, tolerance := r.steps()
+	ahead := int64(r.spend(p, now)) - now*1000
+	if ahead > tolerance {
+		return 0
+	}
+	return uint64((tolerance-ahead)/interval) + 1
+}
+
+// spend returns the pace after one more job.
+func (r Rate) spend(p pace, now int64) pace {
+	if r.Count == 0 {
+		return 0
+	}
+	if p == 0 {
+		return pace(now * 1000)
+	}
+	interval, _ := r.steps()
+	return max(p+pace(interval), pace(now*1000))
+}
+
+// adopt returns the pace with which this rate follows another one.
+func (r Rate) adopt(p pace, now int64) pace {
+	if r.Count == 0 {
+		return 0
+	}
+	_, tolerance := r.steps()
+	return min(p, pace(now*1000+tolerance))
+}
+
+// times returns when the next job may go, and from when the pace may be forgotten. Both are 0 without a pace.
+func (r Rate) times(p pace) (next, recovered int64) {
+	if r.Count == 0 || p == 0 {
+		return 0, 0
+	}
+	interval, tolerance := r.steps()
+	return (int64(p) + interval - tolerance + 999) / 1000, (int64(p) + interval + 999) / 1000
+}

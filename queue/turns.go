@@ -1,0 +1,172 @@
+package queue
+
+import (
+	"cmp"
+	"encoding/binary"
+	"errors"
+	"fmt"
+
+	"pogod/internal/command"
+	"pogod/storage"
+)
+
+// Which job is next, when a queue has groups or a rate.
+
+// take removes the next ready jobs, until n of them have not expired or a limit is reached.
+func (q *queueState) take(env *Env, n uint64) (taken []record, usable uint64, err error) {
+	rate, now := q.limits.Rate, q.set.steady(env.Now)
+	switch n = min(n, rate.allows(q.brakes.pace, now)); {
+	case n == 0:
+	case q.groups.count > 0:
+		taken, usable, err = q.takeInTurns(env, q.mayReserve(n))
+	default:
+		taken, usable, err = q.takeReady(env, n)
+	}
+
+	for i := uint64(0); i < usable && rate.Count > 0; i++ {
+		q.brakes.pace = rate.spend(q.brakes.pace, now)
+	}
+	return taken, usable, err
+}
+
+// wokenAtOnce is how many sleeping groups one Reserve puts back in line, the longest due first.
+const wokenAtOnce = 256
+
+func (q *queueState) takeInTurns(env *Env, n uint64) (taken []record, usable uint64, err error) {
+	if err := q.fileDue(env.allow(wokenAtOnce), asleep, &q.groups.wakeAt); err != nil {
+		return nil, 0, err
+	}
+
+	for a := env.allow(command.MaxRecords); usable < n && !a.spent(); {
+		r, err := q.nextInTurn(a)
+		if err != nil || r.Job == nil {
+			return taken, usable, err
+		}
+		a.take(r.Job)
+		if err := q.remove(env.Tx, r); err != nil {
+			return nil, 0, err
+		}
+
+		if taken = append(taken, r); !q.expired(r.Job, env.Now) {
+			usable++
+			q.beginTurn(r.Job, q.set.steady(env.Now))
+		}
+		if err := q.set.fileGroups(env); err != nil { // the next job is chosen by the new lines
+			return nil, 0, err
+		}
+	}
+	return taken, usable, nil
+}
+
+// nextInTurn finds the job that goes next. The record has no Job if none may.
+func (q *queueState) nextInTurn(a *allowance) (record, error) {
+	tx := a.env.Tx
+	g, err := q.firstInTurn(a)
+	if err != nil || a.spent() {
+		return record{}, err
+	}
+
+	last := byte(ranks - 1)
+	if g.number != 0 {
+		last = g.line[1]
+	}
+	loose, err := q.firstLoose(tx, last)
+	switch {
+	case err != nil || g.number == 0:
+		return loose, err
+	case loose.Job != nil && (loose.rank() < last || q.groups.looseTurn < g.turn):
+		return loose, nil
+	}
+
+	key, err := q.nextOf(tx, g)
+	if err != nil {
+		return record{}, err
+	}
+	v, err := q.get(tx, readyJobs, key)
+	if v == nil {
+		return record{}, cmp.Or(err, q.lacks("the next job of a group"))
+	}
+	q.groups.keep(g)
+	return readRecord(IsReady, key, v)
+}
+
+// firstInTurn returns the group that is first in line, or one with the number 0. A group that was filed by former
+// limits must first pass the present ones.
+func (q *queueState) firstInTurn(a *allowance) (*group, error) {
+	for ; !a.spent(); a.moved++ {
+		k, err := q.firstIn(a.env.Tx, inTurn)
+		if k == nil {
+			return &group{}, err
+		}
+		g, err := q.groupAt(a.env.Tx, k)
+		if err != nil || q.groups.unswept == 0 {
+			return g, err
+		}
+		if err := q.file(a.env, g); err != nil || g.line == string(k) {
+			return g, err
+		}
+	}
+	return &group{}, nil
+}
+
+// firstLoose finds the first ready job without a group, up to a rank.
+func (q *queueState) firstLoose(tx *storage.Tx, last byte) (first record, err error) {
+	if q.gauges.Ready == q.groups.ready {
+		return first, nil
+	}
+	for rank := byte(0); rank <= last && first.Job == nil && err == nil; {
+		from := []byte{rank}
+		rank = ranks
+		err = q.scan(tx, IsReady, from, func(r record) bool {
+			if rank = r.key[0] + 1; r.Group() == "" && r.key[0] <= last {
+				first = r
+			}
+			return false
+		})
+	}
+	return first, err
+}
+
+// nextOf returns the key of a group's next ready job: the first of its best priority, or in an ordered group the
+// earliest of all priorities.
+func (q *queueState) nextOf(tx *storage.Tx, g *group) (next []byte, err error) {
+	prefix := seqKey(g.number)
+	for from := prefix; ; {
+		k, err := q.first(tx, groupJobs, prefix, from)
+		if err != nil || k == nil && next == nil {
+			return nil, errors.Join(err, q.lacks("the jobs of a group"))
+		}
+		if k != nil && (next == nil || binary.BigEndian.Uint64(k[9:]) < binary.BigEndian.Uint64(next[1:])) {
+			next = k[8:]
+		}
+		if k == nil || !q.limits.ordered() || g.ready == 1 {
+			return next, nil
+		}
+		from = g.jobKey([]byte{k[8] + 1})
+	}
+}
+
+// beginTurn sends the group of a job that is being reserved to the back of the line.
+func (q *queueState) beginTurn(j *Job, now int64) {
+	if g := j.group; g != nil {
+		g.reserved++
+		g.turn, g.pace = q.groups.nextTurn(), q.limits.GroupRate.spend(g.pace, now)
+	} else if q.groups.count > 0 {
+		q.groups.looseTurn = q.groups.nextTurn()
+	}
+}
+
+// endTurn does so again when the attempt ends. So the process that it frees goes to a group that has come meanwhile.
+func (q *queueState) endTurn(j *Job) {
+	if g := j.group; g != nil {
+		g.reserved--
+		g.turn = q.groups.nextTurn()
+		g.touch()
+	} else if q.groups.count > 0 {
+		q.groups.looseTurn = q.groups.nextTurn()
+	}
+}
+
+func (q *queueState) lacks(what string) error {
+	return fmt.Errorf("%w: queue %s lacks %s", ErrInconsistent, q.name, what)
+}

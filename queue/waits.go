@@ -1,0 +1,110 @@
+package queue
+
+import (
+	"cmp"
+
+	"pogod/storage"
+)
+
+// Wait says why a ready job may not start. "" means that it needs only its turn and a free process.
+type Wait string
+
+// The reasons, as JSON has them.
+const (
+	ForPause            Wait = "pause"
+	ForHold             Wait = "hold" // a handler has held the queue back
+	ForConcurrency      Wait = "concurrency"
+	ForRate             Wait = "rate"
+	ForGroupHold        Wait = "group_hold"
+	ForGroupConcurrency Wait = "group_concurrency"
+	ForGroupRate        Wait = "group_rate"
+)
+
+// firstWait returns the reason that will last longest, given that of the group.
+func (q *queueState) firstWait(ofGroup Wait, now int64) Wait {
+	switch {
+	case q.paused:
+		return ForPause
+	case q.brakes.heldUntil != 0:
+		return ForHold
+	case ofGroup != "":
+		return ofGroup
+	case room(q.limits.Concurrency, q.gauges.Reserved) == 0:
+		return ForConcurrency
+	case q.limits.Rate.allows(q.brakes.pace, q.set.steady(now)) == 0:
+		return ForRate
+	}
+	return ""
+}
+
+// waitsFor says why none of the queue's ready jobs may start. If its groups have different reasons, it names one.
+func (q *queueState) waitsFor(now int64) Wait {
+	if q.gauges.Ready == 0 {
+		return ""
+	}
+
+	var ofGroups Wait
+	switch gate := q.gateNow.Load(); {
+	case gate == nil || gate.supplyAt(q.set.steady(now)) > 0:
+	case q.groups.wakeAt == 0:
+		ofGroups = ForGroupConcurrency
+	case q.limits.GroupRate.Count > 0:
+		ofGroups = ForGroupRate
+	default:
+		ofGroups = ForGroupHold
+	}
+	return q.firstWait(ofGroups, now)
+}
+
+func (q *queueState) jobWaitsFor(tx *storage.Tx, j *Job, now int64) (Wait, error) {
+	if j.State != IsReady {
+		return "", nil
+	}
+	if j.Group() == "" {
+		return q.firstWait("", now), nil
+	}
+
+	g, ok, err := q.findGroup(tx, j.Group())
+	if !ok { // the job has gone since it was read
+		return "", err
+	}
+	return q.firstWait(g.waitsFor(&q.limits, q.set.steady(now)), now), nil
+}
+
+func (s *State) withWaits(all []Stats, now int64) []Stats {
+	for i := range all {
+		if q := s.queues.byName[all[i].Name]; q != nil {
+			all[i].WaitsFor = q.waitsFor(now)
+		}
+	}
+	return all
+}
+
+// explain sets WaitsFor in jobs that were read from a queue.
+func (c *Client) explain(queue string, jobs ...*Job) error {
+	table := c.reader.Queues()
+	if len(jobs) == 0 || jobs[0].State != IsReady || table.Gate(queue) == nil && !table.Paused(queue) {
+		return nil
+	}
+
+	return c.reader.Inspect(func(s *State, tx *storage.Tx) (err error) {
+		q, now := s.queues.byName[queue], c.Now()
+		for i := 0; i < len(jobs) && q != nil && err == nil; i++ {
+			jobs[i].WaitsFor, err = q.jobWaitsFor(tx, jobs[i], now)
+		}
+		return err
+	})
+}
+
+func (c *Client) explainFound(found []Found) (err error) {
+	ready := map[string][]*Job{}
+	for _, f := range found {
+		if f.State == IsReady {
+			ready[f.Queue] = append(ready[f.Queue], f.Job)
+		}
+	}
+	for queue, jobs := range ready {
+		err = cmp.Or(err, c.explain(queue, jobs...))
+	}
+	return err
+}
