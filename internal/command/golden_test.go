@@ -31,6 +31,7 @@ var opNames = map[Op]string{
 	RunSchedule: "RunSchedule", PromoteMany: "PromoteMany", RetryMany: "RetryMany",
 	Lock: "Lock", Unlock: "Unlock", ExtendLock: "ExtendLock", SetValue: "SetValue", Increment: "Increment",
 	DeleteValue: "DeleteValue", ExtendValue: "ExtendValue", ClearValues: "ClearValues", Read: "Read",
+	Postpone: "Postpone", SetLimits: "SetLimits",
 }
 
 // full holds each command with all its fields set.
@@ -90,12 +91,16 @@ var full = []Command{
 	{Op: ExtendValue, Key: "k", Payload: []byte("v"), Delay: 5000, Flags: IfEqual},
 	{Op: ClearValues, Key: "app:"},
 	{Op: Read},
+	{Op: Postpone, Queue: "mail", Job: JobID{1763849472123, 57}, Lease: 58, Delay: 5000, Output: "429", Holds: HoldsQueue},
+	{Op: SetLimits, Queue: "mail", Payload: []byte{2, 1}, Delay: 5000},
 }
 
-// described holds the pushes with the fields that they got later.
+// described holds the commands with the fields that they got later.
 var described = []Command{
 	{Op: Push, Origin: Origin{Kind: FromJob, Name: "n", Queue: "mail", Job: JobID{1763849472123, 57}}.Encode()},
 	{Op: PushMany, Origin: Origin{Kind: FromPage, Name: "GET /"}.Encode(), Each: each(Options{Name: "a"}, Options{})},
+	{Op: Pause, Delay: 5000, Key: "tenant:7"},
+	{Op: Resume, Key: "tenant:7"},
 }
 
 var allOptions = Options{
@@ -248,7 +253,7 @@ func clearField(c *Command, tag uint64) {
 		tagBackend: "Backend",
 		tagOutput:  "Output", tagFrom: "From", tagTo: "To", tagTime: "Time",
 		tagOptions: "Options", tagItems: "Items", tagStates: "States", tagTag: "Tag", tagText: "Text",
-		tagOrigin: "Origin", tagEach: "Each", tagKey: "Key", tagFlags: "Flags",
+		tagOrigin: "Origin", tagEach: "Each", tagKey: "Key", tagFlags: "Flags", tagHolds: "Holds",
 	}
 	switch tag {
 	case tagMillis:

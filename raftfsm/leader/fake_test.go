@@ -14,6 +14,7 @@ import (
 	"pogod/cron"
 	"pogod/internal/clock"
 	"pogod/internal/command"
+	"pogod/queue"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

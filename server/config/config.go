@@ -155,6 +155,9 @@ type Queue struct {
 	MaxIdempotencyKeys int64
 	MaxMessages        int64
 	MaxBytes           int64
+
+	Concurrency, GroupConcurrency int
+	Rate, GroupRate               string // as queue.Rate writes them
 }
 
 // Host is what a Worker and a Pool share: a script, and the PHP processes that run it.

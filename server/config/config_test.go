@@ -389,7 +389,7 @@ id = "a"
 [queue]
 retain_completed = "168h"
 [queue.mail]
-rate = "100/s"
+retain_completed = "1h"
 [[schedule]]
 name = "a"
 cron = "* * * * *"
@@ -422,7 +422,7 @@ extension_dir = "x"
 	want := strings.TrimSpace(strings.ReplaceAll(`
 pogod.toml:2: [node] id @
 pogod.toml:4: [queue] retain_completed @
-pogod.toml:6: [queue.mail] rate @
+pogod.toml:6: [queue.mail] retain_completed @
 pogod.toml:28: [cluster] bootstrap_expect @
 pogod.toml:29: [cluster] tls @
 pogod.toml:31: [admin] dashboard @

@@ -143,7 +143,14 @@ func (q *Queue) keys() []key {
 			"How many ready, delayed and reserved jobs the queue holds. 0 means no limit."),
 		row("max_bytes", integer(&q.MaxBytes, 0, anyCount), Live,
 			"The total payload size of the ready, delayed and reserved jobs. 0 means no limit."),
-		planned("retain_completed"), planned("concurrency"), planned("rate"),
+		row("concurrency", integer(&q.Concurrency, 0, upToMillion), Live,
+			"How many of its jobs run at a time, in the whole cluster. 0 means no limit."),
+		row("rate", rate(&q.Rate), Live,
+			`How many of its jobs start in a time, in the whole cluster. They are spread evenly. "" means no limit.`),
+		row("group_concurrency", integer(&q.GroupConcurrency, 0, upToMillion), Live,
+			"How many jobs of each group run at a time. With 1 they also run in order. 0 means no limit."),
+		row("group_rate", rate(&q.GroupRate), Live, `How many jobs of each group start in a time. "" means no limit.`),
+		planned("retain_completed"),
 	}
 }
 

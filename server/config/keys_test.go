@@ -50,7 +50,7 @@ func TestEnvironment(t *testing.T) {
 		"extension_dir": "env/e",
 		"listen":        "127.0.0.1:7", "root": "r", "index": "i.php", "worker": "w.php",
 		"access_log": "env/a", "advertise": "n:7",
-		"name": "n7", "socket": "env/s", "group": "adm", "failed_to": "dead",
+		"name": "n7", "socket": "env/s", "group": "adm", "failed_to": "dead", "rate": "7/s", "group_rate": "7/m",
 		"webhook_url": "http://127.0.0.1:7", "dashboard_url": "http://127.0.0.1:7", "secret": "s",
 	}
 	n := 0

@@ -84,6 +84,7 @@ var samples = map[string]string{
 	"[queue] max_failed":    `7`,
 	"[queue] retain_failed": `"7h"`, "[queue] max_bytes": `7`, "[queue] max_payload_bytes": `7`,
 	"[queue] failed_to": `"q"`, "[queue] max_completed": `7`, "[queue] max_idempotency_keys": `7`,
+	"[queue] concurrency": `7`, "[queue] group_concurrency": `7`, "[queue] rate": `"7/s"`, "[queue] group_rate": `"7/m"`,
 	"[queue] visibility_timeout": `"7s"`, "[queue] backoff": `["7s"]`,
 	"[[worker]] name": `"w"`, "[[worker]] script": `"w.php"`, "[[worker]] queues": `["q"]`,
 	"[web] max_processes": `1000`, "[[worker]] max_processes": `7`, "[[pool]] max_processes": `7`,
