@@ -75,6 +75,7 @@ type message struct {
 	Attempts uint64 `json:"attempts"`
 	Job      string `json:"job"`
 	Retried  bool   `json:"retried,omitempty"`
+	Group    string `json:"group,omitempty"`
 }
 
 // encodeDelivery returns the body of Next's answer. It fails with link.ErrTooLong.
@@ -88,7 +89,8 @@ func encodeDelivery(d *queue.Delivery) ([]byte, error) {
 	b.Write(link.AppendDelivery(nil, d.Lease, nil))
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false) // escaping turns one byte into six
-	if err := e.Encode(message{d.ID(), d.Queue, string(d.Payload), d.Attempts, d.Job.String(), d.Retried}); err != nil {
+	m := message{d.ID(), d.Queue, string(d.Payload), d.Attempts, d.Job.String(), d.Retried, d.Group}
+	if err := e.Encode(m); err != nil {
 		return nil, fmt.Errorf("the message of a job: %w", err)
 	}
 

@@ -105,7 +105,7 @@ func (rs *Runners) pay(ctx context.Context, d *debt) bool {
 	return true
 }
 
-// unheard reports whether a was taken with pogo_queue_reserve, and its ack, release or fail has failed. Its script
+// unheard reports whether a was taken with pogo_queue_reserve, and the call that settles it has failed. Its script
 // goes on, so nothing else would end it before its time-out. mu is held.
 func (rs *Runners) unheard(a *attempt) bool {
 	return a.runner.reserver != nil && !a.settled.IsZero() && !rs.cfg.Attempts.Settling(a.delivery.Lease)

@@ -62,7 +62,9 @@
 //	Touch         queue, delivery, seconds   code
 //	List          queue, state, limit, cursor   code and JSON, or BadArgument
 //	Delete        queue, job id              code
-//	Clear         queue                      code and JSON; so are Pause and Resume
+//	Clear         queue                      code and JSON; so is Resume
+//	Pause         queue, [time]              likewise; time in ms, 0 or left out: until it is resumed
+//	Postpone      queue, delivery, time, hold   code, or BadArgument; time in ms; hold is "", "group" or "queue"
 //	Next          worker                     1 and a delivery, or 0: leave the loop
 //	Wait          worker, wait, take, lease   as Next, or 1 and nothing after wait, in ms; take 0: no
 //	                                         job may come; lease: a delivery that was not started, or 0
@@ -97,6 +99,7 @@
 //	Root          path, generation              likewise: the files are there from now on, and PHP
 //	                                         processes of older generations get no pages; it answers
 //	                                         with Root and the generation
+//	Pages         interval                   likewise: send Pages with a PageLoad so often, in ns; 0: no longer
 //
 // and host to node:
 //

@@ -72,6 +72,7 @@ const (
 	Clear    Op = 117
 	Pause    Op = 118
 	Resume   Op = 119
+	Postpone Op = 120
 
 	LockAcquire      Op = 128
 	LockAbandon      Op = 129

@@ -26,7 +26,7 @@ use ValueError;
  * | the answer is late, cut off or not a node's, such as a proxy's 502, 503 or 504 | 5 | `the outcome is unknown` |
  *
  * publish() returns 6 in these cases, or 4 for an event that is too large. The client follows no redirect, and ignores
- * `HTTP_PROXY`. With a pogo.so that is too old for locks and values, their methods use HTTP.
+ * `HTTP_PROXY`. With a pogo.so that is too old for locks and values, or for a pause with a time, those use HTTP.
  */
 final class Client
 {
@@ -59,7 +59,8 @@ final class Client
         }
 
         $loaded = extension_loaded('pogo');
-        $this->api = $loaded && function_exists('pogo_lock_acquire') ? null : new Api(
+        $locks = $loaded && function_exists('pogo_lock_acquire');
+        $this->api = $locks && function_exists('pogo_queue_postpone') ? null : new Api(
             self::setting($url, 'POGOD_URL'),
             $tokenFile && !$token ? null : self::setting($token, 'POGOD_TOKEN'),
             self::setting($tokenFile, 'POGOD_TOKEN_FILE'),
@@ -69,7 +70,7 @@ final class Client
         );
         $this->queues = $loaded ? null : new Queues($this->api);
         $this->events = $loaded ? null : new Events($this->api);
-        $this->store = $this->api ? new Store($this->api) : null;
+        $this->store = $locks ? null : new Store($this->api);
     }
 
     /** Why the last call over HTTP failed, or null. status(), delete() and publish() have no message of their own. */
@@ -150,9 +151,16 @@ final class Client
     }
 
     /** Stands for `pogo_queue_pause`. */
-    public function pause(string $queue): string
+    public function pause(string $queue, float $seconds = 0.0): string
     {
-        return $this->queues?->switch($queue, 'pause') ?? \pogo_queue_pause($queue);
+        if ($seconds === 0.0) {
+            return $this->queues?->switch($queue, 'pause') ?? \pogo_queue_pause($queue);
+        }
+
+        // The second argument is as old as pogo_queue_postpone.
+        return function_exists('pogo_queue_postpone')
+            ? \pogo_queue_pause($queue, $seconds)
+            : (new Queues($this->api))->pauseFor($queue, $seconds);
     }
 
     /** Stands for `pogo_queue_resume`. */

@@ -17,7 +17,7 @@ final class Worker
      * once, with nothing left of what went wrong. Do not catch the exception around run().
      *
      * A handler may settle its job itself, with pogo_queue_release or pogo_queue_fail and the job's queue and id;
-     * the ack after it changes nothing then.
+     * the ack after it changes nothing then. To try later without spending an attempt: `return $job->postpone(30);`
      *
      * @param callable(Job): mixed $handler what it returns is not used
      */
@@ -26,6 +26,10 @@ final class Worker
         $one = static function (string $message) use ($handler): void {
             $job = Job::fromMessage($message);
             $handler($job);
+            if ($job->isPostponed()) { // if that call got no quorum, an ack would take its place and lose the job
+                return;
+            }
+
             $code = pogo_queue_ack($job->queue, $job->id);
             if ($code !== 1 && $code !== 5) { // 5: it was settled already, or its time was up
                 $name = "job {$job->job} of queue {$job->queue}";

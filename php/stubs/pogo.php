@@ -17,11 +17,12 @@
  * | 4 | shutting down | the node has drained; only pushes get this |
  * | 5 | failed | see below |
  * | 6 | queue unknown | the name is invalid; or it is not declared, and `auto_create` is off or 20,000 queues exist |
+ * | 7 | not yet | `pogo_queue_postpone` while the feature level is 1 |
  *
  * Code 5 means one of these:
  *
  * - The lease was lost, or the id is unknown.
- * - An ack, release or fail had an empty queue name or id.
+ * - An ack, release, postpone or fail had an empty queue name or id.
  * - The payload is not UTF-8.
  * - A push found less free disk space than `[node] min_free_bytes`.
  * - The outcome is unknown.
@@ -48,8 +49,8 @@ function pogo_queue_push(string $queue, string $payload, int $delaySeconds = 0):
 /**
  * Settles a delivery: its job is done.
  *
- * Ack, release and fail all settle a delivery. Repeating the same call during the same attempt returns 1 again, but a
- * different call returns 5. A stale delivery or a bare job id returns 5, and changes nothing.
+ * Ack, release, postpone and fail all settle a delivery. Repeating the same call during the same attempt returns 1
+ * again, but a different call returns 5. A stale delivery or a bare job id returns 5, and changes nothing.
  *
  * A call that got no quorum returns 5, but is not forgotten. When the attempt ends, the node repeats the handler's last
  * such call, and does not treat the job as unsettled. For a job from `pogo_queue_reserve` it does so while the script
@@ -76,6 +77,30 @@ function pogo_queue_ack(string $queue, string $deliveryId): int {}
 function pogo_queue_release(string $queue, string $deliveryId, int $delaySeconds = 0): int {}
 
 /**
+ * Settles a delivery: its job goes back to its place in the queue, and **spends no attempt**.
+ *
+ * The job keeps its id, and its next delivery has the same `attempts`. So only `expires` ends a job that is always
+ * postponed. Each delivery counts against a rate.
+ *
+ * | `$hold` | What waits for `$seconds`, on all nodes |
+ * |---|---|
+ * | `''` | the job; with `group_concurrency = 1` also the later jobs of its group |
+ * | `'group'` | all jobs of its group; only the job if it has none |
+ * | `'queue'` | all jobs of the queue, unless `pogo_queue_resume` comes first |
+ *
+ * A hold never shortens an earlier one, and stops no job that runs.
+ *
+ * @param float              $seconds 0 to ten years. It is rounded to milliseconds, but never to 0.
+ * @param ''|'group'|'queue' $hold
+ *
+ * @return int 1, 2 or 5, as `pogo_queue_ack`. 7 while the feature level is 1: nothing was done, so settle the delivery
+ *     in another way.
+ *
+ * @throws ValueError for seconds out of bounds, or another hold
+ */
+function pogo_queue_postpone(string $queue, string $deliveryId, float $seconds = 0.0, string $hold = ''): int {}
+
+/**
  * Settles a delivery: its job has failed.
  *
  * @param string $reason up to 8 KiB of it are kept
@@ -92,11 +117,16 @@ function pogo_queue_fail(string $queue, string $deliveryId, string $reason = '')
  * | `queue`, `max_payload_bytes` | its name, and its limit for a payload |
  * | `ready` | the node is ready, and the queue is declared |
  * | `paused` | it accepts pushes but delivers nothing |
- * | `pending` | jobs that are ready now |
+ * | `paused_until`, `held_until` | when a pause for a time ends, and a hold of the queue; or null |
+ * | `limits` | those in force: `concurrency`, `rate`, `group_concurrency`, `group_rate`; 0 or `""` is none |
+ * | `configured_limits`, `override_until` | those of the configuration; when they apply again, or null |
+ * | `waits_for` | why none of its ready jobs may start, or `""` |
+ * | `groups` | how many groups it has now |
+ * | `pending` | jobs that are ready now, also those that wait for a limit |
  * | `delayed`, `reserved`, `failed`, `completed` | jobs in each of these states now |
  * | `oldest_pending_at` | the earliest push time of the next job of each priority, or null |
  * | `enqueued`, `reserved_total` | accepted jobs, and deliveries |
- * | `acked`, `released`, `failed_total` | acks, releases and failures |
+ * | `acked`, `released`, `postponed`, `failed_total` | how attempts and jobs have ended |
  * | `expired` | jobs that failed because they expired |
  * | `deleted` | jobs that were deleted while they waited or ran |
  * | `purged`, `retried` | failed jobs that were deleted, or retried as new jobs |
@@ -105,6 +135,8 @@ function pogo_queue_fail(string $queue, string $deliveryId, string $reason = '')
  * | `backend_errors` | calls that answered 5 because of the node |
  * | `duplicates` | pushes whose key matched an earlier job |
  * | `idempotency_keys` | keys that are kept now |
+ *
+ * `waits_for` is `pause`, `hold`, `concurrency`, `rate`, `group_hold`, `group_concurrency` or `group_rate`.
  *
  * An unknown queue gets an entry with `"ready":false` and zeros. Queues come in the order of the `[queue.NAME]` tables,
  * then the others by name. `default` is first if it has no table.
@@ -128,8 +160,8 @@ function pogo_queue(string $data): int {}
  * @param int $limit is clamped to between 1 and 1000. The list ends early if its payloads and output exceed 8 MiB.
  *
  * @return string JSON: `{"ok":true,"queue":"mail","failed":[{"id":"...","queue":"mail","original_id":"...",
- *     "payload":"...","reason":"...","failed_at":"...","attempts":3,"output":"...","name":"","origin":null}],
- *     "code":1}`, or `{"ok":false,"code":2|5|6,"message":"...","failed":[]}`
+ *     "payload":"...","reason":"...","failed_at":"...","attempts":3,"output":"...","name":"","origin":null,
+ *     "group":""}],"code":1}`, or `{"ok":false,"code":2|5|6,"message":"...","failed":[]}`
  */
 function pogo_queue_failed(string $queue, int $limit = 100): string {}
 
@@ -172,6 +204,7 @@ function pogo_queue_purge_failed(string $queue): string {}
  *
  * - Without a wait, the call takes what is ready now, including what its script has pushed. That takes as long as a
  *   push. If nothing is ready it returns `null` at once, and it also does if another worker gets the job first.
+ * - A job that waits for a limit or a hold is not ready in this sense. A wait gets it as soon as it may start.
  * - During the wait, `pcntl_signal` handlers run if `pcntl_async_signals(true)` is set, and then the wait continues. A
  *   PHP time limit ends it.
  * - If there is no node, the call retries until `$wait` is over. On the command line it also does so while the node
@@ -195,7 +228,8 @@ function pogo_queue_purge_failed(string $queue): string {}
  * @param float        $wait   seconds, 0 to a day
  *
  * @return string JSON: `{"id":"1763849472123-57:58","queue":"mail","payload":"...","attempts":1,
- *     "job":"1763849472123-57"}`, or `null`. A job that was made from a failed one also has `"retried":true`.
+ *     "job":"1763849472123-57"}`, or `null`. A job that was made from a failed one also has `"retried":true`, and
+ *     one with a group has `"group"`.
  *
  * @throws ValueError for no queue, too many, an empty name, one that is not declared while `auto_create` is off, or a
  *     wait out of bounds
@@ -220,12 +254,14 @@ function pogo_queue_reserve(array $queues, float $wait = 0.0): string {}
  * | `idempotency_key` | a string of up to 256 bytes | |
  * | `tags` | a list of up to 16 strings of up to 128 bytes | |
  * | `name` | the kind of job, such as its class, in up to 256 bytes | |
+ * | `group` | up to 128 bytes, such as a tenant. Groups take turns. It is dropped while the feature level is 1. | |
  *
  * A push that is refused does not use up its key. The node checks the options, so without a node the answer is code 2.
  *
  * @param array{delay?: ?float, priority?: ?int<0, 9>, max_attempts?: ?int, max_crashes?: ?int,
  *     backoff?: float|list<float>|null, timeout?: ?float, expires?: ?float, unique_key?: ?string,
- *     unique_for?: ?float, idempotency_key?: ?string, tags?: ?list<string>, name?: ?string} $options
+ *     unique_for?: ?float, idempotency_key?: ?string, tags?: ?list<string>, name?: ?string,
+ *     group?: ?string} $options
  *
  * @return string JSON as of `pogo_queue_push`, with `"duplicate":true` and the earlier job's id when that has the key
  *
@@ -243,8 +279,9 @@ function pogo_queue_push_with(string $queue, string $payload, array $options): s
  * @param array<string>        $payloads
  * @param array<string, mixed> $options  for all jobs, as of `pogo_queue_push_with`. An idempotency key stands for the
  *     whole call, and a unique key is not allowed. `each` is a list with an entry for each payload, such as
- *     `['name' => 'Invoice', 'tags' => ['user:7']]` or `[]`. Its name replaces the shared one, and its tags are added,
- *     up to 16 in all. It is dropped while the feature level is 1. As JSON, the options may have 256 KiB.
+ *     `['name' => 'Invoice', 'group' => 'acme', 'tags' => ['user:7']]` or `[]`. Its name and group replace the shared
+ *     ones, and its tags are added, up to 16 in all. It is dropped while the feature level is 1. As JSON, the options
+ *     may have 256 KiB.
  *
  * @return string JSON: `{"ok":true,"ids":["..."],"code":1}`, or `{"ok":false,"code":3,"step":"push.7","message":"..."}`
  *
@@ -277,7 +314,7 @@ function pogo_queue_touch(string $queue, string $deliveryId, int $seconds = 0): 
  *   "name":"SendMail","origin":{"kind":"page","name":"POST /orders","queue":"","id":""},
  *   "payload":"{}","payload_bytes":2,"priority":4,"tags":[],"attempts":1,"reason":"","output":"",
  *   "pushed_at":"2025-11-22T22:11:12.123Z","due_at":null,"ended_at":"2025-11-22T22:11:12.158Z",
- *   "reserved_at":null,"reserved_by":"","worker":"","stopping":false,
+ *   "reserved_at":null,"reserved_by":"","worker":"","stopping":false,"group":"","waits_for":"",
  *   "history":[{"attempt":1,"node":"35a4e79e394b70a3","worker":"default","outcome":"acked",
  *     "started_at":"2025-11-22T22:11:12.123Z","ended_at":"2025-11-22T22:11:12.158Z",
  *     "reason":"","output":""}]}]}
@@ -308,14 +345,19 @@ function pogo_queue_delete(string $queue, string $jobId): int {}
 function pogo_queue_clear(string $queue): string {}
 
 /**
- * Hands out no more jobs of the queue, on any node.
+ * Hands out no more jobs of the queue, on any node. It replaces an earlier pause.
+ *
+ * @param float $seconds up to ten years; 0: until it is resumed. While the feature level is 1, any other time pauses
+ *     nothing, and gives code 5 with `"held_back":true`.
  *
  * @return string JSON: `{"ok":true,"count":1,"code":1}`, or `{"ok":false,"code":2|5|6,"message":"..."}`
+ *
+ * @throws ValueError for seconds out of bounds
  */
-function pogo_queue_pause(string $queue): string {}
+function pogo_queue_pause(string $queue, float $seconds = 0.0): string {}
 
 /**
- * Ends a pause.
+ * Ends a pause, and a hold of the whole queue.
  *
  * @return string JSON: `{"ok":true,"count":1,"code":1}`, or `{"ok":false,"code":2|5|6,"message":"..."}`
  */
@@ -370,7 +412,7 @@ function pogo_dispatch(string $class, array $args = [], string $pool = 'default'
 function pogo_await(int $handle, float $timeout = 5.0): mixed {}
 
 /**
- * Returns the `processes` of a pool.
+ * Returns the most processes that a pool may have: its `max_processes`, or else its `processes`.
  *
  * @throws RuntimeException for an unknown pool, or no node
  */

@@ -36,12 +36,14 @@ type Queue interface {
 	PushWith(ctx context.Context, queue string, payload []byte, o queue.PushOptions) (queue.Pushed, error)
 	PushMany(ctx context.Context, queue string, payloads [][]byte, o queue.PushOptions) (queue.Pushed, error)
 	Touch(ctx context.Context, queue, delivery string, run time.Duration) error
+	Postpone(ctx context.Context, queue, delivery string, delay time.Duration, holds command.Holds) error
 	List(
 		ctx context.Context, queue string, which queue.Selection, after queue.Position, limit int,
 	) ([]*queue.Job, queue.Position, error)
 	Delete(ctx context.Context, queue, id string) (running bool, err error)
 	Clear(ctx context.Context, queue string) (uint64, error)
 	Pause(ctx context.Context, queue string) error
+	PauseFor(ctx context.Context, queue string, d time.Duration) error
 	Resume(ctx context.Context, queue string) error
 }
 
@@ -127,6 +129,8 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.reserve(c, f)
 	case link.Ack, link.Release, link.Fail, link.Touch:
 		return s.settle(c, op, f)
+	case link.Postpone:
+		return s.postpone(c, f)
 	case link.Ended:
 		return s.ended(c, f)
 
@@ -140,8 +144,10 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.delete(c, f)
 	case link.RetryFailed, link.ForgetFailed:
 		return s.onFailedJob(c, op, f)
-	case link.PurgeFailed, link.Clear, link.Pause, link.Resume:
+	case link.PurgeFailed, link.Clear, link.Resume:
 		return s.onQueue(c, op, f)
+	case link.Pause:
+		return s.pause(c, f)
 
 	case link.Publish, link.Broadcast, link.PublishWith:
 		return s.publish(c, op, f)
@@ -282,6 +288,8 @@ type refusal struct {
 	Step    string      `json:"step,omitempty"` // which of several steps was refused
 	Message string      `json:"message"`
 	Failed  []failedJob `json:"failed,omitzero"` // empty for pogo_queue_failed: applications read it unchecked
+
+	HeldBack bool `json:"held_back,omitzero"` // the feature level is too low, so nothing was done
 }
 
 func (s *Server) refuse(c *link.Conn, err error) error { return s.refuseAs(c, refusal{}, err) }
@@ -292,6 +300,7 @@ func (s *Server) refuseAs(c *link.Conn, r refusal, err error) error {
 		return c.Answer(link.BadArgument, []byte(err.Error()))
 	}
 	r.Code, r.Message = int32(queue.Code(err)), err.Error()
+	r.HeldBack = errors.Is(err, command.ErrHeldBack)
 	return s.answerOr(c, r.Code, r, refusal{})
 }
 
@@ -386,6 +395,7 @@ type failedJob struct {
 
 	Name   string              `json:"name"`
 	Origin *queue.OriginStatus `json:"origin"`
+	Group  string              `json:"group"`
 }
 
 // maxLimit is the greatest limit of pogo_queue_failed and pogo_queue_list.
@@ -415,7 +425,7 @@ func (s *Server) failed(c *link.Conn, f *link.Fields) error {
 		doc.Failed = append(doc.Failed, failedJob{
 			ID: j.ID.String(), Queue: name, OriginalID: j.FirstID().String(), Payload: string(j.Payload),
 			Reason: j.Reason, FailedAt: rfc3339(time.UnixMilli(j.EndedAt)), Attempts: j.Attempts,
-			Output: j.Output, Name: j.Name(), Origin: j.OriginStatus(),
+			Output: j.Output, Name: j.Name(), Origin: j.OriginStatus(), Group: j.Group(),
 		})
 	}
 	return s.answerOr(c, doc.Code, doc, none)

@@ -259,9 +259,11 @@ func TestFailedList(t *testing.T) {
 	}
 	want := `{"ok":true,"queue":"mail","failed":[` +
 		`{"id":"5-6","queue":"mail","original_id":"1-2","payload":"<\"\u0000é","reason":"because",` +
-		`"failed_at":"2025-11-22T22:57:52.120Z","attempts":3,"output":"half way\n","name":"","origin":null},` +
+		`"failed_at":"2025-11-22T22:57:52.120Z","attempts":3,"output":"half way\n","name":"","origin":null,` +
+		`"group":""},` +
 		`{"id":"3-4","queue":"mail","original_id":"3-4","payload":"","reason":"",` +
-		`"failed_at":"1970-01-01T00:00:00.000Z","attempts":0,"output":"","name":"","origin":null}],"code":1}`
+		`"failed_at":"1970-01-01T00:00:00.000Z","attempts":0,"output":"","name":"","origin":null,` +
+		`"group":""}],"code":1}`
 	if code, body := b.call(request(link.Failed, "mail").Int(2)); code != 1 || body != want {
 		t.Errorf("%d %s\nwant %s", code, body, want)
 	}

@@ -64,6 +64,16 @@ func (q *fakeQueue) Release(_ context.Context, name, delivery string, delay time
 	return q.note("release %s %s %s", name, delivery, delay)
 }
 
+func (q *fakeQueue) Postpone(_ context.Context, name, delivery string, delay time.Duration, holds command.Holds) error {
+	return q.note("postpone %s %s %s %v", name, delivery, delay, holds)
+}
+
+func (q *fakeQueue) Pause(_ context.Context, name string) error { return q.note("pause %s", name) }
+
+func (q *fakeQueue) PauseFor(_ context.Context, name string, d time.Duration) error {
+	return q.note("pause %s for %s", name, d)
+}
+
 func (q *fakeQueue) Fail(_ context.Context, name, delivery, reason string) error {
 	return q.note("fail %s %s %s", name, delivery, reason)
 }

@@ -143,14 +143,12 @@ func (s *Server) onQueue(c *link.Conn, op link.Op, f *link.Fields) (err error) {
 		return err
 	}
 
-	n := uint64(1) // pause and resume count the queue itself
+	n := uint64(1) // resume counts the queue itself
 	switch op {
 	case link.PurgeFailed:
 		n, err = s.queue.PurgeFailed(s.ctx, name)
 	case link.Clear:
 		n, err = s.queue.Clear(s.ctx, name)
-	case link.Pause:
-		err = s.queue.Pause(s.ctx, name)
 	default:
 		err = s.queue.Resume(s.ctx, name)
 	}

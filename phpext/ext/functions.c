@@ -36,11 +36,12 @@ static bool is_attempt(const zend_string *id) {
   return lease && pogo_in_worker() && ZEND_STRTOUL(lease + 1, NULL, 10) == POGO_G(worker).lease;
 }
 
-static bool bad_delay(zend_long delay) {
-  if (delay >= 0 && delay <= POGO_MAX_DELAY) {
+/* Throws for a time that is out of bounds, or NAN. */
+static bool bad_delay(uint32_t argument, double seconds) {
+  if (seconds >= 0 && seconds <= POGO_MAX_DELAY) {
     return false;
   }
-  zend_argument_value_error(3, "must be between 0 and " ZEND_LONG_FMT " seconds (ten years)", POGO_MAX_DELAY);
+  zend_argument_value_error(argument, "must be between 0 and " ZEND_LONG_FMT " seconds (ten years)", POGO_MAX_DELAY);
   return true;
 }
 
@@ -55,7 +56,7 @@ ZEND_FUNCTION(pogo_queue_push) {
     Z_PARAM_OPTIONAL
     Z_PARAM_LONG(delay)
   ZEND_PARSE_PARAMETERS_END();
-  if (bad_delay(delay)) {
+  if (bad_delay(3, (double)delay)) {
     RETURN_THROWS();
   }
 
@@ -88,7 +89,7 @@ static void on_delivery(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
     Z_PARAM_OPTIONAL
     Z_PARAM_LONG(delay)
   ZEND_PARSE_PARAMETERS_END();
-  if (bad_delay(delay)) {
+  if (bad_delay(3, (double)delay)) {
     RETURN_THROWS();
   }
 
@@ -98,6 +99,28 @@ static void on_delivery(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
 ZEND_FUNCTION(pogo_queue_release) { on_delivery(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_RELEASE); }
 
 ZEND_FUNCTION(pogo_queue_touch) { on_delivery(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_TOUCH); }
+
+ZEND_FUNCTION(pogo_queue_postpone) {
+  zend_string *queue, *id, *hold = ZSTR_EMPTY_ALLOC();
+  double seconds = 0;
+  ZEND_PARSE_PARAMETERS_START(2, 4)
+    Z_PARAM_STR(queue)
+    Z_PARAM_STR(id)
+    Z_PARAM_OPTIONAL
+    Z_PARAM_DOUBLE(seconds)
+    Z_PARAM_STR(hold)
+  ZEND_PARSE_PARAMETERS_END();
+  if (bad_delay(3, seconds)) {
+    RETURN_THROWS();
+  }
+  if (ZSTR_LEN(hold) && !zend_string_equals_literal(hold, "group") && !zend_string_equals_literal(hold, "queue")) {
+    zend_argument_value_error(4, "must be \"\", \"group\" or \"queue\"");
+    RETURN_THROWS();
+  }
+
+  pogo_request r = POGO_REQUEST(POGO_POSTPONE, pogo_text(queue), pogo_text(id), pogo_millis(seconds), pogo_text(hold));
+  RETURN_LONG(call_settle(&r));
+}
 
 ZEND_FUNCTION(pogo_queue_fail) {
   zend_string *queue, *id, *reason = NULL;
@@ -174,8 +197,26 @@ static void on_queue(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
 
 ZEND_FUNCTION(pogo_queue_purge_failed) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_PURGE_FAILED); }
 ZEND_FUNCTION(pogo_queue_clear) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_CLEAR); }
-ZEND_FUNCTION(pogo_queue_pause) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_PAUSE); }
 ZEND_FUNCTION(pogo_queue_resume) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_RESUME); }
+
+ZEND_FUNCTION(pogo_queue_pause) {
+  zend_string *queue;
+  double seconds = 0;
+  ZEND_PARSE_PARAMETERS_START(1, 2)
+    Z_PARAM_STR(queue)
+    Z_PARAM_OPTIONAL
+    Z_PARAM_DOUBLE(seconds)
+  ZEND_PARSE_PARAMETERS_END();
+  if (bad_delay(2, seconds)) {
+    RETURN_THROWS();
+  }
+
+  pogo_request r = POGO_REQUEST(POGO_PAUSE, pogo_text(queue));
+  if (seconds > 0) { /* only then, because an older node does not read it */
+    r.field[r.n++] = pogo_millis(seconds);
+  }
+  pogo_call_json(return_value, &r);
+}
 
 /* Makes a push with $options. The node checks the options. */
 static void call_with(zval *return_value, enum pogo_op op, zend_string *queue, zend_string *payload, zval *options) {

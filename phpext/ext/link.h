@@ -43,6 +43,7 @@ enum pogo_op {
   POGO_CLEAR = 117,
   POGO_PAUSE = 118,
   POGO_RESUME = 119,
+  POGO_POSTPONE = 120,
   POGO_LOCK_ACQUIRE = 128,
   POGO_LOCK_ABANDON = 129,
   POGO_LOCK_RELEASE = 130,
@@ -98,6 +99,11 @@ typedef struct {
 
 static inline pogo_field pogo_int(int64_t v) { return (pogo_field){.number = v, .len = sizeof v}; }
 static inline pogo_field pogo_bytes(const char *p, size_t n) { return (pogo_field){.p = p, .len = n}; }
+
+/* A time too short for the wire is still a time: 0 would mean for ever, or no wait. */
+static inline pogo_field pogo_millis(double seconds) {
+  return pogo_int(seconds > 0 ? (int64_t)MAX(seconds * 1000 + 0.5, 1) : 0);
+}
 
 /* The field of a string, cut to at most that many bytes. NULL stands for "". */
 static inline pogo_field pogo_cut(const zend_string *s, size_t most) {

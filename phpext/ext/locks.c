@@ -12,11 +12,6 @@
 
 /* ---- arguments ---- */
 
-/* A time too short for the wire is still a time: 0 would mean for ever, or no wait. */
-static pogo_field milliseconds(double seconds) {
-  return pogo_int(seconds > 0 ? (int64_t)MAX(seconds * 1000 + 0.5, 1) : 0);
-}
-
 /* Throws for a time to live that is out of bounds, or NAN. */
 static bool bad_seconds(uint32_t argument, double seconds) {
   if (seconds >= 0 && seconds <= POGO_MAX_DELAY) {
@@ -92,7 +87,7 @@ static void with_seconds(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op, uint32_t
     RETURN_THROWS();
   }
 
-  pogo_call_json(return_value, &POGO_REQUEST(op, pogo_text(name), pogo_text(text), milliseconds(seconds)));
+  pogo_call_json(return_value, &POGO_REQUEST(op, pogo_text(name), pogo_text(text), pogo_millis(seconds)));
 }
 
 /* ---- locks ---- */
@@ -116,8 +111,8 @@ ZEND_FUNCTION(pogo_lock_acquire) {
   }
 
   pogo_origin from;
-  pogo_request r = POGO_REQUEST(POGO_LOCK_ACQUIRE, pogo_text(name), pogo_text(owner), milliseconds(seconds),
-                                milliseconds(options.wait), pogo_int(options.tied));
+  pogo_request r = POGO_REQUEST(POGO_LOCK_ACQUIRE, pogo_text(name), pogo_text(owner), pogo_millis(seconds),
+                                pogo_millis(options.wait), pogo_int(options.tied));
   r.undo = POGO_LOCK_ABANDON;
   pogo_await_json(return_value, pogo_with_origin(&r, &from), options.wait > 0 ? POGO_WAIT_HANDLERS : POGO_WAIT_PLAIN);
 }
@@ -158,7 +153,7 @@ ZEND_FUNCTION(pogo_kv_increment) {
     RETURN_THROWS();
   }
 
-  pogo_request r = POGO_REQUEST(POGO_KV_INCREMENT, pogo_text(key), pogo_int(by), milliseconds(seconds));
+  pogo_request r = POGO_REQUEST(POGO_KV_INCREMENT, pogo_text(key), pogo_int(by), pogo_millis(seconds));
   if (!unlimited) {
     r.field[r.n++] = pogo_int(limit);
   }
@@ -189,7 +184,7 @@ ZEND_FUNCTION(pogo_kv_extend) {
     RETURN_THROWS();
   }
 
-  pogo_request r = POGO_REQUEST(POGO_KV_EXTEND, pogo_text(key), milliseconds(seconds));
+  pogo_request r = POGO_REQUEST(POGO_KV_EXTEND, pogo_text(key), pogo_millis(seconds));
   pogo_call_json(return_value, expecting(&r, expected));
 }
 

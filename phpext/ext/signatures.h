@@ -31,11 +31,13 @@ FUNCTION(pogo_queue_reserve, IS_STRING, 1, ARRAY(queues) OPTIONAL(IS_DOUBLE, wai
 FUNCTION(pogo_queue_push_with, IS_STRING, 3, STRING(queue) STRING(payload) ARRAY(options))
 FUNCTION(pogo_queue_push_many, IS_STRING, 2, STRING(queue) ARRAY(payloads) OPTIONAL(IS_ARRAY, options, "[]"))
 FUNCTION(pogo_queue_touch, IS_LONG, 2, STRING(queue) STRING(deliveryId) OPTIONAL(IS_LONG, seconds, "0"))
+FUNCTION(pogo_queue_postpone, IS_LONG, 2,
+         STRING(queue) STRING(deliveryId) OPTIONAL(IS_DOUBLE, seconds, "0.0") OPTIONAL(IS_STRING, hold, "''"))
 FUNCTION(pogo_queue_list, IS_STRING, 2,
          STRING(queue) STRING(state) OPTIONAL(IS_LONG, limit, "100") OPTIONAL(IS_STRING, cursor, "''"))
 FUNCTION(pogo_queue_delete, IS_LONG, 2, STRING(queue) STRING(jobId))
 FUNCTION(pogo_queue_clear, IS_STRING, 1, STRING(queue))
-FUNCTION(pogo_queue_pause, IS_STRING, 1, STRING(queue))
+FUNCTION(pogo_queue_pause, IS_STRING, 1, STRING(queue) OPTIONAL(IS_DOUBLE, seconds, "0.0"))
 FUNCTION(pogo_queue_resume, IS_STRING, 1, STRING(queue))
 
 /* The loop of a worker script: loop.c */

@@ -256,6 +256,13 @@ final class ClientTest extends TestCase
         foreach (['', 'a b', "x/../$queue", "a\r\nb", str_repeat('q', 10_000)] as $bad) {
             array_push($calls, ['push', $bad, 'a'], ['clear', $bad], ['pause', $bad], ['forgetFailed', $bad, '1-1']);
         }
+        foreach ([3600.5, 1e-9, -1.0, NAN, 315360000.5] as $seconds) {
+            array_push($calls, ['pause', "$queue-small", $seconds], ['pause', 'a b', $seconds]);
+        }
+        foreach (['acme', str_repeat('g', 129), 7] as $group) {
+            $calls[] = ['push', $queue, 'a', ['group' => $group]];
+            $calls[] = ['pushMany', $queue, ['a'], ['each' => [['group' => $group]]]];
+        }
         foreach (['pause', 'status', 'resume', 'resume', 'purgeFailed', 'clear', 'status'] as $method) {
             array_push($calls, [$method, $queue], [$method, "$queue-unknown"]);
         }

@@ -160,9 +160,11 @@ final class Api
         $detail = is_string($answer['detail'] ?? null) ? $answer['detail'] : null;
 
         if ($detail !== null && is_int($answer['code'] ?? null) && is_string($answer['message'] ?? null)) {
+            [$index, $heldBack] = [(int) ($answer['index'] ?? 0), isset($answer['held_back'])];
+
             throw $answer['code'] < 0
                 ? new ValueError($answer['message'])
-                : new Refused($answer['message'], $answer['code'], $status, (int) ($answer['index'] ?? 0));
+                : new Refused($answer['message'], $answer['code'], $status, $index, $heldBack);
         }
 
         // A proxy also says 502, 503 or 504 if it has passed the request on, and got no answer.

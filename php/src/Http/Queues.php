@@ -21,6 +21,7 @@ final class Queues
     private const UNKNOWN_QUEUE = 6;
 
     private const LONGEST_NAME = 128;
+    private const MOST_SECONDS = 10 * 365 * 86400;
 
     /** Of all payloads of a push, as for the native functions. In base64 they still fit a request. */
     private const MOST_BYTES = 17 << 20;
@@ -157,6 +158,22 @@ final class Queues
         });
     }
 
+    public function pauseFor(string $queue, float $seconds): string
+    {
+        if (!($seconds > 0 && $seconds <= self::MOST_SECONDS)) {
+            $rule = 'must be between 0 and ' . self::MOST_SECONDS . ' seconds (ten years)';
+
+            throw new ValueError("pogo_queue_pause(): Argument #2 (\$seconds) $rule");
+        }
+        $body = json_encode(['for' => max(round($seconds, 3), 0.001)], self::JSON);
+
+        return $this->answer(function () use ($queue, $body): array {
+            $this->api->request('POST', self::path($queue, 'pause'), 'paused', $body);
+
+            return ['count' => 1];
+        });
+    }
+
     /**
      * @param Closure(): array $call    returns the members of the answer
      * @param array            $ifNotOk more members of a refusal
@@ -168,6 +185,7 @@ final class Queues
             $answer = array_replace(['ok' => true], $call()) + ['code' => self::ACCEPTED];
         } catch (Refused | Unsent | Lost $e) {
             $answer = $this->api->failure($e) + $ifNotOk;
+            $answer += $e instanceof Refused && $e->heldBack ? ['held_back' => true] : [];
         }
 
         return json_encode($answer, self::JSON | JSON_INVALID_UTF8_SUBSTITUTE);

@@ -19,6 +19,7 @@ Pogod\Worker::run(function (Pogod\Job $job) use (&$queue): void {
     match ($job->payload) {
         'throw' => throw new RuntimeException('out of order'),
         'fail' => pogo_queue_fail($job->queue, $job->id, 'of its own'),
+        'postpone' => $job->postpone(3600, 'group'),
         default => null,
     };
 });

@@ -17,6 +17,7 @@ function step(array $job, string $do, mixed ...$with): mixed
     switch ($do) {
         case 'ack':
         case 'release':
+        case 'postpone':
         case 'fail':
         case 'touch':
             return ("pogo_queue_$do")($job['queue'], $job['id'], ...$with);

@@ -1,0 +1,103 @@
+//go:build php
+
+package phpext
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"pogod/internal/link"
+)
+
+// usePackage is PHP that loads the classes of the Composer package.
+func usePackage(t *testing.T) string {
+	t.Helper()
+	src, err := filepath.Abs("../php/src")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return fmt.Sprintf(`spl_autoload_register(fn ($c) => require %q . strtr(substr($c, 5), '\\', '/') . '.php');`, src)
+}
+
+func TestArgumentsOfPostponeAndPause(t *testing.T) {
+	got := run(t, php(t, filepath.Join(t.TempDir(), "none"), "-r", `
+		$try = function ($f) { try { echo $f(), "\n"; } catch (ValueError $e) { echo $e->getMessage(), "\n"; } };
+		foreach ([-0.001, NAN, INF, 315360000.5] as $seconds) {
+			$try(fn () => pogo_queue_postpone('q', 'd', $seconds));
+			$try(fn () => pogo_queue_pause('q', $seconds));
+		}
+		foreach (['Group', "queue\0"] as $hold) $try(fn () => pogo_queue_postpone('q', 'd', hold: $hold));
+		echo pogo_queue_postpone('q', 'd', 315360000, 'queue'), pogo_queue_postpone('q', '');`))
+
+	const bound = " ($seconds) must be between 0 and 315360000 seconds (ten years)\n"
+	want := strings.Repeat("pogo_queue_postpone(): Argument #3"+bound+"pogo_queue_pause(): Argument #2"+bound, 4) +
+		strings.Repeat(`pogo_queue_postpone(): Argument #4 ($hold) must be "", "group" or "queue"`+"\n", 2) + "25"
+	if got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
+// A released node has no Postpone, and its Pause has one field.
+func TestPostponeAndPauseWithOlderNode(t *testing.T) {
+	n := newNode(t)
+	n.stop()
+	defer rawListener(t, n.path, func(c rawConn) {
+		c.readFrame()
+		c.answer(1, "\x00\x00\x00\x00"+string([]byte{4, 0, 0, 0, byte(link.Release), 3, byte(link.Pause), 1}))
+
+		for _, f := range []link.Builder{
+			link.Request(nil, link.Pause).String("q"), link.Request(nil, link.Release).String("q").String("d").Int(2),
+		} {
+			want, _ := f.Frame()
+			if got := c.readFrame(); string(got) != string(want[4:]) {
+				t.Errorf("%q was sent, want %q", got, want[4:])
+			}
+			c.answer(1, "paused")
+		}
+	})()
+
+	got := run(t, php(t, n.path, "-r", usePackage(t)+`
+		set_error_handler(function (int $level, string $message) {
+			echo error_reporting() & $level && str_contains($message, 'the node is older') ? '[older] ' : '';
+		});
+		echo json_decode(pogo_queue_pause('q', 0.0001))->code, ' ', pogo_queue_postpone('q', 'd'), ' ';
+		echo pogo_queue_pause('q', 0), ' ', (new Pogod\Job('d', 'q', '', 1, 'j'))->postpone(1.2, 'group');`))
+	if want := "[older] 2 [older] 2 paused 1"; got != want {
+		t.Errorf("%q, want %q", got, want)
+	}
+}
+
+// The node repeats the last call of a handler that got no quorum. If that were an ack, the job would be lost.
+func TestWorkerDoesNotAckWhatItTriedToPostpone(t *testing.T) {
+	n := newNode(t)
+	n.stop()
+	defer rawListener(t, n.path, func(c rawConn) {
+		const message = `{"id":"1-1:2","queue":"q","payload":"","attempts":1,"job":"1-1","group":"acme"}`
+		c.readFrame()
+		c.answer(1, string(link.AppendGreeting(nil, nil)))
+		c.readFrame()
+		c.answer(1, string(link.AppendDelivery(nil, 2, []byte(message))))
+
+		want, _ := link.Request(nil, link.Postpone).String("q").String("1-1:2").Int(1250).String("group").Frame()
+		if got := c.readFrame(); string(got) != string(want[4:]) {
+			t.Errorf("%q was sent, want %q", got, want[4:])
+		}
+		c.answer(5, "")
+
+		for _, want := range []link.Op{link.Next, link.Ended} {
+			if op := link.Op(c.readFrame()[0]); op != want {
+				t.Errorf("operation %d was sent, want %d", op, want)
+			}
+			c.answer(0, "")
+		}
+	})()
+
+	cmd := php(t, n.path, "-r", usePackage(t)+`
+		Pogod\Worker::run(fn (Pogod\Job $job) => print $job->group . $job->postpone(1.25, 'group'));`)
+	cmd.Env = append(cmd.Environ(), "POGO_WORKER=w")
+	if got := run(t, cmd); got != "acme5" {
+		t.Errorf("%q", got)
+	}
+}
