@@ -17,19 +17,20 @@ type Query struct {
 // Plot has one value for each step of a range. The last step is not over yet. null means that the value is unknown, or
 // for a time that there was no attempt.
 type Plot struct {
-	From     int64      `json:"from"` // the beginning of the first step, unix seconds
-	Step     int64      `json:"step"` // seconds
-	Pushed   []*uint64  `json:"pushed"`
-	Done     []*uint64  `json:"done"`
-	Failed   []*uint64  `json:"failed"`
-	Released []*uint64  `json:"released"`
-	Waiting  []*uint64  `json:"waiting"`  // the most ready jobs in a sample; null for a name
-	WaitP50  []*float64 `json:"wait_p50"` // seconds, like the next three
-	WaitP95  []*float64 `json:"wait_p95"`
-	RunP50   []*float64 `json:"run_p50"`
-	RunP95   []*float64 `json:"run_p95"`
-	Marks    []Mark     `json:"marks"`
-	Tracked  bool       `json:"tracked"` // false: the queue or name has had no job, or counts as "other"
+	From      int64      `json:"from"` // the beginning of the first step, unix seconds
+	Step      int64      `json:"step"` // seconds
+	Pushed    []*uint64  `json:"pushed"`
+	Done      []*uint64  `json:"done"`
+	Failed    []*uint64  `json:"failed"`
+	Released  []*uint64  `json:"released"`
+	Postponed []*uint64  `json:"postponed"`
+	Waiting   []*uint64  `json:"waiting"`  // the most ready jobs in a sample; null for a name
+	WaitP50   []*float64 `json:"wait_p50"` // seconds, like the next three
+	WaitP95   []*float64 `json:"wait_p95"`
+	RunP50    []*float64 `json:"run_p50"`
+	RunP95    []*float64 `json:"run_p95"`
+	Marks     []Mark     `json:"marks"`
+	Tracked   bool       `json:"tracked"` // false: the queue or name has had no job, or counts as "other"
 }
 
 // Table has the sums of a range, by queue or by name.
@@ -42,16 +43,17 @@ type Table struct {
 
 // Row is a line of a Table. A row for jobs without a name has their queue instead.
 type Row struct {
-	Name     string   `json:"name"`
-	Queue    string   `json:"queue"`
-	Pushed   uint64   `json:"pushed"`
-	Done     uint64   `json:"done"`
-	Failed   uint64   `json:"failed"`
-	Released uint64   `json:"released"`
-	WaitP50  *float64 `json:"wait_p50"` // seconds, like the next three; null: there was no attempt
-	WaitP95  *float64 `json:"wait_p95"`
-	RunP50   *float64 `json:"run_p50"`
-	RunP95   *float64 `json:"run_p95"`
+	Name      string   `json:"name"`
+	Queue     string   `json:"queue"`
+	Pushed    uint64   `json:"pushed"`
+	Done      uint64   `json:"done"`
+	Failed    uint64   `json:"failed"`
+	Released  uint64   `json:"released"`
+	Postponed uint64   `json:"postponed"`
+	WaitP50   *float64 `json:"wait_p50"` // seconds, like the next three; null: there was no attempt
+	WaitP95   *float64 `json:"wait_p95"`
+	RunP50    *float64 `json:"run_p50"`
+	RunP95    *float64 `json:"run_p95"`
 }
 
 // view is what an answer is made from. Nothing in it changes.
@@ -130,7 +132,7 @@ func newPlot(steps int) *Plot {
 	counts := func() []*uint64 { return make([]*uint64, steps) }
 	times := func() []*float64 { return make([]*float64, steps) }
 	return &Plot{
-		Pushed: counts(), Done: counts(), Failed: counts(), Released: counts(), Waiting: counts(),
+		Pushed: counts(), Done: counts(), Failed: counts(), Released: counts(), Postponed: counts(), Waiting: counts(),
 		WaitP50: times(), WaitP95: times(), RunP50: times(), RunP95: times(),
 	}
 }
@@ -138,13 +140,14 @@ func newPlot(steps int) *Plot {
 func (p *Plot) set(i int, f *figures) {
 	r := rowOf(Subject{}, f)
 	p.Pushed[i], p.Done[i], p.Failed[i], p.Released[i] = &r.Pushed, &r.Done, &r.Failed, &r.Released
+	p.Postponed[i] = &r.Postponed
 	p.WaitP50[i], p.WaitP95[i], p.RunP50[i], p.RunP95[i] = r.WaitP50, r.WaitP95, r.RunP50, r.RunP95
 }
 
 func rowOf(s Subject, f *figures) Row {
 	return Row{
 		Name: s.Name, Queue: s.Queue, Pushed: f.pushed, Done: f.done, Failed: f.failed, Released: f.released,
-		WaitP50: f.wait.quantile(0.5), WaitP95: f.wait.quantile(0.95),
+		Postponed: f.postponed, WaitP50: f.wait.quantile(0.5), WaitP95: f.wait.quantile(0.95),
 		RunP50: f.run.quantile(0.5), RunP95: f.run.quantile(0.95),
 	}
 }

@@ -140,6 +140,7 @@ func (r *numbers) bytes(n int) (b []byte) {
 // figures are what happened to the jobs of one series in some time.
 type figures struct {
 	pushed, done, failed, released uint64
+	postponed                      uint64
 	waiting                        uint64 // the most ready jobs in a sample
 	wait, run                      histogram
 }
@@ -154,19 +155,27 @@ func (f *figures) count(pushed, done, failed, released, waiting uint64) {
 
 func (f *figures) merge(other *figures) {
 	f.count(other.pushed, other.done, other.failed, other.released, other.waiting)
+	f.postponed += other.postponed
 	f.wait.merge(&other.wait)
 	f.run.merge(&other.run)
 }
 
+// pack appends the stored form. It may end early, because a reader takes what is missing for zeros, and ignores the
+// rest that it does not know.
 func (f *figures) pack(b []byte) []byte {
-	return f.run.pack(f.wait.pack(appendNumbers(b, f.pushed, f.done, f.failed, f.released, f.waiting)))
+	b = f.run.pack(f.wait.pack(appendNumbers(b, f.pushed, f.done, f.failed, f.released, f.waiting)))
+	if f.postponed > 0 {
+		b = appendNumbers(b, f.postponed)
+	}
+	return b
 }
 
 func (f *figures) mergePacked(r numbers) {
 	f.count(r.next(), r.next(), r.next(), r.next(), r.next())
 	f.wait.mergePacked(&r)
 	f.run.mergePacked(&r)
+	f.postponed += r.next()
 }
 
 // events says how busy a series was.
-func (f *figures) events() uint64 { return f.pushed + f.done + f.failed + f.released }
+func (f *figures) events() uint64 { return f.pushed + f.done + f.failed + f.released + f.postponed }

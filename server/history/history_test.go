@@ -97,13 +97,13 @@ func TestStepsHolesAndMarks(t *testing.T) {
 	}
 
 	equalJSON(t, n.table(ofName, Hour, 2), `{"seconds":3,`+
-		`"total":{"name":"","queue":"","pushed":4,"done":4,"failed":1,"released":2,`+
+		`"total":{"name":"","queue":"","pushed":4,"done":4,"failed":1,"released":2,"postponed":0,`+
 		`"wait_p50":0.005,"wait_p95":0.005,"run_p50":0.098,"run_p95":0.1},`+
-		`"other":{"name":"","queue":"","pushed":0,"done":0,"failed":0,"released":1,`+
+		`"other":{"name":"","queue":"","pushed":0,"done":0,"failed":0,"released":1,"postponed":0,`+
 		`"wait_p50":null,"wait_p95":null,"run_p50":0.02,"run_p95":0.02},`+
-		`"rows":[{"name":"Send","queue":"","pushed":4,"done":4,"failed":0,"released":0,`+
+		`"rows":[{"name":"Send","queue":"","pushed":4,"done":4,"failed":0,"released":0,"postponed":0,`+
 		`"wait_p50":0.005,"wait_p95":0.005,"run_p50":0.1,"run_p95":0.1},`+
-		`{"name":"","queue":"video","pushed":0,"done":0,"failed":1,"released":1,`+
+		`{"name":"","queue":"video","pushed":0,"done":0,"failed":1,"released":1,"postponed":0,`+
 		`"wait_p50":null,"wait_p95":null,"run_p50":null,"run_p95":null}]}`)
 
 	n.clock.Advance(time.Hour)
@@ -305,4 +305,18 @@ func BenchmarkAnswers(b *testing.B) {
 			}
 		})
 	}
+}
+
+func TestAPostponedJobHasNotEnded(t *testing.T) {
+	t.Parallel()
+	n := newNode()
+	for range 2 {
+		n.entry(func() { n.Ended("mail", "Send", queue.Postponed, 20) })
+		n.pass()
+	}
+	n.Collect()
+
+	equalJSON(t, tail(n.plot(Query{Queue: "mail"}).Postponed, 3)[:2], `[1,1]`)
+	equalJSON(t, n.table(ofName, Day, 1).Rows, `[{"name":"Send","queue":"","pushed":0,"done":0,"failed":0,`+
+		`"released":0,"postponed":2,"wait_p50":null,"wait_p95":null,"run_p50":null,"run_p95":null}]`)
 }

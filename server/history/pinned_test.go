@@ -31,4 +31,6 @@ func TestPinned(t *testing.T) {
 	f.run.add(100)
 	f.run.add(1000)
 	pinned.Formats.Check(t, "history-figures", []string{hex.EncodeToString(f.pack(nil))})
+	f.postponed = 6
+	pinned.Formats.Check(t, "history-figures-postponed", []string{hex.EncodeToString(f.pack(nil))})
 }

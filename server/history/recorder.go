@@ -136,6 +136,11 @@ func (r *recorder) Started(queue, name string, waited int64, place uint64) {
 // Ended implements queue.Observer.
 func (r *recorder) Ended(queueName, name string, how queue.Outcome, ran int64) {
 	q, n := r.figuresOf(queueName, name)
+	if how == queue.Postponed { // it was no attempt, so its time says nothing about the job
+		q.postponed++
+		n.postponed++
+		return
+	}
 	if how != queue.Interrupted { // its time includes how long the node was gone
 		q.run.add(ran)
 		n.run.add(ran)
