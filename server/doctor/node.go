@@ -211,9 +211,16 @@ func (p *patient) queues(ctx context.Context, all []admin.Queue, now time.Time) 
 				q.Failed, p.reasons(ctx, q.Queue))
 		}
 		switch waits := q.OldestPendingAt != nil && now.Sub(*q.OldestPendingAt) > longWait; {
+		case waits && q.PausedUntil != nil:
+			p.warn(check, "\"pogod queue resume "+q.Queue+"\" delivers them sooner",
+				"it is paused until %s, and %d of its jobs wait", q.PausedUntil.Format(time.RFC3339), q.Pending)
 		case waits && q.Paused:
 			p.warn(check, "\"pogod queue resume "+q.Queue+"\" delivers them again",
 				"it is paused, and %d of its jobs wait", q.Pending)
+		case waits && q.WaitsFor != "":
+			p.warn(check, "more processes do not help: \"pogod queue show "+q.Queue+"\" shows its limits and holds",
+				"the next of %d jobs has waited for %s, because of its %s",
+				q.Pending, now.Sub(*q.OldestPendingAt).Round(time.Minute), q.WaitsFor)
 		case waits:
 			p.warn(check, "check that a [[worker]] serves this queue, and has enough processes: \"pogod php status\"",
 				"the next of %d jobs has waited for %s", q.Pending, now.Sub(*q.OldestPendingAt).Round(time.Minute))

@@ -19,6 +19,9 @@ func TestQueuesThatAreNotWell(t *testing.T) {
 		{Queue: "mail", Failed: 3},
 		{Queue: "slow", Pending: 7, OldestPendingAt: &long},
 		{Queue: "held", Pending: 1, OldestPendingAt: &long, Paused: true},
+		{Queue: "api", Pending: 4, OldestPendingAt: &long, WaitsFor: "rate"},
+		{Queue: "paced", Pending: 4, OldestPendingAt: &short, WaitsFor: "rate"},
+		{Queue: "night", Pending: 2, OldestPendingAt: &long, Paused: true, PausedUntil: new(time.Unix(0, 0).UTC())},
 	}, now)
 	var got []string
 	for _, f := range p.all {
@@ -28,8 +31,10 @@ func TestQueuesThatAreNotWell(t *testing.T) {
 		"queue mail: 3 of its jobs have failed -> \"pogod queue reasons mail\"",
 		"queue slow: the next of 7 jobs has waited for 2h0m0s -> check that a [[worker]]",
 		"queue held: it is paused, and 1 of its jobs wait -> \"pogod queue resume held\"",
+		"queue api: the next of 4 jobs has waited for 2h0m0s, because of its rate -> more processes do not help",
+		"queue night: it is paused until 1970-01-01T00:00:00Z, and 2 of its jobs wait",
 	} {
-		if len(got) != 3 || !strings.HasPrefix(got[i], want) {
+		if len(got) != 5 || !strings.HasPrefix(got[i], want) {
 			t.Fatalf("%q", got)
 		}
 	}

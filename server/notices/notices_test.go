@@ -46,6 +46,23 @@ func TestALongWaitBeginsAndEndsOnce(t *testing.T) {
 	}
 }
 
+func TestALongWaitNamesItsLimit(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	hour := uint64(time.Hour.Milliseconds())
+	for range 3 {
+		w.push("mail", 0)
+	}
+	limits := queue.Override{Rate: &queue.Rate{Count: 1, Per: time.Hour}}
+	w.apply(command.Command{Op: command.SetLimits, Queue: "mail", Payload: limits.Encode(), Delay: hour})
+	w.work("mail")
+
+	const want = "Queue “mail” has 2 jobs ready, and the first has waited for 5m. They wait for the limit rate."
+	if begun := w.hears(6*minute, "open wait mail")[0]; begun.Text != want {
+		t.Error(begun.Text)
+	}
+}
+
 func TestWhatIsNoWait(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

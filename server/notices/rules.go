@@ -158,11 +158,24 @@ func (m *memory) wait(v *queue.Vitals, q *queueMemory, now time.Time, limit time
 	f := finding{topic: topic{Wait, v.Name}, since: since, begins: waited > limit, lasts: now.Sub(perhaps) > limit/2}
 	if waited > limit/2 {
 		f.text = func() string {
-			return fmt.Sprintf("Queue %s has %s ready, and the first has waited for %s.",
-				quoted(v.Name), counted(v.Ready, "job"), lasting(waited))
+			return fmt.Sprintf("Queue %s has %s ready, and the first has waited for %s.%s",
+				quoted(v.Name), counted(v.Ready, "job"), lasting(waited), cause(v.WaitsFor))
 		}
 	}
 	return f
+}
+
+// cause is the sentence that says why no job of a queue may start, so that nobody looks for a fault of the workers.
+func cause(w queue.Wait) string {
+	switch w {
+	case "", queue.ForPause:
+		return ""
+	case queue.ForHold:
+		return " A job has put the queue on hold."
+	case queue.ForGroupHold:
+		return " Their groups are on hold."
+	}
+	return fmt.Sprintf(" They wait for the limit %s.", w)
 }
 
 // reached returns the first check at which the state's counter had reached a place. known is false if that is the

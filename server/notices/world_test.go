@@ -105,7 +105,7 @@ func (w *world) ok(err error) {
 func (w *world) apply(c command.Command) command.Result {
 	r, err := w.state.Apply(&queue.Env{
 		Tx: w.tx, Now: w.now.UnixMilli(), Counter: &w.counter, Budget: queue.EntryBudget,
-		Live: func(uint64) bool { return true }, Node: func(uint64) string { return "node" }, Features: command.At(1),
+		Live: func(uint64) bool { return true }, Node: func(uint64) string { return "node" }, Features: command.At(2),
 	}, &c)
 	w.ok(err)
 	return r
