@@ -227,13 +227,19 @@ paths:
       x-roles: [app, operate, admin]
       parameters:
         - {$ref: '#/components/parameters/pretty'}
-      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Pause'}
+            example: {for: 30, group: acme}
       responses:
         '200':
           description: Done.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Paused'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -250,18 +256,100 @@ paths:
       x-roles: [app, operate, admin]
       parameters:
         - {$ref: '#/components/parameters/pretty'}
-      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Resume'}
+            example: {group: acme}
       responses:
         '200':
           description: Done.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Paused'}
+        '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/limits:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+    post:
+      operationId: overrideLimits
+      summary: Replace limits for a time
+      description: It replaces any earlier override, and survives reloads.
+      tags: [queues]
+      x-roles: [operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Override'}
+            example: {for: 3600, concurrency: 5, rate: 10/s}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Queue'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: endOverride
+      summary: Return to the configured limits
+      description: It is no error if there is no override.
+      tags: [queues]
+      x-roles: [operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/pretty'}
+      requestBody: {$ref: '#/components/requestBodies/Empty'}
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Queue'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/OutcomeUnknown'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/groups:
+    parameters:
+      - {$ref: '#/components/parameters/queue'}
+    get:
+      operationId: listGroups
+      summary: Get the largest groups
+      description: The answer may be 1 s old, and up to 10 s if the queue has very many groups.
+      tags: [queues]
+      x-roles: [read, operate, admin]
+      parameters:
+        - {$ref: '#/components/parameters/limit'}
+        - {$ref: '#/components/parameters/pretty'}
+      responses:
+        '200':
+          description: The answer.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GroupList'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/queues/{queue}/jobs:
     parameters:
@@ -277,6 +365,7 @@ paths:
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
         - {$ref: '#/components/parameters/before'}
@@ -330,6 +419,7 @@ paths:
         - {$ref: '#/components/parameters/state'}
         - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
         - {$ref: '#/components/parameters/before'}
@@ -391,6 +481,7 @@ paths:
         - {$ref: '#/components/parameters/state'}
         - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
         - {$ref: '#/components/parameters/before'}
@@ -462,6 +553,7 @@ paths:
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
         - {$ref: '#/components/parameters/before'}
@@ -486,6 +578,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
         - {$ref: '#/components/parameters/before'}
@@ -515,6 +608,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
         - {$ref: '#/components/parameters/before'}
@@ -1126,6 +1220,7 @@ paths:
         - {name: name, in: query, description: Only jobs with this name., schema: {type: string, minLength: 1}}
         - {name: unnamed, in: query, description: Only jobs without a name., schema: {type: boolean}}
         - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
         - {name: reason, in: query, description: A key of /api/v1/jobs/reasons., schema: {type: string, minLength: 1}}
@@ -1162,6 +1257,7 @@ paths:
         - {name: name, in: query, description: Only jobs with this name., schema: {type: string, minLength: 1}}
         - {name: unnamed, in: query, description: Only jobs without a name., schema: {type: boolean}}
         - {$ref: '#/components/parameters/tag'}
+        - {$ref: '#/components/parameters/group'}
         - {$ref: '#/components/parameters/text'}
         - {$ref: '#/components/parameters/error'}
         - {name: reason, in: query, description: A key of /api/v1/jobs/reasons., schema: {type: string, minLength: 1}}
@@ -2026,6 +2122,11 @@ components:
       in: query
       description: Only jobs with this tag.
       schema: {type: string, minLength: 1}
+    group:
+      name: group
+      in: query
+      description: Only jobs of this group.
+      schema: {type: string, minLength: 1}
     text:
       name: text
       in: query
@@ -2204,7 +2305,7 @@ components:
         base64: {type: boolean, default: false, description: The data is in base64.}
     FailedJob:
       type: object
-      required: [id, queue, original_id, payload, reason, failed_at, attempts, output, name, origin]
+      required: [id, queue, original_id, payload, reason, failed_at, attempts, output, name, group, origin]
       properties:
         id: {type: string}
         queue: {type: string}
@@ -2224,6 +2325,7 @@ components:
             name: {type: string, description: 'method and path, or the name of the job, schedule, script or token'}
             queue: {type: string, description: 'of the job that pushed it; otherwise ""'}
             id: {type: string, description: 'of the job that pushed it; otherwise ""'}
+        group: {type: string, description: '"": it has none'}
     FailedPage:
       type: object
       required: [queue, failed, next_cursor]
@@ -2318,7 +2420,8 @@ components:
     Job:
       type: object
       required: [id, queue, state, payload, pushed_at, attempts, due_at, reserved_at, worker, reserved_by, stopping,
-        ended_at, original_id, payload_bytes, priority, tags, reason, output, history, name, origin]
+        ended_at, original_id, payload_bytes, priority, tags, reason, output, history, name, origin,
+        group, waits_for]
       properties:
         id: {type: string}
         queue: {type: string}
@@ -2367,6 +2470,8 @@ components:
         history:
           type: array
           items: {$ref: '#/components/schemas/Attempt'}
+        group: {type: string, description: '"": it has none'}
+        waits_for: {$ref: '#/components/schemas/WaitsFor'}
     JobPage:
       type: object
       required: [queue, state, jobs, next_cursor]
@@ -2499,6 +2604,65 @@ components:
       properties:
         queue: {type: string}
         paused: {type: boolean}
+        group: {type: string, description: 'if one was given; then paused is about that group'}
+        for: {type: number, description: 'seconds, if they were given'}
+    Pause:
+      type: object
+      additionalProperties: false
+      dependentRequired: {group: [for]}
+      properties:
+        for: {type: number, minimum: 0, maximum: 315360000, description: 'Seconds; 0: until it is resumed.'}
+        group: {type: string, minLength: 1, maxLength: 128, description: Only this group. It needs for above 0.}
+    Resume:
+      type: object
+      additionalProperties: false
+      description: Without a group it ends the pause and the hold of the queue, but not those of its groups.
+      properties:
+        group: {type: string, minLength: 1, maxLength: 128, description: Only this group.}
+    Override:
+      type: object
+      additionalProperties: false
+      description: At least one limit is required. One that is absent or null stays as configured; 0 or "" lifts it.
+      required: [for]
+      properties:
+        for: {type: number, exclusiveMinimum: 0, maximum: 315360000, description: Seconds.}
+        concurrency: {type: [integer, 'null'], minimum: 0, maximum: 1000000}
+        rate: {type: [string, 'null'], description: 'Such as 10/s, 5/10s or 100/m burst 20.'}
+        group_concurrency: {type: [integer, 'null'], minimum: 0, maximum: 1000000}
+        group_rate: {type: [string, 'null']}
+    Limits:
+      type: object
+      description: For the whole cluster. 0 and "" mean no limit.
+      required: [concurrency, rate, group_concurrency, group_rate]
+      properties:
+        concurrency: {type: integer, description: jobs at a time}
+        rate: {type: string, description: such as 10/s}
+        group_concurrency: {type: integer, description: jobs at a time in each group; 1 also means order}
+        group_rate: {type: string}
+    WaitsFor:
+      type: string
+      description: 'Why ready jobs may not start: pause, hold, concurrency, rate, group_hold, group_concurrency or
+        group_rate. "": nothing holds them back.'
+    Group:
+      type: object
+      required: [group, pending, reserved, held_until, waits_for]
+      properties:
+        group: {type: string}
+        pending: {type: integer, description: ready jobs}
+        reserved: {type: integer}
+        held_until: {type: [string, 'null'], format: date-time}
+        waits_for: {$ref: '#/components/schemas/WaitsFor'}
+    GroupList:
+      type: object
+      required: [queue, at, total, groups]
+      properties:
+        queue: {type: string}
+        at: {type: string, format: date-time, description: when they were read}
+        total: {type: integer, description: 'the queue''s groups, also those that only their rate keeps'}
+        groups:
+          type: array
+          items: {$ref: '#/components/schemas/Group'}
+          description: 'those with jobs or a hold, the largest first'
     Pool:
       type: object
       required: [name, script, processes, waiting, running, queued, done, failed, timed_out, cancelled, wait_ms,
@@ -2555,6 +2719,7 @@ components:
         index: {type: integer, description: 'The payload that was refused, from 0.'}
         ready: {const: false, description: Only from /readyz.}
         reason: {type: string, description: Only from /readyz.}
+        held_back: {type: boolean, description: 'the cluster''s feature level does not have this yet'}
     Process:
       type: object
       required: [pid, state]
@@ -2604,6 +2769,7 @@ components:
           maxItems: 16
           items: {type: string, minLength: 1, maxLength: 128}
           description: Added to the shared ones, up to 16 in all.
+        group: {type: string, minLength: 1, maxLength: 128, description: In place of the shared one.}
     PushOptions:
       type: object
       description: Times are seconds. What is left out comes from the queue.
@@ -2669,6 +2835,11 @@ components:
           minLength: 1
           maxLength: 256
           description: The kind of job, such as its class.
+        group:
+          type: string
+          minLength: 1
+          maxLength: 128
+          description: Whose job it is, such as a tenant. The groups of a queue take turns, and may have limits.
     Pushed:
       type: object
       required: [queue, id]
@@ -2692,7 +2863,8 @@ components:
       type: object
       required: [queue, ready, pending, delayed, reserved, failed, enqueued, reserved_total, acked, released, failed_total,
         dropped_full, dropped_payload_too_large, dropped_shutdown, backend_errors, max_payload_bytes, oldest_pending_at,
-        paused, deleted, purged, retried, trimmed, completed, expired, duplicates, idempotency_keys]
+        paused, deleted, purged, retried, trimmed, completed, expired, duplicates, idempotency_keys, postponed, waits_for,
+        groups, limits, configured_limits, override_until, paused_until, held_until]
       properties:
         queue: {type: string}
         ready: {type: boolean, description: the node is ready and the queue declared}
@@ -2723,6 +2895,14 @@ components:
         expired: {type: integer, description: 'of failed_total, those that expired'}
         duplicates: {type: integer, description: pushes whose key an earlier job had}
         idempotency_keys: {type: integer, description: that are kept}
+        postponed: {type: integer, description: deliveries that spent no attempt}
+        waits_for: {$ref: '#/components/schemas/WaitsFor'}
+        groups: {type: integer, description: how many exist}
+        limits: {$ref: '#/components/schemas/Limits', description: in force}
+        configured_limits: {$ref: '#/components/schemas/Limits', description: without the override}
+        override_until: {type: [string, 'null'], format: date-time}
+        paused_until: {type: [string, 'null'], format: date-time, description: null also for a pause without an end}
+        held_until: {type: [string, 'null'], format: date-time, description: a handler has held it back}
         suspects: {type: integer, deprecated: true}
     QueueList:
       type: object
@@ -2812,6 +2992,7 @@ components:
       properties:
         name: {type: string, minLength: 1}
         tag: {type: string, minLength: 1}
+        group: {type: string, minLength: 1}
         text: {type: string, minLength: 1, description: A part of the payload.}
         error: {type: string, description: A part of the reason.}
         before: {type: [number, string], description: As the parameter before.}
@@ -3198,7 +3379,7 @@ components:
     FoundJob:
       type: object
       required: [id, queue, state, name, tags, priority, payload, payload_bytes, pushed_at, due_at, reserved_at,
-        ended_at, attempts, max_attempts, reason, stopping]
+        ended_at, attempts, max_attempts, reason, stopping, group, waits_for]
       properties:
         id: {type: string}
         queue: {type: string}
@@ -3216,6 +3397,8 @@ components:
         max_attempts: {type: integer, description: 'its own, or else that of its queue; 0: unlimited'}
         reason: {type: string, description: 'the first line, up to 512 bytes'}
         stopping: {type: boolean}
+        group: {type: string, description: '"": it has none'}
+        waits_for: {$ref: '#/components/schemas/WaitsFor'}
     FoundJobs:
       type: object
       required: [jobs, scanned, total, next_cursor]
@@ -3237,6 +3420,7 @@ components:
         id: {type: string, minLength: 1}
         name: {type: string, minLength: 1}
         tag: {type: string, minLength: 1}
+        group: {type: string, minLength: 1}
         text: {type: string, minLength: 1}
         error: {type: string, minLength: 1}
         reason: {type: string, minLength: 1}
@@ -3449,14 +3633,15 @@ components:
         report: {oneOf: [{$ref: '#/components/schemas/Report'}, {type: 'null'}]}
     OldestWait:
       type: object
-      required: [queue, since]
+      required: [queue, since, waits_for]
       properties:
         queue: {type: string}
         since: {type: string, format: date-time}
+        waits_for: {$ref: '#/components/schemas/WaitsFor'}
     Overview:
       type: object
       required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names,
-        locks]
+        locks, limits]
       properties:
         at: {type: string, format: date-time, description: 'when it was made'}
         node: {$ref: '#/components/schemas/OverviewNode'}
@@ -3479,6 +3664,7 @@ components:
         processes: {$ref: '#/components/schemas/Processes', description: 'on the nodes that answer'}
         names: {type: boolean, description: 'the feature level lets jobs have names'}
         locks: {type: boolean, description: 'the feature level has locks and values'}
+        limits: {type: boolean, description: 'the feature level has groups and limits'}
     OverviewJobs:
       type: object
       required: [ready, delayed, reserved, failed, completed]
@@ -3511,7 +3697,7 @@ components:
         leader: {type: string, description: '"": none is known'}
     OverviewQueues:
       type: object
-      required: [total, paused, paused_total]
+      required: [total, paused, paused_total, limited, limited_total]
       properties:
         total: {type: integer}
         paused:
@@ -3519,6 +3705,17 @@ components:
           items: {type: string}
           description: 'the first of them'
         paused_total: {type: integer}
+        limited:
+          type: array
+          items: {$ref: '#/components/schemas/LimitedQueue'}
+          description: 'the first of those that are not paused, yet may start no ready job'
+        limited_total: {type: integer}
+    LimitedQueue:
+      type: object
+      required: [queue, waits_for]
+      properties:
+        queue: {type: string}
+        waits_for: {$ref: '#/components/schemas/WaitsFor'}
     OverviewSchedules:
       type: object
       required: [total, paused, failing, failing_total]

@@ -44,8 +44,11 @@
 //	GET    /api/v1/queues/{queue}/jobs/count        counts what DELETE would delete; same answer
 //	DELETE /api/v1/queues/{queue}/jobs/{id}         deletes one, or asks a running one to stop; same answer
 //	GET    /api/v1/queues/{queue}/jobs/{id}         a ListedJob
-//	POST   /api/v1/queues/{queue}/pause             {"queue":"...","paused":true}
-//	POST   /api/v1/queues/{queue}/resume            {"queue":"...","paused":false}
+//	POST   /api/v1/queues/{queue}/pause             {"queue":"...","paused":true}; the body may be a Pause
+//	POST   /api/v1/queues/{queue}/resume            {"queue":"...","paused":false}; the body may name a group
+//	POST   /api/v1/queues/{queue}/limits            the Queue, after the Override in the body
+//	DELETE /api/v1/queues/{queue}/limits            the Queue, without its override
+//	GET    /api/v1/queues/{queue}/groups?limit=     GroupList
 //	GET    /api/v1/queues/{queue}/failed            a FailedPage, the newest first
 //	                                                ?limit=   1 to 1000, else 100; fewer when they
 //	                                                          are large

@@ -18,16 +18,11 @@ type JobPage struct {
 	NextCursor *string     `json:"next_cursor"` // of the next page; null: there is none
 }
 
-// Paused is the answer to pause and resume.
-type Paused struct {
-	Queue  string `json:"queue"`
-	Paused bool   `json:"paused"`
-}
-
 // Retry is the filter in the body of a retry of many jobs. An empty one matches all.
 type Retry struct {
 	Name   string  `json:"name,omitempty"`   // the job's name
 	Tag    string  `json:"tag,omitempty"`    // one of the job's tags
+	Group  string  `json:"group,omitempty"`  // the job's group
 	Text   string  `json:"text,omitempty"`   // an exact part of its payload
 	Error  string  `json:"error,omitempty"`  // an exact part of its reason
 	Before float64 `json:"before,omitempty"` // the least seconds since it failed, to the millisecond
@@ -81,14 +76,6 @@ func (s *Server) count(c *call) (any, error) {
 		doc.Count += n
 	}
 	return doc, nil
-}
-
-func (s *Server) pause(c *call) (any, error) {
-	return Paused{c.name, true}, refused(c.subject, s.service.Pause(c.ctx, c.name))
-}
-
-func (s *Server) resume(c *call) (any, error) {
-	return Paused{c.name, false}, refused(c.subject, s.service.Resume(c.ctx, c.name))
 }
 
 func (s *Server) clear(c *call) (any, error) {

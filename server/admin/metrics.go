@@ -142,6 +142,11 @@ var (
 	queueRetried    = counter("cluster_queue_retried", "Failed jobs that were retried.", "queue")
 	queueErrors     = counter("cluster_queue_backend_errors",
 		"Calls that answered 5 because of a problem of the node.", "queue")
+	queuePostponed = counter("cluster_queue_postponed", "Jobs put back without spending an attempt.", "queue")
+	queueGroups    = gauge("cluster_queue_groups", "Groups that have jobs, a hold, or a rate that has not recovered.",
+		"queue")
+	queueWaits = gauge("cluster_queue_waits",
+		"1 while the queue has ready jobs and none may start, with its waits_for; absent otherwise.", "queue", "reason")
 	queueUnserved = gauge("cluster_queue_unserved",
 		"1 while the queue has ready jobs that no worker takes; absent otherwise. At most 1,000 series.", "queue")
 	queuesOmitted = gauge("cluster_queues_omitted",
@@ -380,6 +385,12 @@ func (s sink) queues(all []Queue) {
 		s.put(queuePurged, float64(q.Purged), q.Queue)
 		s.put(queueRetried, float64(q.Retried), q.Queue)
 		s.put(queueErrors, float64(q.BackendErrors), q.Queue)
+
+		s.put(queuePostponed, float64(q.Postponed), q.Queue)
+		s.put(queueGroups, float64(q.Groups), q.Queue)
+		if q.WaitsFor != "" {
+			s.put(queueWaits, 1, q.Queue, string(q.WaitsFor))
+		}
 	}
 }
 

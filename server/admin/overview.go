@@ -3,6 +3,8 @@ package admin
 import (
 	"cmp"
 	"time"
+
+	"pogod/queue"
 )
 
 // Overview is the answer of OverviewPath. Its size does not depend on the number of queues and schedules.
@@ -21,6 +23,7 @@ type Overview struct {
 	Processes Processes         `json:"processes"` // on the nodes that answer
 	Names     bool              `json:"names"`     // the feature level lets jobs have names
 	Locks     bool              `json:"locks"`     // the feature level has locks and values
+	Limits    bool              `json:"limits"`    // the feature level has groups and limits
 }
 
 // OverviewNode is the node that answers.
@@ -45,12 +48,22 @@ type OverviewQueues struct {
 	Total       int      `json:"total"`
 	Paused      []string `json:"paused"` // the first of them
 	PausedTotal int      `json:"paused_total"`
+
+	Limited      []LimitedQueue `json:"limited"` // the first of those that are not paused, yet may start no ready job
+	LimitedTotal int            `json:"limited_total"`
+}
+
+// LimitedQueue is a queue whose ready jobs wait for a limit or a hold.
+type LimitedQueue struct {
+	Queue    string     `json:"queue"`
+	WaitsFor queue.Wait `json:"waits_for"`
 }
 
 // OldestWait is the queue whose next job was pushed first.
 type OldestWait struct {
-	Queue string    `json:"queue"`
-	Since time.Time `json:"since"`
+	Queue    string     `json:"queue"`
+	Since    time.Time  `json:"since"`
+	WaitsFor queue.Wait `json:"waits_for"`
 }
 
 // OverviewNodes describes the members. One without a name is called by its id.
@@ -76,6 +89,7 @@ type Situation struct {
 	Schedules []Schedule
 	Names     bool
 	Locks     bool
+	Limits    bool
 }
 
 // mostNamed is how many names a list of the overview has.
@@ -96,7 +110,7 @@ func (s *Server) overview(c *call) (any, error) {
 
 		doc := Overview{
 			At: time.Now().UTC(), Node: here.Node, Ready: true, Notes: list(s.service.Notes()), Names: here.Names,
-			Locks:    here.Locks,
+			Locks: here.Locks, Limits: here.Limits,
 			Unserved: list(here.Unserved[:min(len(here.Unserved), mostNamed)]),
 		}
 		if why := s.src.Ready(); why != nil {
@@ -110,7 +124,7 @@ func (s *Server) overview(c *call) (any, error) {
 }
 
 func (o *Overview) countQueues(all []*Queue) {
-	o.Queues = OverviewQueues{Total: len(all), Paused: []string{}}
+	o.Queues = OverviewQueues{Total: len(all), Paused: []string{}, Limited: []LimitedQueue{}}
 	for _, q := range all {
 		o.Jobs.Ready += q.Pending
 		o.Jobs.Delayed += q.Delayed
@@ -124,7 +138,13 @@ func (o *Overview) countQueues(all []*Queue) {
 				o.Queues.Paused = append(o.Queues.Paused, q.Queue)
 			}
 		case since != nil && (o.Oldest == nil || since.Before(o.Oldest.Since)):
-			o.Oldest = &OldestWait{q.Queue, *since}
+			o.Oldest = &OldestWait{q.Queue, *since, q.WaitsFor}
+		}
+
+		if !q.Paused && q.WaitsFor != "" {
+			if o.Queues.LimitedTotal++; o.Queues.LimitedTotal <= mostNamed {
+				o.Queues.Limited = append(o.Queues.Limited, LimitedQueue{q.Queue, q.WaitsFor})
+			}
 		}
 	}
 }

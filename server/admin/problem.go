@@ -96,6 +96,7 @@ func refusal(subject string, err error) *problem {
 	case isAny(err, command.ErrOutcomeUnknown):
 		status = fasthttp.StatusGatewayTimeout
 		advice = ". The change may be done, or may still happen: check the queue before you try again"
+	case isAny(err, command.ErrHeldBack): // it has its own advice, and no other node would accept it
 	case isAny(err, command.ErrNotAccepted):
 		advice = ": nothing was changed; try again, or try another node"
 	}
@@ -104,6 +105,9 @@ func refusal(subject string, err error) *problem {
 	p := (&problem{status: status, detail: detail}).withCode(int(queue.Code(err)), err)
 	if e, is := errors.AsType[*queue.PayloadError](err); is {
 		p.more["index"] = e.Index
+	}
+	if errors.Is(err, command.ErrHeldBack) {
+		p.more["held_back"] = true
 	}
 	return p
 }

@@ -66,7 +66,9 @@ const aCursor = "the next_cursor of a page, which is null on the last page"
 
 // textOf returns the text field of a filter that has this name, or nil.
 func textOf(f *queue.Filter, name string) *string {
-	return map[string]*string{"name": &f.Name, "tag": &f.Tag, "text": &f.Text, "error": &f.Reason}[name]
+	return map[string]*string{
+		"name": &f.Name, "tag": &f.Tag, "group": &f.InGroup, "text": &f.Text, "error": &f.Reason,
+	}[name]
 }
 
 // readBefore reads "before", the minimum age of jobs: seconds, a duration, or a past time, by default in UTC.
@@ -109,7 +111,7 @@ func (c *call) readFilter(f *queue.Filter, others ...string) error {
 		switch name := string(key); {
 		case slices.Contains(others, name):
 		case name != "before" && textOf(f, name) == nil:
-			known := append([]string{"name", "tag", "text", "error", "before"}, others...)
+			known := append([]string{"name", "tag", "group", "text", "error", "before"}, others...)
 			err = fmt.Errorf("unknown parameter %.40q: the parameters are %s", name, strings.Join(known, ", "))
 		case len(value) == 0 || len(args.PeekMulti(name)) > 1:
 			err = fmt.Errorf("%s must not be empty, and must be given only once", name)
@@ -144,8 +146,8 @@ func (c *call) readSelections() ([]queue.Selection, error) {
 
 // readRetry reads the body of a retry of many jobs.
 func readRetry(body []byte) (f queue.Filter, err error) {
-	const form = `the body must be empty or an object {"name":"...","tag":"...","text":"...","error":"...",` +
-		`"before":seconds}, where each member is optional`
+	const form = `the body must be empty or an object {"name":"...","tag":"...","group":"...","text":"...",` +
+		`"error":"...","before":seconds}, where each member is optional`
 	var parts map[string]json.RawMessage
 	if len(body) > 0 && (json.Unmarshal(body, &parts) != nil || parts == nil) {
 		return f, errors.New(form)

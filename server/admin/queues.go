@@ -16,6 +16,8 @@ import (
 // Queues is what the endpoint needs from the queues. Its methods are called from many goroutines at
 // once. Their errors come from package queue and its Proposer.
 type Queues interface {
+	Limiter
+
 	// Queues lists the queues that are declared or hold a job, sorted by name.
 	Queues(ctx context.Context) ([]Queue, error)
 	// Queue returns one of them, and otherwise queue.ErrUnknownQueue.
@@ -55,6 +57,8 @@ const QueuesPath = "/api/v1/queues" // GET
 //	QueuePath(name, "jobs", id)            GET, DELETE
 //	QueuePath(name, "pause")               POST
 //	QueuePath(name, "resume")              POST
+//	QueuePath(name, "limits")              POST, DELETE
+//	QueuePath(name, "groups")              GET
 //	QueuePath(name, "failed")              GET, DELETE
 //	QueuePath(name, "failed", "reasons")   GET
 //	QueuePath(name, "failed", "retry")     POST
@@ -93,6 +97,7 @@ type FailedJob struct {
 	Output     string    `json:"output"` // the end of its last attempt's output
 
 	Name   string              `json:"name"`
+	Group  string              `json:"group"`
 	Origin *queue.OriginStatus `json:"origin"`
 }
 
@@ -166,7 +171,7 @@ func (s *Server) failed(c *call) (any, error) {
 		page.Failed = append(page.Failed, FailedJob{
 			ID: j.ID.String(), Queue: c.name, OriginalID: j.FirstID().String(), Payload: string(j.Payload),
 			Reason: j.Reason, FailedAt: time.UnixMilli(j.EndedAt).UTC(), Attempts: j.Attempts, Output: j.Output,
-			Name: j.Name(), Origin: j.OriginStatus(),
+			Name: j.Name(), Group: j.Group(), Origin: j.OriginStatus(),
 		})
 	}
 	if next.Place != 0 {

@@ -101,8 +101,11 @@ func (s *Server) serviceRoutes() []route {
 		{"GET", QueuesPath, readers | app, statusTimeout, s.queueList},
 		{"GET", aQueue, readers | app, statusTimeout, s.queue},
 		{"DELETE", aQueue, operators, changeTimeout, s.removeQueue},
-		{"POST", aQueue + "/pause", operators | app, changeTimeout, s.pause},
-		{"POST", aQueue + "/resume", operators | app, changeTimeout, s.resume},
+		{"POST", aQueue + "/pause", operators | app | withBody, changeTimeout, s.pause},
+		{"POST", aQueue + "/resume", operators | app | withBody, changeTimeout, s.resume},
+		{"POST", aQueue + "/limits", operators | withBody, changeTimeout, s.setLimits},
+		{"DELETE", aQueue + "/limits", operators, changeTimeout, s.endLimits},
+		{"GET", aQueue + "/groups", readers, changeTimeout, s.groups},
 
 		{"GET", aQueue + "/jobs", readers | app, changeTimeout, s.orSuspects(s.jobs)},
 		{"POST", aQueue + "/jobs", operators | app, changeTimeout, s.push},

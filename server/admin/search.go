@@ -76,6 +76,8 @@ type FoundJob struct {
 	MaxAttempts  uint64     `json:"max_attempts"` // its own, or else its queue's; 0: unlimited
 	Reason       string     `json:"reason"`       // the first line
 	Stopping     bool       `json:"stopping"`
+	Group        string     `json:"group"`
+	WaitsFor     queue.Wait `json:"waits_for"` // why a ready job may not start
 }
 
 func foundJob(f queue.Found) FoundJob {
@@ -85,6 +87,7 @@ func foundJob(f queue.Found) FoundJob {
 		Payload: j.Payload, PayloadBytes: j.PayloadBytes,
 		PushedAt: j.PushedAt, DueAt: j.DueAt, ReservedAt: j.ReservedAt, EndedAt: j.EndedAt,
 		Attempts: j.Attempts, MaxAttempts: f.MaxAttempts, Reason: queue.ReasonLine(j.Reason), Stopping: j.Stopping,
+		Group: j.Group, WaitsFor: j.WaitsFor,
 	}
 }
 

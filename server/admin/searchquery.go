@@ -14,7 +14,7 @@ import (
 )
 
 // searchFilters are the parameters that select jobs.
-var searchFilters = []string{"queue", "state", "id", "name", "unnamed", "tag", "text", "error", "reason", "q"}
+var searchFilters = []string{"queue", "state", "id", "name", "unnamed", "tag", "group", "text", "error", "reason", "q"}
 
 // search is what a request for jobs of all queues asks for.
 type search struct {
@@ -37,6 +37,7 @@ func readSearch(given url.Values, others ...string) (s search, err error) {
 		Queue: given.Get("queue"), Group: given.Get("reason"),
 		Filter: queue.Filter{
 			Name: given.Get("name"), Tag: given.Get("tag"), Text: given.Get("text"), Reason: given.Get("error"),
+			InGroup: given.Get("group"),
 		},
 	}
 	s.limit = defaultFound

@@ -33,6 +33,8 @@ type Shared struct {
 	nodes    recent.Cache[struct{}, *seenNodes]
 	readings atomic.Uint64 // of both
 
+	groups recent.Cache[string, GroupList] // by queue
+
 	// One who tries many searches must not push out the views that everybody asks for.
 	plain, searched recent.Cache[string, []byte]
 }

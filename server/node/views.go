@@ -64,6 +64,7 @@ func (n *node) Situation() (admin.Situation, error) {
 		},
 		Unserved: n.unserved.list(), Schedules: schedules,
 		Names: n.group.FSM.Features().Follows(command.JobsDescribed), Locks: n.kv.Available() == nil,
+		Limits: n.group.FSM.Features().Commands[command.SetLimits] != 0,
 	}, err
 }
 
