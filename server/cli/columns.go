@@ -5,6 +5,9 @@ import "slices"
 // nameWidth is how much of a job's name a list shows. Names are often classes, with their namespace.
 const nameWidth = 60
 
+// groupWidth is how much of a job's group a list shows. A UUID fits.
+const groupWidth = 40
+
 // columns makes the header and the rows of a table, one column at a time.
 type columns[T any] struct {
 	of     []T

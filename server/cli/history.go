@@ -129,6 +129,9 @@ func plots(w io.Writer, doc *history.Plot, _ time.Time, p paint) {
 	counts("done", doc.Done, "")
 	counts("failed", doc.Failed, red)
 	counts("released", doc.Released, yellow)
+	if slices.ContainsFunc(doc.Postponed, func(n *uint64) bool { return n != nil && *n > 0 }) {
+		counts("postponed", doc.Postponed, "")
+	}
 	if waiting := condense(doc.Waiting, steps, larger); highest(waiting) != nil {
 		rows = append(rows, []cell{plain("most waiting"), count(*highest(waiting), ""), plain(bars(waiting))})
 	}

@@ -26,6 +26,7 @@ The filter --before takes an age, such as 7d, or a past local time, such as
 
 	return group(cmd, p.queueLs(), p.queueShow(), p.queuePeek(), p.queueFailed(), p.queueReasons(), p.queueSearch(),
 		p.queuePush(), p.queueRetry(), p.queueRun(), p.queuePause(), p.queueResume(), p.queueDrain(),
+		p.queueGroups(), p.queueLimit(),
 		p.queueForget(), p.queuePurge(), p.queueClear(), p.queueDelete(), p.queueRemove())
 }
 
@@ -35,7 +36,7 @@ func (p *program) queueLs() *cobra.Command {
 		Short: "List the queues",
 		Long: `ls lists the queues that are declared or hold a job. It shows how many jobs are ready,
 delayed, reserved by a worker, failed and acked, and how long the oldest ready job has
-waited.`,
+waited. A queue that delivers no job because of a pause, a hold or a limit says so.`,
 		Example: `  pogod queue ls
   pogod queue ls --json | jq -r '.queues[] | select(.failed > 0) | .queue'`,
 	}
@@ -45,33 +46,6 @@ waited.`,
 			queues(q.Stdout, doc.Queues, q.now(), q.colours())
 			return nil
 		})
-	})
-}
-
-func (p *program) queuePause() *cobra.Command {
-	return p.pausing(&cobra.Command{
-		Use:   "pause QUEUE",
-		Short: "Stop delivering the jobs of a queue",
-		Long: `pause stops the delivery of a queue's jobs, on all nodes, until you resume it. Running
-jobs continue, pushes are accepted, and delayed jobs become ready. The pause survives
-restarts.`,
-		Example: `  pogod queue pause mail`,
-	}, "paused")
-}
-
-func (p *program) queueResume() *cobra.Command {
-	return p.pausing(&cobra.Command{
-		Use:     "resume QUEUE",
-		Short:   "Deliver the jobs of a paused queue again",
-		Long:    `resume ends a pause. A queue that is not paused stays as it is.`,
-		Example: `  pogod queue resume mail`,
-	}, "resumed")
-}
-
-// pausing completes pause or resume. The command's name is also the end of its path.
-func (p *program) pausing(cmd *cobra.Command, done string) *cobra.Command {
-	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
-		return q.change(ctx, onQueue(posting, args[0], cmd.Name()), clean(args[0])+" is "+done)
 	})
 }
 

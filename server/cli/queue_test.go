@@ -142,7 +142,7 @@ func (q *queued) note(format string, args ...any) {
 }
 
 func (q *queued) RetryAll(_ context.Context, name string, f queue.Filter) (uint64, error) {
-	q.note("retry all %s %q %s", name, f.Reason, f.Age)
+	q.note("retry all %s %q %s%s", name, f.Reason, f.Age, inGroup(f.InGroup))
 	if q.hold != nil {
 		<-q.hold
 	}
@@ -199,6 +199,13 @@ func (q *queued) Count(ctx context.Context, name string, which queue.Selection) 
 
 var _ admin.Queues = (*queued)(nil)
 
+func inGroup(group string) string {
+	if group == "" {
+		return ""
+	}
+	return " in " + group
+}
+
 func known(name string) error {
 	if name != "mail" {
 		return queue.ErrUnknownQueue
@@ -212,7 +219,7 @@ func (q *queued) PushWith(_ context.Context, name string, payload []byte, o queu
 	if len(payload) > 100 {
 		payload = fmt.Appendf(nil, "%d bytes", len(payload))
 	}
-	q.calls = append(q.calls, fmt.Sprintf("push %s %q %s", name, payload, o.Delay))
+	q.calls = append(q.calls, fmt.Sprintf("push %s %q %s%s", name, payload, o.Delay, inGroup(o.Group)))
 	if name == "full" {
 		return queue.Pushed{}, queue.ErrFull
 	}
@@ -617,7 +624,7 @@ func TestQueueHelp(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{
 		"", "ls", "show", "peek", "failed", "reasons", "push", "retry", "forget", "purge", "pause", "resume", "clear",
-		"delete", "remove", "drain", "search", "run",
+		"delete", "remove", "drain", "search", "run", "limit", "groups",
 	} {
 		code, out, errs := run(Deps{}, append(strings.Fields("queue "+name), "--help")...)
 		if code != 0 || errs != "" || !strings.Contains(out, "Examples:\n") {

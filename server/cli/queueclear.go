@@ -18,8 +18,8 @@ keeps running jobs and failed jobs (purge deletes failed jobs). Jobs that are pu
 meanwhile may or may not be deleted. On a terminal it asks for confirmation, unless you
 give --yes.
 
---name, --tag, --text, --error and --before filter the jobs. --state selects the jobs of
-one state instead. Reserved jobs are asked to stop, as with delete.`,
+--name, --tag, --group, --text, --error and --before filter the jobs. --state selects the
+jobs of one state instead. Reserved jobs are asked to stop, as with delete.`,
 		Example: `  pogod queue clear mail --dry-run
   pogod queue clear mail
   pogod queue clear mail --tag newsletter:42 --state delayed

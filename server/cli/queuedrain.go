@@ -21,7 +21,7 @@ func (p *program) queueDrain() *cobra.Command {
 		Long: `drain waits until a queue has no ready, delayed or reserved job in the whole cluster.
 Failed jobs do not count. It changes nothing, so first stop whatever pushes to the
 queue. With --timeout it fails if the queue is not empty in time. It also fails for a
-paused queue that has jobs, which would never become empty.`,
+queue that has jobs and is paused without an end, which would never become empty.`,
 		Example: `  pogod queue drain mail
   pogod queue drain mail --timeout 10m && pogod queue pause mail`,
 	}
@@ -60,13 +60,17 @@ func (q *question) drain(ctx context.Context, name string, timeout time.Duration
 			line.end()
 			return q.report(doc, "%s is empty: %d acked, %d failed so far\n",
 				clean(doc.Queue), doc.Acked, doc.FailedTotal)
-		case doc.Paused:
+		case doc.Paused && doc.PausedUntil == nil:
 			return fmt.Errorf(`queue %s is paused and will not become empty: "pogod queue resume %[1]s" `+
 				`delivers its %d jobs, "pogod queue clear %[1]s" deletes those that wait`, clean(name), left(doc))
 		default:
 			last = doc
+			now, label := q.now(), clean(name)
+			if brake := brakeOf(doc, now); brake != "" {
+				label += " (" + brake + ")"
+			}
 			line.write("%s: %d ready, %d delayed, %d reserved, after %s",
-				clean(name), doc.Pending, doc.Delayed, doc.Reserved, q.now().Sub(begin).Round(time.Second))
+				label, doc.Pending, doc.Delayed, doc.Reserved, now.Sub(begin).Round(time.Second))
 		}
 
 		if timeout > 0 && q.now().Sub(begin) >= timeout {

@@ -40,6 +40,7 @@ func failedJobs(w io.Writer, page *admin.FailedPage, now time.Time, p paint) {
 	list := columns[job]{of: page.Failed}
 	list.add("JOB", func(j *job) cell { return plain(j.ID) })
 	list.addText("NAME", nameWidth, func(j *job) string { return j.Name })
+	list.addText("GROUP", groupWidth, func(j *job) string { return j.Group })
 	list.add(">FAILED", func(j *job) cell { return plain(age(now, &j.FailedAt) + " ago") })
 	list.add(">ATTEMPTS", func(j *job) cell { return count(j.Attempts, "") })
 	list.add("REASON", func(j *job) cell { return excerpt(j.Reason, 60) })

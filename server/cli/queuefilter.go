@@ -19,6 +19,7 @@ import (
 type jobFilter struct {
 	state                   onceFlag // only some commands have this flag
 	name, tag, text, reason onceFlag
+	group                   onceFlag
 	before                  beforeFlag
 }
 
@@ -81,6 +82,7 @@ func (c *jobFilter) flags(cmd *cobra.Command) {
 func (c *jobFilter) contentFlags(cmd *cobra.Command) {
 	cmd.Flags().Var(&c.name, "name", "only jobs with this `name`")
 	cmd.Flags().Var(&c.tag, "tag", "only jobs with this `tag`")
+	cmd.Flags().Var(&c.group, "group", "only jobs of this `group`")
 	cmd.Flags().Var(&c.text, "text", "only jobs whose payload contains this exact `text`")
 	cmd.Flags().Var(&c.reason, "error", "only jobs whose reason contains this exact `text`")
 }
@@ -107,7 +109,9 @@ func (p *program) choosing(cmd *cobra.Command, which *jobFilter, f action) *cobr
 // query returns the filter as the parameters of a request.
 func (c *jobFilter) query() url.Values {
 	q := url.Values{}
-	flags := map[string]onceFlag{"state": c.state, "name": c.name, "tag": c.tag, "text": c.text, "error": c.reason}
+	flags := map[string]onceFlag{
+		"state": c.state, "name": c.name, "tag": c.tag, "group": c.group, "text": c.text, "error": c.reason,
+	}
 	for name, value := range flags {
 		if value != "" {
 			q.Set(name, string(value))

@@ -17,8 +17,10 @@ func (p *program) queuePeek() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "peek QUEUE",
 		Short: "List the ready jobs of a queue, or those of another state",
-		Long: `peek lists the jobs that wait for a worker, in the order of delivery. It does not
-reserve them. Payloads are cut to one line. --json shows them in full.
+		Long: `peek lists the jobs that wait for a worker, in the order of delivery. Jobs with a group
+come last in their priority, although groups take turns. peek reserves nothing, and names
+the limit, hold or pause that a job waits for. Payloads are cut to one line. --json shows
+them in full.
 
 --state lists other jobs: delayed (the next due first), reserved (the oldest first),
 failed or completed (the newest first).
@@ -45,6 +47,7 @@ func listedJobs(w io.Writer, page *admin.JobPage, now time.Time, p paint) {
 	list := columns[job]{of: page.Jobs}
 	list.add("JOB", func(j *job) cell { return plain(j.ID) })
 	list.addText("NAME", nameWidth, func(j *job) string { return j.Name })
+	list.addText("GROUP", groupWidth, func(j *job) string { return j.Group })
 	list.add(">PUSHED", func(j *job) cell { return plain(age(now, &j.PushedAt) + " ago") })
 	if page.State != "ready" {
 		name := strings.ToUpper(strings.Replace(clean(page.State), "delayed", "due", 1))
@@ -54,6 +57,7 @@ func listedJobs(w io.Writer, page *admin.JobPage, now time.Time, p paint) {
 	if slices.ContainsFunc(page.Jobs, func(j job) bool { return j.Priority != queue.DefaultPriority }) {
 		list.add(">PRIORITY", func(j *job) cell { return count(j.Priority, "") })
 	}
+	list.addText("WAITS FOR", nameWidth, func(j *job) string { return string(j.WaitsFor) })
 	list.addText("TAGS", 40, func(j *job) string { return strings.Join(j.Tags, ",") })
 	list.add("PAYLOAD", func(j *job) cell { return excerpt(j.Payload, 80) })
 

@@ -14,8 +14,8 @@ func (p *program) queuePurge() *cobra.Command {
 		Use:   "purge QUEUE",
 		Short: "Delete failed jobs of a queue",
 		Long: `purge permanently deletes all failed jobs of a queue, and prints how many. It keeps all
-other jobs. --name, --tag, --text, --error and --before filter the jobs. On a terminal it
-asks for confirmation, unless you give --yes.`,
+other jobs. --name, --tag, --group, --text, --error and --before filter the jobs. On a
+terminal it asks for confirmation, unless you give --yes.`,
 		Example: `  pogod queue purge mail
   pogod queue purge mail --error 'order was deleted' --before 24h
   pogod queue purge mail --yes`,

@@ -33,6 +33,7 @@ nothing is pushed, and push prints the id of that job.`,
 		Example: `  pogod queue push mail '{"to":"ada@example.org"}'
   pogod queue push mail --delay 5m '{"to":"ada@example.org"}'
   pogod queue push reports --priority 9 --unique-key daily --tag shop:7 '{}'
+  pogod queue push mail --group acme '{"to":"ada@example.org"}'
   printf %s "$payload" | pogod queue push mail -`,
 	}
 
@@ -69,6 +70,7 @@ type optionFlags struct {
 	delay, timeout, expires, uniqueFor time.Duration
 	priority, maxAttempts, maxCrashes  int
 	name, uniqueKey, idempotencyKey    string
+	group                              onceFlag
 	backoff                            []time.Duration
 	tags                               []string
 }
@@ -76,6 +78,7 @@ type optionFlags struct {
 func (o *optionFlags) add(cmd *cobra.Command) {
 	f := cmd.Flags()
 	f.StringVar(&o.name, "name", "", "the `kind` of job, such as its class; statistics are kept by it")
+	f.Var(&o.group, "group", "the `group` of the job, such as a tenant; groups take turns")
 	f.DurationVar(&o.delay, "delay", 0, "`time` until the job is ready, such as 500ms or 1h30m")
 	f.IntVar(&o.priority, "priority", queue.DefaultPriority, "a `number` from 0 to 9; higher runs first")
 	f.IntVar(&o.maxAttempts, "max-attempts", 0, "the `number` of attempts; overrides the queue's; 0: unlimited")
@@ -95,20 +98,24 @@ func (o *optionFlags) given(cmd *cobra.Command) map[string]any {
 	for _, wait := range o.backoff {
 		backoff = append(backoff, wait.Seconds())
 	}
-	all := map[string]any{
+	all := changedOnly(cmd, map[string]any{
 		"delay": o.delay.Seconds(), "timeout": o.timeout.Seconds(), "expires": o.expires.Seconds(),
 		"priority": o.priority, "max_attempts": o.maxAttempts, "max_crashes": o.maxCrashes, "backoff": backoff,
 		"unique_key": o.uniqueKey, "unique_for": o.uniqueFor.Seconds(), "idempotency_key": o.idempotencyKey,
-		"name": o.name,
-	}
-
-	maps.DeleteFunc(all, func(name string, _ any) bool {
-		return !cmd.Flags().Changed(strings.ReplaceAll(name, "_", "-"))
+		"name": o.name, "group": o.group,
 	})
 	if len(o.tags) > 0 {
 		all["tags"] = o.tags
 	}
 	return all
+}
+
+// changedOnly removes the members whose flag is not on the command line.
+func changedOnly(cmd *cobra.Command, members map[string]any) map[string]any {
+	maps.DeleteFunc(members, func(name string, _ any) bool {
+		return !cmd.Flags().Changed(strings.ReplaceAll(name, "_", "-"))
+	})
+	return members
 }
 
 // newJob makes a push or a retry, and prints the id of the job.

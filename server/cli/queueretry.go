@@ -20,9 +20,9 @@ at once, and has all its attempts again. A job stays failed while another job ha
 unique key.
 
 --all retries all jobs that have failed so far, the oldest first, and prints how many.
-Jobs that fail again meanwhile are not retried twice. --name, --tag, --text, --error
-and --before filter the jobs. If the queue becomes full, retry stops, and you can run it
-again later.`,
+Jobs that fail again meanwhile are not retried twice. --name, --tag, --group, --text,
+--error and --before filter the jobs. If the queue becomes full, retry stops, and you can
+run it again later.`,
 		Example: `  pogod queue retry mail 1763849472123-57
   pogod queue retry mail --all
   pogod queue retry mail --all --error 'timed out' --before 1h --dry-run`,
@@ -43,14 +43,15 @@ again later.`,
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: only count the jobs, and retry none")
 	which.flags(cmd)
 	cmd.Flags().Lookup("error").Value = retryErrorFlag{&which.reason}
-	needAll(cmd, "name", "tag", "text", "error", "before")
+	needAll(cmd, "name", "tag", "group", "text", "error", "before")
 
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		switch chosen := which != (jobFilter{}) || cmd.Flags().Changed("before") || dry; {
 		case all:
 			return takes("retry QUEUE --all", queueArg)(cmd, args)
 		case chosen:
-			return usage("--name, --tag, --text, --error, --before and --dry-run need --all: add it, and give no ID")
+			return usage("--name, --tag, --group, --text, --error, --before and --dry-run need --all: " +
+				"add it, and give no ID")
 		}
 		return takes(cmd.Use, queueArg, jobArg)(cmd, args)
 	}
@@ -67,6 +68,7 @@ func (q *question) retryAll(ctx context.Context, name string, which jobFilter) (
 		Before any `json:"before,omitempty"` // seconds, or a time
 	}{Retry: admin.Retry{
 		Name: string(which.name), Tag: string(which.tag), Text: string(which.text), Error: string(which.reason),
+		Group: string(which.group),
 	}}
 	if !which.before.at.IsZero() {
 		body.Before = which.before.String()

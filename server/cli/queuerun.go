@@ -20,7 +20,7 @@ func (p *program) queueRun() *cobra.Command {
 goes behind the ready jobs of its priority.
 
 --all does that for all jobs that are delayed now, and prints how many. --name, --tag,
---text and --error filter the jobs.`,
+--group, --text and --error filter the jobs.`,
 		Example: `  pogod queue run mail 1763849472123-57
   pogod queue run mail --all --error 'timed out'`,
 	}
@@ -39,14 +39,14 @@ goes behind the ready jobs of its priority.
 	cmd.Flags().BoolVar(&all, "all", false, "run all delayed jobs of the queue; give no ID")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "with --all: only count the jobs, and change none")
 	which.contentFlags(cmd)
-	needAll(cmd, "name", "tag", "text", "error")
+	needAll(cmd, "name", "tag", "group", "text", "error")
 
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		switch {
 		case all:
 			return takes("run QUEUE --all", queueArg)(cmd, args)
 		case which != (jobFilter{}) || dry:
-			return usage("--name, --tag, --text, --error and --dry-run need --all: add it, and give no ID")
+			return usage("--name, --tag, --group, --text, --error and --dry-run need --all: add it, and give no ID")
 		}
 		return takes(cmd.Use, queueArg, delayedJobArg)(cmd, args)
 	}

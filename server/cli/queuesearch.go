@@ -100,6 +100,7 @@ func foundJobs(w io.Writer, found *admin.FoundJobs, now time.Time, p paint) {
 	list.add("QUEUE", func(j *job) cell { return plain(j.Queue) })
 	list.add("STATE", func(j *job) cell { return plain(j.State) })
 	list.addText("NAME", nameWidth, func(j *job) string { return j.Name })
+	list.addText("GROUP", groupWidth, func(j *job) string { return j.Group })
 	list.add(">PUSHED", func(j *job) cell { return plain(age(now, &j.PushedAt) + " ago") })
 	list.addText("REASON", 50, func(j *job) string { return j.Reason })
 	list.add("PAYLOAD", func(j *job) cell { return excerpt(j.Payload, 50) })

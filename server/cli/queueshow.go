@@ -1,9 +1,11 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
+	"strconv"
 	"strings"
 	"time"
 
@@ -55,8 +57,8 @@ func oneQueue(w io.Writer, q *admin.Queue, now time.Time, p paint) {
 	if !q.Ready {
 		name += p.the(yellow, " (not ready)")
 	}
-	if q.Paused {
-		name += p.the(yellow, " (paused: no job is delivered)")
+	if q.Paused || q.HeldUntil != nil {
+		name += p.the(yellow, " ("+brakeOf(q, now)+": no job is delivered)")
 	}
 	label("queue", name)
 
@@ -69,9 +71,13 @@ func oneQueue(w io.Writer, q *admin.Queue, now time.Time, p paint) {
 		failed = p.the(red, failed)
 	}
 	label("now", fmt.Sprintf("%s, %d delayed, %d reserved, %s", ready, q.Delayed, q.Reserved, failed))
+	limitLines(label, q, now)
 
 	label("so far", fmt.Sprintf("%d pushed, %d delivered, %d acked, %d released, %d failed",
 		q.Enqueued, q.ReservedTotal, q.Acked, q.Released, q.FailedTotal))
+	if q.Postponed > 0 {
+		label("", fmt.Sprintf("%d postponed", q.Postponed))
+	}
 	if q.Completed+q.IdempotencyKeys > 0 {
 		label("kept", fmt.Sprintf("%d completed, %d idempotency keys", q.Completed, q.IdempotencyKeys))
 	}
@@ -93,6 +99,30 @@ func oneQueue(w io.Writer, q *admin.Queue, now time.Time, p paint) {
 		limit = "at most " + disk.Size(int64(q.MaxPayloadBytes))
 	}
 	label("payload", limit)
+}
+
+// limitLines prints what a queue waits for, its limits and its groups, as far as it has any.
+func limitLines(label func(name, text string), q *admin.Queue, now time.Time) {
+	if q.WaitsFor != "" {
+		label("waits", "for "+waitOf(q.WaitsFor))
+	}
+
+	var limits []string
+	for _, l := range limitsOf(q.Limits) {
+		if l.value != "" {
+			limits = append(limits, l.name+" "+l.value)
+		}
+	}
+	switch text := strings.Join(limits, ", "); {
+	case q.OverrideUntil != nil:
+		label("limits", fmt.Sprintf("%s (an override ends in %s)", cmp.Or(text, "none"), age(*q.OverrideUntil, &now)))
+	case text != "":
+		label("limits", text)
+	}
+
+	if q.Groups > 0 {
+		label("groups", strconv.FormatUint(q.Groups, 10))
+	}
 }
 
 func (q *question) showJob(ctx context.Context, name, id string) error {
@@ -119,11 +149,15 @@ func oneJob(w io.Writer, j *admin.ListedJob, now time.Time, p paint) {
 
 	label("job", j.ID+" of queue "+j.Queue)
 	label("name", j.Name)
+	label("group", j.Group)
 	label("origin", originOf(j.Origin))
 	if j.OriginalID != j.ID {
 		label("retry of", j.OriginalID)
 	}
 	label("state", strings.TrimSuffix(j.State+", "+stateTime(j, now), ", "))
+	if j.WaitsFor != "" {
+		label("waits", "for "+waitOf(j.WaitsFor))
+	}
 	label("node", j.ReservedBy)
 	label("pushed", fmt.Sprintf("%s ago, at %s", age(now, &j.PushedAt), j.PushedAt.Format(time.RFC3339)))
 	label("options", optionsOf(j))

@@ -291,8 +291,8 @@ func queues(w io.Writer, list []admin.Queue, now time.Time, p paint) {
 		if !q.Ready {
 			name = cell{name.text + " (not ready)", yellow}
 		}
-		if q.Paused {
-			name = cell{name.text + " (paused)", yellow}
+		if brake := brakeOf(&q, now); brake != "" {
+			name = cell{name.text + " (" + brake + ")", yellow}
 		}
 		rows = append(rows, []cell{
 			name, count(q.Pending, ""), count(q.Delayed, ""), count(q.Reserved, green),

@@ -1,0 +1,161 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"strconv"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"pogod/queue"
+	"pogod/server/admin"
+)
+
+func (p *program) queueLimit() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "limit QUEUE",
+		Short: "Show the limits of a queue, or override them for a time",
+		Long: `Without flags, limit shows the limits of a queue. They count for the whole cluster.
+
+With flags, it overrides those limits for the time of --for. The others are as
+configured, because an override replaces the one before it. It survives reloads and
+restarts. --reset ends it early. To change a limit for good, change the configuration.
+
+A rate is written like 10/s, 100/m, 1000/h, 5000/d, 5/10s or '100/m burst 20'. With
+--group-concurrency 1, the jobs of each group run in order.`,
+		Example: `  pogod queue limit mail
+  pogod queue limit mail --rate 10/s --concurrency 5 --for 1h
+  pogod queue limit mail --group-rate 0 --for 10m
+  pogod queue limit mail --reset`,
+	}
+
+	var limits limitFlags
+	limits.add(cmd)
+	return p.asking(cmd, []string{queueArg}, func(ctx context.Context, q *question, args []string) error {
+		c, err := limits.call(cmd, args[0])
+		if err != nil {
+			return err
+		}
+		return render(ctx, q, c, queueLimits)
+	})
+}
+
+// limitFlags are the flags of "queue limit".
+type limitFlags struct {
+	concurrency, groupConcurrency int
+	rate, groupRate               onceFlag
+	lasts                         time.Duration
+	reset                         bool
+}
+
+func (l *limitFlags) add(cmd *cobra.Command) {
+	f := cmd.Flags()
+	f.IntVar(&l.concurrency, "concurrency", 0, "the most `jobs` that run at a time; 0: no limit")
+	f.IntVar(&l.groupConcurrency, "group-concurrency", 0, "the most `jobs` of a group that run at a time; 0: no limit")
+	f.Var(&l.rate, "rate", "the `rate` at which jobs may start; 0: no limit")
+	f.Var(&l.groupRate, "group-rate", "the `rate` at which the jobs of a group may start; 0: no limit")
+	f.DurationVar(&l.lasts, "for", 0, "the `time` until the override ends, such as 10m or 2d")
+	f.BoolVar(&l.reset, "reset", false, "end the override now")
+}
+
+// call returns the request that the flags ask for. Each kind answers with the queue.
+func (l *limitFlags) call(cmd *cobra.Command, name string) (c call, err error) {
+	body, timed := l.given(cmd), cmd.Flags().Changed("for")
+	switch {
+	case l.reset && (timed || len(body) > 0):
+		return c, usage("--reset takes no limit and no --for")
+	case l.reset:
+		return onQueue(deleting, name, "limits"), nil
+	case len(body) == 0 && timed:
+		return c, usage("--for needs a limit: add --concurrency, --rate, --group-concurrency or --group-rate")
+	case len(body) == 0:
+		return onQueue(reading, name), nil
+	case l.lasts <= 0:
+		return c, usage("an override needs an end: add --for with a time above 0, such as 1h")
+	}
+
+	body["for"] = l.lasts.Seconds()
+	c = onQueue(posting, name, "limits")
+	c.body, err = json.Marshal(body)
+	return c, err
+}
+
+// given returns the limits that were set on the command line. The node checks them.
+func (l *limitFlags) given(cmd *cobra.Command) map[string]any {
+	return changedOnly(cmd, map[string]any{
+		"concurrency": l.concurrency, "group_concurrency": l.groupConcurrency,
+		"rate": l.rate, "group_rate": l.groupRate,
+	})
+}
+
+// limit is one limit of a queue. Its value is "" if there is none.
+type limit struct{ name, value string }
+
+func limitsOf(l queue.LimitsStatus) []limit {
+	number := func(n uint64) string {
+		if n == 0 {
+			return ""
+		}
+		return strconv.FormatUint(n, 10)
+	}
+	return []limit{
+		{"concurrency", number(l.Concurrency)},
+		{"rate", clean(l.Rate)},
+		{"group_concurrency", number(l.GroupConcurrency)},
+		{"group_rate", clean(l.GroupRate)},
+	}
+}
+
+// queueLimits prints the limits of a queue for people.
+func queueLimits(w io.Writer, q *admin.Queue, now time.Time, p paint) {
+	var rows [][]cell
+	configured := limitsOf(q.ConfiguredLimits)
+	for i, l := range limitsOf(q.Limits) {
+		inForce := plain(cmp.Or(l.value, "none"))
+		if l != configured[i] {
+			inForce.style = yellow
+		}
+		rows = append(rows, []cell{plain(l.name), inForce, plain(cmp.Or(configured[i].value, "none"))})
+	}
+	table(w, p, []string{"LIMIT", "IN FORCE", "CONFIGURED"}, rows)
+
+	if q.OverrideUntil != nil {
+		p.line(w, yellow, "the override ends in %s, at %s",
+			age(*q.OverrideUntil, &now), q.OverrideUntil.Format(time.RFC3339))
+	}
+	if q.WaitsFor != "" {
+		fmt.Fprintf(w, "the ready jobs wait for %s\n", waitOf(q.WaitsFor))
+	}
+}
+
+// waitOf describes what a ready job waits for, to follow "waits for".
+func waitOf(w queue.Wait) string {
+	switch w {
+	case queue.ForPause:
+		return "the end of the pause"
+	case queue.ForHold:
+		return "the end of the queue's hold"
+	case queue.ForGroupHold:
+		return "the end of a group's hold"
+	}
+	return "the limit " + clean(string(w))
+}
+
+// brakeOf says in a few words why a queue delivers no job now. It returns "" if nothing holds it back.
+func brakeOf(q *admin.Queue, now time.Time) string {
+	switch {
+	case q.Paused && q.PausedUntil != nil:
+		return "paused for " + age(*q.PausedUntil, &now)
+	case q.Paused:
+		return "paused"
+	case q.HeldUntil != nil:
+		return "held for " + age(*q.HeldUntil, &now)
+	case q.WaitsFor != "":
+		return "waits for " + clean(string(q.WaitsFor))
+	}
+	return ""
+}
