@@ -3453,7 +3453,7 @@ components:
         complete: {type: boolean, description: 'false: the next request counts on'}
     HistoryRow:
       type: object
-      required: [name, queue, pushed, done, failed, released, wait_p50, wait_p95, run_p50, run_p95]
+      required: [name, queue, pushed, done, failed, released, postponed, wait_p50, wait_p95, run_p50, run_p95]
       properties:
         name: {type: string}
         queue: {type: string, description: empty for a name}
@@ -3461,6 +3461,7 @@ components:
         done: {type: integer, description: acked jobs}
         failed: {type: integer, description: jobs that failed or expired}
         released: {type: integer, description: attempts that ended without ack or fail}
+        postponed: {type: integer, description: deliveries that spent no attempt}
         wait_p50: {type: [number, 'null'], description: the median of the seconds from ready to started}
         wait_p95: {type: [number, 'null'], description: their 95th percentile}
         run_p50: {type: [number, 'null'], description: the median of the seconds that an attempt ran}
@@ -3487,7 +3488,8 @@ components:
     Plot:
       type: object
       description: Each list has a value for each step, or null if the node has none. The last step is not over yet.
-      required: [from, step, pushed, done, failed, released, waiting, wait_p50, wait_p95, run_p50, run_p95, marks, tracked]
+      required: [from, step, pushed, done, failed, released, postponed, waiting, wait_p50, wait_p95, run_p50, run_p95,
+        marks, tracked]
       properties:
         from: {type: integer, description: the beginning of the first step in unix seconds}
         step: {type: integer, description: seconds}
@@ -3507,6 +3509,10 @@ components:
           type: array
           items: {type: [integer, 'null']}
           description: attempts that ended without ack or fail
+        postponed:
+          type: array
+          items: {type: [integer, 'null']}
+          description: deliveries that spent no attempt
         waiting:
           type: array
           items: {type: [integer, 'null']}

@@ -187,7 +187,8 @@ func TestQueues(t *testing.T) {
 		},
 		{"head", request("HEAD", QueuesPath+"/mail", "", ""), 200, "", ""},
 		{"peek", get(jobs), 200, `{"queue":"mail","state":"ready","jobs":[{"id":"1767323045000-6","queue":"mail",` +
-			`"name":"","state":"ready","payload":"mail ready 0-0 100","pushed_at":"2026-01-02T03:04:05Z",`, ""},
+			`"name":"","group":"","state":"ready","waits_for":"","payload":"mail ready 0-0 100",` +
+			`"pushed_at":"2026-01-02T03:04:05Z",`, ""},
 		{"peek has more", get(jobs), 200, `}],"next_cursor":"77-78"}`, ""},
 		{
 			"peek at delayed ones", get(jobs + "?state=delayed"), 200,
@@ -215,7 +216,7 @@ func TestQueues(t *testing.T) {
 		{"peek at none", get(jobs + "?limit=0"), 400, "limit must be a number from 1 to 1000", ""},
 		{"failed", get(QueuesPath + "/mail/failed"), 200, `{"queue":"mail","failed":[` +
 			`{"id":"5-6","queue":"mail","original_id":"5-6","payload":"mail 0 100","reason":"boom",` +
-			`"failed_at":"2026-01-02T03:04:05Z","attempts":3,"output":"o","name":"","origin":null},` +
+			`"failed_at":"2026-01-02T03:04:05Z","attempts":3,"output":"o","name":"","group":"","origin":null},` +
 			`{"id":"3-4","queue":"mail","original_id":"1-2",`, ""},
 		{"failed next", get(QueuesPath + "/mail/failed?limit=1&cursor=5"), 200, `"mail 5 1"`, ""},
 		{"failed cursor", get(QueuesPath + "/mail/failed"), 200, `"next_cursor":"77"}`, ""},
@@ -410,7 +411,7 @@ func TestQueues(t *testing.T) {
 		},
 		{"delete bare", request("DELETE", jobs+"/1-2", "", ""), 415, "", ""},
 		{"stop one", request("DELETE", jobs+"/7-7", asJSON, ""), 200, `"count":1,"stopping":true}`, "delete mail 7-7"},
-		{"read one", get(jobs + "/1-2"), 200, `{"id":"1-2","queue":"mail","name":"","state":"ready",`, ""},
+		{"read one", get(jobs + "/1-2"), 200, `{"id":"1-2","queue":"mail","name":"","group":"","state":"ready",`, ""},
 		{"read none", get(jobs + "/x"), 404, "there is no job with this id", ""},
 		{"post to one", request("POST", jobs+"/1-2", asJSON, ""), 405, "allows only GET, HEAD, DELETE", ""},
 		{

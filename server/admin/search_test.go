@@ -73,7 +73,7 @@ func TestSearchRequests(t *testing.T) {
 		code       int
 		want, call string // a part of the answer; what was done
 	}{
-		{find(""), 200, `"max_attempts":3,"reason":"boom","stopping":false}],` + progress, ""},
+		{find(""), 200, `"max_attempts":3,"reason":"boom","stopping":false,"group":"","waits_for":""}],` + progress, ""},
 		{find("?queue=a&name=b&tag=c&text=d&error=e&reason=f&q=+g+h+&state=Failed"), 200, `"[failed]|a|b|c|d|e|f|g h `, ""},
 		{find("?q=+1763849472123-57:60+"), 200, "| 1763849472123-57 false", ""},
 		{find("?id=1-2&unnamed=1&limit=9&cursor=ready.3-4.5-6"), 200, "| 1-2 true ready.3-4.5-6 9", ""},

@@ -9,6 +9,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"pogod/queue"
 )
 
 func (*complete) Shared() *Shared { return new(Shared) }
@@ -51,7 +53,7 @@ func (v *viewed) QueuesSeen(context.Context) (all []Queue, _ error) {
 	for i := range 30 {
 		all = append(all, Queue{
 			Queue: fmt.Sprintf("Q%02d", i), Pending: uint64(i), Paused: i%2 == 0 || i == 1 && v.paused.Load(),
-			OldestPendingAt: new(time.Unix(int64(i), 0).UTC()),
+			OldestPendingAt: new(time.Unix(int64(i), 0).UTC()), WaitsFor: queue.ForRate,
 		})
 	}
 	all[3].Failed, all[4].Delayed, all[5].Reserved, all[6].Completed = 400, 300, 200, 1000
@@ -75,8 +77,10 @@ func TestOverviewSumsUp(t *testing.T) {
 	_, body := send(t, serve(t, newViewed()), get(OverviewPath))
 	for _, want := range []string{
 		`"jobs":{"ready":435,"delayed":300,"reserved":200,"failed":400,"completed":1000}`,
-		`"queues":{"total":30,"paused":["Q00",`, `"Q18"],"paused_total":15}`,
-		`"oldest":{"queue":"Q01","since":"1970-01-01T00:00:01Z"},"unserved":[],"notes":[]`,
+		`"queues":{"total":30,"paused":["Q00",`, `"Q18"],"paused_total":15,`,
+		`"limited":[{"queue":"Q01","waits_for":"rate"},{"queue":"Q03",`,
+		`"Q19","waits_for":"rate"}],"limited_total":15}`,
+		`"oldest":{"queue":"Q01","since":"1970-01-01T00:00:01Z","waits_for":"rate"},"unserved":[],"notes":[]`,
 		`"nodes":{"total":3,"down":["0c"],"silent":["bee"],"leader":"ant"}`,
 		`"schedules":{"total":3,"paused":1,"failing":["report"],"failing_total":1}`,
 		`"processes":{"total":4,"running":3}`,
