@@ -72,6 +72,8 @@ type Client struct {
 	OnFail func(d *Delivery, reason string)
 	// Now estimates cluster time, in unix milliseconds, for reads that say what jobs wait for. Set it before them.
 	Now func() int64
+	// Features returns those of the cluster's level. By default there are all. Set it before the first Postpone.
+	Features func() *command.Features
 
 	proposer Proposer
 	reader   Reader
@@ -99,6 +101,7 @@ type running struct {
 func NewClient(p Proposer, r Reader) *Client {
 	return &Client{
 		Now:      func() int64 { return clock.System().Now().UnixMilli() },
+		Features: func() *command.Features { return command.At(command.MaxLevel()) },
 		proposer: p, reader: r, attempts: map[uint64]*running{}, refused: map[string]refusals{},
 	}
 }
@@ -139,7 +142,7 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 	if a == nil || a.delivery.Queue != cmd.Queue || a.delivery.Job != id {
 		a = &running{} // the attempt runs on another node, has ended, or the id is wrong
 	}
-	settled, d, before, earlier := a.settled, a.delivery, a.before, a.asked
+	settled, d, before := a.settled, a.delivery, a.before
 	if cmd.Op != command.Ack && d != nil {
 		cmd.Moves = len(d.Payload)
 	}
@@ -165,17 +168,12 @@ func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Comma
 	r, err := c.proposer.Propose(ctx, cmd)
 	c.mu.Lock()
 	a.settling--
-	if errors.Is(err, command.ErrHeldBack) && a.asked == cmd { // the node must not repeat it for the handler
-		a.asked = earlier
-	}
 	if err == nil && r.Code == command.Accepted {
 		a.settled = cmd.Op
 	}
 	c.mu.Unlock()
 
 	switch {
-	case errors.Is(err, command.ErrHeldBack):
-		return err
 	case err != nil:
 		c.refuse(cmd.Queue, refusals{backend: 1})
 		return err

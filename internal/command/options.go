@@ -34,7 +34,7 @@ type Options struct {
 	UniqueFor      time.Duration   // the key is free this long after the push, whatever the job does
 	IdempotencyKey string          // a second push with it gets the answer of the first
 	Tags           []string
-	AtMostOnce     bool   // an attempt that has begun is the last, however it ends
+	AtMostOnce     bool   // an attempt that has begun is the last, unless its handler postpones the job
 	Name           string // the kind of job, such as its class
 	Group          string // groups take turns, and may have limits
 }

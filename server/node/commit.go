@@ -10,6 +10,7 @@ import (
 	"pogod/internal/command"
 	"pogod/internal/wake"
 	"pogod/queue"
+	"pogod/raftfsm"
 	"pogod/raftfsm/proposer"
 	"pogod/server/cluster"
 	"pogod/server/config"
@@ -96,7 +97,7 @@ func (n *node) merged(now, file queue.Definitions, whole bool) queue.Definitions
 	})
 
 	if p.last == nil {
-		return now.Change(now.New(file), file)
+		return now.Change(beforeFirst(now, file), file)
 	}
 	next := now.Change(*p.last, file)
 	for name, q := range next.Queues { // those that only other files need follow [queue] too
@@ -108,6 +109,27 @@ func (n *node) merged(now, file queue.Definitions, whole bool) queue.Definitions
 		}
 	}
 	return next
+}
+
+// beforeFirst returns what a file counts as having been, at a node's first proposal. A new cluster begins at feature
+// level 1, and may have left it by then. What it took from such a file lacks the settings of later levels.
+func beforeFirst(now, file queue.Definitions) queue.Definitions {
+	before, first := now.New(file), raftfsm.DefinitionsWithin(file, command.At(1))
+	if now.Default.Same(first.Default) {
+		before.Default.Limits = now.Default.Limits
+	}
+	for name, q := range before.Queues {
+		if now.Queues[name].Same(first.Queues[name]) {
+			q.Limits = now.Queues[name].Limits
+			before.Queues[name] = q
+		}
+	}
+	for name := range before.Schedules {
+		if now.Schedules[name] == first.Schedules[name] {
+			before.Schedules[name] = now.Schedules[name]
+		}
+	}
+	return before
 }
 
 // completeUnsure repeats a change whose outcome was unknown, as far as that undoes no later one.
@@ -176,9 +198,9 @@ func (n *node) redefine(
 // when the feature level has risen, for the settings that were held back, and after a change whose outcome is unknown.
 // It ends with life.
 func (n *node) keepProposing(life context.Context) {
-	ticks := time.Tick(askEvery)
 	var done uint64 // the level at which it has succeeded
 	for {
+		tried := n.group.FSM.Level()
 		err := n.turns.try(life, func(ctx context.Context) error {
 			level := n.group.FSM.Level()
 			if level == done && n.proposals.unsure == nil {
@@ -193,10 +215,25 @@ func (n *node) keepProposing(life context.Context) {
 		if err != nil {
 			n.log.Debug("this node's queue settings are not applied yet", "error", err)
 		}
-		if !wake.Wait(life, ticks) {
+		if !n.awaitProposal(life, tried) {
 			return
 		}
 	}
+}
+
+// awaitProposal waits for askEvery, or until the feature level has changed: from then on jobs have groups, and must not
+// run for long without their limits. It returns false when life has ended.
+func (n *node) awaitProposal(life context.Context, level uint64) bool {
+	step := askEvery
+	if level < n.agreedLevel() {
+		step /= 100
+	}
+	for left := askEvery; left > 0 && n.group.FSM.Level() == level; left -= step {
+		if !wake.Wait(life, time.After(step)) {
+			return false
+		}
+	}
+	return life.Err() == nil
 }
 
 func (n *node) proposeCurrent(ctx context.Context) error {

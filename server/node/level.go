@@ -2,6 +2,7 @@ package node
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 
 	"pogod/internal/command"
@@ -30,6 +31,21 @@ func (n *node) replicated(d queue.Definitions) queue.Definitions {
 		f.QueueSettings &^= 1 << queue.OriginTag
 	}
 	return d.Within(&f)
+}
+
+// raiseAlone raises the level of a single node, and defines what the former level held back. So no job runs without
+// its limits.
+func (n *node) raiseAlone(ctx context.Context) error {
+	if err := n.leader.Raise(n.agreedLevel()); err != nil {
+		return err
+	}
+	own, base := n.replicated(n.definitions(n.cfg)), n.group.FSM.DefinitionsHash()
+	encoded, hash := own.Encode()
+	if hash == base {
+		return nil
+	}
+	n.leader.SetOwn(encoded, hash)
+	return n.leader.Redefine(ctx, encoded, hash, base)
 }
 
 // noteLevel says why newer features are off. It returns "" if none are.

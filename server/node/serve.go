@@ -301,7 +301,7 @@ func (n *node) startGroup(ctx context.Context) (err error) {
 		Clock: clock.System(), Gather: gatherFor, SessionTTL: ttl, Timeout: n.cfg.Node.PushTimeout, Log: n.log,
 	})
 	n.queue = queue.NewClient(n.proposer, n.group.FSM)
-	n.queue.Now = n.group.FSM.Now
+	n.queue.Now, n.queue.Features = n.group.FSM.Now, n.group.FSM.Features
 	n.cron = cron.NewClient(n.proposer, n.group.FSM)
 	n.kv = kv.NewClient(kv.Config{
 		Proposer: n.proposer, Reader: n.group.FSM, Alone: n.cluster == nil, Space: n.space.CheckSpace,
@@ -323,7 +323,7 @@ func (n *node) lead(ctx context.Context) error {
 	}()
 	err := n.leader.WaitReady(ctx)
 	if err == nil && n.group.FSM.Level() < n.agreedLevel() {
-		err = n.leader.Raise(n.agreedLevel())
+		err = n.raiseAlone(ctx)
 	}
 	if err != nil {
 		return fmt.Errorf("the node did not become the leader of its group: %w", errors.Join(err, n.group.Err()))

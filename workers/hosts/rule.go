@@ -11,6 +11,7 @@ type look struct {
 	backlog  int // work that could begin, and has no host
 	working  int // ready hosts that have work
 	free     int // the other ready hosts
+	between  int // those of free that do not ask for work; a script may hang there
 	starting int // places without a ready host
 	leaving  int // retired hosts that have not exited yet
 }
@@ -40,7 +41,7 @@ func (r *rule) decide(l look, now time.Duration) int {
 	// Work must wait at two looks in a row. At one look it may just be on its way to a process, also of another node.
 	before := r.unserved
 	r.unserved = max(l.backlog-l.free-l.starting, 0)
-	if l.backlog > 0 && l.free == 0 {
+	if l.backlog > 0 && l.free == l.between {
 		if l.working == 0 {
 			return 0 // nothing shows that a host of this set would take work
 		}

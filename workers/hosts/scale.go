@@ -168,6 +168,8 @@ func (h *Hosts) censusLocked(s *Set, load link.Load) census {
 			c.ready = append(c.ready, x.pid)
 			if has(load.Idle, x) {
 				idle = append(idle, p)
+			} else {
+				c.between++
 			}
 		}
 	}
