@@ -16,6 +16,7 @@ func TestRuleGrows(t *testing.T) {
 		"not for one look":        {look{working: 1}, look{backlog: 9, working: 1}, 0},
 		"for what waited twice":   {look{backlog: 1, working: 1}, look{backlog: 9, working: 1}, 1},
 		"not beside a free host":  {look{backlog: 9, working: 2}, look{backlog: 9, working: 1, free: 1}, 0},
+		"beside one that hangs":   {look{backlog: 3, working: 1}, look{backlog: 3, working: 1, free: 1, between: 1}, 2},
 		"not while none works":    {look{backlog: 9, starting: 1}, look{backlog: 9, starting: 1}, 0},
 		"less those that start":   {look{backlog: 3, working: 1}, look{backlog: 3, working: 1, starting: 2}, 1},
 		"by a first step":         {look{backlog: 99, working: 1}, look{backlog: 99, working: 1}, firstStep},
