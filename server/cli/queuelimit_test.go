@@ -130,7 +130,7 @@ func TestTheFilterByGroupReachesTheNode(t *testing.T) {
 			}
 			w.WriteHeader(http.StatusBadRequest)
 		}))
-		run(Deps{}, append(strings.Fields("queue "+args), "--group", "a&b", "--admin", node.Listener.Addr().String())...)
+		run(Deps{}, strings.Fields("queue "+args+" --group a&b --admin "+node.Listener.Addr().String())...)
 		node.Close()
 
 		if len(asked) == 0 || <-asked != "a&b" {
