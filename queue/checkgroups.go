@@ -56,13 +56,13 @@ func (c *census) expectGroups() error {
 		return true, nil
 	})
 
-	wakeAt, errWake := q.firstTimeIn(c.tx, asleep)
-	dropAt, errDrop := q.firstTimeIn(c.tx, leftOver)
+	wakeAt, wakeHold, errWake := q.firstAsleep(c.tx)
+	dropAt, errDrop := q.firstDrop(c.tx)
 	if err := cmp.Or(err, errWake, errDrop); err != nil {
 		return err
 	}
 	if all := q.groups; count != all.count || ready != all.ready || offered != all.offered ||
-		wakeAt != all.wakeAt || dropAt != all.dropAt {
+		wakeAt != all.wakeAt || wakeHold != all.wakeHold || dropAt != all.dropAt {
 		return fmt.Errorf("%w: its %d groups do not add up to %+v", ErrInconsistent, count, all)
 	}
 	return nil

@@ -39,7 +39,8 @@ type groupSet struct {
 	turns     uint64 // the last turn or number that was given
 	looseTurn uint64 // that of the jobs without a group
 	wakeAt    int64  // the first steady time in the line asleep; 0: it is empty
-	dropAt    int64  // likewise for leftOver
+	wakeHold  int64  // the heldUntil of that group, which tells whether it waits for a hold or for the rate
+	dropAt    int64  // the first steady time in the line leftOver; 0: it is empty
 	unswept   uint64 // from this number on, groups may be filed by former limits; 0: none is
 
 	open map[string]*group // those that have reserved jobs, or that the current command has changed
@@ -57,7 +58,7 @@ func (g *group) fields() tagged.Fields {
 func (all *groupSet) fields() tagged.Fields {
 	return tagged.Fields{
 		1: &all.count, 2: &all.ready, 3: &all.offered, 4: &all.turns, 5: &all.looseTurn, 6: &all.wakeAt, 7: &all.dropAt,
-		8: &all.unswept,
+		8: &all.unswept, 9: &all.wakeHold,
 	}
 }
 

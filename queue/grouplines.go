@@ -11,7 +11,7 @@ import (
 // A group stands in at most one line, so that nobody has to search for the next one. The bucket groupLines has:
 //
 //	inTurn (1), rank of its next job (1), turn (8), number (8)  it may have a job now
-//	asleep (1), steady time (8), number (8)                     it may then
+//	asleep (1), steady time (8), heldUntil (8), number (8)      it may then
 //	leftOver (1), steady time (8), number (8)                   it has no jobs, and is forgotten then
 const (
 	inTurn byte = iota
@@ -81,7 +81,8 @@ func (q *queueState) lineFor(tx *storage.Tx, g *group, now int64) (line string, 
 	case g.ready == 0 || g.room(l) == 0:
 		return "", 0, nil
 	case max(g.heldUntil, next) > now:
-		return g.lineKey([]byte{asleep}, uint64(max(g.heldUntil, next))), 0, nil
+		wakes := binary.BigEndian.AppendUint64([]byte{asleep}, uint64(max(g.heldUntil, next)))
+		return g.lineKey(wakes, uint64(g.heldUntil)), 0, nil
 	}
 
 	key, err := q.nextOf(tx, g)
@@ -106,10 +107,10 @@ func (q *queueState) moveTo(tx *storage.Tx, g *group, line string) (err error) {
 
 	in := func(which byte) bool { return was != "" && was[0] == which || line != "" && line[0] == which }
 	if in(asleep) && err == nil {
-		q.groups.wakeAt, err = q.firstTimeIn(tx, asleep)
+		q.groups.wakeAt, q.groups.wakeHold, err = q.firstAsleep(tx)
 	}
 	if in(leftOver) && err == nil {
-		q.groups.dropAt, err = q.firstTimeIn(tx, leftOver)
+		q.groups.dropAt, err = q.firstDrop(tx)
 		q.updateDue()
 	}
 	return err
@@ -119,8 +120,16 @@ func (q *queueState) firstIn(tx *storage.Tx, line byte) ([]byte, error) {
 	return q.first(tx, groupLines, []byte{line}, []byte{line})
 }
 
-func (q *queueState) firstTimeIn(tx *storage.Tx, line byte) (int64, error) {
-	k, err := q.firstIn(tx, line)
+func (q *queueState) firstAsleep(tx *storage.Tx) (wakeAt, heldUntil int64, err error) {
+	k, err := q.firstIn(tx, asleep)
+	if k == nil {
+		return 0, 0, err
+	}
+	return int64(binary.BigEndian.Uint64(k[1:])), int64(binary.BigEndian.Uint64(k[9:])), err
+}
+
+func (q *queueState) firstDrop(tx *storage.Tx) (int64, error) {
+	k, err := q.firstIn(tx, leftOver)
 	if k == nil {
 		return 0, err
 	}

@@ -48,10 +48,10 @@ func (q *queueState) waitsFor(now int64) Wait {
 	case gate == nil || gate.supplyAt(q.set.steady(now)) > 0:
 	case q.groups.wakeAt == 0:
 		ofGroups = ForGroupConcurrency
-	case q.limits.GroupRate.Count > 0:
-		ofGroups = ForGroupRate
-	default:
+	case q.groups.wakeHold > q.set.steady(now):
 		ofGroups = ForGroupHold
+	default:
+		ofGroups = ForGroupRate
 	}
 	return q.firstWait(ofGroups, now)
 }
