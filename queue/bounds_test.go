@@ -239,6 +239,9 @@ func TestStatusJSON(t *testing.T) {
 	empty := m.stats("q")
 	m.push("q", "x")
 	st := m.stats("q")
+	const none = `{"concurrency":0,"rate":"","group_concurrency":0,"group_rate":""}`
+	const unlimited = `"postponed":0,"waits_for":"","groups":0,"limits":` + none + `,"configured_limits":` + none +
+		`,"override_until":null,"paused_until":null,"held_until":null,`
 	for _, c := range []struct {
 		status queue.Status
 		want   string
@@ -249,14 +252,14 @@ func TestStatusJSON(t *testing.T) {
 			`"dropped_shutdown":0,` +
 			`"backend_errors":0,"max_payload_bytes":9,"oldest_pending_at":null,` +
 			`"paused":false,"deleted":0,"purged":0,"retried":0,"trimmed":0,"completed":0,"expired":0,"duplicates":0,` +
-			`"idempotency_keys":0,"suspects":0}`},
+			`"idempotency_keys":0,` + unlimited + `"suspects":0}`},
 		{st.Status(true), `{"queue":"q","ready":true,"pending":1,"delayed":0,"reserved":0,"failed":0,"enqueued":1,` +
 			`"reserved_total":0,` +
 			`"acked":0,"released":0,"failed_total":0,"dropped_full":0,"dropped_payload_too_large":0,` +
 			`"dropped_shutdown":0,` +
 			`"backend_errors":0,"max_payload_bytes":9,"oldest_pending_at":"1970-01-01T00:16:40Z",` +
 			`"paused":false,"deleted":0,"purged":0,"retried":0,"trimmed":0,"completed":0,"expired":0,"duplicates":0,` +
-			`"idempotency_keys":0,"suspects":0}`},
+			`"idempotency_keys":0,` + unlimited + `"suspects":0}`},
 	} {
 		if got, err := json.Marshal(c.status); err != nil || string(got) != c.want {
 			t.Errorf("%s %v\nwant %s", got, err, c.want)

@@ -63,7 +63,13 @@ func (n *fakeNode) View(f func(tx *storage.Tx) error) error {
 func fakeClient(t *testing.T, def queue.Definition) (c *queue.Client, n *fakeNode, session uint64) {
 	t.Helper()
 	n = &fakeNode{machine: machineOf(t, def)}
-	return queue.NewClient(n, n), n, n.openSession()
+	return n.newClient(), n, n.openSession()
+}
+
+func (n *fakeNode) newClient() *queue.Client {
+	c := queue.NewClient(n, n)
+	c.Now = func() int64 { return n.now }
+	return c
 }
 
 // deliver pushes a job and reserves it.

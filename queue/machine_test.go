@@ -199,7 +199,7 @@ func (m *machine) stats(name string) queue.Stats {
 // client reads what the machine holds. Its lists commit.
 func (m *machine) client() *queue.Client {
 	n := &fakeNode{machine: m}
-	return queue.NewClient(n, n)
+	return n.newClient()
 }
 
 // failed lists the failed jobs.

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"pogod/internal/pinned"
 )
 
 // Nodes change what they changed, not what their files have of old.
@@ -90,6 +92,8 @@ func TestChangeOfEachValue(t *testing.T) {
 			f.SetInt(7)
 		case reflect.String:
 			f.SetString("7")
+		case reflect.Struct:
+			pinned.Fill(f.Addr().Interface())
 		default:
 			f.Set(reflect.ValueOf([]time.Duration{7}))
 		}

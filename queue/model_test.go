@@ -21,6 +21,7 @@ type modelLimits struct {
 	retain                             int64   // milliseconds
 	timeout                            int64   // milliseconds
 	backoff                            []int64 // milliseconds
+	caps                               modelCaps
 }
 
 type modelDefinitions struct {
@@ -59,14 +60,15 @@ type modelJob struct {
 	failedTo                string // where its notice goes
 	stopping, notice        bool
 	hasKey                  bool // its unique key
+	keepsPlace              bool // delayed: its turn stays
 }
 
 func (j *modelJob) spent() uint64 { return j.attempts - j.interruptions }
 
 // modelCounters is in the order of the contract: enqueued, reserved_total, acked,
 // released, failed_total, dropped_full, dropped_payload_too_large, dropped_shutdown,
-// backend_errors, deleted, purged, retried, trimmed, expired, duplicates.
-type modelCounters [15]uint64
+// backend_errors, deleted, purged, retried, trimmed, expired, duplicates, postponed.
+type modelCounters [16]uint64
 
 const (
 	enqueued = iota
@@ -84,6 +86,7 @@ const (
 	trimmed
 	expired
 	duplicates
+	postponed
 )
 
 type modelQueue struct {
@@ -94,6 +97,7 @@ type modelQueue struct {
 	paused         bool
 	counters       modelCounters
 	pushes         []modelPush // that had an idempotency key
+	modelThrottle
 
 	checkIdle int64  // when somebody looks whether it is needed
 	idle      bool   // it was empty at the last look
@@ -114,6 +118,10 @@ type model struct {
 	marks    map[uint64]int // what turn it was when the machine said that step
 	notices  []*modelJob    // that the command has failed, and that another queue hears of
 	cutShort bool           // the last Tick moved all that it may, and did not come to every queue
+
+	rationed  *ration       // that of the current command
+	jumped    int64         // the sum of the jumps of time
+	relimited []*modelQueue // those whose limits of groups the command has changed
 }
 
 // observed is what only the machine can choose: ids and leases. The model demands
@@ -125,13 +133,19 @@ type observed struct {
 	last   uint64 // the counter after the command: notices have the last numbers
 	next   uint64 // where to go on
 	to     uint64 // and how far
+
+	override modelOverride // what the payload of a SetLimits says
 }
 
 // ration is what one command may move: 1,000 jobs, and one behind which the bytes of all
 // reach the entry's room.
 type ration struct{ jobs, room, moved int }
 
-func (m *model) ration() *ration { return &ration{1000, m.room, 0} }
+// ration begins that of a command.
+func (m *model) ration() *ration {
+	m.rationed = &ration{1000, m.room, 0}
+	return m.rationed
+}
 
 func (r *ration) spent() bool { return r.moved == r.jobs || r.moved > 0 && r.room <= 0 }
 
@@ -185,6 +199,8 @@ func (m *model) in(q *modelQueue, place modelPlace) (jobs []*modelJob) {
 }
 
 func (m *model) apply(c *command.Command, o observed) command.Result {
+	m.ration()
+	defer m.fileChanged()
 	defer m.pushNotices(o)
 	switch c.Op {
 	case command.Push, command.PushMany:
@@ -213,7 +229,10 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 	case command.PurgeFailed:
 		return m.purge(q)
 	case command.Pause, command.Resume:
-		q.paused = c.Op == command.Pause
+		m.pause(q, c)
+		return command.Result{Code: command.Accepted}
+	case command.SetLimits:
+		m.setLimits(q, o.override, c.Delay)
 		return command.Result{Code: command.Accepted}
 	case command.Clear:
 		return m.clear(q, c, o)
@@ -288,21 +307,27 @@ func (m *model) enter(q *modelQueue, payload string, o observed) *modelJob {
 	return j
 }
 
-// ready puts a job behind those that wait.
+// ready puts a job behind those that wait, unless it has kept its place.
 func (m *model) ready(j *modelJob) {
+	if j.keepsPlace {
+		j.place, j.keepsPlace = isReady, false
+		return
+	}
 	m.turn++
 	j.place, j.turn = isReady, m.turn
+	m.joins(j)
 }
 
 func (m *model) reserve(c *command.Command, o observed) command.Result {
 	q := m.queue(c.Queue)
-	if q == nil || q.paused || !m.live[c.Session] {
+	if q == nil || !m.live[c.Session] {
 		return command.Result{Code: command.Accepted}
 	}
 	r := m.ration()
 	n := 0
-	for _, j := range m.in(q, isReady) {
-		if uint64(n) == c.Count || !r.take(j) {
+	for uint64(n) < c.Count {
+		j := m.next(q)
+		if j == nil || !r.take(j) {
 			break
 		}
 		if j.expiry() <= m.now {
@@ -317,6 +342,7 @@ func (m *model) reserve(c *command.Command, o observed) command.Result {
 		j.reservedAt, j.deadline = m.now, m.now+j.limits().timeout+5000
 		j.attempts++
 		q.counters[reservedTotal]++
+		m.served(j)
 	}
 	return command.Result{Code: command.Accepted, Count: uint64(n)}
 }
@@ -329,12 +355,18 @@ func (m *model) settle(j *modelJob, c *command.Command) {
 	switch c.Op {
 	case command.Touch:
 		j.deadline = max(j.deadline, m.now+cmp.Or(int64(c.Delay), j.limits().timeout)+5000)
+	case command.Postpone:
+		j.output = c.Output
+		m.toBack(j.group())
+		m.postpone(j, c)
 	case command.Ack:
 		j.output = c.Output
+		m.toBack(j.group())
 		m.complete(j, "acked")
 		j.queue.counters[acked]++
 	case command.Fail:
 		j.output = c.Output
+		m.toBack(j.group())
 		if !m.stops(j) {
 			m.note(j, "failed", c.Reason)
 			m.fail(j, c.Reason)
@@ -358,6 +390,7 @@ func (m *model) fail(j *modelJob, reason string) {
 }
 
 func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason string) {
+	m.toBack(j.group())
 	if j.stopping && cause == command.Unstarted {
 		j.queue.counters[deleted]++
 		m.drop(j)
@@ -402,7 +435,7 @@ func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason st
 			delay = limits.backoff[min(j.spent()+j.crashes, n)-1]
 		}
 	}
-	if delay > 0 {
+	if j.keepsPlace = j.ordered(); delay > 0 {
 		j.place, j.due = isDelayed, m.now+delay
 		return
 	}
@@ -412,6 +445,7 @@ func (m *model) release(j *modelJob, cause command.Cause, delay int64, reason st
 func (m *model) endSession(session uint64) {
 	delete(m.live, session)
 	m.freeOrphans(m.ration())
+	m.fileChanged()
 }
 
 func (m *model) orphans() (jobs []*modelJob) {
@@ -470,11 +504,12 @@ func (m *model) keeps(j *modelJob) bool {
 // looks removes a queue that was empty for a day, and reports whether it did.
 func (m *model) looks(q *modelQueue) bool {
 	jobs := len(m.in(q, isReady)) + len(m.in(q, isDelayed)) + len(m.in(q, isReserved)) + len(m.in(q, isFailed))
-	if jobs == 0 && !q.paused && q.idle && len(q.pushes) == 0 && q.seen == q.counters[enqueued] {
+	empty := jobs == 0 && !q.paused && q.timesDue() == math.MaxInt64 && len(q.existing()) == 0
+	if empty && q.idle && len(q.pushes) == 0 && q.seen == q.counters[enqueued] {
 		m.remove(q)
 		return true
 	}
-	q.idle, q.seen, q.checkIdle = jobs == 0 && !q.paused, q.counters[enqueued], m.now+modelDay
+	q.idle, q.seen, q.checkIdle = empty, q.counters[enqueued], m.now+modelDay
 	return false
 }
 
@@ -528,6 +563,7 @@ func (m *model) nextDue() int64 {
 		if q.auto {
 			due = min(due, q.checkIdle)
 		}
+		due = min(due, q.timesDue())
 	}
 	return due
 }
@@ -561,6 +597,7 @@ func (m *model) fresh(old *modelJob, o observed) *modelJob {
 	j := m.enter(old.queue, old.payload, o)
 	j.first, j.notice, j.origin = old.first, old.notice, old.origin
 	m.give(j, old.options)
+	m.joins(j)
 	return j
 }
 
@@ -588,13 +625,15 @@ func (m *model) define(d modelDefinitions) {
 		limits, named := d.queues[q.name]
 		switch {
 		case named:
-			q.limits, q.declared, q.auto = limits, true, false
+			m.relimit(q, func() { q.limits, q.declared, q.auto = limits, true, false })
 		case q.auto && d.auto:
-			q.limits, q.declared = d.defaults, true
+			m.relimit(q, func() { q.limits, q.declared = d.defaults, true })
 		default:
 			q.declared = false
 		}
 	}
+	m.ration()
+	m.fileChanged()
 }
 
 func sortedNames(queues map[string]modelLimits) (names []string) {

@@ -34,6 +34,7 @@ func (m *model) clear(q *modelQueue, c *command.Command, o observed) command.Res
 	standing := slices.DeleteFunc(m.in(q, isReady), func(j *modelJob) bool {
 		return c.From != 0 && j.turn > m.marks[step]
 	})
+	slices.SortStableFunc(standing, byLane)
 	if r.More = take(standing); r.More {
 		r.Next = step
 	}

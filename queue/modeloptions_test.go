@@ -62,7 +62,8 @@ func (j *modelJob) weight() int {
 	for _, a := range j.history {
 		n += len(a.reason) + len(a.output)
 	}
-	return n + 4096*(len(j.options.Tags)+min(len(j.options.UniqueKey), 1)+min(int(j.options.Expires), 1))
+	o := &j.options
+	return n + 4096*(len(o.Tags)+min(len(o.UniqueKey), 1)+min(int(o.Expires), 1)+min(len(o.Group), 1))
 }
 
 func itemsOf(c *command.Command) (items []string) {
@@ -80,7 +81,7 @@ func (m *model) open(name string) *modelQueue {
 		q = m.add(name)
 	}
 	if !q.declared {
-		q.declared, q.auto, q.limits = true, true, m.defs.defaults
+		m.relimit(q, func() { q.declared, q.auto, q.limits = true, true, m.defs.defaults })
 		q.checkIdle, q.idle = m.now+modelDay, false
 	}
 	return q
@@ -151,6 +152,7 @@ func (m *model) admit(q *modelQueue, c *command.Command, options command.Options
 		if c.Delay > 0 {
 			j.place, j.due = isDelayed, m.now+int64(c.Delay)
 		}
+		m.joins(j)
 	}
 	return answer
 }
@@ -165,6 +167,7 @@ func modelEach(c *command.Command, shared command.Options, jobs int) []command.O
 		own, _ := command.DecodeOptions([]byte(item))
 		more := slices.DeleteFunc(own.Tags, func(tag string) bool { return slices.Contains(shared.Tags, tag) })
 		all[i].Name, all[i].Tags = cmp.Or(own.Name, shared.Name), slices.Concat(shared.Tags, more)
+		all[i].Group = cmp.Or(own.Group, shared.Group)
 		if len(all[i].Tags) > 16 {
 			return nil
 		}
@@ -262,6 +265,10 @@ func (m *model) pushNotices(o observed) {
 	var pushed []*modelJob
 	for _, failed := range m.notices {
 		tags, _ := json.Marshal(append([]string{}, failed.options.Tags...))
+		if failed.options.Group != "" {
+			group, _ := json.Marshal(failed.options.Group)
+			tags = fmt.Appendf(tags, `,"group":%s`, group)
+		}
 		quoted, _ := json.Marshal(failed.payload)
 		payload := fmt.Sprintf(
 			`{"id":%q,"original_id":%q,"queue":%q,"reason":%q,"attempts":%d,"failed_at":%q,"tags":%s,"payload":%s}`,

@@ -32,6 +32,10 @@ func (m *model) takeTurns(r *ration, answer *command.Result) {
 }
 
 func (m *model) takeTurn(q *modelQueue, r *ration, answer *command.Result) {
+	if r.spent() {
+		return
+	}
+	m.endTimes(q)
 	m.expireAll(q, r)
 	for _, j := range m.in(q, isDelayed) {
 		if j.due <= m.now && r.take(j) {
@@ -48,6 +52,7 @@ func (m *model) takeTurn(q *modelQueue, r *ration, answer *command.Result) {
 	}
 	m.trimCompleted(q, r)
 	m.forgetPushes(q, r)
+	m.tidyGroups(q, r)
 	if q.auto && q.checkIdle <= m.now && r.take(&modelJob{}) && m.looks(q) {
 		answer.To++
 	}

@@ -38,6 +38,7 @@ func TestPinnedRecords(t *testing.T) {
 	t.Parallel()
 	pinned.Record(t, "job", (*wholeJob).encode, decodeWholeJob)
 	pinned.Record(t, "queue", (*queueState).encode, decodeQueueState)
+	pinned.Record(t, "group", (*group).encode, func(b []byte) (*group, error) { return decodeGroup(seqKey(1), b) })
 
 	pinned.Record(t, "queue-settings", (*State).encodeSettings, func(b []byte) (*State, error) {
 		s := &State{}

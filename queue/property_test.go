@@ -21,6 +21,7 @@ type pair struct {
 	*rapid.T
 	m      *machine
 	model  *model
+	names  []string         // of the queues that commands go to
 	ids    []command.JobID  // of all jobs ever
 	handed []queue.Delivery // all deliveries ever
 	all    []uint64         // all sessions ever
@@ -36,19 +37,8 @@ func TestStateAgreesWithModel(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	rapid.Check(t, func(rt *rapid.T) {
-		path := filepath.Join(dir, strconv.FormatInt(dataFiles.Add(1), 10))
-		p := &pair{T: rt, m: newMachine(rt, path), model: newModel()}
-		p.m.now = 1_000_000
-		p.m.room = rapid.SampledFrom([]int{queue.EntryBudget, 60}).Draw(rt, "room")
-		p.model.room = p.m.room
-		p.model.now = p.m.now
-		p.m.level = rapid.Uint64Range(1, 2).Draw(rt, "level")
-		p.model.level = p.m.level
-		defer func() {
-			_ = p.m.store.Close()
-			remove(path)
-		}()
-		p.openSession(rt)
+		p := newPair(rt, dir, rapid.Uint64Range(1, 2).Draw(rt, "level"))
+		defer p.close()
 		p.define(modelDefinitions{queues: map[string]modelLimits{
 			"a": {timeout: 1000, completed: 2},
 			"b": {timeout: 100, attempts: 2, crashes: 2, backoff: []int64{10, 200}, failedTo: "a"},
@@ -93,6 +83,10 @@ func TestStateAgreesWithModel(t *testing.T) {
 			"listed2":  p.moveListed,
 			"again":    p.again,
 		}
+		if p.m.level > 1 {
+			actions["groups"], actions["postpone"] = p.pushInGroups, p.postpone
+			actions["override"], actions["hold"] = p.override, p.hold
+		}
 		for range 3 { // rapid's 30 steps are few for a job that fails twice
 			rt.Repeat(actions)
 		}
@@ -100,9 +94,25 @@ func TestStateAgreesWithModel(t *testing.T) {
 	})
 }
 
+// newPair returns one with a session and without queues.
+func newPair(t *rapid.T, dir string, level uint64) *pair {
+	path := filepath.Join(dir, strconv.FormatInt(dataFiles.Add(1), 10))
+	p := &pair{T: t, m: newMachine(t, path), model: newModel(), names: pairNames}
+	p.m.now, p.m.level = 1_000_000, level
+	p.m.room = rapid.SampledFrom([]int{queue.EntryBudget, 60}).Draw(t, "room")
+	p.model.now, p.model.level, p.model.room = p.m.now, level, p.m.room
+	p.openSession(t)
+	return p
+}
+
+func (p *pair) close() {
+	_ = p.m.store.Close()
+	remove(p.m.path)
+}
+
 var pairNames = []string{"a", "a", "a", "b", "b", "b", "c", "made", "a b", ""}
 
-func (p *pair) name(t *rapid.T) string { return rapid.SampledFrom(pairNames).Draw(t, "queue") }
+func (p *pair) name(t *rapid.T) string { return rapid.SampledFrom(p.names).Draw(t, "queue") }
 
 // apply gives c to both and demands the same result.
 func (p *pair) apply(c *command.Command) command.Result { return p.applySeen(c, observed{}) }
@@ -128,6 +138,10 @@ func (p *pair) applySeen(c *command.Command, o observed) command.Result {
 	}
 	if got.Count > command.MaxRecords && got.Code == command.Accepted {
 		p.Fatalf("%+v touched %d jobs", c, got.Count)
+	}
+	if p.model.sweeping() { // the leader does not wait either
+		p.apply(&command.Command{Op: command.Tick})
+		return got
 	}
 	if c.Op == command.Tick && p.model.nextDue() > p.m.now && p.m.state.NextDue() <= p.m.now {
 		if p.model.cutShort { // the next one finds that out
@@ -272,14 +286,18 @@ func (p *pair) tick(t *rapid.T) {
 	}
 }
 
-// setTime sets time, ahead or back: leases move with it, and nothing else does.
+// setTime sets time, ahead or back: leases and limits move with it, and nothing else does.
 func (p *pair) setTime(t *rapid.T) {
 	millis := rapid.Int64Range(-5000, 5000).Draw(t, "set by")
 	p.m.setTime(millis)
 	p.model.now += millis
+	p.model.jumped += millis
 	for _, j := range p.model.in(nil, isReserved) {
 		j.reservedAt += millis
 		j.deadline += millis
+	}
+	for _, q := range p.model.queues {
+		q.jump(millis)
 	}
 }
 
@@ -302,8 +320,13 @@ func (p *pair) onFailed(t *rapid.T) {
 	p.apply(c)
 }
 
-func drawLimits(t *rapid.T) modelLimits {
+func (p *pair) drawLimits(t *rapid.T) modelLimits {
+	var caps modelCaps
+	if p.m.level > 1 && rapid.Bool().Draw(t, "limited") {
+		caps = someCaps(drawer(t))
+	}
 	return modelLimits{
+		caps:     caps,
 		messages: rapid.SampledFrom([]uint64{0, 0, 1, 5}).Draw(t, "messages"),
 		bytes:    rapid.SampledFrom([]uint64{0, 0, 30, 100}).Draw(t, "bytes"),
 		payload:  rapid.SampledFrom([]uint64{0, 0, 2}).Draw(t, "payload"),
@@ -322,11 +345,11 @@ func drawLimits(t *rapid.T) modelLimits {
 
 func (p *pair) redefine(t *rapid.T) {
 	d := modelDefinitions{
-		defaults: drawLimits(t), auto: rapid.Bool().Draw(t, "auto_create"), queues: map[string]modelLimits{},
+		defaults: p.drawLimits(t), auto: rapid.Bool().Draw(t, "auto_create"), queues: map[string]modelLimits{},
 	}
 	for _, name := range []string{"a", "b", "c"} {
 		if rapid.IntRange(0, 3).Draw(t, "dropped") > 0 {
-			d.queues[name] = drawLimits(t)
+			d.queues[name] = p.drawLimits(t)
 		}
 	}
 	p.define(d)
@@ -346,7 +369,7 @@ func (p *pair) define(d modelDefinitions) {
 func definition(l modelLimits) queue.Definition {
 	d := queue.Definition{
 		MaxMessages: l.messages, MaxBytes: l.bytes, MaxPayloadBytes: l.payload, MaxAttempts: l.attempts,
-		MaxCrashes:   l.crashes,
+		MaxCrashes: l.crashes, Limits: l.caps.real(),
 		MaxCompleted: l.completed, MaxIdempotencyKeys: l.keys, FailedTo: l.failedTo,
 		MaxFailed: l.failed, RetainFailed: time.Duration(l.retain) * time.Millisecond,
 		VisibilityTimeout: time.Duration(l.timeout) * time.Millisecond,
@@ -450,23 +473,25 @@ func (p *pair) compareQueue(name string) {
 	got := modelCounters{
 		c.Enqueued, c.ReservedTotal, c.Acked, c.Released, c.FailedTotal, c.DroppedFull, c.DroppedPayloadTooLarge,
 		c.DroppedShutdown, c.BackendErrors, c.Deleted, c.Purged, c.Retried, c.Trimmed, c.Expired, c.Duplicates,
+		c.Postponed,
 	}
 	if got != q.counters {
 		p.Fatalf("counters of %s are %v, want %v", name, got, q.counters)
 	}
 	_, bytes := p.model.load(q)
 	ready := p.model.in(q, isReady)
-	want := queue.Stats{
-		Name: name, Declared: q.declared, Paused: q.paused, Counters: c, MaxPayloadBytes: q.limits.payload,
-	}
+	want := st // compareWaits has the fields that are not set here
+	want.Name, want.Declared, want.Paused = name, q.declared, q.paused
+	want.MaxPayloadBytes, want.OldestPending = q.limits.payload, time.Time{}
 	want.Gauges = queue.Gauges{
 		Ready: uint64(len(ready)), Delayed: uint64(len(p.model.in(q, isDelayed))),
 		Reserved: uint64(len(p.model.in(q, isReserved))), Failed: uint64(len(p.model.in(q, isFailed))), Bytes: bytes,
 		Completed: uint64(len(p.model.in(q, isCompleted))), IdempotencyKeys: uint64(len(q.pushes)),
 	}
+	slices.SortStableFunc(ready, byLane)
 	for i, j := range ready {
 		pushed := time.UnixMilli(j.id.Millis)
-		if i == 0 || j.priority() != ready[i-1].priority() && pushed.Before(want.OldestPending) {
+		if i == 0 || byLane(j, ready[i-1]) != 0 && pushed.Before(want.OldestPending) {
 			want.OldestPending = pushed
 		}
 	}
@@ -481,12 +506,8 @@ func (p *pair) compareQueue(name string) {
 	if p.m.state.Table().Paused(name) != q.paused {
 		p.Fatalf("Table says that %s is paused: %v", name, !q.paused)
 	}
-	if q.paused {
-		ready = nil // for whoever would reserve them
-	}
-	if n := p.m.state.Table().Ready(name); n != uint64(len(ready)) {
-		p.Fatalf("Table says %s has %d ready, want %d", name, n, len(ready))
-	}
+	p.compareGate(q)
+	p.compareWaits(q)
 }
 
 func (p *pair) commit(*rapid.T) {
@@ -512,7 +533,7 @@ func (p *pair) compareReserved(session uint64) {
 			Queue: j.queue.name, Job: j.id, Lease: j.lease, Worker: j.worker, Payload: []byte(j.payload),
 			Attempts: j.attempts, ReservedAt: j.reservedAt, Timeout: timeout,
 			Crashes: j.crashes, MaxCrashes: j.limits().crashes, Stopping: j.stopping,
-			Name: j.options.Name, Retried: j.first != j.id,
+			Name: j.options.Name, Group: j.options.Group, Retried: j.first != j.id,
 			Last: j.limits().attempts > 0 && j.spent() >= j.limits().attempts,
 		}
 		if string(d.Payload) != j.payload {
@@ -530,16 +551,17 @@ func (p *pair) compareReserved(session uint64) {
 // drain takes out every job in order, so that the order of all of them is compared.
 func (p *pair) drain() {
 	p.openSession(nil)
-	for _, q := range p.model.queues {
-		p.apply(&command.Command{Op: command.Resume, Queue: q.name})
-	}
+	open := func(q *modelQueue) bool { return p.model.next(q) != nil } // an ordered group may wait for its head
 	for p.model.jobsDue() < math.MaxInt64 {
 		p.m.now = max(p.m.now, p.model.jobsDue())
 		p.model.now = p.m.now
 		if p.apply(&command.Command{Op: command.Tick}).Count == 0 {
 			p.Fatalf("nothing was done at %d, though something is due", p.m.now)
 		}
-		for len(p.model.in(nil, isReady)) > 0 {
+		for _, q := range p.model.queues {
+			p.unlimit(q)
+		}
+		for slices.ContainsFunc(p.model.queues, open) {
 			for _, q := range p.model.queues {
 				p.apply(&command.Command{Op: command.Reserve, Queue: q.name, Session: p.all[len(p.all)-1], Count: 1000})
 			}
@@ -549,6 +571,9 @@ func (p *pair) drain() {
 					p.apply(&command.Command{Op: command.Ack, Queue: j.queue.name, Job: j.id, Lease: j.lease})
 				}
 			}
+		}
+		if left := p.model.in(nil, isReady); len(left) > 0 && p.model.jobsDue() == math.MaxInt64 {
+			p.Fatalf("%d jobs wait for ever", len(left))
 		}
 	}
 	p.compare(nil)

@@ -100,6 +100,9 @@ func (p *pair) compareFiled() {
 func (p *pair) compareList(q *modelQueue, place modelPlace, tag string) []*modelJob {
 	const most, page = 40, 2
 	want := slices.DeleteFunc(p.model.in(q, place), func(j *modelJob) bool { return !j.tagged(tag) })
+	if place == isReady {
+		slices.SortStableFunc(want, byLane)
+	}
 	want = want[:min(len(want), most)]
 
 	var got []*queue.Job
@@ -130,4 +133,5 @@ func (p *pair) compareJob(j *queue.Job, w *modelJob) {
 	if got != want {
 		p.Fatalf("a job of %s is %swant %s", w.queue.name, got, want)
 	}
+	p.compareJobWaits(j, w)
 }

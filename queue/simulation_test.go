@@ -63,6 +63,9 @@ func generate(m *machine, r *rand.Rand, n int) (log []event, answers []string) {
 			if r.IntN(2) == 0 {
 				withOptions(c, r.IntN)
 			}
+			if r.IntN(2) == 0 {
+				inGroups(c, r.IntN)
+			}
 		case k < 55:
 			c.Op, c.Session, c.Worker, c.Count = command.Reserve, session, "jobs", uint64(r.IntN(4))
 			before := m.counter
@@ -82,6 +85,14 @@ func generate(m *machine, r *rand.Rand, n int) (log []event, answers []string) {
 			if c.Op != command.Ack && c.Op != command.Touch {
 				c.Reason = "boom"
 			}
+			if r.IntN(6) == 0 {
+				c = settle(command.Postpone, &d)
+				somePostpone(c, r.IntN)
+			}
+		case k < 86 && r.IntN(2) == 0:
+			someHold(c, r.IntN)
+		case k < 86:
+			c = someOverride(r.IntN).command(c.Queue, r.Uint64N(20_000))
 		case k < 93:
 			m.now += int64(r.IntN(1500))
 			if r.IntN(40) == 0 {
@@ -264,6 +275,7 @@ func randomDefinitions(r *rand.Rand) *queue.Definitions {
 				RetainFailed: time.Duration(r.IntN(2)*r.IntN(20)) * time.Second,
 				MaxCompleted: r.Uint64N(8), MaxIdempotencyKeys: r.Uint64N(2),
 				FailedTo: oneOf(r.IntN, "", "a", "made"),
+				Limits:   oneOf(r.IntN, modelCaps{}, someCaps(r.IntN)).real(),
 				Backoff:  []time.Duration{time.Duration(r.IntN(3)) * 100 * time.Millisecond},
 			}
 		}

@@ -1,0 +1,46 @@
+package queue_test
+
+import (
+	"testing"
+	"time"
+
+	"pogod/queue"
+)
+
+func TestARateIsReadAndWritten(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]queue.Rate{
+		"10/s":           {Count: 10, Per: time.Second},
+		"100/m":          {Count: 100, Per: time.Minute},
+		"1000/h":         {Count: 1000, Per: time.Hour},
+		"5000/d":         {Count: 5000, Per: 24 * time.Hour},
+		"5/10s":          {Count: 5, Per: 10 * time.Second},
+		"100/m burst 20": {Count: 100, Per: time.Minute, Burst: 20},
+	} {
+		if got, err := queue.ParseRate(text); got != want || err != nil {
+			t.Errorf("%q is %#v, %v", text, got, err)
+		}
+		if got := want.String(); got != text {
+			t.Errorf("%q is written as %q", text, got)
+		}
+	}
+	if got, err := queue.ParseRate("10"); got.String() != "10/s" || err != nil {
+		t.Errorf("a number alone is %#v, %v", got, err)
+	}
+	if got := (queue.Rate{}).String(); got != "" {
+		t.Errorf("no rate is written as %q", got)
+	}
+}
+
+func TestWhatIsNoRateIsRefused(t *testing.T) {
+	t.Parallel()
+	for _, text := range []string{
+		"10/", "/s", "ten/s", "-1/s", "1.5/s", "10/x", "10/0s", "10/-1s", "10/s/s", "10/s burst", "10/s burst -1",
+		"10/s burst x", "10/s burst 2 more", "10/s 20", "18446744073709551616/s", "1/18446744073709551615d",
+		"1/d burst 18446744073709551615", "10/s burst 11", "10001/s", "1/32d", "0/s",
+	} {
+		if got, err := queue.ParseRate(text); err == nil {
+			t.Errorf("%q is read as %#v", text, got)
+		}
+	}
+}
