@@ -56,7 +56,8 @@ final class WithoutExtensionTest extends TestCase
     public function testNodeThatKnowsNoNamesTakesTheJobs(): void
     {
         $this->serve(workers: 0);
-        $code = 'dispatch(new App\Step("a")); app("queue")->bulk([new App\Step("b"), new App\Nothing()]);';
+        $code = 'dispatch(new App\Step("a", messageGroup: 7));'
+            . 'app("queue")->bulk([new App\Step("b", messageGroup: 7), new App\Nothing()]);';
         $older = "{$this->startProxy()}/older";
 
         $this->assertSame('', $this->evaluate($code, "POGOD_URL=$older"));

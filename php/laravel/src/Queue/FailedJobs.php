@@ -180,7 +180,7 @@ final class FailedJobs implements FailedJobProviderInterface, CountableFailedJob
             'id' => $job['id'],
             'connection' => $this->connection,
             'queue' => $job['queue'],
-            'payload' => $payload,
+            'payload' => $hasName ? Group::keptIn($payload, $job['group'] ?? null) : $payload,
             'exception' => $hasName ? Reason::toText($job['reason'], $laravelJob) : $job['reason'],
             'failed_at' => date('Y-m-d H:i:s', strtotime($job['ended_at'])),
         ];

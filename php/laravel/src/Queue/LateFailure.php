@@ -30,7 +30,8 @@ final class LateFailure
     {
         $payload = trim($job->getRawBody());
         $copy = self::mark($reason) . substr($payload, 1, -1) . self::END;
-        $answer = Node::push($job->getQueue(), $copy, ['priority' => self::PRIORITY] + Options::of($payload));
+        $options = ['priority' => self::PRIORITY, 'group' => $job->group()] + Options::of($payload);
+        $answer = Node::push($job->getQueue(), $copy, $options);
 
         Node::expect("record the failure of job {$job->getJobId()}", $answer);
 

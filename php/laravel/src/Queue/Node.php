@@ -76,19 +76,19 @@ final class Node
     }
 
     /**
-     * A node that knows neither `name` nor `each` has pushed nothing. It may have refused the options for their size
-     * before it read them. That is not remembered, for the node may be upgraded next.
+     * A node that does not know `name`, `group` or `each` has pushed nothing. It may have refused the options for their
+     * size before it read them. That is not remembered, for the node may be upgraded next.
      */
     private static function evenIfOlder(array $options, callable $push): string
     {
         try {
             return $push($options);
         } catch (ValueError $e) {
-            if (!preg_match('/unknown option "(name|each)"|options must not be over/', $e->getMessage())) {
+            if (!preg_match('/unknown option "(name|group|each)"|options must not be over/', $e->getMessage())) {
                 throw $e;
             }
         }
-        unset($options['name'], $options['each']);
+        unset($options['name'], $options['group'], $options['each']);
 
         return $push($options);
     }

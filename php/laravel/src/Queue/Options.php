@@ -27,6 +27,9 @@ final class Options
         }
 
         $options = ['name' => self::name($job), 'tags' => self::tags($job)];
+        if (($group = Group::name($job[Group::KEY] ?? null)) !== null) {
+            $options['group'] = $group;
+        }
         $tries = empty($job['retryUntil']) ? min((int) ($job['maxTries'] ?? 0), 999_999) : 0;
         if ($tries > 0) {
             $options['max_attempts'] = $tries + 1; // Laravel fails a released job at the delivery after its last try
@@ -49,7 +52,7 @@ final class Options
      */
     public static function shared(array $all): array
     {
-        $shared = array_uintersect_assoc(...[...$all, fn ($a, $b) => $a <=> $b]);
+        $shared = array_uintersect_assoc(...[...$all, fn ($a, $b) => (int) ($a !== $b)]); // "07" is not "7"
         $shared['tags'] = array_values(array_intersect(...array_column($all, 'tags')));
         if (array_column($all, 'max_crashes')) {
             $shared['max_crashes'] ??= 0; // their tries differ, so the worker counts
@@ -61,12 +64,13 @@ final class Options
     /**
      * What a job has besides the shared options, as an entry of the option `each`.
      *
-     * @return array{name?: string, tags?: list<string>}
+     * @return array{name?: string, group?: string, tags?: list<string>}
      */
     public static function own(array $options, array $shared): array
     {
         $own = [
             'name' => isset($shared['name']) ? null : $options['name'],
+            'group' => isset($shared['group']) ? null : $options['group'] ?? null,
             'tags' => array_values(array_diff($options['tags'], $shared['tags'])) ?: null,
         ];
 

@@ -33,7 +33,10 @@ class PogodJob extends Job implements JobContract
     /** What retryUntil() has found for a job that the node has retried. */
     private mixed $deadline = null;
 
-    /** @param array{id: ?string, job: string, queue: string, payload: string, attempts: int, retried?: bool} $delivery */
+    /**
+     * @param array{id: ?string, job: string, queue: string, payload: string, attempts: int, retried?: bool,
+     *     group?: string} $delivery
+     */
     public function __construct(Container $container, string $connectionName, private readonly array $delivery)
     {
         $this->container = $container;
@@ -56,6 +59,12 @@ class PogodJob extends Job implements JobContract
     public function payload(): array
     {
         return $this->decoded ??= parent::payload();
+    }
+
+    /** Null for a job without one. A node below feature level 2 knows of none, but the payload does. */
+    public function group(): ?string
+    {
+        return Group::name($this->delivery['group'] ?? null) ?? Group::name($this->payload()[Group::KEY] ?? null);
     }
 
     /** Every delivery counts, also one that lost its node: a job with one try never runs twice. */
@@ -181,7 +190,7 @@ class PogodJob extends Job implements JobContract
         $changes = ['attempts' => $attempts] + ($this->isRetried() ? ['retryUntil' => $this->retryUntil()] : []);
         $copy = json_encode($changes + $this->payload(), JSON_UNESCAPED_UNICODE | JSON_THROW_ON_ERROR);
 
-        return Node::push($this->queue, $copy, ['delay' => $delay] + Options::of($copy));
+        return Node::push($this->queue, $copy, ['delay' => $delay, 'group' => $this->group()] + Options::of($copy));
     }
 
     /** If the queue is full, or the node is gone, the record goes where those of other connections are. */

@@ -69,14 +69,14 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         PogodException::unlessExtensionIsLoaded();
         $queue = $this->getQueue($queue);
 
-        // Null must mean that the queue is empty: queue:work then sleeps, stops or turns to a less urgent queue.
+        // Null must mean that no job may run: queue:work then sleeps, stops or turns to a less urgent queue.
         for ($race = 0; $race <= self::LOST_RACES; $race++) {
             if ($job = $this->reserve($queue)) {
                 return $job;
             }
 
             $status = Node::status($queue)[0]; // throws without a node, which would look like an empty queue
-            if ($status['pending'] === 0 || $status['paused']) {
+            if ($status['pending'] === 0 || $status['paused'] || !empty($status['waits_for'])) {
                 break;
             }
         }
@@ -152,12 +152,15 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         return method_exists($this, 'resolveQueue') ? $this->resolveQueue($name) : $name; // Queue::forward()
     }
 
-    /** Tags go into the payload, so that a job keeps them through queue:retry. */
+    /** Tags and the group go into the payload, so that a job keeps them through queue:retry. */
     protected function createObjectPayload($job, $queue): array
     {
         $payload = parent::createObjectPayload($job, $queue);
         if (is_string($job->batchId ?? null)) {
             $payload['data']['batchId'] ??= $job->batchId; // a newer Laravel has put it there
+        }
+        if (($group = Group::of($job)) !== null) {
+            $payload[Group::KEY] = $group;
         }
 
         return $payload + array_filter(['tags' => Tags::of($job)]);

@@ -54,8 +54,8 @@ trait PushesInBulk
     }
 
     /**
-     * A commit has one set of options, besides names and tags. Workers make up for those that it leaves out, but for
-     * the delay and the time-out. Jobs of one delay keep their order.
+     * A commit has one set of options, besides names, groups and tags. Workers make up for those that it leaves out,
+     * but for the delay and the time-out. Jobs of one delay keep their order.
      */
     private function pushAll(string $queue, Collection $pushes): void
     {

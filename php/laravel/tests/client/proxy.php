@@ -20,7 +20,7 @@ while ($client = stream_socket_accept($server, -1)) {
         $node = stream_socket_client("unix://$argv[1]");
         $head = preg_replace(["~$prefix~", '/Host: \S+/'], ['', 'Host: localhost'], $head, 1);
         $sent = stream_get_contents($client, (int) $length);
-        $unknown = $way === 'older' ? ['"name":' => '"nom?":', '"each":' => '"chq?":'] : [];
+        $unknown = $way === 'older' ? ['"name":' => '"nom?":', '"each":' => '"chq?":', '"group":' => '"grpe?":'] : [];
         fwrite($node, "$head\r\n\r\n" . strtr($sent, $unknown));
         $answer = stream_get_contents($node);
         $body = explode("\r\n\r\n", $answer, 2)[1];
@@ -28,7 +28,7 @@ while ($client = stream_socket_accept($server, -1)) {
 
         fwrite($client, match ($way) {
             'whole' => $answer,
-            'older' => strtr($answer, ['nom?' => 'name', 'chq?' => 'each']), // a node that lacks those options
+            'older' => strtr($answer, ['nom?' => 'name', 'chq?' => 'each', 'grpe?' => 'group']), // a node without them
             'chunked' => "HTTP/1.1 103 Hints\r\n\r\nHTTP/1.1 200\r\ntransfer-encoding: chunked\r\n\r\n" . join($chunks),
             'endless' => "HTTP/1.0 200 OK\r\n\r\n$body",
             'cut' => substr($answer, 0, -5),
