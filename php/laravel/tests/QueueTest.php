@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Tests;
 use App\Ledger;
 use App\Step;
 use App\UniqueStep;
+use DateInterval;
 use Illuminate\Queue\Events\JobProcessing;
 use Illuminate\Queue\Events\JobQueued;
 use Illuminate\Queue\Jobs\InspectedJob;
@@ -108,14 +109,19 @@ final class QueueTest extends TestCase
     {
         method_exists(QueueManager::class, 'pauseFor') || $this->markTestSkipped('This Laravel pauses no queues.');
         Queue::push(new Step('job'));
+        $end = fn () => strtotime(Node::status('default')[0]['paused_until'] ?? '1970-01-01Z');
 
         Queue::pause('pogod', 'default');
-        Queue::pauseFor('pogod', 'default', 1);
-        $this->assertFalse(Node::status('default')[0]['paused']);
+        foreach ([[7200, 7200], [now()->addHour(), 3600], [new DateInterval('P1D'), 86400]] as [$time, $seconds]) {
+            Queue::pauseFor('pogod', 'default', $time);
+            $this->assertEqualsWithDelta(time() + $seconds, $end(), 600);
+        }
+        Queue::pauseFor('pogod', 'default', 0);
+        $this->project->await('the pause has ended', fn () => !Node::status('default')[0]['paused']);
 
         $this->server->run('pogod queue pause default');
         Queue::pauseFor('pogod', 'default', 1);
-        $this->assertTrue(Node::status('default')[0]['paused']);
+        $this->assertSame([true, 0], [Node::status('default')[0]['paused'], $end()]);
     }
 
     public function testEveryRefusalThrows(): void

@@ -302,14 +302,29 @@ final class WorkerTest extends TestCase
         $this->serve(workers: 1);
 
         Queue::pauseFor('pogod', 'default', 3600);
-        dispatch(new Step('job'));
-        $this->project->await('the job is postponed', fn () => $this->jobs('completed'));
+        $id = Queue::push(new Step('job'));
+        $this->assertSame('pause', Node::status('default')[0]['waits_for']);
         $this->artisan('queue:pause pogod:default');
         $this->assertSame([true, []], [Node::status('default')[0]['paused'], Ledger::of('job')]);
 
         $this->artisan('queue:resume pogod:default');
         $this->awaitEmptyQueues();
-        $this->assertSame(['succeed'], Ledger::of('job'));
+        $this->assertSame([['succeed'], [$id]], [Ledger::of('job'), array_column($this->jobs('completed'), 'id')]);
+    }
+
+    public function testQueueThatOnlyLaravelHasPausedIsHeld(): void
+    {
+        method_exists(QueueManager::class, 'pauseAll') || $this->markTestSkipped('This Laravel pauses no queues.');
+        $this->serve(workers: 1, tomlChanges: self::SHORT_SLEEP);
+
+        Queue::pauseAll();
+        $ids = [Queue::push(new Step('job', tries: 1)), Queue::push(new Step('job', 'delete', tries: 1))];
+        $this->project->await('the queue is held', fn () => Node::status('default')[0]['waits_for'] === 'hold');
+
+        Queue::resumeAll();
+        $this->awaitEmptyQueues();
+        $this->assertSame(['succeed', 'delete'], Ledger::of('job'));
+        $this->assertEqualsCanonicalizing($ids, array_column($this->jobs('completed'), 'id'));
     }
 
     public function testSchedulerRunsInHostAndDefinesItsTasksAnew(): void

@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use Illuminate\Support\Facades\Queue;
+
 /**
  * Stands for the connection in the loop of a worker script. The node chooses the next job and offers it. Until the
  * job is started it can go back, and keeps its id, its place and its tries.
@@ -92,12 +94,24 @@ final class Deliveries
         return $this->running;
     }
 
-    /** Given back, a job of a paused queue would be offered again and again, before those of the other queues. */
+    /**
+     * Given back, a job of a paused queue would be offered again and again, before those of the other queues. So it
+     * holds its queue, and keeps its place. A queue that only this worker leaves out is not held for the others.
+     */
     private function makeWay(): void
     {
         [$job, $this->offer] = [$this->offer, null];
-        $this->asked = (bool) rescue(fn () => $job?->postpone(self::POSTPONE_FOR));
+        $this->asked = (bool) rescue(fn () => $job?->postpone(self::POSTPONE_FOR, $this->holdFor($job)));
 
         pogo_worker_sleep(0.25); // or the whole queue would go round at full speed
+    }
+
+    /** A notice waits in another queue than the one that its job names. */
+    private function holdFor(PogodJob $job): string
+    {
+        $isPaused = method_exists(Queue::getFacadeRoot(), 'isPaused')
+            && Queue::isPaused($this->getConnectionName(), $job->getQueue());
+
+        return $isPaused && !$job instanceof NoticedJob ? 'queue' : '';
     }
 }

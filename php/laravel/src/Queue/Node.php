@@ -7,6 +7,7 @@ namespace Pogod\Laravel\Queue;
 use Generator;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\WithoutExtension;
+use ReflectionMethod;
 use ValueError;
 
 /**
@@ -45,6 +46,28 @@ final class Node
 
         return self::evenIfOlder($options, fn (array $options) => $client?->pushMany($queue, $payloads, $options)
             ?? pogo_queue_push_many($queue, $payloads, $options));
+    }
+
+    /** False: the node, its feature level, the extension or the client is too old for a pause with an end. */
+    public static function pauseFor(string $queue, float $seconds): bool
+    {
+        $client = WithoutExtension::client();
+        $isKnown = $client
+            ? (new ReflectionMethod($client, 'pause'))->getNumberOfParameters() > 1 // or it would pause for ever
+            : function_exists('pogo_queue_postpone');
+        if (!$isKnown) {
+            return false;
+        }
+
+        $answer = $client?->pause($queue, $seconds) ?? @pogo_queue_pause($queue, $seconds); // an older node warns
+        $said = json_decode($answer, true);
+        if (isset($said['held_back']) || $said['code'] === PogodException::UNAVAILABLE) {
+            self::status($queue); // throws if the reason is that there is no node
+
+            return false;
+        }
+
+        return self::expect("pause [$queue]", $answer)['ok'];
     }
 
     /** @return list<array> the figures of one queue, or of all */

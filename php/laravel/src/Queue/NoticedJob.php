@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use DateInterval;
+use DateTimeInterface;
 use Illuminate\Queue\MaxAttemptsExceededException;
 
 /**
@@ -31,6 +33,9 @@ final class NoticedJob extends PogodJob
     /** Throws as queue:work does for a job without tries, so that no JobProcessed follows. */
     public function fire(): void
     {
+        if ($this->carrier->isReleased()) { // a listener has postponed it
+            return;
+        }
         $this->fail();
 
         throw $this->cause;
@@ -66,9 +71,9 @@ final class NoticedJob extends PogodJob
         return $this->carrier->touch($seconds);
     }
 
-    public function postpone(int $seconds): bool
+    public function postpone(DateTimeInterface|DateInterval|int|float $seconds = 0, string $hold = ''): bool
     {
-        return $this->carrier->postpone($seconds);
+        return $this->carrier->postpone($seconds, $hold);
     }
 
     public function previousAttempt(): ?array

@@ -11,10 +11,10 @@ use Illuminate\Support\Facades\Queue;
 use Pogod\Laravel\PogodException;
 
 /**
- * Makes queue:pause and queue:resume pogod's own.
+ * Makes queue:pause, queue:resume and pauseFor() pogod's own.
  *
- * Laravel also marks a pause in the cache, and the workers obey that. It is enough for a pause that ends by itself,
- * and for a queue that no push has made yet.
+ * Laravel also marks a pause in the cache, and the workers obey that. It is enough for a queue that no push has made
+ * yet, and for a pause with an end that pogod is too old for.
  *
  * @internal
  */
@@ -26,12 +26,7 @@ final class Pauses
             return;
         }
 
-        // A pause with an end replaces Laravel's endless one, but not that of `pogod queue pause`.
-        if ($event->ttl === null) {
-            $this->pause($event);
-        } elseif (Cache::store()->has($this->key($event))) {
-            $this->resumed($event);
-        }
+        $event->ttl === null ? $this->pause($event) : $this->pauseFor($event);
     }
 
     public function resumed(QueuePaused|QueueResumed $event): void
@@ -58,17 +53,46 @@ final class Pauses
         Cache::store()->forever($this->key($event), true);
     }
 
+    /** It replaces Laravel's earlier pause, but not an endless one of `pogod queue pause`. */
+    private function pauseFor(QueuePaused $event): void
+    {
+        if (Cache::store()->has($this->key($event))) {
+            $this->replace($event) || $this->resumed($event);
+            Cache::store()->forget($this->key($event));
+
+            return;
+        }
+
+        // Without the node, Laravel's mark has paused the queue all the same.
+        rescue(function () use ($event): void {
+            $status = Node::status(Queue::connection($event->connection)->getQueue($event->queue))[0];
+            if (!$status['paused'] || isset($status['paused_until'])) {
+                $this->replace($event);
+            }
+        });
+    }
+
+    private function replace(QueuePaused $event): bool
+    {
+        $queue = Queue::connection($event->connection);
+        $time = is_object($event->ttl) ? $event->ttl : (int) $event->ttl; // as the cache reads it
+
+        return (bool) $this->unlessUnknown(fn () => $queue->pauseFor($time, $event->queue));
+    }
+
     private function key(QueuePaused|QueueResumed $event): string
     {
         return "pogod:paused:$event->connection:$event->queue";
     }
 
-    private function unlessUnknown(callable $call): void
+    private function unlessUnknown(callable $call): mixed
     {
         try {
-            $call();
+            return $call();
         } catch (PogodException $e) {
             throw_unless($e->getCode() === PogodException::UNKNOWN_QUEUE, $e);
+
+            return null;
         }
     }
 }

@@ -4,6 +4,8 @@ declare(strict_types=1);
 
 namespace Pogod\Laravel\Queue;
 
+use DateInterval;
+use DateTimeInterface;
 use Illuminate\Container\Container;
 use Illuminate\Contracts\Queue\Job as JobContract;
 use Illuminate\Queue\Jobs\Job;
@@ -11,7 +13,7 @@ use Illuminate\Queue\ManuallyFailedException;
 use Pogod\Laravel\PogodException;
 use Throwable;
 
-/** One delivery of a job. It is settled once: acked, released or failed. */
+/** One delivery of a job. It is settled once: acked, released, postponed or failed. */
 class PogodJob extends Job implements JobContract
 {
     /** How many more deliveries a job gets for a failed() that did not come back. */
@@ -25,8 +27,14 @@ class PogodJob extends Job implements JobContract
     /** True from the job's start until it returns. It stays so if the job throws. */
     private bool $running = false;
 
+    /** True while the job and its middleware run. */
+    private bool $firing = false;
+
     /** True if the job was released or deleted, and has no record of a failure. */
     private bool $leftEarly = false;
+
+    /** Once it is set, only fail() changes what becomes of the job. */
+    private ?Postponement $postponement = null;
 
     private array $decoded;
 
@@ -95,15 +103,33 @@ class PogodJob extends Job implements JobContract
 
     public function fire(): void
     {
-        $this->running = true;
-        parent::fire();
+        if ($this->postponement) { // by a listener of JobProcessing
+            return;
+        }
+
+        $this->running = $this->firing = true;
+        try {
+            parent::fire();
+        } catch (Throwable $e) {
+            throw_if(!$this->postponement, $e);
+            report($e); // the worker would count it against tries and maxExceptions
+        } finally {
+            $this->firing = false;
+        }
         $this->running = false;
+
+        if ($this->postponement && !$this->putBack()) {
+            $this->leave(pogo_queue_release(...), $this->postponement->wholeSeconds());
+        }
     }
 
     public function delete(): void
     {
         parent::delete();
 
+        if ($this->postponement) {
+            return;
+        }
         if (!$this->hasFailed()) {
             $this->leave(pogo_queue_ack(...));
         } elseif (!$this->failing) {
@@ -114,6 +140,10 @@ class PogodJob extends Job implements JobContract
     /** A job that was deleted, failed or released before comes again too, as with Laravel's own drivers. */
     public function release($delay = 0): void
     {
+        if ($this->postponement) {
+            return;
+        }
+
         $seconds = max(0, $this->secondsUntil($delay));
         $isGone = $this->isDeletedOrReleased();
         parent::release($delay);
@@ -128,6 +158,7 @@ class PogodJob extends Job implements JobContract
     /** The node is told last. So if PHP ends before failed() has returned, the job or its notice comes again. */
     public function fail($e = null): void
     {
+        $this->postponement = null;
         $cause = $e ?? new ManuallyFailedException();
         $isRecorded = rescue(fn () => LateFailure::isRecorded($this), false, report: false);
 
@@ -153,20 +184,28 @@ class PogodJob extends Job implements JobContract
     }
 
     /**
-     * Puts back a job that has not begun, without using up a try: pushes a copy, then acks this one.
-     * False: the queue has no room for the copy.
+     * Puts the job back without using up a try. One that runs goes back when its middleware has returned: any sooner,
+     * another worker could get it while it still holds a lock, such as that of WithoutOverlapping.
+     *
+     * False: the job is settled already, or an older pogod has no room for a copy of it.
+     *
+     * @param ''|'group'|'queue' $hold what waits with the job
      */
-    public function postpone(int $seconds): bool
+    public function postpone(DateTimeInterface|DateInterval|int|float $seconds = 0, string $hold = ''): bool
     {
-        $answer = $this->pushCopy($this->attempts() - 1, $seconds);
-        if (in_array(json_decode($answer)->code, [PogodException::QUEUE_FULL, PogodException::TOO_LARGE], true)) {
+        $postponement = new Postponement($seconds, $hold);
+        if ($this->lease === null || $this->hasFailed()) {
             return false;
         }
 
-        Node::expect("postpone job {$this->getJobId()}", $answer);
-        $this->delete();
+        $this->postponement = $postponement;
+        if (!$this->firing && !$this->putBack()) {
+            $this->postponement = null;
 
-        return true;
+            return false;
+        }
+
+        return $this->released = true;
     }
 
     /** @return array{outcome: string, reason: string}|null the attempt before this one, as the node has kept it */
@@ -178,11 +217,29 @@ class PogodJob extends Job implements JobContract
 
         foreach (Node::jobs($this->queue, 'reserved') as $job) {
             if ($job['id'] === $this->getJobId()) {
-                return array_pop($job['history']);
+                return collect($job['history'])->last(fn (array $attempt) => $attempt['outcome'] !== 'postponed');
             }
         }
 
         return null;
+    }
+
+    /** Where pogod cannot postpone, a copy takes the job's place. False: the queue has not taken the copy. */
+    private function putBack(): bool
+    {
+        $code = $this->postponement->send($this->queue, $this->lease);
+        if ($code !== null) {
+            $this->leave(fn () => $code);
+
+            return true;
+        }
+
+        if (!json_decode($this->pushCopy($this->attempts() - 1, $this->postponement->wholeSeconds()))->ok) {
+            return false;
+        }
+        $this->leave(pogo_queue_ack(...));
+
+        return true;
     }
 
     private function pushCopy(int $attempts, int $delay): string

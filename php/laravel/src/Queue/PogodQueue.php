@@ -5,6 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use BackedEnum;
+use DateInterval;
+use DateTimeInterface;
 use Illuminate\Contracts\Queue\ClearableQueue;
 use Illuminate\Contracts\Queue\Queue as QueueContract;
 use Illuminate\Queue\Queue;
@@ -133,6 +135,12 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
     {
         $queue = $this->getQueue($queue);
         Node::expect("pause [$queue]", WithoutExtension::client()?->pause($queue) ?? pogo_queue_pause($queue));
+    }
+
+    /** Pauses the queue for a time, in place of any pause before. False: pogod is too old, and nothing has changed. */
+    public function pauseFor(DateTimeInterface|DateInterval|int|float $time, string|UnitEnum|null $queue = null): bool
+    {
+        return Node::pauseFor($this->getQueue($queue), max(0.001, Postponement::secondsOf($time)));
     }
 
     public function resume($queue = null): void

@@ -21,7 +21,6 @@ enum Difference: string
     case EndInFailed = 'PHP ends during `failed()`';
     case RecordAfterDelete = 'a job fails after `delete()`, or by `markAsFailed()`';
     case Limits = 'a payload over `max_payload_bytes`, or a queue with a space or `/` in its name';
-    case TimedPause = '`Queue::pauseFor()` for one of several queues';
     case BulkEvents = '`JobQueueing` and `JobQueued` in `bulk()` and batches';
 
     /** @return list<string> the lines that a scenario with this difference must have */
@@ -38,7 +37,6 @@ enum Difference: string
             self::EndInFailed => ['+ failed() a MaxAttemptsExceededException(*', '+ failed record a *'],
             self::RecordAfterDelete => ['+ failed record a *'],
             self::Limits => ['- JobQueued a', '- stored: 1', '+ refused'],
-            self::TimedPause => ['- same id: true', '+ same id: false'],
             self::BulkEvents => ['+ JobQueueing *', '+ JobQueued *'],
         };
     }

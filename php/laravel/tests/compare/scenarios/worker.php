@@ -154,8 +154,7 @@ return [
                 dispatch(new Task('b', 'resume'));
             }));
         },
-        ['WorkerQueuePaused', 'ran b#1', 'WorkerQueueResumed', 'ran urgent#1'],
-        differs: [Difference::TimedPause],
+        ['WorkerQueuePaused', 'ran b#1', 'WorkerQueueResumed', 'ran urgent#1', 'same id: true'],
         needs: WorkerQueuePaused::class,
     ),
     'what artisan tells of the command' => new Scenario(

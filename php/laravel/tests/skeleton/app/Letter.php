@@ -8,6 +8,8 @@ use Illuminate\Mail\Mailable;
 
 final class Letter extends Mailable
 {
+    public ?string $messageGroup = null;
+
     public function __construct(public Customer $customer)
     {
     }

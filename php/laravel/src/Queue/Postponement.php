@@ -1,0 +1,61 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Pogod\Laravel\Queue;
+
+use DateInterval;
+use DateTimeInterface;
+use Illuminate\Support\Carbon;
+use InvalidArgumentException;
+
+/**
+ * For how long a job is to be put back, and what waits with it.
+ *
+ * @internal
+ */
+final class Postponement
+{
+    private const MOST_SECONDS = 10 * 365 * 86400;
+
+    /** The codes after which nothing was done: an older node, or none, and a feature level that is too low. */
+    private const NOT_DONE = [2, 7];
+
+    private readonly float $seconds;
+
+    public function __construct(DateTimeInterface|DateInterval|int|float $seconds, private readonly string $hold)
+    {
+        if (!in_array($hold, ['', 'group', 'queue'], true)) {
+            throw new InvalidArgumentException("A postponed job can hold its 'group' or its 'queue', not '$hold'.");
+        }
+
+        $this->seconds = self::secondsOf($seconds);
+    }
+
+    /** The seconds from now, within what the node takes. A time that has passed gives 0. */
+    public static function secondsOf(DateTimeInterface|DateInterval|int|float $time): float
+    {
+        $now = Carbon::now();
+        $time = $time instanceof DateInterval ? $now->copy()->add($time) : $time;
+        $seconds = is_object($time) ? (float) $time->format('U.u') - (float) $now->format('U.u') : $time;
+
+        return $seconds > 0 ? min(round($seconds, 3), self::MOST_SECONDS) : 0;
+    }
+
+    public function wholeSeconds(): int
+    {
+        return (int) ceil($this->seconds);
+    }
+
+    /** The code of pogo_queue_postpone. Null if pogod cannot postpone: the delivery is then still to be settled. */
+    public function send(string $queue, string $lease): ?int
+    {
+        if (!function_exists('pogo_queue_postpone')) {
+            return null;
+        }
+
+        $code = @pogo_queue_postpone($queue, $lease, $this->seconds, $this->hold); // an older node causes a warning
+
+        return in_array($code, self::NOT_DONE, true) ? null : $code;
+    }
+}
