@@ -5,6 +5,8 @@ declare(strict_types=1);
 namespace Pogod\Laravel\Queue;
 
 use Generator;
+use Illuminate\Support\Arr;
+use Illuminate\Support\Str;
 use Pogod\Laravel\PogodException;
 use Pogod\Laravel\WithoutExtension;
 use ReflectionMethod;
@@ -18,6 +20,10 @@ use ValueError;
 final class Node
 {
     public const ACCEPTED = 1;
+
+    // How older nodes refuse options.
+    private const NO_NAMES = ['unknown option "name"', 'unknown option "each"', 'options must not be over'];
+    private const NO_GROUPS = ['unknown option "group"', 'each must be a list'];
 
     /** @param string $what completes "pogod could not ..." */
     public static function expect(string $what, string $answer): array
@@ -107,12 +113,27 @@ final class Node
         try {
             return $push($options);
         } catch (ValueError $e) {
-            if (!preg_match('/unknown option "(name|group|each)"|options must not be over/', $e->getMessage())) {
-                throw $e;
-            }
+            $older = match (true) {
+                Str::contains($e->getMessage(), self::NO_GROUPS) => self::withoutGroups($options),
+                Str::contains($e->getMessage(), self::NO_NAMES) => Arr::except($options, ['name', 'group', 'each']),
+                default => $options,
+            };
+            throw_if($older === $options, $e);
         }
-        unset($options['name'], $options['group'], $options['each']);
 
-        return $push($options);
+        return self::evenIfOlder($older, $push);
+    }
+
+    /**
+     * @param array<string, mixed> $options
+     * @return array<string, mixed>
+     */
+    private static function withoutGroups(array $options): array
+    {
+        if (is_array($options['each'] ?? null)) {
+            $options['each'] = array_map(fn (mixed $own) => Arr::except((array) $own, 'group'), $options['each']);
+        }
+
+        return Arr::except($options, 'group');
     }
 }
