@@ -4,6 +4,7 @@ package node_test
 
 import (
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -54,7 +55,10 @@ func TestE2EPostpone(t *testing.T) {
 		if !strings.Contains(list, `"outcome":"postponed"`) || !strings.Contains(list, `"output":"too early"`) {
 			t.Error(list)
 		}
-		if log := s.log(t); strings.Contains(log, "a job was released") || strings.Contains(log, "a job has failed") {
+
+		// The script above has left jobs of other queues to be released.
+		blamed := regexp.MustCompile(`(a job was released|a job has failed).* queue=planned `)
+		if log := s.log(t); blamed.MatchString(log) {
 			t.Error(log)
 		}
 	})

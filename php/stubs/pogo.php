@@ -138,6 +138,9 @@ function pogo_queue_fail(string $queue, string $deliveryId, string $reason = '')
  *
  * `waits_for` is `pause`, `hold`, `concurrency`, `rate`, `group_hold`, `group_concurrency` or `group_rate`.
  *
+ * The status of over 10,000 queues can be too large for one answer. Then it lacks the limits, `waits_for` and the
+ * three times that end in `_until`. The status of one queue always has them.
+ *
  * An unknown queue gets an entry with `"ready":false` and zeros. Queues come in the order of the `[queue.NAME]` tables,
  * then the others by name. `default` is first if it has no table.
  *
@@ -160,8 +163,8 @@ function pogo_queue(string $data): int {}
  * @param int $limit is clamped to between 1 and 1000. The list ends early if its payloads and output exceed 8 MiB.
  *
  * @return string JSON: `{"ok":true,"queue":"mail","failed":[{"id":"...","queue":"mail","original_id":"...",
- *     "payload":"...","reason":"...","failed_at":"...","attempts":3,"output":"...","name":"","origin":null,
- *     "group":""}],"code":1}`, or `{"ok":false,"code":2|5|6,"message":"...","failed":[]}`
+ *     "payload":"...","reason":"...","failed_at":"...","attempts":3,"output":"...","name":"","group":"",
+ *     "origin":null}],"code":1}`, or `{"ok":false,"code":2|5|6,"message":"...","failed":[]}`
  */
 function pogo_queue_failed(string $queue, int $limit = 100): string {}
 

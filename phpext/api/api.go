@@ -310,18 +310,21 @@ func (s *Server) accept(c *link.Conn, v any) error {
 
 // answerOr answers with v as JSON, or with the refusal when that is too large.
 func (s *Server) answerOr(c *link.Conn, code int32, v any, r refusal) error {
+	err := answerJSON(c, code, v)
+	if errors.Is(err, link.ErrTooLong) {
+		return s.refuseAs(c, r, errors.New("the answer is too large: ask for fewer at once"))
+	}
+	return err
+}
+
+func answerJSON(c *link.Conn, code int32, v any) error {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false) // escaping turns one byte into six
 	if err := e.Encode(v); err != nil {
 		return err
 	}
-
-	err := c.Answer(code, bytes.TrimSuffix(b.Bytes(), []byte{'\n'}))
-	if errors.Is(err, link.ErrTooLong) {
-		return s.refuseAs(c, r, errors.New("the answer is too large: ask for fewer at once"))
-	}
-	return err
+	return c.Answer(code, bytes.TrimSuffix(b.Bytes(), []byte{'\n'}))
 }
 
 func (s *Server) answerJob(c *link.Conn, id command.JobID, err error) error {
@@ -359,14 +362,7 @@ func (s *Server) status(c *link.Conn, f *link.Fields) error {
 		SortAs(all, s.QueueOrder())
 	}
 
-	doc := struct {
-		Ready  bool           `json:"ready"`
-		Queues []queue.Status `json:"queues"`
-	}{ready, make([]queue.Status, 0, len(all))}
-	for i := range all {
-		doc.Queues = append(doc.Queues, all[i].Status(ready))
-	}
-	return s.accept(c, doc)
+	return s.answerStatus(c, ready, all)
 }
 
 // SortAs puts the queues that order names first: applications treat the first as their main queue.
@@ -394,8 +390,8 @@ type failedJob struct {
 	Output     string `json:"output"` // the end of its last attempt's output
 
 	Name   string              `json:"name"`
-	Origin *queue.OriginStatus `json:"origin"`
 	Group  string              `json:"group"`
+	Origin *queue.OriginStatus `json:"origin"`
 }
 
 // maxLimit is the greatest limit of pogo_queue_failed and pogo_queue_list.

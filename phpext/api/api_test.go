@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -187,6 +188,10 @@ const reference = `{"queue":"q","ready":true,"pending":1,"delayed":2,"reserved":
 	`"dropped_full":16,"dropped_payload_too_large":17,"dropped_shutdown":18,` +
 	`"backend_errors":19,"max_payload_bytes":1024,"oldest_pending_at":"2025-11-22T22:57:52.123Z","paused":true,` +
 	`"deleted":20,"purged":21,"retried":22,"trimmed":23,"completed":0,"expired":0,"duplicates":0,"idempotency_keys":0,` +
+	`"postponed":24,"waits_for":"pause","groups":25,` +
+	`"limits":{"concurrency":26,"rate":"10/s","group_concurrency":0,"group_rate":""},` +
+	`"configured_limits":{"concurrency":0,"rate":"","group_concurrency":1,"group_rate":""},` +
+	`"override_until":"2025-11-22T22:57:53Z","paused_until":"2025-11-22T22:57:54Z","held_until":null,` +
 	`"suspects":0}`
 
 func TestStatus(t *testing.T) {
@@ -197,9 +202,12 @@ func TestStatus(t *testing.T) {
 		Counters: queue.Counters{
 			Enqueued: 11, ReservedTotal: 12, Acked: 13, Released: 14, FailedTotal: 15, DroppedFull: 16,
 			DroppedPayloadTooLarge: 17, DroppedShutdown: 18, BackendErrors: 19,
-			Deleted: 20, Purged: 21, Retried: 22, Trimmed: 23,
+			Deleted: 20, Purged: 21, Retried: 22, Trimmed: 23, Postponed: 24,
 		},
 		MaxPayloadBytes: 1024, OldestPending: time.UnixMilli(1763852272123),
+		WaitsFor: "pause", Groups: 25, OverrideUntil: 1763852273000, PausedUntil: 1763852274000,
+		Limits:     queue.Limits{Concurrency: 26, Rate: queue.Rate{Count: 10, Per: time.Second}},
+		Configured: queue.Limits{GroupConcurrency: 1},
 	}
 	b := newBench(t, true)
 	b.queue.stats = []queue.Stats{full}
@@ -211,9 +219,12 @@ func TestStatus(t *testing.T) {
 	b.queue.stats = []queue.Stats{{Name: "no"}}
 	_, body := b.call(request(link.Status, "no"))
 	unknown := object(t, body)["queues"].([]any)[0].(map[string]any)
+	none := object(t, `{"concurrency":0,"rate":"","group_concurrency":0,"group_rate":""}`)
 	for key, v := range unknown {
-		want := map[string]any{"queue": "no", "ready": false, "paused": false, "oldest_pending_at": nil}[key]
-		if v != want && (v != float64(0) || want != nil) {
+		want := map[string]any{
+			"queue": "no", "ready": false, "paused": false, "waits_for": "", "limits": none, "configured_limits": none,
+		}[key]
+		if !reflect.DeepEqual(v, want) && (v != float64(0) || want != nil) {
 			t.Errorf("%s is %v", key, v)
 		}
 	}
@@ -259,11 +270,11 @@ func TestFailedList(t *testing.T) {
 	}
 	want := `{"ok":true,"queue":"mail","failed":[` +
 		`{"id":"5-6","queue":"mail","original_id":"1-2","payload":"<\"\u0000é","reason":"because",` +
-		`"failed_at":"2025-11-22T22:57:52.120Z","attempts":3,"output":"half way\n","name":"","origin":null,` +
-		`"group":""},` +
+		`"failed_at":"2025-11-22T22:57:52.120Z","attempts":3,"output":"half way\n","name":"","group":"",` +
+		`"origin":null},` +
 		`{"id":"3-4","queue":"mail","original_id":"3-4","payload":"","reason":"",` +
-		`"failed_at":"1970-01-01T00:00:00.000Z","attempts":0,"output":"","name":"","origin":null,` +
-		`"group":""}],"code":1}`
+		`"failed_at":"1970-01-01T00:00:00.000Z","attempts":0,"output":"","name":"","group":"",` +
+		`"origin":null}],"code":1}`
 	if code, body := b.call(request(link.Failed, "mail").Int(2)); code != 1 || body != want {
 		t.Errorf("%d %s\nwant %s", code, body, want)
 	}

@@ -37,8 +37,12 @@ push('once', 'a1');
 $first = take('once', 'a1');
 same([1, 1], [pogo_queue_postpone('once', $first->id, 0.02), pogo_queue_postpone('once', $first->id, 0.02)]);
 same(5, pogo_queue_ack('once', $first->id));
-same($first->job, take('once', 'a1')->job);
-same(5, pogo_queue_postpone('once', $first->id));
+$again = take('once', 'a1');
+same($first->job, $again->job);
+
+// The node may still remember the first call, and repeat its answer. Either way the new delivery is not touched.
+same(true, in_array(pogo_queue_postpone('once', $first->id, LONG), [1, 5], true));
+same(1, pogo_queue_ack('once', $again->id));
 
 push('narrow', 'a1', 'a2');
 $job = take('narrow', 'a1');
