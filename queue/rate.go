@@ -27,7 +27,8 @@ const (
 var ErrRate = errors.New(`a rate is written like "10/s", "100/m", "1000/h", "5000/d", "5/10s" or "100/m burst 20"`)
 
 var (
-	rateSyntax = regexp.MustCompile(`^(\d{1,12})(?:(?:\s*/|\s+per)\s*(\d{0,7})\s*([a-z]+))?(?:[\s,]+burst\s+(\d{1,12}))?$`)
+	rateSyntax = regexp.MustCompile(
+		`^(\d{1,12})(?:(?:\s*/|\s+per)\s*(\d{0,7})\s*([a-z]+))?(?:[\s,]+burst\s+(\d{1,12}))?$`)
 	rateUnits  = []struct {
 		length time.Duration
 		names  []string

@@ -75,7 +75,8 @@ func (rs *Runners) Ended(c *link.Conn, worker string, lease uint64, status int64
 	if interrupted {
 		text = a.interrupted.reason // PHP's own text only describes the effect of the interrupt
 	}
-	if rs.worker(worker) != nil {
+	_, retired := rs.leaving[c.Peer.PID]
+	if rs.worker(worker) != nil && (!retired || text != "") {
 		s := rs.ends[worker]
 		s.Restarts++
 		if text != "" {

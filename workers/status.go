@@ -14,7 +14,7 @@ type WorkerStatus struct {
 	Runners     int    // connected
 	Waiting     int    // free
 	Running     int    // in an attempt
-	Restarts    uint64 // scripts that ended
+	Restarts    uint64 // scripts that ended, other than cleanly in a host that was retired
 	LastError   string
 	LastErrorAt time.Time
 }

@@ -69,6 +69,9 @@ func TestE2EWorkerFollowsItsLoad(t *testing.T) {
 	}
 	s.open(t, "long")
 	s.allAckedOnce(t, "jobs", 8)
+	if w := s.document(t).worker(t, "jobs"); w.Restarts != 0 {
+		t.Errorf("retired processes count as restarts: %+v", w)
+	}
 }
 
 func TestE2EPoolAndPagesFollowTheirLoad(t *testing.T) {

@@ -17,10 +17,10 @@ func (p *program) queuePeek() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "peek QUEUE",
 		Short: "List the ready jobs of a queue, or those of another state",
-		Long: `peek lists the jobs that wait for a worker, in the order of delivery. Jobs with a group
-come last in their priority, although groups take turns. peek reserves nothing, and names
-the limit, hold or pause that a job waits for. Payloads are cut to one line. --json shows
-them in full.
+		Long: `peek lists the jobs that wait for a worker, in the order of delivery. But jobs with a
+group come last in their priority, whatever the turns and the order of groups. peek reserves
+nothing, and names the limit, hold or pause that a job waits for. Payloads are cut to one
+line. --json shows them in full.
 
 --state lists other jobs: delayed (the next due first), reserved (the oldest first),
 failed or completed (the newest first).

@@ -50,7 +50,7 @@ func (d *Dispatch) TaskEnded(
 		text = t.canceled // PHP's own text only describes the effect of the interrupt
 	}
 	p := d.pools[pool]
-	if p != nil {
+	if _, retired := d.retired[c.Peer.PID]; p != nil && (!retired || text != "") {
 		p.figures.Restarts++
 		if text != "" {
 			p.figures.LastError, p.figures.LastErrorAt = text, d.cfg.Clock.Now()

@@ -26,7 +26,7 @@ type TaskPoolStatus struct {
 	Cancelled   uint64        // their caller has ended
 	Wait        time.Duration // for a runner, on average
 	Run         time.Duration // on average
-	Restarts    uint64        // scripts that ended
+	Restarts    uint64        // scripts that ended, other than cleanly in a host that was retired
 	LastError   string
 	LastErrorAt time.Time
 }
