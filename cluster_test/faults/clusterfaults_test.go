@@ -18,7 +18,8 @@ const pushRate = 300
 // TestClusterFaults puts three nodes under load and brings kills, pauses and partitions
 // over them, as each seed has them. Whatever happened, no job may be lost, none invented
 // or pushed twice, none repeated without a fault that justifies it, and in the end all
-// nodes have the same state. The calls for locks and counters must be linearizable.
+// nodes have the same state. The calls for locks and counters must be linearizable. Queues and groups must keep
+// their limits and their order, and spend no attempt on that.
 // With POGOD_FAULTS=all, and in the second run, disks fail and are
 // full, data is wiped and flipped, clocks are set, calls are lost and files are reloaded, too. POGOD_FAULTS can also
 // name kinds of faults. POGOD_CLUSTER_SECONDS says how long each run takes, and POGOD_SEED asks for one run with
@@ -40,9 +41,12 @@ func TestClusterFaults(t *testing.T) {
 				kinds = strikeKindsOf(t, cmp.Or(names, "all"))
 				s.c, s.disks = newBesieged(t, bugEnv+"="+os.Getenv(bugEnv)) // to see that a bug is found
 			} else {
-				s.c = harness.NewCluster(t, harness.Build(t, ""), declareOptionQueues)
+				s.c = harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
+					declareOptionQueues(n)
+					declareLimitQueues(n)
+				})
 			}
-			s.keys = startKeyLoad(s.c, seed, total)
+			s.keys, s.limits = startKeyLoad(s.c, seed, total), startLimitLoad(s.c, seed)
 			r, err := s.besiege(seed, newStrikes(draw, total, kinds), pushRate)
 			r.Consistent(t, err)
 			if len(seeds) == 1 {
@@ -69,6 +73,10 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 		c.T.Fatal(err)
 	}
 
+	if s.limits != nil {
+		s.limits.requireEnough(time.Since(begin))
+	}
+
 	c.Whole()
 	if line, err := s.l.Ask("stop", nil); err != nil || line != "stopped" {
 		c.T.Fatal(line, err)
@@ -76,6 +84,9 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	found := options.finish()
 	if s.keys != nil {
 		found = append(found, s.keys.finish()...)
+	}
+	if s.limits != nil {
+		found = append(found, s.limits.finish()...)
 	}
 	if s.reloads != nil {
 		c.Nodes[0].Run("cron", "pause", harness.RunsOften)

@@ -112,6 +112,7 @@ type siege struct {
 	compare *comparison           // of the nodes while they run; nil: they were not built for that
 	reloads *reloads              // of the nodes' files; nil: they were not made for that
 	keys    *keyLoad              // nil: there is no load of locks and counters
+	limits  *limitLoad            // nil: there is no load of queues with limits
 	ongoing []*ongoing
 	number  int
 	struck  int       // the node that the last fault has struck

@@ -69,18 +69,20 @@ func startOptionLoad(c *harness.Cluster, seed uint64) *optionLoad {
 type optionClient struct {
 	*link.Client
 	*rand.Rand
+	lost bool // the connection has ended
 }
 
 func (l *optionLoad) visit(r *rand.Rand, turn func(*optionClient)) {
 	conn, err := link.Dial(context.Background(), l.c.Nodes[r.IntN(len(l.c.Nodes))].Socket(), link.RolePHP, "")
 	if err == nil {
 		defer conn.Close()
-		turn(&optionClient{conn, r})
+		turn(&optionClient{Client: conn, Rand: r})
 	}
 }
 
 func (k *optionClient) ask(request link.Builder, answer any) bool {
 	code, body, err := k.Call(request)
+	k.lost = err != nil
 	return err == nil && code == 1 && (answer == nil || json.Unmarshal(body, answer) == nil)
 }
 
