@@ -22,8 +22,8 @@ const holdLevel = "POGOD_FEATURE_LEVEL=1"
 
 // TestRollingUpgrade replaces three nodes of the last release by this version, one at a time,
 // under the load of jobs, schedules and sockets. One goes back before the level rises. No call
-// may fail and nothing may be lost. Locks and values are refused until the level has risen.
-// From then on they work, and the release is refused.
+// may fail and nothing may be lost. Locks and values are refused until the level has risen,
+// and groups and limits are ignored. From then on they work, and the release is refused.
 func TestRollingUpgrade(t *testing.T) {
 	harness.NotTwice(t)
 	t.Parallel()
@@ -41,6 +41,7 @@ type upgrade struct {
 
 	jobs     *harness.Loader
 	options  *optionLoad
+	limits   *limitLoad // begins when the level has risen
 	hub      *hubLoad
 	begin    time.Time // of the slots that are judged
 	restarts int
@@ -53,7 +54,7 @@ func newUpgrade(t *testing.T, current string, prepare func(*harness.Node)) *upgr
 	u.Cluster = harness.NewCluster(t, u.release, func(n *harness.Node) {
 		prepare(n)
 		declareOptionQueues(n)
-		n.PHP += eachSecond() + hubApp
+		n.PHP += limitsOfRelease() + eachSecond() + hubApp
 	})
 	u.begin = time.Now()
 	return u
@@ -87,6 +88,7 @@ func (u *upgrade) roll() {
 
 	u.replace(0, u.current)
 	u.worksUnder(currentLevel, 0)
+	u.limits = startLimitLoad(u.Cluster, harness.NewSeed(u.T))
 	viewsAt(u.Nodes[0], currentLevel)
 
 	keys := keepKeys(u.Nodes[0])
@@ -107,6 +109,7 @@ func (u *upgrade) replace(i int, bin string, env ...string) {
 	u.restarts++
 	restartNow(u.Cluster, u.jobs, i, u.restarts, func() {
 		n.Bin, n.Env = bin, env
+		u.declareLimitsFor(n, bin)
 		n.Start()
 	})
 
@@ -130,6 +133,7 @@ func (u *upgrade) worksUnder(level int, leaders ...int) {
 			reaches(n, level)
 			if n.Bin == u.current && level == releasedLevel {
 				refusesKeys(n)
+				ignoresGroups(n)
 			}
 		}
 
@@ -184,7 +188,7 @@ func (u *upgrade) judge(extra func(*harness.History) error) {
 	t.Helper()
 	u.hub.judge()
 
-	found := slices.Concat(u.options.finish(), finishSchedules(u.Cluster, u.begin))
+	found := slices.Concat(u.options.finish(), u.limits.finish(), finishSchedules(u.Cluster, u.begin))
 	if u.options.duplicates == 0 || u.options.rounds == 0 {
 		t.Error("the load of options was too thin")
 	}
@@ -199,7 +203,9 @@ func (u *upgrade) judge(extra func(*harness.History) error) {
 func (u *upgrade) releaseIsRefused() {
 	t, n := u.T, u.Nodes[1]
 	n.Stop()
+	u.declareLimitsFor(n, u.release)
 	refusesTheRelease(n, u.release)
+	u.declareLimitsFor(n, u.current)
 
 	fresh := harness.NewNode(t, u.release, "")
 	fresh.Enter(u.LAN, 1)
