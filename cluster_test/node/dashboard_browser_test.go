@@ -51,6 +51,18 @@ func TestBrowserReleasesALock(t *testing.T) {
 	}
 }
 
+// A group is held, the limits are overridden and the queue is paused for a time. The browser asks the API after each.
+func TestBrowserHoldsAndOverrides(t *testing.T) {
+	queue, group := markup("queue"), script("group")+" &state=failed#"
+	s := newDashboardSite(t, fmt.Sprintf("[queue.%q]\nrate = '1/h'\n", queue), developmentMode)
+	s.serve(t)
+	for _, name := range []string{group, "another", group} {
+		s.pushPlan(t, queue, plan{"group": name}, plan{})
+	}
+
+	inBrowser(t, "limits", s.dashboardURL(), "--queue", queue, "--group", group)
+}
+
 // The view of locks says why there can be none.
 func TestBrowserExplainsALowLevel(t *testing.T) {
 	s := newDashboardSite(t, "", developmentMode, "feature_level = 1")
@@ -63,10 +75,12 @@ func TestBrowserViews(t *testing.T) {
 	queue, schedule, worker, node := markup("queue"), markup("schedule"), markup("worker"), markup("node")
 	name, tag := markup("name"), markup("tag")
 	payload, reason, output := script("payload"), script("reason"), script("output")
+	limited, group := markup("limited"), script("group")
 	long := strings.Repeat("Unbroken", 16)
 
 	s := newDashboardSite(t, "[queue]\nmax_attempts = 2\nbackoff = []\nvisibility_timeout = \"1h\"\n[queue."+long+"]\n"+
-		dashboardWorker(t, worker, queue)+"max_processes = 5\n"+
+		fmt.Sprintf("[queue.%q]\nconcurrency = 1\ngroup_rate = '100/m burst 20'\n", limited)+
+		dashboardWorker(t, worker, queue, limited)+"max_processes = 5\n"+
 		withApp+"ping = '1h'\n"+ // the test's socket answers none
 		harness.Schedule(schedule, fmt.Sprintf("cron = '0 3 * * *'\nqueue = %q\npayload = %q\ntags = [%q]",
 			queue, asJSON(t, plan{"print": output, "fail": reason}), tag))+
@@ -90,14 +104,25 @@ func TestBrowserViews(t *testing.T) {
 	s.pushPlan(t, queue, plan{"name": name, "delay": 3600}, plan{})
 	s.pushPlan(t, long, plan{}, plan{"text": payload})
 	s.Run("queue", "pause", long)
+
+	postponed := s.pushPlan(t, limited, plan{"group": group}, plan{"postpone": "group"})
+	s.pushPlan(t, limited, plan{"group": long}, plan{"run_on": true})
+	harness.Eventually(t, "the job after the postponed one runs", func() bool {
+		running := s.firstIDs(t, limited, "reserved")
+		return len(running) == 1 && running[0] != postponed
+	})
+	s.pushPlan(t, limited, plan{"group": long}, plan{})
+
 	subscribeToMarkup(t, s, long)
 	s.holdLock(t, plan{"name": long + long, "owner": script("owner") + long, "ttl": 3 * 3600})
 
 	args := slices.Concat(
 		view("#/", reason),
-		view("#/queues", queue, long),
+		view("#/queues", queue, long, "Concurrency limit"),
 		view("#/queue?"+query("name", queue), queue, reason),
-		view("#/jobs", name, queue, reason),
+		view("#/queue?"+query("name", limited), group, long, "Held for", "100/m burst 20", "Reached"),
+		view("#/job?"+query("queue", limited, "id", postponed), group, "was postponed", "Waits for the"),
+		view("#/jobs", group, name, queue, reason),
 		view("#/jobs?"+query("queue", queue, "state", "failed", "name", name, "tag", tag, "q", payload[:20]), name),
 		view("#/jobs?state=delayed", name),
 		view("#/jobs?"+query("q", markup("nothing"))),

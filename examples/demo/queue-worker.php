@@ -11,6 +11,9 @@ $handle = static function (string $message): void {
     try {
         Shop\Jobs::handle($job['payload']);
         pogo_queue_ack($job['queue'], $job['id']);
+    } catch (Shop\TooManyRequests $refusal) {
+        echo $refusal->getMessage(), "\n";
+        pogo_queue_postpone($job['queue'], $job['id'], $refusal->retryAfter, 'group');
     } catch (DomainException $final) {
         echo $final, "\n";
         pogo_queue_fail($job['queue'], $job['id'], $final->getMessage());

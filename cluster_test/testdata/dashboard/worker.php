@@ -1,7 +1,7 @@
 <?php
 
 // Does what a job's payload says: prints "print", takes "lock" for its attempt, and then fails with "fail", throws
-// "throw", runs on, or is done.
+// "throw", is postponed while it holds what "postpone" names, runs on, or is done.
 
 declare(strict_types=1);
 
@@ -15,6 +15,7 @@ $handle = static function (string $message): void {
     match (true) {
         isset($plan['fail']) => pogo_queue_fail($job['queue'], $job['id'], $plan['fail']),
         isset($plan['throw']) => throw new RuntimeException($plan['throw']),
+        isset($plan['postpone']) => pogo_queue_postpone($job['queue'], $job['id'], 3600, $plan['postpone']),
         isset($plan['run_on']) => sleep(3600),
         default => pogo_queue_ack($job['queue'], $job['id']),
     };

@@ -1,6 +1,6 @@
 <?php
 
-// Pushes so many images that their worker grows to its most.
+// Pushes more images than their queue's rate lets through in two minutes.
 
 declare(strict_types=1);
 
@@ -14,10 +14,12 @@ if (Shop\Lock::take('catalogue:import', 600) === null) {
 }
 
 $images = 500;
+$smallSuppliers = ['Atelier Brûlé', 'Berg & Söhne', 'Kaya Copper', 'Okafor Textiles', 'Tanaka Knives'];
 $import = 'import:' . date('md-Hi');
 for ($i = 1; $i <= $images; $i++) {
     $sku = Chance::product()['sku'];
     $image = ['path' => "products/$sku/$i." . (Chance::percent(5) ? 'heic' : 'jpg'), 'widths' => [320, 640, 1280]];
-    Shop\Queue::push('images', 'ResizeImage', $image, ['tags' => [$import, "product:$sku"]]);
+    $supplier = Chance::percent(55) ? 'Casa Lisboa' : Chance::oneOf($smallSuppliers);
+    Shop\Queue::push('images', 'ResizeImage', $image, ['group' => $supplier, 'tags' => [$import, "product:$sku"]]);
 }
 echo "Imported $images images\n";

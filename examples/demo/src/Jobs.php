@@ -35,11 +35,12 @@ final class Jobs
         $tags = ['tags' => ["order:{$order['id']}", "customer:{$order['customer']['id']}"]];
         Queue::mail(new Mail('OrderConfirmation', $order['customer'], ['order' => $order]), $tags);
         Queue::push('default', 'RenderInvoice', ['order' => $order['id'], 'charge' => $charge], $tags);
+        $receiver = Chance::oneOf(['warehouse', 'books', 'crm']) . '.example.org';
         Queue::push('webhooks', 'DeliverWebhook', [
-            'url' => 'https://' . Chance::oneOf(['warehouse', 'books', 'crm']) . '.example.org/hooks/orders',
+            'url' => "https://$receiver/hooks/orders",
             'headers' => ['Authorization' => 'Bearer ' . bin2hex(random_bytes(12))],
             'body' => ['event' => 'order.paid', 'order' => $order],
-        ], $tags);
+        ], ['group' => $receiver] + $tags);
         pogo_websocket_publish('shop', 'private-orders', 'paid', json_encode(['order' => $order['id']]));
     }
 

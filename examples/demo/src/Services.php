@@ -37,7 +37,11 @@ final class Services
         return 'ch_' . bin2hex(random_bytes(8));
     }
 
-    /** The warehouse is away for two minutes in ten. */
+    /**
+     * The warehouse is away for two minutes in ten.
+     *
+     * @throws TooManyRequests
+     */
     public static function post(string $url): void
     {
         if (str_contains($url, 'warehouse') && time() % 600 < 120) {
@@ -45,6 +49,9 @@ final class Services
             throw new RuntimeException("cURL error 28: Operation timed out for $url");
         }
         Chance::work(140);
+        if (str_contains($url, 'crm') && Chance::percent(15)) {
+            throw new TooManyRequests(retryAfter: 20);
+        }
     }
 
     public static function resize(string $path, int $width): void

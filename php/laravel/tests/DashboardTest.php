@@ -108,6 +108,24 @@ final class DashboardTest extends DashboardTestCase
         $this->assertSame([1, 0], [$count('%20a%2Bb%20'), $count('a%2Bb')]);
     }
 
+    public function testGroupsAndLimitsArePassedOn(): void
+    {
+        $this->serveSite();
+        $this->configure(self::GATES);
+        [$ada, $bob] = [$this->visitor(self::ADA), $this->visitor('bob')];
+        Queue::push(new Step('job'));
+        $rate = fn () => $bob->get('queues/default')['limits']['rate'];
+        $override = '{"for":3600,"rate":"5/s"}';
+
+        $this->assertSame([403, ''], [$bob->change('POST', 'queues/default/limits', $override), $rate()]);
+        $this->assertSame([200, '5/s'], [$ada->change('POST', 'queues/default/limits', $override), $rate()]);
+        $this->assertSame([200, ''], [$ada->change('DELETE', 'queues/default/limits'), $rate()]);
+
+        $this->assertSame(200, $ada->change('POST', 'queues/default/pause', '{"for":3600,"group":"<b>"}'));
+        $this->assertSame(['<b>'], array_column($bob->get('queues/default/groups')['groups'], 'group'));
+        $this->assertArrayHasKey('hosts', $bob->get('history/processes?range=hour'));
+    }
+
     public function testPollsLeaveTheSessionAlone(): void
     {
         $worker = "[web]\nworker = 'public/worker.php'\n[[schedule]]";

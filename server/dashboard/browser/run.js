@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { foreign, link, roles, signedOut } from "./access.js";
+import { limits } from "./limits.js";
 import { locks } from "./locks.js";
 import { retry } from "./retry.js";
 import { views } from "./views.js";
@@ -12,6 +13,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
 
   retry       --reason TEXT --count N
   locks       --lock NAME
+  limits      --queue NAME --group NAME
   views       VIEW... [--all] [--screenshots DIRECTORY]
   signed-out  VIEW... --secret TEXT
   link        VIEW --link LINK
@@ -20,7 +22,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
 
 A VIEW is --view '#/queues' [--shows TEXT]...`;
 
-const checks = { retry, locks, views, "signed-out": signedOut, link, roles, foreign };
+const checks = { retry, locks, limits, views, "signed-out": signedOut, link, roles, foreign };
 
 function readArguments() {
 	const one = { type: "string" };
@@ -36,6 +38,8 @@ function readArguments() {
 			reason: one,
 			count: one,
 			lock: one,
+			queue: one,
+			group: one,
 			view: many,
 			shows: many,
 			all: { type: "boolean" },
@@ -99,7 +103,7 @@ const options = readArguments();
 if (
 	!options.check ||
 	!options.url ||
-	(![retry, locks, foreign].includes(options.check) && options.views.length === 0)
+	(![retry, locks, limits, foreign].includes(options.check) && options.views.length === 0)
 ) {
 	console.error(usage);
 	process.exit(2);

@@ -81,7 +81,7 @@ async function checkWidth(visit) {
 	}
 }
 
-async function checkWithAxe(visit) {
+export async function checkWithAxe(visit) {
 	await visit.page.evaluate(axe.source);
 	const violations = await visit.page.evaluate(
 		async (runOnly) => (await window.axe.run({ runOnly, preload: false, resultTypes: ["violations"] })).violations,

@@ -50,6 +50,9 @@ export class Visit {
 	/** Whether the node is expected to answer 401, which Chromium logs as an error. */
 	mayBeRefused = false;
 
+	/** Another status that it is expected to answer. */
+	expectedStatus = 0;
+
 	place = "";
 
 	/** Opens a window with storage of its own. url is the dashboard's address, without a view. */
@@ -131,7 +134,8 @@ export class Visit {
 		const { page } = this;
 		page.on("pageerror", (error) => this.fault(`the script threw ${error.stack}`));
 		page.on("console", (message) => {
-			if (message.type() === "error" && !(this.mayBeRefused && message.text().includes("status of 401"))) {
+			const expected = message.text().includes(`status of ${this.mayBeRefused ? 401 : this.expectedStatus} `);
+			if (message.type() === "error" && !expected) {
 				this.fault(`the console says: ${message.text()} (${message.location().url})`);
 			}
 		});

@@ -21,7 +21,7 @@ declare namespace Api {
 		ready: boolean;
 		reason: string;
 		jobs: Counts;
-		queues: { total: number; paused: string[]; paused_total: number };
+		queues: { total: number; paused: string[]; paused_total: number; limited: { queue: string; waits_for: string }[] };
 		oldest: { queue: string; since: Time } | null;
 		unserved: string[];
 		notes: string[];
@@ -30,6 +30,7 @@ declare namespace Api {
 		processes: { total: number; running: number };
 		names: boolean;
 		locks: boolean;
+		limits: boolean;
 	}
 
 	interface Doctor {
@@ -49,6 +50,34 @@ declare namespace Api {
 		completed: number;
 		paused: boolean;
 		oldest_pending_at: Time | null;
+		waits_for: string;
+		limits: Limits;
+		configured_limits: Limits;
+		override_until: Time | null;
+		paused_until: Time | null;
+		held_until: Time | null;
+		groups: number;
+	}
+
+	/** 0 and "" are no limit. */
+	interface Limits {
+		concurrency: number;
+		rate: string;
+		group_concurrency: number;
+		group_rate: string;
+	}
+
+	interface Group {
+		group: string;
+		pending: number;
+		reserved: number;
+		held_until: Time | null;
+		waits_for: string;
+	}
+
+	interface Groups {
+		groups: Group[];
+		total: number;
 	}
 
 	interface Queues {
@@ -62,6 +91,8 @@ declare namespace Api {
 		state: State;
 		name: string;
 		tags: string[];
+		group: string;
+		waits_for: string;
 		priority: number;
 		payload: string;
 		payload_bytes: number;
@@ -129,7 +160,8 @@ declare namespace Api {
 	}
 
 	type Series = (number | null)[];
-	type Measure = "pushed" | "done" | "failed" | "waiting" | "wait_p50" | "wait_p95" | "run_p50" | "run_p95";
+	type Measure =
+		"pushed" | "done" | "failed" | "postponed" | "waiting" | "wait_p50" | "wait_p95" | "run_p50" | "run_p95";
 	interface History extends Record<Measure, Series> {
 		from: number;
 		step: number;

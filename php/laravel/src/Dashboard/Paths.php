@@ -24,7 +24,7 @@ final class Paths
             'history', 'history/names', 'history/queues', 'history/processes',
             'jobs', 'jobs/count', 'jobs/reasons',
             'queues', 'queues/NAME', 'queues/NAME/jobs', 'queues/NAME/jobs/count', 'queues/NAME/jobs/ID',
-            'queues/NAME/failed', 'queues/NAME/failed/reasons',
+            'queues/NAME/failed', 'queues/NAME/failed/reasons', 'queues/NAME/groups',
             'schedules', 'schedules/upcoming', 'schedules/NAME/next', 'schedules/NAME/history',
             'locks', 'kv',
             'apps', 'apps/NAME/channels',
@@ -32,10 +32,11 @@ final class Paths
         'POST' => [
             'jobs/retry', 'jobs/delete', 'jobs/run',
             'queues/NAME/pause', 'queues/NAME/resume', 'queues/NAME/jobs/ID/run', 'queues/NAME/failed/ID/retry',
+            'queues/NAME/limits',
             'schedules/NAME/run', 'schedules/NAME/pause', 'schedules/NAME/resume',
             'locks/force-release',
         ],
-        'DELETE' => ['queues/NAME/jobs/ID', 'queues/NAME/failed/ID'],
+        'DELETE' => ['queues/NAME/jobs/ID', 'queues/NAME/failed/ID', 'queues/NAME/limits'],
     ];
 
     /**

@@ -19,6 +19,11 @@ export function openDialog(content) {
 	showDialog({ content });
 }
 
+/** @param {Message} message @returns {void} */
+export function say(message) {
+	showMessage(message);
+}
+
 /** @returns {Drawn} */
 export function Overlays() {
 	const [message, setMessage] = useState(/** @type {Message | undefined} */ (undefined));

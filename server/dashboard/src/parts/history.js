@@ -72,6 +72,7 @@ function prepare(history) {
 		pushed: perMinute(pushed),
 		done: perMinute(history.done),
 		failed: perMinute(history.failed),
+		postponed: perMinute(history.postponed),
 		waiting: cut(history.waiting),
 		wait_p50: cut(history.wait_p50),
 		wait_p95: cut(history.wait_p95),
@@ -101,11 +102,12 @@ export function CountPlots({ history, backlog = true }) {
 		{ label: "In", colour: "faint", values: s.pushed },
 		{ label: "Done", colour: "accent", values: s.done, filled: true },
 		{ label: "Failed", colour: "bad", values: s.failed },
+		...(s.postponed.some(Boolean) ? [{ label: "Postponed", colour: "warn", values: s.postponed }] : []),
 	];
 	const ready = [{ label: "Ready", colour: "accent", values: s.waiting, filled: true }];
 
 	return html`<div class="plots">
-		<${Plot} ...${shared} title="Jobs a minute" lines=${rates} />
+		<${Plot} key=${rates.length} ...${shared} title="Jobs a minute" lines=${rates} />
 		${backlog && html`<${Plot} ...${shared} title="Backlog" lines=${ready} />`}
 	</div>`;
 }

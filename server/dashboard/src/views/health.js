@@ -5,6 +5,7 @@ import { plural, sentence } from "../format.js";
 import { seldom, usePoll } from "../poll.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
+import { causeOf } from "../parts/waits.js";
 
 /** @typedef {{tone: "bad" | "warn" | "calm", text: string, advice?: string, href?: string}} Finding */
 
@@ -109,10 +110,13 @@ function* ofWork({ unserved, schedules, queues, jobs }, notices) {
 	for (const { kind, subject, text } of notices) {
 		const said = { tone: /** @type {const} */ ("warn"), text: sentence(text) };
 		if (kind === "wait" && !unserved.includes(subject)) {
+			const limit = queues.limited.find(({ queue }) => queue === subject);
 			yield {
 				...said,
 				href: to(subject ? "queue" : "queues", { name: subject }),
-				advice: "Give its worker more processes, or look for slow jobs.",
+				advice: limit
+					? `Its jobs wait for ${causeOf(limit.waits_for)}, so more processes would not help.`
+					: "Give its worker more processes, or look for slow jobs.",
 			};
 		} else if (kind === "failures") {
 			yield {

@@ -8,6 +8,7 @@ import { often, seldom, usePoll } from "../poll.js";
 import { html } from "../parts/html.js";
 import { Badge, Card, Empty, Facts, Heading, Missing, Name, Tags, Text, When } from "../parts/layout.js";
 import { Tree } from "../parts/tree.js";
+import { causeOf } from "../parts/waits.js";
 import { useNodeNames } from "./cluster.js";
 import { JobActions, stateTones } from "./jobactions.js";
 
@@ -64,6 +65,9 @@ function Details({ job }) {
 		["Retry of", job.original_id !== job.id && html`<code>${job.original_id}</code>`],
 		["Name", job.name && html`<a href=${to("name", { name: job.name })}><${Name} name=${job.name} /></a>`],
 		["Queue", html`<a href=${to("queue", { name: job.queue })}>${job.queue}</a>`],
+		["Group", job.group && html`
+			<a href=${to("jobs", { queue: job.queue, group: job.group })}><bdi>${job.group}</bdi></a>
+		`],
 		["Tags", job.tags.length > 0 && html`<div class="tags"><${Tags} tags=${job.tags} /></div>`],
 		["Priority", job.priority],
 		["Attempts", mostAttempts(job) ? `${job.attempts} of ${mostAttempts(job)}` : job.attempts],
@@ -111,6 +115,7 @@ const outcomes = new Map([
 	["timed_out", ["timed out", "bad"]],
 	["crashed", ["crashed its process", "bad"]],
 	["released", ["was released", "warn"]],
+	["postponed", ["was postponed", "calm"]],
 	["unsettled", ["ended without an ack", "warn"]],
 	["interrupted", ["was interrupted", "warn"]],
 	["stopped", ["was stopped", "warn"]],
@@ -137,7 +142,7 @@ function TimeLine({ job, nameOf }) {
 		<${Event} title="Pushed" at=${job.pushed_at}><p class="muted"><${Origin} origin=${job.origin} /></p><//>
 		${dropped > 0 && html`<${Event} title="${plural(dropped, "earlier attempt")}, not kept" />`}
 		${attempts}
-		${state === "ready" && html`<${Event} title="Waits for a free process" tone="accent" />`}
+		${state === "ready" && html`<${Event} title="Waits for ${causeOf(job.waits_for)}" tone="accent" />`}
 		${state === "delayed" && html`<${Event} title="Due" at=${job.due_at} tone="accent" />`}
 		${state === "reserved" && html`
 			<${Event} title="Attempt ${job.attempts} is running" at=${job.reserved_at} tone="accent">
@@ -176,10 +181,11 @@ function Attempt({ attempt: a, after, open, nameOf }) {
 	const [ended, tone] = outcomes.get(thrown?.reason ? "error" : a.outcome) ?? [a.outcome, "calm"];
 	const waited = after ? unix(a.started_at) - unix(after) : 0;
 	const ran = duration(unix(a.ended_at) - unix(a.started_at));
+	const free = a.outcome === "postponed" && ", and does not count";
 
 	return html`<${Event} title="Attempt ${a.attempt} ${ended}" at=${a.started_at} tone=${tone}>
 		<p class="muted">
-			${waited >= 1 && `began ${span(waited)} later, `}ran ${ran} in ${a.worker} on ${nameOf(a.node)}
+			${waited >= 1 && `began ${span(waited)} later, `}ran ${ran} in ${a.worker} on ${nameOf(a.node)}${free}
 		</p>
 		<${Reason} text=${reason} open=${open} />
 		<${Output} text=${output} open=${open} />

@@ -10,13 +10,15 @@ import { Icon } from "../parts/icon.js";
 import { Badge, Card, Empty, Heading, Name, Note, When } from "../parts/layout.js";
 import { Reasons, useReasons } from "../parts/reasons.js";
 import { Table } from "../parts/table.js";
+import { causeOf } from "../parts/waits.js";
 import { BulkButtons } from "./bulk.js";
+import { HoldButton } from "./groups.js";
 import { JobActions, stateTones } from "./jobactions.js";
 import { countsOf, QueueBadge } from "./queues.js";
 import { useSearch } from "./search.js";
 
 /** The parameters that one can type a value for. */
-const fields = { q: "Anywhere", id: "Id", name: "Name", tag: "Tag", text: "Payload", error: "Error" };
+const fields = { q: "Anywhere", id: "Id", name: "Name", tag: "Tag", group: "Group", text: "Payload", error: "Error" };
 const labels = { ...fields, q: "Search", queue: "Queue", reason: "Reason", unnamed: "Name" };
 
 /** @param {ViewProps} props @returns {Drawn} */
@@ -24,7 +26,7 @@ export function Jobs({ params, overview }) {
 	const filter = Object.fromEntries(
 		Object.entries(params).filter(([key, value]) => value && (key === "state" || Object.hasOwn(labels, key))),
 	);
-	const { queue, state, reason, name, unnamed } = filter;
+	const { queue, state, reason, name, unnamed, group } = filter;
 	const narrowed = Object.keys(filter).filter((key) => key !== "queue" && key !== "state");
 
 	/** @type {import("../poll.js").Polled<Api.Queue>} */
@@ -50,8 +52,10 @@ export function Jobs({ params, overview }) {
 
 	const badge = queue && ofQueue && html`<${QueueBadge} queue=${ofQueue} unserved=${overview.unserved} />`;
 	const tabCounts = narrowed.length === 0 && counts;
+	const held = results.jobs.some((job) => job.waits_for === "group_hold");
 
 	return html`<${Heading} title="Jobs" above=${queue && [queue, to("queue", { name: queue })]} badge=${badge}>
+			${queue && group && overview.limits && html`<${HoldButton} queue=${queue} group=${group} held=${held} />`}
 			<${BulkButtons} filter=${filter} described=${described} />
 		<//>
 		<${SearchForm} queue=${queue} />
@@ -189,6 +193,7 @@ function Results({ results, state = "", narrowed }) {
 /** @param {{job: Api.Found, withState: boolean}} props @returns {Drawn} */
 function About({ job, withState }) {
 	const line = useMemo(() => summary(job.payload), [job.payload]);
+	const waits = job.waits_for && job.waits_for !== "pause" && `Waits for ${causeOf(job.waits_for)}`;
 
 	return html`<div class="with-badge">
 			<a class="row" href=${toJob(job)}>${job.name ? html`<${Name} name=${job.name} />` : job.id}</a>
@@ -196,6 +201,12 @@ function About({ job, withState }) {
 			${job.stopping && html`<${Badge} tone="warn">Stopping<//>`}
 		</div>
 		${line && html`<p class="arguments">${line}</p>`}
+		${(job.group || waits) && html`<p class="grouped muted">
+			${job.group && html`<a class="tag" href=${here({ queue: job.queue, group: job.group })} title=${job.group}>
+				<span class="muted">Group </span><bdi>${job.group}</bdi>
+			</a>`}
+			<span>${waits}</span>
+		</p>`}
 		${job.reason && job.state !== "completed" && html`
 			<p class="reason ${job.state === "failed" ? "bad" : "muted"}">${headline(job.reason)}</p>
 		`}`;

@@ -8,6 +8,9 @@ import { html } from "../parts/html.js";
 import { Badge, Card, Choice, CountLink, Empty, Figure, Heading, Match, Missing } from "../parts/layout.js";
 import { Reasons, useReasons } from "../parts/reasons.js";
 import { firstRow, Pages, pageSize, Table } from "../parts/table.js";
+import { briefly, causeOf } from "../parts/waits.js";
+import { Groups } from "./groups.js";
+import { Limits, OverrideButton, PauseForButton, Resumes } from "./limits.js";
 
 /** @param {Api.Queue} queue @returns {Api.Counts} */
 export function countsOf({ pending, delayed, reserved, failed, completed }) {
@@ -57,8 +60,21 @@ export function NoQueues() {
 /** @param {{queue: Api.Queue, unserved: string[]}} props @returns {Drawn} */
 export function QueueBadge({ queue, unserved }) {
 	if (queue.paused) return html`<${Badge} tone="warn">Paused<//>`;
-	return unserved.includes(queue.queue) && html`<${Badge} tone="bad">No worker<//>`;
+	if (unserved.includes(queue.queue)) return html`<${Badge} tone="bad">No worker<//>`;
+	if (queue.held_until) return html`<${Badge} tone="warn">Held<//>`;
+
+	const wait = queue.waits_for;
+	return wait && html`<span class="badge accent" title="Its jobs wait for ${causeOf(wait)}">
+		${briefly(wait)}
+	</span>`;
 }
+
+/**
+ * Resuming also ends a hold.
+ * @param {Api.Queue} queue
+ * @returns {boolean}
+ */
+const standsStill = (queue) => queue.paused || !!queue.held_until;
 
 /**
  * @param {{queues: Api.Queue[], unserved: string[], hour?: Api.Rows, brief?: boolean}} props
@@ -113,7 +129,7 @@ export function QueueTable({ queues, unserved, hour, brief }) {
 		!brief && mayOperate() && {
 			title: "Actions",
 			style: "buttons w7 medium",
-			cell: (q) => html`<${PauseButton} kind="queues" name=${q.queue} paused=${q.paused} style="small" />`,
+			cell: (q) => html`<${PauseButton} kind="queues" name=${q.queue} paused=${standsStill(q)} style="small" />`,
 		},
 	];
 
@@ -131,10 +147,13 @@ export function OneQueue({ params, overview }) {
 	const reasons = useReasons({ queue });
 	const { data } = polled;
 
-	const badge = data && html`<${QueueBadge} queue=${data} unserved=${overview.unserved} />`;
+	const badge = data && html`
+		<${QueueBadge} queue=${data} unserved=${overview.unserved} /><${Resumes} queue=${data} />
+	`;
 	const heading = html`<${Heading} title=${queue} above=${["Queues", to("queues")]} badge=${badge}>
 		${data && html`
-			<${PauseButton} kind="queues" name=${queue} paused=${data.paused} />
+			<${PauseButton} kind="queues" name=${queue} paused=${standsStill(data)} />
+			${overview.limits && html`<${PauseForButton} queue=${queue} /><${OverrideButton} queue=${data} />`}
 			<${RangeChoice} range=${range} />
 		`}
 	<//>`;
@@ -143,9 +162,10 @@ export function OneQueue({ params, overview }) {
 
 	/** @param {Api.State} state @returns {{value: string, href: string}} */
 	const jobs = (state) => ({ value: count(countsOf(data)[state]), href: to("jobs", { queue, state }) });
+	const awaited = !data.waits_for ? "a process" : /pause|hold/.test(data.waits_for) ? "a resume" : "a limit";
 	return html`${heading}
 		<div class="figures">
-			<${Figure} label="Ready" ...${jobs("ready")} note="wait for a process" />
+			<${Figure} label="Ready" ...${jobs("ready")} note="wait for ${awaited}" />
 			<${Figure} label="Oldest wait" value=${data.oldest_pending_at ? age(data.oldest_pending_at) : none}
 				note="of those" />
 			<${Figure} label="Delayed" ...${jobs("delayed")} note="are not due yet" />
@@ -154,6 +174,7 @@ export function OneQueue({ params, overview }) {
 				tone=${data.failed ? "bad" : undefined} />
 			<${Figure} label="Completed" ...${jobs("completed")} note="are kept" />
 		</div>
+		<div class="restraints"><${Limits} queue=${data} /><${Groups} queue=${data} /></div>
 		<${CountPlots} history=${history} />
 		<${TimePlots} history=${history} />
 		<${Reasons} polled=${reasons} filter=${{ queue }} />`;

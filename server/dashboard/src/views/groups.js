@@ -1,0 +1,101 @@
+// The largest groups of a queue, and their holds.
+import { useRef, useState } from "preact/hooks";
+import { to } from "../address.js";
+import { mayOperate, pathOf, send, withQuery } from "../api.js";
+import { count, now, plural, span, unix } from "../format.js";
+import { calmly, usePoll } from "../poll.js";
+import { Action } from "../parts/action.js";
+import { FormButton, HowLong } from "../parts/form.js";
+import { html } from "../parts/html.js";
+import { Card, CountLink, Empty, Missing } from "../parts/layout.js";
+import { Table } from "../parts/table.js";
+import { briefly } from "../parts/waits.js";
+
+const mostAtFirst = 6;
+const most = 100;
+
+/**
+ * Draws nothing for a queue without groups. They come and go with their jobs, so once it is there it stays.
+ * @param {{queue: Api.Queue}} props
+ * @returns {Drawn}
+ */
+export function Groups({ queue: { queue, groups: exist, limits } }) {
+	const [all, setAll] = useState(false);
+	const path = withQuery(pathOf("queues", queue, "groups"), { limit: all ? most : mostAtFirst });
+	/** @type {import("../poll.js").Polled<Api.Groups>} */
+	const polled = usePoll(exist > 0 ? path : "", calmly);
+	const { groups = [], total = 0 } = polled.data ?? {};
+
+	const used = useRef(false);
+	used.current ||= exist > 0 || !!limits.group_concurrency || !!limits.group_rate;
+	if (!used.current) return null;
+
+	const more = total > mostAtFirst && html`<span>${plural(total, "group")}</span>
+		<button class="link" onClick=${() => setAll(!all)}>
+			${all ? "Show fewer" : total > most ? `Show ${count(most)}` : "Show all"}
+		</button>`;
+
+	return html`<${Card} title="Largest groups" aside=${more}>
+		${exist > 0 && !polled.data
+			? html`<${Missing} of=${polled} />`
+			: groups.length === 0 && html`<${Empty} title="No groups now">A group shows while it has jobs to run.<//>`}
+		${groups.length > 0 && html`<${GroupTable} queue=${queue} groups=${groups} />`}
+	<//>`;
+}
+
+/** @param {{queue: string, groups: Api.Group[]}} props @returns {Drawn} */
+function GroupTable({ queue, groups }) {
+	/** @type {(import("../parts/table.js").Column<Api.Group> | false)[]} */
+	const columns = [
+		{
+			title: "Group",
+			cell: ({ group, held_until: until, waits_for: wait }) => html`<div class="with-badge">
+					<a class="row" href=${to("jobs", { queue, group })} title=${group}><bdi>${group}</bdi></a>
+				</div>
+				<p class=${until ? "warn" : "muted"}>
+					${until ? `Held for ${span(unix(until) - now())}` : briefly(wait)}
+				</p>`,
+		},
+		{
+			title: "Ready",
+			style: "number w6",
+			cell: ({ group, pending }) => html`<${CountLink} n=${pending} label="ready in ${group}"
+				href=${to("jobs", { queue, group, state: "ready" })} />`,
+		},
+		{
+			title: "Running",
+			style: "number w6 small",
+			cell: ({ group, reserved }) => html`<${CountLink} n=${reserved} label="running in ${group}"
+				href=${to("jobs", { queue, group, state: "reserved" })} />`,
+		},
+		mayOperate() && {
+			title: "Actions",
+			style: "buttons w7",
+			cell: (g) => html`<${HoldButton} queue=${queue} group=${g.group} held=${!!g.held_until} style="small" />`,
+		},
+	];
+
+	return html`<${Table} label="Largest groups" columns=${columns} rows=${groups}
+		id=${(/** @type {Api.Group} */ g) => g.group} />`;
+}
+
+/** @param {{queue: string, group: string, held: boolean, style?: string}} props @returns {Drawn} */
+export function HoldButton({ queue, group, held, style }) {
+	const resume = async () => {
+		await send("POST", pathOf("queues", queue, "resume"), { group });
+		return { text: `Resumed the group ${group}.` };
+	};
+	if (held) return html`<${Action} verb="Resume" of="the group ${group}" act=${resume} style=${style} />`;
+
+	/** @param {Record<string, string>} values @returns {Promise<string>} */
+	const hold = async (values) => {
+		await send("POST", pathOf("queues", queue, "pause"), { group, for: Number(values.for) });
+		return `The group ${group} is held for ${span(Number(values.for))}.`;
+	};
+
+	return html`<${FormButton} label="Hold…" of="the group ${group}" style=${style} verb="Hold" act=${hold}
+			title=${html`Hold the group <bdi>${group}</bdi>`}>
+		<p>What runs now will finish. Its other jobs wait, and spend no attempt. The rest of ${queue} goes on.</p>
+		<${HowLong} />
+	<//>`;
+}
