@@ -314,14 +314,15 @@ final class WorkerTest extends TestCase
 
     public function testQueueThatOnlyLaravelHasPausedIsHeld(): void
     {
-        method_exists(QueueManager::class, 'pauseAll') || $this->markTestSkipped('This Laravel pauses no queues.');
+        method_exists(QueueManager::class, 'isPaused') || $this->markTestSkipped('This Laravel pauses no queues.');
         $this->serve(workers: 1, tomlChanges: self::SHORT_SLEEP);
 
-        Queue::pauseAll();
+        // Not pauseAll(): a worker whose queues are all paused asks for no job, and so holds nothing.
+        cache()->forever($mark = 'illuminate:queue:paused:pogod:default', true);
         $ids = [Queue::push(new Step('job', tries: 1)), Queue::push(new Step('job', 'delete', tries: 1))];
         $this->project->await('the queue is held', fn () => Node::status('default')[0]['waits_for'] === 'hold');
 
-        Queue::resumeAll();
+        cache()->forget($mark);
         $this->awaitEmptyQueues();
         $this->assertSame(['succeed', 'delete'], Ledger::of('job'));
         $this->assertEqualsCanonicalizing($ids, array_column($this->jobs('completed'), 'id'));
