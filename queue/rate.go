@@ -29,7 +29,7 @@ var ErrRate = errors.New(`a rate is written like "10/s", "100/m", "1000/h", "500
 var (
 	rateSyntax = regexp.MustCompile(
 		`^(\d{1,12})(?:(?:\s*/|\s+per)\s*(\d{0,7})\s*([a-z]+))?(?:[\s,]+burst\s+(\d{1,12}))?$`)
-	rateUnits  = []struct {
+	rateUnits = []struct {
 		length time.Duration
 		names  []string
 	}{

@@ -32,19 +32,25 @@ type limitQueue struct {
 
 var limitQueues = []limitQueue{
 	{
-		harness.QueueCapped, harness.Limits{Concurrency: 4, GroupConcurrency: 2},
-		[]string{"a", ""}, 9, 800 * time.Millisecond, 100,
+		harness.QueueCapped,
+		harness.Limits{Concurrency: 4, GroupConcurrency: 2},
+		[]string{"a", ""},
+		9, 800 * time.Millisecond, 100,
 	},
 	{
-		harness.QueuePaced, harness.Limits{
+		harness.QueuePaced,
+		harness.Limits{
 			Rate:      harness.Rate{Count: 12, Per: time.Second, Burst: 3},
 			GroupRate: harness.Rate{Count: 4, Per: 2 * time.Second, Burst: 1},
 		},
-		[]string{"a", "b", ""}, 6, 20 * time.Millisecond, 20,
+		[]string{"a", "b", ""},
+		6, 20 * time.Millisecond, 20,
 	},
 	{
-		harness.QueueOrdered, harness.Limits{GroupConcurrency: 1},
-		[]string{"a", "b", "c", "d"}, 9, 100 * time.Millisecond, 10,
+		harness.QueueOrdered,
+		harness.Limits{GroupConcurrency: 1},
+		[]string{"a", "b", "c", "d"},
+		9, 100 * time.Millisecond, 10,
 	},
 }
 

@@ -49,11 +49,11 @@ type Ending string
 
 // The endings.
 const (
-	EndAck     Ending = "ack"
-	EndFail    Ending = "fail"
+	EndAck      Ending = "ack"
+	EndFail     Ending = "fail"
 	EndRelease  Ending = "release"
 	EndPostpone Ending = "postpone"
-	EndLeave      Ending = "leave" // to its time-out
+	EndLeave    Ending = "leave" // to its time-out
 )
 
 // Turn is a delivery from a queue with limits, as its consumer saw it.
