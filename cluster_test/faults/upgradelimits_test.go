@@ -11,7 +11,8 @@ import (
 // limitsOfRelease declares the queues of limitLoad with the keys that the release accepts, and ignores.
 func limitsOfRelease() (text string) {
 	for _, q := range limitQueues {
-		text += fmt.Sprintf(limitSection, q.name, harness.Limits{Concurrency: q.limits.Concurrency, Rate: q.limits.Rate})
+		known := harness.Limits{Concurrency: q.limits.Concurrency, Rate: q.limits.Rate}
+		text += fmt.Sprintf(limitSection, q.name, known)
 	}
 	return text
 }
