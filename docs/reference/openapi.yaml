@@ -2471,7 +2471,10 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Attempt'}
         group: {type: string, description: '"": it has none'}
-        waits_for: {$ref: '#/components/schemas/WaitsFor'}
+        waits_for:
+          type: string
+          description: 'why ready jobs may not start: pause, hold, concurrency, rate, group_hold, group_concurrency,
+            group_rate, or ""'
     JobPage:
       type: object
       required: [queue, state, jobs, next_cursor]
@@ -2639,10 +2642,6 @@ components:
         rate: {type: string, description: such as 10/s}
         group_concurrency: {type: integer, description: jobs at a time in each group; 1 also means order}
         group_rate: {type: string}
-    WaitsFor:
-      type: string
-      description: 'Why ready jobs may not start: pause, hold, concurrency, rate, group_hold, group_concurrency or
-        group_rate. "": nothing holds them back.'
     Group:
       type: object
       required: [group, pending, reserved, held_until, waits_for]
@@ -2651,7 +2650,10 @@ components:
         pending: {type: integer, description: ready jobs}
         reserved: {type: integer}
         held_until: {type: [string, 'null'], format: date-time}
-        waits_for: {$ref: '#/components/schemas/WaitsFor'}
+        waits_for:
+          type: string
+          description: 'why ready jobs may not start: pause, hold, concurrency, rate, group_hold, group_concurrency,
+            group_rate, or ""'
     GroupList:
       type: object
       required: [queue, at, total, groups]
@@ -2896,7 +2898,10 @@ components:
         duplicates: {type: integer, description: pushes whose key an earlier job had}
         idempotency_keys: {type: integer, description: that are kept}
         postponed: {type: integer, description: deliveries that spent no attempt}
-        waits_for: {$ref: '#/components/schemas/WaitsFor'}
+        waits_for:
+          type: string
+          description: 'why ready jobs may not start: pause, hold, concurrency, rate, group_hold, group_concurrency,
+            group_rate, or ""'
         groups: {type: integer, description: how many exist}
         limits: {$ref: '#/components/schemas/Limits', description: in force}
         configured_limits: {$ref: '#/components/schemas/Limits', description: without the override}
@@ -3398,7 +3403,10 @@ components:
         reason: {type: string, description: 'the first line, up to 512 bytes'}
         stopping: {type: boolean}
         group: {type: string, description: '"": it has none'}
-        waits_for: {$ref: '#/components/schemas/WaitsFor'}
+        waits_for:
+          type: string
+          description: 'why ready jobs may not start: pause, hold, concurrency, rate, group_hold, group_concurrency,
+            group_rate, or ""'
     FoundJobs:
       type: object
       required: [jobs, scanned, total, next_cursor]
@@ -3643,7 +3651,10 @@ components:
       properties:
         queue: {type: string}
         since: {type: string, format: date-time}
-        waits_for: {$ref: '#/components/schemas/WaitsFor'}
+        waits_for:
+          type: string
+          description: 'why ready jobs may not start: pause, hold, concurrency, rate, group_hold, group_concurrency,
+            group_rate, or ""'
     Overview:
       type: object
       required: [at, node, ready, reason, jobs, queues, oldest, unserved, notes, nodes, schedules, processes, names,
@@ -3721,7 +3732,10 @@ components:
       required: [queue, waits_for]
       properties:
         queue: {type: string}
-        waits_for: {$ref: '#/components/schemas/WaitsFor'}
+        waits_for:
+          type: string
+          description: 'why ready jobs may not start: pause, hold, concurrency, rate, group_hold, group_concurrency,
+            group_rate, or ""'
     OverviewSchedules:
       type: object
       required: [total, paused, failing, failing_total]

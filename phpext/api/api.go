@@ -347,24 +347,6 @@ func (s *Server) answerCount(c *link.Conn, n uint64, err error) error {
 
 func rfc3339(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z07:00") }
 
-func (s *Server) status(c *link.Conn, f *link.Fields) error {
-	name := f.String()
-	if err := f.Done(); err != nil {
-		return err
-	}
-
-	all, err := s.queue.Stats(s.ctx, name)
-	ready := s.ready()
-	if err != nil {
-		all, ready = nil, false // as when no node is reachable: status has one shape
-	}
-	if s.QueueOrder != nil {
-		SortAs(all, s.QueueOrder())
-	}
-
-	return s.answerStatus(c, ready, all)
-}
-
 // SortAs puts the queues that order names first: applications treat the first as their main queue.
 func SortAs(all []queue.Stats, order []string) {
 	if len(all) < 2 {

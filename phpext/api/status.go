@@ -8,12 +8,6 @@ import (
 	"pogod/queue"
 )
 
-// statuses is the answer of pogo_queue_status.
-type statuses[T queue.Status | briefStatus] struct {
-	Ready  bool `json:"ready"`
-	Queues []T  `json:"queues"`
-}
-
 // briefStatus is a status without its limits and waits. Each field hides the one of that name, and is left out.
 type briefStatus struct {
 	queue.Status
@@ -26,20 +20,42 @@ type briefStatus struct {
 	HeldUntil        struct{} `json:"held_until,omitzero"`
 }
 
-// answerStatus falls back to the brief form, in which queue.MaxQueues fit one answer.
-func (s *Server) answerStatus(c *link.Conn, ready bool, all []queue.Stats) error {
-	full := make([]queue.Status, len(all))
-	for i := range all {
-		full[i] = all[i].Status(ready)
-	}
-	err := answerJSON(c, int32(command.Accepted), statuses[queue.Status]{ready, full})
-	if !errors.Is(err, link.ErrTooLong) {
+// status falls back to the brief form, in which queue.MaxQueues fit one answer.
+func (s *Server) status(c *link.Conn, f *link.Fields) error {
+	name := f.String()
+	if err := f.Done(); err != nil {
 		return err
 	}
 
-	brief := make([]briefStatus, len(full))
-	for i := range full {
-		brief[i].Status = full[i]
+	all, err := s.queue.Stats(s.ctx, name)
+	ready := s.ready()
+	if err != nil {
+		all, ready = nil, false // as when no node is reachable: status has one shape
 	}
-	return s.accept(c, statuses[briefStatus]{ready, brief})
+	if s.QueueOrder != nil {
+		SortAs(all, s.QueueOrder())
+	}
+
+	doc := struct {
+		Ready  bool           `json:"ready"`
+		Queues []queue.Status `json:"queues"`
+	}{ready, make([]queue.Status, 0, len(all))}
+	for i := range all {
+		doc.Queues = append(doc.Queues, all[i].Status(ready))
+	}
+	if err := answerJSON(c, int32(command.Accepted), doc); !errors.Is(err, link.ErrTooLong) {
+		return err
+	}
+	return s.briefly(c, ready, doc.Queues)
+}
+
+func (s *Server) briefly(c *link.Conn, ready bool, all []queue.Status) error {
+	doc := struct {
+		Ready  bool          `json:"ready"`
+		Queues []briefStatus `json:"queues"`
+	}{ready, make([]briefStatus, len(all))}
+	for i := range all {
+		doc.Queues[i].Status = all[i]
+	}
+	return s.accept(c, doc)
 }
