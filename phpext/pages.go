@@ -77,7 +77,7 @@ func (h *host) pages(ctx context.Context, ln net.Listener) error {
 	served := make(chan error, 1)
 	go func() { // ended by Retire or Drain, or with the process
 		served <- relay.Serve(shared, relay.Config{
-			Handler: p, Generation: spec.Generation, Log: h.log,
+			Handler: p, Generation: spec.Generation, TellsPID: spec.TellsPID, Log: h.log,
 			FinishTimeout: time.Duration(spec.FinishSeconds * float64(time.Second)), Overdue: p.overdue,
 		}, h.leave)
 	}()

@@ -72,7 +72,7 @@ type Client struct {
 	OnFail func(d *Delivery, reason string)
 	// Now estimates cluster time, in unix milliseconds, for reads that say what jobs wait for. Set it before them.
 	Now func() int64
-	// Features returns those of the cluster's level. By default there are all. Set it before the first Postpone.
+	// Features returns those of the cluster's level. By default there are all. Set it before the first call.
 	Features func() *command.Features
 
 	proposer Proposer

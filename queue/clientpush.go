@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"encoding/binary"
+	"errors"
 	"fmt"
+	"slices"
 	"time"
 	"unicode/utf8"
 
@@ -149,7 +151,11 @@ func (c *Client) checkPush(queue string, payloads ...[]byte) (blamed int, err er
 
 func (c *Client) push(ctx context.Context, cmd *command.Command, o *PushOptions) (Pushed, error) {
 	cmd.Delay, cmd.Options, cmd.Origin = uint64(o.Delay.Milliseconds()), o.Encode(), o.Origin.Encode()
-	r, err := c.proposer.Propose(ctx, cmd)
+	var r command.Result
+	err := c.knowLevel(ctx, cmd.Queue, o)
+	if err == nil {
+		r, err = c.proposer.Propose(ctx, cmd)
+	}
 	if err != nil {
 		c.refuse(cmd.Queue, refusals{backend: 1})
 		return Pushed{}, err
@@ -166,6 +172,24 @@ func (c *Client) push(ctx context.Context, cmd *command.Command, o *PushOptions)
 		return Pushed{}, ErrPayloadTooLarge
 	}
 	return Pushed{}, cmp.Or(Refusal(r), Unknown(cmd.Queue))
+}
+
+// knowLevel makes sure that a push loses its groups only if the cluster has none. A node that is catching up sees a
+// level that the cluster has long left. So it commits a command without effect, and waits until it has applied that.
+func (c *Client) knowLevel(ctx context.Context, queue string, o *PushOptions) error {
+	grouped := func(own command.Options) bool { return own.Group != "" }
+	if o.Group == "" && !slices.ContainsFunc(o.Each, grouped) || c.Features().HasGroups() {
+		return nil
+	}
+
+	_, err := c.proposer.Propose(ctx, &command.Command{Op: command.Count, Queue: queue})
+	if err == nil {
+		err = c.ownWrites(ctx)
+	}
+	if err == nil || errors.Is(err, command.ErrNotAccepted) || errors.Is(err, command.ErrClosed) {
+		return err
+	}
+	return fmt.Errorf("%w: this node has not caught up with its cluster", command.ErrNotTaken)
 }
 
 // maxQuoted is the largest payload as a JSON string, in bytes. A message on the link has room for

@@ -100,6 +100,8 @@ func testStatusShape(t *testing.T, s *site) {
 			"oldest_pending_at",
 			"paused", "deleted", "purged", "retried", "trimmed", "completed", "expired",
 			"duplicates", "idempotency_keys", "suspects",
+			"postponed", "waits_for", "groups", "limits", "configured_limits", "override_until", "paused_until",
+			"held_until",
 		}
 		if len(doc.Queues) != 1 || len(doc.Queues[0]) != len(want) {
 			t.Fatalf("%d keys are wanted: %s", len(want), text)

@@ -53,6 +53,8 @@ type PagesSpec struct {
 	Worker string `json:"worker,omitempty"`
 	// Generation is the number of the host's generation. Only the newest gets pages.
 	Generation uint64 `json:"generation,omitempty"`
+	// TellsPID asks the host to name its process id to fronts. Those of a released node would refuse that.
+	TellsPID bool `json:"tells_pid,omitempty"`
 	// FinishSeconds is how long a script may keep running after its answer.
 	FinishSeconds float64           `json:"finish_seconds"`
 	Env           map[string]string `json:"env,omitempty"` // added to $_SERVER and getenv()

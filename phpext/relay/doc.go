@@ -24,7 +24,7 @@
 //
 // PHP to front:
 //
-//	Hello    generation, pid begins a connection; a front uses only the newest generation
+//	Hello    generation, pid begins a connection (pid if the node asks); a front uses only the newest generation
 //	Free                     the last script has ended: a request can come
 //	Info     status, header  an informational answer, such as 103
 //	Head     status, header  the answer begins

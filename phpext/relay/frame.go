@@ -63,10 +63,12 @@ func appendNumber(b []byte, op Op, numbers ...uint64) []byte {
 	return b
 }
 
-// ParseHello reads the bytes of a Hello.
+// ParseHello reads the bytes of a Hello. pid is 0 if it has none.
 func ParseHello(frame []byte) (generation uint64, pid int, err error) {
 	f := fields{s: string(frame)}
-	generation, pid = f.int(), int(f.int())
+	if generation = f.int(); f.s != "" {
+		pid = int(f.int())
+	}
 	if f.bad || f.s != "" {
 		return 0, 0, fmt.Errorf("%w: a hello", ErrFrame)
 	}

@@ -31,6 +31,7 @@ type Handler interface {
 type Config struct {
 	Handler    Handler
 	Generation uint64 // of the scripts; fronts use only the newest
+	TellsPID   bool   // its Hello has the process id
 	// FinishTimeout is how long a script may keep running after its answer. 0 means no limit.
 	FinishTimeout time.Duration
 	// Overdue is called when a script exceeds FinishTimeout, and must stop the script or the
@@ -166,7 +167,10 @@ func (s *session) serve() {
 			_ = r.Request.Body.Close() // nobody waits for its answer
 		}
 	}()
-	hello := appendNumber(nil, Hello, s.cfg.Generation, uint64(os.Getpid()))
+	hello := appendNumber(nil, Hello, s.cfg.Generation)
+	if s.cfg.TellsPID {
+		hello = appendNumber(nil, Hello, s.cfg.Generation, uint64(os.Getpid()))
+	}
 	if _, err := s.conn.Write(AppendEmpty(hello, Free)); err != nil {
 		return
 	}

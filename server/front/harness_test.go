@@ -62,6 +62,7 @@ func beProcess() error {
 	}()
 	fmt.Println("ready")
 	cfg := relay.Config{Handler: scripts{}, Log: slog.Default(), FinishTimeout: time.Second, Overdue: overdue}
+	cfg.TellsPID = true
 	return relay.Serve(ln.(*net.UnixListener), cfg, leave)
 }
 

@@ -70,6 +70,7 @@ func (h *Hosts) newGenerationLocked(sets []Set, fork bool, sizes map[string]int)
 		}
 		if s.Spec.Pages != nil {
 			s.Spec.Pages.Generation = h.generations // it is a copy
+			s.Spec.Pages.TellsPID = true
 		}
 		if s.Spec.Job != nil {
 			s.revision = &revision{asked: asked}

@@ -1,0 +1,54 @@
+package queue_test
+
+import (
+	"context"
+	"errors"
+	"testing"
+
+	"pogod/internal/command"
+	"pogod/queue"
+	"pogod/storage"
+)
+
+// laggard is a node that sees level 1 until it has caught up.
+type laggard struct {
+	level  uint64
+	stuck  bool
+	pushed []*command.Command
+}
+
+func (l *laggard) Propose(_ context.Context, c *command.Command) (command.Result, error) {
+	if c.Op == command.Push {
+		l.pushed = append(l.pushed, c.Within(command.At(l.level)))
+	}
+	return command.Result{Code: command.Accepted}, nil
+}
+
+func (l *laggard) WaitApplied(context.Context, uint64) error {
+	if l.stuck {
+		return context.DeadlineExceeded
+	}
+	l.level = command.MaxLevel()
+	return nil
+}
+
+func (*laggard) LastIndex() uint64                                   { return 1 }
+func (*laggard) Queues() *queue.Table                                { return queue.NewState().Table() }
+func (*laggard) Inspect(func(*queue.State, *storage.Tx) error) error { return nil }
+func (*laggard) View(func(*storage.Tx) error) error                  { return nil }
+
+func TestANodeThatLagsDropsNoGroup(t *testing.T) {
+	t.Parallel()
+	l := &laggard{level: 1, stuck: true}
+	c := queue.NewClient(l, l)
+	c.Features = func() *command.Features { return command.At(l.level) }
+	o := queue.PushOptions{Options: command.Options{Group: "g"}}
+
+	if _, err := c.PushWith(t.Context(), "q", nil, o); !errors.Is(err, command.ErrNotAccepted) || len(l.pushed) > 0 {
+		t.Fatalf("%v, and %d pushes", err, len(l.pushed))
+	}
+	l.stuck = false
+	if _, err := c.PushWith(t.Context(), "q", nil, o); err != nil || string(l.pushed[0].Options) != string(o.Encode()) {
+		t.Errorf("%v, %+v", err, l.pushed)
+	}
+}
