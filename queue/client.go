@@ -23,6 +23,10 @@ type Proposer interface {
 	// result. Its errors are command.ErrNotAccepted, ErrOutcomeUnknown, ErrTooLarge
 	// and ErrClosed. c and what it points to must not change until then.
 	Propose(ctx context.Context, c *command.Command) (command.Result, error)
+	// ProposeAll is Propose for commands that share one log entry. Do not change its results.
+	ProposeAll(ctx context.Context, all []*command.Command) ([]command.Result, error)
+	// Post is Propose without a wait and without a time limit. It calls then once, which must not block.
+	Post(c *command.Command, when command.Urgency, then func(command.Result, error))
 	// LastIndex returns the latest log entry whose outcome Propose has returned.
 	LastIndex() uint64
 }
@@ -91,6 +95,7 @@ type running struct {
 	settled  command.Op       // 0: not yet
 	asked    *command.Command // its handler's last ack, release or fail; nil: there was none
 	settling int              // calls in progress
+	posted   bool             // AckAsync was called: the proposer keeps that ack until it has an outcome
 	before   func()           // called before a settling call is proposed; nil: nothing
 	printed  tail             // what it printed last
 
@@ -103,98 +108,6 @@ func NewClient(p Proposer, r Reader) *Client {
 		Now:      func() int64 { return clock.System().Now().UnixMilli() },
 		Features: func() *command.Features { return command.At(command.MaxLevel()) },
 		proposer: p, reader: r, attempts: map[uint64]*running{}, refused: map[string]refusals{},
-	}
-}
-
-// Ack settles a delivery: its job is done. Errors: ErrUnknownQueue,
-// ErrNotHeld, those of Proposer. The same call again during the same attempt
-// succeeds again; another verb fails with ErrNotHeld.
-func (c *Client) Ack(ctx context.Context, queue, delivery string) error {
-	return c.settle(ctx, delivery, &command.Command{Op: command.Ack, Queue: queue})
-}
-
-// Release puts the job back, to be ready after delay. Errors as with Ack.
-func (c *Client) Release(ctx context.Context, queue, delivery string, delay time.Duration) error {
-	return c.settle(ctx, delivery, &command.Command{
-		Op: command.Release, Queue: queue, Delay: uint64(delay.Milliseconds()),
-	})
-}
-
-// Fail marks the job as failed, and keeps up to MaxReason bytes of reason. Errors as with Ack.
-func (c *Client) Fail(ctx context.Context, queue, delivery, reason string) error {
-	return c.settle(ctx, delivery, &command.Command{Op: command.Fail, Queue: queue, Reason: CutReason(reason)})
-}
-
-// settle proposes an Ack, Release, Fail or Postpone. A repeated call within one attempt is answered from the first.
-func (c *Client) settle(ctx context.Context, delivery string, cmd *command.Command) error {
-	q := c.reader.Queues().find(cmd.Queue)
-	if q == nil {
-		return Unknown(cmd.Queue)
-	}
-	id, lease, ok := ParseDeliveryID(delivery)
-	if !ok {
-		return ErrNotHeld
-	}
-	cmd.Job, cmd.Lease = id, lease
-
-	c.mu.Lock()
-	a := c.attempt(lease)
-	if a == nil || a.delivery.Queue != cmd.Queue || a.delivery.Job != id {
-		a = &running{} // the attempt runs on another node, has ended, or the id is wrong
-	}
-	settled, d, before := a.settled, a.delivery, a.before
-	if cmd.Op != command.Ack && d != nil {
-		cmd.Moves = len(d.Payload)
-	}
-	if settled == 0 {
-		a.settling++
-		if cmd.Op != command.Ack || q.keepsCompleted {
-			cmd.Output = a.printed.text()
-		}
-		a.asked = cmd
-	}
-	c.mu.Unlock()
-
-	if settled != 0 {
-		if settled == cmd.Op {
-			return nil
-		}
-		return ErrNotHeld
-	}
-	if before != nil {
-		before()
-	}
-
-	r, err := c.proposer.Propose(ctx, cmd)
-	c.mu.Lock()
-	a.settling--
-	if err == nil && r.Code == command.Accepted {
-		a.settled = cmd.Op
-	}
-	c.mu.Unlock()
-
-	switch {
-	case err != nil:
-		c.refuse(cmd.Queue, refusals{backend: 1})
-		return err
-	case r.Code == command.UnknownQueue:
-		return ErrUnknownQueue
-	case r.Code == command.Accepted:
-		c.reportFailure(d, cmd)
-	case !c.settledFor(a, cmd.Op):
-		return ErrNotHeld
-	}
-	return nil
-}
-
-// reportFailure calls OnFail if a handler's accepted command has failed its job. d is nil for an attempt elsewhere.
-func (c *Client) reportFailure(d *Delivery, cmd *command.Command) {
-	switch {
-	case d == nil || c.OnFail == nil:
-	case cmd.Op == command.Fail:
-		c.OnFail(d, cmd.Reason)
-	case cmd.Op == command.Release && d.Last:
-		c.OnFail(d, reasonMaxAttempts)
 	}
 }
 
@@ -270,6 +183,14 @@ func (c *Client) ownWrites(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
 	return c.reader.WaitApplied(ctx, c.proposer.LastIndex())
+}
+
+// CatchUp commits a command without effect, and waits until this node has applied it, and so all before it.
+func (c *Client) CatchUp(ctx context.Context) error {
+	if _, err := c.proposer.Propose(ctx, &command.Command{Op: command.Count}); err != nil {
+		return err
+	}
+	return c.ownWrites(ctx)
 }
 
 // Stats of one queue, or of all when name is empty. An unknown queue has zeros. The counters include refusals that this

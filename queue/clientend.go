@@ -26,7 +26,7 @@ func (c *Client) End(ctx context.Context, d *Delivery, cause command.Cause, reas
 	c.mu.Lock()
 	a := cmp.Or(c.attempts[d.Lease], &running{})
 	delete(c.attempts, d.Lease)
-	settled, asked, output := a.settled != 0, a.asked != nil, ""
+	settled, asked, output := a.settled != 0 || a.posted, a.asked != nil, ""
 	switch {
 	case settled:
 	case asked:

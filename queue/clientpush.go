@@ -199,10 +199,11 @@ const maxQuoted = 16 << 20
 // deliverable reports whether the payload fits a message to its worker, where JSON may turn
 // one byte into six.
 func deliverable(payload []byte) bool {
-	return len(payload) <= maxQuoted/6 || quotedSize(payload) <= maxQuoted
+	return len(payload) <= maxQuoted/6 || QuotedSize(payload) <= maxQuoted
 }
 
-func quotedSize(payload []byte) int {
+// QuotedSize is the size of a payload in a JSON string.
+func QuotedSize(payload []byte) int {
 	n := len(payload)
 	for i, c := range payload {
 		switch {

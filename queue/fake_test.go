@@ -45,6 +45,18 @@ func (n *fakeNode) Propose(_ context.Context, c *command.Command) (command.Resul
 	return r, nil
 }
 
+func (n *fakeNode) ProposeAll(ctx context.Context, all []*command.Command) (results []command.Result, err error) {
+	results = make([]command.Result, len(all))
+	for i, c := range all {
+		results[i], err = n.Propose(ctx, c)
+	}
+	return results, err
+}
+
+func (n *fakeNode) Post(c *command.Command, _ command.Urgency, then func(command.Result, error)) {
+	then(n.Propose(context.Background(), c))
+}
+
 func (n *fakeNode) Queues() *queue.Table { return n.state.Table() }
 
 func (n *fakeNode) Inspect(f func(s *queue.State, tx *storage.Tx) error) error {

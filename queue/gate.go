@@ -69,3 +69,6 @@ func (g *Gate) Next() int64 {
 	}
 	return next + g.moved
 }
+
+// HasJobs reports whether jobs wait for a process, or for a limit that may let them go at any moment.
+func (g *Gate) HasJobs() bool { return !g.closed && (g.supply+g.behind > 0 || g.wakeAt != 0) }

@@ -104,9 +104,9 @@ func number(o command.Optional) *uint64 {
 // quotedSize estimates the job's size in that JSON. The estimate is never too low.
 func (j *Job) quotedSize() int {
 	const keys = 1 << 9 // of a job or an attempt, with its numbers and times
-	size := func(texts ...string) int { return keys + quotedSize([]byte(strings.Join(texts, ""))) }
+	size := func(texts ...string) int { return keys + QuotedSize([]byte(strings.Join(texts, ""))) }
 
-	n := quotedSize(j.Payload) + size(j.Reason, j.Output, j.Worker, j.Options().UniqueKey) + size(j.Options().Tags...)
+	n := QuotedSize(j.Payload) + size(j.Reason, j.Output, j.Worker, j.Options().UniqueKey) + size(j.Options().Tags...)
 	n += size(j.Name(), j.Group(), j.PushedBy)
 	for _, a := range j.History {
 		n += size(a.Reason, a.Output, a.Worker)

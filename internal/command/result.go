@@ -118,3 +118,12 @@ var (
 	// ErrClosed is returned by a proposer that was closed. Nothing was accepted.
 	ErrClosed = errors.New("the node is shutting down")
 )
+
+// Urgency says when a proposer must send a command that nobody waits for.
+type Urgency uint8
+
+// The urgencies.
+const (
+	AtOnce Urgency = iota
+	Soon           // with the next batch, or after a few milliseconds
+)

@@ -19,6 +19,7 @@ type flight struct {
 	number    uint64
 	session   uint64
 	calls     []*call
+	commands  int   // of all calls
 	ambiguous bool  // it may have been applied
 	refused   error // why the leader refused it; it is then sent without its calls
 	started   time.Time
@@ -64,7 +65,7 @@ func (p *Proposer) canGoOn() bool {
 	if p.flying != nil {
 		return false
 	}
-	return p.session == 0 || !p.blocked && (len(p.waiting) > 0 || p.keepAliveDue && !p.closing)
+	return p.session == 0 || !p.blocked && (p.anyDue() || p.keepAliveDue && !p.closing)
 }
 
 // gather waits until the callers that were just answered call again, or Gather has passed. mu is
@@ -159,6 +160,9 @@ func (p *Proposer) take() *flight {
 
 	p.number++
 	f := &flight{number: p.number, session: p.session, calls: slices.Clone(p.waiting[:n]), started: p.cfg.Clock.Now()}
+	for _, k := range f.calls {
+		f.commands += k.commands
+	}
 	p.waiting = slices.Delete(p.waiting, 0, n)
 	p.flying = f
 	p.keepAliveDue = false
@@ -296,18 +300,19 @@ func (p *Proposer) undo(f *flight, calls []*call) bool {
 // withoutPushes takes back a batch that the leader refused for lack of disk space. Its pushes fail, and the other calls
 // are sent again at once.
 func (p *Proposer) withoutPushes(f *flight, err error) bool {
-	p.mu.Lock()
-	defer p.mu.Unlock()
 	rest := slices.DeleteFunc(slices.Clone(f.calls), func(k *call) bool { return k.push != "" })
+	noSpace := fmt.Errorf("%w: %w", command.ErrNotAccepted, err)
+	p.mu.Lock()
 	if !p.undo(f, rest) {
+		p.mu.Unlock()
 		return false
 	}
+	p.noSpace, p.noSpaceAt = noSpace, p.cfg.Clock.Now()
+	p.mu.Unlock()
 
-	p.noSpace, p.noSpaceAt = fmt.Errorf("%w: %w", command.ErrNotAccepted, err), p.cfg.Clock.Now()
 	for _, k := range f.calls {
 		if k.push != "" {
-			k.err = p.noSpace
-			close(k.done)
+			k.answer(nil, noSpace)
 		}
 	}
 	p.cond.Broadcast()
@@ -317,33 +322,31 @@ func (p *Proposer) withoutPushes(f *flight, err error) bool {
 // splitRefused ends a refused batch. An empty batch was applied under its number, so its calls can never be applied,
 // whichever log holds them. A single call gets the error. Several calls are sent again one by one, to find the bad one.
 func (p *Proposer) splitRefused(f *flight) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
 	defer p.cond.Broadcast()
+	p.mu.Lock()
 	p.flying = nil
 	if len(f.calls) > 1 && !p.quit {
 		for _, k := range f.calls {
 			k.alone = true
 		}
 		p.waiting = append(slices.Clone(f.calls), p.waiting...)
+		p.mu.Unlock()
 		return
 	}
+	p.mu.Unlock()
 
 	err := fmt.Errorf("%w: %w", command.ErrNotAccepted, f.refused)
 	if len(f.calls) > 1 {
 		err = command.ErrClosed // nobody will send them any more
 	}
-	for _, k := range f.calls {
-		k.err = err
-		close(k.done)
-	}
+	failAll(f.calls, err)
 }
 
 // finish answers the calls of a batch.
 func (p *Proposer) finish(f *flight, results []command.Result, err error) {
-	if err == nil && len(results) != len(f.calls) {
+	if err == nil && len(results) != f.commands {
 		p.cfg.Log.Error("a batch was answered with the wrong number of results",
-			"number", f.number, "calls", len(f.calls), "results", len(results))
+			"number", f.number, "commands", f.commands, "results", len(results))
 		err = command.ErrOutcomeUnknown
 	}
 
@@ -353,11 +356,13 @@ func (p *Proposer) finish(f *flight, results []command.Result, err error) {
 	p.took += (took - p.took) / 8
 	p.mu.Unlock()
 
-	for i, k := range f.calls {
-		if k.err = err; err == nil {
-			k.result = results[i]
+	if err != nil {
+		failAll(f.calls, err)
+	} else {
+		for _, k := range f.calls {
+			k.answer(results[:k.commands], nil)
+			results = results[k.commands:]
 		}
-		close(k.done)
 	}
 
 	p.mu.Lock()

@@ -5,13 +5,11 @@
 package proposer
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
 	"math"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -106,6 +104,7 @@ type Proposer struct {
 	blocked      bool          // there was no leader: wait for retryPause
 	noSpace      error         // why the leader refused pushes at noSpaceAt
 	noSpaceAt    time.Time
+	lingering    bool  // a timer runs that ends the lingering of the waiting calls
 	keepAliveDue bool  // send a batch, even an empty one
 	closing      bool  // no new calls
 	quit         bool  // give up
@@ -117,26 +116,13 @@ type Proposer struct {
 	standing  standing
 	lastIndex atomic.Uint64 // see LastIndex
 	confirmed chan struct{} // see Confirmed
-	failed    chan struct{} // closed with failure set
 	done      chan struct{} // closed when run has ended
 	wg        sync.WaitGroup
 }
 
-// call is one Propose.
-type call struct {
-	enc     []byte
-	push    string // the queue that it pushes to, or ""
-	ready   int    // jobs that it makes ready there
-	records int
-	alone   bool // it gets its own batch, because a batch with it was refused
-	result  command.Result
-	err     error
-	done    chan struct{}
-}
-
 // New starts a proposer. Close stops it.
 func New(cfg Config) *Proposer {
-	p := &Proposer{cfg: cfg, failed: make(chan struct{}), done: make(chan struct{}), confirmed: make(chan struct{}, 1)}
+	p := &Proposer{cfg: cfg, done: make(chan struct{}), confirmed: make(chan struct{}, 1)}
 	p.cond = sync.NewCond(&p.mu)
 	p.SetTimeout(cfg.Timeout)
 	p.standing.clock, p.standing.ttl, p.standing.checked = cfg.Clock, cfg.SessionTTL, cfg.Clock.Boot()
@@ -212,80 +198,6 @@ func (p *Proposer) Confirmed() <-chan struct{} { return p.confirmed }
 // SetTimeout replaces Config.Timeout for later calls.
 func (p *Proposer) SetTimeout(d time.Duration) { p.timeout.Store(int64(d)) }
 
-// Propose implements queue.Proposer.
-func (p *Proposer) Propose(ctx context.Context, c *command.Command) (command.Result, error) {
-	var features *command.Features // read once, for the level may rise meanwhile
-	if p.cfg.Features != nil {
-		features = p.cfg.Features()
-		c = c.Within(features)
-	}
-	size := 96 + len(c.Payload) + len(c.Options) + len(c.Items) + len(c.Origin) + len(c.Each) + len(c.Key)
-	enc, err := c.Append(make([]byte, 0, size))
-	if err != nil {
-		return command.Result{}, err
-	}
-	if features != nil && !features.Allow(enc) {
-		return command.Result{}, command.ErrHeldBack
-	}
-
-	k := &call{enc: enc, records: c.Records(), done: make(chan struct{})}
-	if raftfsm.Pushes(c.Op) {
-		if k.push = c.Queue; c.Delay == 0 {
-			k.ready = c.Jobs()
-		}
-	}
-
-	if err := p.enqueue(k); err != nil {
-		return command.Result{}, err
-	}
-
-	late := make(chan struct{})
-	timer := p.cfg.Clock.AfterFunc(time.Duration(p.timeout.Load()), func() { close(late) })
-	defer timer.Stop()
-	select {
-	case <-k.done:
-		return k.result, k.err
-	case <-ctx.Done():
-	case <-late:
-	case <-p.failed:
-	}
-	return p.giveUp(k)
-}
-
-// enqueue adds a call to those that wait for the next batch, or returns why it is refused.
-func (p *Proposer) enqueue(k *call) error {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	switch {
-	case p.failure != nil:
-		return p.failure
-	case p.closing:
-		return command.ErrClosed
-	case k.push != "" && p.noSpace != nil && p.cfg.Clock.Now().Sub(p.noSpaceAt) < refusedFor:
-		return p.noSpace
-	}
-
-	p.waiting = append(p.waiting, k)
-	if n := len(p.waiting); n == 1 || n == p.target {
-		p.cond.Broadcast()
-	}
-	return nil
-}
-
-// giveUp withdraws a call that is not yet in a batch. For a call in an unanswered batch, the outcome is unknown.
-func (p *Proposer) giveUp(k *call) (command.Result, error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if i := slices.Index(p.waiting, k); i >= 0 {
-		p.waiting = slices.Delete(p.waiting, i, i+1)
-		return command.Result{}, cmp.Or(p.failure, command.ErrNotTaken)
-	}
-	if wake.Closed(k.done) {
-		return k.result, k.err
-	}
-	return command.Result{}, command.ErrOutcomeUnknown
-}
-
 // retryPause is the pause before sending again when there is no leader.
 const retryPause = 20 * time.Millisecond
 
@@ -298,13 +210,16 @@ const refusedFor = 200 * time.Millisecond
 // command.ErrOutcomeUnknown. No call waits.
 func (p *Proposer) Fail(why error) {
 	p.mu.Lock()
-	defer p.mu.Unlock()
 	if p.failure != nil {
+		p.mu.Unlock()
 		return
 	}
-	p.failure, p.quit = fmt.Errorf("%w: %w", command.ErrNotAccepted, why), true
-	close(p.failed)
+	failure := fmt.Errorf("%w: %w", command.ErrNotAccepted, why)
+	p.failure, p.quit = failure, true
+	p.mu.Unlock()
+
 	p.cond.Broadcast()
+	p.giveUp(func(*call) bool { return true })
 }
 
 // Close refuses new calls, waits until the pending calls are answered or ctx ends, ends the
@@ -313,6 +228,7 @@ func (p *Proposer) Fail(why error) {
 func (p *Proposer) Close(ctx context.Context) error {
 	p.mu.Lock()
 	p.closing = true
+	p.cond.Broadcast() // calls linger no more
 	stop := context.AfterFunc(ctx, func() { p.set(&p.quit, true) })
 	defer stop()
 	for !p.quit && p.session != 0 && (len(p.waiting) > 0 || p.flying != nil) {
@@ -321,12 +237,10 @@ func (p *Proposer) Close(ctx context.Context) error {
 
 	session := p.session
 	p.quit = true
-	for _, k := range p.waiting {
-		k.err = command.ErrClosed
-		close(k.done)
-	}
+	left := p.waiting
 	p.waiting = nil
 	p.mu.Unlock()
+	failAll(left, command.ErrClosed)
 	p.cond.Broadcast()
 
 	<-p.done

@@ -23,6 +23,8 @@ import (
 
 // world is the real state of the queues without a log, with a clock that the test moves, and a receiver.
 type world struct {
+	queue.Proposer // nil: notices need only Propose and LastIndex
+
 	t         testing.TB
 	now       time.Time
 	rules     config.Notices

@@ -1,0 +1,199 @@
+package proposer
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"pogod/internal/command"
+	"pogod/raftfsm"
+)
+
+// The ways to propose commands. Calls are applied in the order in which they were made.
+
+// call is the commands that one caller wants in one batch.
+type call struct {
+	enc      []byte
+	commands int
+	push     string // the queue that it pushes to, or ""
+	ready    int    // jobs that it makes ready there
+	records  int
+	alone    bool // it gets its own batch, because a batch with it was refused
+	lingers  bool // it starts no batch yet; guarded by mu
+
+	then     func(results []command.Result, err error) // called once, without mu
+	answered atomic.Bool
+}
+
+// answer tells the caller, unless that has an answer already. mu is not held.
+func (k *call) answer(results []command.Result, err error) {
+	if !k.answered.Swap(true) {
+		k.then(results, err)
+	}
+}
+
+func failAll(calls []*call, err error) {
+	for _, k := range calls {
+		k.answer(nil, err)
+	}
+}
+
+// Propose implements queue.Proposer.
+func (p *Proposer) Propose(ctx context.Context, c *command.Command) (command.Result, error) {
+	return only(p.ProposeAll(ctx, []*command.Command{c}))
+}
+
+func only(results []command.Result, err error) (command.Result, error) {
+	if err != nil {
+		return command.Result{}, err
+	}
+	return results[0], nil
+}
+
+// ProposeAll implements queue.Proposer.
+func (p *Proposer) ProposeAll(ctx context.Context, all []*command.Command) ([]command.Result, error) {
+	k, err := p.newCall(all...)
+	if err != nil {
+		return nil, err
+	}
+
+	var got struct {
+		results []command.Result
+		err     error
+	}
+	done := make(chan struct{})
+	k.then = func(results []command.Result, err error) {
+		got.results, got.err = results, err
+		close(done)
+	}
+	if err := p.enqueue(k); err != nil {
+		return nil, err
+	}
+
+	giveUp := func() { p.giveUp(func(other *call) bool { return other == k }) }
+	timer := p.cfg.Clock.AfterFunc(time.Duration(p.timeout.Load()), giveUp)
+	defer timer.Stop()
+	select {
+	case <-done:
+	case <-ctx.Done():
+		giveUp()
+		<-done
+	}
+	return got.results, got.err
+}
+
+// lingerFor is how long a call that nobody waits for may wait for others to share its batch.
+const lingerFor = 5 * time.Millisecond
+
+// Post implements queue.Proposer.
+func (p *Proposer) Post(c *command.Command, when command.Urgency, then func(command.Result, error)) {
+	k, err := p.newCall(c)
+	if err == nil {
+		k.lingers = when == command.Soon
+		k.then = func(results []command.Result, err error) { then(only(results, err)) }
+		err = p.enqueue(k)
+	}
+	if err != nil {
+		then(command.Result{}, err)
+	}
+}
+
+// newCall encodes commands, of which at most one pushes.
+func (p *Proposer) newCall(all ...*command.Command) (k *call, err error) {
+	var features *command.Features // read once, for the level may rise meanwhile
+	if p.cfg.Features != nil {
+		features = p.cfg.Features()
+	}
+
+	k = &call{commands: len(all)}
+	for _, c := range all {
+		if features != nil {
+			c = c.Within(features)
+		}
+		size := 96 + len(c.Payload) + len(c.Options) + len(c.Items) + len(c.Origin) + len(c.Each) + len(c.Key)
+		if k.enc, err = c.Append(slices.Grow(k.enc, size)); err != nil {
+			return nil, err
+		}
+
+		k.records += c.Records()
+		if raftfsm.Pushes(c.Op) {
+			if k.push = c.Queue; c.Delay == 0 {
+				k.ready = c.Jobs()
+			}
+		}
+	}
+
+	switch {
+	case len(all) > 1 && len(k.enc) > command.MaxCommand:
+		return nil, command.ErrTooLarge
+	case features != nil && !features.Allow(k.enc):
+		return nil, command.ErrHeldBack
+	}
+	return k, nil
+}
+
+// enqueue adds a call to those that wait for the next batch, or returns why it is refused.
+func (p *Proposer) enqueue(k *call) error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	switch {
+	case p.failure != nil:
+		return p.failure
+	case p.closing:
+		return command.ErrClosed
+	case k.push != "" && p.noSpace != nil && p.cfg.Clock.Now().Sub(p.noSpaceAt) < refusedFor:
+		return p.noSpace
+	}
+
+	first := !k.lingers && !p.anyDue()
+	p.waiting = append(p.waiting, k)
+	if k.lingers && !p.lingering {
+		p.lingering = true
+		p.cfg.Clock.AfterFunc(lingerFor, p.endLingering)
+	}
+	if p.flying == nil && (first || len(p.waiting) == p.target) {
+		p.cond.Broadcast()
+	}
+	return nil
+}
+
+// anyDue reports whether a waiting call wants a batch now. mu is held.
+func (p *Proposer) anyDue() bool {
+	return slices.ContainsFunc(p.waiting, func(k *call) bool { return !k.lingers || p.closing })
+}
+
+// endLingering makes all calls due, also those of a batch that may be taken back.
+func (p *Proposer) endLingering() {
+	p.mu.Lock()
+	p.lingering = false
+	for _, k := range slices.Concat(p.waiting, p.sent()) {
+		k.lingers = false
+	}
+	p.mu.Unlock()
+	p.cond.Broadcast()
+}
+
+// sent returns the calls of the batch that travels. mu is held.
+func (p *Proposer) sent() []*call {
+	if p.flying == nil {
+		return nil
+	}
+	return p.flying.calls
+}
+
+// giveUp answers some calls before their outcome. Those that are not yet in a batch are withdrawn. For those in an
+// unanswered batch, the outcome is unknown.
+func (p *Proposer) giveUp(which func(*call) bool) {
+	others := func(k *call) bool { return !which(k) }
+	p.mu.Lock()
+	withdrawn := slices.DeleteFunc(slices.Clone(p.waiting), others)
+	unknown := slices.DeleteFunc(slices.Clone(p.sent()), others)
+	p.waiting = slices.DeleteFunc(p.waiting, which)
+	why := cmp.Or(p.failure, command.ErrNotTaken)
+	p.mu.Unlock()
+
+	failAll(withdrawn, why)
+	failAll(unknown, command.ErrOutcomeUnknown)
+}
