@@ -82,7 +82,8 @@ var levels = []Features{
 			ClearValues: bits(tagKey),
 			Read:        0,
 		},
-		Rules:         bits(FormatMarked, QueuesBounded, ReplacementTakesKey, FairTicks, LagsNoted, JobsDescribed),
+		Rules: bits(
+			FormatMarked, QueuesBounded, ReplacementTakesKey, FairTicks, LagsNoted, JobsDescribed, CreditsAhead),
 		Options:       span(11, 13),
 		QueueSettings: span(13, 21),
 		PeerFrames:    span(27, 28),
@@ -108,6 +109,8 @@ const (
 	LagsNoted Rule = 5
 	// JobsDescribed: jobs have a name and an origin, also those that a state machine pushes.
 	JobsDescribed Rule = 6
+	// CreditsAhead: the credits that a node sends may ask for jobs ahead.
+	CreditsAhead Rule = 7
 )
 
 // Features is what a feature level has.

@@ -36,6 +36,7 @@ type candidate struct {
 	later   *supply   // the later queue whose turn it is
 	turn    int
 	free    int
+	ahead   int
 }
 
 // grant is a planned Reserve.
@@ -58,9 +59,9 @@ func (l *Leader) assign(commands, batch []byte, pushes []proposer.QueueCount) ex
 
 	soft := l.soft
 	l.findCandidates(batch, pushes)
-	soft.dealLater()
-	for queue := soft.next(); queue != nil; queue = soft.next() {
-		soft.deal(queue)
+	soft.dealAll()
+	if batch != nil || len(soft.assignment.grants) > 0 { // reserving ahead is worth no entry of its own
+		soft.dealAhead()
 	}
 	if len(soft.assignment.grants) == 0 {
 		return x
@@ -87,8 +88,31 @@ func (l *Leader) assign(commands, batch []byte, pushes []proposer.QueueCount) ex
 	return x
 }
 
-// capacity is how many jobs an entry may reserve for the worker.
-func (p *worker) capacity() int { return min(p.free-p.spent, command.MaxRecords) }
+// capacity is how many jobs an entry may reserve for the worker's free processes, and how many more ahead.
+func (p *worker) capacity() (free, ahead int) {
+	within := func(n int) int { return min(max(n-p.spent, 0), command.MaxRecords) }
+	return within(p.free), within(p.free+p.ahead) - within(p.free)
+}
+
+// dealAll hands out jobs until no candidate can get one.
+func (soft *softState) dealAll() {
+	soft.dealLater()
+	for queue := soft.next(); queue != nil; queue = soft.next() {
+		soft.deal(queue)
+	}
+}
+
+// dealAhead hands out what the free processes of all nodes have left. A job of a queue with limits needs a free
+// process. While one waits, its workers get nothing ahead from any queue, or none of their processes would come free.
+func (soft *softState) dealAhead() {
+	for i := range soft.assignment.candidates {
+		s := &soft.assignment.candidates[i]
+		if s.free = s.ahead; s.free > 0 && slices.ContainsFunc(s.worker.queues, func(q *supply) bool { return q.queued }) {
+			s.free = 0
+		}
+	}
+	soft.dealAll()
+}
 
 // findCandidates begins an assignment: it finds the workers with free processes, and counts their jobs. mu is held.
 func (l *Leader) findCandidates(batch []byte, pushes []proposer.QueueCount) {
@@ -103,9 +127,10 @@ func (l *Leader) findCandidates(batch []byte, pushes []proposer.QueueCount) {
 				continue
 			}
 			for i := range s.workers {
-				if p := &s.workers[i]; p.capacity() > 0 {
+				p := &s.workers[i]
+				if free, ahead := p.capacity(); free+ahead > 0 {
 					t.candidates = append(t.candidates, candidate{
-						session: s, worker: p, queues: p.queues, free: p.capacity(), turn: *p.turns + 1,
+						session: s, worker: p, queues: p.queues, free: free, ahead: ahead, turn: *p.turns + 1,
 					})
 				}
 			}
@@ -136,7 +161,7 @@ func (l *Leader) findCandidates(batch []byte, pushes []proposer.QueueCount) {
 func (l *Leader) count(q *supply, batch []byte) {
 	few := func(n uint64) int { return int(min(n, math.MaxInt32)) }
 	gate := l.cfg.State.Gate(q.queue)
-	if q.pushed, q.gated = 0, gate != nil; gate == nil {
+	if q.pushed, q.gated, q.queued = 0, gate != nil, gate != nil && gate.HasJobs(); gate == nil {
 		q.ready = max(few(l.cfg.State.Ready(q.queue))-q.claimed, 0)
 		return
 	}
@@ -170,7 +195,7 @@ func (soft *softState) dealLater() {
 		var freest *candidate
 		for i := range soft.assignment.candidates {
 			s := &soft.assignment.candidates[i]
-			if s.later != nil && s.later.left() > 0 && (freest == nil || s.free > freest.free) {
+			if s.free > 0 && s.later != nil && s.later.left() > 0 && (freest == nil || s.free > freest.free) {
 				freest = s
 			}
 		}

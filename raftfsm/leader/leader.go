@@ -71,6 +71,7 @@ type Worker struct {
 	Name   string
 	Queues []string // in the order in which they are served
 	Free   int
+	Ahead  int // jobs beyond those that its busy processes will take within moments
 }
 
 // Credits are a node's free processes. They replace the earlier credits of that session.

@@ -40,7 +40,8 @@ type worker struct {
 	queues []*supply
 	turns  *int
 	free   int
-	spent  int // how many of free are used by proposals
+	ahead  int
+	spent  int // how many of free and ahead are used by proposals
 }
 
 // supply is the ready jobs of a queue.
@@ -48,8 +49,9 @@ type supply struct {
 	queue   string
 	claimed int // ready jobs that Reserves on their way will take
 
-	round  uint64 // the assignment that the next three fields belong to
+	round  uint64 // the assignment that the next four fields belong to
 	gated  bool   // the queue has limits, so a job that the entry pushes may have to wait
+	queued bool   // it is gated, and has jobs
 	pushed int    // jobs that its entry pushes or lets go, not yet assigned
 	ready  int    // jobs that were ready before, not yet assigned
 }
@@ -120,7 +122,7 @@ func (soft *softState) credit(s *session, c Credits) {
 				p.queues = append(p.queues, t)
 			}
 		}
-		p.free, p.spent = said.Free, 0
+		p.free, p.ahead, p.spent = said.Free, said.Ahead, 0
 	}
 
 	for _, p := range s.proposals {

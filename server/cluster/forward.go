@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"math"
 	"net"
+	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
 
+	"pogod/internal/command"
 	"pogod/raftfsm"
 	"pogod/raftfsm/leader"
 	"pogod/raftfsm/proposer"
@@ -210,6 +212,13 @@ func (c *Cluster) Redefine(ctx context.Context, definitions []byte, hash, base s
 // ones. If a batch follows, the credits travel with it, so that the leader has them before it
 // assigns the batch's jobs.
 func (c *Cluster) Offer(cr leader.Credits) {
+	if !c.features().Follows(command.CreditsAhead) {
+		cr.Workers = slices.Clone(cr.Workers)
+		for i := range cr.Workers {
+			cr.Workers[i].Ahead = 0
+		}
+	}
+
 	c.mu.Lock()
 	local, pc, _ := c.routeLocked()
 	c.credits = nil // out of date now

@@ -21,7 +21,7 @@ import (
 )
 
 // version is the version of the peer protocol, and the first byte of a hello. Nodes with different
-// versions cannot talk, so it stays: readers are strict, and a changed encoding comes as a new op, in a feature level.
+// versions cannot talk, so it stays: readers are strict, and a changed encoding waits for a feature level.
 const version = 5
 
 const (
@@ -321,6 +321,12 @@ func appendCredits(b []byte, c leader.Credits) []byte {
 			b = appendBytes(b, q)
 		}
 	}
+
+	if slices.ContainsFunc(c.Workers, func(p leader.Worker) bool { return p.Ahead > 0 }) {
+		for _, p := range c.Workers {
+			b = appendUint(b, uint64(p.Ahead))
+		}
+	}
 	return b
 }
 
@@ -331,6 +337,12 @@ func (f *fields) credits() leader.Credits {
 		f.list(maxList, func() { p.Queues = append(p.Queues, string(f.bytes())) })
 		c.Workers = append(c.Workers, p)
 	})
+
+	if len(f.b) > 0 { // credits end their frame
+		for i := range c.Workers {
+			c.Workers[i].Ahead = int(f.uint(math.MaxInt32))
+		}
+	}
 	return c
 }
 
